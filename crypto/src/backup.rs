@@ -5,10 +5,11 @@
 //! part   = length:u32 ‖ sealed
 //! ```
 //!
-//! Everything is sealed under the backup key, which comes from the recovery phrase. The header's hash needs no key and
-//! its seal authenticates only the id, which distinguishes a wrong phrase from a modified file. Each part is bound to
-//! the id, its index, and whether it is the last. So parts can't be dropped, reordered, repeated or taken from another
-//! backup. The caller defines their content and does all I/O.
+//! Everything is sealed under the backup key, which comes from the recovery phrase. The header's
+//! hash needs no key and its seal authenticates only the id, which distinguishes a wrong phrase
+//! from a modified file. Each part is bound to the id, its index, and whether it is the last. So
+//! parts can't be dropped, reordered, repeated or taken from another backup. The caller defines
+//! their content and does all I/O.
 
 use rand_core::CryptoRng;
 use zeroize::Zeroizing;
@@ -25,11 +26,14 @@ const VERSION: u16 = 1;
 const HASH_BYTES: usize = 32;
 const UNHASHED_BYTES: usize = 8 + 2 + 16 + SEAL_OVERHEAD_BYTES;
 
-/// The length of the header. Later versions keep its layout, so that an old program can recognise a newer file.
+/// The length of the header. Later versions keep its layout, so that an old program can recognise a
+/// newer file.
 pub const BACKUP_HEADER_BYTES: usize = UNHASHED_BYTES + HASH_BYTES;
-/// The maximum length of a sealed part. It includes the seal's overhead and one tag for each chunk after the first.
-pub const BACKUP_SEALED_MAX_BYTES: usize =
-    BACKUP_PART_MAX_BYTES + SEAL_OVERHEAD_BYTES + (BACKUP_PART_MAX_BYTES / SEAL_CHUNK_BYTES - 1) * 16;
+/// The maximum length of a sealed part. It includes the seal's overhead and one tag for each chunk
+/// after the first.
+pub const BACKUP_SEALED_MAX_BYTES: usize = BACKUP_PART_MAX_BYTES
+    + SEAL_OVERHEAD_BYTES
+    + (BACKUP_PART_MAX_BYTES / SEAL_CHUNK_BYTES - 1) * 16;
 
 /// Whether a part is the last of its backup.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -63,7 +67,14 @@ impl BackupSealer {
     pub fn begin(key: SecretKey, rng: &mut dyn CryptoRng) -> (BackupSealer, Vec<u8>) {
         let mut id = [0; 16];
         rng.fill_bytes(&mut id);
-        let sealed = seal(&key, Domain::Backup, &header_aad(&id), &[], Padding::None, rng);
+        let sealed = seal(
+            &key,
+            Domain::Backup,
+            &header_aad(&id),
+            &[],
+            Padding::None,
+            rng,
+        );
         let mut header = [MAGIC.as_slice(), &VERSION.to_le_bytes(), &id, &sealed].concat();
         let hash = sha256(&[&header]);
         header.extend_from_slice(&hash);
@@ -75,10 +86,22 @@ impl BackupSealer {
     /// # Panics
     /// If the plaintext is longer than [`BACKUP_PART_MAX_BYTES`].
     pub fn part(&mut self, plaintext: &[u8], place: PartPlace, rng: &mut dyn CryptoRng) -> Vec<u8> {
-        assert!(plaintext.len() <= BACKUP_PART_MAX_BYTES, "a part of {} bytes", plaintext.len());
+        assert!(
+            plaintext.len() <= BACKUP_PART_MAX_BYTES,
+            "a part of {} bytes",
+            plaintext.len()
+        );
         let aad = part_aad(&self.id, self.next, place);
         self.next += 1;
-        let mut part = seal_behind(&[0; 4], &self.key, Domain::Backup, &aad, plaintext, Padding::None, rng);
+        let mut part = seal_behind(
+            &[0; 4],
+            &self.key,
+            Domain::Backup,
+            &aad,
+            plaintext,
+            Padding::None,
+            rng,
+        );
         let length = u32::try_from(part.len() - 4).expect("a part is far shorter than 4 GiB");
         part[..4].copy_from_slice(&length.to_le_bytes());
         part
@@ -98,7 +121,9 @@ impl BackupHeader {
         if !bytes.starts_with(MAGIC) {
             return Err(BackupError::NoBackup);
         }
-        let bytes = bytes.first_chunk::<BACKUP_HEADER_BYTES>().ok_or(BackupError::Damaged)?;
+        let bytes = bytes
+            .first_chunk::<BACKUP_HEADER_BYTES>()
+            .ok_or(BackupError::Damaged)?;
         let (said, hash) = bytes.split_at(UNHASHED_BYTES);
         if !ct_eq(&sha256(&[said]), hash) {
             return Err(BackupError::Damaged);
@@ -109,7 +134,10 @@ impl BackupHeader {
         }
         let sealed = said[26..].first_chunk().ok_or(BackupError::Damaged)?;
         let id = said[10..].first_chunk().ok_or(BackupError::Damaged)?;
-        Ok(BackupHeader { id: *id, sealed: *sealed })
+        Ok(BackupHeader {
+            id: *id,
+            sealed: *sealed,
+        })
     }
 
     /// Opens the backup with its recovery phrase.
@@ -118,8 +146,18 @@ impl BackupHeader {
     /// [`OpenError`] if the phrase belongs to another home.
     pub fn open(&self, phrase: &Phrase) -> Result<BackupOpener, OpenError> {
         let key = phrase.backup_key();
-        open(&key, Domain::Backup, &header_aad(&self.id), &self.sealed, Padding::None)?;
-        Ok(BackupOpener { key, id: self.id, next: 0 })
+        open(
+            &key,
+            Domain::Backup,
+            &header_aad(&self.id),
+            &self.sealed,
+            Padding::None,
+        )?;
+        Ok(BackupOpener {
+            key,
+            id: self.id,
+            next: 0,
+        })
     }
 }
 
@@ -135,8 +173,18 @@ impl BackupOpener {
     ///
     /// # Errors
     /// [`OpenError`] if the part was modified or is out of order.
-    pub fn part(&mut self, sealed: &[u8], place: PartPlace) -> Result<Zeroizing<Vec<u8>>, OpenError> {
-        let plaintext = open(&self.key, Domain::Backup, &part_aad(&self.id, self.next, place), sealed, Padding::None)?;
+    pub fn part(
+        &mut self,
+        sealed: &[u8],
+        place: PartPlace,
+    ) -> Result<Zeroizing<Vec<u8>>, OpenError> {
+        let plaintext = open(
+            &self.key,
+            Domain::Backup,
+            &part_aad(&self.id, self.next, place),
+            sealed,
+            Padding::None,
+        )?;
         self.next += 1;
         Ok(plaintext)
     }
@@ -149,7 +197,11 @@ fn header_aad(id: &[u8; 16]) -> Vec<u8> {
 }
 
 fn part_aad(id: &[u8; 16], index: u64, place: PartPlace) -> Vec<u8> {
-    Aad::new(b"backup-part").id(id).u64(index).u8(u8::from(place == PartPlace::Last)).finish()
+    Aad::new(b"backup-part")
+        .id(id)
+        .u64(index)
+        .u8(u8::from(place == PartPlace::Last))
+        .finish()
 }
 
 #[cfg(test)]
@@ -176,26 +228,60 @@ mod tests {
     }
 
     fn place(index: usize, last: usize) -> PartPlace {
-        if index == last { PartPlace::Last } else { PartPlace::Inner }
+        if index == last {
+            PartPlace::Last
+        } else {
+            PartPlace::Inner
+        }
     }
 
     fn opened(header: &[u8], parts: &[Vec<u8>]) -> Result<Vec<Vec<u8>>, OpenError> {
         let mut opener = BackupHeader::read(header).unwrap().open(&phrase(1))?;
         let last = parts.len() - 1;
-        parts.iter().enumerate().map(|(at, part)| Ok(opener.part(part, place(at, last))?.to_vec())).collect()
+        parts
+            .iter()
+            .enumerate()
+            .map(|(at, part)| Ok(opener.part(part, place(at, last))?.to_vec()))
+            .collect()
     }
 
     #[test]
     fn parts_open_in_their_order_and_no_other() {
         let (header, parts) = made(2, &[b"one", b"two", b"three"]);
-        assert_eq!(opened(&header, &parts).unwrap(), [&b"one"[..], b"two", b"three"]);
-        let picked = |places: &[usize]| places.iter().map(|place| parts[*place].clone()).collect::<Vec<_>>();
-        for places in [&[0, 1][..], &[0, 2, 1], &[1, 0, 2], &[0, 0, 1, 2], &[0, 1, 2, 2], &[1, 2], &[0, 2]] {
-            assert_eq!(opened(&header, &picked(places)), Err(OpenError), "{places:?}");
+        assert_eq!(
+            opened(&header, &parts).unwrap(),
+            [&b"one"[..], b"two", b"three"]
+        );
+        let picked = |places: &[usize]| {
+            places
+                .iter()
+                .map(|place| parts[*place].clone())
+                .collect::<Vec<_>>()
+        };
+        for places in [
+            &[0, 1][..],
+            &[0, 2, 1],
+            &[1, 0, 2],
+            &[0, 0, 1, 2],
+            &[0, 1, 2, 2],
+            &[1, 2],
+            &[0, 2],
+        ] {
+            assert_eq!(
+                opened(&header, &picked(places)),
+                Err(OpenError),
+                "{places:?}"
+            );
         }
         let (other_header, others) = made(3, &[b"one", b"two", b"three"]);
         assert_eq!(opened(&other_header, &parts), Err(OpenError));
-        assert_eq!(opened(&header, &[parts[0].clone(), others[1].clone(), parts[2].clone()]), Err(OpenError));
+        assert_eq!(
+            opened(
+                &header,
+                &[parts[0].clone(), others[1].clone(), parts[2].clone()]
+            ),
+            Err(OpenError)
+        );
     }
 
     #[test]
@@ -205,13 +291,30 @@ mod tests {
         for at in 0..header.len() {
             let mut changed = header.clone();
             changed[at] ^= 1;
-            let expected = if at < MAGIC.len() { BackupError::NoBackup } else { BackupError::Damaged };
+            let expected = if at < MAGIC.len() {
+                BackupError::NoBackup
+            } else {
+                BackupError::Damaged
+            };
             assert_eq!(BackupHeader::read(&changed), Err(expected), "byte {at}");
         }
-        assert_eq!(BackupHeader::read(&header[..BACKUP_HEADER_BYTES - 1]), Err(BackupError::Damaged));
+        assert_eq!(
+            BackupHeader::read(&header[..BACKUP_HEADER_BYTES - 1]),
+            Err(BackupError::Damaged)
+        );
         assert_eq!(BackupHeader::read(b""), Err(BackupError::NoBackup));
-        assert!(BackupHeader::read(&header).unwrap().open(&phrase(2)).is_err());
-        assert!(BackupHeader::read(&header).unwrap().open(&phrase(1)).is_ok());
+        assert!(
+            BackupHeader::read(&header)
+                .unwrap()
+                .open(&phrase(2))
+                .is_err()
+        );
+        assert!(
+            BackupHeader::read(&header)
+                .unwrap()
+                .open(&phrase(1))
+                .is_ok()
+        );
     }
 
     #[test]
@@ -220,14 +323,20 @@ mod tests {
         header[8] = 9;
         let hash = sha256(&[&header[..UNHASHED_BYTES]]);
         header[UNHASHED_BYTES..].copy_from_slice(&hash);
-        assert_eq!(BackupHeader::read(&header), Err(BackupError::Newer { version: 9 }));
+        assert_eq!(
+            BackupHeader::read(&header),
+            Err(BackupError::Newer { version: 9 })
+        );
     }
 
     #[test]
     fn the_longest_part_has_the_length_that_readers_make_room_for() {
         let (header, parts) = made(6, &[&[7; BACKUP_PART_MAX_BYTES], b"rest"]);
         assert_eq!(parts[0].len(), BACKUP_SEALED_MAX_BYTES);
-        assert_eq!(opened(&header, &parts).unwrap()[0].len(), BACKUP_PART_MAX_BYTES);
+        assert_eq!(
+            opened(&header, &parts).unwrap()[0].len(),
+            BACKUP_PART_MAX_BYTES
+        );
     }
 
     #[test]

@@ -1,8 +1,8 @@
 //! The one-way ratchet that yields the keys of a log's entries (docs/PROTOCOL.md §3.3).
 //!
-//! Each step yields the next value and two keys, one for the entry's body and one for its payload. The step consumes
-//! the old value, and the caller stores the next one in the commit that uses the keys. A thief of the current value
-//! therefore cannot derive earlier keys.
+//! Each step yields the next value and two keys, one for the entry's body and one for its payload.
+//! The step consumes the old value, and the caller stores the next one in the commit that uses the
+//! keys. A thief of the current value therefore cannot derive earlier keys.
 
 use zeroize::Zeroizing;
 
@@ -26,12 +26,14 @@ impl ChainValue {
         ChainValue(key)
     }
 
-    /// Copies the value. Both sides of a relationship hold the chain of each log, and a test may hold both sides.
+    /// Copies the value. Both sides of a relationship hold the chain of each log, and a test may
+    /// hold both sides.
     pub fn duplicate(&self) -> ChainValue {
         ChainValue(self.0.duplicate())
     }
 
-    /// Advances the ratchet. Returns the next value, and the body key and payload key of this log's entry `sequence`.
+    /// Advances the ratchet. Returns the next value, and the body key and payload key of this log's
+    /// entry `sequence`.
     pub fn step(self, log_id: &[u8; 16], sequence: u64) -> (ChainValue, SecretKey, SecretKey) {
         let mut okm = Zeroizing::new([0; 96]);
         let info: [&[u8]; 3] = [b"allod/chain/1", log_id, &sequence.to_le_bytes()];
@@ -61,7 +63,10 @@ mod tests {
         for sequence in 0..100 {
             let (next, body, payload) = mine.step(&LOG, sequence);
             let (their_next, their_body, their_payload) = theirs.step(&LOG, sequence);
-            assert_eq!((body.expose(), payload.expose()), (their_body.expose(), their_payload.expose()));
+            assert_eq!(
+                (body.expose(), payload.expose()),
+                (their_body.expose(), their_payload.expose())
+            );
             seen.extend([*body.expose(), *payload.expose(), *next.to_bytes()]);
             (mine, theirs) = (next, their_next);
         }

@@ -1,7 +1,8 @@
 //! Secret keys, key derivation, MACs and hashes.
 //!
-//! A [`SecretKey`] is wiped on drop, hidden in `Debug`, and neither `Clone` nor comparable. A copy needs an explicit
-//! [`SecretKey::duplicate`]. The bytes are on the heap, since moving them would leave copies that nobody wipes.
+//! A [`SecretKey`] is wiped on drop, hidden in `Debug`, and neither `Clone` nor comparable. A copy
+//! needs an explicit [`SecretKey::duplicate`]. The bytes are on the heap, since moving them would
+//! leave copies that nobody wipes.
 
 use hkdf::{Hkdf, HkdfExtract};
 use hmac::{Hmac, KeyInit, Mac};
@@ -71,8 +72,8 @@ impl SecretKey {
         key
     }
 
-    /// The raw bytes, only for sealing under another key or passing to a primitive. They must never be kept, shown or
-    /// sent.
+    /// The raw bytes, only for sealing under another key or passing to a primitive. They must never
+    /// be kept, shown or sent.
     pub fn expose(&self) -> &[u8; 32] {
         &self.0
     }
@@ -90,9 +91,12 @@ pub struct ExtractedKey(SecretKey);
 impl ExtractedKey {
     /// As [`SecretKey::derive_parts`].
     pub fn derive_parts(&self, info: &[&[u8]]) -> SecretKey {
-        let expand = Hkdf::<Sha256>::from_prk(self.0.0.as_slice()).expect("what was extracted is 32 bytes");
+        let expand =
+            Hkdf::<Sha256>::from_prk(self.0.0.as_slice()).expect("what was extracted is 32 bytes");
         let mut key = SecretKey::empty();
-        expand.expand_multi_info(info, key.0.as_mut_slice()).expect("32 bytes are within what HKDF yields");
+        expand
+            .expand_multi_info(info, key.0.as_mut_slice())
+            .expect("32 bytes are within what HKDF yields");
         key
     }
 }
@@ -115,13 +119,16 @@ pub fn hkdf(salt: &[u8], ikm: &[&[u8]], info: &[&[u8]], out: &mut [u8]) {
         extract.input_ikm(part);
     }
     let (mut prk, expand) = extract.finalize();
-    expand.expand_multi_info(info, out).expect("no caller derives more than 96 bytes, HKDF yields 8160");
+    expand
+        .expand_multi_info(info, out)
+        .expect("no caller derives more than 96 bytes, HKDF yields 8160");
     prk.as_mut_slice().zeroize();
 }
 
 /// HMAC-SHA256 over concatenated parts.
 pub fn hmac32(key: &SecretKey, parts: &[&[u8]]) -> [u8; 32] {
-    let mut mac = Hmac::<Sha256>::new_from_slice(key.expose()).expect("HMAC takes a key of any length");
+    let mut mac =
+        Hmac::<Sha256>::new_from_slice(key.expose()).expect("HMAC takes a key of any length");
     for part in parts {
         mac.update(part);
     }
@@ -160,7 +167,10 @@ mod tests {
     #[test]
     fn wycheproof_agrees_about_hkdf() {
         let mut run = 0;
-        for group in vectors::TestSet::load(vectors::TestName::HkdfSha256).unwrap().test_groups {
+        for group in vectors::TestSet::load(vectors::TestName::HkdfSha256)
+            .unwrap()
+            .test_groups
+        {
             for test in group.tests {
                 if test.size > 255 * 32 {
                     assert!(test.result.must_fail());
@@ -168,7 +178,12 @@ mod tests {
                 }
                 let mut out = vec![0; test.size];
                 hkdf(&test.salt, &[&test.ikm], &[&test.info], &mut out);
-                assert_eq!(out == *test.okm, !test.result.must_fail(), "test {}", test.tc_id);
+                assert_eq!(
+                    out == *test.okm,
+                    !test.result.must_fail(),
+                    "test {}",
+                    test.tc_id
+                );
                 run += 1;
             }
         }
@@ -180,8 +195,14 @@ mod tests {
         // Appendix A.1, with key and info handed in as parts.
         let mut out = [0; 42];
         let (salt, info): (Vec<u8>, Vec<u8>) = ((0..13).collect(), (0xf0..0xfa).collect());
-        hkdf(&salt, &[&[0x0b; 11], &[0x0b; 11]], &[&info[..3], &info[3..]], &mut out);
-        let expected = "3cb25f25faacd57a90434f64d0362f2a2d2d0a90cf1a5a4c5db02d56ecc4c5bf34007208d5b887185865";
+        hkdf(
+            &salt,
+            &[&[0x0b; 11], &[0x0b; 11]],
+            &[&info[..3], &info[3..]],
+            &mut out,
+        );
+        let expected =
+            "3cb25f25faacd57a90434f64d0362f2a2d2d0a90cf1a5a4c5db02d56ecc4c5bf34007208d5b887185865";
         assert_eq!(data_encoding::HEXLOWER.encode(&out), expected);
     }
 
@@ -190,10 +211,19 @@ mod tests {
         // Test case 2 is keyed with "Jefe", which HMAC pads with zeros.
         let mut key = [0; 32];
         key[..4].copy_from_slice(b"Jefe");
-        let tag = hmac32(&SecretKey::from_bytes(key), &[b"what do ya want ", b"for nothing?"]);
+        let tag = hmac32(
+            &SecretKey::from_bytes(key),
+            &[b"what do ya want ", b"for nothing?"],
+        );
         let expected = "5bdcc146bf60754e6a042426089575c75a003f089d2739839dec58b964ec3843";
         assert_eq!(data_encoding::HEXLOWER.encode(&tag), expected);
-        assert_eq!(hmac16(&SecretKey::from_bytes(key), &[b"what do ya want for nothing?"]), tag[..16]);
+        assert_eq!(
+            hmac16(
+                &SecretKey::from_bytes(key),
+                &[b"what do ya want for nothing?"]
+            ),
+            tag[..16]
+        );
     }
 
     #[test]
@@ -206,10 +236,18 @@ mod tests {
     fn keys_for_two_purposes_have_nothing_in_common() {
         let key = SecretKey::random(&mut SeededRng::new(1));
         assert_ne!(key.derive(b"one").expose(), key.derive(b"two").expose());
-        assert_eq!(key.derive(b"one").expose(), key.derive_parts(&[b"o", b"ne"]).expose());
-        assert_eq!(key.extracted().derive_parts(&[b"o", b"ne"]).expose(), key.derive(b"one").expose());
+        assert_eq!(
+            key.derive(b"one").expose(),
+            key.derive_parts(&[b"o", b"ne"]).expose()
+        );
+        assert_eq!(
+            key.extracted().derive_parts(&[b"o", b"ne"]).expose(),
+            key.derive(b"one").expose()
+        );
         assert_eq!(key.duplicate().expose(), key.expose());
-        assert!(SecretKey::from_slice(&[0; 31]).is_none() && SecretKey::from_slice(&[0; 33]).is_none());
+        assert!(
+            SecretKey::from_slice(&[0; 31]).is_none() && SecretKey::from_slice(&[0; 33]).is_none()
+        );
     }
 
     #[test]

@@ -2,7 +2,8 @@
 //!
 //! Nothing here touches a file, a clock or a socket, and the caller supplies the random source.
 //!
-//! - [`seal()`] and [`open()`] encrypt and decrypt everything at rest and in transit, under a [`SecretKey`].
+//! - [`seal()`] and [`open()`] encrypt and decrypt everything at rest and in transit, under a
+//!   [`SecretKey`].
 //! - The [`Vault`] and its recovery [`Phrase`] protect a home and its backups.
 //! - An [`Invitation`] starts the pairing handshake, which yields a [`RelationshipSecret`].
 //! - That secret's [`KeySchedule`] has the keys for sessions, and the [`ChainValue`] of each log.
@@ -68,7 +69,9 @@ pub use chain::ChainValue;
 pub use identity::{AgreementIdentity, BadSignature, NonContributory, SigningIdentity, VerifyKey};
 pub use key::{ExtractedKey, SecretKey, ct_eq, hkdf, hmac16, hmac32, sha256};
 pub use noise::HandshakeError;
-pub use pairing::{Bundle, BundleSecrets, Invitation, InvitationError, Paired, PairingRefused, Sas};
+pub use pairing::{
+    Bundle, BundleSecrets, Invitation, InvitationError, Paired, PairingRefused, Sas,
+};
 pub use phrase::{Phrase, PhraseError};
 /// The random source. Passing it as `&mut dyn CryptoRng` keeps our types free of generics.
 pub use rand_core::CryptoRng;
@@ -76,7 +79,8 @@ pub use relationship::{KeySchedule, RelationshipSecret, Role};
 pub use seal::{Aad, Domain, OpenError, Padding, SealedKey, open, seal, seal_behind};
 pub use session::{MessageKind, ReplayWindow, SessionInitiator, SessionKeys};
 pub use vault::{
-    Bucket, LockedVault, Protection, ProtectionKind, UnlockError, Vault, VaultError, passphrase::hash_password,
+    Bucket, LockedVault, Protection, ProtectionKind, UnlockError, Vault, VaultError,
+    passphrase::hash_password,
 };
 pub use xwing::{BadXWing, XWingSecret};
 pub use zeroize::Zeroizing;

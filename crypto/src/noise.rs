@@ -1,8 +1,8 @@
 //! A wrapper around `snow` that supplies our random source and our X25519.
 //!
-//! Ephemeral keys come from a stream whose seed mixes 32 random bytes with our static key, so a weak generator alone
-//! does not reveal them. X25519 refuses an all-zero shared secret. Hash and cipher are the RustCrypto ones
-//! that `snow` brings, which compile for a browser too.
+//! Ephemeral keys come from a stream whose seed mixes 32 random bytes with our static key, so a
+//! weak generator alone does not reveal them. X25519 refuses an all-zero shared secret. Hash and
+//! cipher are the RustCrypto ones that `snow` brings, which compile for a browser too.
 
 use rand_core::CryptoRng;
 use snow::{
@@ -21,7 +21,8 @@ use crate::{
 pub(crate) const DH_BYTES: usize = 32;
 pub(crate) const TAG_BYTES: usize = 16;
 
-/// The other side did not prove that it holds the expected keys. The cause is deliberately left out.
+/// The other side did not prove that it holds the expected keys. The cause is deliberately left
+/// out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("the handshake failed")]
 pub struct HandshakeError;
@@ -33,7 +34,8 @@ pub(crate) enum Turn {
     Second,
 }
 
-/// A Noise handshake with a psk. The peer's static key is either known already or sent in the handshake.
+/// A Noise handshake with a psk. The peer's static key is either known already or sent in the
+/// handshake.
 pub(crate) struct Handshake(HandshakeState);
 
 impl Handshake {
@@ -58,7 +60,15 @@ impl Handshake {
         prologue: &[u8],
     ) -> Result<Handshake, HandshakeError> {
         // The key and the seed are dummies, since only the answer would use them.
-        Handshake::build(pattern, Turn::Second, &[1; DH_BYTES], SecretKey::from_bytes([0; 32]), None, psk, prologue)
+        Handshake::build(
+            pattern,
+            Turn::Second,
+            &[1; DH_BYTES],
+            SecretKey::from_bytes([0; 32]),
+            None,
+            psk,
+            prologue,
+        )
     }
 
     fn build(
@@ -77,7 +87,9 @@ impl Handshake {
             .and_then(|builder| builder.prologue(prologue))
             .map_err(|_| HandshakeError)?;
         if let Some(theirs) = theirs {
-            builder = builder.remote_public_key(theirs).map_err(|_| HandshakeError)?;
+            builder = builder
+                .remote_public_key(theirs)
+                .map_err(|_| HandshakeError)?;
         }
         let state = match turn {
             Turn::First => builder.build_initiator(),
@@ -88,30 +100,46 @@ impl Handshake {
 
     pub(crate) fn write(&mut self, payload: &[u8]) -> Result<Vec<u8>, HandshakeError> {
         let mut message = vec![0; payload.len() + 2 * (DH_BYTES + TAG_BYTES)];
-        let length = self.0.write_message(payload, &mut message).map_err(|_| HandshakeError)?;
+        let length = self
+            .0
+            .write_message(payload, &mut message)
+            .map_err(|_| HandshakeError)?;
         message.truncate(length);
         Ok(message)
     }
 
     pub(crate) fn read(&mut self, message: &[u8]) -> Result<Zeroizing<Vec<u8>>, HandshakeError> {
         let mut payload = Zeroizing::new(vec![0; message.len()]);
-        let length = self.0.read_message(message, &mut payload).map_err(|_| HandshakeError)?;
+        let length = self
+            .0
+            .read_message(message, &mut payload)
+            .map_err(|_| HandshakeError)?;
         payload.truncate(length);
         Ok(payload)
     }
 
     /// The other side's static key, once it was sent or if it was known.
     pub(crate) fn their_static(&self) -> Option<[u8; 32]> {
-        self.0.get_remote_static().and_then(|key| key.try_into().ok())
+        self.0
+            .get_remote_static()
+            .and_then(|key| key.try_into().ok())
     }
 
     pub(crate) fn finish(mut self) -> Result<Split, HandshakeError> {
         if !self.0.is_handshake_finished() {
             return Err(HandshakeError);
         }
-        let hash = self.0.get_handshake_hash().try_into().map_err(|_| HandshakeError)?;
+        let hash = self
+            .0
+            .get_handshake_hash()
+            .try_into()
+            .map_err(|_| HandshakeError)?;
         let (first, second) = self.0.dangerously_get_raw_split();
-        Ok(Split { from_first: SecretKey::from_bytes(first), from_second: SecretKey::from_bytes(second), hash })
+        Ok(Split {
+            from_first: SecretKey::from_bytes(first),
+            from_second: SecretKey::from_bytes(second),
+            hash,
+        })
     }
 }
 
@@ -125,7 +153,11 @@ pub(crate) struct Split {
 
 fn ephemeral_seed(private: &[u8; 32], rng: &mut dyn CryptoRng) -> SecretKey {
     let fresh = SecretKey::random(rng);
-    SecretKey::extract(&[0; 32], &[fresh.expose(), private], &[b"allod/noise-dice/1"])
+    SecretKey::extract(
+        &[0; 32],
+        &[fresh.expose(), private],
+        &[b"allod/noise-dice/1"],
+    )
 }
 
 struct Resolver {
@@ -134,7 +166,10 @@ struct Resolver {
 
 impl CryptoResolver for Resolver {
     fn resolve_rng(&self) -> Option<Box<dyn Random>> {
-        Some(Box::new(SeededRng { seed: self.seed.duplicate(), block: 0 }))
+        Some(Box::new(SeededRng {
+            seed: self.seed.duplicate(),
+            block: 0,
+        }))
     }
 
     fn resolve_dh(&self, choice: &DHChoice) -> Option<Box<dyn Dh>> {
@@ -213,8 +248,12 @@ impl Dh for X25519 {
     fn dh(&self, pubkey: &[u8], out: &mut [u8]) -> Result<(), snow::Error> {
         // `snow` hands over a buffer longer than the key.
         let theirs = pubkey.first_chunk().ok_or(snow::Error::Dh)?;
-        let shared = AgreementIdentity::from_bytes(&self.private).dh(theirs).map_err(|_| snow::Error::Dh)?;
-        out.get_mut(..DH_BYTES).ok_or(snow::Error::Dh)?.copy_from_slice(shared.expose());
+        let shared = AgreementIdentity::from_bytes(&self.private)
+            .dh(theirs)
+            .map_err(|_| snow::Error::Dh)?;
+        out.get_mut(..DH_BYTES)
+            .ok_or(snow::Error::Dh)?
+            .copy_from_slice(shared.expose());
         Ok(())
     }
 }
@@ -263,7 +302,9 @@ mod tests {
         let prologue = unhex(&vector.init_prologue);
         let side = |private: &str, ephemeral: &str, remote: &str, turn| {
             let (private, ephemeral, remote) = (unhex(private), unhex(ephemeral), unhex(remote));
-            let resolver = Box::new(Resolver { seed: SecretKey::from_bytes([0; 32]) });
+            let resolver = Box::new(Resolver {
+                seed: SecretKey::from_bytes([0; 32]),
+            });
             let builder = Builder::with_resolver(vector.protocol_name.parse().unwrap(), resolver)
                 .local_private_key(&private)
                 .and_then(|builder| builder.remote_public_key(&remote))
@@ -277,11 +318,25 @@ mod tests {
             })
         };
         let remote = &vector.init_remote_static;
-        let mut first = side(&vector.init_static, &vector.init_ephemeral, remote, Turn::First);
+        let mut first = side(
+            &vector.init_static,
+            &vector.init_ephemeral,
+            remote,
+            Turn::First,
+        );
         let remote = &vector.resp_remote_static;
-        let mut second = side(&vector.resp_static, &vector.resp_ephemeral, remote, Turn::Second);
+        let mut second = side(
+            &vector.resp_static,
+            &vector.resp_ephemeral,
+            remote,
+            Turn::Second,
+        );
         for (index, message) in vector.messages[..2].iter().enumerate() {
-            let (writer, reader) = if index == 0 { (&mut first, &mut second) } else { (&mut second, &mut first) };
+            let (writer, reader) = if index == 0 {
+                (&mut first, &mut second)
+            } else {
+                (&mut second, &mut first)
+            };
             let written = writer.write(&unhex(&message.payload)).unwrap();
             assert_eq!(written, unhex(&message.ciphertext));
             assert_eq!(*reader.read(&written).unwrap(), unhex(&message.payload));
@@ -307,12 +362,18 @@ mod tests {
         let seed = |private| *ephemeral_seed(&[private; 32], &mut StuckRng).expose();
         assert_ne!(seed(1), seed(2));
         let mut rng = TestRng::new(1);
-        assert_ne!(ephemeral_seed(&[1; 32], &mut rng).expose(), ephemeral_seed(&[1; 32], &mut rng).expose());
+        assert_ne!(
+            ephemeral_seed(&[1; 32], &mut rng).expose(),
+            ephemeral_seed(&[1; 32], &mut rng).expose()
+        );
     }
 
     #[test]
     fn the_stream_from_a_seed_does_not_repeat() {
-        let mut rng = super::SeededRng { seed: SecretKey::from_bytes([1; 32]), block: 0 };
+        let mut rng = super::SeededRng {
+            seed: SecretKey::from_bytes([1; 32]),
+            block: 0,
+        };
         let mut bytes = [0; 96];
         rng.try_fill_bytes(&mut bytes).unwrap();
         let mut after = [0; 32];

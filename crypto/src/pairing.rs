@@ -11,8 +11,8 @@
 //! InviterAwaitsFifth::on_fifth  => Paired
 //! ```
 //!
-//! Each step consumes the previous state, so no message is answered twice. Both people then compare the [`Sas`] on
-//! their screens. Pairing grants no access to data.
+//! Each step consumes the previous state, so no message is answered twice. Both people then compare
+//! the [`Sas`] on their screens. Pairing grants no access to data.
 
 pub mod bundle;
 pub mod handshake;
@@ -21,10 +21,11 @@ pub mod words;
 
 pub use bundle::{Bundle, BundleError, BundleSecrets};
 pub use handshake::{
-    Inviter, InviterAwaitsFifth, InviterAwaitsThird, Paired, PairingRefused, RelationshipKeys, Scanner,
-    ScannerAwaitsFourth, ScannerAwaitsSecond, first_message_is_genuine,
+    Inviter, InviterAwaitsFifth, InviterAwaitsThird, Paired, PairingRefused, RelationshipKeys,
+    Scanner, ScannerAwaitsFourth, ScannerAwaitsSecond, first_message_is_genuine,
 };
 pub use invitation::{
-    AddressError, CounterCode, DialAddress, Host, Invitation, InvitationError, MarketBox, Transport, Ways,
+    AddressError, CounterCode, DialAddress, Host, Invitation, InvitationError, MarketBox,
+    Transport, Ways,
 };
 pub use words::{Emoji, Sas};

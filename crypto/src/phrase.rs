@@ -1,7 +1,8 @@
 //! The recovery phrase, which encodes the 32-byte root secret as 24 English BIP-39 words.
 //!
-//! It opens backup files, and the vault when the passphrase is forgotten. It cannot recover any data by itself. The
-//! word list is always the English one, so that a phrase works on any node in any language.
+//! It opens backup files, and the vault when the passphrase is forgotten. It cannot recover any
+//! data by itself. The word list is always the English one, so that a phrase works on any node in
+//! any language.
 
 use bip39::{Language, Mnemonic};
 use rand_core::CryptoRng;
@@ -11,7 +12,8 @@ use crate::{key::SecretKey, limits::PHRASE_TEXT_MAX_BYTES};
 
 const WORDS: usize = 24;
 
-/// Why a text is not a recovery phrase. The errors never quote the words, since most of them are correct and secret.
+/// Why a text is not a recovery phrase. The errors never quote the words, since most of them are
+/// correct and secret.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum PhraseError {
     #[error("a recovery phrase has 24 words, this one has {found}")]
@@ -19,7 +21,9 @@ pub enum PhraseError {
     /// `position` counts from 1.
     #[error("word {position} is not in the list of recovery words")]
     UnknownWord { position: usize },
-    #[error("all 24 words are known, but together they are not a phrase: one is another word, or two are swapped")]
+    #[error(
+        "all 24 words are known, but together they are not a phrase: one is another word, or two are swapped"
+    )]
     Checksum,
     #[error("this is longer than any recovery phrase")]
     TooLong,
@@ -56,11 +60,16 @@ impl Phrase {
         if found != WORDS {
             return Err(PhraseError::WordCount { found });
         }
-        let unknown = text.split_whitespace().position(|word| Language::English.find_word(word).is_none());
+        let unknown = text
+            .split_whitespace()
+            .position(|word| Language::English.find_word(word).is_none());
         if let Some(index) = unknown {
-            return Err(PhraseError::UnknownWord { position: index + 1 });
+            return Err(PhraseError::UnknownWord {
+                position: index + 1,
+            });
         }
-        let mnemonic = Mnemonic::parse_in_normalized(Language::English, &text).map_err(|_| PhraseError::Checksum)?;
+        let mnemonic = Mnemonic::parse_in_normalized(Language::English, &text)
+            .map_err(|_| PhraseError::Checksum)?;
         let (mut entropy, length) = mnemonic.to_entropy_array();
         let root = SecretKey::from_slice(&entropy[..length]);
         entropy.zeroize();
@@ -99,8 +108,15 @@ mod tests {
     fn a_phrase_reads_back_however_it_was_spaced_and_cased() {
         let phrase = Phrase::random(&mut SeededRng::new(1));
         let words = phrase.words();
-        for text in [words.join(" "), words.join("\n").to_uppercase(), format!("  {}\t", words.join("   "))] {
-            assert_eq!(Phrase::parse(&text).unwrap().root().expose(), phrase.root().expose());
+        for text in [
+            words.join(" "),
+            words.join("\n").to_uppercase(),
+            format!("  {}\t", words.join("   ")),
+        ] {
+            assert_eq!(
+                Phrase::parse(&text).unwrap().root().expose(),
+                phrase.root().expose()
+            );
         }
         assert_eq!(format!("{phrase:?}"), "Phrase(..)");
     }
@@ -117,23 +133,46 @@ mod tests {
     fn a_text_that_is_no_phrase_is_refused_with_what_is_wrong_with_it() {
         let words = Phrase::random(&mut SeededRng::new(2)).words();
         let refused = |words: &[&str]| Phrase::parse(&words.join(" ")).err();
-        assert_eq!(refused(&words[..23]), Some(PhraseError::WordCount { found: 23 }));
-        assert_eq!(refused(&[&words[..], &["zoo"]].concat()), Some(PhraseError::WordCount { found: 25 }));
-        assert_eq!(Phrase::parse("").err(), Some(PhraseError::WordCount { found: 0 }));
+        assert_eq!(
+            refused(&words[..23]),
+            Some(PhraseError::WordCount { found: 23 })
+        );
+        assert_eq!(
+            refused(&[&words[..], &["zoo"]].concat()),
+            Some(PhraseError::WordCount { found: 25 })
+        );
+        assert_eq!(
+            Phrase::parse("").err(),
+            Some(PhraseError::WordCount { found: 0 })
+        );
         let mut mistyped = words;
         mistyped[6] = "recieve";
-        assert_eq!(refused(&mistyped), Some(PhraseError::UnknownWord { position: 7 }));
+        assert_eq!(
+            refused(&mistyped),
+            Some(PhraseError::UnknownWord { position: 7 })
+        );
         let mut swapped = words;
         swapped.swap(0, 1);
         assert_ne!(words[0], words[1]);
         assert_eq!(refused(&swapped), Some(PhraseError::Checksum));
-        assert_eq!(Phrase::parse(&"a".repeat(PHRASE_TEXT_MAX_BYTES + 1)).err(), Some(PhraseError::TooLong));
-        assert_eq!(Phrase::parse(&" ".repeat(PHRASE_TEXT_MAX_BYTES)).err(), Some(PhraseError::WordCount { found: 0 }));
+        assert_eq!(
+            Phrase::parse(&"a".repeat(PHRASE_TEXT_MAX_BYTES + 1)).err(),
+            Some(PhraseError::TooLong)
+        );
+        assert_eq!(
+            Phrase::parse(&" ".repeat(PHRASE_TEXT_MAX_BYTES)).err(),
+            Some(PhraseError::WordCount { found: 0 })
+        );
     }
 
     #[test]
     fn the_longest_phrase_fits() {
-        let longest = Language::English.word_list().iter().map(|word| word.len()).max().unwrap();
+        let longest = Language::English
+            .word_list()
+            .iter()
+            .map(|word| word.len())
+            .max()
+            .unwrap();
         assert!(WORDS * (longest + 1) < PHRASE_TEXT_MAX_BYTES);
     }
 

@@ -15,7 +15,11 @@ impl<E: Clone> Reader<'_, E> {
     }
 
     pub(crate) fn bytes(&mut self, length: usize) -> Result<Vec<u8>, E> {
-        Ok(self.rest.split_off(..length).ok_or(self.error.clone())?.to_vec())
+        Ok(self
+            .rest
+            .split_off(..length)
+            .ok_or(self.error.clone())?
+            .to_vec())
     }
 
     pub(crate) fn u8(&mut self) -> Result<u8, E> {
@@ -23,6 +27,10 @@ impl<E: Clone> Reader<'_, E> {
     }
 
     pub(crate) fn end(&self) -> Result<(), E> {
-        if self.rest.is_empty() { Ok(()) } else { Err(self.error.clone()) }
+        if self.rest.is_empty() {
+            Ok(())
+        } else {
+            Err(self.error.clone())
+        }
     }
 }

@@ -4,9 +4,9 @@
 //! pairing -> RS_0 -> KeySchedule of generation 0 -- rekey --> RS_1 -> KeySchedule of generation 1 -> ...
 //! ```
 //!
-//! [`RelationshipSecret::schedule`] consumes the secret, so it is wiped once its keys are derived. The next secret
-//! depends on both the rekey key and two fresh X-Wing secrets. This shuts out a thief who copied a state and then only
-//! listens.
+//! [`RelationshipSecret::schedule`] consumes the secret, so it is wiped once its keys are derived.
+//! The next secret depends on both the rekey key and two fresh X-Wing secrets. This shuts out a
+//! thief who copied a state and then only listens.
 
 use crate::{
     chain::ChainValue,
@@ -53,7 +53,8 @@ pub struct KeySchedule {
     pub chain_scanner: ChainValue,
     /// The key for the tags of gossip hints.
     pub hint_key: SecretKey,
-    /// The psk of a session after a restore. Only that of generation 0 is used, because it is in every backup.
+    /// The psk of a session after a restore. Only that of generation 0 is used, because it is in
+    /// every backup.
     pub restore_psk: SecretKey,
     /// Seals the names that both sides send with the last messages of a pairing.
     pub profile_key: SecretKey,
@@ -72,9 +73,9 @@ impl RelationshipSecret {
         RelationshipSecret(key)
     }
 
-    /// Derives the secret of the next generation (docs/PROTOCOL.md §7.1). `for_inviter` was encapsulated to the
-    /// inviter's fresh X-Wing key, and `for_scanner` to the scanner's. `context` is the exact transcript of the
-    /// rotation.
+    /// Derives the secret of the next generation (docs/PROTOCOL.md §7.1). `for_inviter` was
+    /// encapsulated to the inviter's fresh X-Wing key, and `for_scanner` to the scanner's.
+    /// `context` is the exact transcript of the rotation.
     pub fn next(
         rekey_key: &SecretKey,
         for_inviter: SecretKey,
@@ -88,8 +89,9 @@ impl RelationshipSecret {
         ))
     }
 
-    /// The secret with which a relationship resumes after a restore. It is derived from the restore psk of the pairing
-    /// and the first chain values of both new logs. `context` names the two logs, the inviter's first.
+    /// The secret with which a relationship resumes after a restore. It is derived from the restore
+    /// psk of the pairing and the first chain values of both new logs. `context` names the two
+    /// logs, the inviter's first.
     pub fn resumed(
         restore_psk: &SecretKey,
         inviter: &ChainValue,
@@ -162,7 +164,8 @@ mod tests {
 
     fn next(rekey: u8, for_inviter: u8, for_scanner: u8, context: &[u8]) -> KeySchedule {
         let key = |byte| SecretKey::from_bytes([byte; 32]);
-        RelationshipSecret::next(&key(rekey), key(for_inviter), key(for_scanner), context).schedule()
+        RelationshipSecret::next(&key(rekey), key(for_inviter), key(for_scanner), context)
+            .schedule()
     }
 
     #[test]
@@ -176,8 +179,17 @@ mod tests {
     fn the_next_generation_depends_on_every_part() {
         let base = bytes_of(&next(1, 2, 3, b"said"));
         assert_eq!(base, bytes_of(&next(1, 2, 3, b"said")));
-        let others = [next(9, 2, 3, b"said"), next(1, 9, 3, b"said"), next(1, 2, 9, b"said"), next(1, 2, 3, b"sai")];
-        for other in others.iter().map(bytes_of).chain([bytes_of(&next(1, 3, 2, b"said"))]) {
+        let others = [
+            next(9, 2, 3, b"said"),
+            next(1, 9, 3, b"said"),
+            next(1, 2, 9, b"said"),
+            next(1, 2, 3, b"sai"),
+        ];
+        for other in others
+            .iter()
+            .map(bytes_of)
+            .chain([bytes_of(&next(1, 3, 2, b"said"))])
+        {
             assert!(base.iter().zip(other).all(|(a, b)| *a != b));
         }
     }
@@ -185,23 +197,45 @@ mod tests {
     #[test]
     fn the_secret_after_a_restore_depends_on_every_part() {
         let resumed = |psk, inviter, scanner, context: &[u8]| {
-            let (psk, chain) = (SecretKey::from_bytes([psk; 32]), |byte| ChainValue::from_bytes([byte; 32]));
-            bytes_of(&RelationshipSecret::resumed(&psk, &chain(inviter), &chain(scanner), context).schedule())
+            let (psk, chain) = (SecretKey::from_bytes([psk; 32]), |byte| {
+                ChainValue::from_bytes([byte; 32])
+            });
+            bytes_of(
+                &RelationshipSecret::resumed(&psk, &chain(inviter), &chain(scanner), context)
+                    .schedule(),
+            )
         };
         let base = resumed(1, 2, 3, b"logs");
         assert_eq!(base, resumed(1, 2, 3, b"logs"));
-        let others = [resumed(9, 2, 3, b"logs"), resumed(1, 9, 3, b"logs"), resumed(1, 2, 9, b"logs")];
-        for other in others.into_iter().chain([resumed(1, 3, 2, b"logs"), resumed(1, 2, 3, b"log")]) {
+        let others = [
+            resumed(9, 2, 3, b"logs"),
+            resumed(1, 9, 3, b"logs"),
+            resumed(1, 2, 9, b"logs"),
+        ];
+        for other in others
+            .into_iter()
+            .chain([resumed(1, 3, 2, b"logs"), resumed(1, 2, 3, b"log")])
+        {
             assert!(base.iter().zip(other).all(|(a, b)| *a != b));
         }
-        assert!(base.iter().zip(bytes_of(&next(1, 2, 3, b"logs"))).all(|(a, b)| *a != b));
+        assert!(
+            base.iter()
+                .zip(bytes_of(&next(1, 2, 3, b"logs")))
+                .all(|(a, b)| *a != b)
+        );
     }
 
     #[test]
     fn roles_name_their_keys_and_bytes() {
         let keys = next(1, 2, 3, b"said");
-        assert_eq!(*keys.chain_of(Role::Inviter).to_bytes(), *keys.chain_inviter.to_bytes());
-        assert_eq!(*keys.chain_of(Role::Scanner).to_bytes(), *keys.chain_scanner.to_bytes());
+        assert_eq!(
+            *keys.chain_of(Role::Inviter).to_bytes(),
+            *keys.chain_inviter.to_bytes()
+        );
+        assert_eq!(
+            *keys.chain_of(Role::Scanner).to_bytes(),
+            *keys.chain_scanner.to_bytes()
+        );
         for role in [Role::Inviter, Role::Scanner] {
             assert_eq!(role.other().other(), role);
         }

@@ -63,7 +63,8 @@ impl TryRng for GivenRng {
 
 impl TryCryptoRng for GivenRng {}
 
-/// Returns only zeros. It models a broken generator, or a machine that is resumed repeatedly from one snapshot.
+/// Returns only zeros. It models a broken generator, or a machine that is resumed repeatedly from
+/// one snapshot.
 pub(crate) struct StuckRng;
 
 impl TryRng for StuckRng {

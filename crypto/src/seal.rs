@@ -1,21 +1,24 @@
-//! Key-committing authenticated encryption ("sealing"), used at rest and in transit (docs/PROTOCOL.md §3.1).
+//! Key-committing authenticated encryption ("sealing"), used at rest and in transit
+//! (docs/PROTOCOL.md §3.1).
 //!
-//! ChaCha20-Poly1305 alone does not commit to its key, so it is easy to make a ciphertext that opens under two keys.
-//! Each sealed value therefore carries `com`, a hash that binds key, nonce, domain, suite and AAD, which [`open`]
-//! checks before it decrypts.
+//! ChaCha20-Poly1305 alone does not commit to its key, so it is easy to make a ciphertext that
+//! opens under two keys. Each sealed value therefore carries `com`, a hash that binds key, nonce,
+//! domain, suite and AAD, which [`open`] checks before it decrypts.
 //!
-//! The nonce is a hash of both fresh randomness and the plaintext. A stuck generator, or a virtual machine that is
-//! resumed twice from one snapshot, repeats a nonce only for the same message.
+//! The nonce is a hash of both fresh randomness and the plaintext. A stuck generator, or a virtual
+//! machine that is resumed twice from one snapshot, repeats a nonce only for the same message.
 //!
 //! ```text
 //! sealed = version:1 ‖ suite:2 ‖ nonce:24 ‖ com:32 ‖ ciphertext
 //! ```
 //!
-//! A padded plaintext above 64 KiB is split into chunks that share key and commitment. Each chunk's AAD holds its index
-//! and whether it is the last, so dropped, swapped or repeated chunks are detected.
+//! A padded plaintext above 64 KiB is split into chunks that share key and commitment. Each chunk's
+//! AAD holds its index and whether it is the last, so dropped, swapped or repeated chunks are
+//! detected.
 //!
-//! The AAD says what is sealed and where it belongs. The opener builds it with [`Aad`] from what it asked for, and
-//! never reads it from the message. This keeps a cell from being moved to another field.
+//! The AAD says what is sealed and where it belongs. The opener builds it with [`Aad`] from what it
+//! asked for, and never reads it from the message. This keeps a cell from being moved to another
+//! field.
 
 use chacha20poly1305::{AeadInOut, ChaCha20Poly1305, KeyInit, Nonce, Tag};
 use rand_core::CryptoRng;
@@ -55,7 +58,8 @@ pub enum Domain {
     Cell,
     /// Requests and answers of one session, under the key of one direction.
     SessionMessage,
-    /// The last two messages of a pairing and the profiles sent with them, each under a key of its own.
+    /// The last two messages of a pairing and the profiles sent with them, each under a key of its
+    /// own.
     PairingMessage,
     /// A part of a backup file.
     Backup,
@@ -82,7 +86,8 @@ impl Domain {
         Domain::Kept,
     ];
 
-    /// The domain's label in key derivation. Changing one would make existing ciphertexts unreadable.
+    /// The domain's label in key derivation. Changing one would make existing ciphertexts
+    /// unreadable.
     pub const fn as_str(self) -> &'static str {
         match self {
             Domain::VaultSlot => "allod/vault-slot/1",
@@ -101,14 +106,16 @@ impl Domain {
     }
 }
 
-/// How the length of a plaintext is hidden. The choice is not in the message, so sealer and opener must use the same.
+/// How the length of a plaintext is hidden. The choice is not in the message, so sealer and opener
+/// must use the same.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Padding {
-    /// Pads to the next Padmé size, and to at least 256 bytes. Padmé leaks O(log log n) bits of the length and adds at
-    /// most 12 %.
+    /// Pads to the next Padmé size, and to at least 256 bytes. Padmé leaks O(log log n) bits of the
+    /// length and adds at most 12 %.
     Padme,
-    /// Pads to one of a few sizes, and as Padmé above them. It is for messages, whose size shows on the network.
-    /// Opening accepts any number of zeros, so that a later version may choose other sizes.
+    /// Pads to one of a few sizes, and as Padmé above them. It is for messages, whose size shows on
+    /// the network. Opening accepts any number of zeros, so that a later version may choose other
+    /// sizes.
     Steps,
     /// No padding, for keys and for content that is already padded.
     None,
@@ -119,10 +126,11 @@ pub enum Padding {
 #[error("this does not open with this key in this place")]
 pub struct OpenError;
 
-/// Builds associated data (AAD) from a kind and parts that each have a fixed width or a length prefix.
+/// Builds associated data (AAD) from a kind and parts that each have a fixed width or a length
+/// prefix.
 ///
-/// Integers are little-endian. Two kinds must never share a name, and one kind must always have the same parts in the
-/// same order.
+/// Integers are little-endian. Two kinds must never share a name, and one kind must always have the
+/// same parts in the same order.
 #[derive(Clone, Debug)]
 pub struct Aad(Vec<u8>);
 
@@ -199,7 +207,8 @@ impl Aad {
 /// Seals `plaintext` so that it opens only with this key, domain and AAD.
 ///
 /// # Panics
-/// If the plaintext is 4 GiB or longer. The largest thing that is ever sealed is a message of 1 MiB.
+/// If the plaintext is 4 GiB or longer. The largest thing that is ever sealed is a message of 1
+/// MiB.
 pub fn seal(
     key: &SecretKey,
     domain: Domain,
@@ -231,7 +240,9 @@ pub fn seal_behind(
     let (cipher, commitment) = committed_cipher(key, domain, suite, &nonce, &aad_hash);
 
     // The buffer never grows, since reallocating would leave plaintext behind.
-    let mut sealed = Vec::with_capacity(front.len() + HEADER_BYTES + body_bytes + suite.chunks(body_bytes) * TAG_BYTES);
+    let mut sealed = Vec::with_capacity(
+        front.len() + HEADER_BYTES + body_bytes + suite.chunks(body_bytes) * TAG_BYTES,
+    );
     sealed.extend_from_slice(front);
     sealed.push(VERSION);
     sealed.extend_from_slice(&suite.number().to_le_bytes());
@@ -252,7 +263,12 @@ pub fn seal_behind(
                 let start = sealed.len();
                 sealed.extend_from_slice(chunk);
                 let place = ChunkPlace::new(index, index == last);
-                let tag = encrypt(&cipher, &place.nonce(), &place.aad(&aad_hash), &mut sealed[start..]);
+                let tag = encrypt(
+                    &cipher,
+                    &place.nonce(),
+                    &place.aad(&aad_hash),
+                    &mut sealed[start..],
+                );
                 sealed.extend_from_slice(&tag);
             }
         }
@@ -263,7 +279,8 @@ pub fn seal_behind(
 /// Opens what [`seal`] made with the same key, domain, AAD and padding.
 ///
 /// # Errors
-/// [`OpenError`] if the key, domain or AAD differs, the padding is invalid, or the ciphertext was modified.
+/// [`OpenError`] if the key, domain or AAD differs, the padding is invalid, or the ciphertext was
+/// modified.
 pub fn open(
     key: &SecretKey,
     domain: Domain,
@@ -274,8 +291,8 @@ pub fn open(
     SealedKey::of(key, domain, aad, sealed)?.open(sealed, padding)
 }
 
-/// The derived key of one ciphertext. Caching it halves the cost of opening that ciphertext again, and keeps no
-/// plaintext.
+/// The derived key of one ciphertext. Caching it halves the cost of opening that ciphertext again,
+/// and keeps no plaintext.
 pub struct SealedKey {
     /// The ciphertext's header, with nonce and commitment, so that this key opens no other.
     header: [u8; HEADER_BYTES],
@@ -285,21 +302,35 @@ pub struct SealedKey {
 }
 
 impl SealedKey {
-    /// Derives the key and checks the commitment, which fails if key, domain or AAD differ from the sealer's.
-    pub fn of(key: &SecretKey, domain: Domain, aad: &[u8], sealed: &[u8]) -> Result<SealedKey, OpenError> {
+    /// Derives the key and checks the commitment, which fails if key, domain or AAD differ from the
+    /// sealer's.
+    pub fn of(
+        key: &SecretKey,
+        domain: Domain,
+        aad: &[u8],
+        sealed: &[u8],
+    ) -> Result<SealedKey, OpenError> {
         let header = *sealed.first_chunk::<HEADER_BYTES>().ok_or(OpenError)?;
         let (version_and_suite, rest) = header.split_at(3);
         let (nonce, commitment) = rest.split_at(NONCE_BYTES);
         if version_and_suite[0] != VERSION {
             return Err(OpenError);
         }
-        let suite = Suite::from_number(u16::from_le_bytes([version_and_suite[1], version_and_suite[2]]))?;
+        let suite = Suite::from_number(u16::from_le_bytes([
+            version_and_suite[1],
+            version_and_suite[2],
+        ]))?;
         let aad_hash = sha256(&[aad]);
         let (cipher, expected) = committed_cipher(key, domain, suite, nonce, &aad_hash);
         if !ct_eq(&expected, commitment) {
             return Err(OpenError);
         }
-        Ok(SealedKey { header, suite, aad_hash, cipher })
+        Ok(SealedKey {
+            header,
+            suite,
+            aad_hash,
+            cipher,
+        })
     }
 
     /// Opens the ciphertext for which this key was derived. Fails for any other bytes.
@@ -325,12 +356,16 @@ pub fn body_length(plaintext_bytes: usize, padding: Padding) -> usize {
         Padding::Padme => padme(LENGTH_BYTES + plaintext_bytes).max(PADDED_MIN_BYTES),
         Padding::Steps => {
             let needed = LENGTH_BYTES + plaintext_bytes;
-            MESSAGE_SIZES_BYTES.into_iter().find(|size| needed <= *size).unwrap_or_else(|| padme(needed))
+            MESSAGE_SIZES_BYTES
+                .into_iter()
+                .find(|size| needed <= *size)
+                .unwrap_or_else(|| padme(needed))
         }
     }
 }
 
-/// The cipher suite. Both suites use HKDF-SHA256 with ChaCha20-Poly1305, and differ only in how the body is split.
+/// The cipher suite. Both suites use HKDF-SHA256 with ChaCha20-Poly1305, and differ only in how the
+/// body is split.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Suite {
     /// A body of at most 64 KiB, in one piece.
@@ -341,7 +376,11 @@ enum Suite {
 
 impl Suite {
     fn for_body(body_bytes: usize) -> Suite {
-        if body_bytes <= SEAL_CHUNK_BYTES { Suite::Whole } else { Suite::Chunked }
+        if body_bytes <= SEAL_CHUNK_BYTES {
+            Suite::Whole
+        } else {
+            Suite::Chunked
+        }
     }
 
     fn number(self) -> u16 {
@@ -374,7 +413,8 @@ struct ChunkPlace {
 
 impl ChunkPlace {
     fn new(index: usize, is_last: bool) -> ChunkPlace {
-        let index = u32::try_from(index).expect("a body is shorter than 4 GiB, so it has fewer than 2^16 chunks");
+        let index = u32::try_from(index)
+            .expect("a body is shorter than 4 GiB, so it has fewer than 2^16 chunks");
         ChunkPlace { index, is_last }
     }
 
@@ -394,12 +434,20 @@ impl ChunkPlace {
     }
 }
 
-fn hedged_nonce(key: &SecretKey, aad_hash: &[u8; 32], plaintext: &[u8], rng: &mut dyn CryptoRng) -> [u8; NONCE_BYTES] {
+fn hedged_nonce(
+    key: &SecretKey,
+    aad_hash: &[u8; 32],
+    plaintext: &[u8],
+    rng: &mut dyn CryptoRng,
+) -> [u8; NONCE_BYTES] {
     let hedge_key = key.derive(b"allod/hedge/1");
     let mut fresh = Zeroizing::new([0; 32]);
     rng.fill_bytes(fresh.as_mut_slice());
     let plaintext_hash = Zeroizing::new(sha256(&[plaintext]));
-    let mac = hmac32(&hedge_key, &[fresh.as_slice(), aad_hash, plaintext_hash.as_slice()]);
+    let mac = hmac32(
+        &hedge_key,
+        &[fresh.as_slice(), aad_hash, plaintext_hash.as_slice()],
+    );
     let mut nonce = [0; NONCE_BYTES];
     nonce.copy_from_slice(&mac[..NONCE_BYTES]);
     nonce
@@ -418,7 +466,13 @@ fn committed_cipher(
     hkdf(
         nonce,
         &[key.expose()],
-        &[&[length], name, &[VERSION], &suite.number().to_le_bytes(), aad_hash],
+        &[
+            &[length],
+            name,
+            &[VERSION],
+            &suite.number().to_le_bytes(),
+            aad_hash,
+        ],
         okm.as_mut_slice(),
     );
     let cipher = ChaCha20Poly1305::new_from_slice(&okm[..32]).expect("the key is 32 bytes");
@@ -441,7 +495,9 @@ fn decrypt(
     tag: &[u8],
 ) -> Result<(), OpenError> {
     let tag = Tag::try_from(tag).map_err(|_| OpenError)?;
-    cipher.decrypt_inout_detached(nonce, aad, buffer.into(), &tag).map_err(|_| OpenError)
+    cipher
+        .decrypt_inout_detached(nonce, aad, buffer.into(), &tag)
+        .map_err(|_| OpenError)
 }
 
 fn open_whole(
@@ -464,18 +520,29 @@ fn open_chunks(
     aad_hash: &[u8; 32],
     ciphertext: &[u8],
 ) -> Result<Zeroizing<Vec<u8>>, OpenError> {
-    let mut chunks = ciphertext.chunks(SEAL_CHUNK_BYTES + TAG_BYTES).enumerate().peekable();
+    let mut chunks = ciphertext
+        .chunks(SEAL_CHUNK_BYTES + TAG_BYTES)
+        .enumerate()
+        .peekable();
     let mut body = Zeroizing::new(Vec::with_capacity(ciphertext.len()));
     while let Some((index, chunk)) = chunks.next() {
         let is_last = chunks.peek().is_none();
         let place = ChunkPlace::new(index, is_last);
-        let (encrypted, tag) = chunk.split_at_checked(chunk.len().wrapping_sub(TAG_BYTES)).ok_or(OpenError)?;
+        let (encrypted, tag) = chunk
+            .split_at_checked(chunk.len().wrapping_sub(TAG_BYTES))
+            .ok_or(OpenError)?;
         if encrypted.is_empty() {
             return Err(OpenError);
         }
         let start = body.len();
         body.extend_from_slice(encrypted);
-        decrypt(cipher, &place.nonce(), &place.aad(aad_hash), &mut body[start..], tag)?;
+        decrypt(
+            cipher,
+            &place.nonce(),
+            &place.aad(aad_hash),
+            &mut body[start..],
+            tag,
+        )?;
     }
     // The encoding is canonical: a body that fits one chunk is never split.
     if body.len() <= SEAL_CHUNK_BYTES {
@@ -487,7 +554,8 @@ fn open_chunks(
 fn push_body(out: &mut Vec<u8>, plaintext: &[u8], padding: Padding, body_bytes: usize) {
     let end = out.len() + body_bytes;
     if padding != Padding::None {
-        let length = u32::try_from(plaintext.len()).expect("the largest thing sealed is one message of 1 MiB");
+        let length = u32::try_from(plaintext.len())
+            .expect("the largest thing sealed is one message of 1 MiB");
         out.extend_from_slice(&length.to_le_bytes());
     }
     out.extend_from_slice(plaintext);
@@ -495,10 +563,15 @@ fn push_body(out: &mut Vec<u8>, plaintext: &[u8], padding: Padding, body_bytes: 
 }
 
 /// Takes the padding off, and refuses any that this kind of padding does not allow.
-fn without_padding(mut body: Zeroizing<Vec<u8>>, padding: Padding) -> Result<Zeroizing<Vec<u8>>, OpenError> {
+fn without_padding(
+    mut body: Zeroizing<Vec<u8>>,
+    padding: Padding,
+) -> Result<Zeroizing<Vec<u8>>, OpenError> {
     let (length, rest) = body.split_first_chunk::<LENGTH_BYTES>().ok_or(OpenError)?;
     let length = usize::try_from(u32::from_le_bytes(*length)).map_err(|_| OpenError)?;
-    if length > rest.len() || padding == Padding::Padme && body_length(length, padding) != body.len() {
+    if length > rest.len()
+        || padding == Padding::Padme && body_length(length, padding) != body.len()
+    {
         return Err(OpenError);
     }
     if rest[length..].iter().any(|byte| *byte != 0) {
@@ -509,7 +582,8 @@ fn without_padding(mut body: Zeroizing<Vec<u8>>, padding: Padding) -> Result<Zer
     Ok(body)
 }
 
-/// The Padmé size: the length rounded up so that only its highest log2(log2(length)) + 1 bits can be set.
+/// The Padmé size: the length rounded up so that only its highest log2(log2(length)) + 1 bits can
+/// be set.
 fn padme(length: usize) -> usize {
     if length < 2 {
         return length;

@@ -1,11 +1,13 @@
 //! The session handshake and the encryption of session messages (docs/PROTOCOL.md §8).
 //!
-//! The handshake is one round trip of Noise KKpsk0, with the static keys from the pairing and the relationship's psk.
-//! Message 1 is empty and has no effects, and message 2 carries the responder's payload.
+//! The handshake is one round trip of Noise KKpsk0, with the static keys from the pairing and the
+//! relationship's psk. Message 1 is empty and has no effects, and message 2 carries the responder's
+//! payload.
 //!
-//! Each direction then has its own key. Messages carry explicit counters and may arrive in any order, and a
-//! [`ReplayWindow`] refuses a counter that was seen before. Each message's AAD holds the handshake's hash, the
-//! message's kind and its counter, so that no message can pass for another.
+//! Each direction then has its own key. Messages carry explicit counters and may arrive in any
+//! order, and a [`ReplayWindow`] refuses a counter that was seen before. Each message's AAD holds
+//! the handshake's hash, the message's kind and its counter, so that no message can pass for
+//! another.
 
 use rand_core::CryptoRng;
 use zeroize::Zeroizing;
@@ -57,7 +59,8 @@ impl SessionInitiator {
         prologue: &[u8],
         rng: &mut dyn CryptoRng,
     ) -> Result<(SessionInitiator, Vec<u8>), HandshakeError> {
-        let mut handshake = Handshake::new(PATTERN, Turn::First, mine, Some(theirs), psk, prologue, rng)?;
+        let mut handshake =
+            Handshake::new(PATTERN, Turn::First, mine, Some(theirs), psk, prologue, rng)?;
         let first = handshake.write(&[])?;
         Ok((SessionInitiator(handshake), first))
     }
@@ -65,8 +68,12 @@ impl SessionInitiator {
     /// Reads the answer, and returns the session's keys and the peer's payload.
     ///
     /// # Errors
-    /// [`HandshakeError`] unless the responder holds its static key and the psk, and used the same prologue.
-    pub fn finish(mut self, second: &[u8]) -> Result<(SessionKeys, Zeroizing<Vec<u8>>), HandshakeError> {
+    /// [`HandshakeError`] unless the responder holds its static key and the psk, and used the same
+    /// prologue.
+    pub fn finish(
+        mut self,
+        second: &[u8],
+    ) -> Result<(SessionKeys, Zeroizing<Vec<u8>>), HandshakeError> {
         let payload = self.0.read(second)?;
         let split = self.0.finish()?;
         Ok((SessionKeys::new(split, Turn::First), payload))
@@ -76,8 +83,8 @@ impl SessionInitiator {
 /// Answers a first message. Returns the second message and the session's keys.
 ///
 /// # Errors
-/// [`HandshakeError`] unless the initiator holds its static key and the psk, and used the same prologue. It is also
-/// returned if `payload` is longer than [`SESSION_PAYLOAD_MAX_BYTES`].
+/// [`HandshakeError`] unless the initiator holds its static key and the psk, and used the same
+/// prologue. It is also returned if `payload` is longer than [`SESSION_PAYLOAD_MAX_BYTES`].
 pub fn answer(
     mine: &AgreementIdentity,
     theirs: &[u8; 32],
@@ -90,7 +97,15 @@ pub fn answer(
     if first.len() != FIRST_MESSAGE_BYTES || payload.len() > SESSION_PAYLOAD_MAX_BYTES {
         return Err(HandshakeError);
     }
-    let mut handshake = Handshake::new(PATTERN, Turn::Second, mine, Some(theirs), psk, prologue, rng)?;
+    let mut handshake = Handshake::new(
+        PATTERN,
+        Turn::Second,
+        mine,
+        Some(theirs),
+        psk,
+        prologue,
+        rng,
+    )?;
     handshake.read(first)?;
     let second = handshake.write(payload)?;
     Ok((second, SessionKeys::new(handshake.finish()?, Turn::Second)))
@@ -111,7 +126,11 @@ impl SessionKeys {
             Turn::First => (from_first, from_second),
             Turn::Second => (from_second, from_first),
         };
-        SessionKeys { send, receive, hash: split.hash }
+        SessionKeys {
+            send,
+            receive,
+            hash: split.hash,
+        }
     }
 
     /// The handshake's hash, which identifies this session on both sides. It is not secret.
@@ -119,24 +138,49 @@ impl SessionKeys {
         &self.hash
     }
 
-    /// Seals an outgoing message. A request needs an unused counter, and an answer uses its request's.
-    pub fn seal_message(&self, counter: u64, kind: MessageKind, bytes: &[u8], rng: &mut dyn CryptoRng) -> Vec<u8> {
+    /// Seals an outgoing message. A request needs an unused counter, and an answer uses its
+    /// request's.
+    pub fn seal_message(
+        &self,
+        counter: u64,
+        kind: MessageKind,
+        bytes: &[u8],
+        rng: &mut dyn CryptoRng,
+    ) -> Vec<u8> {
         let aad = self.aad(counter, kind);
-        seal(&self.send, Domain::SessionMessage, &aad, bytes, Padding::Steps, rng)
+        seal(
+            &self.send,
+            Domain::SessionMessage,
+            &aad,
+            bytes,
+            Padding::Steps,
+            rng,
+        )
     }
 
-    /// Opens an incoming message. Fails unless the peer sealed it in this session with this kind and counter.
+    /// Opens an incoming message. Fails unless the peer sealed it in this session with this kind
+    /// and counter.
     pub fn open_message(
         &self,
         counter: u64,
         kind: MessageKind,
         sealed: &[u8],
     ) -> Result<Zeroizing<Vec<u8>>, OpenError> {
-        open(&self.receive, Domain::SessionMessage, &self.aad(counter, kind), sealed, Padding::Steps)
+        open(
+            &self.receive,
+            Domain::SessionMessage,
+            &self.aad(counter, kind),
+            sealed,
+            Padding::Steps,
+        )
     }
 
     fn aad(&self, counter: u64, kind: MessageKind) -> Vec<u8> {
-        Aad::new(b"session-message").hash(&self.hash).u8(kind.byte()).u64(counter).finish()
+        Aad::new(b"session-message")
+            .hash(&self.hash)
+            .u8(kind.byte())
+            .u64(counter)
+            .finish()
     }
 }
 
@@ -148,8 +192,8 @@ fn direction_key(split: &SecretKey, hash: &[u8; 32]) -> SecretKey {
 
 /// A sliding window over the counters of the peer's requests.
 ///
-/// Each counter is accepted once, in any order, unless it is 1,024 or more behind the newest. Check a counter only
-/// after its message has been decrypted, or a forger could move the window.
+/// Each counter is accepted once, in any order, unless it is 1,024 or more behind the newest. Check
+/// a counter only after its message has been decrypted, or a forger could move the window.
 #[derive(Clone, Debug, Default)]
 pub struct ReplayWindow {
     /// One above the highest accepted counter, or 0 if there is none.
@@ -162,8 +206,11 @@ impl ReplayWindow {
 
     /// Records a counter. Returns `false` if it is a replay or too old.
     pub fn accept(&mut self, counter: u64) -> bool {
-        // `u64::MAX` has no successor to mark the window's end. No session sends that many messages.
-        let Some(after) = counter.checked_add(1) else { return false };
+        // `u64::MAX` has no successor to mark the window's end. No session sends that many
+        // messages.
+        let Some(after) = counter.checked_add(1) else {
+            return false;
+        };
         if after > self.end {
             for skipped in self.end.max(after.saturating_sub(REPLAY_WINDOW_MESSAGES))..counter {
                 self.forget(skipped);
@@ -224,7 +271,14 @@ mod tests {
         }
 
         fn start(&mut self, prologue: &[u8]) -> (SessionInitiator, Vec<u8>) {
-            SessionInitiator::start(&self.phone, &self.shop.public(), &self.psk, prologue, &mut self.rng).unwrap()
+            SessionInitiator::start(
+                &self.phone,
+                &self.shop.public(),
+                &self.psk,
+                prologue,
+                &mut self.rng,
+            )
+            .unwrap()
         }
 
         fn answer(
@@ -233,7 +287,15 @@ mod tests {
             first: &[u8],
             payload: &[u8],
         ) -> Result<(Vec<u8>, SessionKeys), HandshakeError> {
-            answer(&self.shop, &self.phone.public(), &self.psk, prologue, first, payload, &mut self.rng)
+            answer(
+                &self.shop,
+                &self.phone.public(),
+                &self.psk,
+                prologue,
+                first,
+                payload,
+                &mut self.rng,
+            )
         }
 
         fn session(&mut self) -> (SessionKeys, SessionKeys) {
@@ -253,10 +315,27 @@ mod tests {
         let mut rng = SeededRng::new(2);
         for (from, to) in [(&phone, &shop), (&shop, &phone)] {
             let sealed = from.seal_message(3, MessageKind::Request, b"sync", &mut rng);
-            assert_eq!(to.open_message(3, MessageKind::Request, &sealed).unwrap().as_slice(), b"sync");
-            assert_eq!(from.open_message(3, MessageKind::Request, &sealed).err(), Some(OpenError), "no echo");
-            assert_eq!(to.open_message(4, MessageKind::Request, &sealed).err(), Some(OpenError), "no other counter");
-            assert_eq!(to.open_message(3, MessageKind::Answer, &sealed).err(), Some(OpenError), "no other kind");
+            assert_eq!(
+                to.open_message(3, MessageKind::Request, &sealed)
+                    .unwrap()
+                    .as_slice(),
+                b"sync"
+            );
+            assert_eq!(
+                from.open_message(3, MessageKind::Request, &sealed).err(),
+                Some(OpenError),
+                "no echo"
+            );
+            assert_eq!(
+                to.open_message(4, MessageKind::Request, &sealed).err(),
+                Some(OpenError),
+                "no other counter"
+            );
+            assert_eq!(
+                to.open_message(3, MessageKind::Answer, &sealed).err(),
+                Some(OpenError),
+                "no other kind"
+            );
         }
     }
 
@@ -264,7 +343,15 @@ mod tests {
     fn a_first_message_carries_nothing() {
         let mut world = World::seeded(5);
         let (phone, theirs, mut rng) = (&world.phone, world.shop.public(), SeededRng::new(6));
-        let handshake = Handshake::new(PATTERN, Turn::First, phone, Some(&theirs), &world.psk, b"p", &mut rng);
+        let handshake = Handshake::new(
+            PATTERN,
+            Turn::First,
+            phone,
+            Some(&theirs),
+            &world.psk,
+            b"p",
+            &mut rng,
+        );
         let first = handshake.unwrap().write(b"more").unwrap();
         assert!(world.answer(b"p", &first, &[]).is_err());
     }
@@ -289,22 +376,37 @@ mod tests {
         let (phone, _) = world.session();
         let (_, shop) = world.session();
         let sealed = phone.seal_message(0, MessageKind::Request, b"sync", &mut world.rng);
-        assert_eq!(shop.open_message(0, MessageKind::Request, &sealed).err(), Some(OpenError));
+        assert_eq!(
+            shop.open_message(0, MessageKind::Request, &sealed).err(),
+            Some(OpenError)
+        );
     }
 
     #[test]
     fn another_psk_prologue_or_key_is_refused_at_the_first_message() {
         let mut world = World::seeded(4);
         let (_, first) = world.start(b"prologue");
-        assert_eq!(world.answer(b"another", &first, b"").err(), Some(HandshakeError));
+        assert_eq!(
+            world.answer(b"another", &first, b"").err(),
+            Some(HandshakeError)
+        );
         let psk = std::mem::replace(&mut world.psk, SecretKey::from_bytes([9; 32]));
-        assert_eq!(world.answer(b"prologue", &first, b"").err(), Some(HandshakeError));
+        assert_eq!(
+            world.answer(b"prologue", &first, b"").err(),
+            Some(HandshakeError)
+        );
         world.psk = psk;
         let phone = std::mem::replace(&mut world.phone, AgreementIdentity::from_bytes(&[9; 32]));
-        assert_eq!(world.answer(b"prologue", &first, b"").err(), Some(HandshakeError));
+        assert_eq!(
+            world.answer(b"prologue", &first, b"").err(),
+            Some(HandshakeError)
+        );
         world.phone = phone;
         world.shop = AgreementIdentity::from_bytes(&[9; 32]);
-        assert_eq!(world.answer(b"prologue", &first, b"").err(), Some(HandshakeError));
+        assert_eq!(
+            world.answer(b"prologue", &first, b"").err(),
+            Some(HandshakeError)
+        );
     }
 
     #[test]
@@ -313,7 +415,11 @@ mod tests {
         let (initiator, first) = world.start(b"prologue");
         let (other, _) = world.start(b"prologue");
         let (second, _) = world.answer(b"prologue", &first, b"hello").unwrap();
-        assert_eq!(other.finish(&second).err(), Some(HandshakeError), "an answer to another first message");
+        assert_eq!(
+            other.finish(&second).err(),
+            Some(HandshakeError),
+            "an answer to another first message"
+        );
         assert!(initiator.finish(&second).is_ok());
     }
 
@@ -325,24 +431,52 @@ mod tests {
         for byte in 0..first.len() {
             let mut broken = first.clone();
             broken[byte] ^= 0x40;
-            assert_eq!(world.answer(b"prologue", &broken, b"").err(), Some(HandshakeError), "byte {byte}");
+            assert_eq!(
+                world.answer(b"prologue", &broken, b"").err(),
+                Some(HandshakeError),
+                "byte {byte}"
+            );
         }
-        assert_eq!(world.answer(b"prologue", &first[1..], b"").err(), Some(HandshakeError));
-        assert_eq!(world.answer(b"prologue", &[&first[..], &[0]].concat(), b"").err(), Some(HandshakeError));
-        assert_eq!(world.answer(b"prologue", &[0; FIRST_MESSAGE_BYTES], b"").err(), Some(HandshakeError));
+        assert_eq!(
+            world.answer(b"prologue", &first[1..], b"").err(),
+            Some(HandshakeError)
+        );
+        assert_eq!(
+            world
+                .answer(b"prologue", &[&first[..], &[0]].concat(), b"")
+                .err(),
+            Some(HandshakeError)
+        );
+        assert_eq!(
+            world
+                .answer(b"prologue", &[0; FIRST_MESSAGE_BYTES], b"")
+                .err(),
+            Some(HandshakeError)
+        );
         let length = world.answer(b"prologue", &first, b"hello").unwrap().0.len();
         for byte in 0..length {
             let (initiator, first) = world.start(b"prologue");
             let (mut second, _) = world.answer(b"prologue", &first, b"hello").unwrap();
             second[byte] ^= 0x40;
-            assert_eq!(initiator.finish(&second).err(), Some(HandshakeError), "byte {byte}");
+            assert_eq!(
+                initiator.finish(&second).err(),
+                Some(HandshakeError),
+                "byte {byte}"
+            );
         }
     }
 
     #[test]
     fn a_static_key_of_small_order_starts_no_session() {
         let mut world = World::seeded(7);
-        let refused = SessionInitiator::start(&world.phone, &[0; 32], &world.psk, b"prologue", &mut world.rng).err();
+        let refused = SessionInitiator::start(
+            &world.phone,
+            &[0; 32],
+            &world.psk,
+            b"prologue",
+            &mut world.rng,
+        )
+        .err();
         assert_eq!(refused, Some(HandshakeError));
     }
 
@@ -361,7 +495,9 @@ mod tests {
     fn two_sessions_under_a_stuck_rng_still_seal_no_two_messages_alike() {
         let mut world = World::seeded(9);
         let (phone, _) = world.session();
-        let seal = |counter, bytes: &[u8]| phone.seal_message(counter, MessageKind::Request, bytes, &mut StuckRng);
+        let seal = |counter, bytes: &[u8]| {
+            phone.seal_message(counter, MessageKind::Request, bytes, &mut StuckRng)
+        };
         assert_ne!(seal(1, b"a")[3..27], seal(1, b"b")[3..27]);
         assert_ne!(seal(1, b"a")[3..27], seal(2, b"a")[3..27]);
     }

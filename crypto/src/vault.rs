@@ -6,14 +6,15 @@
 //! phrase (root) ─HKDF──┘
 //! ```
 //!
-//! [`Vault::read`] yields a [`LockedVault`], which the passphrase or the recovery phrase opens. Without a passphrase,
-//! the vault key is in the file in the clear. An open vault keeps the passphrase's derived key, so it can change the
-//! vault key without asking again. Changing the passphrase also changes the vault key, or the old passphrase and an old
-//! file would open the current vault.
+//! [`Vault::read`] yields a [`LockedVault`], which the passphrase or the recovery phrase opens.
+//! Without a passphrase, the vault key is in the file in the clear. An open vault keeps the
+//! passphrase's derived key, so it can change the vault key without asking again. Changing the
+//! passphrase also changes the vault key, or the old passphrase and an old file would open the
+//! current vault.
 //!
-//! Removing data rotates its bucket's key. [`Vault::begin_rotation`] generates the new key and keeps the old one while
-//! the data keys are rewrapped. [`Vault::finish_rotation`] drops the old key and generates a new vault key. The vault
-//! is saved between the two, so a crash loses nothing.
+//! Removing data rotates its bucket's key. [`Vault::begin_rotation`] generates the new key and
+//! keeps the old one while the data keys are rewrapped. [`Vault::finish_rotation`] drops the old
+//! key and generates a new vault key. The vault is saved between the two, so a crash loses nothing.
 //!
 //! Nothing here touches a file. The caller writes the bytes to disk.
 
@@ -72,7 +73,8 @@ pub enum UnlockError {
     TooLittleMemory { kib: u32 },
 }
 
-/// A rotation of this bucket is in progress. Starting another would lose the data keys under the older bucket key.
+/// A rotation of this bucket is in progress. Starting another would lose the data keys under the
+/// older bucket key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("bucket {bucket} is being rotated already")]
 pub struct RotationUnderWay {
@@ -88,7 +90,11 @@ pub struct Bucket {
 
 impl Bucket {
     fn random(rng: &mut dyn CryptoRng) -> Bucket {
-        Bucket { generation: 0, key: SecretKey::random(rng), previous: None }
+        Bucket {
+            generation: 0,
+            key: SecretKey::random(rng),
+            previous: None,
+        }
     }
 
     /// How often the key has been rotated. It is stored beside each wrapped data key.
@@ -103,7 +109,9 @@ impl Bucket {
 
     /// The generation and key that a rotation in progress is replacing.
     pub fn previous(&self) -> Option<(u32, &SecretKey)> {
-        self.previous.as_ref().map(|(generation, key)| (*generation, key))
+        self.previous
+            .as_ref()
+            .map(|(generation, key)| (*generation, key))
     }
 
     /// The wrapping key of this generation, if the bucket still has it.
@@ -111,7 +119,9 @@ impl Bucket {
         if generation == self.generation {
             return Some(&self.key);
         }
-        self.previous().filter(|(previous, _)| *previous == generation).map(|(_, key)| key)
+        self.previous()
+            .filter(|(previous, _)| *previous == generation)
+            .map(|(_, key)| key)
     }
 }
 
@@ -123,8 +133,8 @@ pub struct Vault {
     index_key: SecretKey,
     store_created: bool,
     buckets: Vec<Bucket>,
-    /// Recently used signing keys, newest first. Expanding one costs as much as a signature. They are boxed so that
-    /// reordering copies no key.
+    /// Recently used signing keys, newest first. Expanding one costs as much as a signature. They
+    /// are boxed so that reordering copies no key.
     signers: RefCell<VecDeque<Box<SigningIdentity>>>,
 }
 
@@ -135,10 +145,18 @@ impl Vault {
     /// If the 64 MiB for Argon2 can't be allocated.
     pub fn create(protection: Protection<'_>, rng: &mut dyn CryptoRng) -> (Vault, Phrase) {
         let phrase = Phrase::random(rng);
-        (Vault::create_at_cost(protection, &phrase, Cost::DEFAULT, rng), phrase)
+        (
+            Vault::create_at_cost(protection, &phrase, Cost::DEFAULT, rng),
+            phrase,
+        )
     }
 
-    fn create_at_cost(protection: Protection<'_>, phrase: &Phrase, cost: Cost, rng: &mut dyn CryptoRng) -> Vault {
+    fn create_at_cost(
+        protection: Protection<'_>,
+        phrase: &Phrase,
+        cost: Cost,
+        rng: &mut dyn CryptoRng,
+    ) -> Vault {
         Vault {
             vault_key: SecretKey::random(rng),
             passphrase: new_passphrase(protection, cost, rng),
@@ -155,7 +173,8 @@ impl Vault {
         VaultFile::decode(bytes).map(LockedVault)
     }
 
-    /// Changes or removes the passphrase, and replaces the vault key. The recovery phrase stays the same.
+    /// Changes or removes the passphrase, and replaces the vault key. The recovery phrase stays the
+    /// same.
     ///
     /// # Panics
     /// If the 64 MiB for Argon2 can't be allocated.
@@ -168,26 +187,34 @@ impl Vault {
     ///
     /// # Errors
     /// [`RotationUnderWay`] if the bucket's previous rotation is not finished.
-    pub fn begin_rotation(&mut self, bucket: u8, rng: &mut dyn CryptoRng) -> Result<(), RotationUnderWay> {
+    pub fn begin_rotation(
+        &mut self,
+        bucket: u8,
+        rng: &mut dyn CryptoRng,
+    ) -> Result<(), RotationUnderWay> {
         let slot = &mut self.buckets[usize::from(bucket)];
         if slot.previous.is_some() {
             return Err(RotationUnderWay { bucket });
         }
-        let generation = slot.generation.checked_add(1).expect("nobody removes four billion records");
+        let generation = slot
+            .generation
+            .checked_add(1)
+            .expect("nobody removes four billion records");
         let old = std::mem::replace(&mut slot.key, SecretKey::random(rng));
         slot.previous = Some((slot.generation, old));
         slot.generation = generation;
         Ok(())
     }
 
-    /// Drops the bucket's old key and changes the vault key, so the next vault file opens neither old vault files nor
-    /// old rows. Calling it twice is harmless.
+    /// Drops the bucket's old key and changes the vault key, so the next vault file opens neither
+    /// old vault files nor old rows. Calling it twice is harmless.
     pub fn finish_rotation(&mut self, bucket: u8, rng: &mut dyn CryptoRng) {
         self.buckets[usize::from(bucket)].previous = None;
         self.vault_key = SecretKey::random(rng);
     }
 
-    /// Records that the store exists, so that a missing store is later recognised as lost and not as new.
+    /// Records that the store exists, so that a missing store is later recognised as lost and not
+    /// as new.
     pub fn set_store_created(&mut self) {
         self.store_created = true;
     }
@@ -215,7 +242,9 @@ impl Vault {
     /// Signs with the identity of a seed, as [`SigningIdentity::sign`].
     pub fn sign(&self, seed: &[u8; 32], domain: &'static str, bytes: &[u8]) -> [u8; 64] {
         let mut signers = self.signers.borrow_mut();
-        let known = signers.iter().position(|signer| ct_eq(signer.to_bytes().as_slice(), seed));
+        let known = signers
+            .iter()
+            .position(|signer| ct_eq(signer.to_bytes().as_slice(), seed));
         let signer = match known {
             Some(at) => signers.remove(at),
             None => None,
@@ -255,12 +284,29 @@ impl Vault {
                 ),
             },
         };
-        let root_slot =
-            seal(&self.root.slot_key(), Domain::VaultSlot, &file::root_slot_aad(), vault_key, Padding::None, rng);
+        let root_slot = seal(
+            &self.root.slot_key(),
+            Domain::VaultSlot,
+            &file::root_slot_aad(),
+            vault_key,
+            Padding::None,
+            rng,
+        );
         let aad = file::content_aad(self.protection());
-        let content =
-            seal(&self.vault_key, Domain::VaultContent, &aad, &file::encode_content(self), Padding::None, rng);
-        VaultFile { open_slot, root_slot, content }.encode()
+        let content = seal(
+            &self.vault_key,
+            Domain::VaultContent,
+            &aad,
+            &file::encode_content(self),
+            Padding::None,
+            rng,
+        );
+        VaultFile {
+            open_slot,
+            root_slot,
+            content,
+        }
+        .encode()
     }
 }
 
@@ -274,8 +320,14 @@ impl LockedVault {
 
     /// Opens the vault with its passphrase. If it has none, every passphrase is wrong.
     pub fn unlock_passphrase(&self, passphrase: &[u8]) -> Result<Vault, UnlockError> {
-        let OpenSlot::Passphrase { cost, salt, sealed } = &self.0.open_slot else { return Err(UnlockError::Wrong) };
-        let key = cost.stretch(passphrase, salt).ok_or(UnlockError::TooLittleMemory { kib: cost.memory_kib })?;
+        let OpenSlot::Passphrase { cost, salt, sealed } = &self.0.open_slot else {
+            return Err(UnlockError::Wrong);
+        };
+        let key = cost
+            .stretch(passphrase, salt)
+            .ok_or(UnlockError::TooLittleMemory {
+                kib: cost.memory_kib,
+            })?;
         self.unlock_slot(&key, &file::passphrase_slot_aad(*cost, salt), sealed)
     }
 
@@ -289,25 +341,42 @@ impl LockedVault {
 
     /// Opens the vault with its recovery phrase.
     pub fn unlock_phrase(&self, phrase: &Phrase) -> Result<Vault, UnlockError> {
-        self.unlock_slot(&phrase.slot_key(), &file::root_slot_aad(), &self.0.root_slot)
+        self.unlock_slot(
+            &phrase.slot_key(),
+            &file::root_slot_aad(),
+            &self.0.root_slot,
+        )
     }
 
-    fn unlock_slot(&self, key: &SecretKey, aad: &[u8], sealed: &[u8]) -> Result<Vault, UnlockError> {
-        let vault_key =
-            open(key, Domain::VaultSlot, aad, sealed, Padding::None).map_err(|OpenError| UnlockError::Wrong)?;
+    fn unlock_slot(
+        &self,
+        key: &SecretKey,
+        aad: &[u8],
+        sealed: &[u8],
+    ) -> Result<Vault, UnlockError> {
+        let vault_key = open(key, Domain::VaultSlot, aad, sealed, Padding::None)
+            .map_err(|OpenError| UnlockError::Wrong)?;
         self.unlock_content(SecretKey::from_slice(&vault_key).ok_or(UnlockError::Damaged)?)
     }
 
     fn unlock_content(&self, vault_key: SecretKey) -> Result<Vault, UnlockError> {
         let aad = file::content_aad(self.protection());
-        let content = open(&vault_key, Domain::VaultContent, &aad, &self.0.content, Padding::None)
-            .map_err(|OpenError| UnlockError::Damaged)?;
+        let content = open(
+            &vault_key,
+            Domain::VaultContent,
+            &aad,
+            &self.0.content,
+            Padding::None,
+        )
+        .map_err(|OpenError| UnlockError::Damaged)?;
         let content = file::decode_content(&content).map_err(|_| UnlockError::Damaged)?;
         let passphrase = match (&self.0.open_slot, content.passphrase_key) {
             (OpenSlot::Clear(_), None) => None,
-            (OpenSlot::Passphrase { cost, salt, .. }, Some(key)) => {
-                Some(PassphraseKey { cost: *cost, salt: *salt, key })
-            }
+            (OpenSlot::Passphrase { cost, salt, .. }, Some(key)) => Some(PassphraseKey {
+                cost: *cost,
+                salt: *salt,
+                key,
+            }),
             _ => return Err(UnlockError::Damaged),
         };
         Ok(Vault {
@@ -324,13 +393,19 @@ impl LockedVault {
 
 opaque_debug!(Vault, LockedVault);
 
-fn new_passphrase(protection: Protection<'_>, cost: Cost, rng: &mut dyn CryptoRng) -> Option<PassphraseKey> {
+fn new_passphrase(
+    protection: Protection<'_>,
+    cost: Cost,
+    rng: &mut dyn CryptoRng,
+) -> Option<PassphraseKey> {
     match protection {
         Protection::None => None,
         Protection::Passphrase(passphrase) => {
             let mut salt = [0; 32];
             rng.fill_bytes(&mut salt);
-            let key = cost.stretch(passphrase, &salt).expect("a machine that runs a node has 64 MiB to spare");
+            let key = cost
+                .stretch(passphrase, &salt)
+                .expect("a machine that runs a node has 64 MiB to spare");
             Some(PassphraseKey { cost, salt, key })
         }
     }

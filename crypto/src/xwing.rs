@@ -1,13 +1,13 @@
 //! X-Wing, a hybrid key encapsulation that is secure if either ML-KEM-768 or X25519 is.
 //!
-//! A key pair serves one exchange, so [`XWingSecret::decapsulate`] consumes it. Only the seed is stored, since the
-//! expanded key does not bind its ciphertexts. A foreign or modified ciphertext is rejected implicitly: it yields
-//! another secret, and a later seal or MAC fails.
+//! A key pair serves one exchange, so [`XWingSecret::decapsulate`] consumes it. Only the seed is
+//! stored, since the expanded key does not bind its ciphertexts. A foreign or modified ciphertext
+//! is rejected implicitly: it yields another secret, and a later seal or MAC fails.
 
 use rand_core::CryptoRng;
 use x_wing::{
-    Ciphertext, DecapsulationKeyRejectNonContrib, Decapsulator, Encapsulate, EncapsulationKey, KeyExport,
-    TryDecapsulate,
+    Ciphertext, DecapsulationKeyRejectNonContrib, Decapsulator, Encapsulate, EncapsulationKey,
+    KeyExport, TryDecapsulate,
 };
 use zeroize::{Zeroize, Zeroizing};
 
@@ -47,14 +47,17 @@ impl XWingSecret {
         self.expanded().encapsulation_key().to_bytes().into()
     }
 
-    /// Recovers the shared secret from a ciphertext. A ciphertext for another key yields a different secret and no
-    /// error.
+    /// Recovers the shared secret from a ciphertext. A ciphertext for another key yields a
+    /// different secret and no error.
     ///
     /// # Errors
     /// [`BadXWing`] if the X25519 half has small order.
     pub fn decapsulate(self, ciphertext: &[u8; CIPHERTEXT_BYTES]) -> Result<SecretKey, BadXWing> {
         let ciphertext = Ciphertext::from(*ciphertext);
-        let mut shared = self.expanded().try_decapsulate(&ciphertext).map_err(|_| BadXWing)?;
+        let mut shared = self
+            .expanded()
+            .try_decapsulate(&ciphertext)
+            .map_err(|_| BadXWing)?;
         let secret = SecretKey::from_bytes(shared.into());
         shared.as_mut_slice().zeroize();
         Ok(secret)
@@ -67,7 +70,8 @@ impl XWingSecret {
 
 opaque_debug!(XWingSecret);
 
-/// Generates a shared secret, and a ciphertext from which only the owner of `public` can recover it.
+/// Generates a shared secret, and a ciphertext from which only the owner of `public` can recover
+/// it.
 ///
 /// # Errors
 /// [`BadXWing`] if `public` is not canonical, or if its X25519 half has small order.
@@ -88,7 +92,9 @@ pub fn is_usable(public: &[u8; PUBLIC_BYTES]) -> bool {
 }
 
 fn usable_key(public: &[u8; PUBLIC_BYTES]) -> Result<EncapsulationKey, BadXWing> {
-    let (_, agreement) = public.split_last_chunk::<AGREEMENT_BYTES>().ok_or(BadXWing)?;
+    let (_, agreement) = public
+        .split_last_chunk::<AGREEMENT_BYTES>()
+        .ok_or(BadXWing)?;
     if !is_contributory(agreement) {
         return Err(BadXWing);
     }
@@ -124,17 +130,24 @@ mod tests {
         for vector in vectors.vectors {
             let secret = XWingSecret::generate(&mut GivenRng(unhex(&vector.sk)));
             assert_eq!(secret.public().as_slice(), unhex(&vector.pk));
-            let (ciphertext, shared) = encapsulate(&secret.public(), &mut GivenRng(unhex(&vector.eseed))).unwrap();
+            let (ciphertext, shared) =
+                encapsulate(&secret.public(), &mut GivenRng(unhex(&vector.eseed))).unwrap();
             assert_eq!(ciphertext.as_slice(), unhex(&vector.ct));
             assert_eq!(shared.expose().as_slice(), unhex(&vector.ss));
-            assert_eq!(secret.decapsulate(&ciphertext).unwrap().expose(), shared.expose());
+            assert_eq!(
+                secret.decapsulate(&ciphertext).unwrap().expose(),
+                shared.expose()
+            );
         }
     }
 
     #[test]
     fn a_seed_comes_back_from_where_it_was_sealed() {
         let secret = XWingSecret::generate(&mut SeededRng::new(1));
-        assert_eq!(XWingSecret::from_bytes(&secret.to_bytes()).public(), secret.public());
+        assert_eq!(
+            XWingSecret::from_bytes(&secret.to_bytes()).public(),
+            secret.public()
+        );
         assert_eq!(format!("{secret:?}"), "XWingSecret(..)");
     }
 
@@ -144,13 +157,18 @@ mod tests {
         let secret = XWingSecret::generate(&mut rng);
         let seed = secret.to_bytes();
         let (ciphertext, shared) = encapsulate(&secret.public(), &mut rng).unwrap();
-        for byte in (0..CIPHERTEXT_BYTES).step_by(97).chain([1088, CIPHERTEXT_BYTES - 1]) {
+        for byte in (0..CIPHERTEXT_BYTES)
+            .step_by(97)
+            .chain([1088, CIPHERTEXT_BYTES - 1])
+        {
             let mut broken = ciphertext;
             broken[byte] ^= 1;
             let other = XWingSecret::from_bytes(&seed).decapsulate(&broken).unwrap();
             assert_ne!(other.expose(), shared.expose(), "byte {byte}");
         }
-        let other = XWingSecret::generate(&mut rng).decapsulate(&ciphertext).unwrap();
+        let other = XWingSecret::generate(&mut rng)
+            .decapsulate(&ciphertext)
+            .unwrap();
         assert_ne!(other.expose(), shared.expose());
     }
 

@@ -28,8 +28,8 @@ thread_local! {
 
 struct Looking;
 
-// SAFETY: each call is forwarded to the system allocator. A block is inspected before it is freed, while this thread
-// still owns it, and it is initialised because it was zeroed on allocation.
+// SAFETY: each call is forwarded to the system allocator. A block is inspected before it is freed,
+// while this thread still owns it, and it is initialised because it was zeroed on allocation.
 unsafe impl GlobalAlloc for Looking {
     unsafe fn alloc(&self, layout: Layout) -> *mut u8 {
         // SAFETY: the caller upholds the same contract.
@@ -97,7 +97,9 @@ fn words_that_were_read_leave_nothing_behind() {
     let (_, phrase) = Vault::create(Protection::None, &mut Counting(0));
     let text = phrase.words().join(" ").to_ascii_uppercase();
     let wanted = text.to_ascii_lowercase();
-    let left = left_by(&wanted.as_bytes()[40..], || Phrase::parse(&text).map(|_| ()));
+    let left = left_by(&wanted.as_bytes()[40..], || {
+        Phrase::parse(&text).map(|_| ())
+    });
     assert_eq!(left, 0);
 }
 
@@ -105,14 +107,27 @@ fn words_that_were_read_leave_nothing_behind() {
 fn an_invitation_that_was_written_or_read_leaves_nothing_behind() {
     let mut rng = Counting(0);
     let hash = BundleSecrets::generate(&mut rng).bundle().hash();
-    let address = DialAddress { host: Host::Ip4([192, 0, 2, 1].into()), transport: Transport::Tcp, port: 4_001 };
-    let invitation = Invitation::new(hash, vec![address], 1_795_000_000, &mut rng).expect("an invitation");
+    let address = DialAddress {
+        host: Host::Ip4([192, 0, 2, 1].into()),
+        transport: Transport::Tcp,
+        port: 4_001,
+    };
+    let invitation =
+        Invitation::new(hash, vec![address], 1_795_000_000, &mut rng).expect("an invitation");
     let secret = SecretKey::from_bytes(invitation.to_bytes()[1..33].try_into().expect("32 bytes"));
     assert_eq!(left_by(secret.expose(), || invitation.to_bytes()), 0);
     let text = invitation.to_text();
     assert_eq!(left_by(&text.as_bytes()[12..], || invitation.to_text()), 0);
-    assert_eq!(left_by(secret.expose(), || Invitation::parse(&text).expect("it is whole")), 0);
-    assert_eq!(left_by(&text.as_bytes()[12..], || Invitation::find(&text).expect("it is whole")), 0);
+    assert_eq!(
+        left_by(secret.expose(), || Invitation::parse(&text)
+            .expect("it is whole")),
+        0
+    );
+    assert_eq!(
+        left_by(&text.as_bytes()[12..], || Invitation::find(&text)
+            .expect("it is whole")),
+        0
+    );
 }
 
 #[test]
@@ -120,17 +135,31 @@ fn a_long_value_that_was_sealed_or_opened_leaves_nothing_behind() {
     let (key, mut rng) = (SecretKey::from_bytes([9; 32]), Counting(0));
     let long = b"a scanned letter".repeat(10_000);
     let mut sealed = Vec::new();
-    let left = left_by(&long, || sealed = seal(&key, Domain::Cell, b"place", &long, Padding::Padme, &mut rng));
+    let left = left_by(&long, || {
+        sealed = seal(
+            &key,
+            Domain::Cell,
+            b"place",
+            &long,
+            Padding::Padme,
+            &mut rng,
+        )
+    });
     assert_eq!(left, 0);
-    let left =
-        left_by(&long, || open(&key, Domain::Cell, b"place", &sealed, Padding::Padme).expect("it was sealed here"));
+    let left = left_by(&long, || {
+        open(&key, Domain::Cell, b"place", &sealed, Padding::Padme).expect("it was sealed here")
+    });
     assert_eq!(left, 0);
 }
 
 #[test]
 fn a_vault_that_was_written_leaves_no_key_behind() {
     let (vault, _) = Vault::create(Protection::None, &mut Counting(0));
-    assert_eq!(left_by(vault.index_key().expose(), || vault.to_bytes(&mut Counting(0))), 0);
+    assert_eq!(
+        left_by(vault.index_key().expose(), || vault
+            .to_bytes(&mut Counting(0))),
+        0
+    );
 }
 
 #[test]
@@ -139,7 +168,13 @@ fn a_passphrase_that_was_tried_leaves_nothing_of_the_work_behind() {
     let clear = vault.to_bytes(&mut Counting(0));
     // This rebuilds the file with a passphrase at the minimum cost of 8 KiB, one pass and one lane.
     let (cost, salt) = ([8_u32, 1, 1], [7; 32]);
-    let slot = [&[1][..], cost.map(u32::to_le_bytes).as_flattened(), &salt, &[0; 107]].concat();
+    let slot = [
+        &[1][..],
+        cost.map(u32::to_le_bytes).as_flattened(),
+        &salt,
+        &[0; 107],
+    ]
+    .concat();
     let mut file = [&clear[..10], &slot, &clear[43..clear.len() - 32]].concat();
     let checksum = sha256(&[&file]);
     file.extend(checksum);
@@ -153,5 +188,8 @@ fn a_passphrase_that_was_tried_leaves_nothing_of_the_work_behind() {
     // The key is a hash of Argon2's last block, so that block is as secret as the key.
     let last: &[u64] = work[7].as_ref();
     let last: Vec<u8> = last.iter().flat_map(|word| word.to_ne_bytes()).collect();
-    assert_eq!(left_by(&last, || locked.unlock_passphrase(b"open sesame")), 0);
+    assert_eq!(
+        left_by(&last, || locked.unlock_passphrase(b"open sesame")),
+        0
+    );
 }

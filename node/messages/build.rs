@@ -1,6 +1,7 @@
 //! Joins all catalogues of a language into one file, so that a new one needs no line of code.
 //!
-//! A phone gets a shorter file, without comments, the commands' help and advice, and the catalogues of `OF_COMPUTERS`.
+//! A phone gets a shorter file, without comments, the commands' help and advice, and the catalogues
+//! of `OF_COMPUTERS`.
 
 use std::{env, fs, io, path::Path};
 
@@ -42,10 +43,16 @@ fn main() -> io::Result<()> {
         let all = gather(catalogues, name)?;
         let mut short = all.clone();
         for feature in OF_COMPUTERS {
-            short = short.replace(&fs::read_to_string(catalogues.join(format!("{feature}.{name}")))?, "");
+            short = short.replace(
+                &fs::read_to_string(catalogues.join(format!("{feature}.{name}")))?,
+                "",
+            );
         }
         fs::write(Path::new(&out).join(name), all)?;
-        fs::write(Path::new(&out).join(format!("phone.{name}")), without_help(&short))?;
+        fs::write(
+            Path::new(&out).join(format!("phone.{name}")),
+            without_help(&short),
+        )?;
     }
     println!("cargo::rerun-if-changed=catalogues");
     Ok(())
@@ -64,14 +71,25 @@ fn without_help(catalogue: &str) -> String {
     catalogue.split_inclusive('\n').filter(keep).collect()
 }
 
-/// The text of each file below `path` whose name has this ending. The order is fixed, so that builds are reproducible.
+/// The text of each file below `path` whose name has this ending. The order is fixed, so that
+/// builds are reproducible.
 fn gather(path: &Path, ending: &str) -> io::Result<String> {
     if !path.is_dir() {
-        return if path.to_string_lossy().ends_with(ending) { fs::read_to_string(path) } else { Ok(String::new()) };
+        return if path.to_string_lossy().ends_with(ending) {
+            fs::read_to_string(path)
+        } else {
+            Ok(String::new())
+        };
     }
-    let mut paths = fs::read_dir(path)?.map(|entry| Ok(entry?.path())).collect::<io::Result<Vec<_>>>()?;
+    let mut paths = fs::read_dir(path)?
+        .map(|entry| Ok(entry?.path()))
+        .collect::<io::Result<Vec<_>>>()?;
     // Editors and file managers leave hidden files beside the real ones.
-    paths.retain(|path| !path.file_name().is_some_and(|name| name.to_string_lossy().starts_with('.')));
+    paths.retain(|path| {
+        !path
+            .file_name()
+            .is_some_and(|name| name.to_string_lossy().starts_with('.'))
+    });
     paths.sort();
     paths.iter().map(|path| gather(path, ending)).collect()
 }

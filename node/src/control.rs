@@ -1,4 +1,5 @@
-//! Assembles the control API from the routes of all features, with the OpenAPI document that describes them.
+//! Assembles the control API from the routes of all features, with the OpenAPI document that
+//! describes them.
 
 use std::sync::{Arc, OnceLock, Weak};
 
@@ -12,7 +13,9 @@ use allod_company::{
     shards::{self, Shards, router::Port},
 };
 use allod_core::{computer::blocking, failure::NodeRefusal};
-use allod_daemon::{HasNode, Node, assistants, assistants::preferences::Preferences, daily_backups};
+use allod_daemon::{
+    HasNode, Node, assistants, assistants::preferences::Preferences, daily_backups,
+};
 use allod_messages::locale::Locale;
 use allod_page::framework::Page;
 use allod_person::{buying, collect, letters, mail};
@@ -47,10 +50,16 @@ fn all_routes() -> Routes {
 /// The OpenAPI document of all routes.
 #[must_use]
 pub fn openapi() -> Value {
-    document::document(&all_routes().entries, "Allod's control API", DESCRIPTION, document::REFUSED)
+    document::document(
+        &all_routes().entries,
+        "Allod's control API",
+        DESCRIPTION,
+        document::REFUSED,
+    )
 }
 
-/// Builds the router for this node, and starts the features' background tasks. Returns it with its state.
+/// Builds the router for this node, and starts the features' background tasks. Returns it with its
+/// state.
 pub fn router(node: Arc<Node>, page: Page) -> (Router, Api) {
     let mut extensions = Extensions::new();
     if let Some(shards) = node.shard.clone().map(Shards::new) {
@@ -70,9 +79,18 @@ pub fn router(node: Arc<Node>, page: Page) -> (Router, Api) {
     }
     assistants::sockets::start(api.clone());
     let node = Arc::clone(api.node());
-    let router = router.fallback(no_route).method_not_allowed_fallback(no_method).with_state(api.clone());
+    let router = router
+        .fallback(no_route)
+        .method_not_allowed_fallback(no_method)
+        .with_state(api.clone());
     let lease = node.lease.clone();
-    (allod_daemon::server::lease::around(allod_daemon::server::gate::around(router, node), lease), api)
+    (
+        allod_daemon::server::lease::around(
+            allod_daemon::server::gate::around(router, node),
+            lease,
+        ),
+        api,
+    )
 }
 
 /// They are boxed, since tokio's scheduler is compiled again for each type of task.
@@ -119,7 +137,14 @@ struct WeakShards(Weak<Shards>);
 impl allod_page::server::Shards for WeakShards {
     fn numbers(&self) -> Option<(u8, Vec<u8>)> {
         let shards = self.0.upgrade()?;
-        Some((shards.own(), shards.members().iter().map(|member| member.row.shard).collect()))
+        Some((
+            shards.own(),
+            shards
+                .members()
+                .iter()
+                .map(|member| member.row.shard)
+                .collect(),
+        ))
     }
 }
 
@@ -147,7 +172,11 @@ mod contract {
         let mut routes: Vec<String> = paths
             .iter()
             .flat_map(|(path, methods)| {
-                methods.as_object().unwrap().keys().map(move |method| format!("{method} {path}"))
+                methods
+                    .as_object()
+                    .unwrap()
+                    .keys()
+                    .map(move |method| format!("{method} {path}"))
             })
             .collect();
         routes.sort();
@@ -428,7 +457,11 @@ mod contract {
     #[test]
     fn every_operation_has_a_name_of_its_own_and_every_response_a_description() {
         let document = openapi();
-        let methods = document["paths"].as_object().unwrap().values().flat_map(|item| item.as_object().unwrap());
+        let methods = document["paths"]
+            .as_object()
+            .unwrap()
+            .values()
+            .flat_map(|item| item.as_object().unwrap());
         let mut names = std::collections::BTreeSet::new();
         for (_, operation) in methods {
             let name = operation["operationId"].as_str().unwrap();

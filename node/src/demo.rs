@@ -1,8 +1,8 @@
 //! The process that hosts the nodes of `allod demo`.
 //!
-//! Only here does a node become a demo's, with lasting links to its page and a [`Fence`] around its API. The host makes
-//! every home itself, in a new temporary folder, and stores nothing that marks it. So no setting or option can run a
-//! real home in this way.
+//! Only here does a node become a demo's, with lasting links to its page and a [`Fence`] around its
+//! API. The host makes every home itself, in a new temporary folder, and stores nothing that marks
+//! it. So no setting or option can run a real home in this way.
 
 use std::{
     env, fs,
@@ -33,13 +33,15 @@ use crate::{
 /// What the name of a demo's temporary folder begins with.
 const FOLDER_PREFIX: &str = "allod-demo-";
 
-/// Runs the demo's nodes until one of them stops, a signal comes, or the `demo` command ends without keeping them. Then
-/// it removes their homes.
+/// Runs the demo's nodes until one of them stops, a signal comes, or the `demo` command ends
+/// without keeping them. Then it removes their homes.
 pub async fn host() -> Result<(), Failure> {
     logging::start();
     allod_daemon::hardening::harden()?;
     // A signal that comes while the nodes start must not leave their folder behind.
-    let signals = Signals::listen().map_err(|error| NodeRefusal::Internal { what: error.to_string() })?;
+    let signals = Signals::listen().map_err(|error| NodeRefusal::Internal {
+        what: error.to_string(),
+    })?;
     remove_abandoned_folders();
     let folder = tempfile::Builder::new().prefix(FOLDER_PREFIX).tempdir();
     let folder = folder.map_err(|error| Failure::io(&env::temp_dir(), &error))?;
@@ -51,28 +53,52 @@ pub async fn host() -> Result<(), Failure> {
     for actor in Actor::iter() {
         daemons.push((actor, start_node(actor, folder.path(), &fence).await?));
     }
-    let pages = PagesJson { ana: link_of(Actor::Ana, &daemons).await?, shop: link_of(Actor::Shop, &daemons).await? };
+    let pages = PagesJson {
+        ana: link_of(Actor::Ana, &daemons).await?,
+        shop: link_of(Actor::Shop, &daemons).await?,
+    };
 
     let ending = watch::Sender::new(false);
-    if print_json(&HostJson { folder: folder.path().to_owned(), pages }).is_err() {
+    if print_json(&HostJson {
+        folder: folder.path().to_owned(),
+        pages,
+    })
+    .is_err()
+    {
         ending.send_replace(true);
     }
     end_with_stdin(ending.clone());
     end_with_signal(signals, ending.clone());
 
-    let outcomes = join_all(daemons.into_iter().map(|(_, daemon)| run_until_ending(daemon, &ending))).await;
+    let outcomes = join_all(
+        daemons
+            .into_iter()
+            .map(|(_, daemon)| run_until_ending(daemon, &ending)),
+    )
+    .await;
     outcomes.into_iter().collect()
 }
 
-/// Removes what this user's earlier hosts left when they were killed, or lost power. A failure leaves it for next time.
+/// Removes what this user's earlier hosts left when they were killed, or lost power. A failure
+/// leaves it for next time.
 fn remove_abandoned_folders() {
-    let Ok(entries) = fs::read_dir(env::temp_dir()) else { return };
+    let Ok(entries) = fs::read_dir(env::temp_dir()) else {
+        return;
+    };
     for entry in entries.flatten() {
-        let is_named_so = entry.file_name().to_string_lossy().starts_with(FOLDER_PREFIX);
+        let is_named_so = entry
+            .file_name()
+            .to_string_lossy()
+            .starts_with(FOLDER_PREFIX);
         let is_folder = entry.file_type().is_ok_and(|kind| kind.is_dir());
-        // A host locks its folder before it makes a home. The lock is refused on another user's folder, too.
+        // A host locks its folder before it makes a home. The lock is refused on another user's
+        // folder, too.
         let folder = entry.path();
-        if is_named_so && is_folder && Actor::Ana.home_in(&folder).exists() && Home::open(&folder).is_ok() {
+        if is_named_so
+            && is_folder
+            && Actor::Ana.home_in(&folder).exists()
+            && Home::open(&folder).is_ok()
+        {
             let _ = fs::remove_dir_all(folder);
         }
     }
@@ -81,7 +107,12 @@ fn remove_abandoned_folders() {
 /// Makes a home without a passphrase, and starts its node on loopback.
 async fn start_node(actor: Actor, folder: &Path, fence: &Fence) -> Result<Daemon, Failure> {
     let home = actor.home_in(folder);
-    let options = InitOptions { home: home.clone(), name: actor.name(), kind: actor.kind(), passphrase: None };
+    let options = InitOptions {
+        home: home.clone(),
+        name: actor.name(),
+        kind: actor.kind(),
+        passphrase: None,
+    };
     allod_home::init(options, |_| Ok::<(), Failure>(()))?;
 
     let daemon = Daemon::start(Parts {
@@ -91,7 +122,10 @@ async fn start_node(actor: Actor, folder: &Path, fence: &Fence) -> Result<Daemon
         listen: vec!["/ip4/127.0.0.1/tcp/0".to_owned()],
         announce: Vec::new(),
         gateway: Default::default(),
-        passphrase: PassphraseSources { file: None, prompt: None },
+        passphrase: PassphraseSources {
+            file: None,
+            prompt: None,
+        },
         locked: false,
         standby: false,
         waits: None,
@@ -103,7 +137,10 @@ async fn start_node(actor: Actor, folder: &Path, fence: &Fence) -> Result<Daemon
 }
 
 async fn link_of(wanted: Actor, daemons: &[(Actor, Daemon)]) -> Result<String, Failure> {
-    let (_, daemon) = daemons.iter().find(|(actor, _)| *actor == wanted).expect("each actor has a node");
+    let (_, daemon) = daemons
+        .iter()
+        .find(|(actor, _)| *actor == wanted)
+        .expect("each actor has a node");
     daemon.page.demo_link().await
 }
 
@@ -111,7 +148,11 @@ async fn link_of(wanted: Actor, daemons: &[(Actor, Daemon)]) -> Result<String, F
 fn end_with_stdin(ending: watch::Sender<bool>) {
     // This is no task of the runtime, which would wait for it at the end.
     std::thread::spawn(move || {
-        let is_kept = io::stdin().lock().lines().map_while(Result::ok).any(|line| line == KEEP);
+        let is_kept = io::stdin()
+            .lock()
+            .lines()
+            .map_while(Result::ok)
+            .any(|line| line == KEEP);
         if !is_kept {
             ending.send_replace(true);
         }

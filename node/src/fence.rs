@@ -1,13 +1,15 @@
-//! Keeps a demo's node from contacting anybody, and from setting up anything that would outlast the demo.
+//! Keeps a demo's node from contacting anybody, and from setting up anything that would outlast the
+//! demo.
 //!
-//! The page and the commands both go through the control API, so its routes are the one place to refuse these.
+//! The page and the commands both go through the control API, so its routes are the one place to
+//! refuse these.
 
 use std::sync::{Arc, Mutex};
 
 use allod_api::{
-    AcceptInvitation, AddKey, AddMailbox, AddMarket, AddSystem, ChangeWebhook, CheckDomain, FindMailServers,
-    LetOthersReach, OpenStaffPage, Operation, ProveDomain, ReportMove, RetryCode, Route, ScheduleBackups,
-    SetMarketBackup, SetMirror, SetReach, Unsubscribe, UpdateDirectory,
+    AcceptInvitation, AddKey, AddMailbox, AddMarket, AddSystem, ChangeWebhook, CheckDomain,
+    FindMailServers, LetOthersReach, OpenStaffPage, Operation, ProveDomain, ReportMove, RetryCode,
+    Route, ScheduleBackups, SetMarketBackup, SetMirror, SetReach, Unsubscribe, UpdateDirectory,
 };
 use allod_app::server::{ApiError, input::Whole};
 use allod_core::{failure::NodeRefusal, system::locked};
@@ -49,8 +51,9 @@ pub struct Fence {
 }
 
 impl Fence {
-    /// It keeps real nodes from calling in. One that had paired would name addresses for the demo to dial, and would
-    /// never hear that the demo has dropped what it was lent. A demo listens on TCP alone, so this covers every call.
+    /// It keeps real nodes from calling in. One that had paired would name addresses for the demo
+    /// to dial, and would never hear that the demo has dropped what it was lent. A demo listens on
+    /// TCP alone, so this covers every call.
     pub const NOISE_PROLOGUE: &[u8] = b"allod demo";
 
     /// Lets the other nodes accept invitations of the node that listens at these multiaddrs.
@@ -66,20 +69,35 @@ impl Fence {
     /// Whether a request to accept an invitation would contact somebody outside the demo.
     fn leads_outside(&self, request: &Request) -> bool {
         let body = request.extensions().get::<Whole>();
-        let Some(Ok(accept)) = body.map(|Whole(body)| serde_json::from_slice::<AcceptInvitation>(body)) else {
+        let Some(Ok(accept)) =
+            body.map(|Whole(body)| serde_json::from_slice::<AcceptInvitation>(body))
+        else {
             return true;
         };
         // The node itself says what is wrong with a text that is no invitation.
-        let Ok(invitation) = read_invitation(&accept.text) else { return false };
+        let Ok(invitation) = read_invitation(&accept.text) else {
+            return false;
+        };
 
         let inside = locked(&self.inside);
-        !invitation.named_boxes().is_empty() || invitation.addresses().iter().any(|address| !inside.contains(address))
+        !invitation.named_boxes().is_empty()
+            || invitation
+                .addresses()
+                .iter()
+                .any(|address| !inside.contains(address))
     }
 }
 
-async fn check(State(fence): State<Fence>, request: Request, next: Next) -> Result<Response, ApiError> {
+async fn check(
+    State(fence): State<Fence>,
+    request: Request,
+    next: Next,
+) -> Result<Response, ApiError> {
     let method = request.method().as_str();
-    let path = request.extensions().get::<MatchedPath>().map_or("", MatchedPath::as_str);
+    let path = request
+        .extensions()
+        .get::<MatchedPath>()
+        .map_or("", MatchedPath::as_str);
     let is_refused = if AcceptInvitation::ROUTE.is(method, path) {
         fence.leads_outside(&request)
     } else {

@@ -1,4 +1,5 @@
-//! Fixtures for the program's tests: a node with a scripted engine, and a client of its control API.
+//! Fixtures for the program's tests: a node with a scripted engine, and a client of its control
+//! API.
 
 #[path = "../home/src/fixtures.rs"]
 mod homes;
@@ -70,17 +71,37 @@ impl Caller {
         Self { sender }
     }
 
-    /// The status and the JSON of one call; `None` if the connection broke before there was an answer.
-    pub async fn try_call(&mut self, method: &str, path: &str, body: impl Into<Bytes>) -> Option<(u16, Value)> {
-        let request = Request::builder().method(method).uri(path).header("host", "allod");
-        let response = self.sender.send_request(request.body(Full::new(body.into())).unwrap()).await.ok()?;
+    /// The status and the JSON of one call; `None` if the connection broke before there was an
+    /// answer.
+    pub async fn try_call(
+        &mut self,
+        method: &str,
+        path: &str,
+        body: impl Into<Bytes>,
+    ) -> Option<(u16, Value)> {
+        let request = Request::builder()
+            .method(method)
+            .uri(path)
+            .header("host", "allod");
+        let response = self
+            .sender
+            .send_request(request.body(Full::new(body.into())).unwrap())
+            .await
+            .ok()?;
         let status = response.status().as_u16();
         let bytes = response.into_body().collect().await.ok()?.to_bytes();
-        Some((status, serde_json::from_slice(&bytes).unwrap_or(Value::Null)))
+        Some((
+            status,
+            serde_json::from_slice(&bytes).unwrap_or(Value::Null),
+        ))
     }
 
     pub async fn call(&mut self, method: &str, path: &str, body: &Value) -> (u16, Value) {
-        let body = if body.is_null() { Vec::new() } else { body.to_string().into_bytes() };
+        let body = if body.is_null() {
+            Vec::new()
+        } else {
+            body.to_string().into_bytes()
+        };
         self.try_call(method, path, body).await.expect("an answer")
     }
 
@@ -90,7 +111,11 @@ impl Caller {
         if let Some(last_id) = last_id {
             request = request.header("last-event-id", last_id);
         }
-        let response = self.sender.send_request(request.body(Full::default()).unwrap()).await.unwrap();
+        let response = self
+            .sender
+            .send_request(request.body(Full::default()).unwrap())
+            .await
+            .unwrap();
         assert_eq!(response.status(), 200);
         Body::new(response.into_body())
     }
@@ -98,7 +123,10 @@ impl Caller {
 
 /// One call on a connection of its own.
 pub async fn call(socket: &Path, method: &str, path: &str, body: Value) -> (u16, Value) {
-    Caller::connect(socket).await.call(method, path, &body).await
+    Caller::connect(socket)
+        .await
+        .call(method, path, &body)
+        .await
 }
 
 /// Opens a connection that sends nothing.
@@ -107,11 +135,17 @@ pub fn silent(socket: &Path) -> Plain {
 }
 
 fn serve_jobs() {
-    allod_platform::sandbox::start_children_as_test("fixtures::each_job_has_a_name_of_its_own", &JOBS);
+    allod_platform::sandbox::start_children_as_test(
+        "fixtures::each_job_has_a_name_of_its_own",
+        &JOBS,
+    );
 }
 
 #[test]
 fn each_job_has_a_name_of_its_own() {
     serve_jobs();
-    assert_eq!(std::collections::BTreeSet::from(JOBS.map(|job| job.name())).len(), JOBS.len());
+    assert_eq!(
+        std::collections::BTreeSet::from(JOBS.map(|job| job.name())).len(),
+        JOBS.len()
+    );
 }

@@ -1,6 +1,7 @@
 //! The `allod` program, which joins the logic, the page and the command line.
 //!
-//! [`program`] parses the command line and runs a command. [`run`] starts a node, and [`control`] assembles its API.
+//! [`program`] parses the command line and runs a command. [`run`] starts a node, and [`control`]
+//! assembles its API.
 
 #[macro_use]
 extern crate allod_app;

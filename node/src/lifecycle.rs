@@ -3,9 +3,9 @@
 use std::{sync::OnceLock, time::Duration};
 
 use allod_api::{
-    ChangePassphrase, DoctorJson, GrantCounts, LetOthersReach, ListeningJson, Lock, NodeReach, OpenPage, OpenedJson,
-    PeerCounts, ProblemJson, ProtectionJson, RunDoctor, Secret, ShowStatus, StatusJson, Stop, StoppedJson, StoreJson,
-    Time, Unlock, VaultJson, VaultState, Word,
+    ChangePassphrase, DoctorJson, GrantCounts, LetOthersReach, ListeningJson, Lock, NodeReach,
+    OpenPage, OpenedJson, PeerCounts, ProblemJson, ProtectionJson, RunDoctor, Secret, ShowStatus,
+    StatusJson, Stop, StoppedJson, StoreJson, Time, Unlock, VaultJson, VaultState, Word,
 };
 use allod_app::{
     pairing::routes::LastViews,
@@ -34,11 +34,24 @@ use allod_protocol::{
 use allod_store::postgres::PostgresStore;
 use axum::Extension;
 
-/// `status` looks for peer problems only up to this many peers. It is called often, and a vendor may have 100,000.
+/// `status` looks for peer problems only up to this many peers. It is called often, and a vendor
+/// may have 100,000.
 const PEERS_LOOKED_AT_MAX: u64 = 64;
 
 pub fn routes() -> Routes {
-    routes!("node", [status, let_others_reach, stop, lock, unlock, passphrase, examine, open])
+    routes!(
+        "node",
+        [
+            status,
+            let_others_reach,
+            stop,
+            lock,
+            unlock,
+            passphrase,
+            examine,
+            open
+        ]
+    )
 }
 
 async fn status(api: Api, request: ShowStatus) -> Reply<StatusJson> {
@@ -48,17 +61,36 @@ async fn status(api: Api, request: ShowStatus) -> Reply<StatusJson> {
         _ = node.lease.lapsed() => None,
         asked = ask_engine(&api, is_brief) => Some(asked),
     };
-    let EngineStatus { counts, store, reach, last_problem } = match asked.filter(|_| node.lease.confirm().is_ok()) {
+    let EngineStatus {
+        counts,
+        store,
+        reach,
+        last_problem,
+    } = match asked.filter(|_| node.lease.confirm().is_ok()) {
         Some(asked) => asked?,
         None => {
-            let store = StoreState { engine: PostgresStore::ENGINE, size_bytes: 0, locked: node.lease.is_standby() };
-            EngineStatus { counts: None, store, reach: NodeReach::None, last_problem: None }
+            let store = StoreState {
+                engine: PostgresStore::ENGINE,
+                size_bytes: 0,
+                locked: node.lease.is_standby(),
+            };
+            EngineStatus {
+                counts: None,
+                store,
+                reach: NodeReach::None,
+                last_problem: None,
+            }
         }
     };
-    let awaited = node.lease.awaits_database_for().map(|silent| node.clock.now().wall.before(silent));
+    let awaited = node
+        .lease
+        .awaits_database_for()
+        .map(|silent| node.clock.now().wall.before(silent));
     let count = |of: fn(&StatusView) -> u64| counts.as_ref().map(of);
     Ok(StatusJson {
-        name: counts.as_ref().map_or_else(|| node.settings.name.clone(), |counts| counts.name.clone()),
+        name: counts
+            .as_ref()
+            .map_or_else(|| node.settings.name.clone(), |counts| counts.name.clone()),
         kind: node.settings.kind.into_kind().into(),
         version: env!("CARGO_PKG_VERSION").into(),
         uptime_s: node.clock.now().running.as_secs(),
@@ -67,18 +99,30 @@ async fn status(api: Api, request: ShowStatus) -> Reply<StatusJson> {
         reachable: node.is_reachable(),
         reach: reach.into(),
         outside: node.seen_from_outside(reach),
-        peers: counts.as_ref().map(|c| PeerCounts { paired: c.peers_paired, online: c.peers_online }),
+        peers: counts.as_ref().map(|c| PeerCounts {
+            paired: c.peers_paired,
+            online: c.peers_online,
+        }),
         records: count(|c| c.records),
         fields: count(|c| c.fields),
-        grants: counts.as_ref().map(|c| GrantCounts { given: c.grants_given, held: c.grants_held }),
+        grants: counts.as_ref().map(|c| GrantCounts {
+            given: c.grants_given,
+            held: c.grants_held,
+        }),
         due: count(|c| c.due),
-        older_than: counts.as_ref().map(|counts| counts.older_than.clone()).unwrap_or_default(),
+        older_than: counts
+            .as_ref()
+            .map(|counts| counts.older_than.clone())
+            .unwrap_or_default(),
         vault: if counts.is_some() || (is_brief || node.shard.is_some()) && !store.locked {
             VaultState::Open.into()
         } else {
             VaultState::Sealed.into()
         },
-        store: StoreJson { engine: store.engine.into(), bytes: store.size_bytes },
+        store: StoreJson {
+            engine: store.engine.into(),
+            bytes: store.size_bytes,
+        },
         rss_bytes: process::resident_bytes(),
         index_bytes: allod_app::index::peek(&api, allod_core::index::Index::bytes),
         process: std::process::id(),
@@ -101,24 +145,39 @@ struct EngineStatus {
 
 async fn ask_engine(api: &Api, is_brief: bool) -> Result<EngineStatus, Failure> {
     let node = api.node();
-    let counted = if is_brief { None } else { Some(api.run(command::Status {}).await) };
+    let counted = if is_brief {
+        None
+    } else {
+        Some(api.run(command::Status {}).await)
+    };
     let counts = match counted {
         Some(Ok((counts, _))) => Some(counts),
         Some(Err(failure)) if failure.code != Code::Locked => return Err(failure),
         _ => None,
     };
     let store = node.engine.store().await.ok_or(NodeRefusal::Stopping {})?;
-    let few = counts.as_ref().is_some_and(|counts| (1..=PEERS_LOOKED_AT_MAX).contains(&counts.peers_paired));
+    let few = counts
+        .as_ref()
+        .is_some_and(|counts| (1..=PEERS_LOOKED_AT_MAX).contains(&counts.peers_paired));
     let short = Space::under(&node.home).filter(|space| space.is_short() && node.shard.is_none());
     let last_problem = if let Some(space) = short {
-        let id = if space.is_full() { "status-disk-full" } else { "status-disk-short" };
+        let id = if space.is_full() {
+            "status-disk-full"
+        } else {
+            "status-disk-short"
+        };
         Some(problem_json(id, node.clock.now().wall))
     } else if few {
         last_problem(api).await?
     } else {
         None
     };
-    Ok(EngineStatus { counts, store, reach: node.reach().await.0, last_problem })
+    Ok(EngineStatus {
+        counts,
+        store,
+        reach: node.reach().await.0,
+        last_problem,
+    })
 }
 
 async fn last_problem(api: &Api) -> Result<Option<ProblemJson>, Failure> {
@@ -126,12 +185,21 @@ async fn last_problem(api: &Api) -> Result<Option<ProblemJson>, Failure> {
     let away = peers.into_iter().filter(|peer| !peer.online);
     let problems = away.filter_map(|peer| Some((peer.last_problem?, peer.peer)));
     let last = problems.max_by_key(|((_, at), _)| *at);
-    Ok(last.map(|((id, at), peer)| ProblemJson { peer: Some(peer), ..problem_json(id, at) }))
+    Ok(last.map(|((id, at), peer)| ProblemJson {
+        peer: Some(peer),
+        ..problem_json(id, at)
+    }))
 }
 
 async fn let_others_reach(api: Api, _: LetOthersReach) -> Reply<ListeningJson> {
-    let listen = api.node().to_its_end(|node| async move { node.let_others_reach().await }).await?;
-    Ok(ListeningJson { listen, reachable: api.node().is_reachable() })
+    let listen = api
+        .node()
+        .to_its_end(|node| async move { node.let_others_reach().await })
+        .await?;
+    Ok(ListeningJson {
+        listen,
+        reachable: api.node().is_reachable(),
+    })
 }
 
 async fn stop(api: Api, _: Stop) -> Reply<StoppedJson> {
@@ -152,7 +220,9 @@ pub async fn lock(api: Api, _: Lock) -> Reply<VaultJson> {
         Ok(())
     });
     locked.await?;
-    Ok(VaultJson { vault: VaultState::Sealed.into() })
+    Ok(VaultJson {
+        vault: VaultState::Sealed.into(),
+    })
 }
 
 fn key(passphrase: Option<Secret>, phrase: Option<Secret>) -> Result<Key, Failure> {
@@ -160,7 +230,10 @@ fn key(passphrase: Option<Secret>, phrase: Option<Secret>) -> Result<Key, Failur
         (Some(passphrase), None) => Ok(Key::Passphrase(passphrase.wiped())),
         (None, Some(phrase)) => Ok(Key::Phrase(phrase.wiped())),
         (None, None) => Ok(Key::None),
-        (Some(_), Some(_)) => Err(bad_parameter("phrase", "does not go together with a passphrase")),
+        (Some(_), Some(_)) => Err(bad_parameter(
+            "phrase",
+            "does not go together with a passphrase",
+        )),
     }
 }
 
@@ -170,7 +243,9 @@ async fn unlock(api: Api, inside: Option<Extension<Inside>>, request: Unlock) ->
         api.node().confirm_own_vault()?;
     }
     let key = key(request.passphrase, request.phrase)?;
-    api.node().to_its_end(|node| async move { node.unlock(key).await }).await?;
+    api.node()
+        .to_its_end(|node| async move { node.unlock(key).await })
+        .await?;
     allod_person::collect::watcher::wake(&api);
     allod_person::letters::move_plan::wake(&api);
     allod_person::mailboxes::wake(&api);
@@ -180,7 +255,9 @@ async fn unlock(api: Api, inside: Option<Extension<Inside>>, request: Unlock) ->
     tokio::spawn(allod_company::customers::roster::prepare(api.clone()));
     tokio::spawn(allod_daemon::assistants::summary::sweep(api.clone()));
     tokio::spawn(allod_app::books::prepare(api));
-    Ok(VaultJson { vault: VaultState::Open.into() })
+    Ok(VaultJson {
+        vault: VaultState::Open.into(),
+    })
 }
 
 async fn passphrase(api: Api, request: ChangePassphrase) -> Reply<ProtectionJson> {
@@ -193,7 +270,8 @@ async fn passphrase(api: Api, request: ChangePassphrase) -> Reply<ProtectionJson
             node.change_passphrase(old, new.clone()).await?;
             if page.uses_keyring() {
                 // An assistant can write that choice into `page.toml` itself.
-                page.set_keyring(new.filter(|_| !node.gate.is_closed())).await;
+                page.set_keyring(new.filter(|_| !node.gate.is_closed()))
+                    .await;
             }
             Ok(())
         })
@@ -202,17 +280,25 @@ async fn passphrase(api: Api, request: ChangePassphrase) -> Reply<ProtectionJson
 }
 
 async fn open(api: Api, _: OpenPage) -> Reply<OpenedJson> {
-    Ok(OpenedJson { url: page_of(&api).link().await? })
+    Ok(OpenedJson {
+        url: page_of(&api).link().await?,
+    })
 }
 
 async fn examine(api: Api, _: RunDoctor) -> Reply<DoctorJson> {
     let mut checks = doctor::examine(api.node()).await;
-    checks.extend(allod_core::computer::blocking(|| Ok(allod_home::doctor::examine_defences())).await?);
+    checks.extend(
+        allod_core::computer::blocking(|| Ok(allod_home::doctor::examine_defences())).await?,
+    );
     if api.node().lease.confirm().is_ok() {
         checks.extend(allod_company::mirror::routes::examine(&api).await);
         if api.is_company() {
             // The checks above have already named a lock or an unreadable store.
-            checks.extend(allod_company::checks::examine(&api).await.unwrap_or_default());
+            checks.extend(
+                allod_company::checks::examine(&api)
+                    .await
+                    .unwrap_or_default(),
+            );
         } else {
             checks.extend(allod_daemon::daily_backups::routes::examine(&api).await);
         }
@@ -223,18 +309,25 @@ async fn examine(api: Api, _: RunDoctor) -> Reply<DoctorJson> {
     Ok(report(checks))
 }
 
-/// A shard whose shared rows are damaged serves nobody. The other checks ask the engine directly, and miss that.
+/// A shard whose shared rows are damaged serves nobody. The other checks ask the engine directly,
+/// and miss that.
 async fn damaged_company(api: &Api) -> Option<Check> {
     const PATIENCE: Duration = Duration::from_secs(1);
     api.shards()?;
-    let asking = api.run(command::SomePeers { after: None, limit: 1 });
+    let asking = api.run(command::SomePeers {
+        after: None,
+        limit: 1,
+    });
     let failure = tokio::time::timeout(PATIENCE, asking).await.ok()?.err()?;
     (failure.id == "node-database-damaged").then_some(Check::failed("shard", failure))
 }
 
 /// The page of the node that serves this API.
 fn page_of(api: &Api) -> Page {
-    api.kept::<OnceLock<Page>>().get().cloned().expect("`control::router` sets it before any route runs")
+    api.kept::<OnceLock<Page>>()
+        .get()
+        .cloned()
+        .expect("`control::router` sets it before any route runs")
 }
 
 #[cfg(test)]
@@ -250,8 +343,13 @@ mod tests {
     async fn a_locked_node_forgets_the_words_that_it_showed() {
         let home = TestHome::new(None);
         let daemon = home.start(&Default::default(), None).await;
-        let api = allod_daemon::api(Arc::clone(daemon.node()), allod_daemon::hooks::HOOKS, Default::default());
-        api.kept::<OnceLock<Page>>().get_or_init(|| Page::of(&home.dir(), Default::default(), &allod_page::Computer));
+        let api = allod_daemon::api(
+            Arc::clone(daemon.node()),
+            allod_daemon::hooks::HOOKS,
+            Default::default(),
+        );
+        api.kept::<OnceLock<Page>>()
+            .get_or_init(|| Page::of(&home.dir(), Default::default(), &allod_page::Computer));
         let (shown, id) = (api.kept::<LastViews>(), InvitationId::from_bytes([1; 16]));
         let mut view = shown.last(id, PairingStage::Comparing);
         view.words = vec!["abaca".to_owned()];

@@ -1,4 +1,5 @@
-//! The route `/v1/limits`, which collects the limits that were reached from the engine, markets, mail and the index.
+//! The route `/v1/limits`, which collects the limits that were reached from the engine, markets,
+//! mail and the index.
 
 use std::time::Duration;
 
@@ -21,12 +22,26 @@ pub fn routes() -> Routes {
 }
 
 async fn reached(api: &Api) -> Result<Vec<LimitJson>, Failure> {
-    let one = |limit: &str, name: String| LimitJson { limit: limit.to_owned(), name };
+    let one = |limit: &str, name: String| LimitJson {
+        limit: limit.to_owned(),
+        name,
+    };
     let of_peers = api.output(command::LimitsReached {}).await?;
-    let mut all = Vec::from_iter(of_peers.into_iter().map(|it| one(it.limit.as_str(), it.peer.unwrap_or_default())));
-    all.extend(api.node().limited_markets().await.into_iter().map(|market| one("market", market.to_string())));
+    let mut all = Vec::from_iter(
+        of_peers
+            .into_iter()
+            .map(|it| one(it.limit.as_str(), it.peer.unwrap_or_default())),
+    );
+    all.extend(
+        api.node()
+            .limited_markets()
+            .await
+            .into_iter()
+            .map(|market| one("market", market.to_string())),
+    );
     let now = api.now();
-    let is_mail_refused = attachments::last_refused(api).is_some_and(|at| now.since(at) < REFUSED_FILE_SHOWN_FOR);
+    let is_mail_refused =
+        attachments::last_refused(api).is_some_and(|at| now.since(at) < REFUSED_FILE_SHOWN_FOR);
     all.extend(is_mail_refused.then(|| one("mail", String::new())));
     let is_over_budget = index::peek(api, Index::is_over_budget) == Some(true);
     all.extend(is_over_budget.then(|| one("search", String::new())));
@@ -35,8 +50,17 @@ async fn reached(api: &Api) -> Result<Vec<LimitJson>, Failure> {
 
 async fn limits_reached(api: Api, others: Others, _: ListLimits) -> Reply<Items<LimitJson>> {
     let mut all = Items::<LimitJson>::all(reached(&api).await?);
-    for theirs in others.repeat::<Items<LimitJson>>().await.into_iter().flat_map(|(_, listed)| listed.items) {
-        if all.items.iter().all(|ours| (&ours.limit, &ours.name) != (&theirs.limit, &theirs.name)) {
+    for theirs in others
+        .repeat::<Items<LimitJson>>()
+        .await
+        .into_iter()
+        .flat_map(|(_, listed)| listed.items)
+    {
+        if all
+            .items
+            .iter()
+            .all(|ours| (&ours.limit, &ours.name) != (&theirs.limit, &theirs.name))
+        {
             all.items.push(theirs);
         }
     }
@@ -46,5 +70,10 @@ async fn limits_reached(api: Api, others: Others, _: ListLimits) -> Reply<Items<
 /// One failed check for each limit that was reached.
 pub async fn examine(api: &Api) -> Vec<Check> {
     let check = |one: LimitJson| Check::bad("limits", one.message()).text("name", one.name);
-    reached(api).await.unwrap_or_default().into_iter().map(check).collect()
+    reached(api)
+        .await
+        .unwrap_or_default()
+        .into_iter()
+        .map(check)
+        .collect()
 }

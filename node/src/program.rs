@@ -50,7 +50,12 @@ pub(crate) static JOBS: [&Job; 9] = [
 ];
 
 #[derive(Parser)]
-#[command(name = "allod", version, disable_help_subcommand = true, arg_required_else_help = true)]
+#[command(
+    name = "allod",
+    version,
+    disable_help_subcommand = true,
+    arg_required_else_help = true
+)]
 struct Arguments {
     #[arg(long, global = true, value_name = "DIR")]
     home: Option<PathBuf>,
@@ -91,12 +96,19 @@ pub fn main() -> ExitCode {
     if typed.len() == 1 && desktop::has_display() {
         typed.push("open".into());
     }
-    let form = if usage::names_json(&typed) { Form::Json } else { Form::Text };
-    screen::set_up(form, usage::names_lang(&typed).unwrap_or_else(Lang::of_system));
+    let form = if usage::names_json(&typed) {
+        Form::Json
+    } else {
+        Form::Text
+    };
+    screen::set_up(
+        form,
+        usage::names_lang(&typed).unwrap_or_else(Lang::of_system),
+    );
     // A panic is printed once, in the requested form, by the code that catches it.
     std::panic::set_hook(Box::new(|_| ()));
-    let outcome =
-        std::panic::catch_unwind(|| start(typed)).unwrap_or_else(|fault| Err(CliError::internal(words(&fault))));
+    let outcome = std::panic::catch_unwind(|| start(typed))
+        .unwrap_or_else(|fault| Err(CliError::internal(words(&fault))));
     match outcome {
         Ok(()) => ExitCode::SUCCESS,
         Err(ending) => {
@@ -108,7 +120,8 @@ pub fn main() -> ExitCode {
 
 fn words(fault: &Box<dyn std::any::Any + Send>) -> String {
     let text = fault.downcast_ref::<String>().cloned();
-    text.or_else(|| fault.downcast_ref::<&str>().map(|text| (*text).to_owned())).unwrap_or_default()
+    text.or_else(|| fault.downcast_ref::<&str>().map(|text| (*text).to_owned()))
+        .unwrap_or_default()
 }
 
 /// Prints an error on stderr, as two lines or as one JSON object.
@@ -116,12 +129,17 @@ fn print_ending(ending: &CliError) {
     match ending {
         CliError::Failed(failure) if is_json() => note(&plain_json(&failure.json().to_string())),
         CliError::Failed(failure) => note(&with_try(failure.two_lines(lang()))),
-        CliError::Interrupted | CliError::Terminated(_) => remark_line(&format!("\n{}", translate("interrupted"))),
+        CliError::Interrupted | CliError::Terminated(_) => {
+            remark_line(&format!("\n{}", translate("interrupted")))
+        }
         CliError::Finished | CliError::PipeClosed | CliError::Reported(_) => {}
     }
 }
 
-fn parse(command: &mut Command, typed: &[OsString]) -> Result<(Arguments, ArgMatches), clap::Error> {
+fn parse(
+    command: &mut Command,
+    typed: &[OsString],
+) -> Result<(Arguments, ArgMatches), clap::Error> {
     let matches = command.try_get_matches_from_mut(typed)?;
     Ok((Arguments::from_arg_matches(&matches)?, matches))
 }
@@ -131,15 +149,25 @@ fn start(typed: Vec<OsString>) -> Done {
     if usage::asks_for_all_commands(&typed) {
         return help::all();
     }
-    // Formatting the help takes longer than most commands do, so only a line that needs it pays for it.
+    // Formatting the help takes longer than most commands do, so only a line that needs it pays for
+    // it.
     let Ok((arguments, matches)) = parse(&mut help::grammar(), &typed) else {
-        let mut command =
-            if typed.iter().any(|word| word == "--help") { help::long(lang) } else { help::command(lang) };
-        let error = parse(&mut command, &typed).err().expect("the texts change no rule");
+        let mut command = if typed.iter().any(|word| word == "--help") {
+            help::long(lang)
+        } else {
+            help::command(lang)
+        };
+        let error = parse(&mut command, &typed)
+            .err()
+            .expect("the texts change no rule");
         return usage::refuse(&error, &typed, &command);
     };
     let home = home(arguments.home)?;
-    let session = Session { client: Client::new(&home).speaking(lang), home, on_interrupt: RefCell::new(None) };
+    let session = Session {
+        client: Client::new(&home).speaking(lang),
+        home,
+        on_interrupt: RefCell::new(None),
+    };
     let verb = match arguments.verb {
         CliCommand::Of(verb) => *verb,
         CliCommand::Completions(args) => return help::completions(args),
@@ -147,8 +175,9 @@ fn start(typed: Vec<OsString>) -> Done {
     };
     if matches!(
         verb,
-        Feature::node(node::CliCommand::Init(_) | node::CliCommand::Start(_) | node::CliCommand::Unlock(_))
-            | Feature::backup(backup::CliCommand::Restore(_) | backup::CliCommand::Passphrase(_))
+        Feature::node(
+            node::CliCommand::Init(_) | node::CliCommand::Start(_) | node::CliCommand::Unlock(_)
+        ) | Feature::backup(backup::CliCommand::Restore(_) | backup::CliCommand::Passphrase(_))
             | Feature::store(_)
     ) {
         // The passphrase, the recovery phrase or a company's secret passes through this process.
@@ -158,14 +187,17 @@ fn start(typed: Vec<OsString>) -> Done {
         // The daemon watches for signals itself.
         Feature::node(node::CliCommand::Run(args)) => {
             let threads = threads()?;
-            let is_of_shard = Settings::load(&session.home).is_ok_and(|own| own.store.postgres.is_some());
+            let is_of_shard =
+                Settings::load(&session.home).is_ok_and(|own| own.store.postgres.is_some());
             let has_parent = args.first_visit && is_json();
             let farewell = threads.block_on(crate::run::run(run_options(&session, args)));
             let farewell = farewell.map_err(|failure| match failure.id {
-                // The usual advice is a new home from a backup, which would stand outside the company.
-                "damaged" | "node-store-damaged" if is_of_shard => {
-                    NodeRefusal::DatabaseDamaged { column: "sealed".to_owned() }.into()
+                // The usual advice is a new home from a backup, which would stand outside the
+                // company.
+                "damaged" | "node-store-damaged" if is_of_shard => NodeRefusal::DatabaseDamaged {
+                    column: "sealed".to_owned(),
                 }
+                .into(),
                 _ => failure,
             });
             // The runtime waits for its threads, and one of them may be waiting for a reader.
@@ -190,7 +222,10 @@ fn start(typed: Vec<OsString>) -> Done {
         }
         Feature::node(node::CliCommand::Demo(args)) => run_demo(&session, args),
         verb => {
-            let runtime = runtime::Builder::new_current_thread().enable_all().build().map_err(CliError::internal)?;
+            let runtime = runtime::Builder::new_current_thread()
+                .enable_all()
+                .build()
+                .map_err(CliError::internal)?;
             let name = matches.subcommand_name().unwrap_or_default();
             let outcome = runtime.block_on(async {
                 let work = async {
@@ -223,10 +258,18 @@ fn start(typed: Vec<OsString>) -> Done {
 fn run_demo(session: &Session, args: DemoArgs) -> Done {
     let threads = threads()?;
     let outcome = match args.action {
-        Some(DemoAction::Customer { invitation }) => threads.block_on(demo::customer::run(session, invitation)),
-        Some(DemoAction::Host) => threads.block_on(crate::demo::host()).map_err(|failure| report_to_parent(&failure)),
+        Some(DemoAction::Customer { invitation }) => {
+            threads.block_on(demo::customer::run(session, invitation))
+        }
+        Some(DemoAction::Host) => threads
+            .block_on(crate::demo::host())
+            .map_err(|failure| report_to_parent(&failure)),
         None => threads.block_on(async {
-            let afterwards = if args.keep { demo::Afterwards::Keep } else { demo::Afterwards::by_default() };
+            let afterwards = if args.keep {
+                demo::Afterwards::Keep
+            } else {
+                demo::Afterwards::by_default()
+            };
             tokio::select! {
                 biased;
                 told = told_to_end() => Err(told),
@@ -240,8 +283,8 @@ fn run_demo(session: &Session, args: DemoArgs) -> Done {
     outcome
 }
 
-/// Prints a failure for the command that started this process. With its id and facts, that command can tell it from
-/// others, and say it in the user's language.
+/// Prints a failure for the command that started this process. With its id and facts, that command
+/// can tell it from others, and say it in the user's language.
 fn report_to_parent(failure: &Failure) -> CliError {
     note(&serde_json::json!(error_json(failure)).to_string());
     CliError::Reported(failure.code.exit())
@@ -249,7 +292,9 @@ fn report_to_parent(failure: &Failure) -> CliError {
 
 /// Returns when a signal ends the command.
 async fn told_to_end() -> CliError {
-    let Ok(mut signals) = Signals::listen() else { return std::future::pending().await };
+    let Ok(mut signals) = Signals::listen() else {
+        return std::future::pending().await;
+    };
     match signals.next().await {
         StopSignal::Interrupt => CliError::Interrupted,
         StopSignal::Terminate => CliError::Terminated(143),
@@ -257,11 +302,17 @@ async fn told_to_end() -> CliError {
     }
 }
 
-/// The daemon's runtime. It has two threads even on one core, so that answers do not wait for the network's work.
+/// The daemon's runtime. It has two threads even on one core, so that answers do not wait for the
+/// network's work.
 fn threads() -> Done<runtime::Runtime> {
     const THREADS_MIN: usize = 2;
-    let threads = std::thread::available_parallelism().map_or(THREADS_MIN, |all| all.get().max(THREADS_MIN));
-    runtime::Builder::new_multi_thread().worker_threads(threads).enable_all().build().map_err(CliError::internal)
+    let threads =
+        std::thread::available_parallelism().map_or(THREADS_MIN, |all| all.get().max(THREADS_MIN));
+    runtime::Builder::new_multi_thread()
+        .worker_threads(threads)
+        .enable_all()
+        .build()
+        .map_err(CliError::internal)
 }
 
 /// `--home`, else `ALLOD_HOME`, else the platform's data directory.
@@ -279,7 +330,8 @@ fn run_options(session: &Session, args: RunArgs) -> RunOptions {
     if let Some(file) = &args.passphrase_file {
         asking::warn_of_open_file(file);
     }
-    let absolute = |path: Option<PathBuf>| path.map(|path| std::path::absolute(&path).unwrap_or(path));
+    let absolute =
+        |path: Option<PathBuf>| path.map(|path| std::path::absolute(&path).unwrap_or(path));
     let (tls_cert, tls_key) = (absolute(args.tls_cert), absolute(args.tls_key));
     let parts = Parts {
         gateway: GatewaySettings {
@@ -312,7 +364,11 @@ fn run_options(session: &Session, args: RunArgs) -> RunOptions {
     }
 }
 
-/// Prints the warning about an older copy for the person, since the log is in English and names nobody.
+/// Prints the warning about an older copy for the person, since the log is in English and names
+/// nobody.
 fn warn_of_older_copy(peers: &[String]) {
-    note(&with_try(Messages::of(lang()).two_lines(msg!("doctor-peers-older", peers = peers.join(", ")))));
+    note(&with_try(Messages::of(lang()).two_lines(msg!(
+        "doctor-peers-older",
+        peers = peers.join(", ")
+    ))));
 }

@@ -1,12 +1,13 @@
 //! Starts and stops a node with its home, engine, network and control socket.
 //!
-//! [`run`] hardens the process, reads the settings, locks the home, opens the vault and the store, starts the network
-//! and the engine's thread, and binds the socket. It then reports readiness on stdout and to systemd. On shutdown the
-//! engine finishes its batch, the store and the connections are closed, callers get their last answers, and the socket
-//! is removed.
+//! [`run`] hardens the process, reads the settings, locks the home, opens the vault and the store,
+//! starts the network and the engine's thread, and binds the socket. It then reports readiness on
+//! stdout and to systemd. On shutdown the engine finishes its batch, the store and the connections
+//! are closed, callers get their last answers, and the socket is removed.
 //!
-//! On PostgreSQL the engine is opened, and the network listens, only once the node has taken over its shard. A standby
-//! is ready before that. The shard is released last, when nothing can leave any more.
+//! On PostgreSQL the engine is opened, and the network listens, only once the node has taken over
+//! its shard. A standby is ready before that. The shard is released last, when nothing can leave
+//! any more.
 
 mod network;
 mod notice;
@@ -138,15 +139,29 @@ pub struct Parts {
 }
 
 impl Daemon {
-    /// Starts a node, and returns when it can answer callers. After a failure nothing is left running.
+    /// Starts a node, and returns when it can answer callers. After a failure nothing is left
+    /// running.
     pub async fn start(parts: Parts) -> Result<Self, Failure> {
-        let Parts { home: dir, listen, announce, gateway, passphrase, locked, page, .. } = parts;
+        let Parts {
+            home: dir,
+            listen,
+            announce,
+            gateway,
+            passphrase,
+            locked,
+            page,
+            ..
+        } = parts;
         if init::is_half_made(&dir) {
             return Err(NodeRefusal::HomeHalfMade { home: shown(&dir) }.into());
         }
         clock::confirm()?;
         let settings = Settings::load(&dir)?;
-        let announce = if announce.is_empty() { settings.announce.clone() } else { announced(&announce)? };
+        let announce = if announce.is_empty() {
+            settings.announce.clone()
+        } else {
+            announced(&announce)?
+        };
         if parts.standby && settings.store.postgres.is_none() {
             return Err(NodeRefusal::StandbyWithoutShard {}.into());
         }
@@ -157,27 +172,51 @@ impl Daemon {
             return Err(Refusal::OnlyCompanies {}.into());
         }
         let gateway = Listener::bind(&gateway, &dir).await?;
-        let Storage { store, store_is_new, place, shard, vault_file, vault, gate, room, reserve } =
-            match &settings.store.postgres {
-                Some(postgres) => Storage::in_database(&dir, &settings, postgres).await?,
-                None => Storage::in_home(&dir, &settings, passphrase, locked).await?,
-            };
-        let lease = shard.clone().map(|shard| Lease::of(COMPUTER, shard)).unwrap_or_default();
+        let Storage {
+            store,
+            store_is_new,
+            place,
+            shard,
+            vault_file,
+            vault,
+            gate,
+            room,
+            reserve,
+        } = match &settings.store.postgres {
+            Some(postgres) => Storage::in_database(&dir, &settings, postgres).await?,
+            None => Storage::in_home(&dir, &settings, passphrase, locked).await?,
+        };
+        let lease = shard
+            .clone()
+            .map(|shard| Lease::of(COMPUTER, shard))
+            .unwrap_or_default();
 
-        let listen = allod_network::ports::servable(if listen.is_empty() { settings.listens() } else { listen });
+        let listen = allod_network::ports::servable(if listen.is_empty() {
+            settings.listens()
+        } else {
+            listen
+        });
         let (events_in, events) = mpsc::channel(NETWORK_EVENTS_MAX);
         let mut wanted = network_config(&settings, listen);
         if parts.fence.is_some() {
             wanted.noise_prologue = Fence::NOISE_PROLOGUE;
         }
-        let background = Background::start()
-            .map_err(|error| NodeRefusal::Internal { what: format!("no threads can be started: {error}") })?;
-        let (network, listen) = start_network(background.handle(), &dir, &settings, &wanted, &events_in)?;
+        let background = Background::start().map_err(|error| NodeRefusal::Internal {
+            what: format!("no threads can be started: {error}"),
+        })?;
+        let (network, listen) =
+            start_network(background.handle(), &dir, &settings, &wanted, &events_in)?;
         reserve.refill();
         let clock = Clock::start();
         let outside = allod_daemon::outside_state::Outside::load(&dir);
-        let listening = Listening::announcing(Announced { typed: announce, forwarded: outside.file().forwarded });
-        let event_buffer = Arc::new(EventBuffer::new(format!("{:x}", clock.now().wall.as_millis())));
+        let listening = Listening::announcing(Announced {
+            typed: announce,
+            forwarded: outside.file().forwarded,
+        });
+        let event_buffer = Arc::new(EventBuffer::new(format!(
+            "{:x}",
+            clock.now().wall.as_millis()
+        )));
         let markets = Clients::new(COMPUTER, lease.clone());
         let couriers = Couriers::new(background.handle().clone(), markets.clone());
         let driver = Driver {
@@ -220,17 +259,26 @@ impl Daemon {
             stages: Stages::default(),
             turn: Mutex::new(()),
         });
-        let takeover = shard.map(|shard| Takeover { node: Arc::clone(&node), shard, listen: listen.clone() });
+        let takeover = shard.map(|shard| Takeover {
+            node: Arc::clone(&node),
+            shard,
+            listen: listen.clone(),
+        });
         let taken = match &takeover {
             Some(takeover) => takeover.at_start(parts.standby, parts.waits).await,
             None => Ok(()),
         };
         let socket = match opened {
             Ok(()) => taken.and_then(|()| Socket::bind(&socket_path)),
-            Err(_) => Err(match (&mut end).await.unwrap_or(ThreadExit::Engine("it did not start".to_owned())) {
-                ThreadExit::Store(fault) => start_failure(fault),
-                ended => end_failure(ended),
-            }),
+            Err(_) => Err(
+                match (&mut end)
+                    .await
+                    .unwrap_or(ThreadExit::Engine("it did not start".to_owned()))
+                {
+                    ThreadExit::Store(fault) => start_failure(fault),
+                    ended => end_failure(ended),
+                },
+            ),
         };
         let socket = match socket {
             Ok(socket) => socket,
@@ -247,11 +295,22 @@ impl Daemon {
         }
         let reloads = state.kept();
         let gateway = gateway.map(|listener| {
-            let url = state.kept::<GatewayUrl>().0.get_or_init(|| listener.url().to_owned()).clone();
-            (url, tokio::spawn(gateway::server::serve(listener, state, router.clone())))
+            let url = state
+                .kept::<GatewayUrl>()
+                .0
+                .get_or_init(|| listener.url().to_owned())
+                .clone();
+            (
+                url,
+                tokio::spawn(gateway::server::serve(listener, state, router.clone())),
+            )
         });
         page.set_company(node.settings.kind == KindWord::Vendor);
-        page.attach(socket::inside(router.clone(), node.stopping()), Arc::clone(&node.gate), node.lease.clone());
+        page.attach(
+            socket::inside(router.clone(), node.stopping()),
+            Arc::clone(&node.gate),
+            node.lease.clone(),
+        );
         let home_watch = HomeWatch {
             home,
             store: place,
@@ -263,9 +322,25 @@ impl Daemon {
         let serving = tokio::spawn(serving);
         page.resume().await;
         if takeover.is_none() {
-            node.listening.until(|addresses| addresses.len() >= listen.len(), LISTENING_WITHIN).await;
+            node.listening
+                .until(
+                    |addresses| addresses.len() >= listen.len(),
+                    LISTENING_WITHIN,
+                )
+                .await;
         }
-        Ok(Self { node, page, end, network, serving, gateway, reloads, background, takeover, home_watch })
+        Ok(Self {
+            node,
+            page,
+            end,
+            network,
+            serving,
+            gateway,
+            reloads,
+            background,
+            takeover,
+            home_watch,
+        })
     }
 
     /// The node.
@@ -280,9 +355,12 @@ impl Daemon {
         &self.home_watch.socket
     }
 
-    /// Runs until `stop` is called, `told` resolves, the store or engine fails, or the shard is lost. Then it shuts
-    /// down in order.
-    pub async fn until(mut self, told: impl Future<Output = Farewell>) -> Result<Farewell, Failure> {
+    /// Runs until `stop` is called, `told` resolves, the store or engine fails, or the shard is
+    /// lost. Then it shuts down in order.
+    pub async fn until(
+        mut self,
+        told: impl Future<Output = Farewell>,
+    ) -> Result<Farewell, Failure> {
         let shard_lost = OptionFuture::from(self.takeover.as_ref().map(Takeover::until_lost));
         let ended = tokio::select! {
             farewell = told => Ok(farewell),
@@ -292,7 +370,8 @@ impl Daemon {
             Some(failure) = shard_lost => Err(failure),
         };
         // The failure is logged at once, in case the shutdown fails too.
-        let logged = |failure: &Failure| tracing::error!(id = failure.id, "the node cannot go on and stops");
+        let logged =
+            |failure: &Failure| tracing::error!(id = failure.id, "the node cannot go on and stops");
         let ended = ended.inspect_err(logged);
         service::report_stopping();
         if ended.is_err() {
@@ -303,7 +382,11 @@ impl Daemon {
         let has_stopped = stop_engine(&self.node, self.takeover.as_ref()).await;
         let ended = match ended {
             Ok(farewell) => {
-                let exit = if has_stopped { self.end.await } else { Ok(ThreadExit::Shard(Ended::Stopped)) };
+                let exit = if has_stopped {
+                    self.end.await
+                } else {
+                    Ok(ThreadExit::Shard(Ended::Stopped))
+                };
                 match exit.unwrap_or_else(|_| thread_gone()) {
                     ThreadExit::Stopped => Ok(farewell),
                     // All that was acknowledged is durable, so this stop is as good as any.
@@ -321,8 +404,14 @@ impl Daemon {
             shut_down(&self.network).await;
             self.node.lease.release().await;
         };
-        tokio::join!(released, OptionFuture::from(has_stopped.then(|| self.node.couriers.ended())));
-        self.node.stages.engine_stopped.send_replace(Some(ended.clone().map(|_| ())));
+        tokio::join!(
+            released,
+            OptionFuture::from(has_stopped.then(|| self.node.couriers.ended()))
+        );
+        self.node
+            .stages
+            .engine_stopped
+            .send_replace(Some(ended.clone().map(|_| ())));
         self.node.stages.closing.send_replace(true);
         let _ = self.serving.await;
         if let Some((_, serving)) = self.gateway {
@@ -337,32 +426,54 @@ impl Daemon {
 pub async fn run(options: RunOptions) -> Result<Farewell, Failure> {
     logging::start();
     allod_daemon::hardening::harden()?;
-    let RunOptions { mut parts, warn, json, lang, first_visit: may_visit } = options;
+    let RunOptions {
+        mut parts,
+        warn,
+        json,
+        lang,
+        first_visit: may_visit,
+    } = options;
     let locked = parts.locked;
     let warn = warn.unwrap_or_else(|| Box::new(|_| {}));
     if !json {
         // Stderr may be closed.
-        let say = move || drop(writeln!(io::stderr(), "{}", Messages::of(lang).text("run-awaits-writer")));
+        let say = move || {
+            drop(writeln!(
+                io::stderr(),
+                "{}",
+                Messages::of(lang).text("run-awaits-writer")
+            ))
+        };
         parts.waits = Some(Box::new(say));
     }
-    if may_visit && (!parts.home.join(allod_home::config::FILE).exists() || init::is_half_made(&parts.home)) {
+    if may_visit
+        && (!parts.home.join(allod_home::config::FILE).exists() || init::is_half_made(&parts.home))
+    {
         first_visit(&mut parts).await?;
     }
-    // Until the node is ready, a signal kills it at once. That is safe, since nothing has been acknowledged.
+    // Until the node is ready, a signal kills it at once. That is safe, since nothing has been
+    // acknowledged.
     let daemon = Daemon::start(parts).await?;
-    let farewell = farewell(&daemon)
-        .map_err(|error| NodeRefusal::Internal { what: format!("no signals can be listened to: {error}") })?;
+    let farewell = farewell(&daemon).map_err(|error| NodeRefusal::Internal {
+        what: format!("no signals can be listened to: {error}"),
+    })?;
     // Reading the store's files and checking the passphrase used memory that is free again.
     process::give_back_memory();
     // A closed stdout is no reason to stop.
     let _ = say_ready(&daemon, json, lang, &mut io::stdout().lock());
     let in_window = io::stdout().is_terminal() && !json;
-    let telling = in_window
-        .then(|| tokio::spawn(notice::tell(Arc::clone(&daemon.node.event_buffer), Messages::of(lang), locked)));
-    // Notify on the desktop if `open` or the service started the node, which they do locked. A node that a program runs
-    // with `--json` stays silent.
+    let telling = in_window.then(|| {
+        tokio::spawn(notice::tell(
+            Arc::clone(&daemon.node.event_buffer),
+            Messages::of(lang),
+            locked,
+        ))
+    });
+    // Notify on the desktop if `open` or the service started the node, which they do locked. A node
+    // that a program runs with `--json` stays silent.
     let on_desktop = (locked || !json && !in_window) && allod_platform::desktop::has_services();
-    let speaking = on_desktop.then(|| tokio::spawn(daemon.page.clone().speak_up(!may_visit && !in_window)));
+    let speaking =
+        on_desktop.then(|| tokio::spawn(daemon.page.clone().speak_up(!may_visit && !in_window)));
     let warning = tokio::spawn(warn_of_an_older_copy(Arc::clone(daemon.node()), warn));
     service::report_ready();
     tracing::info!("ready");
@@ -372,11 +483,14 @@ pub async fn run(options: RunOptions) -> Result<Farewell, Failure> {
     ended
 }
 
-/// Listens for the signal that stops the node. A person's node has nothing to reload, so every SIGHUP stops it.
+/// Listens for the signal that stops the node. A person's node has nothing to reload, so every
+/// SIGHUP stops it.
 fn farewell(daemon: &Daemon) -> io::Result<impl Future<Output = Farewell> + use<>> {
     let (signals, reloads) = (Signals::listen()?, Arc::clone(&daemon.reloads));
     Ok(match daemon.node.settings.kind {
-        KindWord::Vendor => Either::Left(signals.farewell_of_server(async move || reloads.order())?),
+        KindWord::Vendor => {
+            Either::Left(signals.farewell_of_server(async move || reloads.order())?)
+        }
         _ => Either::Right(signals.farewell()),
     })
 }
@@ -408,7 +522,11 @@ async fn first_visit(parts: &mut Parts) -> Result<(), Failure> {
     let links = FirstVisit::hand_out_links(page.clone());
     // The parent process opens this link in the browser.
     let _ = writeln!(io::stdout(), "{}", json!({ "page": url }));
-    let passphrase = timeout(FIRST_VISIT_MAX, made).await.ok().and_then(Result::ok).ok_or(NodeRefusal::Stopping {})?;
+    let passphrase = timeout(FIRST_VISIT_MAX, made)
+        .await
+        .ok()
+        .and_then(Result::ok)
+        .ok_or(NodeRefusal::Stopping {})?;
     links.abort();
     let prompt = passphrase.map(|passphrase| -> Prompt { Box::new(move || Ok(passphrase)) });
     parts.passphrase = PassphraseSources { file: None, prompt };
@@ -438,7 +556,12 @@ fn say_ready(daemon: &Daemon, json: bool, lang: Lang, out: &mut dyn Write) -> io
             writeln!(out, "  {address}")?;
         }
         if !announce.is_empty() {
-            writeln!(out, "{}\n  {}", messages.text("run-announced"), announce.join("\n  "))?;
+            writeln!(
+                out,
+                "{}\n  {}",
+                messages.text("run-announced"),
+                announce.join("\n  ")
+            )?;
         }
         if let Some((url, _)) = &daemon.gateway {
             writeln!(out, "{}", messages.text(msg!("gateway-runs", url)))?;
@@ -487,7 +610,10 @@ fn end_failure(ended: ThreadExit) -> Failure {
         ThreadExit::Vault(failure) => failure,
         ThreadExit::Shard(ended) => ended.into(),
         ThreadExit::Engine(detail) => NodeRefusal::EngineFault { detail }.into(),
-        ThreadExit::Network => NodeRefusal::NetworkFailed { why: "it ended".to_owned() }.into(),
+        ThreadExit::Network => NodeRefusal::NetworkFailed {
+            why: "it ended".to_owned(),
+        }
+        .into(),
     }
 }
 

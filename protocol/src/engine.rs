@@ -4,13 +4,16 @@
 //! Event -> handle(event, now, rng, &view) -> Step { writes, effects } -> commit -> effects
 //! ```
 //!
-//! The engine never sends and never waits. The driver commits a step's writes and then performs its effects. An effect
-//! only names a message that depends on a log, and [`Engine::message_bytes`] builds it when it is sent.
+//! The engine never sends and never waits. The driver commits a step's writes and then performs its
+//! effects. An effect only names a message that depends on a log, and [`Engine::message_bytes`]
+//! builds it when it is sent.
 //!
-//! The engine keeps live sessions, handshakes and pending answers in memory. Apart from the tags of hints and the
-//! times at which grants end, that state does not grow with the number of records, entries or relationships.
+//! The engine keeps live sessions, handshakes and pending answers in memory. Apart from the tags of
+//! hints and the times at which grants end, that state does not grow with the number of records,
+//! entries or relationships.
 //!
-//! This module only routes events. Pairing, sessions, grants, holdings, asks and jobs each have a module of their own.
+//! This module only routes events. Pairing, sessions, grants, holdings, asks and jobs each have a
+//! module of their own.
 
 mod blame;
 mod boxes;
@@ -118,7 +121,11 @@ impl Step {
     fn of(mut tx: Tx<'_>) -> Self {
         let changed = std::mem::take(&mut tx.changed);
         let (writes, effects) = tx.finish();
-        Self { writes, effects, changed }
+        Self {
+            writes,
+            effects,
+            changed,
+        }
     }
 }
 
@@ -136,7 +143,12 @@ impl Settings {
     /// The settings of a computer that carries no gossip.
     #[must_use]
     pub fn new(name: impl Into<String>, kind: NodeKind) -> Self {
-        Self { name: name.into(), kind, carrier: false, platform: Platform::Computer }
+        Self {
+            name: name.into(),
+            kind,
+            carrier: false,
+            platform: Platform::Computer,
+        }
     }
 }
 
@@ -170,7 +182,8 @@ struct Live {
     /// When to tell peers about a change of our listening addresses.
     settles_at: Option<Duration>,
     links: BTreeSet<Link>,
-    /// The links of peers and of pairings. Only these count when a company makes room, so strangers displace nobody.
+    /// The links of peers and of pairings. Only these count when a company makes room, so strangers
+    /// displace nobody.
     protected: BTreeSet<Link>,
     /// The links that we opened, and the peers that we greeted over each.
     dialled: BTreeMap<Link, BTreeSet<RelationshipId>>,
@@ -187,7 +200,8 @@ struct Live {
     /// The job that ran most recently.
     last_job: Option<Key>,
     hints_stale: bool,
-    /// The cursor of the search for peers that know an outdated address of ours. `None` once the search is done.
+    /// The cursor of the search for peers that know an outdated address of ours. `None` once the
+    /// search is done.
     looked_through: Option<RelationshipId>,
     rotation: Rotation,
     /// The disk is nearly full, so the remaining space is reserved for our own writes.
@@ -213,8 +227,8 @@ struct Live {
     census: Option<Census>,
 }
 
-/// The state of a bucket key's rotation. The vault file is replaced before any row is sealed under the new key, and the
-/// old key is removed only after the last row has been resealed.
+/// The state of a bucket key's rotation. The vault file is replaced before any row is sealed under
+/// the new key, and the old key is removed only after the last row has been resealed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Rotation {
     Idle,
@@ -278,7 +292,10 @@ impl Engine {
         };
         let mut engine = Self { vault, live };
         let mut tx = Tx::new(view, &engine.vault, rng, now);
-        engine.live.take_up(&mut tx).map_err(StepError::into_fault)?;
+        engine
+            .live
+            .take_up(&mut tx)
+            .map_err(StepError::into_fault)?;
         let step = Step::of(tx);
         Ok((engine, step))
     }
@@ -287,7 +304,13 @@ impl Engine {
     ///
     /// # Errors
     /// `StoreFault` if the store fails or is damaged. The driver must report it and stop.
-    pub fn handle(&mut self, event: Event, now: Now, rng: &mut dyn CryptoRng, view: &dyn View) -> StoreResult<Step> {
+    pub fn handle(
+        &mut self,
+        event: Event,
+        now: Now,
+        rng: &mut dyn CryptoRng,
+        view: &dyn View,
+    ) -> StoreResult<Step> {
         if matches!(event, Event::Tick | Event::VaultReplaced)
             && let Some(step) = self.rotate(&event, now, rng, view)?
         {
@@ -295,8 +318,12 @@ impl Engine {
         }
         let blame = Blame::of(&event, &self.live.sessions);
         let mut tx = Tx::new(view, &self.vault, &mut *rng, now);
-        let outcome = self.live.on(event, &mut tx).and_then(|()| self.live.follow_up(&mut tx));
-        let outcome = outcome.and_then(|()| Ok(self.live.audit.keep(&mut tx, self.live.is_disk_full)?));
+        let outcome = self
+            .live
+            .on(event, &mut tx)
+            .and_then(|()| self.live.follow_up(&mut tx));
+        let outcome =
+            outcome.and_then(|()| Ok(self.live.audit.keep(&mut tx, self.live.is_disk_full)?));
         self.live.heard.clear();
         match outcome {
             Ok(()) => {
@@ -308,17 +335,27 @@ impl Engine {
                 Ok(step)
             }
             Err(StepError::Fault(fault)) => Err(fault),
-            Err(StepError::Refused(refusal)) => Ok(Step { effects: blame.refused(refusal), ..Step::default() }),
+            Err(StepError::Refused(refusal)) => Ok(Step {
+                effects: blame.refused(refusal),
+                ..Step::default()
+            }),
             Err(StepError::Misbehaved(_)) => {
-                if let Some(peer) = blame.link().and_then(|link| self.live.sessions.at_link(link)) {
+                if let Some(peer) = blame
+                    .link()
+                    .and_then(|link| self.live.sessions.at_link(link))
+                {
                     self.live.dialler.failed(peer, "peer-misbehaved", now, rng);
                 }
-                Ok(Step { effects: blame.misbehaved(), ..Step::default() })
+                Ok(Step {
+                    effects: blame.misbehaved(),
+                    ..Step::default()
+                })
             }
         }
     }
 
-    /// Builds the bytes of a message that is about to be sent. `None` if there is no longer anything to send.
+    /// Builds the bytes of a message that is about to be sent. `None` if there is no longer
+    /// anything to send.
     pub fn message_bytes(
         &mut self,
         message: Message,
@@ -329,20 +366,28 @@ impl Engine {
         let mut tx = Tx::new(view, &self.vault, rng, now);
         let (session, answers, outbound_id) = match message {
             Message::Bytes(bytes) => return Ok(Some(bytes)),
-            Message::Sync { session, outbound_id } => (session, None, Some(outbound_id)),
+            Message::Sync {
+                session,
+                outbound_id,
+            } => (session, None, Some(outbound_id)),
             Message::SyncAnswer { session, counter } => (session, Some(counter), None),
         };
-        let bytes = self.live.sessions.message(&mut tx, session, answers, outbound_id)?;
+        let bytes = self
+            .live
+            .sessions
+            .message(&mut tx, session, answers, outbound_id)?;
         if let Some(bytes) = bytes.as_ref().filter(|_| session.link.is_through_market())
             && let Some(peer) = self.live.sessions.peer_of(session)
         {
-            self.live.frame_shares.charge(peer, bytes.len(), now.running);
+            self.live
+                .frame_shares
+                .charge(peer, bytes.len(), now.running);
         }
         Ok(bytes)
     }
 
-    /// How long the driver may wait for other events before it sends [`Event::Tick`]. `None` means that no tick is
-    /// needed.
+    /// How long the driver may wait for other events before it sends [`Event::Tick`]. `None` means
+    /// that no tick is needed.
     #[must_use]
     pub fn wake_in(&self, now: Now) -> Option<Duration> {
         if self.live.rotation == Rotation::Replacing {
@@ -367,7 +412,8 @@ impl Engine {
         &mut self.vault
     }
 
-    /// Begins or ends the rotation of a bucket's key if that is due. Such a step writes nothing and does no other work.
+    /// Begins or ends the rotation of a bucket's key if that is due. Such a step writes nothing and
+    /// does no other work.
     fn rotate(
         &mut self,
         event: &Event,
@@ -385,8 +431,13 @@ impl Engine {
         if !self.live.jobs {
             return Ok(None);
         }
-        let next = Job::next(&Tx::new(view, &self.vault, &mut *rng, now), self.live.last_job.as_ref())?;
-        let Some((_, Job::Reseal { bucket, stage, .. })) = next else { return Ok(None) };
+        let next = Job::next(
+            &Tx::new(view, &self.vault, &mut *rng, now),
+            self.live.last_job.as_ref(),
+        )?;
+        let Some((_, Job::Reseal { bucket, stage, .. })) = next else {
+            return Ok(None);
+        };
         let old_key_is_there = self.vault.bucket(bucket).previous().is_some();
         match stage {
             ResealStage::Waiting if !old_key_is_there => {
@@ -398,7 +449,10 @@ impl Engine {
             _ => return Ok(None),
         }
         self.live.rotation = Rotation::Replacing;
-        Ok(Some(Step { effects: vec![Effect::ReplaceVault], ..Step::default() }))
+        Ok(Some(Step {
+            effects: vec![Effect::ReplaceVault],
+            ..Step::default()
+        }))
     }
 }
 
@@ -447,16 +501,22 @@ impl Live {
                 self.recalling.keeper.plan_all(tx.now.running);
                 Ok(())
             }
-            Event::LinkUp { link, outbound_id: Some(outbound_id) } if self.probes.has(outbound_id) => {
-                self.probe_connected(tx, link, outbound_id)
-            }
-            Event::DialFailed { outbound_id } | Event::Failed { outbound_id } if self.probes.has(outbound_id) => {
+            Event::LinkUp {
+                link,
+                outbound_id: Some(outbound_id),
+            } if self.probes.has(outbound_id) => self.probe_connected(tx, link, outbound_id),
+            Event::DialFailed { outbound_id } | Event::Failed { outbound_id }
+                if self.probes.has(outbound_id) =>
+            {
                 self.probe_ended(tx, outbound_id, None)
             }
             Event::Answered { outbound_id, bytes } if self.probes.has(outbound_id) => {
                 self.probe_ended(tx, outbound_id, Some(&bytes))
             }
-            Event::LinkUp { link, outbound_id: Some(outbound_id) } if self.searches.contains_key(&outbound_id) => {
+            Event::LinkUp {
+                link,
+                outbound_id: Some(outbound_id),
+            } if self.searches.contains_key(&outbound_id) => {
                 self.search_connected(tx, link, outbound_id)
             }
             Event::DialFailed { outbound_id } | Event::Failed { outbound_id }
@@ -467,10 +527,13 @@ impl Live {
             Event::Answered { outbound_id, bytes } if self.searches.contains_key(&outbound_id) => {
                 self.search_ended(tx, outbound_id, Some(&bytes))
             }
-            Event::LinkUp { link, outbound_id: Some(outbound_id) } if self.recalling.has(outbound_id) => {
-                self.recall_connected(tx, link, outbound_id)
-            }
-            Event::DialFailed { outbound_id } | Event::Failed { outbound_id } if self.recalling.has(outbound_id) => {
+            Event::LinkUp {
+                link,
+                outbound_id: Some(outbound_id),
+            } if self.recalling.has(outbound_id) => self.recall_connected(tx, link, outbound_id),
+            Event::DialFailed { outbound_id } | Event::Failed { outbound_id }
+                if self.recalling.has(outbound_id) =>
+            {
                 self.recall_failed(tx, outbound_id)
             }
             Event::Answered { outbound_id, bytes } if self.recalling.has(outbound_id) => {
@@ -489,7 +552,9 @@ impl Live {
                 self.link_up(tx, link, None)
             }
             Event::Stored { outbound_id } => self.posted(tx, outbound_id, true),
-            Event::Failed { outbound_id } if self.keeper.has(outbound_id) => self.posted(tx, outbound_id, false),
+            Event::Failed { outbound_id } if self.keeper.has(outbound_id) => {
+                self.posted(tx, outbound_id, false)
+            }
             Event::Collected { peer, post } => self.collected(tx, peer, &post),
             Event::CollectedAtCounter { post } => self.collect_recall(tx, None, &post),
             Event::BoxOpened { peer, address } => {
@@ -504,12 +569,18 @@ impl Live {
             },
             Event::LinkDown { link } => self.link_down(tx, link),
             Event::DialFailed { outbound_id } => self.dial_failed(tx, outbound_id),
-            Event::Request { link, exchange, channel: Channel::Pair, bytes } => {
-                self.pair_request(tx, link, exchange, &bytes)
-            }
-            Event::Request { link, exchange, channel: Channel::Session, bytes } => {
-                self.session_request(tx, link, exchange, &bytes)
-            }
+            Event::Request {
+                link,
+                exchange,
+                channel: Channel::Pair,
+                bytes,
+            } => self.pair_request(tx, link, exchange, &bytes),
+            Event::Request {
+                link,
+                exchange,
+                channel: Channel::Session,
+                bytes,
+            } => self.session_request(tx, link, exchange, &bytes),
             Event::Answered { outbound_id, bytes } => self.answered(tx, outbound_id, &bytes),
             Event::Failed { outbound_id } => self.failed(tx, outbound_id),
             Event::Hint { bytes, .. } => self.hinted(tx, &bytes),
@@ -545,16 +616,19 @@ impl Live {
         Ok(())
     }
 
-    /// Subscribes to all mailboxes or to none, since any other set would identify this node. A person dials every peer
-    /// anyway and needs none.
+    /// Subscribes to all mailboxes or to none, since any other set would identify this node. A
+    /// person dials every peer anyway and needs none.
     fn subscribe(&mut self, tx: &mut Tx<'_>) {
         let needs_hints = self.settings.carrier || self.settings.kind == NodeKind::Vendor;
         if !std::mem::replace(&mut self.is_network_up, true) && needs_hints {
-            tx.effect(Effect::Subscribe { topics: (0..MAILBOXES).collect() });
+            tx.effect(Effect::Subscribe {
+                topics: (0..MAILBOXES).collect(),
+            });
         }
     }
 
-    /// Ends a step. It sends new entries to connected peers, and dials the others and publishes hints for them.
+    /// Ends a step. It sends new entries to connected peers, and dials the others and publishes
+    /// hints for them.
     fn follow_up(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         self.read_notes(tx)?;
         for id in tx.take_erased() {
@@ -586,7 +660,9 @@ impl Live {
                 self.wait_for_vendor(tx, id)?;
                 continue;
             }
-            let Some(mut relationship) = Relationship::find(tx, id)? else { continue };
+            let Some(mut relationship) = Relationship::find(tx, id)? else {
+                continue;
+            };
             boxes::tend(tx, &mut relationship)?;
             self.plan_post(tx, &relationship);
             if relationship.can_be_dialled() {
@@ -601,15 +677,26 @@ impl Live {
         }
         self.wait_for_posts(tx);
         for (session, peer, link) in self.sessions.take_wanted() {
-            let lends_for_a_time = self.sessions.get_mut(session).is_some_and(|session| session.renew_every.is_some());
+            let lends_for_a_time = self
+                .sessions
+                .get_mut(session)
+                .is_some_and(|session| session.renew_every.is_some());
             if lends_for_a_time && let Some(relationship) = Relationship::find(tx, peer)? {
-                // The head that we send now extends the peer's lease, even if a crash keeps us from learning that it
-                // arrived.
+                // The head that we send now extends the peer's lease, even if a crash keeps us from
+                // learning that it arrived.
                 crate::peer::log::heard(tx, &relationship)?;
             }
             let outbound_id = self.outbound_id();
-            let message = Message::Sync { session, outbound_id };
-            tx.effect(Effect::Send { outbound_id, link, channel: Channel::Session, message });
+            let message = Message::Sync {
+                session,
+                outbound_id,
+            };
+            tx.effect(Effect::Send {
+                outbound_id,
+                link,
+                channel: Channel::Session,
+                message,
+            });
         }
         listing::follow(tx)?;
         shared::follow(tx)?;

@@ -1,5 +1,5 @@
-//! Exchanges besides lending: data subject rights, standing rules, breach notices, messages, wishes and offers, key
-//! changes, and a person's linked devices.
+//! Exchanges besides lending: data subject rights, standing rules, breach notices, messages, wishes
+//! and offers, key changes, and a person's linked devices.
 
 pub mod breach;
 pub mod devices;

@@ -1,7 +1,8 @@
 //! The Allod protocol (`docs/PROTOCOL.md`), and the state machine that runs it without any I/O.
 //!
-//! The caller supplies the time, the random source and the store. [`engine::Engine::handle`] takes one
-//! [`step::event::Event`] and returns writes and effects. The caller commits the writes, and then performs the effects.
+//! The caller supplies the time, the random source and the store. [`engine::Engine::handle`] takes
+//! one [`step::event::Event`] and returns writes and effects. The caller commits the writes, and
+//! then performs the effects.
 //!
 //! Each layer uses only those listed after it:
 //!
@@ -9,7 +10,8 @@
 //! - [`operations`] has imports, restores, answers to rights requests, and read-only views.
 //! - [`link`] dials peers, and runs sessions and gossip hints.
 //! - [`dispatch`] passes each entry of a peer's log to the handler of its kind.
-//! - [`exchanges`] has data subject rights, standing rules, breach notices, wishes and offers, and key rotation.
+//! - [`exchanges`] has data subject rights, standing rules, breach notices, wishes and offers, and
+//!   key rotation.
 //! - [`sharing`] has asks, grants, the delivery of values, and revocation.
 //! - [`record`] stores our own records and their history.
 //! - [`peer`] has pairing, relationships and their signed logs.

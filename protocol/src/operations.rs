@@ -1,4 +1,5 @@
-//! Operations that span several layers: imports, restores, answers to rights requests, and read-only views.
+//! Operations that span several layers: imports, restores, answers to rights requests, and
+//! read-only views.
 
 pub mod backup;
 pub mod checks;

@@ -1,4 +1,5 @@
-//! A relationship with one peer: how it begins, the signed log of each side, and what is known about the peer.
+//! A relationship with one peer: how it begins, the signed log of each side, and what is known
+//! about the peer.
 
 pub mod about;
 pub mod arrival;

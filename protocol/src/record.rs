@@ -1,7 +1,8 @@
 //! Reads, lists and writes our own records and their history.
 //!
-//! A record with its current fields is one row in a pack. Each superseded version and each long value has a row of its
-//! own. A version number is never reused within a record, even if the record is removed and created again.
+//! A record with its current fields is one row in a pack. Each superseded version and each long
+//! value has a row of its own. A version number is never reused within a record, even if the record
+//! is removed and created again.
 
 pub mod answers;
 pub mod files;
@@ -56,7 +57,10 @@ pub(crate) struct RecordRow {
 
 impl RecordRow {
     pub(crate) fn path(&self) -> RecordPath {
-        RecordPath { kind: self.kind.clone(), id: self.id.clone() }
+        RecordPath {
+            kind: self.kind.clone(),
+            id: self.id.clone(),
+        }
     }
 }
 
@@ -135,15 +139,28 @@ pub(crate) fn is_unused(tx: &Tx<'_>, kind: [u8; 8], tag: [u8; 16]) -> StoreResul
 }
 
 fn existing(tx: &Tx<'_>, record: &RecordPath) -> StepResult<RecordRow> {
-    Ok(row_of(tx, record)?.ok_or_else(|| Refusal::NoRecord { record: record.to_string() })?)
+    Ok(row_of(tx, record)?.ok_or_else(|| Refusal::NoRecord {
+        record: record.to_string(),
+    })?)
 }
 
-/// Notes that a record stops being about a peer. Its versions up to here were about that peer, except those just
-/// `written`.
-pub(crate) fn changes_hands(tx: &mut Tx<'_>, record: &RecordPath, written: &[Written]) -> StoreResult<()> {
-    let Some(row) = row_of(tx, record)? else { return Ok(()) };
-    let new = written.iter().filter(|one| !one.unchanged && one.path.record == *record);
-    let last_version = new.map(|one| one.version.saturating_sub(1)).min().unwrap_or(row.last_version);
+/// Notes that a record stops being about a peer. Its versions up to here were about that peer,
+/// except those just `written`.
+pub(crate) fn changes_hands(
+    tx: &mut Tx<'_>,
+    record: &RecordPath,
+    written: &[Written],
+) -> StoreResult<()> {
+    let Some(row) = row_of(tx, record)? else {
+        return Ok(());
+    };
+    let new = written
+        .iter()
+        .filter(|one| !one.unchanged && one.path.record == *record);
+    let last_version = new
+        .map(|one| one.version.saturating_sub(1))
+        .min()
+        .unwrap_or(row.last_version);
     let key = Key::last_about_another(tx.record_tag(record));
     tx.put(&key, &GraveRow { last_version });
     Ok(())
@@ -159,48 +176,90 @@ pub(crate) fn load(tx: &Tx<'_>, path: &FieldPath, field: &FieldRow) -> StoreResu
     match &field.value {
         Kept::Here(value) => Ok(value.clone()),
         Kept::Apart => {
-            let key = Key::long_value(tx.record_tag(&path.record), tx.field_tag(&path.field), field.version);
-            tx.get(&key)?.ok_or_else(|| StoreFault::damaged("a long value is missing"))
+            let key = Key::long_value(
+                tx.record_tag(&path.record),
+                tx.field_tag(&path.field),
+                field.version,
+            );
+            tx.get(&key)?
+                .ok_or_else(|| StoreFault::damaged("a long value is missing"))
         }
     }
 }
 
-/// A field's current value, if there is one. The built-in field `id` holds the record's id, at [`ID_VERSION`]. A
-/// computed answer has the value that left last.
+/// A field's current value, if there is one. The built-in field `id` holds the record's id, at
+/// [`ID_VERSION`]. A computed answer has the value that left last.
 pub fn present(tx: &Tx<'_>, path: &FieldPath) -> StoreResult<Option<Present>> {
     if let Some(answer) = ComputedAnswer::at(path) {
         return answers::newest(tx, answer, |_, _| true);
     }
-    let Some(row) = row_of(tx, &path.record)? else { return Ok(None) };
+    let Some(row) = row_of(tx, &path.record)? else {
+        return Ok(None);
+    };
     present_in(tx, &row, &path.field)
 }
 
-pub(crate) fn present_in(tx: &Tx<'_>, row: &RecordRow, field: &FieldName) -> StoreResult<Option<Present>> {
+pub(crate) fn present_in(
+    tx: &Tx<'_>,
+    row: &RecordRow,
+    field: &FieldName,
+) -> StoreResult<Option<Present>> {
     if field.is_id() {
-        let at = row.fields.iter().map(|field| field.at).min().unwrap_or_default();
-        return Ok(Some(Present { value: Value::text(row.id.as_str()), version: ID_VERSION, at }));
+        let at = row
+            .fields
+            .iter()
+            .map(|field| field.at)
+            .min()
+            .unwrap_or_default();
+        return Ok(Some(Present {
+            value: Value::text(row.id.as_str()),
+            version: ID_VERSION,
+            at,
+        }));
     }
     let path = row.path().field(field.clone());
     match row.fields.iter().find(|candidate| candidate.name == *field) {
-        Some(found) => Ok(Some(Present { value: load(tx, &path, found)?, version: found.version, at: found.at })),
+        Some(found) => Ok(Some(Present {
+            value: load(tx, &path, found)?,
+            version: found.version,
+            at: found.at,
+        })),
         None => Ok(None),
     }
 }
 
 /// A field as it was at one version, unless it was removed since.
-pub(crate) fn at_version(tx: &Tx<'_>, path: &FieldPath, version: u64) -> StoreResult<Option<Present>> {
+pub(crate) fn at_version(
+    tx: &Tx<'_>,
+    path: &FieldPath,
+    version: u64,
+) -> StoreResult<Option<Present>> {
     if let Some(answer) = ComputedAnswer::at(path) {
         return answers::newest(tx, answer, |_, its| its == version);
     }
-    let former = Key::version(tx.record_tag(&path.record), tx.field_tag(&path.field), version);
+    let former = Key::version(
+        tx.record_tag(&path.record),
+        tx.field_tag(&path.field),
+        version,
+    );
     match tx.get::<VersionRow>(&former)? {
-        Some(VersionRow(field)) => Ok(Some(Present { value: load(tx, path, &field)?, version, at: field.at })),
+        Some(VersionRow(field)) => Ok(Some(Present {
+            value: load(tx, path, &field)?,
+            version,
+            at: field.at,
+        })),
         None => Ok(present(tx, path)?.filter(|present| present.version == version)),
     }
 }
 
 fn view(tx: &Tx<'_>, path: &FieldPath, field: &FieldRow) -> StoreResult<FieldView> {
-    Ok(FieldView::new(path.to_string(), load(tx, path, field)?, field.version, field.at, field.source.clone()))
+    Ok(FieldView::new(
+        path.to_string(),
+        load(tx, path, field)?,
+        field.version,
+        field.at,
+        field.source.clone(),
+    ))
 }
 
 /// One field of ours.
@@ -214,17 +273,32 @@ fn field_of(tx: &Tx<'_>, row: &RecordRow, path: &FieldPath) -> StoreResult<Optio
     if path.field.is_id()
         && let Some(present) = present_in(tx, row, &path.field)?
     {
-        let view = FieldView::new(path.to_string(), present.value, present.version, present.at, SOURCE_TYPED.into());
+        let view = FieldView::new(
+            path.to_string(),
+            present.value,
+            present.version,
+            present.at,
+            SOURCE_TYPED.into(),
+        );
         return Ok(Some(FieldView { about, ..view }));
     }
-    let Some(found) = row.fields.iter().find(|field| field.name == path.field) else { return Ok(None) };
-    Ok(Some(FieldView { about, ..view(tx, path, found)? }))
+    let Some(found) = row.fields.iter().find(|field| field.name == path.field) else {
+        return Ok(None);
+    };
+    Ok(Some(FieldView {
+        about,
+        ..view(tx, path, found)?
+    }))
 }
 
 fn no_field(row: &RecordRow, path: &FieldPath) -> Refusal {
     let wanted = path.field.as_str();
     let nearest = suggest::nearest(wanted, row.fields.iter().map(|field| field.name.as_str()));
-    Refusal::NoField { record: path.record.to_string(), field: wanted.to_owned(), nearest: nearest.unwrap_or_default() }
+    Refusal::NoField {
+        record: path.record.to_string(),
+        field: wanted.to_owned(),
+        nearest: nearest.unwrap_or_default(),
+    }
 }
 
 /// All fields of one record of ours.
@@ -234,15 +308,23 @@ pub fn fields(tx: &Tx<'_>, record: &RecordPath) -> StepResult<Vec<FieldView>> {
     let mut views = Vec::with_capacity(row.fields.len());
     for field in &row.fields {
         let path = record.field(field.name.clone());
-        views.push(FieldView { about: about.clone(), ..view(tx, &path, field)? });
+        views.push(FieldView {
+            about: about.clone(),
+            ..view(tx, &path, field)?
+        });
     }
     Ok(views)
 }
 
 /// A page of our records, of one kind or of all. The cursor is a record's path.
 pub fn list(tx: &Tx<'_>, kind: Option<&Kind>, page: &Page) -> StepResult<Listing<RecordView>> {
-    let Listing { items: rows, next } = page.cut(rows(tx, kind, page)?.into_iter(), |row| row.path().to_string());
-    let items = rows.iter().map(|row| record_view(tx, row)).collect::<Result<_, _>>()?;
+    let Listing { items: rows, next } = page.cut(rows(tx, kind, page)?.into_iter(), |row| {
+        row.path().to_string()
+    });
+    let items = rows
+        .iter()
+        .map(|row| record_view(tx, row))
+        .collect::<Result<_, _>>()?;
     Ok(Listing { items, next })
 }
 
@@ -257,8 +339,17 @@ fn record_view(tx: &Tx<'_>, row: &RecordRow) -> StoreResult<RecordView> {
     Ok(RecordView {
         id: record.to_string(),
         kind: row.kind.clone(),
-        fields: row.fields.iter().map(|field| field.name.to_string()).collect(),
-        at: row.fields.iter().map(|field| field.at).max().unwrap_or_default(),
+        fields: row
+            .fields
+            .iter()
+            .map(|field| field.name.to_string())
+            .collect(),
+        at: row
+            .fields
+            .iter()
+            .map(|field| field.at)
+            .max()
+            .unwrap_or_default(),
         about: about::named(tx, &record)?,
     })
 }
@@ -267,7 +358,9 @@ fn record_view(tx: &Tx<'_>, row: &RecordRow) -> StoreResult<RecordView> {
 pub(crate) fn rows(tx: &Tx<'_>, kind: Option<&Kind>, page: &Page) -> StepResult<Vec<RecordRow>> {
     let after = match &page.after {
         Some(cursor) => {
-            let record: RecordPath = cursor.parse().map_err(|error| Refusal::bad_path(cursor, &error))?;
+            let record: RecordPath = cursor
+                .parse()
+                .map_err(|error| Refusal::bad_path(cursor, &error))?;
             Some(key_of(tx, &record).0)
         }
         None => None,
@@ -282,7 +375,11 @@ pub(crate) fn rows(tx: &Tx<'_>, kind: Option<&Kind>, page: &Page) -> StepResult<
     for bucket in after.as_ref().map_or(0, Key::bucket)..=u8::MAX {
         let prefix = Key::records_of(bucket, kind_tag);
         let start = after.as_ref().filter(|key| key.bucket() == bucket);
-        found.extend(tx.scan_packed(&prefix, start, wanted - found.len())?.into_iter().map(|row| row.1));
+        found.extend(
+            tx.scan_packed(&prefix, start, wanted - found.len())?
+                .into_iter()
+                .map(|row| row.1),
+        );
         if found.len() >= wanted {
             break;
         }
@@ -290,16 +387,25 @@ pub(crate) fn rows(tx: &Tx<'_>, kind: Option<&Kind>, page: &Page) -> StepResult<
     Ok(found)
 }
 
-/// Up to `limit` records of a kind, after this one. [`covered`] selects those that a `*` covers for a peer.
-pub(crate) fn chunk(tx: &Tx<'_>, kind: &Kind, after: Option<&RecordPath>, limit: usize) -> StepResult<Vec<RecordRow>> {
-    let page = Page { limit, after: after.map(ToString::to_string) };
+/// Up to `limit` records of a kind, after this one. [`covered`] selects those that a `*` covers for
+/// a peer.
+pub(crate) fn chunk(
+    tx: &Tx<'_>,
+    kind: &Kind,
+    after: Option<&RecordPath>,
+    limit: usize,
+) -> StepResult<Vec<RecordRow>> {
+    let page = Page {
+        limit,
+        after: after.map(ToString::to_string),
+    };
     let mut rows = rows(tx, Some(kind), &page)?;
     rows.truncate(limit);
     Ok(rows)
 }
 
-/// Up to `most` values of each of these columns, from the records that a `*` covers for a peer. One scan serves all
-/// columns, since a peer chooses how many it asks for.
+/// Up to `most` values of each of these columns, from the records that a `*` covers for a peer. One
+/// scan serves all columns, since a peer chooses how many it asks for.
 pub fn columns(
     tx: &Tx<'_>,
     peer: Option<RelationshipId>,
@@ -315,7 +421,8 @@ pub fn columns(
         let rows = covered(tx, peer, kind, after.as_ref(), ROWS_AT_ONCE)?;
         for row in &rows {
             for (name, views) in fields.iter().copied().zip(&mut columns) {
-                let may_have_it = name.is_id() || row.fields.iter().any(|field| field.name == *name);
+                let may_have_it =
+                    name.is_id() || row.fields.iter().any(|field| field.name == *name);
                 if may_have_it && views.len() < most {
                     let path = row.path().field(name.clone());
                     if !is_left_out(&path)? {
@@ -325,7 +432,9 @@ pub fn columns(
             }
         }
         match rows.last() {
-            Some(last) if rows.len() == ROWS_AT_ONCE && columns.iter().any(|views| views.len() < most) => {
+            Some(last)
+                if rows.len() == ROWS_AT_ONCE && columns.iter().any(|views| views.len() < most) =>
+            {
                 after = Some(last.path());
             }
             _ => return Ok(columns),
@@ -357,7 +466,13 @@ pub fn history(tx: &Tx<'_>, path: &FieldPath, page: &Page) -> StepResult<Listing
     };
     let older = versions.iter().filter(|field| field.version < before);
     let Listing { items, next } = page.cut(older, |field| field.version.to_string());
-    Ok(Listing { items: items.into_iter().map(|field| view(tx, path, field)).collect::<Result<_, _>>()?, next })
+    Ok(Listing {
+        items: items
+            .into_iter()
+            .map(|field| view(tx, path, field))
+            .collect::<Result<_, _>>()?,
+        next,
+    })
 }
 
 /// Every field of a record, including its id, with its version.
@@ -366,33 +481,60 @@ pub(crate) fn all_of(tx: &Tx<'_>, record: &RecordPath) -> StepResult<Vec<Removed
     let mut all: Vec<Removed> = row
         .fields
         .into_iter()
-        .map(|field| Removed { path: record.field(field.name), version: field.version })
+        .map(|field| Removed {
+            path: record.field(field.name),
+            version: field.version,
+        })
         .collect();
-    all.push(Removed { path: record.field(FieldName::id()), version: ID_VERSION });
+    all.push(Removed {
+        path: record.field(FieldName::id()),
+        version: ID_VERSION,
+    });
     Ok(all)
 }
 
-/// A page of whole records with their values. Unless all are asked for, it ends early after [`EXPORT_PAGE_MAX_BYTES`].
-pub fn export(tx: &Tx<'_>, kind: Option<&Kind>, page: &Page) -> StepResult<Listing<ExportedRecord>> {
-    let Listing { items: rows, next } = page.cut(rows(tx, kind, page)?.into_iter(), |row| row.path().to_string());
+/// A page of whole records with their values. Unless all are asked for, it ends early after
+/// [`EXPORT_PAGE_MAX_BYTES`].
+pub fn export(
+    tx: &Tx<'_>,
+    kind: Option<&Kind>,
+    page: &Page,
+) -> StepResult<Listing<ExportedRecord>> {
+    let Listing { items: rows, next } = page.cut(rows(tx, kind, page)?.into_iter(), |row| {
+        row.path().to_string()
+    });
     let (mut items, mut bytes) = (Vec::<ExportedRecord>::new(), 0);
     for row in rows {
         if bytes > EXPORT_PAGE_MAX_BYTES && page.limit < usize::MAX {
             let next = items.last().map(|last| last.record.to_string());
             return Ok(Listing { items, next });
         }
-        let record = RecordPath { kind: row.kind, id: row.id };
+        let record = RecordPath {
+            kind: row.kind,
+            id: row.id,
+        };
         let mut fields = Vec::with_capacity(row.fields.len());
         for field in row.fields {
-            let path = [record.kind.as_str(), record.id.as_str(), field.name.as_str()].join("/");
+            let path = [
+                record.kind.as_str(),
+                record.id.as_str(),
+                field.name.as_str(),
+            ]
+            .join("/");
             let value = match field.value {
                 Kept::Here(value) => value,
                 Kept::Apart => load(tx, &record.field(field.name.clone()), &field)?,
             };
-            fields.push((field.name, FieldView::new(path, value, field.version, field.at, field.source)));
+            fields.push((
+                field.name,
+                FieldView::new(path, value, field.version, field.at, field.source),
+            ));
         }
         let about = about::named(tx, &record)?;
-        let exported = ExportedRecord { about, ..ExportedRecord::new(record, fields) };
+        let exported = ExportedRecord {
+            about,
+            ..ExportedRecord::new(record, fields)
+        };
         bytes += exported.bytes();
         items.push(exported);
     }
@@ -404,7 +546,8 @@ pub(crate) fn recount(tx: &Tx<'_>) -> StoreResult<Counts> {
     let mut counts = Counts::default();
     let mut after = None;
     loop {
-        let page = tx.scan_packed::<RecordRow>(&Key::table(Table::Records), after.as_ref(), 1_000)?;
+        let page =
+            tx.scan_packed::<RecordRow>(&Key::table(Table::Records), after.as_ref(), 1_000)?;
         for (_, row) in &page {
             counts.records += 1;
             counts.fields += u64::try_from(row.fields.len()).expect("a record holds few fields");
@@ -416,7 +559,8 @@ pub(crate) fn recount(tx: &Tx<'_>) -> StoreResult<Counts> {
     }
 }
 
-/// The records of a kind that a `*` covers for a peer, after this one. Without a peer, those that anybody may have.
+/// The records of a kind that a `*` covers for a peer, after this one. Without a peer, those that
+/// anybody may have.
 pub(crate) fn covered(
     tx: &Tx<'_>,
     peer: Option<RelationshipId>,
@@ -425,9 +569,18 @@ pub(crate) fn covered(
     limit: usize,
 ) -> StepResult<Vec<RecordRow>> {
     if kind.as_str() == ONLY_FOR {
-        let Some(peer) = peer.filter(|_| after.is_none() && limit > 0) else { return Ok(Vec::new()) };
-        let id = RecordId::parse(&peer.long()).expect("an id has only letters, digits and a hyphen");
-        return Ok(Vec::from_iter(row_of(tx, &RecordPath { kind: kind.clone(), id })?));
+        let Some(peer) = peer.filter(|_| after.is_none() && limit > 0) else {
+            return Ok(Vec::new());
+        };
+        let id =
+            RecordId::parse(&peer.long()).expect("an id has only letters, digits and a hyphen");
+        return Ok(Vec::from_iter(row_of(
+            tx,
+            &RecordPath {
+                kind: kind.clone(),
+                id,
+            },
+        )?));
     }
     if !is_companys(tx)? {
         return chunk(tx, kind, after, limit);
@@ -440,6 +593,9 @@ pub(crate) fn covered(
         tags.extend(rows.iter().map(|(key, _)| key.sixteen(24)));
     }
     let missing = || StoreFault::damaged("a record about somebody is missing");
-    let rows = tags.into_iter().take(limit).map(|tag| tx.packed(&Key::record(kind, tag))?.ok_or_else(missing));
+    let rows = tags
+        .into_iter()
+        .take(limit)
+        .map(|tag| tx.packed(&Key::record(kind, tag))?.ok_or_else(missing));
     Ok(rows.collect::<Result<_, _>>()?)
 }

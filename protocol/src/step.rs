@@ -1,4 +1,5 @@
-//! One step of the engine: the commands and events that go in, the effects that come out, and its transaction.
+//! One step of the engine: the commands and events that go in, the effects that come out, and its
+//! transaction.
 
 pub mod answer;
 pub mod command;

@@ -1,9 +1,10 @@
-//! Checks the code against the published vectors in `vectors/`, which other implementations can use too.
+//! Checks the code against the published vectors in `vectors/`, which other implementations can use
+//! too.
 //!
-//! Each module rebuilds its vectors from a fixed random source and compares them with its file, or writes the file if
-//! `ALLOD_WRITE_VECTORS=1`. A difference means that two versions would not understand each other, so change a layout's
-//! version and never a vector. Invalid vectors go through the code that receives a peer's messages, and the file
-//! records its verdict.
+//! Each module rebuilds its vectors from a fixed random source and compares them with its file, or
+//! writes the file if `ALLOD_WRITE_VECTORS=1`. A difference means that two versions would not
+//! understand each other, so change a layout's version and never a vector. Invalid vectors go
+//! through the code that receives a peer's messages, and the file records its verdict.
 //!
 //! `tests/vectors/check.py` computes all of it again from `docs/PROTOCOL.md` alone.
 
@@ -63,11 +64,19 @@ pub struct TestRng {
 
 impl TestRng {
     pub fn given(bytes: &[u8]) -> Self {
-        Self { bytes: bytes.to_vec(), seed: None, block: 0 }
+        Self {
+            bytes: bytes.to_vec(),
+            seed: None,
+            block: 0,
+        }
     }
 
     pub fn seeded(seed: u8) -> Self {
-        Self { bytes: Vec::new(), seed: Some(seed), block: 0 }
+        Self {
+            bytes: Vec::new(),
+            seed: Some(seed),
+            block: 0,
+        }
     }
 
     /// Thirty-two bytes that a name fixes.
@@ -90,7 +99,8 @@ impl TryRng for TestRng {
     fn try_fill_bytes(&mut self, dst: &mut [u8]) -> Result<(), Infallible> {
         while self.bytes.len() < dst.len() {
             let seed = self.seed.expect("given dice suffice");
-            self.bytes.extend_from_slice(&sha256(&[&[seed], &self.block.to_le_bytes()]));
+            self.bytes
+                .extend_from_slice(&sha256(&[&[seed], &self.block.to_le_bytes()]));
             self.block += 1;
         }
         dst.copy_from_slice(&self.bytes[..dst.len()]);
@@ -101,7 +111,8 @@ impl TryRng for TestRng {
 
 impl TryCryptoRng for TestRng {}
 
-/// A stuck random source that always yields the same byte, so that the order of draws does not matter.
+/// A stuck random source that always yields the same byte, so that the order of draws does not
+/// matter.
 pub struct Stuck(pub u8);
 
 impl TryRng for Stuck {
@@ -143,12 +154,19 @@ impl View for Memory {
         Ok(self.0.get(key).cloned())
     }
 
-    fn scan(&self, prefix: &[u8], after: Option<&[u8]>, limit: usize) -> Result<Vec<Row>, StoreFault> {
-        let rows = self
-            .0
-            .iter()
-            .filter(|(key, _)| key.starts_with(prefix) && after.is_none_or(|after| key.as_slice() > after));
-        Ok(rows.take(limit).map(|(key, value)| (key.clone(), value.clone())).collect())
+    fn scan(
+        &self,
+        prefix: &[u8],
+        after: Option<&[u8]>,
+        limit: usize,
+    ) -> Result<Vec<Row>, StoreFault> {
+        let rows = self.0.iter().filter(|(key, _)| {
+            key.starts_with(prefix) && after.is_none_or(|after| key.as_slice() > after)
+        });
+        Ok(rows
+            .take(limit)
+            .map(|(key, value)| (key.clone(), value.clone()))
+            .collect())
     }
 }
 
@@ -174,14 +192,19 @@ pub fn shown(value: &impl Serialize) -> Value {
     fn compact(value: Value) -> Value {
         match value {
             Value::Array(items) => {
-                let bytes: Option<Vec<u8>> =
-                    items.iter().map(|item| item.as_u64().and_then(|n| u8::try_from(n).ok())).collect();
+                let bytes: Option<Vec<u8>> = items
+                    .iter()
+                    .map(|item| item.as_u64().and_then(|n| u8::try_from(n).ok()))
+                    .collect();
                 match bytes {
                     Some(bytes) if bytes.len() > 8 => hex(&bytes).into(),
                     _ => items.into_iter().map(compact).collect(),
                 }
             }
-            Value::Object(parts) => parts.into_iter().map(|(name, part)| (name, compact(part))).collect(),
+            Value::Object(parts) => parts
+                .into_iter()
+                .map(|(name, part)| (name, compact(part)))
+                .collect(),
             other => other,
         }
     }
@@ -220,7 +243,9 @@ fn stored(name: &str) -> Option<String> {
         "bodies" "cells" "codec" "counter" "extras" "frames" "heads" "hints" "log" "pairing" "posts" "reach" "rekey"
         "rights" "session" "terms"
     );
-    all.iter().find(|(known, _)| *known == name).map(|(_, text)| (*text).to_owned())
+    all.iter()
+        .find(|(known, _)| *known == name)
+        .map(|(_, text)| (*text).to_owned())
 }
 
 #[cfg(not(target_family = "wasm"))]
@@ -231,7 +256,9 @@ fn stored(name: &str) -> Option<String> {
 /// Compares with the file, or writes it.
 pub fn check(name: &str, about: &str, parts: Value) {
     let mut made = json!({ "about": about });
-    made.as_object_mut().unwrap().extend(parts.as_object().unwrap().clone());
+    made.as_object_mut()
+        .unwrap()
+        .extend(parts.as_object().unwrap().clone());
     let path = folder().join(name);
     if std::env::var_os("ALLOD_WRITE_VECTORS").is_some() {
         std::fs::write(&path, serde_json::to_string_pretty(&made).unwrap() + "\n").unwrap();

@@ -1,9 +1,10 @@
-//! The benchmark, which reports the speed of what people wait for as ratios that another machine can reproduce.
+//! The benchmark, which reports the speed of what people wait for as ratios that another machine
+//! can reproduce.
 //!
-//! The workloads are W1 reading a lent value, W2 delivering a change, W3 revoking, W5 import, W6 idle memory, W7 start,
-//! W8 lending a column, W9 bytes on the wire and on disk, and W10 the binary's size. The timed ones run below the
-//! control API, through the daemon's engine and store, in its order of steps. Each prints its figure and its floor
-//! ([`measure`]).
+//! The workloads are W1 reading a lent value, W2 delivering a change, W3 revoking, W5 import, W6
+//! idle memory, W7 start, W8 lending a column, W9 bytes on the wire and on disk, and W10 the
+//! binary's size. The timed ones run below the control API, through the daemon's engine and store,
+//! in its order of steps. Each prints its figure and its floor ([`measure`]).
 
 pub mod bank;
 pub mod binary;
@@ -42,8 +43,8 @@ pub const ENGINES: [EngineName; 2] = [EngineName::Sled, EngineName::Redb];
 /// A workload's name, and what runs it.
 type Workload = (&'static str, fn());
 
-/// All of them, quick ones first: long imports use up the disk's allowance, and what follows would be measured on a
-/// slow disk.
+/// All of them, quick ones first: long imports use up the disk's allowance, and what follows would
+/// be measured on a slow disk.
 const WORKLOADS: [Workload; 15] = [
     ("W9", bytes::run),
     ("W10", binary::run),
@@ -67,7 +68,10 @@ const WORKLOADS: [Workload; 15] = [
 /// # Errors
 /// The first unknown name.
 pub fn run(names: &[String]) -> Result<(), String> {
-    if let Some(stranger) = names.iter().find(|name| !WORKLOADS.iter().any(|(known, _)| known == name)) {
+    if let Some(stranger) = names
+        .iter()
+        .find(|name| !WORKLOADS.iter().any(|(known, _)| known == name))
+    {
         let known: Vec<&str> = WORKLOADS.iter().map(|(name, _)| *name).collect();
         return Err(format!(
             "no workload is called {stranger}: there are {}",

@@ -1,9 +1,11 @@
-//! Fault injection into the real binary: kills, power cuts, bad disks, damage, clocks, hostile peers and bad networks.
+//! Fault injection into the real binary: kills, power cuts, bad disks, damage, clocks, hostile
+//! peers and bad networks.
 //!
-//! A [`process::Node`] is the real program in its own home, driven only through its control socket by [`api::Api`].
-//! An [`oracle::Oracle`] records what it acknowledges, and so knows after any fault what must exist, what may exist,
-//! and what must never come back. Each other module runs one family of faults in a short or a long form, and returns
-//! its [`Findings`]. No findings is a pass, unless the family was noted as [`LeftOut`].
+//! A [`process::Node`] is the real program in its own home, driven only through its control socket
+//! by [`api::Api`]. An [`oracle::Oracle`] records what it acknowledges, and so knows after any
+//! fault what must exist, what may exist, and what must never come back. Each other module runs one
+//! family of faults in a short or a long form, and returns its [`Findings`]. No findings is a pass,
+//! unless the family was noted as [`LeftOut`].
 
 pub mod api;
 pub mod clock;
@@ -92,7 +94,10 @@ pub enum Extent {
 impl LeftOut {
     /// Notes what could not be done, and why.
     pub fn note(&self, extent: Extent, why: impl Into<String>) {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner).push((extent, why.into()));
+        self.0
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner)
+            .push((extent, why.into()));
     }
 
     /// What was noted since the last look.
@@ -112,7 +117,9 @@ impl Plan {
     /// The engines of a family that takes one of them in its short form, and all in its long one.
     #[must_use]
     pub fn engines_of_its_form(&self) -> &[String] {
-        &self.engines[..self.form.pick(1.min(self.engines.len()), self.engines.len())]
+        &self.engines[..self
+            .form
+            .pick(1.min(self.engines.len()), self.engines.len())]
     }
 }
 
@@ -122,12 +129,15 @@ pub type Findings = Vec<String>;
 /// Whether this process may mount, make namespaces and trace others.
 #[must_use]
 pub fn is_root() -> bool {
-    std::fs::metadata("/proc/self").is_ok_and(|metadata| std::os::unix::fs::MetadataExt::uid(&metadata) == 0)
+    std::fs::metadata("/proc/self")
+        .is_ok_and(|metadata| std::os::unix::fs::MetadataExt::uid(&metadata) == 0)
 }
 
 /// Whether a program is installed.
 #[must_use]
 pub fn has_program(name: &str) -> bool {
     let path = std::env::var_os("PATH").unwrap_or_default();
-    std::env::split_paths(&path).chain(["/usr/sbin".into(), "/sbin".into()]).any(|dir| dir.join(name).is_file())
+    std::env::split_paths(&path)
+        .chain(["/usr/sbin".into(), "/sbin".into()])
+        .any(|dir| dir.join(name).is_file())
 }

@@ -1,4 +1,5 @@
-//! Loads a home directory as loot: all file bytes, the unlocked vault, and the rows of a copy of the store.
+//! Loads a home directory as loot: all file bytes, the unlocked vault, and the rows of a copy of
+//! the store.
 
 use std::{
     fs, io,
@@ -57,13 +58,24 @@ pub fn loot_home(home: &Path, way: &Way) -> Result<(Loot, Vec<Vec<u8>>), HomeErr
     for path in all_files(home)? {
         files.push(fs::read(path)?);
     }
-    let mut loot = Loot { vaults: vec![vault(home, way)?], ..Loot::default() };
+    let mut loot = Loot {
+        vaults: vec![vault(home, way)?],
+        ..Loot::default()
+    };
     // Opening may write, hence the copy.
     let copy = tempfile::tempdir()?;
     copy_directory(&home.join("store"), copy.path())?;
-    let engine = if copy.path().join("store.redb").exists() { EngineName::Redb } else { EngineName::Sled };
+    let engine = if copy.path().join("store.redb").exists() {
+        EngineName::Redb
+    } else {
+        EngineName::Sled
+    };
     let store = allod_store::open(engine, copy.path(), true).map_err(HomeError::Store)?;
-    loot.rows.extend(store.scan(&[], None, usize::MAX).map_err(HomeError::Store)?);
+    loot.rows.extend(
+        store
+            .scan(&[], None, usize::MAX)
+            .map_err(HomeError::Store)?,
+    );
     Ok((loot, files))
 }
 
@@ -71,7 +83,9 @@ fn vault(home: &Path, way: &Way) -> Result<Vault, HomeError> {
     let locked = Vault::read(&fs::read(home.join("vault"))?).map_err(|_| HomeError::NoVault)?;
     match way {
         Way::Passphrase(passphrase) => locked.unlock_passphrase(passphrase.as_bytes()),
-        Way::Phrase(words) => locked.unlock_phrase(&Phrase::parse(words).map_err(|_| HomeError::NoPhrase)?),
+        Way::Phrase(words) => {
+            locked.unlock_phrase(&Phrase::parse(words).map_err(|_| HomeError::NoPhrase)?)
+        }
         Way::Nothing => locked.unlock_open(),
     }
     .map_err(HomeError::Closed)

@@ -1,4 +1,5 @@
-//! Tests for the security claims that need real processes. The others are in `tests/sim/tests/claims`.
+//! Tests for the security claims that need real processes. The others are in
+//! `tests/sim/tests/claims`.
 
 mod claims {
     mod binary;

@@ -1,7 +1,7 @@
 //! The short forms of all faults. `cargo xtask long faults` runs the long ones.
 //!
-//! The program `faults` does each to the real program. A test fails if a part had to be left out for lack of root or
-//! of a tool.
+//! The program `faults` does each to the real program. A test fails if a part had to be left out
+//! for lack of root or of a tool.
 
 use std::{
     path::PathBuf,
@@ -10,7 +10,10 @@ use std::{
 
 /// Runs one family in a directory of its own.
 fn faults(family: &str) -> Output {
-    let dir = tempfile::Builder::new().prefix("allod-f-").tempdir().expect("a directory can be made");
+    let dir = tempfile::Builder::new()
+        .prefix("allod-f-")
+        .tempdir()
+        .expect("a directory can be made");
     let program = PathBuf::from(env!("CARGO_BIN_EXE_faults"));
     let output = Command::new(&program)
         .arg("--dir")
@@ -20,7 +23,11 @@ fn faults(family: &str) -> Output {
         .args(["--strict", family])
         .output()
         .expect("the program runs");
-    println!("{}{}", String::from_utf8_lossy(&output.stdout), String::from_utf8_lossy(&output.stderr));
+    println!(
+        "{}{}",
+        String::from_utf8_lossy(&output.stdout),
+        String::from_utf8_lossy(&output.stderr)
+    );
     if !output.status.success() {
         println!("the homes are kept in {}", dir.keep().display());
     }
@@ -29,9 +36,15 @@ fn faults(family: &str) -> Output {
 
 fn finds_nothing(family: &str) {
     let output = faults(family);
-    assert!(output.status.success(), "{family}: see what was found above");
+    assert!(
+        output.status.success(),
+        "{family}: see what was found above"
+    );
     let said = String::from_utf8_lossy(&output.stdout);
-    assert!(said.contains(&format!("{family}: 0 findings")), "{family} was not run");
+    assert!(
+        said.contains(&format!("{family}: 0 findings")),
+        "{family} was not run"
+    );
 }
 
 #[test]

@@ -1,4 +1,5 @@
-//! Tests of machine-independent sizes: bytes on the wire, rows of a revocation, the read cache, and disk quotas.
+//! Tests of machine-independent sizes: bytes on the wire, rows of a revocation, the read cache, and
+//! disk quotas.
 
 use std::time::Duration;
 
@@ -27,8 +28,8 @@ use allod_tests::bench::{
 
 const FIELD: &str = change::FIELD;
 
-/// A person who lends one field. The clocks stand still, since a report of use that became due would add its own
-/// messages and writes to those that a test counts.
+/// A person who lends one field. The clocks stand still, since a report of use that became due
+/// would add its own messages and writes to those that a test counts.
 fn lending() -> Pair {
     let mut pair = change::lent();
     pair.person.stop_clocks();
@@ -38,21 +39,33 @@ fn lending() -> Pair {
 
 fn get(pair: &mut Pair, path: &FieldPath) -> Outcome<Vec<command::FieldView>> {
     let paths = vec![Path::Field(path.clone())];
-    pair.command(Who::Vendor, command::Get::new(paths, Some(prepared::owner())))
+    pair.command(
+        Who::Vendor,
+        command::Get::new(paths, Some(prepared::owner())),
+    )
 }
 
 fn value(outcome: Outcome<Vec<command::FieldView>>) -> Value {
-    let Ok((mut fields, _)) = outcome else { panic!("{outcome:?}") };
+    let Ok((mut fields, _)) = outcome else {
+        panic!("{outcome:?}")
+    };
     fields.remove(0).value
 }
 
 fn set(pair: &mut Pair, text: &str) {
-    pair.command(Who::Person, command::Set { items: vec![item(path(FIELD), text)], about: Vec::new() })
-        .expect("it is set");
+    pair.command(
+        Who::Person,
+        command::Set {
+            items: vec![item(path(FIELD), text)],
+            about: Vec::new(),
+        },
+    )
+    .expect("it is set");
 }
 
 fn lent(pair: &mut Pair, selectors: Vec<Selector>) -> String {
-    let Ok((view, _)) = pair.command(Who::Person, grant(&petname(0), selectors, Mode::Follow)) else {
+    let Ok((view, _)) = pair.command(Who::Person, grant(&petname(0), selectors, Mode::Follow))
+    else {
         panic!("it is lent")
     };
     view.grant
@@ -67,12 +80,28 @@ fn a_changed_field_of_twenty_bytes_takes_two_messages_of_the_smallest_size() {
 
 #[test]
 fn sizes_on_the_line_do_not_tell_changes_from_removals_or_revocations() {
-    const FIELDS: [&str; 6] = ["thing/x/a", "thing/x/b", "thing/x/c", "thing/x/d", "thing/x/e", "thing/x/f"];
+    const FIELDS: [&str; 6] = [
+        "thing/x/a",
+        "thing/x/b",
+        "thing/x/c",
+        "thing/x/d",
+        "thing/x/e",
+        "thing/x/f",
+    ];
     let mut world = World::seeded(9_900);
     let (alice, shop) = world.paired("alice", "shop");
     let change = |world: &mut World, fields: usize, text: &str| {
-        let items = FIELDS[..fields].iter().map(|field| item(path(field), text)).collect();
-        world.done(alice, command::Set { items, about: Vec::new() });
+        let items = FIELDS[..fields]
+            .iter()
+            .map(|field| item(path(field), text))
+            .collect();
+        world.done(
+            alice,
+            command::Set {
+                items,
+                about: Vec::new(),
+            },
+        );
         world.settle();
     };
     change(&mut world, FIELDS.len(), "first");
@@ -86,9 +115,17 @@ fn sizes_on_the_line_do_not_tell_changes_from_removals_or_revocations() {
     world.remove(alice, FIELDS[0]);
     world.revoke(alice, &grant);
     world.settle();
-    let sizes: std::collections::BTreeSet<_> =
-        world.wiretap.iter().flatten().map(|frame| (frame.is_answer, frame.bytes.len())).collect();
-    assert_eq!(sizes.len(), 2, "one size of requests and one of answers: {sizes:?}");
+    let sizes: std::collections::BTreeSet<_> = world
+        .wiretap
+        .iter()
+        .flatten()
+        .map(|frame| (frame.is_answer, frame.bytes.len()))
+        .collect();
+    assert_eq!(
+        sizes.len(),
+        2,
+        "one size of requests and one of answers: {sizes:?}"
+    );
 }
 
 #[test]
@@ -100,26 +137,46 @@ fn a_revocation_writes_few_rows_and_none_of_anyone_else_whatever_was_lent() {
         let others = prepared::relationships(&pair.person, (1..40).map(petname));
         pair.person.commit(&others);
         for other in 1..40 {
-            let (_, event) = pair.person.event_of(grant(&petname(other), vec![single.clone()], Mode::Follow));
+            let (_, event) =
+                pair.person
+                    .event_of(grant(&petname(other), vec![single.clone()], Mode::Follow));
             pair.person.step(event);
         }
         let id = lent(&mut pair, vec![selector]);
-        let (_, event) = pair.person.event_of(command::RevokeGrant { grant: id.clone() });
+        let (_, event) = pair
+            .person
+            .event_of(command::RevokeGrant { grant: id.clone() });
         let (writes, _) = pair.person.handle(event);
         pair.person.commit(&writes);
         let (vault, mut rng) = (pair.person.vault(), rand_core::UnwrapErr(getrandom::SysRng));
         let tx = Tx::new(pair.person.view(), &vault, &mut rng, pair.person.now());
         let peer = Relationship::named(&tx, &petname(0)).unwrap();
         let grant = allod_protocol::sharing::grant::Grant::named(&tx, &id).unwrap();
-        let ours = [*peer.id.as_bytes(), *peer.my_log.as_bytes(), *grant.id.as_bytes()];
+        let ours = [
+            *peer.id.as_bytes(),
+            *peer.my_log.as_bytes(),
+            *grant.id.as_bytes(),
+        ];
         let ours = [ours, ours.map(|id| *peer.id.scope(id).as_bytes())].concat();
         for (key, _) in writes.writes() {
-            assert!(ours.iter().any(|id| key.windows(16).any(|part| part == id)), "a row of table {}", key[0] as char);
+            assert!(
+                ours.iter().any(|id| key.windows(16).any(|part| part == id)),
+                "a row of table {}",
+                key[0] as char
+            );
         }
         sizes.push((writes.len(), pair.person.last_commit().size_bytes));
     }
-    assert_eq!(sizes[0].0, sizes[1].0, "as many rows for a column as for a field");
-    assert!(sizes.iter().all(|(rows, bytes)| *rows <= 9 && *bytes <= 1_800), "{sizes:?}");
+    assert_eq!(
+        sizes[0].0, sizes[1].0,
+        "as many rows for a column as for a field"
+    );
+    assert!(
+        sizes
+            .iter()
+            .all(|(rows, bytes)| *rows <= 9 && *bytes <= 1_800),
+        "{sizes:?}"
+    );
 }
 
 #[test]
@@ -128,22 +185,53 @@ fn what_is_at_hand_follows_every_change_that_reading_depends_on() {
     let field = path(FIELD);
     assert_eq!(value(get(&mut pair, &field)), Value::text("Lyon"));
     set(&mut pair, "Brest");
-    assert_eq!(value(get(&mut pair, &field)), Value::text("Brest"), "a new version");
+    assert_eq!(
+        value(get(&mut pair, &field)),
+        Value::text("Brest"),
+        "a new version"
+    );
 
     let second = lent(&mut pair, vec![Selector::Field(field.clone())]);
     pair.command(
         Who::Person,
-        command::RevokePeer { peer: petname(0), selectors: vec![Selector::Field(field.clone())] },
+        command::RevokePeer {
+            peer: petname(0),
+            selectors: vec![Selector::Field(field.clone())],
+        },
     )
     .expect("all of it is taken back");
     let refused = get(&mut pair, &field);
-    assert!(matches!(refused, Err(Refusal::TakenBack { .. })), "{second}: {refused:?}");
+    assert!(
+        matches!(refused, Err(Refusal::TakenBack { .. })),
+        "{second}: {refused:?}"
+    );
 
     lent(&mut pair, vec![Selector::Field(field.clone())]);
-    assert_eq!(value(get(&mut pair, &field)), Value::text("Brest"), "lent again");
-    pair.command(Who::Vendor, command::Rename { old: prepared::owner(), new: "a customer".to_owned() }).unwrap();
-    assert!(matches!(get(&mut pair, &field), Err(Refusal::NoPeer { .. })), "the old name leads nowhere");
-    pair.command(Who::Vendor, command::Rename { old: "a customer".to_owned(), new: prepared::owner() }).unwrap();
+    assert_eq!(
+        value(get(&mut pair, &field)),
+        Value::text("Brest"),
+        "lent again"
+    );
+    pair.command(
+        Who::Vendor,
+        command::Rename {
+            old: prepared::owner(),
+            new: "a customer".to_owned(),
+        },
+    )
+    .unwrap();
+    assert!(
+        matches!(get(&mut pair, &field), Err(Refusal::NoPeer { .. })),
+        "the old name leads nowhere"
+    );
+    pair.command(
+        Who::Vendor,
+        command::Rename {
+            old: "a customer".to_owned(),
+            new: prepared::owner(),
+        },
+    )
+    .unwrap();
     assert_eq!(value(get(&mut pair, &field)), Value::text("Brest"));
 
     // The vendor hears nothing for longer than the lease: only its own clock goes on.
@@ -151,14 +239,20 @@ fn what_is_at_hand_follows_every_change_that_reading_depends_on() {
     pair.settle();
     pair.vendor.let_pass(Duration::from_secs(8 * 86_400));
     let refused = ask_offline(&mut pair, &field);
-    assert!(matches!(refused, Err(Refusal::LeaseOver { .. })), "{refused:?}");
+    assert!(
+        matches!(refused, Err(Refusal::LeaseOver { .. })),
+        "{refused:?}"
+    );
 }
 
 #[test]
 fn what_is_at_hand_is_bounded_whoever_lends_how_much() {
     const STRANGER: &str = "somebody else";
-    let columns = (0..SELECTORS_MAX).map(|number| column(&format!("contact/*/f{number}"))).collect();
-    // Each of two peers first lends more than half of the cache's size, and then more than all of it.
+    let columns = (0..SELECTORS_MAX)
+        .map(|number| column(&format!("contact/*/f{number}")))
+        .collect();
+    // Each of two peers first lends more than half of the cache's size, and then more than all of
+    // it.
     for (wide, kept) in [(200, 1), (300, 0)] {
         let mut pair = lending();
         lent(&mut pair, Vec::clone(&columns));
@@ -167,24 +261,49 @@ fn what_is_at_hand_is_bounded_whoever_lends_how_much() {
         let copies = {
             let (vault, mut rng) = (pair.vendor.vault(), rand_core::UnwrapErr(getrandom::SysRng));
             let mut tx = Tx::new(pair.vendor.view(), &vault, &mut rng, pair.vendor.now());
-            let [owner, stranger] =
-                [prepared::owner(), STRANGER.to_owned()].map(|name| Relationship::named(&tx, &name).unwrap().id);
+            let [owner, stranger] = [prepared::owner(), STRANGER.to_owned()]
+                .map(|name| Relationship::named(&tx, &name).unwrap().id);
             let held = Grant::open_with(&tx, owner).unwrap();
-            let one = held.into_iter().find(|grant| grant.selectors.len() == SELECTORS_MAX).unwrap();
-            for (relationship, _) in [owner, stranger].into_iter().flat_map(|id| (0..wide).map(move |n| (id, n))) {
+            let one = held
+                .into_iter()
+                .find(|grant| grant.selectors.len() == SELECTORS_MAX)
+                .unwrap();
+            for (relationship, _) in [owner, stranger]
+                .into_iter()
+                .flat_map(|id| (0..wide).map(move |n| (id, n)))
+            {
                 let id = GrantId::random(&mut *tx.rng);
-                Grant { id, relationship, ..one.clone() }.save(&mut tx);
+                Grant {
+                    id,
+                    relationship,
+                    ..one.clone()
+                }
+                .save(&mut tx);
             }
             tx.finish().0
         };
         pair.vendor.commit(&copies);
         for _ in 0..2 {
             assert_eq!(value(get(&mut pair, &path(FIELD))), Value::text("Lyon"));
-            assert_eq!(pair.vendor.cached_keys(), kept, "{wide} grants of {SELECTORS_MAX} selectors");
+            assert_eq!(
+                pair.vendor.cached_keys(),
+                kept,
+                "{wide} grants of {SELECTORS_MAX} selectors"
+            );
             let paths = vec![Path::Field(path(FIELD))];
-            let refused = pair.command(Who::Vendor, command::Get::new(paths, Some(STRANGER.to_owned())));
-            assert!(matches!(refused, Err(Refusal::NoGrantFrom { .. })), "{refused:?}");
-            assert_eq!(pair.vendor.cached_keys(), 0, "the one makes room for the other");
+            let refused = pair.command(
+                Who::Vendor,
+                command::Get::new(paths, Some(STRANGER.to_owned())),
+            );
+            assert!(
+                matches!(refused, Err(Refusal::NoGrantFrom { .. })),
+                "{refused:?}"
+            );
+            assert_eq!(
+                pair.vendor.cached_keys(),
+                0,
+                "the one makes room for the other"
+            );
         }
     }
 }
@@ -193,10 +312,14 @@ fn what_is_at_hand_is_bounded_whoever_lends_how_much() {
 fn ask_offline(pair: &mut Pair, field: &FieldPath) -> Outcome<Vec<command::FieldView>> {
     let command = command::Get::new(vec![Path::Field(field.clone())], Some(prepared::owner()));
     let (_, event) = pair.vendor.event_of(command);
-    let reply = pair.vendor.step(event).into_iter().find_map(|effect| match effect {
-        Effect::Reply { outcome, .. } => Some(outcome.map(allod_sim::world::typed)),
-        _ => None,
-    });
+    let reply = pair
+        .vendor
+        .step(event)
+        .into_iter()
+        .find_map(|effect| match effect {
+            Effect::Reply { outcome, .. } => Some(outcome.map(allod_sim::world::typed)),
+            _ => None,
+        });
     reply.expect("it is answered at once")
 }
 
@@ -215,7 +338,10 @@ fn on_a_disk_that_is_nearly_full_entries_of_others_wait_and_the_own_do_not() {
     world.set(alice, "contact/me/city", "Paris");
     let given = world.grant(alice, shop, ["contact/me/city"]);
     world.set(shop, "offer/1/price", "10");
-    let terms = Terms { lease: Some(Duration::from_secs(600)), ..Terms::default() };
+    let terms = Terms {
+        lease: Some(Duration::from_secs(600)),
+        ..Terms::default()
+    };
     world.grant_on(shop, alice, ["offer/1/price"], terms);
     world.settle();
     assert_eq!(world.text(alice, shop, "offer/1/price"), "10");
@@ -223,7 +349,11 @@ fn on_a_disk_that_is_nearly_full_entries_of_others_wait_and_the_own_do_not() {
     world.room(alice, true);
     // The shop uses up its quota.
     for _ in 0..8 {
-        world.set(shop, "offer/1/price", &format!("{} {}", world.steps, "9".repeat(8_000)));
+        world.set(
+            shop,
+            "offer/1/price",
+            &format!("{} {}", world.steps, "9".repeat(8_000)),
+        );
         world.settle();
     }
     let (before, ..) = world.height_of(alice, shop);
@@ -231,11 +361,19 @@ fn on_a_disk_that_is_nearly_full_entries_of_others_wait_and_the_own_do_not() {
         world.set(shop, "offer/1/price", &price.to_string());
         world.settle();
     }
-    assert_eq!(world.height_of(alice, shop).0, before, "entries of another were taken");
+    assert_eq!(
+        world.height_of(alice, shop).0,
+        before,
+        "entries of another were taken"
+    );
     // Neither side keeps resending.
     let steps = world.steps;
     world.run_for(Duration::from_secs(300));
-    assert!(world.steps - steps < 100, "{} steps in five minutes", world.steps - steps);
+    assert!(
+        world.steps - steps < 100,
+        "{} steps in five minutes",
+        world.steps - steps
+    );
     // Our own side still writes, and its changes arrive.
     world.set(alice, "contact/me/city", "Lyon");
     world.settle();

@@ -1,7 +1,8 @@
-//! Bundles, which hold the keys and ids that one side generates for one relationship (docs/PROTOCOL.md §6.1).
+//! Bundles, which hold the keys and ids that one side generates for one relationship
+//! (docs/PROTOCOL.md §6.1).
 //!
-//! A bundle is fresh for each invitation and each scan, so no two relationships share a key or an id. Parsing refuses
-//! any bundle with an unusable key.
+//! A bundle is fresh for each invitation and each scan, so no two relationships share a key or an
+//! id. Parsing refuses any bundle with an unusable key.
 
 use rand_core::CryptoRng;
 use zeroize::Zeroizing;
@@ -45,7 +46,10 @@ impl Bundle {
             &self.route_id,
             &self.log_id,
         ];
-        parts.concat().try_into().expect("`BYTES` is the sum of these lengths")
+        parts
+            .concat()
+            .try_into()
+            .expect("`BYTES` is the sum of these lengths")
     }
 
     /// Parses the output of [`Bundle::to_bytes`].
@@ -53,7 +57,10 @@ impl Bundle {
     /// # Errors
     /// [`BundleError`] if the length or version is wrong, or a key is unusable.
     pub fn from_bytes(bytes: &[u8]) -> Result<Bundle, BundleError> {
-        let mut parts = Reader { rest: bytes, error: BundleError };
+        let mut parts = Reader {
+            rest: bytes,
+            error: BundleError,
+        };
         if parts.array::<1>()? != [Bundle::VERSION] {
             return Err(BundleError);
         }
@@ -68,7 +75,11 @@ impl Bundle {
         let is_usable = bundle.verify_key.is_usable()
             && is_contributory(&bundle.agreement)
             && xwing::is_usable(&bundle.xwing_public);
-        if is_usable { Ok(bundle) } else { Err(BundleError) }
+        if is_usable {
+            Ok(bundle)
+        } else {
+            Err(BundleError)
+        }
     }
 
     /// SHA-256 of the encoded bundle, by which an invitation names it.
@@ -105,7 +116,13 @@ impl BundleSecrets {
         let (mut route_id, mut log_id) = ([0; 16], [0; 16]);
         rng.fill_bytes(&mut route_id);
         rng.fill_bytes(&mut log_id);
-        BundleSecrets { signing, agreement, xwing, route_id, log_id }
+        BundleSecrets {
+            signing,
+            agreement,
+            xwing,
+            route_id,
+            log_id,
+        }
     }
 
     pub fn bundle(&self) -> Bundle {
@@ -121,7 +138,11 @@ impl BundleSecrets {
     /// The secret bytes, to be sealed at rest while an invitation is open.
     pub fn to_bytes(&self) -> Zeroizing<Vec<u8>> {
         let mut bytes = Zeroizing::new(Vec::with_capacity(BundleSecrets::BYTES));
-        for key in [self.signing.to_bytes(), self.agreement.to_bytes(), self.xwing.to_bytes()] {
+        for key in [
+            self.signing.to_bytes(),
+            self.agreement.to_bytes(),
+            self.xwing.to_bytes(),
+        ] {
             bytes.extend_from_slice(key.as_slice());
         }
         bytes.extend_from_slice(&self.route_id);
@@ -131,7 +152,10 @@ impl BundleSecrets {
 
     /// Parses the output of [`BundleSecrets::to_bytes`].
     pub fn from_bytes(bytes: &[u8]) -> Result<BundleSecrets, BundleError> {
-        let mut parts = Reader { rest: bytes, error: BundleError };
+        let mut parts = Reader {
+            rest: bytes,
+            error: BundleError,
+        };
         let mut key = || parts.array().map(Zeroizing::new);
         let (signing, agreement, xwing) = (key()?, key()?, key()?);
         let secrets = BundleSecrets {

@@ -1,4 +1,5 @@
-//! The five-message handshake that gives two nodes a shared secret and each other's keys (docs/PROTOCOL.md §6.2).
+//! The five-message handshake that gives two nodes a shared secret and each other's keys
+//! (docs/PROTOCOL.md §6.2).
 //!
 //! ```text
 //! 1 S→I  psk,e        SHA256("allod/sas/1" ‖ n_S ‖ bundle_S)
@@ -8,13 +9,16 @@
 //! 5 S→I               signature, MAC
 //! ```
 //!
-//! S is the scanner and I the inviter. Messages 1 to 3 are Noise XXpsk0. The psk comes from the invitation's secret,
-//! and the prologue is the invitation's hash and the roles. Both sides check that the Noise static key is the bundle's
-//! agreement key. Messages 4 and 5 are sealed under the handshake's keys.
+//! S is the scanner and I the inviter. Messages 1 to 3 are Noise XXpsk0. The psk comes from the
+//! invitation's secret, and the prologue is the invitation's hash and the roles. Both sides check
+//! that the Noise static key is the bundle's agreement key. Messages 4 and 5 are sealed under the
+//! handshake's keys.
 //!
 //! - The hash in the QR code binds the inviter's bundle.
-//! - The commitment in message 1 keeps a man in the middle from trying nonces until both screens agree.
-//! - X-Wing in both directions protects the secret even if X25519 is broken and the QR code was photographed.
+//! - The commitment in message 1 keeps a man in the middle from trying nonces until both screens
+//!   agree.
+//! - X-Wing in both directions protects the secret even if X25519 is broken and the QR code was
+//!   photographed.
 //! - Signature and MAC cover the transcript and the role, which prevents misbinding and reflection.
 //!
 //! An invalid message ends the attempt, since each step consumes the state.
@@ -46,7 +50,9 @@ const MAC_BYTES: usize = 32;
 /// Why a pairing message was refused. The reason stays local and is never sent to the other side.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum PairingRefused {
-    #[error("a message does not fit this handshake: other invitation, other role, changed, or out of turn")]
+    #[error(
+        "a message does not fit this handshake: other invitation, other role, changed, or out of turn"
+    )]
     NotGenuine,
     #[error("a message has another length than its place asks for")]
     Malformed,
@@ -113,8 +119,9 @@ pub struct Paired {
     pub transcript: [u8; 32],
 }
 
-/// Whether a first message was made by somebody who holds this invitation. Only such a message counts as an attempt and
-/// uses up the invitation. The check needs no key agreement, so junk is cheap to reject.
+/// Whether a first message was made by somebody who holds this invitation. Only such a message
+/// counts as an attempt and uses up the invitation. The check needs no key agreement, so junk is
+/// cheap to reject.
 pub fn first_message_is_genuine(invitation: &Invitation, first: &[u8]) -> bool {
     let prologue = prologue(&invitation.hash());
     Handshake::only_to_read(PATTERN, &invitation.psk(), &prologue)
@@ -148,17 +155,45 @@ impl Inviter {
         }
         let invitation_hash = invitation.hash();
         let prologue = prologue(&invitation_hash);
-        let handshake =
-            Handshake::new(PATTERN, Turn::Second, &secrets.agreement, None, &invitation.psk(), &prologue, rng)?;
-        Ok(Inviter { handshake, secrets, my_bundle, nonce: fresh_nonce(rng), invitation_hash })
+        let handshake = Handshake::new(
+            PATTERN,
+            Turn::Second,
+            &secrets.agreement,
+            None,
+            &invitation.psk(),
+            &prologue,
+            rng,
+        )?;
+        Ok(Inviter {
+            handshake,
+            secrets,
+            my_bundle,
+            nonce: fresh_nonce(rng),
+            invitation_hash,
+        })
     }
 
-    /// Takes message 1, and returns message 2. Send it only after the invitation is durably marked as used.
-    pub fn on_first(mut self, first: &[u8]) -> Result<(InviterAwaitsThird, Vec<u8>), PairingRefused> {
+    /// Takes message 1, and returns message 2. Send it only after the invitation is durably marked
+    /// as used.
+    pub fn on_first(
+        mut self,
+        first: &[u8],
+    ) -> Result<(InviterAwaitsThird, Vec<u8>), PairingRefused> {
         let payload = self.handshake.read(first)?;
-        let commitment = payload.as_slice().try_into().map_err(|_| PairingRefused::Malformed)?;
-        let second = self.handshake.write(&[self.my_bundle.to_bytes().as_slice(), &self.nonce].concat())?;
-        Ok((InviterAwaitsThird { inviter: self, commitment }, second))
+        let commitment = payload
+            .as_slice()
+            .try_into()
+            .map_err(|_| PairingRefused::Malformed)?;
+        let second = self
+            .handshake
+            .write(&[self.my_bundle.to_bytes().as_slice(), &self.nonce].concat())?;
+        Ok((
+            InviterAwaitsThird {
+                inviter: self,
+                commitment,
+            },
+            second,
+        ))
     }
 }
 
@@ -176,20 +211,33 @@ impl InviterAwaitsThird {
         third: &[u8],
         rng: &mut dyn CryptoRng,
     ) -> Result<(InviterAwaitsFifth, Vec<u8>), PairingRefused> {
-        let Inviter { mut handshake, secrets, my_bundle, nonce, invitation_hash } = self.inviter;
+        let Inviter {
+            mut handshake,
+            secrets,
+            my_bundle,
+            nonce,
+            invitation_hash,
+        } = self.inviter;
         let payload = handshake.read(third)?;
-        let mut parts = Reader { rest: &payload, error: PairingRefused::Malformed };
+        let mut parts = Reader {
+            rest: &payload,
+            error: PairingRefused::Malformed,
+        };
         let their_nonce = parts.array::<NONCE_BYTES>()?;
         let their_bundle_bytes = parts.array::<{ Bundle::BYTES }>()?;
         let for_inviter = parts.array::<CIPHERTEXT_BYTES>()?;
         parts.end()?;
-        if !ct_eq(&self.commitment, &commitment(&their_nonce, &their_bundle_bytes)) {
+        if !ct_eq(
+            &self.commitment,
+            &commitment(&their_nonce, &their_bundle_bytes),
+        ) {
             return Err(PairingRefused::CommitmentBroken);
         }
         let their_bundle = their_bundle(&their_bundle_bytes, &handshake, &my_bundle)?;
 
         let secret_for_inviter = secrets.xwing.decapsulate(&for_inviter)?;
-        let (for_scanner, secret_for_scanner) = xwing::encapsulate(&their_bundle.xwing_public, rng)?;
+        let (for_scanner, secret_for_scanner) =
+            xwing::encapsulate(&their_bundle.xwing_public, rng)?;
         let said = Transcript {
             split: handshake.finish()?,
             invitation_hash,
@@ -198,10 +246,25 @@ impl InviterAwaitsThird {
             for_inviter,
             for_scanner,
         };
-        let outcome = said.outcome(&secret_for_inviter, &secret_for_scanner, &their_nonce, &nonce);
+        let outcome = said.outcome(
+            &secret_for_inviter,
+            &secret_for_scanner,
+            &their_nonce,
+            &nonce,
+        );
         let proof = outcome.proof(Role::Inviter, &secrets.signing);
-        let fourth = said.seal(Role::Inviter, &[for_scanner.as_slice(), &proof].concat(), rng);
-        let paired = outcome.paired(Role::Inviter, secrets.signing, secrets.agreement, my_bundle, their_bundle);
+        let fourth = said.seal(
+            Role::Inviter,
+            &[for_scanner.as_slice(), &proof].concat(),
+            rng,
+        );
+        let paired = outcome.paired(
+            Role::Inviter,
+            secrets.signing,
+            secrets.agreement,
+            my_bundle,
+            their_bundle,
+        );
         Ok((InviterAwaitsFifth { paired, said }, fourth))
     }
 }
@@ -214,10 +277,17 @@ pub struct InviterAwaitsFifth {
 }
 
 impl InviterAwaitsFifth {
-    /// Takes message 5, and verifies that the scanner derived the same secret and signed the transcript.
+    /// Takes message 5, and verifies that the scanner derived the same secret and signed the
+    /// transcript.
     pub fn on_fifth(self, fifth: &[u8]) -> Result<Paired, PairingRefused> {
         let proof = self.said.open(Role::Scanner, fifth)?;
-        check_proof(&proof, Role::Scanner, &self.paired.rs, &self.paired.transcript, &self.paired.their_bundle)?;
+        check_proof(
+            &proof,
+            Role::Scanner,
+            &self.paired.rs,
+            &self.paired.transcript,
+            &self.paired.their_bundle,
+        )?;
         Ok(self.paired)
     }
 }
@@ -230,8 +300,8 @@ impl Scanner {
     /// Starts the handshake, and returns message 1.
     ///
     /// # Errors
-    /// [`PairingRefused::NotGenuine`] if Noise fails. With a parsed invitation and our own secrets, that indicates a
-    /// bug.
+    /// [`PairingRefused::NotGenuine`] if Noise fails. With a parsed invitation and our own secrets,
+    /// that indicates a bug.
     pub fn start(
         invitation: &Invitation,
         secrets: BundleSecrets,
@@ -240,12 +310,29 @@ impl Scanner {
         let my_bundle = secrets.bundle();
         let invitation_hash = invitation.hash();
         let prologue = prologue(&invitation_hash);
-        let mut handshake =
-            Handshake::new(PATTERN, Turn::First, &secrets.agreement, None, &invitation.psk(), &prologue, rng)?;
+        let mut handshake = Handshake::new(
+            PATTERN,
+            Turn::First,
+            &secrets.agreement,
+            None,
+            &invitation.psk(),
+            &prologue,
+            rng,
+        )?;
         let nonce = fresh_nonce(rng);
         let first = handshake.write(&commitment(&nonce, &my_bundle.to_bytes()))?;
         let bundle_hash = *invitation.bundle_hash();
-        Ok((ScannerAwaitsSecond { handshake, secrets, my_bundle, nonce, invitation_hash, bundle_hash }, first))
+        Ok((
+            ScannerAwaitsSecond {
+                handshake,
+                secrets,
+                my_bundle,
+                nonce,
+                invitation_hash,
+                bundle_hash,
+            },
+            first,
+        ))
     }
 }
 
@@ -269,7 +356,10 @@ impl ScannerAwaitsSecond {
         rng: &mut dyn CryptoRng,
     ) -> Result<(ScannerAwaitsFourth, Vec<u8>), PairingRefused> {
         let payload = self.handshake.read(second)?;
-        let mut parts = Reader { rest: &payload, error: PairingRefused::Malformed };
+        let mut parts = Reader {
+            rest: &payload,
+            error: PairingRefused::Malformed,
+        };
         let their_bundle_bytes = parts.array::<{ Bundle::BYTES }>()?;
         let their_nonce = parts.array::<NONCE_BYTES>()?;
         parts.end()?;
@@ -278,9 +368,12 @@ impl ScannerAwaitsSecond {
         }
         let their_bundle = their_bundle(&their_bundle_bytes, &self.handshake, &self.my_bundle)?;
 
-        let (for_inviter, secret_for_inviter) = xwing::encapsulate(&their_bundle.xwing_public, rng)?;
+        let (for_inviter, secret_for_inviter) =
+            xwing::encapsulate(&their_bundle.xwing_public, rng)?;
         let my_bundle_bytes = self.my_bundle.to_bytes();
-        let third = self.handshake.write(&[self.nonce.as_slice(), &my_bundle_bytes, &for_inviter].concat())?;
+        let third = self
+            .handshake
+            .write(&[self.nonce.as_slice(), &my_bundle_bytes, &for_inviter].concat())?;
         let said = Transcript {
             split: self.handshake.finish()?,
             invitation_hash: self.invitation_hash,
@@ -316,20 +409,48 @@ pub struct ScannerAwaitsFourth {
 
 impl ScannerAwaitsFourth {
     /// Takes message 4, in which the inviter proves itself, and answers with message 5.
-    pub fn on_fourth(mut self, fourth: &[u8], rng: &mut dyn CryptoRng) -> Result<(Paired, Vec<u8>), PairingRefused> {
+    pub fn on_fourth(
+        mut self,
+        fourth: &[u8],
+        rng: &mut dyn CryptoRng,
+    ) -> Result<(Paired, Vec<u8>), PairingRefused> {
         let payload = self.said.open(Role::Inviter, fourth)?;
-        let mut parts = Reader { rest: &payload, error: PairingRefused::Malformed };
+        let mut parts = Reader {
+            rest: &payload,
+            error: PairingRefused::Malformed,
+        };
         self.said.for_scanner = parts.array()?;
         let their_proof = parts.rest;
 
         let secret_for_scanner = self.secrets.xwing.decapsulate(&self.said.for_scanner)?;
-        let outcome =
-            self.said.outcome(&self.secret_for_inviter, &secret_for_scanner, &self.my_nonce, &self.their_nonce);
-        check_proof(their_proof, Role::Inviter, &outcome.rs, &outcome.transcript, &self.their_bundle)?;
+        let outcome = self.said.outcome(
+            &self.secret_for_inviter,
+            &secret_for_scanner,
+            &self.my_nonce,
+            &self.their_nonce,
+        );
+        check_proof(
+            their_proof,
+            Role::Inviter,
+            &outcome.rs,
+            &outcome.transcript,
+            &self.their_bundle,
+        )?;
         let proof = outcome.proof(Role::Scanner, &self.secrets.signing);
         let fifth = self.said.seal(Role::Scanner, &proof, rng);
-        let BundleSecrets { signing, agreement, .. } = self.secrets;
-        Ok((outcome.paired(Role::Scanner, signing, agreement, self.my_bundle, self.their_bundle), fifth))
+        let BundleSecrets {
+            signing, agreement, ..
+        } = self.secrets;
+        Ok((
+            outcome.paired(
+                Role::Scanner,
+                signing,
+                agreement,
+                self.my_bundle,
+                self.their_bundle,
+            ),
+            fifth,
+        ))
     }
 }
 
@@ -352,7 +473,12 @@ impl Transcript {
         scanner_nonce: &[u8; NONCE_BYTES],
         inviter_nonce: &[u8; NONCE_BYTES],
     ) -> Outcome {
-        let keys_and_ciphertexts = sha256(&[&self.inviter, &self.scanner, &self.for_inviter, &self.for_scanner]);
+        let keys_and_ciphertexts = sha256(&[
+            &self.inviter,
+            &self.scanner,
+            &self.for_inviter,
+            &self.for_scanner,
+        ]);
         let rs = RelationshipSecret::from_key(SecretKey::extract(
             &self.split.hash,
             &[
@@ -375,12 +501,23 @@ impl Transcript {
         let bundles = sha256(&[&self.inviter, &self.scanner]);
         let info: [&[u8]; 3] = [b"allod/sas-code/1", &bundles, &roles()];
         hkdf(&[0; 32], &[scanner_nonce, inviter_nonce], &info, &mut sas);
-        Outcome { rs, transcript, sas: Sas::from_bytes(sas) }
+        Outcome {
+            rs,
+            transcript,
+            sas: Sas::from_bytes(sas),
+        }
     }
 
     fn seal(&self, sender: Role, payload: &[u8], rng: &mut dyn CryptoRng) -> Vec<u8> {
         let (key, aad) = self.sealing(sender);
-        seal(&key, Domain::PairingMessage, &aad, payload, Padding::None, rng)
+        seal(
+            &key,
+            Domain::PairingMessage,
+            &aad,
+            payload,
+            Padding::None,
+            rng,
+        )
     }
 
     fn open(&self, sender: Role, sealed: &[u8]) -> Result<Zeroizing<Vec<u8>>, OpenError> {
@@ -388,14 +525,21 @@ impl Transcript {
         open(&key, Domain::PairingMessage, &aad, sealed, Padding::None)
     }
 
-    /// The key and AAD of message 4 or 5. The split keys themselves go into RS_0 and encrypt nothing.
+    /// The key and AAD of message 4 or 5. The split keys themselves go into RS_0 and encrypt
+    /// nothing.
     fn sealing(&self, sender: Role) -> (SecretKey, Vec<u8>) {
         let (direction, message) = match sender {
             Role::Inviter => (&self.split.from_second, 4),
             Role::Scanner => (&self.split.from_first, 5),
         };
         let key = direction.derive_parts(&[b"allod/pair/message/1", &[message], &self.split.hash]);
-        (key, Aad::new(b"pairing-message").hash(&self.split.hash).u8(message).finish())
+        (
+            key,
+            Aad::new(b"pairing-message")
+                .hash(&self.split.hash)
+                .u8(message)
+                .finish(),
+        )
     }
 }
 
@@ -424,8 +568,21 @@ impl Outcome {
         my_bundle: Bundle,
         their_bundle: Bundle,
     ) -> Paired {
-        let my = RelationshipKeys { signing, agreement, route_id: my_bundle.route_id, log_id: my_bundle.log_id };
-        Paired { rs: self.rs, role, my, my_bundle, their_bundle, sas: self.sas, transcript: self.transcript }
+        let my = RelationshipKeys {
+            signing,
+            agreement,
+            route_id: my_bundle.route_id,
+            log_id: my_bundle.log_id,
+        };
+        Paired {
+            rs: self.rs,
+            role,
+            my,
+            my_bundle,
+            their_bundle,
+            sas: self.sas,
+            transcript: self.transcript,
+        }
     }
 }
 
@@ -436,13 +593,23 @@ fn check_proof(
     transcript: &[u8; 32],
     bundle: &Bundle,
 ) -> Result<(), PairingRefused> {
-    let mut parts = Reader { rest: proof, error: PairingRefused::Malformed };
+    let mut parts = Reader {
+        rest: proof,
+        error: PairingRefused::Malformed,
+    };
     let signature = parts.array::<SIGNATURE_BYTES>()?;
     let mac = parts.array::<MAC_BYTES>()?;
     parts.end()?;
     let said = said_by(transcript, role);
-    bundle.verify_key.verify(SIGNATURE_DOMAIN, &said, &signature).map_err(|_| PairingRefused::BadSignature)?;
-    if ct_eq(&hmac32(&rs.confirm_key(role), &[&said]), &mac) { Ok(()) } else { Err(PairingRefused::BadConfirmation) }
+    bundle
+        .verify_key
+        .verify(SIGNATURE_DOMAIN, &said, &signature)
+        .map_err(|_| PairingRefused::BadSignature)?;
+    if ct_eq(&hmac32(&rs.confirm_key(role), &[&said]), &mac) {
+        Ok(())
+    } else {
+        Err(PairingRefused::BadConfirmation)
+    }
 }
 
 fn said_by(transcript: &[u8; 32], role: Role) -> [u8; 33] {
@@ -452,7 +619,8 @@ fn said_by(transcript: &[u8; 32], role: Role) -> [u8; 33] {
     said
 }
 
-/// Parses the peer's bundle, and checks that its keys are usable, match this handshake, and are not ours.
+/// Parses the peer's bundle, and checks that its keys are usable, match this handshake, and are not
+/// ours.
 fn their_bundle(
     bytes: &[u8; Bundle::BYTES],
     handshake: &Handshake,

@@ -10,12 +10,13 @@
 //! host    = 4 ‖ IPv4:4  |  6 ‖ IPv6:16  |  1 ‖ length:u8 ‖ name
 //! ```
 //!
-//! A "way" is one way to reach the inviter. Base32 fits the alphanumeric mode of QR codes and survives shells and
-//! messengers. Parsing ignores case and white space. There is no URL scheme, so camera apps don't open it. The checksum
-//! is not a defence. It only detects a truncated or mistyped text.
+//! A "way" is one way to reach the inviter. Base32 fits the alphanumeric mode of QR codes and
+//! survives shells and messengers. Parsing ignores case and white space. There is no URL scheme, so
+//! camera apps don't open it. The checksum is not a defence. It only detects a truncated or
+//! mistyped text.
 //!
-//! The secret serves one attempt. Its holder can try to pair, which the inviter sees, but cannot decrypt anything with
-//! it.
+//! The secret serves one attempt. Its holder can try to pair, which the inviter sees, but cannot
+//! decrypt anything with it.
 
 use std::net::{Ipv4Addr, Ipv6Addr};
 
@@ -25,7 +26,10 @@ use zeroize::Zeroizing;
 
 use crate::{
     key::{SecretKey, ct_eq, sha256},
-    limits::{HOST_NAME_MAX_BYTES, INVITATION_TEXT_MAX_BYTES, INVITATION_V1_ADDRESSES_MAX, INVITATION_WAYS_MAX},
+    limits::{
+        HOST_NAME_MAX_BYTES, INVITATION_TEXT_MAX_BYTES, INVITATION_V1_ADDRESSES_MAX,
+        INVITATION_WAYS_MAX,
+    },
     reader::Reader,
 };
 
@@ -66,7 +70,9 @@ pub enum InvitationError {
 /// Why an address is not allowed in an invitation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum AddressError {
-    #[error("an invitation holds at most {INVITATION_WAYS_MAX} addresses, in {INVITATION_TEXT_MAX_BYTES} characters")]
+    #[error(
+        "an invitation holds at most {INVITATION_WAYS_MAX} addresses, in {INVITATION_TEXT_MAX_BYTES} characters"
+    )]
     TooMany,
     #[error("port 0 can't be dialled")]
     NoPort,
@@ -126,8 +132,9 @@ pub struct Invitation {
 impl Invitation {
     /// Creates an invitation with a fresh secret.
     ///
-    /// It uses version 1 where possible, since older programs refuse version 2. They can't dial host names, so an
-    /// invitation with only names uses version 2, which makes them tell their user why it fails. A box needs version 2.
+    /// It uses version 1 where possible, since older programs refuse version 2. They can't dial
+    /// host names, so an invitation with only names uses version 2, which makes them tell their
+    /// user why it fails. A box needs version 2.
     ///
     /// # Errors
     /// [`AddressError`] if an address is invalid, or there are too many.
@@ -137,12 +144,19 @@ impl Invitation {
         expires_unix_s: u64,
         rng: &mut dyn CryptoRng,
     ) -> Result<Invitation, AddressError> {
-        Invitation::with_secret(SecretKey::random(rng), bundle_hash, addresses.into(), expires_unix_s)
+        Invitation::with_secret(
+            SecretKey::random(rng),
+            bundle_hash,
+            addresses.into(),
+            expires_unix_s,
+        )
     }
 
-    /// Like [`Invitation::new`], but it tells its scanner to send its [`Invitation::name`] with the first message.
+    /// Like [`Invitation::new`], but it tells its scanner to send its [`Invitation::name`] with the
+    /// first message.
     ///
-    /// The mark is a checksum in the last four bytes of the secret, so older programs read it as any other invitation.
+    /// The mark is a checksum in the last four bytes of the secret, so older programs read it as
+    /// any other invitation.
     pub fn named(
         bundle_hash: [u8; 32],
         ways: impl Into<Ways>,
@@ -153,7 +167,12 @@ impl Invitation {
         rng.fill_bytes(secret.as_mut_slice());
         let mark = mark(&secret);
         secret[32 - MARK_BYTES..].copy_from_slice(&mark);
-        Invitation::with_secret(SecretKey::from_bytes(*secret), bundle_hash, ways.into(), expires_unix_s)
+        Invitation::with_secret(
+            SecretKey::from_bytes(*secret),
+            bundle_hash,
+            ways.into(),
+            expires_unix_s,
+        )
     }
 
     fn with_secret(
@@ -165,7 +184,9 @@ impl Invitation {
         let addresses = &ways.addresses;
         let is_name = |address: &DialAddress| matches!(address.host, Host::Dns(_));
         let has_only_names = !addresses.is_empty() && addresses.iter().all(is_name);
-        let fits_first = addresses.len() <= INVITATION_V1_ADDRESSES_MAX && !has_only_names && ways.boxes.is_empty();
+        let fits_first = addresses.len() <= INVITATION_V1_ADDRESSES_MAX
+            && !has_only_names
+            && ways.boxes.is_empty();
         let version = if fits_first { 1 } else { VERSION };
         let encoded = ways.encode(version)?;
         let size_bytes = 1 + 32 + 32 + 8 + encoded.len() + CHECKSUM_BYTES;
@@ -181,7 +202,13 @@ impl Invitation {
         raw.extend_from_slice(&encoded);
         let checksum = checksum(&raw);
         raw.extend_from_slice(&checksum);
-        Ok(Invitation { raw, secret, bundle_hash, ways, expires_unix_s })
+        Ok(Invitation {
+            raw,
+            secret,
+            bundle_hash,
+            ways,
+            expires_unix_s,
+        })
     }
 
     /// Parses a text that contains only an invitation. The caller checks whether it has expired.
@@ -198,18 +225,28 @@ impl Invitation {
             None => return Err(InvitationError::CutShort),
             Some(1) => (1, INVITATION_V1_ADDRESSES_MAX),
             Some(&VERSION) => (VERSION, INVITATION_WAYS_MAX),
-            // Every version ends with the checksum, which distinguishes a newer version from a typing mistake.
+            // Every version ends with the checksum, which distinguishes a newer version from a
+            // typing mistake.
             Some(&version) if version > VERSION && has_checksum(raw) => {
                 return Err(InvitationError::Newer { version });
             }
             Some(_) => return Err(InvitationError::Damaged),
         };
-        let mut reader = Reader { rest: &raw[1..], error: InvitationError::CutShort };
+        let mut reader = Reader {
+            rest: &raw[1..],
+            error: InvitationError::CutShort,
+        };
         let secret = SecretKey::from_bytes(reader.array()?);
         let bundle_hash = reader.array()?;
         let expires_unix_s = u64::from_le_bytes(reader.array()?);
         let ways = reader.ways_to_end(raw, version, count_max)?;
-        Ok(Invitation { raw: Zeroizing::new(raw.to_vec()), secret, bundle_hash, ways, expires_unix_s })
+        Ok(Invitation {
+            raw: Zeroizing::new(raw.to_vec()),
+            secret,
+            bundle_hash,
+            ways,
+            expires_unix_s,
+        })
     }
 
     /// The raw bytes, to be sealed while the invitation is open.
@@ -220,18 +257,22 @@ impl Invitation {
     /// The text form, which is also the content of the QR code. It contains the secret.
     pub fn to_text(&self) -> Zeroizing<String> {
         let raw = self.to_bytes();
-        let mut text = Zeroizing::new(String::with_capacity(PREFIX.len() + BASE32_NOPAD.encode_len(raw.len())));
+        let mut text = Zeroizing::new(String::with_capacity(
+            PREFIX.len() + BASE32_NOPAD.encode_len(raw.len()),
+        ));
         text.push_str(PREFIX);
         BASE32_NOPAD.encode_append(&raw, &mut text);
         text
     }
 
-    /// SHA-256 of the raw bytes. Both sides bind it into the handshake, so they must have the same invitation.
+    /// SHA-256 of the raw bytes. Both sides bind it into the handshake, so they must have the same
+    /// invitation.
     pub fn hash(&self) -> [u8; 32] {
         sha256(&[&self.raw])
     }
 
-    /// What its inviter finds it by, if it was made by [`Invitation::named`]. The name reveals nothing of it.
+    /// What its inviter finds it by, if it was made by [`Invitation::named`]. The name reveals
+    /// nothing of it.
     pub fn name(&self) -> Option<[u8; 16]> {
         let secret = self.secret.expose();
         let is_named = ct_eq(&mark(secret), &secret[32 - MARK_BYTES..]);
@@ -288,7 +329,10 @@ impl DialAddress {
             }
             Host::Dns(name) => {
                 raw.push(1);
-                raw.push(u8::try_from(name.len()).expect("a host name that was checked has 253 bytes at most"));
+                raw.push(
+                    u8::try_from(name.len())
+                        .expect("a host name that was checked has 253 bytes at most"),
+                );
                 raw.extend_from_slice(name.as_bytes());
             }
         }
@@ -304,7 +348,9 @@ impl DialAddress {
 fn is_host_name(name: &str) -> bool {
     let is_label = |label: &str| {
         (1..=63).contains(&label.len())
-            && label.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-'))
+            && label
+                .bytes()
+                .all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-'))
             && !label.starts_with('-')
             && !label.ends_with('-')
     };
@@ -317,7 +363,10 @@ fn is_market(url: &[u8]) -> bool {
 
 impl From<Vec<DialAddress>> for Ways {
     fn from(addresses: Vec<DialAddress>) -> Ways {
-        Ways { addresses, boxes: Vec::new() }
+        Ways {
+            addresses,
+            boxes: Vec::new(),
+        }
     }
 }
 
@@ -328,7 +377,15 @@ impl Ways {
 
     fn check(&self) -> Result<(), AddressError> {
         self.addresses.iter().try_for_each(DialAddress::check)?;
-        if self.boxes.iter().all(|one| is_market(one.market.as_bytes())) { Ok(()) } else { Err(AddressError::Market) }
+        if self
+            .boxes
+            .iter()
+            .all(|one| is_market(one.market.as_bytes()))
+        {
+            Ok(())
+        } else {
+            Err(AddressError::Market)
+        }
     }
 
     /// Checks them, and encodes their count and themselves for a version.
@@ -344,11 +401,18 @@ impl Ways {
             address.push(&mut body);
             (WAY_ADDRESS, body)
         });
-        let boxes = self.boxes.iter().map(|one| (WAY_BOX, [&one.name[..], one.market.as_bytes()].concat()));
+        let boxes = self
+            .boxes
+            .iter()
+            .map(|one| (WAY_BOX, [&one.name[..], one.market.as_bytes()].concat()));
         for (kind, body) in addresses.chain(boxes) {
             if version > 1 {
                 ways.push(kind);
-                ways.extend(u16::try_from(body.len()).expect("a checked way has 271 bytes at most").to_le_bytes());
+                ways.extend(
+                    u16::try_from(body.len())
+                        .expect("a checked way has 271 bytes at most")
+                        .to_le_bytes(),
+                );
             }
             ways.extend(body);
         }
@@ -357,27 +421,41 @@ impl Ways {
 }
 
 /// Decodes a text that holds only a prefix and Base32, and passes its bytes to `from_bytes`.
-fn parse<T>(text: &str, from_bytes: fn(&[u8]) -> Result<T, InvitationError>) -> Result<T, InvitationError> {
+fn parse<T>(
+    text: &str,
+    from_bytes: fn(&[u8]) -> Result<T, InvitationError>,
+) -> Result<T, InvitationError> {
     let text = text.trim();
     if text.len() > INVITATION_TEXT_MAX_BYTES {
         return Err(InvitationError::TooLong);
     }
-    let is_prefixed = text.get(..PREFIX.len()).is_some_and(|start| start.eq_ignore_ascii_case(PREFIX));
+    let is_prefixed = text
+        .get(..PREFIX.len())
+        .is_some_and(|start| start.eq_ignore_ascii_case(PREFIX));
     if !is_prefixed {
         return Err(not_an_invitation(text));
     }
     let (raw, tail) = decode_base32(&text[PREFIX.len()..])?;
     let parsed = from_bytes(&raw)?;
     // Leftover bits are refused, so that each invitation has only one encoding.
-    if tail == Tail::LeftOver { Err(InvitationError::Damaged) } else { Ok(parsed) }
+    if tail == Tail::LeftOver {
+        Err(InvitationError::Damaged)
+    } else {
+        Ok(parsed)
+    }
 }
 
 fn beginning<const N: usize>(hash: &[u8; 32]) -> [u8; N] {
-    *hash.first_chunk().expect("no caller takes more than half of a hash")
+    *hash
+        .first_chunk()
+        .expect("no caller takes more than half of a hash")
 }
 
 fn mark(secret: &[u8; 32]) -> [u8; MARK_BYTES] {
-    beginning(&sha256(&[b"allod/pair/named/1", &secret[..32 - MARK_BYTES]]))
+    beginning(&sha256(&[
+        b"allod/pair/named/1",
+        &secret[..32 - MARK_BYTES],
+    ]))
 }
 
 fn checksum(bytes: &[u8]) -> [u8; CHECKSUM_BYTES] {
@@ -385,11 +463,16 @@ fn checksum(bytes: &[u8]) -> [u8; CHECKSUM_BYTES] {
 }
 
 fn has_checksum(raw: &[u8]) -> bool {
-    raw.split_last_chunk::<CHECKSUM_BYTES>().is_some_and(|(bytes, last)| checksum(bytes) == *last)
+    raw.split_last_chunk::<CHECKSUM_BYTES>()
+        .is_some_and(|(bytes, last)| checksum(bytes) == *last)
 }
 
 fn not_an_invitation(text: &str) -> InvitationError {
-    let begins = text.chars().take(BEGINS_CHARACTERS).map(|c| if c.is_control() { ' ' } else { c }).collect();
+    let begins = text
+        .chars()
+        .take(BEGINS_CHARACTERS)
+        .map(|c| if c.is_control() { ' ' } else { c })
+        .collect();
     InvitationError::NotAnInvitation { begins }
 }
 
@@ -420,13 +503,22 @@ fn decode_base32(text: &str) -> Result<(Zeroizing<Vec<u8>>, Tail), InvitationErr
             pending &= (1 << pending_bits) - 1;
         }
     }
-    let tail = if pending == 0 && pending_bits < 5 { Tail::Clean } else { Tail::LeftOver };
+    let tail = if pending == 0 && pending_bits < 5 {
+        Tail::Clean
+    } else {
+        Tail::LeftOver
+    };
     Ok((raw, tail))
 }
 
 impl Reader<'_, InvitationError> {
     /// Reads the count, the ways and the checksum, which are the end of `raw`.
-    fn ways_to_end(mut self, raw: &[u8], version: u8, count_max: usize) -> Result<Ways, InvitationError> {
+    fn ways_to_end(
+        mut self,
+        raw: &[u8],
+        version: u8,
+        count_max: usize,
+    ) -> Result<Ways, InvitationError> {
         let count = usize::from(self.u8()?);
         if count > count_max {
             return Err(InvitationError::Damaged);
@@ -434,7 +526,9 @@ impl Reader<'_, InvitationError> {
         let mut ways = Ways::default();
         for _ in 0..count {
             match version {
-                1 => ways.addresses.push(self.address()?.ok_or(InvitationError::Damaged)?),
+                1 => ways
+                    .addresses
+                    .push(self.address()?.ok_or(InvitationError::Damaged)?),
                 _ => self.way(&mut ways)?,
             }
         }
@@ -455,13 +549,23 @@ impl Reader<'_, InvitationError> {
     fn way(&mut self, ways: &mut Ways) -> Result<(), InvitationError> {
         let kind = self.u8()?;
         let length = usize::from(u16::from_le_bytes(self.array()?));
-        let body = self.rest.split_off(..length).ok_or(InvitationError::CutShort)?;
-        let mut body = Reader { rest: body, error: InvitationError::Damaged };
+        let body = self
+            .rest
+            .split_off(..length)
+            .ok_or(InvitationError::CutShort)?;
+        let mut body = Reader {
+            rest: body,
+            error: InvitationError::Damaged,
+        };
         if kind == WAY_BOX {
-            let named = body.rest.split_first_chunk().filter(|(_, market)| is_market(market));
-            ways.boxes.extend(
-                named.map(|(name, url)| MarketBox { market: String::from_utf8_lossy(url).into(), name: *name }),
-            );
+            let named = body
+                .rest
+                .split_first_chunk()
+                .filter(|(_, market)| is_market(market));
+            ways.boxes.extend(named.map(|(name, url)| MarketBox {
+                market: String::from_utf8_lossy(url).into(),
+                name: *name,
+            }));
         } else if kind == WAY_ADDRESS
             && let Some(address) = body.address()?
         {
@@ -484,7 +588,11 @@ impl Reader<'_, InvitationError> {
             2 => Transport::Quic,
             _ => return Ok(None),
         };
-        Ok(Some(DialAddress { host, transport, port: u16::from_le_bytes(self.array()?) }))
+        Ok(Some(DialAddress {
+            host,
+            transport,
+            port: u16::from_le_bytes(self.array()?),
+        }))
     }
 
     fn host_name(&mut self) -> Result<String, InvitationError> {

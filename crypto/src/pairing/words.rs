@@ -1,12 +1,13 @@
-//! The short authentication string that two people compare, as 7 emoji or 6 words (docs/PROTOCOL.md §22).
+//! The short authentication string that two people compare, as 7 emoji or 6 words (docs/PROTOCOL.md
+//! §22).
 //!
-//! Both forms show the same 42 bits, most significant first, with six bits per emoji and seven per word. A false match
-//! takes about 2^42 attempts. Each attempt is a pairing that a person sees, since the scanner commits to its nonce
-//! before it learns the inviter's.
+//! Both forms show the same 42 bits, most significant first, with six bits per emoji and seven per
+//! word. A false match takes about 2^42 attempts. Each attempt is a pairing that a person sees,
+//! since the scanner commits to its nonce before it learns the inviter's.
 //!
-//! The emoji are the 64 that Matrix uses, which are easy to tell apart. The words are spelled alike in French and
-//! English, so nodes in either language show the same ones. Any two differ in at least three letters and within their
-//! first four, and none has a homophone in either language.
+//! The emoji are the 64 that Matrix uses, which are easy to tell apart. The words are spelled alike
+//! in French and English, so nodes in either language show the same ones. Any two differ in at
+//! least three letters and within their first four, and none has a homophone in either language.
 
 const EMOJI_COUNT: usize = 7;
 const WORD_COUNT: usize = 6;
@@ -33,9 +34,14 @@ pub struct Sas {
 
 impl Sas {
     pub(super) fn from_bytes(bytes: [u8; SAS_BYTES]) -> Sas {
-        let whole = bytes.iter().fold(0_u64, |whole, byte| (whole << 8) | u64::from(*byte));
+        let whole = bytes
+            .iter()
+            .fold(0_u64, |whole, byte| (whole << 8) | u64::from(*byte));
         let bits = whole >> (u64::from(u8::BITS) * SAS_BYTES as u64 - u64::from(SAS_BITS));
-        Sas { emoji: groups(bits, EMOJI_BITS), words: groups(bits, WORD_BITS) }
+        Sas {
+            emoji: groups(bits, EMOJI_BITS),
+            words: groups(bits, WORD_BITS),
+        }
     }
 
     pub fn emoji(&self) -> [&'static Emoji; EMOJI_COUNT] {
@@ -156,7 +162,11 @@ mod tests {
     #[test]
     fn the_words_are_far_apart_in_letters_and_beginnings() {
         for (place, word) in WORDS.iter().enumerate() {
-            assert!((4..=10).contains(&word.len()) && word.bytes().all(|byte| byte.is_ascii_lowercase()), "{word}");
+            assert!(
+                (4..=10).contains(&word.len())
+                    && word.bytes().all(|byte| byte.is_ascii_lowercase()),
+                "{word}"
+            );
             for other in &WORDS[place + 1..] {
                 assert!(distance(word, other) >= 3, "{word} {other}");
                 assert_ne!(word[..4], other[..4]);
@@ -166,9 +176,11 @@ mod tests {
 
     #[test]
     fn no_emoji_and_no_name_stands_twice() {
-        for texts in
-            [EMOJI.map(|emoji| emoji.symbol), EMOJI.map(|emoji| emoji.english), EMOJI.map(|emoji| emoji.french)]
-        {
+        for texts in [
+            EMOJI.map(|emoji| emoji.symbol),
+            EMOJI.map(|emoji| emoji.english),
+            EMOJI.map(|emoji| emoji.french),
+        ] {
             assert_eq!(HashSet::from(texts).len(), EMOJI.len());
             assert!(texts.iter().all(|text| !text.is_empty()));
         }
@@ -178,12 +190,23 @@ mod tests {
     #[test]
     fn the_lists_are_those_of_the_protocols_page_in_their_order() {
         let page = include_str!("../../../docs/PROTOCOL.md");
-        let (_, lists) = page.split_once("## 22. Emoji and words").expect("the page has them");
-        let (emoji, words) = lists.split_once("```").expect("the words stand behind the emoji");
-        let cells =
-            emoji.lines().filter(|line| line.starts_with("| ")).skip(1).flat_map(|line| line.split('|').skip(2));
-        let cells: Vec<&str> = cells.map(str::trim).filter(|cell| !cell.is_empty()).collect();
-        let shown = EMOJI.map(|emoji| format!("{} {}, {}", emoji.symbol, emoji.english, emoji.french));
+        let (_, lists) = page
+            .split_once("## 22. Emoji and words")
+            .expect("the page has them");
+        let (emoji, words) = lists
+            .split_once("```")
+            .expect("the words stand behind the emoji");
+        let cells = emoji
+            .lines()
+            .filter(|line| line.starts_with("| "))
+            .skip(1)
+            .flat_map(|line| line.split('|').skip(2));
+        let cells: Vec<&str> = cells
+            .map(str::trim)
+            .filter(|cell| !cell.is_empty())
+            .collect();
+        let shown =
+            EMOJI.map(|emoji| format!("{} {}, {}", emoji.symbol, emoji.english, emoji.french));
         assert_eq!(cells, shown);
         let (words, _) = words.split_once("```").expect("they end");
         assert_eq!(words.split_whitespace().collect::<Vec<_>>(), WORDS);
@@ -191,17 +214,45 @@ mod tests {
 
     #[test]
     fn emoji_and_words_show_the_same_42_bits() {
-        let sas = Sas::from_bytes([0b1000_0010, 0b0001_0000, 0b1100_0001, 0b0000_0101, 0b0001_1000, 0b1111_1111]);
-        assert_eq!(sas.emoji, [0b10_0000, 0b10_0001, 0b00_0011, 0b00_0001, 0b00_0001, 0b01_0001, 0b10_0011]);
-        assert_eq!(sas.words, [0b100_0001, 0b000_0100, 0b001_1000, 0b001_0000, 0b010_1000, 0b110_0011]);
-        let unpack =
-            |groups: &[u8], width: u32| groups.iter().fold(0_u64, |all, group| (all << width) | u64::from(*group));
-        assert_eq!(unpack(&sas.emoji, EMOJI_BITS), unpack(&sas.words, WORD_BITS));
+        let sas = Sas::from_bytes([
+            0b1000_0010,
+            0b0001_0000,
+            0b1100_0001,
+            0b0000_0101,
+            0b0001_1000,
+            0b1111_1111,
+        ]);
+        assert_eq!(
+            sas.emoji,
+            [
+                0b10_0000, 0b10_0001, 0b00_0011, 0b00_0001, 0b00_0001, 0b01_0001, 0b10_0011
+            ]
+        );
+        assert_eq!(
+            sas.words,
+            [
+                0b100_0001, 0b000_0100, 0b001_1000, 0b001_0000, 0b010_1000, 0b110_0011
+            ]
+        );
+        let unpack = |groups: &[u8], width: u32| {
+            groups
+                .iter()
+                .fold(0_u64, |all, group| (all << width) | u64::from(*group))
+        };
+        assert_eq!(
+            unpack(&sas.emoji, EMOJI_BITS),
+            unpack(&sas.words, WORD_BITS)
+        );
         // The last six bits are not shown, and each of the others changes both.
         let base = Sas::from_bytes([0; SAS_BYTES]);
         for bit in 0..48 {
-            let changed =
-                Sas::from_bytes(std::array::from_fn(|byte| if byte == bit / 8 { 0x80 >> (bit % 8) } else { 0 }));
+            let changed = Sas::from_bytes(std::array::from_fn(|byte| {
+                if byte == bit / 8 {
+                    0x80 >> (bit % 8)
+                } else {
+                    0
+                }
+            }));
             assert_eq!(changed.emoji != base.emoji, bit < 42);
             assert_eq!(changed.words != base.words, bit < 42);
         }

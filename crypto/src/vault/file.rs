@@ -8,8 +8,9 @@
 //! bucket  = generation:u32 ‖ key:32 ‖ previous present:u8 ‖ previous generation:u32 ‖ previous key:32
 //! ```
 //!
-//! Numbers are little-endian, and absent fields are zeros. The final hash distinguishes a damaged file from a wrong
-//! passphrase. It does not stop a forger, who can only produce a vault that does not open.
+//! Numbers are little-endian, and absent fields are zeros. The final hash distinguishes a damaged
+//! file from a wrong passphrase. It does not stop a forger, who can only produce a vault that does
+//! not open.
 
 use zeroize::Zeroizing;
 
@@ -38,7 +39,11 @@ pub(super) struct VaultFile {
 /// The slot for normal unlocking, as opposed to recovery.
 pub(super) enum OpenSlot {
     Clear(SecretKey),
-    Passphrase { cost: Cost, salt: [u8; 32], sealed: Vec<u8> },
+    Passphrase {
+        cost: Cost,
+        salt: [u8; 32],
+        sealed: Vec<u8>,
+    },
 }
 
 pub(super) struct ReadContent {
@@ -50,7 +55,13 @@ pub(super) struct ReadContent {
 }
 
 pub(super) fn passphrase_slot_aad(cost: Cost, salt: &[u8; 32]) -> Vec<u8> {
-    Aad::new(b"vault-slot").u8(1).u32(cost.memory_kib).u32(cost.passes).u32(cost.lanes).hash(salt).finish()
+    Aad::new(b"vault-slot")
+        .u8(1)
+        .u32(cost.memory_kib)
+        .u32(cost.passes)
+        .u32(cost.lanes)
+        .hash(salt)
+        .finish()
 }
 
 pub(super) fn root_slot_aad() -> Vec<u8> {
@@ -58,7 +69,10 @@ pub(super) fn root_slot_aad() -> Vec<u8> {
 }
 
 pub(super) fn content_aad(protection: ProtectionKind) -> Vec<u8> {
-    Aad::new(b"vault-content").u16(VERSION).u8(protection_byte(protection)).finish()
+    Aad::new(b"vault-content")
+        .u16(VERSION)
+        .u8(protection_byte(protection))
+        .finish()
 }
 
 fn protection_byte(protection: ProtectionKind) -> u8 {
@@ -78,7 +92,9 @@ impl VaultFile {
 
     pub(super) fn encode(&self) -> Zeroizing<Vec<u8>> {
         let slots_bytes = 64 + KEY_BYTES + 2 * SEALED_KEY_BYTES;
-        let mut bytes = Zeroizing::new(Vec::with_capacity(slots_bytes + self.content.len() + CHECKSUM_BYTES));
+        let mut bytes = Zeroizing::new(Vec::with_capacity(
+            slots_bytes + self.content.len() + CHECKSUM_BYTES,
+        ));
         bytes.extend_from_slice(MAGIC);
         bytes.extend_from_slice(&VERSION.to_le_bytes());
         bytes.push(protection_byte(self.protection()));
@@ -102,15 +118,21 @@ impl VaultFile {
     }
 
     pub(super) fn decode(bytes: &[u8]) -> Result<VaultFile, VaultError> {
-        let (signed, checksum) = bytes.split_last_chunk::<CHECKSUM_BYTES>().ok_or(VaultError::Damaged)?;
+        let (signed, checksum) = bytes
+            .split_last_chunk::<CHECKSUM_BYTES>()
+            .ok_or(VaultError::Damaged)?;
         if sha256(&[signed]) != *checksum {
             return Err(VaultError::Damaged);
         }
-        let mut reader = Reader { rest: signed, error: VaultError::Damaged };
+        let mut reader = Reader {
+            rest: signed,
+            error: VaultError::Damaged,
+        };
         if reader.array()? != *MAGIC {
             return Err(VaultError::Damaged);
         }
-        // Later versions keep the magic, version and checksum in place, so that this program can recognise them.
+        // Later versions keep the magic, version and checksum in place, so that this program can
+        // recognise them.
         match u16::from_le_bytes(reader.array()?) {
             VERSION => reader.slots_and_content(),
             version if version > VERSION => Err(VaultError::Newer { version }),
@@ -124,11 +146,17 @@ pub(super) fn encode_content(vault: &Vault) -> Zeroizing<Vec<u8>> {
     bytes.extend_from_slice(vault.root.root().expose());
     bytes.extend_from_slice(vault.index_key.expose());
     bytes.push(u8::from(vault.store_created));
-    push_optional_key(&mut bytes, vault.passphrase.as_ref().map(|passphrase| &passphrase.key), &[]);
+    push_optional_key(
+        &mut bytes,
+        vault.passphrase.as_ref().map(|passphrase| &passphrase.key),
+        &[],
+    );
     for bucket in &vault.buckets {
         bytes.extend_from_slice(&bucket.generation.to_le_bytes());
         bytes.extend_from_slice(bucket.key.expose());
-        let (generation, key) = bucket.previous().map_or((0, None), |(generation, key)| (generation, Some(key)));
+        let (generation, key) = bucket
+            .previous()
+            .map_or((0, None), |(generation, key)| (generation, Some(key)));
         push_optional_key(&mut bytes, key, &generation.to_le_bytes());
     }
     bytes
@@ -143,28 +171,48 @@ fn push_optional_key(bytes: &mut Vec<u8>, key: Option<&SecretKey>, before: &[u8]
 }
 
 pub(super) fn decode_content(bytes: &[u8]) -> Result<ReadContent, VaultError> {
-    let mut reader = Reader { rest: bytes, error: VaultError::Damaged };
+    let mut reader = Reader {
+        rest: bytes,
+        error: VaultError::Damaged,
+    };
     let root = Phrase::from_root(reader.key()?.expose());
     let index_key = reader.key()?;
     let store_created = reader.flag()?;
     let passphrase_present = reader.flag()?;
     let passphrase_key = Some(reader.key()?).filter(|_| passphrase_present);
-    let buckets = (0..BUCKETS).map(|_| reader.bucket()).collect::<Result<_, _>>()?;
-    reader.end().map(|()| ReadContent { root, index_key, store_created, passphrase_key, buckets })
+    let buckets = (0..BUCKETS)
+        .map(|_| reader.bucket())
+        .collect::<Result<_, _>>()?;
+    reader.end().map(|()| ReadContent {
+        root,
+        index_key,
+        store_created,
+        passphrase_key,
+        buckets,
+    })
 }
 
 impl Reader<'_, VaultError> {
     fn slots_and_content(&mut self) -> Result<VaultFile, VaultError> {
         let open_slot = if self.flag()? {
-            let cost = Cost::checked(self.u32()?, self.u32()?, self.u32()?).ok_or(VaultError::Damaged)?;
-            OpenSlot::Passphrase { cost, salt: self.array()?, sealed: self.bytes(SEALED_KEY_BYTES)? }
+            let cost =
+                Cost::checked(self.u32()?, self.u32()?, self.u32()?).ok_or(VaultError::Damaged)?;
+            OpenSlot::Passphrase {
+                cost,
+                salt: self.array()?,
+                sealed: self.bytes(SEALED_KEY_BYTES)?,
+            }
         } else {
             OpenSlot::Clear(self.key()?)
         };
         let root_slot = self.bytes(SEALED_KEY_BYTES)?;
         let content_bytes = self.u32()? as usize;
         let content = self.bytes(content_bytes)?;
-        self.end().map(|()| VaultFile { open_slot, root_slot, content })
+        self.end().map(|()| VaultFile {
+            open_slot,
+            root_slot,
+            content,
+        })
     }
 
     fn bucket(&mut self) -> Result<Bucket, VaultError> {
@@ -172,7 +220,11 @@ impl Reader<'_, VaultError> {
         let key = self.key()?;
         let previous_present = self.flag()?;
         let previous = (self.u32()?, self.key()?);
-        Ok(Bucket { generation, key, previous: previous_present.then_some(previous) })
+        Ok(Bucket {
+            generation,
+            key,
+            previous: previous_present.then_some(previous),
+        })
     }
 
     fn u32(&mut self) -> Result<u32, VaultError> {
@@ -189,6 +241,9 @@ impl Reader<'_, VaultError> {
 
     fn key(&mut self) -> Result<SecretKey, VaultError> {
         // An array that is returned by value would leave a copy of the key on the stack.
-        self.rest.split_off(..32).and_then(SecretKey::from_slice).ok_or(VaultError::Damaged)
+        self.rest
+            .split_off(..32)
+            .and_then(SecretKey::from_slice)
+            .ok_or(VaultError::Damaged)
     }
 }

@@ -6,8 +6,8 @@ use zeroize::Zeroizing;
 use crate::{
     key::SecretKey,
     limits::{
-        PASSPHRASE_LANES, PASSPHRASE_LANES_MAX, PASSPHRASE_MEMORY_KIB, PASSPHRASE_MEMORY_MAX_KIB, PASSPHRASE_PASSES,
-        PASSPHRASE_PASSES_MAX,
+        PASSPHRASE_LANES, PASSPHRASE_LANES_MAX, PASSPHRASE_MEMORY_KIB, PASSPHRASE_MEMORY_MAX_KIB,
+        PASSPHRASE_PASSES, PASSPHRASE_PASSES_MAX,
     },
 };
 
@@ -19,8 +19,11 @@ pub(super) struct Cost {
 }
 
 impl Cost {
-    pub(super) const DEFAULT: Cost =
-        Cost { memory_kib: PASSPHRASE_MEMORY_KIB, passes: PASSPHRASE_PASSES, lanes: PASSPHRASE_LANES };
+    pub(super) const DEFAULT: Cost = Cost {
+        memory_kib: PASSPHRASE_MEMORY_KIB,
+        passes: PASSPHRASE_PASSES,
+        lanes: PASSPHRASE_LANES,
+    };
 
     /// A cost as read from a file, unless it is out of bounds.
     pub(super) fn checked(memory_kib: u32, passes: u32, lanes: u32) -> Option<Cost> {
@@ -28,7 +31,11 @@ impl Cost {
             && (1..=PASSPHRASE_PASSES_MAX).contains(&passes)
             && (1..=PASSPHRASE_LANES_MAX).contains(&lanes)
             && memory_kib >= 8 * lanes;
-        within.then_some(Cost { memory_kib, passes, lanes })
+        within.then_some(Cost {
+            memory_kib,
+            passes,
+            lanes,
+        })
     }
 
     /// Derives the key from a passphrase. `None` if the memory cannot be allocated.
@@ -40,7 +47,12 @@ impl Cost {
         blocks.resize(params.block_count(), Block::default());
         let mut key = Zeroizing::new([0; 32]);
         Argon2::new(Algorithm::Argon2id, Version::V0x13, params)
-            .hash_password_into_with_memory(passphrase, salt, key.as_mut_slice(), blocks.as_mut_slice())
+            .hash_password_into_with_memory(
+                passphrase,
+                salt,
+                key.as_mut_slice(),
+                blocks.as_mut_slice(),
+            )
             .ok()?;
         Some(SecretKey::from_bytes(*key))
     }
@@ -51,7 +63,13 @@ impl Cost {
 /// Stored hashes do not name their cost, so it is fixed here even if that of vaults changes.
 #[must_use]
 pub fn hash_password(password: &[u8], salt: &[u8; 32]) -> Option<[u8; 32]> {
-    Cost { memory_kib: 64 * 1024, passes: 3, lanes: 1 }.stretch(password, salt).map(|key| *key.expose())
+    Cost {
+        memory_kib: 64 * 1024,
+        passes: 3,
+        lanes: 1,
+    }
+    .stretch(password, salt)
+    .map(|key| *key.expose())
 }
 
 /// The key that was derived from the passphrase. It is kept while the vault is open.

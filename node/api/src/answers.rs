@@ -15,8 +15,8 @@ json_structs! {
         value?: Option<serde_json::Value>,
         /// The first day of the month.
         as_of: String,
-        /// `birthday`, `address`, `readings`, `hourly_readings` or `statements`; `person` on a company's node, which
-        /// computes no answers.
+        /// `birthday`, `address`, `readings`, `hourly_readings` or `statements`; `person` on a
+        /// company's node, which computes no answers.
         missing?: Option<String>,
         /// It has left this month, and so stays the same for everybody until the next.
         fixed: bool,

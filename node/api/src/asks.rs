@@ -10,16 +10,16 @@ use allod_protocol::{
 };
 
 use crate::{
-    AgentAskJson, DoneJson, FieldJson, GrantedJson, Items, RecipientJson, TermsChoiceJson, Time, Word, to_texts,
-    word::AskDirectionSchema,
+    AgentAskJson, DoneJson, FieldJson, GrantedJson, Items, RecipientJson, TermsChoiceJson, Time,
+    Word, to_texts, word::AskDirectionSchema,
 };
 
 /// Shards that begin the same ask within this time are in one round. Their clocks may differ.
 const BEGUN_WITHIN: Duration = Duration::from_secs(60);
 
 operations! {
-    /// On a company's node: begins to ask each customer who has something new to answer. It goes on by itself, also
-    /// after a restart. It takes an ask without its `peer`.
+    /// On a company's node: begins to ask each customer who has something new to answer. It goes on
+    /// by itself, also after a restart. It takes an ask without its `peer`.
     POST "/v1/ask-everybody" AskEverybody(selectors: Vec<String>, purpose: String) {
         optional: Vec<String>,
         reason: Option<String>,
@@ -47,7 +47,8 @@ operations! {
         benefit: Option<String>,
         /// RFC 3339.
         until: Option<String>,
-        /// `follow` unless given, `once` or `reference`. With a computed answer it is always `once`.
+        /// `follow` unless given, `once` or `reference`. With a computed answer it is always
+        /// `once`.
         mode: Option<String>,
         /// The name of the company's own terms.
         terms: Option<String>,
@@ -69,7 +70,8 @@ operations! {
 
     /// Lends what was asked, or a part of it.
     POST "/v1/asks/{id}/answer" AnswerAsk[id] {
-        /// All that was asked unless given, optional selectors too, but nothing sensitive. It must name something.
+        /// All that was asked unless given, optional selectors too, but nothing sensitive. It must
+        /// name something.
         only: Option<Vec<String>>,
         /// RFC 3339; as asked unless given.
         until: Option<String>,
@@ -140,13 +142,15 @@ json_structs! {
         under?: Option<TermsChoiceJson>,
         /// Where something like a value is that is asked for and missing.
         alike?: Vec<AlikeJson>,
-        /// Present if one of the person's own assistants asks. The values are then the texts that it would read.
+        /// Present if one of the person's own assistants asks. The values are then the texts that
+        /// it would read.
         agent?: Option<AgentAskJson>,
     }
 
     /// Something to notice about an ask before answering it.
     pub struct AskFlagJson {
-        /// `purpose`: its purpose does not usually need these. `before`: the peer has not asked for these before.
+        /// `purpose`: its purpose does not usually need these. `before`: the peer has not asked for
+        /// these before.
         beyond: String,
         selectors: Vec<String>,
     }
@@ -164,7 +168,8 @@ json_structs! {
     /// One time that everybody is asked. Customers who left are not counted.
     #[derive(Default)]
     pub struct RoundJson {
-        /// `counted` for a dry run, `running`, `done`, `stopped` if a full disk ended it, or `none` before the first.
+        /// `counted` for a dry run, `running`, `done`, `stopped` if a full disk ended it, or `none`
+        /// before the first.
         state: Word<RoundState> as String,
         began: Option<Time>,
         /// The required ones first.
@@ -176,7 +181,8 @@ json_structs! {
         lending: u64,
         /// Not asked: an open ask for this purpose has all that they don't lend.
         waiting: u64,
-        /// Could not be asked, for example because the relationship is frozen or too many asks are open.
+        /// Could not be asked, for example because the relationship is frozen or too many asks are
+        /// open.
         unable: u64,
         /// The shards that answer, and have had no part in this round.
         left_out?: Vec<u8>,
@@ -185,11 +191,30 @@ json_structs! {
 
 impl RoundJson {
     #[must_use]
-    pub fn of(state: RoundState, selectors: [Vec<Selector>; 2], purpose: &Purpose, tally: Recipients) -> Self {
-        let Recipients { asked, lending, waiting, unable } = tally;
+    pub fn of(
+        state: RoundState,
+        selectors: [Vec<Selector>; 2],
+        purpose: &Purpose,
+        tally: Recipients,
+    ) -> Self {
+        let Recipients {
+            asked,
+            lending,
+            waiting,
+            unable,
+        } = tally;
         let selectors = to_texts(selectors.iter().flatten());
         let purpose = Some(purpose.to_string());
-        Self { state: state.into(), selectors, purpose, asked, lending, waiting, unable, ..Self::default() }
+        Self {
+            state: state.into(),
+            selectors,
+            purpose,
+            asked,
+            lending,
+            waiting,
+            unable,
+            ..Self::default()
+        }
     }
 
     /// The newest round of the company, from the last round of each shard.
@@ -204,7 +229,8 @@ impl RoundJson {
                 all.left_out.push(shard);
                 continue;
             }
-            if round.state == RoundState::Running || round.state == RoundState::Stopped && all.state == RoundState::Done
+            if round.state == RoundState::Running
+                || round.state == RoundState::Stopped && all.state == RoundState::Done
             {
                 all.state = round.state;
             }
@@ -232,7 +258,15 @@ same_cases!(Stage => RoundState: Running, Done, Stopped);
 impl From<Round> for RoundJson {
     fn from(round: Round) -> Self {
         let (asked, began) = (round.question, Some(Time(round.began)));
-        Self { began, ..Self::of(round.stage.into(), [asked.required, asked.optional], &asked.purpose, round.tally) }
+        Self {
+            began,
+            ..Self::of(
+                round.stage.into(),
+                [asked.required, asked.optional],
+                &asked.purpose,
+                round.tally,
+            )
+        }
     }
 }
 
@@ -247,7 +281,17 @@ json_structs! {
 
 impl From<Answer<String>> for AskedJson {
     fn from((ask, told): Answer<String>) -> Self {
-        let is_sent = told.first().is_some_and(|told| told.state == Delivery::Delivered);
-        Self { ask, state: if is_sent { AskDelivery::Sent } else { AskDelivery::Queued }.into() }
+        let is_sent = told
+            .first()
+            .is_some_and(|told| told.state == Delivery::Delivered);
+        Self {
+            ask,
+            state: if is_sent {
+                AskDelivery::Sent
+            } else {
+                AskDelivery::Queued
+            }
+            .into(),
+        }
     }
 }

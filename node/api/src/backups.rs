@@ -22,7 +22,8 @@ operations! {
     /// Where the daily backups go, and those that are there.
     GET "/v1/backups" ShowBackups -> BackupsJson;
 
-    /// Saves a backup to this folder now, and one each day from now on. If this one fails, nothing changes.
+    /// Saves a backup to this folder now, and one each day from now on. If this one fails, nothing
+    /// changes.
     POST "/v1/backups" ScheduleBackups(
         /// The absolute path of a folder that exists.
         folder: String,
@@ -38,15 +39,17 @@ operations! {
     /// The backup that a market keeps.
     GET "/v1/backups/market" ShowMarketBackup -> MarketBackupJson;
 
-    /// Stores a backup at this market and at the person's own markets, now and after each change. Whoever has the 24
-    /// words can fetch and open it. It replaces that of any other device with these words. If this one fails, nothing
-    /// changes. Otherwise those at other markets are deleted. It is refused for a company.
+    /// Stores a backup at this market and at the person's own markets, now and after each change.
+    /// Whoever has the 24 words can fetch and open it. It replaces that of any other device with
+    /// these words. If this one fails, nothing changes. Otherwise those at other markets are
+    /// deleted. It is refused for a company.
     POST "/v1/backups/market" SetMarketBackup(market: String) {
         /// Up to two further markets that keep it too.
         also: Option<Vec<String>>,
     } -> MarketBackupJson;
 
-    /// Stops that, and deletes the backups as soon as their markets answer. A newer one of another device stays.
+    /// Stops that, and deletes the backups as soon as their markets answer. A newer one of another
+    /// device stays.
     POST "/v1/backups/market/stop" StopMarketBackup -> MarketBackupJson;
 }
 
@@ -82,9 +85,11 @@ json_structs! {
         problem: Option<String>,
         /// Whether the folder is on the same disk as the home, and would be lost with it.
         same_disk: bool,
-        /// Whether this is a company's home, whose backups keep its records about customers, but no lent value.
+        /// Whether this is a company's home, whose backups keep its records about customers, but no
+        /// lent value.
         holds_lent: bool,
-        /// The folder that was used until this home was restored. No backups are made until one is chosen again.
+        /// The folder that was used until this home was restored. No backups are made until one is
+        /// chosen again.
         before_restore: Option<String>,
         /// The backup at a market, unless there is none.
         market?: Option<MarketBackupJson>,
@@ -92,16 +97,19 @@ json_structs! {
 
     /// The backup at a market. With several markets, it is about the one that is worst off.
     pub struct MarketBackupJson {
-        /// `off`; `checking` until the market has answered after a start; `current`; `behind` while a change is on its
-        /// way; `failing` if the market does not take it; `too_large`; `superseded` if another device has stored a
-        /// newer one; or `restored`: this home was restored. The last two renew nothing until a market is chosen again.
+        /// `off`; `checking` until the market has answered after a start; `current`; `behind` while
+        /// a change is on its way; `failing` if the market does not take it; `too_large`;
+        /// `superseded` if another device has stored a newer one; or `restored`: this home was
+        /// restored. The last two renew nothing until a market is chosen again.
         state: Word<MarketBackupState> as String,
         market: Option<String>,
-        /// The time of the backup that is there. It is absent if this home does not know it, or has deleted it.
+        /// The time of the backup that is there. It is absent if this home does not know it, or has
+        /// deleted it.
         last: Option<Time>,
         /// The other markets that have a current backup.
         also: Vec<String>,
-        /// The peers of whose history, messages or gifts the backup leaves some out, so that it fits.
+        /// The peers of whose history, messages or gifts the backup leaves some out, so that it
+        /// fits.
         shortened: Vec<String>,
         /// The markets that have not yet confirmed the deletion of an earlier backup.
         deleting: Vec<String>,

@@ -9,7 +9,8 @@ use jiff::civil::Date;
 use crate::Items;
 
 pub const DOCUMENT_KIND: &str = "document";
-/// The kind under which a mail's document waits while documents are lent. A loan of documents does not cover it.
+/// The kind under which a mail's document waits while documents are lent. A loan of documents does
+/// not cover it.
 pub const WAITING_DOCUMENT_KIND: &str = "waiting_document";
 /// The kind under which a shop gives its invoices.
 pub const INVOICE_KIND: &str = "invoice";
@@ -34,7 +35,8 @@ pub const ACCOUNT_SEPARATOR: &str = ", ";
 pub const DOCUMENT_NEW_DAYS: i64 = 7;
 
 operations! {
-    /// The documents, newest first. The papers of one debt are listed as one, by the paper that states it.
+    /// The documents, newest first. The papers of one debt are listed as one, by the paper that
+    /// states it.
     GET "/v1/documents" ListDocuments {
         /// A company of the register, or a printed seller
         company: Option<String>,
@@ -49,10 +51,11 @@ operations! {
     /// One document, by its id or by the first letters of it.
     GET "/v1/documents/{id}" ShowDocument[id] -> DocumentJson;
 
-    /// Corrects what was read. The corrected values are no longer guesses, and no later mail changes them.
+    /// Corrects what was read. The corrected values are no longer guesses, and no later mail
+    /// changes them.
     POST "/v1/documents/{id}/correct" CorrectDocument[id] {
-        /// New values of `amount`, `payable`, `currency`, `date`, `due`, `company`, `author`, `reference`, `iban`,
-        /// `category` and `direct_debit`. An empty one is removed.
+        /// New values of `amount`, `payable`, `currency`, `date`, `due`, `company`, `author`,
+        /// `reference`, `iban`, `category` and `direct_debit`. An empty one is removed.
         values: BTreeMap<String, String>,
         /// The other guesses are right.
         rest_is_right: bool,
@@ -66,13 +69,15 @@ operations! {
         undo: bool,
     } -> DocumentJson;
 
-    /// Confirms a bill's sender and the bank account on it. For an unconfirmed mail, this holds for that bill alone.
+    /// Confirms a bill's sender and the bank account on it. For an unconfirmed mail, this holds for
+    /// that bill alone.
     POST "/v1/documents/{id}/confirm" ConfirmDocument[id] {
         /// Takes back all that was confirmed about this sender.
         undo: bool,
     } -> DocumentJson;
 
-    /// Says that a paper is about the same debt as another. That vouches for no sender and no bank account.
+    /// Says that a paper is about the same debt as another. That vouches for no sender and no bank
+    /// account.
     POST "/v1/documents/{id}/join" JoinDocument[id] {
         /// The other document. Without it, this paper is a bill of its own.
         to: Option<String>,
@@ -97,7 +102,8 @@ json_enums! {
     /// Where a bill stands.
     #[derive(Default)]
     pub enum BillState {
-        /// Something is left to pay. Its due day is at most 60 days ago, or 400 if the statements cover that time.
+        /// Something is left to pay. Its due day is at most 60 days ago, or 400 if the statements
+        /// cover that time.
         Due,
         /// Nothing is left to pay or to get back.
         Paid,
@@ -119,9 +125,11 @@ json_structs! {
         title: String,
         /// `bill`, `credit_note` or `other`, unless the person typed something else.
         category: String,
-        /// `reminder`, `correction`, an `announcement` by mail, a `price_notice`, or a mail or file that is `unread`.
+        /// `reminder`, `correction`, an `announcement` by mail, a `price_notice`, or a mail or file
+        /// that is `unread`.
         subtype?: Option<Subtype> as Option<String>,
-        /// The register's name of its sender. For a file, that of the printed seller if the register has it.
+        /// The register's name of its sender. For a file, that of the printed seller if the
+        /// register has it.
         company?: Option<String>,
         company_id?: Option<String>,
         /// The printed seller.
@@ -134,7 +142,8 @@ json_structs! {
         received?: Option<String>,
         date?: Option<String>,
         due?: Option<String>,
-        /// It names a due day, but neither the provider nor the person confirmed its sender. So `due` is absent.
+        /// It names a due day, but neither the provider nor the person confirmed its sender. So
+        /// `due` is absent.
         due_withheld: bool,
         /// With tax, and negative for a credit.
         amount?: Option<String>,
@@ -144,7 +153,8 @@ json_structs! {
         left?: Option<String>,
         /// The VAT in a shop's invoice.
         vat?: Option<String>,
-        /// The price before a notice. `amount` is then the new one, and `due` the day from which it holds.
+        /// The price before a notice. `amount` is then the new one, and `due` the day from which it
+        /// holds.
         former_amount?: Option<String>,
         /// The best discount for paying early that can still be had.
         discount?: Option<DiscountJson>,
@@ -195,7 +205,10 @@ impl DocumentJson {
 
     /// Its company, or else its printed seller, or else its title.
     pub fn name(&self) -> &str {
-        self.company.as_deref().or(self.author.as_deref()).unwrap_or(&self.title)
+        self.company
+            .as_deref()
+            .or(self.author.as_deref())
+            .unwrap_or(&self.title)
     }
 
     /// The confirmed sender with its whole host.
@@ -221,9 +234,16 @@ impl DocumentJson {
 
     /// The ids of its papers that wait to be accepted.
     pub fn waiting_ids(&self) -> Vec<&str> {
-        let papers = self.papers.iter().filter(|paper| paper.waiting).map(|paper| &paper.document);
+        let papers = self
+            .papers
+            .iter()
+            .filter(|paper| paper.waiting)
+            .map(|paper| &paper.document);
         let own = Some(&self.document).filter(|_| self.waiting && self.papers.is_empty());
-        papers.chain(own).filter_map(|document| document.rsplit('/').next()).collect()
+        papers
+            .chain(own)
+            .filter_map(|document| document.rsplit('/').next())
+            .collect()
     }
 
     /// The value of a field that can be corrected, as the API takes it.
@@ -296,16 +316,20 @@ json_enums! {
         UnconfirmedSender,
         /// The person never paid or confirmed this company.
         NeverPaid,
-        /// A payment fits the bill, but the person never confirmed that this sender is whom they paid.
+        /// A payment fits the bill, but the person never confirmed that this sender is whom they
+        /// paid.
         NewSender,
-        /// The person pays a company of this name, but nothing shows that this sender is that company.
+        /// The person pays a company of this name, but nothing shows that this sender is that
+        /// company.
         UnknownSender,
-        /// A bank account differs from those that this company had, or the bill no longer names one.
+        /// A bank account differs from those that this company had, or the bill no longer names
+        /// one.
         AccountChanged,
-        /// Its name begins like that of a company which the person pays, or whose bills come from another sender.
+        /// Its name begins like that of a company which the person pays, or whose bills come from
+        /// another sender.
         LookAlike,
-        /// It asks for money to an account that the person never paid or confirmed. No sender vouches for an account,
-        /// since many relay what their users write.
+        /// It asks for money to an account that the person never paid or confirmed. No sender
+        /// vouches for an account, since many relay what their users write.
         UnknownAccount,
     }
 }

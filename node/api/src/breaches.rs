@@ -7,8 +7,8 @@ use allod_protocol::exchanges::{breach::View, rules::sort_of};
 use crate::{DoneJson, Items, Time, ToldJson, to_texts};
 
 operations! {
-    /// Tells everybody whose lent fields a breach touches, also those who have left. After an interruption, or if a
-    /// shard was missing, it can be repeated.
+    /// Tells everybody whose lent fields a breach touches, also those who have left. After an
+    /// interruption, or if a shard was missing, it can be repeated.
     POST "/v1/breaches" ReportBreach(selectors: Vec<String>, #[schema(max_length = 2048)] text: String) {
         /// RFC 3339. Loans that ended before are not touched.
         since: Option<String>,
@@ -27,7 +27,8 @@ json_structs! {
     #[derive(Default)]
     pub struct BreachToldJson {
         told: Vec<ToldJson>,
-        /// Who is touched and gets no notice: a peer whose program reads none, and everybody in a dry run.
+        /// Who is touched and gets no notice: a peer whose program reads none, and everybody in a
+        /// dry run.
         untold: Vec<String>,
     }
 
@@ -48,9 +49,18 @@ json_structs! {
 }
 
 impl From<View> for BreachJson {
-    fn from(View { id, peer, breach, still_lent }: View) -> Self {
+    fn from(
+        View {
+            id,
+            peer,
+            breach,
+            still_lent,
+        }: View,
+    ) -> Self {
         let sorts = breach.touched.iter().map(|(_, selector)| sort_of(selector));
-        let advice = sorts.filter(|sort| ["bank", "identity", "others"].contains(sort)).chain(["messages"]);
+        let advice = sorts
+            .filter(|sort| ["bank", "identity", "others"].contains(sort))
+            .chain(["messages"]);
         Self {
             breach: id,
             peer,

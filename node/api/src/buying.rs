@@ -1,7 +1,7 @@
 //! Buying: wishes, the offers that are compared for them, and the choice of one.
 //!
-//! Every text of an offer is a stranger's, unless it was typed in. Such a text has lost its quotation marks, its
-//! direction marks and its runs of white space.
+//! Every text of an offer is a stranger's, unless it was typed in. Such a text has lost its
+//! quotation marks, its direction marks and its runs of white space.
 
 mod amount;
 mod switch;
@@ -40,17 +40,20 @@ operations! {
     /// One wish.
     GET "/v1/wishes/{id}" ShowWish[id] -> WishJson;
 
-    /// Ends a wish everywhere, and cancels a choice that still waits. `markets` are those that may still have it.
+    /// Ends a wish everywhere, and cancels a choice that still waits. `markets` are those that may
+    /// still have it.
     POST "/v1/wishes/{id}/close" CloseWish[id] -> WishJson;
 
     /// Cancels a choice that still waits. The wish stays, with its offers.
     POST "/v1/wishes/{id}/cancel" CancelChoice[id] -> WishJson;
 
-    /// Notes how far the switch to the chosen offer has come, or which contract it replaces. Nothing leaves.
+    /// Notes how far the switch to the chosen offer has come, or which contract it replaces.
+    /// Nothing leaves.
     POST "/v1/wishes/{id}/switch" NoteSwitch[id] {
         /// `chosen`, `confirmed`, `done` or `dropped`.
         stage: Option<String>,
-        /// The `record` of a contract, `current` for the offer that was typed in as the current one, or `none`.
+        /// The `record` of a contract, `current` for the offer that was typed in as the current
+        /// one, or `none`.
         replaces: Option<String>,
     } -> WishJson;
 
@@ -66,7 +69,8 @@ operations! {
     #[serde(transparent)]
     POST "/v1/wishes/{id}/send" SendWish[id](body: TellRequest) -> WishSentJson;
 
-    /// The offers for a wish, judged at home. It asks our markets first, which learn the category and the country.
+    /// The offers for a wish, judged at home. It asks our markets first, which learn the category
+    /// and the country.
     GET "/v1/wishes/{id}/offers" CompareOffers[id] {
         /// Contacts no market.
         offline: bool,
@@ -92,14 +96,16 @@ operations! {
     #[serde(transparent)]
     POST "/v1/compared/{offer}/preview" PreviewChoice[offer](body: ChoiceRequest) -> ChoicePreviewJson;
 
-    /// Chooses an offer, and waits at most five seconds for the loan. The choice of a typed offer is only noted.
+    /// Chooses an offer, and waits at most five seconds for the loan. The choice of a typed offer
+    /// is only noted.
     #[serde(transparent)]
     POST "/v1/compared/{offer}/accept" ChooseOffer[offer](body: ChoiceRequest) -> ChoiceJson;
 
     /// The domains whose offers are not shown.
     GET "/v1/blocked" ListBlocked -> Items<BlockedJson>;
 
-    /// Hides the offers of a domain, and of every name under it. A choice that waits for it is cancelled.
+    /// Hides the offers of a domain, and of every name under it. A choice that waits for it is
+    /// cancelled.
     POST "/v1/blocked" BlockDomain(domain: String) -> BlockedJson;
 
     /// Takes a domain off that list.
@@ -108,8 +114,8 @@ operations! {
     /// The companies whose standing offers we asked to see.
     GET "/v1/followed" ListFollowed -> Items<FollowedJson>;
 
-    /// Asks a connected company for its standing offers. The categories replace those that were asked for before.
-    /// The company learns them.
+    /// Asks a connected company for its standing offers. The categories replace those that were
+    /// asked for before. The company learns them.
     POST "/v1/peers/{name}/follow" FollowOffers[name] {
         /// Without any, all categories.
         categories: Vec<String>,
@@ -149,7 +155,8 @@ json_structs! {
         category: Word<Category> as String,
         area: String,
         until: Time,
-        /// `private`, `queued`, `published`, `chosen` or `closed`. A wish whose time is over is closed.
+        /// `private`, `queued`, `published`, `chosen` or `closed`. A wish whose time is over is
+        /// closed.
         state: Word<WishState> as String,
         max: Option<OfferAmount> as Option<String>,
         /// The code or name of the terms that it goes under.
@@ -177,7 +184,9 @@ impl WishJson {
     /// Whether a choice is made, and nothing is lent for it yet.
     #[must_use]
     pub fn is_waiting(&self) -> bool {
-        self.chosen().is_some_and(|choice| choice.state == ChoiceState::Queued) && self.state != WishState::Closed
+        self.chosen()
+            .is_some_and(|choice| choice.state == ChoiceState::Queued)
+            && self.state != WishState::Closed
     }
 
     /// Whether the user can still ask for offers, and choose one.
@@ -189,12 +198,15 @@ impl WishJson {
     /// The choice, unless it has failed.
     #[must_use]
     pub fn chosen(&self) -> Option<&ChoiceJson> {
-        self.choice.as_ref().filter(|choice| choice.state != ChoiceState::Failed)
+        self.choice
+            .as_ref()
+            .filter(|choice| choice.state != ChoiceState::Failed)
     }
 
     #[must_use]
     pub fn has_chosen(&self, offer: &ComparedJson) -> bool {
-        self.chosen().is_some_and(|choice| choice.offer == offer.offer)
+        self.chosen()
+            .is_some_and(|choice| choice.offer == offer.offer)
     }
 }
 
@@ -212,7 +224,8 @@ json_structs! {
         who: Option<String>,
         /// `en` or `fr`: the language of a letter.
         lang: Option<String>,
-        /// The `digest` of the preview. If anything else would leave now, the request is refused with `conflict`.
+        /// The `digest` of the preview. If anything else would leave now, the request is refused
+        /// with `conflict`.
         digest: Option<String>,
     }
 
@@ -228,13 +241,15 @@ json_structs! {
         /// The values of the answers, by path.
         tells: BTreeMap<String, Value> as Object,
         says: Option<String>,
-        /// With `market`: each market in use. Those without a `problem` get the wish and see the user's IP address.
+        /// With `market`: each market in use. Those without a `problem` get the wish and see the
+        /// user's IP address.
         markets: Vec<MarketUseJson>,
         /// With `allod` and `letter`: the company, which knows whom the wish is from.
         to: Option<String>,
         /// With `allod` and `letter`: the terms that go along.
         clauses: Vec<ClauseJson>,
-        /// With `allod` and `letter`: the markets that this wish is published at, where the company can recognise it.
+        /// With `allod` and `letter`: the markets that this wish is published at, where the company
+        /// can recognise it.
         published_at?: Vec<String>,
         /// With `letter`: the whole letter. Allod does not send it.
         letter: Option<Letter>,
@@ -245,9 +260,9 @@ json_structs! {
     #[derive(Clone, Debug, PartialEq, Eq)]
     pub struct MarketUseJson {
         market: String,
-        /// `of_peer`, `unreachable`, `refused`, `limit` or `partly`. In this order: a company that knows the user runs
-        /// it, so it gets no new wish and its board is not read; it did not answer; it said no; one of its limits is
-        /// reached; it was only read in part.
+        /// `of_peer`, `unreachable`, `refused`, `limit` or `partly`. In this order: a company that
+        /// knows the user runs it, so it gets no new wish and its board is not read; it did not
+        /// answer; it said no; one of its limits is reached; it was only read in part.
         problem?: Option<String>,
         /// The company that runs it, if that is the problem.
         peer?: Option<String>,
@@ -257,7 +272,11 @@ json_structs! {
 impl MarketUseJson {
     #[must_use]
     pub fn new(market: &MarketUrl, problem: Option<&str>) -> Self {
-        Self { market: market.to_string(), problem: problem.map(str::to_owned), peer: None }
+        Self {
+            market: market.to_string(),
+            problem: problem.map(str::to_owned),
+            peer: None,
+        }
     }
 }
 
@@ -279,8 +298,8 @@ json_structs! {
 
     /// The offers for one wish, judged at home.
     pub struct ComparisonJson {
-        /// Eligible ones first. Then those with a price in `currency`, cheapest first, then other currencies, then
-        /// those without a price.
+        /// Eligible ones first. Then those with a price in `currency`, cheapest first, then other
+        /// currencies, then those without a price.
         items: Vec<ComparedJson>,
         wish: WishJson,
         /// That of the user's present offer, else of their highest price, else of most offers.
@@ -289,7 +308,8 @@ json_structs! {
         usage: Option<UsageJson>,
         /// The yearly kWh that the user typed, if prices were computed from that instead.
         typed_kwh?: Option<u64>,
-        /// Each market in use. One that was asked saw the user's IP address, and the wish's category and country.
+        /// Each market in use. One that was asked saw the user's IP address, and the wish's
+        /// category and country.
         markets: Vec<MarketUseJson>,
         /// How many standing offers of markets are left out since the user blocked their domain.
         blocked: u64,
@@ -332,24 +352,29 @@ json_structs! {
         checked_by: Option<Word<CheckedBy>> as Option<String>,
         /// The cost of the first year, with taxes. Null if it can't be computed.
         price: Option<OfferAmount> as Option<String>,
-        /// `no_readings`, `no_off_peak`, `unknown_zone`, `two_clocks` or `out_of_range`: why there is no price.
+        /// `no_readings`, `no_off_peak`, `unknown_zone`, `two_clocks` or `out_of_range`: why there
+        /// is no price.
         unpriced_because?: Option<String>,
-        /// The saving on the user's present offer, which is negative if it costs more. Both have one currency.
+        /// The saving on the user's present offer, which is negative if it costs more. Both have
+        /// one currency.
         saves?: Option<OfferAmount> as Option<String>,
         estimated: bool,
-        /// Why it is: `few_days` were scaled up to a year, a rate begins in the middle of `cut_readings`,
-        /// `coarse_readings` were spread evenly over their hours, or
+        /// Why it is: `few_days` were scaled up to a year, a rate begins in the middle of
+        /// `cut_readings`, `coarse_readings` were spread evenly over their hours, or
         /// `typed_usage` stands in for readings.
         estimated_because: Vec<String>,
         /// The price as the seller states it.
         tariff: TariffJson,
-        /// What each month of the user's readings would have cost, oldest first, without what is paid once.
+        /// What each month of the user's readings would have cost, oldest first, without what is
+        /// paid once.
         months: Vec<MonthCostJson>,
         /// Its price is in another currency than the comparison's, so it is compared with nothing.
         other_currency: bool,
-        /// It is for energy and names no price per kWh, while another offer does. It has no `saves` then.
+        /// It is for energy and names no price per kWh, while another offer does. It has no `saves`
+        /// then.
         omits_kwh: bool,
-        /// Another offer in the list with the same seller, name, price, facts and request. The page shows one of them.
+        /// Another offer in the list with the same seller, name, price, facts and request. The page
+        /// shows one of them.
         same_as?: Option<String>,
         over_max: bool,
         /// The user meets all of `requires`.
@@ -392,7 +417,8 @@ json_structs! {
         monthly: OfferNumber,
         kwh: Option<OfferNumber>,
         rates: Vec<TariffRateJson>,
-        /// The time zone of the rates' hours, if its clock differs from the user's. It is a stranger's text.
+        /// The time zone of the rates' hours, if its clock differs from the user's. It is a
+        /// stranger's text.
         zone?: Option<String>,
     }
 
@@ -439,7 +465,8 @@ json_structs! {
         is?: Option<Value>,
         /// The user's own answer, which stays at home.
         value?: Option<Value>,
-        /// `too_low`, `too_high`, `differs`, `missing`, `other_currency` or `unknown`: why it is not met.
+        /// `too_low`, `too_high`, `differs`, `missing`, `other_currency` or `unknown`: why it is
+        /// not met.
         because?: Option<String>,
     }
 
@@ -449,17 +476,18 @@ json_structs! {
     pub struct ChoiceRequest {
         /// The wish, which is needed only if the offer fits several open ones.
         wish: Option<String>,
-        /// Lends only these of the paths that the offer asks for. A sensitive one is lent only if it is named here.
-        /// It may also name the answers of the preview's `reveals`.
+        /// Lends only these of the paths that the offer asks for. A sensitive one is lent only if
+        /// it is named here. It may also name the answers of the preview's `reveals`.
         only: Option<Vec<String>>,
         /// Terms in place of the wish's.
         terms: Option<String>,
-        /// The `digest` of the preview. If anything else would leave now, the request is refused with `conflict`.
+        /// The `digest` of the preview. If anything else would leave now, the request is refused
+        /// with `conflict`.
         digest: Option<String>,
     }
 
-    /// All that would leave with a choice. An offer that is over, not eligible or against the user's terms has no
-    /// preview.
+    /// All that would leave with a choice. An offer that is over, not eligible or against the
+    /// user's terms has no preview.
     pub struct ChoicePreviewJson {
         wish: String,
         /// The seller also learns that the user meets its `requires`.
@@ -468,12 +496,13 @@ json_structs! {
         introduced_as: Option<String>,
         /// What is lent.
         values: Vec<FieldJson>,
-        /// The paths that are asked for and have no value. The user can't choose until they have one.
+        /// The paths that are asked for and have no value. The user can't choose until they have
+        /// one.
         missing: Vec<String>,
         /// The paths that are lent only if `only` names them.
         delicate: Vec<String>,
-        /// The criteria on a sensitive answer. Choosing tells the seller that the answer lies within them, under no
-        /// loan.
+        /// The criteria on a sensitive answer. Choosing tells the seller that the answer lies
+        /// within them, under no loan.
         #[serde(default)]
         reveals: Vec<RequirementJson>,
         /// When the loan would end.
@@ -485,7 +514,8 @@ json_structs! {
         site: Option<String>,
         /// The seller's markets, at which the choice is left. They see the user's IP address.
         markets: Vec<String>,
-        /// The markets that the choice can't avoid, although another company that knows the user runs them.
+        /// The markets that the choice can't avoid, although another company that knows the user
+        /// runs them.
         watched: Vec<MarketUseJson>,
         digest: String,
     }
@@ -494,15 +524,16 @@ json_structs! {
     #[derive(Clone)]
     pub struct ChoiceJson {
         offer: String,
-        /// `lent`, `queued`, `noted` for a typed offer, or `failed`. Choosing itself never answers the last.
+        /// `lent`, `queued`, `noted` for a typed offer, or `failed`. Choosing itself never answers
+        /// the last.
         state: Word<ChoiceState> as String,
         name: String,
         from: String,
         /// The seller, once it is connected.
         peer?: Option<String>,
         grant?: Option<String>,
-        /// Why it waits or failed: the message `wishes-choice-` and this word says it, with the facts `from` and
-        /// `name`.
+        /// Why it waits or failed: the message `wishes-choice-` and this word says it, with the
+        /// facts `from` and `name`.
         because?: Option<String>,
     }
 }

@@ -26,19 +26,35 @@ impl<A> Call<A> {
     pub(crate) fn new(route: &Route, parts: &[&str], fields: Value) -> Self {
         let url = url_of(route, parts, &fields);
         let has_body = !route.has_query() && route.method != "DELETE";
-        Self { method: route.method, url, body: has_body.then_some(fields), answer: PhantomData }
+        Self {
+            method: route.method,
+            url,
+            body: has_body.then_some(fields),
+            answer: PhantomData,
+        }
     }
 
     /// Asks for one page of a listing.
     #[must_use]
     pub fn page(self, limit: usize, after: Option<&str>) -> Self {
-        Self { url: self.url.with("limit", &limit.to_string()).with_some("after", after), ..self }
+        Self {
+            url: self
+                .url
+                .with("limit", &limit.to_string())
+                .with_some("after", after),
+            ..self
+        }
     }
 
     /// Leaves the answer as JSON, so that members which this version does not know are passed on.
     #[must_use]
     pub fn untyped(self) -> Call<Value> {
-        Call { method: self.method, url: self.url, body: self.body, answer: PhantomData }
+        Call {
+            method: self.method,
+            url: self.url,
+            body: self.body,
+            answer: PhantomData,
+        }
     }
 }
 
@@ -46,7 +62,11 @@ impl<A> Request for Call<A> {
     type Answer = A;
 
     fn to_call(&self) -> Self {
-        Self { url: self.url.clone(), body: self.body.clone(), ..*self }
+        Self {
+            url: self.url.clone(),
+            body: self.body.clone(),
+            ..*self
+        }
     }
 }
 
@@ -62,15 +82,34 @@ fn url_of(route: &Route, parts: &[&str], fields: &Value) -> Url {
     let parts = || route.parts.iter().zip(parts);
     let mut url = Url::new("");
     for segment in route.path.split('/').skip(1) {
-        let name = segment.strip_prefix('{').and_then(|name| name.strip_suffix('}'));
-        url = url.part(parts().find(|(part, _)| Some(**part) == name).map_or(segment, |(_, value)| value));
+        let name = segment
+            .strip_prefix('{')
+            .and_then(|name| name.strip_suffix('}'));
+        url = url.part(
+            parts()
+                .find(|(part, _)| Some(**part) == name)
+                .map_or(segment, |(_, value)| value),
+        );
     }
     for (name, value) in parts().filter(|(name, _)| !route.has_segment(name)) {
         url = url.with(name, value);
     }
-    for (name, field) in fields.as_object().filter(|_| route.has_query()).into_iter().flatten() {
-        for value in field.as_array().map_or(std::slice::from_ref(field), Vec::as_slice) {
-            url = url.with(name, &value.as_str().map_or_else(|| value.to_string(), str::to_owned));
+    for (name, field) in fields
+        .as_object()
+        .filter(|_| route.has_query())
+        .into_iter()
+        .flatten()
+    {
+        for value in field
+            .as_array()
+            .map_or(std::slice::from_ref(field), Vec::as_slice)
+        {
+            url = url.with(
+                name,
+                &value
+                    .as_str()
+                    .map_or_else(|| value.to_string(), str::to_owned),
+            );
         }
     }
     url
@@ -89,14 +128,29 @@ mod tests {
 
     #[test]
     fn a_name_that_a_stranger_chose_stays_in_its_place_in_the_url() {
-        let call = Find::new("../{shelf}?x", ["a&b", "c"]).lent(true).limit(5).to_call();
-        assert_eq!(call.url.as_str(), "/v1/shelves/..%2F%7Bshelf%7D%3Fx/books?title=a%26b&title=c&lent=true&limit=5");
+        let call = Find::new("../{shelf}?x", ["a&b", "c"])
+            .lent(true)
+            .limit(5)
+            .to_call();
+        assert_eq!(
+            call.url.as_str(),
+            "/v1/shelves/..%2F%7Bshelf%7D%3Fx/books?title=a%26b&title=c&lent=true&limit=5"
+        );
         assert_eq!(call.body, None);
     }
 
     #[test]
-    fn a_body_has_neither_the_parts_of_the_url_nor_absent_fields_which_an_older_node_may_not_know() {
-        let call = Put::new("top", "hall", "Emma").note(None::<String>).to_call();
-        assert_eq!((call.url.as_str(), call.body), ("/v1/shelves/top?room=hall", Some(json!({ "title": "Emma" }))));
+    fn a_body_has_neither_the_parts_of_the_url_nor_absent_fields_which_an_older_node_may_not_know()
+    {
+        let call = Put::new("top", "hall", "Emma")
+            .note(None::<String>)
+            .to_call();
+        assert_eq!(
+            (call.url.as_str(), call.body),
+            (
+                "/v1/shelves/top?room=hall",
+                Some(json!({ "title": "Emma" }))
+            )
+        );
     }
 }

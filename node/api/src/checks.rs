@@ -6,7 +6,8 @@ use allod_protocol::{model::market::ComputedAnswer, operations::checks::Check};
 use crate::{Items, RequestJson, RightWord};
 
 operations! {
-    /// The 20 newest results that a company has about this customer. On a person's node: those that this company gave.
+    /// The 20 newest results that a company has about this customer. On a person's node: those that
+    /// this company gave.
     GET "/v1/peers/{name}/checks" ListAgeChecks[name] -> Items<AgeCheckJson>;
 }
 

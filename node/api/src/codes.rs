@@ -3,21 +3,25 @@
 use crate::{Items, PlannedAskJson, Time, Word};
 
 operations! {
-    /// Makes a counter code with the present addresses, or those of the emptiest shards. A company may have 32.
+    /// Makes a counter code with the present addresses, or those of the emptiest shards. A company
+    /// may have 32.
     POST "/v1/codes" AddCode {
         /// What is asked of everybody who connects by it.
         ask: Option<PlannedAskJson>,
-        /// Up to eight multiaddrs of a name or a load balancer in front of the company, to be named instead of its own.
+        /// Up to eight multiaddrs of a name or a load balancer in front of the company, to be named
+        /// instead of its own.
         front: Vec<String>,
-        /// An `https` URL where people get Allod, of 128 bytes at most. The answer then has a `link`.
+        /// An `https` URL where people get Allod, of 128 bytes at most. The answer then has a
+        /// `link`.
         app: Option<String>,
     } -> CodeJson;
 
     /// The counter codes that are not withdrawn, newest first.
     GET "/v1/codes" ListCodes -> Items<CodeJson>;
 
-    /// Withdraws all counter codes, whose keys every earlier backup holds, and moves the counter to new boxes. Each
-    /// gets a successor with the same ask, addresses and app, and with the present markets. The answer lists these.
+    /// Withdraws all counter codes, whose keys every earlier backup holds, and moves the counter to
+    /// new boxes. Each gets a successor with the same ask, addresses and app, and with the present
+    /// markets. The answer lists these.
     POST "/v1/codes/replace" ReplaceCodes -> Items<CodeJson>;
 
     /// Withdraws a counter code. Those who came by it stay connected.
@@ -47,7 +51,8 @@ json_structs! {
     /// A counter code.
     pub struct CodeJson {
         id: String,
-        /// The text, which the QR code holds unless there is a `link`. It has no secret, and works until withdrawn.
+        /// The text, which the QR code holds unless there is a `link`. It has no secret, and works
+        /// until withdrawn.
         code: String,
         /// `APP#CODE`, which a phone's camera opens. Allod reads it like the text.
         link?: Option<String>,
@@ -56,20 +61,23 @@ json_structs! {
         addresses: Vec<String>,
         /// The markets that it names and that are still ours. Without one, no phone can use it.
         markets?: Vec<String>,
-        /// Present if it names markets and none of them is still ours, so that phones can no longer use it.
+        /// Present if it names markets and none of them is still ours, so that phones can no longer
+        /// use it.
         dead_for_phones?: bool,
         /// The id of the code that it has just replaced.
         replaces?: Option<String>,
-        /// `internet`, `market`, `network` (the local one), `computer` or `nowhere`: how those of its addresses and
-        /// markets that are still ours can be called, by their form. Nothing was tried.
+        /// `internet`, `market`, `network` (the local one), `computer` or `nowhere`: how those of
+        /// its addresses and markets that are still ours can be called, by their form. Nothing was
+        /// tried.
         reach: Word<CodeReach> as String,
-        /// Present if its addresses were given as the company's front. Allod does not know where they lead.
+        /// Present if its addresses were given as the company's front. Allod does not know where
+        /// they lead.
         front?: bool,
         /// The shards that give out one of its addresses.
         shards?: Vec<u8>,
-        /// Why a failure can stop it, although other nodes of the company serve: `down` (all these shards are down
-        /// now), `one-shard`, `one-computer` (it lacks the address of its shard's standby) or `market` (one shard reads
-        /// its box).
+        /// Why a failure can stop it, although other nodes of the company serve: `down` (all these
+        /// shards are down now), `one-shard`, `one-computer` (it lacks the address of its shard's
+        /// standby) or `market` (one shard reads its box).
         risk?: Option<Word<CodeRisk>> as Option<String>,
         /// Its `terms` are the code of a standard set, or `own`.
         ask?: Option<PlannedAskJson>,

@@ -28,9 +28,10 @@ operations! {
 json_enums! {
     /// Why a file waits.
     ///
-    /// It would change or add to what is `lent`, or it leaves a `question` open, such as the order of day and month. Or
-    /// it was given up: it needed too much `memory` or `time`, it became too much `output`, its reader `crashed`, or
-    /// the node itself stopped, which left it `interrupted`.
+    /// It would change or add to what is `lent`, or it leaves a `question` open, such as the order
+    /// of day and month. Or it was given up: it needed too much `memory` or `time`, it became too
+    /// much `output`, its reader `crashed`, or the node itself stopped, which left it
+    /// `interrupted`.
     pub enum CollectWhy {
         Lent,
         Question,
@@ -75,7 +76,8 @@ json_structs! {
         waiting: Vec<CollectWaitingJson>,
     }
 
-    /// A file that waits until the person imports it, has it tried again, or takes it out of the folder.
+    /// A file that waits until the person imports it, has it tried again, or takes it out of the
+    /// folder.
     pub struct CollectWaitingJson {
         file: String,
         why: CollectWhy,

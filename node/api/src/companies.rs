@@ -14,8 +14,18 @@ pub const ID_PREFIX: &str = "company/";
 /// What names the CNIL's list in place of an address.
 pub const CNIL: &str = "cnil";
 /// A mailbox whose name contains one of these handles privacy requests, and cannot end a contract.
-const PRIVACY_MAILBOXES: [&str; 10] =
-    ["privacy", "dpo", "dpd", "rgpd", "gdpr", "cnil", "datenschutz", "dataprotection", "donnees", "vieprivee"];
+const PRIVACY_MAILBOXES: [&str; 10] = [
+    "privacy",
+    "dpo",
+    "dpd",
+    "rgpd",
+    "gdpr",
+    "cnil",
+    "datenschutz",
+    "dataprotection",
+    "donnees",
+    "vieprivee",
+];
 
 operations! {
     /// Adds what the headers of a mail archive show to the register. Repeating it changes nothing.
@@ -37,14 +47,15 @@ operations! {
         brief: bool,
     } -> Items<CompanyJson>;
 
-    /// One company, by its name, its domain or its id. A name that fits a peer and another company is refused.
+    /// One company, by its name, its domain or its id. A name that fits a peer and another company
+    /// is refused.
     GET "/v1/companies/{who}" ShowCompany[who] {
         /// Also finds what was taken off the list, and those who got no spending
         all: bool,
     } -> CompanyJson;
 
-    /// Adds a company, or says where the letters to a known one go, which confirms that recipient. A peer is meant only
-    /// by its `c-` id, or after a merge.
+    /// Adds a company, or says where the letters to a known one go, which confirms that recipient.
+    /// A peer is meant only by its `c-` id, or after a merge.
     /// What is left out stays as it is, and an empty text clears it.
     POST "/v1/companies" AddCompany(name: String) {
         email: Option<String>,
@@ -63,7 +74,8 @@ operations! {
         since: Option<String>,
     } -> CompanyJson;
 
-    /// The companies that mail and payments show, and which of them are new since the last time that this was asked.
+    /// The companies that mail and payments show, and which of them are new since the last time
+    /// that this was asked.
     POST "/v1/discover" DiscoverCompanies -> Items<CompanyJson>;
 
     /// Searches the public list on this computer.
@@ -78,10 +90,11 @@ operations! {
     /// Which public lists are here, and which were here before a restore.
     GET "/v1/directory/lists" ShowDirectoryLists -> DirectoryListsJson;
 
-    /// Calls each agreed site at which a sender of this company offers to unsubscribe. If one fails, the others are
-    /// still called.
+    /// Calls each agreed site at which a sender of this company offers to unsubscribe. If one
+    /// fails, the others are still called.
     POST "/v1/companies/{who}/unsubscribe" Unsubscribe[who] {
-        /// The sites that the person agreed to call. A mail that came since the question may name another one.
+        /// The sites that the person agreed to call. A mail that came since the question may name
+        /// another one.
         hosts: Vec<String>,
         /// Only says which sites would be called.
         dry_run: bool,
@@ -130,8 +143,8 @@ json_structs! {
         means: BTreeSet<Means> as Vec<Means>,
         /// The first direct debit or salary, which proves that it has the person's bank account.
         account_since: Option<String>,
-        /// Whether the person said that it is a contract, or else whether a rhythm, a direct debit, a salary or the
-        /// rent suggests one.
+        /// Whether the person said that it is a contract, or else whether a rhythm, a direct debit,
+        /// a salary or the rent suggests one.
         contract: bool,
     }
 }
@@ -145,7 +158,12 @@ impl PaidJson {
         self.payments += more.payments;
         self.salaries += more.salaries;
         self.means.extend(more.means);
-        self.account_since = self.account_since.take().into_iter().chain(more.account_since).min();
+        self.account_since = self
+            .account_since
+            .take()
+            .into_iter()
+            .chain(more.account_since)
+            .min();
         self.contract |= more.contract;
         self.widen(more.first, more.last);
     }
@@ -164,7 +182,9 @@ impl PaidJson {
     /// Whether any payment may have shown it the person's account.
     #[must_use]
     pub fn may_show_account(&self) -> bool {
-        self.means.iter().any(|means| !matches!(means, Means::Card | Means::Online))
+        self.means
+            .iter()
+            .any(|means| !matches!(means, Means::Card | Means::Online))
     }
 }
 
@@ -172,7 +192,8 @@ json_structs! {
     /// What Allod guessed about the payments to a company, or what the person said instead.
     #[derive(Clone, Default)]
     pub struct PayeeGuessJson {
-        /// That of most of its payments; `own` for the person's own account. Absent if the person never paid it.
+        /// That of most of its payments; `own` for the person's own account. Absent if the person
+        /// never paid it.
         category?: Option<String>,
         #[serde(default)]
         category_guessed: bool,
@@ -194,7 +215,8 @@ json_structs! {
     #[derive(Clone, Debug, Default)]
     pub struct Who {
         company: String,
-        /// It names this company alone: `company/…`, or the `c-` id of a peer that was merged with nothing.
+        /// It names this company alone: `company/…`, or the `c-` id of a peer that was merged with
+        /// nothing.
         #[serde(default)]
         id: String,
         /// What to type as WHO: its name, or its id where the name fits another company too.
@@ -210,12 +232,14 @@ json_structs! {
         /// A postal address, which may have several lines.
         address: Option<String>,
         web: Option<String>,
-        /// Where notices about a contract go, if the person said so. The addresses above are for questions about data.
+        /// Where notices about a contract go, if the person said so. The addresses above are for
+        /// questions about data.
         contract_email?: Option<String>,
         contract_address?: Option<String>,
         /// The person's customer or contract number there.
         number?: Option<String>,
-        /// Whether `email`, `address` and `web` come from the public list or from its mail, and are not confirmed.
+        /// Whether `email`, `address` and `web` come from the public list or from its mail, and are
+        /// not confirmed.
         guessed: bool,
         /// Where several domains write under its name, none is guessed, and all are here.
         claims?: Vec<SenderClaimJson>,
@@ -225,22 +249,45 @@ json_structs! {
 }
 
 impl Who {
-    /// Returns it with the addresses for a contract. Without those, the others serve unless they are for privacy
-    /// requests, as all of the public list are. That holds even if the person confirmed them, which was for data.
+    /// Returns it with the addresses for a contract. Without those, the others serve unless they
+    /// are for privacy requests, as all of the public list are. That holds even if the person
+    /// confirmed them, which was for data.
     #[must_use]
     pub fn for_a_contract(mut self) -> Self {
         if self.contract_email.is_some() || self.contract_address.is_some() {
             let (email, address) = (self.contract_email.clone(), self.contract_address.clone());
-            self = Self { legal_name: None, email, address, web: None, guessed: false, claims: Vec::new(), ..self };
+            self = Self {
+                legal_name: None,
+                email,
+                address,
+                web: None,
+                guessed: false,
+                claims: Vec::new(),
+                ..self
+            };
         } else if self.legal_name.is_some() {
-            self = Self { legal_name: None, email: None, address: None, web: None, guessed: false, ..self };
-        } else if self.email.take_if(|email| is_privacy_mailbox(email)).is_some() {
+            self = Self {
+                legal_name: None,
+                email: None,
+                address: None,
+                web: None,
+                guessed: false,
+                ..self
+            };
+        } else if self
+            .email
+            .take_if(|email| is_privacy_mailbox(email))
+            .is_some()
+        {
             self.guessed = false;
         }
         for claim in &mut self.claims {
             claim.email.take_if(|email| is_privacy_mailbox(email));
         }
-        Self { needs_country: false, ..self }
+        Self {
+            needs_country: false,
+            ..self
+        }
     }
 
     /// Whether any way to send it a letter is known or guessed.
@@ -252,7 +299,10 @@ impl Who {
     /// Where its letters go: the email address, or else the postal address, or else the web site.
     #[must_use]
     pub fn destination(&self) -> Option<&String> {
-        self.email.as_ref().or(self.address.as_ref()).or(self.web.as_ref())
+        self.email
+            .as_ref()
+            .or(self.address.as_ref())
+            .or(self.web.as_ref())
     }
 
     /// Whether the user confirmed a postal address and no email address.
@@ -270,13 +320,20 @@ impl Who {
     /// Returns the argument for `companies add`, which accepts a peer only by its id.
     #[must_use]
     pub fn letter_handle(&self) -> &str {
-        if self.id.starts_with(ID_PREFIX) { &self.handle } else { &self.id }
+        if self.id.starts_with(ID_PREFIX) {
+            &self.handle
+        } else {
+            &self.id
+        }
     }
 
     /// Lists the senders that use its name, separated by commas.
     #[must_use]
     pub fn claimed_by(&self) -> String {
-        let each = self.claims.iter().map(|claim| claim.email.as_deref().unwrap_or(&claim.sender));
+        let each = self
+            .claims
+            .iter()
+            .map(|claim| claim.email.as_deref().unwrap_or(&claim.sender));
         each.collect::<Vec<_>>().join(", ")
     }
 }
@@ -290,7 +347,11 @@ pub fn is_privacy_mailbox(email: &str) -> bool {
 /// The id of the company to which a letter went. Older letters have only its name.
 #[must_use]
 pub fn addressee(id: &str, name: &str) -> String {
-    if id.is_empty() { format!("{ID_PREFIX}{}", key(name)) } else { id.to_owned() }
+    if id.is_empty() {
+        format!("{ID_PREFIX}{}", key(name))
+    } else {
+        id.to_owned()
+    }
 }
 
 json_structs! {
@@ -390,20 +451,31 @@ impl CompanyJson {
     /// Contracts come first and shops last, each by name.
     #[must_use]
     pub fn rank(&self) -> (bool, bool, String) {
-        (self.shop, !self.bank.as_ref().is_some_and(|paid| paid.contract), key(&self.who.company))
+        (
+            self.shop,
+            !self.bank.as_ref().is_some_and(|paid| paid.contract),
+            key(&self.who.company),
+        )
     }
 
-    /// Returns the message id and count for its mails, payments and salaries. Counts of zero are left out.
+    /// Returns the message id and count for its mails, payments and salaries. Counts of zero are
+    /// left out.
     #[must_use]
     pub fn counts(&self) -> Vec<(&'static str, u64)> {
-        let (payments, salaries) = self.bank.as_ref().map_or((0, 0), |paid| (paid.payments, paid.salaries));
-        let all =
-            [("companies-by-mail", self.mails()), ("companies-by-bank", payments), ("companies-by-salary", salaries)];
+        let (payments, salaries) = self
+            .bank
+            .as_ref()
+            .map_or((0, 0), |paid| (paid.payments, paid.salaries));
+        let all = [
+            ("companies-by-mail", self.mails()),
+            ("companies-by-bank", payments),
+            ("companies-by-salary", salaries),
+        ];
         all.into_iter().filter(|(_, count)| *count > 0).collect()
     }
 
-    /// Whether this name, from a bank statement or typed by the person, is one of its own. A peer has no such name
-    /// until the person merges it with a company.
+    /// Whether this name, from a bank statement or typed by the person, is one of its own. A peer
+    /// has no such name until the person merges it with a company.
     #[must_use]
     pub fn is_called(&self, name: &str) -> bool {
         self.ids.contains(&addressee("", name))
@@ -424,7 +496,8 @@ json_structs! {
     /// Something that a company has, or may have.
     #[derive(Clone)]
     pub struct HoldJson {
-        /// One of `name email phone address birthday bank_account`, a selector, or the person's own words.
+        /// One of `name email phone address birthday bank_account`, a selector, or the person's own
+        /// words.
         what: String,
         since: Option<String>,
         sure: bool,

@@ -8,14 +8,17 @@ pub const LEAVE: &str = "leave";
 pub const OWN: &str = "own";
 
 operations! {
-    /// One company or any other payee, also one that is on no list. A peer's name never stands in its way.
+    /// One company or any other payee, also one that is on no list. A peer's name never stands in
+    /// its way.
     GET "/v1/payees/{who}" ShowPayee[who] -> CompanyJson;
 
-    /// Gives a company or a payee another name, for past and later payments, mail and letters. If another one has that
-    /// name, the two are merged. A peer that was merged with nothing gets a new petname.
+    /// Gives a company or a payee another name, for past and later payments, mail and letters. If
+    /// another one has that name, the two are merged. A peer that was merged with nothing gets a
+    /// new petname.
     POST "/v1/companies/{who}/rename" RenameCompany[who](name: String) -> CompanyJson;
 
-    /// Makes one company of two, for past and later payments, mail and letters. A peer among them gets its requests.
+    /// Makes one company of two, for past and later payments, mail and letters. A peer among them
+    /// gets its requests.
     POST "/v1/companies/{who}/merge" MergeCompany[who](
         /// The company whose name stays, and whose address counts where both have one.
         into: String,
@@ -30,12 +33,14 @@ operations! {
         /// A category such as `groceries`, or `own` for the person's own account.
         category: Option<String>,
         contract: Option<bool>,
-        /// With `contract` false, and if the payee has several contracts: the price of the one that is none.
+        /// With `contract` false, and if the payee has several contracts: the price of the one that
+        /// is none.
         amount: Option<String>,
     } -> CompanyJson;
 
-    /// Says that this is no company, which takes it off the list until the person undoes that or adds it again. Its
-    /// payments still count. One that the person only typed is removed with its notes. The company is told nothing.
+    /// Says that this is no company, which takes it off the list until the person undoes that or
+    /// adds it again. Its payments still count. One that the person only typed is removed with its
+    /// notes. The company is told nothing.
     POST "/v1/companies/{who}/remove" RemoveCompany[who] -> CompanyJson;
 
     /// Undoes all corrections of a company or any other payee. Notes and addresses stay.
@@ -50,11 +55,12 @@ operations! {
     /// The payee and the category of the payment `transaction/{id}`.
     GET "/v1/payments/{id}/category" ShowPaymentCategory[id] -> PaymentGuessJson;
 
-    /// Corrects the category of this payment alone. That wins over the category of its payee. Money that came in
-    /// becomes a refund of that category, unless it is `own` or `income`.
+    /// Corrects the category of this payment alone. That wins over the category of its payee. Money
+    /// that came in becomes a refund of that category, unless it is `own` or `income`.
     POST "/v1/payments/{id}/category" SetPaymentCategory[id](category: String) -> CorrectionJson;
 
-    /// The ten largest payees whose payments count as `other`, or as `transfers` that nothing explains.
+    /// The ten largest payees whose payments count as `other`, or as `transfers` that nothing
+    /// explains.
     GET "/v1/unknown-payees" ListUnknownPayees -> UnknownPayeesJson;
 
     /// Corrects several payees at once. If one answer is refused, none is stored.
@@ -87,8 +93,8 @@ json_structs! {
         at: Option<Time>,
         /// What the company or the payee was called then.
         company: String,
-        /// `merge`, `rename`, `category`, `own`, `payment`, `contract`, `no_contract`, `no_contract_at`, `no_company`
-        /// or `leave`.
+        /// `merge`, `rename`, `category`, `own`, `payment`, `contract`, `no_contract`,
+        /// `no_contract_at`, `no_company` or `leave`.
         what: Word<CorrectionKind> as String,
         /// The names that were merged into it, its new name, the category, or the price.
         value: Option<String>,
@@ -117,7 +123,8 @@ json_structs! {
     /// The largest payees whose payments have no category.
     #[derive(Clone, Default)]
     pub struct UnknownPayeesJson {
-        /// At most ten, the largest first. Those in the currency of most payments come before the others.
+        /// At most ten, the largest first. Those in the currency of most payments come before the
+        /// others.
         items: Vec<UnknownPayeeJson>,
         /// Their share of the spending in that currency, in whole per cent.
         share: u64,

@@ -29,7 +29,8 @@ states! {
 json_structs! {
     /// How a record stands to the customers.
     pub struct RecordLinkJson {
-        /// `linked`, `unlinked`, `everybody`, or `offered`: it is not linked, and carries the number of `person`.
+        /// `linked`, `unlinked`, `everybody`, or `offered`: it is not linked, and carries the
+        /// number of `person`.
         state: Word<RecordLinkState> as String,
         /// The customer's `c-` id.
         person: Option<String>,
@@ -47,7 +48,11 @@ impl From<Standing> for RecordLinkJson {
             Standing::Everybody => (RecordLinkState::Everybody, None),
         };
         let (person, who) = customer.unzip();
-        Self { state: state.into(), person, who }
+        Self {
+            state: state.into(),
+            person,
+            who,
+        }
     }
 }
 

@@ -12,8 +12,9 @@ use allod_protocol::{
 use crate::{DoneJson, Items, Listing, Time, Word};
 
 operations! {
-    /// Makes a CSV file of the customers that fit and have connected. It is recorded durably before the answer, and
-    /// each customer whose values it holds is told. If it leaves a shard out, its default name says so.
+    /// Makes a CSV file of the customers that fit and have connected. It is recorded durably before
+    /// the answer, and each customer whose values it holds is told. If it leaves a shard out, its
+    /// default name says so.
     #[serde(transparent)]
     POST "/v1/downloads" DownloadCustomers(body: DownloadRequest) -> CustomerFileJson;
 
@@ -24,25 +25,27 @@ operations! {
     /// The downloads that are not yet deleted: first those that have to be, and then the newest.
     GET "/v1/downloads" ListDownloads -> Items<DownloadJson>;
 
-    /// Declares that a downloaded file and all its copies were deleted. It is then listed no more, except by a shard
-    /// that is missing now.
+    /// Declares that a downloaded file and all its copies were deleted. It is then listed no more,
+    /// except by a shard that is missing now.
     POST "/v1/downloads/{id}/gone" ForgetDownload[id] -> DoneJson;
 
-    /// The customers: first those who have connected, by what they did last, and then the company's other contacts, by
-    /// name within each shard. With a purpose, only those who lend for it are listed, with their values and five of
-    /// each column. Each of these counts as a use.
+    /// The customers: first those who have connected, by what they did last, and then the company's
+    /// other contacts, by name within each shard. With a purpose, only those who lend for it are
+    /// listed, with their values and five of each column. Each of these counts as a use.
     GET "/v1/customers" ListCustomers {
         purpose: Option<String>,
         limit: Option<usize>,
         after: Option<String>,
-        /// Parts of a name or a customer number, or beginnings of words in the company's own contact record. With a
-        /// purpose, also whole words of lent values.
+        /// Parts of a name or a customer number, or beginnings of words in the company's own
+        /// contact record. With a purpose, also whole words of lent values.
         search: Option<String>,
-        /// Answers without waiting until a large company is read after a start. The answer may then be `partial`.
+        /// Answers without waiting until a large company is read after a start. The answer may then
+        /// be `partial`.
         so_far: bool,
     } -> CustomerTableJson;
 
-    /// The order of this shard's table, by which a node merges the tables of all shards. It counts no use.
+    /// The order of this shard's table, by which a node merges the tables of all shards. It counts
+    /// no use.
     GET "/v1/customers/order" ShowCustomerOrder {
         purpose: Option<String>,
         search: Option<String>,
@@ -53,7 +56,8 @@ operations! {
         so_far: bool,
     } -> CustomerOrderJson;
 
-    /// What customers did last, and what waits for the company. It holds no lent value, and counts no use.
+    /// What customers did last, and what waits for the company. It holds no lent value, and counts
+    /// no use.
     GET "/v1/customers/news" ShowCustomerNews {
         /// As in `GET /v1/customers`.
         so_far: bool,
@@ -62,8 +66,8 @@ operations! {
     /// This node's shard, and all of the company's. Without PostgreSQL there is only shard 0.
     GET "/v1/shards" ListShards -> ShardsJson;
 
-    /// The shard of a relationship, request, ask, grant, proposal or agreement, by its id or a beginning of it. It is
-    /// `unreachable` while a shard that may have it does not answer.
+    /// The shard of a relationship, request, ask, grant, proposal or agreement, by its id or a
+    /// beginning of it. It is `unreachable` while a shard that may have it does not answer.
     GET "/v1/shards/{id}" FindShard[id] -> WhereJson;
 }
 
@@ -86,7 +90,8 @@ json_structs! {
         /// The whole id of the relationship. It is absent for a customer who has never connected.
         person?: String,
         name: String,
-        /// The customer chose the name, and the company has typed none. A customer number does not check a name.
+        /// The customer chose the name, and the company has typed none. A customer number does not
+        /// check a name.
         self_named: bool,
         /// The customer number, or else the account.
         customer: Option<String>,
@@ -142,7 +147,9 @@ impl ListedLoanJson {
                 Selector::Column { kind, .. } => *kind == record.kind,
             };
             let records = loan.records.iter().filter(|(record, _)| is_covered(record));
-            let fields = records.flat_map(|(_, fields)| fields).filter(|(name, _)| name == selector.field());
+            let fields = records
+                .flat_map(|(_, fields)| fields)
+                .filter(|(name, _)| name == selector.field());
             values.extend(fields.take(column_max).map(|(_, value)| LentValueJson {
                 selector: selector.text(),
                 r#type: value.kind_of().into(),
@@ -200,7 +207,8 @@ json_structs! {
         partial?: bool,
         /// All purposes that any of its customers lends for.
         purposes: Vec<String>,
-        /// When the customer of each wanted row did something last, in milliseconds since 1970, or else 0.
+        /// When the customer of each wanted row did something last, in milliseconds since 1970, or
+        /// else 0.
         changed: Vec<u64>,
     }
 
@@ -224,7 +232,8 @@ json_structs! {
 
     /// What customers did last, and what waits for the company.
     pub struct CustomerNewsJson {
-        /// Not all customers are read yet, so some may be missing from the counts and from what waits.
+        /// Not all customers are read yet, so some may be missing from the counts and from what
+        /// waits.
         partial?: bool,
         /// How many customers have not left.
         connected: usize,
@@ -273,7 +282,8 @@ json_structs! {
         search: Option<String>,
         /// Without one, the file holds no lent value.
         purpose: Option<String>,
-        /// Where the file is going to be, for finding it again. By default it gets a name with the day and its id.
+        /// Where the file is going to be, for finding it again. By default it gets a name with the
+        /// day and its id.
         file: Option<String>,
         /// `en` for commas, or `fr` for semicolons and French headings.
         lang: Option<String>,
@@ -299,7 +309,8 @@ json_structs! {
         at: Time,
         purpose: Option<String>,
         rows: u64,
-        /// Up to twenty customers for whose sake it has to be deleted. It may stay while there is none.
+        /// Up to twenty customers for whose sake it has to be deleted. It may stay while there is
+        /// none.
         delete_for: Vec<CustomerNameJson>,
         /// Whether there are more of them.
         more: bool,

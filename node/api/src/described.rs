@@ -8,7 +8,8 @@ use utoipa::{
     openapi::{RefOr, Schema},
 };
 
-/// Makes a type's schema when it is asked to. Code that takes this instead of the type is compiled only once.
+/// Makes a type's schema when it is asked to. Code that takes this instead of the type is compiled
+/// only once.
 #[derive(Clone, Copy)]
 pub struct Described {
     /// The type's full name in Rust.
@@ -21,7 +22,12 @@ pub struct Described {
 impl Described {
     #[must_use]
     pub fn of<T: ToSchema>() -> Self {
-        Self { path: std::any::type_name::<T>(), name: T::name, own: T::schema, named: T::schemas }
+        Self {
+            path: std::any::type_name::<T>(),
+            name: T::name,
+            own: T::schema,
+            named: T::schemas,
+        }
     }
 
     /// The type's name in the OpenAPI document.
@@ -35,6 +41,12 @@ impl Described {
     pub fn schemas(&self) -> (Value, Map<String, Value>) {
         let mut named = Vec::new();
         (self.named)(&mut named);
-        (json!((self.own)()), named.into_iter().map(|(name, schema)| (name, json!(schema))).collect())
+        (
+            json!((self.own)()),
+            named
+                .into_iter()
+                .map(|(name, schema)| (name, json!(schema)))
+                .collect(),
+        )
     }
 }

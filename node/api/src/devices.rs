@@ -24,17 +24,19 @@ json_structs! {
     /// Another device of the same person.
     pub struct DeviceJson from device: DeviceView {
         device: String = device.name,
-        /// `linked`, `blocked`, or `waiting`: the link was not begun under Devices there, or that has not arrived yet.
+        /// `linked`, `blocked`, or `waiting`: the link was not begun under Devices there, or that
+        /// has not arrived yet.
         state: Word<LinkState> as String,
         /// With `blocked`: whether that was done here. Otherwise the device did it, or a restore.
         blocked_here?: bool = device.is_blocked_here,
         last_seen: Option<Time>,
-        /// The loans that their holders may still read, as it last listed them. After we block it, they stay listed for
-        /// 90 days.
+        /// The loans that their holders may still read, as it last listed them. After we block it,
+        /// they stay listed for 90 days.
         loans: Vec<DeviceLoanJson> = device.loans.into_iter().map(DeviceLoanJson::of).collect(),
         /// How many more loans it has.
         unlisted: u64 = device.unlisted.into(),
-        /// Its details that we lack, or that it changed later than we did. Nothing is adopted by itself.
+        /// Its details that we lack, or that it changed later than we did. Nothing is adopted by
+        /// itself.
         newer: Vec<DeviceDetailJson> = Vec::from_iter(device.newer.into_iter().map(|(theirs, ours)| {
             DeviceDetailJson { path: theirs.path().to_string(), value: theirs.value, ours }
         })),
@@ -52,8 +54,8 @@ json_structs! {
         requested: bool,
         /// Whether that device has taken it back, and the holder has not heard that yet.
         taken_back?: bool,
-        /// How far the loan has come, or else its end: `queued` (not sent yet), `kept` (waiting at a market) or
-        /// `delivered`.
+        /// How far the loan has come, or else its end: `queued` (not sent yet), `kept` (waiting at
+        /// a market) or `delivered`.
         delivery?: Option<Word<Delivery>> as Option<String>,
     }
 
@@ -91,12 +93,25 @@ impl DeviceLoanJson {
         let covers = |selector: &str, path: &str| match (selector.parse(), path.parse()) {
             (Ok(selector), Ok(path)) => overlap(&selector, &path),
             // The path is that of a whole record.
-            _ => selector.strip_prefix(path).is_some_and(|rest| rest.starts_with('/')),
+            _ => selector
+                .strip_prefix(path)
+                .is_some_and(|rest| rest.starts_with('/')),
         };
-        self.selectors.iter().filter(|selector| paths.iter().any(|path| covers(selector, path))).cloned().collect()
+        self.selectors
+            .iter()
+            .filter(|selector| paths.iter().any(|path| covers(selector, path)))
+            .cloned()
+            .collect()
     }
 
-    fn of(DeviceLoan { loan, is_requested, is_taken_back, delivery }: DeviceLoan) -> Self {
+    fn of(
+        DeviceLoan {
+            loan,
+            is_requested,
+            is_taken_back,
+            delivery,
+        }: DeviceLoan,
+    ) -> Self {
         Self {
             grant: loan.grant.to_string(),
             peer: loan.peer,
@@ -114,7 +129,14 @@ impl DeviceRequestJson {
     /// The id of the sentence that says what happens next, which takes the fact `peer`.
     #[must_use]
     pub fn message(&self) -> &'static str {
-        let has_it = self.told.iter().any(|told| told.state == Delivery::Delivered);
-        if has_it { "devices-request-delivered" } else { "devices-request-waits" }
+        let has_it = self
+            .told
+            .iter()
+            .any(|told| told.state == Delivery::Delivered);
+        if has_it {
+            "devices-request-delivered"
+        } else {
+            "devices-request-waits"
+        }
     }
 }

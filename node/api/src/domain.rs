@@ -8,7 +8,8 @@ use crate::{DoneJson, Items, PeerJson, Time, Word};
 operations! {
     /// Names our domain to all peers from now on, and looks whether its file is in place.
     POST "/v1/domain" ProveDomain(domain: String) {
-        /// Replaces the domain's key, which every earlier backup holds. Customers are warned until the file names it.
+        /// Replaces the domain's key, which every earlier backup holds. Customers are warned until
+        /// the file names it.
         new_key: bool,
     } -> OwnDomainJson;
 
@@ -34,23 +35,26 @@ json_structs! {
         /// In ASCII, so that letters of other scripts show as punycode.
         name: String,
         key: String,
-        /// `checking`, `unchecked` (it never answered), `denied`, `proven`, `stale` (no answer lately) or `gone` (it
-        /// was proven before).
+        /// `checking`, `unchecked` (it never answered), `denied`, `proven`, `stale` (no answer
+        /// lately) or `gone` (it was proven before).
         state: Word<DomainState> as String,
         /// When the domain last named the key.
         checked: Option<Time>,
     }
 
-    /// The domain that can end the pause after a company's restore, or that has ended it in the last 30 days.
+    /// The domain that can end the pause after a company's restore, or that has ended it in the
+    /// last 30 days.
     pub struct RestoreCheckJson from check: RestoreCheckView {
         /// The one that the company had proven before the restore.
         domain: String,
-        /// When it confirmed the restore. It is null while the pause lasts, or a further restore waits.
+        /// When it confirmed the restore. It is null while the pause lasts, or a further restore
+        /// waits.
         confirmed: Option<Time>,
     }
 }
 
-/// Formats a name with the registered domain first, so that `bank.example.thief.example` does not read as the bank's.
+/// Formats a name with the registered domain first, so that `bank.example.thief.example` does not
+/// read as the bank's.
 fn site(name: &str) -> String {
     match allod_formats::text::registered_domain(name).filter(|registered| *registered != name) {
         Some(registered) => format!("{registered} ({name})"),
@@ -71,8 +75,8 @@ impl DomainJson {
         site(&self.name)
     }
 
-    /// Returns the message id for its state. An unchecked domain has none, since showing it would make it look
-    /// credible.
+    /// Returns the message id for its state. An unchecked domain has none, since showing it would
+    /// make it look credible.
     pub fn message(&self, is_today: bool) -> Option<&'static str> {
         match self.state.known()? {
             DomainState::Proven if is_today => Some("domain-today"),
@@ -94,11 +98,14 @@ json_structs! {
         url: String,
         /// The text of the file.
         file: String,
-        /// What this node found there just now: `proven`, `denied`, or `unchecked` if there was no answer.
+        /// What this node found there just now: `proven`, `denied`, or `unchecked` if there was no
+        /// answer.
         state: Word<DomainState> as String,
-        /// The file that is published names the key, but lists other addresses than `file` does, or none.
+        /// The file that is published names the key, but lists other addresses than `file` does, or
+        /// none.
         is_outdated: bool,
-        /// For 30 days after a restore, `file` has a key that ends the customers' pauses once it is published.
+        /// For 30 days after a restore, `file` has a key that ends the customers' pauses once it is
+        /// published.
         restore?: Option<RestoreKeyJson>,
     }
 

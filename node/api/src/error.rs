@@ -20,10 +20,10 @@ json_structs! {
 /// The refusal itself.
 #[derive(Debug, Serialize, Deserialize, ToSchema)]
 pub struct ErrorBody {
-    /// The word that programs match on: `usage`, `not_running`, `not_found`, `no_grant`, `revoked`, `expired`,
-    /// `lease_over`, `declined`, `locked`, `damaged`, `forked`, `unreachable`, `invalid`, `conflict`, `too_large`,
-    /// `already_exists`, `unauthorized`, `forbidden`, `login_refused`, `needs_oauth`, `untrusted`, `rejected` or
-    /// `failed`. Others may come.
+    /// The word that programs match on: `usage`, `not_running`, `not_found`, `no_grant`, `revoked`,
+    /// `expired`, `lease_over`, `declined`, `locked`, `damaged`, `forked`, `unreachable`,
+    /// `invalid`, `conflict`, `too_large`, `already_exists`, `unauthorized`, `forbidden`,
+    /// `login_refused`, `needs_oauth`, `untrusted`, `rejected` or `failed`. Others may come.
     #[serde(default)]
     #[schema(value_type = String, required = true)]
     pub code: Word<Code>,
@@ -53,6 +53,9 @@ impl ErrorBody {
     /// The text of one fact. It is empty if this refusal has no such fact.
     #[must_use]
     pub fn fact(&self, name: &str) -> &str {
-        self.facts.get(name).and_then(Value::as_str).unwrap_or_default()
+        self.facts
+            .get(name)
+            .and_then(Value::as_str)
+            .unwrap_or_default()
     }
 }

@@ -20,7 +20,8 @@ use zeroize::{Zeroize, Zeroizing};
 
 use crate::{time::Time, word::Word};
 
-/// A value that can fill a field of type `T`. Texts may be borrowed, and `Some` need not be written.
+/// A value that can fill a field of type `T`. Texts may be borrowed, and `Some` need not be
+/// written.
 #[diagnostic::on_unimplemented(message = "a field of type `{T}` can't be filled with `{Self}`")]
 pub trait IntoField<T> {
     fn into_field(self) -> T;
@@ -66,7 +67,18 @@ macro_rules! written {
     };
 }
 
-written!(FieldPath, ImportId, InvitationId, Kind, MarketUrl, Purpose, RecordPath, RelationshipId, RequestId, Selector);
+written!(
+    FieldPath,
+    ImportId,
+    InvitationId,
+    Kind,
+    MarketUrl,
+    Purpose,
+    RecordPath,
+    RelationshipId,
+    RequestId,
+    Selector
+);
 
 /// A field that is not sent while it has its default, so that an older node takes the request.
 #[diagnostic::on_unimplemented(note = "make this optional field an `Option`")]

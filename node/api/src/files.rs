@@ -11,7 +11,8 @@ use crate::{DOCUMENT_KIND, Raw, WAITING_DOCUMENT_KIND};
 pub const STORED_FILE_MAX_BYTES: usize = 32 * 1024 * 1024;
 /// The kind of the records that name the files of companies' answers.
 pub const ANSWER_FILE_KIND: &str = "answer_file";
-/// The kinds whose records name files. A waiting document becomes a document, so in this order it is seen as either.
+/// The kinds whose records name files. A waiting document becomes a document, so in this order it
+/// is seen as either.
 pub const FILE_NAMING_KINDS: [&str; 3] = [WAITING_DOCUMENT_KIND, DOCUMENT_KIND, ANSWER_FILE_KIND];
 pub const FILE_NAME_HEADER: &str = "allod-name";
 

@@ -6,14 +6,15 @@ use serde_json::{Map, Value};
 use utoipa::ToSchema;
 
 use crate::{
-    AgeCheckJson, AskedJson, ConfirmRequest, GivenJson, IntentsJson, InvitedJson, Items, MessageJson, MessagesJson,
-    OpenRightJson, OwnOfferJson, PairingJson, PairingState, QuoteRequest, Raw, RightPartRequest, Routing::*,
-    SellingSubject::*, Time, WaitingForJson, to_texts,
+    AgeCheckJson, AskedJson, ConfirmRequest, GivenJson, IntentsJson, InvitedJson, Items,
+    MessageJson, MessagesJson, OpenRightJson, OwnOfferJson, PairingJson, PairingState,
+    QuoteRequest, Raw, RightPartRequest, Routing::*, SellingSubject::*, Time, WaitingForJson,
+    to_texts,
 };
 
 operations! {
-    /// Opens an invitation for one customer. It works once, and 10,000 may be open on each shard. The emptiest
-    /// shard makes it.
+    /// Opens an invitation for one customer. It works once, and 10,000 may be open on each shard.
+    /// The emptiest shard makes it.
     POST "/v1/invitations" GatewayInvite(
         /// The company's own number for the customer, which is never sent: 128 bytes at most.
         customer: String,
@@ -29,14 +30,16 @@ operations! {
         svg: bool,
     } -> CustomerInvitedJson, routing = Emptiest;
 
-    /// How far a pairing is. With `seen` it waits until the pairing has gone past that stage, or for 25 seconds.
+    /// How far a pairing is. With `seen` it waits until the pairing has gone past that stage, or
+    /// for 25 seconds.
     GET "/v1/pairings/{id}" GatewayPairing[id] {
         /// The `stage` of the last answer
         #[schema(value_type = Option<crate::word::PairingStageSchema>)]
         seen: Option<PairingState>,
     } -> PairingJson, routing = Pairing;
 
-    /// Says whether the words are the same on both screens. Before there are words, `false` cancels the invitation.
+    /// Says whether the words are the same on both screens. Before there are words, `false` cancels
+    /// the invitation.
     #[serde(transparent)]
     POST "/v1/pairings/{id}/confirm" GatewayConfirm[id](body: ConfirmRequest) -> PairingJson, routing = Pairing;
 
@@ -44,8 +47,8 @@ operations! {
     #[serde(transparent)]
     POST "/v1/people/{person}/asks" GatewayAsk[person](body: PlannedAskJson) -> AskedJson, routing = Customer;
 
-    /// The customers in the order of their ids, also those who left. A search for a number that finds nobody while a
-    /// shard is down gets 503.
+    /// The customers in the order of their ids, also those who left. A search for a number that
+    /// finds nobody while a shard is down gets 503.
     GET "/v1/people" GatewayListPeople {
         /// Only those who have this number
         customer: Option<String>,
@@ -53,7 +56,8 @@ operations! {
         after: Option<String>,
     } -> MergedItems<ListedPersonJson>, routing = People;
 
-    /// Who changed after the cursor, never what. Without a cursor it lists everybody. Read on until `items` is empty.
+    /// Who changed after the cursor, never what. Without a cursor it lists everybody. Read on until
+    /// `items` is empty.
     GET "/v1/feed" GatewayReadFeed {
         /// The `cursor` of the last answer
         after: Option<String>,
@@ -64,15 +68,15 @@ operations! {
         wait: Option<u64>,
     } -> FeedJson, routing = Feed;
 
-    /// Confirms that the key's system has made its copies equal, for everybody up to the cursor. Those who took
-    /// something back are told that it was dropped once all systems have said so.
+    /// Confirms that the key's system has made its copies equal, for everybody up to the cursor.
+    /// Those who took something back are told that it was dropped once all systems have said so.
     POST "/v1/feed/done" GatewayDone(cursor: String) -> FeedConfirmedJson, routing = FeedDone;
 
     /// Counts in the format of OpenMetrics. They name no person, field or system.
     GET "/metrics" GatewayMetrics -> Raw, media_type = "application/openmetrics-text", routing = Node;
 
-    /// All that a person lends for the key's purposes. Each field counts as used, unless the key belongs to a system.
-    /// The person then reads that the company keeps it in its own database.
+    /// All that a person lends for the key's purposes. Each field counts as used, unless the key
+    /// belongs to a system. The person then reads that the company keeps it in its own database.
     GET "/v1/people/{person}" GatewayReadPerson[person] {
         /// A few words that the person reads with the use
         reason: Option<String>,
@@ -86,8 +90,8 @@ operations! {
         customer: Option<String>,
     ) -> ChangedPersonJson, routing = Customer;
 
-    /// Tells a person that a copy of these fields was used once. All must be lent for this purpose, which must be one
-    /// of the key's.
+    /// Tells a person that a copy of these fields was used once. All must be lent for this purpose,
+    /// which must be one of the key's.
     POST "/v1/people/{person}/used" GatewayUsed[person](
         /// Fields, such as `contact/me/city`.
         paths: Vec<String>,
@@ -97,8 +101,9 @@ operations! {
         reason: String,
     } -> GivenJson, routing = Customer;
 
-    /// What a person's running loans for the key's purposes allow a recipient to get. The person is told that it was
-    /// handed over, and that is durable before the answer. If there is nothing, the call gets 403.
+    /// What a person's running loans for the key's purposes allow a recipient to get. The person is
+    /// told that it was handed over, and that is durable before the answer. If there is nothing,
+    /// the call gets 403.
     POST "/v1/people/{person}/passed" GatewayPassed[person](
         /// The recipient's name, as the loans have it.
         to: String,
@@ -107,22 +112,23 @@ operations! {
         reason: String,
     } -> PassedJson, routing = Customer;
 
-    /// Writes a record about a person, and gives it for good. Repeating it changes nothing, and tells nobody. With
-    /// `everybody` as the person it writes a record such as a price list. That makes no new gift, but each
-    /// customer with a standing gift of that kind gets it.
+    /// Writes a record about a person, and gives it for good. Repeating it changes nothing, and
+    /// tells nobody. With `everybody` as the person it writes a record such as a price list. That
+    /// makes no new gift, but each customer with a standing gift of that kind gets it.
     PUT "/v1/people/{person}/records/{kind}/{id}" GatewayGiveRecord[person, kind, id](
         /// Values by field name. A field that is left out stays as it is.
         #[schema(value_type = Object)]
         fields: Map<String, Value>,
     ) -> GivenJson, routing = Customer;
 
-    /// Sends an invoice, a correction or a credit note, which the customer finds among their bills. Repeating it
-    /// changes nothing, and another invoice with the same number gets 409.
+    /// Sends an invoice, a correction or a credit note, which the customer finds among their bills.
+    /// Repeating it changes nothing, and another invoice with the same number gets 409.
     #[serde(transparent)]
     POST "/v1/people/{person}/invoices" GatewaySendInvoice[person](body: allod_formats::invoice::Invoice)
         -> GivenJson, routing = Customer;
 
-    /// The messages between the company and a person, newest first. The feed lists a person who has written.
+    /// The messages between the company and a person, newest first. The feed lists a person who has
+    /// written.
     GET "/v1/people/{person}/messages" GatewayListMessages[person] { limit: Option<usize>, after: Option<String> }
         -> MessagesJson, routing = Customer;
 
@@ -130,8 +136,8 @@ operations! {
     POST "/v1/people/{person}/messages" GatewaySendMessage[person](#[schema(max_length = 2048)] text: String)
         -> MessageJson, routing = Customer;
 
-    /// The open requests by due date, each with the systems whose part it waits for. One whose asker is in doubt is
-    /// left out.
+    /// The open requests by due date, each with the systems whose part it waits for. One whose
+    /// asker is in doubt is left out.
     GET "/v1/rights" GatewayListRights { limit: Option<usize>, after: Option<String> }
         -> MergedItems<OpenRightJson>, routing = Rights;
 
@@ -140,7 +146,8 @@ operations! {
     PUT "/v1/people/{person}/rights/{request}" GatewayPutPart[person, request](body: RightPartRequest)
         -> WaitingForJson, routing = Customer;
 
-    /// The open wishes of customers and markets, in the order in which they came. Markets are read in the background.
+    /// The open wishes of customers and markets, in the order in which they came. Markets are read
+    /// in the background.
     GET "/v1/intents" GatewayListIntents {
         category: Option<String>,
         /// Only wishes that overlap this area, such as `FR` or `FR-69`.
@@ -162,7 +169,8 @@ operations! {
     GET "/v1/offers" GatewayListOffers { limit: Option<usize>, after: Option<String> }
         -> Items<OwnOfferJson>, routing = Selling(Offers);
 
-    /// Publishes a standing offer, which replaces the one with the same name. The body is the offer's file.
+    /// Publishes a standing offer, which replaces the one with the same name. The body is the
+    /// offer's file.
     #[serde(transparent)]
     POST "/v1/offers" GatewayPublishOffer(#[schema(value_type = Object)] body: Value)
         -> OwnOfferJson, routing = Selling(NewOffer);
@@ -186,9 +194,10 @@ json_structs! {
 }
 
 json_enums! {
-    /// How things stand with a customer. `paused`: the company was restored, and her values are not back yet.
-    /// `restored`: they are, but what the company gives her is still on hold. `frozen`: two copies claim to be one
-    /// side, and nothing is shared. `closed`: one side has ended the relationship.
+    /// How things stand with a customer. `paused`: the company was restored, and her values are not
+    /// back yet. `restored`: they are, but what the company gives her is still on hold. `frozen`:
+    /// two copies claim to be one side, and nothing is shared. `closed`: one side has ended the
+    /// relationship.
     pub enum PersonState { Paired, Paused, Restored, Frozen, Closed }
 }
 
@@ -215,7 +224,8 @@ pub struct MergedItems<T> {
     /// Give it as `after` to read on; absent on the last page.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub next: Option<String>,
-    /// Present if shards did not answer. This page lacks what is theirs, and later pages don't make up for it.
+    /// Present if shards did not answer. This page lacks what is theirs, and later pages don't make
+    /// up for it.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(value_type = Vec<u32>, required = false)]
     pub missing: Vec<u8>,
@@ -245,11 +255,13 @@ json_structs! {
         items: Vec<ChangedPersonJson>,
         /// Give it as `after` to read on, and to `done` once these people's copies are equal.
         cursor: String,
-        /// Present if `after` was from before a restore, so that this page is the feed's beginning. Drop the copies of
-        /// everybody who is not listed again before a page is empty. With shards all begin again, and the call gets 503
-        /// in the place of that empty page while one of them is down that has not listed its people.
+        /// Present if `after` was from before a restore, so that this page is the feed's beginning.
+        /// Drop the copies of everybody who is not listed again before a page is empty. With shards
+        /// all begin again, and the call gets 503 in the place of that empty page while one of them
+        /// is down that has not listed its people.
         restarted?: bool,
-        /// Present if shards did not answer. The cursor keeps their places, so their news come when they are back.
+        /// Present if shards did not answer. The cursor keeps their places, so their news come when
+        /// they are back.
         missing?: Vec<u8> as Vec<u32>,
     }
 
@@ -257,8 +269,8 @@ json_structs! {
     #[schema(as = Confirmed)]
     pub struct FeedConfirmedJson {
         system: String,
-        /// Present if shards did not answer. Their customers go on waiting until a later call confirms this cursor or a
-        /// newer one, so call `done` after an empty page too.
+        /// Present if shards did not answer. Their customers go on waiting until a later call
+        /// confirms this cursor or a newer one, so call `done` after an empty page too.
         missing?: Vec<u8> as Vec<u32>,
     }
 
@@ -271,13 +283,14 @@ json_structs! {
         state: PersonState,
         /// A copy must hold nothing else.
         lent: Vec<LentRecordJson>,
-        /// While `state` is `paused`: the loans that are not known to have ended. A copy of their fields may be kept,
-        /// unused, until the `readable_until` that came with it. Any other copy must be dropped.
+        /// While `state` is `paused`: the loans that are not known to have ended. A copy of their
+        /// fields may be kept, unused, until the `readable_until` that came with it. Any other copy
+        /// must be dropped.
         paused?: Vec<PausedLoanJson>,
         /// Present if values were left out, because the person lends more than 16 MiB.
         cut?: bool,
-        /// With `read:AgeVerification`: the company's own checks of this person, newest first. Whatever `lent` says
-        /// about an age is the person's word.
+        /// With `read:AgeVerification`: the company's own checks of this person, newest first.
+        /// Whatever `lent` says about an age is the person's word.
         checked?: Option<Vec<AgeCheckJson>>,
     }
 
@@ -298,7 +311,8 @@ json_structs! {
         cut?: bool,
     }
 
-    /// What one grant lends of one record. For each purpose a field appears once, and an address comes from one grant.
+    /// What one grant lends of one record. For each purpose a field appears once, and an address
+    /// comes from one grant.
     #[schema(as = Lent)]
     pub struct LentRecordJson {
         grant: String,
@@ -328,7 +342,8 @@ json_structs! {
         benefit: Option<String>,
         /// RFC 3339. Whoever pairs after that is not asked.
         until: Option<String> = ask.until.and_then(allod_formats::time_text::time),
-        /// How long the loan is to last from the moment of asking, in seconds. With `until`, the earlier end counts.
+        /// How long the loan is to last from the moment of asking, in seconds. With `until`, the
+        /// earlier end counts.
         #[serde(default, deserialize_with = "allod_formats::json::integer")]
         lasts_s: Option<u64> = ask.lasts.map(|lasts| lasts.as_secs()),
         /// `follow` unless given, `once` or `reference`.

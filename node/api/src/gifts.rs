@@ -11,12 +11,12 @@ operations! {
     /// What one giver gives of one kind, also where nothing has come yet.
     GET "/v1/gifts/{name}" ShowGift[name](kind: String) -> GiftJson;
 
-    /// Lets what this giver gave and will give of this kind count as our own. A company takes such gifts only from
-    /// then on.
+    /// Lets what this giver gave and will give of this kind count as our own. A company takes such
+    /// gifts only from then on.
     POST "/v1/gifts/{name}/accept" AcceptGift[name, kind] -> GiftJson;
 
-    /// Keeps what this giver gave of this kind apart, and gives back the running gifts that are then unwanted. It
-    /// removes nothing.
+    /// Keeps what this giver gave of this kind apart, and gives back the running gifts that are
+    /// then unwanted. It removes nothing.
     POST "/v1/gifts/{name}/refuse" RefuseGift[name, kind] -> GiftJson;
 }
 
@@ -43,9 +43,25 @@ json_structs! {
 
 impl GiftJson {
     #[must_use]
-    pub fn of(Decision { giver, peer, kind, accepted }: Decision, records: u64) -> Self {
+    pub fn of(
+        Decision {
+            giver,
+            peer,
+            kind,
+            accepted,
+        }: Decision,
+        records: u64,
+    ) -> Self {
         let (accepted, refused) = (accepted == Some(true), accepted == Some(false));
-        Self { peer, id: giver.long(), kind: kind.to_string(), records, accepted, refused, ..Self::default() }
+        Self {
+            peer,
+            id: giver.long(),
+            kind: kind.to_string(),
+            records,
+            accepted,
+            refused,
+            ..Self::default()
+        }
     }
 
     /// Whether the person can be asked about it, and has not answered.

@@ -5,19 +5,22 @@ use allod_protocol::{
     model::{path::Selector, time::Timestamp},
     sharing::usage::totals::TotalsView,
     step::command::{
-        Answer, Delivery, GrantState, GrantView, GrantedView, Mode, Purge, RevokedGrant, RevokedView, Unconfirmed,
-        Unusual, UsedView,
+        Answer, Delivery, GrantState, GrantView, GrantedView, Mode, Purge, RevokedGrant,
+        RevokedView, Unconfirmed, Unusual, UsedView,
     },
 };
 
-use crate::{EntryJson, FieldJson, Items, RecipientJson, Time, ToldJson, Word, told, word::DirectionSchema};
+use crate::{
+    EntryJson, FieldJson, Items, RecipientJson, Time, ToldJson, Word, told, word::DirectionSchema,
+};
 
 operations! {
     /// Lends without being asked.
     POST "/v1/grants" Lend(peer: String, selectors: Vec<String>, purpose: String) {
         /// RFC 3339.
         until: Option<String>,
-        /// `follow` unless given, `once` or `reference`. With a computed answer it is always `once`.
+        /// `follow` unless given, `once` or `reference`. With a computed answer it is always
+        /// `once`.
         mode: Option<String>,
         /// How long after our last word it may still be read, in seconds.
         #[serde(deserialize_with = "allod_formats::json::integer")]
@@ -28,15 +31,18 @@ operations! {
 
     /// The exact values that would leave for a peer under these selectors.
     POST "/v1/preview" PreviewGrant(selectors: Vec<String>) {
-        /// Who would get it. On a company's node it decides what leaves; without it, what anybody would get is shown.
+        /// Who would get it. On a company's node it decides what leaves; without it, what anybody
+        /// would get is shown.
         peer: Option<String>,
-        /// Leaves out fields that are not there, or not for this peer; they are refused unless it is true.
+        /// Leaves out fields that are not there, or not for this peer; they are refused unless it
+        /// is true.
         skip_missing: bool,
         /// Shows a computed answer as `peer` was lent it, which may have been in an earlier month.
         as_lent: bool,
     } -> Items<FieldJson>;
 
-    /// Every grant and its state. A company with more than 1,000 customers lists them one after the other.
+    /// Every grant and its state. A company with more than 1,000 customers lists them one after the
+    /// other.
     GET "/v1/grants" ListGrants {
         /// Whether we gave a grant or hold it.
         #[schema(value_type = Option<DirectionSchema>)]
@@ -46,7 +52,8 @@ operations! {
         after: Option<String>,
     } -> Items<GrantJson>;
 
-    /// One grant with its entries and uses. Of the peer's entries, it has those in the last 64 KiB of its log.
+    /// One grant with its entries and uses. Of the peer's entries, it has those in the last 64 KiB
+    /// of its log.
     GET "/v1/grants/{id}" ShowGrant[id] {
         /// Leaves out the entries and the uses.
         brief: bool,
@@ -54,14 +61,16 @@ operations! {
 
     /// Ends a grant that we hold: gives back what was lent, or refuses what a company gives.
     POST "/v1/grants/{id}/give-back" GiveBack[id] {
-        /// Also removes the values that a grant in mode `give` brought. This works after its end too.
+        /// Also removes the values that a grant in mode `give` brought. This works after its end
+        /// too.
         remove: bool,
     } -> GaveBackJson;
 
     /// Takes a grant back, durably, before it answers.
     POST "/v1/grants/{id}/revoke" RevokeGrant[id] -> RevokedJson;
 
-    /// How what is lent was used. It lists one peer after the other, and each page is in the order of time.
+    /// How what is lent was used. It lists one peer after the other, and each page is in the order
+    /// of time.
     GET "/v1/used" ListUses {
         since: Option<String>,
         peer: Option<String>,
@@ -69,7 +78,8 @@ operations! {
         after: Option<String>,
     } -> Items<UsedJson>;
 
-    /// The totals of the uses that one peer has reported. They cost the same however many these are.
+    /// The totals of the uses that one peer has reported. They cost the same however many these
+    /// are.
     GET "/v1/used/{name}" ShowUseTotals[name] -> UseTotalsJson;
 
     /// Who holds this field, or what this peer holds: both directions.
@@ -82,14 +92,21 @@ operations! {
 }
 
 states! {
-    /// How long a holder that has not heard of a grant's end can read its copy. The words select message variants.
+    /// How long a holder that has not heard of a grant's end can read its copy. The words select
+    /// message variants.
     pub enum CopyAccess { Over = "over", Until = "until", Open = "open" }
 }
 
 impl CopyAccess {
     #[must_use]
     pub fn at(now: Timestamp, readable_until: Option<Time>) -> Self {
-        readable_until.map_or(Self::Open, |until| if until.0 <= now { Self::Over } else { Self::Until })
+        readable_until.map_or(Self::Open, |until| {
+            if until.0 <= now {
+                Self::Over
+            } else {
+                Self::Until
+            }
+        })
     }
 }
 
@@ -113,16 +130,19 @@ json_structs! {
         ended_at: Option<Time>,
         /// Its holder ended it.
         given_back: bool,
-        /// Our clock ran ahead and ended it. `ended_at` is the end that was agreed, which has not come yet.
+        /// Our clock ran ahead and ended it. `ended_at` is the end that was agreed, which has not
+        /// come yet.
         ended_early?: bool,
-        /// `none`, `awaited` or `confirmed`: whether the holder said that it dropped keys and values.
+        /// `none`, `awaited` or `confirmed`: whether the holder said that it dropped keys and
+        /// values.
         purge: Word<Purge> as String,
         purged_at: Option<Time>,
-        /// While the purge is awaited: `untold` if the end has not arrived, `heard` if it has, `lost` if the holder has
-        /// no record of the grant since a restore.
+        /// While the purge is awaited: `untold` if the end has not arrived, `heard` if it has,
+        /// `lost` if the holder has no record of the grant since a restore.
         unconfirmed?: Option<Word<Unconfirmed>> as Option<String>,
-        /// For a grant of ours: how far it has come, or its end once any of it was taken back. `queued` (not sent yet),
-        /// `kept` (waiting at a market), `delivered`, or `confirmed` (the holder says that it removed its copy).
+        /// For a grant of ours: how far it has come, or its end once any of it was taken back.
+        /// `queued` (not sent yet), `kept` (waiting at a market), `delivered`, or `confirmed` (the
+        /// holder says that it removed its copy).
         delivery?: Option<Word<Delivery>> as Option<String>,
         /// Hex of the agreement's hash.
         agreement: String,
@@ -138,7 +158,10 @@ impl GrantJson {
     /// Whether it has not ended.
     #[must_use]
     pub fn is_open(&self) -> bool {
-        matches!(self.state.known(), Some(GrantState::Active | GrantState::Suspended))
+        matches!(
+            self.state.known(),
+            Some(GrantState::Active | GrantState::Suspended)
+        )
     }
 
     #[must_use]
@@ -151,8 +174,8 @@ impl GrantJson {
         self.direction == GrantDirection::Held
     }
 
-    /// Returns until when a holder that was not notified of the end can read its copy. `None` means until it is
-    /// notified.
+    /// Returns until when a holder that was not notified of the end can read its copy. `None` means
+    /// until it is notified.
     #[must_use]
     pub fn readable_until(&self) -> Option<Time> {
         self.lease_until.or(self.until)
@@ -175,14 +198,16 @@ json_structs! {
         reason: Option<String>,
         /// The reader keeps it in its own database, where reads are not counted.
         kept: bool,
-        /// The reader downloaded it into a file, which taking back does not reach. Absent otherwise.
+        /// The reader downloaded it into a file, which taking back does not reach. Absent
+        /// otherwise.
         downloaded?: bool,
         /// The reader handed it to the recipient of this name.
         passed_to?: Option<String>,
         unusual?: Option<UnusualJson>,
     }
 
-    /// In the month of a report (UTC), the peer used our things more than three times as often as usual.
+    /// In the month of a report (UTC), the peer used our things more than three times as often as
+    /// usual.
     pub struct UnusualJson from month: Unusual {
         count: u64,
         usual: u64,
@@ -190,9 +215,11 @@ json_structs! {
 
     /// How a peer has used what we lend, by its own reports.
     pub struct UseTotalsJson {
-        /// The months that had a use, oldest first. The fields of a record that were read together count once.
+        /// The months that had a use, oldest first. The fields of a record that were read together
+        /// count once.
         months: Vec<UseMonthJson>,
-        /// The uses in the last of these months. After 64 lines, further uses are counted without their reason.
+        /// The uses in the last of these months. After 64 lines, further uses are counted without
+        /// their reason.
         tallies: Vec<UseTallyJson>,
         /// The selectors of running loans whose values the peer keeps in its own database.
         kept: Vec<String>,
@@ -245,17 +272,24 @@ impl From<Answer<TotalsView>> for UseTotalsJson {
             count: one.count,
             unusual: one.unusual.map(Into::into),
         });
-        let tallies = totals.tallies.into_iter().map(|((path, purpose, reason), count)| UseTallyJson {
-            path,
-            purpose: purpose.to_string(),
-            reason: (!reason.is_empty()).then_some(reason),
-            count,
-        });
+        let tallies = totals
+            .tallies
+            .into_iter()
+            .map(|((path, purpose, reason), count)| UseTallyJson {
+                path,
+                purpose: purpose.to_string(),
+                reason: (!reason.is_empty()).then_some(reason),
+                count,
+            });
         Self {
             months: months.collect(),
             tallies: tallies.collect(),
             kept: totals.kept.iter().map(Selector::text).collect(),
-            downloads: totals.downloads.into_iter().map(|(path, at)| UseDownloadJson { path, at: Time(at) }).collect(),
+            downloads: totals
+                .downloads
+                .into_iter()
+                .map(|(path, at)| UseDownloadJson { path, at: Time(at) })
+                .collect(),
         }
     }
 }
@@ -270,7 +304,10 @@ impl UseTotalsJson {
 
 impl From<Answer<GrantedView>> for GrantedJson {
     fn from((granted, who): Answer<GrantedView>) -> Self {
-        Self { told: told(who), ..granted.into() }
+        Self {
+            told: told(who),
+            ..granted.into()
+        }
     }
 }
 
@@ -295,7 +332,8 @@ json_structs! {
         lease_until: Option<Time>,
         /// The peer has reported that it downloaded some of this into a file. Absent otherwise.
         downloaded?: bool,
-        /// Another copy of this home may have sent the peer what this one has not. Absent otherwise.
+        /// Another copy of this home may have sent the peer what this one has not. Absent
+        /// otherwise.
         may_hold_unlisted?: bool,
         /// Those who were allowed to get any of it. Taking back does not reach them.
         recipients?: Vec<RecipientJson>,
@@ -304,7 +342,10 @@ json_structs! {
 
 impl From<Answer<RevokedView>> for RevokedJson {
     fn from((view, who): Answer<RevokedView>) -> Self {
-        Self { told: told(who), ..view.into() }
+        Self {
+            told: told(who),
+            ..view.into()
+        }
     }
 }
 

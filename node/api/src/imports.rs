@@ -1,15 +1,17 @@
 //! Importing files, and listing and undoing imports.
 
 use allod_formats::import::{Format, Understood};
-use allod_protocol::step::command::{AboutOtherView, BroughtView, HeldBackView, ImportView, UndoneView};
+use allod_protocol::step::command::{
+    AboutOtherView, BroughtView, HeldBackView, ImportView, UndoneView,
+};
 use serde_json::{Map, Value};
 
 use crate::{Items, Time, Word, to_texts};
 
 /// The word for an export with its originals, and the ending of its file.
 pub const ZIP_FORMAT: &str = "zip";
-/// After an import of more records than this, index and sums are made only when somebody asks for them. Together they
-/// take more memory than the import.
+/// After an import of more records than this, index and sums are made only when somebody asks for
+/// them. Together they take more memory than the import.
 pub const SUMMED_RECORDS_MAX: u64 = 200_000;
 /// The refusal of a file that was given up. It names the file itself.
 pub const FILE_STOPPED: &str = "node-file-stopped";
@@ -22,7 +24,8 @@ operations! {
     POST "/v1/import" ImportFile {
         /// The file's name: helps to tell what it is, and is kept as the source
         name: Option<String>,
-        /// The company that sent the file: it is kept as the source, and may not write reserved kinds
+        /// The company that sent the file: it is kept as the source, and may not write reserved
+        /// kinds
         from: Option<String>,
         /// A word of `allod import --format`, such as `csv`; found out unless given
         format: Option<String>,
@@ -46,14 +49,16 @@ operations! {
         me: bool,
         /// Also changes what others have, which else is held back
         yes: bool,
-        /// Takes a file that contradicts most known values, which else is refused. `yes` does so too
+        /// Takes a file that contradicts most known values, which else is refused. `yes` does so
+        /// too
         replace: bool,
     } -> ImportedJson, is_upload = true;
 
     /// What each import brought, newest first.
     GET "/v1/imports" ListImports { limit: Option<usize>, after: Option<String> } -> Items<ImportJson>;
 
-    /// Takes an import back, except what was changed since. What others have is held back until the request says `yes`.
+    /// Takes an import back, except what was changed since. What others have is held back until the
+    /// request says `yes`.
     POST "/v1/imports/{id}/undo" UndoImport[id] {
         /// Also what others have.
         yes: bool,
@@ -108,7 +113,9 @@ json_structs! {
 impl ImportedJson {
     /// Whether it added or changed payments.
     pub fn has_payments(&self) -> bool {
-        self.brought.iter().any(|brought| brought.record.starts_with("transaction/"))
+        self.brought
+            .iter()
+            .any(|brought| brought.record.starts_with("transaction/"))
     }
 
     /// Whether it is that of an Apple Health export.
@@ -118,7 +125,8 @@ impl ImportedJson {
 
     /// Adds the answer for one more file.
     pub fn add(&mut self, file: &str, more: Self) {
-        let sum = |one: Option<u64>, other| one.into_iter().chain(other).reduce(u64::saturating_add);
+        let sum =
+            |one: Option<u64>, other| one.into_iter().chain(other).reduce(u64::saturating_add);
         self.import = self.import.take().or(more.import);
         if self.format.is_empty() {
             self.format = more.format;
@@ -131,7 +139,11 @@ impl ImportedJson {
         self.brought.extend(more.brought);
         self.held_back.extend(more.held_back);
         self.held_back_more += more.held_back_more;
-        self.skipped.extend(more.skipped.into_iter().map(|one| SkippedJson { file: Some(file.to_owned()), ..one }));
+        self.skipped
+            .extend(more.skipped.into_iter().map(|one| SkippedJson {
+                file: Some(file.to_owned()),
+                ..one
+            }));
         self.numbered = sum(self.numbered, more.numbered);
         self.originals = sum(self.originals, more.originals);
         self.other_papers = sum(self.other_papers, more.other_papers);
@@ -162,7 +174,8 @@ json_structs! {
             if brought.is_new { BroughtState::New } else { BroughtState::Changed }.into(),
     }
 
-    /// A field that would change for a peer who has it, or a record that is about somebody else than its row.
+    /// A field that would change for a peer who has it, or a record that is about somebody else
+    /// than its row.
     #[derive(Clone)]
     pub struct HeldBackJson from held: HeldBackView {
         path: String,
@@ -171,7 +184,8 @@ json_structs! {
         now: Value,
         /// What it would be, `null` if it would be gone.
         then: Value,
-        /// `path` is a record about `peer`, and the row is not. No `yes` changes it, and `skipped` says what to do.
+        /// `path` is a record about `peer`, and the row is not. No `yes` changes it, and `skipped`
+        /// says what to do.
         about_other?: bool = false,
     }
 }
@@ -179,7 +193,13 @@ json_structs! {
 impl From<&AboutOtherView> for HeldBackJson {
     fn from(other: &AboutOtherView) -> Self {
         let (path, peer) = (other.record.to_string(), other.about.clone());
-        Self { path, peer, now: Value::Null, then: Value::Null, about_other: true }
+        Self {
+            path,
+            peer,
+            now: Value::Null,
+            then: Value::Null,
+            about_other: true,
+        }
     }
 }
 
@@ -194,7 +214,8 @@ json_structs! {
         changed: u64,
         /// When it was taken back.
         undone: Option<Time>,
-        /// `bills` or `companies`, if it holds what the mailboxes brought. Undoing it does not read those mails again.
+        /// `bills` or `companies`, if it holds what the mailboxes brought. Undoing it does not read
+        /// those mails again.
         from_mailbox?: Option<String> = None,
     }
 
@@ -240,5 +261,7 @@ json_structs! {
 
 /// The name of the file in the source of an imported field.
 fn file_name(source: &str) -> Option<&str> {
-    source.strip_prefix("import:").filter(|name| !name.is_empty())
+    source
+        .strip_prefix("import:")
+        .filter(|name| !name.is_empty())
 }

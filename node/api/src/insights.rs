@@ -30,9 +30,9 @@ operations! {
 
     /// What was spent, earned or used, oldest first.
     GET "/v1/insights" ListSums {
-        /// `spend` (the default), `income`, `energy`, `steps`, a company's name, `sleep`, `weight` or `pulse` for the
-        /// mean of a period's days, or `left-out` for what is guessed to be no spending, in the groups `refunds`,
-        /// `own`, `repaid` and `future`
+        /// `spend` (the default), `income`, `energy`, `steps`, a company's name, `sleep`, `weight`
+        /// or `pulse` for the mean of a period's days, or `left-out` for what is guessed to be no
+        /// spending, in the groups `refunds`, `own`, `repaid` and `future`
         of: Option<String>,
         /// A company's name, in place of `of`. It is never read as one of the words above
         payee: Option<String>,
@@ -84,7 +84,8 @@ impl SumPeriod {
 }
 
 json_enums! {
-    /// For money: `category`, `payee` or `none`. The default is `payee` for income and for a company, else `category`.
+    /// For money: `category`, `payee` or `none`. The default is `payee` for income and for a
+    /// company, else `category`.
     pub enum SumGroup {
         Category,
         Payee,
@@ -154,7 +155,8 @@ json_structs! {
         months: u8,
         /// Weeks between two payments, or 0 if it is paid by the month.
         weeks: u8,
-        /// The payments in a year, such as 13 for four weeks, or 11 if one month is always left out.
+        /// The payments in a year, such as 13 for four weeks, or 11 if one month is always left
+        /// out.
         per_year: u8,
         /// The price before, if it went up when it last changed.
         before: Option<String>,
@@ -166,7 +168,8 @@ json_structs! {
         count: u64,
         /// The bank's text of its last payment, if the company has several contracts.
         label?: Option<String>,
-        /// What the person calls it, or else the words of the bank's text that the company's other contracts lack.
+        /// What the person calls it, or else the words of the bank's text that the company's other
+        /// contracts lack.
         name?: Option<String>,
         /// The cancellation that ends it.
         cancelled?: Option<CancelledJson>,
@@ -174,7 +177,8 @@ json_structs! {
         replaced_by?: Option<String>,
         /// The person said that this switch has ended it, and the payments don't show otherwise.
         switched?: bool,
-        /// It is paid monthly, and was not paid since that switch was chosen. So one more payment is likely.
+        /// It is paid monthly, and was not paid since that switch was chosen. So one more payment
+        /// is likely.
         last_payment_ahead?: bool,
     }
 }
@@ -197,7 +201,8 @@ json_structs! {
     /// The latest figures.
     #[derive(Default)]
     pub struct InsightsJson {
-        /// The seven days up to the last payment or refund, for each currency. The group is who got most, if known.
+        /// The seven days up to the last payment or refund, for each currency. The group is who got
+        /// most, if known.
         week: Vec<SumJson>,
         /// The refunds that were taken off in these days, for each currency.
         refunded: Vec<SumJson>,
@@ -209,8 +214,8 @@ json_structs! {
         meters: Vec<MeterJson>,
     }
 
-    /// One thing that is measured, in its latest year against the year before. Only days that both years have are
-    /// compared.
+    /// One thing that is measured, in its latest year against the year before. Only days that both
+    /// years have are compared.
     pub struct MeterJson {
         group: String,
         unit: String,

@@ -4,15 +4,16 @@
 ///
 /// - `field?: T` is left out of the JSON when it is `None`, empty or false.
 /// - `field: T as S` has the schema of `S`.
-/// - `pub struct Name from view: View` also implements `From<View>`. Each field is filled from the view's field of the
-///   same name, by [`IntoField`](crate::IntoField), unless it ends with `= value`. An `Option` or a `Vec` of that
-///   view then fills a field of another struct too.
+/// - `pub struct Name from view: View` also implements `From<View>`. Each field is filled from the
+///   view's field of the same name, by [`IntoField`](crate::IntoField), unless it ends with
+///   `= value`. An `Option` or a `Vec` of that view then fills a field of another struct too.
 macro_rules! json_structs {
     ($(
         $(#[$about:meta])*
         pub struct $name:ident $(from $view:ident: $view_type:ty)? {$(
             $(#[$about_field:meta])*
-            // Only a group with a variable can be expanded, so the `?` has one that always stays empty.
+            // Only a group with a variable can be expanded, so the `?` has one that always stays
+            // empty.
             $field:ident $(? $($empty:lifetime)?)?: $type:ty $(as $schema:ty)? $(= $value:expr)?,
         )+}
     )+) => {$(
@@ -48,7 +49,8 @@ macro_rules! from_view {
     ($view:ident.$field:ident = $value:expr) => { $value };
 }
 
-/// Declares enums whose cases JSON writes in snake case. Unlike a [`Word`](crate::Word), they refuse unknown words.
+/// Declares enums whose cases JSON writes in snake case. Unlike a [`Word`](crate::Word), they
+/// refuse unknown words.
 macro_rules! json_enums {
     ($($(#[$about:meta])* pub enum $name:ident $cases:tt)+) => {$(
         #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize, utoipa::ToSchema)]
@@ -58,8 +60,8 @@ macro_rules! json_enums {
     )+};
 }
 
-/// Implements `From` for an enum that has each case of another under the same name. Where both would have the same
-/// cases, the engine's enum serves for both: see [`Word`](crate::Word).
+/// Implements `From` for an enum that has each case of another under the same name. Where both
+/// would have the same cases, the engine's enum serves for both: see [`Word`](crate::Word).
 macro_rules! same_cases {
     ($from:ident => $to:ident: $($case:ident),+) => {
         impl From<$from> for $to {

@@ -11,7 +11,8 @@ operations! {
     /// Makes a key of the gateway.
     POST "/v1/keys" AddKey(
         name: String,
-        /// One or more of `connect`, `ask`, `feed`, `give`, `rights`, `offers`, `metrics` and `read:PURPOSE`.
+        /// One or more of `connect`, `ask`, `feed`, `give`, `rights`, `offers`, `metrics` and
+        /// `read:PURPOSE`.
         scopes: Vec<String>,
     ) {
         /// The system that keeps what this key reads.
@@ -34,7 +35,8 @@ operations! {
         webhook: Option<String>,
     } -> AddedSystemJson;
 
-    /// Changes the address or the secret of a system's webhook, or gives it one. No notification is lost by that.
+    /// Changes the address or the secret of a system's webhook, or gives it one. No notification is
+    /// lost by that.
     POST "/v1/systems/{name}/webhook" ChangeWebhook[name] {
         /// The new address.
         url: Option<String>,
@@ -91,7 +93,8 @@ json_structs! {
         rights: bool = view.system.answers_rights,
         /// Whether it has a webhook. An answer of 410 ends one.
         webhook: bool = view.system.webhook.is_some(),
-        /// If its last notification failed: the HTTP status that it answered, or 0 if no answer came.
+        /// If its last notification failed: the HTTP status that it answered, or 0 if no answer
+        /// came.
         webhook_failed?: Option<u16> = None,
     }
 }

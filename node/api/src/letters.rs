@@ -14,7 +14,8 @@ use allod_formats::text::plain;
 pub use self::{day::*, mail::*, moving::*, notice::*, own_reply::*, proceeding::*};
 use crate::{NextStep, RequestJson, RequestState, RightWord, SentRequestJson, Word};
 
-/// How long a caller waits for [`SendLetter`]. Each step with the two mail servers may run into its own limit.
+/// How long a caller waits for [`SendLetter`]. Each step with the two mail servers may run into its
+/// own limit.
 pub const SEND_DEADLINE: Duration = Duration::from_secs(600);
 /// The path that makes a rectification a notice of moving house.
 pub const ADDRESS_PATH: &str = "address";
@@ -28,18 +29,19 @@ operations! {
 
     /// Writes a request as a letter. It stays a draft until the person says that they sent it.
     POST "/v1/letters" WriteLetter(who: String, right: RightWord) {
-        /// Paths or plain words. For `rectify`, the letter gives the present value of each path, and `address` tells of
-        /// a move.
+        /// Paths or plain words. For `rectify`, the letter gives the present value of each path,
+        /// and `address` tells of a move.
         paths: Vec<String>,
         text: String,
         /// For `cancel`: which contract. Without it, the kind is `other`.
         contract: Option<NoticeRequest>,
-        /// For `cancel` and a move: the contract's or customer's number; else the one that is noted for the company.
-        /// For a tenancy it is the address of the home.
+        /// For `cancel` and a move: the contract's or customer's number; else the one that is noted
+        /// for the company. For a tenancy it is the address of the home.
         number: String,
         /// The day of a move, unless it is the planned one, or of a cancellation without a letter.
         on: String,
-        /// The letter gives the person's postal address even to a company that is not known to have it.
+        /// The letter gives the person's postal address even to a company that is not known to have
+        /// it.
         return_address: bool,
         /// Without it, the person's country decides.
         law: Option<Law>,
@@ -51,7 +53,8 @@ operations! {
         request: Option<String>,
     } -> SentRequestJson;
 
-    /// Notes that a letter was sent or answered, stops or restarts its clock, or writes the next letter.
+    /// Notes that a letter was sent or answered, stops or restarts its clock, or writes the next
+    /// letter.
     POST "/v1/letters/{id}/steps" AddLetterStep[id](
         /// A `complaint` goes to the company first where the law says so.
         #[serde(default)]
@@ -76,7 +79,8 @@ operations! {
         dry_run: bool,
     } -> SentRequestJson;
 
-    /// Sends the letter that waits, starts its clock, and leaves a copy in the mailbox's Sent folder.
+    /// Sends the letter that waits, starts its clock, and leaves a copy in the mailbox's Sent
+    /// folder.
     POST "/v1/letters/{id}/send" SendLetter[id] {
         /// The mailbox that sends. It may be left out if there is only one.
         from: Option<String>,
@@ -136,9 +140,11 @@ json_structs! {
     pub struct LetterJson {
         proceeding: Proceeding,
         standing: LetterStanding,
-        /// The request itself went over Allod. A reminder or a complaint about it is written, but not stored.
+        /// The request itself went over Allod. A reminder or a complaint about it is written, but
+        /// not stored.
         over_allod: bool,
-        /// Where one request is shown: the mail that Allod can send, if a letter waits and has an email address.
+        /// Where one request is shown: the mail that Allod can send, if a letter waits and has an
+        /// email address.
         outgoing?: Option<OutgoingMail>,
     }
 }
@@ -151,7 +157,10 @@ impl LetterJson {
 
     /// Whether some further replies would not be kept.
     pub fn is_full(&self) -> bool {
-        self.proceeding.replies.iter().any(|reply| !self.proceeding.has_room_for(reply))
+        self.proceeding
+            .replies
+            .iter()
+            .any(|reply| !self.proceeding.has_room_for(reply))
     }
 }
 
@@ -198,8 +207,19 @@ json_structs! {
 impl Letter {
     /// The letter as plain text, without anything that could move a terminal's cursor.
     pub fn text(&self) -> String {
-        let block = |lines: &[String]| lines.iter().map(|line| plain(line)).collect::<Vec<_>>().join("\n");
-        let mut blocks = vec![block(&self.from), block(&self.to), plain(&self.dated), plain(&self.subject)];
+        let block = |lines: &[String]| {
+            lines
+                .iter()
+                .map(|line| plain(line))
+                .collect::<Vec<_>>()
+                .join("\n")
+        };
+        let mut blocks = vec![
+            block(&self.from),
+            block(&self.to),
+            plain(&self.dated),
+            plain(&self.subject),
+        ];
         blocks.extend(self.paragraphs().map(block));
         blocks.push(plain(&self.name));
         blocks.join("\n\n") + "\n"

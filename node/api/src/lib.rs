@@ -1,7 +1,8 @@
 //! Every operation of a node, with its request and its answer.
 //!
-//! Each is declared once, in its feature's file. That gives its route, its OpenAPI entry and its typed call. The node
-//! serves an [`Operation`], and the page and the command line send it as a [`Request`]. This crate does no I/O.
+//! Each is declared once, in its feature's file. That gives its route, its OpenAPI entry and its
+//! typed call. The node serves an [`Operation`], and the page and the command line send it as a
+//! [`Request`]. This crate does no I/O.
 //!
 //! ```
 //! use allod_api::{ListGrants, Request};
@@ -75,10 +76,11 @@ mod url;
 
 // All names are distinct, as the OpenAPI document needs them to be.
 pub use self::{
-    answers::*, asks::*, assistants::*, backups::*, bills::*, breaches::*, buying::*, call::*, checks::*, codes::*,
-    collect::*, companies::*, corrections::*, customer_list::*, customers::*, described::*, devices::*, domain::*,
-    error::*, field::*, files::*, gateway::*, gifts::*, grants::*, imports::*, insights::*, keys::*, letters::*,
-    log::*, mail::*, markets::*, mirror::*, node::*, operation::*, pairing::*, payments::*, peers::*, reach::*,
-    recipients::*, records::*, reply::*, review::*, rights::*, route::*, rules::*, selling::*, staff::*, terms::*,
+    answers::*, asks::*, assistants::*, backups::*, bills::*, breaches::*, buying::*, call::*,
+    checks::*, codes::*, collect::*, companies::*, corrections::*, customer_list::*, customers::*,
+    described::*, devices::*, domain::*, error::*, field::*, files::*, gateway::*, gifts::*,
+    grants::*, imports::*, insights::*, keys::*, letters::*, log::*, mail::*, markets::*,
+    mirror::*, node::*, operation::*, pairing::*, payments::*, peers::*, reach::*, recipients::*,
+    records::*, reply::*, review::*, rights::*, route::*, rules::*, selling::*, staff::*, terms::*,
     text::*, threads::*, time::*, today::*, url::*, word::*,
 };

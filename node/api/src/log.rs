@@ -7,7 +7,8 @@ use serde_json::{Map, Value};
 use crate::{Items, Time};
 
 operations! {
-    /// All that passed, newest last. A company with more than 1,000 customers lists them one after the other.
+    /// All that passed, newest last. A company with more than 1,000 customers lists them one after
+    /// the other.
     GET "/v1/log" ReadLog {
         peer: Option<String>,
         /// RFC 3339
@@ -16,10 +17,12 @@ operations! {
         after: Option<String>,
     } -> Items<EntryJson>;
 
-    /// What happened last, newest first. Keys, values and addresses that nodes exchange by themselves are left out.
+    /// What happened last, newest first. Keys, values and addresses that nodes exchange by
+    /// themselves are left out.
     GET "/v1/latest" ReadLatest { peer: Option<String>, skip: Option<usize>, limit: Option<usize> } -> Items<EntryJson>;
 
-    /// The same, from only the last 64 KiB of what each side has written, so that no peer can make it slow.
+    /// The same, from only the last 64 KiB of what each side has written, so that no peer can make
+    /// it slow.
     GET "/v1/recent" ReadRecent { peer: Option<String>, limit: Option<usize> } -> Items<EntryJson>;
 
     /// Checks chains and signatures of all logs, or of one peer's.

@@ -6,8 +6,8 @@ use crate::{Items, Secret, Time};
 pub const MAILBOX_CA_MAX_BYTES: usize = 16 << 10;
 
 operations! {
-    /// Reads the mailboxes, and answers when all their present mail is handled. If one fails, the others are still
-    /// read.
+    /// Reads the mailboxes, and answers when all their present mail is handled. If one fails, the
+    /// others are still read.
     POST "/v1/mail/sync" SyncMail {
         /// An address; without it, all mailboxes.
         mailbox: Option<String>,
@@ -16,8 +16,8 @@ operations! {
     /// The connected mailboxes.
     GET "/v1/mail" ListMailboxes -> Items<MailboxJson>;
 
-    /// Finds the servers of an address, and saves nothing. It may ask that domain, and then Thunderbird's list.
-    /// What is left out is looked up.
+    /// Finds the servers of an address, and saves nothing. It may ask that domain, and then
+    /// Thunderbird's list. What is left out is looked up.
     POST "/v1/mail/servers" FindMailServers(mailbox: String) {
         imap: Option<String>,
         smtp: Option<String>,
@@ -31,8 +31,9 @@ operations! {
         #[schema(value_type = String)]
         password: Secret,
     ) {
-        /// `imaps://HOST:PORT` for TLS, or `imap://` for STARTTLS. With it, all settings are replaced. Without it, the
-        /// mailbox must be connected already, and keeps the settings that are left out.
+        /// `imaps://HOST:PORT` for TLS, or `imap://` for STARTTLS. With it, all settings are
+        /// replaced. Without it, the mailbox must be connected already, and keeps the settings that
+        /// are left out.
         imap: Option<String>,
         /// `smtps://HOST:PORT` or `smtp://`.
         smtp: Option<String>,
@@ -71,9 +72,10 @@ json_structs! {
 json_enums! {
     /// Why something was not taken.
     ///
-    /// A mail is `unreadable`, has a file that is `too_large` or `too_many` of them, or is one reply too many for its
-    /// request (`request_full`). The server `refused` a folder or a mail, or a mail is tried again `later`. There
-    /// is `no_room` for a file once its sender, or all unknown senders together, have stored too much.
+    /// A mail is `unreadable`, has a file that is `too_large` or `too_many` of them, or is one
+    /// reply too many for its request (`request_full`). The server `refused` a folder or a mail, or
+    /// a mail is tried again `later`. There is `no_room` for a file once its sender, or all unknown
+    /// senders together, have stored too much.
     pub enum MailWhy {
         Unreadable,
         TooLarge,
@@ -101,7 +103,8 @@ impl MailWhy {
 }
 
 json_structs! {
-    /// What came from a mailbox since this route last answered about it, whether by this reading or by itself.
+    /// What came from a mailbox since this route last answered about it, whether by this reading or
+    /// by itself.
     pub struct MailSyncedJson {
         mailbox: String,
         new: MailNewJson,

@@ -16,15 +16,16 @@ operations! {
         sells: Vec<String>,
         /// Where it sells, such as `FR` or `FR-69`.
         areas: Vec<String>,
-        /// An `http://`, `https://`, `socks5://` or `socks5h://` proxy for every call to this market.
+        /// An `http://`, `https://`, `socks5://` or `socks5h://` proxy for every call to this
+        /// market.
         proxy: Option<String>,
     } -> Items<MarketJson>;
 
     /// Stops using a market. Our boxes there are still read for each peer whose loans to us run.
     POST "/v1/markets/remove" RemoveMarket(market: String) -> Items<MarketJson>;
 
-    /// The customers whose box a market has lost, who still lend something and have not been heard since. They may have
-    /// left a revocation in it.
+    /// The customers whose box a market has lost, who still lend something and have not been heard
+    /// since. They may have left a revocation in it.
     GET "/v1/checks/lost-boxes" ListLostBoxes -> Items<LostBoxJson>;
 }
 
@@ -34,7 +35,8 @@ json_structs! {
         market: String,
         /// Whether it answered just now.
         online: bool,
-        /// How often it releases new wishes, in seconds. It is null while the market does not answer.
+        /// How often it releases new wishes, in seconds. It is null while the market does not
+        /// answer.
         round_s: Option<u64>,
         sells: Vec<String>,
         areas: Vec<String>,

@@ -3,10 +3,12 @@
 use crate::Word;
 
 operations! {
-    /// How the mirror is doing on all shards. It looks at the database first, for up to five seconds.
+    /// How the mirror is doing on all shards. It looks at the database first, for up to five
+    /// seconds.
     GET "/v1/mirror" ShowMirror -> MirrorJson;
 
-    /// Creates the schema `allod` in a database and fills it from now on. A former database is emptied first.
+    /// Creates the schema `allod` in a database and fills it from now on. A former database is
+    /// emptied first.
     POST "/v1/mirror" SetMirror(
         /// A libpq URL, which may name several hosts.
         url: String,
@@ -41,7 +43,8 @@ json_structs! {
         state: Word<MirrorState> as String,
         /// The people whose rows may be out of date. Counting stops at 100,000.
         due: u64,
-        /// Those of them whose rows the database would not change, mostly because of a lock. They are tried again.
+        /// Those of them whose rows the database would not change, mostly because of a lock. They
+        /// are tried again.
         locked: u64,
         /// How long ago the person changed who has waited longest.
         lag_s: u64,
@@ -51,7 +54,8 @@ json_structs! {
         fault: Option<String>,
         /// The server's error code, if it gave one.
         sqlstate: Option<String>,
-        /// Only after setting: the former database could not be emptied, and its copies were declared gone.
+        /// Only after setting: the former database could not be emptied, and its copies were
+        /// declared gone.
         left_copies: Option<bool>,
     }
 }
@@ -60,10 +64,23 @@ impl MirrorJson {
     /// Adds another shard's part. The worse state counts.
     #[must_use]
     pub fn and(self, other: Self) -> Self {
-        let (due, locked) = (self.due.saturating_add(other.due), self.locked.saturating_add(other.locked));
+        let (due, locked) = (
+            self.due.saturating_add(other.due),
+            self.locked.saturating_add(other.locked),
+        );
         let rank = |part: &Self| part.state.known().map(|state| state as u8);
         let (lag_s, database) = (self.lag_s.max(other.lag_s), self.database.clone());
-        Self { due, locked, lag_s, database, ..if rank(&other) > rank(&self) { other } else { self } }
+        Self {
+            due,
+            locked,
+            lag_s,
+            database,
+            ..if rank(&other) > rank(&self) {
+                other
+            } else {
+                self
+            }
+        }
     }
 }
 
@@ -73,7 +90,8 @@ json_structs! {
         removed: bool,
         /// The database could not be emptied, and its copies were declared gone.
         left_copies: bool,
-        /// The other shards that may still have rows there. Each confirms no further purge until it has removed them.
+        /// The other shards that may still have rows there. Each confirms no further purge until it
+        /// has removed them.
         waiting?: Vec<u8>,
     }
 }

@@ -23,8 +23,8 @@ operations! {
     /// The limits that others have made this node, or another shard, reach since it started.
     GET "/v1/limits" ListLimits -> Items<LimitJson>;
 
-    /// On a company's node: the checks that Today, `doctor` and the metrics share, with those that fail on another
-    /// shard. It calls no market.
+    /// On a company's node: the checks that Today, `doctor` and the metrics share, with those that
+    /// fail on another shard. It calls no market.
     GET "/v1/checks" ListChecks -> Items<CheckJson>;
 
     /// Is it up, where, with whom, how much is in it.
@@ -33,7 +33,8 @@ operations! {
         brief: bool,
     } -> StatusJson;
 
-    /// Lets others reach this node from their machines, at once and from now on. What is lent stays as it is.
+    /// Lets others reach this node from their machines, at once and from now on. What is lent stays
+    /// as it is.
     POST "/v1/reachable" LetOthersReach -> ListeningJson;
 
     /// Stops the node cleanly; answers when its store is closed.
@@ -42,7 +43,8 @@ operations! {
     /// Wipes all keys from memory, until `unlock`. Links are closed, and commands are refused.
     POST "/v1/lock" Lock -> VaultJson;
 
-    /// Opens the vault again, with the passphrase or the 24 words. A home without a passphrase needs neither.
+    /// Opens the vault again, with the passphrase or the 24 words. A home without a passphrase
+    /// needs neither.
     POST "/v1/unlock" Unlock {
         #[schema(value_type = Option<String>)]
         passphrase: Option<Secret>,
@@ -68,7 +70,8 @@ operations! {
     /// Makes a link to the page: whoever follows it within a minute is let in.
     POST "/v1/open" OpenPage -> OpenedJson;
 
-    /// Looks at home, vault, store, logs, clock and network. It reads the whole store, which can take a while.
+    /// Looks at home, vault, store, logs, clock and network. It reads the whole store, which can
+    /// take a while.
     GET "/v1/doctor" RunDoctor -> DoctorJson;
 }
 
@@ -86,7 +89,8 @@ states! {
 json_structs! {
     /// A limit of this node that was reached lately.
     pub struct LimitJson {
-        /// `peer-budget`, `peer-log`, `market-share`, `counter`, `sessions`, `market`, `mail` or `search`.
+        /// `peer-budget`, `peer-log`, `market-share`, `counter`, `sessions`, `market`, `mail` or
+        /// `search`.
         limit: String,
         /// The peer that reached it, or the market that has it. Empty for the others.
         name: String,
@@ -121,12 +125,15 @@ json_structs! {
         listen: Vec<String>,
         /// The addresses that others are told in place of those.
         announce?: Vec<String>,
-        /// Whether others are told an address beyond this machine. The address may be a private one: `doctor` tells.
+        /// Whether others are told an address beyond this machine. The address may be a private
+        /// one: `doctor` tells.
         reachable: bool,
-        /// `direct`, `market` or `none`: how it can be called from another network. The first needs a public address,
-        /// which may not lead here, and the second a market that answered within half a minute.
+        /// `direct`, `market` or `none`: how it can be called from another network. The first needs
+        /// a public address, which may not lead here, and the second a market that answered within
+        /// half a minute.
         reach: Word<NodeReach> as String,
-        /// For a company: whether a customer has really reached it from there, and what its router does.
+        /// For a company: whether a customer has really reached it from there, and what its router
+        /// does.
         outside?: Option<OutsideJson>,
         /// Absent while the vault is sealed, as all counts are.
         peers?: Option<PeerCounts>,
@@ -134,28 +141,31 @@ json_structs! {
         fields?: Option<u64>,
         grants?: Option<GrantCounts>,
         due?: Option<u64>,
-        /// Peers that know more of this home than it does itself: it is an older copy, and nothing more is exchanged
-        /// with them.
+        /// Peers that know more of this home than it does itself: it is an older copy, and nothing
+        /// more is exchanged with them.
         older_than?: Vec<String>,
         /// `open`: the keys are in memory. `sealed`: the node is locked, or is a standby.
         vault: Word<VaultState> as String,
         store: StoreJson,
         rss_bytes: u64,
-        /// The part of that memory which the search index takes; absent while it is being filled or used.
+        /// The part of that memory which the search index takes; absent while it is being filled or
+        /// used.
         index_bytes?: Option<u64>,
         process: u32,
-        /// `writer`: this node writes its store. `standby`: it waits to take over its shard, and gives no counts.
+        /// `writer`: this node writes its store. `standby`: it waits to take over its shard, and
+        /// gives no counts.
         role: Word<NodeRole> as String,
         /// The number of its shard, which is 0 on a local store.
         shard: u8,
-        /// When PostgreSQL last answered, if that is five seconds ago or more. Until it is back there are no counts.
+        /// When PostgreSQL last answered, if that is five seconds ago or more. Until it is back
+        /// there are no counts.
         database_awaited_since?: Option<Time>,
         /// The URL at which a company's programs call, if there is one.
         gateway?: Option<String>,
         /// Whether it is a node of `allod demo`, whose home is removed when that ends.
         demo?: bool,
-        /// A disk that is nearly full, or what went wrong last with a peer that is not connected; that is only looked
-        /// for where there are few.
+        /// A disk that is nearly full, or what went wrong last with a peer that is not connected;
+        /// that is only looked for where there are few.
         last_problem: Option<ProblemJson>,
     }
 }
@@ -239,12 +249,14 @@ json_structs! {
 }
 
 impl CheckJson {
-    /// Whether it names a defence that this system lacks. That passes, since nobody can mend it, but is not well.
+    /// Whether it names a defence that this system lacks. That passes, since nobody can mend it,
+    /// but is not well.
     pub fn is_gap(&self) -> bool {
         self.id.starts_with("doctor-gap-")
     }
 
-    /// Whether there is something to do. A home that was set up today passes without a backup, but needs one.
+    /// Whether there is something to do. A home that was set up today passes without a backup, but
+    /// needs one.
     pub fn needs_action(&self) -> bool {
         !self.ok || self.id == "doctor-backup-none"
     }

@@ -1,17 +1,20 @@
-//! The declaration of an operation, from which its route, its OpenAPI entry and its typed call follow.
+//! The declaration of an operation, from which its route, its OpenAPI entry and its typed call
+//! follow.
 
 use serde::de::DeserializeOwned;
 use utoipa::ToSchema;
 
 use crate::{call::Request, route::Route};
 
-/// Declares operations, each as `METHOD "path" Name[in the URL](required) { optional } -> Answer, setting = value;`.
+/// Declares operations, each as `METHOD "path" Name[in the URL](required) { optional } -> Answer,
+/// setting = value;`.
 ///
-/// - Each becomes a struct with all of these fields. `Name::new` takes the first two groups, and each optional field
-///   has a setter of its name. A group may be left out.
-/// - A name in square brackets is a text. It fills its place in the path, or else is a required query parameter.
-/// - The other fields are the query of a `GET` or an upload, and otherwise the JSON body. With `#[serde(transparent)]`,
-///   a single field called `body` is the whole body.
+/// - Each becomes a struct with all of these fields. `Name::new` takes the first two groups, and
+///   each optional field has a setter of its name. A group may be left out.
+/// - A name in square brackets is a text. It fills its place in the path, or else is a required
+///   query parameter.
+/// - The other fields are the query of a `GET` or an upload, and otherwise the JSON body. With
+///   `#[serde(transparent)]`, a single field called `body` is the whole body.
 /// - The settings are fields of [`Route`].
 macro_rules! operations {
     ($(
@@ -81,7 +84,9 @@ macro_rules! operations {
 }
 
 /// A request that a node serves.
-pub trait Operation: Request<Answer: ToSchema> + DeserializeOwned + ToSchema + Send + 'static {
+pub trait Operation:
+    Request<Answer: ToSchema> + DeserializeOwned + ToSchema + Send + 'static
+{
     const ROUTE: Route;
 
     /// The fields that [`Route::parts`] names.

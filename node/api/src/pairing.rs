@@ -9,7 +9,10 @@ use allod_protocol::{
     step::command::{Emoji, InvitationView, PairingView},
 };
 
-use crate::{DoneJson, ErrorBody, Items, PlannedAskJson, Time, ToldJson, Word, to_texts, word::PairingStageSchema};
+use crate::{
+    DoneJson, ErrorBody, Items, PlannedAskJson, Time, ToldJson, Word, to_texts,
+    word::PairingStageSchema,
+};
 
 /// The id of the refusal that asks for consent to a code's markets.
 pub const MARKETS_NOT_AGREED: &str = "node-markets-not-agreed";
@@ -22,13 +25,15 @@ operations! {
         /// How long it is good, in seconds; 120 unless given.
         #[serde(deserialize_with = "allod_formats::json::integer")]
         expires_s: Option<u64>,
-        /// The label of the customer's account, which they see before they confirm: 128 bytes at most.
+        /// The label of the customer's account, which they see before they confirm: 128 bytes at
+        /// most.
         account: Option<String>,
         /// A company's own number for the customer, which is never sent: 128 bytes at most.
         customer: Option<String>,
         /// What is asked of them once both sides are paired.
         ask: Option<PlannedAskJson>,
-        /// An `https` URL where people get Allod, of 128 bytes at most. The answer then has a `link`.
+        /// An `https` URL where people get Allod, of 128 bytes at most. The answer then has a
+        /// `link`.
         app: Option<String>,
         /// It links another device of the same person, which must accept it with `device` too.
         device: bool,
@@ -47,14 +52,16 @@ operations! {
     ) {
         /// What the peer is to be called here.
         name: Option<String>,
-        /// The markets that may be contacted for it. If it names one that is neither here nor ours, the request is
-        /// refused with the id `node-markets-not-agreed`, whose fact `markets` lists them, and nobody is contacted.
+        /// The markets that may be contacted for it. If it names one that is neither here nor ours,
+        /// the request is refused with the id `node-markets-not-agreed`, whose fact `markets` lists
+        /// them, and nobody is contacted.
         markets: Vec<String>,
         /// It links another device of the same person, which must have invited with `device` too.
         device: bool,
     } -> PairingJson;
 
-    /// Looks for a peer at an invitation's addresses. Nothing changes unless it proves itself there.
+    /// Looks for a peer at an invitation's addresses. Nothing changes unless it proves itself
+    /// there.
     POST "/v1/peers/{name}/moved" ReportMove[name](
         /// An invitation that is said to be this peer's. It may be used or expired.
         text: String,
@@ -74,8 +81,8 @@ operations! {
     #[serde(transparent)]
     POST "/v1/pairings/{id}/confirm" ConfirmPairing[id](body: ConfirmRequest) -> PairingJson;
 
-    /// On a person's node: tries a counter code for three days, and connects without a further question as soon as
-    /// its company responds. At most 8 codes are tried at once.
+    /// On a person's node: tries a counter code for three days, and connects without a further
+    /// question as soon as its company responds. At most 8 codes are tried at once.
     POST "/v1/retries" RetryCode(
         /// A counter code. An invitation is refused, since its words must be compared.
         text: String,
@@ -107,7 +114,8 @@ json_structs! {
     /// A counter code whose company did not respond when it was scanned.
     pub struct RetryJson {
         id: String,
-        /// `trying`, `reached`, `unanswered`, `withdrawn`, `failed`, or `restored`: a restore has stopped it.
+        /// `trying`, `reached`, `unanswered`, `withdrawn`, `failed`, or `restored`: a restore has
+        /// stopped it.
         state: Word<RetryState> as String,
         scanned: Time,
         /// No try begins after this.
@@ -121,7 +129,8 @@ json_structs! {
     pub struct InvitedJson {
         /// Its pairing's id.
         id: String,
-        /// The text, which the QR code holds unless there is a `link`. Whoever has it can try to pair, once.
+        /// The text, which the QR code holds unless there is a `link`. Whoever has it can try to
+        /// pair, once.
         invitation: String,
         /// `APP#INVITATION`, which a phone's camera opens. Allod reads it like the text.
         link?: Option<String>,
@@ -166,7 +175,8 @@ json_structs! {
         person?: Option<String>,
         /// The customer number that our invitation carried, or else its account.
         customer?: Option<String>,
-        /// It began with a counter code: nobody compares the words now, and `same` only says whether to connect.
+        /// It began with a counter code: nobody compares the words now, and `same` only says
+        /// whether to connect.
         by_code?: bool,
         /// It was begun here to link a device.
         device?: bool = false,

@@ -4,11 +4,13 @@ use crate::Listing;
 
 /// What the path of each payment's record begins with.
 pub const PAYMENT_PREFIX: &str = "transaction/";
-/// Stands in an address for the currency of payments whose file names none. Real currencies are in capitals.
+/// Stands in an address for the currency of payments whose file names none. Real currencies are in
+/// capitals.
 pub const NO_CURRENCY: &str = "none";
 
 operations! {
-    /// The payments behind a figure, newest first. Without a category, these are all spending and its refunds.
+    /// The payments behind a figure, newest first. Without a category, these are all spending and
+    /// its refunds.
     GET "/v1/payments" ListPayments {
         /// A company of the register, or else as `payee`
         company: Option<String>,
@@ -36,7 +38,8 @@ json_structs! {
     pub struct PaymentJson {
         record: String,
         date: String,
-        /// What it adds to the figure. Among spending, a payment is positive and a refund is negative.
+        /// What it adds to the figure. Among spending, a payment is positive and a refund is
+        /// negative.
         amount: String,
         /// Empty where the file names none.
         currency: String,

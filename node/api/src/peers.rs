@@ -9,8 +9,8 @@ use allod_protocol::{
 };
 
 use crate::{
-    AskJson, DomainJson, DomainState, DoneJson, FieldJson, GrantJson, Items, OptionalWord, ProposalJson, RequestJson,
-    RestoreCheckJson, RevokedJson, Time, ToldJson, Word, convert_all,
+    AskJson, DomainJson, DomainState, DoneJson, FieldJson, GrantJson, Items, OptionalWord,
+    ProposalJson, RequestJson, RestoreCheckJson, RevokedJson, Time, ToldJson, Word, convert_all,
 };
 
 operations! {
@@ -29,16 +29,19 @@ operations! {
     /// Gives a peer another name, which only we see.
     POST "/v1/peers/{name}/rename" RenamePeer[name](to: String) -> DoneJson;
 
-    /// On a company's node: sets or removes the account of a customer. Records stay about whom they are.
+    /// On a company's node: sets or removes the account of a customer. Records stay about whom they
+    /// are.
     POST "/v1/peers/{name}/account" SetPeerAccount[name] {
-        /// 128 bytes at most, and neither `everybody` nor `nobody`. Without it the peer has no account.
+        /// 128 bytes at most, and neither `everybody` nor `nobody`. Without it the peer has no
+        /// account.
         account: Option<String>,
     } -> PeerJson;
 
-    /// On a company's node: links a customer to one of its customer numbers, or takes the number away. Records stay
-    /// about whom they are.
+    /// On a company's node: links a customer to one of its customer numbers, or takes the number
+    /// away. Records stay about whom they are.
     POST "/v1/peers/{name}/customer" SetPeerCustomer[name] {
-        /// 128 bytes at most, and neither `everybody` nor `nobody`. Without it the peer has no customer number.
+        /// 128 bytes at most, and neither `everybody` nor `nobody`. Without it the peer has no
+        /// customer number.
         customer: Option<String>,
     } -> PeerJson;
 
@@ -51,7 +54,8 @@ operations! {
     /// The asks, requests, terms and records of one peer. No other peer's rows are read.
     GET "/v1/peers/{name}/dealings" ShowDealings[name] -> DealingsJson;
 
-    /// On a company's node: all that a customer lends for one purpose. It counts as one use of each field.
+    /// On a company's node: all that a customer lends for one purpose. It counts as one use of each
+    /// field.
     POST "/v1/peers/{name}/read" ReadLent[name](purpose: String) {
         /// A few words for the lender, 128 bytes at most.
         reason: String,
@@ -63,21 +67,22 @@ operations! {
     /// Resumes the grants to a peer that a restore suspended.
     POST "/v1/peers/{name}/resume" ResumePeer[name] -> ResumedJson;
 
-    /// Lets in the restored backup of a peer that waits for a yes (`doubt-backup-waits`). What is lent goes to it
-    /// when it next connects.
+    /// Lets in the restored backup of a peer that waits for a yes (`doubt-backup-waits`). What is
+    /// lent goes to it when it next connects.
     POST "/v1/peers/{name}/accept-backup" AcceptBackup[name] -> ResumedJson;
 
-    /// Lets this one relationship use markets that the peer has named. This request is the consent to contact them.
+    /// Lets this one relationship use markets that the peer has named. This request is the consent
+    /// to contact them.
     POST "/v1/peers/{name}/markets" FollowMarkets[name](
-        /// Some of its `other_markets`. Only the first three count. One without a public address is left out, and stays
-        /// among `other_markets`. If that leaves none, the request is refused.
+        /// Some of its `other_markets`. Only the first three count. One without a public address is
+        /// left out, and stays among `other_markets`. If that leaves none, the request is refused.
         markets: Vec<String>,
     ) -> PeerJson;
 
     /// Takes back what is lent to a peer, all of it or some selectors, durably, before it answers.
     POST "/v1/peers/{name}/revoke" RevokePeer[name] {
-        /// All that is lent to the peer where none is named, also by other copies of this home. `revoked` lists only
-        /// the grants that this copy knows, and may then be empty.
+        /// All that is lent to the peer where none is named, also by other copies of this home.
+        /// `revoked` lists only the grants that this copy knows, and may then be empty.
         selectors: Vec<String>,
     } -> RevokedJson;
 }
@@ -97,13 +102,15 @@ json_structs! {
         account?: Option<String>,
         /// On a company's node: its own number for this customer, who never sees it.
         customer?: Option<String>,
-        /// On a company's node: the company is not known to have chosen `peer`, so `about` does not take that name.
+        /// On a company's node: the company is not known to have chosen `peer`, so `about` does not
+        /// take that name.
         self_named?: bool,
         /// It began with a counter code or a chosen offer, so nobody compared the words then.
         by_code?: bool,
         /// It is another device of the same person, as `GET /v1/devices` lists them.
         device?: bool = peer.is_device,
-        /// With `by_code`: the six words that both sides keep, to compare before the company links an account.
+        /// With `by_code`: the six words that both sides keep, to compare before the company links
+        /// an account.
         words?: Vec<String>,
         domain?: Option<DomainJson> = None,
         restore_check?: Option<RestoreCheckJson>,
@@ -113,31 +120,34 @@ json_structs! {
         via: Option<Word<Via>> as Option<String>,
         /// The markets at which both sides have a box.
         markets?: Vec<String>,
-        /// The other markets that it has signed or lists at its proven domain, which this node does not contact.
+        /// The other markets that it has signed or lists at its proven domain, which this node does
+        /// not contact.
         other_markets?: Vec<String>,
         /// Up to three of those that are worth following, because no direct connection works.
         offered_markets?: Vec<String> = Vec::new(),
         /// It is offline, and only a market that this node does not use yet could reach it.
         needs_market?: bool = false,
-        /// It has many customers, and asked this node to come back by then. It is not connected, but news goes to it at
-        /// once.
+        /// It has many customers, and asked this node to come back by then. It is not connected,
+        /// but news goes to it at once.
         next_visit?: Option<Time>,
         last_seen: Option<Time>,
         /// Until when what it lends may be read without hearing from it.
         lease_until: Option<Time>,
         theirs: PositionJson = PositionJson { seq: peer.theirs_seq },
         mine: PositionJson = PositionJson { seq: peer.mine_seq },
-        /// `paired`, `pending`, `frozen`, `closed`, or `restored`: this node was restored from a backup, and what it
-        /// lends is suspended.
+        /// `paired`, `pending`, `frozen`, `closed`, or `restored`: this node was restored from a
+        /// backup, and what it lends is suspended.
         state: Word<PeerState> as String,
         /// It is frozen since this home is an older copy than the peer knows.
         knows_newer?: bool,
-        /// It may hold loans that another copy of this home has made. Taking back everything ends those too.
+        /// It may hold loans that another copy of this home has made. Taking back everything ends
+        /// those too.
         may_hold_unlisted?: bool,
-        /// With `may_hold_unlisted`: when everything was taken back, if it has signed that it has heard of that. What
-        /// another copy has lent since is not covered.
+        /// With `may_hold_unlisted`: when everything was taken back, if it has signed that it has
+        /// heard of that. What another copy has lent since is not covered.
         all_taken_back?: Option<Time>,
-        /// The market that has lost its messages to us. It has not been heard since, and may have taken something back.
+        /// The market that has lost its messages to us. It has not been heard since, and may have
+        /// taken something back.
         lost_box_at?: Option<String>,
         /// It is a company that has not said that it reads requests.
         needs_letters?: bool,
@@ -154,14 +164,16 @@ json_structs! {
         concerns?: Vec<ConcernJson>,
         /// What was taken back, if it has not heard of that.
         untold?: Option<UntoldJson>,
-        /// What answers in its place keeps saying that it does not know this node, as after a restore from an older
-        /// backup. Anybody there could say so: nothing has ended, and this node keeps calling.
+        /// What answers in its place keeps saying that it does not know this node, as after a
+        /// restore from an older backup. Anybody there could say so: nothing has ended, and this
+        /// node keeps calling.
         unrecognised?: Option<UnrecognisedJson>,
     }
 }
 
 impl PeerJson {
-    /// Whether news goes to it at once: it is connected, or hung up only because it has many customers.
+    /// Whether news goes to it at once: it is connected, or hung up only because it has many
+    /// customers.
     #[must_use]
     pub fn is_within_reach(&self) -> bool {
         self.online || self.next_visit.is_some()
@@ -170,36 +182,54 @@ impl PeerJson {
     /// Whether it says that it restored a backup, and gets no values for now.
     #[must_use]
     pub fn is_paused(&self) -> bool {
-        self.doubts.iter().any(|doubt| doubt.id == DoubtJson::PAUSED)
+        self.doubts
+            .iter()
+            .any(|doubt| doubt.id == DoubtJson::PAUSED)
     }
 
-    /// The check of its domain, unless that would seem to vouch for a restore that the domain has not confirmed.
+    /// The check of its domain, unless that would seem to vouch for a restore that the domain has
+    /// not confirmed.
     #[must_use]
     pub fn domain_to_show(&self) -> Option<&DomainJson> {
         let domain = self.domain.as_ref()?;
-        let is_restore_unconfirmed = self.restore_check.as_ref().is_some_and(|check| check.confirmed.is_none());
-        let is_warning = matches!(domain.state.known(), Some(DomainState::Denied | DomainState::Gone));
-        if is_restore_unconfirmed && !is_warning { None } else { Some(domain) }
+        let is_restore_unconfirmed = self
+            .restore_check
+            .as_ref()
+            .is_some_and(|check| check.confirmed.is_none());
+        let is_warning = matches!(
+            domain.state.known(),
+            Some(DomainState::Denied | DomainState::Gone)
+        );
+        if is_restore_unconfirmed && !is_warning {
+            None
+        } else {
+            Some(domain)
+        }
     }
 
-    /// Whether it may hold loans that are not listed here, and has not heard that everything was taken back.
+    /// Whether it may hold loans that are not listed here, and has not heard that everything was
+    /// taken back.
     #[must_use]
     pub fn needs_taking_back_all(&self) -> bool {
         self.may_hold_unlisted && self.all_taken_back.is_none()
     }
 
-    /// Whether it is a company that the node tried and failed to reach, and that probably still knows it.
+    /// Whether it is a company that the node tried and failed to reach, and that probably still
+    /// knows it.
     #[must_use]
     pub fn is_missed(&self) -> bool {
-        self.kind.is(NodeKind::Vendor) && !self.online && self.last_problem.is_some() && self.unrecognised.is_none()
+        self.kind.is(NodeKind::Vendor)
+            && !self.online
+            && self.last_problem.is_some()
+            && self.unrecognised.is_none()
     }
 }
 
 json_structs! {
     /// One thing that is wrong with a peer.
     pub struct ConcernJson from concern: Concern {
-        /// `concern-` and `clock-ahead`, `clock-behind`, `false-claim`, `old-keys`, `older`, `newer` or `over-quota`:
-        /// its key in the message catalogues.
+        /// `concern-` and `clock-ahead`, `clock-behind`, `false-claim`, `old-keys`, `older`,
+        /// `newer` or `over-quota`: its key in the message catalogues.
         id: String = concern.line().0.into(),
         /// The minutes by which its clock differs, or the age of the keys in days; else 0.
         count: u64 = concern.line().1,
@@ -225,8 +255,8 @@ json_structs! {
     /// One doubt.
     #[derive(Clone, Debug)]
     pub struct DoubtJson from doubt: DoubtView {
-        /// Ours about the peer: `doubt-paused`, `doubt-backup-waits`, `doubt-rival`, `doubt-rival-let-in`,
-        /// `doubt-contested`. The peer's about us begin with `doubt-we-`.
+        /// Ours about the peer: `doubt-paused`, `doubt-backup-waits`, `doubt-rival`,
+        /// `doubt-rival-let-in`, `doubt-contested`. The peer's about us begin with `doubt-we-`.
         id: String,
         /// The end of the pause, the date of the backup, or when the second computer was seen.
         at: Option<String> = doubt.at.map(time_text::rfc3339),
@@ -245,9 +275,11 @@ json_structs! {
     pub struct UntoldJson from untold: Untold {
         /// It may be empty with `everything`.
         selectors: Vec<String>,
-        /// All was taken back, and the peer may hold more than `selectors` from another copy of this home.
+        /// All was taken back, and the peer may hold more than `selectors` from another copy of
+        /// this home.
         everything?: bool = untold.is_everything,
-        /// `queued` (not sent yet) or `kept` (waiting at a market), for the one that has come least far.
+        /// `queued` (not sent yet) or `kept` (waiting at a market), for the one that has come least
+        /// far.
         delivery?: Option<Word<Delivery>> as Option<String> = Some(untold.delivery.into()),
         /// No market took the last post.
         market_failing?: bool = untold.is_market_failing,
@@ -257,7 +289,8 @@ json_structs! {
         superseded?: bool = untold.is_superseded,
         /// When the peer was last heard.
         since: Time,
-        /// Until when its node lets it read them, which may have passed; `null` if it can until it hears.
+        /// Until when its node lets it read them, which may have passed; `null` if it can until it
+        /// hears.
         readable_until: Option<Time> = Time::unless_never(untold.readable_until),
     }
 
@@ -288,12 +321,14 @@ json_structs! {
         untold: UntoldJson,
     }
 
-    /// What goes on with one peer besides grants. Each list has at most 50 items: the open ones, and then the newest.
+    /// What goes on with one peer besides grants. Each list has at most 50 items: the open ones,
+    /// and then the newest.
     pub struct DealingsJson from all: Dealings {
         asks: Vec<AskJson>,
         requests: Vec<RequestJson> = convert_all(all.requests),
         proposals: Vec<ProposalJson> = convert_all(all.proposals),
-        /// On a company's node: the fields of each of the 20 records about this customer that changed last.
+        /// On a company's node: the fields of each of the 20 records about this customer that
+        /// changed last.
         records: Vec<Vec<FieldJson>> = all.records.into_iter().map(convert_all).collect(),
         /// On a company's node: the fields of its contact record about this customer.
         contact?: Vec<FieldJson> = convert_all(all.contact),
@@ -303,7 +338,8 @@ json_structs! {
         waits_for: Vec<String>,
         /// How many other customers have this one's customer number.
         sharing_number: u64,
-        /// What this customer chose among the company's standing offers and its 200 newest others, newest first.
+        /// What this customer chose among the company's standing offers and its 200 newest others,
+        /// newest first.
         chosen?: Vec<ChosenOfferJson> = Vec::new(),
     }
 

@@ -3,12 +3,15 @@
 use crate::{Time, Word};
 
 operations! {
-    /// Chooses the address that a company's customers are given, at once and from now on. It replaces the former
-    /// choice, and with neither field there is none. Markets stay as they are. If this is refused, nothing changes.
+    /// Chooses the address that a company's customers are given, at once and from now on. It
+    /// replaces the former choice, and with neither field there is none. Markets stay as they are.
+    /// If this is refused, nothing changes.
     POST "/v1/reach" SetReach {
-        /// Asks the router, with UPnP, to forward the port that customers dial, and to keep doing so.
+        /// Asks the router, with UPnP, to forward the port that customers dial, and to keep doing
+        /// so.
         router: bool,
-        /// A public host name or IP address, with `:PORT` if that is not the port that this node listens on.
+        /// A public host name or IP address, with `:PORT` if that is not the port that this node
+        /// listens on.
         address: Option<String>,
     } -> ReachJson;
 }
@@ -37,12 +40,14 @@ json_structs! {
 
     /// What a company's node knows about calls from outside its network.
     pub struct OutsideJson {
-        /// When a customer last reached it from there, to within ten minutes, in a way that it still offers.
+        /// When a customer last reached it from there, to within ten minutes, in a way that it
+        /// still offers.
         reached: Option<Time>,
         /// Whether they all came through a market, although it gives out a public address.
         only_by_market: bool,
-        /// `off`, `forwarding`, or why the router has stopped forwarding: `silent`, `no_public_address` (as behind a
-        /// provider's NAT), `not_listening`, `port_taken` or `refused`.
+        /// `off`, `forwarding`, or why the router has stopped forwarding: `silent`,
+        /// `no_public_address` (as behind a provider's NAT), `not_listening`, `port_taken` or
+        /// `refused`.
         router: Word<RouterState> as String,
         /// The port that customers dial on this machine.
         port: Option<u16>,
@@ -63,7 +68,10 @@ impl OutsideJson {
     /// Why the router has stopped forwarding, if it has.
     #[must_use]
     pub fn router_problem(&self) -> Option<String> {
-        let is_well = matches!(self.router.known(), Some(RouterState::Off | RouterState::Forwarding));
+        let is_well = matches!(
+            self.router.known(),
+            Some(RouterState::Off | RouterState::Forwarding)
+        );
         (!is_well).then(|| self.router.as_str().to_owned())
     }
 }

@@ -22,8 +22,8 @@ operations! {
     /// Removes a recipient from all purposes. Running loans go on naming it.
     DELETE "/v1/recipients/{name}" RemoveRecipient[name] -> Items<OwnRecipientJson>;
 
-    /// On a company's node: what a customer's running loans allow a recipient to get. The customer is told that it
-    /// was handed over.
+    /// On a company's node: what a customer's running loans allow a recipient to get. The customer
+    /// is told that it was handed over.
     POST "/v1/peers/{name}/passed" PassOn[name](to: String) {
         /// Only the loans for this purpose.
         purpose: Option<String>,
@@ -61,12 +61,22 @@ impl RecipientJson {
     pub fn merged<'r>(all: impl IntoIterator<Item = &'r Self>) -> Vec<Self> {
         let mut merged = Vec::<Self>::new();
         for one in all {
-            let Some(known) = merged.iter_mut().find(|known| known.name == one.name && known.site == one.site) else {
+            let Some(known) = merged
+                .iter_mut()
+                .find(|known| known.name == one.name && known.site == one.site)
+            else {
                 merged.push(one.clone());
                 continue;
             };
-            for (own, more) in [(&mut known.selectors, &one.selectors), (&mut known.passed, &one.passed)] {
-                let new = Vec::from_iter(more.iter().filter(|selector| !own.contains(selector)).cloned());
+            for (own, more) in [
+                (&mut known.selectors, &one.selectors),
+                (&mut known.passed, &one.passed),
+            ] {
+                let new = Vec::from_iter(
+                    more.iter()
+                        .filter(|selector| !own.contains(selector))
+                        .cloned(),
+                );
                 own.extend(new);
             }
             known.passed_at = known.passed_at.max(one.passed_at);
@@ -84,7 +94,11 @@ impl RecipientJson {
     /// What it may get, and is not known to have been handed.
     #[must_use]
     pub fn unreported(&self) -> Vec<String> {
-        self.selectors.iter().filter(|selector| !self.passed.contains(selector)).cloned().collect()
+        self.selectors
+            .iter()
+            .filter(|selector| !self.passed.contains(selector))
+            .cloned()
+            .collect()
     }
 }
 
@@ -94,7 +108,12 @@ mod tests {
 
     #[test]
     fn a_recipient_with_an_invisible_name_is_shown_by_its_site() {
-        let shown = |name: &str| RecipientJson::from(Recipient::new(name.into(), "a.example".into(), Vec::new())).name;
-        assert_eq!([shown("DPD"), shown("\u{200b}\u{202e}")], ["DPD", "a.example"]);
+        let shown = |name: &str| {
+            RecipientJson::from(Recipient::new(name.into(), "a.example".into(), Vec::new())).name
+        };
+        assert_eq!(
+            [shown("DPD"), shown("\u{200b}\u{202e}")],
+            ["DPD", "a.example"]
+        );
     }
 }

@@ -11,7 +11,8 @@ use serde_json::{Map, Value};
 use crate::{Items, Listing, Time, ToldJson, Word};
 
 operations! {
-    /// Writes a record about a customer and gives it for good, all or nothing. Repeating it changes nothing.
+    /// Writes a record about a customer and gives it for good, all or nothing. Repeating it changes
+    /// nothing.
     POST "/v1/peers/{name}/records" GiveToPeer[name](
         /// Its kind and id, such as `invoice/7`.
         record: String,
@@ -20,8 +21,8 @@ operations! {
         fields: Map<String, Value>,
     ) -> GivenJson;
 
-    /// Writes an invoice as the record `invoice/NUMBER`, and gives it to a customer for good. Repeating it changes
-    /// nothing, and another invoice with the same number is refused.
+    /// Writes an invoice as the record `invoice/NUMBER`, and gives it to a customer for good.
+    /// Repeating it changes nothing, and another invoice with the same number is refused.
     #[serde(transparent)]
     POST "/v1/peers/{name}/invoices" SendInvoice[name](body: allod_formats::invoice::Invoice) -> GivenJson;
 
@@ -68,8 +69,8 @@ operations! {
         after: Option<String>,
     } -> ExportPageJson;
 
-    /// Own values in which these words stand, best first. With `from`, what that peer lends; each value then counts
-    /// as a read.
+    /// Own values in which these words stand, best first. With `from`, what that peer lends; each
+    /// value then counts as a read.
     GET "/v1/search" Search(q: String) {
         kind: Option<String>,
         from: Option<String>,
@@ -95,24 +96,25 @@ json_structs! {
         told: Vec<ToldJson>,
     }
 
-    /// One field to write: exactly one of `value` and `bytes` is there. Neither is where only `about` is said; then
-    /// `path` may name a record.
+    /// One field to write: exactly one of `value` and `bytes` is there. Neither is where only
+    /// `about` is said; then `path` may name a record.
     #[derive(Default)]
     #[serde(deny_unknown_fields)]
     pub struct SetItemJson {
         path: String,
-        /// One of the nine types. Without it the kind's schema decides, else the field's present type, else text.
+        /// One of the nine types. Without it the kind's schema decides, else the field's present
+        /// type, else text.
         r#type?: Option<String>,
         /// As `/v1/fields` gives it, or its written form as a text.
         #[serde(alias = "text", skip_serializing_if = "Option::is_none")]
         value: Option<Value>,
         /// Base64.
         bytes?: Option<String>,
-        /// On a company's node: whom the record is about, by an account, a name that the company typed, a `c-` id,
-        /// `everybody` or `nobody`. It stays as it is unless given.
+        /// On a company's node: whom the record is about, by an account, a name that the company
+        /// typed, a `c-` id, `everybody` or `nobody`. It stays as it is unless given.
         about?: Option<String>,
-        /// On a company's node: the value is a conclusion about that peer, drawn by these criteria. They are written to
-        /// `FIELD.concluded`.
+        /// On a company's node: the value is a conclusion about that peer, drawn by these criteria.
+        /// They are written to `FIELD.concluded`.
         concluded?: Option<String>,
         /// The field's name with its accents and signs, for screens. Any other text is ignored.
         label?: Option<String>,
@@ -122,7 +124,11 @@ json_structs! {
 impl SetItemJson {
     /// A field with its value, which may be in its written form.
     pub fn new(path: impl Into<String>, value: impl Into<Value>) -> Self {
-        Self { path: path.into(), value: Some(value.into()), ..Self::default() }
+        Self {
+            path: path.into(),
+            value: Some(value.into()),
+            ..Self::default()
+        }
     }
 }
 
@@ -143,7 +149,8 @@ json_structs! {
     #[derive(Clone, Default)]
     pub struct FieldJson from field: FieldView {
         path: String,
-        /// Decimals and integers beyond 2^53 are strings as written, bytes are Base64, the other types are JSON's own.
+        /// Decimals and integers beyond 2^53 are strings as written, bytes are Base64, the other
+        /// types are JSON's own.
         value: Value = json::to_json(&field.value),
         r#type: Word<Type> as String = field.value.kind_of().into(),
         version: u64,
@@ -154,7 +161,8 @@ json_structs! {
         grant?: Option<String>,
         /// Under which selector it would leave, where that is the question.
         selector?: Option<String>,
-        /// On a company's node: whom the record is about, in a word that `/v1/set` takes. No other peer can get it.
+        /// On a company's node: whom the record is about, in a word that `/v1/set` takes. No other
+        /// peer can get it.
         about?: Option<String>,
     }
 
@@ -171,8 +179,8 @@ json_structs! {
     /// A record with its values.
     pub struct ExportedJson {
         record: String,
-        /// By field name: `{"value","type","version","at","source"}`. Members of lists and maps carry their types.
-        /// A given value also has `accepted`.
+        /// By field name: `{"value","type","version","at","source"}`. Members of lists and maps
+        /// carry their types. A given value also has `accepted`.
         fields: Map<String, Value> as Object,
         /// As in a field.
         about?: Option<String>,
@@ -182,14 +190,23 @@ json_structs! {
 impl From<ExportedRecord> for ExportedJson {
     fn from(exported: ExportedRecord) -> Self {
         let fields = exported.fields.iter().map(|(name, field)| {
-            let mut json = export::field_to_json(&field.value, field.version, &known_time(field.at), &field.source);
+            let mut json = export::field_to_json(
+                &field.value,
+                field.version,
+                &known_time(field.at),
+                &field.source,
+            );
             if field.source.starts_with(gift::SOURCE_PREFIX) {
                 json[export::ACCEPTED] = (!exported.waiting.contains(name)).into();
             }
             (name.to_string(), json)
         });
         let fields = fields.collect();
-        Self { record: exported.record.to_string(), fields, about: exported.about }
+        Self {
+            record: exported.record.to_string(),
+            fields,
+            about: exported.about,
+        }
     }
 }
 

@@ -28,19 +28,28 @@ impl<T> Listing for Items<T> {
 
 impl<T> FromIterator<T> for Items<T> {
     fn from_iter<I: IntoIterator<Item = T>>(items: I) -> Self {
-        Self { items: Vec::from_iter(items), next: None }
+        Self {
+            items: Vec::from_iter(items),
+            next: None,
+        }
     }
 }
 
 impl<T> Items<T> {
     /// A page of the engine's listing.
     pub fn of<U: Into<T>>(listing: command::Listing<U>) -> Self {
-        Self { items: convert_all(listing.items), next: listing.next }
+        Self {
+            items: convert_all(listing.items),
+            next: listing.next,
+        }
     }
 
     /// A listing that has one page.
     pub fn all<U: Into<T>>(items: Vec<U>) -> Self {
-        Self { items: convert_all(items), next: None }
+        Self {
+            items: convert_all(items),
+            next: None,
+        }
     }
 }
 
@@ -63,8 +72,9 @@ json_structs! {
         peer: String,
         /// `queued` (not sent yet), `kept` (waiting at a market) or `delivered`.
         state: Word<Delivery> as String,
-        /// Why it is not delivered: `offline`, `market` (no market took it), `unanswered`, `unrecognised`, `suspended`,
-        /// `paused`, `paused_there`, `contested`, `older_copy` or `forked`. The last three let only revocations out.
+        /// Why it is not delivered: `offline`, `market` (no market took it), `unanswered`,
+        /// `unrecognised`, `suspended`, `paused`, `paused_there`, `contested`, `older_copy` or
+        /// `forked`. The last three let only revocations out.
         because?: Option<Word<Hindrance>> as Option<String>,
     }
 }

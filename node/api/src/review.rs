@@ -12,8 +12,9 @@ operations! {
     /// What waits for the review, on any shard.
     GET "/v1/review" ShowReview -> ReviewJson;
 
-    /// Turns a key, a login or a code on again, by the beginning of its id. With `systems`, says that their list is
-    /// complete. `mirror` and `gifts` let those go on, and `all` does all of this.
+    /// Turns a key, a login or a code on again, by the beginning of its id. With `systems`, says
+    /// that their list is complete. `mirror` and `gifts` let those go on, and `all` does all of
+    /// this.
     POST "/v1/review/{id}/approve" ApproveReview[id] -> ReviewJson;
 }
 
@@ -21,7 +22,8 @@ json_structs! {
     /// What waits for a company's review after a restore.
     #[derive(Default)]
     pub struct ReviewJson from waiting: Waiting {
-        /// The systems that the backup knows. Absent once the company has said that the list is complete.
+        /// The systems that the backup knows. Absent once the company has said that the list is
+        /// complete.
         systems: Option<Vec<String>>,
         /// The gateway's keys that are off.
         keys: Vec<ReviewKeyJson>,
@@ -59,11 +61,14 @@ impl ReviewJson {
             self.mirror |= theirs.mirror;
             self.gifts |= theirs.gifts;
             self.customers =
-                self.customers.into_iter().chain(theirs.customers).reduce(|one, other| CustomersBackJson {
-                    restored: one.restored.max(other.restored),
-                    back: one.back.saturating_add(other.back),
-                    away: one.away.saturating_add(other.away),
-                });
+                self.customers
+                    .into_iter()
+                    .chain(theirs.customers)
+                    .reduce(|one, other| CustomersBackJson {
+                        restored: one.restored.max(other.restored),
+                        back: one.back.saturating_add(other.back),
+                        away: one.away.saturating_add(other.away),
+                    });
         }
         self
     }

@@ -12,7 +12,10 @@ use allod_protocol::{
 use serde_json::Value;
 
 pub use self::outcome::*;
-use crate::{FieldJson, Items, LetterJson, LetterReply, Mailing, Time, ToldJson, Word, told, word::AskDirectionSchema};
+use crate::{
+    FieldJson, Items, LetterJson, LetterReply, Mailing, Time, ToldJson, Word, told,
+    word::AskDirectionSchema,
+};
 
 operations! {
     /// What the answer `done` to a request would give, erase or correct now.
@@ -56,8 +59,8 @@ operations! {
     /// One request.
     GET "/v1/rights/{id}" ShowRight[id] -> RequestJson;
 
-    /// Signs the company's answer, or takes two more months. `done` and `partly` give, erase or correct the records
-    /// about the person. Every outcome but `done` needs a ground or a text.
+    /// Signs the company's answer, or takes two more months. `done` and `partly` give, erase or
+    /// correct the records about the person. Every outcome but `done` needs a ground or a text.
     POST "/v1/rights/{id}/answer" AnswerRight[id](outcome: OutcomeWord) {
         #[schema(max_length = 2048)]
         ground: String,
@@ -66,15 +69,15 @@ operations! {
         /// Others to whom the request was passed on.
         #[schema(max_items = 64)]
         told: Vec<String>,
-        /// With `partly`: the kinds, records, fields or columns to leave out. A partial erasure without any keeps all
-        /// own records.
+        /// With `partly`: the kinds, records, fields or columns to leave out. A partial erasure
+        /// without any keeps all own records.
         keep: Vec<String>,
         /// With `partly`: until when they are kept, as RFC 3339.
         until: Option<String>,
         /// The company did it in another way, and its node only signs the answer.
         by_hand: bool,
-        /// With `done` or `partly` to `access`, `port` or `erase`: unlinked records that are about the person. They
-        /// are linked first. No other unlinked record is ever included.
+        /// With `done` or `partly` to `access`, `port` or `erase`: unlinked records that are about
+        /// the person. They are linked first. No other unlinked record is ever included.
         #[schema(max_items = 256)]
         include: Vec<String>,
     } -> SentRequestJson;
@@ -100,8 +103,8 @@ json_structs! {
         who: String,
         /// The `c-` id of who asks, in a request to us.
         person?: Option<String>,
-        /// In a listing: its shard, if that is another than this node's. Customers choose the ids of their requests, so
-        /// two shards can have the same.
+        /// In a listing: its shard, if that is another than this node's. Customers choose the ids
+        /// of their requests, so two shards can have the same.
         shard?: Option<u8>,
         /// `in` or `out`.
         direction: Word<RequestDirection> as String,
@@ -113,8 +116,8 @@ json_structs! {
         letter?: Option<LetterJson>,
         /// The last letter that Allod sent, and that did not come back.
         sent?: Option<Mailing>,
-        /// Only for a request by letter: the mails that came about it, in order of arrival. Listings leave out their
-        /// texts.
+        /// Only for a request by letter: the mails that came about it, in order of arrival.
+        /// Listings leave out their texts.
         #[cfg_attr(target_arch = "wasm32", serde(skip))]
         replies?: Option<Vec<LetterReply>>,
         /// `waiting`, `extended`, `overdue`, `answered`, `partly`, `refused` or `withdrawn`.
@@ -143,7 +146,11 @@ impl RequestJson {
 
     /// Returns the message id for lent copies that an answered erasure may have left so far.
     pub fn copies_message(&self) -> Option<&'static str> {
-        let id = if self.is_ours() { "rights-copies-remain" } else { "rights-copies-remain-here" };
+        let id = if self.is_ours() {
+            "rights-copies-remain"
+        } else {
+            "rights-copies-remain-here"
+        };
         self.outcome.copies_remain.then_some(id)
     }
 
@@ -151,7 +158,14 @@ impl RequestJson {
     pub fn transfer_message(&self) -> Option<&'static str> {
         let is_answer = self.outcome.given.is_some();
         let we_receive = is_answer == self.is_ours();
-        match (self.outcome.transfer.as_ref()?.known().filter(|_| is_answer || self.next.is_some())?, we_receive) {
+        match (
+            self.outcome
+                .transfer
+                .as_ref()?
+                .known()
+                .filter(|_| is_answer || self.next.is_some())?,
+            we_receive,
+        ) {
             (Transfer::UnderWay, true) => Some("rights-data-coming"),
             (Transfer::UnderWay, false) => Some("rights-data-ready"),
             (Transfer::Held, _) => Some("rights-data-held"),
@@ -162,14 +176,27 @@ impl RequestJson {
 }
 
 impl From<View> for RequestJson {
-    fn from(View { request, peer, state, in_doubt, transfer, copies_remain }: View) -> Self {
+    fn from(
+        View {
+            request,
+            peer,
+            state,
+            in_doubt,
+            transfer,
+            copies_remain,
+        }: View,
+    ) -> Self {
         let due = Time(request.answer_due());
         let (direction, what) = if request.is_ours {
             (RequestDirection::Out, NextStep::Remind)
         } else {
             (RequestDirection::In, NextStep::Answer)
         };
-        let explained = |Answered { at, explanation: Explanation { ground, text, told }, .. }| ExplanationJson {
+        let explained = |Answered {
+                             at,
+                             explanation: Explanation { ground, text, told },
+                             ..
+                         }| ExplanationJson {
             at: Time(at),
             ground,
             text,
@@ -180,7 +207,11 @@ impl From<View> for RequestJson {
             person: (!request.is_ours).then(|| request.key().0.long()),
             shard: None,
             request: request.shown.long(),
-            next: request.end.is_none().then(|| NextStepJson { what: what.into(), to: peer.clone(), on: due }),
+            next: request.end.is_none().then(|| NextStepJson {
+                what: what.into(),
+                to: peer.clone(),
+                on: due,
+            }),
             who: peer,
             direction: direction.into(),
             right: request.body.right.into(),
@@ -233,24 +264,34 @@ same_cases!(State => RequestState: Waiting, Extended, Overdue, Answered, Partly,
 impl Word<RequestState> {
     /// Whether the request was refused or withdrawn.
     pub fn is_void(&self) -> bool {
-        matches!(self.known(), Some(RequestState::Refused | RequestState::Withdrawn))
+        matches!(
+            self.known(),
+            Some(RequestState::Refused | RequestState::Withdrawn)
+        )
     }
 
     /// Whether there is reason for a reminder or a complaint.
     pub fn is_unsatisfied(&self) -> bool {
-        matches!(self.known(), Some(RequestState::Overdue | RequestState::Refused | RequestState::Partly))
+        matches!(
+            self.known(),
+            Some(RequestState::Overdue | RequestState::Refused | RequestState::Partly)
+        )
     }
 
     /// Whether the company still has time to answer.
     pub fn is_running(&self) -> bool {
-        matches!(self.known(), Some(RequestState::Waiting | RequestState::Extended))
+        matches!(
+            self.known(),
+            Some(RequestState::Waiting | RequestState::Extended)
+        )
     }
 }
 
 json_structs! {
     /// What our side should do next.
     pub struct NextStepJson {
-        /// `answer` by that time, or `remind` after it. For a letter also `send`, `resume`, `complain` or `inquire`.
+        /// `answer` by that time, or `remind` after it. For a letter also `send`, `resume`,
+        /// `complain` or `inquire`.
         what: Word<NextStep> as String,
         to: String,
         on: Time,
@@ -274,7 +315,8 @@ json_structs! {
         /// The letters that were written; none when it goes by Allod.
         files: Vec<String>,
         told: Vec<ToldJson>,
-        /// The unlinked records that may be about the person, and that an answer left out. They are not told.
+        /// The unlinked records that may be about the person, and that an answer left out. They are
+        /// not told.
         left_out?: Vec<UnlinkedJson>,
         /// At least so many more are not listed.
         left_out_more?: Option<u64>,
@@ -283,7 +325,14 @@ json_structs! {
 
 impl SentRequestJson {
     pub fn new(request: RequestJson, via: &str, told: Vec<ToldJson>) -> Self {
-        Self { request, via: via.to_owned(), files: Vec::new(), told, left_out: Vec::new(), left_out_more: None }
+        Self {
+            request,
+            via: via.to_owned(),
+            files: Vec::new(),
+            told,
+            left_out: Vec::new(),
+            left_out_more: None,
+        }
     }
 }
 
@@ -299,7 +348,8 @@ json_structs! {
         request: String,
         /// The `c-` id of who asks.
         person: String,
-        /// The customer number, or else the account. Without one, the company does not know who this is.
+        /// The customer number, or else the account. Without one, the company does not know who
+        /// this is.
         customer: Option<String>,
         right: RightWord = open.right.into(),
         /// Records, fields or columns; none for everything.
@@ -309,11 +359,12 @@ json_structs! {
         waiting_for: Vec<String>,
     }
 
-    /// One system's part of an answer, or one page of it. `{}` says that the system holds nothing about the person.
+    /// One system's part of an answer, or one page of it. `{}` says that the system holds nothing
+    /// about the person.
     #[serde(deny_unknown_fields)]
     pub struct RightPartRequest {
-        /// What it hands over, for `access` and `port` only. One page takes 512 KiB. A part has up to 32 kinds, with
-        /// 512 names of fields in all.
+        /// What it hands over, for `access` and `port` only. One page takes 512 KiB. A part has up
+        /// to 32 kinds, with 512 names of fields in all.
         #[serde(default)]
         #[schema(max_items = 1000)]
         records: Vec<PartRecordJson>,
@@ -325,7 +376,8 @@ json_structs! {
         #[serde(default)]
         #[schema(max_items = 32)]
         kept: Vec<KindKeptJson>,
-        /// 1 unless given. A page replaces the one of its number and drops all later ones, so page 1 begins again.
+        /// 1 unless given. A page replaces the one of its number and drops all later ones, so page
+        /// 1 begins again.
         #[schema(minimum = 1, maximum = 32)]
         page: Option<u32>,
         /// Another page follows. Until the last one has come, the part counts as missing.
@@ -372,7 +424,11 @@ impl RightWord {
 
     /// Whether it is about `data` or about a `contract`.
     pub fn family(self) -> &'static str {
-        if self.is_about_contract() { "contract" } else { "data" }
+        if self.is_about_contract() {
+            "contract"
+        } else {
+            "data"
+        }
     }
 
     pub fn is_about_contract(self) -> bool {

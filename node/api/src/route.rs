@@ -21,10 +21,12 @@ pub struct Route {
     pub routing: Routing,
 }
 
-/// Which of a company's shards answer an operation. From `Customer` to `FeedDone`, the cases are for the gateway alone.
+/// Which of a company's shards answer an operation. From `Customer` to `FeedDone`, the cases are
+/// for the gateway alone.
 #[derive(Clone, Copy)]
 pub enum Routing {
-    /// This node's shard, whose handler may ask the others. A gateway without a lease passes the call to any writer.
+    /// This node's shard, whose handler may ask the others. A gateway without a lease passes the
+    /// call to any writer.
     Own,
     /// This node itself, with or without a lease.
     Node,
@@ -62,9 +64,23 @@ pub enum SellingSubject {
 }
 
 impl Route {
-    pub(crate) const fn new(method: &'static str, path: &'static str, parts: &'static [&'static str]) -> Self {
+    pub(crate) const fn new(
+        method: &'static str,
+        path: &'static str,
+        parts: &'static [&'static str],
+    ) -> Self {
         let (media_type, answer, routing) = ("application/json", "Done", Routing::Own);
-        Self { method, path, parts, is_upload: false, headers: &[], media_type, answer, answer_headers: &[], routing }
+        Self {
+            method,
+            path,
+            parts,
+            is_upload: false,
+            headers: &[],
+            media_type,
+            answer,
+            answer_headers: &[],
+            routing,
+        }
     }
 
     /// Whether a request has this method, and this path as it is declared.

@@ -86,11 +86,17 @@ json_structs! {
 impl AskFlagJson {
     #[must_use]
     pub fn of(flags: Flags) -> Vec<Self> {
-        let both = [("purpose", flags.beyond_purpose), ("before", flags.beyond_before)].into_iter();
+        let both = [
+            ("purpose", flags.beyond_purpose),
+            ("before", flags.beyond_before),
+        ]
+        .into_iter();
         let flag = |(beyond, selectors): (&str, Vec<Selector>)| Self {
             beyond: beyond.to_owned(),
             selectors: to_texts(selectors),
         };
-        both.filter(|(_, selectors)| !selectors.is_empty()).map(flag).collect()
+        both.filter(|(_, selectors)| !selectors.is_empty())
+            .map(flag)
+            .collect()
     }
 }

@@ -5,11 +5,13 @@ use std::collections::BTreeMap;
 use allod_protocol::exchanges::offers::Ending;
 use serde_json::Value;
 
-use crate::{ClauseJson, CustomerNameJson, Items, Listing, Routing::Selling, SellingSubject::*, Time, Word};
+use crate::{
+    ClauseJson, CustomerNameJson, Items, Listing, Routing::Selling, SellingSubject::*, Time, Word,
+};
 
 operations! {
-    /// The open wishes of customers and markets, oldest first. The first page asks the markets, for at most five
-    /// seconds.
+    /// The open wishes of customers and markets, oldest first. The first page asks the markets, for
+    /// at most five seconds.
     GET "/v1/intents" ListIntents {
         category: Option<String>,
         /// Only wishes that overlap this area, such as `FR` or `FR-69`.
@@ -27,15 +29,18 @@ operations! {
     /// One open wish.
     GET "/v1/intents/{id}" ShowIntent[id] -> IntentJson, routing = Selling(Wish);
 
-    /// Answers a wish with a quote, of which a company may make three. It waits for markets for at most five seconds.
+    /// Answers a wish with a quote, of which a company may make three. It waits for markets for at
+    /// most five seconds.
     #[serde(transparent)]
     POST "/v1/intents/{id}/offers" MakeQuote[id](body: QuoteRequest) -> OwnOfferJson, routing = Selling(Wish);
 
-    /// Our standing offers and quotes, newest first. One that has ended stays for a week, or a year if it was chosen.
+    /// Our standing offers and quotes, newest first. One that has ended stays for a week, or a year
+    /// if it was chosen.
     GET "/v1/offers" ListOwnOffers { limit: Option<usize>, after: Option<String> }
         -> Items<OwnOfferJson>, routing = Selling(Offers);
 
-    /// Publishes a standing offer, which replaces the one with the same name. The body is the offer's file.
+    /// Publishes a standing offer, which replaces the one with the same name. The body is the
+    /// offer's file.
     #[serde(transparent)]
     POST "/v1/offers" PublishOffer(#[schema(value_type = Object)] body: Value)
         -> OwnOfferJson, routing = Selling(NewOffer);
@@ -101,12 +106,13 @@ json_structs! {
         items: Vec<IntentJson>,
         /// Give it as `after` to read on; absent on the last page.
         next?: Option<String>,
-        /// Give it as `after` to get the wishes that come later. After a restart or an unlock, an older cursor lists
-        /// all open wishes again.
+        /// Give it as `after` to get the wishes that come later. After a restart or an unlock, an
+        /// older cursor lists all open wishes again.
         cursor: String,
         /// How many wishes fit, on all pages.
         found: usize,
-        /// The markets that did not answer, or are still being read. Their wishes may be missing or closed.
+        /// The markets that did not answer, or are still being read. Their wishes may be missing or
+        /// closed.
         behind?: Vec<String>,
         /// Present if the boards hold more wishes than Allod keeps, so that the oldest are missing.
         cut?: bool,
@@ -131,8 +137,8 @@ json_structs! {
         asks: Option<Vec<String>>,
         /// A duration or a time. Without it, 30 days.
         valid: Option<String>,
-        /// Promises a customer to sign their terms if they choose it, although the company does not accept them from
-        /// everybody.
+        /// Promises a customer to sign their terms if they choose it, although the company does not
+        /// accept them from everybody.
         #[serde(default)]
         takes_terms: bool,
     }
@@ -147,11 +153,13 @@ json_structs! {
         /// `expired`, `withdrawn` or `replaced`
         ended?: Option<Word<OfferEnding>> as Option<String>,
         until: Time,
-        /// When it was made, in milliseconds since 1970. It is present if the company's store is in PostgreSQL.
+        /// When it was made, in milliseconds since 1970. It is present if the company's store is in
+        /// PostgreSQL.
         issued_ms?: Option<u64>,
         /// The wish that it answers, if it is a quote.
         intent?: Option<String>,
-        /// Present if that wish is no longer open, and this quote was not chosen. The seller is not told why.
+        /// Present if that wish is no longer open, and this quote was not chosen. The seller is not
+        /// told why.
         closed?: bool,
         /// The customer whose wish that is. At the gateway it is their `c-` id.
         peer?: Option<String>,
@@ -180,7 +188,9 @@ impl OwnOfferJson {
     /// Whether the company has ended it before its time.
     #[must_use]
     pub fn is_taken_down(&self) -> bool {
-        self.ended.as_ref().is_some_and(|why| *why != OfferEnding::Expired)
+        self.ended
+            .as_ref()
+            .is_some_and(|why| *why != OfferEnding::Expired)
     }
 }
 

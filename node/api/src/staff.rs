@@ -27,7 +27,8 @@ operations! {
     /// Ends a login at once, on all shards.
     POST "/v1/staff/{name}/remove" RemoveLogin[name] -> LoginJson;
 
-    /// Checks a login by its password, or else by the secret of the company's proxy. It begins no session.
+    /// Checks a login by its password, or else by the secret of the company's proxy. It begins no
+    /// session.
     POST "/v1/staff/check" CheckLogin(name: String) {
         #[schema(value_type = Option<String>)]
         password: Option<Secret>,
@@ -38,9 +39,11 @@ operations! {
     /// Whether this node's page is open to employees, and where.
     GET "/v1/staff-page" ShowStaffPage -> StaffPageJson;
 
-    /// Opens this node's page to employees. It replaces an earlier address, and signs everybody out.
+    /// Opens this node's page to employees. It replaces an earlier address, and signs everybody
+    /// out.
     POST "/v1/staff-page" OpenStaffPage {
-        /// `HOST:PORT`. The default is port 8443, at this computer's address in its network or on loopback.
+        /// `HOST:PORT`. The default is port 8443, at this computer's address in its network or on
+        /// loopback.
         address: Option<String>,
         /// Whether it is served without TLS, on loopback, for a proxy.
         behind_proxy: bool,
@@ -61,7 +64,8 @@ operations! {
         after: Option<String>,
     } -> Items<AuditJson>;
 
-    /// Records an act of a login that reaches no other operation, such as a screen that its role does not allow.
+    /// Records an act of a login that reaches no other operation, such as a screen that its role
+    /// does not allow.
     POST "/v1/audit" AuditAttempt(
         /// What was done or tried, in at most 128 bytes.
         operation: String,
@@ -123,15 +127,16 @@ json_structs! {
         by_kind: Word<ActorKind> as String,
         /// The id of the login or the key.
         by_id?: Option<String>,
-        /// `opened`, `read`, `downloaded`, `passed`, `wrote`, `numbered`, `searched`, `checked`, `answered` or
-        /// `exported`. For a login also `viewed`, `gave`, `renamed`, `asked`, `connected`, `disconnected`, `changed`
-        /// or `refused`.
+        /// `opened`, `read`, `downloaded`, `passed`, `wrote`, `numbered`, `searched`, `checked`,
+        /// `answered` or `exported`. For a login also `viewed`, `gave`, `renamed`, `asked`,
+        /// `connected`, `disconnected`, `changed` or `refused`.
         deed: Word<Deed> as String,
         /// The customer's id. An export has none.
         person?: Option<String>,
         name?: Option<String>,
         purpose?: Option<String>,
-        /// Up to twelve of the paths that were read, the records that were given, or the operations that were called.
+        /// Up to twelve of the paths that were read, the records that were given, or the operations
+        /// that were called.
         paths: Vec<String>,
         count: u64,
         from: Time,
@@ -140,7 +145,14 @@ json_structs! {
 }
 
 impl From<LineView> for AuditJson {
-    fn from(LineView { cursor, actor, customer, line }: LineView) -> Self {
+    fn from(
+        LineView {
+            cursor,
+            actor,
+            customer,
+            line,
+        }: LineView,
+    ) -> Self {
         let (person, name) = customer.map(|(id, name)| (id.long(), name)).unzip();
         Self {
             line: cursor,

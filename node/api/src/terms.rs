@@ -38,7 +38,8 @@ operations! {
 
     /// From now on a company has to sign this set before it is lent anything.
     POST "/v1/terms/{name}/default" SetDefaultTerms[name] {
-        /// A purpose, or one of `everyday`, `tailoring`, `promotion` and `studies`; all purposes unless given.
+        /// A purpose, or one of `everyday`, `tailoring`, `promotion` and `studies`; all purposes
+        /// unless given.
         #[serde(rename = "for")]
         scope: Option<String>,
     } -> TermsJson;
@@ -69,14 +70,15 @@ operations! {
     /// One proposal, by its own id or that of its agreement.
     GET "/v1/proposals/{id}" ShowProposal[id] -> ProposalJson;
 
-    /// Answers a proposal or a counter-offer. With an ask's id it answers that ask's terms, and `decline` proposes the
-    /// person's own.
+    /// Answers a proposal or a counter-offer. With an ask's id it answers that ask's terms, and
+    /// `decline` proposes the person's own.
     POST "/v1/proposals/{id}/answer" AnswerProposal[id](answer: TermsAnswerWord) {
         /// The set to offer instead; with `counter` only.
         terms: Option<String>,
     } -> ProposalJson;
 
-    /// The terms that a loan to this peer would go under, if it did not ask for it. Nothing is proposed.
+    /// The terms that a loan to this peer would go under, if it did not ask for it. Nothing is
+    /// proposed.
     GET "/v1/peers/{name}/terms" ShowLoanTerms[name](purpose: String) -> TermsChoiceJson;
 
     /// What both sides signed, oldest first.
@@ -135,8 +137,21 @@ json_structs! {
 
 impl TermsJson {
     #[must_use]
-    pub fn new(name: String, Listed { set, default_for, is_accepted }: Listed) -> Self {
-        Self { terms: set.name, name, clauses: convert_all(&set.clauses), default_for, accepted: is_accepted }
+    pub fn new(
+        name: String,
+        Listed {
+            set,
+            default_for,
+            is_accepted,
+        }: Listed,
+    ) -> Self {
+        Self {
+            terms: set.name,
+            name,
+            clauses: convert_all(&set.clauses),
+            default_for,
+            accepted: is_accepted,
+        }
     }
 }
 
@@ -147,8 +162,8 @@ json_structs! {
         who: String,
         /// `in` or `out`.
         direction: Word<AskWay> as String,
-        /// `proposed`, `countered`, `accepted` or `declined`. After a refused counter-offer the first text is
-        /// `proposed` again.
+        /// `proposed`, `countered`, `accepted` or `declined`. After a refused counter-offer the
+        /// first text is `proposed` again.
         state: Word<TermsState> as String,
         agreement?: Option<String>,
         /// Hex of the agreement's hash, which grants name.
@@ -173,28 +188,54 @@ impl ProposalJson {
     #[must_use]
     pub fn standing(&self) -> String {
         match self.state.known() {
-            Some(TermsState::Proposed | TermsState::Countered) if self.ended => "terms-is-lapsed".to_owned(),
-            Some(TermsState::Accepted) => if self.ended { "terms-is-ended" } else { "terms-is-accepted" }.to_owned(),
+            Some(TermsState::Proposed | TermsState::Countered) if self.ended => {
+                "terms-is-lapsed".to_owned()
+            }
+            Some(TermsState::Accepted) => if self.ended {
+                "terms-is-ended"
+            } else {
+                "terms-is-accepted"
+            }
+            .to_owned(),
             _ => format!("terms-is-{}-{}", self.state, self.direction),
         }
     }
 }
 
 impl From<View> for ProposalJson {
-    fn from(View { proposal, peer, has_ended, .. }: View) -> Self {
+    fn from(
+        View {
+            proposal,
+            peer,
+            has_ended,
+            ..
+        }: View,
+    ) -> Self {
         let body = &proposal.body;
-        let answers = body.next_verbs().iter().filter(|_| proposal.is_our_turn() && !has_ended);
+        let answers = body
+            .next_verbs()
+            .iter()
+            .filter(|_| proposal.is_our_turn() && !has_ended);
         Self {
             proposal: proposal.shown.long(),
             who: peer,
-            direction: if proposal.is_ours { AskWay::Out } else { AskWay::In }.into(),
+            direction: if proposal.is_ours {
+                AskWay::Out
+            } else {
+                AskWay::In
+            }
+            .into(),
             state: TermsState::from(body.state()).into(),
             agreement: proposal.agreement.map(|hash| AgreementId::of(&hash).long()),
             hash: proposal.agreement.map(|hash| hex(&hash)),
             answers: answers.copied().filter_map(answer_word).collect(),
             clauses: convert_all(&body.text().clauses),
             changes: changes(&body.first.clauses, &body.text().clauses),
-            at: body.steps.last().map(|step| Time(step.at)).unwrap_or_default(),
+            at: body
+                .steps
+                .last()
+                .map(|step| Time(step.at))
+                .unwrap_or_default(),
             until: body.until.map(Time),
             ended: has_ended,
             told: Vec::new(),
@@ -224,10 +265,23 @@ impl From<View> for AgreementJson {
         let steps = &view.proposal.body.steps;
         let persons = &steps[if steps.len() == 3 { 2 } else { 0 }];
         let companys = &steps[if steps.len() == 4 { 3 } else { 1 }];
-        let both = if view.proposal.is_ours { [persons, companys] } else { [companys, persons] };
+        let both = if view.proposal.is_ours {
+            [persons, companys]
+        } else {
+            [companys, persons]
+        };
         let [mine, theirs] = both.map(|step| data_encoding::BASE64.encode(&step.signature));
         let name = view.name.clone();
-        let ProposalJson { proposal, who, agreement, hash, at, until, ended, .. } = view.into();
+        let ProposalJson {
+            proposal,
+            who,
+            agreement,
+            hash,
+            at,
+            until,
+            ended,
+            ..
+        } = view.into();
         Self {
             agreement: agreement.unwrap_or_default(),
             who,
@@ -250,7 +304,8 @@ json_structs! {
 
     /// The terms that the answer to an ask would go under.
     pub struct TermsChoiceJson {
-        /// `built_in`, `unsent`, `announced`, `differs`, `cannot_sign`, or the state of the proposal.
+        /// `built_in`, `unsent`, `announced`, `differs`, `cannot_sign`, or the state of the
+        /// proposal.
         state: Word<TermsState> as String,
         proposal: Option<String>,
         clauses: Vec<ClauseJson>,
@@ -274,11 +329,21 @@ impl TermsChoiceJson {
 }
 
 impl From<Choice> for TermsChoiceJson {
-    fn from(Choice { mine, theirs, standing }: Choice) -> Self {
+    fn from(
+        Choice {
+            mine,
+            theirs,
+            standing,
+        }: Choice,
+    ) -> Self {
         let state = match standing {
             Standing::Proposed(one) => {
                 let (state, text) = (one.body.state(), &one.body.text().clauses);
-                let mine = if state == State::Countered { &one.body.first.clauses } else { text };
+                let mine = if state == State::Countered {
+                    &one.body.first.clauses
+                } else {
+                    text
+                };
                 let proposal = Some(one.shown.long());
                 return Self {
                     state: TermsState::from(state).into(),
@@ -288,13 +353,22 @@ impl From<Choice> for TermsChoiceJson {
                 };
             }
             Standing::BuiltIn => TermsState::BuiltIn,
-            Standing::Unsent { is_announced: false } => TermsState::Unsent,
+            Standing::Unsent {
+                is_announced: false,
+            } => TermsState::Unsent,
             Standing::Unsent { is_announced: true } => TermsState::Announced,
             Standing::Differs => TermsState::Differs,
             Standing::CannotSign => TermsState::CannotSign,
         };
-        let changes = theirs.map(|theirs| changes(&mine.clauses, &theirs)).unwrap_or_default();
-        Self { state: state.into(), proposal: None, clauses: convert_all(&mine.clauses), changes }
+        let changes = theirs
+            .map(|theirs| changes(&mine.clauses, &theirs))
+            .unwrap_or_default();
+        Self {
+            state: state.into(),
+            proposal: None,
+            clauses: convert_all(&mine.clauses),
+            changes,
+        }
     }
 }
 
@@ -328,13 +402,22 @@ impl ClauseJson {
         self.clause == Self::OWN
     }
 
-    /// Returns its sentence for a reader. A custom clause is shown in all its languages, since all are signed and they
-    /// may differ.
+    /// Returns its sentence for a reader. A custom clause is shown in all its languages, since all
+    /// are signed and they may differ.
     #[must_use]
     pub fn said(&self, lang: Lang) -> String {
-        let others = self.sentences.iter().filter(|(tag, _)| self.is_own() && *tag != lang.as_str());
-        let all = self.sentences.get(lang.as_str()).into_iter().chain(others.map(|(_, sentence)| sentence));
-        all.map(|sentence| plain(sentence)).collect::<Vec<_>>().join(" / ")
+        let others = self
+            .sentences
+            .iter()
+            .filter(|(tag, _)| self.is_own() && *tag != lang.as_str());
+        let all = self
+            .sentences
+            .get(lang.as_str())
+            .into_iter()
+            .chain(others.map(|(_, sentence)| sentence));
+        all.map(|sentence| plain(sentence))
+            .collect::<Vec<_>>()
+            .join(" / ")
     }
 }
 
@@ -349,7 +432,10 @@ impl From<&Clause> for ClauseJson {
             machine: clause.machine.clone(),
             sentences: clause.sentences.iter().cloned().collect(),
         };
-        Self { text: json.said(Lang::English), ..json }
+        Self {
+            text: json.said(Lang::English),
+            ..json
+        }
     }
 }
 
@@ -362,12 +448,21 @@ pub fn needs_letter(refusal: &str) -> bool {
 /// The name of the files of a letter to a company, such as `terms-acme`.
 #[must_use]
 pub fn company_letter_stem(subject: &str, who: &str) -> String {
-    format!("{subject}-{}", who.to_lowercase().replace(|letter: char| !letter.is_ascii_alphanumeric(), "-"))
+    format!(
+        "{subject}-{}",
+        who.to_lowercase()
+            .replace(|letter: char| !letter.is_ascii_alphanumeric(), "-")
+    )
 }
 
 fn changes(persons: &[Clause], companys: &[Clause]) -> Vec<TermsChangeJson> {
     let pairs = clauses::difference(persons, companys).into_iter();
-    pairs.map(|pair| TermsChangeJson { person: pair.0.map(Into::into), company: pair.1.map(Into::into) }).collect()
+    pairs
+        .map(|pair| TermsChangeJson {
+            person: pair.0.map(Into::into),
+            company: pair.1.map(Into::into),
+        })
+        .collect()
 }
 
 same_cases!(State => TermsState: Proposed, Countered, Accepted, Declined);

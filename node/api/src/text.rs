@@ -76,9 +76,11 @@ pub fn value_text(value: &Value) -> String {
         Value::Null => String::new(),
         Value::String(text) => text.clone(),
         Value::Array(items) => items.iter().map(value_text).collect::<Vec<_>>().join(", "),
-        Value::Object(pairs) => {
-            pairs.iter().map(|(name, item)| format!("{name}: {}", value_text(item))).collect::<Vec<_>>().join(", ")
-        }
+        Value::Object(pairs) => pairs
+            .iter()
+            .map(|(name, item)| format!("{name}: {}", value_text(item)))
+            .collect::<Vec<_>>()
+            .join(", "),
         other => other.to_string(),
     }
 }

@@ -5,9 +5,21 @@ use allod_formats::import::mail::key;
 /// Each known thing, its synonyms, and the fields of `contact/me` that it consists of.
 const KNOWN: [(&str, &str, &str); 6] = [
     ("name", "nom", "name given_name family_name"),
-    ("email", "mail courriel emailaddress adresseemail adressemail", "email"),
-    ("phone", "telephone tel phonenumber numerodetelephone", "phone"),
-    ("address", "adresse postaladdress adressepostale", "street address_extra post_office_box postcode city"),
+    (
+        "email",
+        "mail courriel emailaddress adresseemail adressemail",
+        "email",
+    ),
+    (
+        "phone",
+        "telephone tel phonenumber numerodetelephone",
+        "phone",
+    ),
+    (
+        "address",
+        "adresse postaladdress adressepostale",
+        "street address_extra post_office_box postcode city",
+    ),
     ("birthday", "dateofbirth datedenaissance", "birthday"),
     ("bank_account", "iban rib comptebancaire", "iban"),
 ];
@@ -26,9 +38,13 @@ pub fn thing(what: &str) -> &str {
             KNOWN.iter().find(|known| has(known.2, field))
         }
         _ => {
-            let words = what.split_once(' ').filter(|(first, _)| has("my mon ma", &key(first)));
+            let words = what
+                .split_once(' ')
+                .filter(|(first, _)| has("my mon ma", &key(first)));
             let word = key(words.map_or(what, |(_, rest)| rest));
-            KNOWN.iter().find(|known| key(known.0) == word || has(known.1, &word))
+            KNOWN
+                .iter()
+                .find(|known| key(known.0) == word || has(known.1, &word))
         }
     };
     found.map_or(what, |known| known.0)
@@ -36,14 +52,18 @@ pub fn thing(what: &str) -> &str {
 
 #[must_use]
 pub fn is_path(what: &str) -> bool {
-    what.parse::<allod_protocol::model::path::Selector>().is_ok()
+    what.parse::<allod_protocol::model::path::Selector>()
+        .is_ok()
 }
 
 /// Whether a company that has `held` belongs in the answer to "who has `wanted`?".
 #[must_use]
 pub fn answers(held: &str, wanted: &str) -> bool {
     if is_path(held) && is_path(wanted) {
-        return held.split('/').zip(wanted.split('/')).all(|(held, wanted)| held == wanted || held == "*");
+        return held
+            .split('/')
+            .zip(wanted.split('/'))
+            .all(|(held, wanted)| held == wanted || held == "*");
     }
     thing(held).to_lowercase() == thing(wanted).to_lowercase()
 }

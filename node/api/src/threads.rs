@@ -16,13 +16,15 @@ operations! {
     /// The messages of one relationship, newest first.
     GET "/v1/peers/{name}/messages" ShowThread[name] { limit: Option<usize>, after: Option<String> } -> MessagesJson;
 
-    /// Sends plain text to one peer. It waits for a peer that is offline. Each call that succeeds sends another.
+    /// Sends plain text to one peer. It waits for a peer that is offline. Each call that succeeds
+    /// sends another.
     POST "/v1/peers/{name}/messages" SendMessage[name](#[schema(max_length = 2048)] text: String) -> MessageJson;
 
     /// Says that a thread needs no answer. The peer is not told.
     POST "/v1/peers/{name}/messages/done" SettleThread[name] -> DoneJson;
 
-    /// Turns a peer's further messages away, which it reads as not delivered. All else that it sends still arrives.
+    /// Turns a peer's further messages away, which it reads as not delivered. All else that it
+    /// sends still arrives.
     POST "/v1/peers/{name}/mute" MutePeer[name] -> DoneJson;
 
     /// Takes a peer's messages again. Those that were turned away do not come back.
@@ -35,8 +37,8 @@ json_structs! {
         /// Its place in the thread, from 1.
         number: u64,
         at: Time,
-        /// `received` if the other side wrote it. Ours are `waiting`, `delivered`, `not_delivered`, or `unconfirmed`
-        /// if a restore or the end of the relationship came first.
+        /// `received` if the other side wrote it. Ours are `waiting`, `delivered`, `not_delivered`,
+        /// or `unconfirmed` if a restore or the end of the relationship came first.
         state: Word<MessageState> as String,
         /// Plain text that nobody has checked. Escape it, and make no links of it.
         text: String,
@@ -75,7 +77,11 @@ impl ThreadJson {
     /// The id of the message that says how it stands, unless there is nothing to say.
     #[must_use]
     pub fn standing(&self) -> Option<&'static str> {
-        if self.awaits_answer { Some("threads-awaits") } else { self.muted.then_some("threads-is-muted") }
+        if self.awaits_answer {
+            Some("threads-awaits")
+        } else {
+            self.muted.then_some("threads-is-muted")
+        }
     }
 }
 

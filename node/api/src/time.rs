@@ -12,7 +12,8 @@ use utoipa::ToSchema;
 pub struct Time(pub Timestamp);
 
 impl Time {
-    /// The end of the year 9999. A peer can put any date on its entries, and a later one is written as this.
+    /// The end of the year 9999. A peer can put any date on its entries, and a later one is written
+    /// as this.
     const LAST: Timestamp = Timestamp::from_millis(253_402_300_799_999);
 
     /// `None` for a time that never comes.
@@ -46,8 +47,11 @@ impl<'de> Deserialize<'de> for Time {
         if text.is_empty() {
             return Ok(Self(Timestamp::NEVER));
         }
-        let moment = Moment::parse(&text).ok_or_else(|| D::Error::custom("expected a time in RFC 3339"))?;
-        Ok(Self(Timestamp::from_millis(u64::try_from(moment.as_micros() / 1_000).unwrap_or(0))))
+        let moment =
+            Moment::parse(&text).ok_or_else(|| D::Error::custom("expected a time in RFC 3339"))?;
+        Ok(Self(Timestamp::from_millis(
+            u64::try_from(moment.as_micros() / 1_000).unwrap_or(0),
+        )))
     }
 }
 
@@ -65,16 +69,24 @@ mod tests {
         for (millis, text) in cases {
             let at = Timestamp::from_millis(millis);
             assert_eq!(serde_json::json!(Time(at)), text);
-            assert_eq!(serde_json::from_value::<Time>(text.into()).unwrap().known(), Some(at.min(Time::LAST)));
+            assert_eq!(
+                serde_json::from_value::<Time>(text.into()).unwrap().known(),
+                Some(at.min(Time::LAST))
+            );
         }
     }
 
     #[test]
     fn times_sort_as_texts() {
-        let times: Vec<String> =
-            [1_795_507_200_000, 1_795_507_200_820, 1_795_507_200_822, 1_795_507_201_000, 1_795_507_260_001]
-                .map(|millis| Time(Timestamp::from_millis(millis)).to_string())
-                .to_vec();
+        let times: Vec<String> = [
+            1_795_507_200_000,
+            1_795_507_200_820,
+            1_795_507_200_822,
+            1_795_507_201_000,
+            1_795_507_260_001,
+        ]
+        .map(|millis| Time(Timestamp::from_millis(millis)).to_string())
+        .to_vec();
         assert_eq!(times[1], "2026-11-24T08:00:00.820Z");
         assert!(times.is_sorted(), "{times:?}");
         assert_eq!(Time::unless_never(Timestamp::NEVER), None);

@@ -6,8 +6,8 @@ operations! {
     /// The items that are done or put off.
     GET "/v1/today/hidden" ListHiddenItems -> Items<HiddenItemJson>;
 
-    /// Takes an item off Today, and changes nothing else. Its id is 16 hexadecimal digits, which the page derives from
-    /// its cause.
+    /// Takes an item off Today, and changes nothing else. Its id is 16 hexadecimal digits, which
+    /// the page derives from its cause.
     POST "/v1/today/hidden/{id}" HideItem[id] {
         /// The day on which it comes back, such as `2027-03-01`. Without one, it is done.
         until: Option<String>,

@@ -12,8 +12,8 @@ use utoipa::{
 
 /// One case of an enum, which JSON has as its word.
 ///
-/// A command or a shard may be older than the node that answers, so it can meet a word that it does not know. Its
-/// field takes `#[schema(value_type = String)]`.
+/// A command or a shard may be older than the node that answers, so it can meet a word that it does
+/// not know. Its field takes `#[schema(value_type = String)]`.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Word<T> {
     Known(T),
@@ -59,7 +59,8 @@ macro_rules! states {
     )+};
 }
 
-/// Declares the schemas of the engine's enums that requests name, since the engine itself knows no OpenAPI.
+/// Declares the schemas of the engine's enums that requests name, since the engine itself knows no
+/// OpenAPI.
 macro_rules! word_schemas {
     ($($name:ident: $words:ty),+) => {$(
         pub(crate) enum $name {}
@@ -85,7 +86,11 @@ impl<T: Words> Word<T> {
 
     #[must_use]
     pub fn known(&self) -> Option<T> {
-        if let Self::Known(case) = self { Some(*case) } else { None }
+        if let Self::Known(case) = self {
+            Some(*case)
+        } else {
+            None
+        }
     }
 
     #[must_use]
@@ -153,7 +158,13 @@ mod tests {
     #[test]
     fn a_word_of_a_newer_node_equals_no_case_and_is_passed_on() {
         let words: Vec<Word<GrantState>> = serde_json::from_str(r#"["active","dormant"]"#).unwrap();
-        assert_eq!(Vec::from_iter(words.iter().map(Word::known)), [Some(GrantState::Active), None]);
-        assert_eq!(serde_json::to_string(&words).unwrap(), r#"["active","dormant"]"#);
+        assert_eq!(
+            Vec::from_iter(words.iter().map(Word::known)),
+            [Some(GrantState::Active), None]
+        );
+        assert_eq!(
+            serde_json::to_string(&words).unwrap(),
+            r#"["active","dormant"]"#
+        );
     }
 }

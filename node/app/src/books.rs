@@ -24,7 +24,8 @@ pub async fn books(api: &Api) -> Reply<Arc<Books>> {
             return Ok(books);
         }
         let made = api.system().blocking(move || {
-            // Making the books is the peak of the node's memory, so what reading has freed is given back first.
+            // Making the books is the peak of the node's memory, so what reading has freed is given
+            // back first.
             give_back_memory();
             let books = lazy.get();
             give_back_memory();

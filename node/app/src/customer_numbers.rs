@@ -1,6 +1,7 @@
 //! Links a company's records to its customers by their number, whichever of the two gets it first.
 //!
-//! This happens only at the moment when one of them gets the number. So a record that was unlinked by hand stays so.
+//! This happens only at the moment when one of them gets the number. So a record that was unlinked
+//! by hand stays so.
 
 use std::collections::HashSet;
 
@@ -17,7 +18,8 @@ use crate::{
 /// How many records the engine links in one step.
 const LINKS_PER_STEP: usize = 250;
 
-/// Sets or removes a customer's account or number, and links the records that carry it. Returns the customer's id.
+/// Sets or removes a customer's account or number, and links the records that carry it. Returns the
+/// customer's id.
 pub async fn renumber(api: &Api, peer: String, label: Label) -> Reply<RelationshipId> {
     let (id, number) = api.output(Renumber { peer, label }).await?;
     link_numbers(api, number.into_iter().collect()).await?;
@@ -30,7 +32,14 @@ pub async fn link_numbers(api: &Api, numbers: HashSet<String>) -> Reply<()> {
         return Ok(());
     }
     let records = with_index(api, move |index| index.unlinked_with_numbers(&numbers)).await?;
-    link_records(api, records.iter().map(|record| record_path(record)).collect::<Result<_, _>>()?).await
+    link_records(
+        api,
+        records
+            .iter()
+            .map(|record| record_path(record))
+            .collect::<Result<_, _>>()?,
+    )
+    .await
 }
 
 /// Links those of these records that are about nobody, and whose number exactly one customer has.

@@ -1,4 +1,5 @@
-//! Routes under `/v1/devices`, the pairings that link a device, and the task that keeps linked devices up to date.
+//! Routes under `/v1/devices`, the pairings that link a device, and the task that keeps linked
+//! devices up to date.
 //!
 //! Only the person's own request makes a pairing that of a device. No code and no peer can.
 
@@ -17,16 +18,28 @@ use crate::server::{Api, Reply, Routes};
 /// Changes that follow each other within this time reach a device as one.
 const SETTLES_IN: Duration = Duration::from_millis(300);
 
-/// The latest pairings that were begun to link a device. One that is forgotten here becomes an ordinary pairing.
+/// The latest pairings that were begun to link a device. One that is forgotten here becomes an
+/// ordinary pairing.
 #[derive(Default)]
 struct Begun(Mutex<VecDeque<InvitationId>>);
 
 pub fn routes() -> Routes {
-    routes!("devices", [devices = |ListDevices {}| Ok(List), block_device, revoke_on_device])
+    routes!(
+        "devices",
+        [
+            devices = |ListDevices {}| Ok(List),
+            block_device,
+            revoke_on_device
+        ]
+    )
 }
 
 pub(crate) fn check_person(api: &Api) -> Reply<()> {
-    if api.is_company() { Err(NodeRefusal::DevicesOfCompany {}.into()) } else { Ok(()) }
+    if api.is_company() {
+        Err(NodeRefusal::DevicesOfCompany {}.into())
+    } else {
+        Ok(())
+    }
 }
 
 pub(crate) fn begin(api: &Api, pairing: InvitationId) {
@@ -40,32 +53,62 @@ pub(crate) fn is_begun(api: &Api, pairing: InvitationId) -> bool {
     locked(&api.kept::<Begun>().0).contains(&pairing)
 }
 
-/// Marks the peer of a pairing whose words the person has just found equal. If it can't be a device, the pairing ends.
+/// Marks the peer of a pairing whose words the person has just found equal. If it can't be a
+/// device, the pairing ends.
 pub(crate) async fn mark(api: &Api, id: InvitationId, peer: String) -> Reply<()> {
     let marked = api.output(Mark(peer)).await;
     if marked.is_err() {
-        api.output(command::Confirm { id, words: WordsAre::Different }).await?;
+        api.output(command::Confirm {
+            id,
+            words: WordsAre::Different,
+        })
+        .await?;
     }
     marked
 }
 
 async fn named(api: &Api, name: &str) -> Reply<DeviceView> {
-    let found = api.output(List).await?.into_iter().find(|device| device.name == name);
-    Ok(found.ok_or_else(|| Refusal::NoSuchDevice { name: name.chars().take(64).collect() })?)
+    let found = api
+        .output(List)
+        .await?
+        .into_iter()
+        .find(|device| device.name == name);
+    Ok(found.ok_or_else(|| Refusal::NoSuchDevice {
+        name: name.chars().take(64).collect(),
+    })?)
 }
 
 async fn block_device(api: Api, BlockDevice { name }: BlockDevice) -> Reply<DeviceJson> {
     let device = named(&api, &name).await?;
-    match api.output(command::Forget { peer: device.id.long() }).await {
-        Err(failure) if failure.id != (Refusal::PeerClosed { peer: String::new() }).id() => Err(failure),
+    match api
+        .output(command::Forget {
+            peer: device.id.long(),
+        })
+        .await
+    {
+        Err(failure)
+            if failure.id
+                != (Refusal::PeerClosed {
+                    peer: String::new(),
+                })
+                .id() =>
+        {
+            Err(failure)
+        }
         // A pairing that was not confirmed on both sides leaves no row.
         _ => Ok(named(&api, &name).await.unwrap_or(device).into()),
     }
 }
 
-async fn revoke_on_device(api: Api, RevokeOnDevice { grant }: RevokeOnDevice) -> Reply<DeviceRequestJson> {
+async fn revoke_on_device(
+    api: Api,
+    RevokeOnDevice { grant }: RevokeOnDevice,
+) -> Reply<DeviceRequestJson> {
     let (device, peers) = api.run(AskToTakeBack(grant)).await?;
-    Ok(DeviceRequestJson { device, told: told(peers) })
+    Ok(DeviceRequestJson {
+        device,
+        told: told(peers),
+    })
 }
 
 /// Tells linked devices of each change, until the node stops.

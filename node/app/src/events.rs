@@ -44,18 +44,28 @@ pub fn are_fields_watched(api: &Api) -> bool {
 
 async fn watch_all(api: Api, headers: HeaderMap, request: Watch) -> Reply<Response> {
     let permit = Arc::clone(&api.kept::<WatcherLimit>().0).try_acquire_owned();
-    let permit = permit.map_err(|_| NodeRefusal::TooManyWatchers { most: WATCHERS_MAX as u64 })?;
+    let permit = permit.map_err(|_| NodeRefusal::TooManyWatchers {
+        most: WATCHERS_MAX as u64,
+    })?;
     let last_id = headers.get("last-event-id").and_then(|id| id.to_str().ok());
     let watcher = Watcher::new(api.event_buffer(), last_id, api.stopping(), permit);
     let each_field = (!request.coarse).then(|| Arc::clone(&api.kept::<FieldWatchers>().0));
     let environment = api.system().environment();
-    let events = stream::unfold((watcher, each_field), move |(mut watcher, each_field)| async move {
-        let event = match environment.timeout(WATCH_KEEP_ALIVE, watcher.next()).await {
-            Some(Some(next)) => next.id.into_iter().fold(Event::default(), Event::id).event(next.event).data(next.data),
-            Some(None) => return None,
-            None => Event::DEFAULT_KEEP_ALIVE,
-        };
-        Some((Ok::<_, Infallible>(event), (watcher, each_field)))
-    });
+    let events = stream::unfold(
+        (watcher, each_field),
+        move |(mut watcher, each_field)| async move {
+            let event = match environment.timeout(WATCH_KEEP_ALIVE, watcher.next()).await {
+                Some(Some(next)) => next
+                    .id
+                    .into_iter()
+                    .fold(Event::default(), Event::id)
+                    .event(next.event)
+                    .data(next.data),
+                Some(None) => return None,
+                None => Event::DEFAULT_KEEP_ALIVE,
+            };
+            Some((Ok::<_, Infallible>(event), (watcher, each_field)))
+        },
+    );
     Ok(Sse::new(events).into_response())
 }

@@ -1,4 +1,5 @@
-//! Importing files, undoing an import, and exporting. The file readers are in [`allod_formats::import`].
+//! Importing files, undoing an import, and exporting. The file readers are in
+//! [`allod_formats::import`].
 
 pub mod health;
 pub mod mailed;

@@ -15,14 +15,23 @@ pub(crate) fn routes() -> Routes {
     routes!("records", [kinds, of_kind])
 }
 
-/// Updates the index and runs `work` on it, on a thread that may block. If the update fails, the index is rebuilt next
-/// time.
-pub async fn with_index<T: Send + 'static>(api: &Api, work: impl FnOnce(&mut Index) -> T + Send + 'static) -> Reply<T> {
+/// Updates the index and runs `work` on it, on a thread that may block. If the update fails, the
+/// index is rebuilt next time.
+pub async fn with_index<T: Send + 'static>(
+    api: &Api,
+    work: impl FnOnce(&mut Index) -> T + Send + 'static,
+) -> Reply<T> {
     // This runs in its own task, so that the index is not lost when a caller disconnects.
     let done = api.to_its_end(|api| async move {
         let (shared, host) = (api.kept::<SharedIndex>(), &api.host);
         let mut held = shared.lock().await;
-        let mut index = Index::refreshed(held.take(), &*host.system, &host.event_buffer.changes, &host.name).await?;
+        let mut index = Index::refreshed(
+            held.take(),
+            &*host.system,
+            &host.event_buffer.changes,
+            &host.name,
+        )
+        .await?;
         let worked = host.system.blocking(move || Ok((work(&mut index), index)));
         let (output, index) = worked.await.map_err(|_| internal("index"))?;
         *held = Some(index);
@@ -33,7 +42,11 @@ pub async fn with_index<T: Send + 'static>(api: &Api, work: impl FnOnce(&mut Ind
 
 /// Reads the index without updating it. Returns `None` if it is in use, or if there is none.
 pub fn peek<T>(api: &Api, read: impl FnOnce(&Index) -> T) -> Option<T> {
-    api.kept::<SharedIndex>().try_lock().ok()?.as_ref().map(read)
+    api.kept::<SharedIndex>()
+        .try_lock()
+        .ok()?
+        .as_ref()
+        .map(read)
 }
 
 /// Wipes the index.
@@ -43,7 +56,10 @@ pub async fn wipe(api: &Api) {
 
 async fn kinds(api: Api, _: ListKinds) -> Reply<Items<KindJson>> {
     let kinds = with_index(&api, |index| index.kinds()).await?;
-    Ok(kinds.into_iter().map(|(kind, records)| KindJson { kind, records }).collect())
+    Ok(kinds
+        .into_iter()
+        .map(|(kind, records)| KindJson { kind, records })
+        .collect())
 }
 
 async fn of_kind(api: Api, request: ListOfKind) -> Reply<Items<SortedRecordJson>> {
@@ -51,5 +67,8 @@ async fn of_kind(api: Api, request: ListOfKind) -> Reply<Items<SortedRecordJson>
     let limit = request.limit.unwrap_or(50).min(FOUND_MAX);
     let [skip, limit] = [skip, limit].map(|number| u32::try_from(number).unwrap_or(u32::MAX));
     let records = with_index(&api, move |index| index.records(&request.kind, skip, limit)).await?;
-    Ok(records.into_iter().map(|(record, fields)| SortedRecordJson { record, fields }).collect())
+    Ok(records
+        .into_iter()
+        .map(|(record, fields)| SortedRecordJson { record, fields })
+        .collect())
 }

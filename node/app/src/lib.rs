@@ -1,7 +1,8 @@
 //! The logic that a person's node and a company's share: records, imports, peers and lending.
 //!
-//! [`server`] has what all handlers need. Each other module is one feature, with the handlers of its operations.
-//! A phone runs this crate too. Features of computers take part in its routes through [`server::Hooks`].
+//! [`server`] has what all handlers need. Each other module is one feature, with the handlers of
+//! its operations. A phone runs this crate too. Features of computers take part in its routes
+//! through [`server::Hooks`].
 
 #[macro_use]
 extern crate allod_messages;
@@ -70,6 +71,11 @@ pub fn routes() -> Routes {
         threads::routes(),
         today::routes(),
         #[cfg(not(target_arch = "wasm32"))]
-        Routes::from([files::routes::routes(), imports::routes::routes(), rights::answers::routes(), search::routes()]),
+        Routes::from([
+            files::routes::routes(),
+            imports::routes::routes(),
+            rights::answers::routes(),
+            search::routes(),
+        ]),
     ])
 }

@@ -1,9 +1,11 @@
-//! Routes that list the entries exchanged with peers (`/v1/log`) and verify the logs (`/v1/verify`).
+//! Routes that list the entries exchanged with peers (`/v1/log`) and verify the logs
+//! (`/v1/verify`).
 //!
 //! Values are never shown.
 
 use allod_api::{
-    EntryJson, HeadJson, Items, LineJson, ReadLatest, ReadLog, ReadRecent, Time, VerifiedJson, VerifyLogs,
+    EntryJson, HeadJson, Items, LineJson, ReadLatest, ReadLog, ReadRecent, Time, VerifiedJson,
+    VerifyLogs,
 };
 use allod_core::limits::{PAGE_DEFAULT, PAGE_MAX};
 use allod_messages::{Facts, Lang, Messages};
@@ -24,14 +26,23 @@ fn line((id, facts): (&'static str, Vec<(&'static str, String)>)) -> (String, Li
     let (mut known, mut json) = (Facts::none(), Map::new());
     for (name, text) in facts {
         // Counts must be numbers, because they select a plural form.
-        let count = text.parse::<u64>().ok().filter(|_| ["count", "gone"].contains(&name));
+        let count = text
+            .parse::<u64>()
+            .ok()
+            .filter(|_| ["count", "gone"].contains(&name));
         known = match count {
             Some(count) => known.with(name, count),
             None => known.with(name, &text),
         };
         json.insert(name.to_owned(), count.map_or(text.into(), Value::from));
     }
-    (Messages::of(Lang::English).text(msg!(id, ..known)), LineJson { id: id.into(), facts: json })
+    (
+        Messages::of(Lang::English).text(msg!(id, ..known)),
+        LineJson {
+            id: id.into(),
+            facts: json,
+        },
+    )
 }
 
 pub fn entry_json(entry: EntryView) -> EntryJson {
@@ -51,14 +62,27 @@ pub fn entry_json(entry: EntryView) -> EntryJson {
 }
 
 fn entries(listing: command::Listing<EntryView>) -> Items<EntryJson> {
-    Items { items: listing.items.into_iter().map(entry_json).collect(), next: listing.next }
+    Items {
+        items: listing.items.into_iter().map(entry_json).collect(),
+        next: listing.next,
+    }
 }
 
-async fn log(api: Api, ReadLog { peer, since, limit, after }: ReadLog) -> Reply<Items<EntryJson>> {
+async fn log(
+    api: Api,
+    ReadLog {
+        peer,
+        since,
+        limit,
+        after,
+    }: ReadLog,
+) -> Reply<Items<EntryJson>> {
     let (since, page) = (read_optional_time(&since)?, page(limit, after)?);
     #[cfg(not(target_arch = "wasm32"))]
     if api.is_company() && peer.is_none() {
-        return Ok(entries(crate::listings::page(&api, view::stepwise::Log(since), page).await?));
+        return Ok(entries(
+            crate::listings::page(&api, view::stepwise::Log(since), page).await?,
+        ));
     }
     Ok(entries(api.output(view::Log { peer, since, page }).await?))
 }
@@ -70,7 +94,9 @@ async fn latest(api: Api, request: ReadLatest) -> Reply<Items<EntryJson>> {
     if api.is_company() && peer.is_none() {
         return Ok(entries(crate::listings::latest(&api, skip, limit).await?));
     }
-    Ok(entries(api.output(view::Latest { peer, skip, limit }).await?))
+    Ok(entries(
+        api.output(view::Latest { peer, skip, limit }).await?,
+    ))
 }
 
 async fn recent(api: Api, ReadRecent { peer, limit }: ReadRecent) -> Reply<Items<EntryJson>> {
@@ -89,6 +115,16 @@ async fn verify(api: Api, VerifyLogs { peer }: VerifyLogs) -> Reply<VerifiedJson
         peer => api.output(view::Verify { peer }).await?,
     };
     let (gaps, gaps_of) = verified.gaps.into_iter().map(line).unzip();
-    let heads = verified.heads.into_iter().map(|(log, seq, hash)| (log, HeadJson { seq, hash })).collect();
-    Ok(VerifiedJson { ok: verified.ok, entries: verified.entries, gaps, gaps_of, heads })
+    let heads = verified
+        .heads
+        .into_iter()
+        .map(|(log, seq, hash)| (log, HeadJson { seq, hash }))
+        .collect();
+    Ok(VerifiedJson {
+        ok: verified.ok,
+        entries: verified.entries,
+        gaps,
+        gaps_of,
+        heads,
+    })
 }

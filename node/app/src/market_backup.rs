@@ -1,7 +1,9 @@
-//! Keeps a backup of a person's home at her markets: `/v1/backups/market`, and the task that renews it.
+//! Keeps a backup of a person's home at her markets: `/v1/backups/market`, and the task that renews
+//! it.
 //!
-//! A backup is called current only once its market has shown, since this start, that it has our last upload. What that
-//! upload holds is noted in a row, so a renewal that a crash or a closed app has prevented follows at the next start.
+//! A backup is called current only once its market has shown, since this start, that it has our
+//! last upload. What that upload holds is noted in a row, so a renewal that a crash or a closed app
+//! has prevented follows at the next start.
 
 mod plan;
 mod renewal;
@@ -10,7 +12,8 @@ pub mod snapshot;
 use std::time::Duration;
 
 use allod_api::{
-    MarketBackupJson, MarketBackupState, SetMarketBackup, ShowMarketBackup, StopMarketBackup, Time, to_texts,
+    MarketBackupJson, MarketBackupState, SetMarketBackup, ShowMarketBackup, StopMarketBackup, Time,
+    to_texts,
 };
 use allod_core::{
     failure::NodeRefusal,
@@ -36,7 +39,8 @@ use crate::server::{Api, Reply, Routes, rows::Row};
 
 /// Changes that follow each other within this time share one renewal.
 const SETTLES_IN: Duration = Duration::from_millis(500);
-/// The pause after a failure doubles from the first of these to the second, which is also that between two looks.
+/// The pause after a failure doubles from the first of these to the second, which is also that
+/// between two looks.
 const PAUSE: (Duration, Duration) = (Duration::from_secs(2), Duration::from_secs(3_600));
 /// The states of single markets, of which the first that any has is shown.
 const WORST_FIRST: [MarketBackupState; 6] = [
@@ -59,7 +63,10 @@ impl Row for IsRenewed {
 }
 
 pub fn routes() -> Routes {
-    routes!("node", [market_backup, set_market_backup, stop_market_backup])
+    routes!(
+        "node",
+        [market_backup, set_market_backup, stop_market_backup]
+    )
 }
 
 pub async fn market_backup(api: Api, _: ShowMarketBackup) -> Reply<MarketBackupJson> {
@@ -71,28 +78,49 @@ pub async fn market_backup(api: Api, _: ShowMarketBackup) -> Reply<MarketBackupJ
         last: None,
         also: Vec::new(),
         shortened: Vec::new(),
-        deleting: to_texts(plan.leftovers(&targets).into_iter().map(|replica| replica.market)),
+        deleting: to_texts(
+            plan.leftovers(&targets)
+                .into_iter()
+                .map(|replica| replica.market),
+        ),
     };
     if targets.is_empty() {
         return Ok(shown);
     }
     if !api.row::<IsRenewed>().await?.0 {
-        return Ok(MarketBackupJson { state: MarketBackupState::Restored.into(), ..shown });
+        return Ok(MarketBackupJson {
+            state: MarketBackupState::Restored.into(),
+            ..shown
+        });
     }
 
     let work = api.kept::<Work>();
     let marks = Marks::of(&api).await?;
     let state_at = |market: &MarketUrl| state(plan.find(market), work.finding(market), marks);
-    let states = Vec::from_iter(targets.iter().filter_map(|market| Some((state_at(market)?, market))));
-    let worst = WORST_FIRST.iter().find_map(|worst| states.iter().find(|(state, _)| state == worst));
-    let Some(&(state, market)) = worst else { return Ok(shown) };
+    let states = Vec::from_iter(
+        targets
+            .iter()
+            .filter_map(|market| Some((state_at(market)?, market))),
+    );
+    let worst = WORST_FIRST
+        .iter()
+        .find_map(|worst| states.iter().find(|(state, _)| state == worst));
+    let Some(&(state, market)) = worst else {
+        return Ok(shown);
+    };
 
     shown.state = state.into();
     shown.market = Some(market.to_string());
-    let others = states.iter().filter(|(state, other)| *state == MarketBackupState::Current && *other != market);
+    let others = states
+        .iter()
+        .filter(|(state, other)| *state == MarketBackupState::Current && *other != market);
     shown.also = to_texts(others.map(|(_, other)| other));
-    if !matches!(work.finding(market), Some(Finding::Lacking | Finding::Newer))
-        && let Some(stored) = plan.find(market).and_then(|replica| replica.stored.as_ref())
+    if !matches!(
+        work.finding(market),
+        Some(Finding::Lacking | Finding::Newer)
+    ) && let Some(stored) = plan
+        .find(market)
+        .and_then(|replica| replica.stored.as_ref())
     {
         shown.last = Some(Time(stored.at));
         shown.shortened.clone_from(&stored.shortened);
@@ -101,15 +129,23 @@ pub async fn market_backup(api: Api, _: ShowMarketBackup) -> Reply<MarketBackupJ
 }
 
 /// The state of the backup at one market, or `None` if that market keeps no backups.
-fn state(replica: Option<&Replica>, finding: Option<Finding>, marks: Marks) -> Option<MarketBackupState> {
+fn state(
+    replica: Option<&Replica>,
+    finding: Option<Finding>,
+    marks: Marks,
+) -> Option<MarketBackupState> {
     let stored = replica.and_then(|replica| replica.stored.as_ref());
     Some(match finding {
         Some(Finding::KeepsNone) => return None,
         Some(Finding::Newer) => MarketBackupState::Superseded,
-        _ if replica.is_some_and(|replica| replica.too_large.is_some()) => MarketBackupState::TooLarge,
+        _ if replica.is_some_and(|replica| replica.too_large.is_some()) => {
+            MarketBackupState::TooLarge
+        }
         Some(Finding::Failing) => MarketBackupState::Failing,
         None => MarketBackupState::Checking,
-        Some(Finding::Ours) if stored.is_some_and(|stored| stored.marks == marks) => MarketBackupState::Current,
+        Some(Finding::Ours) if stored.is_some_and(|stored| stored.marks == marks) => {
+            MarketBackupState::Current
+        }
         Some(Finding::Ours | Finding::Lacking) => MarketBackupState::Behind,
     })
 }
@@ -119,29 +155,50 @@ async fn set_market_backup(api: Api, request: SetMarketBackup) -> Reply<MarketBa
         return Err(NodeRefusal::MarketBackupOfCompany {}.into());
     }
     let mut chosen = Vec::new();
-    for typed in [request.market].into_iter().chain(request.also.unwrap_or_default()) {
+    for typed in [request.market]
+        .into_iter()
+        .chain(request.also.unwrap_or_default())
+    {
         chosen.push(MarketUrl::parse(&typed).ok_or(NodeRefusal::BadMarket {})?);
     }
     let chosen = chosen.into_iter().unique().collect_vec();
     if chosen.len() > MARKETS_MAX {
-        return Err(Refusal::TooManyMarkets { most: MARKETS_MAX as u64 }.into());
+        return Err(Refusal::TooManyMarkets {
+            most: MARKETS_MAX as u64,
+        }
+        .into());
     }
-    api.to_its_end(|api| async move { choose(&api, chosen).await }).await?;
+    api.to_its_end(|api| async move { choose(&api, chosen).await })
+        .await?;
     market_backup(api, ShowMarketBackup::new()).await
 }
 
-/// Takes over the backup at these markets. Nothing changes unless all answer, and the first takes the backup.
+/// Takes over the backup at these markets. Nothing changes unless all answer, and the first takes
+/// the backup.
 async fn choose(api: &Api, chosen: Vec<MarketUrl>) -> Reply<()> {
     let work = api.kept::<Work>();
     let _turn = work.turn.lock().await;
     let former = Plan::load(api).await?;
-    let mut plan = Plan { chosen: chosen.clone(), ..former.clone() };
+    let mut plan = Plan {
+        chosen: chosen.clone(),
+        ..former.clone()
+    };
     let targets = targets(api, &plan).await?;
     plan.take_over(&targets, api.now());
     for market in &chosen {
         let place = Place::at(api, market).await?;
-        if !place.client.about().await.map_err(|error| error.at(market))?.limits.contains_key(BACKUP_LIMIT) {
-            return Err(NodeRefusal::MarketKeepsNoBackups { market: market.to_string() }.into());
+        if !place
+            .client
+            .about()
+            .await
+            .map_err(|error| error.at(market))?
+            .limits
+            .contains_key(BACKUP_LIMIT)
+        {
+            return Err(NodeRefusal::MarketKeepsNoBackups {
+                market: market.to_string(),
+            }
+            .into());
         }
         let found = place.version().await?;
         let replica = plan.replica(market);
@@ -150,17 +207,25 @@ async fn choose(api: &Api, chosen: Vec<MarketUrl>) -> Reply<()> {
         replica.too_large = None;
     }
 
-    // The choice is stored first, so that the backup holds it and a crash leaves no backup that the home forgets.
+    // The choice is stored first, so that the backup holds it and a crash leaves no backup that the
+    // home forgets.
     plan.save(api).await?;
     let was_renewed = api.change_row(|row: &mut IsRenewed| row.0 = true).await?;
     work.forget_findings();
     let first = &chosen[0];
     let mut outcome = renewal::renew(api, &mut plan, first).await;
     if work.finding(first) == Some(Finding::Newer) {
-        outcome = Err(NodeRefusal::MarketRefused { market: first.to_string() }.into());
+        outcome = Err(NodeRefusal::MarketRefused {
+            market: first.to_string(),
+        }
+        .into());
     } else if plan.replica(first).too_large.is_some() {
         let mib = BACKUP_MAX_BYTES as u64 >> 20;
-        outcome = Err(NodeRefusal::MarketBackupTooLarge { market: first.to_string(), mib }.into());
+        outcome = Err(NodeRefusal::MarketBackupTooLarge {
+            market: first.to_string(),
+            mib,
+        }
+        .into());
     }
 
     if let Err(failure) = &outcome {
@@ -173,7 +238,8 @@ async fn choose(api: &Api, chosen: Vec<MarketUrl>) -> Reply<()> {
             replica.is_tentative |= is_new;
         }
         restored.save(api).await?;
-        api.change_row(move |row: &mut IsRenewed| *row = was_renewed).await?;
+        api.change_row(move |row: &mut IsRenewed| *row = was_renewed)
+            .await?;
         work.forget_findings();
     } else {
         // The task tries again what fails here.
@@ -184,7 +250,8 @@ async fn choose(api: &Api, chosen: Vec<MarketUrl>) -> Reply<()> {
 }
 
 async fn stop_market_backup(api: Api, _: StopMarketBackup) -> Reply<MarketBackupJson> {
-    api.to_its_end(|api| async move { stop(&api).await }).await?;
+    api.to_its_end(|api| async move { stop(&api).await })
+        .await?;
     market_backup(api, ShowMarketBackup::new()).await
 }
 
@@ -193,7 +260,8 @@ async fn stop(api: &Api) -> Reply<()> {
     let _turn = work.turn.lock().await;
     let mut plan = Plan::load(api).await?;
     if !api.row::<IsRenewed>().await?.0 {
-        // A restored home removes the backup of the home that it replaces, which may have renewed it since.
+        // A restored home removes the backup of the home that it replaces, which may have renewed
+        // it since.
         let targets = targets(api, &plan).await?;
         plan.take_over(&targets, api.now());
     }
@@ -207,7 +275,8 @@ async fn stop(api: &Api) -> Reply<()> {
     Ok(())
 }
 
-/// Has the markets asked again whether they still have the backup. A phone calls it whenever its app is opened.
+/// Has the markets asked again whether they still have the backup. A phone calls it whenever its
+/// app is opened.
 pub fn check_again(api: &Api) {
     api.kept::<Work>().forget_findings();
     api.event_buffer().changes.wake_own();
@@ -224,7 +293,11 @@ pub async fn keep_renewing(api: Api) {
             let outcome = tend(&api).await;
             drop(turn);
 
-            pause = if outcome.is_ok() { PAUSE.0 } else { (2 * pause).min(PAUSE.1) };
+            pause = if outcome.is_ok() {
+                PAUSE.0
+            } else {
+                (2 * pause).min(PAUSE.1)
+            };
             let mut wait = if outcome.is_ok() { PAUSE.1 } else { pause };
             let paced_for = work.paced_for(api.now());
             if !paced_for.is_zero() {
@@ -238,10 +311,13 @@ pub async fn keep_renewing(api: Api) {
     api.until_stopped(renewing).await;
 }
 
-/// Does what is due at every market. A market that fails keeps no other from its turn. The caller holds [`Work::turn`].
+/// Does what is due at every market. A market that fails keeps no other from its turn. The caller
+/// holds [`Work::turn`].
 async fn tend(api: &Api) -> Reply<()> {
     // A locked node can't read its row, and is woken when it is unlocked.
-    let Ok(mut plan) = Plan::load(api).await else { return Ok(()) };
+    let Ok(mut plan) = Plan::load(api).await else {
+        return Ok(());
+    };
     let targets = targets(api, &plan).await?;
     let mut outcome = Ok(());
     if !targets.is_empty() && api.row::<IsRenewed>().await?.0 {
@@ -249,10 +325,17 @@ async fn tend(api: &Api) -> Reply<()> {
             outcome = renewal::renew(api, &mut plan, market).await.and(outcome);
         }
     }
-    renewal::delete_leftovers(api, &mut plan, &targets).await.and(outcome)
+    renewal::delete_leftovers(api, &mut plan, &targets)
+        .await
+        .and(outcome)
 }
 
 async fn targets(api: &Api, plan: &Plan) -> Reply<Vec<MarketUrl>> {
-    let ours = api.output(Markets::List).await?.into_iter().map(|market| market.url).collect_vec();
+    let ours = api
+        .output(Markets::List)
+        .await?
+        .into_iter()
+        .map(|market| market.url)
+        .collect_vec();
     Ok(plan.targets(&ours))
 }

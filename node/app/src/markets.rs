@@ -1,4 +1,5 @@
-//! The markets that a person or a company chose, and the clients through which other features call them.
+//! The markets that a person or a company chose, and the clients through which other features call
+//! them.
 
 pub mod ours;
 pub(crate) mod routes;

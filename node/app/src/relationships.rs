@@ -1,4 +1,5 @@
-//! Ending a relationship, and resuming one after a restore. Both act on a peer and on all its grants.
+//! Ending a relationship, and resuming one after a restore. Both act on a peer and on all its
+//! grants.
 
 mod dealings;
 pub(crate) mod routes;

@@ -19,9 +19,28 @@ pub fn routes() -> Routes {
     routes!("records", [search])
 }
 
-fn found_json(SearchHit { path, record, beside, value, value_type, at, source }: SearchHit) -> FoundJson {
+fn found_json(
+    SearchHit {
+        path,
+        record,
+        beside,
+        value,
+        value_type,
+        at,
+        source,
+    }: SearchHit,
+) -> FoundJson {
     let at = Time(read_time(&at).unwrap_or_default());
-    FoundJson { path, record, beside, value, r#type: Word::parse(&value_type), at, source, peer: None }
+    FoundJson {
+        path,
+        record,
+        beside,
+        value,
+        r#type: Word::parse(&value_type),
+        at,
+        source,
+        peer: None,
+    }
 }
 
 async fn search(api: Api, request: Search) -> Reply<Items<FoundJson>> {
@@ -32,13 +51,35 @@ async fn search(api: Api, request: Search) -> Reply<Items<FoundJson>> {
     let skip = request.after.unwrap_or(0);
     let end = skip.saturating_add(limit);
     let (items, has_more) = if let Some(peer) = request.from {
-        let (found, has_more) = LentSearch { peer, text, kind, purpose, after: None }.read(&api, skip, limit).await?;
+        let (found, has_more) = LentSearch {
+            peer,
+            text,
+            kind,
+            purpose,
+            after: None,
+        }
+        .read(&api, skip, limit)
+        .await?;
         (convert_all(found), has_more)
     } else {
         let kind = kind.map(|kind| kind.to_string());
-        let found = with_index(&api, move |index| index.search(&text, kind.as_deref(), end.saturating_add(1))).await?;
+        let found = with_index(&api, move |index| {
+            index.search(&text, kind.as_deref(), end.saturating_add(1))
+        })
+        .await?;
         let has_more = found.len() > end;
-        (found.into_iter().take(end).skip(skip).map(found_json).collect(), has_more)
+        (
+            found
+                .into_iter()
+                .take(end)
+                .skip(skip)
+                .map(found_json)
+                .collect(),
+            has_more,
+        )
     };
-    Ok(Items { items, next: has_more.then(|| end.to_string()) })
+    Ok(Items {
+        items,
+        next: has_more.then(|| end.to_string()),
+    })
 }

@@ -1,8 +1,8 @@
 //! The shared parts of the control API, which is HTTP and JSON.
 //!
-//! The page and the command line reach a node only by it. A handler validates a request, turns it into one
-//! [`Command`], and returns the engine's answer. It decides nothing. The OpenAPI document, which is generated from the
-//! operations, describes what each route takes and returns.
+//! The page and the command line reach a node only by it. A handler validates a request, turns it
+//! into one [`Command`], and returns the engine's answer. It decides nothing. The OpenAPI document,
+//! which is generated from the operations, describes what each route takes and returns.
 
 #[macro_use]
 pub(crate) mod routes;
@@ -58,7 +58,8 @@ pub use self::{
     rules::{ID as ID_PATTERN, NAME as NAME_PATTERN},
 };
 
-/// Marks a request from another node of the company. It is answered for this shard alone, and never passed on.
+/// Marks a request from another node of the company. It is answered for this shard alone, and never
+/// passed on.
 #[derive(Clone, Copy)]
 pub struct FromShard;
 
@@ -95,24 +96,37 @@ pub struct Api {
     kept: Arc<Mutex<Extensions>>,
     /// The employee or the key whose request it serves.
     actor: Option<Actor>,
-    /// What each of its changes also writes. It is weak, since work that the request starts may outlast it.
+    /// What each of its changes also writes. It is weak, since work that the request starts may
+    /// outlast it.
     rider: Option<Weak<dyn Rider>>,
 }
 
 impl Api {
     pub fn new(host: Host) -> Self {
-        Self { host: Arc::new(host), kept: Arc::default(), actor: None, rider: None }
+        Self {
+            host: Arc::new(host),
+            kept: Arc::default(),
+            actor: None,
+            rider: None,
+        }
     }
 
     /// Runs a command in the engine. Returns its output, and who has received what it wrote.
     pub async fn run<C: Command>(&self, command: C) -> Result<Answer<C::Output>, Failure> {
-        typed(self.system().run_erased(self.attributed(command.erase())).await?)
+        typed(
+            self.system()
+                .run_erased(self.attributed(command.erase()))
+                .await?,
+        )
     }
 
     /// Adds who gives the command, and what its changes also write.
     fn attributed(&self, command: AnyCommand) -> AnyCommand {
         let command = self.actor.iter().cloned().fold(command, AnyCommand::by);
-        self.rider.iter().filter_map(Weak::upgrade).fold(command, AnyCommand::riding)
+        self.rider
+            .iter()
+            .filter_map(Weak::upgrade)
+            .fold(command, AnyCommand::riding)
     }
 
     /// The id of the login whose request this is.
@@ -139,10 +153,18 @@ impl Api {
     }
 
     /// Reads all pages of a listing, each in its own step.
-    pub async fn list_all<T, C: Command<Output = Listing<T>>>(&self, command: impl Fn(Page) -> C) -> Reply<Vec<T>> {
+    pub async fn list_all<T, C: Command<Output = Listing<T>>>(
+        &self,
+        command: impl Fn(Page) -> C,
+    ) -> Reply<Vec<T>> {
         let (mut all, mut after) = (Vec::new(), None);
         loop {
-            let listing = self.output(command(Page { limit: PAGE_MAX, after })).await?;
+            let listing = self
+                .output(command(Page {
+                    limit: PAGE_MAX,
+                    after,
+                }))
+                .await?;
             all.extend(listing.items);
             after = listing.next;
             if after.is_none() {
@@ -203,7 +225,8 @@ impl Api {
         self.host.extensions.get()
     }
 
-    /// Returns a feature's in-memory state, which is looked up by its type and lasts between requests.
+    /// Returns a feature's in-memory state, which is looked up by its type and lasts between
+    /// requests.
     pub fn kept<T: Default + Send + Sync + 'static>(&self) -> Arc<T> {
         Arc::clone(locked(&self.kept).get_or_insert_default::<Arc<T>>())
     }
@@ -212,15 +235,26 @@ impl Api {
 impl FromRequestParts<Self> for Api {
     type Rejection = ApiError;
 
-    /// The gateway puts the actor among the extensions of each call, so a program's header never counts.
+    /// The gateway puts the actor among the extensions of each call, so a program's header never
+    /// counts.
     async fn from_request_parts(parts: &mut Parts, api: &Self) -> Result<Self, ApiError> {
-        let actor = match (parts.extensions.get::<Actor>(), parts.headers.get(LOGIN_HEADER)) {
-            (None, Some(id)) => {
-                Some(Actor::login(id.to_str().ok().and_then(LoginId::whole).ok_or(Refusal::LoginRefused {})?))
-            }
+        let actor = match (
+            parts.extensions.get::<Actor>(),
+            parts.headers.get(LOGIN_HEADER),
+        ) {
+            (None, Some(id)) => Some(Actor::login(
+                id.to_str()
+                    .ok()
+                    .and_then(LoginId::whole)
+                    .ok_or(Refusal::LoginRefused {})?,
+            )),
             (actor, _) => actor.cloned(),
         };
-        Ok(Self { actor, rider: parts.extensions.get().cloned(), ..api.clone() })
+        Ok(Self {
+            actor,
+            rider: parts.extensions.get().cloned(),
+            ..api.clone()
+        })
     }
 }
 

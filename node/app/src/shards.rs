@@ -1,4 +1,5 @@
-//! Lets a handler answer for all shards of a company, by asking the others and merging their answers.
+//! Lets a handler answer for all shards of a company, by asking the others and merging their
+//! answers.
 
 use std::collections::{BTreeMap, VecDeque};
 
@@ -26,7 +27,8 @@ pub struct CompanyWide {
     pub clients: fn(&Api) -> Result<ShardClients, Failure>,
 }
 
-/// The other shards that a request covers. There are none without PostgreSQL, or if it is for one shard alone.
+/// The other shards that a request covers. There are none without PostgreSQL, or if it is for one
+/// shard alone.
 ///
 /// Each shard that gives no answer is noted, and the response names it.
 #[derive(Default)]
@@ -46,7 +48,10 @@ impl FromRequestParts<Api> for Others {
     async fn from_request_parts(parts: &mut Parts, api: &Api) -> Result<Self, ApiError> {
         let own = api.host.shard.unwrap_or(0);
         let Some(CompanyWide { missing, clients }) = parts.extensions.remove() else {
-            return Ok(Self { own, ..Self::default() });
+            return Ok(Self {
+                own,
+                ..Self::default()
+            });
         };
         Ok(Self {
             own,
@@ -55,7 +60,10 @@ impl FromRequestParts<Api> for Others {
             method: parts.method.clone(),
             path: parts.uri.path().to_owned(),
             parameters: Parameters::from_request_parts(parts, api).await?.0,
-            body: parts.extensions.get::<Whole>().and_then(|whole| serde_json::from_slice(whole.as_ref()).ok()),
+            body: parts
+                .extensions
+                .get::<Whole>()
+                .and_then(|whole| serde_json::from_slice(whole.as_ref()).ok()),
         })
     }
 }
@@ -82,14 +90,20 @@ impl Others {
 
     /// Passes the request on to each shard as it came, and returns the answers.
     pub async fn repeat<T: DeserializeOwned>(&self) -> Vec<(u8, T)> {
-        let (method, body) = (self.method.as_str(), self.body.as_ref().filter(|_| self.method != Method::GET));
-        self.gather(|_| Some((method, self.url(), body.cloned()))).await
+        let (method, body) = (
+            self.method.as_str(),
+            self.body.as_ref().filter(|_| self.method != Method::GET),
+        );
+        self.gather(|_| Some((method, self.url(), body.cloned())))
+            .await
     }
 
     /// Sends a request to each shard for which there is one, and returns the answers.
     pub async fn get<R: Typed>(&self, request: impl Fn(u8) -> Option<R>) -> Vec<(u8, R::Answer)> {
         self.gather(|shard| {
-            let Call { method, url, body, .. } = request(shard)?.to_call();
+            let Call {
+                method, url, body, ..
+            } = request(shard)?.to_call();
             Some((method, url, body))
         })
         .await
@@ -97,7 +111,11 @@ impl Others {
 
     /// Sends a request to one shard, whose answer the caller can't do without.
     pub async fn call<R: Typed>(&self, shard: u8, request: R) -> Result<R::Answer, ClientError> {
-        let (_, client) = self.clients.iter().find(|(known, _)| *known == shard).ok_or(ClientError::NotRunning)?;
+        let (_, client) = self
+            .clients
+            .iter()
+            .find(|(known, _)| *known == shard)
+            .ok_or(ClientError::NotRunning)?;
         client.call_within(request, IMPORT_DEADLINE).await
     }
 
@@ -106,37 +124,69 @@ impl Others {
         if self.is_empty() {
             return page.clone();
         }
-        Page { limit: page.limit, after: Positions::read(page.after.as_deref()).0.remove(&self.own) }
+        Page {
+            limit: page.limit,
+            after: Positions::read(page.after.as_deref()).0.remove(&self.own),
+        }
     }
 
     /// Merges a listing whose cursor is the id of its last item. `own` lists [`Others::own_page`].
-    pub async fn merge<T: Listed, K: Ord>(&self, page: &Page, own: Items<T>, order: impl Fn(&T) -> K) -> Items<T> {
+    pub async fn merge<T: Listed, K: Ord>(
+        &self,
+        page: &Page,
+        own: Items<T>,
+        order: impl Fn(&T) -> K,
+    ) -> Items<T> {
         if self.is_empty() {
             return own;
         }
         let mut at = Positions::read(page.after.as_deref());
         let url = self.url().with("limit", &page.limit.to_string());
-        let from = |shard| url.clone().with_some("after", at.0.get(&shard).map(String::as_str));
-        let mut pages = self.gather::<Items<T>>(|shard| Some(("GET", from(shard), None))).await;
-        pages.iter_mut().for_each(|(shard, page)| page.items.iter_mut().for_each(|item| item.set_shard(*shard)));
+        let from = |shard| {
+            url.clone()
+                .with_some("after", at.0.get(&shard).map(String::as_str))
+        };
+        let mut pages = self
+            .gather::<Items<T>>(|shard| Some(("GET", from(shard), None)))
+            .await;
+        pages.iter_mut().for_each(|(shard, page)| {
+            page.items
+                .iter_mut()
+                .for_each(|item| item.set_shard(*shard))
+        });
         pages.push((self.own, own));
         let has_more = pages.iter().any(|(_, page)| page.next.is_some());
-        let mut rests = Vec::from_iter(pages.into_iter().map(|(shard, page)| (shard, VecDeque::from(page.items))));
+        let mut rests = Vec::from_iter(
+            pages
+                .into_iter()
+                .map(|(shard, page)| (shard, VecDeque::from(page.items))),
+        );
         let mut items = Vec::new();
         while items.len() < page.limit
-            && let Some((shard, rest)) =
-                rests.iter_mut().filter(|(_, rest)| !rest.is_empty()).min_by_key(|(_, rest)| order(&rest[0]))
+            && let Some((shard, rest)) = rests
+                .iter_mut()
+                .filter(|(_, rest)| !rest.is_empty())
+                .min_by_key(|(_, rest)| order(&rest[0]))
         {
             at.0.insert(*shard, rest[0].id().to_owned());
             items.extend(rest.pop_front());
         }
-        Items { items, next: (has_more || rests.iter().any(|(_, rest)| !rest.is_empty())).then(|| at.written()) }
+        Items {
+            items,
+            next: (has_more || rests.iter().any(|(_, rest)| !rest.is_empty()))
+                .then(|| at.written()),
+        }
     }
 
     /// The request's path and parameters, except those of paging.
     fn url(&self) -> Url {
-        let kept = self.parameters.iter().filter(|(name, _)| name != "limit" && name != "after");
-        kept.fold(Url::new(&self.path), |url, (name, value)| url.with(name, value))
+        let kept = self
+            .parameters
+            .iter()
+            .filter(|(name, _)| name != "limit" && name != "after");
+        kept.fold(Url::new(&self.path), |url, (name, value)| {
+            url.with(name, value)
+        })
     }
 
     /// `request` gives the method, URL and body for each shard that is asked.
@@ -146,7 +196,9 @@ impl Others {
     ) -> Vec<(u8, T)> {
         let (mut shards, mut calls) = (Vec::new(), Vec::<Pending<'_, Value>>::new());
         for (shard, client) in &self.clients {
-            let Some((method, url, body)) = request(*shard) else { continue };
+            let Some((method, url, body)) = request(*shard) else {
+                continue;
+            };
             let body = body.map_or(allod_client::Body::None, allod_client::Body::Json);
             shards.push(*shard);
             // A call ends by itself when its shard goes down, so a long one may take its time.
@@ -154,7 +206,13 @@ impl Others {
         }
         let answers = join_all(calls).await.into_iter().zip(shards);
         let read = answers.filter_map(|(answer, shard)| {
-            Some((shard, answer.and_then(allod_client::read).inspect_err(|_| self.missing.add(shard)).ok()?))
+            Some((
+                shard,
+                answer
+                    .and_then(allod_client::read)
+                    .inspect_err(|_| self.missing.add(shard))
+                    .ok()?,
+            ))
         });
         read.collect()
     }
@@ -175,8 +233,15 @@ pub struct Positions(pub BTreeMap<u8, String>);
 impl Positions {
     /// A shard that the cursor does not name starts from its first item.
     pub fn read(cursor: Option<&str>) -> Self {
-        let pairs = cursor.unwrap_or_default().split(',').filter_map(|pair| pair.split_once(':'));
-        Self(pairs.filter_map(|(shard, at)| Some((shard.parse().ok()?, at.to_owned()))).collect())
+        let pairs = cursor
+            .unwrap_or_default()
+            .split(',')
+            .filter_map(|pair| pair.split_once(':'));
+        Self(
+            pairs
+                .filter_map(|(shard, at)| Some((shard.parse().ok()?, at.to_owned())))
+                .collect(),
+        )
     }
 
     pub fn written(&self) -> String {

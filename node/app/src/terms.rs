@@ -13,8 +13,8 @@ use futures::FutureExt;
 
 use crate::server::{Api, Reply};
 
-/// Runs a command that lends. If its terms were never proposed, this proposes them and tries again: a company that
-/// accepts them in advance has signed by the time it acknowledges them.
+/// Runs a command that lends. If its terms were never proposed, this proposes them and tries again:
+/// a company that accepts them in advance has signed by the time it acknowledges them.
 pub async fn lend<C: Command>(
     api: &Api,
     loan: Loan,
@@ -32,14 +32,29 @@ pub async fn lend<C: Command>(
     };
     match run().await {
         Err(failure) if failure.id == "terms-not-signed" => {
-            api.run(Choose { loan, named, propose: true }).await?;
+            api.run(Choose {
+                loan,
+                named,
+                propose: true,
+            })
+            .await?;
             run().await
         }
         other => other,
     }
 }
 
-/// Returns the terms under which an ask would be granted. If there are none, answering the ask reports why.
+/// Returns the terms under which an ask would be granted. If there are none, answering the ask
+/// reports why.
 pub async fn choice_for(api: &Api, ask: &str) -> Option<TermsChoiceJson> {
-    Some(api.output(Choose { loan: Loan::Asked(ask.to_owned()), named: None, propose: false }).await.ok()?.into())
+    Some(
+        api.output(Choose {
+            loan: Loan::Asked(ask.to_owned()),
+            named: None,
+            propose: false,
+        })
+        .await
+        .ok()?
+        .into(),
+    )
 }

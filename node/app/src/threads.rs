@@ -1,8 +1,9 @@
-//! Routes that send, list and mute messages: `/v1/messages`, and those of one peer under `/v1/peers`.
+//! Routes that send, list and mute messages: `/v1/messages`, and those of one peer under
+//! `/v1/peers`.
 
 use allod_api::{
-    Items, ListThreads, MessageJson, MessagesJson, MutePeer, SendMessage, SettleThread, ShowThread, ThreadJson,
-    UnmutePeer,
+    Items, ListThreads, MessageJson, MessagesJson, MutePeer, SendMessage, SettleThread, ShowThread,
+    ThreadJson, UnmutePeer,
 };
 use allod_protocol::{
     exchanges::threads::{List, Mute, NeedsNoAnswer, Show, Write},
@@ -22,16 +23,31 @@ pub fn routes() -> Routes {
             show_thread,
             send_message,
             settle_thread = |SettleThread { name }| Ok(NeedsNoAnswer(name)),
-            mute_peer = |MutePeer { name }| Ok(Mute { peer: name, is_muted: true }),
-            unmute_peer = |UnmutePeer { name }| Ok(Mute { peer: name, is_muted: false })
+            mute_peer = |MutePeer { name }| Ok(Mute {
+                peer: name,
+                is_muted: true
+            }),
+            unmute_peer = |UnmutePeer { name }| Ok(Mute {
+                peer: name,
+                is_muted: false
+            })
         ]
     )
 }
 
 async fn list_threads(api: Api, others: Others, request: ListThreads) -> Reply<Items<ThreadJson>> {
     let page = page(request.limit, request.after)?;
-    let own = api.answer(List { only_awaiting: request.awaiting, page: others.own_page(&page) }).await?;
-    Ok(others.merge(&page, own, |thread: &ThreadJson| (!thread.awaits_answer, std::cmp::Reverse(thread.at))).await)
+    let own = api
+        .answer(List {
+            only_awaiting: request.awaiting,
+            page: others.own_page(&page),
+        })
+        .await?;
+    Ok(others
+        .merge(&page, own, |thread: &ThreadJson| {
+            (!thread.awaits_answer, std::cmp::Reverse(thread.at))
+        })
+        .await)
 }
 
 impl Listed for ThreadJson {
@@ -44,12 +60,35 @@ pub async fn show_thread(api: Api, request: ShowThread) -> Reply<MessagesJson> {
     let Page { limit, after } = page(request.limit, request.after)?;
     let before = after.map(|after| after.parse::<u64>()).transpose();
     let before = before.map_err(|_| bad_parameter("after", "is not the `next` of a page"))?;
-    Ok(api.output(Show { peer: request.name, before, limit }).await?.into())
+    Ok(api
+        .output(Show {
+            peer: request.name,
+            before,
+            limit,
+        })
+        .await?
+        .into())
 }
 
 pub async fn send_message(api: Api, SendMessage { name, text }: SendMessage) -> Reply<MessageJson> {
-    let number = api.output(Write { peer: name.clone(), text }).await?;
+    let number = api
+        .output(Write {
+            peer: name.clone(),
+            text,
+        })
+        .await?;
     // A peer that is online has taken it or turned it away by now.
-    let mut page = api.output(Show { peer: name, before: Some(number + 1), limit: 1 }).await?;
-    Ok(page.messages.items.pop().ok_or_else(|| internal("messages"))?.into())
+    let mut page = api
+        .output(Show {
+            peer: name,
+            before: Some(number + 1),
+            limit: 1,
+        })
+        .await?;
+    Ok(page
+        .messages
+        .items
+        .pop()
+        .ok_or_else(|| internal("messages"))?
+        .into())
 }

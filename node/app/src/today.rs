@@ -6,7 +6,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::server::{Api, Reply, Routes, input::bad_parameter, rows::Row};
 
-/// This is enough for years of use. Beyond it the oldest mark goes, which can only bring an item back.
+/// This is enough for years of use. Beyond it the oldest mark goes, which can only bring an item
+/// back.
 const MARKS_MAX: usize = 1_000;
 
 /// The digest of each item, with the day on which it comes back. The newest is first.
@@ -27,8 +28,14 @@ impl Marks {
     fn add(&mut self, item: u64, until: Option<Day>, today: Day) {
         self.remove(item);
         // A mark is dropped once its item is back.
-        self.0.retain(|(_, until)| until.as_deref().and_then(Day::parse).is_none_or(|day| today.since(day) <= 0));
-        self.0.insert(0, (item, until.map(|day| day.date().to_string())));
+        self.0.retain(|(_, until)| {
+            until
+                .as_deref()
+                .and_then(Day::parse)
+                .is_none_or(|day| today.since(day) <= 0)
+        });
+        self.0
+            .insert(0, (item, until.map(|day| day.date().to_string())));
         self.0.truncate(MARKS_MAX);
     }
 }
@@ -39,15 +46,30 @@ pub fn routes() -> Routes {
 
 async fn list_hidden_items(api: Api, _: ListHiddenItems) -> Reply<Items<HiddenItemJson>> {
     let Marks(marks) = api.row().await?;
-    Ok(marks.into_iter().map(|(item, until)| HiddenItemJson { item: format!("{item:016x}"), until }).collect())
+    Ok(marks
+        .into_iter()
+        .map(|(item, until)| HiddenItemJson {
+            item: format!("{item:016x}"),
+            until,
+        })
+        .collect())
 }
 
 async fn hide_item(api: Api, HideItem { id, until, undo }: HideItem) -> Reply<DoneJson> {
-    let item = u64::from_str_radix(&id, 16).map_err(|_| bad_parameter("id", "is not the id of an item"))?;
-    let until = until.map(|day| Day::parse(&day).ok_or_else(|| bad_parameter("until", "is not a day"))).transpose()?;
+    let item = u64::from_str_radix(&id, 16)
+        .map_err(|_| bad_parameter("id", "is not the id of an item"))?;
+    let until = until
+        .map(|day| Day::parse(&day).ok_or_else(|| bad_parameter("until", "is not a day")))
+        .transpose()?;
     let today = Day::of(api.now());
-    api.change_row(move |marks: &mut Marks| if undo { marks.remove(item) } else { marks.add(item, until, today) })
-        .await?;
+    api.change_row(move |marks: &mut Marks| {
+        if undo {
+            marks.remove(item)
+        } else {
+            marks.add(item, until, today)
+        }
+    })
+    .await?;
     Ok(DoneJson::done())
 }
 
@@ -65,6 +87,9 @@ mod tests {
         for item in (3..).take(MARKS_MAX - 1) {
             marks.add(item, None, today);
         }
-        assert_eq!((marks.0.len(), marks.0.last()), (MARKS_MAX, Some(&(2, None))));
+        assert_eq!(
+            (marks.0.len(), marks.0.last()),
+            (MARKS_MAX, Some(&(2, None)))
+        );
     }
 }

@@ -5,9 +5,9 @@ mod everybody;
 use std::time::Duration;
 
 use allod_api::{
-    AgentAskJson, AnswerAsk, AskDelivery, AskDetailJson, AskJson, AskWay, AskedJson, DeclineAsk, DoneJson, FieldJson,
-    GrantedJson, ListAsks, MaybeTime, ReadFields, SendAsk, SetFields, SetItemJson, ShowAsk, ShowPeer, TermsChoiceJson,
-    Text, WithdrawAsk, value_text,
+    AgentAskJson, AnswerAsk, AskDelivery, AskDetailJson, AskJson, AskWay, AskedJson, DeclineAsk,
+    DoneJson, FieldJson, GrantedJson, ListAsks, MaybeTime, ReadFields, SendAsk, SetFields,
+    SetItemJson, ShowAsk, ShowPeer, TermsChoiceJson, Text, WithdrawAsk, value_text,
 };
 use allod_formats::time_text;
 use allod_messages::{for_shell, plain};
@@ -30,12 +30,15 @@ use crate::{
         CliError, Consent, Done, PagingArgs, Row, Session, Table,
         arguments::Until,
         asking::{self, ask_yes_no},
-        forms::{self, check_answer_mode, end_time, is_answer, leaving_value, safe_text, short_form, typed_purpose},
+        forms::{
+            self, check_answer_mode, end_time, is_answer, leaving_value, safe_text, short_form,
+            typed_purpose,
+        },
         notes::Notes,
         row::tabulate,
         screen::{
-            draw, is_json, note, note_lines, notice, print, print_lines, print_properties, purpose_name, remark, say,
-            say_apart, show_table, term, translate,
+            draw, is_json, note, note_lines, notice, print, print_lines, print_properties,
+            purpose_name, remark, say, say_apart, show_table, term, translate,
         },
     },
     terms::choice_lines,
@@ -66,7 +69,8 @@ pub enum AskAction {
     Everybody(Box<everybody::EverybodyArgs>),
 }
 
-// Clap sees that an optional group was given only if it has no flattened part, so `until` stands here itself.
+// Clap sees that an optional group was given only if it has no flattened part, so `until` stands
+// here itself.
 #[derive(Args)]
 pub struct NewAskArgs {
     #[arg(value_name = "PATH")]
@@ -90,28 +94,59 @@ pub struct NewAskArgs {
 impl NewAskArgs {
     /// Checks what was typed, and makes the request to this peer.
     fn into_request(self, peer: String) -> Done<SendAsk> {
-        let Self { paths: selectors, optional, purpose, reason, benefit, until, mode, terms } = self;
+        let Self {
+            paths: selectors,
+            optional,
+            purpose,
+            reason,
+            benefit,
+            until,
+            mode,
+            terms,
+        } = self;
         if selectors.is_empty() && optional.is_empty() {
             return Err(CliError::usage("cli-nothing-asked"));
         }
         let (purpose, until) = (typed_purpose(&purpose)?, Until { until }.end()?);
-        Ok(SendAsk { peer, selectors, purpose, optional, reason, benefit, until, mode, terms })
+        Ok(SendAsk {
+            peer,
+            selectors,
+            purpose,
+            optional,
+            reason,
+            benefit,
+            until,
+            mode,
+            terms,
+        })
     }
 }
 
 async fn ask(session: &Session, args: AskArgs) -> Done {
     let request = match (args.action, args.peer.zip(args.request)) {
         (Some(AskAction::Withdraw { ask }), _) => {
-            return session.order(WithdrawAsk::new(&ask), msg!("ask-withdrawn", ask)).await;
+            return session
+                .order(WithdrawAsk::new(&ask), msg!("ask-withdrawn", ask))
+                .await;
         }
         (Some(AskAction::Everybody(args)), _) => return everybody::ask(session, *args).await,
         (None, Some((peer, args))) => args.into_request(peer)?,
         (None, None) => return Err(CliError::usage("cli-no-verb")),
     };
     let answer = session.answer(&request).await?;
-    let id = if answer.state == AskDelivery::Queued { "ask-queued" } else { "ask-sent" };
+    let id = if answer.state == AskDelivery::Queued {
+        "ask-queued"
+    } else {
+        "ask-sent"
+    };
     say(msg!(id, ask = answer.ask, peer = request.peer))?;
-    if request.mode.is_none() && request.selectors.iter().chain(&request.optional).any(|one| is_answer(one)) {
+    if request.mode.is_none()
+        && request
+            .selectors
+            .iter()
+            .chain(&request.optional)
+            .any(|one| is_answer(one))
+    {
         say("answers-asked-once")?;
     }
     Ok(())
@@ -121,7 +156,11 @@ async fn ask(session: &Session, args: AskArgs) -> Done {
 fn selectors(ask: &AskJson) -> String {
     let mut each = ask.selectors.iter().map(|item| {
         let selector = plain(&item.selector);
-        if item.required { selector } else { translate(msg!("optional", selector)) }
+        if item.required {
+            selector
+        } else {
+            translate(msg!("optional", selector))
+        }
     });
     each.join(", ")
 }
@@ -147,13 +186,28 @@ async fn asks(session: &Session, args: AsksArgs) -> Done {
     if let Some(AsksAction::Show { ask }) = args.action {
         return show(session, &ask).await;
     }
-    let direction = args.incoming.then_some(AskWay::In).or(args.outgoing.then_some(AskWay::Out));
-    session.pages(ListAsks::new().direction(direction), &args.page).show("no-asks", row).await
+    let direction = args
+        .incoming
+        .then_some(AskWay::In)
+        .or(args.outgoing.then_some(AskWay::Out));
+    session
+        .pages(ListAsks::new().direction(direction), &args.page)
+        .show("no-asks", row)
+        .await
 }
 
 fn row(ask: &AskJson) -> Row {
-    let details = ["column-benefit", "column-mode", "column-at", "column-declined-because", "column-grant"];
-    properties(ask).into_iter().filter(|(column, _)| !details.contains(column)).collect()
+    let details = [
+        "column-benefit",
+        "column-mode",
+        "column-at",
+        "column-declined-because",
+        "column-grant",
+    ];
+    properties(ask)
+        .into_iter()
+        .filter(|(column, _)| !details.contains(column))
+        .collect()
 }
 
 fn properties(ask: &AskJson) -> Row {
@@ -182,7 +236,12 @@ async fn show(session: &Session, id: &str) -> Done {
     print_lines(choice_lines(&ask.ask, &ask.peer, detail.under.as_ref()))?;
     print_lines(crate::recipients::asked(ask))?;
     note_flags(&detail.flags);
-    let AskDetailJson { ask, mut values, agent, .. } = with_alike(session, detail, asking::has_terminal()).await?;
+    let AskDetailJson {
+        ask,
+        mut values,
+        agent,
+        ..
+    } = with_alike(session, detail, asking::has_terminal()).await?;
     let unset = unset(&ask, &values);
     values.extend(unset.iter().map(|selector| no_value_yet(selector)));
     if !values.is_empty() {
@@ -201,20 +260,37 @@ async fn show(session: &Session, id: &str) -> Done {
         lent.retain(|selector| is_preselected(&ask, selector));
         let lent = only(&lent);
         let part = unset.iter().any(|selector| is_field(selector)) && !lent.is_empty();
-        say_apart(msg!(if part { "asks-next-part" } else { "asks-next" }, ask = &ask.ask, lent))?;
+        say_apart(msg!(
+            if part { "asks-next-part" } else { "asks-next" },
+            ask = &ask.ask,
+            lent
+        ))?;
     }
     Ok(())
 }
 
 /// Offers to copy a similar value into each missing field. Returns the updated ask.
-async fn with_alike(session: &Session, detail: AskDetailJson, may_ask: bool) -> Done<AskDetailJson> {
+async fn with_alike(
+    session: &Session,
+    detail: AskDetailJson,
+    may_ask: bool,
+) -> Done<AskDetailJson> {
     let ask = &detail.ask;
     let mut items = Vec::new();
     for alike in detail.alike.iter().filter(|_| !is_json()) {
         let (selector, value) = (safe_text(&alike.selector), value_text(&alike.value));
-        let facts = facts!(peer = &ask.peer, selector = &selector, there = &alike.path, value = &value);
+        let facts = facts!(
+            peer = &ask.peer,
+            selector = &selector,
+            there = &alike.path,
+            value = &value
+        );
         if !may_ask {
-            let escaped = if value.starts_with('@') { format!("@{value}") } else { value };
+            let escaped = if value.starts_with('@') {
+                format!("@{value}")
+            } else {
+                value
+            };
             let line = format!("{selector}={}", for_shell(&escaped));
             notice(msg!("ask-alike", line, ..facts));
         } else if ask_yes_no(msg!("ask-alike-copy", ..facts)).await? {
@@ -232,8 +308,8 @@ fn is_ours_to_answer(ask: &AskJson) -> bool {
     ask.state == AskState::Open && ask.direction == AskWay::In
 }
 
-/// Whether the selector names one field. A field can be lent only if it has a value, but a column can be lent while
-/// empty.
+/// Whether the selector names one field. A field can be lent only if it has a value, but a column
+/// can be lent while empty.
 fn is_field(selector: &str) -> bool {
     !allod_messages::things::is_column(selector)
 }
@@ -248,7 +324,9 @@ fn asked(ask: &AskJson) -> impl Iterator<Item = &str> {
 }
 
 fn is_preselected(ask: &AskJson, selector: &str) -> bool {
-    ask.selectors.iter().any(|item| item.selector == selector && item.required && !item.delicate)
+    ask.selectors
+        .iter()
+        .any(|item| item.selector == selector && item.required && !item.delicate)
 }
 
 /// Returns the selectors of an open incoming ask that have no value here.
@@ -256,22 +334,33 @@ fn unset<'a>(ask: &'a AskJson, values: &[FieldJson]) -> Vec<&'a str> {
     if !is_ours_to_answer(ask) {
         return Vec::new();
     }
-    asked(ask).filter(|selector| values.iter().all(|value| leaves_as(value) != *selector)).collect()
+    asked(ask)
+        .filter(|selector| values.iter().all(|value| leaves_as(value) != *selector))
+        .collect()
 }
 
 /// The selectors of an ask that can be lent now.
 fn lendable<'a>(ask: &'a AskJson, unset: &[&str]) -> Vec<&'a str> {
-    asked(ask).filter(|selector| !is_field(selector) || !unset.contains(selector)).collect()
+    asked(ask)
+        .filter(|selector| !is_field(selector) || !unset.contains(selector))
+        .collect()
 }
 
 /// Formats selectors as the options that follow `answer ASK`.
 fn only(selectors: &[&str]) -> String {
-    selectors.iter().map(|selector| format!("--only {}", for_shell(selector))).join(" ")
+    selectors
+        .iter()
+        .map(|selector| format!("--only {}", for_shell(selector)))
+        .join(" ")
 }
 
 /// Returns the placeholder row for a selector without a value.
 fn no_value_yet(selector: &str) -> FieldJson {
-    FieldJson { path: selector.to_owned(), value: translate("no-value-yet").into(), ..FieldJson::default() }
+    FieldJson {
+        path: selector.to_owned(),
+        value: translate("no-value-yet").into(),
+        ..FieldJson::default()
+    }
 }
 
 fn values_table<'a>(values: impl IntoIterator<Item = &'a FieldJson>) -> Table {
@@ -304,7 +393,11 @@ async fn answer(session: &Session, args: AnswerArgs) -> Done {
     let detail = session.call(ShowAsk::new(&args.ask)).await?;
     // An ask that has ended is refused before any question.
     if detail.ask.state != AskState::Open {
-        return Err(Refusal::AskIsOver { id: detail.ask.ask, state: detail.ask.state.to_string() }.into());
+        return Err(Refusal::AskIsOver {
+            id: detail.ask.ask,
+            state: detail.ask.state.to_string(),
+        }
+        .into());
     }
     if let Some(agent) = &detail.agent {
         return answer_assistant(session, &detail, agent, args).await;
@@ -318,23 +411,36 @@ async fn answer(session: &Session, args: AnswerArgs) -> Done {
         unproven = Some(shown::unproven(&known));
         say_who_asks(&detail.ask);
     }
-    let under = detail.under.as_ref().filter(|_| args.terms.is_none() && !is_json());
+    let under = detail
+        .under
+        .as_ref()
+        .filter(|_| args.terms.is_none() && !is_json());
     note_lines(choice_lines(&detail.ask.ask, &peer, under));
     if under.is_some_and(TermsChoiceJson::needs_answer) {
-        return Err(Refusal::TermsDiffer { peer, id: detail.ask.ask }.into());
+        return Err(Refusal::TermsDiffer {
+            peer,
+            id: detail.ask.ask,
+        }
+        .into());
     }
     if consent.has_reader() {
         note_lines(crate::recipients::asked(&detail.ask));
         note_flags(&detail.flags);
     }
-    let AskDetailJson { ask, mut values, .. } = with_alike(session, detail, consent.is_asked()).await?;
+    let AskDetailJson {
+        ask, mut values, ..
+    } = with_alike(session, detail, consent.is_asked()).await?;
     let unset = unset(&ask, &values);
     let chosen = choose(&ask, &unset, args.only, consent).await?;
     if chosen.is_empty() {
         return Err(CliError::usage(msg!("cli-nothing-chosen", ask = args.ask)));
     }
     let is_chosen = |selector: &str| chosen.iter().any(|chosen| chosen == selector);
-    let missing = unset.iter().filter(|selector| is_field(selector) && is_chosen(selector)).copied().collect_vec();
+    let missing = unset
+        .iter()
+        .filter(|selector| is_field(selector) && is_chosen(selector))
+        .copied()
+        .collect_vec();
     check_answer_mode(args.mode.as_deref(), &chosen)?;
     if let Some(answer) = missing.iter().find(|selector| is_answer(selector)) {
         // Reading it fails, and says what it lacks.
@@ -345,10 +451,22 @@ async fn answer(session: &Session, args: AnswerArgs) -> Done {
         lent.retain(|selector| is_chosen(selector));
         let mut path = (*first).to_owned();
         if allod_messages::things::is_only_for(first) {
-            path = allod_messages::things::filled_in_at(first, &session.call(ShowPeer::new(&peer)).await?.id);
+            path = allod_messages::things::filled_in_at(
+                first,
+                &session.call(ShowPeer::new(&peer)).await?.id,
+            );
         }
-        let missing = missing.iter().map(|one| if one == first { path.as_str() } else { *one }).join(", ");
-        let message = msg!("cli-ask-no-value", ask = &ask.ask, missing, path, lent = only(&lent));
+        let missing = missing
+            .iter()
+            .map(|one| if one == first { path.as_str() } else { *one })
+            .join(", ");
+        let message = msg!(
+            "cli-ask-no-value",
+            ask = &ask.ask,
+            missing,
+            path,
+            lent = only(&lent)
+        );
         return Err(CliError::failed(Code::NotFound, message));
     }
     if consent.has_reader() {
@@ -363,24 +481,45 @@ async fn answer(session: &Session, args: AnswerArgs) -> Done {
             Some(known) => known,
             None => shown::unproven_of(session, &peer).await,
         };
-        let recipient = grants::Recipient { name: &peer, unproven: &unproven };
+        let recipient = grants::Recipient {
+            name: &peer,
+            unproven: &unproven,
+        };
         grants::show_leaving(recipient, &values, &ask.purpose, end, mode, consent)?;
     }
     consent.confirm(msg!("grant-ask", peer)).await?;
-    let request = AnswerAsk::new(args.ask).only(chosen).until(until).mode(args.mode).terms(args.terms);
+    let request = AnswerAsk::new(args.ask)
+        .only(chosen)
+        .until(until)
+        .mode(args.mode)
+        .terms(args.terms);
     grants::say_granted(session.answer(request).await?)
 }
 
-/// Reminds the person of open asks after another command. A failure here does not fail that command.
+/// Reminds the person of open asks after another command. A failure here does not fail that
+/// command.
 pub async fn say_waiting(session: &Session) {
     if is_json() || !asking::has_terminal() {
         return;
     }
-    let Ok(asks) = session.call(ListAsks::new().direction(AskWay::In).limit(500)).await else { return };
-    let open = asks.items.iter().filter(|ask| ask.state == AskState::Open).collect_vec();
+    let Ok(asks) = session
+        .call(ListAsks::new().direction(AskWay::In).limit(500))
+        .await
+    else {
+        return;
+    };
+    let open = asks
+        .items
+        .iter()
+        .filter(|ask| ask.state == AskState::Open)
+        .collect_vec();
     match open[..] {
         [] => {}
-        [ask] => notice(msg!("asked-of-you", peer = &ask.peer, count = ask.selectors.len())),
+        [ask] => notice(msg!(
+            "asked-of-you",
+            peer = &ask.peer,
+            count = ask.selectors.len()
+        )),
         _ => notice(msg!("asks-wait", count = open.len())),
     }
 }
@@ -389,18 +528,37 @@ pub async fn say_waiting(session: &Session) {
 fn say_who_asks(ask: &AskJson) {
     let (reason, benefit) = (safe_text(&ask.reason), safe_text(&ask.benefit));
     let lines = [
-        Some(msg!("answer-who", peer = &ask.peer, selectors = selectors(ask))),
-        Some(msg!("leaving-purpose", purpose = purpose_name(&ask.purpose))),
+        Some(msg!(
+            "answer-who",
+            peer = &ask.peer,
+            selectors = selectors(ask)
+        )),
+        Some(msg!(
+            "leaving-purpose",
+            purpose = purpose_name(&ask.purpose)
+        )),
         (!reason.is_empty()).then(|| msg!("answer-reason", reason)),
         (!benefit.is_empty()).then(|| msg!("answer-benefit", benefit)),
     ];
-    note(&String::from_iter(lines.into_iter().flatten().map(|line| translate(line) + "\n")));
+    note(&String::from_iter(
+        lines
+            .into_iter()
+            .flatten()
+            .map(|line| translate(line) + "\n"),
+    ));
 }
 
-/// Returns the selectors to lend: those in `--only`, or else the required ones and those that the person confirms.
+/// Returns the selectors to lend: those in `--only`, or else the required ones and those that the
+/// person confirms.
 ///
-/// Optional and delicate selectors need a confirmation. An optional field without a value is left out with a note.
-pub async fn choose(ask: &AskJson, unset: &[&str], only: Vec<String>, consent: Consent) -> Done<Vec<String>> {
+/// Optional and delicate selectors need a confirmation. An optional field without a value is left
+/// out with a note.
+pub async fn choose(
+    ask: &AskJson,
+    unset: &[&str],
+    only: Vec<String>,
+    consent: Consent,
+) -> Done<Vec<String>> {
     if !only.is_empty() {
         return Ok(only);
     }
@@ -419,7 +577,9 @@ pub async fn choose(ask: &AskJson, unset: &[&str], only: Vec<String>, consent: C
             }
             (true, false) => ask_yes_no(msg!("answer-delicate-ask", selector)).await?,
             (false, true) => true,
-            (false, false) => item.required || ask_yes_no(msg!("answer-optional-ask", selector)).await?,
+            (false, false) => {
+                item.required || ask_yes_no(msg!("answer-optional-ask", selector)).await?
+            }
         };
         if lent {
             chosen.push(selector.to_owned());
@@ -436,34 +596,63 @@ pub struct DeclineArgs {
 }
 
 async fn decline(session: &Session, args: DeclineArgs) -> Done {
-    session.order(DeclineAsk::new(&args.ask).reason(args.reason), msg!("decline-done", ask = args.ask)).await
+    session
+        .order(
+            DeclineAsk::new(&args.ask).reason(args.reason),
+            msg!("decline-done", ask = args.ask),
+        )
+        .await
 }
 
-/// Answers an assistant's ask. Fields without a value are left out, since an assistant can only guess at paths.
-async fn answer_assistant(session: &Session, detail: &AskDetailJson, agent: &AgentAskJson, args: AnswerArgs) -> Done {
+/// Answers an assistant's ask. Fields without a value are left out, since an assistant can only
+/// guess at paths.
+async fn answer_assistant(
+    session: &Session,
+    detail: &AskDetailJson,
+    agent: &AgentAskJson,
+    args: AnswerArgs,
+) -> Done {
     let (ask, until) = (&detail.ask, args.until.end()?);
     let (now, consent) = (time_text::now(), args.consent);
     let usual = now.after(Duration::from_secs(60 * agent.minutes).min(AGENT_LOAN));
     let end = until.timestamp().unwrap_or(usual);
     if end > now.after(AGENT_LOAN_MAX) {
-        return Err(Refusal::AgentTerms { peer: ask.peer.clone() }.into());
+        return Err(Refusal::AgentTerms {
+            peer: ask.peer.clone(),
+        }
+        .into());
     }
     let facts = facts!(peer = &ask.peer, ask = &ask.ask, until = end);
     if detail.values.is_empty() {
-        return Err(CliError::failed(Code::NotFound, msg!("agent-no-values", ..facts)));
+        return Err(CliError::failed(
+            Code::NotFound,
+            msg!("agent-no-values", ..facts),
+        ));
     }
     let mut only = choose(ask, &[], args.only.clone(), consent).await?;
-    only.retain(|path| args.only.contains(path) || detail.values.iter().any(|value| value.path == *path));
+    only.retain(|path| {
+        args.only.contains(path) || detail.values.iter().any(|value| value.path == *path)
+    });
     if only.is_empty() {
         return Err(CliError::usage(msg!("cli-nothing-chosen", ..facts)));
     }
     if consent.has_reader() {
-        let values = detail.values.iter().filter(|value| only.contains(&value.path));
+        let values = detail
+            .values
+            .iter()
+            .filter(|value| only.contains(&value.path));
         notice(msg!("agent-would-get", ..facts));
         note(&draw(values_table(values)));
-        notice(msg!("leaving-purpose", purpose = purpose_name(&ask.purpose)));
+        notice(msg!(
+            "leaving-purpose",
+            purpose = purpose_name(&ask.purpose)
+        ));
         let reason = translate(msg!("agent-quoted", reason = ask.reason.as_text()));
-        note(&format!("{reason} {}\n{}", translate("agent-own-words"), goes_to(&agent.runs_at)));
+        note(&format!(
+            "{reason} {}\n{}",
+            translate("agent-own-words"),
+            goes_to(&agent.runs_at)
+        ));
     }
     consent.confirm(msg!("grant-ask", ..facts)).await?;
     // `--yes` gives only the first confirmation. A loan of more than an hour needs a second one.
@@ -473,7 +662,15 @@ async fn answer_assistant(session: &Session, detail: &AskDetailJson, agent: &Age
         }
         asking::require_yes(msg!("agent-longer-ask", ..facts)).await?;
     }
-    let request = AnswerAsk::new(&ask.ask).only(only).until(until).mode(args.mode);
+    let request = AnswerAsk::new(&ask.ask)
+        .only(only)
+        .until(until)
+        .mode(args.mode);
     let granted = session.answer(request).await?;
-    say(msg!("agent-lent", quoted = for_shell(&ask.peer), peer = &ask.peer, until = granted.until))
+    say(msg!(
+        "agent-lent",
+        quoted = for_shell(&ask.peer),
+        peer = &ask.peer,
+        until = granted.until
+    ))
 }

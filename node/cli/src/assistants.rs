@@ -30,7 +30,8 @@ commands! {
     Mcp(mcp::McpArgs) => mcp::mcp, Notes::keys(r#"{"jsonrpc","id","result"}"#).example("allod mcp 'My assistant'");
 }
 
-/// Commands without that prompt: five that need no passphrase, those that ask for a secret themselves, and `mcp`.
+/// Commands without that prompt: five that need no passphrase, those that ask for a secret
+/// themselves, and `mcp`.
 const UNASKED: [&str; 12] = [
     "status",
     "stop",
@@ -64,13 +65,18 @@ pub enum Action {
     },
 }
 
-/// Asks for the passphrase if the node will require it for this command. This is only a convenience, since the node
-/// checks each request itself.
+/// Asks for the passphrase if the node will require it for this command. This is only a
+/// convenience, since the node checks each request itself.
 pub async fn before(session: &Session, verb: &str) -> Done {
     if UNASKED.contains(&verb) || assistant_folders::folders(&session.home).next().is_none() {
         return Ok(());
     }
-    if session.client.call(ListAgents::new()).await.is_err_and(|error| error.wants_passphrase()) {
+    if session
+        .client
+        .call(ListAgents::new())
+        .await
+        .is_err_and(|error| error.wants_passphrase())
+    {
         type_passphrase(session).await?;
         session.json(ListAgents::new()).await?;
     }
@@ -83,7 +89,9 @@ async fn type_passphrase(session: &Session) -> Done {
         return Err(CliError::failed(Code::Locked, PASSPHRASE_NEEDED));
     }
     process::keep_out_others().map_err(CliError::internal)?;
-    session.client.prove(&asking::hidden(passphrase_question(session)).await?);
+    session
+        .client
+        .prove(&asking::hidden(passphrase_question(session)).await?);
     Ok(())
 }
 
@@ -113,22 +121,36 @@ async fn agent(session: &Session, args: ActionArgs<Action>) -> Done {
             let agent = named(session, name).await?;
             let peer = &agent.agent;
             consent.confirm(msg!("agent-remove-ask", peer)).await?;
-            session.order(RemoveAgent::new(&agent.id), msg!("agent-removed", peer)).await
+            session
+                .order(RemoveAgent::new(&agent.id), msg!("agent-removed", peer))
+                .await
         }
     }
 }
 
 async fn named(session: &Session, name: String) -> Done<AgentJson> {
     let agents = session.call(ListAgents::new()).await?.items;
-    agents.into_iter().find(|agent| agent.agent == name).ok_or_else(|| Refusal::NoAgent { name }.into())
+    agents
+        .into_iter()
+        .find(|agent| agent.agent == name)
+        .ok_or_else(|| Refusal::NoAgent { name }.into())
 }
 
 async fn list(session: &Session) -> Done {
     let agents = session.answer(ListAgents::new()).await?.items;
-    let Some(first) = agents.first() else { return say_with_try("agent-none") };
+    let Some(first) = agents.first() else {
+        return say_with_try("agent-none");
+    };
     for agent in &agents {
-        print(&format!("{}\n  {}", plain(&agent.agent), goes_to(&agent.runs_at)))?;
-        print(&format!("  {}", translate(msg!("agent-see-reads", quoted = for_shell(&agent.agent)))))?;
+        print(&format!(
+            "{}\n  {}",
+            plain(&agent.agent),
+            goes_to(&agent.runs_at)
+        ))?;
+        print(&format!(
+            "  {}",
+            translate(msg!("agent-see-reads", quoted = for_shell(&agent.agent)))
+        ))?;
     }
     first.cut_off.iter().try_for_each(say_with_try)
 }
@@ -150,5 +172,12 @@ fn show(agent: &AgentJson) -> Done {
 
 /// Returns the sentence that says where the values read by an assistant are sent.
 pub fn goes_to(runs_at: &str) -> String {
-    translate(msg!(if runs_at == RUNS_HERE { "agent-runs-here" } else { "agent-runs-there" }, company = runs_at))
+    translate(msg!(
+        if runs_at == RUNS_HERE {
+            "agent-runs-here"
+        } else {
+            "agent-runs-there"
+        },
+        company = runs_at
+    ))
 }

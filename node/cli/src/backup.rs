@@ -53,19 +53,56 @@ async fn backup(session: &Session, args: BackupArgs) -> Done {
     if to == Path::new("-") {
         return Err(CliError::usage("cli-backup-needs-file"));
     }
-    let file = NewFile::begin(to, if args.force { ExistingFile::Replaced } else { ExistingFile::Kept })?;
-    let download = session.client.download(DownloadBackup::new()).await.explained(session)?;
-    let number = |name| download.header(name).and_then(|text| text.parse().ok()).unwrap_or_default();
+    let file = NewFile::begin(
+        to,
+        if args.force {
+            ExistingFile::Replaced
+        } else {
+            ExistingFile::Kept
+        },
+    )?;
+    let download = session
+        .client
+        .download(DownloadBackup::new())
+        .await
+        .explained(session)?;
+    let number = |name| {
+        download
+            .header(name)
+            .and_then(|text| text.parse().ok())
+            .unwrap_or_default()
+    };
     let records = number(BACKUP_RECORDS_HEADER);
-    let at = download.header(BACKUP_TIME_HEADER).unwrap_or_default().to_owned();
-    if !Space::fits(directory_of(to), number(CONTENT_LENGTH.as_str()), &session.home) {
-        return Err(CliError::failed(Code::Failed, msg!("cli-backup-no-room", file = to.display())));
+    let at = download
+        .header(BACKUP_TIME_HEADER)
+        .unwrap_or_default()
+        .to_owned();
+    if !Space::fits(
+        directory_of(to),
+        number(CONTENT_LENGTH.as_str()),
+        &session.home,
+    ) {
+        return Err(CliError::failed(
+            Code::Failed,
+            msg!("cli-backup-no-room", file = to.display()),
+        ));
     }
     let size_bytes = files::receive(session, download, file, to).await?;
     let shown = to.display().to_string();
-    end_if_json(&BackupJson { file: &shown, bytes: size_bytes, records, at: &at })?;
+    end_if_json(&BackupJson {
+        file: &shown,
+        bytes: size_bytes,
+        records,
+        at: &at,
+    })?;
     let at = time_text::parse_rfc3339(&at).map_or(Argument::Text(at), Argument::Time);
-    say(msg!("backup-done", file = shown, records, kib = size_bytes.div_ceil(1024), at))?;
+    say(msg!(
+        "backup-done",
+        file = shown,
+        records,
+        kib = size_bytes.div_ceil(1024),
+        at
+    ))?;
     if let Some(shard) = Settings::shard_of(&session.home) {
         say(msg!("store-backup", shard))?;
     }

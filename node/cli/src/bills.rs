@@ -3,9 +3,9 @@
 use std::path::{Path, PathBuf};
 
 use allod_api::{
-    AcceptDocuments, AcceptedDocumentsJson, BillState, Call, ConfirmDocument, CorrectDocument, DOCUMENT_CATEGORIES,
-    DOCUMENT_FIELDS, DocumentJson, JoinDocument, ListDocuments, PayDocument, Request, SavedFileJson, ShowDocument,
-    Subtype, Text,
+    AcceptDocuments, AcceptedDocumentsJson, BillState, Call, ConfirmDocument, CorrectDocument,
+    DOCUMENT_CATEGORIES, DOCUMENT_FIELDS, DocumentJson, JoinDocument, ListDocuments, PayDocument,
+    Request, SavedFileJson, ShowDocument, Subtype, Text,
 };
 use allod_messages::{
     bills::{Worded, as_taken, id_of},
@@ -24,8 +24,8 @@ use crate::{
         notes::Notes,
         row::{print_table, tabulate},
         screen::{
-            draw, json_or_say, lang, locale, note, note_more, print, print_lines, print_properties, say, say_apart,
-            translate, translate_those,
+            draw, json_or_say, lang, locale, note, note_more, print, print_lines, print_properties,
+            say, say_apart, translate, translate_those,
         },
     },
 };
@@ -123,19 +123,48 @@ struct Values {
 }
 
 async fn documents(session: &Session, args: DocumentsArgs) -> Done {
-    let Some(action) = args.action else { return list(session, &args).await };
+    let Some(action) = args.action else {
+        return list(session, &args).await;
+    };
     match action {
-        Action::Show { document } => show(session, ShowDocument::new(id_of(&document)).to_call(), None).await,
+        Action::Show { document } => {
+            show(session, ShowDocument::new(id_of(&document)).to_call(), None).await
+        }
         Action::Save { document, to } => save(session, &document, &to).await,
         Action::Correct { document, values } => correct(session, &document, *values).await,
         Action::Paid { document, by, undo } => {
-            let done = if undo { "documents-noted-unpaid" } else { "documents-noted-paid" };
-            show(session, PayDocument::new(id_of(&document)).payment(by).undo(undo).to_call(), Some(done)).await
+            let done = if undo {
+                "documents-noted-unpaid"
+            } else {
+                "documents-noted-paid"
+            };
+            show(
+                session,
+                PayDocument::new(id_of(&document))
+                    .payment(by)
+                    .undo(undo)
+                    .to_call(),
+                Some(done),
+            )
+            .await
         }
-        Action::Confirm { document, undo, consent } => confirm(session, &document, undo, consent).await,
+        Action::Confirm {
+            document,
+            undo,
+            consent,
+        } => confirm(session, &document, undo, consent).await,
         Action::Join { document, other } => {
-            let done = if other.is_some() { "documents-joined" } else { "documents-separated" };
-            show(session, JoinDocument::new(id_of(&document)).to(other).to_call(), Some(done)).await
+            let done = if other.is_some() {
+                "documents-joined"
+            } else {
+                "documents-separated"
+            };
+            show(
+                session,
+                JoinDocument::new(id_of(&document)).to(other).to_call(),
+                Some(done),
+            )
+            .await
         }
         Action::Accept { consent } => accept(session, consent).await,
     }
@@ -148,18 +177,36 @@ fn short_id(document: &str) -> &str {
 }
 
 async fn list(session: &Session, args: &DocumentsArgs) -> Done {
-    let request = ListDocuments::new().company(args.company.as_ref()).q(args.search.as_ref()).due(args.due);
+    let request = ListDocuments::new()
+        .company(args.company.as_ref())
+        .q(args.search.as_ref())
+        .due(args.due);
     let is_narrowed = args.company.is_some() || args.search.is_some();
-    let other = if is_narrowed { "documents-none-found" } else { "documents-none" };
+    let other = if is_narrowed {
+        "documents-none-found"
+    } else {
+        "documents-none"
+    };
     let mut pages = session.list(request, &args.page);
-    let all = pages.answer_or(if args.due { "documents-none-due" } else { other }).await?;
+    let all = pages
+        .answer_or(if args.due {
+            "documents-none-due"
+        } else {
+            other
+        })
+        .await?;
     print_table(&all, row)?;
     note_more(pages.rest());
-    let warned = all.iter().find(|one| Worded::new(one, locale()).is_alarming());
+    let warned = all
+        .iter()
+        .find(|one| Worded::new(one, locale()).is_alarming());
     let id = short_id(&warned.unwrap_or(&all[0]).document);
     print("")?;
     let notes = [
-        ("documents-guess-sign", all.iter().any(|one| !one.guessed.is_empty())),
+        (
+            "documents-guess-sign",
+            all.iter().any(|one| !one.guessed.is_empty()),
+        ),
         ("documents-warning-next", warned.is_some()),
         ("documents-waiting-next", all.iter().any(|one| one.waiting)),
         ("documents-next", warned.is_none()),
@@ -168,7 +215,13 @@ async fn list(session: &Session, args: &DocumentsArgs) -> Done {
 }
 
 fn row(one: &DocumentJson) -> Row {
-    let marked = |name: &str, text: String| if one.is_guessed(name) && !text.is_empty() { text + "?" } else { text };
+    let marked = |name: &str, text: String| {
+        if one.is_guessed(name) && !text.is_empty() {
+            text + "?"
+        } else {
+            text
+        }
+    };
     let day = |name: &str| marked(name, one.value(name).unwrap_or_default().to_owned());
     let money = |amount| locale().money(number(amount), one.currency.as_text());
     let paid = match (&one.payment, one.state) {
@@ -178,8 +231,16 @@ fn row(one: &DocumentJson) -> Row {
         (None, BillState::Paid) => marked("payable", translate("documents-short-paid")),
         _ => String::new(),
     };
-    let name = fit_cell(if one.is_bill_or_credit() { one.name() } else { &one.title });
-    let name = if one.company.is_none() { marked("author", name) } else { name };
+    let name = fit_cell(if one.is_bill_or_credit() {
+        one.name()
+    } else {
+        &one.title
+    });
+    let name = if one.company.is_none() {
+        marked("author", name)
+    } else {
+        name
+    };
     let has_rest = Worded::new(one, locale()).has_other_rest() || one.state == BillState::Credit;
     let remark = match one.subtype {
         _ if one.maybe_part_of.is_some() => translate("documents-short-maybe-part"),
@@ -234,13 +295,25 @@ async fn show(session: &Session, call: Call<DocumentJson>, done: Option<&str>) -
     })?;
     let id = short_id(&one.document);
     if !one.papers.is_empty() || one.payments.len() > usize::from(one.is_settled()) {
-        let papers = one.papers.iter().map(|paper| (&paper.date, one.paper(paper), short_id(&paper.document)));
+        let papers = one
+            .papers
+            .iter()
+            .map(|paper| (&paper.date, one.paper(paper), short_id(&paper.document)));
         let papers = papers.map(|(day, words, id)| (day.as_text(), words, id));
-        let payments =
-            one.payments.iter().map(|paid| (paid.date.as_str(), one.payment_words(paid), paid.record.as_str()));
+        let payments = one.payments.iter().map(|paid| {
+            (
+                paid.date.as_str(),
+                one.payment_words(paid),
+                paid.record.as_str(),
+            )
+        });
         print("")?;
         print_table(
-            papers.chain(payments).sorted_by_key(|(day, ..)| *day).collect_vec().iter(),
+            papers
+                .chain(payments)
+                .sorted_by_key(|(day, ..)| *day)
+                .collect_vec()
+                .iter(),
             |(day, [what, _, amount], id)| {
                 row! {
                     "documents-label-date" => day,
@@ -256,13 +329,21 @@ async fn show(session: &Session, call: Call<DocumentJson>, done: Option<&str>) -
         say(msg!("documents-next", id = short_id(bill)))?;
     }
     if let Some(other) = &one.maybe_part_of {
-        say_apart(msg!("documents-join-next", id, other = short_id(&other.document)))?;
+        say_apart(msg!(
+            "documents-join-next",
+            id,
+            other = short_id(&other.document)
+        ))?;
     }
     if one.is_alarming() {
         say_apart("documents-warning-advice")?;
         say(msg!("documents-confirm-next", id))?;
     }
-    if one.guessed.iter().any(|name| !["paid_by", "left"].contains(&name.as_str())) {
+    if one
+        .guessed
+        .iter()
+        .any(|name| !["paid_by", "left"].contains(&name.as_str()))
+    {
         say(msg!("documents-correct-next", id))
     } else {
         Ok(())
@@ -271,16 +352,47 @@ async fn show(session: &Session, call: Call<DocumentJson>, done: Option<&str>) -
 
 async fn save(session: &Session, document: &str, to: &Path) -> Done {
     let one = session.call(ShowDocument::new(id_of(document))).await?;
-    let none = || CliError::failed(Code::NotFound, msg!("documents-no-file", path = &one.document));
+    let none = || {
+        CliError::failed(
+            Code::NotFound,
+            msg!("documents-no-file", path = &one.document),
+        )
+    };
     let bytes = files::save(session, one.original.as_ref().ok_or_else(none)?, to).await?;
     let file = to.display().to_string();
-    json_or_say(&SavedFileJson { file, bytes }, msg!("documents-saved", file = to.display()))
+    json_or_say(
+        &SavedFileJson { file, bytes },
+        msg!("documents-saved", file = to.display()),
+    )
 }
 
 async fn correct(session: &Session, document: &str, values: Values) -> Done {
-    let Values { amount, payable, currency, date, due, company, author, reference, iban, category, direct_debit } =
-        values;
-    let typed = [amount, payable, currency, date, due, company, author, reference, iban, category, direct_debit];
+    let Values {
+        amount,
+        payable,
+        currency,
+        date,
+        due,
+        company,
+        author,
+        reference,
+        iban,
+        category,
+        direct_debit,
+    } = values;
+    let typed = [
+        amount,
+        payable,
+        currency,
+        date,
+        due,
+        company,
+        author,
+        reference,
+        iban,
+        category,
+        direct_debit,
+    ];
     let typed = DOCUMENT_FIELDS.into_iter().zip(typed);
     let values = typed.filter_map(|((name, _), typed)| Some(as_taken(name, &typed?, lang())));
     let unread = || CliError::failed(Code::Invalid, "documents-bad-amount");
@@ -295,15 +407,29 @@ async fn confirm(session: &Session, document: &str, undo: bool, consent: Consent
     let one = session.call(ShowDocument::new(id_of(document))).await?;
     if consent.is_asked() {
         let one = Worded::new(&one, locale());
-        one.warning_ids().chain([one.confirming_id()]).for_each(|id| note(&one.text(id)));
+        one.warning_ids()
+            .chain([one.confirming_id()])
+            .for_each(|id| note(&one.text(id)));
     }
     consent.confirm("documents-confirm-ask").await?;
-    let done = if undo { "documents-unconfirmed" } else { "documents-confirmed" };
-    show(session, ConfirmDocument::new(one.id()).undo(undo).to_call(), Some(done)).await
+    let done = if undo {
+        "documents-unconfirmed"
+    } else {
+        "documents-confirmed"
+    };
+    show(
+        session,
+        ConfirmDocument::new(one.id()).undo(undo).to_call(),
+        Some(done),
+    )
+    .await
 }
 
 async fn accept(session: &Session, consent: Consent) -> Done {
-    let mut waiting = session.call(ListDocuments::new().current(true)).await?.items;
+    let mut waiting = session
+        .call(ListDocuments::new().current(true))
+        .await?
+        .items;
     waiting.retain(|one| one.waiting);
     if !waiting.is_empty() {
         if consent.is_asked() {
@@ -311,7 +437,10 @@ async fn accept(session: &Session, consent: Consent) -> Done {
         }
         consent.confirm("documents-accept-ask").await?;
     }
-    let ids = waiting.iter().flat_map(DocumentJson::waiting_ids).collect_vec();
+    let ids = waiting
+        .iter()
+        .flat_map(DocumentJson::waiting_ids)
+        .collect_vec();
     let answer = session.answer(AcceptDocuments::new(ids)).await?;
     say(msg!("documents-accepted", count = answer.accepted))
 }

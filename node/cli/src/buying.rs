@@ -1,7 +1,7 @@
 //! Buying: a person's wishes, the offers that their node ranks, and the choice of one.
 //!
-//! The engine keeps wishes, quotes and choices. This feature prices and orders offers, shows what would leave, and does
-//! the work at markets.
+//! The engine keeps wishes, quotes and choices. This feature prices and orders offers, shows what
+//! would leave, and does the work at markets.
 
 mod intent;
 mod lines;

@@ -65,11 +65,24 @@ async fn code(session: &Session, args: CodeArgs) -> Done {
 
 async fn run(session: &Session, args: CodeArgs) -> Done {
     let answer = match &args.action {
-        Some(Action::Add { request, front, app }) => {
-            session.json(AddCode::new().ask(request.json()?).front(front).app(app.clone())).await?
+        Some(Action::Add {
+            request,
+            front,
+            app,
+        }) => {
+            session
+                .json(
+                    AddCode::new()
+                        .ask(request.json()?)
+                        .front(front)
+                        .app(app.clone()),
+                )
+                .await?
         }
         Some(Action::Show { code }) => named(session, Some(code)).await?,
-        Some(Action::Remove { code }) => return session.order(RemoveCode::new(code), "code-removed").await,
+        Some(Action::Remove { code }) => {
+            return session.order(RemoveCode::new(code), "code-removed").await;
+        }
         Some(Action::Replace { consent }) => return replace(session, consent).await,
         None if args.png.is_some() || args.svg.is_some() => named(session, None).await?,
         None => return list(session, &args.page).await,
@@ -78,23 +91,57 @@ async fn run(session: &Session, args: CodeArgs) -> Done {
     let text = safe_text(code.drawn());
     let pictures = Pictures::of(&text, args.png.as_deref(), args.svg.as_deref())?;
     end_if_json(&answer)?;
-    if review::to_mention(session).await.codes.iter().any(|off| off.code == code.id) {
+    if review::to_mention(session)
+        .await
+        .codes
+        .iter()
+        .any(|off| off.code == code.id)
+    {
         return pictures.show(format!("{text}\n"), "code-too-small");
     }
-    let (how, reach) = (translate(msg!("code-how", id = &code.id)), translate(format!("code-reach-{}", code.reach)));
-    let risk = code.risk.as_ref().map(|risk| translate(format!("code-risk-{risk}")) + "\n").unwrap_or_default();
-    let phones = code.phones_message().map(|id| translate(id) + "\n").unwrap_or_default();
-    pictures.show(format!("{text}\n\n{how}\n{reach}\n{risk}{phones}"), "code-too-small")
+    let (how, reach) = (
+        translate(msg!("code-how", id = &code.id)),
+        translate(format!("code-reach-{}", code.reach)),
+    );
+    let risk = code
+        .risk
+        .as_ref()
+        .map(|risk| translate(format!("code-risk-{risk}")) + "\n")
+        .unwrap_or_default();
+    let phones = code
+        .phones_message()
+        .map(|id| translate(id) + "\n")
+        .unwrap_or_default();
+    pictures.show(
+        format!("{text}\n\n{how}\n{reach}\n{risk}{phones}"),
+        "code-too-small",
+    )
 }
 
 async fn list(session: &Session, page: &PagingArgs) -> Done {
-    session.list(ListCodes::new(), page).show("code-none", row).await?;
+    session
+        .list(ListCodes::new(), page)
+        .show("code-none", row)
+        .await?;
     if is_json() {
         return Ok(());
     }
     let codes = session.call(ListCodes::new()).await?.items;
-    let dead = Vec::from_iter(codes.iter().filter(|code| code.dead_for_phones).map(|code| short_form(&code.id)));
-    if dead.is_empty() { Ok(()) } else { say(msg!("code-dead-listed", codes = dead.join(", "), count = dead.len())) }
+    let dead = Vec::from_iter(
+        codes
+            .iter()
+            .filter(|code| code.dead_for_phones)
+            .map(|code| short_form(&code.id)),
+    );
+    if dead.is_empty() {
+        Ok(())
+    } else {
+        say(msg!(
+            "code-dead-listed",
+            codes = dead.join(", "),
+            count = dead.len()
+        ))
+    }
 }
 
 async fn replace(session: &Session, consent: &Consent) -> Done {
@@ -102,12 +149,22 @@ async fn replace(session: &Session, consent: &Consent) -> Done {
     let codes = session.answer(ReplaceCodes::new()).await?.items;
     for code in &codes {
         let Some(old) = &code.replaces else { continue };
-        say(msg!("code-replaces", new = short_form(&code.id), old = short_form(old)))?;
+        say(msg!(
+            "code-replaces",
+            new = short_form(&code.id),
+            old = short_form(old)
+        ))?;
     }
-    say(if codes.is_empty() { "code-replaced-none" } else { "code-replaced" })?;
+    say(if codes.is_empty() {
+        "code-replaced-none"
+    } else {
+        "code-replaced"
+    })?;
 
     // The published file names the counter's boxes, which have changed.
-    let Ok(own) = session.call(ShowDomain::new().unchecked(true)).await else { return Ok(()) };
+    let Ok(own) = session.call(ShowDomain::new().unchecked(true)).await else {
+        return Ok(());
+    };
     say(msg!("code-replaced-publish", site = &own.domain))
 }
 
@@ -121,17 +178,29 @@ async fn named(session: &Session, beginning: Option<&str>) -> Done<Value> {
         ([], Some(id)) => Err(Refusal::NoSuchCode { id }.into()),
         (_, Some(beginning)) => Err(Refusal::Ambiguous { beginning, fits }.into()),
         ([], None) => Err(CliError::usage("code-none-to-draw")),
-        ([newest, ..], None) => Err(CliError::usage(msg!("code-which", id = short_form(&newest.id)))),
+        ([newest, ..], None) => Err(CliError::usage(msg!(
+            "code-which",
+            id = short_form(&newest.id)
+        ))),
     }
 }
 
 fn row(code: &CodeJson) -> Row {
     let mut asked = code.ask.iter().flat_map(|ask| {
         let optional = |selector: &String| translate(msg!("optional", selector));
-        ask.selectors.iter().map(safe_text).chain(ask.optional.iter().map(optional))
+        ask.selectors
+            .iter()
+            .map(safe_text)
+            .chain(ask.optional.iter().map(optional))
     });
-    let risk = code.risk.iter().map(|risk| term("code-only", risk.as_str()));
-    let reach = [term("code-from", &code.reach)].into_iter().chain(risk).join(", ");
+    let risk = code
+        .risk
+        .iter()
+        .map(|risk| term("code-only", risk.as_str()));
+    let reach = [term("code-from", &code.reach)]
+        .into_iter()
+        .chain(risk)
+        .join(", ");
     row! {
         "code-column-id" => short_form(&code.id),
         "column-since" => utc_day(&code.made),

@@ -1,4 +1,5 @@
-//! The `collect` command, which adds, lists and removes collected folders, and retries a failed file.
+//! The `collect` command, which adds, lists and removes collected folders, and retries a failed
+//! file.
 
 use std::path::PathBuf;
 
@@ -30,19 +31,28 @@ pub enum Action {
 }
 
 async fn collect(session: &Session, args: ActionArgs<Action>) -> Done {
-    match args.action.unwrap_or_else(|| Action::List(PagingArgs::default())) {
+    match args
+        .action
+        .unwrap_or_else(|| Action::List(PagingArgs::default()))
+    {
         Action::List(page) => list(session, &page).await,
         Action::Add { folder } => {
             let folder = absolute(&folder)?;
-            session.order(AddFolder::new(&folder), msg!("collect-added", folder)).await
+            session
+                .order(AddFolder::new(&folder), msg!("collect-added", folder))
+                .await
         }
         Action::Remove { folder } => {
             let folder = absolute(&folder)?;
-            session.order(RemoveFolder::new(&folder), msg!("collect-removed", folder)).await
+            session
+                .order(RemoveFolder::new(&folder), msg!("collect-removed", folder))
+                .await
         }
         Action::Retry { file } => {
             let file = absolute(&file)?;
-            session.order(RetryFile::new(&file), msg!("collect-retried", file)).await
+            session
+                .order(RetryFile::new(&file), msg!("collect-retried", file))
+                .await
         }
     }
 }
@@ -64,9 +74,18 @@ async fn list(session: &Session, page: &PagingArgs) -> Done {
         for waiting in &folder.waiting {
             let is_given_up = waiting.why.is_given_up();
             let inside = waiting.inside.iter().filter(|_| is_given_up);
-            let name = inside.fold(waiting.file.clone(), |file, inside| format!("{file} ({inside})"));
+            let name = inside.fold(waiting.file.clone(), |file, inside| {
+                format!("{file} ({inside})")
+            });
             say(msg!(waiting.why.message(), file = name))?;
-            say(msg!(if is_given_up { "collect-again" } else { "collect-by-hand" }, file = &waiting.file))?;
+            say(msg!(
+                if is_given_up {
+                    "collect-again"
+                } else {
+                    "collect-by-hand"
+                },
+                file = &waiting.file
+            ))?;
         }
     }
     note_more(pages.rest());

@@ -1,12 +1,14 @@
-//! The `companies` command, which lists, adds, finds and discovers companies that hold the person's data.
+//! The `companies` command, which lists, adds, finds and discovers companies that hold the person's
+//! data.
 
 use std::path::{Path, PathBuf};
 
 use allod_api::{
-    AddCompany, CNIL, CompanyJson, CorrectCompany, CorrectionJson, CorrectionKind, DirectoryJson, DiscoverCompanies,
-    ID_PREFIX, KnownBy, ListCompanies, ListCorrections, ListImports, MergeCompany, NoteCompany, RemoveCompany,
-    RenameCompany, Request, ResetCompany, SearchDirectory, ShowCompany, Text, UndoCorrection, Unsubscribe,
-    UnsubscribeJson, UnsubscribeState, UpdateDirectory, Who, things,
+    AddCompany, CNIL, CompanyJson, CorrectCompany, CorrectionJson, CorrectionKind, DirectoryJson,
+    DiscoverCompanies, ID_PREFIX, KnownBy, ListCompanies, ListCorrections, ListImports,
+    MergeCompany, NoteCompany, RemoveCompany, RenameCompany, Request, ResetCompany,
+    SearchDirectory, ShowCompany, Text, UndoCorrection, Unsubscribe, UnsubscribeJson,
+    UnsubscribeState, UpdateDirectory, Who, things,
 };
 use allod_client::imports::{
     files::{Content, last_part},
@@ -32,7 +34,10 @@ use crate::{
         forms::{name_thing, short_form, utc_day},
         notes::Notes,
         row::print_table,
-        screen::{end_if_json, json_or, labelled, locale, note, notice, print, print_properties, say, translate},
+        screen::{
+            end_if_json, json_or, labelled, locale, note, notice, print, print_properties, say,
+            translate,
+        },
     },
 };
 
@@ -131,8 +136,15 @@ enum Action {
 
 async fn companies(session: &Session, args: CompaniesArgs) -> Done {
     let Some(action) = args.action else {
-        let empty = if args.has.is_some() { "companies-nobody-has" } else { "companies-none" };
-        return session.list(ListCompanies::new().has(args.has), &args.page).show(empty, row).await;
+        let empty = if args.has.is_some() {
+            "companies-nobody-has"
+        } else {
+            "companies-none"
+        };
+        return session
+            .list(ListCompanies::new().has(args.has), &args.page)
+            .show(empty, row)
+            .await;
     };
     let (request, done) = match action {
         Action::Find { text } => return find(session, &text.join(" ")).await,
@@ -142,30 +154,81 @@ async fn companies(session: &Session, args: CompaniesArgs) -> Done {
         Action::Remove { who } => {
             let removed = session.answer(RemoveCompany::new(who)).await?;
             say(msg!("companies-removed", name = removed.who.company))?;
-            return say_how_to_undo(removed.corrections.first().filter(|one| one.what == CorrectionKind::NoCompany));
+            return say_how_to_undo(
+                removed
+                    .corrections
+                    .first()
+                    .filter(|one| one.what == CorrectionKind::NoCompany),
+            );
         }
-        Action::Rename { who, name } => return correct(session, RenameCompany { who, name }, 1).await,
-        Action::Set { who, category, contract, amount } => {
+        Action::Rename { who, name } => {
+            return correct(session, RenameCompany { who, name }, 1).await;
+        }
+        Action::Set {
+            who,
+            category,
+            contract,
+            amount,
+        } => {
             let count = usize::from(category.is_some()) + usize::from(contract.is_some());
-            return correct(session, CorrectCompany { who, category, contract, amount }, count).await;
+            return correct(
+                session,
+                CorrectCompany {
+                    who,
+                    category,
+                    contract,
+                    amount,
+                },
+                count,
+            )
+            .await;
         }
         Action::Corrections => {
             let pages = session.list(ListCorrections::new(), &args.page);
             return pages.show("corrections-none", correction_row).await;
         }
         Action::Undo { id } => {
-            return session.order(UndoCorrection { id }, msg!("corrections-undone", count = 1_u64)).await;
+            return session
+                .order(
+                    UndoCorrection { id },
+                    msg!("corrections-undone", count = 1_u64),
+                )
+                .await;
         }
-        Action::Merge { who, into, consent } => {
-            (confirm_merge(session, &who, &into, consent).await?.to_call(), Some("companies-merged"))
+        Action::Merge { who, into, consent } => (
+            confirm_merge(session, &who, &into, consent)
+                .await?
+                .to_call(),
+            Some("companies-merged"),
+        ),
+        Action::Reset { who } => {
+            return session.order(ResetCompany { who }, "companies-apart").await;
         }
-        Action::Reset { who } => return session.order(ResetCompany { who }, "companies-apart").await,
         Action::Show { who } => (ShowCompany::new(who).to_call(), None),
-        Action::Add { name, email, address, web, contract_email, contract_address, number } => {
-            let request = AddCompany { name, email, address, web, contract_email, contract_address, number };
+        Action::Add {
+            name,
+            email,
+            address,
+            web,
+            contract_email,
+            contract_address,
+            number,
+        } => {
+            let request = AddCompany {
+                name,
+                email,
+                address,
+                web,
+                contract_email,
+                contract_address,
+                number,
+            };
             (request.to_call(), Some("companies-added"))
         }
-        Action::Note { who, what, not } => (NoteCompany::new(who, what).not(not).to_call(), Some("companies-noted")),
+        Action::Note { who, what, not } => (
+            NoteCompany::new(who, what).not(not).to_call(),
+            Some("companies-noted"),
+        ),
     };
     let company = session.answer(request).await?;
     let who = &company.who;
@@ -180,12 +243,20 @@ async fn companies(session: &Session, args: CompaniesArgs) -> Done {
     if who.needs_country {
         say(msg!("companies-next-country", ..facts))?;
     }
-    let next = if who.peer.is_some() || who.is_confirmed() { "companies-next-ask" } else { how_to_address(who) };
+    let next = if who.peer.is_some() || who.is_confirmed() {
+        "companies-next-ask"
+    } else {
+        how_to_address(who)
+    };
     say(msg!(next, claims = who.claimed_by(), ..facts))
 }
 
 /// Corrects a company, and prints its newest `count` corrections. A peer is renamed without one.
-async fn correct(session: &Session, request: impl Request<Answer = CompanyJson>, count: usize) -> Done {
+async fn correct(
+    session: &Session,
+    request: impl Request<Answer = CompanyJson>,
+    count: usize,
+) -> Done {
     let company = session.answer(request).await?;
     if !company.who.id.starts_with(ID_PREFIX) {
         return show(&company);
@@ -198,7 +269,9 @@ async fn correct(session: &Session, request: impl Request<Answer = CompanyJson>,
 }
 
 fn say_how_to_undo(correction: Option<&CorrectionJson>) -> Done {
-    correction.map_or(Ok(()), |one| say(msg!("corrections-next-undo", id = &one.correction)))
+    correction.map_or(Ok(()), |one| {
+        say(msg!("corrections-next-undo", id = &one.correction))
+    })
 }
 
 fn correction_text(correction: &CorrectionJson) -> String {
@@ -219,7 +292,11 @@ pub fn say_how_to_address(who: &Who) {
     if who.needs_country {
         notice(msg!("companies-next-country", ..facts));
     }
-    notice(msg!(how_to_address(who), claims = who.claimed_by(), ..facts));
+    notice(msg!(
+        how_to_address(who),
+        claims = who.claimed_by(),
+        ..facts
+    ));
 }
 
 fn how_to_address(who: &Who) -> &'static str {
@@ -230,9 +307,14 @@ fn how_to_address(who: &Who) -> &'static str {
     }
 }
 
-/// Shows the effects of a merge and asks for confirmation. The request uses ids, so it merges exactly the two that were
-/// shown.
-async fn confirm_merge(session: &Session, who: &str, into: &str, consent: Consent) -> Done<MergeCompany> {
+/// Shows the effects of a merge and asks for confirmation. The request uses ids, so it merges
+/// exactly the two that were shown.
+async fn confirm_merge(
+    session: &Session,
+    who: &str,
+    into: &str,
+    consent: Consent,
+) -> Done<MergeCompany> {
     let who = session.call(ShowCompany::new(who).all(true)).await?;
     let into = session.call(ShowCompany::new(into).all(true)).await?;
     let request = MergeCompany::new(&who.who.id, &into.who.id).dry_run(true);
@@ -260,13 +342,19 @@ async fn unsubscribe(session: &Session, who: &str, consent: Consent) -> Done {
     if offer.state == UnsubscribeState::Offered {
         if consent.has_reader() {
             for list in &offer.lists {
-                notice(msg!("unsubscribe-list", sender = &list.sender, host = &list.host));
+                notice(msg!(
+                    "unsubscribe-list",
+                    sender = &list.sender,
+                    host = &list.host
+                ));
             }
             notice("unsubscribe-learns");
         }
         consent.confirm(msg!("unsubscribe-ask", ..facts)).await?;
         let hosts = offer.lists.iter().map(|list| &list.host).collect_vec();
-        answer = session.json(Unsubscribe::new(&offer.id).hosts(hosts)).await?;
+        answer = session
+            .json(Unsubscribe::new(&offer.id).hosts(hosts))
+            .await?;
     }
     match json_or::<UnsubscribeJson>(&answer)?.state {
         UnsubscribeState::Unsubscribed => say(msg!("unsubscribe-done", ..facts)),
@@ -280,17 +368,31 @@ async fn unsubscribe(session: &Session, who: &str, consent: Consent) -> Done {
 
 /// Returns a summary such as "58 mails, 61 payments".
 fn evidence(company: &CompanyJson) -> String {
-    let each = company.counts().into_iter().map(|(id, count)| translate(msg!(id, count)));
-    let others = company.known_by.iter().filter(|way| matches!(way.known(), Some(KnownBy::Typed | KnownBy::Peer)));
-    each.chain(others.map(|way| translate(format!("companies-by-{way}")))).join(", ")
+    let each = company
+        .counts()
+        .into_iter()
+        .map(|(id, count)| translate(msg!(id, count)));
+    let others = company
+        .known_by
+        .iter()
+        .filter(|way| matches!(way.known(), Some(KnownBy::Typed | KnownBy::Peer)));
+    each.chain(others.map(|way| translate(format!("companies-by-{way}"))))
+        .join(", ")
 }
 
 fn row(company: &CompanyJson) -> Row {
     let holds = |sure| {
-        let mut names = company.holds.iter().filter(|hold| hold.sure == sure).map(|hold| match &hold.what {
-            what if things::known().any(|known| known == what) => translate(format!("companies-your-{what}")),
-            what => plain(&name_thing(what)),
-        });
+        let mut names =
+            company
+                .holds
+                .iter()
+                .filter(|hold| hold.sure == sure)
+                .map(|hold| match &hold.what {
+                    what if things::known().any(|known| known == what) => {
+                        translate(format!("companies-your-{what}"))
+                    }
+                    what => plain(&name_thing(what)),
+                });
         names.join(", ")
     };
     let name = match &company.who {
@@ -323,7 +425,14 @@ fn show(company: &CompanyJson) -> Done {
     lines.extend(company.guess.category.as_deref().map(|category| {
         let name = category_name(locale(), category);
         let guess = translate(msg!("corrections-guess", category = &name));
-        ("corrections-category", if company.guess.category_guessed { guess } else { name })
+        (
+            "corrections-category",
+            if company.guess.category_guessed {
+                guess
+            } else {
+                name
+            },
+        )
     }));
     lines.extend(row! {
         "companies-merged-from" => company.merged,
@@ -360,17 +469,28 @@ async fn find(session: &Session, text: &str) -> Done {
         }
     })?;
     if list.found > list.items.len() {
-        say(msg!("import-and-more", count = list.found - list.items.len()))?;
+        say(msg!(
+            "import-and-more",
+            count = list.found - list.items.len()
+        ))?;
     }
     say(msg!("companies-next-add", name = &first.company))
 }
 
 async fn update(session: &Session, mut from: Option<String>) -> Done {
-    if let Some(file) = from.as_deref().filter(|from| !from.contains("://") && *from != CNIL).map(Path::new) {
+    if let Some(file) = from
+        .as_deref()
+        .filter(|from| !from.contains("://") && *from != CNIL)
+        .map(Path::new)
+    {
         from = Some(canonical(file).at_path(file)?.display().to_string());
     }
     let list = session.answer(UpdateDirectory { from }).await?;
-    say(msg!("companies-updated", count = list.companies, day = utc_day(&list.date)))
+    say(msg!(
+        "companies-updated",
+        count = list.companies,
+        day = utc_day(&list.date)
+    ))
 }
 
 async fn discover(session: &Session, paths: &[PathBuf]) -> Done {
@@ -393,11 +513,18 @@ async fn discover(session: &Session, paths: &[PathBuf]) -> Done {
         if survey.mails == 0 {
             return Err(no_mail(&name));
         }
-        send_survey(&session.client, &name, &survey, None, false).await.explained(session)?;
+        send_survey(&session.client, &name, &survey, None, false)
+            .await
+            .explained(session)?;
     }
     let mut answer = session.json(DiscoverCompanies::new()).await?;
     let all: Vec<CompanyJson> = answers::items(&answer)?;
-    let (count, new) = (all.len(), all.into_iter().filter(|one| one.new == Some(true)).collect_vec());
+    let (count, new) = (
+        all.len(),
+        all.into_iter()
+            .filter(|one| one.new == Some(true))
+            .collect_vec(),
+    );
     (answer["mails"], answer["new"]) = (survey.mails.into(), new.len().into());
     end_if_json(&answer)?;
     print_table(&new, row)?;
@@ -407,7 +534,11 @@ async fn discover(session: &Session, paths: &[PathBuf]) -> Done {
     if count > 0 {
         say(msg!("companies-discovered", count, new = new.len()))?;
     }
-    say(if count == 0 { "companies-none" } else { "companies-next-list" })
+    say(if count == 0 {
+        "companies-none"
+    } else {
+        "companies-next-list"
+    })
 }
 
 fn no_mail(name: &str) -> CliError {

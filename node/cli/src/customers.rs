@@ -1,4 +1,5 @@
-//! The commands `customers`, which lists, searches and downloads a company's customers, and `downloads`.
+//! The commands `customers`, which lists, searches and downloads a company's customers, and
+//! `downloads`.
 
 use std::{
     io::Write,
@@ -6,8 +7,9 @@ use std::{
 };
 
 use allod_api::{
-    CustomerFileJson, CustomerNameJson, DownloadCustomers, DownloadJson, DownloadRequest, ForgetDownload,
-    ListCustomers, ListDownloads, ListedCustomerJson, ListedLoanJson, OptionalWord, WrittenFileJson,
+    CustomerFileJson, CustomerNameJson, DownloadCustomers, DownloadJson, DownloadRequest,
+    ForgetDownload, ListCustomers, ListDownloads, ListedCustomerJson, ListedLoanJson, OptionalWord,
+    WrittenFileJson,
 };
 use allod_messages::{
     customers::{labels, recorded_name},
@@ -50,7 +52,10 @@ pub struct CustomersArgs {
 }
 
 async fn customers(session: &Session, args: CustomersArgs) -> Done {
-    let (search, purpose) = (args.search, args.purpose.as_deref().map(typed_purpose).transpose()?);
+    let (search, purpose) = (
+        args.search,
+        args.purpose.as_deref().map(typed_purpose).transpose()?,
+    );
     if let Some(to) = &args.csv {
         return write(session, to, search, purpose).await;
     }
@@ -59,15 +64,35 @@ async fn customers(session: &Session, args: CustomersArgs) -> Done {
         (Some(_), None) => "customers-empty-search",
         (_, Some(_)) => "customers-empty-purpose",
     };
-    session.pages(ListCustomers::new().search(search).purpose(purpose), &args.page).show(empty, row).await
+    session
+        .pages(
+            ListCustomers::new().search(search).purpose(purpose),
+            &args.page,
+        )
+        .show(empty, row)
+        .await
 }
 
-async fn write(session: &Session, to: &Path, search: Option<String>, purpose: Option<String>) -> Done {
+async fn write(
+    session: &Session,
+    to: &Path,
+    search: Option<String>,
+    purpose: Option<String>,
+) -> Done {
     // The file is begun first, so that nobody is told of a download that had nowhere to go.
     let mut file = NewFile::begin(to, ExistingFile::Kept)?;
     let name = absolute(to)?;
-    let done = if purpose.is_some() { "downloads-written-values" } else { "downloads-written-names" };
-    let body = DownloadRequest { search, purpose, file: Some(name), lang: Some(lang().as_str().to_owned()) };
+    let done = if purpose.is_some() {
+        "downloads-written-values"
+    } else {
+        "downloads-written-names"
+    };
+    let body = DownloadRequest {
+        search,
+        purpose,
+        file: Some(name),
+        lang: Some(lang().as_str().to_owned()),
+    };
     let CustomerFileJson { recorded, csv } = session.call(DownloadCustomers { body }).await?;
     file.write_all(csv.as_bytes()).at_path(to)?;
     file.finish()?;
@@ -76,16 +101,25 @@ async fn write(session: &Session, to: &Path, search: Option<String>, purpose: Op
         answer["missing"] = missing.into();
     }
     let loses_a_sign = |cell: &str| {
-        cell.starts_with(['0', '+']) && cell.len() > 1 && cell[1..].bytes().all(|byte| byte.is_ascii_digit())
+        cell.starts_with(['0', '+'])
+            && cell.len() > 1
+            && cell[1..].bytes().all(|byte| byte.is_ascii_digit())
     };
     if csv.split([',', ';', '\r', '\n']).any(loses_a_sign) {
         crate::terminal::screen::notice("downloads-zeros");
     }
-    json_or_say(&answer, msg!(done, count = recorded.rows, file = to.display()))
+    json_or_say(
+        &answer,
+        msg!(done, count = recorded.rows, file = to.display()),
+    )
 }
 
 fn name(who: &CustomerNameJson) -> String {
-    if who.self_named { translate(msg!("customers-unchecked", name = &who.name)) } else { plain(&who.name) }
+    if who.self_named {
+        translate(msg!("customers-unchecked", name = &who.name))
+    } else {
+        plain(&who.name)
+    }
 }
 
 fn row(one: &ListedCustomerJson) -> Row {
@@ -103,7 +137,11 @@ fn row(one: &ListedCustomerJson) -> Row {
         });
         let values = values.map(|value| things::shortened(&value)).join(", ");
         match &loan.as_of {
-            Some(at) => format!("{values} ({} {})", translate("customers-as-of"), utc_day(at)),
+            Some(at) => format!(
+                "{values} ({} {})",
+                translate("customers-as-of"),
+                utc_day(at)
+            ),
             None => values,
         }
     };
@@ -134,14 +172,22 @@ async fn downloads(session: &Session, args: ListingArgs<Action>) -> Done {
     if let Some(Action::Gone { download }) = args.action {
         let answer = session.json(ForgetDownload::new(download)).await?;
         let is_complete = session.client.missing().take().is_empty();
-        let done = if is_complete { "downloads-forgotten" } else { "downloads-forgotten-partly" };
+        let done = if is_complete {
+            "downloads-forgotten"
+        } else {
+            "downloads-forgotten-partly"
+        };
         return json_or_say(&answer, done);
     }
     session
         .list(ListDownloads::new(), &args.page)
         .show("downloads-none", |one| {
-            let names =
-                one.delete_for.iter().map(name).chain(one.more.then(|| translate("customers-more"))).collect_vec();
+            let names = one
+                .delete_for
+                .iter()
+                .map(name)
+                .chain(one.more.then(|| translate("customers-more")))
+                .collect_vec();
             row! {
                 "customers-column-id" => short_form(&one.download),
                 "column-at" => one.at,

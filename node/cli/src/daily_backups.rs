@@ -1,10 +1,11 @@
-//! The `backups` command, which starts, shows and stops the daily backups and the backup at a market.
+//! The `backups` command, which starts, shows and stops the daily backups and the backup at a
+//! market.
 
 use std::path::PathBuf;
 
 use allod_api::{
-    BACKUP_KEEP_DAYS_MAX, BackupsJson, MarketBackupJson, Request, ScheduleBackups, SetMarketBackup, ShowBackups,
-    StopBackups, StopMarketBackup, Text,
+    BACKUP_KEEP_DAYS_MAX, BackupsJson, MarketBackupJson, Request, ScheduleBackups, SetMarketBackup,
+    ShowBackups, StopBackups, StopMarketBackup, Text,
 };
 use clap::Subcommand;
 
@@ -46,22 +47,46 @@ pub enum Action {
 async fn backups(session: &Session, args: ActionArgs<Action>) -> Done {
     let call = match args.action {
         None => ShowBackups::new().to_call(),
-        Some(Action::Stop { market: false }) => return session.order(StopBackups::new(), "backups-stopped").await,
-        Some(Action::Stop { market: true }) => return show_market(&session.answer(StopMarketBackup::new()).await?),
-        Some(Action::Set { market: Some(market), consent, .. }) => return set_market(session, &market, consent).await,
-        Some(Action::Set { folder, keep, .. }) => {
-            ScheduleBackups { folder: absolute(&folder.unwrap_or_default())?, keep }.to_call()
+        Some(Action::Stop { market: false }) => {
+            return session.order(StopBackups::new(), "backups-stopped").await;
         }
+        Some(Action::Stop { market: true }) => {
+            return show_market(&session.answer(StopMarketBackup::new()).await?);
+        }
+        Some(Action::Set {
+            market: Some(market),
+            consent,
+            ..
+        }) => return set_market(session, &market, consent).await,
+        Some(Action::Set { folder, keep, .. }) => ScheduleBackups {
+            folder: absolute(&folder.unwrap_or_default())?,
+            keep,
+        }
+        .to_call(),
     };
     let shown = session.answer(call).await?;
     shown.market.iter().try_for_each(show_market)?;
     if let Some(folder) = &shown.before_restore {
         say(msg!("backups-restored", folder))?;
     }
-    let Some(folder) = &shown.folder else { return if shown.market.is_some() { Ok(()) } else { say("backups-none") } };
-    say(msg!("backups-daily", days = shown.keep.unwrap_or_default(), folder))?;
+    let Some(folder) = &shown.folder else {
+        return if shown.market.is_some() {
+            Ok(())
+        } else {
+            say("backups-none")
+        };
+    };
+    say(msg!(
+        "backups-daily",
+        days = shown.keep.unwrap_or_default(),
+        folder
+    ))?;
     print_table(&shown.files, |one| {
-        let name = one.file.strip_prefix(folder).unwrap_or(&one.file).trim_start_matches(['/', '\\']);
+        let name = one
+            .file
+            .strip_prefix(folder)
+            .unwrap_or(&one.file)
+            .trim_start_matches(['/', '\\']);
         row! {
             "backups-column-file" => name,
             "backups-column-at" => one.at,
@@ -81,23 +106,41 @@ async fn backups(session: &Session, args: ActionArgs<Action>) -> Done {
 }
 
 async fn set_market(session: &Session, typed: &str, consent: Consent) -> Done {
-    let (market, consent) = (crate::market_server::address(typed)?, consent.required_by_node(session).await?);
+    let (market, consent) = (
+        crate::market_server::address(typed)?,
+        consent.required_by_node(session).await?,
+    );
     if consent.has_reader() {
         notice(msg!("market-backup-who", host = market.host()));
         notice("market-backup-words");
     }
     consent.confirm("market-backup-ask").await?;
-    show_market(&session.answer(SetMarketBackup::new(market.as_str())).await?)?;
+    show_market(
+        &session
+            .answer(SetMarketBackup::new(market.as_str()))
+            .await?,
+    )?;
     say(msg!("market-backup-restore-how", market = market.as_str()))
 }
 
 fn show_market(kept: &MarketBackupJson) -> Done {
     if kept.market.is_some() || kept.deleting.is_empty() {
-        say(msg!(kept.message(), market = kept.market.as_text(), kept = u64::from(kept.last.is_some())))?;
+        say(msg!(
+            kept.message(),
+            market = kept.market.as_text(),
+            kept = u64::from(kept.last.is_some())
+        ))?;
     }
-    kept.also.iter().try_for_each(|market| say(msg!("market-backup-also", market)))?;
+    kept.also
+        .iter()
+        .try_for_each(|market| say(msg!("market-backup-also", market)))?;
     if !kept.shortened.is_empty() {
-        say(msg!("market-backup-shortened", peers = kept.shortened.join(", ")))?;
+        say(msg!(
+            "market-backup-shortened",
+            peers = kept.shortened.join(", ")
+        ))?;
     }
-    kept.deleting.iter().try_for_each(|market| say(msg!("market-backup-deleting", market)))
+    kept.deleting
+        .iter()
+        .try_for_each(|market| say(msg!("market-backup-deleting", market)))
 }

@@ -1,8 +1,9 @@
-//! The `demo` command, which checks the main job on nodes of its own, and ends in a world that can be used.
+//! The `demo` command, which checks the main job on nodes of its own, and ends in a world that can
+//! be used.
 //!
-//! A second process runs the nodes of the [`Actor`]s in a temporary folder. This one fills them through the public
-//! commands alone, and checks each step. A failed check ends the demo with its reason. The folder is removed when the
-//! demo ends, in whatever way.
+//! A second process runs the nodes of the [`Actor`]s in a temporary folder. This one fills them
+//! through the public commands alone, and checks each step. A failed check ends the demo with its
+//! reason. The folder is removed when the demo ends, in whatever way.
 
 mod cast;
 pub mod customer;
@@ -52,10 +53,15 @@ pub enum Afterwards {
 }
 
 impl Afterwards {
-    /// What happens without `--keep`. The demo stays only for somebody who sees its links and can press Ctrl-C.
+    /// What happens without `--keep`. The demo stays only for somebody who sees its links and can
+    /// press Ctrl-C.
     #[must_use]
     pub fn by_default() -> Self {
-        if has_terminal() && io::stdout().is_terminal() && !is_json() { Self::Stay } else { Self::End }
+        if has_terminal() && io::stdout().is_terminal() && !is_json() {
+            Self::Stay
+        } else {
+            Self::End
+        }
     }
 }
 
@@ -85,7 +91,9 @@ pub async fn run(afterwards: Afterwards) -> Done {
     let mut host = Host::start().await?;
 
     let folder = host.folder().to_owned();
-    let steps = spawn_blocking(move || fill_world(&folder)).await.map_err(CliError::internal)??;
+    let steps = spawn_blocking(move || fill_world(&folder))
+        .await
+        .map_err(CliError::internal)??;
 
     match afterwards {
         Afterwards::End => show_end(steps),
@@ -110,7 +118,11 @@ fn fill_world(folder: &Path) -> Done<Vec<Step>> {
     match take_steps(&mut progress, folder) {
         Ok(()) => Ok(progress.into_steps()),
         Err(why) => {
-            let message = msg!("demo-failed", step = progress.current(), why = why.to_string());
+            let message = msg!(
+                "demo-failed",
+                step = progress.current(),
+                why = why.to_string()
+            );
             Err(CliError::failed(Code::Failed, message))
         }
     }
@@ -125,16 +137,29 @@ fn take_steps(progress: &mut Progress, folder: &Path) -> DemoResult {
 
 fn show_end(steps: Vec<Step>) -> Done {
     if is_json() {
-        return print_json(&DemoJson { steps, pages: None, homes: None, next: "allod demo --keep".to_owned() });
+        return print_json(&DemoJson {
+            steps,
+            pages: None,
+            homes: None,
+            next: "allod demo --keep".to_owned(),
+        });
     }
     say_apart("demo-ended")
 }
 
 fn show_kept(steps: Vec<Step>, host: &Host) -> Done {
-    let homes = HomesJson { ana: Actor::Ana.home_in(host.folder()), shop: Actor::Shop.home_in(host.folder()) };
+    let homes = HomesJson {
+        ana: Actor::Ana.home_in(host.folder()),
+        shop: Actor::Shop.home_in(host.folder()),
+    };
     let stop = stop_command(&homes.ana);
     if is_json() {
-        return print_json(&DemoJson { steps, pages: Some(host.pages().clone()), homes: Some(homes), next: stop });
+        return print_json(&DemoJson {
+            steps,
+            pages: Some(host.pages().clone()),
+            homes: Some(homes),
+            next: stop,
+        });
     }
 
     show_pages(host.pages())?;
@@ -144,7 +169,10 @@ fn show_kept(steps: Vec<Step>, host: &Host) -> Done {
 fn show_pages(pages: &PagesJson) -> Done {
     say_apart("demo-your-turn")?;
     // A link has a line of its own, so that no terminal takes a word beside it for a part of it.
-    for (label, link) in [("demo-page-ana", &pages.ana), ("demo-page-shop", &pages.shop)] {
+    for (label, link) in [
+        ("demo-page-ana", &pages.ana),
+        ("demo-page-shop", &pages.shop),
+    ] {
         print(&format!("  {}\n    {link}", translate(label)))?;
     }
     Ok(())

@@ -38,7 +38,9 @@ async fn domain(session: &Session, args: ActionArgs<Action>) -> Done {
     let own = match args.action {
         None => session.answer(ShowDomain::new()).await?,
         Some(Action::Prove { name, new_key }) => {
-            let own = session.answer(ProveDomain::new(name).new_key(new_key)).await?;
+            let own = session
+                .answer(ProveDomain::new(name).new_key(new_key))
+                .await?;
             if new_key {
                 notice("domain-new-key");
             }
@@ -60,7 +62,11 @@ async fn domain(session: &Session, args: ActionArgs<Action>) -> Done {
     };
 
     // Only the file goes to stdout, so that it can be redirected.
-    notice(msg!(format!("domain-own-{}", own.state), site = &own.domain, url = &own.url));
+    notice(msg!(
+        format!("domain-own-{}", own.state),
+        site = &own.domain,
+        url = &own.url
+    ));
     print(&own.file)?;
     if own.state != DomainState::Proven {
         notice("domain-own-next");
@@ -68,7 +74,11 @@ async fn domain(session: &Session, args: ActionArgs<Action>) -> Done {
         notice("domain-own-outdated");
     }
     if let Some(restore) = &own.restore {
-        notice(if restore.is_published { "restore-key-published" } else { "restore-key-missing" });
+        notice(if restore.is_published {
+            "restore-key-published"
+        } else {
+            "restore-key-missing"
+        });
     }
     Ok(())
 }

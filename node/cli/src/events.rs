@@ -1,4 +1,5 @@
-//! The `watch` command, which prints one event per line until Ctrl-C or the event that `--until` names.
+//! The `watch` command, which prints one event per line until Ctrl-C or the event that `--until`
+//! names.
 
 use allod_core::event_buffer::EventJson;
 use allod_messages::Facts;
@@ -12,7 +13,9 @@ use crate::{
         CliError, Done, Explained, Session,
         forms::safe_text,
         notes::Notes,
-        screen::{has_message, is_json, local_time, print, print_json, remark, still_read, translate},
+        screen::{
+            has_message, is_json, local_time, print, print_json, remark, still_read, translate,
+        },
     },
 };
 
@@ -30,12 +33,18 @@ pub struct WatchArgs {
 async fn watch(session: &Session, args: WatchArgs) -> Done {
     let known = allod_messages::events();
     if let Some(name) = args.until.as_ref().filter(|name| !known.contains(name)) {
-        return Err(CliError::usage(msg!("cli-unknown-event", event = name, events = known.join(", "))));
+        return Err(CliError::usage(msg!(
+            "cli-unknown-event",
+            event = name,
+            events = known.join(", ")
+        )));
     }
     let mut events = session.client.watch_all().await.explained(session)?;
     remark("watch-begins");
     while let Some(event) = events.next().await.explained(session)? {
-        let Ok(json) = serde_json::from_str::<Value>(&event.data) else { continue };
+        let Ok(json) = serde_json::from_str::<Value>(&event.data) else {
+            continue;
+        };
         let event: EventJson = serde_json::from_value(json.clone()).unwrap_or_default();
         if is_json() {
             print_json(&json)?;
@@ -43,7 +52,10 @@ async fn watch(session: &Session, args: WatchArgs) -> Done {
             let mut words = sentence(&event, json);
             // Both events call for a decision, so the person is told whether the name is proven.
             if matches!(event.event.as_str(), "asked" | "paired") {
-                words = format!("{words}. {}", shown::unproven_of(session, &safe_text(&event.peer)).await);
+                words = format!(
+                    "{words}. {}",
+                    shown::unproven_of(session, &safe_text(&event.peer)).await
+                );
             }
             print(&words)?;
         }
@@ -64,10 +76,15 @@ fn sentence(event: &EventJson, mut told: Value) -> String {
     let selectors = event.selectors.join(", ");
     told["selectors"] = selectors.as_str().into();
     // What a peer lends or reads is named by its selectors.
-    let facts =
-        Facts::of_json(&told).or_text("path", selectors).or_text("peer", String::new()).or_text("grant", String::new());
-    let words =
-        if has_message(&id) { translate(msg!(id, ..facts)) } else { format!("{name} {}", safe_text(&event.peer)) };
+    let facts = Facts::of_json(&told)
+        .or_text("path", selectors)
+        .or_text("peer", String::new())
+        .or_text("grant", String::new());
+    let words = if has_message(&id) {
+        translate(msg!(id, ..facts))
+    } else {
+        format!("{name} {}", safe_text(&event.peer))
+    };
     match local_time(&event.at) {
         at if at.is_empty() => words,
         at => format!("{at}  {words}"),

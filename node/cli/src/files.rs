@@ -14,12 +14,21 @@ use crate::terminal::{Done, Explained, Session, error::AtPath, new_file::NewFile
 /// Writes a stored file to a new one on the disk, and returns its size.
 pub async fn save(session: &Session, fingerprint: &str, to: &Path) -> Done<u64> {
     let file = NewFile::begin_foreign(to)?;
-    let download = session.client.download(DownloadFile::new(fingerprint)).await.explained(session)?;
+    let download = session
+        .client
+        .download(DownloadFile::new(fingerprint))
+        .await
+        .explained(session)?;
     receive(session, download, file, to).await
 }
 
 /// Writes a download to the file that was begun for `to`, and returns its size.
-pub async fn receive(session: &Session, mut download: Download, mut file: NewFile, to: &Path) -> Done<u64> {
+pub async fn receive(
+    session: &Session,
+    mut download: Download,
+    mut file: NewFile,
+    to: &Path,
+) -> Done<u64> {
     let mut size_bytes = 0;
     while let Some(piece) = download.next().await.explained(session)? {
         file.write_all(&piece).at_path(to)?;
@@ -30,17 +39,24 @@ pub async fn receive(session: &Session, mut download: Download, mut file: NewFil
 
 /// A path as the node needs it, whose working directory is another.
 pub fn absolute(path: &Path) -> Done<String> {
-    Ok(std::path::absolute(path).at_path(path)?.display().to_string())
+    Ok(std::path::absolute(path)
+        .at_path(path)?
+        .display()
+        .to_string())
 }
 
 /// Like [`read_at_most`], for a text.
 pub fn read_text_at_most(path: &Path, max_bytes: u64) -> Done<String> {
-    File::open(path).and_then(|file| std::io::read_to_string(file.take(max_bytes))).at_path(path)
+    File::open(path)
+        .and_then(|file| std::io::read_to_string(file.take(max_bytes)))
+        .at_path(path)
 }
 
 /// Reads a file, or its beginning if it is larger.
 pub fn read_at_most(path: &Path, max_bytes: u64) -> Done<Vec<u8>> {
     let mut bytes = Vec::new();
-    File::open(path).and_then(|file| file.take(max_bytes).read_to_end(&mut bytes)).at_path(path)?;
+    File::open(path)
+        .and_then(|file| file.take(max_bytes).read_to_end(&mut bytes))
+        .at_path(path)?;
     Ok(bytes)
 }

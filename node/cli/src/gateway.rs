@@ -1,8 +1,8 @@
 //! The commands `keys` and `systems`.
 
 use allod_api::{
-    AddKey, AddSystem, AddedKeyJson, AddedSystemJson, ChangeWebhook, ChangedWebhookJson, KeyJson, ListKeys,
-    ListSystems, RemoveKey, RemoveSystem, ShowStatus, SystemJson,
+    AddKey, AddSystem, AddedKeyJson, AddedSystemJson, ChangeWebhook, ChangedWebhookJson, KeyJson,
+    ListKeys, ListSystems, RemoveKey, RemoveSystem, ShowStatus, SystemJson,
 };
 use allod_protocol::{model::refusal::Refusal, sharing::systems::MIRROR};
 use clap::Subcommand;
@@ -41,7 +41,8 @@ pub enum KeyAction {
     },
     Remove {
         key: String,
-        // Nothing is asked, since a leaked key must end at once. Scripts pass this to every command that removes.
+        // Nothing is asked, since a leaked key must end at once. Scripts pass this to every command
+        // that removes.
         #[command(flatten)]
         _consent: Consent,
     },
@@ -50,11 +51,21 @@ pub enum KeyAction {
 async fn keys(session: &Session, args: ListingArgs<KeyAction>) -> Done {
     match args.action {
         None => {
-            session.list(ListKeys::new(), &args.page).show("keys-none", key_row).await?;
+            session
+                .list(ListKeys::new(), &args.page)
+                .show("keys-none", key_row)
+                .await?;
             review::show_keys(&review::to_mention(session).await)
         }
-        Some(KeyAction::Add { name, scope, system, until }) => {
-            let added = session.answer(AddKey::new(name, scope).system(system).until(until.end()?)).await?;
+        Some(KeyAction::Add {
+            name,
+            scope,
+            system,
+            until,
+        }) => {
+            let added = session
+                .answer(AddKey::new(name, scope).system(system).until(until.end()?))
+                .await?;
             say(msg!("keys-added", key = &added.key))?;
             print(&added.secret)?;
             match session.call(ShowStatus::new()).await?.gateway {
@@ -105,24 +116,55 @@ pub enum SystemAction {
 
 async fn systems(session: &Session, args: ListingArgs<SystemAction>) -> Done {
     match args.action {
-        None => session.list(ListSystems::new(), &args.page).show("systems-none", system_row).await,
-        Some(SystemAction::Add { name, rights, webhook }) => {
-            let added = session.answer(AddSystem { name, rights, webhook }).await?;
+        None => {
+            session
+                .list(ListSystems::new(), &args.page)
+                .show("systems-none", system_row)
+                .await
+        }
+        Some(SystemAction::Add {
+            name,
+            rights,
+            webhook,
+        }) => {
+            let added = session
+                .answer(AddSystem {
+                    name,
+                    rights,
+                    webhook,
+                })
+                .await?;
             say_with_try(msg!("systems-added", name = added.system))?;
-            let Some(secret) = added.webhook_secret else { return Ok(()) };
+            let Some(secret) = added.webhook_secret else {
+                return Ok(());
+            };
             say("systems-added-secret")?;
             print(&secret)
         }
-        Some(SystemAction::Webhook { name, url, new_secret }) => {
+        Some(SystemAction::Webhook {
+            name,
+            url,
+            new_secret,
+        }) => {
             let is_moved = url.is_some();
-            let changed = session.answer(ChangeWebhook { name, url, new_secret }).await?;
+            let changed = session
+                .answer(ChangeWebhook {
+                    name,
+                    url,
+                    new_secret,
+                })
+                .await?;
             if is_moved {
                 say(msg!("systems-webhook-moved", name = changed.system))?;
             }
-            let Some(secret) = changed.webhook_secret else { return Ok(()) };
+            let Some(secret) = changed.webhook_secret else {
+                return Ok(());
+            };
             say("systems-added-secret")?;
             print(&secret)?;
-            changed.former_secret_until.map_or(Ok(()), |until| say(msg!("systems-webhook-overlap", until)))
+            changed
+                .former_secret_until
+                .map_or(Ok(()), |until| say(msg!("systems-webhook-overlap", until)))
         }
         Some(SystemAction::Remove { name, consent }) => {
             let known = session.call(ListSystems::new()).await?.items;
@@ -131,8 +173,12 @@ async fn systems(session: &Session, args: ListingArgs<SystemAction>) -> Done {
             } else if known.iter().all(|known| known.system != name) {
                 return Err(Refusal::NoSystem { name }.into());
             }
-            consent.confirm(msg!("systems-remove-ask", name = &name)).await?;
-            session.order(RemoveSystem::new(&name), msg!("systems-removed", name)).await
+            consent
+                .confirm(msg!("systems-remove-ask", name = &name))
+                .await?;
+            session
+                .order(RemoveSystem::new(&name), msg!("systems-removed", name))
+                .await
         }
     }
 }

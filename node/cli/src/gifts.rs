@@ -38,13 +38,23 @@ pub enum Action {
 async fn gifts(session: &Session, args: ListingArgs<Action>) -> Done {
     match args.action {
         None => list(session, &args.page).await,
-        Some(Action::Accept { peer, kind, consent }) => accept(session, &peer, &kind, consent).await,
+        Some(Action::Accept {
+            peer,
+            kind,
+            consent,
+        }) => accept(session, &peer, &kind, consent).await,
         Some(Action::Refuse { peer, kind }) => refuse(session, &peer, &kind).await,
     }
 }
 
 fn message(id: &str, gift: &GiftJson) -> Message {
-    msg!(id, peer = &gift.peer, name = for_shell(&gift.peer), kind = &gift.kind, count = gift.records)
+    msg!(
+        id,
+        peer = &gift.peer,
+        name = for_shell(&gift.peer),
+        kind = &gift.kind,
+        count = gift.records
+    )
 }
 
 async fn list(session: &Session, page: &PagingArgs) -> Done {
@@ -64,14 +74,20 @@ async fn list(session: &Session, page: &PagingArgs) -> Done {
         }
     })?;
     note_more(pages.rest());
-    all.iter().find(|gift| gift.waits()).map_or(Ok(()), |gift| say(message("gifts-next", gift)))
+    all.iter()
+        .find(|gift| gift.waits())
+        .map_or(Ok(()), |gift| say(message("gifts-next", gift)))
 }
 
 async fn accept(session: &Session, peer: &str, kind: &str, consent: Consent) -> Done {
     let gift = session.call(ShowGift::new(peer, kind)).await?;
     if consent.is_asked() {
         let giver = session.call(ShowPeer::new(&gift.id)).await?;
-        note(&format!("{} {}", translate(message("gifts-came", &gift)), shown::unproven(&giver)));
+        note(&format!(
+            "{} {}",
+            translate(message("gifts-came", &gift)),
+            shown::unproven(&giver)
+        ));
     }
     consent.confirm(message("gifts-ask", &gift)).await?;
     // The request uses the id of the giver that was shown, in case names change meanwhile.
@@ -83,8 +99,16 @@ async fn refuse(session: &Session, peer: &str, kind: &str) -> Done {
     let gift = session.answer(RefuseGift::new(peer, kind)).await?;
     say(message("gifts-refused", &gift))?;
     if let Some(told) = gift.told.first() {
-        let id = if told.state == Delivery::Delivered { "give-back-told" } else { "give-back-queued" };
+        let id = if told.state == Delivery::Delivered {
+            "give-back-told"
+        } else {
+            "give-back-queued"
+        };
         say(message(id, &gift))?;
     }
-    if gift.records > 0 { say(message("gifts-to-remove", &gift)) } else { Ok(()) }
+    if gift.records > 0 {
+        say(message("gifts-to-remove", &gift))
+    } else {
+        Ok(())
+    }
 }

@@ -7,8 +7,9 @@ pub(crate) mod revoke;
 use std::collections::BTreeMap;
 
 use allod_api::{
-    CopyAccess, FieldJson, GaveBackJson, GrantDetailJson, GrantDirection, GrantJson, GrantedJson, Lend, ListGrants,
-    ListUses, MaybeTime, OptionalWord, PreviewGrant, RevokedJson, ShowGrant, ShowPeer, ToldJson, UsedJson, Word,
+    CopyAccess, FieldJson, GaveBackJson, GrantDetailJson, GrantDirection, GrantJson, GrantedJson,
+    Lend, ListGrants, ListUses, MaybeTime, OptionalWord, PreviewGrant, RevokedJson, ShowGrant,
+    ShowPeer, ToldJson, UsedJson, Word,
 };
 use allod_formats::time_text;
 use allod_messages::delivery::Progress;
@@ -30,14 +31,14 @@ use crate::{
         CliError, Consent, Done, PagingArgs, Row, Session, Table,
         arguments::{Since, Until},
         forms::{
-            self, about_whom, check_answer_mode, end_time, leaving_value, say_told, say_with_try, short_form,
-            typed_duration, typed_purpose,
+            self, about_whom, check_answer_mode, end_time, leaving_value, say_told, say_with_try,
+            short_form, typed_duration, typed_purpose,
         },
         notes::Notes,
         row::{print_table, tabulate},
         screen::{
-            draw, is_json, local_time, note, note_more, print, print_properties, purpose_name, say, show_table, term,
-            translate,
+            draw, is_json, local_time, note, note_more, print, print_properties, purpose_name, say,
+            show_table, term, translate,
         },
     },
 };
@@ -88,7 +89,11 @@ async fn grant(session: &Session, args: GrantArgs) -> Done {
     let (purpose, until) = (typed_purpose(&args.purpose)?, args.until.end()?);
     let lease = typed_duration("--lease", args.lease.as_deref())?;
     if lease.is_some_and(|lease| !(LEASE_MIN..=LEASE_MAX).contains(&lease)) {
-        return Err(CliError::usage(msg!("bad-lease", least_s = LEASE_MIN.as_secs(), most_s = LEASE_MAX.as_secs())));
+        return Err(CliError::usage(msg!(
+            "bad-lease",
+            least_s = LEASE_MIN.as_secs(),
+            most_s = LEASE_MAX.as_secs()
+        )));
     }
     // A wrong mode is refused before the values are shown under it.
     check_answer_mode(mode, &args.selectors)?;
@@ -96,18 +101,41 @@ async fn grant(session: &Session, args: GrantArgs) -> Done {
         // An unknown peer is refused before the values are shown.
         let peer = session.call(ShowPeer::new(&args.peer)).await?;
         shown::can_be_lent_to(&peer)?;
-        let recipient = Recipient { name: &args.peer, unproven: &shown::unproven(&peer) };
-        let preview = session.call(PreviewGrant::new(&args.selectors).peer(&args.peer)).await?;
+        let recipient = Recipient {
+            name: &args.peer,
+            unproven: &shown::unproven(&peer),
+        };
+        let preview = session
+            .call(PreviewGrant::new(&args.selectors).peer(&args.peer))
+            .await?;
         consent.required()?;
-        show_leaving(recipient, &preview.items, &args.purpose, until.timestamp(), mode, consent)?;
+        show_leaving(
+            recipient,
+            &preview.items,
+            &args.purpose,
+            until.timestamp(),
+            mode,
+            consent,
+        )?;
     }
     let is_gift = mode == Some(Mode::Give.as_str());
     let question = if is_gift { "gift-ask" } else { "grant-ask" };
     consent.confirm(msg!(question, peer = &args.peer)).await?;
-    let request = Lend::new(&args.peer, args.selectors, purpose).until(until).mode(mode).terms(args.terms);
-    let answer = session.answer(request.lease_s(lease.map(|lease| lease.as_secs()))).await?;
+    let request = Lend::new(&args.peer, args.selectors, purpose)
+        .until(until)
+        .mode(mode)
+        .terms(args.terms);
+    let answer = session
+        .answer(request.lease_s(lease.map(|lease| lease.as_secs())))
+        .await?;
     // A refusal arrives together with the confirmation that the gift was delivered.
-    if is_gift && session.call(ShowGrant::new(&answer.grant).brief(true)).await?.grant.given_back {
+    if is_gift
+        && session
+            .call(ShowGrant::new(&answer.grant).brief(true))
+            .await?
+            .grant
+            .given_back
+    {
         return say(msg!("gift-not-taken", peer = args.peer));
     }
     say_granted(answer)
@@ -120,8 +148,8 @@ pub struct Recipient<'a> {
     pub unproven: &'a str,
 }
 
-/// Shows what would be lent, to whom, for what and until when. It uses stderr before a prompt or with `--json`, so that
-/// stdout holds only the result.
+/// Shows what would be lent, to whom, for what and until when. It uses stderr before a prompt or
+/// with `--json`, so that stdout holds only the result.
 pub fn show_leaving(
     recipient: Recipient<'_>,
     values: &[FieldJson],
@@ -140,13 +168,24 @@ pub fn show_leaving(
     });
     let leaving = translate(msg!("leaving", peer = recipient.name));
     let mut lines = vec![format!("{leaving} {}", recipient.unproven)];
-    lines.push(if table.is_empty() { translate("leaving-nothing-yet") } else { draw(table) });
+    lines.push(if table.is_empty() {
+        translate("leaving-nothing-yet")
+    } else {
+        draw(table)
+    });
     if values.len() > VALUES_SHOWN {
         // The node caps the preview of a column, so there may be more values.
-        let id = if values.len() < PREVIEW_MAX_VALUES { "leaving-more" } else { "leaving-more-at-least" };
+        let id = if values.len() < PREVIEW_MAX_VALUES {
+            "leaving-more"
+        } else {
+            "leaving-more-at-least"
+        };
         lines.push(translate(msg!(id, count = values.len() - VALUES_SHOWN)));
     }
-    lines.push(translate(msg!("leaving-purpose", purpose = purpose_name(purpose))));
+    lines.push(translate(msg!(
+        "leaving-purpose",
+        purpose = purpose_name(purpose)
+    )));
     lines.push(match until {
         None if mode == Some(Mode::Give.as_str()) => translate("gift-no-end"),
         None => translate("leaving-no-end"),
@@ -154,8 +193,15 @@ pub fn show_leaving(
     });
     let has_answer = values.iter().any(|item| item.source == SOURCE_COMPUTED);
     let are_answers = has_answer && values.iter().all(|item| item.source == SOURCE_COMPUTED);
-    let mode = if are_answers { "once" } else { mode.unwrap_or("follow") };
-    lines.push(translate(msg!(format!("leaving-mode-{mode}"), peer = recipient.name)));
+    let mode = if are_answers {
+        "once"
+    } else {
+        mode.unwrap_or("follow")
+    };
+    lines.push(translate(msg!(
+        format!("leaving-mode-{mode}"),
+        peer = recipient.name
+    )));
     lines.extend(has_answer.then(|| translate("answers-leaving")));
     let text = lines.join("\n");
     if consent.is_asked() || is_json() {
@@ -167,7 +213,11 @@ pub fn show_leaving(
 
 /// Prints what was lent, until when, and whether the peer was notified.
 pub fn say_granted(answer: GrantedJson) -> Done {
-    let facts = facts!(peer = &answer.peer, grant = &answer.grant, selectors = answer.selectors.join(", "));
+    let facts = facts!(
+        peer = &answer.peer,
+        grant = &answer.grant,
+        selectors = answer.selectors.join(", ")
+    );
     let is_gift = answer.mode == Mode::Give;
     say(match answer.until {
         _ if is_gift => msg!("gift-done", ..facts),
@@ -181,13 +231,25 @@ pub fn say_granted(answer: GrantedJson) -> Done {
     if is_gift {
         say(msg!("gift-needs-yes", ..facts))?;
     }
-    say(msg!(if is_gift { "gift-stop" } else { "grant-take-back" }, ..facts))?;
-    answer.answers_grant.map_or(Ok(()), |grant| say(msg!("answers-own-loan", grant)))
+    say(msg!(
+        if is_gift {
+            "gift-stop"
+        } else {
+            "grant-take-back"
+        },
+        ..facts
+    ))?;
+    answer
+        .answers_grant
+        .map_or(Ok(()), |grant| say(msg!("answers-own-loan", grant)))
 }
 
 pub fn row(grant: &GrantJson) -> Row {
     let details = ["column-taken-back", "column-last-delivery"];
-    long_row(grant).into_iter().filter(|(column, _)| !details.contains(column)).collect()
+    long_row(grant)
+        .into_iter()
+        .filter(|(column, _)| !details.contains(column))
+        .collect()
 }
 
 /// A grant's row with the details that `access` shows.
@@ -210,7 +272,14 @@ fn long_row(grant: &GrantJson) -> Row {
 
 /// Who lends or gives.
 fn direction(grant: &GrantJson) -> String {
-    term(if grant.is_gift() { "gift-direction" } else { "direction" }, &grant.direction)
+    term(
+        if grant.is_gift() {
+            "gift-direction"
+        } else {
+            "direction"
+        },
+        &grant.direction,
+    )
 }
 
 /// Returns a grant's state in words, including which side ended it.
@@ -225,13 +294,15 @@ fn state(grant: &GrantJson) -> String {
     term("grant-state", state)
 }
 
-/// Returns whether the holder reported dropping its copy. The text never claims more than that report.
+/// Returns whether the holder reported dropping its copy. The text never claims more than that
+/// report.
 fn copy(grant: &GrantJson) -> String {
     if grant.is_held() && grant.purge == Purge::Confirmed && grant.state != GrantState::Active {
         return translate("purge-by-us");
     }
     // The status of a loan, or of its end, comes first while it is not delivered.
-    let is_under_way = grant.state == GrantState::Active || grant.unconfirmed.is(Unconfirmed::Untold);
+    let is_under_way =
+        grant.state == GrantState::Active || grant.unconfirmed.is(Unconfirmed::Untold);
     if let Some(delivery) = grant.delivery.as_ref().and_then(Word::known)
         && delivery < Delivery::Delivered
         && is_under_way
@@ -239,7 +310,10 @@ fn copy(grant: &GrantJson) -> String {
         return translate(format!("told-word-{}", delivery.as_str()));
     }
 
-    let purge = grant.unconfirmed.as_ref().map_or(grant.purge.as_str(), Word::as_str);
+    let purge = grant
+        .unconfirmed
+        .as_ref()
+        .map_or(grant.purge.as_str(), Word::as_str);
     // For an active grant, the purge only concerns the selectors that were revoked.
     if grant.state == GrantState::Active && !grant.unconfirmed.is(Unconfirmed::Untold) {
         String::new()
@@ -251,13 +325,24 @@ fn copy(grant: &GrantJson) -> String {
 /// Adds the facts that say how long a holder can still read if it has not been notified.
 pub fn reading(grant: &GrantJson, facts: &Facts) -> Facts {
     let until = grant.readable_until();
-    facts!(reading = CopyAccess::at(time_text::now(), until).as_str(), readable = local_time(&until), ..*facts)
+    facts!(
+        reading = CopyAccess::at(time_text::now(), until).as_str(),
+        readable = local_time(&until),
+        ..*facts
+    )
 }
 
 /// Returns the state of the purge as a sentence.
 fn purge(grant: &GrantJson) -> String {
-    let facts = facts!(peer = &grant.peer, at = grant.purged_at, until = local_time(&grant.lease_until));
-    let id = match (grant.purge.known(), grant.unconfirmed.as_ref().and_then(Word::known)) {
+    let facts = facts!(
+        peer = &grant.peer,
+        at = grant.purged_at,
+        until = local_time(&grant.lease_until)
+    );
+    let id = match (
+        grant.purge.known(),
+        grant.unconfirmed.as_ref().and_then(Word::known),
+    ) {
         _ if grant.is_held() => return copy(grant),
         (Some(Purge::Confirmed), _) => "purge-said",
         (_, Some(Unconfirmed::Heard)) => "purge-unconfirmed-heard",
@@ -292,13 +377,30 @@ async fn grants(session: &Session, args: GrantsArgs) -> Done {
     if let Some(GrantsAction::Show { grant }) = args.action {
         return show(session, &grant).await;
     }
-    let direction = args.given.then_some(GrantDirection::Given).or(args.held.then_some(GrantDirection::Held));
-    session.pages(ListGrants::new().direction(direction).peer(args.peer), &args.page).show("no-grants", row).await
+    let direction = args
+        .given
+        .then_some(GrantDirection::Given)
+        .or(args.held.then_some(GrantDirection::Held));
+    session
+        .pages(
+            ListGrants::new().direction(direction).peer(args.peer),
+            &args.page,
+        )
+        .show("no-grants", row)
+        .await
 }
 
 async fn show(session: &Session, id: &str) -> Done {
-    let GrantDetailJson { grant, entries, used } = session.answer(ShowGrant::new(id)).await?;
-    let lease_label = if grant.is_held() { "column-readable" } else { "column-lease" };
+    let GrantDetailJson {
+        grant,
+        entries,
+        used,
+    } = session.answer(ShowGrant::new(id)).await?;
+    let lease_label = if grant.is_held() {
+        "column-readable"
+    } else {
+        "column-lease"
+    };
     print_properties(&row! {
         "column-grant" => short_form(&grant.grant),
         "column-peer" => grant.peer,
@@ -319,7 +421,9 @@ async fn show(session: &Session, id: &str) -> Done {
         "column-agreement" => grant.agreement,
     })?;
     if !grant.is_held() {
-        crate::recipients::reached(&grant.peer, &grant.recipients).iter().try_for_each(|line| print(line))?;
+        crate::recipients::reached(&grant.peer, &grant.recipients)
+            .iter()
+            .try_for_each(|line| print(line))?;
     }
     if !entries.is_empty() {
         print("")?;
@@ -329,7 +433,10 @@ async fn show(session: &Session, id: &str) -> Done {
         print("")?;
         show_table(used_table(&used))?;
     }
-    let shown_uses = used.iter().map(|report| report.count).fold(0, u64::saturating_add);
+    let shown_uses = used
+        .iter()
+        .map(|report| report.count)
+        .fold(0, u64::saturating_add);
     if shown_uses < grant.uses || entries.iter().all(|entry| entry.kind != "Granted") {
         say(msg!("loan-older-entries", peer = for_shell(&grant.peer)))?;
     }
@@ -413,13 +520,24 @@ async fn used(session: &Session, args: UsedArgs) -> Done {
 
 /// Prints whether the peer knows that a grant ended, and if not, until when it can read its copy.
 pub fn say_heard(told: &[ToldJson], revoked: Option<&RevokedJson>) -> Done {
-    let Some(told) = told.first() else { return Ok(()) };
-    let until = revoked.map(|revoked| local_time(&revoked.lease_until)).unwrap_or_default();
+    let Some(told) = told.first() else {
+        return Ok(());
+    };
+    let until = revoked
+        .map(|revoked| local_time(&revoked.lease_until))
+        .unwrap_or_default();
     let mut progress = Progress::of_reply(told);
-    if progress.delivery == Delivery::Delivered && revoked.is_some_and(|revoked| revoked.purge == Purge::Confirmed) {
+    if progress.delivery == Delivery::Delivered
+        && revoked.is_some_and(|revoked| revoked.purge == Purge::Confirmed)
+    {
         progress.delivery = Delivery::Confirmed;
     }
-    if progress == (Progress { delivery: Delivery::Queued, because: Some(Hindrance::Unrecognised) }) {
+    if progress
+        == (Progress {
+            delivery: Delivery::Queued,
+            because: Some(Hindrance::Unrecognised),
+        })
+    {
         return say_with_try(msg!("unrecognised-revoked", peer = &told.peer, until));
     }
 
@@ -432,13 +550,24 @@ pub fn say_heard(told: &[ToldJson], revoked: Option<&RevokedJson>) -> Done {
 
 /// Names each company's latest unusual month among these reports, and how to ask about it.
 fn say_unusual(reports: &[UsedJson]) -> Done {
-    let latest: BTreeMap<_, _> =
-        reports.iter().filter_map(|one| Some((&one.peer, (&one.at, one.unusual.as_ref()?)))).collect();
+    let latest: BTreeMap<_, _> = reports
+        .iter()
+        .filter_map(|one| Some((&one.peer, (&one.at, one.unusual.as_ref()?))))
+        .collect();
     for (peer, (at, unusual)) in latest {
-        let facts = facts!(peer, month = &at.to_string()[..7], count = unusual.count, usual = unusual.usual);
+        let facts = facts!(
+            peer,
+            month = &at.to_string()[..7],
+            count = unusual.count,
+            usual = unusual.usual
+        );
         say(msg!("watching-unusual", ..facts))?;
         let question = translate(msg!("watching-question", ..facts));
-        let line = format!("allod rights request {} access --text {}", for_shell(peer), for_shell(&question));
+        let line = format!(
+            "allod rights request {} access --text {}",
+            for_shell(peer),
+            for_shell(&question)
+        );
         say(msg!("watching-ask-why", line))?;
     }
     Ok(())

@@ -1,4 +1,5 @@
-//! Importing files, undoing an import, and exporting. The file readers are in [`allod_formats::import`].
+//! Importing files, undoing an import, and exporting. The file readers are in
+//! [`allod_formats::import`].
 
 pub(crate) mod batch;
 mod export;
@@ -7,8 +8,8 @@ pub(crate) mod queue;
 mod table_map;
 
 use allod_api::{
-    BroughtJson, BroughtState, HeldBackJson, ImportJson, ImportedFileState, ImportedJson, ListImports,
-    SUMMED_RECORDS_MAX, SkippedJson, Text, UndoImport, value_text,
+    BroughtJson, BroughtState, HeldBackJson, ImportJson, ImportedFileState, ImportedJson,
+    ListImports, SUMMED_RECORDS_MAX, SkippedJson, Text, UndoImport, value_text,
 };
 use allod_client::IMPORT_DEADLINE;
 use allod_messages::{Facts, Lang, for_shell, plain};
@@ -22,7 +23,9 @@ use crate::terminal::{
     forms::{safe_text, short_form},
     notes::Notes,
     row::{print_table, tabulate},
-    screen::{draw, has_message, is_json, lang, note, notice, print, print_json, remark, say, translate},
+    screen::{
+        draw, has_message, is_json, lang, note, notice, print, print_json, remark, say, translate,
+    },
 };
 
 commands! {
@@ -43,7 +46,11 @@ const HELD_BACK_SHOWN: usize = 20;
 /// Names of records in one sentence.
 const NAMES_SHOWN: usize = 3;
 
-pub async fn import(session: &Session, args: ImportArgs, after_payments: impl Future<Output = Done>) -> Done {
+pub async fn import(
+    session: &Session,
+    args: ImportArgs,
+    after_payments: impl Future<Output = Done>,
+) -> Done {
     if let Some(id) = &args.undo {
         return undo(session, id, &args).await;
     }
@@ -53,8 +60,13 @@ pub async fn import(session: &Session, args: ImportArgs, after_payments: impl Fu
     let mut batch = Batch::new(session, &args);
     let (all, failed) = batch.bring().await?;
     // Without `--json`, each failure was printed already.
-    let failed =
-        failed.map_or(Ok(()), |ending| Err(if is_json() { ending } else { CliError::Reported(ending.exit()) }));
+    let failed = failed.map_or(Ok(()), |ending| {
+        Err(if is_json() {
+            ending
+        } else {
+            CliError::Reported(ending.exit())
+        })
+    });
     let Some(mut all) = all else {
         return failed.and(Err(CliError::failed(Code::Invalid, "cli-import-no-file")));
     };
@@ -67,9 +79,14 @@ pub async fn import(session: &Session, args: ImportArgs, after_payments: impl Fu
             after_payments.await?;
         }
     }
-    // No confirmation can release these, so there is no prompt. They were listed with the skipped parts.
-    let about_others: Vec<HeldBackJson> = all.held_back.extract_if(.., |held| held.about_other).collect();
-    let is_asked = !args.yes && !args.dry_run && asking::has_terminal() && !all.held_back.is_empty();
+    // No confirmation can release these, so there is no prompt. They were listed with the skipped
+    // parts.
+    let about_others: Vec<HeldBackJson> = all
+        .held_back
+        .extract_if(.., |held| held.about_other)
+        .collect();
+    let is_asked =
+        !args.yes && !args.dry_run && asking::has_terminal() && !all.held_back.is_empty();
     if is_asked && !agrees(&all.held_back, all.held_back_more, "import-would-reach").await? {
         notice("import-not-released");
     } else if is_asked {
@@ -80,8 +97,17 @@ pub async fn import(session: &Session, args: ImportArgs, after_payments: impl Fu
             say("import-released")?;
         }
     } else if !all.held_back.is_empty() && !is_json() {
-        let id = if args.dry_run { "import-would-reach" } else { "import-held-back" };
-        print(&reach(&all.held_back, all.held_back_more, id, &typed_again(&args)))?;
+        let id = if args.dry_run {
+            "import-would-reach"
+        } else {
+            "import-held-back"
+        };
+        print(&reach(
+            &all.held_back,
+            all.held_back_more,
+            id,
+            &typed_again(&args),
+        ))?;
     }
     all.held_back.extend(about_others);
     if is_json() {
@@ -90,7 +116,10 @@ pub async fn import(session: &Session, args: ImportArgs, after_payments: impl Fu
     let skipped = all.skipped.len();
     failed?;
     if args.strict && skipped > 0 {
-        return Err(CliError::failed(Code::Failed, msg!("cli-import-skipped", count = skipped)));
+        return Err(CliError::failed(
+            Code::Failed,
+            msg!("cli-import-skipped", count = skipped),
+        ));
     }
     if args.strict && !all.held_back.is_empty() {
         return Err(CliError::failed(Code::Failed, "cli-import-held-back"));
@@ -119,7 +148,11 @@ async fn agrees(held: &[HeldBackJson], more: u64, heading: &str) -> Done<bool> {
 /// Rebuilds the command line, so that a hint can add an option to it.
 fn typed_again(args: &ImportArgs) -> String {
     let mut again = vec!["allod import".to_owned()];
-    again.extend(args.file.iter().map(|path| for_shell(&plain(&path.display().to_string()))));
+    again.extend(
+        args.file
+            .iter()
+            .map(|path| for_shell(&plain(&path.display().to_string()))),
+    );
     again.extend(args.me.then(|| "--me".to_owned()));
     let map = args.map.as_ref().map(|path| path.display().to_string());
     for (option, word) in [
@@ -129,14 +162,22 @@ fn typed_again(args: &ImportArgs) -> String {
         ("--about", &args.about),
         ("--number", &args.number),
     ] {
-        again.extend(word.iter().map(|word| format!("{option} {}", for_shell(&plain(word)))));
+        again.extend(
+            word.iter()
+                .map(|word| format!("{option} {}", for_shell(&plain(word)))),
+        );
     }
     again.join(" ")
 }
 
 /// The names of those whom a change would reach.
 fn peers(held: &[HeldBackJson]) -> Facts {
-    let names = held.iter().map(|held| plain(&held.peer)).sorted().dedup().collect_vec();
+    let names = held
+        .iter()
+        .map(|held| plain(&held.peer))
+        .sorted()
+        .dedup()
+        .collect_vec();
     facts!(count = names.len(), peers = names.join(", "))
 }
 
@@ -155,8 +196,8 @@ fn reach(held: &[HeldBackJson], more: u64, id: &str, again: &str) -> String {
     lines.join("\n")
 }
 
-/// Returns where and why a part was skipped, in the reader's language. Messages that only a newer node knows stay in
-/// English.
+/// Returns where and why a part was skipped, in the reader's language. Messages that only a newer
+/// node knows stay in English.
 fn skipped_row(item: &SkippedJson) -> Row {
     let (place, why) = match lang() != Lang::English && has_message(&item.id) {
         true => allod_messages::skipped(lang(), &item.id, &Facts::of_map(&item.facts)),
@@ -174,18 +215,40 @@ fn show(args: &ImportArgs, answer: &ImportedJson) -> Done {
     if let Some(mails) = answer.mails {
         say(msg!("companies-mail-read", count = mails))?;
     }
-    let added = if args.dry_run { "import-would-add" } else { "import-added" };
-    let changed = if args.dry_run { "import-would-change" } else { "import-changed" };
-    let (new, old): (Vec<_>, Vec<_>) = brought.iter().partition(|item| item.state == BroughtState::New);
+    let added = if args.dry_run {
+        "import-would-add"
+    } else {
+        "import-added"
+    };
+    let changed = if args.dry_run {
+        "import-would-change"
+    } else {
+        "import-changed"
+    };
+    let (new, old): (Vec<_>, Vec<_>) = brought
+        .iter()
+        .partition(|item| item.state == BroughtState::New);
     for (id, count, items) in [(added, answer.new, new), (changed, answer.changed, old)] {
         if count > 0 {
-            say(msg!(id, names = names(&items, count), count, kind = kind_of(&items)))?;
+            say(msg!(
+                id,
+                names = names(&items, count),
+                count,
+                kind = kind_of(&items)
+            ))?;
         }
     }
     // Held-back records count as unchanged, but are reported separately.
-    let unchanged = if answer.held_back.is_empty() { answer.unchanged.saturating_sub(answer.stay_removed) } else { 0 };
+    let unchanged = if answer.held_back.is_empty() {
+        answer.unchanged.saturating_sub(answer.stay_removed)
+    } else {
+        0
+    };
     let is_all = u64::from(brought.is_empty());
-    for (id, count) in [("import-unchanged", unchanged), ("import-stay-removed", answer.stay_removed)] {
+    for (id, count) in [
+        ("import-unchanged", unchanged),
+        ("import-stay-removed", answer.stay_removed),
+    ] {
         if count > 0 {
             say(msg!(id, count, is_all))?;
         }
@@ -211,15 +274,22 @@ fn show(args: &ImportArgs, answer: &ImportedJson) -> Done {
     show_skipped(args, answer)
 }
 
-/// Prints how tables were read without a prompt, and how to correct that. For a single table, it shows the first
-/// payments.
+/// Prints how tables were read without a prompt, and how to correct that. For a single table, it
+/// shows the first payments.
 fn show_tables(args: &ImportArgs, answer: &ImportedJson) -> Done {
-    let any_read = answer.files.iter().any(|file| file.state == ImportedFileState::Read && file.table.is_some());
+    let any_read = answer
+        .files
+        .iter()
+        .any(|file| file.state == ImportedFileState::Read && file.table.is_some());
     let is_shown = args.ask || answer.new + answer.changed == 0;
     match &answer.table {
         _ if is_shown => return Ok(()),
         Some(table) if table.has_preview() => {
-            let heading = if table.remembered { "table-read-as-before" } else { "table-read" };
+            let heading = if table.remembered {
+                "table-read-as-before"
+            } else {
+                "table-read"
+            };
             print(&table_map::preview(table, heading))?;
         }
         None if any_read => {}
@@ -230,14 +300,24 @@ fn show_tables(args: &ImportArgs, answer: &ImportedJson) -> Done {
 
 /// The kind of all these records, if they have one in common.
 fn kind_of(items: &[&BroughtJson]) -> String {
-    let mut kinds = items.iter().map(|item| plain(item.record.split('/').next().unwrap_or_default()));
+    let mut kinds = items
+        .iter()
+        .map(|item| plain(item.record.split('/').next().unwrap_or_default()));
     kinds.all_equal_value().unwrap_or_default()
 }
 
 /// The names of the first few records, and the number of the others.
 fn names(items: &[&BroughtJson], count: u64) -> String {
-    let most = if count as usize > NAMES_SHOWN + 1 { NAMES_SHOWN } else { NAMES_SHOWN + 1 };
-    let named = items.iter().filter_map(|item| item.name.as_deref()).take(most).collect_vec();
+    let most = if count as usize > NAMES_SHOWN + 1 {
+        NAMES_SHOWN
+    } else {
+        NAMES_SHOWN + 1
+    };
+    let named = items
+        .iter()
+        .filter_map(|item| item.name.as_deref())
+        .take(most)
+        .collect_vec();
     let more = count - named.len() as u64;
     let names = named.join(", ");
     if named.is_empty() || more == 0 {
@@ -254,9 +334,19 @@ fn show_skipped(args: &ImportArgs, answer: &ImportedJson) -> Done {
     say(msg!("import-left-out", count = skipped.len()))?;
     print_table(skipped.iter().take(SKIPPED_SHOWN), skipped_row)?;
     if skipped.len() > SKIPPED_SHOWN {
-        let file = args.file.first().map(|path| path.display().to_string()).unwrap_or_default();
+        let file = args
+            .file
+            .first()
+            .map(|path| path.display().to_string())
+            .unwrap_or_default();
         let (is_told, kind) = (u64::from(args.kind.is_some()), args.kind.as_text());
-        say(msg!("import-more-skipped", count = skipped.len() - SKIPPED_SHOWN, is_told, kind, file))?;
+        say(msg!(
+            "import-more-skipped",
+            count = skipped.len() - SKIPPED_SHOWN,
+            is_told,
+            kind,
+            file
+        ))?;
     }
     Ok(())
 }
@@ -284,20 +374,35 @@ fn files_of(import: &ImportJson) -> String {
     match &import.files[..] {
         [] => String::new(),
         [one] => safe_text(one),
-        [first, others @ ..] => translate(msg!("import-names-more", names = first, count = others.len())),
+        [first, others @ ..] => translate(msg!(
+            "import-names-more",
+            names = first,
+            count = others.len()
+        )),
     }
 }
 
 /// What the mailboxes brought, if the id names such an import that is not undone yet.
 async fn mailed(session: &Session, id: &str) -> Done<Option<String>> {
-    let (Some(beginning), mut after) = (ImportId::beginning(id), None) else { return Ok(None) };
-    let is_named = |one: &ImportJson| ImportId::beginning(&one.import).is_some_and(|id| id.starts_with(&beginning));
+    let (Some(beginning), mut after) = (ImportId::beginning(id), None) else {
+        return Ok(None);
+    };
+    let is_named = |one: &ImportJson| {
+        ImportId::beginning(&one.import).is_some_and(|id| id.starts_with(&beginning))
+    };
     loop {
-        let page = session.call(ListImports { limit: Some(1_000), after }).await?;
+        let page = session
+            .call(ListImports {
+                limit: Some(1_000),
+                after,
+            })
+            .await?;
         after = page.next;
         let found = page.items.into_iter().find(is_named);
         if found.is_some() || after.is_none() {
-            return Ok(found.filter(|one| one.undone.is_none()).and_then(|one| one.from_mailbox));
+            return Ok(found
+                .filter(|one| one.undone.is_none())
+                .and_then(|one| one.from_mailbox));
         }
     }
 }
@@ -306,13 +411,21 @@ async fn undo(session: &Session, id: &str, args: &ImportArgs) -> Done {
     let mailed = mailed(session, id).await?;
     if let Some(what) = mailed.as_ref().filter(|_| !args.yes) {
         remark(msg!("import-mailed-for-good", what));
-        Consent::default().confirm(msg!("import-mailed-ask", what)).await?;
+        Consent::default()
+            .confirm(msg!("import-mailed-ask", what))
+            .await?;
     }
     let undone = |yes: bool| session.call_within(UndoImport::new(id).yes(yes), IMPORT_DEADLINE);
     let mut answer = undone(args.yes).await?;
     let is_held = !answer.held_back.is_empty();
     if is_held && !args.yes && asking::has_terminal() {
-        if agrees(&answer.held_back, answer.held_back_more, "import-undo-would-reach").await? {
+        if agrees(
+            &answer.held_back,
+            answer.held_back_more,
+            "import-undo-would-reach",
+        )
+        .await?
+        {
             let first = std::mem::replace(&mut answer, undone(true).await?);
             answer.removed += first.removed;
             answer.restored += first.restored;
@@ -320,17 +433,32 @@ async fn undo(session: &Session, id: &str, args: &ImportArgs) -> Done {
         }
     } else if is_held && !is_json() {
         let again = format!("allod import --undo {}", short_form(&answer.import.import));
-        print(&reach(&answer.held_back, answer.held_back_more, "import-undo-held-back", &again))?;
+        print(&reach(
+            &answer.held_back,
+            answer.held_back_more,
+            "import-undo-held-back",
+            &again,
+        ))?;
     }
-    let gone = if mailed.is_some() { "import-mailed-undone" } else { "import-undone" };
-    let mut counts = vec![(gone, answer.removed), ("import-restored", answer.restored), ("import-kept", answer.kept)];
+    let gone = if mailed.is_some() {
+        "import-mailed-undone"
+    } else {
+        "import-undone"
+    };
+    let mut counts = vec![
+        (gone, answer.removed),
+        ("import-restored", answer.restored),
+        ("import-kept", answer.kept),
+    ];
     counts.retain(|(_, count)| *count > 0);
     if is_json() {
         print_json(&answer)?;
     } else if counts.is_empty() && answer.held_back.is_empty() {
         say("import-nothing-to-undo")?;
     } else {
-        counts.into_iter().try_for_each(|(id, count)| say(msg!(id, count)))?;
+        counts
+            .into_iter()
+            .try_for_each(|(id, count)| say(msg!(id, count)))?;
     }
     if args.strict && !answer.held_back.is_empty() {
         return Err(CliError::failed(Code::Failed, "cli-import-held-back"));

@@ -3,15 +3,15 @@
 use std::num::NonZeroUsize;
 
 use allod_api::{
-    AVERAGED, ContractJson, FoundJson, IN_BED, ImportedJson, Items, LEFT_OUT, ListContracts, RunQuery, Search,
-    ShowInsights, SumJson, SumPeriod, Text, UndoneJson, value_text,
+    AVERAGED, ContractJson, FoundJson, IN_BED, ImportedJson, Items, LEFT_OUT, ListContracts,
+    RunQuery, Search, ShowInsights, SumJson, SumPeriod, Text, UndoneJson, value_text,
 };
 use allod_core::finance::{CARD, sums::INCOME};
 use allod_messages::{
     insights::{
         figures::{
-            Series, comparison, day, expected, full_name, group_name, measure, month, months_before, number, price,
-            share, warning,
+            Series, comparison, day, expected, full_name, group_name, measure, month,
+            months_before, number, price, share, warning,
         },
         found::{Found, NAMED},
     },
@@ -32,7 +32,10 @@ use crate::{
         forms::fit_cell,
         notes::Notes,
         row::tabulate,
-        screen::{draw, is_accessible, is_json, json_or_say, locale, note_more, print, say, show_table, translate},
+        screen::{
+            draw, is_accessible, is_json, json_or_say, locale, note_more, print, say, show_table,
+            translate,
+        },
     },
 };
 
@@ -68,7 +71,10 @@ pub struct SearchArgs {
 
 async fn search(session: &Session, args: SearchArgs) -> Done {
     let row = |found: &FoundJson| {
-        let mut record = vec![fit_cell(found.record.as_text()), beside(locale(), &found.beside)];
+        let mut record = vec![
+            fit_cell(found.record.as_text()),
+            beside(locale(), &found.beside),
+        ];
         record.retain(|part| !part.is_empty());
         row! {
             "column-path" => found.path,
@@ -76,9 +82,19 @@ async fn search(session: &Session, args: SearchArgs) -> Done {
             "column-record" => record,
         }
     };
-    let empty = if args.from.is_some() { "search-nothing-lent" } else { "search-nothing" };
-    let page = PagingArgs { limit: args.page.limit.or(Some(FOUND_SHOWN)), ..args.page };
-    let request = Search::new(args.text.join(" ")).kind(args.kind).from(args.from).purpose(args.purpose);
+    let empty = if args.from.is_some() {
+        "search-nothing-lent"
+    } else {
+        "search-nothing"
+    };
+    let page = PagingArgs {
+        limit: args.page.limit.or(Some(FOUND_SHOWN)),
+        ..args.page
+    };
+    let request = Search::new(args.text.join(" "))
+        .kind(args.kind)
+        .from(args.from)
+        .purpose(args.purpose);
     session.pages(request, &page).show(empty, row).await
 }
 
@@ -90,15 +106,33 @@ pub struct QueryArgs {
 }
 
 async fn query(session: &Session, args: QueryArgs) -> Done {
-    let limit = args.page.limit.and_then(|limit| NonZeroUsize::new(limit as usize));
-    let answer = session.json(RunQuery { sql: args.sql, limit, after: args.page.after }).await?;
+    let limit = args
+        .page
+        .limit
+        .and_then(|limit| NonZeroUsize::new(limit as usize));
+    let answer = session
+        .json(RunQuery {
+            sql: args.sql,
+            limit,
+            after: args.page.after,
+        })
+        .await?;
     let Items::<Value> { items, next } = answers::read(&answer)?;
     let rows = items.iter().filter_map(Value::as_object).collect_vec();
     let Some(first) = rows.first().filter(|_| !is_json()) else {
         return json_or_say(&answer, "query-nothing");
     };
-    let cell = |value: &Value| if value.is_null() { "-".to_owned() } else { value_text(value) };
-    let cells = rows.iter().map(|row| row.values().map(cell).collect()).collect();
+    let cell = |value: &Value| {
+        if value.is_null() {
+            "-".to_owned()
+        } else {
+            value_text(value)
+        }
+    };
+    let cells = rows
+        .iter()
+        .map(|row| row.values().map(cell).collect())
+        .collect();
     show_table(Table::of(first.keys().cloned().collect(), cells))?;
     note_more(next);
     Ok(())
@@ -130,17 +164,28 @@ async fn insights(session: &Session, args: InsightsArgs) -> Done {
     let is_health = what == "steps" || AVERAGED.contains(&what);
     let is_measured = is_health || what == "energy";
     let is_monthly = is_measured || matches!(what, "spend" | INCOME | LEFT_OUT);
-    let by = args.by.unwrap_or(if is_monthly { SumPeriod::Month } else { SumPeriod::Year });
+    let by = args.by.unwrap_or(if is_monthly {
+        SumPeriod::Month
+    } else {
+        SumPeriod::Year
+    });
     let period = period(&args.since, &args.until)?;
     let mut pages = session.list(period.list_sums().by(by).of(what), &args.page);
     let sums = pages.answer().await?;
     let beside = async |of: &str| match what {
-        "spend" => session.call(period.list_sums().by(by).of(of)).await.map(|sums| sums.items),
+        "spend" => session
+            .call(period.list_sums().by(by).of(of))
+            .await
+            .map(|sums| sums.items),
         _ => Ok(Vec::new()),
     };
     let (left_out, income) = (beside(LEFT_OUT).await?, beside(INCOME).await?);
     if sums.is_empty() && left_out.is_empty() && income.is_empty() {
-        let id = if is_whole && args.page.after.is_none() { what } else { "then" };
+        let id = if is_whole && args.page.after.is_none() {
+            what
+        } else {
+            "then"
+        };
         return say(format!("insights-none-{id}"));
     }
     let charts = Charts { by };
@@ -149,30 +194,65 @@ async fn insights(session: &Session, args: InsightsArgs) -> Done {
     if is_measured {
         for series in Series::by_group(&sums) {
             parts.push(charts.used(&series));
-            let meter = overview.meters.iter().find(|meter| meter.group == series.group && meter.unit == series.unit);
-            let comparison = meter.filter(|_| is_whole).and_then(|meter| comparison(locale(), meter));
+            let meter = overview
+                .meters
+                .iter()
+                .find(|meter| meter.group == series.group && meter.unit == series.unit);
+            let comparison = meter
+                .filter(|_| is_whole)
+                .and_then(|meter| comparison(locale(), meter));
             parts.extend(comparison.map(|(title, line)| format!("{title}.\n{line}")));
         }
-        parts.extend(sums.iter().any(|sum| sum.group == IN_BED).then(|| translate("insights-in-bed-only")));
+        parts.extend(
+            sums.iter()
+                .any(|sum| sum.group == IN_BED)
+                .then(|| translate("insights-in-bed-only")),
+        );
         parts.extend(is_health.then(|| translate(format!("insights-how-{what}"))));
-        parts.extend((AVERAGED.contains(&what) && by != SumPeriod::Day).then(|| translate("insights-health-means")));
+        parts.extend(
+            (AVERAGED.contains(&what) && by != SumPeriod::Day)
+                .then(|| translate("insights-health-means")),
+        );
     } else if what == LEFT_OUT {
         parts.extend(charts.left_out(&sums, true));
     } else if what == INCOME {
-        parts.extend(Series::by_unit(&sums).iter().map(|series| charts.earned(series)));
+        parts.extend(
+            Series::by_unit(&sums)
+                .iter()
+                .map(|series| charts.earned(series)),
+        );
     } else {
-        let group = if is_spending { "insights-column-category" } else { "insights-column-company" };
-        parts.extend(Series::by_unit(&sums).iter().map(|series| charts.spent(series, group)));
+        let group = if is_spending {
+            "insights-column-category"
+        } else {
+            "insights-column-company"
+        };
+        parts.extend(
+            Series::by_unit(&sums)
+                .iter()
+                .map(|series| charts.spent(series, group)),
+        );
         if is_spending {
-            parts.push(translate(if sums.is_empty() { "insights-nothing-spent" } else { "insights-guessed" }));
-            parts.extend(sums.iter().any(|sum| sum.group == CARD).then(|| translate("insights-card")));
+            parts.push(translate(if sums.is_empty() {
+                "insights-nothing-spent"
+            } else {
+                "insights-guessed"
+            }));
+            parts.extend(
+                sums.iter()
+                    .any(|sum| sum.group == CARD)
+                    .then(|| translate("insights-card")),
+            );
             parts.extend(Series::by_unit(&income).iter().map(total_income));
             parts.extend(charts.left_out(&left_out, false));
             parts.push(translate("insights-next-payments"));
         }
     }
     if overview.skipped > 0 {
-        parts.push(translate(msg!("insights-skipped", count = overview.skipped)));
+        parts.push(translate(msg!(
+            "insights-skipped",
+            count = overview.skipped
+        )));
     }
     print(&parts.join("\n\n"))?;
     note_more(pages.rest());
@@ -198,13 +278,19 @@ impl Charts {
 
     fn spent(&self, series: &Series<'_>, group_title: &str) -> String {
         let amount = locale().money(series.total().abs(), series.unit);
-        let said = if series.total() < Decimal::ZERO { "insights-total-back" } else { "insights-total" };
+        let said = if series.total() < Decimal::ZERO {
+            "insights-total-back"
+        } else {
+            "insights-total"
+        };
         let mut title = locale().text(msg!(said, amount, count = series.count()));
         if series.unit.is_empty() {
             title = format!("{title} {}", translate("insights-no-currency"));
         }
         let spent = translate("insights-column-spent");
-        let chart = self.money_bars(series, &spent, group_title, |group| group_name(locale(), group));
+        let chart = self.money_bars(series, &spent, group_title, |group| {
+            group_name(locale(), group)
+        });
         format!("{title}\n\n{chart}")
     }
 
@@ -217,50 +303,101 @@ impl Charts {
         name: impl Fn(&str) -> String,
     ) -> String {
         let written = |amount| locale().money(amount, series.unit);
-        let periods = series.periods().into_iter().map(|(first, sum)| (self.period(first), sum, None));
-        let groups = series.groups(Date::MIN).into_iter().map(|(group, sum)| (name(group), sum, None));
+        let periods = series
+            .periods()
+            .into_iter()
+            .map(|(first, sum)| (self.period(first), sum, None));
+        let groups = series
+            .groups(Date::MIN)
+            .into_iter()
+            .map(|(group, sum)| (name(group), sum, None));
         let periods = bars(&self.period_title(), amounts, periods.collect(), &written);
-        [periods, bars(group_title, amounts, groups.collect(), &written)].join("\n\n")
+        [
+            periods,
+            bars(group_title, amounts, groups.collect(), &written),
+        ]
+        .join("\n\n")
     }
 
     /// Renders income by period and by who paid it.
     fn earned(&self, series: &Series<'_>) -> String {
-        let name = |payer: &str| if payer.is_empty() { "-".to_owned() } else { plain(payer) };
+        let name = |payer: &str| {
+            if payer.is_empty() {
+                "-".to_owned()
+            } else {
+                plain(payer)
+            }
+        };
         let title = translate("insights-group-income");
-        [total_income(series), self.money_bars(series, &title, "insights-column-payer", name)].join("\n\n")
+        [
+            total_income(series),
+            self.money_bars(series, &title, "insights-column-payer", name),
+        ]
+        .join("\n\n")
     }
 
-    /// Renders the payments that are not spending, by reason and optionally by period, with a note that this is a
-    /// guess.
+    /// Renders the payments that are not spending, by reason and optionally by period, with a note
+    /// that this is a guess.
     fn left_out(&self, sums: &[SumJson], by_period: bool) -> Vec<String> {
         let mut rows = Vec::new();
         for series in Series::by_group(sums) {
             let why = group_name(locale(), series.group);
-            let row = |period, amount| vec![why.clone(), period, locale().money(amount, series.unit)];
+            let row =
+                |period, amount| vec![why.clone(), period, locale().money(amount, series.unit)];
             match by_period {
-                true => rows.extend(series.periods().into_iter().map(|(first, sum)| row(self.period(first), sum))),
+                true => rows.extend(
+                    series
+                        .periods()
+                        .into_iter()
+                        .map(|(first, sum)| row(self.period(first), sum)),
+                ),
                 false => rows.push(row(String::new(), series.total())),
             }
         }
         if rows.is_empty() {
             return Vec::new();
         }
-        let titles = ["insights-left-out", &self.period_title(), "insights-column-sum"].map(translate);
-        vec![draw(Table::of(titles.to_vec(), rows)), translate("insights-left-out-guessed")]
+        let titles = [
+            "insights-left-out",
+            &self.period_title(),
+            "insights-column-sum",
+        ]
+        .map(translate);
+        vec![
+            draw(Table::of(titles.to_vec(), rows)),
+            translate("insights-left-out-guessed"),
+        ]
     }
 
     fn used(&self, series: &Series<'_>) -> String {
         let periods = series.periods();
-        let before = |first| periods.get(&months_before(first, 12)).copied().filter(|_| self.by != SumPeriod::Year);
-        let rows = periods.iter().map(|(first, sum)| (self.period(*first), *sum, before(*first))).collect();
+        let before = |first| {
+            periods
+                .get(&months_before(first, 12))
+                .copied()
+                .filter(|_| self.by != SumPeriod::Year)
+        };
+        let rows = periods
+            .iter()
+            .map(|(first, sum)| (self.period(*first), *sum, before(*first)))
+            .collect();
         let written = |amount| measure(locale(), amount, series.unit);
-        bars(&self.period_title(), &group_name(locale(), series.group), rows, &written)
+        bars(
+            &self.period_title(),
+            &group_name(locale(), series.group),
+            rows,
+            &written,
+        )
     }
 }
 
 fn total_income(series: &Series<'_>) -> String {
     let amount = locale().money(series.total(), series.unit);
-    locale().text(msg!("insights-total-income", amount, count = series.count()))
+    locale().text(msg!(
+        "insights-total-income",
+        amount,
+        count = series.count()
+    ))
 }
 
 /// Rows of a name, an amount and the amount of a year before. A screen reader gets no bars.
@@ -270,14 +407,35 @@ fn bars(
     rows: Vec<(String, Decimal, Option<Decimal>)>,
     written: &dyn Fn(Decimal) -> String,
 ) -> String {
-    let most = rows.iter().map(|(_, amount, _)| *amount).fold(Decimal::ZERO, Decimal::max);
-    let widest = rows.iter().map(|(_, amount, _)| written(*amount).chars().count()).max().unwrap_or(0);
-    let (width, steps) = if is_accessible() { (0, 0) } else { (widest, BAR_WIDTH) };
+    let most = rows
+        .iter()
+        .map(|(_, amount, _)| *amount)
+        .fold(Decimal::ZERO, Decimal::max);
+    let widest = rows
+        .iter()
+        .map(|(_, amount, _)| written(*amount).chars().count())
+        .max()
+        .unwrap_or(0);
+    let (width, steps) = if is_accessible() {
+        (0, 0)
+    } else {
+        (widest, BAR_WIDTH)
+    };
     let aligned = |amount| format!("{:>width$}", written(amount));
     let cells = rows.into_iter().map(|(name, amount, before)| {
-        vec![name, aligned(amount), before.map(aligned).unwrap_or_default(), "▇".repeat(share(amount, most, steps))]
+        vec![
+            name,
+            aligned(amount),
+            before.map(aligned).unwrap_or_default(),
+            "▇".repeat(share(amount, most, steps)),
+        ]
     });
-    let titles = vec![translate(names), amounts.to_owned(), translate("insights-column-before"), String::new()];
+    let titles = vec![
+        translate(names),
+        amounts.to_owned(),
+        translate("insights-column-before"),
+        String::new(),
+    ];
     draw(Table::of(titles, cells.collect()))
 }
 
@@ -285,15 +443,31 @@ async fn contracts(session: &Session, page: &PagingArgs) -> Done {
     session
         .list(ListContracts::new(), page)
         .show("insights-none-renews", |contract| {
-            let rise = contract.before.as_ref().zip(contract.since.as_ref()).map(|(before, since)| {
-                let before = locale().money(number(before), &contract.unit);
-                locale().text(msg!("insights-rose", before, day = locale().date_text(day(since))))
-            });
+            let rise =
+                contract
+                    .before
+                    .as_ref()
+                    .zip(contract.since.as_ref())
+                    .map(|(before, since)| {
+                        let before = locale().money(number(before), &contract.unit);
+                        locale().text(msg!(
+                            "insights-rose",
+                            before,
+                            day = locale().date_text(day(since))
+                        ))
+                    });
             let ended = contract
                 .cancelled
                 .as_ref()
-                .map(|one| warning(locale(), one).unwrap_or_else(|| locale().text("insights-cancelled-short")))
-                .or_else(|| contract.switched.then(|| locale().text("contracts-switched-short")));
+                .map(|one| {
+                    warning(locale(), one)
+                        .unwrap_or_else(|| locale().text("insights-cancelled-short"))
+                })
+                .or_else(|| {
+                    contract
+                        .switched
+                        .then(|| locale().text("contracts-switched-short"))
+                });
             row! {
                 "insights-column-company" => full_name(locale(), contract),
                 "insights-column-price" => price(locale(), contract),
@@ -304,14 +478,18 @@ async fn contracts(session: &Session, page: &PagingArgs) -> Done {
         .await
 }
 
-/// Handles `import`, which answers with the contracts. It is here because the figures stand above the imports.
+/// Handles `import`, which answers with the contracts. It is here because the figures stand above
+/// the imports.
 async fn import(session: &Session, args: ImportArgs) -> Done {
     imports::import(session, args, show_contracts(session)).await
 }
 
-/// Prints the contracts that the payments show. The import is done, so it must not fail for want of them.
+/// Prints the contracts that the payments show. The import is done, so it must not fail for want of
+/// them.
 async fn show_contracts(session: &Session) -> Done {
-    let Ok(contracts) = session.call(ListContracts::new()).await else { return Ok(()) };
+    let Ok(contracts) = session.call(ListContracts::new()).await else {
+        return Ok(());
+    };
     Found::of(locale(), &contracts.items).map_or(Ok(()), |found| print(&found_text(&found)))
 }
 
@@ -326,7 +504,13 @@ fn found_text(found: &Found) -> String {
     let mut lines = vec![String::new(), format!("{}.", found.title()), draw(table)];
     lines.extend(found.others());
     for (contract, why) in found.risen() {
-        lines.push(format!("{}. {why}", locale().text(msg!("insights-dearer", name = full_name(locale(), contract)))));
+        lines.push(format!(
+            "{}. {why}",
+            locale().text(msg!(
+                "insights-dearer",
+                name = full_name(locale(), contract)
+            ))
+        ));
     }
     lines.push(translate("insights-found-next"));
     lines.join("\n")

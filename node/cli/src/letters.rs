@@ -7,9 +7,9 @@ mod notices;
 use std::path::{Path, PathBuf};
 
 use allod_api::{
-    ADDRESS_PATH, AddCompany, AddLetterStep, AnswerRight, Law, LetterJson, Medium, NextStep, NoticeRequest,
-    OutcomeWord, Request, RequestJson, RequestRight, RequestState, RightWord, SentRequestJson, ShowCompany, ShowMove,
-    ShowRight, StepKind, Text, WriteLetter,
+    ADDRESS_PATH, AddCompany, AddLetterStep, AnswerRight, Law, LetterJson, Medium, NextStep,
+    NoticeRequest, OutcomeWord, Request, RequestJson, RequestRight, RequestState, RightWord,
+    SentRequestJson, ShowCompany, ShowMove, ShowRight, StepKind, Text, WriteLetter,
 };
 use allod_client::letters;
 use allod_core::failure::Failure;
@@ -35,7 +35,9 @@ use crate::{
         forms::safe_list,
         letter_files::{self, free_stem, is_folder, places, write_new},
         new_file::{ExistingFile, NewFile},
-        screen::{is_json, json_or_say, lang, note, note_lines, notice, print, print_json, translate},
+        screen::{
+            is_json, json_or_say, lang, note, note_lines, notice, print, print_json, translate,
+        },
     },
 };
 
@@ -102,10 +104,19 @@ pub struct LetterOptions {
 
 impl LetterOptions {
     /// Asks what a cancellation needs. Returns whether the request may go over Allod.
-    pub async fn prepare(&mut self, session: &Session, new: &RequestRight, consent: Consent) -> Done<bool> {
+    pub async fn prepare(
+        &mut self,
+        session: &Session,
+        new: &RequestRight,
+        consent: Consent,
+    ) -> Done<bool> {
         if new.right == RightWord::Rectify && new.paths == [ADDRESS_PATH] {
             // Before the day, only a letter can give the new address.
-            return Ok(!session.call(ShowMove::new().brief(true)).await?.stage.is_pending());
+            return Ok(!session
+                .call(ShowMove::new().brief(true))
+                .await?
+                .stage
+                .is_pending());
         }
         if new.right != RightWord::Cancel {
             return Ok(true);
@@ -117,15 +128,31 @@ impl LetterOptions {
 
     /// The person's own words, after the number of the contract that is cancelled.
     pub fn with_number(&self, text: &str) -> String {
-        let number = self.notice.number.as_deref().filter(|_| self.contract.is_some());
-        format!("{} {text}", number.unwrap_or_default()).trim().to_owned()
+        let number = self
+            .notice
+            .number
+            .as_deref()
+            .filter(|_| self.contract.is_some());
+        format!("{} {text}", number.unwrap_or_default())
+            .trim()
+            .to_owned()
     }
 
     /// Notes the number with the company, so that the next letter need not ask for it.
     pub async fn remember(&self, session: &Session, company: &str) -> Done {
-        let is_tenancy = self.contract.as_ref().is_some_and(|contract| contract.kind.is_tenancy());
-        if let Some(number) = self.notice.number.as_ref().filter(|number| !is_tenancy && !number.is_empty()) {
-            session.json(AddCompany::new(company).number(number)).await?;
+        let is_tenancy = self
+            .contract
+            .as_ref()
+            .is_some_and(|contract| contract.kind.is_tenancy());
+        if let Some(number) = self
+            .notice
+            .number
+            .as_ref()
+            .filter(|number| !is_tenancy && !number.is_empty())
+        {
+            session
+                .json(AddCompany::new(company).number(number))
+                .await?;
         }
         Ok(())
     }
@@ -145,19 +172,36 @@ pub async fn run(session: &Session, action: Action) -> Done {
     let lang = lang().as_str();
     let (what, Dated { request, on }, received, by) = match action {
         Action::Send(args) => return mail::send(session, args).await,
-        Action::Remind(letter) => return follow_up(session, StepKind::Reminder, letter, false).await,
-        Action::Complain { letter, named } => return follow_up(session, StepKind::Complaint, letter, named).await,
+        Action::Remind(letter) => {
+            return follow_up(session, StepKind::Reminder, letter, false).await;
+        }
+        Action::Complain { letter, named } => {
+            return follow_up(session, StepKind::Complaint, letter, named).await;
+        }
         Action::Moving(args) => return moving::run(session, *args).await,
         Action::Ends { request, day } => {
-            return add_step(session, AddLetterStep::new(request, StepKind::Checked).ends(day).lang(lang)).await;
+            return add_step(
+                session,
+                AddLetterStep::new(request, StepKind::Checked)
+                    .ends(day)
+                    .lang(lang),
+            )
+            .await;
         }
         Action::Sent { step, received, by } => (StepKind::Sent, step, received, by),
         Action::Pause(step) => (StepKind::Paused, step, None, None),
         Action::Resume(step) => (StepKind::Resumed, step, None, None),
     };
 
-    add_step(session, AddLetterStep::new(request, what).on(on.as_text()).received(received.as_text()).by(by).lang(lang))
-        .await
+    add_step(
+        session,
+        AddLetterStep::new(request, what)
+            .on(on.as_text())
+            .received(received.as_text())
+            .by(by)
+            .lang(lang),
+    )
+    .await
 }
 
 /// Adds a step, and prints the request's new state.
@@ -170,8 +214,18 @@ pub async fn by_letter(session: &Session, id: &str) -> Done<Option<LetterJson>> 
     Ok(session.call(ShowRight::new(id)).await?.letter)
 }
 
-pub async fn request(session: &Session, new: &RequestRight, options: &LetterOptions, consent: Consent) -> Done {
-    let RequestRight { who, right, paths, text } = new;
+pub async fn request(
+    session: &Session,
+    new: &RequestRight,
+    options: &LetterOptions,
+    consent: Consent,
+) -> Done {
+    let RequestRight {
+        who,
+        right,
+        paths,
+        text,
+    } = new;
 
     let letter = |dry_run: bool, request: Option<&str>| {
         WriteLetter::new(who, *right)
@@ -186,7 +240,11 @@ pub async fn request(session: &Session, new: &RequestRight, options: &LetterOpti
             .dry_run(dry_run)
             .request(request)
     };
-    if options.contract.as_ref().is_some_and(|contract| contract.by.is_some()) {
+    if options
+        .contract
+        .as_ref()
+        .is_some_and(|contract| contract.by.is_some())
+    {
         return tell(&session.json(letter(false, None)).await?);
     }
     write(session, letter, options.to.as_deref(), consent).await
@@ -194,8 +252,19 @@ pub async fn request(session: &Session, new: &RequestRight, options: &LetterOpti
 
 async fn follow_up(session: &Session, what: StepKind, args: FollowUp, named: bool) -> Done {
     let (text, lang) = (args.text.as_text(), lang().as_str());
-    let step = || AddLetterStep::new(&args.request, what).text(text).named(named).lang(lang);
-    write(session, |dry_run, _| step().dry_run(dry_run), args.to.as_deref(), args.consent).await
+    let step = || {
+        AddLetterStep::new(&args.request, what)
+            .text(text)
+            .named(named)
+            .lang(lang)
+    };
+    write(
+        session,
+        |dry_run, _| step().dry_run(dry_run),
+        args.to.as_deref(),
+        args.consent,
+    )
+    .await
 }
 
 /// Shows a letter and its recipient. After confirmation, stores it and writes it to files.
@@ -219,36 +288,61 @@ async fn write<R: Request<Answer = SentRequestJson>>(
     if consent.has_reader() {
         let letter = step.letter.clone().unwrap_or_default();
         note(&letter.text());
-        for (by, to) in [("email", &letter.email), ("post", &step.address), ("form", &step.web)] {
+        for (by, to) in [
+            ("email", &letter.email),
+            ("post", &step.address),
+            ("form", &step.web),
+        ] {
             if !to.is_empty() {
-                let by = if standing::paper_ways(&draft.proceeding, place).is_some() { "registered" } else { by };
+                let by = if standing::paper_ways(&draft.proceeding, place).is_some() {
+                    "registered"
+                } else {
+                    by
+                };
                 notice(msg!(format!("letter-by-{by}"), to = to.replace('\n', ", ")));
             }
         }
-        if step.what != StepKind::Complaint && !step.address.is_empty() && letter.from.len() < 3 && place == 0 {
+        if step.what != StepKind::Complaint
+            && !step.address.is_empty()
+            && letter.from.len() < 3
+            && place == 0
+        {
             notice("letter-how-return");
         }
         note(&wording::law_note(&draft, lang));
         note_lines(wording::warnings(&draft, lang, step));
-        if step.what != StepKind::Complaint && (step.guessed || (letter.email.is_empty() && step.address.is_empty())) {
-            let company = session.call(ShowCompany::new(draft.proceeding.addressee())).await?;
+        if step.what != StepKind::Complaint
+            && (step.guessed || (letter.email.is_empty() && step.address.is_empty()))
+        {
+            let company = session
+                .call(ShowCompany::new(draft.proceeding.addressee()))
+                .await?;
             say_how_to_address(&company.who);
         }
     }
     consent.confirm("letter-ask").await?;
-    let mut stored = session.json(request(false, Some(&draft.proceeding.request))).await?;
+    let mut stored = session
+        .json(request(false, Some(&draft.proceeding.request)))
+        .await?;
     let files = save(&letter_of(&stored)?, to.as_deref())?;
     stored["files"] = files.clone().into();
     json_or_say(&stored, msg!("letter-written", files = files.join(", ")))?;
     if is_json() || draft.over_allod {
         Ok(())
     } else {
-        print(&wording::say(&draft, lang, &format!("letter-how-{}", how_to_send(&draft)), step.on))
+        print(&wording::say(
+            &draft,
+            lang,
+            &format!("letter-how-{}", how_to_send(&draft)),
+            step.on,
+        ))
     }
 }
 
 fn letter_of(answer: &Value) -> Done<LetterJson> {
-    answers::read::<RequestJson>(answer)?.letter.ok_or_else(|| CliError::internal("the answer has no letter"))
+    answers::read::<RequestJson>(answer)?
+        .letter
+        .ok_or_else(|| CliError::internal("the answer has no letter"))
 }
 
 fn how_to_send(view: &LetterJson) -> &'static str {
@@ -261,18 +355,26 @@ fn how_to_send(view: &LetterJson) -> &'static str {
     }
 }
 
-/// Where the newest letter is saved, and under which name. One that must be on paper is saved only as a PDF.
-fn target(LetterJson { proceeding, .. }: &LetterJson, to: Option<&Path>) -> (Option<PathBuf>, String) {
+/// Where the newest letter is saved, and under which name. One that must be on paper is saved only
+/// as a PDF.
+fn target(
+    LetterJson { proceeding, .. }: &LetterJson,
+    to: Option<&Path>,
+) -> (Option<PathBuf>, String) {
     let place = proceeding.newest();
     let stem = free_stem(to, &proceeding.stem(place));
     if standing::paper_ways(proceeding, place).is_some() && to.is_none_or(is_folder) {
-        return (Some(to.unwrap_or(Path::new("")).join(format!("{stem}.pdf"))), stem);
+        return (
+            Some(to.unwrap_or(Path::new("")).join(format!("{stem}.pdf"))),
+            stem,
+        );
     }
     (to.map(Path::to_owned), stem)
 }
 
 fn save(view: &LetterJson, to: Option<&Path>) -> Done<Vec<String>> {
-    let (proceeding, place, (to, stem)) = (&view.proceeding, view.proceeding.newest(), target(view, to));
+    let (proceeding, place, (to, stem)) =
+        (&view.proceeding, view.proceeding.newest(), target(view, to));
     let none = || CliError::usage(msg!("letter-none-written", id = proceeding.reference()));
     let letter = proceeding.steps[place].letter.as_ref().ok_or_else(none)?;
     letter_files::save(letter, to.as_deref(), &stem, &proceeding.enclosed(place))
@@ -289,16 +391,25 @@ struct LetterFilesJson<'a> {
     files: &'a [String],
 }
 
-/// Handles `rights show R --to FILE`, which writes the newest letter again, or the deadline as an `.ics` file.
+/// Handles `rights show R --to FILE`, which writes the newest letter again, or the deadline as an
+/// `.ics` file.
 pub async fn export(session: &Session, id: &str, to: &Path) -> Done {
-    let view = by_letter(session, id).await?.ok_or_else(|| over_allod(id))?;
+    let view = by_letter(session, id)
+        .await?
+        .ok_or_else(|| over_allod(id))?;
     let files = if to.extension().is_some_and(|ending| ending == "ics") {
         let none = || CliError::usage(msg!("letter-not-running", id));
-        vec![write_new(to, &wording::ics(&view, lang()).ok_or_else(none)?)?]
+        vec![write_new(
+            to,
+            &wording::ics(&view, lang()).ok_or_else(none)?,
+        )?]
     } else {
         save(&view, Some(to))?
     };
-    let answer = LetterFilesJson { request: &view.proceeding.request, files: &files };
+    let answer = LetterFilesJson {
+        request: &view.proceeding.request,
+        files: &files,
+    };
     json_or_say(&answer, msg!("letter-written", files = files.join(", ")))
 }
 
@@ -314,16 +425,30 @@ pub async fn file_answer(
         if !options.file.is_empty() {
             return Err(CliError::usage("rights-takes-no-file"));
         }
-        return if options.on.is_none() && options.reply.is_none() { Ok(false) } else { Err(over_allod(id)) };
+        return if options.on.is_none() && options.reply.is_none() {
+            Ok(false)
+        } else {
+            Err(over_allod(id))
+        };
     };
-    if let Some(reply) = options.reply.as_ref().and_then(|id| view.proceeding.reply(id)).filter(|one| one.may_answer())
+    if let Some(reply) = options
+        .reply
+        .as_ref()
+        .and_then(|id| view.proceeding.reply(id))
+        .filter(|one| one.may_answer())
     {
         mail::confirm_reply(&view, reply, consent).await?;
     }
     let mut files = Vec::new();
     for path in &options.file {
         let bytes = std::fs::read(path).at_path(path)?;
-        files.push((path.file_name().unwrap_or_default().to_string_lossy().into_owned(), bytes.into()));
+        files.push((
+            path.file_name()
+                .unwrap_or_default()
+                .to_string_lossy()
+                .into_owned(),
+            bytes.into(),
+        ));
     }
     let what = match answer.outcome {
         OutcomeWord::Done => StepKind::Answered,
@@ -331,43 +456,88 @@ pub async fn file_answer(
         OutcomeWord::Refuse => StepKind::Refused,
         OutcomeWord::Extend => StepKind::Extended,
     };
-    let step =
-        AddLetterStep::new(id, what).on(options.on.as_text()).reply(options.reply.as_text()).lang(lang().as_str());
-    let step = step.ground(&answer.ground).text(&answer.text).told(&answer.told);
-    tell(&letters::file(&session.client, &view.proceeding, step, files).await.explained(session)?).map(|()| true)
+    let step = AddLetterStep::new(id, what)
+        .on(options.on.as_text())
+        .reply(options.reply.as_text())
+        .lang(lang().as_str());
+    let step = step
+        .ground(&answer.ground)
+        .text(&answer.text)
+        .told(&answer.told);
+    tell(
+        &letters::file(&session.client, &view.proceeding, step, files)
+            .await
+            .explained(session)?,
+    )
+    .map(|()| true)
 }
 
 fn tell(answer: &Value) -> Done {
-    if is_json() { print_json(answer) } else { show(&letter_of(answer)?) }
+    if is_json() {
+        print_json(answer)
+    } else {
+        show(&letter_of(answer)?)
+    }
 }
 
 /// Prints the state of a request, what happened so far, and what to do next.
 pub fn show(view: &LetterJson) -> Done {
-    let (LetterJson { proceeding, standing, .. }, lang) = (view, lang());
-    let mut lines = vec![format!("{}  {}", proceeding.reference(), wording::subject(view, lang))];
+    let (
+        LetterJson {
+            proceeding,
+            standing,
+            ..
+        },
+        lang,
+    ) = (view, lang());
+    let mut lines = vec![format!(
+        "{}  {}",
+        proceeding.reference(),
+        wording::subject(view, lang)
+    )];
     for (day, what, place) in wording::history(view, lang) {
         lines.push(format!("  {:>17}  {what}", long_date(day.0, lang)));
-        let Some(step) = place.map(|place| &proceeding.steps[place]) else { continue };
+        let Some(step) = place.map(|place| &proceeding.steps[place]) else {
+            continue;
+        };
         let mut more = vec![plain(&step.ground), plain(&step.text)];
         if !step.told.is_empty() {
-            more.push(format!("{} {}", translate("rights-column-passed"), safe_list(&step.told)));
+            more.push(format!(
+                "{} {}",
+                translate("rights-column-passed"),
+                safe_list(&step.told)
+            ));
         }
         for file in &step.found.files {
             more.push(translate(wording::filed(file)));
-            more.extend(file.would_leave.then(|| translate("node-import-would-leave")));
+            more.extend(
+                file.would_leave
+                    .then(|| translate("node-import-would-leave")),
+            );
             let stopped = letters::stopped(file).map(|why| Failure::stopped(why, &file.name));
             more.extend(stopped.map(|failure| translate(msg!(failure.id, ..failure.facts.into()))));
         }
         if !step.found.things.is_empty() {
-            more.push(translate(msg!("letter-things", things = step.found.things.join(", "))));
+            more.push(translate(msg!(
+                "letter-things",
+                things = step.found.things.join(", ")
+            )));
         }
-        lines.extend(more.iter().filter(|line| !line.is_empty()).map(|line| format!("{:21}{line}", "")));
+        lines.extend(
+            more.iter()
+                .filter(|line| !line.is_empty())
+                .map(|line| format!("{:21}{line}", "")),
+        );
     }
     for reply in proceeding.arrived() {
         lines.push(String::new());
         lines.extend(mail::lines(view, reply));
         if proceeding.is_open(reply) {
-            let how = msg!("letter-how-reply", reply = &reply.reply, ..wording::facts(view, lang, standing.today));
+            let how = msg!(
+                "letter-how-reply",
+                reply = &reply.reply,
+                ..wording::facts(view, lang, standing.today)
+            );
             lines.push(format!("  {}", translate(how)));
         }
     }
@@ -383,7 +553,12 @@ pub fn show(view: &LetterJson) -> Done {
         Some(NextStep::Nothing) => match standing.state.known() {
             Some(RequestState::Answered | RequestState::Partly) if !standing.missing.is_empty() => {
                 lines.push(translate("letter-not-found"));
-                lines.extend(standing.missing.iter().map(|asked| format!("  {}", plain(&question(lang, asked)))));
+                lines.extend(
+                    standing
+                        .missing
+                        .iter()
+                        .map(|asked| format!("  {}", plain(&question(lang, asked)))),
+                );
                 hows.push("missing");
             }
             Some(RequestState::Partly) => hows.push("missing"),
@@ -400,13 +575,31 @@ pub fn show(view: &LetterJson) -> Done {
         }
         _ => hows.extend(["calendar", "answer"]),
     }
-    if proceeding.replies.iter().any(|reply| proceeding.is_open(reply) && !reply.is_doubtful()) {
+    if proceeding
+        .replies
+        .iter()
+        .any(|reply| proceeding.is_open(reply) && !reply.is_doubtful())
+    {
         hows.retain(|how| *how != "answer");
     }
-    hows.extend(wording::ending(view, lang).filter(|_| standing.state != RequestState::Draft).map(|_| "ends"));
-    let tried_on = proceeding.mishap().map_or(standing.today, |mailing| mailing.day());
+    hows.extend(
+        wording::ending(view, lang)
+            .filter(|_| standing.state != RequestState::Draft)
+            .map(|_| "ends"),
+    );
+    let tried_on = proceeding
+        .mishap()
+        .map_or(standing.today, |mailing| mailing.day());
     let (on, who) = (String::from(tried_on), proceeding.addressee());
-    let facts = facts!(on, who, about = proceeding.family(), ..wording::facts(view, lang, standing.today));
-    lines.extend(hows.iter().map(|how| translate(msg!(format!("letter-how-{how}"), ..facts))));
+    let facts = facts!(
+        on,
+        who,
+        about = proceeding.family(),
+        ..wording::facts(view, lang, standing.today)
+    );
+    lines.extend(
+        hows.iter()
+            .map(|how| translate(msg!(format!("letter-how-{how}"), ..facts))),
+    );
     print(&lines.join("\n"))
 }

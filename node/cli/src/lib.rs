@@ -1,12 +1,13 @@
 //! The commands of `allod`. They reach a running node only through the operations of `allod-api`.
 //!
-//! [`terminal`] has what all commands share. Each other module has the commands of one feature, in a `commands!` table.
+//! [`terminal`] has what all commands share. Each other module has the commands of one feature, in
+//! a `commands!` table.
 
 #[macro_use]
 extern crate allod_messages;
 
-/// Declares a feature's commands, each as `Name(its options) => its function, its notes;`. Clap's attributes may
-/// stand before a name.
+/// Declares a feature's commands, each as `Name(its options) => its function, its notes;`. Clap's
+/// attributes may stand before a name.
 macro_rules! commands {
     ($($(#[$attribute:meta])* $verb:ident($options:ty) => $run:path, $notes:expr;)+) => {
         #[derive(clap::Subcommand)]
@@ -30,7 +31,8 @@ macro_rules! commands {
     };
 }
 
-/// Makes a [`terminal::Row`] of `column => value`. Each value is written as its [`terminal::row::Cell`] says.
+/// Makes a [`terminal::Row`] of `column => value`. Each value is written as its
+/// [`terminal::row::Cell`] says.
 macro_rules! row {
     ($($column:expr => $value:expr),+ $(,)?) => {
         Vec::from([$(($column, $crate::terminal::row::Cell::to_cell(&$value))),+])

@@ -1,8 +1,8 @@
 //! The `log` command, which lists the entries exchanged with peers, newest last and without values.
 //!
-//! `--follow` reads again from the last page whenever the node reports an event, and skips entries already shown by
-//! their log and sequence. It misses an entry that arrives late and is dated before the last page. `--verify` makes the
-//! node check chains and signatures.
+//! `--follow` reads again from the last page whenever the node reports an event, and skips entries
+//! already shown by their log and sequence. It misses an entry that arrives late and is dated
+//! before the last page. `--verify` makes the node check chains and signatures.
 
 use std::collections::HashSet;
 
@@ -46,11 +46,14 @@ async fn log(session: &Session, args: LogArgs) -> Done {
     if args.follow {
         return follow(session, &request, &args.page).await;
     }
-    session.pages(request, &args.page).show("no-entries", row).await
+    session
+        .pages(request, &args.page)
+        .show("no-entries", row)
+        .await
 }
 
-/// This entry is written at each start, and when a market or a proof changes. It means nothing to a person, so it is
-/// hidden.
+/// This entry is written at each start, and when a market or a proof changes. It means nothing to a
+/// person, so it is hidden.
 const UNSAID: &str = "log-mailbox";
 
 pub fn row(entry: &EntryJson) -> Row {
@@ -66,13 +69,18 @@ pub fn row(entry: &EntryJson) -> Row {
     }
 }
 
-/// Returns what an entry did in a few words. The node's English summary is the fallback if the catalogue has none.
+/// Returns what an entry did in a few words. The node's English summary is the fallback if the
+/// catalogue has none.
 fn summary(entry: &EntryJson) -> String {
     let sent = short_form(&entry.summary);
     if lang() == Lang::English && !sent.is_empty() {
         return sent;
     }
-    line(&entry.summary_of).unwrap_or(if sent.is_empty() { safe_text(&entry.kind) } else { sent })
+    line(&entry.summary_of).unwrap_or(if sent.is_empty() {
+        safe_text(&entry.kind)
+    } else {
+        sent
+    })
 }
 
 fn line(line: &LineJson) -> Option<String> {
@@ -86,14 +94,21 @@ async fn follow(session: &Session, request: &ReadLog, page: &PagingArgs) -> Done
     let mut shown = HashSet::new();
     loop {
         loop {
-            let answer: Items<Value> =
-                answers::read(&session.json(request.to_call().page(500, cursor.as_deref())).await?)?;
+            let answer: Items<Value> = answers::read(
+                &session
+                    .json(request.to_call().page(500, cursor.as_deref()))
+                    .await?,
+            )?;
             for json in &answer.items {
                 let entry: EntryJson = answers::read(json)?;
-                // Remembering only the highest sequence is not enough, since entries are sorted by time and a clock may
-                // have been set back.
+                // Remembering only the highest sequence is not enough, since entries are sorted by
+                // time and a clock may have been set back.
                 if shown.insert((safe_text(&entry.log), entry.seq)) {
-                    if is_json() { print_json(json)? } else { show_line(&entry)? }
+                    if is_json() {
+                        print_json(json)?
+                    } else {
+                        show_line(&entry)?
+                    }
                 }
             }
             still_read()?;
@@ -106,19 +121,26 @@ async fn follow(session: &Session, request: &ReadLog, page: &PagingArgs) -> Done
             return Err(CliError::failed(Code::NotRunning, "cli-node-stopped"));
         }
         events.forget_ready();
-        // A large company lists customer by customer, with a dot in its cursors. A new entry can then be on any page.
+        // A large company lists customer by customer, with a dot in its cursors. A new entry can
+        // then be on any page.
         cursor.take_if(|cursor| cursor.contains('.'));
     }
 }
 
 fn show_line(entry: &EntryJson) -> Done {
     let cells = row(entry);
-    if cells.is_empty() { Ok(()) } else { print(&cells.iter().map(|(_, cell)| cell).join("  ")) }
+    if cells.is_empty() {
+        Ok(())
+    } else {
+        print(&cells.iter().map(|(_, cell)| cell).join("  "))
+    }
 }
 
 async fn verify(session: &Session, peer: Option<&str>) -> Done {
     // A large company has a million signatures to check.
-    let json = session.json_within(VerifyLogs::new().peer(peer), allod_client::IMPORT_DEADLINE).await?;
+    let json = session
+        .json_within(VerifyLogs::new().peer(peer), allod_client::IMPORT_DEADLINE)
+        .await?;
     let answer: VerifiedJson = answers::read(&json)?;
 
     if is_json() {
@@ -131,12 +153,18 @@ async fn verify(session: &Session, peer: Option<&str>) -> Done {
             print(&known.unwrap_or_else(|| short_form(gap)))?;
         }
     }
-    if answer.ok { Ok(()) } else { Err(verdict(&answer.gaps_of)) }
+    if answer.ok {
+        Ok(())
+    } else {
+        Err(verdict(&answer.gaps_of))
+    }
 }
 
-/// The error for these gaps. A history that is older than the peer's, or differs from it, is not damaged.
+/// The error for these gaps. A history that is older than the peer's, or differs from it, is not
+/// damaged.
 fn verdict(gaps: &[LineJson]) -> CliError {
-    let are_all_among = |ids: &[&str]| !gaps.is_empty() && gaps.iter().all(|gap| ids.contains(&gap.id.as_str()));
+    let are_all_among =
+        |ids: &[&str]| !gaps.is_empty() && gaps.iter().all(|gap| ids.contains(&gap.id.as_str()));
     if are_all_among(&[VerifiedView::OLDER_COPY]) {
         CliError::failed(Code::Forked, "cli-log-older")
     } else if are_all_among(&[VerifiedView::OLDER_COPY, "verify-fork"]) {

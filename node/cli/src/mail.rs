@@ -8,8 +8,8 @@ use std::{
 };
 
 use allod_api::{
-    AddMailbox, FindMailServers, Items, ListMailboxes, MAILBOX_CA_MAX_BYTES, MailServersJson, MailSyncedJson,
-    MailboxJson, RemoveMailbox, Secret,
+    AddMailbox, FindMailServers, Items, ListMailboxes, MAILBOX_CA_MAX_BYTES, MailServersJson,
+    MailSyncedJson, MailboxJson, RemoveMailbox, Secret,
 };
 use allod_messages::{Facts, Message};
 use allod_platform::file::others_can_read;
@@ -62,12 +62,20 @@ pub struct AddArgs {
 }
 
 async fn mail(session: &Session, args: ActionArgs<MailVerb>) -> Done {
-    match args.action.unwrap_or_else(|| MailVerb::List(PagingArgs::default())) {
+    match args
+        .action
+        .unwrap_or_else(|| MailVerb::List(PagingArgs::default()))
+    {
         MailVerb::Add(args) => add(session, args).await,
         MailVerb::List(page) => list(session, &page).await,
         MailVerb::Sync(args) => sync::sync(session, args).await,
         MailVerb::Remove { address } => {
-            session.order(RemoveMailbox::new(&address), msg!("mailbox-removed", mailbox = address)).await
+            session
+                .order(
+                    RemoveMailbox::new(&address),
+                    msg!("mailbox-removed", mailbox = address),
+                )
+                .await
         }
     }
 }
@@ -75,12 +83,30 @@ async fn mail(session: &Session, args: ActionArgs<MailVerb>) -> Done {
 async fn add(session: &Session, args: AddArgs) -> Done {
     let every = typed_duration("--every", args.every.as_deref())?;
     let ca = args.ca.as_deref().map(read_text).transpose()?;
-    let given = FindMailServers { mailbox: args.address, imap: args.imap, smtp: args.smtp, user: args.user };
-    let MailServersJson { mailbox, imap, smtp, user, app_password, connected } = session.call(given).await?;
+    let given = FindMailServers {
+        mailbox: args.address,
+        imap: args.imap,
+        smtp: args.smtp,
+        user: args.user,
+    };
+    let MailServersJson {
+        mailbox,
+        imap,
+        smtp,
+        user,
+        app_password,
+        connected,
+    } = session.call(given).await?;
     let facts = facts!(mailbox = &mailbox, user = &user, imap = &imap);
     // Whoever is asked sees the servers first, even with `--json`.
     let consent = args.consent;
-    let show = |message: Message| if consent.is_asked() { notice(message) } else { remark(message) };
+    let show = |message: Message| {
+        if consent.is_asked() {
+            notice(message)
+        } else {
+            remark(message)
+        }
+    };
     show(msg!("mailbox-goes-to", ..facts));
     match &smtp {
         Some(smtp) => show(msg!("mailbox-sends-through", smtp)),
@@ -92,13 +118,20 @@ async fn add(session: &Session, args: AddArgs) -> Done {
     }
     consent.confirm("mailbox-confirm").await?;
     let password = password(args.password_file.as_deref(), &facts).await?;
-    let request = AddMailbox::new(mailbox, Secret::new(password.trim_end_matches(['\r', '\n'])))
-        .imap((!connected).then_some(imap))
-        .smtp(smtp)
-        .user(user)
-        .ca(ca.as_deref())
-        .every_s(every.map(|every| every.as_secs()));
-    let done = if connected { "mailbox-added-again" } else { "mailbox-added" };
+    let request = AddMailbox::new(
+        mailbox,
+        Secret::new(password.trim_end_matches(['\r', '\n'])),
+    )
+    .imap((!connected).then_some(imap))
+    .smtp(smtp)
+    .user(user)
+    .ca(ca.as_deref())
+    .every_s(every.map(|every| every.as_secs()));
+    let done = if connected {
+        "mailbox-added-again"
+    } else {
+        "mailbox-added"
+    };
     session.order(request, msg!(done, ..facts)).await
 }
 
@@ -110,14 +143,18 @@ async fn password(file: Option<&Path>, facts: &Facts) -> Done<Zeroizing<String>>
             }
             read_text(path)
         }
-        None if asking::has_terminal() => asking::hidden(translate(msg!("mailbox-ask-password", ..facts)) + " ").await,
+        None if asking::has_terminal() => {
+            asking::hidden(translate(msg!("mailbox-ask-password", ..facts)) + " ").await
+        }
         None => Err(CliError::usage(msg!("mailbox-no-password", ..facts))),
     }
 }
 
 /// Reads one byte more than the node takes, so that it refuses a file that was cut here.
 fn read_text(path: &Path) -> Done<Zeroizing<String>> {
-    File::open(path).and_then(|file| asking::read_secret(file, MAILBOX_CA_MAX_BYTES + 1)).at_path(path)
+    File::open(path)
+        .and_then(|file| asking::read_secret(file, MAILBOX_CA_MAX_BYTES + 1))
+        .at_path(path)
 }
 
 async fn list(session: &Session, page: &PagingArgs) -> Done {
@@ -132,7 +169,10 @@ async fn list(session: &Session, page: &PagingArgs) -> Done {
         }
     })?;
     for one in mailboxes.iter().filter(|one| one.state.is_failing()) {
-        say_with_try(msg!(format!("{}-why", one.state.message()), mailbox = &one.mailbox))?;
+        say_with_try(msg!(
+            format!("{}-why", one.state.message()),
+            mailbox = &one.mailbox
+        ))?;
     }
     note_more(pages.rest());
     Ok(())

@@ -88,17 +88,24 @@ pub async fn run(session: &Session, command: OperatorCommand) -> Done {
     let open = || Operator::open(&session.home).map_err(explained);
     match command {
         OperatorCommand::Serve(args) => serve(session, config(session, *args)?).await,
-        OperatorCommand::Ban { what: Some(what), undo } => ban(session, &mut open()?, &what, undo),
+        OperatorCommand::Ban {
+            what: Some(what),
+            undo,
+        } => ban(session, &mut open()?, &what, undo),
         OperatorCommand::Ban { what: None, .. } => list_bans(&open()?.bans().map_err(explained)?),
         OperatorCommand::Link { url } => {
             let (url, mut operator) = (url.as_deref().map(address).transpose()?, open()?);
-            url.map_or(Ok(()), |url| operator.link(&url)).map_err(explained)?;
+            url.map_or(Ok(()), |url| operator.link(&url))
+                .map_err(explained)?;
             list_links(session, &operator).await
         }
         OperatorCommand::Unlink { url } => {
             let (url, mut operator) = (address(&url)?, open()?);
             if !operator.unlink(&url).map_err(explained)? {
-                return Err(CliError::failed(Code::NotFound, msg!("market-server-no-such-link", name = url.as_str())));
+                return Err(CliError::failed(
+                    Code::NotFound,
+                    msg!("market-server-no-such-link", name = url.as_str()),
+                ));
             }
             list_links(session, &operator).await
         }
@@ -131,7 +138,8 @@ fn config(session: &Session, args: Serve) -> Done<Config> {
         country.ok_or_else(|| CliError::usage(msg!("market-server-bad-country", name = text)))
     };
     let category = |text: &String| {
-        Category::parse(text).ok_or_else(|| CliError::usage(msg!("market-server-bad-category", name = text)))
+        Category::parse(text)
+            .ok_or_else(|| CliError::usage(msg!("market-server-bad-category", name = text)))
     };
     if args.tls_key.is_some() {
         // The certificate's key must not reach a core dump.
@@ -141,7 +149,11 @@ fn config(session: &Session, args: Serve) -> Done<Config> {
         home: session.home.clone(),
         url: address(&args.url)?,
         listen: args.listen,
-        certificate: args.tls_cert.zip(args.tls_key).map(|(chain, key)| Certificate::load(chain, key)).transpose()?,
+        certificate: args
+            .tls_cert
+            .zip(args.tls_key)
+            .map(|(chain, key)| Certificate::load(chain, key))
+            .transpose()?,
         round: round.ok_or_else(|| CliError::usage("market-server-bad-round"))?,
         size_max_bytes: u64::from(args.size) << 20,
         scale: args.scale,
@@ -173,12 +185,24 @@ async fn serve(session: &Session, config: Config) -> Done {
             certificate.reload("market").await;
         }
     };
-    let told = Signals::listen().and_then(|signals| signals.farewell_of_server(reload)).map_err(CliError::internal)?;
-    let mut market = Market::start(config, Arc::new(Internet)).await.map_err(|error| explain(session, error))?;
+    let told = Signals::listen()
+        .and_then(|signals| signals.farewell_of_server(reload))
+        .map_err(CliError::internal)?;
+    let mut market = Market::start(config, Arc::new(Internet))
+        .await
+        .map_err(|error| explain(session, error))?;
     let listen = market.address().to_string();
-    let ready = ReadyJson { ready: true, url: &url, listen: &listen, metrics: market.metrics_address() };
+    let ready = ReadyJson {
+        ready: true,
+        url: &url,
+        listen: &listen,
+        metrics: market.metrics_address(),
+    };
     // A closed stdout is no reason to stop.
-    let _ = json_or_say(&ready, msg!("market-server-ready", address = &listen, name = &url));
+    let _ = json_or_say(
+        &ready,
+        msg!("market-server-ready", address = &listen, name = &url),
+    );
     service::report_ready();
     let farewell = tokio::select! {
         farewell = told => Some(farewell),
@@ -216,7 +240,12 @@ fn ban(session: &Session, operator: &mut Operator, typed: &str, undo: bool) -> D
     } else if typed.starts_with(IntentId::PREFIX) {
         match operator.wishes_beginning(&typed).map_err(explained)?[..] {
             [id] => Ban::Wish(id),
-            _ => return Err(CliError::failed(Code::NotFound, msg!("market-server-no-such-wish", name = typed))),
+            _ => {
+                return Err(CliError::failed(
+                    Code::NotFound,
+                    msg!("market-server-no-such-wish", name = typed),
+                ));
+            }
         }
     } else {
         return Err(CliError::usage(msg!("market-server-bad-ban", name = typed)));
@@ -224,23 +253,47 @@ fn ban(session: &Session, operator: &mut Operator, typed: &str, undo: bool) -> D
     let name = ban.to_string();
     if !undo {
         let removed = operator.ban(&ban).map_err(explained)?;
-        let answer = BanJson { banned: &name, removed: Some(removed) };
-        json_or_say(&answer, msg!("market-server-banned", count = removed, name = &name))
+        let answer = BanJson {
+            banned: &name,
+            removed: Some(removed),
+        };
+        json_or_say(
+            &answer,
+            msg!("market-server-banned", count = removed, name = &name),
+        )
     } else if operator.lift(&ban).map_err(explained)? {
-        json_or_say(&LiftedJson { lifted: &name }, msg!("market-server-lifted", name = &name))
+        json_or_say(
+            &LiftedJson { lifted: &name },
+            msg!("market-server-lifted", name = &name),
+        )
     } else {
-        Err(CliError::failed(Code::NotFound, msg!("market-server-no-such-ban", name)))
+        Err(CliError::failed(
+            Code::NotFound,
+            msg!("market-server-no-such-ban", name),
+        ))
     }
 }
 
 /// Reads an id as a board lists it.
 fn listed_id(hex: &str) -> Option<IntentId> {
-    data_encoding::HEXLOWER.decode(hex.as_bytes()).ok()?.try_into().ok().map(IntentId::from_bytes)
+    data_encoding::HEXLOWER
+        .decode(hex.as_bytes())
+        .ok()?
+        .try_into()
+        .ok()
+        .map(IntentId::from_bytes)
 }
 
 fn list_bans(bans: &[String]) -> Done {
-    end_if_json(&Items::from_iter(bans.iter().map(|banned| BanJson { banned, removed: None })))?;
-    if bans.is_empty() { say("market-server-no-bans") } else { print_lines(bans) }
+    end_if_json(&Items::from_iter(bans.iter().map(|banned| BanJson {
+        banned,
+        removed: None,
+    })))?;
+    if bans.is_empty() {
+        say("market-server-no-bans")
+    } else {
+        print_lines(bans)
+    }
 }
 
 #[derive(Serialize)]
@@ -255,21 +308,30 @@ async fn list_links(session: &Session, operator: &Operator) -> Done {
     let is_gossiping = Operator::is_gossiping(&session.home);
     let links = loop {
         let links = operator.links().map_err(|error| explain(session, error))?;
-        if !is_gossiping || links.iter().all(|link| link.state.is_some()) || Instant::now() >= until {
+        if !is_gossiping || links.iter().all(|link| link.state.is_some()) || Instant::now() >= until
+        {
             break links;
         }
         sleep(Duration::from_millis(50)).await;
     };
     let states = links.iter().map(|link| LinkJson {
         market: link.market.as_str(),
-        state: link.state.filter(|_| is_gossiping).unwrap_or(LinkState::Unreachable).as_str(),
+        state: link
+            .state
+            .filter(|_| is_gossiping)
+            .unwrap_or(LinkState::Unreachable)
+            .as_str(),
     });
     end_if_json(&Items::from_iter(states.clone()))?;
     if links.is_empty() {
         return say("market-server-no-links");
     }
     for LinkJson { market, state } in states {
-        say(msg!("market-server-link", state = if is_gossiping { state } else { "idle" }, name = market))?;
+        say(msg!(
+            "market-server-link",
+            state = if is_gossiping { state } else { "idle" },
+            name = market
+        ))?;
     }
     Ok(())
 }
@@ -282,22 +344,39 @@ pub fn address(typed: &str) -> Done<MarketUrl> {
 fn explain(session: &Session, error: MarketError) -> CliError {
     let home = session.home.display();
     let (code, message) = match error {
-        MarketError::Home(HomeError::InUse { .. }) => (Code::Conflict, msg!("market-server-running", home)),
+        MarketError::Home(HomeError::InUse { .. }) => {
+            (Code::Conflict, msg!("market-server-running", home))
+        }
         MarketError::Home(error) => return Failure::from(error).into(),
         MarketError::NodesHome => (Code::Conflict, msg!("market-server-other-home", home)),
         MarketError::NoMarket => (Code::NotFound, msg!("market-server-no-home", home)),
-        MarketError::OtherUrl(url) => (Code::Conflict, msg!("market-server-other-url", home, name = url.as_str())),
+        MarketError::OtherUrl(url) => (
+            Code::Conflict,
+            msg!("market-server-other-url", home, name = url.as_str()),
+        ),
         MarketError::Newer => (Code::Failed, msg!("market-server-newer", home)),
         MarketError::Database(why) => (Code::Failed, msg!("market-server-database", home, why)),
-        MarketError::Listen { address, error } if error.kind() == ErrorKind::AddrInUse => {
-            (Code::Conflict, msg!("market-server-port-taken", name = address))
-        }
-        MarketError::Listen { address, error } => {
-            (Code::Failed, msg!("market-server-not-listening", name = address, why = error.to_string()))
-        }
-        MarketError::BadGossip(address) => (Code::Usage, msg!("market-server-bad-gossip", name = address)),
+        MarketError::Listen { address, error } if error.kind() == ErrorKind::AddrInUse => (
+            Code::Conflict,
+            msg!("market-server-port-taken", name = address),
+        ),
+        MarketError::Listen { address, error } => (
+            Code::Failed,
+            msg!(
+                "market-server-not-listening",
+                name = address,
+                why = error.to_string()
+            ),
+        ),
+        MarketError::BadGossip(address) => (
+            Code::Usage,
+            msg!("market-server-bad-gossip", name = address),
+        ),
         MarketError::Itself => (Code::Usage, "market-server-itself".into()),
-        MarketError::TooManyLinks => (Code::Conflict, msg!("market-server-too-many-links", most = LINKS_MAX)),
+        MarketError::TooManyLinks => (
+            Code::Conflict,
+            msg!("market-server-too-many-links", most = LINKS_MAX),
+        ),
     };
     CliError::failed(code, message)
 }

@@ -1,8 +1,9 @@
-//! The commands `market`, which adds, follows and removes a market, and `markets`, which lists them.
+//! The commands `market`, which adds, follows and removes a market, and `markets`, which lists
+//! them.
 
 use allod_api::{
-    AddMarket, FollowMarkets, GrantDirection, ListCodes, ListGrants, ListLostBoxes, ListMarkets, ListPeers,
-    LostBoxJson, MarketJson, RemoveMarket, ShowPeer, Text,
+    AddMarket, FollowMarkets, GrantDirection, ListCodes, ListGrants, ListLostBoxes, ListMarkets,
+    ListPeers, LostBoxJson, MarketJson, RemoveMarket, ShowPeer, Text,
 };
 use allod_messages::markets;
 use allod_protocol::model::{limits::MARKETS_MAX, refusal::Code};
@@ -76,7 +77,10 @@ pub async fn market(session: &Session, args: MarketArgs) -> Done {
         Action::Follow { peer, consent } => follow(session, &peer, consent).await,
         Action::Lost => {
             let page = PagingArgs::default();
-            session.list(ListLostBoxes::new(), &page).show("markets-lost-none", lost_row).await
+            session
+                .list(ListLostBoxes::new(), &page)
+                .show("markets-lost-none", lost_row)
+                .await
         }
     }
 }
@@ -84,16 +88,24 @@ pub async fn market(session: &Session, args: MarketArgs) -> Done {
 async fn follow(session: &Session, peer: &str, consent: Consent) -> Done {
     let mut markets = session.call(ShowPeer::new(peer)).await?.other_markets;
     if markets.is_empty() {
-        return Err(CliError::failed(Code::NotFound, msg!("markets-follow-none", peer)));
+        return Err(CliError::failed(
+            Code::NotFound,
+            msg!("markets-follow-none", peer),
+        ));
     }
     markets.truncate(MARKETS_MAX);
 
     let market = markets.join(", ");
     let consent = consent.required_by_node(session).await?;
     remark("markets-sees");
-    consent.confirm(msg!("markets-follow-ask", market = &market, peer)).await?;
+    consent
+        .confirm(msg!("markets-follow-ask", market = &market, peer))
+        .await?;
 
-    let left_out = session.answer(FollowMarkets::new(peer, markets.clone())).await?.other_markets;
+    let left_out = session
+        .answer(FollowMarkets::new(peer, markets.clone()))
+        .await?
+        .other_markets;
     markets.retain(|market| !left_out.contains(market));
     say(msg!("markets-followed", market = markets.join(", "), peer))
 }
@@ -114,7 +126,13 @@ async fn remove(session: &Session, market: &str) -> Done {
     // Afterwards nothing tells what the market was used for.
     let ours = session.call(ListMarkets::new()).await?.items;
     let peers = session.call(ListPeers::new()).await?.items;
-    let given = session.pages(ListGrants::new().direction(GrantDirection::Given), &PagingArgs::default()).all().await?;
+    let given = session
+        .pages(
+            ListGrants::new().direction(GrantDirection::Given),
+            &PagingArgs::default(),
+        )
+        .all()
+        .await?;
     let codes = session.call(ListCodes::new()).await?.items;
     remove().await?;
 
@@ -132,11 +150,23 @@ async fn remove(session: &Session, market: &str) -> Done {
             say(msg!(id, peers = some_of(&names)))?;
         }
     }
-    let dead = Vec::from_iter(markets::codes_only_at(&codes, market).iter().map(|code| short_form(&code.id)));
+    let dead = Vec::from_iter(
+        markets::codes_only_at(&codes, market)
+            .iter()
+            .map(|code| short_form(&code.id)),
+    );
     if !dead.is_empty() {
-        say(msg!("code-dead-listed", codes = dead.join(", "), count = dead.len()))?;
+        say(msg!(
+            "code-dead-listed",
+            codes = dead.join(", "),
+            count = dead.len()
+        ))?;
     }
-    if markets::sells_at(&ours, market) { say("markets-removed-selling") } else { Ok(()) }
+    if markets::sells_at(&ours, market) {
+        say("markets-removed-selling")
+    } else {
+        Ok(())
+    }
 }
 
 /// Joins the first ten names, since a shop may have thousands.
@@ -149,18 +179,62 @@ fn some_of(names: &[String]) -> String {
     }
 }
 
-async fn add(session: &Session, Add { url, sell, area, proxy, consent }: Add) -> Done {
+async fn add(
+    session: &Session,
+    Add {
+        url,
+        sell,
+        area,
+        proxy,
+        consent,
+    }: Add,
+) -> Done {
     let market = address(&url)?.to_string();
     if sell.is_empty() != area.is_empty() {
-        let or = |given: &[String], example: &str| if given.is_empty() { example.to_owned() } else { given.join(",") };
-        let id = if area.is_empty() { "markets-needs-area" } else { "markets-needs-sell" };
-        return Err(CliError::usage(msg!(id, market, sell = or(&sell, "energy"), area = or(&area, "FR"))));
+        let or = |given: &[String], example: &str| {
+            if given.is_empty() {
+                example.to_owned()
+            } else {
+                given.join(",")
+            }
+        };
+        let id = if area.is_empty() {
+            "markets-needs-area"
+        } else {
+            "markets-needs-sell"
+        };
+        return Err(CliError::usage(msg!(
+            id,
+            market,
+            sell = or(&sell, "energy"),
+            area = or(&area, "FR")
+        )));
     }
     let consent = consent.required_by_node(session).await?;
-    remark(if proxy.is_some() { "markets-sees-proxy" } else { "markets-sees" });
-    consent.confirm(msg!("markets-add-ask", market = &market)).await?;
-    let done = if sell.is_empty() { "markets-added" } else { "markets-added-selling" };
-    session.order(AddMarket { market: market.clone(), sells: sell, areas: area, proxy }, msg!(done, market)).await
+    remark(if proxy.is_some() {
+        "markets-sees-proxy"
+    } else {
+        "markets-sees"
+    });
+    consent
+        .confirm(msg!("markets-add-ask", market = &market))
+        .await?;
+    let done = if sell.is_empty() {
+        "markets-added"
+    } else {
+        "markets-added-selling"
+    };
+    session
+        .order(
+            AddMarket {
+                market: market.clone(),
+                sells: sell,
+                areas: area,
+                proxy,
+            },
+            msg!(done, market),
+        )
+        .await
 }
 
 async fn markets(session: &Session, page: PagingArgs) -> Done {
@@ -168,10 +242,18 @@ async fn markets(session: &Session, page: PagingArgs) -> Done {
     let markets = pages.answer().await?;
     // A part of the list can't tell which markets are not ours.
     let is_whole = page.after.is_none() && pages.rest().is_none();
-    let peers = if is_whole { session.call(ListPeers::new()).await?.items } else { Vec::new() };
+    let peers = if is_whole {
+        session.call(ListPeers::new()).await?.items
+    } else {
+        Vec::new()
+    };
     let by_invitation = markets::by_invitation(&markets, &peers);
     if markets.is_empty() {
-        say(if by_invitation.is_empty() { "markets-none" } else { "markets-none-own" })?;
+        say(if by_invitation.is_empty() {
+            "markets-none"
+        } else {
+            "markets-none-own"
+        })?;
         for market in markets::shipped() {
             say(msg!("markets-suggested", market = market.as_str()))?;
         }
@@ -179,7 +261,11 @@ async fn markets(session: &Session, page: PagingArgs) -> Done {
         print_table(&markets, row)?;
     }
     for (market, names) in &by_invitation {
-        say(msg!("markets-by-invitation", peers = some_of(names), market = market.as_text()))?;
+        say(msg!(
+            "markets-by-invitation",
+            peers = some_of(names),
+            market = market.as_text()
+        ))?;
     }
     note_more(pages.rest());
     Ok(())

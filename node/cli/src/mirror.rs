@@ -2,7 +2,9 @@
 
 use std::path::{Path, PathBuf};
 
-use allod_api::{MirrorJson, MirrorRemovedJson, MirrorState, RemoveMirror, Request, SetMirror, ShowMirror, Text};
+use allod_api::{
+    MirrorJson, MirrorRemovedJson, MirrorState, RemoveMirror, Request, SetMirror, ShowMirror, Text,
+};
 use allod_client::shards::listed;
 use allod_platform::file::others_can_read;
 use clap::Subcommand;
@@ -43,9 +45,15 @@ pub enum Action {
 async fn mirror(session: &Session, args: ActionArgs<Action>) -> Done {
     let request = match args.action {
         None => ShowMirror::new().to_call(),
-        Some(Action::Set { url_file, yes }) => SetMirror::new(read_url(&url_file)?).copies_are_gone(yes).to_call(),
+        Some(Action::Set { url_file, yes }) => SetMirror::new(read_url(&url_file)?)
+            .copies_are_gone(yes)
+            .to_call(),
         Some(Action::Remove { yes }) => {
-            let removed = session.answer(RemoveMirror { copies_are_gone: yes }).await?;
+            let removed = session
+                .answer(RemoveMirror {
+                    copies_are_gone: yes,
+                })
+                .await?;
             say("mirror-removed")?;
             if !removed.waiting.is_empty() {
                 let (count, shards) = (removed.waiting.len(), listed(&removed.waiting));
@@ -54,7 +62,11 @@ async fn mirror(session: &Session, args: ActionArgs<Action>) -> Done {
                     return Ok(());
                 }
             }
-            return say(if removed.left_copies { "mirror-left" } else { "mirror-emptied" });
+            return say(if removed.left_copies {
+                "mirror-left"
+            } else {
+                "mirror-emptied"
+            });
         }
     };
     let mirror = session.answer(request).await?;
@@ -63,7 +75,11 @@ async fn mirror(session: &Session, args: ActionArgs<Action>) -> Done {
     }
     say(msg!("mirror-place", database = mirror.database))?;
     match mirror.fault {
-        Some(fault) => say_with_try(msg!("mirror-down", fault, sqlstate = mirror.sqlstate.as_text()))?,
+        Some(fault) => say_with_try(msg!(
+            "mirror-down",
+            fault,
+            sqlstate = mirror.sqlstate.as_text()
+        ))?,
         None if mirror.state == MirrorState::Unreviewed => say_with_try("mirror-state-unreviewed")?,
         None => say(format!("mirror-state-{}", mirror.state))?,
     }

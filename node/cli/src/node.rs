@@ -9,8 +9,8 @@ use std::{
 };
 
 use allod_api::{
-    CheckJson, DoctorJson, ListPeers, Lock, NodeReach, NodeRole, OpenedJson, Request, RunDoctor, Secret, ShowStatus,
-    StatusJson, Stop, StoppedJson, Unlock, VaultJson, VaultState,
+    CheckJson, DoctorJson, ListPeers, Lock, NodeReach, NodeRole, OpenedJson, Request, RunDoctor,
+    Secret, ShowStatus, StatusJson, Stop, StoppedJson, Unlock, VaultJson, VaultState,
 };
 use allod_client::ClientError;
 use allod_core::computer::blocking;
@@ -41,8 +41,8 @@ use crate::{
         notes::Notes,
         row::print_table,
         screen::{
-            has_message, is_json, json_or_say, lang, notice, print, print_json, print_properties, say, say_apart,
-            still_read, term, translate, two_lines,
+            has_message, is_json, json_or_say, lang, notice, print, print_json, print_properties,
+            say, say_apart, still_read, term, translate, two_lines,
         },
         service,
     },
@@ -93,18 +93,33 @@ async fn init(session: &Session, args: InitArgs) -> Done {
     let home = session.home.display().to_string();
     // This is checked before the passphrase prompt.
     allod_home::init::confirm_free(&session.home)?;
-    let kind = if args.kind == Kind::Company { NodeKind::Vendor } else { NodeKind::Person };
+    let kind = if args.kind == Kind::Company {
+        NodeKind::Vendor
+    } else {
+        NodeKind::Person
+    };
     let name = match args.name {
         Some(name) => name,
         None => own_name(kind).await?,
     };
     let passphrase = asking::new_passphrase(args.passphrase.source()?.as_ref()).await?;
-    let options = InitOptions { home: session.home.clone(), name, kind, passphrase };
+    let options = InitOptions {
+        home: session.home.clone(),
+        name,
+        kind,
+        passphrase,
+    };
     allod_home::init(options, |made| {
         // If the phrase can't be printed, no home is made.
         let unseen = |_| CliError::failed(Code::Failed, msg!("cli-phrase-unseen", home = &home));
-        let about_words = if args.passphrase.no_passphrase { "init-phrase-alone" } else { "init-phrase" };
-        show_new(made, args.kind, &home, about_words).and_then(|()| still_read()).map_err(unseen)
+        let about_words = if args.passphrase.no_passphrase {
+            "init-phrase-alone"
+        } else {
+            "init-phrase"
+        };
+        show_new(made, args.kind, &home, about_words)
+            .and_then(|()| still_read())
+            .map_err(unseen)
     })
 }
 
@@ -133,20 +148,31 @@ struct NewHomeJson<'a> {
 fn show_new(made: &allod_home::Initialised, kind: Kind, home: &str, about_words: &str) -> Done {
     let words = made.phrase.split_whitespace().collect_vec();
     if is_json() {
-        return print_json(&NewHomeJson { node: &made.node, name: &made.name, phrase: words, home });
+        return print_json(&NewHomeJson {
+            node: &made.node,
+            name: &made.name,
+            phrase: words,
+            home,
+        });
     }
     say(msg!("init-done", name = &made.name, home))?;
     say_apart(about_words)?;
     for (row, four) in words.chunks(4).enumerate() {
-        let mut numbered =
-            four.iter().enumerate().map(|(place, word)| format!("{:>2} {word:<10}", row * 4 + place + 1));
+        let mut numbered = four
+            .iter()
+            .enumerate()
+            .map(|(place, word)| format!("{:>2} {word:<10}", row * 4 + place + 1));
         print(numbered.join(" ").trim_end())?;
     }
     say_apart("init-backup")?;
     if kind == Kind::Company {
         say_apart("restore-key-init")?;
     }
-    say_apart(if kind == Kind::Company { "init-next-vendor" } else { "init-next" })
+    say_apart(if kind == Kind::Company {
+        "init-next-vendor"
+    } else {
+        "init-next"
+    })
 }
 
 #[derive(Args)]
@@ -195,7 +221,12 @@ pub enum DemoAction {
 async fn status(session: &Session, _: NoArgs) -> Done {
     let status = session.answer(ShowStatus::new()).await?;
     let up = time_text::show_duration(Duration::from_secs(status.uptime_s), lang());
-    say(msg!("status-up", name = status.name, version = status.version, up))?;
+    say(msg!(
+        "status-up",
+        name = status.name,
+        version = status.version,
+        up
+    ))?;
     let is_of_shard = status.store.engine == PostgresStore::ENGINE;
     let shard = facts!(shard = status.shard, role = status.role.as_str());
     if let Some(since) = status.database_awaited_since {
@@ -206,7 +237,10 @@ async fn status(session: &Session, _: NoArgs) -> Done {
         say("status-sealed")?;
     }
     if !status.older_than.is_empty() {
-        say_with_try(msg!("doctor-peers-older", peers = status.older_than.join(", ")))?;
+        say_with_try(msg!(
+            "doctor-peers-older",
+            peers = status.older_than.join(", ")
+        ))?;
     }
     let problem = shown::last_problem(status.last_problem.as_ref());
     if !problem.is_empty() {
@@ -215,14 +249,28 @@ async fn status(session: &Session, _: NoArgs) -> Done {
     crate::reach::say_known(status.outside.as_ref(), status.reach != NodeReach::None)?;
     // A locked node cannot count, and those lines stay empty.
     let counted = |id: &str, numbers: &[(&'static str, Option<u64>)]| {
-        let facts = numbers.iter().try_fold(Facts::none(), |facts, (name, number)| Some(facts.with(*name, (*number)?)));
+        let facts = numbers
+            .iter()
+            .try_fold(Facts::none(), |facts, (name, number)| {
+                Some(facts.with(*name, (*number)?))
+            });
         facts.map(|facts| Message::new(id, facts))
     };
     let size = |bytes: u64| msg!("status-store-value", kib = bytes.div_ceil(1024));
-    let (given, held) = status.grants.map(|grants| (grants.given, grants.held)).unzip();
-    let (paired, online) = status.peers.map(|peers| (peers.paired, peers.online)).unzip();
+    let (given, held) = status
+        .grants
+        .map(|grants| (grants.given, grants.held))
+        .unzip();
+    let (paired, online) = status
+        .peers
+        .map(|peers| (peers.paired, peers.online))
+        .unzip();
     let serves = status.role != NodeRole::Standby && status.database_awaited_since.is_none();
-    let store_label = if is_of_shard { "status-store-shards" } else { "status-store" };
+    let store_label = if is_of_shard {
+        "status-store-shards"
+    } else {
+        "status-store"
+    };
     print_properties(&row! {
         "column-addresses" => status.listen,
         "status-announced" => status.announce,
@@ -244,7 +292,10 @@ async fn status(session: &Session, _: NoArgs) -> Done {
         let peers = answers::items(&peers)?;
         print("")?;
         print_table(peers.iter().take(PEERS_SHOWN), crate::peers::row)?;
-        peers.iter().filter(|peer| peer.state != PeerState::Closed).try_for_each(shown::say_unrecognised)?;
+        peers
+            .iter()
+            .filter(|peer| peer.state != PeerState::Closed)
+            .try_for_each(shown::say_unrecognised)?;
     }
     Ok(())
 }
@@ -268,13 +319,19 @@ pub struct UnlockArgs {
 async fn unlock(session: &Session, args: UnlockArgs) -> Done {
     if args.from_phrase {
         let phrase = asking::phrase(None).await?;
-        return session.order(Unlock::new().phrase(Secret::new(phrase.trim())), "unlock-done").await;
+        return session
+            .order(
+                Unlock::new().phrase(Secret::new(phrase.trim())),
+                "unlock-done",
+            )
+            .await;
     }
     let answer = unlock_with_passphrase(session, args.passphrase_file.as_deref()).await?;
     json_or_say(&answer, "unlock-done")
 }
 
-/// Unlocks the node with the passphrase from this file or from a prompt, if it needs one. Returns the node's answer.
+/// Unlocks the node with the passphrase from this file or from a prompt, if it needs one. Returns
+/// the node's answer.
 async fn unlock_with_passphrase(session: &Session, file: Option<&Path>) -> Done<Value> {
     // Try without a passphrase first, since the home may not have one.
     if file.is_none() {
@@ -285,8 +342,18 @@ async fn unlock_with_passphrase(session: &Session, file: Option<&Path>) -> Done<
     }
     let source = Source::find(file)?;
     let passphrase = source.read(passphrase_question(session)).await?;
-    let client = session.client.having_read_a_file(matches!(source, Source::File(_)));
-    client.call(Unlock::new().passphrase(Secret::new(&passphrase)).to_call().untyped()).await.explained(session)
+    let client = session
+        .client
+        .having_read_a_file(matches!(source, Source::File(_)));
+    client
+        .call(
+            Unlock::new()
+                .passphrase(Secret::new(&passphrase))
+                .to_call()
+                .untyped(),
+        )
+        .await
+        .explained(session)
 }
 
 #[derive(Args)]
@@ -299,7 +366,8 @@ async fn doctor(session: &Session, args: DoctorArgs) -> Done {
     let answer = match session.try_json(RunDoctor::new()).await {
         Err(ClientError::NotRunning) if session.has_home() => {
             let home = session.home.clone();
-            let checks = blocking(move || Ok([examine_offline(&home), examine_defences()].concat())).await?;
+            let checks =
+                blocking(move || Ok([examine_offline(&home), examine_defences()].concat())).await?;
             answers::to_json(&report(checks))?
         }
         other => other.explained(session)?,
@@ -311,14 +379,20 @@ async fn doctor(session: &Session, args: DoctorArgs) -> Done {
         checks.iter().try_for_each(say_check)?;
     }
     let failed = checks.iter().filter(|check| !check.ok).collect_vec();
-    // A failed check fails the command only with `--strict`, if data is damaged, or if the database can lose a commit.
-    let loses = |check: &&CheckJson| ["doctor-replicas-behind", "doctor-replicas-no-fsync"].contains(&&*check.id);
+    // A failed check fails the command only with `--strict`, if data is damaged, or if the database
+    // can lose a commit.
+    let loses = |check: &&CheckJson| {
+        ["doctor-replicas-behind", "doctor-replicas-no-fsync"].contains(&&*check.id)
+    };
     let code = match failed.iter().any(|check| is_damage(check)) {
         true => Code::Damaged,
         false if args.strict && !failed.is_empty() || failed.iter().any(loses) => Code::Failed,
         false => return Ok(()),
     };
-    Err(CliError::failed(code, msg!("cli-doctor-found", count = failed.len())))
+    Err(CliError::failed(
+        code,
+        msg!("cli-doctor-found", count = failed.len()),
+    ))
 }
 
 /// Whether a check found data that is not as it was written.
@@ -346,8 +420,16 @@ fn say_check(check: &CheckJson) -> Done {
     } else {
         (safe_text(&check.detail), safe_text(&check.r#try))
     };
-    let passed = if check.is_gap() || check.needs_action() { "check-absent" } else { "check-ok" };
-    say(msg!(if check.ok { passed } else { "check-not-ok" }, name = term("check", &check.name), detail))?;
+    let passed = if check.is_gap() || check.needs_action() {
+        "check-absent"
+    } else {
+        "check-ok"
+    };
+    say(msg!(
+        if check.ok { passed } else { "check-not-ok" },
+        name = term("check", &check.name),
+        detail
+    ))?;
     if check.needs_action() && !attempt.is_empty() {
         print(&format!("    {}{attempt}", translate("label-try")))?;
     }

@@ -8,9 +8,10 @@ use std::{
 };
 
 use allod_api::{
-    AcceptInvitation, CancelInvitations, ConfirmPairing, ConfirmRequest, InvitationJson, Invite, InvitedJson,
-    LetOthersReach, ListInvitations, ListPeers, MovedJson, NodeReach, PAIRING_DEADLINE, PairingJson, PairingState,
-    PlannedAskJson, ReportMove, Request, ShowPairing, ShowPeer, ShowStatus, Text, Time, invitation_markets,
+    AcceptInvitation, CancelInvitations, ConfirmPairing, ConfirmRequest, InvitationJson, Invite,
+    InvitedJson, LetOthersReach, ListInvitations, ListPeers, MovedJson, NodeReach,
+    PAIRING_DEADLINE, PairingJson, PairingState, PlannedAskJson, ReportMove, Request, ShowPairing,
+    ShowPeer, ShowStatus, Text, Time, invitation_markets,
 };
 use allod_crypto::limits::INVITATION_SEARCHED_MAX_BYTES;
 use allod_formats::qr;
@@ -37,8 +38,8 @@ use crate::{
         give_up,
         notes::Notes,
         screen::{
-            end_if_json, is_json, json_or, lang, note, notice, print, print_json, remark, say, still_read, term,
-            translate,
+            end_if_json, is_json, json_or, lang, note, notice, print, print_json, remark, say,
+            still_read, term, translate,
         },
     },
 };
@@ -63,11 +64,34 @@ pub struct PairArgs {
 }
 
 /// Accepts the invitation that is given, or else shows one.
-async fn pair(session: &Session, PairArgs { text, image, consent }: PairArgs) -> Done {
+async fn pair(
+    session: &Session,
+    PairArgs {
+        text,
+        image,
+        consent,
+    }: PairArgs,
+) -> Done {
     if text.is_empty() && image.is_none() {
-        return invite(session, InviteArgs { consent, ..InviteArgs::default() }).await;
+        return invite(
+            session,
+            InviteArgs {
+                consent,
+                ..InviteArgs::default()
+            },
+        )
+        .await;
     }
-    accept(session, AcceptArgs { text, image, consent, ..AcceptArgs::default() }).await
+    accept(
+        session,
+        AcceptArgs {
+            text,
+            image,
+            consent,
+            ..AcceptArgs::default()
+        },
+    )
+    .await
 }
 
 #[derive(Args, Default)]
@@ -116,7 +140,9 @@ pub struct RequestArgs {
 impl RequestArgs {
     /// The member `ask` of a request, if anything is asked.
     pub fn json(&self) -> Done<Option<PlannedAskJson>> {
-        let Some(purpose) = &self.purpose else { return Ok(None) };
+        let Some(purpose) = &self.purpose else {
+            return Ok(None);
+        };
         if self.needed.is_empty() && self.welcome.is_empty() {
             return Err(CliError::usage("invite-nothing-asked"));
         }
@@ -135,7 +161,8 @@ impl RequestArgs {
 }
 
 async fn invite(session: &Session, args: InviteArgs) -> Done {
-    let expires_s = typed_duration("--expires", args.expires.as_deref())?.map(|lifetime| lifetime.as_secs());
+    let expires_s =
+        typed_duration("--expires", args.expires.as_deref())?.map(|lifetime| lifetime.as_secs());
     let request = Invite {
         expires_s,
         account: args.account.clone(),
@@ -146,12 +173,23 @@ async fn invite(session: &Session, args: InviteArgs) -> Done {
     };
     let consent = args.consent.required_by_node(session).await?;
     // The status tells from where an invitation can be used. Only a reader is told that.
-    let status = if consent.has_reader() { Some(session.call(ShowStatus::new()).await?) } else { None };
+    let status = if consent.has_reader() {
+        Some(session.call(ShowStatus::new()).await?)
+    } else {
+        None
+    };
     let mut for_here = status.as_ref().is_some_and(|status| !status.is_reached());
     let reach = status.and_then(|status| status.reach.known());
     if for_here && consent.is_asked() {
         if choose_role().await? == PairingRole::Accept {
-            return accept(session, AcceptArgs { is_device: args.is_device, ..AcceptArgs::default() }).await;
+            return accept(
+                session,
+                AcceptArgs {
+                    is_device: args.is_device,
+                    ..AcceptArgs::default()
+                },
+            )
+            .await;
         }
         for_here = !session.call(LetOthersReach::new()).await?.reachable;
     }
@@ -167,9 +205,26 @@ async fn invite(session: &Session, args: InviteArgs) -> Done {
 /// Links another device: shows a code, or takes the one that it shows.
 pub async fn link_device(session: &Session, text: Vec<String>, consent: Consent) -> Done {
     if text.is_empty() {
-        return invite(session, InviteArgs { consent, is_device: true, ..InviteArgs::default() }).await;
+        return invite(
+            session,
+            InviteArgs {
+                consent,
+                is_device: true,
+                ..InviteArgs::default()
+            },
+        )
+        .await;
     }
-    accept(session, AcceptArgs { text, consent, is_device: true, ..AcceptArgs::default() }).await
+    accept(
+        session,
+        AcceptArgs {
+            text,
+            consent,
+            is_device: true,
+            ..AcceptArgs::default()
+        },
+    )
+    .await
 }
 
 /// How to pair when this computer can't be reached.
@@ -182,7 +237,11 @@ enum PairingRole {
 }
 
 async fn choose_role() -> Done<PairingRole> {
-    note(&["invite-here", "invite-reach-none", "invite-ways"].map(translate).join("\n"));
+    note(
+        &["invite-here", "invite-reach-none", "invite-ways"]
+            .map(translate)
+            .join("\n"),
+    );
     loop {
         match asking::line(translate("ask-way")).await?.trim() {
             "1" => return Ok(PairingRole::Invite),
@@ -194,7 +253,11 @@ async fn choose_role() -> Done<PairingRole> {
 
 /// Makes Ctrl-C reject an unconfirmed pairing, so that the other side does not keep waiting.
 fn give_up_on_interrupt(session: &Session, id: &str) {
-    session.on_interrupt.replace(Some(ConfirmPairing::new(id, ConfirmRequest { same: false }).to_call().untyped()));
+    session.on_interrupt.replace(Some(
+        ConfirmPairing::new(id, ConfirmRequest { same: false })
+            .to_call()
+            .untyped(),
+    ));
 }
 
 /// Rejects the pairing if `done` is an error.
@@ -213,21 +276,43 @@ struct ShownInvitationJson<'a> {
     expires: Time,
 }
 
-fn show_invitation(args: &InviteArgs, answer: &InvitedJson, for_here: bool, reach: Option<NodeReach>) -> Done {
+fn show_invitation(
+    args: &InviteArgs,
+    answer: &InvitedJson,
+    for_here: bool,
+    reach: Option<NodeReach>,
+) -> Done {
     let (invitation, link) = (answer.invitation.as_str(), answer.link.as_deref());
     let text = safe_text(answer.link.as_ref().unwrap_or(&answer.invitation));
     let pictures = Pictures::of(&text, args.png.as_deref(), args.svg.as_deref())?;
     if is_json() {
-        return print_json(&ShownInvitationJson { invitation, link, expires: answer.expires });
+        return print_json(&ShownInvitationJson {
+            invitation,
+            link,
+            expires: answer.expires,
+        });
     }
-    let how =
-        translate(msg!(if args.is_device { "devices-invite-how" } else { "invite-how" }, expires = answer.expires));
+    let how = translate(msg!(
+        if args.is_device {
+            "devices-invite-how"
+        } else {
+            "invite-how"
+        },
+        expires = answer.expires
+    ));
     let mut said = format!("{text}\n\n{how}\n");
-    let way = reach.filter(|reach| *reach != NodeReach::Direct).map(|reach| format!("invite-reach-{}", reach.as_str()));
-    for id in for_here.then_some("invite-here").into_iter().chain(way.as_deref()) {
+    let way = reach
+        .filter(|reach| *reach != NodeReach::Direct)
+        .map(|reach| format!("invite-reach-{}", reach.as_str()));
+    for id in for_here
+        .then_some("invite-here")
+        .into_iter()
+        .chain(way.as_deref())
+    {
         said.extend([&translate(id), "\n"]);
     }
-    if (link.is_some() || args.is_device) && read_invitation(invitation).is_ok_and(|ours| ours.named_boxes().is_empty())
+    if (link.is_some() || args.is_device)
+        && read_invitation(invitation).is_ok_and(|ours| ours.named_boxes().is_empty())
     {
         said.extend([&translate("code-no-phones"), "\n"]);
     }
@@ -267,7 +352,10 @@ async fn accept(session: &Session, args: AcceptArgs) -> Done {
     }
     let consent = consent.required_by_node(session).await?;
     let markets = agree_to_markets(&text, consent).await?;
-    let request = AcceptInvitation::new(text.trim()).name(args.name).markets(markets).device(args.is_device);
+    let request = AcceptInvitation::new(text.trim())
+        .name(args.name)
+        .markets(markets)
+        .device(args.is_device);
     let view = session.call_within(request, PAIRING_DEADLINE).await?;
     remark("accept-calling");
     let id = view.id.clone();
@@ -281,30 +369,42 @@ async fn accept(session: &Session, args: AcceptArgs) -> Done {
 
 /// Names the markets of an invitation, if it has any, and asks before they are contacted.
 async fn agree_to_markets(text: &str, consent: Consent) -> Done<Vec<String>> {
-    let markets =
-        read_invitation(text).map(|scanned| invitation_markets(&scanned, Platform::Computer)).unwrap_or_default();
+    let markets = read_invitation(text)
+        .map(|scanned| invitation_markets(&scanned, Platform::Computer))
+        .unwrap_or_default();
     if markets.is_empty() {
         return Ok(markets);
     }
     if consent.has_reader() {
-        notice(msg!("markets-accept-names", markets = markets.join(", "), count = markets.len()));
+        notice(msg!(
+            "markets-accept-names",
+            markets = markets.join(", "),
+            count = markets.len()
+        ));
     }
     consent.confirm("markets-accept-ask").await?;
     Ok(markets)
 }
 
-/// Lists the companies that are unreachable. The list is the same whoever invites, so an inviter's choice of name
-/// cannot steer the person.
+/// Lists the companies that are unreachable. The list is the same whoever invites, so an inviter's
+/// choice of name cannot steer the person.
 async fn recall_missed(session: &Session) {
-    let Ok(peers) = session.call(ListPeers::new()).await else { return };
-    let missed = peers.items.iter().filter(|peer| peer.is_missed()).map(|peer| &peer.peer).join(", ");
+    let Ok(peers) = session.call(ListPeers::new()).await else {
+        return;
+    };
+    let missed = peers
+        .items
+        .iter()
+        .filter(|peer| peer.is_missed())
+        .map(|peer| &peer.peer)
+        .join(", ");
     if !missed.is_empty() {
         remark(msg!("accept-missed", peers = fit_cell(&missed)));
     }
 }
 
-/// Looks for a known peer at an invitation's addresses, after the person has agreed to what this reveals to the
-/// inviter.
+/// Looks for a known peer at an invitation's addresses, after the person has agreed to what this
+/// reveals to the inviter.
 async fn find_moved(session: &Session, name: &str, text: &str, consent: Consent) -> Done {
     let addresses = read_invitation(text)?.addresses();
     let known = session.call(ShowPeer::new(name)).await?;
@@ -314,18 +414,27 @@ async fn find_moved(session: &Session, name: &str, text: &str, consent: Consent)
     }
     consent.confirm(msg!("moved-ask", ..facts)).await?;
     let markets = agree_to_markets(text, consent).await?;
-    let answer = session.json_within(ReportMove::new(name, text).markets(markets), PAIRING_DEADLINE).await?;
+    let answer = session
+        .json_within(
+            ReportMove::new(name, text).markets(markets),
+            PAIRING_DEADLINE,
+        )
+        .await?;
     let moved: MovedJson = json_or(&answer)?;
     say(msg!("moved-done", ..facts))?;
-    match moved.told.first().map(|told| told.state == Delivery::Delivered) {
+    match moved
+        .told
+        .first()
+        .map(|told| told.state == Delivery::Delivered)
+    {
         Some(true) => say(msg!("moved-caught-up", ..facts)),
         Some(false) => say_with_try(msg!("moved-not-caught-up", ..facts)),
         None => Ok(()),
     }
 }
 
-/// Returns the invitation from the arguments, or else from a prompt or stdin. A pasted invitation may span several
-/// lines.
+/// Returns the invitation from the arguments, or else from a prompt or stdin. A pasted invitation
+/// may span several lines.
 async fn read_text(typed: String) -> Done<String> {
     let mut text = if typed == "-" { String::new() } else { typed };
     if asking::has_terminal() {
@@ -344,7 +453,9 @@ async fn read_text(typed: String) -> Done<String> {
     }
     // A mail need not be in UTF-8, and the invitation in it is ASCII.
     let mut bytes = Vec::new();
-    let mut stdin = io::stdin().lock().take(INVITATION_SEARCHED_MAX_BYTES as u64);
+    let mut stdin = io::stdin()
+        .lock()
+        .take(INVITATION_SEARCHED_MAX_BYTES as u64);
     stdin.read_to_end(&mut bytes).at_path(Path::new("-"))?;
     Ok(bytes.utf8_chunks().map(|chunk| chunk.valid()).join(" "))
 }
@@ -354,12 +465,23 @@ async fn read_picture(path: &Path) -> Done<String> {
     let mut bytes = Vec::new();
     // The read is asynchronous so that Ctrl-C works, and capped because a pipe has no size.
     let most = qr::PICTURE_SIZE_MAX_BYTES as u64 + 1;
-    let reading = async { File::open(path).await?.take(most).read_to_end(&mut bytes).await };
+    let reading = async {
+        File::open(path)
+            .await?
+            .take(most)
+            .read_to_end(&mut bytes)
+            .await
+    };
     reading.await.at_path(path)?;
-    let scanned = spawn_blocking(move || qr::scan(&bytes)).await.map_err(CliError::internal)?;
-    let text =
-        scanned.map_err(|why| allod_core::failure::Failure::stopped(why, file))?.map_err(|error| match error {
-            qr::ReadError::NotAPicture => CliError::failed(Code::Invalid, msg!("cli-not-a-picture", file)),
+    let scanned = spawn_blocking(move || qr::scan(&bytes))
+        .await
+        .map_err(CliError::internal)?;
+    let text = scanned
+        .map_err(|why| allod_core::failure::Failure::stopped(why, file))?
+        .map_err(|error| match error {
+            qr::ReadError::NotAPicture => {
+                CliError::failed(Code::Invalid, msg!("cli-not-a-picture", file))
+            }
             qr::ReadError::TooManyBytes { .. } | qr::ReadError::TooLarge { .. } => {
                 CliError::failed(Code::TooLarge, msg!("cli-picture-too-large", file))
             }
@@ -370,7 +492,10 @@ async fn read_picture(path: &Path) -> Done<String> {
         })?;
     if matches!(read_invitation(&text), Err(Refusal::NotAnInvitation { .. })) {
         let begins: String = text.chars().take(6).collect();
-        return Err(CliError::failed(Code::Invalid, msg!("cli-other-code", begins)));
+        return Err(CliError::failed(
+            Code::Invalid,
+            msg!("cli-other-code", begins),
+        ));
     }
     Ok(text)
 }
@@ -426,7 +551,9 @@ async fn compare(session: &Session, id: &str, mut view: PairingJson, consent: Co
             ("pairing-ask", Refusal::WordsDiffer {})
         };
         let same = consent.yes || or_give_up(session, ask_yes_no(question).await).await?;
-        let answer = session.call(ConfirmPairing::new(id, ConfirmRequest { same })).await;
+        let answer = session
+            .call(ConfirmPairing::new(id, ConfirmRequest { same }))
+            .await;
         if !same {
             return Err(refusal.into());
         }
@@ -452,7 +579,11 @@ async fn compare(session: &Session, id: &str, mut view: PairingJson, consent: Co
     print(&introduced(session, "pairing-done", &view).await)?;
     warn_of_others(&view);
     if view.by_code {
-        return say(msg!("pairing-by-code-next", words = numbered(view.words.iter().map(safe_text)), peer));
+        return say(msg!(
+            "pairing-by-code-next",
+            words = numbered(view.words.iter().map(safe_text)),
+            peer
+        ));
     }
     say(msg!("pairing-next", peer))
 }
@@ -466,19 +597,34 @@ async fn introduced(session: &Session, id: &str, view: &PairingJson) -> String {
 
 fn show_words(view: &PairingJson, consent: Consent) -> Done {
     let emoji = view.emoji.iter().map(|each| {
-        let name = if lang() == Lang::French { &each.name_fr } else { &each.name };
+        let name = if lang() == Lang::French {
+            &each.name_fr
+        } else {
+            &each.name
+        };
         format!("{name} {}", safe_text(&each.emoji))
     });
     let words = numbered(view.words.iter().map(safe_text));
-    let mut lines = vec![translate("pairing-compare"), format!("  {words}"), format!("  {}", numbered(emoji))];
-    lines.extend(view.account.iter().map(|account| translate(msg!("pairing-account", account))));
+    let mut lines = vec![
+        translate("pairing-compare"),
+        format!("  {words}"),
+        format!("  {}", numbered(emoji)),
+    ];
+    lines.extend(
+        view.account
+            .iter()
+            .map(|account| translate(msg!("pairing-account", account))),
+    );
     consent.preview(&lines)?;
     warn_of_others(view);
     Ok(())
 }
 
 fn numbered(words: impl Iterator<Item = String>) -> String {
-    words.zip(1..).map(|(word, number)| format!("{number} {word}")).join("  ")
+    words
+        .zip(1..)
+        .map(|(word, number)| format!("{number} {word}"))
+        .join("  ")
 }
 
 fn warn_of_others(view: &PairingJson) {
@@ -494,7 +640,9 @@ pub enum InvitationsAction {
 
 async fn invitations(session: &Session, args: ListingArgs<InvitationsAction>) -> Done {
     if args.action.is_some() {
-        return session.order(CancelInvitations::new(), "invitations-cancelled").await;
+        return session
+            .order(CancelInvitations::new(), "invitations-cancelled")
+            .await;
     }
     session
         .list(ListInvitations::new(), &args.page)

@@ -37,15 +37,25 @@ pub struct PaymentsArgs {
 
 async fn payments(session: &Session, args: PaymentsArgs) -> Done {
     // A category may be typed as the tables show it.
-    let category = args
-        .category
-        .as_deref()
-        .map(|typed| categories().find(|known| key(&group_name(locale(), known)) == key(typed)).unwrap_or(typed));
+    let category = args.category.as_deref().map(|typed| {
+        categories()
+            .find(|known| key(&group_name(locale(), known)) == key(typed))
+            .unwrap_or(typed)
+    });
     let period = period(&args.since, &args.until)?;
-    let mut pages = session.pages(period.list_payments().company(args.company).category(category), &args.page);
+    let mut pages = session.pages(
+        period
+            .list_payments()
+            .company(args.company)
+            .category(category),
+        &args.page,
+    );
     let payments = pages.answer_or("payments-none").await?;
     let amount = |payment: &PaymentJson| locale().money(number(&payment.amount), &payment.currency);
-    let widest = payments.iter().map(|payment| amount(payment).chars().count()).max();
+    let widest = payments
+        .iter()
+        .map(|payment| amount(payment).chars().count())
+        .max();
     let width = widest.filter(|_| !is_accessible()).unwrap_or(0);
     print_table(&payments, |payment| {
         let guess = if payment.guessed { "?" } else { "" };
@@ -59,11 +69,20 @@ async fn payments(session: &Session, args: PaymentsArgs) -> Done {
     })?;
     let total = |total: &PaymentsTotalJson| {
         let amount = locale().money(number(&total.amount), &total.currency);
-        locale().text(msg!("payments-total-line", amount, lines = counted(locale(), total)))
+        locale().text(msg!(
+            "payments-total-line",
+            amount,
+            lines = counted(locale(), total)
+        ))
     };
     let totals: Vec<PaymentsTotalJson> = answers::read(&pages.about()["totals"])?;
     let mut lines = totals.iter().map(total).collect_vec();
-    lines.extend(payments.iter().any(|payment| payment.guessed).then(|| translate("payments-guess-sign")));
+    lines.extend(
+        payments
+            .iter()
+            .any(|payment| payment.guessed)
+            .then(|| translate("payments-guess-sign")),
+    );
     print(&format!("\n{}", lines.join("\n")))?;
     note_more(pages.rest());
     Ok(())

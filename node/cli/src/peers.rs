@@ -4,8 +4,8 @@ pub(crate) mod doubts;
 pub(crate) mod shown;
 
 use allod_api::{
-    ListPeers, ListUntold, OptionalWord, PeerJson, RenamePeer, SetPeerAccount, SetPeerCustomer, ShowPeer, SyncPeers,
-    Text,
+    ListPeers, ListUntold, OptionalWord, PeerJson, RenamePeer, SetPeerAccount, SetPeerCustomer,
+    ShowPeer, SyncPeers, Text,
 };
 use allod_messages::plain;
 use allod_protocol::step::command::{PeerState, Via};
@@ -56,20 +56,43 @@ async fn peers(session: &Session, args: ListingArgs<PeersAction>) -> Done {
         None => list(session, &args.page).await,
         Some(PeersAction::Show { peer }) => show(session, &peer).await,
         Some(PeersAction::Rename { old, new }) => {
-            session.order(RenamePeer::new(&old, &new), msg!("peer-renamed", old, new)).await
+            session
+                .order(RenamePeer::new(&old, &new), msg!("peer-renamed", old, new))
+                .await
         }
         Some(PeersAction::Account { peer, account, .. }) => {
-            let now = session.answer(SetPeerAccount::new(peer).account(account)).await?;
-            say(msg!("peer-account-set", peer = now.peer, account = now.account.as_text()))
+            let now = session
+                .answer(SetPeerAccount::new(peer).account(account))
+                .await?;
+            say(msg!(
+                "peer-account-set",
+                peer = now.peer,
+                account = now.account.as_text()
+            ))
         }
-        Some(PeersAction::Customer { peer, number, consent, .. }) => {
+        Some(PeersAction::Customer {
+            peer,
+            number,
+            consent,
+            ..
+        }) => {
             let known = session.call(ShowPeer::new(&peer)).await?;
             if known.by_code && number.is_some() {
-                let question = msg!("peer-customer-words", peer = &known.peer, words = known.words.join(" "));
+                let question = msg!(
+                    "peer-customer-words",
+                    peer = &known.peer,
+                    words = known.words.join(" ")
+                );
                 consent.confirm(question).await?;
             }
-            let now = session.answer(SetPeerCustomer::new(known.id).customer(number)).await?;
-            say(msg!("peer-customer-set", peer = now.peer, number = now.customer.as_text()))
+            let now = session
+                .answer(SetPeerCustomer::new(known.id).customer(number))
+                .await?;
+            say(msg!(
+                "peer-customer-set",
+                peer = now.peer,
+                number = now.customer.as_text()
+            ))
         }
     }
 }
@@ -111,12 +134,16 @@ pub fn row(peer: &PeerJson) -> Row {
 }
 
 async fn list(session: &Session, page: &PagingArgs) -> Done {
-    session.list(ListPeers::new(), page).show("no-peers", row).await?;
+    session
+        .list(ListPeers::new(), page)
+        .show("no-peers", row)
+        .await?;
     if is_json() {
         return Ok(());
     }
     let all = session.call(ListUntold::new()).await?.items;
-    all.iter().try_for_each(|one| shown::say_untold(&one.peer, Some(&one.untold), None))
+    all.iter()
+        .try_for_each(|one| shown::say_untold(&one.peer, Some(&one.untold), None))
 }
 
 async fn show(session: &Session, name: &str) -> Done {
@@ -142,10 +169,22 @@ async fn show(session: &Session, name: &str) -> Done {
     })?;
     if peer.needs_market {
         let theirs = peer.other_markets.first().cloned();
-        let id = if theirs.is_some() { "doctor-market-theirs" } else { "doctor-market-needed" };
-        say_with_try(msg!(id, peer = &peer.peer, market = theirs.unwrap_or_default()))?;
+        let id = if theirs.is_some() {
+            "doctor-market-theirs"
+        } else {
+            "doctor-market-needed"
+        };
+        say_with_try(msg!(
+            id,
+            peer = &peer.peer,
+            market = theirs.unwrap_or_default()
+        ))?;
     } else if !peer.offered_markets.is_empty() {
-        say_with_try(msg!("markets-offered-line", peer = &peer.peer, market = peer.offered_markets.join(", ")))?;
+        say_with_try(msg!(
+            "markets-offered-line",
+            peer = &peer.peer,
+            market = peer.offered_markets.join(", ")
+        ))?;
     }
     if let Some(market) = &peer.lost_box_at {
         say_with_try(msg!("markets-lost-peer", peer = &peer.peer, market))?;
@@ -161,7 +200,11 @@ async fn show(session: &Session, name: &str) -> Done {
     shown::say_doubts(name, &peer)?;
     doubts::show_check(name, peer.restore_check.as_ref())?;
     for concern in &peer.concerns {
-        say_with_try(msg!(plain(&concern.id), count = concern.count, peer = &peer.peer))?;
+        say_with_try(msg!(
+            plain(&concern.id),
+            count = concern.count,
+            peer = &peer.peer
+        ))?;
     }
     Ok(())
 }
@@ -173,5 +216,7 @@ pub struct SyncArgs {
 
 async fn sync(session: &Session, args: SyncArgs) -> Done {
     let started = msg!("sync-started", peer = args.peer.as_text());
-    session.order(SyncPeers::new().peer(args.peer), started).await
+    session
+        .order(SyncPeers::new().peer(args.peer), started)
+        .await
 }

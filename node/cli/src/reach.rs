@@ -46,14 +46,24 @@ async fn reach(session: &Session, args: ReachArgs) -> Done {
         Some(address) => say(msg!("reach-chosen", address))?,
         None => say("reach-stopped")?,
     }
-    if answer.left_open { say("reach-left-open") } else { Ok(()) }
+    if answer.left_open {
+        say("reach-left-open")
+    } else {
+        Ok(())
+    }
 }
 
 /// Says, for `status`, whether a customer has come from outside, and what is wrong with the router.
 pub fn say_known(outside: Option<&OutsideJson>, has_reach: bool) -> Done {
-    let Some(outside) = outside else { return Ok(()) };
+    let Some(outside) = outside else {
+        return Ok(());
+    };
     if let Some(why) = outside.router_problem() {
         say_with_try(msg!("node-not-forwarded", why))?;
     }
-    if has_reach { say(msg!(outside.message(), at = outside.reached)) } else { Ok(()) }
+    if has_reach {
+        say(msg!(outside.message(), at = outside.reached))
+    } else {
+        Ok(())
+    }
 }

@@ -26,22 +26,39 @@ pub struct ReviewArgs {
 }
 
 async fn review(session: &Session, args: ReviewArgs) -> Done {
-    let request = args.approve.map_or(ShowReview::new().to_call(), |id| ApproveReview::new(id).to_call());
+    let request = args.approve.map_or(ShowReview::new().to_call(), |id| {
+        ApproveReview::new(id).to_call()
+    });
     let waiting = session.answer(request).await?;
     if waiting.is_empty() {
         say("review-none")?;
     } else {
         show(&waiting)?;
     }
-    let Some(customers) = waiting.customers else { return Ok(()) };
-    say_apart(msg!("review-back", back = customers.back, count = customers.back + customers.away))?;
-    if customers.away > 0 { say("review-phones") } else { Ok(()) }
+    let Some(customers) = waiting.customers else {
+        return Ok(());
+    };
+    say_apart(msg!(
+        "review-back",
+        back = customers.back,
+        count = customers.back + customers.away
+    ))?;
+    if customers.away > 0 {
+        say("review-phones")
+    } else {
+        Ok(())
+    }
 }
 
 /// Prints what waits, each with the command that approves it.
 fn show(waiting: &ReviewJson) -> Done {
     if let Some(systems) = &waiting.systems {
-        say_with_try(msg!("review-systems", id = SYSTEMS, count = systems.len(), systems = systems.join(", ")))?;
+        say_with_try(msg!(
+            "review-systems",
+            id = SYSTEMS,
+            count = systems.len(),
+            systems = systems.join(", ")
+        ))?;
     }
     show_keys(waiting)?;
     for login in &waiting.logins {
@@ -60,7 +77,12 @@ fn show(waiting: &ReviewJson) -> Done {
 
 pub fn show_keys(waiting: &ReviewJson) -> Done {
     for key in &waiting.keys {
-        say_with_try(msg!("review-key", id = &key.key, name = &key.name, scopes = key.scopes.join(", ")))?;
+        say_with_try(msg!(
+            "review-key",
+            id = &key.key,
+            name = &key.name,
+            scopes = key.scopes.join(", ")
+        ))?;
     }
     Ok(())
 }

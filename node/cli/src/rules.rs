@@ -1,6 +1,8 @@
 //! The `rules` command, which lists, adds and ends rules, and reports what they lent.
 
-use allod_api::{AddRule, AskFlagJson, KeepRuleLoan, ListRuleLoans, ListRules, RemoveRule, RuleAction, RuleJson};
+use allod_api::{
+    AddRule, AskFlagJson, KeepRuleLoan, ListRuleLoans, ListRules, RemoveRule, RuleAction, RuleJson,
+};
 use clap::{Args, Subcommand};
 use itertools::Itertools;
 
@@ -47,8 +49,23 @@ async fn rules(session: &Session, args: ListingArgs<Action>) -> Done {
     }
 }
 
-async fn add(session: &Session, AddArgs { action, who, purpose, what }: AddArgs) -> Done {
-    let rule = session.answer(AddRule { action, who, purposes: purpose, what }).await?;
+async fn add(
+    session: &Session,
+    AddArgs {
+        action,
+        who,
+        purpose,
+        what,
+    }: AddArgs,
+) -> Done {
+    let rule = session
+        .answer(AddRule {
+            action,
+            who,
+            purposes: purpose,
+            what,
+        })
+        .await?;
     print_properties(&row(&rule)[..5])?;
     if let Some(who) = rule.who.filter(|_| rule.action == RuleAction::Lend) {
         print(&shown::unproven_of(session, &who).await)?;
@@ -56,7 +73,11 @@ async fn add(session: &Session, AddArgs { action, who, purpose, what }: AddArgs)
     }
     say(msg!("rules-added", id = rule.rule))?;
     for waiting in &rule.waiting {
-        say(msg!("rules-waiting", peer = &waiting.peer, id = &waiting.ask))?;
+        say(msg!(
+            "rules-waiting",
+            peer = &waiting.peer,
+            id = &waiting.ask
+        ))?;
     }
     Ok(())
 }
@@ -64,10 +85,24 @@ async fn add(session: &Session, AddArgs { action, who, purpose, what }: AddArgs)
 fn row(rule: &RuleJson) -> Row {
     let or = |text: String, id| if text.is_empty() { translate(id) } else { text };
     let (does, things, no_things, no_purpose) = match rule.action {
-        RuleAction::Refuse => ("rules-refuses", &rule.what, "rules-anything", "rules-any-purpose"),
-        RuleAction::Lend => ("rules-lends", &rule.selectors, "rules-nothing", "rules-same-purpose"),
+        RuleAction::Refuse => (
+            "rules-refuses",
+            &rule.what,
+            "rules-anything",
+            "rules-any-purpose",
+        ),
+        RuleAction::Lend => (
+            "rules-lends",
+            &rule.selectors,
+            "rules-nothing",
+            "rules-same-purpose",
+        ),
     };
-    let nobody = if rule.relationship.is_some() { "rules-stranger" } else { "rules-anybody" };
+    let nobody = if rule.relationship.is_some() {
+        "rules-stranger"
+    } else {
+        "rules-anybody"
+    };
     row! {
         "rules-column-rule" => rule.rule,
         "rules-column-does" => translate(does),
@@ -89,12 +124,22 @@ async fn list(session: &Session, page: &PagingArgs) -> Done {
                 id = &loan.grant
             );
             say(msg!("rules-lent", ..facts))?;
-            say(msg!(if loan.active { "watching-take-back" } else { "rules-loan-over" }, ..facts))?;
+            say(msg!(
+                if loan.active {
+                    "watching-take-back"
+                } else {
+                    "rules-loan-over"
+                },
+                ..facts
+            ))?;
             say(msg!("rules-keep", ..facts))?;
             print("")?;
         }
     }
-    session.list(ListRules::new(), page).show("rules-none", row).await
+    session
+        .list(ListRules::new(), page)
+        .show("rules-none", row)
+        .await
 }
 
 /// Prints a warning for each unusual part of an ask.

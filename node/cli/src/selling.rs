@@ -3,8 +3,8 @@
 use std::path::{Path, PathBuf};
 
 use allod_api::{
-    IntentJson, IntentsJson, ListIntents, ListOwnOffers, MakeQuote, OwnOfferJson, PublishOffer, QuoteRequest, Request,
-    ShowIntent, Text, WithdrawOffer,
+    IntentJson, IntentsJson, ListIntents, ListOwnOffers, MakeQuote, OwnOfferJson, PublishOffer,
+    QuoteRequest, Request, ShowIntent, Text, WithdrawOffer,
 };
 use allod_core::failure::Failure;
 use allod_formats::offer::{self, FILE_MAX_BYTES};
@@ -74,7 +74,11 @@ async fn intents(session: &Session, args: IntentsArgs) -> Done {
     if let Some(intent) = &args.intent {
         return one_wish(&session.answer(ShowIntent::new(intent)).await?);
     }
-    let request = ListIntents::new().category(args.category).area(args.area).from(args.from).offline(args.offline);
+    let request = ListIntents::new()
+        .category(args.category)
+        .area(args.area)
+        .from(args.from)
+        .offline(args.offline);
     let mut pages = session.pages(request, &args.page);
     let wishes = pages.answer().await?;
     print_table(&wishes, wish_row)?;
@@ -108,10 +112,19 @@ fn wish_row(wish: &IntentJson) -> Row {
 
 fn one_wish(wish: &IntentJson) -> Done {
     let mut lines = wish_row(wish);
-    lines.iter_mut().filter(|(id, _)| *id == "offers-column-says").for_each(|line| line.1 = safe_text(&wish.says));
+    lines
+        .iter_mut()
+        .filter(|(id, _)| *id == "offers-column-says")
+        .for_each(|line| line.1 = safe_text(&wish.says));
     print_properties(&lines)?;
-    let Some(accepts) = wish.accepts_terms else { return Ok(()) };
-    say(if accepts { "offers-terms-accepted" } else { "offers-terms-open" })?;
+    let Some(accepts) = wish.accepts_terms else {
+        return Ok(());
+    };
+    say(if accepts {
+        "offers-terms-accepted"
+    } else {
+        "offers-terms-open"
+    })?;
     let mut clauses = wish.clauses.iter().zip(1..);
     clauses.try_for_each(|(clause, number)| print(&format!("{number:>3}. {}", clause.said(lang()))))
 }
@@ -140,12 +153,35 @@ async fn offers(session: &Session, page: PagingArgs) -> Done {
 
 pub async fn run(session: &Session, command: SellerCommand) -> Done {
     let (request, done) = match command {
-        SellerCommand::Publish { file } => (PublishOffer::new(read_file(&file)?).to_call(), "offers-published"),
-        SellerCommand::Withdraw { offer } => (WithdrawOffer::new(offer).to_call(), "offers-withdrawn"),
-        SellerCommand::Make(MakeArgs { intent, price, file, name, ask, valid, take_terms }) => {
+        SellerCommand::Publish { file } => (
+            PublishOffer::new(read_file(&file)?).to_call(),
+            "offers-published",
+        ),
+        SellerCommand::Withdraw { offer } => {
+            (WithdrawOffer::new(offer).to_call(), "offers-withdrawn")
+        }
+        SellerCommand::Make(MakeArgs {
+            intent,
+            price,
+            file,
+            name,
+            ask,
+            valid,
+            take_terms,
+        }) => {
             let name = name.or_else(|| price.as_ref().map(|_| translate("offers-plain-name")));
-            let (file, asks) = (file.as_deref().map(read_file).transpose()?, Some(ask).filter(|asks| !asks.is_empty()));
-            let quote = QuoteRequest { price, file, name, asks, valid, takes_terms: take_terms };
+            let (file, asks) = (
+                file.as_deref().map(read_file).transpose()?,
+                Some(ask).filter(|asks| !asks.is_empty()),
+            );
+            let quote = QuoteRequest {
+                price,
+                file,
+                name,
+                asks,
+                valid,
+                takes_terms: take_terms,
+            };
             (MakeQuote::new(intent, quote).to_call(), "offers-made")
         }
     };
@@ -153,7 +189,10 @@ pub async fn run(session: &Session, command: SellerCommand) -> Done {
     let price = selling::price(lang(), &offer.file);
     say(msg!(done, name = &offer.name, id = &offer.offer, price))?;
     print_lines(selling::places(lang(), &offer))?;
-    if offer.ended.is_none() && offer.file["terms"].as_array().is_some_and(Vec::is_empty) && offer.peer.is_none() {
+    if offer.ended.is_none()
+        && offer.file["terms"].as_array().is_some_and(Vec::is_empty)
+        && offer.peer.is_none()
+    {
         remark("offers-no-terms");
     }
     Ok(())

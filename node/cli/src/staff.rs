@@ -1,8 +1,8 @@
 //! The commands `staff` and `audit`.
 
 use allod_api::{
-    AddLogin, AddedLoginJson, AuditJson, CloseStaffPage, ListAudit, ListStaff, LoginJson, OpenStaffPage, RemoveLogin,
-    ShowStaffPage, StaffPageJson,
+    AddLogin, AddedLoginJson, AuditJson, CloseStaffPage, ListAudit, ListStaff, LoginJson,
+    OpenStaffPage, RemoveLogin, ShowStaffPage, StaffPageJson,
 };
 use allod_messages::Message;
 use allod_protocol::{model::audit::ActorKind, sharing::staff::Role};
@@ -50,8 +50,15 @@ pub enum Action {
 async fn staff(session: &Session, args: ListingArgs<Action>) -> Done {
     match args.action {
         None => {
-            session.list(ListStaff::new(), &args.page).show("staff-none", login_row).await?;
-            if is_json() { Ok(()) } else { show_page(session.call(ShowStaffPage::new()).await?) }
+            session
+                .list(ListStaff::new(), &args.page)
+                .show("staff-none", login_row)
+                .await?;
+            if is_json() {
+                Ok(())
+            } else {
+                show_page(session.call(ShowStaffPage::new()).await?)
+            }
         }
         Some(Action::Add { name, role }) => {
             let added = session.answer(AddLogin { name, role }).await?;
@@ -63,15 +70,27 @@ async fn staff(session: &Session, args: ListingArgs<Action>) -> Done {
             let removed = session.answer(RemoveLogin::new(name)).await?;
             say(msg!("staff-removed", name = &removed.name))
         }
-        Some(Action::Open { address, behind_proxy, single_sign_on }) => {
-            show_page(session.answer(OpenStaffPage { address, behind_proxy, single_sign_on }).await?)
-        }
+        Some(Action::Open {
+            address,
+            behind_proxy,
+            single_sign_on,
+        }) => show_page(
+            session
+                .answer(OpenStaffPage {
+                    address,
+                    behind_proxy,
+                    single_sign_on,
+                })
+                .await?,
+        ),
         Some(Action::Close) => show_page(session.answer(CloseStaffPage::new()).await?),
     }
 }
 
 fn show_page(page: StaffPageJson) -> Done {
-    let Some(url) = &page.url else { return say_with_try("staff-closed") };
+    let Some(url) = &page.url else {
+        return say_with_try("staff-closed");
+    };
     if page.failing {
         return say_with_try(msg!("staff-failing", url));
     }
@@ -83,7 +102,9 @@ fn show_page(page: StaffPageJson) -> Done {
         }
         None => say(msg!("staff-open-proxy", url))?,
     }
-    let Some(secret) = page.proxy_secret else { return Ok(()) };
+    let Some(secret) = page.proxy_secret else {
+        return Ok(());
+    };
     say("staff-proxy-secret")?;
     print(&secret)
 }
@@ -107,11 +128,20 @@ pub struct AuditArgs {
 }
 
 async fn audit(session: &Session, args: AuditArgs) -> Done {
-    session.pages(ListAudit::new().customer(args.customer).by(args.by), &args.page).show("audit-none", audit_row).await
+    session
+        .pages(
+            ListAudit::new().customer(args.customer).by(args.by),
+            &args.page,
+        )
+        .show("audit-none", audit_row)
+        .await
 }
 
 fn audit_row(one: &AuditJson) -> Row {
-    let key = one.by_id.as_deref().filter(|_| one.by_kind == ActorKind::Key);
+    let key = one
+        .by_id
+        .as_deref()
+        .filter(|_| one.by_kind == ActorKind::Key);
     let subjects = allod_messages::audit::subjects(crate::terminal::screen::lang(), one);
     row! {
         "audit-column-when" => one.from,

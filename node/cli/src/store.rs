@@ -68,12 +68,18 @@ struct Files {
 struct ShardChoice(Option<u8>);
 
 fn wanted(text: &str) -> Result<ShardChoice, ParseIntError> {
-    (text != "new").then(|| text.parse()).transpose().map(ShardChoice)
+    (text != "new")
+        .then(|| text.parse())
+        .transpose()
+        .map(ShardChoice)
 }
 
 async fn store(session: &Session, args: StoreArgs) -> Done {
     match args.action {
-        Action::Move { files, passphrase_file } => move_in(session, files, passphrase_file).await,
+        Action::Move {
+            files,
+            passphrase_file,
+        } => move_in(session, files, passphrase_file).await,
         Action::Join { files, shard } => join(session, files, shard).await,
         Action::Restored { consent } => restored(session, consent).await,
         Action::Secret { new_file } => replace_secret(session, new_file).await,
@@ -81,7 +87,13 @@ async fn store(session: &Session, args: StoreArgs) -> Done {
 }
 
 /// Checks both files, and warns if other users can read one.
-async fn checked(session: &Session, Files { url_file, secret_file }: Files) -> Done<PostgresSettings> {
+async fn checked(
+    session: &Session,
+    Files {
+        url_file,
+        secret_file,
+    }: Files,
+) -> Done<PostgresSettings> {
     let home = session.home.clone();
     let files = blocking(move || database::lasting(&home, &url_file, &secret_file)).await?;
     for path in database::open_to_others(&files.url_file, &files.secret_file) {
@@ -102,7 +114,11 @@ async fn move_in(session: &Session, files: Files, passphrase_file: Option<PathBu
     let prepared = blocking(move || Move::prepare(&home, to)).await?;
     let has_passphrase = prepared.needs_passphrase()?;
     let key = if has_passphrase {
-        Key::Passphrase(Source::find(passphrase_file.as_deref())?.read(passphrase_question(session)).await?)
+        Key::Passphrase(
+            Source::find(passphrase_file.as_deref())?
+                .read(passphrase_question(session))
+                .await?,
+        )
     } else {
         Key::None
     };
@@ -125,8 +141,17 @@ async fn join(session: &Session, files: Files, ShardChoice(wanted): ShardChoice)
     let (home, files) = (session.home.clone(), checked(session, files).await?);
     let (shard, name) = blocking(move || joining::join(&home, &files, wanted)).await?;
     end_if_json(&JoinedJson { shard })?;
-    say(msg!("store-joined", shard, home = session.home.display(), name))?;
-    say(if wanted.is_some() { "store-joined-standby" } else { "store-joined-new" })
+    say(msg!(
+        "store-joined",
+        shard,
+        home = session.home.display(),
+        name
+    ))?;
+    say(if wanted.is_some() {
+        "store-joined-standby"
+    } else {
+        "store-joined-new"
+    })
 }
 
 #[derive(Serialize)]
@@ -146,8 +171,16 @@ async fn restored(session: &Session, consent: Consent) -> Done {
         consent.confirm(msg!("store-restored-ask", shard)).await?;
     }
     let others = blocking(move || unserved.restore()).await?;
-    end_if_json(&RestoredJson { shard, other_shards: &others })?;
-    for line in ["store-restored", "store-restored-pause", "store-restored-lost", "store-restored-systems"] {
+    end_if_json(&RestoredJson {
+        shard,
+        other_shards: &others,
+    })?;
+    for line in [
+        "store-restored",
+        "store-restored-pause",
+        "store-restored-lost",
+        "store-restored-systems",
+    ] {
         say(msg!(line, shard))?;
     }
     if !others.is_empty() {

@@ -1,9 +1,10 @@
 //! The parts that all commands of the command line share.
 //!
-//! A command is a function that takes its arguments and a [`Session`], and returns [`Done`]. It reaches the node
-//! through the session's `Client`, and the person through the functions of [`screen`]. Every error goes through one
-//! printer, including usage errors and panics. All commands talk to the running node, except `init`, `restore`, `run`,
-//! `demo`, `store` and the offline parts of `passphrase` and `doctor`.
+//! A command is a function that takes its arguments and a [`Session`], and returns [`Done`]. It
+//! reaches the node through the session's `Client`, and the person through the functions of
+//! [`screen`]. Every error goes through one printer, including usage errors and panics. All
+//! commands talk to the running node, except `init`, `restore`, `run`, `demo`, `store` and the
+//! offline parts of `passphrase` and `doctor`.
 
 pub(crate) mod answers;
 pub(crate) mod arguments;
@@ -63,11 +64,16 @@ impl Session {
     }
 
     /// The same with another timeout.
-    pub async fn call_within<R: Request<Answer: Answer>>(&self, request: R, deadline: Duration) -> Done<R::Answer> {
+    pub async fn call_within<R: Request<Answer: Answer>>(
+        &self,
+        request: R,
+        deadline: Duration,
+    ) -> Done<R::Answer> {
         answers::read(&self.json_within(request, deadline).await?)
     }
 
-    /// Sends a request and returns its answer. With `--json` it prints the answer instead, and ends the command.
+    /// Sends a request and returns its answer. With `--json` it prints the answer instead, and ends
+    /// the command.
     pub async fn answer<R: Request<Answer: Answer>>(&self, request: R) -> Done<R::Answer> {
         json_or(&self.json(request).await?)
     }
@@ -83,8 +89,14 @@ impl Session {
     }
 
     /// The same with another timeout.
-    pub fn json_within(&self, request: impl Request, deadline: Duration) -> LocalBoxFuture<'_, Done<Value>> {
-        let answer = self.client.call_within(request.to_call().untyped(), deadline);
+    pub fn json_within(
+        &self,
+        request: impl Request,
+        deadline: Duration,
+    ) -> LocalBoxFuture<'_, Done<Value>> {
+        let answer = self
+            .client
+            .call_within(request.to_call().untyped(), deadline);
         Box::pin(async { answer.await.explained(self) })
     }
 
@@ -95,12 +107,17 @@ impl Session {
 
     /// Says which shards the answers so far have left out, if any.
     pub fn remark_missing(&self) {
-        self.take_missing().iter().for_each(|facts| remark(msg!("shards-missing", ..facts)));
+        self.take_missing()
+            .iter()
+            .for_each(|facts| remark(msg!("shards-missing", ..facts)));
     }
 
-    /// Fails with this message if an answer has left a shard out. It ends a command that has to reach everybody.
+    /// Fails with this message if an answer has left a shard out. It ends a command that has to
+    /// reach everybody.
     pub fn fail_if_missing(&self, id: &'static str) -> Done {
-        self.take_missing().map_or(Ok(()), |facts| Err(CliError::failed(Code::Unreachable, msg!(id, ..facts))))
+        self.take_missing().map_or(Ok(()), |facts| {
+            Err(CliError::failed(Code::Unreachable, msg!(id, ..facts)))
+        })
     }
 
     fn take_missing(&self) -> Option<Facts> {
@@ -110,7 +127,9 @@ impl Session {
 
     /// Whether any part of a home exists, even a damaged one. Then `init` would be bad advice.
     pub fn has_home(&self) -> bool {
-        ["vault", "config.toml", "store"].iter().any(|part| self.home.join(part).exists())
+        ["vault", "config.toml", "store"]
+            .iter()
+            .any(|part| self.home.join(part).exists())
     }
 
     /// Converts a client error into the error that the user sees.
@@ -118,13 +137,21 @@ impl Session {
         let home = self.home.display();
         let (code, message) = match error {
             ClientError::Answered(error) => return Failure::from(*error).into(),
-            ClientError::NotRunning if self.has_home() => (Code::NotRunning, msg!("cli-not-running", home)),
+            ClientError::NotRunning if self.has_home() => {
+                (Code::NotRunning, msg!("cli-not-running", home))
+            }
             ClientError::NotRunning => (Code::NotRunning, msg!("cli-no-node-here", home)),
             ClientError::Refused(error) if error.kind() == std::io::ErrorKind::PermissionDenied => {
                 (Code::Declined, msg!("cli-not-yours", home))
             }
-            ClientError::Refused(error) => (Code::NotRunning, msg!("cli-socket-failed", why = error.to_string(), home)),
-            ClientError::Silent(waited) => (Code::Failed, msg!("cli-node-silent", seconds = waited.as_secs(), home)),
+            ClientError::Refused(error) => (
+                Code::NotRunning,
+                msg!("cli-socket-failed", why = error.to_string(), home),
+            ),
+            ClientError::Silent(waited) => (
+                Code::Failed,
+                msg!("cli-node-silent", seconds = waited.as_secs(), home),
+            ),
             ClientError::Broken(why) => (Code::Failed, msg!("cli-node-broke-off", why, home)),
         };
         CliError::failed(code, message)

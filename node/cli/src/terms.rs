@@ -3,10 +3,11 @@
 use std::path::PathBuf;
 
 use allod_api::{
-    AcceptTerms, AddTerms, AgreementJson, AnswerProposal, AskDetailJson, AskJson, AskWay, ClauseJson, Items,
-    ListAgreements, ListProposals, ListTerms, ProposalJson, ProposeTerms, SetDefaultTerms, ShowAsk, ShowCompany,
-    ShowProposal, ShowReceipt, ShowTerms, TermsAnswerWord, TermsChangeJson, TermsChoiceJson, TermsJson, TermsState,
-    WriteTermsLetter, company_letter_stem, needs_letter,
+    AcceptTerms, AddTerms, AgreementJson, AnswerProposal, AskDetailJson, AskJson, AskWay,
+    ClauseJson, Items, ListAgreements, ListProposals, ListTerms, ProposalJson, ProposeTerms,
+    SetDefaultTerms, ShowAsk, ShowCompany, ShowProposal, ShowReceipt, ShowTerms, TermsAnswerWord,
+    TermsChangeJson, TermsChoiceJson, TermsJson, TermsState, WriteTermsLetter, company_letter_stem,
+    needs_letter,
 };
 use allod_client::ClientError;
 use allod_messages::{
@@ -33,8 +34,8 @@ use crate::{
         notes::Notes,
         row::print_table,
         screen::{
-            end_if_json, has_message, is_json, json_or, lang, local_time, print, print_bytes, print_json, print_lines,
-            print_properties, purpose_name, say, term, translate,
+            end_if_json, has_message, is_json, json_or, lang, local_time, print, print_bytes,
+            print_json, print_lines, print_properties, purpose_name, say, term, translate,
         },
     },
 };
@@ -77,7 +78,11 @@ pub enum Action {
         set: Option<String>,
     },
     Accept {
-        #[arg(value_name = "REF", required_unless_present = "none", conflicts_with = "none")]
+        #[arg(
+            value_name = "REF",
+            required_unless_present = "none",
+            conflicts_with = "none"
+        )]
         sets: Vec<String>,
         #[arg(long)]
         none: bool,
@@ -96,10 +101,14 @@ pub struct ProposeArgs {
 }
 
 async fn terms(session: &Session, args: ListingArgs<Action>) -> Done {
-    let Some(action) = args.action else { return list(session, &args.page).await };
+    let Some(action) = args.action else {
+        return list(session, &args.page).await;
+    };
     match action {
         Action::Clauses => ready_clauses(),
-        Action::Show { set } if set.starts_with(ProposalId::PREFIX) || set.starts_with(AgreementId::PREFIX) => {
+        Action::Show { set }
+            if set.starts_with(ProposalId::PREFIX) || set.starts_with(AgreementId::PREFIX) =>
+        {
             let one = session.answer(ShowProposal::new(set)).await?;
             show_proposal(&one, Detail::MachineLines)?;
             if one.direction == AskWay::Out {
@@ -109,27 +118,63 @@ async fn terms(session: &Session, args: ListingArgs<Action>) -> Done {
         }
         Action::Show { set } if set.starts_with(AskId::PREFIX) => show_ask(session, set).await,
         Action::Show { set } => show_set(&session.answer(ShowTerms::new(set)).await?, None),
-        Action::New { name, clauses, replace } => {
-            let set = session.answer(AddTerms { name, clauses, replace }).await?;
+        Action::New {
+            name,
+            clauses,
+            replace,
+        } => {
+            let set = session
+                .answer(AddTerms {
+                    name,
+                    clauses,
+                    replace,
+                })
+                .await?;
             show_set(&set, Some("terms-written"))
         }
         Action::Default { set, scope } => {
             let set = session.answer(SetDefaultTerms { name: set, scope }).await?;
             let is_built_in = set.terms == sets::BUILT_IN;
-            show_set(&set, Some(if is_built_in { "terms-chosen-built-in" } else { "terms-chosen" }))
+            show_set(
+                &set,
+                Some(if is_built_in {
+                    "terms-chosen-built-in"
+                } else {
+                    "terms-chosen"
+                }),
+            )
         }
         Action::Propose(args) => propose(session, args).await,
         Action::Proposals(args) => proposals(session, args).await,
-        Action::Answer { proposal, answer, set } => {
+        Action::Answer {
+            proposal,
+            answer,
+            set,
+        } => {
             if set.is_some() != matches!(answer, TermsAnswerWord::Counter) {
-                return Err(CliError::usage(msg!("terms-counter-with-what", id = proposal)));
+                return Err(CliError::usage(msg!(
+                    "terms-counter-with-what",
+                    id = proposal
+                )));
             }
-            let answered = session.answer(AnswerProposal { id: proposal, answer, terms: set }).await?;
+            let answered = session
+                .answer(AnswerProposal {
+                    id: proposal,
+                    answer,
+                    terms: set,
+                })
+                .await?;
             show_proposal(&answered, Detail::Sentences)
         }
         Action::Accept { sets, none } => {
-            let id = if none { "terms-accepting-none" } else { "terms-accepting" };
-            session.order(AcceptTerms::new(&sets), msg!(id, names = sets.join(", "))).await
+            let id = if none {
+                "terms-accepting-none"
+            } else {
+                "terms-accepting"
+            };
+            session
+                .order(AcceptTerms::new(&sets), msg!(id, names = sets.join(", ")))
+                .await
         }
     }
 }
@@ -137,7 +182,11 @@ async fn terms(session: &Session, args: ListingArgs<Action>) -> Done {
 fn used_for(set: &TermsJson) -> String {
     let scope = |scope: &String| {
         let id = format!("terms-scope-{scope}");
-        if has_message(&id) { translate(&id) } else { purpose_name(scope) }
+        if has_message(&id) {
+            translate(&id)
+        } else {
+            purpose_name(scope)
+        }
     };
     let accepted = set.accepted.then(|| translate("terms-scope-accepted"));
     set.default_for.iter().map(scope).chain(accepted).join(", ")
@@ -179,8 +228,14 @@ enum Detail {
 fn clause_lines(clauses: &[ClauseJson], detail: Detail) -> Vec<String> {
     let mut lines = Vec::new();
     for (one, number) in clauses.iter().zip(1..) {
-        lines.push(format!("{number:>3}. {} ({})", one.said(lang()), term("terms-kept", &one.kept_by)));
-        lines.extend((detail == Detail::MachineLines).then(|| format!("     {}", safe_text(&one.machine))));
+        lines.push(format!(
+            "{number:>3}. {} ({})",
+            one.said(lang()),
+            term("terms-kept", &one.kept_by)
+        ));
+        lines.extend(
+            (detail == Detail::MachineLines).then(|| format!("     {}", safe_text(&one.machine))),
+        );
     }
     lines
 }
@@ -193,8 +248,15 @@ fn change_lines(changes: &[TermsChangeJson]) -> Vec<String> {
         };
         translate(msg!(id, text = said))
     };
-    let pairs = changes.iter().map(|one| [line("terms-you-say", &one.person), line("terms-it-says", &one.company)]);
-    pairs.flat_map(|[ours, theirs]| [format!("  - {ours}"), format!("    {theirs}")]).collect()
+    let pairs = changes.iter().map(|one| {
+        [
+            line("terms-you-say", &one.person),
+            line("terms-it-says", &one.company),
+        ]
+    });
+    pairs
+        .flat_map(|[ours, theirs]| [format!("  - {ours}"), format!("    {theirs}")])
+        .collect()
 }
 
 fn show_set(set: &TermsJson, done: Option<&str>) -> Done {
@@ -202,18 +264,35 @@ fn show_set(set: &TermsJson, done: Option<&str>) -> Done {
         "column-agreement" => title(&set.terms, lang()),
         "terms-column-used" => used_for(set),
     })?;
-    print_lines(clause_lines(&set.clauses, done.map_or(Detail::MachineLines, |_| Detail::Sentences)))?;
-    if done.is_some() && !sets::covers_basics(&set.clauses.iter().map(|one| one.machine.as_str()).collect_vec()) {
+    print_lines(clause_lines(
+        &set.clauses,
+        done.map_or(Detail::MachineLines, |_| Detail::Sentences),
+    ))?;
+    if done.is_some()
+        && !sets::covers_basics(
+            &set.clauses
+                .iter()
+                .map(|one| one.machine.as_str())
+                .collect_vec(),
+        )
+    {
         say("terms-weaker")?;
     }
-    let warning = (done.is_some() && set.clauses.iter().any(ClauseJson::is_own)).then_some("terms-own-words");
-    warning.into_iter().chain(done).try_for_each(|id| say(msg!(id, name = for_shell(&set.terms))))
+    let warning =
+        (done.is_some() && set.clauses.iter().any(ClauseJson::is_own)).then_some("terms-own-words");
+    warning
+        .into_iter()
+        .chain(done)
+        .try_for_each(|id| say(msg!(id, name = for_shell(&set.terms))))
 }
 
 fn show_proposal(one: &ProposalJson, detail: Detail) -> Done {
     let id = short_form(one.agreement.as_ref().unwrap_or(&one.proposal));
     let facts = facts!(peer = &one.who, id = &id);
-    print(&format!("{} ({id})", translate(msg!(one.standing(), ..facts))))?;
+    print(&format!(
+        "{} ({id})",
+        translate(msg!(one.standing(), ..facts))
+    ))?;
     print_lines(clause_lines(&one.clauses, detail))?;
     if one.until.is_some() {
         say(msg!("terms-until", day = one.until))?;
@@ -222,34 +301,55 @@ fn show_proposal(one: &ProposalJson, detail: Detail) -> Done {
         say(msg!("terms-changes", ..facts))?;
         print_lines(change_lines(&one.changes))?;
     }
-    if one.told.iter().any(|told| told.state != Delivery::Delivered) {
+    if one
+        .told
+        .iter()
+        .any(|told| told.state != Delivery::Delivered)
+    {
         say(msg!("terms-queued", ..facts))?;
     }
     one.answers.iter().try_for_each(|answer| {
         let insists = *answer == TermsAnswerWord::Decline && one.direction == AskWay::Out;
-        say(if insists { msg!("terms-next-insist", ..facts) } else { msg!(format!("terms-next-{answer}"), ..facts) })
+        say(if insists {
+            msg!("terms-next-insist", ..facts)
+        } else {
+            msg!(format!("terms-next-{answer}"), ..facts)
+        })
     })
 }
 
 async fn show_ask(session: &Session, id: String) -> Done {
-    let AskDetailJson { ask: AskJson { ask, peer, .. }, under, .. } = session.call(ShowAsk::new(&id)).await?;
-    let Some(choice) = under else { return Err(Refusal::TermsAnswered { id }.into()) };
+    let AskDetailJson {
+        ask: AskJson { ask, peer, .. },
+        under,
+        ..
+    } = session.call(ShowAsk::new(&id)).await?;
+    let Some(choice) = under else {
+        return Err(Refusal::TermsAnswered { id }.into());
+    };
     end_if_json(&choice)?;
     print_lines(choice_lines(&ask, &peer, Some(&choice)))?;
     print(&shown::unproven_of(session, &peer).await)?;
     if choice.state == TermsState::BuiltIn {
         print_lines(clause_lines(&choice.clauses, Detail::Sentences))?;
     }
-    let theirs = choice.changes.into_iter().filter_map(|change| change.company).collect_vec();
+    let theirs = choice
+        .changes
+        .into_iter()
+        .filter_map(|change| change.company)
+        .collect_vec();
     if !theirs.is_empty() {
         say("terms-page-machine")?;
     }
     print_lines(clause_lines(&theirs, Detail::MachineLines))
 }
 
-/// Returns the lines about the terms that a person reads before answering an ask. The built-in terms have none.
+/// Returns the lines about the terms that a person reads before answering an ask. The built-in
+/// terms have none.
 pub fn choice_lines(ask: &str, peer: &str, choice: Option<&TermsChoiceJson>) -> Vec<String> {
-    let Some(choice) = choice.filter(|choice| choice.state != TermsState::BuiltIn) else { return Vec::new() };
+    let Some(choice) = choice.filter(|choice| choice.state != TermsState::BuiltIn) else {
+        return Vec::new();
+    };
     let facts = facts!(peer, id = choice.proposal.as_deref().unwrap_or(ask));
     let mut lines = vec![translate(msg!(choice.standing(), ..facts))];
     if choice.changes.is_empty() {
@@ -257,7 +357,9 @@ pub fn choice_lines(ask: &str, peer: &str, choice: Option<&TermsChoiceJson>) -> 
     }
     lines.extend(change_lines(&choice.changes));
     if choice.needs_answer() {
-        lines.extend(["terms-next-accept", "terms-next-insist"].map(|id| translate(msg!(id, ..facts))));
+        lines.extend(
+            ["terms-next-accept", "terms-next-insist"].map(|id| translate(msg!(id, ..facts))),
+        );
     }
     lines
 }
@@ -279,17 +381,36 @@ async fn propose(session: &Session, args: ProposeArgs) -> Done {
         answer => return show_proposal(&json_or(&answer.explained(session)?)?, Detail::Sentences),
     }
     if until.is_some() {
-        return Err(CliError::usage(msg!("terms-letter-has-no-end", peer = args.who)));
+        return Err(CliError::usage(msg!(
+            "terms-letter-has-no-end",
+            peer = args.who
+        )));
     }
-    let letter = session.call(WriteTermsLetter::new(&args.set, &args.who).lang(lang().as_str())).await?;
-    let files = letter_files::save(&letter, args.to.as_deref(), &company_letter_stem("terms", &args.who), &[])?;
-    end_if_json(&ProposedByLetterJson { proposal: None, state: "proposed", via: "letter", files: &files })?;
+    let letter = session
+        .call(WriteTermsLetter::new(&args.set, &args.who).lang(lang().as_str()))
+        .await?;
+    let files = letter_files::save(
+        &letter,
+        args.to.as_deref(),
+        &company_letter_stem("terms", &args.who),
+        &[],
+    )?;
+    end_if_json(&ProposedByLetterJson {
+        proposal: None,
+        state: "proposed",
+        via: "letter",
+        files: &files,
+    })?;
     print(&plain_lines(&letter.text()))?;
     let company = session.call(ShowCompany::new(&args.who)).await?;
     if !company.who.is_confirmed() {
         say_how_to_address(&company.who);
     }
-    say(msg!("terms-letter-written", peer = company.who.company, files = files.join(", ")))
+    say(msg!(
+        "terms-letter-written",
+        peer = company.who.company,
+        files = files.join(", ")
+    ))
 }
 
 #[derive(Args)]

@@ -1,6 +1,9 @@
 //! The commands `message` and `messages`.
 
-use allod_api::{ListThreads, MessageJson, MutePeer, SendMessage, SettleThread, ShowThread, ThreadJson, UnmutePeer};
+use allod_api::{
+    ListThreads, MessageJson, MutePeer, SendMessage, SettleThread, ShowThread, ThreadJson,
+    UnmutePeer,
+};
 use allod_messages::for_shell;
 use allod_protocol::exchanges::threads::MessageState;
 use clap::{Args, Subcommand};
@@ -26,7 +29,12 @@ pub struct MessageArgs {
 }
 
 async fn message(session: &Session, MessageArgs { peer, text }: MessageArgs) -> Done {
-    let id = match session.answer(SendMessage::new(&peer, text)).await?.state.known() {
+    let id = match session
+        .answer(SendMessage::new(&peer, text))
+        .await?
+        .state
+        .known()
+    {
         Some(MessageState::Delivered) => "threads-sent-delivered",
         Some(MessageState::Waiting) => "threads-sent-waiting",
         Some(MessageState::Kept) => "threads-sent-kept",
@@ -63,19 +71,33 @@ pub struct Whose {
 async fn messages(session: &Session, args: MessagesArgs) -> Done {
     match (args.action, args.peer) {
         (Some(Action::Mute(Whose { peer })), _) => {
-            session.order(MutePeer::new(&peer), msg!("threads-muted", peer = &peer)).await
+            session
+                .order(MutePeer::new(&peer), msg!("threads-muted", peer = &peer))
+                .await
         }
         (Some(Action::Unmute(Whose { peer })), _) => {
-            session.order(UnmutePeer::new(&peer), msg!("threads-unmuted", peer = &peer)).await
+            session
+                .order(
+                    UnmutePeer::new(&peer),
+                    msg!("threads-unmuted", peer = &peer),
+                )
+                .await
         }
-        (Some(Action::Done(Whose { peer })), _) => session.order(SettleThread::new(&peer), "threads-settled").await,
+        (Some(Action::Done(Whose { peer })), _) => {
+            session
+                .order(SettleThread::new(&peer), "threads-settled")
+                .await
+        }
         (None, Some(peer)) => thread(session, &peer, &args.page).await,
         (None, None) => {
             let row = |thread: &ThreadJson| {
                 let state = thread.standing().map(translate);
                 row!["column-peer" => thread.peer, "column-at" => thread.at, "column-state" => state]
             };
-            session.pages(ListThreads::new(), &args.page).show("threads-none", row).await
+            session
+                .pages(ListThreads::new(), &args.page)
+                .show("threads-none", row)
+                .await
         }
     }
 }

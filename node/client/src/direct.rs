@@ -1,4 +1,5 @@
-//! Calls the control API of a node in the same process, where no other program can send or intercept a request.
+//! Calls the control API of a node in the same process, where no other program can send or
+//! intercept a request.
 
 use std::sync::{Arc, Weak};
 
@@ -24,7 +25,10 @@ impl Direct {
         stopping: watch::Receiver<bool>,
         answer: impl Fn(Request) -> BoxFuture<'static, Response> + Send + Sync + 'static,
     ) -> Self {
-        let server = Arc::new(Server { environment, answer: Box::new(answer) });
+        let server = Arc::new(Server {
+            environment,
+            answer: Box::new(answer),
+        });
         let direct = Self(Arc::downgrade(&server));
         environment.spawn(Box::pin(async move {
             reached(stopping).await;
@@ -36,10 +40,13 @@ impl Direct {
 
 impl Transport for Direct {
     fn send(&self, request: Request) -> Pending<'_, Response> {
-        let Some(server) = self.0.upgrade() else { return Box::pin(async { Err(ClientError::NotRunning) }) };
+        let Some(server) = self.0.upgrade() else {
+            return Box::pin(async { Err(ClientError::NotRunning) });
+        };
         let answer = (server.answer)(request);
         let (mut caller, response) = oneshot::channel();
-        // In a task of its own, a handler runs beside its caller, and a panic breaks only this request.
+        // In a task of its own, a handler runs beside its caller, and a panic breaks only this
+        // request.
         server.environment.spawn(Box::pin(async move {
             tokio::select! {
                 biased;
@@ -47,7 +54,11 @@ impl Transport for Direct {
                 () = caller.closed() => {}
             }
         }));
-        Box::pin(async { response.await.map_err(|_| broken("connection closed before message completed")) })
+        Box::pin(async {
+            response
+                .await
+                .map_err(|_| broken("connection closed before message completed"))
+        })
     }
 }
 
@@ -65,15 +76,22 @@ mod tests {
     #[tokio::test]
     async fn a_handler_that_panics_breaks_only_its_request() {
         let (_stop, stopping) = watch::channel(false);
-        let client = Client::over(COMPUTER, Direct::new(COMPUTER, stopping, |_| Box::pin(async { panic!("a bug") })));
+        let client = Client::over(
+            COMPUTER,
+            Direct::new(COMPUTER, stopping, |_| Box::pin(async { panic!("a bug") })),
+        );
         for _ in 0..2 {
-            assert!(matches!(client.call(ShowStatus::new()).await, Err(ClientError::Broken(_))));
+            assert!(matches!(
+                client.call(ShowStatus::new()).await,
+                Err(ClientError::Broken(_))
+            ));
         }
     }
 
     #[tokio::test]
     async fn neither_an_abandoned_request_nor_the_client_keeps_a_stopped_node_alive() {
-        let ((stop, stopping), (node, mut dropped)) = (watch::channel(false), mpsc::channel::<()>(1));
+        let ((stop, stopping), (node, mut dropped)) =
+            (watch::channel(false), mpsc::channel::<()>(1));
         let direct = Direct::new(COMPUTER, stopping, move |_| {
             let node = node.clone();
             Box::pin(async move {
@@ -82,9 +100,18 @@ mod tests {
             })
         });
         let client = Client::over(COMPUTER, direct);
-        assert!(matches!(client.call_within(ShowStatus::new(), Duration::ZERO).await, Err(ClientError::Silent(_))));
+        assert!(matches!(
+            client.call_within(ShowStatus::new(), Duration::ZERO).await,
+            Err(ClientError::Silent(_))
+        ));
         stop.send_replace(true);
-        assert_eq!(timeout(Duration::from_secs(20), dropped.recv()).await, Ok(None));
-        assert!(matches!(client.call(ShowStatus::new()).await, Err(ClientError::NotRunning)));
+        assert_eq!(
+            timeout(Duration::from_secs(20), dropped.recv()).await,
+            Ok(None)
+        );
+        assert!(matches!(
+            client.call(ShowStatus::new()).await,
+            Err(ClientError::NotRunning)
+        ));
     }
 }

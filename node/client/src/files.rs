@@ -1,6 +1,8 @@
-//! Writes the export that holds everything: a ZIP file with the records as JSON, and then their originals.
+//! Writes the export that holds everything: a ZIP file with the records as JSON, and then their
+//! originals.
 //!
-//! It is written as it is read, so only a few pieces are in memory. The command line and the page both use it.
+//! It is written as it is read, so only a few pieces are in memory. The command line and the page
+//! both use it.
 
 use std::{
     collections::BTreeSet,
@@ -19,7 +21,8 @@ use zip::{ZipWriter, write::SimpleFileOptions};
 
 use crate::{Client, ClientError, broken, read};
 
-/// The member with the records. It sorts before the originals, so an unpacked archive is imported in the same order.
+/// The member with the records. It sorts before the originals, so an unpacked archive is imported
+/// in the same order.
 const RECORDS: &str = "allod.json";
 const PIECE_BYTES: usize = 64 * 1024;
 
@@ -51,18 +54,26 @@ impl Archive {
     /// Begins the archive of all records, or of one kind. A refusal comes here, before any byte.
     pub async fn begin(client: &Client, kind: Option<&str>) -> Result<Self, ClientError> {
         let request = ExportRecords::new().kind(kind).limit(500);
-        let (first, client, runtime) = (fetch(client, &request).await?, client.clone(), Handle::current());
+        let (first, client, runtime) = (
+            fetch(client, &request).await?,
+            client.clone(),
+            Handle::current(),
+        );
         let (pieces, archive) = mpsc::channel(2);
         tokio::task::spawn_blocking(move || {
             let out = BufWriter::with_capacity(PIECE_BYTES, Pieces(pieces.clone()));
-            let _ = pieces.blocking_send(write(&client, &runtime, request, first, out).map(Piece::End));
+            let _ =
+                pieces.blocking_send(write(&client, &runtime, request, first, out).map(Piece::End));
         });
         Ok(Self(archive))
     }
 
     /// The next piece. An archive is whole only if [`Piece::End`] came.
     pub async fn next(&mut self) -> Result<Piece, ClientError> {
-        self.0.recv().await.unwrap_or_else(|| Err(broken(io::Error::from(io::ErrorKind::UnexpectedEof))))
+        self.0
+            .recv()
+            .await
+            .unwrap_or_else(|| Err(broken(io::Error::from(io::ErrorKind::UnexpectedEof))))
     }
 }
 
@@ -70,7 +81,8 @@ impl Archive {
 #[must_use]
 pub fn original_of(record: &serde_json::Value) -> Option<&str> {
     let fingerprint = record["fields"][ORIGINAL]["value"].as_str()?;
-    may_name_file(&record["record"].as_str()?.parse::<RecordPath>().ok()?.kind).then_some(fingerprint)
+    may_name_file(&record["record"].as_str()?.parse::<RecordPath>().ok()?.kind)
+        .then_some(fingerprint)
 }
 
 async fn fetch(client: &Client, request: &ExportRecords) -> Result<Records, ClientError> {
@@ -84,11 +96,15 @@ fn write(
     mut page: Records,
     out: impl Write,
 ) -> Result<Counts, ClientError> {
-    // A stream can be read back only if it is compressed. The lowest level is enough, since most originals are already.
-    let options = SimpleFileOptions::default().compression_level(Some(1)).unix_permissions(0o600);
+    // A stream can be read back only if it is compressed. The lowest level is enough, since most
+    // originals are already.
+    let options = SimpleFileOptions::default()
+        .compression_level(Some(1))
+        .unix_permissions(0o600);
     let options = options.last_modified_time(zip_time(&page.exported).unwrap_or_default());
     let (mut zip, mut fingerprints) = (ZipWriter::new_stream(out), BTreeSet::new());
-    zip.start_file(RECORDS, options.large_file(true)).map_err(broken)?;
+    zip.start_file(RECORDS, options.large_file(true))
+        .map_err(broken)?;
     let json = BufWriter::with_capacity(PIECE_BYTES, &mut zip);
     let mut document = Document::begin(json, ExportFormat::Json, &page.exported).map_err(broken)?;
     loop {
@@ -100,7 +116,10 @@ fn write(
         request = request.after(next);
         page = runtime.block_on(fetch(client, &request))?;
     }
-    let mut counts = Counts { records: document.end().map_err(broken)?.1, originals: 0 };
+    let mut counts = Counts {
+        records: document.end().map_err(broken)?.1,
+        originals: 0,
+    };
     let mut taken = BTreeSet::new();
     for fingerprint in fingerprints {
         let mut download = match runtime.block_on(client.download(DownloadFile::new(fingerprint))) {
@@ -108,9 +127,17 @@ fn write(
             Err(ClientError::Answered(error)) if error.code == Code::NotFound => continue,
             download => download?,
         };
-        let name = BASE64.decode(download.header(FILE_NAME_HEADER).unwrap_or_default().as_bytes()).map_err(broken)?;
+        let name = BASE64
+            .decode(
+                download
+                    .header(FILE_NAME_HEADER)
+                    .unwrap_or_default()
+                    .as_bytes(),
+            )
+            .map_err(broken)?;
         let name = free_name(&safe_name(&String::from_utf8_lossy(&name)), &mut taken);
-        zip.start_file(format!("{ORIGINALS}/{name}"), options).map_err(broken)?;
+        zip.start_file(format!("{ORIGINALS}/{name}"), options)
+            .map_err(broken)?;
         while let Some(piece) = runtime.block_on(download.next())? {
             zip.write_all(&piece).map_err(broken)?;
         }
@@ -123,22 +150,34 @@ fn write(
 /// A time in RFC 3339 as a ZIP file has it, which is without a zone.
 fn zip_time(text: &str) -> Option<zip::DateTime> {
     let two = |at: usize| text.get(at..at + 2)?.parse::<u8>().ok();
-    zip::DateTime::from_date_and_time(text.get(..4)?.parse().ok()?, two(5)?, two(8)?, two(11)?, two(14)?, 0).ok()
+    zip::DateTime::from_date_and_time(
+        text.get(..4)?.parse().ok()?,
+        two(5)?,
+        two(8)?,
+        two(11)?,
+        two(14)?,
+        0,
+    )
+    .ok()
 }
 
 /// Numbers a name that is taken. Some disks do not tell capitals from small letters.
 fn free_name(name: &str, taken: &mut BTreeSet<String>) -> String {
     let (stem, ending) = name.rsplit_once('.').unwrap_or((name, ""));
-    let mut names =
-        std::iter::once(name.to_owned()).chain((2_u64..).map(|number| format!("{stem} ({number}).{ending}")));
-    names.find(|name| taken.insert(name.to_lowercase())).unwrap_or_default()
+    let mut names = std::iter::once(name.to_owned())
+        .chain((2_u64..).map(|number| format!("{stem} ({number}).{ending}")));
+    names
+        .find(|name| taken.insert(name.to_lowercase()))
+        .unwrap_or_default()
 }
 
 struct Pieces(mpsc::Sender<Result<Piece, ClientError>>);
 
 impl Write for Pieces {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-        self.0.blocking_send(Ok(Piece::Bytes(bytes.to_vec()))).map_err(|_| io::ErrorKind::BrokenPipe)?;
+        self.0
+            .blocking_send(Ok(Piece::Bytes(bytes.to_vec())))
+            .map_err(|_| io::ErrorKind::BrokenPipe)?;
         Ok(bytes.len())
     }
 

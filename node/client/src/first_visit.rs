@@ -10,17 +10,28 @@ pub const START_WITHIN: Duration = Duration::from_secs(60);
 
 /// A link to the visit that another process serves for this home, if there is one.
 pub async fn link_to(home: &Path) -> Option<String> {
-    let stream = local_socket::connect_named(&socket(home)).await.ok().filter(is_own)?;
+    let stream = local_socket::connect_named(&socket(home))
+        .await
+        .ok()
+        .filter(is_own)?;
     let mut link = String::new();
-    tokio::time::timeout(START_WITHIN, stream.take(1_024).read_to_string(&mut link)).await.ok()?.ok()?;
+    tokio::time::timeout(START_WITHIN, stream.take(1_024).read_to_string(&mut link))
+        .await
+        .ok()?
+        .ok()?;
     Some(link).filter(|link| !link.is_empty())
 }
 
-/// An abstract socket, since there is no home yet to put one in. Every user can reach it, so both ends check who the
-/// other is.
+/// An abstract socket, since there is no home yet to put one in. Every user can reach it, so both
+/// ends check who the other is.
 pub fn socket(home: &Path) -> String {
     let home = std::path::absolute(home).unwrap_or_else(|_| home.to_owned());
-    format!("allod-{}", data_encoding::HEXLOWER.encode(&allod_crypto::sha256(&[home.as_os_str().as_encoded_bytes()])))
+    format!(
+        "allod-{}",
+        data_encoding::HEXLOWER.encode(&allod_crypto::sha256(&[home
+            .as_os_str()
+            .as_encoded_bytes()]))
+    )
 }
 
 pub fn is_own(stream: &local_socket::Stream) -> bool {

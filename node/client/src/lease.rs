@@ -1,4 +1,5 @@
-//! Lets a response of the API, the gateway or the page leave only while the node holds its shard's lease.
+//! Lets a response of the API, the gateway or the page leave only while the node holds its shard's
+//! lease.
 
 use allod_core::{
     failure::{Failure, NodeRefusal},
@@ -34,13 +35,23 @@ pub async fn under(
     } else {
         let _changing = lease.changing().await;
         let response = answer.await;
-        let is_refused = response.extensions().get::<Failure>().is_some_and(is_of_lease);
+        let is_refused = response
+            .extensions()
+            .get::<Failure>()
+            .is_some_and(is_of_lease);
         if !is_refused && !lease.held().await {
-            return Err(NodeRefusal::OutcomeUnknown { cause: "shard".to_owned() }.into());
+            return Err(NodeRefusal::OutcomeUnknown {
+                cause: "shard".to_owned(),
+            }
+            .into());
         }
         response
     };
-    Ok(if response.body().size_hint().exact().is_some() { response } else { streamed(lease.clone(), response) })
+    Ok(if response.body().size_hint().exact().is_some() {
+        response
+    } else {
+        streamed(lease.clone(), response)
+    })
 }
 
 /// Whether this failure says that the node is without its lease.
@@ -48,11 +59,18 @@ pub fn is_of_lease(failure: &Failure) -> bool {
     allod_core::lease::REFUSALS.contains(&failure.id)
 }
 
-/// Makes each part of a stream wait for the lease. The stream breaks if that has ended, so it never looks complete.
+/// Makes each part of a stream wait for the lease. The stream breaks if that has ended, so it never
+/// looks complete.
 fn streamed(lease: Lease, response: Response) -> Response {
     let guarded = move |part| {
         let lease = lease.clone();
-        async move { if lease.held().await { part } else { Err(axum::Error::new("the lease has ended")) } }
+        async move {
+            if lease.held().await {
+                part
+            } else {
+                Err(axum::Error::new("the lease has ended"))
+            }
+        }
     };
     response.map(|body| Body::from_stream(body.into_data_stream().then(guarded)))
 }

@@ -1,4 +1,5 @@
-//! Files a company's answer: keeps each file, imports what can be read, and compares it with what was asked.
+//! Files a company's answer: keeps each file, imports what can be read, and compares it with what
+//! was asked.
 //!
 //! The command line and the page both do this through the control API.
 
@@ -8,8 +9,8 @@ use std::{
 };
 
 use allod_api::{
-    AddLetterStep, AnswerContents, AnswerFile, DownloadFile, FILE_STOPPED, ImportFile, ListRecords, Proceeding,
-    ReadFields, Request, STORED_FILE_MAX_BYTES, StopCause, Text, UploadFile, safe_name,
+    AddLetterStep, AnswerContents, AnswerFile, DownloadFile, FILE_STOPPED, ImportFile, ListRecords,
+    Proceeding, ReadFields, Request, STORED_FILE_MAX_BYTES, StopCause, Text, UploadFile, safe_name,
 };
 use allod_formats::import::{
     Member,
@@ -33,7 +34,8 @@ use crate::{Body, Client, ClientError};
 const SEARCHED_BYTES: usize = 1024 * 1024;
 /// The most field names that are noted for one answer.
 const THINGS_MAX: usize = 100;
-/// Limits of the child process that extracts a file's text. An invalid byte grows to three bytes of output.
+/// Limits of the child process that extracts a file's text. An invalid byte grows to three bytes of
+/// output.
 const LIMITS: Limits = Limits {
     memory_bytes: Allowance::fixed(512 * MIB),
     processor_seconds: Allowance::fixed(30),
@@ -43,7 +45,8 @@ const LIMITS: Limits = Limits {
 
 pub static WORDS: Job = Job::new("words", LIMITS, send_words);
 
-/// Notes an answer with its files, and those of its reply. Nothing is imported unless the step itself is allowed.
+/// Notes an answer with its files, and those of its reply. Nothing is imported unless the step
+/// itself is allowed.
 pub async fn file(
     client: &Client,
     proceeding: &Proceeding,
@@ -53,7 +56,11 @@ pub async fn file(
     step.id.clone_from(&proceeding.request);
     (step.dry_run, step.found.files) = (true, vec![AnswerFile::default(); files.len()]);
     client.call(step.to_call().untyped()).await?;
-    for (name, record) in proceeding.reply(&step.reply).iter().flat_map(|reply| reply.files.iter().zip(&reply.kept)) {
+    for (name, record) in proceeding
+        .reply(&step.reply)
+        .iter()
+        .flat_map(|reply| reply.files.iter().zip(&reply.kept))
+    {
         files.push((name.clone(), kept(client, record).await?.1.into()));
     }
     let mut filing = Filing {
@@ -67,21 +74,32 @@ pub async fn file(
     for (name, bytes) in files {
         let (kept, before) = (keep(client, &name, &bytes).await?, filing.found.records);
         filing.open(&name, bytes).await?;
-        let (would_leave, stopped) =
-            (std::mem::take(&mut filing.would_leave), StopCause::deserialize(json!(filing.stopped.take())).ok());
+        let (would_leave, stopped) = (
+            std::mem::take(&mut filing.would_leave),
+            StopCause::deserialize(json!(filing.stopped.take())).ok(),
+        );
         let records = filing.found.records - before;
-        filing.found.files.push(AnswerFile { name, kept, records, would_leave, stopped });
+        filing.found.files.push(AnswerFile {
+            name,
+            kept,
+            records,
+            would_leave,
+            stopped,
+        });
     }
     let mut found = filing.found;
-    found
-        .covers
-        .extend((found.records > 0 || found.files.iter().any(|file| file.would_leave)).then(|| "copy".to_owned()));
+    found.covers.extend(
+        (found.records > 0 || found.files.iter().any(|file| file.would_leave))
+            .then(|| "copy".to_owned()),
+    );
     for list in [&mut found.covers, &mut found.things] {
         list.sort();
         list.dedup();
     }
     found.things.truncate(THINGS_MAX);
-    client.call(step.found(found).dry_run(false).to_call().untyped()).await
+    client
+        .call(step.found(found).dry_run(false).to_call().untyped())
+        .await
 }
 
 struct Filing<'f> {
@@ -99,15 +117,30 @@ struct Filing<'f> {
 impl Filing<'_> {
     /// Reads a file, or each file of an archive.
     async fn open(&mut self, name: &str, bytes: Bytes) -> Result<(), ClientError> {
-        let (own_name, file, size_bytes) = (name.to_owned(), Cursor::new(bytes.clone()), bytes.len() as u64);
-        let mut members = match self.wait(move || Opener::default().open(&own_name, file, Some(size_bytes), 0)).await {
+        let (own_name, file, size_bytes) = (
+            name.to_owned(),
+            Cursor::new(bytes.clone()),
+            bytes.len() as u64,
+        );
+        let mut members = match self
+            .wait(move || Opener::default().open(&own_name, file, Some(size_bytes), 0))
+            .await
+        {
             Some(Inside::Archive(members)) => members,
             Some(_) => return self.read(name, bytes).await,
             None => return Ok(()),
         };
-        while let Some((Some(member), rest)) = self.wait(move || Ok((members.next().transpose()?, members))).await {
+        while let Some((Some(member), rest)) = self
+            .wait(move || Ok((members.next().transpose()?, members)))
+            .await
+        {
             members = rest;
-            if let Member { name, content: Ok(bytes), .. } = member {
+            if let Member {
+                name,
+                content: Ok(bytes),
+                ..
+            } = member
+            {
                 self.read(&name, bytes.into()).await?;
             }
         }
@@ -119,33 +152,55 @@ impl Filing<'_> {
         &mut self,
         work: impl FnOnce() -> Result<T, Stopped> + Send + 'static,
     ) -> Option<T> {
-        let outcome = tokio::task::spawn_blocking(work).await.unwrap_or(Err(Stopped::Crashed));
+        let outcome = tokio::task::spawn_blocking(work)
+            .await
+            .unwrap_or(Err(Stopped::Crashed));
         outcome.inspect_err(|why| self.stopped = Some(*why)).ok()
     }
 
     async fn read(&mut self, name: &str, bytes: Bytes) -> Result<(), ClientError> {
-        // Its record would describe the file, and be taken for what the company holds about the person.
+        // Its record would describe the file, and be taken for what the company holds about the
+        // person.
         if allod_formats::import::paper::is_pdf(&bytes) {
             return Ok(());
         }
         let start = bytes.slice(..bytes.len().min(SEARCHED_BYTES));
-        let searched = move || WORDS.run(&(), Cursor::new(&start), Some(start.len() as u64))?.bytes(4 * SEARCHED_BYTES);
+        let searched = move || {
+            WORDS
+                .run(&(), Cursor::new(&start), Some(start.len() as u64))?
+                .bytes(4 * SEARCHED_BYTES)
+        };
         let words = self.wait(searched).await.unwrap_or_default();
-        self.found.covers.extend(covered(self.proceeding, &String::from_utf8_lossy(&words)));
+        self.found
+            .covers
+            .extend(covered(self.proceeding, &String::from_utf8_lossy(&words)));
         let who = &self.proceeding.who;
-        let import = ImportFile::new().name(name).from(who).import(self.import.as_deref());
-        let mut imported = self.client.upload(&import, Body::whole(bytes.clone())).await;
-        // A table that only might be payments is kept as the company's own rows, which count in no sum.
+        let import = ImportFile::new()
+            .name(name)
+            .from(who)
+            .import(self.import.as_deref());
+        let mut imported = self
+            .client
+            .upload(&import, Body::whole(bytes.clone()))
+            .await;
+        // A table that only might be payments is kept as the company's own rows, which count in no
+        // sum.
         let is_open = |id: &str| id == "node-import-needs-kind" || id == "node-import-unsure";
         if matches!(&imported, Err(ClientError::Answered(error)) if is_open(&error.id)) {
-            imported = self.client.upload(import.kind(kind(who, name)), Body::whole(bytes.clone())).await;
+            imported = self
+                .client
+                .upload(import.kind(kind(who, name)), Body::whole(bytes.clone()))
+                .await;
         }
         let imported = match imported {
             // A letter or a picture is an answer too. The person is told that no record came of it.
             Err(ClientError::Answered(error)) if error.code == Code::Invalid => {
                 self.would_leave |= error.id == "node-import-would-leave";
                 if error.id == FILE_STOPPED {
-                    self.stopped = error.facts.get("cause").and_then(|cause| Stopped::deserialize(cause).ok());
+                    self.stopped = error
+                        .facts
+                        .get("cause")
+                        .and_then(|cause| Stopped::deserialize(cause).ok());
                 }
                 return Ok(());
             }
@@ -154,9 +209,18 @@ impl Filing<'_> {
         self.import = imported.import.or(self.import.take());
         self.found.records += imported.records;
         if let Some(first) = imported.brought.first() {
-            let listed = self.client.call(ListRecords::new().prefix(&first.record)).await?;
-            let names = listed.items.iter().flat_map(|record| &record.fields).filter(|name| *name != "id");
-            self.found.things.extend(names.map(|name| name.replace(['_', '.'], " ")));
+            let listed = self
+                .client
+                .call(ListRecords::new().prefix(&first.record))
+                .await?;
+            let names = listed
+                .items
+                .iter()
+                .flat_map(|record| &record.fields)
+                .filter(|name| *name != "id");
+            self.found
+                .things
+                .extend(names.map(|name| name.replace(['_', '.'], " ")));
         }
         Ok(())
     }
@@ -182,26 +246,48 @@ fn words(start: &[u8]) -> String {
     }
 }
 
-/// A kind for a table that no reader knows. Each company's file gets its own, so that rows with the same id stay apart.
+/// A kind for a table that no reader knows. Each company's file gets its own, so that rows with the
+/// same id stay apart.
 fn kind(who: &str, name: &str) -> String {
     let slug = |text: &str| {
-        let ascii = text.nfd().filter(char::is_ascii).take(26).collect::<String>().to_lowercase();
+        let ascii = text
+            .nfd()
+            .filter(char::is_ascii)
+            .take(26)
+            .collect::<String>()
+            .to_lowercase();
         ascii.replace(|letter: char| !letter.is_ascii_alphanumeric(), "_")
     };
-    format!("from_{}_{}", slug(who), slug(&Path::new(name).file_stem().unwrap_or_default().to_string_lossy()))
+    format!(
+        "from_{}_{}",
+        slug(who),
+        slug(
+            &Path::new(name)
+                .file_stem()
+                .unwrap_or_default()
+                .to_string_lossy()
+        )
+    )
 }
 
-/// Stores a file as it came, and returns its record. One that is too large is imported, but not kept.
+/// Stores a file as it came, and returns its record. One that is too large is imported, but not
+/// kept.
 async fn keep(client: &Client, name: &str, bytes: &Bytes) -> Result<String, ClientError> {
     if bytes.len() > STORED_FILE_MAX_BYTES {
         return Ok(String::new());
     }
-    Ok(client.upload(UploadFile::new(safe_name(name)), Body::whole(bytes.clone())).await?.record)
+    Ok(client
+        .upload(UploadFile::new(safe_name(name)), Body::whole(bytes.clone()))
+        .await?
+        .record)
 }
 
 /// The bytes of a stored file.
 pub async fn original(client: &Client, fingerprint: &str) -> Result<Vec<u8>, ClientError> {
-    let (mut download, mut bytes) = (client.download(DownloadFile::new(fingerprint)).await?, Vec::new());
+    let (mut download, mut bytes) = (
+        client.download(DownloadFile::new(fingerprint)).await?,
+        Vec::new(),
+    );
     while let Some(piece) = download.next().await? {
         bytes.extend_from_slice(&piece);
     }
@@ -212,7 +298,10 @@ pub async fn original(client: &Client, fingerprint: &str) -> Result<Vec<u8>, Cli
 pub async fn kept(client: &Client, record: &str) -> Result<(String, Vec<u8>), ClientError> {
     let fields = client.call(ReadFields::new([record])).await?;
     let text = |name: &str| {
-        let field = fields.items.iter().find(|field| field.path.rsplit('/').next() == Some(name));
+        let field = fields
+            .items
+            .iter()
+            .find(|field| field.path.rsplit('/').next() == Some(name));
         field.map(|field| field.value.as_text())
     };
     let mut bytes = Vec::new();
@@ -220,9 +309,18 @@ pub async fn kept(client: &Client, record: &str) -> Result<(String, Vec<u8>), Cl
         bytes = original(client, fingerprint).await?;
     } else {
         // An earlier release kept the file in the record itself.
-        let mut parts: Vec<_> = fields.items.iter().filter(|field| field.r#type == Type::Bytes).collect();
+        let mut parts: Vec<_> = fields
+            .items
+            .iter()
+            .filter(|field| field.r#type == Type::Bytes)
+            .collect();
         parts.sort_by_key(|part| &part.path);
-        bytes.extend(parts.iter().flat_map(|part| BASE64.decode(part.value.as_text().as_bytes())).flatten());
+        bytes.extend(
+            parts
+                .iter()
+                .flat_map(|part| BASE64.decode(part.value.as_text().as_bytes()))
+                .flatten(),
+        );
     }
     Ok((safe_name(text("name").unwrap_or_default()), bytes))
 }

@@ -1,9 +1,11 @@
 //! The client of the control API, which sends HTTP requests with JSON through a [`Transport`].
 //!
-//! The command line uses the home's Unix socket, and the page calls its node through [`Direct`]. Every request has a
-//! timeout. A stream (`/v1/watch`) times out only if the node's keep-alives stop.
+//! The command line uses the home's Unix socket, and the page calls its node through [`Direct`].
+//! Every request has a timeout. A stream (`/v1/watch`) times out only if the node's keep-alives
+//! stop.
 //!
-//! The modules have what the page and the command line both do around a request, such as reading the files to import.
+//! The modules have what the page and the command line both do around a request, such as reading
+//! the files to import.
 
 mod direct;
 #[cfg(not(target_arch = "wasm32"))]
@@ -29,8 +31,8 @@ use std::{
 };
 
 use allod_api::{
-    Call, ErrorBody, ErrorJson, LOGIN_HEADER, PASSPHRASE_FILE_HEADER, PASSPHRASE_HEADER, PASSPHRASE_NEEDED, Raw,
-    Request as _, Url, Watch,
+    Call, ErrorBody, ErrorJson, LOGIN_HEADER, PASSPHRASE_FILE_HEADER, PASSPHRASE_HEADER,
+    PASSPHRASE_NEEDED, Raw, Request as _, Url, Watch,
 };
 use allod_core::{failure::Failure, limits::LONG_POLL, system::Environment};
 use allod_messages::{Lang, failure::error_json};
@@ -53,7 +55,8 @@ pub use self::direct::Direct;
 
 /// Connecting on one machine is immediate, unless the node hangs.
 const CONNECT_DEADLINE: Duration = Duration::from_secs(5);
-/// The timeout for an answer, enough for a large removal or a live read. A long poll ends after 25 s by itself.
+/// The timeout for an answer, enough for a large removal or a live read. A long poll ends after 25
+/// s by itself.
 pub const ANSWER_DEADLINE: Duration = Duration::from_secs(90);
 // The client must not time out during a long poll.
 const _: () = assert!(LONG_POLL.as_secs() < ANSWER_DEADLINE.as_secs());
@@ -73,7 +76,8 @@ pub trait Typed: allod_api::Request<Answer: DeserializeOwned + 'static> {}
 
 impl<R: allod_api::Request<Answer: DeserializeOwned + 'static>> Typed for R {}
 
-/// An answer on its way. It is boxed, so that the client's futures are not compiled into each caller's own.
+/// An answer on its way. It is boxed, so that the client's futures are not compiled into each
+/// caller's own.
 pub type Pending<'c, A> = BoxFuture<'c, Result<A, ClientError>>;
 
 /// Why a request failed.
@@ -116,7 +120,11 @@ pub enum Body {
 impl Body {
     /// A file that is in memory.
     pub fn whole(bytes: impl Into<Bytes>) -> Self {
-        Self::Raw(Full::new(bytes.into()).map_err(|never| match never {}).boxed_unsync())
+        Self::Raw(
+            Full::new(bytes.into())
+                .map_err(|never| match never {})
+                .boxed_unsync(),
+        )
     }
 }
 
@@ -144,13 +152,17 @@ pub struct Client {
 impl Client {
     /// A client that sends its requests through this transport.
     #[must_use]
-    pub fn over(environment: &'static dyn Environment, transport: impl Transport + 'static) -> Self {
+    pub fn over(
+        environment: &'static dyn Environment,
+        transport: impl Transport + 'static,
+    ) -> Self {
         let client = Self::inside(environment);
         client.attach(transport);
         client
     }
 
-    /// A client in the node's own process. Its requests fail as not running until [`Client::attach`] is called.
+    /// A client in the node's own process. Its requests fail as not running until
+    /// [`Client::attach`] is called.
     #[must_use]
     pub fn inside(environment: &'static dyn Environment) -> Self {
         Self {
@@ -176,13 +188,18 @@ impl Client {
 
     /// Sends this passphrase with each further request. Clones that were made before do not.
     pub fn prove(&self, passphrase: &str) {
-        self.passphrase.get_or_init(|| Zeroizing::new(data_encoding::BASE64.encode(passphrase.as_bytes())));
+        self.passphrase
+            .get_or_init(|| Zeroizing::new(data_encoding::BASE64.encode(passphrase.as_bytes())));
     }
 
-    /// The same client, which tells the node whether the passphrase in its request was read from a file.
+    /// The same client, which tells the node whether the passphrase in its request was read from a
+    /// file.
     #[must_use]
     pub fn having_read_a_file(&self, from_file: bool) -> Self {
-        Self { from_file, ..self.clone() }
+        Self {
+            from_file,
+            ..self.clone()
+        }
     }
 
     /// The same client, which tells the node that typed values are in this language.
@@ -204,7 +221,9 @@ impl Client {
 
     /// The same with another timeout.
     pub fn call_within<R: Typed>(&self, request: R, deadline: Duration) -> Pending<'_, R::Answer> {
-        let Call { method, url, body, .. } = request.to_call();
+        let Call {
+            method, url, body, ..
+        } = request.to_call();
         self.exchange(method, url, body.map_or(Body::None, Body::Json), deadline)
     }
 
@@ -226,15 +245,27 @@ impl Client {
         Box::pin(async { serde_json::from_slice(&answer.await?).map_err(broken) })
     }
 
-    fn answer(&self, builder: Builder, url: Url, body: Body, deadline: Duration) -> Pending<'_, Bytes> {
+    fn answer(
+        &self,
+        builder: Builder,
+        url: Url,
+        body: Body,
+        deadline: Duration,
+    ) -> Pending<'_, Bytes> {
         let answer = async move { json_text(self.send(builder, &url, body).await?).await };
-        Box::pin(async move { self.environment.timeout(deadline, answer).await.ok_or(ClientError::Silent(deadline))? })
+        Box::pin(async move {
+            self.environment
+                .timeout(deadline, answer)
+                .await
+                .ok_or(ClientError::Silent(deadline))?
+        })
     }
 
-    /// Opens the stream of events. It resumes after the event `last`, if the node still has that. A large
-    /// import may send `missed` instead of an event for each field.
+    /// Opens the stream of events. It resumes after the event `last`, if the node still has that. A
+    /// large import may send `missed` instead of an event for each field.
     pub async fn watch(&self, last: Option<&str>) -> Result<Events, ClientError> {
-        self.events(&Watch::new().coarse(true).to_call().url, last).await
+        self.events(&Watch::new().coarse(true).to_call().url, last)
+            .await
     }
 
     /// Opens the stream of events, with one for each field of any import.
@@ -244,24 +275,53 @@ impl Client {
 
     async fn events(&self, url: &Url, last: Option<&str>) -> Result<Events, ClientError> {
         let builder = Request::builder().header(ACCEPT, "text/event-stream");
-        let builder = last.iter().fold(builder, |builder, id| builder.header("last-event-id", *id));
+        let builder = last
+            .iter()
+            .fold(builder, |builder, id| builder.header("last-event-id", *id));
         let body = self.stream(builder, url, CONNECT_DEADLINE).await?;
-        Ok(Events { body, lines: Lines::default(), ready: VecDeque::new() })
+        Ok(Events {
+            body,
+            lines: Lines::default(),
+            ready: VecDeque::new(),
+        })
     }
 
     /// Begins to download a file from the node.
-    pub async fn download(&self, request: impl allod_api::Request<Answer = Raw>) -> Result<Download, ClientError> {
-        self.stream(Request::builder(), &request.to_call().url, DOWNLOAD_DEADLINE).await
+    pub async fn download(
+        &self,
+        request: impl allod_api::Request<Answer = Raw>,
+    ) -> Result<Download, ClientError> {
+        self.stream(
+            Request::builder(),
+            &request.to_call().url,
+            DOWNLOAD_DEADLINE,
+        )
+        .await
     }
 
-    async fn stream(&self, builder: Builder, url: &Url, deadline: Duration) -> Result<Download, ClientError> {
-        let opened = self.environment.timeout(deadline, self.send(builder, url, Body::None)).await;
-        Ok(Download { response: opened.ok_or(ClientError::Silent(deadline))??, environment: self.environment })
+    async fn stream(
+        &self,
+        builder: Builder,
+        url: &Url,
+        deadline: Duration,
+    ) -> Result<Download, ClientError> {
+        let opened = self
+            .environment
+            .timeout(deadline, self.send(builder, url, Body::None))
+            .await;
+        Ok(Download {
+            response: opened.ok_or(ClientError::Silent(deadline))??,
+            environment: self.environment,
+        })
     }
 
     /// Sends one request. A refusal comes back as an error.
     async fn send(&self, builder: Builder, url: &Url, body: Body) -> Result<Response, ClientError> {
-        let mut builder = self.scope.name_in(builder).uri(url.as_str()).header(HOST, "allod");
+        let mut builder = self
+            .scope
+            .name_in(builder)
+            .uri(url.as_str())
+            .header(HOST, "allod");
         if let Some(passphrase) = self.passphrase.get() {
             builder = builder.header(PASSPHRASE_HEADER, passphrase.as_str());
         }
@@ -274,7 +334,9 @@ impl Client {
         let body = match body {
             Body::None => axum::body::Body::empty(),
             Body::Json(json) => {
-                builder = builder.header(CONTENT_TYPE, "application/json").header(CONTENT_LANGUAGE, self.lang.as_str());
+                builder = builder
+                    .header(CONTENT_TYPE, "application/json")
+                    .header(CONTENT_LANGUAGE, self.lang.as_str());
                 json.to_string().into()
             }
             Body::Raw(body) => axum::body::Body::new(body),
@@ -287,7 +349,10 @@ impl Client {
             return Ok(response);
         }
         let refusal = serde_json::from_slice::<ErrorJson>(&json_text(response).await?);
-        Err(refusal.map_or_else(|_| broken(status), |refusal| ClientError::Answered(Box::new(refusal.error))))
+        Err(refusal.map_or_else(
+            |_| broken(status),
+            |refusal| ClientError::Answered(Box::new(refusal.error)),
+        ))
     }
 }
 
@@ -303,8 +368,16 @@ fn broken(why: impl ToString) -> ClientError {
 
 /// The body of a response, with `null` for an empty one.
 async fn json_text(response: Response) -> Result<Bytes, ClientError> {
-    let bytes = Limited::new(response.into_body(), ANSWER_MAX_BYTES).collect().await.map_err(broken)?.to_bytes();
-    Ok(if bytes.is_empty() { Bytes::from_static(b"null") } else { bytes })
+    let bytes = Limited::new(response.into_body(), ANSWER_MAX_BYTES)
+        .collect()
+        .await
+        .map_err(broken)?
+        .to_bytes();
+    Ok(if bytes.is_empty() {
+        Bytes::from_static(b"null")
+    } else {
+        bytes
+    })
 }
 
 /// A file that is being downloaded from the node.
@@ -328,8 +401,13 @@ impl Download {
     /// Returns the next chunk, or `None` once the file is complete.
     pub async fn next(&mut self) -> Result<Option<Bytes>, ClientError> {
         loop {
-            let frame = self.environment.timeout(STREAM_SILENCE, self.response.frame()).await;
-            let Some(frame) = frame.ok_or(ClientError::Silent(STREAM_SILENCE))? else { return Ok(None) };
+            let frame = self
+                .environment
+                .timeout(STREAM_SILENCE, self.response.frame())
+                .await;
+            let Some(frame) = frame.ok_or(ClientError::Silent(STREAM_SILENCE))? else {
+                return Ok(None);
+            };
             if let Ok(piece) = frame.map_err(broken)?.into_data() {
                 return Ok(Some(piece));
             }
@@ -370,7 +448,8 @@ impl Events {
     }
 }
 
-/// An incremental parser of server-sent events. Each line is a field, and an empty line ends an event.
+/// An incremental parser of server-sent events. Each line is a field, and an empty line ends an
+/// event.
 #[derive(Default)]
 struct Lines {
     line: Vec<u8>,
@@ -388,17 +467,29 @@ impl Lines {
                 self.line.push(*byte);
                 continue;
             }
-            let line = String::from_utf8_lossy(&std::mem::take(&mut self.line)).trim_end_matches('\r').to_owned();
+            let line = String::from_utf8_lossy(&std::mem::take(&mut self.line))
+                .trim_end_matches('\r')
+                .to_owned();
             let (field, value) = line.split_once(':').unwrap_or((line.as_str(), ""));
             let value = value.strip_prefix(' ').unwrap_or(value);
             match field {
                 "" if line.is_empty() => {
                     if let Some(data) = self.data.take() {
-                        ready.push_back(Event { id: self.id.clone(), data });
+                        ready.push_back(Event {
+                            id: self.id.clone(),
+                            data,
+                        });
                     }
                 }
                 "id" => self.id = Some(value.to_owned()),
-                "data" => self.data = Some(self.data.take().map_or_else(String::new, |data| data + "\n") + value),
+                "data" => {
+                    self.data = Some(
+                        self.data
+                            .take()
+                            .map_or_else(String::new, |data| data + "\n")
+                            + value,
+                    )
+                }
                 _ => {}
             }
         }
@@ -415,13 +506,22 @@ mod tests {
     #[test]
     fn an_answer_that_does_not_fit_its_type_is_an_error() {
         assert!(read::<ToldJson>(serde_json::json!({ "peer": "acme", "state": "queued" })).is_ok());
-        assert!(matches!(read::<ToldJson>(serde_json::json!({ "peer": "acme" })), Err(ClientError::Broken(_))));
+        assert!(matches!(
+            read::<ToldJson>(serde_json::json!({ "peer": "acme" })),
+            Err(ClientError::Broken(_))
+        ));
     }
 
     #[test]
     fn what_a_name_holds_never_changes_the_path_or_the_query() {
-        let url = Url::new("/v1/peers").part("a/b c?é").word("forget").with("from", "x&y=z#");
-        assert_eq!(url.as_str(), "/v1/peers/a%2Fb%20c%3F%C3%A9/forget?from=x%26y%3Dz%23");
+        let url = Url::new("/v1/peers")
+            .part("a/b c?é")
+            .word("forget")
+            .with("from", "x&y=z#");
+        assert_eq!(
+            url.as_str(),
+            "/v1/peers/a%2Fb%20c%3F%C3%A9/forget?from=x%26y%3Dz%23"
+        );
     }
 
     #[test]
@@ -435,8 +535,14 @@ mod tests {
             assert_eq!(
                 ready,
                 [
-                    Event { id: Some("7".into()), data: "{\"a\":1}".into() },
-                    Event { id: Some("8".into()), data: "one\ntwo".into() }
+                    Event {
+                        id: Some("7".into()),
+                        data: "{\"a\":1}".into()
+                    },
+                    Event {
+                        id: Some("8".into()),
+                        data: "one\ntwo".into()
+                    }
                 ],
                 "cut after {cut}"
             );
@@ -446,7 +552,8 @@ mod tests {
     #[test]
     fn an_event_without_end_is_refused_before_it_fills_the_memory() {
         let (mut lines, mut ready) = (Lines::default(), VecDeque::new());
-        let result = (0..=LINE_MAX_BYTES / 1024).try_for_each(|_| lines.take(&[b'x'; 1024], &mut ready));
+        let result =
+            (0..=LINE_MAX_BYTES / 1024).try_for_each(|_| lines.take(&[b'x'; 1024], &mut ready));
         assert!(matches!(result, Err(ClientError::Broken(_))));
     }
 }

@@ -52,12 +52,23 @@ pub struct Scope {
 
 impl Scope {
     pub fn name_in(&self, request: Builder) -> Builder {
-        self.shard.get().into_iter().fold(request, |request, shard| request.header(SHARD, u16::from(*shard)))
+        self.shard
+            .get()
+            .into_iter()
+            .fold(request, |request, shard| {
+                request.header(SHARD, u16::from(*shard))
+            })
     }
 
     pub fn note(&self, answer: &HeaderMap) {
-        let listed = answer.get(MISSING).and_then(|value| value.to_str().ok()).unwrap_or_default();
-        listed.split(", ").filter_map(|shard| shard.parse().ok()).for_each(|shard| self.missing.add(shard));
+        let listed = answer
+            .get(MISSING)
+            .and_then(|value| value.to_str().ok())
+            .unwrap_or_default();
+        listed
+            .split(", ")
+            .filter_map(|shard| shard.parse().ok())
+            .for_each(|shard| self.missing.add(shard));
     }
 }
 
@@ -65,7 +76,10 @@ impl Client {
     /// The same client, for the whole company, and with no shard missing yet.
     #[must_use]
     pub fn afresh(&self) -> Self {
-        Self { scope: Scope::default(), ..self.clone() }
+        Self {
+            scope: Scope::default(),
+            ..self.clone()
+        }
     }
 
     /// Has this shard alone answer each further request. Clones that were made before do not.

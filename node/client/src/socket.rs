@@ -1,6 +1,7 @@
 //! Sends requests over a Unix socket.
 //!
-//! Each request gets its own connection, so that none waits on one that the node has closed meanwhile.
+//! Each request gets its own connection, so that none waits on one that the node has closed
+//! meanwhile.
 
 use std::{
     io,
@@ -39,26 +40,33 @@ struct Socket(PathBuf);
 impl Transport for Socket {
     fn send(&self, request: Request) -> Pending<'_, Response> {
         Box::pin(async {
-            let (mut sender, connection) =
-                http1::handshake(TokioIo::new(open(&self.0).await?)).await.map_err(broken)?;
+            let (mut sender, connection) = http1::handshake(TokioIo::new(open(&self.0).await?))
+                .await
+                .map_err(broken)?;
             tokio::spawn(connection);
-            Ok(sender.send_request(request).await.map_err(broken)?.map(Body::new))
+            Ok(sender
+                .send_request(request)
+                .await
+                .map_err(broken)?
+                .map(Body::new))
         })
     }
 }
 
 async fn open(socket: &Path) -> Result<local_socket::Stream, ClientError> {
-    timeout(CONNECT_DEADLINE, connect(socket)).await.map_err(|_| ClientError::Silent(CONNECT_DEADLINE))?.map_err(
-        |error| match error.kind() {
-            io::ErrorKind::NotFound | io::ErrorKind::ConnectionRefused | io::ErrorKind::NotADirectory => {
-                ClientError::NotRunning
-            }
+    timeout(CONNECT_DEADLINE, connect(socket))
+        .await
+        .map_err(|_| ClientError::Silent(CONNECT_DEADLINE))?
+        .map_err(|error| match error.kind() {
+            io::ErrorKind::NotFound
+            | io::ErrorKind::ConnectionRefused
+            | io::ErrorKind::NotADirectory => ClientError::NotRunning,
             _ => ClientError::Refused(error),
-        },
-    )
+        })
 }
 
-/// Connects, and retries while the backlog is full, since that error does not mean that no node runs.
+/// Connects, and retries while the backlog is full, since that error does not mean that no node
+/// runs.
 async fn connect(socket: &Path) -> io::Result<local_socket::Stream> {
     loop {
         match local_socket::connect(socket).await {
@@ -82,17 +90,26 @@ mod tests {
         let node = async {
             for end in ["0\r\n\r\n", ""] {
                 let (mut caller, _) = listener.accept().await.unwrap();
-                // Read the request first, so that closing the connection discards nothing of the answer.
+                // Read the request first, so that closing the connection discards nothing of the
+                // answer.
                 while !caller.read_u8().await.is_ok_and(|byte| byte == b'\r') {}
-                let answer = format!("HTTP/1.1 200 OK\r\ntransfer-encoding: chunked\r\n\r\n4\r\nhalf\r\n{end}");
+                let answer = format!(
+                    "HTTP/1.1 200 OK\r\ntransfer-encoding: chunked\r\n\r\n4\r\nhalf\r\n{end}"
+                );
                 caller.write_all(answer.as_bytes()).await.unwrap();
                 caller.shutdown().await.unwrap();
             }
         };
         let client = async {
             for is_whole in [true, false] {
-                let mut file = Client::new(home.path()).download(DownloadBackup::new()).await.unwrap();
-                assert_eq!(file.next().await.unwrap().as_deref(), Some(b"half".as_slice()));
+                let mut file = Client::new(home.path())
+                    .download(DownloadBackup::new())
+                    .await
+                    .unwrap();
+                assert_eq!(
+                    file.next().await.unwrap().as_deref(),
+                    Some(b"half".as_slice())
+                );
                 assert_eq!(file.next().await.is_ok(), is_whole);
             }
         };
@@ -103,7 +120,11 @@ mod tests {
     async fn what_a_killed_node_left_is_no_node() {
         let home = tempfile::tempdir().unwrap();
         drop(tokio::net::UnixListener::bind(home.path().join(SOCKET)).unwrap());
-        let refused = Client::new(home.path()).call(ShowStatus::new()).await.err().unwrap();
+        let refused = Client::new(home.path())
+            .call(ShowStatus::new())
+            .await
+            .err()
+            .unwrap();
         assert!(matches!(refused, ClientError::NotRunning), "{refused:?}");
     }
 
@@ -124,10 +145,16 @@ mod tests {
                 drop(listener.accept().await.unwrap());
             }
             let (mut caller, _) = listener.accept().await.unwrap();
-            caller.write_all(b"HTTP/1.1 200 OK\r\ncontent-length: 2\r\n\r\n{}").await.unwrap();
+            caller
+                .write_all(b"HTTP/1.1 200 OK\r\ncontent-length: 2\r\n\r\n{}")
+                .await
+                .unwrap();
             caller
         };
-        let (client, status) = (Client::new(home.path()), ShowStatus::new().to_call().untyped());
+        let (client, status) = (
+            Client::new(home.path()),
+            ShowStatus::new().to_call().untyped(),
+        );
         let (_caller, answer) = tokio::join!(node, client.call(&status));
         assert!(answer.unwrap().is_object());
     }

@@ -1,6 +1,8 @@
-//! The one list of checks that a company's Today, `doctor` and the metrics show, and the routes under `/v1/checks`.
+//! The one list of checks that a company's Today, `doctor` and the metrics show, and the routes
+//! under `/v1/checks`.
 //!
-//! No check calls a market. Each reads what the node already knows, so that a scrape or a screen costs no traffic.
+//! No check calls a market. Each reads what the node already knows, so that a scrape or a screen
+//! costs no traffic.
 
 use std::{
     sync::{Arc, OnceLock},
@@ -26,9 +28,17 @@ use allod_protocol::{
 pub(crate) struct GatewayCertificate(pub(crate) OnceLock<Arc<Certificate>>);
 
 /// The names that the checks have. They are the labels of a metric.
-pub const NAMES: [&str; 6] = ["markets", "boxes", "redundancy", "codes", "backup", "certificate"];
+pub const NAMES: [&str; 6] = [
+    "markets",
+    "boxes",
+    "redundancy",
+    "codes",
+    "backup",
+    "certificate",
+];
 
-/// Each market is asked for its limits every ten minutes, so the last call is never older than this.
+/// Each market is asked for its limits every ten minutes, so the last call is never older than
+/// this.
 const LAST_CALL_COUNTS_FOR: Duration = Duration::from_secs(15 * 60);
 /// The most customers that one finding names. `/v1/checks/lost-boxes` lists them all.
 const NAMED_MAX: usize = 10;
@@ -53,31 +63,60 @@ pub async fn examine(api: &Api) -> Reply<Vec<Check>> {
     let markets = ours::clients(api).await?;
     for (market, client) in &markets {
         if client.answered_within(LAST_CALL_COUNTS_FOR) == Some(false) {
-            checks.push(Check::bad("markets", "doctor-market-silent").text("market", market.url.as_str()));
+            checks.push(
+                Check::bad("markets", "doctor-market-silent").text("market", market.url.as_str()),
+            );
         }
     }
 
     give_up_silent_markets(api).await?;
-    checks.extend(lost_boxes(&api.output(LostBoxes { after: None, limit: NAMED_MAX + 1 }).await?));
+    checks.extend(lost_boxes(
+        &api.output(LostBoxes {
+            after: None,
+            limit: NAMED_MAX + 1,
+        })
+        .await?,
+    ));
 
     if let [(only, _)] = markets.as_slice() {
-        let customers = api.output(command::SomePeers { after: None, limit: SAMPLE }).await?;
-        if customers.iter().any(|customer| customer.markets == [only.url.clone()]) {
-            checks.push(Check::bad("redundancy", "doctor-market-single").text("market", only.url.as_str()));
+        let customers = api
+            .output(command::SomePeers {
+                after: None,
+                limit: SAMPLE,
+            })
+            .await?;
+        if customers
+            .iter()
+            .any(|customer| customer.markets == [only.url.clone()])
+        {
+            checks.push(
+                Check::bad("redundancy", "doctor-market-single").text("market", only.url.as_str()),
+            );
         }
     }
 
-    let dead = api.output(command::Codes {}).await?.iter().filter(|code| code.is_dead_for_phones()).count();
+    let dead = api
+        .output(command::Codes {})
+        .await?
+        .iter()
+        .filter(|code| code.is_dead_for_phones())
+        .count();
     if dead > 0 {
         checks.push(Check::bad("codes", "doctor-codes-dead").number("count", dead as u64));
     }
 
     checks.extend(daily_backups::routes::examine(api).await);
-    checks.extend(api.kept::<GatewayCertificate>().0.get().and_then(|in_use| certificate(in_use)));
+    checks.extend(
+        api.kept::<GatewayCertificate>()
+            .0
+            .get()
+            .and_then(|in_use| certificate(in_use)),
+    );
     Ok(checks)
 }
 
-/// A market may end after its removal, and the other shards did not see it fail when it was removed.
+/// A market may end after its removal, and the other shards did not see it fail when it was
+/// removed.
 async fn give_up_silent_markets(api: &Api) -> Reply<()> {
     for market in api.output(RemovedMarkets).await? {
         if api.markets().is_silent(&market, LAST_CALL_COUNTS_FOR) {
@@ -103,18 +142,34 @@ fn certificate(in_use: &Certificate) -> Option<Check> {
     if in_use.is_renewal_refused() {
         Some(Check::bad(NAME, "doctor-certificate-refused"))
     } else if in_use.expires_within(Duration::from_secs(86_400) * CERTIFICATE_WARNING_DAYS) {
-        Some(Check::bad(NAME, "doctor-certificate-ending").number("days", CERTIFICATE_WARNING_DAYS.into()))
+        Some(
+            Check::bad(NAME, "doctor-certificate-ending")
+                .number("days", CERTIFICATE_WARNING_DAYS.into()),
+        )
     } else {
         None
     }
 }
 
 async fn list_checks(api: Api, others: Others, _: ListChecks) -> Reply<Items<CheckJson>> {
-    let own = if api.is_company() { examine(&api).await? } else { Vec::new() };
+    let own = if api.is_company() {
+        examine(&api).await?
+    } else {
+        Vec::new()
+    };
     let mut all = report(own).checks;
 
-    for theirs in others.repeat::<Items<CheckJson>>().await.into_iter().flat_map(|(_, listed)| listed.items) {
-        if !theirs.ok && all.iter().all(|known| known.id != theirs.id || known.facts != theirs.facts) {
+    for theirs in others
+        .repeat::<Items<CheckJson>>()
+        .await
+        .into_iter()
+        .flat_map(|(_, listed)| listed.items)
+    {
+        if !theirs.ok
+            && all
+                .iter()
+                .all(|known| known.id != theirs.id || known.facts != theirs.facts)
+        {
             all.push(theirs);
         }
     }
@@ -127,20 +182,34 @@ async fn list_lost_boxes(api: Api, others: Others, _: ListLostBoxes) -> Reply<It
     let mut all = Vec::new();
     let mut after = None;
     loop {
-        let page = api.output(LostBoxes { after, limit: LOST_PER_STEP }).await?;
+        let page = api
+            .output(LostBoxes {
+                after,
+                limit: LOST_PER_STEP,
+            })
+            .await?;
         after = page.get(LOST_PER_STEP - 1).map(|last| last.id);
-        all.extend(page.into_iter().map(|LostBoxView { id, peer, lost }| LostBoxJson {
-            id: id.long(),
-            peer,
-            market: lost.market.to_string(),
-            found: Time(lost.found_at),
-        }));
+        all.extend(
+            page.into_iter()
+                .map(|LostBoxView { id, peer, lost }| LostBoxJson {
+                    id: id.long(),
+                    peer,
+                    market: lost.market.to_string(),
+                    found: Time(lost.found_at),
+                }),
+        );
         if after.is_none() {
             break;
         }
     }
 
-    all.extend(others.repeat::<Items<LostBoxJson>>().await.into_iter().flat_map(|(_, listed)| listed.items));
+    all.extend(
+        others
+            .repeat::<Items<LostBoxJson>>()
+            .await
+            .into_iter()
+            .flat_map(|(_, listed)| listed.items),
+    );
     Ok(Items::all(all))
 }
 
@@ -159,11 +228,19 @@ mod tests {
         let lost = Vec::from_iter((0..=NAMED_MAX).map(|number| LostBoxView {
             id: RelationshipId::from_bytes([7; 16]),
             peer: format!("c{number}"),
-            lost: LostBox { market: market.clone(), found_at: Timestamp::from_millis(0) },
+            lost: LostBox {
+                market: market.clone(),
+                found_at: Timestamp::from_millis(0),
+            },
         }));
 
         assert_eq!(lost_boxes(&[]), None);
-        assert_eq!(lost_boxes(&lost[..2]).unwrap().facts[1], ("peers", Fact::Text("c0, c1".to_owned())));
-        assert!(matches!(&lost_boxes(&lost).unwrap().facts[1].1, Fact::Text(names) if names.ends_with("c9, …")));
+        assert_eq!(
+            lost_boxes(&lost[..2]).unwrap().facts[1],
+            ("peers", Fact::Text("c0, c1".to_owned()))
+        );
+        assert!(
+            matches!(&lost_boxes(&lost).unwrap().facts[1].1, Fact::Text(names) if names.ends_with("c9, …"))
+        );
     }
 }

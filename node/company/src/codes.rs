@@ -1,10 +1,11 @@
-//! Routes under `/v1/codes`, which make, list and withdraw counter codes, and the task that sets the counter's rate.
+//! Routes under `/v1/codes`, which make, list and withdraw counter codes, and the task that sets
+//! the counter's rate.
 
 use std::time::Duration;
 
 use allod_api::{
-    AddCode, CodeJson, CodeReach, CodeRisk, Items, ListCodes, RemoveCode, ReplaceCodes, Time, WithdrawnCodeJson,
-    to_texts,
+    AddCode, CodeJson, CodeReach, CodeRisk, Items, ListCodes, RemoveCode, ReplaceCodes, Time,
+    WithdrawnCodeJson, to_texts,
 };
 use allod_app::{
     markets::ours,
@@ -37,29 +38,47 @@ pub fn routes() -> Routes {
 
 /// `members` are the company's shards, if it has any.
 fn described(code: CodeView, members: &[Member]) -> CodeJson {
-    let gives_out = |member: &Member, address: &String| member.row.notice.addresses.contains(address);
+    let gives_out =
+        |member: &Member, address: &String| member.row.notice.addresses.contains(address);
     let is_ours = |address: &String| {
-        code.is_front || code.still_ours.contains(address) || members.iter().any(|one| gives_out(one, address))
+        code.is_front
+            || code.still_ours.contains(address)
+            || members.iter().any(|one| gives_out(one, address))
     };
-    let is_named = |member: &&Member| !code.is_front && code.addresses.iter().any(|one| gives_out(member, one));
+    let is_named = |member: &&Member| {
+        !code.is_front && code.addresses.iter().any(|one| gives_out(member, one))
+    };
     let named = Vec::from_iter(members.iter().filter(is_named));
-    let reach = match &Vec::from_iter(code.addresses.iter().filter(|address| is_ours(address)).cloned())[..] {
+    let reach = match &Vec::from_iter(
+        code.addresses
+            .iter()
+            .filter(|address| is_ours(address))
+            .cloned(),
+    )[..]
+    {
         ours if !code.markets.is_empty() && !any_is_open_to_all(ours) => {
             // A computer ignores the box beside a public address, even if that is no longer ours.
-            if any_is_open_to_all(&code.addresses) { CodeReach::Nowhere } else { CodeReach::Market }
+            if any_is_open_to_all(&code.addresses) {
+                CodeReach::Nowhere
+            } else {
+                CodeReach::Market
+            }
         }
         [] => CodeReach::Nowhere,
         ours if any_public(ours) => CodeReach::Internet,
         ours if only_here(ours) => CodeReach::Computer,
         _ => CodeReach::Network,
     };
-    let is_lacking = |place: &Vec<String>| !place.iter().any(|address| code.addresses.contains(address));
+    let is_lacking =
+        |place: &Vec<String>| !place.iter().any(|address| code.addresses.contains(address));
     let risk = match named[..] {
         _ if reach == CodeReach::Market && members.len() > 1 => Some(CodeRisk::Market),
         [] => None,
         _ if named.iter().all(|member| !member.is_up) => Some(CodeRisk::Down),
         [_] if members.len() > 1 => Some(CodeRisk::OneShard),
-        [only] if by_place(&only.row.notice.addresses).iter().any(is_lacking) => Some(CodeRisk::OneComputer),
+        [only] if by_place(&only.row.notice.addresses).iter().any(is_lacking) => {
+            Some(CodeRisk::OneComputer)
+        }
         _ => None,
     };
     CodeJson {
@@ -84,7 +103,10 @@ pub async fn add_code(api: Api, request: AddCode) -> Reply<CodeJson> {
     let app = request.app.as_deref().map(read_app).transpose()?;
     let members = api.node().shards_with_addresses()?;
     let at = code_at(&request.front, members.clone())?;
-    Ok(described(api.output(command::AddCode { ask, at, app }).await?, &members))
+    Ok(described(
+        api.output(command::AddCode { ask, at, app }).await?,
+        &members,
+    ))
 }
 
 fn code_at(front: &[String], mut members: Vec<Member>) -> Reply<CodeAt> {
@@ -98,25 +120,39 @@ fn code_at(front: &[String], mut members: Vec<Member>) -> Reply<CodeAt> {
 }
 
 pub async fn codes(api: Api, _: ListCodes) -> Reply<Items<CodeJson>> {
-    let (members, codes) = (api.node().shards_with_addresses()?, api.output(command::Codes {}).await?);
-    Ok(codes.into_iter().map(|code| described(code, &members)).collect())
+    let (members, codes) = (
+        api.node().shards_with_addresses()?,
+        api.output(command::Codes {}).await?,
+    );
+    Ok(codes
+        .into_iter()
+        .map(|code| described(code, &members))
+        .collect())
 }
 
 async fn replace_codes(api: Api, _: ReplaceCodes) -> Reply<Items<CodeJson>> {
     let replaced = api.output(code::ReplaceCodes).await?;
     let mut listed = codes(api, ListCodes::new()).await?;
     for code in &mut listed.items {
-        let pair = replaced.iter().find(|(_, new)| new.is_some_and(|new| new.long() == code.id));
+        let pair = replaced
+            .iter()
+            .find(|(_, new)| new.is_some_and(|new| new.long() == code.id));
         code.replaces = pair.map(|(old, _)| old.long());
     }
     Ok(listed)
 }
 
-pub async fn remove_code(api: Api, RemoveCode { id: code }: RemoveCode) -> Reply<WithdrawnCodeJson> {
-    Ok(WithdrawnCodeJson { id: api.output(code::RemoveCode { code }).await?.long() })
+pub async fn remove_code(
+    api: Api,
+    RemoveCode { id: code }: RemoveCode,
+) -> Reply<WithdrawnCodeJson> {
+    Ok(WithdrawnCodeJson {
+        id: api.output(code::RemoveCode { code }).await?.long(),
+    })
 }
 
-/// Lets the counter take as many customers as all of the company's markets have boxes for, until the node stops.
+/// Lets the counter take as many customers as all of the company's markets have boxes for, until
+/// the node stops.
 pub async fn follow_limits(api: Api) {
     let mut changes = ours::changes(&api);
     let following = async {
@@ -133,10 +169,15 @@ pub async fn follow_limits(api: Api) {
 
 /// A market that does not answer counts as an ordinary one.
 async fn read_limits(api: &Api) -> Reply<()> {
-    let asked = ours::clients(api).await?.into_iter().map(|(_, client)| async move {
-        let about = client.about_within(ours::WAIT_MAX).await.ok();
-        about.and_then(|about| about.limits.get("boxes_a_day").copied()).unwrap_or(BOXES_A_DAY)
-    });
+    let asked = ours::clients(api)
+        .await?
+        .into_iter()
+        .map(|(_, client)| async move {
+            let about = client.about_within(ours::WAIT_MAX).await.ok();
+            about
+                .and_then(|about| about.limits.get("boxes_a_day").copied())
+                .unwrap_or(BOXES_A_DAY)
+        });
     match join_all(asked).await.into_iter().min() {
         Some(fewest) => api.output(BoxesADay(fewest)).await,
         None => Ok(()),

@@ -1,4 +1,5 @@
-//! Routes under `/v1/customer-list`, which tell how one record stands to the customers, and link it to one by hand.
+//! Routes under `/v1/customer-list`, which tell how one record stands to the customers, and link it
+//! to one by hand.
 
 use allod_api::{LinkRecord, LinkedJson, RecordLinkJson, ShowRecordLink};
 use allod_app::server::{Api, Reply, Routes, input::record_path};
@@ -14,6 +15,10 @@ async fn record_link(api: Api, request: ShowRecordLink) -> Reply<RecordLinkJson>
 }
 
 async fn link_record(api: Api, request: LinkRecord) -> Reply<LinkedJson> {
-    api.run(Link { record: record_path(&request.record)?, customer: request.customer }).await?;
+    api.run(Link {
+        record: record_path(&request.record)?,
+        customer: request.customer,
+    })
+    .await?;
     Ok(LinkedJson { linked: 1 })
 }

@@ -1,4 +1,5 @@
-//! A company's customers as a table, what they did last, and the files that they were downloaded into.
+//! A company's customers as a table, what they did last, and the files that they were downloaded
+//! into.
 
 mod downloads;
 mod merge;

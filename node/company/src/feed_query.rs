@@ -20,8 +20,16 @@ pub struct FeedQuery {
 impl FeedQuery {
     pub fn read(request: GatewayReadFeed) -> Result<Self, Failure> {
         let after = request.after.map(|text| text.parse()).transpose()?;
-        let limit = if request.limit.is_none() { PAGE_MAX } else { page(request.limit, None)?.limit };
-        Ok(Self { after, limit, wait: waiting_time(request.wait)? })
+        let limit = if request.limit.is_none() {
+            PAGE_MAX
+        } else {
+            page(request.limit, None)?.limit
+        };
+        Ok(Self {
+            after,
+            limit,
+            wait: waiting_time(request.wait)?,
+        })
     }
 }
 
@@ -29,6 +37,9 @@ impl FeedQuery {
 pub fn waiting_time(seconds: Option<u64>) -> Result<Duration, Failure> {
     match seconds.unwrap_or(0) {
         seconds @ ..=WAIT_MAX_S => Ok(Duration::from_secs(seconds)),
-        _ => Err(bad_parameter("wait", &format!("is more than {WAIT_MAX_S} seconds"))),
+        _ => Err(bad_parameter(
+            "wait",
+            &format!("is more than {WAIT_MAX_S} seconds"),
+        )),
     }
 }

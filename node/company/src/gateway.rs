@@ -1,7 +1,8 @@
-//! A company's gateway, through which its own programs reach the node with API keys that have scopes.
+//! A company's gateway, through which its own programs reach the node with API keys that have
+//! scopes.
 //!
-//! A call passes [`listener`], [`server`], `access_log`, `api_key_check`, `router`, the router of shards and
-//! `idempotency` before it reaches its handler.
+//! A call passes [`listener`], [`server`], `access_log`, `api_key_check`, `router`, the router of
+//! shards and `idempotency` before it reaches its handler.
 
 mod access_log;
 pub(crate) mod admin_routes;

@@ -1,4 +1,5 @@
-//! Rewrites errors for a company's programs: without names of customers or commands, and as 503 if a retry may succeed.
+//! Rewrites errors for a company's programs: without names of customers or commands, and as 503 if
+//! a retry may succeed.
 
 pub mod advice;
 
@@ -26,28 +27,53 @@ pub fn refusal(failure: impl Into<Failure>) -> Response {
 
 /// Rewrites an error response for gateway clients.
 pub fn rewritten(mut response: Response, uri: &Uri) -> Response {
-    let Some(failure) = response.extensions_mut().remove::<Failure>() else { return response };
-    let mut rewritten = about(failure, uri.path().split('/').find_map(RelationshipId::whole));
+    let Some(failure) = response.extensions_mut().remove::<Failure>() else {
+        return response;
+    };
+    let mut rewritten = about(
+        failure,
+        uri.path().split('/').find_map(RelationshipId::whole),
+    );
     for name in [header::CONNECTION, header::ALLOW] {
-        rewritten.headers_mut().extend(response.headers_mut().remove(&name).map(|value| (name, value)));
+        rewritten.headers_mut().extend(
+            response
+                .headers_mut()
+                .remove(&name)
+                .map(|value| (name, value)),
+        );
     }
     rewritten
 }
 
 /// `person` is the customer that the call's path names.
 fn about(mut failure: Failure, person: Option<RelationshipId>) -> Response {
-    let is_idle = [Refusal::Locked {}.id(), Refusal::Busy {}.id(), NodeRefusal::Stopping {}.id()].contains(&failure.id);
-    let lacks_shared_rows = failure.code == Code::Unreachable && failure.id.starts_with("node-company-");
-    let is_away =
-        is_idle || lacks_shared_rows || lease::is_of_lease(&failure) || failure.id == "node-gateway-shard-away";
+    let is_idle = [
+        Refusal::Locked {}.id(),
+        Refusal::Busy {}.id(),
+        NodeRefusal::Stopping {}.id(),
+    ]
+    .contains(&failure.id);
+    let lacks_shared_rows =
+        failure.code == Code::Unreachable && failure.id.starts_with("node-company-");
+    let is_away = is_idle
+        || lacks_shared_rows
+        || lease::is_of_lease(&failure)
+        || failure.id == "node-gateway-shard-away";
     if is_idle {
-        failure = NodeRefusal::GatewayAway { cause: failure.id.to_owned() }.into();
+        failure = NodeRefusal::GatewayAway {
+            cause: failure.id.to_owned(),
+        }
+        .into();
     } else if failure.id == "node-no-route" {
         failure.id = "node-gateway-no-route";
     } else if let Some(person) = person {
         if failure.id == "no-peer" {
-            // The relationship was erased, and the refusal would suggest the name of another customer.
-            failure = Refusal::PeerClosed { peer: String::new() }.into();
+            // The relationship was erased, and the refusal would suggest the name of another
+            // customer.
+            failure = Refusal::PeerClosed {
+                peer: String::new(),
+            }
+            .into();
         }
         replace_peer(&mut failure, &person.long());
     }
@@ -64,11 +90,17 @@ fn about(mut failure: Failure, person: Option<RelationshipId>) -> Response {
     let mut response = (status, Json(body)).into_response();
     if is_away {
         *response.status_mut() = StatusCode::SERVICE_UNAVAILABLE;
-        response.headers_mut().insert(header::RETRY_AFTER, HeaderValue::from_static(RETRY_AFTER));
+        response
+            .headers_mut()
+            .insert(header::RETRY_AFTER, HeaderValue::from_static(RETRY_AFTER));
     } else if id == "node-gateway-call-under-way" {
-        response.headers_mut().insert(header::RETRY_AFTER, HeaderValue::from_static("1"));
+        response
+            .headers_mut()
+            .insert(header::RETRY_AFTER, HeaderValue::from_static("1"));
     } else if code == Code::Unauthorized {
-        response.headers_mut().insert(header::WWW_AUTHENTICATE, HeaderValue::from_static("Bearer"));
+        response
+            .headers_mut()
+            .insert(header::WWW_AUTHENTICATE, HeaderValue::from_static("Bearer"));
     }
     response
 }

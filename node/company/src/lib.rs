@@ -1,4 +1,5 @@
-//! The logic of a company's node: its customers, counter codes, selling, the gateway, the mirror and shards.
+//! The logic of a company's node: its customers, counter codes, selling, the gateway, the mirror
+//! and shards.
 
 #[macro_use]
 extern crate allod_app;

@@ -1,11 +1,12 @@
 //! The mirror, which keeps what customers lend in a company's own PostgreSQL database.
 //!
-//! It is a system like any other: it follows the feed, makes each person's rows equal to what they lend, and confirms
-//! that after the database has committed. Until then nobody is told that their copies were dropped. This module
-//! starts and stops the worker, and changes its settings while it stands still.
+//! It is a system like any other: it follows the feed, makes each person's rows equal to what they
+//! lend, and confirms that after the database has committed. Until then nobody is told that their
+//! copies were dropped. This module starts and stops the worker, and changes its settings while it
+//! stands still.
 //!
-//! Each shard of a company writes and removes only its own customers' rows. The others learn of a new setting as of
-//! any shared item, and their workers follow it.
+//! Each shard of a company writes and removes only its own customers' rows. The others learn of a
+//! new setting as of any shared item, and their workers follow it.
 
 mod database;
 mod reader;
@@ -42,26 +43,33 @@ const CHECK_WITHIN: Duration = Duration::from_secs(5);
 #[derive(Default)]
 struct Worker(Mutex<Option<JoinHandle<()>>>);
 
-/// Starts the worker of a company's node. It waits while the node is locked, and ends if no mirror is set and no other
-/// shard could set one.
+/// Starts the worker of a company's node. It waits while the node is locked, and ends if no mirror
+/// is set and no other shard could set one.
 pub async fn start(api: Api) {
     if api.is_company() {
-        api.kept::<Worker>().0.lock().await.get_or_insert_with(|| spawn(&api));
+        api.kept::<Worker>()
+            .0
+            .lock()
+            .await
+            .get_or_insert_with(|| spawn(&api));
     }
 }
 
-/// Creates the schema in this database, and fills it from now on. Another database is emptied first.
+/// Creates the schema in this database, and fills it from now on. Another database is emptied
+/// first.
 ///
 /// Returns whether copies may be left in that other one. The caller must let this run to its end.
 ///
 /// # Errors
-/// If the URL is wrong or its database can't be written to, or if the other one can't be emptied and `are_gone`
-/// does not declare its copies gone. Nothing has changed then.
+/// If the URL is wrong or its database can't be written to, or if the other one can't be emptied
+/// and `are_gone` does not declare its copies gone. Nothing has changed then.
 async fn set(api: &Api, url: DatabaseUrl, are_gone: bool) -> Result<bool, Failure> {
     let (node, worker) = (api.node(), api.kept::<Worker>());
     let mut task = worker.0.lock().await;
     let before = api.output(ReadMirror).await?;
-    let target = Target::parse(&url).map_err(|BadUrl(fault)| NodeRefusal::MirrorBadUrl { fault: fault.to_owned() })?;
+    let target = Target::parse(&url).map_err(|BadUrl(fault)| NodeRefusal::MirrorBadUrl {
+        fault: fault.to_owned(),
+    })?;
     let mut database = Database::connect(&target, &before.node, node).await?;
     database.try_out().await?;
     let other = before.url.clone().filter(|old| !is_same(old, &url));
@@ -82,7 +90,8 @@ async fn set(api: &Api, url: DatabaseUrl, are_gone: bool) -> Result<bool, Failur
 /// Returns whether copies may be left there. The caller must let this run to its end.
 ///
 /// # Errors
-/// If there is no mirror, or if it can't be emptied and `are_gone` does not declare its copies gone.
+/// If there is no mirror, or if it can't be emptied and `are_gone` does not declare its copies
+/// gone.
 async fn remove(api: &Api, are_gone: bool) -> Result<bool, Failure> {
     let worker = api.kept::<Worker>();
     let mut task = worker.0.lock().await;
@@ -97,24 +106,40 @@ async fn remove(api: &Api, are_gone: bool) -> Result<bool, Failure> {
 }
 
 /// Empties the database that the mirror leaves. Returns whether copies may be left there.
-async fn empty(api: &Api, url: &DatabaseUrl, mirror: &MirrorView, are_gone: bool) -> Result<bool, Failure> {
+async fn empty(
+    api: &Api,
+    url: &DatabaseUrl,
+    mirror: &MirrorView,
+    are_gone: bool,
+) -> Result<bool, Failure> {
     if mirror.is_unreviewed {
         // The rows may be those of the home that made the backup, which has the same name there.
-        return if are_gone { Ok(true) } else { Err(Refusal::MirrorUnreviewed {}.into()) };
+        return if are_gone {
+            Ok(true)
+        } else {
+            Err(Refusal::MirrorUnreviewed {}.into())
+        };
     }
-    leave(url, &mirror.node, api.node(), are_gone).await.map_err(not_emptied)
+    leave(url, &mirror.node, api.node(), are_gone)
+        .await
+        .map_err(not_emptied)
 }
 
-/// The state as the worker last saw it, or `None` if there is no mirror. It does not call the database.
+/// The state as the worker last saw it, or `None` if there is no mirror. It does not call the
+/// database.
 ///
 /// # Errors
 /// If the node is locked or belongs to a person.
 pub(crate) async fn status(api: &Api) -> Result<Option<MirrorJson>, Failure> {
     let node = api.node();
     let mirror = node.engine.output(ReadMirror).await?;
-    let Some(url) = &mirror.url else { return Ok(None) };
+    let Some(url) = &mirror.url else {
+        return Ok(None);
+    };
     let systems = node.engine.output(ListSystems).await?;
-    let Some(system) = systems.iter().find(|view| view.system.name == MIRROR) else { return Ok(None) };
+    let Some(system) = systems.iter().find(|view| view.system.name == MIRROR) else {
+        return Ok(None);
+    };
     let (due, locked) = (system.behind, system.system.except.len() as u64);
     let is_filled = mirror.progress.is_some_and(|progress| progress.is_filled);
     let state = if mirror.is_unreviewed {
@@ -126,8 +151,12 @@ pub(crate) async fn status(api: &Api) -> Result<Option<MirrorJson>, Failure> {
     } else {
         MirrorState::Current
     };
-    let lag = system.oldest.map_or(Duration::ZERO, |oldest| api.now().since(oldest));
-    let database = Target::parse(url).map(|target| target.place()).unwrap_or_default();
+    let lag = system
+        .oldest
+        .map_or(Duration::ZERO, |oldest| api.now().since(oldest));
+    let database = Target::parse(url)
+        .map(|target| target.place())
+        .unwrap_or_default();
     let mut status = MirrorJson {
         state: state.into(),
         due: due.max(locked),
@@ -144,12 +173,15 @@ pub(crate) async fn status(api: &Api) -> Result<Option<MirrorJson>, Failure> {
     Ok(Some(status))
 }
 
-/// Like [`status`], but has the worker look at the database first, and waits up to five seconds for that.
+/// Like [`status`], but has the worker look at the database first, and waits up to five seconds for
+/// that.
 ///
 /// # Errors
 /// If the node is locked or belongs to a person.
 async fn check(api: &Api) -> Result<Option<MirrorJson>, Failure> {
-    let Some(before) = status(api).await? else { return Ok(None) };
+    let Some(before) = status(api).await? else {
+        return Ok(None);
+    };
     if before.state == MirrorState::Unreviewed {
         return Ok(Some(before));
     }
@@ -191,7 +223,11 @@ fn spawn(api: &Api) -> JoinHandle<()> {
 }
 
 fn not_emptied(fault: Fault) -> Failure {
-    NodeRefusal::MirrorNotEmptied { fault: fault.word().to_owned(), sqlstate: fault.sqlstate().to_owned() }.into()
+    NodeRefusal::MirrorNotEmptied {
+        fault: fault.word().to_owned(),
+        sqlstate: fault.sqlstate().to_owned(),
+    }
+    .into()
 }
 
 fn mark_down(status: &mut MirrorJson, fault: &Fault) {

@@ -1,6 +1,9 @@
 //! Routes under `/v1/domain`, with which a company proves its own domain.
 
-use allod_api::{DomainState, DoneJson, OwnDomainJson, ProveDomain, RemoveDomain, RestoreKeyJson, ShowDomain, Time};
+use allod_api::{
+    DomainState, DoneJson, OwnDomainJson, ProveDomain, RemoveDomain, RestoreKeyJson, ShowDomain,
+    Time,
+};
 use allod_app::server::{Api, Reply, Routes};
 use allod_core::{computer::COMPUTER, domain_file, domain_file::key_text};
 use allod_daemon::{HasNode, ways};
@@ -29,12 +32,19 @@ async fn own(api: &Api, task: Ours, fetches: bool) -> Reply<OwnDomainJson> {
         (Found::NoAnswer, Listed::default(), Vec::new())
     };
     if found != Found::NoAnswer && !keys.is_empty() {
-        let seen = keys.iter().copied().filter(|key| named.contains(&key_text(key)));
+        let seen = keys
+            .iter()
+            .copied()
+            .filter(|key| named.contains(&key_text(key)));
         restores = api.output(Seen(seen.collect())).await?;
     }
     let is_published = restores.iter().all(|restore| restore.is_published);
-    let restore = restores.first().map(|newest| RestoreKeyJson { at: Time(newest.at), is_published });
-    let (file, wanted) = domain_file::write(&claim.key, &keys, to_list(api, &status.addresses).await?);
+    let restore = restores.first().map(|newest| RestoreKeyJson {
+        at: Time(newest.at),
+        is_published,
+    });
+    let (file, wanted) =
+        domain_file::write(&claim.key, &keys, to_list(api, &status.addresses).await?);
     let is_outdated = found == Found::Named && !domain_file::covers(&listed, &wanted);
     let state = match found {
         Found::Named => DomainState::Proven,
@@ -42,24 +52,46 @@ async fn own(api: &Api, task: Ours, fetches: bool) -> Reply<OwnDomainJson> {
         Found::NoAnswer => DomainState::Unchecked,
     };
     let (key, url) = (key_text(&claim.key), domain_file::url(&claim));
-    Ok(OwnDomainJson { domain: claim.domain, key, url, file, state: state.into(), is_outdated, restore })
+    Ok(OwnDomainJson {
+        domain: claim.domain,
+        key,
+        url,
+        file,
+        state: state.into(),
+        is_outdated,
+        restore,
+    })
 }
 
-/// What the file is to list: this node's addresses and counter, or the addresses of each shard if there are several.
+/// What the file is to list: this node's addresses and counter, or the addresses of each shard if
+/// there are several.
 async fn to_list(api: &Api, own: &[String]) -> Reply<Listed> {
     let members = api.node().shards_with_addresses()?;
     let [_, .., last] = &members[..] else {
-        return Ok(Listed { addresses: usable(own), shards: Vec::new(), counter: api.output(ListCounter).await? });
+        return Ok(Listed {
+            addresses: usable(own),
+            shards: Vec::new(),
+            counter: api.output(ListCounter).await?,
+        });
     };
     let mut shards = vec![Vec::new(); usize::from(last.row.shard) + 1];
     for member in &members {
-        shards[usize::from(member.row.shard)] = usable(&ways::one_for_each_place(&member.row.notice.addresses));
+        shards[usize::from(member.row.shard)] =
+            usable(&ways::one_for_each_place(&member.row.notice.addresses));
     }
-    Ok(Listed { addresses: usable(&ways::across(&members)), shards, counter: Vec::new() })
+    Ok(Listed {
+        addresses: usable(&ways::across(&members)),
+        shards,
+        counter: Vec::new(),
+    })
 }
 
 async fn prove_domain(api: Api, request: ProveDomain) -> Reply<OwnDomainJson> {
-    let task = if request.new_key { Ours::ProveAnew(request.domain) } else { Ours::Prove(request.domain) };
+    let task = if request.new_key {
+        Ours::ProveAnew(request.domain)
+    } else {
+        Ours::Prove(request.domain)
+    };
     own(&api, task, true).await
 }
 

@@ -12,9 +12,18 @@ pub fn routes() -> Routes {
         "recipients",
         [
             list_recipients = |_: ListRecipients| Ok(OurRecipients::List),
-            add_recipient = |AddRecipient { name, site, purpose, gets }| Ok(OurRecipients::Add(
+            add_recipient = |AddRecipient {
+                                 name,
+                                 site,
+                                 purpose,
+                                 gets,
+                             }| Ok(OurRecipients::Add(
                 read_purpose(&purpose)?,
-                Recipient::new(name.trim().to_owned(), site.trim().to_ascii_lowercase(), selectors(&gets)?)
+                Recipient::new(
+                    name.trim().to_owned(),
+                    site.trim().to_ascii_lowercase(),
+                    selectors(&gets)?
+                )
             )),
             remove_recipient = |RemoveRecipient { name }| Ok(OurRecipients::Remove(name))
         ]

@@ -21,27 +21,46 @@ pub fn routes() -> Routes {
 }
 
 async fn review_show(api: Api, others: Others, _: ShowReview) -> Reply<ReviewJson> {
-    Ok(counted(&api, api.output(List).await?).await?.with(others.repeat().await))
+    Ok(counted(&api, api.output(List).await?)
+        .await?
+        .with(others.repeat().await))
 }
 
-async fn review_approve(api: Api, others: Others, ApproveReview { id }: ApproveReview) -> Reply<ReviewJson> {
+async fn review_approve(
+    api: Api,
+    others: Others,
+    ApproveReview { id }: ApproveReview,
+) -> Reply<ReviewJson> {
     let (ours, theirs) = (api.output(Approve(id)).await, others.repeat().await);
     let ours = match ours {
         // Only another shard was restored.
-        Err(failure) if failure.code == Code::NotFound && !theirs.is_empty() => api.output(List).await?,
+        Err(failure) if failure.code == Code::NotFound && !theirs.is_empty() => {
+            api.output(List).await?
+        }
         ours => ours?,
     };
     Ok(counted(&api, ours).await?.with(theirs))
 }
 
-/// Adds how many customers are back. The engine keeps these counts, but a large company waits some seconds for them
-/// after a start. So they are left out once the restore is long past.
+/// Adds how many customers are back. The engine keeps these counts, but a large company waits some
+/// seconds for them after a start. So they are left out once the restore is long past.
 async fn counted(api: &Api, waiting: Waiting) -> Reply<ReviewJson> {
-    let restored = waiting.restored.filter(|at| api.now().since(*at) < COUNTED_FOR);
-    let Some(restored) = restored else { return Ok(waiting.into()) };
+    let restored = waiting
+        .restored
+        .filter(|at| api.now().since(*at) < COUNTED_FOR);
+    let Some(restored) = restored else {
+        return Ok(waiting.into());
+    };
     let status = api.output(Status {}).await?;
-    let customers = CustomersBackJson { restored: Time(restored), back: status.peers_back, away: status.peers_away };
-    Ok(ReviewJson { customers: Some(customers), ..waiting.into() })
+    let customers = CustomersBackJson {
+        restored: Time(restored),
+        back: status.peers_back,
+        away: status.peers_away,
+    };
+    Ok(ReviewJson {
+        customers: Some(customers),
+        ..waiting.into()
+    })
 }
 
 pub async fn examine(api: &Api) -> Option<Check> {

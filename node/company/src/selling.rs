@@ -1,4 +1,5 @@
-//! A company's side of buying: the wishes that it can answer, its standing offers and quotes, and who chose them.
+//! A company's side of buying: the wishes that it can answer, its standing offers and quotes, and
+//! who chose them.
 
 pub mod background;
 mod board_sync;

@@ -1,10 +1,12 @@
-//! A company's shards, and the client by which a node calls the writer of one, at that writer's gateway.
+//! A company's shards, and the client by which a node calls the writer of one, at that writer's
+//! gateway.
 //!
 //! The [`router`] decides which shards a request is put to.
 //!
-//! The address and the certificate come from the writer's sealed notice, so nobody without the company's secret can
-//! redirect a call. Each call shows a credential that is good for that one process alone. A node that receives such a
-//! call answers it itself or refuses it, so no call goes in a circle.
+//! The address and the certificate come from the writer's sealed notice, so nobody without the
+//! company's secret can redirect a call. Each call shows a credential that is good for that one
+//! process alone. A node that receives such a call answers it itself or refuses it, so no call goes
+//! in a circle.
 
 pub(crate) mod balancing;
 mod call;
@@ -46,12 +48,14 @@ use self::connection::{Endpoint, Sender};
 
 /// The header of a request that holds the credential.
 pub const CREDENTIAL: &str = "allod-credential";
-/// The header of a response which says that the credential was taken. Without it, somebody else has answered.
+/// The header of a response which says that the credential was taken. Without it, somebody else has
+/// answered.
 pub const RECOGNISED: &str = "allod-recognised";
 /// The prefix of the control API's paths at a gateway.
 pub const CONTROL: &str = "/control";
 
-/// How long the last list of shards is used while a new one can't be read. It is as long as a lease.
+/// How long the last list of shards is used while a new one can't be read. It is as long as a
+/// lease.
 const LIST_KEPT: Duration = Duration::from_secs(5);
 /// How long an idle connection is used again. The other side closes it after twice as long.
 const IDLE_KEPT: Duration = Duration::from_secs(5);
@@ -88,7 +92,11 @@ impl Away {
     /// The refusal for a call that needed this shard.
     #[must_use]
     pub fn at(self, shard: u8) -> Failure {
-        NodeRefusal::ShardAway { shard: shard.into(), cause: self.as_str().to_owned() }.into()
+        NodeRefusal::ShardAway {
+            shard: shard.into(),
+            cause: self.as_str().to_owned(),
+        }
+        .into()
     }
 }
 
@@ -97,11 +105,14 @@ pub(crate) fn away(shard: u8) -> Failure {
     Away::NoAnswer.at(shard)
 }
 
-/// The shards that may hold a relationship or an invitation, in the order in which to ask them. An id from before the
-/// move into PostgreSQL has any last byte, and lives on shard 0.
+/// The shards that may hold a relationship or an invitation, in the order in which to ask them. An
+/// id from before the move into PostgreSQL has any last byte, and lives on shard 0.
 #[must_use]
 pub fn homes_of(id: &[u8; 16], members: &[Member]) -> Vec<u8> {
-    let named = members.iter().map(|member| member.row.shard).find(|shard| *shard == id[15] && *shard != 0);
+    let named = members
+        .iter()
+        .map(|member| member.row.shard)
+        .find(|shard| *shard == id[15] && *shard != 0);
     named.into_iter().chain([0]).collect()
 }
 
@@ -112,11 +123,13 @@ type Idle = (Instant, Endpoint, Sender);
 pub struct Shards {
     shard: Arc<Shard>,
     key: SecretKey,
-    /// Drawn at each start, so that a credential is worth nothing to whoever gets the port of a writer that died.
+    /// Drawn at each start, so that a credential is worth nothing to whoever gets the port of a
+    /// writer that died.
     nonce: [u8; 16],
     last_list: Mutex<(Instant, Vec<Member>)>,
     idle: Mutex<BTreeMap<u8, Vec<Idle>>>,
-    /// Held during a look that a call asked for. Any holder of a key can ask for many, and each would take a thread.
+    /// Held during a look that a call asked for. Any holder of a key can ask for many, and each
+    /// would take a thread.
     looking: Arc<tokio::sync::Mutex<()>>,
 }
 
@@ -139,7 +152,8 @@ impl Shards {
     /// Tells the others where they reach this node, from when it writes.
     pub fn announce(&self, url: String, certificate: Option<[u8; 32]>) {
         let told = (Some(url), certificate, self.nonce);
-        self.shard.tell(|notice| (notice.gateway, notice.certificate, notice.nonce) = told);
+        self.shard
+            .tell(|notice| (notice.gateway, notice.certificate, notice.nonce) = told);
     }
 
     /// The number of this node's shard.
@@ -154,7 +168,8 @@ impl Shards {
         shard == self.own() && self.shard.holds_lease()
     }
 
-    /// The shards that may have customers. It is empty if they are not known, since the database is away.
+    /// The shards that may have customers. It is empty if they are not known, since the database is
+    /// away.
     #[must_use]
     pub fn members(&self) -> Vec<Member> {
         let (mut members, mut last) = (self.shard.members(), locked(&self.last_list));
@@ -168,10 +183,15 @@ impl Shards {
     /// The numbers of the members. It fails if they are not known.
     pub fn numbers(&self) -> Result<Vec<u8>, Failure> {
         let all = Vec::from_iter(self.members().iter().map(|member| member.row.shard));
-        if all.is_empty() { Err(self.unknown()) } else { Ok(all) }
+        if all.is_empty() {
+            Err(self.unknown())
+        } else {
+            Ok(all)
+        }
     }
 
-    /// Like [`Self::members`], but asks the database now, for a shard that may have been added within a second.
+    /// Like [`Self::members`], but asks the database now, for a shard that may have been added
+    /// within a second.
     pub async fn members_now(&self) -> Result<Vec<Member>, Failure> {
         let shard = Arc::clone(&self.shard);
         if shard.members().is_empty() {
@@ -208,7 +228,12 @@ impl Shards {
     #[must_use]
     pub fn up(&self) -> Vec<u8> {
         let is_up = |member: &&Member| member.is_up && member.row.notice.gateway.is_some();
-        let mut up = Vec::from_iter(self.members().iter().filter(is_up).map(|member| member.row.shard));
+        let mut up = Vec::from_iter(
+            self.members()
+                .iter()
+                .filter(is_up)
+                .map(|member| member.row.shard),
+        );
         up.sort_by_key(|shard| *shard != self.own());
         up
     }
@@ -216,26 +241,43 @@ impl Shards {
     /// Whether a request's credential is the one for this process.
     #[must_use]
     pub fn recognises(&self, credential: &HeaderValue) -> bool {
-        ct_eq(credential.as_bytes(), self.credential(self.own(), &self.nonce).as_bytes())
+        ct_eq(
+            credential.as_bytes(),
+            self.credential(self.own(), &self.nonce).as_bytes(),
+        )
     }
 
-    /// Passes a request to the control API of a shard's writer. Its path is as on the control socket.
+    /// Passes a request to the control API of a shard's writer. Its path is as on the control
+    /// socket.
     ///
     /// # Errors
     /// As [`Self::send`].
-    pub async fn control(self: &Arc<Self>, shard: u8, mut request: Request) -> Result<Response, Failure> {
-        let path = request.uri().path_and_query().map_or("/", |path| path.as_str());
+    pub async fn control(
+        self: &Arc<Self>,
+        shard: u8,
+        mut request: Request,
+    ) -> Result<Response, Failure> {
+        let path = request
+            .uri()
+            .path_and_query()
+            .map_or("/", |path| path.as_str());
         let longer = format!("{CONTROL}{path}").parse();
-        *request.uri_mut() = longer.map_err(|_| NodeRefusal::NoRoute { path: path.chars().take(128).collect() })?;
+        *request.uri_mut() = longer.map_err(|_| NodeRefusal::NoRoute {
+            path: path.chars().take(128).collect(),
+        })?;
         self.send(shard, request).await
     }
 
-    /// Passes a request to the gateway of a shard's writer. The answer may take any time, but the call and the body of
-    /// its answer end when the shard is down or has another writer.
+    /// Passes a request to the gateway of a shard's writer. The answer may take any time, but the
+    /// call and the body of its answer end when the shard is down or has another writer.
     ///
     /// # Errors
     /// [`NodeRefusal::ShardAway`].
-    pub async fn send(self: &Arc<Self>, shard: u8, mut request: Request) -> Result<Response, Failure> {
+    pub async fn send(
+        self: &Arc<Self>,
+        shard: u8,
+        mut request: Request,
+    ) -> Result<Response, Failure> {
         let endpoint = self.endpoint(shard).map_err(|away| away.at(shard))?;
         let headers = request.headers_mut();
         end_to_end(headers);
@@ -247,12 +289,20 @@ impl Shards {
                 Some(sender) => (false, sender),
                 None => {
                     let gone = Arc::clone(self).gone(shard, endpoint.clone());
-                    (true, connection::open(&endpoint, gone).await.map_err(|away| away.at(shard))?)
+                    (
+                        true,
+                        connection::open(&endpoint, gone)
+                            .await
+                            .map_err(|away| away.at(shard))?,
+                    )
                 }
             };
             match sender.try_send_request(request).await {
                 Ok(mut response) => {
-                    response.headers_mut().remove(RECOGNISED).ok_or_else(|| Away::NoAnswer.at(shard))?;
+                    response
+                        .headers_mut()
+                        .remove(RECOGNISED)
+                        .ok_or_else(|| Away::NoAnswer.at(shard))?;
                     end_to_end(response.headers_mut());
                     tokio::spawn(Arc::clone(self).keep_idle(shard, endpoint, sender));
                     return Ok(response.map(Body::new));
@@ -268,15 +318,34 @@ impl Shards {
 
     fn endpoint(&self, shard: u8) -> Result<Endpoint, Away> {
         let members = self.members();
-        let member = members.iter().find(|member| member.row.shard == shard && member.is_up);
-        let member = member.ok_or(if members.is_empty() { Away::Unknown } else { Away::Down })?;
-        let Notice { gateway, certificate, nonce, .. } = &member.row.notice;
-        Ok(Endpoint { url: gateway.clone().ok_or(Away::NoGateway)?, certificate: *certificate, nonce: *nonce })
+        let member = members
+            .iter()
+            .find(|member| member.row.shard == shard && member.is_up);
+        let member = member.ok_or(if members.is_empty() {
+            Away::Unknown
+        } else {
+            Away::Down
+        })?;
+        let Notice {
+            gateway,
+            certificate,
+            nonce,
+            ..
+        } = &member.row.notice;
+        Ok(Endpoint {
+            url: gateway.clone().ok_or(Away::NoGateway)?,
+            certificate: *certificate,
+            nonce: *nonce,
+        })
     }
 
-    /// Returns when the shard is no longer served from that endpoint. A new certificate there ends no call.
+    /// Returns when the shard is no longer served from that endpoint. A new certificate there ends
+    /// no call.
     async fn gone(self: Arc<Self>, shard: u8, endpoint: Endpoint) {
-        while self.endpoint(shard).is_ok_and(|now| now.url == endpoint.url && now.nonce == endpoint.nonce) {
+        while self
+            .endpoint(shard)
+            .is_ok_and(|now| now.url == endpoint.url && now.nonce == endpoint.nonce)
+        {
             tokio::time::sleep(WATCH_PAUSE).await;
         }
     }
@@ -284,7 +353,9 @@ impl Shards {
     fn take_idle(&self, shard: u8, endpoint: &Endpoint) -> Option<Sender> {
         let mut idle = locked(&self.idle);
         let idle = idle.get_mut(&shard)?;
-        idle.retain(|(since, to, sender)| since.elapsed() < IDLE_KEPT && to == endpoint && sender.is_ready());
+        idle.retain(|(since, to, sender)| {
+            since.elapsed() < IDLE_KEPT && to == endpoint && sender.is_ready()
+        });
         idle.pop().map(|(.., sender)| sender)
     }
 
@@ -301,7 +372,8 @@ impl Shards {
 
     fn credential(&self, shard: u8, nonce: &[u8; 16]) -> HeaderValue {
         let text = HEXLOWER.encode(&hmac32(&self.key, &[&[shard], nonce]));
-        let mut value = HeaderValue::try_from(text).expect("hexadecimal digits are a header's value");
+        let mut value =
+            HeaderValue::try_from(text).expect("hexadecimal digits are a header's value");
         value.set_sensitive(true);
         value
     }
@@ -321,7 +393,12 @@ impl HasShards for Api {
 
 /// Removes the headers that concern only one connection.
 fn end_to_end(headers: &mut HeaderMap) {
-    for name in [header::CONNECTION, header::TRANSFER_ENCODING, header::EXPECT, header::UPGRADE] {
+    for name in [
+        header::CONNECTION,
+        header::TRANSFER_ENCODING,
+        header::EXPECT,
+        header::UPGRADE,
+    ] {
         headers.remove(name);
     }
 }

@@ -1,6 +1,7 @@
 //! Routes for a company's logins and for its audit. No key of the gateway reaches them.
 //!
-//! [`port`] serves the page to employees. The page itself keeps their sessions and knows what each role may do.
+//! [`port`] serves the page to employees. The page itself keeps their sessions and knows what each
+//! role may do.
 
 mod certificate;
 pub mod port;
@@ -8,8 +9,8 @@ pub mod port;
 use std::sync::Arc;
 
 use allod_api::{
-    AddLogin, AddedLoginJson, AuditAttempt, AuditJson, CheckLogin, DoneJson, Items, ListAudit, ListStaff, LoginJson,
-    RemoveLogin,
+    AddLogin, AddedLoginJson, AuditAttempt, AuditJson, CheckLogin, DoneJson, Items, ListAudit,
+    ListStaff, LoginJson, RemoveLogin,
 };
 use allod_app::{
     server::{Api, Reply, Routes, bad_parameter, internal, page},
@@ -32,8 +33,18 @@ use crate::shards::HasShards;
 struct Hashing(Arc<tokio::sync::Mutex<()>>);
 
 pub(crate) fn routes() -> Routes {
-    routes!("staff", [list_staff, add_login, remove_login, check_login, list_audit, audit_attempt])
-        .merge(port::routes())
+    routes!(
+        "staff",
+        [
+            list_staff,
+            add_login,
+            remove_login,
+            check_login,
+            list_audit,
+            audit_attempt
+        ]
+    )
+    .merge(port::routes())
 }
 
 async fn hashed(api: &Api, password: Zeroizing<String>, salt: [u8; 32]) -> Reply<[u8; 32]> {
@@ -47,35 +58,72 @@ async fn hashed(api: &Api, password: Zeroizing<String>, salt: [u8; 32]) -> Reply
 }
 
 async fn list_staff(api: Api, _: ListStaff) -> Reply<Items<LoginJson>> {
-    Ok(api.output(staff::ListLogins).await?.into_iter().map(|(off, login)| LoginJson { off, ..login.into() }).collect())
+    Ok(api
+        .output(staff::ListLogins)
+        .await?
+        .into_iter()
+        .map(|(off, login)| LoginJson {
+            off,
+            ..login.into()
+        })
+        .collect())
 }
 
 async fn add_login(api: Api, AddLogin { name, role }: AddLogin) -> Reply<AddedLoginJson> {
-    let role = Role::parse(&role).ok_or_else(|| bad_parameter("role", "is not owner, serve or view"))?;
+    let role =
+        Role::parse(&role).ok_or_else(|| bad_parameter("role", "is not owner, serve or view"))?;
     let (password, mut salt) = (passphrase::suggestion(), [0; 32]);
     allod_platform::rng().fill_bytes(&mut salt);
     let hash = hashed(&api, Zeroizing::new(password.clone()), salt).await?;
-    let login = api.output(staff::AddLogin { name, role, password: PasswordHash { salt, hash } }).await?;
-    Ok(AddedLoginJson { name: login.name, password })
+    let login = api
+        .output(staff::AddLogin {
+            name,
+            role,
+            password: PasswordHash { salt, hash },
+        })
+        .await?;
+    Ok(AddedLoginJson {
+        name: login.name,
+        password,
+    })
 }
 
 async fn remove_login(api: Api, RemoveLogin { name }: RemoveLogin) -> Reply<LoginJson> {
     Ok(api.output(staff::RemoveLogin(name)).await?.into())
 }
 
-async fn check_login(api: Api, CheckLogin { name, password, proxy_secret }: CheckLogin) -> Reply<LoginJson> {
+async fn check_login(
+    api: Api,
+    CheckLogin {
+        name,
+        password,
+        proxy_secret,
+    }: CheckLogin,
+) -> Reply<LoginJson> {
     let found = match (password, proxy_secret) {
         (Some(password), None) => {
             let login = api.output(FindLogin { name, proxy: None }).await?;
             // An unknown name takes as long as a known one.
-            let PasswordHash { salt, hash } = login.as_ref().map(|login| login.password.clone()).unwrap_or_default();
+            let PasswordHash { salt, hash } = login
+                .as_ref()
+                .map(|login| login.password.clone())
+                .unwrap_or_default();
             // A tablet's keyboard adds capitals and spaces of its own.
             let typed = Zeroizing::new(password.wiped().to_lowercase());
-            let typed = hashed(&api, Zeroizing::new(Vec::from_iter(typed.split_whitespace()).join(" ")), salt).await?;
+            let typed = hashed(
+                &api,
+                Zeroizing::new(Vec::from_iter(typed.split_whitespace()).join(" ")),
+                salt,
+            )
+            .await?;
             login.filter(|_| ct_eq(&typed, &hash))
         }
         (None, Some(secret)) => {
-            api.output(FindLogin { name, proxy: Some(ProxySecret::of(secret.wiped().as_bytes())) }).await?
+            api.output(FindLogin {
+                name,
+                proxy: Some(ProxySecret::of(secret.wiped().as_bytes())),
+            })
+            .await?
         }
         _ => None,
     };
@@ -84,16 +132,31 @@ async fn check_login(api: Api, CheckLogin { name, password, proxy_secret }: Chec
 
 async fn list_audit(api: Api, others: Others, request: ListAudit) -> Reply<Items<AuditJson>> {
     let page = page(request.limit, request.after)?;
-    let read = ReadAudit { customer: request.customer, by: request.by, page: others.own_page(&page) };
+    let read = ReadAudit {
+        customer: request.customer,
+        by: request.by,
+        page: others.own_page(&page),
+    };
     let own = match api.output(read).await {
         // Another shard may have this customer.
-        Err(failure) if failure.code == Code::NotFound && api.shards().is_some() => Items::from_iter([]),
+        Err(failure) if failure.code == Code::NotFound && api.shards().is_some() => {
+            Items::from_iter([])
+        }
         listing => Items::of(listing?),
     };
-    Ok(others.merge(&page, own, |one: &AuditJson| one.line.clone()).await)
+    Ok(others
+        .merge(&page, own, |one: &AuditJson| one.line.clone())
+        .await)
 }
 
-async fn audit_attempt(api: Api, AuditAttempt { operation, refused }: AuditAttempt) -> Reply<DoneJson> {
-    api.run(allod_protocol::sharing::audit::Attempted { operation, was_refused: refused }).await?;
+async fn audit_attempt(
+    api: Api,
+    AuditAttempt { operation, refused }: AuditAttempt,
+) -> Reply<DoneJson> {
+    api.run(allod_protocol::sharing::audit::Attempted {
+        operation,
+        was_refused: refused,
+    })
+    .await?;
     Ok(DoneJson::done())
 }

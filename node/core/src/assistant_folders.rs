@@ -17,5 +17,12 @@ pub fn socket_path(home: &Path, id: AgentId) -> PathBuf {
 /// The assistants' folders in a home.
 pub fn folders(home: &Path) -> impl Iterator<Item = PathBuf> {
     let entries = fs::read_dir(home).into_iter().flatten().flatten();
-    entries.filter(|entry| entry.file_name().to_string_lossy().starts_with(AgentId::PREFIX)).map(|entry| entry.path())
+    entries
+        .filter(|entry| {
+            entry
+                .file_name()
+                .to_string_lossy()
+                .starts_with(AgentId::PREFIX)
+        })
+        .map(|entry| entry.path())
 }

@@ -6,14 +6,16 @@
 //! row     = 1:u8 ‖ length:u8 ‖ key ‖ length:u32 ‖ value
 //! ```
 //!
-//! [`allod_crypto::backup`] cuts the content into sealed parts, and `docs/PROTOCOL.md` specifies every byte. Rows are
-//! in key order and stay sealed under the keys of the included vault, which is from the same moment. [`export`] decides
-//! what of each row gets in. A backup does not depend on the store engine.
+//! [`allod_crypto::backup`] cuts the content into sealed parts, and `docs/PROTOCOL.md` specifies
+//! every byte. Rows are in key order and stay sealed under the keys of the included vault, which is
+//! from the same moment. [`export`] decides what of each row gets in. A backup does not depend on
+//! the store engine.
 
 use std::io::{self, Read, Write};
 
 use allod_crypto::{
-    BackupError, BackupHeader, BackupOpener, BackupSealer, CryptoRng, OpenError, PartPlace, Phrase, Vault,
+    BackupError, BackupHeader, BackupOpener, BackupSealer, CryptoRng, OpenError, PartPlace, Phrase,
+    Vault,
     backup::{BACKUP_HEADER_BYTES, BACKUP_SEALED_MAX_BYTES},
     limits::BACKUP_PART_MAX_BYTES,
     seal::SEAL_OVERHEAD_BYTES,
@@ -30,7 +32,8 @@ use crate::{
     limits::{BACKUP_PAGE_ROWS, CONFIG_MAX_BYTES, RESERVED_TABLE, VAULT_MAX_BYTES},
 };
 
-/// Where a person's computer listens at first, also if it is restored from a phone's backup: only on this machine.
+/// Where a person's computer listens at first, also if it is restored from a phone's backup: only
+/// on this machine.
 pub const LISTEN_HERE: [&str; 2] = ["/ip4/127.0.0.1/udp/0/quic-v1", "/ip4/127.0.0.1/tcp/0"];
 /// The longest value in a backup, which is the store's own limit (64 Ki slices of 4 KiB).
 const BACKUP_VALUE_MAX_BYTES: usize = 256 * 1024 * 1024;
@@ -58,7 +61,8 @@ pub struct About {
     pub listen: Vec<String>,
     /// The addresses that are announced instead of the listen addresses.
     pub announce: Vec<String>,
-    /// The lines of the settings' table `[gateway]`. They name its certificate and key, and hold neither.
+    /// The lines of the settings' table `[gateway]`. They name its certificate and key, and hold
+    /// neither.
     pub gateway: String,
     pub records: u64,
     /// The number of paired peers.
@@ -66,13 +70,25 @@ pub struct About {
 }
 
 impl About {
-    /// That of a node with the settings of a person's new computer, before its time and counts are known.
+    /// That of a node with the settings of a person's new computer, before its time and counts are
+    /// known.
     #[must_use]
     pub fn new(node: String, name: String, kind: KindWord) -> Self {
         let at = Timestamp::default();
         let listen = LISTEN_HERE.map(str::to_owned).to_vec();
         let (announce, gateway) = (Vec::new(), String::new());
-        Self { at, node, name, kind, carry: None, listen, announce, gateway, records: 0, peers: 0 }
+        Self {
+            at,
+            node,
+            name,
+            kind,
+            carry: None,
+            listen,
+            announce,
+            gateway,
+            records: 0,
+            peers: 0,
+        }
     }
 }
 
@@ -80,7 +96,8 @@ impl About {
 pub struct BackupWriter<W, R> {
     out: W,
     rng: R,
-    /// The vault of the backup's moment. The home's own may change its keys while the rows are copied.
+    /// The vault of the backup's moment. The home's own may change its keys while the rows are
+    /// copied.
     vault: Vault,
     sealer: BackupSealer,
     part: Zeroizing<Vec<u8>>,
@@ -95,18 +112,38 @@ impl<W: Write, R: CryptoRng> BackupWriter<W, R> {
         Self::begin_with_file(out, about, vault, &vault_file, rng)
     }
 
-    fn begin_with_file(mut out: W, about: &About, vault: &Vault, vault_file: &[u8], mut rng: R) -> io::Result<Self> {
-        let copy = Vault::read(&vault.to_bytes(&mut rng)).ok().and_then(|file| file.unlock_phrase(vault.phrase()).ok());
+    fn begin_with_file(
+        mut out: W,
+        about: &About,
+        vault: &Vault,
+        vault_file: &[u8],
+        mut rng: R,
+    ) -> io::Result<Self> {
+        let copy = Vault::read(&vault.to_bytes(&mut rng))
+            .ok()
+            .and_then(|file| file.unlock_phrase(vault.phrase()).ok());
         let copy = copy.expect("a vault's own phrase opens its file");
         let (sealer, header) = BackupSealer::begin(vault.backup_key(), &mut rng);
         out.write_all(&header)?;
         // The buffer never grows, since reallocating would leave plaintext behind.
         let part = Zeroizing::new(Vec::with_capacity(BACKUP_PART_MAX_BYTES));
-        let mut writer = Self { out, rng, vault: copy, sealer, part, rows: 0, size_bytes: header.len() as u64 };
+        let mut writer = Self {
+            out,
+            rng,
+            vault: copy,
+            sealer,
+            part,
+            rows: 0,
+            size_bytes: header.len() as u64,
+        };
         let kind = u8::from(about.kind == KindWord::Vendor);
         let carry = about.carry.map_or(0, |carry| 1 + u8::from(carry));
         let listen = about.listen.join("\n");
-        let version = if about.gateway.is_empty() { WITHOUT_GATEWAY } else { VERSION };
+        let version = if about.gateway.is_empty() {
+            WITHOUT_GATEWAY
+        } else {
+            VERSION
+        };
         writer.push(&version.to_le_bytes())?;
         writer.push(&about.at.as_millis().to_le_bytes())?;
         writer.push_long(about.node.as_bytes(), PETNAME_MAX_BYTES)?;
@@ -115,7 +152,10 @@ impl<W: Write, R: CryptoRng> BackupWriter<W, R> {
         writer.push(&about.records.to_le_bytes())?;
         writer.push(&about.peers.to_le_bytes())?;
         writer.push_long(listen.as_bytes(), CONFIG_MAX_BYTES as usize)?;
-        writer.push_long(about.announce.join("\n").as_bytes(), CONFIG_MAX_BYTES as usize)?;
+        writer.push_long(
+            about.announce.join("\n").as_bytes(),
+            CONFIG_MAX_BYTES as usize,
+        )?;
         if version > WITHOUT_GATEWAY {
             writer.push_long(about.gateway.as_bytes(), CONFIG_MAX_BYTES as usize)?;
         }
@@ -123,7 +163,8 @@ impl<W: Write, R: CryptoRng> BackupWriter<W, R> {
         Ok(writer)
     }
 
-    /// Adds what a backup may hold of a row. Rows must come in key order, or the backup is read as damaged.
+    /// Adds what a backup may hold of a row. Rows must come in key order, or the backup is read as
+    /// damaged.
     ///
     /// # Panics
     /// If the key is longer than 255 bytes.
@@ -147,11 +188,18 @@ impl<W: Write, R: CryptoRng> BackupWriter<W, R> {
         Ok((self.out, self.size_bytes))
     }
 
-    /// Writes a length and the bytes. It refuses what the reader would refuse, since nobody would notice before the
-    /// backup is needed.
+    /// Writes a length and the bytes. It refuses what the reader would refuse, since nobody would
+    /// notice before the backup is needed.
     fn push_long(&mut self, bytes: &[u8], size_max_bytes: usize) -> io::Result<()> {
-        let length = u32::try_from(bytes.len()).ok().filter(|_| bytes.len() <= size_max_bytes);
-        let too_long = || io::Error::new(io::ErrorKind::InvalidData, "a part of it is longer than a backup holds");
+        let length = u32::try_from(bytes.len())
+            .ok()
+            .filter(|_| bytes.len() <= size_max_bytes);
+        let too_long = || {
+            io::Error::new(
+                io::ErrorKind::InvalidData,
+                "a part of it is longer than a backup holds",
+            )
+        };
         self.push(&length.ok_or_else(too_long)?.to_le_bytes())?;
         self.push(bytes)
     }
@@ -162,7 +210,8 @@ impl<W: Write, R: CryptoRng> BackupWriter<W, R> {
             if self.part.len() == BACKUP_PART_MAX_BYTES {
                 self.seal(PartPlace::Inner)?;
             }
-            let (now, later) = bytes.split_at(bytes.len().min(BACKUP_PART_MAX_BYTES - self.part.len()));
+            let (now, later) =
+                bytes.split_at(bytes.len().min(BACKUP_PART_MAX_BYTES - self.part.len()));
             self.part.extend_from_slice(now);
             bytes = later;
         }
@@ -223,7 +272,9 @@ pub enum ReadError {
     File(#[from] io::Error),
     #[error("this is no backup")]
     NoBackup,
-    #[error("the backup, or the home in it, has version {version}, which is newer than this program")]
+    #[error(
+        "the backup, or the home in it, has version {version}, which is newer than this program"
+    )]
     Newer { version: u64 },
     #[error("the backup has the layout of an older program")]
     Older,
@@ -244,17 +295,24 @@ impl<R: Read> ClosedBackup<R> {
     /// Reads the header, so that a wrong file is refused before the user types 24 words.
     pub fn read(mut input: R) -> Result<Self, ReadError> {
         let header =
-            BackupHeader::read(&read_up_to(&mut input, BACKUP_HEADER_BYTES)?).map_err(|error| match error {
-                BackupError::NoBackup => ReadError::NoBackup,
-                BackupError::Damaged => ReadError::Damaged,
-                BackupError::Newer { version } => ReadError::Newer { version: version.into() },
+            BackupHeader::read(&read_up_to(&mut input, BACKUP_HEADER_BYTES)?).map_err(|error| {
+                match error {
+                    BackupError::NoBackup => ReadError::NoBackup,
+                    BackupError::Damaged => ReadError::Damaged,
+                    BackupError::Newer { version } => ReadError::Newer {
+                        version: version.into(),
+                    },
+                }
             })?;
         Ok(Self { input, header })
     }
 
     /// Opens the backup and reads its metadata and vault.
     pub fn open(self, phrase: &Phrase) -> Result<OpenBackup<R>, ReadError> {
-        let opener = self.header.open(phrase).map_err(|OpenError| ReadError::WrongPhrase)?;
+        let opener = self
+            .header
+            .open(phrase)
+            .map_err(|OpenError| ReadError::WrongPhrase)?;
         let mut rows = Rows {
             input: self.input,
             opener,
@@ -267,7 +325,9 @@ impl<R: Read> ClosedBackup<R> {
         };
         let version = u32::from_le_bytes(rows.array()?);
         if version > VERSION {
-            return Err(ReadError::Newer { version: version.into() });
+            return Err(ReadError::Newer {
+                version: version.into(),
+            });
         }
         if version < WITHOUT_GATEWAY {
             return Err(ReadError::Older);
@@ -289,8 +349,16 @@ impl<R: Read> ClosedBackup<R> {
             },
             records: u64::from_le_bytes(rows.array()?),
             peers: u64::from_le_bytes(rows.array()?),
-            listen: rows.text(CONFIG_MAX_BYTES as usize)?.lines().map(str::to_owned).collect(),
-            announce: rows.text(CONFIG_MAX_BYTES as usize)?.lines().map(str::to_owned).collect(),
+            listen: rows
+                .text(CONFIG_MAX_BYTES as usize)?
+                .lines()
+                .map(str::to_owned)
+                .collect(),
+            announce: rows
+                .text(CONFIG_MAX_BYTES as usize)?
+                .lines()
+                .map(str::to_owned)
+                .collect(),
             gateway: String::new(),
         };
         if version > WITHOUT_GATEWAY {
@@ -330,13 +398,18 @@ impl<R: Read> Rows<R> {
             [END] => {
                 let count = u64::from_le_bytes(self.array()?);
                 let is_over = self.place == PartPlace::Last && self.at == self.part.len();
-                if count == self.rows && is_over { Ok(None) } else { Err(ReadError::Damaged) }
+                if count == self.rows && is_over {
+                    Ok(None)
+                } else {
+                    Err(ReadError::Damaged)
+                }
             }
             [ROW] => {
                 let [length] = self.array()?;
                 let mut key = vec![0; usize::from(length)];
                 self.fill(&mut key)?;
-                let in_order = key > self.last_key && key.len() <= KEY_MAX_BYTES && key[0] != RESERVED_TABLE;
+                let in_order =
+                    key > self.last_key && key.len() <= KEY_MAX_BYTES && key[0] != RESERVED_TABLE;
                 if !in_order {
                     return Err(ReadError::Damaged);
                 }
@@ -384,8 +457,12 @@ impl<R: Read> Rows<R> {
         if self.place == PartPlace::Last {
             return Err(ReadError::Damaged);
         }
-        let length = self.next_length.take().map_or_else(|| read_up_to(&mut self.input, 4), Ok)?;
-        let length = u32::from_le_bytes(length.try_into().map_err(|_| ReadError::Damaged)?) as usize;
+        let length = self
+            .next_length
+            .take()
+            .map_or_else(|| read_up_to(&mut self.input, 4), Ok)?;
+        let length =
+            u32::from_le_bytes(length.try_into().map_err(|_| ReadError::Damaged)?) as usize;
         // Empty parts would allow an endless file.
         if !(SEAL_OVERHEAD_BYTES + 1..=BACKUP_SEALED_MAX_BYTES).contains(&length) {
             return Err(ReadError::Damaged);
@@ -400,7 +477,10 @@ impl<R: Read> Rows<R> {
             4 => self.next_length = Some(ahead),
             _ => return Err(ReadError::Damaged),
         }
-        self.part = self.opener.part(&sealed, self.place).map_err(|OpenError| ReadError::Damaged)?;
+        self.part = self
+            .opener
+            .part(&sealed, self.place)
+            .map_err(|OpenError| ReadError::Damaged)?;
         self.at = 0;
         Ok(())
     }
@@ -435,7 +515,10 @@ mod tests {
             name: "Zoë".to_owned(),
             kind: KindWord::Vendor,
             carry: Some(false),
-            listen: vec!["/ip4/127.0.0.1/tcp/0".to_owned(), "/ip4/127.0.0.1/udp/0/quic-v1".to_owned()],
+            listen: vec![
+                "/ip4/127.0.0.1/tcp/0".to_owned(),
+                "/ip4/127.0.0.1/udp/0/quic-v1".to_owned(),
+            ],
             announce: Vec::new(),
             gateway: String::new(),
             records: 3,
@@ -444,9 +527,15 @@ mod tests {
     }
 
     fn rows() -> Vec<Row> {
-        // More than two parts in all, with a value as long as the longest entry: what waits for a peer is a row too.
+        // More than two parts in all, with a value as long as the longest entry: what waits for a
+        // peer is a row too.
         (0..40_u8)
-            .map(|number| (vec![b'R', number], vec![number; if number == 20 { ENTRY_MAX_BYTES } else { 9_000 }]))
+            .map(|number| {
+                (
+                    vec![b'R', number],
+                    vec![number; if number == 20 { ENTRY_MAX_BYTES } else { 9_000 }],
+                )
+            })
             .chain([(vec![0xFF; KEY_MAX_BYTES], Vec::new())])
             .collect()
     }
@@ -459,8 +548,11 @@ mod tests {
     fn made(rows: &[Row]) -> Made {
         let (vault, phrase) = Vault::create(Protection::None, &mut rng());
         let rng = &mut rng();
-        let mut writer = BackupWriter::begin_with_file(Vec::new(), &about(), &vault, b"the vault", rng).unwrap();
-        rows.iter().try_for_each(|(key, value)| writer.row(key, value)).unwrap();
+        let mut writer =
+            BackupWriter::begin_with_file(Vec::new(), &about(), &vault, b"the vault", rng).unwrap();
+        rows.iter()
+            .try_for_each(|(key, value)| writer.row(key, value))
+            .unwrap();
         let (file, size_bytes) = writer.end().unwrap();
         assert_eq!(file.len() as u64, size_bytes);
         Made { phrase, file }
@@ -468,8 +560,13 @@ mod tests {
 
     impl Made {
         fn read(&self, file: &[u8]) -> Result<(About, Vec<u8>, Vec<Row>), ReadError> {
-            let OpenBackup { about, vault, mut rows } = ClosedBackup::read(file)?.open(&self.phrase)?;
-            let rows = std::iter::from_fn(|| rows.next_row().transpose()).collect::<Result<_, _>>()?;
+            let OpenBackup {
+                about,
+                vault,
+                mut rows,
+            } = ClosedBackup::read(file)?.open(&self.phrase)?;
+            let rows =
+                std::iter::from_fn(|| rows.next_row().transpose()).collect::<Result<_, _>>()?;
             Ok((about, vault.to_vec(), rows))
         }
 
@@ -489,7 +586,10 @@ mod tests {
 
     #[test]
     fn the_unsent_signatures_of_an_earlier_release_are_left_out() {
-        let (kept, unsent) = (vec![Table::Domains.byte(), 3, 7], vec![Table::Domains.byte(), 4, 7]);
+        let (kept, unsent) = (
+            vec![Table::Domains.byte(), 3, 7],
+            vec![Table::Domains.byte(), 4, 7],
+        );
         let (mut store, mut batch) = (MemoryStore::default(), Batch::new());
         batch.put(kept.clone(), vec![1]);
         batch.put(unsent, vec![1]);
@@ -503,20 +603,35 @@ mod tests {
     #[test]
     fn what_went_in_comes_out() {
         let made = made(&rows());
-        assert_eq!(made.read(&made.file).unwrap(), (about(), b"the vault".to_vec(), rows()));
+        assert_eq!(
+            made.read(&made.file).unwrap(),
+            (about(), b"the vault".to_vec(), rows())
+        );
     }
 
     #[test]
     fn each_kind_of_home_comes_back_as_what_it_was() {
-        let names = ["/dns/shop.example/tcp/1", "/dns/shop.example/udp/1/quic-v1"].map(str::to_owned).to_vec();
+        let names = ["/dns/shop.example/tcp/1", "/dns/shop.example/udp/1/quic-v1"]
+            .map(str::to_owned)
+            .to_vec();
         let gateway = "address = \"127.0.0.1:8400\"\n".to_owned();
-        for (kind, announce, gateway) in
-            [(KindWord::Person, Vec::new(), String::new()), (KindWord::Vendor, names, gateway)]
-        {
-            let about = About { kind, carry: None, listen: Vec::new(), announce, gateway, ..about() };
+        for (kind, announce, gateway) in [
+            (KindWord::Person, Vec::new(), String::new()),
+            (KindWord::Vendor, names, gateway),
+        ] {
+            let about = About {
+                kind,
+                carry: None,
+                listen: Vec::new(),
+                announce,
+                gateway,
+                ..about()
+            };
             let (vault, phrase) = Vault::create(Protection::None, &mut rng());
             let rng = &mut rng();
-            let writer = BackupWriter::begin_with_file(Vec::new(), &about, &vault, b"the vault", rng).unwrap();
+            let writer =
+                BackupWriter::begin_with_file(Vec::new(), &about, &vault, b"the vault", rng)
+                    .unwrap();
             let (file, _) = writer.end().unwrap();
             let made = Made { phrase, file };
             assert_eq!(made.read(&made.file).unwrap().0, about);
@@ -529,15 +644,28 @@ mod tests {
             let (vault, phrase) = Vault::create(Protection::None, &mut rng());
             let rng = &mut rng();
             let (sealer, out) = BackupSealer::begin(vault.backup_key(), rng);
-            let mut writer =
-                BackupWriter { out, rng, vault, sealer, part: Zeroizing::default(), rows: 0, size_bytes: 0 };
+            let mut writer = BackupWriter {
+                out,
+                rng,
+                vault,
+                sealer,
+                part: Zeroizing::default(),
+                rows: 0,
+                size_bytes: 0,
+            };
             writer.push(&version.to_le_bytes()).unwrap();
             // Each number is zero, and each name and list is empty.
             writer.push(&vec![0; 34 + 4 * lists]).unwrap();
             writer.push_long(b"the vault", 9).unwrap();
             writer.row(b"Ra", b"loose").unwrap();
-            let made = Made { phrase, file: writer.end().unwrap().0 };
-            assert!(matches!(made.read(&made.file), Err(ReadError::Older)), "version {version}");
+            let made = Made {
+                phrase,
+                file: writer.end().unwrap().0,
+            };
+            assert!(
+                matches!(made.read(&made.file), Err(ReadError::Older)),
+                "version {version}"
+            );
         }
     }
 
@@ -546,32 +674,63 @@ mod tests {
         let (vault, phrase) = Vault::create(Protection::None, &mut rng());
         let rng = &mut rng();
         let (sealer, out) = BackupSealer::begin(vault.backup_key(), rng);
-        let mut writer = BackupWriter { out, rng, vault, sealer, part: Zeroizing::default(), rows: 0, size_bytes: 0 };
+        let mut writer = BackupWriter {
+            out,
+            rng,
+            vault,
+            sealer,
+            part: Zeroizing::default(),
+            rows: 0,
+            size_bytes: 0,
+        };
         writer.push(&(VERSION + 1).to_le_bytes()).unwrap();
         let (file, _) = writer.end().unwrap();
         let made = Made { phrase, file };
         let refused = made.read(&made.file).unwrap_err();
-        assert!(matches!(refused, ReadError::Newer { version } if version == u64::from(VERSION) + 1), "{refused:?}");
+        assert!(
+            matches!(refused, ReadError::Newer { version } if version == u64::from(VERSION) + 1),
+            "{refused:?}"
+        );
     }
 
     #[test]
     fn what_no_restore_takes_is_not_written() {
         let (vault, _) = Vault::create(Protection::None, &mut rng());
         let begun = |about: &About, vault_bytes: usize| {
-            BackupWriter::begin_with_file(Vec::new(), about, &vault, &vec![0; vault_bytes], &mut rng()).map(|_| ())
+            BackupWriter::begin_with_file(
+                Vec::new(),
+                about,
+                &vault,
+                &vec![0; vault_bytes],
+                &mut rng(),
+            )
+            .map(|_| ())
         };
-        let named = |node: usize, name: usize| About { node: "n".repeat(node), name: "n".repeat(name), ..about() };
+        let named = |node: usize, name: usize| About {
+            node: "n".repeat(node),
+            name: "n".repeat(name),
+            ..about()
+        };
         let vault_max_bytes = VAULT_MAX_BYTES as usize;
         begun(&named(64, 64), vault_max_bytes).unwrap();
-        for (about, vault_bytes) in [(named(65, 1), 1), (named(1, 65), 1), (named(1, 1), vault_max_bytes + 1)] {
-            assert_eq!(begun(&about, vault_bytes).unwrap_err().kind(), io::ErrorKind::InvalidData, "{about:?}");
+        for (about, vault_bytes) in [
+            (named(65, 1), 1),
+            (named(1, 65), 1),
+            (named(1, 1), vault_max_bytes + 1),
+        ] {
+            assert_eq!(
+                begun(&about, vault_bytes).unwrap_err().kind(),
+                io::ErrorKind::InvalidData,
+                "{about:?}"
+            );
         }
     }
 
     #[test]
     fn a_content_that_ends_with_a_part_has_no_empty_one_behind_it() {
         let empty = made(&[(vec![1], Vec::new())]);
-        let fits = BACKUP_PART_MAX_BYTES - (empty.file.len() - BACKUP_HEADER_BYTES - 4 - SEAL_OVERHEAD_BYTES);
+        let fits = BACKUP_PART_MAX_BYTES
+            - (empty.file.len() - BACKUP_HEADER_BYTES - 4 - SEAL_OVERHEAD_BYTES);
         for (more, parts) in [(0, 1), (1, 2)] {
             let rows = [(vec![1], vec![5; fits + more])];
             let made = made(&rows);
@@ -584,8 +743,13 @@ mod tests {
     fn a_file_that_was_cut_anywhere_is_damaged() {
         let made = made(&rows());
         let parts = made.parts();
-        let around = parts.iter().flat_map(|at| [at - 1, *at, at + 1, at + 3, at + 4, at + 5, at + 100]);
-        for cut in around.filter(|cut| *cut < made.file.len()).chain([8, 9, 50]) {
+        let around = parts
+            .iter()
+            .flat_map(|at| [at - 1, *at, at + 1, at + 3, at + 4, at + 5, at + 100]);
+        for cut in around
+            .filter(|cut| *cut < made.file.len())
+            .chain([8, 9, 50])
+        {
             made.is_damaged(&made.file[..cut], &format!("cut after {cut}"));
         }
     }
@@ -595,7 +759,10 @@ mod tests {
         let made = made(&rows());
         let parts = made.parts();
         assert!(parts.len() > 3, "{} parts", parts.len());
-        for at in parts[..parts.len() - 1].iter().flat_map(|at| (*at..at + 70).chain([at + 40_000])) {
+        for at in parts[..parts.len() - 1]
+            .iter()
+            .flat_map(|at| (*at..at + 70).chain([at + 40_000]))
+        {
             for bit in [0x01, 0x80] {
                 let mut changed = made.file.clone();
                 changed[at] ^= bit;
@@ -603,14 +770,23 @@ mod tests {
             }
         }
         for more in [&[0][..], &[0; 4], &[7; 200], &made.file] {
-            made.is_damaged(&[&made.file, more].concat(), &format!("{} bytes more", more.len()));
+            made.is_damaged(
+                &[&made.file, more].concat(),
+                &format!("{} bytes more", more.len()),
+            );
         }
         let part = |number: usize| &made.file[parts[number]..parts[number + 1]];
         let header = &made.file[..BACKUP_HEADER_BYTES];
         made.is_damaged(&[header, part(1), part(0), part(2)].concat(), "exchanged");
-        made.is_damaged(&[header, part(0), part(0), part(1), part(2)].concat(), "repeated");
+        made.is_damaged(
+            &[header, part(0), part(0), part(1), part(2)].concat(),
+            "repeated",
+        );
         let nothing = [4_u32.to_le_bytes().as_slice(), &[0; 4]].concat();
-        made.is_damaged(&[header, &nothing, part(0), part(1), part(2)].concat(), "a part that is too short");
+        made.is_damaged(
+            &[header, &nothing, part(0), part(1), part(2)].concat(),
+            "a part that is too short",
+        );
     }
 
     #[test]
@@ -619,14 +795,22 @@ mod tests {
         for file in [&b""[..], b"ALLODVLT", b"{\"allod\":1}"] {
             assert!(matches!(mine.read(file), Err(ReadError::NoBackup)));
         }
-        assert!(matches!(mine.read(&other.file), Err(ReadError::WrongPhrase)));
+        assert!(matches!(
+            mine.read(&other.file),
+            Err(ReadError::WrongPhrase)
+        ));
         assert!(mine.read(&mine.file).is_ok());
     }
 
     #[test]
     fn rows_out_of_order_or_of_the_reserved_table_are_damaged() {
         let row = |key: &[u8]| (key.to_vec(), b"value".to_vec());
-        for keys in [[&b"Rb"[..], b"Ra"], [b"Ra", b"Ra"], [b"Ra", &[RESERVED_TABLE, 1]], [b"", b"Ra"]] {
+        for keys in [
+            [&b"Rb"[..], b"Ra"],
+            [b"Ra", b"Ra"],
+            [b"Ra", &[RESERVED_TABLE, 1]],
+            [b"", b"Ra"],
+        ] {
             let made = made(&keys.map(row));
             made.is_damaged(&made.file, &format!("{keys:?}"));
         }
@@ -638,7 +822,8 @@ mod tests {
     fn a_value_longer_than_a_store_keeps_is_damaged_and_no_room_is_made_for_it() {
         let (vault, phrase) = Vault::create(Protection::None, &mut rng());
         let rng = &mut rng();
-        let mut writer = BackupWriter::begin_with_file(Vec::new(), &about(), &vault, b"the vault", rng).unwrap();
+        let mut writer =
+            BackupWriter::begin_with_file(Vec::new(), &about(), &vault, b"the vault", rng).unwrap();
         writer.push(&[ROW, 1, 7]).unwrap();
         writer.push(&u32::MAX.to_le_bytes()).unwrap();
         let (file, _) = writer.end().unwrap();

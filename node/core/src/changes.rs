@@ -1,4 +1,5 @@
-//! Tracks the relationships and records that the last commits changed, so that a cache reads only those again.
+//! Tracks the relationships and records that the last commits changed, so that a cache reads only
+//! those again.
 
 use std::{
     collections::{BTreeSet, VecDeque},
@@ -14,14 +15,15 @@ use tokio::sync::watch;
 
 use crate::system::locked;
 
-/// How many changed relationships are remembered. Reading more of them one by one takes longer than reading all at
-/// once.
+/// How many changed relationships are remembered. Reading more of them one by one takes longer than
+/// reading all at once.
 const KEPT_MAX: usize = 128;
-/// Changes of records that are remembered. Reading more one by one takes longer than filling a large index anew.
+/// Changes of records that are remembered. Reading more one by one takes longer than filling a
+/// large index anew.
 const RECORDS_MAX: usize = 16_384;
 
-/// The tables of a person's records, loans, relationships and messages. A removal ends with a job, which replaces a
-/// key.
+/// The tables of a person's records, loans, relationships and messages. A removal ends with a job,
+/// which replaces a key.
 const OWN_TABLES: [Table; 7] = [
     Table::RecordPacks,
     Table::Grants,
@@ -32,7 +34,8 @@ const OWN_TABLES: [Table; 7] = [
     Table::Jobs,
 ];
 
-/// The tables that show how far something of ours has come: acknowledgements, stored posts and receipts.
+/// The tables that show how far something of ours has come: acknowledgements, stored posts and
+/// receipts.
 const DELIVERY_TABLES: [Table; 3] = [Table::OwnLogs, Table::Postings, Table::Recalls];
 
 /// The relationships and records that changed last.
@@ -50,8 +53,8 @@ struct ChangeLog {
     changed: Recent,
     /// The same, and also those with which there was mere contact.
     touched: Recent,
-    /// The revision of the last change to an ask or a relationship. Relationships count because asks show the peer's
-    /// name.
+    /// The revision of the last change to an ask or a relationship. Relationships count because
+    /// asks show the peer's name.
     asks: u64,
     /// What has changed since the search index last looked. It is `None` if that is not known.
     records: Option<BTreeSet<RecordChange>>,
@@ -79,8 +82,19 @@ impl Recent {
     }
 
     fn after(&self, revision: Option<u64>) -> (u64, Option<Vec<RelationshipId>>) {
-        let later = |known| self.relationships.iter().filter(|(at, _)| *at > known).map(|(_, id)| *id).collect();
-        (self.revision, revision.filter(|known| (self.forgotten..=self.revision).contains(known)).map(later))
+        let later = |known| {
+            self.relationships
+                .iter()
+                .filter(|(at, _)| *at > known)
+                .map(|(_, id)| *id)
+                .collect()
+        };
+        (
+            self.revision,
+            revision
+                .filter(|known| (self.forgotten..=self.revision).contains(known))
+                .map(later),
+        )
     }
 }
 
@@ -88,7 +102,10 @@ impl Changes {
     /// Records a commit. Call this before any reply or event about the commit is sent.
     pub fn note(&self, batch: &Batch) {
         let writes_to = |tables: &[Table]| {
-            batch.writes().filter_map(|(key, _)| Table::of(key)).any(|table| tables.contains(&table))
+            batch
+                .writes()
+                .filter_map(|(key, _)| Table::of(key))
+                .any(|table| tables.contains(&table))
         };
         if writes_to(&[Table::Feed, Table::Systems]) {
             self.wake_feed();
@@ -101,18 +118,29 @@ impl Changes {
         } else if writes_to(&DELIVERY_TABLES) {
             self.deliveries.send_replace(());
         }
-        // A log's row is also written after mere contact with a peer, so it counts only with new entries.
+        // A log's row is also written after mere contact with a peer, so it counts only with new
+        // entries.
         let has_entries = writes_to(&[Table::Entries]);
         for (key, _) in batch.writes() {
             let table = Table::of(key);
             let counts = match table {
-                Some(Table::Relationships | Table::Grants | Table::EndedGrants | Table::Suspended | Table::Asks) => {
-                    true
-                }
+                Some(
+                    Table::Relationships
+                    | Table::Grants
+                    | Table::EndedGrants
+                    | Table::Suspended
+                    | Table::Asks,
+                ) => true,
                 Some(Table::OwnLogs | Table::TheirLogs) => has_entries,
                 _ => continue,
             };
-            let Some(id) = key[1..].first_chunk().copied().map(RelationshipId::from_bytes) else { continue };
+            let Some(id) = key[1..]
+                .first_chunk()
+                .copied()
+                .map(RelationshipId::from_bytes)
+            else {
+                continue;
+            };
             let kept = &mut *locked(&self.kept);
             kept.touched.add(id);
             if counts {
@@ -124,24 +152,27 @@ impl Changes {
         }
     }
 
-    /// Wakes its holder after each commit that moves a company's feed or changes one of its systems, and when the
-    /// node is locked or unlocked. Take it before reading the feed, so that no change is missed in between.
+    /// Wakes its holder after each commit that moves a company's feed or changes one of its
+    /// systems, and when the node is locked or unlocked. Take it before reading the feed, so that
+    /// no change is missed in between.
     pub fn feed(&self) -> watch::Receiver<()> {
         self.feed.subscribe()
     }
 
-    /// Wakes its holder after each commit that changes or adopts one of the items that a company's shards share.
+    /// Wakes its holder after each commit that changes or adopts one of the items that a company's
+    /// shards share.
     pub fn shared(&self) -> watch::Receiver<()> {
         self.shared.subscribe()
     }
 
-    /// Wakes its holder after each commit that may have changed a record, a loan, a relationship or anything else that
-    /// a backup at a market should hold, and when the node is unlocked.
+    /// Wakes its holder after each commit that may have changed a record, a loan, a relationship or
+    /// anything else that a backup at a market should hold, and when the node is unlocked.
     pub fn own(&self) -> watch::Receiver<()> {
         self.own.subscribe()
     }
 
-    /// Like [`Self::own`], and also after each commit that may have changed how far a loan or its end has come.
+    /// Like [`Self::own`], and also after each commit that may have changed how far a loan or its
+    /// end has come.
     pub fn deliveries(&self) -> watch::Receiver<()> {
         self.deliveries.subscribe()
     }
@@ -155,7 +186,8 @@ impl Changes {
         self.feed.send_replace(());
     }
 
-    /// Notes what a commit has changed of our records. This must happen before anybody is told of it.
+    /// Notes what a commit has changed of our records. This must happen before anybody is told of
+    /// it.
     pub fn note_records(&self, changed: Vec<RecordChange>) {
         let records = &mut locked(&self.kept).records;
         if let Some(known) = records {
@@ -169,7 +201,8 @@ impl Changes {
         locked(&self.kept).records = None;
     }
 
-    /// Takes the changes of records since the last call. `None` means that any record may have changed.
+    /// Takes the changes of records since the last call. `None` means that any record may have
+    /// changed.
     pub fn take_records(&self) -> Option<BTreeSet<RecordChange>> {
         locked(&self.kept).records.replace(BTreeSet::new())
     }
@@ -179,13 +212,14 @@ impl Changes {
         locked(&self.kept).asks
     }
 
-    /// Returns the current revision, and the relationships that changed after `revision`. If that list is `None`, the
-    /// caller must reload everything.
+    /// Returns the current revision, and the relationships that changed after `revision`. If that
+    /// list is `None`, the caller must reload everything.
     pub fn after(&self, revision: Option<u64>) -> (u64, Option<Vec<RelationshipId>>) {
         locked(&self.kept).changed.after(revision)
     }
 
-    /// As [`Changes::after`], with revisions of its own, but it also names those that were only seen.
+    /// As [`Changes::after`], with revisions of its own, but it also names those that were only
+    /// seen.
     pub fn touched_after(&self, revision: Option<u64>) -> (u64, Option<Vec<RelationshipId>>) {
         locked(&self.kept).touched.after(revision)
     }
@@ -197,8 +231,12 @@ mod tests {
 
     #[test]
     fn a_client_learns_every_change_or_that_it_must_read_everything() {
-        let (mut changes, id) = (Recent::default(), |number| RelationshipId::from_bytes([number; 16]));
-        [1, 2, 1].into_iter().for_each(|number| changes.add(id(number)));
+        let (mut changes, id) = (Recent::default(), |number| {
+            RelationshipId::from_bytes([number; 16])
+        });
+        [1, 2, 1]
+            .into_iter()
+            .for_each(|number| changes.add(id(number)));
         assert_eq!(changes.after(Some(2)), (3, Some(vec![id(1)])));
         (3..=129).for_each(|number| changes.add(id(number)));
         assert_eq!(changes.after(Some(1)).1, None);
@@ -207,10 +245,22 @@ mod tests {
 
     #[test]
     fn mere_contact_touches_a_relationship_without_changing_it() {
-        let (changes, id, mut batch) = (Changes::default(), RelationshipId::from_bytes([1; 16]), Batch::new());
-        batch.put(allod_protocol::step::table::Key::their_log(id).as_bytes().to_vec(), Vec::new());
+        let (changes, id, mut batch) = (
+            Changes::default(),
+            RelationshipId::from_bytes([1; 16]),
+            Batch::new(),
+        );
+        batch.put(
+            allod_protocol::step::table::Key::their_log(id)
+                .as_bytes()
+                .to_vec(),
+            Vec::new(),
+        );
         changes.note(&batch);
-        assert_eq!([changes.after(Some(0)).1, changes.touched_after(Some(0)).1], [Some(vec![]), Some(vec![id])]);
+        assert_eq!(
+            [changes.after(Some(0)).1, changes.touched_after(Some(0)).1],
+            [Some(vec![]), Some(vec![id])]
+        );
     }
 
     #[test]

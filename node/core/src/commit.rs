@@ -1,11 +1,14 @@
-//! Lets several steps of the engine share a commit, and withholds their effects until it is durable.
+//! Lets several steps of the engine share a commit, and withholds their effects until it is
+//! durable.
 //!
-//! A driver runs each step over [`Uncommitted::view`] and passes the result to [`Uncommitted::add`], until no event
-//! waits or the batch [is full](Uncommitted::is_full). Only [`Uncommitted::commit`] gives the effects back.
+//! A driver runs each step over [`Uncommitted::view`] and passes the result to
+//! [`Uncommitted::add`], until no event waits or the batch [is full](Uncommitted::is_full). Only
+//! [`Uncommitted::commit`] gives the effects back.
 //!
-//! The commit may be asynchronous, as it is in a browser. The driver takes no new event until it has ended and the
-//! effects are performed, since a step would not see the writes that are under way. If it fails or is cancelled, the
-//! driver must drop the engine, whose memory may be ahead of the store.
+//! The commit may be asynchronous, as it is in a browser. The driver takes no new event until it
+//! has ended and the effects are performed, since a step would not see the writes that are under
+//! way. If it fails or is cancelled, the driver must drop the engine, whose memory may be ahead of
+//! the store.
 
 use allod_protocol::{
     engine::Step,
@@ -23,12 +26,13 @@ use crate::{changes::Changes, limits::BATCH_MAX_BYTES};
 #[must_use]
 pub struct Uncommitted {
     writes: Batch,
-    /// A step that did not fit into `writes`. It ends the batch, and gets its own commit right after.
+    /// A step that did not fit into `writes`. It ends the batch, and gets its own commit right
+    /// after.
     overflow: Option<Batch>,
     effects: Vec<Effect>,
     changed: Vec<RecordChange>,
-    /// A step asked to rewrite the vault. That ends the batch, since no row may be sealed under a key that is not
-    /// durable yet.
+    /// A step asked to rewrite the vault. That ends the batch, since no row may be sealed under a
+    /// key that is not durable yet.
     replaces_vault: bool,
 }
 
@@ -38,18 +42,27 @@ impl Uncommitted {
     /// # Panics
     /// If the step before it did not fit, because this one has not seen those writes.
     pub fn add(&mut self, step: Step) {
-        assert!(self.overflow.is_none(), "a full batch is committed before the next step");
-        if self.writes.is_empty() || self.writes.size_bytes() + step.writes.size_bytes() <= BATCH_MAX_BYTES {
+        assert!(
+            self.overflow.is_none(),
+            "a full batch is committed before the next step"
+        );
+        if self.writes.is_empty()
+            || self.writes.size_bytes() + step.writes.size_bytes() <= BATCH_MAX_BYTES
+        {
             self.writes.append(step.writes);
         } else {
             self.overflow = Some(step.writes);
         }
-        self.replaces_vault |= step.effects.iter().any(|effect| matches!(effect, Effect::ReplaceVault));
+        self.replaces_vault |= step
+            .effects
+            .iter()
+            .any(|effect| matches!(effect, Effect::ReplaceVault));
         self.effects.extend(step.effects);
         self.changed.extend(step.changed);
     }
 
-    /// The store as the next step must see it. Messages are read from the store itself, after the commit.
+    /// The store as the next step must see it. Messages are read from the store itself, after the
+    /// commit.
     #[must_use]
     pub fn view<'a>(&'a self, store: &'a dyn View) -> Overlay<'a> {
         Overlay::new(store, &self.writes)
@@ -58,13 +71,16 @@ impl Uncommitted {
     /// Whether the steps must be committed before another one runs.
     #[must_use]
     pub fn is_full(&self) -> bool {
-        self.replaces_vault || self.overflow.is_some() || self.writes.size_bytes() >= BATCH_MAX_BYTES
+        self.replaces_vault
+            || self.overflow.is_some()
+            || self.writes.size_bytes() >= BATCH_MAX_BYTES
     }
 
     /// Commits the writes, notes them in `changes`, and returns the effects in their order.
     ///
-    /// `write` applies a batch atomically, and ends when that is durable. It is not called if the steps only read.
-    /// Nothing else is awaited, so with a blocking store the first poll completes this.
+    /// `write` applies a batch atomically, and ends when that is durable. It is not called if the
+    /// steps only read. Nothing else is awaited, so with a blocking store the first poll completes
+    /// this.
     ///
     /// # Errors
     /// The first fault of `write`. All effects are dropped then.
@@ -97,7 +113,11 @@ mod tests {
 
     #[test]
     fn effects_wait_for_every_write_of_an_asynchronous_store() {
-        let (changes, begun, durable) = (Changes::default(), RefCell::new(Vec::new()), RefCell::new(None));
+        let (changes, begun, durable) = (
+            Changes::default(),
+            RefCell::new(Vec::new()),
+            RefCell::new(None),
+        );
         let mut commit = pin!(overflowing().commit(&changes, async |writes| {
             begun.borrow_mut().push(writes.len());
             poll_fn(|_| durable.take().map_or(Poll::Pending, Poll::Ready)).await
@@ -116,7 +136,11 @@ mod tests {
             let mut count = 0;
             let outcome = poll(overflowing().commit(&Changes::default(), async |_| {
                 count += 1;
-                if count == failing { Err(StoreFault::Full) } else { Ok(()) }
+                if count == failing {
+                    Err(StoreFault::Full)
+                } else {
+                    Ok(())
+                }
             }));
             assert!(matches!(outcome, Poll::Ready(Err(StoreFault::Full))));
             assert_eq!(count, failing);

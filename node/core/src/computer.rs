@@ -1,4 +1,5 @@
-//! The [`Environment`] of a computer, which is tokio and ureq. The daemon and a market's server share it.
+//! The [`Environment`] of a computer, which is tokio and ureq. The daemon and a market's server
+//! share it.
 
 mod connection;
 pub mod proxy;
@@ -61,13 +62,17 @@ impl From<HomeError> for Failure {
     fn from(error: HomeError) -> Self {
         match error {
             HomeError::Missing { dir } => NodeRefusal::NoHome { home: shown(&dir) },
-            HomeError::OpenToOthers { path, access } => {
-                NodeRefusal::HomeOpenToOthers { path: shown(&path), mode: access }
-            }
+            HomeError::OpenToOthers { path, access } => NodeRefusal::HomeOpenToOthers {
+                path: shown(&path),
+                mode: access,
+            },
             HomeError::InUse { process } => NodeRefusal::AlreadyRunning {
                 process: process.map_or_else(|| "?".to_owned(), |process| process.to_string()),
             },
-            HomeError::OfAnother { dir, owner } => NodeRefusal::HomeOfAnother { home: shown(&dir), owner: owner.0 },
+            HomeError::OfAnother { dir, owner } => NodeRefusal::HomeOfAnother {
+                home: shown(&dir),
+                owner: owner.0,
+            },
             HomeError::NotADirectory { dir } => return Self::io(&dir, &"it is not a directory"),
             HomeError::Io { path, detail } => return Self::io(&path, &detail),
         }

@@ -6,7 +6,10 @@ use serde::Deserialize;
 
 /// Countries that the list names often, and whose law Allod does not know.
 const OTHERS: [(&str, &[&str]); 4] = [
-    ("us", &["california", "californie", "united states of america"]),
+    (
+        "us",
+        &["california", "californie", "united states of america"],
+    ),
     ("ch", &["switzerland", "suisse", "schweiz", "svizzera"]),
     ("ca", &["canada"]),
     ("au", &["australia", "australie"]),
@@ -23,14 +26,21 @@ struct Country {
     names: Vec<String>,
 }
 
-static COUNTRIES: LazyLock<Countries> =
-    LazyLock::new(|| toml::from_str(include_str!("../../letters/countries.toml")).expect("a test reads it"));
+static COUNTRIES: LazyLock<Countries> = LazyLock::new(|| {
+    toml::from_str(include_str!("../../letters/countries.toml")).expect("a test reads it")
+});
 
 /// The code of a country that is written as a name or as a code, if Allod knows it.
 pub fn code(written: &str) -> Option<&'static str> {
     let written = written.trim().to_lowercase();
     let name = written.trim_start_matches("the ");
-    let other = OTHERS.iter().find(|(code, names)| *code == name || names.contains(&name)).map(|other| other.0);
-    let mut known = COUNTRIES.countries.iter().filter(|country| country.names.iter().any(|known| known == name));
+    let other = OTHERS
+        .iter()
+        .find(|(code, names)| *code == name || names.contains(&name))
+        .map(|other| other.0);
+    let mut known = COUNTRIES
+        .countries
+        .iter()
+        .filter(|country| country.names.iter().any(|known| known == name));
     other.or_else(|| known.next().map(|country| country.names[0].as_str()))
 }

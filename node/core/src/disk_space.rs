@@ -1,7 +1,7 @@
 //! Measures free disk space, and tells the engine when it runs short.
 //!
-//! The last part of the disk is kept for the owner. Otherwise a peer could fill it, and the node could no longer revoke
-//! anything. On a phone, the disk is what the browser lets the app store.
+//! The last part of the disk is kept for the owner. Otherwise a peer could fill it, and the node
+//! could no longer revoke anything. On a phone, the disk is what the browser lets the app store.
 
 #[cfg(not(target_arch = "wasm32"))]
 use std::path::Path;
@@ -10,7 +10,9 @@ use std::path::Path;
 use allod_platform::disk;
 use allod_protocol::step::event::Event;
 
-use crate::limits::{FULL_BELOW_BYTES, RESERVE_MAX_BYTES, ROOM_KEPT_MAX_BYTES, ROOM_KEPT_MIN_BYTES, ROOM_KEPT_SHARE};
+use crate::limits::{
+    FULL_BELOW_BYTES, RESERVE_MAX_BYTES, ROOM_KEPT_MAX_BYTES, ROOM_KEPT_MIN_BYTES, ROOM_KEPT_SHARE,
+};
 
 /// The size and free space of the disk that holds a home.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -25,25 +27,39 @@ impl Space {
     #[cfg(not(target_arch = "wasm32"))]
     #[must_use]
     pub fn under(dir: &Path) -> Option<Self> {
-        disk::free_and_whole_bytes(dir).map(|(free_bytes, whole_bytes)| Self { free_bytes, whole_bytes })
+        disk::free_and_whole_bytes(dir).map(|(free_bytes, whole_bytes)| Self {
+            free_bytes,
+            whole_bytes,
+        })
     }
 
-    /// Whether a file fits into a directory. On the home's own disk the reserve must stay free, because a node stops
-    /// when its disk is full. Many network file systems report no size, and there only the write can fail.
+    /// Whether a file fits into a directory. On the home's own disk the reserve must stay free,
+    /// because a node stops when its disk is full. Many network file systems report no size, and
+    /// there only the write can fail.
     #[cfg(not(target_arch = "wasm32"))]
     #[must_use]
     pub fn fits(directory: &Path, size_bytes: u64, home: &Path) -> bool {
-        Self::under(directory).filter(|space| space.whole_bytes > 0).is_none_or(|space| {
-            let kept = if disk::is_same(directory, home) { space.kept_bytes() } else { 0 };
-            size_bytes.saturating_add(kept) <= space.free_bytes
-        })
+        Self::under(directory)
+            .filter(|space| space.whole_bytes > 0)
+            .is_none_or(|space| {
+                let kept = if disk::is_same(directory, home) {
+                    space.kept_bytes()
+                } else {
+                    0
+                };
+                size_bytes.saturating_add(kept) <= space.free_bytes
+            })
     }
 
     /// The free space that peers must leave to the owner, or 0 if the file system reports no size.
     #[must_use]
     pub fn kept_bytes(self) -> u64 {
         let share = self.whole_bytes / ROOM_KEPT_SHARE;
-        if share == 0 { 0 } else { share.clamp(ROOM_KEPT_MIN_BYTES, ROOM_KEPT_MAX_BYTES) }
+        if share == 0 {
+            0
+        } else {
+            share.clamp(ROOM_KEPT_MIN_BYTES, ROOM_KEPT_MAX_BYTES)
+        }
     }
 
     /// Whether less than [`Self::kept_bytes`] is free.
@@ -77,7 +93,11 @@ impl DiskWatch {
     /// Measures the disk with `look`. Unknown space counts as enough.
     #[must_use]
     pub fn new(look: impl Fn() -> Option<Space> + Send + 'static) -> Self {
-        Self { look: Box::new(look), is_short: false, is_full: false }
+        Self {
+            look: Box::new(look),
+            is_short: false,
+            is_full: false,
+        }
     }
 
     /// Resets the state for a new engine, which assumes that there is enough space.
@@ -94,12 +114,18 @@ impl DiskWatch {
     /// Measures the disk, and returns an event for each state that has changed.
     pub fn news(&mut self) -> Vec<Event> {
         let space = (self.look)();
-        let (is_short, is_full) = (space.is_some_and(Space::is_short), space.is_some_and(Space::is_full));
+        let (is_short, is_full) = (
+            space.is_some_and(Space::is_short),
+            space.is_some_and(Space::is_full),
+        );
         let free_bytes = space.map_or(0, |space| space.free_bytes);
         let mut news = Vec::new();
         if is_short != std::mem::replace(&mut self.is_short, is_short) {
             if is_short {
-                tracing::warn!(free_bytes, "the disk is nearly full: each peer is held to a small quota");
+                tracing::warn!(
+                    free_bytes,
+                    "the disk is nearly full: each peer is held to a small quota"
+                );
             } else {
                 tracing::info!(free_bytes, "the disk has room again");
             }
@@ -129,7 +155,10 @@ mod tests {
 
     #[test]
     fn a_twentieth_of_the_disk_is_kept_within_bounds() {
-        let space = |free_bytes, whole_bytes| Space { free_bytes, whole_bytes };
+        let space = |free_bytes, whole_bytes| Space {
+            free_bytes,
+            whole_bytes,
+        };
         assert_eq!(space(0, 4 << 20).kept_bytes(), ROOM_KEPT_MIN_BYTES);
         assert_eq!(space(0, 2 << 30).kept_bytes(), (2 << 30) / 20);
         assert_eq!(space(0, 1 << 40).kept_bytes(), ROOM_KEPT_MAX_BYTES);
@@ -142,19 +171,36 @@ mod tests {
     fn each_engine_is_told_once() {
         let free = Arc::new(AtomicU64::new(1 << 39));
         let seen = Arc::clone(&free);
-        let look = move || Some(Space { free_bytes: seen.load(Relaxed), whole_bytes: 1 << 40 });
+        let look = move || {
+            Some(Space {
+                free_bytes: seen.load(Relaxed),
+                whole_bytes: 1 << 40,
+            })
+        };
         let mut room = DiskWatch::new(look);
         let told = |room: &mut DiskWatch, free_bytes| {
             free.store(free_bytes, Relaxed);
             format!("{:?}", room.news())
         };
         assert_eq!(told(&mut room, 1 << 39), "[]");
-        assert_eq!(told(&mut room, FULL_BELOW_BYTES), "[Room { is_short: true }]");
-        assert_eq!(told(&mut room, FULL_BELOW_BYTES - 1), "[Full { is_full: true }]");
+        assert_eq!(
+            told(&mut room, FULL_BELOW_BYTES),
+            "[Room { is_short: true }]"
+        );
+        assert_eq!(
+            told(&mut room, FULL_BELOW_BYTES - 1),
+            "[Full { is_full: true }]"
+        );
         assert_eq!(told(&mut room, 1), "[]");
         room.begin();
-        assert_eq!(told(&mut room, 1), "[Room { is_short: true }, Full { is_full: true }]");
-        assert_eq!(told(&mut room, 1 << 39), "[Room { is_short: false }, Full { is_full: false }]");
+        assert_eq!(
+            told(&mut room, 1),
+            "[Room { is_short: true }, Full { is_full: true }]"
+        );
+        assert_eq!(
+            told(&mut room, 1 << 39),
+            "[Room { is_short: false }, Full { is_full: false }]"
+        );
         assert!(!room.is_short());
     }
 

@@ -15,20 +15,38 @@ pub struct Check {
 
 impl Check {
     pub fn ok(name: &'static str, id: &'static str) -> Self {
-        Self { name, ok: true, id, facts: Vec::new() }
+        Self {
+            name,
+            ok: true,
+            id,
+            facts: Vec::new(),
+        }
     }
 
     pub fn bad(name: &'static str, id: &'static str) -> Self {
-        Self { name, ok: false, id, facts: Vec::new() }
+        Self {
+            name,
+            ok: false,
+            id,
+            facts: Vec::new(),
+        }
     }
 
-    /// The result of verifying this many entries of the logs. `gaps` are the message ids of what was found.
+    /// The result of verifying this many entries of the logs. `gaps` are the message ids of what
+    /// was found.
     pub fn of_logs(entries: u64, gaps: &[&str]) -> Self {
-        let damaged = gaps.iter().filter(|id| **id != VerifiedView::OLDER_COPY).count() as u64;
+        let damaged = gaps
+            .iter()
+            .filter(|id| **id != VerifiedView::OLDER_COPY)
+            .count() as u64;
         let check = match damaged {
             0 if gaps.is_empty() => Self::ok("logs", "doctor-logs-ok"),
             0 => Self::bad("logs", "doctor-logs-older"),
-            _ => return Self::bad("logs", "doctor-logs-gaps").number("entries", entries).number("gaps", damaged),
+            _ => {
+                return Self::bad("logs", "doctor-logs-gaps")
+                    .number("entries", entries)
+                    .number("gaps", damaged);
+            }
         };
         check.number("entries", entries)
     }
@@ -44,7 +62,12 @@ impl Check {
     }
 
     pub fn failed(name: &'static str, Failure { id, facts, .. }: Failure) -> Self {
-        Self { name, ok: false, id, facts }
+        Self {
+            name,
+            ok: false,
+            id,
+            facts,
+        }
     }
 }
 
@@ -54,9 +77,17 @@ mod tests {
 
     #[test]
     fn an_older_copy_is_no_gap_and_hides_none() {
-        assert_eq!(Check::of_logs(5, &[VerifiedView::OLDER_COPY]).id, "doctor-logs-older");
+        assert_eq!(
+            Check::of_logs(5, &[VerifiedView::OLDER_COPY]).id,
+            "doctor-logs-older"
+        );
 
         let damaged = Check::of_logs(5, &[VerifiedView::OLDER_COPY, "verify-missing"]);
-        assert_eq!(damaged, Check::bad("logs", "doctor-logs-gaps").number("entries", 5).number("gaps", 1));
+        assert_eq!(
+            damaged,
+            Check::bad("logs", "doctor-logs-gaps")
+                .number("entries", 5)
+                .number("gaps", 1)
+        );
     }
 }

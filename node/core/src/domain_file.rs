@@ -1,4 +1,5 @@
-//! Fetches the file by which a domain names its keys, and compares it with a claim (`docs/PROTOCOL.md` §9.6).
+//! Fetches the file by which a domain names its keys, and compares it with a claim
+//! (`docs/PROTOCOL.md` §9.6).
 
 use std::time::Duration;
 
@@ -66,39 +67,70 @@ pub async fn fetch(environment: &dyn Environment, claim: &Claim) -> (Found, List
 }
 
 /// Like [`fetch`], with the keys of the restores that the file names, in the form of [`key_text`].
-pub async fn fetch_all(environment: &dyn Environment, claim: &Claim) -> (Found, Listed, Vec<String>) {
+pub async fn fetch_all(
+    environment: &dyn Environment,
+    claim: &Claim,
+) -> (Found, Listed, Vec<String>) {
     let file = read(environment, &claim.domain).await;
     let keys = file.as_ref().map(keys_in);
-    let (listed, restores) = file.as_ref().map(|file| (listed_in(file), restores_in(file))).unwrap_or_default();
+    let (listed, restores) = file
+        .as_ref()
+        .map(|file| (listed_in(file), restores_in(file)))
+        .unwrap_or_default();
     (found(keys.as_deref(), &claim.key), listed, restores)
 }
 
-/// Fetches the keys of the restores that a domain's file names. There are none if the domain does not answer.
+/// Fetches the keys of the restores that a domain's file names. There are none if the domain does
+/// not answer.
 pub async fn fetch_restores(environment: &dyn Environment, domain: &str) -> Vec<[u8; 32]> {
-    let named = read(environment, domain).await.as_ref().map(restores_in).unwrap_or_default();
-    named.iter().filter_map(|key| from_hex(key.strip_prefix("ed25519:")?)).collect()
+    let named = read(environment, domain)
+        .await
+        .as_ref()
+        .map(restores_in)
+        .unwrap_or_default();
+    named
+        .iter()
+        .filter_map(|key| from_hex(key.strip_prefix("ed25519:")?))
+        .collect()
 }
 
 /// The text of a file that names this key and these keys of restores, and what it lists.
 ///
-/// A file that is too large would deny the claim. So the shards of a very large company get fewer addresses each, and
-/// the last ones none.
+/// A file that is too large would deny the claim. So the shards of a very large company get fewer
+/// addresses each, and the last ones none.
 #[must_use]
 pub fn write(key: &[u8; 32], restores: &[[u8; 32]], mut listed: Listed) -> (String, Listed) {
     let restores = Vec::from_iter(restores.iter().map(key_text));
     let mut most = ADDRESSES_MAX;
     loop {
-        let Listed { addresses, shards, counter } = &listed;
-        let listed_box = |at: &BoxAddress| ListedBox { market: at.market.to_string(), name: hex(&at.name.0) };
+        let Listed {
+            addresses,
+            shards,
+            counter,
+        } = &listed;
+        let listed_box = |at: &BoxAddress| ListedBox {
+            market: at.market.to_string(),
+            name: hex(&at.name.0),
+        };
         let markets = counter.iter().map(listed_box).collect();
-        let file = DomainFile { format: 1, keys: [key_text(key)], restores: &restores, addresses, shards, markets };
+        let file = DomainFile {
+            format: 1,
+            keys: [key_text(key)],
+            restores: &restores,
+            addresses,
+            shards,
+            markets,
+        };
         let text = serde_json::to_string(&file).expect("it is plain data");
         // An editor may add a line's end.
         if text.len() + 2 <= FILE_MAX_BYTES || most == 1 && listed.shards.pop().is_none() {
             return (text, listed);
         }
         most = (most - 1).max(1);
-        listed.shards.iter_mut().for_each(|shard| shard.truncate(most));
+        listed
+            .shards
+            .iter_mut()
+            .for_each(|shard| shard.truncate(most));
     }
 }
 
@@ -106,12 +138,21 @@ pub fn write(key: &[u8; 32], restores: &[[u8; 32]], mut listed: Listed) -> (Stri
 #[must_use]
 pub fn covers(published: &Listed, wanted: &Listed) -> bool {
     let has_all = |published: Option<&Vec<String>>, wanted: &[String]| {
-        let published = published.map(|addresses| usable(addresses)).unwrap_or_default();
+        let published = published
+            .map(|addresses| usable(addresses))
+            .unwrap_or_default();
         wanted.iter().all(|address| published.contains(address))
     };
     has_all(Some(&published.addresses), &wanted.addresses)
-        && wanted.counter.iter().all(|address| published.counter.contains(address))
-        && wanted.shards.iter().enumerate().all(|(number, shard)| has_all(published.shards.get(number), shard))
+        && wanted
+            .counter
+            .iter()
+            .all(|address| published.counter.contains(address))
+        && wanted
+            .shards
+            .iter()
+            .enumerate()
+            .all(|(number, shard)| has_all(published.shards.get(number), shard))
 }
 
 /// Fetches the keys that a domain names, in the form of [`key_text`]. `None` if it did not answer.
@@ -122,7 +163,13 @@ pub async fn keys(environment: &dyn Environment, domain: &str) -> Option<Vec<Str
 /// What a result of [`keys`] says about one key.
 #[must_use]
 pub fn found(keys: Option<&[String]>, key: &[u8; 32]) -> Found {
-    keys.map_or(Found::NoAnswer, |keys| if keys.contains(&key_text(key)) { Found::Named } else { Found::NotNamed })
+    keys.map_or(Found::NoAnswer, |keys| {
+        if keys.contains(&key_text(key)) {
+            Found::Named
+        } else {
+            Found::NotNamed
+        }
+    })
 }
 
 /// The file, which is null if the domain answers that it has none.
@@ -131,35 +178,76 @@ async fn read(environment: &dyn Environment, domain: &str) -> Option<Value> {
     if domain.ends_with(".localhost") {
         return None;
     }
-    match environment.fetch(&url_of(domain), &[], FILE_MAX_BYTES as u64, ANSWER_WITHIN, Reach::PublicOnly).await {
+    match environment
+        .fetch(
+            &url_of(domain),
+            &[],
+            FILE_MAX_BYTES as u64,
+            ANSWER_WITHIN,
+            Reach::PublicOnly,
+        )
+        .await
+    {
         Ok(bytes) => Some(serde_json::from_slice(&bytes).unwrap_or_default()),
-        Err(WebError::Status(404 | 410) | WebError::Redirected | WebError::TooLarge) => Some(Value::Null),
+        Err(WebError::Status(404 | 410) | WebError::Redirected | WebError::TooLarge) => {
+            Some(Value::Null)
+        }
         _ => None,
     }
 }
 
 fn keys_in(file: &Value) -> Vec<String> {
-    if file["format"] == 1 { texts(&file["keys"]) } else { Vec::new() }
+    if file["format"] == 1 {
+        texts(&file["keys"])
+    } else {
+        Vec::new()
+    }
 }
 
 /// They stand apart from `keys`, whose secret halves are in every backup.
 fn restores_in(file: &Value) -> Vec<String> {
-    if file["format"] == 1 { texts(&file["restores"]) } else { Vec::new() }
+    if file["format"] == 1 {
+        texts(&file["restores"])
+    } else {
+        Vec::new()
+    }
 }
 
 fn listed_in(file: &Value) -> Listed {
-    let shards = file["shards"].as_array().into_iter().flatten().map(texts).collect();
-    let counter = file["markets"].as_array().into_iter().flatten().filter_map(box_in).collect();
-    Listed { addresses: texts(&file["addresses"]), shards, counter }
+    let shards = file["shards"]
+        .as_array()
+        .into_iter()
+        .flatten()
+        .map(texts)
+        .collect();
+    let counter = file["markets"]
+        .as_array()
+        .into_iter()
+        .flatten()
+        .filter_map(box_in)
+        .collect();
+    Listed {
+        addresses: texts(&file["addresses"]),
+        shards,
+        counter,
+    }
 }
 
 fn box_in(item: &Value) -> Option<BoxAddress> {
     let market = MarketUrl::parse(item["market"].as_str()?)?;
-    Some(BoxAddress { market, name: BoxName(from_hex(item["box"].as_str()?)?) })
+    Some(BoxAddress {
+        market,
+        name: BoxName(from_hex(item["box"].as_str()?)?),
+    })
 }
 
 fn texts(list: &Value) -> Vec<String> {
-    list.as_array().into_iter().flatten().filter_map(Value::as_str).map(str::to_owned).collect()
+    list.as_array()
+        .into_iter()
+        .flatten()
+        .filter_map(Value::as_str)
+        .map(str::to_owned)
+        .collect()
 }
 
 #[cfg(test)]
@@ -171,20 +259,31 @@ mod tests {
     #[test]
     fn the_domains_own_key_is_never_read_as_that_of_a_restore() {
         let addresses = vec![format!("/dns/{}.example/tcp/1", "a".repeat(230)); ADDRESSES_MAX];
-        let listed = Listed { shards: vec![addresses.clone(); 256], addresses, counter: Vec::new() };
+        let listed = Listed {
+            shards: vec![addresses.clone(); 256],
+            addresses,
+            counter: Vec::new(),
+        };
         let (text, _) = write(&[7; 32], &[[8; 32]; RESTORE_KEYS_MAX], listed);
         assert!(text.len() < FILE_MAX_BYTES);
         let file = serde_json::from_str(&text).unwrap();
         assert_eq!(keys_in(&file), [key_text(&[7; 32])]);
-        assert_eq!(restores_in(&file), vec![key_text(&[8; 32]); RESTORE_KEYS_MAX]);
+        assert_eq!(
+            restores_in(&file),
+            vec![key_text(&[8; 32]); RESTORE_KEYS_MAX]
+        );
     }
 
     #[test]
     fn the_file_of_the_largest_company_is_not_too_large_to_be_read() {
         for (host_bytes, kept) in [(20, 256..257), (60, 100..256)] {
             let address = |port| format!("/dns/{}.example/tcp/{port}", "a".repeat(host_bytes));
-            let shards = Vec::from_iter((1..=256).map(|shard| vec![address(shard), address(shard + 1_000)]));
-            let all = Listed { shards, ..Listed::default() };
+            let shards =
+                Vec::from_iter((1..=256).map(|shard| vec![address(shard), address(shard + 1_000)]));
+            let all = Listed {
+                shards,
+                ..Listed::default()
+            };
             let (text, listed) = write(&[7; 32], &[], all.clone());
             assert!(text.len() < FILE_MAX_BYTES && kept.contains(&listed.shards.len()));
             let read = listed_in(&serde_json::from_str(&text).unwrap());

@@ -1,8 +1,8 @@
 //! A buffer of recent events, and the watchers that follow it.
 //!
-//! The last [`RING_MAX`] events are kept, so a watcher can resume after the last id that it saw. If that id is from an
-//! earlier process or has left the buffer, the watcher gets the event `missed` and then all kept events. Events never
-//! contain values.
+//! The last [`RING_MAX`] events are kept, so a watcher can resume after the last id that it saw. If
+//! that id is from an earlier process or has left the buffer, the watcher gets the event `missed`
+//! and then all kept events. Events never contain values.
 
 use std::{
     collections::VecDeque,
@@ -31,7 +31,8 @@ pub struct EventBuffer {
 
 #[derive(Default)]
 struct RecentEvents {
-    /// How many events are no longer kept. Numbers begin at 1, so this is the number of the last of them.
+    /// How many events are no longer kept. Numbers begin at 1, so this is the number of the last of
+    /// them.
     dropped: u64,
     events: VecDeque<Arc<WatchEvent>>,
 }
@@ -50,10 +51,29 @@ pub struct EventJson {
     pub selectors: Vec<String>,
 }
 
-/// Serialises an event. This happens only on demand, since an import causes many events that nobody reads.
+/// Serialises an event. This happens only on demand, since an import causes many events that nobody
+/// reads.
 fn json_of(watched: &WatchEvent) -> serde_json::Value {
-    let WatchEvent { at, event, peer, id, grant, ask, selectors, path } = watched.clone();
-    let event = EventJson { event: event.into(), at: known_time(at), peer, grant, ask, id, path, selectors };
+    let WatchEvent {
+        at,
+        event,
+        peer,
+        id,
+        grant,
+        ask,
+        selectors,
+        path,
+    } = watched.clone();
+    let event = EventJson {
+        event: event.into(),
+        at: known_time(at),
+        peer,
+        grant,
+        ask,
+        id,
+        path,
+        selectors,
+    };
     let mut json = serde_json::to_value(event).expect("it is plain data");
     json.as_object_mut()
         .expect("a struct is an object")
@@ -65,7 +85,12 @@ impl EventBuffer {
     /// Creates an empty buffer. `run` must differ at each start.
     #[must_use]
     pub fn new(run: String) -> Self {
-        Self { run, kept: Mutex::default(), newest: watch::Sender::new(0), changes: Default::default() }
+        Self {
+            run,
+            kept: Mutex::default(),
+            newest: watch::Sender::new(0),
+            changes: Default::default(),
+        }
     }
 
     /// Appends events, and wakes the watchers once.
@@ -96,7 +121,8 @@ impl EventBuffer {
         *self.newest.borrow()
     }
 
-    /// Waits for the first event with this name after number `after`, and returns it with its number.
+    /// Waits for the first event with this name after number `after`, and returns it with its
+    /// number.
     pub async fn next_of(&self, event: &str, mut after: u64) -> (u64, Arc<WatchEvent>) {
         let mut newest = self.newest.subscribe();
         loop {
@@ -128,10 +154,16 @@ impl EventBuffer {
     fn next(&self, after: u64) -> Result<Option<(u64, Arc<WatchEvent>)>, Gone> {
         let kept = locked(&self.kept);
         if after < kept.dropped || after > kept.dropped + kept.events.len() as u64 {
-            return Err(Gone { resume_after: kept.dropped, count: kept.dropped.checked_sub(after) });
+            return Err(Gone {
+                resume_after: kept.dropped,
+                count: kept.dropped.checked_sub(after),
+            });
         }
         let place = usize::try_from(after - kept.dropped).expect("the ring is small");
-        Ok(kept.events.get(place).map(|told| (after + 1, Arc::clone(told))))
+        Ok(kept
+            .events
+            .get(place)
+            .map(|told| (after + 1, Arc::clone(told))))
     }
 }
 
@@ -177,13 +209,24 @@ impl Watcher {
                 Ok(Some((number, told))) => {
                     self.after = number;
                     let id = format!("{}.{number}", self.event_buffer.run);
-                    return Some(Watched { id: Some(id), event: told.event, data: json_of(&told).to_string() });
+                    return Some(Watched {
+                        id: Some(id),
+                        event: told.event,
+                        data: json_of(&told).to_string(),
+                    });
                 }
                 Ok(None) => {}
-                Err(Gone { resume_after, count }) => {
+                Err(Gone {
+                    resume_after,
+                    count,
+                }) => {
                     self.after = resume_after;
                     let data = json!({ "event": "missed", "count": count });
-                    return Some(Watched { id: None, event: "missed", data: data.to_string() });
+                    return Some(Watched {
+                        id: None,
+                        event: "missed",
+                        data: data.to_string(),
+                    });
                 }
             }
             tokio::select! {
@@ -237,7 +280,10 @@ mod tests {
         event_buffer.push([happening("revoked")]);
         let (number, told) = event_buffer.next(after).unwrap().unwrap();
         assert_eq!((number, told.event), (2, "revoked"));
-        assert_eq!(json_of(&told).to_string(), r#"{"event":"revoked","at":"1970-01-01T00:00:00.000Z","peer":"shop"}"#);
+        assert_eq!(
+            json_of(&told).to_string(),
+            r#"{"event":"revoked","at":"1970-01-01T00:00:00.000Z","peer":"shop"}"#
+        );
         assert!(event_buffer.next(number).unwrap().is_none());
     }
 
@@ -246,10 +292,20 @@ mod tests {
         const TIMES: u64 = 20_000;
         let event_buffer = Arc::new(EventBuffer::new("a".to_owned()));
         let (_stops, stopping) = watch::channel(false);
-        let seat = Arc::new(tokio::sync::Semaphore::new(1)).acquire_owned().await.unwrap();
+        let seat = Arc::new(tokio::sync::Semaphore::new(1))
+            .acquire_owned()
+            .await
+            .unwrap();
         let (newest, heard) = (event_buffer.newest.subscribe(), Arc::new(AtomicU64::new(0)));
-        let mut watcher = Watcher { event_buffer: Arc::clone(&event_buffer), newest, stopping, after: 0, _seat: seat };
-        // Each event is pushed as soon as the previous one was received, which races with the watcher going to sleep.
+        let mut watcher = Watcher {
+            event_buffer: Arc::clone(&event_buffer),
+            newest,
+            stopping,
+            after: 0,
+            _seat: seat,
+        };
+        // Each event is pushed as soon as the previous one was received, which races with the
+        // watcher going to sleep.
         let seen = Arc::clone(&heard);
         let happens = std::thread::spawn(move || {
             for number in 0..TIMES {
@@ -261,7 +317,10 @@ mod tests {
         });
         for number in 1..=TIMES {
             let next = tokio::time::timeout(Duration::from_secs(10), watcher.next()).await;
-            assert!(next.is_ok_and(|event| event.is_some()), "it sleeps through number {number}");
+            assert!(
+                next.is_ok_and(|event| event.is_some()),
+                "it sleeps through number {number}"
+            );
             heard.store(number, Ordering::Release);
         }
         happens.join().unwrap();
@@ -273,10 +332,20 @@ mod tests {
         for _ in 0..RING_MAX + 10 {
             event_buffer.push([happening("used")]);
         }
-        assert_eq!(event_buffer.next(event_buffer.after(Some("a.500"))).unwrap().unwrap().0, 501);
+        assert_eq!(
+            event_buffer
+                .next(event_buffer.after(Some("a.500")))
+                .unwrap()
+                .unwrap()
+                .0,
+            501
+        );
         assert_eq!(
             event_buffer.next(event_buffer.after(Some("a.3"))).err(),
-            Some(Gone { resume_after: 10, count: Some(7) })
+            Some(Gone {
+                resume_after: 10,
+                count: Some(7)
+            })
         );
     }
 
@@ -286,8 +355,14 @@ mod tests {
         event_buffer.push([happening("granted")]);
         event_buffer.clear();
         for last_id in ["a.0", "b.1"] {
-            let gone = event_buffer.next(event_buffer.after(Some(last_id))).err().unwrap();
-            assert!(event_buffer.next(gone.resume_after).unwrap().is_none(), "{last_id}");
+            let gone = event_buffer
+                .next(event_buffer.after(Some(last_id)))
+                .err()
+                .unwrap();
+            assert!(
+                event_buffer.next(gone.resume_after).unwrap().is_none(),
+                "{last_id}"
+            );
         }
         event_buffer.push([happening("revoked")]);
         assert_eq!(event_buffer.next(1).unwrap().unwrap().1.event, "revoked");
@@ -298,7 +373,14 @@ mod tests {
         let event_buffer = EventBuffer::new("b".to_owned());
         for last_id in ["a.1", "b.7", "", "b.x"] {
             let gone = event_buffer.next(event_buffer.after(Some(last_id))).err();
-            assert_eq!(gone, Some(Gone { resume_after: 0, count: None }), "{last_id}");
+            assert_eq!(
+                gone,
+                Some(Gone {
+                    resume_after: 0,
+                    count: None
+                }),
+                "{last_id}"
+            );
         }
     }
 }

@@ -1,8 +1,8 @@
 //! The error type that the API, the command line and the log share.
 //!
-//! The engine refuses with a [`Refusal`]. Errors outside it, such as those of files, passphrases and malformed
-//! requests, are a [`NodeRefusal`]. Each has a code for programs, its facts, and the id of the message that explains
-//! it.
+//! The engine refuses with a [`Refusal`]. Errors outside it, such as those of files, passphrases
+//! and malformed requests, are a [`NodeRefusal`]. Each has a code for programs, its facts, and the
+//! id of the message that explains it.
 
 mod import;
 
@@ -45,7 +45,8 @@ allod_protocol::refusals! {
     BadListen { address: Text } = "node-bad-listen", Usage;
     /// `listen` is the same address with a free port.
     PortTaken { port: Number, listen: Text } = "node-port-taken", Conflict;
-    /// A company's port is taken. No other is proposed, since its customers would not find it there.
+    /// A company's port is taken. No other is proposed, since its customers would not find it
+    /// there.
     OwnPortTaken { port: Number } = "node-own-port-taken", Conflict;
     BadAnnounce { address: Text } = "node-bad-announce", Usage;
     TooManyAnnounced { most: Number } = "node-too-many-announced", Usage;
@@ -81,7 +82,8 @@ allod_protocol::refusals! {
     OtherStore { path: Text, wanted: Text, found: Text } = "node-other-store", Usage;
     StoreDamaged { detail: Text } = "node-store-damaged", Damaged;
     StoreIo { detail: Text } = "node-store-io", Failed;
-    /// The store failed after the engine had handled the command. `cause` is `full`, `shard` or `other`.
+    /// The store failed after the engine had handled the command. `cause` is `full`, `shard` or
+    /// `other`.
     OutcomeUnknown { cause: Text } = "node-outcome-unknown", Failed;
     NoRoomToStart { } = "node-no-room-to-start", Failed;
     StoppedFull { } = "node-stopped-full", Failed;
@@ -178,9 +180,11 @@ allod_protocol::refusals! {
     GatewayAddress { address: Text } = "node-gateway-address", Usage;
     GatewayPort { address: Text, why: Text } = "node-gateway-port", Conflict;
     GatewayNeedsTls { address: Text } = "node-gateway-needs-tls", Usage;
-    /// `fault` is `certificate` or `key` if the file holds none, and `other` if the two don't work together.
+    /// `fault` is `certificate` or `key` if the file holds none, and `other` if the two don't work
+    /// together.
     GatewayTls { path: Text, fault: Text } = "node-gateway-tls", Usage;
-    /// The address for employees is not `HOST:PORT`, names no single address, or is not loopback behind a proxy.
+    /// The address for employees is not `HOST:PORT`, names no single address, or is not loopback
+    /// behind a proxy.
     StaffAddress { address: Text } = "node-staff-bad-address", Usage;
     StaffPort { address: Text, why: Text } = "node-staff-port", Conflict;
     GatewayNoRoute { path: Text } = "node-gateway-no-route", NotFound;
@@ -206,7 +210,8 @@ allod_protocol::refusals! {
     CompanyConflict { sort: Text, item: Text } = "node-company-conflict", Conflict;
     /// The first shard has not yet published what the company had.
     CompanyNotShared { } = "node-company-not-shared", Unreachable;
-    /// With this nothing has changed. With the next one, the change is made on this shard and is published later.
+    /// With this nothing has changed. With the next one, the change is made on this shard and is
+    /// published later.
     CompanyUnread { } = "node-company-unread", Unreachable;
     CompanyUnconfirmed { } = "node-company-unconfirmed", Unreachable;
 
@@ -221,13 +226,15 @@ allod_protocol::refusals! {
     SellerUnproven { } = "node-markets-needs-domain", Declined;
     /// The market calls itself `own`, and takes no message that names it otherwise.
     MarketElsewhere { market: Text, own: Text } = "node-markets-elsewhere", Conflict;
-    /// An invitation names these markets, which are not ours, and the caller has not agreed to them.
+    /// An invitation names these markets, which are not ours, and the caller has not agreed to
+    /// them.
     MarketsNotAgreed { markets: Text } = "node-markets-not-agreed", Declined;
     /// An inviter answered neither at its addresses nor at these markets.
     SilentAtMarkets { markets: Text } = "node-markets-inviter-silent", Unreachable;
     /// A replaced code names boxes that are closed, so its company can't say that it is withdrawn.
     CodeSilentAtMarkets { markets: Text } = "node-markets-code-silent", Unreachable;
-    /// With this and the next, nobody answered, and the code names neither a public address nor a market.
+    /// With this and the next, nobody answered, and the code names neither a public address nor a
+    /// market.
     InviterNeedsMarket { } = "node-markets-inviter-needs", Unreachable;
     /// A phone was given a code that names no market.
     CodeNotForPhones { } = "node-markets-code-not-for-phones", Unreachable;
@@ -278,8 +285,8 @@ allod_protocol::refusals! {
     ImportBadMap { why: Text } = "node-import-bad-map", Usage;
     ImportBroken { line: Number, column: Number, fault: Text } = "node-import-broken", Invalid;
     ImportNewer { version: Text } = "node-import-newer", Invalid;
-    /// The file has no records. `skip` is empty, or is the reason why the first item was skipped, whose facts are then
-    /// added.
+    /// The file has no records. `skip` is empty, or is the reason why the first item was skipped,
+    /// whose facts are then added.
     ImportNothing { looks_like: Text, skip: Text } = "node-import-nothing", Invalid;
     /// The disk became full between two pages of an import.
     ImportCutShort { } = "node-import-cut-short", Failed;
@@ -290,7 +297,8 @@ allod_protocol::refusals! {
     /// A file would replace `changed` of the `known` values of a field, such as `now` by `then`.
     ImportContradicts { changed: Number, known: Number, field: Text, now: Text, then: Text }
         = "node-import-contradicts", Conflict;
-    /// Reading a file was aborted. `cause` names an [`allod_platform::sandbox::Stopped`], and `file` may be empty.
+    /// Reading a file was aborted. `cause` names an [`allod_platform::sandbox::Stopped`], and
+    /// `file` may be empty.
     FileStopped { file: Text, cause: Text } = "node-file-stopped", Invalid;
     /// The system would not start or confine the process that reads files.
     ReaderNotStarted { } = "node-reader-not-started", Failed;
@@ -347,8 +355,8 @@ allod_protocol::refusals! {
 
     // The register of companies.
     NoCompany { name: Text } = "node-no-company", NotFound;
-    /// The name is ambiguous. `sort` is `both` for a company and a peer that were not merged, or else `peers`. The
-    /// other fields hold ids to type instead.
+    /// The name is ambiguous. `sort` is `both` for a company and a peer that were not merged, or
+    /// else `peers`. The other fields hold ids to type instead.
     SeveralCompanies { name: Text, peer: Text, other: Text, fits: Text, sort: Text } = "node-several-companies", Usage;
     SameCompany { name: Text } = "node-same-company", Conflict;
     /// A person or an assistant can't be merged.
@@ -426,7 +434,10 @@ impl NodeRefusal {
             PhraseError::Checksum => ("checksum", 0),
             PhraseError::TooLong => ("too-long", 0),
         };
-        Self::BadPhrase { fault: fault.to_owned(), number }
+        Self::BadPhrase {
+            fault: fault.to_owned(),
+            number,
+        }
     }
 }
 
@@ -446,19 +457,33 @@ impl Failure {
     /// A file or directory of the home could not be read or written.
     #[must_use]
     pub fn io(path: &std::path::Path, error: &dyn std::fmt::Display) -> Self {
-        NodeRefusal::HomeIo { path: path.display().to_string(), detail: error.to_string() }.into()
+        NodeRefusal::HomeIo {
+            path: path.display().to_string(),
+            detail: error.to_string(),
+        }
+        .into()
     }
 }
 
 impl From<Refusal> for Failure {
     fn from(refusal: Refusal) -> Self {
-        Self { id: refusal.id(), code: refusal.code(), facts: refusal.facts(), table: None }
+        Self {
+            id: refusal.id(),
+            code: refusal.code(),
+            facts: refusal.facts(),
+            table: None,
+        }
     }
 }
 
 impl From<NodeRefusal> for Failure {
     fn from(refusal: NodeRefusal) -> Self {
-        Self { id: refusal.id(), code: refusal.code(), facts: refusal.facts(), table: None }
+        Self {
+            id: refusal.id(),
+            code: refusal.code(),
+            facts: refusal.facts(),
+            table: None,
+        }
     }
 }
 
@@ -474,8 +499,19 @@ impl From<StoreFault> for Failure {
 }
 
 impl From<OfferError> for Failure {
-    fn from(OfferError { member, fault, detail }: OfferError) -> Self {
-        NodeRefusal::BadOffer { member, fault: fault.as_str().to_owned(), detail }.into()
+    fn from(
+        OfferError {
+            member,
+            fault,
+            detail,
+        }: OfferError,
+    ) -> Self {
+        NodeRefusal::BadOffer {
+            member,
+            fault: fault.as_str().to_owned(),
+            detail,
+        }
+        .into()
     }
 }
 
@@ -485,11 +521,19 @@ mod tests {
 
     #[test]
     fn no_id_of_the_node_is_an_id_of_the_engine_or_used_twice() {
-        let mut ids: Vec<_> = NodeRefusal::CASES.iter().chain(Refusal::CASES).map(|case| case.0).collect();
+        let mut ids: Vec<_> = NodeRefusal::CASES
+            .iter()
+            .chain(Refusal::CASES)
+            .map(|case| case.0)
+            .collect();
         let count = ids.len();
         ids.sort_unstable();
         ids.dedup();
         assert_eq!(ids.len(), count);
-        assert!(NodeRefusal::CASES.iter().all(|case| case.0.starts_with("node-")));
+        assert!(
+            NodeRefusal::CASES
+                .iter()
+                .all(|case| case.0.starts_with("node-"))
+        );
     }
 }

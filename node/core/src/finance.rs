@@ -1,8 +1,9 @@
 //! Prepares payments and meter readings for sums and charts.
 //!
-//! They are read from the search index, and are cached and dropped with it. Spending is the money that went out, less
-//! refunds. Money that stays with its owner is not spending (see `transfers`). All of this is guessed from labels, so
-//! what is left out is kept with its reason and can be shown.
+//! They are read from the search index, and are cached and dropped with it. Spending is the money
+//! that went out, less refunds. Money that stays with its owner is not spending (see `transfers`).
+//! All of this is guessed from labels, so what is left out is kept with its reason and can be
+//! shown.
 
 pub mod contracts;
 pub mod corrections;
@@ -48,16 +49,24 @@ use self::{
 };
 
 /// The record kinds from which [`Books`] are made.
-pub const KINDS: [&str; 8] =
-    ["preference", "transaction", "consumption", "steps", "contact", "account", "request", "company"];
+pub const KINDS: [&str; 8] = [
+    "preference",
+    "transaction",
+    "consumption",
+    "steps",
+    "contact",
+    "account",
+    "request",
+    "company",
+];
 /// Larger amounts are left out, so that no sum can overflow.
 const AMOUNT_MAX: i64 = 1_000_000_000_000_000;
 /// The category of a card repayment when the card's own payments were not imported.
 pub const CARD: &str = category::CARD;
 /// The category of a payment that is left out because it went to the person's own account.
 pub(crate) const OWN: &str = "own";
-/// The category of a card repayment that is left out because the card's own payments are counted, or
-/// predate the statements.
+/// The category of a card repayment that is left out because the card's own payments are counted,
+/// or predate the statements.
 pub(crate) const REPAID: &str = "repaid";
 /// The category of a payment that is left out because it is dated in the future.
 pub const FUTURE: &str = "future";
@@ -84,8 +93,8 @@ pub struct Payment {
     pub category: &'static str,
     /// Whether the category is Allod's guess, and not the person's word.
     pub is_guessed: bool,
-    /// Whether a company listed it, in a gift or an answer. Such a payment says nothing about where the person's
-    /// statements end.
+    /// Whether a company listed it, in a gift or an answer. Such a payment says nothing about where
+    /// the person's statements end.
     pub is_foreign: bool,
     /// How it was paid. A credit has none, unless it is a salary.
     pub means: Option<Means>,
@@ -110,17 +119,21 @@ pub struct Books {
     pub payments: Vec<Payment>,
     /// The refunds, oldest first, each with the payee and the category of its purchase.
     pub refunds: Vec<Payment>,
-    /// Credits of the person's own statements that are neither refunds nor transfers between their accounts.
+    /// Credits of the person's own statements that are neither refunds nor transfers between their
+    /// accounts.
     pub income: Vec<Payment>,
-    /// Debits that are not spending. The category gives the reason: [`OWN`], [`REPAID`] or [`FUTURE`].
+    /// Debits that are not spending. The category gives the reason: [`OWN`], [`REPAID`] or
+    /// [`FUTURE`].
     pub left_out: Vec<Payment>,
     pub contracts: Vec<Contract>,
     pub usage: Vec<Usage>,
     /// The number of records that are in no sum because they exceeded a limit.
     pub skipped: u64,
-    /// Who was paid and how. It comes from the person's own statements only, since what a company lists proves nothing.
+    /// Who was paid and how. It comes from the person's own statements only, since what a company
+    /// lists proves nothing.
     pub dealings: Dealings,
-    /// The off-peak hours of the person's meter, or none if `preference/energy/off_peak` is missing or unreadable.
+    /// The off-peak hours of the person's meter, or none if `preference/energy/off_peak` is missing
+    /// or unreadable.
     pub off_peak: Vec<HourRange>,
     pub corrections: Corrections,
     sums: Sums,
@@ -138,7 +151,9 @@ impl Books {
         });
         each("transaction", &mut |row| {
             let answering = row::folder(&row.source).filter(|company| asked.contains(*company));
-            let giver = row.is_given().then(|| row.source.strip_prefix(SOURCE_PREFIX).unwrap_or_default());
+            let giver = row
+                .is_given()
+                .then(|| row.source.strip_prefix(SOURCE_PREFIX).unwrap_or_default());
             movements.add(row, giver.or(answering), &mut owner, &zone);
         });
         movements.finish(&owner);
@@ -146,17 +161,24 @@ impl Books {
         each("consumption", &mut |row| meters.add(row, &zone));
         each("steps", &mut |row| meters.add_steps(row, &zone));
         let skipped = movements.skipped + meters.skipped;
-        let mut books = Self { skipped, usage: meters.usage(&zone), ..Self::default() };
+        let mut books = Self {
+            skipped,
+            usage: meters.usage(&zone),
+            ..Self::default()
+        };
         each("preference", &mut |row| {
             if row.id == "energy" {
                 books.off_peak = HourRange::parse_all(row.label("off_peak")).unwrap_or_default();
             }
         });
         let mut corrections = Vec::new();
-        each("company", &mut |row| corrections.extend(Correction::read(row)));
+        each("company", &mut |row| {
+            corrections.extend(Correction::read(row))
+        });
         books.corrections = Corrections::of(corrections);
         books.enter(movements, today);
-        books.contracts = contracts::find(&books.payments, |key| books.corrections.is_contract(key));
+        books.contracts =
+            contracts::find(&books.payments, |key| books.corrections.is_contract(key));
         books.corrections.drop_denied(&mut books.contracts);
         books.sums = Sums::of(&books);
         books
@@ -166,13 +188,21 @@ impl Books {
     #[must_use]
     pub fn preview(name: &str, records: &[ImportItem]) -> Self {
         let each = |kind: &str, visit: &mut dyn FnMut(&Row)| {
-            let wanted = records.iter().filter(|item| kind == "transaction" && item.record.kind.as_str() == kind);
+            let wanted = records
+                .iter()
+                .filter(|item| kind == "transaction" && item.record.kind.as_str() == kind);
             wanted.for_each(|item| visit(&Row::from(item)));
         };
         Self::read(name, jiff::ZonedDateTime::now().date(), each)
     }
 
-    fn enter(&mut self, Movements { mut all, ledgers, .. }: Movements, today: Date) {
+    fn enter(
+        &mut self,
+        Movements {
+            mut all, ledgers, ..
+        }: Movements,
+        today: Date,
+    ) {
         self.corrections.apply(&mut all);
         // A plain stable sort would copy half of the movements, which are large.
         all.sort_by_cached_key(|one| (one.payment.day, one.is_credit));
@@ -183,46 +213,74 @@ impl Books {
         // Matching the two ends of a transfer is a guess too.
         corrections::settle_roles(&mut all);
         refunds::settle(&mut all, &ledgers);
-        let spent = all.into_iter().filter_map(|Movement { payment, role, is_credit, label, .. }| {
-            if let (Some(payee), Some(means)) = (&payment.payee, payment.means)
-                && !payment.is_foreign
-                && matches!(role, Role::Spent | Role::Income | Role::Repayment)
-            {
-                self.dealings.add(payee, means, payment.day);
-            }
-            match (role, is_credit) {
-                (Role::Refund, _) => self.refunds.push(payment),
-                (Role::Income, true) if !payment.is_foreign => {
-                    // The category of a payee does not say whether its credit is income.
-                    self.income.push(Payment { is_guessed: payment.category != INCOME, ..payment });
+        let spent = all.into_iter().filter_map(
+            |Movement {
+                 payment,
+                 role,
+                 is_credit,
+                 label,
+                 ..
+             }| {
+                if let (Some(payee), Some(means)) = (&payment.payee, payment.means)
+                    && !payment.is_foreign
+                    && matches!(role, Role::Spent | Role::Income | Role::Repayment)
+                {
+                    self.dealings.add(payee, means, payment.day);
                 }
-                (Role::Income, _) | (_, true) => {}
-                (Role::Spent, _) => return Some(payment),
-                (Role::Own, _) => self.left_out.push(Payment { category: OWN, ..payment }),
-                (Role::Repaid, _) => self.left_out.push(Payment { category: REPAID, ..payment }),
-                (Role::Repayment, _) => {
-                    let payee = payment.payee.filter(|_| label.is_issuer);
-                    return Some(Payment { category: CARD, payee, ..payment });
+                match (role, is_credit) {
+                    (Role::Refund, _) => self.refunds.push(payment),
+                    (Role::Income, true) if !payment.is_foreign => {
+                        // The category of a payee does not say whether its credit is income.
+                        self.income.push(Payment {
+                            is_guessed: payment.category != INCOME,
+                            ..payment
+                        });
+                    }
+                    (Role::Income, _) | (_, true) => {}
+                    (Role::Spent, _) => return Some(payment),
+                    (Role::Own, _) => self.left_out.push(Payment {
+                        category: OWN,
+                        ..payment
+                    }),
+                    (Role::Repaid, _) => self.left_out.push(Payment {
+                        category: REPAID,
+                        ..payment
+                    }),
+                    (Role::Repayment, _) => {
+                        let payee = payment.payee.filter(|_| label.is_issuer);
+                        return Some(Payment {
+                            category: CARD,
+                            payee,
+                            ..payment
+                        });
+                    }
                 }
-            }
-            None
-        });
+                None
+            },
+        );
         // Collecting reuses the memory of the movements.
         self.payments = spent.collect();
         self.payments.shrink_to_fit();
         let future = future.into_iter().filter(|one| !one.is_credit);
-        self.left_out.extend(future.map(|one| Payment { category: FUTURE, ..one.payment }));
+        self.left_out.extend(future.map(|one| Payment {
+            category: FUTURE,
+            ..one.payment
+        }));
     }
 
     /// The electricity that the person drew, oldest first, with each reading counted once.
     #[must_use]
     pub fn electricity(&self) -> &[Reading] {
-        self.usage.iter().find(|usage| !usage.readings.is_empty()).map_or(&[], |usage| &usage.readings)
+        self.usage
+            .iter()
+            .find(|usage| !usage.readings.is_empty())
+            .map_or(&[], |usage| &usage.readings)
     }
 
     /// The newest year of [`Self::electricity`]. It is prepared at the first call.
     pub fn year(&self) -> &Year {
-        self.year.get_or_init(|| Year::of(self.electricity(), &TimeZone::system()))
+        self.year
+            .get_or_init(|| Year::of(self.electricity(), &TimeZone::system()))
     }
 
     /// What a price would cost the person in its first year.
@@ -230,10 +288,14 @@ impl Books {
         tariff::cost(price, self.year(), &self.off_peak)
     }
 
-    /// Returns the payments and then the refunds, each with what it adds to spending, which is negative for a refund.
+    /// Returns the payments and then the refunds, each with what it adds to spending, which is
+    /// negative for a refund.
     pub fn spending(&self) -> impl Iterator<Item = (&Payment, Decimal)> {
         let refunds = self.refunds.iter().map(|refund| (refund, -refund.amount));
-        self.payments.iter().map(|paid| (paid, paid.amount)).chain(refunds)
+        self.payments
+            .iter()
+            .map(|paid| (paid, paid.amount))
+            .chain(refunds)
     }
 }
 
@@ -245,7 +307,11 @@ fn read_owner(name: &str, each: &impl Fn(&str, &mut dyn FnMut(&Row))) -> Owner {
         if row.id == "me" {
             owner.add_name(row.text("name"));
             if !row.text("given_name").is_empty() && !row.text("family_name").is_empty() {
-                owner.add_name(&["given_name", "additional_names", "family_name"].map(|part| row.text(part)).join(" "));
+                owner.add_name(
+                    &["given_name", "additional_names", "family_name"]
+                        .map(|part| row.text(part))
+                        .join(" "),
+                );
             }
             owner.add_account(row.text("iban"));
             owner.set_country(row.label("country"));
@@ -255,7 +321,8 @@ fn read_owner(name: &str, each: &impl Fn(&str, &mut dyn FnMut(&Row))) -> Owner {
         // People also note the accounts that they pay into.
         let holder = payee::key(row.text("holder"));
         let holder: Vec<&str> = holder.split_whitespace().collect();
-        let is_theirs = holder.is_empty() || (0..holder.len()).any(|at| owner.named_by(&holder[at..]).is_some());
+        let is_theirs = holder.is_empty()
+            || (0..holder.len()).any(|at| owner.named_by(&holder[at..]).is_some());
         if is_theirs && !row.is_given() {
             owner.add_account(row.text("iban"));
         }
@@ -270,16 +337,32 @@ fn drop_booked(all: &mut Vec<Movement>) {
     if all.iter().all(|one| one.company.is_none()) {
         return;
     }
-    let at_bank = all.iter().enumerate().filter(|(_, one)| one.company.is_none());
-    let mut booked: BTreeSet<_> =
-        at_bank.map(|(at, one)| (one.is_credit, one.payment.amount, one.payment.day, at)).collect();
+    let at_bank = all
+        .iter()
+        .enumerate()
+        .filter(|(_, one)| one.company.is_none());
+    let mut booked: BTreeSet<_> = at_bank
+        .map(|(at, one)| (one.is_credit, one.payment.amount, one.payment.day, at))
+        .collect();
     let is_booked = |one: &Movement| {
-        let Some(company) = &one.company else { return false };
-        let on = |days, at| (one.is_credit, one.payment.amount, shifted(one.payment.day, days), at);
-        let mut near = booked.range(on(-BOOKED_WITHIN, 0)..=on(BOOKED_WITHIN, usize::MAX)).take(COMPARED_MAX);
+        let Some(company) = &one.company else {
+            return false;
+        };
+        let on = |days, at| {
+            (
+                one.is_credit,
+                one.payment.amount,
+                shifted(one.payment.day, days),
+                at,
+            )
+        };
+        let mut near = booked
+            .range(on(-BOOKED_WITHIN, 0)..=on(BOOKED_WITHIN, usize::MAX))
+            .take(COMPARED_MAX);
         let twin = near.find(|(.., at)| {
             let bank = &all[*at];
-            bank.has_currency_of(one) && (bank.payment.payee == one.payment.payee || bank.is_from(company))
+            bank.has_currency_of(one)
+                && (bank.payment.payee == one.payment.payee || bank.is_from(company))
         });
         twin.copied().is_some_and(|twin| booked.remove(&twin))
     };
@@ -288,12 +371,18 @@ fn drop_booked(all: &mut Vec<Movement>) {
 }
 
 fn amount(text: &str) -> Option<Decimal> {
-    text.parse::<Decimal>().ok().filter(|amount| amount.abs() < AMOUNT_MAX.into()).map(|amount| amount.round_dp(8))
+    text.parse::<Decimal>()
+        .ok()
+        .filter(|amount| amount.abs() < AMOUNT_MAX.into())
+        .map(|amount| amount.round_dp(8))
 }
 
 /// Parses a date, or a timestamp as its local date.
 fn day(text: &str, zone: &TimeZone) -> Option<Date> {
-    let day = text.parse::<jiff::Timestamp>().map(|at| zone.to_datetime(at).date()).or_else(|_| text.parse());
+    let day = text
+        .parse::<jiff::Timestamp>()
+        .map(|at| zone.to_datetime(at).date())
+        .or_else(|_| text.parse());
     day.ok().filter(|day| (1900..2200).contains(&day.year()))
 }
 
@@ -315,6 +404,13 @@ pub fn shifted(day: Date, days: i64) -> Date {
 
 /// When the first day begins and the last one ends, in seconds since 1970.
 fn seconds_of(first: Date, last: Date, zone: &TimeZone) -> Option<(i64, i64)> {
-    let midnight = |day: Date| Some(day.to_zoned_datetime(zone.clone()).ok()?.timestamp().as_second());
+    let midnight = |day: Date| {
+        Some(
+            day.to_zoned_datetime(zone.clone())
+                .ok()?
+                .timestamp()
+                .as_second(),
+        )
+    };
     midnight(first).zip(midnight(last.tomorrow().ok()?))
 }

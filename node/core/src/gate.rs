@@ -1,6 +1,8 @@
-//! Tracks whether callers must give the passphrase, which they must while an assistant is connected.
+//! Tracks whether callers must give the passphrase, which they must while an assistant is
+//! connected.
 //!
-//! The state follows the store from the start, even while the node is locked. No setting or other file changes it.
+//! The state follows the store from the start, even while the node is locked. No setting or other
+//! file changes it.
 
 use std::sync::{OnceLock, atomic::AtomicBool};
 
@@ -39,7 +41,11 @@ impl Gate {
 
     /// Returns as soon as an assistant is connected.
     pub async fn closed(&self) {
-        let _ = self.agents.subscribe().wait_for(|agents| !agents.is_empty()).await;
+        let _ = self
+            .agents
+            .subscribe()
+            .wait_for(|agents| !agents.is_empty())
+            .await;
     }
 }
 

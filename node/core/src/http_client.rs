@@ -1,7 +1,7 @@
 //! What the node's HTTP requests may reach, and how they fail. The system sends them.
 //!
-//! A request has a limit on size and time. It carries no cookies and nothing about the user, and it never follows a
-//! redirect to another host that the caller did not name.
+//! A request has a limit on size and time. It carries no cookies and nothing about the user, and it
+//! never follows a redirect to another host that the caller did not name.
 
 use std::time::Duration;
 
@@ -14,7 +14,8 @@ use http::{Request, Uri};
 pub enum Reach {
     /// HTTPS to any host, or HTTP to this machine. Use it for an address that the person chose.
     Any,
-    /// HTTPS only, and never to this machine or its local network. Use it for an address that somebody else chose.
+    /// HTTPS only, and never to this machine or its local network. Use it for an address that
+    /// somebody else chose.
     PublicOnly,
 }
 
@@ -61,7 +62,8 @@ pub struct HttpCall {
     pub within: Duration,
     /// A longer answer is cut off.
     pub answer_max_bytes: u64,
-    /// Whether the server holds its answer back. Dropping the call must then end the wait at the server too.
+    /// Whether the server holds its answer back. Dropping the call must then end the wait at the
+    /// server too.
     pub is_long_poll: bool,
 }
 

@@ -1,11 +1,13 @@
-//! Own records in memory, for search, lists and sums. The index is never on disk, and holds nothing that others lend.
+//! Own records in memory, for search, lists and sums. The index is never on disk, and holds nothing
+//! that others lend.
 //!
-//! Each record is held once, in a compact encoding, and a search scans them all. The values are in the clear, so `lock`
-//! wipes them with the keys. The index is filled in the background after unlocking. Each commit names the records that
-//! it changed, and these are read again before the next answer.
+//! Each record is held once, in a compact encoding, and a search scans them all. The values are in
+//! the clear, so `lock` wipes them with the keys. The index is filled in the background after
+//! unlocking. Each commit names the records that it changed, and these are read again before the
+//! next answer.
 //!
-//! Given values that are not accepted can be found and listed. [`Index::each`], from which books, register and queries
-//! get their records, leaves them out.
+//! Given values that are not accepted can be found and listed. [`Index::each`], from which books,
+//! register and queries get their records, leaves them out.
 
 mod books;
 mod budget;
@@ -82,11 +84,16 @@ impl Index {
             self.encoded.fill(0);
             self.encoded.clear();
             encoding::encode(record, false, &mut self.encoded);
-            Record::first(&self.encoded).into_iter().for_each(|lean| self.budgets.add(lean));
+            Record::first(&self.encoded)
+                .into_iter()
+                .for_each(|lean| self.budgets.add(lean));
         }
         let new = Record::first(&self.encoded);
-        self.are_books_stale =
-            self.are_books_stale || self.books.as_ref().is_some_and(|books| books.depend_on(record.kind, old, new));
+        self.are_books_stale = self.are_books_stale
+            || self
+                .books
+                .as_ref()
+                .is_some_and(|books| books.depend_on(record.kind, old, new));
         if old.is_some() {
             table.remove(record.id);
         }
@@ -112,7 +119,8 @@ impl Index {
         self.tables.values().map(|table| table.bytes() as u64).sum()
     }
 
-    /// A number that changes with each record of this kind. It can be compared for as long as the same books last.
+    /// A number that changes with each record of this kind. It can be compared for as long as the
+    /// same books last.
     #[must_use]
     pub fn revision(&self, kind: &str) -> u64 {
         self.tables.get(kind).map_or(0, |table| table.revision)
@@ -123,7 +131,12 @@ impl Index {
     pub fn gifts(&self) -> Vec<(RelationshipId, String, u64)> {
         let mut gifts = Vec::new();
         for (kind, table) in &self.tables {
-            gifts.extend(table.givers.iter().map(|(giver, records)| (*giver, kind.clone(), u64::from(*records))));
+            gifts.extend(
+                table
+                    .givers
+                    .iter()
+                    .map(|(giver, records)| (*giver, kind.clone(), u64::from(*records))),
+            );
         }
         gifts
     }
@@ -131,19 +144,30 @@ impl Index {
     /// The records of a kind that a giver gave unasked, newest first.
     #[must_use]
     pub fn given(&self, giver: RelationshipId, kind: &str) -> Vec<String> {
-        let given = self.of_kind(kind).filter(|record| record.giver() == Some(giver)).collect();
-        page(given, Record::by_day, 0, u32::MAX).map(|record| record.path(kind)).collect()
+        let given = self
+            .of_kind(kind)
+            .filter(|record| record.giver() == Some(giver))
+            .collect();
+        page(given, Record::by_day, 0, u32::MAX)
+            .map(|record| record.path(kind))
+            .collect()
     }
 
-    /// Visits each record of a kind by the order of ids, without the given values that are not accepted.
+    /// Visits each record of a kind by the order of ids, without the given values that are not
+    /// accepted.
     pub fn each(&self, kind: &str, visit: &mut dyn FnMut(&Row)) {
-        self.pages(kind).into_iter().for_each(|pages| pages.each(visit));
+        self.pages(kind)
+            .into_iter()
+            .for_each(|pages| pages.each(visit));
     }
 
     /// One field of the record `kind/id` as text, unless it is a given value that is not accepted.
     #[must_use]
     pub fn text(&self, record: &str, field: &str) -> Option<String> {
-        let found = self.record(record)?.own_fields().find(|one| one.name == field.as_bytes())?;
+        let found = self
+            .record(record)?
+            .own_fields()
+            .find(|one| one.name == field.as_bytes())?;
         Some(as_str(found.text).to_owned())
     }
 
@@ -156,26 +180,36 @@ impl Index {
     /// A record's fields, in the form of [`Index::records`].
     #[must_use]
     pub fn fields(&self, record: &str) -> Json {
-        self.record(record).map_or(Json::Object(Default::default()), |record| record.json(|_| true))
+        self.record(record)
+            .map_or(Json::Object(Default::default()), |record| {
+                record.json(|_| true)
+            })
     }
 
     /// Whether any record of this kind has this field.
     #[must_use]
     pub fn has_field(&self, kind: &str, field: &str) -> bool {
-        self.of_kind(kind).any(|record| record.fields().any(|one| one.name == field.as_bytes()))
+        self.of_kind(kind)
+            .any(|record| record.fields().any(|one| one.name == field.as_bytes()))
     }
 
     /// Each kind with how many records it has.
     #[must_use]
     pub fn kinds(&self) -> Vec<(String, u64)> {
-        self.tables.iter().map(|(kind, table)| (kind.clone(), table.records)).collect()
+        self.tables
+            .iter()
+            .map(|(kind, table)| (kind.clone(), table.records))
+            .collect()
     }
 
-    /// Returns a page of a kind's records, newest first and then by name. Each maps field names to `{"value","type"}`.
+    /// Returns a page of a kind's records, newest first and then by name. Each maps field names to
+    /// `{"value","type"}`.
     #[must_use]
     pub fn records(&self, kind: &str, skip: u32, limit: u32) -> Vec<(String, Json)> {
         let records = page(self.of_kind(kind).collect(), Record::by_day, skip, limit);
-        records.map(|record| (record.path(kind), record.json(|_| true))).collect()
+        records
+            .map(|record| (record.path(kind), record.json(|_| true)))
+            .collect()
     }
 
     fn pages(&self, kind: &str) -> Option<&Pages> {

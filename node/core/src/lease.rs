@@ -1,12 +1,14 @@
-//! Says whether a node may answer or send anything, which on PostgreSQL depends on its shard's lease.
+//! Says whether a node may answer or send anything, which on PostgreSQL depends on its shard's
+//! lease.
 //!
 //! ```text
 //! standby ─ takeover ─▶ writer, with the lease ◀─▶ writer, waiting for the database
 //!                                 └──▶ ended: fenced, gone back in time, or released
 //! ```
 //!
-//! Whoever has a caller asks [`Lease::confirm`] and refuses at once. Background work waits in [`Lease::held`]. A node
-//! with a local store always holds its lease, and none of these calls costs it anything.
+//! Whoever has a caller asks [`Lease::confirm`] and refuses at once. Background work waits in
+//! [`Lease::held`]. A node with a local store always holds its lease, and none of these calls costs
+//! it anything.
 
 use std::{
     sync::{Arc, Mutex},
@@ -55,8 +57,17 @@ impl Lease {
     /// The lease of a node that has not taken this shard over yet.
     #[must_use]
     pub fn of(environment: &'static dyn Environment, shard: Arc<dyn LeasedShard>) -> Self {
-        let (stage, watched) = (watch::Sender::new(Stage::Standby), Mutex::new(Instant::now()));
-        Self(Some(Arc::new(Shared { shard, environment, stage, watched, changing: RwLock::default() })))
+        let (stage, watched) = (
+            watch::Sender::new(Stage::Standby),
+            Mutex::new(Instant::now()),
+        );
+        Self(Some(Arc::new(Shared {
+            shard,
+            environment,
+            stage,
+            watched,
+            changing: RwLock::default(),
+        })))
     }
 
     /// Notes that the database has answered this standby.
@@ -73,10 +84,14 @@ impl Lease {
         }
     }
 
-    /// Ends the lease, so that a standby takes over at once. The engine and the network must have been told to stop.
+    /// Ends the lease, so that a standby takes over at once. The engine and the network must have
+    /// been told to stop.
     pub async fn release(&self) {
         let Some(shared) = &self.0 else { return };
-        let _answered = shared.environment.timeout(RELEASE_WITHIN, shared.changing.write()).await;
+        let _answered = shared
+            .environment
+            .timeout(RELEASE_WITHIN, shared.changing.write())
+            .await;
         shared.stage.send_replace(Stage::Released);
         let shard = Arc::clone(&shared.shard);
         let released = shared.environment.blocking(move || {
@@ -96,20 +111,25 @@ impl Lease {
         let (stage, shard) = (*shared.stage.borrow(), u64::from(shared.shard.number()));
         let refusal = match stage {
             Stage::Writer if shared.shard.holds_lease() => return Ok(()),
-            Stage::Writer if shared.shard.is_writer() => {
-                NodeRefusal::DatabaseAwaited { seconds: self.silent_for().unwrap_or_default().as_secs() }
-            }
+            Stage::Writer if shared.shard.is_writer() => NodeRefusal::DatabaseAwaited {
+                seconds: self.silent_for().unwrap_or_default().as_secs(),
+            },
             Stage::Standby => NodeRefusal::Standby { shard },
             Stage::Writer | Stage::Released => NodeRefusal::ShardLeft { shard },
         };
         Err(refusal.into())
     }
 
-    /// Waits for the takeover, and through an outage of the database. Returns `false` if the lease will never be held.
+    /// Waits for the takeover, and through an outage of the database. Returns `false` if the lease
+    /// will never be held.
     pub async fn held(&self) -> bool {
         let Some(shared) = &self.0 else { return true };
         let mut stage = shared.stage.subscribe();
-        while stage.wait_for(|stage| *stage != Stage::Standby).await.is_ok_and(|stage| *stage == Stage::Writer) {
+        while stage
+            .wait_for(|stage| *stage != Stage::Standby)
+            .await
+            .is_ok_and(|stage| *stage == Stage::Writer)
+        {
             if shared.shard.holds_lease() || !shared.shard.is_writer() {
                 return shared.shard.is_writer();
             }
@@ -120,18 +140,24 @@ impl Lease {
 
     /// Returns the refusal of [`Lease::confirm`], as soon as there is one.
     pub async fn lapsed(&self) -> Failure {
-        let Some(shared) = &self.0 else { return std::future::pending().await };
+        let Some(shared) = &self.0 else {
+            return std::future::pending().await;
+        };
         let mut stage = shared.stage.subscribe();
         loop {
             if let Err(failure) = self.confirm() {
                 return failure;
             }
-            let left = shared.shard.lease_length().saturating_sub(self.silent_for().unwrap_or_default());
+            let left = shared
+                .shard
+                .lease_length()
+                .saturating_sub(self.silent_for().unwrap_or_default());
             let _ = shared.environment.timeout(left, stage.changed()).await;
         }
     }
 
-    /// Holds back a release until the guard is dropped, so that a durable change can still be acknowledged.
+    /// Holds back a release until the guard is dropped, so that a durable change can still be
+    /// acknowledged.
     pub async fn changing(&self) -> Option<RwLockReadGuard<'_, ()>> {
         Some(self.0.as_ref()?.changing.read().await)
     }
@@ -145,21 +171,31 @@ impl Lease {
     /// Whether the node waits for its takeover.
     #[must_use]
     pub fn is_standby(&self) -> bool {
-        self.0.as_ref().is_some_and(|shared| *shared.stage.borrow() == Stage::Standby)
+        self.0
+            .as_ref()
+            .is_some_and(|shared| *shared.stage.borrow() == Stage::Standby)
     }
 
     /// `writer` or `standby`.
     #[must_use]
     pub fn role(&self) -> &'static str {
-        if self.is_standby() { "standby" } else { "writer" }
+        if self.is_standby() {
+            "standby"
+        } else {
+            "writer"
+        }
     }
 
-    /// The time since a writer's last confirmed commit began, or since the database last answered a standby.
+    /// The time since a writer's last confirmed commit began, or since the database last answered a
+    /// standby.
     #[must_use]
     pub fn silent_for(&self) -> Option<Duration> {
         let shared = self.0.as_ref()?;
         let watched = || locked(&shared.watched).elapsed();
-        shared.shard.unconfirmed_for().or_else(|| self.is_standby().then(watched))
+        shared
+            .shard
+            .unconfirmed_for()
+            .or_else(|| self.is_standby().then(watched))
     }
 
     /// The same time, if it is longer than a lease.
@@ -177,12 +213,16 @@ impl Lease {
 
     /// Whether the shard has what its company shares.
     pub fn is_current(&self) -> bool {
-        self.0.as_ref().is_none_or(|shared| shared.shard.is_current())
+        self.0
+            .as_ref()
+            .is_none_or(|shared| shared.shard.is_current())
     }
 
     /// Blocks the engine's thread until the lease is held, even before [`Lease::begin`].
     pub fn renew(&self) -> Result<(), Ended> {
-        self.0.as_ref().map_or(Ok(()), |shared| shared.shard.confirm_lease())
+        self.0
+            .as_ref()
+            .map_or(Ok(()), |shared| shared.shard.confirm_lease())
     }
 }
 
@@ -221,10 +261,18 @@ pub enum Ended {
 impl From<Ended> for StoreFault {
     fn from(ended: Ended) -> Self {
         match ended {
-            Ended::Fenced => Self::Io { detail: "another node has taken over".to_owned() },
-            Ended::Stopped => Self::Io { detail: "the database did not answer".to_owned() },
-            Ended::WentBack => Self::Damaged { detail: "the database went back in time".to_owned() },
-            Ended::Damaged(what) => Self::Damaged { detail: format!("the database's {what} cannot be read") },
+            Ended::Fenced => Self::Io {
+                detail: "another node has taken over".to_owned(),
+            },
+            Ended::Stopped => Self::Io {
+                detail: "the database did not answer".to_owned(),
+            },
+            Ended::WentBack => Self::Damaged {
+                detail: "the database went back in time".to_owned(),
+            },
+            Ended::Damaged(what) => Self::Damaged {
+                detail: format!("the database's {what} cannot be read"),
+            },
         }
     }
 }
@@ -234,7 +282,9 @@ impl From<Ended> for Failure {
         match ended {
             Ended::Fenced => NodeRefusal::ShardFenced {},
             Ended::WentBack => NodeRefusal::ShardWentBack {},
-            Ended::Damaged(column) => NodeRefusal::DatabaseDamaged { column: column.to_owned() },
+            Ended::Damaged(column) => NodeRefusal::DatabaseDamaged {
+                column: column.to_owned(),
+            },
             Ended::Stopped => NodeRefusal::ShardGivenUp {},
         }
         .into()

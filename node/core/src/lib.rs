@@ -1,15 +1,21 @@
-//! What every node needs around the engine of `allod-protocol`, on a computer or in a phone's browser.
+//! What every node needs around the engine of `allod-protocol`, on a computer or in a phone's
+//! browser.
 //!
 //! - [`system::System`] is the way to the engine, the clock, tasks and HTTP.
-//! - [`failure::Failure`] is the error that reaches users. It carries a message id and facts, which the program turns
-//!   into a sentence.
-//! - [`commit`] makes the engine's steps durable, and [`changes`] and [`event_buffer`] tell others about them.
+//! - [`failure::Failure`] is the error that reaches users. It carries a message id and facts, which
+//!   the program turns into a sentence.
+//! - [`commit`] makes the engine's steps durable, and [`changes`] and [`event_buffer`] tell others
+//!   about them.
 //! - [`gate`] and [`lease`] say whether a caller may be answered.
-//! - [`vault`] opens and protects a vault. [`backup`] reads and writes backups, and [`restore`] fills a store from one.
-//! - [`index`] offers search and SQL over the node's own records, and [`finance`] prepares sums from them.
-//! - [`computed`] rounds them to answers such as "over 18", and [`country`] reads the names of countries.
+//! - [`vault`] opens and protects a vault. [`backup`] reads and writes backups, and [`restore`]
+//!   fills a store from one.
+//! - [`index`] offers search and SQL over the node's own records, and [`finance`] prepares sums
+//!   from them.
+//! - [`computed`] rounds them to answers such as "over 18", and [`country`] reads the names of
+//!   countries.
 //! - [`domain_file`] checks a domain's keys, and [`market`] calls markets.
-//! - [`disk_space`] tells the engine when room runs short, and [`open_metrics`] writes an operator's counts.
+//! - [`disk_space`] tells the engine when room runs short, and [`open_metrics`] writes an
+//!   operator's counts.
 //!
 //! WebAssembly gets neither [`computer`], [`open_metrics`] nor the index's SQL.
 

@@ -22,7 +22,10 @@ impl LogLimiter {
 
     fn count_at(&mut self, now: Instant) -> Option<u64> {
         self.times += 1;
-        if self.logged_at.is_some_and(|at| now.saturating_duration_since(at) < INTERVAL) {
+        if self
+            .logged_at
+            .is_some_and(|at| now.saturating_duration_since(at) < INTERVAL)
+        {
             return None;
         }
         self.logged_at = Some(now);
@@ -38,7 +41,8 @@ mod tests {
     fn what_others_cause_is_said_once_a_minute_with_how_often_it_was() {
         let (mut limiter, start) = (LogLimiter::default(), Instant::now());
         assert_eq!(limiter.count_at(start), Some(1));
-        let mut rest = (0..600).filter_map(|tenth| limiter.count_at(start + Duration::from_millis(tenth * 100)));
+        let mut rest = (0..600)
+            .filter_map(|tenth| limiter.count_at(start + Duration::from_millis(tenth * 100)));
         assert_eq!(rest.next(), None);
         assert_eq!(limiter.count_at(start + INTERVAL), Some(601));
         assert_eq!(limiter.count_at(start + INTERVAL), None);

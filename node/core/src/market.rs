@@ -1,4 +1,5 @@
-//! A node's side of markets: the JSON of their routes, and the client that calls them (`docs/PROTOCOL.md` §25).
+//! A node's side of markets: the JSON of their routes, and the client that calls them
+//! (`docs/PROTOCOL.md` §25).
 
 pub mod client;
 pub mod clients;

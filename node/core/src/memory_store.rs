@@ -27,7 +27,12 @@ impl View for MemoryStore {
         Ok(self.rows.get(key).cloned())
     }
 
-    fn scan(&self, prefix: &[u8], after: Option<&[u8]>, limit: usize) -> Result<Vec<Row>, StoreFault> {
+    fn scan(
+        &self,
+        prefix: &[u8],
+        after: Option<&[u8]>,
+        limit: usize,
+    ) -> Result<Vec<Row>, StoreFault> {
         let start = scan_start(prefix, after);
         Ok(self
             .rows
@@ -56,7 +61,10 @@ impl Store for MemoryStore {
     }
 
     fn size_bytes(&self) -> u64 {
-        self.rows.iter().map(|(key, value)| (key.len() + value.len()) as u64).sum()
+        self.rows
+            .iter()
+            .map(|(key, value)| (key.len() + value.len()) as u64)
+            .sum()
     }
 
     fn engine(&self) -> &'static str {
@@ -76,7 +84,9 @@ pub fn scan_start(prefix: &[u8], after: Option<&[u8]>) -> Vec<u8> {
 /// Panics on a key in the reserved table. That is a bug, and the row would be misread later.
 pub fn refuse_reserved(batch: &Batch) {
     assert!(
-        batch.writes().all(|(key, _)| key.first() != Some(&RESERVED_TABLE)),
+        batch
+            .writes()
+            .all(|(key, _)| key.first() != Some(&RESERVED_TABLE)),
         "a key begins with the byte that engines keep for themselves"
     );
 }

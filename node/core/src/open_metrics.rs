@@ -44,7 +44,13 @@ impl Metrics {
     }
 
     /// Adds such a number for each word of a label.
-    pub fn gauges(&mut self, name: &'static str, help: &'static str, label: &'static str, of: &[(&'static str, u64)]) {
+    pub fn gauges(
+        &mut self,
+        name: &'static str,
+        help: &'static str,
+        label: &'static str,
+        of: &[(&'static str, u64)],
+    ) {
         let family = Family::<Labels, Gauge>::default();
         for (word, value) in of {
             family.get_or_create(&[(label, *word)]).set(signed(*value));
@@ -53,10 +59,17 @@ impl Metrics {
     }
 
     /// Adds such a number for each shard.
-    pub fn shard_gauges(&mut self, name: &'static str, help: &'static str, of: impl Iterator<Item = (u8, u64)>) {
+    pub fn shard_gauges(
+        &mut self,
+        name: &'static str,
+        help: &'static str,
+        of: impl Iterator<Item = (u8, u64)>,
+    ) {
         let family = Family::<[(&'static str, u32); 1], Gauge>::default();
         for (shard, value) in of {
-            family.get_or_create(&[("shard", shard.into())]).set(signed(value));
+            family
+                .get_or_create(&[("shard", shard.into())])
+                .set(signed(value));
         }
         self.0.register(name, help, family);
     }
@@ -67,7 +80,13 @@ impl Metrics {
     }
 
     /// Adds a count since the start for each word of a label. Its name gets the suffix `_total`.
-    pub fn totals(&mut self, name: &'static str, help: &'static str, label: &'static str, of: &[(&'static str, u64)]) {
+    pub fn totals(
+        &mut self,
+        name: &'static str,
+        help: &'static str,
+        label: &'static str,
+        of: &[(&'static str, u64)],
+    ) {
         let family = Family::<Labels, Counter>::default();
         for (word, value) in of {
             family.get_or_create(&[(label, *word)]).inc_by(*value);

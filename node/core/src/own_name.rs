@@ -6,23 +6,29 @@ use unicode_normalization::UnicodeNormalization;
 
 use crate::failure::{Failure, NodeRefusal};
 
-/// Normalises and validates a node's own name. It goes into signed entries, and peers refuse a log with an invalid one.
+/// Normalises and validates a node's own name. It goes into signed entries, and peers refuse a log
+/// with an invalid one.
 #[must_use]
 pub fn own_name(text: &str) -> Option<String> {
     let name: String = text.trim().nfc().collect();
-    let is_one = (1..=PETNAME_MAX_BYTES).contains(&name.len()) && !name.chars().any(char::is_control);
+    let is_one =
+        (1..=PETNAME_MAX_BYTES).contains(&name.len()) && !name.chars().any(char::is_control);
     is_one.then_some(name)
 }
 
 /// Like [`own_name`], and refuses a name that peers could not use as our petname.
 pub fn node_name(name: &str) -> Result<String, Failure> {
     let name = own_name(name).filter(|name| is_own_name(name));
-    Ok(name.ok_or(NodeRefusal::BadName { most: PETNAME_MAX_BYTES as u64 })?)
+    Ok(name.ok_or(NodeRefusal::BadName {
+        most: PETNAME_MAX_BYTES as u64,
+    })?)
 }
 
 /// Draws eight Base32 characters that distinguish this home from the owner's others.
 pub fn node_id(rng: &mut dyn CryptoRng) -> String {
     let mut bytes = [0; 5];
     rng.fill_bytes(&mut bytes);
-    data_encoding::BASE32_NOPAD.encode(&bytes).to_ascii_lowercase()
+    data_encoding::BASE32_NOPAD
+        .encode(&bytes)
+        .to_ascii_lowercase()
 }

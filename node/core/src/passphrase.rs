@@ -9,19 +9,34 @@ use crate::{
     limits::PASSPHRASE_MAX_BYTES,
 };
 
-/// Whether it is short, repetitive, or little more than one of the commonest choices. A thief of the vault's file tries
-/// those first.
+/// Whether it is short, repetitive, or little more than one of the commonest choices. A thief of
+/// the vault's file tries those first.
 #[must_use]
 pub fn is_weak(passphrase: &str) -> bool {
-    const COMMON: [&str; 8] =
-        ["password", "passphrase", "motdepasse", "qwerty", "azerty", "abcdef", "123456", "654321"];
+    const COMMON: [&str; 8] = [
+        "password",
+        "passphrase",
+        "motdepasse",
+        "qwerty",
+        "azerty",
+        "abcdef",
+        "123456",
+        "654321",
+    ];
     let lower = Zeroizing::new(passphrase.to_lowercase());
     let without = |rest: Zeroizing<String>, word: &&str| Zeroizing::new(rest.replace(word, ""));
     let rest = COMMON.iter().fold(lower.clone(), without);
-    let is_sequence = lower.as_bytes().windows(2).all(|pair| pair[0].abs_diff(pair[1]) == 1);
+    let is_sequence = lower
+        .as_bytes()
+        .windows(2)
+        .all(|pair| pair[0].abs_diff(pair[1]) == 1);
     let is_common = rest.len() < lower.len() && rest.chars().count() < 6;
     let is_number = lower.len() < 20 && lower.bytes().all(|letter| letter.is_ascii_digit());
-    lower.chars().count() < 10 || BTreeSet::from_iter(lower.chars()).len() < 5 || is_sequence || is_common || is_number
+    lower.chars().count() < 10
+        || BTreeSet::from_iter(lower.chars()).len() < 5
+        || is_sequence
+        || is_common
+        || is_number
 }
 
 /// A new random passphrase that is strong enough.
@@ -30,13 +45,16 @@ pub fn suggestion() -> String {
     allod_crypto::Phrase::suggest_passphrase(&mut allod_platform::rng())
 }
 
-/// Validates a new passphrase. It must not be empty or too long, nor contain a line break, which nobody could type.
-/// Nor may it be easy to guess.
+/// Validates a new passphrase. It must not be empty or too long, nor contain a line break, which
+/// nobody could type. Nor may it be easy to guess.
 pub fn checked(passphrase: Zeroizing<String>) -> Result<Zeroizing<String>, Failure> {
     if !has_valid_length(&passphrase) || passphrase.contains(['\n', '\r']) {
         Err(bad(&passphrase))
     } else if is_weak(&passphrase) {
-        Err(NodeRefusal::WeakPassphrase { suggestion: suggestion() }.into())
+        Err(NodeRefusal::WeakPassphrase {
+            suggestion: suggestion(),
+        }
+        .into())
     } else {
         Ok(passphrase)
     }
@@ -55,5 +73,9 @@ pub fn bad(passphrase: &str) -> Failure {
         length if length > PASSPHRASE_MAX_BYTES => "long",
         _ => "lines",
     };
-    NodeRefusal::BadPassphrase { fault: fault.to_owned(), most: PASSPHRASE_MAX_BYTES as u64 }.into()
+    NodeRefusal::BadPassphrase {
+        fault: fault.to_owned(),
+        most: PASSPHRASE_MAX_BYTES as u64,
+    }
+    .into()
 }

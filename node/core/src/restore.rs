@@ -1,4 +1,5 @@
-//! Opens a backup with the 24 words, and fills an empty store from it. The caller makes a home of that store.
+//! Opens a backup with the 24 words, and fills an empty store from it. The caller makes a home of
+//! that store.
 
 use std::io::Read;
 
@@ -28,11 +29,12 @@ use crate::{
     system::Environment,
 };
 
-/// The row without which a home leaves its backup at a market alone. The first home may still renew that backup, and
-/// whoever has stolen the first home could open a newer one.
+/// The row without which a home leaves its backup at a market alone. The first home may still renew
+/// that backup, and whoever has stolen the first home could open a newer one.
 pub const RENEWS_MARKET_BACKUP: &str = "market-backup/renewed";
-/// The rows that hold a decision which must be made again after a restore. Without the first, counter codes are no
-/// longer tried. The second is the agreement to a move, which may have been cancelled since.
+/// The rows that hold a decision which must be made again after a restore. Without the first,
+/// counter codes are no longer tried. The second is the agreement to a move, which may have been
+/// cancelled since.
 const DROPPED: [&str; 3] = ["retries/not-restored", "move_agreed", RENEWS_MARKET_BACKUP];
 
 /// Reads a backup's header.
@@ -47,10 +49,26 @@ pub async fn fetch_backup(
     words: &str,
 ) -> Result<(Vec<u8>, String), Failure> {
     let url = MarketUrl::parse(market).ok_or(NodeRefusal::BadMarket {})?;
-    let key = Phrase::parse(words).map_err(NodeRefusal::bad_phrase)?.backup_key();
-    let client = Client::new(environment, &MarketAccess { url: url.clone(), named_by: NamedBy::Us { proxy: None } });
-    let fetched = client.backup(&BoxSecret::of_backup(&key, &url)).await.map_err(|error| error.at(&url))?;
-    Ok((fetched.ok_or_else(|| NodeRefusal::NoMarketBackup { market: url.to_string() })?, url.to_string()))
+    let key = Phrase::parse(words)
+        .map_err(NodeRefusal::bad_phrase)?
+        .backup_key();
+    let client = Client::new(
+        environment,
+        &MarketAccess {
+            url: url.clone(),
+            named_by: NamedBy::Us { proxy: None },
+        },
+    );
+    let fetched = client
+        .backup(&BoxSecret::of_backup(&key, &url))
+        .await
+        .map_err(|error| error.at(&url))?;
+    Ok((
+        fetched.ok_or_else(|| NodeRefusal::NoMarketBackup {
+            market: url.to_string(),
+        })?,
+        url.to_string(),
+    ))
 }
 
 /// A backup whose vault is open, and whose rows are still to be read.
@@ -70,17 +88,26 @@ impl<R: Read> Opened<R> {
         let OpenBackup { about, vault, rows } = backup.open(&phrase).map_err(unread)?;
         let vault = Vault::read(&vault).map_err(|error| match error {
             VaultError::Damaged => unread(ReadError::Damaged),
-            VaultError::Newer { version } => unread(ReadError::Newer { version: version.into() }),
+            VaultError::Newer { version } => unread(ReadError::Newer {
+                version: version.into(),
+            }),
         })?;
         let vault = vault.unlock_phrase(&phrase).map_err(|error| match error {
-            UnlockError::TooLittleMemory { kib } => NodeRefusal::TooLittleMemory { kib: kib.into() }.into(),
+            UnlockError::TooLittleMemory { kib } => {
+                NodeRefusal::TooLittleMemory { kib: kib.into() }.into()
+            }
             UnlockError::Wrong | UnlockError::Damaged => unread(ReadError::Damaged),
         })?;
-        Ok(Self { about, vault, rows, path })
+        Ok(Self {
+            about,
+            vault,
+            rows,
+            path,
+        })
     }
 
-    /// Stores the rows, begins a new log with each peer, and pauses the grants. Returns what a company has to review.
-    /// After a failure the store must be discarded.
+    /// Stores the rows, begins a new log with each peer, and pauses the grants. Returns what a
+    /// company has to review. After a failure the store must be discarded.
     pub fn fill(
         &mut self,
         store: &mut dyn Store,
@@ -88,21 +115,31 @@ impl<R: Read> Opened<R> {
         rng: &mut dyn CryptoRng,
     ) -> Result<Waiting, Failure> {
         let mut batch = Batch::new();
-        while let Some((key, value)) = self.rows.next_row().map_err(|error| read_failure(&self.path, error))? {
+        while let Some((key, value)) = self
+            .rows
+            .next_row()
+            .map_err(|error| read_failure(&self.path, error))?
+        {
             let size_bytes = batch.size_bytes() + key.len() + value.len();
-            if !batch.is_empty() && (size_bytes > BATCH_MAX_BYTES || batch.len() == RESTORE_WRITES_MAX) {
+            if !batch.is_empty()
+                && (size_bytes > BATCH_MAX_BYTES || batch.len() == RESTORE_WRITES_MAX)
+            {
                 store.commit(&std::mem::take(&mut batch))?;
             }
             batch.put(key, value);
         }
         store.commit(&batch).and_then(|()| store.check())?;
         let (vault, kind, now) = (&self.vault, self.about.kind.into_kind(), clock());
-        match step_by_step(store, |view, after| incarnation::begin(view, vault, kind, now, rng, after)) {
+        match step_by_step(store, |view, after| {
+            incarnation::begin(view, vault, kind, now, rng, after)
+        }) {
             Err(StoreFault::Older) => return Err(read_failure(&self.path, ReadError::Older)),
             begun => begun?,
         }
         let mut tx = Tx::new(store, vault, rng, now);
-        DROPPED.into_iter().for_each(|name| tx.delete(&Key::meta(name)));
+        DROPPED
+            .into_iter()
+            .for_each(|name| tx.delete(&Key::meta(name)));
         let (writes, _) = tx.finish();
         store.commit(&writes)?;
         Ok(review::waiting(&Tx::new(store, vault, rng, now))?)
@@ -128,7 +165,10 @@ pub fn step_by_step<At>(
 fn read_failure(path: &str, error: ReadError) -> Failure {
     let path = path.to_owned();
     match error {
-        ReadError::File(error) => NodeRefusal::BackupUnread { path, detail: error.to_string() },
+        ReadError::File(error) => NodeRefusal::BackupUnread {
+            path,
+            detail: error.to_string(),
+        },
         ReadError::NoBackup => NodeRefusal::NoBackup { path },
         ReadError::Newer { version } => NodeRefusal::BackupNewer { path, version },
         ReadError::Older => NodeRefusal::BackupOlder { path },

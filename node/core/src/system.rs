@@ -1,7 +1,7 @@
 //! All that portable code asks of the computer or phone that it runs on.
 //!
-//! A [`System`] is a running engine in an [`Environment`]. What exists before the engine or without one, such as the
-//! client of a market, holds only the environment.
+//! A [`System`] is a running engine in an [`Environment`]. What exists before the engine or without
+//! one, such as the client of a market, holds only the environment.
 
 use std::{self, ops::Deref, time::Duration};
 
@@ -13,7 +13,8 @@ use allod_protocol::{
 pub use futures::future::BoxFuture;
 use jiff::tz::TimeZone;
 use tokio::sync::{oneshot, watch};
-/// The standard library's type on computers. In a browser, where that one panics, it reads the page's clock.
+/// The standard library's type on computers. In a browser, where that one panics, it reads the
+/// page's clock.
 pub use web_time::Instant;
 
 use crate::{
@@ -27,7 +28,8 @@ pub trait System: Send + Sync {
     fn run_erased(&self, command: AnyCommand) -> BoxFuture<'_, Result<Answer<AnyOutput>, Failure>>;
 
     /// Runs a command that only reads, without waiting for other shards.
-    fn read_erased(&self, command: AnyCommand) -> BoxFuture<'_, Result<Answer<AnyOutput>, Failure>>;
+    fn read_erased(&self, command: AnyCommand)
+    -> BoxFuture<'_, Result<Answer<AnyOutput>, Failure>>;
 
     /// The engine's clocks.
     fn now(&self) -> Now;
@@ -66,8 +68,9 @@ pub trait Environment: Send + Sync + 'static {
     /// Starts slow work, on another thread if there is one.
     fn spawn_blocking(&self, work: Box<dyn FnOnce() + Send>);
 
-    /// Fetches the body at `url`. `max_bytes` counts the bytes after decompression. A redirect is followed only within
-    /// the origin, or to one of those in `via`, such as `https://files.example`.
+    /// Fetches the body at `url`. `max_bytes` counts the bytes after decompression. A redirect is
+    /// followed only within the origin, or to one of those in `via`, such as
+    /// `https://files.example`.
     fn fetch<'a>(
         &self,
         url: &'a str,
@@ -80,8 +83,8 @@ pub trait Environment: Send + Sync + 'static {
     /// Prepares calls to one server, and contacts nobody yet. `None` if this route can't be used.
     fn connect(&self, route: Route) -> Option<Box<dyn Connection>>;
 
-    /// Whether this is the phone's app as a server on the same machine provides it. Only then may a code name a market
-    /// on this machine.
+    /// Whether this is the phone's app as a server on the same machine provides it. Only then may a
+    /// code name a market on this machine.
     fn is_local_trial(&self) -> bool {
         false
     }
@@ -89,7 +92,11 @@ pub trait Environment: Send + Sync + 'static {
 
 impl dyn Environment {
     /// The output of `work`, or `None` if it is not there within this time from the call.
-    pub fn timeout<F: Future>(&self, within: Duration, work: F) -> impl Future<Output = Option<F::Output>> + use<F> {
+    pub fn timeout<F: Future>(
+        &self,
+        within: Duration,
+        work: F,
+    ) -> impl Future<Output = Option<F::Output>> + use<F> {
         let elapsed = self.sleep(within);
         async {
             tokio::select! {
@@ -110,8 +117,8 @@ impl dyn Environment {
         outcome.await.unwrap_or_else(|_| Err(task_failed()))
     }
 
-    /// Runs the work to completion even if its caller disconnects. Cancelled work could otherwise race with the next
-    /// request.
+    /// Runs the work to completion even if its caller disconnects. Cancelled work could otherwise
+    /// race with the next request.
     pub async fn to_its_end<T: Send + 'static>(
         &self,
         work: impl Future<Output = Result<T, Failure>> + Send + 'static,
@@ -129,11 +136,16 @@ pub async fn reached(mut stage: watch::Receiver<bool>) {
 
 /// Restores the type of a command's output.
 pub fn typed<T: Output>(answer: Answer<AnyOutput>) -> Result<Answer<T>, Failure> {
-    Ok(downcast(answer).ok_or_else(|| NodeRefusal::Internal { what: "an answer of another type".into() })?)
+    Ok(downcast(answer).ok_or_else(|| NodeRefusal::Internal {
+        what: "an answer of another type".into(),
+    })?)
 }
 
 fn task_failed() -> Failure {
-    NodeRefusal::Internal { what: "a task of the node failed".to_owned() }.into()
+    NodeRefusal::Internal {
+        what: "a task of the node failed".to_owned(),
+    }
+    .into()
 }
 
 /// Runs `work` until it ends or the stage is reached.

@@ -1,6 +1,8 @@
 //! Opens a vault and sets its passphrase, wherever its bytes are kept.
 
-use allod_crypto::{LockedVault, Phrase, Protection, ProtectionKind, UnlockError, Vault, VaultError};
+use allod_crypto::{
+    LockedVault, Phrase, Protection, ProtectionKind, UnlockError, Vault, VaultError,
+};
 use rand_core::CryptoRng;
 use unicode_normalization::UnicodeNormalization;
 use zeroize::Zeroizing;
@@ -28,7 +30,10 @@ impl Key {
             }
             Self::Passphrase(passphrase) => {
                 let passphrase = normalized(passphrase);
-                (locked.unlock_passphrase(passphrase.as_bytes()), NodeRefusal::WrongPassphrase {})
+                (
+                    locked.unlock_passphrase(passphrase.as_bytes()),
+                    NodeRefusal::WrongPassphrase {},
+                )
             }
             Self::Phrase(words) => {
                 let phrase = Phrase::parse(words).map_err(NodeRefusal::bad_phrase)?;
@@ -39,7 +44,9 @@ impl Key {
         opened.map_err(|error| match error {
             UnlockError::Wrong => wrong.into(),
             UnlockError::Damaged => NodeRefusal::VaultDamaged {}.into(),
-            UnlockError::TooLittleMemory { kib } => NodeRefusal::TooLittleMemory { kib: kib.into() }.into(),
+            UnlockError::TooLittleMemory { kib } => {
+                NodeRefusal::TooLittleMemory { kib: kib.into() }.into()
+            }
         })
     }
 }
@@ -48,7 +55,10 @@ impl Key {
 pub fn read(bytes: &[u8]) -> Result<LockedVault, Failure> {
     Vault::read(bytes).map_err(|error| match error {
         VaultError::Damaged => NodeRefusal::VaultDamaged {}.into(),
-        VaultError::Newer { version } => NodeRefusal::VaultNewer { version: version.into() }.into(),
+        VaultError::Newer { version } => NodeRefusal::VaultNewer {
+            version: version.into(),
+        }
+        .into(),
     })
 }
 
@@ -56,7 +66,9 @@ pub fn read(bytes: &[u8]) -> Result<LockedVault, Failure> {
 pub fn protect(vault: &mut Vault, passphrase: Option<&Zeroizing<String>>, rng: &mut dyn CryptoRng) {
     let normalized = passphrase.map(normalized);
     vault.set_passphrase(
-        normalized.as_ref().map_or(Protection::None, |text| Protection::Passphrase(text.as_bytes())),
+        normalized.as_ref().map_or(Protection::None, |text| {
+            Protection::Passphrase(text.as_bytes())
+        }),
         rng,
     );
 }
@@ -64,7 +76,8 @@ pub fn protect(vault: &mut Vault, passphrase: Option<&Zeroizing<String>>, rng: &
 /// Normalises a passphrase to NFC, so that every keyboard gives the same bytes.
 #[must_use]
 pub fn normalized(passphrase: &Zeroizing<String>) -> Zeroizing<String> {
-    // NFC at most triples the length. One allocation is therefore enough, and leaves no copy behind.
+    // NFC at most triples the length. One allocation is therefore enough, and leaves no copy
+    // behind.
     let mut normalized = Zeroizing::new(String::with_capacity(passphrase.len() * 3));
     normalized.extend(passphrase.nfc());
     normalized

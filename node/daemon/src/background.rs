@@ -1,4 +1,5 @@
-//! Low-priority threads for work that strangers can cause. Under load, the owner's commands come first.
+//! Low-priority threads for work that strangers can cause. Under load, the owner's commands come
+//! first.
 
 use std::io;
 
@@ -27,7 +28,10 @@ impl Background {
     /// The runtime for low-priority tasks.
     #[must_use]
     pub fn handle(&self) -> &Handle {
-        self.0.as_ref().expect("it is there until this is dropped").handle()
+        self.0
+            .as_ref()
+            .expect("it is there until this is dropped")
+            .handle()
     }
 }
 
@@ -51,7 +55,15 @@ mod tests {
         let before = niceness();
         let background = Background::start().unwrap();
         // 19 is the highest niceness, so it can't be raised further.
-        assert_eq!(background.handle().spawn(async { niceness() }).await.unwrap() > before, before < 19);
+        assert_eq!(
+            background
+                .handle()
+                .spawn(async { niceness() })
+                .await
+                .unwrap()
+                > before,
+            before < 19
+        );
         assert_eq!(niceness(), before);
     }
 }

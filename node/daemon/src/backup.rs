@@ -35,15 +35,24 @@ async fn backup(api: Api, _: DownloadBackup) -> Reply<Response> {
         (BACKUP_TIME_HEADER, known_time(made.about.at)),
     ];
     // After an error the connection breaks off, so the caller sees that something is missing.
-    let (at, state) = (made.about.at, (File::from_std(made.file), made.size_bytes, api, permit));
-    let pieces = stream::try_unfold(state, move |(mut file, left_bytes, api, permit)| async move {
-        let mut piece = Vec::with_capacity(PIECE_BYTES);
-        let count = file.read_buf(&mut piece).await? as u64;
-        if count > 0 && count == left_bytes {
-            // The backup is good even if its time can't be noted.
-            let _ = schedule::note(&api, at).await;
-        }
-        std::io::Result::Ok((count > 0).then_some((piece, (file, left_bytes.saturating_sub(count), api, permit))))
-    });
+    let (at, state) = (
+        made.about.at,
+        (File::from_std(made.file), made.size_bytes, api, permit),
+    );
+    let pieces = stream::try_unfold(
+        state,
+        move |(mut file, left_bytes, api, permit)| async move {
+            let mut piece = Vec::with_capacity(PIECE_BYTES);
+            let count = file.read_buf(&mut piece).await? as u64;
+            if count > 0 && count == left_bytes {
+                // The backup is good even if its time can't be noted.
+                let _ = schedule::note(&api, at).await;
+            }
+            std::io::Result::Ok(
+                (count > 0)
+                    .then_some((piece, (file, left_bytes.saturating_sub(count), api, permit))),
+            )
+        },
+    );
     Ok((headers, Body::from_stream(pieces)).into_response())
 }

@@ -1,8 +1,10 @@
-//! Translates between the engine and its two carriers: the network, and the courier for all that goes through markets.
+//! Translates between the engine and its two carriers: the network, and the courier for all that
+//! goes through markets.
 //!
-//! Each [`OutboundId`] is tagged with the number of the engine that created it, so a reply that arrives after `lock`
-//! never reaches the next engine. While no engine runs, new links are closed and requests are refused. A courier
-//! starts with an engine's first errand and ends with that engine, so a node without markets has none.
+//! Each [`OutboundId`] is tagged with the number of the engine that created it, so a reply that
+//! arrives after `lock` never reaches the next engine. While no engine runs, new links are closed
+//! and requests are refused. A courier starts with an engine's first errand and ends with that
+//! engine, so a node without markets has none.
 
 use std::{
     collections::{HashMap, HashSet},
@@ -23,11 +25,13 @@ use tokio::sync::{mpsc, watch};
 
 use crate::courier::{Courier, Couriers};
 
-/// The low bits of an [`OutboundId`], which the engine chooses. The high bits hold the engine's number.
+/// The low bits of an [`OutboundId`], which the engine chooses. The high bits hold the engine's
+/// number.
 const OUTBOUND_BITS: u32 = 48;
 const OUTBOUND_MASK: u64 = (1 << OUTBOUND_BITS) - 1;
 
-/// The node's listen addresses, those that it announces instead, and the calls that arrive. Threads share it.
+/// The node's listen addresses, those that it announces instead, and the calls that arrive. Threads
+/// share it.
 #[derive(Clone, Debug, Default)]
 pub struct Listening {
     bound: watch::Sender<Vec<String>>,
@@ -51,7 +55,10 @@ impl Listening {
     /// Creates the list. It has no listen addresses until the network is up.
     #[must_use]
     pub fn announcing(announced: Announced) -> Self {
-        Self { announced: watch::Sender::new(announced), ..Self::default() }
+        Self {
+            announced: watch::Sender::new(announced),
+            ..Self::default()
+        }
     }
 
     /// Changes what is announced, and returns whether it differs now.
@@ -77,12 +84,16 @@ impl Listening {
         if typed.is_empty() { forwarded } else { typed }
     }
 
-    /// The addresses that peers are given. The listen addresses follow those of a router, since many routers forward
-    /// nothing that comes from inside.
+    /// The addresses that peers are given. The listen addresses follow those of a router, since
+    /// many routers forward nothing that comes from inside.
     #[must_use]
     pub fn told(&self) -> Vec<String> {
         let Announced { typed, forwarded } = self.announced.borrow().clone();
-        if typed.is_empty() { [forwarded, self.get()].concat() } else { typed }
+        if typed.is_empty() {
+            [forwarded, self.get()].concat()
+        } else {
+            typed
+        }
     }
 
     /// Wakes its holder when the listen addresses or the announced ones change.
@@ -94,7 +105,8 @@ impl Listening {
     /// Waits until the addresses satisfy `wanted`, or the time is up.
     pub async fn until(&self, wanted: impl Fn(&[String]) -> bool, at_most: Duration) {
         let mut changes = self.bound.subscribe();
-        let _ = tokio::time::timeout(at_most, changes.wait_for(|addresses| wanted(addresses))).await;
+        let _ =
+            tokio::time::timeout(at_most, changes.wait_for(|addresses| wanted(addresses))).await;
     }
 }
 
@@ -104,7 +116,8 @@ pub(crate) enum Lane {
     Link(Link),
     /// The kept messages in one peer's box.
     Posts(RelationshipId),
-    /// A failed dial lets the engine serve lent values, so it passes no kept message that may take them back.
+    /// A failed dial lets the engine serve lent values, so it passes no kept message that may take
+    /// them back.
     AfterPosts,
     Other,
 }
@@ -136,10 +149,24 @@ pub struct Bridge {
 impl Bridge {
     /// Creates a bridge that has no engine yet.
     #[must_use]
-    pub fn new(network: mpsc::Sender<NetworkCommand>, listening: Listening, couriers: Couriers) -> Self {
+    pub fn new(
+        network: mpsc::Sender<NetworkCommand>,
+        listening: Listening,
+        couriers: Couriers,
+    ) -> Self {
         let (links, market_callers, requests) = Default::default();
         let too_large = LogLimiter::default();
-        Self { network, couriers, courier: None, listening, links, market_callers, requests, engine: 0, too_large }
+        Self {
+            network,
+            couriers,
+            courier: None,
+            listening,
+            links,
+            market_callers,
+            requests,
+            engine: 0,
+            too_large,
+        }
     }
 
     /// Notes that a new engine has started, so that replies to the previous one are dropped.
@@ -156,9 +183,13 @@ impl Bridge {
     /// Where an event of the network waits for its turn.
     pub(crate) fn arrival(&self, event: &NetworkEvent) -> Arrival {
         let (lane, size_bytes) = match event {
-            NetworkEvent::LinkUp { link, .. } | NetworkEvent::LinkDown { link } => (Lane::Link(*link), 0),
+            NetworkEvent::LinkUp { link, .. } | NetworkEvent::LinkDown { link } => {
+                (Lane::Link(*link), 0)
+            }
             NetworkEvent::Request { link, bytes, .. } => (Lane::Link(*link), bytes.len()),
-            NetworkEvent::Answered { outbound_id, bytes } => (self.lane_of(*outbound_id), bytes.len()),
+            NetworkEvent::Answered { outbound_id, bytes } => {
+                (self.lane_of(*outbound_id), bytes.len())
+            }
             NetworkEvent::Failed { outbound_id, .. } => (self.lane_of(*outbound_id), 0),
             _ => (Lane::Other, 0),
         };
@@ -168,9 +199,9 @@ impl Bridge {
     /// The same for an event of the courier.
     pub(crate) fn courier_arrival(&self, event: &Event) -> Arrival {
         let (lane, size_bytes) = match event {
-            Event::LinkUp { link, .. } | Event::CalledAtBox { link, .. } | Event::LinkDown { link } => {
-                (Lane::Link(*link), 0)
-            }
+            Event::LinkUp { link, .. }
+            | Event::CalledAtBox { link, .. }
+            | Event::LinkDown { link } => (Lane::Link(*link), 0),
             Event::Request { link, bytes, .. } => (Lane::Link(*link), bytes.len()),
             Event::Answered { outbound_id, bytes } => (self.lane_of(*outbound_id), bytes.len()),
             Event::Failed { outbound_id } => (self.lane_of(*outbound_id), 0),
@@ -183,7 +214,10 @@ impl Bridge {
     }
 
     fn lane_of(&self, request: OutboundId) -> Lane {
-        self.requests.get(&request).copied().map_or(Lane::Other, Lane::Link)
+        self.requests
+            .get(&request)
+            .copied()
+            .map_or(Lane::Other, Lane::Link)
     }
 
     /// Passes an event of the courier on to the engine.
@@ -204,13 +238,19 @@ impl Bridge {
         let event = match event {
             NetworkEvent::Listening { addresses } => {
                 self.listening.bound.send_replace(addresses);
-                Event::Listening { addresses: self.listening.told() }
+                Event::Listening {
+                    addresses: self.listening.told(),
+                }
             }
             NetworkEvent::Changed => {
                 self.tell_courier(Order::NetworkChanged);
                 Event::NetworkChanged
             }
-            NetworkEvent::LinkUp { link, dialled, origin } => {
+            NetworkEvent::LinkUp {
+                link,
+                dialled,
+                origin,
+            } => {
                 if !engine_runs {
                     self.send(NetworkCommand::Close { link });
                     return None;
@@ -218,9 +258,14 @@ impl Bridge {
                 self.links.insert(link);
                 let outbound_id = dialled.and_then(|outbound_id| self.ours(outbound_id));
                 if let Some(outbound_id) = outbound_id {
-                    self.tell_courier(Order::Dialled { outbound_id, is_up: true });
+                    self.tell_courier(Order::Dialled {
+                        outbound_id,
+                        is_up: true,
+                    });
                 }
-                origin.map_or(Event::LinkUp { link, outbound_id }, |origin| Event::Called { link, origin })
+                origin.map_or(Event::LinkUp { link, outbound_id }, |origin| {
+                    Event::Called { link, origin }
+                })
             }
             NetworkEvent::Reached { from } => {
                 self.listening.called_from.send_replace(Some(from));
@@ -230,22 +275,42 @@ impl Bridge {
                 self.links.remove(&link);
                 Event::LinkDown { link }
             }
-            NetworkEvent::DialFailed { outbound_id, reason } => {
+            NetworkEvent::DialFailed {
+                outbound_id,
+                reason,
+            } => {
                 tracing::debug!(?reason, "a dial came to nothing");
                 let outbound_id = self.ours(outbound_id)?;
-                if self.tell_courier(Order::Dialled { outbound_id, is_up: false }) {
+                if self.tell_courier(Order::Dialled {
+                    outbound_id,
+                    is_up: false,
+                }) {
                     return None;
                 }
                 Event::DialFailed { outbound_id }
             }
-            NetworkEvent::Request { link, exchange, channel, bytes } => {
+            NetworkEvent::Request {
+                link,
+                exchange,
+                channel,
+                bytes,
+            } => {
                 if !engine_runs {
                     self.send(NetworkCommand::Refuse { exchange });
                     return None;
                 }
-                Event::Request { link, exchange, channel, bytes: bytes.into_bytes() }
+                Event::Request {
+                    link,
+                    exchange,
+                    channel,
+                    bytes: bytes.into_bytes(),
+                }
             }
-            NetworkEvent::TooLarge { channel, announced_bytes, .. } => {
+            NetworkEvent::TooLarge {
+                channel,
+                announced_bytes,
+                ..
+            } => {
                 if let Some(times) = self.too_large.count() {
                     tracing::warn!(
                         ?channel,
@@ -258,12 +323,20 @@ impl Bridge {
             }
             NetworkEvent::Answered { outbound_id, bytes } => {
                 self.requests.remove(&outbound_id);
-                Event::Answered { outbound_id: self.ours(outbound_id)?, bytes: bytes.into_bytes() }
+                Event::Answered {
+                    outbound_id: self.ours(outbound_id)?,
+                    bytes: bytes.into_bytes(),
+                }
             }
-            NetworkEvent::Failed { outbound_id, reason } => {
+            NetworkEvent::Failed {
+                outbound_id,
+                reason,
+            } => {
                 self.requests.remove(&outbound_id);
                 tracing::debug!(?reason, "a request got no answer");
-                Event::Failed { outbound_id: self.ours(outbound_id)? }
+                Event::Failed {
+                    outbound_id: self.ours(outbound_id)?,
+                }
             }
             NetworkEvent::Hint { topic, bytes } => Event::Hint { topic, bytes },
         };
@@ -272,12 +345,21 @@ impl Bridge {
 
     /// Hands an errand to the courier, and the direct addresses of a dial to the network.
     pub(crate) fn errand(&mut self, errand: Errand) {
-        if let Errand::Dial { outbound_id, addresses, .. } = &errand
+        if let Errand::Dial {
+            outbound_id,
+            addresses,
+            ..
+        } = &errand
             && !addresses.is_empty()
         {
-            self.send(NetworkCommand::Dial { outbound_id: *outbound_id, addresses: addresses.clone() });
+            self.send(NetworkCommand::Dial {
+                outbound_id: *outbound_id,
+                addresses: addresses.clone(),
+            });
         }
-        self.courier.get_or_insert_with(|| self.couriers.start()).send(Order::Errand(errand));
+        self.courier
+            .get_or_insert_with(|| self.couriers.start())
+            .send(Order::Errand(errand));
     }
 
     /// The courier's next event, if one waits.
@@ -295,7 +377,10 @@ impl Bridge {
 
     /// Returns whether there is a courier to tell.
     fn tell_courier(&self, order: Order) -> bool {
-        self.courier.as_ref().map(|courier| courier.send(order)).is_some()
+        self.courier
+            .as_ref()
+            .map(|courier| courier.send(order))
+            .is_some()
     }
 
     /// Closes all links and unsubscribes from hints, after the engine was dropped.
@@ -311,20 +396,33 @@ impl Bridge {
     }
 
     fn ours(&self, outbound_id: OutboundId) -> Option<OutboundId> {
-        (outbound_id.0 >> OUTBOUND_BITS == self.engine).then_some(OutboundId(outbound_id.0 & OUTBOUND_MASK))
+        (outbound_id.0 >> OUTBOUND_BITS == self.engine)
+            .then_some(OutboundId(outbound_id.0 & OUTBOUND_MASK))
     }
 
     /// Sends a command to the carrier of its link.
     pub fn send(&mut self, command: NetworkCommand) {
         let command = match command {
-            NetworkCommand::Request { outbound_id, link, channel, bytes } if link.is_through_market() => {
+            NetworkCommand::Request {
+                outbound_id,
+                link,
+                channel,
+                bytes,
+            } if link.is_through_market() => {
                 self.requests.insert(outbound_id, link);
-                LinkCommand::Request { outbound_id, link, channel, bytes }
+                LinkCommand::Request {
+                    outbound_id,
+                    link,
+                    channel,
+                    bytes,
+                }
             }
             NetworkCommand::Answer { exchange, bytes } if exchange.0 & THROUGH_MARKET != 0 => {
                 LinkCommand::Answer { exchange, bytes }
             }
-            NetworkCommand::Refuse { exchange } if exchange.0 & THROUGH_MARKET != 0 => LinkCommand::Refuse { exchange },
+            NetworkCommand::Refuse { exchange } if exchange.0 & THROUGH_MARKET != 0 => {
+                LinkCommand::Refuse { exchange }
+            }
             NetworkCommand::Close { link } if link.is_through_market() => {
                 self.market_callers.remove(&link);
                 LinkCommand::Close { link }
@@ -340,13 +438,19 @@ impl Bridge {
         self.tell_courier(Order::Command(command));
     }
 
-    /// Tags the outbound id for the current engine. It may block while the swarm is behind, which is safe because the
-    /// swarm never waits for us. Errors are ignored, since the event channel closes too when the swarm ends.
+    /// Tags the outbound id for the current engine. It may block while the swarm is behind, which
+    /// is safe because the swarm never waits for us. Errors are ignored, since the event channel
+    /// closes too when the swarm ends.
     fn send_direct(&mut self, mut command: NetworkCommand) {
-        if let NetworkCommand::Dial { outbound_id, .. } | NetworkCommand::Request { outbound_id, .. } = &mut command {
+        if let NetworkCommand::Dial { outbound_id, .. }
+        | NetworkCommand::Request { outbound_id, .. } = &mut command
+        {
             *outbound_id = OutboundId(self.engine << OUTBOUND_BITS | outbound_id.0 & OUTBOUND_MASK);
         }
-        if let NetworkCommand::Request { outbound_id, link, .. } = &command {
+        if let NetworkCommand::Request {
+            outbound_id, link, ..
+        } = &command
+        {
             self.requests.insert(*outbound_id, *link);
         }
         let _ = self.network.blocking_send(command);
@@ -361,21 +465,34 @@ mod tests {
 
     fn bridge() -> (Bridge, mpsc::Receiver<NetworkCommand>) {
         let (network, commands) = mpsc::channel(16);
-        let runtime = tokio::runtime::Builder::new_current_thread().build().unwrap();
-        let couriers =
-            Couriers::new(runtime.handle().clone(), Clients::new(allod_core::computer::COMPUTER, Default::default()));
-        (Bridge::new(network, Listening::default(), couriers), commands)
+        let runtime = tokio::runtime::Builder::new_current_thread()
+            .build()
+            .unwrap();
+        let couriers = Couriers::new(
+            runtime.handle().clone(),
+            Clients::new(allod_core::computer::COMPUTER, Default::default()),
+        );
+        (
+            Bridge::new(network, Listening::default(), couriers),
+            commands,
+        )
     }
 
     #[test]
     fn a_peer_that_announces_too_much_again_and_again_is_one_line_of_the_log() {
         let (mut bridge, _commands) = bridge();
         let log = tempfile::NamedTempFile::new().unwrap();
-        let subscriber = tracing_subscriber::fmt().with_writer(log.reopen().unwrap()).finish();
+        let subscriber = tracing_subscriber::fmt()
+            .with_writer(log.reopen().unwrap())
+            .finish();
         tracing::subscriber::with_default(subscriber, || {
             for _ in 0..1_000 {
                 let channel = allod_network::Channel::Session;
-                let event = NetworkEvent::TooLarge { link: Link(1), channel, announced_bytes: u32::MAX };
+                let event = NetworkEvent::TooLarge {
+                    link: Link(1),
+                    channel,
+                    announced_bytes: u32::MAX,
+                };
                 assert!(bridge.event(event, true).is_none());
             }
         });
@@ -387,12 +504,24 @@ mod tests {
     fn an_engine_that_ends_closes_the_links_that_are_there_and_no_others() {
         let (mut bridge, mut commands) = bridge();
         for link in [1, 2].map(Link) {
-            bridge.event(NetworkEvent::LinkUp { link, dialled: None, origin: None }, true);
+            bridge.event(
+                NetworkEvent::LinkUp {
+                    link,
+                    dialled: None,
+                    origin: None,
+                },
+                true,
+            );
         }
         bridge.event(NetworkEvent::LinkDown { link: Link(1) }, true);
         bridge.close_all();
-        assert!(matches!(commands.try_recv(), Ok(NetworkCommand::Close { link: Link(2) })));
-        assert!(matches!(commands.try_recv(), Ok(NetworkCommand::Subscribe { topics }) if topics.is_empty()));
+        assert!(matches!(
+            commands.try_recv(),
+            Ok(NetworkCommand::Close { link: Link(2) })
+        ));
+        assert!(
+            matches!(commands.try_recv(), Ok(NetworkCommand::Subscribe { topics }) if topics.is_empty())
+        );
     }
 
     #[test]
@@ -400,9 +529,19 @@ mod tests {
         let (mut bridge, mut commands) = bridge();
         bridge.begin();
         let channel = allod_network::Channel::Session;
-        bridge.send(NetworkCommand::Request { outbound_id: OutboundId(1), link: Link(7), channel, bytes: Vec::new() });
-        let Ok(NetworkCommand::Request { outbound_id, .. }) = commands.try_recv() else { panic!("nothing was sent") };
-        let answer = NetworkEvent::Answered { outbound_id, bytes: Vec::new().into() };
+        bridge.send(NetworkCommand::Request {
+            outbound_id: OutboundId(1),
+            link: Link(7),
+            channel,
+            bytes: Vec::new(),
+        });
+        let Ok(NetworkCommand::Request { outbound_id, .. }) = commands.try_recv() else {
+            panic!("nothing was sent")
+        };
+        let answer = NetworkEvent::Answered {
+            outbound_id,
+            bytes: Vec::new().into(),
+        };
         assert_eq!(bridge.arrival(&answer).lane, Lane::Link(Link(7)));
         bridge.event(answer, true);
         assert!(bridge.requests.is_empty());

@@ -30,9 +30,11 @@ use tokio::{
 
 use super::node::Node;
 
-/// How long a caller waits for its change to be published. A fail-over of the database takes about half of this.
+/// How long a caller waits for its change to be published. A fail-over of the database takes about
+/// half of this.
 const PUBLISHED_WITHIN: Duration = Duration::from_secs(60);
-/// How long a new shard's callers wait for the first shard, which may have been started at the same time.
+/// How long a new shard's callers wait for the first shard, which may have been started at the same
+/// time.
 const FOUNDED_WITHIN: Duration = Duration::from_secs(10);
 /// The pause between two looks of a caller that waits.
 const PAUSE: Duration = Duration::from_millis(100);
@@ -47,11 +49,13 @@ pub struct Company {
 
 #[derive(Default)]
 struct Progress {
-    /// How many rounds had been asked for when the last one began, and the company's version at its end.
+    /// How many rounds had been asked for when the last one began, and the company's version at its
+    /// end.
     answered: (u64, i64),
     /// Whether the first shard has yet to publish what the company had before it was moved.
     awaits_first_shard: bool,
-    /// How often another shard's change won against ours, and that count after each item's last loss.
+    /// How often another shard's change won against ours, and that count after each item's last
+    /// loss.
     losses: u64,
     lost: BTreeMap<String, u64>,
     /// Why no round ends, if waiting won't help.
@@ -65,16 +69,27 @@ impl Company {
         until_reached(node.stopping(), rounds::run(&self, &node, shard)).await;
     }
 
-    /// Runs a command, once this shard has what the company shares. If the command changes some of that, this returns
-    /// when every shard that serves has the change. Price lists that come in bulk don't wait for the other shards.
+    /// Runs a command, once this shard has what the company shares. If the command changes some of
+    /// that, this returns when every shard that serves has the change. Price lists that come in
+    /// bulk don't wait for the other shards.
     ///
     /// # Errors
-    /// Those of the command. Also if another shard changed the same item first, which undoes our change of it, or if
-    /// the database does not confirm the change, which is then published later.
-    pub(crate) async fn run(&self, node: &Node, command: AnyCommand) -> Result<Answer<AnyOutput>, Failure> {
-        let Some(shard) = &node.shard else { return node.engine.run_erased(command).await };
+    /// Those of the command. Also if another shard changed the same item first, which undoes our
+    /// change of it, or if the database does not confirm the change, which is then published later.
+    pub(crate) async fn run(
+        &self,
+        node: &Node,
+        command: AnyCommand,
+    ) -> Result<Answer<AnyOutput>, Failure> {
+        let Some(shard) = &node.shard else {
+            return node.engine.run_erased(command).await;
+        };
         let is_price = matches!(command.bare(), AnyCommand::Give { peer, .. } if peer == EVERYBODY);
-        let is_bulk = is_price || matches!(command.bare(), AnyCommand::Import { .. } | AnyCommand::UndoImport { .. });
+        let is_bulk = is_price
+            || matches!(
+                command.bare(),
+                AnyCommand::Import { .. } | AnyCommand::UndoImport { .. }
+            );
         if !matches!(command, AnyCommand::Status { .. }) {
             self.current(node, shard).await?;
         }
@@ -83,13 +98,31 @@ impl Company {
             self.round().await.ok_or(NodeRefusal::CompanyUnread {})?;
         }
         let (changed, losses) = (ChangedNames::default(), self.progress.borrow().losses);
-        let answer = node.engine.run_erased(command.noting(Arc::clone(&changed))).await?;
-        let Some(names) = changed.get().filter(|names| !names.is_empty()) else { return Ok(answer) };
-        let version = self.round().await.ok_or(NodeRefusal::CompanyUnconfirmed {})?;
-        let is_lost = |name: &&String| self.progress.borrow().lost.get(*name).is_some_and(|at| *at > losses);
+        let answer = node
+            .engine
+            .run_erased(command.noting(Arc::clone(&changed)))
+            .await?;
+        let Some(names) = changed.get().filter(|names| !names.is_empty()) else {
+            return Ok(answer);
+        };
+        let version = self
+            .round()
+            .await
+            .ok_or(NodeRefusal::CompanyUnconfirmed {})?;
+        let is_lost = |name: &&String| {
+            self.progress
+                .borrow()
+                .lost
+                .get(*name)
+                .is_some_and(|at| *at > losses)
+        };
         if let Some(name) = names.iter().find(is_lost) {
             let (sort, id) = name.split_once('/').unwrap_or_default();
-            return Err(NodeRefusal::CompanyConflict { sort: sort.to_owned(), item: id.to_owned() }.into());
+            return Err(NodeRefusal::CompanyConflict {
+                sort: sort.to_owned(),
+                item: id.to_owned(),
+            }
+            .into());
         }
         if !is_bulk {
             spread(shard, version).await;
@@ -97,7 +130,8 @@ impl Company {
         Ok(answer)
     }
 
-    /// Waits until this shard has what the company shares, also through a takeover or a fail-over of the database.
+    /// Waits until this shard has what the company shares, also through a takeover or a fail-over
+    /// of the database.
     async fn current(&self, node: &Node, shard: &Shard) -> Result<(), Failure> {
         let began = Instant::now();
         while !shard.is_current() {
@@ -121,14 +155,20 @@ impl Company {
             *asked += 1;
             turn = *asked;
         });
-        let done = timeout(PUBLISHED_WITHIN, progress.wait_for(|progress| progress.answered.0 >= turn)).await;
+        let done = timeout(
+            PUBLISHED_WITHIN,
+            progress.wait_for(|progress| progress.answered.0 >= turn),
+        )
+        .await;
         Some(done.ok()?.ok()?.answered.1)
     }
 }
 
-/// Waits until no other shard serves without this version. After [`CURRENT_FOR`] none does, whatever it has told.
+/// Waits until no other shard serves without this version. After [`CURRENT_FOR`] none does,
+/// whatever it has told.
 async fn spread(shard: &Arc<Shard>, version: i64) {
-    // A writer that seems down may get its lease back at once, and still go by a look from before this version.
+    // A writer that seems down may get its lease back at once, and still go by a look from before
+    // this version.
     let lacks = |Member { row, .. }: &Member| {
         row.writer.is_some() && row.shard != shard.number() && row.notice.company_version < version
     };

@@ -26,28 +26,38 @@ pub struct Couriers {
 impl Couriers {
     #[must_use]
     pub fn new(runtime: Handle, clients: Clients) -> Self {
-        Self { runtime, clients, running: watch::Sender::default() }
+        Self {
+            runtime,
+            clients,
+            running: watch::Sender::default(),
+        }
     }
 
-    /// Waits until the courier of an engine that ended has said its goodbyes, which takes at most a second.
+    /// Waits until the courier of an engine that ended has said its goodbyes, which takes at most a
+    /// second.
     pub async fn ended(&self) {
         let _ = timeout(2 * GOODBYE, self.running.closed()).await;
     }
 
     pub(crate) fn start(&self) -> Courier {
-        let ((orders_in, orders), (events_in, events)) = (mpsc::unbounded_channel(), mpsc::channel(EVENTS_WAITING));
+        let ((orders_in, orders), (events_in, events)) =
+            (mpsc::unbounded_channel(), mpsc::channel(EVENTS_WAITING));
         let (clients, running) = (self.clients.clone(), self.running.subscribe());
         self.runtime.spawn(async move {
             serve(COMPUTER, clients, orders, events_in).await;
             drop(running);
         });
-        Courier { orders: orders_in, events }
+        Courier {
+            orders: orders_in,
+            events,
+        }
     }
 }
 
 /// The engine thread's side of a courier. Dropping it ends the courier.
 pub(crate) struct Courier {
-    /// The engine must never wait here. It bounds its own dials and requests, and the courier takes each at once.
+    /// The engine must never wait here. It bounds its own dials and requests, and the courier takes
+    /// each at once.
     orders: mpsc::UnboundedSender<Order>,
     pub(crate) events: mpsc::Receiver<Event>,
 }

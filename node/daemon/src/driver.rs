@@ -1,4 +1,5 @@
-//! The engine's thread, which handles events, commits their writes, and then performs their effects.
+//! The engine's thread, which handles events, commits their writes, and then performs their
+//! effects.
 //!
 //! ```text
 //! orders (API) ──┐
@@ -6,17 +7,19 @@
 //! network, boxes ┘
 //! ```
 //!
-//! Up to [`BATCH_EVENTS_MAX`] waiting events form a batch and share one commit. Effects are performed, and messages are
-//! read from the log, only after that commit is durable. If it fails, the effects are dropped and the thread ends,
-//! because the engine's memory may then be ahead of the disk. A failed commit may still be found at the next start, so
-//! its callers are told that the outcome is unknown.
+//! Up to [`BATCH_EVENTS_MAX`] waiting events form a batch and share one commit. Effects are
+//! performed, and messages are read from the log, only after that commit is durable. If it fails,
+//! the effects are dropped and the thread ends, because the engine's memory may then be ahead of
+//! the disk. A failed commit may still be found at the next start, so its callers are told that the
+//! outcome is unknown.
 //!
-//! The thread outlives the engine. `lock` drops the engine with its keys and closes every link. Commands are then
-//! refused until `unlock` supplies a new engine.
+//! The thread outlives the engine. `lock` drops the engine with its keys and closes every link.
+//! Commands are then refused until `unlock` supplies a new engine.
 //!
-//! On PostgreSQL the thread waits for the shard's lease before a batch, before its effects, and before each message
-//! leaves. A process can be frozen at any of these points, and most reads come from a cache. While the shard lacks
-//! what its company shares, the thread takes orders alone, so no job runs and no customer is heard.
+//! On PostgreSQL the thread waits for the shard's lease before a batch, before its effects, and
+//! before each message leaves. A process can be frozen at any of these points, and most reads come
+//! from a cache. While the shard lacks what its company shares, the thread takes orders alone, so
+//! no job runs and no customer is heard.
 
 mod exit;
 mod input;
@@ -91,7 +94,10 @@ pub struct Driver {
 impl Driver {
     /// Starts the thread without an engine. The returned receiver reports why it ended.
     #[must_use]
-    pub fn start(self, runtime: Handle) -> (EngineHandle, oneshot::Receiver<ThreadExit>, JoinHandle<()>) {
+    pub fn start(
+        self,
+        runtime: Handle,
+    ) -> (EngineHandle, oneshot::Receiver<ThreadExit>, JoinHandle<()>) {
         let (orders_in, orders) = mpsc::channel(ORDERS_MAX);
         let (end_told, end) = oneshot::channel();
         let lease = self.lease.clone();
@@ -112,12 +118,18 @@ impl Driver {
                 courier_turns: Turns::new(),
                 snapshots: Vec::new(),
             };
-            // The panic hook has logged the location. Here a panic only leads to an orderly shutdown.
+            // The panic hook has logged the location. Here a panic only leads to an orderly
+            // shutdown.
             let (ended, done) = match catch_unwind(AssertUnwindSafe(|| running.run())) {
                 Ok(Ok(done)) => (ThreadExit::Stopped, Some(done)),
-                Ok(Err(ended @ (ThreadExit::Store(_) | ThreadExit::Vault(_)))) => {
-                    (running.driver.lease.ended().map_or(ended, ThreadExit::Shard), None)
-                }
+                Ok(Err(ended @ (ThreadExit::Store(_) | ThreadExit::Vault(_)))) => (
+                    running
+                        .driver
+                        .lease
+                        .ended()
+                        .map_or(ended, ThreadExit::Shard),
+                    None,
+                ),
                 Ok(Err(ended)) => (ended, None),
                 Err(_) => (ThreadExit::Engine("a step panicked".to_owned()), None),
             };
@@ -132,7 +144,14 @@ impl Driver {
             }
         };
         let thread = thread::Builder::new().name("engine".to_owned()).spawn(work);
-        (EngineHandle { orders: orders_in, lease }, end, thread.expect("the system can start one more thread at start"))
+        (
+            EngineHandle {
+                orders: orders_in,
+                lease,
+            },
+            end,
+            thread.expect("the system can start one more thread at start"),
+        )
     }
 }
 
@@ -143,7 +162,8 @@ struct Running {
     runtime: Handle,
     tickets: HashMap<Ticket, Reply<Answer<AnyOutput>>>,
     next_ticket: u64,
-    /// Which of orders, network and courier was asked last. They take turns, so that none starves another.
+    /// Which of orders, network and courier was asked last. They take turns, so that none starves
+    /// another.
     source: usize,
     /// Whether the store is still verifying itself after an unclean shutdown.
     counted: Counted,
@@ -151,8 +171,8 @@ struct Running {
     stirred: Duration,
     /// How often freed memory was returned since then.
     rests: usize,
-    /// What came just as the shard fell behind its company. It is boxed, since the unused bytes of a large `None` would
-    /// carry what was on the stack past a lock.
+    /// What came just as the shard fell behind its company. It is boxed, since the unused bytes of
+    /// a large `None` would carry what was on the stack past a lock.
     deferred: Option<Box<Input>>,
     turns: Turns<NetworkEvent>,
     courier_turns: Turns<Event>,
@@ -172,8 +192,8 @@ impl Running {
         }
     }
 
-    /// Runs one batch: waits for input, handles all that is queued, commits, and performs the effects. Returns any
-    /// order that is not a command.
+    /// Runs one batch: waits for input, handles all that is queued, commits, and performs the
+    /// effects. Returns any order that is not a command.
     fn turn(&mut self) -> Result<Option<Order>, ThreadExit> {
         if self.counted == Counted::SoFar {
             self.counted = self.driver.store.count_on()?;
@@ -218,7 +238,8 @@ impl Running {
             } else if let Some(arrival) = through_market {
                 self.courier_turns.took(arrival, stepped - before);
             }
-            let has_room = count < BATCH_EVENTS_MAX && stepped - began < BATCH_WITHIN && !steps.is_full();
+            let has_room =
+                count < BATCH_EVENTS_MAX && stepped - began < BATCH_WITHIN && !steps.is_full();
             let more = has_room && control.is_none();
             next = if more { self.waiting() } else { None };
         }
@@ -229,10 +250,15 @@ impl Running {
 
     /// Blocks while a running engine is without its shard's lease.
     fn await_lease(&self) -> Result<(), ThreadExit> {
-        if self.machine.is_some() { self.driver.lease.renew().map_err(ThreadExit::Shard) } else { Ok(()) }
+        if self.machine.is_some() {
+            self.driver.lease.renew().map_err(ThreadExit::Shard)
+        } else {
+            Ok(())
+        }
     }
 
-    /// Refills the disk reserve, and tells the engine when the disk becomes or stops being nearly full or full.
+    /// Refills the disk reserve, and tells the engine when the disk becomes or stops being nearly
+    /// full or full.
     fn look_at_room(&mut self, steps: &mut Uncommitted) -> Result<(), ThreadExit> {
         self.driver.reserve.refill();
         if self.machine.is_some() {
@@ -247,7 +273,8 @@ impl Running {
     }
 
     fn ticketed(&mut self, command: AnyCommand, told: Reply<Answer<AnyOutput>>) -> Option<Event> {
-        // Callers that disconnected, such as expired long polls, are dropped before a new one is refused.
+        // Callers that disconnected, such as expired long polls, are dropped before a new one is
+        // refused.
         if self.tickets.len() >= TICKETS_MAX {
             self.tickets.retain(|_, told| !told.is_closed());
         }
@@ -266,8 +293,12 @@ impl Running {
     }
 
     fn step(&mut self, event: Event, steps: &mut Uncommitted) -> Result<(), ThreadExit> {
-        let Some(machine) = &mut self.machine else { return Ok(()) };
-        let Driver { store, clock, rng, .. } = &mut self.driver;
+        let Some(machine) = &mut self.machine else {
+            return Ok(());
+        };
+        let Driver {
+            store, clock, rng, ..
+        } = &mut self.driver;
         let store: &dyn View = &**store;
         tracing::trace!(event = %trace::Event(&event));
         let step = machine.handle(event, clock.now(), &mut **rng, &steps.view(store))?;
@@ -282,19 +313,32 @@ impl Running {
     }
 
     fn finish(&mut self, steps: Uncommitted) -> Result<(), ThreadExit> {
-        let Driver { store, reserve, gate, event_buffer, .. } = &mut self.driver;
+        let Driver {
+            store,
+            reserve,
+            gate,
+            event_buffer,
+            ..
+        } = &mut self.driver;
         let snapshots = &mut self.snapshots;
         let committed = steps.commit(&event_buffer.changes, async |writes| {
-            snapshots.iter_mut().try_for_each(|snapshot| snapshot.making.before_commit(&**store, writes))?;
+            snapshots
+                .iter_mut()
+                .try_for_each(|snapshot| snapshot.making.before_commit(&**store, writes))?;
             let released = reserve.release(writes.size_bytes() as u64);
             store.commit(writes)?;
             drop(released);
-            if writes.writes().any(|(key, _)| Table::of(key) == Some(Table::Agents)) {
+            if writes
+                .writes()
+                .any(|(key, _)| Table::of(key) == Some(Table::Agents))
+            {
                 gate.follow(&**store)?;
             }
             Ok(())
         });
-        let effects = committed.now_or_never().expect("this store blocks, so nothing is awaited")?;
+        let effects = committed
+            .now_or_never()
+            .expect("this store blocks, so nothing is awaited")?;
         self.perform_all(effects)
     }
 
@@ -303,9 +347,12 @@ impl Running {
         while let Some(effect) = effects.next() {
             self.await_lease()?;
             self.perform(effect)?;
-            // An import causes an event for each field. Consecutive events wake the watchers only once.
+            // An import causes an event for each field. Consecutive events wake the watchers only
+            // once.
             let mut events = Vec::new();
-            while let Some(Effect::Happened(event)) = effects.next_if(|next| matches!(next, Effect::Happened(_))) {
+            while let Some(Effect::Happened(event)) =
+                effects.next_if(|next| matches!(next, Effect::Happened(_)))
+            {
                 events.push(event);
             }
             if !events.is_empty() {
@@ -325,23 +372,48 @@ impl Running {
                 }
             }
             Effect::Happened(happening) => self.driver.event_buffer.push([happening]),
-            Effect::Send { outbound_id, link, channel, message } => {
+            Effect::Send {
+                outbound_id,
+                link,
+                channel,
+                message,
+            } => {
                 if let Some(bytes) = self.bytes_of(message)? {
-                    self.driver.bridge.send(NetworkCommand::Request { outbound_id, link, channel, bytes });
+                    self.driver.bridge.send(NetworkCommand::Request {
+                        outbound_id,
+                        link,
+                        channel,
+                        bytes,
+                    });
                 }
             }
             Effect::Answer { exchange, message } => match self.bytes_of(message)? {
-                Some(bytes) => self.driver.bridge.send(NetworkCommand::Answer { exchange, bytes }),
+                Some(bytes) => self
+                    .driver
+                    .bridge
+                    .send(NetworkCommand::Answer { exchange, bytes }),
                 None => self.driver.bridge.send(NetworkCommand::Refuse { exchange }),
             },
-            Effect::Refuse { exchange } => self.driver.bridge.send(NetworkCommand::Refuse { exchange }),
-            Effect::Dial { outbound_id, addresses } => {
-                self.driver.bridge.send(NetworkCommand::Dial { outbound_id, addresses })
+            Effect::Refuse { exchange } => {
+                self.driver.bridge.send(NetworkCommand::Refuse { exchange })
             }
+            Effect::Dial {
+                outbound_id,
+                addresses,
+            } => self.driver.bridge.send(NetworkCommand::Dial {
+                outbound_id,
+                addresses,
+            }),
             Effect::Close { link } => self.driver.bridge.send(NetworkCommand::Close { link }),
             Effect::Protect { link } => self.driver.bridge.send(NetworkCommand::Protect { link }),
-            Effect::Publish { topic, bytes } => self.driver.bridge.send(NetworkCommand::Publish { topic, bytes }),
-            Effect::Subscribe { topics } => self.driver.bridge.send(NetworkCommand::Subscribe { topics }),
+            Effect::Publish { topic, bytes } => self
+                .driver
+                .bridge
+                .send(NetworkCommand::Publish { topic, bytes }),
+            Effect::Subscribe { topics } => self
+                .driver
+                .bridge
+                .send(NetworkCommand::Subscribe { topics }),
             Effect::Market(errand) => self.driver.bridge.errand(errand),
             Effect::ReplaceVault => {
                 self.replace_vault()?;
@@ -352,14 +424,23 @@ impl Running {
     }
 
     fn replace_vault(&mut self) -> Result<(), ThreadExit> {
-        let Some(machine) = &mut self.machine else { return Ok(()) };
+        let Some(machine) = &mut self.machine else {
+            return Ok(());
+        };
         let _released = self.driver.reserve.release(0);
-        self.driver.vault_file.replace(machine.vault(), &mut *self.driver.rng).map_err(ThreadExit::Vault)
+        self.driver
+            .vault_file
+            .replace(machine.vault(), &mut *self.driver.rng)
+            .map_err(ThreadExit::Vault)
     }
 
     fn bytes_of(&mut self, message: Message) -> Result<Option<Vec<u8>>, ThreadExit> {
-        let Some(machine) = &mut self.machine else { return Ok(None) };
-        let Driver { store, clock, rng, .. } = &mut self.driver;
+        let Some(machine) = &mut self.machine else {
+            return Ok(None);
+        };
+        let Driver {
+            store, clock, rng, ..
+        } = &mut self.driver;
         let store: &dyn View = &**store;
         let bytes = machine.message_bytes(message, clock.now(), &mut **rng, store)?;
         self.await_lease().map(|()| bytes)
@@ -369,26 +450,40 @@ impl Running {
         match order {
             Order::Lock { done } => {
                 let locked = self.lock();
-                // This is called outside `lock`, so that it also overwrites the stack frames of `lock`.
+                // This is called outside `lock`, so that it also overwrites the stack frames of
+                // `lock`.
                 process::clear_stack();
                 return tell(done, locked.map(Ok));
             }
             Order::Unlock { open, done } => {
-                let opened = if self.machine.is_none() { self.open(open) } else { Ok(()) };
+                let opened = if self.machine.is_none() {
+                    self.open(open)
+                } else {
+                    Ok(())
+                };
                 self.driver.event_buffer.changes.wake_feed();
                 self.driver.event_buffer.changes.wake_own();
                 return tell(done, opened.map(Ok));
             }
-            Order::Protect { passphrase, done } => return tell(done, self.protect(passphrase.as_ref())),
+            Order::Protect { passphrase, done } => {
+                return tell(done, self.protect(passphrase.as_ref()));
+            }
             Order::Announce { done } => {
                 if self.machine.is_some() {
-                    self.step_alone(Event::Listening { addresses: self.driver.bridge.listening() })?;
+                    self.step_alone(Event::Listening {
+                        addresses: self.driver.bridge.listening(),
+                    })?;
                 }
                 let _ = done.send(());
             }
             Order::Store { told } => {
-                let (engine, size_bytes) = (self.driver.store.engine(), self.driver.store.size_bytes());
-                let _ = told.send(StoreState { engine, size_bytes, locked: self.machine.is_none() });
+                let (engine, size_bytes) =
+                    (self.driver.store.engine(), self.driver.store.size_bytes());
+                let _ = told.send(StoreState {
+                    engine,
+                    size_bytes,
+                    locked: self.machine.is_none(),
+                });
             }
             Order::CheckStore { told } => {
                 let released = self.driver.reserve.release(0);
@@ -396,8 +491,14 @@ impl Running {
                 drop(released);
                 let _ = told.send(checked);
             }
-            Order::Backup { file, settings, told } => return self.backup(file, &settings, told),
-            Order::Command { .. } | Order::Stop { .. } => unreachable!("the turn and the loop take these"),
+            Order::Backup {
+                file,
+                settings,
+                told,
+            } => return self.backup(file, &settings, told),
+            Order::Command { .. } | Order::Stop { .. } => {
+                unreachable!("the turn and the loop take these")
+            }
         }
         Ok(())
     }
@@ -421,8 +522,13 @@ impl Running {
         Ok(())
     }
 
-    fn protect(&mut self, passphrase: Option<&Zeroizing<String>>) -> Result<Result<(), Failure>, ThreadExit> {
-        let Some(machine) = &mut self.machine else { return Ok(Err(Refusal::Locked {}.into())) };
+    fn protect(
+        &mut self,
+        passphrase: Option<&Zeroizing<String>>,
+    ) -> Result<Result<(), Failure>, ThreadExit> {
+        let Some(machine) = &mut self.machine else {
+            return Ok(Err(Refusal::Locked {}.into()));
+        };
         vault_file::protect(machine.vault(), passphrase, &mut *self.driver.rng);
         // A failure ends the thread, since the vault in memory would be ahead of its file.
         self.replace_vault().map(Ok)
@@ -438,7 +544,14 @@ impl Running {
     }
 
     fn open(&mut self, open: Opener) -> Result<(), ThreadExit> {
-        let Driver { store, clock, rng, bridge, room, .. } = &mut self.driver;
+        let Driver {
+            store,
+            clock,
+            rng,
+            bridge,
+            room,
+            ..
+        } = &mut self.driver;
         let store: &dyn View = &**store;
         let (machine, first) = open(store, clock.now(), &mut **rng)?;
         bridge.begin();
@@ -448,7 +561,9 @@ impl Running {
         let mut steps = Uncommitted::default();
         steps.add(first);
         self.finish(steps)?;
-        self.step_alone(Event::Listening { addresses: self.driver.bridge.listening() })
+        self.step_alone(Event::Listening {
+            addresses: self.driver.bridge.listening(),
+        })
     }
 
     /// Fails all waiting commands.
@@ -459,17 +574,27 @@ impl Running {
         self.orders.close();
         while let Ok(order) = self.orders.try_recv() {
             if let Order::Command { told, .. } = order {
-                let _ = told.send(Err(self.driver.lease.confirm().err().unwrap_or_else(|| ended.last_word())));
+                let _ = told.send(Err(self
+                    .driver
+                    .lease
+                    .confirm()
+                    .err()
+                    .unwrap_or_else(|| ended.last_word())));
             }
         }
     }
 }
 
 /// Sends the outcome of an order to its caller, and passes on any error that ends the thread.
-fn tell<T>(told: Reply<T>, outcome: Result<Result<T, Failure>, ThreadExit>) -> Result<(), ThreadExit> {
+fn tell<T>(
+    told: Reply<T>,
+    outcome: Result<Result<T, Failure>, ThreadExit>,
+) -> Result<(), ThreadExit> {
     let (outcome, ended) = match outcome {
         Ok(outcome) => (outcome, Ok(())),
-        Err(ended @ ThreadExit::Store(StoreFault::Full)) => (Err(NodeRefusal::StoppedFull {}.into()), Err(ended)),
+        Err(ended @ ThreadExit::Store(StoreFault::Full)) => {
+            (Err(NodeRefusal::StoppedFull {}.into()), Err(ended))
+        }
         Err(ended) => (Err(ended.last_word()), Err(ended)),
     };
     let _ = told.send(outcome);

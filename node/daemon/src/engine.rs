@@ -18,9 +18,16 @@ use rand_core::CryptoRng;
 /// The state machine that the thread runs: the engine, or a fake in tests.
 pub trait Machine: Send {
     /// Handles one event. An error stops the process.
-    fn handle(&mut self, event: Event, now: Now, rng: &mut dyn CryptoRng, view: &dyn View) -> Result<Step, StoreFault>;
+    fn handle(
+        &mut self,
+        event: Event,
+        now: Now,
+        rng: &mut dyn CryptoRng,
+        view: &dyn View,
+    ) -> Result<Step, StoreFault>;
 
-    /// Encodes a message once everything it depends on is durable. Returns `None` if nothing is left to send.
+    /// Encodes a message once everything it depends on is durable. Returns `None` if nothing is
+    /// left to send.
     fn message_bytes(
         &mut self,
         message: Message,
@@ -37,14 +44,22 @@ pub trait Machine: Send {
 }
 
 /// Opens a machine over the store. The closure owns the keys.
-pub type Opener =
-    Box<dyn FnOnce(&dyn View, Now, &mut dyn CryptoRng) -> Result<(Box<dyn Machine>, Step), StoreFault> + Send>;
+pub type Opener = Box<
+    dyn FnOnce(&dyn View, Now, &mut dyn CryptoRng) -> Result<(Box<dyn Machine>, Step), StoreFault>
+        + Send,
+>;
 
 /// Turns an open vault into an [`Opener`].
 pub type MakeOpener = Arc<dyn Fn(Vault) -> Opener + Send + Sync>;
 
 impl Machine for Host {
-    fn handle(&mut self, event: Event, now: Now, rng: &mut dyn CryptoRng, view: &dyn View) -> Result<Step, StoreFault> {
+    fn handle(
+        &mut self,
+        event: Event,
+        now: Now,
+        rng: &mut dyn CryptoRng,
+        view: &dyn View,
+    ) -> Result<Step, StoreFault> {
         Host::handle(self, event, now, rng, view)
     }
 
@@ -71,7 +86,10 @@ impl Machine for Host {
 #[must_use]
 pub fn make_opener(settings: &Settings) -> MakeOpener {
     let plain = engine::Settings::new(&settings.name, settings.kind.into_kind());
-    let settings = engine::Settings { carrier: settings.carries(), ..plain };
+    let settings = engine::Settings {
+        carrier: settings.carries(),
+        ..plain
+    };
     Arc::new(move |vault| {
         let settings = settings.clone();
         Box::new(move |view, now, rng| {

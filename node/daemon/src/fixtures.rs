@@ -23,8 +23,8 @@ use allod_protocol::{
     operations::view,
     step::{
         command::{
-            self, AnyCommand, Command, ImportCounts, ImportedView, Listing, NodeKind, PeerState, PeerView, StatusView,
-            Ticket, VerifiedView, WatchEvent, Written,
+            self, AnyCommand, Command, ImportCounts, ImportedView, Listing, NodeKind, PeerState,
+            PeerView, StatusView, Ticket, VerifiedView, WatchEvent, Written,
         },
         effect::{Effect, Message},
         event::Event,
@@ -56,7 +56,8 @@ impl Script {
     }
 }
 
-/// Plays the engine: `Set` writes a row a field and tells watchers, a few others answer, the rest return `()`.
+/// Plays the engine: `Set` writes a row a field and tells watchers, a few others answer, the rest
+/// return `()`.
 pub struct Puppet {
     script: Arc<Script>,
     vault: Vault,
@@ -74,7 +75,12 @@ pub fn row_key(number: u64) -> Vec<u8> {
 
 impl Puppet {
     pub fn new(script: Arc<Script>, vault: Vault) -> Self {
-        Self { script, vault, writes: 0, waiting: Vec::new() }
+        Self {
+            script,
+            vault,
+            writes: 0,
+            waiting: Vec::new(),
+        }
     }
 
     fn command(&mut self, ticket: Ticket, command: AnyCommand, now: Now, step: &mut Step) {
@@ -85,7 +91,8 @@ impl Puppet {
                     self.writes += 1;
                     let bytes = vec![7; *self.script.write_bytes.lock().unwrap()];
                     step.writes.put(row_key(self.writes), bytes);
-                    step.writes.put(LATEST.to_vec(), self.writes.to_be_bytes().to_vec());
+                    step.writes
+                        .put(LATEST.to_vec(), self.writes.to_be_bytes().to_vec());
                     step.effects.push(Effect::Happened(WatchEvent {
                         at: now.wall,
                         id: None,
@@ -96,7 +103,8 @@ impl Puppet {
                         selectors: Vec::new(),
                         path: Some(item.path.to_string()),
                     }));
-                    step.changed.push(RecordChange::Record(item.path.record.clone()));
+                    step.changed
+                        .push(RecordChange::Record(item.path.record.clone()));
                     written.push(Written {
                         path: item.path,
                         version: self.writes,
@@ -123,17 +131,46 @@ impl Puppet {
             })),
             AnyCommand::Import { page, .. } => {
                 let records = page.items.len() as u64;
-                let counts = ImportCounts { records, new: records, ..ImportCounts::default() };
-                Ok(command::Import::output(ImportedView { counts, ..ImportedView::default() }))
+                let counts = ImportCounts {
+                    records,
+                    new: records,
+                    ..ImportCounts::default()
+                };
+                Ok(command::Import::output(ImportedView {
+                    counts,
+                    ..ImportedView::default()
+                }))
             }
-            AnyCommand::Task { 0: task, .. } if (&*task as &dyn std::any::Any).is::<view::Verify>() => {
-                let gaps: Vec<_> = self.script.gap.lock().unwrap().iter().map(|gap| (*gap, Vec::new())).collect();
-                Ok(view::Verify::output(VerifiedView { ok: gaps.is_empty(), entries: 0, gaps, heads: Vec::new() }))
+            AnyCommand::Task { 0: task, .. }
+                if (&*task as &dyn std::any::Any).is::<view::Verify>() =>
+            {
+                let gaps: Vec<_> = self
+                    .script
+                    .gap
+                    .lock()
+                    .unwrap()
+                    .iter()
+                    .map(|gap| (*gap, Vec::new()))
+                    .collect();
+                Ok(view::Verify::output(VerifiedView {
+                    ok: gaps.is_empty(),
+                    entries: 0,
+                    gaps,
+                    heads: Vec::new(),
+                }))
             }
             AnyCommand::Get { .. } => Ok(command::Get::output(Vec::new())),
-            AnyCommand::Peers { .. } => Ok(command::Peers::output(self.script.peers.lock().unwrap().clone())),
-            AnyCommand::List { .. } => Ok(command::List::output(Listing { items: Vec::new(), next: None })),
-            AnyCommand::Peer { name, .. } => Err(Refusal::NoPeer { name, nearest: String::new() }),
+            AnyCommand::Peers { .. } => Ok(command::Peers::output(
+                self.script.peers.lock().unwrap().clone(),
+            )),
+            AnyCommand::List { .. } => Ok(command::List::output(Listing {
+                items: Vec::new(),
+                next: None,
+            })),
+            AnyCommand::Peer { name, .. } => Err(Refusal::NoPeer {
+                name,
+                nearest: String::new(),
+            }),
             AnyCommand::Sync { .. } => {
                 step.effects.push(Effect::Dial {
                     outbound_id: OutboundId(5),
@@ -142,7 +179,9 @@ impl Puppet {
                 Ok(command::Sync::output(Vec::new()))
             }
             AnyCommand::Remove { .. } => {
-                self.vault.begin_rotation(1, &mut rng()).expect("one rotation a test");
+                self.vault
+                    .begin_rotation(1, &mut rng())
+                    .expect("one rotation a test");
                 step.effects.push(Effect::ReplaceVault);
                 Ok(command::Remove::output(1))
             }
@@ -153,7 +192,10 @@ impl Puppet {
             AnyCommand::CancelInvitations { .. } => panic!("a step that fails"),
             _ => Ok(command::Rename::output(())),
         };
-        step.effects.push(Effect::Reply { ticket, outcome: outcome.map(|output| (output, Vec::new())) });
+        step.effects.push(Effect::Reply {
+            ticket,
+            outcome: outcome.map(|output| (output, Vec::new())),
+        });
     }
 }
 
@@ -168,7 +210,10 @@ impl Machine for Puppet {
         let mut step = Step::default();
         // Earlier writes must be visible, including those of the same batch.
         if self.writes > 0 {
-            assert!(view.get(&row_key(self.writes))?.is_some(), "a write is not seen by the next step");
+            assert!(
+                view.get(&row_key(self.writes))?.is_some(),
+                "a write is not seen by the next step"
+            );
         }
         let seen = match &event {
             Event::Command { command, .. } => {
@@ -191,10 +236,15 @@ impl Machine for Puppet {
                 }
             }
             Event::Tick => *self.script.wake_at.lock().unwrap() = None,
-            Event::Request { exchange, bytes, .. } => {
+            Event::Request {
+                exchange, bytes, ..
+            } => {
                 self.writes += 1;
                 step.writes.put(row_key(self.writes), bytes);
-                step.effects.push(Effect::Answer { exchange, message: Message::Bytes(row_key(self.writes)) });
+                step.effects.push(Effect::Answer {
+                    exchange,
+                    message: Message::Bytes(row_key(self.writes)),
+                });
             }
             _ => {}
         }
@@ -216,7 +266,11 @@ impl Machine for Puppet {
     }
 
     fn wake_in(&self, now: Now) -> Option<Duration> {
-        self.script.wake_at.lock().unwrap().map(|at| at.since(now.wall))
+        self.script
+            .wake_at
+            .lock()
+            .unwrap()
+            .map(|at| at.since(now.wall))
     }
 
     fn vault(&mut self) -> &mut Vault {

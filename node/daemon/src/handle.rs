@@ -29,21 +29,33 @@ pub type Reply<T> = oneshot::Sender<Result<T, Failure>>;
 /// A request to the engine's thread.
 pub enum Order {
     /// Hands a command to the engine.
-    Command { command: AnyCommand, told: Reply<Answer<AnyOutput>> },
+    Command {
+        command: AnyCommand,
+        told: Reply<Answer<AnyOutput>>,
+    },
     /// Drops the engine with its keys and closes all links.
     Lock { done: Reply<()> },
     /// Starts an engine, unless one runs.
     Unlock { open: Opener, done: Reply<()> },
     /// Changes the passphrase, durably.
-    Protect { passphrase: Option<Zeroizing<String>>, done: Reply<()> },
+    Protect {
+        passphrase: Option<Zeroizing<String>>,
+        done: Reply<()>,
+    },
     /// Tells the engine the addresses that peers are given now.
     Announce { done: oneshot::Sender<()> },
     /// Reports the store's state.
     Store { told: oneshot::Sender<StoreState> },
     /// Reads and verifies the whole store.
-    CheckStore { told: oneshot::Sender<Result<(), StoreFault>> },
+    CheckStore {
+        told: oneshot::Sender<Result<(), StoreFault>>,
+    },
     /// Writes a backup into this file, which is empty.
-    Backup { file: File, settings: Settings, told: Reply<BackupFile> },
+    Backup {
+        file: File,
+        settings: Settings,
+        told: Reply<BackupFile>,
+    },
     /// Finishes the current batch and ends the thread. `done` fires when the store is closed.
     Stop { done: oneshot::Sender<()> },
 }
@@ -58,8 +70,8 @@ pub struct StoreState {
 
 /// The sending end of the engine's queue.
 ///
-/// On PostgreSQL, all that reads or writes rows waits for the shard's lease. So background work begins at a takeover,
-/// and rests during an outage of the database.
+/// On PostgreSQL, all that reads or writes rows waits for the shard's lease. So background work
+/// begins at a takeover, and rests during an outage of the database.
 #[derive(Clone)]
 pub struct EngineHandle {
     pub(super) orders: mpsc::Sender<Order>,
@@ -77,16 +89,26 @@ impl EngineHandle {
         Ok(self.run(command).await?.0)
     }
 
-    pub(super) async fn run_erased(&self, command: AnyCommand) -> Result<Answer<AnyOutput>, Failure> {
+    pub(super) async fn run_erased(
+        &self,
+        command: AnyCommand,
+    ) -> Result<Answer<AnyOutput>, Failure> {
         self.leased().await?;
         let (told, answer) = oneshot::channel();
-        self.orders.try_send(Order::Command { command, told }).map_err(|error| match error {
-            TrySendError::Full(_) => Failure::from(Refusal::Busy {}),
-            TrySendError::Closed(_) => NodeRefusal::Stopping {}.into(),
-        })?;
+        self.orders
+            .try_send(Order::Command { command, told })
+            .map_err(|error| match error {
+                TrySendError::Full(_) => Failure::from(Refusal::Busy {}),
+                TrySendError::Closed(_) => NodeRefusal::Stopping {}.into(),
+            })?;
         let answer = answer.await.map_err(|_| NodeRefusal::Stopping {})??;
-        // The process may have been frozen since the engine answered, and its caller may be about to send something.
-        self.leased().await.map_err(|_| NodeRefusal::OutcomeUnknown { cause: "shard".to_owned() })?;
+        // The process may have been frozen since the engine answered, and its caller may be about
+        // to send something.
+        self.leased()
+            .await
+            .map_err(|_| NodeRefusal::OutcomeUnknown {
+                cause: "shard".to_owned(),
+            })?;
         Ok(answer)
     }
 
@@ -102,7 +124,8 @@ impl EngineHandle {
 
     /// Changes the passphrase. Fails while the node is locked.
     pub async fn protect(&self, passphrase: Option<Zeroizing<String>>) -> Result<(), Failure> {
-        self.try_tell(|done| Order::Protect { passphrase, done }).await
+        self.try_tell(|done| Order::Protect { passphrase, done })
+            .await
     }
 
     /// Returns when the engine, if one runs, knows the addresses that peers are given now.
@@ -124,9 +147,16 @@ impl EngineHandle {
 
     /// Writes a backup into an empty file. Fails if the node is locked before its end.
     pub async fn backup(&self, file: File, settings: Settings) -> Result<BackupFile, Failure> {
-        // The first count of a large company takes seconds. Others are served meanwhile only if it is awaited here.
+        // The first count of a large company takes seconds. Others are served meanwhile only if it
+        // is awaited here.
         self.run(Status {}).await?;
-        let made = self.try_tell(|told| Order::Backup { file, settings, told }).await?;
+        let made = self
+            .try_tell(|told| Order::Backup {
+                file,
+                settings,
+                told,
+            })
+            .await?;
         self.leased().await.map(|()| made)
     }
 
@@ -136,11 +166,17 @@ impl EngineHandle {
     }
 
     async fn leased(&self) -> Result<(), Failure> {
-        if self.lease.held().await { Ok(()) } else { self.lease.confirm() }
+        if self.lease.held().await {
+            Ok(())
+        } else {
+            self.lease.confirm()
+        }
     }
 
     async fn try_tell<T>(&self, order: impl FnOnce(Reply<T>) -> Order) -> Result<T, Failure> {
-        self.tell(order).await.unwrap_or_else(|| Err(NodeRefusal::Stopping {}.into()))
+        self.tell(order)
+            .await
+            .unwrap_or_else(|| Err(NodeRefusal::Stopping {}.into()))
     }
 
     async fn tell<T>(&self, order: impl FnOnce(oneshot::Sender<T>) -> Order) -> Option<T> {

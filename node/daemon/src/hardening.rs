@@ -1,7 +1,7 @@
 //! Hardens the process before it touches a secret.
 //!
-//! This disables core dumps and tracing, locks memory if permitted, sets a private umask, raises the limit of open
-//! files, and hides panic messages.
+//! This disables core dumps and tracing, locks memory if permitted, sets a private umask, raises
+//! the limit of open files, and hides panic messages.
 
 use std::{env, panic, process};
 
@@ -15,32 +15,51 @@ use allod_platform::process::{allow_files, keep_out_others, lock_memory, map_lar
 /// TLS libraries write the secrets of every connection to the file that this variable names.
 const KEY_LOG: &str = "SSLKEYLOGFILE";
 
-/// Hardens the process, and must be called first. Fails if TLS key logging is on or too few files may be opened.
+/// Hardens the process, and must be called first. Fails if TLS key logging is on or too few files
+/// may be opened.
 pub fn harden() -> Result<(), Failure> {
     refuse_key_log(env::var_os(KEY_LOG).is_some())?;
-    keep_out_others().map_err(|what| NodeRefusal::Internal { what: what.to_owned() })?;
+    keep_out_others().map_err(|what| NodeRefusal::Internal {
+        what: what.to_owned(),
+    })?;
     lock_memory();
     map_large_buffers();
     // A node without file descriptors is unreachable.
     if let Some(allowed) = allow_files(FILES_WANTED).filter(|allowed| *allowed < FILES_MIN) {
-        return Err(NodeRefusal::TooFewFiles { allowed, least: FILES_MIN }.into());
+        return Err(NodeRefusal::TooFewFiles {
+            allowed,
+            least: FILES_MIN,
+        }
+        .into());
     }
     panic::set_hook(Box::new(|panic| {
         if let Err(failure) = clock::confirm() {
-            // TLS and other libraries panic before the daemon notices such a clock. Acknowledged writes are already
-            // durable.
-            tracing::error!(id = failure.id, "the clock shows a time before 1970, and the node ends at once");
+            // TLS and other libraries panic before the daemon notices such a clock. Acknowledged
+            // writes are already durable.
+            tracing::error!(
+                id = failure.id,
+                "the clock shows a time before 1970, and the node ends at once"
+            );
             process::exit(1);
         }
         // Only the location is logged, since the message may contain a value.
-        let place = panic.location().map(|place| format!("{}:{}", place.file(), place.line()));
-        tracing::error!(place = place.as_deref().unwrap_or("?"), "a step of this program failed");
+        let place = panic
+            .location()
+            .map(|place| format!("{}:{}", place.file(), place.line()));
+        tracing::error!(
+            place = place.as_deref().unwrap_or("?"),
+            "a step of this program failed"
+        );
     }));
     Ok(())
 }
 
 fn refuse_key_log(is_set: bool) -> Result<(), Failure> {
-    if is_set { Err(NodeRefusal::SecretsWouldBeLogged {}.into()) } else { Ok(()) }
+    if is_set {
+        Err(NodeRefusal::SecretsWouldBeLogged {}.into())
+    } else {
+        Ok(())
+    }
 }
 
 #[cfg(test)]
@@ -51,7 +70,10 @@ mod tests {
 
     #[test]
     fn a_key_log_is_refused() {
-        assert_eq!(refuse_key_log(true).unwrap_err().id, "node-secrets-would-be-logged");
+        assert_eq!(
+            refuse_key_log(true).unwrap_err().id,
+            "node-secrets-would-be-logged"
+        );
         assert!(refuse_key_log(false).is_ok());
     }
 
@@ -63,9 +85,16 @@ mod tests {
             let _ = panic::catch_unwind(|| panic!("the value is {}", "canary"));
             return;
         }
-        let child = passes_alone(":", "hardening::tests::a_panic_is_logged_with_its_place_and_without_its_words");
-        let log = String::from_utf8_lossy(&child.stderr).into_owned() + &String::from_utf8_lossy(&child.stdout);
-        assert!(log.contains("a step of this program failed") && log.contains("hardening.rs:"), "{log}");
+        let child = passes_alone(
+            ":",
+            "hardening::tests::a_panic_is_logged_with_its_place_and_without_its_words",
+        );
+        let log = String::from_utf8_lossy(&child.stderr).into_owned()
+            + &String::from_utf8_lossy(&child.stdout);
+        assert!(
+            log.contains("a step of this program failed") && log.contains("hardening.rs:"),
+            "{log}"
+        );
         assert!(!log.contains("canary"), "{log}");
     }
 }

@@ -16,10 +16,13 @@ pub trait HasNode {
 
 impl HasNode for Api {
     fn node(&self) -> &Arc<Node> {
-        self.extension().expect("a daemon's API is made with its node")
+        self.extension()
+            .expect("a daemon's API is made with its node")
     }
 
     fn company(&self) -> Arc<Company> {
-        self.extension().cloned().expect("a daemon's API is made with its company")
+        self.extension()
+            .cloned()
+            .expect("a daemon's API is made with its company")
     }
 }

@@ -1,7 +1,8 @@
-//! Watches that the home, the store, the vault file and the socket stay in place while the node runs.
+//! Watches that the home, the store, the vault file and the socket stay in place while the node
+//! runs.
 //!
-//! Acknowledged writes must be where the owner expects them. A missing vault file or socket is recreated, and a missing
-//! home or store stops the node.
+//! Acknowledged writes must be where the owner expects them. A missing vault file or socket is
+//! recreated, and a missing home or store stops the node.
 
 use std::{path::PathBuf, sync::Arc};
 
@@ -30,8 +31,15 @@ impl HomeWatch {
     /// Returns when the home or the store has been moved, or the clock is before 1970.
     pub async fn lost(&self) -> Failure {
         loop {
-            if let Some(gone) = [self.home.place()].into_iter().chain(&self.store).find(|place| !place.is_kept()) {
-                return NodeRefusal::HomeMoved { home: gone.path().display().to_string() }.into();
+            if let Some(gone) = [self.home.place()]
+                .into_iter()
+                .chain(&self.store)
+                .find(|place| !place.is_kept())
+            {
+                return NodeRefusal::HomeMoved {
+                    home: gone.path().display().to_string(),
+                }
+                .into();
             }
             if let Err(failure) = clock::confirm() {
                 return failure;
@@ -44,7 +52,10 @@ impl HomeWatch {
                 Ok(false) => {}
                 Ok(true) => tracing::warn!("the vault's file was gone, and was written again"),
                 Err(failure) => {
-                    tracing::error!(id = failure.id, "the vault's file is gone, and can't be written again yet")
+                    tracing::error!(
+                        id = failure.id,
+                        "the vault's file is gone, and can't be written again yet"
+                    )
                 }
             }
             sleep(HOME_LOOKED_AT).await;

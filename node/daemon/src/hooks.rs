@@ -7,11 +7,19 @@ use crate::{HasNode, assistants, daily_backups};
 pub const HOOKS: Hooks = Hooks {
     read: Some(|api, paths| Box::pin(computed::get(api, paths))),
     history: Some(|api, path| Box::pin(computed::history(api, path))),
-    preview: Some(|api, missing, selectors, views| Box::pin(computed::preview(api, selectors, missing, views))),
-    preview_as_lent: Some(|api, peer, selectors, views| Box::pin(computed::as_lent(api, peer, selectors, views))),
+    preview: Some(|api, missing, selectors, views| {
+        Box::pin(computed::preview(api, selectors, missing, views))
+    }),
+    preview_as_lent: Some(|api, peer, selectors, views| {
+        Box::pin(computed::as_lent(api, peer, selectors, views))
+    }),
     before_lending: Some(|api, selectors| Box::pin(computed::leaving(api, selectors))),
-    describe_ask: Some(|api, ask, detail| Box::pin(assistants::routes::describe_ask(api, ask, detail))),
-    before_unproved_answer: Some(|api, ask| Box::pin(assistants::routes::check_unproved_answer(api, ask))),
+    describe_ask: Some(|api, ask, detail| {
+        Box::pin(assistants::routes::describe_ask(api, ask, detail))
+    }),
+    before_unproved_answer: Some(|api, ask| {
+        Box::pin(assistants::routes::check_unproved_answer(api, ask))
+    }),
     after_removal: None,
     backup_until: Some(|api| Box::pin(daily_backups::schedule::holds_until(api))),
     before_dialling: Some(|api, addresses| Box::pin(api.node().expect(addresses))),

@@ -1,13 +1,16 @@
 //! A running node on a computer.
 //!
-//! This crate connects the engine of `allod-protocol`, which does no I/O, to the store, the network and the clock. The
-//! program's `run` module puts its parts together into a [`Node`].
+//! This crate connects the engine of `allod-protocol`, which does no I/O, to the store, the network
+//! and the clock. The program's `run` module puts its parts together into a [`Node`].
 //!
 //! - [`driver`] runs the engine on its own thread, which callers reach through a [`handle`].
-//! - [`bridge`] connects that thread to the network, and to the [`courier`] for all that goes through markets.
+//! - [`bridge`] connects that thread to the network, and to the [`courier`] for all that goes
+//!   through markets.
 //! - [`company`] keeps the shards of a company in agreement.
-//! - [`api`] offers the node to the handlers as their `System`. Those that need more of it use [`HasNode`].
-//! - [`server`] serves the control socket, and [`routes`] has the handlers for backups and [`assistants`].
+//! - [`api`] offers the node to the handlers as their `System`. Those that need more of it use
+//!   [`HasNode`].
+//! - [`server`] serves the control socket, and [`routes`] has the handlers for backups and
+//!   [`assistants`].
 
 #[macro_use]
 extern crate allod_app;
@@ -53,5 +56,10 @@ pub use self::{
 /// This crate's part of the control API.
 #[must_use]
 pub fn routes() -> Routes {
-    Routes::from([assistants::routes::routes(), backup::routes(), outside::routes(), daily_backups::routes::routes()])
+    Routes::from([
+        assistants::routes::routes(),
+        backup::routes(),
+        outside::routes(),
+        daily_backups::routes::routes(),
+    ])
 }

@@ -1,4 +1,5 @@
-//! The running node as its callers see it: the engine's handle, the vault file, the network and the settings.
+//! The running node as its callers see it: the engine's handle, the vault file, the network and the
+//! settings.
 
 use std::{
     path::PathBuf,
@@ -58,7 +59,8 @@ pub struct Node {
     pub lease: Lease,
     pub make_opener: MakeOpener,
     pub stages: Stages,
-    /// Whether the store was created during a locked start, before the vault could say whether one had existed.
+    /// Whether the store was created during a locked start, before the vault could say whether one
+    /// had existed.
     pub store_is_new: AtomicBool,
     /// Serialises locking, unlocking and passphrase changes.
     pub turn: Mutex<()>,
@@ -94,7 +96,8 @@ impl Node {
         self.stages.closing.subscribe()
     }
 
-    /// Asks the node to stop, and returns when its store is closed. Fails if the shutdown was not clean.
+    /// Asks the node to stop, and returns when its store is closed. Fails if the shutdown was not
+    /// clean.
     pub async fn stop(&self) -> Result<(), Failure> {
         self.stages.asked.send_replace(true);
         let mut stopped = self.stages.engine_stopped.subscribe();
@@ -135,9 +138,13 @@ impl Node {
         self.open(Key::Passphrase(passphrase)).await.map(drop)
     }
 
-    /// Changes the passphrase. With `None`, anybody who can read the vault file can open it, so that is refused while
-    /// an assistant is connected.
-    pub async fn change_passphrase(&self, old: Key, new: Option<Zeroizing<String>>) -> Result<(), Failure> {
+    /// Changes the passphrase. With `None`, anybody who can read the vault file can open it, so
+    /// that is refused while an assistant is connected.
+    pub async fn change_passphrase(
+        &self,
+        old: Key,
+        new: Option<Zeroizing<String>>,
+    ) -> Result<(), Failure> {
         self.confirm_own_vault()?;
         let _turn = self.turn.lock().await;
         let new = new.map(passphrase::checked).transpose()?;
@@ -145,9 +152,15 @@ impl Node {
         if new.is_none() && self.gate.is_closed() {
             return Err(NodeRefusal::AgentKeepsPassphrase {}.into());
         }
-        let locked = self.engine.store().await.ok_or(NodeRefusal::Stopping {})?.locked;
+        let locked = self
+            .engine
+            .store()
+            .await
+            .ok_or(NodeRefusal::Stopping {})?
+            .locked;
         if !locked {
-            // The running engine must make the change, or its next write of the vault would undo it.
+            // The running engine must make the change, or its next write of the vault would undo
+            // it.
             return self.engine.protect(new).await;
         }
         let file = Arc::clone(&self.vault_file);
@@ -165,55 +178,79 @@ impl Node {
         !only_here(&self.listening.told())
     }
 
-    /// Listens on all interfaces, now and after restarts, and returns the addresses. After a failure the setting may
-    /// already be saved.
+    /// Listens on all interfaces, now and after restarts, and returns the addresses. After a
+    /// failure the setting may already be saved.
     pub async fn let_others_reach(&self) -> Result<Vec<String>, Failure> {
         let _turn = self.turn.lock().await;
         if !self.is_reachable() {
             if Settings::load(&self.home)?.is_for_here() {
-                let own = port_of(&self.listening.get()).filter(|_| self.settings.kind == KindWord::Vendor);
-                Settings::let_others_reach(&self.home, own.unwrap_or_else(|| ports::free(&mut rng())))?;
+                let own = port_of(&self.listening.get())
+                    .filter(|_| self.settings.kind == KindWord::Vendor);
+                Settings::let_others_reach(
+                    &self.home,
+                    own.unwrap_or_else(|| ports::free(&mut rng())),
+                )?;
             }
 
             let addresses = allod_network::ports::servable(Settings::load(&self.home)?.listens());
             let has_quic = addresses.iter().any(|address| address.contains("/quic-v1"));
-            self.listen(addresses).await?.map_err(|error| not_listening(error, self.settings.kind))?;
+            self.listen(addresses)
+                .await?
+                .map_err(|error| not_listening(error, self.settings.kind))?;
             // An invitation names one address of each kind.
             let reaches = |addresses: &[String], kind: &str| {
-                addresses.iter().any(|address| address.contains(kind) && !only_here(std::slice::from_ref(address)))
+                addresses.iter().any(|address| {
+                    address.contains(kind) && !only_here(std::slice::from_ref(address))
+                })
             };
-            let both =
-                |addresses: &[String]| reaches(addresses, "/tcp/") && (!has_quic || reaches(addresses, "/quic-v1"));
+            let both = |addresses: &[String]| {
+                reaches(addresses, "/tcp/") && (!has_quic || reaches(addresses, "/quic-v1"))
+            };
             self.listening.until(both, LISTENING_WITHIN).await;
         }
         Ok(self.listening.get())
     }
 
     /// Tells the network to listen at these addresses, and returns its answer.
-    pub async fn listen(&self, addresses: Vec<String>) -> Result<Result<(), StartError>, NodeRefusal> {
+    pub async fn listen(
+        &self,
+        addresses: Vec<String>,
+    ) -> Result<Result<(), StartError>, NodeRefusal> {
         let (done, listens) = oneshot::channel();
-        self.network.send(NetworkCommand::Listen { addresses, done }).await.map_err(|_| NodeRefusal::Stopping {})?;
+        self.network
+            .send(NetworkCommand::Listen { addresses, done })
+            .await
+            .map_err(|_| NodeRefusal::Stopping {})?;
         listens.await.map_err(|_| NodeRefusal::Stopping {})
     }
 
-    /// Allows dialling these addresses even if they are on this machine, because the user typed them.
+    /// Allows dialling these addresses even if they are on this machine, because the user typed
+    /// them.
     pub async fn expect(&self, addresses: Vec<String>) {
         // Sending fails only if the node is stopping, and then nobody is dialled.
-        let _ = self.network.send(NetworkCommand::Expect { addresses }).await;
+        let _ = self
+            .network
+            .send(NetworkCommand::Expect { addresses })
+            .await;
     }
 
     /// Makes a backup in an anonymous file.
     pub async fn backup(&self) -> Result<BackupFile, Failure> {
         let home = self.home.clone();
-        let file = blocking(move || tempfile::tempfile_in(&home).map_err(|error| no_file(&home, &error))).await?;
+        let file =
+            blocking(move || tempfile::tempfile_in(&home).map_err(|error| no_file(&home, &error)))
+                .await?;
         // The owner may have edited the settings since the start.
         let settings = Settings::load(&self.home).unwrap_or_else(|_| self.settings.clone());
         self.engine.backup(file, settings).await
     }
 
-    /// Runs the work to completion even if its caller disconnects. Cancelled work could otherwise race with the next
-    /// request.
-    pub async fn to_its_end<T, F>(self: &Arc<Self>, work: impl FnOnce(Arc<Self>) -> F) -> Result<T, Failure>
+    /// Runs the work to completion even if its caller disconnects. Cancelled work could otherwise
+    /// race with the next request.
+    pub async fn to_its_end<T, F>(
+        self: &Arc<Self>,
+        work: impl FnOnce(Arc<Self>) -> F,
+    ) -> Result<T, Failure>
     where
         T: Send + 'static,
         F: Future<Output = Result<T, Failure>> + Send + 'static,
@@ -223,13 +260,21 @@ impl Node {
 
     /// Refuses what concerns a passphrase, if the vault is in the database.
     pub fn confirm_own_vault(&self) -> Result<(), Failure> {
-        if self.shard.is_some() { Err(NodeRefusal::VaultInDatabase {}.into()) } else { Ok(()) }
+        if self.shard.is_some() {
+            Err(NodeRefusal::VaultInDatabase {}.into())
+        } else {
+            Ok(())
+        }
     }
 
-    /// Checks that the new store has not replaced a lost one. Only the vault knows, so a locked start can't check it.
+    /// Checks that the new store has not replaced a lost one. Only the vault knows, so a locked
+    /// start can't check it.
     async fn confirm_store(&self, mut vault: Vault) -> Result<Vault, Failure> {
         if vault.store_created() {
-            return Err(NodeRefusal::StoreDamaged { detail: "it is missing".to_owned() }.into());
+            return Err(NodeRefusal::StoreDamaged {
+                detail: "it is missing".to_owned(),
+            }
+            .into());
         }
         vault.set_store_created();
         let file = Arc::clone(&self.vault_file);
@@ -242,18 +287,25 @@ impl Node {
         let file = Arc::clone(&self.vault_file);
         let vault = with_keys(move || file.open(&key)).await?;
         // Any program of this user can put a vault there whose passphrase it knows.
-        if self.gate.vault.get().is_some_and(|ours| *ours != fingerprint(&vault)) {
+        if self
+            .gate
+            .vault
+            .get()
+            .is_some_and(|ours| *ours != fingerprint(&vault))
+        {
             return Err(NodeRefusal::VaultSwapped {}.into());
         }
         Ok(vault)
     }
 }
 
-/// Like [`blocking`], and then overwrites what the work left on the stack. The pool's threads outlive a lock.
+/// Like [`blocking`], and then overwrites what the work left on the stack. The pool's threads
+/// outlive a lock.
 pub async fn with_keys<T: Send + 'static>(
     work: impl FnOnce() -> Result<T, Failure> + Send + 'static,
 ) -> Result<T, Failure> {
-    // If the work were inlined, its variables would lie above the part of the stack that is overwritten.
+    // If the work were inlined, its variables would lie above the part of the stack that is
+    // overwritten.
     let work: Box<dyn FnOnce() -> Result<T, Failure> + Send> = std::hint::black_box(Box::new(work));
     blocking(move || {
         let result = work();
@@ -274,8 +326,15 @@ pub fn not_listening(error: StartError, kind: KindWord) -> Failure {
         StartError::PortTaken { address, port } => {
             let free = ports::free(&mut rng());
             let listen = address.replace(&format!("/{port}"), &format!("/{free}"));
-            NodeRefusal::PortTaken { port: port.into(), listen }.into()
+            NodeRefusal::PortTaken {
+                port: port.into(),
+                listen,
+            }
+            .into()
         }
-        error => NodeRefusal::NetworkFailed { why: error.to_string() }.into(),
+        error => NodeRefusal::NetworkFailed {
+            why: error.to_string(),
+        }
+        .into(),
     }
 }

@@ -1,7 +1,9 @@
-//! Makes a company reachable from outside its network, and notes when a customer really came from there.
+//! Makes a company reachable from outside its network, and notes when a customer really came from
+//! there.
 //!
-//! The owner types a public address or has the router forward the port, and either choice replaces the other. No third
-//! party tests an address. The only evidence is a caller from outside who proves to be a peer, or holds a valid code.
+//! The owner types a public address or has the router forward the port, and either choice replaces
+//! the other. No third party tests an address. The only evidence is a caller from outside who
+//! proves to be a peer, or holds a valid code.
 
 use std::{
     net::{IpAddr, SocketAddr},
@@ -50,15 +52,23 @@ async fn set_reach(api: Api, request: SetReach) -> Reply<ReachJson> {
         return Err(Refusal::OnlyCompanies {}.into());
     }
     if request.router && request.address.is_some() {
-        return Err(bad_parameter("address", "does not go together with the router"));
+        return Err(bad_parameter(
+            "address",
+            "does not go together with the router",
+        ));
     }
-    api.node().to_its_end(|node| async move { node.set_reach(request).await }).await
+    api.node()
+        .to_its_end(|node| async move { node.set_reach(request).await })
+        .await
 }
 
 /// Renews the router's port and notes calls from outside, until the node stops.
 pub async fn keep_up(node: Arc<Node>) {
     if node.settings.kind == KindWord::Vendor {
-        until_reached(node.stopping(), async { tokio::join!(node.keep_forwarding(), node.note_calls()) }).await;
+        until_reached(node.stopping(), async {
+            tokio::join!(node.keep_forwarding(), node.note_calls())
+        })
+        .await;
     }
 }
 
@@ -68,9 +78,13 @@ impl Node {
     pub fn seen_from_outside(&self, reach: NodeReach) -> Option<OutsideJson> {
         let file = self.outside.file();
         // A call at an address that is no longer given out says nothing about the present one.
-        let is_told = file.reached_address.is_some_and(|address| self.listening.told().contains(&address));
+        let is_told = file
+            .reached_address
+            .is_some_and(|address| self.listening.told().contains(&address));
         let direct = file.reached_ms.filter(|_| is_told);
-        let reached = direct.max(file.reached_by_market_ms).filter(|_| reach != NodeReach::None);
+        let reached = direct
+            .max(file.reached_by_market_ms)
+            .filter(|_| reach != NodeReach::None);
         let router = match *locked(&self.outside.problem) {
             _ if file.forwarded.is_empty() => RouterState::Off,
             problem => problem.map_or(RouterState::Forwarding, state_of),
@@ -86,10 +100,22 @@ impl Node {
     async fn set_reach(&self, request: SetReach) -> Result<ReachJson, Failure> {
         let _turn = self.outside.turn.lock().await;
         let (listening, former) = (self.listening(), self.outside.file().forwarded);
-        let typed = request.address.map(|typed| typed_addresses(&typed, port_of(&listening))).transpose()?;
-        let refused = |error| NodeRefusal::NotForwarded { why: state_of(error).as_str().to_owned() };
-        let forwarded = if request.router { router::forward(&listening).await.map_err(refused)? } else { Vec::new() };
-        let chosen = Announced { typed: typed.unwrap_or_default(), forwarded };
+        let typed = request
+            .address
+            .map(|typed| typed_addresses(&typed, port_of(&listening)))
+            .transpose()?;
+        let refused = |error| NodeRefusal::NotForwarded {
+            why: state_of(error).as_str().to_owned(),
+        };
+        let forwarded = if request.router {
+            router::forward(&listening).await.map_err(refused)?
+        } else {
+            Vec::new()
+        };
+        let chosen = Announced {
+            typed: typed.unwrap_or_default(),
+            forwarded,
+        };
         if let Err(failure) = self.save_reach(&chosen).await {
             if request.router && former.is_empty() {
                 router::close(&chosen.forwarded).await;
@@ -99,14 +125,19 @@ impl Node {
         *locked(&self.outside.problem) = None;
         self.announce(|announced| *announced = chosen).await;
         let left_open = !request.router && !former.is_empty() && !router::close(&former).await;
-        Ok(ReachJson { announce: self.announced(), left_open })
+        Ok(ReachJson {
+            announce: self.announced(),
+            left_open,
+        })
     }
 
     async fn save_reach(&self, chosen: &Announced) -> Result<(), Failure> {
         let _settings = self.turn.lock().await;
         let (home, typed) = (self.home.clone(), chosen.typed.clone());
         blocking(move || Settings::set_announce(&home, &typed)).await?;
-        self.outside.change(|file| file.forwarded.clone_from(&chosen.forwarded)).await
+        self.outside
+            .change(|file| file.forwarded.clone_from(&chosen.forwarded))
+            .await
     }
 
     async fn announce(&self, change: impl FnOnce(&mut Announced)) {
@@ -140,19 +171,27 @@ impl Node {
             // One lost packet is no reason to tell every customer that the address is gone.
             Err(RouterError::Silent) if !has_failed => return Some(false),
             Err(error) => tracing::debug!(?error, "the router does not forward the port"),
-            // If this is not saved, the next start gives out the former address until it has asked the router.
-            Ok(forwarded) => drop(self.outside.change(|file| file.forwarded.clone_from(forwarded)).await),
+            // If this is not saved, the next start gives out the former address until it has asked
+            // the router.
+            Ok(forwarded) => drop(
+                self.outside
+                    .change(|file| file.forwarded.clone_from(forwarded))
+                    .await,
+            ),
         }
         let problem = renewed.as_ref().err().copied();
         *locked(&self.outside.problem) = problem;
-        self.announce(|announced| announced.forwarded = renewed.unwrap_or_default()).await;
+        self.announce(|announced| announced.forwarded = renewed.unwrap_or_default())
+            .await;
         Some(problem.is_none())
     }
 
     /// A time that can't be saved is left out, and the next call is noted instead.
     async fn note_calls(&self) {
-        let (mut direct, mut by_market) =
-            (self.listening.called_from.subscribe(), self.listening.called_by_market.subscribe());
+        let (mut direct, mut by_market) = (
+            self.listening.called_from.subscribe(),
+            self.listening.called_by_market.subscribe(),
+        );
         loop {
             let is_direct = tokio::select! {
                 _ = direct.changed() => true,
@@ -164,25 +203,34 @@ impl Node {
             };
             if !is_direct {
                 if is_due(file.reached_by_market_ms) {
-                    let _ = self.outside.change(|file| file.reached_by_market_ms = Some(now)).await;
+                    let _ = self
+                        .outside
+                        .change(|file| file.reached_by_market_ms = Some(now))
+                        .await;
                 }
                 continue;
             }
             let (from, told) = (*direct.borrow_and_update(), self.listening.told());
-            let address = told.iter().find(|address| any_is_public(slice::from_ref(address))).cloned();
+            let address = told
+                .iter()
+                .find(|address| any_is_public(slice::from_ref(address)))
+                .cloned();
             if let Some(from) = from
                 && (is_due(file.reached_ms) || file.reached_address != address)
                 && !is_neighbour(from)
                 && !is_among(from, &told).await
             {
-                let _ =
-                    self.outside.change(|file| (file.reached_ms, file.reached_address) = (Some(now), address)).await;
+                let _ = self
+                    .outside
+                    .change(|file| (file.reached_ms, file.reached_address) = (Some(now), address))
+                    .await;
             }
         }
     }
 }
 
-/// Whether a caller has one of our own addresses. A router lends its outer one to those who call it from inside.
+/// Whether a caller has one of our own addresses. A router lends its outer one to those who call it
+/// from inside.
 async fn is_among(caller: IpAddr, told: &[String]) -> bool {
     for address in told.iter().filter_map(|address| dial_address(address)) {
         let is_ours = match address.host {
@@ -210,20 +258,35 @@ fn state_of(error: RouterError) -> RouterState {
     }
 }
 
-/// The addresses for QUIC and TCP at what the owner typed: a host, with a port unless that is our own.
+/// The addresses for QUIC and TCP at what the owner typed: a host, with a port unless that is our
+/// own.
 fn typed_addresses(typed: &str, own_port: Option<u16>) -> Result<Vec<String>, NodeRefusal> {
     let of_ip = |ip: IpAddr| format!("/ip{}/{ip}", if ip.is_ipv4() { 4 } else { 6 });
     let of_name = |name: &str| read_domain(name).map(|name| format!("/dns/{name}"));
     let text = typed.trim();
-    let place = match (text.parse::<IpAddr>(), text.parse::<SocketAddr>(), text.rsplit_once(':')) {
+    let place = match (
+        text.parse::<IpAddr>(),
+        text.parse::<SocketAddr>(),
+        text.rsplit_once(':'),
+    ) {
         (Ok(ip), ..) => Some(of_ip(ip)).zip(own_port),
         (_, Ok(at), _) => Some((of_ip(at.ip()), at.port())),
         (.., Some((name, port))) => of_name(name).zip(port.parse().ok()),
         _ => of_name(text).zip(own_port),
     };
-    let both = |(host, port)| announced(&[format!("{host}/udp/{port}/quic-v1"), format!("{host}/tcp/{port}")]).ok();
-    let addresses = place.and_then(both).filter(|addresses| any_is_public(addresses));
-    addresses.ok_or_else(|| NodeRefusal::NoPublicAddress { address: text.to_owned() })
+    let both = |(host, port)| {
+        announced(&[
+            format!("{host}/udp/{port}/quic-v1"),
+            format!("{host}/tcp/{port}"),
+        ])
+        .ok()
+    };
+    let addresses = place
+        .and_then(both)
+        .filter(|addresses| any_is_public(addresses));
+    addresses.ok_or_else(|| NodeRefusal::NoPublicAddress {
+        address: text.to_owned(),
+    })
 }
 
 #[cfg(test)]
@@ -232,7 +295,11 @@ mod tests {
 
     #[test]
     fn a_typed_address_is_public_and_has_our_port_unless_it_names_one() {
-        let read = |typed| typed_addresses(typed, Some(4001)).ok().map(|addresses| addresses[1].clone());
+        let read = |typed| {
+            typed_addresses(typed, Some(4001))
+                .ok()
+                .map(|addresses| addresses[1].clone())
+        };
         for (typed, address) in [
             (" Shop.Example ", "/dns/shop.example/tcp/4001"),
             ("shop.example:5001", "/dns/shop.example/tcp/5001"),
@@ -243,8 +310,21 @@ mod tests {
         ] {
             assert_eq!(read(typed).as_deref(), Some(address));
         }
-        let private = ["192.168.1.20", "100.64.0.7:4001", "127.0.0.1", "till.local", "till", "fd00::2"];
-        let malformed = ["", "shop.example:0", "shop.example:70000", "https://shop.example", "a.example/tcp/1"];
+        let private = [
+            "192.168.1.20",
+            "100.64.0.7:4001",
+            "127.0.0.1",
+            "till.local",
+            "till",
+            "fd00::2",
+        ];
+        let malformed = [
+            "",
+            "shop.example:0",
+            "shop.example:70000",
+            "https://shop.example",
+            "a.example/tcp/1",
+        ];
         for typed in private.into_iter().chain(malformed) {
             assert_eq!(read(typed), None, "{typed}");
         }

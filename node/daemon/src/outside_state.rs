@@ -1,4 +1,5 @@
-//! What a company's node keeps in memory about its router, and about the calls that reached it from outside.
+//! What a company's node keeps in memory about its router, and about the calls that reached it from
+//! outside.
 
 use std::{
     path::Path,
@@ -16,7 +17,8 @@ pub struct Outside {
     saving: tokio::sync::Mutex<()>,
     /// Why the router's address is not given out at present.
     pub(crate) problem: Mutex<Option<RouterError>>,
-    /// Held while the router is asked, so that no renewal reopens a port that the owner has just closed.
+    /// Held while the router is asked, so that no renewal reopens a port that the owner has just
+    /// closed.
     pub(crate) turn: tokio::sync::Mutex<()>,
     home: Arc<Path>,
 }
@@ -25,7 +27,13 @@ impl Outside {
     #[must_use]
     pub fn load(home: &Path) -> Self {
         let (saving, problem, turn) = Default::default();
-        Self { file: Mutex::new(OutsideFile::load(home)), saving, problem, turn, home: home.into() }
+        Self {
+            file: Mutex::new(OutsideFile::load(home)),
+            saving,
+            problem,
+            turn,
+            home: home.into(),
+        }
     }
 
     #[must_use]
@@ -34,7 +42,10 @@ impl Outside {
     }
 
     /// Changes the file. Nobody sees the change before it is durable.
-    pub(crate) async fn change(&self, change: impl FnOnce(&mut OutsideFile)) -> Result<(), Failure> {
+    pub(crate) async fn change(
+        &self,
+        change: impl FnOnce(&mut OutsideFile),
+    ) -> Result<(), Failure> {
         let _saving = self.saving.lock().await;
         let (mut file, home) = (self.file(), Arc::clone(&self.home));
         change(&mut file);

@@ -1,4 +1,5 @@
-//! How others can reach this node from another network. `status`, `doctor` and the page all say what this finds.
+//! How others can reach this node from another network. `status`, `doctor` and the page all say
+//! what this finds.
 
 use std::time::Duration;
 
@@ -15,7 +16,8 @@ use tokio::task::JoinSet;
 
 use super::node::Node;
 
-/// A market that answered or failed within this time is not asked again. A waiting read ends within this time.
+/// A market that answered or failed within this time is not asked again. A waiting read ends within
+/// this time.
 const KNOWN_FOR: Duration = Duration::from_secs(30);
 /// How long `status` waits for a market.
 const ASKED_FOR: Duration = Duration::from_secs(3);
@@ -24,9 +26,12 @@ const ASKED_FOR: Duration = Duration::from_secs(3);
 const LIMIT_KNOWN_FOR: Duration = Duration::from_secs(3_600);
 
 impl Node {
-    /// How this node can be reached, and which of its markets do not answer. A locked node can't be reached.
+    /// How this node can be reached, and which of its markets do not answer. A locked node can't be
+    /// reached.
     pub async fn reach(&self) -> (NodeReach, Vec<MarketUrl>) {
-        let Ok(ours) = self.engine.output(Markets::List).await else { return (NodeReach::None, Vec::new()) };
+        let Ok(ours) = self.engine.output(Markets::List).await else {
+            return (NodeReach::None, Vec::new());
+        };
         let mut asked = JoinSet::new();
         for client in ours.iter().map(|market| self.markets.get(&market.access())) {
             asked.spawn(async move {
@@ -37,21 +42,41 @@ impl Node {
                 (!answers).then(|| client.url().clone())
             });
         }
-        let silent = asked.join_all().await.into_iter().flatten().sorted().collect_vec();
+        let silent = asked
+            .join_all()
+            .await
+            .into_iter()
+            .flatten()
+            .sorted()
+            .collect_vec();
         let limited = self.limited_markets().await;
         let works = |url: &MarketUrl| !silent.contains(url) && !limited.contains(url);
-        (reach_of(&self.listening.told(), ours.iter().any(|market| works(&market.url))), silent)
+        (
+            reach_of(
+                &self.listening.told(),
+                ours.iter().any(|market| works(&market.url)),
+            ),
+            silent,
+        )
     }
 
     /// Our markets that have refused us lately, for one of their limits.
     pub async fn limited_markets(&self) -> Vec<MarketUrl> {
         let ours = self.engine.output(Markets::List).await.unwrap_or_default();
-        let is_limited = |market: &Market| self.markets.get(&market.access()).was_limited_within(LIMIT_KNOWN_FOR);
-        ours.into_iter().filter(is_limited).map(|market| market.url).collect()
+        let is_limited = |market: &Market| {
+            self.markets
+                .get(&market.access())
+                .was_limited_within(LIMIT_KNOWN_FOR)
+        };
+        ours.into_iter()
+            .filter(is_limited)
+            .map(|market| market.url)
+            .collect()
     }
 }
 
-/// Most homes have a public IPv6 address behind a router that lets nothing in, so a market comes before that.
+/// Most homes have a public IPv6 address behind a router that lets nothing in, so a market comes
+/// before that.
 fn reach_of(addresses: &[String], has_market: bool) -> NodeReach {
     if any_is_open_to_all(addresses) || !has_market && any_is_public(addresses) {
         NodeReach::Direct
@@ -68,9 +93,17 @@ mod tests {
 
     #[test]
     fn only_a_public_address_is_direct_and_a_market_comes_before_one_of_ipv6() {
-        let of = |host: &str| [false, true].map(|has_market| reach_of(&[format!("{host}/tcp/1")], has_market));
+        let of = |host: &str| {
+            [false, true].map(|has_market| reach_of(&[format!("{host}/tcp/1")], has_market))
+        };
         assert_eq!(of("/ip4/192.168.1.2"), [NodeReach::None, NodeReach::Market]);
-        assert_eq!(of("/ip6/2a01:e0c::1"), [NodeReach::Direct, NodeReach::Market]);
-        assert_eq!(of("/dns/shop.example"), [NodeReach::Direct, NodeReach::Direct]);
+        assert_eq!(
+            of("/ip6/2a01:e0c::1"),
+            [NodeReach::Direct, NodeReach::Market]
+        );
+        assert_eq!(
+            of("/dns/shop.example"),
+            [NodeReach::Direct, NodeReach::Direct]
+        );
     }
 }

@@ -17,7 +17,8 @@ use axum::http::Extensions;
 
 use crate::{company::Company, node::Node};
 
-/// Makes the state that a node's handlers share. `extensions` holds what the crates above this one add to it.
+/// Makes the state that a node's handlers share. `extensions` holds what the crates above this one
+/// add to it.
 #[must_use]
 pub fn api(node: Arc<Node>, hooks: Hooks, mut extensions: Extensions) -> Api {
     let company = Arc::<Company>::default();
@@ -49,7 +50,10 @@ impl System for NodeSystem {
         Box::pin(self.company.run(&self.node, command))
     }
 
-    fn read_erased(&self, command: AnyCommand) -> BoxFuture<'_, Result<Answer<AnyOutput>, Failure>> {
+    fn read_erased(
+        &self,
+        command: AnyCommand,
+    ) -> BoxFuture<'_, Result<Answer<AnyOutput>, Failure>> {
         Box::pin(self.node.engine.run_erased(command))
     }
 

@@ -16,10 +16,12 @@ use itertools::Itertools;
 
 use super::Node;
 
-/// Tells the other shards this one's addresses until the node stops. It returns at once without PostgreSQL.
+/// Tells the other shards this one's addresses until the node stops. It returns at once without
+/// PostgreSQL.
 ///
-/// While the lease has lapsed it also has the network admit nobody. A writer that is cut off from the database would
-/// otherwise win the dials that are meant for its standby, and then leave them without an answer.
+/// While the lease has lapsed it also has the network admit nobody. A writer that is cut off from
+/// the database would otherwise win the dials that are meant for its standby, and then leave them
+/// without an answer.
 pub async fn keep_announcing(node: Arc<Node>) {
     let Some(shard) = &node.shard else { return };
     let announce = async {
@@ -33,42 +35,68 @@ pub async fn keep_announcing(node: Arc<Node>) {
     };
     let admit = async {
         while node.lease.held().await {
-            let _ = node.network.send(NetworkCommand::Admit { is_open: true }).await;
+            let _ = node
+                .network
+                .send(NetworkCommand::Admit { is_open: true })
+                .await;
             node.lease.lapsed().await;
-            let _ = node.network.send(NetworkCommand::Admit { is_open: false }).await;
+            let _ = node
+                .network
+                .send(NetworkCommand::Admit { is_open: false })
+                .await;
         }
     };
     until_reached(node.stopping(), async { tokio::join!(announce, admit) }).await;
 }
 
 impl Node {
-    /// The company's shards by their number, or none without PostgreSQL. One that is down keeps its last addresses.
+    /// The company's shards by their number, or none without PostgreSQL. One that is down keeps its
+    /// last addresses.
     ///
     /// # Errors
     /// If the database has not said which there are.
     pub fn shards_with_addresses(&self) -> Result<Vec<Member>, Failure> {
-        let Some(shard) = &self.shard else { return Ok(Vec::new()) };
+        let Some(shard) = &self.shard else {
+            return Ok(Vec::new());
+        };
         let mut members = shard.members();
         members.retain(|member| member.row.state != State::Filling);
-        let unknown = || NodeRefusal::ShardAway { shard: shard.number().into(), cause: "unknown".to_owned() };
-        let own = members.iter_mut().find(|member| member.row.shard == shard.number()).ok_or_else(unknown)?;
+        let unknown = || NodeRefusal::ShardAway {
+            shard: shard.number().into(),
+            cause: "unknown".to_owned(),
+        };
+        let own = members
+            .iter_mut()
+            .find(|member| member.row.shard == shard.number())
+            .ok_or_else(unknown)?;
         own.row.notice.addresses = reachable(&self.listening.told());
         Ok(members)
     }
 }
 
-/// One address for each host and port. It is that of TCP, which passes more firewalls and fails at once at a standby's
-/// closed port. Besides, a dial tries QUIC first, so a list with both would favour some nodes.
+/// One address for each host and port. It is that of TCP, which passes more firewalls and fails at
+/// once at a standby's closed port. Besides, a dial tries QUIC first, so a list with both would
+/// favour some nodes.
 #[must_use]
 pub fn one_for_each_place(addresses: &[String]) -> Vec<String> {
-    let best = |place: Vec<String>| place.into_iter().min_by_key(|address| !address.contains("/tcp/"));
+    let best = |place: Vec<String>| {
+        place
+            .into_iter()
+            .min_by_key(|address| !address.contains("/tcp/"))
+    };
     by_place(addresses).into_iter().filter_map(best).collect()
 }
 
-/// As many addresses as one dial takes: the first of each shard, then the second of each, and so on.
+/// As many addresses as one dial takes: the first of each shard, then the second of each, and so
+/// on.
 #[must_use]
 pub fn across(shards: &[Member]) -> Vec<String> {
-    let each = Vec::from_iter(shards.iter().map(|member| one_for_each_place(&member.row.notice.addresses)));
-    let in_turn = (0..ADDRESSES_MAX).flat_map(|rank| each.iter().filter_map(move |places| places.get(rank)));
+    let each = Vec::from_iter(
+        shards
+            .iter()
+            .map(|member| one_for_each_place(&member.row.notice.addresses)),
+    );
+    let in_turn =
+        (0..ADDRESSES_MAX).flat_map(|rank| each.iter().filter_map(move |places| places.get(rank)));
     in_turn.unique().take(ADDRESSES_MAX).cloned().collect()
 }

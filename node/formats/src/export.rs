@@ -1,6 +1,7 @@
 //! Writes exports as JSON, vCard, CSV or iCalendar.
 //!
-//! The JSON form holds every record with its values, types, versions and sources, and `import` reads it back.
+//! The JSON form holds every record with its values, types, versions and sources, and `import`
+//! reads it back.
 //!
 //! ```json
 //! {"allod":1,"exported":"2026-11-24T06:00:00Z","records":[
@@ -9,8 +10,8 @@
 //! ]}
 //! ```
 //!
-//! `docs/EXPORT.md` specifies it. The member `allod` comes first, so that a reader recognises the document before its
-//! records. Both [`Document`] and `import` can then hold one record at a time.
+//! `docs/EXPORT.md` specifies it. The member `allod` comes first, so that a reader recognises the
+//! document before its records. Both [`Document`] and `import` can then hold one record at a time.
 
 mod lines;
 mod table;
@@ -65,8 +66,12 @@ pub enum ExportFormat {
 
 impl ExportFormat {
     /// Each format, with the word by which it is chosen.
-    pub const ALL: [(&str, Self); 4] =
-        [("json", Self::Json), ("vcard", Self::Vcard), ("csv", Self::Csv), ("ics", Self::Ics)];
+    pub const ALL: [(&str, Self); 4] = [
+        ("json", Self::Json),
+        ("vcard", Self::Vcard),
+        ("csv", Self::Csv),
+        ("ics", Self::Ics),
+    ];
 
     /// The only record kind that this format can hold, if there is one.
     #[must_use]
@@ -90,7 +95,8 @@ impl ExportFormat {
     }
 }
 
-/// An export that is being written. Except as CSV, it holds one record at a time and may be larger than memory.
+/// An export that is being written. Except as CSV, it holds one record at a time and may be larger
+/// than memory.
 pub struct Document<W> {
     out: W,
     format: ExportFormat,
@@ -105,33 +111,52 @@ impl<W: Write> Document<W> {
     /// Writes the beginning. `exported` is the time in RFC 3339.
     pub fn begin(mut out: W, format: ExportFormat, exported: &str) -> io::Result<Self> {
         match format {
-            ExportFormat::Json => {
-                write!(out, r#"{{"{MARK}":{VERSION},"exported":{},"{RECORDS}":["#, Json::from(exported))?
+            ExportFormat::Json => write!(
+                out,
+                r#"{{"{MARK}":{VERSION},"exported":{},"{RECORDS}":["#,
+                Json::from(exported)
+            )?,
+            ExportFormat::Ics => {
+                out.write_all(b"BEGIN:VCALENDAR\r\nVERSION:2.0\r\nPRODID:-//Allod//Export//EN\r\n")?
             }
-            ExportFormat::Ics => out.write_all(b"BEGIN:VCALENDAR\r\nVERSION:2.0\r\nPRODID:-//Allod//Export//EN\r\n")?,
             ExportFormat::Vcard | ExportFormat::Csv => {}
         }
-        Ok(Self { out, format, exported: exported.to_owned(), table: table::Table::default(), records: 0, waiting: 0 })
+        Ok(Self {
+            out,
+            format,
+            exported: exported.to_owned(),
+            table: table::Table::default(),
+            records: 0,
+            waiting: 0,
+        })
     }
 
-    /// Adds a record in the form `{"record","fields"}`. Returns false if it is left out, as an event without a day is.
+    /// Adds a record in the form `{"record","fields"}`. Returns false if it is left out, as an
+    /// event without a day is.
     ///
-    /// Only JSON can mark a gift as not accepted. Other formats leave it out, since it would be imported again as one's
-    /// own.
+    /// Only JSON can mark a gift as not accepted. Other formats leave it out, since it would be
+    /// imported again as one's own.
     pub fn add(&mut self, record: &Json) -> io::Result<bool> {
         let waits = |field: &Json| field[ACCEPTED] == false;
-        if let Some(fields) = record["fields"].as_object().filter(|_| self.format != ExportFormat::Json)
+        if let Some(fields) = record["fields"]
+            .as_object()
+            .filter(|_| self.format != ExportFormat::Json)
             && fields.values().any(waits)
         {
             self.waiting += 1;
             let mut rest = fields.clone();
             rest.retain(|_, field| !waits(field));
-            return Ok(rest.is_empty() || self.add(&json!({ "record": record["record"], "fields": rest }))?);
+            return Ok(rest.is_empty()
+                || self.add(&json!({ "record": record["record"], "fields": rest }))?);
         }
         match self.format {
             ExportFormat::Json => {
                 let comma = if self.records == 0 { "" } else { "," };
-                write!(self.out, "{comma}\n{}", crate::text::plain_json(&record.to_string()))?;
+                write!(
+                    self.out,
+                    "{comma}\n{}",
+                    crate::text::plain_json(&record.to_string())
+                )?;
             }
             ExportFormat::Vcard => self.out.write_all(lines::card(record).as_bytes())?,
             ExportFormat::Csv => self.table.add(record),
@@ -162,7 +187,10 @@ fn texts(field: &Json) -> Vec<String> {
     match &field["value"] {
         Json::String(text) => vec![text.clone()],
         Json::Array(members) => members.iter().flat_map(texts).collect(),
-        Json::Object(members) => members.iter().map(|(name, one)| format!("{name}: {}", texts(one).concat())).collect(),
+        Json::Object(members) => members
+            .iter()
+            .map(|(name, one)| format!("{name}: {}", texts(one).concat()))
+            .collect(),
         other => vec![other.to_string()],
     }
 }
@@ -193,17 +221,35 @@ mod tests {
             Scalar::Instant(moment("2026-11-24T05:45:00.123456Z")),
             Scalar::Bytes(vec![0, 255, 10]),
         ];
-        let pairs = scalars.iter().cloned().enumerate().map(|(index, scalar)| (format!("k{index}"), scalar)).collect();
+        let pairs = scalars
+            .iter()
+            .cloned()
+            .enumerate()
+            .map(|(index, scalar)| (format!("k{index}"), scalar))
+            .collect();
         let mut values: Vec<_> = scalars.iter().cloned().map(Value::Scalar).collect();
-        values.extend([Value::List(scalars), Value::Map(pairs), Value::List(vec![]), Value::Map(vec![])]);
+        values.extend([
+            Value::List(scalars),
+            Value::Map(pairs),
+            Value::List(vec![]),
+            Value::Map(vec![]),
+        ]);
         values
     }
 
     fn records() -> Vec<(RecordPath, Vec<(FieldName, Value)>)> {
-        let named = |(index, value): (usize, Value)| (FieldName::parse(&format!("f{index}")).unwrap(), value);
+        let named = |(index, value): (usize, Value)| {
+            (FieldName::parse(&format!("f{index}")).unwrap(), value)
+        };
         vec![
-            ("contact/zoé-2".parse().unwrap(), values().into_iter().enumerate().map(named).collect()),
-            ("stamp/a%20b".parse().unwrap(), vec![named((0, Value::text("Paris")))]),
+            (
+                "contact/zoé-2".parse().unwrap(),
+                values().into_iter().enumerate().map(named).collect(),
+            ),
+            (
+                "stamp/a%20b".parse().unwrap(),
+                vec![named((0, Value::text("Paris")))],
+            ),
         ]
     }
 
@@ -211,14 +257,24 @@ mod tests {
         written_as(ExportFormat::Json, records)
     }
 
-    fn written_as(format: ExportFormat, records: &[(RecordPath, Vec<(FieldName, Value)>)]) -> Vec<u8> {
+    fn written_as(
+        format: ExportFormat,
+        records: &[(RecordPath, Vec<(FieldName, Value)>)],
+    ) -> Vec<u8> {
         let mut document = Document::begin(Vec::new(), format, "2026-11-24T06:00:00Z").unwrap();
         for (record, fields) in records {
             let fields: crate::json::Members = fields
                 .iter()
-                .map(|(name, value)| (name.to_string(), field_to_json(value, 3, "2026-11-01T10:00:00Z", "typed")))
+                .map(|(name, value)| {
+                    (
+                        name.to_string(),
+                        field_to_json(value, 3, "2026-11-01T10:00:00Z", "typed"),
+                    )
+                })
                 .collect();
-            document.add(&json!({ "record": record.to_string(), "fields": fields })).unwrap();
+            document
+                .add(&json!({ "record": record.to_string(), "fields": fields }))
+                .unwrap();
         }
         document.end().unwrap().0
     }
@@ -226,9 +282,19 @@ mod tests {
     #[test]
     fn every_type_comes_back_as_it_went() {
         let types: Vec<_> = values().iter().map(Value::kind_of).collect();
-        assert!(Type::iter().all(|value_type| types.contains(&value_type)), "a type is missing from this test");
-        let imported = import::read(&written(&records()), import::Hints::of("export.json", None, None)).unwrap();
-        assert_eq!((imported.format, imported.skipped.len()), (Format::Allod, 0));
+        assert!(
+            Type::iter().all(|value_type| types.contains(&value_type)),
+            "a type is missing from this test"
+        );
+        let imported = import::read(
+            &written(&records()),
+            import::Hints::of("export.json", None, None),
+        )
+        .unwrap();
+        assert_eq!(
+            (imported.format, imported.skipped.len()),
+            (Format::Allod, 0)
+        );
         for ((record, fields), back) in records().iter().zip(&imported.records) {
             assert_eq!((&back.record, &back.fields), (record, fields));
         }
@@ -236,8 +302,13 @@ mod tests {
     }
 
     fn read(bytes: &[u8]) -> Vec<(RecordPath, Vec<(FieldName, Value)>)> {
-        let records = import::read(bytes, import::Hints::of("file", None, None)).map(|read| read.records);
-        records.unwrap_or_default().into_iter().map(|item| (item.record, item.fields)).collect()
+        let records =
+            import::read(bytes, import::Hints::of("file", None, None)).map(|read| read.records);
+        records
+            .unwrap_or_default()
+            .into_iter()
+            .map(|item| (item.record, item.fields))
+            .collect()
     }
 
     #[test]
@@ -251,39 +322,66 @@ mod tests {
         assert_round_trips("../shared/samples");
     }
 
-    /// Exports and imports each contact and event below a folder, which is given from the project's root.
+    /// Exports and imports each contact and event below a folder, which is given from the project's
+    /// root.
     fn assert_round_trips(folder: &str) {
-        let samples = std::fs::read_dir(format!("{}/../../{folder}", env!("CARGO_MANIFEST_DIR"))).expect(folder);
-        let files = samples.flat_map(|folder| std::fs::read_dir(folder.unwrap().path())).flatten();
+        let samples = std::fs::read_dir(format!("{}/../../{folder}", env!("CARGO_MANIFEST_DIR")))
+            .expect(folder);
+        let files = samples
+            .flat_map(|folder| std::fs::read_dir(folder.unwrap().path()))
+            .flatten();
         let files: Vec<_> = files.map(|file| file.unwrap().path()).collect();
         let known = |(record, fields): &(RecordPath, Vec<(FieldName, Value)>)| {
             let schema = allod_protocol::model::schema::Schema::of(&record.kind).unwrap();
-            let known =
-                fields.iter().filter_map(|(name, value)| Some(format!("{}={value:?}", schema.field(name)?.name)));
+            let known = fields.iter().filter_map(|(name, value)| {
+                Some(format!("{}={value:?}", schema.field(name)?.name))
+            });
             known.collect::<std::collections::BTreeSet<_>>()
         };
         for format in [ExportFormat::Vcard, ExportFormat::Ics] {
-            let files = files.iter().filter(|file| file.extension().is_some_and(|end| end == format.file().0));
-            let records: Vec<_> = files.flat_map(|file| read(&std::fs::read(file).unwrap())).collect();
+            let files = files
+                .iter()
+                .filter(|file| file.extension().is_some_and(|end| end == format.file().0));
+            let records: Vec<_> = files
+                .flat_map(|file| read(&std::fs::read(file).unwrap()))
+                .collect();
             assert!(records.len() > 2, "{format:?}");
             for record in records.chunks(1) {
                 let file = written_as(format, record);
-                assert!(file.split(|byte| *byte == b'\n').all(|line| line.len() <= 76));
-                assert_eq!(read(&file).iter().map(known).collect::<Vec<_>>(), [known(&record[0])]);
+                assert!(
+                    file.split(|byte| *byte == b'\n')
+                        .all(|line| line.len() <= 76)
+                );
+                assert_eq!(
+                    read(&file).iter().map(known).collect::<Vec<_>>(),
+                    [known(&record[0])]
+                );
             }
         }
     }
 
     #[test]
     fn a_value_begins_no_property_and_no_formula() {
-        let fields = [("date", "2026-01-02"), ("note", "=cmd|A0"), ("phone", "+33 1"), ("url", "x\r\nTEL:2")];
-        let fields = fields.map(|(name, text)| (FieldName::parse(name).unwrap(), Value::text(text)));
-        let text =
-            |format| String::from_utf8(written_as(format, &[("a/b".parse().unwrap(), fields.to_vec())])).unwrap();
+        let fields = [
+            ("date", "2026-01-02"),
+            ("note", "=cmd|A0"),
+            ("phone", "+33 1"),
+            ("url", "x\r\nTEL:2"),
+        ];
+        let fields =
+            fields.map(|(name, text)| (FieldName::parse(name).unwrap(), Value::text(text)));
+        let text = |format| {
+            String::from_utf8(written_as(
+                format,
+                &[("a/b".parse().unwrap(), fields.to_vec())],
+            ))
+            .unwrap()
+        };
         for format in [ExportFormat::Vcard, ExportFormat::Ics] {
             assert!(text(format).contains("TEL:2") && !text(format).contains("\nTEL:2"));
         }
-        let table = "\u{feff}id,date,note,phone,url\r\nb,2026-01-02,'=cmd|A0,+33 1,\"x\r\nTEL:2\"\r\n";
+        let table =
+            "\u{feff}id,date,note,phone,url\r\nb,2026-01-02,'=cmd|A0,+33 1,\"x\r\nTEL:2\"\r\n";
         assert_eq!(text(ExportFormat::Csv), table);
     }
 
@@ -299,6 +397,9 @@ mod tests {
                 "\n]}\n",
             )
         );
-        assert_eq!(serde_json::from_slice::<Json>(&written(&[])).unwrap()[RECORDS], json!([]));
+        assert_eq!(
+            serde_json::from_slice::<Json>(&written(&[])).unwrap()[RECORDS],
+            json!([])
+        );
     }
 }

@@ -1,11 +1,13 @@
 //! Reads files from banks, phones, meters and other programs into records.
 //!
-//! [`read`] depends only on the file. The same bytes give the same records under the same ids, so a second import adds
-//! nothing. An id comes from the record's name (a contact's, for example), or from its date and a digest of its
-//! identifying fields. It never reveals a UID or an account number. Two equal rows are two records.
+//! [`read`] depends only on the file. The same bytes give the same records under the same ids, so a
+//! second import adds nothing. An id comes from the record's name (a contact's, for example), or
+//! from its date and a digest of its identifying fields. It never reveals a UID or an account
+//! number. Two equal rows are two records.
 //!
-//! Nothing is dropped silently. A value that the schema does not know is kept under a name derived from its own.
-//! Anything that cannot be kept is listed with its line and the reason, and a file without any record is an error.
+//! Nothing is dropped silently. A value that the schema does not know is kept under a name derived
+//! from its own. Anything that cannot be kept is listed with its line and the reason, and a file
+//! without any record is an error.
 
 mod amazon;
 mod archive;
@@ -113,7 +115,12 @@ impl<'h> Hints<'h> {
     /// Hints without column maps.
     #[must_use]
     pub fn of(name: &'h str, format: Option<Format>, kind: Option<&'h Kind>) -> Self {
-        Self { name, format, kind, ..Self::default() }
+        Self {
+            name,
+            format,
+            kind,
+            ..Self::default()
+        }
     }
 }
 
@@ -140,7 +147,8 @@ pub enum ImportError {
     PaperTooLarge { bytes: usize },
     /// Too many records for one import.
     TooManyRecords,
-    /// Reading was aborted. A reader returns this only for its own budget, and its caller fills in `file`.
+    /// Reading was aborted. A reader returns this only for its own budget, and its caller fills in
+    /// `file`.
     Stopped { file: String, why: Stopped },
     /// One object of a JSON file that is too big to be a record.
     ItemTooLarge { item: u64 },
@@ -157,11 +165,18 @@ pub enum ImportError {
     /// A column that a person named and the table does not have.
     NoColumn { column: String },
     /// Invalid JSON. Nothing of the file is imported.
-    Broken { line: usize, column: usize, fault: JsonFault },
+    Broken {
+        line: usize,
+        column: usize,
+        fault: JsonFault,
+    },
     /// An export that a later version wrote.
     NewerExport { version: String },
     /// The format was recognised, but the file has no record.
-    NothingFound { looks_like: LooksLike, skipped: Vec<Skipped> },
+    NothingFound {
+        looks_like: LooksLike,
+        skipped: Vec<Skipped>,
+    },
 }
 
 /// Derives a field name from free text.
@@ -176,10 +191,23 @@ pub fn record_name(words: &str) -> String {
     names::slug(words).unwrap_or_else(|| "new".to_owned())
 }
 
-/// Reads a file in this process, and decodes all its records. The node calls [`confined::read`] instead.
+/// Reads a file in this process, and decodes all its records. The node calls [`confined::read`]
+/// instead.
 pub fn read(bytes: &[u8], hints: Hints<'_>) -> Result<Imported, ImportError> {
-    let Imported { format, records, skipped, notes, shape } = read_encoded(bytes, hints)?;
-    Ok(Imported { format, records: records.iter().collect(), skipped, notes, shape })
+    let Imported {
+        format,
+        records,
+        skipped,
+        notes,
+        shape,
+    } = read_encoded(bytes, hints)?;
+    Ok(Imported {
+        format,
+        records: records.iter().collect(),
+        skipped,
+        notes,
+        shape,
+    })
 }
 
 fn read_encoded(bytes: &[u8], hints: Hints<'_>) -> Result<Encoded, ImportError> {
@@ -188,30 +216,47 @@ fn read_encoded(bytes: &[u8], hints: Hints<'_>) -> Result<Encoded, ImportError> 
     }
     let format = match hints.format {
         Some(format) => format,
-        None => detect::format(bytes, hints.name).map_err(|looks_like| ImportError::UnknownFormat { looks_like })?,
+        None => detect::format(bytes, hints.name)
+            .map_err(|looks_like| ImportError::UnknownFormat { looks_like })?,
     };
-    if let Some(column) = hints.about.filter(|_| !matches!(format, Format::Csv | Format::Xlsx)) {
-        return Err(ImportError::NoColumn { column: column.to_owned() });
+    if let Some(column) = hints
+        .about
+        .filter(|_| !matches!(format, Format::Csv | Format::Xlsx))
+    {
+        return Err(ImportError::NoColumn {
+            column: column.to_owned(),
+        });
     }
     let imported = format.read(bytes, &hints)?;
     if imported.records.is_empty() {
         let looks_like = detect::empty_handed(bytes, imported.format);
-        return Err(ImportError::NothingFound { looks_like, skipped: imported.skipped });
+        return Err(ImportError::NothingFound {
+            looks_like,
+            skipped: imported.skipped,
+        });
     }
     Ok(imported)
 }
 
 /// The value of the field with this name, as text.
 fn text_of(fields: &[(FieldName, Value)], name: &str) -> Option<String> {
-    fields.iter().find(|(field, _)| field.as_str() == name).map(|(_, value)| value.to_string())
+    fields
+        .iter()
+        .find(|(field, _)| field.as_str() == name)
+        .map(|(_, value)| value.to_string())
 }
 
 fn too_many_fields(count: usize) -> Reason {
-    Reason::TooManyFields { fields: count as u64, most: FIELDS_PER_RECORD_MAX as u64 }
+    Reason::TooManyFields {
+        fields: count as u64,
+        most: FIELDS_PER_RECORD_MAX as u64,
+    }
 }
 
 fn too_large(what: &str) -> Reason {
-    Reason::ValueTooLarge { what: what.to_owned() }
+    Reason::ValueTooLarge {
+        what: what.to_owned(),
+    }
 }
 
 /// The records and skips that are collected while a file is read.
@@ -227,13 +272,25 @@ struct Collected {
 impl Collected {
     fn of(file: &[u8]) -> Self {
         let budget = Budget::of(file.len());
-        Self { records: Records::default(), skipped: Vec::new(), skipped_more: 0, skipped_bytes: 0, budget }
+        Self {
+            records: Records::default(),
+            skipped: Vec::new(),
+            skipped_more: 0,
+            skipped_bytes: 0,
+            budget,
+        }
     }
 
     fn skip(&mut self, place: Position, reason: Reason) {
         if self.skipped.len() < SKIPS_MAX && self.skipped_bytes < SKIPS_MAX_BYTES {
             let skipped = Skipped { place, reason };
-            let quoted = |(_, fact): &(&str, Fact)| if let Fact::Text(text) = fact { text.len() } else { 0 };
+            let quoted = |(_, fact): &(&str, Fact)| {
+                if let Fact::Text(text) = fact {
+                    text.len()
+                } else {
+                    0
+                }
+            };
             self.skipped_bytes += skipped.facts().iter().map(quoted).sum::<usize>();
             self.skipped.push(skipped);
         } else {
@@ -259,7 +316,8 @@ impl Collected {
 
     /// Returns the value if it is within the limits, and records a skip otherwise.
     ///
-    /// Beyond the budget no value is kept, so drafts stop growing, and [`Self::take`] refuses the file.
+    /// Beyond the budget no value is kept, so drafts stop growing, and [`Self::take`] refuses the
+    /// file.
     fn checked(&mut self, value: Value, place: &Position, what: &str) -> Option<Value> {
         value
             .checked()
@@ -270,9 +328,20 @@ impl Collected {
 
     fn finish(mut self, format: Format, notes: Notes) -> Encoded {
         if self.skipped_more > 0 {
-            let reason = Reason::More { count: self.skipped_more };
-            self.skipped.push(Skipped { place: Position::FurtherOn, reason });
+            let reason = Reason::More {
+                count: self.skipped_more,
+            };
+            self.skipped.push(Skipped {
+                place: Position::FurtherOn,
+                reason,
+            });
         }
-        Imported { format, records: self.records, skipped: self.skipped, notes, shape: None }
+        Imported {
+            format,
+            records: self.records,
+            skipped: self.skipped,
+            notes,
+            shape: None,
+        }
     }
 }

@@ -1,4 +1,5 @@
-//! An invoice that a shop sends through Allod, in the terms of EN 16931, and the fields of its record.
+//! An invoice that a shop sends through Allod, in the terms of EN 16931, and the fields of its
+//! record.
 
 use allod_protocol::model::value::{Date, Scalar, Value};
 use data_encoding::BASE64;
@@ -21,7 +22,8 @@ pub const NAME_MAX_CHARS: usize = 200;
 pub const NOTE_MAX_CHARS: usize = 2_000;
 pub const LINES_MAX: usize = 200;
 
-/// An invoice, a correction or a credit note. Amounts are decimal numbers as text, such as `"86.40"`.
+/// An invoice, a correction or a credit note. Amounts are decimal numbers as text, such as
+/// `"86.40"`.
 #[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Invoice {
@@ -33,14 +35,16 @@ pub struct Invoice {
     pub due_date: Option<String>,
     /// BT-5, such as `EUR`.
     pub currency: String,
-    /// BT-25: the number of the invoice that this one replaces, or credits if its total is negative.
+    /// BT-25: the number of the invoice that this one replaces, or credits if its total is
+    /// negative.
     pub preceding_invoice: Option<String>,
     /// BG-25, 200 at most.
     #[serde(default)]
     pub lines: Vec<InvoiceLine>,
     /// BT-110. It is computed from the lines unless given.
     pub vat_total: Option<String>,
-    /// BT-112, negative for a credit note. With lines it may be left out, and must otherwise be their sum with VAT.
+    /// BT-112, negative for a credit note. With lines it may be left out, and must otherwise be
+    /// their sum with VAT.
     pub total_with_vat: Option<String>,
     /// BT-113: what was paid already.
     pub paid_amount: Option<String>,
@@ -77,7 +81,10 @@ impl Invoice {
     /// The id of its record. An id holds no slash or space, which many numbers have.
     #[must_use]
     pub fn id(&self) -> String {
-        self.number.trim().replace(|letter: char| !letter.is_alphanumeric() && !"._".contains(letter), "-")
+        self.number.trim().replace(
+            |letter: char| !letter.is_alphanumeric() && !"._".contains(letter),
+            "-",
+        )
     }
 
     /// The fields of its record.
@@ -86,20 +93,40 @@ impl Invoice {
     /// The first member that is wrong.
     pub fn fields(&self) -> Result<Vec<(&'static str, Value)>, InvoiceError> {
         let number = |name, text: &str| {
-            let fits = text.contains(char::is_alphanumeric) && text.chars().count() <= NUMBER_MAX_CHARS;
-            fits.then(|| plain(text.trim())).ok_or(InvoiceError(name, "must have 1 to 40 characters"))
+            let fits =
+                text.contains(char::is_alphanumeric) && text.chars().count() <= NUMBER_MAX_CHARS;
+            fits.then(|| plain(text.trim()))
+                .ok_or(InvoiceError(name, "must have 1 to 40 characters"))
         };
-        let day = |name, text: &str| Date::parse(text).map(|day| day.to_string()).ok_or(InvoiceError(name, A_DAY));
+        let day = |name, text: &str| {
+            Date::parse(text)
+                .map(|day| day.to_string())
+                .ok_or(InvoiceError(name, A_DAY))
+        };
         let own = number("number", &self.number)?;
         let issued = day("issue_date", &self.issue_date)?;
-        let due = self.due_date.as_deref().map(|due| day("due_date", due)).transpose()?;
+        let due = self
+            .due_date
+            .as_deref()
+            .map(|due| day("due_date", due))
+            .transpose()?;
         let (lines, vat, total) = self.sums()?;
-        let paid = self.paid_amount.as_deref().map(|paid| amount("paid_amount", paid)).transpose()?;
-        if self.currency.len() != 3 || !self.currency.bytes().all(|byte| byte.is_ascii_uppercase()) {
+        let paid = self
+            .paid_amount
+            .as_deref()
+            .map(|paid| amount("paid_amount", paid))
+            .transpose()?;
+        if self.currency.len() != 3 || !self.currency.bytes().all(|byte| byte.is_ascii_uppercase())
+        {
             return Err(InvoiceError("currency", "must be a code such as EUR"));
         }
-        let account = |text| iban::parse(text).ok_or(InvoiceError("payment_account", "must be an IBAN"));
-        if self.note.as_ref().is_some_and(|note| note.chars().count() > NOTE_MAX_CHARS) {
+        let account =
+            |text| iban::parse(text).ok_or(InvoiceError("payment_account", "must be an IBAN"));
+        if self
+            .note
+            .as_ref()
+            .is_some_and(|note| note.chars().count() > NOTE_MAX_CHARS)
+        {
             return Err(InvoiceError("note", "has more than 2,000 characters"));
         }
         let texts = [
@@ -110,11 +137,24 @@ impl Invoice {
             ("vat", vat.map(with_cents)),
             ("payable", paid.map(|paid| with_cents(total - paid))),
             ("currency", Some(self.currency.clone())),
-            ("iban", self.payment_account.as_deref().map(account).transpose()?),
-            ("refers_to", self.preceding_invoice.as_deref().map(|it| number("preceding_invoice", it)).transpose()?),
+            (
+                "iban",
+                self.payment_account.as_deref().map(account).transpose()?,
+            ),
+            (
+                "refers_to",
+                self.preceding_invoice
+                    .as_deref()
+                    .map(|it| number("preceding_invoice", it))
+                    .transpose()?,
+            ),
             ("text", self.note.clone()),
         ];
-        let mut fields = Vec::from_iter(texts.into_iter().filter_map(|(name, text)| Some((name, Value::text(text?)))));
+        let mut fields = Vec::from_iter(
+            texts
+                .into_iter()
+                .filter_map(|(name, text)| Some((name, Value::text(text?)))),
+        );
         fields.extend((!lines.is_empty()).then_some(("lines", Value::List(lines))));
         fields.extend(self.original_fields()?);
         Ok(fields)
@@ -122,53 +162,112 @@ impl Invoice {
 
     /// The lines as text, the VAT and the total.
     fn sums(&self) -> Result<(Vec<Scalar>, Option<Decimal>, Decimal), InvoiceError> {
-        let stated = |name, text: &Option<String>| text.as_deref().map(|text| amount(name, text)).transpose();
-        let (vat, total) = (stated("vat_total", &self.vat_total)?, stated("total_with_vat", &self.total_with_vat)?);
+        let stated = |name, text: &Option<String>| {
+            text.as_deref().map(|text| amount(name, text)).transpose()
+        };
+        let (vat, total) = (
+            stated("vat_total", &self.vat_total)?,
+            stated("total_with_vat", &self.total_with_vat)?,
+        );
         if self.lines.is_empty() {
-            return Ok((Vec::new(), vat, total.ok_or(InvoiceError("total_with_vat", AN_AMOUNT))?));
+            return Ok((
+                Vec::new(),
+                vat,
+                total.ok_or(InvoiceError("total_with_vat", AN_AMOUNT))?,
+            ));
         }
-        let bad_line = InvoiceError("lines", "must be at most 200, each with a name and with decimal numbers as text");
+        let bad_line = InvoiceError(
+            "lines",
+            "must be at most 200, each with a name and with decimal numbers as text",
+        );
         let (mut lines, mut net, mut tax) = (Vec::new(), Decimal::ZERO, Decimal::ZERO);
         for line in &self.lines {
             let number = |text: &Option<String>| stated("lines", text).map_err(|_| bad_line);
-            let (own, rate) = (amount("lines", &line.net_amount).map_err(|_| bad_line)?, number(&line.vat_rate)?);
-            let is_rate = rate.is_none_or(|rate| (Decimal::ZERO..=Decimal::ONE_HUNDRED).contains(&rate));
-            if !is_rate || !(1..=NAME_MAX_CHARS).contains(&line.name.trim().chars().count()) || lines.len() == LINES_MAX
+            let (own, rate) = (
+                amount("lines", &line.net_amount).map_err(|_| bad_line)?,
+                number(&line.vat_rate)?,
+            );
+            let is_rate =
+                rate.is_none_or(|rate| (Decimal::ZERO..=Decimal::ONE_HUNDRED).contains(&rate));
+            if !is_rate
+                || !(1..=NAME_MAX_CHARS).contains(&line.name.trim().chars().count())
+                || lines.len() == LINES_MAX
             {
                 return Err(bad_line);
             }
-            (net, tax) = (net + own, tax + own * rate.unwrap_or_default() / Decimal::ONE_HUNDRED);
-            let count = number(&line.quantity)?.map(|count| format!("{} × ", count.normalize())).unwrap_or_default();
-            let rate = rate.map(|rate| format!(" + {} %", rate.normalize())).unwrap_or_default();
-            lines.push(Scalar::Text(format!("{count}{}: {}{rate}", plain(line.name.trim()), with_cents(own))));
+            (net, tax) = (
+                net + own,
+                tax + own * rate.unwrap_or_default() / Decimal::ONE_HUNDRED,
+            );
+            let count = number(&line.quantity)?
+                .map(|count| format!("{} × ", count.normalize()))
+                .unwrap_or_default();
+            let rate = rate
+                .map(|rate| format!(" + {} %", rate.normalize()))
+                .unwrap_or_default();
+            lines.push(Scalar::Text(format!(
+                "{count}{}: {}{rate}",
+                plain(line.name.trim()),
+                with_cents(own)
+            )));
         }
-        let vat_or_computed = vat.unwrap_or(tax.round_dp_with_strategy(2, RoundingStrategy::MidpointAwayFromZero));
+        let vat_or_computed =
+            vat.unwrap_or(tax.round_dp_with_strategy(2, RoundingStrategy::MidpointAwayFromZero));
         let sum = net + vat_or_computed;
         // A program may round the VAT of each line.
         if total.is_some_and(|total| (total - sum).abs() > Decimal::new(lines.len() as i64, 2)) {
-            return Err(InvoiceError("total_with_vat", "is not the sum of the lines and their VAT"));
+            return Err(InvoiceError(
+                "total_with_vat",
+                "is not the sum of the lines and their VAT",
+            ));
         }
         let total = total.unwrap_or(sum);
         Ok((lines, Some(vat.unwrap_or(total - net)), total))
     }
 
     fn original_fields(&self) -> Result<Vec<(&'static str, Value)>, InvoiceError> {
-        let Some(encoded) = &self.original else { return Ok(Vec::new()) };
-        let wrong = InvoiceError("original", "must be a PDF or XML file of at most 700 KiB, in Base64");
-        let bytes =
-            BASE64.decode(encoded.as_bytes()).ok().filter(|bytes| bytes.len() <= ORIGINAL_MAX_BYTES).ok_or(wrong)?;
-        let is_xml = bytes.strip_prefix(b"\xEF\xBB\xBF").unwrap_or(&bytes).trim_ascii_start().starts_with(b"<");
-        let ending = if is_pdf(&bytes) { "pdf" } else { is_xml.then_some("xml").ok_or(wrong)? };
-        let pieces = bytes.chunks(PIECE_BYTES).map(|piece| Value::Scalar(Scalar::Bytes(piece.to_vec())));
+        let Some(encoded) = &self.original else {
+            return Ok(Vec::new());
+        };
+        let wrong = InvoiceError(
+            "original",
+            "must be a PDF or XML file of at most 700 KiB, in Base64",
+        );
+        let bytes = BASE64
+            .decode(encoded.as_bytes())
+            .ok()
+            .filter(|bytes| bytes.len() <= ORIGINAL_MAX_BYTES)
+            .ok_or(wrong)?;
+        let is_xml = bytes
+            .strip_prefix(b"\xEF\xBB\xBF")
+            .unwrap_or(&bytes)
+            .trim_ascii_start()
+            .starts_with(b"<");
+        let ending = if is_pdf(&bytes) {
+            "pdf"
+        } else {
+            is_xml.then_some("xml").ok_or(wrong)?
+        };
+        let pieces = bytes
+            .chunks(PIECE_BYTES)
+            .map(|piece| Value::Scalar(Scalar::Bytes(piece.to_vec())));
         let name = ("file_name", Value::text(format!("{}.{ending}", self.id())));
-        Ok(ORIGINAL_FIELDS.into_iter().zip(pieces).chain([name]).collect())
+        Ok(ORIGINAL_FIELDS
+            .into_iter()
+            .zip(pieces)
+            .chain([name])
+            .collect())
     }
 }
 
 /// No sum of such amounts overflows.
 fn amount(name: &'static str, text: &str) -> Result<Decimal, InvoiceError> {
-    let amount = Decimal::from_str_exact(text).ok().filter(|amount| amount.abs() < 1_000_000_000_000_i64.into());
-    amount.filter(|amount| amount.scale() <= 6).ok_or(InvoiceError(name, AN_AMOUNT))
+    let amount = Decimal::from_str_exact(text)
+        .ok()
+        .filter(|amount| amount.abs() < 1_000_000_000_000_i64.into());
+    amount
+        .filter(|amount| amount.scale() <= 6)
+        .ok_or(InvoiceError(name, AN_AMOUNT))
 }
 
 /// An amount with at least two decimals. It is never rounded.
@@ -199,15 +298,61 @@ mod tests {
             ..Invoice::default()
         };
         let fields = good.fields().unwrap();
-        let of = |name| fields.iter().find(|(field, _)| *field == name).unwrap().1.to_string();
-        assert_eq!([good.id(), of("total"), of("vat"), of("payable")], ["2026-0042", "97.00", "14.95", "77.00"]);
+        let of = |name| {
+            fields
+                .iter()
+                .find(|(field, _)| *field == name)
+                .unwrap()
+                .1
+                .to_string()
+        };
+        assert_eq!(
+            [good.id(), of("total"), of("vat"), of("payable")],
+            ["2026-0042", "97.00", "14.95", "77.00"]
+        );
         for (name, wrong) in [
-            ("number", Invoice { number: "/".into(), ..good.clone() }),
-            ("due_date", Invoice { due_date: Some("31/12/2026".into()), ..good.clone() }),
-            ("total_with_vat", Invoice { total_with_vat: Some("82.05".into()), ..good.clone() }),
-            ("lines", Invoice { lines: vec![line("7,2", "20")], ..good.clone() }),
-            ("payment_account", Invoice { payment_account: Some("FR76 1234".into()), ..good.clone() }),
-            ("original", Invoice { original: Some(BASE64.encode(b"MZ")), ..good }),
+            (
+                "number",
+                Invoice {
+                    number: "/".into(),
+                    ..good.clone()
+                },
+            ),
+            (
+                "due_date",
+                Invoice {
+                    due_date: Some("31/12/2026".into()),
+                    ..good.clone()
+                },
+            ),
+            (
+                "total_with_vat",
+                Invoice {
+                    total_with_vat: Some("82.05".into()),
+                    ..good.clone()
+                },
+            ),
+            (
+                "lines",
+                Invoice {
+                    lines: vec![line("7,2", "20")],
+                    ..good.clone()
+                },
+            ),
+            (
+                "payment_account",
+                Invoice {
+                    payment_account: Some("FR76 1234".into()),
+                    ..good.clone()
+                },
+            ),
+            (
+                "original",
+                Invoice {
+                    original: Some(BASE64.encode(b"MZ")),
+                    ..good
+                },
+            ),
         ] {
             assert_eq!(wrong.fields().unwrap_err().0, name);
         }

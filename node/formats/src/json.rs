@@ -1,11 +1,12 @@
 //! Converts values to and from the JSON of the control API and `--json`.
 //!
-//! Text, booleans and small integers use JSON's own types. Decimals and integers beyond 2^53 are written as strings,
-//! since floating point would change them. Dates and instants are text, and bytes are Base64. Input takes the same
-//! forms, and numbers are read by their digits, never through floating point.
+//! Text, booleans and small integers use JSON's own types. Decimals and integers beyond 2^53 are
+//! written as strings, since floating point would change them. Dates and instants are text, and
+//! bytes are Base64. Input takes the same forms, and numbers are read by their digits, never
+//! through floating point.
 //!
-//! A member of a list or map may be `{"type", "value"}`, for example to mark a text as a date. [`to_typed`] always
-//! writes that form, and loses nothing.
+//! A member of a list or map may be `{"type", "value"}`, for example to mark a text as a date.
+//! [`to_typed`] always writes that form, and loses nothing.
 
 use allod_protocol::model::value::{Decimal, Scalar, Type, Value, ValueError};
 use data_encoding::BASE64;
@@ -24,14 +25,20 @@ pub fn to_json(value: &Value) -> Json {
 /// The JSON of a value, with the type of each member of a list or map.
 #[must_use]
 pub fn to_typed(value: &Value) -> Json {
-    with_members(value, |scalar| json!({ "type": scalar.kind_of().as_str(), "value": scalar_to_json(scalar) }))
+    with_members(
+        value,
+        |scalar| json!({ "type": scalar.kind_of().as_str(), "value": scalar_to_json(scalar) }),
+    )
 }
 
 fn with_members(value: &Value, member: fn(&Scalar) -> Json) -> Json {
     match value {
         Value::Scalar(scalar) => scalar_to_json(scalar),
         Value::List(items) => items.iter().map(member).collect(),
-        Value::Map(pairs) => pairs.iter().map(|(name, scalar)| (name.clone(), member(scalar))).collect(),
+        Value::Map(pairs) => pairs
+            .iter()
+            .map(|(name, scalar)| (name.clone(), member(scalar)))
+            .collect(),
     }
 }
 
@@ -46,16 +53,22 @@ pub fn scalar_to_json(scalar: &Scalar) -> Json {
         },
         Scalar::Boolean(boolean) => Json::Bool(*boolean),
         Scalar::Bytes(bytes) => Json::String(BASE64.encode(bytes)),
-        Scalar::Decimal(_) | Scalar::Date(_) | Scalar::Instant(_) => Json::String(scalar.to_string()),
+        Scalar::Decimal(_) | Scalar::Date(_) | Scalar::Instant(_) => {
+            Json::String(scalar.to_string())
+        }
     }
 }
 
 /// Parses JSON as a value of this type, and checks its size.
 pub fn from_json(expected: Type, json: &Json) -> Result<Value, ValueError> {
     match (expected, json) {
-        (Type::List, Json::Array(items)) => {
-            Value::List(items.iter().map(member_from_json).collect::<Result<_, _>>()?).checked()
-        }
+        (Type::List, Json::Array(items)) => Value::List(
+            items
+                .iter()
+                .map(member_from_json)
+                .collect::<Result<_, _>>()?,
+        )
+        .checked(),
         (Type::Map, Json::Object(pairs)) => {
             let mut pairs = pairs
                 .iter()
@@ -69,8 +82,8 @@ pub fn from_json(expected: Type, json: &Json) -> Result<Value, ValueError> {
     }
 }
 
-/// Parses a value that a person typed. Lists and maps are JSON, bytes are Base64, and other types have their written
-/// form.
+/// Parses a value that a person typed. Lists and maps are JSON, bytes are Base64, and other types
+/// have their written form.
 pub fn parse_input(expected: Type, text: &str) -> Result<Value, ValueError> {
     match expected {
         Type::List | Type::Map => {
@@ -82,7 +95,8 @@ pub fn parse_input(expected: Type, text: &str) -> Result<Value, ValueError> {
     }
 }
 
-/// Infers the type from the JSON alone: text, boolean, integer, or a decimal if the number has a point.
+/// Infers the type from the JSON alone: text, boolean, integer, or a decimal if the number has a
+/// point.
 #[must_use]
 pub fn untyped_scalar(json: &Json) -> Option<Scalar> {
     match json {
@@ -100,7 +114,9 @@ pub fn untyped_scalar(json: &Json) -> Option<Scalar> {
 fn member_from_json(json: &Json) -> Result<Scalar, ValueError> {
     if let Json::Object(pairs) = json {
         let typed = (pairs.len() == 2).then(|| (pairs.get("type"), pairs.get("value")));
-        let Some((Some(Json::String(word)), Some(value))) = typed else { return Err(ValueError::Shape) };
+        let Some((Some(Json::String(word)), Some(value))) = typed else {
+            return Err(ValueError::Shape);
+        };
         return scalar_from_json(Type::parse(word).ok_or(ValueError::Shape)?, value);
     }
     untyped_scalar(json).ok_or(ValueError::Shape)
@@ -108,11 +124,14 @@ fn member_from_json(json: &Json) -> Result<Scalar, ValueError> {
 
 fn scalar_from_json(expected: Type, json: &Json) -> Result<Scalar, ValueError> {
     match (expected, json) {
-        (Type::Bytes, Json::String(text)) => {
-            BASE64.decode(text.as_bytes()).map(Scalar::Bytes).map_err(|_| not_a(expected, json))
-        }
+        (Type::Bytes, Json::String(text)) => BASE64
+            .decode(text.as_bytes())
+            .map(Scalar::Bytes)
+            .map_err(|_| not_a(expected, json)),
         (Type::Boolean, Json::Bool(boolean)) => Ok(Scalar::Boolean(*boolean)),
-        (Type::Integer | Type::Decimal, Json::Number(number)) => Scalar::parse(expected, &number.to_string()),
+        (Type::Integer | Type::Decimal, Json::Number(number)) => {
+            Scalar::parse(expected, &number.to_string())
+        }
         (Type::List | Type::Map, _) => Err(ValueError::Shape),
         (_, Json::String(text)) => Scalar::parse(expected, text),
         _ => Err(not_a(expected, json)),
@@ -121,8 +140,14 @@ fn scalar_from_json(expected: Type, json: &Json) -> Result<Scalar, ValueError> {
 
 /// The error for a value of another type, which quotes its beginning.
 fn not_a(expected: Type, json: &Json) -> ValueError {
-    let text = json.as_str().map_or_else(|| json.to_string(), str::to_owned);
-    let text = if text.chars().count() <= 60 { text } else { text.chars().take(60).chain(['…']).collect() };
+    let text = json
+        .as_str()
+        .map_or_else(|| json.to_string(), str::to_owned);
+    let text = if text.chars().count() <= 60 {
+        text
+    } else {
+        text.chars().take(60).chain(['…']).collect()
+    };
     ValueError::NotA { expected, text }
 }
 
@@ -131,7 +156,10 @@ pub(crate) type Members = Map<String, Json>;
 /// Deserialises an integer as JSON Schema defines it, which includes `30.0`.
 pub fn integer<'de, D: Deserializer<'de>, T: DeserializeOwned>(from: D) -> Result<T, D::Error> {
     let json = Json::deserialize(from)?;
-    let whole = json.as_f64().filter(|_| !json.is_u64()).and_then(|number| number.to_string().parse::<u64>().ok());
+    let whole = json
+        .as_f64()
+        .filter(|_| !json.is_u64())
+        .and_then(|number| number.to_string().parse::<u64>().ok());
     T::deserialize(whole.map_or(json, Json::from)).map_err(serde::de::Error::custom)
 }
 
@@ -148,17 +176,29 @@ mod tests {
 
     #[test]
     fn what_floating_point_would_change_goes_out_as_a_string() {
-        assert_eq!(to_json(&value(Type::Integer, "9007199254740992")), json!(9_007_199_254_740_992_i64));
-        assert_eq!(to_json(&value(Type::Integer, "-9007199254740993")), json!("-9007199254740993"));
+        assert_eq!(
+            to_json(&value(Type::Integer, "9007199254740992")),
+            json!(9_007_199_254_740_992_i64)
+        );
+        assert_eq!(
+            to_json(&value(Type::Integer, "-9007199254740993")),
+            json!("-9007199254740993")
+        );
         assert_eq!(to_json(&value(Type::Decimal, "0.10")), json!("0.1"));
     }
 
     #[test]
     fn numbers_come_in_by_their_digits() {
         let json: Json = serde_json::from_str("12345678901234567890.12345678901234567").unwrap();
-        assert_eq!(from_json(Type::Decimal, &json).unwrap().to_string(), "12345678901234567890.12345678901234567");
+        assert_eq!(
+            from_json(Type::Decimal, &json).unwrap().to_string(),
+            "12345678901234567890.12345678901234567"
+        );
         let json: Json = serde_json::from_str("170141183460469231731687303715884105727").unwrap();
-        assert_eq!(from_json(Type::Integer, &json).unwrap(), Value::Scalar(Scalar::Integer(i128::MAX)));
+        assert_eq!(
+            from_json(Type::Integer, &json).unwrap(),
+            Value::Scalar(Scalar::Integer(i128::MAX))
+        );
     }
 
     #[test]
@@ -174,10 +214,19 @@ mod tests {
             (Type::Map, json!([])),
             (Type::Text, json!(null)),
         ] {
-            assert!(matches!(from_json(expected, &json), Err(ValueError::NotA { .. })), "{expected} {json}");
+            assert!(
+                matches!(from_json(expected, &json), Err(ValueError::NotA { .. })),
+                "{expected} {json}"
+            );
         }
-        assert_eq!(from_json(Type::List, &json!([["nested"]])), Err(ValueError::Shape));
-        assert_eq!(from_json(Type::Map, &json!({"a": {"b": 1}})), Err(ValueError::Shape));
+        assert_eq!(
+            from_json(Type::List, &json!([["nested"]])),
+            Err(ValueError::Shape)
+        );
+        assert_eq!(
+            from_json(Type::Map, &json!({"a": {"b": 1}})),
+            Err(ValueError::Shape)
+        );
     }
 
     #[test]
@@ -191,10 +240,16 @@ mod tests {
                 Scalar::Boolean(true)
             ])
         );
-        let Value::Map(pairs) = value(Type::Map, r#"{"b": 1, "a": {"type": "date", "value": "2026-11-24"}}"#) else {
+        let Value::Map(pairs) = value(
+            Type::Map,
+            r#"{"b": 1, "a": {"type": "date", "value": "2026-11-24"}}"#,
+        ) else {
             panic!("not a map")
         };
-        assert_eq!(pairs[0], ("a".into(), Scalar::Date(Date::new(2026, 11, 24).unwrap())));
+        assert_eq!(
+            pairs[0],
+            ("a".into(), Scalar::Date(Date::new(2026, 11, 24).unwrap()))
+        );
         assert!(parse_input(Type::List, "a, b").is_err());
     }
 
@@ -202,10 +257,14 @@ mod tests {
         prop_oneof![
             any::<String>().prop_map(Scalar::Text),
             any::<i128>().prop_map(Scalar::Integer),
-            (any::<i64>(), 0u8..=38).prop_map(|(digits, scale)| Scalar::Decimal(Decimal::new(digits.into(), scale))),
+            (any::<i64>(), 0u8..=38)
+                .prop_map(|(digits, scale)| Scalar::Decimal(Decimal::new(digits.into(), scale))),
             any::<bool>().prop_map(Scalar::Boolean),
-            (0i16..=9999, 1u8..=12, 1u8..=28).prop_map(|(y, m, d)| Scalar::Date(Date::new(y, m, d).unwrap())),
-            any::<i32>().prop_map(|s| Scalar::Instant(Moment::from_micros(i64::from(s) * 1_000_003).unwrap())),
+            (0i16..=9999, 1u8..=12, 1u8..=28)
+                .prop_map(|(y, m, d)| Scalar::Date(Date::new(y, m, d).unwrap())),
+            any::<i32>().prop_map(|s| Scalar::Instant(
+                Moment::from_micros(i64::from(s) * 1_000_003).unwrap()
+            )),
             proptest::collection::vec(any::<u8>(), 0..40).prop_map(Scalar::Bytes),
         ]
     }

@@ -21,8 +21,15 @@ impl Lang {
     /// The language of a locale such as `fr_FR.UTF-8`. Anything but French gives English.
     #[must_use]
     pub fn of_locale(locale: &str) -> Self {
-        let language = locale.split(['_', '.', '@', '-']).next().unwrap_or_default();
-        if language.eq_ignore_ascii_case("fr") { Self::French } else { Self::English }
+        let language = locale
+            .split(['_', '.', '@', '-'])
+            .next()
+            .unwrap_or_default();
+        if language.eq_ignore_ascii_case("fr") {
+            Self::French
+        } else {
+            Self::English
+        }
     }
 
     /// The one of two values that is for this language.
@@ -38,11 +45,13 @@ impl Lang {
     #[cfg(not(target_arch = "wasm32"))]
     pub fn of_system() -> Self {
         let read = |name: &str| std::env::var(name).ok().filter(|value| !value.is_empty());
-        Self::of_environment(|name| read(name).or_else(|| (name == "LANG").then(allod_platform::desktop::language)?))
+        Self::of_environment(|name| {
+            read(name).or_else(|| (name == "LANG").then(allod_platform::desktop::language)?)
+        })
     }
 
-    /// The language that the environment names: the first of `LC_ALL`, `LC_MESSAGES` and `LANG` that is set and not
-    /// empty.
+    /// The language that the environment names: the first of `LC_ALL`, `LC_MESSAGES` and `LANG`
+    /// that is set and not empty.
     #[must_use]
     pub fn of_environment(read: impl Fn(&str) -> Option<String>) -> Self {
         ["LC_ALL", "LC_MESSAGES", "LANG"]

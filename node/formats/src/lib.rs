@@ -1,7 +1,8 @@
 //! Readers and writers for the file formats that Allod exchanges with other programs.
 //!
-//! - [`import`] turns bank statements, contacts, calendars, meter readings and other files into records.
-//!   [`import::read`] does so in this process, and [`import::confined::read`] in a sandbox.
+//! - [`import`] turns bank statements, contacts, calendars, meter readings and other files into
+//!   records. [`import::read`] does so in this process, and [`import::confined::read`] in a
+//!   sandbox.
 //! - [`export`] writes records as JSON, vCard, CSV or iCalendar.
 //! - [`json`] converts values to and from JSON, and [`time_text`] converts times to and from text.
 //! - [`offer`] reads and writes an offer's file.

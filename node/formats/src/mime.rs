@@ -1,4 +1,5 @@
-//! Takes the text and the files out of a mail that `mail-parser` has parsed. Only sandboxed children call this.
+//! Takes the text and the files out of a mail that `mail-parser` has parsed. Only sandboxed
+//! children call this.
 
 mod html;
 
@@ -17,7 +18,10 @@ pub fn parse(bytes: &[u8]) -> Option<Message<'_>> {
 /// What a person reads in a mail: its plain version, or else the words of its HTML.
 #[must_use]
 pub fn text(mail: &Message<'_>) -> String {
-    versions(mail).into_iter().find(|text| !text.trim().is_empty()).unwrap_or_default()
+    versions(mail)
+        .into_iter()
+        .find(|text| !text.trim().is_empty())
+        .unwrap_or_default()
 }
 
 /// The plain version and the HTML version as text. They are equal if the mail has only one.
@@ -31,20 +35,41 @@ pub(crate) fn versions(mail: &Message<'_>) -> [String; 2] {
 }
 
 /// A part's media type in lower case, such as `application/pdf`.
-#[cfg_attr(target_arch = "wasm32", expect(dead_code, reason = "a phone reads no mail"))]
+#[cfg_attr(
+    target_arch = "wasm32",
+    expect(dead_code, reason = "a phone reads no mail")
+)]
 pub(crate) fn media_type(part: &MessagePart<'_>) -> String {
-    let named = part.content_type().map(|of| format!("{}/{}", of.ctype(), of.subtype().unwrap_or_default()));
-    named.unwrap_or_else(|| "text/plain".to_owned()).to_ascii_lowercase()
+    let named = part
+        .content_type()
+        .map(|of| format!("{}/{}", of.ctype(), of.subtype().unwrap_or_default()));
+    named
+        .unwrap_or_else(|| "text/plain".to_owned())
+        .to_ascii_lowercase()
 }
 
-/// The bytes of a part as they were attached. The parser would convert a text to UTF-8, and so change an XML invoice.
-#[cfg_attr(target_arch = "wasm32", expect(dead_code, reason = "a phone reads no mail"))]
+/// The bytes of a part as they were attached. The parser would convert a text to UTF-8, and so
+/// change an XML invoice.
+#[cfg_attr(
+    target_arch = "wasm32",
+    expect(dead_code, reason = "a phone reads no mail")
+)]
 pub(crate) fn content(mail: &Message<'_>, part: &MessagePart<'_>) -> Option<Vec<u8>> {
-    if let (PartType::Binary(bytes) | PartType::InlineBinary(bytes), false) = (&part.body, part.is_encoding_problem) {
+    if let (PartType::Binary(bytes) | PartType::InlineBinary(bytes), false) =
+        (&part.body, part.is_encoding_problem)
+    {
         return Some(bytes.to_vec());
     }
-    let raw = mail.raw_message.get(part.offset_body as usize..part.offset_end as usize)?;
-    match part.content_transfer_encoding().unwrap_or_default().trim().to_ascii_lowercase().as_str() {
+    let raw = mail
+        .raw_message
+        .get(part.offset_body as usize..part.offset_end as usize)?;
+    match part
+        .content_transfer_encoding()
+        .unwrap_or_default()
+        .trim()
+        .to_ascii_lowercase()
+        .as_str()
+    {
         "base64" => {
             // RFC 2045 has all other characters ignored.
             let is_digit = |byte: &u8| byte.is_ascii_alphanumeric() || b"+/=".contains(byte);

@@ -1,7 +1,8 @@
 //! An offer's JSON file, as a company or a person writes it (`docs/reference/offer-file.md`).
 //!
-//! Reading is strict, since a misspelt member would publish another price than its writer meant. A stranger's offer
-//! never comes this way: it arrives as [`Offer`], and [`write`] shows whatever it holds.
+//! Reading is strict, since a misspelt member would publish another price than its writer meant. A
+//! stranger's offer never comes this way: it arrives as [`Offer`], and [`write`] shows whatever it
+//! holds.
 
 mod amount;
 mod error;
@@ -49,8 +50,10 @@ pub const FILE_MAX_BYTES: usize = 128 * 1024;
 /// How long an offer is valid, and how long it keeps what it asks for, if its file does not say.
 const DEFAULT_SPAN: Duration = Duration::from_secs(30 * 86_400);
 /// The members that a file may have.
-pub const MEMBERS: [&str; 11] =
-    ["name", "category", "areas", "valid", "price", "requires", "facts", "asks", "purpose", "keeps", "terms"];
+pub const MEMBERS: [&str; 11] = [
+    "name", "category", "areas", "valid", "price", "requires", "facts", "asks", "purpose", "keeps",
+    "terms",
+];
 
 /// What applies where the file is silent.
 #[derive(Clone, Debug, Default)]
@@ -62,7 +65,8 @@ pub struct Defaults {
     pub terms: Vec<String>,
 }
 
-/// Reads a file's bytes as an offer that is issued `now`. The result is within the limits of the wire.
+/// Reads a file's bytes as an offer that is issued `now`. The result is within the limits of the
+/// wire.
 pub fn read(bytes: &[u8], now: Timestamp, defaults: &Defaults) -> Result<Offer, OfferError> {
     from_value(&parse(bytes)?, now, defaults)
 }
@@ -79,31 +83,61 @@ pub fn parse(bytes: &[u8]) -> Result<Json, OfferError> {
 /// As [`read`], from JSON that is already parsed. A member that is `null` counts as missing.
 pub fn from_value(json: &Json, now: Timestamp, defaults: &Defaults) -> Result<Offer, OfferError> {
     let file = Member::root(json).object(&MEMBERS)?;
-    let (name, price) = (file.required("name")?.name()?, price::read(file.required("price")?)?);
+    let (name, price) = (
+        file.required("name")?.name()?,
+        price::read(file.required("price")?)?,
+    );
     let category = match (file.get("category"), defaults.category) {
         (None, Some(category)) => category,
-        _ => file.required("category")?.word(Category::iter().map(Category::as_str), Category::parse)?,
+        _ => file
+            .required("category")?
+            .word(Category::iter().map(Category::as_str), Category::parse)?,
     };
-    let purpose = file.get("purpose").map(|purpose| purpose.word(Purpose::all(), |word| Purpose::parse(word).ok()));
+    let purpose = file
+        .get("purpose")
+        .map(|purpose| purpose.word(Purpose::all(), |word| Purpose::parse(word).ok()));
     let offer = Offer {
         name,
         category,
-        areas: file.list("areas", |area| area.parsed(Fault::Area, Area::parse))?.unwrap_or(defaults.areas.clone()),
+        areas: file
+            .list("areas", |area| area.parsed(Fault::Area, Area::parse))?
+            .unwrap_or(defaults.areas.clone()),
         issued: now,
-        until: file.get("valid").map_or(Ok(now.after(DEFAULT_SPAN)), |valid| until(&valid, now))?,
-        requires: file.list("requires", |one| criterion(one, &price.currency))?.unwrap_or_default(),
+        until: file
+            .get("valid")
+            .map_or(Ok(now.after(DEFAULT_SPAN)), |valid| until(&valid, now))?,
+        requires: file
+            .list("requires", |one| criterion(one, &price.currency))?
+            .unwrap_or_default(),
         price,
-        facts: file.get("facts").map_or(Ok(Vec::new()), |facts| read_facts(facts, category))?,
-        asks: file.list("asks", |path| path.parsed(Fault::Path, askable))?.unwrap_or_default(),
-        purpose: purpose.unwrap_or_else(|| Ok(Purpose::parse("CustomerCare").expect("it is a term of the list")))?,
-        keeps_s: file.get("keeps").map_or(Ok(DEFAULT_SPAN), |keeps| keeps.parsed(Fault::Keeps, kept_for))?.as_secs(),
-        terms: file.list("terms", terms_code)?.unwrap_or(defaults.terms.clone()),
+        facts: file
+            .get("facts")
+            .map_or(Ok(Vec::new()), |facts| read_facts(facts, category))?,
+        asks: file
+            .list("asks", |path| path.parsed(Fault::Path, askable))?
+            .unwrap_or_default(),
+        purpose: purpose.unwrap_or_else(|| {
+            Ok(Purpose::parse("CustomerCare").expect("it is a term of the list"))
+        })?,
+        keeps_s: file
+            .get("keeps")
+            .map_or(Ok(DEFAULT_SPAN), |keeps| {
+                keeps.parsed(Fault::Keeps, kept_for)
+            })?
+            .as_secs(),
+        terms: file
+            .list("terms", terms_code)?
+            .unwrap_or(defaults.terms.clone()),
     };
-    if offer.is_within_limits() { Ok(offer) } else { Err(OfferError::of_file(Fault::TooLarge, String::new())) }
+    if offer.is_within_limits() {
+        Ok(offer)
+    } else {
+        Err(OfferError::of_file(Fault::TooLarge, String::new()))
+    }
 }
 
-/// The file of an offer with a single payment, as `--price AMOUNT` makes it. A caller may add members such as `asks`
-/// and `valid`, and then reads it with [`from_value`].
+/// The file of an offer with a single payment, as `--price AMOUNT` makes it. A caller may add
+/// members such as `asks` and `valid`, and then reads it with [`from_value`].
 #[must_use]
 pub fn plain(name: &str, price: &Amount) -> Json {
     json!({ "name": name, "price": { "currency": price.currency, "once": price.number() } })
@@ -120,7 +154,10 @@ pub fn write(offer: &Offer) -> Json {
         )
     };
     let units = [(365 * 86_400, 'y'), (86_400, 'd'), (3_600, 'h'), (60, 'm')];
-    let (seconds, unit) = units.into_iter().find(|unit| offer.keeps_s.is_multiple_of(unit.0)).unwrap_or((1, 's'));
+    let (seconds, unit) = units
+        .into_iter()
+        .find(|unit| offer.keeps_s.is_multiple_of(unit.0))
+        .unwrap_or((1, 's'));
     json!({
         "name": offer.name,
         "category": offer.category.as_str(),
@@ -157,29 +194,46 @@ fn kept_for(text: &str) -> Option<Duration> {
 fn askable(text: &str) -> Option<FieldPath> {
     let is_answer = |path: &FieldPath| path.record.kind.as_str() == "answer";
     let exists = |path: &FieldPath| {
-        if is_answer(path) { ComputedAnswer::parse(text).is_some() } else { !path.record.kind.is_reserved() }
+        if is_answer(path) {
+            ComputedAnswer::parse(text).is_some()
+        } else {
+            !path.record.kind.is_reserved()
+        }
     };
     text.parse().ok().filter(exists)
 }
 
 fn terms_code(code: Member<'_>) -> Result<String, OfferError> {
     let codes = READY.map(|(code, _)| code);
-    code.word(codes, |typed| codes.iter().find(|code| code.eq_ignore_ascii_case(typed)).map(|code| (*code).to_owned()))
+    code.word(codes, |typed| {
+        codes
+            .iter()
+            .find(|code| code.eq_ignore_ascii_case(typed))
+            .map(|code| (*code).to_owned())
+    })
 }
 
 /// Reads a criterion, and refuses one that nobody could meet.
 fn criterion(member: Member<'_>, currency: &str) -> Result<Criterion, OfferError> {
     let member = member.object(&["answer", "min", "max", "is"])?;
     let names = ComputedAnswer::iter().map(ComputedAnswer::as_str);
-    let answer = member.required("answer")?.word(names, ComputedAnswer::parse)?;
+    let answer = member
+        .required("answer")?
+        .word(names, ComputedAnswer::parse)?;
     // An amount is always in the currency of the price.
     let number = |number: Member<'_>| match number.json.as_str().and_then(Amount::parse) {
         Some(amount) if amount.currency == currency => Ok(amount.decimal()),
         _ => number.number(),
     };
     let is = |is: Member<'_>| match answer {
-        ComputedAnswer::Over18 => is.json.as_bool().map(Scalar::Boolean).ok_or_else(|| is.error(Fault::Boolean)),
-        ComputedAnswer::HomeArea => is.parsed(Fault::Area, Area::parse).map(|area| Scalar::Text(area.to_string())),
+        ComputedAnswer::Over18 => is
+            .json
+            .as_bool()
+            .map(Scalar::Boolean)
+            .ok_or_else(|| is.error(Fault::Boolean)),
+        ComputedAnswer::HomeArea => is
+            .parsed(Fault::Area, Area::parse)
+            .map(|area| Scalar::Text(area.to_string())),
         _ => number(is).map(Scalar::Decimal),
     };
     let [min, max] = ["min", "max"].map(|bound| member.get(bound).map(number).transpose());
@@ -190,18 +244,37 @@ fn criterion(member: Member<'_>, currency: &str) -> Result<Criterion, OfferError
         (Some(min), Some(max)) => has_order && min.millionths() <= max.millionths(),
         _ => has_order,
     };
-    let criterion = Criterion { answer: answer.as_str().to_owned(), min, max, is };
-    if can_be_met { Ok(criterion) } else { Err(member.error(Fault::Criterion)) }
+    let criterion = Criterion {
+        answer: answer.as_str().to_owned(),
+        min,
+        max,
+        is,
+    };
+    if can_be_met {
+        Ok(criterion)
+    } else {
+        Err(member.error(Fault::Criterion))
+    }
 }
 
 fn read_facts(member: Member<'_>, category: Category) -> Result<Vec<(String, Scalar)>, OfferError> {
     let known = facts::of(category);
-    let member = member.object(&known.iter().map(|fact| fact.name.as_str()).collect::<Vec<_>>())?;
+    let member = member.object(
+        &known
+            .iter()
+            .map(|fact| fact.name.as_str())
+            .collect::<Vec<_>>(),
+    )?;
     let mut read = Vec::new();
-    for (fact, value) in known.iter().filter_map(|fact| Some((fact, member.get(&fact.name)?))) {
+    for (fact, value) in known
+        .iter()
+        .filter_map(|fact| Some((fact, member.get(&fact.name)?)))
+    {
         let scalar = match (fact.of, from_json(fact.of, value.json)) {
             (Type::Decimal, _) => Scalar::Decimal(value.number()?),
-            (Type::Integer, Ok(Value::Scalar(Scalar::Integer(whole @ 0..1_000_000_000)))) => Scalar::Integer(whole),
+            (Type::Integer, Ok(Value::Scalar(Scalar::Integer(whole @ 0..1_000_000_000)))) => {
+                Scalar::Integer(whole)
+            }
             (Type::Integer, _) => return Err(value.error(Fault::Integer)),
             (Type::Boolean, Ok(Value::Scalar(boolean))) => boolean,
             (Type::Boolean, _) => return Err(value.error(Fault::Boolean)),

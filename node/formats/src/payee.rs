@@ -1,6 +1,7 @@
 //! Guesses whom a payment went to and what for, from the texts that its bank wrote.
 //!
-//! For example, `PRLV SEPA SALLE OURCQ ECH/010227 REF 88` gives the company Salle Ourcq. [`Guess::of`] is the way in.
+//! For example, `PRLV SEPA SALLE OURCQ ECH/010227 REF 88` gives the company Salle Ourcq.
+//! [`Guess::of`] is the way in.
 
 pub mod brands;
 pub mod category;
@@ -35,10 +36,11 @@ pub struct Payee {
 /// What a payee's name stands for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Kind {
-    /// There is evidence of a company: a known brand, a legal form, a field for the payee, or the shape of a card
-    /// payment or a direct debit.
+    /// There is evidence of a company: a known brand, a legal form, a field for the payee, or the
+    /// shape of a card payment or a direct debit.
     Company,
-    /// What was paid rather than to whom: a fee, interest, a loan, the rent. It may renew, but is not a company.
+    /// What was paid rather than to whom: a fee, interest, a loan, the rent. It may renew, but is
+    /// not a company.
     Charge,
     /// A person, a name without evidence of a company, or one that was not cut cleanly.
     Unknown,
@@ -61,16 +63,28 @@ impl Payee {
 pub fn key(name: &str) -> String {
     let bare: String = match name.is_ascii() {
         true => name.to_ascii_lowercase(),
-        false => name.to_lowercase().nfd().filter(|letter| !is_combining_mark(*letter)).collect(),
+        false => name
+            .to_lowercase()
+            .nfd()
+            .filter(|letter| !is_combining_mark(*letter))
+            .collect(),
     };
     if bare.chars().all(char::is_alphanumeric) {
         return bare;
     }
-    bare.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ")
+    bare.split(|letter: char| !letter.is_alphanumeric())
+        .filter(|word| !word.is_empty())
+        .collect::<Vec<_>>()
+        .join(" ")
 }
 
 /// The payee that a payment's two fields name. Cash and cheques have none.
 #[must_use]
 pub fn of(counterparty: &str, description: &str) -> Option<Payee> {
-    Guess::of(&Texts { counterparty, description, ..Texts::default() }).payee
+    Guess::of(&Texts {
+        counterparty,
+        description,
+        ..Texts::default()
+    })
+    .payee
 }

@@ -1,6 +1,8 @@
-//! Reads a whole mail that may answer a letter: its text, its files, and what it reports about a delivery.
+//! Reads a whole mail that may answer a letter: its text, its files, and what it reports about a
+//! delivery.
 //!
-//! A stranger wrote the mail, so [`read`] parses it in a child process, and [`receive`] cleans what the child sends.
+//! A stranger wrote the mail, so [`read`] parses it in a child process, and [`receive`] cleans what
+//! the child sends.
 
 mod delivery;
 #[cfg(test)]
@@ -62,7 +64,8 @@ pub struct Attachment {
     pub bytes: Vec<u8>,
 }
 
-/// Reads a mail in the sandbox, and looks in it for the `sought` words, which are in lower case. This blocks.
+/// Reads a mail in the sandbox, and looks in it for the `sought` words, which are in lower case.
+/// This blocks.
 pub fn read(mail: &[u8], sought: &[String]) -> Result<Contents, Stopped> {
     receive(REPLY.run(&sought, Cursor::new(mail), Some(mail.len() as u64))?)
 }
@@ -81,7 +84,10 @@ fn send(parent: &Parent) -> io::Result<()> {
     let sought: Vec<String> = parent.order()?;
     let contents = Contents::of(&parent.whole_file()?, &sought);
     parent.send_json(&contents)?;
-    contents.files.iter().try_for_each(|file| parent.send(&file.bytes))
+    contents
+        .files
+        .iter()
+        .try_for_each(|file| parent.send(&file.bytes))
 }
 
 impl Contents {
@@ -90,13 +96,22 @@ impl Contents {
     pub fn of(bytes: &[u8], sought: &[String]) -> Self {
         let mut contents = Self::default();
         contents.look_for(sought, bytes);
-        let Some(mail) = mime::parse(bytes) else { return Self { is_cut: true, ..contents } };
+        let Some(mail) = mime::parse(bytes) else {
+            return Self {
+                is_cut: true,
+                ..contents
+            };
+        };
         contents.gather(&mail);
         for part in mail.parts.iter().filter(|part| !part.is_multipart()) {
             contents.look_for(sought, &mime::content(&mail, part).unwrap_or_default());
         }
-        // Mail servers often cut or garble the mail that they return, and their report must still be read.
-        let body = mail.parts.first().and_then(|root| bytes.get(root.offset_body as usize..));
+        // Mail servers often cut or garble the mail that they return, and their report must still
+        // be read.
+        let body = mail
+            .parts
+            .first()
+            .and_then(|root| bytes.get(root.offset_body as usize..));
         let body = String::from_utf8_lossy(body.unwrap_or_default());
         contents.delivery = delivery::reported(&mail, &body, &contents.text);
         if contents.delivery.is_some() && contents.text.trim().is_empty() {
@@ -108,7 +123,9 @@ impl Contents {
     fn look_for(&mut self, sought: &[String], bytes: &[u8]) {
         let lower = bytes.to_ascii_lowercase();
         for word in sought {
-            if !self.quotes.contains(word) && memchr::memmem::find(&lower, word.as_bytes()).is_some() {
+            if !self.quotes.contains(word)
+                && memchr::memmem::find(&lower, word.as_bytes()).is_some()
+            {
                 self.quotes.push(word.clone());
             }
         }
@@ -119,20 +136,37 @@ impl Contents {
         self.text = mime::text(mail);
         for part in mail.attachments() {
             let media = mime::media_type(part);
-            let is_attached = part.content_disposition().is_some_and(|how| how.is_attachment());
-            let is_logo = media.starts_with("image/") && !is_attached && part.content_id().is_some();
-            let name = part.attachment_name().unwrap_or(if media == "message/rfc822" { "mail.eml" } else { "file" });
+            let is_attached = part
+                .content_disposition()
+                .is_some_and(|how| how.is_attachment());
+            let is_logo =
+                media.starts_with("image/") && !is_attached && part.content_id().is_some();
+            let name = part
+                .attachment_name()
+                .unwrap_or(if media == "message/rfc822" {
+                    "mail.eml"
+                } else {
+                    "file"
+                });
             match mime::content(mail, part) {
                 _ if is_logo || media.ends_with("-signature") => {}
                 Some(bytes) if bytes.is_empty() => {}
-                // The parser gives up a part whose boundary is wrong or missing, but a person can still read it.
-                Some(bytes) if part.attachment_name().is_none() && !is_attached && is_prose(&media) => {
+                // The parser gives up a part whose boundary is wrong or missing, but a person can
+                // still read it.
+                Some(bytes)
+                    if part.attachment_name().is_none() && !is_attached && is_prose(&media) =>
+                {
                     if self.text.trim().is_empty() {
-                        self.text =
-                            part.text_contents().map_or_else(|| String::from_utf8_lossy(&bytes), Into::into).into();
+                        self.text = part
+                            .text_contents()
+                            .map_or_else(|| String::from_utf8_lossy(&bytes), Into::into)
+                            .into();
                     }
                 }
-                Some(bytes) => self.files.push(Attachment { name: name.to_owned(), bytes }),
+                Some(bytes) => self.files.push(Attachment {
+                    name: name.to_owned(),
+                    bytes,
+                }),
                 None => self.is_cut = true,
             }
         }
@@ -141,15 +175,25 @@ impl Contents {
     fn cleaned(mut self) -> Self {
         let text = plain_lines(&self.text);
         let lines = text.trim().lines().map(str::trim_end);
-        let text = lines.dedup_by(|one, next| one.is_empty() && next.is_empty()).join("\n");
+        let text = lines
+            .dedup_by(|one, next| one.is_empty() && next.is_empty())
+            .join("\n");
         self.is_cut |= text.chars().count() > TEXT_MAX || self.files.len() > FILES_MAX;
-        self.text = text.chars().take(TEXT_MAX).collect::<String>().trim_end().to_owned();
+        self.text = text
+            .chars()
+            .take(TEXT_MAX)
+            .collect::<String>()
+            .trim_end()
+            .to_owned();
         self.files.truncate(FILES_MAX);
         for file in &mut self.files {
             // The end of a name says what the file is.
             let name = plain(file.name.rsplit(['/', '\\']).next().unwrap_or_default());
             let name: String = name.chars().tail(NAME_MAX).collect();
-            file.name = Some(name.trim()).filter(|name| !name.is_empty()).unwrap_or("file").to_owned();
+            file.name = Some(name.trim())
+                .filter(|name| !name.is_empty())
+                .unwrap_or("file")
+                .to_owned();
         }
         self
     }

@@ -1,7 +1,7 @@
 //! Sanitises untrusted text, and finds the registered part of a host name.
 
-/// Strips untrusted text of characters that could move a cursor, change colours or reverse text. Line ends become
-/// spaces.
+/// Strips untrusted text of characters that could move a cursor, change colours or reverse text.
+/// Line ends become spaces.
 #[must_use]
 pub fn plain(text: &str) -> String {
     text.chars()
@@ -16,16 +16,24 @@ pub fn plain(text: &str) -> String {
 /// Like [`plain`], but keeps line ends and tabs, for a value that is shown alone.
 #[must_use]
 pub fn plain_lines(text: &str) -> String {
-    text.chars().filter(|character| matches!(character, '\n' | '\t') || !is_unsafe(*character)).collect()
+    text.chars()
+        .filter(|character| matches!(character, '\n' | '\t') || !is_unsafe(*character))
+        .collect()
 }
 
-/// Escapes in a line of JSON all that [`plain`] strips, so that it is safe to print and still reads the same.
+/// Escapes in a line of JSON all that [`plain`] strips, so that it is safe to print and still reads
+/// the same.
 #[must_use]
 pub fn plain_json(json: &str) -> String {
     let mut escaped = String::with_capacity(json.len());
     for character in json.chars() {
         if is_unsafe(character) {
-            escaped.extend(character.encode_utf16(&mut [0; 2]).iter().map(|unit| format!("\\u{unit:04x}")));
+            escaped.extend(
+                character
+                    .encode_utf16(&mut [0; 2])
+                    .iter()
+                    .map(|unit| format!("\\u{unit:04x}")),
+            );
         } else {
             escaped.push(character);
         }
@@ -40,10 +48,11 @@ fn is_unsafe(character: char) -> bool {
             | '\u{feff}' | '\u{fff9}'..='\u{fffb}' | '\u{e0000}'..='\u{e007f}' | '\u{2028}' | '\u{2029}')
 }
 
-/// The registered domain of a host by the Public Suffix List, such as `example.co.uk` for `www.example.co.uk`.
+/// The registered domain of a host by the Public Suffix List, such as `example.co.uk` for
+/// `www.example.co.uk`.
 ///
-/// The list has international names in Punycode. A host that writes its domain in Unicode stands for itself, since
-/// two strangers under a suffix such as `公司.cn` would otherwise count as one.
+/// The list has international names in Punycode. A host that writes its domain in Unicode stands
+/// for itself, since two strangers under a suffix such as `公司.cn` would otherwise count as one.
 #[must_use]
 pub fn registered_domain(host: &str) -> Option<&str> {
     let domain = str::from_utf8(psl2::compat::domain_str(host)?.as_bytes()).ok()?;
@@ -72,6 +81,9 @@ mod tests {
         let value = serde_json::json!({ "name": "a\u{9b}31m\u{202e}b\u{e0041}\u{7f}é" });
         let printed = super::plain_json(&value.to_string());
         assert_eq!(printed, super::plain(&printed));
-        assert_eq!(serde_json::from_str::<serde_json::Value>(&printed).unwrap(), value);
+        assert_eq!(
+            serde_json::from_str::<serde_json::Value>(&printed).unwrap(),
+            value
+        );
     }
 }

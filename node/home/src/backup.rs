@@ -1,8 +1,9 @@
 //! Makes a backup: a snapshot of the rows and the vault, sealed into an anonymous file.
 //!
-//! The engine's thread writes it in pieces, and goes on serving in between. It is still of one moment: before a commit
-//! changes a row that is not copied yet, that row is set aside as it was. The caller can then download the file at any
-//! speed. It is on the home's disk, and disappears when it is closed or the process dies.
+//! The engine's thread writes it in pieces, and goes on serving in between. It is still of one
+//! moment: before a commit changes a row that is not copied yet, that row is set aside as it was.
+//! The caller can then download the file at any speed. It is on the home's disk, and disappears
+//! when it is closed or the process dies.
 
 use std::{
     collections::BTreeMap,
@@ -43,8 +44,22 @@ pub struct BackupFile {
 /// What a backup keeps of these settings.
 #[must_use]
 pub fn about(settings: &Settings) -> About {
-    let Settings { node, name, kind, carry, listen, announce, .. } = settings.clone();
-    About { carry, listen, announce, gateway: settings.gateway.to_text(), ..About::new(node, name, kind) }
+    let Settings {
+        node,
+        name,
+        kind,
+        carry,
+        listen,
+        announce,
+        ..
+    } = settings.clone();
+    About {
+        carry,
+        listen,
+        announce,
+        gateway: settings.gateway.to_text(),
+        ..About::new(node, name, kind)
+    }
 }
 
 /// The failure for a backup file that could not be created or written.
@@ -63,7 +78,8 @@ pub struct Making {
     about: About,
     /// All rows up to this key are copied.
     after: Option<Vec<u8>>,
-    /// The later rows that were changed since the beginning, as they were then. `None` if there was no such row.
+    /// The later rows that were changed since the beginning, as they were then. `None` if there was
+    /// no such row.
     aside: BTreeMap<Vec<u8>, Option<Vec<u8>>>,
     aside_bytes: usize,
 }
@@ -73,13 +89,26 @@ impl Making {
     pub fn begin(file: File, about: About, vault: &Vault) -> io::Result<Self> {
         let random: Box<dyn CryptoRng + Send> = Box::new(rng());
         let writer = BackupWriter::begin(file, &about, vault, random)?;
-        Ok(Self { writer, about, after: None, aside: BTreeMap::new(), aside_bytes: 0 })
+        Ok(Self {
+            writer,
+            about,
+            after: None,
+            aside: BTreeMap::new(),
+            aside_bytes: 0,
+        })
     }
 
     /// Sets aside what a batch is about to change. It must be called before each commit.
     pub fn before_commit(&mut self, view: &dyn View, batch: &Batch) -> StoreResult<()> {
-        let is_needed = |key: &&[u8]| Some(*key) > self.after.as_deref() && !self.aside.contains_key(*key);
-        let keys = Vec::from_iter(batch.writes().map(|(key, _)| key).filter(is_needed).map(<[u8]>::to_vec));
+        let is_needed =
+            |key: &&[u8]| Some(*key) > self.after.as_deref() && !self.aside.contains_key(*key);
+        let keys = Vec::from_iter(
+            batch
+                .writes()
+                .map(|(key, _)| key)
+                .filter(is_needed)
+                .map(<[u8]>::to_vec),
+        );
         view.prefetch(&keys)?;
         for key in keys {
             let value = view.get(&key)?;
@@ -91,12 +120,23 @@ impl Making {
 
     /// Copies the next piece, and returns whether that was the last.
     pub fn copy_piece(&mut self, view: &dyn View) -> Result<bool, WriteError> {
-        let (limit, mut read_bytes) = (if view.is_remote() { REMOTE_PAGE_ROWS } else { BACKUP_PAGE_ROWS }, 0);
+        let (limit, mut read_bytes) = (
+            if view.is_remote() {
+                REMOTE_PAGE_ROWS
+            } else {
+                BACKUP_PAGE_ROWS
+            },
+            0,
+        );
         while read_bytes < PIECE_BYTES {
             let page = view.scan(&[], self.after.as_deref(), limit)?;
             self.after = page.get(limit - 1).map(|(last, _)| last.clone());
-            read_bytes += page.iter().map(|(key, value)| key.len() + value.len()).sum::<usize>();
-            let mut rows = BTreeMap::from_iter(page.into_iter().map(|(key, value)| (key, Some(value))));
+            read_bytes += page
+                .iter()
+                .map(|(key, value)| key.len() + value.len())
+                .sum::<usize>();
+            let mut rows =
+                BTreeMap::from_iter(page.into_iter().map(|(key, value)| (key, Some(value))));
             while let Some(first) = self.aside.first_entry()
                 && self.after.as_ref().is_none_or(|last| first.key() <= last)
             {
@@ -105,7 +145,9 @@ impl Making {
                 rows.insert(key, value);
             }
             for (key, value) in rows {
-                value.iter().try_for_each(|value| self.writer.row(&key, value))?;
+                value
+                    .iter()
+                    .try_for_each(|value| self.writer.row(&key, value))?;
             }
             if self.after.is_none() {
                 return Ok(true);
@@ -118,7 +160,11 @@ impl Making {
     pub fn end(self) -> io::Result<BackupFile> {
         let (mut file, size_bytes) = self.writer.end()?;
         file.rewind()?;
-        Ok(BackupFile { file, size_bytes, about: self.about })
+        Ok(BackupFile {
+            file,
+            size_bytes,
+            about: self.about,
+        })
     }
 
     /// The memory that the rows take which are set aside.
@@ -146,15 +192,26 @@ mod tests {
         let (vault, phrase) = Vault::create(Protection::None, &mut rng());
         let about = About::new("node".to_owned(), "alice".to_owned(), KindWord::Person);
         let key = |number: usize| (number as u32).to_be_bytes().to_vec();
-        for count in [0, 1, BACKUP_PAGE_ROWS - 1, BACKUP_PAGE_ROWS, 3 * BACKUP_PAGE_ROWS, 5 * BACKUP_PAGE_ROWS + 1] {
+        for count in [
+            0,
+            1,
+            BACKUP_PAGE_ROWS - 1,
+            BACKUP_PAGE_ROWS,
+            3 * BACKUP_PAGE_ROWS,
+            5 * BACKUP_PAGE_ROWS + 1,
+        ] {
             let (mut store, mut batch) = (MemoryStore::default(), Batch::new());
-            (0..count).for_each(|number| batch.put(key(2 * number), vec![1; PIECE_BYTES / BACKUP_PAGE_ROWS]));
+            (0..count).for_each(|number| {
+                batch.put(key(2 * number), vec![1; PIECE_BYTES / BACKUP_PAGE_ROWS])
+            });
             store.commit(&batch).unwrap();
             let wanted = store.scan(&[], None, usize::MAX).unwrap();
-            let mut making = Making::begin(tempfile::tempfile().unwrap(), about.clone(), &vault).unwrap();
+            let mut making =
+                Making::begin(tempfile::tempfile().unwrap(), about.clone(), &vault).unwrap();
             let mut pieces = 0;
             loop {
-                // Rows are added, changed and removed on both sides of the copied ones, many of them repeatedly.
+                // Rows are added, changed and removed on both sides of the copied ones, many of
+                // them repeatedly.
                 let mut batch = Batch::new();
                 for number in 0..2 * count + 3 {
                     match (number + pieces) % 7 {
@@ -170,12 +227,23 @@ mod tests {
                     break;
                 }
             }
-            assert!(pieces > 1 || count <= BACKUP_PAGE_ROWS, "{count} rows were copied in one piece");
+            assert!(
+                pieces > 1 || count <= BACKUP_PAGE_ROWS,
+                "{count} rows were copied in one piece"
+            );
             assert_eq!(making.aside_bytes(), 0);
             let made = making.end().unwrap();
             assert_eq!(made.file.metadata().unwrap().len(), made.size_bytes);
-            let mut backup = ClosedBackup::read(made.file).unwrap().open(&phrase).unwrap();
-            assert!(Vault::read(&backup.vault).unwrap().unlock_phrase(&phrase).is_ok());
+            let mut backup = ClosedBackup::read(made.file)
+                .unwrap()
+                .open(&phrase)
+                .unwrap();
+            assert!(
+                Vault::read(&backup.vault)
+                    .unwrap()
+                    .unlock_phrase(&phrase)
+                    .is_ok()
+            );
             let rows: Vec<_> = std::iter::from_fn(|| backup.rows.next_row().unwrap()).collect();
             assert!(rows == wanted, "of {count} rows");
         }

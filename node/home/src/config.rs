@@ -1,8 +1,8 @@
 //! The settings files of a home.
 //!
-//! `init` writes `config.toml` once, and the owner may then edit it. The node maintains `ports.toml` and
-//! `outside.toml`. An unknown setting is an error. A home that a newer version wrote is refused before anything in it
-//! changes.
+//! `init` writes `config.toml` once, and the owner may then edit it. The node maintains
+//! `ports.toml` and `outside.toml`. An unknown setting is an error. A home that a newer version
+//! wrote is refused before anything in it changes.
 
 mod gateway;
 mod outside;
@@ -75,10 +75,12 @@ pub struct Settings {
     /// Multiaddrs to listen on.
     #[serde(default = "listen_default")]
     pub listen: Vec<String>,
-    /// Multiaddrs that invitations and profiles name. If there are none, they name the listen addresses.
+    /// Multiaddrs that invitations and profiles name. If there are none, they name the listen
+    /// addresses.
     #[serde(default, deserialize_with = "read_announced")]
     pub announce: Vec<String>,
-    /// Whether the node forwards other nodes' hints. By default a vendor's node does, and a person's does not.
+    /// Whether the node forwards other nodes' hints. By default a vendor's node does, and a
+    /// person's does not.
     pub carry: Option<bool>,
     #[serde(default)]
     pub store: StoreSettings,
@@ -96,7 +98,8 @@ pub struct GatewaySettings {
     pub tls_cert: Option<PathBuf>,
     /// Its private key, as PEM.
     pub tls_key: Option<PathBuf>,
-    /// The `HOST:PORT` at which the company's other nodes reach it, if that is not what it listens on.
+    /// The `HOST:PORT` at which the company's other nodes reach it, if that is not what it listens
+    /// on.
     pub announce: Option<String>,
     /// Whether webhooks may go to this machine and to private networks, and without TLS.
     pub private_webhooks: bool,
@@ -134,7 +137,12 @@ struct AnyFormat {
 
 /// The wildcard addresses for IPv4 and IPv6 at this port. For port 0 the system chooses one, once.
 fn listen_everywhere(port: u16) -> Vec<String> {
-    let of = |ip: &str| [format!("{ip}/udp/{port}/quic-v1"), format!("{ip}/tcp/{port}")];
+    let of = |ip: &str| {
+        [
+            format!("{ip}/udp/{port}/quic-v1"),
+            format!("{ip}/tcp/{port}"),
+        ]
+    };
     ["/ip4/0.0.0.0", "/ip6/::"].map(of).concat()
 }
 
@@ -142,23 +150,31 @@ fn listen_default() -> Vec<String> {
     listen_everywhere(0)
 }
 
-/// Drops the IPv6 wildcard addresses on a system without IPv6. If no others remain, they are kept, so that the start
-/// reports the error.
+/// Drops the IPv6 wildcard addresses on a system without IPv6. If no others remain, they are kept,
+/// so that the start reports the error.
 fn on_this_system(listen: &[String], has_ipv6: bool) -> Vec<String> {
-    let there = listen.iter().filter(|address| has_ipv6 || !address.starts_with("/ip6/::/"));
+    let there = listen
+        .iter()
+        .filter(|address| has_ipv6 || !address.starts_with("/ip6/::/"));
     let there: Vec<String> = there.cloned().collect();
-    if there.is_empty() { listen.to_vec() } else { there }
+    if there.is_empty() {
+        listen.to_vec()
+    } else {
+        there
+    }
 }
 
 fn read_name<'de, D: Deserializer<'de>>(from: D) -> Result<String, D::Error> {
     let refused = || {
-        D::Error::custom(format!("a name has from 1 to {PETNAME_MAX_BYTES} bytes, none of them a control character"))
+        D::Error::custom(format!(
+            "a name has from 1 to {PETNAME_MAX_BYTES} bytes, none of them a control character"
+        ))
     };
     own_name(&String::deserialize(from)?).ok_or_else(refused)
 }
 
-/// Normalises and validates addresses to announce. They go into signed entries, and peers refuse a log with too many or
-/// too long ones.
+/// Normalises and validates addresses to announce. They go into signed entries, and peers refuse a
+/// log with too many or too long ones.
 pub fn announced(addresses: &[String]) -> Result<Vec<String>, NodeRefusal> {
     let is_somebodys = |host: &Host| match host {
         Host::Ip4(ip) => !(ip.is_unspecified() || ip.is_multicast() || ip.is_broadcast()),
@@ -167,15 +183,21 @@ pub fn announced(addresses: &[String]) -> Result<Vec<String>, NodeRefusal> {
     };
     let mut all = Vec::new();
     for address in addresses {
-        let normal = dial_address(address).filter(|read| is_somebodys(&read.host)).map(|read| multiaddr(&read));
+        let normal = dial_address(address)
+            .filter(|read| is_somebodys(&read.host))
+            .map(|read| multiaddr(&read));
         let normal = normal.filter(|normal| normal.len() <= ADDRESS_MAX_BYTES);
-        let normal = normal.ok_or_else(|| NodeRefusal::BadAnnounce { address: address.clone() })?;
+        let normal = normal.ok_or_else(|| NodeRefusal::BadAnnounce {
+            address: address.clone(),
+        })?;
         if !all.contains(&normal) {
             all.push(normal);
         }
     }
     if all.len() > ADDRESSES_MAX {
-        return Err(NodeRefusal::TooManyAnnounced { most: ADDRESSES_MAX as u64 });
+        return Err(NodeRefusal::TooManyAnnounced {
+            most: ADDRESSES_MAX as u64,
+        });
     }
     Ok(all)
 }
@@ -192,12 +214,16 @@ fn read_announced<'de, D: Deserializer<'de>>(from: D) -> Result<Vec<String>, D::
 /// Returns the first TCP port among these multiaddrs, or else the first port of any kind.
 #[must_use]
 pub fn port_of<'a>(addresses: impl IntoIterator<Item = &'a String>) -> Option<u16> {
-    let read = addresses.into_iter().filter_map(|address| dial_address(address));
-    read.min_by_key(|address| address.transport != Transport::Tcp).map(|address| address.port)
+    let read = addresses
+        .into_iter()
+        .filter_map(|address| dial_address(address));
+    read.min_by_key(|address| address.transport != Transport::Tcp)
+        .map(|address| address.port)
 }
 
 impl Settings {
-    /// The settings of a new home. A person's node listens on loopback, and a company's on all interfaces at `port`.
+    /// The settings of a new home. A person's node listens on loopback, and a company's on all
+    /// interfaces at `port`.
     #[must_use]
     pub fn new(node: String, name: String, kind: KindWord, port: u16) -> Self {
         let listen = match kind {
@@ -205,17 +231,29 @@ impl Settings {
             KindWord::Vendor => listen_everywhere(port),
         };
         let (store, gateway) = (StoreSettings::default(), GatewaySettings::default());
-        Self { format: FORMAT, node, name, kind, listen, announce: Vec::new(), carry: None, store, gateway }
+        Self {
+            format: FORMAT,
+            node,
+            name,
+            kind,
+            listen,
+            announce: Vec::new(),
+            carry: None,
+            store,
+            gateway,
+        }
     }
 
     /// Whether the node listens on loopback only.
     #[must_use]
     pub fn is_for_here(&self) -> bool {
-        let here = |address: &String| address.starts_with("/ip4/127.") || address.starts_with("/ip6/::1/");
+        let here =
+            |address: &String| address.starts_with("/ip4/127.") || address.starts_with("/ip6/::1/");
         self.listen.iter().all(here)
     }
 
-    /// Sets `listen` to all interfaces at this port. The rest of the file stays as its owner wrote it.
+    /// Sets `listen` to all interfaces at this port. The rest of the file stays as its owner wrote
+    /// it.
     pub fn let_others_reach(home: &Path, port: u16) -> Result<Vec<String>, Failure> {
         /// The position of the addresses in the file.
         #[derive(Deserialize)]
@@ -248,13 +286,18 @@ impl Settings {
     #[must_use]
     pub fn listens(&self) -> Vec<String> {
         // Every system with IPv6 has this address.
-        on_this_system(&self.listen, UdpSocket::bind((Ipv6Addr::LOCALHOST, 0)).is_ok())
+        on_this_system(
+            &self.listen,
+            UdpSocket::bind((Ipv6Addr::LOCALHOST, 0)).is_ok(),
+        )
     }
 
     /// Refuses a home whose store was written by another engine than these settings name.
     pub fn confirm_engine(&self, home: &Path) -> Result<(), Failure> {
         let wanted = self.store.engine;
-        let Some(found) = allod_store::kept_by_other(wanted, &home.join(STORE)) else { return Ok(()) };
+        let Some(found) = allod_store::kept_by_other(wanted, &home.join(STORE)) else {
+            return Ok(());
+        };
         Err(NodeRefusal::OtherStore {
             path: shown(&home.join(FILE)),
             wanted: wanted.to_string(),
@@ -273,14 +316,20 @@ impl Settings {
     pub fn load(home: &Path) -> Result<Self, Failure> {
         let path = home.join(FILE);
         let refusal = match read_small(&path) {
-            Ok(text) => return Self::read(&text, &path).map(|settings| settings.with_paths_from(home)),
-            // "No home" would tell the owner to make a new one, although all the data is still here.
+            Ok(text) => {
+                return Self::read(&text, &path).map(|settings| settings.with_paths_from(home));
+            }
+            // "No home" would tell the owner to make a new one, although all the data is still
+            // here.
             Err(error) if error.kind() == io::ErrorKind::NotFound && home.join(VAULT).exists() => {
                 NodeRefusal::SettingsGone { path: shown(&path) }
             }
             Err(error) => match error.kind() {
                 io::ErrorKind::NotFound => NodeRefusal::NoHome { home: shown(home) },
-                io::ErrorKind::InvalidData => NodeRefusal::BadSettings { path: shown(&path), why: error.to_string() },
+                io::ErrorKind::InvalidData => NodeRefusal::BadSettings {
+                    path: shown(&path),
+                    why: error.to_string(),
+                },
                 _ => return Err(Failure::io(&path, &error)),
             },
         };
@@ -289,15 +338,24 @@ impl Settings {
 
     fn read(text: &str, path: &Path) -> Result<Self, Failure> {
         let bad = |error: toml::de::Error| {
-            let line = error.span().map_or(1, |span| text[..span.start].matches('\n').count() + 1);
-            NodeRefusal::BadSettings { path: shown(path), why: format!("line {line}: {}", error.message()) }
+            let line = error
+                .span()
+                .map_or(1, |span| text[..span.start].matches('\n').count() + 1);
+            NodeRefusal::BadSettings {
+                path: shown(path),
+                why: format!("line {line}: {}", error.message()),
+            }
         };
         let AnyFormat { format } = toml::from_str(text).map_err(bad)?;
         if format > FORMAT {
-            return Err(NodeRefusal::HomeNewer { version: format.into() }.into());
+            return Err(NodeRefusal::HomeNewer {
+                version: format.into(),
+            }
+            .into());
         }
         let settings: Self = toml::from_str(text).map_err(bad)?;
-        // The format says nothing about rows in PostgreSQL, which the engine checks when it opens them.
+        // The format says nothing about rows in PostgreSQL, which the engine checks when it opens
+        // them.
         if settings.format < FORMAT && settings.store.postgres.is_none() {
             return Err(NodeRefusal::HomeOlder {}.into());
         }
@@ -324,11 +382,18 @@ impl Settings {
              \n\
              {store}\
              {gateway}",
-            gateway = if self.kind == KindWord::Vendor { GATEWAY_EXAMPLE } else { "" },
+            gateway = if self.kind == KindWord::Vendor {
+                GATEWAY_EXAMPLE
+            } else {
+                ""
+            },
             node = quoted(&self.node),
             name = quoted(&self.name),
             kind = quoted(self.kind.into_kind().as_str()),
-            carry = self.carry.map_or_else(|| "# carry = true".to_owned(), |carry| format!("carry = {carry}")),
+            carry = self.carry.map_or_else(
+                || "# carry = true".to_owned(),
+                |carry| format!("carry = {carry}")
+            ),
             listen = list(&self.listen),
             announce = match self.announce.as_slice() {
                 [] => "# announce = [\"/dns/shop.example/tcp/4001\"]".to_owned(),
@@ -344,7 +409,8 @@ impl Settings {
         )
     }
 
-    /// The shard of a home that keeps its store in PostgreSQL. `None` also if its settings can't be read.
+    /// The shard of a home that keeps its store in PostgreSQL. `None` also if its settings can't be
+    /// read.
     #[must_use]
     pub fn shard_of(dir: &Path) -> Option<u8> {
         Some(Self::load(dir).ok()?.store.postgres?.shard)
@@ -368,15 +434,22 @@ fn read_small(path: &Path) -> io::Result<String> {
     let mut file = open_file(path)?;
     let bytes = file.metadata()?.len();
     if bytes > CONFIG_MAX_BYTES {
-        return Err(io::Error::new(io::ErrorKind::FileTooLarge, format!("{bytes} bytes are too many")));
+        return Err(io::Error::new(
+            io::ErrorKind::FileTooLarge,
+            format!("{bytes} bytes are too many"),
+        ));
     }
     let mut text = String::new();
     file.read_to_string(&mut text)?;
     Ok(text)
 }
 
-/// Changes the text of the settings in place, so that comments stay. `Spans` says where its values stand.
-fn edit<Spans: DeserializeOwned>(home: &Path, change: impl FnOnce(&mut String, Spans)) -> Result<(), Failure> {
+/// Changes the text of the settings in place, so that comments stay. `Spans` says where its values
+/// stand.
+fn edit<Spans: DeserializeOwned>(
+    home: &Path,
+    change: impl FnOnce(&mut String, Spans),
+) -> Result<(), Failure> {
     let path = home.join(FILE);
     let mut text = read_small(&path).with_path(&path)?;
     let spans = toml::from_str(&text).map_err(|error| Failure::io(&path, &error.message()))?;
@@ -393,7 +466,12 @@ mod tests {
     use super::*;
 
     fn settings(name: &str) -> Settings {
-        Settings::new("0123abcd".to_owned(), name.to_owned(), KindWord::Vendor, 12_345)
+        Settings::new(
+            "0123abcd".to_owned(),
+            name.to_owned(),
+            KindWord::Vendor,
+            12_345,
+        )
     }
 
     fn read(text: &str) -> Result<Settings, Failure> {
@@ -402,8 +480,17 @@ mod tests {
 
     #[test]
     fn what_init_writes_reads_as_the_same_whatever_the_name() {
-        for name in ["alice", "d'Arc \"la\" \\ Pucelle", "Ω\" [store] engine = \"x\"", &"и".repeat(32)] {
-            assert_eq!(read(&settings(name).to_text()).unwrap(), settings(name), "{name}");
+        for name in [
+            "alice",
+            "d'Arc \"la\" \\ Pucelle",
+            "Ω\" [store] engine = \"x\"",
+            &"и".repeat(32),
+        ] {
+            assert_eq!(
+                read(&settings(name).to_text()).unwrap(),
+                settings(name),
+                "{name}"
+            );
         }
     }
 
@@ -411,21 +498,47 @@ mod tests {
     fn a_name_that_no_peer_takes_is_refused_with_its_line() {
         for name in ["", " ", "a\nb", &"и".repeat(33), &"x".repeat(65)] {
             for (changed, line) in [
-                (Settings { name: name.to_owned(), ..settings("shop") }, 5),
-                (Settings { node: name.to_owned(), ..settings("shop") }, 3),
+                (
+                    Settings {
+                        name: name.to_owned(),
+                        ..settings("shop")
+                    },
+                    5,
+                ),
+                (
+                    Settings {
+                        node: name.to_owned(),
+                        ..settings("shop")
+                    },
+                    3,
+                ),
             ] {
                 let failure = read(&changed.to_text()).unwrap_err();
-                assert_eq!((failure.id, failure.code), ("node-bad-settings", Code::Usage), "{name:?}");
-                let Fact::Text(why) = &failure.facts[1].1 else { panic!("a text") };
-                assert!(why.starts_with(&format!("line {line}: a name has from 1 to 64 bytes")), "{why}");
+                assert_eq!(
+                    (failure.id, failure.code),
+                    ("node-bad-settings", Code::Usage),
+                    "{name:?}"
+                );
+                let Fact::Text(why) = &failure.facts[1].1 else {
+                    panic!("a text")
+                };
+                assert!(
+                    why.starts_with(&format!("line {line}: a name has from 1 to 64 bytes")),
+                    "{why}"
+                );
             }
         }
-        assert_eq!(read(&settings(" Zoe\u{308} ").to_text()).unwrap().name, "Zo\u{eb}");
+        assert_eq!(
+            read(&settings(" Zoe\u{308} ").to_text()).unwrap().name,
+            "Zo\u{eb}"
+        );
     }
 
     #[test]
     fn an_unknown_setting_of_the_store_is_refused() {
-        let mistyped = settings("shop").to_text().replace("engine = \"sled\"", "engin = \"redb\"");
+        let mistyped = settings("shop")
+            .to_text()
+            .replace("engine = \"sled\"", "engin = \"redb\"");
         assert_eq!(read(&mistyped).unwrap_err().id, "node-bad-settings");
     }
 
@@ -433,13 +546,16 @@ mod tests {
     fn an_unknown_setting_is_refused_with_its_line() {
         let failure = read(&settings("shop").to_text().replace("listen =", "lisen =")).unwrap_err();
         assert_eq!(failure.id, "node-bad-settings");
-        let Fact::Text(why) = &failure.facts[1].1 else { panic!("a text") };
+        let Fact::Text(why) = &failure.facts[1].1 else {
+            panic!("a text")
+        };
         assert!(why.starts_with("line 9: unknown field `lisen`"), "{why}");
     }
 
     #[test]
     fn settings_of_a_newer_program_are_known_as_such_even_if_they_do_not_read() {
-        let failure = read("format = 3\n[store]\nengine = \"postgresql\"\nfleet = true\n").unwrap_err();
+        let failure =
+            read("format = 3\n[store]\nengine = \"postgresql\"\nfleet = true\n").unwrap_err();
         assert_eq!(failure, NodeRefusal::HomeNewer { version: 3 }.into());
         assert_eq!(failure.code, Code::Failed);
     }
@@ -450,7 +566,10 @@ mod tests {
         assert_eq!(Settings::load(home.path()).unwrap_err().id, "node-no-home");
         fs::write(home.path().join(VAULT), "").unwrap();
         let failure = Settings::load(home.path()).unwrap_err();
-        assert_eq!((failure.id, failure.code), ("node-settings-gone", Code::Damaged));
+        assert_eq!(
+            (failure.id, failure.code),
+            ("node-settings-gone", Code::Damaged)
+        );
     }
 
     #[test]
@@ -458,39 +577,61 @@ mod tests {
         let home = tempfile::tempdir().unwrap();
         fs::write(home.path().join(FILE), b"format = 2\nnode = \"\xff\"\n").unwrap();
         let failure = Settings::load(home.path()).unwrap_err();
-        assert_eq!((failure.id, failure.code), ("node-bad-settings", Code::Usage));
+        assert_eq!(
+            (failure.id, failure.code),
+            ("node-bad-settings", Code::Usage)
+        );
     }
 
     #[test]
     fn settings_left_out_have_defaults() {
         let read = read("format = 2\nnode = \"n\"\nname = \"alice\"\nkind = \"person\"\n").unwrap();
-        assert_eq!((read.listen.len(), read.store.engine, read.carries()), (4, EngineName::Sled, false));
+        assert_eq!(
+            (read.listen.len(), read.store.engine, read.carries()),
+            (4, EngineName::Sled, false)
+        );
     }
 
     #[test]
     fn a_new_company_listens_for_everybody_at_one_port_and_a_new_person_for_this_machine() {
         let listen = settings("shop").listen;
         for every in ["/ip4/0.0.0.0/", "/ip6/::/"] {
-            let there = listen.iter().filter(|address| address.starts_with(every) && address.contains("/12345"));
+            let there = listen
+                .iter()
+                .filter(|address| address.starts_with(every) && address.contains("/12345"));
             assert_eq!(there.count(), 2, "{listen:?}");
         }
         let person = Settings::new("n".to_owned(), "alice".to_owned(), KindWord::Person, 12_345);
-        assert!(person.listen.iter().all(|address| address.starts_with("/ip4/127.0.0.1/")), "{:?}", person.listen);
+        assert!(
+            person
+                .listen
+                .iter()
+                .all(|address| address.starts_with("/ip4/127.0.0.1/")),
+            "{:?}",
+            person.listen
+        );
     }
 
     #[test]
     fn whoever_lets_others_reach_the_node_keeps_what_else_stands_in_the_file() {
         let home = tempfile::tempdir().unwrap();
         let path = home.path().join(FILE);
-        let person = Settings::new("n".to_owned(), "alice".to_owned(), KindWord::Person, 0).to_text();
+        let person =
+            Settings::new("n".to_owned(), "alice".to_owned(), KindWord::Person, 0).to_text();
         for (before, also) in [
             (person + "# mine\n", "# mine\n"),
-            ("format = 2\nnode = \"n\"\nname = \"a\"\nkind = \"person\"\n[store]\n".to_owned(), "[store]\n"),
+            (
+                "format = 2\nnode = \"n\"\nname = \"a\"\nkind = \"person\"\n[store]\n".to_owned(),
+                "[store]\n",
+            ),
         ] {
             fs::write(&path, &before).unwrap();
             let listen = Settings::let_others_reach(home.path(), 12_345).unwrap();
             assert_eq!(Settings::load(home.path()).unwrap().listen, listen);
-            assert!(listen.contains(&"/ip4/0.0.0.0/tcp/12345".to_owned()), "{listen:?}");
+            assert!(
+                listen.contains(&"/ip4/0.0.0.0/tcp/12345".to_owned()),
+                "{listen:?}"
+            );
             assert!(fs::read_to_string(&path).unwrap().ends_with(also));
         }
     }
@@ -502,14 +643,31 @@ mod tests {
         assert_eq!(on_this_system(&both, false), &both[..2]);
         let alone = ["/ip6/::/tcp/4001".to_owned()];
         assert_eq!(on_this_system(&alone, false), alone);
-        assert!(on_this_system(&[], false).is_empty(), "a node that only dials");
+        assert!(
+            on_this_system(&[], false).is_empty(),
+            "a node that only dials"
+        );
     }
 
     #[test]
     fn a_vendor_carries_unless_it_is_told_not_to_and_a_person_if_told_to() {
-        for (kind, expected) in [(KindWord::Vendor, [true, true, false]), (KindWord::Person, [false, true, false])] {
-            let carries = |carry| Settings { kind, carry, ..settings("shop") }.carries();
-            assert_eq!([None, Some(true), Some(false)].map(carries), expected, "{kind:?}");
+        for (kind, expected) in [
+            (KindWord::Vendor, [true, true, false]),
+            (KindWord::Person, [false, true, false]),
+        ] {
+            let carries = |carry| {
+                Settings {
+                    kind,
+                    carry,
+                    ..settings("shop")
+                }
+                .carries()
+            };
+            assert_eq!(
+                [None, Some(true), Some(false)].map(carries),
+                expected,
+                "{kind:?}"
+            );
         }
     }
 
@@ -528,16 +686,38 @@ mod tests {
 
     #[test]
     fn only_what_others_can_call_and_a_profile_holds_is_announced() {
-        let with = |announce: &[String]| read(&Settings { announce: announce.to_vec(), ..settings("shop") }.to_text());
-        let twice = ["/dns4/Shop.Example/tcp/4001", "/dns/shop.example/tcp/4001"].map(str::to_owned);
+        let with = |announce: &[String]| {
+            read(
+                &Settings {
+                    announce: announce.to_vec(),
+                    ..settings("shop")
+                }
+                .to_text(),
+            )
+        };
+        let twice =
+            ["/dns4/Shop.Example/tcp/4001", "/dns/shop.example/tcp/4001"].map(str::to_owned);
         assert_eq!(with(&twice).unwrap().announce, twice[1..]);
         let long = format!("/dns/{}/tcp/1", ["a"; 127].join("."));
-        for bad in ["shop.example:4001", "/dns/shop.example/tcp/0", "/ip4/0.0.0.0/tcp/1", "/ip6/fe80::1/tcp/1", &long] {
+        for bad in [
+            "shop.example:4001",
+            "/dns/shop.example/tcp/0",
+            "/ip4/0.0.0.0/tcp/1",
+            "/ip6/fe80::1/tcp/1",
+            &long,
+        ] {
             let failure = with(&[bad.to_owned()]).unwrap_err();
-            let Fact::Text(why) = &failure.facts[1].1 else { panic!("a text") };
-            assert!(why.starts_with("line 11: others can't call") && why.contains(bad), "{why}");
+            let Fact::Text(why) = &failure.facts[1].1 else {
+                panic!("a text")
+            };
+            assert!(
+                why.starts_with("line 11: others can't call") && why.contains(bad),
+                "{why}"
+            );
         }
-        let many: Vec<String> = (0..=ADDRESSES_MAX).map(|host| format!("/ip4/192.0.2.{host}/tcp/1")).collect();
+        let many: Vec<String> = (0..=ADDRESSES_MAX)
+            .map(|host| format!("/ip4/192.0.2.{host}/tcp/1"))
+            .collect();
         assert_eq!(with(&many[1..]).unwrap().announce, many[1..]);
         assert_eq!(with(&many).unwrap_err().id, "node-bad-settings");
     }

@@ -1,7 +1,8 @@
 //! Reaches a company's store in PostgreSQL through two files.
 //!
-//! One file holds the URL, and the other the secret. Nothing of either appears in a failure. The modules below are the
-//! commands that change what such a store holds while no node serves it. All calls block.
+//! One file holds the URL, and the other the secret. Nothing of either appears in a failure. The
+//! modules below are the commands that change what such a store holds while no node serves it. All
+//! calls block.
 
 pub mod joining;
 pub mod moving;
@@ -40,49 +41,74 @@ struct ShardSettings {
 
 impl ShardSettings {
     fn read(database: &Database, shard: u8) -> Result<Self, DatabaseError> {
-        serde_json::from_slice(&database.settings(shard)?).map_err(|_| DatabaseError::Damaged("settings"))
+        serde_json::from_slice(&database.settings(shard)?)
+            .map_err(|_| DatabaseError::Damaged("settings"))
     }
 
     fn bytes_of(settings: &Settings) -> Vec<u8> {
-        let shared = Self { node: settings.node.clone(), name: settings.name.clone(), carry: settings.carry };
+        let shared = Self {
+            node: settings.node.clone(),
+            name: settings.name.clone(),
+            carry: settings.carry,
+        };
         serde_json::to_vec(&shared).expect("it is plain data")
     }
 }
 
-/// Checks that this is the shard which the home with this `node` id was made for. Another company may use the same
-/// secret, and a number is given out again if the database has lost it.
+/// Checks that this is the shard which the home with this `node` id was made for. Another company
+/// may use the same secret, and a number is given out again if the database has lost it.
 pub fn confirm_own(database: &Database, shard: u8, node: &str) -> Result<(), Failure> {
     match ShardSettings::read(database, shard) {
         Ok(found) if found.node == node => Ok(()),
-        Ok(found) => Err(NodeRefusal::ShardOfAnother { shard: shard.into(), name: found.name }.into()),
-        Err(DatabaseError::NoShard) => Err(NodeRefusal::ShardLost { shard: shard.into() }.into()),
+        Ok(found) => Err(NodeRefusal::ShardOfAnother {
+            shard: shard.into(),
+            name: found.name,
+        }
+        .into()),
+        Err(DatabaseError::NoShard) => Err(NodeRefusal::ShardLost {
+            shard: shard.into(),
+        }
+        .into()),
         Err(error) => Err(error.into()),
     }
 }
 
 /// Opens the bytes of a shard's vault, which has no passphrase.
 pub(super) fn open_vault(bytes: &[u8]) -> Result<Vault, DatabaseError> {
-    Vault::read(bytes).ok().and_then(|vault| vault.unlock_open().ok()).ok_or(DatabaseError::Damaged("vault"))
+    Vault::read(bytes)
+        .ok()
+        .and_then(|vault| vault.unlock_open().ok())
+        .ok_or(DatabaseError::Damaged("vault"))
 }
 
 /// The settings for two files that the owner named, and that every later start must find again.
-pub fn lasting(home: &Path, url_file: &Path, secret_file: &Path) -> Result<PostgresSettings, Failure> {
+pub fn lasting(
+    home: &Path,
+    url_file: &Path,
+    secret_file: &Path,
+) -> Result<PostgresSettings, Failure> {
     read(url_file, secret_file)?;
     let lasting = |path: &Path| {
         // Links are not resolved, since a system may renew a secret by changing one.
         let whole = std::path::absolute(path).with_path(path)?;
-        let is_passing =
-            allod_platform::file::is_of_this_process(&whole) || whole.starts_with(home.join(super::init::STORE));
+        let is_passing = allod_platform::file::is_of_this_process(&whole)
+            || whole.starts_with(home.join(super::init::STORE));
         if whole.is_file() && whole.to_str().is_some() && !is_passing {
             return Ok(whole);
         }
-        Err(Failure::from(NodeRefusal::DatabaseFilePassing { path: shown(path) }))
+        Err(Failure::from(NodeRefusal::DatabaseFilePassing {
+            path: shown(path),
+        }))
     };
-    Ok(PostgresSettings { url_file: lasting(url_file)?, secret_file: lasting(secret_file)?, shard: 0 })
+    Ok(PostgresSettings {
+        url_file: lasting(url_file)?,
+        secret_file: lasting(secret_file)?,
+        shard: 0,
+    })
 }
 
-/// Connects to the database of these settings, and checks its version and the secret. It blocks, tries once, and
-/// changes nothing. A database that is away gives the code `Unreachable`.
+/// Connects to the database of these settings, and checks its version and the secret. It blocks,
+/// tries once, and changes nothing. A database that is away gives the code `Unreachable`.
 pub fn open(settings: &PostgresSettings) -> Result<Arc<Database>, Failure> {
     let (target, secret) = read(&settings.url_file, &settings.secret_file)?;
     Ok(Database::open(target, secret)?)
@@ -93,28 +119,45 @@ pub fn read(url_file: &Path, secret_file: &Path) -> Result<(Target, Secret), Fai
     let url = DatabaseUrl(String::from_utf8_lossy(&read_file(url_file)?).into_owned());
     let (target, content) = (Target::parse(&url)?, read_file(secret_file)?);
     let (least, most) = (SECRET_MIN_BYTES as u64, FILE_MAX_BYTES as u64);
-    let refused = |fault: &str| NodeRefusal::DatabaseBadSecret { fault: fault.to_owned(), least, most };
+    let refused = |fault: &str| NodeRefusal::DatabaseBadSecret {
+        fault: fault.to_owned(),
+        least,
+        most,
+    };
     if content.len() > FILE_MAX_BYTES {
         return Err(refused("long").into());
     }
-    Ok((target, Secret::of(&content).ok_or_else(|| refused("short"))?))
+    Ok((
+        target,
+        Secret::of(&content).ok_or_else(|| refused("short"))?,
+    ))
 }
 
 /// Those of the two files that other users of this machine can read.
 #[must_use]
 pub fn open_to_others(url_file: &Path, secret_file: &Path) -> Vec<PathBuf> {
     let is_open = |path: &&Path| allod_platform::file::others_can_read(path);
-    [url_file, secret_file].into_iter().filter(is_open).map(Path::to_owned).collect()
+    [url_file, secret_file]
+        .into_iter()
+        .filter(is_open)
+        .map(Path::to_owned)
+        .collect()
 }
 
 /// Reads at most one byte more than a file may have.
 fn read_file(path: &Path) -> Result<Zeroizing<Vec<u8>>, NodeRefusal> {
     read_secret(path, FILE_MAX_BYTES + 1).map_err(|error| {
         let path = shown(path);
-        if ["postgres:/", "postgresql:/", "password="].iter().any(|sign| path.contains(sign)) {
+        if ["postgres:/", "postgresql:/", "password="]
+            .iter()
+            .any(|sign| path.contains(sign))
+        {
             NodeRefusal::DatabaseUrlTyped {}
         } else {
-            NodeRefusal::DatabaseFile { path, detail: error.to_string() }
+            NodeRefusal::DatabaseFile {
+                path,
+                detail: error.to_string(),
+            }
         }
     })
 }

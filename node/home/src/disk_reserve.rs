@@ -1,8 +1,9 @@
-//! A file that reserves disk space, so that the owner can still start the node and revoke grants on a full disk.
+//! A file that reserves disk space, so that the owner can still start the node and revoke grants on
+//! a full disk.
 //!
-//! Space is released just before a write that needs it, and what is left is reserved again right after. Otherwise the
-//! program that fills the disk would get it. Nothing here returns an error. A write that finds no space fails by
-//! itself, and `doctor` reports a missing reserve.
+//! Space is released just before a write that needs it, and what is left is reserved again right
+//! after. Otherwise the program that fills the disk would get it. Nothing here returns an error. A
+//! write that finds no space fails by itself, and `doctor` reports a missing reserve.
 
 use std::{
     fs::{self, File},
@@ -39,13 +40,21 @@ impl Reserve {
     /// The reserve of this home, whether or not its file exists.
     #[must_use]
     pub fn of(home: &Path) -> Self {
-        Self { home: home.to_owned(), place: Pinned::of(home).ok().map(Arc::new), is_kept: true }
+        Self {
+            home: home.to_owned(),
+            place: Pinned::of(home).ok().map(Arc::new),
+            is_kept: true,
+        }
     }
 
     /// No reserve, for a home whose rows are not on its disk.
     #[must_use]
     pub fn none() -> Self {
-        Self { home: PathBuf::new(), place: None, is_kept: false }
+        Self {
+            home: PathBuf::new(),
+            place: None,
+            is_kept: false,
+        }
     }
 
     /// Releases enough space for a write of this size, if the disk lacks it.
@@ -54,13 +63,16 @@ impl Reserve {
             return Released(None);
         }
         let needed = RELEASED_MIN_BYTES + RELEASED_FACTOR * size_bytes;
-        let lacking = Space::under(&self.home).map_or(0, |space| needed.saturating_sub(space.free_bytes));
+        let lacking =
+            Space::under(&self.home).map_or(0, |space| needed.saturating_sub(space.free_bytes));
         if lacking == 0 {
             return Released(None);
         }
         let left = self.held_bytes().saturating_sub(lacking) / BLOCK_BYTES * BLOCK_BYTES;
         // Some file systems hand out freed blocks only after a sync.
-        let _ = self.open().and_then(|file| file.set_len(left).and_then(|()| file.sync_all()));
+        let _ = self
+            .open()
+            .and_then(|file| file.set_len(left).and_then(|()| file.sync_all()));
         Released(Some(self.clone()))
     }
 
@@ -78,12 +90,18 @@ impl Reserve {
     #[must_use]
     pub fn held_bytes(&self) -> u64 {
         let about = fs::symlink_metadata(self.home.join(FILE)).ok();
-        about.filter(|about| about.is_file() && disk::is_allocated(about)).map_or(0, |about| about.len())
+        about
+            .filter(|about| about.is_file() && disk::is_allocated(about))
+            .map_or(0, |about| about.len())
     }
 
-    /// Allocates as much as possible. It ignores the reported free space, which leaves out what root may still use.
+    /// Allocates as much as possible. It ignores the reported free space, which leaves out what
+    /// root may still use.
     fn take_what_is_free(&self) {
-        let (mut held, wanted) = (self.held_bytes(), Space::under(&self.home).map_or(0, Space::reserve_bytes));
+        let (mut held, wanted) = (
+            self.held_bytes(),
+            Space::under(&self.home).map_or(0, Space::reserve_bytes),
+        );
         if held >= wanted {
             return;
         }
@@ -92,7 +110,9 @@ impl Reserve {
         while piece >= BLOCK_BYTES {
             match disk::allocate(&file, held, piece).map_err(|error| error.kind()) {
                 Ok(()) => held += piece,
-                Err(ErrorKind::StorageFull | ErrorKind::QuotaExceeded) => piece = piece / 2 / BLOCK_BYTES * BLOCK_BYTES,
+                Err(ErrorKind::StorageFull | ErrorKind::QuotaExceeded) => {
+                    piece = piece / 2 / BLOCK_BYTES * BLOCK_BYTES
+                }
                 Err(_) => return,
             }
             piece = piece.min(wanted - held);
@@ -130,7 +150,10 @@ mod tests {
             assert_eq!(reserve.held_bytes(), 0);
             reserve.refill();
             assert!(fs::metadata(&path).unwrap().blocks() * 512 >= RESERVE_MAX_BYTES);
-            File::create(&path).unwrap().set_len(RESERVE_MAX_BYTES).unwrap();
+            File::create(&path)
+                .unwrap()
+                .set_len(RESERVE_MAX_BYTES)
+                .unwrap();
         }
     }
 

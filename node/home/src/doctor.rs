@@ -31,20 +31,32 @@ const BORN: Duration = Duration::from_secs(1_793_491_200);
 #[must_use]
 pub fn examine_offline(dir: &Path) -> Vec<Check> {
     let (kept, stopped) = match Settings::load(dir) {
-        Ok(settings) if settings.store.postgres.is_some() => (shard::examine(dir, &settings), "doctor-shard-stopped"),
+        Ok(settings) if settings.store.postgres.is_some() => {
+            (shard::examine(dir, &settings), "doctor-shard-stopped")
+        }
         _ => {
             let disk = disk(Space::under(dir), Reserve::of(dir).held_bytes());
-            (vec![vault(&vault_file::VaultFile::of(dir)), disk], "doctor-not-running")
+            (
+                vec![vault(&vault_file::VaultFile::of(dir)), disk],
+                "doctor-not-running",
+            )
         }
     };
-    [vec![home(dir)], kept, vec![clock(dir), Check::bad("node", stopped)]].concat()
+    [
+        vec![home(dir)],
+        kept,
+        vec![clock(dir), Check::bad("node", stopped)],
+    ]
+    .concat()
 }
 
 pub fn home(home: &Path) -> Check {
     const NAME: &str = "home";
     match confirm_private(home) {
         Ok(()) => {}
-        Err(HomeError::OpenToOthers { path, access }) => return open_to_others(NAME, &path, access),
+        Err(HomeError::OpenToOthers { path, access }) => {
+            return open_to_others(NAME, &path, access);
+        }
         Err(other) => return Check::bad(NAME, "doctor-home-odd").text("detail", other.to_string()),
     }
     for name in [vault_file::FILE, config::FILE, allod_core::limits::SOCKET] {
@@ -56,14 +68,17 @@ pub fn home(home: &Path) -> Check {
     closed(home).unwrap_or_else(|| Check::ok(NAME, "doctor-home-ok"))
 }
 
-/// Reports a home in which no file can be created, as on a disk that is read-only or has no inode left.
+/// Reports a home in which no file can be created, as on a disk that is read-only or has no inode
+/// left.
 fn closed(home: &Path) -> Option<Check> {
     let refused = tempfile::tempfile_in(home).err()?;
     Some(Check::bad("home", "doctor-home-closed").text("detail", refused.to_string()))
 }
 
 fn open_to_others(name: &'static str, path: &Path, access: String) -> Check {
-    Check::bad(name, "doctor-home-open").text("path", shown(path)).text("mode", access)
+    Check::bad(name, "doctor-home-open")
+        .text("path", shown(path))
+        .text("mode", access)
 }
 
 pub fn vault(file: &vault_file::VaultFile) -> Check {
@@ -77,7 +92,8 @@ pub fn vault(file: &vault_file::VaultFile) -> Check {
         Err(failure) if failure.code == Code::Damaged => {
             Check::bad(NAME, "doctor-vault-bad").text("detail", failure.id)
         }
-        // The vault is newer or unreadable but not damaged, so restoring a backup would be bad advice.
+        // The vault is newer or unreadable but not damaged, so restoring a backup would be bad
+        // advice.
         Err(failure) => Check::bad(NAME, "doctor-vault-unread").text("detail", failure.id),
     }
 }
@@ -85,16 +101,20 @@ pub fn vault(file: &vault_file::VaultFile) -> Check {
 pub fn disk(space: Option<Space>, reserve_bytes: u64) -> Check {
     const NAME: &str = "disk";
     const MIB: u64 = 1 << 20;
-    let Some(space) = space else { return Check::ok(NAME, "doctor-disk-unknown") };
+    let Some(space) = space else {
+        return Check::ok(NAME, "doctor-disk-unknown");
+    };
     let free = space.free_bytes / MIB;
     let has_reserve = reserve_bytes >= RELEASED_MIN_BYTES.min(space.reserve_bytes() / 2);
     match (space.is_full(), has_reserve) {
-        (true, true) => Check::bad(NAME, "doctor-disk-full").number("reserve", reserve_bytes / 1024),
+        (true, true) => {
+            Check::bad(NAME, "doctor-disk-full").number("reserve", reserve_bytes / 1024)
+        }
         (true, false) => Check::bad(NAME, "doctor-disk-used-up"),
         (false, false) => Check::bad(NAME, "doctor-disk-no-reserve").number("free", free),
-        _ if space.is_short() => {
-            Check::bad(NAME, "doctor-disk-short").number("free", free).number("kept", space.kept_bytes() / MIB)
-        }
+        _ if space.is_short() => Check::bad(NAME, "doctor-disk-short")
+            .number("free", free)
+            .number("kept", space.kept_bytes() / MIB),
         _ => Check::ok(NAME, "doctor-disk-ok").number("free", free),
     }
 }
@@ -116,10 +136,12 @@ fn clock_problem(now: SystemTime, newest: SystemTime) -> Option<Check> {
         return Some(Check::bad(NAME, "doctor-clock-early"));
     }
     let back = newest.duration_since(now).unwrap_or_default();
-    (back > CLOCK_BACK_MAX).then(|| Check::bad(NAME, "doctor-clock-back").number("seconds", back.as_secs()))
+    (back > CLOCK_BACK_MAX)
+        .then(|| Check::bad(NAME, "doctor-clock-back").number("seconds", back.as_secs()))
 }
 
-/// Tries the defences that depend on the system, and names each that is absent. It starts a reader, and blocks.
+/// Tries the defences that depend on the system, and names each that is absent. It starts a reader,
+/// and blocks.
 #[must_use]
 pub fn examine_defences() -> Vec<Check> {
     const NAME: &str = "defences";
@@ -135,7 +157,11 @@ pub fn examine_defences() -> Vec<Check> {
         Gap::MemoryOpen => Check::ok(NAME, "doctor-gap-memory"),
     };
     let checks = Vec::from_iter(defences::gaps().into_iter().map(check));
-    if checks.is_empty() { vec![Check::ok(NAME, "doctor-defences-ok")] } else { checks }
+    if checks.is_empty() {
+        vec![Check::ok(NAME, "doctor-defences-ok")]
+    } else {
+        checks
+    }
 }
 
 #[cfg(test)]
@@ -169,16 +195,35 @@ mod tests {
     fn a_clock_before_this_program_or_behind_its_own_files_is_wrong() {
         let now = SystemTime::UNIX_EPOCH + BORN + Duration::from_secs(1_000_000);
         assert_eq!(clock_problem(now, now + Duration::from_secs(60)), None);
-        assert_eq!(clock_problem(now, now + Duration::from_secs(600)).unwrap().id, "doctor-clock-back");
-        assert_eq!(clock_problem(SystemTime::UNIX_EPOCH, now).unwrap().id, "doctor-clock-early");
+        assert_eq!(
+            clock_problem(now, now + Duration::from_secs(600))
+                .unwrap()
+                .id,
+            "doctor-clock-back"
+        );
+        assert_eq!(
+            clock_problem(SystemTime::UNIX_EPOCH, now).unwrap().id,
+            "doctor-clock-early"
+        );
     }
 
     #[test]
     fn a_disk_that_is_nearly_full_is_named() {
-        let space = |free_mib: u64| Some(Space { free_bytes: free_mib << 20, whole_bytes: 1 << 40 });
+        let space = |free_mib: u64| {
+            Some(Space {
+                free_bytes: free_mib << 20,
+                whole_bytes: 1 << 40,
+            })
+        };
         let with_reserve = |space| disk(space, 8 << 20);
-        assert_eq!(with_reserve(space(255)).facts, [("free", Fact::Number(255)), ("kept", Fact::Number(256))]);
-        assert_eq!([space(255), space(256), None].map(|space| with_reserve(space).ok), [false, true, true]);
+        assert_eq!(
+            with_reserve(space(255)).facts,
+            [("free", Fact::Number(255)), ("kept", Fact::Number(256))]
+        );
+        assert_eq!(
+            [space(255), space(256), None].map(|space| with_reserve(space).ok),
+            [false, true, true]
+        );
         assert_eq!(with_reserve(space(1)).id, "doctor-disk-full");
         assert_eq!(disk(space(1), 4_096).id, "doctor-disk-used-up");
         assert_eq!(disk(space(256), 0).id, "doctor-disk-no-reserve");

@@ -36,13 +36,17 @@ impl TestHome {
     }
 }
 
-/// Retries while the home is locked. Another test's child process holds all our open files between fork and exec.
+/// Retries while the home is locked. Another test's child process holds all our open files between
+/// fork and exec.
 #[allow(dead_code, reason = "the program's tests do not need it")]
 pub fn past_the_lock<T>(attempt: impl FnMut() -> Result<T, Failure>) -> Result<T, Failure> {
     const TRIES: usize = 100_000;
     let mut outcomes = std::iter::repeat_with(attempt).take(TRIES);
     let is_over = |outcome: &Result<T, Failure>| {
-        outcome.as_ref().err().is_none_or(|failure| failure.id != "node-already-running")
+        outcome
+            .as_ref()
+            .err()
+            .is_none_or(|failure| failure.id != "node-already-running")
     };
     outcomes.find(is_over).expect("nobody keeps the lock")
 }

@@ -1,8 +1,9 @@
 //! Creates a home.
 //!
-//! A marker file exists from the first write to the last. `run` refuses a home that has it, and the next `init` or
-//! `restore` deletes that home and starts over. This loses nothing, since no node has run there. The marker is removed
-//! only after the recovery phrase has been shown, because a home with an unseen phrase could never be recovered.
+//! A marker file exists from the first write to the last. `run` refuses a home that has it, and the
+//! next `init` or `restore` deletes that home and starts over. This loses nothing, since no node
+//! has run there. The marker is removed only after the recovery phrase has been shown, because a
+//! home with an unseen phrase could never be recovered.
 
 use std::{
     fs, io,
@@ -58,9 +59,12 @@ pub struct Initialised {
     pub phrase: Zeroizing<String>,
 }
 
-/// Makes a home and passes its recovery phrase to `show`. A failure may leave an unfinished home, which the next `init`
-/// deletes.
-pub fn init<E: From<Failure>>(options: InitOptions, show: impl FnOnce(&Initialised) -> Result<(), E>) -> Result<(), E> {
+/// Makes a home and passes its recovery phrase to `show`. A failure may leave an unfinished home,
+/// which the next `init` deletes.
+pub fn init<E: From<Failure>>(
+    options: InitOptions,
+    show: impl FnOnce(&Initialised) -> Result<(), E>,
+) -> Result<(), E> {
     let (unfinished, made) = begin(options)?;
     show(&made)?;
     Ok(unfinished.finish()?)
@@ -68,7 +72,12 @@ pub fn init<E: From<Failure>>(options: InitOptions, show: impl FnOnce(&Initialis
 
 /// Makes a home, but leaves it marked as unfinished.
 pub fn begin(options: InitOptions) -> Result<(Unfinished, Initialised), Failure> {
-    let InitOptions { home: dir, name, kind, passphrase } = options;
+    let InitOptions {
+        home: dir,
+        name,
+        kind,
+        passphrase,
+    } = options;
     let name = node_name(&name)?;
     let passphrase = passphrase.map(passphrase::checked).transpose()?;
     let unfinished = Unfinished::begin(&dir)?;
@@ -87,7 +96,8 @@ impl Unfinished {
     /// Locks a free directory, deletes any unfinished home in it, and writes the marker.
     pub(super) fn begin(dir: &Path) -> Result<Self, Failure> {
         confirm_free(dir)?;
-        // This is checked now, before the user writes down the phrase of a home that could never run.
+        // This is checked now, before the user writes down the phrase of a home that could never
+        // run.
         confirm_socket_path(&dir.join(SOCKET))?;
         let found = dir.exists();
         create_directory(dir).with_path(dir)?;
@@ -142,11 +152,17 @@ fn make(
     let settings = Settings::new(node_id(rng), name, kind.into(), ports::free(rng));
     Unfinished::furnish(dir, &settings)?;
     let normalized = passphrase.map(normalized);
-    let protection = normalized.as_ref().map_or(Protection::None, |text| Protection::Passphrase(text.as_bytes()));
+    let protection = normalized.as_ref().map_or(Protection::None, |text| {
+        Protection::Passphrase(text.as_bytes())
+    });
     let (vault, phrase) = Vault::create(protection, rng);
     replace_file(&dir.join(vault_file::FILE), &vault.to_bytes(rng))?;
     // `join` allocates once, so it leaves no copy of the words behind.
-    Ok(Initialised { node: settings.node, name: settings.name, phrase: Zeroizing::new(phrase.words().join(" ")) })
+    Ok(Initialised {
+        node: settings.node,
+        name: settings.name,
+        phrase: Zeroizing::new(phrase.words().join(" ")),
+    })
 }
 
 /// Checks that the directory is missing, is empty, or holds an unfinished home.
@@ -174,21 +190,29 @@ pub fn is_half_made(dir: &Path) -> bool {
 }
 
 fn entries(dir: &Path) -> io::Result<Vec<String>> {
-    fs::read_dir(dir)?.map(|entry| Ok(entry?.file_name().to_string_lossy().into_owned())).collect()
+    fs::read_dir(dir)?
+        .map(|entry| Ok(entry?.file_name().to_string_lossy().into_owned()))
+        .collect()
 }
 
 /// Deletes the files of an unfinished home.
 fn clear(dir: &Path) -> io::Result<()> {
-    made_in(dir).iter().try_for_each(|path| home::remove(path))?;
+    made_in(dir)
+        .iter()
+        .try_for_each(|path| home::remove(path))?;
     sync_directory(dir)
 }
 
-/// The paths of a new home, in the order of deletion. The marker is last, since the rest would look like a finished
-/// home without it.
+/// The paths of a new home, in the order of deletion. The marker is last, since the rest would look
+/// like a finished home without it.
 fn made_in(dir: &Path) -> Vec<PathBuf> {
     let files = FILES.iter().chain([&MARK]).map(|file| dir.join(file));
     let files = files.flat_map(|file| [home::unfinished(&file), file]);
-    DIRECTORIES.iter().map(|directory| dir.join(directory)).chain(files).collect()
+    DIRECTORIES
+        .iter()
+        .map(|directory| dir.join(directory))
+        .chain(files)
+        .collect()
 }
 
 /// Checks that the path is short enough for a socket.
@@ -196,7 +220,11 @@ pub fn confirm_socket_path(path: &Path) -> Result<(), Failure> {
     if path.as_os_str().len() <= local_socket::PATH_MAX_BYTES {
         return Ok(());
     }
-    Err(NodeRefusal::SocketPathTooLong { path: shown(path), most: local_socket::PATH_MAX_BYTES as u64 }.into())
+    Err(NodeRefusal::SocketPathTooLong {
+        path: shown(path),
+        most: local_socket::PATH_MAX_BYTES as u64,
+    }
+    .into())
 }
 
 #[cfg(test)]
@@ -215,7 +243,12 @@ mod tests {
 
     fn options(home: &Path, passphrase: Option<&str>) -> InitOptions {
         let passphrase = passphrase.map(|text| Zeroizing::new(text.to_owned()));
-        InitOptions { home: home.to_owned(), name: "alice".to_owned(), kind: NodeKind::Person, passphrase }
+        InitOptions {
+            home: home.to_owned(),
+            name: "alice".to_owned(),
+            kind: NodeKind::Person,
+            passphrase,
+        }
     }
 
     fn init_now(options: impl Fn() -> InitOptions) -> Result<Initialised, Failure> {
@@ -233,16 +266,27 @@ mod tests {
         let outside = tempfile::tempdir().unwrap();
         let dir = outside.path().join("deep/allod");
         let made = init_now(|| options(&dir, Some("open sesame"))).unwrap();
-        assert_eq!((made.name.as_str(), made.phrase.split(' ').count()), ("alice", 24));
+        assert_eq!(
+            (made.name.as_str(), made.phrase.split(' ').count()),
+            ("alice", 24)
+        );
         assert_eq!(mode(&dir), 0o700);
-        for (part, expected) in [("vault", 0o600), ("config.toml", 0o600), ("store", 0o700), ("log", 0o700)] {
+        for (part, expected) in [
+            ("vault", 0o600),
+            ("config.toml", 0o600),
+            ("store", 0o700),
+            ("log", 0o700),
+        ] {
             assert_eq!(mode(&dir.join(part)), expected, "{part}");
         }
         let vault = VaultFile::of(&dir);
         let text = |text: &str| Zeroizing::new(text.to_owned());
         vault.open(&Key::Passphrase(text("open sesame"))).unwrap();
         vault.open(&Key::Phrase(made.phrase)).unwrap();
-        assert_eq!(vault.open(&Key::Passphrase(text("open"))).unwrap_err().id, "node-wrong-passphrase");
+        assert_eq!(
+            vault.open(&Key::Passphrase(text("open"))).unwrap_err().id,
+            "node-wrong-passphrase"
+        );
         assert_eq!(vault.open(&Key::None).unwrap_err().id, "node-no-passphrase");
         assert!(!is_half_made(&dir));
     }
@@ -252,7 +296,10 @@ mod tests {
         let outside = tempfile::tempdir().unwrap();
         let dir = outside.path().join("allod");
         for text in ["", "open\nsesame", &"x".repeat(PASSPHRASE_MAX_BYTES + 1)] {
-            assert_eq!(init_now(|| options(&dir, Some(text))).err().unwrap().id, "node-bad-passphrase");
+            assert_eq!(
+                init_now(|| options(&dir, Some(text))).err().unwrap().id,
+                "node-bad-passphrase"
+            );
         }
         assert!(!dir.exists());
     }
@@ -261,7 +308,10 @@ mod tests {
     fn no_home_is_made_where_its_socket_could_not_be() {
         let outside = tempfile::tempdir().unwrap();
         let dir = outside.path().join("x".repeat(100));
-        assert_eq!(init_now(|| options(&dir, None)).err().unwrap().id, "node-socket-path-too-long");
+        assert_eq!(
+            init_now(|| options(&dir, None)).err().unwrap().id,
+            "node-socket-path-too-long"
+        );
         assert!(!dir.exists());
     }
 
@@ -271,8 +321,13 @@ mod tests {
         let dir = outside.path().join("allod");
         init_now(|| options(&dir, None)).unwrap();
         let before = fs::read(dir.join("vault")).unwrap();
-        let failure = init_now(|| options(&dir, Some("five quiet herons"))).err().unwrap();
-        assert_eq!((failure.id, failure.code.as_str()), ("node-home-exists", "already_exists"));
+        let failure = init_now(|| options(&dir, Some("five quiet herons")))
+            .err()
+            .unwrap();
+        assert_eq!(
+            (failure.id, failure.code.as_str()),
+            ("node-home-exists", "already_exists")
+        );
         assert_eq!(fs::read(dir.join("vault")).unwrap(), before);
     }
 
@@ -280,7 +335,9 @@ mod tests {
     fn a_home_whose_phrase_could_not_be_shown_is_begun_again() {
         let outside = tempfile::tempdir().unwrap();
         let dir = outside.path().join("allod");
-        let unseen = init(options(&dir, None), |_| Err(Failure::from(NodeRefusal::Stopping {})));
+        let unseen = init(options(&dir, None), |_| {
+            Err(Failure::from(NodeRefusal::Stopping {}))
+        });
         assert_eq!(unseen.unwrap_err().id, "node-stopping");
         assert!(is_half_made(&dir));
         let mut words = 0;
@@ -303,14 +360,28 @@ mod tests {
         let outside = tempfile::tempdir().unwrap();
         let dir = outside.path().canonicalize().unwrap();
         let strace = "strace -f -y -qq -e signal=none -e 'trace=/^unlink,fsync,fdatasync' -o trace";
-        let line = format!("cd '{}' && exec {strace} \"$0\" \"$@\" || exit", dir.display());
-        passes_alone(&line, "init::tests::a_finished_home_is_not_half_made_again_after_a_power_cut");
+        let line = format!(
+            "cd '{}' && exec {strace} \"$0\" \"$@\" || exit",
+            dir.display()
+        );
+        passes_alone(
+            &line,
+            "init::tests::a_finished_home_is_not_half_made_again_after_a_power_cut",
+        );
         let trace = fs::read_to_string(dir.join("trace")).unwrap();
         let lines: Vec<&str> = trace.lines().collect();
         let removes = |line: &&str| line.contains("\"home/unfinished\"") && line.ends_with("= 0");
-        let at = lines.iter().rposition(removes).unwrap_or_else(|| panic!("the marker stays: {trace}"));
+        let at = lines
+            .iter()
+            .rposition(removes)
+            .unwrap_or_else(|| panic!("the marker stays: {trace}"));
         let home = format!("<{}>", dir.join("home").display());
-        assert!(lines[at..].iter().any(|line| line.contains("sync(") && line.contains(&home)), "{trace}");
+        assert!(
+            lines[at..]
+                .iter()
+                .any(|line| line.contains("sync(") && line.contains(&home)),
+            "{trace}"
+        );
     }
 
     #[test]
@@ -325,24 +396,34 @@ mod tests {
             replace_file(&dir.join(MARK), b"").unwrap();
             for part in ["config.toml", "store", "log", "vault"].iter().take(cut) {
                 match *part {
-                    directory @ ("store" | "log") => create_directory(&dir.join(directory)).unwrap(),
+                    directory @ ("store" | "log") => {
+                        create_directory(&dir.join(directory)).unwrap()
+                    }
                     file => drop(fs::copy(whole.join(file), dir.join(file)).unwrap()),
                 }
             }
             assert!(is_half_made(&dir));
             init_now(|| options(&dir, None)).unwrap();
             assert!(!is_half_made(&dir));
-            assert_ne!(fs::read(dir.join("vault")).unwrap(), fs::read(whole.join("vault")).unwrap());
+            assert_ne!(
+                fs::read(dir.join("vault")).unwrap(),
+                fs::read(whole.join("vault")).unwrap()
+            );
         }
     }
 
     #[test]
     fn whoever_is_ended_before_anything_was_made_can_begin_again() {
-        for left in [&["lock"][..], &["unfinished.new"], &["lock", "unfinished.new"]] {
+        for left in [
+            &["lock"][..],
+            &["unfinished.new"],
+            &["lock", "unfinished.new"],
+        ] {
             let outside = tempfile::tempdir().unwrap();
             let dir = outside.path().join("allod");
             create_directory(&dir).unwrap();
-            left.iter().for_each(|name| fs::write(dir.join(name), "").unwrap());
+            left.iter()
+                .for_each(|name| fs::write(dir.join(name), "").unwrap());
             init_now(|| options(&dir, None)).unwrap();
             assert!(!dir.join("unfinished.new").exists());
         }
@@ -357,7 +438,11 @@ mod tests {
             fs::write(dir.join(name), "").unwrap();
         }
         for path in made_in(&dir) {
-            assert!(is_half_made(&dir), "it has no mark, and {} is there", path.display());
+            assert!(
+                is_half_made(&dir),
+                "it has no mark, and {} is there",
+                path.display()
+            );
             home::remove(&path).unwrap();
         }
         assert_eq!(entries(&dir).unwrap(), ["lock"]);
@@ -369,7 +454,13 @@ mod tests {
         let dir = outside.path().join("allod");
         init_now(|| options(&dir, None)).unwrap();
         let theirs = fs::read(dir.join("vault")).unwrap();
-        assert_eq!(past_the_lock(|| Unfinished::take(&dir, true)).err().unwrap().id, "node-home-exists");
+        assert_eq!(
+            past_the_lock(|| Unfinished::take(&dir, true))
+                .err()
+                .unwrap()
+                .id,
+            "node-home-exists"
+        );
         assert_eq!(fs::read(dir.join("vault")).unwrap(), theirs);
         assert!(!is_half_made(&dir));
     }
@@ -378,7 +469,10 @@ mod tests {
     fn a_directory_with_other_things_in_it_stays_as_it_is() {
         let outside = tempfile::tempdir().unwrap();
         fs::write(outside.path().join("thesis.tex"), "").unwrap();
-        assert_eq!(init_now(|| options(outside.path(), None)).err().unwrap().id, "node-home-not-empty");
+        assert_eq!(
+            init_now(|| options(outside.path(), None)).err().unwrap().id,
+            "node-home-not-empty"
+        );
         assert_eq!(entries(outside.path()).unwrap(), ["thesis.tex"]);
     }
 
@@ -398,14 +492,26 @@ mod tests {
         let dir = outside.path().join("allod");
         fs::create_dir(&dir).unwrap();
         fs::set_permissions(&dir, fs::Permissions::from_mode(0o755)).unwrap();
-        std::os::unix::fs::chown(&dir, Some(54_321), None).expect("only root can give a directory away");
-        assert_eq!(init_now(|| options(&dir, None)).err().unwrap().id, "node-home-of-another");
+        std::os::unix::fs::chown(&dir, Some(54_321), None)
+            .expect("only root can give a directory away");
+        assert_eq!(
+            init_now(|| options(&dir, None)).err().unwrap().id,
+            "node-home-of-another"
+        );
         assert_eq!(mode(&dir), 0o755);
     }
 
     #[test]
     fn a_name_that_is_none_is_refused() {
-        for name in ["", "  ", "a/b", "g-7x", "--yes", "a\u{7}b", &"x".repeat(PETNAME_MAX_BYTES + 1)] {
+        for name in [
+            "",
+            "  ",
+            "a/b",
+            "g-7x",
+            "--yes",
+            "a\u{7}b",
+            &"x".repeat(PETNAME_MAX_BYTES + 1),
+        ] {
             assert_eq!(node_name(name).unwrap_err().id, "node-bad-name");
         }
         assert_eq!(node_name(" Zoe\u{308} ").unwrap(), "Zo\u{eb}");

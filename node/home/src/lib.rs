@@ -2,7 +2,8 @@
 //!
 //! - [`init()`] creates a home, and [`restore()`] creates one from a [`backup`].
 //! - [`config`] reads and writes its settings.
-//! - [`vault_file`] holds its keys, under a [`passphrase`] that the system's [`keyring`] may remember.
+//! - [`vault_file`] holds its keys, under a [`passphrase`] that the system's [`keyring`] may
+//!   remember.
 //! - [`disk_reserve`] keeps it usable on a full disk.
 //! - [`doctor`] examines it.
 //! - [`database`] moves a company's store into PostgreSQL, and adds and restores shards.

@@ -1,7 +1,7 @@
 //! The daemon's log, which goes to stderr.
 //!
-//! No line contains a value, path, address or name. Libraries do log those, so their warnings and errors are redacted,
-//! and their other lines are dropped.
+//! No line contains a value, path, address or name. Libraries do log those, so their warnings and
+//! errors are redacted, and their other lines are dropped.
 //!
 //! `ALLOD_LOG` sets the level: `off`, `error`, `warn`, `info` (the default), `debug` or `trace`.
 //! Warnings that other nodes can cause are rate-limited by [`allod_core::log_limiter`].
@@ -28,7 +28,8 @@ const OURS: &str = "allod";
 
 /// Starts logging, unless it has been started already.
 pub fn start() {
-    let colours = io::stderr().is_terminal() && env::var_os("NO_COLOR").is_none_or(|value| value.is_empty());
+    let colours =
+        io::stderr().is_terminal() && env::var_os("NO_COLOR").is_none_or(|value| value.is_empty());
     let level = level(env::var(LEVEL).ok().as_deref());
     let subscriber = tracing_subscriber::registry().with(layer(io::stderr, level, colours));
     if tracing::subscriber::set_global_default(subscriber).is_ok() {
@@ -53,7 +54,10 @@ where
 {
     let ours = Targets::new().with_target(OURS, level);
     let libraries = LibraryLog::new(writer.clone()).into_layer(level);
-    let own_lines = fmt::layer().with_writer(writer).with_ansi(colours).with_filter(ours);
+    let own_lines = fmt::layer()
+        .with_writer(writer)
+        .with_ansi(colours)
+        .with_filter(ours);
     // `and_then` would apply the level of the libraries to both.
     vec![own_lines.boxed(), libraries.boxed()]
 }
@@ -84,7 +88,8 @@ mod tests {
     fn said(level: LevelFilter, work: impl FnOnce()) -> String {
         let written = Written::default();
         let writer = written.clone();
-        let subscriber = tracing_subscriber::registry().with(layer(move || writer.clone(), level, false));
+        let subscriber =
+            tracing_subscriber::registry().with(layer(move || writer.clone(), level, false));
         tracing::subscriber::with_default(subscriber, work);
         String::from_utf8(written.0.lock().unwrap().clone()).unwrap()
     }
@@ -92,7 +97,8 @@ mod tests {
     #[test]
     fn a_warning_of_a_library_shows_its_place_and_none_of_its_values() {
         let text = said(LevelFilter::TRACE, || {
-            let _span = tracing::error_span!(target: "libp2p_swarm", "dial", peer = "canary").entered();
+            let _span =
+                tracing::error_span!(target: "libp2p_swarm", "dial", peer = "canary").entered();
             tracing::error!(target: "libp2p_swarm", "dialled canary");
             tracing::warn!(target: "quinn", address = "canary");
             tracing::info!(target: "quinn", "canary");
@@ -105,8 +111,15 @@ mod tests {
 
     #[test]
     fn the_level_also_applies_to_libraries() {
-        let lines = |level| said(level, || tracing::warn!(target: "quinn", "a warning")).lines().count();
-        assert_eq!([LevelFilter::OFF, LevelFilter::ERROR, LevelFilter::WARN].map(lines), [0, 0, 1]);
+        let lines = |level| {
+            said(level, || tracing::warn!(target: "quinn", "a warning"))
+                .lines()
+                .count()
+        };
+        assert_eq!(
+            [LevelFilter::OFF, LevelFilter::ERROR, LevelFilter::WARN].map(lines),
+            [0, 0, 1]
+        );
     }
 
     #[test]
@@ -118,7 +131,10 @@ mod tests {
             tracing::error!(target: "quinn", "another");
         });
         assert_eq!(text.matches("WARN").count(), 14, "{text}");
-        assert!(text.contains("times=8192") && text.contains("ERROR"), "{text}");
+        assert!(
+            text.contains("times=8192") && text.contains("ERROR"),
+            "{text}"
+        );
     }
 
     #[test]
@@ -131,10 +147,14 @@ mod tests {
             log::info!("canary");
             return;
         }
-        let name = "logging::tests::a_line_from_the_log_crate_keeps_its_text_only_if_that_is_constant";
+        let name =
+            "logging::tests::a_line_from_the_log_crate_keeps_its_text_only_if_that_is_constant";
         let child = alone("export ALLOD_LOG=trace", name).output().unwrap();
         let text = String::from_utf8_lossy(&child.stderr);
-        assert!(text.contains("a constant text") && text.contains("ERROR"), "{text}");
+        assert!(
+            text.contains("a constant text") && text.contains("ERROR"),
+            "{text}"
+        );
         assert!(!text.contains("canary"), "{text}");
     }
 
@@ -145,15 +165,24 @@ mod tests {
             tracing::error!("nobody reads this");
             return;
         }
-        let mut child = alone("exec 2>/dev/full", "logging::tests::a_log_that_nobody_takes_ends_nothing");
+        let mut child = alone(
+            "exec 2>/dev/full",
+            "logging::tests::a_log_that_nobody_takes_ends_nothing",
+        );
         let child = child.output().unwrap();
         let said = String::from_utf8_lossy(&child.stdout);
-        assert!(child.status.success() && said.contains("1 passed"), "{said}");
+        assert!(
+            child.status.success() && said.contains("1 passed"),
+            "{said}"
+        );
     }
 
     #[test]
     fn a_level_that_is_none_is_the_usual_one() {
         assert_eq!(level(Some("DEBUG")), LevelFilter::DEBUG);
-        assert_eq!((level(Some("libp2p=trace")), level(None)), (LevelFilter::INFO, LevelFilter::INFO));
+        assert_eq!(
+            (level(Some("libp2p=trace")), level(None)),
+            (LevelFilter::INFO, LevelFilter::INFO)
+        );
     }
 }

@@ -1,5 +1,5 @@
-//! Reads a passphrase from a file, systemd's credentials or a prompt. It never comes from an argument or an environment
-//! variable.
+//! Reads a passphrase from a file, systemd's credentials or a prompt. It never comes from an
+//! argument or an environment variable.
 //!
 //! If no source is available, the start fails at once instead of waiting for input.
 
@@ -44,10 +44,15 @@ impl PassphraseSources {
     /// Whether [`PassphraseSources::key`] would read a file.
     #[must_use]
     pub fn has_file(&self) -> bool {
-        self.file.is_some() || service::credentials().is_some_and(|folder| folder.join(CREDENTIAL).exists())
+        self.file.is_some()
+            || service::credentials().is_some_and(|folder| folder.join(CREDENTIAL).exists())
     }
 
-    fn key_from(self, protection: ProtectionKind, credentials: Option<PathBuf>) -> Result<Key, Failure> {
+    fn key_from(
+        self,
+        protection: ProtectionKind,
+        credentials: Option<PathBuf>,
+    ) -> Result<Key, Failure> {
         if protection == ProtectionKind::None {
             return Ok(Key::None);
         }
@@ -56,7 +61,9 @@ impl PassphraseSources {
             return read_file(&file).map(Key::Passphrase);
         }
         let prompt = self.prompt.ok_or(NodeRefusal::NoPassphrase {})?;
-        prompt().map(Key::Passphrase).map_err(|_| NodeRefusal::NoPassphrase {}.into())
+        prompt()
+            .map(Key::Passphrase)
+            .map_err(|_| NodeRefusal::NoPassphrase {}.into())
     }
 }
 
@@ -79,22 +86,32 @@ pub fn set_by_phrase(
     vault_file.replace(&vault, rng)
 }
 
-/// Reads a passphrase file and strips the last line end. A multi-line passphrase can open a vault, but can't be set as
-/// a new one.
+/// Reads a passphrase file and strips the last line end. A multi-line passphrase can open a vault,
+/// but can't be set as a new one.
 pub fn read_file(path: &Path) -> Result<Zeroizing<String>, Failure> {
-    let refused = |detail: String| NodeRefusal::PassphraseFile { path: shown(path), detail };
+    let refused = |detail: String| NodeRefusal::PassphraseFile {
+        path: shown(path),
+        detail,
+    };
     let bytes = read_secret(path, FILE_MAX_BYTES).map_err(|error| refused(error.to_string()))?;
-    let text = allod_platform::file::secret_text(&bytes).ok_or_else(|| refused("it is not UTF-8".to_owned()))?;
+    let text = allod_platform::file::secret_text(&bytes)
+        .ok_or_else(|| refused("it is not UTF-8".to_owned()))?;
     let line = text.strip_suffix('\n').unwrap_or(&text);
     let line = line.strip_suffix('\r').unwrap_or(line);
-    if has_valid_length(line) { Ok(Zeroizing::new(line.to_owned())) } else { Err(bad(line)) }
+    if has_valid_length(line) {
+        Ok(Zeroizing::new(line.to_owned()))
+    } else {
+        Err(bad(line))
+    }
 }
 
 /// Reads at most this many bytes of a file that holds a secret.
 pub(crate) fn read_secret(path: &Path, size_max_bytes: usize) -> io::Result<Zeroizing<Vec<u8>>> {
     // The buffer never grows, since reallocating would leave a copy behind.
     let mut bytes = Zeroizing::new(Vec::with_capacity(size_max_bytes + 1));
-    File::open(path)?.take(size_max_bytes as u64).read_to_end(&mut bytes)?;
+    File::open(path)?
+        .take(size_max_bytes as u64)
+        .read_to_end(&mut bytes)?;
     Ok(bytes)
 }
 
@@ -117,10 +134,16 @@ mod tests {
     #[test]
     fn a_file_is_read_without_its_line_end_and_with_its_blanks() {
         for bytes in ["two words ", "two words \n", "two words \r\n"] {
-            assert_eq!(read_file(file(bytes.as_bytes()).path()).unwrap().as_str(), "two words ");
+            assert_eq!(
+                read_file(file(bytes.as_bytes()).path()).unwrap().as_str(),
+                "two words "
+            );
         }
         // An existing vault may have such a passphrase, and must still open.
-        assert_eq!(read_file(file(b"two\nlines\n").path()).unwrap().as_str(), "two\nlines");
+        assert_eq!(
+            read_file(file(b"two\nlines\n").path()).unwrap().as_str(),
+            "two\nlines"
+        );
     }
 
     #[test]
@@ -134,7 +157,11 @@ mod tests {
             "passwordpassword",
             "abcdefghijklmn",
         ] {
-            assert_eq!(checked(weak.to_owned().into()).unwrap_err().id, "node-weak-passphrase", "{weak}");
+            assert_eq!(
+                checked(weak.to_owned().into()).unwrap_err().id,
+                "node-weak-passphrase",
+                "{weak}"
+            );
         }
         assert!(checked(suggestion().into()).is_ok() && suggestion() != suggestion());
     }
@@ -150,20 +177,37 @@ mod tests {
         ] {
             assert_eq!(read_file(file(bytes).path()).unwrap_err().id, id);
         }
-        assert_eq!(read_file(Path::new("/nonexistent/file")).unwrap_err().code, Code::Locked);
+        assert_eq!(
+            read_file(Path::new("/nonexistent/file")).unwrap_err().code,
+            Code::Locked
+        );
         assert!(read_file(file(&long[1..]).path()).is_ok());
     }
 
     #[test]
     fn a_file_is_read_into_one_piece_of_memory() {
-        let room = |length: usize| read_secret(file(&vec![b'x'; length]).path(), FILE_MAX_BYTES).unwrap().capacity();
-        assert_eq!(room(1), room(2 * PASSPHRASE_MAX_BYTES), "it grew, and left pieces behind");
+        let room = |length: usize| {
+            read_secret(file(&vec![b'x'; length]).path(), FILE_MAX_BYTES)
+                .unwrap()
+                .capacity()
+        };
+        assert_eq!(
+            room(1),
+            room(2 * PASSPHRASE_MAX_BYTES),
+            "it grew, and left pieces behind"
+        );
     }
 
     #[test]
     fn no_file_and_no_terminal_are_refused_at_once() {
-        let ways = PassphraseSources { file: None, prompt: None };
-        let failure = ways.key_from(ProtectionKind::Passphrase, None).err().unwrap();
+        let ways = PassphraseSources {
+            file: None,
+            prompt: None,
+        };
+        let failure = ways
+            .key_from(ProtectionKind::Passphrase, None)
+            .err()
+            .unwrap();
         assert_eq!((failure.id, failure.code.exit()), ("node-no-passphrase", 6));
     }
 
@@ -173,8 +217,14 @@ mod tests {
         let named = file(b"from the file");
         let key = |file: Option<PathBuf>| {
             let prompt: Prompt = Box::new(|| Ok(Zeroizing::new("from the prompt".to_owned())));
-            let ways = PassphraseSources { file, prompt: Some(prompt) };
-            match ways.key_from(ProtectionKind::Passphrase, Some(credentials.path().into())).unwrap() {
+            let ways = PassphraseSources {
+                file,
+                prompt: Some(prompt),
+            };
+            match ways
+                .key_from(ProtectionKind::Passphrase, Some(credentials.path().into()))
+                .unwrap()
+            {
                 Key::Passphrase(text) => text.as_str().to_owned(),
                 _ => panic!("a passphrase"),
             }
@@ -193,18 +243,33 @@ mod tests {
         let before = std::fs::read(vault.path()).unwrap();
         let set = |text: &str| {
             let text = Zeroizing::new(text.to_owned());
-            set_by_phrase(&home, phrase.clone(), Some(&text), &mut allod_platform::rng())
+            set_by_phrase(
+                &home,
+                phrase.clone(),
+                Some(&text),
+                &mut allod_platform::rng(),
+            )
         };
         let open = || allod_platform::home::Home::open(&home).map_err(Failure::from);
         let running = past_the_lock(open).unwrap();
         assert_eq!(set("open sesame").unwrap_err().id, "node-already-running");
         drop(running);
-        for text in ["", &"x".repeat(PASSPHRASE_MAX_BYTES + 1), "open\nsesame", "open sesame\n", "open\rsesame"] {
+        for text in [
+            "",
+            &"x".repeat(PASSPHRASE_MAX_BYTES + 1),
+            "open\nsesame",
+            "open sesame\n",
+            "open\rsesame",
+        ] {
             assert_eq!(set(text).unwrap_err().id, "node-bad-passphrase");
         }
         assert_eq!(std::fs::read(vault.path()).unwrap(), before);
         past_the_lock(|| set("open sesame")).unwrap();
-        assert!(vault.open(&Key::Passphrase(Zeroizing::new("open sesame".to_owned()))).is_ok());
+        assert!(
+            vault
+                .open(&Key::Passphrase(Zeroizing::new("open sesame".to_owned())))
+                .is_ok()
+        );
     }
 
     #[test]
@@ -217,6 +282,9 @@ mod tests {
     #[test]
     fn a_passphrase_is_composed_in_one_piece_of_memory() {
         let typed = Zeroizing::new("e\u{301}".repeat(100));
-        assert!(normalized(&typed).capacity() >= 3 * typed.len(), "it grew, and left pieces behind");
+        assert!(
+            normalized(&typed).capacity() >= 3 * typed.len(),
+            "it grew, and left pieces behind"
+        );
     }
 }

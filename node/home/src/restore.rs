@@ -1,8 +1,8 @@
 //! Restores a home from a backup.
 //!
-//! As in `init`, the home is marked as unfinished until the last write. So rows can be stored while they are read, and
-//! everything is deleted if a part fails to open. The vault keeps its content, and gets a new vault key and the new
-//! passphrase. An existing home is never touched.
+//! As in `init`, the home is marked as unfinished until the last write. So rows can be stored while
+//! they are read, and everything is deleted if a part fails to open. The vault keeps its content,
+//! and gets a new vault key and the new passphrase. An existing home is never touched.
 
 use std::{
     io::Read,
@@ -46,10 +46,20 @@ pub struct RestoreOptions {
     pub passphrase: Option<Zeroizing<String>>,
 }
 
-/// Restores a home, and returns the backup's metadata. It blocks, and leaves nothing behind if it fails.
-pub fn restore(backup: ClosedBackup<impl Read>, options: RestoreOptions) -> Result<(About, Waiting), Failure> {
+/// Restores a home, and returns the backup's metadata. It blocks, and leaves nothing behind if it
+/// fails.
+pub fn restore(
+    backup: ClosedBackup<impl Read>,
+    options: RestoreOptions,
+) -> Result<(About, Waiting), Failure> {
     clock::confirm()?;
-    let RestoreOptions { home: dir, engine, path, phrase, passphrase } = options;
+    let RestoreOptions {
+        home: dir,
+        engine,
+        path,
+        phrase,
+        passphrase,
+    } = options;
     let passphrase = passphrase.map(passphrase::checked).transpose()?;
     let mut opened = Opened::new(backup, path, &phrase)?;
     let unfinished = Unfinished::begin(&dir)?;
@@ -85,7 +95,12 @@ fn fill(
 
 /// The settings from the backup, with this machine's store engine.
 fn settings_of(about: &About, engine: EngineName) -> Settings {
-    let mut settings = Settings::new(about.node.clone(), about.name.clone(), about.kind, ports::free(&mut rng()));
+    let mut settings = Settings::new(
+        about.node.clone(),
+        about.name.clone(),
+        about.kind,
+        ports::free(&mut rng()),
+    );
     settings.carry = about.carry;
     settings.listen.clone_from(&about.listen);
     settings.announce.clone_from(&about.announce);

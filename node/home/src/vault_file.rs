@@ -1,11 +1,13 @@
 //! Reads, opens and replaces the vault file.
 //!
-//! While the engine runs, it holds the only open vault. The file is always replaced atomically and durably, so that a
-//! rotated key can't come back.
+//! While the engine runs, it holds the only open vault. The file is always replaced atomically and
+//! durably, so that a rotated key can't come back.
 //!
-//! Without its vault a home is lost. So a running node caches its content, and writes it again if it is removed.
+//! Without its vault a home is lost. So a running node caches its content, and writes it again if
+//! it is removed.
 //!
-//! A home on PostgreSQL has no such file. Its vault comes with the takeover, and is replaced in the shard's row.
+//! A home on PostgreSQL has no such file. Its vault comes with the takeover, and is replaced in the
+//! shard's row.
 
 use std::{
     io::{self, Read},
@@ -57,13 +59,24 @@ impl VaultFile {
     /// Refers to the vault file of this home, without reading it.
     #[must_use]
     pub fn of(home: &Path) -> Self {
-        Self { path: home.join(FILE), place: Pinned::of(home).ok(), newest: Mutex::default(), in_database: None }
+        Self {
+            path: home.join(FILE),
+            place: Pinned::of(home).ok(),
+            newest: Mutex::default(),
+            in_database: None,
+        }
     }
 
     /// Refers to the vault of this shard. It can be read after [`VaultFile::take_over`].
     #[must_use]
     pub fn in_database(home: &Path, shard: Arc<Shard>) -> Self {
-        Self { in_database: Some(InDatabase { shard, bytes: Mutex::default() }), ..Self::of(home) }
+        Self {
+            in_database: Some(InDatabase {
+                shard,
+                bytes: Mutex::default(),
+            }),
+            ..Self::of(home)
+        }
     }
 
     /// Keeps the bytes that a takeover has found.
@@ -88,9 +101,9 @@ impl VaultFile {
     /// Reads the file without unlocking it.
     pub fn read(&self) -> Result<LockedVault, Failure> {
         let bytes = match &self.in_database {
-            Some(place) => {
-                locked(&place.bytes).clone().ok_or(NodeRefusal::Standby { shard: place.shard.number().into() })?
-            }
+            Some(place) => locked(&place.bytes).clone().ok_or(NodeRefusal::Standby {
+                shard: place.shard.number().into(),
+            })?,
             None => self.read_file()?,
         };
         vault::read(&bytes)
@@ -98,14 +111,20 @@ impl VaultFile {
 
     fn read_file(&self) -> Result<Zeroizing<Vec<u8>>, Failure> {
         let mut bytes = Zeroizing::new(Vec::new());
-        let read = open_file(&self.path).and_then(|file| file.take(VAULT_MAX_BYTES + 1).read_to_end(&mut bytes));
+        let read = open_file(&self.path)
+            .and_then(|file| file.take(VAULT_MAX_BYTES + 1).read_to_end(&mut bytes));
         match read {
             Ok(_) => {}
             Err(error) if error.kind() == io::ErrorKind::NotFound => {
-                if Settings::load(self.home()).is_ok_and(|settings| settings.store.postgres.is_some()) {
+                if Settings::load(self.home())
+                    .is_ok_and(|settings| settings.store.postgres.is_some())
+                {
                     return Err(NodeRefusal::VaultInDatabase {}.into());
                 }
-                return Err(NodeRefusal::NoVault { home: shown(self.home()) }.into());
+                return Err(NodeRefusal::NoVault {
+                    home: shown(self.home()),
+                }
+                .into());
             }
             Err(error) => return Err(Failure::io(&self.path, &error)),
         }
@@ -124,14 +143,18 @@ impl VaultFile {
     pub fn replace(&self, vault: &Vault, rng: &mut dyn CryptoRng) -> Result<(), Failure> {
         if let Some(place) = &self.in_database {
             let bytes = vault.to_bytes(rng);
-            return Ok(place.shard.replace_vault(&bytes).map(|()| self.take_over(bytes))?);
+            return Ok(place
+                .shard
+                .replace_vault(&bytes)
+                .map(|()| self.take_over(bytes))?);
         }
         let mut newest = locked(&self.newest);
         *newest = self.write(&vault.to_bytes(rng), newest.take())?;
         Ok(())
     }
 
-    /// Rewrites the file if it was removed, and returns whether it did. After a failure it can be called again.
+    /// Rewrites the file if it was removed, and returns whether it did. After a failure it can be
+    /// called again.
     pub fn recreate_if_removed(&self) -> Result<bool, Failure> {
         let mut newest = locked(&self.newest);
         if self.in_database.is_some() || newest.as_ref().is_some_and(Pinned::is_kept) {
@@ -150,10 +173,14 @@ impl VaultFile {
         }
     }
 
-    /// Writes the file and returns it pinned. If file descriptors run out, it closes `spared` and retries.
+    /// Writes the file and returns it pinned. If file descriptors run out, it closes `spared` and
+    /// retries.
     fn write(&self, bytes: &[u8], mut spared: Option<Pinned>) -> Result<Option<Pinned>, Failure> {
         if self.place.as_ref().is_some_and(|place| !place.is_kept()) {
-            return Err(NodeRefusal::HomeMoved { home: shown(self.home()) }.into());
+            return Err(NodeRefusal::HomeMoved {
+                home: shown(self.home()),
+            }
+            .into());
         }
         let began = Instant::now();
         while let Err(error) = replace_file(&self.path, bytes) {
@@ -190,7 +217,10 @@ mod tests {
         fs::rename(old.dir(), old.dir().with_file_name("away")).unwrap();
         fs::rename(new.dir(), old.dir()).unwrap();
         let theirs = fs::read(file.path()).unwrap();
-        assert_eq!(file.replace(&vault, &mut rng()).unwrap_err().id, "node-home-moved");
+        assert_eq!(
+            file.replace(&vault, &mut rng()).unwrap_err().id,
+            "node-home-moved"
+        );
         assert_eq!(fs::read(file.path()).unwrap(), theirs);
         fs::remove_file(file.path()).unwrap();
         assert!(file.recreate_if_removed().is_err());
@@ -225,7 +255,8 @@ mod tests {
     #[test]
     fn a_vault_is_replaced_also_where_others_have_all_files_open_that_a_process_may_have() {
         if !is_alone() {
-            let test = "a_vault_is_replaced_also_where_others_have_all_files_open_that_a_process_may_have";
+            let test =
+                "a_vault_is_replaced_also_where_others_have_all_files_open_that_a_process_may_have";
             passes_alone("ulimit -n 64", &format!("vault_file::tests::{test}"));
             return;
         }
@@ -249,12 +280,16 @@ mod tests {
 
     #[test]
     fn a_passphrase_opens_the_vault_however_its_accents_are_typed() {
-        let (composed, apart) = ("un bel \u{e9}t\u{e9} chaud", "un bel e\u{301}te\u{301} chaud");
+        let (composed, apart) = (
+            "un bel \u{e9}t\u{e9} chaud",
+            "un bel e\u{301}te\u{301} chaud",
+        );
         for set in [composed, apart] {
             let home = TestHome::new(Some(set));
             let file = VaultFile::of(&home.dir());
             for typed in [composed, apart] {
-                file.open(&Key::Passphrase(typed.to_owned().into())).unwrap();
+                file.open(&Key::Passphrase(typed.to_owned().into()))
+                    .unwrap();
             }
         }
     }
@@ -266,10 +301,15 @@ mod tests {
         let file = VaultFile::of(&home.dir());
         let mut vault = file.open(&Key::None).unwrap();
         for set in [composed, apart] {
-            protect(&mut vault, Some(&Zeroizing::new(set.to_owned())), &mut rng());
+            protect(
+                &mut vault,
+                Some(&Zeroizing::new(set.to_owned())),
+                &mut rng(),
+            );
             file.replace(&vault, &mut rng()).unwrap();
             for typed in [composed, apart] {
-                file.open(&Key::Passphrase(typed.to_owned().into())).unwrap();
+                file.open(&Key::Passphrase(typed.to_owned().into()))
+                    .unwrap();
             }
         }
     }

@@ -28,7 +28,8 @@ impl fmt::Debug for Account {
     }
 }
 
-/// It is wiped on drop. Outside this crate it can only be serialised, for the sealed row that keeps it.
+/// It is wiped on drop. Outside this crate it can only be serialised, for the sealed row that keeps
+/// it.
 #[derive(Clone, PartialEq, Serialize, Deserialize, ZeroizeOnDrop)]
 pub struct Password(pub(crate) String);
 
@@ -36,7 +37,8 @@ impl Password {
     /// `None` if the text is empty, too long, or has a control character.
     #[must_use]
     pub fn new(text: &str) -> Option<Self> {
-        let is_usable = (1..=PASSWORD_MAX_BYTES).contains(&text.len()) && !text.contains(char::is_control);
+        let is_usable =
+            (1..=PASSWORD_MAX_BYTES).contains(&text.len()) && !text.contains(char::is_control);
         is_usable.then(|| Self(text.to_owned()))
     }
 }
@@ -74,57 +76,82 @@ impl Service {
 }
 
 impl Server {
-    /// Reads `imaps://HOST[:PORT]` and the like. A bare `HOST[:PORT]` means TLS, except at the port of STARTTLS.
+    /// Reads `imaps://HOST[:PORT]` and the like. A bare `HOST[:PORT]` means TLS, except at the port
+    /// of STARTTLS.
     #[must_use]
     pub fn parse(url: &str, service: Service) -> Option<Self> {
         let url = url.trim().to_ascii_lowercase();
-        let (scheme, rest) = url.split_once("://").map_or((None, &*url), |(scheme, rest)| (Some(scheme), rest));
+        let (scheme, rest) = url
+            .split_once("://")
+            .map_or((None, &*url), |(scheme, rest)| (Some(scheme), rest));
         let rest = rest.strip_suffix('/').unwrap_or(rest);
         let (host, port) = match rest.rsplit_once(':').filter(|_| !rest.ends_with(']')) {
             Some((host, port)) => (host, Some(port.parse().ok().filter(|port| *port != 0)?)),
             None => (rest, None),
         };
         let security = match scheme {
-            Some(scheme) => {
-                [Security::Tls, Security::StartTls].into_iter().find(|one| service.scheme(*one).0 == scheme)?
-            }
+            Some(scheme) => [Security::Tls, Security::StartTls]
+                .into_iter()
+                .find(|one| service.scheme(*one).0 == scheme)?,
             None if port == Some(service.scheme(Security::StartTls).1) => Security::StartTls,
             None => Security::Tls,
         };
-        let host = match host.strip_prefix('[').and_then(|host| host.strip_suffix(']')) {
+        let host = match host
+            .strip_prefix('[')
+            .and_then(|host| host.strip_suffix(']'))
+        {
             Some(address) => address.parse::<Ipv6Addr>().ok()?.to_string(),
             None => is_host(host).then(|| host.to_owned())?,
         };
-        Some(Self { host, port: port.unwrap_or(service.scheme(security).1), security })
+        Some(Self {
+            host,
+            port: port.unwrap_or(service.scheme(security).1),
+            security,
+        })
     }
 
     #[must_use]
     pub fn url(&self, service: Service) -> String {
         let (Self { host, port, .. }, (scheme, _)) = (self, service.scheme(self.security));
-        if host.contains(':') { format!("{scheme}://[{host}]:{port}") } else { format!("{scheme}://{host}:{port}") }
+        if host.contains(':') {
+            format!("{scheme}://[{host}]:{port}")
+        } else {
+            format!("{scheme}://{host}:{port}")
+        }
     }
 }
 
 fn is_host(text: &str) -> bool {
     let is_label = |label: &str| {
-        (1..64).contains(&label.len()) && label.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-')
+        (1..64).contains(&label.len())
+            && label
+                .bytes()
+                .all(|byte| byte.is_ascii_alphanumeric() || byte == b'-')
     };
     text.len() < ADDRESS_MAX_BYTES && text.split('.').all(is_label)
 }
 
-/// Whether this is one plain address in ASCII, which can stand in an SMTP command and in a header as it is.
+/// Whether this is one plain address in ASCII, which can stand in an SMTP command and in a header
+/// as it is.
 #[must_use]
 pub fn is_address(text: &str) -> bool {
-    let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || b"!#$%&'*+-/=?^_`{|}~".contains(&byte);
-    let is_name = |name: &str| name.split('.').all(|word| !word.is_empty() && word.bytes().all(is_plain));
+    let is_plain =
+        |byte: u8| byte.is_ascii_alphanumeric() || b"!#$%&'*+-/=?^_`{|}~".contains(&byte);
+    let is_name = |name: &str| {
+        name.split('.')
+            .all(|word| !word.is_empty() && word.bytes().all(is_plain))
+    };
     text.len() <= ADDRESS_MAX_BYTES
-        && text.split_once('@').is_some_and(|(name, domain)| is_name(name) && domain.contains('.') && is_host(domain))
+        && text
+            .split_once('@')
+            .is_some_and(|(name, domain)| is_name(name) && domain.contains('.') && is_host(domain))
 }
 
 /// Whether this can be the name of a login.
 #[must_use]
 pub fn is_user(text: &str) -> bool {
-    (1..=ADDRESS_MAX_BYTES).contains(&text.len()) && text.bytes().all(|byte| matches!(byte, b' '..=b'~'))
+    (1..=ADDRESS_MAX_BYTES).contains(&text.len())
+        && text.bytes().all(|byte| matches!(byte, b' '..=b'~'))
 }
 
 #[cfg(test)]
@@ -143,19 +170,41 @@ mod tests {
         ] {
             assert_eq!(read(typed).as_deref(), Some(meant));
         }
-        for wrong in ["", "smtps://a.example", "imaps://ana:pw@a.example", "a.example:0", "a.example/x", "a\r\nb"] {
+        for wrong in [
+            "",
+            "smtps://a.example",
+            "imaps://ana:pw@a.example",
+            "a.example:0",
+            "a.example/x",
+            "a\r\nb",
+        ] {
             assert_eq!(read(wrong), None, "{wrong}");
         }
     }
 
     #[test]
     fn nothing_that_could_end_a_command_is_an_address_a_name_or_a_password() {
-        assert!(is_address("ana.o'neil+x@post.example") && is_user("Ana Martin") && Password::new("é \"\\").is_some());
+        assert!(
+            is_address("ana.o'neil+x@post.example")
+                && is_user("Ana Martin")
+                && Password::new("é \"\\").is_some()
+        );
         for wrong in ["", "a@b.example\r\nDATA", "a\0@b.example"] {
-            assert!(!is_address(wrong) && !is_user(wrong) && Password::new(wrong).is_none(), "{wrong}");
+            assert!(
+                !is_address(wrong) && !is_user(wrong) && Password::new(wrong).is_none(),
+                "{wrong}"
+            );
         }
         assert!(
-            !["a@b.example>", "a@b@c.example", "a@b.example/x", "a b@c.example", "a@b"].into_iter().any(is_address)
+            ![
+                "a@b.example>",
+                "a@b@c.example",
+                "a@b.example/x",
+                "a b@c.example",
+                "a@b"
+            ]
+            .into_iter()
+            .any(is_address)
         );
     }
 }

@@ -23,21 +23,37 @@ pub enum Error {
     /// It holds the server's words, as one short line of ASCII.
     #[error("the server refused the command")]
     Rejected(String),
-    /// A mail was handed over, and no answer came. After any other error the mail was surely not sent.
+    /// A mail was handed over, and no answer came. After any other error the mail was surely not
+    /// sent.
     #[error("the server may have taken the mail")]
     OutcomeUnknown,
 }
 
 impl Error {
     pub(crate) fn rejected(said: &[u8]) -> Self {
-        let shown = |byte: &u8| if byte.is_ascii_graphic() { char::from(*byte) } else { ' ' };
-        Self::Rejected(said.iter().take(SAID_MAX_CHARS).map(shown).collect::<String>().trim().to_owned())
+        let shown = |byte: &u8| {
+            if byte.is_ascii_graphic() {
+                char::from(*byte)
+            } else {
+                ' '
+            }
+        };
+        Self::Rejected(
+            said.iter()
+                .take(SAID_MAX_CHARS)
+                .map(shown)
+                .collect::<String>()
+                .trim()
+                .to_owned(),
+        )
     }
 
     /// The error that a failed TLS handshake means.
     pub(crate) fn of_handshake(error: &io::Error) -> Self {
         match error.get_ref().and_then(|inner| inner.downcast_ref()) {
-            Some(rustls::Error::InvalidMessage(_) | rustls::Error::PeerIncompatible(_)) => Self::NoTls,
+            Some(rustls::Error::InvalidMessage(_) | rustls::Error::PeerIncompatible(_)) => {
+                Self::NoTls
+            }
             Some(rustls::Error::AlertReceived(_)) | None => Self::Unreachable,
             Some(_) => Self::Untrusted,
         }

@@ -1,13 +1,14 @@
 //! Reads a mailbox by IMAP (RFC 3501).
 //!
-//! Folders are opened with `EXAMINE` and mails are fetched with `BODY.PEEK`, so nothing is marked as read. The only
-//! command that writes is the `APPEND` of a letter to Sent.
+//! Folders are opened with `EXAMINE` and mails are fetched with `BODY.PEEK`, so nothing is marked
+//! as read. The only command that writes is the `APPEND` of a letter to Sent.
 //!
-//! Anybody can send a mail whose structure is huge or deeply nested. Such a mail comes without that structure, and the
-//! mails after it are still read.
+//! Anybody can send a mail whose structure is huge or deeply nested. Such a mail comes without that
+//! structure, and the mails after it are still read.
 //!
-//! `async-imap` is not used: it allocates what a server announces, recurses as deep as a mail nests, and ends the
-//! session at a response that it can't parse. One mail could then block a mailbox for good.
+//! `async-imap` is not used: it allocates what a server announces, recurses as deep as a mail
+//! nests, and ends the session at a response that it can't parse. One mail could then block a
+//! mailbox for good.
 
 mod connection;
 mod folder;
@@ -35,8 +36,8 @@ pub use self::{
 use crate::{
     Account, Error, Security,
     limits::{
-        BODY_MAX_BYTES, FOLDERS_MAX, GOODBYE_WITHIN, HEADER_MAX_BYTES, LOGIN_WITHIN, RESPONSE_MAX_BYTES,
-        SEARCH_MAX_BYTES,
+        BODY_MAX_BYTES, FOLDERS_MAX, GOODBYE_WITHIN, HEADER_MAX_BYTES, LOGIN_WITHIN,
+        RESPONSE_MAX_BYTES, SEARCH_MAX_BYTES,
     },
     smtp::with_crlf,
     tls,
@@ -71,13 +72,18 @@ impl Imap {
         timeout(LOGIN_WITHIN, Box::pin(connecting)).await?
     }
 
-    async fn open(Account { imap: server, ca, .. }: &Account) -> Result<Self, Error> {
+    async fn open(
+        Account {
+            imap: server, ca, ..
+        }: &Account,
+    ) -> Result<Self, Error> {
         let mut stream = TcpStream::connect((&*server.host, server.port)).await?;
         stream.set_nodelay(true)?;
         if server.security == Security::StartTls {
             stream = Connection::new(stream).start_tls().await?;
         }
-        let stream: Box<dyn Stream> = Box::new(tls::handshake(stream, &server.host, ca.as_deref()).await?);
+        let stream: Box<dyn Stream> =
+            Box::new(tls::handshake(stream, &server.host, ca.as_deref()).await?);
         let mut connection = Connection::new(stream);
         if server.security == Security::Tls {
             connection.greeting().await?;
@@ -87,14 +93,26 @@ impl Imap {
 
     async fn log_in(&mut self, Account { user, password, .. }: &Account) -> Result<(), Error> {
         let mut offered = Vec::new();
-        let note = |line: &[u8]| after(line, "CAPABILITY ").into_iter().for_each(|all| offered = all.to_vec());
+        let note = |line: &[u8]| {
+            after(line, "CAPABILITY ")
+                .into_iter()
+                .for_each(|all| offered = all.to_vec())
+        };
         self.0.ask("CAPABILITY", RESPONSE_MAX_BYTES, note).await?;
-        let offers =
-            |word: &str| offered.split(|byte| *byte == b' ').any(|one| one.eq_ignore_ascii_case(word.as_bytes()));
+        let offers = |word: &str| {
+            offered
+                .split(|byte| *byte == b' ')
+                .any(|one| one.eq_ignore_ascii_case(word.as_bytes()))
+        };
         self.0.may_identify = offers("ID");
         let outcome = if offers("AUTH=PLAIN") {
             let plain = Zeroizing::new(["", user, &password.0].join("\0"));
-            self.0.hand_over("AUTHENTICATE PLAIN", Zeroizing::new(BASE64.encode(plain.as_bytes())).as_bytes()).await
+            self.0
+                .hand_over(
+                    "AUTHENTICATE PLAIN",
+                    Zeroizing::new(BASE64.encode(plain.as_bytes())).as_bytes(),
+                )
+                .await
         } else if !offers("LOGINDISABLED") {
             let command = format!("LOGIN {} {{{}}}", quoted(user), password.0.len());
             self.0.hand_over(&command, password.0.as_bytes()).await
@@ -105,7 +123,9 @@ impl Imap {
         };
         // The server's words are dropped, since they could repeat the password.
         outcome.map_err(|error| match error {
-            Error::Rejected(said) if TRY_LATER.iter().any(|code| said.starts_with(code)) => Error::Unreachable,
+            Error::Rejected(said) if TRY_LATER.iter().any(|code| said.starts_with(code)) => {
+                Error::Unreachable
+            }
             Error::Rejected(_) => Error::LoginRefused,
             other => other,
         })?;
@@ -116,17 +136,24 @@ impl Imap {
     /// The folders that can hold mail, with the inbox first.
     pub async fn folders(&mut self) -> Result<Vec<Folder>, Error> {
         let mut listed = Vec::new();
-        let note = |line: &[u8]| listed.extend(folder::listed(line).filter(|_| listed.len() < FOLDERS_MAX));
-        self.0.ask(r#"LIST "" "*""#, RESPONSE_MAX_BYTES, note).await?;
+        let note = |line: &[u8]| {
+            listed.extend(folder::listed(line).filter(|_| listed.len() < FOLDERS_MAX))
+        };
+        self.0
+            .ask(r#"LIST "" "*""#, RESPONSE_MAX_BYTES, note)
+            .await?;
         Ok(folder::with_roles(listed))
     }
 
     /// Opens a folder for reading alone. The calls that take UIDs are about this folder.
     pub async fn examine(&mut self, folder: &str) -> Result<Examined, Error> {
         match self.examine_once(folder).await {
-            // NetEase opens no folder before the client has named itself (RFC 2971). Other servers are not told.
+            // NetEase opens no folder before the client has named itself (RFC 2971). Other servers
+            // are not told.
             Err(Error::Rejected(_)) if std::mem::take(&mut self.0.may_identify) => {
-                self.0.ask(r#"ID ("name" "Allod")"#, RESPONSE_MAX_BYTES, |_| {}).await?;
+                self.0
+                    .ask(r#"ID ("name" "Allod")"#, RESPONSE_MAX_BYTES, |_| {})
+                    .await?;
                 self.examine_once(folder).await
             }
             outcome => outcome,
@@ -139,34 +166,59 @@ impl Imap {
             let code = |name| number(after(line, name)?.split(|byte| *byte == b']').next()?);
             uid_validity = code("OK [UIDVALIDITY ").or(uid_validity);
             uid_next = code("OK [UIDNEXT ").or(uid_next);
-            exists = line.to_ascii_uppercase().strip_suffix(b" EXISTS").and_then(number).unwrap_or(exists);
+            exists = line
+                .to_ascii_uppercase()
+                .strip_suffix(b" EXISTS")
+                .and_then(number)
+                .unwrap_or(exists);
         };
-        self.0.ask(&format!("EXAMINE {}", quoted(folder)), RESPONSE_MAX_BYTES, note).await?;
-        // A server without UIDVALIDITY costs only a second look at mails, since each is also known by its digest.
-        Ok(Examined { uid_validity: uid_validity.unwrap_or_default(), uid_next, exists })
+        self.0
+            .ask(
+                &format!("EXAMINE {}", quoted(folder)),
+                RESPONSE_MAX_BYTES,
+                note,
+            )
+            .await?;
+        // A server without UIDVALIDITY costs only a second look at mails, since each is also known
+        // by its digest.
+        Ok(Examined {
+            uid_validity: uid_validity.unwrap_or_default(),
+            uid_next,
+            exists,
+        })
     }
 
     /// The UIDs above `last`, in ascending order.
     pub async fn uids_after(&mut self, last: u32) -> Result<Vec<u32>, Error> {
-        let Some(first) = last.checked_add(1) else { return Ok(Vec::new()) };
+        let Some(first) = last.checked_add(1) else {
+            return Ok(Vec::new());
+        };
         let mut uids = self.search(&format!("UID {first}:*")).await?;
         // A range that ends with `*` always includes the folder's last mail.
         uids.retain(|uid| *uid > last);
         Ok(uids)
     }
 
-    /// The heads of up to [`crate::BATCH_MAX`] mails, in ascending order. Mails that are gone are left out.
+    /// The heads of up to [`crate::BATCH_MAX`] mails, in ascending order. Mails that are gone are
+    /// left out.
     pub async fn heads(&mut self, uids: &[u32]) -> Result<Vec<Head>, Error> {
         let (mut wanted, mut heads) = (BTreeSet::from_iter(uids.iter().copied()), BTreeMap::new());
-        // The second round is for mails whose structure the server could not tell, or we could not read.
+        // The second round is for mails whose structure the server could not tell, or we could not
+        // read.
         for structure in ["BODYSTRUCTURE ", ""] {
             if wanted.is_empty() {
                 break;
             }
-            let items = format!("UID INTERNALDATE RFC822.SIZE {structure}BODY.PEEK[HEADER]<0.{HEADER_MAX_BYTES}>");
+            let items = format!(
+                "UID INTERNALDATE RFC822.SIZE {structure}BODY.PEEK[HEADER]<0.{HEADER_MAX_BYTES}>"
+            );
             let command = format!("UID FETCH {} ({items})", ranges(&wanted));
             let note = |line: &[u8]| {
-                heads.extend(Head::read(line).filter(|head| wanted.remove(&head.uid)).map(|head| (head.uid, head)));
+                heads.extend(
+                    Head::read(line)
+                        .filter(|head| wanted.remove(&head.uid))
+                        .map(|head| (head.uid, head)),
+                );
             };
             match self.0.ask(&command, RESPONSE_MAX_BYTES, note).await {
                 Err(Error::Rejected(_)) if !structure.is_empty() => {}
@@ -186,32 +238,58 @@ impl Imap {
             }
         };
         let command = format!("UID FETCH {uid} (UID BODY.PEEK[]<0.{max_bytes}>)");
-        self.0.ask(&command, max_bytes + RESPONSE_MAX_BYTES, note).await?;
+        self.0
+            .ask(&command, max_bytes + RESPONSE_MAX_BYTES, note)
+            .await?;
         Ok(found)
     }
 
-    /// Leaves a copy of a sent mail in Sent, unless the provider did. Returns whether there is such a folder.
+    /// Leaves a copy of a sent mail in Sent, unless the provider did. Returns whether there is such
+    /// a folder.
     pub async fn keep_in_sent(&mut self, message_id: &str, mail: &[u8]) -> Result<bool, Error> {
-        let Some((sent, is_there)) = self.look_in_sent(message_id).await? else { return Ok(false) };
+        let Some((sent, is_there)) = self.look_in_sent(message_id).await? else {
+            return Ok(false);
+        };
         if !is_there {
             let mail = with_crlf(mail);
-            self.0.hand_over(&format!("APPEND {} (\\Seen) {{{}}}", quoted(&sent.name), mail.len()), &mail).await?;
+            self.0
+                .hand_over(
+                    &format!("APPEND {} (\\Seen) {{{}}}", quoted(&sent.name), mail.len()),
+                    &mail,
+                )
+                .await?;
         }
         Ok(true)
     }
 
     pub async fn is_in_sent(&mut self, message_id: &str) -> Result<bool, Error> {
-        Ok(self.look_in_sent(message_id).await?.is_some_and(|(_, is_there)| is_there))
+        Ok(self
+            .look_in_sent(message_id)
+            .await?
+            .is_some_and(|(_, is_there)| is_there))
     }
 
     pub async fn logout(mut self) {
-        let _ = timeout(GOODBYE_WITHIN, self.0.ask("LOGOUT", RESPONSE_MAX_BYTES, |_| {})).await;
+        let _ = timeout(
+            GOODBYE_WITHIN,
+            self.0.ask("LOGOUT", RESPONSE_MAX_BYTES, |_| {}),
+        )
+        .await;
     }
 
     async fn look_in_sent(&mut self, message_id: &str) -> Result<Option<(Folder, bool)>, Error> {
-        let Some(sent) = self.folders().await?.into_iter().find(|one| one.role == Role::Sent) else { return Ok(None) };
+        let Some(sent) = self
+            .folders()
+            .await?
+            .into_iter()
+            .find(|one| one.role == Role::Sent)
+        else {
+            return Ok(None);
+        };
         self.examine(&sent.name).await?;
-        let found = self.search(&format!("HEADER Message-ID {}", quoted(message_id))).await?;
+        let found = self
+            .search(&format!("HEADER Message-ID {}", quoted(message_id)))
+            .await?;
         Ok(Some((sent, !found.is_empty())))
     }
 
@@ -219,10 +297,14 @@ impl Imap {
         let (mut uids, mut bytes) = (Vec::new(), 0);
         let note = |line: &[u8]| {
             bytes += line.len();
-            let found = after(line, "SEARCH ").filter(|_| bytes <= SEARCH_MAX_BYTES).unwrap_or_default();
+            let found = after(line, "SEARCH ")
+                .filter(|_| bytes <= SEARCH_MAX_BYTES)
+                .unwrap_or_default();
             uids.extend(found.split(|byte| *byte == b' ').filter_map(number));
         };
-        self.0.ask(&format!("UID SEARCH {criteria}"), SEARCH_MAX_BYTES, note).await?;
+        self.0
+            .ask(&format!("UID SEARCH {criteria}"), SEARCH_MAX_BYTES, note)
+            .await?;
         if bytes > SEARCH_MAX_BYTES || self.0.has_skipped() {
             return Err(Error::Misbehaved);
         }
@@ -239,7 +321,10 @@ fn ranges(uids: &BTreeSet<u32>) -> String {
         [first, .., last] => format!("{first}:{last}"),
         _ => run[0].to_string(),
     };
-    uids.chunk_by(|one, next| one + 1 == *next).map(run).collect::<Vec<_>>().join(",")
+    uids.chunk_by(|one, next| one + 1 == *next)
+        .map(run)
+        .collect::<Vec<_>>()
+        .join(",")
 }
 
 #[cfg(test)]

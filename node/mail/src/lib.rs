@@ -1,8 +1,9 @@
 //! Talks to a mail provider: reads by IMAP and sends by SMTP, always over verified TLS.
 //!
-//! An [`Account`] says where and as whom. [`Imap`] reads and changes nothing, except that it can add a copy to Sent.
-//! [`Smtp`] sends one mail. [`provider`] finds the servers of an address. This crate stores nothing and logs nothing,
-//! and it passes on the headers and bodies of mails without parsing them.
+//! An [`Account`] says where and as whom. [`Imap`] reads and changes nothing, except that it can
+//! add a copy to Sent. [`Smtp`] sends one mail. [`provider`] finds the servers of an address. This
+//! crate stores nothing and logs nothing, and it passes on the headers and bodies of mails without
+//! parsing them.
 
 mod account;
 mod error;

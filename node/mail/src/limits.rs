@@ -6,7 +6,8 @@ use std::time::Duration;
 pub const LOGIN_WITHIN: Duration = Duration::from_secs(25);
 /// How long a server may stay silent in the middle of a command.
 pub const SILENCE_MAX: Duration = Duration::from_secs(90);
-/// For one whole command. The largest mail takes this long at 700 kbit/s. RFC 5321 asks for as much after `DATA`.
+/// For one whole command. The largest mail takes this long at 700 kbit/s. RFC 5321 asks for as much
+/// after `DATA`.
 pub const COMMAND_WITHIN: Duration = Duration::from_secs(600);
 pub const GOODBYE_WITHIN: Duration = Duration::from_secs(2);
 
@@ -20,9 +21,11 @@ pub const BODY_MAX_BYTES: usize = 48 << 20;
 pub const RESPONSE_MAX_BYTES: usize = 512 << 10;
 /// The list of a folder's UIDs, which has room for a million mails.
 pub const SEARCH_MAX_BYTES: usize = 12 << 20;
-/// All that one command may read, including what is skipped. Before the login it is [`RESPONSE_MAX_BYTES`].
+/// All that one command may read, including what is skipped. Before the login it is
+/// [`RESPONSE_MAX_BYTES`].
 pub const COMMAND_MAX_BYTES: usize = 256 << 20;
-/// How deep the lists of a response may nest. A signed, forwarded mail with pictures reaches about ten.
+/// How deep the lists of a response may nest. A signed, forwarded mail with pictures reaches about
+/// ten.
 pub const DEPTH_MAX: usize = 32;
 /// How many values one response may have. A part of a mail has about twenty.
 pub const VALUES_MAX: usize = 20_000;

@@ -1,9 +1,10 @@
 //! Finds the servers of an address: in a short table of providers, or else in an autoconfig file.
 //!
-//! The caller fetches that file from [`autoconfig_urls`]. What it names is a proposal, which the person must see
-//! before a password goes there.
+//! The caller fetches that file from [`autoconfig_urls`]. What it names is a proposal, which the
+//! person must see before a password goes there.
 //!
-//! Servers are never guessed from the domain or its unsigned MX records, since a wrong one would get the password.
+//! Servers are never guessed from the domain or its unsigned MX records, since a wrong one would
+//! get the password.
 
 use quick_xml::{Reader, events::Event};
 
@@ -24,7 +25,8 @@ pub struct Settings {
     pub imap: Server,
     pub smtp: Option<Server>,
     pub user: String,
-    /// Whether the provider wants a password that is made for one program, in place of the usual one.
+    /// Whether the provider wants a password that is made for one program, in place of the usual
+    /// one.
     pub wants_app_password: bool,
 }
 
@@ -38,35 +40,79 @@ enum Login {
 
 /// Each provider's domains, its IMAP and SMTP servers, and how one logs in.
 const TABLE: [(&str, &str, &str, Login); 9] = [
-    ("gmail.com googlemail.com", "imap.gmail.com", "smtp.gmail.com", Login::AppPassword),
-    ("icloud.com me.com mac.com", "imap.mail.me.com", "smtp.mail.me.com:587", Login::AppPassword),
+    (
+        "gmail.com googlemail.com",
+        "imap.gmail.com",
+        "smtp.gmail.com",
+        Login::AppPassword,
+    ),
+    (
+        "icloud.com me.com mac.com",
+        "imap.mail.me.com",
+        "smtp.mail.me.com:587",
+        Login::AppPassword,
+    ),
     (
         "yahoo.com yahoo.fr yahoo.de yahoo.co.uk ymail.com",
         "imap.mail.yahoo.com",
         "smtp.mail.yahoo.com",
         Login::AppPassword,
     ),
-    ("fastmail.com fastmail.fm", "imap.fastmail.com", "smtp.fastmail.com", Login::AppPassword),
-    ("orange.fr wanadoo.fr", "imap.orange.fr", "smtp.orange.fr", Login::AppPassword),
-    ("sfr.fr neuf.fr", "imap.sfr.fr", "smtp.sfr.fr", Login::Address),
+    (
+        "fastmail.com fastmail.fm",
+        "imap.fastmail.com",
+        "smtp.fastmail.com",
+        Login::AppPassword,
+    ),
+    (
+        "orange.fr wanadoo.fr",
+        "imap.orange.fr",
+        "smtp.orange.fr",
+        Login::AppPassword,
+    ),
+    (
+        "sfr.fr neuf.fr",
+        "imap.sfr.fr",
+        "smtp.sfr.fr",
+        Login::Address,
+    ),
     ("free.fr", "imap.free.fr", "smtp.free.fr", Login::Name),
-    ("laposte.net", "imap.laposte.net", "smtp.laposte.net", Login::Name),
-    ("posteo.de posteo.net", "posteo.de", "posteo.de", Login::Address),
+    (
+        "laposte.net",
+        "imap.laposte.net",
+        "smtp.laposte.net",
+        Login::Name,
+    ),
+    (
+        "posteo.de posteo.net",
+        "posteo.de",
+        "posteo.de",
+        Login::Address,
+    ),
 ];
 /// Microsoft has these names under the endings of many countries.
 const MICROSOFT: [&str; 4] = ["outlook", "hotmail", "live", "msn"];
-const MICROSOFT_SERVERS: [&str; 3] = ["outlook.office365.com", "outlook.office.com", "imap-mail.outlook.com"];
+const MICROSOFT_SERVERS: [&str; 3] = [
+    "outlook.office365.com",
+    "outlook.office.com",
+    "imap-mail.outlook.com",
+];
 
 /// What the table says about an address in lower case.
 #[must_use]
 pub fn listed(address: &str) -> Option<Provider> {
     let (name, domain) = address.split_once('@')?;
     let (brand, ending) = domain.split_once('.')?;
-    let country = ending.strip_prefix("co.").or_else(|| ending.strip_prefix("com.")).unwrap_or(ending);
+    let country = ending
+        .strip_prefix("co.")
+        .or_else(|| ending.strip_prefix("com."))
+        .unwrap_or(ending);
     if MICROSOFT.contains(&brand) && (ending == "com" || country.len() == 2) {
         return Some(Provider::NeedsOauth);
     }
-    let (_, imap, smtp, login) = TABLE.iter().find(|(domains, ..)| domains.split(' ').any(|one| one == domain))?;
+    let (_, imap, smtp, login) = TABLE
+        .iter()
+        .find(|(domains, ..)| domains.split(' ').any(|one| one == domain))?;
     Some(Provider::Known(Settings {
         imap: Server::parse(imap, Service::Imap)?,
         smtp: Server::parse(smtp, Service::Smtp),
@@ -84,10 +130,13 @@ pub fn needs_oauth(imap: &Server) -> bool {
 /// Whether this server is known to want a password that is made for one program.
 #[must_use]
 pub fn wants_app_password(imap: &Server) -> bool {
-    TABLE.iter().any(|(_, host, _, login)| *host == imap.host && *login == Login::AppPassword)
+    TABLE
+        .iter()
+        .any(|(_, host, _, login)| *host == imap.host && *login == Login::AppPassword)
 }
 
-/// Where to look, in this order: at the domain itself, then in Thunderbird's list. None learns the whole address.
+/// Where to look, in this order: at the domain itself, then in Thunderbird's list. None learns the
+/// whole address.
 #[must_use]
 pub fn autoconfig_urls(domain: &str) -> [String; 3] {
     [
@@ -111,10 +160,19 @@ struct Entry {
 impl Entry {
     /// `None` unless it is of this service and has TLS.
     fn server(&self, service: Service) -> Option<Server> {
-        let kind = if service == Service::Imap { "imap" } else { "smtp" };
+        let kind = if service == Service::Imap {
+            "imap"
+        } else {
+            "smtp"
+        };
         let sockets = [("SSL", Security::Tls), ("STARTTLS", Security::StartTls)];
-        let (_, security) = sockets.into_iter().find(|(word, _)| self.kind == kind && self.socket == *word)?;
-        Some(Server { security, ..Server::parse(&format!("{}:{}", self.host, self.port), service)? })
+        let (_, security) = sockets
+            .into_iter()
+            .find(|(word, _)| self.kind == kind && self.socket == *word)?;
+        Some(Server {
+            security,
+            ..Server::parse(&format!("{}:{}", self.host, self.port), service)?
+        })
     }
 
     fn is_oauth_only(&self) -> bool {
@@ -127,38 +185,66 @@ impl Entry {
 pub fn from_autoconfig(file: &[u8], address: &str) -> Option<Provider> {
     let mut entries = entries(str::from_utf8(file).ok()?, address)?;
     entries.sort_by_key(|entry| (entry.is_oauth_only(), entry.socket != "SSL"));
-    let best = |service| entries.iter().find_map(|entry| Some((entry, entry.server(service)?)));
+    let best = |service| {
+        entries
+            .iter()
+            .find_map(|entry| Some((entry, entry.server(service)?)))
+    };
     let (entry, imap) = best(Service::Imap)?;
     if entry.is_oauth_only() || needs_oauth(&imap) {
         return Some(Provider::NeedsOauth);
     }
-    let user = if is_user(&entry.user) { &entry.user } else { address }.to_owned();
+    let user = if is_user(&entry.user) {
+        &entry.user
+    } else {
+        address
+    }
+    .to_owned();
     let wants_app_password = wants_app_password(&imap);
-    Some(Provider::Known(Settings { imap, smtp: best(Service::Smtp).map(|(_, smtp)| smtp), user, wants_app_password }))
+    Some(Provider::Known(Settings {
+        imap,
+        smtp: best(Service::Smtp).map(|(_, smtp)| smtp),
+        user,
+        wants_app_password,
+    }))
 }
 
 fn entries(xml: &str, address: &str) -> Option<Vec<Entry>> {
     let (name, domain) = address.split_once('@')?;
-    let (mut reader, mut entries, mut entry, mut text) =
-        (Reader::from_str(xml), Vec::new(), Entry::default(), String::new());
+    let (mut reader, mut entries, mut entry, mut text) = (
+        Reader::from_str(xml),
+        Vec::new(),
+        Entry::default(),
+        String::new(),
+    );
     loop {
         match reader.read_event().ok()? {
             Event::Start(tag) => {
                 text.clear();
                 if matches!(tag.name().as_ref(), "incomingServer" | "outgoingServer") {
-                    let kind = tag.try_get_attribute("type").ok()?.map(|kind| kind.value.into_owned());
-                    entry = Entry { kind: kind.unwrap_or_default(), ..Entry::default() };
+                    let kind = tag
+                        .try_get_attribute("type")
+                        .ok()?
+                        .map(|kind| kind.value.into_owned());
+                    entry = Entry {
+                        kind: kind.unwrap_or_default(),
+                        ..Entry::default()
+                    };
                 }
             }
             Event::Text(more) => text.push_str(&more),
             Event::End(tag) => {
-                let value = std::mem::take(&mut text).trim().replace("%EMAILDOMAIN%", domain);
+                let value = std::mem::take(&mut text)
+                    .trim()
+                    .replace("%EMAILDOMAIN%", domain);
                 match tag.name().as_ref() {
                     "hostname" => entry.host = value,
                     "port" => entry.port = value,
                     "socketType" => entry.socket = value,
                     "username" => {
-                        entry.user = value.replace("%EMAILLOCALPART%", name).replace("%EMAILADDRESS%", address)
+                        entry.user = value
+                            .replace("%EMAILLOCALPART%", name)
+                            .replace("%EMAILADDRESS%", address)
                     }
                     "authentication" => entry.logins.push(value),
                     "incomingServer" | "outgoingServer" => entries.push(std::mem::take(&mut entry)),
@@ -176,17 +262,34 @@ mod tests {
     use super::*;
 
     fn said(provider: Option<Provider>) -> String {
-        let Some(Provider::Known(Settings { imap, smtp, user, .. })) = provider else { return format!("{provider:?}") };
-        format!("{user} {} {}", imap.url(Service::Imap), smtp.map(|smtp| smtp.url(Service::Smtp)).unwrap_or_default())
+        let Some(Provider::Known(Settings {
+            imap, smtp, user, ..
+        })) = provider
+        else {
+            return format!("{provider:?}");
+        };
+        format!(
+            "{user} {} {}",
+            imap.url(Service::Imap),
+            smtp.map(|smtp| smtp.url(Service::Smtp)).unwrap_or_default()
+        )
     }
 
     #[test]
     fn the_table_knows_whole_domains_only() {
-        assert_eq!(said(listed("ana@free.fr")), "ana imaps://imap.free.fr:993 smtps://smtp.free.fr:465");
+        assert_eq!(
+            said(listed("ana@free.fr")),
+            "ana imaps://imap.free.fr:993 smtps://smtp.free.fr:465"
+        );
         for address in ["a@hotmail.fr", "a@outlook.com", "a@live.co.uk"] {
             assert_eq!(listed(address), Some(Provider::NeedsOauth));
         }
-        for address in ["a@gmail.com.example", "a@mail.com", "a@live.example", "a@outlook.shop.fr"] {
+        for address in [
+            "a@gmail.com.example",
+            "a@mail.com",
+            "a@live.example",
+            "a@outlook.shop.fr",
+        ] {
             assert_eq!(listed(address), None);
         }
     }
@@ -194,21 +297,43 @@ mod tests {
     #[test]
     fn an_autoconfig_file_gives_only_servers_with_tls() {
         let entry = |kind: &str, host: &str, socket: &str, login: &str| {
-            let tag = if kind == "smtp" { "outgoingServer" } else { "incomingServer" };
+            let tag = if kind == "smtp" {
+                "outgoingServer"
+            } else {
+                "incomingServer"
+            };
             format!(
                 "<{tag} type='{kind}'><hostname> {host} </hostname><port>7</port><socketType>{socket}</socketType>\
                  <username>%EMAILLOCALPART%</username><authentication>{login}</authentication></{tag}>"
             )
         };
-        let read =
-            |entries: &[String]| said(from_autoconfig(format!("<a>{}</a>", entries.concat()).as_bytes(), "ana@x.fr"));
-        let unusable =
-            [entry("pop3", "p.x.fr", "SSL", ""), entry("imap", "x.fr", "plain", ""), entry("imap", "a@b", "SSL", "")];
+        let read = |entries: &[String]| {
+            said(from_autoconfig(
+                format!("<a>{}</a>", entries.concat()).as_bytes(),
+                "ana@x.fr",
+            ))
+        };
+        let unusable = [
+            entry("pop3", "p.x.fr", "SSL", ""),
+            entry("imap", "x.fr", "plain", ""),
+            entry("imap", "a@b", "SSL", ""),
+        ];
         assert_eq!(read(&unusable), "None");
-        let usable =
-            [entry("imap", "in.%EMAILDOMAIN%", "STARTTLS", "password-cleartext"), entry("smtp", "x.fr", "SSL", "")];
-        assert_eq!(read(&[&unusable[..], &usable].concat()), "ana imap://in.x.fr:7 smtps://x.fr:7");
-        assert_eq!(read(&[entry("imap", "x.fr", "SSL", "OAuth2")]), "Some(NeedsOauth)");
-        assert_eq!(read(&[entry("imap", "outlook.office365.com", "SSL", "")]), "Some(NeedsOauth)");
+        let usable = [
+            entry("imap", "in.%EMAILDOMAIN%", "STARTTLS", "password-cleartext"),
+            entry("smtp", "x.fr", "SSL", ""),
+        ];
+        assert_eq!(
+            read(&[&unusable[..], &usable].concat()),
+            "ana imap://in.x.fr:7 smtps://x.fr:7"
+        );
+        assert_eq!(
+            read(&[entry("imap", "x.fr", "SSL", "OAuth2")]),
+            "Some(NeedsOauth)"
+        );
+        assert_eq!(
+            read(&[entry("imap", "outlook.office365.com", "SSL", "")]),
+            "Some(NeedsOauth)"
+        );
     }
 }

@@ -1,6 +1,7 @@
 //! Sends one mail by SMTP.
 //!
-//! The commands are given one by one, since only so can "surely not sent" be told from "maybe sent".
+//! The commands are given one by one, since only so can "surely not sent" be told from "maybe
+//! sent".
 
 mod transport;
 
@@ -41,13 +42,18 @@ pub async fn send(account: &Account, to: &str, mail: &[u8]) -> Result<(), Error>
 impl Smtp {
     pub async fn connect(account: &Account) -> Result<Self, Error> {
         let connection = timeout(LOGIN_WITHIN, Box::pin(log_in(account))).await??;
-        Ok(Self { connection, from: account.address.clone() })
+        Ok(Self {
+            connection,
+            from: account.address.clone(),
+        })
     }
 
-    /// Sends a whole message. After any error but [`Error::OutcomeUnknown`], it was surely not sent.
+    /// Sends a whole message. After any error but [`Error::OutcomeUnknown`], it was surely not
+    /// sent.
     pub async fn send(mut self, to: &str, mail: &[u8]) -> Result<(), Error> {
         timeout(SILENCE_MAX, self.announce(to, mail)).await??;
-        let outcome = match timeout(COMMAND_WITHIN, self.connection.message(&with_crlf(mail))).await {
+        let outcome = match timeout(COMMAND_WITHIN, self.connection.message(&with_crlf(mail))).await
+        {
             Ok(Ok(answer)) if answer.has_code(250) => Ok(()),
             Ok(Err(error)) if error.status().is_some() => Err(refusal(&error)),
             _ => return Err(Error::OutcomeUnknown),
@@ -66,13 +72,31 @@ impl Smtp {
             address.ok_or_else(|| Error::rejected(b"501 bad address"))
         };
         let (from, to, connection) = (address(&self.from)?, address(to)?, &mut self.connection);
-        let is_8_bit = !mail.is_ascii() && connection.server_info().supports_feature(Extension::EightBitMime);
-        let options = Vec::from_iter(is_8_bit.then_some(MailParameter::Body(MailBodyParameter::EightBitMime)));
-        connection.command(Mail::new(Some(from), options)).await.map_err(|error| refusal(&error))?;
-        connection.command(Rcpt::new(to, Vec::new())).await.map_err(|error| refusal(&error))?;
-        let answer = connection.command(Data).await.map_err(|error| refusal(&error))?;
+        let is_8_bit = !mail.is_ascii()
+            && connection
+                .server_info()
+                .supports_feature(Extension::EightBitMime);
+        let options = Vec::from_iter(
+            is_8_bit.then_some(MailParameter::Body(MailBodyParameter::EightBitMime)),
+        );
+        connection
+            .command(Mail::new(Some(from), options))
+            .await
+            .map_err(|error| refusal(&error))?;
+        connection
+            .command(Rcpt::new(to, Vec::new()))
+            .await
+            .map_err(|error| refusal(&error))?;
+        let answer = connection
+            .command(Data)
+            .await
+            .map_err(|error| refusal(&error))?;
         // After any other answer, the server would take the mail's lines for commands.
-        if answer.has_code(354) { Ok(()) } else { Err(Error::Misbehaved) }
+        if answer.has_code(354) {
+            Ok(())
+        } else {
+            Err(Error::Misbehaved)
+        }
     }
 }
 
@@ -84,9 +108,19 @@ async fn log_in(account: &Account) -> Result<AsyncSmtpConnection, Error> {
     let offers = connection.server_info();
     if offers.get_auth_mechanism(&MECHANISMS).is_none() {
         let has_oauth = offers.supports_auth_mechanism(Mechanism::Xoauth2);
-        return Err(if has_oauth { Error::NeedsOauth } else { Error::Misbehaved });
+        return Err(if has_oauth {
+            Error::NeedsOauth
+        } else {
+            Error::Misbehaved
+        });
     }
-    match connection.auth(&MECHANISMS, &Credentials::new(account.user.clone(), account.password.0.clone())).await {
+    match connection
+        .auth(
+            &MECHANISMS,
+            &Credentials::new(account.user.clone(), account.password.0.clone()),
+        )
+        .await
+    {
         Ok(_) => Ok(connection),
         Err(error) if error.is_permanent() => Err(Error::LoginRefused),
         Err(error) => Err(breakdown(&error)),
@@ -94,8 +128,16 @@ async fn log_in(account: &Account) -> Result<AsyncSmtpConnection, Error> {
 }
 
 fn refusal(error: &smtp::Error) -> Error {
-    let Some(code) = error.status() else { return breakdown(error) };
-    Error::rejected(format!("{code} {}", error.source().map(ToString::to_string).unwrap_or_default()).as_bytes())
+    let Some(code) = error.status() else {
+        return breakdown(error);
+    };
+    Error::rejected(
+        format!(
+            "{code} {}",
+            error.source().map(ToString::to_string).unwrap_or_default()
+        )
+        .as_bytes(),
+    )
 }
 
 fn breakdown(error: &smtp::Error) -> Error {
@@ -129,21 +171,39 @@ mod tests {
 
     use super::*;
 
-    /// Sends to a server that gives these answers after `MAIL FROM`, and then hangs up. Also returns what it heard.
+    /// Sends to a server that gives these answers after `MAIL FROM`, and then hangs up. Also
+    /// returns what it heard.
     async fn outcome(to: &str, answers: &[&str]) -> (Result<(), Error>, String) {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let server = async {
-            let (mut stream, mut heard) = (BufReader::new(listener.accept().await.unwrap().0), String::new());
+            let (mut stream, mut heard) = (
+                BufReader::new(listener.accept().await.unwrap().0),
+                String::new(),
+            );
             for answer in ["220 hello", "250 hello", "250 ok"].iter().chain(answers) {
                 let _ = stream.write_all(format!("{answer}\r\n").as_bytes()).await;
-                let end = if answer.starts_with("354") { "\r\n.\r\n" } else { "\n" };
-                while stream.read_line(&mut heard).await.unwrap_or(0) > 0 && !heard.ends_with(end) {}
+                let end = if answer.starts_with("354") {
+                    "\r\n.\r\n"
+                } else {
+                    "\n"
+                };
+                while stream.read_line(&mut heard).await.unwrap_or(0) > 0 && !heard.ends_with(end) {
+                }
             }
             heard
         };
         let client = async {
-            let connecting = AsyncSmtpConnection::connect_tokio1(listener.local_addr()?, None, &HELLO, None, None);
-            let smtp = Smtp { connection: connecting.await.unwrap(), from: "ana@post.example".into() };
+            let connecting = AsyncSmtpConnection::connect_tokio1(
+                listener.local_addr()?,
+                None,
+                &HELLO,
+                None,
+                None,
+            );
+            let smtp = Smtp {
+                connection: connecting.await.unwrap(),
+                from: "ana@post.example".into(),
+            };
             smtp.send(to, b"A: b\n\n.\rQUIT\n").await
         };
         tokio::join!(client, server)
@@ -153,16 +213,28 @@ mod tests {
     async fn the_outcome_is_unknown_only_once_the_mail_was_handed_over() {
         let to = "privacy@shop.example";
         let (sent, heard) = outcome(to, &["250 ok", "354 go on", "250 queued"]).await;
-        assert!(sent.is_ok() && heard.contains("DATA\r\nA: b\r\n\r\n..\r\nQUIT\r\n.\r\n"), "{heard}");
-        assert_eq!(outcome(to, &["250 ok", "354 go on"]).await.0, Err(Error::OutcomeUnknown));
+        assert!(
+            sent.is_ok() && heard.contains("DATA\r\nA: b\r\n\r\n..\r\nQUIT\r\n.\r\n"),
+            "{heard}"
+        );
+        assert_eq!(
+            outcome(to, &["250 ok", "354 go on"]).await.0,
+            Err(Error::OutcomeUnknown)
+        );
         assert_eq!(
             outcome(to, &["250 ok", "354 go on", "451 later"]).await.0,
             Err(Error::Rejected("451 later".into()))
         );
-        assert_eq!(outcome(to, &["550 who?"]).await.0, Err(Error::Rejected("550 who?".into())));
+        assert_eq!(
+            outcome(to, &["550 who?"]).await.0,
+            Err(Error::Rejected("550 who?".into()))
+        );
         for answers in [&["250 ok"][..], &["250 ok", "250 no data"]] {
             let (sent, heard) = outcome(to, answers).await;
-            assert!(sent == Err(Error::Misbehaved) && !heard.contains("A: b"), "{sent:?}");
+            assert!(
+                sent == Err(Error::Misbehaved) && !heard.contains("A: b"),
+                "{sent:?}"
+            );
         }
         let (sent, heard) = outcome("a@b.example>\r\nRCPT TO:<c@d.example", &[]).await;
         assert!(sent.is_err() && !heard.contains("RCPT"));

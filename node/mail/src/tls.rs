@@ -32,28 +32,48 @@ fn roots(pem: &str) -> Option<RootCertStore> {
     Some(roots).filter(|roots| !roots.is_empty())
 }
 
-pub async fn handshake(stream: TcpStream, host: &str, ca: Option<&str>) -> Result<TlsStream<TcpStream>, Error> {
+pub async fn handshake(
+    stream: TcpStream,
+    host: &str,
+    ca: Option<&str>,
+) -> Result<TlsStream<TcpStream>, Error> {
     let provider = Arc::new(rustls::crypto::aws_lc_rs::default_provider());
     let builder = ClientConfig::builder_with_provider(Arc::clone(&provider));
-    let builder = builder.with_safe_default_protocol_versions().map_err(|_| Error::NoTls)?;
+    let builder = builder
+        .with_safe_default_protocol_versions()
+        .map_err(|_| Error::NoTls)?;
     let builder = match ca {
         Some(pem) => {
             let roots = Arc::new(roots(pem).ok_or(Error::Untrusted)?);
             let chains = WebPkiServerVerifier::builder_with_provider(roots, provider).build();
-            let named = CertificateDer::pem_slice_iter(pem.as_bytes()).flatten().collect();
-            let verifier = OwnTrust { chains: chains.map_err(|_| Error::Untrusted)?, named };
-            builder.dangerous().with_custom_certificate_verifier(Arc::new(verifier))
+            let named = CertificateDer::pem_slice_iter(pem.as_bytes())
+                .flatten()
+                .collect();
+            let verifier = OwnTrust {
+                chains: chains.map_err(|_| Error::Untrusted)?,
+                named,
+            };
+            builder
+                .dangerous()
+                .with_custom_certificate_verifier(Arc::new(verifier))
         }
-        None => builder.with_platform_verifier().map_err(|_| Error::Untrusted)?,
+        None => builder
+            .with_platform_verifier()
+            .map_err(|_| Error::Untrusted)?,
     };
     let name = ServerName::try_from(host.to_owned()).map_err(|_| Error::Unreachable)?;
     let connector = TlsConnector::from(Arc::new(builder.with_no_client_auth()));
-    connector.connect(name, stream).await.map_err(|error| Error::of_handshake(&error))
+    connector
+        .connect(name, stream)
+        .await
+        .map_err(|error| Error::of_handshake(&error))
 }
 
-/// Trusts what the mailbox's own authorities signed, and a server that presents one of those very certificates.
+/// Trusts what the mailbox's own authorities signed, and a server that presents one of those very
+/// certificates.
 ///
-/// Proton Bridge signs its own certificate and marks it as an authority, which a chain may not begin with.
+/// Proton Bridge signs its own certificate and marks it as an authority, which a chain may not
+/// begin with.
 #[derive(Debug)]
 struct OwnTrust {
     chains: Arc<WebPkiServerVerifier>,
@@ -69,7 +89,10 @@ impl ServerCertVerifier for OwnTrust {
         ocsp: &[u8],
         now: UnixTime,
     ) -> Result<ServerCertVerified, rustls::Error> {
-        match self.chains.verify_server_cert(presented, intermediates, name, ocsp, now) {
+        match self
+            .chains
+            .verify_server_cert(presented, intermediates, name, ocsp, now)
+        {
             // An expired certificate fails earlier, with an error of its own.
             Err(rustls::Error::InvalidCertificate(rustls::CertificateError::Other(_)))
                 if self.named.contains(presented) =>
@@ -87,7 +110,8 @@ impl ServerCertVerifier for OwnTrust {
         certificate: &CertificateDer<'_>,
         signature: &DigitallySignedStruct,
     ) -> Result<HandshakeSignatureValid, rustls::Error> {
-        self.chains.verify_tls12_signature(message, certificate, signature)
+        self.chains
+            .verify_tls12_signature(message, certificate, signature)
     }
 
     fn verify_tls13_signature(
@@ -96,7 +120,8 @@ impl ServerCertVerifier for OwnTrust {
         certificate: &CertificateDer<'_>,
         signature: &DigitallySignedStruct,
     ) -> Result<HandshakeSignatureValid, rustls::Error> {
-        self.chains.verify_tls13_signature(message, certificate, signature)
+        self.chains
+            .verify_tls13_signature(message, certificate, signature)
     }
 
     fn supported_verify_schemes(&self) -> Vec<SignatureScheme> {
@@ -112,7 +137,8 @@ mod tests {
 
     use super::*;
 
-    /// A key and a certificate that signs itself and is marked as an authority, as Proton Bridge makes them.
+    /// A key and a certificate that signs itself and is marked as an authority, as Proton Bridge
+    /// makes them.
     fn bridge() -> (String, String) {
         let words = "req -x509 -days 2 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=127.0.0.1 \
             -keyout - -addext basicConstraints=critical,CA:TRUE -addext subjectAltName=IP:127.0.0.1";
@@ -129,20 +155,40 @@ mod tests {
     async fn a_server_may_present_the_very_certificate_that_was_named_and_no_other() {
         let (key, own) = bridge();
         let (_, other) = bridge();
-        let config = ServerConfig::builder_with_provider(Arc::new(rustls::crypto::aws_lc_rs::default_provider()));
-        let config = config.with_safe_default_protocol_versions().unwrap().with_no_client_auth();
+        let config = ServerConfig::builder_with_provider(Arc::new(
+            rustls::crypto::aws_lc_rs::default_provider(),
+        ));
+        let config = config
+            .with_safe_default_protocol_versions()
+            .unwrap()
+            .with_no_client_auth();
         let chain = vec![CertificateDer::from_pem_slice(own.as_bytes()).unwrap()];
-        let config = config.with_single_cert(chain, PrivateKeyDer::from_pem_slice(key.as_bytes()).unwrap()).unwrap();
-        let (acceptor, listener) =
-            (TlsAcceptor::from(Arc::new(config)), TcpListener::bind("127.0.0.1:0").await.unwrap());
+        let config = config
+            .with_single_cert(
+                chain,
+                PrivateKeyDer::from_pem_slice(key.as_bytes()).unwrap(),
+            )
+            .unwrap();
+        let (acceptor, listener) = (
+            TlsAcceptor::from(Arc::new(config)),
+            TcpListener::bind("127.0.0.1:0").await.unwrap(),
+        );
         for (host, ca, expected) in [
             ("127.0.0.1", &own, None),
             ("127.0.0.1", &other, Some(Error::Untrusted)),
             ("localhost", &own, Some(Error::Untrusted)),
         ] {
-            let stream = TcpStream::connect(listener.local_addr().unwrap()).await.unwrap();
+            let stream = TcpStream::connect(listener.local_addr().unwrap())
+                .await
+                .unwrap();
             let serving = acceptor.accept(listener.accept().await.unwrap().0);
-            assert_eq!(tokio::join!(handshake(stream, host, Some(ca)), serving).0.err(), expected, "{host}");
+            assert_eq!(
+                tokio::join!(handshake(stream, host, Some(ca)), serving)
+                    .0
+                    .err(),
+                expected,
+                "{host}"
+            );
         }
     }
 }

@@ -1,4 +1,5 @@
-//! The requests and answers by which a market catches up with a linked one (`docs/PROTOCOL.md` §26).
+//! The requests and answers by which a market catches up with a linked one (`docs/PROTOCOL.md`
+//! §26).
 
 use allod_core::market::json::CURSOR_MAX_BYTES;
 use allod_protocol::model::{
@@ -17,7 +18,8 @@ pub const GOSSIP: &str = "/allod/market/gossip";
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Request {
-    /// Asks for a [`NoticePage`] of the notices after a cursor. An empty or unknown cursor reads from the start.
+    /// Asks for a [`NoticePage`] of the notices after a cursor. An empty or unknown cursor reads
+    /// from the start.
     Read {
         after: String,
         /// Only the notices of this origin.
@@ -37,7 +39,8 @@ impl Coded for Request {
 /// Notices in the order in which a market stored them.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct NoticePage {
-    /// Who answers. Without this, a market could pass for linked by naming another's key as its own.
+    /// Who answers. Without this, a market could pass for linked by naming another's key as its
+    /// own.
     pub market: MarketUrl,
     /// Each is an encoded [`Notice`], so that one of a later version does not spoil the page.
     pub notices: Vec<ByteBuf>,
@@ -53,8 +56,8 @@ impl NoticePage {
     /// Decodes a page that is within its limits.
     #[must_use]
     pub fn read(bytes: &[u8]) -> Option<Self> {
-        Self::decode(bytes)
-            .ok()
-            .filter(|page| page.notices.len() <= NOTICES_A_PAGE && page.next.len() <= CURSOR_MAX_BYTES)
+        Self::decode(bytes).ok().filter(|page| {
+            page.notices.len() <= NOTICES_A_PAGE && page.next.len() <= CURSOR_MAX_BYTES
+        })
     }
 }

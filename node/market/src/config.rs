@@ -10,16 +10,19 @@ use allod_protocol::model::market::{Area, Board, Category, MarketUrl};
 pub struct Config {
     /// Its directory, which is made if it is missing.
     pub home: PathBuf,
-    /// The address at which people reach it. A home serves one address for good, since its wishes name it.
+    /// The address at which people reach it. A home serves one address for good, since its wishes
+    /// name it.
     pub url: MarketUrl,
     pub listen: SocketAddr,
     /// Without one it speaks plain HTTP, to a proxy.
     pub certificate: Option<Arc<Certificate>>,
-    /// New wishes and closings appear together, once in this time. It is cut to whole seconds, and to one at least.
+    /// New wishes and closings appear together, once in this time. It is cut to whole seconds, and
+    /// to one at least.
     pub round: Duration,
     /// The size of the database at which the market takes nothing more.
     pub size_max_bytes: u64,
-    /// Multiplies the limits that a busy shop reaches, for every caller. It is 1 at an ordinary market.
+    /// Multiplies the limits that a busy shop reaches, for every caller. It is 1 at an ordinary
+    /// market.
     pub scale: u32,
     pub carried: Carried,
     /// Where it listens for linked markets, as `/ip4/ADDRESS/tcp/PORT` or `/ip6/ADDRESS/tcp/PORT`.

@@ -18,15 +18,31 @@ pub(crate) struct Context {
 pub(crate) type Proofs = Lookups<String, Option<Arc<[String]>>>;
 
 impl Context {
-    /// Asks a seller's domain about its key, on behalf of `asker`. A yes is in the database before it is returned.
-    pub(crate) fn prove(&self, proofs: &Proofs, claim: &Claim, asker: impl Hash) -> Answer<BoxFuture<'static, Found>> {
+    /// Asks a seller's domain about its key, on behalf of `asker`. A yes is in the database before
+    /// it is returned.
+    pub(crate) fn prove(
+        &self,
+        proofs: &Proofs,
+        claim: &Claim,
+        asker: impl Hash,
+    ) -> Answer<BoxFuture<'static, Found>> {
         let (outside, domain) = (Arc::clone(&self.outside), claim.domain.clone());
         let fetch = async move { outside.keys(domain).await.map(Arc::from) };
-        let keys = proofs.start((claim.domain.clone(), &claim.domain), asker, self.outside.now(), fetch)?;
+        let keys = proofs.start(
+            (claim.domain.clone(), &claim.domain),
+            asker,
+            self.outside.now(),
+            fetch,
+        )?;
         let (store, claim) = (self.store.clone(), claim.clone());
         Ok(Box::pin(async move {
             let found = domain_file::found(keys.await.flatten().as_deref(), &claim.key);
-            if found == Found::Named && store.change(move |ledger| ledger.note_proof(&claim, found)).await.is_err() {
+            if found == Found::Named
+                && store
+                    .change(move |ledger| ledger.note_proof(&claim, found))
+                    .await
+                    .is_err()
+            {
                 return Found::NoAnswer;
             }
             found

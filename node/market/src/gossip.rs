@@ -1,10 +1,11 @@
 //! Shares the boards with linked markets (`docs/PROTOCOL.md` §26).
 //!
-//! gossipsub is the quick way, and promises nothing. The sure way is that each market reads its neighbours' notices
-//! after a cursor: on connecting, when they report news, and every few minutes. A market passes on all that it has
-//! stored, so both ways reach across several links.
+//! gossipsub is the quick way, and promises nothing. The sure way is that each market reads its
+//! neighbours' notices after a cursor: on connecting, when they report news, and every few minutes.
+//! A market passes on all that it has stored, so both ways reach across several links.
 //!
-//! A market subscribes only to the boards that it has, since all possible boards don't fit into one gossipsub message.
+//! A market subscribes only to the boards that it has, since all possible boards don't fit into one
+//! gossipsub message.
 
 mod driver;
 mod intake;
@@ -56,27 +57,60 @@ pub(crate) struct Gossip {
 }
 
 impl Gossip {
-    pub(crate) fn listen(address: &str, config: &Config, ledger: &mut Ledger) -> Result<Self, MarketError> {
-        let failed = |error| MarketError::Listen { address: address.to_owned(), error };
-        let socket = socket_of(address).ok_or_else(|| MarketError::BadGossip(address.to_owned()))?;
+    pub(crate) fn listen(
+        address: &str,
+        config: &Config,
+        ledger: &mut Ledger,
+    ) -> Result<Self, MarketError> {
+        let failed = |error| MarketError::Listen {
+            address: address.to_owned(),
+            error,
+        };
+        let socket =
+            socket_of(address).ok_or_else(|| MarketError::BadGossip(address.to_owned()))?;
         // libp2p would share a port that is taken. This also chooses one, if the port is 0.
-        let listen = multiaddr_of(TcpListener::bind(socket).and_then(|free| free.local_addr()).map_err(failed)?);
-        let (topics, other) = (Topics::default(), |why: String| failed(io::Error::other(why)));
-        let mut swarm = swarm::swarm(&ledger.key, topics.clone()).map_err(|error| other(error.to_string()))?;
-        swarm.listen_on(listen.clone()).map_err(|error| other(error.to_string()))?;
+        let listen = multiaddr_of(
+            TcpListener::bind(socket)
+                .and_then(|free| free.local_addr())
+                .map_err(failed)?,
+        );
+        let (topics, other) = (Topics::default(), |why: String| {
+            failed(io::Error::other(why))
+        });
+        let mut swarm =
+            swarm::swarm(&ledger.key, topics.clone()).map_err(|error| other(error.to_string()))?;
+        swarm
+            .listen_on(listen.clone())
+            .map_err(|error| other(error.to_string()))?;
         ledger.begin()?;
         let held = ledger.start_links(&config.carried)?;
         ledger.commit()?;
         let path = config.home.join(GOSSIP_LOCK);
-        let lock = file::private().open(&path).and_then(|file| file.lock().map(|()| file)).with_path(&path)?;
-        let about = json::Gossip { address: listen.to_string(), key: swarm.local_peer_id().to_string() };
-        Ok(Self { swarm, topics, news: Arc::clone(&ledger.news), held, lock, about })
+        let lock = file::private()
+            .open(&path)
+            .and_then(|file| file.lock().map(|()| file))
+            .with_path(&path)?;
+        let about = json::Gossip {
+            address: listen.to_string(),
+            key: swarm.local_peer_id().to_string(),
+        };
+        Ok(Self {
+            swarm,
+            topics,
+            news: Arc::clone(&ledger.news),
+            held,
+            lock,
+            about,
+        })
     }
 
     pub(crate) fn spawn(self, context: &Arc<Context>, tasks: &mut JoinSet<()>) {
         let (driver, commands) = mpsc::channel(GOSSIP_WAITING);
         tasks.spawn(Driver::new(self.swarm, self.topics, Arc::clone(context)).run(commands));
-        let (following, announcing) = (follow(Arc::clone(context), driver.clone()), Arc::clone(context));
+        let (following, announcing) = (
+            follow(Arc::clone(context), driver.clone()),
+            Arc::clone(context),
+        );
         tasks.spawn(async move {
             let _lock = self.lock;
             tokio::select! {
@@ -97,11 +131,18 @@ async fn follow(context: Arc<Context>, driver: mpsc::Sender<Command>) {
             for url in fresh {
                 // A ban may have been lifted, and then what it removed must be taken again.
                 seen.forget();
-                let link = Link::new(Arc::clone(&context), url.clone(), driver.clone(), Arc::clone(&seen));
+                let link = Link::new(
+                    Arc::clone(&context),
+                    url.clone(),
+                    driver.clone(),
+                    Arc::clone(&seen),
+                );
                 running.insert(url, tasks.spawn(link.run()));
             }
         }
-        if std::iter::from_fn(|| tasks.try_join_next()).any(|ended| ended.is_err_and(|why| why.is_panic())) {
+        if std::iter::from_fn(|| tasks.try_join_next())
+            .any(|ended| ended.is_err_and(|why| why.is_panic()))
+        {
             return;
         }
         sleep(FOLLOW_EVERY).await;
@@ -115,13 +156,18 @@ async fn announce(
     news: &Notify,
     (boards, mut after): (Vec<String>, i64),
 ) -> Answer<()> {
-    let tell = |command| async move { driver.send(command).await.map_err(|_| Refusal::Fault(None)) };
+    let tell =
+        |command| async move { driver.send(command).await.map_err(|_| Refusal::Fault(None)) };
     for board in boards {
         tell(Command::Share(board, None)).await?;
     }
     loop {
         news.notified().await;
-        let stored = context.store.look(move |ledger| ledger.stored_after(after)).await.unwrap_or_default();
+        let stored = context
+            .store
+            .look(move |ledger| ledger.stored_after(after))
+            .await
+            .unwrap_or_default();
         if stored.len() == ROWS_A_PAGE {
             news.notify_one();
         }

@@ -1,6 +1,7 @@
 //! Serves a market's port, and bounds connections, bodies and slow clients.
 //!
-//! It speaks HTTP/1.1, over TLS or plainly to a proxy that adds TLS. Only such a proxy may name the caller.
+//! It speaks HTTP/1.1, over TLS or plainly to a proxy that adds TLS. Only such a proxy may name the
+//! caller.
 
 pub(crate) mod metrics;
 mod routes;
@@ -70,13 +71,18 @@ struct Held {
 }
 
 impl Held {
-    /// Writes an answer, which holds its share of memory until the client has taken it. Pages are written on the
-    /// database's thread, so that only one at a time is without a share.
+    /// Writes an answer, which holds its share of memory until the client has taken it. Pages are
+    /// written on the database's thread, so that only one at a time is without a share.
     fn json(value: &impl Serialize, bodies: &Pool, to: Address) -> Answer<Self> {
         let mut bytes = serde_json::to_vec(value).map_err(|_| Refusal::Fault(None))?;
         bytes.shrink_to_fit();
-        let share = (bytes.len() > SMALL_BODY_BYTES).then(|| bodies.take(Some(to), bytes.len())).transpose()?;
-        Ok(Self { bytes, shares: share.into_iter().collect() })
+        let share = (bytes.len() > SMALL_BODY_BYTES)
+            .then(|| bodies.take(Some(to), bytes.len()))
+            .transpose()?;
+        Ok(Self {
+            bytes,
+            shares: share.into_iter().collect(),
+        })
     }
 }
 
@@ -87,9 +93,18 @@ impl AsRef<[u8]> for Held {
 }
 
 impl Server {
-    pub(crate) fn new(context: Arc<Context>, about: About, watchers: Watchers, connections: Limit) -> Self {
-        // However few connections the system allows, waiting reads leave a third of them to other requests.
-        let waiting = Limit { most: limits::WAITING_READS.most.min(connections.most * 2 / 3), ..limits::WAITING_READS };
+    pub(crate) fn new(
+        context: Arc<Context>,
+        about: About,
+        watchers: Watchers,
+        connections: Limit,
+    ) -> Self {
+        // However few connections the system allows, waiting reads leave a third of them to other
+        // requests.
+        let waiting = Limit {
+            most: limits::WAITING_READS.most.min(connections.most * 2 / 3),
+            ..limits::WAITING_READS
+        };
         Self {
             counters: Counters::default(),
             connections: Pool::new(connections),
@@ -108,11 +123,18 @@ impl Server {
 
     /// All that callers share at each moment.
     fn pools(&self) -> [&Pool; 6] {
-        [&self.connections, &self.requests, &self.waiting, &self.watched, &self.bodies, &self.backup_bodies]
+        [
+            &self.connections,
+            &self.requests,
+            &self.waiting,
+            &self.watched,
+            &self.bodies,
+            &self.backup_bodies,
+        ]
     }
 
-    /// Whether a post or a short read would be served now. A market that is full, or has no room for waiting reads,
-    /// still serves revocations.
+    /// Whether a post or a short read would be served now. A market that is full, or has no room
+    /// for waiting reads, still serves revocations.
     fn is_ready(&self) -> bool {
         self.context.store.is_working() && !self.requests.is_exhausted()
     }
@@ -131,10 +153,16 @@ impl Server {
                 continue;
             };
             let from = from.ip().to_canonical();
-            if let Ok(seat) = self.connections.take((!from.is_loopback()).then(|| from.into()), 1) {
+            if let Ok(seat) = self
+                .connections
+                .take((!from.is_loopback()).then(|| from.into()), 1)
+            {
                 tasks.spawn(Arc::clone(&self).converse(stream, from, seat));
             } else if let Some(times) = kept_out.count() {
-                tracing::warn!(times, "the market has too many connections, and turned one away");
+                tracing::warn!(
+                    times,
+                    "the market has too many connections, and turned one away"
+                );
             }
         }
     }
@@ -143,7 +171,9 @@ impl Server {
         // Without it an answer is only slower.
         let _ = stream.set_nodelay(true);
         let opening = tls::accept(self.context.config.certificate.as_deref(), stream);
-        let Ok(Ok(stream)) = timeout(CLIENT_DEADLINE, opening).await else { return };
+        let Ok(Ok(stream)) = timeout(CLIENT_DEADLINE, opening).await else {
+            return;
+        };
         let began = Notify::new();
         let answer = service_fn(|request| {
             began.notify_one();
@@ -172,7 +202,11 @@ impl Server {
             _ => {}
         }
         let is_proxied = self.context.config.certificate.is_none();
-        let from = Address::from(if is_proxied { proxy::caller(from, request.headers()) } else { from });
+        let from = Address::from(if is_proxied {
+            proxy::caller(from, request.headers())
+        } else {
+            from
+        });
         let answered = match self.requests.take(Some(from), 1) {
             Ok(share) => self.route(request, from, share).await,
             Err(refusal) => Err(refusal),
@@ -183,7 +217,13 @@ impl Server {
         }
         let (status, held) = answered.map(|held| (200, held)).unwrap_or_else(|refusal| {
             let (status, error) = refusal.problem();
-            (status, Held { bytes: serde_json::to_vec(&Refused { error }).unwrap_or_default(), shares: Vec::new() })
+            (
+                status,
+                Held {
+                    bytes: serde_json::to_vec(&Refused { error }).unwrap_or_default(),
+                    shares: Vec::new(),
+                },
+            )
         });
         let mut response = Response::new(Body::from(Bytes::from_owner(held)));
         *response.status_mut() = StatusCode::from_u16(status).unwrap_or_default();
@@ -193,11 +233,19 @@ impl Server {
             (header::CACHE_CONTROL, "no-store"),
             (header::X_CONTENT_TYPE_OPTIONS, "nosniff"),
             (header::ACCESS_CONTROL_ALLOW_ORIGIN, "*"),
-            (header::ACCESS_CONTROL_ALLOW_METHODS, "GET, PUT, POST, DELETE"),
-            (header::ACCESS_CONTROL_ALLOW_HEADERS, "authorization, content-type"),
+            (
+                header::ACCESS_CONTROL_ALLOW_METHODS,
+                "GET, PUT, POST, DELETE",
+            ),
+            (
+                header::ACCESS_CONTROL_ALLOW_HEADERS,
+                "authorization, content-type",
+            ),
             (header::ACCESS_CONTROL_MAX_AGE, "86400"),
         ] {
-            response.headers_mut().insert(name, HeaderValue::from_static(value));
+            response
+                .headers_mut()
+                .insert(name, HeaderValue::from_static(value));
         }
         response
     }
@@ -206,8 +254,14 @@ impl Server {
         Self::receive_in(&self.bodies, body, most_bytes, from).await
     }
 
-    /// Reads a whole body. Memory is granted as the bytes come, so that announcing a large body holds none.
-    async fn receive_in(bodies: &Pool, body: Incoming, most_bytes: usize, from: Address) -> Answer<Held> {
+    /// Reads a whole body. Memory is granted as the bytes come, so that announcing a large body
+    /// holds none.
+    async fn receive_in(
+        bodies: &Pool,
+        body: Incoming,
+        most_bytes: usize,
+        from: Address,
+    ) -> Answer<Held> {
         if body.size_hint().lower() > most_bytes as u64 {
             return Err(Refusal::TooLarge);
         }
@@ -221,14 +275,17 @@ impl Server {
                 }
                 if size > SMALL_BODY_BYTES.max(held.bytes.capacity()) {
                     let capacity = (2 * size).min(most_bytes);
-                    held.shares.push(bodies.take(Some(from), capacity - held.bytes.capacity())?);
+                    held.shares
+                        .push(bodies.take(Some(from), capacity - held.bytes.capacity())?);
                     held.bytes.reserve_exact(capacity - held.bytes.len());
                 }
                 held.bytes.extend_from_slice(&chunk);
             }
             Ok(held)
         };
-        timeout(CLIENT_DEADLINE, whole).await.map_err(|_| Refusal::Malformed("The body came too slowly."))?
+        timeout(CLIENT_DEADLINE, whole)
+            .await
+            .map_err(|_| Refusal::Malformed("The body came too slowly."))?
     }
 
     fn json(&self, value: &impl Serialize, to: Address) -> Answer<Held> {
@@ -242,7 +299,11 @@ fn probed(is_well: bool) -> Response<Body> {
     if !is_well {
         *response.status_mut() = StatusCode::SERVICE_UNAVAILABLE;
     }
-    response.headers_mut().insert(header::CACHE_CONTROL, HeaderValue::from_static("no-store"));
-    response.headers_mut().insert(header::CONNECTION, HeaderValue::from_static("close"));
+    response
+        .headers_mut()
+        .insert(header::CACHE_CONTROL, HeaderValue::from_static("no-store"));
+    response
+        .headers_mut()
+        .insert(header::CONNECTION, HeaderValue::from_static("close"));
     response
 }

@@ -1,11 +1,13 @@
-//! A market: boxes for what can't go directly, and boards of wishes and offers (`docs/PROTOCOL.md` §25, §26).
+//! A market: boxes for what can't go directly, and boards of wishes and offers (`docs/PROTOCOL.md`
+//! §25, §26).
 //!
-//! [`Market::start`] serves plain HTTP from a home of its own, for a proxy that adds TLS. [`Operator`] changes the same
-//! home from another process, whether the market runs or not. The clock, sellers' sites and other markets' routes are
-//! reached through [`Outside`], which tests replace.
+//! [`Market::start`] serves plain HTTP from a home of its own, for a proxy that adds TLS.
+//! [`Operator`] changes the same home from another process, whether the market runs or not. The
+//! clock, sellers' sites and other markets' routes are reached through [`Outside`], which tests
+//! replace.
 //!
-//! One thread owns the database, and answers a post only after its commit. No internet address is written to the disk
-//! or to the log. [`limits`] lists every bound.
+//! One thread owns the database, and answers a post only after its commit. No internet address is
+//! written to the disk or to the log. [`limits`] lists every bound.
 
 pub mod catch_up;
 mod config;

@@ -1,7 +1,8 @@
 //! Every bound of a market. An address is one IPv4 address or one IPv6 /56.
 //!
-//! A single customer can get a whole IPv6 /48. All its addresses together get [`NETWORK_FACTOR`] times what one address
-//! gets in a day or a minute, and [`NETWORK_SHARES`] bounds them at each moment.
+//! A single customer can get a whole IPv6 /48. All its addresses together get [`NETWORK_FACTOR`]
+//! times what one address gets in a day or a minute, and [`NETWORK_SHARES`] bounds them at each
+//! moment.
 
 use std::time::Duration;
 
@@ -18,11 +19,19 @@ pub struct Limit {
 impl Limit {
     /// This limit at a market whose operator set this [`crate::Config::scale`].
     pub(crate) fn scaled(self, scale: u32) -> Self {
-        if SCALED.contains(&self) { Self { most: self.most * u64::from(scale), ..self } } else { self }
+        if SCALED.contains(&self) {
+            Self {
+                most: self.most * u64::from(scale),
+                ..self
+            }
+        } else {
+            self
+        }
     }
 }
 
-/// The limits that a busy shop reaches. They grow together, so that frames never use up what revocations need.
+/// The limits that a busy shop reaches. They grow together, so that frames never use up what
+/// revocations need.
 const SCALED: [Limit; 7] = [
     BOXES_A_DAY,
     BYTES_A_DAY,
@@ -50,42 +59,48 @@ listed! {
     BOXES_A_DAY: "boxes_a_day" = limits::BOXES_A_DAY;
     /// The bytes that one address posts in one UTC day.
     BYTES_A_DAY: "bytes_a_day" = 256 << 20;
-    /// The frames among them. Others can make a node answer frames, and must not use up what its revocations need.
+    /// The frames among them. Others can make a node answer frames, and must not use up what its
+    /// revocations need.
     FRAME_BYTES_A_DAY: "frame_bytes_a_day" = 192 << 20;
-    /// The short frames of one address to one box, in one minute and in one UTC day. Each costs the box's owner an
-    /// answer, and only the market can tell callers apart. A link that is idle all day needs about 4,000.
+    /// The short frames of one address to one box, in one minute and in one UTC day. Each costs the
+    /// box's owner an answer, and only the market can tell callers apart. A link that is idle all
+    /// day needs about 4,000.
     SHORT_FRAMES_A_MINUTE: "short_frames_a_minute" = 120;
     SHORT_FRAMES_A_DAY: "short_frames_a_day" = 8_000;
-    /// The pairing requests among the frames of one address to one box in one UTC day. A pairing has four at most.
+    /// The pairing requests among the frames of one address to one box in one UTC day. A pairing
+    /// has four at most.
     PAIRING_FRAMES_A_DAY: "pairing_frames_a_day" = 200;
     /// All that is posted from one IPv6 /48, which a single customer can get.
     NETWORK_BYTES_A_DAY: "network_bytes_a_day" = 1 << 30;
     /// The items that one address reads in one minute, by their size in the answer.
     READ_BYTES_A_MINUTE: "read_bytes_a_minute" = 256 << 20;
-    /// What is read of each box in a minute beyond that, so that a flood at one box keeps no revocation in another.
+    /// What is read of each box in a minute beyond that, so that a flood at one box keeps no
+    /// revocation in another.
     SPARE_READ_BYTES_A_MINUTE: "spare_read_bytes_a_minute" = 64 << 10;
     /// The domains' files that one address makes the market fetch in one UTC day.
     CHECKS_A_DAY: "checks_a_day" = 100;
-    /// The fetches from the hosts below one registered domain in one minute, and again those from that domain itself,
-    /// so that nobody can aim a market at a third party.
+    /// The fetches from the hosts below one registered domain in one minute, and again those from
+    /// that domain itself, so that nobody can aim a market at a third party.
     CHECKS_A_MINUTE: "checks_a_minute" = 10;
     /// The fetches that run at once.
     CHECKS_AT_ONCE: "checks_at_once" = 32;
     /// The open offers of one registered domain on one board.
     OFFERS_A_BOARD: "offers_a_board" = 20;
-    /// The names of one registered domain on one board, with those that are withdrawn and still remembered.
+    /// The names of one registered domain on one board, with those that are withdrawn and still
+    /// remembered.
     NAMES_A_BOARD: "names_a_board" = 1_000;
     /// The offers of one name on one board that have ended within [`GONE_KEPT`].
     VERSIONS_A_NAME: "versions_a_name" = 100;
     /// The quotes of one registered domain for one wish.
     QUOTES_A_WISH: "quotes_a_wish" = QUOTES_PER_SELLER_MAX as u64;
     QUOTES_A_BOX: "quotes_a_box" = 100;
-    /// The bytes of each kind of message in one box, so that one kind can't crowd out another. Small kept messages
-    /// don't count.
+    /// The bytes of each kind of message in one box, so that one kind can't crowd out another.
+    /// Small kept messages don't count.
     BOX_BYTES: "box_bytes" = 4 << 20;
     /// The slots of kept messages in one box.
     SLOTS_A_BOX: "slots_a_box" = 256;
-    /// The new slots that one address opens in one box in one UTC day. Replacing a message opens none.
+    /// The new slots that one address opens in one box in one UTC day. Replacing a message opens
+    /// none.
     SLOTS_A_DAY: "slots_a_day" = 16;
     /// The unread frames of one address in one box.
     SENDER_FRAMES: "sender_frames" = 128;
@@ -101,11 +116,13 @@ listed! {
     WATCHED_BOXES: "watched_boxes" = 262_144;
     /// The large bodies that are on their way in or out.
     BODY_BYTES: "body_bytes" = 64 << 20;
-    /// One backup. Backups count against none of the limits above but the requests, so they crowd out no revocation.
+    /// One backup. Backups count against none of the limits above but the requests, so they crowd
+    /// out no revocation.
     BACKUP_BYTES: "backup_bytes" = BACKUP_MAX_BYTES as u64;
     /// The backups that one address stores in one UTC day, and again those that it fetches.
     BACKUP_BYTES_A_DAY: "backup_bytes_a_day" = 128 << 20;
-    /// The new backups of one address in one UTC day, and their bytes with the growth of its older ones.
+    /// The new backups of one address in one UTC day, and their bytes with the growth of its older
+    /// ones.
     BACKUPS_A_DAY: "backups_a_day" = 100;
     BACKUP_GROWTH_A_DAY: "backup_growth_a_day" = 16 << 20;
     /// The backups that are on their way in or out.
@@ -114,12 +131,14 @@ listed! {
 
 /// The name of the limit that the operator's size setting and the disk make.
 pub const SIZE_BYTES: &str = "size_bytes";
-/// The name of the limit on all backups together. They may fill this part of the operator's size, beside that size.
+/// The name of the limit on all backups together. They may fill this part of the operator's size,
+/// beside that size.
 pub const BACKUPS_SIZE_BYTES: &str = "backups_size_bytes";
 pub const BACKUPS_SHARE: u64 = 4;
 /// Backups leave this much of the disk free, so that they never make the market count as full.
 pub const BACKUP_DISK_RESERVE_BYTES: u64 = 4 * DISK_RESERVE_BYTES;
-/// A backup reserves this part of its size for growing, and this many bytes more, which is about ten new loans.
+/// A backup reserves this part of its size for growing, and this many bytes more, which is about
+/// ten new loans.
 pub const BACKUP_HEADROOM_SHARE: usize = 4;
 pub const BACKUP_HEADROOM_BYTES: usize = 32 << 10;
 /// A backup that nobody renews is removed after this, which is a year and a month.
@@ -128,22 +147,26 @@ pub const BACKUP_LIFE: Duration = Duration::from_secs(396 * 86_400);
 pub const SHARES: u64 = 8;
 /// One IPv6 /48 gets at most this part of it.
 pub const NETWORK_SHARES: u64 = 4;
-/// One IPv6 /48 gets as much in a day or a minute as this many addresses, since a provider's customers may share it.
+/// One IPv6 /48 gets as much in a day or a minute as this many addresses, since a provider's
+/// customers may share it.
 pub const NETWORK_FACTOR: u64 = 4;
 /// A stored message or a frame weighs at least this, which bounds their number too.
 pub const WEIGHT_MIN_BYTES: usize = 512;
 /// A frame below this size holds no message of a session, since those are padded.
 pub const SHORT_FRAME_BYTES: usize = 4_096;
-/// A kept message may be this much larger than the room that its slot was given, since it may be a taking back.
+/// A kept message may be this much larger than the room that its slot was given, since it may be a
+/// taking back.
 pub const KEPT_GRACE_BYTES: usize = KEPT_SMALL_BYTES;
-/// The kept messages of that size that a box takes even if the market is full: the news and the recall of two copies
-/// of a peer's home.
+/// The kept messages of that size that a box takes even if the market is full: the news and the
+/// recall of two copies of a peer's home.
 pub const RESERVED_SLOTS: u64 = 4;
-/// A sender who holds no more unread slots in a box than this, which is one copy's, loses none to another sender.
+/// A sender who holds no more unread slots in a box than this, which is one copy's, loses none to
+/// another sender.
 pub const SENDER_SAFE_SLOTS: u64 = 2;
 /// The items in the answer to one read.
 pub const ITEMS_AN_ANSWER: usize = 256;
-/// The reads of one address or /48 that the database's thread has before it. Further ones wait their turn.
+/// The reads of one address or /48 that the database's thread has before it. Further ones wait
+/// their turn.
 pub const READS_AT_ONCE: usize = 4;
 /// The space that stays free on the disk, so that closings can still be written.
 pub const DISK_RESERVE_BYTES: u64 = 64 << 20;
@@ -156,7 +179,8 @@ pub const KEPT_LIFE: Duration = Duration::from_secs(30 * 86_400);
 pub const QUOTE_GRACE: Duration = Duration::from_secs(7 * 86_400);
 /// A box that nobody reads or renews for this many days is removed.
 pub const BOX_UNREAD_DAYS: i64 = 90;
-/// A board tells for this long that an item is gone. A reader that was last up to date before yesterday starts over.
+/// A board tells for this long that an item is gone. A reader that was last up to date before
+/// yesterday starts over.
 pub const GONE_KEPT: Duration = Duration::from_secs(2 * 86_400);
 /// How far another computer's clock may be ahead.
 pub const CLOCK_SKEW: Duration = Duration::from_secs(3_600);
@@ -173,7 +197,10 @@ pub const LOOKUP_REUSED: Duration = Duration::from_secs(30);
 pub const KEYS_MAX: usize = 100_000;
 
 /// Open connections. A few more than requests, so that a refusal can be sent.
-pub const CONNECTIONS: Limit = Limit { name: "connections", most: REQUESTS.most + WAITING_READS.most + 512 };
+pub const CONNECTIONS: Limit = Limit {
+    name: "connections",
+    most: REQUESTS.most + WAITING_READS.most + 512,
+};
 /// The connections to the port of the metrics.
 pub const SCRAPES_AT_ONCE: usize = 8;
 /// The files that the process needs beside its connections.
@@ -192,17 +219,22 @@ pub const SWEEP_ROWS: usize = 2_000;
 
 /// The markets that one market is linked with.
 pub const LINKS_MAX: usize = 32;
-/// What came from other markets fills at most half of a market. Each link gets an equal share of that, and one origin
-/// this part of a link's share.
+/// What came from other markets fills at most half of a market. Each link gets an equal share of
+/// that, and one origin this part of a link's share.
 pub const ORIGINS_A_SHARE: u64 = 4;
 /// The origins that one linked market may make known here, and those of one registered domain.
 pub const ORIGINS_A_LINK: u64 = 256;
 pub const ORIGINS_A_DOMAIN: u64 = 4;
-/// The fetches of sellers' files that one linked market may cause in one UTC day, and again those of origins' keys.
-pub const LINK_CHECKS_A_DAY: Limit = Limit { name: "link_checks_a_day", most: 2_000 };
+/// The fetches of sellers' files that one linked market may cause in one UTC day, and again those
+/// of origins' keys.
+pub const LINK_CHECKS_A_DAY: Limit = Limit {
+    name: "link_checks_a_day",
+    most: 2_000,
+};
 /// How long a link's notices wait for those fetches, before they are put off.
 pub const LINK_CHECK_WAIT: Duration = Duration::from_secs(2);
-/// The least time for each notice that a link brings, which makes 2,000 a second. Our own go out half as fast.
+/// The least time for each notice that a link brings, which makes 2,000 a second. Our own go out
+/// half as fast.
 pub const NOTICE_PACE: Duration = Duration::from_micros(500);
 /// The notices on one page, and the rows that are looked at to fill it.
 pub const NOTICES_A_PAGE: usize = 100;
@@ -212,7 +244,10 @@ pub const PAGE_PACE: Duration = Duration::from_millis(50);
 /// The gossip of one link that waits to be checked. More is dropped, and comes with catching up.
 pub const GOSSIP_WAITING: usize = 256;
 /// A link that gossips more than this in ten seconds is cut off.
-pub const GOSSIP_FLOOD: Limit = Limit { name: "gossip_flood", most: 50_000 };
+pub const GOSSIP_FLOOD: Limit = Limit {
+    name: "gossip_flood",
+    most: 50_000,
+};
 /// An honest market sends no invalid notice. One that has sent this many is cut off.
 pub const INVALID_MAX: usize = 10;
 /// How long it stays cut off.
@@ -224,7 +259,8 @@ pub const CATCH_UP_EVERY: Duration = Duration::from_secs(180);
 /// The pause before a link is tried again doubles from one second up to this.
 pub const REDIAL_MAX: Duration = Duration::from_secs(30);
 /// The pause before what was put off is read again doubles from the first to the second.
-pub const GAP_PAUSE: (Duration, Duration) = (Duration::from_secs(5), Duration::from_secs(6 * 3_600));
+pub const GAP_PAUSE: (Duration, Duration) =
+    (Duration::from_secs(5), Duration::from_secs(6 * 3_600));
 
 /// What a message or a frame counts for in a limit.
 pub(crate) fn weight(body: &[u8]) -> u64 {

@@ -1,7 +1,7 @@
 //! Fetches from the web what strangers name, without becoming their tool.
 //!
-//! Callers with the same question share one fetch, and its result is reused for a moment. New fetches are counted by
-//! who asks and by the registered domain that is asked.
+//! Callers with the same question share one fetch, and its result is reused for a moment. New
+//! fetches are counted by who asks and by the registered domain that is asked.
 
 use std::{collections::HashMap, hash::Hash, sync::Mutex, time::Duration};
 
@@ -53,9 +53,12 @@ impl<K: Eq + Hash, V: Clone + Send + Sync + 'static> Lookups<K, V> {
             return Ok(lookup.clone());
         }
         let running = tables.running.take(None, 1)?;
-        // A refused fetch counts for neither, and invented hosts below a domain do not use up the domain's own.
+        // A refused fetch counts for neither, and invented hosts below a domain do not use up the
+        // domain's own.
         tables.by_asker.check(&asker, 1, now)?;
-        tables.by_domain.charge((registered(host), registered(host) == host), 1, now)?;
+        tables
+            .by_domain
+            .charge((registered(host), registered(host) == host), 1, now)?;
         tables.by_asker.add(&asker, 1, now);
         tables.recent.retain(|_, (at, _)| is_recent(at));
         let task = tokio::spawn(async move {

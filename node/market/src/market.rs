@@ -25,7 +25,8 @@ use crate::{
     store::{Ledger, Store},
 };
 
-/// How often the clock is looked at. It is the wall clock, which may jump, so nothing sleeps until a time of it.
+/// How often the clock is looked at. It is the wall clock, which may jump, so nothing sleeps until
+/// a time of it.
 const TICK: Duration = Duration::from_millis(100);
 const SWEEP_EVERY_S: u64 = 10;
 /// The sellers that are checked again in one sweep, which makes 138,000 a day.
@@ -52,7 +53,8 @@ impl Market {
         home::create_directory(dir).with_path(dir)?;
         let home = Home::open(dir)?;
         let (listener, address) = open_port(config.listen)?;
-        let (metrics_listener, metrics_address) = config.metrics.map(open_port).transpose()?.unzip();
+        let (metrics_listener, metrics_address) =
+            config.metrics.map(open_port).transpose()?.unzip();
         let mut ledger = open_ledger(dir, Some(&config.url), Arc::clone(&outside))?;
         if ledger.url != config.url {
             return Err(MarketError::OtherUrl(ledger.url));
@@ -64,22 +66,50 @@ impl Market {
         ledger.detect_restore()?;
         ledger.commit()?;
         ledger.remove_stop_marks();
-        let gossip = config.gossip.as_ref().map(|address| Gossip::listen(address, &config, &mut ledger)).transpose()?;
+        let gossip = config
+            .gossip
+            .as_ref()
+            .map(|address| Gossip::listen(address, &config, &mut ledger))
+            .transpose()?;
         let (watchers, about) = (ledger.watchers.clone(), about(&config, gossip.as_ref()));
-        let (store, thread) = Store::start(ledger).map_err(|error| MarketError::Database(error.to_string()))?;
-        let (context, mut tasks) = (Arc::new(Context { config, outside, store: store.clone() }), JoinSet::new());
+        let (store, thread) =
+            Store::start(ledger).map_err(|error| MarketError::Database(error.to_string()))?;
+        let (context, mut tasks) = (
+            Arc::new(Context {
+                config,
+                outside,
+                store: store.clone(),
+            }),
+            JoinSet::new(),
+        );
         if let Some(gossip) = gossip {
             gossip.spawn(&context, &mut tasks);
         }
-        let server = Arc::new(Server::new(Arc::clone(&context), about, watchers, connections()));
+        let server = Arc::new(Server::new(
+            Arc::clone(&context),
+            about,
+            watchers,
+            connections(),
+        ));
         if let Some(listener) = metrics_listener {
             tasks.spawn(metrics::serve(Arc::clone(&server), listener));
         }
         tasks.spawn(server.serve(listener));
-        tasks.spawn(every(context.config.round_s(), Arc::clone(&context), release));
+        tasks.spawn(every(
+            context.config.round_s(),
+            Arc::clone(&context),
+            release,
+        ));
         tasks.spawn(every(SWEEP_EVERY_S, Arc::clone(&context), sweep));
         tasks.spawn(every(SWEEP_EVERY_S, context, check_sellers_again));
-        Ok(Self { address, metrics_address, store, thread, tasks, _home: home })
+        Ok(Self {
+            address,
+            metrics_address,
+            store,
+            thread,
+            tasks,
+            _home: home,
+        })
     }
 
     /// Where it listens for HTTP.
@@ -113,7 +143,10 @@ impl Market {
 
 /// Returns the listener with its address, which has the port that the system chose.
 fn open_port(address: SocketAddr) -> Result<(TcpListener, SocketAddr), MarketError> {
-    let failed = |error| MarketError::Listen { address: address.to_string(), error };
+    let failed = |error| MarketError::Listen {
+        address: address.to_string(),
+        error,
+    };
     let listener = listen(address).map_err(failed)?;
     let bound = listener.local_addr().map_err(failed)?;
     Ok((listener, bound))
@@ -122,7 +155,11 @@ fn open_port(address: SocketAddr) -> Result<(TcpListener, SocketAddr), MarketErr
 fn listen(address: SocketAddr) -> io::Result<TcpListener> {
     /// Thousands of readers come back together after a restart. The system may allow fewer.
     const BACKLOG: u32 = 4_096;
-    let socket = if address.is_ipv4() { TcpSocket::new_v4() } else { TcpSocket::new_v6() }?;
+    let socket = if address.is_ipv4() {
+        TcpSocket::new_v4()
+    } else {
+        TcpSocket::new_v6()
+    }?;
     socket.set_reuseaddr(allod_platform::REUSES_ADDRESS)?;
     socket.bind(address)?;
     socket.listen(BACKLOG)
@@ -133,21 +170,43 @@ fn connections() -> Limit {
     let wanted = CONNECTIONS.most + OTHER_FILES;
     let files = process::allow_files(wanted).unwrap_or(wanted);
     if files < wanted {
-        tracing::warn!(files, wanted, "the limit of open files is low, so the market takes fewer connections");
+        tracing::warn!(
+            files,
+            wanted,
+            "the limit of open files is low, so the market takes fewer connections"
+        );
     }
-    Limit { most: files.min(wanted).saturating_sub(OTHER_FILES).max(1), ..CONNECTIONS }
+    Limit {
+        most: files.min(wanted).saturating_sub(OTHER_FILES).max(1),
+        ..CONNECTIONS
+    }
 }
 
 fn about(config: &Config, gossip: Option<&Gossip>) -> About {
-    let size = Limit { name: limits::SIZE_BYTES, most: config.size_max_bytes };
-    let backups = Limit { name: limits::BACKUPS_SIZE_BYTES, most: config.size_max_bytes / limits::BACKUPS_SHARE };
+    let size = Limit {
+        name: limits::SIZE_BYTES,
+        most: config.size_max_bytes,
+    };
+    let backups = Limit {
+        name: limits::BACKUPS_SIZE_BYTES,
+        most: config.size_max_bytes / limits::BACKUPS_SHARE,
+    };
     let limits = limits::LISTED.iter().chain([&size, &backups]);
-    let limits = limits.map(|limit| (limit.name.to_owned(), limit.scaled(config.scale).most)).collect();
+    let limits = limits
+        .map(|limit| (limit.name.to_owned(), limit.scaled(config.scale).most))
+        .collect();
     let gossip = gossip.map(|gossip| gossip.about.clone());
-    About { format: 1, url: config.url.to_string(), round_s: config.round_s(), limits, gossip }
+    About {
+        format: 1,
+        url: config.url.to_string(),
+        round_s: config.round_s(),
+        limits,
+        gossip,
+    }
 }
 
-/// Runs work whenever the clock passes a multiple of the period, so that markets with the same round release together.
+/// Runs work whenever the clock passes a multiple of the period, so that markets with the same
+/// round release together.
 fn every<F: Future<Output = ()>>(
     period_s: u64,
     context: Arc<Context>,
@@ -179,8 +238,15 @@ async fn check_sellers_again(context: Arc<Context>) {
     let check = async |claim: Claim| {
         let keys = context.outside.keys(claim.domain.clone()).await;
         let found = domain_file::found(keys.as_deref(), &claim.key);
-        context.store.change(move |ledger| ledger.note_proof(&claim, found)).await
+        context
+            .store
+            .change(move |ledger| ledger.note_proof(&claim, found))
+            .await
     };
-    let due = context.store.change(|ledger| ledger.sellers_due(RECHECKS_AT_ONCE)).await.unwrap_or_default();
+    let due = context
+        .store
+        .change(|ledger| ledger.sellers_due(RECHECKS_AT_ONCE))
+        .await
+        .unwrap_or_default();
     futures::future::join_all(due.into_iter().map(check)).await;
 }

@@ -28,7 +28,10 @@ pub enum MarketError {
     #[error("the database failed: {0}")]
     Database(String),
     #[error("cannot listen on {address}: {error}")]
-    Listen { address: String, error: std::io::Error },
+    Listen {
+        address: String,
+        error: std::io::Error,
+    },
     #[error("{0} is not a TCP multiaddr")]
     BadGossip(String),
     #[error("a market can't link with or ban itself")]
@@ -80,7 +83,8 @@ impl Operator {
         self.change(Ledger::note_restore)
     }
 
-    /// States that this copy of the database lacks nothing, so that the next start does not take it for a restore.
+    /// States that this copy of the database lacks nothing, so that the next start does not take it
+    /// for a restore.
     pub fn moved(&mut self) -> Result<(), MarketError> {
         self.change(Ledger::adopt_file)
     }
@@ -100,7 +104,11 @@ impl Operator {
         if *url == self.0.url {
             return Err(MarketError::Itself);
         }
-        if self.change(|ledger| ledger.link(url))? { Ok(()) } else { Err(MarketError::TooManyLinks) }
+        if self.change(|ledger| ledger.link(url))? {
+            Ok(())
+        } else {
+            Err(MarketError::TooManyLinks)
+        }
     }
 
     /// Ends a link, and returns whether there was one. What it brought stays until it expires.
@@ -113,10 +121,12 @@ impl Operator {
         Ok(self.0.links()?)
     }
 
-    /// Whether a market runs from this home and listens for other markets. If not, no link carries anything.
+    /// Whether a market runs from this home and listens for other markets. If not, no link carries
+    /// anything.
     #[must_use]
     pub fn is_gossiping(home: &Path) -> bool {
-        std::fs::File::open(home.join(GOSSIP_LOCK)).is_ok_and(|file| file.try_lock_shared().is_err())
+        std::fs::File::open(home.join(GOSSIP_LOCK))
+            .is_ok_and(|file| file.try_lock_shared().is_err())
     }
 
     fn change<T>(&mut self, work: impl FnOnce(&mut Ledger) -> Answer<T>) -> Result<T, MarketError> {
@@ -131,8 +141,14 @@ impl Operator {
 pub(crate) const GOSSIP_LOCK: &str = "gossip.lock";
 
 pub(crate) fn refuse_a_nodes(home: &Path) -> Result<(), MarketError> {
-    let is_a_nodes = ["vault", home::SETTINGS_FILE, "store"].iter().any(|part| home.join(part).exists());
-    if is_a_nodes { Err(MarketError::NodesHome) } else { Ok(()) }
+    let is_a_nodes = ["vault", home::SETTINGS_FILE, "store"]
+        .iter()
+        .any(|part| home.join(part).exists());
+    if is_a_nodes {
+        Err(MarketError::NodesHome)
+    } else {
+        Ok(())
+    }
 }
 
 pub(crate) fn open_ledger(

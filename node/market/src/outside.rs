@@ -18,7 +18,8 @@ pub trait Outside: Send + Sync {
     /// The keys that a domain's file names, as [`domain_file::keys`] gives them.
     fn keys(&self, domain: String) -> BoxFuture<'static, Option<Vec<String>>>;
 
-    /// Whether another market is on this machine, and so may be dialled at an address that is not public.
+    /// Whether another market is on this machine, and so may be dialled at an address that is not
+    /// public.
     fn is_here(&self, market: &MarketUrl) -> bool;
 
     /// What another market says about itself, if it answers.

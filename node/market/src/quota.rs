@@ -36,29 +36,43 @@ impl From<IpAddr> for Address {
 impl Address {
     /// The /48 of an IPv6 address.
     pub(crate) fn network(self) -> Option<u128> {
-        if let Self::V6(prefix) = self { Some(prefix >> 8) } else { None }
+        if let Self::V6(prefix) = self {
+            Some(prefix >> 8)
+        } else {
+            None
+        }
     }
 
-    /// The most that one customer commonly controls: an IPv4 address, or the first address of an IPv6 /48.
+    /// The most that one customer commonly controls: an IPv4 address, or the first address of an
+    /// IPv6 /48.
     pub(crate) fn site(self) -> Self {
-        self.network().map_or(self, |network| Self::V6(network << 8))
+        self.network()
+            .map_or(self, |network| Self::V6(network << 8))
     }
 }
 
-/// Lets each site do a few things at once, and makes the rest wait. Sites share a fixed number of queues, by a
-/// hash that they can't foresee.
+/// Lets each site do a few things at once, and makes the rest wait. Sites share a fixed number of
+/// queues, by a hash that they can't foresee.
 pub(crate) struct Turns(RandomState, Vec<Arc<Semaphore>>);
 
 impl Turns {
     const QUEUES: usize = 4_096;
 
     pub(crate) fn new() -> Self {
-        Self(RandomState::new(), (0..Self::QUEUES).map(|_| Arc::new(Semaphore::new(READS_AT_ONCE))).collect())
+        Self(
+            RandomState::new(),
+            (0..Self::QUEUES)
+                .map(|_| Arc::new(Semaphore::new(READS_AT_ONCE)))
+                .collect(),
+        )
     }
 
     pub(crate) async fn take(&self, by: Address) -> Answer<OwnedSemaphorePermit> {
         let queue = &self.1[(self.0.hash_one(by.site()) % Self::QUEUES as u64) as usize];
-        Arc::clone(queue).acquire_owned().await.map_err(|_| Refusal::Fault(None))
+        Arc::clone(queue)
+            .acquire_owned()
+            .await
+            .map_err(|_| Refusal::Fault(None))
     }
 }
 
@@ -72,7 +86,12 @@ pub(crate) struct Quota {
 
 impl Quota {
     pub(crate) fn new(limit: Limit, period: Duration) -> Self {
-        Self { limit, period, present: 0, used: HashMap::new() }
+        Self {
+            limit,
+            period,
+            present: 0,
+            used: HashMap::new(),
+        }
     }
 
     /// Counts the amount, unless that would pass the limit.
@@ -119,11 +138,21 @@ pub(crate) struct AddressQuota {
 
 impl AddressQuota {
     pub(crate) fn new(limit: Limit, period: Duration) -> Self {
-        Self::with_network(limit, Limit { most: limit.most * NETWORK_FACTOR, ..limit }, period)
+        Self::with_network(
+            limit,
+            Limit {
+                most: limit.most * NETWORK_FACTOR,
+                ..limit
+            },
+            period,
+        )
     }
 
     pub(crate) fn with_network(limit: Limit, network: Limit, period: Duration) -> Self {
-        Self { addresses: Quota::new(limit, period), networks: Quota::new(network, period) }
+        Self {
+            addresses: Quota::new(limit, period),
+            networks: Quota::new(network, period),
+        }
     }
 
     /// Counts the amount for an address and for its /48, or for neither if that would pass a limit.
@@ -142,15 +171,29 @@ impl AddressQuota {
     }
 
     /// Like [`Self::charge`], with a count of its own for each `subject`.
-    pub(crate) fn charge_for(&mut self, by: Address, subject: impl Hash, amount: u64, now: Timestamp) -> Answer<()> {
+    pub(crate) fn charge_for(
+        &mut self,
+        by: Address,
+        subject: impl Hash,
+        amount: u64,
+        now: Timestamp,
+    ) -> Answer<()> {
         self.check_for(by, &subject, amount, now)?;
         self.add_for(by, &subject, amount, now);
         Ok(())
     }
 
-    pub(crate) fn check_for(&mut self, by: Address, subject: impl Hash, amount: u64, now: Timestamp) -> Answer<()> {
+    pub(crate) fn check_for(
+        &mut self,
+        by: Address,
+        subject: impl Hash,
+        amount: u64,
+        now: Timestamp,
+    ) -> Answer<()> {
         self.addresses.check((by, &subject), amount, now)?;
-        by.network().map_or(Ok(()), |network| self.networks.check((network, &subject), amount, now))
+        by.network().map_or(Ok(()), |network| {
+            self.networks.check((network, &subject), amount, now)
+        })
     }
 
     pub(crate) fn add_for(&mut self, by: Address, subject: impl Hash, amount: u64, now: Timestamp) {
@@ -161,7 +204,8 @@ impl AddressQuota {
     }
 }
 
-/// Something that all callers share at each moment, and of which no address and no /48 gets more than a part.
+/// Something that all callers share at each moment, and of which no address and no /48 gets more
+/// than a part.
 #[derive(Clone)]
 pub(crate) struct Pool {
     limit: Limit,
@@ -184,14 +228,19 @@ pub(crate) struct Share {
 
 impl Pool {
     pub(crate) fn new(limit: Limit) -> Self {
-        Self { limit, taken: Arc::default() }
+        Self {
+            limit,
+            taken: Arc::default(),
+        }
     }
 
     /// Takes an amount. `None` stands for the proxy, which speaks for everybody.
     pub(crate) fn take(&self, by: Option<Address>, amount: usize) -> Answer<Share> {
         let (amount, mut taken) = (amount as u64, locked(&self.taken));
         let own = taken.by_address.get(&by).copied().unwrap_or_default() + amount;
-        if taken.total + amount > self.limit.most || (by.is_some() && own > self.limit.most / SHARES) {
+        if taken.total + amount > self.limit.most
+            || (by.is_some() && own > self.limit.most / SHARES)
+        {
             return Err(Refusal::Limit(self.limit.name));
         }
         if let Some(network) = by.and_then(Address::network) {
@@ -203,7 +252,11 @@ impl Pool {
         }
         taken.total += amount;
         taken.by_address.insert(by, own);
-        Ok(Share { taken: Arc::clone(&self.taken), by, amount })
+        Ok(Share {
+            taken: Arc::clone(&self.taken),
+            by,
+            amount,
+        })
     }
 
     pub(crate) fn limit(&self) -> Limit {
@@ -255,7 +308,10 @@ mod tests {
 
     #[test]
     fn the_addresses_of_one_48_share_their_turns_a_quarter_of_a_pool_and_four_quotas() {
-        let limit = Limit { name: "x", most: 16 };
+        let limit = Limit {
+            name: "x",
+            most: 16,
+        };
         let elsewhere = Address::V6(256);
 
         let turns = Turns::new();
@@ -265,19 +321,29 @@ mod tests {
 
         let pool = Pool::new(limit);
         let shares = [0, 1].map(|home| pool.take(Some(Address::V6(home)), 2).unwrap());
-        assert!(pool.take(Some(Address::V6(2)), 1).is_err() && pool.take(Some(elsewhere), 2).is_ok());
+        assert!(
+            pool.take(Some(Address::V6(2)), 1).is_err() && pool.take(Some(elsewhere), 2).is_ok()
+        );
         drop(shares);
         assert!(locked(&pool.taken).by_network.is_empty());
 
         let mut quota = AddressQuota::new(limit, Duration::from_secs(1));
         let mut charge = |by| quota.charge(by, 16, Timestamp::default());
-        assert_eq!((0..256).filter(|home| charge(Address::V6(*home)).is_ok()).count(), 4);
+        assert_eq!(
+            (0..256)
+                .filter(|home| charge(Address::V6(*home)).is_ok())
+                .count(),
+            4
+        );
         assert!(charge(elsewhere).is_ok());
     }
 
     #[test]
     fn a_full_tally_stops_growing_and_forgets_nobody() {
-        let (mut quota, now) = (Quota::new(Limit { name: "x", most: 1 }, Duration::from_secs(1)), Timestamp::default());
+        let (mut quota, now) = (
+            Quota::new(Limit { name: "x", most: 1 }, Duration::from_secs(1)),
+            Timestamp::default(),
+        );
         for key in 0..3 * KEYS_MAX {
             let _ = quota.charge(key, 1, now);
         }
@@ -287,7 +353,13 @@ mod tests {
 
     #[test]
     fn an_address_gets_its_part_of_a_pool_and_the_proxy_all_of_it() {
-        let (pool, one) = (Pool::new(Limit { name: "x", most: 16 }), Some(Address::V4(1)));
+        let (pool, one) = (
+            Pool::new(Limit {
+                name: "x",
+                most: 16,
+            }),
+            Some(Address::V4(1)),
+        );
         let held = pool.take(one, 2).unwrap();
         assert!(pool.take(one, 1).is_err() && pool.take(Some(Address::V4(2)), 2).is_ok());
         assert!(pool.take(None, 15).is_err());

@@ -33,18 +33,57 @@ impl Refusal {
     pub(crate) fn problem(&self) -> (u16, Problem) {
         let (status, code, message) = match *self {
             Self::Malformed(why) => (400, ProblemCode::Malformed, why),
-            Self::Forbidden => (403, ProblemCode::Forbidden, "This needs the box's secret as a bearer token."),
-            Self::Unproven(_) => (403, ProblemCode::Unproven, "The domain does not name this key, or did not answer."),
-            Self::Banned => (403, ProblemCode::Banned, "The market's operator has banned this."),
+            Self::Forbidden => (
+                403,
+                ProblemCode::Forbidden,
+                "This needs the box's secret as a bearer token.",
+            ),
+            Self::Unproven(_) => (
+                403,
+                ProblemCode::Unproven,
+                "The domain does not name this key, or did not answer.",
+            ),
+            Self::Banned => (
+                403,
+                ProblemCode::Banned,
+                "The market's operator has banned this.",
+            ),
             Self::NotFound(why) => (404, ProblemCode::NotFound, why),
-            Self::Over => (409, ProblemCode::Over, "The wish is closed, or the offer was replaced or withdrawn."),
-            Self::OtherVersion => (409, ProblemCode::Over, "The backup has another version than the expected one."),
+            Self::Over => (
+                409,
+                ProblemCode::Over,
+                "The wish is closed, or the offer was replaced or withdrawn.",
+            ),
+            Self::OtherVersion => (
+                409,
+                ProblemCode::Over,
+                "The backup has another version than the expected one.",
+            ),
             Self::TooLarge => (413, ProblemCode::TooLarge, "The body is too large."),
-            Self::Limit(_) => (429, ProblemCode::Limit, "A limit is reached. GET /v1/market lists them."),
-            Self::Fault(_) => (500, ProblemCode::Failed, "The market failed. Try again later."),
+            Self::Limit(_) => (
+                429,
+                ProblemCode::Limit,
+                "A limit is reached. GET /v1/market lists them.",
+            ),
+            Self::Fault(_) => (
+                500,
+                ProblemCode::Failed,
+                "The market failed. Try again later.",
+            ),
         };
-        let limit = if let Self::Limit(name) = *self { Some(name.to_owned()) } else { None };
-        (status, Problem { code, message: message.to_owned(), limit })
+        let limit = if let Self::Limit(name) = *self {
+            Some(name.to_owned())
+        } else {
+            None
+        };
+        (
+            status,
+            Problem {
+                code,
+                message: message.to_owned(),
+                limit,
+            },
+        )
     }
 }
 
@@ -60,6 +99,10 @@ impl From<rusqlite::Error> for Refusal {
 impl Limit {
     /// Refuses a total above this limit.
     pub(crate) fn allows(self, total: u64) -> Answer<()> {
-        if total <= self.most { Ok(()) } else { Err(Refusal::Limit(self.name)) }
+        if total <= self.most {
+            Ok(())
+        } else {
+            Err(Refusal::Limit(self.name))
+        }
     }
 }

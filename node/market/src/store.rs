@@ -1,7 +1,8 @@
 //! The database, and the one thread that uses it.
 //!
-//! Callers send closures. The thread takes all that wait, answers those that only look, and runs the others in one
-//! transaction. Their answers leave after its commit, so nobody is told or shown what a crash could undo.
+//! Callers send closures. The thread takes all that wait, answers those that only look, and runs
+//! the others in one transaction. Their answers leave after its commit, so nobody is told or shown
+//! what a crash could undo.
 
 mod backups;
 mod bans;
@@ -68,14 +69,17 @@ impl Store {
         let (jobs, waiting) = mpsc::channel(JOBS_MAX);
         let is_failing = Arc::<AtomicBool>::default();
         let flag = Arc::clone(&is_failing);
-        let thread =
-            std::thread::Builder::new().name("market".to_owned()).spawn(move || run(ledger, waiting, &flag))?;
+        let thread = std::thread::Builder::new()
+            .name("market".to_owned())
+            .spawn(move || run(ledger, waiting, &flag))?;
         Ok((Self { jobs, is_failing }, thread))
     }
 
     /// Whether the thread runs and keeps up, and its last transaction was committed.
     pub(crate) fn is_working(&self) -> bool {
-        !self.jobs.is_closed() && self.jobs.capacity() > 0 && !self.is_failing.load(Ordering::Relaxed)
+        !self.jobs.is_closed()
+            && self.jobs.capacity() > 0
+            && !self.is_failing.load(Ordering::Relaxed)
     }
 
     /// Runs work that writes nothing to the disk.
@@ -85,7 +89,11 @@ impl Store {
     ) -> Answer<T> {
         let (done, answer) = oneshot::channel();
         // Nobody waits if the caller hung up.
-        self.ask(Job::Look(Box::new(move |ledger| drop(done.send(work(ledger))))), answer).await
+        self.ask(
+            Job::Look(Box::new(move |ledger| drop(done.send(work(ledger))))),
+            answer,
+        )
+        .await
     }
 
     /// Runs work, and returns when it is durable. Work that is refused leaves nothing behind.
@@ -97,7 +105,10 @@ impl Store {
         let change: Change = Box::new(move |ledger| {
             let outcome = ledger.attempt(work);
             let kept = outcome.as_ref().map(drop).map_err(Refusal::clone);
-            (kept, Box::new(move |committed| drop(done.send(committed.and(outcome)))))
+            (
+                kept,
+                Box::new(move |committed| drop(done.send(committed.and(outcome)))),
+            )
         });
         self.ask(Job::Change(change), answer).await
     }
@@ -114,13 +125,20 @@ impl Store {
     }
 
     async fn ask<T>(&self, job: Job, answer: oneshot::Receiver<Answer<T>>) -> Answer<T> {
-        self.jobs.send(job).await.map_err(|_| Refusal::Fault(None))?;
+        self.jobs
+            .send(job)
+            .await
+            .map_err(|_| Refusal::Fault(None))?;
         answer.await.map_err(|_| Refusal::Fault(None))?
     }
 }
 
 fn run(mut ledger: Ledger, mut waiting: mpsc::Receiver<Job>, is_failing: &AtomicBool) {
-    let (mut batch, mut troubles, mut goes_on) = (Vec::new(), (LogLimiter::default(), LogLimiter::default()), true);
+    let (mut batch, mut troubles, mut goes_on) = (
+        Vec::new(),
+        (LogLimiter::default(), LogLimiter::default()),
+        true,
+    );
     while goes_on && waiting.blocking_recv_many(&mut batch, JOBS_MAX) > 0 {
         let mut changes = Vec::new();
         for job in batch.drain(..) {
@@ -147,10 +165,13 @@ fn commit(
     is_failing: &AtomicBool,
 ) {
     let begun = ledger.begin();
-    let (kept, replies): (Vec<_>, Vec<_>) = changes.into_iter().map(|change| change(ledger)).unzip();
+    let (kept, replies): (Vec<_>, Vec<_>) =
+        changes.into_iter().map(|change| change(ledger)).unzip();
     let is_full = kept.contains(&Err(Refusal::FULL));
     // SQLite gives up the whole transaction if the disk fills in the middle of it.
-    let committed = begun.and_then(|()| ledger.commit()).map_err(|why| if is_full { Refusal::FULL } else { why });
+    let committed = begun
+        .and_then(|()| ledger.commit())
+        .map_err(|why| if is_full { Refusal::FULL } else { why });
     for outcome in kept.iter().chain([&committed]) {
         match outcome {
             Err(Refusal::Fault(why)) => {
@@ -166,7 +187,11 @@ fn commit(
             _ => {}
         }
     }
-    let has_fault = kept.iter().any(|outcome| matches!(outcome, Err(Refusal::Fault(_))));
+    let has_fault = kept
+        .iter()
+        .any(|outcome| matches!(outcome, Err(Refusal::Fault(_))));
     is_failing.store(has_fault || committed.is_err(), Ordering::Relaxed);
-    replies.into_iter().for_each(|reply| reply(committed.clone()));
+    replies
+        .into_iter()
+        .for_each(|reply| reply(committed.clone()));
 }

@@ -92,7 +92,11 @@ impl World {
         self.market_with(name, |_| ()).await
     }
 
-    pub(crate) async fn market_with(self: &Arc<Self>, name: &str, change: impl FnOnce(&mut Config)) -> Stall {
+    pub(crate) async fn market_with(
+        self: &Arc<Self>,
+        name: &str,
+        change: impl FnOnce(&mut Config),
+    ) -> Stall {
         let place = tempfile::tempdir().unwrap();
         let mut config = Config {
             home: place.path().join("home"),
@@ -108,7 +112,13 @@ impl World {
         };
         change(&mut config);
         let (world, address) = (Arc::clone(self), config.listen);
-        let mut stall = Stall { world, config, address, market: None, _place: place };
+        let mut stall = Stall {
+            world,
+            config,
+            address,
+            market: None,
+            _place: place,
+        };
         stall.start().await;
         stall
     }
@@ -128,9 +138,12 @@ pub(crate) type Said = Result<Value, String>;
 
 impl Stall {
     pub(crate) async fn start(&mut self) {
-        let market = Market::start(self.config.clone(), Arc::<World>::clone(&self.world)).await.unwrap();
+        let market = Market::start(self.config.clone(), Arc::<World>::clone(&self.world))
+            .await
+            .unwrap();
         (self.address, self.market) = (market.address(), Some(market));
-        let about = serde_json::from_value(self.call("GET market", "", b"").await.unwrap()).unwrap();
+        let about =
+            serde_json::from_value(self.call("GET market", "", b"").await.unwrap()).unwrap();
         locked(&self.world.markets).insert(self.config.url.clone(), about);
     }
 
@@ -144,14 +157,20 @@ impl Stall {
     }
 
     pub(crate) async fn awaits_link(&self, other: &MarketUrl, state: LinkState) {
-        let has =
-            async || self.operator().links().unwrap().iter().any(|it| it.market == *other && it.state == Some(state));
+        let has = async || {
+            self.operator()
+                .links()
+                .unwrap()
+                .iter()
+                .any(|it| it.market == *other && it.state == Some(state))
+        };
         until(state.as_str(), has).await;
     }
 
     /// Sends bytes as they are, and returns the whole answer.
     async fn raw(&self, bytes: &[u8]) -> String {
-        let (mut stream, mut answer) = (TcpStream::connect(self.address).await.unwrap(), Vec::new());
+        let (mut stream, mut answer) =
+            (TcpStream::connect(self.address).await.unwrap(), Vec::new());
         let _ = stream.write_all(bytes).await;
         let _ = stream.read_to_end(&mut answer).await;
         String::from_utf8(answer).unwrap()
@@ -159,30 +178,63 @@ impl Stall {
 
     async fn call(&self, request: &str, headers: &str, body: &[u8]) -> Said {
         let (line, length) = (request.replacen(' ', " /v1/", 1), body.len());
-        let head = format!("{line} HTTP/1.1\r\nconnection: close\r\ncontent-length: {length}\r\n{headers}\r\n");
+        let head = format!(
+            "{line} HTTP/1.1\r\nconnection: close\r\ncontent-length: {length}\r\n{headers}\r\n"
+        );
         let answer = self.raw(&[head.as_bytes(), body].concat()).await;
         let body: Value = serde_json::from_str(answer.split_once("\r\n\r\n").unwrap().1).unwrap();
-        let Some(error) = body.get("error") else { return Ok(body) };
-        assert_eq!(error.get("limit").is_some(), answer.starts_with("HTTP/1.1 429"));
-        Err(error.get("limit").unwrap_or(&error["code"]).as_str().unwrap().to_owned())
+        let Some(error) = body.get("error") else {
+            return Ok(body);
+        };
+        assert_eq!(
+            error.get("limit").is_some(),
+            answer.starts_with("HTTP/1.1 429")
+        );
+        Err(error
+            .get("limit")
+            .unwrap_or(&error["code"])
+            .as_str()
+            .unwrap()
+            .to_owned())
     }
 
     async fn open(&self, secret: &BoxSecret, from: &str) -> Said {
-        self.call(&format!("PUT boxes/{}", name(secret)), &headers(Some(secret), from), b"").await
+        self.call(
+            &format!("PUT boxes/{}", name(secret)),
+            &headers(Some(secret), from),
+            b"",
+        )
+        .await
     }
 
     pub(crate) async fn close(&self, secret: &BoxSecret) {
-        self.call(&format!("DELETE boxes/{}", name(secret)), &headers(Some(secret), HOME), b"").await.unwrap();
+        self.call(
+            &format!("DELETE boxes/{}", name(secret)),
+            &headers(Some(secret), HOME),
+            b"",
+        )
+        .await
+        .unwrap();
     }
 
     async fn post(&self, to: &BoxSecret, body: &[u8], from: &str) -> Said {
-        self.call(&format!("POST boxes/{}", name(to)), &headers(None, from), body).await
+        self.call(
+            &format!("POST boxes/{}", name(to)),
+            &headers(None, from),
+            body,
+        )
+        .await
     }
 
     /// Opens a wish's box, and posts the wish.
     pub(crate) async fn wish(&self, secret: &BoxSecret, body: &[u8], from: &str) -> Said {
         self.open(secret, from).await?;
-        self.call(&format!("POST boards/{WISHES}"), &headers(Some(secret), from), body).await
+        self.call(
+            &format!("POST boards/{WISHES}"),
+            &headers(Some(secret), from),
+            body,
+        )
+        .await
     }
 
     pub(crate) async fn offer(&self, body: &[u8]) -> Said {
@@ -190,24 +242,48 @@ impl Stall {
     }
 
     async fn mail(&self, secret: &BoxSecret, after: &str, wait_s: u64) -> Mail {
-        let read =
-            json!({ "boxes": [{ "secret": HEXLOWER.encode(secret.expose()), "after": after }], "wait_s": wait_s });
-        serde_json::from_value(self.call("POST read", "", read.to_string().as_bytes()).await.unwrap()).unwrap()
+        let read = json!({ "boxes": [{ "secret": HEXLOWER.encode(secret.expose()), "after": after }], "wait_s": wait_s });
+        serde_json::from_value(
+            self.call("POST read", "", read.to_string().as_bytes())
+                .await
+                .unwrap(),
+        )
+        .unwrap()
     }
 
     /// The bodies in a box after a cursor, and the next cursor.
     async fn read(&self, secret: &BoxSecret, after: &str) -> (Vec<Vec<u8>>, String) {
         let page = self.mail(secret, after, 0).await.boxes.pop();
-        page.map(|page| (page.items.iter().map(|item| item.bytes().unwrap()).collect(), page.next)).unwrap_or_default()
+        page.map(|page| {
+            (
+                page.items
+                    .iter()
+                    .map(|item| item.bytes().unwrap())
+                    .collect(),
+                page.next,
+            )
+        })
+        .unwrap_or_default()
     }
 
     async fn page(&self, board: &str, after: &str) -> BoardPage {
-        serde_json::from_value(self.call(&format!("GET boards/{board}?after={after}"), "", b"").await.unwrap()).unwrap()
+        serde_json::from_value(
+            self.call(&format!("GET boards/{board}?after={after}"), "", b"")
+                .await
+                .unwrap(),
+        )
+        .unwrap()
     }
 
     /// All bodies on a board, in its order.
     pub(crate) async fn board(&self, board: &str) -> Vec<Vec<u8>> {
-        let (mut bodies, mut page) = (Vec::new(), BoardPage { more: true, ..BoardPage::default() });
+        let (mut bodies, mut page) = (
+            Vec::new(),
+            BoardPage {
+                more: true,
+                ..BoardPage::default()
+            },
+        );
         while page.more {
             page = self.page(board, &page.next).await;
             bodies.extend(page.items.iter().map(|item| item.bytes().unwrap()));
@@ -221,7 +297,11 @@ impl Stall {
             let shown = self.board(board).await;
             shown.len() == bodies.len() && bodies.iter().all(|body| shown.contains(body))
         };
-        until(&format!("{} items on {board} at {}", bodies.len(), self.config.url), is_shown).await;
+        until(
+            &format!("{} items on {board} at {}", bodies.len(), self.config.url),
+            is_shown,
+        )
+        .await;
     }
 }
 
@@ -254,7 +334,12 @@ fn name(secret: &BoxSecret) -> String {
 }
 
 fn headers(secret: Option<&BoxSecret>, from: &str) -> String {
-    let bearer = secret.map(|secret| format!("authorization: Bearer {}\r\n", HEXLOWER.encode(secret.expose())));
+    let bearer = secret.map(|secret| {
+        format!(
+            "authorization: Bearer {}\r\n",
+            HEXLOWER.encode(secret.expose())
+        )
+    });
     format!("x-forwarded-for: {from}\r\n{}", bearer.unwrap_or_default())
 }
 

@@ -13,7 +13,10 @@ use crate::{Lang, Message, Messages, currency::around, plain};
 /// The end of the ids of an answer's messages, such as `age-band`.
 #[must_use]
 pub fn key(answer: ComputedAnswer) -> String {
-    answer.as_str().trim_start_matches("answer/").replace('/', "-")
+    answer
+        .as_str()
+        .trim_start_matches("answer/")
+        .replace('/', "-")
 }
 
 /// What an answer is about, such as "Electricity used".
@@ -22,7 +25,8 @@ pub fn label(lang: Lang, answer: ComputedAnswer) -> String {
     Messages::of(lang).text(format!("answers-label-{}", key(answer)))
 }
 
-/// The label for a place where an answer stands among other things. It adds that the answer is not proven.
+/// The label for a place where an answer stands among other things. It adds that the answer is not
+/// proven.
 #[must_use]
 pub fn unproven_label(lang: Lang, answer: ComputedAnswer) -> String {
     Messages::of(lang).text(msg!("answers-unproven-label", label = label(lang, answer)))
@@ -34,24 +38,34 @@ pub fn mention(lang: Lang, answer: ComputedAnswer) -> String {
     Messages::of(lang).text(msg!("answers-mention", label = label(lang, answer)))
 }
 
-/// A value in words, such as "About 3,000 kWh a year". It is plain text, which a screen has to escape.
+/// A value in words, such as "About 3,000 kWh a year". It is plain text, which a screen has to
+/// escape.
 #[must_use]
 pub fn value(lang: Lang, answer: ComputedAnswer, value: &Scalar) -> String {
     json_value(lang, answer, &scalar_to_json(value))
 }
 
-/// Like [`value`], for a value as the API gives it. A stranger may send any value, which is then shown as it is.
+/// Like [`value`], for a value as the API gives it. A stranger may send any value, which is then
+/// shown as it is.
 #[must_use]
 pub fn json_value(lang: Lang, answer: ComputedAnswer, value: &Json) -> String {
     match sentence(lang, answer, value) {
         Some(message) => Messages::of(lang).text(message),
-        None => plain(&value.as_str().map_or_else(|| value.to_string(), str::to_owned)),
+        None => plain(
+            &value
+                .as_str()
+                .map_or_else(|| value.to_string(), str::to_owned),
+        ),
     }
 }
 
 fn sentence(lang: Lang, answer: ComputedAnswer, value: &Json) -> Option<Message> {
     Some(match answer {
-        ComputedAnswer::Over18 => Message::from(if value.as_bool()? { "answers-adult" } else { "answers-minor" }),
+        ComputedAnswer::Over18 => Message::from(if value.as_bool()? {
+            "answers-adult"
+        } else {
+            "answers-minor"
+        }),
         ComputedAnswer::AgeBand => {
             let lower = value.as_u64()?;
             let bands = AGE_BANDS.map(|band| u64::from(band.unsigned_abs()));
@@ -69,7 +83,9 @@ fn sentence(lang: Lang, answer: ComputedAnswer, value: &Json) -> Option<Message>
         // Zero stands for all that is below half of the step to which an answer is rounded.
         ComputedAnswer::EnergyYearly => match value.as_u64()? {
             0 => msg!("answers-yearly-least", number = 250_u64),
-            kwh if kwh == YEARLY_MAX_KWH.unsigned_abs() => msg!("answers-yearly-most", number = kwh),
+            kwh if kwh == YEARLY_MAX_KWH.unsigned_abs() => {
+                msg!("answers-yearly-most", number = kwh)
+            }
             kwh => msg!("answers-yearly", number = kwh),
         },
         ComputedAnswer::NightShare => match value.as_u64()? {
@@ -77,13 +93,27 @@ fn sentence(lang: Lang, answer: ComputedAnswer, value: &Json) -> Option<Message>
             percent => msg!("answers-night", number = percent),
         },
         ComputedAnswer::SpendMonthly | ComputedAnswer::IncomeMonthly => {
-            let (amount, currency) = value.as_str()?.split_once(' ').filter(|(_, currency)| currency.len() == 3)?;
+            let (amount, currency) = value
+                .as_str()?
+                .split_once(' ')
+                .filter(|(_, currency)| currency.len() == 3)?;
             let (id, amount) = match amount.parse::<u64>().ok()? {
-                0 => ("answers-monthly-least", if answer == ComputedAnswer::SpendMonthly { 125 } else { 250 }),
+                0 => (
+                    "answers-monthly-least",
+                    if answer == ComputedAnswer::SpendMonthly {
+                        125
+                    } else {
+                        250
+                    },
+                ),
                 amount if amount == MONTHLY_MAX.unsigned_abs() => ("answers-monthly-most", amount),
                 amount => ("answers-monthly", amount),
             };
-            let currency = if currency == NO_CURRENCY { "" } else { currency };
+            let currency = if currency == NO_CURRENCY {
+                ""
+            } else {
+                currency
+            };
             let [before, after] = around(lang, currency);
             msg!(id, number = amount, currency, before, after)
         }
@@ -103,13 +133,41 @@ mod tests {
             (ComputedAnswer::Over18, json!(true), "18 or over"),
             (ComputedAnswer::AgeBand, json!(35), "35 to 49 years"),
             (ComputedAnswer::AgeBand, json!(65), "65 years or older"),
-            (ComputedAnswer::EnergyYearly, json!(3_000), "About 3,000 kWh a year"),
-            (ComputedAnswer::SpendMonthly, json!("10000 EUR"), "About €10,000 a month, or more"),
-            (ComputedAnswer::SpendMonthly, json!("250 XXX"), "About 250 a month, in an unknown currency"),
-            (ComputedAnswer::SpendMonthly, json!("0 EUR"), "Less than €125 a month"),
-            (ComputedAnswer::IncomeMonthly, json!("0 EUR"), "Less than €250 a month"),
-            (ComputedAnswer::EnergyYearly, json!(0), "Less than 250 kWh a year"),
-            (ComputedAnswer::NightShare, json!(0), "Less than 5% from 22:00 to 06:00"),
+            (
+                ComputedAnswer::EnergyYearly,
+                json!(3_000),
+                "About 3,000 kWh a year",
+            ),
+            (
+                ComputedAnswer::SpendMonthly,
+                json!("10000 EUR"),
+                "About €10,000 a month, or more",
+            ),
+            (
+                ComputedAnswer::SpendMonthly,
+                json!("250 XXX"),
+                "About 250 a month, in an unknown currency",
+            ),
+            (
+                ComputedAnswer::SpendMonthly,
+                json!("0 EUR"),
+                "Less than €125 a month",
+            ),
+            (
+                ComputedAnswer::IncomeMonthly,
+                json!("0 EUR"),
+                "Less than €250 a month",
+            ),
+            (
+                ComputedAnswer::EnergyYearly,
+                json!(0),
+                "Less than 250 kWh a year",
+            ),
+            (
+                ComputedAnswer::NightShare,
+                json!(0),
+                "Less than 5% from 22:00 to 06:00",
+            ),
             (ComputedAnswer::Over18, json!("proven"), "proven"),
             (ComputedAnswer::AgeBand, json!(41), "41"),
         ] {
@@ -117,7 +175,9 @@ mod tests {
         }
         for answer in ComputedAnswer::iter() {
             for family in ["label", "from"] {
-                assert!(Messages::of(Lang::French).has(&format!("answers-{family}-{}", key(answer))));
+                assert!(
+                    Messages::of(Lang::French).has(&format!("answers-{family}-{}", key(answer)))
+                );
             }
         }
     }

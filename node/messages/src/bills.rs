@@ -3,8 +3,8 @@
 use std::ops::Deref;
 
 use allod_api::{
-    ACCOUNT_SEPARATOR, BillState, BillWarning, DOCUMENT_CATEGORIES, DOCUMENT_FIELDS, DocumentJson, PaperJson,
-    SettlingPaymentJson, Subtype, Url, is_shared_sender,
+    ACCOUNT_SEPARATOR, BillState, BillWarning, DOCUMENT_CATEGORIES, DOCUMENT_FIELDS, DocumentJson,
+    PaperJson, SettlingPaymentJson, Subtype, Url, is_shared_sender,
 };
 use allod_core::finance::days_between;
 use allod_protocol::model::value::Type;
@@ -48,20 +48,28 @@ impl<'w> Worded<'w> {
     }
 
     fn is_late(&self) -> bool {
-        self.due_day().is_some_and(|due| due < self.locale.day_ahead(0))
+        self.due_day()
+            .is_some_and(|due| due < self.locale.day_ahead(0))
     }
 
-    /// Whether it has a warning and the person may still pay it. A date in the past does not make a new mail old.
+    /// Whether it has a warning and the person may still pay it. A date in the past does not make a
+    /// new mail old.
     pub fn is_alarming(&self) -> bool {
         let came = time(&self.received).and_then(|at| self.locale.local_date(at));
-        let written = self.date.as_ref().and_then(|date| date.parse::<Date>().ok());
+        let written = self
+            .date
+            .as_ref()
+            .and_then(|date| date.parse::<Date>().ok());
         let last = [came, written, self.due_day()].into_iter().flatten().max();
         let is_old = last.is_some_and(|day| days_between(day, self.locale.day_ahead(0)) > OLD_DAYS);
-        let is_paid =
-            self.state == BillState::Paid && (self.marked_paid || self.is_settled() || !self.is_guessed("payable"));
+        let is_paid = self.state == BillState::Paid
+            && (self.marked_paid || self.is_settled() || !self.is_guessed("payable"));
         let is_credit = self.category == DOCUMENT_CATEGORIES[1] || self.state == BillState::Credit;
         // The payment that fits is offered first.
-        let is_mild = self.warnings.iter().all(|warning| *warning == BillWarning::NewSender);
+        let is_mild = self
+            .warnings
+            .iter()
+            .all(|warning| *warning == BillWarning::NewSender);
         !(is_mild || is_old || is_paid || is_credit)
     }
 
@@ -70,38 +78,69 @@ impl<'w> Worded<'w> {
         let value = self.value(name)?;
         let shown = match name {
             "left" => self.money(value.trim_start_matches('-'), self.currency.as_deref()),
-            "amount" | "payable" | "vat" | "former_amount" => self.money(value, self.currency.as_deref()),
+            "amount" | "payable" | "vat" | "former_amount" => {
+                self.money(value, self.currency.as_deref())
+            }
             "date" | "due" => self.locale.date_text(value.parse().ok()?),
             "iban" => {
-                let grouped = |one: &str| one.as_bytes().chunks(4).map(String::from_utf8_lossy).join(" ");
-                value.split(ACCOUNT_SEPARATOR).map(grouped).join(ACCOUNT_SEPARATOR)
+                let grouped = |one: &str| {
+                    one.as_bytes()
+                        .chunks(4)
+                        .map(String::from_utf8_lossy)
+                        .join(" ")
+                };
+                value
+                    .split(ACCOUNT_SEPARATOR)
+                    .map(grouped)
+                    .join(ACCOUNT_SEPARATOR)
             }
             "category" if DOCUMENT_CATEGORIES.contains(&value) => self.sort(value, self.subtype),
             _ => value.to_owned(),
         };
-        Some(if self.is_guessed(name) { self.locale.text(msg!("documents-guessed", value = shown)) } else { shown })
+        Some(if self.is_guessed(name) {
+            self.locale.text(msg!("documents-guessed", value = shown))
+        } else {
+            shown
+        })
     }
 
     fn money(&self, amount: &str, currency: Option<&str>) -> String {
-        self.locale.money(number(amount), currency.unwrap_or_default())
+        self.locale
+            .money(number(amount), currency.unwrap_or_default())
     }
 
     fn day(&self, day: &str) -> String {
-        day.parse().map(|day| self.locale.date_text(day)).unwrap_or_default()
+        day.parse()
+            .map(|day| self.locale.date_text(day))
+            .unwrap_or_default()
     }
 
     fn sort(&self, category: &str, subtype: Option<Subtype>) -> String {
-        let category = Some(category).filter(|it| DOCUMENT_CATEGORIES.contains(it)).unwrap_or(DOCUMENT_CATEGORIES[2]);
-        self.locale.text(format!("documents-category-{}", subtype.map_or(category, |it| it.as_str())))
+        let category = Some(category)
+            .filter(|it| DOCUMENT_CATEGORIES.contains(it))
+            .unwrap_or(DOCUMENT_CATEGORIES[2]);
+        self.locale.text(format!(
+            "documents-category-{}",
+            subtype.map_or(category, |it| it.as_str())
+        ))
     }
 
     /// A paper in words: what it is with its number, its day, and its amount.
     pub fn paper(&self, paper: &PaperJson) -> [String; 3] {
-        let name =
-            [self.sort(&paper.category, paper.subtype)].into_iter().chain(paper.reference.as_deref().map(crate::plain));
-        let amount = paper.amount.as_deref().map(|amount| self.money(amount, paper.currency.as_deref()));
-        let marked =
-            |value| if paper.amount_guessed { self.locale.text(msg!("documents-guessed", value)) } else { value };
+        let name = [self.sort(&paper.category, paper.subtype)]
+            .into_iter()
+            .chain(paper.reference.as_deref().map(crate::plain));
+        let amount = paper
+            .amount
+            .as_deref()
+            .map(|amount| self.money(amount, paper.currency.as_deref()));
+        let marked = |value| {
+            if paper.amount_guessed {
+                self.locale.text(msg!("documents-guessed", value))
+            } else {
+                value
+            }
+        };
         [
             name.collect_vec().join(" "),
             self.day(paper.date.as_deref().unwrap_or_default()),
@@ -111,21 +150,34 @@ impl<'w> Worded<'w> {
 
     /// A payment or a refund in the same form.
     pub fn payment_words(&self, payment: &SettlingPaymentJson) -> [String; 3] {
-        let id = if payment.amount.starts_with('-') { "documents-refund" } else { "documents-label-payment" };
-        let amount = self.money(payment.amount.trim_start_matches('-'), Some(&payment.currency));
+        let id = if payment.amount.starts_with('-') {
+            "documents-refund"
+        } else {
+            "documents-label-payment"
+        };
+        let amount = self.money(
+            payment.amount.trim_start_matches('-'),
+            Some(&payment.currency),
+        );
         [self.locale.text(id), self.day(&payment.date), amount]
     }
 
     /// Whether what is left differs from its amount, so that both must be shown.
     pub fn has_other_rest(&self) -> bool {
         matches!(self.state, BillState::Due | BillState::Open)
-            && self.left.as_deref().is_some_and(|left| Some(number(left)) != self.amount.as_deref().map(number))
+            && self
+                .left
+                .as_deref()
+                .is_some_and(|left| Some(number(left)) != self.amount.as_deref().map(number))
     }
 
     /// The message that says where it stands, if it is a bill, a notice or unread.
     fn state_id(&self) -> Option<&'static str> {
         let is_credit = self.category == DOCUMENT_CATEGORIES[1];
-        let is_credited = self.papers.iter().any(|paper| paper.category == DOCUMENT_CATEGORIES[1]);
+        let is_credited = self
+            .papers
+            .iter()
+            .any(|paper| paper.category == DOCUMENT_CATEGORIES[1]);
         Some(match self.state {
             BillState::None => match self.subtype? {
                 Subtype::PriceNotice => "documents-price-notice",
@@ -134,10 +186,18 @@ impl<'w> Worded<'w> {
                 _ => return None,
             },
             BillState::Credit => "documents-due-back",
-            BillState::Paid if is_credit || self.payments.last().is_some_and(|one| one.amount.starts_with('-')) => {
+            BillState::Paid
+                if is_credit
+                    || self
+                        .payments
+                        .last()
+                        .is_some_and(|one| one.amount.starts_with('-')) =>
+            {
                 "documents-settled"
             }
-            BillState::Paid if is_credited && self.payments.is_empty() && !self.marked_paid => "documents-cancelled",
+            BillState::Paid if is_credited && self.payments.is_empty() && !self.marked_paid => {
+                "documents-cancelled"
+            }
             BillState::Paid if self.is_settled() => "documents-paid-on",
             BillState::Paid if self.marked_paid => "documents-paid-marked",
             BillState::Paid if self.payable.is_none() => "documents-settled",
@@ -160,22 +220,36 @@ impl<'w> Worded<'w> {
             (self.is_guessed("paid_by"), "documents-maybe-paid"),
             (self.maybe_part_of.is_some(), "documents-maybe-part"),
         ];
-        self.state_id().into_iter().chain(others.into_iter().filter(|(is_so, _)| *is_so).map(|(_, id)| id)).collect()
+        self.state_id()
+            .into_iter()
+            .chain(
+                others
+                    .into_iter()
+                    .filter(|(is_so, _)| *is_so)
+                    .map(|(_, id)| id),
+            )
+            .collect()
     }
 
     /// The message that says why a bill with a due day is not called due.
     pub fn why_not_due_id(&self) -> Option<&'static str> {
         match self.state {
             BillState::Open if self.due_withheld => Some("documents-not-due-unconfirmed"),
-            BillState::Open if self.due.is_some() && self.amount.is_none() => Some("documents-not-due-no-amount"),
-            BillState::Open if self.is_late() && !self.direct_debit => Some("documents-not-due-old"),
+            BillState::Open if self.due.is_some() && self.amount.is_none() => {
+                Some("documents-not-due-no-amount")
+            }
+            BillState::Open if self.is_late() && !self.direct_debit => {
+                Some("documents-not-due-old")
+            }
             _ => None,
         }
     }
 
     /// Its warnings in two or three words each.
     pub fn short_warnings(&self) -> String {
-        self.warning_messages().map(|(short, _)| self.locale.text(short)).join(", ")
+        self.warning_messages()
+            .map(|(short, _)| self.locale.text(short))
+            .join(", ")
     }
 
     pub fn warning_ids(&self) -> impl Iterator<Item = &'static str> {
@@ -185,22 +259,41 @@ impl<'w> Worded<'w> {
     /// The ids of each warning's short form and of its sentence.
     fn warning_messages(&self) -> impl Iterator<Item = (&'static str, &'static str)> {
         self.warnings.iter().map(|warning| match warning {
-            BillWarning::UnconfirmedSender => ("documents-short-unconfirmed", "documents-warning-unconfirmed"),
-            BillWarning::NeverPaid => ("documents-short-never-paid", "documents-warning-never-paid"),
-            BillWarning::NewSender => ("documents-short-new-sender", "documents-warning-new-sender"),
+            BillWarning::UnconfirmedSender => (
+                "documents-short-unconfirmed",
+                "documents-warning-unconfirmed",
+            ),
+            BillWarning::NeverPaid => {
+                ("documents-short-never-paid", "documents-warning-never-paid")
+            }
+            BillWarning::NewSender => {
+                ("documents-short-new-sender", "documents-warning-new-sender")
+            }
             BillWarning::UnknownSender if self.from_shop => {
                 ("documents-short-unknown-sender", "documents-warning-shop")
             }
-            BillWarning::LookAlike if self.from_shop => ("documents-short-look-alike", "documents-warning-shop"),
-            BillWarning::UnknownSender => ("documents-short-unknown-sender", "documents-warning-unknown-sender"),
-            BillWarning::LookAlike => ("documents-short-look-alike", "documents-warning-look-alike"),
-            BillWarning::UnknownAccount if self.from_shop => {
-                ("documents-short-unknown-account", "documents-warning-shop-account")
+            BillWarning::LookAlike if self.from_shop => {
+                ("documents-short-look-alike", "documents-warning-shop")
             }
-            BillWarning::UnknownAccount if self.sender.is_some() => {
-                ("documents-short-unknown-account", "documents-warning-new-account")
+            BillWarning::UnknownSender => (
+                "documents-short-unknown-sender",
+                "documents-warning-unknown-sender",
+            ),
+            BillWarning::LookAlike => {
+                ("documents-short-look-alike", "documents-warning-look-alike")
             }
-            BillWarning::UnknownAccount => ("documents-short-unknown-account", "documents-warning-unknown-account"),
+            BillWarning::UnknownAccount if self.from_shop => (
+                "documents-short-unknown-account",
+                "documents-warning-shop-account",
+            ),
+            BillWarning::UnknownAccount if self.sender.is_some() => (
+                "documents-short-unknown-account",
+                "documents-warning-new-account",
+            ),
+            BillWarning::UnknownAccount => (
+                "documents-short-unknown-account",
+                "documents-warning-unknown-account",
+            ),
             BillWarning::AccountChanged if self.iban.is_none() => {
                 ("documents-short-no-account", "documents-warning-no-account")
             }
@@ -218,27 +311,55 @@ impl<'w> Worded<'w> {
 
     fn message(&self, id: &str) -> Message {
         let shown = |name| self.shown(name).unwrap_or_default();
-        let paid_on = self.payment.as_ref().and_then(|payment| payment.date.parse().ok());
+        let paid_on = self
+            .payment
+            .as_ref()
+            .and_then(|payment| payment.date.parse().ok());
         let payee = self.payment.as_ref().map_or("", |payment| &payment.payee);
         let name = || match self.company.as_ref().or(self.author.as_ref()) {
             Some(name) => Argument::from(name),
             None => self.locale.text("documents-no-seller").into(),
         };
-        let [other, other_day, other_amount] = self.maybe_part_of.as_ref().map(|it| self.paper(it)).unwrap_or_default();
+        let [other, other_day, other_amount] = self
+            .maybe_part_of
+            .as_ref()
+            .map(|it| self.paper(it))
+            .unwrap_or_default();
         let discount = self.discount.as_ref();
         msg!(
             id,
-            sort = self.subtype.map_or(self.category.as_str(), |it| it.as_str()).to_owned(),
+            sort = self
+                .subtype
+                .map_or(self.category.as_str(), |it| it.as_str())
+                .to_owned(),
             left = shown("left"),
-            amount = self.amount.as_deref().map(|it| self.money(it, self.currency.as_deref())).unwrap_or_default(),
+            amount = self
+                .amount
+                .as_deref()
+                .map(|it| self.money(it, self.currency.as_deref()))
+                .unwrap_or_default(),
             start = self.day(self.due.as_deref().unwrap_or_default()),
-            former =
-                self.former_amount.as_deref().map(|it| self.money(it, self.currency.as_deref())).unwrap_or_default(),
+            former = self
+                .former_amount
+                .as_deref()
+                .map(|it| self.money(it, self.currency.as_deref()))
+                .unwrap_or_default(),
             prices = self.amount.iter().chain(&self.former_amount).count(),
             days = u64::from(self.due.is_some()),
-            day = self.day(self.reminded.as_ref().or(discount.map(|it| &it.until)).map_or("", String::as_str)),
-            discounted = discount.map(|it| self.money(&it.amount, self.currency.as_deref())).unwrap_or_default(),
-            payment = self.payment.as_ref().map(|it| self.money(&it.amount, Some(&it.currency))).unwrap_or_default(),
+            day = self.day(
+                self.reminded
+                    .as_ref()
+                    .or(discount.map(|it| &it.until))
+                    .map_or("", String::as_str)
+            ),
+            discounted = discount
+                .map(|it| self.money(&it.amount, self.currency.as_deref()))
+                .unwrap_or_default(),
+            payment = self
+                .payment
+                .as_ref()
+                .map(|it| self.money(&it.amount, Some(&it.currency)))
+                .unwrap_or_default(),
             other,
             other_day,
             other_amount,
@@ -248,7 +369,9 @@ impl<'w> Worded<'w> {
             payable = shown("payable"),
             account = shown("iban"),
             accounts = u64::from(self.iban.is_some()),
-            paid = paid_on.map(|day| self.locale.date_text(day)).unwrap_or_default(),
+            paid = paid_on
+                .map(|day| self.locale.date_text(day))
+                .unwrap_or_default(),
             guesses = u64::from(self.is_guessed("direct_debit")),
             payee,
             payees = u64::from(!payee.is_empty())
@@ -266,7 +389,11 @@ impl<'w> Worded<'w> {
     /// Renders "Bill from X", or the title of another paper.
     pub fn heading(&self) -> Markup {
         let has_name = self.company.is_some() || self.author.is_some();
-        if self.is_bill_or_credit() && has_name { self.say("documents-from") } else { bdi(&self.title) }
+        if self.is_bill_or_credit() && has_name {
+            self.say("documents-from")
+        } else {
+            bdi(&self.title)
+        }
     }
 
     /// Renders its warnings, and then where it stands.
@@ -287,13 +414,18 @@ pub fn id_of(document: &str) -> &str {
     document.rsplit('/').next().unwrap_or_default()
 }
 
-/// A field's name and its value as the API takes it. An amount or a day may be typed in the reader's way.
-/// Returns `None` for an amount that can't be read.
+/// A field's name and its value as the API takes it. An amount or a day may be typed in the
+/// reader's way. Returns `None` for an amount that can't be read.
 pub fn as_taken(name: &str, typed: &str, lang: Lang) -> Option<(String, String)> {
-    let of = DOCUMENT_FIELDS.into_iter().find(|(known, _)| *known == name).map(|(_, of)| of);
+    let of = DOCUMENT_FIELDS
+        .into_iter()
+        .find(|(known, _)| *known == name)
+        .map(|(_, of)| of);
     let written = match of {
         Some(Type::Decimal) if !typed.trim().is_empty() => typed::amount(typed, lang)?,
-        _ => of.and_then(|of| typed::written(of, typed, lang)).unwrap_or_else(|| typed.to_owned()),
+        _ => of
+            .and_then(|of| typed::written(of, typed, lang))
+            .unwrap_or_else(|| typed.to_owned()),
     };
     Some((name.to_owned(), written))
 }
@@ -306,11 +438,20 @@ mod tests {
     #[test]
     fn an_amount_is_read_in_each_usual_form_and_never_guessed() {
         for lang in [Lang::English, Lang::French] {
-            for typed in ["1120,45", "1120.45", "1 120,45 €", "€1,120.45", "1.120,45 EUR"] {
+            for typed in [
+                "1120,45",
+                "1120.45",
+                "1 120,45 €",
+                "€1,120.45",
+                "1.120,45 EUR",
+            ] {
                 assert_eq!(amount(typed, lang).as_deref(), Some("1120.45"), "{typed}");
             }
             for written in ["-1120.45", "0.125"] {
-                assert_eq!(amount(&Locale::new(lang).amount(written), lang).as_deref(), Some(written));
+                assert_eq!(
+                    amount(&Locale::new(lang).amount(written), lang).as_deref(),
+                    Some(written)
+                );
             }
             for typed in ["much", "3€50", "12k", "1,2,3", "€"] {
                 assert_eq!(amount(typed, lang), None, "{typed}");

@@ -14,7 +14,10 @@ use crate::{Lang, Message, Messages, answers, locale::Locale, plain};
 /// What an answer is about, and its value in words.
 pub fn answer(lang: Lang, path: &str, value: &Value) -> (String, String) {
     match ComputedAnswer::parse(path) {
-        Some(answer) => (answers::label(lang, answer), answers::json_value(lang, answer, value)),
+        Some(answer) => (
+            answers::label(lang, answer),
+            answers::json_value(lang, answer, value),
+        ),
         None => (plain(path), plain(&value_text(value))),
     }
 }
@@ -35,26 +38,44 @@ pub fn saving(locale: &Locale, offer: &ComparedJson) -> Option<Message> {
     })
 }
 
-/// The message that says how the user gets from a choice to a contract. It takes the company as `peer`.
+/// The message that says how the user gets from a choice to a contract. It takes the company as
+/// `peer`.
 pub fn next_step(choice: &ChoiceJson) -> &'static str {
-    if choice.state == ChoiceState::Noted { "wishes-next-contact" } else { "wishes-next-await" }
+    if choice.state == ChoiceState::Noted {
+        "wishes-next-contact"
+    } else {
+        "wishes-next-await"
+    }
 }
 
 /// Says why some of these prices are estimates, with each reason once.
 pub fn estimates<'o>(offers: impl IntoIterator<Item = &'o ComparedJson>) -> Vec<Message> {
-    let reasons = offers.into_iter().flat_map(|offer| &offer.estimated_because).unique();
-    reasons.map(|why| format!("wishes-estimated-{}", why.replace('_', "-")).into()).collect()
+    let reasons = offers
+        .into_iter()
+        .flat_map(|offer| &offer.estimated_because)
+        .unique();
+    reasons
+        .map(|why| format!("wishes-estimated-{}", why.replace('_', "-")).into())
+        .collect()
 }
 
 /// The messages that say whether later changes to these values leave too.
 pub fn later_changes(values: &[FieldJson]) -> impl Iterator<Item = &'static str> {
     let kinds = [("wishes-lends-changes", false), ("wishes-lends-once", true)].into_iter();
-    let has = |is_computed| values.iter().any(|field| ComputedAnswer::parse(&field.path).is_some() == is_computed);
+    let has = |is_computed| {
+        values
+            .iter()
+            .any(|field| ComputedAnswer::parse(&field.path).is_some() == is_computed)
+    };
     kinds.filter_map(move |(id, is_computed)| has(is_computed).then_some(id))
 }
 
 /// Adds the zone to hours that are not in the user's time zone.
 pub fn with_zone(lang: Lang, when: String, zone: Option<&str>) -> String {
     let Some(zone) = zone else { return when };
-    format!("{when}, {} {}", Messages::of(lang).text("wishes-price-zone"), plain(zone))
+    format!(
+        "{when}, {} {}",
+        Messages::of(lang).text("wishes-price-zone"),
+        plain(zone)
+    )
 }

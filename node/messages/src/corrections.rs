@@ -6,8 +6,16 @@ use crate::{Message, locale::Locale};
 
 /// The name of a category as a person chooses it.
 pub fn category_name(locale: &Locale, category: &str) -> String {
-    let id = if category == OWN { "corrections-own".to_owned() } else { format!("insights-group-{category}") };
-    locale.text(if locale.has(&id) { &id } else { "corrections-choose" })
+    let id = if category == OWN {
+        "corrections-own".to_owned()
+    } else {
+        format!("insights-group-{category}")
+    };
+    locale.text(if locale.has(&id) {
+        &id
+    } else {
+        "corrections-choose"
+    })
 }
 
 /// Says what a correction does.
@@ -15,12 +23,18 @@ pub fn sentence(locale: &Locale, correction: &CorrectionJson) -> Message {
     let (name, value) = (&correction.company, correction.value.as_text());
     let value = match correction.what.known() {
         Some(CorrectionKind::Category | CorrectionKind::Payment) => category_name(locale, value),
-        Some(CorrectionKind::NoContractAt) => {
-            locale.money(value.parse().unwrap_or_default(), correction.currency.as_text())
-        }
+        Some(CorrectionKind::NoContractAt) => locale.money(
+            value.parse().unwrap_or_default(),
+            correction.currency.as_text(),
+        ),
         _ => value.to_owned(),
     };
-    msg!(format!("corrections-did-{}", correction.what), name, named = u64::from(!name.is_empty()), value = &value)
+    msg!(
+        format!("corrections-did-{}", correction.what),
+        name,
+        named = u64::from(!name.is_empty()),
+        value = &value
+    )
 }
 
 /// Returns the effects of a merge. `who` is from the answer to a dry run.
@@ -29,9 +43,11 @@ pub fn consequences(who: &Who) -> Vec<Message> {
     let mut all = vec![msg!("companies-merge-counts", name)];
     match (&who.peer, who.destination()) {
         (Some(peer), _) => all.push(msg!("companies-merge-requests", name, peer)),
-        (None, Some(to)) if !who.guessed => {
-            all.push(msg!("companies-merge-letters", name, to = to.replace('\n', ", ")))
-        }
+        (None, Some(to)) if !who.guessed => all.push(msg!(
+            "companies-merge-letters",
+            name,
+            to = to.replace('\n', ", ")
+        )),
         (None, _) => {}
     }
     all

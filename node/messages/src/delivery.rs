@@ -1,7 +1,9 @@
-//! Chooses the sentence that says how far a loan, a change or a revocation has come, for every interface.
+//! Chooses the sentence that says how far a loan, a change or a revocation has come, for every
+//! interface.
 //!
-//! Each begins with one of four statuses: not sent yet, waiting at the market, delivered or confirmed. The engine
-//! derives them (`docs/PROTOCOL.md` §15.5), and a word that this release does not know counts as not sent.
+//! Each begins with one of four statuses: not sent yet, waiting at the market, delivered or
+//! confirmed. The engine derives them (`docs/PROTOCOL.md` §15.5), and a word that this release does
+//! not know counts as not sent.
 
 use allod_api::{DeviceLoanJson, GrantJson, OptionalWord, PeerJson, ToldJson, UntoldJson, Word};
 use allod_protocol::step::command::{Delivery, GrantState, Hindrance, Purge, Unconfirmed};
@@ -9,7 +11,12 @@ use allod_protocol::step::command::{Delivery, GrantState, Hindrance, Purge, Unco
 use crate::Message;
 
 /// The messages that name several peers at once. Each of the others is about one, and has advice.
-pub const GROUPED: [&str; 4] = ["told-delivered", "told-kept", "told-unanswered", "told-offline"];
+pub const GROUPED: [&str; 4] = [
+    "told-delivered",
+    "told-kept",
+    "told-unanswered",
+    "told-offline",
+];
 
 /// How far something has come, and what holds it up.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -40,26 +47,52 @@ impl Progress {
         } else {
             None
         };
-        Self { delivery: known(untold.delivery.as_ref()), because }
+        Self {
+            delivery: known(untold.delivery.as_ref()),
+            because,
+        }
     }
 
     /// The active loan that has come least far, if any of these is not delivered.
     #[must_use]
     pub fn of_loans<'g>(grants: impl IntoIterator<Item = &'g GrantJson>) -> Option<Self> {
         // While a purge is awaited, a grant's status is that of its end.
-        let active = grants.into_iter().filter(|grant| grant.state == GrantState::Active);
+        let active = grants
+            .into_iter()
+            .filter(|grant| grant.state == GrantState::Active);
         let loans = active.filter(|grant| grant.purge != Purge::Awaited);
-        let delivery = loans.filter_map(|grant| grant.delivery.as_ref()?.known()).min()?;
-        if delivery < Delivery::Delivered { Some(Self { delivery, because: None }) } else { None }
+        let delivery = loans
+            .filter_map(|grant| grant.delivery.as_ref()?.known())
+            .min()?;
+        if delivery < Delivery::Delivered {
+            Some(Self {
+                delivery,
+                because: None,
+            })
+        } else {
+            None
+        }
     }
 
-    /// The end of these grants of one peer, with that of the loans which this copy of the home does not know.
+    /// The end of these grants of one peer, with that of the loans which this copy of the home does
+    /// not know.
     #[must_use]
     pub fn of_ends(grants: &[GrantJson], peer: &PeerJson) -> Self {
         let untold = peer.untold.as_ref();
-        let unlisted = untold.filter(|untold| untold.everything).map(|untold| Self::of_untold(untold).delivery);
-        let delivery = grants.iter().map(end_of).chain(unlisted).min().unwrap_or(Delivery::Delivered);
-        Self { delivery, because: untold.and_then(|untold| Self::of_untold(untold).because) }.with(peer)
+        let unlisted = untold
+            .filter(|untold| untold.everything)
+            .map(|untold| Self::of_untold(untold).delivery);
+        let delivery = grants
+            .iter()
+            .map(end_of)
+            .chain(unlisted)
+            .min()
+            .unwrap_or(Delivery::Delivered);
+        Self {
+            delivery,
+            because: untold.and_then(|untold| Self::of_untold(untold).because),
+        }
+        .with(peer)
     }
 
     /// Adds what the peer's present state says about the cause.
@@ -83,13 +116,15 @@ impl Progress {
         self.delivery == Delivery::Queued && matches!(self.because, None | Some(Hindrance::Offline))
     }
 
-    /// Whether another copy of this home may collect the answer to a revocation that waits at a market.
+    /// Whether another copy of this home may collect the answer to a revocation that waits at a
+    /// market.
     #[must_use]
     pub fn may_go_to_copy(self) -> bool {
         self.delivery == Delivery::Kept && self.because == Some(Hindrance::OlderCopy)
     }
 
-    /// The id of the message about revocations that have not arrived. Its advice fits what holds them up.
+    /// The id of the message about revocations that have not arrived. Its advice fits what holds
+    /// them up.
     #[must_use]
     pub fn untold_id(self) -> &'static str {
         match self.because {
@@ -101,7 +136,8 @@ impl Progress {
         }
     }
 
-    /// The id of the sentence about a loan or a change. It takes the facts that [`Self::of_change`] gives.
+    /// The id of the sentence about a loan or a change. It takes the facts that [`Self::of_change`]
+    /// gives.
     #[must_use]
     pub fn id(self) -> &'static str {
         match (self.delivery, self.because) {
@@ -126,8 +162,8 @@ impl Progress {
         about(self.id(), peer, &[])
     }
 
-    /// The sentence about a revocation, which no state of the relationship stops. `markets` are those that we share
-    /// with the peer, as far as the caller knows them.
+    /// The sentence about a revocation, which no state of the relationship stops. `markets` are
+    /// those that we share with the peer, as far as the caller knows them.
     #[must_use]
     pub fn of_end(self, peer: &str, markets: &[String]) -> Message {
         let id = match (self.delivery, self.because) {
@@ -137,14 +173,18 @@ impl Progress {
             (Delivery::Kept, Some(Hindrance::Market)) => "revoke-kept-failing",
             (Delivery::Kept, _) => "revoke-kept",
             (Delivery::Queued, Some(Hindrance::Paused)) => "revoke-doubted",
-            (Delivery::Queued, Some(Hindrance::Market | Hindrance::Unanswered | Hindrance::Unrecognised)) => self.id(),
+            (
+                Delivery::Queued,
+                Some(Hindrance::Market | Hindrance::Unanswered | Hindrance::Unrecognised),
+            ) => self.id(),
             (Delivery::Queued, _) => "revoke-away",
         };
         about(id, peer, markets)
     }
 }
 
-/// The id of the sentence about a loan of another device, or about its end, unless that is delivered.
+/// The id of the sentence about a loan of another device, or about its end, unless that is
+/// delivered.
 #[must_use]
 pub fn on_device(loan: &DeviceLoanJson) -> Option<&'static str> {
     match loan.delivery.as_ref()?.known()? {
@@ -158,7 +198,9 @@ pub fn on_device(loan: &DeviceLoanJson) -> Option<&'static str> {
 fn end_of(grant: &GrantJson) -> Delivery {
     if grant.purge == Purge::Confirmed {
         Delivery::Confirmed
-    } else if grant.unconfirmed.is(Unconfirmed::Lost) || grant.purge == Purge::None && !grant.is_gift() {
+    } else if grant.unconfirmed.is(Unconfirmed::Lost)
+        || grant.purge == Purge::None && !grant.is_gift()
+    {
         // The holder has no copy to be told about.
         Delivery::Delivered
     } else {
@@ -171,7 +213,14 @@ fn known(delivery: Option<&Word<Delivery>>) -> Delivery {
 }
 
 fn about(id: &str, peer: &str, markets: &[String]) -> Message {
-    msg!(id, peer, peers = peer, count = 1_u64, market = markets.join(", "), market_count = markets.len())
+    msg!(
+        id,
+        peer,
+        peers = peer,
+        count = 1_u64,
+        market = markets.join(", "),
+        market_count = markets.len()
+    )
 }
 
 #[cfg(test)]
@@ -188,7 +237,10 @@ mod tests {
                 let status = messages.text(format!("told-word-{}", delivery.as_str()));
                 for because in Hindrance::iter().map(Some).chain([None]) {
                     let said = messages.text(Progress { delivery, because }.of_end("shop", &[]));
-                    assert!(said.starts_with(&status) && !said.contains('{'), "{because:?}: {said}");
+                    assert!(
+                        said.starts_with(&status) && !said.contains('{'),
+                        "{because:?}: {said}"
+                    );
                 }
             }
         }
@@ -196,23 +248,43 @@ mod tests {
 
     #[test]
     fn a_market_that_takes_nothing_is_named_as_the_cause() {
-        let progress = Progress { delivery: Delivery::Queued, because: Some(Hindrance::Market) };
-        let said = Messages::of(Lang::English).text(progress.of_end("shop", &["https://one.example".to_owned()]));
-        assert!(said.contains("https://one.example, which isn’t working"), "{said}");
+        let progress = Progress {
+            delivery: Delivery::Queued,
+            because: Some(Hindrance::Market),
+        };
+        let said = Messages::of(Lang::English)
+            .text(progress.of_end("shop", &["https://one.example".to_owned()]));
+        assert!(
+            said.contains("https://one.example, which isn’t working"),
+            "{said}"
+        );
     }
 
     #[test]
     fn a_market_that_fails_while_a_revocation_waits_there_is_named() {
-        let progress = Progress { delivery: Delivery::Kept, because: Some(Hindrance::Market) };
-        let said = Messages::of(Lang::English).text(progress.of_end("shop", &["https://one.example".to_owned()]));
-        assert!(said.contains("but https://one.example isn’t working now"), "{said}");
+        let progress = Progress {
+            delivery: Delivery::Kept,
+            because: Some(Hindrance::Market),
+        };
+        let said = Messages::of(Lang::English)
+            .text(progress.of_end("shop", &["https://one.example".to_owned()]));
+        assert!(
+            said.contains("but https://one.example isn’t working now"),
+            "{said}"
+        );
     }
 
     #[test]
     fn several_markets_are_named_in_the_plural() {
-        let progress = Progress { delivery: Delivery::Queued, because: Some(Hindrance::Market) };
+        let progress = Progress {
+            delivery: Delivery::Queued,
+            because: Some(Hindrance::Market),
+        };
         let markets = ["one".to_owned(), "two".to_owned()];
-        for (lang, words) in [(Lang::English, "one, two, which aren’t"), (Lang::French, "ne fonctionnent pas")] {
+        for (lang, words) in [
+            (Lang::English, "one, two, which aren’t"),
+            (Lang::French, "ne fonctionnent pas"),
+        ] {
             let said = Messages::of(lang).text(progress.of_end("shop", &markets));
             assert!(said.contains(words), "{said}");
         }
@@ -235,16 +307,29 @@ mod tests {
             });
             let id = Progress::of_untold(&serde_json::from_value(untold).unwrap()).untold_id();
             for messages in Lang::iter().map(Messages::of) {
-                let message = msg!(id, peer = "shop", things = "x", status = "y", reading = "open", until = "");
+                let message = msg!(
+                    id,
+                    peer = "shop",
+                    things = "x",
+                    status = "y",
+                    reading = "open",
+                    until = ""
+                );
                 let (what, advice) = messages.two_lines(message);
-                assert!(advice.contains(wanted) && !what.contains('{'), "{cause}: {what} {advice}");
+                assert!(
+                    advice.contains(wanted) && !what.contains('{'),
+                    "{cause}: {what} {advice}"
+                );
             }
         }
     }
 
     #[test]
     fn an_older_copy_is_told_that_the_newer_one_may_get_its_confirmation() {
-        let progress = Progress { delivery: Delivery::Kept, because: Some(Hindrance::OlderCopy) };
+        let progress = Progress {
+            delivery: Delivery::Kept,
+            because: Some(Hindrance::OlderCopy),
+        };
         let said = Messages::of(Lang::English).text(progress.of_end("shop", &[]));
         assert!(said.contains("another copy"), "{said}");
     }

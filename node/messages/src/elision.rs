@@ -1,7 +1,8 @@
 //! French elision before an argument, as in "d’EDF", "qu’Orange" and "d’avril".
 //!
-//! A catalogue always writes `de { $name }` or `que { $name }`. Such a place is marked in the catalogue's own text, and
-//! decided once the argument is there. So the words inside a name or a quotation never change.
+//! A catalogue always writes `de { $name }` or `que { $name }`. Such a place is marked in the
+//! catalogue's own text, and decided once the argument is there. So the words inside a name or a
+//! quotation never change.
 
 use std::borrow::Cow;
 
@@ -10,18 +11,30 @@ use crate::typed::folded;
 /// It replaces the space after a word that may be elided. No argument holds a control character.
 const MARK: char = '\u{1}';
 const ELIDED: [&str; 5] = ["de", "que", "jusque", "lorsque", "puisque"];
-/// Beginnings that sound like a vowel. Any other h keeps the whole word, which is never wrong before a name.
-const LIKE_VOWELS: [&str; 10] =
-    ["habit", "harmoni", "helen", "henri", "heure", "hier", "hopit", "horizon", "hotel", "yv"];
+/// Beginnings that sound like a vowel. Any other h keeps the whole word, which is never wrong
+/// before a name.
+const LIKE_VOWELS: [&str; 10] = [
+    "habit", "harmoni", "helen", "henri", "heure", "hier", "hopit", "horizon", "hotel", "yv",
+];
 const LIKE_CONSONANTS: [&str; 3] = ["one", "onz", "oui"];
 
 /// Marks a piece of a catalogue's text that ends with such a word, or with tags after it.
 pub(crate) fn mark(text: Cow<'_, str>) -> Cow<'_, str> {
-    let Some((before, tags)) = text.rsplit_once(' ').filter(|(_, tags)| after_tags(tags).is_empty()) else {
+    let Some((before, tags)) = text
+        .rsplit_once(' ')
+        .filter(|(_, tags)| after_tags(tags).is_empty())
+    else {
         return text;
     };
-    let word = before.rsplit(|letter: char| !letter.is_alphabetic()).next().unwrap_or_default();
-    if ELIDED.contains(&word.to_lowercase().as_str()) { format!("{before}{MARK}{tags}").into() } else { text }
+    let word = before
+        .rsplit(|letter: char| !letter.is_alphabetic())
+        .next()
+        .unwrap_or_default();
+    if ELIDED.contains(&word.to_lowercase().as_str()) {
+        format!("{before}{MARK}{tags}").into()
+    } else {
+        text
+    }
 }
 
 /// Decides each marked place of a finished sentence.
@@ -49,9 +62,14 @@ fn after_tags(mut text: &str) -> &str {
 
 fn begins_with_vowel(text: &str) -> bool {
     let word = folded(text.split([' ', '<']).next().unwrap_or_default());
-    let is_among = |beginnings: &[&str]| beginnings.iter().any(|beginning| word.starts_with(beginning));
+    let is_among = |beginnings: &[&str]| {
+        beginnings
+            .iter()
+            .any(|beginning| word.starts_with(beginning))
+    };
     // A path or an id stands apart, so that it can be copied.
-    let is_code = word.contains('/') || word.get(1..2) == Some("-") && word.contains(char::is_numeric);
+    let is_code =
+        word.contains('/') || word.get(1..2) == Some("-") && word.contains(char::is_numeric);
     let is_vowel = word.starts_with(['a', 'e', 'i', 'o', 'u', 'œ']) && !is_among(&LIKE_CONSONANTS);
     !is_code && (is_vowel || is_among(&LIKE_VOWELS))
 }
@@ -65,7 +83,11 @@ mod tests {
     fn a_word_is_elided_before_a_vowel_and_never_inside_an_argument() {
         for (text, argument, expected) in [
             ("Facture de ", "EDF", "Facture d’EDF"),
-            ("Dès que <b>", "<a href=\"/\"><bdi>Orange</bdi></a>", "Dès qu’<b><a href=\"/\"><bdi>Orange</bdi></a>"),
+            (
+                "Dès que <b>",
+                "<a href=\"/\"><bdi>Orange</bdi></a>",
+                "Dès qu’<b><a href=\"/\"><bdi>Orange</bdi></a>",
+            ),
             ("De ", "août", "D’août"),
             ("de ", "Électricité de Annecy", "d’Électricité de Annecy"),
             ("de ", "Hélène", "d’Hélène"),

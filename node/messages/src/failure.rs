@@ -15,7 +15,16 @@ pub fn error_json(failure: &Failure) -> ErrorJson {
     let (message, attempt) = crate::english(Message::new(failure.id, failure.facts.clone().into()));
     let (facts, table) = (facts(&failure.facts), failure.table.clone());
     let (code, id) = (failure.code.into(), failure.id.to_owned());
-    ErrorJson { error: ErrorBody { code, message, r#try: attempt, id, facts, table } }
+    ErrorJson {
+        error: ErrorBody {
+            code,
+            message,
+            r#try: attempt,
+            id,
+            facts,
+            table,
+        },
+    }
 }
 
 pub fn facts(facts: &[(&str, Fact)]) -> Map<String, Value> {
@@ -24,7 +33,10 @@ pub fn facts(facts: &[(&str, Fact)]) -> Map<String, Value> {
         Fact::Number(number) => Value::from(*number),
         Fact::Time(at) => time(*at).into(),
     };
-    facts.iter().map(|(name, fact)| ((*name).to_owned(), json(fact))).collect()
+    facts
+        .iter()
+        .map(|(name, fact)| ((*name).to_owned(), json(fact)))
+        .collect()
 }
 
 /// The HTTP status that goes with a code.
@@ -32,13 +44,19 @@ pub const fn status(code: Code) -> StatusCode {
     match code {
         Code::Usage | Code::Invalid => StatusCode::BAD_REQUEST,
         Code::TooLarge => StatusCode::PAYLOAD_TOO_LARGE,
-        Code::NoGrant | Code::Revoked | Code::Expired | Code::LeaseOver | Code::Declined => StatusCode::FORBIDDEN,
+        Code::NoGrant | Code::Revoked | Code::Expired | Code::LeaseOver | Code::Declined => {
+            StatusCode::FORBIDDEN
+        }
         Code::Unauthorized => StatusCode::UNAUTHORIZED,
-        Code::Forbidden | Code::LoginRefused | Code::NeedsOauth | Code::Rejected => StatusCode::FORBIDDEN,
+        Code::Forbidden | Code::LoginRefused | Code::NeedsOauth | Code::Rejected => {
+            StatusCode::FORBIDDEN
+        }
         Code::NotFound => StatusCode::NOT_FOUND,
         Code::Conflict | Code::AlreadyExists => StatusCode::CONFLICT,
         Code::Locked => StatusCode::LOCKED,
-        Code::Failed | Code::Damaged | Code::Forked | Code::NotRunning => StatusCode::INTERNAL_SERVER_ERROR,
+        Code::Failed | Code::Damaged | Code::Forked | Code::NotRunning => {
+            StatusCode::INTERNAL_SERVER_ERROR
+        }
         Code::Unreachable | Code::Untrusted => StatusCode::GATEWAY_TIMEOUT,
     }
 }

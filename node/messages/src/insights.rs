@@ -10,7 +10,10 @@ use rust_decimal::Decimal;
 
 /// A contract without what only a home knows: its record, its label, its name and its cancellation.
 pub fn contract_json(contract: &Contract) -> ContractJson {
-    let (before, since) = contract.rise.map(|(before, since)| (written(before), since.to_string())).unzip();
+    let (before, since) = contract
+        .rise
+        .map(|(before, since)| (written(before), since.to_string()))
+        .unzip();
     let (months, weeks) = match contract.rhythm {
         Rhythm::Months(months) => (months, 0),
         Rhythm::Weeks(weeks) => (0, weeks),

@@ -48,15 +48,26 @@ pub fn file(letter: &Letter, format: &str, enclosed: &[Letter]) -> Vec<u8> {
     match format {
         "pdf" => pdf::write(&all),
         "eml" => message(letter, head(letter, None), enclosed),
-        _ => all.iter().map(Letter::text).join("\n----------\n\n").into_bytes(),
+        _ => all
+            .iter()
+            .map(Letter::text)
+            .join("\n----------\n\n")
+            .into_bytes(),
     }
 }
 
 /// A link that opens the letter, without its enclosures, in the person's mail program (RFC 6068).
 pub fn mailto(letter: &Letter) -> String {
-    let to = Url::new("").part(if is_email(&letter.email) { &letter.email } else { "" });
+    let to = Url::new("").part(if is_email(&letter.email) {
+        &letter.email
+    } else {
+        ""
+    });
     let link = Url::new(&format!("mailto:{}", to.as_str()[1..].replace("%40", "@")));
-    link.with("subject", &plain(&letter.subject)).with("body", &letter.text().replace('\n', "\r\n")).as_str().to_owned()
+    link.with("subject", &plain(&letter.subject))
+        .with("body", &letter.text().replace('\n', "\r\n"))
+        .as_str()
+        .to_owned()
 }
 
 /// What a mail has that its draft lacks.
@@ -72,10 +83,20 @@ pub fn mail(letter: &Letter, enclosed: &[Letter], sending: Sending<'_>) -> Vec<u
     message(letter, head(letter, Some(sending)), enclosed)
 }
 
-/// A reply in its thread, with these names and contents as its files. Without `sending` it is a draft.
-pub fn reply(shown: &ReplyPreviewJson, files: &[(String, Vec<u8>)], sending: Option<Sending<'_>>) -> Vec<u8> {
+/// A reply in its thread, with these names and contents as its files. Without `sending` it is a
+/// draft.
+pub fn reply(
+    shown: &ReplyPreviewJson,
+    files: &[(String, Vec<u8>)],
+    sending: Option<Sending<'_>>,
+) -> Vec<u8> {
     let mut mail = head(&shown.letter, sending);
-    let thread = Vec::from_iter(shown.thread.iter().map(|id| plain(id).replace(['<', '>'], "")));
+    let thread = Vec::from_iter(
+        shown
+            .thread
+            .iter()
+            .map(|id| plain(id).replace(['<', '>'], "")),
+    );
     if let Some(answered) = thread.last().cloned() {
         mail = mail.in_reply_to(answered).references(thread);
     }
@@ -93,7 +114,11 @@ pub fn reply(shown: &ReplyPreviewJson, files: &[(String, Vec<u8>)], sending: Opt
 
 fn head<'m>(letter: &Letter, sending: Option<Sending<'_>>) -> MessageBuilder<'m> {
     match sending {
-        Some(Sending { from, message_id, at }) => MessageBuilder::new()
+        Some(Sending {
+            from,
+            message_id,
+            at,
+        }) => MessageBuilder::new()
             .from((plain(&letter.name), from.to_owned()))
             .message_id(message_id.trim_matches(['<', '>']).to_owned())
             .date(at.as_millis() / 1_000),
@@ -103,15 +128,22 @@ fn head<'m>(letter: &Letter, sending: Option<Sending<'_>>) -> MessageBuilder<'m>
 }
 
 fn message(letter: &Letter, head: MessageBuilder<'_>, enclosed: &[Letter]) -> Vec<u8> {
-    let mut mail = head.subject(plain(&letter.subject)).text_body(letter.text());
+    let mut mail = head
+        .subject(plain(&letter.subject))
+        .text_body(letter.text());
     if !letter.email.is_empty() {
         mail = mail.to(plain(&letter.email).replace([' ', ',', ';', '<', '>'], ""));
     }
     if !enclosed.is_empty() {
-        let name = if letter.lang == Lang::French.as_str() { "copies.pdf" } else { "enclosures.pdf" };
+        let name = if letter.lang == Lang::French.as_str() {
+            "copies.pdf"
+        } else {
+            "enclosures.pdf"
+        };
         mail = mail.attachment("application/pdf", name, pdf::write(enclosed));
     }
-    mail.write_to_vec().expect("writing to memory does not fail")
+    mail.write_to_vec()
+        .expect("writing to memory does not fail")
 }
 
 /// A response that makes a browser save the letter in one of the [`FORMATS`].
@@ -121,20 +153,42 @@ pub fn download(letter: &Letter, stem: &str, format: &str, enclosed: &[Letter]) 
         "eml" => ("eml", "message/rfc822"),
         _ => ("txt", "text/plain; charset=utf-8"),
     };
-    attachment(&format!("{stem}.{ending}"), media, file(letter, format, enclosed))
+    attachment(
+        &format!("{stem}.{ending}"),
+        media,
+        file(letter, format, enclosed),
+    )
 }
 
 /// A response that a browser saves as a file instead of showing it.
 pub fn attachment(name: &str, media: &str, bytes: impl IntoResponse) -> Response {
-    let name = name.replace(|letter: char| !letter.is_ascii_alphanumeric() && letter != '.', "-");
-    ([(CONTENT_TYPE, media.to_owned()), (CONTENT_DISPOSITION, format!("attachment; filename=\"{name}\""))], bytes)
+    let name = name.replace(
+        |letter: char| !letter.is_ascii_alphanumeric() && letter != '.',
+        "-",
+    );
+    (
+        [
+            (CONTENT_TYPE, media.to_owned()),
+            (
+                CONTENT_DISPOSITION,
+                format!("attachment; filename=\"{name}\""),
+            ),
+        ],
+        bytes,
+    )
         .into_response()
 }
 
 /// Whether this is one mail address, with nothing that could add a recipient or a header.
 pub fn is_email(text: &str) -> bool {
-    let is_plain = |part: &str| !part.is_empty() && part.chars().all(|c| c.is_alphanumeric() || ".-_+'&=".contains(c));
-    text.split_once('@').is_some_and(|(local, host)| is_plain(local) && is_plain(host) && host.contains('.'))
+    let is_plain = |part: &str| {
+        !part.is_empty()
+            && part
+                .chars()
+                .all(|c| c.is_alphanumeric() || ".-_+'&=".contains(c))
+    };
+    text.split_once('@')
+        .is_some_and(|(local, host)| is_plain(local) && is_plain(host) && host.contains('.'))
 }
 
 pub fn month_name(date: Date, lang: Lang) -> String {
@@ -144,7 +198,11 @@ pub fn month_name(date: Date, lang: Lang) -> String {
 /// Formats a date as `1 February 2027` or `1er février 2027`.
 pub fn long_date(date: Date, lang: Lang) -> String {
     let month = month_name(date, lang);
-    let first = if lang == Lang::French && date.day() == 1 { "er" } else { "" };
+    let first = if lang == Lang::French && date.day() == 1 {
+        "er"
+    } else {
+        ""
+    };
     format!("{}{first} {month} {}", date.day(), date.year())
 }
 
@@ -157,11 +215,21 @@ mod tests {
     #[test]
     fn a_pdf_gives_back_every_letter_of_europe_and_names_those_that_it_lacks() {
         let names = "Škoda Doğan Łukasz Țiriac Þór Ħal Ελένη Їжак Արամ ნინო";
-        let mut body = vec![names.to_owned(), "Zoe\u{308} 中".to_owned(), "w".repeat(300)];
+        let mut body = vec![
+            names.to_owned(),
+            "Zoe\u{308} 中".to_owned(),
+            "w".repeat(300),
+        ];
         body.extend((0..80).map(|number| format!("Paragraph {number}.")));
-        let letter = Letter { body, ..Letter::default() };
+        let letter = Letter {
+            body,
+            ..Letter::default()
+        };
         assert_eq!(missing(&letter), "中");
-        let backwards = Letter { body: vec!["\u{5d0}\u{628}".to_owned()], ..Letter::default() };
+        let backwards = Letter {
+            body: vec!["\u{5d0}\u{628}".to_owned()],
+            ..Letter::default()
+        };
         assert_eq!(missing(&backwards), "\u{5d0}\u{628}");
         let mut file = tempfile::NamedTempFile::new().unwrap();
         file.write_all(&super::file(&letter, "pdf", &[])).unwrap();
@@ -172,7 +240,10 @@ mod tests {
             .expect("this test needs pdftotext");
         let text = String::from_utf8(read.stdout).unwrap();
         assert_eq!(String::from_utf8_lossy(&read.stderr), "");
-        assert!(text.contains(names) && text.contains("Zoë [U+4E2D]"), "{text}");
+        assert!(
+            text.contains(names) && text.contains("Zoë [U+4E2D]"),
+            "{text}"
+        );
         assert_eq!(
             (text.matches('w').count(), text.matches("Paragraph").count()),
             (300, 80),
@@ -183,13 +254,22 @@ mod tests {
     #[test]
     fn a_name_or_an_address_cannot_add_a_recipient_to_a_mail_draft() {
         let extra = "\r\nBcc: spy@evil.example";
-        let letter =
-            Letter { email: format!("a@shop.example{extra}"), subject: format!("Doğan{extra}"), ..Letter::default() };
+        let letter = Letter {
+            email: format!("a@shop.example{extra}"),
+            subject: format!("Doğan{extra}"),
+            ..Letter::default()
+        };
         let draft = file(&letter, "eml", &[]);
         let mail = allod_formats::mime::parse(&draft).unwrap();
         assert_eq!(mail.header("Bcc"), None);
         assert!(mail.subject().unwrap().starts_with("Doğan"));
-        let link = mailto(&Letter { email: "a&bcc=spy@shop.example".to_owned(), ..letter });
-        assert!(link.starts_with("mailto:a%26bcc%3Dspy@shop.example?subject=Do") && link.matches('&').count() == 1);
+        let link = mailto(&Letter {
+            email: "a&bcc=spy@shop.example".to_owned(),
+            ..letter
+        });
+        assert!(
+            link.starts_with("mailto:a%26bcc%3Dspy@shop.example?subject=Do")
+                && link.matches('&').count() == 1
+        );
     }
 }

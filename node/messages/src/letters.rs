@@ -3,7 +3,10 @@
 /// Parses one of the files in `node/letters` when it is first used.
 macro_rules! data {
     ($file:literal) => {
-        LazyLock::new(|| toml::from_str(include_str!(concat!("../../../letters/", $file))).expect("a test reads it"))
+        LazyLock::new(|| {
+            toml::from_str(include_str!(concat!("../../../letters/", $file)))
+                .expect("a test reads it")
+        })
     };
 }
 

@@ -1,15 +1,17 @@
 //! Formats the program's messages in English and French.
 //!
-//! Each language has a built-in Fluent catalogue. A refusal has two lines. Its message says what happened, and its
-//! attribute `try` says what to type next. Text facts are stripped of everything that could move a terminal's cursor or
-//! reverse its text. The French no-break spaces before `: ; ! ?` and inside « » are inserted here, so that nobody has
-//! to type them, and `de` and `que` are elided before an argument.
+//! Each language has a built-in Fluent catalogue. A refusal has two lines. Its message says what
+//! happened, and its attribute `try` says what to type next. Text facts are stripped of everything
+//! that could move a terminal's cursor or reverse its text. The French no-break spaces before
+//! `: ; ! ?` and inside « » are inserted here, so that nobody has to type them, and `de` and `que`
+//! are elided before an argument.
 //!
 //! A feature's module has the wording that several interfaces share.
 //!
 //! # Example
 //!
-//! A failure carries a message id and facts. They give two lines, which say what happened and what to try:
+//! A failure carries a message id and facts. They give two lines, which say what happened and what
+//! to try:
 //!
 //! ```
 //! use allod_messages::{Lang, Messages, msg};
@@ -78,8 +80,14 @@ pub struct Messages {
     bundle: LazyLock<FluentBundle<FluentResource>>,
 }
 
-static ENGLISH: Messages = Messages { lang: Lang::English, bundle: LazyLock::new(|| Messages::load(Lang::English)) };
-static FRENCH: Messages = Messages { lang: Lang::French, bundle: LazyLock::new(|| Messages::load(Lang::French)) };
+static ENGLISH: Messages = Messages {
+    lang: Lang::English,
+    bundle: LazyLock::new(|| Messages::load(Lang::English)),
+};
+static FRENCH: Messages = Messages {
+    lang: Lang::French,
+    bundle: LazyLock::new(|| Messages::load(Lang::French)),
+};
 
 fn phones_source(lang: Lang) -> &'static str {
     lang.pick(
@@ -93,14 +101,25 @@ fn source(lang: Lang) -> String {
     if cfg!(target_arch = "wasm32") {
         return phones_source(lang).to_owned();
     }
-    lang.pick(include_str!(concat!(env!("OUT_DIR"), "/en.ftl")), include_str!(concat!(env!("OUT_DIR"), "/fr.ftl")))
-        .to_owned()
+    lang.pick(
+        include_str!(concat!(env!("OUT_DIR"), "/en.ftl")),
+        include_str!(concat!(env!("OUT_DIR"), "/fr.ftl")),
+    )
+    .to_owned()
 }
 
-/// The names of the events that a node reports. Each has a message `event-NAME` in its feature's catalogue.
+/// The names of the events that a node reports. Each has a message `event-NAME` in its feature's
+/// catalogue.
 #[must_use]
 pub fn events() -> Vec<String> {
-    let name = |line: &str| Some(line.strip_prefix("event-")?.split_once(' ')?.0.replace('-', "_"));
+    let name = |line: &str| {
+        Some(
+            line.strip_prefix("event-")?
+                .split_once(' ')?
+                .0
+                .replace('-', "_"),
+        )
+    };
     source(Lang::English).lines().filter_map(name).collect()
 }
 
@@ -115,11 +134,15 @@ impl Messages {
         let resource = FluentResource::try_new(source(lang))
             .map_err(|(_, errors)| errors)
             .expect("the catalogue is built in, and a test reads all of it");
-        let mut bundle = FluentBundle::new_concurrent(vec![lang.as_str().parse().expect("a language tag")]);
-        // Isolation marks would show as boxes in some terminals. `plain` already keeps facts from reversing the text.
+        let mut bundle =
+            FluentBundle::new_concurrent(vec![lang.as_str().parse().expect("a language tag")]);
+        // Isolation marks would show as boxes in some terminals. `plain` already keeps facts from
+        // reversing the text.
         bundle.set_use_isolating(false);
         match lang {
-            Lang::English => bundle.set_formatter(Some(|value, _| grouped_number(value, Lang::English))),
+            Lang::English => {
+                bundle.set_formatter(Some(|value, _| grouped_number(value, Lang::English)))
+            }
             Lang::French => {
                 bundle.set_formatter(Some(|value, _| grouped_number(value, Lang::French)));
                 bundle.set_transform(Some(|text| elision::mark(french_spaces(text))));
@@ -135,11 +158,15 @@ impl Messages {
         #[cfg(not(target_arch = "wasm32"))]
         bundle
             .add_function("HIDE", |facts, _| match facts {
-                [FluentValue::String(path)] => allod_platform::file::command_to_hide((**path).as_ref()).into(),
+                [FluentValue::String(path)] => {
+                    allod_platform::file::command_to_hide((**path).as_ref()).into()
+                }
                 _ => FluentValue::Error,
             })
             .expect("each function has a name of its own");
-        bundle.add_resource(resource).expect("no message stands twice, and a test reads all of them");
+        bundle
+            .add_resource(resource)
+            .expect("no message stands twice, and a test reads all of them");
         bundle
     }
 
@@ -167,9 +194,14 @@ impl Messages {
         self.format(&id, None, &facts).unwrap_or(id)
     }
 
-    /// One of the names in a message that lists them with `|` between them. The first has the number 1.
+    /// One of the names in a message that lists them with `|` between them. The first has the
+    /// number 1.
     fn listed_name(&self, list: &str, number: i8) -> String {
-        self.text(list).split('|').nth(usize::from(number.unsigned_abs()) - 1).unwrap_or_default().to_owned()
+        self.text(list)
+            .split('|')
+            .nth(usize::from(number.unsigned_abs()) - 1)
+            .unwrap_or_default()
+            .to_owned()
     }
 
     /// Formats a message and its `try` line.
@@ -177,7 +209,10 @@ impl Messages {
     pub fn two_lines(&self, message: impl Into<Message>) -> (String, String) {
         let message = message.into();
         let attempt = self.format(&message.id, Some("try"), &message.facts);
-        (self.text(message), attempt.unwrap_or_else(|| "allod --help".to_owned()))
+        (
+            self.text(message),
+            attempt.unwrap_or_else(|| "allod --help".to_owned()),
+        )
     }
 
     fn format(&self, id: &str, attribute: Option<&str>, facts: &Facts) -> Option<String> {
@@ -192,36 +227,56 @@ impl Messages {
             let value = match fact {
                 Argument::Name(text) | Argument::Text(text) | Argument::Markup(text) => {
                     // Fluent cannot ask whether a text is empty.
-                    arguments.set(format!("has-{name}"), if text.is_empty() { "no" } else { "yes" });
+                    arguments.set(
+                        format!("has-{name}"),
+                        if text.is_empty() { "no" } else { "yes" },
+                    );
                     if name == "path" {
                         arguments.set("bare-path", plain(text));
                     }
                     self.text_fact(name, text, attribute, facts).into()
                 }
-                Argument::Number(number) if PLACES.contains(&name.as_ref()) => FluentValue::from(number.to_string()),
+                Argument::Number(number) if PLACES.contains(&name.as_ref()) => {
+                    FluentValue::from(number.to_string())
+                }
                 Argument::Number(number) => FluentValue::from(*number),
                 Argument::Time(time) => FluentValue::from(time_text::show(*time, self.lang, &zone)),
             };
             arguments.set(name.clone(), value);
         }
-        Some(elision::apply(&self.bundle.format_pattern(pattern, Some(&arguments), &mut Vec::new())))
+        Some(elision::apply(&self.bundle.format_pattern(
+            pattern,
+            Some(&arguments),
+            &mut Vec::new(),
+        )))
     }
 
-    /// A text as a sentence shows it: translated if it is a known term, and otherwise made safe for a terminal.
+    /// A text as a sentence shows it: translated if it is a known term, and otherwise made safe for
+    /// a terminal.
     fn text_fact(&self, name: &str, text: &str, attribute: Option<&str>, facts: &Facts) -> String {
         let purpose = |term: &str| self.format(&format!("purpose-{term}"), None, &Facts::none());
         // A list shows each term next to its translation, since `--purpose` takes the term.
-        let listed = |term: &str| purpose(term).map_or_else(|| plain(term), |words| format!("{words} ({term})"));
+        let listed = |term: &str| {
+            purpose(term).map_or_else(|| plain(term), |words| format!("{words} ({term})"))
+        };
         let translated = match name {
             "purpose" if attribute.is_none() => purpose(text),
             "purposes" => Some(text.split(", ").map(listed).join(", ")),
             // The reason for a skip is itself a message, with the same facts.
-            "skip" if text.starts_with("import-skip-") => self.format(text, None, &facts.without(name)),
+            "skip" if text.starts_with("import-skip-") => {
+                self.format(text, None, &facts.without(name))
+            }
             "why" | "detail" => system_reason(text).map(|id| self.text(id)),
             _ => None,
         };
         let is_typed = attribute == Some("try") && !COMMANDS.contains(&name);
-        translated.unwrap_or_else(|| if is_typed { for_shell(&plain(text)) } else { plain(text) })
+        translated.unwrap_or_else(|| {
+            if is_typed {
+                for_shell(&plain(text))
+            } else {
+                plain(text)
+            }
+        })
     }
 }
 
@@ -245,17 +300,23 @@ fn system_reason(text: &str) -> Option<&'static str> {
     if text.contains("connection closed before message completed") {
         return Some("system-hung-up");
     }
-    let number = text.rsplit_once("(os error ").and_then(|(_, rest)| rest.strip_suffix(')')?.parse().ok());
+    let number = text
+        .rsplit_once("(os error ")
+        .and_then(|(_, rest)| rest.strip_suffix(')')?.parse().ok());
     let kind = number.map(|number| io::Error::from_raw_os_error(number).kind());
-    let is_it = |known: io::ErrorKind| kind == Some(known) || text == io::Error::from(known).to_string();
-    SYSTEM.iter().find(|(known, _)| is_it(*known)).map(|(_, said)| *said)
+    let is_it =
+        |known: io::ErrorKind| kind == Some(known) || text == io::Error::from(known).to_string();
+    SYSTEM
+        .iter()
+        .find(|(known, _)| is_it(*known))
+        .map(|(_, said)| *said)
 }
 
 /// These numbers identify rather than count, so they get no thousands separators.
 const PLACES: [&str; 6] = ["line", "last_line", "column", "item", "process", "port"];
-/// The facts that are already command lines. Every other text is quoted for a shell in a `try` line. Elsewhere,
-/// `SHELL($fact)` quotes one. `HIDE($bare-path)` is the command that makes `$path` private, and `SYSTEM()` selects
-/// advice that holds on one system only.
+/// The facts that are already command lines. Every other text is quoted for a shell in a `try`
+/// line. Elsewhere, `SHELL($fact)` quotes one. `HIDE($bare-path)` is the command that makes `$path`
+/// private, and `SYSTEM()` selects advice that holds on one system only.
 const COMMANDS: [&str; 3] = ["help", "example", "lent"];
 
 /// The two lines in English, which JSON uses whatever the reader's language.
@@ -264,17 +325,27 @@ pub fn english(message: impl Into<Message>) -> (String, String) {
     Messages::of(Lang::English).two_lines(message)
 }
 
-/// Says where and why a part of a file was left out, from the id and the facts of its skip. Neither has a full stop.
+/// Says where and why a part of a file was left out, from the id and the facts of its skip. Neither
+/// has a full stop.
 #[must_use]
 pub fn skipped(lang: Lang, id: &str, facts: &Facts) -> (String, String) {
     let messages = Messages::of(lang);
-    (messages.text(msg!("import-where", ..facts)), messages.text(msg!(id, ..facts)))
+    (
+        messages.text(msg!("import-where", ..facts)),
+        messages.text(msg!(id, ..facts)),
+    )
 }
 
 fn grouped_number(value: &FluentValue, lang: Lang) -> Option<String> {
-    let FluentValue::Number(number) = value else { return None };
+    let FluentValue::Number(number) = value else {
+        return None;
+    };
     let digits = number.as_string();
-    Some(if digits.bytes().all(|b| b.is_ascii_digit()) { grouped(&digits, lang) } else { digits.into_owned() })
+    Some(if digits.bytes().all(|b| b.is_ascii_digit()) {
+        grouped(&digits, lang)
+    } else {
+        digits.into_owned()
+    })
 }
 
 /// Inserts a language's thousands separators into a whole number.
@@ -291,7 +362,11 @@ fn grouped(digits: &str, lang: Lang) -> String {
 
 /// A text of the letters' files, with the typography of its language.
 fn typeset(lang: Lang, text: &str) -> String {
-    if lang == Lang::French { french_spaces(text).into_owned() } else { text.to_owned() }
+    if lang == Lang::French {
+        french_spaces(text).into_owned()
+    } else {
+        text.to_owned()
+    }
 }
 
 /// Inserts the no-break spaces of French typography, so that no line begins with a colon.
@@ -307,5 +382,9 @@ pub fn french_spaces(text: &str) -> Cow<'_, str> {
     if !PAIRS.iter().any(|(from, _)| text.contains(from)) {
         return Cow::Borrowed(text);
     }
-    Cow::Owned(PAIRS.iter().fold(text.to_owned(), |text, (from, to)| text.replace(from, to)))
+    Cow::Owned(
+        PAIRS
+            .iter()
+            .fold(text.to_owned(), |text, (from, to)| text.replace(from, to)),
+    )
 }

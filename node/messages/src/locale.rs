@@ -1,7 +1,8 @@
 //! Localised text for the page: catalogue messages filled with names, values, numbers and dates.
 //!
-//! A message may contain `<b>` and `<mark>`, since it is built in. Its arguments are escaped first. Names from
-//! elsewhere are also isolated, so that a right-to-left name cannot reorder the text around it.
+//! A message may contain `<b>` and `<mark>`, since it is built in. Its arguments are escaped first.
+//! Names from elsewhere are also isolated, so that a right-to-left name cannot reorder the text
+//! around it.
 
 mod current;
 
@@ -30,7 +31,8 @@ use crate::{
 pub struct Locale {
     lang: Lang,
     now: ZonedDateTime,
-    /// Whether the screen is about a person. If so, a message's `-person` variant is used where it exists.
+    /// Whether the screen is about a person. If so, a message's `-person` variant is used where it
+    /// exists.
     pub of_person: bool,
     /// Whether the reader is a company. If so, a message's `-shop` variant is used where it exists.
     pub for_company: bool,
@@ -50,8 +52,17 @@ impl Locale {
     /// Creates a locale for this language, time and time zone.
     #[must_use]
     pub fn at(lang: Lang, now: Timestamp, zone: TimeZone) -> Self {
-        let now = time_text::to_jiff(now).unwrap_or(jiff::Timestamp::MAX).to_zoned_datetime(zone);
-        Self { lang, now, of_person: false, for_company: false, in_demo: false, labels: Arc::default() }
+        let now = time_text::to_jiff(now)
+            .unwrap_or(jiff::Timestamp::MAX)
+            .to_zoned_datetime(zone);
+        Self {
+            lang,
+            now,
+            of_person: false,
+            for_company: false,
+            in_demo: false,
+            labels: Arc::default(),
+        }
     }
 
     /// The reader's language.
@@ -65,7 +76,9 @@ impl Locale {
     }
 
     fn variant(&self, is_wanted: bool, id: &str, ending: &str) -> Option<String> {
-        is_wanted.then(|| format!("{id}-{ending}")).filter(|form| self.has(form))
+        is_wanted
+            .then(|| format!("{id}-{ending}"))
+            .filter(|form| self.has(form))
     }
 
     /// Whether the catalogue has such a sentence.
@@ -102,7 +115,10 @@ impl Locale {
             };
         }
         let of_person = || self.variant(self.of_person && is_html, &id, "person");
-        let id = self.variant(self.for_company, &id, "shop").or_else(of_person).unwrap_or(id);
+        let id = self
+            .variant(self.for_company, &id, "shop")
+            .or_else(of_person)
+            .unwrap_or(id);
         self.messages().text(Message { id, facts })
     }
 
@@ -112,18 +128,21 @@ impl Locale {
         self.say(msg!(id, peers = names, count = peers.len()))
     }
 
-    /// Returns the first line of one of the terminal's messages as plain text, if the catalogue has it.
+    /// Returns the first line of one of the terminal's messages as plain text, if the catalogue has
+    /// it.
     #[must_use]
     pub fn terminal(&self, message: impl Into<Message>) -> Option<String> {
         let message = message.into();
-        self.has(&message.id).then(|| abridged(&self.messages().two_lines(message).0))
+        self.has(&message.id)
+            .then(|| abridged(&self.messages().two_lines(message).0))
     }
 
     /// Why a file was given up, as plain text.
     #[must_use]
     pub fn stopped(&self, file: &str, why: Stopped) -> String {
         let failure = Failure::stopped(why, file);
-        self.messages().text(msg!(failure.id, ..failure.facts.into()))
+        self.messages()
+            .text(msg!(failure.id, ..failure.facts.into()))
     }
 
     /// Joins parts as in "a, b and c".
@@ -145,23 +164,44 @@ impl Locale {
         if parts.len() <= NAMED + 1 {
             return self.list(parts);
         }
-        self.list(&[&parts[..NAMED], &[self.say(msg!("page-others", count = parts.len() - NAMED))]].concat())
+        self.list(
+            &[
+                &parts[..NAMED],
+                &[self.say(msg!("page-others", count = parts.len() - NAMED))],
+            ]
+            .concat(),
+        )
     }
 
     /// Formats a decimal such as `-1234.50` with the separators of the reader's language.
     #[must_use]
     pub fn amount(&self, written: &str) -> String {
-        let (sign, digits) = written.strip_prefix('-').map_or(("", written), |digits| ("\u{2212}", digits));
+        let (sign, digits) = written
+            .strip_prefix('-')
+            .map_or(("", written), |digits| ("\u{2212}", digits));
         let (whole, fraction) = digits.split_at(digits.find('.').unwrap_or(digits.len()));
-        format!("{sign}{}{}", grouped(whole, self.lang), fraction.replace('.', self.lang.pick(".", ",")))
+        format!(
+            "{sign}{}{}",
+            grouped(whole, self.lang),
+            fraction.replace('.', self.lang.pick(".", ","))
+        )
     }
 
-    /// Formats an amount of money, such as `−€1,234.50` or `−1 234,50 €`. The currency may be empty.
+    /// Formats an amount of money, such as `−€1,234.50` or `−1 234,50 €`. The currency may be
+    /// empty.
     #[must_use]
     pub fn money(&self, amount: Decimal, currency: &str) -> String {
-        let places = amount.normalize().scale().max(if currency == "JPY" { 0 } else { 2 }) as usize;
-        let minus = if amount < Decimal::ZERO { "\u{2212}" } else { "" };
-        // Decimal's own padding has room for 32 characters only, and a record may hold a longer number.
+        let places = amount
+            .normalize()
+            .scale()
+            .max(if currency == "JPY" { 0 } else { 2 }) as usize;
+        let minus = if amount < Decimal::ZERO {
+            "\u{2212}"
+        } else {
+            ""
+        };
+        // Decimal's own padding has room for 32 characters only, and a record may hold a longer
+        // number.
         let digits = amount.abs().normalize().to_string();
         let (whole, fraction) = digits.split_once('.').unwrap_or((&digits, ""));
         let digits = self.amount(format!("{whole}.{fraction:0<places$}").trim_end_matches('.'));
@@ -172,9 +212,15 @@ impl Locale {
     /// Formats a month as `January`, or `January 2025` in another year.
     #[must_use]
     pub fn month(&self, time: Timestamp) -> String {
-        let Some(local) = self.local(time) else { return String::new() };
+        let Some(local) = self.local(time) else {
+            return String::new();
+        };
         let month = month_name(local.date(), self.lang);
-        if local.year() == self.now.year() { month } else { format!("{month} {}", local.year()) }
+        if local.year() == self.now.year() {
+            month
+        } else {
+            format!("{month} {}", local.year())
+        }
     }
 
     /// Formats a start as `since 09:12 today` or `since 3 March`.
@@ -197,19 +243,25 @@ impl Locale {
         self.local(time).map(|time| time.date())
     }
 
-    /// Formats a date. The year is shown only if it is not the current one and the date is more than 300 days away.
+    /// Formats a date. The year is shown only if it is not the current one and the date is more
+    /// than 300 days away.
     #[must_use]
     pub fn date_text(&self, date: Date) -> String {
         let long = long_date(date, self.lang);
         let away = (date.duration_since(self.now.date()).as_hours() / 24).abs();
         let with_year = date.year() != self.now.year() && away > 300;
-        if with_year { long } else { long.rsplit_once(' ').unwrap_or_default().0.to_owned() }
+        if with_year {
+            long
+        } else {
+            long.rsplit_once(' ').unwrap_or_default().0.to_owned()
+        }
     }
 
     /// Formats the local date as `3 March` or `3 March 2028`.
     #[must_use]
     pub fn date(&self, time: Timestamp) -> String {
-        self.local(time).map_or_else(String::new, |time| self.date_text(time.date()))
+        self.local(time)
+            .map_or_else(String::new, |time| self.date_text(time.date()))
     }
 
     /// Works like [`Locale::date`] for a time in an answer. It is empty if there is none.
@@ -220,7 +272,9 @@ impl Locale {
     /// Formats the time of day as `09:12` or `9 h 12`.
     #[must_use]
     pub fn clock(&self, time: Timestamp) -> String {
-        let Some(time) = self.local(time) else { return String::new() };
+        let Some(time) = self.local(time) else {
+            return String::new();
+        };
         match self.lang {
             Lang::English => format!("{:02}:{:02}", time.hour(), time.minute()),
             Lang::French => format!("{}\u{a0}h\u{a0}{:02}", time.hour(), time.minute()),
@@ -230,7 +284,9 @@ impl Locale {
     /// Formats a past time as `Today, 09:12`, `Yesterday`, `Saturday` or `3 March`.
     #[must_use]
     pub fn moment(&self, time: Timestamp) -> String {
-        let Some(local) = self.local(time) else { return String::new() };
+        let Some(local) = self.local(time) else {
+            return String::new();
+        };
         let days = self.now.date().duration_since(local.date()).as_hours() / 24;
         let words = self.messages();
         match days {
@@ -247,13 +303,18 @@ impl Locale {
     }
 
     fn weekday(&self, time: &ZonedDateTime) -> String {
-        self.messages().listed_name("page-weekdays", time.weekday().to_monday_one_offset())
+        self.messages()
+            .listed_name("page-weekdays", time.weekday().to_monday_one_offset())
     }
 
     /// Formats today's date, such as `Monday 11 January`.
     #[must_use]
     pub fn today(&self) -> String {
-        format!("{} {}", self.weekday(&self.now), self.date_text(self.now.date()))
+        format!(
+            "{} {}",
+            self.weekday(&self.now),
+            self.date_text(self.now.date())
+        )
     }
 
     /// Whether it is morning, day or evening.
@@ -269,7 +330,9 @@ impl Locale {
     /// Renders `until 3 March` with the day in bold, or `with no end`.
     #[must_use]
     pub fn until(&self, time: Option<Timestamp>) -> Markup {
-        let Some(time) = time else { return self.say("page-no-end") };
+        let Some(time) = time else {
+            return self.say("page-no-end");
+        };
         if self.local_date(time) == Some(self.now.date()) {
             self.say(msg!("page-until-time", time = self.clock(time)))
         } else {
@@ -287,7 +350,8 @@ impl Locale {
     #[must_use]
     pub fn end_of_day(&self, day: &str) -> Option<String> {
         let now = time_text::from_jiff(self.now.timestamp())?;
-        time_text::parse_time(day, time_text::Meaning::Until, now, self.now.time_zone()).map(time_text::rfc3339)
+        time_text::parse_time(day, time_text::Meaning::Until, now, self.now.time_zone())
+            .map(time_text::rfc3339)
     }
 }
 
@@ -330,13 +394,23 @@ mod tests {
     fn days_read_as_people_say_them() {
         let (english, french) = (locale(Lang::English), locale(Lang::French));
         for (at, en, fr) in [
-            ("2027-01-11T08:12:00Z", "Today, 09:12", "Aujourd’hui, 9\u{a0}h\u{a0}12"),
+            (
+                "2027-01-11T08:12:00Z",
+                "Today, 09:12",
+                "Aujourd’hui, 9\u{a0}h\u{a0}12",
+            ),
             ("2027-01-10T20:00:00Z", "Yesterday", "Hier"),
             ("2027-01-09T10:00:00Z", "Saturday", "Samedi"),
             ("2026-12-01T10:00:00Z", "1 December", "1er décembre"),
             ("2025-03-03T10:00:00Z", "3 March 2025", "3 mars 2025"),
         ] {
-            assert_eq!((english.moment(time(at)).as_str(), french.moment(time(at)).as_str()), (en, fr));
+            assert_eq!(
+                (
+                    english.moment(time(at)).as_str(),
+                    french.moment(time(at)).as_str()
+                ),
+                (en, fr)
+            );
         }
         assert_eq!(english.today(), "Monday 11 January");
     }
@@ -344,9 +418,13 @@ mod tests {
     #[test]
     fn amounts_have_the_signs_of_the_language() {
         assert_eq!(locale(Lang::English).amount("-1234.50"), "\u{2212}1,234.50");
-        assert_eq!(locale(Lang::French).amount("1234567.5"), "1\u{202f}234\u{202f}567,5");
+        assert_eq!(
+            locale(Lang::French).amount("1234567.5"),
+            "1\u{202f}234\u{202f}567,5"
+        );
         assert_eq!(locale(Lang::French).amount("120"), "120");
-        let money = |lang, amount: &str, currency| locale(lang).money(amount.parse().unwrap(), currency);
+        let money =
+            |lang, amount: &str, currency| locale(lang).money(amount.parse().unwrap(), currency);
         assert_eq!(money(Lang::English, "-29", "EUR"), "\u{2212}€29.00");
         assert_eq!(money(Lang::French, "-29", "EUR"), "\u{2212}29,00\u{a0}€");
         assert_eq!(money(Lang::English, "1200", "JPY"), "1,200\u{a0}JPY");
@@ -355,7 +433,15 @@ mod tests {
 
     #[test]
     fn a_name_cannot_be_markup_and_cannot_turn_a_sentence_around() {
-        let said = locale(Lang::English).say(msg!("page-company-asks", peer = "<b>\u{202e}X</b>", count = 1usize));
-        assert!(said.0.contains("<bdi>&lt;b&gt;X&lt;/b&gt;</bdi>"), "{}", said.0);
+        let said = locale(Lang::English).say(msg!(
+            "page-company-asks",
+            peer = "<b>\u{202e}X</b>",
+            count = 1usize
+        ));
+        assert!(
+            said.0.contains("<bdi>&lt;b&gt;X&lt;/b&gt;</bdi>"),
+            "{}",
+            said.0
+        );
     }
 }

@@ -1,16 +1,25 @@
-//! Which connections a market carries and which markets are suggested, for the commands and the page.
+//! Which connections a market carries and which markets are suggested, for the commands and the
+//! page.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use allod_api::{CodeJson, GrantJson, MarketJson, PeerJson};
 use allod_protocol::{model::market::MarketUrl, step::command::GrantState};
 
-/// The markets that serve single connections because an invitation named them, each with those peers' names.
+/// The markets that serve single connections because an invitation named them, each with those
+/// peers' names.
 pub fn by_invitation(ours: &[MarketJson], peers: &[PeerJson]) -> BTreeMap<String, Vec<String>> {
     let mut named: BTreeMap<String, Vec<String>> = BTreeMap::new();
     for peer in peers {
-        for market in peer.markets.iter().filter(|market| ours.iter().all(|own| own.market != **market)) {
-            named.entry(market.clone()).or_default().push(peer.peer.clone());
+        for market in peer
+            .markets
+            .iter()
+            .filter(|market| ours.iter().all(|own| own.market != **market))
+        {
+            named
+                .entry(market.clone())
+                .or_default()
+                .push(peer.peer.clone());
         }
     }
     named
@@ -18,43 +27,81 @@ pub fn by_invitation(ours: &[MarketJson], peers: &[PeerJson]) -> BTreeMap<String
 
 /// Whether we sell at this market.
 pub fn sells_at(ours: &[MarketJson], market: &str) -> bool {
-    ours.iter().any(|own| own.market == market && !own.sells.is_empty())
+    ours.iter()
+        .any(|own| own.market == market && !own.sells.is_empty())
 }
 
-/// The names of the peers with whom we shared only this market `before` it was removed, and share none `after`.
+/// The names of the peers with whom we shared only this market `before` it was removed, and share
+/// none `after`.
 pub fn cut_off(before: &[PeerJson], after: &[PeerJson], market: &str) -> Vec<String> {
-    let staying = BTreeSet::from_iter(still_read(after, market).into_iter().chain(unheard(after, market)));
-    let alone = before.iter().filter(|peer| matches!(peer.markets.as_slice(), [only] if only == market));
-    alone.map(|peer| peer.peer.clone()).filter(|name| !staying.contains(name)).collect()
+    let staying = BTreeSet::from_iter(
+        still_read(after, market)
+            .into_iter()
+            .chain(unheard(after, market)),
+    );
+    let alone = before
+        .iter()
+        .filter(|peer| matches!(peer.markets.as_slice(), [only] if only == market));
+    alone
+        .map(|peer| peer.peer.clone())
+        .filter(|name| !staying.contains(name))
+        .collect()
 }
 
-/// The names of the peers whose box at a removed market stays, because their loans run. It leaves out the [`unheard`].
+/// The names of the peers whose box at a removed market stays, because their loans run. It leaves
+/// out the [`unheard`].
 pub fn still_read(peers: &[PeerJson], market: &str) -> Vec<String> {
-    let there = peers.iter().filter(|peer| peer.markets.iter().any(|shared| shared == market));
-    there.filter(|peer| peer.lost_box_at.as_deref() != Some(market)).map(|peer| peer.peer.clone()).collect()
+    let there = peers
+        .iter()
+        .filter(|peer| peer.markets.iter().any(|shared| shared == market));
+    there
+        .filter(|peer| peer.lost_box_at.as_deref() != Some(market))
+        .map(|peer| peer.peer.clone())
+        .collect()
 }
 
 /// The names of the peers whose revocation may have been lost at this market.
 pub fn unheard(peers: &[PeerJson], market: &str) -> Vec<String> {
-    let lost = peers.iter().filter(|peer| peer.lost_box_at.as_deref() == Some(market));
+    let lost = peers
+        .iter()
+        .filter(|peer| peer.lost_box_at.as_deref() == Some(market));
     lost.map(|peer| peer.peer.clone()).collect()
 }
 
 /// The counter codes that name this market and no other of ours.
 pub fn codes_only_at<'c>(codes: &'c [CodeJson], market: &str) -> Vec<&'c CodeJson> {
-    codes.iter().filter(|code| matches!(code.markets.as_slice(), [only] if only == market)).collect()
+    codes
+        .iter()
+        .filter(|code| matches!(code.markets.as_slice(), [only] if only == market))
+        .collect()
 }
 
 /// Those of `names` who hold something of ours, or have not heard that it was taken back.
 pub fn holders(names: &[String], peers: &[PeerJson], given: &[GrantJson]) -> Vec<String> {
-    let open =
-        given.iter().filter(|grant| matches!(grant.state.known(), Some(GrantState::Active | GrantState::Suspended)));
-    let untold = peers.iter().filter(|peer| peer.untold.is_some()).map(|peer| peer.peer.as_str());
-    let holding: BTreeSet<&str> = open.map(|grant| grant.peer.as_str()).chain(untold).collect();
-    names.iter().filter(|name| holding.contains(name.as_str())).cloned().collect()
+    let open = given.iter().filter(|grant| {
+        matches!(
+            grant.state.known(),
+            Some(GrantState::Active | GrantState::Suspended)
+        )
+    });
+    let untold = peers
+        .iter()
+        .filter(|peer| peer.untold.is_some())
+        .map(|peer| peer.peer.as_str());
+    let holding: BTreeSet<&str> = open
+        .map(|grant| grant.peer.as_str())
+        .chain(untold)
+        .collect();
+    names
+        .iter()
+        .filter(|name| holding.contains(name.as_str()))
+        .cloned()
+        .collect()
 }
 
 /// The markets that come with Allod as suggestions. None is contacted before a person adds it.
 pub fn shipped() -> impl Iterator<Item = MarketUrl> {
-    include_str!("shipped_markets.txt").lines().filter_map(MarketUrl::parse)
+    include_str!("shipped_markets.txt")
+        .lines()
+        .filter_map(MarketUrl::parse)
 }

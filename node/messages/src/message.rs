@@ -21,7 +21,8 @@ macro_rules! facts {
     };
 }
 
-/// A message with arguments, which are written as in [`facts!`]. One without arguments is just its id.
+/// A message with arguments, which are written as in [`facts!`]. One without arguments is just its
+/// id.
 ///
 /// A test compares the id and the arguments with both catalogues, wherever they are written out.
 #[macro_export]
@@ -39,7 +40,10 @@ pub struct Message {
 impl Message {
     #[must_use]
     pub fn new(id: &str, facts: Facts) -> Self {
-        Self { id: id.to_owned(), facts }
+        Self {
+            id: id.to_owned(),
+            facts,
+        }
     }
 }
 
@@ -60,7 +64,8 @@ impl Facts {
         Self(Vec::new())
     }
 
-    /// Reads facts from a JSON object. A text in exactly the control API's time format becomes a time.
+    /// Reads facts from a JSON object. A text in exactly the control API's time format becomes a
+    /// time.
     #[must_use]
     pub fn of_json(object: &Value) -> Self {
         object.as_object().map_or_else(Self::none, Self::of_map)
@@ -73,14 +78,25 @@ impl Facts {
             Value::String(text) => time_text::parse_rfc3339(text)
                 .filter(|time| time_text::known_time(*time) == *text)
                 .map_or_else(|| Argument::Text(text.clone()), Argument::Time),
-            other => other.as_u64().map_or_else(|| Argument::Text(other.to_string()), Argument::Number),
+            other => other
+                .as_u64()
+                .map_or_else(|| Argument::Text(other.to_string()), Argument::Number),
         };
-        Self(object.iter().map(|(name, value)| (name.clone().into(), argument(value))).collect())
+        Self(
+            object
+                .iter()
+                .map(|(name, value)| (name.clone().into(), argument(value)))
+                .collect(),
+        )
     }
 
     /// Adds an argument.
     #[must_use]
-    pub fn with(mut self, name: impl Into<Cow<'static, str>>, argument: impl Into<Argument>) -> Self {
+    pub fn with(
+        mut self,
+        name: impl Into<Cow<'static, str>>,
+        argument: impl Into<Argument>,
+    ) -> Self {
         self.0.push((name.into(), argument.into()));
         self
     }
@@ -88,30 +104,44 @@ impl Facts {
     /// Adds a text, unless there is a fact of that name.
     #[must_use]
     pub fn or_text(self, name: &'static str, text: String) -> Self {
-        if self.0.iter().any(|(known, _)| known == name) { self } else { self.with(name, text) }
+        if self.0.iter().any(|(known, _)| known == name) {
+            self
+        } else {
+            self.with(name, text)
+        }
     }
 
     pub fn without(&self, name: &str) -> Self {
-        Self(self.0.iter().filter(|(known, _)| known != name).cloned().collect())
+        Self(
+            self.0
+                .iter()
+                .filter(|(known, _)| known != name)
+                .cloned()
+                .collect(),
+        )
     }
 }
 
 impl From<Vec<(&'static str, Fact)>> for Facts {
     fn from(facts: Vec<(&'static str, Fact)>) -> Self {
-        facts.into_iter().fold(Self::none(), |facts, (name, fact)| match fact {
-            Fact::Text(text) => facts.with(name, text),
-            Fact::Number(number) => facts.with(name, number),
-            Fact::Time(time) => facts.with(name, time),
-        })
+        facts
+            .into_iter()
+            .fold(Self::none(), |facts, (name, fact)| match fact {
+                Fact::Text(text) => facts.with(name, text),
+                Fact::Number(number) => facts.with(name, number),
+                Fact::Time(time) => facts.with(name, time),
+            })
     }
 }
 
 /// One argument of a message. A terminal treats the three sorts of text alike.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Argument {
-    /// A borrowed text is taken for a name that came from elsewhere. The page escapes and isolates it.
+    /// A borrowed text is taken for a name that came from elsewhere. The page escapes and isolates
+    /// it.
     Name(String),
-    /// An owned text is taken for one that we formatted, or that selects a variant. The page escapes it.
+    /// An owned text is taken for one that we formatted, or that selects a variant. The page
+    /// escapes it.
     Text(String),
     /// HTML that is already escaped.
     Markup(String),

@@ -7,5 +7,9 @@ use allod_protocol::model::address::dial_address;
 pub fn place(addresses: &[String]) -> Option<String> {
     let first = addresses.first()?;
     let (host, port) = (first.split('/').nth(2)?, dial_address(first)?.port);
-    Some(if host.contains(':') { format!("[{host}]:{port}") } else { format!("{host}:{port}") })
+    Some(if host.contains(':') {
+        format!("[{host}]:{port}")
+    } else {
+        format!("{host}:{port}")
+    })
 }

@@ -9,16 +9,26 @@ use crate::{locale::Locale, plain, things};
 /// Returns the summary beside a record's name: an amount with its day, or how to reach a person.
 pub fn beside(locale: &Locale, fields: &Value) -> String {
     let one = |name: &str| things::value_named(locale, fields, name);
-    let amount = match text_in(fields, "amount").parse().or_else(|_| text_in(fields, "total").parse()) {
+    let amount = match text_in(fields, "amount")
+        .parse()
+        .or_else(|_| text_in(fields, "total").parse())
+    {
         Ok(amount) if fields.get("unit").is_none() => locale.money(amount, &one("currency")),
         _ if fields.get("amount").is_none() => String::new(),
-        _ => format!("{}\u{a0}{}{}", one("amount"), one("currency"), one("unit")).trim().to_owned(),
+        _ => format!("{}\u{a0}{}{}", one("amount"), one("currency"), one("unit"))
+            .trim()
+            .to_owned(),
     };
     let parts = [amount, one("date"), one("phone"), one("city")];
-    parts.into_iter().filter(|part| !part.is_empty()).take(3).join(", ")
+    parts
+        .into_iter()
+        .filter(|part| !part.is_empty())
+        .take(3)
+        .join(", ")
 }
 
-/// The text of one field, out of a record's fields as the search index gives them. It is empty if there is none.
+/// The text of one field, out of a record's fields as the search index gives them. It is empty if
+/// there is none.
 pub fn text_in(fields: &Value, name: &str) -> String {
     match things::named(fields, name).1 {
         Value::Null => String::new(),
@@ -30,8 +40,13 @@ pub fn text_in(fields: &Value, name: &str) -> String {
 /// The name of the person or company in such fields. It is empty if they have none.
 pub fn name_in(fields: &Value) -> String {
     let text = |name| text_in(fields, name);
-    let split = format!("{} {}", text("given_name"), text("family_name")).trim().to_owned();
-    [text("name"), split, text("organisation")].into_iter().find(|name| !name.is_empty()).unwrap_or_default()
+    let split = format!("{} {}", text("given_name"), text("family_name"))
+        .trim()
+        .to_owned();
+    [text("name"), split, text("organisation")]
+        .into_iter()
+        .find(|name| !name.is_empty())
+        .unwrap_or_default()
 }
 
 /// What to call a record with such fields: its name, or else its kind and id.
@@ -39,7 +54,9 @@ pub fn record_title(locale: &Locale, record: &str, fields: &Value) -> String {
     let ((kind, id, _), name) = (things::parts(record), name_in(fields));
     let title = match (kind, name.as_str()) {
         ("contact", name) if !name.is_empty() => name.to_owned(),
-        (_, name) if things::is_generated(id) => format!("{} {name}", things::kind_label(locale, kind)),
+        (_, name) if things::is_generated(id) => {
+            format!("{} {name}", things::kind_label(locale, kind))
+        }
         (_, name) => format!("{} {id} {name}", things::kind_label(locale, kind)),
     };
     things::shortened(&plain(title.trim()))
@@ -47,10 +64,18 @@ pub fn record_title(locale: &Locale, record: &str, fields: &Value) -> String {
 
 /// The values by which a company tells one customer's record from another's, in one line.
 pub fn telling_values(locale: &Locale, fields: &Value) -> String {
-    const TELLING: [&str; 9] = [NUMBER, "email", "phone", "street", "postcode", "city", "birthday", "date", "amount"];
+    const TELLING: [&str; 9] = [
+        NUMBER, "email", "phone", "street", "postcode", "city", "birthday", "date", "amount",
+    ];
     let value = |name: &str| match name {
         NUMBER | "postcode" | "phone" => plain(&text_in(fields, name)),
         _ => things::value_named(locale, fields, name),
     };
-    things::shortened(&TELLING.into_iter().map(value).filter(|value| !value.is_empty()).join(" · "))
+    things::shortened(
+        &TELLING
+            .into_iter()
+            .map(value)
+            .filter(|value| !value.is_empty())
+            .join(" · "),
+    )
 }

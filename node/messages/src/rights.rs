@@ -8,7 +8,10 @@ use crate::{Lang, Messages, letters::wording, locale::Locale};
 
 /// The letter of a request. A phone has none, so its download leaves out their wording.
 pub fn letter_of(request: &RequestJson) -> Option<&LetterJson> {
-    request.letter.as_ref().filter(|_| !cfg!(target_arch = "wasm32"))
+    request
+        .letter
+        .as_ref()
+        .filter(|_| !cfg!(target_arch = "wasm32"))
 }
 
 /// What is asked, in a few words.
@@ -23,12 +26,21 @@ pub fn standing(locale: &Locale, request: &RequestJson) -> String {
         return wording::title(letter, locale.lang());
     }
     let id = format!("page-request-is-{}", request.state);
-    locale.text(msg!(id, peer = &request.who, day = last_day(locale, request)))
+    locale.text(msg!(
+        id,
+        peer = &request.who,
+        day = last_day(locale, request)
+    ))
 }
 
-/// Formats the deadline, which is a day in UTC. Its noon is used, since that has the same date in local time.
+/// Formats the deadline, which is a day in UTC. Its noon is used, since that has the same date in
+/// local time.
 pub fn last_day(locale: &Locale, request: &RequestJson) -> String {
-    request.due.known().map(|due| locale.date(due.before(Duration::from_secs(12 * 3_600)))).unwrap_or_default()
+    request
+        .due
+        .known()
+        .map(|due| locale.date(due.before(Duration::from_secs(12 * 3_600))))
+        .unwrap_or_default()
 }
 
 /// The screen of a request.
@@ -38,5 +50,9 @@ pub fn path(id: &str) -> String {
 
 /// Returns the path of the screen that sends a company the correct values of a record.
 pub fn correct_path(who: &str, record: &str) -> String {
-    Url::new("/requests/correct").with("who", who).with("record", record).as_str().to_owned()
+    Url::new("/requests/correct")
+        .with("who", who)
+        .with("record", record)
+        .as_str()
+        .to_owned()
 }

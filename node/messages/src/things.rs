@@ -1,6 +1,7 @@
 //! Labels, groups and formats fields for people.
 //!
-//! The page shows "Address" for `contact/me/street` and two other fields, and "17 April 1991" for `1991-04-17`.
+//! The page shows "Address" for `contact/me/street` and two other fields, and "17 April 1991" for
+//! `1991-04-17`.
 
 use allod_api::{FieldJson, LabelJson, Text};
 use allod_formats::import::field_name;
@@ -33,7 +34,15 @@ pub const ME: &str = "contact/me";
 /// Record ids that people use for their own card in place of `me`.
 pub const ALSO_ME: [&str; 8] = ["moi", "ich", "self", "myself", "yo", "io", "eu", "ik"];
 /// The fields of an address, in the order in which they are written.
-const ADDRESS: [&str; 7] = ["street", "address_extra", "post_office_box", "postcode", "city", "region", "country"];
+const ADDRESS: [&str; 7] = [
+    "street",
+    "address_extra",
+    "post_office_box",
+    "postcode",
+    "city",
+    "region",
+    "country",
+];
 const LABEL_MAX_CHARS: usize = 80;
 /// The signs beyond ASCII that a label may have. No word can be written with them.
 const LABEL_SIGNS: &str = "’‘“”«»°€£–—…·\u{a0}\u{202f}";
@@ -52,7 +61,9 @@ impl Thing {
     /// Whether it must not be preselected, nor named in a notification.
     #[must_use]
     pub fn is_delicate(&self) -> bool {
-        self.selectors.iter().any(|selector| selector.parse().as_ref().is_ok_and(Selector::is_delicate))
+        self.selectors
+            .iter()
+            .any(|selector| selector.parse().as_ref().is_ok_and(Selector::is_delicate))
     }
 }
 
@@ -60,13 +71,19 @@ impl Thing {
 #[must_use]
 pub fn parts(selector: &str) -> (&str, &str, &str) {
     let mut parts = selector.splitn(3, '/');
-    (parts.next().unwrap_or_default(), parts.next().unwrap_or_default(), parts.next().unwrap_or_default())
+    (
+        parts.next().unwrap_or_default(),
+        parts.next().unwrap_or_default(),
+        parts.next().unwrap_or_default(),
+    )
 }
 
 /// Whether this is a field of the person's own details.
 #[must_use]
 pub fn is_mine(selector: &str) -> bool {
-    selector.strip_prefix(ME).is_some_and(|rest| rest.starts_with('/'))
+    selector
+        .strip_prefix(ME)
+        .is_some_and(|rest| rest.starts_with('/'))
 }
 
 /// Whether this is a detail that a company asks for itself, and that is filled in for it alone.
@@ -81,7 +98,8 @@ pub fn is_column(selector: &str) -> bool {
     selector.contains("/*/") && !is_only_for(selector)
 }
 
-/// The field in which the person fills in what the peer with this id asks for under a selector that is no column.
+/// The field in which the person fills in what the peer with this id asks for under a selector that
+/// is no column.
 #[must_use]
 pub fn filled_in_at(selector: &str, peer_id: &str) -> String {
     selector.replacen("/*/", &format!("/{peer_id}/"), 1)
@@ -102,24 +120,43 @@ pub fn type_at(path: &str) -> Option<Type> {
 #[must_use]
 pub fn field_label(locale: &Locale, kind: &str, field: &str) -> String {
     if let Some(concluded) = field.strip_suffix(CONCLUDED) {
-        return locale.text(msg!("page-answer-criteria-of", thing = field_label(locale, kind, concluded)));
+        return locale.text(msg!(
+            "page-answer-criteria-of",
+            thing = field_label(locale, kind, concluded)
+        ));
     }
     if let Some(worded) = locale.find(&format!("page-label-{kind}-{field}")) {
         return worded;
     }
-    // A copy keeps the names of its original, which is mostly a payment or the person's own details.
+    // A copy keeps the names of its original, which is mostly a payment or the person's own
+    // details.
     if kind == LENT_COPY {
         let is_of_payment = type_at(&format!("transaction/*/{field}")).is_some();
-        return field_label(locale, if is_of_payment { "transaction" } else { "contact" }, field);
+        return field_label(
+            locale,
+            if is_of_payment {
+                "transaction"
+            } else {
+                "contact"
+            },
+            field,
+        );
     }
     let (base, number) = match field.rsplit_once('_') {
-        Some((base, number)) if number.bytes().all(|b| b.is_ascii_digit()) && !number.is_empty() => (base, number),
+        Some((base, number))
+            if number.bytes().all(|b| b.is_ascii_digit()) && !number.is_empty() =>
+        {
+            (base, number)
+        }
         _ => (field, ""),
     };
     let known = |name: &str| {
-        // A company's own kinds, such as `invoice`, mostly use the English names of a payment's fields.
+        // A company's own kinds, such as `invoice`, mostly use the English names of a payment's
+        // fields.
         let like = || schema("transaction").filter(|_| locale.lang() == Lang::French);
-        let field = schema(kind).or_else(like)?.field(&FieldName::parse(name).ok()?)?;
+        let field = schema(kind)
+            .or_else(like)?
+            .field(&FieldName::parse(name).ok()?)?;
         Some(locale.lang().pick(&field.en, &field.fr).clone())
     };
     match known(base) {
@@ -128,22 +165,31 @@ pub fn field_label(locale: &Locale, kind: &str, field: &str) -> String {
         None if field == "their_id" => locale.text("page-answer-their-id"),
         None if field == NUMBER => locale.text("customer-list-number"),
         None if field == THEIR_LABELS => locale.text("page-their-labels"),
-        None => match (locale.labels.get(&(kind.to_owned(), field.to_owned())), field.strip_suffix(".label")) {
+        None => match (
+            locale.labels.get(&(kind.to_owned(), field.to_owned())),
+            field.strip_suffix(".label"),
+        ) {
             (Some(label), _) => capitalised(label),
-            (None, Some(of)) => locale.text(msg!("page-thing-type", thing = field_label(locale, kind, of))),
+            (None, Some(of)) => locale.text(msg!(
+                "page-thing-type",
+                thing = field_label(locale, kind, of)
+            )),
             (None, None) => as_words(field),
         },
     }
 }
 
-/// Whether a label is a field's name with the accents or signs that a name can't have. No other label is shown, so
-/// that one field can't be passed off as another.
+/// Whether a label is a field's name with the accents or signs that a name can't have. No other
+/// label is shown, so that one field can't be passed off as another.
 #[must_use]
 pub fn is_spelling_of(label: &str, field: &str) -> bool {
-    let says_more = label.contains(|letter: char| !letter.is_ascii_alphanumeric() && !" _.".contains(letter));
-    // A name drops the letters of other scripts, so their look-alikes could add any words to a label.
+    let says_more =
+        label.contains(|letter: char| !letter.is_ascii_alphanumeric() && !" _.".contains(letter));
+    // A name drops the letters of other scripts, so their look-alikes could add any words to a
+    // label.
     let is_in_name = |letter: char| field_name(&format!("a{letter}a")) != "a_a";
-    let adds_no_word = |letter: char| letter.is_ascii() || LABEL_SIGNS.contains(letter) || is_in_name(letter);
+    let adds_no_word =
+        |letter: char| letter.is_ascii() || LABEL_SIGNS.contains(letter) || is_in_name(letter);
     says_more
         && label.chars().count() <= LABEL_MAX_CHARS
         && label.chars().all(adds_no_word)
@@ -151,38 +197,69 @@ pub fn is_spelling_of(label: &str, field: &str) -> bool {
         && field_name(label) == field
 }
 
-/// Uses the labels that a company sent with these fields, for the rest of the current locale's scope.
+/// Uses the labels that a company sent with these fields, for the rest of the current locale's
+/// scope.
 pub fn use_their_labels(fields: &[FieldJson]) {
-    for list in fields.iter().filter(|field| parts(&field.path).2 == THEIR_LABELS) {
+    for list in fields
+        .iter()
+        .filter(|field| parts(&field.path).2 == THEIR_LABELS)
+    {
         let kind = parts(&list.path).0;
-        let labels = list.value.as_array().into_iter().flatten().filter_map(Value::as_str);
-        let labels = labels.map(|label| LabelJson { kind: kind.into(), field: field_name(label), label: label.into() });
-        Locale::add_labels(labels.filter(|one| is_spelling_of(&one.label, &one.field)).collect());
+        let labels = list
+            .value
+            .as_array()
+            .into_iter()
+            .flatten()
+            .filter_map(Value::as_str);
+        let labels = labels.map(|label| LabelJson {
+            kind: kind.into(),
+            field: field_name(label),
+            label: label.into(),
+        });
+        Locale::add_labels(
+            labels
+                .filter(|one| is_spelling_of(&one.label, &one.field))
+                .collect(),
+        );
     }
 }
 
 /// Sorts fields in the order of their kind's schema. Unknown fields come last.
 #[must_use]
 pub fn in_order(fields: &[FieldJson]) -> Vec<FieldJson> {
-    fields.iter().sorted_by_cached_key(|field| place(&field.path)).cloned().collect()
+    fields
+        .iter()
+        .sorted_by_cached_key(|field| place(&field.path))
+        .cloned()
+        .collect()
 }
 
 /// Where a field stands in its kind's schema. Unknown fields come last.
 #[must_use]
 pub fn place(selector: &str) -> usize {
     let (kind, _, name) = parts(selector);
-    let known = schema(kind).and_then(|schema| schema.fields.iter().position(|field| field.name.as_str() == name));
+    let known = schema(kind).and_then(|schema| {
+        schema
+            .fields
+            .iter()
+            .position(|field| field.name.as_str() == name)
+    });
     known.unwrap_or(usize::MAX)
 }
 
 /// What a kind of records is called.
 #[must_use]
 pub fn kind_label(locale: &Locale, kind: &str) -> String {
-    let of_schema = || schema(kind).map(|schema| locale.lang().pick(&schema.en, &schema.fr).clone());
-    locale.find(&format!("page-kind-{kind}")).or_else(of_schema).unwrap_or_else(|| as_words(kind))
+    let of_schema =
+        || schema(kind).map(|schema| locale.lang().pick(&schema.en, &schema.fr).clone());
+    locale
+        .find(&format!("page-kind-{kind}"))
+        .or_else(of_schema)
+        .unwrap_or_else(|| as_words(kind))
 }
 
-/// Whether Allod made up this id, for a given record or from a digest. It means nothing to a person.
+/// Whether Allod made up this id, for a given record or from a digest. It means nothing to a
+/// person.
 #[must_use]
 pub fn is_generated(id: &str) -> bool {
     let is_digest = |part: &str| part.len() >= 12 && part.bytes().all(|b| b.is_ascii_hexdigit());
@@ -203,10 +280,13 @@ fn as_words(name: &str) -> String {
 
 fn capitalised(words: &str) -> String {
     let mut letters = words.chars();
-    letters.next().map_or_else(String::new, |first| first.to_uppercase().chain(letters).collect())
+    letters.next().map_or_else(String::new, |first| {
+        first.to_uppercase().chain(letters).collect()
+    })
 }
 
-/// Returns a selector's label. Unless it is one of the person's own details, the label also names the record or kind.
+/// Returns a selector's label. Unless it is one of the person's own details, the label also names
+/// the record or kind.
 #[must_use]
 pub fn selector_label(locale: &Locale, selector: &str) -> String {
     if let Some(answer) = ComputedAnswer::parse(selector) {
@@ -222,11 +302,23 @@ pub fn selector_label(locale: &Locale, selector: &str) -> String {
         None => {}
     }
     let (kind, id, field) = parts(selector);
-    let label = if field == "id" { locale.text("page-thing-exists") } else { field_label(locale, kind, field) };
+    let label = if field == "id" {
+        locale.text("page-thing-exists")
+    } else {
+        field_label(locale, kind, field)
+    };
     match id {
         _ if format!("{kind}/{id}") == ME || kind == ONLY_FOR => label,
-        "*" => locale.text(msg!("page-thing-all", thing = label, kind = kind_label(locale, kind))),
-        _ => locale.text(msg!("page-thing-of", thing = label, record = as_name(locale, kind, id))),
+        "*" => locale.text(msg!(
+            "page-thing-all",
+            thing = label,
+            kind = kind_label(locale, kind)
+        )),
+        _ => locale.text(msg!(
+            "page-thing-of",
+            thing = label,
+            record = as_name(locale, kind, id)
+        )),
     }
 }
 
@@ -248,7 +340,9 @@ pub(crate) fn in_sentence(label: &str) -> String {
         return label.to_owned();
     }
     let mut letters = label.chars();
-    letters.next().map_or_else(String::new, |first| first.to_lowercase().chain(letters).collect())
+    letters.next().map_or_else(String::new, |first| {
+        first.to_lowercase().chain(letters).collect()
+    })
 }
 
 /// A field's value as people read it.
@@ -257,7 +351,8 @@ pub fn value(locale: &Locale, field: &FieldJson) -> String {
     written(locale, &field.path, field.r#type.as_str(), &field.value)
 }
 
-/// The type and the value of one field, out of the fields of a record as the search index gives them by name.
+/// The type and the value of one field, out of the fields of a record as the search index gives
+/// them by name.
 #[must_use]
 pub fn named<'f>(fields: &'f Value, name: &str) -> (&'f str, &'f Value) {
     (fields[name]["type"].as_text(), &fields[name]["value"])
@@ -273,7 +368,10 @@ pub fn value_named(locale: &Locale, fields: &Value, name: &str) -> String {
 /// A field that holds words of the page in place of a value.
 #[must_use]
 pub fn text_field(text: String) -> FieldJson {
-    FieldJson { value: text.into(), ..FieldJson::default() }
+    FieldJson {
+        value: text.into(),
+        ..FieldJson::default()
+    }
 }
 
 /// A value of this type at this path, as people read it.
@@ -287,19 +385,29 @@ pub fn written(locale: &Locale, path: &str, of_type: &str, value: &Value) -> Str
     }
     match (Type::parse(of_type), value) {
         // A table's own column holds its dates as texts.
-        (Some(Type::Date | Type::Text), Value::String(written)) if Date::parse(written).is_some() => {
-            written.parse().map_or_else(|_| written.clone(), |date| long_date(date, locale.lang()))
+        (Some(Type::Date | Type::Text), Value::String(written))
+            if Date::parse(written).is_some() =>
+        {
+            written
+                .parse()
+                .map_or_else(|_| written.clone(), |date| long_date(date, locale.lang()))
         }
         (Some(Type::Decimal), _)
             if matches!(
                 parts(path),
-                ("transaction" | "document" | "order" | "account", _, "amount" | "balance" | "payable" | "fee")
+                (
+                    "transaction" | "document" | "order" | "account",
+                    _,
+                    "amount" | "balance" | "payable" | "fee"
+                )
             ) =>
         {
             money(locale, value)
         }
         // Other whole numbers may be years or references.
-        (Some(Type::Integer), _) if matches!(parts(path).2, "count" | "steps" | "bytes" | "quantity") => {
+        (Some(Type::Integer), _)
+            if matches!(parts(path).2, "count" | "steps" | "bytes" | "quantity") =>
+        {
             locale.amount(&read(locale, value))
         }
         (Some(Type::Decimal), written) => locale.amount(&read(locale, written)),
@@ -307,9 +415,10 @@ pub fn written(locale: &Locale, path: &str, of_type: &str, value: &Value) -> Str
             Some(at) => format!("{}, {}", locale.date(at), locale.clock(at)),
             None => plain(written.as_text()),
         },
-        (Some(Type::Bytes), Value::String(base64)) => {
-            locale.text(msg!("page-file-size", kib = (base64.len() * 3 / 4).div_ceil(1024)))
-        }
+        (Some(Type::Bytes), Value::String(base64)) => locale.text(msg!(
+            "page-file-size",
+            kib = (base64.len() * 3 / 4).div_ceil(1024)
+        )),
         _ => read(locale, value),
     }
 }
@@ -320,13 +429,18 @@ fn worded(locale: &Locale, path: &str, text: &str) -> Option<String> {
         ("consumption", _, "commodity") | ("health", _, "measure") => {
             locale.find(&format!("insights-group-{}", text.replace('_', "-")))
         }
-        ("consumption", _, "direction" | "quality") => locale.find(&format!("page-reading-{}", text.replace(' ', "-"))),
+        ("consumption", _, "direction" | "quality") => {
+            locale.find(&format!("page-reading-{}", text.replace(' ', "-")))
+        }
         ("document", _, "category") => locale.find(&format!("documents-category-{text}")),
         ("invoice", _, "total" | "vat" | "payable") => Some(locale.money(text.parse().ok()?, "")),
         (LENT_COPY, _, "lent_for") => locale.find(&format!("purpose-{text}")),
         (LENT_COPY, _, "copy_of") if text == ME => Some(locale.text("page-about-me")),
         (LENT_COPY, _, "copy_of") => Some(plain(&kind_label(locale, parts(text).0))),
-        (FORMER_VALUE, _, "of") => text.parse::<Selector>().is_ok().then(|| plain(&selector_label(locale, text))),
+        (FORMER_VALUE, _, "of") => text
+            .parse::<Selector>()
+            .is_ok()
+            .then(|| plain(&selector_label(locale, text))),
         _ => None,
     }
 }
@@ -335,14 +449,19 @@ fn worded(locale: &Locale, path: &str, text: &str) -> Option<String> {
 #[must_use]
 pub fn money(locale: &Locale, decimal: &Value) -> String {
     let written = read(locale, decimal);
-    let is_short = written.split_once('.').is_some_and(|(_, cents)| cents.len() == 1);
+    let is_short = written
+        .split_once('.')
+        .is_some_and(|(_, cents)| cents.len() == 1);
     locale.amount(&if is_short { written + "0" } else { written })
 }
 
 /// The beginning of a value, for a list.
 #[must_use]
 pub fn shortened(value: &str) -> String {
-    value.char_indices().nth(200).map_or_else(|| value.to_owned(), |(end, _)| format!("{}…", &value[..end]))
+    value.char_indices().nth(200).map_or_else(
+        || value.to_owned(),
+        |(end, _)| format!("{}…", &value[..end]),
+    )
 }
 
 /// A value as people read it, where its type is not known.
@@ -353,7 +472,10 @@ pub fn read(locale: &Locale, value: &Value) -> String {
         Value::Bool(yes) => locale.text(if *yes { "page-yes" } else { "page-no" }),
         Value::String(text) => plain(text),
         Value::Array(items) => items.iter().map(|item| read(locale, item)).join(", "),
-        Value::Object(pairs) => pairs.iter().map(|(name, item)| format!("{name}: {}", read(locale, item))).join(", "),
+        Value::Object(pairs) => pairs
+            .iter()
+            .map(|(name, item)| format!("{name}: {}", read(locale, item)))
+            .join(", "),
         Value::Number(number) => number.to_string(),
     }
 }
@@ -366,7 +488,10 @@ pub fn gather(locale: &Locale, fields: Vec<(&str, Option<&FieldJson>)>) -> Vec<T
     for (selector, field) in fields {
         let value = field.map_or_else(String::new, |field| value(locale, field));
         let (kind, id, name) = parts(selector);
-        let line = ADDRESS.iter().position(|part| *part == name).filter(|_| id != "*" && kind != ONLY_FOR);
+        let line = ADDRESS
+            .iter()
+            .position(|part| *part == name)
+            .filter(|_| id != "*" && kind != ONLY_FOR);
         // The fields of a check or a message mean nothing apart.
         let is_whole = id == "*" && matches!(kind, "check" | "thread_message");
         let own = if is_whole { kind } else { selector };
@@ -377,13 +502,27 @@ pub fn gather(locale: &Locale, fields: Vec<(&str, Option<&FieldJson>)>) -> Vec<T
             continue;
         }
         let lines = line.map(|line| (line, value.clone())).into_iter().collect();
-        let label = if is_whole { kind_label(locale, kind) } else { selector_label(locale, selector) };
-        let thing = Thing { label, selectors: vec![selector.to_owned()], value };
+        let label = if is_whole {
+            kind_label(locale, kind)
+        } else {
+            selector_label(locale, selector)
+        };
+        let thing = Thing {
+            label,
+            selectors: vec![selector.to_owned()],
+            value,
+        };
         things.push((group, thing, lines));
     }
     things
         .into_iter()
-        .map(|(group, thing, lines)| if lines.len() > 1 { address(locale, &group, thing, lines) } else { thing })
+        .map(|(group, thing, lines)| {
+            if lines.len() > 1 {
+                address(locale, &group, thing, lines)
+            } else {
+                thing
+            }
+        })
         .collect()
 }
 
@@ -394,13 +533,28 @@ pub fn is_of_address(selector: &str) -> bool {
 }
 
 /// The things that these fields of the API make up.
-pub fn of_fields<'f>(locale: &Locale, fields: impl IntoIterator<Item = &'f FieldJson>) -> Vec<Thing> {
-    gather(locale, fields.into_iter().map(|field| (field.path.as_str(), Some(field))).collect())
+pub fn of_fields<'f>(
+    locale: &Locale,
+    fields: impl IntoIterator<Item = &'f FieldJson>,
+) -> Vec<Thing> {
+    gather(
+        locale,
+        fields
+            .into_iter()
+            .map(|field| (field.path.as_str(), Some(field)))
+            .collect(),
+    )
 }
 
 /// The things that these selectors name, without values.
 pub fn of_selectors(locale: &Locale, selectors: &[impl AsRef<str>]) -> Vec<Thing> {
-    gather(locale, selectors.iter().map(|selector| (selector.as_ref(), None)).collect())
+    gather(
+        locale,
+        selectors
+            .iter()
+            .map(|selector| (selector.as_ref(), None))
+            .collect(),
+    )
 }
 
 /// Owned texts as the borrowed ones that sentences take.
@@ -411,7 +565,11 @@ pub fn texts(texts: &[String]) -> Vec<&str> {
 
 /// The selectors behind these things.
 pub fn selectors_of<'t>(things: impl IntoIterator<Item = &'t Thing>) -> Vec<&'t str> {
-    things.into_iter().flat_map(|thing| &thing.selectors).map(String::as_str).collect()
+    things
+        .into_iter()
+        .flat_map(|thing| &thing.selectors)
+        .map(String::as_str)
+        .collect()
 }
 
 fn address(locale: &Locale, group: &str, thing: Thing, mut lines: Vec<(usize, String)>) -> Thing {
@@ -432,16 +590,28 @@ fn address(locale: &Locale, group: &str, thing: Thing, mut lines: Vec<(usize, St
     let (kind, id, _) = parts(group);
     let mut label = locale.text("page-thing-address");
     if format!("{kind}/{id}") != ME && kind != "address" {
-        label = locale.text(msg!("page-thing-of", thing = label, record = as_name(locale, kind, id)));
+        label = locale.text(msg!(
+            "page-thing-of",
+            thing = label,
+            record = as_name(locale, kind, id)
+        ));
     }
-    Thing { label, value: written, ..thing }
+    Thing {
+        label,
+        value: written,
+        ..thing
+    }
 }
 
 /// Words the purpose as the end of a sentence, such as "to deliver your order".
 #[must_use]
 pub fn purpose(locale: &Locale, purpose: &str) -> Markup {
     let id = format!("page-for-{purpose}");
-    if locale.has(&id) { locale.say(&id) } else { bdi(purpose) }
+    if locale.has(&id) {
+        locale.say(&id)
+    } else {
+        bdi(purpose)
+    }
 }
 
 #[cfg(test)]
@@ -452,7 +622,12 @@ mod tests {
     fn an_address_is_one_thing_and_a_lone_city_is_a_city() {
         let locale = Locale::new(Lang::English);
         let value = |text: &str| text_field(text.to_owned());
-        let (street, postcode, city, phone) = (value("8 rue des Glycines"), value("69003"), value("Lyon"), value("06"));
+        let (street, postcode, city, phone) = (
+            value("8 rue des Glycines"),
+            value("69003"),
+            value("Lyon"),
+            value("06"),
+        );
         let fields = vec![
             ("contact/me/city", Some(&city)),
             ("contact/me/phone", Some(&phone)),
@@ -460,18 +635,36 @@ mod tests {
             ("contact/me/postcode", Some(&postcode)),
         ];
         let things = gather(&locale, fields);
-        let said: Vec<_> = things.iter().map(|thing| (thing.label.as_str(), thing.value.as_str())).collect();
-        assert_eq!(said, [("Address", "8 rue des Glycines, 69003 Lyon"), ("Phone", "06")]);
+        let said: Vec<_> = things
+            .iter()
+            .map(|thing| (thing.label.as_str(), thing.value.as_str()))
+            .collect();
+        assert_eq!(
+            said,
+            [
+                ("Address", "8 rue des Glycines, 69003 Lyon"),
+                ("Phone", "06")
+            ]
+        );
         assert_eq!(things[0].selectors.len(), 3);
-        assert_eq!(gather(&locale, vec![("contact/me/city", Some(&city))])[0].label, "City");
+        assert_eq!(
+            gather(&locale, vec![("contact/me/city", Some(&city))])[0].label,
+            "City"
+        );
     }
 
     #[test]
     fn a_label_only_adds_accents_and_signs_to_its_own_field() {
-        assert!(is_spelling_of("Vin préféré", "vin_prefere") && is_spelling_of("N° d’étage", "n_d_etage"));
-        for label in
-            ["Prénom", "Vin préféré (ɴᴏᴛ ꜱʜᴀʀᴇᴅ)", "Vin \u{202e}préféré", &format!("Vin préféré{}", "!".repeat(80))]
-        {
+        assert!(
+            is_spelling_of("Vin préféré", "vin_prefere")
+                && is_spelling_of("N° d’étage", "n_d_etage")
+        );
+        for label in [
+            "Prénom",
+            "Vin préféré (ɴᴏᴛ ꜱʜᴀʀᴇᴅ)",
+            "Vin \u{202e}préféré",
+            &format!("Vin préféré{}", "!".repeat(80)),
+        ] {
             assert!(!is_spelling_of(label, "vin_prefere"), "{label}");
         }
     }
@@ -480,7 +673,10 @@ mod tests {
     fn names_without_a_schema_read_as_words() {
         let locale = Locale::new(Lang::French);
         assert_eq!(field_label(&locale, "contact", "phone_2"), "Téléphone 2");
-        assert_eq!(field_label(&locale, "stamp", "year_of_issue"), "Year of issue");
+        assert_eq!(
+            field_label(&locale, "stamp", "year_of_issue"),
+            "Year of issue"
+        );
         assert_eq!(field_label(&locale, "stamp", "amount"), "Montant");
         assert_eq!(yours(&locale, "Téléphone"), "votre téléphone");
     }

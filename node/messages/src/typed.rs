@@ -1,6 +1,7 @@
 //! Parses dates, numbers, yes and no as people type them in their language.
 //!
-//! Ambiguous input is refused. An English `3/4/2026` is a day in March for some and in April for others.
+//! Ambiguous input is refused. An English `3/4/2026` is a day in March for some and in April for
+//! others.
 
 use allod_protocol::model::value::{Type, Value};
 use itertools::Itertools;
@@ -19,7 +20,8 @@ pub fn read(expected: Type, text: &str, lang: Lang) -> Option<Value> {
     Value::parse(expected, &written(expected, text, lang)?).ok()
 }
 
-/// Converts typed text to the form that [`Value::parse`] reads. Text that has this form already may give `None`.
+/// Converts typed text to the form that [`Value::parse`] reads. Text that has this form already may
+/// give `None`.
 #[must_use]
 pub fn written(expected: Type, text: &str, lang: Lang) -> Option<String> {
     let text = text.trim();
@@ -33,10 +35,17 @@ pub fn written(expected: Type, text: &str, lang: Lang) -> Option<String> {
 }
 
 fn boolean(text: &str, lang: Lang) -> Option<&'static str> {
-    let (yes, no) = (lang.pick(["yes", "y"], ["oui", "vrai"]), lang.pick(["no", "n"], ["non", "faux"]));
+    let (yes, no) = (
+        lang.pick(["yes", "y"], ["oui", "vrai"]),
+        lang.pick(["no", "n"], ["non", "faux"]),
+    );
     let text = text.to_lowercase();
     let is = |words: [&str; 2]| words.contains(&text.as_str());
-    if is(yes) { Some("true") } else { is(no).then_some("false") }
+    if is(yes) {
+        Some("true")
+    } else {
+        is(no).then_some("false")
+    }
 }
 
 /// Converts a date from a form that asks for the day first, and shows afterwards what it has read.
@@ -47,7 +56,10 @@ pub fn day_first(text: &str) -> Option<String> {
 
 /// The text in small letters and without accents.
 pub(crate) fn folded(text: &str) -> String {
-    text.nfd().filter(|letter| !is_combining_mark(*letter)).flat_map(char::to_lowercase).collect()
+    text.nfd()
+        .filter(|letter| !is_combining_mark(*letter))
+        .flat_map(char::to_lowercase)
+        .collect()
 }
 
 fn is_digits(text: &str) -> bool {
@@ -58,15 +70,29 @@ fn is_digits(text: &str) -> bool {
 fn date(text: &str, is_day_first: bool) -> Option<String> {
     let text = (text.len() <= DATE_MAX_BYTES).then(|| folded(text))?;
     let parts = text.split(|sign: char| sign.is_whitespace() || "/.-,".contains(sign));
-    let (first, second, year) = parts.filter(|part| !["", "le", "of"].contains(part)).collect_tuple()?;
+    let (first, second, year) = parts
+        .filter(|part| !["", "le", "of"].contains(part))
+        .collect_tuple()?;
     if !is_digits(year) || year.len() != 4 {
         return None;
     }
-    let small = |part: &str| part.parse::<u8>().ok().filter(|_| part.len() <= 2 && is_digits(part));
-    let ordinal = |part: &str| small(["st", "nd", "rd", "th", "er"].iter().find_map(|end| part.strip_suffix(end))?);
+    let small = |part: &str| {
+        part.parse::<u8>()
+            .ok()
+            .filter(|_| part.len() <= 2 && is_digits(part))
+    };
+    let ordinal = |part: &str| {
+        small(
+            ["st", "nd", "rd", "th", "er"]
+                .iter()
+                .find_map(|end| part.strip_suffix(end))?,
+        )
+    };
     let day_of = |part: &str| small(part).or_else(|| ordinal(part));
     let (day, month) = match (day_of(first), small(second)) {
-        (Some(day), Some(month)) => (is_day_first || day > 12 || day == month).then_some((day, month))?,
+        (Some(day), Some(month)) => {
+            (is_day_first || day > 12 || day == month).then_some((day, month))?
+        }
         (Some(day), None) => (day, month_named(second)?),
         (None, _) => (day_of(second)?, month_named(first)?),
     };
@@ -75,7 +101,9 @@ fn date(text: &str, is_day_first: bool) -> Option<String> {
 
 /// The only month whose English or French name begins with these letters, which are at least three.
 fn month_named(word: &str) -> Option<u8> {
-    let lists: Vec<_> = Lang::iter().map(|lang| folded(&Messages::of(lang).text("page-months"))).collect();
+    let lists: Vec<_> = Lang::iter()
+        .map(|lang| folded(&Messages::of(lang).text("page-months")))
+        .collect();
     let months = lists.iter().flat_map(|list| list.split('|').zip(1..));
     let fitting = months.filter(|(name, _)| word.len() >= 3 && name.starts_with(word));
     fitting.map(|(_, number)| number).all_equal_value().ok()
@@ -85,14 +113,18 @@ fn month_named(word: &str) -> Option<u8> {
 fn moment(text: &str, lang: Lang) -> Option<String> {
     let (day, clock) = text.rsplit_once(',')?;
     let (hour, minute) = clock.split([':', 'h']).map(str::trim).collect_tuple()?;
-    let local: DateTime = format!("{}T{hour:0>2}:{minute}", date(day, lang == Lang::French)?).parse().ok()?;
+    let local: DateTime = format!("{}T{hour:0>2}:{minute}", date(day, lang == Lang::French)?)
+        .parse()
+        .ok()?;
     Some(TimeZone::system().to_timestamp(local).ok()?.to_string())
 }
 
-/// Converts `1 234,50`, `1,234.50` or `15,50`. The other language's decimal sign is refused where it could separate
-/// thousands, as in a French `1.234`.
+/// Converts `1 234,50`, `1,234.50` or `15,50`. The other language's decimal sign is refused where
+/// it could separate thousands, as in a French `1.234`.
 fn number(text: &str, lang: Lang) -> Option<String> {
-    let (sign, digits) = text.strip_prefix(['-', '\u{2212}']).map_or(("", text), |digits| ("-", digits));
+    let (sign, digits) = text
+        .strip_prefix(['-', '\u{2212}'])
+        .map_or(("", text), |digits| ("-", digits));
     let (own, other) = lang.pick(('.', ','), (',', '.'));
     let may_be_thousands = digits
         .split_once(other)
@@ -105,13 +137,21 @@ fn number(text: &str, lang: Lang) -> Option<String> {
     Some(format!("{sign}{}", read?))
 }
 
-/// Digits must be grouped by threes, with spaces or with `apart`, or not at all. No thousands begin with a zero.
+/// Digits must be grouped by threes, with spaces or with `apart`, or not at all. No thousands begin
+/// with a zero.
 fn ungrouped(digits: &str, point: char, apart: char) -> Option<String> {
-    let (whole, rest) = digits.split_once(point).map_or((digits, None), |(whole, rest)| (whole, Some(rest)));
-    let signs: &[char] = if whole.contains(apart) { &[apart] } else { &[' ', '\u{a0}', '\u{202f}'] };
+    let (whole, rest) = digits
+        .split_once(point)
+        .map_or((digits, None), |(whole, rest)| (whole, Some(rest)));
+    let signs: &[char] = if whole.contains(apart) {
+        &[apart]
+    } else {
+        &[' ', '\u{a0}', '\u{202f}']
+    };
     let groups: Vec<&str> = whole.split(signs).collect();
     let begins_well = groups[0].len() <= 3 && !groups[0].starts_with('0');
-    let by_threes = groups.len() == 1 || (begins_well && groups[1..].iter().all(|group| group.len() == 3));
+    let by_threes =
+        groups.len() == 1 || (begins_well && groups[1..].iter().all(|group| group.len() == 3));
     if !by_threes || !groups.iter().all(|group| is_digits(group)) || !rest.is_none_or(is_digits) {
         return None;
     }
@@ -122,9 +162,15 @@ fn ungrouped(digits: &str, point: char, apart: char) -> Option<String> {
 #[must_use]
 pub fn amount(typed: &str, lang: Lang) -> Option<String> {
     let typed = typed.trim();
-    let (sign, rest) = typed.strip_prefix(['-', '\u{2212}']).map_or(("", typed), |rest| ("-", rest));
-    let is_code = |word: &str| word.len() == 3 && word.bytes().all(|letter| letter.is_ascii_uppercase());
-    let rest = rest.rsplit_once(char::is_whitespace).filter(|(_, last)| is_code(last)).map_or(rest, |(rest, _)| rest);
+    let (sign, rest) = typed
+        .strip_prefix(['-', '\u{2212}'])
+        .map_or(("", typed), |rest| ("-", rest));
+    let is_code =
+        |word: &str| word.len() == 3 && word.bytes().all(|letter| letter.is_ascii_uppercase());
+    let rest = rest
+        .rsplit_once(char::is_whitespace)
+        .filter(|(_, last)| is_code(last))
+        .map_or(rest, |(rest, _)| rest);
     let digits = rest.trim_matches(|letter: char| letter.is_whitespace() || "€$£".contains(letter));
     number(&format!("{sign}{digits}"), lang)
 }
@@ -142,10 +188,30 @@ mod tests {
             (Lang::English, Type::Date, "12/03/1985", None),
             (Lang::English, Type::Date, "17/03/1984", Some("1984-03-17")),
             (Lang::English, Type::Date, "03/17/1984", None),
-            (Lang::English, Type::Date, "3rd Apr 1984", Some("1984-04-03")),
-            (Lang::English, Type::Date, "March 4, 1984", Some("1984-03-04")),
-            (Lang::English, Type::Date, "17 mars 1984", Some("1984-03-17")),
-            (Lang::French, Type::Date, "1er aout 1984", Some("1984-08-01")),
+            (
+                Lang::English,
+                Type::Date,
+                "3rd Apr 1984",
+                Some("1984-04-03"),
+            ),
+            (
+                Lang::English,
+                Type::Date,
+                "March 4, 1984",
+                Some("1984-03-04"),
+            ),
+            (
+                Lang::English,
+                Type::Date,
+                "17 mars 1984",
+                Some("1984-03-17"),
+            ),
+            (
+                Lang::French,
+                Type::Date,
+                "1er aout 1984",
+                Some("1984-08-01"),
+            ),
             (Lang::French, Type::Date, "2 Févr. 1984", Some("1984-02-02")),
             (Lang::French, Type::Date, "2 jui 1984", None),
             (Lang::French, Type::Decimal, "1.234", None),
@@ -155,7 +221,12 @@ mod tests {
             (Lang::English, Type::Decimal, "1,234,56", None),
             (Lang::English, Type::Decimal, "1234,567", None),
             (Lang::French, Type::Decimal, "62,5", Some("62.5")),
-            (Lang::French, Type::Decimal, "-1\u{202f}234,50", Some("-1234.50")),
+            (
+                Lang::French,
+                Type::Decimal,
+                "-1\u{202f}234,50",
+                Some("-1234.50"),
+            ),
             (Lang::French, Type::Decimal, "12 34,5", None),
             (Lang::English, Type::Decimal, "1,234.50", Some("1234.50")),
             (Lang::English, Type::Decimal, "62,5", Some("62.5")),
@@ -169,7 +240,11 @@ mod tests {
             (Lang::English, Type::Boolean, "no", Some("false")),
             (Lang::French, Type::Text, "62,5", None),
         ] {
-            assert_eq!(written(expected, text, lang).as_deref(), form, "{lang:?}: {text}");
+            assert_eq!(
+                written(expected, text, lang).as_deref(),
+                form,
+                "{lang:?}: {text}"
+            );
         }
         assert_eq!(read(Type::Date, "31/02/2026", Lang::French), None);
     }

@@ -6,9 +6,18 @@ use strum::IntoEnumIterator;
 
 use crate::{Lang, tests::facts_used};
 
-/// What stands before a message's id, without white space. Other types have methods of these names too.
-const OPENINGS: [&str; 8] =
-    ["msg!(", "locale.say(", "locale.text(", "screen.say(", "messages.text(", ").say(", ").text(", "CliError::usage("];
+/// What stands before a message's id, without white space. Other types have methods of these names
+/// too.
+const OPENINGS: [&str; 8] = [
+    "msg!(",
+    "locale.say(",
+    "locale.text(",
+    "screen.say(",
+    "messages.text(",
+    ").say(",
+    ").text(",
+    "CliError::usage(",
+];
 /// The types of the parameters through which the page's functions take an id.
 const PHRASES: [&str; 3] = [":impl Phrase", ":impl Title", ":impl Into<Message>"];
 
@@ -17,16 +26,38 @@ type Use<'c> = (&'c str, Vec<&'c str>);
 
 #[test]
 fn each_message_that_is_written_out_exists_and_gets_its_arguments() {
-    let code = ["app", "client", "company", "daemon", "messages", "page", "person"].map(code_of).concat();
+    let code = [
+        "app", "client", "company", "daemon", "messages", "page", "person",
+    ]
+    .map(code_of)
+    .concat();
     // The command line has one screen, so it calls these as plain functions.
     let on_screen = |code: String, name: &str| code.replace(&format!("{name}(\""), "screen.say(\"");
-    let functions = ["translate", "say", "say_apart", "say_with_try", "notice", "remark"];
-    let code = code + &functions.into_iter().fold(code_of("") + &code_of("cli"), on_screen);
+    let functions = [
+        "translate",
+        "say",
+        "say_apart",
+        "say_with_try",
+        "notice",
+        "remark",
+    ];
+    let code = code
+        + &functions
+            .into_iter()
+            .fold(code_of("") + &code_of("cli"), on_screen);
     let page = code_of("page");
     let (in_parts, mut faults) = (uses_in_parts(&page), Vec::new());
-    assert!(in_parts.len() > 1_000, "only {} messages were found in the page's parts", in_parts.len());
+    assert!(
+        in_parts.len() > 1_000,
+        "only {} messages were found in the page's parts",
+        in_parts.len()
+    );
     let uses = [uses(&code), in_parts].concat();
-    assert!(uses.len() > 2_000, "only {} messages were found", uses.len());
+    assert!(
+        uses.len() > 2_000,
+        "only {} messages were found",
+        uses.len()
+    );
     for lang in Lang::iter() {
         let needed = facts_used(lang);
         for (id, given) in &uses {
@@ -38,8 +69,15 @@ fn each_message_that_is_written_out_exists_and_gets_its_arguments() {
                 continue;
             }
             for key in ["", ".try", "-shop", "-person"].map(|ending| format!("{id}{ending}")) {
-                let missing = needed.get(&key).into_iter().flatten().filter(|name| !given.contains(&name.as_str()));
-                faults.extend(missing.map(|name| format!("{lang:?} {key} needs `{name}`, and gets {given:?}")));
+                let missing = needed
+                    .get(&key)
+                    .into_iter()
+                    .flatten()
+                    .filter(|name| !given.contains(&name.as_str()));
+                faults.extend(
+                    missing
+                        .map(|name| format!("{lang:?} {key} needs `{name}`, and gets {given:?}")),
+                );
             }
         }
     }
@@ -49,7 +87,9 @@ fn each_message_that_is_written_out_exists_and_gets_its_arguments() {
 #[test]
 fn each_text_that_is_named_like_a_message_of_the_page_is_one() {
     let code = code_of("page");
-    let literals = code.match_indices("\"page-").filter_map(|(at, _)| code[at + 1..].split('"').next());
+    let literals = code
+        .match_indices("\"page-")
+        .filter_map(|(at, _)| code[at + 1..].split('"').next());
     let ids = Vec::from_iter(literals.filter(|id| !id.contains('{')));
     assert!(ids.len() > 500, "only {} ids were found", ids.len());
     for lang in Lang::iter() {
@@ -61,8 +101,13 @@ fn each_text_that_is_named_like_a_message_of_the_page_is_one() {
 
 #[test]
 fn commas_and_brackets_inside_a_value_name_no_argument() {
-    let found = uses(r#"locale.say(msg!("a",one=f(x,')',y),two="\",z)",three));screen.say("b");row.text("c")"#);
-    assert_eq!(format!("{found:?}"), r#"[("a", ["one", "two", "three"]), ("b", [])]"#);
+    let found = uses(
+        r#"locale.say(msg!("a",one=f(x,')',y),two="\",z)",three));screen.say("b");row.text("c")"#,
+    );
+    assert_eq!(
+        format!("{found:?}"),
+        r#"[("a", ["one", "two", "three"]), ("b", [])]"#
+    );
 }
 
 #[test]
@@ -72,11 +117,19 @@ fn each_message_of_a_page_part_is_found() {
         r#"(submit_or("a-b",path("c-d"),"e-f"))(context.tell("g-h",if is("x-y"){"i-j"}else{other}))"k-l""#,
         r#"retell("/","m-n");say_about("o-p","q-r")"#,
     ));
-    assert_eq!(format!("{found:?}"), r#"[("a-b", []), ("e-f", []), ("i-j", []), ("o-p", ["peer"])]"#);
+    assert_eq!(
+        format!("{found:?}"),
+        r#"[("a-b", []), ("e-f", []), ("i-j", []), ("o-p", ["peer"])]"#
+    );
 }
 
 fn code_of(folder: &str) -> String {
-    product_code(&Path::new(env!("CARGO_MANIFEST_DIR")).join("..").join(folder).join("src"))
+    product_code(
+        &Path::new(env!("CARGO_MANIFEST_DIR"))
+            .join("..")
+            .join(folder)
+            .join("src"),
+    )
 }
 
 /// All code below this path, without tests and comments. White space stays only between two words.
@@ -86,10 +139,17 @@ fn product_code(path: &Path) -> String {
         return String::new();
     }
     if path.is_dir() {
-        return fs::read_dir(path).unwrap().map(|entry| product_code(&entry.unwrap().path())).collect();
+        return fs::read_dir(path)
+            .unwrap()
+            .map(|entry| product_code(&entry.unwrap().path()))
+            .collect();
     }
     let is_rust = path.extension().is_some_and(|extension| extension == "rs");
-    let text = if is_rust { fs::read_to_string(path).unwrap() } else { String::new() };
+    let text = if is_rust {
+        fs::read_to_string(path).unwrap()
+    } else {
+        String::new()
+    };
     let (mut lines, mut code) = (text.lines(), String::new());
     while let Some(line) = lines.next() {
         if line == "#[cfg(test)]" {
@@ -112,10 +172,19 @@ fn is_of_word(letter: char) -> bool {
 
 /// Each literal id that follows one of the openings.
 fn uses(code: &str) -> Vec<Use<'_>> {
-    let openings = OPENINGS.iter().flat_map(|opening| code.match_indices(opening));
+    let openings = OPENINGS
+        .iter()
+        .flat_map(|opening| code.match_indices(opening));
     let read = |(at, opening): (usize, &str)| {
-        let (id, rest) = code[at + opening.len()..].strip_prefix('"')?.split_once('"')?;
-        let names = Vec::from_iter(arguments(rest).iter().skip(1).filter_map(|argument| argument.split('=').next()));
+        let (id, rest) = code[at + opening.len()..]
+            .strip_prefix('"')?
+            .split_once('"')?;
+        let names = Vec::from_iter(
+            arguments(rest)
+                .iter()
+                .skip(1)
+                .filter_map(|argument| argument.split('=').next()),
+        );
         // With a second argument, `text` adds a fact to one of the doctor's checks.
         let is_fact = !names.is_empty() && opening.ends_with(".text(");
         // Records and letters read their own fields with `text`.
@@ -129,10 +198,16 @@ fn uses(code: &str) -> Vec<Use<'_>> {
 /// method, and by its number of parameters.
 fn uses_in_parts(code: &str) -> Vec<Use<'_>> {
     // For each function, the places of its phrases, with the arguments that it gives them.
-    let mut parts = BTreeMap::from([(("say_about", false, 2), BTreeMap::from([(0, vec!["peer"])]))]);
-    for (name, rest) in code.split("fn ").filter_map(|function| function.split_once('(')) {
+    let mut parts =
+        BTreeMap::from([(("say_about", false, 2), BTreeMap::from([(0, vec!["peer"])]))]);
+    for (name, rest) in code
+        .split("fn ")
+        .filter_map(|function| function.split_once('('))
+    {
         let mut parameters = arguments(rest);
-        let is_method = parameters.first().is_some_and(|first| first.ends_with("self"));
+        let is_method = parameters
+            .first()
+            .is_some_and(|first| first.ends_with("self"));
         parameters.retain(|parameter| parameter.contains(':'));
         let function = (name.split('<').next().unwrap(), is_method, parameters.len());
         for (place, parameter) in parameters.iter().enumerate() {
@@ -145,9 +220,17 @@ fn uses_in_parts(code: &str) -> Vec<Use<'_>> {
     for (at, _) in code.match_indices('(') {
         let before = code[..at].trim_end_matches(is_of_word);
         let given = arguments(&code[at + 1..]);
-        let function = (&code[before.len()..at], before.ends_with('.') && !before.ends_with(".."), given.len());
+        let function = (
+            &code[before.len()..at],
+            before.ends_with('.') && !before.ends_with(".."),
+            given.len(),
+        );
         for (place, names) in parts.get(&function).into_iter().flatten() {
-            found.extend(bare_ids(given[*place]).into_iter().map(|id| (id, names.clone())));
+            found.extend(
+                bare_ids(given[*place])
+                    .into_iter()
+                    .map(|id| (id, names.clone())),
+            );
         }
     }
     found
@@ -159,7 +242,11 @@ fn bare_ids(argument: &str) -> Vec<&str> {
     while let Some(code) = pieces.next() {
         depth += code.matches('(').count();
         depth = depth.saturating_sub(code.matches(')').count());
-        ids.extend(pieces.next().filter(|text| depth == 0 && text.contains('-') && !text.contains(['/', '#'])));
+        ids.extend(
+            pieces
+                .next()
+                .filter(|text| depth == 0 && text.contains('-') && !text.contains(['/', '#'])),
+        );
     }
     ids
 }

@@ -1,9 +1,9 @@
 //! Rate limits for incoming connections, for each address and in total.
 //!
-//! A handshake costs us as much as it costs a stranger, so connections are limited before it. Each address has a token
-//! bucket, and all share another. The token is refunded if the caller proves to be a paired peer, so many peers behind
-//! one address are not slowed down. A stranger that breaks a rule costs its address extra tokens. Established and
-//! outgoing connections are not affected.
+//! A handshake costs us as much as it costs a stranger, so connections are limited before it. Each
+//! address has a token bucket, and all share another. The token is refunded if the caller proves to
+//! be a paired peer, so many peers behind one address are not slowed down. A stranger that breaks a
+//! rule costs its address extra tokens. Established and outgoing connections are not affected.
 
 use std::{
     collections::HashMap,
@@ -29,8 +29,8 @@ impl Subnet {
     }
 }
 
-/// A number for the engine that stands for a caller's IPv4 address, or for its /48 of IPv6, which one household may
-/// have. It is a keyed hash, so that the engine holds no address.
+/// A number for the engine that stands for a caller's IPv4 address, or for its /48 of IPv6, which
+/// one household may have. It is a keyed hash, so that the engine holds no address.
 pub(super) fn origin(address: &Multiaddr) -> Option<Origin> {
     static KEY: LazyLock<RandomState> = LazyLock::new(RandomState::new);
     Some(Origin(KEY.hash_one(prefix(address, 48)?)))
@@ -39,7 +39,9 @@ pub(super) fn origin(address: &Multiaddr) -> Option<Origin> {
 /// The IPv4 address with which a multiaddr begins, or this many leading bits of its IPv6 address.
 fn prefix(address: &Multiaddr, ipv6_bits: u32) -> Option<IpAddr> {
     Some(match reach::ip(address)?.to_canonical() {
-        IpAddr::V6(address) => Ipv6Addr::from_bits(address.to_bits() & !(u128::MAX >> ipv6_bits)).into(),
+        IpAddr::V6(address) => {
+            Ipv6Addr::from_bits(address.to_bits() & !(u128::MAX >> ipv6_bits)).into()
+        }
         address => address,
     })
 }
@@ -53,21 +55,30 @@ pub(super) struct Addresses {
 
 impl Addresses {
     pub(super) fn new(each: Pace, together: Pace, now: Instant) -> Self {
-        Self { each, known: HashMap::new(), together: Bucket::full(together, now) }
+        Self {
+            each,
+            known: HashMap::new(),
+            together: Bucket::full(together, now),
+        }
     }
 
     fn bucket(&mut self, subnet: Subnet, now: Instant) -> &mut Bucket {
         if self.known.len() >= limits::ADDRESSES_KNOWN && !self.known.contains_key(&subnet) {
             self.make_room(now);
         }
-        self.known.entry(subnet).or_insert_with(|| Bucket::full(self.each, now))
+        self.known
+            .entry(subnet)
+            .or_insert_with(|| Bucket::full(self.each, now))
     }
 
     /// Evicts all full buckets, which equal new ones. If none is full, it evicts the fullest.
     fn make_room(&mut self, now: Instant) {
         self.known.retain(|_, bucket| !bucket.is_full(now));
         if self.known.len() >= limits::ADDRESSES_KNOWN {
-            let fullest = self.known.iter().max_by(|(_, one), (_, other)| one.tokens().total_cmp(&other.tokens()));
+            let fullest = self
+                .known
+                .iter()
+                .max_by(|(_, one), (_, other)| one.tokens().total_cmp(&other.tokens()));
             if let Some((&subnet, _)) = fullest {
                 self.known.remove(&subnet);
             }
@@ -115,19 +126,39 @@ mod tests {
     }
 
     fn addresses() -> Addresses {
-        let each =
-            Pace { burst: limits::ADDRESS_CONNECTIONS_BURST, per_second: limits::ADDRESS_CONNECTIONS_PER_SECOND };
-        let together = Pace { burst: limits::NEWCOMERS_BURST, per_second: limits::NEWCOMERS_PER_SECOND };
+        let each = Pace {
+            burst: limits::ADDRESS_CONNECTIONS_BURST,
+            per_second: limits::ADDRESS_CONNECTIONS_PER_SECOND,
+        };
+        let together = Pace {
+            burst: limits::NEWCOMERS_BURST,
+            per_second: limits::NEWCOMERS_PER_SECOND,
+        };
         Addresses::new(each, together, Instant::now())
     }
 
     #[test]
     fn an_ipv6_network_is_one_place_and_a_mapped_ipv4_address_is_itself() {
-        assert_eq!(subnet("/ip4/192.0.2.1/tcp/1"), subnet("/ip4/192.0.2.1/udp/9/quic-v1"));
-        assert_ne!(subnet("/ip4/192.0.2.1/tcp/1"), subnet("/ip4/192.0.2.2/tcp/1"));
-        assert_eq!(subnet("/ip6/::ffff:192.0.2.1/tcp/1"), subnet("/ip4/192.0.2.1/tcp/1"));
-        assert_eq!(subnet("/ip6/2001:db8::1/tcp/1"), subnet("/ip6/2001:db8::ffff:2/tcp/1"));
-        assert_ne!(subnet("/ip6/2001:db8::1/tcp/1"), subnet("/ip6/2001:db8:0:1::1/tcp/1"));
+        assert_eq!(
+            subnet("/ip4/192.0.2.1/tcp/1"),
+            subnet("/ip4/192.0.2.1/udp/9/quic-v1")
+        );
+        assert_ne!(
+            subnet("/ip4/192.0.2.1/tcp/1"),
+            subnet("/ip4/192.0.2.2/tcp/1")
+        );
+        assert_eq!(
+            subnet("/ip6/::ffff:192.0.2.1/tcp/1"),
+            subnet("/ip4/192.0.2.1/tcp/1")
+        );
+        assert_eq!(
+            subnet("/ip6/2001:db8::1/tcp/1"),
+            subnet("/ip6/2001:db8::ffff:2/tcp/1")
+        );
+        assert_ne!(
+            subnet("/ip6/2001:db8::1/tcp/1"),
+            subnet("/ip6/2001:db8:0:1::1/tcp/1")
+        );
         assert_eq!(subnet("/memory/7"), None);
     }
 
@@ -139,11 +170,19 @@ mod tests {
             assert!(addresses.admit(busy, now));
         }
         assert!(!addresses.admit(busy, now));
-        assert!(addresses.admit(other, now), "another is not slowed down by it");
+        assert!(
+            addresses.admit(other, now),
+            "another is not slowed down by it"
+        );
         addresses.refund(busy);
-        assert!(addresses.admit(busy, now), "a peer's connection does not count");
+        assert!(
+            addresses.admit(busy, now),
+            "a peer's connection does not count"
+        );
         let later = now + Duration::from_secs(1);
-        let admitted = (0..limits::ADDRESS_CONNECTIONS_BURST).filter(|_| addresses.admit(busy, later)).count();
+        let admitted = (0..limits::ADDRESS_CONNECTIONS_BURST)
+            .filter(|_| addresses.admit(busy, later))
+            .count();
         assert_eq!(admitted, limits::ADDRESS_CONNECTIONS_PER_SECOND as usize);
     }
 
@@ -158,7 +197,9 @@ mod tests {
         for _ in 0..100 {
             addresses.fine(bad, now);
         }
-        let wait = Duration::from_secs((limits::ADDRESS_FINE / limits::ADDRESS_CONNECTIONS_PER_SECOND).into());
+        let wait = Duration::from_secs(
+            (limits::ADDRESS_FINE / limits::ADDRESS_CONNECTIONS_PER_SECOND).into(),
+        );
         assert!(!addresses.admit(bad, now + wait - Duration::from_millis(10)));
         assert!(addresses.admit(bad, now + wait + Duration::from_secs(1)));
     }
@@ -172,7 +213,9 @@ mod tests {
         let next = numbered(100_000);
         assert!(!addresses.admit(next, now));
         let later = now + Duration::from_secs(1);
-        let admitted = (0..1_000).filter(|number| addresses.admit(numbered(200_000 + number), later)).count();
+        let admitted = (0..1_000)
+            .filter(|number| addresses.admit(numbered(200_000 + number), later))
+            .count();
         assert_eq!(admitted, limits::NEWCOMERS_PER_SECOND as usize);
         // An address that the shared limit refused keeps its own token.
         assert!(addresses.bucket(next, now).is_full(now));
@@ -187,7 +230,10 @@ mod tests {
             assert!(addresses.admit(numbered(number), now));
             assert!(addresses.known.len() <= limits::ADDRESSES_KNOWN);
         }
-        assert!(addresses.known.contains_key(&numbered(0)), "nobody washes off a fine with addresses");
+        assert!(
+            addresses.known.contains_key(&numbered(0)),
+            "nobody washes off a fine with addresses"
+        );
         let much_later = now + Duration::from_secs(3_600);
         assert!(addresses.admit(numbered(1_000_000), much_later));
         assert_eq!(addresses.known.len(), 1, "all others are as new");

@@ -1,10 +1,13 @@
-//! Limits the number of pending and established connections. Their rate is limited earlier, in [`crate::throttle`].
+//! Limits the number of pending and established connections. Their rate is limited earlier, in
+//! [`crate::throttle`].
 //!
-//! This replaces libp2p's `connection_limits` for two reasons. That keeps an entry for every peer id that it ever saw,
-//! so strangers could fill the memory with fresh keys. It also counts the peers that bypass it. Here a protected peer
-//! leaves the strangers' count at once, so paired peers and strangers never crowd each other out.
+//! This replaces libp2p's `connection_limits` for two reasons. That keeps an entry for every peer
+//! id that it ever saw, so strangers could fill the memory with fresh keys. It also counts the
+//! peers that bypass it. Here a protected peer leaves the strangers' count at once, so paired peers
+//! and strangers never crowd each other out.
 //!
-//! As with libp2p's, a refusal reaches the dialer as a connection that is established and then closed.
+//! As with libp2p's, a refusal reaches the dialer as a connection that is established and then
+//! closed.
 
 use std::{
     collections::{HashMap, HashSet},
@@ -18,8 +21,8 @@ use libp2p::{
     Multiaddr, PeerId,
     core::{Endpoint, transport::PortUse},
     swarm::{
-        CloseConnection, ConnectionDenied, ConnectionId, FromSwarm, NetworkBehaviour, THandler, THandlerInEvent,
-        THandlerOutEvent, ToSwarm, dummy,
+        CloseConnection, ConnectionDenied, ConnectionId, FromSwarm, NetworkBehaviour, THandler,
+        THandlerInEvent, THandlerOutEvent, ToSwarm, dummy,
     },
 };
 
@@ -79,9 +82,18 @@ impl Default for Seats {
                 burst: limits::ADDRESS_CONNECTIONS_BURST,
                 per_second: limits::ADDRESS_CONNECTIONS_PER_SECOND,
             },
-            newcomers: Pace { burst: limits::NEWCOMERS_BURST, per_second: limits::NEWCOMERS_PER_SECOND },
-            streams: Pace { burst: limits::STRANGER_STREAMS_BURST, per_second: limits::STRANGER_STREAMS_PER_SECOND },
-            hints: Pace { burst: limits::HINTS_ALL_BURST, per_second: limits::HINTS_ALL_PER_SECOND },
+            newcomers: Pace {
+                burst: limits::NEWCOMERS_BURST,
+                per_second: limits::NEWCOMERS_PER_SECOND,
+            },
+            streams: Pace {
+                burst: limits::STRANGER_STREAMS_BURST,
+                per_second: limits::STRANGER_STREAMS_PER_SECOND,
+            },
+            hints: Pace {
+                burst: limits::HINTS_ALL_BURST,
+                per_second: limits::HINTS_ALL_PER_SECOND,
+            },
         }
     }
 }
@@ -89,7 +101,10 @@ impl Default for Seats {
 impl Seats {
     /// Creates the state that admission shares with the transports.
     pub(super) fn rates(&self, now: Instant) -> RateLimits {
-        RateLimits::new(self.streams, Addresses::new(self.address, self.newcomers, now))
+        RateLimits::new(
+            self.streams,
+            Addresses::new(self.address, self.newcomers, now),
+        )
     }
 }
 
@@ -109,7 +124,11 @@ struct PeerConnections {
 
 impl PeerConnections {
     fn refund(&mut self, rates: &RateLimits) {
-        for connection in self.connections.values_mut().filter(|connection| connection.drawn) {
+        for connection in self
+            .connections
+            .values_mut()
+            .filter(|connection| connection.drawn)
+        {
             connection.drawn = false;
             if let Some(subnet) = connection.subnet {
                 rates.lock().addresses.refund(subnet);
@@ -155,7 +174,11 @@ impl Admission {
 
     /// Penalises the address of a connected stranger that broke a rule.
     pub(super) fn fine(&self, peer: &PeerId) {
-        let mut connections = self.peers.get(peer).into_iter().flat_map(|peer| peer.connections.values());
+        let mut connections = self
+            .peers
+            .get(peer)
+            .into_iter()
+            .flat_map(|peer| peer.connections.values());
         if let Some(subnet) = connections.find_map(|connection| connection.subnet) {
             self.rates.lock().addresses.fine(subnet, Instant::now());
         }
@@ -163,16 +186,24 @@ impl Admission {
 
     fn strangers(&self, fits: impl Fn(&Connection) -> bool) -> usize {
         let of = |peer: &PeerConnections| peer.connections.values().filter(|one| fits(one)).count();
-        self.peers.values().filter(|peer| !peer.protected).map(of).sum()
+        self.peers
+            .values()
+            .filter(|peer| !peer.protected)
+            .map(of)
+            .sum()
     }
 
     fn connections(&self) -> usize {
         self.peers.values().map(|peer| peer.connections.len()).sum()
     }
 
-    /// Frees the seat of some peer's second connection. Sessions bound the number of peers, but each could take three.
+    /// Frees the seat of some peer's second connection. Sessions bound the number of peers, but
+    /// each could take three.
     fn evict_spare(&mut self) {
-        if let Some((id, peer)) = self.peers.iter_mut().find(|(_, peer)| peer.connections.len() > 1)
+        if let Some((id, peer)) = self
+            .peers
+            .iter_mut()
+            .find(|(_, peer)| peer.connections.len() > 1)
             && let Some(newest) = peer.connections.keys().max().copied()
         {
             peer.connections.remove(&newest);
@@ -185,8 +216,13 @@ impl Admission {
             self.evict_spare();
         }
         let known = self.peers.get(peer);
-        let free = |taken: usize, seats: usize, full: Full| if taken < seats { Ok(()) } else { Err(full) };
-        free(known.map_or(0, |peer| peer.connections.len()), self.seats.per_peer, Full::PerPeer)?;
+        let free =
+            |taken: usize, seats: usize, full: Full| if taken < seats { Ok(()) } else { Err(full) };
+        free(
+            known.map_or(0, |peer| peer.connections.len()),
+            self.seats.per_peer,
+            Full::PerPeer,
+        )?;
         free(self.connections(), self.seats.all, Full::All)?;
         if known.is_some_and(|peer| peer.protected) {
             return Ok(());
@@ -196,8 +232,9 @@ impl Admission {
         match role {
             Endpoint::Listener => {
                 free(theirs, self.seats.strangers_in, Full::StrangersIn)?;
-                let there =
-                    self.strangers(|one| one.role == Endpoint::Listener && subnet.is_some() && one.subnet == subnet);
+                let there = self.strangers(|one| {
+                    one.role == Endpoint::Listener && subnet.is_some() && one.subnet == subnet
+                });
                 free(there, self.seats.per_address, Full::PerAddress)?;
             }
             Endpoint::Dialer => free(ours, self.seats.strangers_out, Full::StrangersOut)?,
@@ -231,7 +268,8 @@ impl NetworkBehaviour for Admission {
         remote: &Multiaddr,
     ) -> Result<THandler<Self>, ConnectionDenied> {
         self.pending_in.remove(&id);
-        self.seat(&peer, Endpoint::Listener, Subnet::of(remote)).map_err(ConnectionDenied::new)?;
+        self.seat(&peer, Endpoint::Listener, Subnet::of(remote))
+            .map_err(ConnectionDenied::new)?;
         Ok(dummy::ConnectionHandler)
     }
 
@@ -258,7 +296,8 @@ impl NetworkBehaviour for Admission {
         _: PortUse,
     ) -> Result<THandler<Self>, ConnectionDenied> {
         self.pending_out.remove(&id);
-        self.seat(&peer, Endpoint::Dialer, None).map_err(ConnectionDenied::new)?;
+        self.seat(&peer, Endpoint::Dialer, None)
+            .map_err(ConnectionDenied::new)?;
         Ok(dummy::ConnectionHandler)
     }
 
@@ -269,7 +308,14 @@ impl NetworkBehaviour for Admission {
                 let role = established.endpoint.to_endpoint();
                 let subnet = Subnet::of(established.endpoint.get_remote_address());
                 let peer = self.peers.entry(established.peer_id).or_default();
-                peer.connections.insert(established.connection_id, Connection { role, subnet, drawn });
+                peer.connections.insert(
+                    established.connection_id,
+                    Connection {
+                        role,
+                        subnet,
+                        drawn,
+                    },
+                );
                 if peer.protected {
                     peer.refund(&self.rates);
                 }
@@ -293,13 +339,21 @@ impl NetworkBehaviour for Admission {
         }
     }
 
-    fn on_connection_handler_event(&mut self, _: PeerId, _: ConnectionId, event: THandlerOutEvent<Self>) {
+    fn on_connection_handler_event(
+        &mut self,
+        _: PeerId,
+        _: ConnectionId,
+        event: THandlerOutEvent<Self>,
+    ) {
         match event {}
     }
 
     fn poll(&mut self, _: &mut Context<'_>) -> Poll<ToSwarm<Self::ToSwarm, THandlerInEvent<Self>>> {
         self.evicted.pop().map_or(Poll::Pending, |(peer_id, id)| {
-            Poll::Ready(ToSwarm::CloseConnection { peer_id, connection: CloseConnection::One(id) })
+            Poll::Ready(ToSwarm::CloseConnection {
+                peer_id,
+                connection: CloseConnection::One(id),
+            })
         })
     }
 }
@@ -310,19 +364,35 @@ mod tests {
 
     #[test]
     fn a_peer_that_moves_needs_no_strangers_seat_beside_its_dying_connection() {
-        let seats = Seats { strangers_in: 1, ..Seats::default() };
+        let seats = Seats {
+            strangers_in: 1,
+            ..Seats::default()
+        };
         let mut admission = Admission::new(seats, seats.rates(Instant::now()));
         let [friend, stranger] = [(); 2].map(|()| PeerId::random());
         for (number, peer) in [friend, stranger].into_iter().enumerate() {
             assert_eq!(admission.seat(&peer, Endpoint::Listener, None), Ok(()));
-            let connection = Connection { role: Endpoint::Listener, subnet: None, drawn: false };
+            let connection = Connection {
+                role: Endpoint::Listener,
+                subnet: None,
+                drawn: false,
+            };
             let connections = HashMap::from([(ConnectionId::new_unchecked(number), connection)]);
-            admission.peers.insert(peer, PeerConnections { connections, protected: false });
+            admission.peers.insert(
+                peer,
+                PeerConnections {
+                    connections,
+                    protected: false,
+                },
+            );
             if peer == friend {
                 admission.protect(&friend);
             }
         }
         assert_eq!(admission.seat(&friend, Endpoint::Listener, None), Ok(()));
-        assert_eq!(admission.seat(&stranger, Endpoint::Listener, None), Err(Full::StrangersIn));
+        assert_eq!(
+            admission.seat(&stranger, Endpoint::Listener, None),
+            Err(Full::StrangersIn)
+        );
     }
 }

@@ -1,7 +1,7 @@
 //! Builds the swarm and its behaviours.
 //!
-//! Admission comes first in the struct because libp2p asks the fields in order. A connection must be refused
-//! before the other behaviours allocate for it.
+//! Admission comes first in the struct because libp2p asks the fields in order. A connection must
+//! be refused before the other behaviours allocate for it.
 
 use std::{error::Error, time::Instant};
 
@@ -24,7 +24,8 @@ use crate::{
     throttle::Throttle,
 };
 
-/// The node's behaviours. Identify is left out: it would tell every peer the key with which we listen.
+/// The node's behaviours. Identify is left out: it would tell every peer the key with which we
+/// listen.
 #[derive(NetworkBehaviour)]
 pub(super) struct Behaviour {
     pub(super) admission: Admission,
@@ -57,12 +58,16 @@ pub(super) fn swarm(
 ) -> Result<Swarm<Behaviour>, Box<dyn Error>> {
     let pacing = config.pacing;
     let prologue = config.noise_prologue;
-    let ping = ping::Config::new().with_interval(pacing.ping_interval).with_timeout(pacing.ping_timeout);
-    let exchanges = |name, bounds, streams| Exchanges::new(name, bounds, streams, pacing.request_timeout);
+    let ping = ping::Config::new()
+        .with_interval(pacing.ping_interval)
+        .with_timeout(pacing.ping_timeout);
+    let exchanges =
+        |name, bounds, streams| Exchanges::new(name, bounds, streams, pacing.request_timeout);
     let rates = seats.rates(Instant::now());
     let (tcp_rates, quic_rates) = (rates.clone(), rates.clone());
-    // A host that never answers fails before a handshake that stalls, so that the two can be told apart. Nothing is
-    // lost by that, since TCP's last try within the ten seconds leaves after seven.
+    // A host that never answers fails before a handshake that stalls, so that the two can be told
+    // apart. Nothing is lost by that, since TCP's last try within the ten seconds leaves after
+    // seven.
     let accepted_within = pacing.connect_timeout.mul_f32(0.8);
     let swarm = SwarmBuilder::with_new_identity()
         .with_tokio()
@@ -71,8 +76,12 @@ pub(super) fn swarm(
             let tcp = FreshKeys::new(key, move |key| {
                 let mut yamux = yamux::Config::default();
                 yamux.set_max_num_streams(limits::YAMUX_STREAMS);
-                let noise = noise::Config::new(key).expect("signing with an Ed25519 key can't fail");
-                let tcp = Throttle::new(tcp::tokio::Transport::new(tcp::Config::default()), rates.clone());
+                let noise =
+                    noise::Config::new(key).expect("signing with an Ed25519 key can't fail");
+                let tcp = Throttle::new(
+                    tcp::tokio::Transport::new(tcp::Config::default()),
+                    rates.clone(),
+                );
                 TransportTimeout::with_outgoing_timeout(tcp, accepted_within)
                     .upgrade(Version::V1Lazy)
                     .authenticate(noise.with_prologue(prologue.to_vec()))
@@ -81,7 +90,9 @@ pub(super) fn swarm(
             tcp.map(move |(peer, muxer), point| (peer, tcp_rates.counted(muxer, peer, &point)))
         })?
         .with_other_transport(|key| {
-            let quic = FreshKeys::new(key, |key| quic::tokio::Transport::new(bounded_quic(quic::Config::new(key))));
+            let quic = FreshKeys::new(key, |key| {
+                quic::tokio::Transport::new(bounded_quic(quic::Config::new(key)))
+            });
             Throttle::new(quic, quic_rates.clone())
                 .map(move |(peer, muxer), point| (peer, quic_rates.counted(muxer, peer, &point)))
         })?
@@ -123,6 +134,8 @@ mod tests {
     fn a_quiet_quic_connection_says_that_it_is_alive_before_it_counts_as_dead() {
         let quic = bounded_quic(quic::Config::new(&Keypair::generate_ed25519()));
         // Two intervals must fit, since one packet may be lost.
-        assert!(quic.keep_alive_interval * 2 <= Duration::from_millis(quic.max_idle_timeout.into()));
+        assert!(
+            quic.keep_alive_interval * 2 <= Duration::from_millis(quic.max_idle_timeout.into())
+        );
     }
 }

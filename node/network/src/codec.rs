@@ -1,14 +1,14 @@
 //! Reads and writes the frames of a request-response stream.
 //!
-//! A frame is a big-endian length of four bytes, followed by that many bytes. The length is checked before anything is
-//! allocated, and a frame is read only once memory is reserved for it:
+//! A frame is a big-endian length of four bytes, followed by that many bytes. The length is checked
+//! before anything is allocated, and a frame is read only once memory is reserved for it:
 //! - Each peer has a small budget of its own, so others can never block its hello or a short sync.
-//! - Longer frames use the budget of all strangers, or that of all proven peers. A proven peer may have only a few in
-//!   flight, since it could announce a length and never send the bytes.
+//! - Longer frames use the budget of all strangers, or that of all proven peers. A proven peer may
+//!   have only a few in flight, since it could announce a length and never send the bytes.
 //!
-//! A waiting frame occupies the muxer's memory, so only a few frames of a stranger may wait. Dropping the
-//! [`Reservation`] releases the memory. A refusal is a value and not an error, since libp2p does not report codec
-//! errors on the listener's side.
+//! A waiting frame occupies the muxer's memory, so only a few frames of a stranger may wait.
+//! Dropping the [`Reservation`] releases the memory. A refusal is a value and not an error, since
+//! libp2p does not report codec errors on the listener's side.
 
 use std::{
     fmt, io,
@@ -43,8 +43,8 @@ pub(super) enum Frame {
     Refused,
 }
 
-/// A peer's bytes on their way to the engine. Their memory stays reserved until they are taken, even if the peer
-/// disconnects.
+/// A peer's bytes on their way to the engine. Their memory stays reserved until they are taken,
+/// even if the peer disconnects.
 pub struct Received {
     bytes: Vec<u8>,
     pub(super) room: Option<Arc<Reservation>>,
@@ -117,8 +117,8 @@ pub(super) struct FrameBounds {
 
 /// The codec of one protocol, of one connection, or of one stream.
 ///
-/// libp2p clones the behaviour's codec for each connection, and that clone for each stream. The behaviour's codec has
-/// no [`Standing`] of its own, so its clone takes the one in `hand`.
+/// libp2p clones the behaviour's codec for each connection, and that clone for each stream. The
+/// behaviour's codec has no [`Standing`] of its own, so its clone takes the one in `hand`.
 pub(super) struct FrameCodec {
     bounds: FrameBounds,
     /// The slot from which the next clone of this codec takes its [`Standing`].
@@ -139,8 +139,8 @@ impl FrameCodec {
         }
     }
 
-    /// Waits until memory for `length` bytes is reserved. Returns `None` if too many of a stranger's frames already
-    /// wait.
+    /// Waits until memory for `length` bytes is reserved. Returns `None` if too many of a
+    /// stranger's frames already wait.
     async fn room(&self, length: usize) -> io::Result<Option<Reservation>> {
         let standing = self.standing.as_deref();
         let is_proven = standing.is_some_and(|standing| standing.proven.load(Ordering::Relaxed));
@@ -151,17 +151,33 @@ impl FrameCodec {
         };
         let permits = u32::try_from(length.max(1)).map_err(io::Error::other)?;
         // The permit is held until this future ends or is cancelled.
-        let waits = standing.filter(|_| !is_proven).map(|standing| standing.waiting.try_acquire());
+        let waits = standing
+            .filter(|_| !is_proven)
+            .map(|standing| standing.waiting.try_acquire());
         if matches!(waits, Some(Err(_))) {
             let bytes = Arc::clone(budget).try_acquire_many_owned(permits).ok();
-            return Ok(bytes.map(|bytes| Reservation { _bytes: bytes, _long: None }));
+            return Ok(bytes.map(|bytes| Reservation {
+                _bytes: bytes,
+                _long: None,
+            }));
         }
         let long = match long {
-            Some(long) => Some(Arc::clone(long).acquire_owned().await.map_err(io::Error::other)?),
+            Some(long) => Some(
+                Arc::clone(long)
+                    .acquire_owned()
+                    .await
+                    .map_err(io::Error::other)?,
+            ),
             None => None,
         };
-        let bytes = Arc::clone(budget).acquire_many_owned(permits).await.map_err(io::Error::other)?;
-        Ok(Some(Reservation { _bytes: bytes, _long: long }))
+        let bytes = Arc::clone(budget)
+            .acquire_many_owned(permits)
+            .await
+            .map_err(io::Error::other)?;
+        Ok(Some(Reservation {
+            _bytes: bytes,
+            _long: long,
+        }))
     }
 
     async fn read<T: AsyncRead + Unpin + Send>(&self, io: &mut T) -> io::Result<Frame> {
@@ -174,13 +190,22 @@ impl FrameCodec {
         if announced_bytes as usize > self.bounds.frame_max_bytes {
             return Ok(Frame::TooLarge { announced_bytes });
         }
-        let Some(room) = self.room(announced_bytes as usize).await? else { return Ok(Frame::Refused) };
+        let Some(room) = self.room(announced_bytes as usize).await? else {
+            return Ok(Frame::Refused);
+        };
         let mut bytes = vec![0; announced_bytes as usize];
         io.read_exact(&mut bytes).await?;
-        Ok(Frame::Whole(Received { bytes, room: Some(Arc::new(room)) }))
+        Ok(Frame::Whole(Received {
+            bytes,
+            room: Some(Arc::new(room)),
+        }))
     }
 
-    async fn write<T: AsyncWrite + Unpin + Send>(&self, io: &mut T, frame: Frame) -> io::Result<()> {
+    async fn write<T: AsyncWrite + Unpin + Send>(
+        &self,
+        io: &mut T,
+        frame: Frame,
+    ) -> io::Result<()> {
         let bytes = match frame {
             Frame::Whole(bytes) if bytes.len() <= self.bounds.frame_max_bytes => bytes,
             _ => return Err(io::ErrorKind::InvalidInput.into()),
@@ -210,7 +235,11 @@ impl Codec for FrameCodec {
     type Request = Frame;
     type Response = Frame;
 
-    async fn read_request<T: AsyncRead + Unpin + Send>(&mut self, _: &StreamProtocol, io: &mut T) -> io::Result<Frame> {
+    async fn read_request<T: AsyncRead + Unpin + Send>(
+        &mut self,
+        _: &StreamProtocol,
+        io: &mut T,
+    ) -> io::Result<Frame> {
         self.read(io).await
     }
 
@@ -245,8 +274,12 @@ impl Codec for FrameCodec {
 mod tests {
     use super::*;
 
-    const BOUNDS: FrameBounds =
-        FrameBounds { frame_max_bytes: 100, own_bytes: 10, strangers_bytes: 50, proven_bytes: 200 };
+    const BOUNDS: FrameBounds = FrameBounds {
+        frame_max_bytes: 100,
+        own_bytes: 10,
+        strangers_bytes: 50,
+        proven_bytes: 200,
+    };
 
     fn codec(root: &FrameCodec, standing: &Arc<Standing>) -> FrameCodec {
         *root.hand.lock().unwrap() = Some(Arc::clone(standing));
@@ -270,42 +303,76 @@ mod tests {
         let at_cap = read(&codec, &announced(100, 100)).await;
         assert!(matches!(at_cap, Ok(Frame::Whole(Received { bytes, .. })) if bytes == [7; 100]));
         // No body follows the length, so reading one would fail.
-        assert!(matches!(read(&codec, &announced(101, 0)).await, Ok(Frame::TooLarge { announced_bytes: 101 })));
-        assert!(matches!(read(&codec, &announced(u32::MAX, 0)).await, Ok(Frame::TooLarge { .. })));
-        assert!(matches!(read(&codec, &announced(0, 0)).await, Ok(Frame::Whole(bytes)) if bytes.is_empty()));
+        assert!(matches!(
+            read(&codec, &announced(101, 0)).await,
+            Ok(Frame::TooLarge {
+                announced_bytes: 101
+            })
+        ));
+        assert!(matches!(
+            read(&codec, &announced(u32::MAX, 0)).await,
+            Ok(Frame::TooLarge { .. })
+        ));
+        assert!(
+            matches!(read(&codec, &announced(0, 0)).await, Ok(Frame::Whole(bytes)) if bytes.is_empty())
+        );
     }
 
     #[tokio::test]
     async fn an_empty_stream_is_a_refusal_and_a_cut_one_an_error() {
         let codec = codec(&FrameCodec::new(BOUNDS), &Standing::stranger(10));
         assert!(matches!(read(&codec, &[]).await, Ok(Frame::Refused)));
-        assert_eq!(read(&codec, &[0, 0]).await.unwrap_err().kind(), io::ErrorKind::UnexpectedEof);
-        assert_eq!(read(&codec, &announced(9, 8)).await.unwrap_err().kind(), io::ErrorKind::UnexpectedEof);
+        assert_eq!(
+            read(&codec, &[0, 0]).await.unwrap_err().kind(),
+            io::ErrorKind::UnexpectedEof
+        );
+        assert_eq!(
+            read(&codec, &announced(9, 8)).await.unwrap_err().kind(),
+            io::ErrorKind::UnexpectedEof
+        );
     }
 
     #[tokio::test]
     async fn the_writer_refuses_what_the_reader_would() {
         let codec = FrameCodec::new(BOUNDS);
         let mut out = Vec::new();
-        codec.write(&mut out, Frame::Whole(vec![7; 100].into())).await.unwrap();
+        codec
+            .write(&mut out, Frame::Whole(vec![7; 100].into()))
+            .await
+            .unwrap();
         assert_eq!(out, announced(100, 100));
         let mut none = Vec::new();
-        let error = codec.write(&mut none, Frame::Whole(vec![7; 101].into())).await.unwrap_err();
+        let error = codec
+            .write(&mut none, Frame::Whole(vec![7; 101].into()))
+            .await
+            .unwrap_err();
         assert_eq!((error.kind(), none.len()), (io::ErrorKind::InvalidInput, 0));
     }
 
     #[tokio::test]
     async fn strangers_starve_neither_a_stranger_that_says_hello_nor_a_proven_peer() {
         let root = FrameCodec::new(BOUNDS);
-        let (greedy, polite, proven) = (Standing::stranger(10), Standing::stranger(10), Standing::stranger(10));
+        let (greedy, polite, proven) = (
+            Standing::stranger(10),
+            Standing::stranger(10),
+            Standing::stranger(10),
+        );
         proven.set_proven();
-        let (a, b, c) = (codec(&root, &greedy), codec(&root, &polite), codec(&root, &proven));
+        let (a, b, c) = (
+            codec(&root, &greedy),
+            codec(&root, &polite),
+            codec(&root, &proven),
+        );
         let held = read(&a, &announced(50, 50)).await.unwrap();
         let own = read(&a, &announced(10, 10)).await.unwrap();
         let tomorrow = std::time::Duration::from_millis(20);
         let waits = |codec: &FrameCodec, size: u32| {
             let (codec, bytes) = (codec.clone(), announced(size, size as usize));
-            async move { tokio::time::timeout(tomorrow, read(&codec, &bytes)).await.is_err() }
+            async move {
+                tokio::time::timeout(tomorrow, read(&codec, &bytes))
+                    .await
+                    .is_err()
+            }
         };
         assert!(waits(&b, 11).await, "the strangers' room is full");
         assert!(waits(&a, 1).await, "its own room is full");
@@ -330,16 +397,25 @@ mod tests {
         assert!(matches!(read(&codec, &frame).await, Ok(Frame::Refused)));
         waiting.pop();
         let mut next = Box::pin(read(&codec, &frame));
-        assert!(futures::poll!(&mut next).is_pending(), "whoever gives up makes room for the next that waits");
+        assert!(
+            futures::poll!(&mut next).is_pending(),
+            "whoever gives up makes room for the next that waits"
+        );
         drop(held);
-        assert!(matches!(next.await, Ok(Frame::Whole { .. })), "and what waited is read in the end");
+        assert!(
+            matches!(next.await, Ok(Frame::Whole { .. })),
+            "and what waited is read in the end"
+        );
         standing.set_proven();
         let held = read(&codec, &announced(100, 100)).await.unwrap();
         let more = read(&codec, &announced(100, 100)).await.unwrap();
         let long = announced(11, 11);
         let mut all: Vec<_> = (0..9).map(|_| Box::pin(read(&codec, &long))).collect();
         for one in &mut all {
-            assert!(futures::poll!(one).is_pending(), "one of ours waits its turn");
+            assert!(
+                futures::poll!(one).is_pending(),
+                "one of ours waits its turn"
+            );
         }
         drop((held, more));
     }
@@ -348,8 +424,14 @@ mod tests {
     async fn one_proven_peer_holds_two_long_frames_although_more_would_fit() {
         let standing = Standing::stranger(10);
         standing.set_proven();
-        let (codec, long) = (codec(&FrameCodec::new(BOUNDS), &standing), announced(11, 11));
-        let held = [read(&codec, &long).await.unwrap(), read(&codec, &long).await.unwrap()];
+        let (codec, long) = (
+            codec(&FrameCodec::new(BOUNDS), &standing),
+            announced(11, 11),
+        );
+        let held = [
+            read(&codec, &long).await.unwrap(),
+            read(&codec, &long).await.unwrap(),
+        ];
         let mut third = Box::pin(read(&codec, &long));
         assert!(futures::poll!(&mut third).is_pending());
         drop(held);
@@ -363,14 +445,31 @@ mod tests {
         let mut held = Vec::new();
         for standing in &standings[..2] {
             standing.set_proven();
-            held.push(read(&codec(&root, standing), &announced(100, 100)).await.unwrap());
+            held.push(
+                read(&codec(&root, standing), &announced(100, 100))
+                    .await
+                    .unwrap(),
+            );
         }
         standings[2].set_proven();
         let third = codec(&root, &standings[2]);
         let soon = std::time::Duration::from_millis(20);
-        assert!(tokio::time::timeout(soon, read(&third, &announced(11, 11))).await.is_err());
-        assert!(tokio::time::timeout(soon, read(&third, &announced(10, 10))).await.is_ok(), "a short frame has room");
+        assert!(
+            tokio::time::timeout(soon, read(&third, &announced(11, 11)))
+                .await
+                .is_err()
+        );
+        assert!(
+            tokio::time::timeout(soon, read(&third, &announced(10, 10)))
+                .await
+                .is_ok(),
+            "a short frame has room"
+        );
         held.pop();
-        assert!(tokio::time::timeout(soon, read(&third, &announced(100, 100))).await.is_ok());
+        assert!(
+            tokio::time::timeout(soon, read(&third, &announced(100, 100)))
+                .await
+                .is_ok()
+        );
     }
 }

@@ -1,14 +1,16 @@
 //! Schedules the dials of a connection attempt over several addresses.
 //!
-//! libp2p takes a list of addresses only for a peer whose key is known, and our keys change at each start. So each
-//! address is dialled separately. QUIC comes before TCP, because its TLS agrees on a post-quantum key. The next address
-//! is dialled as soon as the previous one fails or is slow to answer, and the first to connect wins.
+//! libp2p takes a list of addresses only for a peer whose key is known, and our keys change at each
+//! start. So each address is dialled separately. QUIC comes before TCP, because its TLS agrees on a
+//! post-quantum key. The next address is dialled as soon as the previous one fails or is slow to
+//! answer, and the first to connect wins.
 //!
-//! A host name is resolved for each attempt. A few of its addresses take its place in the list, and the rest goes to
-//! the end. They pass the same checks as the others.
+//! A host name is resolved for each attempt. A few of its addresses take its place in the list, and
+//! the rest goes to the end. They pass the same checks as the others.
 //!
-//! A busy computer accepts a connection and then takes too long for the handshake. The engine dials a known peer again
-//! by itself, but a pairing has one attempt. So that attempt starts over if one of its dials stalled.
+//! A busy computer accepts a connection and then takes too long for the handshake. The engine dials
+//! a known peer again by itself, but a pairing has one attempt. So that attempt starts over if one
+//! of its dials stalled.
 
 use std::{
     collections::{HashMap, VecDeque},
@@ -54,9 +56,14 @@ struct Patience {
 impl Attempt {
     fn new(given: &[String], we_are_local: bool, now: Instant) -> Self {
         let name = |address: &String| named(address).map(|(name, _)| name);
-        let names = given.iter().filter_map(name).take(limits::DIAL_ADDRESSES).map(|name| (name, None)).collect();
-        // A name that comes first gets a head start. Otherwise a stranger at an old address would always answer before
-        // it.
+        let names = given
+            .iter()
+            .filter_map(name)
+            .take(limits::DIAL_ADDRESSES)
+            .map(|name| (name, None))
+            .collect();
+        // A name that comes first gets a head start. Otherwise a stranger at an old address would
+        // always answer before it.
         let is_led_by_name = given.first().and_then(name).is_some();
         let mut attempt = Self {
             given: given.to_vec(),
@@ -66,7 +73,11 @@ impl Attempt {
             tried: Vec::new(),
             waiting: VecDeque::new(),
             under_way: HashMap::new(),
-            next_at: if is_led_by_name { now + limits::DIAL_STAGGER } else { now },
+            next_at: if is_led_by_name {
+                now + limits::DIAL_STAGGER
+            } else {
+                now
+            },
             won: false,
             patience: None,
             has_stalled: false,
@@ -78,44 +89,85 @@ impl Attempt {
     /// Queues the addresses that are known so far and have not been tried.
     fn line_up(&mut self) {
         let spelled_out = |address: &String, most: usize| {
-            let Some((name, read)) = named(address) else { return vec![address.clone()] };
+            let Some((name, read)) = named(address) else {
+                return vec![address.clone()];
+            };
             let at = |ip: &IpAddr| {
                 let host = match *ip {
                     IpAddr::V4(ip) => Host::Ip4(ip),
                     IpAddr::V6(ip) => Host::Ip6(ip),
                 };
-                multiaddr(&DialAddress { host, ..read.clone() })
+                multiaddr(&DialAddress {
+                    host,
+                    ..read.clone()
+                })
             };
-            let families = self.names.get(&name).into_iter().flatten().flat_map(|found| by_family(found));
-            families.flat_map(|family| family.iter().take(most)).map(at).collect()
+            let families = self
+                .names
+                .get(&name)
+                .into_iter()
+                .flatten()
+                .flat_map(|found| by_family(found));
+            families
+                .flat_map(|family| family.iter().take(most))
+                .map(at)
+                .collect()
         };
-        let up_to = |most| self.given.iter().flat_map(move |address| spelled_out(address, most));
-        let known: Vec<String> = up_to(limits::NAME_ADDRESSES_PER_FAMILY).chain(up_to(usize::MAX)).collect();
-        let untried = ranked(&known, self.we_are_local).into_iter().filter(|address| !self.tried.contains(address));
-        self.waiting = untried.take(limits::DIAL_ADDRESSES.saturating_sub(self.tried.len())).collect();
+        let up_to = |most| {
+            self.given
+                .iter()
+                .flat_map(move |address| spelled_out(address, most))
+        };
+        let known: Vec<String> = up_to(limits::NAME_ADDRESSES_PER_FAMILY)
+            .chain(up_to(usize::MAX))
+            .collect();
+        let untried = ranked(&known, self.we_are_local)
+            .into_iter()
+            .filter(|address| !self.tried.contains(address));
+        self.waiting = untried
+            .take(limits::DIAL_ADDRESSES.saturating_sub(self.tried.len()))
+            .collect();
     }
 
     fn open_names(&self) -> impl Iterator<Item = &String> {
-        self.names.iter().filter(|(_, found)| !self.won && found.is_none()).map(|(name, _)| name)
+        self.names
+            .iter()
+            .filter(|(_, found)| !self.won && found.is_none())
+            .map(|(name, _)| name)
     }
 
     /// Whether it has no dial, address or lookup left.
     fn is_over(&self) -> bool {
-        self.under_way.is_empty() && (self.won || self.waiting.is_empty()) && self.open_names().next().is_none()
+        self.under_way.is_empty()
+            && (self.won || self.waiting.is_empty())
+            && self.open_names().next().is_none()
     }
 
     /// Begins another round if this one is over, has stalled, and was not the last.
     fn start_over_if_stalled(&mut self, now: Instant) {
-        let Some(patience) = self.patience.filter(|patience| patience.rounds_left > 0) else { return };
+        let Some(patience) = self.patience.filter(|patience| patience.rounds_left > 0) else {
+            return;
+        };
         if self.has_stalled && !self.won && self.is_over() {
-            let patience = Some(Patience { rounds_left: patience.rounds_left - 1, ..patience });
-            *self = Self { patience, ..Self::new(&self.given, self.we_are_local, now) };
+            let patience = Some(Patience {
+                rounds_left: patience.rounds_left - 1,
+                ..patience
+            });
+            *self = Self {
+                patience,
+                ..Self::new(&self.given, self.we_are_local, now)
+            };
         }
     }
 
-    /// Whether its next address may be dialled. If it already has a dial in flight, the lower limit `beside` applies.
+    /// Whether its next address may be dialled. If it already has a dial in flight, the lower limit
+    /// `beside` applies.
     fn may_dial(&self, under_way: usize, beside: usize) -> bool {
-        let places = if self.under_way.is_empty() { limits::PENDING_OUT } else { beside };
+        let places = if self.under_way.is_empty() {
+            limits::PENDING_OUT
+        } else {
+            beside
+        };
         !self.won && !self.waiting.is_empty() && under_way < places
     }
 }
@@ -138,7 +190,8 @@ pub(super) struct Dialling {
 }
 
 impl Dialling {
-    /// Begins an attempt. [`Self::due`] then returns its first address, and [`Self::open_names`] the names to look up.
+    /// Begins an attempt. [`Self::due`] then returns its first address, and [`Self::open_names`]
+    /// the names to look up.
     pub(super) fn begin(
         &mut self,
         outbound_id: OutboundId,
@@ -160,19 +213,27 @@ impl Dialling {
         Ok(())
     }
 
-    /// Gives an attempt [`limits::STALLED_DIAL_ROUNDS`] rounds, for as long as a dial of each takes `stalled_after`.
+    /// Gives an attempt [`limits::STALLED_DIAL_ROUNDS`] rounds, for as long as a dial of each takes
+    /// `stalled_after`.
     pub(super) fn be_patient(&mut self, outbound_id: OutboundId, stalled_after: Duration) {
         if let Some(attempt) = self.attempts.get_mut(&outbound_id) {
-            attempt.patience = Some(Patience { stalled_after, rounds_left: limits::STALLED_DIAL_ROUNDS - 1 });
+            attempt.patience = Some(Patience {
+                stalled_after,
+                rounds_left: limits::STALLED_DIAL_ROUNDS - 1,
+            });
         }
     }
 
-    /// Restarts each open attempt after a network change. Dials in flight continue, since they can't be cancelled.
+    /// Restarts each open attempt after a network change. Dials in flight continue, since they
+    /// can't be cancelled.
     pub(super) fn restart(&mut self, we_are_local: impl Fn(&[String]) -> bool, now: Instant) {
         for attempt in self.attempts.values_mut().filter(|attempt| !attempt.won) {
             let (under_way, patience) = (std::mem::take(&mut attempt.under_way), attempt.patience);
-            *attempt =
-                Attempt { under_way, patience, ..Attempt::new(&attempt.given, we_are_local(&attempt.given), now) };
+            *attempt = Attempt {
+                under_way,
+                patience,
+                ..Attempt::new(&attempt.given, we_are_local(&attempt.given), now)
+            };
         }
     }
 
@@ -188,7 +249,9 @@ impl Dialling {
     /// Records the result of a lookup. Call [`Self::take_hopeless`] afterwards.
     pub(super) fn found(&mut self, name: &str, addresses: &[IpAddr], now: Instant) {
         for attempt in self.attempts.values_mut() {
-            let Some(open @ None) = attempt.names.get_mut(name) else { continue };
+            let Some(open @ None) = attempt.names.get_mut(name) else {
+                continue;
+            };
             *open = Some(addresses.to_vec());
             attempt.line_up();
             if attempt.open_names().next().is_none() && attempt.under_way.is_empty() {
@@ -199,12 +262,21 @@ impl Dialling {
 
     /// Drops the lookups that timed out, and ends the attempts that have nothing left to dial.
     pub(super) fn take_hopeless(&mut self, now: Instant) -> Vec<(OutboundId, DialFailure)> {
-        for attempt in self.attempts.values_mut().filter(|attempt| attempt.names_until <= now) {
+        for attempt in self
+            .attempts
+            .values_mut()
+            .filter(|attempt| attempt.names_until <= now)
+        {
             attempt.names.retain(|_, found| found.is_some());
         }
         let why = |attempt: &Attempt| {
-            let was_forbidden = attempt.tried.is_empty() && attempt.names.values().flatten().flatten().next().is_some();
-            if was_forbidden { DialFailure::BadAddress } else { DialFailure::Unreachable }
+            let was_forbidden = attempt.tried.is_empty()
+                && attempt.names.values().flatten().flatten().next().is_some();
+            if was_forbidden {
+                DialFailure::BadAddress
+            } else {
+                DialFailure::Unreachable
+            }
         };
         self.attempts
             .extract_if(|_, attempt| attempt.is_over())
@@ -215,37 +287,61 @@ impl Dialling {
     /// Takes the next address that is due.
     pub(super) fn due(&mut self, now: Instant) -> Option<(OutboundId, Multiaddr)> {
         let (under_way, beside) = (self.by_connection.len(), self.places_beside());
-        let is_ready = |attempt: &Attempt| attempt.may_dial(under_way, beside) && attempt.next_at <= now;
-        let ready = self.attempts.iter_mut().filter(|(_, attempt)| is_ready(attempt));
+        let is_ready =
+            |attempt: &Attempt| attempt.may_dial(under_way, beside) && attempt.next_at <= now;
+        let ready = self
+            .attempts
+            .iter_mut()
+            .filter(|(_, attempt)| is_ready(attempt));
         // Attempts without a dial in flight come first.
-        let (outbound_id, attempt) = ready.min_by_key(|(_, attempt)| !attempt.under_way.is_empty())?;
+        let (outbound_id, attempt) =
+            ready.min_by_key(|(_, attempt)| !attempt.under_way.is_empty())?;
         attempt.next_at = now + limits::DIAL_STAGGER;
         let address = attempt.waiting.pop_front()?;
         attempt.tried.push(address.clone());
         Some((*outbound_id, address))
     }
 
-    /// When to call [`Self::due`] and [`Self::take_hopeless`] again, unless a dial or a lookup ends sooner.
+    /// When to call [`Self::due`] and [`Self::take_hopeless`] again, unless a dial or a lookup ends
+    /// sooner.
     pub(super) fn next_at(&self) -> Option<Instant> {
         let (under_way, beside) = (self.by_connection.len(), self.places_beside());
         let waits = |attempt: &&Attempt| attempt.may_dial(under_way, beside);
-        let looking_up = self.attempts.values().filter(|attempt| attempt.open_names().next().is_some());
-        let dials = self.attempts.values().filter(waits).map(|attempt| attempt.next_at);
-        dials.chain(looking_up.map(|attempt| attempt.names_until)).min()
+        let looking_up = self
+            .attempts
+            .values()
+            .filter(|attempt| attempt.open_names().next().is_some());
+        let dials = self
+            .attempts
+            .values()
+            .filter(waits)
+            .map(|attempt| attempt.next_at);
+        dials
+            .chain(looking_up.map(|attempt| attempt.names_until))
+            .min()
     }
 
     /// The total number of dials below which an attempt may dial several addresses in parallel.
     ///
-    /// Half of the slots are reserved for first dials, so a few dead peers with many addresses block nobody. Each
-    /// started attempt frees one reserved slot. So 16 attempts (the engine's 15 and a pairing) get two each, and TCP
-    /// need not wait for QUIC to time out.
+    /// Half of the slots are reserved for first dials, so a few dead peers with many addresses
+    /// block nobody. Each started attempt frees one reserved slot. So 16 attempts (the engine's 15
+    /// and a pairing) get two each, and TCP need not wait for QUIC to time out.
     fn places_beside(&self) -> usize {
-        let begun = self.attempts.values().filter(|attempt| !attempt.won).count();
+        let begun = self
+            .attempts
+            .values()
+            .filter(|attempt| !attempt.won)
+            .count();
         (limits::PENDING_OUT / 2 + begun).min(limits::PENDING_OUT)
     }
 
     /// Records that a dial was handed to libp2p.
-    pub(super) fn started(&mut self, outbound_id: OutboundId, connection: ConnectionId, now: Instant) {
+    pub(super) fn started(
+        &mut self,
+        outbound_id: OutboundId,
+        connection: ConnectionId,
+        now: Instant,
+    ) {
         if let Some(attempt) = self.attempts.get_mut(&outbound_id) {
             attempt.under_way.insert(connection, now);
             self.by_connection.insert(connection, outbound_id);
@@ -262,7 +358,8 @@ impl Dialling {
     ) -> Option<DialFailure> {
         self.by_connection.remove(&connection);
         let attempt = self.attempts.get_mut(&outbound_id)?;
-        if let Some((began, patience)) = attempt.under_way.remove(&connection).zip(attempt.patience) {
+        if let Some((began, patience)) = attempt.under_way.remove(&connection).zip(attempt.patience)
+        {
             attempt.has_stalled |= now >= began + patience.stalled_after;
         }
         attempt.next_at = now;
@@ -280,33 +377,49 @@ impl Dialling {
     }
 
     pub(super) fn established(&mut self, connection: ConnectionId) -> Established {
-        let Some(outbound_id) = self.by_connection.remove(&connection) else { return Established::Foreign };
-        let Some(attempt) = self.attempts.get_mut(&outbound_id) else { return Established::TooLate };
+        let Some(outbound_id) = self.by_connection.remove(&connection) else {
+            return Established::Foreign;
+        };
+        let Some(attempt) = self.attempts.get_mut(&outbound_id) else {
+            return Established::TooLate;
+        };
         attempt.under_way.remove(&connection);
         let first = !std::mem::replace(&mut attempt.won, true);
         if attempt.under_way.is_empty() {
             self.attempts.remove(&outbound_id);
         }
-        if first { Established::Won(outbound_id) } else { Established::TooLate }
+        if first {
+            Established::Won(outbound_id)
+        } else {
+            Established::TooLate
+        }
     }
 }
 
 /// The host name of an address that has one, and the whole address.
 fn named(address: &str) -> Option<(String, DialAddress)> {
     let read = dial_address(address)?;
-    let Host::Dns(name) = &read.host else { return None };
+    let Host::Dns(name) = &read.host else {
+        return None;
+    };
     Some((name.clone(), read))
 }
 
 /// The addresses that can be dialled, best first and without their peer ids.
 fn ranked(addresses: &[String], we_are_local: bool) -> VecDeque<Multiaddr> {
-    let permitted = addresses.iter().filter_map(|address| dialable(&address.parse().ok()?, we_are_local));
+    let permitted = addresses
+        .iter()
+        .filter_map(|address| dialable(&address.parse().ok()?, we_are_local));
     // The list is cut before it is sorted, or many QUIC addresses would leave no place for TCP.
     let first = permitted.unique().take(limits::DIAL_ADDRESSES);
-    first.sorted_by_key(|(rank, _)| *rank).map(|(_, address)| address).collect()
+    first
+        .sorted_by_key(|(rank, _)| *rank)
+        .map(|(_, address)| address)
+        .collect()
 }
 
-/// Ranks a permitted QUIC or TCP address, and strips its peer id. Returns `None` for any other address.
+/// Ranks a permitted QUIC or TCP address, and strips its peer id. Returns `None` for any other
+/// address.
 fn dialable(address: &Multiaddr, we_are_local: bool) -> Option<(u8, Multiaddr)> {
     let mut parts = address.iter();
     let (host, ip) = (parts.next()?, reach::ip(address)?);
@@ -314,7 +427,11 @@ fn dialable(address: &Multiaddr, we_are_local: bool) -> Option<(u8, Multiaddr)> 
     let bare = Multiaddr::empty().with(host).with(transport.clone());
     let (rank, port, bare) = match transport {
         Protocol::Tcp(port) => (1, port, bare),
-        Protocol::Udp(port) => (0, port, bare.with(parts.next().filter(|part| *part == Protocol::QuicV1)?)),
+        Protocol::Udp(port) => (
+            0,
+            port,
+            bare.with(parts.next().filter(|part| *part == Protocol::QuicV1)?),
+        ),
         _ => return None,
     };
     if !reach::may_be_dialled(ip, port, we_are_local) {
@@ -338,14 +455,25 @@ mod tests {
     const KEY: &str = "12D3KooWD3eckifWpRn9wQpMG9R9hX3sD158z7EqHWmweQAJU5SA";
 
     fn strings(addresses: &[&str]) -> Vec<String> {
-        addresses.iter().map(|&address| address.to_owned()).collect()
+        addresses
+            .iter()
+            .map(|&address| address.to_owned())
+            .collect()
     }
 
     #[test]
     fn quic_is_dialled_before_tcp_and_keys_are_left_out() {
         let with_key = format!("{TCP}/p2p/{KEY}");
         let order: Vec<String> = ranked(
-            &strings(&[&with_key, TCP, QUIC, "/dns4/x.example/tcp/1", "/ip4/192.0.2.1/udp/1", "junk", ""]),
+            &strings(&[
+                &with_key,
+                TCP,
+                QUIC,
+                "/dns4/x.example/tcp/1",
+                "/ip4/192.0.2.1/udp/1",
+                "junk",
+                "",
+            ]),
             false,
         )
         .iter()
@@ -364,7 +492,9 @@ mod tests {
             ("0.0.0.0", true, false),
         ] {
             let mut dialling = Dialling::default();
-            dialling.begin(outbound_id, &strings(&[NAME]), we_are_local, now).unwrap();
+            dialling
+                .begin(outbound_id, &strings(&[NAME]), we_are_local, now)
+                .unwrap();
             assert_eq!(dialling.open_names().collect::<Vec<_>>(), ["shop.example"]);
             dialling.found("shop.example", &[ip.parse().unwrap()], now);
             let refused = dialling.take_hopeless(now);
@@ -374,18 +504,31 @@ mod tests {
                 "{ip}"
             );
             let address = format!("/ip4/{ip}/tcp/4001").parse().unwrap();
-            assert_eq!(dialling.due(now), is_dialled.then_some((outbound_id, address)), "{ip}");
+            assert_eq!(
+                dialling.due(now),
+                is_dialled.then_some((outbound_id, address)),
+                "{ip}"
+            );
         }
     }
 
     #[test]
     fn many_addresses_of_one_family_leave_room_for_the_other() {
         let (mut dialling, now) = (Dialling::default(), Instant::now());
-        dialling.begin(OutboundId(1), &strings(&[NAME, TCP]), false, now).unwrap();
-        let found = (1..=8).map(|host| format!("2001:db8::{host}")).chain(["192.0.2.9".to_owned()]);
-        dialling.found("shop.example", &Vec::from_iter(found.map(|ip| ip.parse().unwrap())), now);
+        dialling
+            .begin(OutboundId(1), &strings(&[NAME, TCP]), false, now)
+            .unwrap();
+        let found = (1..=8)
+            .map(|host| format!("2001:db8::{host}"))
+            .chain(["192.0.2.9".to_owned()]);
+        dialling.found(
+            "shop.example",
+            &Vec::from_iter(found.map(|ip| ip.parse().unwrap())),
+            now,
+        );
         let dialled = (1..).map_while(|turn| dialling.due(now + limits::DIAL_STAGGER * turn));
-        let hosts = Vec::from_iter(dialled.map(|(_, address)| reach::ip(&address).unwrap().to_string()));
+        let hosts =
+            Vec::from_iter(dialled.map(|(_, address)| reach::ip(&address).unwrap().to_string()));
         let expected = "::1 ::2 192.0.2.9 192.0.2.1 ::3 ::4 ::5 ::6";
         assert_eq!(hosts.join(" ").replace("2001:db8", ""), expected);
     }
@@ -393,31 +536,47 @@ mod tests {
     #[test]
     fn a_name_that_comes_first_is_dialled_first() {
         let (mut dialling, now, outbound_id) = (Dialling::default(), Instant::now(), OutboundId(1));
-        dialling.begin(outbound_id, &strings(&[NAME, TCP]), false, now).unwrap();
+        dialling
+            .begin(outbound_id, &strings(&[NAME, TCP]), false, now)
+            .unwrap();
         assert_eq!(dialling.due(now), None);
         dialling.found("shop.example", &["192.0.2.9".parse().unwrap()], now);
-        assert_eq!(dialling.due(now), Some((outbound_id, "/ip4/192.0.2.9/tcp/4001".parse().unwrap())));
+        assert_eq!(
+            dialling.due(now),
+            Some((outbound_id, "/ip4/192.0.2.9/tcp/4001".parse().unwrap()))
+        );
     }
 
     #[test]
     fn a_name_without_an_answer_holds_up_no_address_and_ends_its_attempt() {
-        let (mut dialling, start, outbound_id) = (Dialling::default(), Instant::now(), OutboundId(1));
-        dialling.begin(outbound_id, &strings(&[NAME, TCP]), false, start).unwrap();
+        let (mut dialling, start, outbound_id) =
+            (Dialling::default(), Instant::now(), OutboundId(1));
+        dialling
+            .begin(outbound_id, &strings(&[NAME, TCP]), false, start)
+            .unwrap();
         let (now, connection) = (start + limits::DIAL_STAGGER, ConnectionId::new_unchecked(1));
         assert_eq!(dialling.due(now), Some((outbound_id, TCP.parse().unwrap())));
         dialling.started(outbound_id, connection, now);
-        assert_eq!(dialling.failed(outbound_id, connection, DialFailure::Unreachable, now), None);
+        assert_eq!(
+            dialling.failed(outbound_id, connection, DialFailure::Unreachable, now),
+            None
+        );
         assert_eq!(dialling.take_hopeless(now), []);
         let end = start + limits::LOOKUP_TIMEOUT;
         assert_eq!(dialling.next_at(), Some(end));
-        assert_eq!(dialling.take_hopeless(end), [(outbound_id, DialFailure::Unreachable)]);
+        assert_eq!(
+            dialling.take_hopeless(end),
+            [(outbound_id, DialFailure::Unreachable)]
+        );
         assert_eq!(dialling.next_at(), None);
     }
 
     #[test]
     fn an_attempt_that_restarts_dials_again_and_looks_its_names_up_again() {
         let (mut dialling, now, outbound_id) = (Dialling::default(), Instant::now(), OutboundId(1));
-        dialling.begin(outbound_id, &strings(&[TCP, NAME]), true, now).unwrap();
+        dialling
+            .begin(outbound_id, &strings(&[TCP, NAME]), true, now)
+            .unwrap();
         dialling.found("shop.example", &[], now);
         let [before, after] = [1, 2].map(ConnectionId::new_unchecked);
         assert!(dialling.due(now).is_some());
@@ -427,32 +586,55 @@ mod tests {
         assert_eq!(dialling.due(now), Some((outbound_id, TCP.parse().unwrap())));
         dialling.started(outbound_id, after, now);
         dialling.found("shop.example", &["127.0.0.1".parse().unwrap()], now);
-        assert_eq!(dialling.due(now + limits::DIAL_STAGGER), None, "loopback was allowed only without a network");
-        assert_eq!(dialling.failed(outbound_id, before, DialFailure::Unreachable, now), None);
+        assert_eq!(
+            dialling.due(now + limits::DIAL_STAGGER),
+            None,
+            "loopback was allowed only without a network"
+        );
+        assert_eq!(
+            dialling.failed(outbound_id, before, DialFailure::Unreachable, now),
+            None
+        );
         assert_eq!(dialling.established(after), Established::Won(outbound_id));
     }
 
     #[test]
     fn more_addresses_than_the_limit_are_not_dialled() {
-        let many: Vec<String> = (1..=100).map(|port| format!("/ip4/192.0.2.1/tcp/{port}")).collect();
-        assert_eq!(ranked(&many[..limits::DIAL_ADDRESSES], false).len(), limits::DIAL_ADDRESSES);
+        let many: Vec<String> = (1..=100)
+            .map(|port| format!("/ip4/192.0.2.1/tcp/{port}"))
+            .collect();
+        assert_eq!(
+            ranked(&many[..limits::DIAL_ADDRESSES], false).len(),
+            limits::DIAL_ADDRESSES
+        );
         assert_eq!(ranked(&many, false).len(), limits::DIAL_ADDRESSES);
     }
 
     #[test]
     fn the_second_address_waits_its_turn_and_comes_at_once_after_a_failure() {
         let (mut dialling, now, outbound_id) = (Dialling::default(), Instant::now(), OutboundId(1));
-        dialling.begin(outbound_id, &strings(&[TCP, QUIC]), false, now).unwrap();
+        dialling
+            .begin(outbound_id, &strings(&[TCP, QUIC]), false, now)
+            .unwrap();
         let first = ConnectionId::new_unchecked(1);
-        assert_eq!(dialling.due(now), Some((outbound_id, QUIC.parse().unwrap())));
+        assert_eq!(
+            dialling.due(now),
+            Some((outbound_id, QUIC.parse().unwrap()))
+        );
         dialling.started(outbound_id, first, now);
         assert_eq!(dialling.due(now), None);
         assert_eq!(dialling.next_at(), Some(now + limits::DIAL_STAGGER));
-        assert_eq!(dialling.failed(outbound_id, first, DialFailure::Unreachable, now), None);
+        assert_eq!(
+            dialling.failed(outbound_id, first, DialFailure::Unreachable, now),
+            None
+        );
         assert_eq!(dialling.due(now), Some((outbound_id, TCP.parse().unwrap())));
         let second = ConnectionId::new_unchecked(2);
         dialling.started(outbound_id, second, now);
-        assert_eq!(dialling.failed(outbound_id, second, DialFailure::Busy, now), Some(DialFailure::Busy));
+        assert_eq!(
+            dialling.failed(outbound_id, second, DialFailure::Busy, now),
+            Some(DialFailure::Busy)
+        );
         assert_eq!(dialling.next_at(), None);
         assert!(dialling.attempts.is_empty() && dialling.by_connection.is_empty());
     }
@@ -460,25 +642,40 @@ mod tests {
     #[test]
     fn the_first_connection_wins_and_a_slower_one_is_too_late() {
         let (mut dialling, now, outbound_id) = (Dialling::default(), Instant::now(), OutboundId(1));
-        dialling.begin(outbound_id, &strings(&[TCP, QUIC]), false, now).unwrap();
+        dialling
+            .begin(outbound_id, &strings(&[TCP, QUIC]), false, now)
+            .unwrap();
         for id in [1, 2] {
             assert!(dialling.due(now + Duration::from_secs(id)).is_some());
             dialling.started(outbound_id, ConnectionId::new_unchecked(id as usize), now);
         }
-        assert_eq!(dialling.established(ConnectionId::new_unchecked(2)), Established::Won(outbound_id));
-        assert_eq!(dialling.established(ConnectionId::new_unchecked(1)), Established::TooLate);
-        assert_eq!(dialling.established(ConnectionId::new_unchecked(9)), Established::Foreign);
+        assert_eq!(
+            dialling.established(ConnectionId::new_unchecked(2)),
+            Established::Won(outbound_id)
+        );
+        assert_eq!(
+            dialling.established(ConnectionId::new_unchecked(1)),
+            Established::TooLate
+        );
+        assert_eq!(
+            dialling.established(ConnectionId::new_unchecked(9)),
+            Established::Foreign
+        );
         assert!(dialling.attempts.is_empty() && dialling.by_connection.is_empty());
     }
 
     #[test]
     fn many_addresses_of_dead_peers_hold_up_no_other_and_none_is_lost() {
         let (mut dialling, mut now) = (Dialling::default(), Instant::now());
-        let many: Vec<String> = (1..=limits::DIAL_ADDRESSES).map(|port| format!("/ip4/192.0.2.1/tcp/{port}")).collect();
+        let many: Vec<String> = (1..=limits::DIAL_ADDRESSES)
+            .map(|port| format!("/ip4/192.0.2.1/tcp/{port}"))
+            .collect();
         let mut ids = (0..).map(ConnectionId::new_unchecked);
         let dead = limits::PENDING_OUT / limits::DIAL_ADDRESSES;
         for outbound_id in 0..dead as u64 {
-            dialling.begin(OutboundId(outbound_id), &many, false, now).unwrap();
+            dialling
+                .begin(OutboundId(outbound_id), &many, false, now)
+                .unwrap();
         }
         let mut tried = Vec::new();
         for _ in 0..limits::DIAL_ADDRESSES {
@@ -489,8 +686,15 @@ mod tests {
             }
             now += limits::DIAL_STAGGER;
         }
-        assert!(tried.len() < limits::PENDING_OUT, "libp2p's places are not all taken");
-        assert_eq!(dialling.next_at(), None, "the rest waits for one of these to end");
+        assert!(
+            tried.len() < limits::PENDING_OUT,
+            "libp2p's places are not all taken"
+        );
+        assert_eq!(
+            dialling.next_at(),
+            None,
+            "the rest waits for one of these to end"
+        );
         let alive = OutboundId(100);
         dialling.begin(alive, &strings(&[TCP]), false, now).unwrap();
         assert_eq!(dialling.due(now), Some((alive, TCP.parse().unwrap())));
@@ -503,9 +707,16 @@ mod tests {
                 tried.push((outbound_id, id));
                 count += 1;
             }
-            assert_eq!(over.is_some(), !dialling.attempts.contains_key(&outbound_id));
+            assert_eq!(
+                over.is_some(),
+                !dialling.attempts.contains_key(&outbound_id)
+            );
         }
-        assert_eq!(count, dead * limits::DIAL_ADDRESSES, "each address had its turn");
+        assert_eq!(
+            count,
+            dead * limits::DIAL_ADDRESSES,
+            "each address had its turn"
+        );
     }
 
     #[test]
@@ -513,7 +724,14 @@ mod tests {
         let (mut dialling, start) = (Dialling::default(), Instant::now());
         let peers = limits::PENDING_OUT / 2;
         for outbound_id in 0..peers as u64 {
-            dialling.begin(OutboundId(outbound_id), &strings(&[QUIC, TCP]), false, start).unwrap();
+            dialling
+                .begin(
+                    OutboundId(outbound_id),
+                    &strings(&[QUIC, TCP]),
+                    false,
+                    start,
+                )
+                .unwrap();
         }
         let mut ids = (0..).map(ConnectionId::new_unchecked);
         for (now, address) in [(start, QUIC), (start + limits::DIAL_STAGGER, TCP)] {
@@ -531,11 +749,16 @@ mod tests {
     fn attempts_have_a_limit_and_an_outbound_call_is_tried_once_at_a_time() {
         let (mut dialling, now) = (Dialling::default(), Instant::now());
         for id in 0..limits::PENDING_OUT as u64 {
-            dialling.begin(OutboundId(id), &strings(&[TCP]), false, now).unwrap();
+            dialling
+                .begin(OutboundId(id), &strings(&[TCP]), false, now)
+                .unwrap();
         }
         let over = dialling.begin(OutboundId(1000), &strings(&[TCP]), false, now);
         assert_eq!(over, Err(DialFailure::Busy));
-        assert_eq!(Dialling::default().begin(OutboundId(1), &[], false, now), Err(DialFailure::NoAddress));
+        assert_eq!(
+            Dialling::default().begin(OutboundId(1), &[], false, now),
+            Err(DialFailure::NoAddress)
+        );
         assert_eq!(
             Dialling::default().begin(OutboundId(1), &strings(&["junk"]), false, now),
             Err(DialFailure::BadAddress)

@@ -1,7 +1,7 @@
 //! The event loop that owns the swarm.
 //!
-//! It waits only for the swarm, a command, a DNS lookup, space in the event channel, and the clock. No branch blocks,
-//! so pings continue whatever the engine does.
+//! It waits only for the swarm, a command, a DNS lookup, space in the event channel, and the clock.
+//! No branch blocks, so pings continue whatever the engine does.
 
 use std::{
     collections::{HashMap, HashSet},
@@ -22,8 +22,8 @@ use tokio::sync::{mpsc, oneshot};
 use tracing::{debug, info};
 
 use crate::{
-    Channel, DialFailure, Exchange, Link, NetworkCommand, NetworkConfig, NetworkEvent, OutboundId, Pacing,
-    RequestFailure, StartError,
+    Channel, DialFailure, Exchange, Link, NetworkCommand, NetworkConfig, NetworkEvent, OutboundId,
+    Pacing, RequestFailure, StartError,
     admission::Seats,
     behaviour,
     behaviour::Behaviour,
@@ -72,11 +72,13 @@ pub(super) struct SwarmLoop {
     is_hidden: bool,
     /// The addresses that the user typed last. They may be on this machine.
     expected: Vec<String>,
-    /// Whether those have not been dialled yet. Their first dial is a pairing's, which nobody repeats.
+    /// Whether those have not been dialled yet. Their first dial is a pairing's, which nobody
+    /// repeats.
     is_expected_new: bool,
     routes: Routes,
     watch: Watch,
-    /// Links that may be dead and have a session request pending, each with its deadline for an answer.
+    /// Links that may be dead and have a session request pending, each with its deadline for an
+    /// answer.
     on_trial: HashMap<Link, Instant>,
     listening: Vec<(ListenerId, Multiaddr)>,
     requests: HashMap<(Channel, OutboundRequestId), (OutboundId, Link)>,
@@ -104,14 +106,21 @@ pub(super) fn start(
 }
 
 impl SwarmLoop {
-    fn new(config: NetworkConfig, seats: Seats, events: mpsc::Sender<NetworkEvent>) -> Result<Self, StartError> {
+    fn new(
+        config: NetworkConfig,
+        seats: Seats,
+        events: mpsc::Sender<NetworkEvent>,
+    ) -> Result<Self, StartError> {
         if std::env::var_os("SSLKEYLOGFILE").is_some() {
             return Err(StartError::SecretsWouldBeLogged);
         }
         let subscribed = EverSubscribed::default();
         let hints = Bucket::full(seats.hints, Instant::now());
-        let mut swarm = behaviour::swarm(&config, seats, subscribed.clone())
-            .map_err(|error| StartError::Setup { reason: error.to_string() })?;
+        let mut swarm = behaviour::swarm(&config, seats, subscribed.clone()).map_err(|error| {
+            StartError::Setup {
+                reason: error.to_string(),
+            }
+        })?;
         let listens_locally = listen(&mut swarm, &config.listen, config.shares_ports)?;
         let mut driver = Self {
             swarm,
@@ -167,10 +176,15 @@ impl SwarmLoop {
 
     fn wake_at(&mut self) -> Option<Instant> {
         if self.sweep_at.is_none() && self.links.need_a_sweep() {
-            self.sweep_at = Some(Instant::now() + (self.pacing.stranger_idle / 4).min(Duration::from_secs(5)));
+            self.sweep_at =
+                Some(Instant::now() + (self.pacing.stranger_idle / 4).min(Duration::from_secs(5)));
         }
-        let timers = [self.sweep_at, self.dialling.next_at(), self.look_at()].into_iter().flatten();
-        timers.chain(self.closing.values().chain(self.on_trial.values()).copied()).min()
+        let timers = [self.sweep_at, self.dialling.next_at(), self.look_at()]
+            .into_iter()
+            .flatten();
+        timers
+            .chain(self.closing.values().chain(self.on_trial.values()).copied())
+            .min()
     }
 
     fn on_clock(&mut self) {
@@ -192,36 +206,61 @@ impl SwarmLoop {
                 let _ = self.swarm.disconnect_peer_id(peer);
             }
             for peer in heard {
-                self.swarm.behaviour_mut().gossip.set_application_score(&peer, 0.0);
+                self.swarm
+                    .behaviour_mut()
+                    .gossip
+                    .set_application_score(&peer, 0.0);
             }
         }
     }
 
     fn on_command(&mut self, command: NetworkCommand) {
         match command {
-            NetworkCommand::Dial { outbound_id, addresses } => {
+            NetworkCommand::Dial {
+                outbound_id,
+                addresses,
+            } => {
                 self.poll_routes();
                 let now = Instant::now();
-                // A change that came before this dial is no reason to repeat it, or to doubt its link.
+                // A change that came before this dial is no reason to repeat it, or to doubt its
+                // link.
                 self.look_for_change(now);
                 let we_are_local = self.may_dial_itself()(&addresses);
-                if let Err(reason) = self.dialling.begin(outbound_id, &addresses, we_are_local, now) {
+                if let Err(reason) = self
+                    .dialling
+                    .begin(outbound_id, &addresses, we_are_local, now)
+                {
                     self.dial_failed(outbound_id, reason);
-                } else if self.is_expected_new && addresses.iter().any(|address| self.expected.contains(address)) {
+                } else if self.is_expected_new
+                    && addresses
+                        .iter()
+                        .any(|address| self.expected.contains(address))
+                {
                     self.is_expected_new = false;
-                    self.dialling.be_patient(outbound_id, self.pacing.connect_timeout);
+                    self.dialling
+                        .be_patient(outbound_id, self.pacing.connect_timeout);
                 }
                 self.dial_due(now);
             }
-            NetworkCommand::Request { outbound_id, link, channel, bytes } => {
+            NetworkCommand::Request {
+                outbound_id,
+                link,
+                channel,
+                bytes,
+            } => {
                 if let Err(reason) = self.request(outbound_id, link, channel, bytes) {
-                    self.outbox.must(NetworkEvent::Failed { outbound_id, reason });
+                    self.outbox.must(NetworkEvent::Failed {
+                        outbound_id,
+                        reason,
+                    });
                 }
             }
             NetworkCommand::Answer { exchange, bytes } => self.answer(exchange, bytes),
             NetworkCommand::Refuse { exchange } => drop(self.close_exchange(exchange)),
             NetworkCommand::Close { link } => {
-                let Some((peer, state)) = self.links.of_link(link) else { return };
+                let Some((peer, state)) = self.links.of_link(link) else {
+                    return;
+                };
                 if let Some(until) = state.lingers_until.filter(|until| Instant::now() < *until) {
                     self.closing.entry(link).or_insert(until);
                 } else {
@@ -234,7 +273,11 @@ impl SwarmLoop {
                     return;
                 }
                 // No subscribers, full queues and duplicates are all normal for a hint.
-                let _ = self.swarm.behaviour_mut().gossip.publish(gossip::topic(topic).hash(), bytes);
+                let _ = self
+                    .swarm
+                    .behaviour_mut()
+                    .gossip
+                    .publish(gossip::topic(topic).hash(), bytes);
             }
             NetworkCommand::Subscribe { topics } => self.subscribe(&topics),
             NetworkCommand::Protect { link } => {
@@ -249,10 +292,16 @@ impl SwarmLoop {
                     behaviour.session.set_proven(&peer);
                 }
             }
-            NetworkCommand::Expect { addresses } => (self.expected, self.is_expected_new) = (addresses, true),
-            NetworkCommand::Admit { is_open } => self.swarm.behaviour_mut().admission.is_open = is_open,
+            NetworkCommand::Expect { addresses } => {
+                (self.expected, self.is_expected_new) = (addresses, true)
+            }
+            NetworkCommand::Admit { is_open } => {
+                self.swarm.behaviour_mut().admission.is_open = is_open
+            }
             // The caller may have stopped waiting.
-            NetworkCommand::Listen { addresses, done } => drop(done.send(self.listen_instead(&addresses))),
+            NetworkCommand::Listen { addresses, done } => {
+                drop(done.send(self.listen_instead(&addresses)))
+            }
             NetworkCommand::Hide => self.hide(),
             NetworkCommand::Shutdown { .. } => unreachable!("the loop takes it first"),
         }
@@ -265,13 +314,19 @@ impl SwarmLoop {
 
     /// Returns a predicate for whether a dial of some addresses may lead to this machine.
     fn may_dial_itself(&self) -> impl Fn(&[String]) -> bool + use<> {
-        let (always, expected) = (self.is_local() || self.routes.lead_nowhere(), self.expected.clone());
+        let (always, expected) = (
+            self.is_local() || self.routes.lead_nowhere(),
+            self.expected.clone(),
+        );
         move |addresses| always || addresses.iter().any(|address| expected.contains(address))
     }
 
     fn dial_failed(&mut self, outbound_id: OutboundId, reason: DialFailure) {
         self.watch.failed(Instant::now());
-        self.outbox.must(NetworkEvent::DialFailed { outbound_id, reason });
+        self.outbox.must(NetworkEvent::DialFailed {
+            outbound_id,
+            reason,
+        });
     }
 
     fn hide(&mut self) {
@@ -289,17 +344,25 @@ impl SwarmLoop {
             return listen(&mut self.swarm, addresses, false).map(|_| self.is_hidden = false);
         }
         if !self.listens_locally {
-            // We already listen beyond loopback, so others reach us as soon as this machine has a network.
+            // We already listen beyond loopback, so others reach us as soon as this machine has a
+            // network.
             return Ok(());
         }
-        // While a loopback listener has a port, the system refuses the wildcard address at that port. So that listener
-        // stays, and each interface gets its own.
+        // While a loopback listener has a port, the system refuses the wildcard address at that
+        // port. So that listener stays, and each interface gets its own.
         let mut former = self.listening.clone();
         let mut wanted = Vec::new();
         for address in addresses {
             let parsed = address.parse::<Multiaddr>().ok();
-            let overlaps = |own: &Multiaddr| parsed.as_ref().is_some_and(|parsed| ports::covers(parsed, own));
-            match parsed.as_ref().filter(|_| self.listening.iter().any(|(_, own)| overlaps(own))) {
+            let overlaps = |own: &Multiaddr| {
+                parsed
+                    .as_ref()
+                    .is_some_and(|parsed| ports::covers(parsed, own))
+            };
+            match parsed
+                .as_ref()
+                .filter(|_| self.listening.iter().any(|(_, own)| overlaps(own)))
+            {
                 Some(wildcard) => wanted.extend(reach::on_each_interface(wildcard)),
                 None => wanted.push(address.clone()),
             }
@@ -324,7 +387,10 @@ impl SwarmLoop {
             if let Some(destination) = reach::ip(&address) {
                 self.watch.dialling(destination);
             }
-            let options = DialOpts::unknown_peer_id().address(address).allocate_new_port().build();
+            let options = DialOpts::unknown_peer_id()
+                .address(address)
+                .allocate_new_port()
+                .build();
             let connection = options.connection_id();
             self.dialling.started(outbound_id, connection, now);
             // An error here raises no event.
@@ -373,15 +439,20 @@ impl SwarmLoop {
         state.requests += 1;
         state.used = Instant::now();
         if state.is_doubted && channel == Channel::Session {
-            self.on_trial.entry(link).or_insert(state.used + limits::DOUBTED_ANSWER);
+            self.on_trial
+                .entry(link)
+                .or_insert(state.used + limits::DOUBTED_ANSWER);
         }
         let request = self.exchanges(channel).request(&peer, bytes);
-        self.requests.insert((channel, request), (outbound_id, link));
+        self.requests
+            .insert((channel, request), (outbound_id, link));
         Ok(())
     }
 
     fn answer(&mut self, exchange: Exchange, bytes: Vec<u8>) {
-        let Some(open) = self.close_exchange(exchange) else { return };
+        let Some(open) = self.close_exchange(exchange) else {
+            return;
+        };
         if bytes.len() > frame_max_bytes(open.channel) {
             debug!(bytes = bytes.len(), "an answer over the cap, not sent");
             return;
@@ -434,8 +505,8 @@ impl SwarmLoop {
                 let event = self.swarm.select_next_some().await;
                 self.note_flushed(&event);
             }
-            // libp2p reports an answer as sent once it is buffered, and closing the connection would discard the
-            // buffer.
+            // libp2p reports an answer as sent once it is buffered, and closing the connection
+            // would discard the buffer.
             while lingers_until.is_some_and(|until| Instant::now() < until) {
                 tokio::select! {
                     _ = self.swarm.select_next_some() => {}
@@ -448,7 +519,10 @@ impl SwarmLoop {
                 self.swarm.select_next_some().await;
             }
         };
-        if tokio::time::timeout(limits::SHUTDOWN_GRACE, flushed).await.is_err() {
+        if tokio::time::timeout(limits::SHUTDOWN_GRACE, flushed)
+            .await
+            .is_err()
+        {
             info!("connections cut at shutdown: a peer did not take its answer in time");
         }
         drop(self);
@@ -459,15 +533,27 @@ impl SwarmLoop {
     }
 }
 
-/// Listens at all of these addresses, or at none of them. Returns whether they are all local to this machine.
-fn listen(swarm: &mut Swarm<Behaviour>, addresses: &[String], shares_ports: bool) -> Result<bool, StartError> {
-    let bad = |address: &String| StartError::BadAddress { address: address.clone() };
-    let parsed = addresses.iter().map(|address| address.parse::<Multiaddr>().map_err(|_| bad(address)));
+/// Listens at all of these addresses, or at none of them. Returns whether they are all local to
+/// this machine.
+fn listen(
+    swarm: &mut Swarm<Behaviour>,
+    addresses: &[String],
+    shares_ports: bool,
+) -> Result<bool, StartError> {
+    let bad = |address: &String| StartError::BadAddress {
+        address: address.clone(),
+    };
+    let parsed = addresses
+        .iter()
+        .map(|address| address.parse::<Multiaddr>().map_err(|_| bad(address)));
     let parsed = parsed.collect::<Result<Vec<_>, _>>()?;
     // All ports are checked before any is bound, or our own listeners would look like conflicts.
     for (address, parsed) in addresses.iter().zip(&parsed) {
         if !shares_ports && let Some(port) = ports::taken(parsed) {
-            return Err(StartError::PortTaken { address: address.clone(), port });
+            return Err(StartError::PortTaken {
+                address: address.clone(),
+                port,
+            });
         }
     }
     let mut listeners = Vec::with_capacity(parsed.len());
@@ -480,9 +566,10 @@ fn listen(swarm: &mut Swarm<Behaviour>, addresses: &[String], shares_ports: bool
                 }
                 return Err(match error {
                     TransportError::MultiaddrNotSupported(_) => bad(address),
-                    TransportError::Other(error) => {
-                        StartError::Listen { address: address.clone(), reason: error.to_string() }
-                    }
+                    TransportError::Other(error) => StartError::Listen {
+                        address: address.clone(),
+                        reason: error.to_string(),
+                    },
                 });
             }
         }
@@ -498,7 +585,10 @@ async fn sleep_until(at: Option<Instant>) {
 }
 
 fn without_key(address: &Multiaddr) -> Multiaddr {
-    address.iter().filter(|part| !matches!(part, Protocol::P2p(_))).collect()
+    address
+        .iter()
+        .filter(|part| !matches!(part, Protocol::P2p(_)))
+        .collect()
 }
 
 #[cfg(test)]
@@ -508,11 +598,20 @@ mod tests {
     #[tokio::test]
     async fn only_a_node_that_no_other_machine_reaches_lets_peers_send_it_to_its_own() {
         let (here, everywhere) = ("/ip4/127.0.0.1/tcp/0", "/ip4/0.0.0.0/tcp/0");
-        for (listen, dials_itself) in
-            [(vec![], true), (vec![here], true), (vec![here, everywhere], false), (vec![everywhere, here], false)]
-        {
-            let addresses = listen.iter().map(|address: &&str| (*address).to_owned()).collect();
-            let config = NetworkConfig { listen: addresses, ..NetworkConfig::default() };
+        for (listen, dials_itself) in [
+            (vec![], true),
+            (vec![here], true),
+            (vec![here, everywhere], false),
+            (vec![everywhere, here], false),
+        ] {
+            let addresses = listen
+                .iter()
+                .map(|address: &&str| (*address).to_owned())
+                .collect();
+            let config = NetworkConfig {
+                listen: addresses,
+                ..NetworkConfig::default()
+            };
             let driver = SwarmLoop::new(config, Seats::default(), mpsc::channel(1).0).unwrap();
             assert_eq!(driver.is_local(), dials_itself, "{listen:?}");
         }

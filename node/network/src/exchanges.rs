@@ -1,8 +1,8 @@
 //! A request-response behaviour whose codec knows its peer.
 //!
-//! It is a thin wrapper around libp2p's behaviour, which gives a codec no way to learn the peer. Here each connection's
-//! codec receives its peer's [`Standing`] when it is cloned, and the driver raises that budget once the peer has proved
-//! itself.
+//! It is a thin wrapper around libp2p's behaviour, which gives a codec no way to learn the peer.
+//! Here each connection's codec receives its peer's [`Standing`] when it is cloned, and the driver
+//! raises that budget once the peer has proved itself.
 
 use std::{
     collections::HashMap,
@@ -17,8 +17,8 @@ use libp2p::{
     core::{Endpoint, transport::PortUse},
     request_response as rr,
     swarm::{
-        ConnectionDenied, ConnectionId, FromSwarm, NetworkBehaviour, THandler, THandlerInEvent, THandlerOutEvent,
-        ToSwarm,
+        ConnectionDenied, ConnectionId, FromSwarm, NetworkBehaviour, THandler, THandlerInEvent,
+        THandlerOutEvent, ToSwarm,
     },
 };
 
@@ -42,13 +42,25 @@ pub(super) struct Exchanges {
 }
 
 impl Exchanges {
-    pub(super) fn new(protocol: &'static str, bounds: FrameBounds, streams: usize, timeout: Duration) -> Self {
+    pub(super) fn new(
+        protocol: &'static str,
+        bounds: FrameBounds,
+        streams: usize,
+        timeout: Duration,
+    ) -> Self {
         let codec = FrameCodec::new(bounds);
         let hand = Arc::clone(&codec.hand);
-        let config = rr::Config::default().with_request_timeout(timeout).with_max_concurrent_streams(streams);
+        let config = rr::Config::default()
+            .with_request_timeout(timeout)
+            .with_max_concurrent_streams(streams);
         let protocols = [(StreamProtocol::new(protocol), rr::ProtocolSupport::Full)];
         let inner = Inner::with_codec(codec, protocols, config);
-        Self { inner, hand, own_bytes: bounds.own_bytes, peers: HashMap::new() }
+        Self {
+            inner,
+            hand,
+            own_bytes: bounds.own_bytes,
+            peers: HashMap::new(),
+        }
     }
 
     pub(super) fn request(&mut self, peer: &PeerId, bytes: Vec<u8>) -> rr::OutboundRequestId {
@@ -57,7 +69,9 @@ impl Exchanges {
 
     /// Answers a request. Returns false if the peer is gone.
     pub(super) fn answer(&mut self, reply: rr::ResponseChannel<Frame>, bytes: Vec<u8>) -> bool {
-        self.inner.send_response(reply, Frame::Whole(bytes.into())).is_ok()
+        self.inner
+            .send_response(reply, Frame::Whole(bytes.into()))
+            .is_ok()
     }
 
     /// Moves a peer from the strangers' memory budget to that of proven peers.
@@ -69,17 +83,20 @@ impl Exchanges {
 
     /// Provides the peer's [`Standing`] to the codec clone that libp2p is about to make.
     fn hand_over(&mut self, peer: PeerId) {
-        let entry = self
-            .peers
-            .entry(peer)
-            .or_insert_with(|| PeerBudget { standing: Standing::stranger(self.own_bytes), connections: 0 });
+        let entry = self.peers.entry(peer).or_insert_with(|| PeerBudget {
+            standing: Standing::stranger(self.own_bytes),
+            connections: 0,
+        });
         *locked(&self.hand) = Some(Arc::clone(&entry.standing));
     }
 
     /// Forgets a peer whose connection another behaviour refused.
     fn forget_refused(&mut self, peer: Option<PeerId>) {
         if let Some(peer) = peer
-            && self.peers.get(&peer).is_some_and(|known| known.connections == 0)
+            && self
+                .peers
+                .get(&peer)
+                .is_some_and(|known| known.connections == 0)
         {
             self.peers.remove(&peer);
         }
@@ -98,7 +115,8 @@ impl NetworkBehaviour for Exchanges {
         remote: &Multiaddr,
     ) -> Result<THandler<Self>, ConnectionDenied> {
         self.hand_over(peer);
-        self.inner.handle_established_inbound_connection(id, peer, local, remote)
+        self.inner
+            .handle_established_inbound_connection(id, peer, local, remote)
     }
 
     fn handle_established_outbound_connection(
@@ -110,7 +128,8 @@ impl NetworkBehaviour for Exchanges {
         port: PortUse,
     ) -> Result<THandler<Self>, ConnectionDenied> {
         self.hand_over(peer);
-        self.inner.handle_established_outbound_connection(id, peer, address, role, port)
+        self.inner
+            .handle_established_outbound_connection(id, peer, address, role, port)
     }
 
     fn on_swarm_event(&mut self, event: FromSwarm<'_>) {
@@ -135,11 +154,19 @@ impl NetworkBehaviour for Exchanges {
         self.inner.on_swarm_event(event);
     }
 
-    fn on_connection_handler_event(&mut self, peer: PeerId, id: ConnectionId, event: THandlerOutEvent<Self>) {
+    fn on_connection_handler_event(
+        &mut self,
+        peer: PeerId,
+        id: ConnectionId,
+        event: THandlerOutEvent<Self>,
+    ) {
         self.inner.on_connection_handler_event(peer, id, event);
     }
 
-    fn poll(&mut self, cx: &mut Context<'_>) -> Poll<ToSwarm<Self::ToSwarm, THandlerInEvent<Self>>> {
+    fn poll(
+        &mut self,
+        cx: &mut Context<'_>,
+    ) -> Poll<ToSwarm<Self::ToSwarm, THandlerInEvent<Self>>> {
         self.inner.poll(cx)
     }
 }

@@ -1,9 +1,9 @@
 //! A transport that dials each connection with a new libp2p key and from a new port.
 //!
-//! This keeps two companies from recognising a customer by either. The other side sees each such connection as a
-//! separate peer. Our side must too, because libp2p spreads requests over all connections of one peer id, while a
-//! session is bound to its connection. So a dialled connection gets a random peer id here, whichever key the listener
-//! showed.
+//! This keeps two companies from recognising a customer by either. The other side sees each such
+//! connection as a separate peer. Our side must too, because libp2p spreads requests over all
+//! connections of one peer id, while a session is bound to its connection. So a dialled connection
+//! gets a random peer id here, whichever key the listener showed.
 
 use std::{
     pin::Pin,
@@ -25,8 +25,15 @@ pub(super) struct FreshKeys<T> {
 }
 
 impl<T> FreshKeys<T> {
-    pub(super) fn new(listening_key: &Keypair, make: impl Fn(&Keypair) -> T + Send + 'static) -> Self {
-        Self { listening: make(listening_key), own: listening_key.public().to_peer_id(), make: Box::new(make) }
+    pub(super) fn new(
+        listening_key: &Keypair,
+        make: impl Fn(&Keypair) -> T + Send + 'static,
+    ) -> Self {
+        Self {
+            listening: make(listening_key),
+            own: listening_key.public().to_peer_id(),
+            make: Box::new(make),
+        }
     }
 }
 
@@ -40,7 +47,11 @@ where
     type ListenerUpgrade = T::ListenerUpgrade;
     type Dial = BoxFuture<'static, Result<T::Output, T::Error>>;
 
-    fn listen_on(&mut self, id: ListenerId, address: Multiaddr) -> Result<(), TransportError<Self::Error>> {
+    fn listen_on(
+        &mut self,
+        id: ListenerId,
+        address: Multiaddr,
+    ) -> Result<(), TransportError<Self::Error>> {
         self.listening.listen_on(id, address)
     }
 
@@ -48,14 +59,23 @@ where
         self.listening.remove_listener(id)
     }
 
-    fn dial(&mut self, address: Multiaddr, options: DialOpts) -> Result<Self::Dial, TransportError<Self::Error>> {
+    fn dial(
+        &mut self,
+        address: Multiaddr,
+        options: DialOpts,
+    ) -> Result<Self::Dial, TransportError<Self::Error>> {
         let dial = (self.make)(&Keypair::generate_ed25519()).dial(address, options)?;
         // Our own id is left as it is, so that libp2p notices a node that dials itself.
         let own = self.own;
-        Ok(dial.map_ok(move |(peer, muxer)| (if peer == own { own } else { PeerId::random() }, muxer)).boxed())
+        Ok(dial
+            .map_ok(move |(peer, muxer)| (if peer == own { own } else { PeerId::random() }, muxer))
+            .boxed())
     }
 
-    fn poll(self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<TransportEvent<Self::ListenerUpgrade, Self::Error>> {
+    fn poll(
+        self: Pin<&mut Self>,
+        cx: &mut Context<'_>,
+    ) -> Poll<TransportEvent<Self::ListenerUpgrade, Self::Error>> {
         Pin::new(&mut self.get_mut().listening).poll(cx)
     }
 }

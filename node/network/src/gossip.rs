@@ -1,11 +1,12 @@
-//! Configures gossipsub for hints, which are anonymous messages of a fixed size in 64 mailbox topics.
+//! Configures gossipsub for hints, which are anonymous messages of a fixed size in 64 mailbox
+//! topics.
 //!
-//! Length and topic are checked before gossipsub stores a message or its id. Otherwise messages to topics that we never
-//! subscribed to would fill its caches unseen. The driver then applies the neighbour's rate limit and validates each
-//! message.
+//! Length and topic are checked before gossipsub stores a message or its id. Otherwise messages to
+//! topics that we never subscribed to would fill its caches unseen. The driver then applies the
+//! neighbour's rate limit and validates each message.
 //!
-//! Invalid messages lower a peer's score, and nothing raises it. gossipsub's default weights punish honest peers on a
-//! quiet network, and hardly react to rejected messages.
+//! Invalid messages lower a peer's score, and nothing raises it. gossipsub's default weights punish
+//! honest peers on a quiet network, and hardly react to rejected messages.
 
 use std::{
     collections::HashSet,
@@ -20,15 +21,17 @@ use std::{
 
 use allod_crypto::sha256;
 use libp2p::gossipsub::{
-    Behaviour, ConfigBuilder, DataTransform, IdentTopic, Message, MessageAuthenticity, MessageId, PeerScoreParams,
-    PeerScoreThresholds, RawMessage, TopicHash, TopicScoreParams, ValidationMode, WhitelistSubscriptionFilter,
+    Behaviour, ConfigBuilder, DataTransform, IdentTopic, Message, MessageAuthenticity, MessageId,
+    PeerScoreParams, PeerScoreThresholds, RawMessage, TopicHash, TopicScoreParams, ValidationMode,
+    WhitelistSubscriptionFilter,
 };
 
 use crate::limits;
 
 pub(super) type Gossip = Behaviour<HintsOnly, WhitelistSubscriptionFilter>;
 
-/// The application score of a flooding neighbour. With its weight of 10 it falls below the graylist threshold of -80.
+/// The application score of a flooding neighbour. With its weight of 10 it falls below the graylist
+/// threshold of -80.
 pub(super) const FLOOD_SCORE: f64 = -9.0;
 
 pub(super) fn topic(number: u8) -> IdentTopic {
@@ -38,7 +41,10 @@ pub(super) fn topic(number: u8) -> IdentTopic {
 pub(super) fn topic_number(hash: &TopicHash) -> Option<u8> {
     let digits = hash.as_str().strip_prefix("/allod/mail/")?;
     let plain = digits.len() == 2 && digits.bytes().all(|byte| byte.is_ascii_digit());
-    digits.parse().ok().filter(|&number| plain && number < limits::MAIL_TOPICS)
+    digits
+        .parse()
+        .ok()
+        .filter(|&number| plain && number < limits::MAIL_TOPICS)
 }
 
 /// A bit set of the topics that this node has subscribed to since it started.
@@ -65,18 +71,32 @@ impl DataTransform for HintsOnly {
         if !ours || raw.data.len() != limits::HINT_BYTES {
             return Err(io::ErrorKind::InvalidData.into());
         }
-        Ok(Message { source: raw.source, data: raw.data, sequence_number: raw.sequence_number, topic: raw.topic })
+        Ok(Message {
+            source: raw.source,
+            data: raw.data,
+            sequence_number: raw.sequence_number,
+            topic: raw.topic,
+        })
     }
 
     fn outbound_transform(&self, _: &TopicHash, data: Vec<u8>) -> Result<Vec<u8>, io::Error> {
-        if data.len() == limits::HINT_BYTES { Ok(data) } else { Err(io::ErrorKind::InvalidData.into()) }
+        if data.len() == limits::HINT_BYTES {
+            Ok(data)
+        } else {
+            Err(io::ErrorKind::InvalidData.into())
+        }
     }
 }
 
-/// Hashes topic and content. The default id consists of author and sequence number, which anonymous messages lack.
+/// Hashes topic and content. The default id consists of author and sequence number, which anonymous
+/// messages lack.
 fn content_id(message: &Message) -> MessageId {
     let topic = message.topic.as_str().as_bytes();
-    MessageId::new(&sha256(&[&(topic.len() as u32).to_be_bytes(), topic, &message.data]))
+    MessageId::new(&sha256(&[
+        &(topic.len() as u32).to_be_bytes(),
+        topic,
+        &message.data,
+    ]))
 }
 
 fn score_parameters() -> (PeerScoreParams, PeerScoreThresholds) {
@@ -95,8 +115,8 @@ fn score_parameters() -> (PeerScoreParams, PeerScoreThresholds) {
     });
     let parameters = PeerScoreParams {
         topics: topics.collect(),
-        // Many honest peers may share an office's address. Forty of them score -64, which is above the graylist
-        // threshold.
+        // Many honest peers may share an office's address. Forty of them score -64, which is above
+        // the graylist threshold.
         ip_colocation_factor_weight: -1.0,
         ip_colocation_factor_threshold: 32.0,
         ip_colocation_factor_whitelist: HashSet::from([
@@ -120,7 +140,9 @@ pub(super) fn gossip(subscribed: EverSubscribed) -> Result<Gossip, String> {
         .max_transmit_size(limits::GOSSIP_RPC_MAX_BYTES)
         .connection_handler_queue_len(limits::GOSSIP_QUEUE_MESSAGES)
         .flood_publish(true);
-    let topics: HashSet<TopicHash> = (0..limits::MAIL_TOPICS).map(|number| topic(number).hash()).collect();
+    let topics: HashSet<TopicHash> = (0..limits::MAIL_TOPICS)
+        .map(|number| topic(number).hash())
+        .collect();
     for hash in &topics {
         config.max_transmit_size_for_topic(limits::HINT_ENCODED_MAX_BYTES, hash.clone());
     }
@@ -128,7 +150,8 @@ pub(super) fn gossip(subscribed: EverSubscribed) -> Result<Gossip, String> {
     let filter = WhitelistSubscriptionFilter(topics);
     let authorship = MessageAuthenticity::Anonymous;
     let transform = HintsOnly(subscribed);
-    let mut gossip = Gossip::new_with_subscription_filter_and_transform(authorship, config, filter, transform)?;
+    let mut gossip =
+        Gossip::new_with_subscription_filter_and_transform(authorship, config, filter, transform)?;
     let (parameters, thresholds) = score_parameters();
     gossip.with_peer_score(parameters, thresholds)?;
     Ok(gossip)
@@ -155,13 +178,20 @@ mod tests {
         let subscribed = EverSubscribed::default();
         subscribed.add(63);
         let transform = HintsOnly(subscribed);
-        let enters = |name: &IdentTopic, bytes| transform.inbound_transform(raw(name, bytes)).is_ok();
+        let enters =
+            |name: &IdentTopic, bytes| transform.inbound_transform(raw(name, bytes)).is_ok();
         assert!(enters(&topic(63), limits::HINT_BYTES));
         assert!(!enters(&topic(63), limits::HINT_BYTES - 1));
         assert!(!enters(&topic(63), limits::HINT_BYTES + 1));
         assert!(!enters(&topic(62), limits::HINT_BYTES));
-        assert!(!enters(&IdentTopic::new("/allod/mail/063"), limits::HINT_BYTES));
-        assert!(!enters(&IdentTopic::new("/allod/mail/64"), limits::HINT_BYTES));
+        assert!(!enters(
+            &IdentTopic::new("/allod/mail/063"),
+            limits::HINT_BYTES
+        ));
+        assert!(!enters(
+            &IdentTopic::new("/allod/mail/64"),
+            limits::HINT_BYTES
+        ));
         assert!(!enters(&IdentTopic::new("/other"), limits::HINT_BYTES));
     }
 
@@ -175,7 +205,13 @@ mod tests {
         for number in 0..limits::MAIL_TOPICS {
             assert_eq!(topic_number(&topic(number).hash()), Some(number));
         }
-        for name in ["/allod/mail/64", "/allod/mail/7", "/allod/mail/+7", "/allod/mail/", "/allod/mail/007"] {
+        for name in [
+            "/allod/mail/64",
+            "/allod/mail/7",
+            "/allod/mail/+7",
+            "/allod/mail/",
+            "/allod/mail/007",
+        ] {
             assert_eq!(topic_number(&IdentTopic::new(name).hash()), None, "{name}");
         }
     }
@@ -183,8 +219,19 @@ mod tests {
     #[test]
     fn one_content_in_two_topics_has_two_ids() {
         let message = |number| {
-            let RawMessage { source, data, sequence_number, topic, .. } = raw(&topic(number), limits::HINT_BYTES);
-            Message { source, data, sequence_number, topic }
+            let RawMessage {
+                source,
+                data,
+                sequence_number,
+                topic,
+                ..
+            } = raw(&topic(number), limits::HINT_BYTES);
+            Message {
+                source,
+                data,
+                sequence_number,
+                topic,
+            }
         };
         assert_ne!(content_id(&message(1)), content_id(&message(2)));
         assert_eq!(content_id(&message(1)), content_id(&message(1)));

@@ -1,26 +1,29 @@
 //! The limits of the network, each with the reason for its value.
 //!
-//! libp2p's own defaults are mostly unlimited, so all bounds are set here. The table in this file's tests says what
-//! happens beyond each limit, and which test shows it.
+//! libp2p's own defaults are mostly unlimited, so all bounds are set here. The table in this file's
+//! tests says what happens beyond each limit, and which test shows it.
 
 use std::time::Duration;
 
-/// The number of topics, `/allod/mail/00` to `/allod/mail/63`. At 100 names gossipsub would ignore a whole hello.
+/// The number of topics, `/allod/mail/00` to `/allod/mail/63`. At 100 names gossipsub would ignore
+/// a whole hello.
 pub(crate) const MAIL_TOPICS: u8 = 64;
 /// The length of every hint. It is fixed, so that it reveals nothing and any node can check it.
 pub const HINT_BYTES: usize = 512;
 /// gossipsub applies the topic's cap to the encoded message, so this includes the framing.
 pub(crate) const HINT_ENCODED_MAX_BYTES: usize = 1024 + 64;
-/// The largest gossip RPC. Don't lower it. It is compared with all bytes read so far, so honest bursts would be cut
-/// off.
+/// The largest gossip RPC. Don't lower it. It is compared with all bytes read so far, so honest
+/// bursts would be cut off.
 pub(crate) const GOSSIP_RPC_MAX_BYTES: usize = 64 * 1024;
 /// Messages waiting for one slow gossip peer. 256 and 1,024 both passed a burst of 200 hints.
 pub(crate) const GOSSIP_QUEUE_MESSAGES: usize = 1024;
-/// The burst of hints from one neighbour, several times what an honest carrier forwards in a second.
+/// The burst of hints from one neighbour, several times what an honest carrier forwards in a
+/// second.
 pub(crate) const HINTS_BURST: u32 = 512;
 /// Hints per second and neighbour after the burst.
 pub(crate) const HINTS_PER_SECOND: u32 = 64;
-/// Hints over the rate before a neighbour counts as flooding. The ids of ignored hints still take memory for a minute.
+/// Hints over the rate before a neighbour counts as flooding. The ids of ignored hints still take
+/// memory for a minute.
 pub(crate) const HINTS_OVERDRAWN_MAX: u32 = 1024;
 /// The burst of hints from all neighbours together. Each id costs about 600 bytes for two minutes.
 pub(crate) const HINTS_ALL_BURST: u32 = 8192;
@@ -28,7 +31,8 @@ pub(crate) const HINTS_ALL_BURST: u32 = 8192;
 pub(crate) const HINTS_ALL_PER_SECOND: u32 = 256;
 /// While the total rate is exceeded, a stranger that recently sent this many hints is muted.
 pub(crate) const HINTS_HEAVY: u32 = 64;
-/// How long a flooding neighbour is muted. A stranger that exceeds its own rate is disconnected instead.
+/// How long a flooding neighbour is muted. A stranger that exceeds its own rate is disconnected
+/// instead.
 pub const FLOOD_SILENCE: Duration = Duration::from_secs(60);
 
 /// The largest message on `/allod/session/1`, which is 1 MiB plus the overhead of sealing.
@@ -37,14 +41,16 @@ pub(crate) const SESSION_FRAME_MAX_BYTES: usize = (1 << 20) + 4096;
 pub(crate) const PAIR_FRAME_MAX_BYTES: usize = 16 * 1024;
 /// The memory budget that all proven peers share for long session frames.
 pub(crate) const SESSION_BUDGET_BYTES: usize = 32 << 20;
-/// Each peer's own budget on `/allod/session/1`. A hello and a short sync always fit, whatever others do.
+/// Each peer's own budget on `/allod/session/1`. A hello and a short sync always fit, whatever
+/// others do.
 pub(crate) const SESSION_OWN_BYTES: usize = 64 * 1024;
-/// Long frames in flight for one proven peer: its request and its answer to ours. This bounds what it can reserve
-/// without sending.
+/// Long frames in flight for one proven peer: its request and its answer to ours. This bounds what
+/// it can reserve without sending.
 pub(crate) const PEER_LONG_FRAMES: usize = 2;
 /// The budget that all strangers share for long frames.
 pub(crate) const STRANGER_BUDGET_BYTES: usize = 4 << 20;
-/// Frames of a stranger that may wait for memory, for each protocol. The muxer buffers up to 256 KiB of each.
+/// Frames of a stranger that may wait for memory, for each protocol. The muxer buffers up to 256
+/// KiB of each.
 pub(crate) const STRANGER_FRAMES_WAITING: usize = 2;
 /// Each peer's budget on `/allod/pair/1`. It is not shared, so a pairing can starve only itself.
 pub(crate) const PAIR_OWN_BYTES: usize = 32 * 1024;
@@ -53,7 +59,8 @@ pub(crate) const PAIR_OWN_BYTES: usize = 32 * 1024;
 pub(crate) const WINDOW_REQUESTS: usize = 16;
 /// The peer's unanswered requests on one link.
 pub(crate) const WINDOW_EXCHANGES: usize = 16;
-/// Request-response streams on one connection, in and out. Beyond it, libp2p fails ours and silently drops the peer's.
+/// Request-response streams on one connection, in and out. Beyond it, libp2p fails ours and
+/// silently drops the peer's.
 pub(crate) const SESSION_STREAMS: usize = 32;
 /// Pairing streams on one connection. A pairing is one conversation, so a few suffice.
 pub(crate) const PAIR_STREAMS: usize = 4;
@@ -72,19 +79,20 @@ pub(crate) const PENDING_OUT: usize = 32;
 pub(crate) const STRANGERS_IN: usize = 128;
 /// Incoming connections of strangers from one address, so that one address cannot take them all.
 pub(crate) const STRANGERS_PER_ADDRESS: usize = 32;
-/// The burst of connections from one address (IPv4, or a /64 of IPv6). Those of proven peers are refunded.
+/// The burst of connections from one address (IPv4, or a /64 of IPv6). Those of proven peers are
+/// refunded.
 pub(crate) const ADDRESS_CONNECTIONS_BURST: u32 = 32;
 /// Connections per second and address after the burst.
 pub(crate) const ADDRESS_CONNECTIONS_PER_SECOND: u32 = 4;
-/// The tokens that an address loses for a broken rule. It then waits 8 s if its bucket was full, and 16 s if it was
-/// empty.
+/// The tokens that an address loses for a broken rule. It then waits 8 s if its bucket was full,
+/// and 16 s if it was empty.
 pub(crate) const ADDRESS_FINE: u32 = 64;
 /// Addresses whose buckets are remembered.
 pub(crate) const ADDRESSES_KNOWN: usize = 4096;
 /// The burst of connections from all addresses together. Those of proven peers are refunded.
 pub(crate) const NEWCOMERS_BURST: u32 = 64;
-/// Connections per second of all strangers after the burst. Their handshakes and streams take a few percent of a
-/// processor.
+/// Connections per second of all strangers after the burst. Their handshakes and streams take a few
+/// percent of a processor.
 pub(crate) const NEWCOMERS_PER_SECOND: u32 = 8;
 /// Streams that a stranger may open at once: its requests, gossip, and libp2p's own.
 pub(crate) const STRANGER_STREAMS_BURST: u32 = 48;
@@ -94,90 +102,111 @@ pub(crate) const STRANGER_STREAMS_PER_SECOND: u32 = 8;
 pub(crate) const STRANGERS_OUT: usize = 128;
 /// Connections of strangers in all.
 pub(crate) const STRANGERS_ALL: usize = 200;
-/// All connections, including protected ones. At 122 KiB each they take 61 MiB, and half of the usual 1,024
-/// descriptors.
+/// All connections, including protected ones. At 122 KiB each they take 61 MiB, and half of the
+/// usual 1,024 descriptors.
 pub(crate) const CONNECTIONS_ALL: usize = 512;
 /// Connections of one peer. With only one, two nodes that dial each other could both lose theirs.
 pub(crate) const CONNECTIONS_PER_PEER: usize = 3;
 /// A connection without a proven peer and without a request is closed after this.
 pub const STRANGER_IDLE: Duration = Duration::from_secs(60);
-/// libp2p's own idle limit. Gossip keeps a stream open on every connection, so in practice it is never reached.
+/// libp2p's own idle limit. Gossip keeps a stream open on every connection, so in practice it is
+/// never reached.
 pub(crate) const CONNECTION_IDLE: Duration = Duration::from_secs(3600);
 
-/// Yamux streams on one connection. Beyond this yamux closes the whole connection, so the other bounds stay far below.
+/// Yamux streams on one connection. Beyond this yamux closes the whole connection, so the other
+/// bounds stay far below.
 pub(crate) const YAMUX_STREAMS: usize = 128;
 /// QUIC streams on one connection.
 pub(crate) const QUIC_STREAMS: u32 = 128;
 /// Unread bytes on one QUIC stream. Yamux allows the same.
 pub(crate) const QUIC_STREAM_WINDOW_BYTES: u32 = 256 * 1024;
-/// Unread bytes on one QUIC connection: enough for the waiting streams, and as many that are being read.
+/// Unread bytes on one QUIC connection: enough for the waiting streams, and as many that are being
+/// read.
 pub(crate) const QUIC_CONNECTION_WINDOW_BYTES: u32 = 1 << 20;
-/// Streams on one connection that are still negotiating their protocol. With a lower limit libp2p would stop accepting
-/// streams, and a peer could open more without being counted.
+/// Streams on one connection that are still negotiating their protocol. With a lower limit libp2p
+/// would stop accepting streams, and a peer could open more without being counted.
 pub(crate) const NEGOTIATING_STREAMS: usize = YAMUX_STREAMS;
 
 /// The time for connecting, including the handshake. It is libp2p's default.
 pub const CONNECT_TIMEOUT: Duration = Duration::from_secs(10);
-/// How often a pairing dials a computer that is too busy for the handshake. Together they take the 30 s that the engine
-/// allows for a step.
+/// How often a pairing dials a computer that is too busy for the handshake. Together they take the
+/// 30 s that the engine allows for a step.
 pub const STALLED_DIAL_ROUNDS: u32 = 3;
 /// How often a link is pinged.
 pub(crate) const PING_INTERVAL: Duration = Duration::from_secs(30);
 /// How long a ping may stay unanswered.
 pub(crate) const PING_TIMEOUT: Duration = Duration::from_secs(20);
 
-/// How long closing a connection may take. On a dead line the system would retry for a quarter of an hour.
+/// How long closing a connection may take. On a dead line the system would retry for a quarter of
+/// an hour.
 pub(crate) const CLOSE_GRACE: Duration = Duration::from_secs(2);
 
 /// How long a dial waits for a DNS lookup, which is one round of the system's resolver.
 pub(crate) const LOOKUP_TIMEOUT: Duration = Duration::from_secs(5);
 /// Simultaneous DNS lookups, each on a thread. That is four for each of the engine's dials.
 pub(crate) const LOOKUPS_AT_ONCE: usize = 64;
-/// IPv4 addresses of one name that take its place in a dial, and as many of IPv6. With both transports they fill it.
+/// IPv4 addresses of one name that take its place in a dial, and as many of IPv6. With both
+/// transports they fill it.
 pub(crate) const NAME_ADDRESSES_PER_FAMILY: usize = 2;
 /// Addresses tried in one dial; a pairing code and a profile hold a handful.
 pub(crate) const DIAL_ADDRESSES: usize = 8;
 /// The delay before the next address is dialled in parallel.
 pub(crate) const DIAL_STAGGER: Duration = Duration::from_millis(300);
 
-/// How often the machine's addresses and routes are polled. With the engine's wait of up to a second, a dial follows a
-/// change within two.
+/// How often the machine's addresses and routes are polled. With the engine's wait of up to a
+/// second, a dial follows a change within two.
 pub(crate) const WATCH_INTERVAL: Duration = Duration::from_secs(1);
-/// How long they are polled after a failure: a little more than the engine's longest wait between two dials.
+/// How long they are polled after a failure: a little more than the engine's longest wait between
+/// two dials.
 pub(crate) const WATCH_AFTER_FAILURE: Duration = Duration::from_secs(330);
 /// Dialled addresses whose own routes are polled, at four system calls each.
 pub(crate) const WATCHED_DESTINATIONS: usize = 64;
-/// How long a link has to answer a session request after a network change. A new dial then still fits into five
-/// seconds.
+/// How long a link has to answer a session request after a network change. A new dial then still
+/// fits into five seconds.
 pub(crate) const DOUBTED_ANSWER: Duration = Duration::from_millis(1500);
 
 /// Commands waiting for the driver.
 pub(crate) const COMMANDS_WAITING: usize = 256;
-/// Events that the driver queues while the engine does not take them. Beyond this no stranger is admitted.
+/// Events that the driver queues while the engine does not take them. Beyond this no stranger is
+/// admitted.
 pub(crate) const EVENTS_KEPT: usize = 4096;
-/// How long a connection stays open after its last answer, at shutdown or after a pairing, so that a slow line can
-/// deliver it.
+/// How long a connection stays open after its last answer, at shutdown or after a pairing, so that
+/// a slow line can deliver it.
 pub(crate) const SHUTDOWN_LINGER: Duration = Duration::from_millis(300);
-/// The time for flushing answers and closing connections at shutdown, including [`SHUTDOWN_LINGER`].
+/// The time for flushing answers and closing connections at shutdown, including
+/// [`SHUTDOWN_LINGER`].
 pub(crate) const SHUTDOWN_GRACE: Duration = Duration::from_secs(2);
 
 // The limits fit each other.
 const _: () = {
-    // Both windows fit into the streams, and the streams stay below the cap over which yamux ends a connection.
+    // Both windows fit into the streams, and the streams stay below the cap over which yamux ends a
+    // connection.
     assert!(WINDOW_REQUESTS + WINDOW_EXCHANGES <= SESSION_STREAMS);
-    assert!(SESSION_STREAMS + PAIR_STREAMS + 16 < YAMUX_STREAMS && QUIC_STREAMS as usize <= NEGOTIATING_STREAMS);
+    assert!(
+        SESSION_STREAMS + PAIR_STREAMS + 16 < YAMUX_STREAMS
+            && QUIC_STREAMS as usize <= NEGOTIATING_STREAMS
+    );
     // A stranger has enough streams for its requests, and a fine empties a full bucket.
     assert!(
         STRANGER_STREAMS_BURST as usize >= STRANGER_REQUESTS_BURST as usize + 16
             && STRANGERS_PER_ADDRESS < STRANGERS_IN
     );
-    assert!(ADDRESS_FINE >= ADDRESS_CONNECTIONS_BURST && STRANGERS_PER_ADDRESS <= ADDRESS_CONNECTIONS_BURST as usize);
-    // Peers can still connect while all sessions are in use. They count as strangers until they authenticate and
-    // replace another session.
-    assert!(allod_protocol::model::limits::SESSIONS_MAX + NEWCOMERS_BURST as usize <= CONNECTIONS_ALL);
+    assert!(
+        ADDRESS_FINE >= ADDRESS_CONNECTIONS_BURST
+            && STRANGERS_PER_ADDRESS <= ADDRESS_CONNECTIONS_BURST as usize
+    );
+    // Peers can still connect while all sessions are in use. They count as strangers until they
+    // authenticate and replace another session.
+    assert!(
+        allod_protocol::model::limits::SESSIONS_MAX + NEWCOMERS_BURST as usize <= CONNECTIONS_ALL
+    );
     // The largest frame fits its budget, so that none waits for ever.
-    assert!(SESSION_FRAME_MAX_BYTES <= STRANGER_BUDGET_BYTES && PAIR_FRAME_MAX_BYTES <= PAIR_OWN_BYTES);
-    assert!(HINT_BYTES + 64 <= HINT_ENCODED_MAX_BYTES && HINT_ENCODED_MAX_BYTES < GOSSIP_RPC_MAX_BYTES);
+    assert!(
+        SESSION_FRAME_MAX_BYTES <= STRANGER_BUDGET_BYTES && PAIR_FRAME_MAX_BYTES <= PAIR_OWN_BYTES
+    );
+    assert!(
+        HINT_BYTES + 64 <= HINT_ENCODED_MAX_BYTES && HINT_ENCODED_MAX_BYTES < GOSSIP_RPC_MAX_BYTES
+    );
     // Frames and connections take at most 150 MiB, whatever else the node holds.
     let each = SESSION_OWN_BYTES + PAIR_OWN_BYTES + 122 * 1024;
     assert!(SESSION_BUDGET_BYTES + STRANGER_BUDGET_BYTES + CONNECTIONS_ALL * each <= 150 << 20);
@@ -215,7 +244,8 @@ mod tests {
         (value $name:ident $unit:tt) => { $name as u64 };
     }
 
-    /// Each limit with its unit, what happens beyond it, and its test, in the order in which a peer meets them.
+    /// Each limit with its unit, what happens beyond it, and its test, in the order in which a peer
+    /// meets them.
     #[rustfmt::skip]
     const TABLE: &[Limit] = table! {
         LOOKUP_TIMEOUT ["ms"] "the name is passed over": "a_name_without_an_answer_holds_up_no_address_and_ends_its_attempt";
@@ -298,7 +328,10 @@ mod tests {
     };
 
     /// Limits without a test of their own, and why.
-    const UNTESTED: &[(&str, &str)] = &[("CONNECTION_IDLE", "gossip's streams keep it from ever being reached")];
+    const UNTESTED: &[(&str, &str)] = &[(
+        "CONNECTION_IDLE",
+        "gossip's streams keep it from ever being reached",
+    )];
 
     const SOURCES: &[&str] = &[
         include_str!("addresses.rs"),
@@ -321,27 +354,59 @@ mod tests {
 
     #[test]
     fn every_limit_is_in_the_table_once_and_its_test_exists() {
-        let defined = include_str!("limits.rs").lines().filter_map(|line| line.strip_prefix("pub const "));
-        for name in defined.filter_map(|line| line.split_once(": ")).map(|(name, _)| name) {
+        let defined = include_str!("limits.rs")
+            .lines()
+            .filter_map(|line| line.strip_prefix("pub const "));
+        for name in defined
+            .filter_map(|line| line.split_once(": "))
+            .map(|(name, _)| name)
+        {
             if UNTESTED.iter().any(|(untested, _)| *untested == name) {
                 continue;
             }
-            assert_eq!(TABLE.iter().filter(|row| row.name == name).count(), 1, "{name}");
+            assert_eq!(
+                TABLE.iter().filter(|row| row.name == name).count(),
+                1,
+                "{name}"
+            );
         }
         for Limit { name, value, test } in TABLE {
             let definition = format!("fn {test}()");
-            assert!(SOURCES.iter().any(|source| source.contains(&definition)), "{name}: no test {test}");
+            assert!(
+                SOURCES.iter().any(|source| source.contains(&definition)),
+                "{name}: no test {test}"
+            );
             assert!(*value > 0, "{name}");
         }
     }
 
     #[test]
     fn the_periods_that_tests_shorten_are_these_everywhere_else() {
-        let Pacing { connect_timeout, stranger_idle, request_timeout, ping_interval, ping_timeout, flood_silence } =
-            Pacing::default();
+        let Pacing {
+            connect_timeout,
+            stranger_idle,
+            request_timeout,
+            ping_interval,
+            ping_timeout,
+            flood_silence,
+        } = Pacing::default();
         assert_eq!(
-            [connect_timeout, stranger_idle, request_timeout, ping_interval, ping_timeout, flood_silence],
-            [CONNECT_TIMEOUT, STRANGER_IDLE, REQUEST_TIMEOUT, PING_INTERVAL, PING_TIMEOUT, FLOOD_SILENCE]
+            [
+                connect_timeout,
+                stranger_idle,
+                request_timeout,
+                ping_interval,
+                ping_timeout,
+                flood_silence
+            ],
+            [
+                CONNECT_TIMEOUT,
+                STRANGER_IDLE,
+                REQUEST_TIMEOUT,
+                PING_INTERVAL,
+                PING_TIMEOUT,
+                FLOOD_SILENCE
+            ]
         );
     }
 }

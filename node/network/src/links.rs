@@ -1,7 +1,7 @@
 //! The table of connected peers, each with its [`Link`] number.
 //!
-//! A link lasts from a peer's first connection to the end of its last. Its number is never reused within a run, so an
-//! engine that is behind never sends to the wrong peer.
+//! A link lasts from a peer's first connection to the end of its last. Its number is never reused
+//! within a run, so an engine that is behind never sends to the wrong peer.
 
 use std::{
     collections::HashMap,
@@ -15,7 +15,8 @@ use crate::{Link, limits};
 
 pub(super) struct LinkState {
     pub(super) link: Link,
-    /// Whether the engine was told of this link. While the engine is far behind, strangers are closed unannounced.
+    /// Whether the engine was told of this link. While the engine is far behind, strangers are
+    /// closed unannounced.
     pub(super) announced: bool,
     pub(super) protected: bool,
     /// The public address from which the peer called us, until it has proved itself.
@@ -63,9 +64,18 @@ impl Links {
             used: now,
             lingers_until: None,
             is_doubted: false,
-            hints: Bucket::full(Pace { burst: limits::HINTS_BURST, per_second: limits::HINTS_PER_SECOND }, now),
+            hints: Bucket::full(
+                Pace {
+                    burst: limits::HINTS_BURST,
+                    per_second: limits::HINTS_PER_SECOND,
+                },
+                now,
+            ),
             asks: Bucket::full(
-                Pace { burst: limits::STRANGER_REQUESTS_BURST, per_second: limits::STRANGER_REQUESTS_PER_SECOND },
+                Pace {
+                    burst: limits::STRANGER_REQUESTS_BURST,
+                    per_second: limits::STRANGER_REQUESTS_PER_SECOND,
+                },
                 now,
             ),
             silent_until: None,
@@ -98,12 +108,17 @@ impl Links {
 
     /// Whether any link has a timer running.
     pub(super) fn need_a_sweep(&self) -> bool {
-        self.by_peer.values().any(|state| !state.protected || state.silent_until.is_some())
+        self.by_peer
+            .values()
+            .any(|state| !state.protected || state.silent_until.is_some())
     }
 
     /// Unmutes the peers whose time is over. Returns the idle strangers and the unmuted peers.
     pub(super) fn sweep(&mut self, now: Instant, idle: Duration) -> (Vec<PeerId>, Vec<PeerId>) {
-        let strangers = self.by_peer.iter().filter(|(_, state)| state.is_idle_stranger(now, idle));
+        let strangers = self
+            .by_peer
+            .iter()
+            .filter(|(_, state)| state.is_idle_stranger(now, idle));
         let strangers = strangers.map(|(peer, _)| *peer).collect();
         let mut heard = Vec::new();
         for (peer, state) in &mut self.by_peer {
@@ -131,7 +146,12 @@ mod tests {
         links.of_peer(&peers[2]).unwrap().exchanges = 1;
         links.of_peer(&peers[3]).unwrap().used = start + Duration::from_secs(1);
         let minute = Duration::from_secs(60);
-        assert!(links.sweep(start + minute - Duration::from_nanos(1), minute).0.is_empty());
+        assert!(
+            links
+                .sweep(start + minute - Duration::from_nanos(1), minute)
+                .0
+                .is_empty()
+        );
         assert_eq!(links.sweep(start + minute, minute).0, [peers[0]]);
     }
 
@@ -150,8 +170,22 @@ mod tests {
         links.of_peer(&peer).unwrap().silent_until = Some(start + limits::FLOOD_SILENCE);
         assert!(links.need_a_sweep());
         let long = Duration::from_secs(1000);
-        assert!(links.sweep(start + limits::FLOOD_SILENCE - Duration::from_nanos(1), long).1.is_empty());
+        assert!(
+            links
+                .sweep(
+                    start + limits::FLOOD_SILENCE - Duration::from_nanos(1),
+                    long
+                )
+                .1
+                .is_empty()
+        );
         assert_eq!(links.sweep(start + limits::FLOOD_SILENCE, long).1, [peer]);
-        assert!(links.sweep(start + limits::FLOOD_SILENCE, long).1.is_empty(), "once");
+        assert!(
+            links
+                .sweep(start + limits::FLOOD_SILENCE, long)
+                .1
+                .is_empty(),
+            "once"
+        );
     }
 }

@@ -1,10 +1,11 @@
 //! Looks up host names with the system's resolver.
 //!
-//! Nothing is cached, so a company that moves is found at the next dial. The resolver blocks a thread and can't be
-//! interrupted. So a lookup counts against the limit until it really ends, even if no dial waits for it any more. Dials
-//! of the same name share one lookup.
+//! Nothing is cached, so a company that moves is found at the next dial. The resolver blocks a
+//! thread and can't be interrupted. So a lookup counts against the limit until it really ends, even
+//! if no dial waits for it any more. Dials of the same name share one lookup.
 //!
-//! libp2p's DNS transport is not used, because it would dial what it finds without our checks of addresses.
+//! libp2p's DNS transport is not used, because it would dial what it finds without our checks of
+//! addresses.
 
 use std::{
     collections::HashSet,
@@ -33,7 +34,10 @@ impl Names {
         }
         let changes = self.changes;
         self.lookups.push(Box::pin(async move {
-            let found = tokio::net::lookup_host((name.as_str(), 0)).await.into_iter().flatten();
+            let found = tokio::net::lookup_host((name.as_str(), 0))
+                .await
+                .into_iter()
+                .flatten();
             let found = shuffled(found.map(|address| address.ip()));
             (changes, name, found)
         }));
@@ -45,7 +49,8 @@ impl Names {
         self.asked.clear();
     }
 
-    /// Waits for the next lookup to end. A failed one has no addresses. This future is safe to cancel.
+    /// Waits for the next lookup to end. A failed one has no addresses. This future is safe to
+    /// cancel.
     pub(super) async fn next(&mut self) -> (String, Vec<IpAddr>) {
         while let Some((changes, name, found)) = self.lookups.next().await {
             if changes == self.changes {
@@ -59,14 +64,17 @@ impl Names {
 
 /// As many addresses of each family as one dial takes, beginning with the resolver's first family.
 ///
-/// Within a family the order is random. A name may stand for several nodes, and a resolver would always put the same
-/// one first, also if that one is busy or does not know us.
+/// Within a family the order is random. A name may stand for several nodes, and a resolver would
+/// always put the same one first, also if that one is busy or does not know us.
 fn shuffled(found: impl Iterator<Item = IpAddr>) -> Vec<IpAddr> {
     let (mut all, order) = (Vec::from_iter(found), RandomState::new());
     let first = all.first().map(IpAddr::is_ipv4);
     all.sort_by_cached_key(|address| (Some(address.is_ipv4()) != first, order.hash_one(address)));
     all.dedup();
-    by_family(&all).flat_map(|family| family.iter().take(limits::DIAL_ADDRESSES)).copied().collect()
+    by_family(&all)
+        .flat_map(|family| family.iter().take(limits::DIAL_ADDRESSES))
+        .copied()
+        .collect()
 }
 
 /// The runs of addresses of one family in the result of a lookup.
@@ -95,7 +103,9 @@ mod tests {
     async fn a_lookup_from_before_a_change_is_neither_waited_for_nor_believed() {
         let mut names = Names::default();
         names.asked.insert("192.0.2.1".to_owned());
-        names.lookups.push(Box::pin(async { (0, "192.0.2.1".to_owned(), Vec::new()) }));
+        names
+            .lookups
+            .push(Box::pin(async { (0, "192.0.2.1".to_owned(), Vec::new()) }));
         names.start_over();
         names.ask("192.0.2.1".to_owned());
         assert_eq!(names.lookups.len(), 2);
@@ -104,9 +114,21 @@ mod tests {
 
     #[test]
     fn each_address_of_a_name_comes_first_in_some_lookup() {
-        let found = || (1..=20).chain([1]).map(|host| IpAddr::from([192, 0, 2, host])).chain("2001:db8::1".parse());
+        let found = || {
+            (1..=20)
+                .chain([1])
+                .map(|host| IpAddr::from([192, 0, 2, host]))
+                .chain("2001:db8::1".parse())
+        };
         let lookups = Vec::from_iter((0..1_000).map(|_| shuffled(found())));
-        assert!(lookups.iter().all(|one| one.len() == limits::DIAL_ADDRESSES + 1 && one[one.len() - 1].is_ipv6()));
-        assert_eq!(HashSet::<IpAddr>::from_iter(lookups.iter().map(|one| one[0])).len(), 20);
+        assert!(
+            lookups
+                .iter()
+                .all(|one| one.len() == limits::DIAL_ADDRESSES + 1 && one[one.len() - 1].is_ipv6())
+        );
+        assert_eq!(
+            HashSet::<IpAddr>::from_iter(lookups.iter().map(|one| one[0])).len(),
+            20
+        );
     }
 }

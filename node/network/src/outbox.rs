@@ -1,9 +1,9 @@
 //! Sends events to the engine without ever waiting for it.
 //!
-//! While the engine's channel is full, essential events (links, answers, failures) are queued here, and events that a
-//! peer can resend (requests, hints) are dropped. The request windows and the commands bound the queue, and beyond
-//! [`limits::EVENTS_KEPT`] no stranger is admitted. Commands are always accepted, since an engine that is blocked on
-//! sending would take no events.
+//! While the engine's channel is full, essential events (links, answers, failures) are queued here,
+//! and events that a peer can resend (requests, hints) are dropped. The request windows and the
+//! commands bound the queue, and beyond [`limits::EVENTS_KEPT`] no stranger is admitted. Commands
+//! are always accepted, since an engine that is blocked on sending would take no events.
 
 use std::collections::VecDeque;
 
@@ -19,7 +19,10 @@ pub(super) struct Outbox {
 
 impl Outbox {
     pub(super) fn new(events: mpsc::Sender<NetworkEvent>) -> Self {
-        Self { events, kept: VecDeque::new() }
+        Self {
+            events,
+            kept: VecDeque::new(),
+        }
     }
 
     /// Sends or queues an event that must not be lost.
@@ -35,7 +38,8 @@ impl Outbox {
 
     /// Sends a hint unless the channel is half full, and returns whether it was sent.
     pub(super) fn hint(&mut self, topic: u8, bytes: Vec<u8>) -> bool {
-        self.events.capacity() * 2 > self.events.max_capacity() && self.may(NetworkEvent::Hint { topic, bytes })
+        self.events.capacity() * 2 > self.events.max_capacity()
+            && self.may(NetworkEvent::Hint { topic, bytes })
     }
 
     /// Whether the engine is so far behind that nothing new may begin.
@@ -43,7 +47,8 @@ impl Outbox {
         self.kept.len() >= limits::EVENTS_KEPT
     }
 
-    /// Waits until a queued event can be sent, and for ever if there is none. Call [`Self::push`] afterwards.
+    /// Waits until a queued event can be sent, and for ever if there is none. Call [`Self::push`]
+    /// afterwards.
     pub(super) async fn ready(&self) {
         if self.kept.is_empty() {
             return std::future::pending().await;
@@ -95,8 +100,14 @@ mod tests {
             }
         }
         assert!(outbox.hint(0, vec![]));
-        assert!(!outbox.hint(0, vec![]), "half of the places is the most that hints get");
-        assert!(outbox.may(down(5)), "and what matters more has the other half");
+        assert!(
+            !outbox.hint(0, vec![]),
+            "half of the places is the most that hints get"
+        );
+        assert!(
+            outbox.may(down(5)),
+            "and what matters more has the other half"
+        );
     }
 
     #[tokio::test]
@@ -107,7 +118,10 @@ mod tests {
             outbox.must(down(link));
         }
         assert_eq!(receiver.recv().await, Some(down(0)));
-        assert!(!outbox.may(down(2)), "there is a place, and it is the other's");
+        assert!(
+            !outbox.may(down(2)),
+            "there is a place, and it is the other's"
+        );
         outbox.push();
         assert_eq!(receiver.recv().await, Some(down(1)));
     }

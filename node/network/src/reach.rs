@@ -1,8 +1,9 @@
-//! Classifies IP addresses by scope, to decide which of ours come first and which of a peer's may be dialled.
+//! Classifies IP addresses by scope, to decide which of ours come first and which of a peer's may
+//! be dialled.
 //!
-//! Container bridges and VPN tunnels look like any private network, and an invitation holds only one address for each
-//! transport. So the source address of the default route is preferred, since that is the one which the neighbours can
-//! reach.
+//! Container bridges and VPN tunnels look like any private network, and an invitation holds only
+//! one address for each transport. So the source address of the default route is preferred, since
+//! that is the one which the neighbours can reach.
 
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, UdpSocket};
 
@@ -37,7 +38,8 @@ impl Reach {
             IpAddr::V4(address) => match address.octets() {
                 [0 | 240.., ..] => Self::Nobody,
                 [169, 254, ..] => Self::Line,
-                // Carrier-grade NAT, the benchmarking range that VPNs use, and the IPv4 stand-in of IPv6-only networks.
+                // Carrier-grade NAT, the benchmarking range that VPNs use, and the IPv4 stand-in of
+                // IPv6-only networks.
                 [100, 64..=127, ..] | [198, 18..=19, ..] | [192, 0, 0, _] => Self::Network,
                 _ if address.is_private() => Self::Network,
                 _ => Self::World,
@@ -48,7 +50,8 @@ impl Reach {
         }
     }
 
-    /// Guesses a host name's scope from its form. It is not looked up, since it may resolve differently for others.
+    /// Guesses a host name's scope from its form. It is not looked up, since it may resolve
+    /// differently for others.
     fn of_name(name: &str) -> Self {
         match (name.parse(), name.rsplit_once('.')) {
             (Ok(address), _) => Self::of(address),
@@ -74,19 +77,26 @@ pub(super) fn is_local(address: &Multiaddr) -> bool {
 
 /// The IP address of a multiaddr, if it is routed on the internet.
 pub(super) fn public_ip(address: &Multiaddr) -> Option<IpAddr> {
-    ip(address).filter(|ip| Reach::of(*ip) == Reach::World).map(|ip| ip.to_canonical())
+    ip(address)
+        .filter(|ip| Reach::of(*ip) == Reach::World)
+        .map(|ip| ip.to_canonical())
 }
 
-/// Whether an address is in one of this machine's own networks. With IPv6, their addresses are public too.
+/// Whether an address is in one of this machine's own networks. With IPv6, their addresses are
+/// public too.
 #[must_use]
 pub fn is_neighbour(address: IpAddr) -> bool {
-    if_addrs::get_if_addrs().unwrap_or_default().iter().any(|own| is_in_network(&own.addr, address))
+    if_addrs::get_if_addrs()
+        .unwrap_or_default()
+        .iter()
+        .any(|own| is_in_network(&own.addr, address))
 }
 
 fn is_in_network(own: &IfAddr, other: IpAddr) -> bool {
     match (own, other) {
         (IfAddr::V4(own), IpAddr::V4(other)) => own.ip & own.netmask == other & own.netmask,
-        // An address from DHCPv6 has no mask of its own, and a guest network often lies in the same /56.
+        // An address from DHCPv6 has no mask of its own, and a guest network often lies in the same
+        // /56.
         (IfAddr::V6(own), IpAddr::V6(other)) => own.ip.octets()[..7] == other.octets()[..7],
         _ => false,
     }
@@ -117,18 +127,25 @@ fn reaches(addresses: &[String]) -> impl Iterator<Item = Reach> {
 
 /// Expands a wildcard address into each of our addresses of its family that others can dial.
 pub(super) fn on_each_interface(wildcard: &Multiaddr) -> Vec<String> {
-    let own = running().into_iter().filter(|own| ip(wildcard).is_some_and(|all| all.is_ipv4() == own.is_ipv4()));
-    own.filter_map(|own| wildcard.replace(0, |_| Some(own.into()))).map(|address| address.to_string()).collect()
+    let own = running()
+        .into_iter()
+        .filter(|own| ip(wildcard).is_some_and(|all| all.is_ipv4() == own.is_ipv4()));
+    own.filter_map(|own| wildcard.replace(0, |_| Some(own.into())))
+        .map(|address| address.to_string())
+        .collect()
 }
 
 /// Our addresses that others can dial, on interfaces that are up and have a carrier.
 pub(super) fn running() -> Vec<IpAddr> {
     let own = on_interfaces(Interface::is_oper_up).into_iter();
-    own.filter(|address| matches!(Reach::of(*address), Reach::Network | Reach::World)).sorted().dedup().collect()
+    own.filter(|address| matches!(Reach::of(*address), Reach::Network | Reach::World))
+        .sorted()
+        .dedup()
+        .collect()
 }
 
-/// Whether we may dial an address that a peer gave us. It must be unicast. Loopback is allowed only if `we_are_local`,
-/// so that a peer can't send us to local services.
+/// Whether we may dial an address that a peer gave us. It must be unicast. Loopback is allowed only
+/// if `we_are_local`, so that a peer can't send us to local services.
 pub(super) fn may_be_dialled(address: IpAddr, port: u16, we_are_local: bool) -> bool {
     match Reach::of(address) {
         Reach::Nobody => false,
@@ -140,14 +157,21 @@ pub(super) fn may_be_dialled(address: IpAddr, port: u16, we_are_local: bool) -> 
 /// The source addresses of the default routes.
 pub(super) fn ways_out() -> Vec<IpAddr> {
     // These are documentation addresses, for which no machine has a route of their own.
-    let far = [IpAddr::from([198, 51, 100, 1]), IpAddr::from([0x2001, 0xdb8, 0, 0, 0, 0, 0, 1])];
+    let far = [
+        IpAddr::from([198, 51, 100, 1]),
+        IpAddr::from([0x2001, 0xdb8, 0, 0, 0, 0, 0, 1]),
+    ];
     far.into_iter().filter_map(source_for).collect()
 }
 
-/// The source address of the route to `destination`, if there is one. Connecting a UDP socket selects a route and sends
-/// nothing.
+/// The source address of the route to `destination`, if there is one. Connecting a UDP socket
+/// selects a route and sends nothing.
 pub(super) fn source_for(destination: IpAddr) -> Option<IpAddr> {
-    let any = if destination.is_ipv4() { IpAddr::from(Ipv4Addr::UNSPECIFIED) } else { Ipv6Addr::UNSPECIFIED.into() };
+    let any = if destination.is_ipv4() {
+        IpAddr::from(Ipv4Addr::UNSPECIFIED)
+    } else {
+        Ipv6Addr::UNSPECIFIED.into()
+    };
     let socket = UdpSocket::bind((any, 0)).ok()?;
     socket.connect((destination, 9)).ok()?;
     Some(socket.local_addr().ok()?.ip())
@@ -164,7 +188,10 @@ pub(super) struct Routes {
 impl Routes {
     /// Asks the system for the current state.
     pub(super) fn now() -> Self {
-        Self { out: ways_out(), tunnels: on_interfaces(Interface::is_p2p) }
+        Self {
+            out: ways_out(),
+            tunnels: on_interfaces(Interface::is_p2p),
+        }
     }
 
     /// Whether there is no default route.
@@ -174,12 +201,16 @@ impl Routes {
 
     /// Sorts our addresses, the most widely reachable first.
     pub(super) fn best_first(&self, addresses: impl IntoIterator<Item = Multiaddr>) -> Vec<String> {
-        let ranked = addresses.into_iter().map(|address| (self.rank(ip(&address)), address.to_string()));
+        let ranked = addresses
+            .into_iter()
+            .map(|address| (self.rank(ip(&address)), address.to_string()));
         ranked.sorted().map(|(_, address)| address).collect()
     }
 
     fn rank(&self, address: Option<IpAddr>) -> u8 {
-        let Some(address) = address else { return u8::MAX };
+        let Some(address) = address else {
+            return u8::MAX;
+        };
         let is_tunnel = self.tunnels.contains(&address);
         // A network's first address is usually its gateway, so this is probably a container bridge.
         let is_gateway = match address {
@@ -201,7 +232,12 @@ impl Routes {
 
 /// Our addresses on the interfaces that are wanted, without those that are link-local in IPv6.
 fn on_interfaces(is_wanted: fn(&Interface) -> bool) -> Vec<IpAddr> {
-    if_addrs::get_if_addrs().unwrap_or_default().into_iter().filter(is_wanted).map(|one| one.ip()).collect()
+    if_addrs::get_if_addrs()
+        .unwrap_or_default()
+        .into_iter()
+        .filter(is_wanted)
+        .map(|one| one.ip())
+        .collect()
 }
 
 #[cfg(test)]
@@ -210,16 +246,60 @@ mod tests {
 
     #[test]
     fn others_are_told_first_the_address_that_they_most_likely_reach() {
-        let ips = |text: &str| text.split_whitespace().map(|one| one.parse().unwrap()).collect::<Vec<IpAddr>>();
+        let ips = |text: &str| {
+            text.split_whitespace()
+                .map(|one| one.parse().unwrap())
+                .collect::<Vec<IpAddr>>()
+        };
         let cases = [
-            ("a laptop with containers", "192.168.1.20", "", "192.168.1.20 10.88.0.1 172.17.0.1 127.0.0.1"),
-            ("a VPN for some addresses", "192.168.1.20", "10.8.0.2", "192.168.1.20 10.8.0.2 127.0.0.1"),
-            ("a VPN for all", "10.8.0.2", "10.8.0.2", "192.168.1.20 172.17.0.1 10.8.0.2 169.254.7.7 127.0.0.1"),
-            ("a VPN in nobody's network", "198.18.0.1", "198.18.0.1", "192.168.1.20 198.18.0.1 127.0.0.1"),
-            ("IPv6 alone", "192.0.0.4 2001:db8::5", "192.0.0.4", "2001:db8::5 2001:db8::6 192.0.0.4 fe80::5 ::1"),
-            ("a server behind bridges", "203.0.113.9", "", "203.0.113.9 10.0.0.1 172.17.0.1 172.18.0.1 172.19.0.1"),
-            ("a server with a second public address", "10.0.0.5", "", "10.0.0.5 203.0.113.9 10.1.0.7 127.0.0.1"),
-            ("a line that gives a public address", "203.0.113.9", "203.0.113.9", "203.0.113.9 192.168.1.2 127.0.0.1"),
+            (
+                "a laptop with containers",
+                "192.168.1.20",
+                "",
+                "192.168.1.20 10.88.0.1 172.17.0.1 127.0.0.1",
+            ),
+            (
+                "a VPN for some addresses",
+                "192.168.1.20",
+                "10.8.0.2",
+                "192.168.1.20 10.8.0.2 127.0.0.1",
+            ),
+            (
+                "a VPN for all",
+                "10.8.0.2",
+                "10.8.0.2",
+                "192.168.1.20 172.17.0.1 10.8.0.2 169.254.7.7 127.0.0.1",
+            ),
+            (
+                "a VPN in nobody's network",
+                "198.18.0.1",
+                "198.18.0.1",
+                "192.168.1.20 198.18.0.1 127.0.0.1",
+            ),
+            (
+                "IPv6 alone",
+                "192.0.0.4 2001:db8::5",
+                "192.0.0.4",
+                "2001:db8::5 2001:db8::6 192.0.0.4 fe80::5 ::1",
+            ),
+            (
+                "a server behind bridges",
+                "203.0.113.9",
+                "",
+                "203.0.113.9 10.0.0.1 172.17.0.1 172.18.0.1 172.19.0.1",
+            ),
+            (
+                "a server with a second public address",
+                "10.0.0.5",
+                "",
+                "10.0.0.5 203.0.113.9 10.1.0.7 127.0.0.1",
+            ),
+            (
+                "a line that gives a public address",
+                "203.0.113.9",
+                "203.0.113.9",
+                "203.0.113.9 192.168.1.2 127.0.0.1",
+            ),
             (
                 "both families",
                 "192.168.1.20 2001:db8::5",
@@ -229,7 +309,10 @@ mod tests {
             ("no network", "", "", "169.254.7.7 127.0.0.1"),
         ];
         for (machine, out, tunnels, want) in cases {
-            let routes = Routes { out: ips(out), tunnels: ips(tunnels) };
+            let routes = Routes {
+                out: ips(out),
+                tunnels: ips(tunnels),
+            };
             let own = |ip: &IpAddr| Multiaddr::from(*ip).with(Protocol::Tcp(4001));
             let mut listening: Vec<Multiaddr> = ips(want).iter().map(own).collect();
             let want: Vec<String> = listening.iter().map(ToString::to_string).collect();
@@ -242,10 +325,26 @@ mod tests {
 
     #[test]
     fn a_public_address_in_our_own_network_is_a_neighbour() {
-        let (ip, netmask) = ("2a01:e0a:1:200::5".parse().unwrap(), Ipv6Addr::from_bits(u128::MAX));
-        let own = IfAddr::V6(if_addrs::Ifv6Addr { ip, netmask, prefixlen: 128, broadcast: None });
-        let others = ["2a01:e0a:1:200::6", "2a01:e0a:1:201::6", "2a01:e0a:1:300::5", "203.0.113.9"];
-        assert_eq!(others.map(|other| is_in_network(&own, other.parse().unwrap())), [true, true, false, false]);
+        let (ip, netmask) = (
+            "2a01:e0a:1:200::5".parse().unwrap(),
+            Ipv6Addr::from_bits(u128::MAX),
+        );
+        let own = IfAddr::V6(if_addrs::Ifv6Addr {
+            ip,
+            netmask,
+            prefixlen: 128,
+            broadcast: None,
+        });
+        let others = [
+            "2a01:e0a:1:200::6",
+            "2a01:e0a:1:201::6",
+            "2a01:e0a:1:300::5",
+            "203.0.113.9",
+        ];
+        assert_eq!(
+            others.map(|other| is_in_network(&own, other.parse().unwrap())),
+            [true, true, false, false]
+        );
         assert!(is_neighbour([127, 9, 9, 9].into()));
     }
 
@@ -279,7 +378,8 @@ mod tests {
         ];
         for (address, from_elsewhere, from_here) in cases {
             let ip = address.parse().unwrap();
-            let may = |port| [false, true].map(|we_are_local| may_be_dialled(ip, port, we_are_local));
+            let may =
+                |port| [false, true].map(|we_are_local| may_be_dialled(ip, port, we_are_local));
             assert_eq!(may(4001), [from_elsewhere, from_here], "{address}");
             assert_eq!(may(0), [false, false], "{address}");
         }

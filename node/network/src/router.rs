@@ -1,7 +1,7 @@
 //! Asks the router to forward the peers' port, with UPnP.
 //!
-//! Whoever answers the search is taken for the router, since UPnP authenticates nobody. It can name a false outer
-//! address, but peers prove themselves to each other whatever address they dial.
+//! Whoever answers the search is taken for the router, since UPnP authenticates nobody. It can name
+//! a false outer address, but peers prove themselves to each other whatever address they dial.
 
 use std::{
     net::{IpAddr, SocketAddr},
@@ -11,7 +11,8 @@ use std::{
 use allod_crypto::pairing::{DialAddress, Host, Transport};
 use allod_protocol::model::address::{dial_address, is_public, multiaddr};
 use igd_next::{
-    AddPortError, GetExternalIpError, PortMappingProtocol, RemovePortError, RequestError, SearchOptions,
+    AddPortError, GetExternalIpError, PortMappingProtocol, RemovePortError, RequestError,
+    SearchOptions,
     aio::{
         Gateway,
         tokio::{Tokio, search_gateway},
@@ -24,7 +25,8 @@ use crate::reach::source_for;
 const SEARCH_WITHIN: Duration = Duration::from_secs(5);
 /// The time for all requests that follow a search.
 const ANSWERS_WITHIN: Duration = Duration::from_secs(5);
-/// The router closes the port this long after the last renewal, so a node that was killed leaves nothing open.
+/// The router closes the port this long after the last renewal, so a node that was killed leaves
+/// nothing open.
 const LEASE_S: u32 = 3_600;
 /// What the router's own page shows beside the port.
 const DESCRIPTION: &str = "Allod";
@@ -34,7 +36,8 @@ const DESCRIPTION: &str = "Allod";
 pub enum RouterError {
     /// No router answered.
     Silent,
-    /// The router has no public address. It stands behind its provider's NAT, or behind another router.
+    /// The router has no public address. It stands behind its provider's NAT, or behind another
+    /// router.
     NoPublicAddress,
     /// This node does not listen in the router's network.
     NotListening,
@@ -43,8 +46,8 @@ pub enum RouterError {
     Refused,
 }
 
-/// Has the router forward or renew each port among `listening` that faces it, and no other. Returns the outer
-/// addresses, of which there is at least one.
+/// Has the router forward or renew each port among `listening` that faces it, and no other. Returns
+/// the outer addresses, of which there is at least one.
 ///
 /// # Errors
 /// If no port is forwarded.
@@ -56,19 +59,31 @@ pub async fn forward(listening: &[String]) -> Result<Vec<String>, RouterError> {
         let (mut forwarded, mut failure) = (Vec::new(), RouterError::NotListening);
         for own in at_host(listening, inner) {
             match add(&router, &own, inner).await {
-                Ok(()) => forwarded.push(multiaddr(&DialAddress { host: outer.clone(), ..own })),
+                Ok(()) => forwarded.push(multiaddr(&DialAddress {
+                    host: outer.clone(),
+                    ..own
+                })),
                 Err(AddPortError::PortInUse) => failure = RouterError::PortTaken,
                 Err(_) => failure = RouterError::Refused,
             }
         }
-        if forwarded.is_empty() { Err(failure) } else { Ok(forwarded) }
+        if forwarded.is_empty() {
+            Err(failure)
+        } else {
+            Ok(forwarded)
+        }
     };
-    tokio::time::timeout(ANSWERS_WITHIN, asked).await.unwrap_or(Err(RouterError::Silent))
+    tokio::time::timeout(ANSWERS_WITHIN, asked)
+        .await
+        .unwrap_or(Err(RouterError::Silent))
 }
 
-/// Has the router close the ports of addresses that [`forward`] returned, and returns whether it confirmed that.
+/// Has the router close the ports of addresses that [`forward`] returned, and returns whether it
+/// confirmed that.
 pub async fn close(forwarded: &[String]) -> bool {
-    let Ok(router) = find().await else { return false };
+    let Ok(router) = find().await else {
+        return false;
+    };
     let asked = async {
         let mut is_closed = true;
         for outer in forwarded.iter().filter_map(|address| dial_address(address)) {
@@ -77,18 +92,27 @@ pub async fn close(forwarded: &[String]) -> bool {
         }
         is_closed
     };
-    tokio::time::timeout(ANSWERS_WITHIN, asked).await.unwrap_or(false)
+    tokio::time::timeout(ANSWERS_WITHIN, asked)
+        .await
+        .unwrap_or(false)
 }
 
 async fn find() -> Result<Gateway<Tokio>, RouterError> {
     let mut options = SearchOptions::default();
     options.timeout.replace(SEARCH_WITHIN);
-    search_gateway(options).await.map_err(|_| RouterError::Silent)
+    search_gateway(options)
+        .await
+        .map_err(|_| RouterError::Silent)
 }
 
-async fn add(router: &Gateway<Tokio>, own: &DialAddress, inner: IpAddr) -> Result<(), AddPortError> {
+async fn add(
+    router: &Gateway<Tokio>,
+    own: &DialAddress,
+    inner: IpAddr,
+) -> Result<(), AddPortError> {
     let to = SocketAddr::new(inner, own.port);
-    let for_seconds = |lease_s| router.add_port(protocol_of(own), own.port, to, lease_s, DESCRIPTION);
+    let for_seconds =
+        |lease_s| router.add_port(protocol_of(own), own.port, to, lease_s, DESCRIPTION);
     match for_seconds(LEASE_S).await {
         Err(AddPortError::OnlyPermanentLeasesSupported) => for_seconds(0).await,
         added => added,
@@ -108,7 +132,8 @@ fn outer_host(answer: Result<IpAddr, GetExternalIpError>) -> Result<Host, Router
 
 fn at_host(listening: &[String], host: IpAddr) -> Vec<DialAddress> {
     let all = listening.iter().filter_map(|address| dial_address(address));
-    all.filter(|address| matches!(address.host, Host::Ip4(own) if IpAddr::V4(own) == host)).collect()
+    all.filter(|address| matches!(address.host, Host::Ip4(own) if IpAddr::V4(own) == host))
+        .collect()
 }
 
 fn protocol_of(address: &DialAddress) -> PortMappingProtocol {
@@ -125,7 +150,14 @@ mod tests {
     #[test]
     fn a_router_behind_a_providers_nat_or_another_router_has_no_public_address() {
         let of = |outer: &str| outer_host(Ok(outer.parse().unwrap())).err();
-        for shared in ["100.64.0.7", "100.127.255.1", "192.0.0.2", "10.1.2.3", "192.168.0.2", "0.0.0.0"] {
+        for shared in [
+            "100.64.0.7",
+            "100.127.255.1",
+            "192.0.0.2",
+            "10.1.2.3",
+            "192.168.0.2",
+            "0.0.0.0",
+        ] {
             assert_eq!(of(shared), Some(RouterError::NoPublicAddress), "{shared}");
         }
         assert_eq!(of("100.128.0.1"), None);
@@ -133,7 +165,12 @@ mod tests {
 
     #[test]
     fn only_the_ports_that_face_the_router_are_forwarded() {
-        let listening = ["/ip4/127.0.0.1/tcp/1", "/ip4/192.168.1.20/tcp/2", "/ip4/10.8.0.2/tcp/3", "/ip6/::1/tcp/4"];
+        let listening = [
+            "/ip4/127.0.0.1/tcp/1",
+            "/ip4/192.168.1.20/tcp/2",
+            "/ip4/10.8.0.2/tcp/3",
+            "/ip6/::1/tcp/4",
+        ];
         let facing = at_host(&listening.map(str::to_owned), [192, 168, 1, 20].into());
         assert_eq!(Vec::from_iter(facing.iter().map(multiaddr)), [listening[1]]);
     }

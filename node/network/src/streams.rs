@@ -1,8 +1,8 @@
 //! Limits the rate at which a stranger opens streams.
 //!
-//! libp2p negotiates a protocol for each stream before we can refuse it, and silently drops those over its own limits.
-//! So streams are counted in the muxer. One too many closes a stranger's connection and penalises its address. Proven
-//! peers are exempt.
+//! libp2p negotiates a protocol for each stream before we can refuse it, and silently drops those
+//! over its own limits. So streams are counted in the muxer. One too many closes a stranger's
+//! connection and penalises its address. Proven peers are exempt.
 
 use std::{
     collections::HashSet,
@@ -42,7 +42,13 @@ pub(super) struct Shared {
 
 impl RateLimits {
     pub(super) fn new(streams: Pace, addresses: Addresses) -> Self {
-        Self { streams, shared: Arc::new(Mutex::new(Shared { addresses, proven: HashSet::new() })) }
+        Self {
+            streams,
+            shared: Arc::new(Mutex::new(Shared {
+                addresses,
+                proven: HashSet::new(),
+            })),
+        }
     }
 
     pub(super) fn lock(&self) -> MutexGuard<'_, Shared> {
@@ -52,7 +58,14 @@ impl RateLimits {
     pub(super) fn counted<M>(&self, inner: M, peer: PeerId, point: &ConnectedPoint) -> Counted<M> {
         let streams = Bucket::full(self.streams, Instant::now());
         let subnet = Subnet::of(point.get_remote_address());
-        Counted { inner, peer, subnet, streams, rates: self.clone(), closing: None }
+        Counted {
+            inner,
+            peer,
+            subnet,
+            streams,
+            rates: self.clone(),
+            closing: None,
+        }
     }
 
     /// Whether a peer over the stream rate must be disconnected. If so, its address is penalised.
@@ -88,9 +101,13 @@ impl<M: StreamMuxer + Unpin> StreamMuxer for Counted<M> {
     type Substream = M::Substream;
     type Error = MuxerError<M::Error>;
 
-    fn poll_inbound(self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<Result<Self::Substream, Self::Error>> {
+    fn poll_inbound(
+        self: Pin<&mut Self>,
+        cx: &mut Context<'_>,
+    ) -> Poll<Result<Self::Substream, Self::Error>> {
         let this = self.get_mut();
-        let stream = ready!(Pin::new(&mut this.inner).poll_inbound(cx)).map_err(MuxerError::Itself)?;
+        let stream =
+            ready!(Pin::new(&mut this.inner).poll_inbound(cx)).map_err(MuxerError::Itself)?;
         let now = Instant::now();
         if !this.streams.take(now) && this.rates.is_too_many(&this.peer, this.subnet, now) {
             return Poll::Ready(Err(MuxerError::TooManyStreams));
@@ -98,8 +115,13 @@ impl<M: StreamMuxer + Unpin> StreamMuxer for Counted<M> {
         Poll::Ready(Ok(stream))
     }
 
-    fn poll_outbound(self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<Result<Self::Substream, Self::Error>> {
-        Pin::new(&mut self.get_mut().inner).poll_outbound(cx).map_err(MuxerError::Itself)
+    fn poll_outbound(
+        self: Pin<&mut Self>,
+        cx: &mut Context<'_>,
+    ) -> Poll<Result<Self::Substream, Self::Error>> {
+        Pin::new(&mut self.get_mut().inner)
+            .poll_outbound(cx)
+            .map_err(MuxerError::Itself)
     }
 
     fn poll_close(self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<Result<(), Self::Error>> {
@@ -107,13 +129,21 @@ impl<M: StreamMuxer + Unpin> StreamMuxer for Counted<M> {
         if let Poll::Ready(closed) = Pin::new(&mut this.inner).poll_close(cx) {
             return Poll::Ready(closed.map_err(MuxerError::Itself));
         }
-        // Closing needs a deadline, since libp2p keeps choosing this connection for requests, which would then hang.
-        let closing = this.closing.get_or_insert_with(|| Box::pin(sleep(limits::CLOSE_GRACE)));
+        // Closing needs a deadline, since libp2p keeps choosing this connection for requests, which
+        // would then hang.
+        let closing = this
+            .closing
+            .get_or_insert_with(|| Box::pin(sleep(limits::CLOSE_GRACE)));
         closing.as_mut().poll(cx).map(Ok)
     }
 
-    fn poll(self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<Result<StreamMuxerEvent, Self::Error>> {
-        Pin::new(&mut self.get_mut().inner).poll(cx).map_err(MuxerError::Itself)
+    fn poll(
+        self: Pin<&mut Self>,
+        cx: &mut Context<'_>,
+    ) -> Poll<Result<StreamMuxerEvent, Self::Error>> {
+        Pin::new(&mut self.get_mut().inner)
+            .poll(cx)
+            .map_err(MuxerError::Itself)
     }
 }
 
@@ -135,11 +165,17 @@ mod tests {
         type Substream = SubstreamBox;
         type Error = Infallible;
 
-        fn poll_inbound(self: Pin<&mut Self>, _: &mut Context<'_>) -> Poll<Result<SubstreamBox, Infallible>> {
+        fn poll_inbound(
+            self: Pin<&mut Self>,
+            _: &mut Context<'_>,
+        ) -> Poll<Result<SubstreamBox, Infallible>> {
             Poll::Pending
         }
 
-        fn poll_outbound(self: Pin<&mut Self>, _: &mut Context<'_>) -> Poll<Result<SubstreamBox, Infallible>> {
+        fn poll_outbound(
+            self: Pin<&mut Self>,
+            _: &mut Context<'_>,
+        ) -> Poll<Result<SubstreamBox, Infallible>> {
             Poll::Pending
         }
 
@@ -147,16 +183,27 @@ mod tests {
             Poll::Pending
         }
 
-        fn poll(self: Pin<&mut Self>, _: &mut Context<'_>) -> Poll<Result<StreamMuxerEvent, Infallible>> {
+        fn poll(
+            self: Pin<&mut Self>,
+            _: &mut Context<'_>,
+        ) -> Poll<Result<StreamMuxerEvent, Infallible>> {
             Poll::Pending
         }
     }
 
     #[tokio::test]
     async fn a_connection_that_was_given_up_ends_also_where_its_line_takes_nothing() {
-        let point = ConnectedPoint::Listener { local_addr: Multiaddr::empty(), send_back_addr: Multiaddr::empty() };
-        let stuck = Seats::default().rates(Instant::now()).counted(Stuck, PeerId::random(), &point);
+        let point = ConnectedPoint::Listener {
+            local_addr: Multiaddr::empty(),
+            send_back_addr: Multiaddr::empty(),
+        };
+        let stuck = Seats::default()
+            .rates(Instant::now())
+            .counted(Stuck, PeerId::random(), &point);
         let closed = tokio::time::timeout(Duration::from_secs(30), stuck.close()).await;
-        assert!(closed.is_ok(), "what is said to its peer afterwards waits for the line");
+        assert!(
+            closed.is_ok(),
+            "what is said to its peer afterwards waits for the line"
+        );
     }
 }

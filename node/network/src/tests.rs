@@ -42,15 +42,39 @@ impl std::fmt::Debug for NetworkEvent {
             Self::LinkUp { link, dialled, .. } => write!(f, "LinkUp({link:?}, {dialled:?})"),
             Self::Reached { .. } => f.write_str("Reached"),
             Self::LinkDown { link } => write!(f, "LinkDown({link:?})"),
-            Self::DialFailed { outbound_id, reason } => write!(f, "DialFailed({outbound_id:?}, {reason:?})"),
-            Self::Request { link, exchange, channel, bytes } => {
-                write!(f, "Request({link:?}, {exchange:?}, {channel:?}, {} bytes)", bytes.len())
+            Self::DialFailed {
+                outbound_id,
+                reason,
+            } => write!(f, "DialFailed({outbound_id:?}, {reason:?})"),
+            Self::Request {
+                link,
+                exchange,
+                channel,
+                bytes,
+            } => {
+                write!(
+                    f,
+                    "Request({link:?}, {exchange:?}, {channel:?}, {} bytes)",
+                    bytes.len()
+                )
             }
-            Self::TooLarge { link, channel, announced_bytes } => {
-                write!(f, "TooLarge({link:?}, {channel:?}, {announced_bytes} bytes)")
+            Self::TooLarge {
+                link,
+                channel,
+                announced_bytes,
+            } => {
+                write!(
+                    f,
+                    "TooLarge({link:?}, {channel:?}, {announced_bytes} bytes)"
+                )
             }
-            Self::Answered { outbound_id, bytes } => write!(f, "Answered({outbound_id:?}, {} bytes)", bytes.len()),
-            Self::Failed { outbound_id, reason } => write!(f, "Failed({outbound_id:?}, {reason:?})"),
+            Self::Answered { outbound_id, bytes } => {
+                write!(f, "Answered({outbound_id:?}, {} bytes)", bytes.len())
+            }
+            Self::Failed {
+                outbound_id,
+                reason,
+            } => write!(f, "Failed({outbound_id:?}, {reason:?})"),
             Self::Hint { topic, bytes } => write!(f, "Hint({topic}, {} bytes)", bytes.len()),
         }
     }
@@ -62,10 +86,20 @@ impl PartialEq for Received {
     }
 }
 
-/// Lifts the rate limits and the limit for each address, since all peers of a test share one address.
+/// Lifts the rate limits and the limit for each address, since all peers of a test share one
+/// address.
 fn from_everywhere() -> Seats {
-    let endless = Pace { burst: u32::MAX, per_second: 0 };
-    Seats { per_address: usize::MAX, address: endless, newcomers: endless, streams: endless, ..Seats::default() }
+    let endless = Pace {
+        burst: u32::MAX,
+        per_second: 0,
+    };
+    Seats {
+        per_address: usize::MAX,
+        address: endless,
+        newcomers: endless,
+        streams: endless,
+        ..Seats::default()
+    }
 }
 
 impl Node {
@@ -77,11 +111,19 @@ impl Node {
         let (sender, events) = mpsc::channel(256);
         let listens = config.listen.len();
         let commands = driver::start(config, seats, sender).expect("starts");
-        let mut node = Self { commands, events, unread: VecDeque::new(), addresses: Vec::new(), outbound_ids: 0 };
+        let mut node = Self {
+            commands,
+            events,
+            unread: VecDeque::new(),
+            addresses: Vec::new(),
+            outbound_ids: 0,
+        };
         if listens > 0 {
             node.addresses = node
                 .until("listening", |event| match event {
-                    NetworkEvent::Listening { addresses } if addresses.len() == listens => Some(addresses.clone()),
+                    NetworkEvent::Listening { addresses } if addresses.len() == listens => {
+                        Some(addresses.clone())
+                    }
                     _ => None,
                 })
                 .await;
@@ -90,18 +132,33 @@ impl Node {
     }
 
     async fn listening(addresses: &[&str]) -> Self {
-        let listen = addresses.iter().map(|&address| address.to_owned()).collect();
-        Self::start(NetworkConfig { listen, ..NetworkConfig::default() }).await
+        let listen = addresses
+            .iter()
+            .map(|&address| address.to_owned())
+            .collect();
+        Self::start(NetworkConfig {
+            listen,
+            ..NetworkConfig::default()
+        })
+        .await
     }
 
     async fn for_everybody() -> Self {
-        let config = NetworkConfig { listen: vec![TCP.to_owned()], ..NetworkConfig::default() };
+        let config = NetworkConfig {
+            listen: vec![TCP.to_owned()],
+            ..NetworkConfig::default()
+        };
         Self::seated(config, from_everywhere()).await
     }
 
     async fn carrier(address: &str) -> Self {
         let listen = vec![address.to_owned()];
-        Self::start(NetworkConfig { listen, carry_for_others: true, ..NetworkConfig::default() }).await
+        Self::start(NetworkConfig {
+            listen,
+            carry_for_others: true,
+            ..NetworkConfig::default()
+        })
+        .await
     }
 
     async fn send(&self, command: NetworkCommand) {
@@ -109,9 +166,16 @@ impl Node {
     }
 
     /// Waits for the first unread event that `pick` accepts.
-    async fn until<T>(&mut self, what: &str, mut pick: impl FnMut(&NetworkEvent) -> Option<T>) -> T {
-        if let Some((at, found)) =
-            self.unread.iter().enumerate().find_map(|(at, event)| pick(event).map(|found| (at, found)))
+    async fn until<T>(
+        &mut self,
+        what: &str,
+        mut pick: impl FnMut(&NetworkEvent) -> Option<T>,
+    ) -> T {
+        if let Some((at, found)) = self
+            .unread
+            .iter()
+            .enumerate()
+            .find_map(|(at, event)| pick(event).map(|found| (at, found)))
         {
             self.unread.remove(at);
             return found;
@@ -125,7 +189,9 @@ impl Node {
                 self.unread.push_back(event);
             }
         });
-        waited.await.unwrap_or_else(|_| panic!("no {what}; instead {:?}", self.unread))
+        waited
+            .await
+            .unwrap_or_else(|_| panic!("no {what}; instead {:?}", self.unread))
     }
 
     fn outbound_id(&mut self) -> OutboundId {
@@ -135,10 +201,21 @@ impl Node {
 
     async fn dial(&mut self, addresses: &[String]) -> Result<Link, DialFailure> {
         let ours = self.outbound_id();
-        self.send(NetworkCommand::Dial { outbound_id: ours, addresses: addresses.to_vec() }).await;
+        self.send(NetworkCommand::Dial {
+            outbound_id: ours,
+            addresses: addresses.to_vec(),
+        })
+        .await;
         self.until("end of a dial", |event| match event {
-            NetworkEvent::LinkUp { link, dialled: Some(outbound_id), .. } if *outbound_id == ours => Some(Ok(*link)),
-            NetworkEvent::DialFailed { outbound_id, reason } if *outbound_id == ours => Some(Err(*reason)),
+            NetworkEvent::LinkUp {
+                link,
+                dialled: Some(outbound_id),
+                ..
+            } if *outbound_id == ours => Some(Ok(*link)),
+            NetworkEvent::DialFailed {
+                outbound_id,
+                reason,
+            } if *outbound_id == ours => Some(Err(*reason)),
             _ => None,
         })
         .await
@@ -146,14 +223,21 @@ impl Node {
 
     async fn link_up(&mut self) -> Link {
         self.until("link up", |event| match event {
-            NetworkEvent::LinkUp { link, dialled: None, .. } => Some(*link),
+            NetworkEvent::LinkUp {
+                link,
+                dialled: None,
+                ..
+            } => Some(*link),
             _ => None,
         })
         .await
     }
 
     async fn link_down(&mut self, link: Link) {
-        self.until("link down", |event| (*event == NetworkEvent::LinkDown { link }).then_some(())).await;
+        self.until("link down", |event| {
+            (*event == NetworkEvent::LinkDown { link }).then_some(())
+        })
+        .await;
     }
 
     async fn protect(&self, link: Link) {
@@ -167,14 +251,25 @@ impl Node {
 
     async fn request(&mut self, link: Link, channel: Channel, bytes: Vec<u8>) -> OutboundId {
         let outbound_id = self.outbound_id();
-        self.send(NetworkCommand::Request { outbound_id, link, channel, bytes }).await;
+        self.send(NetworkCommand::Request {
+            outbound_id,
+            link,
+            channel,
+            bytes,
+        })
+        .await;
         outbound_id
     }
 
     async fn result(&mut self, ours: OutboundId) -> Result<Vec<u8>, RequestFailure> {
         self.until("result", |event| match event {
-            NetworkEvent::Answered { outbound_id, bytes } if *outbound_id == ours => Some(Ok(bytes.to_vec())),
-            NetworkEvent::Failed { outbound_id, reason } if *outbound_id == ours => Some(Err(*reason)),
+            NetworkEvent::Answered { outbound_id, bytes } if *outbound_id == ours => {
+                Some(Ok(bytes.to_vec()))
+            }
+            NetworkEvent::Failed {
+                outbound_id,
+                reason,
+            } if *outbound_id == ours => Some(Err(*reason)),
             _ => None,
         })
         .await
@@ -182,9 +277,12 @@ impl Node {
 
     async fn asked(&mut self) -> (Link, Exchange, Channel, Vec<u8>) {
         self.until("request", |event| match event {
-            NetworkEvent::Request { link, exchange, channel, bytes } => {
-                Some((*link, *exchange, *channel, bytes.to_vec()))
-            }
+            NetworkEvent::Request {
+                link,
+                exchange,
+                channel,
+                bytes,
+            } => Some((*link, *exchange, *channel, bytes.to_vec())),
             _ => None,
         })
         .await
@@ -195,17 +293,27 @@ impl Node {
     }
 
     async fn subscribe(&self, topics: &[u8]) {
-        self.send(NetworkCommand::Subscribe { topics: topics.to_vec() }).await;
+        self.send(NetworkCommand::Subscribe {
+            topics: topics.to_vec(),
+        })
+        .await;
     }
 
     async fn publish(&self, topic: u8, mark: u16) {
-        self.send(NetworkCommand::Publish { topic, bytes: hint(mark) }).await;
+        self.send(NetworkCommand::Publish {
+            topic,
+            bytes: hint(mark),
+        })
+        .await;
     }
 
     async fn shut_down(self) {
         let (done, finished) = oneshot::channel();
         self.send(NetworkCommand::Shutdown { done }).await;
-        tokio::time::timeout(DEADLINE, finished).await.expect("in time").expect("and says so");
+        tokio::time::timeout(DEADLINE, finished)
+            .await
+            .expect("in time")
+            .expect("and says so");
     }
 }
 
@@ -220,7 +328,10 @@ fn hint(mark: u16) -> Vec<u8> {
 async fn linked(transport: &str) -> (Node, Link, Node, Link) {
     let mut listener = Node::listening(&[transport]).await;
     let mut dialer = Node::listening(&[]).await;
-    let out = dialer.dial(&listener.addresses.clone()).await.expect("connects");
+    let out = dialer
+        .dial(&listener.addresses.clone())
+        .await
+        .expect("connects");
     let back = listener.link_up().await;
     (dialer, out, listener, back)
 }

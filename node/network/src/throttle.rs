@@ -1,7 +1,7 @@
 //! A transport that closes incoming connections over the rate limit before the swarm sees them.
 //!
-//! libp2p consults every behaviour about each incoming connection, so ten thousand a second would occupy a processor.
-//! Here a refusal costs two system calls.
+//! libp2p consults every behaviour about each incoming connection, so ten thousand a second would
+//! occupy a processor. Here a refusal costs two system calls.
 
 use std::{
     pin::Pin,
@@ -30,7 +30,8 @@ impl<T> Throttle<T> {
     }
 
     fn admits(&self, from: &Multiaddr) -> bool {
-        Subnet::of(from).is_none_or(|subnet| self.rates.lock().addresses.admit(subnet, Instant::now()))
+        Subnet::of(from)
+            .is_none_or(|subnet| self.rates.lock().addresses.admit(subnet, Instant::now()))
     }
 }
 
@@ -40,7 +41,11 @@ impl<T: Transport + Unpin> Transport for Throttle<T> {
     type ListenerUpgrade = T::ListenerUpgrade;
     type Dial = T::Dial;
 
-    fn listen_on(&mut self, id: ListenerId, address: Multiaddr) -> Result<(), TransportError<Self::Error>> {
+    fn listen_on(
+        &mut self,
+        id: ListenerId,
+        address: Multiaddr,
+    ) -> Result<(), TransportError<Self::Error>> {
         self.inner.listen_on(id, address)
     }
 
@@ -48,15 +53,23 @@ impl<T: Transport + Unpin> Transport for Throttle<T> {
         self.inner.remove_listener(id)
     }
 
-    fn dial(&mut self, address: Multiaddr, options: DialOpts) -> Result<Self::Dial, TransportError<Self::Error>> {
+    fn dial(
+        &mut self,
+        address: Multiaddr,
+        options: DialOpts,
+    ) -> Result<Self::Dial, TransportError<Self::Error>> {
         self.inner.dial(address, options)
     }
 
-    fn poll(self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<TransportEvent<Self::ListenerUpgrade, Self::Error>> {
+    fn poll(
+        self: Pin<&mut Self>,
+        cx: &mut Context<'_>,
+    ) -> Poll<TransportEvent<Self::ListenerUpgrade, Self::Error>> {
         let this = self.get_mut();
         for _ in 0..REFUSED_IN_A_ROW {
             match Pin::new(&mut this.inner).poll(cx) {
-                Poll::Ready(TransportEvent::Incoming { send_back_addr, .. }) if !this.admits(&send_back_addr) => {}
+                Poll::Ready(TransportEvent::Incoming { send_back_addr, .. })
+                    if !this.admits(&send_back_addr) => {}
                 other => return other,
             }
         }
@@ -92,7 +105,11 @@ mod tests {
         type ListenerUpgrade = Ready<io::Result<()>>;
         type Dial = Ready<io::Result<()>>;
 
-        fn listen_on(&mut self, _: ListenerId, _: Multiaddr) -> Result<(), TransportError<io::Error>> {
+        fn listen_on(
+            &mut self,
+            _: ListenerId,
+            _: Multiaddr,
+        ) -> Result<(), TransportError<io::Error>> {
             Ok(())
         }
 
@@ -100,14 +117,28 @@ mod tests {
             false
         }
 
-        fn dial(&mut self, address: Multiaddr, _: DialOpts) -> Result<Self::Dial, TransportError<io::Error>> {
+        fn dial(
+            &mut self,
+            address: Multiaddr,
+            _: DialOpts,
+        ) -> Result<Self::Dial, TransportError<io::Error>> {
             Err(TransportError::MultiaddrNotSupported(address))
         }
 
-        fn poll(self: Pin<&mut Self>, _: &mut Context<'_>) -> Poll<TransportEvent<Self::ListenerUpgrade, io::Error>> {
-            let Some(send_back_addr) = self.get_mut().0.pop_front() else { return Poll::Pending };
+        fn poll(
+            self: Pin<&mut Self>,
+            _: &mut Context<'_>,
+        ) -> Poll<TransportEvent<Self::ListenerUpgrade, io::Error>> {
+            let Some(send_back_addr) = self.get_mut().0.pop_front() else {
+                return Poll::Pending;
+            };
             let (listener_id, local_addr) = (ListenerId::next(), Multiaddr::empty());
-            Poll::Ready(TransportEvent::Incoming { listener_id, upgrade: ready(Ok(())), local_addr, send_back_addr })
+            Poll::Ready(TransportEvent::Incoming {
+                listener_id,
+                upgrade: ready(Ok(())),
+                local_addr,
+                send_back_addr,
+            })
         }
     }
 
@@ -122,8 +153,15 @@ mod tests {
 
     #[test]
     fn who_comes_after_a_crowd_that_was_refused_waits_for_nothing_else() {
-        let nobody = Pace { burst: 0, per_second: 0 };
-        let rates = Seats { address: nobody, ..Seats::default() }.rates(Instant::now());
+        let nobody = Pace {
+            burst: 0,
+            per_second: 0,
+        };
+        let rates = Seats {
+            address: nobody,
+            ..Seats::default()
+        }
+        .rates(Instant::now());
         let refused: Multiaddr = "/ip4/192.0.2.1/tcp/1".parse().unwrap();
         // A caller without an IP address is not rate-limited.
         let good: Multiaddr = "/memory/1".parse().unwrap();
@@ -134,7 +172,10 @@ mod tests {
         let waker = Waker::from(Arc::clone(&woken));
         let mut poll = || Pin::new(&mut throttle).poll(&mut Context::from_waker(&waker));
         assert!(poll().is_pending(), "others get a turn");
-        assert!(woken.0.load(Ordering::Relaxed), "and then it is asked again");
+        assert!(
+            woken.0.load(Ordering::Relaxed),
+            "and then it is asked again"
+        );
         assert!(
             matches!(poll(), Poll::Ready(TransportEvent::Incoming { send_back_addr, .. }) if send_back_addr == good)
         );

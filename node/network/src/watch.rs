@@ -1,8 +1,8 @@
 //! Detects changes of this machine's network.
 //!
-//! libp2p reports new addresses only to a node that listens on all interfaces, and never reports a new route or a
-//! plugged-in cable. So the system is polled, which sends no packet. That happens only while something waits for the
-//! network, so an idle node never wakes for it.
+//! libp2p reports new addresses only to a node that listens on all interfaces, and never reports a
+//! new route or a plugged-in cable. So the system is polled, which sends no packet. That happens
+//! only while something waits for the network, so an idle node never wakes for it.
 //!
 //! netlink would avoid the polling, but only Linux has it.
 
@@ -15,7 +15,8 @@ pub(super) struct Watch {
     own: Vec<IpAddr>,
     /// The source addresses of the default routes.
     out: Vec<IpAddr>,
-    /// The addresses that were dialled last, each with the source address of its route, if it had one.
+    /// The addresses that were dialled last, each with the source address of its route, if it had
+    /// one.
     destinations: VecDeque<(IpAddr, Option<IpAddr>)>,
     looked: Instant,
     /// When a dial or a request failed last.
@@ -24,14 +25,24 @@ pub(super) struct Watch {
 
 impl Watch {
     pub(super) fn new(now: Instant) -> Self {
-        Self { own: reach::running(), out: reach::ways_out(), destinations: VecDeque::new(), looked: now, failed: None }
+        Self {
+            own: reach::running(),
+            out: reach::ways_out(),
+            destinations: VecDeque::new(),
+            looked: now,
+            failed: None,
+        }
     }
 
     /// Watches the route to an address too, since it need not be the default one.
     pub(super) fn dialling(&mut self, destination: IpAddr) {
-        let known = self.destinations.iter().position(|(known, _)| *known == destination);
+        let known = self
+            .destinations
+            .iter()
+            .position(|(known, _)| *known == destination);
         let known = known.and_then(|place| self.destinations.remove(place));
-        self.destinations.push_front(known.unwrap_or_else(|| (destination, reach::source_for(destination))));
+        self.destinations
+            .push_front(known.unwrap_or_else(|| (destination, reach::source_for(destination))));
         self.destinations.truncate(limits::WATCHED_DESTINATIONS);
     }
 
@@ -45,16 +56,26 @@ impl Watch {
         if now < self.looked + limits::WATCH_INTERVAL {
             return false;
         }
-        let again = |(destination, _): &(IpAddr, _)| (*destination, reach::source_for(*destination));
-        let seen = Self { destinations: self.destinations.iter().map(again).collect(), ..Self::new(now) };
-        let has_changed = seen.own != self.own || seen.out != self.out || seen.destinations != self.destinations;
-        *self = Self { failed: self.failed, ..seen };
+        let again =
+            |(destination, _): &(IpAddr, _)| (*destination, reach::source_for(*destination));
+        let seen = Self {
+            destinations: self.destinations.iter().map(again).collect(),
+            ..Self::new(now)
+        };
+        let has_changed =
+            seen.own != self.own || seen.out != self.out || seen.destinations != self.destinations;
+        *self = Self {
+            failed: self.failed,
+            ..seen
+        };
         has_changed
     }
 
     /// When to poll next, if at all. `is_awaited` says whether a dial or a request is under way.
     pub(super) fn next_at(&self, is_awaited: bool) -> Option<Instant> {
-        let failed_lately = self.failed.is_some_and(|at| self.looked < at + limits::WATCH_AFTER_FAILURE);
+        let failed_lately = self
+            .failed
+            .is_some_and(|at| self.looked < at + limits::WATCH_AFTER_FAILURE);
         (is_awaited || failed_lately).then_some(self.looked + limits::WATCH_INTERVAL)
     }
 }
@@ -63,7 +84,10 @@ impl Watch {
 impl Watch {
     /// A watch that last saw an address which this machine does not have.
     pub(super) fn of_another_network(looked: Instant) -> Self {
-        Self { own: vec![[192, 0, 2, 99].into()], ..Self::new(looked) }
+        Self {
+            own: vec![[192, 0, 2, 99].into()],
+            ..Self::new(looked)
+        }
     }
 }
 
@@ -94,17 +118,29 @@ mod tests {
         assert!(!watch.has_changed(start));
         assert!(watch.has_changed(start + limits::WATCH_INTERVAL));
         watch.destinations.push_front(([127, 0, 0, 1].into(), None));
-        assert!(watch.has_changed(start + 2 * limits::WATCH_INTERVAL), "there is a route to it by now");
+        assert!(
+            watch.has_changed(start + 2 * limits::WATCH_INTERVAL),
+            "there is a route to it by now"
+        );
     }
 
     #[test]
     fn the_routes_of_the_latest_destinations_are_watched() {
         let mut watch = Watch::new(Instant::now());
         let numbered = |number: usize| IpAddr::from([127, 0, 1, u8::try_from(number).unwrap()]);
-        for number in (0..limits::WATCHED_DESTINATIONS).chain([0, 0, limits::WATCHED_DESTINATIONS]) {
+        for number in (0..limits::WATCHED_DESTINATIONS).chain([0, 0, limits::WATCHED_DESTINATIONS])
+        {
             watch.dialling(numbered(number));
         }
-        let is_watched = |number| watch.destinations.iter().any(|(known, _)| *known == numbered(number));
-        assert_eq!([0, 1, 2, limits::WATCHED_DESTINATIONS].map(is_watched), [true, false, true, true]);
+        let is_watched = |number| {
+            watch
+                .destinations
+                .iter()
+                .any(|(known, _)| *known == numbered(number))
+        };
+        assert_eq!(
+            [0, 1, 2, limits::WATCHED_DESTINATIONS].map(is_watched),
+            [true, false, true, true]
+        );
     }
 }

@@ -1,9 +1,13 @@
-//! Screens that show exactly what a company asks for, and let the person lend some or all of it, or decline.
+//! Screens that show exactly what a company asks for, and let the person lend some or all of it, or
+//! decline.
 
-use allod_api::{AnswerAsk, AskDetailJson, AskJson, DeclineAsk, FieldJson, ShowAsk, ShowGrant, Text};
+use allod_api::{
+    AnswerAsk, AskDetailJson, AskJson, DeclineAsk, FieldJson, ShowAsk, ShowGrant, Text,
+};
 use allod_messages::delivery::Progress;
 use allod_messages::things::{
-    Thing, filled_in_at, gather, is_column, is_only_for, parts, purpose, selector_label, selectors_of, text_field,
+    Thing, filled_in_at, gather, is_column, is_only_for, parts, purpose, selector_label,
+    selectors_of, text_field,
 };
 use allod_protocol::{
     model::limits::PREVIEW_MAX_VALUES,
@@ -14,8 +18,9 @@ use maud::{Markup, Render, html};
 use crate::{
     domain::identity,
     framework::{
-        Choice, Field, FormData, Handover, Item, PageContext, PageResult, Rank, Routes, Section, Select, Tab, TextArea,
-        back_to_company, bdi, company_path, marked, mention_own, mentioned, news, own_details,
+        Choice, Field, FormData, Handover, Item, PageContext, PageResult, Rank, Routes, Section,
+        Select, Tab, TextArea, back_to_company, bdi, company_path, marked, mention_own, mentioned,
+        news, own_details,
         parts::*,
         tally, time,
         writing::{dates_read, write},
@@ -32,27 +37,43 @@ pub const ITEMS_MAX: usize = 20;
 const SHORTER_DAYS: i64 = 90;
 
 pub fn routes() -> Routes {
-    Routes::new().get("/asks", all).get_post("/asks/{id}", one, lend).post("/asks/{id}/why", decline)
+    Routes::new()
+        .get("/asks", all)
+        .get_post("/asks/{id}", one, lend)
+        .post("/asks/{id}/why", decline)
 }
 
-/// Returns the things asked for, with their values and whether they are required. Required and optional fields are
-/// never grouped into one thing.
+/// Returns the things asked for, with their values and whether they are required. Required and
+/// optional fields are never grouped into one thing.
 #[must_use]
 pub fn things(ask: &AskJson, values: &[FieldJson]) -> Vec<(Thing, bool)> {
     let value = |selector: &str| {
-        let mut found = values.iter().filter(|value| value.selector.as_text() == selector || value.path == selector);
+        let mut found = values
+            .iter()
+            .filter(|value| value.selector.as_text() == selector || value.path == selector);
         if !is_column(selector) {
             return found.next().cloned();
         }
         let count = found.count();
-        let id = if count < PREVIEW_MAX_VALUES { "page-column-values" } else { "page-column-many" };
+        let id = if count < PREVIEW_MAX_VALUES {
+            "page-column-values"
+        } else {
+            "page-column-many"
+        };
         (count > 0).then(|| text_field(say_text(msg!(id, count))))
     };
     let mut things = Vec::new();
     for needed in [true, false] {
         let asked = ask.selectors.iter().filter(|each| each.required == needed);
-        let values = Vec::from_iter(asked.map(|each| (each.selector.as_str(), value(&each.selector))));
-        let gathered = gather(&locale(), values.iter().map(|(selector, value)| (*selector, value.as_ref())).collect());
+        let values =
+            Vec::from_iter(asked.map(|each| (each.selector.as_str(), value(&each.selector))));
+        let gathered = gather(
+            &locale(),
+            values
+                .iter()
+                .map(|(selector, value)| (*selector, value.as_ref()))
+                .collect(),
+        );
         things.extend(gathered.into_iter().map(|thing| (thing, needed)));
     }
     things
@@ -84,11 +105,13 @@ async fn question(context: PageContext, id: String, sent: Option<&FormData>) -> 
     let view = context.peer(peer).await?;
     let context = context.about(peer).await;
     if ask.state != AskState::Open {
-        return context.question(Tab::Companies, "page-ask-over").show(html! {
-            (back_to_company(peer))
-            (headline("page-ask-over"))
-            (action_to("/", "page-back-today"))
-        });
+        return context
+            .question(Tab::Companies, "page-ask-over")
+            .show(html! {
+                (back_to_company(peer))
+                (headline("page-ask-over"))
+                (action_to("/", "page-back-today"))
+            });
     }
     context.hand_over(Handover::Ask(&detail)).await?;
     if let Some(terms_first) = terms::before_ask(&detail) {
@@ -96,12 +119,21 @@ async fn question(context: PageContext, id: String, sent: Option<&FormData>) -> 
     }
     let things = things(ask, &detail.values);
     let is_answer = |selector: &str| parts(selector).0 == "answer";
-    let mut uncomputed = selectors_of(things.iter().map(|(thing, _)| thing).filter(|thing| thing.value.is_empty()));
+    let mut uncomputed = selectors_of(
+        things
+            .iter()
+            .map(|(thing, _)| thing)
+            .filter(|thing| thing.value.is_empty()),
+    );
     uncomputed.retain(|selector| is_answer(selector));
     // A phone is not there to be asked.
     let is_impossible = ask.mode == Mode::Reference && context.is_phone();
     let mine = own_details(&context).await?;
-    let how_connected = if view.by_code { "page-ask-by-code" } else { "page-ask-words" };
+    let how_connected = if view.by_code {
+        "page-ask-by-code"
+    } else {
+        "page-ask-words"
+    };
     context.question(Tab::Companies, msg!("page-ask-title-plain", peer)).bad_request_if(sent.is_some()).show(html! {
         (back("/", "page-ask-later"))
         div.top.request {
@@ -157,8 +189,8 @@ fn refusal(context: &PageContext, id: &str, peer: &str) -> Markup {
     }
 }
 
-/// Renders a thing's checkbox, and fields for what it lacks. It starts ticked only if the thing is required and not
-/// sensitive, and if the person has typed, or will type, all that it would lend.
+/// Renders a thing's checkbox, and fields for what it lacks. It starts ticked only if the thing is
+/// required and not sensitive, and if the person has typed, or will type, all that it would lend.
 fn item(
     detail: &AskDetailJson,
     mine: &[FieldJson],
@@ -167,7 +199,12 @@ fn item(
     sent: Option<&FormData>,
 ) -> Markup {
     let (ask, peer) = (&detail.ask, &detail.ask.peer);
-    let missing = Vec::from_iter(thing.selectors.iter().filter(|selector| is_missing(detail, selector)));
+    let missing = Vec::from_iter(
+        thing
+            .selectors
+            .iter()
+            .filter(|selector| is_missing(detail, selector)),
+    );
     let name = html! {
         (bdi(&thing.label)) " "
         @if needed { (bold("page-ask-needed")) } @else { span { (say("page-ask-choice")) } }
@@ -180,9 +217,15 @@ fn item(
     };
     let selectors = thing.selectors.join(" ");
     let has_value = !thing.value.is_empty() || !missing.is_empty();
-    let is_guessed = missing.iter().any(|field| !similar(detail, mine, field).is_empty());
+    let is_guessed = missing
+        .iter()
+        .any(|field| !similar(detail, mine, field).is_empty());
     let starts_ticked = needed && has_value && !is_guessed && !thing.is_delicate();
-    let value = if thing.value.is_empty() && has_value { Markup::default() } else { marked_value(&thing.value) };
+    let value = if thing.value.is_empty() && has_value {
+        Markup::default()
+    } else {
+        marked_value(&thing.value)
+    };
     html! {
         (Choice::checkbox("lend", &format!("thing{place}"), &selectors)
             .checked(sent.map_or(starts_ticked, |sent| sent.all("lend").contains(&selectors.as_str())))
@@ -200,16 +243,24 @@ fn item(
 
 /// Whether this is a single field without a value, which the person can type.
 fn is_missing(detail: &AskDetailJson, selector: &str) -> bool {
-    let has_value = detail.values.iter().any(|value| value.selector.as_text() == selector || value.path == selector);
+    let has_value = detail
+        .values
+        .iter()
+        .any(|value| value.selector.as_text() == selector || value.path == selector);
     parts(selector).0 != "answer" && !is_column(selector) && !has_value
 }
 
 /// A value that may be meant by a missing field, since it is stored under a similar name.
 fn similar<'v>(detail: &'v AskDetailJson, mine: &'v [FieldJson], field: &str) -> &'v str {
     let (kind, _, name) = parts(field);
-    let own_address = mine.iter().find(|own| kind == "address" && parts(&own.path).2 == name);
+    let own_address = mine
+        .iter()
+        .find(|own| kind == "address" && parts(&own.path).2 == name);
     let alike = detail.alike.iter().find(|like| like.selector == field);
-    alike.map(|like| &like.value).or(own_address.map(|own| &own.value)).map_or("", Text::as_text)
+    alike
+        .map(|like| &like.value)
+        .or(own_address.map(|own| &own.value))
+        .map_or("", Text::as_text)
 }
 
 fn until(ask: &AskJson, sent: Option<&FormData>) -> Markup {
@@ -219,7 +270,13 @@ fn until(ask: &AskJson, sent: Option<&FormData>) -> Markup {
     let shorter_at = shorter_at.filter(|shorter| asked.is_none_or(|asked| *shorter < asked));
     let typed = |name| sent.map_or("", |sent| sent.one(name));
     let ends = Select::new("until", "page-ask-ends")
-        .option("", asked.map_or_else(|| say("page-ask-ends-taken"), |asked| locale().date(asked).render()))
+        .option(
+            "",
+            asked.map_or_else(
+                || say("page-ask-ends-taken"),
+                |asked| locale().date(asked).render(),
+            ),
+        )
         .options(shorter_at.map(|at| (&shorter, locale().date(at).render())))
         .option("day", "page-ask-until-other")
         .selected(typed("until"));
@@ -250,15 +307,21 @@ async fn lend(mut context: PageContext, id: String, sent: FormData) -> PageResul
     }
     let detail = context.call(ShowAsk::new(&id)).await?;
     let is_blank = |selector: &str| is_missing(&detail, selector) && !sent.has(selector);
-    if let Some(blank) = sent.all("lend").into_iter().find(|thing| thing.split(' ').all(is_blank)) {
+    if let Some(blank) = sent
+        .all("lend")
+        .into_iter()
+        .find(|thing| thing.split(' ').all(is_blank))
+    {
         let things = mention_own(&Vec::from_iter(blank.split(' ')));
         return ask_again(context, id, &sent, say(msg!("page-ask-blank", things))).await;
     }
-    // A part of an address may stay empty. What is typed for a thing that is not ticked is not saved either.
+    // A part of an address may stay empty. What is typed for a thing that is not ticked is not
+    // saved either.
     only.retain(|selector| !is_blank(selector));
     let asker = context.peer(&detail.ask.peer).await?.id;
     let typed = only.iter().filter(|selector| is_missing(&detail, selector));
-    let typed = Vec::from_iter(typed.map(|selector| (filled_in_at(selector, &asker), sent.one(selector))));
+    let typed =
+        Vec::from_iter(typed.map(|selector| (filled_in_at(selector, &asker), sent.one(selector))));
     if !typed.is_empty() {
         write(&context, &typed, &format!("/asks/{id}")).await?;
     }
@@ -270,7 +333,11 @@ async fn lend(mut context: PageContext, id: String, sent: FormData) -> PageResul
     }
     let ask = detail.ask;
     let mut answer = AnswerAsk::new(&id).only(Vec::from_iter(only.into_iter().map(str::to_owned)));
-    let day = sent.one(if sent.one("until") == "day" { "day" } else { "until" });
+    let day = sent.one(if sent.one("until") == "day" {
+        "day"
+    } else {
+        "until"
+    });
     if let Some(until) = locale().end_of_day(day) {
         answer.until = Some(until);
     } else if sent.one("until") == "day" {
@@ -284,12 +351,20 @@ async fn lend(mut context: PageContext, id: String, sent: FormData) -> PageResul
     };
     let why = bdi(&context.refusal(&error)?);
     if !sent.has("terms") && terms::holds_back(&context.call(ShowAsk::new(&id)).await?) {
-        return Ok(context.tell(format!("/asks/{id}"), say_about("terms-page-held", &ask.peer)));
+        return Ok(context.tell(
+            format!("/asks/{id}"),
+            say_about("terms-page-held", &ask.peer),
+        ));
     }
     ask_again(context, id, &sent, why).await
 }
 
-async fn ask_again(mut context: PageContext, id: String, sent: &FormData, why: Markup) -> PageResult {
+async fn ask_again(
+    mut context: PageContext,
+    id: String,
+    sent: &FormData,
+    why: Markup,
+) -> PageResult {
     context.said = Some(failed(why));
     question(context, id, Some(sent)).await
 }
@@ -305,7 +380,11 @@ async fn lent(context: PageContext, id: &str) -> PageResult {
     let selectors = Vec::from_iter(grants.iter().flat_map(|grant| grant.selectors.clone()));
 
     // A person's next screen shows the status as it is then.
-    let undelivered = if context.is_company() { Progress::of_loans(&grants) } else { None };
+    let undelivered = if context.is_company() {
+        Progress::of_loans(&grants)
+    } else {
+        None
+    };
     let (peer, things) = (&ask.peer, marked(mention_own(&selectors)));
     let said = html! {
         (succeeded(msg!("page-lent-done", peer, things, until = locale().until(until))))
@@ -315,7 +394,9 @@ async fn lent(context: PageContext, id: &str) -> PageResult {
 }
 
 async fn decline(context: PageContext, id: String, sent: FormData) -> PageResult {
-    context.call(DeclineAsk::new(id).reason(sent.some("why"))).await?;
+    context
+        .call(DeclineAsk::new(id).reason(sent.some("why")))
+        .await?;
     Ok(context.done("/", "page-no-done"))
 }
 
@@ -335,18 +416,33 @@ pub fn all_asks(asks: &[AskJson]) -> Markup {
 pub fn ask_items(asks: &[AskJson]) -> Vec<Item> {
     let item = |ask: &AskJson| {
         let path = format!("/asks/{}", ask.ask);
-        let needed = things(ask, &[]).iter().filter(|(_, needed)| *needed).count();
-        let why = msg!("page-ask-why-short", needed, purpose = purpose(&locale(), &ask.purpose));
+        let needed = things(ask, &[])
+            .iter()
+            .filter(|(_, needed)| *needed)
+            .count();
+        let why = msg!(
+            "page-ask-why-short",
+            needed,
+            purpose = purpose(&locale(), &ask.purpose)
+        );
         // The asker chose its dates, so none of them is a deadline.
         Item::new(Rank::Asks, asks_title(ask), &path, why)
             .action(path, "page-ask-see")
             .cause(&ask.ask)
             .done_as("page-today-ignore")
     };
-    news::in_turns(asks, |ask| &ask.peer).into_iter().take(ITEMS_MAX).map(item).collect()
+    news::in_turns(asks, |ask| &ask.peer)
+        .into_iter()
+        .take(ITEMS_MAX)
+        .map(item)
+        .collect()
 }
 
 /// Returns a title such as "Trois Ponts asks for 5 things about you".
 fn asks_title(ask: &AskJson) -> Markup {
-    say(msg!("page-company-asks", peer = &ask.peer, count = things(ask, &[]).len()))
+    say(msg!(
+        "page-company-asks",
+        peer = &ask.peer,
+        count = things(ask, &[]).len()
+    ))
 }

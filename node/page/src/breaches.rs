@@ -1,6 +1,8 @@
 //! The screen for a breach notice, and the form that asks a company about an unusual month.
 
-use allod_api::{BreachJson, CloseBreach, GrantJson, ListBreaches, RequestRight, RightWord, Url, UseTotalsJson};
+use allod_api::{
+    BreachJson, CloseBreach, GrantJson, ListBreaches, RequestRight, RightWord, Url, UseTotalsJson,
+};
 use allod_client::ClientError;
 use allod_messages::things::purpose;
 use allod_protocol::step::command::GrantState;
@@ -9,31 +11,46 @@ use maud::{Markup, html};
 use crate::{
     domain::identity,
     framework::{
-        FormData, Item, PageContext, PageResult, Rank, Reader, Routes, Tab, company_path, go, mention_own, mentioned,
-        news::in_turns, nothing_there, parts::*, take_back_path, time,
+        FormData, Item, PageContext, PageResult, Rank, Reader, Routes, Tab, company_path, go,
+        mention_own, mentioned, news::in_turns, nothing_there, parts::*, take_back_path, time,
     },
     rights::new::request_path,
 };
 
 pub fn routes() -> Routes {
-    Routes::new().get_post("/leaks/{id}", one, done).post("/companies/{peer}/why", ask_why)
+    Routes::new()
+        .get_post("/leaks/{id}", one, done)
+        .post("/companies/{peer}/why", ask_why)
 }
 
 fn things(breach: &BreachJson) -> Markup {
-    say(msg!("watching-things", things = mention_own(&breach.selectors)))
+    say(msg!(
+        "watching-things",
+        things = mention_own(&breach.selectors)
+    ))
 }
 
 /// Returns a news item for each notice that the person has not dealt with.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let all = reader.items(ListBreaches::new()).await?;
     let item = |breach: &BreachJson| {
-        let (title, path) = (msg!("page-leak-title", peer = &breach.peer), format!("/leaks/{}", breach.breach));
+        let (title, path) = (
+            msg!("page-leak-title", peer = &breach.peer),
+            format!("/leaks/{}", breach.breach),
+        );
         Item::new(Rank::Breach, title.clone(), &path, things(breach))
             .action(path, "page-leak-see")
             .cause(breach.at)
             .notice(title, "page-leak-see")
     };
-    Ok(in_turns(all.iter().filter(|breach| !breach.done), |breach| &breach.peer).into_iter().map(item).collect())
+    Ok(
+        in_turns(all.iter().filter(|breach| !breach.done), |breach| {
+            &breach.peer
+        })
+        .into_iter()
+        .map(item)
+        .collect(),
+    )
 }
 
 async fn one(context: PageContext, id: String) -> PageResult {
@@ -86,8 +103,19 @@ async fn one(context: PageContext, id: String) -> PageResult {
 }
 
 fn loan_row(loan: &GrantJson) -> Markup {
-    let end = if loan.state == GrantState::Active { locale().until(time(&loan.until)) } else { say("rules-loan-over") };
-    dated_row(msg!("page-leak-loan", day = loan.from, purpose = purpose(&locale(), &loan.purpose)), end)
+    let end = if loan.state == GrantState::Active {
+        locale().until(time(&loan.until))
+    } else {
+        say("rules-loan-over")
+    };
+    dated_row(
+        msg!(
+            "page-leak-loan",
+            day = loan.from,
+            purpose = purpose(&locale(), &loan.purpose)
+        ),
+        end,
+    )
 }
 
 async fn done(context: PageContext, id: String) -> PageResult {
@@ -97,12 +125,25 @@ async fn done(context: PageContext, id: String) -> PageResult {
 
 /// The form that asks a company about its latest unusual month, if it had one.
 pub fn why_form(context: &PageContext, peer: &str, totals: &UseTotalsJson) -> Markup {
-    let last = totals.months.iter().rev().find_map(|one| Some((&one.month, one.unusual.as_ref()?)));
-    let Some((month, unusual)) = last else { return html! {} };
+    let last = totals
+        .months
+        .iter()
+        .rev()
+        .find_map(|one| Some((&one.month, one.unusual.as_ref()?)));
+    let Some((month, unusual)) = last else {
+        return html! {};
+    };
     // Months are counted in UTC, and the middle of one has the same name everywhere.
     let middle = format!("{month}-15T12:00:00Z");
-    let month = time(&middle).map(|at| locale().month(at)).unwrap_or_default();
-    let question = msg!("watching-question", month, count = unusual.count, usual = unusual.usual);
+    let month = time(&middle)
+        .map(|at| locale().month(at))
+        .unwrap_or_default();
+    let question = msg!(
+        "watching-question",
+        month,
+        count = unusual.count,
+        usual = unusual.usual
+    );
     let fields = html! {
         div.field {
             label for="why" { (hinted("page-why-text", "page-why-how")) }
@@ -110,11 +151,17 @@ pub fn why_form(context: &PageContext, peer: &str, totals: &UseTotalsJson) -> Ma
         }
     };
     let summary = html! { span { (say_about("page-why", peer)) } };
-    context.drawer(summary, format!("{}/why", company_path(peer)), "page-why-send", fields)
+    context.drawer(
+        summary,
+        format!("{}/why", company_path(peer)),
+        "page-why-send",
+        fields,
+    )
 }
 
 async fn ask_why(context: PageContext, name: String, sent: FormData) -> PageResult {
-    let request = RequestRight::new(context.peer(&name).await?.id, RightWord::Access).text(sent.one("text"));
+    let request =
+        RequestRight::new(context.peer(&name).await?.id, RightWord::Access).text(sent.one("text"));
     let answer = context.call(request).await?;
     Ok(go(Url::new("/requests").part(&answer.request.request)))
 }

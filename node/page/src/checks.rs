@@ -10,7 +10,11 @@ use crate::{
 
 pub async fn kept_by(context: &PageContext, company: &PeerJson) -> Result<Markup, PageError> {
     // A company's list has its own checks of the peer, and not the peer's.
-    let checks = if context.is_company() { Vec::new() } else { context.items(ListAgeChecks::new(&company.id)).await? };
+    let checks = if context.is_company() {
+        Vec::new()
+    } else {
+        context.items(ListAgeChecks::new(&company.id)).await?
+    };
     Ok(html! {
         @if let Some(newest) = checks.first() {
             section.note #checked {

@@ -1,4 +1,5 @@
-//! The features that only computers run, and the one place that registers their routes, tabs, news and sections.
+//! The features that only computers run, and the one place that registers their routes, tabs, news
+//! and sections.
 
 mod answers;
 mod assistants;
@@ -37,7 +38,8 @@ mod staff;
 mod systems;
 
 use allod_api::{
-    CompanyJson, ListAgents, ListCompanies, ListMailboxes, OptionalWord, PeerJson, ShowBackups, ZIP_FORMAT,
+    CompanyJson, ListAgents, ListCompanies, ListMailboxes, OptionalWord, PeerJson, ShowBackups,
+    ZIP_FORMAT,
 };
 use allod_formats::import::mail::key;
 use allod_messages::things::ME;
@@ -99,7 +101,11 @@ impl Features for Computer {
     }
 
     fn tabs(&self, is_company: bool) -> &'static [TabLink] {
-        if is_company { places::OF_A_COMPANY } else { places::OF_A_PERSON }
+        if is_company {
+            places::OF_A_COMPANY
+        } else {
+            places::OF_A_PERSON
+        }
     }
 
     fn news<'c>(&self, reader: &'c Reader) -> Vec<Source<'c>> {
@@ -136,7 +142,14 @@ impl Features for Computer {
 
     fn addressees<'c>(&self, context: &'c PageContext) -> Added<'c, Vec<(String, String)>> {
         let named = |one: CompanyJson| (one.who.handle.clone(), companies::told_apart(&one.who));
-        Box::pin(async move { Ok(context.items(ListCompanies::new()).await?.into_iter().map(named).collect()) })
+        Box::pin(async move {
+            Ok(context
+                .items(ListCompanies::new())
+                .await?
+                .into_iter()
+                .map(named)
+                .collect())
+        })
     }
 
     fn section<'c>(&self, context: &'c PageContext, section: Section<'c>) -> Added<'c, Markup> {
@@ -153,7 +166,11 @@ impl Features for Computer {
                 Section::FollowUps(id) => letters::follow_ups(id, None),
                 Section::DataPlaces => places::data_places("/data"),
                 Section::AboveRecords => search::search_box(""),
-                Section::AboveFields { path, title, is_empty } => html! {
+                Section::AboveFields {
+                    path,
+                    title,
+                    is_empty,
+                } => html! {
                     @if context.is_company() && path != ME && !is_empty {
                         (customer_list::section(context, path, title).await?)
                     }
@@ -178,15 +195,23 @@ impl Features for Computer {
             let replacement = match screen {
                 Handover::Today if context.is_company() => shop::today(context).await?,
                 Handover::Having(what) => companies::having(context, what).await?,
-                Handover::Company(name) => match customer::instead_of_company(context, name).await? {
+                Handover::Company(name) => match customer::instead_of_company(context, name).await?
+                {
                     Some(customer) => customer,
-                    None if context.items(ListAgents::new()).await?.iter().any(|agent| agent.agent == name) => {
+                    None if context
+                        .items(ListAgents::new())
+                        .await?
+                        .iter()
+                        .any(|agent| agent.agent == name) =>
+                    {
                         go(assistants::shown::path(name, ""))
                     }
                     None => return Ok(()),
                 },
                 Handover::Unconnected(name) => companies::one::unconnected(context, name).await?,
-                Handover::Ask(detail) if detail.agent.is_some() => assistants::question::screen(context, detail, None)?,
+                Handover::Ask(detail) if detail.agent.is_some() => {
+                    assistants::question::screen(context, detail, None)?
+                }
                 Handover::Request(letter) => letters::one(context, letter),
                 Handover::Found(words) => search::found(context, words).await?,
                 Handover::Kind("transaction", records) if !context.is_company() => {
@@ -207,14 +232,22 @@ impl Features for Computer {
     }
 
     /// Lists the assistants, and the companies without Allod.
-    fn other_companies<'c>(&self, context: &'c PageContext, searched: &'c str) -> Added<'c, OtherCompanies> {
+    fn other_companies<'c>(
+        &self,
+        context: &'c PageContext,
+        searched: &'c str,
+    ) -> Added<'c, OtherCompanies> {
         Box::pin(async move {
             let agents = context.items(ListAgents::new()).await?;
             let assistants = assistants::section(context, &agents).await?;
             let mut others = companies::without_allod(context).await?;
             let (known, sought) = (others.len(), key(&searched.to_lowercase()));
             others.retain(|other| sought.is_empty() || key(&other.who.company).contains(&sought));
-            let requests = if others.is_empty() { Vec::new() } else { companies::open_requests(context).await? };
+            let requests = if others.is_empty() {
+                Vec::new()
+            } else {
+                companies::open_requests(context).await?
+            };
             let register = companies::section(context, &others, &requests, searched);
             Ok(OtherCompanies {
                 known,
@@ -227,9 +260,16 @@ impl Features for Computer {
         })
     }
 
-    fn company_sections<'c>(&self, context: &'c PageContext, peer: &'c PeerJson) -> Added<'c, CompanySections> {
+    fn company_sections<'c>(
+        &self,
+        context: &'c PageContext,
+        peer: &'c PeerJson,
+    ) -> Added<'c, CompanySections> {
         Box::pin(async move {
-            let (entry, is_company) = (companies::read(context, &peer.id).await?, peer.kind.is(NodeKind::Vendor));
+            let (entry, is_company) = (
+                companies::read(context, &peer.id).await?,
+                peer.kind.is(NodeKind::Vendor),
+            );
             let may_offer = is_company && !context.is_company() && peer.state == PeerState::Paired;
             let mut sections = companies::one::connected(context, entry).await?;
             if may_offer {

@@ -1,6 +1,9 @@
-//! Screens that link, list and block the person's other devices, and ask one of them to take a loan back.
+//! Screens that link, list and block the person's other devices, and ask one of them to take a loan
+//! back.
 
-use allod_api::{BlockDevice, DeviceDetailJson, DeviceJson, LinkState, ListDevices, RevokeOnDevice, Url};
+use allod_api::{
+    BlockDevice, DeviceDetailJson, DeviceJson, LinkState, ListDevices, RevokeOnDevice, Url,
+};
 use allod_client::ClientError;
 use allod_messages::{
     delivery,
@@ -11,18 +14,17 @@ use maud::{Markup, Render, html};
 pub use crate::pairing::DEVICES as HERE;
 use crate::{
     framework::{
-        Choice, FormData, Item, LINES, PageContext, PageError, PageResult, Rank, Reader, Routes, Tab, bdi, mention,
-        mention_own, nothing_there, parts::*, time,
+        Choice, FormData, Item, LINES, PageContext, PageError, PageResult, Rank, Reader, Routes,
+        Tab, bdi, mention, mention_own, nothing_there, parts::*, time,
     },
     pairing::{Aim, code_fields, show_form},
 };
 
 pub fn routes() -> Routes {
-    Routes::new().get(HERE, list).get_post("/devices/block", block_first, block).get_post(
-        "/devices/take-back",
-        take_back_first,
-        take_back,
-    )
+    Routes::new()
+        .get(HERE, list)
+        .get_post("/devices/block", block_first, block)
+        .get_post("/devices/take-back", take_back_first, take_back)
 }
 
 /// The entry on the Settings screen.
@@ -116,9 +118,14 @@ fn loans(device: &DeviceJson) -> Markup {
     }
 }
 
-/// The devices, for a screen that a company has too. It has none, and its screen may be another shard's.
+/// The devices, for a screen that a company has too. It has none, and its screen may be another
+/// shard's.
 async fn own(context: &PageContext) -> Result<Vec<DeviceJson>, PageError> {
-    if context.is_company() { Ok(Vec::new()) } else { context.items(ListDevices::new()).await }
+    if context.is_company() {
+        Ok(Vec::new())
+    } else {
+        context.items(ListDevices::new()).await
+    }
 }
 
 /// The part of Companies with the loans that linked devices have made.
@@ -134,13 +141,20 @@ pub async fn loans_elsewhere(context: &PageContext) -> Result<Markup, PageError>
 /// Whether a linked device has taken a loan back, and its holder has not heard of that.
 pub async fn is_ending_elsewhere(context: &PageContext) -> Result<bool, PageError> {
     let devices = own(context).await?;
-    let linked = devices.iter().filter(|device| device.state == LinkState::Linked);
-    Ok(linked.flat_map(|device| &device.loans).any(|loan| loan.taken_back))
+    let linked = devices
+        .iter()
+        .filter(|device| device.state == LinkState::Linked);
+    Ok(linked
+        .flat_map(|device| &device.loans)
+        .any(|loan| loan.taken_back))
 }
 
 /// Whether a linked device has a loan that its holder may still read.
 pub async fn is_lending_elsewhere(context: &PageContext) -> Result<bool, PageError> {
-    Ok(own(context).await?.iter().any(|device| device.state == LinkState::Linked && !device.loans.is_empty()))
+    Ok(own(context)
+        .await?
+        .iter()
+        .any(|device| device.state == LinkState::Linked && !device.loans.is_empty()))
 }
 
 /// Names the loans of the same things that other devices have made, which nothing done here ends.
@@ -165,9 +179,17 @@ pub async fn keeping(context: &PageContext, path: &str) -> Result<Markup, PageEr
 async fn take_back_first(context: PageContext, wanted: FormData) -> PageResult {
     let devices = context.items(ListDevices::new()).await?;
     let id = wanted.one("loan");
-    let found = devices.iter().find_map(|device| Some((device, device.loans.iter().find(|loan| loan.grant == id)?)));
-    let Some((device, loan)) = found else { return Ok(nothing_there(context).await) };
-    let title = msg!("devices-page-take-back-title", peer = &loan.peer, things = mention_own(&loan.selectors));
+    let found = devices
+        .iter()
+        .find_map(|device| Some((device, device.loans.iter().find(|loan| loan.grant == id)?)));
+    let Some((device, loan)) = found else {
+        return Ok(nothing_there(context).await);
+    };
+    let title = msg!(
+        "devices-page-take-back-title",
+        peer = &loan.peer,
+        things = mention_own(&loan.selectors)
+    );
     let hidden = [("loan", loan.grant.as_str())];
     context.question(Tab::Companies, "devices-page-take-back").show(html! {
         (back("/companies", "page-place-companies"))
@@ -179,13 +201,20 @@ async fn take_back_first(context: PageContext, wanted: FormData) -> PageResult {
 }
 
 async fn take_back(context: PageContext, sent: FormData) -> PageResult {
-    let asked = context.call_or_back(RevokeOnDevice::new(sent.one("loan")), "/companies").await?;
+    let asked = context
+        .call_or_back(RevokeOnDevice::new(sent.one("loan")), "/companies")
+        .await?;
     Ok(context.tell("/companies", say_about(asked.message(), &asked.device)))
 }
 
 async fn block_first(context: PageContext, wanted: FormData) -> PageResult {
     let peer = wanted.one("device");
-    let Some(device) = context.items(ListDevices::new()).await?.into_iter().find(|device| device.device == peer) else {
+    let Some(device) = context
+        .items(ListDevices::new())
+        .await?
+        .into_iter()
+        .find(|device| device.device == peer)
+    else {
         return Ok(nothing_there(context).await);
     };
     context.question(Tab::Settings, "devices-page-block").show(html! {
@@ -198,13 +227,18 @@ async fn block_first(context: PageContext, wanted: FormData) -> PageResult {
 }
 
 async fn block(context: PageContext, sent: FormData) -> PageResult {
-    let blocked = context.call_or_back(BlockDevice::new(sent.one("device")), HERE).await?;
+    let blocked = context
+        .call_or_back(BlockDevice::new(sent.one("device")), HERE)
+        .await?;
     Ok(context.done(HERE, say_about("devices-blocked", &blocked.device)))
 }
 
 /// Renders a new value beside the one that it would replace.
 fn difference(detail: &DeviceDetailJson) -> Markup {
-    let (label, value) = (selector_label(&locale(), &detail.path), html! { span.yours { (bdi(&detail.value)) } });
+    let (label, value) = (
+        selector_label(&locale(), &detail.path),
+        html! { span.yours { (bdi(&detail.value)) } },
+    );
     match &detail.ours {
         Some(ours) => say(msg!("devices-page-changed", label, value, ours)),
         None => say(msg!("devices-page-added", label, value)),
@@ -225,28 +259,52 @@ fn adoption(action: String, newer: &[DeviceDetailJson]) -> Markup {
     }
 }
 
-/// Returns a news item for each device that has newer details, and for each of their revocations that is not delivered.
+/// Returns a news item for each device that has newer details, and for each of their revocations
+/// that is not delivered.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let item = |DeviceJson { device, newer, .. }: DeviceJson| {
         let values = Vec::from_iter(newer.iter().map(|detail| (&detail.path, &detail.value)));
         let lines = html! { @for detail in &newer { (difference(detail)) br; } (say("devices-page-adopt-how")) };
-        Item::new(Rank::NewCompany, say_about("devices-page-newer", &device), HERE, lines)
-            .action_form(adoption(reader.to(adoption_path("/")), &newer))
-            .cause(format!("{values:?}"))
-            .done_as("page-today-ignore")
+        Item::new(
+            Rank::NewCompany,
+            say_about("devices-page-newer", &device),
+            HERE,
+            lines,
+        )
+        .action_form(adoption(reader.to(adoption_path("/")), &newer))
+        .cause(format!("{values:?}"))
+        .done_as("page-today-ignore")
     };
     let devices = reader.items(ListDevices::new()).await?;
-    let linked = devices.iter().filter(|device| device.state == LinkState::Linked);
+    let linked = devices
+        .iter()
+        .filter(|device| device.state == LinkState::Linked);
     let mut items = Vec::from_iter(linked.flat_map(endings).take(LINES));
-    items.extend(devices.into_iter().filter(|one| !one.newer.is_empty()).map(item));
+    items.extend(
+        devices
+            .into_iter()
+            .filter(|one| !one.newer.is_empty())
+            .map(item),
+    );
     Ok(items)
 }
 
 fn endings(device: &DeviceJson) -> impl Iterator<Item = Item> {
-    device.loans.iter().filter(|loan| loan.taken_back).map(|loan| {
-        let title = msg!("page-untold-title", peer = &loan.peer, things = mention(&loan.selectors));
-        let status = delivery::on_device(loan).map(say).unwrap_or_default();
-        let line = html! { (say_about("devices-page-lent-from", &device.device)) ". " (status) };
-        Item::new(Rank::Overdue, title, HERE, line).cause(&loan.grant).done_as("page-today-ignore")
-    })
+    device
+        .loans
+        .iter()
+        .filter(|loan| loan.taken_back)
+        .map(|loan| {
+            let title = msg!(
+                "page-untold-title",
+                peer = &loan.peer,
+                things = mention(&loan.selectors)
+            );
+            let status = delivery::on_device(loan).map(say).unwrap_or_default();
+            let line =
+                html! { (say_about("devices-page-lent-from", &device.device)) ". " (status) };
+            Item::new(Rank::Overdue, title, HERE, line)
+                .cause(&loan.grant)
+                .done_as("page-today-ignore")
+        })
 }

@@ -6,13 +6,16 @@ use allod_formats::time_text;
 use allod_protocol::peer::petname::unadorned;
 use maud::{Markup, html};
 
-use crate::framework::{Item, PageContext, PageError, PageResult, Rank, Reader, Routes, company_path, go, parts::*};
+use crate::framework::{
+    Item, PageContext, PageError, PageResult, Rank, Reader, Routes, company_path, go, parts::*,
+};
 
 pub fn routes() -> Routes {
     Routes::new().post("/companies/{peer}/check", check)
 }
 
-/// Renders what a peer calls itself, and what was checked. Every screen with a decision about that peer must show it.
+/// Renders what a peer calls itself, and what was checked. Every screen with a decision about that
+/// peer must show it.
 pub fn identity(peer: &PeerJson) -> Markup {
     let name = unadorned(&peer.calls_itself);
     match peer.domain_to_show().and_then(sentence) {
@@ -22,17 +25,29 @@ pub fn identity(peer: &PeerJson) -> Markup {
 }
 
 fn sentence(domain: &DomainJson) -> Option<Markup> {
-    let day = domain.checked.map(|at| locale().date(at.0)).unwrap_or_default();
+    let day = domain
+        .checked
+        .map(|at| locale().date(at.0))
+        .unwrap_or_default();
     let id = domain.message(day == locale().date(time_text::now()))?;
     let said = msg!(id, site = html! { b { (domain.site()) } }, day);
-    Some(html! { span.late[matches!(domain.state.known(), Some(DomainState::Denied | DomainState::Gone))] { (said) } })
+    Some(
+        html! { span.late[matches!(domain.state.known(), Some(DomainState::Denied | DomainState::Gone))] { (said) } },
+    )
 }
 
 /// Fetches a peer, and waits for the first check of its domain to end.
 pub async fn checked(context: &PageContext, name: &str) -> Result<PeerJson, PageError> {
     let peer = context.peer(name).await?;
-    let is_checking = peer.domain.as_ref().is_some_and(|domain| domain.state == DomainState::Checking);
-    if is_checking { context.call(CheckDomain::new(name)).await } else { Ok(peer) }
+    let is_checking = peer
+        .domain
+        .as_ref()
+        .is_some_and(|domain| domain.state == DomainState::Checking);
+    if is_checking {
+        context.call(CheckDomain::new(name)).await
+    } else {
+        Ok(peer)
+    }
 }
 
 async fn check(context: PageContext, name: String) -> PageResult {
@@ -47,11 +62,16 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
         let path = company_path(&peer);
         let again = reader.button(format!("{path}/check"), "page-domain-again");
         let title = msg!("page-domain-lost", peer = &peer);
-        Item::new(Rank::Waits, title.clone(), path, sentence(&domain).unwrap_or_default())
-            .cause(&domain.name)
-            .done_as("page-today-ignore")
-            .action_form(again)
-            .notice(title, "page-domain-notice")
+        Item::new(
+            Rank::Waits,
+            title.clone(),
+            path,
+            sentence(&domain).unwrap_or_default(),
+        )
+        .cause(&domain.name)
+        .done_as("page-today-ignore")
+        .action_form(again)
+        .notice(title, "page-domain-notice")
     };
     Ok(lost.into_iter().map(item).collect())
 }

@@ -1,8 +1,8 @@
 //! The state of the page, and the parts that screens are made of.
 //!
-//! The screens themselves are in the other modules. The page decides nothing. Like the command line, each screen
-//! calls the control API and shows the answer. Screens are rendered on the server. One script adds the camera and live
-//! updates, and everything else works with scripts off.
+//! The screens themselves are in the other modules. The page decides nothing. Like the command
+//! line, each screen calls the control API and shows the answer. Screens are rendered on the
+//! server. One script adds the camera and live updates, and everything else works with scripts off.
 
 pub mod agenda;
 pub mod ask_form;
@@ -59,15 +59,17 @@ pub use self::{
     form::{Choice, Field, Select, TextArea, search_form},
     form_data::{FormData, chosen},
     frame::{
-        PageError, PageResult, Tab, about_peers, back_to_company, company, go, is_refusal, lent_row, mentioned,
-        nothing_there, tally,
+        PageError, PageResult, Tab, about_peers, back_to_company, company, go, is_refusal,
+        lent_row, mentioned, nothing_there, tally,
     },
     happened::{mention, mention_own, mention_theirs},
     host::{Browser, Host, PhoneHost, Visit},
     lent::{Holding, Lent, covers},
     news::{Item, NEAR, Rank, Reader},
     paging::LINES,
-    places::{company_path, company_places, customer_path, local, payee_page, record_path, take_back_path},
+    places::{
+        company_path, company_places, customer_path, local, payee_page, record_path, take_back_path,
+    },
     records::{indexed, own_detail, own_details, set_own_detail},
     route::{Routes, get},
     shards::on_shard,
@@ -103,7 +105,8 @@ impl Page {
         }))
     }
 
-    /// Routes all screens. Whoever serves them must refuse requests from other sites, and add the security headers.
+    /// Routes all screens. Whoever serves them must refuse requests from other sites, and add the
+    /// security headers.
     pub fn router(&self) -> Router {
         self.router_of(self.features().routes().router)
     }
@@ -111,11 +114,13 @@ impl Page {
     pub(crate) fn router_of(&self, screens: Router<Self>) -> Router {
         let screens: Router = screens.fallback(nothing_there).with_state(self.clone());
         // As one service, the screens share a single layer.
-        Router::new().fallback_service(screens).layer(from_fn_with_state(self.clone(), localised))
+        Router::new()
+            .fallback_service(screens)
+            .layer(from_fn_with_state(self.clone(), localised))
     }
 
-    /// Drops all personal data that the page keeps in memory, and has open screens refresh. The node calls it when it
-    /// is locked.
+    /// Drops all personal data that the page keeps in memory, and has open screens refresh. The
+    /// node calls it when it is locked.
     pub async fn forget(&self) {
         locked(&self.0.kept).clear();
         self.host().forget();
@@ -141,7 +146,8 @@ impl Page {
         &self.0.client
     }
 
-    /// Returns a screen's in-memory state, which is looked up by its type and lasts until the node is locked.
+    /// Returns a screen's in-memory state, which is looked up by its type and lasts until the node
+    /// is locked.
     pub fn kept<T: Default + Send + Sync + 'static>(&self) -> Arc<T> {
         Arc::clone(locked(&self.0.kept).get_or_insert_default::<Arc<T>>())
     }
@@ -172,5 +178,7 @@ async fn localised(State(page): State<Page>, request: Request, next: Next) -> Re
 pub fn letters() -> String {
     let mut bytes = [0; 20];
     allod_platform::rng().fill_bytes(&mut bytes);
-    data_encoding::BASE32_NOPAD.encode(&bytes).to_ascii_lowercase()
+    data_encoding::BASE32_NOPAD
+        .encode(&bytes)
+        .to_ascii_lowercase()
 }

@@ -2,7 +2,9 @@
 
 use std::cmp::Reverse;
 
-use allod_api::{AcceptGift, CHECK_KIND, FieldJson, GiftJson, INVOICE_KIND, ListGifts, RefuseGift, ShowGift, Url};
+use allod_api::{
+    AcceptGift, CHECK_KIND, FieldJson, GiftJson, INVOICE_KIND, ListGifts, RefuseGift, ShowGift, Url,
+};
 use allod_client::ClientError;
 use allod_messages::things::{self, field_label, kind_label, parts};
 use maud::{Markup, html};
@@ -10,12 +12,13 @@ use maud::{Markup, html};
 use crate::{
     domain::identity,
     framework::{
-        FormData, Item, PageContext, PageResult, Rank, Reader, Routes, Tab, bdi, company_path, indexed, mentioned,
-        parts::*, record_path,
+        FormData, Item, PageContext, PageResult, Rank, Reader, Routes, Tab, bdi, company_path,
+        indexed, mentioned, parts::*, record_path,
     },
 };
 
-/// How many questions about one giver Today shows at a time. The giver chooses how many kinds it gives.
+/// How many questions about one giver Today shows at a time. The giver chooses how many kinds it
+/// gives.
 const ASKED_AT_ONCE: usize = 3;
 /// Values that are shown of each example.
 const VALUES_SHOWN: usize = 6;
@@ -45,16 +48,31 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     waiting.retain(|gift| gift.waits() && gift.kind != CHECK_KIND);
     waiting.sort_by_cached_key(|gift| (gift.peer.clone(), Reverse(gift.records)));
     let item = |gift: &GiftJson| {
-        let title = if gift.kind == INVOICE_KIND { "page-gifts-billed" } else { "page-gifts-gave" };
-        Item::new(Rank::Waits, about_gift(title, gift), path(gift), Markup::default())
-            .caveat("page-gifts-apart")
-            .cause(gift.records)
-            .done_as("page-today-ignore")
-            .action(path(gift), "page-gifts-look")
-            .notice(msg!("page-gifts-notice", peer = &gift.peer), "page-gifts-apart")
+        let title = if gift.kind == INVOICE_KIND {
+            "page-gifts-billed"
+        } else {
+            "page-gifts-gave"
+        };
+        Item::new(
+            Rank::Waits,
+            about_gift(title, gift),
+            path(gift),
+            Markup::default(),
+        )
+        .caveat("page-gifts-apart")
+        .cause(gift.records)
+        .done_as("page-today-ignore")
+        .action(path(gift), "page-gifts-look")
+        .notice(
+            msg!("page-gifts-notice", peer = &gift.peer),
+            "page-gifts-apart",
+        )
     };
     let by_giver = waiting.chunk_by(|one, other| one.id == other.id);
-    Ok(by_giver.flat_map(|gifts| gifts.iter().take(ASKED_AT_ONCE)).map(item).collect())
+    Ok(by_giver
+        .flat_map(|gifts| gifts.iter().take(ASKED_AT_ONCE))
+        .map(item)
+        .collect())
 }
 
 async fn question(context: PageContext, named: String) -> PageResult {
@@ -70,7 +88,11 @@ async fn question(context: PageContext, named: String) -> PageResult {
         (false, true) => "page-gifts-question",
         (false, false) => "page-gifts-is-refused",
     };
-    let if_yes = if gift.kind == INVOICE_KIND { "page-gifts-if-yes-bills" } else { "page-gifts-if-yes" };
+    let if_yes = if gift.kind == INVOICE_KIND {
+        "page-gifts-if-yes-bills"
+    } else {
+        "page-gifts-if-yes"
+    };
     let (may_accept, may_refuse) = (!gift.accepted && !gift.is_reserved(), !gift.refused);
     context.question(Tab::Today, msg!("page-gifts-notice", peer = &gift.peer)).show(html! {
         (back("/", "page-place-today"))
@@ -114,8 +136,14 @@ fn example(record: &str, fields: &[FieldJson]) -> Markup {
 async fn decide(context: PageContext, named: String, sent: FormData) -> PageResult {
     let (peer, kind) = named.rsplit_once('/').unwrap_or_default();
     let (gift, done) = match sent.one("answer") {
-        "yes" => (context.call(AcceptGift::new(peer, kind)).await?, "page-gifts-accepted"),
-        _ => (context.call(RefuseGift::new(peer, kind)).await?, "page-gifts-refused"),
+        "yes" => (
+            context.call(AcceptGift::new(peer, kind)).await?,
+            "page-gifts-accepted",
+        ),
+        _ => (
+            context.call(RefuseGift::new(peer, kind)).await?,
+            "page-gifts-refused",
+        ),
     };
     Ok(context.done("/", about_gift(done, &gift)))
 }

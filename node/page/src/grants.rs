@@ -2,7 +2,10 @@
 
 pub(crate) mod gift;
 
-use allod_api::{FieldJson, GrantJson, ReadHistory, RevokePeer, ShowGrant, ShowUseTotals, Text, Url, UseTotalsJson};
+use allod_api::{
+    FieldJson, GrantJson, ReadHistory, RevokePeer, ShowGrant, ShowUseTotals, Text, Url,
+    UseTotalsJson,
+};
 use allod_messages::{
     delivery::Progress,
     things::{gather, selectors_of, text_field},
@@ -12,20 +15,34 @@ use itertools::Itertools;
 use maud::{Markup, html};
 
 use crate::framework::{
-    FormData, LINES, Lent, PageContext, PageError, PageResult, Routes, Tab, back_to_company, company_path,
-    concerns::unconfirmed, covers, go, late, mention, mention_own, parts::*, take_back_path, texts, time,
+    FormData, LINES, Lent, PageContext, PageError, PageResult, Routes, Tab, back_to_company,
+    company_path, concerns::unconfirmed, covers, go, late, mention, mention_own, parts::*,
+    take_back_path, texts, time,
 };
 
 pub fn routes() -> Routes {
-    gift::routes().get_post("/take-back", confirm, take_back).get("/taken-back", taken_back)
+    gift::routes()
+        .get_post("/take-back", confirm, take_back)
+        .get("/taken-back", taken_back)
 }
 
-/// Says what a company downloaded, if it did, and that the file may remain. An empty `only` stands for everything.
+/// Says what a company downloaded, if it did, and that the file may remain. An empty `only` stands
+/// for everything.
 pub fn downloads(peer: &str, totals: &UseTotalsJson, only: &[&str]) -> Markup {
-    let wanted = totals.downloads.iter().filter(|one| only.is_empty() || only.contains(&one.path.as_str()));
-    let Some(last) = wanted.clone().map(|one| one.at).max() else { return Markup::default() };
+    let wanted = totals
+        .downloads
+        .iter()
+        .filter(|one| only.is_empty() || only.contains(&one.path.as_str()));
+    let Some(last) = wanted.clone().map(|one| one.at).max() else {
+        return Markup::default();
+    };
     let paths = wanted.map(|one| &one.path).collect_vec();
-    let downloaded = msg!("page-downloaded", peer, things = mention_own(&paths), day = locale().day(&last));
+    let downloaded = msg!(
+        "page-downloaded",
+        peer,
+        things = mention_own(&paths),
+        day = locale().day(&last)
+    );
     html! {
         div.note #downloaded {
             (bold_line(downloaded))
@@ -39,22 +56,38 @@ async fn confirm(context: PageContext, asked: FormData) -> PageResult {
     let lent = Lent::to(&context, peer).await?;
     let values = values(&context, &lent).await?;
     let context = context.about(peer).await;
-    let is_taken = |selector: &str| what.is_empty() || what.iter().any(|path| covers(selector, path));
-    let values = values.iter().map(|(selector, value)| (selector.as_str(), value.as_ref()));
+    let is_taken =
+        |selector: &str| what.is_empty() || what.iter().any(|path| covers(selector, path));
+    let values = values
+        .iter()
+        .map(|(selector, value)| (selector.as_str(), value.as_ref()));
     let (taken, kept) = values.partition(|(selector, _)| is_taken(selector));
     let (taken, kept) = (gather(&locale(), taken), gather(&locale(), kept));
-    let has_unlisted = what.is_empty() && !context.is_company() && context.peer(peer).await?.may_hold_unlisted;
+    let has_unlisted =
+        what.is_empty() && !context.is_company() && context.peer(peer).await?.may_hold_unlisted;
     if taken.is_empty() && !has_unlisted {
         return Ok(go(company_path(peer)));
     }
     let selectors = selectors_of(&taken);
     let totals = context.call(ShowUseTotals::new(peer)).await?;
-    let title = if has_unlisted { "page-take-back-all-title" } else { "page-take-back-title" };
+    let title = if has_unlisted {
+        "page-take-back-all-title"
+    } else {
+        "page-take-back-title"
+    };
     let title = msg!(title, things = mention_own(&selectors), peer);
     let mut hidden = vec![("from", peer)];
-    hidden.extend(selectors.iter().filter(|_| !what.is_empty()).map(|selector| ("what", *selector)));
+    hidden.extend(
+        selectors
+            .iter()
+            .filter(|_| !what.is_empty())
+            .map(|selector| ("what", *selector)),
+    );
     let ends = |is_gift: bool| {
-        let mut grants = lent.grants.iter().filter(|grant| grant.is_gift() == is_gift);
+        let mut grants = lent
+            .grants
+            .iter()
+            .filter(|grant| grant.is_gift() == is_gift);
         grants.any(|grant| texts(&grant.selectors).into_iter().any(is_taken))
     };
     context.question(Tab::Companies, "page-take-back").show(html! {
@@ -84,17 +117,27 @@ async fn confirm(context: PageContext, asked: FormData) -> PageResult {
 
 async fn take_back(context: PageContext, sent: FormData) -> PageResult {
     let (peer, what) = (sent.one("from"), sent.all("what"));
-    let answer = context.call_or_back(RevokePeer::new(peer).selectors(what), company_path(peer)).await?;
+    let answer = context
+        .call_or_back(RevokePeer::new(peer).selectors(what), company_path(peer))
+        .await?;
     let until = answer.lease_until.map(|until| until.to_string());
-    let mut url = Url::new("/taken-back").with("from", peer).with_some("until", until.as_deref());
+    let mut url = Url::new("/taken-back")
+        .with("from", peer)
+        .with_some("until", until.as_deref());
     for revoked in &answer.revoked {
-        url = url.with("grant", &revoked.grant).with("at", &revoked.at.to_string());
-        url = revoked.selectors.iter().fold(url, |url, selector| url.with("what", selector));
+        url = url
+            .with("grant", &revoked.grant)
+            .with("at", &revoked.at.to_string());
+        url = revoked
+            .selectors
+            .iter()
+            .fold(url, |url, selector| url.with("what", selector));
     }
     Ok(go(url))
 }
 
-/// Shows the three steps of a revocation: revoked here, received by the peer, and dropped by the peer.
+/// Shows the three steps of a revocation: revoked here, received by the peer, and dropped by the
+/// peer.
 async fn taken_back(context: PageContext, asked: FormData) -> PageResult {
     let (peer, what) = (asked.one("from"), asked.all("what"));
     let mut grants = Vec::new();
@@ -106,9 +149,14 @@ async fn taken_back(context: PageContext, asked: FormData) -> PageResult {
     let context = context.about(peer).await;
     let progress = Progress::of_ends(&grants, &view);
     let heard = progress.delivery >= Delivery::Delivered;
-    let dropped = heard && !grants.is_empty() && grants.iter().all(|grant| grant.purge != Purge::Awaited);
-    let at = time(asked.one("at")).map(|at| locale().moment(at)).unwrap_or_default();
-    let until = time(asked.one("until")).filter(|_| !dropped).map(|day| say(msg!("page-taken-until", day)));
+    let dropped =
+        heard && !grants.is_empty() && grants.iter().all(|grant| grant.purge != Purge::Awaited);
+    let at = time(asked.one("at"))
+        .map(|at| locale().moment(at))
+        .unwrap_or_default();
+    let until = time(asked.one("until"))
+        .filter(|_| !dropped)
+        .map(|day| say(msg!("page-taken-until", day)));
     let why = unconfirmed(&grants).or(until).unwrap_or_default();
     let when = if at.is_empty() {
         html! {}
@@ -120,20 +168,40 @@ async fn taken_back(context: PageContext, asked: FormData) -> PageResult {
         if heard {
             (true, "page-taken-heard", html! {})
         } else if view.unrecognised.is_some() {
-            (false, "page-taken-unheard", say_about("unrecognised-taken", peer))
+            (
+                false,
+                "page-taken-unheard",
+                say_about("unrecognised-taken", peer),
+            )
         } else {
-            (false, "page-taken-unheard", late(say(progress.of_end(peer, &view.markets))))
+            (
+                false,
+                "page-taken-unheard",
+                late(say(progress.of_end(peer, &view.markets))),
+            )
         },
         if grants.is_empty() {
             (false, "page-taken-unlisted", html! {})
         } else if grants.iter().all(GrantJson::is_gift) {
             (true, "page-gift-stays", html! {})
         } else {
-            (dropped, if dropped { "page-taken-dropped" } else { "page-taken-waiting" }, why)
+            (
+                dropped,
+                if dropped {
+                    "page-taken-dropped"
+                } else {
+                    "page-taken-waiting"
+                },
+                why,
+            )
         },
     ];
     let done = steps.iter().take_while(|(done, ..)| *done).count();
-    let title = if what.is_empty() { "page-taken-title-all" } else { "page-taken-title" };
+    let title = if what.is_empty() {
+        "page-taken-title-all"
+    } else {
+        "page-taken-title"
+    };
     context.question(Tab::Companies, "page-take-back").show(html! {
         (headline(msg!(title, things = mention_own(&what))))
         ol.way aria-live="polite" {
@@ -158,32 +226,58 @@ async fn taken_back(context: PageContext, asked: FormData) -> PageResult {
 }
 
 /// The values that a company has, with the selector under which it has them.
-pub async fn values(context: &PageContext, lent: &Lent) -> Result<Vec<(String, Option<FieldJson>)>, PageError> {
-    let selectors = lent.by_company().into_iter().flat_map(|holding| holding.selectors).collect_vec();
+pub async fn values(
+    context: &PageContext,
+    lent: &Lent,
+) -> Result<Vec<(String, Option<FieldJson>)>, PageError> {
+    let selectors = lent
+        .by_company()
+        .into_iter()
+        .flat_map(|holding| holding.selectors)
+        .collect_vec();
     let is_column = allod_messages::things::is_column;
-    let single = selectors.iter().map(String::as_str).filter(|selector| !is_column(selector)).collect_vec();
+    let single = selectors
+        .iter()
+        .map(String::as_str)
+        .filter(|selector| !is_column(selector))
+        .collect_vec();
     let mut fields = Vec::new();
     for some in single.chunks(LINES) {
         fields.extend(context.preview(&lent.grants[0].peer, some).await?);
     }
     // A paused loan follows too, once it is resumed.
     let follows = |path: &str| {
-        let mut following =
-            lent.grants.iter().filter(|grant| matches!(grant.mode.known(), Some(Mode::Follow | Mode::Reference)));
-        following.any(|grant| grant.selectors.iter().any(|selector| covers(selector, path)))
+        let mut following = lent
+            .grants
+            .iter()
+            .filter(|grant| matches!(grant.mode.known(), Some(Mode::Follow | Mode::Reference)));
+        following.any(|grant| {
+            grant
+                .selectors
+                .iter()
+                .any(|selector| covers(selector, path))
+        })
     };
     let mut values = Vec::new();
     for selector in selectors {
-        let field = fields.iter().find(|field| field.selector.as_text() == selector);
-        let grants = lent.grants.iter().filter(|grant| grant.selectors.contains(&selector));
+        let field = fields
+            .iter()
+            .find(|field| field.selector.as_text() == selector);
+        let grants = lent
+            .grants
+            .iter()
+            .filter(|grant| grant.selectors.contains(&selector));
         let lent_at = grants.map(|grant| grant.from).max();
         let value = match field {
             _ if is_column(&selector) => Some(text_field(say_text("page-column-all"))),
             // A value that was lent once stays as it was then, even if it has changed here.
             Some(field) if Some(field.at) > lent_at && !follows(&selector) => {
                 let history = context.all(ReadHistory::new(&field.path)).await?;
-                let then = history.into_iter().filter(|version| Some(version.at) <= lent_at);
-                then.max_by_key(|version| version.version).or_else(|| Some(field.clone()))
+                let then = history
+                    .into_iter()
+                    .filter(|version| Some(version.at) <= lent_at);
+                then.max_by_key(|version| version.version)
+                    .or_else(|| Some(field.clone()))
             }
             field => field.cloned(),
         };

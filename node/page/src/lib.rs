@@ -1,10 +1,12 @@
-//! The page, which is Allod's interface in a browser. It reaches the logic only through the operations of `allod-api`.
+//! The page, which is Allod's interface in a browser. It reaches the logic only through the
+//! operations of `allod-api`.
 //!
-//! [`framework`] has the parts of screens, and [`framework::Page`], which makes a router of them. `screens` has those
-//! that combine several features. Each other module has the screens of one feature.
+//! [`framework`] has the parts of screens, and [`framework::Page`], which makes a router of them.
+//! `screens` has those that combine several features. Each other module has the screens of one
+//! feature.
 //!
-//! Two modules are not compiled for phones, and no other names them: `server` serves the page on a local port, and
-//! `computer` has the features that only computers run.
+//! Two modules are not compiled for phones, and no other names them: `server` serves the page on a
+//! local port, and `computer` has the features that only computers run.
 
 #[macro_use]
 extern crate allod_messages;

@@ -1,8 +1,9 @@
-//! The screen on which a person chooses a market for her backup, and what other screens say about that backup.
+//! The screen on which a person chooses a market for her backup, and what other screens say about
+//! that backup.
 
 use allod_api::{
-    ListMarkets, ListPeers, MarketBackupJson, MarketBackupState, SetMarketBackup, ShowMarketBackup, StopMarketBackup,
-    Text,
+    ListMarkets, ListPeers, MarketBackupJson, MarketBackupState, SetMarketBackup, ShowMarketBackup,
+    StopMarketBackup, Text,
 };
 use allod_client::ClientError;
 use allod_core::http_client::host_of;
@@ -11,13 +12,16 @@ use itertools::Itertools;
 use maud::{Markup, Render, html};
 
 use crate::framework::{
-    Choice, Field, FormData, Handover, Item, PageContext, PageResult, Rank, Reader, Routes, Tab, late, parts::*,
+    Choice, Field, FormData, Handover, Item, PageContext, PageResult, Rank, Reader, Routes, Tab,
+    late, parts::*,
 };
 
 pub const HERE: &str = "/settings/backup";
 
 pub fn routes() -> Routes {
-    Routes::new().get_post(HERE, choose, set).post("/settings/backup/stop", stop)
+    Routes::new()
+        .get_post(HERE, choose, set)
+        .post("/settings/backup/stop", stop)
 }
 
 /// Says how the backup stands.
@@ -37,12 +41,28 @@ async fn choose(context: PageContext) -> PageResult {
     let kept = context.call(ShowMarketBackup::new()).await?;
     let mut peers = context.items(ListPeers::new()).await?;
     peers.retain(|peer| peer.state != PeerState::Closed);
-    let ours = context.items(ListMarkets::new()).await?.into_iter().map(|one| one.market).collect_vec();
-    let in_use = kept.market.iter().chain(&kept.also).chain(&ours).collect_vec();
-    let known = in_use.iter().copied().chain(peers.iter().flat_map(|peer| &peer.markets)).unique();
+    let ours = context
+        .items(ListMarkets::new())
+        .await?
+        .into_iter()
+        .map(|one| one.market)
+        .collect_vec();
+    let in_use = kept
+        .market
+        .iter()
+        .chain(&kept.also)
+        .chain(&ours)
+        .collect_vec();
+    let known = in_use
+        .iter()
+        .copied()
+        .chain(peers.iter().flat_map(|peer| &peer.markets))
+        .unique();
     let known = known.collect_vec();
     let option = |(place, market): (usize, &String)| {
-        let users = peers.iter().filter(|peer| !ours.contains(market) && peer.markets.contains(market));
+        let users = peers
+            .iter()
+            .filter(|peer| !ours.contains(market) && peer.markets.contains(market));
         let users = users.map(|peer| &peer.peer).collect_vec();
         let hint = html! {
             (msg!("market-backup-who", host = host_of(market).unwrap_or_default()))
@@ -80,20 +100,41 @@ async fn set(context: PageContext, sent: FormData) -> PageResult {
         return Ok(context.tell(HERE, late(say("market-backup-none-chosen"))));
     };
     let also = chosen.map(str::to_owned).collect_vec();
-    let kept = context.call_or_back(SetMarketBackup::new(market).also(also), HERE).await?;
-    Ok(context.done("/", msg!("market-backup-restore-how", market = kept.market.as_text())))
+    let kept = context
+        .call_or_back(SetMarketBackup::new(market).also(also), HERE)
+        .await?;
+    Ok(context.done(
+        "/",
+        msg!("market-backup-restore-how", market = kept.market.as_text()),
+    ))
 }
 
 async fn stop(context: PageContext) -> PageResult {
     let kept = context.call(StopMarketBackup::new()).await?;
-    Ok(context.tell("/settings", if kept.deleting.is_empty() { say("market-backup-stopped") } else { state(&kept) }))
+    Ok(context.tell(
+        "/settings",
+        if kept.deleting.is_empty() {
+            say("market-backup-stopped")
+        } else {
+            state(&kept)
+        },
+    ))
 }
 
 /// Says what becomes of the backup when something is removed.
 pub async fn holding(context: &PageContext) -> Markup {
-    let Ok(kept) = context.try_call(ShowMarketBackup::new()).await else { return Markup::default() };
-    let is_renewed = !matches!(kept.state.known(), Some(MarketBackupState::Restored | MarketBackupState::Superseded));
-    let id = if is_renewed { "market-backup-replaced" } else { "market-backup-holds" };
+    let Ok(kept) = context.try_call(ShowMarketBackup::new()).await else {
+        return Markup::default();
+    };
+    let is_renewed = !matches!(
+        kept.state.known(),
+        Some(MarketBackupState::Restored | MarketBackupState::Superseded)
+    );
+    let id = if is_renewed {
+        "market-backup-replaced"
+    } else {
+        "market-backup-holds"
+    };
     html! { @if let Some(market) = &kept.market { (term_item(msg!(id, market))) } }
 }
 
@@ -107,9 +148,19 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     };
     let market = kept.market.as_text();
     let line = match kept.deleting.first() {
-        Some(market) if kept.is_kept_up() || kept.market.is_none() => msg!("market-backup-deleting", market),
-        _ => msg!(kept.message(), market, kept = u64::from(kept.last.is_some())),
+        Some(market) if kept.is_kept_up() || kept.market.is_none() => {
+            msg!("market-backup-deleting", market)
+        }
+        _ => msg!(
+            kept.message(),
+            market,
+            kept = u64::from(kept.last.is_some())
+        ),
     };
-    let item = || Item::new(Rank::Waits, "market-backup-news", path, line).action(path, action).lasting();
+    let item = || {
+        Item::new(Rank::Waits, "market-backup-news", path, line)
+            .action(path, action)
+            .lasting()
+    };
     Ok(Vec::from_iter((!is_well).then(item)))
 }

@@ -1,14 +1,17 @@
-//! The screen under Settings that lists, adds and removes markets, and what other screens say about them.
+//! The screen under Settings that lists, adds and removes markets, and what other screens say about
+//! them.
 
-use allod_api::{AddMarket, FollowMarkets, ListMarkets, ListPeers, MarketJson, PeerJson, RemoveMarket};
+use allod_api::{
+    AddMarket, FollowMarkets, ListMarkets, ListPeers, MarketJson, PeerJson, RemoveMarket,
+};
 use allod_messages::markets;
 use allod_protocol::model::market::{Category, MarketUrl};
 use maud::{Markup, Render, html};
 use strum::IntoEnumIterator;
 
 use crate::framework::{
-    Choice, Field, FormData, Item, LINES, PageContext, PageError, PageResult, Rank, Reader, Routes, Tab, company_path,
-    late, parts::*,
+    Choice, Field, FormData, Item, LINES, PageContext, PageError, PageResult, Rank, Reader, Routes,
+    Tab, company_path, late, parts::*,
 };
 
 const HERE: &str = "/settings/markets";
@@ -66,7 +69,10 @@ pub fn offer(context: &PageContext, peer: &PeerJson) -> Markup {
 /// The same as items of Today.
 pub async fn offers(context: &PageContext) -> Result<Vec<Item>, PageError> {
     let overview = context.overview().await?;
-    let naming = overview.companies.iter().filter(|(_, company)| company.has_other_markets);
+    let naming = overview
+        .companies
+        .iter()
+        .filter(|(_, company)| company.has_other_markets);
     let names = Vec::from_iter(naming.map(|(name, _)| name.as_str()).take(LINES));
     let peers = crate::peers::views(context, &names).await?;
 
@@ -80,21 +86,34 @@ pub async fn offers(context: &PageContext) -> Result<Vec<Item>, PageError> {
         )
         .action_form(follow_button(reader.to(follow_path(peer)), peer))
         // It comes back once a revocation depends on it.
-        .cause(format!("{:?} {}", peer.offered_markets, peer.untold.is_some()))
+        .cause(format!(
+            "{:?} {}",
+            peer.offered_markets,
+            peer.untold.is_some()
+        ))
         .done_as("page-today-ignore")
     };
-    Ok(peers.iter().filter(|peer| !peer.offered_markets.is_empty()).map(item).collect())
+    Ok(peers
+        .iter()
+        .filter(|peer| !peer.offered_markets.is_empty())
+        .map(item)
+        .collect())
 }
 
 fn offer_title(peer: &PeerJson) -> Markup {
-    say(msg!("markets-offered", peer = &peer.peer, market = all_names(&peer.offered_markets)))
+    say(msg!(
+        "markets-offered",
+        peer = &peer.peer,
+        market = all_names(&peer.offered_markets)
+    ))
 }
 
 fn follow_path(peer: &PeerJson) -> String {
     format!("{}/markets", company_path(&peer.peer))
 }
 
-/// The form holds the addresses that were shown, so that the company can't change them before the tap.
+/// The form holds the addresses that were shown, so that the company can't change them before the
+/// tap.
 fn follow_button(action: impl Render, peer: &PeerJson) -> Markup {
     html! {
         form method="post" action=(action) {
@@ -106,22 +125,42 @@ fn follow_button(action: impl Render, peer: &PeerJson) -> Markup {
 
 async fn follow(context: PageContext, name: String, sent: FormData) -> PageResult {
     let mut markets = sent.all("market");
-    let peer = context.call_or_back(FollowMarkets::new(&name, markets.clone()), company_path(&name)).await?;
+    let peer = context
+        .call_or_back(
+            FollowMarkets::new(&name, markets.clone()),
+            company_path(&name),
+        )
+        .await?;
 
     markets.retain(|market| peer.other_markets.iter().all(|left_out| left_out != market));
     let market = all_names(&markets);
-    Ok(context.done(company_path(&name), msg!("markets-followed", peer = &name, market)))
+    Ok(context.done(
+        company_path(&name),
+        msg!("markets-followed", peer = &name, market),
+    ))
 }
 
 /// The query's `market` only fills the form.
 async fn list(context: PageContext, given: FormData) -> PageResult {
     let markets = context.items(ListMarkets::new()).await?;
     // Finding the markets that others have named takes reading every relationship.
-    let counts = if context.is_company() { context.call(allod_api::ShowStatus::new()).await?.peers } else { None };
+    let counts = if context.is_company() {
+        context.call(allod_api::ShowStatus::new()).await?.peers
+    } else {
+        None
+    };
     let is_large = counts.is_some_and(|peers| peers.paired > PEERS_READ_MAX);
-    let peers = if is_large { Vec::new() } else { context.items(ListPeers::new()).await? };
+    let peers = if is_large {
+        Vec::new()
+    } else {
+        context.items(ListPeers::new()).await?
+    };
     let by_invitation = markets::by_invitation(&markets, &peers);
-    let none = if by_invitation.is_empty() && !is_large { "page-markets-none" } else { "page-markets-none-own" };
+    let none = if by_invitation.is_empty() && !is_large {
+        "page-markets-none"
+    } else {
+        "page-markets-none-own"
+    };
     context.screen(Tab::Settings, "page-markets-title").show(html! {
         (back("/settings", "page-place-settings"))
         (heading("page-markets-title", if context.is_phone() { "markets-reach-phone" } else { "page-markets-lead" }))
@@ -142,8 +181,16 @@ async fn list(context: PageContext, given: FormData) -> PageResult {
 }
 
 fn row(context: &PageContext, one: &MarketJson) -> Markup {
-    let things = all_of(one.sells.iter().map(|word| say(format!("wishes-category-{word}"))));
-    let selling = msg!("page-markets-sells", things, areas = one.areas.join(", ").render());
+    let things = all_of(
+        one.sells
+            .iter()
+            .map(|word| say(format!("wishes-category-{word}"))),
+    );
+    let selling = msg!(
+        "page-markets-sells",
+        things,
+        areas = one.areas.join(", ").render()
+    );
     html! {
         div.row {
             h3 { (one.market) }
@@ -185,14 +232,30 @@ fn form(context: &PageContext, given: &FormData) -> Markup {
 }
 
 async fn add(mut context: PageContext, sent: FormData) -> PageResult {
-    let areas: Vec<_> = sent.one("areas").split([',', ' ']).filter(|area| !area.is_empty()).collect();
+    let areas: Vec<_> = sent
+        .one("areas")
+        .split([',', ' '])
+        .filter(|area| !area.is_empty())
+        .collect();
     let (market, sells, proxy) = (sent.one("market"), sent.all("sells"), sent.some("proxy"));
-    if let Err(error) = context.try_call(AddMarket::new(market).sells(sells).areas(areas).proxy(proxy)).await {
-        let lost_proxy = proxy.map(|_| say("page-markets-proxy-again")).unwrap_or_default();
+    if let Err(error) = context
+        .try_call(
+            AddMarket::new(market)
+                .sells(sells)
+                .areas(areas)
+                .proxy(proxy),
+        )
+        .await
+    {
+        let lost_proxy = proxy
+            .map(|_| say("page-markets-proxy-again"))
+            .unwrap_or_default();
         context.said = Some(late(html! { (context.refusal(&error)?) " " (lost_proxy) }));
         return list(context, sent).await;
     }
-    let market = MarketUrl::parse(market).map(|url| url.to_string()).unwrap_or_default();
+    let market = MarketUrl::parse(market)
+        .map(|url| url.to_string())
+        .unwrap_or_default();
     Ok(context.done(HERE, msg!("markets-added", market = &market)))
 }
 
@@ -202,8 +265,14 @@ async fn remove(context: PageContext, sent: FormData) -> PageResult {
     let ours = context.items(ListMarkets::new()).await?;
     let peers = context.items(ListPeers::new()).await?;
     let given = context.given(None).await?;
-    let codes = if context.is_company() { context.items(allod_api::ListCodes::new()).await? } else { Vec::new() };
-    context.call_or_back(RemoveMarket::new(market), HERE).await?;
+    let codes = if context.is_company() {
+        context.items(allod_api::ListCodes::new()).await?
+    } else {
+        Vec::new()
+    };
+    context
+        .call_or_back(RemoveMarket::new(market), HERE)
+        .await?;
 
     let after = context.items(ListPeers::new()).await?;
     let still_read = markets::still_read(&after, market);

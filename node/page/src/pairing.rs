@@ -1,17 +1,21 @@
-//! Screens that pair two nodes: one side scans the other's code, and both confirm the same six words.
+//! Screens that pair two nodes: one side scans the other's code, and both confirm the same six
+//! words.
 
 pub mod retries;
 
 use std::time::Duration;
 
 use allod_api::{
-    AcceptInvitation, ConfirmPairing, ConfirmRequest, ErrorBody, Invite, InvitedJson, LetOthersReach, ListDevices,
-    ListMarkets, ListPeers, MARKETS_NOT_AGREED, NodeReach, PAIRING_DEADLINE, PairingJson, PairingState, PeerJson,
-    RenamePeer, ReportMove, ShowPairing, ShowStatus, Text, Url,
+    AcceptInvitation, ConfirmPairing, ConfirmRequest, ErrorBody, Invite, InvitedJson,
+    LetOthersReach, ListDevices, ListMarkets, ListPeers, MARKETS_NOT_AGREED, NodeReach,
+    PAIRING_DEADLINE, PairingJson, PairingState, PeerJson, RenamePeer, ReportMove, ShowPairing,
+    ShowStatus, Text, Url,
 };
 use allod_client::ClientError;
 use allod_formats::qr;
-use allod_protocol::{model::refusal::Code, peer::pairing::invitation::read_invitation, step::command::PeerState};
+use allod_protocol::{
+    model::refusal::Code, peer::pairing::invitation::read_invitation, step::command::PeerState,
+};
 use axum::{
     body::Bytes,
     extract::{Multipart, State},
@@ -24,9 +28,9 @@ use maud::{Markup, PreEscaped, html};
 use crate::{
     domain::{self, identity},
     framework::{
-        Choice, Field, FormData, LINES, Locale, Page, PageContext, PageError, PageResult, Routes, Section, Tab,
-        back_to_company, bdi, company_path, company_places, customer_path, document::bare, get, go, late, locked,
-        parts::*,
+        Choice, Field, FormData, LINES, Locale, Page, PageContext, PageError, PageResult, Routes,
+        Section, Tab, back_to_company, bdi, company_path, company_places, customer_path,
+        document::bare, get, go, late, locked, parts::*,
     },
     peers::untold::moved_path,
 };
@@ -35,7 +39,8 @@ use crate::{
 const CODES_MAX: usize = 8;
 /// How long a screen waits for what may not come soon.
 const BRIEFLY: Duration = Duration::from_millis(400);
-/// How long it waits for the confirmation and for the request that follow a counter code by themselves.
+/// How long it waits for the confirmation and for the request that follow a counter code by
+/// themselves.
 const COUNTER_AWAITED: Duration = Duration::from_secs(5);
 /// The pause between two looks for that request.
 const LOOK_EVERY: Duration = Duration::from_millis(100);
@@ -52,7 +57,11 @@ pub enum Aim<'a> {
 
 impl<'a> Aim<'a> {
     fn of(sent: &'a FormData) -> Self {
-        if sent.has("device") { Self::Device } else { sent.some("moved").map_or(Self::Company, Self::Moved) }
+        if sent.has("device") {
+            Self::Device
+        } else {
+            sent.some("moved").map_or(Self::Company, Self::Moved)
+        }
     }
 }
 
@@ -61,7 +70,11 @@ pub const DEVICES: &str = "/devices";
 
 /// The title and the first screen of a pairing.
 fn beginning(is_device: bool) -> (&'static str, &'static str) {
-    if is_device { ("devices-page-link", DEVICES) } else { ("page-connect-title", "/connect") }
+    if is_device {
+        ("devices-page-link", DEVICES)
+    } else {
+        ("page-connect-title", "/connect")
+    }
 }
 
 pub fn routes() -> Routes {
@@ -80,7 +93,13 @@ pub fn routes() -> Routes {
 }
 
 async fn choose(context: PageContext, given: FormData) -> PageResult {
-    choose_page(&context, given.exact("text").trim_start_matches("web+allod:"), given.some("moved"), None).await
+    choose_page(
+        &context,
+        given.exact("text").trim_start_matches("web+allod:"),
+        given.some("moved"),
+        None,
+    )
+    .await
 }
 
 /// Renders the fields for entering the other side's code.
@@ -99,12 +118,18 @@ pub fn code_fields(typed: &str) -> Markup {
     }
 }
 
-/// Offers the companies that are unreachable. The list is the same for any code, so an inviter cannot steer the choice.
+/// Offers the companies that are unreachable. The list is the same for any code, so an inviter
+/// cannot steer the choice.
 async fn missed(context: &PageContext, typed: &str) -> Result<Markup, PageError> {
     // A company has too many customers to list those that it can't reach.
-    let mut missed = if context.is_company() { Vec::new() } else { context.items(ListPeers::new()).await? };
+    let mut missed = if context.is_company() {
+        Vec::new()
+    } else {
+        context.items(ListPeers::new()).await?
+    };
     missed.retain(PeerJson::is_missed);
-    let link = |peer| moved_path(peer).with_some("text", Some(typed).filter(|typed| !typed.is_empty()));
+    let link =
+        |peer| moved_path(peer).with_some("text", Some(typed).filter(|typed| !typed.is_empty()));
     Ok(html! {
         @if !missed.is_empty() {
             div.note {
@@ -118,7 +143,12 @@ async fn missed(context: &PageContext, typed: &str) -> Result<Markup, PageError>
 }
 
 /// Asks for the new code of a known company, and explains what using it reveals.
-async fn moved_page(context: &PageContext, peer: &str, typed: &str, wrong: Option<String>) -> PageResult {
+async fn moved_page(
+    context: &PageContext,
+    peer: &str,
+    typed: &str,
+    wrong: Option<String>,
+) -> PageResult {
     let peer = &context.peer(peer).await?.peer;
     context.question(Tab::Companies, msg!("page-relocated-title", peer)).bad_request_if(wrong.is_some()).show(html! {
         (back_to_company(peer))
@@ -138,7 +168,12 @@ async fn moved_page(context: &PageContext, peer: &str, typed: &str, wrong: Optio
     })
 }
 
-async fn choose_page(context: &PageContext, typed: &str, moved: Option<&str>, wrong: Option<String>) -> PageResult {
+async fn choose_page(
+    context: &PageContext,
+    typed: &str,
+    moved: Option<&str>,
+    wrong: Option<String>,
+) -> PageResult {
     if let Some(peer) = moved {
         return moved_page(context, peer, typed, wrong).await;
     }
@@ -177,12 +212,19 @@ async fn choose_page(context: &PageContext, typed: &str, moved: Option<&str>, wr
 pub async fn show_form(context: &PageContext, aim: Aim<'_>) -> Result<Markup, PageError> {
     let status = context.call(ShowStatus::new().brief(true)).await?;
     if context.is_phone() && !status.is_reached() {
-        let id = if aim == Aim::Device { "devices-page-show-there" } else { "phone-own-code" };
+        let id = if aim == Aim::Device {
+            "devices-page-show-there"
+        } else {
+            "phone-own-code"
+        };
         return Ok(html! { p { (crate::markets::suggestion(id)) } });
     }
     let is_device = aim == Aim::Device;
-    let needed =
-        if is_device { context.items(ListMarkets::new()).await?.is_empty() } else { status.reach == NodeReach::None };
+    let needed = if is_device {
+        context.items(ListMarkets::new()).await?.is_empty()
+    } else {
+        status.reach == NodeReach::None
+    };
     let fields = html! {
         @if is_device { (hidden_field("device", "yes")) }
         @if needed {
@@ -203,7 +245,13 @@ pub async fn show_form(context: &PageContext, aim: Aim<'_>) -> Result<Markup, Pa
 async fn read(context: PageContext, form: Multipart) -> PageResult {
     let (sent, mut files) = FormData::with_files(form).await.unwrap_or_default();
     let Some((name, picture)) = files.pop().filter(|(_, bytes)| !bytes.is_empty()) else {
-        return accept(&context, sent.exact("text"), Aim::of(&sent), &sent.all("market")).await;
+        return accept(
+            &context,
+            sent.exact("text"),
+            Aim::of(&sent),
+            &sent.all("market"),
+        )
+        .await;
     };
     let why = match context.page.host().scan(picture).await {
         Ok(Some(found)) => return accept(&context, &found, Aim::of(&sent), &[]).await,
@@ -223,9 +271,16 @@ pub async fn refuse(context: &PageContext, typed: &str, aim: Aim<'_>, why: Strin
 }
 
 /// Names the markets of a code that are not ours, and asks before they are contacted.
-pub async fn markets_question(context: &PageContext, typed: &str, aim: Aim<'_>, markets: &[&str]) -> PageResult {
-    let (title, (before, back_to)) =
-        (msg!("page-markets-accept-title", count = markets.len()), beginning(aim == Aim::Device));
+pub async fn markets_question(
+    context: &PageContext,
+    typed: &str,
+    aim: Aim<'_>,
+    markets: &[&str],
+) -> PageResult {
+    let (title, (before, back_to)) = (
+        msg!("page-markets-accept-title", count = markets.len()),
+        beginning(aim == Aim::Device),
+    );
     context.question(Tab::Companies, &title).show(html! {
         (back(back_to, before))
         (headline(title))
@@ -239,9 +294,19 @@ pub async fn markets_question(context: &PageContext, typed: &str, aim: Aim<'_>, 
 }
 
 /// Renders the markets of a code, what they learn, and the hidden fields that agree to them.
-pub async fn named_markets(context: &PageContext, typed: &str, markets: &[&str]) -> Result<Markup, PageError> {
-    let addresses = read_invitation(typed).map(|scanned| scanned.addresses()).unwrap_or_default();
-    let hosts = Vec::from_iter(addresses.into_iter().chain(markets.iter().map(|&market| market.to_owned())));
+pub async fn named_markets(
+    context: &PageContext,
+    typed: &str,
+    markets: &[&str],
+) -> Result<Markup, PageError> {
+    let addresses = read_invitation(typed)
+        .map(|scanned| scanned.addresses())
+        .unwrap_or_default();
+    let hosts = Vec::from_iter(
+        addresses
+            .into_iter()
+            .chain(markets.iter().map(|&market| market.to_owned())),
+    );
     Ok(html! {
         div.part {
             (paragraph(if context.is_phone() { "phone-markets-lead" } else { "page-markets-accept-lead" }))
@@ -254,17 +319,35 @@ pub async fn named_markets(context: &PageContext, typed: &str, markets: &[&str])
     })
 }
 
-/// Pairs with a code, or looks for a company that has moved at its addresses. The person has agreed to these `markets`.
-pub async fn accept(context: &PageContext, typed: &str, aim: Aim<'_>, markets: &[&str]) -> PageResult {
+/// Pairs with a code, or looks for a company that has moved at its addresses. The person has agreed
+/// to these `markets`.
+pub async fn accept(
+    context: &PageContext,
+    typed: &str,
+    aim: Aim<'_>,
+    markets: &[&str],
+) -> PageResult {
     let client = context.page.client();
     let accepted = if let Aim::Moved(peer) = aim {
-        let found = client.call_within(ReportMove::new(peer, typed).markets(markets), PAIRING_DEADLINE).await;
+        let found = client
+            .call_within(
+                ReportMove::new(peer, typed).markets(markets),
+                PAIRING_DEADLINE,
+            )
+            .await;
         found.map(|_| context.done(company_path(peer), say_about("page-relocated-done", peer)))
     } else {
         let client = client.clone().speaking(lang());
-        let request = AcceptInvitation::new(typed).markets(markets).device(aim == Aim::Device);
+        let request = AcceptInvitation::new(typed)
+            .markets(markets)
+            .device(aim == Aim::Device);
         let begun = client.call_within(request, PAIRING_DEADLINE).await;
-        if let Some(silence) = begun.as_ref().ok().and_then(counter_silence).filter(|_| !context.is_company()) {
+        if let Some(silence) = begun
+            .as_ref()
+            .ok()
+            .and_then(counter_silence)
+            .filter(|_| !context.is_company())
+        {
             return retries::question(context, typed, markets, bdi(&context.reason(&silence)));
         }
         begun.map(|view| go(format!("/connect/{}", view.id)))
@@ -276,14 +359,25 @@ pub async fn accept(context: &PageContext, typed: &str, aim: Aim<'_>, markets: &
     let is_new = !matches!(aim, Aim::Moved(_));
     let why = match (error.id.as_str(), error.code.known()) {
         (MARKETS_NOT_AGREED, _) => {
-            return markets_question(context, typed, aim, &Vec::from_iter(error.fact("markets").split(", "))).await;
+            return markets_question(
+                context,
+                typed,
+                aim,
+                &Vec::from_iter(error.fact("markets").split(", ")),
+            )
+            .await;
         }
         ("connected-already", _) if is_new => {
-            return Ok(context.tell(company_path(error.fact("peer")), bdi(&context.reason(&error))));
+            return Ok(context.tell(
+                company_path(error.fact("peer")),
+                bdi(&context.reason(&error)),
+            ));
         }
         ("invitation-newer" | "not-a-device", _) if is_new => context.reason(&error),
         (_, Some(Code::Usage | Code::Invalid)) => say_text("page-connect-not-a-code"),
-        (id, Some(Code::Unreachable)) if aim == Aim::Company && !id.starts_with("node-markets-") => {
+        (id, Some(Code::Unreachable))
+            if aim == Aim::Company && !id.starts_with("node-markets-") =>
+        {
             say_text("page-connect-no-answer")
         }
         _ => context.reason(&error),
@@ -299,7 +393,15 @@ fn counter_silence(view: &PairingJson) -> Option<ErrorBody> {
 
 /// Returns the code in a camera frame, if there is one.
 async fn camera(context: PageContext, picture: Bytes) -> Response {
-    context.page.host().scan(picture).await.ok().flatten().ok_or(StatusCode::NO_CONTENT).into_response()
+    context
+        .page
+        .host()
+        .scan(picture)
+        .await
+        .ok()
+        .flatten()
+        .ok_or(StatusCode::NO_CONTENT)
+        .into_response()
 }
 
 /// Creates an invitation, and redirects to its code.
@@ -307,7 +409,9 @@ async fn show(context: PageContext, sent: FormData) -> PageResult {
     if sent.one("reach") == "yes" && context.is_owner() {
         context.call(LetOthersReach::new()).await?;
     }
-    let invited = context.call(Invite::new().device(sent.has("device"))).await?;
+    let invited = context
+        .call(Invite::new().device(sent.has("device")))
+        .await?;
     let screen = format!("/connect/{}/code", invited.id);
     let codes = context.page.kept::<Codes>();
     let mut codes = locked(&codes.0);
@@ -318,25 +422,40 @@ async fn show(context: PageContext, sent: FormData) -> PageResult {
 
 /// Cancels an invitation, so that its code stops working once it is no longer shown.
 async fn stop(context: PageContext, id: String) -> PageResult {
-    let view = context.call(ConfirmPairing::new(&id, ConfirmRequest { same: false })).await?;
+    let view = context
+        .call(ConfirmPairing::new(&id, ConfirmRequest { same: false }))
+        .await?;
     locked(&context.page.kept::<Codes>().0).retain(|code| code.id != id);
     Ok(go(beginning(view.device).1))
 }
 
-/// The invitations being shown, with their expiry. They are secret while they last, so they stay in memory.
+/// The invitations being shown, with their expiry. They are secret while they last, so they stay in
+/// memory.
 #[derive(Default)]
 struct Codes(std::sync::Mutex<Vec<InvitedJson>>);
 
 /// Draws a text as a QR code.
 pub fn drawn(text: &str) -> Markup {
-    let code = qr::Code::of(text).map(|code| code.svg()).unwrap_or_default();
-    // We drew this SVG ourselves, so it is not escaped. Its XML declaration does not belong in HTML.
-    PreEscaped(code.find("<svg").map(|start| code[start..].to_owned()).unwrap_or_default())
+    let code = qr::Code::of(text)
+        .map(|code| code.svg())
+        .unwrap_or_default();
+    // We drew this SVG ourselves, so it is not escaped. Its XML declaration does not belong in
+    // HTML.
+    PreEscaped(
+        code.find("<svg")
+            .map(|start| code[start..].to_owned())
+            .unwrap_or_default(),
+    )
 }
 
 async fn shown(context: PageContext, id: String) -> PageResult {
-    let invited = locked(&context.page.kept::<Codes>().0).iter().find(|code| code.id == id).cloned();
-    let Some(invited) = invited else { return Ok(go("/connect")) };
+    let invited = locked(&context.page.kept::<Codes>().0)
+        .iter()
+        .find(|code| code.id == id)
+        .cloned();
+    let Some(invited) = invited else {
+        return Ok(go("/connect"));
+    };
     let view = poll(&context, &id, PairingState::Open, BRIEFLY).await?;
     if view.stage != PairingState::Open {
         return Ok(go(format!("/connect/{id}")));
@@ -344,8 +463,14 @@ async fn shown(context: PageContext, id: String) -> PageResult {
     let (invitation, (title, back_to)) = (&invited.invitation, beginning(invited.device));
     let time = locale().clock(invited.expires.0);
     let (how, name) = match invited.device {
-        true => (heading("devices-page-scan", msg!("devices-page-until", time)), "devices-page-scan"),
-        false => (heading("page-connect-scan", msg!("page-connect-until", time)), "page-connect-code"),
+        true => (
+            heading("devices-page-scan", msg!("devices-page-until", time)),
+            "devices-page-scan",
+        ),
+        false => (
+            heading("page-connect-scan", msg!("page-connect-until", time)),
+            "page-connect-code",
+        ),
     };
     context.question(Tab::Companies, title).show(html! {
         (back(back_to, title))
@@ -370,18 +495,30 @@ async fn poll(
     patience: Duration,
 ) -> Result<PairingJson, PageError> {
     let request = ShowPairing::new(id).seen(seen);
-    match context.within(patience, context.call_or_none(request)).await {
-        Some(asked) => asked?.ok_or_else(|| context.tell("/connect", "page-connect-interrupted").into()),
-        None => Ok(PairingJson { stage: seen.into(), ..PairingJson::default() }),
+    match context
+        .within(patience, context.call_or_none(request))
+        .await
+    {
+        Some(asked) => {
+            asked?.ok_or_else(|| context.tell("/connect", "page-connect-interrupted").into())
+        }
+        None => Ok(PairingJson {
+            stage: seen.into(),
+            ..PairingJson::default()
+        }),
     }
 }
 
-/// Shows a pairing's current stage. The query's `name` is the company's new petname, since the pairing only knows the
-/// initial one.
+/// Shows a pairing's current stage. The query's `name` is the company's new petname, since the
+/// pairing only knows the initial one.
 async fn stage(context: PageContext, id: String, renamed: FormData) -> PageResult {
     let mut view = poll(&context, &id, PairingState::Open, BRIEFLY).await?;
     let (title, _) = beginning(view.device);
-    let patience = if view.by_code { COUNTER_AWAITED } else { BRIEFLY };
+    let patience = if view.by_code {
+        COUNTER_AWAITED
+    } else {
+        BRIEFLY
+    };
     if view.stage == PairingState::Waiting {
         let later = poll(&context, &id, PairingState::Waiting, patience).await?;
         if later.stage != PairingState::Waiting {
@@ -390,30 +527,46 @@ async fn stage(context: PageContext, id: String, renamed: FormData) -> PageResul
     }
     let peer = renamed.some("name").unwrap_or_else(|| view.peer.as_text());
     let content = match view.stage.known() {
-        Some(PairingState::Comparing) if view.device => {
-            compare(&context, &id, &view, &context.peer(peer).await?, &device_name(&context).await?)
-        }
+        Some(PairingState::Comparing) if view.device => compare(
+            &context,
+            &id,
+            &view,
+            &context.peer(peer).await?,
+            &device_name(&context).await?,
+        ),
         Some(PairingState::Paired) if view.device => return Ok(go(DEVICES)),
         Some(PairingState::Comparing) => {
             let company = domain::checked(&context, view.peer.as_text()).await?;
             html! { (compare(&context, &id, &view, &company, view.peer.as_text())) (missed(&context, "").await?) }
         }
-        Some(PairingState::Waiting) if !view.by_code => waiting(&context.here.to_string(), peer, view.device),
-        // An employee may open a customer's screen by its id, and not by the address that has the name.
+        Some(PairingState::Waiting) if !view.by_code => {
+            waiting(&context.here.to_string(), peer, view.device)
+        }
+        // An employee may open a customer's screen by its id, and not by the address that has the
+        // name.
         Some(PairingState::Paired) if !context.is_owner() => {
             let customer = context.peer(peer).await?;
-            return Ok(context.done(customer_path(&customer.id), say_about("page-connected", peer)));
+            return Ok(context.done(
+                customer_path(&customer.id),
+                say_about("page-connected", peer),
+            ));
         }
         Some(PairingState::Paired) => {
-            return Ok(match context.within(patience, first_ask(&context, peer)).await {
-                Some(ask) => go(Url::new("/asks").part(&ask?)),
-                None => context.done(company_path(peer), say_about("page-connected", peer)),
-            });
+            return Ok(
+                match context.within(patience, first_ask(&context, peer)).await {
+                    Some(ask) => go(Url::new("/asks").part(&ask?)),
+                    None => context.done(company_path(peer), say_about("page-connected", peer)),
+                },
+            );
         }
         Some(PairingState::Ended) => {
-            let error =
-                allod_client::read(view.error.take().unwrap_or_default()).map_err(|error| context.trouble(&error))?;
-            stopped("page-connect-failed", html! { b { (context.reason(&error)) } }, &view)
+            let error = allod_client::read(view.error.take().unwrap_or_default())
+                .map_err(|error| context.trouble(&error))?;
+            stopped(
+                "page-connect-failed",
+                html! { b { (context.reason(&error)) } },
+                &view,
+            )
         }
         _ => html! {
             (heading("page-connect-calling", "page-connect-calling-how"))
@@ -429,27 +582,53 @@ async fn stage(context: PageContext, id: String, renamed: FormData) -> PageResul
 /// Waits for an open ask of this company, and returns its id.
 async fn first_ask(context: &PageContext, peer: &str) -> Result<String, PageError> {
     loop {
-        if let Some(ask) = context.open_asks().await?.iter().find(|ask| ask.peer == peer) {
+        if let Some(ask) = context
+            .open_asks()
+            .await?
+            .iter()
+            .find(|ask| ask.peer == peer)
+        {
             return Ok(ask.ask.clone());
         }
         context.client.environment().sleep(LOOK_EVERY).await;
     }
 }
 
-/// A free name for the other device. Both carry their owner's name, which would not tell them apart.
+/// A free name for the other device. Both carry their owner's name, which would not tell them
+/// apart.
 async fn device_name(context: &PageContext) -> Result<String, PageError> {
-    let kind = say_text(if context.is_phone() { "devices-page-computer" } else { "devices-page-phone" });
+    let kind = say_text(if context.is_phone() {
+        "devices-page-computer"
+    } else {
+        "devices-page-phone"
+    });
     let devices = context.items(ListDevices::new()).await?;
-    let mut names = std::iter::once(kind.clone()).chain((2..).map(|number| format!("{kind} {number}")));
-    Ok(names.find(|name| devices.iter().all(|device| device.device != *name)).unwrap_or_default())
+    let mut names =
+        std::iter::once(kind.clone()).chain((2..).map(|number| format!("{kind} {number}")));
+    Ok(names
+        .find(|name| devices.iter().all(|device| device.device != *name))
+        .unwrap_or_default())
 }
 
-fn compare(context: &PageContext, id: &str, view: &PairingJson, company: &PeerJson, suggested: &str) -> Markup {
+fn compare(
+    context: &PageContext,
+    id: &str,
+    view: &PairingJson,
+    company: &PeerJson,
+    suggested: &str,
+) -> Markup {
     let peer = view.peer.as_text();
     let others = view.others_tried;
-    let [yes, no] =
-        if view.by_code { ["page-by-code-yes", "page-by-code-no"] } else { ["page-words-same", "page-words-differ"] };
-    let label = if view.by_code { say("page-company-call") } else { hinted("page-company-call", identity(company)) };
+    let [yes, no] = if view.by_code {
+        ["page-by-code-yes", "page-by-code-no"]
+    } else {
+        ["page-words-same", "page-words-differ"]
+    };
+    let label = if view.by_code {
+        say("page-company-call")
+    } else {
+        hinted("page-company-call", identity(company))
+    };
     let (title, back_to) = beginning(view.device);
     html! {
         (back(back_to, title))
@@ -484,20 +663,30 @@ fn compare(context: &PageContext, id: &str, view: &PairingJson, company: &PeerJs
 
 async fn words(context: PageContext, id: String, sent: FormData) -> PageResult {
     let same = sent.one("same") == "yes";
-    let answer = context.try_call(ConfirmPairing::new(&id, ConfirmRequest { same })).await;
+    let answer = context
+        .try_call(ConfirmPairing::new(&id, ConfirmRequest { same }))
+        .await;
     if !same {
         let view = answer.unwrap_or_default();
         if view.by_code {
             return Ok(go(format!("/connect/{id}")));
         }
         let content = stopped("page-words-stopped", "page-words-stopped-why", &view);
-        return context.question(Tab::Companies, beginning(view.device).0).show(content);
+        return context
+            .question(Tab::Companies, beginning(view.device).0)
+            .show(content);
     }
     let view = answer.map_err(|error| context.trouble(&error))?;
     let (known, wanted) = (view.peer.as_text(), sent.one("name"));
     // A refused name does not stop the pairing: it can be changed on the company's page.
-    let is_renamed = wanted != known && context.try_call(RenamePeer::new(known, wanted)).await.is_ok();
-    Ok(go(Url::new("/connect").part(&id).with_some("name", is_renamed.then_some(wanted))))
+    let is_renamed = wanted != known
+        && context
+            .try_call(RenamePeer::new(known, wanted))
+            .await
+            .is_ok();
+    Ok(go(Url::new("/connect")
+        .part(&id)
+        .with_some("name", is_renamed.then_some(wanted))))
 }
 
 fn waiting(here: &str, peer: &str, is_device: bool) -> Markup {
@@ -517,7 +706,11 @@ fn waiting(here: &str, peer: &str, is_device: bool) -> Markup {
 
 fn stopped(title: impl Phrase, why: impl Phrase, view: &PairingJson) -> Markup {
     let by_code = view.by_code;
-    let nothing_lent = if by_code { "page-by-code-nothing-lent" } else { "page-connect-nothing-lent" };
+    let nothing_lent = if by_code {
+        "page-by-code-nothing-lent"
+    } else {
+        "page-connect-nothing-lent"
+    };
     html! {
         (headline(title))
         div.note.bad role="alert" { p { (why.markup()) " " (say(nothing_lent)) } }
@@ -529,8 +722,8 @@ fn stopped(title: impl Phrase, why: impl Phrase, view: &PairingJson) -> Markup {
     }
 }
 
-/// Landing page for a link from a company's web site. The browser sends no cookie from there, so it shows nothing
-/// personal and changes nothing. A button leads to the real screen.
+/// Landing page for a link from a company's web site. The browser sends no cookie from there, so it
+/// shows nothing personal and changes nothing. A button leads to the real screen.
 async fn link(State(page): State<Page>, uri: Uri) -> Response {
     let query = FormData::of_query(&uri);
     // A company's wording would tell what kind of home this is.

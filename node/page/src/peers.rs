@@ -8,7 +8,8 @@ use allod_protocol::step::command::{GrantState, PeerState};
 use maud::{Markup, html};
 
 use crate::framework::{
-    Field, PageContext, PageError, PageResult, Routes, company_path, overview::is_news, parts::*, take_back_path,
+    Field, PageContext, PageError, PageResult, Routes, company_path, overview::is_news, parts::*,
+    take_back_path,
 };
 
 pub fn routes() -> Routes {
@@ -19,12 +20,21 @@ pub fn routes() -> Routes {
 pub fn first(peer: &PeerJson) -> Option<Markup> {
     // That her own loans are paused matters more than that the company's are.
     let is_first = is_news(peer) || peer.state != PeerState::Restored;
-    let doubt = || peer.doubts.first().filter(|_| is_first).map(|doubt| sentence(&peer.peer, doubt));
+    let doubt = || {
+        peer.doubts
+            .first()
+            .filter(|_| is_first)
+            .map(|doubt| sentence(&peer.peer, doubt))
+    };
     unrecognised::short(peer).or_else(doubt)
 }
 
 fn sentence(name: &str, doubt: &DoubtJson) -> Markup {
-    say(msg!(format!("page-{}", doubt.id), peer = name, at = locale().day(&doubt.at)))
+    say(msg!(
+        format!("page-{}", doubt.id),
+        peer = name,
+        at = locale().day(&doubt.at)
+    ))
 }
 
 /// A note for each doubt, with what the person can do about it.
@@ -32,7 +42,12 @@ pub fn notes(context: &PageContext, peer: &PeerJson) -> Markup {
     let name = &peer.peer;
     let path = |action: &str| format!("{}/{action}", company_path(name));
     let yes = |action| {
-        context.post_button("actions", "second", path(action), html! { span { (say_about("page-doubt-yes", name)) } })
+        context.post_button(
+            "actions",
+            "second",
+            path(action),
+            html! { span { (say_about("page-doubt-yes", name)) } },
+        )
     };
     html! {
         (unrecognised::note(peer))
@@ -70,11 +85,18 @@ pub fn notes(context: &PageContext, peer: &PeerJson) -> Markup {
 pub async fn of_all(context: &PageContext) -> Result<Markup, PageError> {
     const SHOWN: usize = 3;
     let overview = context.overview().await?;
-    let doubted = overview.companies.iter().filter(|(_, company)| company.is_doubted);
+    let doubted = overview
+        .companies
+        .iter()
+        .filter(|(_, company)| company.is_doubted);
     let names = Vec::from_iter(doubted.map(|(name, _)| name.as_str()).take(SHOWN));
     let peers = views(context, &names).await?;
     let paused = overview.companies.iter().filter(|(_, company)| {
-        !company.is_doubted && company.grants.iter().any(|grant| grant.state == GrantState::Suspended)
+        !company.is_doubted
+            && company
+                .grants
+                .iter()
+                .any(|grant| grant.state == GrantState::Suspended)
     });
     Ok(html! {
         @for peer in &peers { (notes(context, peer)) }
@@ -98,12 +120,15 @@ pub async fn views(context: &PageContext, names: &[&str]) -> Result<Vec<PeerJson
     const AT_ONCE: usize = 10;
     let mut views = Vec::new();
     for some in names.chunks(AT_ONCE) {
-        views.extend(futures::future::try_join_all(some.iter().map(|name| context.peer(name))).await?);
+        views.extend(
+            futures::future::try_join_all(some.iter().map(|name| context.peer(name))).await?,
+        );
     }
     Ok(views)
 }
 
-/// The field for a peer's name. On a company's node it never starts with a name that the peer chose.
+/// The field for a peer's name. On a company's node it never starts with a name that the peer
+/// chose.
 pub fn name_field(peer: &PeerJson) -> Markup {
     html! {
         @if let Some(account) = &peer.account {

@@ -15,8 +15,8 @@ use maud::Markup;
 
 use crate::{
     framework::{
-        Features, FormData, Handover, PageContext, PageResult, Reader, Routes, Section, Tab, chosen, features::Added,
-        frame::TabLink, go, late, news::Source,
+        Features, FormData, Handover, PageContext, PageResult, Reader, Routes, Section, Tab,
+        chosen, features::Added, frame::TabLink, go, late, news::Source,
     },
     rights::new::{choose_company, choose_right},
     screens, terms,
@@ -80,14 +80,25 @@ impl Features for Phone {
 }
 
 async fn new_request(context: PageContext, sent: FormData) -> PageResult {
-    let Some(who) = sent.some("who") else { return choose_company(&context).await };
+    let Some(who) = sent.some("who") else {
+        return choose_company(&context).await;
+    };
     let peer = context.peer(who).await?;
-    Ok(choose_right(&context, &sent, [&peer.id, &peer.peer], Some(&peer), &Markup::default()))
+    Ok(choose_right(
+        &context,
+        &sent,
+        [&peer.id, &peer.peer],
+        Some(&peer),
+        &Markup::default(),
+    ))
 }
 
 async fn send_request(mut context: PageContext, sent: FormData) -> PageResult {
     let right: RightWord = chosen(sent.one("right")).map_err(|error| context.trouble(&error))?;
-    match context.try_call(RequestRight::new(sent.one("who"), right).text(sent.one("text"))).await {
+    match context
+        .try_call(RequestRight::new(sent.one("who"), right).text(sent.one("text")))
+        .await
+    {
         Ok(made) => Ok(go(path(&made.request.request))),
         Err(error) => {
             context.said = Some(late(context.refusal(&error)?));

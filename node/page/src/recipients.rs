@@ -1,4 +1,5 @@
-//! The parts of a person's screens that say who else gets a loan, and that taking back does not reach them.
+//! The parts of a person's screens that say who else gets a loan, and that taking back does not
+//! reach them.
 
 use allod_api::{GrantJson, RecipientJson};
 use allod_messages::things::of_selectors;
@@ -11,7 +12,11 @@ use crate::{
 
 /// Names all of these things. A list that ends in "and 3 more" could hide the one that matters.
 fn things(selectors: &[String]) -> Markup {
-    all_of(of_selectors(&locale(), selectors).iter().map(|thing| mention_own(&thing.selectors)))
+    all_of(
+        of_selectors(&locale(), selectors)
+            .iter()
+            .map(|thing| mention_own(&thing.selectors)),
+    )
 }
 
 pub fn names(all: &[RecipientJson]) -> Markup {

@@ -30,8 +30,13 @@ pub fn why_failed(failure: Failure) -> Markup {
 /// Picks the numbers of three different words, from 1 and in order.
 pub fn three_of_24() -> [usize; 3] {
     let mut rng = allod_platform::rng();
-    let numbers = repeat_with(|| (rng.next_u32() % 24) as usize + 1).unique().take(3);
-    numbers.sorted().collect_array().expect("three numbers were taken")
+    let numbers = repeat_with(|| (rng.next_u32() % 24) as usize + 1)
+        .unique()
+        .take(3);
+    numbers
+        .sorted()
+        .collect_array()
+        .expect("three numbers were taken")
 }
 
 pub fn words_list(words: &str) -> Markup {
@@ -59,7 +64,10 @@ pub fn word_fields(context: &PageContext, asked: [usize; 3]) -> Markup {
 /// Whether the form of [`word_fields`] has the right words.
 pub fn are_right(words: &str, asked: [usize; 3], sent: &FormData) -> bool {
     let words: Vec<&str> = words.split(' ').collect();
-    asked.iter().all(|number| sent.one(&format!("w{number}")).eq_ignore_ascii_case(words[number - 1]))
+    asked.iter().all(|number| {
+        sent.one(&format!("w{number}"))
+            .eq_ignore_ascii_case(words[number - 1])
+    })
 }
 
 pub fn words_field(typed: &str, is_wrong: bool) -> Markup {
@@ -94,7 +102,8 @@ pub fn restore_screen(context: &PageContext, more: Markup) -> Response {
     bare(StatusCode::OK, "page-restore-title", &content)
 }
 
-/// The backup that the form of [`restore_screen`] holds or names, with the name of its file or market.
+/// The backup that the form of [`restore_screen`] holds or names, with the name of its file or
+/// market.
 ///
 /// # Errors
 /// The sentence that says why there is none.
@@ -106,15 +115,22 @@ pub async fn sent_backup(
     let (path, bytes) = match (files.pop(), sent.some("market")) {
         (Some(file), None) => file,
         (None, Some(market)) => {
-            let fetched = fetch_backup(context.client.environment(), market, sent.exact("words")).await;
-            fetched.map(|(bytes, market)| (market, bytes.into())).map_err(why_failed)?
+            let fetched =
+                fetch_backup(context.client.environment(), market, sent.exact("words")).await;
+            fetched
+                .map(|(bytes, market)| (market, bytes.into()))
+                .map_err(why_failed)?
         }
         _ => return Err(failed("page-restore-one")),
     };
-    Ok((read_backup(Cursor::new(bytes), &path).map_err(why_failed)?, path))
+    Ok((
+        read_backup(Cursor::new(bytes), &path).map_err(why_failed)?,
+        path,
+    ))
 }
 
-/// Says that a backup of this time was restored. Only the person can tell whether a market gave her the newest.
+/// Says that a backup of this time was restored. Only the person can tell whether a market gave her
+/// the newest.
 pub fn restored(at: Timestamp) -> Markup {
     html! { (say("page-restored")) " " (msg!("page-restored-at", day = at, time = locale().clock(at))) }
 }

@@ -8,8 +8,8 @@ pub(crate) mod queue;
 use std::cmp::Reverse;
 
 use allod_api::{
-    ExplanationJson, LetterJson, ListRights, RequestDirection, RequestJson, RequestState, ShowRight, Time,
-    WithdrawRight,
+    ExplanationJson, LetterJson, ListRights, RequestDirection, RequestJson, RequestState,
+    ShowRight, Time, WithdrawRight,
 };
 use allod_messages::{
     rights::{last_day, path, standing, subject},
@@ -18,8 +18,8 @@ use allod_messages::{
 use maud::{Markup, html};
 
 use crate::framework::{
-    Handover, LINES, PageContext, PageResult, Routes, Section, Tab, bdi, company_path, company_places, go, mention_own,
-    parts::*,
+    Handover, LINES, PageContext, PageResult, Routes, Section, Tab, bdi, company_path,
+    company_places, go, mention_own, parts::*,
 };
 
 /// The most requests that the list loads.
@@ -37,12 +37,25 @@ async fn all(context: PageContext) -> PageResult {
     if context.is_company() {
         return queue::queue(context).await;
     }
-    let mut requests = context.at_least(LISTED_MAX, ListRights::new().direction(RequestDirection::Out)).await?;
+    let mut requests = context
+        .at_least(
+            LISTED_MAX,
+            ListRights::new().direction(RequestDirection::Out),
+        )
+        .await?;
     requests.reverse();
     requests.retain(counts);
     // Open requests come first, the most urgent on top.
-    requests.sort_by_key(|request| (request.next.is_none(), request.next.as_ref().map(|next| next.on)));
-    let open = requests.iter().filter(|request| request.next.is_some() && request.state != RequestState::Draft).count();
+    requests.sort_by_key(|request| {
+        (
+            request.next.is_none(),
+            request.next.as_ref().map(|next| next.on),
+        )
+    });
+    let open = requests
+        .iter()
+        .filter(|request| request.next.is_some() && request.state != RequestState::Draft)
+        .count();
     context.screen(Tab::Companies, "page-requests").show(html! {
         div.top {
             h1 { (msg!("page-requests-title", count = open)) } (company_places("/requests"))
@@ -72,17 +85,37 @@ async fn all(context: PageContext) -> PageResult {
 
 /// A draft that was dropped was never a request.
 fn counts(one: &RequestJson) -> bool {
-    one.state != RequestState::Withdrawn || one.letter.iter().all(|letter| !letter.proceeding.posted().is_empty())
+    one.state != RequestState::Withdrawn
+        || one
+            .letter
+            .iter()
+            .all(|letter| !letter.proceeding.posted().is_empty())
 }
 
 /// The name of the company to which a request went, as a link to its page.
 fn addressee(request: &RequestJson) -> Markup {
-    name_link(request.letter.as_ref().map_or_else(|| company_path(&request.who), company_of), &request.who)
+    name_link(
+        request
+            .letter
+            .as_ref()
+            .map_or_else(|| company_path(&request.who), company_of),
+        &request.who,
+    )
 }
 
 /// The page of the company that a letter is about.
-pub fn company_of(LetterJson { proceeding, over_allod, .. }: &LetterJson) -> String {
-    if *over_allod { company_path(&proceeding.who) } else { company_path(&proceeding.addressee()) }
+pub fn company_of(
+    LetterJson {
+        proceeding,
+        over_allod,
+        ..
+    }: &LetterJson,
+) -> String {
+    if *over_allod {
+        company_path(&proceeding.who)
+    } else {
+        company_path(&proceeding.addressee())
+    }
 }
 
 /// Renders the requests to one company, for its page: the open ones first, and then the newest.
@@ -119,7 +152,11 @@ async fn one(context: PageContext, id: String) -> PageResult {
     }
     let about = |id: &str| msg!(id, peer = &request.who, day = last_day(&locale(), &request));
     // The note is an addition, so the request is shown even if its company can't be read.
-    let company = if request.next.is_some() { context.peer(&request.who).await.ok() } else { None };
+    let company = if request.next.is_some() {
+        context.peer(&request.who).await.ok()
+    } else {
+        None
+    };
     let day = |at: &Time| html! { span.soft { (locale().day(at)) } };
     let quotation = |words: &str| html! { @if !words.is_empty() { p { (quoted(words)) } } };
     let explained = |one: &ExplanationJson| {

@@ -1,8 +1,9 @@
 //! The screen of rules, the news items for their loans, and the warnings above an ask.
 
 use allod_api::{
-    AddRule, AskFlagJson, KeepRuleLoan, ListPeers, ListRuleCandidates, ListRuleLoans, ListRules, OptionalWord,
-    PeerJson, RemoveRule, RuleAction, RuleCandidateJson, RuleJson, RuleLoanJson, Text, Url,
+    AddRule, AskFlagJson, KeepRuleLoan, ListPeers, ListRuleCandidates, ListRuleLoans, ListRules,
+    OptionalWord, PeerJson, RemoveRule, RuleAction, RuleCandidateJson, RuleJson, RuleLoanJson,
+    Text, Url,
 };
 use allod_client::ClientError;
 use allod_messages::things::{kind_label, purpose};
@@ -12,29 +13,46 @@ use maud::{Markup, html};
 use crate::{
     domain::identity,
     framework::{
-        Choice, FormData, Item, PageContext, PageResult, Rank, Reader, Routes, Tab, bdi, company_path, company_places,
-        mention, mention_own, mentioned, parts::*, take_back_path, texts, time,
+        Choice, FormData, Item, PageContext, PageResult, Rank, Reader, Routes, Tab, bdi,
+        company_path, company_places, mention, mention_own, mentioned, parts::*, take_back_path,
+        texts, time,
     },
 };
 
 /// The things that the form offers to refuse.
-const THINGS: [&str; 7] =
-    ["contact/me/phone", "contact/me/email", "contact/me/birthday", "contact/*", "identity", "account", "transaction"];
+const THINGS: [&str; 7] = [
+    "contact/me/phone",
+    "contact/me/email",
+    "contact/me/birthday",
+    "contact/*",
+    "identity",
+    "account",
+    "transaction",
+];
 /// The purposes that people call ads.
 const ADS: [&str; 2] = ["DirectMarketing", "TargetedAdvertising"];
 
 pub fn routes() -> Routes {
-    Routes::new().get_post("/rules", all, add).post("/rules/{id}/end", end).post("/rules/keep/{id}", keep)
+    Routes::new()
+        .get_post("/rules", all, add)
+        .post("/rules/{id}/end", end)
+        .post("/rules/keep/{id}", keep)
 }
 
 async fn all(context: PageContext) -> PageResult {
     let rules = context.items(ListRules::new()).await?;
-    let (lending, refusing): (Vec<_>, Vec<_>) = rules.iter().partition(|rule| rule.action == RuleAction::Lend);
+    let (lending, refusing): (Vec<_>, Vec<_>) = rules
+        .iter()
+        .partition(|rule| rule.action == RuleAction::Lend);
     let peers = context.items(ListPeers::new()).await?;
     let candidates = context.items(ListRuleCandidates::new()).await?;
-    let without_rule = candidates.iter().filter(|one| rules.iter().all(|rule| rule.who.as_ref() != Some(&one.who)));
+    let without_rule = candidates
+        .iter()
+        .filter(|one| rules.iter().all(|rule| rule.who.as_ref() != Some(&one.who)));
     let peer_of = |one: &RuleCandidateJson| peers.iter().find(|peer| peer.peer == one.who);
-    let offered: Vec<_> = without_rule.filter_map(|one| Some((peer_of(one)?, &one.selectors[..]))).collect();
+    let offered: Vec<_> = without_rule
+        .filter_map(|one| Some((peer_of(one)?, &one.selectors[..])))
+        .collect();
     let title = match (refusing.len(), lending.len()) {
         (0, 0) => say("rules-none"),
         (no, yes) => say(msg!("page-rules-title", no, yes)),
@@ -81,8 +99,11 @@ fn either(parts: impl Iterator<Item = Markup>) -> Markup {
 /// Names a rule, such as "Toits d’Avril" or "Whoever asks for your phone".
 fn name(rule: &RuleJson, peer: fn(&str) -> Markup) -> Markup {
     let (what, terms) = (&rule.what, texts(&rule.purposes));
-    let things =
-        if what.is_empty() { say("page-rules-something") } else { either(what.iter().map(|what| thing(what))) };
+    let things = if what.is_empty() {
+        say("page-rules-something")
+    } else {
+        either(what.iter().map(|what| thing(what)))
+    };
     let wish = html! { (things) " " (purposes(&terms)) };
     match rule.who.as_deref() {
         Some(who) if what.is_empty() && terms.is_empty() => peer(who),
@@ -122,7 +143,9 @@ fn listed(context: &PageContext, rules: &[&RuleJson]) -> Markup {
 }
 
 fn refuse_form(context: &PageContext, peers: &[PeerJson]) -> Markup {
-    let peers = peers.iter().filter(|peer| peer.state != PeerState::Closed && !peer.kind.is(NodeKind::Agent));
+    let peers = peers
+        .iter()
+        .filter(|peer| peer.state != PeerState::Closed && !peer.kind.is(NodeKind::Agent));
     let fields = html! {
         div.field {
             label for="no" { (hinted("page-rules-who", "page-rules-who-hint")) }
@@ -143,7 +166,12 @@ fn refuse_form(context: &PageContext, peers: &[PeerJson]) -> Markup {
             }
         }
     };
-    context.drawer("page-rules-refuse", "/rules", "page-rules-refuse-do", fields)
+    context.drawer(
+        "page-rules-refuse",
+        "/rules",
+        "page-rules-refuse-do",
+        fields,
+    )
 }
 
 fn lend_form(context: &PageContext, offered: &[(&PeerJson, &[String])]) -> Markup {
@@ -194,7 +222,12 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let item = |loan: &RuleLoanJson| {
         let (peer, grant) = (&loan.peer, &loan.grant);
         let (things, day) = (mention(&loan.selectors), loan.at);
-        let line = msg!("page-rules-lent-what", things, purpose = purpose(&locale(), &loan.purpose), day);
+        let line = msg!(
+            "page-rules-lent-what",
+            things,
+            purpose = purpose(&locale(), &loan.purpose),
+            day
+        );
         let actions = html! {
             @if loan.active {
                 (button_to(take_back_path(peer, &loan.selectors), "page-rules-take-back"))
@@ -204,13 +237,22 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
             }
             (link_to("/rules", "page-rules"))
         };
-        let end = if loan.active { locale().until(time(&loan.until)) } else { say("rules-loan-over") };
+        let end = if loan.active {
+            locale().until(time(&loan.until))
+        } else {
+            say("rules-loan-over")
+        };
         // Each loan has a link of its own, so that each is notified.
-        Item::new(Rank::ByRule, say_about("page-rules-lent", peer), format!("{}#{grant}", company_path(peer)), line)
-            .end(end)
-            .actions(actions)
-            .lasting()
-            .notice(msg!("page-rules-lent", peer), "page-rules-notice")
+        Item::new(
+            Rank::ByRule,
+            say_about("page-rules-lent", peer),
+            format!("{}#{grant}", company_path(peer)),
+            line,
+        )
+        .end(end)
+        .actions(actions)
+        .lasting()
+        .notice(msg!("page-rules-lent", peer), "page-rules-notice")
     };
     Ok(loans.iter().map(item).collect())
 }

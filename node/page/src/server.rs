@@ -1,8 +1,9 @@
 //! Serves the page to a browser on the same computer.
 //!
-//! Every web site and every program on this computer can reach a local port. So the page has an unguessable host name
-//! and its own port, both kept in `page.toml`. A visitor needs a one-time link from `allod open`, and `auth` checks
-//! each request first. A company may also serve it to its employees, whose requests `staff` checks.
+//! Every web site and every program on this computer can reach a local port. So the page has an
+//! unguessable host name and its own port, both kept in `page.toml`. A visitor needs a one-time
+//! link from `allod open`, and `auth` checks each request first. A company may also serve it to its
+//! employees, whose requests `staff` checks.
 
 pub(crate) mod auth;
 pub(crate) mod first_visit;
@@ -71,7 +72,8 @@ const CONNECTIONS_MAX: usize = 64;
 /// How long a caller may take for its headers.
 const HEADERS_WITHIN: Duration = Duration::from_secs(10);
 
-/// The page's address, language and saved state. The address is kept across restarts, so that bookmarks stay valid.
+/// The page's address, language and saved state. The address is kept across restarts, so that
+/// bookmarks stay valid.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Place {
     /// The label before `.localhost`. A browser separates cookies by host name, but not by port.
@@ -95,11 +97,18 @@ impl Place {
     }
 
     fn new(lang: Lang) -> Self {
-        Self { name: letters()[..20].to_owned(), lang: lang.as_str().to_owned(), ..Self::default() }
+        Self {
+            name: letters()[..20].to_owned(),
+            lang: lang.as_str().to_owned(),
+            ..Self::default()
+        }
     }
 
     fn write(&self, home: &Path) -> io::Result<()> {
-        replace_file(&home.join(FILE), toml::to_string(self).unwrap_or_default().as_bytes())
+        replace_file(
+            &home.join(FILE),
+            toml::to_string(self).unwrap_or_default().as_bytes(),
+        )
     }
 
     /// The value of a browser's `Host` header.
@@ -137,7 +146,11 @@ impl Server {
 
 impl Host for Server {
     fn lang(&self) -> Lang {
-        if self.place().lang == Lang::French.as_str() { Lang::French } else { Lang::English }
+        if self.place().lang == Lang::French.as_str() {
+            Lang::French
+        } else {
+            Lang::English
+        }
     }
 
     fn speak(&self, lang: Lang) {
@@ -190,12 +203,20 @@ impl Host for Server {
     }
 
     fn several_shards(&self) -> Option<(u8, Vec<u8>)> {
-        self.shards.get()?.numbers().filter(|(_, all)| all.len() != 1)
+        self.shards
+            .get()?
+            .numbers()
+            .filter(|(_, all)| all.len() != 1)
     }
 
     fn scan(&self, picture: Bytes) -> BoxFuture<'static, Result<Option<String>, Stopped>> {
         let scanned = spawn_blocking(move || qr::scan(&picture));
-        Box::pin(async { scanned.await.unwrap_or(Err(Stopped::Crashed)).map(Result::ok) })
+        Box::pin(async {
+            scanned
+                .await
+                .unwrap_or(Err(Stopped::Crashed))
+                .map(Result::ok)
+        })
     }
 }
 
@@ -208,13 +229,26 @@ impl Page {
         Self::served(home, place, Auth::default(), first, features)
     }
 
-    /// Creates the page of a demo's new home. Each screen says that it is a demo, and it has a [`Self::demo_link`].
+    /// Creates the page of a demo's new home. Each screen says that it is a demo, and it has a
+    /// [`Self::demo_link`].
     #[must_use]
     pub fn of_demo(home: &Path, lang: Lang, features: &'static dyn Features) -> Self {
-        Self::served(home, Place::new(lang), Auth::of_demo(), FirstVisit::default(), features)
+        Self::served(
+            home,
+            Place::new(lang),
+            Auth::of_demo(),
+            FirstVisit::default(),
+            features,
+        )
     }
 
-    fn served(home: &Path, place: Place, auth: Auth, first: FirstVisit, features: &'static dyn Features) -> Self {
+    fn served(
+        home: &Path,
+        place: Place,
+        auth: Auth,
+        first: FirstVisit,
+        features: &'static dyn Features,
+    ) -> Self {
         let server = Server {
             home: home.to_owned(),
             auth,
@@ -266,16 +300,24 @@ impl Page {
     /// # Panics
     /// Unless [`Self::of_demo`] made the page.
     pub async fn demo_link(&self) -> Result<String, Failure> {
-        self.link_with(self.auth().demo_ticket().expect("only a demo asks for this link")).await
+        self.link_with(
+            self.auth()
+                .demo_ticket()
+                .expect("only a demo asks for this link"),
+        )
+        .await
     }
 
     async fn link_with(&self, ticket: &str) -> Result<String, Failure> {
-        if matches!(spawn_blocking(allod_platform::caller::can_be_named).await, Ok(Ok(false))) {
+        if matches!(
+            spawn_blocking(allod_platform::caller::can_be_named).await,
+            Ok(Ok(false))
+        ) {
             return Err(NodeRefusal::CallerUnknown {}.into());
         }
-        self.listen()
-            .await
-            .map_err(|error| NodeRefusal::Internal { what: format!("the page can't listen: {error}") })?;
+        self.listen().await.map_err(|error| NodeRefusal::Internal {
+            what: format!("the page can't listen: {error}"),
+        })?;
         Ok(format!("http://{}/in/{ticket}", self.place().host()))
     }
 
@@ -311,38 +353,48 @@ impl Page {
         self.place().keyring
     }
 
-    /// Stores the passphrase in the keyring, or removes it if given `None`. Returns whether that succeeded. After a
-    /// failure the keyring is not used. A demo leaves the keyring alone.
+    /// Stores the passphrase in the keyring, or removes it if given `None`. Returns whether that
+    /// succeeded. After a failure the keyring is not used. A demo leaves the keyring alone.
     pub async fn set_keyring(&self, passphrase: Option<Zeroizing<String>>) -> bool {
         if self.host().is_demo() {
             return false;
         }
         let (home, wanted) = (self.home().to_owned(), passphrase.is_some());
-        let done = spawn_blocking(move || keyring::set(&home, passphrase.as_deref().map(String::as_str)))
-            .await
-            .unwrap_or(false);
+        let done =
+            spawn_blocking(move || keyring::set(&home, passphrase.as_deref().map(String::as_str)))
+                .await
+                .unwrap_or(false);
         self.place().keyring = wanted && done;
         self.settle();
         done
     }
 
-    /// Unlocks the node with the keyring's passphrase, if the person chose that. Returns whether it succeeded.
+    /// Unlocks the node with the keyring's passphrase, if the person chose that. Returns whether it
+    /// succeeded.
     pub(crate) async fn open_by_keyring(&self) -> bool {
         let (home, chosen) = (self.home().to_owned(), self.uses_keyring());
-        let Ok(Some(passphrase)) = spawn_blocking(move || chosen.then(|| keyring::get(&home))?).await else {
+        let Ok(Some(passphrase)) =
+            spawn_blocking(move || chosen.then(|| keyring::get(&home))?).await
+        else {
             return false;
         };
-        self.client().call(Unlock::new().passphrase(Secret::new(&passphrase))).await.is_ok()
+        self.client()
+            .call(Unlock::new().passphrase(Secret::new(&passphrase)))
+            .await
+            .is_ok()
     }
 
     /// Makes Allod start at login. If that fails, it still starts when it is opened.
     pub(crate) async fn start_at_login(&self) {
         let home = self.home().to_owned();
-        let _ = spawn_blocking(move || Autostart::on_desktop(&home).map(|entry| entry.install(None))).await;
+        let _ =
+            spawn_blocking(move || Autostart::on_desktop(&home).map(|entry| entry.install(None)))
+                .await;
     }
 
     fn server(&self) -> &Server {
-        <dyn Any>::downcast_ref(self.host()).expect("`Page::of` makes every page that is served on a computer")
+        <dyn Any>::downcast_ref(self.host())
+            .expect("`Page::of` makes every page that is served on a computer")
     }
 
     async fn listen(&self) -> io::Result<()> {
@@ -359,7 +411,8 @@ impl Page {
         let moved = port != wanted;
         self.place().port = port;
         if moved && wanted != 0 {
-            // Whoever has the old port learns the old name from a bookmark, and could use it to get the next cookie.
+            // Whoever has the old port learns the old name from a bookmark, and could use it to get
+            // the next cookie.
             self.place().name = Place::new(Lang::English).name;
         }
         if moved && !self.first().is_under_way() {
@@ -373,8 +426,8 @@ impl Page {
     }
 }
 
-/// Binds both addresses of `localhost` on one port. A browser may try either first, and whoever had the other one would
-/// get our cookie.
+/// Binds both addresses of `localhost` on one port. A browser may try either first, and whoever had
+/// the other one would get our cookie.
 async fn bind(port: u16) -> io::Result<Vec<TcpListener>> {
     const TRIES: usize = 16;
     let mut taken = io::ErrorKind::AddrInUse.into();
@@ -384,7 +437,12 @@ async fn bind(port: u16) -> io::Result<Vec<TcpListener>> {
         match TcpListener::bind(SocketAddr::from((Ipv6Addr::LOCALHOST, port))).await {
             Ok(six) => return Ok(vec![four, six]),
             // Windows denies a port that another program holds exclusively.
-            Err(error) if matches!(error.kind(), io::ErrorKind::AddrInUse | io::ErrorKind::PermissionDenied) => {
+            Err(error)
+                if matches!(
+                    error.kind(),
+                    io::ErrorKind::AddrInUse | io::ErrorKind::PermissionDenied
+                ) =>
+            {
                 taken = error
             }
             // This computer has no IPv6 loopback, so nobody else can bind it either.
@@ -397,7 +455,9 @@ async fn bind(port: u16) -> io::Result<Vec<TcpListener>> {
 async fn serve(listener: TcpListener, router: Router, room: Arc<Semaphore>) {
     let mut connections = JoinSet::new();
     loop {
-        let Ok(seat) = Arc::clone(&room).acquire_owned().await else { return };
+        let Ok(seat) = Arc::clone(&room).acquire_owned().await else {
+            return;
+        };
         let Ok((stream, _)) = listener.accept().await else {
             tokio::time::sleep(Duration::from_millis(50)).await;
             continue;
@@ -428,10 +488,17 @@ async fn answer(stream: TcpStream, router: Router) {
 fn router(page: Page) -> Router {
     let screens = page
         .router()
-        .route("/in/{ticket}", axum::routing::get(auth::enter).with_state(page.clone()))
+        .route(
+            "/in/{ticket}",
+            axum::routing::get(auth::enter).with_state(page.clone()),
+        )
         .layer(middleware::from_fn_with_state(page.clone(), auth::guard))
         .layer(middleware::from_fn_with_state(page.clone(), under_way));
-    if page.server().shards.get().is_some() { shards::around(screens, page) } else { screens }
+    if page.server().shards.get().is_some() {
+        shards::around(screens, page)
+    } else {
+        screens
+    }
 }
 
 async fn under_way(State(page): State<Page>, request: Request, next: Next) -> Response {

@@ -1,10 +1,11 @@
-//! Screens that show and choose the person's terms, answer a company's terms, and list what was signed.
+//! Screens that show and choose the person's terms, answer a company's terms, and list what was
+//! signed.
 
 use allod_api::{
-    AddTerms, AnswerProposal, AskDetailJson, AskJson, AskWay, ClauseJson, DeclineAsk, Enforcement, ListGrants,
-    ListProposals, ListTerms, OpenProposalState, ProposalJson, ProposeTerms, RecipientJson, SetDefaultTerms, ShowAsk,
-    ShowProposal, ShowReceipt, TermsAnswerWord, TermsChangeJson, TermsChoiceJson, TermsJson, TermsState, Url,
-    needs_letter,
+    AddTerms, AnswerProposal, AskDetailJson, AskJson, AskWay, ClauseJson, DeclineAsk, Enforcement,
+    ListGrants, ListProposals, ListTerms, OpenProposalState, ProposalJson, ProposeTerms,
+    RecipientJson, SetDefaultTerms, ShowAsk, ShowProposal, ShowReceipt, TermsAnswerWord,
+    TermsChangeJson, TermsChoiceJson, TermsJson, TermsState, Url, needs_letter,
 };
 use allod_client::ClientError;
 use allod_messages::{
@@ -23,8 +24,8 @@ use maud::{Markup, Render, html};
 use crate::{
     domain::identity,
     framework::{
-        Choice, FormData, Item, PageContext, PageResult, Rank, Reader, Routes, Select, Tab, bdi, company_places, go,
-        marked, mention_own, mentioned, parts::*,
+        Choice, FormData, Item, PageContext, PageResult, Rank, Reader, Routes, Select, Tab, bdi,
+        company_places, go, marked, mention_own, mentioned, parts::*,
     },
 };
 
@@ -33,7 +34,12 @@ const LISTED_MAX: usize = 10_000;
 /// The name of the set that is put together on the page.
 const CHOSEN: &str = "my-terms";
 /// The clauses that the page offers on top of a ready set.
-const EXTRAS: [&str; 4] = ["no-ads", "drop-after-90-days", "no-ai-training", "human-decision"];
+const EXTRAS: [&str; 4] = [
+    "no-ads",
+    "drop-after-90-days",
+    "no-ai-training",
+    "human-decision",
+];
 
 pub fn routes() -> Routes {
     Routes::new()
@@ -66,7 +72,8 @@ fn standing(one: &ProposalJson) -> Message {
 
 /// The person's default. A company has none.
 fn default_of(sets: &[TermsJson]) -> Option<&TermsJson> {
-    sets.iter().find(|set| set.default_for.iter().any(|scope| scope == sets::ALL))
+    sets.iter()
+        .find(|set| set.default_for.iter().any(|scope| scope == sets::ALL))
 }
 
 async fn mine(context: PageContext) -> PageResult {
@@ -75,7 +82,11 @@ async fn mine(context: PageContext) -> PageResult {
     proposals.reverse();
     proposals.sort_by_key(|one| (one.answers.is_empty(), one.ended));
     let default = default_of(&sets);
-    let companies = if default.is_some() { context.page.features().addressees(&context).await? } else { Vec::new() };
+    let companies = if default.is_some() {
+        context.page.features().addressees(&context).await?
+    } else {
+        Vec::new()
+    };
     context.screen(Tab::Companies, "terms-page").show(html! {
         div.top {
             h1 { (msg!("terms-page-title", count = default.map_or(0, |set| set.clauses.len()))) }
@@ -142,14 +153,22 @@ async fn choose(context: PageContext) -> PageResult {
     let now = default_of(&sets).map_or(&[][..], |set| &set.clauses);
     let has = |word: &str| now.iter().any(|clause| clause.clause == word);
     let ready = &sets[..sets::READY.len().min(sets.len())];
-    let base = ready.iter().rfind(|set| set.clauses.iter().all(|clause| has(&clause.clause)));
+    let base = ready
+        .iter()
+        .rfind(|set| set.clauses.iter().all(|clause| has(&clause.clause)));
     // Clauses that were added in the terminal are offered too, or this form would drop them unseen.
     let is_added = |word: &&str| {
-        !EXTRAS.contains(word) && base.is_none_or(|set| set.clauses.iter().all(|one| one.clause != *word))
+        !EXTRAS.contains(word)
+            && base.is_none_or(|set| set.clauses.iter().all(|one| one.clause != *word))
     };
-    let added = now.iter().map(|clause| clause.clause.as_str()).filter(is_added);
+    let added = now
+        .iter()
+        .map(|clause| clause.clause.as_str())
+        .filter(is_added);
     let own = now.iter().filter(|clause| clause.is_own());
-    let own = own.map(|one| one.sentences.values().join(" | ")).collect_vec();
+    let own = own
+        .map(|one| one.sentences.values().join(" | "))
+        .collect_vec();
     context.question(Tab::Companies, "terms-page-what").show(html! {
         (back("/terms", "terms-page"))
         (context.form("/terms/choose", html! {
@@ -203,15 +222,26 @@ async fn choose(context: PageContext) -> PageResult {
 
 async fn keep(context: PageContext, sent: FormData) -> PageResult {
     let mut clauses = vec![sent.one("set")];
-    clauses.extend(sent.all("clause").into_iter().map(str::trim).filter(|clause| !clause.is_empty()));
+    clauses.extend(
+        sent.all("clause")
+            .into_iter()
+            .map(str::trim)
+            .filter(|clause| !clause.is_empty()),
+    );
     let name = if let [ready] = clauses[..] {
         ready
     } else {
-        context.call(AddTerms::new(CHOSEN, clauses).replace(true)).await?;
+        context
+            .call(AddTerms::new(CHOSEN, clauses).replace(true))
+            .await?;
         CHOSEN
     };
     context.call(SetDefaultTerms::new(name)).await?;
-    let said = if name == sets::BUILT_IN { "terms-chosen-built-in" } else { "terms-chosen" };
+    let said = if name == sets::BUILT_IN {
+        "terms-chosen-built-in"
+    } else {
+        "terms-chosen"
+    };
     Ok(context.tell("/terms", said))
 }
 
@@ -220,7 +250,9 @@ async fn propose(context: PageContext, sent: FormData) -> PageResult {
     match context.try_call(ProposeTerms::new(who, terms)).await {
         Ok(answer) => Ok(go(path(&answer.proposal))),
         Err(ClientError::Answered(error)) if needs_letter(&error.id) => {
-            Ok(go(Url::new("/terms/letter").with("who", who).with("terms", terms)))
+            Ok(go(Url::new("/terms/letter")
+                .with("who", who)
+                .with("terms", terms)))
         }
         Err(error) => Err(context.trouble(&error)),
     }
@@ -242,7 +274,9 @@ async fn one(context: PageContext, id: String, wanted: FormData) -> PageResult {
         };
         return question(&context, &id, &one.who, &one.changes, ask.as_ref()).await;
     }
-    let mut loans = context.at_least(LISTED_MAX, ListGrants::new().peer(&one.who)).await?;
+    let mut loans = context
+        .at_least(LISTED_MAX, ListGrants::new().peer(&one.who))
+        .await?;
     loans.retain(|loan| one.hash.as_ref() == Some(&loan.agreement));
     context.screen(Tab::Companies, "terms-page").show(html! {
         (back("/terms", "terms-page"))
@@ -287,7 +321,8 @@ fn machine_lines(clauses: Vec<&ClauseJson>) -> Markup {
     }
 }
 
-/// Shows how a company's terms differ, and asks what the person answers. An `ask` may be waiting for it.
+/// Shows how a company's terms differ, and asks what the person answers. An `ask` may be waiting
+/// for it.
 async fn question(
     context: &PageContext,
     id: &str,
@@ -297,7 +332,11 @@ async fn question(
 ) -> PageResult {
     let known = context.peer(peer).await?;
     let about = |id: &str| msg!(id, peer, count = changes.len());
-    let side = |clause: &Option<ClauseJson>| clause.as_ref().map_or_else(|| soft("terms-says-nothing"), sentence);
+    let side = |clause: &Option<ClauseJson>| {
+        clause
+            .as_ref()
+            .map_or_else(|| soft("terms-says-nothing"), sentence)
+    };
     let topic = |change: &TermsChangeJson| match (&change.person, &change.company) {
         (_, Some(new)) if locale().has(&format!("terms-wants-{}", new.clause)) => {
             say(format!("terms-wants-{}", new.clause))
@@ -350,25 +389,44 @@ async fn answer(context: PageContext, id: String, sent: FormData) -> PageResult 
         context.call(DeclineAsk::new(sent.one("ask"))).await?;
         return Ok(context.done("/", "page-no-done"));
     }
-    let Some(answer) = TermsAnswerWord::parse(sent.one("answer")) else { return one(context, id, sent).await };
+    let Some(answer) = TermsAnswerWord::parse(sent.one("answer")) else {
+        return one(context, id, sent).await;
+    };
     let proposal = context.call(AnswerProposal::new(id, answer)).await?;
-    Ok(if sent.has("ask") { go(ask) } else { go(path(&proposal.proposal)) })
+    Ok(if sent.has("ask") {
+        go(ask)
+    } else {
+        go(path(&proposal.proposal))
+    })
 }
 
 async fn download_receipt(context: PageContext, id: String, wanted: FormData) -> PageResult {
     let data = context.call(ShowReceipt::new(&id)).await?;
     let (kind, extension, body) = match wanted.one("format") {
         "iso27560" => ("application/ld+json", "jsonld", format!("{data:#}\n")),
-        _ => ("text/plain; charset=utf-8", "txt", receipt_text(&data, lang())),
+        _ => (
+            "text/plain; charset=utf-8",
+            "txt",
+            receipt_text(&data, lang()),
+        ),
     };
-    Ok(letter_format::attachment(&format!("{}.{extension}", receipt_id(&data)), kind, body))
+    Ok(letter_format::attachment(
+        &format!("{}.{extension}", receipt_id(&data)),
+        kind,
+        body,
+    ))
 }
 
 /// Redirects to the company's terms, if the person has to answer those before the ask.
 pub fn before_ask(detail: &AskDetailJson) -> Option<Response> {
-    let choice = detail.under.as_ref().filter(|choice| choice.needs_answer())?;
+    let choice = detail
+        .under
+        .as_ref()
+        .filter(|choice| choice.needs_answer())?;
     let id = &detail.ask.ask;
-    Some(go(Url::new("/terms").part(choice.proposal.as_deref().unwrap_or(id)).with("ask", id)))
+    Some(go(Url::new("/terms")
+        .part(choice.proposal.as_deref().unwrap_or(id))
+        .with("ask", id)))
 }
 
 /// Whether an ask cannot be answered because its terms are not signed.
@@ -378,18 +436,28 @@ pub fn holds_back(detail: &AskDetailJson) -> bool {
 
 fn is_unsigned(under: &TermsChoiceJson) -> bool {
     under.needs_answer()
-        || matches!(under.state.known(), Some(TermsState::Proposed | TermsState::Declined | TermsState::CannotSign))
+        || matches!(
+            under.state.known(),
+            Some(TermsState::Proposed | TermsState::Declined | TermsState::CannotSign)
+        )
 }
 
-/// The part of a form that shows the terms of a loan. Where they are not signed, its input `terms` offers the basic
-/// ones.
+/// The part of a form that shows the terms of a loan. Where they are not signed, its input `terms`
+/// offers the basic ones.
 pub fn going_with(under: &TermsChoiceJson, peer: &str, recipients: &[RecipientJson]) -> Markup {
     let is_basic = under.state == TermsState::BuiltIn;
     let names = || crate::recipients::names(recipients);
-    // Such a loan goes under the second built-in agreement. Signed terms keep their words, and get an exception.
-    let is_eased = |clause: &ClauseJson| is_basic && !recipients.is_empty() && clause.clause == "no-sharing";
-    let said =
-        |clause| if is_eased(clause) { say(msg!("recipients-clause", names = names())) } else { sentence(clause) };
+    // Such a loan goes under the second built-in agreement. Signed terms keep their words, and get
+    // an exception.
+    let is_eased =
+        |clause: &ClauseJson| is_basic && !recipients.is_empty() && clause.clause == "no-sharing";
+    let said = |clause| {
+        if is_eased(clause) {
+            say(msg!("recipients-clause", names = names()))
+        } else {
+            sentence(clause)
+        }
+    };
     html! {
         div {
             (folded(if is_basic { "terms-page-basic" } else { "terms-page-go-with" }, html! {
@@ -411,9 +479,21 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let mut news = Vec::new();
     for state in [OpenProposalState::Countered, OpenProposalState::Proposed] {
         let listed = reader.all(ListProposals::new().state(state)).await?;
-        for one in listed.into_iter().filter(|one| !one.answers.is_empty() && !one.ended) {
-            let item = Item::new(Rank::Waits, standing(&one), path(&one.proposal), "terms-page-waits");
-            news.push(item.cause(one.at).done_as("page-today-ignore").notice(standing(&one), "terms-page-waits"));
+        for one in listed
+            .into_iter()
+            .filter(|one| !one.answers.is_empty() && !one.ended)
+        {
+            let item = Item::new(
+                Rank::Waits,
+                standing(&one),
+                path(&one.proposal),
+                "terms-page-waits",
+            );
+            news.push(
+                item.cause(one.at)
+                    .done_as("page-today-ignore")
+                    .notice(standing(&one), "terms-page-waits"),
+            );
         }
     }
     Ok(news)

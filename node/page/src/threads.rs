@@ -1,10 +1,11 @@
 //! The screens of messages: all threads, and one thread with the form that writes in it.
 //!
-//! Only a thread's own screen shows a text. It is never a link, and never part of Today or of a notification.
+//! Only a thread's own screen shows a text. It is never a link, and never part of Today or of a
+//! notification.
 
 use allod_api::{
-    Items, ListThreads, MessageJson, MutePeer, OptionalWord, PeerJson, SendMessage, SettleThread, ShowThread,
-    ThreadJson, UnmutePeer, Url,
+    Items, ListThreads, MessageJson, MutePeer, OptionalWord, PeerJson, SendMessage, SettleThread,
+    ShowThread, ThreadJson, UnmutePeer, Url,
 };
 use allod_client::ClientError;
 use allod_messages::customers::when;
@@ -17,8 +18,8 @@ use maud::{Markup, html};
 use crate::{
     domain::identity,
     framework::{
-        FormData, Item, LINES, Locale, PageContext, PageResult, Rank, Reader, Routes, Tab, TextArea, bdi, company_path,
-        company_places, customer_path, go, late, parts::*,
+        FormData, Item, LINES, Locale, PageContext, PageResult, Rank, Reader, Routes, Tab,
+        TextArea, bdi, company_path, company_places, customer_path, go, late, parts::*,
     },
 };
 
@@ -46,23 +47,40 @@ pub fn button(peer: &PeerJson) -> Markup {
 
 /// Returns an item for each thread that awaits the person, or one for all that await a company.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
-    let Items { items, next } = reader.call(ListThreads::new().awaiting(true).limit(LINES)).await?;
+    let Items { items, next } = reader
+        .call(ListThreads::new().awaiting(true).limit(LINES))
+        .await?;
     if locale().for_company {
         let (count, newest) = (items.len(), items.first().map(|thread| thread.at));
-        let title = if next.is_some() { msg!("threads-await-more", count) } else { msg!("threads-await", count) };
-        let item = |at| Item::new(Rank::Waits, title, HERE, some_of(items.iter().map(name))).cause(at).lasting();
+        let title = if next.is_some() {
+            msg!("threads-await-more", count)
+        } else {
+            msg!("threads-await", count)
+        };
+        let item = |at| {
+            Item::new(Rank::Waits, title, HERE, some_of(items.iter().map(name)))
+                .cause(at)
+                .lasting()
+        };
         return Ok(Vec::from_iter(newest.map(item)));
     }
     let item = |thread: &ThreadJson| {
         let (title, here) = (msg!("threads-wrote", peer = &thread.peer), path(&thread.id));
-        let item = Item::new(Rank::Waits, title, &here, when(&locale(), thread.at)).cause(thread.at).lasting();
-        item.action(&here, "threads-read").actions(reader.button(format!("{here}/done"), "threads-settle"))
+        let item = Item::new(Rank::Waits, title, &here, when(&locale(), thread.at))
+            .cause(thread.at)
+            .lasting();
+        item.action(&here, "threads-read")
+            .actions(reader.button(format!("{here}/done"), "threads-settle"))
     };
     Ok(items.iter().map(item).collect())
 }
 
 fn name(thread: &ThreadJson) -> Markup {
-    if thread.self_named { quoted(&thread.peer) } else { bdi(&thread.peer) }
+    if thread.self_named {
+        quoted(&thread.peer)
+    } else {
+        bdi(&thread.peer)
+    }
 }
 
 /// The link to the next page of the screen at `path`.
@@ -71,8 +89,13 @@ fn older(path: &str, next: Option<&str>) -> Markup {
 }
 
 async fn all(context: PageContext) -> PageResult {
-    let Items { items, next } =
-        context.call(ListThreads::new().limit(LINES).after(context.query.some("after"))).await?;
+    let Items { items, next } = context
+        .call(
+            ListThreads::new()
+                .limit(LINES)
+                .after(context.query.some("after")),
+        )
+        .await?;
     context.screen(Tab::Companies, "threads-place").show(html! {
         (company_places(HERE))
         (heading("threads-place", "threads-lead"))
@@ -95,12 +118,27 @@ async fn one(context: PageContext, id: String) -> PageResult {
 async fn thread(context: &PageContext, id: &str, typed: &str) -> PageResult {
     let peer = context.peer(id).await?;
     Locale::set_of_person(!peer.kind.is(NodeKind::Vendor));
-    let page = context.call(ShowThread::new(&peer.id).limit(LINES).after(context.query.some("after"))).await?;
+    let page = context
+        .call(
+            ShowThread::new(&peer.id)
+                .limit(LINES)
+                .after(context.query.some("after")),
+        )
+        .await?;
     let (here, name) = (path(&peer.id), &peer.peer);
-    let above = if context.is_company() { customer_path(&peer.id) } else { company_path(name) };
+    let above = if context.is_company() {
+        customer_path(&peer.id)
+    } else {
+        company_path(name)
+    };
     let (newest, earlier) = page.items.split_first().unzip();
     let action = |action: &str, text: Markup| {
-        context.post_button("", "second", format!("{here}/{action}"), html! { span { (text) } })
+        context.post_button(
+            "",
+            "second",
+            format!("{here}/{action}"),
+            html! { span { (text) } },
+        )
     };
     context.screen(Tab::Companies, "threads-place").bad_request_if(!typed.is_empty()).show(html! {
         (back(above, bdi(name)))
@@ -147,7 +185,8 @@ async fn thread(context: &PageContext, id: &str, typed: &str) -> PageResult {
 fn line(peer: &str, message: &MessageJson) -> Markup {
     let is_theirs = message.state == MessageState::Received;
     let lines = message.text.lines().filter(|line| !line.trim().is_empty());
-    let text = html! { @for (place, line) in lines.enumerate() { @if place > 0 { br; } (bdi(line)) } };
+    let text =
+        html! { @for (place, line) in lines.enumerate() { @if place > 0 { br; } (bdi(line)) } };
     html! {
         li {
             (when(&locale(), message.at))
@@ -183,7 +222,10 @@ async fn send(mut context: PageContext, id: String, sent: FormData) -> PageResul
 
 async fn settle(context: PageContext, id: String) -> PageResult {
     context.call(SettleThread::new(&id)).await?;
-    Ok(context.done(if context.is_company() { HERE } else { "/" }, "threads-settled"))
+    Ok(context.done(
+        if context.is_company() { HERE } else { "/" },
+        "threads-settled",
+    ))
 }
 
 async fn mute(context: PageContext, id: String) -> PageResult {
@@ -193,5 +235,8 @@ async fn mute(context: PageContext, id: String) -> PageResult {
 
 async fn unmute(context: PageContext, id: String) -> PageResult {
     context.call(UnmutePeer::new(&id)).await?;
-    Ok(context.done(path(&id), say_about("threads-unmuted", &context.peer(&id).await?.peer)))
+    Ok(context.done(
+        path(&id),
+        say_about("threads-unmuted", &context.peer(&id).await?.peer),
+    ))
 }

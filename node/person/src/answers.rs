@@ -16,20 +16,33 @@ pub fn routes() -> Routes {
 
 async fn computed_answers(api: Api, _: ListComputedAnswers) -> Reply<Items<ComputedAnswerJson>> {
     let as_of = computed::as_of(&api);
-    let described = |answer: ComputedAnswer, value: Result<Scalar, &str>, is_fixed: bool| ComputedAnswerJson {
-        path: answer.as_str().to_owned(),
-        value: value.as_ref().ok().map(scalar_to_json),
-        as_of: as_of.first.to_string(),
-        fixed: is_fixed && value.is_ok(),
-        missing: value.err().map(str::to_owned),
-        delicate: answer.is_delicate(),
+    let described =
+        |answer: ComputedAnswer, value: Result<Scalar, &str>, is_fixed: bool| ComputedAnswerJson {
+            path: answer.as_str().to_owned(),
+            value: value.as_ref().ok().map(scalar_to_json),
+            as_of: as_of.first.to_string(),
+            fixed: is_fixed && value.is_ok(),
+            missing: value.err().map(str::to_owned),
+            delicate: answer.is_delicate(),
+        };
+    let listed = |one: Computed| {
+        described(
+            one.answer,
+            one.value.map_err(|lack| lack.as_str()),
+            one.is_fixed,
+        )
     };
-    let listed = |one: Computed| described(one.answer, one.value.map_err(|lack| lack.as_str()), one.is_fixed);
     // A company sees the names that it can ask for.
     let items = if api.is_company() {
-        ComputedAnswer::iter().map(|answer| described(answer, Err(ComputedAnswerJson::PERSON), false)).collect()
+        ComputedAnswer::iter()
+            .map(|answer| described(answer, Err(ComputedAnswerJson::PERSON), false))
+            .collect()
     } else {
-        computed::all(&api, &as_of, &Vec::from_iter(ComputedAnswer::iter())).await?.into_iter().map(listed).collect()
+        computed::all(&api, &as_of, &Vec::from_iter(ComputedAnswer::iter()))
+            .await?
+            .into_iter()
+            .map(listed)
+            .collect()
     };
     Ok(Items { items, next: None })
 }

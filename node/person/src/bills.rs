@@ -1,4 +1,5 @@
-//! Bills and other documents. A bill is one debt, with its company, its papers, its payments and what is left.
+//! Bills and other documents. A bill is one debt, with its company, its papers, its payments and
+//! what is left.
 
 pub mod attachments;
 mod corrections;

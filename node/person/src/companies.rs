@@ -1,4 +1,5 @@
-//! The register of companies that hold the person's data, with the evidence for each and the address for letters.
+//! The register of companies that hold the person's data, with the evidence for each and the
+//! address for letters.
 
 pub(crate) mod corrections;
 pub mod directory;

@@ -1,4 +1,5 @@
-//! The logic of a person's own affairs: companies, money, bills, mail, letters and buying. A phone runs none of it.
+//! The logic of a person's own affairs: companies, money, bills, mail, letters and buying. A phone
+//! runs none of it.
 
 #[macro_use]
 extern crate allod_app;

@@ -1,7 +1,7 @@
 //! The mailboxes that the person connected, with their passwords and their status.
 //!
-//! They are one sealed row and no record, so a password is never searched, exported or lent. No route returns one.
-//! The command `mail` and the reading are in the feature `mail`.
+//! They are one sealed row and no record, so a password is never searched, exported or lent. No
+//! route returns one. The command `mail` and the reading are in the feature `mail`.
 
 mod discovery;
 pub mod routes;
@@ -68,11 +68,19 @@ pub async fn accounts(api: &Api) -> Reply<impl Iterator<Item = Account> + use<>>
 }
 
 async fn find(api: &Api, address: &str) -> Reply<Option<Mailbox>> {
-    Ok(all(api).await?.into_iter().find(|one| one.account.address.eq_ignore_ascii_case(address.trim())))
+    Ok(all(api)
+        .await?
+        .into_iter()
+        .find(|one| one.account.address.eq_ignore_ascii_case(address.trim())))
 }
 
 pub async fn get(api: &Api, address: &str) -> Reply<Mailbox> {
-    find(api, address).await?.ok_or_else(|| NodeRefusal::NoMailbox { mailbox: address.to_owned() }.into())
+    find(api, address).await?.ok_or_else(|| {
+        NodeRefusal::NoMailbox {
+            mailbox: address.to_owned(),
+        }
+        .into()
+    })
 }
 
 /// The account with this address, or else all accounts.
@@ -85,24 +93,41 @@ pub async fn named_or_all(api: &Api, address: Option<&str>) -> Reply<Vec<Account
 
 /// The account to send through: the one that is named, or else the only one that can send.
 pub async fn sender(api: &Api, from: Option<&str>) -> Reply<Account> {
-    let (able, unable): (Vec<_>, Vec<_>) =
-        named_or_all(api, from).await?.into_iter().partition(|account| account.smtp.is_some());
+    let (able, unable): (Vec<_>, Vec<_>) = named_or_all(api, from)
+        .await?
+        .into_iter()
+        .partition(|account| account.smtp.is_some());
     match (&able[..], unable.first()) {
         ([only], _) => Ok(only.clone()),
-        ([first, ..], _) => Err(NodeRefusal::SeveralMailboxes { first: first.address.clone() }.into()),
-        ([], Some(first)) => Err(NodeRefusal::MailNoSmtp { mailbox: first.address.clone() }.into()),
+        ([first, ..], _) => Err(NodeRefusal::SeveralMailboxes {
+            first: first.address.clone(),
+        }
+        .into()),
+        ([], Some(first)) => Err(NodeRefusal::MailNoSmtp {
+            mailbox: first.address.clone(),
+        }
+        .into()),
         ([], None) => Err(NodeRefusal::NoMailboxes {}.into()),
     }
 }
 
-/// Notes how a check went, and how many mails were read in all. A check with settings that were replaced meanwhile
-/// says nothing about the new ones, and is ignored.
-pub async fn report(api: &Api, mailbox: &Mailbox, state: MailboxState, mails: Option<u64>) -> Reply<()> {
+/// Notes how a check went, and how many mails were read in all. A check with settings that were
+/// replaced meanwhile says nothing about the new ones, and is ignored.
+pub async fn report(
+    api: &Api,
+    mailbox: &Mailbox,
+    state: MailboxState,
+    mails: Option<u64>,
+) -> Reply<()> {
     let (revision, now) = (mailbox.revision, api.now());
     let change = move |row: &mut Mailboxes| {
-        let Some(one) = row.all.iter_mut().find(|one| one.revision == revision) else { return };
+        let Some(one) = row.all.iter_mut().find(|one| one.revision == revision) else {
+            return;
+        };
         let mails = mails.unwrap_or(one.mails);
-        let is_recent = one.last.is_some_and(|last| (last..last.after(LAST_PRECISION)).contains(&now));
+        let is_recent = one
+            .last
+            .is_some_and(|last| (last..last.after(LAST_PRECISION)).contains(&now));
         if state == MailboxState::Ok && !(is_recent && (one.state, one.mails) == (state, mails)) {
             one.last = Some(now);
         }
@@ -125,15 +150,26 @@ pub fn wake(api: &Api) {
 
 /// The refusal for an error of one of an account's servers.
 pub fn failure(account: &Account, service: Service, error: Error) -> Failure {
-    let server = account.smtp.as_ref().filter(|_| service == Service::Smtp).unwrap_or(&account.imap);
+    let server = account
+        .smtp
+        .as_ref()
+        .filter(|_| service == Service::Smtp)
+        .unwrap_or(&account.imap);
     let (mailbox, host) = (account.address.clone(), server.host.clone());
     Failure::from(match error {
         Error::LoginRefused => NodeRefusal::MailLoginRefused { mailbox, host },
         Error::NeedsOauth => NodeRefusal::MailNeedsOauth { mailbox },
         Error::Untrusted => NodeRefusal::MailUntrusted { mailbox, host },
-        Error::NoTls => NodeRefusal::MailNoTls { mailbox, host: server.url(service) },
-        Error::Unreachable => NodeRefusal::MailUnreachable { host: server.url(service) },
-        Error::Misbehaved => NodeRefusal::MailMisbehaved { host: server.url(service) },
+        Error::NoTls => NodeRefusal::MailNoTls {
+            mailbox,
+            host: server.url(service),
+        },
+        Error::Unreachable => NodeRefusal::MailUnreachable {
+            host: server.url(service),
+        },
+        Error::Misbehaved => NodeRefusal::MailMisbehaved {
+            host: server.url(service),
+        },
         Error::Rejected(said) => NodeRefusal::MailRejected { host, said },
         Error::OutcomeUnknown => NodeRefusal::MailOutcomeUnknown { host },
     })

@@ -5,7 +5,10 @@ use std::{
     collections::{BTreeSet, HashSet},
 };
 
-use allod_api::{ID_PREFIX, ListPayments, NO_CURRENCY, PAYMENT_PREFIX, PaymentJson, PaymentsJson, PaymentsTotalJson};
+use allod_api::{
+    ID_PREFIX, ListPayments, NO_CURRENCY, PAYMENT_PREFIX, PaymentJson, PaymentsJson,
+    PaymentsTotalJson,
+};
 use allod_app::{
     books::books,
     index::with_index,
@@ -37,13 +40,29 @@ pub fn routes() -> Routes {
 async fn list_payments(api: Api, mut request: ListPayments) -> Reply<PaymentsJson> {
     let (limit, skip) = (page(request.limit, None)?.limit, request.after.unwrap_or(0));
     let books = books(&api).await?;
-    let (records, filter) = (std::mem::take(&mut request.record), filter(&api, &books, request).await?);
+    let (records, filter) = (
+        std::mem::take(&mut request.record),
+        filter(&api, &books, request).await?,
+    );
     let list = move |index: &mut Index| {
         let (mut lines, mut totals) = if records.is_empty() {
-            (books.lines(&filter, skip, limit + 1), books.totals(&filter, Step::Whole, Group::Nothing))
+            (
+                books.lines(&filter, skip, limit + 1),
+                books.totals(&filter, Step::Whole, Group::Nothing),
+            )
         } else {
-            let ids: HashSet<&str> = records.iter().filter_map(|record| record.strip_prefix(PAYMENT_PREFIX)).collect();
-            (books.lines_of(&ids, &filter.days).into_iter().skip(skip).collect(), Vec::new())
+            let ids: HashSet<&str> = records
+                .iter()
+                .filter_map(|record| record.strip_prefix(PAYMENT_PREFIX))
+                .collect();
+            (
+                books
+                    .lines_of(&ids, &filter.days)
+                    .into_iter()
+                    .skip(skip)
+                    .collect(),
+                Vec::new(),
+            )
         };
         let next = (lines.len() > limit).then(|| (skip + limit).to_string());
         lines.truncate(limit);
@@ -60,10 +79,23 @@ async fn list_payments(api: Api, mut request: ListPayments) -> Reply<PaymentsJso
 
 async fn filter(api: &Api, books: &Books, request: ListPayments) -> Reply<Filter> {
     let category = request.category;
-    if let Some(name) = category.as_ref().filter(|name| categories().all(|known| known != *name)) {
-        return Err(NodeRefusal::NoPaymentCategory { name: excerpt(name), known: categories().join(", ") }.into());
+    if let Some(name) = category
+        .as_ref()
+        .filter(|name| categories().all(|known| known != *name))
+    {
+        return Err(NodeRefusal::NoPaymentCategory {
+            name: excerpt(name),
+            known: categories().join(", "),
+        }
+        .into());
     }
-    let currency = request.currency.map(|code| if code == NO_CURRENCY { String::new() } else { code });
+    let currency = request.currency.map(|code| {
+        if code == NO_CURRENCY {
+            String::new()
+        } else {
+            code
+        }
+    });
     let payees = match (request.company, request.payee) {
         (None, None) => None,
         (Some(who), None) => Some(some(of_company(api, books, &who).await?, who)?),
@@ -71,37 +103,80 @@ async fn filter(api: &Api, books: &Books, request: ListPayments) -> Reply<Filter
         (Some(_), Some(_)) => return Err(bad_parameter("payee", "does not go with company")),
     };
     let flow = category.as_deref().map_or(Flow::Spending, Flow::of);
-    let filter = Filter { flow, days: days(request.since, request.until)?, category, payees, currency, only: None };
-    let Some(id) = request.contract else { return Ok(filter) };
+    let filter = Filter {
+        flow,
+        days: days(request.since, request.until)?,
+        category,
+        payees,
+        currency,
+        only: None,
+    };
+    let Some(id) = request.contract else {
+        return Ok(filter);
+    };
     if filter.payees.is_some() {
-        return Err(bad_parameter("contract", "does not go with company or payee"));
+        return Err(bad_parameter(
+            "contract",
+            "does not go with company or payee",
+        ));
     }
-    let is_named = |place: &usize| books.payments.get(*place).is_some_and(|payment| *payment.record == *id.as_str());
+    let is_named = |place: &usize| {
+        books
+            .payments
+            .get(*place)
+            .is_some_and(|payment| *payment.record == *id.as_str())
+    };
     // A correction may have ended the contract, which then has no payments.
-    let contract = books.contracts.iter().find(|contract| contract.payments.iter().any(is_named));
+    let contract = books
+        .contracts
+        .iter()
+        .find(|contract| contract.payments.iter().any(is_named));
     Ok(Filter {
         payees: contract.map(|contract| BTreeSet::from([contract.name.clone()])),
-        only: Some(contract.map(|contract| contract.payments.clone()).unwrap_or_default()),
+        only: Some(
+            contract
+                .map(|contract| contract.payments.clone())
+                .unwrap_or_default(),
+        ),
         ..filter
     })
 }
 
 fn some(payees: BTreeSet<String>, name: String) -> Reply<BTreeSet<String>> {
-    if payees.is_empty() { Err(NodeRefusal::NeverPaid { name }.into()) } else { Ok(payees) }
+    if payees.is_empty() {
+        Err(NodeRefusal::NeverPaid { name }.into())
+    } else {
+        Ok(payees)
+    }
 }
 
-/// The payees that the register joins under this company. A name that it does not know may still be a payee's.
+/// The payees that the register joins under this company. A name that it does not know may still be
+/// a payee's.
 async fn of_company(api: &Api, books: &Books, who: &str) -> Reply<BTreeSet<String>> {
-    let found =
-        if who.starts_with(ID_PREFIX) { Register::find_any(api, who).await } else { Register::find(api, who).await };
+    let found = if who.starts_with(ID_PREFIX) {
+        Register::find_any(api, who).await
+    } else {
+        Register::find(api, who).await
+    };
     match found {
-        Ok(entry) => Ok(books.payees().filter(|name| entry.keys.contains(&mail::key(name))).map(Into::into).collect()),
+        Ok(entry) => Ok(books
+            .payees()
+            .filter(|name| entry.keys.contains(&mail::key(name)))
+            .map(Into::into)
+            .collect()),
         Err(failure) if failure.code == Code::NotFound => Ok(books.payees_named(who)),
         Err(failure) => Err(failure),
     }
 }
 
-fn payment_json(Line { payment, category, amount }: &Line<'_>, index: &Index) -> PaymentJson {
+fn payment_json(
+    Line {
+        payment,
+        category,
+        amount,
+    }: &Line<'_>,
+    index: &Index,
+) -> PaymentJson {
     let record = payment.path();
     PaymentJson {
         label: label_of(index, &record),
@@ -116,6 +191,19 @@ fn payment_json(Line { payment, category, amount }: &Line<'_>, index: &Index) ->
     }
 }
 
-fn total_json(&Total { amount, currency, count, refunds, .. }: &Total<'_>) -> PaymentsTotalJson {
-    PaymentsTotalJson { amount: written(amount), currency: currency.to_owned(), count, refunds }
+fn total_json(
+    &Total {
+        amount,
+        currency,
+        count,
+        refunds,
+        ..
+    }: &Total<'_>,
+) -> PaymentsTotalJson {
+    PaymentsTotalJson {
+        amount: written(amount),
+        currency: currency.to_owned(),
+        count,
+        refunds,
+    }
 }

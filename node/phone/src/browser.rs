@@ -1,7 +1,7 @@
 //! What the app asks of the shell, and the [`Environment`] that is made of it.
 //!
-//! A browser's objects can't leave their thread, but portable code needs futures that can. So each call runs in a local
-//! task, and its caller gets only the result.
+//! A browser's objects can't leave their thread, but portable code needs futures that can. So each
+//! call runs in a local task, and its caller gets only the result.
 
 use std::{cell::OnceCell, net::IpAddr, time::Duration};
 
@@ -24,15 +24,21 @@ extern "C" {
     #[derive(Clone)]
     pub type Shell;
 
-    /// Stores the values, and deletes each key whose value is null, all or nothing. It fails if another tab has taken
-    /// over, even with nothing to write.
+    /// Stores the values, and deletes each key whose value is null, all or nothing. It fails if
+    /// another tab has taken over, even with nothing to write.
     #[wasm_bindgen(method)]
     fn commit(this: &Shell, keys: Array, values: Array) -> Promise;
 
     /// Gives `[status, body]`. A redirect is not followed, and has the status 0.
     #[wasm_bindgen(method)]
-    fn http(this: &Shell, line: Array, headers: Array, body: Option<Uint8Array>, most: f64, signal: JsValue)
-    -> Promise;
+    fn http(
+        this: &Shell,
+        line: Array,
+        headers: Array,
+        body: Option<Uint8Array>,
+        most: f64,
+        signal: JsValue,
+    ) -> Promise;
 
     #[wasm_bindgen(method)]
     fn sleep(this: &Shell, milliseconds: f64, signal: JsValue) -> Promise;
@@ -45,7 +51,8 @@ extern "C" {
     #[wasm_bindgen(method)]
     fn describe(this: &Shell) -> String;
 
-    /// The free and the whole bytes of the app's storage as last estimated, or nothing if the browser does not say.
+    /// The free and the whole bytes of the app's storage as last estimated, or nothing if the
+    /// browser does not say.
     #[wasm_bindgen(method)]
     fn space(this: &Shell) -> Array;
 
@@ -78,12 +85,16 @@ thread_local! {
 
 pub fn attach(shell: Shell) {
     // The message of a panic might quote a value.
-    std::panic::set_hook(Box::new(|panic| error(&format!("Allod panicked at {:?}", panic.location()))));
+    std::panic::set_hook(Box::new(|panic| {
+        error(&format!("Allod panicked at {:?}", panic.location()))
+    }));
     SHELL.with(|cell| drop(cell.set(shell)));
 }
 
 fn shell() -> Shell {
-    SHELL.with(|cell| cell.get().cloned()).expect("`start` attaches the shell before anything else")
+    SHELL
+        .with(|cell| cell.get().cloned())
+        .expect("`start` attaches the shell before anything else")
 }
 
 pub fn describe() -> Browser {
@@ -93,7 +104,10 @@ pub fn describe() -> Browser {
 /// The room that the browser gives the app, if it says.
 pub fn space() -> Option<Space> {
     let space = shell().space();
-    Some(Space { free_bytes: space.get(0).as_f64()? as u64, whole_bytes: space.get(1).as_f64()? as u64 })
+    Some(Space {
+        free_bytes: space.get(0).as_f64()? as u64,
+        whole_bytes: space.get(1).as_f64()? as u64,
+    })
 }
 
 pub fn news() {
@@ -104,8 +118,8 @@ pub fn stopped() {
     shell().stopped();
 }
 
-/// Begins a call at once, and returns what `read` makes of its value, or `None` if it failed. Dropping the future
-/// aborts the signal that the call was given.
+/// Begins a call at once, and returns what `read` makes of its value, or `None` if it failed.
+/// Dropping the future aborts the signal that the call was given.
 fn call<T: Send + 'static>(
     begin: impl FnOnce(&Shell, JsValue) -> Promise,
     read: fn(JsValue) -> Option<T>,
@@ -123,15 +137,31 @@ fn call<T: Send + 'static>(
 
 /// Ends when the batch is durable.
 pub fn commit(batch: &Batch) -> BoxFuture<'static, Result<(), StoreFault>> {
-    let keys = batch.writes().map(|(key, _)| Uint8Array::from(key)).collect();
-    let values = batch.writes().map(|(_, value)| value.map_or(JsValue::NULL, |it| Uint8Array::from(it).into()));
-    let committed = call(|shell, _| shell.commit(keys, values.collect()), |_| Some(()));
-    Box::pin(async { committed.await.ok_or_else(|| StoreFault::Io { detail: "IndexedDB".to_owned() }) })
+    let keys = batch
+        .writes()
+        .map(|(key, _)| Uint8Array::from(key))
+        .collect();
+    let values = batch
+        .writes()
+        .map(|(_, value)| value.map_or(JsValue::NULL, |it| Uint8Array::from(it).into()));
+    let committed = call(
+        |shell, _| shell.commit(keys, values.collect()),
+        |_| Some(()),
+    );
+    Box::pin(async {
+        committed.await.ok_or_else(|| StoreFault::Io {
+            detail: "IndexedDB".to_owned(),
+        })
+    })
 }
 
-/// The text of the QR code in a picture. It is read in a worker, which is ended if it takes too long.
+/// The text of the QR code in a picture. It is read in a worker, which is ended if it takes too
+/// long.
 pub fn scan(picture: &[u8]) -> BoxFuture<'static, Option<String>> {
-    call(|shell, _| shell.scan(picture.into()), |text| text.as_string())
+    call(
+        |shell, _| shell.scan(picture.into()),
+        |text| text.as_string(),
+    )
 }
 
 /// The browser in which the app runs.
@@ -141,7 +171,10 @@ struct InBrowser;
 
 impl Environment for InBrowser {
     fn sleep(&self, time: Duration) -> BoxFuture<'static, ()> {
-        let slept = call(|shell, signal| shell.sleep(time.as_secs_f64() * 1_000.0, signal), |_| Some(()));
+        let slept = call(
+            |shell, signal| shell.sleep(time.as_secs_f64() * 1_000.0, signal),
+            |_| Some(()),
+        );
         Box::pin(async { slept.await.unwrap_or_default() })
     }
 
@@ -153,8 +186,8 @@ impl Environment for InBrowser {
         spawn_local(async { work() });
     }
 
-    /// A browser does not say where a redirect leads, so none is followed. Nor does it tell a site that lacks the
-    /// header `Access-Control-Allow-Origin` from one that is down.
+    /// A browser does not say where a redirect leads, so none is followed. Nor does it tell a site
+    /// that lacks the header `Access-Control-Allow-Origin` from one that is down.
     fn fetch<'a>(
         &self,
         url: &'a str,
@@ -164,8 +197,15 @@ impl Environment for InBrowser {
         reach: Reach,
     ) -> BoxFuture<'a, Result<Vec<u8>, WebError>> {
         Box::pin(async move {
-            let request = Request::get(url).body(None).map_err(|_| WebError::NotAllowed)?;
-            let call = HttpCall { request, within, answer_max_bytes: max_bytes + 1, is_long_poll: false };
+            let request = Request::get(url)
+                .body(None)
+                .map_err(|_| WebError::NotAllowed)?;
+            let call = HttpCall {
+                request,
+                within,
+                answer_max_bytes: max_bytes + 1,
+                is_long_poll: false,
+            };
             match Fetcher(reach).send(call).await? {
                 (200..300, body) if body.len() as u64 > max_bytes => Err(WebError::TooLarge),
                 (200..300, body) => Ok(body),
@@ -196,15 +236,17 @@ fn is_this_machine(host: &str) -> bool {
 struct Fetcher(Reach);
 
 impl Fetcher {
-    /// A page can't see the address behind a name. But a name needs a valid certificate, which routers and
-    /// printers lack.
+    /// A page can't see the address behind a name. But a name needs a valid certificate, which
+    /// routers and printers lack.
     fn may_call(&self, uri: &Uri) -> bool {
         let host = uri.host().unwrap_or_default().trim_end_matches('.');
         let is_private = match host.trim_matches(['[', ']']).parse::<IpAddr>() {
             Ok(address) => !is_public(address),
-            // A browser reads a last label that begins with a digit as part of an address, such as `127.1`.
+            // A browser reads a last label that begins with a digit as part of an address, such as
+            // `127.1`.
             Err(_) => host.rsplit_once('.').is_none_or(|(_, last)| {
-                last.starts_with(|first: char| first.is_ascii_digit()) || matches!(last, "local" | "localhost")
+                last.starts_with(|first: char| first.is_ascii_digit())
+                    || matches!(last, "local" | "localhost")
             }),
         };
         match (uri.scheme_str(), self.0) {
@@ -218,7 +260,12 @@ impl Fetcher {
 impl Connection for Fetcher {
     fn send(
         &self,
-        HttpCall { request, within, answer_max_bytes, .. }: HttpCall,
+        HttpCall {
+            request,
+            within,
+            answer_max_bytes,
+            ..
+        }: HttpCall,
     ) -> BoxFuture<'_, Result<(u16, Vec<u8>), WebError>> {
         if !self.may_call(request.uri()) {
             return Box::pin(async { Err(WebError::NotAllowed) });
@@ -226,16 +273,27 @@ impl Connection for Fetcher {
         let pair = |one: &str, other: &str| Array::of2(&one.into(), &other.into());
         let line = pair(request.method().as_str(), &request.uri().to_string());
         let headers = request.headers().iter();
-        let headers = headers.map(|(name, value)| pair(name.as_str(), value.to_str().unwrap_or_default())).collect();
+        let headers = headers
+            .map(|(name, value)| pair(name.as_str(), value.to_str().unwrap_or_default()))
+            .collect();
         let body = request.body().as_deref().map(Uint8Array::from);
         let answer = call(
             |shell, signal| shell.http(line, headers, body, answer_max_bytes as f64, signal),
             |answer| {
                 let answer: Array = answer.dyn_into().ok()?;
-                Some((answer.get(0).as_f64()? as u16, Uint8Array::new(&answer.get(1)).to_vec()))
+                Some((
+                    answer.get(0).as_f64()? as u16,
+                    Uint8Array::new(&answer.get(1)).to_vec(),
+                ))
             },
         );
-        Box::pin(async move { BROWSER.timeout(within, answer).await.flatten().ok_or(WebError::Unreachable) })
+        Box::pin(async move {
+            BROWSER
+                .timeout(within, answer)
+                .await
+                .flatten()
+                .ok_or(WebError::Unreachable)
+        })
     }
 
     /// The browser owns the sockets, and a call ends when its future is dropped.

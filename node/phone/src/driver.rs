@@ -1,9 +1,10 @@
-//! Runs the engine: handles what waits, commits its writes to IndexedDB, and only then performs its effects.
+//! Runs the engine: handles what waits, commits its writes to IndexedDB, and only then performs its
+//! effects.
 //!
-//! Rows are read from a copy in memory, which is changed after each commit. If a commit fails, the engine is dropped
-//! with its effects, since its memory may be ahead of what is stored. Markets are the only way out, so every dial of
-//! an address fails at once. While the browser has little room left, peers are held to a small quota, so that she can
-//! still take back.
+//! Rows are read from a copy in memory, which is changed after each commit. If a commit fails, the
+//! engine is dropped with its effects, since its memory may be ahead of what is stored. Markets are
+//! the only way out, so every dial of an address fails at once. While the browser has little room
+//! left, peers are held to a small quota, so that she can still take back.
 
 use std::{
     collections::{HashMap, VecDeque},
@@ -83,7 +84,10 @@ struct Running<'d> {
 }
 
 pub fn now(began: Instant) -> Now {
-    Now { wall: time_text::now(), running: began.elapsed() }
+    Now {
+        wall: time_text::now(),
+        running: began.elapsed(),
+    }
 }
 
 impl Driver {
@@ -107,27 +111,54 @@ impl Driver {
     }
 
     /// Runs one engine until it is locked.
-    async fn serve(&mut self, vault: Vault, done: Reply<()>, orders: &mut mpsc::Receiver<Order>) -> StoreResult<()> {
+    async fn serve(
+        &mut self,
+        vault: Vault,
+        done: Reply<()>,
+        orders: &mut mpsc::Receiver<Order>,
+    ) -> StoreResult<()> {
         let settings = Settings::new(self.home.settings().name, NodeKind::Person);
-        let settings = Settings { platform: Platform::Phone, ..settings };
-        let (engine, first) = match Host::open(&self.store, vault, settings, now(self.began), &mut rng()) {
-            Ok(opened) => opened,
-            Err(fault) => {
-                let _ = done.send(Err(fault.into()));
-                return Ok(());
-            }
+        let settings = Settings {
+            platform: Platform::Phone,
+            ..settings
         };
-        let ((courier, errands), (events_in, mut events)) = (mpsc::unbounded_channel(), mpsc::channel(EVENTS_WAITING));
-        BROWSER.spawn(Box::pin(courier::serve(BROWSER, self.markets.clone(), errands, events_in)));
-        let inbox = VecDeque::from([Event::Listening { addresses: Vec::new() }]);
+        let (engine, first) =
+            match Host::open(&self.store, vault, settings, now(self.began), &mut rng()) {
+                Ok(opened) => opened,
+                Err(fault) => {
+                    let _ = done.send(Err(fault.into()));
+                    return Ok(());
+                }
+            };
+        let ((courier, errands), (events_in, mut events)) =
+            (mpsc::unbounded_channel(), mpsc::channel(EVENTS_WAITING));
+        BROWSER.spawn(Box::pin(courier::serve(
+            BROWSER,
+            self.markets.clone(),
+            errands,
+            events_in,
+        )));
+        let inbox = VecDeque::from([Event::Listening {
+            addresses: Vec::new(),
+        }]);
         let storage = DiskWatch::new(browser::space);
-        let mut running =
-            Running { driver: self, engine, courier, tickets: HashMap::new(), next_ticket: 0, inbox, storage };
+        let mut running = Running {
+            driver: self,
+            engine,
+            courier,
+            tickets: HashMap::new(),
+            next_ticket: 0,
+            inbox,
+            storage,
+        };
         running.finish(alone(first)).await?;
         let _ = done.send(Ok(()));
         running.driver.event_buffer.changes.wake_own();
         let locked = running.until_locked(orders, &mut events).await?;
-        running.tickets.drain().for_each(|(_, told)| drop(told.send(Err(Refusal::Locked {}.into()))));
+        running
+            .tickets
+            .drain()
+            .for_each(|(_, told)| drop(told.send(Err(Refusal::Locked {}.into()))));
         drop(running);
         self.event_buffer.clear();
         self.event_buffer.changes.forget_records();
@@ -153,8 +184,13 @@ impl Running<'_> {
             while !self.inbox.is_empty() {
                 self.turn().await?;
             }
-            let wake_in = self.engine.wake_in(now(self.driver.began)).unwrap_or(SLEEP_MAX).min(SLEEP_MAX);
-            // Due work advances by one step in each batch under any load, and the timer lets the browser draw.
+            let wake_in = self
+                .engine
+                .wake_in(now(self.driver.began))
+                .unwrap_or(SLEEP_MAX)
+                .min(SLEEP_MAX);
+            // Due work advances by one step in each batch under any load, and the timer lets the
+            // browser draw.
             self.inbox.extend(wake_in.is_zero().then_some(Event::Tick));
             let order = tokio::select! {
                 Some(order) = orders.recv() => Some(order),
@@ -164,19 +200,26 @@ impl Running<'_> {
                 }
                 () = BROWSER.sleep(wake_in) => None,
             };
-            self.inbox.extend(std::iter::from_fn(|| events.try_recv().ok()).take(EVENTS_WAITING));
+            self.inbox
+                .extend(std::iter::from_fn(|| events.try_recv().ok()).take(EVENTS_WAITING));
             match order {
                 None => {}
                 Some(Order::Command(command, told)) => {
                     self.tickets.retain(|_, told| !told.is_closed());
                     self.next_ticket += 1;
                     self.tickets.insert(Ticket(self.next_ticket), told);
-                    self.inbox.push_back(Event::Command { ticket: Ticket(self.next_ticket), command });
+                    self.inbox.push_back(Event::Command {
+                        ticket: Ticket(self.next_ticket),
+                        command,
+                    });
                 }
                 Some(Order::Unlock(_, done)) => drop(done.send(Ok(()))),
                 Some(Order::RemovePassphrase(done)) => {
                     protect(self.engine.person().vault_mut(), None, &mut rng());
-                    self.driver.home.replace_vault(self.engine.person().vault_mut()).await?;
+                    self.driver
+                        .home
+                        .replace_vault(self.engine.person().vault_mut())
+                        .await?;
                     let _ = done.send(Ok(()));
                 }
                 Some(Order::Wake) => {
@@ -203,16 +246,26 @@ impl Running<'_> {
 
         let mut steps = Uncommitted::default();
         for _ in 0..BATCH_EVENTS_MAX {
-            let Some(event) = self.inbox.pop_front_if(|_| !steps.is_full()) else { break };
-            let step =
-                self.engine.handle(event, now(self.driver.began), &mut rng(), &steps.view(&self.driver.store))?;
+            let Some(event) = self.inbox.pop_front_if(|_| !steps.is_full()) else {
+                break;
+            };
+            let step = self.engine.handle(
+                event,
+                now(self.driver.began),
+                &mut rng(),
+                &steps.view(&self.driver.store),
+            )?;
             steps.add(step);
         }
         self.finish(steps).await
     }
 
     async fn finish(&mut self, steps: Uncommitted) -> StoreResult<()> {
-        let Driver { store, event_buffer, .. } = &mut *self.driver;
+        let Driver {
+            store,
+            event_buffer,
+            ..
+        } = &mut *self.driver;
         let mut has_written = false;
         let write = async |writes: &Batch| {
             browser::commit(writes).await?;
@@ -220,8 +273,13 @@ impl Running<'_> {
             store.commit(writes)
         };
         let effects = steps.commit(&event_buffer.changes, write).await?;
-        // A tab that was frozen may wake before it learns that another has taken over. It must send nothing then.
-        if !has_written && effects.iter().any(|effect| !matches!(effect, Effect::Reply { .. })) {
+        // A tab that was frozen may wake before it learns that another has taken over. It must send
+        // nothing then.
+        if !has_written
+            && effects
+                .iter()
+                .any(|effect| !matches!(effect, Effect::Reply { .. }))
+        {
             browser::commit(&Batch::new()).await?;
         }
         for effect in effects {
@@ -231,8 +289,18 @@ impl Running<'_> {
     }
 
     async fn perform(&mut self, effect: Effect) -> StoreResult<()> {
-        let Driver { store, began, home, event_buffer, .. } = &*self.driver;
-        let mut bytes_of = |message| self.engine.person().message_bytes(message, now(*began), &mut rng(), store);
+        let Driver {
+            store,
+            began,
+            home,
+            event_buffer,
+            ..
+        } = &*self.driver;
+        let mut bytes_of = |message| {
+            self.engine
+                .person()
+                .message_bytes(message, now(*began), &mut rng(), store)
+        };
         let order = |command| drop(self.courier.send(courier::Order::Command(command)));
         match effect {
             Effect::Reply { ticket, outcome } => {
@@ -245,9 +313,19 @@ impl Running<'_> {
                 event_buffer.push([event]);
                 browser::news();
             }
-            Effect::Send { outbound_id, link, channel, message } => {
+            Effect::Send {
+                outbound_id,
+                link,
+                channel,
+                message,
+            } => {
                 if let Some(bytes) = bytes_of(message)? {
-                    order(LinkCommand::Request { outbound_id, link, channel, bytes });
+                    order(LinkCommand::Request {
+                        outbound_id,
+                        link,
+                        channel,
+                        bytes,
+                    });
                 }
             }
             Effect::Answer { exchange, message } => order(match bytes_of(message)? {
@@ -257,9 +335,17 @@ impl Running<'_> {
             Effect::Refuse { exchange } => order(LinkCommand::Refuse { exchange }),
             Effect::Close { link } => order(LinkCommand::Close { link }),
             Effect::Protect { link } => order(LinkCommand::Protect { link }),
-            Effect::Dial { outbound_id, .. } => self.inbox.push_back(Event::DialFailed { outbound_id }),
-            Effect::Market(Errand::Dial { outbound_id, boxes, .. }) => {
-                self.tell(courier::Order::Errand(Errand::Dial { outbound_id, addresses: Vec::new(), boxes }));
+            Effect::Dial { outbound_id, .. } => {
+                self.inbox.push_back(Event::DialFailed { outbound_id })
+            }
+            Effect::Market(Errand::Dial {
+                outbound_id, boxes, ..
+            }) => {
+                self.tell(courier::Order::Errand(Errand::Dial {
+                    outbound_id,
+                    addresses: Vec::new(),
+                    boxes,
+                }));
             }
             Effect::Market(errand) => self.tell(courier::Order::Errand(errand)),
             Effect::Publish { .. } | Effect::Subscribe { .. } => {}
@@ -279,5 +365,8 @@ impl Running<'_> {
 
 /// The failure for a caller whose order the driver dropped as it ended.
 pub fn ended() -> Failure {
-    NodeRefusal::OutcomeUnknown { cause: "other".to_owned() }.into()
+    NodeRefusal::OutcomeUnknown {
+        cause: "other".to_owned(),
+    }
+    .into()
 }

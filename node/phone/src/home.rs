@@ -42,11 +42,21 @@ pub struct Settings {
 
 impl Settings {
     pub fn new(node: String, name: String, lang: &str, restored: Option<Timestamp>) -> Self {
-        Self { format: FORMAT, node, name, lang: lang.to_owned(), has_words: restored.is_some(), copied: restored }
+        Self {
+            format: FORMAT,
+            node,
+            name,
+            lang: lang.to_owned(),
+            has_words: restored.is_some(),
+            copied: restored,
+        }
     }
 
     fn put(&self, batch: &mut Batch) {
-        batch.put(SETTINGS.to_vec(), serde_json::to_vec(self).expect("it is plain data"));
+        batch.put(
+            SETTINGS.to_vec(),
+            serde_json::to_vec(self).expect("it is plain data"),
+        );
     }
 }
 
@@ -72,11 +82,19 @@ impl Home {
         if batch.is_empty() && settings.is_none() && vault.is_none() {
             return Ok(None);
         }
-        let settings: serde_json::Value = settings.and_then(|it| serde_json::from_slice(&it).ok()).unwrap_or_default();
-        if let Some(version) = settings["format"].as_u64().filter(|version| *version > FORMAT) {
+        let settings: serde_json::Value = settings
+            .and_then(|it| serde_json::from_slice(&it).ok())
+            .unwrap_or_default();
+        if let Some(version) = settings["format"]
+            .as_u64()
+            .filter(|version| *version > FORMAT)
+        {
             return Err(NodeRefusal::HomeNewer { version }.into());
         }
-        let (Ok(settings), Some(vault)) = (serde_json::from_slice(settings.to_string().as_bytes()), vault) else {
+        let (Ok(settings), Some(vault)) = (
+            serde_json::from_slice(settings.to_string().as_bytes()),
+            vault,
+        ) else {
             return Err(NodeRefusal::VaultDamaged {}.into());
         };
         let mut store = MemoryStore::new();
@@ -91,14 +109,22 @@ impl Home {
         store: &MemoryStore,
     ) -> Result<Self, StoreFault> {
         let mut batch = Batch::new();
-        store.scan(&[], None, usize::MAX)?.into_iter().for_each(|(key, value)| batch.put(key, value));
+        store
+            .scan(&[], None, usize::MAX)?
+            .into_iter()
+            .for_each(|(key, value)| batch.put(key, value));
         settings.put(&mut batch);
         batch.put(VAULT.to_vec(), vault.to_vec());
-        browser::commit(&batch).await.map(|()| Self::of(settings, vault))
+        browser::commit(&batch)
+            .await
+            .map(|()| Self::of(settings, vault))
     }
 
     fn of(settings: Settings, vault: Zeroizing<Vec<u8>>) -> Self {
-        Self { settings: Arc::new(Mutex::new(settings)), vault: Arc::new(Mutex::new(vault)) }
+        Self {
+            settings: Arc::new(Mutex::new(settings)),
+            vault: Arc::new(Mutex::new(vault)),
+        }
     }
 
     pub fn settings(&self) -> Settings {
@@ -106,7 +132,10 @@ impl Home {
     }
 
     /// Changes the settings at once. The future ends when they are durable.
-    pub fn change(&self, change: impl FnOnce(&mut Settings)) -> BoxFuture<'static, Result<(), StoreFault>> {
+    pub fn change(
+        &self,
+        change: impl FnOnce(&mut Settings),
+    ) -> BoxFuture<'static, Result<(), StoreFault>> {
         let (mut settings, mut batch) = (locked(&self.settings), Batch::new());
         change(&mut settings);
         settings.put(&mut batch);
@@ -120,6 +149,8 @@ impl Home {
     pub async fn replace_vault(&self, vault: &Vault) -> Result<(), StoreFault> {
         let (bytes, mut batch) = (vault.to_bytes(&mut rng()), Batch::new());
         batch.put(VAULT.to_vec(), bytes.to_vec());
-        browser::commit(&batch).await.map(|()| *locked(&self.vault) = bytes)
+        browser::commit(&batch)
+            .await
+            .map(|()| *locked(&self.vault) = bytes)
     }
 }

@@ -61,26 +61,51 @@ struct Session {
 /// The sentence that says why the home can't be opened.
 pub async fn serve(rows: impl Iterator<Item = Row>, lang: &str) -> Result<Router, String> {
     let stored = Home::read(rows);
-    let chosen = stored.iter().flatten().next().map(|(home, _)| home.settings().lang);
-    let lang = if chosen.as_deref().unwrap_or(lang).starts_with("fr") { Lang::French } else { Lang::English };
-    let explain = |failure: Failure| Messages::of(lang).text(msg!(failure.id, ..failure.facts.into()));
+    let chosen = stored
+        .iter()
+        .flatten()
+        .next()
+        .map(|(home, _)| home.settings().lang);
+    let lang = if chosen.as_deref().unwrap_or(lang).starts_with("fr") {
+        Lang::French
+    } else {
+        Lang::English
+    };
+    let explain =
+        |failure: Failure| Messages::of(lang).text(msg!(failure.id, ..failure.facts.into()));
     let app = App {
-        session: Mutex::new(Session { lang, said: None, tapped: time_text::now(), is_asleep: false }),
+        session: Mutex::new(Session {
+            lang,
+            said: None,
+            tapped: time_text::now(),
+            is_asleep: false,
+        }),
         making: Default::default(),
     };
     let page = PAGE.get_or_init(|| Page::new(Client::inside(BROWSER), Box::new(app), &Phone));
     if let Some((home, store)) = stored.map_err(explain)? {
         let vault = home.vault().map_err(explain)?;
-        let open = (vault.protection() == ProtectionKind::None).then(|| Key::None.open(&vault).map(Box::new));
-        start(home, store, open.transpose().map_err(explain)?).await.map_err(explain)?;
+        let open = (vault.protection() == ProtectionKind::None)
+            .then(|| Key::None.open(&vault).map(Box::new));
+        start(home, store, open.transpose().map_err(explain)?)
+            .await
+            .map_err(explain)?;
     }
     Ok(page.router())
 }
 
 async fn start(home: Home, store: MemoryStore, vault: Option<Box<Vault>>) -> Result<(), Failure> {
-    let (node, api) = node::start(home, store, PAGE.get().expect("`serve` makes the page first"));
+    let (node, api) = node::start(
+        home,
+        store,
+        PAGE.get().expect("`serve` makes the page first"),
+    );
     API.get_or_init(|| api);
-    if let Some(vault) = vault { node.unlock(vault).await } else { Ok(()) }
+    if let Some(vault) = vault {
+        node.unlock(vault).await
+    } else {
+        Ok(())
+    }
 }
 
 /// Has the markets asked whether they still have her backup.
@@ -92,14 +117,27 @@ pub fn check_backup() {
 
 impl App {
     /// Stores a home and starts it, unless there is one already.
-    async fn make(&self, settings: Settings, mut vault: Box<Vault>, store: MemoryStore) -> Result<(), Failure> {
+    async fn make(
+        &self,
+        settings: Settings,
+        mut vault: Box<Vault>,
+        store: MemoryStore,
+    ) -> Result<(), Failure> {
         let _turn = self.making.lock().await;
         if !self.is_first_visit() {
-            return Err(NodeRefusal::HomeExists { home: self.browser().host }.into());
+            return Err(NodeRefusal::HomeExists {
+                home: self.browser().host,
+            }
+            .into());
         }
         vault.set_store_created();
         let bytes = vault.to_bytes(&mut rng());
-        start(Home::create(settings, bytes, &store).await?, store, Some(vault)).await
+        start(
+            Home::create(settings, bytes, &store).await?,
+            store,
+            Some(vault),
+        )
+        .await
     }
 }
 
@@ -111,7 +149,10 @@ impl Host for App {
     fn speak(&self, lang: Lang) {
         locked(&self.session).lang = lang;
         // The shell reports a commit that fails.
-        drop(node::running().map(|node| node.home.change(|settings| lang.as_str().clone_into(&mut settings.lang))));
+        drop(node::running().map(|node| {
+            node.home
+                .change(|settings| lang.as_str().clone_into(&mut settings.lang))
+        }));
     }
 
     fn visit(&self, _: &HeaderMap, is_refresh: bool) -> Option<Visit> {
@@ -124,7 +165,11 @@ impl Host for App {
         if is_tap {
             session.tapped = now;
         }
-        Some(Visit { token: String::new(), said: session.said.take_if(|_| is_tap), is_asleep })
+        Some(Visit {
+            token: String::new(),
+            said: session.said.take_if(|_| is_tap),
+            is_asleep,
+        })
     }
 
     fn is_known(&self, _: &HeaderMap) -> bool {
@@ -150,7 +195,9 @@ impl Host for App {
 
     fn is_protected(&self) -> bool {
         let vault = node::running().map(|node| node.home.vault());
-        vault.is_some_and(|vault| !vault.is_ok_and(|vault| vault.protection() == ProtectionKind::None))
+        vault.is_some_and(|vault| {
+            !vault.is_ok_and(|vault| vault.protection() == ProtectionKind::None)
+        })
     }
 
     fn is_guarded(&self) -> bool {
@@ -198,24 +245,39 @@ impl PhoneHost for App {
             let mut store = MemoryStore::new();
             backup.fill(&mut store, || driver::now(Instant::now()), &mut rng())?;
             protect(&mut backup.vault, None, &mut rng());
-            let settings =
-                Settings::new(backup.about.node, backup.about.name, self.lang().as_str(), Some(backup.about.at));
+            let settings = Settings::new(
+                backup.about.node,
+                backup.about.name,
+                self.lang().as_str(),
+                Some(backup.about.at),
+            );
             self.make(settings, Box::new(backup.vault), store).await
         })
     }
 
     fn unconfirmed_words(&self) -> BoxFuture<'_, Result<Option<Zeroizing<String>>, Failure>> {
         Box::pin(async {
-            let is_unconfirmed = node::running().is_some_and(|node| !node.home.settings().has_words);
-            let Some(api) = API.get().filter(|_| is_unconfirmed) else { return Ok(None) };
-            api.step(|tx| Ok(Some(Zeroizing::new(tx.snapshot().1.phrase().words().join(" "))))).await
+            let is_unconfirmed =
+                node::running().is_some_and(|node| !node.home.settings().has_words);
+            let Some(api) = API.get().filter(|_| is_unconfirmed) else {
+                return Ok(None);
+            };
+            api.step(|tx| {
+                Ok(Some(Zeroizing::new(
+                    tx.snapshot().1.phrase().words().join(" "),
+                )))
+            })
+            .await
         })
     }
 
     fn confirm_words(&self) -> BoxFuture<'_, Result<(), Failure>> {
         Box::pin(async {
             let node = node::running().ok_or(NodeRefusal::Stopping {})?;
-            Ok(node.home.change(|settings| settings.has_words = true).await?)
+            Ok(node
+                .home
+                .change(|settings| settings.has_words = true)
+                .await?)
         })
     }
 }

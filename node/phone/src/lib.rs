@@ -1,14 +1,17 @@
-//! The phone's app: the engine, the logic and the screens of a computer, as WebAssembly in a browser.
+//! The phone's app: the engine, the logic and the screens of a computer, as WebAssembly in a
+//! browser.
 //!
 //! ```text
 //! web/shell.js ─ request ─▶ page ─▶ control API ─▶ driver ─▶ IndexedDB, then the courier ─▶ markets
 //! ```
 //!
-//! The shell in `web` is the one document. It calls [`start`] once, and [`request`] for each screen. `browser` is all
-//! that this crate asks of it. `home` is what is stored, `driver` runs the engine, `node` serves the operations that a
-//! daemon serves on a computer, and `host` serves the page.
+//! The shell in `web` is the one document. It calls [`start`] once, and [`request`] for each
+//! screen. `browser` is all that this crate asks of it. `home` is what is stored, `driver` runs the
+//! engine, `node` serves the operations that a daemon serves on a computer, and `host` serves the
+//! page.
 //!
-//! A panic ends the whole app, since WebAssembly can't unwind. The shell then offers to open it again.
+//! A panic ends the whole app, since WebAssembly can't unwind. The shell then offers to open it
+//! again.
 
 #![cfg(target_arch = "wasm32")]
 
@@ -37,14 +40,20 @@ use self::browser::Shell;
 
 static SCREENS: OnceLock<Router> = OnceLock::new();
 
-/// Starts the app over the stored rows. `lang` is the browser's language, which counts until the person chooses one.
+/// Starts the app over the stored rows. `lang` is the browser's language, which counts until the
+/// person chooses one.
 ///
 /// # Errors
 /// The sentence that says why the stored home can't be opened. Nothing of it is changed.
 #[wasm_bindgen]
 pub async fn start(shell: Shell, keys: Array, values: Array, lang: String) -> Result<(), String> {
     browser::attach(shell);
-    let bytes = |array: &Array| array.iter().map(|one| Uint8Array::new(&one).to_vec()).collect::<Vec<_>>();
+    let bytes = |array: &Array| {
+        array
+            .iter()
+            .map(|one| Uint8Array::new(&one).to_vec())
+            .collect::<Vec<_>>()
+    };
     let screens = host::serve(bytes(&keys).into_iter().zip(bytes(&values)), &lang).await?;
     SCREENS.get_or_init(|| screens);
     Ok(())
@@ -62,18 +71,42 @@ pub async fn request(
     is_refresh: bool,
     body: Vec<u8>,
 ) -> Result<Array, JsError> {
-    let request = Request::builder().method(method.as_str()).uri(path).header(CONTENT_TYPE, kind);
-    let request = if is_refresh { request.header("x-by-itself", "1") } else { request };
-    let screens = SCREENS.get().ok_or_else(|| JsError::new("the app has not started"))?.clone();
-    let (head, body) = screens.oneshot(request.body(Body::from(body))?).await?.into_parts();
-    let header = |(name, value): (&axum::http::HeaderName, &axum::http::HeaderValue)| {
-        Array::of2(&name.as_str().into(), &value.to_str().unwrap_or_default().into())
+    let request = Request::builder()
+        .method(method.as_str())
+        .uri(path)
+        .header(CONTENT_TYPE, kind);
+    let request = if is_refresh {
+        request.header("x-by-itself", "1")
+    } else {
+        request
     };
-    let (headers, body) = (Array::from_iter(head.headers.iter().map(header)), to_bytes(body, usize::MAX).await?);
-    Ok(Array::of3(&JsValue::from(head.status.as_u16()), &headers, &Uint8Array::from(&body[..])))
+    let screens = SCREENS
+        .get()
+        .ok_or_else(|| JsError::new("the app has not started"))?
+        .clone();
+    let (head, body) = screens
+        .oneshot(request.body(Body::from(body))?)
+        .await?
+        .into_parts();
+    let header = |(name, value): (&axum::http::HeaderName, &axum::http::HeaderValue)| {
+        Array::of2(
+            &name.as_str().into(),
+            &value.to_str().unwrap_or_default().into(),
+        )
+    };
+    let (headers, body) = (
+        Array::from_iter(head.headers.iter().map(header)),
+        to_bytes(body, usize::MAX).await?,
+    );
+    Ok(Array::of3(
+        &JsValue::from(head.status.as_u16()),
+        &headers,
+        &Uint8Array::from(&body[..]),
+    ))
 }
 
-/// Says that the app is in sight again or back online. A browser ends the connections of an app that is not.
+/// Says that the app is in sight again or back online. A browser ends the connections of an app
+/// that is not.
 #[wasm_bindgen]
 pub fn wake() {
     node::wake();

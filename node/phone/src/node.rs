@@ -1,10 +1,12 @@
-//! A phone's running node: the way to its driver, and the operations that a daemon provides on a computer.
+//! A phone's running node: the way to its driver, and the operations that a daemon provides on a
+//! computer.
 
 use std::sync::{Arc, OnceLock};
 
 use allod_api::{
-    ChangePassphrase, DoctorJson, DownloadBackup, GrantCounts, Lock, NodeReach, NodeRole, PeerCounts, ProtectionJson,
-    RunDoctor, Secret, ShowStatus, StatusJson, Unlock, VaultJson, VaultState,
+    ChangePassphrase, DoctorJson, DownloadBackup, GrantCounts, Lock, NodeReach, NodeRole,
+    PeerCounts, ProtectionJson, RunDoctor, Secret, ShowStatus, StatusJson, Unlock, VaultJson,
+    VaultState,
 };
 use allod_app::{
     devices, domain,
@@ -82,13 +84,29 @@ pub fn wake() {
 
 /// Starts the node of a home, still locked, and connects the page with it.
 pub fn start(home: Home, store: MemoryStore, page: &Page) -> (&'static Node, Api) {
-    let (event_buffer, markets) = (Arc::new(EventBuffer::new(letters())), Clients::new(BROWSER, Lease::default()));
-    let ((orders, waiting), began, settings) = (mpsc::channel(ORDERS_MAX), Instant::now(), home.settings());
-    let driver =
-        Driver { home: home.clone(), store, event_buffer: event_buffer.clone(), markets: markets.clone(), began };
+    let (event_buffer, markets) = (
+        Arc::new(EventBuffer::new(letters())),
+        Clients::new(BROWSER, Lease::default()),
+    );
+    let ((orders, waiting), began, settings) =
+        (mpsc::channel(ORDERS_MAX), Instant::now(), home.settings());
+    let driver = Driver {
+        home: home.clone(),
+        store,
+        event_buffer: event_buffer.clone(),
+        markets: markets.clone(),
+        began,
+    };
     spawn_local(driver.run(waiting));
-    let node =
-        NODE.get_or_init(|| Arc::new(Node { home, page: page.clone(), orders, began, stopping: Default::default() }));
+    let node = NODE.get_or_init(|| {
+        Arc::new(Node {
+            home,
+            page: page.clone(),
+            orders,
+            began,
+            stopping: Default::default(),
+        })
+    });
     let api = Api::new(Host {
         system: node.clone(),
         platform: Platform::Phone,
@@ -103,12 +121,19 @@ pub fn start(home: Home, store: MemoryStore, page: &Page) -> (&'static Node, Api
         hooks: Hooks::default(),
         extensions: Extensions::new(),
     });
-    let own = routes!("node", [status, lock, unlock, change_passphrase, examine, backup]);
+    let own = routes!(
+        "node",
+        [status, lock, unlock, change_passphrase, examine, backup]
+    );
     let Routes { router, entries } = Routes::from([allod_app::routes(), own]);
-    let no_route = |uri: Uri| async move { ApiError::from(NodeRefusal::NoRoute { path: shown(&uri) }) };
-    let router = input::enforced(router, &entries).fallback(no_route).with_state(api.clone());
+    let no_route =
+        |uri: Uri| async move { ApiError::from(NodeRefusal::NoRoute { path: shown(&uri) }) };
+    let router = input::enforced(router, &entries)
+        .fallback(no_route)
+        .with_state(api.clone());
     let answer = move |request| answer(router.clone(), request).boxed();
-    page.client().attach(Direct::new(BROWSER, api.stopping(), answer));
+    page.client()
+        .attach(Direct::new(BROWSER, api.stopping(), answer));
     spawn_local(domain::check::keep_checking(api.clone()));
     spawn_local(retrying::keep_trying(api.clone()));
     spawn_local(devices::keep_up(api.clone()));
@@ -119,9 +144,15 @@ pub fn start(home: Home, store: MemoryStore, page: &Page) -> (&'static Node, Api
 /// Reads the whole body, as handlers expect of their server. The page has limited its size.
 async fn answer(router: Router, request: Request) -> Response {
     let (mut head, body) = request.into_parts();
-    let Ok(body) = to_bytes(body, usize::MAX).await else { return ApiError::from(internal("body")).into_response() };
-    head.extensions.insert(input::Whole(Arc::new(Vec::from(body).into())));
-    router.oneshot(Request::from_parts(head, Body::empty())).await.into_response()
+    let Ok(body) = to_bytes(body, usize::MAX).await else {
+        return ApiError::from(internal("body")).into_response();
+    };
+    head.extensions
+        .insert(input::Whole(Arc::new(Vec::from(body).into())));
+    router
+        .oneshot(Request::from_parts(head, Body::empty()))
+        .await
+        .into_response()
 }
 
 impl Node {
@@ -131,7 +162,10 @@ impl Node {
 
     async fn order<T>(&self, order: impl FnOnce(driver::Reply<T>) -> Order) -> Reply<T> {
         let (told, answer) = oneshot::channel();
-        self.orders.send(order(told)).await.map_err(|_| NodeRefusal::Stopping {})?;
+        self.orders
+            .send(order(told))
+            .await
+            .map_err(|_| NodeRefusal::Stopping {})?;
         answer.await.map_err(|_| driver::ended())?
     }
 
@@ -150,7 +184,10 @@ impl System for Node {
         Box::pin(self.order(|told| Order::Command(command, told)))
     }
 
-    fn read_erased(&self, command: AnyCommand) -> BoxFuture<'_, Result<Answer<AnyOutput>, Failure>> {
+    fn read_erased(
+        &self,
+        command: AnyCommand,
+    ) -> BoxFuture<'_, Result<Answer<AnyOutput>, Failure>> {
         self.run_erased(command)
     }
 
@@ -179,11 +216,22 @@ async fn status(api: Api, _: ShowStatus) -> Reply<StatusJson> {
         counts => counts?,
     };
     Ok(StatusJson {
-        reach: if api.output(Markets::List).await?.is_empty() { NodeReach::None } else { NodeReach::Market }.into(),
-        peers: Some(PeerCounts { paired: counts.peers_paired, online: counts.peers_online }),
+        reach: if api.output(Markets::List).await?.is_empty() {
+            NodeReach::None
+        } else {
+            NodeReach::Market
+        }
+        .into(),
+        peers: Some(PeerCounts {
+            paired: counts.peers_paired,
+            online: counts.peers_online,
+        }),
         records: Some(counts.records),
         fields: Some(counts.fields),
-        grants: Some(GrantCounts { given: counts.grants_given, held: counts.grants_held }),
+        grants: Some(GrantCounts {
+            given: counts.grants_given,
+            held: counts.grants_held,
+        }),
         due: Some(counts.due),
         older_than: counts.older_than,
         vault: VaultState::Open.into(),
@@ -196,33 +244,50 @@ async fn lock(api: Api, _: Lock) -> Reply<VaultJson> {
     api.kept::<LastViews>().clear();
     allod_app::books::forget(&api).await;
     node().page.forget().await;
-    Ok(VaultJson { vault: VaultState::Sealed.into() })
+    Ok(VaultJson {
+        vault: VaultState::Sealed.into(),
+    })
 }
 
 async fn unlock(api: Api, request: Unlock) -> Reply<VaultJson> {
-    node().unlock(node().open(request.passphrase, request.phrase)?).await?;
+    node()
+        .unlock(node().open(request.passphrase, request.phrase)?)
+        .await?;
     retrying::wake(&api);
-    Ok(VaultJson { vault: VaultState::Open.into() })
+    Ok(VaultJson {
+        vault: VaultState::Open.into(),
+    })
 }
 
-/// Only removes a passphrase, which an earlier version could set. It would protect no file, since the browser's files
-/// can keep the vault as it was without one.
+/// Only removes a passphrase, which an earlier version could set. It would protect no file, since
+/// the browser's files can keep the vault as it was without one.
 async fn change_passphrase(_: Api, request: ChangePassphrase) -> Reply<ProtectionJson> {
     if request.next.is_some() {
         return Err(NodeRefusal::PassphraseOnPhone {}.into());
     }
     drop(node().open(request.old, request.phrase)?);
-    node().order(Order::RemovePassphrase).await.map(|()| ProtectionJson { protection: "none".to_owned() })
+    node()
+        .order(Order::RemovePassphrase)
+        .await
+        .map(|()| ProtectionJson {
+            protection: "none".to_owned(),
+        })
 }
 
 async fn examine(api: Api, _: RunDoctor) -> Reply<DoctorJson> {
     let verified = api.output(view::Verify { peer: None }).await?;
     let gaps = Vec::from_iter(verified.gaps.iter().map(|(id, _)| *id));
-    Ok(allod_messages::doctor::report([Check::of_logs(verified.entries, &gaps)]))
+    Ok(allod_messages::doctor::report([Check::of_logs(
+        verified.entries,
+        &gaps,
+    )]))
 }
 
 async fn backup(api: Api, _: DownloadBackup) -> Reply<Response> {
     let backup = snapshot::whole(&api).await?;
-    node().home.change(|settings| settings.copied = Some(api.now())).await?;
+    node()
+        .home
+        .change(|settings| settings.copied = Some(api.now()))
+        .await?;
     Ok(backup.into_response())
 }

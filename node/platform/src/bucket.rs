@@ -22,14 +22,20 @@ impl Bucket {
     /// A bucket with all its tokens.
     #[must_use]
     pub fn full(pace: Pace, now: Instant) -> Self {
-        Self { pace, tokens: pace.burst.into(), asked: now, overdrawn: 0 }
+        Self {
+            pace,
+            tokens: pace.burst.into(),
+            asked: now,
+            overdrawn: 0,
+        }
     }
 
     fn refill(&mut self, now: Instant) {
         let elapsed = now.saturating_duration_since(self.asked);
         self.asked = self.asked.max(now);
         let burst = f64::from(self.pace.burst);
-        self.tokens = (self.tokens + elapsed.as_secs_f64() * f64::from(self.pace.per_second)).min(burst);
+        self.tokens =
+            (self.tokens + elapsed.as_secs_f64() * f64::from(self.pace.per_second)).min(burst);
         if self.tokens >= burst {
             self.overdrawn = 0;
         }
@@ -91,21 +97,44 @@ mod tests {
     #[test]
     fn a_burst_is_served_the_next_is_refused_and_time_refills_it() {
         let start = Instant::now();
-        let mut bucket = Bucket::full(Pace { burst: 3, per_second: 2 }, start);
-        assert_eq!([(); 5].map(|()| bucket.take(start)), [true, true, true, false, false]);
+        let mut bucket = Bucket::full(
+            Pace {
+                burst: 3,
+                per_second: 2,
+            },
+            start,
+        );
+        assert_eq!(
+            [(); 5].map(|()| bucket.take(start)),
+            [true, true, true, false, false]
+        );
         assert_eq!(bucket.overdrawn(), 2);
         let later = start + Duration::from_millis(1100);
         assert_eq!([(); 3].map(|()| bucket.take(later)), [true, true, false]);
         assert_eq!(bucket.overdrawn(), 3);
         let much_later = start + Duration::from_secs(3600);
-        assert_eq!([(); 4].map(|()| bucket.take(much_later)), [true, true, true, false], "never more than a burst");
-        assert_eq!(bucket.overdrawn(), 1, "a bucket that was full again has a clean record");
+        assert_eq!(
+            [(); 4].map(|()| bucket.take(much_later)),
+            [true, true, true, false],
+            "never more than a burst"
+        );
+        assert_eq!(
+            bucket.overdrawn(),
+            1,
+            "a bucket that was full again has a clean record"
+        );
     }
 
     #[test]
     fn a_clock_that_steps_back_mints_nothing() {
         let start = Instant::now() + Duration::from_secs(10);
-        let mut bucket = Bucket::full(Pace { burst: 1, per_second: 1000 }, start);
+        let mut bucket = Bucket::full(
+            Pace {
+                burst: 1,
+                per_second: 1000,
+            },
+            start,
+        );
         assert!(bucket.take(start));
         assert!(!bucket.take(start - Duration::from_secs(5)));
     }

@@ -1,7 +1,8 @@
 //! Finds out which user of this computer is at the other end of a connection.
 //!
-//! Another user may read the command line of a browser, and with it the one-time link. So the page refuses other users
-//! before it looks at what they send. A caller whom the system does not name is refused too.
+//! Another user may read the command line of a browser, and with it the one-time link. So the page
+//! refuses other users before it looks at what they send. A caller whom the system does not name is
+//! refused too.
 
 #[cfg_attr(target_os = "linux", path = "caller/linux.rs")]
 #[cfg_attr(target_os = "macos", path = "caller/macos.rs")]
@@ -17,10 +18,15 @@ use std::{
 
 use tokio::net::TcpStream;
 
-/// Whether the caller is the user who runs the node. On Linux root passes too, who can read the home anyway.
+/// Whether the caller is the user who runs the node. On Linux root passes too, who can read the
+/// home anyway.
 pub async fn is_owner(stream: &TcpStream) -> bool {
-    let (Ok(theirs), Ok(ours)) = (stream.peer_addr(), stream.local_addr()) else { return false };
-    tokio::task::spawn_blocking(move || system::is_owner(theirs, ours)).await.unwrap_or(false)
+    let (Ok(theirs), Ok(ours)) = (stream.peer_addr(), stream.local_addr()) else {
+        return false;
+    };
+    tokio::task::spawn_blocking(move || system::is_owner(theirs, ours))
+        .await
+        .unwrap_or(false)
 }
 
 /// Tries whether the system names a caller, which Linux does not without `/proc`. It blocks.
@@ -38,7 +44,8 @@ pub fn refuse(stream: TcpStream) {
     if let Ok(mut stream) = stream.into_std() {
         // Closing with unread bytes would reset the connection before the caller reads the answer.
         let _ = stream.read(&mut [0; 4_096]);
-        let _ = stream.write(b"HTTP/1.1 403 Forbidden\r\ncontent-length: 0\r\nconnection: close\r\n\r\n");
+        let _ = stream
+            .write(b"HTTP/1.1 403 Forbidden\r\ncontent-length: 0\r\nconnection: close\r\n\r\n");
     }
 }
 
@@ -50,6 +57,9 @@ mod tests {
     fn our_own_call_is_let_in_and_one_that_the_system_does_not_know_is_not() {
         assert!(can_be_named().unwrap());
         let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).unwrap();
-        assert!(!system::is_owner((Ipv4Addr::LOCALHOST, 9).into(), listener.local_addr().unwrap()));
+        assert!(!system::is_owner(
+            (Ipv4Addr::LOCALHOST, 9).into(),
+            listener.local_addr().unwrap()
+        ));
     }
 }

@@ -1,4 +1,5 @@
-//! Tries the defences that depend on the operating system, so that none is missing without anybody being told.
+//! Tries the defences that depend on the operating system, so that none is missing without anybody
+//! being told.
 //!
 //! `docs/SECURITY.md` has the table of what each system is expected to give.
 
@@ -24,18 +25,30 @@ pub enum Gap {
     ReaderStarts,
     /// It is not refused memory beyond its limit, but ended when the node sees that it has more.
     ReaderGrows,
-    /// A program of the same user can reach the node's memory. On Windows it can take over one of its threads.
+    /// A program of the same user can reach the node's memory. On Windows it can take over one of
+    /// its threads.
     MemoryOpen,
 }
 
 /// Makes a connection and starts a reader, and returns what they showed. It blocks.
 #[must_use]
 pub fn gaps() -> Vec<Gap> {
-    const OF_READER: [Gap; 5] =
-        [Gap::ReaderReads, Gap::ReaderWrites, Gap::ReaderConnects, Gap::ReaderStarts, Gap::ReaderGrows];
+    const OF_READER: [Gap; 5] = [
+        Gap::ReaderReads,
+        Gap::ReaderWrites,
+        Gap::ReaderConnects,
+        Gap::ReaderStarts,
+        Gap::ReaderGrows,
+    ];
     let of_reader = sandbox::escapes().map_or_else(
         |_: Stopped| vec![Gap::NoReader],
-        |escapes| OF_READER.into_iter().zip(escapes).filter_map(|(gap, is_open)| is_open.then_some(gap)).collect(),
+        |escapes| {
+            OF_READER
+                .into_iter()
+                .zip(escapes)
+                .filter_map(|(gap, is_open)| is_open.then_some(gap))
+                .collect()
+        },
     );
     // Without a loopback interface nobody can call the page.
     let is_unknown = matches!(caller::can_be_named(), Ok(false));

@@ -17,10 +17,15 @@ pub use self::system::show_failure;
 #[must_use]
 pub fn has_display() -> bool {
     let is_set = |name| std::env::var_os(name).is_some_and(|value| !value.is_empty());
-    if cfg!(target_os = "linux") { is_set("DISPLAY") || is_set("WAYLAND_DISPLAY") } else { !is_set("SSH_CONNECTION") }
+    if cfg!(target_os = "linux") {
+        is_set("DISPLAY") || is_set("WAYLAND_DISPLAY")
+    } else {
+        !is_set("SSH_CONNECTION")
+    }
 }
 
-/// The language that the person chose for the desktop, such as `fr-CA`. On Linux only the environment tells it.
+/// The language that the person chose for the desktop, such as `fr-CA`. On Linux only the
+/// environment tells it.
 #[must_use]
 pub fn language() -> Option<String> {
     #[cfg(not(target_os = "linux"))]
@@ -35,23 +40,35 @@ pub fn browse(link: &str) -> bool {
     system::browse(&without_name(link))
 }
 
-/// Removes the page's secret name from a one-time link, since other users can read a browser's command line. A redirect
-/// restores it.
+/// Removes the page's secret name from a one-time link, since other users can read a browser's
+/// command line. A redirect restores it.
 fn without_name(link: &str) -> String {
-    link.split_once('.').map_or_else(|| link.to_owned(), |(_, rest)| format!("http://{rest}"))
+    link.split_once('.')
+        .map_or_else(|| link.to_owned(), |(_, rest)| format!("http://{rest}"))
 }
 
 /// Escapes a text for XML.
 #[cfg(unix)]
 fn escaped(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
+    text.replace('&', "&amp;")
+        .replace('<', "&lt;")
+        .replace('>', "&gt;")
+        .replace('"', "&quot;")
 }
 
-/// The script that shows a notification. A company chose part of these texts, so they must not end their literals.
+/// The script that shows a notification. A company chose part of these texts, so they must not end
+/// their literals.
 #[cfg(any(target_os = "macos", test))]
 fn apple_script(title: &str, line: &str) -> String {
-    let literal = |text: &str| text.replace(['"', '“', '”', '„', '\\'], "'").replace(char::is_control, " ");
-    format!("display notification \"{}\" with title \"Allod\" subtitle \"{}\"\n", literal(line), literal(title))
+    let literal = |text: &str| {
+        text.replace(['"', '“', '”', '„', '\\'], "'")
+            .replace(char::is_control, " ")
+    };
+    format!(
+        "display notification \"{}\" with title \"Allod\" subtitle \"{}\"\n",
+        literal(line),
+        literal(title)
+    )
 }
 
 #[cfg(test)]
@@ -65,7 +82,8 @@ mod tests {
         assert_eq!(script, format!("display notification {literals}\n"));
     }
 
-    /// On Linux `tests/tests/processes` starts a keyring of its own, and a Mac's would ask the person who tests.
+    /// On Linux `tests/tests/processes` starts a keyring of its own, and a Mac's would ask the
+    /// person who tests.
     #[test]
     #[cfg(windows)]
     fn a_passphrase_is_kept_until_it_is_removed() {

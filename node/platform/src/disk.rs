@@ -6,7 +6,8 @@ mod system;
 
 use std::path::Path;
 
-/// Takes disk space for a part of a file without writing to it. The part must reach to the file's end or beyond.
+/// Takes disk space for a part of a file without writing to it. The part must reach to the file's
+/// end or beyond.
 pub use self::system::allocate;
 /// The bytes that this process may still use on the disk under `dir`, and the size of that disk.
 pub use self::system::free_and_whole_bytes;
@@ -28,8 +29,13 @@ mod tests {
         let dir = tempfile::tempdir().unwrap();
         let file = tempfile::tempfile_in(&dir).unwrap();
         allocate(&file, 0, 1 << 20).unwrap();
-        assert!(file.metadata().is_ok_and(|about| about.len() == 1 << 20 && is_allocated(&about)));
-        assert!(free_and_whole_bytes(dir.path()).is_some_and(|(free, whole)| 0 < free && free < whole));
+        assert!(
+            file.metadata()
+                .is_ok_and(|about| about.len() == 1 << 20 && is_allocated(&about))
+        );
+        assert!(
+            free_and_whole_bytes(dir.path()).is_some_and(|(free, whole)| 0 < free && free < whole)
+        );
         assert!(is_same(dir.path(), &std::env::temp_dir()));
     }
 }

@@ -1,5 +1,5 @@
-//! What the standard library has no portable form for: who may read a file, durable names, and reads and writes at an
-//! offset.
+//! What the standard library has no portable form for: who may read a file, durable names, and
+//! reads and writes at an offset.
 
 #[cfg_attr(unix, path = "file/unix.rs")]
 #[cfg_attr(windows, path = "file/windows.rs")]
@@ -15,11 +15,13 @@ use std::{
 
 use zeroize::Zeroizing;
 
-/// Gives a [`File`] the methods `read_at`, `read_exact_at` and `write_all_at`. On Windows they move its cursor.
+/// Gives a [`File`] the methods `read_at`, `read_exact_at` and `write_all_at`. On Windows they move
+/// its cursor.
 pub use self::system::Positioned;
 /// Leaves a directory to its owner alone.
 pub use self::system::make_directory_private;
-/// If somebody other than the owner and the administrators has any access: the mode in octal, or their name on Windows.
+/// If somebody other than the owner and the administrators has any access: the mode in octal, or
+/// their name on Windows.
 pub use self::system::shared;
 /// Makes a file durable that may lie on any disk. It must be open for writing.
 pub use self::system::sync;
@@ -27,17 +29,21 @@ pub use self::system::sync;
 /// Whether a lock on a file also keeps this process from reading and writing it by another handle.
 pub const LOCKS_ARE_MANDATORY: bool = cfg!(windows);
 
-/// Options that open a file for writing and keep its content. A missing file is created for its owner alone. On Windows
-/// it gets the rights of its directory, so outside the home [`make_private`] must follow.
+/// Options that open a file for writing and keep its content. A missing file is created for its
+/// owner alone. On Windows it gets the rights of its directory, so outside the home
+/// [`make_private`] must follow.
 #[must_use]
 pub fn private() -> OpenOptions {
     system::privately(OpenOptions::new().write(true).create(true).truncate(false)).clone()
 }
 
-/// Whether an absolute path names one of this process's open files, which the next process will not find there.
+/// Whether an absolute path names one of this process's open files, which the next process will not
+/// find there.
 #[must_use]
 pub fn is_of_this_process(path: &Path) -> bool {
-    ["/dev/fd", "/dev/stdin", "/proc"].iter().any(|place| path.starts_with(place))
+    ["/dev/fd", "/dev/stdin", "/proc"]
+        .iter()
+        .any(|place| path.starts_with(place))
 }
 
 /// Opens a file as [`private`] does, but follows no link and waits for no pipe.
@@ -45,12 +51,18 @@ pub fn open_unfollowed(path: &Path) -> io::Result<File> {
     system::unfollowed(&mut private()).open(path)
 }
 
-/// Leaves a file, which is open from this path, to its owner alone. A device or a pipe stays as it is.
+/// Leaves a file, which is open from this path, to its owner alone. A device or a pipe stays as it
+/// is.
 pub fn make_private(file: &File, path: &Path) -> io::Result<()> {
-    if file.metadata().is_ok_and(|about| about.is_file()) { system::make_private(file, path) } else { Ok(()) }
+    if file.metadata().is_ok_and(|about| about.is_file()) {
+        system::make_private(file, path)
+    } else {
+        Ok(())
+    }
 }
 
-/// On Windows, marks a file as one from the internet, so that Office and Acrobat open it in Protected View.
+/// On Windows, marks a file as one from the internet, so that Office and Acrobat open it in
+/// Protected View.
 ///
 /// # Errors
 /// The disk can't keep such a mark, as on a memory stick.
@@ -86,8 +98,8 @@ pub fn canonical(path: &Path) -> io::Result<PathBuf> {
     dunce::canonicalize(path)
 }
 
-/// The text of a file that holds a secret, or `None` if it is not text. On Windows it may be UTF-16 or begin with a
-/// byte order mark, as PowerShell and Notepad write it.
+/// The text of a file that holds a secret, or `None` if it is not text. On Windows it may be UTF-16
+/// or begin with a byte order mark, as PowerShell and Notepad write it.
 #[must_use]
 pub fn secret_text(bytes: &[u8]) -> Option<Zeroizing<String>> {
     decoded(bytes, cfg!(windows))
@@ -98,8 +110,14 @@ fn decoded(bytes: &[u8], knows_marks: bool) -> Option<Zeroizing<String>> {
     let mut text = Zeroizing::new(String::with_capacity(2 * bytes.len()));
     match bytes {
         [0xFF, 0xFE, wide @ ..] if knows_marks => {
-            let units = wide.as_chunks().0.iter().map(|pair| u16::from_le_bytes(*pair));
-            char::decode_utf16(units).try_for_each(|character| character.map(|one| text.push(one))).ok()?;
+            let units = wide
+                .as_chunks()
+                .0
+                .iter()
+                .map(|pair| u16::from_le_bytes(*pair));
+            char::decode_utf16(units)
+                .try_for_each(|character| character.map(|one| text.push(one)))
+                .ok()?;
         }
         [0xEF, 0xBB, 0xBF, rest @ ..] if knows_marks => text.push_str(str::from_utf8(rest).ok()?),
         _ => text.push_str(str::from_utf8(bytes).ok()?),
@@ -110,16 +128,24 @@ fn decoded(bytes: &[u8], knows_marks: bool) -> Option<Zeroizing<String>> {
 /// The time of the last change, as seconds and nanoseconds since 1970, or 0 if it is earlier.
 #[must_use]
 pub fn modified(about: &Metadata) -> (u64, u32) {
-    let since = about.modified().ok().and_then(|at| at.duration_since(SystemTime::UNIX_EPOCH).ok()).unwrap_or_default();
+    let since = about
+        .modified()
+        .ok()
+        .and_then(|at| at.duration_since(SystemTime::UNIX_EPOCH).ok())
+        .unwrap_or_default();
     (since.as_secs(), since.subsec_nanos())
 }
 
-/// Returns those of `files` that a program has open for writing. Programs of other users may be missed, and then only
-/// an unchanged size shows that a file is complete.
+/// Returns those of `files` that a program has open for writing. Programs of other users may be
+/// missed, and then only an unchanged size shows that a file is complete.
 #[must_use]
 pub fn being_written<'p>(files: impl IntoIterator<Item = &'p Path>) -> HashSet<PathBuf> {
     let is_written = system::writers();
-    files.into_iter().filter(|file| is_written(file)).map(Path::to_owned).collect()
+    files
+        .into_iter()
+        .filter(|file| is_written(file))
+        .map(Path::to_owned)
+        .collect()
 }
 
 /// The number by which the file system tells a file from its copies. Windows shows none here.
@@ -137,21 +163,33 @@ mod tests {
 
     #[test]
     fn a_secret_is_the_same_however_windows_wrote_it() {
-        for bytes in [&b"Zo\xC3\xAB"[..], b"\xEF\xBB\xBFZo\xC3\xAB", b"\xFF\xFEZ\0o\0\xEB\0"] {
+        for bytes in [
+            &b"Zo\xC3\xAB"[..],
+            b"\xEF\xBB\xBFZo\xC3\xAB",
+            b"\xFF\xFEZ\0o\0\xEB\0",
+        ] {
             assert_eq!(decoded(bytes, true).unwrap().as_str(), "Zoë");
         }
         assert!(decoded(b"Zo\xEB", true).is_none());
         // Elsewhere a mark was always part of the passphrase, which must go on opening its vault.
-        assert_eq!(decoded(b"\xEF\xBB\xBFZo", false).unwrap().as_str(), "\u{FEFF}Zo");
+        assert_eq!(
+            decoded(b"\xEF\xBB\xBFZo", false).unwrap().as_str(),
+            "\u{FEFF}Zo"
+        );
     }
 
     #[test]
     fn bytes_are_read_and_written_at_their_offsets() {
         let (file, mut bytes) = (tempfile::tempfile().unwrap(), [0; 4]);
-        file.write_all_at(b"tail", 4).and_then(|()| file.write_all_at(b"head", 0)).unwrap();
+        file.write_all_at(b"tail", 4)
+            .and_then(|()| file.write_all_at(b"head", 0))
+            .unwrap();
         file.read_exact_at(&mut bytes, 2).unwrap();
         assert_eq!(&bytes, b"adta");
-        assert_eq!(file.read_exact_at(&mut bytes, 6).unwrap_err().kind(), io::ErrorKind::UnexpectedEof);
+        assert_eq!(
+            file.read_exact_at(&mut bytes, 6).unwrap_err().kind(),
+            io::ErrorKind::UnexpectedEof
+        );
     }
 
     #[test]
@@ -160,10 +198,17 @@ mod tests {
             return drop(io::read_to_string(io::stdin()));
         }
         let folder = tempfile::tempdir().unwrap();
-        let [growing, done] = ["growing", "done"].map(|name| canonical(folder.path()).unwrap().join(name));
+        let [growing, done] =
+            ["growing", "done"].map(|name| canonical(folder.path()).unwrap().join(name));
         std::fs::write(&done, "").unwrap();
-        let mut writer = again("file::tests::a_file_is_being_written_while_another_program_has_it_open_for_that");
-        let mut child = writer.stdin(Stdio::piped()).stdout(File::create(&growing).unwrap()).spawn().unwrap();
+        let mut writer = again(
+            "file::tests::a_file_is_being_written_while_another_program_has_it_open_for_that",
+        );
+        let mut child = writer
+            .stdin(Stdio::piped())
+            .stdout(File::create(&growing).unwrap())
+            .spawn()
+            .unwrap();
         drop(writer);
         let _reading = File::open(&done).unwrap();
         assert_eq!(being_written([&*growing, &*done]), HashSet::from([growing]));

@@ -1,8 +1,8 @@
 //! Checks and locks the home directory, and replaces small files in it.
 //!
-//! The home is its owner's alone, and is refused if others have access. One process at a time locks it. The system
-//! releases the lock with the process, so a crash needs no clean-up. Deleting the lock file lets no second process in.
-//! Files are replaced atomically, even across a power cut.
+//! The home is its owner's alone, and is refused if others have access. One process at a time locks
+//! it. The system releases the lock with the process, so a crash needs no clean-up. Deleting the
+//! lock file lets no second process in. Files are replaced atomically, even across a power cut.
 
 #[cfg_attr(unix, path = "home/unix.rs")]
 #[cfg_attr(windows, path = "home/windows.rs")]
@@ -37,7 +37,8 @@ pub enum HomeError {
     /// The path is not a directory.
     #[error("{} is not a directory", dir.display())]
     NotADirectory { dir: PathBuf },
-    /// Another user owns it. If root used it, root's new files would keep the owner's node from starting.
+    /// Another user owns it. If root used it, root's new files would keep the owner's node from
+    /// starting.
     #[error("{} belongs to user {owner}", dir.display())]
     OfAnother { dir: PathBuf, owner: User },
     /// Someone other than its owner may read or enter it. `access` is what [`file::shared`] says.
@@ -58,11 +59,15 @@ pub trait WithPath<T> {
 
 impl<T> WithPath<T> for io::Result<T> {
     fn with_path(self, path: &Path) -> Result<T, HomeError> {
-        self.map_err(|error| HomeError::Io { path: path.to_owned(), detail: error.to_string() })
+        self.map_err(|error| HomeError::Io {
+            path: path.to_owned(),
+            detail: error.to_string(),
+        })
     }
 }
 
-/// A file or directory with the path at which it was found. That path may later lead to another one.
+/// A file or directory with the path at which it was found. That path may later lead to another
+/// one.
 #[derive(Debug)]
 pub struct Pinned {
     path: PathBuf,
@@ -72,12 +77,18 @@ pub struct Pinned {
 impl Pinned {
     /// Pins the file or directory that is at this path now. It can still be replaced.
     pub fn of(path: &Path) -> io::Result<Self> {
-        Ok(Self { path: path.to_owned(), found: system::OpenFile::at(path)? })
+        Ok(Self {
+            path: path.to_owned(),
+            found: system::OpenFile::at(path)?,
+        })
     }
 
     /// Pins a small file that never changes in place, so that [`Pinned::content`] can read it.
     pub fn with_content(path: &Path) -> io::Result<Self> {
-        Ok(Self { path: path.to_owned(), found: system::OpenFile::with_content(path)? })
+        Ok(Self {
+            path: path.to_owned(),
+            found: system::OpenFile::with_content(path)?,
+        })
     }
 
     /// The path at which it was found.
@@ -94,8 +105,15 @@ impl Pinned {
     /// Whether its path still leads to it, as far as the operating system can say.
     #[must_use]
     pub fn is_kept(&self) -> bool {
-        let is_gone = |error: io::Error| matches!(error.kind(), io::ErrorKind::NotFound | io::ErrorKind::NotADirectory);
-        self.found.is_at(&self.path).unwrap_or_else(|error| !is_gone(error))
+        let is_gone = |error: io::Error| {
+            matches!(
+                error.kind(),
+                io::ErrorKind::NotFound | io::ErrorKind::NotADirectory
+            )
+        };
+        self.found
+            .is_at(&self.path)
+            .unwrap_or_else(|error| !is_gone(error))
     }
 }
 
@@ -113,19 +131,25 @@ impl Home {
         confirm_private(dir)?;
         let path = dir.join(LOCK_FILE);
         let lock = system::lock(&path).with_path(&path)?;
-        let mut lock = lock.ok_or_else(|| HomeError::InUse { process: process_in(&path) })?;
+        let mut lock = lock.ok_or_else(|| HomeError::InUse {
+            process: process_in(&path),
+        })?;
         let place = Pinned::of(dir).with_path(dir)?;
         if !place.found.lock() {
             return Err(HomeError::InUse { process: None });
         }
         // The process id is only informative, so it needs no sync, and a full disk may refuse it.
-        let _ = lock.set_len(0).and_then(|()| lock.rewind()).and_then(|()| writeln!(lock, "{}", std::process::id()));
+        let _ = lock
+            .set_len(0)
+            .and_then(|()| lock.rewind())
+            .and_then(|()| writeln!(lock, "{}", std::process::id()));
         Ok(Self { place, lock })
     }
 
     /// Releases the lock and removes its file, as the last trace of a home that was given up.
     pub fn remove_lock(self) -> io::Result<()> {
-        // On Unix the directory's own lock keeps others out meanwhile. Windows removes no file that is held.
+        // On Unix the directory's own lock keeps others out meanwhile. Windows removes no file that
+        // is held.
         drop(self.lock);
         fs::remove_file(self.place.path().join(LOCK_FILE))
     }
@@ -152,18 +176,32 @@ pub fn usual() -> Option<PathBuf> {
 /// Checks that `dir` is a directory of this user's that nobody else can enter.
 pub fn confirm_private(dir: &Path) -> Result<(), HomeError> {
     confirm_own(dir)?;
-    file::shared(dir).map_or(Ok(()), |access| Err(HomeError::OpenToOthers { path: dir.to_owned(), access }))
+    file::shared(dir).map_or(Ok(()), |access| {
+        Err(HomeError::OpenToOthers {
+            path: dir.to_owned(),
+            access,
+        })
+    })
 }
 
 /// Checks that `dir` is a directory of this user's.
 pub fn confirm_own(dir: &Path) -> Result<(), HomeError> {
     let metadata = if_found(fs::metadata(dir)).with_path(dir)?;
-    let metadata = metadata.ok_or_else(|| HomeError::Missing { dir: dir.to_owned() })?;
+    let metadata = metadata.ok_or_else(|| HomeError::Missing {
+        dir: dir.to_owned(),
+    })?;
     if !metadata.is_dir() {
-        return Err(HomeError::NotADirectory { dir: dir.to_owned() });
+        return Err(HomeError::NotADirectory {
+            dir: dir.to_owned(),
+        });
     }
     let other = system::other_owner(dir).with_path(dir)?;
-    other.map_or(Ok(()), |owner| Err(HomeError::OfAnother { dir: dir.to_owned(), owner }))
+    other.map_or(Ok(()), |owner| {
+        Err(HomeError::OfAnother {
+            dir: dir.to_owned(),
+            owner,
+        })
+    })
 }
 
 /// Creates `dir` and its parents, privately and durably. An existing directory is left unchanged.
@@ -171,7 +209,10 @@ pub fn create_directory(dir: &Path) -> io::Result<()> {
     if dir.is_dir() {
         return Ok(());
     }
-    let parent = dir.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or(Path::new("."));
+    let parent = dir
+        .parent()
+        .filter(|parent| !parent.as_os_str().is_empty())
+        .unwrap_or(Path::new("."));
     // A drive that does not exist has no parent that could be made.
     if dir.parent().is_some() {
         create_directory(parent)?;
@@ -185,7 +226,12 @@ pub fn create_directory(dir: &Path) -> io::Result<()> {
 
 /// Removes a file or a directory tree, if it exists.
 pub fn remove(path: &Path) -> io::Result<()> {
-    if_found(if path.is_dir() { fs::remove_dir_all(path) } else { fs::remove_file(path) }).map(drop)
+    if_found(if path.is_dir() {
+        fs::remove_dir_all(path)
+    } else {
+        fs::remove_file(path)
+    })
+    .map(drop)
 }
 
 /// Turns the error "not found" into `None`.
@@ -196,7 +242,8 @@ pub fn if_found<T>(result: io::Result<T>) -> io::Result<Option<T>> {
     }
 }
 
-/// Opens a file of the home for reading. A pipe or a device is refused, since reading it may never end.
+/// Opens a file of the home for reading. A pipe or a device is refused, since reading it may never
+/// end.
 pub fn open_file(path: &Path) -> io::Result<File> {
     let file = system::open_nonblocking(path)?;
     match file.metadata()?.file_type() {
@@ -217,34 +264,50 @@ pub fn unfinished(path: &Path) -> PathBuf {
 /// Creates or replaces a private file, atomically and durably.
 pub fn replace_file(path: &Path, content: &[u8]) -> io::Result<()> {
     let (Some(dir), Some(_)) = (path.parent(), path.file_name()) else {
-        return Err(io::Error::new(io::ErrorKind::InvalidInput, "not the path of a file"));
+        return Err(io::Error::new(
+            io::ErrorKind::InvalidInput,
+            "not the path of a file",
+        ));
     };
-    let dir = if dir.as_os_str().is_empty() { Path::new(".") } else { dir };
+    let dir = if dir.as_os_str().is_empty() {
+        Path::new(".")
+    } else {
+        dir
+    };
     let new = unfinished(path);
     // A temporary file that a crash left behind may have another mode.
     if_found(fs::remove_file(&new))?;
-    let written = file::private().create_new(true).open(&new).and_then(|mut file| {
-        if cfg!(windows) {
-            file::make_private(&file, &new)?;
-        }
-        file.write_all(content)?;
-        file::sync(&file)
-    });
-    written.and_then(|()| system::rename(&new, path)).inspect_err(|_| {
-        let _ = fs::remove_file(&new);
-    })?;
+    let written = file::private()
+        .create_new(true)
+        .open(&new)
+        .and_then(|mut file| {
+            if cfg!(windows) {
+                file::make_private(&file, &new)?;
+            }
+            file.write_all(content)?;
+            file::sync(&file)
+        });
+    written
+        .and_then(|()| system::rename(&new, path))
+        .inspect_err(|_| {
+            let _ = fs::remove_file(&new);
+        })?;
     sync_directory(dir)
 }
 
-/// Gives a temporary file on any disk its name in the same directory, durably. An existing file of that name is an
-/// error, unless it is to be replaced.
+/// Gives a temporary file on any disk its name in the same directory, durably. An existing file of
+/// that name is an error, unless it is to be replaced.
 pub fn persist(file: NamedTempFile, to: &Path, replaces: bool) -> io::Result<()> {
     file::sync(file.as_file())?;
     let dir = file.path().parent().map(Path::to_owned).unwrap_or_default();
     let mut waiting = Some(file);
     system::when_closed(|| {
         let file = waiting.take().ok_or(io::ErrorKind::NotFound)?;
-        let named = if replaces { file.persist(to) } else { file.persist_noclobber(to) };
+        let named = if replaces {
+            file.persist(to)
+        } else {
+            file.persist_noclobber(to)
+        };
         named.map(drop).map_err(|refused| {
             waiting = Some(refused.file);
             refused.error
@@ -255,7 +318,11 @@ pub fn persist(file: NamedTempFile, to: &Path, replaces: bool) -> io::Result<()>
 
 fn process_in(lock: &Path) -> Option<u32> {
     let mut text = String::new();
-    open_file(lock).ok()?.take(16).read_to_string(&mut text).ok()?;
+    open_file(lock)
+        .ok()?
+        .take(16)
+        .read_to_string(&mut text)
+        .ok()?;
     text.trim().parse().ok()
 }
 
@@ -270,7 +337,12 @@ mod tests {
         create_directory(&dir).unwrap();
         let home = Home::open(&dir).unwrap();
         assert_eq!(file::shared(&dir), None);
-        assert_eq!(Home::open(&dir).unwrap_err(), HomeError::InUse { process: Some(std::process::id()) });
+        assert_eq!(
+            Home::open(&dir).unwrap_err(),
+            HomeError::InUse {
+                process: Some(std::process::id())
+            }
+        );
         home.remove_lock().unwrap();
         assert_eq!(fs::read_dir(&dir).unwrap().count(), 0);
     }
@@ -285,7 +357,10 @@ mod tests {
         replace_file(&path, b"second").unwrap();
         assert!(!pinned.is_kept());
         fs::remove_file(&path).unwrap();
-        assert_eq!((pinned.is_kept(), pinned.content().unwrap().to_vec()), (false, b"first".to_vec()));
+        assert_eq!(
+            (pinned.is_kept(), pinned.content().unwrap().to_vec()),
+            (false, b"first".to_vec())
+        );
     }
 
     #[test]
@@ -294,7 +369,12 @@ mod tests {
         let path = outside.path().join("vault");
         replace_file(&path, b"first").unwrap();
         let reading = open_file(&path).unwrap();
-        std::thread::spawn(move || (std::thread::sleep(std::time::Duration::from_millis(200)), drop(reading)));
+        std::thread::spawn(move || {
+            (
+                std::thread::sleep(std::time::Duration::from_millis(200)),
+                drop(reading),
+            )
+        });
         replace_file(&path, b"second").unwrap();
         assert_eq!(fs::read(&path).unwrap(), b"second");
     }
@@ -303,9 +383,15 @@ mod tests {
     fn a_home_that_is_missing_or_a_file_is_named() {
         let outside = tempfile::tempdir().unwrap();
         let dir = outside.path().join("allod");
-        assert_eq!(Home::open(&dir).unwrap_err(), HomeError::Missing { dir: dir.clone() });
+        assert_eq!(
+            Home::open(&dir).unwrap_err(),
+            HomeError::Missing { dir: dir.clone() }
+        );
         fs::write(&dir, "").unwrap();
-        assert_eq!(Home::open(&dir).unwrap_err(), HomeError::NotADirectory { dir });
+        assert_eq!(
+            Home::open(&dir).unwrap_err(),
+            HomeError::NotADirectory { dir }
+        );
     }
 
     #[test]

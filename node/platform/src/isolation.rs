@@ -13,7 +13,9 @@ pub fn is_alone() -> bool {
 /// The command that runs this test in a process of its own, on any system.
 pub fn again(test: &str) -> Command {
     let mut command = crate::process::this_program().expect("a running test has a program");
-    command.args(["--exact", "--nocapture", test]).env(CHILD, "1");
+    command
+        .args(["--exact", "--nocapture", test])
+        .env(CHILD, "1");
     command
 }
 
@@ -23,20 +25,33 @@ pub fn alone(line: &str, test: &str) -> Command {
     command
         .args(["-c", &format!("{line}; exec \"$0\" \"$@\"")])
         .arg(std::env::current_exe().expect("a running test has a program"));
-    command.args(["--exact", "--nocapture", test]).env(CHILD, "1");
+    command
+        .args(["--exact", "--nocapture", test])
+        .env(CHILD, "1");
     command
 }
 
 /// Runs a test in a process of its own, and asserts that it passes.
 pub fn passes_alone(line: &str, test: &str) -> std::process::Output {
-    let child = alone(line, test).output().expect("these tests run only where there is a shell");
+    let child = alone(line, test)
+        .output()
+        .expect("these tests run only where there is a shell");
     let said = String::from_utf8_lossy(&child.stdout);
-    assert!(child.status.success() && said.contains("1 passed"), "{said}{}", String::from_utf8_lossy(&child.stderr));
+    assert!(
+        child.status.success() && said.contains("1 passed"),
+        "{said}{}",
+        String::from_utf8_lossy(&child.stderr)
+    );
     child
 }
 
 /// Asserts that strace is installed, and may trace a child.
 pub fn require_strace() {
-    let tried = Command::new("strace").args(["-f", "-o", "/dev/null", "true"]).output();
-    assert!(tried.as_ref().is_ok_and(|output| output.status.success()), "this test needs strace: {tried:?}");
+    let tried = Command::new("strace")
+        .args(["-f", "-o", "/dev/null", "true"])
+        .output();
+    assert!(
+        tried.as_ref().is_ok_and(|output| output.status.success()),
+        "this test needs strace: {tried:?}"
+    );
 }

@@ -1,17 +1,20 @@
 //! The node's interface to the operating system.
 //!
 //! - [`home`] locks the home directory, checks its permissions, and replaces files atomically.
-//! - [`process`] hardens the process and manages its memory and terminal, and [`signals`] receives stop signals.
+//! - [`process`] hardens the process and manages its memory and terminal, and [`signals`] receives
+//!   stop signals.
 //! - [`sandbox`] parses untrusted files in a confined child process.
-//! - [`desktop`] opens the browser, starts the node at login, and uses the keyring and notifications.
+//! - [`desktop`] opens the browser, starts the node at login, and uses the keyring and
+//!   notifications.
 //! - [`caller`] finds out which local user made a connection.
 //! - [`defences`] tries which of these defences this computer really has.
 //! - [`rng()`] is the system's random source, and [`bucket`] limits a rate by its clock.
 //!
-//! It supports Linux, macOS and Windows. A module holds what they share and the documentation. What differs is in its
-//! submodule `system`, which is a file named after the system.
+//! It supports Linux, macOS and Windows. A module holds what they share and the documentation. What
+//! differs is in its submodule `system`, which is a file named after the system.
 //!
-//! WebAssembly gets only the items of this file, [`bucket`], [`shell::quoted`], and the types of the sandbox's limits.
+//! WebAssembly gets only the items of this file, [`bucket`], [`shell::quoted`], and the types of
+//! the sandbox's limits.
 //!
 //! # Example
 //!
@@ -69,11 +72,12 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use rand_core::{CryptoRng, UnwrapErr};
 
-/// `linux`, `macos` or `windows`, for sentences whose advice depends on it. It is empty in a browser.
+/// `linux`, `macos` or `windows`, for sentences whose advice depends on it. It is empty in a
+/// browser.
 pub const SYSTEM: &str = std::env::consts::OS;
 
-/// Whether a listener should set `SO_REUSEADDR`. On Unix that only ignores closed connections. Windows ignores those
-/// anyway, and would let the listener share a port that is taken.
+/// Whether a listener should set `SO_REUSEADDR`. On Unix that only ignores closed connections.
+/// Windows ignores those anyway, and would let the listener share a port that is taken.
 pub const REUSES_ADDRESS: bool = cfg!(unix);
 
 /// The machine's random source.

@@ -1,6 +1,8 @@
-//! Connections between programs on this computer, in which each end can tell which user the other is.
+//! Connections between programs on this computer, in which each end can tell which user the other
+//! is.
 //!
-//! They are Unix sockets, or named pipes on Windows. There the file at a socket's path holds the name of its pipe.
+//! They are Unix sockets, or named pipes on Windows. There the file at a socket's path holds the
+//! name of its pipe.
 
 #[cfg_attr(unix, path = "local_socket/unix.rs")]
 #[cfg_attr(windows, path = "local_socket/windows.rs")]
@@ -11,9 +13,11 @@ use std::{
     path::{Path, PathBuf},
 };
 
-/// Connects to the socket at this path. The error is `WouldBlock` while the listener's backlog is full.
+/// Connects to the socket at this path. The error is `WouldBlock` while the listener's backlog is
+/// full.
 pub use self::system::connect;
-/// Whether a program accepts connections at this path. It may block while the listener's backlog is full.
+/// Whether a program accepts connections at this path. It may block while the listener's backlog is
+/// full.
 pub use self::system::is_listening;
 /// The user at the other end, to be compared with [`crate::home::own_user`].
 pub use self::system::peer_user;
@@ -32,17 +36,31 @@ pub struct Listener {
 }
 
 impl Listener {
-    /// Binds a socket for its owner alone, in place of any file at this path. The directory must be private.
+    /// Binds a socket for its owner alone, in place of any file at this path. The directory must be
+    /// private.
     pub fn bind(path: &Path) -> io::Result<Self> {
         if_found(std::fs::remove_file(path))?;
-        Ok(Self { listener: system::Listener::bind(path)?, file: system::file_at(path), path: path.to_owned() })
+        Ok(Self {
+            listener: system::Listener::bind(path)?,
+            file: system::file_at(path),
+            path: path.to_owned(),
+        })
     }
 
-    /// Binds a socket that has a name and lies in no home. Another user may reach it, or take the name first.
+    /// Binds a socket that has a name and lies in no home. Another user may reach it, or take the
+    /// name first.
     pub fn bind_named(name: &str) -> io::Result<Self> {
         let path = system::named(name);
         let listener = system::Listener::bind_named(&path)?;
-        Ok(Self { listener, file: if cfg!(target_os = "macos") { system::file_at(&path) } else { None }, path })
+        Ok(Self {
+            listener,
+            file: if cfg!(target_os = "macos") {
+                system::file_at(&path)
+            } else {
+                None
+            },
+            path,
+        })
     }
 
     /// Waits for the next caller. No caller is lost if the future is dropped.
@@ -80,7 +98,10 @@ mod tests {
 
     async fn talk(listener: &Listener, mut client: Stream) {
         let (mut server, mut heard) = (listener.accept().await.unwrap(), String::new());
-        assert_eq!([peer_user(&server), peer_user(&client)], [Some(own_user()), Some(own_user())]);
+        assert_eq!(
+            [peer_user(&server), peer_user(&client)],
+            [Some(own_user()), Some(own_user())]
+        );
         server.write_all(b"last words").await.unwrap();
         drop(server);
         client.read_to_string(&mut heard).await.unwrap();
@@ -104,7 +125,13 @@ mod tests {
             tokio::task::yield_now().await;
         }
         let error = connect(&left).await.map(drop).unwrap_err();
-        assert!(matches!(error.kind(), io::ErrorKind::NotFound | io::ErrorKind::ConnectionRefused), "{error}");
+        assert!(
+            matches!(
+                error.kind(),
+                io::ErrorKind::NotFound | io::ErrorKind::ConnectionRefused
+            ),
+            "{error}"
+        );
     }
 
     #[tokio::test]

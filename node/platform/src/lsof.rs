@@ -1,7 +1,7 @@
 //! Asks `lsof`, which is part of macOS, what this user's programs have open.
 //!
-//! macOS has no `/proc`, and the structures of its own calls come only with Apple's SDK. `lsof` gives the same answers
-//! on Linux, where the tests run it.
+//! macOS has no `/proc`, and the structures of its own calls come only with Apple's SDK. `lsof`
+//! gives the same answers on Linux, where the tests run it.
 
 use std::{
     collections::HashSet,
@@ -11,27 +11,52 @@ use std::{
 
 use crate::user::own_user;
 
-const PROGRAM: &str = if cfg!(target_os = "macos") { "/usr/sbin/lsof" } else { "/usr/bin/lsof" };
+const PROGRAM: &str = if cfg!(target_os = "macos") {
+    "/usr/sbin/lsof"
+} else {
+    "/usr/bin/lsof"
+};
 
-/// One line for each field, which begins with the field's letter. It is empty if `lsof` can't be run.
+/// One line for each field, which begins with the field's letter. It is empty if `lsof` can't be
+/// run.
 fn list(options: &[&str]) -> String {
     let mut command = Command::new(PROGRAM);
-    command.args(["-n", "-P", "-w", "-a", "-u", &own_user().0]).args(options).env_clear().stdin(Stdio::null());
-    command.output().map(|output| String::from_utf8_lossy(&output.stdout).into_owned()).unwrap_or_default()
+    command
+        .args(["-n", "-P", "-w", "-a", "-u", &own_user().0])
+        .args(options)
+        .env_clear()
+        .stdin(Stdio::null());
+    command
+        .output()
+        .map(|output| String::from_utf8_lossy(&output.stdout).into_owned())
+        .unwrap_or_default()
 }
 
 /// Whether a program of this user has a TCP socket that is connected from `from` to `to`.
 pub fn has_connection(from: SocketAddr, to: SocketAddr) -> bool {
     let wanted = format!("n{from}->{to}");
-    list(&[&format!("-iTCP:{}", from.port()), "-sTCP:ESTABLISHED", "-Fn"]).lines().any(|line| line == wanted)
+    list(&[
+        &format!("-iTCP:{}", from.port()),
+        "-sTCP:ESTABLISHED",
+        "-Fn",
+    ])
+    .lines()
+    .any(|line| line == wanted)
 }
 
 /// The device and inode of each file that a program of this user has open for writing.
 pub fn written_files() -> HashSet<(u64, u64)> {
     let written = |file: &str| {
-        let field = |letter| file.lines().skip(1).find_map(|line| line.strip_prefix(letter));
+        let field = |letter| {
+            file.lines()
+                .skip(1)
+                .find_map(|line| line.strip_prefix(letter))
+        };
         field("a").filter(|access| ["w", "u"].contains(access))?;
-        Some((u64::from_str_radix(field("D0x")?, 16).ok()?, field("i")?.parse().ok()?))
+        Some((
+            u64::from_str_radix(field("D0x")?, 16).ok()?,
+            field("i")?.parse().ok()?,
+        ))
     };
     list(&["-FfaDi"]).split("\nf").filter_map(written).collect()
 }
@@ -48,14 +73,29 @@ mod tests {
 
     #[test]
     fn a_programs_connection_and_the_file_that_it_writes_are_found_and_nothing_else() {
-        assert!(std::path::Path::new(PROGRAM).exists(), "this test needs lsof");
-        let (listener, written) = (TcpListener::bind("127.0.0.1:0").unwrap(), tempfile::tempfile().unwrap());
-        let (call, read) = (TcpStream::connect(listener.local_addr().unwrap()).unwrap(), File::open(PROGRAM).unwrap());
+        assert!(
+            std::path::Path::new(PROGRAM).exists(),
+            "this test needs lsof"
+        );
+        let (listener, written) = (
+            TcpListener::bind("127.0.0.1:0").unwrap(),
+            tempfile::tempfile().unwrap(),
+        );
+        let (call, read) = (
+            TcpStream::connect(listener.local_addr().unwrap()).unwrap(),
+            File::open(PROGRAM).unwrap(),
+        );
         let (from, to) = (call.local_addr().unwrap(), call.peer_addr().unwrap());
         let [is_written, is_read] =
             [&written, &read].map(|file| file.metadata().map(|it| (it.dev(), it.ino())).unwrap());
         let mut command = Command::new("sleep");
-        let mut program = command.arg("600").stdin(OwnedFd::from(call)).stdout(written).stderr(read).spawn().unwrap();
+        let mut program = command
+            .arg("600")
+            .stdin(OwnedFd::from(call))
+            .stdout(written)
+            .stderr(read)
+            .spawn()
+            .unwrap();
         let (files, is_connected) = (written_files(), has_connection(from, to));
         let is_mistaken = has_connection(SocketAddr::new([127, 0, 0, 2].into(), from.port()), to);
         program.kill().and_then(|()| program.wait()).unwrap();

@@ -10,23 +10,24 @@ use std::{
     process::Command,
 };
 
-/// Raises the limit of open files to `wanted`, or as far as the system allows. Returns the most that it allows, if
-/// there is a known limit.
+/// Raises the limit of open files to `wanted`, or as far as the system allows. Returns the most
+/// that it allows, if there is a known limit.
 pub use self::system::allow_files;
-/// Returns freed memory to the system. The network refuses connections while resident memory is high, so a large import
-/// would otherwise leave the node unreachable.
+/// Returns freed memory to the system. The network refuses connections while resident memory is
+/// high, so a large import would otherwise leave the node unreachable.
 pub use self::system::give_back_memory;
 #[cfg(unix)]
 pub(crate) use self::system::lower_limit;
-/// Lowers the calling thread's priority. Under load it then gets a third of a normal thread's share on Linux.
+/// Lowers the calling thread's priority. Under load it then gets a third of a normal thread's share
+/// on Linux.
 pub use self::system::lower_priority;
 /// The calling thread's nice value.
 #[cfg(target_os = "linux")]
 pub use self::system::niceness;
 /// Prepares the process for any command. Call it before a thread starts.
 ///
-/// On Unix a limit on the size of files or of the address space no longer kills it. On Windows the console learns
-/// colours, and children no longer inherit the standard streams unasked.
+/// On Unix a limit on the size of files or of the address space no longer kills it. On Windows the
+/// console learns colours, and children no longer inherit the standard streams unasked.
 pub use self::system::prepare;
 /// The resident memory of this process, or 0 if it is unknown.
 pub use self::system::resident_bytes;
@@ -37,19 +38,23 @@ pub(crate) use self::system::usage_of;
 #[cfg(target_os = "linux")]
 pub(crate) use self::system::{check, emulator, status_kib};
 
-/// Keeps the user's other programs from reading this process's memory, and disables core dumps. On Unix it also makes
-/// new files private to their owner.
+/// Keeps the user's other programs from reading this process's memory, and disables core dumps. On
+/// Unix it also makes new files private to their owner.
 pub fn keep_out_others() -> Result<(), &'static str> {
-    system::keep_out_others().map_err(|_| "the system would not keep this process's memory from others")
+    system::keep_out_others()
+        .map_err(|_| "the system would not keep this process's memory from others")
 }
 
 /// Makes glibc map large buffers instead of taking them from the heap.
 ///
-/// Each dialled QUIC connection has a receive buffer of 3 MB and touches little of it. glibc clears buffers from the
-/// heap, which makes every page resident.
+/// Each dialled QUIC connection has a receive buffer of 3 MB and touches little of it. glibc clears
+/// buffers from the heap, which makes every page resident.
 pub fn map_large_buffers() {
     #[cfg(all(target_os = "linux", target_env = "gnu"))]
-    #[expect(unsafe_code, reason = "the standard library does not tune the allocator")]
+    #[expect(
+        unsafe_code,
+        reason = "the standard library does not tune the allocator"
+    )]
     // SAFETY: sets two thresholds of the allocator, and changes nothing that Rust sees.
     unsafe {
         libc::mallopt(libc::M_MMAP_THRESHOLD, 2 << 20);
@@ -57,8 +62,8 @@ pub fn map_large_buffers() {
     }
 }
 
-/// Locks all pages in memory, but only if locking is unlimited. Otherwise allocations would fail at the limit. Only
-/// Linux can lock pages that are yet to come.
+/// Locks all pages in memory, but only if locking is unlimited. Otherwise allocations would fail at
+/// the limit. Only Linux can lock pages that are yet to come.
 pub fn lock_memory() {
     #[cfg(target_os = "linux")]
     system::lock_memory();
@@ -76,7 +81,9 @@ pub fn memory_is_locked() -> bool {
 /// Whether this error says that the process or the system has too many open files.
 #[must_use]
 pub fn is_out_of_files(error: &io::Error) -> bool {
-    error.raw_os_error().is_some_and(|code| system::OUT_OF_FILES.contains(&code))
+    error
+        .raw_os_error()
+        .is_some_and(|code| system::OUT_OF_FILES.contains(&code))
 }
 
 /// A command that starts this program again.
@@ -84,7 +91,8 @@ pub fn this_program() -> io::Result<Command> {
     Ok(command_for(std::env::current_exe()?))
 }
 
-/// A command for a program that was built as this one was. Under qemu, the kernel may not know how to start it.
+/// A command for a program that was built as this one was. Under qemu, the kernel may not know how
+/// to start it.
 #[must_use]
 pub fn command_for(program: PathBuf) -> Command {
     #[cfg(target_os = "linux")]
@@ -96,7 +104,8 @@ pub fn command_for(program: PathBuf) -> Command {
     Command::new(program)
 }
 
-/// A command for this program or its launcher that outlives the terminal's Ctrl-C, and opens no window.
+/// A command for this program or its launcher that outlives the terminal's Ctrl-C, and opens no
+/// window.
 #[must_use]
 pub fn detached(program: impl AsRef<Path>) -> Command {
     let mut command = command_for(program.as_ref().to_owned());
@@ -107,10 +116,13 @@ pub fn detached(program: impl AsRef<Path>) -> Command {
 /// The login name of the person who started the process.
 #[must_use]
 pub fn user_name() -> Option<String> {
-    std::env::var(if cfg!(windows) { "USERNAME" } else { "USER" }).ok().filter(|user| !user.is_empty())
+    std::env::var(if cfg!(windows) { "USERNAME" } else { "USER" })
+        .ok()
+        .filter(|user| !user.is_empty())
 }
 
-/// Overwrites the unused part of this thread's stack, where earlier calls may have left copies of keys.
+/// Overwrites the unused part of this thread's stack, where earlier calls may have left copies of
+/// keys.
 #[inline(never)]
 pub fn clear_stack() {
     // The engine's steps use about 50 KiB of stack, and a thread has 2 MiB.

@@ -1,11 +1,12 @@
 //! Parses untrusted files in a confined child process.
 //!
-//! The node starts this same program with the hidden command [`VERB`] and the name of a [`Job`]. The child gives up
-//! all that the system lets it (see `system`). It asks the node for the parts of the file that it needs, and sends
-//! frames back (see `frames`). The node limits its time, memory and output, and trusts nothing that it sends.
+//! The node starts this same program with the hidden command [`VERB`] and the name of a [`Job`].
+//! The child gives up all that the system lets it (see `system`). It asks the node for the parts of
+//! the file that it needs, and sends frames back (see `frames`). The node limits its time, memory
+//! and output, and trusts nothing that it sends.
 //!
-//! A new parser needs a `static` [`Job`], a function that reads and validates its [`Stream`], and a line in the
-//! program's `program::JOBS`. Everything here blocks.
+//! A new parser needs a `static` [`Job`], a function that reads and validates its [`Stream`], and a
+//! line in the program's `program::JOBS`. Everything here blocks.
 
 mod allowance;
 mod child;
@@ -51,11 +52,20 @@ pub struct Job {
 }
 
 impl Job {
-    /// Defines a job. `work` runs in the child. An error from it counts as a crash, so a file's faults must be sent as
-    /// frames.
+    /// Defines a job. `work` runs in the child. An error from it counts as a crash, so a file's
+    /// faults must be sent as frames.
     #[must_use]
-    pub const fn new(name: &'static str, limits: Limits, work: fn(&Parent) -> io::Result<()>) -> Self {
-        Self { name, limits, work, slots: Slots::new() }
+    pub const fn new(
+        name: &'static str,
+        limits: Limits,
+        work: fn(&Parent) -> io::Result<()>,
+    ) -> Self {
+        Self {
+            name,
+            limits,
+            work,
+            slots: Slots::new(),
+        }
     }
 
     /// The argument that tells a child its job.
@@ -64,7 +74,8 @@ impl Job {
         self.name
     }
 
-    /// Gives a file to a new child, and waits if the job has too many children. See [`Sandbox::run`].
+    /// Gives a file to a new child, and waits if the job has too many children. See
+    /// [`Sandbox::run`].
     pub fn run<F: Read + Seek>(
         &'static self,
         order: &impl Serialize,
@@ -74,19 +85,24 @@ impl Job {
         Sandbox::of(self).run(order, file, size_bytes)
     }
 
-    /// Reads these bytes as if a child had sent them about `file`. Tests and fuzzers use it to simulate a hostile
-    /// child.
+    /// Reads these bytes as if a child had sent them about `file`. Tests and fuzzers use it to
+    /// simulate a hostile child.
     #[must_use]
     pub fn replay<'f>(&self, sent: &[u8], file: &'f [u8]) -> Stream<io::Cursor<&'f [u8]>> {
         let channel = Box::new(frames::Recorded(io::Cursor::new(sent.to_vec())));
-        Stream::new(channel, self.limits.output_bytes, io::Cursor::new(file), Some(file.len() as u64))
+        Stream::new(
+            channel,
+            self.limits.output_bytes,
+            io::Cursor::new(file),
+            Some(file.len() as u64),
+        )
     }
 }
 
 /// A child that is reused for many files, since a Maildir has too many to start one for each.
 ///
-/// A child that did not finish a file is killed, and the next file gets a new one. The child ends when the last clone
-/// is dropped.
+/// A child that did not finish a file is killed, and the next file gets a new one. The child ends
+/// when the last clone is dropped.
 #[derive(Clone)]
 pub struct Sandbox {
     job: &'static Job,
@@ -97,13 +113,16 @@ impl Sandbox {
     /// Creates a sandbox. Its child starts with the first file.
     #[must_use]
     pub fn of(job: &'static Job) -> Self {
-        Self { job, idle: Arc::default() }
+        Self {
+            job,
+            idle: Arc::default(),
+        }
     }
 
     /// Gives the child a file, and parameters that it reads with [`Parent::order`].
     ///
-    /// A file without `size_bytes` is read from front to back, and its limits grow as it is read. The child's first
-    /// file determines the memory limit.
+    /// A file without `size_bytes` is read from front to back, and its limits grow as it is read.
+    /// The child's first file determines the memory limit.
     pub fn run<F: Read + Seek>(
         &self,
         order: &impl Serialize,
@@ -112,7 +131,12 @@ impl Sandbox {
     ) -> Result<Stream<F>, Stopped> {
         let order = serde_json::to_vec(&(size_bytes, order)).map_err(|_| Stopped::NotStarted)?;
         let child = Lease::take(self.job, &self.idle, size_bytes.unwrap_or_default())?;
-        let mut stream = Stream::new(Box::new(child), self.job.limits.output_bytes, file, size_bytes);
+        let mut stream = Stream::new(
+            Box::new(child),
+            self.job.limits.output_bytes,
+            file,
+            size_bytes,
+        );
         stream.tell(frames::DATA, &order)?;
         Ok(stream)
     }

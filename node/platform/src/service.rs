@@ -1,4 +1,5 @@
-//! What passes between a running node and the service manager that started it. Only systemd asks for it.
+//! What passes between a running node and the service manager that started it. Only systemd asks
+//! for it.
 
 use std::path::PathBuf;
 

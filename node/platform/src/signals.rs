@@ -1,9 +1,11 @@
 //! Receives the signals that end a node or a command: SIGTERM, SIGHUP and SIGINT.
 //!
-//! A SIGINT ends a node at once if it is already stopping. A SIGHUP that was ignored before the program started
-//! (`nohup`) stays ignored. On Windows, Ctrl-Break and a shutdown count as SIGTERM, and a closed console as SIGHUP.
+//! A SIGINT ends a node at once if it is already stopping. A SIGHUP that was ignored before the
+//! program started (`nohup`) stays ignored. On Windows, Ctrl-Break and a shutdown count as SIGTERM,
+//! and a closed console as SIGHUP.
 //!
-//! A server takes SIGHUP as the order to reload, unless the signal comes from its terminal being closed.
+//! A server takes SIGHUP as the order to reload, unless the signal comes from its terminal being
+//! closed.
 
 use std::{io, time::Duration};
 
@@ -15,14 +17,15 @@ use crate::terminal;
 #[cfg_attr(windows, path = "signals/windows.rs")]
 mod system;
 
-/// The installed signal handlers. After `listen`, these signals no longer end the process by themselves, and `next`
-/// waits for one.
+/// The installed signal handlers. After `listen`, these signals no longer end the process by
+/// themselves, and `next` waits for one.
 pub use self::system::Signals;
 
 /// The exit code of a program that Ctrl-C ended.
 pub(crate) const INTERRUPTED: i32 = 130;
 
-/// How long after a SIGHUP a server watches its terminal. Some terminals send the signal just before they close.
+/// How long after a SIGHUP a server watches its terminal. Some terminals send the signal just
+/// before they close.
 const CLOSES_WITHIN: Duration = Duration::from_secs(2);
 const WATCH_EVERY: Duration = Duration::from_millis(50);
 
@@ -46,19 +49,22 @@ pub enum Farewell {
 }
 
 impl Signals {
-    /// Waits for the signal that stops the node. A further SIGINT exits at once, which is safe because acknowledged
-    /// writes are durable.
+    /// Waits for the signal that stops the node. A further SIGINT exits at once, which is safe
+    /// because acknowledged writes are durable.
     pub async fn farewell(mut self) -> Farewell {
         let told = self.next().await;
         self.leave(told)
     }
 
-    /// Like [`Self::farewell`], for a company's node or a market. Each SIGHUP calls `reload`, also under `nohup`. It
-    /// stops the server only if the terminal that the server has now is closed.
+    /// Like [`Self::farewell`], for a company's node or a market. Each SIGHUP calls `reload`, also
+    /// under `nohup`. It stops the server only if the terminal that the server has now is closed.
     ///
     /// # Errors
     /// If SIGHUP can't be received.
-    pub fn farewell_of_server(mut self, reload: impl AsyncFn()) -> io::Result<impl Future<Output = Farewell>> {
+    pub fn farewell_of_server(
+        mut self,
+        reload: impl AsyncFn(),
+    ) -> io::Result<impl Future<Output = Farewell>> {
         let is_at_terminal = !self.hear_hang_up()? && terminal::is_present();
         Ok(async move {
             let mut watched_until = Instant::now();
@@ -126,7 +132,14 @@ mod tests {
             return;
         }
         let test = "a_second_ctrl_c_does_not_wait_for_a_node_that_takes_long_to_stop";
-        let child = alone(":", &format!("signals::tests::{test}")).output().unwrap();
-        assert_eq!(child.status.code(), Some(INTERRUPTED), "{}", String::from_utf8_lossy(&child.stdout));
+        let child = alone(":", &format!("signals::tests::{test}"))
+            .output()
+            .unwrap();
+        assert_eq!(
+            child.status.code(),
+            Some(INTERRUPTED),
+            "{}",
+            String::from_utf8_lossy(&child.stdout)
+        );
     }
 }

@@ -1,6 +1,7 @@
 //! The terminal and standard output that the process was started with.
 //!
-//! A prompt for a secret turns off the echo. The terminal gets its settings back even if a signal ends the process.
+//! A prompt for a secret turns off the echo. The terminal gets its settings back even if a signal
+//! ends the process.
 
 #[cfg_attr(unix, path = "terminal/unix.rs")]
 #[cfg_attr(windows, path = "terminal/windows.rs")]
@@ -52,8 +53,8 @@ pub fn unseen<T>(ask: impl FnOnce() -> T) -> T {
     answer
 }
 
-/// Like [`unseen`], for a process without signal handlers. Ctrl-C and SIGTERM end it only after the terminal is
-/// restored.
+/// Like [`unseen`], for a process without signal handlers. Ctrl-C and SIGTERM end it only after the
+/// terminal is restored.
 pub fn interrupted_after<T>(ask: impl FnOnce() -> io::Result<T>) -> io::Result<T> {
     system::interrupted_after(|| unseen(ask))
 }

@@ -1,6 +1,9 @@
 //! What the modules for Windows share: errors, wide strings, users and security descriptors.
 
-#![allow(unsafe_code, reason = "calls of Windows that have no safe form in the standard library")]
+#![allow(
+    unsafe_code,
+    reason = "calls of Windows that have no safe form in the standard library"
+)]
 
 use std::{
     ffi::{OsStr, c_void},
@@ -22,14 +25,16 @@ use windows_sys::Win32::{
     Security::{
         ACCESS_ALLOWED_ACE, ACL,
         Authorization::{
-            ConvertSidToStringSidW, ConvertStringSecurityDescriptorToSecurityDescriptorW, GetSecurityInfo,
-            SDDL_REVISION_1, SE_FILE_OBJECT,
+            ConvertSidToStringSidW, ConvertStringSecurityDescriptorToSecurityDescriptorW,
+            GetSecurityInfo, SDDL_REVISION_1, SE_FILE_OBJECT,
         },
-        DACL_SECURITY_INFORMATION, GetAce, GetSecurityDescriptorDacl, GetSecurityDescriptorOwner, GetTokenInformation,
-        OWNER_SECURITY_INFORMATION, PSID, SECURITY_ATTRIBUTES, SetKernelObjectSecurity, TOKEN_QUERY, TOKEN_USER,
-        TokenUser,
+        DACL_SECURITY_INFORMATION, GetAce, GetSecurityDescriptorDacl, GetSecurityDescriptorOwner,
+        GetTokenInformation, OWNER_SECURITY_INFORMATION, PSID, SECURITY_ATTRIBUTES,
+        SetKernelObjectSecurity, TOKEN_QUERY, TOKEN_USER, TokenUser,
     },
-    Storage::FileSystem::{BY_HANDLE_FILE_INFORMATION, FILE_FLAG_BACKUP_SEMANTICS, GetFileInformationByHandle},
+    Storage::FileSystem::{
+        BY_HANDLE_FILE_INFORMATION, FILE_FLAG_BACKUP_SEMANTICS, GetFileInformationByHandle,
+    },
     System::{
         SystemServices::{ACCESS_ALLOWED_ACE_TYPE, ACCESS_ALLOWED_CALLBACK_ACE_TYPE},
         Threading::{GetCurrentProcess, OpenProcessToken},
@@ -43,17 +48,27 @@ pub const ADMINISTRATORS: &str = "S-1-5-32-544";
 
 /// Turns a `BOOL` into a result.
 pub fn check(returned: i32) -> io::Result<()> {
-    if returned == 0 { Err(io::Error::last_os_error()) } else { Ok(()) }
+    if returned == 0 {
+        Err(io::Error::last_os_error())
+    } else {
+        Ok(())
+    }
 }
 
 /// Turns a returned error code into a result.
 pub fn check_code(returned: u32) -> io::Result<()> {
-    if returned == 0 { Ok(()) } else { Err(io::Error::from_raw_os_error(returned.cast_signed())) }
+    if returned == 0 {
+        Ok(())
+    } else {
+        Err(io::Error::from_raw_os_error(returned.cast_signed()))
+    }
 }
 
 /// Whether an error is one of these codes.
 pub fn is_one_of(error: &io::Error, codes: &[u32]) -> bool {
-    error.raw_os_error().is_some_and(|code| codes.contains(&code.cast_unsigned()))
+    error
+        .raw_os_error()
+        .is_some_and(|code| codes.contains(&code.cast_unsigned()))
 }
 
 /// Takes over the handle that a call has just returned.
@@ -79,7 +94,10 @@ pub fn this_process() -> HANDLE {
 
 /// Opens a file or a directory with just these rights. With none, only its attributes can be read.
 pub fn open(path: &Path, rights: u32) -> io::Result<File> {
-    OpenOptions::new().access_mode(rights).custom_flags(FILE_FLAG_BACKUP_SEMANTICS).open(path)
+    OpenOptions::new()
+        .access_mode(rights)
+        .custom_flags(FILE_FLAG_BACKUP_SEMANTICS)
+        .open(path)
 }
 
 /// The number of the volume and the number of the file that a path leads to.
@@ -87,19 +105,24 @@ pub fn identity(path: &Path) -> io::Result<(u32, u64)> {
     let (file, mut about) = (open(path, 0)?, BY_HANDLE_FILE_INFORMATION::default());
     // SAFETY: the handle is open, and `about` outlives the call.
     check(unsafe { GetFileInformationByHandle(file.as_raw_handle(), &raw mut about) })?;
-    Ok((about.dwVolumeSerialNumber, u64::from(about.nFileIndexHigh) << 32 | u64::from(about.nFileIndexLow)))
+    Ok((
+        about.dwVolumeSerialNumber,
+        u64::from(about.nFileIndexHigh) << 32 | u64::from(about.nFileIndexLow),
+    ))
 }
 
 /// Opens the access token of a process.
 pub fn token(process: HANDLE, rights: u32) -> io::Result<OwnedHandle> {
     let mut token = null_mut();
-    // SAFETY: a wrong handle makes the call fail. It writes a new handle to `token`, which outlives it.
+    // SAFETY: a wrong handle makes the call fail. It writes a new handle to `token`, which outlives
+    // it.
     unsafe { check(OpenProcessToken(process, rights, &raw mut token)).and_then(|()| owned(token)) }
 }
 
 /// The SID of this process's user.
 pub fn own_sid() -> &'static str {
-    static OWN: LazyLock<String> = LazyLock::new(|| user_of(this_process()).expect("a process may read its own token"));
+    static OWN: LazyLock<String> =
+        LazyLock::new(|| user_of(this_process()).expect("a process may read its own token"));
     &OWN
 }
 
@@ -107,10 +130,20 @@ pub fn own_sid() -> &'static str {
 pub fn user_of(process: HANDLE) -> io::Result<String> {
     // The SID follows the structure, and has at most 68 bytes.
     let (token, mut buffer, mut length) = (token(process, TOKEN_QUERY)?, [0_u64; 16], 0);
-    let (at, size) = (buffer.as_mut_ptr().cast::<c_void>(), size_of_val(&buffer) as u32);
-    // SAFETY: the buffer is aligned for a `TOKEN_USER` and has this size. After a success it holds one.
+    let (at, size) = (
+        buffer.as_mut_ptr().cast::<c_void>(),
+        size_of_val(&buffer) as u32,
+    );
+    // SAFETY: the buffer is aligned for a `TOKEN_USER` and has this size. After a success it holds
+    // one.
     unsafe {
-        check(GetTokenInformation(token.as_raw_handle(), TokenUser, at, size, &raw mut length))?;
+        check(GetTokenInformation(
+            token.as_raw_handle(),
+            TokenUser,
+            at,
+            size,
+            &raw mut length,
+        ))?;
         user((*at.cast::<TOKEN_USER>()).User.Sid)
     }
 }
@@ -143,12 +176,13 @@ impl Descriptor {
         let (text, mut made) = (wide(sddl), null_mut());
         let convert = ConvertStringSecurityDescriptorToSecurityDescriptorW;
         // SAFETY: the text has a final zero, and both it and `made` outlive the call.
-        check(unsafe { convert(text.as_ptr(), SDDL_REVISION_1, &raw mut made, null_mut()) }).map(|()| Self(made))
+        check(unsafe { convert(text.as_ptr(), SDDL_REVISION_1, &raw mut made, null_mut()) })
+            .map(|()| Self(made))
     }
 
-    /// This user owns the object and has all rights. Nobody else has any, and nothing is inherited from above.
-    /// With `is_directory`, all that is made inside gets the same. If the directory is made with it, no process below
-    /// the usual integrity level, such as a reader, may read there.
+    /// This user owns the object and has all rights. Nobody else has any, and nothing is inherited
+    /// from above. With `is_directory`, all that is made inside gets the same. If the directory is
+    /// made with it, no process below the usual integrity level, such as a reader, may read there.
     pub fn private(is_directory: bool) -> io::Result<Self> {
         let me = own_sid();
         Self::parse(&match is_directory {
@@ -160,8 +194,12 @@ impl Descriptor {
     /// That of a file, a directory or a pipe that is open with `READ_CONTROL`.
     pub fn of(object: &(impl AsRawHandle + ?Sized)) -> io::Result<Self> {
         let (handle, mut found) = (object.as_raw_handle(), null_mut());
-        let (parts, none) = (OWNER_SECURITY_INFORMATION | DACL_SECURITY_INFORMATION, null_mut::<c_void>());
-        // SAFETY: the handle is open. The four optional results are null, and `found` outlives the call.
+        let (parts, none) = (
+            OWNER_SECURITY_INFORMATION | DACL_SECURITY_INFORMATION,
+            null_mut::<c_void>(),
+        );
+        // SAFETY: the handle is open. The four optional results are null, and `found` outlives the
+        // call.
         check_code(unsafe {
             GetSecurityInfo(
                 handle,
@@ -181,24 +219,32 @@ impl Descriptor {
         let (mut owner, mut is_default) = (null_mut(), 0);
         // SAFETY: the owner is null or lies within the descriptor.
         unsafe {
-            check(GetSecurityDescriptorOwner(self.0, &raw mut owner, &raw mut is_default)).and_then(|()| user(owner))
+            check(GetSecurityDescriptorOwner(
+                self.0,
+                &raw mut owner,
+                &raw mut is_default,
+            ))
+            .and_then(|()| user(owner))
         }
     }
 
-    /// Each user or group that is given rights, with those rights. What is denied is not subtracted.
+    /// Each user or group that is given rights, with those rights. What is denied is not
+    /// subtracted.
     pub fn allowed(&self) -> io::Result<Vec<(String, u32)>> {
         let (list, mut allowed) = (self.list()?, Vec::new());
         if list.is_null() {
             // An object without a list, as on a FAT disk, is open to all.
             return Ok(vec![(EVERYONE.to_owned(), u32::MAX)]);
         }
-        // SAFETY: the list and its entries lie within the descriptor. Both types of entry begin alike.
+        // SAFETY: the list and its entries lie within the descriptor. Both types of entry begin
+        // alike.
         unsafe {
             for index in 0..(*list).AceCount {
                 let mut entry = null_mut();
                 check(GetAce(list, index.into(), &raw mut entry))?;
                 let entry = entry.cast::<ACCESS_ALLOWED_ACE>();
-                if [ACCESS_ALLOWED_ACE_TYPE, ACCESS_ALLOWED_CALLBACK_ACE_TYPE].contains(&(*entry).Header.AceType.into())
+                if [ACCESS_ALLOWED_ACE_TYPE, ACCESS_ALLOWED_CALLBACK_ACE_TYPE]
+                    .contains(&(*entry).Header.AceType.into())
                 {
                     allowed.push((user((&raw mut (*entry).SidStart).cast())?, (*entry).Mask));
                 }
@@ -207,7 +253,8 @@ impl Descriptor {
         Ok(allowed)
     }
 
-    /// Gives an object that is open with `WRITE_DAC` this list of rights. What is in a directory already keeps its own.
+    /// Gives an object that is open with `WRITE_DAC` this list of rights. What is in a directory
+    /// already keeps its own.
     pub fn apply(&self, object: HANDLE) -> io::Result<()> {
         // SAFETY: a wrong handle makes the call fail, and the descriptor is valid.
         check(unsafe { SetKernelObjectSecurity(object, DACL_SECURITY_INFORMATION, self.0) })
@@ -216,13 +263,24 @@ impl Descriptor {
     /// The argument by which a new object gets this descriptor. It must not outlive the descriptor.
     pub fn attributes(&self) -> SECURITY_ATTRIBUTES {
         let length = size_of::<SECURITY_ATTRIBUTES>() as u32;
-        SECURITY_ATTRIBUTES { nLength: length, lpSecurityDescriptor: self.0, bInheritHandle: 0 }
+        SECURITY_ATTRIBUTES {
+            nLength: length,
+            lpSecurityDescriptor: self.0,
+            bInheritHandle: 0,
+        }
     }
 
     fn list(&self) -> io::Result<*mut ACL> {
         let (mut is_present, mut list, mut is_default) = (0, null_mut(), 0);
         // SAFETY: the descriptor is valid, and the three results outlive the call.
-        check(unsafe { GetSecurityDescriptorDacl(self.0, &raw mut is_present, &raw mut list, &raw mut is_default) })?;
+        check(unsafe {
+            GetSecurityDescriptorDacl(
+                self.0,
+                &raw mut is_present,
+                &raw mut list,
+                &raw mut is_default,
+            )
+        })?;
         Ok(if is_present == 0 { null_mut() } else { list })
     }
 }

@@ -1,7 +1,8 @@
 //! Searches one greyscale picture for a code, with bounded work.
 //!
-//! rxing's own entry point tries every triple of finder patterns, so a small file that is tiled with them takes
-//! minutes. This module calls its steps one by one and limits each. A panic counts as no result.
+//! rxing's own entry point tries every triple of finder patterns, so a small file that is tiled
+//! with them takes minutes. This module calls its steps one by one and limits each. A panic counts
+//! as no result.
 
 use std::{
     cell::Cell,
@@ -20,7 +21,8 @@ use rxing::{
 };
 use zeroize::Zeroizing;
 
-/// The number of rows that are searched for finder patterns at once. The time is quadratic in the patterns found.
+/// The number of rows that are searched for finder patterns at once. The time is quadratic in the
+/// patterns found.
 const BAND_ROWS: u32 = 768;
 
 /// The overlap of two bands. A larger finder pattern on their border is found at a smaller scale.
@@ -52,21 +54,28 @@ pub(super) struct Effort {
 
 impl Effort {
     pub(super) fn of_pixels(pixels_left: u64) -> Self {
-        Self { pixels_left, candidates_left: CANDIDATES_MAX }
+        Self {
+            pixels_left,
+            candidates_left: CANDIDATES_MAX,
+        }
     }
 
-    /// Searches for a dark code on a light background. A picture that exceeds the budget is not searched.
+    /// Searches for a dark code on a light background. A picture that exceeds the budget is not
+    /// searched.
     pub(super) fn look(&mut self, grey: &GrayImage) -> Look {
         let pixels = u64::from(grey.width()) * u64::from(grey.height());
         let Some(pixels_left) = self.pixels_left.checked_sub(pixels) else {
             return Look::Nothing;
         };
         self.pixels_left = pixels_left;
-        unless_it_panics(|| self.candidates(grey)).flatten().unwrap_or(Look::Nothing)
+        unless_it_panics(|| self.candidates(grey))
+            .flatten()
+            .unwrap_or(Look::Nothing)
     }
 
     fn candidates(&mut self, grey: &GrayImage) -> Option<Look> {
-        let source = Luma8Source::new_with_slice(grey.as_raw(), grey.width(), grey.height()).ok()?;
+        let source =
+            Luma8Source::new_with_slice(grey.as_raw(), grey.width(), grey.height()).ok()?;
         let binarizer = HybridBinarizer::new(source);
         let modules = binarizer.get_black_matrix().ok()?;
         let candidates = GenerateFinderPatternSets(&mut finder_patterns(modules)?);
@@ -85,7 +94,9 @@ impl Effort {
         }
         let likeliest = candidates.first()?;
         let sides = likeliest.bl.size + likeliest.tl.size + likeliest.tr.size;
-        Some(Look::Unread { module_pixels: sides as f32 / (3.0 * FINDER_PATTERN_MODULES) })
+        Some(Look::Unread {
+            module_pixels: sides as f32 / (3.0 * FINDER_PATTERN_MODULES),
+        })
     }
 }
 
@@ -98,7 +109,8 @@ fn finder_patterns(modules: &BitMatrix) -> Option<Vec<ConcentricPattern>> {
         let rows = BAND_ROWS.min(height - top);
         for mut pattern in FindFinderPatterns(&band(modules, top, rows)?, true, 0) {
             pattern.p.y += top as f32;
-            let seen_before = |old: &ConcentricPattern| Point::distance(old.p, pattern.p) < old.size as f32 / 2.0;
+            let seen_before =
+                |old: &ConcentricPattern| Point::distance(old.p, pattern.p) < old.size as f32 / 2.0;
             if !patterns.iter().any(seen_before) {
                 patterns.push(pattern);
             }
@@ -126,7 +138,8 @@ thread_local! {
     static PANIC_IS_CAUGHT: Cell<bool> = const { Cell::new(false) };
 }
 
-/// Runs a decoder. A panic gives `None` and prints nothing, since a strange picture is no fault of this program.
+/// Runs a decoder. A panic gives `None` and prints nothing, since a strange picture is no fault of
+/// this program.
 pub(super) fn unless_it_panics<T>(decoder: impl FnOnce() -> T) -> Option<T> {
     static HOOK: Once = Once::new();
     HOOK.call_once(|| {
@@ -155,7 +168,11 @@ mod tests {
         let from_centre = |place: u32| (place % 9).abs_diff(4);
         GrayImage::from_fn(width, height, |x, y| {
             let event_buffer = from_centre(x).max(from_centre(y));
-            Luma([if event_buffer == 2 || event_buffer == 4 { 255 } else { 0 }])
+            Luma([if event_buffer == 2 || event_buffer == 4 {
+                255
+            } else {
+                0
+            }])
         })
     }
 
@@ -165,8 +182,12 @@ mod tests {
     }
 
     fn modules(grey: &GrayImage) -> BitMatrix {
-        let source = Luma8Source::new_with_slice(grey.as_raw(), grey.width(), grey.height()).unwrap();
-        HybridBinarizer::new(source).get_black_matrix().unwrap().clone()
+        let source =
+            Luma8Source::new_with_slice(grey.as_raw(), grey.width(), grey.height()).unwrap();
+        HybridBinarizer::new(source)
+            .get_black_matrix()
+            .unwrap()
+            .clone()
     }
 
     #[test]
@@ -176,7 +197,10 @@ mod tests {
         // Trying every triple of this picture would take days.
         let mut effort = Effort::of_pixels(u64::MAX);
         assert!(matches!(effort.look(&tiled(4_000, 3_000)), Look::Nothing));
-        assert_eq!(effort.candidates_left, CANDIDATES_MAX, "no triple was tried");
+        assert_eq!(
+            effort.candidates_left, CANDIDATES_MAX,
+            "no triple was tried"
+        );
     }
 
     #[test]
@@ -186,7 +210,10 @@ mod tests {
         assert!(matches!(effort.look(&tiles), Look::Unread { .. }));
         assert!(effort.candidates_left < CANDIDATES_MAX);
         effort.candidates_left = 0;
-        assert!(matches!(effort.look(&drawn("ALLOD:A")), Look::Unread { .. }));
+        assert!(matches!(
+            effort.look(&drawn("ALLOD:A")),
+            Look::Unread { .. }
+        ));
     }
 
     #[test]
@@ -204,14 +231,17 @@ mod tests {
             let mut wall = GrayImage::from_pixel(300, 1_500, Luma([230]));
             image::imageops::replace(&mut wall, &drawn("ALLOD:A"), 20, top);
             let mut effort = Effort::of_pixels(u64::MAX);
-            assert!(matches!(effort.look(&wall), Look::Text(text) if *text == "ALLOD:A"), "at {top}");
+            assert!(
+                matches!(effort.look(&wall), Look::Text(text) if *text == "ALLOD:A"),
+                "at {top}"
+            );
         }
     }
 
     #[test]
     fn the_size_of_unread_modules_is_told() {
-        // Erase a central square of a third of the side. That exceeds the error correction, and spares the finder
-        // patterns.
+        // Erase a central square of a third of the side. That exceeds the error correction, and
+        // spares the finder patterns.
         let mut code = drawn(&"A".repeat(250));
         let (third, white) = (code.width() / 3, Luma([255]));
         for (x, y) in (0..third).flat_map(|x| (0..third).map(move |y| (x, y))) {

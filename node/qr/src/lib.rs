@@ -1,9 +1,11 @@
 //! Draws QR codes for a terminal or a file, and reads them from pictures.
 //!
-//! [`Code`] draws and [`read()`] reads. Both handle any text, and leave it to the caller to parse invitations.
-//! Uppercase letters, digits and `:`, as in `ALLOD:` and Base32, give the smallest code.
+//! [`Code`] draws and [`read()`] reads. Both handle any text, and leave it to the caller to parse
+//! invitations. Uppercase letters, digits and `:`, as in `ALLOD:` and Base32, give the smallest
+//! code.
 //!
-//! It is a crate of its own so that it is optimised in every build. Unoptimised, a phone's photo takes minutes.
+//! It is a crate of its own so that it is optimised in every build. Unoptimised, a phone's photo
+//! takes minutes.
 
 mod detect;
 mod read;

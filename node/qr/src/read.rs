@@ -1,9 +1,10 @@
 //! Reads the text of a QR code from the bytes of a PNG or JPEG file.
 //!
-//! The file is untrusted: its size is checked before decoding, and a panic in a decoder counts as no code. The detector
-//! finds only dark codes on a light background, within a range of size and sharpness. So each picture is also tried
-//! inverted (for screenshots of dark terminals), scaled, blurred and sharpened. The budget counts pixels, not time, so
-//! every machine gets the same result.
+//! The file is untrusted: its size is checked before decoding, and a panic in a decoder counts as
+//! no code. The detector finds only dark codes on a light background, within a range of size and
+//! sharpness. So each picture is also tried inverted (for screenshots of dark terminals), scaled,
+//! blurred and sharpened. The budget counts pixels, not time, so every machine gets the same
+//! result.
 
 use std::io::Cursor;
 
@@ -25,16 +26,19 @@ pub const PICTURE_PIXELS_MAX: u64 = 50_000_000;
 /// Memory for decoding: the largest picture with four bytes a pixel.
 const DECODING_MEMORY_MAX_BYTES: u64 = 4 * PICTURE_PIXELS_MAX;
 
-/// The pixel budget of the search. It covers two tries of the largest picture, or all tries of one with 12 megapixels.
+/// The pixel budget of the search. It covers two tries of the largest picture, or all tries of one
+/// with 12 megapixels.
 const PIXELS_SEARCHED_MAX: u64 = 2 * PICTURE_PIXELS_MAX;
 
-/// A picture is not enlarged beyond this: twice the sides of a screen of 1920 x 1080. Enlarging takes 16 bytes a pixel.
+/// A picture is not enlarged beyond this: twice the sides of a screen of 1920 x 1080. Enlarging
+/// takes 16 bytes a pixel.
 const ENLARGED_PIXELS_MAX: u64 = 8_500_000;
 
 /// This blur removes grain and keeps modules of 3 pixels.
 const SOFTENED_BY_PIXELS: f32 = 1.2;
 
-/// The size of a module while a picture is sharpened. Of 400 distorted pictures, this size read the most.
+/// The size of a module while a picture is sharpened. Of 400 distorted pictures, this size read the
+/// most.
 const SHARPENED_MODULE_PIXELS: f32 = 6.0;
 
 /// Radius in modules and strength of each sharpening, found with the same 400 pictures.
@@ -44,7 +48,9 @@ const SHARPENINGS: [(f32, f32); 2] = [(0.5, 6.0), (0.6, 3.0)];
 const SIDE_MIN_PIXELS: u32 = 21;
 
 /// Why a picture gave no text.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error, serde::Serialize, serde::Deserialize)]
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, thiserror::Error, serde::Serialize, serde::Deserialize,
+)]
 pub enum ReadError {
     /// Neither PNG nor JPEG, or damaged beyond decoding.
     #[error("not a PNG or JPEG picture")]
@@ -63,30 +69,40 @@ pub enum ReadError {
 /// Returns the text of the QR code in a picture file.
 pub fn read(file: &[u8]) -> Result<Zeroizing<String>, ReadError> {
     if file.len() > PICTURE_SIZE_MAX_BYTES {
-        return Err(ReadError::TooManyBytes { size_bytes: file.len() });
+        return Err(ReadError::TooManyBytes {
+            size_bytes: file.len(),
+        });
     }
     let picture = unless_it_panics(|| decode(file)).unwrap_or(Err(ReadError::NotAPicture))?;
     let (width, height) = (picture.width(), picture.height());
     let greys = unless_it_panics(|| grounds(picture)).unwrap_or_default();
     let mut effort = Effort::of_pixels(PIXELS_SEARCHED_MAX);
-    greys.iter().find_map(|grey| Search::new(grey, &mut effort).everywhere()).ok_or(ReadError::NoCode { width, height })
+    greys
+        .iter()
+        .find_map(|grey| Search::new(grey, &mut effort).everywhere())
+        .ok_or(ReadError::NoCode { width, height })
 }
 
 /// Checks the dimensions in the header, then decodes the file.
 fn decode(file: &[u8]) -> Result<DynamicImage, ReadError> {
     let mut limits = Limits::default();
     limits.max_alloc = Some(DECODING_MEMORY_MAX_BYTES);
-    let mut reader = ImageReader::new(Cursor::new(file)).with_guessed_format().map_err(|_| ReadError::NotAPicture)?;
+    let mut reader = ImageReader::new(Cursor::new(file))
+        .with_guessed_format()
+        .map_err(|_| ReadError::NotAPicture)?;
     reader.limits(limits);
     let decoder = reader.into_decoder().map_err(|_| ReadError::NotAPicture)?;
     let (width, height) = decoder.dimensions();
-    if u64::from(width) * u64::from(height) > PICTURE_PIXELS_MAX || decoder.total_bytes() > DECODING_MEMORY_MAX_BYTES {
+    if u64::from(width) * u64::from(height) > PICTURE_PIXELS_MAX
+        || decoder.total_bytes() > DECODING_MEMORY_MAX_BYTES
+    {
         return Err(ReadError::TooLarge { width, height });
     }
     DynamicImage::from_decoder(decoder).map_err(|_| ReadError::NotAPicture)
 }
 
-/// Converts a picture to greyscale. One with transparency, as editors export codes, is laid on white and on black.
+/// Converts a picture to greyscale. One with transparency, as editors export codes, is laid on
+/// white and on black.
 fn grounds(picture: DynamicImage) -> Vec<GrayImage> {
     if !picture.color().has_alpha() {
         return vec![picture.into_luma8()];
@@ -123,7 +139,11 @@ enum Polarity {
 
 impl<'a> Search<'a> {
     fn new(grey: &'a GrayImage, effort: &'a mut Effort) -> Self {
-        Self { grey, effort, unread: None }
+        Self {
+            grey,
+            effort,
+            unread: None,
+        }
     }
 
     /// Tries every variant of the picture, the likeliest first.
@@ -149,41 +169,56 @@ impl<'a> Search<'a> {
 
     /// Tries the picture and then its negative.
     fn both_ways(&mut self, grey: &GrayImage, scale: f32) -> Option<Zeroizing<String>> {
-        self.once(grey, scale, Polarity::Picture).or_else(|| self.once(&negative(grey), scale, Polarity::Negative))
+        self.once(grey, scale, Polarity::Picture)
+            .or_else(|| self.once(&negative(grey), scale, Polarity::Negative))
     }
 
-    /// In a blurred photo the finder patterns are still found, but the modules merge. The patterns give the module
-    /// size, and so the radius for an unsharp mask.
+    /// In a blurred photo the finder patterns are still found, but the modules merge. The patterns
+    /// give the module size, and so the radius for an unsharp mask.
     fn sharpened(&mut self) -> Option<Zeroizing<String>> {
-        let Unread { module_pixels, polarity } = self.unread?;
+        let Unread {
+            module_pixels,
+            polarity,
+        } = self.unread?;
         let scale = SHARPENED_MODULE_PIXELS / module_pixels;
         let scaled = self.scaled(scale, FilterType::CatmullRom)?;
-        SHARPENINGS.into_iter().find_map(|(radius_modules, strength)| {
-            let smear = imageops::fast_blur(&scaled, radius_modules * SHARPENED_MODULE_PIXELS);
-            let mut sharp = scaled.clone();
-            for (pixel, smeared) in sharp.iter_mut().zip(smear.iter()) {
-                let (here, around) = (f32::from(*pixel), f32::from(*smeared));
-                *pixel = (here + strength * (here - around)).clamp(0.0, 255.0) as u8;
-            }
-            match polarity {
-                Polarity::Picture => self.once(&sharp, scale, polarity),
-                Polarity::Negative => self.once(&negative(&sharp), scale, polarity),
-            }
-        })
+        SHARPENINGS
+            .into_iter()
+            .find_map(|(radius_modules, strength)| {
+                let smear = imageops::fast_blur(&scaled, radius_modules * SHARPENED_MODULE_PIXELS);
+                let mut sharp = scaled.clone();
+                for (pixel, smeared) in sharp.iter_mut().zip(smear.iter()) {
+                    let (here, around) = (f32::from(*pixel), f32::from(*smeared));
+                    *pixel = (here + strength * (here - around)).clamp(0.0, 255.0) as u8;
+                }
+                match polarity {
+                    Polarity::Picture => self.once(&sharp, scale, polarity),
+                    Polarity::Negative => self.once(&negative(&sharp), scale, polarity),
+                }
+            })
     }
 
-    fn once(&mut self, grey: &GrayImage, scale: f32, polarity: Polarity) -> Option<Zeroizing<String>> {
+    fn once(
+        &mut self,
+        grey: &GrayImage,
+        scale: f32,
+        polarity: Polarity,
+    ) -> Option<Zeroizing<String>> {
         match self.effort.look(grey) {
             Look::Text(text) => Some(text),
             Look::Unread { module_pixels } => {
-                self.unread.get_or_insert(Unread { module_pixels: module_pixels / scale, polarity });
+                self.unread.get_or_insert(Unread {
+                    module_pixels: module_pixels / scale,
+                    polarity,
+                });
                 None
             }
             Look::Nothing => None,
         }
     }
 
-    /// The picture in another size, unless that is too small to hold a code or too large to be worth it.
+    /// The picture in another size, unless that is too small to hold a code or too large to be
+    /// worth it.
     fn scaled(&self, scale: f32, filter: FilterType) -> Option<GrayImage> {
         let side = |pixels: u32| (pixels as f32 * scale).ceil() as u32;
         let (width, height) = (side(self.grey.width()), side(self.grey.height()));
@@ -191,7 +226,8 @@ impl<'a> Search<'a> {
         if too_large || width.min(height) < SIDE_MIN_PIXELS {
             return None;
         }
-        // `thumbnail` averages whole pixels and needs no extra memory, which matters for large pictures.
+        // `thumbnail` averages whole pixels and needs no extra memory, which matters for large
+        // pictures.
         Some(if scale < 1.0 {
             imageops::thumbnail(self.grey, width, height)
         } else {

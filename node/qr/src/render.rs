@@ -1,16 +1,17 @@
 //! Draws a QR code as terminal text, PNG or SVG.
 //!
-//! The quiet zone has the standard's 4 modules, or 2 if the terminal is too small. In a terminal, two rows of modules
-//! share one line of half blocks. Both colours are set where that is allowed, because a dark terminal's own colours
-//! give a negative, which many phones can't read. A code must never be wrapped or cut, so callers check [`Code::fits`]
-//! first and offer a picture otherwise.
+//! The quiet zone has the standard's 4 modules, or 2 if the terminal is too small. In a terminal,
+//! two rows of modules share one line of half blocks. Both colours are set where that is allowed,
+//! because a dark terminal's own colours give a negative, which many phones can't read. A code must
+//! never be wrapped or cut, so callers check [`Code::fits`] first and offer a picture otherwise.
 
 use std::{fmt, io::Cursor};
 
 use image::{ImageFormat, Luma};
 use qrcode::{Color, EcLevel, QrCode, render::svg};
 
-/// The side of a module in a PNG. 57 modules and the quiet zone make 520 pixels, which a chat shows without scaling.
+/// The side of a module in a PNG. 57 modules and the quiet zone make 520 pixels, which a chat shows
+/// without scaling.
 const PNG_MODULE_PIXELS: u32 = 8;
 
 /// Black on white from the fixed part of the 256 colours, since themes change only the first 16.
@@ -25,7 +26,8 @@ pub struct Code(QrCode);
 pub enum Paint {
     /// With ANSI colours, which work on any background.
     BlackOnWhite,
-    /// Without colour, for a dark background. On a light one it is a negative, which our own reader accepts.
+    /// Without colour, for a dark background. On a light one it is a negative, which our own reader
+    /// accepts.
     Plain,
 }
 
@@ -61,7 +63,9 @@ impl Code {
     /// [`TooLong`] beyond 4,296 characters of Base32, or fewer of other text.
     pub fn of(text: &str) -> Result<Self, TooLong> {
         let smallest =
-            QrCode::with_error_correction_level(text, EcLevel::L).map_err(|_| TooLong { size_bytes: text.len() })?;
+            QrCode::with_error_correction_level(text, EcLevel::L).map_err(|_| TooLong {
+                size_bytes: text.len(),
+            })?;
         let stronger = [EcLevel::H, EcLevel::Q, EcLevel::M]
             .into_iter()
             .find_map(|level| QrCode::with_version(text, smallest.version(), level).ok());
@@ -133,7 +137,11 @@ impl Code {
 
     /// The module at a position that includes the quiet zone. Everything outside the code is light.
     fn module(&self, margin: Margin, column: usize, row: usize) -> Color {
-        let inside = |place: usize| place.checked_sub(margin.modules()).filter(|place| *place < self.0.width());
+        let inside = |place: usize| {
+            place
+                .checked_sub(margin.modules())
+                .filter(|place| *place < self.0.width())
+        };
         match (inside(column), inside(row)) {
             (Some(column), Some(row)) => self.0[(column, row)],
             _ => Color::Light,
@@ -174,7 +182,9 @@ mod tests {
 
     #[test]
     fn every_coloured_line_ends_in_the_terminals_own_colours() {
-        let drawn = Code::of("ALLOD:A").unwrap().terminal(Margin::Standard, Paint::BlackOnWhite);
+        let drawn = Code::of("ALLOD:A")
+            .unwrap()
+            .terminal(Margin::Standard, Paint::BlackOnWhite);
         for line in drawn.lines() {
             assert!(line.starts_with(BLACK_ON_WHITE) && line.ends_with(RESET));
         }
@@ -208,17 +218,28 @@ mod tests {
 
     /// What `invite` shows with so many IPv4 addresses.
     fn invitation(addresses: usize) -> String {
-        let addresses = ["/ip4/192.168.1.10/udp/40001/quic-v1", "/ip4/192.168.1.10/tcp/40001"][..addresses].iter();
-        let addresses = addresses.map(|address| dial_address(address).unwrap()).collect();
-        Invitation::new([0x5a; 32], addresses, 1_800_000_000, &mut rng()).unwrap().to_text().to_string()
+        let addresses = [
+            "/ip4/192.168.1.10/udp/40001/quic-v1",
+            "/ip4/192.168.1.10/tcp/40001",
+        ][..addresses]
+            .iter();
+        let addresses = addresses
+            .map(|address| dial_address(address).unwrap())
+            .collect();
+        Invitation::new([0x5a; 32], addresses, 1_800_000_000, &mut rng())
+            .unwrap()
+            .to_text()
+            .to_string()
     }
 
     #[test]
-    fn an_invitation_with_one_or_two_addresses_fits_a_window_of_80_columns_and_24_rows_above_its_cursor() {
+    fn an_invitation_with_one_or_two_addresses_fits_a_window_of_80_columns_and_24_rows_above_its_cursor()
+     {
         let sizes = [1, 2].map(|addresses| {
             let code = Code::of(&invitation(addresses)).unwrap();
             assert!(code.fits(Margin::Narrow, 80, 23));
-            [Margin::Standard, Margin::Narrow].map(|margin| code.terminal(margin, Paint::Plain).lines().count())
+            [Margin::Standard, Margin::Narrow]
+                .map(|margin| code.terminal(margin, Paint::Plain).lines().count())
         });
         assert_eq!(sizes, [[23, 21], [25, 23]]);
     }
@@ -226,8 +247,17 @@ mod tests {
     #[test]
     fn a_code_does_not_fit_a_window_that_is_too_small() {
         let code = Code::of(&invitations()[1]).unwrap();
-        for (columns, rows, fit) in [(56, 60, false), (40, 10, false), (57, 28, false), (57, 29, true)] {
-            assert_eq!(code.fits(Margin::Standard, columns, rows), fit, "{columns} columns, {rows} rows");
+        for (columns, rows, fit) in [
+            (56, 60, false),
+            (40, 10, false),
+            (57, 28, false),
+            (57, 29, true),
+        ] {
+            assert_eq!(
+                code.fits(Margin::Standard, columns, rows),
+                fit,
+                "{columns} columns, {rows} rows"
+            );
         }
     }
 
@@ -262,7 +292,9 @@ mod tests {
             let [left, top, width, height] = numbers[..4] else {
                 panic!("{rectangle}");
             };
-            for (x, y) in (left..left + width).flat_map(|x| (top..top + height).map(move |y| (x, y))) {
+            for (x, y) in
+                (left..left + width).flat_map(|x| (top..top + height).map(move |y| (x, y)))
+            {
                 picture.put_pixel(x, y, Luma([0]));
             }
         }
@@ -286,17 +318,26 @@ mod tests {
             let smallest = QrCode::with_error_correction_level(&text, EcLevel::L).unwrap();
             assert_eq!(code.version(), smallest.version());
         }
-        assert_eq!(Code::of("ALLOD:A").unwrap().0.error_correction_level(), EcLevel::H);
+        assert_eq!(
+            Code::of("ALLOD:A").unwrap().0.error_correction_level(),
+            EcLevel::H
+        );
     }
 
     #[test]
     fn the_largest_code_is_4296_characters() {
         assert!(Code::of(&"A".repeat(4_296)).is_ok());
-        assert_eq!(Code::of(&"A".repeat(4_297)).unwrap_err(), TooLong { size_bytes: 4_297 });
+        assert_eq!(
+            Code::of(&"A".repeat(4_297)).unwrap_err(),
+            TooLong { size_bytes: 4_297 }
+        );
     }
 
     #[test]
     fn a_code_does_not_tell_its_text_in_debug() {
-        assert_eq!(format!("{:?}", Code::of("ALLOD:A").unwrap()), "Code(21 modules)");
+        assert_eq!(
+            format!("{:?}", Code::of("ALLOD:A").unwrap()),
+            "Code(21 modules)"
+        );
     }
 }

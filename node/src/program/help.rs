@@ -1,8 +1,9 @@
 //! Builds help, shell completions and man pages from clap's description and the message catalogue.
 //!
-//! A command's text is `help-COMMAND`. An option's text is `help-COMMAND-OPTION`, or `help-any-OPTION` if several
-//! commands share it. `--help` adds the JSON keys for scripts, and says that text may change while JSON may not. The
-//! exit codes are listed below `allod --help` and on each man page.
+//! A command's text is `help-COMMAND`. An option's text is `help-COMMAND-OPTION`, or
+//! `help-any-OPTION` if several commands share it. `--help` adds the JSON keys for scripts, and
+//! says that text may change while JSON may not. The exit codes are listed below `allod --help` and
+//! on each man page.
 
 use std::{
     fs,
@@ -26,23 +27,47 @@ type Group = (&'static str, &'static str);
 
 /// The commands that `allod --help` lists.
 const COMMON: [Group; 4] = [
-    ("help-group-start", "demo open init start run status stop doctor"),
-    ("help-group-data", "me set get import search bills insights companies rights backup"),
+    (
+        "help-group-start",
+        "demo open init start run status stop doctor",
+    ),
+    (
+        "help-group-data",
+        "me set get import search bills insights companies rights backup",
+    ),
     ("help-group-connect", "pair invite accept"),
     ("help-group-lend", "asks answer lend loans take-back"),
 ];
 
 /// The headings of `allod help all`.
 const HEADINGS: [Group; 11] = [
-    ("help-group-start", "demo open init start run status stop lock unlock service doctor"),
-    ("help-group-data", "me set get list history remove search query insights payments bills answers"),
+    (
+        "help-group-start",
+        "demo open init start run status stop lock unlock service doctor",
+    ),
+    (
+        "help-group-data",
+        "me set get list history remove search query insights payments bills answers",
+    ),
     ("help-group-files", "import imports collect mail export"),
-    ("help-group-connect", "pair invite accept invitations peers message messages sync forget domain market markets"),
-    ("help-group-lend", "ask asks answer decline lend loans take-back give-back gifts rules"),
+    (
+        "help-group-connect",
+        "pair invite accept invitations peers message messages sync forget domain market markets",
+    ),
+    (
+        "help-group-lend",
+        "ask asks answer decline lend loans take-back give-back gifts rules",
+    ),
     ("help-group-watch", "access used log watch breaches"),
-    ("help-group-rights", "companies rights terms agreements receipt"),
+    (
+        "help-group-rights",
+        "companies rights terms agreements receipt",
+    ),
     ("help-group-trade", "intent offer"),
-    ("help-group-safe", "backup backups restore resume devices passphrase"),
+    (
+        "help-group-safe",
+        "backup backups restore resume devices passphrase",
+    ),
     ("help-group-tools", "agent mcp completions man"),
     (
         "help-group-company",
@@ -50,27 +75,49 @@ const HEADINGS: [Group; 11] = [
     ),
 ];
 
-/// The whole command without any text. It is enough to parse a correct line, and needs no catalogue.
+/// The whole command without any text. It is enough to parse a correct line, and needs no
+/// catalogue.
 #[must_use]
 pub fn grammar() -> Command {
-    let version = Arg::new("version").short('V').long("version").action(ArgAction::Version);
-    with_rules(Arguments::command().version(env!("CARGO_PKG_VERSION")).disable_version_flag(true).arg(version))
+    let version = Arg::new("version")
+        .short('V')
+        .long("version")
+        .action(ArgAction::Version);
+    with_rules(
+        Arguments::command()
+            .version(env!("CARGO_PKG_VERSION"))
+            .disable_version_flag(true)
+            .arg(version),
+    )
 }
 
 /// Adds `--help` to a command and to those below it, and refuses empty names.
 fn with_rules(command: Command) -> Command {
-    let help = Arg::new("help").short('h').long("help").action(ArgAction::Help);
-    let command = command.disable_help_flag(true).disable_help_subcommand(true).arg(help);
+    let help = Arg::new("help")
+        .short('h')
+        .long("help")
+        .action(ArgAction::Help);
+    let command = command
+        .disable_help_flag(true)
+        .disable_help_subcommand(true)
+        .arg(help);
     command.mut_subcommands(with_rules).mut_args(|arg| {
-        // Free text may be empty. Every other argument names something, and so do options that take a name.
+        // Free text may be empty. Every other argument names something, and so do options that take
+        // a name.
         let names_something = !arg.is_hide_set()
             && arg.get_value_parser().type_id() == ValueParser::string().type_id()
-            && arg.get_value_names().is_some_and(|names| match names[0].as_str() {
-                "PATH" | "PEER" | "PETNAME" => true,
-                "TEXT" | "LINK" => false,
-                _ => arg.is_positional(),
-            });
-        if names_something { arg.value_parser(NonEmptyStringValueParser::new()) } else { arg }
+            && arg
+                .get_value_names()
+                .is_some_and(|names| match names[0].as_str() {
+                    "PATH" | "PEER" | "PETNAME" => true,
+                    "TEXT" | "LINK" => false,
+                    _ => arg.is_positional(),
+                });
+        if names_something {
+            arg.value_parser(NonEmptyStringValueParser::new())
+        } else {
+            arg
+        }
     })
 }
 
@@ -81,7 +128,8 @@ pub fn command(lang: Lang) -> Command {
     let template = overview(&COMMON, &command, messages);
     let with_texts = |verb: Command| {
         let name = verb.get_name().to_owned();
-        let verb = texts(verb, &name, messages).subcommand_help_heading(messages.text("help-heading-commands"));
+        let verb = texts(verb, &name, messages)
+            .subcommand_help_heading(messages.text("help-heading-commands"));
         verb.mut_subcommands(|action| {
             let id = format!("{name}-{}", action.get_name());
             texts(action, &id, messages)
@@ -90,7 +138,9 @@ pub fn command(lang: Lang) -> Command {
     texts(command, "allod", messages)
         .help_template(template)
         .after_help(
-            ["help-other-commands", "help-first-steps", "help-exit-codes"].map(|id| messages.text(id)).join("\n\n"),
+            ["help-other-commands", "help-first-steps", "help-exit-codes"]
+                .map(|id| messages.text(id))
+                .join("\n\n"),
         )
         .subcommand_value_name(messages.text("help-value-command"))
         .subcommand_help_heading(messages.text("help-heading-commands"))
@@ -114,32 +164,49 @@ pub(super) fn all() -> Done {
 
 /// Prints a help text, with its styles if the terminal takes them.
 pub(super) fn print_help(help: &StyledStr) -> Done {
-    let text = if has_colour() { help.ansi().to_string() } else { help.to_string() };
+    let text = if has_colour() {
+        help.ansi().to_string()
+    } else {
+        help.to_string()
+    };
     print_bytes(text.as_bytes())
 }
 
-/// The template of a list of commands. Clap lists all commands under one heading, so each group is rendered by itself.
+/// The template of a list of commands. Clap lists all commands under one heading, so each group is
+/// rendered by itself.
 fn overview(groups: &[Group], all: &Command, messages: &Messages) -> String {
     let style = *Styles::default().get_header();
     let heading = |id: &str| format!("{style}{}:{style:#}", messages.text(id));
     let verbs = groups.iter().flat_map(|(_, verbs)| verbs.split(' '));
-    let width = verbs.map(|verb| names_of(verb, all).len()).max().unwrap_or_default();
+    let width = verbs
+        .map(|verb| names_of(verb, all).len())
+        .max()
+        .unwrap_or_default();
     let row = |verb: &str| {
         let names = names_of(verb, all);
         Command::new(format!("{names:width$}")).about(messages.text(format!("help-{verb}")))
     };
     let groups = String::from_iter(groups.iter().map(|(id, verbs)| {
-        let group = Command::new("allod").disable_help_subcommand(true).subcommands(verbs.split(' ').map(row));
+        let group = Command::new("allod")
+            .disable_help_subcommand(true)
+            .subcommands(verbs.split(' ').map(row));
         let rows = group.help_template("{subcommands}").render_help();
         format!("{}\n{}\n", heading(id), rows.ansi())
     }));
-    let (usage, options) = (messages.text("help-heading-usage"), heading("help-heading-options"));
-    format!("{{about-with-newline}}\n{usage} {{usage}}\n\n{groups}{options}\n{{options}}{{after-help}}")
+    let (usage, options) = (
+        messages.text("help-heading-usage"),
+        heading("help-heading-options"),
+    );
+    format!(
+        "{{about-with-newline}}\n{usage} {{usage}}\n\n{groups}{options}\n{{options}}{{after-help}}"
+    )
 }
 
 /// A command's name with its aliases, such as `lend, grant`.
 fn names_of(verb: &str, all: &Command) -> String {
-    let command = all.find_subcommand(verb).expect("a test checks that the groups name only commands");
+    let command = all
+        .find_subcommand(verb)
+        .expect("a test checks that the groups name only commands");
     command.get_name_and_visible_aliases().join(", ")
 }
 
@@ -148,7 +215,9 @@ fn texts(command: Command, id: &str, messages: &Messages) -> Command {
         "{{about-with-newline}}\n{} {{usage}}\n\n{{all-args}}{{after-help}}",
         messages.text("help-heading-usage")
     );
-    let command = command.about(messages.text(format!("help-{id}"))).help_template(template);
+    let command = command
+        .about(messages.text(format!("help-{id}")))
+        .help_template(template);
     let mut place = 0;
     command.mut_args(|arg| {
         if arg.is_hide_set() {
@@ -161,8 +230,11 @@ fn texts(command: Command, id: &str, messages: &Messages) -> Command {
             "help" | "version" => 900,
             _ => 0,
         };
-        let heading =
-            messages.text(if arg.is_positional() { "help-heading-arguments" } else { "help-heading-options" });
+        let heading = messages.text(if arg.is_positional() {
+            "help-heading-arguments"
+        } else {
+            "help-heading-options"
+        });
         let option = arg.get_id().as_str().replace('_', "-");
         let (own, shared) = (format!("help-{id}-{option}"), format!("help-any-{option}"));
         let text = messages.text(if messages.has(&own) { &own } else { &shared });
@@ -179,7 +251,12 @@ fn texts(command: Command, id: &str, messages: &Messages) -> Command {
 fn after_help(verb: &str, messages: &Messages) -> String {
     let keys = allod_cli::notes(verb).json_keys();
     let json = (!keys.is_empty()).then(|| messages.text(msg!("help-json", keys)));
-    let parts = Vec::from_iter(messages.find(&format!("help-{verb}-more")).into_iter().chain(json));
+    let parts = Vec::from_iter(
+        messages
+            .find(&format!("help-{verb}-more"))
+            .into_iter()
+            .chain(json),
+    );
     parts.join("\n\n").trim_end().to_owned()
 }
 
@@ -187,8 +264,15 @@ fn with_exit_codes(command: Command, messages: &Messages) -> Command {
     if command.get_name() == "allod" {
         return command;
     }
-    let after = command.get_after_long_help().map(ToString::to_string).unwrap_or_default();
-    command.after_long_help(format!("{after}\n\n{}", messages.text("help-exit-codes")).trim_start().to_owned())
+    let after = command
+        .get_after_long_help()
+        .map(ToString::to_string)
+        .unwrap_or_default();
+    command.after_long_help(
+        format!("{after}\n\n{}", messages.text("help-exit-codes"))
+            .trim_start()
+            .to_owned(),
+    )
 }
 
 pub(super) fn completions(args: Completions) -> Done {
@@ -208,8 +292,14 @@ pub(super) fn man(args: Man) -> Done {
         None => all,
         Some(verb) => all
             .find_subcommand(verb)
-            .map(|found| found.clone().display_name(format!("allod-{}", found.get_name())))
-            .ok_or_else(|| CliError::usage(msg!("cli-unknown-verb", verb, help = "allod --help")))?,
+            .map(|found| {
+                found
+                    .clone()
+                    .display_name(format!("allod-{}", found.get_name()))
+            })
+            .ok_or_else(|| {
+                CliError::usage(msg!("cli-unknown-verb", verb, help = "allod --help"))
+            })?,
     };
     print_bytes(&render(page)?)
 }
@@ -222,7 +312,11 @@ fn render(page: Command) -> Done<Vec<u8>> {
 
 fn pages(command: &Command, directory: &Path, name: &str) -> Done {
     let path = directory.join(format!("{name}.1"));
-    fs::write(&path, render(command.clone().display_name(name.to_owned()))?).at_path(&path)?;
+    fs::write(
+        &path,
+        render(command.clone().display_name(name.to_owned()))?,
+    )
+    .at_path(&path)?;
     if name == "allod" {
         for verb in command.get_subcommands() {
             pages(verb, directory, &format!("{name}-{}", verb.get_name()))?;
@@ -252,7 +346,11 @@ mod tests {
     fn each(command: &Command, id: &str, seen: &mut impl FnMut(&str, &Command)) {
         seen(id, command);
         for verb in command.get_subcommands() {
-            let id = if id == "allod" { verb.get_name().to_owned() } else { format!("{id}-{}", verb.get_name()) };
+            let id = if id == "allod" {
+                verb.get_name().to_owned()
+            } else {
+                format!("{id}-{}", verb.get_name())
+            };
             each(verb, &id, seen);
         }
     }
@@ -281,7 +379,10 @@ mod tests {
 
     #[test]
     fn each_command_stands_under_one_heading_in_both_languages() {
-        let mut listed: Vec<&str> = HEADINGS.into_iter().flat_map(|(_, verbs)| verbs.split(' ')).collect();
+        let mut listed: Vec<&str> = HEADINGS
+            .into_iter()
+            .flat_map(|(_, verbs)| verbs.split(' '))
+            .collect();
         let arguments = Arguments::command();
         let mut all: Vec<&str> = arguments.get_subcommands().map(Command::get_name).collect();
         listed.sort_unstable();
@@ -290,13 +391,20 @@ mod tests {
         for lang in Lang::iter() {
             let messages = Messages::of(lang);
             let template = overview(&HEADINGS, &arguments, messages);
-            let help = command(lang).help_template(template).render_help().to_string();
+            let help = command(lang)
+                .help_template(template)
+                .render_help()
+                .to_string();
             for (id, verbs) in HEADINGS {
                 assert!(messages.has(id), "{lang:?} lacks {id}");
                 let heading = format!("{}:", messages.text(id));
                 let below = help.lines().skip_while(|line| *line != heading).skip(1);
-                let rows = below.take_while(|line| !line.is_empty()).filter(|line| !line.starts_with("   "));
-                let shown: Vec<&str> = rows.filter_map(|line| line.trim_start().split([' ', ',']).next()).collect();
+                let rows = below
+                    .take_while(|line| !line.is_empty())
+                    .filter(|line| !line.starts_with("   "));
+                let shown: Vec<&str> = rows
+                    .filter_map(|line| line.trim_start().split([' ', ',']).next())
+                    .collect();
                 assert_eq!(shown.join(" "), verbs, "{help}");
             }
         }
@@ -306,21 +414,47 @@ mod tests {
     fn the_short_list_has_the_main_job_and_says_where_the_other_commands_are() {
         for lang in Lang::iter() {
             let help = command(lang).render_help().to_string();
-            for names in ["init", "start", "run", "pair", "invite", "set", "lend, grant", "get", "take-back, revoke"] {
+            for names in [
+                "init",
+                "start",
+                "run",
+                "pair",
+                "invite",
+                "set",
+                "lend, grant",
+                "get",
+                "take-back, revoke",
+            ] {
                 assert!(help.contains(&format!("\n  {names} ")), "{names}: {help}");
             }
-            assert!(help.contains("allod help all") && !help.contains("mirror"), "{help}");
+            assert!(
+                help.contains("allod help all") && !help.contains("mirror"),
+                "{help}"
+            );
         }
     }
 
     #[test]
     fn the_protocols_words_name_the_same_commands_as_the_pages() {
         let all = grammar();
-        for (alias, name) in [("grant", "lend"), ("grants", "loans"), ("revoke", "take-back"), ("documents", "bills")] {
-            assert_eq!(all.find_subcommand(alias).map(Command::get_name), Some(name));
+        for (alias, name) in [
+            ("grant", "lend"),
+            ("grants", "loans"),
+            ("revoke", "take-back"),
+            ("documents", "bills"),
+        ] {
+            assert_eq!(
+                all.find_subcommand(alias).map(Command::get_name),
+                Some(name)
+            );
         }
         for kind in ["company", "vendor"] {
-            assert!(grammar().try_get_matches_from(["allod", "init", "--kind", kind]).is_ok(), "{kind}");
+            assert!(
+                grammar()
+                    .try_get_matches_from(["allod", "init", "--kind", kind])
+                    .is_ok(),
+                "{kind}"
+            );
         }
     }
 
@@ -334,25 +468,46 @@ mod tests {
     #[test]
     fn exit_codes_stand_on_each_page_of_the_manual_and_below_the_help_of_the_whole() {
         let names_codes = |command: &Command| {
-            let after = command.get_after_long_help().or(command.get_after_help()).map(ToString::to_string);
+            let after = command
+                .get_after_long_help()
+                .or(command.get_after_help())
+                .map(ToString::to_string);
             after.is_some_and(|after| after.contains("130") && after.contains("mean failure"))
         };
         let all = long(Lang::English);
         assert!(names_codes(&all));
         for verb in all.get_subcommands() {
             let page = with_exit_codes(verb.clone(), Messages::of(Lang::English));
-            assert!(!names_codes(verb) && names_codes(&page), "{}", verb.get_name());
+            assert!(
+                !names_codes(verb) && names_codes(&page),
+                "{}",
+                verb.get_name()
+            );
         }
-        for verb in all.get_subcommands().filter(|verb| !["demo", "completions", "man"].contains(&verb.get_name())) {
+        for verb in all
+            .get_subcommands()
+            .filter(|verb| !["demo", "completions", "man"].contains(&verb.get_name()))
+        {
             let after = verb.get_after_long_help().unwrap().to_string();
-            assert!(after.contains("{\"") && after.contains("JSON doesn’t"), "{verb}");
+            assert!(
+                after.contains("{\"") && after.contains("JSON doesn’t"),
+                "{verb}"
+            );
         }
     }
 
     #[test]
     fn helping_with_set_warns_of_the_process_list_and_the_shells_history() {
         let command = long(Lang::English);
-        let after = command.find_subcommand("set").unwrap().get_after_long_help().unwrap().to_string();
-        assert!(after.contains("process list") && after.contains("history"), "{after}");
+        let after = command
+            .find_subcommand("set")
+            .unwrap()
+            .get_after_long_help()
+            .unwrap()
+            .to_string();
+        assert!(
+            after.contains("process list") && after.contains("history"),
+            "{after}"
+        );
     }
 }

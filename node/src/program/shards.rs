@@ -1,6 +1,7 @@
 //! Sends a command that names an id to the shard that has it.
 //!
-//! The whole command runs there, since its later requests may use a name, and each shard has its own names.
+//! The whole command runs there, since its later requests may use a name, and each shard has its
+//! own names.
 
 use allod_api::{FindShard, ListShards, ShardsJson};
 use allod_cli::terminal::{CliError, Done, Explained, Session, screen::remark};
@@ -9,26 +10,52 @@ use allod_store::postgres::MARKS_FILE;
 use clap::ArgMatches;
 
 /// The arguments that can name a customer, or something of theirs.
-const NAMING: [&str; 11] =
-    ["peer", "who", "old", "from", "about", "target", "request", "ask", "grant", "proposal", "id"];
+const NAMING: [&str; 11] = [
+    "peer", "who", "old", "from", "about", "target", "request", "ask", "grant", "proposal", "id",
+];
 /// The beginnings of the ids that [`FindShard`] finds.
 const FOUND: [&str; 6] = ["c-", "r-", "a-", "g-", "t-", "s-"];
 /// The commands that cover this node's shard only, unless they name an id.
-const OF_ONE_SHARD: [&str; 11] =
-    ["peers", "loans", "asks", "used", "access", "agreements", "log", "watch", "list", "export", "import"];
+const OF_ONE_SHARD: [&str; 11] = [
+    "peers",
+    "loans",
+    "asks",
+    "used",
+    "access",
+    "agreements",
+    "log",
+    "watch",
+    "list",
+    "export",
+    "import",
+];
 
 /// What a command names, with its subcommands.
 fn named(matches: &ArgMatches) -> Vec<&str> {
-    let values = NAMING.iter().filter_map(|name| matches.try_get_raw(name).ok()?).flatten();
-    let below = matches.subcommand().into_iter().flat_map(|(_, below)| named(below));
-    values.filter_map(|value| value.to_str()).chain(below).collect()
+    let values = NAMING
+        .iter()
+        .filter_map(|name| matches.try_get_raw(name).ok()?)
+        .flatten();
+    let below = matches
+        .subcommand()
+        .into_iter()
+        .flat_map(|(_, below)| named(below));
+    values
+        .filter_map(|value| value.to_str())
+        .chain(below)
+        .collect()
 }
 
-/// Keeps the session to the shard of the id that the command names, or says that it covers this node's shard only.
-/// Returns whether it names a customer by something else, which only this node's shard is asked for.
+/// Keeps the session to the shard of the id that the command names, or says that it covers this
+/// node's shard only. Returns whether it names a customer by something else, which only this node's
+/// shard is asked for.
 pub async fn before(session: &Session, matches: &ArgMatches) -> Done<bool> {
-    let (verb, named) = (matches.subcommand_name().unwrap_or_default(), named(matches));
-    if named.is_empty() && !OF_ONE_SHARD.contains(&verb) || !session.home.join(MARKS_FILE).exists() {
+    let (verb, named) = (
+        matches.subcommand_name().unwrap_or_default(),
+        named(matches),
+    );
+    if named.is_empty() && !OF_ONE_SHARD.contains(&verb) || !session.home.join(MARKS_FILE).exists()
+    {
         return Ok(false);
     }
     // If the node does not answer this, the command meets the same failure, and reports it.
@@ -38,7 +65,10 @@ pub async fn before(session: &Session, matches: &ArgMatches) -> Done<bool> {
     if shards.len() == 1 {
         return Ok(false);
     }
-    if let Some(id) = named.iter().find(|name| FOUND.iter().any(|prefix| name.starts_with(prefix))) {
+    if let Some(id) = named
+        .iter()
+        .find(|name| FOUND.iter().any(|prefix| name.starts_with(prefix)))
+    {
         let found = session.client.afresh().call(FindShard::new(id)).await;
         if let Some(shard) = found.explained(session)?.shard {
             session.client.keep_to(shard);
@@ -58,7 +88,9 @@ pub async fn before(session: &Session, matches: &ArgMatches) -> Done<bool> {
 /// Says which shards an answer has left out, or why a name may not have been found.
 pub fn after(session: &Session, outcome: &Done, is_by_name: bool) {
     session.remark_missing();
-    if is_by_name && matches!(outcome, Err(CliError::Failed(failure)) if failure.code == Code::NotFound) {
+    if is_by_name
+        && matches!(outcome, Err(CliError::Failed(failure)) if failure.code == Code::NotFound)
+    {
         remark("shards-names");
     }
 }

@@ -17,7 +17,11 @@ use super::help::print_help;
 
 /// The arguments before `--`, which may be options.
 fn options(typed: &[OsString]) -> impl Iterator<Item = &str> {
-    typed.iter().skip(1).take_while(|word| *word != "--").filter_map(|word| word.to_str())
+    typed
+        .iter()
+        .skip(1)
+        .take_while(|word| *word != "--")
+        .filter_map(|word| word.to_str())
 }
 
 /// Whether `--json` was given. This works even if the other arguments can't be parsed.
@@ -29,7 +33,10 @@ pub fn names_json(typed: &[OsString]) -> bool {
 fn verb_position(typed: &[OsString]) -> usize {
     let takes_value = |word: &OsString| word == "--home" || word == "--lang";
     let mut verb = 1;
-    while let Some(word) = typed.get(verb).filter(|word| word.to_string_lossy().starts_with('-')) {
+    while let Some(word) = typed
+        .get(verb)
+        .filter(|word| word.to_string_lossy().starts_with('-'))
+    {
         verb += if takes_value(word) { 2 } else { 1 };
     }
     verb
@@ -37,7 +44,10 @@ fn verb_position(typed: &[OsString]) -> usize {
 
 /// Whether the line is `help all`, after [`with_help_as_option`] has rewritten it.
 pub fn asks_for_all_commands(typed: &[OsString]) -> bool {
-    typed.get(verb_position(typed)).is_some_and(|word| word == "all") && options(typed).any(|word| word == "--help")
+    typed
+        .get(verb_position(typed))
+        .is_some_and(|word| word == "all")
+        && options(typed).any(|word| word == "--help")
 }
 
 /// Rewrites `help`, `help COMMAND` and `version` to the options `--help` and `--version`.
@@ -58,7 +68,10 @@ pub fn with_help_as_option(mut typed: Vec<OsString>) -> Vec<OsString> {
 pub fn names_lang(typed: &[OsString]) -> Option<Lang> {
     let words: Vec<&str> = options(typed).collect();
     let joined = words.iter().find_map(|word| word.strip_prefix("--lang="));
-    let apart = words.windows(2).find(|pair| pair[0] == "--lang").map(|pair| pair[1]);
+    let apart = words
+        .windows(2)
+        .find(|pair| pair[0] == "--lang")
+        .map(|pair| pair[1]);
     let asked = joined.or(apart)?;
     Lang::iter().find(|lang| asked.eq_ignore_ascii_case(lang.as_str()))
 }
@@ -81,7 +94,9 @@ fn explain(error: &clap::Error, help: &str) -> Message {
     let option = of(ContextKind::InvalidArg).replace("...", "");
     let facts = facts!(help, option = &option);
     match error.kind() {
-        ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand | ErrorKind::MissingSubcommand => "cli-no-verb".into(),
+        ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand | ErrorKind::MissingSubcommand => {
+            "cli-no-verb".into()
+        }
         ErrorKind::UnknownArgument => match of(ContextKind::SuggestedArg) {
             nearest if nearest.is_empty() => msg!("cli-unknown-option", ..facts),
             nearest => msg!("cli-unknown-option-near", nearest, ..facts),
@@ -91,7 +106,11 @@ fn explain(error: &clap::Error, help: &str) -> Message {
             match of(ContextKind::SuggestedSubcommand) {
                 nearest if nearest.is_empty() => msg!("cli-unknown-verb", ..facts),
                 // Clap names the most similar one last.
-                all => msg!("cli-unknown-verb-near", nearest = all.rsplit(", ").next().unwrap_or_default(), ..facts),
+                all => msg!(
+                    "cli-unknown-verb-near",
+                    nearest = all.rsplit(", ").next().unwrap_or_default(),
+                    ..facts
+                ),
             }
         }
         ErrorKind::MissingRequiredArgument if option.starts_with("--price") => {
@@ -101,7 +120,8 @@ fn explain(error: &clap::Error, help: &str) -> Message {
             msg!("companies-set-missing", ..facts)
         }
         ErrorKind::MissingRequiredArgument => missing(&option, facts, help),
-        ErrorKind::InvalidValue | ErrorKind::ValueValidation => match of(ContextKind::InvalidValue) {
+        ErrorKind::InvalidValue | ErrorKind::ValueValidation => match of(ContextKind::InvalidValue)
+        {
             value if value.is_empty() && option.starts_with('<') => missing(&option, facts, help),
             value if value.is_empty() => msg!("cli-option-needs-value", ..facts),
             value => {
@@ -133,10 +153,21 @@ fn explain(error: &clap::Error, help: &str) -> Message {
 fn missing(option: &str, facts: Facts, help: &str) -> Message {
     // Clap names it as `<PATH[:TYPE][=VALUE]>`, `--purpose <PURPOSE>` or `<GRANT|PEER>`.
     let named = option.split_once('<').map_or(option, |(_, value)| value);
-    let what = named.split(['>', '[']).next().unwrap_or_default().to_lowercase().replace('|', "-");
+    let what = named
+        .split(['>', '['])
+        .next()
+        .unwrap_or_default()
+        .to_lowercase()
+        .replace('|', "-");
     let verb = help.split(' ').nth(1).unwrap_or_default();
     let example = allod_cli::notes(verb).example.unwrap_or(help);
-    msg!("cli-missing", what, example, command = format!("allod {verb}"), ..facts)
+    msg!(
+        "cli-missing",
+        what,
+        example,
+        command = format!("allod {verb}"),
+        ..facts
+    )
 }
 
 /// `allod COMMAND --help` for the command that was typed.
@@ -172,7 +203,10 @@ mod tests {
         for (typed, read) in [
             ("allod help", "allod --help"),
             ("allod help lend", "allod lend --help"),
-            ("allod --home help --json version", "allod --home help --json --version"),
+            (
+                "allod --home help --json version",
+                "allod --home help --json --version",
+            ),
             ("allod peers show help", "allod peers show help"),
             ("allod", "allod"),
         ] {

@@ -22,12 +22,18 @@ use tokio::{
 
 /// The network that these settings ask for.
 pub fn network_config(settings: &Settings, listen: Vec<String>) -> NetworkConfig {
-    NetworkConfig { listen, carry_for_others: settings.carries(), ..NetworkConfig::default() }
+    NetworkConfig {
+        listen,
+        carry_for_others: settings.carries(),
+        ..NetworkConfig::default()
+    }
 }
 
-/// Starts the network on the remembered ports, and saves any that were newly chosen. Returns it with its addresses.
+/// Starts the network on the remembered ports, and saves any that were newly chosen. Returns it
+/// with its addresses.
 ///
-/// A node on PostgreSQL only checks them. It listens from its takeover on, when the writer has left its ports.
+/// A node on PostgreSQL only checks them. It listens from its takeover on, when the writer has left
+/// its ports.
 pub fn start_network(
     background: &Handle,
     dir: &Path,
@@ -42,19 +48,35 @@ pub fn start_network(
     let mut ports = remembered.clone();
     for left in (0..TRIES).rev() {
         let listen: Vec<_> = match kind {
-            KindWord::Person => wanted.listen.iter().map(|address| ports.choose(address)).collect(),
+            KindWord::Person => wanted
+                .listen
+                .iter()
+                .map(|address| ports.choose(address))
+                .collect(),
             KindWord::Vendor => {
                 let first = allod_network::ports::free(&mut rng());
-                wanted.listen.iter().map(|address| ports.keep(address, first)).collect()
+                wanted
+                    .listen
+                    .iter()
+                    .map(|address| ports.keep(address, first))
+                    .collect()
             }
         };
         let may_choose_again = left > 0 && kind == KindWord::Person;
         if listens_later {
-            let checked = listen.iter().try_for_each(|address| allod_network::ports::confirm(address));
+            let checked = listen
+                .iter()
+                .try_for_each(|address| allod_network::ports::confirm(address));
             checked.map_err(|error| not_listening(error, kind))?;
         }
-        let config =
-            NetworkConfig { listen: if listens_later { Vec::new() } else { listen.clone() }, ..wanted.clone() };
+        let config = NetworkConfig {
+            listen: if listens_later {
+                Vec::new()
+            } else {
+                listen.clone()
+            },
+            ..wanted.clone()
+        };
         match allod_network::start(config, events.clone()) {
             Ok(network) => {
                 if ports != remembered || !Ports::is_saved(dir) {
@@ -67,19 +89,29 @@ pub fn start_network(
             Err(StartError::Listen { address, .. } | StartError::PortTaken { address, .. })
                 if may_choose_again && !wanted.listen.contains(&address) =>
             {
-                wanted.listen.iter().for_each(|address| ports.forget(address));
+                wanted
+                    .listen
+                    .iter()
+                    .for_each(|address| ports.forget(address));
             }
             Err(error) => return Err(not_listening(error, kind)),
         }
     }
-    Err(NodeRefusal::NetworkFailed { why: "no port was free".to_owned() }.into())
+    Err(NodeRefusal::NetworkFailed {
+        why: "no port was free".to_owned(),
+    }
+    .into())
 }
 
 /// Closes all connections, and waits a moment for that.
 pub async fn shut_down(network: &mpsc::Sender<NetworkCommand>) {
     let (done, closed) = oneshot::channel();
     let goodbye = async {
-        if network.send(NetworkCommand::Shutdown { done }).await.is_ok() {
+        if network
+            .send(NetworkCommand::Shutdown { done })
+            .await
+            .is_ok()
+        {
             let _ = closed.await;
         }
     };

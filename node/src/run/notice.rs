@@ -1,4 +1,5 @@
-//! Prints a line in the node's terminal when a peer asks for something. It never names a field or a value.
+//! Prints a line in the node's terminal when a peer asks for something. It never names a field or a
+//! value.
 
 use std::{
     io::{self, Write},
@@ -12,7 +13,8 @@ use allod_messages::{Messages, plain};
 /// Prints how to unlock the node and keep it running, and then announces each ask.
 pub async fn tell(event_buffer: Arc<EventBuffer>, messages: &'static Messages, locked: bool) {
     let mut after = event_buffer.newest();
-    let show = |line: String| tokio::task::spawn_blocking(move || writeln!(io::stdout().lock(), "{line}"));
+    let show =
+        |line: String| tokio::task::spawn_blocking(move || writeln!(io::stdout().lock(), "{line}"));
     if locked {
         let _ = show(messages.text("run-locked")).await;
     }

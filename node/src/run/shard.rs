@@ -1,4 +1,5 @@
-//! Takes over a shard in PostgreSQL, at the start or as a standby, and notices when the node has lost it.
+//! Takes over a shard in PostgreSQL, at the start or as a standby, and notices when the node has
+//! lost it.
 
 use std::{path::Path, sync::Arc, time::Duration};
 
@@ -22,7 +23,11 @@ const WATCH_EVERY: Duration = Duration::from_millis(500);
 const ENGINE_AWAITED: Duration = Duration::from_secs(1);
 
 /// Connects to the database, and prepares to watch the shard. The caller holds the home's lock.
-pub async fn open(settings: &PostgresSettings, node: &str, home: &Path) -> Result<Arc<Shard>, Failure> {
+pub async fn open(
+    settings: &PostgresSettings,
+    node: &str,
+    home: &Path,
+) -> Result<Arc<Shard>, Failure> {
     let (settings, node, home) = (settings.clone(), node.to_owned(), home.to_owned());
     blocking(move || {
         if !database::open_to_others(&settings.url_file, &settings.secret_file).is_empty() {
@@ -44,8 +49,13 @@ pub struct Takeover {
 }
 
 impl Takeover {
-    /// Takes over a shard that is free. Unless it may stand by, it waits out a dead writer, and says so by `waits`.
-    pub async fn at_start(&self, may_stand_by: bool, mut waits: Option<impl FnOnce()>) -> Result<(), Failure> {
+    /// Takes over a shard that is free. Unless it may stand by, it waits out a dead writer, and
+    /// says so by `waits`.
+    pub async fn at_start(
+        &self,
+        may_stand_by: bool,
+        mut waits: Option<impl FnOnce()>,
+    ) -> Result<(), Failure> {
         let (shard, mut is_said) = (u64::from(self.shard.number()), false);
         loop {
             match self.watch().await? {
@@ -57,7 +67,9 @@ impl Takeover {
                 Watched::Still if std::mem::replace(&mut is_said, true) => {}
                 Watched::Still => match waits.take() {
                     Some(waits) => waits(),
-                    None => tracing::info!("the shard has a writer, which gets ten seconds to show that it is alive"),
+                    None => tracing::info!(
+                        "the shard has a writer, which gets ten seconds to show that it is alive"
+                    ),
                 },
             }
             sleep(WATCH_EVERY).await;
@@ -76,7 +88,8 @@ impl Takeover {
             let Some(unconfirmed) = self.shard.unconfirmed_for() else {
                 return self.shard.ended().unwrap_or(Ended::Stopped).into();
             };
-            // By now another node may serve. Customers who find this one's port open would not look for that one.
+            // By now another node may serve. Customers who find this one's port open would not look
+            // for that one.
             let may_be_replaced = unconfirmed >= Pace::default().takeover;
             if may_be_replaced == is_listening {
                 is_listening = !may_be_replaced;
@@ -137,21 +150,34 @@ impl Takeover {
         let file = Arc::clone(&node.vault_file);
         let vault = with_keys(move || file.open(&Key::None)).await?;
         self.listen().await?;
-        node.listening.until(|addresses| addresses.len() >= self.listen.len(), LISTENING_WITHIN).await;
+        node.listening
+            .until(
+                |addresses| addresses.len() >= self.listen.len(),
+                LISTENING_WITHIN,
+            )
+            .await;
         let opened = node.engine.unlock((node.make_opener)(vault)).await;
         opened.map_err(|failure| self.shard.ended().map_or(failure, Failure::from))?;
         node.lease.begin();
-        tracing::info!(shard = self.shard.number(), "this node is the shard's writer");
+        tracing::info!(
+            shard = self.shard.number(),
+            "this node is the shard's writer"
+        );
         Ok(())
     }
 
-    /// Opens the ports for peers. A port that was closed a moment ago may take that long to be free.
+    /// Opens the ports for peers. A port that was closed a moment ago may take that long to be
+    /// free.
     async fn listen(&self) -> Result<(), Failure> {
         let began = Instant::now();
         loop {
             match self.node.listen(self.listen.clone()).await? {
-                Err(StartError::PortTaken { .. }) if began.elapsed() < GOODBYE => sleep(WATCH_EVERY / 2).await,
-                listens => return listens.map_err(|error| not_listening(error, self.node.settings.kind)),
+                Err(StartError::PortTaken { .. }) if began.elapsed() < GOODBYE => {
+                    sleep(WATCH_EVERY / 2).await
+                }
+                listens => {
+                    return listens.map_err(|error| not_listening(error, self.node.settings.kind));
+                }
             }
         }
     }

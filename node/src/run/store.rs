@@ -54,22 +54,55 @@ impl Storage {
         // A vault without a passphrase is always opened.
         let locked = locked && protection != ProtectionKind::None;
         let from_file = protection == ProtectionKind::Passphrase && passphrase.has_file();
-        let key = if locked { None } else { Some(passphrase.key(protection)?) };
-        let Opened { vault, store, store_is_new } = {
+        let key = if locked {
+            None
+        } else {
+            Some(passphrase.key(protection)?)
+        };
+        let Opened {
+            vault,
+            store,
+            store_is_new,
+        } = {
             let (file, settings, dir) = (Arc::clone(&vault_file), settings.clone(), dir.to_owned());
             with_keys(move || open_store(&file, key.as_ref(), &settings, &dir)).await?
         };
-        let known = vault.as_ref().map(|vault| fingerprint(vault).into()).unwrap_or_default();
-        let gate = Arc::new(Gate { vault: known, from_file: from_file.into(), ..Gate::default() });
+        let known = vault
+            .as_ref()
+            .map(|vault| fingerprint(vault).into())
+            .unwrap_or_default();
+        let gate = Arc::new(Gate {
+            vault: known,
+            from_file: from_file.into(),
+            ..Gate::default()
+        });
         gate.follow(&*store)?;
         let place = allod_store::place(settings.store.engine, &dir.join(init::STORE));
         let (place, under) = (Some(place.with_path(dir)?), dir.to_owned());
-        let (room, reserve) = (DiskWatch::new(move || Space::under(&under)), Reserve::of(dir));
-        Ok(Self { store, store_is_new, place, shard: None, vault_file, vault, gate, room, reserve })
+        let (room, reserve) = (
+            DiskWatch::new(move || Space::under(&under)),
+            Reserve::of(dir),
+        );
+        Ok(Self {
+            store,
+            store_is_new,
+            place,
+            shard: None,
+            vault_file,
+            vault,
+            gate,
+            room,
+            reserve,
+        })
     }
 
-    /// Connects to the database, and reads no row yet. The home's disk holds no rows, so its free space limits nothing.
-    pub async fn in_database(dir: &Path, settings: &Settings, postgres: &PostgresSettings) -> Result<Self, Failure> {
+    /// Connects to the database, and reads no row yet. The home's disk holds no rows, so its free
+    /// space limits nothing.
+    pub async fn in_database(
+        dir: &Path,
+        settings: &Settings,
+        postgres: &PostgresSettings,
+    ) -> Result<Self, Failure> {
         let shard = super::shard::open(postgres, &settings.node, dir).await?;
         Ok(Self {
             store: Box::new(PostgresStore::new(Arc::clone(&shard))),
@@ -92,24 +125,43 @@ struct Opened {
     store_is_new: bool,
 }
 
-/// Opens the vault and the store. The vault records that a store exists, so a missing store is later reported instead
-/// of recreated.
-fn open_store(file: &VaultFile, key: Option<&Key>, settings: &Settings, dir: &Path) -> Result<Opened, Failure> {
+/// Opens the vault and the store. The vault records that a store exists, so a missing store is
+/// later reported instead of recreated.
+fn open_store(
+    file: &VaultFile,
+    key: Option<&Key>,
+    settings: &Settings,
+    dir: &Path,
+) -> Result<Opened, Failure> {
     let (engine, store_dir) = (settings.store.engine, dir.join(init::STORE));
     settings.confirm_engine(dir)?;
     let attempt = |must_exist| {
-        let _released = Reserve::of(dir).release(allod_store::size_of_files_bytes(&store_dir) / SNAPSHOT_SHARE);
+        let _released =
+            Reserve::of(dir).release(allod_store::size_of_files_bytes(&store_dir) / SNAPSHOT_SHARE);
         allod_store::open(engine, &store_dir, must_exist)
     };
     // Another program may take the space that was released before the store does.
     let open = |must_exist| {
-        let again = |fault| if fault == StoreFault::Full { attempt(must_exist) } else { Err(fault) };
-        attempt(must_exist).or_else(again).or_else(again).map_err(start_failure)
+        let again = |fault| {
+            if fault == StoreFault::Full {
+                attempt(must_exist)
+            } else {
+                Err(fault)
+            }
+        };
+        attempt(must_exist)
+            .or_else(again)
+            .or_else(again)
+            .map_err(start_failure)
     };
     let Some(key) = key else {
         let store_is_new = allod_store::is_absent(engine, &store_dir);
         file.recreate_if_removed()?;
-        return Ok(Opened { vault: None, store: open(!store_is_new)?, store_is_new });
+        return Ok(Opened {
+            vault: None,
+            store: open(!store_is_new)?,
+            store_is_new,
+        });
     };
     let mut vault = file.open(key)?;
     let store = open(vault.store_created())?;
@@ -118,10 +170,18 @@ fn open_store(file: &VaultFile, key: Option<&Key>, settings: &Settings, dir: &Pa
         file.replace(&vault, &mut rng())?;
     }
     file.recreate_if_removed()?;
-    Ok(Opened { vault: Some(vault), store, store_is_new: false })
+    Ok(Opened {
+        vault: Some(vault),
+        store,
+        store_is_new: false,
+    })
 }
 
 /// The failure for a fault of the store before the node is ready.
 pub fn start_failure(fault: StoreFault) -> Failure {
-    if fault == StoreFault::Full { NodeRefusal::NoRoomToStart {}.into() } else { fault.into() }
+    if fault == StoreFault::Full {
+        NodeRefusal::NoRoomToStart {}.into()
+    } else {
+        fault.into()
+    }
 }

@@ -26,12 +26,19 @@ fn script() -> Arc<Script> {
 }
 
 async fn refused(parts: Parts) -> Failure {
-    timeout(PATIENCE, Daemon::start(parts)).await.unwrap().err().expect("it does not start")
+    timeout(PATIENCE, Daemon::start(parts))
+        .await
+        .unwrap()
+        .err()
+        .expect("it does not start")
 }
 
 async fn stopped(daemon: Daemon) {
     let told = daemon.until(async { Farewell::Terminated });
-    assert_eq!(timeout(PATIENCE, told).await.unwrap(), Ok(Farewell::Terminated));
+    assert_eq!(
+        timeout(PATIENCE, told).await.unwrap(),
+        Ok(Farewell::Terminated)
+    );
 }
 
 /// Every file of a directory, with its bytes and when it was changed.
@@ -42,17 +49,28 @@ fn files(dir: &Path) -> BTreeMap<String, (Vec<u8>, std::time::SystemTime)> {
         .filter(|entry| entry.file_type().unwrap().is_file())
         .map(|entry| {
             let changed = entry.metadata().unwrap().modified().unwrap();
-            (entry.file_name().into_string().unwrap(), (fs::read(entry.path()).unwrap(), changed))
+            (
+                entry.file_name().into_string().unwrap(),
+                (fs::read(entry.path()).unwrap(), changed),
+            )
         })
         .collect()
 }
 
 #[test]
 fn hints_of_others_are_carried_where_the_settings_say_so_and_nowhere_else() {
-    let mut settings = Settings::new("0123abcd".to_owned(), "alice".to_owned(), KindWord::Person, 0);
+    let mut settings = Settings::new(
+        "0123abcd".to_owned(),
+        "alice".to_owned(),
+        KindWord::Person,
+        0,
+    );
     for carries in [false, true] {
         settings.carry = Some(carries);
-        assert_eq!(network_config(&settings, Vec::new()).carry_for_others, carries);
+        assert_eq!(
+            network_config(&settings, Vec::new()).carry_for_others,
+            carries
+        );
     }
 }
 
@@ -61,8 +79,14 @@ async fn a_second_daemon_is_refused_with_the_process_of_the_first() {
     let home = TestHome::new(None);
     let first = home.start(&script(), None).await;
     let failure = refused(home.parts(&script(), None)).await;
-    assert_eq!((failure.id, failure.code), ("node-already-running", Code::Conflict));
-    assert_eq!(failure.facts, [("process", Fact::Text(std::process::id().to_string()))]);
+    assert_eq!(
+        (failure.id, failure.code),
+        ("node-already-running", Code::Conflict)
+    );
+    assert_eq!(
+        failure.facts,
+        [("process", Fact::Text(std::process::id().to_string()))]
+    );
     let (status, _) = call(&home.socket(), "GET", "/v1/status", serde_json::Value::Null).await;
     assert_eq!(status, 200, "the first is not disturbed");
     stopped(first).await;
@@ -72,7 +96,9 @@ async fn a_second_daemon_is_refused_with_the_process_of_the_first() {
 async fn a_home_of_an_older_program_is_refused_untouched() {
     let home = TestHome::new(None);
     let settings = home.dir().join(allod_home::config::FILE);
-    let text = fs::read_to_string(&settings).unwrap().replace("format = 2", "format = 1");
+    let text = fs::read_to_string(&settings)
+        .unwrap()
+        .replace("format = 2", "format = 1");
     fs::write(&settings, text).unwrap();
     let before = files(&home.dir());
     let failure = refused(home.parts(&script(), None)).await;
@@ -84,13 +110,18 @@ async fn a_home_of_an_older_program_is_refused_untouched() {
 async fn a_home_of_a_newer_program_is_refused_untouched() {
     let home = TestHome::new(None);
     let settings = home.dir().join(allod_home::config::FILE);
-    let text = fs::read_to_string(&settings).unwrap().replace("format = 2", "format = 3\nfleet = true");
+    let text = fs::read_to_string(&settings)
+        .unwrap()
+        .replace("format = 2", "format = 3\nfleet = true");
     fs::write(&settings, text).unwrap();
     let before = files(&home.dir());
     let failure = refused(home.parts(&script(), None)).await;
     assert_eq!(failure, NodeRefusal::HomeNewer { version: 3 }.into());
     assert_eq!(files(&home.dir()), before);
-    assert_eq!(fs::read_dir(home.dir().join(init::STORE)).unwrap().count(), 0);
+    assert_eq!(
+        fs::read_dir(home.dir().join(init::STORE)).unwrap().count(),
+        0
+    );
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -101,7 +132,10 @@ async fn no_home_and_half_a_home_are_told_apart() {
     let failure = refused(parts).await;
     assert_eq!((failure.id, failure.code.exit()), ("node-no-home", 4));
     fs::write(home.dir().join("unfinished"), "").unwrap();
-    assert_eq!(refused(home.parts(&script(), None)).await.id, "node-home-half-made");
+    assert_eq!(
+        refused(home.parts(&script(), None)).await.id,
+        "node-home-half-made"
+    );
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -109,7 +143,10 @@ async fn a_home_that_others_may_enter_is_refused() {
     use std::os::unix::fs::PermissionsExt;
     let home = TestHome::new(None);
     fs::set_permissions(home.dir(), fs::Permissions::from_mode(0o755)).unwrap();
-    assert_eq!(refused(home.parts(&script(), None)).await.id, "node-home-open-to-others");
+    assert_eq!(
+        refused(home.parts(&script(), None)).await.id,
+        "node-home-open-to-others"
+    );
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -118,7 +155,10 @@ async fn a_passphrase_is_needed_and_must_be_right() {
     let failure = refused(home.parts(&script(), None)).await;
     assert_eq!((failure.id, failure.code.exit()), ("node-no-passphrase", 6));
     let failure = refused(home.parts(&script(), Some("open barley"))).await;
-    assert_eq!((failure.id, failure.code.exit()), ("node-wrong-passphrase", 6));
+    assert_eq!(
+        (failure.id, failure.code.exit()),
+        ("node-wrong-passphrase", 6)
+    );
     stopped(home.start(&script(), Some("open sesame\n")).await).await;
 }
 
@@ -132,7 +172,12 @@ async fn what_a_killed_daemon_left_behind_is_no_hindrance() {
     fs::write(home.dir().join("vault.new"), "half a vault").unwrap();
     assert!(home.socket().exists());
     let daemon = home.start(&script(), None).await;
-    assert_eq!(call(&home.socket(), "GET", "/v1/status", serde_json::Value::Null).await.0, 200);
+    assert_eq!(
+        call(&home.socket(), "GET", "/v1/status", serde_json::Value::Null)
+            .await
+            .0,
+        200
+    );
     stopped(daemon).await;
 }
 
@@ -155,7 +200,11 @@ async fn settings_that_name_another_engine_are_told_from_damage() {
     let file = home.dir().join(allod_home::config::FILE);
     let settings = fs::read_to_string(&file).unwrap();
     let found = allod_store::EngineName::default();
-    fs::write(&file, settings.replace(found.as_str(), found.other().as_str())).unwrap();
+    fs::write(
+        &file,
+        settings.replace(found.as_str(), found.other().as_str()),
+    )
+    .unwrap();
     let failure = refused(home.parts(&script(), None)).await;
     assert_eq!((failure.id, failure.code.exit()), ("node-other-store", 2));
 }
@@ -165,7 +214,10 @@ async fn a_node_that_nobody_opens_waits_locked_and_goes_on_when_somebody_does() 
     let home = TestHome::new(Some("open sesame"));
     let locked = || Parts {
         locked: true,
-        passphrase: PassphraseSources { file: None, prompt: None },
+        passphrase: PassphraseSources {
+            file: None,
+            prompt: None,
+        },
         ..home.parts(&script(), None)
     };
     let key = || Key::Passphrase("open sesame".to_owned().into());
@@ -181,7 +233,10 @@ async fn a_node_that_nobody_opens_waits_locked_and_goes_on_when_somebody_does() 
     // A lost store must not be mistaken for one that never existed.
     fs::remove_dir_all(home.dir().join(init::STORE)).unwrap();
     let daemon = Daemon::start(locked()).await.unwrap();
-    assert_eq!(daemon.node().unlock(key()).await.unwrap_err().id, "node-store-damaged");
+    assert_eq!(
+        daemon.node().unlock(key()).await.unwrap_err().id,
+        "node-store-damaged"
+    );
     stopped(daemon).await;
 }
 
@@ -200,7 +255,10 @@ async fn a_first_start_that_could_make_no_store_costs_nothing() {
     let store = home.dir().join(init::STORE);
     fs::remove_dir(&store).unwrap();
     fs::write(&store, "").unwrap();
-    assert_eq!(refused(home.parts(&script(), None)).await.id, "node-store-io");
+    assert_eq!(
+        refused(home.parts(&script(), None)).await.id,
+        "node-store-io"
+    );
     fs::remove_file(&store).unwrap();
     stopped(home.start(&script(), None).await).await;
 }
@@ -220,7 +278,9 @@ async fn a_node_that_stops_says_goodbye_to_its_peers() {
     let (network, mut told) = mpsc::channel(1);
     daemon.network = network;
     let goodbye = async {
-        let Some(NetworkCommand::Shutdown { done }) = told.recv().await else { panic!("it left without a word") };
+        let Some(NetworkCommand::Shutdown { done }) = told.recv().await else {
+            panic!("it left without a word")
+        };
         done.send(()).unwrap();
     };
     tokio::join!(stopped(daemon), goodbye);
@@ -234,9 +294,19 @@ async fn a_vault_that_is_gone_or_damaged_is_said_to_be() {
     let middle = bytes.len() / 2;
     bytes[middle] ^= 1;
     fs::write(&vault, bytes).unwrap();
-    assert_eq!(refused(home.parts(&script(), None)).await.id, "node-vault-damaged");
-    fs::write(&vault, vec![0; usize::try_from(allod_core::limits::VAULT_MAX_BYTES).unwrap() + 1]).unwrap();
-    assert_eq!(refused(home.parts(&script(), None)).await.id, "node-vault-damaged");
+    assert_eq!(
+        refused(home.parts(&script(), None)).await.id,
+        "node-vault-damaged"
+    );
+    fs::write(
+        &vault,
+        vec![0; usize::try_from(allod_core::limits::VAULT_MAX_BYTES).unwrap() + 1],
+    )
+    .unwrap();
+    assert_eq!(
+        refused(home.parts(&script(), None)).await.id,
+        "node-vault-damaged"
+    );
     fs::remove_file(&vault).unwrap();
     let failure = refused(home.parts(&script(), None)).await;
     assert_eq!((failure.id, failure.code.exit()), ("node-no-vault", 7));
@@ -271,11 +341,29 @@ fn the_catalogues_cover_what_the_node_and_its_doctor_say() {
     use allod_messages::{Lang, Messages};
     for lang in Lang::iter() {
         let messages = Messages::of(lang);
-        let sources = concat!(include_str!("../../daemon/src/doctor.rs"), include_str!("../../home/src/doctor.rs"));
-        let checks = sources.split('"').filter(|text| text.starts_with("doctor-"));
-        let concerns = ["clock-ahead", "clock-behind", "false-claim", "old-keys", "older", "newer", "over-quota"];
+        let sources = concat!(
+            include_str!("../../daemon/src/doctor.rs"),
+            include_str!("../../home/src/doctor.rs")
+        );
+        let checks = sources
+            .split('"')
+            .filter(|text| text.starts_with("doctor-"));
+        let concerns = [
+            "clock-ahead",
+            "clock-behind",
+            "false-claim",
+            "old-keys",
+            "older",
+            "newer",
+            "over-quota",
+        ];
         let concerns = concerns.map(|concern| format!("concern-{concern}"));
-        let ids = NodeRefusal::CASES.iter().map(|case| case.0).chain(checks).map(str::to_owned).chain(concerns);
+        let ids = NodeRefusal::CASES
+            .iter()
+            .map(|case| case.0)
+            .chain(checks)
+            .map(str::to_owned)
+            .chain(concerns);
         let missing: Vec<_> = ids.filter(|id| !messages.has(id)).collect();
         assert!(missing.is_empty(), "{lang:?}: {missing:?}");
     }
@@ -287,11 +375,24 @@ async fn a_backup_that_finds_no_room_is_refused_and_the_node_goes_on() {
     let daemon = home.start(&script(), None).await;
     let full = fs::File::options().write(true).open("/dev/full").unwrap();
     let settings = daemon.node().settings.clone();
-    let failure = daemon.node().engine.backup(full, settings).await.unwrap_err();
-    assert_eq!((failure.id, failure.code), ("node-backup-no-room", Code::Failed));
+    let failure = daemon
+        .node()
+        .engine
+        .backup(full, settings)
+        .await
+        .unwrap_err();
+    assert_eq!(
+        (failure.id, failure.code),
+        ("node-backup-no-room", Code::Failed)
+    );
     let made = daemon.node().backup().await.unwrap();
     assert_eq!(made.file.metadata().unwrap().len(), made.size_bytes);
-    let names = || fs::read_dir(home.dir()).unwrap().map(|entry| entry.unwrap().file_name()).collect::<Vec<_>>();
+    let names = || {
+        fs::read_dir(home.dir())
+            .unwrap()
+            .map(|entry| entry.unwrap().file_name())
+            .collect::<Vec<_>>()
+    };
     let with_it_open = names();
     drop(made);
     assert_eq!(names(), with_it_open, "it has no name");
@@ -306,7 +407,10 @@ async fn a_node_whose_store_is_gone_from_its_place_stops() {
     let daemon = home.start(&script(), None).await;
     let (store, away) = (home.dir().join(init::STORE), home.dir().join("away"));
     fs::rename(&store, &away).unwrap();
-    let failure = timeout(PATIENCE, daemon.until(std::future::pending())).await.unwrap().unwrap_err();
+    let failure = timeout(PATIENCE, daemon.until(std::future::pending()))
+        .await
+        .unwrap()
+        .unwrap_err();
     assert_eq!((failure.id, failure.code.exit()), ("node-home-moved", 1));
     // The shutdown must not have recreated the store.
     assert!(!store.exists());
@@ -328,7 +432,10 @@ async fn a_vault_that_was_removed_under_a_running_node_comes_back() {
         }
         Farewell::Terminated
     };
-    assert_eq!(timeout(PATIENCE, daemon.until(back)).await.unwrap(), Ok(Farewell::Terminated));
+    assert_eq!(
+        timeout(PATIENCE, daemon.until(back)).await.unwrap(),
+        Ok(Farewell::Terminated)
+    );
     assert_eq!(fs::read(&vault).unwrap(), before);
     stopped(home.start(&script(), Some("open sesame")).await).await;
 }
@@ -339,16 +446,31 @@ async fn a_node_that_cannot_write_its_last_words_does_not_say_that_all_is_well()
         let (home, script) = (TestHome::new(None), script());
         let daemon = home.start(&script, None).await;
         *script.closing.lock().unwrap() = Some(StoreFault::Full);
-        let told = async { if asked { std::future::pending().await } else { Farewell::Terminated } };
+        let told = async {
+            if asked {
+                std::future::pending().await
+            } else {
+                Farewell::Terminated
+            }
+        };
         let socket = home.socket();
         let stop = async {
-            if asked { call(&socket, "POST", "/v1/stop", serde_json::json!({})).await } else { (0, Default::default()) }
+            if asked {
+                call(&socket, "POST", "/v1/stop", serde_json::json!({})).await
+            } else {
+                (0, Default::default())
+            }
         };
         let (ended, (status, said)) =
-            timeout(PATIENCE, async { tokio::join!(daemon.until(told), stop) }).await.unwrap();
+            timeout(PATIENCE, async { tokio::join!(daemon.until(told), stop) })
+                .await
+                .unwrap();
         assert_eq!(ended.unwrap_err().id, "node-stopped-full");
         if asked {
-            assert!(status != 200 && said["error"]["id"] == "node-stopped-full", "{status} {said}");
+            assert!(
+                status != 200 && said["error"]["id"] == "node-stopped-full",
+                "{status} {said}"
+            );
         }
     }
 }
@@ -360,18 +482,28 @@ async fn an_old_passphrase_does_not_come_back_when_a_node_is_unlocked_while_it_i
     let node = daemon.node();
     node.lock().await.unwrap();
     let typed = |text: &str| Key::Passphrase(text.to_owned().into());
-    // A phrase opens the vault at once, and a passphrase takes a while. Without the mutex the engine would get the old
-    // vault.
+    // A phrase opens the vault at once, and a passphrase takes a while. Without the mutex the
+    // engine would get the old vault.
     let phrase = Key::Phrase(home.phrase.clone().into());
     let changing = node.change_passphrase(phrase, Some("the second one".to_owned().into()));
     let (changed, _) = tokio::join!(changing, node.unlock(typed("the first one")));
     changed.unwrap();
     node.unlock(typed("the second one")).await.unwrap();
-    let path = "contact/me/city".parse().map(allod_protocol::model::path::Path::Field).unwrap();
+    let path = "contact/me/city"
+        .parse()
+        .map(allod_protocol::model::path::Path::Field)
+        .unwrap();
     node.engine.run(command::Remove { path }).await.unwrap();
     // The vault is replaced by now.
     node.engine.run(command::Status {}).await.unwrap();
-    assert_eq!(node.vault_file.open(&typed("the first one")).err().unwrap().id, "node-wrong-passphrase");
+    assert_eq!(
+        node.vault_file
+            .open(&typed("the first one"))
+            .err()
+            .unwrap()
+            .id,
+        "node-wrong-passphrase"
+    );
     node.vault_file.open(&typed("the second one")).unwrap();
     stopped(daemon).await;
 }
@@ -383,17 +515,23 @@ async fn a_change_of_the_passphrase_comes_to_its_end_also_if_its_caller_hangs_up
     let node = daemon.node();
     node.lock().await.unwrap();
     let new = Some("the second one".to_owned().into());
-    let changing = node.to_its_end(|node| async move { node.change_passphrase(Key::None, new).await });
-    assert!(timeout(Duration::ZERO, changing).await.is_err(), "it takes a while");
+    let changing =
+        node.to_its_end(|node| async move { node.change_passphrase(Key::None, new).await });
+    assert!(
+        timeout(Duration::ZERO, changing).await.is_err(),
+        "it takes a while"
+    );
     let changed = async {
         while node.vault_file.read().unwrap().protection() == ProtectionKind::None {
             sleep(Duration::from_millis(10)).await;
         }
     };
-    timeout(PATIENCE, changed)
+    timeout(PATIENCE, changed).await.expect(
+        "else what is left of it could replace the vault of an engine that was opened since",
+    );
+    node.unlock(Key::Passphrase("the second one".to_owned().into()))
         .await
-        .expect("else what is left of it could replace the vault of an engine that was opened since");
-    node.unlock(Key::Passphrase("the second one".to_owned().into())).await.unwrap();
+        .unwrap();
     stopped(daemon).await;
 }
 
@@ -401,7 +539,13 @@ async fn a_change_of_the_passphrase_comes_to_its_end_also_if_its_caller_hangs_up
 async fn a_restored_home_is_the_one_that_was_backed_up_and_misses_its_store() {
     let home = TestHome::new(None);
     let settings = home.dir().join(allod_home::config::FILE);
-    fs::write(&settings, fs::read_to_string(&settings).unwrap().replace("# carry =", "carry =")).unwrap();
+    fs::write(
+        &settings,
+        fs::read_to_string(&settings)
+            .unwrap()
+            .replace("# carry =", "carry ="),
+    )
+    .unwrap();
     let daemon = home.start(&script(), None).await;
     let made = daemon.node().backup().await.unwrap();
     stopped(daemon).await;
@@ -413,9 +557,13 @@ async fn a_restored_home_is_the_one_that_was_backed_up_and_misses_its_store() {
         phrase: home.phrase.clone().into(),
         passphrase: None,
     };
-    let (restored, _) = restore(restore::read_backup(made.file, "backup").unwrap(), options).unwrap();
+    let (restored, _) =
+        restore(restore::read_backup(made.file, "backup").unwrap(), options).unwrap();
     assert_eq!(restored.name, "alice");
-    assert!(Settings::load(&other).unwrap().carries(), "what its owner said of hints is forgotten");
+    assert!(
+        Settings::load(&other).unwrap().carries(),
+        "what its owner said of hints is forgotten"
+    );
     fs::remove_dir_all(other.join(init::STORE)).unwrap();
     let mut parts = home.parts(&script(), None);
     parts.home = other;
@@ -446,11 +594,22 @@ async fn doctor_names_a_log_in_which_something_is_missing() {
     let (home, script) = (TestHome::new(None), Arc::<Script>::default());
     let _daemon = home.start(&script, None).await;
     let logs = async || {
-        let report = call(&home.socket(), "GET", "/v1/doctor", Value::Null).await.1;
-        report["checks"].as_array().unwrap().iter().find(|check| check["name"] == "logs").unwrap().clone()
+        let report = call(&home.socket(), "GET", "/v1/doctor", Value::Null)
+            .await
+            .1;
+        report["checks"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .find(|check| check["name"] == "logs")
+            .unwrap()
+            .clone()
     };
     assert_eq!(logs().await["ok"], true);
     *script.gap.lock().unwrap() = Some("a gap");
     let check = logs().await;
-    assert!(check["ok"] == false && check["id"] == "doctor-logs-gaps", "{check}");
+    assert!(
+        check["ok"] == false && check["id"] == "doctor-logs-gaps",
+        "{check}"
+    );
 }

@@ -1,7 +1,7 @@
 //! A checksum of the whole store, which each commit updates and a full scan can verify.
 //!
-//! An engine that skips part of its log shows stale rows, which a row count would not reveal. So the checksum also has
-//! the sum of all rows' digests. Any missing, extra or stale row changes it.
+//! An engine that skips part of its log shows stale rows, which a row count would not reveal. So
+//! the checksum also has the sum of all rows' digests. Any missing, extra or stale row changes it.
 
 use sha2::{Digest, Sha256};
 
@@ -32,15 +32,26 @@ impl Content {
     }
 
     pub(super) fn from_bytes(bytes: &[u8; 24]) -> Self {
-        let (rows, sum) = bytes.split_first_chunk::<8>().expect("24 bytes begin with 8");
+        let (rows, sum) = bytes
+            .split_first_chunk::<8>()
+            .expect("24 bytes begin with 8");
         let sum = sum.try_into().expect("24 bytes without 8 are 16");
-        Self { rows: u64::from_be_bytes(*rows), sum: u128::from_be_bytes(sum) }
+        Self {
+            rows: u64::from_be_bytes(*rows),
+            sum: u128::from_be_bytes(sum),
+        }
     }
 }
 
 fn digest(key: &[u8], stored: &[u8]) -> u128 {
-    let length = u32::try_from(key.len()).expect("a key is short").to_be_bytes();
-    let digest = Sha256::new().chain_update(length).chain_update(key).chain_update(stored).finalize();
+    let length = u32::try_from(key.len())
+        .expect("a key is short")
+        .to_be_bytes();
+    let digest = Sha256::new()
+        .chain_update(length)
+        .chain_update(key)
+        .chain_update(stored)
+        .finalize();
     u128::from_be_bytes(*digest.first_chunk().expect("a digest has 32 bytes"))
 }
 
@@ -50,7 +61,8 @@ mod tests {
 
     fn of(rows: &[(&[u8], &[u8])]) -> Content {
         let mut content = Content::default();
-        rows.iter().for_each(|(key, stored)| content.add(key, stored));
+        rows.iter()
+            .for_each(|(key, stored)| content.add(key, stored));
         content
     }
 
@@ -58,7 +70,11 @@ mod tests {
     fn the_order_of_rows_does_not_matter_and_what_they_are_does() {
         let content = of(&[(b"a", b"1"), (b"b", b"2")]);
         assert_eq!(content, of(&[(b"b", b"2"), (b"a", b"1")]));
-        for other in [of(&[(b"a", b"2"), (b"b", b"1")]), of(&[(b"a", b"1")]), of(&[(b"a1", b""), (b"b", b"2")])] {
+        for other in [
+            of(&[(b"a", b"2"), (b"b", b"1")]),
+            of(&[(b"a", b"1")]),
+            of(&[(b"a1", b""), (b"b", b"2")]),
+        ] {
             assert_ne!(content, other);
         }
     }

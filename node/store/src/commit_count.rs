@@ -1,11 +1,12 @@
 //! A lower bound on the number of commits, kept outside the engine's files.
 //!
-//! After an unclean shutdown an engine takes the first unreadable record for the end of its log. Damage then looks like
-//! an earlier state, which may lack a revocation. So each durable commit is also counted here, in place and without a
-//! sync. After a power cut the count may be behind the engine, but never ahead. An engine that opens with fewer commits
-//! is damaged.
+//! After an unclean shutdown an engine takes the first unreadable record for the end of its log.
+//! Damage then looks like an earlier state, which may lack a revocation. So each durable commit is
+//! also counted here, in place and without a sync. After a power cut the count may be behind the
+//! engine, but never ahead. An engine that opens with fewer commits is damaged.
 //!
-//! Writes alternate between two slots, so a torn write leaves one intact. An inconsistent slot is ignored.
+//! Writes alternate between two slots, so a torn write leaves one intact. An inconsistent slot is
+//! ignored.
 
 use std::{
     fs::{self, File},
@@ -49,14 +50,17 @@ impl CommitCount {
 
     /// Records the number of commits. The last of them must be durable.
     pub(super) fn count(&self, commits: u64) -> io::Result<()> {
-        self.file.write_all_at(&slot(commits), (commits % 2) * SLOT_BYTES as u64)
+        self.file
+            .write_all_at(&slot(commits), (commits % 2) * SLOT_BYTES as u64)
     }
 }
 
-/// Whether it is certain that no commit was ever counted in `dir`. A damaged count does not prove that.
+/// Whether it is certain that no commit was ever counted in `dir`. A damaged count does not prove
+/// that.
 pub(super) fn counts_nothing(dir: &Path) -> io::Result<bool> {
     // After a crash the file may be short, or have its length but only zeros.
-    let is_unwritten = |piece: &[u8]| slot(0).starts_with(piece) || piece.iter().all(|byte| *byte == 0);
+    let is_unwritten =
+        |piece: &[u8]| slot(0).starts_with(piece) || piece.iter().all(|byte| *byte == 0);
     Ok(stored(dir)?.chunks(SLOT_BYTES).all(is_unwritten))
 }
 
@@ -66,7 +70,12 @@ pub(super) fn at_least(dir: &Path) -> io::Result<u64> {
 }
 
 fn highest(stored: &[u8]) -> u64 {
-    stored.chunks(SLOT_BYTES).take(2).filter_map(read_slot).max().unwrap_or(0)
+    stored
+        .chunks(SLOT_BYTES)
+        .take(2)
+        .filter_map(read_slot)
+        .max()
+        .unwrap_or(0)
 }
 
 fn stored(dir: &Path) -> io::Result<Vec<u8>> {
@@ -95,7 +104,10 @@ mod tests {
         let dir = tempfile::tempdir().unwrap();
         assert_eq!(CommitCount::open(dir.path()).unwrap().at_least(), 0);
         for commits in 1..20 {
-            CommitCount::open(dir.path()).unwrap().count(commits).unwrap();
+            CommitCount::open(dir.path())
+                .unwrap()
+                .count(commits)
+                .unwrap();
             assert_eq!(CommitCount::open(dir.path()).unwrap().at_least(), commits);
         }
     }
@@ -107,7 +119,10 @@ mod tests {
         assert!(counts_nothing(dir.path()).unwrap());
         let commit_count = CommitCount::open(dir.path()).unwrap();
         let begun = fs::read(&path).unwrap();
-        for written in (0..=begun.len()).map(|length| begun[..length].to_vec()).chain([vec![0; begun.len()]]) {
+        for written in (0..=begun.len())
+            .map(|length| begun[..length].to_vec())
+            .chain([vec![0; begun.len()]])
+        {
             fs::write(&path, &written).unwrap();
             assert!(counts_nothing(dir.path()).unwrap(), "{written:?}");
         }
@@ -131,7 +146,11 @@ mod tests {
             let mut torn = whole.clone();
             torn[byte] ^= 0x10;
             fs::write(&path, torn).unwrap();
-            assert_eq!(CommitCount::open(dir.path()).unwrap().at_least(), 6, "{byte}");
+            assert_eq!(
+                CommitCount::open(dir.path()).unwrap().at_least(),
+                6,
+                "{byte}"
+            );
         }
     }
 
@@ -144,7 +163,11 @@ mod tests {
         for length in 0..whole.len() {
             fs::write(&path, &whole[..length]).unwrap();
             let expected = if length >= SLOT_BYTES { 8 } else { 0 };
-            assert_eq!(CommitCount::open(dir.path()).unwrap().at_least(), expected, "{length}");
+            assert_eq!(
+                CommitCount::open(dir.path()).unwrap().at_least(),
+                expected,
+                "{length}"
+            );
             assert_eq!(fs::metadata(&path).unwrap().len(), 2 * SLOT_BYTES as u64);
         }
     }

@@ -1,11 +1,12 @@
 //! Durable key-value storage for a node, on sled, redb or [`postgres`].
 //!
-//! [`open()`] returns the engine that an [`EngineName`] chooses, behind the protocol's [`Store`] trait. A commit is
-//! atomic, and is on the disk when it returns. [`MemoryStore`] implements the same trait for tests.
+//! [`open()`] returns the engine that an [`EngineName`] chooses, behind the protocol's [`Store`]
+//! trait. A commit is atomic, and is on the disk when it returns. [`MemoryStore`] implements the
+//! same trait for tests.
 //!
-//! The caller knows from the vault whether a store must exist. If it must, a missing, empty or torn file is reported as
-//! damage and never replaced by a new store. Panics in an engine are caught and become a [`StoreFault`]. After a fault,
-//! every call returns that same fault.
+//! The caller knows from the vault whether a store must exist. If it must, a missing, empty or torn
+//! file is reported as damage and never replaced by a new store. Panics in an engine are caught and
+//! become a [`StoreFault`]. After a fault, every call returns that same fault.
 //!
 //! # Example
 //!
@@ -87,7 +88,11 @@ impl fmt::Display for EngineName {
 }
 
 /// Opens the store in `dir`. A missing store is created, or reported as damaged if it `must_exist`.
-pub fn open(engine: EngineName, dir: &Path, must_exist: bool) -> Result<Box<dyn Store>, StoreFault> {
+pub fn open(
+    engine: EngineName,
+    dir: &Path,
+    must_exist: bool,
+) -> Result<Box<dyn Store>, StoreFault> {
     if must_exist {
         confirm_exists(engine, dir)?;
         return open_engine(engine, dir, must_exist);
@@ -105,7 +110,11 @@ pub fn open(engine: EngineName, dir: &Path, must_exist: bool) -> Result<Box<dyn 
     }
 }
 
-fn open_engine(engine: EngineName, dir: &Path, must_exist: bool) -> Result<Box<dyn Store>, StoreFault> {
+fn open_engine(
+    engine: EngineName,
+    dir: &Path,
+    must_exist: bool,
+) -> Result<Box<dyn Store>, StoreFault> {
     Ok(match engine {
         EngineName::Sled => Box::new(sled::SledStore::open(dir, must_exist)?),
         EngineName::Redb => Box::new(redb::RedbStore::open(dir, must_exist)?),
@@ -136,9 +145,12 @@ fn clear(dir: &Path) -> io::Result<()> {
     allod_platform::home::sync_directory(dir)
 }
 
-/// Retries while the engine's file is locked. A forked child holds our locks until it calls exec. No other node can
-/// have the store, because the home has its own lock.
-fn past_the_lock<T, E>(mut open: impl FnMut() -> Result<T, E>, is_locked: impl Fn(&E) -> bool) -> Result<T, E> {
+/// Retries while the engine's file is locked. A forked child holds our locks until it calls exec.
+/// No other node can have the store, because the home has its own lock.
+fn past_the_lock<T, E>(
+    mut open: impl FnMut() -> Result<T, E>,
+    is_locked: impl Fn(&E) -> bool,
+) -> Result<T, E> {
     for _ in 0..40 {
         match open() {
             Err(error) if is_locked(&error) => thread::sleep(Duration::from_millis(25)),
@@ -148,39 +160,51 @@ fn past_the_lock<T, E>(mut open: impl FnMut() -> Result<T, E>, is_locked: impl F
     open()
 }
 
-/// Whether the store in `dir` was closed cleanly. Call this before opening it, which removes the shutdown mark.
+/// Whether the store in `dir` was closed cleanly. Call this before opening it, which removes the
+/// shutdown mark.
 #[must_use]
 pub fn ended_cleanly(dir: &Path) -> bool {
     matches!(shutdown_mark::read(dir), Ok(Some(_)))
 }
 
-/// Fails if the data file is missing or empty. The engines would take it for a new store and silently lose everything.
+/// Fails if the data file is missing or empty. The engines would take it for a new store and
+/// silently lose everything.
 fn confirm_exists(engine: EngineName, dir: &Path) -> Result<(), StoreFault> {
     match allod_platform::home::if_found(fs::metadata(dir.join(engine.data_file())))
         .map_err(|error| fault_of(&error))?
     {
-        Some(file) if file.len() == 0 => Err(damaged(&format!("the file of the {engine} store is empty"))),
+        Some(file) if file.len() == 0 => {
+            Err(damaged(&format!("the file of the {engine} store is empty")))
+        }
         Some(_) => Ok(()),
         None => Err(damaged(&format!("the {engine} store is gone"))),
     }
 }
 
 fn damaged(detail: &str) -> StoreFault {
-    StoreFault::Damaged { detail: detail.to_owned() }
+    StoreFault::Damaged {
+        detail: detail.to_owned(),
+    }
 }
 
 /// Classifies an I/O error.
 fn fault_of(error: &io::Error) -> StoreFault {
     match error.kind() {
         io::ErrorKind::StorageFull | io::ErrorKind::QuotaExceeded => StoreFault::Full,
-        io::ErrorKind::InvalidData | io::ErrorKind::UnexpectedEof => StoreFault::Damaged { detail: error.to_string() },
-        _ => StoreFault::Io { detail: error.to_string() },
+        io::ErrorKind::InvalidData | io::ErrorKind::UnexpectedEof => StoreFault::Damaged {
+            detail: error.to_string(),
+        },
+        _ => StoreFault::Io {
+            detail: error.to_string(),
+        },
     }
 }
 
 /// The total size of the files below `dir`. Unreadable ones count as 0.
 pub fn size_of_files_bytes(dir: &Path) -> u64 {
-    let Ok(entries) = fs::read_dir(dir) else { return 0 };
+    let Ok(entries) = fs::read_dir(dir) else {
+        return 0;
+    };
     entries
         .flatten()
         .map(|entry| match entry.metadata() {
@@ -191,11 +215,15 @@ pub fn size_of_files_bytes(dir: &Path) -> u64 {
         .sum()
 }
 
-/// Takes rows while their keys begin with `prefix`. Errors are passed on, or the listing would look complete.
+/// Takes rows while their keys begin with `prefix`. Errors are passed on, or the listing would look
+/// complete.
 fn beginning_with<R>(
     prefix: &[u8],
     rows: impl Iterator<Item = Result<R, StoreFault>>,
     key: impl Fn(&R) -> &[u8],
 ) -> impl Iterator<Item = Result<R, StoreFault>> {
-    rows.take_while(move |row| row.as_ref().map_or(true, |row| key(row).starts_with(prefix)))
+    rows.take_while(move |row| {
+        row.as_ref()
+            .map_or(true, |row| key(row).starts_with(prefix))
+    })
 }

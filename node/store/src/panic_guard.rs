@@ -1,8 +1,9 @@
 //! Catches panics of the store engines, and keeps a failed engine from being used again.
 //!
-//! The engines assert on their files, so damage shows as a panic on our thread or one of theirs. [`Health`] turns it
-//! into a [`StoreFault`] and returns the first fault for all later calls, since the engine's memory may no longer match
-//! the disk. Panic messages may quote rows, so the fault names only the source location.
+//! The engines assert on their files, so damage shows as a panic on our thread or one of theirs.
+//! [`Health`] turns it into a [`StoreFault`] and returns the first fault for all later calls, since
+//! the engine's memory may no longer match the disk. Panic messages may quote rows, so the fault
+//! names only the source location.
 
 use std::{
     cell::{Cell, OnceCell, RefCell},
@@ -29,7 +30,10 @@ pub(super) struct Health {
 
 impl Health {
     /// Runs `call` unless an earlier one failed.
-    pub(super) fn run<T>(&self, call: impl FnOnce() -> Result<T, StoreFault>) -> Result<T, StoreFault> {
+    pub(super) fn run<T>(
+        &self,
+        call: impl FnOnce() -> Result<T, StoreFault>,
+    ) -> Result<T, StoreFault> {
         if let Some(fault) = self.fault.get() {
             return Err(fault.clone());
         }
@@ -51,8 +55,12 @@ pub(super) fn caught<T>(call: impl FnOnce() -> Result<T, StoreFault>) -> Result<
     let result = panic::catch_unwind(AssertUnwindSafe(call));
     INSIDE.set(outside);
     result.unwrap_or_else(|_| {
-        let place = PLACE.take().unwrap_or_else(|| "an unknown place".to_owned());
-        Err(StoreFault::Damaged { detail: format!("the engine gave up at {place}") })
+        let place = PLACE
+            .take()
+            .unwrap_or_else(|| "an unknown place".to_owned());
+        Err(StoreFault::Damaged {
+            detail: format!("the engine gave up at {place}"),
+        })
     })
 }
 
@@ -62,7 +70,9 @@ fn silence_engines() {
     INSTALLED.call_once(|| {
         let others = panic::take_hook();
         panic::set_hook(Box::new(move |info| {
-            let engines_thread = thread::current().name().is_some_and(|name| name.starts_with(SLED_THREADS));
+            let engines_thread = thread::current()
+                .name()
+                .is_some_and(|name| name.starts_with(SLED_THREADS));
             if !engines_thread && !INSIDE.get() {
                 return others(info);
             }
@@ -81,7 +91,9 @@ mod tests {
     #[test]
     fn a_panic_becomes_damage_that_names_the_place_and_not_the_words() {
         let fault = caught::<()>(|| panic!("a secret word")).unwrap_err();
-        let StoreFault::Damaged { detail } = fault else { panic!("{fault:?}") };
+        let StoreFault::Damaged { detail } = fault else {
+            panic!("{fault:?}")
+        };
         assert!(detail.contains("panic_guard.rs:"), "{detail}");
         assert!(!detail.contains("secret"), "{detail}");
     }
@@ -90,7 +102,10 @@ mod tests {
     fn after_one_fault_nothing_else_is_answered() {
         let health = Health::default();
         assert_eq!(health.run(|| Ok(1)), Ok(1));
-        assert_eq!(health.run::<u8>(|| Err(StoreFault::Full)), Err(StoreFault::Full));
+        assert_eq!(
+            health.run::<u8>(|| Err(StoreFault::Full)),
+            Err(StoreFault::Full)
+        );
         assert!(health.has_failed());
         assert_eq!(health.run(|| Ok(1)), Err(StoreFault::Full));
     }

@@ -8,10 +8,11 @@
 //!  └ PostgresStore ─ the shard's rows, through a cache
 //! ```
 //!
-//! Every read and every commit names the writer and the position that it expects. So a node that was replaced, or whose
-//! database went back in time, neither reads nor writes a row.
+//! Every read and every commit names the writer and the position that it expects. So a node that
+//! was replaced, or whose database went back in time, neither reads nor writes a row.
 //!
-//! All calls block, and must not be made from asynchronous code, unless their documentation says that they don't wait.
+//! All calls block, and must not be made from asynchronous code, unless their documentation says
+//! that they don't wait.
 
 mod cache;
 mod connection;
@@ -30,7 +31,9 @@ mod target;
 
 pub use self::{
     connection::{Connection, Warnings},
-    database::{COMPANY_PAGE, CompanyRow, Database, DatabaseError, Notice, Replicas, ShardRow, State},
+    database::{
+        COMPANY_PAGE, CompanyRow, Database, DatabaseError, Notice, Replicas, ShardRow, State,
+    },
     fault::Fault,
     marks::{MARKS_FILE, marks_of},
     rows::PostgresStore,

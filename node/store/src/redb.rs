@@ -1,10 +1,11 @@
 //! The store on redb 4.6, which uses one copy-on-write file with a checksum on every page.
 //!
-//! Each commit is one durable transaction. After an unclean shutdown redb verifies every checksum (0.4 s for a million
-//! rows), and falls back to the previous commit if the last one is torn. An acknowledged commit that was damaged later
-//! looks the same, so a [`CommitCount`] counts commits outside the file. Quick repair is off, since it skips that check
-//! and costs a second sync in each commit. After a clean shutdown only small files are verified. [`Store::check`]
-//! verifies any size.
+//! Each commit is one durable transaction. After an unclean shutdown redb verifies every checksum
+//! (0.4 s for a million rows), and falls back to the previous commit if the last one is torn. An
+//! acknowledged commit that was damaged later looks the same, so a [`CommitCount`] counts commits
+//! outside the file. Quick repair is off, since it skips that check and costs a second sync in each
+//! commit. After a clean shutdown only small files are verified. [`Store::check`] verifies any
+//! size.
 
 use std::{
     cell::RefCell,
@@ -26,7 +27,8 @@ use crate::{
 pub(super) const DATA_FILE: &str = "store.redb";
 
 const CACHE_BYTES: usize = 16 * 1024 * 1024;
-/// Files up to this size are verified at each open. That takes 1 ms for each MiB, or a few on a slow disk.
+/// Files up to this size are verified at each open. That takes 1 ms for each MiB, or a few on a
+/// slow disk.
 const CHECKED_AT_OPEN_MAX_BYTES: u64 = 16 * 1024 * 1024;
 /// All rows. The number is the layout's version.
 const ROWS: TableDefinition<'_, &[u8], &[u8]> = TableDefinition::new("allod store 1");
@@ -36,7 +38,8 @@ const COMMITS: TableDefinition<'_, (), u64> = TableDefinition::new("allod commit
 pub(super) struct RedbStore {
     /// Only `drop` takes it. It is in a cell because the integrity check needs exclusive access.
     db: RefCell<Option<Database>>,
-    /// The cached read transaction of the last commit. Opening one for each read costs more than the read.
+    /// The cached read transaction of the last commit. Opening one for each read costs more than
+    /// the read.
     rows: RefCell<Option<ReadOnlyTable<&'static [u8], &'static [u8]>>>,
     path: PathBuf,
     place: Pinned,
@@ -59,15 +62,33 @@ impl RedbStore {
             };
             let mut builder = Database::builder();
             builder.set_cache_size(CACHE_BYTES);
-            if shutdown_mark::read(dir).map_err(|error| fault_of(&error))?.is_some_and(|noted| noted != length_bytes) {
-                return Err(StoreFault::Damaged { detail: "the store has another length than at its end".to_owned() });
+            if shutdown_mark::read(dir)
+                .map_err(|error| fault_of(&error))?
+                .is_some_and(|noted| noted != length_bytes)
+            {
+                return Err(StoreFault::Damaged {
+                    detail: "the store has another length than at its end".to_owned(),
+                });
             }
-            builder.set_check_integrity_on_open(length_bytes > 0 && length_bytes <= CHECKED_AT_OPEN_MAX_BYTES);
-            let open = || if must_exist { builder.open(&path) } else { builder.create(&path) };
-            let db =
-                past_the_lock(open, |error| matches!(error, DatabaseError::DatabaseAlreadyOpen)).map_err(fault_in)?;
+            builder.set_check_integrity_on_open(
+                length_bytes > 0 && length_bytes <= CHECKED_AT_OPEN_MAX_BYTES,
+            );
+            let open = || {
+                if must_exist {
+                    builder.open(&path)
+                } else {
+                    builder.create(&path)
+                }
+            };
+            let db = past_the_lock(open, |error| {
+                matches!(error, DatabaseError::DatabaseAlreadyOpen)
+            })
+            .map_err(fault_in)?;
             if must_exist {
-                db.begin_read().map_err(fault_in)?.open_table(ROWS).map_err(fault_in)?;
+                db.begin_read()
+                    .map_err(fault_in)?
+                    .open_table(ROWS)
+                    .map_err(fault_in)?;
             } else {
                 let transaction = db.begin_write().map_err(fault_in)?;
                 transaction.open_table(ROWS).map_err(fault_in)?;
@@ -75,7 +96,9 @@ impl RedbStore {
             }
             let commits = commits_in(&db)?;
             if commits < commit_count.at_least() {
-                return Err(StoreFault::Damaged { detail: "the last commits are missing".to_owned() });
+                return Err(StoreFault::Damaged {
+                    detail: "the last commits are missing".to_owned(),
+                });
             }
             shutdown_mark::remove(dir).map_err(|error| fault_of(&error))?;
             Ok((db, commits))
@@ -91,9 +114,18 @@ impl RedbStore {
         })
     }
 
-    fn call<T>(&self, call: impl FnOnce(&mut Database) -> Result<T, StoreFault>) -> Result<T, StoreFault> {
-        self.health
-            .run(|| call(self.db.borrow_mut().as_mut().expect("the engine leaves only when the store is dropped")))
+    fn call<T>(
+        &self,
+        call: impl FnOnce(&mut Database) -> Result<T, StoreFault>,
+    ) -> Result<T, StoreFault> {
+        self.health.run(|| {
+            call(
+                self.db
+                    .borrow_mut()
+                    .as_mut()
+                    .expect("the engine leaves only when the store is dropped"),
+            )
+        })
     }
 
     fn read<T>(
@@ -104,7 +136,14 @@ impl RedbStore {
             let mut rows = self.rows.borrow_mut();
             match &*rows {
                 Some(rows) => read(rows),
-                None => read(rows.insert(db.begin_read().map_err(fault_in)?.open_table(ROWS).map_err(fault_in)?)),
+                None => read(
+                    rows.insert(
+                        db.begin_read()
+                            .map_err(fault_in)?
+                            .open_table(ROWS)
+                            .map_err(fault_in)?,
+                    ),
+                ),
             }
         })
     }
@@ -118,10 +157,18 @@ impl View for RedbStore {
         })
     }
 
-    fn scan(&self, prefix: &[u8], after: Option<&[u8]>, limit: usize) -> Result<Vec<Row>, StoreFault> {
+    fn scan(
+        &self,
+        prefix: &[u8],
+        after: Option<&[u8]>,
+        limit: usize,
+    ) -> Result<Vec<Row>, StoreFault> {
         self.read(|rows| {
             let start = crate::scan_start(prefix, after);
-            let rows = rows.range::<&[u8]>(start.as_slice()..).map_err(fault_in)?.map(|row| row.map_err(fault_in));
+            let rows = rows
+                .range::<&[u8]>(start.as_slice()..)
+                .map_err(fault_in)?
+                .map(|row| row.map_err(fault_in));
             crate::beginning_with(prefix, rows, |(key, _)| key.value())
                 .take(limit)
                 .map(|row| row.map(|(key, value)| (key.value().to_vec(), value.value().to_vec())))
@@ -141,7 +188,11 @@ impl Store for RedbStore {
         self.rows.take();
         self.call(|db| {
             let transaction = db.begin_write().map_err(fault_in)?;
-            transaction.open_table(COMMITS).map_err(fault_in)?.insert((), commits).map_err(fault_in)?;
+            transaction
+                .open_table(COMMITS)
+                .map_err(fault_in)?
+                .insert((), commits)
+                .map_err(fault_in)?;
             {
                 let mut rows = transaction.open_table(ROWS).map_err(fault_in)?;
                 for (key, value) in batch.writes() {
@@ -154,14 +205,20 @@ impl Store for RedbStore {
             transaction.commit().map_err(fault_in)
         })?;
         self.commits = commits;
-        self.health.run(|| self.commit_count.count(commits).map_err(|error| fault_of(&error)))
+        self.health.run(|| {
+            self.commit_count
+                .count(commits)
+                .map_err(|error| fault_of(&error))
+        })
     }
 
     fn check(&self) -> Result<(), StoreFault> {
         self.rows.take();
         self.call(|db| match db.check_integrity().map_err(fault_in)? {
             true => Ok(()),
-            false => Err(StoreFault::Damaged { detail: "redb has had to repair the store".to_owned() }),
+            false => Err(StoreFault::Damaged {
+                detail: "redb has had to repair the store".to_owned(),
+            }),
         })
     }
 
@@ -185,7 +242,8 @@ impl Drop for RedbStore {
             // Without a shutdown mark the next open assumes a crash, which costs only time.
             let _ = caught(|| {
                 db.close().map_err(fault_in)?;
-                shutdown_mark::leave(&self.place, self.size_bytes()).map_err(|error| fault_of(&error))
+                shutdown_mark::leave(&self.place, self.size_bytes())
+                    .map_err(|error| fault_of(&error))
             });
         }
     }
@@ -198,15 +256,22 @@ fn commits_in(db: &Database) -> Result<u64, StoreFault> {
         Err(::redb::TableError::TableDoesNotExist(_)) => return Ok(0),
         Err(error) => return Err(fault_in(error)),
     };
-    Ok(commits.get(()).map_err(fault_in)?.map_or(0, |count| count.value()))
+    Ok(commits
+        .get(())
+        .map_err(fault_in)?
+        .map_or(0, |count| count.value()))
 }
 
 fn fault_in(error: impl Into<::redb::Error>) -> StoreFault {
     match error.into() {
         ::redb::Error::Io(error) => fault_of(&error),
-        error @ (::redb::Error::DatabaseAlreadyOpen | ::redb::Error::PreviousIo | ::redb::Error::DatabaseClosed) => {
-            StoreFault::Io { detail: error.to_string() }
-        }
-        error => StoreFault::Damaged { detail: error.to_string() },
+        error @ (::redb::Error::DatabaseAlreadyOpen
+        | ::redb::Error::PreviousIo
+        | ::redb::Error::DatabaseClosed) => StoreFault::Io {
+            detail: error.to_string(),
+        },
+        error => StoreFault::Damaged {
+            detail: error.to_string(),
+        },
     }
 }

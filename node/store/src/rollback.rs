@@ -1,8 +1,8 @@
 //! A copy of an engine's files, so that a failed open can be rolled back.
 //!
-//! If sled can't read part of its log, even briefly, it overwrites that part and all that follows. So every byte is
-//! read before sled starts, which reveals a failing disk while nothing is lost. Stores of moderate size are also kept
-//! in memory, and restored if the open fails.
+//! If sled can't read part of its log, even briefly, it overwrites that part and all that follows.
+//! So every byte is read before sled starts, which reveals a failing disk while nothing is lost.
+//! Stores of moderate size are also kept in memory, and restored if the open fails.
 
 use std::{
     fs::{self, File},
@@ -48,14 +48,18 @@ impl Former {
             })?;
             files.push((path, content));
         }
-        Ok(Self { dir: dir.to_owned(), files: keep.then_some(files) })
+        Ok(Self {
+            dir: dir.to_owned(),
+            files: keep.then_some(files),
+        })
     }
 
     pub(super) fn holds_files(&self) -> bool {
         self.files.is_some()
     }
 
-    /// Restores the files as far as the disk allows. It follows another failure, so it ignores its own errors.
+    /// Restores the files as far as the disk allows. It follows another failure, so it ignores its
+    /// own errors.
     pub(super) fn restore(&self) {
         let Some(files) = &self.files else { return };
         for entry in fs::read_dir(&self.dir).into_iter().flatten().flatten() {
@@ -84,7 +88,10 @@ fn write_back(path: &Path, content: &[u8]) -> io::Result<()> {
         Ok(())
     })?;
     for from in differing {
-        file.write_all_at(&content[from..(from + PIECE_BYTES).min(content.len())], from as u64)?;
+        file.write_all_at(
+            &content[from..(from + PIECE_BYTES).min(content.len())],
+            from as u64,
+        )?;
     }
     file.sync_all()
 }
@@ -120,15 +127,25 @@ mod tests {
     /// The number of bytes that this process has read so far.
     fn read_bytes() -> u64 {
         let told = fs::read_to_string("/proc/self/io").unwrap();
-        told.lines().find_map(|line| line.strip_prefix("rchar: ")).unwrap().parse().unwrap()
+        told.lines()
+            .find_map(|line| line.strip_prefix("rchar: "))
+            .unwrap()
+            .parse()
+            .unwrap()
     }
 
     #[test]
     fn whatever_was_done_to_the_files_they_are_put_back() {
         let dir = tempfile::tempdir().unwrap();
         let path = |name: &str| dir.path().join(name);
-        let long: Vec<u8> = (0..3 * PIECE_BYTES + 5).map(|number| (number / 7) as u8).collect();
-        let content = [("db", long.clone()), ("snap.1", b"old".to_vec()), ("conf", b"c".to_vec())];
+        let long: Vec<u8> = (0..3 * PIECE_BYTES + 5)
+            .map(|number| (number / 7) as u8)
+            .collect();
+        let content = [
+            ("db", long.clone()),
+            ("snap.1", b"old".to_vec()),
+            ("conf", b"c".to_vec()),
+        ];
         for (name, content) in &content {
             fs::write(path(name), content).unwrap();
         }
@@ -147,15 +164,24 @@ mod tests {
     #[test]
     fn what_is_too_large_to_keep_is_read_and_left_alone() {
         if !is_alone() {
-            passes_alone(":", "rollback::tests::what_is_too_large_to_keep_is_read_and_left_alone");
+            passes_alone(
+                ":",
+                "rollback::tests::what_is_too_large_to_keep_is_read_and_left_alone",
+            );
             return;
         }
         let dir = tempfile::tempdir().unwrap();
         let path = dir.path().join("db");
-        File::create(&path).unwrap().set_len(KEPT_MAX_BYTES + 1).unwrap();
+        File::create(&path)
+            .unwrap()
+            .set_len(KEPT_MAX_BYTES + 1)
+            .unwrap();
         let before = read_bytes();
         let former = Former::read(dir.path()).unwrap();
-        assert!(read_bytes() - before > KEPT_MAX_BYTES, "what the disk refuses would be known only to sled");
+        assert!(
+            read_bytes() - before > KEPT_MAX_BYTES,
+            "what the disk refuses would be known only to sled"
+        );
         fs::write(&path, "x").unwrap();
         former.restore();
         assert_eq!(fs::read(&path).unwrap(), b"x");

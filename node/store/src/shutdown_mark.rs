@@ -1,7 +1,8 @@
 //! A marker file that is written at a clean shutdown and removed at the next open.
 //!
-//! An engine can't tell a complete log from a truncated one. The mark holds a number that the engine must find again,
-//! or the store is damaged. The number is written twice, and a mark whose copies differ is ignored.
+//! An engine can't tell a complete log from a truncated one. The mark holds a number that the
+//! engine must find again, or the store is damaged. The number is written twice, and a mark whose
+//! copies differ is ignored.
 
 use std::{fs, io, path::Path};
 
@@ -14,12 +15,16 @@ pub(super) fn leave(place: &Pinned, number: u64) -> io::Result<()> {
     if !place.is_kept() {
         return Ok(());
     }
-    home::replace_file(&place.path().join(FILE), format!("{number} {number}\n").as_bytes())
+    home::replace_file(
+        &place.path().join(FILE),
+        format!("{number} {number}\n").as_bytes(),
+    )
 }
 
 /// Returns the mark's number, if the last shutdown was clean.
 pub(super) fn read(dir: &Path) -> io::Result<Option<u64>> {
-    let text = String::from_utf8(home::if_found(fs::read(dir.join(FILE)))?.unwrap_or_default()).unwrap_or_default();
+    let text = String::from_utf8(home::if_found(fs::read(dir.join(FILE)))?.unwrap_or_default())
+        .unwrap_or_default();
     let mut numbers = text.split_whitespace().map(|word| word.parse().ok());
     match (numbers.next(), numbers.next(), numbers.next()) {
         (Some(Some(first)), Some(Some(second)), None) if first == second => Ok(Some(first)),

@@ -1,9 +1,9 @@
 //! Splits long values, so that sled keeps all rows in its one data file.
 //!
-//! sled moves a page that exceeds a quarter of a segment to a blob file, which we do not sync. A page has up to 17
-//! rows, so rows of 4 KiB keep it at half that size. A longer value becomes a head under its own key and numbered
-//! slices in the reserved table, all in one batch. A head is `WHOLE` and the value, or `SLICED`, the length and a
-//! digest that reveals stale slices.
+//! sled moves a page that exceeds a quarter of a segment to a blob file, which we do not sync. A
+//! page has up to 17 rows, so rows of 4 KiB keep it at half that size. A longer value becomes a
+//! head under its own key and numbered slices in the reserved table, all in one batch. A head is
+//! `WHOLE` and the value, or `SLICED`, the length and a digest that reveals stale slices.
 
 use allod_core::limits::RESERVED_TABLE;
 use allod_protocol::step::store::{Row, StoreFault};
@@ -25,7 +25,10 @@ const DIGEST_BYTES: usize = 16;
 #[derive(Debug, PartialEq, Eq)]
 pub(super) enum Head<'a> {
     Whole(&'a [u8]),
-    Sliced { length_bytes: usize, digest: [u8; DIGEST_BYTES] },
+    Sliced {
+        length_bytes: usize,
+        digest: [u8; DIGEST_BYTES],
+    },
 }
 
 impl<'a> Head<'a> {
@@ -34,8 +37,13 @@ impl<'a> Head<'a> {
             Some((&WHOLE, value)) => Ok(Self::Whole(value)),
             Some((&SLICED, rest)) => rest
                 .split_first_chunk::<4>()
-                .and_then(|(length, digest)| Some((u32::from_be_bytes(*length), digest.try_into().ok()?)))
-                .map(|(length_bytes, digest)| Self::Sliced { length_bytes: length_bytes as usize, digest })
+                .and_then(|(length, digest)| {
+                    Some((u32::from_be_bytes(*length), digest.try_into().ok()?))
+                })
+                .map(|(length_bytes, digest)| Self::Sliced {
+                    length_bytes: length_bytes as usize,
+                    digest,
+                })
                 .filter(|head| (1..=SLICES_MAX).contains(&head.slices()))
                 .ok_or_else(|| damaged("the length of a long value is not one")),
             _ => Err(damaged("a row begins with neither of its marks")),
@@ -57,11 +65,15 @@ impl<'a> Head<'a> {
     ) -> Result<Vec<u8>, StoreFault> {
         let (length_bytes, digest) = match self {
             Self::Whole(value) => return Ok(value.to_vec()),
-            Self::Sliced { length_bytes, digest } => (*length_bytes, digest),
+            Self::Sliced {
+                length_bytes,
+                digest,
+            } => (*length_bytes, digest),
         };
         let mut value = Vec::new();
         for number in 0..self.slices() {
-            let slice = read(&slice_key(key, number))?.ok_or_else(|| damaged("a slice of a long value is missing"))?;
+            let slice = read(&slice_key(key, number))?
+                .ok_or_else(|| damaged("a slice of a long value is missing"))?;
             value.extend_from_slice(slice.as_ref());
         }
         if value.len() != length_bytes {
@@ -79,19 +91,33 @@ pub(super) fn rows_of(key: &[u8], value: &[u8]) -> Vec<Row> {
     if value.len() < STORED_MAX_BYTES {
         return vec![(key.to_vec(), [&[WHOLE], value].concat())];
     }
-    assert!(value.len() <= VALUE_MAX_BYTES, "a value of {} bytes", value.len());
-    let length_bytes = u32::try_from(value.len()).expect("just compared with a length below 32 bits");
-    let head = [&[SLICED], length_bytes.to_be_bytes().as_slice(), &digest_of(value)].concat();
+    assert!(
+        value.len() <= VALUE_MAX_BYTES,
+        "a value of {} bytes",
+        value.len()
+    );
+    let length_bytes =
+        u32::try_from(value.len()).expect("just compared with a length below 32 bits");
+    let head = [
+        &[SLICED],
+        length_bytes.to_be_bytes().as_slice(),
+        &digest_of(value),
+    ]
+    .concat();
     let mut rows = vec![(key.to_vec(), head)];
     rows.extend(
-        value.chunks(STORED_MAX_BYTES).enumerate().map(|(number, slice)| (slice_key(key, number), slice.to_vec())),
+        value
+            .chunks(STORED_MAX_BYTES)
+            .enumerate()
+            .map(|(number, slice)| (slice_key(key, number), slice.to_vec())),
     );
     rows
 }
 
 /// The key of a value's slice. It is unique, because the number has a fixed width and comes last.
 pub(super) fn slice_key(key: &[u8], number: usize) -> Vec<u8> {
-    let number = u16::try_from(number).expect("a value has at most as many slices as 16 bits can number");
+    let number =
+        u16::try_from(number).expect("a value has at most as many slices as 16 bits can number");
     [&[RESERVED_TABLE], key, number.to_be_bytes().as_slice()].concat()
 }
 
@@ -103,7 +129,9 @@ pub(super) fn slice_of(stored_key: &[u8]) -> Option<(&[u8], usize)> {
 }
 
 fn digest_of(value: &[u8]) -> [u8; DIGEST_BYTES] {
-    *Sha256::digest(value).first_chunk().expect("a digest has 32 bytes")
+    *Sha256::digest(value)
+        .first_chunk()
+        .expect("a digest has 32 bytes")
 }
 
 #[cfg(test)]
@@ -128,8 +156,15 @@ mod tests {
             let value: Vec<u8> = (0..length).map(|at| (at % 251) as u8).collect();
             let rows = stored(&value);
             assert_eq!(read(&rows).as_ref(), Ok(&value), "{length}");
-            assert!(rows.values().all(|stored| stored.len() <= STORED_MAX_BYTES), "{length}");
-            assert_eq!(rows.len(), 1 + Head::read(&rows[KEY]).unwrap().slices(), "{length}");
+            assert!(
+                rows.values().all(|stored| stored.len() <= STORED_MAX_BYTES),
+                "{length}"
+            );
+            assert_eq!(
+                rows.len(),
+                1 + Head::read(&rows[KEY]).unwrap().slices(),
+                "{length}"
+            );
         }
     }
 
@@ -137,9 +172,15 @@ mod tests {
     fn a_lost_or_shortened_slice_is_damage() {
         let mut rows = stored(&[5; 9000]);
         rows.get_mut(&slice_key(KEY, 2)).unwrap().pop();
-        assert_eq!(read(&rows), Err(damaged("a long value has another length than it should")));
+        assert_eq!(
+            read(&rows),
+            Err(damaged("a long value has another length than it should"))
+        );
         rows.remove(&slice_key(KEY, 1));
-        assert_eq!(read(&rows), Err(damaged("a slice of a long value is missing")));
+        assert_eq!(
+            read(&rows),
+            Err(damaged("a slice of a long value is missing"))
+        );
     }
 
     #[test]
@@ -147,7 +188,10 @@ mod tests {
         let mut rows = stored(&[5; 9000]);
         let older = stored(&[4; 9000]);
         rows.insert(slice_key(KEY, 1), older[&slice_key(KEY, 1)].clone());
-        assert_eq!(read(&rows), Err(damaged("a long value is not the one that was stored")));
+        assert_eq!(
+            read(&rows),
+            Err(damaged("a long value is not the one that was stored"))
+        );
     }
 
     #[test]

@@ -18,13 +18,16 @@ use std::{
 use allod_protocol::step::store::{Batch, Store, StoreFault};
 use tempfile::TempDir;
 
-use crate::{EngineName, MemoryStore, beginning_with, ended_cleanly, open, postgres::PostgresStore};
+use crate::{
+    EngineName, MemoryStore, beginning_with, ended_cleanly, open, postgres::PostgresStore,
+};
 
 const ON_DISK: [EngineName; 2] = [EngineName::Sled, EngineName::Redb];
 /// The variable that marks a test as a child process, and names its directory.
 const CHILD_DIR: &str = "ALLOD_STORE_TEST_CHILD_DIR";
 const CHILD_ENGINE: &str = "ALLOD_STORE_TEST_CHILD_ENGINE";
-/// A child that takes longer than this is assumed to hang. Under Wine, the longest needs three to six minutes.
+/// A child that takes longer than this is assumed to hang. Under Wine, the longest needs three to
+/// six minutes.
 const CHILD_TIME: Duration = Duration::from_secs(1_200);
 
 /// A store under test, in a directory of its own.
@@ -43,12 +46,22 @@ impl Subject {
             Some(engine) => open(engine, dir.path(), false).unwrap(),
             None => Box::new(MemoryStore::new()),
         };
-        Self { engine, dir, database: None, store: Some(store) }
+        Self {
+            engine,
+            dir,
+            database: None,
+            store: Some(store),
+        }
     }
 
     fn on_postgres(cache_bytes: usize) -> Self {
         let database = Some((postgres::Site::new(), cache_bytes));
-        let mut subject = Self { engine: None, dir: tempfile::tempdir().unwrap(), database, store: None };
+        let mut subject = Self {
+            engine: None,
+            dir: tempfile::tempdir().unwrap(),
+            database,
+            store: None,
+        };
         subject.reopen();
         subject
     }
@@ -64,7 +77,10 @@ impl Subject {
     /// Closes and reopens the store, unless it is in memory. On PostgreSQL another home takes over.
     fn reopen(&mut self) {
         if let Some((site, cache_bytes)) = &self.database {
-            self.store = Some(Box::new(PostgresStore::with_cache(site.writer(), *cache_bytes)));
+            self.store = Some(Box::new(PostgresStore::with_cache(
+                site.writer(),
+                *cache_bytes,
+            )));
         } else if let Some(engine) = self.engine {
             drop(self.store.take());
             self.store = Some(open(engine, self.dir.path(), true).unwrap());
@@ -109,7 +125,11 @@ impl TestRng {
 
 /// Asserts that sled made no blob files, which our syncs do not cover.
 fn assert_no_blobs(dir: &Path) {
-    assert_eq!(fs::read_dir(dir.join("blobs")).unwrap().count(), 0, "sled made a file beside its log");
+    assert_eq!(
+        fs::read_dir(dir.join("blobs")).unwrap().count(),
+        0,
+        "sled made a file beside its log"
+    );
 }
 
 fn put(key: &[u8], value: &[u8]) -> Batch {
@@ -121,22 +141,38 @@ fn put(key: &[u8], value: &[u8]) -> Batch {
 /// Returns the directory and the engine if this test runs as a child process.
 fn as_child() -> Option<(std::path::PathBuf, EngineName)> {
     let dir = std::env::var_os(CHILD_DIR)?;
-    Some((dir.into(), serde_json::from_value(std::env::var(CHILD_ENGINE).unwrap().into()).unwrap()))
+    Some((
+        dir.into(),
+        serde_json::from_value(std::env::var(CHILD_ENGINE).unwrap().into()).unwrap(),
+    ))
 }
 
-/// The command that runs `test` of this module as a child, after `before` (a tracer and its arguments).
+/// The command that runs `test` of this module as a child, after `before` (a tracer and its
+/// arguments).
 fn child(before: &[&str], test: &str, engine: EngineName, dir: &Path) -> Command {
     let program = std::env::current_exe().unwrap();
-    let mut words = before.iter().map(|word| word.into()).chain([program.into_os_string()]);
+    let mut words = before
+        .iter()
+        .map(|word| word.into())
+        .chain([program.into_os_string()]);
     let mut command = Command::new(words.next().unwrap());
-    command.args(words).args(["--exact", "--nocapture", &format!("tests::{test}")]);
-    command.env(CHILD_DIR, dir).env(CHILD_ENGINE, engine.as_str());
+    command
+        .args(words)
+        .args(["--exact", "--nocapture", &format!("tests::{test}")]);
+    command
+        .env(CHILD_DIR, dir)
+        .env(CHILD_ENGINE, engine.as_str());
     command
 }
 
 /// Runs `command` to its end, and fails the test if it hangs.
 fn finish(command: &mut Command) -> Output {
-    let process = command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
+    let process = command
+        .stdin(Stdio::null())
+        .stdout(Stdio::piped())
+        .stderr(Stdio::piped())
+        .spawn()
+        .unwrap();
     let id = process.id();
     let (send, receive) = mpsc::channel();
     thread::spawn(move || send.send(process.wait_with_output()));
@@ -151,7 +187,10 @@ fn an_engine_is_named_as_in_the_settings() {
     let named = |name: &str| serde_json::from_value::<EngineName>(name.into()).ok();
     for engine in ON_DISK {
         assert_eq!(named(engine.as_str()), Some(engine));
-        assert_eq!(serde_json::to_string(&engine).unwrap(), format!("\"{engine}\""));
+        assert_eq!(
+            serde_json::to_string(&engine).unwrap(),
+            format!("\"{engine}\"")
+        );
     }
     assert_eq!(EngineName::default(), EngineName::Sled);
     assert_eq!(named("rocks"), None);
@@ -163,11 +202,19 @@ fn where_a_store_must_be_none_is_made() {
         let dir = tempfile::tempdir().unwrap();
         let gone = dir.path().join("store");
         let fault = open(engine, &gone, true).err();
-        assert_eq!(fault, Some(StoreFault::Damaged { detail: format!("the {engine} store is gone") }));
+        assert_eq!(
+            fault,
+            Some(StoreFault::Damaged {
+                detail: format!("the {engine} store is gone")
+            })
+        );
         assert!(!gone.exists());
         drop(open(engine, &gone, false).unwrap());
         drop(open(engine, &gone, true).unwrap());
-        assert_eq!([engine, engine.other()].map(|named| crate::kept_by_other(named, &gone)), [None, Some(engine)]);
+        assert_eq!(
+            [engine, engine.other()].map(|named| crate::kept_by_other(named, &gone)),
+            [None, Some(engine)]
+        );
     }
 }
 
@@ -193,8 +240,15 @@ fn a_first_start_that_was_cut_off_is_begun_again_and_a_store_that_held_something
         fs::write(dir.join(file), &left).unwrap();
         for _ in 0..2 {
             match open(engine, &dir, false) {
-                Ok(store) => assert_eq!(store.get(b"a").unwrap().as_deref(), Some(&b"1"[..]), "{engine}"),
-                Err(fault) => assert!(matches!(fault, StoreFault::Damaged { .. }), "{engine}: {fault:?}"),
+                Ok(store) => assert_eq!(
+                    store.get(b"a").unwrap().as_deref(),
+                    Some(&b"1"[..]),
+                    "{engine}"
+                ),
+                Err(fault) => assert!(
+                    matches!(fault, StoreFault::Damaged { .. }),
+                    "{engine}: {fault:?}"
+                ),
             }
             let _ = fs::remove_file(dir.join("ended"));
         }
@@ -213,7 +267,10 @@ fn a_store_that_ended_in_order_is_never_begun_again() {
         let data = dir.path().join(engine.data_file());
         fs::write(&data, "damaged").unwrap();
         let fault = open(engine, dir.path(), false).err();
-        assert!(matches!(fault, Some(StoreFault::Damaged { .. })), "{engine}: {fault:?}");
+        assert!(
+            matches!(fault, Some(StoreFault::Damaged { .. })),
+            "{engine}: {fault:?}"
+        );
         assert_eq!(fs::read(&data).unwrap(), b"damaged", "{engine}");
     }
 }
@@ -236,9 +293,17 @@ fn an_end_is_clean_when_the_store_was_closed() {
 
 #[test]
 fn a_row_that_the_disk_refuses_is_not_the_end_of_a_listing() {
-    let fault = StoreFault::Io { detail: "refused".to_owned() };
-    let rows = [Ok(b"a1".to_vec()), Err(fault.clone()), Ok(b"a2".to_vec()), Ok(b"b1".to_vec())];
-    let listed: Result<Vec<_>, _> = beginning_with(b"a", rows.into_iter(), |key| key.as_slice()).collect();
+    let fault = StoreFault::Io {
+        detail: "refused".to_owned(),
+    };
+    let rows = [
+        Ok(b"a1".to_vec()),
+        Err(fault.clone()),
+        Ok(b"a2".to_vec()),
+        Ok(b"b1".to_vec()),
+    ];
+    let listed: Result<Vec<_>, _> =
+        beginning_with(b"a", rows.into_iter(), |key| key.as_slice()).collect();
     assert_eq!(listed, Err(fault));
 }
 

@@ -23,7 +23,9 @@ struct Place {
 impl Place {
     /// A home; a passphrase stands in the file `passphrase` beside it.
     fn new(passphrase: Option<&str>) -> Self {
-        let place = Self { outside: tempfile::tempdir().unwrap() };
+        let place = Self {
+            outside: tempfile::tempdir().unwrap(),
+        };
         let mut init = place.allod();
         init.args(["init", "--name", "canary-node", "--json"]);
         match passphrase {
@@ -34,7 +36,11 @@ impl Place {
             }
         };
         let output = init.output().unwrap();
-        assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+        assert!(
+            output.status.success(),
+            "{}",
+            String::from_utf8_lossy(&output.stderr)
+        );
         place
     }
 
@@ -50,7 +56,10 @@ impl Place {
         // Signals are reset, since the node would keep ignoring those that `nohup` ignores.
         let mut command = Command::new("/usr/bin/env");
         command.args(["--default-signal=HUP,INT,TERM", env!("CARGO_BIN_EXE_allod")]);
-        command.env_clear().env("ALLOD_HOME", self.home()).stdin(Stdio::null());
+        command
+            .env_clear()
+            .env("ALLOD_HOME", self.home())
+            .stdin(Stdio::null());
         command
     }
 
@@ -71,19 +80,30 @@ impl Place {
         let output = command.output().unwrap();
         assert!(began.elapsed() < PATIENCE);
         let text = String::from_utf8_lossy(&output.stderr).into_owned();
-        let error = text.lines().find_map(|line| serde_json::from_str::<Value>(line).ok());
-        (output, error.unwrap_or_else(|| panic!("no JSON in {text}"))["error"].clone())
+        let error = text
+            .lines()
+            .find_map(|line| serde_json::from_str::<Value>(line).ok());
+        (
+            output,
+            error.unwrap_or_else(|| panic!("no JSON in {text}"))["error"].clone(),
+        )
     }
 
     fn call(&self, method: &str, path: &str, body: &str) -> Value {
         let client = Client::unix(&self.home().join("control.sock"), PATIENCE).unwrap();
-        let response = client.call(&format!("{method} {path}"), "host: allod", body).unwrap();
+        let response = client
+            .call(&format!("{method} {path}"), "host: allod", body)
+            .unwrap();
         assert_eq!(response.status, 200, "{response:?}");
         response.json()
     }
 
     fn set(&self, path: &str, text: &str) {
-        self.call("POST", "/v1/set", &json!({ "items": [{ "path": path, "text": text }] }).to_string());
+        self.call(
+            "POST",
+            "/v1/set",
+            &json!({ "items": [{ "path": path, "text": text }] }).to_string(),
+        );
     }
 
     fn value(&self, path: &str) -> Value {
@@ -100,20 +120,37 @@ struct Running {
 fn read_all(mut stderr: ChildStderr) -> JoinHandle<String> {
     thread::spawn(move || {
         let mut text = String::new();
-        stderr.read_to_string(&mut text).map(|_| text).unwrap_or_default()
+        stderr
+            .read_to_string(&mut text)
+            .map(|_| text)
+            .unwrap_or_default()
     })
 }
 
 impl Running {
     fn start(mut command: Command) -> Self {
-        let mut child = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
+        let mut child = command
+            .stdout(Stdio::piped())
+            .stderr(Stdio::piped())
+            .spawn()
+            .unwrap();
         let log = read_all(child.stderr.take().unwrap());
         let mut line = String::new();
-        BufReader::new(child.stdout.take().unwrap()).read_line(&mut line).unwrap();
+        BufReader::new(child.stdout.take().unwrap())
+            .read_line(&mut line)
+            .unwrap();
         let Ok(ready) = serde_json::from_str(&line) else {
-            panic!("it did not start: {:?} {}", child.wait(), log.join().unwrap())
+            panic!(
+                "it did not start: {:?} {}",
+                child.wait(),
+                log.join().unwrap()
+            )
         };
-        Self { child, ready, log: Some(log) }
+        Self {
+            child,
+            ready,
+            log: Some(log),
+        }
     }
 
     fn signal(&self, name: &str) {
@@ -127,7 +164,10 @@ impl Running {
             assert!(began.elapsed() < PATIENCE, "it does not end");
             thread::sleep(Duration::from_millis(5));
         }
-        (self.child.wait().unwrap().code(), self.log.take().unwrap().join().unwrap())
+        (
+            self.child.wait().unwrap().code(),
+            self.log.take().unwrap().join().unwrap(),
+        )
     }
 
     fn kill(mut self) {
@@ -152,9 +192,15 @@ fn the_first_line_says_that_it_is_ready_and_where() {
     let place = Place::new(None);
     let node = place.start();
     assert_eq!(node.ready["ready"], true);
-    assert_eq!(node.ready["socket"], place.home().join("control.sock").display().to_string());
+    assert_eq!(
+        node.ready["socket"],
+        place.home().join("control.sock").display().to_string()
+    );
     let listen = node.ready["listen"][0].as_str().unwrap();
-    assert!(listen.starts_with("/ip4/127.0.0.1/tcp/") && !listen.ends_with("/0"), "{listen}");
+    assert!(
+        listen.starts_with("/ip4/127.0.0.1/tcp/") && !listen.ends_with("/0"),
+        "{listen}"
+    );
     let status = place.call("GET", "/v1/status", "");
     assert_eq!(status["listen"], node.ready["listen"]);
     assert_eq!(status["process"], node.child.id());
@@ -162,15 +208,21 @@ fn the_first_line_says_that_it_is_ready_and_where() {
 
 /// The niceness and the run time in nanoseconds of each thread with this name.
 fn threads(process: u32, name: &str) -> Vec<(i64, u64)> {
-    let all = fs::read_dir(format!("/proc/{process}/task")).unwrap().map(|thread| thread.unwrap().path());
-    let named = all.filter(|thread| fs::read_to_string(thread.join("comm")).unwrap().trim() == name);
+    let all = fs::read_dir(format!("/proc/{process}/task"))
+        .unwrap()
+        .map(|thread| thread.unwrap().path());
+    let named =
+        all.filter(|thread| fs::read_to_string(thread.join("comm")).unwrap().trim() == name);
     let seen = named.map(|thread| {
         let stat = fs::read_to_string(thread.join("stat")).unwrap();
         // Niceness is field 19, and the fields after the name begin at 3 (proc_pid_stat(5)).
         let (_, rest) = stat.rsplit_once(')').unwrap();
         let niceness = rest.split_whitespace().nth(16).unwrap().parse().unwrap();
         let ran = fs::read_to_string(thread.join("schedstat")).unwrap();
-        (niceness, ran.split_whitespace().next().unwrap().parse().unwrap())
+        (
+            niceness,
+            ran.split_whitespace().next().unwrap().parse().unwrap(),
+        )
     });
     seen.collect()
 }
@@ -184,7 +236,10 @@ fn the_network_runs_on_threads_that_give_way_to_the_owners_work() {
     let background = threads(process, "background");
     assert!(!front.is_empty() && !background.is_empty());
     let least = background.iter().map(|(niceness, _)| *niceness).min();
-    assert!(front.iter().all(|(niceness, _)| Some(*niceness) < least), "{front:?} {background:?}");
+    assert!(
+        front.iter().all(|(niceness, _)| Some(*niceness) < least),
+        "{front:?} {background:?}"
+    );
     // Nobody dials, so these threads run only if the network uses them.
     let ran = |threads: Vec<(i64, u64)>| threads.iter().map(|(_, ran)| ran).sum::<u64>();
     let (before, began) = (ran(background), Instant::now());
@@ -204,7 +259,10 @@ fn sigterm_and_stop_end_it_cleanly_and_ctrl_c_is_told_apart() {
         no_socket(&place.home());
     }
     let node = place.start();
-    assert_eq!(place.call("POST", "/v1/stop", ""), json!({ "stopped": true }));
+    assert_eq!(
+        place.call("POST", "/v1/stop", ""),
+        json!({ "stopped": true })
+    );
     // The next start comes at once, and waits for the stopping node.
     let next = place.start();
     assert_eq!(node.ended().0, Some(0));
@@ -217,13 +275,25 @@ fn a_killed_node_starts_again_with_all_that_it_acknowledged_and_where_it_was() {
     let mut listen = None;
     for round in 0..10 {
         let node = place.start();
-        assert_eq!(*listen.get_or_insert_with(|| node.ready["listen"].clone()), node.ready["listen"]);
+        assert_eq!(
+            *listen.get_or_insert_with(|| node.ready["listen"].clone()),
+            node.ready["listen"]
+        );
         for earlier in 0..round {
-            assert_eq!(place.value(&format!("note/{earlier}/text")), format!("written in round {earlier}"));
+            assert_eq!(
+                place.value(&format!("note/{earlier}/text")),
+                format!("written in round {earlier}")
+            );
         }
-        place.set(&format!("note/{round}/text"), &format!("written in round {round}"));
+        place.set(
+            &format!("note/{round}/text"),
+            &format!("written in round {round}"),
+        );
         node.kill();
-        assert!(place.home().join("control.sock").exists(), "a killed process leaves its socket");
+        assert!(
+            place.home().join("control.sock").exists(),
+            "a killed process leaves its socket"
+        );
     }
 }
 
@@ -232,8 +302,18 @@ fn a_second_node_in_the_same_home_is_refused_with_the_process_of_the_first() {
     let place = Place::new(None);
     let node = place.start();
     let (output, error) = place.refused(place.run());
-    assert_eq!((output.status.code(), &error["code"]), (Some(1), &json!("conflict")), "{error}");
-    assert!(error["message"].as_str().unwrap().contains(&node.child.id().to_string()), "{error}");
+    assert_eq!(
+        (output.status.code(), &error["code"]),
+        (Some(1), &json!("conflict")),
+        "{error}"
+    );
+    assert!(
+        error["message"]
+            .as_str()
+            .unwrap()
+            .contains(&node.child.id().to_string()),
+        "{error}"
+    );
     place.call("GET", "/v1/status", "");
 }
 
@@ -241,12 +321,18 @@ fn a_second_node_in_the_same_home_is_refused_with_the_process_of_the_first() {
 fn without_a_passphrase_and_a_terminal_it_is_refused_at_once() {
     let place = Place::new(Some("open sesame"));
     let (output, error) = place.refused(place.run());
-    assert_eq!((output.status.code(), &error["code"]), (Some(6), &json!("locked")));
+    assert_eq!(
+        (output.status.code(), &error["code"]),
+        (Some(6), &json!("locked"))
+    );
     fs::write(place.path("wrong"), "open barley").unwrap();
     let mut command = place.run();
     command.arg("--passphrase-file").arg(place.path("wrong"));
     let (output, error) = place.refused(command);
-    assert_eq!((output.status.code(), &error["code"]), (Some(6), &json!("locked")));
+    assert_eq!(
+        (output.status.code(), &error["code"]),
+        (Some(6), &json!("locked"))
+    );
 }
 
 #[test]
@@ -255,7 +341,9 @@ fn systemd_gives_it_a_passphrase_and_hears_when_it_is_ready_and_when_it_stops() 
     let manager = UnixDatagram::bind(place.path("notify")).unwrap();
     manager.set_read_timeout(Some(PATIENCE)).unwrap();
     let mut command = place.run();
-    command.env("CREDENTIALS_DIRECTORY", place.outside.path()).env("NOTIFY_SOCKET", place.path("notify"));
+    command
+        .env("CREDENTIALS_DIRECTORY", place.outside.path())
+        .env("NOTIFY_SOCKET", place.path("notify"));
     let node = Running::start(command);
     let hear = || {
         let mut bytes = [0; 256];
@@ -293,7 +381,11 @@ fn a_damaged_store_is_said_to_be_and_ends_with_7() {
         }
     }
     let (output, error) = place.refused(place.run());
-    assert_eq!((output.status.code(), &error["code"]), (Some(7), &json!("damaged")), "{error}");
+    assert_eq!(
+        (output.status.code(), &error["code"]),
+        (Some(7), &json!("damaged")),
+        "{error}"
+    );
 }
 
 #[test]
@@ -301,15 +393,33 @@ fn a_damaged_store_is_said_to_be_and_ends_with_7() {
 fn keys_are_kept_out_of_the_swap_where_there_is_no_limit_to_that() {
     let place = Place::new(None);
     let mut command = Command::new("/bin/sh");
-    command.args(["-c", "ulimit -l unlimited && exec \"$@\"", "sh"]).stdin(Stdio::null());
-    assert!(command.arg("true").status().unwrap().success(), "this test must lift the limit on locked memory");
+    command
+        .args(["-c", "ulimit -l unlimited && exec \"$@\"", "sh"])
+        .stdin(Stdio::null());
+    assert!(
+        command.arg("true").status().unwrap().success(),
+        "this test must lift the limit on locked memory"
+    );
     let run = place.run();
     let mut command = Command::new("/bin/sh");
-    command.args(["-c", "ulimit -l unlimited && exec \"$@\"", "sh"]).arg(run.get_program()).args(run.get_args());
-    command.env_clear().envs(run.get_envs().filter_map(|(name, value)| Some((name, value?)))).stdin(Stdio::null());
+    command
+        .args(["-c", "ulimit -l unlimited && exec \"$@\"", "sh"])
+        .arg(run.get_program())
+        .args(run.get_args());
+    command
+        .env_clear()
+        .envs(
+            run.get_envs()
+                .filter_map(|(name, value)| Some((name, value?))),
+        )
+        .stdin(Stdio::null());
     let node = Running::start(command);
     let status = fs::read_to_string(format!("/proc/{}/status", node.child.id())).unwrap();
-    let locked = status.lines().find_map(|line| line.strip_prefix("VmLck:")).unwrap().trim();
+    let locked = status
+        .lines()
+        .find_map(|line| line.strip_prefix("VmLck:"))
+        .unwrap()
+        .trim();
     assert_ne!(locked, "0 kB");
     node.signal("TERM");
     assert_eq!(node.ended().0, Some(0));
@@ -322,8 +432,15 @@ fn no_core_can_be_written_and_no_log_line_names_what_is_kept() {
     command.env("ALLOD_LOG", "trace").env("RUST_LOG", "trace");
     let node = Running::start(command);
     let limits = fs::read_to_string(format!("/proc/{}/limits", node.child.id())).unwrap();
-    let core = limits.lines().find(|line| line.starts_with("Max core file size")).unwrap();
-    assert_eq!(core.split_whitespace().collect::<Vec<_>>()[4..6], ["0", "0"], "{core}");
+    let core = limits
+        .lines()
+        .find(|line| line.starts_with("Max core file size"))
+        .unwrap();
+    assert_eq!(
+        core.split_whitespace().collect::<Vec<_>>()[4..6],
+        ["0", "0"],
+        "{core}"
+    );
     place.set("note/canary-id/canary-field", "canary-value");
     assert_eq!(place.value("note/canary-id/canary-field"), "canary-value");
     place.call("GET", "/v1/doctor", "");

@@ -1,7 +1,7 @@
 //! Tests of each failure's exit code, error code and two lines, as text and as JSON.
 //!
-//! `Alone` rows need no node, and `Refused` rows get their refusal from a scripted one. `Fresh` rows are also refused
-//! by an empty node, and run against a real one too.
+//! `Alone` rows need no node, and `Refused` rows get their refusal from a scripted one. `Fresh`
+//! rows are also refused by an empty node, and run against a real one too.
 
 mod rows;
 
@@ -43,18 +43,22 @@ fn error_body(failure: &Failure) -> String {
 fn fake(row: &Row) -> Fake {
     match &row.setting {
         Alone => Fake::silent(),
-        Refused(method, address, failure) | Fresh(method, address, failure) => Fake::answering([Answer {
-            method: (*method).to_owned(),
-            address: (*address).to_owned(),
-            status: 400,
-            body: error_body(failure),
-        }]),
+        Refused(method, address, failure) | Fresh(method, address, failure) => {
+            Fake::answering([Answer {
+                method: (*method).to_owned(),
+                address: (*address).to_owned(),
+                status: 400,
+                body: error_body(failure),
+            }])
+        }
     }
 }
 
 /// Describes how the result differs from the row, if it does.
 fn check(row: &Row, real: Option<&PathBuf>) -> Option<String> {
-    [false, true].into_iter().find_map(|json| differ(row, real, json))
+    [false, true]
+        .into_iter()
+        .find_map(|json| differ(row, real, json))
 }
 
 fn differ(row: &Row, real: Option<&PathBuf>, json: bool) -> Option<String> {
@@ -70,17 +74,21 @@ fn differ(row: &Row, real: Option<&PathBuf>, json: bool) -> Option<String> {
         home = real.display().to_string();
     }
     let output = fake.run(&mut command, &row.stdin);
-    let stderr = String::from_utf8(output.stderr).unwrap().replace(&home, "HOME");
+    let stderr = String::from_utf8(output.stderr)
+        .unwrap()
+        .replace(&home, "HOME");
     // Progress may stand above it; the error is what stands last.
     let lines: Vec<&str> = stderr.lines().collect();
     let (expected, lines_wanted) = if json {
-        let error = json!({ "error": { "code": row.code, "message": row.what, "try": row.attempt } });
+        let error =
+            json!({ "error": { "code": row.code, "message": row.what, "try": row.attempt } });
         (error.to_string(), 1)
     } else {
         (format!("{}\ntry: {}", row.what, row.attempt), 2)
     };
     let seen = lines[lines.len().saturating_sub(lines_wanted)..].join("\n");
-    let same = seen == expected && output.status.code() == Some(row.exit) && output.stdout.is_empty();
+    let same =
+        seen == expected && output.status.code() == Some(row.exit) && output.stdout.is_empty();
     (!same).then(|| {
         let stdout = String::from_utf8_lossy(&output.stdout);
         format!(
@@ -99,7 +107,11 @@ fn check_all<'a>(rows: impl Iterator<Item = &'a Row>, real: Option<&PathBuf>) {
 
 #[test]
 fn each_failure_has_its_exit_code_its_error_code_and_two_lines() {
-    let rows: Vec<Row> = usage_rows().into_iter().chain(lonely_rows()).chain(refused_rows()).collect();
+    let rows: Vec<Row> = usage_rows()
+        .into_iter()
+        .chain(lonely_rows())
+        .chain(refused_rows())
+        .collect();
     assert!(rows.len() >= 40, "{} failures are provoked", rows.len());
     check_all(rows.iter(), None);
 }
@@ -108,5 +120,10 @@ fn each_failure_has_its_exit_code_its_error_code_and_two_lines() {
 fn a_real_node_with_nothing_in_it_refuses_in_the_same_words() {
     let world = World::new(Engine::Sled);
     let node = world.person("alice");
-    check_all(refused_rows().iter().filter(|row| matches!(row.setting, Fresh(..))), Some(&node.home));
+    check_all(
+        refused_rows()
+            .iter()
+            .filter(|row| matches!(row.setting, Fresh(..))),
+        Some(&node.home),
+    );
 }

@@ -1,7 +1,7 @@
 //! A fake node that answers from a script over a Unix socket, for running commands against.
 //!
-//! Each answer serves one request with its method and address. Requests beyond the script are kept for the test to
-//! check.
+//! Each answer serves one request with its method and address. Requests beyond the script are kept
+//! for the test to check.
 
 use std::{
     collections::VecDeque,
@@ -29,7 +29,12 @@ pub struct Answer {
 impl Answer {
     /// A request that is heard and not answered.
     pub fn never(method: &str, address: &str) -> Self {
-        Self { method: method.to_owned(), address: address.to_owned(), status: NEVER, body: String::new() }
+        Self {
+            method: method.to_owned(),
+            address: address.to_owned(),
+            status: NEVER,
+            body: String::new(),
+        }
     }
 }
 
@@ -63,7 +68,11 @@ impl Fake {
         let directory = tempfile::tempdir().unwrap();
         fs::create_dir(directory.path().join("home")).unwrap();
         fs::write(directory.path().join("home/vault"), "sealed").unwrap();
-        Self { directory, told: Arc::default(), heard: Arc::default() }
+        Self {
+            directory,
+            told: Arc::default(),
+            heard: Arc::default(),
+        }
     }
 
     /// A home in which a node answers with these.
@@ -121,17 +130,26 @@ impl Fake {
 
     /// Waits until this was asked.
     pub fn await_request(&self, method: &str, address: &str) {
-        let asked = |told: &mut Told| told.requests.iter().any(|r| r.method == method && r.address == address);
+        let asked = |told: &mut Told| {
+            told.requests
+                .iter()
+                .any(|r| r.method == method && r.address == address)
+        };
         let told = self.told.lock().unwrap();
-        let (_told, waited) =
-            self.heard.wait_timeout_while(told, Duration::from_secs(30), |told| !asked(told)).unwrap();
+        let (_told, waited) = self
+            .heard
+            .wait_timeout_while(told, Duration::from_secs(30), |told| !asked(told))
+            .unwrap();
         assert!(!waited.timed_out(), "{method} {address} was not asked");
     }
 
     /// What was asked beyond the script, and answers that nobody asked for.
     pub fn loose_ends(&self) -> (Vec<Request>, Vec<Answer>) {
         let told = self.told.lock().unwrap();
-        (told.unexpected.clone(), told.answers.iter().cloned().collect())
+        (
+            told.unexpected.clone(),
+            told.answers.iter().cloned().collect(),
+        )
     }
 }
 
@@ -140,8 +158,9 @@ fn serve(stream: &UnixStream, told: &Mutex<Told>, heard: &Condvar) -> Option<()>
     let mut request = read_request(&mut reader)?;
     let answer = {
         let mut told = told.lock().unwrap();
-        let is_it =
-            |answer: &Answer| answer.method == request.method && parts(&answer.address) == parts(&request.address);
+        let is_it = |answer: &Answer| {
+            answer.method == request.method && parts(&answer.address) == parts(&request.address)
+        };
         let place = told.answers.iter().position(is_it);
         let answer = place.and_then(|place| told.answers.remove(place));
         match &answer {
@@ -154,7 +173,10 @@ fn serve(stream: &UnixStream, told: &Mutex<Told>, heard: &Condvar) -> Option<()>
     };
     let mut out = stream;
     let Some(answer) = answer else {
-        out.write_all(b"HTTP/1.1 500 Unexpected\r\ncontent-length: 2\r\nconnection: close\r\n\r\n{}").ok()?;
+        out.write_all(
+            b"HTTP/1.1 500 Unexpected\r\ncontent-length: 2\r\nconnection: close\r\n\r\n{}",
+        )
+        .ok()?;
         return Some(());
     };
     if answer.status == NEVER {
@@ -166,7 +188,10 @@ fn serve(stream: &UnixStream, told: &Mutex<Told>, heard: &Condvar) -> Option<()>
         "HTTP/1.1 200 OK\r\ncontent-type: text/event-stream\r\nconnection: close\r\n\r\n".to_owned()
     } else {
         let length = answer.body.len();
-        format!("HTTP/1.1 {} Told\r\ncontent-length: {length}\r\nconnection: close\r\n\r\n", answer.status)
+        format!(
+            "HTTP/1.1 {} Told\r\ncontent-length: {length}\r\nconnection: close\r\n\r\n",
+            answer.status
+        )
     };
     out.write_all(head.as_bytes()).ok()?;
     out.write_all(answer.body.as_bytes()).ok()
@@ -179,7 +204,8 @@ fn parts(address: &str) -> Vec<&str> {
     parts
 }
 
-/// A body as a node reads it: a member that is null, false or an empty list is absent. What is not JSON stays text.
+/// A body as a node reads it: a member that is null, false or an empty list is absent. What is not
+/// JSON stays text.
 pub fn meaning(body: &str) -> Value {
     let mut json: Value = serde_json::from_str(body).unwrap_or_else(|_| body.trim_end().into());
     if let Some(members) = json.as_object_mut() {
@@ -221,7 +247,11 @@ fn read_request(reader: &mut impl BufRead) -> Option<Request> {
             body.extend(piece);
         }
     }
-    Some(Request { method, address, body: String::from_utf8_lossy(&body).into_owned() })
+    Some(Request {
+        method,
+        address,
+        body: String::from_utf8_lossy(&body).into_owned(),
+    })
 }
 
 /// Words as a shell splits them, with single quotes and nothing else.

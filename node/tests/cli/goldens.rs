@@ -3,11 +3,13 @@
 //! Sections begin with `-- NAME`:
 //!
 //! - `run` holds the arguments, and `environment`, `stdin` and `file NAME` prepare the run.
-//! - `api METHOD ADDRESS [STATUS]` is the node's answer, and `sent METHOD ADDRESS` the expected request body.
+//! - `api METHOD ADDRESS [STATUS]` is the node's answer, and `sent METHOD ADDRESS` the expected
+//!   request body.
 //! - `stdout`, `stderr` and `status` are the expected results.
 //! - `stdout fr` and `stderr fr` exist where French differs. JSON is never translated.
 //!
-//! `ALLOD_GOLDENS=write` writes the actual results into the files, for a person to review before committing.
+//! `ALLOD_GOLDENS=write` writes the actual results into the files, for a person to review before
+//! committing.
 
 use std::{collections::BTreeMap, fs, path::PathBuf};
 
@@ -27,20 +29,31 @@ impl Case {
         for line in text.split_inclusive('\n') {
             match line.strip_prefix("-- ") {
                 Some(name) => sections.push((name.trim_end().to_owned(), String::new())),
-                None => sections.last_mut().expect("a file begins with a section").1.push_str(line),
+                None => sections
+                    .last_mut()
+                    .expect("a file begins with a section")
+                    .1
+                    .push_str(line),
             }
         }
-        Self { name: path.file_stem().unwrap().to_string_lossy().into_owned(), path, sections }
+        Self {
+            name: path.file_stem().unwrap().to_string_lossy().into_owned(),
+            path,
+            sections,
+        }
     }
 
     fn get(&self, name: &str) -> &str {
-        self.sections.iter().find(|section| section.0 == name).map_or("", |section| &section.1)
+        self.sections
+            .iter()
+            .find(|section| section.0 == name)
+            .map_or("", |section| &section.1)
     }
 
     fn all<'a>(&'a self, family: &'a str) -> impl Iterator<Item = (&'a str, &'a str)> {
-        self.sections
-            .iter()
-            .filter_map(move |(name, text)| Some((name.strip_prefix(family)?.strip_prefix(' ')?, text.as_str())))
+        self.sections.iter().filter_map(move |(name, text)| {
+            Some((name.strip_prefix(family)?.strip_prefix(' ')?, text.as_str()))
+        })
     }
 
     fn fake(&self) -> Fake {
@@ -71,26 +84,59 @@ impl Case {
         }
         let output = fake.run(&mut command, self.get("stdin").as_bytes());
         let (unexpected, unasked) = fake.loose_ends();
-        assert!(unexpected.is_empty(), "{}: asked beyond the script: {unexpected:#?}", self.name);
-        assert!(unasked.is_empty(), "{}: answers that nobody asked for: {unasked:#?}", self.name);
+        assert!(
+            unexpected.is_empty(),
+            "{}: asked beyond the script: {unexpected:#?}",
+            self.name
+        );
+        assert!(
+            unasked.is_empty(),
+            "{}: answers that nobody asked for: {unasked:#?}",
+            self.name
+        );
         for (request, body) in self.all("sent") {
             let sent = fake.requests();
-            let found = sent.iter().find(|sent| format!("{} {}", sent.method, sent.address) == request);
+            let found = sent
+                .iter()
+                .find(|sent| format!("{} {}", sent.method, sent.address) == request);
             let found = found.unwrap_or_else(|| panic!("{}: {request} was not asked", self.name));
-            assert_eq!(meaning(&found.body), meaning(body), "{}: {request}", self.name);
+            assert_eq!(
+                meaning(&found.body),
+                meaning(body),
+                "{}: {request}",
+                self.name
+            );
         }
         let home = fake.home().display().to_string();
-        let shown = |bytes: &[u8]| String::from_utf8(bytes.to_vec()).unwrap().replace(&home, "HOME");
-        let status = output.status.code().map_or_else(|| output.status.to_string(), |code| code.to_string());
-        [shown(&output.stdout), shown(&output.stderr), format!("{status}\n")]
+        let shown = |bytes: &[u8]| {
+            String::from_utf8(bytes.to_vec())
+                .unwrap()
+                .replace(&home, "HOME")
+        };
+        let status = output
+            .status
+            .code()
+            .map_or_else(|| output.status.to_string(), |code| code.to_string());
+        [
+            shown(&output.stdout),
+            shown(&output.stderr),
+            format!("{status}\n"),
+        ]
     }
 }
 
 fn cases() -> Vec<Case> {
     let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("goldens");
-    let mut paths: Vec<PathBuf> = fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()).collect();
+    let mut paths: Vec<PathBuf> = fs::read_dir(folder)
+        .unwrap()
+        .map(|entry| entry.unwrap().path())
+        .collect();
     paths.sort();
-    paths.into_iter().filter(|path| path.extension().is_some_and(|e| e == "txt")).map(Case::read).collect()
+    paths
+        .into_iter()
+        .filter(|path| path.extension().is_some_and(|e| e == "txt"))
+        .map(Case::read)
+        .collect()
 }
 
 const SEEN: [&str; 3] = ["stdout", "stderr", "status"];
@@ -119,32 +165,47 @@ fn each_case_shows_what_its_file_says() {
 }
 
 fn names() -> impl Iterator<Item = String> {
-    SEEN.iter().flat_map(|name| [(*name).to_owned(), format!("{name} fr")])
+    SEEN.iter()
+        .flat_map(|name| [(*name).to_owned(), format!("{name} fr")])
 }
 
 fn differ(case: &Case, seen: &BTreeMap<String, String>) -> Vec<String> {
     let difference = |name: String| {
         let (is, should) = (seen.get(&name).map_or("", String::as_str), case.get(&name));
-        (is != should).then(|| format!("{}, {name}:\n{is}--- where the file says:\n{should}", case.name))
+        (is != should).then(|| {
+            format!(
+                "{}, {name}:\n{is}--- where the file says:\n{should}",
+                case.name
+            )
+        })
     };
     names().filter_map(difference).collect()
 }
 
 fn write(case: &mut Case, seen: &BTreeMap<String, String>) {
-    case.sections.retain(|(name, _)| names().all(|seen| seen != *name));
+    case.sections
+        .retain(|(name, _)| names().all(|seen| seen != *name));
     for name in names() {
         if let Some(text) = seen.get(&name).filter(|text| !text.is_empty()) {
             case.sections.push((name, text.clone()));
         }
     }
-    let text: String = case.sections.iter().map(|(name, text)| format!("-- {name}\n{text}")).collect();
+    let text: String = case
+        .sections
+        .iter()
+        .map(|(name, text)| format!("-- {name}\n{text}"))
+        .collect();
     fs::write(&case.path, text).unwrap();
 }
 
 #[test]
 fn the_status_and_json_are_the_same_in_both_languages() {
     for case in cases() {
-        assert!(case.all("status").next().is_none(), "{}: the exit code depends on the language", case.name);
+        assert!(
+            case.all("status").next().is_none(),
+            "{}: the exit code depends on the language",
+            case.name
+        );
         if case.get("run").contains("--json") {
             let translated = case.sections.iter().any(|(name, _)| name.ends_with(" fr"));
             assert!(!translated, "{}: JSON is translated", case.name);

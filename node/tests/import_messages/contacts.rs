@@ -1,4 +1,5 @@
-//! Tests that realistic contacts and JSON keep their identities in any order, and that no value is lost or invented.
+//! Tests that realistic contacts and JSON keep their identities in any order, and that no value is
+//! lost or invented.
 
 use Type::{Date, Text};
 use allod_formats::import::{self, Hints, ImportItem, Imported};
@@ -14,28 +15,47 @@ fn cards(bytes: &[u8]) -> Imported {
 }
 
 fn items(text: &str, kind: &str) -> Imported {
-    import::read(text.as_bytes(), Hints::of("x.json", None, Some(&Kind::parse(kind).unwrap()))).unwrap()
+    import::read(
+        text.as_bytes(),
+        Hints::of("x.json", None, Some(&Kind::parse(kind).unwrap())),
+    )
+    .unwrap()
 }
 
 fn card(body: &str) -> String {
-    format!("BEGIN:VCARD\r\nVERSION:3.0\r\n{}\r\nEND:VCARD\r\n", body.replace('\n', "\r\n"))
+    format!(
+        "BEGIN:VCARD\r\nVERSION:3.0\r\n{}\r\nEND:VCARD\r\n",
+        body.replace('\n', "\r\n")
+    )
 }
 
 fn found<'r>(record: &'r ImportItem, field: &str) -> Option<&'r Value> {
-    record.fields.iter().find(|(name, _)| name.as_str() == field).map(|(_, value)| value)
+    record
+        .fields
+        .iter()
+        .find(|(name, _)| name.as_str() == field)
+        .map(|(_, value)| value)
 }
 
 fn skips(imported: &Imported) -> Vec<String> {
-    let said = imported
-        .skipped
-        .iter()
-        .map(|skipped| allod_messages::skipped(allod_messages::Lang::English, skipped.id(), &skipped.facts().into()));
+    let said = imported.skipped.iter().map(|skipped| {
+        allod_messages::skipped(
+            allod_messages::Lang::English,
+            skipped.id(),
+            &skipped.facts().into(),
+        )
+    });
     said.map(|(place, why)| format!("{place}: {why}")).collect()
 }
 
 /// Which id goes with which number.
 fn numbers(imported: &Imported) -> Vec<(String, String)> {
-    let number = |record: &ImportItem| (record.record.to_string(), found(record, "phone").unwrap().to_string());
+    let number = |record: &ImportItem| {
+        (
+            record.record.to_string(),
+            found(record, "phone").unwrap().to_string(),
+        )
+    };
     let mut numbers: Vec<_> = imported.records.iter().map(number).collect();
     numbers.sort();
     numbers
@@ -64,36 +84,66 @@ fn a_card_is_known_by_its_uid_and_by_what_stands_beside_the_name() {
     let uid = identity(
         "UID:urn:uuid:C81F0A37-5E92-4D6B-8A44-19B3D7E0F2A5\nFN:Mira Olsen\nEMAIL:Mira@x.y\nTEL:+47 22 11 11 11",
     );
-    assert_eq!(uid.given.as_deref(), Some("uid:c81f0a37-5e92-4d6b-8a44-19b3d7e0f2a5"));
-    let written_otherwise = identity("N:Olsen;Mira;;;\nTEL:tel:22111111;ext=2\nTEL:112\nEMAIL:mira@x.y");
+    assert_eq!(
+        uid.given.as_deref(),
+        Some("uid:c81f0a37-5e92-4d6b-8a44-19b3d7e0f2a5")
+    );
+    let written_otherwise =
+        identity("N:Olsen;Mira;;;\nTEL:tel:22111111;ext=2\nTEL:112\nEMAIL:mira@x.y");
     assert_eq!(written_otherwise.given, None);
-    assert!(uid.likely.iter().all(|likely| written_otherwise.likely.contains(likely)), "{uid:?} {written_otherwise:?}");
+    assert!(
+        uid.likely
+            .iter()
+            .all(|likely| written_otherwise.likely.contains(likely)),
+        "{uid:?} {written_otherwise:?}"
+    );
     // The same name alone does not identify a person.
     let (ana, other) = (identity("FN:Ana\nNOTE:a"), identity("FN:Ana\nNOTE:b"));
-    assert!(ana.likely.len() == 1 && ana.likely != other.likely, "{ana:?} {other:?}");
+    assert!(
+        ana.likely.len() == 1 && ana.likely != other.likely,
+        "{ana:?} {other:?}"
+    );
 }
 
 #[test]
 fn an_identifier_that_all_cards_have_identifies_nobody() {
-    let imported =
-        cards((card("UID:0\nFN:Ana\nTEL:1") + &card("UID:0\nFN:Bo\nTEL:2") + &card("UID:7\nFN:Cy\nTEL:3")).as_bytes());
-    let given: Vec<_> = imported.records.iter().map(|record| record.identity.given.as_deref()).collect();
+    let imported = cards(
+        (card("UID:0\nFN:Ana\nTEL:1")
+            + &card("UID:0\nFN:Bo\nTEL:2")
+            + &card("UID:7\nFN:Cy\nTEL:3"))
+            .as_bytes(),
+    );
+    let given: Vec<_> = imported
+        .records
+        .iter()
+        .map(|record| record.identity.given.as_deref())
+        .collect();
     assert_eq!(given, [None, None, Some("uid:7")]);
 }
 
 #[test]
 fn somebody_called_me_is_not_the_owner() {
-    for text in [card("FN:Me\nTEL:0000"), card("FN: ME \nTEL:0000"), card("N:me\nTEL:0000")] {
+    for text in [
+        card("FN:Me\nTEL:0000"),
+        card("FN: ME \nTEL:0000"),
+        card("N:me\nTEL:0000"),
+    ] {
         assert_eq!(paths(&cards(text.as_bytes())), ["contact/me-2"], "{text}");
     }
-    assert_eq!(paths(&items(r#"[{"name":"Me","phone":"0000"}]"#, "contact")), ["contact/me-2"]);
+    assert_eq!(
+        paths(&items(r#"[{"name":"Me","phone":"0000"}]"#, "contact")),
+        ["contact/me-2"]
+    );
 }
 
 #[test]
 fn a_day_without_a_year_has_none() {
     for (written, text) in [
         ("BDAY;X-APPLE-OMIT-YEAR=1604:1604-02-29", "--02-29"),
-        ("BDAY;VALUE=date;X-APPLE-OMIT-YEAR=1604;TYPE=pref:16040229", "--0229"),
+        (
+            "BDAY;VALUE=date;X-APPLE-OMIT-YEAR=1604;TYPE=pref:16040229",
+            "--0229",
+        ),
         ("BDAY:--0203", "--0203"),
     ] {
         let imported = cards(card(&format!("FN:Ida\n{written}")).as_bytes());
@@ -106,7 +156,8 @@ fn a_day_without_a_year_has_none() {
 
 #[test]
 fn folds_are_undone_before_letters_are_read() {
-    let folded = b"BEGIN:VCARD\r\nVERSION:3.0\r\nFN:Ada\r\nNOTE:Gr\xC3\r\n \xBC\xC3\x9Fe\r\nEND:VCARD\r\n";
+    let folded =
+        b"BEGIN:VCARD\r\nVERSION:3.0\r\nFN:Ada\r\nNOTE:Gr\xC3\r\n \xBC\xC3\x9Fe\r\nEND:VCARD\r\n";
     holds(&cards(folded).records[0], &[("note", Text, "Grüße")]);
     let soft = "BEGIN:VCARD\r\nVERSION:2.1\r\nN;quoted-printable:=D0=9B=D1=83=D0=\r\n =B3=D0=B0;=D0=92=\r\n =D0=B5\r\nEND:VCARD\r\n";
     let imported = cards(soft.as_bytes());
@@ -137,15 +188,26 @@ fn a_label_belongs_to_its_number() {
             ("x-ablabel", Text, "alone"),
         ],
     );
-    assert_eq!(imported.records[0].fields.len(), 10, "{:?}", imported.records[0].fields);
+    assert_eq!(
+        imported.records[0].fields.len(),
+        10,
+        "{:?}",
+        imported.records[0].fields
+    );
 }
 
 #[test]
 fn what_stands_twice_in_an_object_is_kept_twice() {
-    let text =
-        r#"[{"name":"Ida","phone":"111","phone":"222","phone":"111","a":{"b":1,"b":2}},{"name":"Ole","phone":"333"}]"#;
+    let text = r#"[{"name":"Ida","phone":"111","phone":"222","phone":"111","a":{"b":1,"b":2}},{"name":"Ole","phone":"333"}]"#;
     let imported = items(text, "contact");
-    holds(&imported.records[0], &[("phone", Text, "111"), ("phone_2", Text, "222"), ("a.b_2", Type::Integer, "2")]);
+    holds(
+        &imported.records[0],
+        &[
+            ("phone", Text, "111"),
+            ("phone_2", Text, "222"),
+            ("a.b_2", Type::Integer, "2"),
+        ],
+    );
     assert_eq!(found(&imported.records[0], "phone_3"), None);
 }
 
@@ -157,7 +219,11 @@ fn an_object_that_holds_the_list_is_no_record() {
             "login",
             2,
         ),
-        (r#"{"data":{"total":2,"items":[{"x":1},{"x":2}]}}"#, "stamp", 2),
+        (
+            r#"{"data":{"total":2,"items":[{"x":1},{"x":2}]}}"#,
+            "stamp",
+            2,
+        ),
         (
             r#"{"vaults":{"p":{"name":"Own","items":[{"x":1}]},"w":{"name":"Work","items":[{"x":2},{"x":3}]}}}"#,
             "login",
@@ -168,36 +234,68 @@ fn an_object_that_holds_the_list_is_no_record() {
             "transaction",
             2,
         ),
-        (r#"{"id":7,"name":"Chat","messages":[{"id":1,"text":"a"},{"id":2,"text":"b"}]}"#, "message", 2),
+        (
+            r#"{"id":7,"name":"Chat","messages":[{"id":1,"text":"a"},{"id":2,"text":"b"}]}"#,
+            "message",
+            2,
+        ),
         // These objects are records themselves, although they hold lists.
-        (r#"{"name":"Ana","phones":[{"type":"home","number":"1"},{"type":"work","number":"2"}]}"#, "contact", 1),
-        (r#"{"data":{"name":"Ana","phones":[{"type":"home","number":"1"}]}}"#, "contact", 1),
-        (r#"[{"repo":{"id":1},"labels":[{"name":"a"},{"name":"b"}]}]"#, "stamp", 1),
-        (r#"{"id":7,"total":3,"lines":[{"what":"a"},{"what":"b"}]}"#, "invoice", 1),
+        (
+            r#"{"name":"Ana","phones":[{"type":"home","number":"1"},{"type":"work","number":"2"}]}"#,
+            "contact",
+            1,
+        ),
+        (
+            r#"{"data":{"name":"Ana","phones":[{"type":"home","number":"1"}]}}"#,
+            "contact",
+            1,
+        ),
+        (
+            r#"[{"repo":{"id":1},"labels":[{"name":"a"},{"name":"b"}]}]"#,
+            "stamp",
+            1,
+        ),
+        (
+            r#"{"id":7,"total":3,"lines":[{"what":"a"},{"what":"b"}]}"#,
+            "invoice",
+            1,
+        ),
     ] {
         let imported = items(text, kind);
-        assert_eq!((imported.records.len(), skips(&imported)), (expected, vec![]), "{text}");
+        assert_eq!(
+            (imported.records.len(), skips(&imported)),
+            (expected, vec![]),
+            "{text}"
+        );
     }
 }
 
 #[test]
 fn a_second_list_is_named() {
-    let text =
-        r#"{"folders":[{"id":"f","name":"Trips"}],"items":[{"id":"a1","name":"Library","login":{"username":"ann"}}]}"#;
+    let text = r#"{"folders":[{"id":"f","name":"Trips"}],"items":[{"id":"a1","name":"Library","login":{"username":"ann"}}]}"#;
     let imported = items(text, "login");
     assert_eq!(paths(&imported), ["login/library"]);
     assert_eq!(
         skips(&imported),
-        [r#"the list "folders": this has 1 item of a different type from "items", whose items were read"#]
+        [
+            r#"the list "folders": this has 1 item of a different type from "items", whose items were read"#
+        ]
     );
 }
 
 #[test]
 fn a_list_may_be_larger_than_a_record() {
     let note = "x".repeat(100_000);
-    let vault: Vec<_> =
-        (0..100).map(|number| format!(r#"{{"id":"{number}","name":"n{number}","note":"{note}"}}"#)).collect();
-    let imported = items(&format!(r#"{{"id":"v","name":"vault","logins":[{}]}}"#, vault.join(",")), "login");
+    let vault: Vec<_> = (0..100)
+        .map(|number| format!(r#"{{"id":"{number}","name":"n{number}","note":"{note}"}}"#))
+        .collect();
+    let imported = items(
+        &format!(
+            r#"{{"id":"v","name":"vault","logins":[{}]}}"#,
+            vault.join(",")
+        ),
+        "login",
+    );
     assert_eq!((imported.records.len(), imported.skipped.len()), (100, 0));
 }
 
@@ -207,11 +305,24 @@ fn an_item_is_known_by_its_identifier_if_that_is_plainly_one() {
     let long = identity(r#"{"id":2048123456789012300,"id_str":"2048123456789012305","name":"a"}"#);
     assert_eq!(long.given.as_deref(), Some("uid:2048123456789012305"));
     // Another service counts from 1 too.
-    let (short, other) = (identity(r#"{"id":1,"name":"Library"}"#), identity(r#"{"id":1,"name":"Railway"}"#));
-    assert!(short.given.is_none() && short.likely != other.likely, "{short:?} {other:?}");
-    assert_eq!(short, identity(r#"{"name":"Library","id":1,"password":"new"}"#));
+    let (short, other) = (
+        identity(r#"{"id":1,"name":"Library"}"#),
+        identity(r#"{"id":1,"name":"Railway"}"#),
+    );
+    assert!(
+        short.given.is_none() && short.likely != other.likely,
+        "{short:?} {other:?}"
+    );
+    assert_eq!(
+        short,
+        identity(r#"{"name":"Library","id":1,"password":"new"}"#)
+    );
     let text = r#"[{"x":1},{"x":1},{"x":2}]"#;
-    let mut likely: Vec<_> = items(text, "stamp").records.into_iter().flat_map(|item| item.identity.likely).collect();
+    let mut likely: Vec<_> = items(text, "stamp")
+        .records
+        .into_iter()
+        .flat_map(|item| item.identity.likely)
+        .collect();
     likely.dedup();
     assert_eq!(likely.len(), 3, "equal items are several");
 }

@@ -1,10 +1,13 @@
-//! Tests of importing damaged, ambiguous and hostile files: what is kept, and how the rest is reported.
+//! Tests of importing damaged, ambiguous and hostile files: what is kept, and how the rest is
+//! reported.
 
 use std::{collections::HashSet, fs, path::PathBuf};
 
 use Type::{Bytes, Decimal, Integer, Text};
 use allod_core::failure::Failure;
-use allod_formats::import::{self, Format, Hints, ImportError, Imported, JsonFault, LooksLike, Reason};
+use allod_formats::import::{
+    self, Format, Hints, ImportError, Imported, JsonFault, LooksLike, Reason,
+};
 use allod_messages::{Lang, Message, Messages};
 use allod_protocol::model::{path::Kind, value::Type};
 use proptest::prelude::*;
@@ -16,13 +19,19 @@ fn skips(imported: &Imported) -> Vec<String> {
 }
 
 fn said(imported: &Imported, lang: Lang) -> Vec<String> {
-    let said =
-        imported.skipped.iter().map(|skipped| allod_messages::skipped(lang, skipped.id(), &skipped.facts().into()));
+    let said = imported
+        .skipped
+        .iter()
+        .map(|skipped| allod_messages::skipped(lang, skipped.id(), &skipped.facts().into()));
     said.map(|(place, why)| format!("{place}: {why}")).collect()
 }
 
 fn table(text: &str) -> Imported {
-    crate::read_as_written(text.as_bytes(), Hints::of("x.csv", None, Some(&kind("transaction")))).unwrap()
+    crate::read_as_written(
+        text.as_bytes(),
+        Hints::of("x.csv", None, Some(&kind("transaction"))),
+    )
+    .unwrap()
 }
 
 fn cards(text: &[u8]) -> Imported {
@@ -32,15 +41,24 @@ fn cards(text: &[u8]) -> Imported {
 #[test]
 fn a_record_of_an_export_with_more_fields_than_one_has_is_left_out_and_the_others_come_in() {
     let record = |id: &str, count: usize| {
-        let fields = (0..count).map(|number| format!(r#""f{number}": {{"type": "text", "value": "x"}}"#));
-        format!(r#"{{"record": "contact/{id}", "fields": {{{}}}}}"#, fields.collect::<Vec<_>>().join(","))
+        let fields =
+            (0..count).map(|number| format!(r#""f{number}": {{"type": "text", "value": "x"}}"#));
+        format!(
+            r#"{{"record": "contact/{id}", "fields": {{{}}}}}"#,
+            fields.collect::<Vec<_>>().join(",")
+        )
     };
     let most = allod_protocol::model::limits::FIELDS_PER_RECORD_MAX;
     let records = [record("full", most), record("over", most + 1)].join(",");
-    let export = format!(r#"{{"allod": 1, "exported": "2026-11-24T09:10:00Z", "records": [{records}]}}"#);
+    let export =
+        format!(r#"{{"allod": 1, "exported": "2026-11-24T09:10:00Z", "records": [{records}]}}"#);
     let imported = import::read(export.as_bytes(), Hints::of("x.json", None, None)).unwrap();
     assert_eq!(paths(&imported), ["contact/full"]);
-    assert!(matches!(imported.skipped[0].reason, Reason::TooManyFields { .. }), "{:?}", imported.skipped);
+    assert!(
+        matches!(imported.skipped[0].reason, Reason::TooManyFields { .. }),
+        "{:?}",
+        imported.skipped
+    );
 }
 
 #[test]
@@ -61,19 +79,36 @@ fn bad_rows_are_named_by_their_line_and_the_others_come_in() {
 
 #[test]
 fn a_quotation_mark_that_never_closes_costs_one_row() {
-    let imported = table("date,amount,note\n2026-01-01,1.5,\"a\n2026-01-02,2.5,b\n2026-01-03,3.5,\"c\nd\"\n");
-    assert_eq!(skips(&imported), ["line 2: a quotation mark opens here and is never closed"]);
-    let notes: Vec<_> = imported.records.iter().map(|record| value(record, "note").to_string()).collect();
+    let imported =
+        table("date,amount,note\n2026-01-01,1.5,\"a\n2026-01-02,2.5,b\n2026-01-03,3.5,\"c\nd\"\n");
+    assert_eq!(
+        skips(&imported),
+        ["line 2: a quotation mark opens here and is never closed"]
+    );
+    let notes: Vec<_> = imported
+        .records
+        .iter()
+        .map(|record| value(record, "note").to_string())
+        .collect();
     assert_eq!(notes, ["b", "c\nd"]);
 }
 
 #[test]
 fn many_such_marks_swallow_rows_but_never_in_silence() {
     let good = "2026-01-02,2.5,b\n".repeat(60);
-    let imported = table(&format!("date,amount,note\n{good}{}{good}", "2026-01-01,1.5,\"a\n".repeat(30)));
+    let imported = table(&format!(
+        "date,amount,note\n{good}{}{good}",
+        "2026-01-01,1.5,\"a\n".repeat(30)
+    ));
     let skipped = skips(&imported);
-    assert_eq!(skipped[19], "line 81: a quotation mark opens here and is never closed");
-    assert_eq!(skipped[20], "line 82: a quotation mark opens here and is never closed; skipped up to line 83");
+    assert_eq!(
+        skipped[19],
+        "line 81: a quotation mark opens here and is never closed"
+    );
+    assert_eq!(
+        skipped[20],
+        "line 82: a quotation mark opens here and is never closed; skipped up to line 83"
+    );
     assert_eq!((skipped.len(), imported.records.len()), (25, 120));
 }
 
@@ -83,7 +118,9 @@ fn equal_rows_are_two_records_and_other_files_give_them_the_same_ids() {
     let one = table(&format!("date;amount;note\n14/04/2026;2;bus\n{row}{row}"));
     let ids = paths(&one)[1..].to_vec();
     assert_eq!(ids[1], format!("{}-2", ids[0]));
-    let longer = table(&format!("\u{feff}\"date\";\"amount\";\"note\"\r\n13/04/2026;2;tea\r\n{row}{row}"));
+    let longer = table(&format!(
+        "\u{feff}\"date\";\"amount\";\"note\"\r\n13/04/2026;2;tea\r\n{row}{row}"
+    ));
     assert_eq!(paths(&longer)[1..], ids);
     assert_eq!(value(&longer.records[1], "date").to_string(), "2026-04-03");
 }
@@ -91,24 +128,49 @@ fn equal_rows_are_two_records_and_other_files_give_them_the_same_ids() {
 #[test]
 fn an_amount_that_reads_in_two_ways_is_read_as_the_other_columns_say_or_not_at_all() {
     let agreed = table("date;amount;balance\n2026-01-01;1,52;1.234\n");
-    holds(&agreed.records[0], &[("amount", Decimal, "1.52"), ("balance", Decimal, "1234")]);
+    holds(
+        &agreed.records[0],
+        &[("amount", Decimal, "1.52"), ("balance", Decimal, "1234")],
+    );
     let contradicted = table("date;net;fee;balance\n2026-01-01;1,52;2.53;1.234\n");
-    holds(&contradicted.records[0], &[("fee", Decimal, "2.53"), ("balance", Text, "1.234")]);
+    holds(
+        &contradicted.records[0],
+        &[("fee", Decimal, "2.53"), ("balance", Text, "1.234")],
+    );
 }
 
 #[test]
 fn a_table_of_contacts_is_named_like_their_cards() {
     let text = b"First Name,Last Name,E-mail 1 - Value,Shoe Size\nAna,Silva,a@x.y,38\nAna,Silva,b@x.y,39\nAna,Silva,a@x.y,38\n";
-    let imported = import::read(text, Hints::of("google.csv", None, Some(&kind("contact")))).unwrap();
-    assert_eq!(paths(&imported), ["contact/ana-silva", "contact/ana-silva-2"]);
-    holds(&imported.records[0], &[("email", Text, "a@x.y"), ("shoe_size", Text, "38")]);
-    assert_eq!(skips(&imported), ["line 4: this is the same as an earlier row"]);
+    let imported =
+        import::read(text, Hints::of("google.csv", None, Some(&kind("contact")))).unwrap();
+    assert_eq!(
+        paths(&imported),
+        ["contact/ana-silva", "contact/ana-silva-2"]
+    );
+    holds(
+        &imported.records[0],
+        &[("email", Text, "a@x.y"), ("shoe_size", Text, "38")],
+    );
+    assert_eq!(
+        skips(&imported),
+        ["line 4: this is the same as an earlier row"]
+    );
 }
 
 #[test]
 fn a_first_line_of_values_is_no_header() {
-    let refused = import::read(b"2026-01-01;1,50\n2026-01-02;2,50\n", Hints::of("x.csv", None, Some(&kind("stamp"))));
-    assert_eq!(refused, Err(ImportError::NoHeader { line: 1, cell: "2026-01-01".into() }));
+    let refused = import::read(
+        b"2026-01-01;1,50\n2026-01-02;2,50\n",
+        Hints::of("x.csv", None, Some(&kind("stamp"))),
+    );
+    assert_eq!(
+        refused,
+        Err(ImportError::NoHeader {
+            line: 1,
+            cell: "2026-01-01".into()
+        })
+    );
 }
 
 #[test]
@@ -131,7 +193,8 @@ fn a_birthday_with_an_hour_keeps_it() {
         ("19771109T000000Z", "birthday", Type::Date, "1977-11-09"),
         ("19771109T093000", "birthday_text", Text, "19771109T093000"),
     ] {
-        let imported = cards(format!("BEGIN:VCARD\nFN:Ana\nBDAY:{written}\nEND:VCARD\n").as_bytes());
+        let imported =
+            cards(format!("BEGIN:VCARD\nFN:Ana\nBDAY:{written}\nEND:VCARD\n").as_bytes());
         holds(&imported.records[0], &[(field, value_type, read)]);
     }
 }
@@ -140,18 +203,36 @@ fn a_birthday_with_an_hour_keeps_it() {
 fn a_photo_is_kept_unless_it_is_too_large() {
     let card = |bytes: usize| {
         let digits = data_encoding::BASE64.encode(&vec![0xA5; bytes]);
-        cards(format!("BEGIN:VCARD\nVERSION:3.0\nFN:Ana\nPHOTO;ENCODING=b;TYPE=JPEG:{digits}\nEND:VCARD\n").as_bytes())
+        cards(
+            format!(
+                "BEGIN:VCARD\nVERSION:3.0\nFN:Ana\nPHOTO;ENCODING=b;TYPE=JPEG:{digits}\nEND:VCARD\n"
+            )
+            .as_bytes(),
+        )
     };
     let (small, large) = (card(200_000), card(300_000));
-    holds(&small.records[0], &[("photo", Bytes, "(200000 bytes)"), ("photo.media_type", Text, "image/jpeg")]);
+    holds(
+        &small.records[0],
+        &[
+            ("photo", Bytes, "(200000 bytes)"),
+            ("photo.media_type", Text, "image/jpeg"),
+        ],
+    );
     assert!(lacks(&large.records[0], "photo") && lacks(&large.records[0], "photo.media_type"));
-    assert_eq!(skips(&large), ["line 4: \"PHOTO\" is over the limit for a value (256 KiB, 1,024 items)"]);
+    assert_eq!(
+        skips(&large),
+        ["line 4: \"PHOTO\" is over the limit for a value (256 KiB, 1,024 items)"]
+    );
 }
 
 #[test]
 fn encodings_of_whole_files() {
     let text = "BEGIN:VCARD\r\nVERSION:3.0\r\nFN:Zoé\r\nEND:VCARD\r\n";
-    let utf_16: Vec<u8> = [0xFEFF].into_iter().chain(text.encode_utf16()).flat_map(u16::to_le_bytes).collect();
+    let utf_16: Vec<u8> = [0xFEFF]
+        .into_iter()
+        .chain(text.encode_utf16())
+        .flat_map(u16::to_le_bytes)
+        .collect();
     for bytes in [
         text.as_bytes().to_vec(),
         [b"\xEF\xBB\xBF", text.as_bytes()].concat(),
@@ -159,9 +240,14 @@ fn encodings_of_whole_files() {
         text.replace("\r\n", "\r").into(),
     ] {
         let imported = cards(&bytes);
-        assert_eq!((paths(&imported), imported.skipped), (vec!["contact/zoé".to_owned()], vec![]));
+        assert_eq!(
+            (paths(&imported), imported.skipped),
+            (vec!["contact/zoé".to_owned()], vec![])
+        );
     }
-    let latin_1 = cards(b"BEGIN:VCARD\r\nVERSION:2.1\r\nN;CHARSET=ISO-8859-1:M\xFCller;J\xF6rg\r\nEND:VCARD\r\n");
+    let latin_1 = cards(
+        b"BEGIN:VCARD\r\nVERSION:2.1\r\nN;CHARSET=ISO-8859-1:M\xFCller;J\xF6rg\r\nEND:VCARD\r\n",
+    );
     assert_eq!(paths(&latin_1), ["contact/jörg-müller"]);
 }
 
@@ -216,9 +302,16 @@ fn what_holds_no_record_is_an_error_that_says_why() {
     };
     assert_eq!(
         refused(b"Dear Ana,\nhello.\n", "x.txt", None),
-        ImportError::UnknownFormat { looks_like: LooksLike::PlainText }
+        ImportError::UnknownFormat {
+            looks_like: LooksLike::PlainText
+        }
     );
-    assert_eq!(refused(b"GIF89a", "x.vcf", None), ImportError::UnknownFormat { looks_like: LooksLike::Picture });
+    assert_eq!(
+        refused(b"GIF89a", "x.vcf", None),
+        ImportError::UnknownFormat {
+            looks_like: LooksLike::Picture
+        }
+    );
     for (bytes, format, looks) in [
         (&b"hello"[..], Format::VCard, LooksLike::NoCards),
         (b"BEGIN:VCARD\nFN:x", Format::VCard, LooksLike::CutCards),
@@ -227,7 +320,11 @@ fn what_holds_no_record_is_an_error_that_says_why() {
         (b"[1,2]", Format::Json, LooksLike::NoObjects),
         (b"5", Format::Json, LooksLike::NoObjects),
         (b"", Format::Csv, LooksLike::Empty),
-        (br#"{"allod":1,"records":[]}"#, Format::Json, LooksLike::NoRecords),
+        (
+            br#"{"allod":1,"records":[]}"#,
+            Format::Json,
+            LooksLike::NoRecords,
+        ),
     ] {
         let ImportError::NothingFound { looks_like, .. } = refused(bytes, "", Some(format)) else {
             panic!("{looks:?}: {bytes:?}")
@@ -236,13 +333,30 @@ fn what_holds_no_record_is_an_error_that_says_why() {
     }
     assert!(matches!(
         refused(b"[{\"a\":1},{\"b\":", "x.json", None),
-        ImportError::Broken { line: 1, fault: JsonFault::Cut, .. }
+        ImportError::Broken {
+            line: 1,
+            fault: JsonFault::Cut,
+            ..
+        }
     ));
-    assert!(matches!(refused(br#"{"allod":2,"records":[]}"#, "", None), ImportError::NewerExport { .. }));
+    assert!(matches!(
+        refused(br#"{"allod":2,"records":[]}"#, "", None),
+        ImportError::NewerExport { .. }
+    ));
     let table = import::read(b"a;b\n1;2\n", Hints::of("x.csv", None, None));
-    assert_eq!(table, Err(ImportError::NeedsKind { format: Format::Csv }));
+    assert_eq!(
+        table,
+        Err(ImportError::NeedsKind {
+            format: Format::Csv
+        })
+    );
     let json = import::read(b"{\"a\":1}", Hints::of("x.json", None, None));
-    assert_eq!(json, Err(ImportError::NeedsKind { format: Format::Json }));
+    assert_eq!(
+        json,
+        Err(ImportError::NeedsKind {
+            format: Format::Json
+        })
+    );
 }
 
 #[test]
@@ -257,63 +371,123 @@ fn broken_json_is_told_by_what_is_wrong_where() {
         ("{\"a\":1}}", 1, JsonFault::Value),
         ("{\"allod\":1,\n\"records\":7}", 2, JsonFault::Records),
     ] {
-        let refused = import::read(text.as_bytes(), Hints::of("x.json", Some(Format::Json), Some(&kind("stamp"))));
-        let Err(ImportError::Broken { line, fault, .. }) = refused else { panic!("{text}: {refused:?}") };
+        let refused = import::read(
+            text.as_bytes(),
+            Hints::of("x.json", Some(Format::Json), Some(&kind("stamp"))),
+        );
+        let Err(ImportError::Broken { line, fault, .. }) = refused else {
+            panic!("{text}: {refused:?}")
+        };
         assert_eq!((line, fault), (at_line, as_told), "{text}");
     }
     let deep = format!("{}{}", "[".repeat(300), "]".repeat(300));
-    let refused = import::read(deep.as_bytes(), Hints::of("x.json", None, Some(&kind("stamp"))));
-    assert!(matches!(refused, Err(ImportError::Broken { fault: JsonFault::TooDeep, .. })), "{refused:?}");
+    let refused = import::read(
+        deep.as_bytes(),
+        Hints::of("x.json", None, Some(&kind("stamp"))),
+    );
+    assert!(
+        matches!(
+            refused,
+            Err(ImportError::Broken {
+                fault: JsonFault::TooDeep,
+                ..
+            })
+        ),
+        "{refused:?}"
+    );
 }
 
 #[test]
 fn what_went_wrong_is_said_in_the_language_of_the_reader() {
     let two_lines = |bytes: &[u8], name: &str| {
-        let failure =
-            Failure::from(import::read(bytes, Hints::of(name, None, Some(&kind("transaction")))).unwrap_err());
+        let failure = Failure::from(
+            import::read(bytes, Hints::of(name, None, Some(&kind("transaction")))).unwrap_err(),
+        );
         assert!(failure.id.starts_with("node-import-"));
-        [Lang::English, Lang::French]
-            .map(|lang| Messages::of(lang).two_lines(Message::new(failure.id, failure.facts.clone().into())))
+        [Lang::English, Lang::French].map(|lang| {
+            Messages::of(lang).two_lines(Message::new(failure.id, failure.facts.clone().into()))
+        })
     };
     let [english, french] = two_lines(b"Dear Ana,\nhello.\n", "x.txt");
     assert_eq!(english.0, "This is plain text, which Allod can’t read.");
-    assert_eq!(english.1, "allod import FILE --format vcard|csv|json, if it is one of these");
-    assert_eq!(french.0, "Le fichier semble être du texte simple. Allod ne sait pas le lire.");
-    assert_eq!(french.1, "allod import FICHIER --format vcard|csv|json, si c’en est un");
+    assert_eq!(
+        english.1,
+        "allod import FILE --format vcard|csv|json, if it is one of these"
+    );
+    assert_eq!(
+        french.0,
+        "Le fichier semble être du texte simple. Allod ne sait pas le lire."
+    );
+    assert_eq!(
+        french.1,
+        "allod import FICHIER --format vcard|csv|json, si c’en est un"
+    );
     let [english, _] = two_lines(b"<CrossIndustryInvoice><ExchangedDocument>", "bill.xml");
-    assert_eq!(english.0, "No records were found in a file with no complete invoice and total.");
+    assert_eq!(
+        english.0,
+        "No records were found in a file with no complete invoice and total."
+    );
 
     let [english, french] = two_lines(b"date;amount;note\nTotal;1,50;\n", "x.csv");
     let skipped = "line 2: this is a total";
-    assert_eq!(english.0, format!("No records can be imported from this file; {skipped}."));
+    assert_eq!(
+        english.0,
+        format!("No records can be imported from this file; {skipped}.")
+    );
     assert_eq!(
         french.0,
         "Aucune fiche de ce fichier ne peut être importée\u{202f}; \
          ligne 2\u{a0}: est un total."
     );
     let [english, french] = two_lines(b"[]", "x.json");
-    assert_eq!(english.0, "No records were found in JSON with no object that contains a value.");
-    assert_eq!(french.0, "Aucune fiche n’a été trouvée dans du JSON sans un seul objet qui contienne une valeur.");
+    assert_eq!(
+        english.0,
+        "No records were found in JSON with no object that contains a value."
+    );
+    assert_eq!(
+        french.0,
+        "Aucune fiche n’a été trouvée dans du JSON sans un seul objet qui contienne une valeur."
+    );
 }
 
 #[test]
 fn what_would_fill_the_memory_is_refused() {
-    let read = |text: &str, name: &str| import::read(text.as_bytes(), Hints::of(name, None, Some(&kind("stamp"))));
+    let read = |text: &str, name: &str| {
+        import::read(text.as_bytes(), Hints::of(name, None, Some(&kind("stamp"))))
+    };
     let endless = format!("{{\"a\":[{}1]}}", "1,".repeat(5 << 20));
-    assert_eq!(read(&endless, "x.json"), Err(ImportError::ItemTooLarge { item: 1 }));
+    assert_eq!(
+        read(&endless, "x.json"),
+        Err(ImportError::ItemTooLarge { item: 1 })
+    );
     let many = format!("[{{\"a\":1}},{endless}]");
-    assert_eq!(read(&many, "x.json"), Err(ImportError::ItemTooLarge { item: 2 }));
-    let wide = format!("{}\n{}\n", vec!["a"; 5000].join(","), vec!["b"; 5000].join(","));
-    assert_eq!(read(&wide, "x.csv"), Err(ImportError::TooManyColumns { columns: 5000 }));
+    assert_eq!(
+        read(&many, "x.json"),
+        Err(ImportError::ItemTooLarge { item: 2 })
+    );
+    let wide = format!(
+        "{}\n{}\n",
+        vec!["a"; 5000].join(","),
+        vec!["b"; 5000].join(",")
+    );
+    assert_eq!(
+        read(&wide, "x.csv"),
+        Err(ImportError::TooManyColumns { columns: 5000 })
+    );
     let rows = format!("a,b\n{}", "1,2\n".repeat(1_000_001));
     assert_eq!(read(&rows, "x.csv"), Err(ImportError::TooManyRecords));
     let bytes = 256 * 1024 * 1024 + 1;
-    assert_eq!(import::read(&vec![b' '; bytes], Hints::of("", None, None)), Err(ImportError::TooLarge { bytes }));
+    assert_eq!(
+        import::read(&vec![b' '; bytes], Hints::of("", None, None)),
+        Err(ImportError::TooLarge { bytes })
+    );
 
     let lines = "X:1\n".repeat(5000);
     let long = format!("CATEGORIES:{}", "a,".repeat(1 << 20));
-    let imported =
-        cards(format!("BEGIN:VCARD\nFN:a\n{lines}END:VCARD\nBEGIN:VCARD\nFN:b\n{long}\nEND:VCARD\n").as_bytes());
+    let imported = cards(
+        format!("BEGIN:VCARD\nFN:a\n{lines}END:VCARD\nBEGIN:VCARD\nFN:b\n{long}\nEND:VCARD\n")
+            .as_bytes(),
+    );
     assert_eq!(paths(&imported), ["contact/b"]);
     assert_eq!(
         skips(&imported),
@@ -322,10 +496,17 @@ fn what_would_fill_the_memory_is_refused() {
             "line 5006: the property is 2,097,163 bytes; the limit is 1,048,576"
         ]
     );
-    let short = read(&format!("a,b\n{}{}", "1,2\n".repeat(60), "1234567\n".repeat(10_003)), "x.csv").unwrap();
+    let short = read(
+        &format!("a,b\n{}{}", "1,2\n".repeat(60), "1234567\n".repeat(10_003)),
+        "x.csv",
+    )
+    .unwrap();
     assert_eq!(short.skipped.len(), 10_001);
     assert_eq!(short.skipped[10_000].reason, Reason::More { count: 3 });
-    assert_eq!(skips(&short)[10_000], "further on: 3 more were left out for similar reasons");
+    assert_eq!(
+        skips(&short)[10_000],
+        "further on: 3 more were left out for similar reasons"
+    );
 }
 
 #[test]
@@ -334,7 +515,10 @@ fn a_damaged_export_gives_what_can_be_read() {
         {"record":"contact/me","fields":{"city":{"type":"text","value":"Paris"},"age":{"type":"number","value":1},"Bad":{"type":"text","value":"x"},"id":{"type":"text","value":"x"}}},
         {"record":"nonsense","fields":{}}, 7]}"#;
     let imported = import::read(text, Hints::of("x.json", None, None)).unwrap();
-    assert_eq!((imported.format, paths(&imported)), (Format::Allod, vec!["contact/me".to_owned()]));
+    assert_eq!(
+        (imported.format, paths(&imported)),
+        (Format::Allod, vec!["contact/me".to_owned()])
+    );
     assert_eq!(imported.records[0].fields.len(), 1);
     assert_eq!(
         skips(&imported),
@@ -346,7 +530,10 @@ fn a_damaged_export_gives_what_can_be_read() {
             "record 3: this has no \"record\" in the form kind/id, or no \"fields\""
         ]
     );
-    assert_eq!(said(&imported, Lang::French)[0], "fiche 1, age: «\u{a0}number\u{a0}» n’est pas un type");
+    assert_eq!(
+        said(&imported, Lang::French)[0],
+        "fiche 1, age: «\u{a0}number\u{a0}» n’est pas un type"
+    );
 }
 
 #[test]
@@ -356,13 +543,22 @@ fn of_an_export_only_the_kind_that_is_asked_for_comes_in() {
         {"record":"transaction/7","fields":{"amount":{"type":"text","value":"42"}}}]}"#;
     let imported = import::read(text, Hints::of("x.json", None, Some(&kind("contact")))).unwrap();
     assert_eq!(paths(&imported), ["contact/me"]);
-    assert_eq!(skips(&imported), ["record 2: its kind is transaction, but you only asked for contact"]);
+    assert_eq!(
+        skips(&imported),
+        ["record 2: its kind is transaction, but you only asked for contact"]
+    );
 }
 
 #[test]
 fn the_export_that_is_described_can_be_read() {
     let page = include_str!("../../../docs/EXPORT.md");
-    let example = page.split("```json\n").nth(1).unwrap().split("```").next().unwrap();
+    let example = page
+        .split("```json\n")
+        .nth(1)
+        .unwrap()
+        .split("```")
+        .next()
+        .unwrap();
     let imported = import::read(example.as_bytes(), Hints::of("", None, None)).unwrap();
     assert_eq!((imported.format, skips(&imported)), (Format::Allod, vec![]));
     holds(&imported.records[0], &[("city", Text, "Paris")]);
@@ -370,7 +566,9 @@ fn the_export_that_is_described_can_be_read() {
 
 fn samples() -> Vec<Vec<u8>> {
     let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../tests/samples");
-    let files = ["vcard", "csv", "json"].into_iter().flat_map(|format| fs::read_dir(folder.join(format)).unwrap());
+    let files = ["vcard", "csv", "json"]
+        .into_iter()
+        .flat_map(|format| fs::read_dir(folder.join(format)).unwrap());
     let mut paths: Vec<_> = files.map(|file| file.unwrap().path()).collect();
     paths.sort();
     paths.iter().map(|path| fs::read(path).unwrap()).collect()
@@ -378,18 +576,33 @@ fn samples() -> Vec<Vec<u8>> {
 
 /// Checks that any bytes cause no panic, give the same result twice, and yield only valid records.
 fn sound(bytes: &[u8], format: Option<Format>) -> Result<(), TestCaseError> {
-    ["contact", "transaction"].iter().try_for_each(|word| sound_as(&kind(word), bytes, format))
+    ["contact", "transaction"]
+        .iter()
+        .try_for_each(|word| sound_as(&kind(word), bytes, format))
 }
 
 fn sound_as(kind: &Kind, bytes: &[u8], format: Option<Format>) -> Result<(), TestCaseError> {
     let imported = import::read(bytes, Hints::of("", format, Some(kind)));
-    prop_assert_eq!(&imported, &import::read(bytes, Hints::of("", format, Some(kind))));
-    let Ok(imported) = imported else { return Ok(()) };
+    prop_assert_eq!(
+        &imported,
+        &import::read(bytes, Hints::of("", format, Some(kind)))
+    );
+    let Ok(imported) = imported else {
+        return Ok(());
+    };
     prop_assert!(!imported.records.is_empty());
     let mut seen = HashSet::new();
     for record in &imported.records {
-        prop_assert!(imported.format == Format::Allod || seen.insert(record.record.clone()), "{} twice", record.record);
-        let names: HashSet<_> = record.fields.iter().map(|(name, _)| name.as_str()).collect();
+        prop_assert!(
+            imported.format == Format::Allod || seen.insert(record.record.clone()),
+            "{} twice",
+            record.record
+        );
+        let names: HashSet<_> = record
+            .fields
+            .iter()
+            .map(|(name, _)| name.as_str())
+            .collect();
         prop_assert_eq!(names.len(), record.fields.len(), "a field twice");
         prop_assert!(!names.contains("id"));
         for (_, value) in &record.fields {

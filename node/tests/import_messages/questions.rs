@@ -1,8 +1,11 @@
-//! Tests that ambiguous tables never give a wrong amount silently, and that a map can answer every question.
+//! Tests that ambiguous tables never give a wrong amount silently, and that a map can answer every
+//! question.
 
 use std::{fs, path::Path};
 
-use allod_formats::import::{self, Hints, ImportError, Imported, TableMap, TableMaps, Topic, Understood};
+use allod_formats::import::{
+    self, Hints, ImportError, Imported, TableMap, TableMaps, Topic, Understood,
+};
 
 use crate::{
     kind,
@@ -10,18 +13,31 @@ use crate::{
 };
 
 fn case(name: &str) -> String {
-    fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("../tests/cases/t3-csv-{name}.csv"))).unwrap()
+    fs::read_to_string(
+        Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("../tests/cases/t3-csv-{name}.csv")),
+    )
+    .unwrap()
 }
 
 /// Reads a table by a map, which may be empty.
 fn read(table: &str, map: &str) -> Result<Imported, ImportError> {
     let map = (!map.is_empty()).then(|| TableMap::parse(map).unwrap());
-    import::read(table.as_bytes(), Hints { map: map.as_ref(), ..Hints::of("x.csv", None, None) })
+    import::read(
+        table.as_bytes(),
+        Hints {
+            map: map.as_ref(),
+            ..Hints::of("x.csv", None, None)
+        },
+    )
 }
 
 #[track_caller]
 fn rows(table: &str, map: &str, fields: &str) -> String {
-    column(&read(table, map).unwrap_or_else(|error| panic!("{table}\n{error:?}")), fields).join("|")
+    column(
+        &read(table, map).unwrap_or_else(|error| panic!("{table}\n{error:?}")),
+        fields,
+    )
+    .join("|")
 }
 
 #[track_caller]
@@ -34,22 +50,40 @@ fn question(read: Result<Imported, ImportError>) -> Understood {
 
 #[test]
 fn what_the_file_proves_comes_in_without_a_question() {
-    let french =
-        "Date;Libellé;Débit euros;Crédit euros\n04/11/2026;CB FOUR;649,00;\n16/11/2026;AVOIR CB FOUR;;649,00\n";
+    let french = "Date;Libellé;Débit euros;Crédit euros\n04/11/2026;CB FOUR;649,00;\n16/11/2026;AVOIR CB FOUR;;649,00\n";
     for (table, fields, expected) in [
-        (french.to_owned(), "date amount currency", "2026-11-04 -649 EUR|2026-11-16 649 EUR"),
+        (
+            french.to_owned(),
+            "date amount currency",
+            "2026-11-04 -649 EUR|2026-11-16 649 EUR",
+        ),
         (case("type-expense"), "amount", "-31|900"),
-        (case("paypal-german"), "amount counterparty", "-1204.5 Radladen Aue"),
+        (
+            case("paypal-german"),
+            "amount counterparty",
+            "-1204.5 Radladen Aue",
+        ),
         (case("fee-column"), "amount fee", "-5 0|-204 4"),
         (case("payee-column"), "counterparty", "Talstrom GmbH"),
-        (case("payee-column-name"), "counterparty amount", "Oak Books -31"),
+        (
+            case("payee-column-name"),
+            "counterparty amount",
+            "Oak Books -31",
+        ),
         (case("currency-sign-in-title"), "amount currency", "-61 EUR"),
     ] {
         assert_eq!(rows(&table, "", fields), expected);
         assert_eq!(said(&read(&table, "").unwrap()), [""; 0], "{table}");
     }
-    let two_days = rows(&case("no-header-two-days"), "kind = 'transaction'", "date amount balance");
-    assert_eq!(two_days, "2026-03-16 -61 439|2026-03-17 900 1339|2026-03-18 -14.2 1324.8");
+    let two_days = rows(
+        &case("no-header-two-days"),
+        "kind = 'transaction'",
+        "date amount balance",
+    );
+    assert_eq!(
+        two_days,
+        "2026-03-16 -61 439|2026-03-17 900 1339|2026-03-18 -14.2 1324.8"
+    );
 }
 
 #[test]
@@ -98,14 +132,18 @@ fn a_column_of_directions_is_known_by_its_values() {
         ("Ausgabe", "Einnahme"),
         ("支出", "收入"),
     ] {
-        let table = format!("Date;Description;Amount;X\n2026-03-14;Pay;9,00;{into}\n2026-03-15;Tea;3,10;{out}\n");
+        let table = format!(
+            "Date;Description;Amount;X\n2026-03-14;Pay;9,00;{into}\n2026-03-15;Tea;3,10;{out}\n"
+        );
         assert_eq!(rows(&table, "", "amount"), "9|-3.1", "{out}");
     }
     let cleared = "Date;Description;Amount;X\n2026-03-14;Tea;-3,10;C\n2026-03-15;Bus;-2,00;C\n";
     assert_eq!(rows(cleared, "", "amount"), "-3.1|-2");
     let reversed = "Date;Description;Debit;Credit\n2026-03-14;Tea;3,10;\n2026-03-15;Bus;2,00;\n2026-03-16;Tea;-3,10;\n";
     assert_eq!(rows(reversed, "", "amount"), "-3.1|-2|3.1");
-    assert!(said(&read(reversed, "").unwrap())[0].starts_with("line 4: this has the opposite sign"));
+    assert!(
+        said(&read(reversed, "").unwrap())[0].starts_with("line 4: this has the opposite sign")
+    );
 }
 
 #[test]
@@ -124,7 +162,10 @@ fn a_currency_is_kept_and_a_shared_sign_stays_a_sign() {
         ("GBP Amount", "-3.10", "GBP"),
     ] {
         let table = format!("Date;Description;{title}\n2026-03-14;Tea;{cell}\n");
-        assert_eq!(rows(&table, "", "amount currency"), format!("-3.1 {currency}"));
+        assert_eq!(
+            rows(&table, "", "amount currency"),
+            format!("-3.1 {currency}")
+        );
     }
     let foreign = "Date;Description;Amount (EUR);Currency\n2026-03-14;Tea;-3,10;USD\n";
     assert_eq!(rows(foreign, "", "currency local_currency"), "EUR USD");
@@ -145,9 +186,21 @@ fn days_are_read_as_banks_write_them() {
         "46095",
         "1773480000",
     ] {
-        assert_eq!(rows(&format!("Date;Description;Amount\n{day};Tea;-3,10\n"), "", "date"), "2026-03-14", "{day}");
+        assert_eq!(
+            rows(
+                &format!("Date;Description;Amount\n{day};Tea;-3,10\n"),
+                "",
+                "date"
+            ),
+            "2026-03-14",
+            "{day}"
+        );
     }
-    let pending = read("Date;Description;Amount\nPending;Bus;-2,00\n;Lost;-1,00\n2026-03-14;Tea;-3,10\n", "").unwrap();
+    let pending = read(
+        "Date;Description;Amount\nPending;Bus;-2,00\n;Lost;-1,00\n2026-03-14;Tea;-3,10\n",
+        "",
+    )
+    .unwrap();
     assert_eq!((pending.records.len(), pending.skipped.len()), (1, 2));
 }
 
@@ -157,7 +210,11 @@ fn rows_that_are_no_payments_are_named_and_the_payer_is_the_other_side_of_money_
                 16/03/2026;-2,00;Carte;;CB TRAM;0\n31/03/2026;92,90;;A 1\n";
     assert_eq!(rows(bare, "kind = 'transaction'", "amount"), "-3.1|-2|-2");
     assert_eq!(
-        rows("Date;Text;Amount;X\n2026-03-14;Tea;-3,10;OK\n2026-03-15;Bus;-2,00;FAILED\n", "", "amount"),
+        rows(
+            "Date;Text;Amount;X\n2026-03-14;Tea;-3,10;OK\n2026-03-15;Bus;-2,00;FAILED\n",
+            "",
+            "amount"
+        ),
         "-3.1"
     );
     let both = "Date;Payer;Payee;Amount\n2026-03-14;Ana;Kiosk;-3,10\n2026-03-15;Works;Ana;900,00\n";
@@ -169,11 +226,26 @@ fn a_map_can_say_all_of_it() {
     let table = "a|b|c|d|e\n073 2026|Tea|310|u|10\n074 2026|Pay|900|i|0\n";
     let map = "header = 1\nseparator = '|'\ndate_format = '%j %Y'\nunit = 'cents'\nfee = 'extra'\ncurrency = 'SEK'\n\
                out = ['U']\ncolumns = { date = 1, counterparty = 'b', amount = 3, direction = 'd', fee = 5 }";
-    assert_eq!(rows(table, map, "date counterparty amount currency"), "2026-03-14 Tea -3.2 SEK|2026-03-15 Pay 9 SEK");
-    assert!(question(read(table, &map.replace("'U'", "'x'"))).unsure.contains(&Topic::Out));
-    assert!(question(read(table, &map.replace("%j %Y", "%F"))).unsure.contains(&Topic::Date));
-    for wrong in ["currency = 'money'", "separator = 'é'", "signs = 'up'", "signs = 'plus-is-out'\ncolumns.debit = 1"]
-    {
+    assert_eq!(
+        rows(table, map, "date counterparty amount currency"),
+        "2026-03-14 Tea -3.2 SEK|2026-03-15 Pay 9 SEK"
+    );
+    assert!(
+        question(read(table, &map.replace("'U'", "'x'")))
+            .unsure
+            .contains(&Topic::Out)
+    );
+    assert!(
+        question(read(table, &map.replace("%j %Y", "%F")))
+            .unsure
+            .contains(&Topic::Date)
+    );
+    for wrong in [
+        "currency = 'money'",
+        "separator = 'é'",
+        "signs = 'up'",
+        "signs = 'plus-is-out'\ncolumns.debit = 1",
+    ] {
         assert!(TableMap::parse(wrong).is_err(), "{wrong}");
     }
 }
@@ -183,25 +255,53 @@ struct Home(tempfile::TempDir);
 
 impl Home {
     fn answers(table: &str, map: &str) -> Self {
-        let (home, imported) = (Self(tempfile::tempdir().unwrap()), read(table, map).unwrap());
+        let (home, imported) = (
+            Self(tempfile::tempdir().unwrap()),
+            read(table, map).unwrap(),
+        );
         let whole = TableMap::parse(&imported.notes.table.unwrap().map).unwrap();
-        TableMaps::remember(home.0.path(), &imported.shape.unwrap(), Some(whole), Some("n-1")).unwrap();
+        TableMaps::remember(
+            home.0.path(),
+            &imported.shape.unwrap(),
+            Some(whole),
+            Some("n-1"),
+        )
+        .unwrap();
         home
     }
 
     fn read(&self, table: &str) -> Result<Imported, ImportError> {
         let maps = TableMaps::load(self.0.path());
-        import::read(table.as_bytes(), Hints { maps: Some(&maps), ..Hints::of("x.csv", None, None) })
+        import::read(
+            table.as_bytes(),
+            Hints {
+                maps: Some(&maps),
+                ..Hints::of("x.csv", None, None)
+            },
+        )
     }
 }
 
 #[test]
 fn an_answer_serves_the_next_file_of_its_shape_until_it_is_undone() {
-    let home = Home::answers("Date;Details;Amount\n04/03/2024;Tea;3,10\n", "days = 'day-first'\nsigns = 'plus-is-out'");
+    let home = Home::answers(
+        "Date;Details;Amount\n04/03/2024;Tea;3,10\n",
+        "days = 'day-first'\nsigns = 'plus-is-out'",
+    );
     let next = "Details;Date;Amount\nBus;06/03/2024;2,00\n";
-    assert_eq!(column(&home.read(next).unwrap(), "date amount"), ["2024-03-06 -2"], "the columns in another order");
-    let proven = home.read("Date;Details;Amount\n03/04/2024;Tea;1\n03/25/2024;Bus;2\n").unwrap();
-    assert_eq!(column(&proven, "date"), ["2024-03-04", "2024-03-25"], "a file that proves its order is believed");
+    assert_eq!(
+        column(&home.read(next).unwrap(), "date amount"),
+        ["2024-03-06 -2"],
+        "the columns in another order"
+    );
+    let proven = home
+        .read("Date;Details;Amount\n03/04/2024;Tea;1\n03/25/2024;Bus;2\n")
+        .unwrap();
+    assert_eq!(
+        column(&proven, "date"),
+        ["2024-03-04", "2024-03-25"],
+        "a file that proves its order is believed"
+    );
     let other_bank = question(home.read("Date;Details;Amount\n2024-03-04;Tea;-3,10\n"));
     assert_eq!(other_bank.unsure, [Topic::Signs]);
 
@@ -216,7 +316,12 @@ fn an_answer_for_a_table_without_a_header_does_not_serve_another_bank() {
     let first = "14.03.2026;Tea;-3,00;97,00\n15.03.2026;Bus;-2,00;95,00\n";
     let home = Home::answers(first, &question(read(first, "")).map);
     assert_eq!(
-        column(&home.read("14.04.2026;Pie;-4,00;91,00\n15.04.2026;Jam;-1,00;90,00\n").unwrap(), "amount"),
+        column(
+            &home
+                .read("14.04.2026;Pie;-4,00;91,00\n15.04.2026;Jam;-1,00;90,00\n")
+                .unwrap(),
+            "amount"
+        ),
         ["-4", "-1"]
     );
     for other in [
@@ -230,36 +335,55 @@ fn an_answer_for_a_table_without_a_header_does_not_serve_another_bank() {
 
 #[test]
 fn a_value_that_the_answer_did_not_cover_is_asked_about() {
-    let table = |word: &str| format!("Date;Text;Amount;X\n2026-03-14;Tea;3,10;u\n2026-03-15;Pay;9,00;{word}\n");
+    let table = |word: &str| {
+        format!("Date;Text;Amount;X\n2026-03-14;Tea;3,10;u\n2026-03-15;Pay;9,00;{word}\n")
+    };
     let home = Home::answers(&table("i"), "out = ['u']\ncolumns.direction = 'X'");
-    assert_eq!(column(&home.read(&table("i")).unwrap(), "amount"), ["-3.1", "9"]);
+    assert_eq!(
+        column(&home.read(&table("i")).unwrap(), "amount"),
+        ["-3.1", "9"]
+    );
     assert_eq!(question(home.read(&table("z"))).unsure, [Topic::Out]);
 }
 
 #[test]
 fn the_maps_of_an_earlier_version_are_still_used() {
-    let (table, home) = ("Date;Details;Amount\n04/03/2024;Tea;-3,10\n", Home(tempfile::tempdir().unwrap()));
+    let (table, home) = (
+        "Date;Details;Amount\n04/03/2024;Tea;-3,10\n",
+        Home(tempfile::tempdir().unwrap()),
+    );
     let shape = read(table, "days = 'day-first'").unwrap().shape.unwrap();
-    let text = format!("[{}]\ndays = \"month-first\"\n", shape.split('/').next().unwrap());
+    let text = format!(
+        "[{}]\ndays = \"month-first\"\n",
+        shape.split('/').next().unwrap()
+    );
     fs::write(home.0.path().join("tables.toml"), text).unwrap();
     assert_eq!(column(&home.read(table).unwrap(), "date"), ["2024-04-03"]);
 }
 
 #[test]
 fn contacts_with_a_birthday_and_a_postcode_stay_contacts() {
-    let contacts = read("Name,Email,Birthday,Postcode\nAna,a@example.org,1984-02-29,75011\n", "").unwrap();
+    let contacts = read(
+        "Name,Email,Birthday,Postcode\nAna,a@example.org,1984-02-29,75011\n",
+        "",
+    )
+    .unwrap();
     assert_eq!(contacts.records[0].record.kind, kind("contact"));
 }
 
 #[test]
 fn a_file_that_is_no_table_asks_the_same_way() {
     let qif = "!Type:Bank\nD04/03/2026\nT-3.10\nPTea\n^\n";
-    assert_eq!(rows(qif, &question(read(qif, "")).map, "date"), "2026-03-04");
+    assert_eq!(
+        rows(qif, &question(read(qif, "")).map, "date"),
+        "2026-03-04"
+    );
 }
 
 #[test]
 fn what_is_proposed_follows_the_evidence_in_the_table() {
-    let card = "Post Date,Description,Amount\n03/20/2026,Payment Thank You,30\n03/21/2026,Oak Books,-30\n";
+    let card =
+        "Post Date,Description,Amount\n03/20/2026,Payment Thank You,30\n03/21/2026,Oak Books,-30\n";
     let days = "Date,Description,Amount\n03/02/2026,Oak,-1\n03/04/2026,Elm,-2\n03/09/2026,Ash,-3\n";
     let wallet = "Date,Note,Amount,Ending Balance\n2026-03-14,Lunch,-4.50,\n2026-03-15,Tea,-2.00,\n,,,93.50\n";
     let zoned = "Date,Description,Amount\n20260314120000[0:GMT],Oak,-1.50\n";
@@ -275,5 +399,12 @@ fn what_is_proposed_follows_the_evidence_in_the_table() {
         };
         assert_eq!(rows(table, &map, "date amount"), expected, "{table}");
     }
-    assert_eq!(rows("Date;Text;Amount;Currency\n2026-03-14;Oak;-1,50;RUR\n", "", "currency"), "RUB");
+    assert_eq!(
+        rows(
+            "Date;Text;Amount;Currency\n2026-03-14;Oak;-1,50;RUR\n",
+            "",
+            "currency"
+        ),
+        "RUB"
+    );
 }

@@ -1,4 +1,5 @@
-//! Tests that each line of a realistic table is imported or reported, and that a later export gives the same records.
+//! Tests that each line of a realistic table is imported or reported, and that a later export gives
+//! the same records.
 
 use std::{fs, path::PathBuf};
 
@@ -23,38 +24,61 @@ fn payments(text: &str) -> Imported {
 }
 
 fn refused(text: &str) -> ImportError {
-    import::read(text.as_bytes(), Hints::of("x.csv", None, Some(&kind("transaction")))).unwrap_err()
+    import::read(
+        text.as_bytes(),
+        Hints::of("x.csv", None, Some(&kind("transaction"))),
+    )
+    .unwrap_err()
 }
 
 fn value(record: &ImportItem, field: &str) -> String {
-    let found = record.fields.iter().find(|(name, _)| name.as_str() == field);
-    found.map(|(_, value)| value.to_string()).unwrap_or_default()
+    let found = record
+        .fields
+        .iter()
+        .find(|(name, _)| name.as_str() == field);
+    found
+        .map(|(_, value)| value.to_string())
+        .unwrap_or_default()
 }
 
 /// The same fields of each record, a blank between them.
 pub(crate) fn column(imported: &Imported, fields: &str) -> Vec<String> {
-    let row = |record| fields.split(' ').map(|field| value(record, field)).collect::<Vec<_>>().join(" ");
+    let row = |record| {
+        fields
+            .split(' ')
+            .map(|field| value(record, field))
+            .collect::<Vec<_>>()
+            .join(" ")
+    };
     imported.records.iter().map(row).collect()
 }
 
 pub(crate) fn said(imported: &Imported) -> Vec<String> {
-    let said = imported
-        .skipped
-        .iter()
-        .map(|skipped| allod_messages::skipped(Lang::English, skipped.id(), &skipped.facts().into()));
+    let said = imported.skipped.iter().map(|skipped| {
+        allod_messages::skipped(Lang::English, skipped.id(), &skipped.facts().into())
+    });
     said.map(|(place, why)| format!("{place}: {why}")).collect()
 }
 
 #[test]
 fn amounts_are_numbers_however_a_bank_writes_them() {
     for (table, amounts) in [
-        ("Datum;Text;Betrag\n01.12.2020;Miete;-5.318,20 €\n02.12.2020;Lohn;10,00 €\n", ["-5318.2 EUR", "10 EUR"]),
+        (
+            "Datum;Text;Betrag\n01.12.2020;Miete;-5.318,20 €\n02.12.2020;Lohn;10,00 €\n",
+            ["-5318.2 EUR", "10 EUR"],
+        ),
         (
             "Date,Type,Description,Amount\n2023-01-31,Credit,Pay,$410.00\n2023-02-01,Debit,Dinner,($31.50)\n",
             ["410 $", "-31.5 $"],
         ),
-        ("Date;Details;Amount\n14/03/2024;Chemist;12.30DR\n18/03/2024;Interest;0.75CR\n", ["-12.3 ", "0.75 "]),
-        ("Date,Description,Debit,Credit\n2018-05-03,Shoes,61.20,\n2018-05-09,Refund,,47.10\n", ["-61.2 ", "47.1 "]),
+        (
+            "Date;Details;Amount\n14/03/2024;Chemist;12.30DR\n18/03/2024;Interest;0.75CR\n",
+            ["-12.3 ", "0.75 "],
+        ),
+        (
+            "Date,Description,Debit,Credit\n2018-05-03,Shoes,61.20,\n2018-05-09,Refund,,47.10\n",
+            ["-61.2 ", "47.1 "],
+        ),
         (
             "Date;Libellé;Débit euros;Crédit euros;\n03/05/2018;Loyer;-700,00;;\n29/05/2018;Salaire;;+2 100,50;\n",
             ["-700 EUR", "2100.5 EUR"],
@@ -88,7 +112,9 @@ fn amounts_are_numbers_however_a_bank_writes_them() {
 
 #[test]
 fn a_card_that_counts_spending_as_more_is_read_by_its_words() {
-    let imported = payments("Date,Description,Type,Amount\n2024-01-02,Shoes,Debit,20\n2024-01-03,Payment,Credit,-90\n");
+    let imported = payments(
+        "Date,Description,Type,Amount\n2024-01-02,Shoes,Debit,20\n2024-01-03,Payment,Credit,-90\n",
+    );
     assert_eq!(column(&imported, "amount"), ["-20", "90"]);
 }
 
@@ -99,12 +125,18 @@ fn days_are_read_with_names_of_months_and_in_the_order_of_their_column() {
             "Date,Description,Transfer,Balance\n05 MAR 2021,Interest,7.10,507.10\n17 APR 2021,Sent,-60.00,447.10\n",
             ["2021-03-05", "2021-04-17"],
         ),
-        ("Date;Libellé;Montant\n1er août 2024;Pain;-1,20\n2 févr. 2024;Thé;-2,10\n", ["2024-08-01", "2024-02-02"]),
+        (
+            "Date;Libellé;Montant\n1er août 2024;Pain;-1,20\n2 févr. 2024;Thé;-2,10\n",
+            ["2024-08-01", "2024-02-02"],
+        ),
         (
             "Buchungstag;Verwendungszweck;Betrag\n1. März 2024;Brot;-1,20\n2. Dez. 2024;Tee;-2,10\n",
             ["2024-03-01", "2024-12-02"],
         ),
-        ("date;desc;amount\n2/8/19;a;-1,5\n2/20/19;b;-1,5\n", ["2019-02-08", "2019-02-20"]),
+        (
+            "date;desc;amount\n2/8/19;a;-1,5\n2/20/19;b;-1,5\n",
+            ["2019-02-08", "2019-02-20"],
+        ),
         (
             "Started Date,Description,Amount\n2021-03-04 12:33:11,Tea,-1.2\n2021-03-05 09:00:00,Bus,-1.3\n",
             ["2021-03-04", "2021-03-05"],
@@ -118,27 +150,53 @@ fn days_are_read_with_names_of_months_and_in_the_order_of_their_column() {
 fn a_map_names_the_columns_of_an_odd_table() {
     let read = |text: &str, map: &str| {
         let (map, kind) = (TableMap::parse(map).unwrap(), kind("transaction"));
-        let hints = Hints { map: Some(&map), ..Hints::of("x.csv", None, Some(&kind)) };
+        let hints = Hints {
+            map: Some(&map),
+            ..Hints::of("x.csv", None, Some(&kind))
+        };
         import::read(text.as_bytes(), hints)
     };
     let odd = "Export\n\nWann;Wer;Kurs;Summe EUR\n13/04/2024;Kiosk;1,10;-2,20\n";
-    let imported =
-        read(odd, "columns.date = \"Wann\"\ncolumns.amount = \"Summe EUR\"\ncolumns.counterparty = \"Wer\"").unwrap();
-    assert_eq!(column(&imported, "date amount currency counterparty kurs"), ["2024-04-13 -2.2 EUR Kiosk 1,10"]);
-    assert_eq!(read(odd, "columns.amount = \"Total\""), Err(ImportError::NoColumn { column: "Total".into() }));
+    let imported = read(
+        odd,
+        "columns.date = \"Wann\"\ncolumns.amount = \"Summe EUR\"\ncolumns.counterparty = \"Wer\"",
+    )
+    .unwrap();
+    assert_eq!(
+        column(&imported, "date amount currency counterparty kurs"),
+        ["2024-04-13 -2.2 EUR Kiosk 1,10"]
+    );
+    assert_eq!(
+        read(odd, "columns.amount = \"Total\""),
+        Err(ImportError::NoColumn {
+            column: "Total".into()
+        })
+    );
 
     let bare = "21.08.2026\tKIOSK\t21.08.2026\t\t4,85\n24.08.2026\tMARKT\t24.08.2026\t\t19,95\n";
-    assert!(matches!(refused(bare), ImportError::Unsure(table) if table.unsure.contains(&Topic::Signs)));
+    assert!(
+        matches!(refused(bare), ImportError::Unsure(table) if table.unsure.contains(&Topic::Signs))
+    );
     let imported = read(bare, "columns = { date = 1, description = 2, debit = 5 }").unwrap();
-    assert_eq!(column(&imported, "date description amount"), ["2026-08-21 KIOSK -4.85", "2026-08-24 MARKT -19.95"]);
-    assert!(TableMap::parse("columns.Datum = \"x\"").is_err() && TableMap::parse("days = \"first\"").is_err());
+    assert_eq!(
+        column(&imported, "date description amount"),
+        ["2026-08-21 KIOSK -4.85", "2026-08-24 MARKT -19.95"]
+    );
+    assert!(
+        TableMap::parse("columns.Datum = \"x\"").is_err()
+            && TableMap::parse("days = \"first\"").is_err()
+    );
 }
 
 #[test]
 fn a_table_without_a_header_is_read_if_its_cells_leave_no_choice() {
-    let imported =
-        payments("\"01/31/2024\",\"-5.00\",\"*\",\"\",\"BAKERY\"\n\"01/30/2024\",\"-7.50\",\"*\",\"\",\"BUS\"\n");
-    assert_eq!(column(&imported, "date amount description"), ["2024-01-31 -5 BAKERY", "2024-01-30 -7.5 BUS"]);
+    let imported = payments(
+        "\"01/31/2024\",\"-5.00\",\"*\",\"\",\"BAKERY\"\n\"01/30/2024\",\"-7.50\",\"*\",\"\",\"BUS\"\n",
+    );
+    assert_eq!(
+        column(&imported, "date amount description"),
+        ["2024-01-31 -5 BAKERY", "2024-01-30 -7.5 BUS"]
+    );
 }
 
 #[test]
@@ -188,14 +246,22 @@ fn lines_that_are_no_rows_are_named_and_the_others_come_in() {
         let imported = payments(table);
         assert_eq!(
             (imported.records.len(), said(&imported)),
-            (records, lines.iter().map(|line| (*line).to_owned()).collect()),
+            (
+                records,
+                lines.iter().map(|line| (*line).to_owned()).collect()
+            ),
             "{table}"
         );
     }
-    let both =
-        payments("date;description;amount\n2017-06-01;Tea;-2.50\n\nBuchungstag;Betrag;Text\n01.07.2017;-2,60;Tee\n");
+    let both = payments(
+        "date;description;amount\n2017-06-01;Tea;-2.50\n\nBuchungstag;Betrag;Text\n01.07.2017;-2,60;Tee\n",
+    );
     assert_eq!(both.records.len(), 1);
-    assert!(said(&both)[0].starts_with("line 4: another table starts here; skipped up to line 5"), "{:?}", said(&both));
+    assert!(
+        said(&both)[0].starts_with("line 4: another table starts here; skipped up to line 5"),
+        "{:?}",
+        said(&both)
+    );
 }
 
 #[test]
@@ -204,25 +270,49 @@ fn a_header_stands_below_any_number_of_lines() {
         \"Abgerechnet\";\"Wertstellung\";\"Belegdatum\";\"Text\";\"Betrag (EUR)\";\"In fremder W\xe4hrung\";\n\
         \"Ja\";\"03.01.2019\";\"02.01.2019\";\"BAHN\";\"-35,00\";\"\";\n";
     let imported = read(text, "transaction");
-    assert_eq!(column(&imported, "date value_date amount currency"), ["2019-01-02 2019-01-03 -35 EUR"]);
-    let lines: Vec<_> =
-        [1, 3, 4, 5].iter().map(|line| format!("line {line}: this is above the column names")).collect();
+    assert_eq!(
+        column(&imported, "date value_date amount currency"),
+        ["2019-01-02 2019-01-03 -35 EUR"]
+    );
+    let lines: Vec<_> = [1, 3, 4, 5]
+        .iter()
+        .map(|line| format!("line {line}: this is above the column names"))
+        .collect();
     assert_eq!(said(&imported), lines);
-    let french = payments("Compte : FR76 1234;;\nDevise : EUR;;\n\nDate;Libellé;Montant\n21/03/2016;Café;-1,99\n");
+    let french = payments(
+        "Compte : FR76 1234;;\nDevise : EUR;;\n\nDate;Libellé;Montant\n21/03/2016;Café;-1,99\n",
+    );
     assert_eq!(column(&french, "account currency"), ["FR76 1234 EUR"]);
 }
 
 #[test]
 fn units_below_a_header_are_no_reading() {
-    let imported =
-        read(b"Datum,Stromverbrauch,Einspeisung\n,kWh,kWh\n03.02.2021,8.2,0.4\n04.02.2021,7.9,0.6\n", "consumption");
+    let imported = read(
+        b"Datum,Stromverbrauch,Einspeisung\n,kWh,kWh\n03.02.2021,8.2,0.4\n04.02.2021,7.9,0.6\n",
+        "consumption",
+    );
     assert_eq!(
         column(&imported, "date amount"),
-        ["2021-02-03 0.4", "2021-02-03 8.2", "2021-02-04 0.6", "2021-02-04 7.9"]
+        [
+            "2021-02-03 0.4",
+            "2021-02-03 8.2",
+            "2021-02-04 0.6",
+            "2021-02-04 7.9"
+        ]
     );
-    assert_eq!(said(&imported), ["line 2: this gives the units for the columns"]);
-    let french = read("Date;Consommation (kWh)\n21/03/2024;8,2\n22/03/2024;NA\n".as_bytes(), "consumption");
-    assert_eq!(column(&french, "amount unit"), ["8.2 kWh"], "what is unknown is not nothing");
+    assert_eq!(
+        said(&imported),
+        ["line 2: this gives the units for the columns"]
+    );
+    let french = read(
+        "Date;Consommation (kWh)\n21/03/2024;8,2\n22/03/2024;NA\n".as_bytes(),
+        "consumption",
+    );
+    assert_eq!(
+        column(&french, "amount unit"),
+        ["8.2 kWh"],
+        "what is unknown is not nothing"
+    );
     assert_eq!(said(&french), ["line 3: this has no amount"]);
 }
 
@@ -236,13 +326,17 @@ fn missing_last_cells_are_empty_ones() {
     );
     let cut = payments("date;amount;note\n2026-01-01;-1,50;a\n2026-01-02;2\n");
     assert_eq!(column(&cut, "amount"), ["-1.5", "2"]);
-    assert_eq!(said(&cut), ["line 3: this has 2 cells but the header has 3; the missing ones were treated as empty"]);
+    assert_eq!(
+        said(&cut),
+        ["line 3: this has 2 cells but the header has 3; the missing ones were treated as empty"]
+    );
 }
 
 #[test]
 fn a_cell_without_a_title_is_kept_under_a_name_made_for_it() {
-    let imported =
-        payments("Date,Description,Amount,\n2019-12-02,Concert,-9.99,\n2019-12-03,PAYMENT RECEIVED,1100.00,late\n");
+    let imported = payments(
+        "Date,Description,Amount,\n2019-12-02,Concert,-9.99,\n2019-12-03,PAYMENT RECEIVED,1100.00,late\n",
+    );
     assert_eq!(column(&imported, "amount unnamed"), ["-9.99 ", "1100 late"]);
 }
 
@@ -251,8 +345,14 @@ fn a_broken_letter_is_named_and_spoils_no_other() {
     let text =
         b"Datum;Empf\xc3\xa4nger;Betrag\n01.02.2024;B\xc3\xa4ckerei;-3,20\n02.02.2024;G\xc3\xa4rtnerei Gr\xc3;-4,20\n";
     let imported = read(text, "transaction");
-    assert_eq!(column(&imported, "counterparty"), ["Bäckerei", "Gärtnerei Gr\u{fffd}"]);
-    assert_eq!(said(&imported), ["line 3: one character is damaged; the rest of the line was imported"]);
+    assert_eq!(
+        column(&imported, "counterparty"),
+        ["Bäckerei", "Gärtnerei Gr\u{fffd}"]
+    );
+    assert_eq!(
+        said(&imported),
+        ["line 3: one character is damaged; the rest of the line was imported"]
+    );
 }
 
 #[test]
@@ -268,14 +368,20 @@ fn a_gap_between_balances_is_said() {
 /// What a record says, under whichever id.
 fn identities(imported: &Imported) -> Vec<(Option<String>, String, String)> {
     let of = |record: &ImportItem| {
-        (record.identity.given.clone(), record.identity.likely[0].clone(), record.record.to_string())
+        (
+            record.identity.given.clone(),
+            record.identity.likely[0].clone(),
+            record.record.to_string(),
+        )
     };
     imported.records.iter().map(of).collect()
 }
 
 #[test]
 fn the_next_export_with_one_more_column_has_the_same_payments() {
-    let first = payments("Buchungstag;Betrag;Verwendungszweck\n21.05.2015;-3,90;Bahn\n22.05.2015;-2,20;Musik\n");
+    let first = payments(
+        "Buchungstag;Betrag;Verwendungszweck\n21.05.2015;-3,90;Bahn\n22.05.2015;-2,20;Musik\n",
+    );
     let next = payments(
         "Buchungstag;Betrag;Verwendungszweck;Kategorie\n21.05.2015;-3,90;Bahn;Reise\n22.05.2015;-2,20;Musik;\n23.05.2015;-3,00;Tee;Essen\n",
     );
@@ -286,27 +392,66 @@ fn the_next_export_with_one_more_column_has_the_same_payments() {
 fn an_identifier_says_which_payment_it_is_whatever_else_changes() {
     let header = "Transaction ID,Date,Description,Amount,Status\n";
     let pending = payments(&format!("{header}T-1001,2026-09-20,CAFE,-4.50,pending\n"));
-    let booked =
-        payments(&format!("{header}T-1001,2026-09-20,CAFE NORD,-4.55,booked\nT-1002,2026-09-21,BOOKS,-12.00,booked\n"));
-    assert_eq!(pending.records[0].identity.given, booked.records[0].identity.given);
+    let booked = payments(&format!(
+        "{header}T-1001,2026-09-20,CAFE NORD,-4.55,booked\nT-1002,2026-09-21,BOOKS,-12.00,booked\n"
+    ));
+    assert_eq!(
+        pending.records[0].identity.given,
+        booked.records[0].identity.given
+    );
     assert_eq!(pending.records[0].record, booked.records[0].record);
-    assert_ne!(booked.records[0].identity.given, booked.records[1].identity.given);
-    let shared =
-        payments("Reference de l'operation;Date;Libelle;Montant\nA7;21/03/2016;Eau;-9\nA7;21/04/2016;Eau;-9\n");
-    assert!(shared.records.iter().all(|record| record.identity.given.is_none()), "several payments share it");
-    let fee = |account: &str| payments(&format!("Konto;Datum;Text;Betrag\n{account};01.03.2024;Kontoführung;-4,90\n"));
-    assert_ne!(identities(&fee("111")), identities(&fee("222")), "two accounts pay the same fee on one day");
+    assert_ne!(
+        booked.records[0].identity.given,
+        booked.records[1].identity.given
+    );
+    let shared = payments(
+        "Reference de l'operation;Date;Libelle;Montant\nA7;21/03/2016;Eau;-9\nA7;21/04/2016;Eau;-9\n",
+    );
+    assert!(
+        shared
+            .records
+            .iter()
+            .all(|record| record.identity.given.is_none()),
+        "several payments share it"
+    );
+    let fee = |account: &str| {
+        payments(&format!(
+            "Konto;Datum;Text;Betrag\n{account};01.03.2024;Kontoführung;-4,90\n"
+        ))
+    };
+    assert_ne!(
+        identities(&fee("111")),
+        identities(&fee("222")),
+        "two accounts pay the same fee on one day"
+    );
 }
 
 #[test]
 fn a_column_says_whom_each_row_is_about() {
     let text = "Date,Customer,Amount\n2026-01-02,Ana,5\n2026-01-02,,6\n";
     let kind = kind("transaction");
-    let about =
-        |about| import::read(text.as_bytes(), Hints { about: Some(about), ..Hints::of("x.csv", None, Some(&kind)) });
-    let told: Vec<_> = about("customer").unwrap().records.into_iter().map(|record| record.about).collect();
+    let about = |about| {
+        import::read(
+            text.as_bytes(),
+            Hints {
+                about: Some(about),
+                ..Hints::of("x.csv", None, Some(&kind))
+            },
+        )
+    };
+    let told: Vec<_> = about("customer")
+        .unwrap()
+        .records
+        .into_iter()
+        .map(|record| record.about)
+        .collect();
     assert_eq!(told, [Some("Ana".to_owned()), None]);
-    assert_eq!(about("Client"), Err(ImportError::NoColumn { column: "Client".into() }));
+    assert_eq!(
+        about("Client"),
+        Err(ImportError::NoColumn {
+            column: "Client".into()
+        })
+    );
 }
 
 const SAMPLES: [(&str, &str, usize); 19] = [
@@ -340,60 +485,139 @@ fn sample(name: &str) -> Vec<u8> {
 fn tables_of_many_banks_come_in_whole() {
     for (name, word, records) in SAMPLES {
         let imported = read(&sample(name), word);
-        assert_eq!(imported.records.len(), records, "{name}: {:?}", said(&imported));
+        assert_eq!(
+            imported.records.len(),
+            records,
+            "{name}: {:?}",
+            said(&imported)
+        );
         if word == "transaction" {
             let amount = |record: &ImportItem| value(record, "amount").parse::<f64>().is_ok();
-            assert!(imported.records.iter().all(amount), "{name} has payments without an amount");
+            assert!(
+                imported.records.iter().all(amount),
+                "{name} has payments without an amount"
+            );
         }
     }
     for (name, row, fields, expected) in [
-        ("app-with-ids.csv", 0, "date amount currency", "2026-04-18 -6 GBP"),
-        ("belgian-padded.csv", 0, "date amount balance", "2026-04-27 -7.25 904.1"),
+        (
+            "app-with-ids.csv",
+            0,
+            "date amount currency",
+            "2026-04-18 -6 GBP",
+        ),
+        (
+            "belgian-padded.csv",
+            0,
+            "date amount balance",
+            "2026-04-27 -7.25 904.1",
+        ),
         ("card-debit-credit.csv", 0, "amount", "-212.4"),
         ("card-debit-credit.csv", 1, "amount", "212.4"),
-        ("card-latin1-de.csv", 0, "date amount local_amount", "2026-05-19 -12.06 -90"),
+        (
+            "card-latin1-de.csv",
+            0,
+            "date amount local_amount",
+            "2026-05-19 -12.06 -90",
+        ),
         ("cr-only-types.csv", 0, "date amount", "2026-03-14 -2340"),
         ("dollars.csv", 1, "amount balance", "-1150 1894.15"),
-        ("dutch-latin1-mixed-ends.csv", 0, "amount balance account", "-61.2 1438.8 NL00TEST0000000001"),
-        ("euro-in-title.csv", 1, "date amount currency", "2026-07-03 -260 EUR"),
-        ("german-latin1.csv", 0, "date amount balance currency", "2026-09-23 -41.3 2958.7 EUR"),
-        ("month-first-decimal-comma.csv", 2, "date amount", "2026-05-07 35"),
-        ("pounds-bom.csv", 0, "date amount currency", "2026-10-17 -11.5 GBP"),
+        (
+            "dutch-latin1-mixed-ends.csv",
+            0,
+            "amount balance account",
+            "-61.2 1438.8 NL00TEST0000000001",
+        ),
+        (
+            "euro-in-title.csv",
+            1,
+            "date amount currency",
+            "2026-07-03 -260 EUR",
+        ),
+        (
+            "german-latin1.csv",
+            0,
+            "date amount balance currency",
+            "2026-09-23 -41.3 2958.7 EUR",
+        ),
+        (
+            "month-first-decimal-comma.csv",
+            2,
+            "date amount",
+            "2026-05-07 35",
+        ),
+        (
+            "pounds-bom.csv",
+            0,
+            "date amount currency",
+            "2026-10-17 -11.5 GBP",
+        ),
         ("spanish-points.csv", 0, "balance", "-12.4"),
         ("spanish-points.csv", 2, "date amount", "2026-05-02 25"),
-        ("swiss-apostrophes.csv", 0, "amount balance currency", "-1480 20115.35 CHF"),
+        (
+            "swiss-apostrophes.csv",
+            0,
+            "amount balance currency",
+            "-1480 20115.35 CHF",
+        ),
     ] {
-        assert_eq!(column(&read(&sample(name), "transaction"), fields)[row], expected, "{name}");
+        assert_eq!(
+            column(&read(&sample(name), "transaction"), fields)[row],
+            expected,
+            "{name}"
+        );
     }
 }
 
 #[test]
 fn damaged_samples_are_named_by_line() {
     let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../tests/samples/csv");
-    assert_eq!(fs::read_dir(folder).unwrap().count(), SAMPLES.len() + 4, "a sample without a test");
+    assert_eq!(
+        fs::read_dir(folder).unwrap().count(),
+        SAMPLES.len() + 4,
+        "a sample without a test"
+    );
     let hives = read(&sample("broken-widths.tsv"), "measurement");
     let said = said(&hives);
     for line in ["line 3: this has 5 cells", "line 6: this has 3 cells"] {
-        assert!(said.iter().any(|said| said.starts_with(line)), "{line}: {said:?}");
+        assert!(
+            said.iter().any(|said| said.starts_with(line)),
+            "{line}: {said:?}"
+        );
     }
     let remarks = read(&sample("remarks.csv"), "measurement");
-    assert_eq!(remarks.records.len() + remarks.skipped.len(), 5, "{:?}", remarks.skipped);
-    for (name, word) in [("no-header-latin1.tsv", "measurement"), ("broken-quotes.csv", "measurement")] {
+    assert_eq!(
+        remarks.records.len() + remarks.skipped.len(),
+        5,
+        "{:?}",
+        remarks.skipped
+    );
+    for (name, word) in [
+        ("no-header-latin1.tsv", "measurement"),
+        ("broken-quotes.csv", "measurement"),
+    ] {
         let refused = import::read(&sample(name), Hints::of(name, None, Some(&kind(word))));
-        assert!(matches!(refused, Err(ImportError::NoHeader { line: 1, .. })), "{name}: {refused:?}");
+        assert!(
+            matches!(refused, Err(ImportError::NoHeader { line: 1, .. })),
+            "{name}: {refused:?}"
+        );
     }
 }
 
 #[test]
 fn neither_order_nor_encoding_nor_line_ends_change_a_record() {
-    for (name, word, _) in SAMPLES.into_iter().filter(|(name, ..)| *name != "czech-1250.csv") {
+    for (name, word, _) in SAMPLES
+        .into_iter()
+        .filter(|(name, ..)| *name != "czech-1250.csv")
+    {
         is_the_same_when_rewritten(name, &sample(name), word);
     }
 }
 
 #[test]
 fn a_line_without_a_day_may_end_in_more_empty_cells_than_there_are_columns() {
-    let imported =
-        payments("Date,Description,Amount\n2026-01-02,Bread,-2.10\nsee overleaf,,,,,\n2026-01-03,Milk,-1.10\n");
+    let imported = payments(
+        "Date,Description,Amount\n2026-01-02,Bread,-2.10\nsee overleaf,,,,,\n2026-01-03,Milk,-1.10\n",
+    );
     assert_eq!((imported.records.len(), imported.skipped.len()), (2, 1));
 }

@@ -1,4 +1,5 @@
-//! Tests of the commands' contract: JSON keys, tables for people, both languages, and the control API.
+//! Tests of the commands' contract: JSON keys, tables for people, both languages, and the control
+//! API.
 
 use std::{
     io::Write,
@@ -15,7 +16,9 @@ use serde_json::{Value, json};
 /// What is missing of these keys.
 fn lacks(what: &str, value: &Value, keys: &str) -> Vec<String> {
     let missing = keys.split(' ').filter(|key| value.get(key).is_none());
-    missing.map(|key| format!("{what}: no \"{key}\" in {value}")).collect()
+    missing
+        .map(|key| format!("{what}: no \"{key}\" in {value}"))
+        .collect()
 }
 
 #[test]
@@ -30,7 +33,11 @@ fn each_answer_has_the_keys_that_the_contract_names() {
     let made = other.does("init --name other --no-passphrase");
     check("init", &made, "node name phrase home");
     let status = alice.does("status");
-    check("status", &status, "name version uptime_s listen peers records fields grants due vault store rss_bytes");
+    check(
+        "status",
+        &status,
+        "name version uptime_s listen peers records fields grants due vault store rss_bytes",
+    );
     check("status.peers", &status["peers"], "paired online");
     check("status.grants", &status["grants"], "given held");
     check("status.store", &status["store"], "engine bytes");
@@ -39,19 +46,35 @@ fn each_answer_has_the_keys_that_the_contract_names() {
     let set = alice.does("set contact/me/phone=1");
     check("set", &set, "written told");
     check("set.written", &set["written"][0], "path version");
-    check("get", &alice.items("get contact/me/city")[0], "path value type version at source");
+    check(
+        "get",
+        &alice.items("get contact/me/city")[0],
+        "path value type version at source",
+    );
     check("list", &alice.items("list")[0], "id kind fields at");
     assert_eq!(alice.items("list")[0]["id"], "contact/me");
-    check("history", &alice.items("history contact/me/city")[0], "value source at");
+    check(
+        "history",
+        &alice.items("history contact/me/city")[0],
+        "value source at",
+    );
     let file = allod_harness::root().join("tests/samples/vcard/v30-groups.vcf");
     check(
         "import",
         &alice.does(&format!("import {} --dry-run", file.display())),
         "import format records new changed unchanged skipped held_back",
     );
-    check("remove", &alice.does("remove contact/me/phone --yes"), "removed");
+    check(
+        "remove",
+        &alice.does("remove contact/me/phone --yes"),
+        "removed",
+    );
     let peer = alice.items("peers")[0].clone();
-    check("peers", &peer, "peer kind calls_itself since online last_seen lease_until theirs mine state");
+    check(
+        "peers",
+        &peer,
+        "peer kind calls_itself since online last_seen lease_until theirs mine state",
+    );
     check("peers.theirs", &peer["theirs"], "seq");
     check(
         "peers show",
@@ -60,15 +83,25 @@ fn each_answer_has_the_keys_that_the_contract_names() {
     );
     let mut inviting = alice.begins("invite --yes --json");
     check("invite", &inviting.next_json(), "invitation expires");
-    check("invitations", &alice.items("invitations").last().cloned().unwrap(), "expires state");
+    check(
+        "invitations",
+        &alice.items("invitations").last().cloned().unwrap(),
+        "expires state",
+    );
     alice.does("invitations cancel");
     inviting.end();
 
     let asked = shop
         .does(&format!("ask {from} contact/me/city --optional contact/me/street --purpose DeliveryOfGoods --until 5d"));
     check("ask", &asked, "ask state");
-    let ask = eventually("the ask arrives", 20, || alice.items("asks --in").first().cloned());
-    check("asks", &ask, "ask peer direction selectors purpose reason mode until terms state");
+    let ask = eventually("the ask arrives", 20, || {
+        alice.items("asks --in").first().cloned()
+    });
+    check(
+        "asks",
+        &ask,
+        "ask peer direction selectors purpose reason mode until terms state",
+    );
     check("asks.selectors", &ask["selectors"][0], "selector required");
     check(
         "asks show",
@@ -76,45 +109,81 @@ fn each_answer_has_the_keys_that_the_contract_names() {
         "ask peer direction selectors state",
     );
     let given = alice.does(&format!("answer {} --yes", ask["ask"].as_str().unwrap()));
-    check("answer", &given, "grant peer selectors until lease_until told");
+    check(
+        "answer",
+        &given,
+        "grant peer selectors until lease_until told",
+    );
     check("answer.told", &given["told"][0], "peer state");
     check("asks.grant", &alice.items("asks --in")[0], "grant");
     let grant = alice.does("grant shop contact/me/email --purpose care --until 5d --yes");
-    check("grant", &grant, "grant peer selectors until lease_until told");
-    let keys = "grant peer direction selectors purpose mode from until lease_until state purge agreement";
+    check(
+        "grant",
+        &grant,
+        "grant peer selectors until lease_until told",
+    );
+    let keys =
+        "grant peer direction selectors purpose mode from until lease_until state purge agreement";
     check("grants", &alice.items("grants --given")[0], keys);
     check("grants held", &shop.items("grants --held")[0], keys);
-    check("grants show", &alice.does(&format!("grants show {}", lent(&grant))), keys);
+    check(
+        "grants show",
+        &alice.does(&format!("grants show {}", lent(&grant))),
+        keys,
+    );
     shop.awaits("contact/me/email", from, "alice@example.org");
     check(
         "get --from",
         &shop.items(&format!("get contact/me/email --from {from}"))[0],
         "path value type version at source peer grant",
     );
-    check("list --from", &shop.items(&format!("list --from {from}"))[0], "id kind fields at");
-    until("use is reported", 20, || !alice.items("used shop").is_empty());
+    check(
+        "list --from",
+        &shop.items(&format!("list --from {from}"))[0],
+        "id kind fields at",
+    );
+    until("use is reported", 20, || {
+        !alice.items("used shop").is_empty()
+    });
     check("used", &alice.items("used shop")[0], "grant path count");
     check(
         "access path",
         &alice.items("access contact/me/email")[0],
         "grant peer direction selectors last_delivery last_use",
     );
-    check("access peer", &alice.items("access shop")[0], "grant peer direction selectors last_delivery last_use");
+    check(
+        "access peer",
+        &alice.items("access shop")[0],
+        "grant peer direction selectors last_delivery last_use",
+    );
     let entries = alice.items("log");
     check("log", &entries[0], "at peer direction log seq kind summary");
-    let granted = entries.iter().find(|entry| entry["kind"] == "Granted").expect("it was granted");
+    let granted = entries
+        .iter()
+        .find(|entry| entry["kind"] == "Granted")
+        .expect("it was granted");
     check("log of a grant", granted, "grant selectors");
     let verified = alice.does("log --verify");
     check("log --verify", &verified, "ok entries gaps heads");
     let taken = alice.does(&format!("revoke {}", lent(&grant)));
     check("revoke", &taken, "revoked still_lent told purge");
-    check("revoke.revoked", &taken["revoked"][0], "grant selectors at delivered_through");
+    check(
+        "revoke.revoked",
+        &taken["revoked"][0],
+        "grant selectors at delivered_through",
+    );
     let gone = alice.does("forget shop --yes");
     check("forget", &gone, "peer revoked told");
     check("stop", &alice.does("stop"), "stopped");
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
     // Times are RFC 3339 in UTC, and ids have their prefix.
-    assert!(entries[0]["at"].as_str().is_some_and(|at| at.ends_with('Z') && at.contains('T')), "{}", entries[0]);
+    assert!(
+        entries[0]["at"]
+            .as_str()
+            .is_some_and(|at| at.ends_with('Z') && at.contains('T')),
+        "{}",
+        entries[0]
+    );
     assert!(lent(&grant).starts_with("g-") && ask["ask"].as_str().unwrap().starts_with("a-"));
 }
 
@@ -140,8 +209,16 @@ fn the_log_is_followed_and_cut_by_time() {
     let all = alice.items("log");
     let mark = granted["at"].as_str().unwrap();
     let since = alice.items(&format!("log --since {mark}"));
-    assert!(!since.is_empty() && since.len() < all.len(), "{} of {}", since.len(), all.len());
-    assert!(since.iter().all(|entry| entry["at"].as_str() >= Some(mark)), "{since:?}");
+    assert!(
+        !since.is_empty() && since.len() < all.len(),
+        "{} of {}",
+        since.len(),
+        all.len()
+    );
+    assert!(
+        since.iter().all(|entry| entry["at"].as_str() >= Some(mark)),
+        "{since:?}"
+    );
     assert_eq!(alice.items("log --since 1h").len(), all.len());
     assert_eq!(alice.items("log --since 2099-01-01").len(), 0);
     let limited = alice.does("log --limit 2");
@@ -150,7 +227,10 @@ fn the_log_is_followed_and_cut_by_time() {
     // No value in it, ever.
     assert!(!serde_json::to_string(&all).unwrap().contains("Paris"));
     // Newest last.
-    let times: Vec<_> = all.iter().map(|entry| entry["at"].as_str().unwrap().to_owned()).collect();
+    let times: Vec<_> = all
+        .iter()
+        .map(|entry| entry["at"].as_str().unwrap().to_owned())
+        .collect();
     let mut sorted = times.clone();
     sorted.sort();
     assert_eq!(times, sorted);
@@ -175,10 +255,16 @@ fn events_are_watched_as_they_happen() {
     });
     let given = lent(&alice.does("grant shop contact/me/city --purpose care --yes"));
     let granted = watching.line_with("\"granted\"");
-    assert!(granted.contains(&given) && granted.contains("contact/me/city"), "{granted}");
+    assert!(
+        granted.contains(&given) && granted.contains("contact/me/city"),
+        "{granted}"
+    );
     alice.does(&format!("revoke {given}"));
     watching.line_with("\"revoked\"");
-    shop.does(&format!("ask {} contact/me/email --purpose care", names.inviter));
+    shop.does(&format!(
+        "ask {} contact/me/email --purpose care",
+        names.inviter
+    ));
     waits.line_with("\"asked\"");
     watching.signal("INT");
     assert_eq!(watching.end().0, 130);
@@ -201,25 +287,67 @@ fn events_are_watched_as_they_happen() {
 fn people_are_told_in_their_language() {
     let world = World::new(Engine::Sled);
     let (alice, _shop, _) = alice_and_shop(&world);
-    let grant = lent(&alice.does("grant shop contact/me/city --purpose DeliveryOfGoods --until 5d --yes"));
-    let lines = ["status", "peers", "list", "get contact/me", "grants", "log", "access contact/me/city", "doctor"];
+    let grant =
+        lent(&alice.does("grant shop contact/me/city --purpose DeliveryOfGoods --until 5d --yes"));
+    let lines = [
+        "status",
+        "peers",
+        "list",
+        "get contact/me",
+        "grants",
+        "log",
+        "access contact/me/city",
+        "doctor",
+    ];
     for line in lines {
         let english = alice.types(line).good().said();
         let french = alice.types(&format!("{line} --lang fr")).good().said();
         assert_ne!(english, french, "{line}");
-        let locale = Outcome::of(alice.command(&line.split(' ').collect::<Vec<_>>()).env("LC_ALL", "fr_FR.UTF-8"), b"");
-        assert_eq!(without_times(&locale.said()), without_times(&french), "{line}");
+        let locale = Outcome::of(
+            alice
+                .command(&line.split(' ').collect::<Vec<_>>())
+                .env("LC_ALL", "fr_FR.UTF-8"),
+            b"",
+        );
+        assert_eq!(
+            without_times(&locale.said()),
+            without_times(&french),
+            "{line}"
+        );
         // JSON is the same in each.
         if line != "status" && line != "doctor" && line != "peers" {
-            let json = |lang: &str| alice.types(&format!("{line} --json --lang {lang}")).good().said();
+            let json = |lang: &str| {
+                alice
+                    .types(&format!("{line} --json --lang {lang}"))
+                    .good()
+                    .said()
+            };
             assert_eq!(json("en"), json("fr"), "{line}");
         }
         // Without a terminal there are no colours or cursor movements.
         assert!(!english.contains('\u{1b}'), "{line}: {english:?}");
     }
-    assert!(alice.types("grants").good().said().contains("Delivery of goods"));
-    assert!(alice.types("grants --lang fr").good().said().contains("Livraison"));
-    assert!(alice.types("peers show shop").good().said().contains("(not checked)"));
+    assert!(
+        alice
+            .types("grants")
+            .good()
+            .said()
+            .contains("Delivery of goods")
+    );
+    assert!(
+        alice
+            .types("grants --lang fr")
+            .good()
+            .said()
+            .contains("Livraison")
+    );
+    assert!(
+        alice
+            .types("peers show shop")
+            .good()
+            .said()
+            .contains("(not checked)")
+    );
     // The revocation's output says what revoking cannot do.
     let taken = alice.types(&format!("revoke {grant}")).good().said();
     assert!(taken.contains("may remember"), "{taken}");
@@ -228,7 +356,9 @@ fn people_are_told_in_their_language() {
 
 /// Removes digits, since times can change between two calls.
 fn without_times(text: &str) -> String {
-    text.chars().filter(|letter| !letter.is_ascii_digit()).collect()
+    text.chars()
+        .filter(|letter| !letter.is_ascii_digit())
+        .collect()
 }
 
 #[test]
@@ -239,27 +369,60 @@ fn the_control_socket_refuses_what_it_should() {
         ("GET", "/v1/nothing", String::new(), 404, "not_found"),
         ("DELETE", "/v1/status", String::new(), 405, "usage"),
         ("POST", "/v1/set", "not JSON".to_owned(), 400, "usage"),
-        ("POST", "/v1/set", r#"{"items":[],"extra":1}"#.to_owned(), 400, "usage"),
-        ("POST", "/v1/set", r#"{"items":[{"path":"a/b/c"}]}"#.to_owned(), 400, "usage"),
+        (
+            "POST",
+            "/v1/set",
+            r#"{"items":[],"extra":1}"#.to_owned(),
+            400,
+            "usage",
+        ),
+        (
+            "POST",
+            "/v1/set",
+            r#"{"items":[{"path":"a/b/c"}]}"#.to_owned(),
+            400,
+            "usage",
+        ),
         ("GET", "/v1/fields", String::new(), 400, "usage"),
-        ("GET", "/v1/fields?path=a/b/c&color=red", String::new(), 400, "usage"),
+        (
+            "GET",
+            "/v1/fields?path=a/b/c&color=red",
+            String::new(),
+            400,
+            "usage",
+        ),
     ];
     for (method, path, body, status, code) in rows {
         let response = request(&alice, method, path, &body);
         assert_eq!(response.status, status, "{method} {path}: {response:?}");
         let error = &response.json()["error"];
         assert_eq!(error["code"], code, "{method} {path}: {error}");
-        assert!(error["message"].is_string() && error["try"].is_string(), "{error}");
+        assert!(
+            error["message"].is_string() && error["try"].is_string(),
+            "{error}"
+        );
     }
     // The node hangs up before this request is finished, so the write may fail.
     let mut large = connect(&alice);
     let headers = "host: allod\r\nconnection: close\r\ncontent-type: application/json\r\ncontent-length: 2000000";
-    drop(write!(large, "POST /v1/set HTTP/1.1\r\n{headers}\r\n\r\n{}", "x".repeat(2_000_000)));
+    drop(write!(
+        large,
+        "POST /v1/set HTTP/1.1\r\n{headers}\r\n\r\n{}",
+        "x".repeat(2_000_000)
+    ));
     let refused = answer(&mut large);
     let error = &refused.json()["error"];
-    assert_eq!((refused.status, error["code"].as_str()), (413, Some("too_large")), "{refused:?}");
-    assert!(error["message"].is_string() && error["try"].is_string(), "{error}");
-    // A caller that sends its request a little at a time is cut off, and others are served meanwhile.
+    assert_eq!(
+        (refused.status, error["code"].as_str()),
+        (413, Some("too_large")),
+        "{refused:?}"
+    );
+    assert!(
+        error["message"].is_string() && error["try"].is_string(),
+        "{error}"
+    );
+    // A caller that sends its request a little at a time is cut off, and others are served
+    // meanwhile.
     let mut slow = connect(&alice);
     slow.write_all(
         b"POST /v1/set HTTP/1.1\r\nhost: allod\r\ncontent-type: application/json\r\ncontent-length: 100\r\n\r\n{",
@@ -277,7 +440,11 @@ fn the_control_socket_refuses_what_it_should() {
             std::thread::spawn(move || Outcome::of(&mut command, b"").exit)
         })
         .collect();
-    assert!(threads.into_iter().all(|thread| thread.join().unwrap() == 0));
+    assert!(
+        threads
+            .into_iter()
+            .all(|thread| thread.join().unwrap() == 0)
+    );
     assert_eq!(alice.items("list thing").len(), 24);
 }
 
@@ -285,14 +452,18 @@ fn the_control_socket_refuses_what_it_should() {
 fn ids_are_whole_and_any_unambiguous_beginning_is_taken() {
     let world = World::new(Engine::Sled);
     let (alice, _shop, _) = alice_and_shop(&world);
-    let ids: Vec<String> =
-        (0..3).map(|_| lent(&alice.does("grant shop contact/me/city --purpose care --yes"))).collect();
+    let ids: Vec<String> = (0..3)
+        .map(|_| lent(&alice.does("grant shop contact/me/city --purpose care --yes")))
+        .collect();
     let id = &ids[0];
     assert_eq!(id.len(), "g-".len() + 26, "{id}");
     let unique = (3..=id.len())
         .map(|length| &id[..length])
         .find(|part| ids.iter().filter(|id| id.starts_with(*part)).count() == 1);
-    assert_eq!(alice.does(&format!("grants show {}", unique.unwrap()))["grant"], id.as_str());
+    assert_eq!(
+        alice.does(&format!("grants show {}", unique.unwrap()))["grant"],
+        id.as_str()
+    );
     let ambiguous = alice.refused("grants show g-");
     assert_eq!((ambiguous.exit, ambiguous.code.as_str()), (2, "usage"));
 }
@@ -316,7 +487,14 @@ fn help_completions_and_manual_are_there_without_a_home() {
     }
     let help = nobody.types("--help").said();
     assert!(help.contains("Unknown codes mean failure"), "{help}");
-    assert!(nobody.types("set --help").said().to_lowercase().contains("history"), "set warns of the shell’s history");
+    assert!(
+        nobody
+            .types("set --help")
+            .said()
+            .to_lowercase()
+            .contains("history"),
+        "set warns of the shell’s history"
+    );
     let wrong = nobody.types("stauts");
     assert_eq!(wrong.exit, 2);
     assert!(wrong.stderr.contains("status"), "{wrong}");

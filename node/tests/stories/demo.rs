@@ -8,7 +8,8 @@ use std::{
 };
 
 use allod_harness::{
-    Engine, Outcome, World, binary, control::request, demo::Demo, http::Http, running::send_signal, until,
+    Engine, Outcome, World, binary, control::request, demo::Demo, http::Http, running::send_signal,
+    until,
 };
 use pty_process::blocking::{Command, Pty};
 use serde_json::json;
@@ -33,11 +34,20 @@ fn the_kept_world_has_a_household_and_a_shop_whose_request_waits() {
         for screen in ["/", "/settings", "/no-such-screen"] {
             assert!(tab.get(screen).body.contains("This is a demo."), "{screen}");
         }
-        assert!(tab.get("/").body.contains("data-stopped=\"The demo has ended"));
+        assert!(
+            tab.get("/")
+                .body
+                .contains("data-stopped=\"The demo has ended")
+        );
     }
     let (anas_page, _) = demo.ana_link.rsplit_once('/').unwrap();
     let (_, shops_ticket) = demo.shop_link.rsplit_once('/').unwrap();
-    assert_eq!(Http::entering(&format!("{anas_page}/{shops_ticket}")).get("/").status, 403);
+    assert_eq!(
+        Http::entering(&format!("{anas_page}/{shops_ticket}"))
+            .get("/")
+            .status,
+        403
+    );
 }
 
 #[test]
@@ -50,38 +60,73 @@ fn a_demo_reaches_nobody_and_no_real_node_reaches_it() {
 
     for (node, line) in [
         (&demo.ana, format!("pair {} --yes", code.as_str().unwrap())),
-        (&demo.ana, "market add https://market.example --yes".to_owned()),
+        (
+            &demo.ana,
+            "market add https://market.example --yes".to_owned(),
+        ),
         (&demo.ana, format!("backups set {folder}")),
         (&demo.shop, "domain prove shop.example".to_owned()),
         (&demo.shop, "keys add site --scope connect".to_owned()),
     ] {
-        assert!(node.refused(&line).message.contains("turned off in the demo"), "{line}");
+        assert!(
+            node.refused(&line)
+                .message
+                .contains("turned off in the demo"),
+            "{line}"
+        );
     }
-    for path in ["/v1/reachable", "/v1/reach", "/v1/staff-page", "/v1/directory", "/v1/mail/servers"] {
-        assert_eq!(request(&demo.shop, "POST", path, "{}").json()["error"]["id"], "node-not-in-demo", "{path}");
+    for path in [
+        "/v1/reachable",
+        "/v1/reach",
+        "/v1/staff-page",
+        "/v1/directory",
+        "/v1/mail/servers",
+    ] {
+        assert_eq!(
+            request(&demo.shop, "POST", path, "{}").json()["error"]["id"],
+            "node-not-in-demo",
+            "{path}"
+        );
     }
     let mut install = demo.ana.command(&["service", "install"]);
-    install.env("HOME", world.place()).env("XDG_CONFIG_HOME", world.place().join("config"));
+    install
+        .env("HOME", world.place())
+        .env("XDG_CONFIG_HOME", world.place().join("config"));
     assert_eq!(Outcome::of(&mut install, b"").exit, 5);
     assert!(!world.place().join("config").exists());
 
     let person = world.person("person");
     let counter = demo.shop.items("code")[0]["code"].take();
-    assert_eq!(person.refused(&format!("pair {} --yes", counter.as_str().unwrap())).code, "unreachable");
+    assert_eq!(
+        person
+            .refused(&format!("pair {} --yes", counter.as_str().unwrap()))
+            .code,
+        "unreachable"
+    );
     for node in [&real, &person] {
         assert_eq!(node.items("peers"), [json!(null); 0]);
     }
-    assert!(demo.shop.does("status")["listen"][0].as_str().unwrap().starts_with("/ip4/127.0.0.1/"));
+    assert!(
+        demo.shop.does("status")["listen"][0]
+            .as_str()
+            .unwrap()
+            .starts_with("/ip4/127.0.0.1/")
+    );
 }
 
 #[test]
 fn without_a_terminal_it_ends_names_the_way_on_and_leaves_nothing() {
     let world = World::new(Engine::Sled);
     let mut command = world.nowhere("real").command(&["demo"]);
-    command.env("TMPDIR", world.place()).current_dir(world.place());
+    command
+        .env("TMPDIR", world.place())
+        .current_dir(world.place());
     let said = Outcome::of(&mut command, b"").good().said();
 
-    assert!(said.lines().count() <= 24 && said.trim_end().ends_with("allod demo --keep"), "{said}");
+    assert!(
+        said.lines().count() <= 24 && said.trim_end().ends_with("allod demo --keep"),
+        "{said}"
+    );
     assert!(is_empty(world.place()));
 }
 
@@ -111,8 +156,20 @@ fn a_demo_that_is_killed_leaves_nothing() {
 fn a_demo_removes_the_folder_of_one_that_was_killed_and_of_none_that_runs() {
     let world = World::new(Engine::Sled);
     let killed = Demo::start(&world, "en");
-    send_signal("KILL", killed.ana.does("status")["process"].as_u64().unwrap().try_into().unwrap());
-    until("it is dead", 60, || killed.ana.tries("status").is_err_and(|refused| refused.code == "not_running"));
+    send_signal(
+        "KILL",
+        killed.ana.does("status")["process"]
+            .as_u64()
+            .unwrap()
+            .try_into()
+            .unwrap(),
+    );
+    until("it is dead", 60, || {
+        killed
+            .ana
+            .tries("status")
+            .is_err_and(|refused| refused.code == "not_running")
+    });
     assert!(killed.folder.exists());
 
     let running = Demo::start(&world, "en");
@@ -121,10 +178,15 @@ fn a_demo_removes_the_folder_of_one_that_was_killed_and_of_none_that_runs() {
     assert_eq!(running.ana.items("asks --in").len(), 1);
 }
 
-/// Starts the demo with this folder for all its files. Returns its terminal, its process, and the link to Ana's page.
+/// Starts the demo with this folder for all its files. Returns its terminal, its process, and the
+/// link to Ana's page.
 fn at_a_terminal(place: &Path) -> (Pty, Child, String) {
     let (terminal, child_end) = pty_process::blocking::open().unwrap();
-    let command = Command::new(binary()).arg("demo").env_clear().env("TMPDIR", place).env("HOME", place);
+    let command = Command::new(binary())
+        .arg("demo")
+        .env_clear()
+        .env("TMPDIR", place)
+        .env("HOME", place);
     let demo = command.current_dir(place).spawn(child_end).unwrap();
 
     let mut screen = String::new();
@@ -134,8 +196,15 @@ fn at_a_terminal(place: &Path) -> (Pty, Child, String) {
             break;
         }
     }
-    let link = screen.split_whitespace().find(|word| word.starts_with("http://"));
-    (terminal, demo, link.unwrap_or_else(|| panic!("no link: {screen}")).to_owned())
+    let link = screen
+        .split_whitespace()
+        .find(|word| word.starts_with("http://"));
+    (
+        terminal,
+        demo,
+        link.unwrap_or_else(|| panic!("no link: {screen}"))
+            .to_owned(),
+    )
 }
 
 fn is_empty(folder: &Path) -> bool {

@@ -12,15 +12,30 @@ fn what_is_asked_for_and_stands_elsewhere_is_named() {
     alice
         .does("set contact/moi/telephone=0611 contact/maman/phone=0622 contact/me/adresse=elsewhere contact/moi/pays=");
     let wanted = "contact/me/phone contact/me/street contact/me/country contact/me/birthday";
-    shop.does(&format!("ask {} {wanted} --purpose delivery", names.inviter));
-    until("the ask is there", 20, || !alice.items("asks --in").is_empty());
-    let ask = alice.items("asks --in")[0]["ask"].as_str().unwrap().to_owned();
+    shop.does(&format!(
+        "ask {} {wanted} --purpose delivery",
+        names.inviter
+    ));
+    until("the ask is there", 20, || {
+        !alice.items("asks --in").is_empty()
+    });
+    let ask = alice.items("asks --in")[0]["ask"]
+        .as_str()
+        .unwrap()
+        .to_owned();
     let alike = alice.does(&format!("asks show {ask}"))["alike"].clone();
-    let found: Vec<_> =
-        alike.as_array().unwrap().iter().map(|alike| (&alike["selector"], &alike["path"], &alike["value"])).collect();
+    let found: Vec<_> = alike
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|alike| (&alike["selector"], &alike["path"], &alike["value"]))
+        .collect();
     assert_eq!(found.len(), 1, "{alike}");
     assert_eq!(*found[0].1, "contact/moi/telephone", "{alike}");
-    assert_eq!((found[0].0, found[0].2), (&"contact/me/phone".into(), &"0611".into()));
+    assert_eq!(
+        (found[0].0, found[0].2),
+        (&"contact/me/phone".into(), &"0611".into())
+    );
 }
 
 #[test]
@@ -30,7 +45,8 @@ fn the_three_modes_differ() {
     let from = names.inviter.as_str();
     alice.does("set contact/me/a=1 contact/me/b=1 contact/me/c=1");
     for (field, mode) in [("a", "follow"), ("b", "once"), ("c", "reference")] {
-        let line = format!("grant shop contact/me/{field} --purpose care --until 30d --mode {mode} --yes");
+        let line =
+            format!("grant shop contact/me/{field} --purpose care --until 30d --mode {mode} --yes");
         let given = alice.does(&line);
         assert_eq!(given["told"][0]["state"], "delivered", "{given}");
     }
@@ -48,20 +64,31 @@ fn the_three_modes_differ() {
     assert_eq!(shop.reads("contact/me/b", from).unwrap(), "1");
     let refused = shop.reads("contact/me/c", from).unwrap_err();
     assert_eq!((refused.exit, refused.code.as_str()), (8, "unreachable"));
-    assert_eq!(refused.message, "alice has to be online for you to read this, and it didn’t respond.");
+    assert_eq!(
+        refused.message,
+        "alice has to be online for you to read this, and it didn’t respond."
+    );
 
     alice.start();
-    until("the live one is read again", 20, || shop.reads("contact/me/c", from).is_ok_and(|value| value == "2"));
+    until("the live one is read again", 20, || {
+        shop.reads("contact/me/c", from)
+            .is_ok_and(|value| value == "2")
+    });
     assert_eq!(shop.reads("contact/me/b", from).unwrap(), "1");
 }
 
 /// How often the system woke a node's engine.
 fn wakings(node: &Node) -> u64 {
     let tasks = fs::read_dir(format!("/proc/{}/task", node.process())).unwrap();
-    let is_engine = |task: &PathBuf| fs::read_to_string(task.join("comm")).is_ok_and(|name| name.trim() == "engine");
+    let is_engine = |task: &PathBuf| {
+        fs::read_to_string(task.join("comm")).is_ok_and(|name| name.trim() == "engine")
+    };
     let engine = tasks.map(|task| task.unwrap().path()).find(is_engine);
     let status = fs::read_to_string(engine.expect("it has a thread").join("status")).unwrap();
-    let count = status.lines().find_map(|line| line.strip_prefix("voluntary_ctxt_switches:")).unwrap();
+    let count = status
+        .lines()
+        .find_map(|line| line.strip_prefix("voluntary_ctxt_switches:"))
+        .unwrap();
     count.trim().parse().unwrap()
 }
 
@@ -77,35 +104,66 @@ fn what_ended_is_dropped_at_its_time_by_nodes_that_sleep_until_then() {
     thread::sleep(Duration::from_secs(2));
     for (node, before) in [&alice, &shop].into_iter().zip(before) {
         let woken = wakings(node) - before;
-        assert!(woken < 200, "{}: {woken} times in 2 s, and nothing happened", node.name);
+        assert!(
+            woken < 200,
+            "{}: {woken} times in 2 s, and nothing happened",
+            node.name
+        );
     }
     let shown = format!("grants show {grant}");
-    until("the shop says that it dropped it", 30, || alice.does(&shown)["purge"] == "confirmed");
+    until("the shop says that it dropped it", 30, || {
+        alice.does(&shown)["purge"] == "confirmed"
+    });
 }
 
 #[test]
 fn what_the_vendor_knows_is_lent_back_with_its_source_and_time() {
     let world = World::new(Engine::Sled);
     let (alice, shop, names) = alice_and_shop(&world);
-    shop.does(&format!("set transaction/order-7/amount=42.00 --about {}", names.inviter));
-    let back =
-        lent(&shop.does(&format!("grant {} transaction/*/amount --purpose care --until 1y --yes", names.inviter)));
+    shop.does(&format!(
+        "set transaction/order-7/amount=42.00 --about {}",
+        names.inviter
+    ));
+    let back = lent(&shop.does(&format!(
+        "grant {} transaction/*/amount --purpose care --until 1y --yes",
+        names.inviter
+    )));
     let given = lent(&alice.does("grant shop contact/me/city --purpose delivery --yes"));
-    until("it is there", 20, || alice.items("list transaction --from shop").len() == 1);
-    let id = alice.items("list transaction --from shop")[0]["id"].as_str().unwrap().to_owned();
+    until("it is there", 20, || {
+        alice.items("list transaction --from shop").len() == 1
+    });
+    let id = alice.items("list transaction --from shop")[0]["id"]
+        .as_str()
+        .unwrap()
+        .to_owned();
     let field = alice.items(&format!("get {id}/amount --from shop"))[0].clone();
-    assert_eq!((&field["value"], &field["type"], &field["peer"]), (&"42".into(), &"decimal".into(), &"shop".into()));
+    assert_eq!(
+        (&field["value"], &field["type"], &field["peer"]),
+        (&"42".into(), &"decimal".into(), &"shop".into())
+    );
     assert_eq!(field["grant"], back.as_str());
     for key in ["source", "at"] {
-        assert!(field[key].as_str().is_some_and(|text| !text.is_empty()), "{field}");
+        assert!(
+            field[key].as_str().is_some_and(|text| !text.is_empty()),
+            "{field}"
+        );
     }
     for (node, peer) in [(&alice, "shop"), (&shop, names.inviter.as_str())] {
         let both = node.items(&format!("access {peer}"));
-        let mut ways: Vec<_> = both.iter().map(|grant| grant["direction"].as_str().unwrap()).collect();
+        let mut ways: Vec<_> = both
+            .iter()
+            .map(|grant| grant["direction"].as_str().unwrap())
+            .collect();
         ways.sort_unstable();
         assert_eq!(ways, ["given", "held"], "{both:?}");
-        let ids: Vec<_> = both.iter().map(|grant| grant["grant"].as_str().unwrap()).collect();
-        assert!(ids.contains(&given.as_str()) && ids.contains(&back.as_str()), "{both:?}");
+        let ids: Vec<_> = both
+            .iter()
+            .map(|grant| grant["grant"].as_str().unwrap())
+            .collect();
+        assert!(
+            ids.contains(&given.as_str()) && ids.contains(&back.as_str()),
+            "{both:?}"
+        );
     }
 }
 
@@ -115,25 +173,51 @@ fn a_company_says_whom_a_record_is_about_and_its_export_keeps_that() {
     let (alice, shop, names) = alice_and_shop(&world);
     let customer = names.inviter.as_str();
     let about = |record: &str| shop.items(&format!("get {record}"))[0]["about"].clone();
-    shop.does(&format!("set order/1/total=1 order/2/total=2 --about {customer}"));
+    shop.does(&format!(
+        "set order/1/total=1 order/2/total=2 --about {customer}"
+    ));
     shop.does("set order/3/total=3");
-    assert_eq!(shop.refused("set order/2/note=x --about everybody").code, "conflict");
+    assert_eq!(
+        shop.refused("set order/2/note=x --about everybody").code,
+        "conflict"
+    );
     shop.does("set order/2 --about everybody");
-    assert_eq!(["order/1", "order/2", "order/3"].map(about), [customer.into(), "everybody".into(), Value::Null]);
-    assert_eq!(shop.refused("set order/3/total=4 --about Bob").code, "not_found");
+    assert_eq!(
+        ["order/1", "order/2", "order/3"].map(about),
+        [customer.into(), "everybody".into(), Value::Null]
+    );
+    assert_eq!(
+        shop.refused("set order/3/total=4 --about Bob").code,
+        "not_found"
+    );
     assert_eq!(shop.get("order/3/total"), "3", "nothing of it was done");
     let refused = alice.refused("set contact/me/city=Lyon --about shop");
     assert_eq!(refused.exit, 2);
-    assert!(refused.message.starts_with("--about is for companies"), "{}", refused.message);
+    assert!(
+        refused.message.starts_with("--about is for companies"),
+        "{}",
+        refused.message
+    );
 
     let file = world.place().join("orders.json");
     shop.does(&format!("export --to {}", file.display()));
     let text = fs::read_to_string(&file).unwrap();
-    fs::write(&file, text.replace("\"everybody\"", "\"Bob\"").replace("order/", "invoice/")).unwrap();
+    fs::write(
+        &file,
+        text.replace("\"everybody\"", "\"Bob\"")
+            .replace("order/", "invoice/"),
+    )
+    .unwrap();
     let imported = shop.does(&format!("import {}", file.display()));
-    assert_eq!((&imported["records"], &imported["skipped"][0]["id"]), (&2.into(), &"import-skip-no-peer".into()));
+    assert_eq!(
+        (&imported["records"], &imported["skipped"][0]["id"]),
+        (&2.into(), &"import-skip-no-peer".into())
+    );
     assert_eq!(imported["skipped"][0]["where"], "about Bob");
-    assert_eq!(["invoice/1", "invoice/3"].map(about), [customer.into(), Value::Null]);
+    assert_eq!(
+        ["invoice/1", "invoice/3"].map(about),
+        [customer.into(), Value::Null]
+    );
     assert_eq!(alice.refused(&format!("import {}", file.display())).exit, 2);
 }
 
@@ -141,7 +225,8 @@ fn a_company_says_whom_a_record_is_about_and_its_export_keeps_that() {
 fn a_large_value_arrives_whole() {
     let world = World::new(Engine::Sled);
     let (alice, shop, names) = alice_and_shop(&world);
-    let text: String = (0..32_000).map(|i| format!("{i:08}")).collect::<String>()[..250_000].to_owned();
+    let text: String =
+        (0..32_000).map(|i| format!("{i:08}")).collect::<String>()[..250_000].to_owned();
     alice.types_with("set document/scan/text", &text).good();
     alice.does("grant shop document/scan/text --purpose care --yes");
     shop.awaits("document/scan/text", &names.inviter, &text);
@@ -153,21 +238,37 @@ fn a_person_sees_the_account_when_pairing_and_the_reason_of_each_read() {
     let alice = world.person("alice");
     let shop = world.vendor("shop");
     let mut inviting = shop.begins("invite --yes --json --account ana@example.org");
-    let invitation = inviting.next_json()["invitation"].as_str().unwrap().to_owned();
-    assert_eq!(alice.does(&format!("accept {invitation} --yes"))["account"], "ana@example.org");
+    let invitation = inviting.next_json()["invitation"]
+        .as_str()
+        .unwrap()
+        .to_owned();
+    assert_eq!(
+        alice.does(&format!("accept {invitation} --yes"))["account"],
+        "ana@example.org"
+    );
     inviting.next_json();
     alice.does("set contact/me/city=Paris contact/me/email=ana@example.org");
     alice.does("grant shop contact/me/city --purpose delivery --yes");
     alice.does("grant shop contact/me/email --purpose delivery --mode reference --yes");
-    until("both grants are there", 20, || shop.items("grants").len() == 2);
+    until("both grants are there", 20, || {
+        shop.items("grants").len() == 2
+    });
     shop.does("get contact/me/city --from alice --reason 'order 7'");
     shop.does("get contact/me/city contact/me/email --from alice --reason 'order 8'");
-    until("all reads are reported", 20, || alice.items("used").len() == 3);
+    until("all reads are reported", 20, || {
+        alice.items("used").len() == 3
+    });
     assert_eq!(alice.items("access contact/me/city")[0]["uses"], 2);
     let used = alice.items("used");
-    for (path, reason) in
-        [("contact/me/city", "order 7"), ("contact/me/city", "order 8"), ("contact/me/email", "order 8")]
-    {
-        assert!(used.iter().any(|line| line["path"] == path && line["reason"] == reason), "{used:?}");
+    for (path, reason) in [
+        ("contact/me/city", "order 7"),
+        ("contact/me/city", "order 8"),
+        ("contact/me/email", "order 8"),
+    ] {
+        assert!(
+            used.iter()
+                .any(|line| line["path"] == path && line["reason"] == reason),
+            "{used:?}"
+        );
     }
 }

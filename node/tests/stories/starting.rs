@@ -1,4 +1,5 @@
-//! Starting a node in the background, and the README's lines, which do the main job with two such nodes.
+//! Starting a node in the background, and the README's lines, which do the main job with two such
+//! nodes.
 
 use std::{fs, os::unix::fs::symlink, process::Command};
 
@@ -15,7 +16,11 @@ fn the_readmes_lines_pair_lend_read_and_take_back() {
     let (lines, _) = block.split_once("```").unwrap();
 
     let mut shell = Command::new("sh");
-    shell.current_dir(world.place()).env_clear().env("PATH", "/usr/bin:/bin").env("TMPDIR", world.place());
+    shell
+        .current_dir(world.place())
+        .env_clear()
+        .env("PATH", "/usr/bin:/bin")
+        .env("TMPDIR", world.place());
     // As in a terminal, a command that reads its input would swallow the lines after it.
     let pasted = Outcome::of(&mut shell, lines.as_bytes()).good();
 
@@ -23,8 +28,17 @@ fn the_readmes_lines_pair_lend_read_and_take_back() {
     let is_read = |line: &str| line.contains("12 rue des Lilas") && line.ends_with("Ana");
     assert!(said.lines().any(is_read), "{said}{}", pasted.stderr);
     assert_eq!(said.matches("Allod has stopped.").count(), 2, "{said}");
-    assert_eq!(pasted.stderr.matches("try: ").count(), 1, "{}", pasted.stderr);
-    assert!(pasted.stderr.contains("Ana took back contact/me/street"), "{}", pasted.stderr);
+    assert_eq!(
+        pasted.stderr.matches("try: ").count(),
+        1,
+        "{}",
+        pasted.stderr
+    );
+    assert!(
+        pasted.stderr.contains("Ana took back contact/me/street"),
+        "{}",
+        pasted.stderr
+    );
 }
 
 #[test]
@@ -71,13 +85,19 @@ fn start_leaves_no_node_behind_without_the_right_passphrase() {
         file.display().to_string()
     });
     ana.init(&["--passphrase-file", &right]);
-    for line in ["start".to_owned(), format!("start --passphrase-file {wrong}")] {
+    for line in [
+        "start".to_owned(),
+        format!("start --passphrase-file {wrong}"),
+    ] {
         assert_eq!(ana.refused(&line).exit, 6, "{line}");
         assert_eq!(ana.refused("status").code, "not_running", "{line}");
     }
 
     assert_eq!(vault_after(&ana, "start --locked"), "sealed");
-    assert_eq!(vault_after(&ana, &format!("start --passphrase-file {right}")), "open");
+    assert_eq!(
+        vault_after(&ana, &format!("start --passphrase-file {right}")),
+        "open"
+    );
 }
 
 #[test]

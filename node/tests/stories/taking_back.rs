@@ -1,6 +1,9 @@
-//! Tests of revoking in full and while the vendor is offline, of answering in part, and of forgetting.
+//! Tests of revoking in full and while the vendor is offline, of answering in part, and of
+//! forgetting.
 
-use allod_harness::{Engine, World, alice_and_shop, eventually, lent, on_both_engines, pair, until};
+use allod_harness::{
+    Engine, World, alice_and_shop, eventually, lent, on_both_engines, pair, until,
+};
 
 on_both_engines![taking_back_while_the_vendor_is_away_survives_a_kill_right_after_the_answer];
 
@@ -14,18 +17,31 @@ fn taking_back_while_the_vendor_is_away_survives_a_kill_right_after_the_answer(e
     alice.kill();
     assert_eq!(taken["revoked"][0]["grant"], grant.as_str(), "{taken}");
     assert_eq!(taken["revoked"][0]["delivered_through"], 1, "{taken}");
-    assert_eq!((&taken["purge"], &taken["told"][0]["state"]), (&"awaited".into(), &"queued".into()), "{taken}");
+    assert_eq!(
+        (&taken["purge"], &taken["told"][0]["state"]),
+        (&"awaited".into(), &"queued".into()),
+        "{taken}"
+    );
     alice.start();
     let shown = alice.does(&format!("grants show {grant}"));
-    assert_eq!((&shown["state"], &shown["purge"]), (&"revoked".into(), &"awaited".into()), "{shown}");
+    assert_eq!(
+        (&shown["state"], &shown["purge"]),
+        (&"revoked".into(), &"awaited".into()),
+        "{shown}"
+    );
     alice.does("set contact/me/city=Lyon");
     shop.start();
     let refused = shop.awaits_refusal("contact/me/city", &names.inviter, "revoked");
     assert_eq!(refused.exit, 5);
-    until("the purge is confirmed", 20, || alice.does(&format!("grants show {grant}"))["purge"] == "confirmed");
+    until("the purge is confirmed", 20, || {
+        alice.does(&format!("grants show {grant}"))["purge"] == "confirmed"
+    });
     for node in [&alice, &shop] {
         let check = node.does("log --verify");
-        assert!(check["ok"] == true && check["gaps"].as_array().is_some_and(Vec::is_empty), "{check}");
+        assert!(
+            check["ok"] == true && check["gaps"].as_array().is_some_and(Vec::is_empty),
+            "{check}"
+        );
     }
     // Revoking again is a conflict, and a new grant has another id.
     let again = alice.refused(&format!("revoke {grant}"));
@@ -40,16 +56,27 @@ fn all_that_a_peer_holds_is_taken_back() {
     let world = World::new(Engine::Sled);
     let (alice, shop, names) = alice_and_shop(&world);
     for field in ["city", "email", "street"] {
-        alice.does(&format!("grant shop contact/me/{field} --purpose care --yes"));
+        alice.does(&format!(
+            "grant shop contact/me/{field} --purpose care --yes"
+        ));
     }
     shop.awaits("contact/me/email", &names.inviter, "alice@example.org");
     assert_eq!(alice.refused("revoke shop").exit, 2);
     let taken = alice.does("revoke shop --yes");
-    assert_eq!(taken["revoked"].as_array().map(Vec::len), Some(3), "{taken}");
+    assert_eq!(
+        taken["revoked"].as_array().map(Vec::len),
+        Some(3),
+        "{taken}"
+    );
     for field in ["city", "email", "street"] {
         shop.awaits_refusal(&format!("contact/me/{field}"), &names.inviter, "revoked");
     }
-    assert!(alice.items("grants --given").iter().all(|grant| grant["state"] == "revoked"));
+    assert!(
+        alice
+            .items("grants --given")
+            .iter()
+            .all(|grant| grant["state"] == "revoked")
+    );
 }
 
 #[test]
@@ -62,44 +89,98 @@ fn an_answer_in_part_lends_that_part() {
     );
     let asked = shop.does(&line);
     assert_eq!(asked["state"], "sent", "{asked}");
-    let ask = eventually("the ask arrives", 20, || alice.items("asks --in").first().cloned());
+    let ask = eventually("the ask arrives", 20, || {
+        alice.items("asks --in").first().cloned()
+    });
     assert_eq!(
         (&ask["state"], &ask["reason"], &ask["purpose"]),
         (&"open".into(), &"order 7".into(), &"DeliveryOfGoods".into())
     );
     let id = ask["ask"].as_str().unwrap();
     let shown = alice.does(&format!("asks show {id}"));
-    assert!(shown.to_string().contains("3 rue des Lilas"), "the values that would leave are shown: {shown}");
-    // An answer cannot lend what was not asked for. It may leave out required fields, since the person decides.
-    assert_eq!(alice.refused(&format!("answer {id} --only contact/me/city --only contact/me/phone --yes")).exit, 2);
-    let given = alice.does(&format!("answer {id} --only contact/me/city --only contact/me/street --until 5d --yes"));
-    assert_eq!(given["selectors"].as_array().map(Vec::len), Some(2), "{given}");
+    assert!(
+        shown.to_string().contains("3 rue des Lilas"),
+        "the values that would leave are shown: {shown}"
+    );
+    // An answer cannot lend what was not asked for. It may leave out required fields, since the
+    // person decides.
+    assert_eq!(
+        alice
+            .refused(&format!(
+                "answer {id} --only contact/me/city --only contact/me/phone --yes"
+            ))
+            .exit,
+        2
+    );
+    let given = alice.does(&format!(
+        "answer {id} --only contact/me/city --only contact/me/street --until 5d --yes"
+    ));
+    assert_eq!(
+        given["selectors"].as_array().map(Vec::len),
+        Some(2),
+        "{given}"
+    );
     shop.awaits("contact/me/street", &names.inviter, "3 rue des Lilas");
-    assert_eq!(shop.reads("contact/me/email", &names.inviter).unwrap_err().code, "no_grant");
-    until("the vendor sees a part", 20, || shop.items("asks --out")[0]["state"] == "partly");
+    assert_eq!(
+        shop.reads("contact/me/email", &names.inviter)
+            .unwrap_err()
+            .code,
+        "no_grant"
+    );
+    until("the vendor sees a part", 20, || {
+        shop.items("asks --out")[0]["state"] == "partly"
+    });
     assert_eq!(shop.items("asks --out")[0]["grant"], given["grant"]);
     let again = alice.refused(&format!("answer {id} --yes"));
     assert_eq!((again.exit, again.code.as_str()), (1, "conflict"));
     // A partial answer ends the whole ask, so the asker cannot withdraw it.
-    assert_eq!(shop.refused(&format!("ask withdraw {}", asked["ask"].as_str().unwrap())).code, "conflict");
+    assert_eq!(
+        shop.refused(&format!("ask withdraw {}", asked["ask"].as_str().unwrap()))
+            .code,
+        "conflict"
+    );
 }
 
 #[test]
 fn what_is_not_there_is_said_before_it_is_answered() {
     let world = World::new(Engine::Sled);
     let (alice, shop, names) = alice_and_shop(&world);
-    shop.does(&format!("ask {} contact/me/city contact/me/nothing --purpose delivery", names.inviter));
-    let ask = eventually("the ask arrives", 20, || alice.items("asks --in").first().cloned());
+    shop.does(&format!(
+        "ask {} contact/me/city contact/me/nothing --purpose delivery",
+        names.inviter
+    ));
+    let ask = eventually("the ask arrives", 20, || {
+        alice.items("asks --in").first().cloned()
+    });
     let id = ask["ask"].as_str().unwrap();
     let shown = String::from_utf8(alice.types(&format!("asks show {id}")).stdout).unwrap();
-    let line = shown.lines().find(|line| line.starts_with("contact/me/nothing "));
-    assert!(line.is_some_and(|line| line.ends_with("(no value yet)")), "{shown}");
+    let line = shown
+        .lines()
+        .find(|line| line.starts_with("contact/me/nothing "));
+    assert!(
+        line.is_some_and(|line| line.ends_with("(no value yet)")),
+        "{shown}"
+    );
     let refused = alice.refused(&format!("answer {id} --yes"));
-    assert_eq!((refused.exit, refused.code.as_str()), (4, "not_found"), "{refused:?}");
-    assert!(refused.message.contains("contact/me/nothing"), "{refused:?}");
+    assert_eq!(
+        (refused.exit, refused.code.as_str()),
+        (4, "not_found"),
+        "{refused:?}"
+    );
+    assert!(
+        refused.message.contains("contact/me/nothing"),
+        "{refused:?}"
+    );
     // The command that the error suggests works.
-    let given = alice.does(&format!("{} --yes", refused.attempt.strip_prefix("allod ").unwrap()));
-    assert_eq!(given["selectors"], serde_json::json!(["contact/me/city"]), "{given}");
+    let given = alice.does(&format!(
+        "{} --yes",
+        refused.attempt.strip_prefix("allod ").unwrap()
+    ));
+    assert_eq!(
+        given["selectors"],
+        serde_json::json!(["contact/me/city"]),
+        "{given}"
+    );
     shop.awaits("contact/me/city", &names.inviter, "Paris");
 }
 
@@ -110,22 +191,40 @@ fn forgetting_a_peer_takes_all_back_on_both_sides() {
     let from = names.inviter.as_str();
     let grant = lent(&alice.does("grant shop contact/me/city --purpose care --yes"));
     shop.does("set transaction/order-7/amount=42.00");
-    shop.does(&format!("grant {from} transaction/order-7/amount --purpose care --yes"));
+    shop.does(&format!(
+        "grant {from} transaction/order-7/amount --purpose care --yes"
+    ));
     shop.awaits("contact/me/city", from, "Paris");
     alice.awaits("transaction/order-7/amount", "shop", "42");
     let gone = alice.does("forget shop --yes");
     assert_eq!(gone["peer"], "shop", "{gone}");
     assert_eq!(gone["revoked"], serde_json::json!([grant]), "{gone}");
-    until("the shop is refused", 20, || shop.reads("contact/me/city", from).is_err());
-    until("alice is refused", 20, || alice.reads("transaction/order-7/amount", "shop").is_err());
-    assert_ne!(alice.refused("grant shop contact/me/city --purpose care --yes").exit, 0);
+    until("the shop is refused", 20, || {
+        shop.reads("contact/me/city", from).is_err()
+    });
+    until("alice is refused", 20, || {
+        alice.reads("transaction/order-7/amount", "shop").is_err()
+    });
+    assert_ne!(
+        alice
+            .refused("grant shop contact/me/city --purpose care --yes")
+            .exit,
+        0
+    );
     until("both sides know", 20, || {
-        let states =
-            |node: &allod_harness::Node| node.items("peers").iter().filter(|peer| peer["state"] == "paired").count();
+        let states = |node: &allod_harness::Node| {
+            node.items("peers")
+                .iter()
+                .filter(|peer| peer["state"] == "paired")
+                .count()
+        };
         states(&alice) + states(&shop) == 0
     });
     // The same two can begin again, as strangers.
     let again = pair(&alice, &shop);
-    alice.does(&format!("grant '{}' contact/me/city --purpose care --yes", again.scanner));
+    alice.does(&format!(
+        "grant '{}' contact/me/city --purpose care --yes",
+        again.scanner
+    ));
     shop.awaits("contact/me/city", &again.inviter, "Paris");
 }

@@ -26,7 +26,8 @@ pub fn admit(tx: &mut Tx<'_>, peer: &mut Relationship, mut entry: Verified) -> S
     let (kind, sequence) = (entry.wire().kind, entry.sequence());
     let verdict = kinds::hear(tx, peer, &mut entry)?;
     if verdict != Verdict::Applied && peer.state == PeerState::Pending {
-        // Only `Paired` is allowed before both sides confirm, so that a stranger cannot fill the disk.
+        // Only `Paired` is allowed before both sides confirm, so that a stranger cannot fill the
+        // disk.
         return Err(Misbehaviour::NotAllowed.into());
     }
     let mut backlog = Backlog::of(tx, peer.id)?;
@@ -40,19 +41,29 @@ pub fn admit(tx: &mut Tx<'_>, peer: &mut Relationship, mut entry: Verified) -> S
     if is_unreadable || verdict == Verdict::NotAllowed && !backlog.entries.is_empty() {
         let payload = entry.payload().map(|payload| payload.as_slice());
         let payload_bytes = payload.map_or(0, |payload| payload.len() as u64);
-        let entry = Deferred { sequence, kind, received: tx.wall(), is_unreadable, payload_bytes };
-        // Once the backlog is full the peer gets no more notices, or it could grow our log without limit.
+        let entry = Deferred {
+            sequence,
+            kind,
+            received: tx.wall(),
+            is_unreadable,
+            payload_bytes,
+        };
+        // Once the backlog is full the peer gets no more notices, or it could grow our log without
+        // limit.
         let answers = backlog.entries.len() < BACKLOG_MAX;
         let dropped = backlog.push(tx, entry, payload)?;
         if answers {
             notify(tx, peer, &entry, Notice::TooOld { sequence, kind })?;
-            dropped.iter().try_for_each(|entry| tell_dropped(tx, peer, entry))?;
+            dropped
+                .iter()
+                .try_for_each(|entry| tell_dropped(tx, peer, entry))?;
         }
     }
     Ok(verdict)
 }
 
-/// Reads a backlog again. All of it is one step, so that nobody reads under a grant whose revocation still waits.
+/// Reads a backlog again. All of it is one step, so that nobody reads under a grant whose
+/// revocation still waits.
 pub(crate) fn reread(tx: &mut Tx<'_>, id: RelationshipId) -> StepResult<()> {
     let mut backlog = Backlog::of(tx, id)?;
     let (mut done, mut is_behind) = (Vec::new(), false);
@@ -61,7 +72,12 @@ pub(crate) fn reread(tx: &mut Tx<'_>, id: RelationshipId) -> StepResult<()> {
             continue;
         }
         let mut peer = Relationship::load(tx, id)?;
-        let mut verified = log::reread(tx, &peer, entry.sequence, backlog.payload(tx, entry.sequence)?)?;
+        let mut verified = log::reread(
+            tx,
+            &peer,
+            entry.sequence,
+            backlog.payload(tx, entry.sequence)?,
+        )?;
         let verdict = tx.attempt(|tx| kinds::hear(tx, &mut peer, &mut verified));
         is_behind |= verdict == Ok(Verdict::Unreadable);
         match verdict {
@@ -78,11 +94,25 @@ pub(crate) fn reread(tx: &mut Tx<'_>, id: RelationshipId) -> StepResult<()> {
 }
 
 fn tell_dropped(tx: &mut Tx<'_>, peer: &Relationship, entry: &Deferred) -> StepResult<()> {
-    notify(tx, peer, entry, Notice::Dropped { sequence: entry.sequence, kind: entry.kind })
+    notify(
+        tx,
+        peer,
+        entry,
+        Notice::Dropped {
+            sequence: entry.sequence,
+            kind: entry.kind,
+        },
+    )
 }
 
-/// Sends a notice about an unreadable entry, but never about a notice, or two nodes could loop for ever.
-fn notify(tx: &mut Tx<'_>, peer: &Relationship, about: &Deferred, notice: Notice) -> StepResult<()> {
+/// Sends a notice about an unreadable entry, but never about a notice, or two nodes could loop for
+/// ever.
+fn notify(
+    tx: &mut Tx<'_>,
+    peer: &Relationship,
+    about: &Deferred,
+    notice: Notice,
+) -> StepResult<()> {
     if about.is_unreadable && about.kind != Notice::KIND && peer.may_be_told() {
         log::append(tx, peer, &notice, None)?;
     }

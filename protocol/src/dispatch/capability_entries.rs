@@ -1,4 +1,5 @@
-//! Handlers for notices, and for the list of kinds that a node reads, which let different versions work together.
+//! Handlers for notices, and for the list of kinds that a node reads, which let different versions
+//! work together.
 
 use crate::{
     dispatch::kinds::Body,
@@ -31,7 +32,8 @@ pub(crate) fn begin_log(tx: &mut Tx<'_>, peer: &Relationship, first: &Paired) ->
     begin_log_with(tx, peer, first, extras)
 }
 
-/// Appends the first entry of any log. Beside these extras it gets our list, our live key and our boxes.
+/// Appends the first entry of any log. Beside these extras it gets our list, our live key and our
+/// boxes.
 pub(crate) fn begin_log_with(
     tx: &mut Tx<'_>,
     peer: &Relationship,
@@ -41,7 +43,11 @@ pub(crate) fn begin_log_with(
     let told = Body::spoken();
     let extras = peer.add_home(tx, extras.with(&told))?;
     log::append_with(tx, peer, first, &extras, None)?;
-    Capabilities { told, ..Capabilities::of(tx, peer.id)? }.save(tx, peer.id);
+    Capabilities {
+        told,
+        ..Capabilities::of(tx, peer.id)?
+    }
+    .save(tx, peer.id);
     Ok(())
 }
 
@@ -64,7 +70,12 @@ impl EntryHandler for Speaks {
         Ok(Some(()))
     }
 
-    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
+    fn apply(
+        said: &Authorized<Self>,
+        (): (),
+        peer: &mut Relationship,
+        tx: &mut Tx<'_>,
+    ) -> StepResult<()> {
         Ok(capabilities::heard(tx, peer.id, said.body().clone())?)
     }
 }
@@ -83,9 +94,18 @@ impl EntryHandler for Notice {
         Ok(Some(()))
     }
 
-    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
+    fn apply(
+        said: &Authorized<Self>,
+        (): (),
+        peer: &mut Relationship,
+        tx: &mut Tx<'_>,
+    ) -> StepResult<()> {
         if matches!(said.body(), Self::TooOld { .. }) {
-            Capabilities { too_old: Some(tx.wall()), ..Capabilities::of(tx, peer.id)? }.save(tx, peer.id);
+            Capabilities {
+                too_old: Some(tx.wall()),
+                ..Capabilities::of(tx, peer.id)?
+            }
+            .save(tx, peer.id);
         }
         watch_event::of_peer(tx, peer, "notice");
         threads::heard(tx, peer.id, said.body())?;
@@ -95,9 +115,14 @@ impl EntryHandler for Notice {
     fn line(&self, names: &Names<'_, '_>) -> StoreResult<LogLine> {
         Ok(match self {
             Self::TooOld { sequence, .. } => LogLine::new("log-too-old").fact("seq", sequence),
-            Self::Dropped { kind: threads::Said::KIND, .. } => LogLine::new("log-message-dropped"),
+            Self::Dropped {
+                kind: threads::Said::KIND,
+                ..
+            } => LogLine::new("log-message-dropped"),
             Self::Dropped { sequence, .. } => LogLine::new("log-dropped").fact("seq", sequence),
-            Self::Breach { touched, text, .. } => names.of_grants("log-breach", touched)?.fact("text", text),
+            Self::Breach { touched, text, .. } => {
+                names.of_grants("log-breach", touched)?.fact("text", text)
+            }
         })
     }
 

@@ -1,11 +1,14 @@
-//! The table of all types of cases, and what is done for each of them: deadlines, the restore, and the end of a
-//! relationship.
+//! The table of all types of cases, and what is done for each of them: deadlines, the restore, and
+//! the end of a relationship.
 
 use std::{marker::PhantomData, time::Duration};
 
 use crate::{
     model::{id::RelationshipId, time::Timestamp},
-    peer::{capabilities::unless_too_old, case::Case, log, pairing::erase_unconfirmed, relationship::Relationship},
+    peer::{
+        capabilities::unless_too_old, case::Case, log, pairing::erase_unconfirmed,
+        relationship::Relationship,
+    },
     sharing::recalls,
     step::{
         command::PeerState,
@@ -71,16 +74,25 @@ pub(crate) fn meet_deadlines(tx: &mut Tx<'_>) -> StepResult<Option<Timestamp>> {
         }
         tx.delete(&key);
     }
-    Ok(tx.scan_raw(&Key::table(Table::Ends), None, 1)?.first().map(|(key, _)| time(key)))
+    Ok(tx
+        .scan_raw(&Key::table(Table::Ends), None, 1)?
+        .first()
+        .map(|(key, _)| time(key)))
 }
 
-/// Erases a pairing that nobody confirmed. If our person did, the peer is redialled after 1, 2, 4, … up to 1,024
-/// minutes.
+/// Erases a pairing that nobody confirmed. If our person did, the peer is redialled after 1, 2, 4,
+/// … up to 1,024 minutes.
 fn pairing_is_due(tx: &mut Tx<'_>, peer: &Relationship, row: Deadline) -> StoreResult<()> {
     if !erase_unconfirmed(tx, peer, tx.now)? {
         tx.touch(peer.id);
-        let again = tx.wall().after(Duration::from_secs(60 << row.tries.min(10)));
-        Deadline { tries: row.tries.saturating_add(1), ..row }.set(tx, again, peer.id);
+        let again = tx
+            .wall()
+            .after(Duration::from_secs(60 << row.tries.min(10)));
+        Deadline {
+            tries: row.tries.saturating_add(1),
+            ..row
+        }
+        .set(tx, again, peer.id);
     }
     Ok(())
 }
@@ -93,7 +105,9 @@ pub(crate) fn statement(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Resume
 
 /// Reconciles each case with the peer's statement.
 pub(crate) fn resume(tx: &mut Tx<'_>, peer: &Relationship, said: &Resumed) -> StepResult<()> {
-    CASES.iter().try_for_each(|(_, of)| of.resume(tx, peer, said))?;
+    CASES
+        .iter()
+        .try_for_each(|(_, of)| of.resume(tx, peer, said))?;
     crate::exchanges::wishes::repeat_choices(tx, peer)?;
     crate::exchanges::rights::repeat_undone(tx, peer)
 }
@@ -110,12 +124,17 @@ pub(crate) fn wants_contact(tx: &Tx<'_>, relationship: &Relationship) -> StoreRe
 
 /// Whether something remains to be settled after the end of a relationship.
 pub(crate) fn remain(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<bool> {
-    CASES.iter().try_fold(false, |any, (_, of)| Ok(any || of.remains((tx, peer))?))
+    CASES
+        .iter()
+        .try_fold(false, |any, (_, of)| Ok(any || of.remains((tx, peer))?))
 }
 
 /// The ids of the cases that one side began, and that the other lacks or sees differently.
 pub fn disagreements(ours: OneSide<'_, '_>, theirs: OneSide<'_, '_>) -> StoreResult<Vec<String>> {
-    let ids: Result<Vec<_>, _> = CASES.iter().map(|(_, of)| of.disagreements(ours, theirs)).collect();
+    let ids: Result<Vec<_>, _> = CASES
+        .iter()
+        .map(|(_, of)| of.disagreements(ours, theirs))
+        .collect();
     Ok(ids?.concat())
 }
 
@@ -125,13 +144,19 @@ trait CaseType {
     fn open(&self, side: OneSide<'_, '_>) -> StoreResult<Vec<Open>>;
     fn resume(&self, tx: &mut Tx<'_>, peer: &Relationship, said: &Resumed) -> StepResult<()>;
     fn remains(&self, side: OneSide<'_, '_>) -> StoreResult<bool>;
-    fn disagreements(&self, ours: OneSide<'_, '_>, theirs: OneSide<'_, '_>) -> StoreResult<Vec<String>>;
+    fn disagreements(
+        &self,
+        ours: OneSide<'_, '_>,
+        theirs: OneSide<'_, '_>,
+    ) -> StoreResult<Vec<String>>;
 }
 
 impl<C: Case> CaseType for PhantomData<C> {
     fn wake(&self, tx: &mut Tx<'_>, peer: &Relationship, id: [u8; 16]) -> StepResult<()> {
         match C::find(tx, peer.id, id.into())? {
-            Some(case) if !case.is_over() && case.due().is_some_and(|due| due <= tx.wall()) => case.overdue(peer, tx),
+            Some(case) if !case.is_over() && case.due().is_some_and(|due| due <= tx.wall()) => {
+                case.overdue(peer, tx)
+            }
             Some(case) if case.is_over() => case.expire(peer, tx),
             _ => Ok(()),
         }
@@ -140,7 +165,12 @@ impl<C: Case> CaseType for PhantomData<C> {
     fn open(&self, (tx, peer): OneSide<'_, '_>) -> StoreResult<Vec<Open>> {
         let mut open = Vec::new();
         for case in C::open_with(tx, peer)? {
-            open.push(Open { case: C::TYPE, id: case.key().1.into(), mine: case.is_ours(), state: case.state() });
+            open.push(Open {
+                case: C::TYPE,
+                id: case.key().1.into(),
+                mine: case.is_ours(),
+                state: case.state(),
+            });
             open.extend(case.implies());
         }
         Ok(open)
@@ -161,9 +191,16 @@ impl<C: Case> CaseType for PhantomData<C> {
         Ok(C::OUTLIVES && C::with(tx, peer)?.iter().any(|case| !case.is_settled()))
     }
 
-    fn disagreements(&self, ours: OneSide<'_, '_>, theirs: OneSide<'_, '_>) -> StoreResult<Vec<String>> {
+    fn disagreements(
+        &self,
+        ours: OneSide<'_, '_>,
+        theirs: OneSide<'_, '_>,
+    ) -> StoreResult<Vec<String>> {
         let mut ids = Vec::new();
-        for case in C::with(ours.0, ours.1)?.iter().filter(|case| case.is_ours()) {
+        for case in C::with(ours.0, ours.1)?
+            .iter()
+            .filter(|case| case.is_ours())
+        {
             let id = case.key().1;
             if !C::find(theirs.0, theirs.1, id)?.is_some_and(|other| case.agrees_with(&other)) {
                 ids.push(id.to_string());

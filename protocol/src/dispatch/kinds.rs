@@ -1,5 +1,5 @@
-//! The table of all kinds of entries. A new kind is one line here and an implementation of [`EntryHandler`] in its own
-//! module.
+//! The table of all kinds of entries. A new kind is one line here and an implementation of
+//! [`EntryHandler`] in its own module.
 
 use crate::{
     model::{
@@ -140,16 +140,25 @@ fn known(kind: u16) -> Option<&'static Known> {
 }
 
 fn unread(kind: u16) -> LogLine {
-    LogLine::new(if known(kind).is_some() { "log-unreadable" } else { "log-unknown" }).fact("kind", kind)
+    LogLine::new(if known(kind).is_some() {
+        "log-unreadable"
+    } else {
+        "log-unknown"
+    })
+    .fact("kind", kind)
 }
 
 impl Body {
     /// Reads a body and its extras. What only a newer program can read comes as [`Body::Unknown`].
     pub fn decode_with_extras(kind: u16, bytes: &[u8]) -> Decoded {
         match known(kind).map(|known| (known.read)(bytes)) {
-            None | Some(Err(DecodeError::Unknown | DecodeError::Newer(_))) => {
-                Ok((Self::Unknown { kind, bytes: bytes.to_vec() }, Extras::default()))
-            }
+            None | Some(Err(DecodeError::Unknown | DecodeError::Newer(_))) => Ok((
+                Self::Unknown {
+                    kind,
+                    bytes: bytes.to_vec(),
+                },
+                Extras::default(),
+            )),
             Some(read) => read,
         }
     }
@@ -168,7 +177,11 @@ impl Body {
             extras: even_numbers(one.number),
         };
         let mut kinds: Vec<Spoken> = KINDS.iter().map(spoken).collect();
-        kinds.extend([Dismissal::KIND, Kept::KIND].map(|kind| Spoken { kind, version: 1, extras: Vec::new() }));
+        kinds.extend([Dismissal::KIND, Kept::KIND].map(|kind| Spoken {
+            kind,
+            version: 1,
+            extras: Vec::new(),
+        }));
         kinds.sort_by_key(|spoken| spoken.kind);
         Speaks { kinds }
     }
@@ -191,8 +204,14 @@ impl Body {
 }
 
 /// Passes a verified entry to the handler of its kind.
-pub(crate) fn hear(tx: &mut Tx<'_>, peer: &mut Relationship, entry: &mut Verified) -> StepResult<Verdict> {
-    known(entry.wire().kind).map_or(Ok(Verdict::Unreadable), |known| (known.hear)(tx, peer, entry))
+pub(crate) fn hear(
+    tx: &mut Tx<'_>,
+    peer: &mut Relationship,
+    entry: &mut Verified,
+) -> StepResult<Verdict> {
+    known(entry.wire().kind).map_or(Ok(Verdict::Unreadable), |known| {
+        (known.hear)(tx, peer, entry)
+    })
 }
 
 /// The log lines of all kinds.
@@ -200,15 +219,26 @@ pub(crate) fn lines() -> impl Iterator<Item = Lines> {
     KINDS.iter().map(|known| known.lines)
 }
 
-/// Reads a stored entry of any kind. One that this version cannot read is returned as [`Body::Unknown`].
-pub fn kept_body(tx: &Tx<'_>, peer: &Relationship, log: LogId, sequence: u64) -> StoreResult<Option<(WireBody, Body)>> {
-    let Some(wire) = log::kept(tx, peer, log, sequence)? else { return Ok(None) };
+/// Reads a stored entry of any kind. One that this version cannot read is returned as
+/// [`Body::Unknown`].
+pub fn kept_body(
+    tx: &Tx<'_>,
+    peer: &Relationship,
+    log: LogId,
+    sequence: u64,
+) -> StoreResult<Option<(WireBody, Body)>> {
+    let Some(wire) = log::kept(tx, peer, log, sequence)? else {
+        return Ok(None);
+    };
     let body = body_of(&wire);
     Ok(Some((wire, body)))
 }
 
-/// Decodes the body of an entry that we kept. One that this program can't read is [`Body::Unknown`].
+/// Decodes the body of an entry that we kept. One that this program can't read is
+/// [`Body::Unknown`].
 pub(crate) fn body_of(wire: &WireBody) -> Body {
-    Body::decode(wire.kind, &wire.bytes)
-        .unwrap_or_else(|_| Body::Unknown { kind: wire.kind, bytes: wire.bytes.clone() })
+    Body::decode(wire.kind, &wire.bytes).unwrap_or_else(|_| Body::Unknown {
+        kind: wire.kind,
+        bytes: wire.bytes.clone(),
+    })
 }

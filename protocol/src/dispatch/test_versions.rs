@@ -1,4 +1,5 @@
-//! Two fictional releases for tests: the first adds a kind and an even extra, and the second an enum variant.
+//! Two fictional releases for tests: the first adds a kind and an even extra, and the second an
+//! enum variant.
 
 use serde::{Deserialize, Serialize};
 
@@ -32,8 +33,21 @@ impl EntryHandler for Greeted {
         Ok(Some(()))
     }
 
-    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
-        watch_event::of_peer(tx, peer, if *said.body() == Self::Waved { "waved" } else { "bowed" });
+    fn apply(
+        said: &Authorized<Self>,
+        (): (),
+        peer: &mut Relationship,
+        tx: &mut Tx<'_>,
+    ) -> StepResult<()> {
+        watch_event::of_peer(
+            tx,
+            peer,
+            if *said.body() == Self::Waved {
+                "waved"
+            } else {
+                "bowed"
+            },
+        );
         Ok(())
     }
 

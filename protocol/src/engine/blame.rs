@@ -21,10 +21,13 @@ impl Blame {
     pub(super) fn of(event: &Event, sessions: &Sessions) -> Self {
         match event {
             Event::Command { ticket, .. } => Self::Caller(*ticket),
-            Event::Request { link, exchange, .. } => Self::Request { link: *link, exchange: *exchange },
-            Event::Answered { outbound_id, .. } => {
-                sessions.link_of(*outbound_id).map_or(Self::Nobody, |link| Self::Answer { link })
-            }
+            Event::Request { link, exchange, .. } => Self::Request {
+                link: *link,
+                exchange: *exchange,
+            },
+            Event::Answered { outbound_id, .. } => sessions
+                .link_of(*outbound_id)
+                .map_or(Self::Nobody, |link| Self::Answer { link }),
             _ => Self::Nobody,
         }
     }
@@ -38,7 +41,10 @@ impl Blame {
 
     pub(super) fn refused(self, refusal: Refusal) -> Vec<Effect> {
         match self {
-            Self::Caller(ticket) => vec![Effect::Reply { ticket, outcome: Err(refusal) }],
+            Self::Caller(ticket) => vec![Effect::Reply {
+                ticket,
+                outcome: Err(refusal),
+            }],
             Self::Request { exchange, .. } => vec![Effect::Refuse { exchange }],
             Self::Answer { .. } | Self::Nobody => Vec::new(),
         }
@@ -47,7 +53,9 @@ impl Blame {
     /// Refuses the request and closes the link, without telling the peer what it did wrong.
     pub(super) fn misbehaved(self) -> Vec<Effect> {
         match self {
-            Self::Request { link, exchange } => vec![Effect::Refuse { exchange }, Effect::Close { link }],
+            Self::Request { link, exchange } => {
+                vec![Effect::Refuse { exchange }, Effect::Close { link }]
+            }
             Self::Answer { link } => vec![Effect::Close { link }],
             Self::Caller(_) | Self::Nobody => Vec::new(),
         }

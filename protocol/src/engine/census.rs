@@ -1,8 +1,8 @@
 //! Counts relationships and open grants, so that `status` does not read them all each time.
 //!
-//! They are read once in a run, when the counts are first needed. In a large company that takes many steps, and
-//! `status` waits for the last. The counts follow what each step writes, so no writer of these rows has to remember
-//! them, and nothing that is stored can disagree.
+//! They are read once in a run, when the counts are first needed. In a large company that takes
+//! many steps, and `status` waits for the last. The counts follow what each step writes, so no
+//! writer of these rows has to remember them, and nothing that is stored can disagree.
 
 use std::collections::BTreeMap;
 
@@ -23,7 +23,8 @@ use crate::{
 
 /// Rows that are in memory at once during the first count.
 const PAGE: usize = 250;
-/// Pages that the first step counts, which is all of a small home, and pages that each later step counts.
+/// Pages that the first step counts, which is all of a small home, and pages that each later step
+/// counts.
 const PAGES_FIRST: usize = 20;
 const PAGES_LATER: usize = 4;
 /// Waiting changes are counted up to this number.
@@ -53,22 +54,29 @@ pub(super) struct Census {
 #[derive(Default)]
 struct OpenGrants {
     all: i64,
-    /// How many of them end at each time. A held grant stays open after its end, until its lender is heard.
+    /// How many of them end at each time. A held grant stays open after its end, until its lender
+    /// is heard.
     ends: BTreeMap<Timestamp, i64>,
 }
 
 impl Census {
     fn begin(tx: &Tx<'_>) -> StoreResult<Self> {
-        let mut census = Self { cursor: Some(Key::table(Table::Grants)), ..Self::default() };
+        let mut census = Self {
+            cursor: Some(Key::table(Table::Grants)),
+            ..Self::default()
+        };
         census.count_pages(tx, PAGES_FIRST)?;
         Ok(census)
     }
 
     fn count_pages(&mut self, tx: &Tx<'_>, pages: usize) -> StoreResult<()> {
         for _ in 0..pages {
-            let Some(after) = self.cursor.clone() else { break };
+            let Some(after) = self.cursor.clone() else {
+                break;
+            };
             self.cursor = if Table::of(after.as_bytes()) == Some(Table::Grants) {
-                self.count_page(tx, Table::Grants, &after, Self::count_grant)?.or(Some(Table::Relationships.into()))
+                self.count_page(tx, Table::Grants, &after, Self::count_grant)?
+                    .or(Some(Table::Relationships.into()))
             } else {
                 self.count_page(tx, Table::Relationships, &after, Self::count_peer)?
             };
@@ -104,7 +112,12 @@ impl Census {
         Ok(())
     }
 
-    fn count_again<T: Coded>(&mut self, tx: &Tx<'_>, key: &Key, count: Count<T>) -> StoreResult<()> {
+    fn count_again<T: Coded>(
+        &mut self,
+        tx: &Tx<'_>,
+        key: &Key,
+        count: Count<T>,
+    ) -> StoreResult<()> {
         for (row, times) in [(tx.before(key)?, -1), (tx.get(key)?, 1)] {
             if let Some(row) = row {
                 count(self, row, times);
@@ -114,7 +127,10 @@ impl Census {
     }
 
     fn count_peer(&mut self, peer: Relationship, times: i64) {
-        if matches!(peer.state, PeerState::Paired | PeerState::Frozen | PeerState::Restored) {
+        if matches!(
+            peer.state,
+            PeerState::Paired | PeerState::Frozen | PeerState::Restored
+        ) {
             self.paired += times;
         }
         match peer.state {
@@ -134,7 +150,11 @@ impl Census {
             return;
         }
         self.backfills += times * grant.backfill.len() as i64;
-        let grants = if grant.direction == Direction::Given { &mut self.given } else { &mut self.held };
+        let grants = if grant.direction == Direction::Given {
+            &mut self.given
+        } else {
+            &mut self.held
+        };
         grants.all += times;
         if let Some(end) = grant.not_after {
             let ending = grants.ends.entry(end).or_default();
@@ -160,7 +180,8 @@ fn whole(count: i64) -> u64 {
 }
 
 impl Live {
-    /// Answers `status` as soon as all is counted. It must be called before the step writes anything.
+    /// Answers `status` as soon as all is counted. It must be called before the step writes
+    /// anything.
     pub(super) fn status(&mut self, tx: &mut Tx<'_>, ticket: Ticket) -> StoreResult<()> {
         let census = match &mut self.census {
             Some(census) => census,
@@ -172,19 +193,33 @@ impl Live {
 
     /// Whether the first count has begun and is not finished.
     pub(super) fn is_counting(&self) -> bool {
-        self.census.as_ref().is_some_and(|census| census.cursor.is_some())
+        self.census
+            .as_ref()
+            .is_some_and(|census| census.cursor.is_some())
     }
 
     /// Takes the next step of the first count. It must be called before the step writes anything.
     pub(super) fn count_on(&mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
-        self.census.iter_mut().try_for_each(|census| census.count_pages(tx, PAGES_LATER))?;
+        self.census
+            .iter_mut()
+            .try_for_each(|census| census.count_pages(tx, PAGES_LATER))?;
         self.answer_status(tx)
     }
 
     fn answer_status(&mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
-        let Some(census) = self.census.as_ref().filter(|census| census.cursor.is_none()) else { return Ok(()) };
+        let Some(census) = self
+            .census
+            .as_ref()
+            .filter(|census| census.cursor.is_none())
+        else {
+            return Ok(());
+        };
         let view = self.status_view(tx, census)?;
-        for ticket in self.census.iter_mut().flat_map(|census| census.waiting.drain(..)) {
+        for ticket in self
+            .census
+            .iter_mut()
+            .flat_map(|census| census.waiting.drain(..))
+        {
             tx.reply(ticket, Ok(Status::output(view.clone())));
         }
         Ok(())
@@ -212,7 +247,8 @@ impl Live {
         })
     }
 
-    /// Ends a step: counts what it wrote, and paces the resealing of a company that has grown large.
+    /// Ends a step: counts what it wrote, and paces the resealing of a company that has grown
+    /// large.
     pub(super) fn count(&mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
         let is_company = self.settings.kind == NodeKind::Vendor;
         match &mut self.census {
@@ -220,7 +256,11 @@ impl Live {
             None if is_company && tx.started_job() => self.census = Some(Census::begin(tx)?),
             None => {}
         }
-        if let Some(census) = self.census.as_mut().filter(|census| census.cursor.is_none()) {
+        if let Some(census) = self
+            .census
+            .as_mut()
+            .filter(|census| census.cursor.is_none())
+        {
             let is_paced = is_company && whole(census.paired) > RESEALED_AT_ONCE_MAX;
             if census.is_paced.replace(is_paced) != Some(is_paced) {
                 Round::set_paced(tx, is_paced)?;
@@ -240,7 +280,11 @@ mod tests {
         let (mut ours, _) = Ours::with(Side::Inviter, &["one", "two", "three"], PeerState::Paired);
         ours.sees(|tx| {
             let mut peers = Relationship::all(tx).unwrap();
-            let mut census = Census { cursor: Some(Key::relationship(peers[0].id)), paired: 1, ..Census::default() };
+            let mut census = Census {
+                cursor: Some(Key::relationship(peers[0].id)),
+                paired: 1,
+                ..Census::default()
+            };
             for place in [0, 2] {
                 peers[place].state = PeerState::Closed;
                 peers[place].save(tx);

@@ -42,8 +42,8 @@ use crate::{
     },
     step::{
         command::{
-            self, AnyCommand, Command, FieldView, GrantView, GrantedView, Hindrance, ImportPage, Lending, Listing,
-            Mode, NodeKind, PeerState, PeerView, Ticket,
+            self, AnyCommand, Command, FieldView, GrantView, GrantedView, Hindrance, ImportPage,
+            Lending, Listing, Mode, NodeKind, PeerState, PeerView, Ticket,
         },
         store::StoreResult,
         task::AnyTask,
@@ -57,7 +57,9 @@ fn needs_room(command: &AnyCommand) -> bool {
     matches!(
         command,
         AnyCommand::Set { .. }
-            | AnyCommand::Import { page: ImportPage { dry_run: false, .. } }
+            | AnyCommand::Import {
+                page: ImportPage { dry_run: false, .. }
+            }
             | AnyCommand::UndoImport { .. }
             | AnyCommand::Invite { .. }
             | AnyCommand::AddCode { .. }
@@ -75,7 +77,12 @@ fn needs_room(command: &AnyCommand) -> bool {
 
 impl Live {
     /// Runs a command, and counts it if it changed a person's home.
-    pub(super) fn counted_command(&mut self, tx: &mut Tx<'_>, ticket: Ticket, command: AnyCommand) -> StepResult<()> {
+    pub(super) fn counted_command(
+        &mut self,
+        tx: &mut Tx<'_>,
+        ticket: Ticket,
+        command: AnyCommand,
+    ) -> StepResult<()> {
         let is_removal = revision::is_removal(&command);
         self.command(tx, ticket, command)?;
         if self.settings.kind == NodeKind::Person {
@@ -84,7 +91,12 @@ impl Live {
         Ok(())
     }
 
-    pub(super) fn command(&mut self, tx: &mut Tx<'_>, ticket: Ticket, command: AnyCommand) -> StepResult<()> {
+    pub(super) fn command(
+        &mut self,
+        tx: &mut Tx<'_>,
+        ticket: Ticket,
+        command: AnyCommand,
+    ) -> StepResult<()> {
         if self.is_disk_full && needs_room(&command) {
             return Err(Refusal::DiskFull {}.into());
         }
@@ -93,7 +105,8 @@ impl Live {
         }
         let output = match command {
             AnyCommand::By(mut actor, command) => {
-                // Each command is checked, so a form that was begun before a login was removed does nothing.
+                // Each command is checked, so a form that was begun before a login was removed does
+                // nothing.
                 let Some(id) = actor.login_id() else {
                     tx.audit.actor = Some(actor);
                     return self.command(tx, ticket, *command);
@@ -106,13 +119,30 @@ impl Live {
             AnyCommand::Riding(rider, command) => {
                 let before = tx.written();
                 self.command(tx, ticket, *command)?;
-                return if tx.written() == before { Ok(()) } else { rider.write(tx) };
+                return if tx.written() == before {
+                    Ok(())
+                } else {
+                    rider.write(tx)
+                };
             }
             AnyCommand::ReadAudit { customer, by, page } => {
                 // A step that is refused writes nothing, and would lose the lines that wait.
-                audit::list(tx, customer.as_deref(), by.as_deref(), &command::Page { limit: 0, ..page.clone() })?;
+                audit::list(
+                    tx,
+                    customer.as_deref(),
+                    by.as_deref(),
+                    &command::Page {
+                        limit: 0,
+                        ..page.clone()
+                    },
+                )?;
                 self.audit.write(tx)?;
-                command::ReadAudit::output(audit::list(tx, customer.as_deref(), by.as_deref(), &page)?)
+                command::ReadAudit::output(audit::list(
+                    tx,
+                    customer.as_deref(),
+                    by.as_deref(),
+                    &page,
+                )?)
             }
             AnyCommand::Task(task) => return self.task(tx, ticket, task),
             AnyCommand::WithAnswers(answers, command) => {
@@ -127,21 +157,44 @@ impl Live {
             AnyCommand::AddAgent { .. } | AnyCommand::AsAgent(..) => {
                 return Err(Refusal::TooManyAgents { most: 0 }.into());
             }
-            AnyCommand::LimitsReached {} => command::LimitsReached::output(self.limits_reached(tx)?),
+            AnyCommand::LimitsReached {} => {
+                command::LimitsReached::output(self.limits_reached(tx)?)
+            }
             AnyCommand::Status {} => return Ok(self.status(tx, ticket)?),
             AnyCommand::Set { items, about } => return self.set(tx, ticket, &items, about),
             AnyCommand::Import { page } => command::Import::output(self.import(tx, page)?),
-            AnyCommand::UndoImport { import, consent, after } => {
-                command::UndoImport::output(self.undo_import(tx, &import, consent, after)?)
-            }
-            AnyCommand::Get { paths, from: None, .. } => command::Get::output(own_fields(tx, &paths)?),
-            AnyCommand::Get { paths, from: Some(peer), why } => return self.get_in_time(tx, ticket, paths, peer, why),
-            AnyCommand::List { kind, record, from, page } => match (from, record) {
+            AnyCommand::UndoImport {
+                import,
+                consent,
+                after,
+            } => command::UndoImport::output(self.undo_import(tx, &import, consent, after)?),
+            AnyCommand::Get {
+                paths, from: None, ..
+            } => command::Get::output(own_fields(tx, &paths)?),
+            AnyCommand::Get {
+                paths,
+                from: Some(peer),
+                why,
+            } => return self.get_in_time(tx, ticket, paths, peer, why),
+            AnyCommand::List {
+                kind,
+                record,
+                from,
+                page,
+            } => match (from, record) {
                 (Some(peer), record) => {
                     let relationship = Relationship::named(tx, &peer)?;
                     let heard = self.sessions.time_at_least(relationship.id, tx.now.running);
                     let kind = kind.as_ref().or(record.as_ref().map(|record| &record.kind));
-                    command::List::output(reading::list(tx, &relationship, kind, record.as_ref(), None, heard, &page)?)
+                    command::List::output(reading::list(
+                        tx,
+                        &relationship,
+                        kind,
+                        record.as_ref(),
+                        None,
+                        heard,
+                        &page,
+                    )?)
                 }
                 (None, Some(record)) => {
                     let items = vec![record::one(tx, &record)?];
@@ -150,17 +203,34 @@ impl Live {
                 (None, None) => command::List::output(record::list(tx, kind.as_ref(), &page)?),
             },
             AnyCommand::Remove { path } => return self.remove(tx, ticket, &path),
-            AnyCommand::Invite { lifetime, account, customer, ask } => {
-                self.invite(tx, command::Invite { lifetime, account, customer, ask })?
+            AnyCommand::Invite {
+                lifetime,
+                account,
+                customer,
+                ask,
+            } => self.invite(
+                tx,
+                command::Invite {
+                    lifetime,
+                    account,
+                    customer,
+                    ask,
+                },
+            )?,
+            AnyCommand::AddCode { ask, at, app } => {
+                command::AddCode::output(self.add_code(tx, ask, at, app)?)
             }
-            AnyCommand::AddCode { ask, at, app } => command::AddCode::output(self.add_code(tx, ask, at, app)?),
             AnyCommand::Codes {} => command::Codes::output(self.codes(tx)?),
             AnyCommand::Accept { text, petname } => return self.accept(tx, ticket, &text, petname),
             AnyCommand::Moved { text, peer } => return self.search(tx, ticket, &text, &peer),
             AnyCommand::Pairing { id } => command::Pairing::output(self.pairings.look(tx, id)?),
-            AnyCommand::AwaitPairing { id, seen } => return self.pairings.watch(tx, id, seen, ticket),
+            AnyCommand::AwaitPairing { id, seen } => {
+                return self.pairings.watch(tx, id, seen, ticket);
+            }
             AnyCommand::Confirm { id, words } => return self.confirm(tx, ticket, id, words),
-            AnyCommand::Invitations {} => command::Invitations::output(self.pairings.invitations(tx)?),
+            AnyCommand::Invitations {} => {
+                command::Invitations::output(self.pairings.invitations(tx)?)
+            }
             AnyCommand::CancelInvitations {} => {
                 self.pairings.cancel_all(tx)?;
                 command::CancelInvitations::output(self.pairings.invitations(tx)?)
@@ -168,19 +238,31 @@ impl Live {
             AnyCommand::Peers {} => {
                 let mut peers = Vec::new();
                 for relationship in Relationship::all(tx)? {
-                    peers.push(view::peer(tx, &relationship, &self.sessions, &self.dialler)?);
+                    peers.push(view::peer(
+                        tx,
+                        &relationship,
+                        &self.sessions,
+                        &self.dialler,
+                    )?);
                 }
                 peers.sort_by(|one, other| one.peer.cmp(&other.peer));
                 command::Peers::output(peers)
             }
             AnyCommand::SomePeers { after, limit } => {
                 let page = view::page_of_peers(tx, after, limit)?;
-                let peers = page.iter().map(|peer| view::peer(tx, peer, &self.sessions, &self.dialler));
+                let peers = page
+                    .iter()
+                    .map(|peer| view::peer(tx, peer, &self.sessions, &self.dialler));
                 command::SomePeers::output(peers.collect::<Result<_, _>>()?)
             }
             AnyCommand::Peer { name } => {
                 let relationship = Relationship::named(tx, &name)?;
-                command::Peer::output(view::peer(tx, &relationship, &self.sessions, &self.dialler)?)
+                command::Peer::output(view::peer(
+                    tx,
+                    &relationship,
+                    &self.sessions,
+                    &self.dialler,
+                )?)
             }
             AnyCommand::Rename { old, new } => {
                 naming::rename(tx, &old, &new)?;
@@ -194,10 +276,21 @@ impl Live {
                 self.sync_now(tx, Some(&peer))?;
                 command::AcceptBackup::output(())
             }
-            AnyCommand::Ask { lending, optional, reason, benefit } => {
+            AnyCommand::Ask {
+                lending,
+                optional,
+                reason,
+                benefit,
+            } => {
                 let relationship = Relationship::paired(tx, &lending.peer)?;
-                let (ask, sequence) =
-                    ask::ask(tx, &relationship, &lending, &optional, reason.as_deref(), benefit.as_deref())?;
+                let (ask, sequence) = ask::ask(
+                    tx,
+                    &relationship,
+                    &lending,
+                    &optional,
+                    reason.as_deref(),
+                    benefit.as_deref(),
+                )?;
                 let answer = command::Ask::output(ask.shown.to_string());
                 let telling = vec![self.telling(&relationship, sequence)];
                 self.waits.tell(tx, ticket, answer, telling);
@@ -207,7 +300,13 @@ impl Live {
                 let mut ask = ask::open_of_ours(tx, &ask)?;
                 return self.end_ask(tx, ticket, &mut ask, AskEnd::Withdrawn, None);
             }
-            AnyCommand::AnswerAsk { ask, only, until, mode, terms } => {
+            AnyCommand::AnswerAsk {
+                ask,
+                only,
+                until,
+                mode,
+                terms,
+            } => {
                 let ask = ask::open_to_us(tx, &ask)?;
                 let relationship = Relationship::load(tx, ask.relationship)?;
                 let relationship = Relationship::paired(tx, &relationship.petname)?;
@@ -224,7 +323,13 @@ impl Live {
                     until: until.or(agent::default_end(tx, &relationship, &ask)?),
                     lease: None,
                     ask: Some(ask.id),
-                    agreement: Some(agreement_for(tx, &relationship, &ask.purpose, Some(ask.id), terms.as_deref())?),
+                    agreement: Some(agreement_for(
+                        tx,
+                        &relationship,
+                        &ask.purpose,
+                        Some(ask.id),
+                        terms.as_deref(),
+                    )?),
                 };
                 return self.grant(tx, ticket, &relationship, terms);
             }
@@ -233,22 +338,50 @@ impl Live {
                 return self.end_ask(tx, ticket, &mut ask, AskEnd::Declined, reason.as_deref());
             }
             AnyCommand::Grant { lending, lease } => {
-                let Lending { peer, selectors, purpose, until, mode, terms } = lending;
+                let Lending {
+                    peer,
+                    selectors,
+                    purpose,
+                    until,
+                    mode,
+                    terms,
+                } = lending;
                 let relationship = Relationship::paired(tx, &peer)?;
-                let agreement = Some(agreement_for(tx, &relationship, &purpose, None, terms.as_deref())?);
-                let terms = Terms { selectors, purpose, mode, until, lease, ask: None, agreement };
+                let agreement = Some(agreement_for(
+                    tx,
+                    &relationship,
+                    &purpose,
+                    None,
+                    terms.as_deref(),
+                )?);
+                let terms = Terms {
+                    selectors,
+                    purpose,
+                    mode,
+                    until,
+                    lease,
+                    ask: None,
+                    agreement,
+                };
                 return self.grant(tx, ticket, &relationship, terms);
             }
-            AnyCommand::Give { peer, items, purpose } => {
+            AnyCommand::Give {
+                peer,
+                items,
+                purpose,
+            } => {
                 let telling = self.give_record(tx, &peer, &items, purpose)?;
-                self.waits.tell(tx, ticket, command::Give::output(()), telling);
+                self.waits
+                    .tell(tx, ticket, command::Give::output(()), telling);
                 return Ok(());
             }
             AnyCommand::RevokeGrant { grant } => {
                 let grant = Grant::named_among(tx, &grant, Grant::is_ours)?;
                 return self.revoke_grant(tx, ticket, grant);
             }
-            AnyCommand::RevokePeer { peer, selectors } => return self.revoke_peer(tx, ticket, &peer, &selectors),
+            AnyCommand::RevokePeer { peer, selectors } => {
+                return self.revoke_peer(tx, ticket, &peer, &selectors);
+            }
             AnyCommand::GiveBack { grant } => return self.give_back(tx, ticket, &grant),
             AnyCommand::RemoveGift { grant, after } => {
                 let (gone, next) = gift::remove(tx, &give_back::held(tx, &grant)?, after.as_ref())?;
@@ -256,24 +389,56 @@ impl Live {
                 self.withdraw(tx, gone)?;
                 command::RemoveGift::output((removed, next))
             }
-            AnyCommand::ReadPeople { people, purposes, usage } => {
-                command::ReadPeople::output(self.read_people(tx, &people, purposes.as_deref(), &usage)?)
-            }
-            AnyCommand::ReportUse { peer, paths, purpose, reason } => {
+            AnyCommand::ReadPeople {
+                people,
+                purposes,
+                usage,
+            } => command::ReadPeople::output(self.read_people(
+                tx,
+                &people,
+                purposes.as_deref(),
+                &usage,
+            )?),
+            AnyCommand::ReportUse {
+                peer,
+                paths,
+                purpose,
+                reason,
+            } => {
                 let telling = self.report_use(tx, &peer, &paths, &purpose, &reason)?;
-                self.waits.tell(tx, ticket, command::ReportUse::output(()), vec![telling]);
+                self.waits
+                    .tell(tx, ticket, command::ReportUse::output(()), vec![telling]);
                 return Ok(());
             }
-            AnyCommand::ChooseOffer { wish, offer, only, terms, shunned } => {
-                return self.choose(tx, ticket, command::ChooseOffer { wish, offer, only, terms, shunned });
+            AnyCommand::ChooseOffer {
+                wish,
+                offer,
+                only,
+                terms,
+                shunned,
+            } => {
+                return self.choose(
+                    tx,
+                    ticket,
+                    command::ChooseOffer {
+                        wish,
+                        offer,
+                        only,
+                        terms,
+                        shunned,
+                    },
+                );
             }
-            AnyCommand::TakeChoice { post } => command::TakeChoice::output(self.take_choice(tx, &post)?),
+            AnyCommand::TakeChoice { post } => {
+                command::TakeChoice::output(self.take_choice(tx, &post)?)
+            }
         };
         tx.reply(ticket, Ok(output));
         Ok(())
     }
 
-    /// Runs a task. The reply waits until each peer that it wrote to has received that, or has proved unreachable.
+    /// Runs a task. The reply waits until each peer that it wrote to has received that, or has
+    /// proved unreachable.
     fn task(&mut self, tx: &mut Tx<'_>, ticket: Ticket, task: Box<dyn AnyTask>) -> StepResult<()> {
         let (may_write, before) = (!self.is_disk_full || task.may_use_reserve(), tx.written());
         let awaits_delivery = task.awaits_delivery();
@@ -310,7 +475,9 @@ impl Live {
             // The peer holds other entries of ours at these sequences, and accepts no replacements.
             Some(Freeze::WeAreOlder) => Hindrance::OlderCopy,
             // Only one of the two claimants receives it, and the other may be the real one.
-            Some(Freeze::Replaced | Freeze::Contested | Freeze::ContestedWhileRestored) => Hindrance::Contested,
+            Some(Freeze::Replaced | Freeze::Contested | Freeze::ContestedWhileRestored) => {
+                Hindrance::Contested
+            }
             _ if relationship.doubts.paused_until.is_some() => Hindrance::Paused,
             _ if relationship.is_paused_there() => Hindrance::PausedThere,
             _ => self.absence(relationship.id),
@@ -341,34 +508,55 @@ impl Live {
         let relationships = Relationship::named_or_all(tx, peer)?;
         let mut peers = Vec::new();
         for relationship in relationships {
-            match self.sessions.of(relationship.id).and_then(|id| self.sessions.get_mut(id)) {
+            match self
+                .sessions
+                .of(relationship.id)
+                .and_then(|id| self.sessions.get_mut(id))
+            {
                 Some(session) => session.wanted = true,
                 None if !relationship.can_be_dialled() => {}
                 None => self.dialler.hurry(relationship.id, tx.now.running),
             }
-            peers.push(view::peer(tx, &relationship, &self.sessions, &self.dialler)?);
+            peers.push(view::peer(
+                tx,
+                &relationship,
+                &self.sessions,
+                &self.dialler,
+            )?);
         }
         self.dial(tx)?;
         Ok(peers)
     }
 
-    /// Resumes a peer's grants that were suspended by a restore, or because a `*` changed its meaning.
+    /// Resumes a peer's grants that were suspended by a restore, or because a `*` changed its
+    /// meaning.
     fn resume(&mut self, tx: &mut Tx<'_>, peer: &str) -> StepResult<Vec<GrantView>> {
         let mut relationship = Relationship::named(tx, peer)?;
         let restored = relationship.state == PeerState::Restored;
         if restored && incarnation::waits(tx, &relationship)? {
-            return Err(Refusal::NotHeardYet { peer: peer.to_owned() }.into());
+            return Err(Refusal::NotHeardYet {
+                peer: peer.to_owned(),
+            }
+            .into());
         }
-        // Resuming our own loans is no yes to a peer that was restored too. That takes a second command.
+        // Resuming our own loans is no yes to a peer that was restored too. That takes a second
+        // command.
         let paused = !restored && restore::claim::lift(tx, &mut relationship)?;
-        let mut going = if restored { restore::resume(tx, &mut relationship)? } else { Vec::new() };
+        let mut going = if restored {
+            restore::resume(tx, &mut relationship)?
+        } else {
+            Vec::new()
+        };
         if paused {
             going = Grant::open_with(tx, relationship.id)?;
             going.retain(|grant| grant.is_lending(tx.wall()));
         }
         let suspended = suspended::resume(tx, relationship.id)?;
         if !restored && !paused && suspended.is_empty() {
-            return Err(Refusal::NotSuspended { peer: peer.to_owned() }.into());
+            return Err(Refusal::NotSuspended {
+                peer: peer.to_owned(),
+            }
+            .into());
         }
         if paused && relationship.state == PeerState::Closed {
             return Ok(Vec::new());
@@ -401,11 +589,18 @@ impl Live {
         let relationship = Relationship::load(tx, ask.relationship)?;
         let sequence = ask::end(tx, &relationship, ask, end, reason)?;
         let telling = vec![self.telling(&relationship, sequence)];
-        self.waits.tell(tx, ticket, command::DeclineAsk::output(()), telling);
+        self.waits
+            .tell(tx, ticket, command::DeclineAsk::output(()), telling);
         Ok(())
     }
 
-    fn grant(&mut self, tx: &mut Tx<'_>, ticket: Ticket, relationship: &Relationship, terms: Terms) -> StepResult<()> {
+    fn grant(
+        &mut self,
+        tx: &mut Tx<'_>,
+        ticket: Ticket,
+        relationship: &Relationship,
+        terms: Terms,
+    ) -> StepResult<()> {
         let selectors = terms.selectors.clone();
         let (row, answers) = self.lend(tx, relationship, terms)?;
         let lease_until = row.lease_until(Some((tx.wall(), Timestamp::NEVER)));
@@ -420,7 +615,8 @@ impl Live {
             lease_until,
         };
         let telling = vec![self.telling_newest(tx, relationship)?];
-        self.waits.tell(tx, ticket, command::Grant::output(view), telling);
+        self.waits
+            .tell(tx, ticket, command::Grant::output(view), telling);
         Ok(())
     }
 
@@ -440,7 +636,12 @@ impl Live {
     }
 
     /// Delivers as much of a new grant as is possible now.
-    fn deliver_new(&mut self, tx: &mut Tx<'_>, relationship: &Relationship, mut row: Grant) -> StepResult<Grant> {
+    fn deliver_new(
+        &mut self,
+        tx: &mut Tx<'_>,
+        relationship: &Relationship,
+        mut row: Grant,
+    ) -> StepResult<Grant> {
         if let Some(ask) = row.ask {
             ask::answered_by(tx, relationship, ask, &row)?;
         }
@@ -477,8 +678,13 @@ fn chosen(ask: &Ask, only: Vec<Selector>) -> Result<Vec<Selector>, Refusal> {
     if only.is_empty() {
         return Ok(ask.selectors().cloned().collect());
     }
-    match only.iter().find(|selector| !ask.selectors().any(|asked| asked == *selector)) {
-        Some(stranger) => Err(Refusal::NotAsked { selector: stranger.to_string() }),
+    match only
+        .iter()
+        .find(|selector| !ask.selectors().any(|asked| asked == *selector))
+    {
+        Some(stranger) => Err(Refusal::NotAsked {
+            selector: stranger.to_string(),
+        }),
         None => Ok(only),
     }
 }

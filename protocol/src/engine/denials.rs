@@ -1,9 +1,10 @@
-//! Notices that a company no longer knows a person, as after a restore from a backup that is older than their pairing
-//! (`docs/PROTOCOL.md` §7.5).
+//! Notices that a company no longer knows a person, as after a restore from a backup that is older
+//! than their pairing (`docs/PROTOCOL.md` §7.5).
 //!
-//! A company *denies* a hello that it can't place, by answering `Unknown`. One that is offline, locked, busy or on
-//! standby gives no answer, and one that was restored and knows her welcomes the pairing's keys. So only denials of
-//! those keys count. They are not signed, and lead to nothing but a notice.
+//! A company *denies* a hello that it can't place, by answering `Unknown`. One that is offline,
+//! locked, busy or on standby gives no answer, and one that was restored and knows her welcomes the
+//! pairing's keys. So only denials of those keys count. They are not signed, and lead to nothing
+//! but a notice.
 
 use std::collections::BTreeMap;
 
@@ -22,8 +23,9 @@ use crate::{
 
 /// Denials of the pairing's keys before the person is told. The present keys are tried in between.
 const DENIALS: u32 = 2;
-/// The counter gets the second turn of dials, and then one in this many, which is about every four hours. A market
-/// lets an address call there only so often, and she may need those calls to connect again.
+/// The counter gets the second turn of dials, and then one in this many, which is about every four
+/// hours. A market lets an address call there only so often, and she may need those calls to
+/// connect again.
 const COUNTER_EVERY: usize = 32;
 
 /// What a person's companies have answered since each last proved itself.
@@ -49,19 +51,22 @@ impl Denials {
     }
 
     pub(super) fn are_repeated(&self, id: RelationshipId) -> bool {
-        self.0.get(&id).is_some_and(|series| series.count >= DENIALS)
+        self.0
+            .get(&id)
+            .is_some_and(|series| series.count >= DENIALS)
     }
 }
 
 impl Live {
-    /// Whether we deny a hello that we can't place. A person never does, and neither does a relationship's box. It
-    /// depends on the link alone, so that nobody learns which routes exist.
+    /// Whether we deny a hello that we can't place. A person never does, and neither does a
+    /// relationship's box. It depends on the link alone, so that nobody learns which routes exist.
     pub(super) fn denies_over(&self, link: Link) -> bool {
         self.settings.kind == NodeKind::Vendor
             && (!link.is_through_market() || self.boxed.get(&link) == Some(&Serves::Counter))
     }
 
-    /// Notes where a dial goes, and returns its routes: the relationship's own, or now and then those to the counter.
+    /// Notes where a dial goes, and returns its routes: the relationship's own, or now and then
+    /// those to the counter.
     pub(super) fn routes_of_turn(
         &mut self,
         tx: &Tx<'_>,
@@ -75,8 +80,13 @@ impl Live {
         let id = peer.id;
         let series = self.denials.0.entry(id).or_default();
         series.is_at_other_shard = is_at_other_shard;
-        let is_due = std::mem::take(&mut series.is_at_counter) || self.dialler.turn_of(id) % COUNTER_EVERY == 1;
-        let counter = if is_due && series.count < DENIALS { peer.counter_routes(tx)? } else { Vec::new() };
+        let is_due = std::mem::take(&mut series.is_at_counter)
+            || self.dialler.turn_of(id) % COUNTER_EVERY == 1;
+        let counter = if is_due && series.count < DENIALS {
+            peer.counter_routes(tx)?
+        } else {
+            Vec::new()
+        };
         Ok(if counter.is_empty() { own } else { counter })
     }
 
@@ -88,11 +98,18 @@ impl Live {
         link: Link,
         has_pairings_keys: bool,
     ) -> StoreResult<()> {
-        let Some(series) = self.denials.0.get_mut(&id).filter(|series| !series.is_at_other_shard) else {
+        let Some(series) = self
+            .denials
+            .0
+            .get_mut(&id)
+            .filter(|series| !series.is_at_other_shard)
+        else {
             return Ok(());
         };
         let is_company = |peer: &Relationship| peer.their_profile.kind == NodeKind::Vendor;
-        let Some(peer) = Relationship::find(tx, id)?.filter(is_company) else { return Ok(()) };
+        let Some(peer) = Relationship::find(tx, id)?.filter(is_company) else {
+            return Ok(());
+        };
         if peer.state == PeerState::Pending || self.sessions.is_live(id) {
             return Ok(());
         }
@@ -112,7 +129,9 @@ impl Live {
         self.denials.0.remove(&id);
         if self.settings.kind == NodeKind::Person && tx.has(&Key::denied(id))? {
             tx.delete(&Key::denied(id));
-            Relationship::find(tx, id)?.iter().for_each(|peer| peer.save(tx));
+            Relationship::find(tx, id)?
+                .iter()
+                .for_each(|peer| peer.save(tx));
         }
         Ok(())
     }

@@ -28,7 +28,11 @@ use crate::{
 impl Live {
     pub(super) fn dial(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         if let Some(last) = self.dialler.turn(tx.now.running) {
-            let rows = tx.scan::<PeerRef>(&Key::table(Table::Waiting), last.map(Key::waiting).as_ref(), TURNS_MAX)?;
+            let rows = tx.scan::<PeerRef>(
+                &Key::table(Table::Waiting),
+                last.map(Key::waiting).as_ref(),
+                TURNS_MAX,
+            )?;
             let next: Vec<RelationshipId> = rows.into_iter().map(|(_, PeerRef(id))| id).collect();
             self.dialler.take_turn(&next, tx.now.running);
         }
@@ -42,8 +46,11 @@ impl Live {
                 tx.delete(&Key::waiting(id));
             }
             let mut relationship = Relationship::find(tx, id)?;
-            relationship.iter_mut().try_for_each(|peer| boxes::tend(tx, peer))?;
-            let Some(relationship) = relationship.filter(|peer| !is_over && peer.can_be_dialled()) else {
+            relationship
+                .iter_mut()
+                .try_for_each(|peer| boxes::tend(tx, peer))?;
+            let Some(relationship) = relationship.filter(|peer| !is_over && peer.can_be_dialled())
+            else {
                 self.dialler.forget(id);
                 self.release_reads_of(tx, id)?;
                 continue;
@@ -53,12 +60,19 @@ impl Live {
         Ok(())
     }
 
-    /// Dials a peer. Once a stranger has answered at an address, which would always win, the boxes get every second
-    /// turn for themselves.
+    /// Dials a peer. Once a stranger has answered at an address, which would always win, the boxes
+    /// get every second turn for themselves.
     fn dial_peer(&mut self, tx: &mut Tx<'_>, relationship: &Relationship) -> StepResult<()> {
-        let (turn, met_stranger) = (self.dialler.turn_of(relationship.id), self.dialler.met_stranger(relationship.id));
+        let (turn, met_stranger) = (
+            self.dialler.turn_of(relationship.id),
+            self.dialler.met_stranger(relationship.id),
+        );
         let routes = [relationship.routes(), relationship.lone_counter_routes(tx)?].concat();
-        let turns = if met_stranger && !routes.is_empty() { 2 } else { 1 };
+        let turns = if met_stranger && !routes.is_empty() {
+            2
+        } else {
+            1
+        };
         let (addresses, is_at_other_shard) = if turn % turns == 0 {
             addresses_of_turn(tx, relationship, turn / turns, met_stranger)?
         } else {
@@ -79,7 +93,10 @@ impl Live {
             }
             let outbound_id = self.outbound_id();
             self.pairings.on_outbound(outbound_id, redial.pairing);
-            tx.effect(Effect::Dial { outbound_id, addresses: redial.addresses });
+            tx.effect(Effect::Dial {
+                outbound_id,
+                addresses: redial.addresses,
+            });
         }
     }
 
@@ -94,11 +111,18 @@ impl Live {
         {
             let outbound_id = self.outbound_id();
             self.dialler.dialling(outbound_id, id);
-            tx.effect(Effect::Dial { outbound_id, addresses: relationship.addresses() });
+            tx.effect(Effect::Dial {
+                outbound_id,
+                addresses: relationship.addresses(),
+            });
         }
     }
 
-    pub(super) fn dial_failed(&mut self, tx: &mut Tx<'_>, outbound_id: OutboundId) -> StepResult<()> {
+    pub(super) fn dial_failed(
+        &mut self,
+        tx: &mut Tx<'_>,
+        outbound_id: OutboundId,
+    ) -> StepResult<()> {
         if let Some(id) = self.dialler.dialled(outbound_id) {
             if self.is_through_market(id) {
                 return Ok(());
@@ -115,8 +139,14 @@ impl Live {
     pub(super) fn hinted(&mut self, tx: &mut Tx<'_>, bytes: &[u8]) -> StepResult<()> {
         // After a system sleep, the hint tags may be hours out of date.
         self.hints_stale = self.hints.refresh(tx)?;
-        let Some(id) = self.hints.heard(tx, bytes)? else { return Ok(()) };
-        match self.sessions.of(id).and_then(|session| self.sessions.get_mut(session)) {
+        let Some(id) = self.hints.heard(tx, bytes)? else {
+            return Ok(());
+        };
+        match self
+            .sessions
+            .of(id)
+            .and_then(|session| self.sessions.get_mut(session))
+        {
             Some(session) => session.wanted = true,
             None => {
                 self.dialler.hurry(id, tx.now.running);
@@ -127,7 +157,8 @@ impl Live {
     }
 }
 
-/// The addresses for one turn of dials. Some turns may go to the other shards of a company, which the flag says.
+/// The addresses for one turn of dials. Some turns may go to the other shards of a company, which
+/// the flag says.
 fn addresses_of_turn(
     tx: &Tx<'_>,
     peer: &Relationship,
@@ -138,9 +169,13 @@ fn addresses_of_turn(
     if peer.their_profile.kind != NodeKind::Vendor {
         return Ok((peer.whereabouts.to_dial(told, turn, met_stranger), false));
     }
-    Ok(match domain::shards(tx, peer.id)?.turn(turn, met_stranger, tx.wall()) {
-        DialTarget::Other(addresses) => (addresses, true),
-        DialTarget::Own(turn) if met_stranger => (peer.whereabouts.to_dial_past_one(told, turn), false),
-        DialTarget::Own(turn) => (peer.whereabouts.to_dial(told, turn, false), false),
-    })
+    Ok(
+        match domain::shards(tx, peer.id)?.turn(turn, met_stranger, tx.wall()) {
+            DialTarget::Other(addresses) => (addresses, true),
+            DialTarget::Own(turn) if met_stranger => {
+                (peer.whereabouts.to_dial_past_one(told, turn), false)
+            }
+            DialTarget::Own(turn) => (peer.whereabouts.to_dial(told, turn, false), false),
+        },
+    )
 }

@@ -1,8 +1,8 @@
 //! Delays the first read from a lender after a start, until that lender has been asked for updates.
 //!
-//! A grant may have been revoked while this node was off. So the first read of a run waits until the peer has synced,
-//! proved unreachable or timed out. After that, our copy is read as the lease allows. A read that finds the lease
-//! expired waits in the same way while the lender is dialled.
+//! A grant may have been revoked while this node was off. So the first read of a run waits until
+//! the peer has synced, proved unreachable or timed out. After that, our copy is read as the lease
+//! allows. A read that finds the lease expired waits in the same way while the lender is dialled.
 
 use std::{collections::BTreeSet, time::Duration};
 
@@ -52,7 +52,14 @@ impl FirstWord {
         why: Why,
         running: Duration,
     ) {
-        self.waiting.push(WaitingRead { ticket, relationship, peer, paths, why, deadline: running + PATIENCE });
+        self.waiting.push(WaitingRead {
+            ticket,
+            relationship,
+            peer,
+            paths,
+            why,
+            deadline: running + PATIENCE,
+        });
     }
 
     /// Stops waiting for a peer, and returns its reads.
@@ -61,12 +68,18 @@ impl FirstWord {
             self.heard.clear();
         }
         self.heard.insert(relationship);
-        self.waiting.extract_if(.., |read| read.relationship == relationship).collect()
+        self.waiting
+            .extract_if(.., |read| read.relationship == relationship)
+            .collect()
     }
 
     /// The peers whose reads have timed out.
     pub(super) fn late(&self, running: Duration) -> Vec<RelationshipId> {
-        self.waiting.iter().filter(|read| read.deadline <= running).map(|read| read.relationship).collect()
+        self.waiting
+            .iter()
+            .filter(|read| read.deadline <= running)
+            .map(|read| read.relationship)
+            .collect()
     }
 
     pub(super) fn next_at(&self) -> Option<Duration> {
@@ -80,14 +93,27 @@ mod tests {
 
     #[test]
     fn so_many_reads_wait_and_one_more_does_not() {
-        let (peer, other) = (RelationshipId::from_bytes([1; 16]), RelationshipId::from_bytes([2; 16]));
+        let (peer, other) = (
+            RelationshipId::from_bytes([1; 16]),
+            RelationshipId::from_bytes([2; 16]),
+        );
         let mut first = FirstWord::default();
         for number in 0..WAITING_MAX {
             assert!(first.is_awaited(peer), "{number} wait");
-            first.wait(Ticket(number as u64), peer, String::new(), Vec::new(), Why::default(), Duration::ZERO);
+            first.wait(
+                Ticket(number as u64),
+                peer,
+                String::new(),
+                Vec::new(),
+                Why::default(),
+                Duration::ZERO,
+            );
         }
         assert!(!first.is_awaited(peer) && !first.is_awaited(other));
         assert_eq!(first.had(peer).len(), WAITING_MAX);
-        assert!(first.is_awaited(other) && !first.is_awaited(peer), "one of them was heard");
+        assert!(
+            first.is_awaited(other) && !first.is_awaited(peer),
+            "one of them was heard"
+        );
     }
 }

@@ -1,10 +1,11 @@
-//! Test fixtures: our engine on an in-memory store, and peers with real keys that can send anything.
+//! Test fixtures: our engine on an in-memory store, and peers with real keys that can send
+//! anything.
 
 use std::{cell::Cell, collections::BTreeMap, convert::Infallible, time::Duration};
 
 use allod_crypto::{
-    AgreementIdentity, MessageKind, Protection, RelationshipSecret, SecretKey, SessionInitiator, SessionKeys,
-    SigningIdentity, Vault, session::answer, sha256,
+    AgreementIdentity, MessageKind, Protection, RelationshipSecret, SecretKey, SessionInitiator,
+    SessionKeys, SigningIdentity, Vault, session::answer, sha256,
 };
 use rand_core::{TryCryptoRng, TryRng, utils};
 
@@ -64,13 +65,19 @@ impl TryRng for TestRng {
 
 impl TryCryptoRng for TestRng {}
 
-/// An in-memory store, with the number of rows that scans have read, and the rows and bytes of all reads.
+/// An in-memory store, with the number of rows that scans have read, and the rows and bytes of all
+/// reads.
 #[derive(Default)]
-pub struct Memory(pub BTreeMap<Vec<u8>, Vec<u8>>, pub Cell<usize>, pub Cell<(usize, usize)>);
+pub struct Memory(
+    pub BTreeMap<Vec<u8>, Vec<u8>>,
+    pub Cell<usize>,
+    pub Cell<(usize, usize)>,
+);
 
 impl Memory {
     fn count_read(&self, value: &[u8]) {
-        self.2.update(|(rows, bytes)| (rows + 1, bytes + value.len()));
+        self.2
+            .update(|(rows, bytes)| (rows + 1, bytes + value.len()));
     }
 
     pub fn apply(&mut self, batch: &Batch) {
@@ -85,13 +92,24 @@ impl Memory {
 
 impl View for Memory {
     fn get(&self, key: &[u8]) -> StoreResult<Option<Vec<u8>>> {
-        Ok(self.0.get(key).inspect(|value| self.count_read(value)).cloned())
+        Ok(self
+            .0
+            .get(key)
+            .inspect(|value| self.count_read(value))
+            .cloned())
     }
 
     fn scan(&self, prefix: &[u8], after: Option<&[u8]>, limit: usize) -> StoreResult<Vec<Row>> {
-        let rows = self.0.range(prefix.to_vec()..).take_while(|(key, _)| key.starts_with(prefix));
-        let rows = rows.filter(|(key, _)| after.is_none_or(|after| key.as_slice() > after)).take(limit);
-        let rows: Vec<Row> = rows.map(|(key, value)| (key.clone(), value.clone())).collect();
+        let rows = self
+            .0
+            .range(prefix.to_vec()..)
+            .take_while(|(key, _)| key.starts_with(prefix));
+        let rows = rows
+            .filter(|(key, _)| after.is_none_or(|after| key.as_slice() > after))
+            .take(limit);
+        let rows: Vec<Row> = rows
+            .map(|(key, value)| (key.clone(), value.clone()))
+            .collect();
         self.1.set(self.1.get() + rows.len());
         rows.iter().for_each(|(_, value)| self.count_read(value));
         Ok(rows)
@@ -99,7 +117,10 @@ impl View for Memory {
 }
 
 pub fn now() -> Now {
-    Now { wall: Timestamp::from_millis(T0), running: Duration::from_secs(1) }
+    Now {
+        wall: Timestamp::from_millis(T0),
+        running: Duration::from_secs(1),
+    }
 }
 
 fn settings() -> Settings {
@@ -118,10 +139,15 @@ fn name16(of: &str) -> [u8; 16] {
     *name32(of).first_chunk().unwrap()
 }
 
-/// Creates the rows for one side of a relationship. All keys are derived from the name `peer`, so both sides match.
+/// Creates the rows for one side of a relationship. All keys are derived from the name `peer`, so
+/// both sides match.
 fn relationship(tx: &mut Tx<'_>, side: Side, peer: &str, state: PeerState) -> RelationshipId {
     let of = |side: Side, what: &str| format!("{side:?} {peer} {what}");
-    let other = if side == Side::Inviter { Side::Scanner } else { Side::Inviter };
+    let other = if side == Side::Inviter {
+        Side::Scanner
+    } else {
+        Side::Inviter
+    };
     let signing = |side| SigningIdentity::from_bytes(&name32(&of(side, "signing")));
     let agreement = |side| AgreementIdentity::from_bytes(&name32(&of(side, "agreement")));
     let route = |side| RouteId::from_bytes(name16(&of(side, "route")));
@@ -130,7 +156,12 @@ fn relationship(tx: &mut Tx<'_>, side: Side, peer: &str, state: PeerState) -> Re
     let new = NewRelationship {
         side,
         petname: peer.to_owned(),
-        their_profile: Profile { name: peer.to_owned(), kind: NodeKind::Person, addresses: Vec::new(), mailbox: 0 },
+        their_profile: Profile {
+            name: peer.to_owned(),
+            kind: NodeKind::Person,
+            addresses: Vec::new(),
+            mailbox: 0,
+        },
         tag: name32(peer),
         my_route: route(side),
         their_route: route(other),
@@ -140,7 +171,8 @@ fn relationship(tx: &mut Tx<'_>, side: Side, peer: &str, state: PeerState) -> Re
         agreement: agreement(side),
         their_verify: signing(other).public().to_bytes(),
         their_static: agreement(other).public(),
-        keys: RelationshipSecret::next(&key("rekey"), key("one"), key("other"), peer.as_bytes()).schedule(),
+        keys: RelationshipSecret::next(&key("rekey"), key("one"), key("other"), peer.as_bytes())
+            .schedule(),
     };
     let until = tx.wall().after(Duration::from_secs(600));
     let mut relationship = Relationship::create(tx, new, until).unwrap();
@@ -148,15 +180,26 @@ fn relationship(tx: &mut Tx<'_>, side: Side, peer: &str, state: PeerState) -> Re
         relationship.state = state;
         (relationship.confirmed_here, relationship.confirmed_there) = (true, true);
         relationship.save(tx);
-        let paired = Body::Paired(crate::wire::body::Paired { profile: relationship.their_profile.clone() });
-        crate::dispatch::capability_entries::begin_log_with(tx, &relationship, &paired, Default::default()).unwrap();
+        let paired = Body::Paired(crate::wire::body::Paired {
+            profile: relationship.their_profile.clone(),
+        });
+        crate::dispatch::capability_entries::begin_log_with(
+            tx,
+            &relationship,
+            &paired,
+            Default::default(),
+        )
+        .unwrap();
     }
     relationship.id
 }
 
 /// Wraps a body as raw bytes, which bypasses the check that the peer can read it.
 fn whatever(body: &Body) -> Body {
-    Body::Unknown { kind: body.kind(), bytes: body.encode() }
+    Body::Unknown {
+        kind: body.kind(),
+        bytes: body.encode(),
+    }
 }
 
 /// Our node.
@@ -203,19 +246,37 @@ impl Ours {
             let id = relationship(&mut tx, side, name, state);
             let (batch, _) = tx.finish();
             memory.apply(&batch);
-            made.push(Peer::new(side, name, state, id, 1_000 * (1 + number as u64)));
+            made.push(Peer::new(
+                side,
+                name,
+                state,
+                id,
+                1_000 * (1 + number as u64),
+            ));
         }
         let (engine, step) = Engine::open(&memory, ours, settings(), now(), &mut rng).unwrap();
         memory.apply(&step.writes);
         let (replies, happened, lines) = (Vec::new(), Vec::new(), BTreeMap::new());
         let (late, links) = (Duration::ZERO, 0);
-        let mut ours = Self { memory, engine, side, rng, links, late, replies, happened, lines, hints: 0 };
+        let mut ours = Self {
+            memory,
+            engine,
+            side,
+            rng,
+            links,
+            late,
+            replies,
+            happened,
+            lines,
+            hints: 0,
+        };
         // Further peers are paired, and have not called yet.
         for peer in made.iter_mut().take(crate::model::limits::SESSIONS_MAX) {
             ours.greeted_by(peer);
             if state == PeerState::Paired {
                 let first = peer.entries(1..=1);
-                peer.tells(&mut ours, first).expect("what an honest peer says first");
+                peer.tells(&mut ours, first)
+                    .expect("what an honest peer says first");
             }
         }
         (ours, made)
@@ -223,24 +284,35 @@ impl Ours {
 
     /// The current time on our node.
     pub fn now(&self) -> Now {
-        Now { wall: now().wall.after(self.late), running: now().running + self.late }
+        Now {
+            wall: now().wall.after(self.late),
+            running: now().running + self.late,
+        }
     }
 
     /// Handles one event. It panics on a store fault.
     pub fn takes(&mut self, event: Event) -> Step {
         let now = self.now();
-        let mut step = self.engine.handle(event, now, &mut self.rng, &self.memory).expect("no peer damages a store");
+        let mut step = self
+            .engine
+            .handle(event, now, &mut self.rng, &self.memory)
+            .expect("no peer damages a store");
         self.memory.apply(&step.writes);
-        let (replies, effects) = step.effects.into_iter().partition(|effect| matches!(effect, Effect::Reply { .. }));
+        let (replies, effects) = step
+            .effects
+            .into_iter()
+            .partition(|effect| matches!(effect, Effect::Reply { .. }));
         step.effects = effects;
-        self.replies.extend(Vec::into_iter(replies).filter_map(|effect| match effect {
-            Effect::Reply { outcome, .. } => Some(outcome),
-            _ => None,
-        }));
+        self.replies
+            .extend(Vec::into_iter(replies).filter_map(|effect| match effect {
+                Effect::Reply { outcome, .. } => Some(outcome),
+                _ => None,
+            }));
         for effect in &step.effects {
             match effect {
                 Effect::Happened(happening) => {
-                    self.happened.push((happening.event, happening.peer.clone().unwrap_or_default()));
+                    self.happened
+                        .push((happening.event, happening.peer.clone().unwrap_or_default()));
                 }
                 Effect::Publish { .. } => self.hints += 1,
                 Effect::Protect { link } => drop(self.lines.insert(*link, true)),
@@ -261,7 +333,11 @@ impl Ours {
     /// Runs one tick, and confirms a replacement of the vault if the tick asks for one.
     pub fn works(&mut self) -> Step {
         let step = self.takes(Event::Tick);
-        if step.effects.iter().any(|effect| matches!(effect, Effect::ReplaceVault)) {
+        if step
+            .effects
+            .iter()
+            .any(|effect| matches!(effect, Effect::ReplaceVault))
+        {
             self.takes(Event::VaultReplaced);
         }
         step
@@ -276,7 +352,8 @@ impl Ours {
         write(&mut tx);
         let (batch, _) = tx.finish();
         self.memory.apply(&batch);
-        let (engine, step) = Engine::open(&self.memory, vault, settings(), now, &mut self.rng).unwrap();
+        let (engine, step) =
+            Engine::open(&self.memory, vault, settings(), now, &mut self.rng).unwrap();
         self.memory.apply(&step.writes);
         self.engine = engine;
     }
@@ -286,8 +363,15 @@ impl Ours {
         let now = self.now();
         let mut outbound_ids = Vec::new();
         for effect in step.effects {
-            if let Effect::Send { outbound_id, message, .. } = effect {
-                self.engine.message_bytes(message, now, &mut self.rng, &self.memory).unwrap();
+            if let Effect::Send {
+                outbound_id,
+                message,
+                ..
+            } = effect
+            {
+                self.engine
+                    .message_bytes(message, now, &mut self.rng, &self.memory)
+                    .unwrap();
                 outbound_ids.push(outbound_id);
             }
         }
@@ -297,13 +381,21 @@ impl Ours {
     /// A command of our person. Its output is `None` while the answer waits for a peer.
     pub fn does<C: Command>(&mut self, command: C) -> Result<Option<C::Output>, Refusal> {
         self.replies.clear();
-        self.takes(Event::Command { ticket: Ticket(1), command: command.erase() });
+        self.takes(Event::Command {
+            ticket: Ticket(1),
+            command: command.erase(),
+        });
         self.reply::<C>()
     }
 
     /// Takes the newest answer. Its output is `None` unless it answers such a command.
     pub fn reply<C: Command>(&mut self) -> Result<Option<C::Output>, Refusal> {
-        Ok(self.replies.pop().transpose()?.and_then(crate::step::command::downcast).map(|(output, _)| output))
+        Ok(self
+            .replies
+            .pop()
+            .transpose()?
+            .and_then(crate::step::command::downcast)
+            .map(|(output, _)| output))
     }
 
     /// Restarts our node, which loses its links and its in-memory state.
@@ -316,7 +408,8 @@ impl Ours {
         let file = self.engine.vault_bytes(&mut self.rng);
         let vault = Vault::read(&file).unwrap().unlock_open().unwrap();
         let settings = Settings { kind, ..settings() };
-        let (engine, step) = Engine::open(&self.memory, vault, settings, self.now(), &mut self.rng).unwrap();
+        let (engine, step) =
+            Engine::open(&self.memory, vault, settings, self.now(), &mut self.rng).unwrap();
         self.memory.apply(&step.writes);
         self.engine = engine;
         self.lines.clear();
@@ -332,25 +425,40 @@ impl Ours {
     /// Reads our store.
     pub fn sees<T>(&mut self, look: impl FnOnce(&mut Tx<'_>) -> T) -> T {
         let (mut rng, now) = (TestRng::default(), self.now());
-        look(&mut Tx::new(&self.memory, self.engine.vault_mut(), &mut rng, now))
+        look(&mut Tx::new(
+            &self.memory,
+            self.engine.vault_mut(),
+            &mut rng,
+            now,
+        ))
     }
 
     fn asked(&mut self, link: Link, request: &SessionRequest) -> Option<SessionAnswer> {
         let (bytes, now) = (request.encode(), self.now());
-        let step = self.takes(Event::Request { link, exchange: Exchange(1), channel: Channel::Session, bytes });
+        let step = self.takes(Event::Request {
+            link,
+            exchange: Exchange(1),
+            channel: Channel::Session,
+            bytes,
+        });
         let mut answer = None;
         for effect in step.effects {
             let message = match effect {
                 Effect::Answer { message, .. } => message,
                 Effect::Send { message, .. } => {
-                    self.engine.message_bytes(message, now, &mut self.rng, &self.memory).unwrap();
+                    self.engine
+                        .message_bytes(message, now, &mut self.rng, &self.memory)
+                        .unwrap();
                     continue;
                 }
                 _ => continue,
             };
             let bytes = match message {
                 Message::Bytes(bytes) => Some(bytes),
-                message => self.engine.message_bytes(message, now, &mut self.rng, &self.memory).unwrap(),
+                message => self
+                    .engine
+                    .message_bytes(message, now, &mut self.rng, &self.memory)
+                    .unwrap(),
             };
             answer = bytes.map(|bytes| SessionAnswer::decode(&bytes).unwrap());
         }
@@ -371,15 +479,26 @@ impl Ours {
     pub fn calls(&mut self) -> (Link, OutboundId, SessionRequest) {
         // This is longer than any backoff after a failure.
         self.late += Duration::from_secs(600);
-        let dialled = self.takes(Event::Tick).effects.into_iter().find_map(|effect| match effect {
-            Effect::Dial { outbound_id, .. } => Some(outbound_id),
-            _ => None,
-        });
+        let dialled = self
+            .takes(Event::Tick)
+            .effects
+            .into_iter()
+            .find_map(|effect| match effect {
+                Effect::Dial { outbound_id, .. } => Some(outbound_id),
+                _ => None,
+            });
         self.links += 1;
         let link = Link(self.links);
-        let step = self.takes(Event::LinkUp { link, outbound_id: Some(dialled.expect("it dials")) });
+        let step = self.takes(Event::LinkUp {
+            link,
+            outbound_id: Some(dialled.expect("it dials")),
+        });
         let said = step.effects.into_iter().find_map(|effect| match effect {
-            Effect::Send { outbound_id, message: Message::Bytes(bytes), .. } => Some((outbound_id, bytes)),
+            Effect::Send {
+                outbound_id,
+                message: Message::Bytes(bytes),
+                ..
+            } => Some((outbound_id, bytes)),
             _ => None,
         });
         let (outbound_id, bytes) = said.expect("it says hello");
@@ -406,21 +525,29 @@ impl Ours {
         self.links += 1;
         peer.link = Link(self.links);
         self.lines.insert(peer.link, false);
-        self.takes(Event::LinkUp { link: peer.link, outbound_id: None });
+        self.takes(Event::LinkUp {
+            link: peer.link,
+            outbound_id: None,
+        });
         self.greeted(peer, session)
     }
 
-    /// The peer says hello over its existing link, since our network treats a second connection from one node as the
-    /// same link.
+    /// The peer says hello over its existing link, since our network treats a second connection
+    /// from one node as the same link.
     pub fn greeted_again_by(&mut self, peer: &mut Peer) {
-        assert!(self.greeted(peer, &format!("session {} again", self.links)), "not welcome");
+        assert!(
+            self.greeted(peer, &format!("session {} again", self.links)),
+            "not welcome"
+        );
     }
 
     /// Lets the peer say hello over its existing link, and returns whether it is welcomed.
     pub fn greeted(&mut self, peer: &mut Peer, session: &str) -> bool {
         peer.session = SessionId(name16(session));
         let (initiator, hello) = peer.hello(self.side);
-        let Some(SessionAnswer::Welcome { noise }) = self.asked(peer.link, &hello) else { return false };
+        let Some(SessionAnswer::Welcome { noise }) = self.asked(peer.link, &hello) else {
+            return false;
+        };
         peer.keys = Some(initiator.finish(&noise).unwrap().0);
         peer.counter = 0;
         true
@@ -431,7 +558,11 @@ impl Peer {
     fn new(side: Side, name: &str, state: PeerState, ours: RelationshipId, seed: u64) -> Self {
         let mut rng = TestRng(seed << 32);
         let (mut memory, vault) = (Memory::default(), vault(&mut rng));
-        let other = if side == Side::Inviter { Side::Scanner } else { Side::Inviter };
+        let other = if side == Side::Inviter {
+            Side::Scanner
+        } else {
+            Side::Inviter
+        };
         let mut tx = Tx::new(&memory, &vault, &mut rng, now());
         let relationship = relationship(&mut tx, other, name, state);
         let (batch, _) = tx.finish();
@@ -465,42 +596,93 @@ impl Peer {
         let session = self.session;
         self.step(|tx, relationship| {
             let keys = relationship.speaking();
-            let role = if ours == Side::Inviter { Side::Scanner } else { Side::Inviter }.role();
+            let role = if ours == Side::Inviter {
+                Side::Scanner
+            } else {
+                Side::Inviter
+            }
+            .role();
             let (answerer, asker) = (keys.their_route.as_bytes(), keys.my_route.as_bytes());
-            let prologue = [PROTOCOL, answerer, asker, &[role.byte()], &keys.generation.to_le_bytes()].concat();
+            let prologue = [
+                PROTOCOL,
+                answerer,
+                asker,
+                &[role.byte()],
+                &keys.generation.to_le_bytes(),
+            ]
+            .concat();
             let (mine, psk) = (relationship.agreement(), keys.psk.key());
-            let started = SessionInitiator::start(&mine, &relationship.their_static, &psk, &prologue, tx.rng);
+            let started =
+                SessionInitiator::start(&mine, &relationship.their_static, &psk, &prologue, tx.rng);
             let (initiator, noise) = started.unwrap();
             let (route, generation) = (keys.their_route, keys.generation);
-            (initiator, SessionRequest::Hello { route, generation, session, noise })
+            (
+                initiator,
+                SessionRequest::Hello {
+                    route,
+                    generation,
+                    session,
+                    noise,
+                },
+            )
         })
     }
 
     /// Answers a hello of ours.
     pub fn welcomes(&mut self, request: &SessionRequest) -> Vec<u8> {
-        let SessionRequest::Hello { generation, noise, .. } = request else { panic!("a hello") };
+        let SessionRequest::Hello {
+            generation, noise, ..
+        } = request
+        else {
+            panic!("a hello")
+        };
         self.step(|tx, relationship| {
-            let keys = relationship.key_set(*generation).expect("it has these keys");
+            let keys = relationship
+                .key_set(*generation)
+                .expect("it has these keys");
             let (answerer, asker) = (keys.my_route.as_bytes(), keys.their_route.as_bytes());
             let role = relationship.side.role().other();
-            let prologue = [PROTOCOL, answerer, asker, &[role.byte()], &generation.to_le_bytes()].concat();
+            let prologue = [
+                PROTOCOL,
+                answerer,
+                asker,
+                &[role.byte()],
+                &generation.to_le_bytes(),
+            ]
+            .concat();
             let (mine, psk) = (relationship.agreement(), keys.psk.key());
-            let (noise, _) = answer(&mine, &relationship.their_static, &psk, &prologue, noise, &[], tx.rng).unwrap();
+            let (noise, _) = answer(
+                &mine,
+                &relationship.their_static,
+                &psk,
+                &prologue,
+                noise,
+                &[],
+                tx.rng,
+            )
+            .unwrap();
             SessionAnswer::Welcome { noise }.encode()
         })
     }
 
     /// Appends any entry to the peer's log, without checks.
     pub fn writes(&mut self, body: &Body, payload: Option<&[u8]>) -> u64 {
-        self.step(|tx, relationship| log::append(tx, &relationship, &whatever(body), payload).unwrap())
+        self.step(|tx, relationship| {
+            log::append(tx, &relationship, &whatever(body), payload).unwrap()
+        })
     }
 
     /// Entries of its log, as they are sent.
-    pub fn entries(&mut self, sequences: std::ops::RangeInclusive<u64>) -> Vec<crate::wire::header::WireEntry> {
+    pub fn entries(
+        &mut self,
+        sequences: std::ops::RangeInclusive<u64>,
+    ) -> Vec<crate::wire::header::WireEntry> {
         self.step(|tx, relationship| {
             sequences
                 .map(|sequence| {
-                    log::wire_entry(tx, relationship.id.scope(relationship.my_log), sequence).unwrap().unwrap()
+                    log::wire_entry(tx, relationship.id.scope(relationship.my_log), sequence)
+                        .unwrap()
+                        .unwrap()
                 })
                 .collect()
         })
@@ -510,8 +692,17 @@ impl Peer {
     pub fn message(&mut self, entries: Vec<crate::wire::header::WireEntry>) -> Sync {
         self.step(|tx, relationship| {
             let their = log::theirs(tx, &relationship).unwrap();
-            let head = log::sign_head(tx, &relationship, tx.wall().after(crate::model::limits::LEASE_MAX)).unwrap();
-            let have = Acknowledged { log: their.log, sequence: their.next - 1, hash: their.last };
+            let head = log::sign_head(
+                tx,
+                &relationship,
+                tx.wall().after(crate::model::limits::LEASE_MAX),
+            )
+            .unwrap();
+            let have = Acknowledged {
+                log: their.log,
+                sequence: their.next - 1,
+                hash: their.last,
+            };
             Sync {
                 heads: vec![head],
                 have: vec![have],
@@ -521,16 +712,30 @@ impl Peer {
         })
     }
 
-    /// A message that shows an entry which our key signed and our home does not have, as if the home were an older
-    /// copy.
+    /// A message that shows an entry which our key signed and our home does not have, as if the
+    /// home were an older copy.
     pub fn knows_more(&mut self, ours: &mut Ours, sequence: u64) -> Sync {
         let message = self.message(Vec::new());
         ours.sees(|tx| {
             let relationship = Relationship::load(tx, self.ours).unwrap();
-            let first = log::kept_header(tx, self.ours.scope(relationship.my_log), 1).unwrap().unwrap();
+            let first = log::kept_header(tx, self.ours.scope(relationship.my_log), 1)
+                .unwrap()
+                .unwrap();
             let header = Header { sequence, ..first };
-            let proof = [&header.to_bytes()[..], &relationship.sign(tx, ENTRY_DOMAIN, &header.to_bytes())].concat();
-            Sync { have: vec![Acknowledged { log: header.log, sequence, hash: header.hash() }], proof, ..message }
+            let proof = [
+                &header.to_bytes()[..],
+                &relationship.sign(tx, ENTRY_DOMAIN, &header.to_bytes()),
+            ]
+            .concat();
+            Sync {
+                have: vec![Acknowledged {
+                    log: header.log,
+                    sequence,
+                    hash: header.hash(),
+                }],
+                proof,
+                ..message
+            }
         })
     }
 
@@ -538,39 +743,87 @@ impl Peer {
     pub fn says(&mut self, ours: &mut Ours, sync: &Sync) -> Option<SessionAnswer> {
         let (counter, keys) = (self.counter, self.keys.as_ref().expect("it said hello"));
         self.counter += 1;
-        let sealed = keys.seal_message(counter, MessageKind::Request, &sync.encode(), &mut self.rng);
-        ours.asked(self.link, &SessionRequest::Sealed { session: self.session, counter, sealed })
+        let sealed =
+            keys.seal_message(counter, MessageKind::Request, &sync.encode(), &mut self.rng);
+        ours.asked(
+            self.link,
+            &SessionRequest::Sealed {
+                session: self.session,
+                counter,
+                sealed,
+            },
+        )
     }
 
     /// Receives and answers the requests that a step sends. Returns the links that they came over.
     pub fn answers(&mut self, ours: &mut Ours, step: Step) -> Vec<Link> {
         let mut links = Vec::new();
         for effect in step.effects {
-            let Effect::Send { outbound_id, link, message, .. } = effect else { continue };
+            let Effect::Send {
+                outbound_id,
+                link,
+                message,
+                ..
+            } = effect
+            else {
+                continue;
+            };
             let now = ours.now();
-            let bytes = ours.engine.message_bytes(message, now, &mut ours.rng, &ours.memory).unwrap().unwrap();
-            let Ok(SessionRequest::Sealed { counter, sealed, .. }) = SessionRequest::decode(&bytes) else {
+            let bytes = ours
+                .engine
+                .message_bytes(message, now, &mut ours.rng, &ours.memory)
+                .unwrap()
+                .unwrap();
+            let Ok(SessionRequest::Sealed {
+                counter, sealed, ..
+            }) = SessionRequest::decode(&bytes)
+            else {
                 panic!("a sealed request")
             };
             let keys = self.keys.take().expect("it said hello");
-            self.hears(Sync::decode(&keys.open_message(counter, MessageKind::Request, &sealed).unwrap()).unwrap());
-            let sealed =
-                keys.seal_message(counter, MessageKind::Answer, &self.message(Vec::new()).encode(), &mut self.rng);
+            self.hears(
+                Sync::decode(
+                    &keys
+                        .open_message(counter, MessageKind::Request, &sealed)
+                        .unwrap(),
+                )
+                .unwrap(),
+            );
+            let sealed = keys.seal_message(
+                counter,
+                MessageKind::Answer,
+                &self.message(Vec::new()).encode(),
+                &mut self.rng,
+            );
             self.keys = Some(keys);
-            ours.takes(Event::Answered { outbound_id, bytes: SessionAnswer::Sealed { sealed }.encode() });
+            ours.takes(Event::Answered {
+                outbound_id,
+                bytes: SessionAnswer::Sealed { sealed }.encode(),
+            });
             links.push(link);
         }
         links
     }
 
     /// Sends entries to our node. `None` if there is no sealed answer.
-    pub fn tells(&mut self, ours: &mut Ours, entries: Vec<crate::wire::header::WireEntry>) -> Option<Sync> {
+    pub fn tells(
+        &mut self,
+        ours: &mut Ours,
+        entries: Vec<crate::wire::header::WireEntry>,
+    ) -> Option<Sync> {
         let message = self.message(entries);
         let counter = self.counter;
         match self.says(ours, &message)? {
             SessionAnswer::Sealed { sealed } => {
                 let keys = self.keys.as_ref().expect("it said hello");
-                Some(Sync::decode(&keys.open_message(counter, MessageKind::Answer, &sealed).unwrap()).unwrap())
+                Some(
+                    Sync::decode(
+                        &keys
+                            .open_message(counter, MessageKind::Answer, &sealed)
+                            .unwrap(),
+                    )
+                    .unwrap(),
+                )
             }
             _ => None,
         }
@@ -583,7 +836,8 @@ impl Peer {
         self.tells(ours, entries)
     }
 
-    /// Sends an entry that the peer wrote, and handles any key rotation step in the answer as an honest peer would.
+    /// Sends an entry that the peer wrote, and handles any key rotation step in the answer as an
+    /// honest peer would.
     pub fn says_entry(&mut self, ours: &mut Ours, sequence: u64) {
         let entries = self.entries(sequence..=sequence);
         let answer = self.tells(ours, entries).expect("an answer");
@@ -594,7 +848,8 @@ impl Peer {
     pub fn hears(&mut self, said: Sync) {
         for entry in said.entries {
             self.step(|tx, mut relationship| {
-                if let log::Received::New(verified) = log::receive(tx, &relationship, &entry).unwrap()
+                if let log::Received::New(verified) =
+                    log::receive(tx, &relationship, &entry).unwrap()
                     && let Some(step) = verified.wire().read()
                 {
                     rekey::received(tx, &mut relationship, &step).unwrap();

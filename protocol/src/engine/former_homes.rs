@@ -1,7 +1,8 @@
 //! Probes for a peer's old home after a restore, and ends the pause if it is not found.
 //!
-//! A person's old node dials us by itself. A company's does not, so during the pause we probe its old addresses and
-//! boxes with its old keys every hour. That goes on for the full time if the company's domain ends the pause early.
+//! A person's old node dials us by itself. A company's does not, so during the pause we probe its
+//! old addresses and boxes with its old keys every hour. That goes on for the full time if the
+//! company's domain ends the pause early.
 
 use std::{collections::BTreeMap, time::Duration};
 
@@ -60,17 +61,26 @@ impl Live {
         for (key, former) in rows {
             let id = RelationshipId::from_bytes(key.sixteen(0));
             let open = Relationship::find(tx, id)?.filter(Relationship::may_be_told);
-            let until = open.as_ref().and_then(|relationship| relationship.doubts.paused_until);
+            let until = open
+                .as_ref()
+                .and_then(|relationship| relationship.doubts.paused_until);
             if until.is_none() && !(open.is_some() && restore_key::ended_early(tx, id)?) {
                 former.expire(tx, id, now.wall);
                 continue;
             }
             if let Some(until) = until.filter(|until| now.wall < *until) {
-                self.probes.pause_ends = Some(self.probes.pause_ends.map_or(until, |first| first.min(until)));
+                self.probes.pause_ends = Some(
+                    self.probes
+                        .pause_ends
+                        .map_or(until, |first| first.min(until)),
+                );
             }
             if !self.probes.is_probing(id) {
                 if let Some(relationship) = &open {
-                    former.homes.iter().for_each(|home| self.probe(tx, relationship, home));
+                    former
+                        .homes
+                        .iter()
+                        .for_each(|home| self.probe(tx, relationship, home));
                 }
                 self.lift_if_due(tx, id)?;
             }
@@ -78,9 +88,12 @@ impl Live {
         Ok(())
     }
 
-    /// Dials the addresses and the boxes of a former home separately, since a thief may answer at the addresses.
+    /// Dials the addresses and the boxes of a former home separately, since a thief may answer at
+    /// the addresses.
     fn probe(&mut self, tx: &mut Tx<'_>, relationship: &Relationship, home: &FormerHome) {
-        let Some(keys) = home.sets.first() else { return };
+        let Some(keys) = home.sets.first() else {
+            return;
+        };
 
         let mut routes = Vec::new();
         for former in &relationship.their_former_boxes {
@@ -94,32 +107,52 @@ impl Live {
         for (addresses, routes) in [(home.addresses.clone(), Vec::new()), (Vec::new(), routes)] {
             if !addresses.is_empty() || !routes.is_empty() {
                 let outbound_id = self.outbound_id();
-                self.probes.under_way.insert(outbound_id, (relationship.id, keys.duplicate()));
+                self.probes
+                    .under_way
+                    .insert(outbound_id, (relationship.id, keys.duplicate()));
                 tx.effect(boxes::dial(outbound_id, addresses, routes));
             }
         }
     }
 
-    pub(super) fn probe_connected(&mut self, tx: &mut Tx<'_>, link: Link, dial: OutboundId) -> StepResult<()> {
+    pub(super) fn probe_connected(
+        &mut self,
+        tx: &mut Tx<'_>,
+        link: Link,
+        dial: OutboundId,
+    ) -> StepResult<()> {
         self.link_up(tx, link, Some(dial))?;
-        let Some((id, keys)) = self.probes.under_way.remove(&dial) else { return Ok(()) };
+        let Some((id, keys)) = self.probes.under_way.remove(&dial) else {
+            return Ok(());
+        };
         let (outbound_id, relationship) = (self.outbound_id(), Relationship::load(tx, id)?);
         self.send_recall(tx, &relationship, link)?;
-        if let Some(bytes) = self.sessions.hello(tx, &relationship, &keys, link, outbound_id) {
+        if let Some(bytes) = self
+            .sessions
+            .hello(tx, &relationship, &keys, link, outbound_id)
+        {
             self.probes.under_way.insert(outbound_id, (id, keys));
-            tx.effect(Effect::Send { outbound_id, link, channel: Channel::Session, message: Message::Bytes(bytes) });
+            tx.effect(Effect::Send {
+                outbound_id,
+                link,
+                channel: Channel::Session,
+                message: Message::Bytes(bytes),
+            });
         }
         Ok(())
     }
 
-    /// Ends a probe. `answer` is the answer to its hello, or `None` if the dial or the hello failed.
+    /// Ends a probe. `answer` is the answer to its hello, or `None` if the dial or the hello
+    /// failed.
     pub(super) fn probe_ended(
         &mut self,
         tx: &mut Tx<'_>,
         outbound_id: OutboundId,
         answer: Option<&[u8]>,
     ) -> StepResult<()> {
-        let Some((id, _)) = self.probes.under_way.remove(&outbound_id) else { return Ok(()) };
+        let Some((id, _)) = self.probes.under_way.remove(&outbound_id) else {
+            return Ok(());
+        };
         if let Some(hello) = self.sessions.take_hello(outbound_id) {
             let link = hello.link;
             if let Some(Ok(SessionAnswer::Welcome { noise })) = answer.map(SessionAnswer::decode)
@@ -135,8 +168,8 @@ impl Live {
         self.lift_if_due(tx, id)
     }
 
-    /// Answers a hello that was made with former keys. It may be a replay, so nothing else happens until a message
-    /// decrypts in its session.
+    /// Answers a hello that was made with former keys. It may be a replay, so nothing else happens
+    /// until a message decrypts in its session.
     pub(super) fn answer_former_home(
         &mut self,
         tx: &mut Tx<'_>,
@@ -147,7 +180,10 @@ impl Live {
     ) -> StepResult<Option<Vec<u8>>> {
         let former = FormerKeys::of(tx, relationship.id)?;
         let mut sets = former.named(route, generation, tx.wall());
-        let answer = sets.find_map(|set| self.sessions.answer_hello(tx, relationship, session, set, noise));
+        let answer = sets.find_map(|set| {
+            self.sessions
+                .answer_hello(tx, relationship, session, set, noise)
+        });
         if answer.is_some() {
             self.sessions.object(session, Objection::Replaced);
         }
@@ -157,8 +193,15 @@ impl Live {
     /// A pause ends when its time is over and the last probes have found nobody.
     fn lift_if_due(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> StepResult<()> {
         let mut relationship = Relationship::load(tx, id)?;
-        let is_due = relationship.doubts.paused_until.is_some_and(|until| until <= tx.wall());
-        if is_due && !self.probes.is_probing(id) && claim::lift(tx, &mut relationship)? && self.sessions.is_live(id) {
+        let is_due = relationship
+            .doubts
+            .paused_until
+            .is_some_and(|until| until <= tx.wall());
+        if is_due
+            && !self.probes.is_probing(id)
+            && claim::lift(tx, &mut relationship)?
+            && self.sessions.is_live(id)
+        {
             self.cut_all(tx, &relationship)?;
         }
         Ok(())

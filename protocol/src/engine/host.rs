@@ -1,11 +1,12 @@
 //! Drives the person's engine and the engines of their assistants as one.
 //!
-//! Each assistant has its own engine, vault and range of store keys. The host acts as the network between the assistant
-//! and the person. Messages pass in memory, but are sealed, signed and checked as between any two nodes. An assistant
-//! can reach nobody else.
+//! Each assistant has its own engine, vault and range of store keys. The host acts as the network
+//! between the assistant and the person. Messages pass in memory, but are sealed, signed and
+//! checked as between any two nodes. An assistant can reach nobody else.
 //!
-//! All messages that an event causes are exchanged within its step, and both sides' writes share one commit. After a
-//! crash neither side is ahead of the other, and no answer leaves before its read is counted on disk.
+//! All messages that an event causes are exchanged within its step, and both sides' writes share
+//! one commit. After a crash neither side is ahead of the other, and no answer leaves before its
+//! read is counted on disk.
 
 use std::{
     collections::{BTreeMap, VecDeque},
@@ -26,7 +27,9 @@ use crate::{
     peer::relationship::Relationship,
     sharing::agent::{Agent, AgentId, Change, PERSON, VaultRow},
     step::{
-        command::{self, AnyCommand, Command, NodeKind, Outcome, PeerState, Ticket, WordsAre, downcast},
+        command::{
+            self, AnyCommand, Command, NodeKind, Outcome, PeerState, Ticket, WordsAre, downcast,
+        },
         effect::{Effect, Message},
         event::Event,
         store::{Overlay, Row, StoreFault, StoreResult, View},
@@ -43,11 +46,12 @@ pub(super) fn is_inside(link: Link) -> bool {
     link.0 >= INSIDE
 }
 
-/// The tickets of the host's own commands: one whose answer it reads, and one whose answer it drops.
+/// The tickets of the host's own commands: one whose answer it reads, and one whose answer it
+/// drops.
 const AWAITED: Ticket = Ticket(u64::MAX);
 const IGNORED: Ticket = Ticket(u64::MAX - 1);
-/// Ticks that a removed assistant gets to confirm that it dropped its loans. Each loan takes one, between those of
-/// other jobs.
+/// Ticks that a removed assistant gets to confirm that it dropped its loans. Each loan takes one,
+/// between those of other jobs.
 const LAST_TICKS: usize = 256;
 
 /// The engines of one home.
@@ -87,7 +91,8 @@ struct HostStep<'a> {
 }
 
 impl Host {
-    /// Opens all engines. Assistants are removed if the home was restored or no longer has a passphrase.
+    /// Opens all engines. Assistants are removed if the home was restored or no longer has a
+    /// passphrase.
     pub fn open(
         view: &dyn View,
         vault: Vault,
@@ -97,7 +102,12 @@ impl Host {
     ) -> StoreResult<(Self, Step)> {
         let is_protected = vault.protection() == ProtectionKind::Passphrase;
         let (person, step) = Engine::open(view, vault, settings, now, rng)?;
-        let mut host = Self { person, holders: BTreeMap::new(), last_number: INSIDE, sweeps: true };
+        let mut host = Self {
+            person,
+            holders: BTreeMap::new(),
+            last_number: INSIDE,
+            sweeps: true,
+        };
         let mut turn = HostStep::new(&mut host, view, rng, now);
         turn.step = step;
         let agents = turn.read(Agent::all)?;
@@ -105,7 +115,8 @@ impl Host {
             let id = AgentId::of(&agent.name);
             let row: Option<VaultRow> = turn.read(|tx| tx.get(&id.key(Table::AgentVaults)))?;
             let vault = row.and_then(|row| Vault::read(&row.0).ok()?.unlock_open().ok());
-            let vault = vault.ok_or_else(|| StoreFault::damaged("an assistant's keys are missing"))?;
+            let vault =
+                vault.ok_or_else(|| StoreFault::damaged("an assistant's keys are missing"))?;
             turn.start(&agent.name, vault, agent.space, Some(agent.relationship))?;
         }
         // All are started first, since the person's engine dials all its peers at once.
@@ -115,12 +126,24 @@ impl Host {
 
             let is_restored = turn.state(agent.relationship)? == PeerState::Restored;
             if is_restored {
-                // The assistant comes from the same backup, so it has no reason to pause the person.
-                let command = command::Resume { peer: PERSON.to_owned() }.erase();
-                turn.run(Side::Agent(id), Event::Command { ticket: IGNORED, command })?;
+                // The assistant comes from the same backup, so it has no reason to pause the
+                // person.
+                let command = command::Resume {
+                    peer: PERSON.to_owned(),
+                }
+                .erase();
+                turn.run(
+                    Side::Agent(id),
+                    Event::Command {
+                        ticket: IGNORED,
+                        command,
+                    },
+                )?;
             }
             if is_restored || !is_protected {
-                turn.tell(command::Forget { peer: agent.relationship.long() })?;
+                turn.tell(command::Forget {
+                    peer: agent.relationship.long(),
+                })?;
             }
         }
         let step = turn.finish()?;
@@ -128,9 +151,20 @@ impl Host {
     }
 
     /// As [`Engine::handle`].
-    pub fn handle(&mut self, event: Event, now: Now, rng: &mut dyn CryptoRng, view: &dyn View) -> StoreResult<Step> {
-        let is_ours =
-            matches!(event, Event::Command { command: AnyCommand::AddAgent { .. } | AnyCommand::AsAgent(..), .. });
+    pub fn handle(
+        &mut self,
+        event: Event,
+        now: Now,
+        rng: &mut dyn CryptoRng,
+        view: &dyn View,
+    ) -> StoreResult<Step> {
+        let is_ours = matches!(
+            event,
+            Event::Command {
+                command: AnyCommand::AddAgent { .. } | AnyCommand::AsAgent(..),
+                ..
+            }
+        );
         if self.holders.is_empty() && !self.sweeps && !is_ours {
             return self.person.handle(event, now, rng, view);
         }
@@ -146,8 +180,14 @@ impl Host {
     /// As [`Engine::wake_in`].
     #[must_use]
     pub fn wake_in(&self, now: Now) -> Option<Duration> {
-        let holders = self.holders.values().filter_map(|holder| holder.engine.wake_in(now));
-        holders.chain(self.person.wake_in(now)).chain(self.sweeps.then_some(Duration::ZERO)).min()
+        let holders = self
+            .holders
+            .values()
+            .filter_map(|holder| holder.engine.wake_in(now));
+        holders
+            .chain(self.person.wake_in(now))
+            .chain(self.sweeps.then_some(Duration::ZERO))
+            .min()
     }
 
     /// The person's engine, which builds every message for the network.
@@ -165,11 +205,16 @@ impl Host {
     }
 
     fn at(&self, link: Link) -> Option<AgentId> {
-        self.holders.iter().find(|(_, holder)| holder.link == Some(link)).map(|(id, _)| *id)
+        self.holders
+            .iter()
+            .find(|(_, holder)| holder.link == Some(link))
+            .map(|(id, _)| *id)
     }
 
     fn holder(&mut self, id: AgentId) -> &mut Holder {
-        self.holders.get_mut(&id).expect("a holder is removed only when nothing is queued for it")
+        self.holders
+            .get_mut(&id)
+            .expect("a holder is removed only when nothing is queued for it")
     }
 }
 
@@ -191,9 +236,17 @@ impl<'a> HostStep<'a> {
         let outcome = match command {
             AnyCommand::AsAgent(id, command) if self.host.holders.contains_key(&id) => {
                 self.connect(id)?;
-                return self.run(Side::Agent(id), Event::Command { ticket, command: *command });
+                return self.run(
+                    Side::Agent(id),
+                    Event::Command {
+                        ticket,
+                        command: *command,
+                    },
+                );
             }
-            AnyCommand::AsAgent(id, _) => Err(Refusal::NoAgent { name: id.to_string() }),
+            AnyCommand::AsAgent(id, _) => Err(Refusal::NoAgent {
+                name: id.to_string(),
+            }),
             AnyCommand::AddAgent { name, company } => match self.add(name, company) {
                 Ok(()) => Ok((command::AddAgent::output(()), Vec::new())),
                 Err(StepError::Refused(refusal)) => Err(refusal),
@@ -214,20 +267,49 @@ impl<'a> HostStep<'a> {
         let relationship = self.pair(id, &name)?;
         self.host.holder(id).relationship = Some(relationship);
         self.save_vault(id);
-        Ok(self.tell(Change::Add(Agent { name, company, relationship, space }))?)
+        Ok(self.tell(Change::Add(Agent {
+            name,
+            company,
+            relationship,
+            space,
+        }))?)
     }
 
-    /// Pairs an assistant with the person. No words are compared, because the invitation never leaves this step.
+    /// Pairs an assistant with the person. No words are compared, because the invitation never
+    /// leaves this step.
     fn pair(&mut self, id: AgentId, name: &str) -> StepResult<RelationshipId> {
-        let (agent, failed) = (Side::Agent(id), || StepError::from(Refusal::PairingFailed {}));
-        let confirm = |id| command::Confirm { id, words: WordsAre::TheSame };
+        let (agent, failed) = (Side::Agent(id), || {
+            StepError::from(Refusal::PairingFailed {})
+        });
+        let confirm = |id| command::Confirm {
+            id,
+            words: WordsAre::TheSame,
+        };
         let invite = command::Invite::new(INVITATION_LIFETIME);
         let (invitation, text, _) = self.ask(agent, invite)?;
-        let ours = self.ask(Side::Person, command::Accept { text, petname: None })?;
+        let ours = self.ask(
+            Side::Person,
+            command::Accept {
+                text,
+                petname: None,
+            },
+        )?;
         let theirs = self.ask(agent, confirm(invitation))?;
         self.ask(Side::Person, confirm(ours.id))?;
-        self.ask(agent, command::Rename { old: theirs.peer.ok_or_else(failed)?, new: PERSON.to_owned() })?;
-        self.ask(Side::Person, command::Rename { old: ours.peer.ok_or_else(failed)?, new: name.to_owned() })?;
+        self.ask(
+            agent,
+            command::Rename {
+                old: theirs.peer.ok_or_else(failed)?,
+                new: PERSON.to_owned(),
+            },
+        )?;
+        self.ask(
+            Side::Person,
+            command::Rename {
+                old: ours.peer.ok_or_else(failed)?,
+                new: name.to_owned(),
+            },
+        )?;
         Ok(self.read(|tx| Relationship::paired(tx, name))?.id)
     }
 
@@ -239,24 +321,52 @@ impl<'a> HostStep<'a> {
         relationship: Option<RelationshipId>,
     ) -> StoreResult<()> {
         let (id, settings) = (AgentId::of(name), Settings::new(name, NodeKind::Agent));
-        let view = Space { all: Overlay::new(self.view, &self.step.writes), space };
+        let view = Space {
+            all: Overlay::new(self.view, &self.step.writes),
+            space,
+        };
         let (engine, step) = Engine::open(&view, vault, settings, self.now, self.rng)?;
-        self.host.holders.insert(id, Holder { engine, space, relationship, link: None });
+        self.host.holders.insert(
+            id,
+            Holder {
+                engine,
+                space,
+                relationship,
+                link: None,
+            },
+        );
         self.take(Side::Agent(id), step)?;
-        self.run(Side::Agent(id), Event::Listening { addresses: vec![address(space)] })
+        self.run(
+            Side::Agent(id),
+            Event::Listening {
+                addresses: vec![address(space)],
+            },
+        )
     }
 
     fn connect(&mut self, id: AgentId) -> StoreResult<()> {
         match *self.host.holder(id) {
-            Holder { link: None, relationship: Some(peer), .. } => self.tell(command::Sync { peer: Some(peer.long()) }),
+            Holder {
+                link: None,
+                relationship: Some(peer),
+                ..
+            } => self.tell(command::Sync {
+                peer: Some(peer.long()),
+            }),
             _ => Ok(()),
         }
     }
 
-    /// One engine works per tick, because the step in which the person's engine changes a key of its vault must write
-    /// nothing.
+    /// One engine works per tick, because the step in which the person's engine changes a key of
+    /// its vault must write nothing.
     fn tick(&mut self) -> StoreResult<()> {
-        match self.host.holders.keys().copied().find(|id| self.host.is_due(*id, self.now)) {
+        match self
+            .host
+            .holders
+            .keys()
+            .copied()
+            .find(|id| self.host.is_due(*id, self.now))
+        {
             Some(id) => self.run(Side::Agent(id), Event::Tick),
             None if self.host.sweeps => self.sweep(),
             None => self.run(Side::Person, Event::Tick),
@@ -266,12 +376,22 @@ impl<'a> HostStep<'a> {
     /// Deletes one page of the rows that belong to no assistant.
     fn sweep(&mut self) -> StoreResult<()> {
         let mut after = None;
-        while let Some((key, _)) = self.view.scan(&[Table::AgentRows.byte()], after.as_deref(), 1)?.pop() {
+        while let Some((key, _)) = self
+            .view
+            .scan(&[Table::AgentRows.byte()], after.as_deref(), 1)?
+            .pop()
+        {
             let space = Key::from_stored(key).sixteen(0);
-            if self.host.holders.values().all(|holder| holder.space != space) {
+            if self
+                .host
+                .holders
+                .values()
+                .all(|holder| holder.space != space)
+            {
                 let rows = self.view.scan(&within(space, &[]), None, STEP_WRITES_MAX)?;
                 self.host.sweeps = !rows.is_empty();
-                rows.into_iter().for_each(|(key, _)| self.step.writes.delete(key));
+                rows.into_iter()
+                    .for_each(|(key, _)| self.step.writes.delete(key));
                 return Ok(());
             }
             after = Some(within(space, &[u8::MAX]));
@@ -282,9 +402,18 @@ impl<'a> HostStep<'a> {
 
     /// Removes the assistants whose relationship ended in this step, or never began.
     fn finish(mut self) -> StoreResult<Step> {
-        for (id, peer) in Vec::from_iter(self.host.holders.iter().map(|(id, holder)| (*id, holder.relationship))) {
+        for (id, peer) in Vec::from_iter(
+            self.host
+                .holders
+                .iter()
+                .map(|(id, holder)| (*id, holder.relationship)),
+        ) {
             if let Some(peer) = peer
-                && (self.step.writes.written(Key::relationship(peer).as_bytes()).is_none()
+                && (self
+                    .step
+                    .writes
+                    .written(Key::relationship(peer).as_bytes())
+                    .is_none()
                     || self.state(peer)? != PeerState::Closed)
             {
                 continue;
@@ -304,7 +433,12 @@ impl<'a> HostStep<'a> {
     }
 
     fn read<T>(&mut self, look: impl FnOnce(&Tx<'_>) -> T) -> T {
-        look(&Tx::new(&Overlay::new(self.view, &self.step.writes), self.host.person.vault_mut(), self.rng, self.now))
+        look(&Tx::new(
+            &Overlay::new(self.view, &self.step.writes),
+            self.host.person.vault_mut(),
+            self.rng,
+            self.now,
+        ))
     }
 
     fn state(&mut self, peer: RelationshipId) -> StoreResult<PeerState> {
@@ -312,36 +446,70 @@ impl<'a> HostStep<'a> {
     }
 
     fn ask<C: Command>(&mut self, side: Side, command: C) -> StepResult<C::Output> {
-        self.run(side, Event::Command { ticket: AWAITED, command: command.erase() })?;
-        Ok(self.reply.take().transpose()?.and_then(downcast).ok_or(Refusal::PairingFailed {})?.0)
+        self.run(
+            side,
+            Event::Command {
+                ticket: AWAITED,
+                command: command.erase(),
+            },
+        )?;
+        Ok(self
+            .reply
+            .take()
+            .transpose()?
+            .and_then(downcast)
+            .ok_or(Refusal::PairingFailed {})?
+            .0)
     }
 
     fn tell(&mut self, command: impl Command) -> StoreResult<()> {
-        self.run(Side::Person, Event::Command { ticket: IGNORED, command: command.erase() })
+        self.run(
+            Side::Person,
+            Event::Command {
+                ticket: IGNORED,
+                command: command.erase(),
+            },
+        )
     }
 
     /// Handles an event and all that follows from it between the engines.
     fn run(&mut self, side: Side, event: Event) -> StoreResult<()> {
         self.queue.push_back((side, event));
         while let Some((side, event)) = self.queue.pop_front() {
-            let step = self.with(side, |engine, now, rng, view| engine.handle(event, now, rng, view))?;
+            let step = self.with(side, |engine, now, rng, view| {
+                engine.handle(event, now, rng, view)
+            })?;
             self.take(side, step)?;
             // An engine answers at once or never.
             if self.queue.is_empty() {
                 let unanswered = std::mem::take(&mut self.requests).into_values();
-                self.queue.extend(unanswered.map(|(side, outbound_id)| (side, Event::Failed { outbound_id })));
+                self.queue.extend(
+                    unanswered.map(|(side, outbound_id)| (side, Event::Failed { outbound_id })),
+                );
             }
         }
         Ok(())
     }
 
-    fn with<T>(&mut self, side: Side, work: impl FnOnce(&mut Engine, Now, &mut dyn CryptoRng, &dyn View) -> T) -> T {
+    fn with<T>(
+        &mut self,
+        side: Side,
+        work: impl FnOnce(&mut Engine, Now, &mut dyn CryptoRng, &dyn View) -> T,
+    ) -> T {
         let all = Overlay::new(self.view, &self.step.writes);
         match side {
             Side::Person => work(&mut self.host.person, self.now, self.rng, &all),
             Side::Agent(id) => {
                 let holder = self.host.holder(id);
-                work(&mut holder.engine, self.now, self.rng, &Space { all, space: holder.space })
+                work(
+                    &mut holder.engine,
+                    self.now,
+                    self.rng,
+                    &Space {
+                        all,
+                        space: holder.space,
+                    },
+                )
             }
         }
     }
@@ -359,44 +527,100 @@ impl<'a> HostStep<'a> {
             self.step.writes.append(step.writes);
             self.step.changed.extend(step.changed);
         }
-        step.effects.into_iter().try_for_each(|effect| self.perform(side, effect))
+        step.effects
+            .into_iter()
+            .try_for_each(|effect| self.perform(side, effect))
     }
 
     fn perform(&mut self, side: Side, effect: Effect) -> StoreResult<()> {
         match (side, effect) {
-            (_, Effect::Reply { ticket: AWAITED, outcome }) => self.reply = Some(outcome),
             (
                 _,
-                Effect::Reply { ticket: IGNORED, .. }
-                | Effect::Protect { link: Link(INSIDE..) }
-                | Effect::Refuse { exchange: Exchange(INSIDE..) },
+                Effect::Reply {
+                    ticket: AWAITED,
+                    outcome,
+                },
+            ) => self.reply = Some(outcome),
+            (
+                _,
+                Effect::Reply {
+                    ticket: IGNORED, ..
+                }
+                | Effect::Protect {
+                    link: Link(INSIDE..),
+                }
+                | Effect::Refuse {
+                    exchange: Exchange(INSIDE..),
+                },
             ) => {}
-            (_, Effect::Close { link: link @ Link(INSIDE..) }) => {
+            (
+                _,
+                Effect::Close {
+                    link: link @ Link(INSIDE..),
+                },
+            ) => {
                 if let Some(id) = self.host.at(link) {
                     self.cut(id);
                 }
             }
-            (_, Effect::Send { outbound_id, link: link @ Link(INSIDE..), channel, message }) => {
-                let Some(bytes) = self.bytes(side, message)? else { return Ok(()) };
+            (
+                _,
+                Effect::Send {
+                    outbound_id,
+                    link: link @ Link(INSIDE..),
+                    channel,
+                    message,
+                },
+            ) => {
+                let Some(bytes) = self.bytes(side, message)? else {
+                    return Ok(());
+                };
                 let exchange = Exchange(self.host.number());
                 self.requests.insert(exchange.0, (side, outbound_id));
                 if let Some(id) = self.host.at(link) {
-                    let other = if side == Side::Person { Side::Agent(id) } else { Side::Person };
-                    self.queue.push_back((other, Event::Request { link, exchange, channel, bytes }));
+                    let other = if side == Side::Person {
+                        Side::Agent(id)
+                    } else {
+                        Side::Person
+                    };
+                    self.queue.push_back((
+                        other,
+                        Event::Request {
+                            link,
+                            exchange,
+                            channel,
+                            bytes,
+                        },
+                    ));
                 }
             }
-            (_, Effect::Answer { exchange: Exchange(number @ INSIDE..), message }) => {
+            (
+                _,
+                Effect::Answer {
+                    exchange: Exchange(number @ INSIDE..),
+                    message,
+                },
+            ) => {
                 if let Some(bytes) = self.bytes(side, message)?
                     && let Some((asker, outbound_id)) = self.requests.remove(&number)
                 {
-                    self.queue.push_back((asker, Event::Answered { outbound_id, bytes }));
+                    self.queue
+                        .push_back((asker, Event::Answered { outbound_id, bytes }));
                 }
             }
-            (Side::Person, Effect::Dial { outbound_id, addresses }) => self.dial(outbound_id, addresses),
-            (Side::Person, effect) | (_, effect @ Effect::Reply { .. }) => self.step.effects.push(effect),
-            (Side::Agent(_), Effect::Dial { outbound_id, .. }) => {
-                self.queue.push_back((side, Event::DialFailed { outbound_id }))
+            (
+                Side::Person,
+                Effect::Dial {
+                    outbound_id,
+                    addresses,
+                },
+            ) => self.dial(outbound_id, addresses),
+            (Side::Person, effect) | (_, effect @ Effect::Reply { .. }) => {
+                self.step.effects.push(effect)
             }
+            (Side::Agent(_), Effect::Dial { outbound_id, .. }) => self
+                .queue
+                .push_back((side, Event::DialFailed { outbound_id })),
             (Side::Agent(id), Effect::ReplaceVault) => {
                 self.save_vault(id);
                 self.queue.push_back((side, Event::VaultReplaced));
@@ -408,30 +632,60 @@ impl<'a> HostStep<'a> {
     }
 
     fn bytes(&mut self, side: Side, message: Message) -> StoreResult<Option<Vec<u8>>> {
-        self.with(side, |engine, now, rng, view| engine.message_bytes(message, now, rng, view))
+        self.with(side, |engine, now, rng, view| {
+            engine.message_bytes(message, now, rng, view)
+        })
     }
 
     fn dial(&mut self, outbound_id: OutboundId, addresses: Vec<String>) {
-        let Some((&id, _)) = self.host.holders.iter().find(|(_, holder)| addresses == [address(holder.space)]) else {
-            return self.step.effects.push(Effect::Dial { outbound_id, addresses });
+        let Some((&id, _)) = self
+            .host
+            .holders
+            .iter()
+            .find(|(_, holder)| addresses == [address(holder.space)])
+        else {
+            return self.step.effects.push(Effect::Dial {
+                outbound_id,
+                addresses,
+            });
         };
         self.cut(id);
         let link = Link(self.host.number());
         self.host.holder(id).link = Some(link);
-        self.queue.push_back((Side::Agent(id), Event::LinkUp { link, outbound_id: None }));
-        self.queue.push_back((Side::Person, Event::LinkUp { link, outbound_id: Some(outbound_id) }));
+        self.queue.push_back((
+            Side::Agent(id),
+            Event::LinkUp {
+                link,
+                outbound_id: None,
+            },
+        ));
+        self.queue.push_back((
+            Side::Person,
+            Event::LinkUp {
+                link,
+                outbound_id: Some(outbound_id),
+            },
+        ));
     }
 
     fn cut(&mut self, id: AgentId) {
         if let Some(link) = self.host.holder(id).link.take() {
-            self.queue.extend([Side::Agent(id), Side::Person].map(|side| (side, Event::LinkDown { link })));
+            self.queue.extend(
+                [Side::Agent(id), Side::Person].map(|side| (side, Event::LinkDown { link })),
+            );
         }
     }
 
     fn save_vault(&mut self, id: AgentId) {
         let vault = VaultRow(self.host.holder(id).engine.vault_bytes(self.rng).to_vec());
         let command = Change::Vault(id, vault).erase();
-        self.queue.push_back((Side::Person, Event::Command { ticket: IGNORED, command }));
+        self.queue.push_back((
+            Side::Person,
+            Event::Command {
+                ticket: IGNORED,
+                command,
+            },
+        ));
     }
 }
 
@@ -457,7 +711,12 @@ impl View for Space<'_> {
 
     fn scan(&self, prefix: &[u8], after: Option<&[u8]>, limit: usize) -> StoreResult<Vec<Row>> {
         let after = after.map(|key| within(self.space, key));
-        let rows = self.all.scan(&within(self.space, prefix), after.as_deref(), limit)?;
-        Ok(rows.into_iter().map(|(key, value)| (key[1 + self.space.len()..].to_vec(), value)).collect())
+        let rows = self
+            .all
+            .scan(&within(self.space, prefix), after.as_deref(), limit)?;
+        Ok(rows
+            .into_iter()
+            .map(|(key, value)| (key[1 + self.space.len()..].to_vec(), value))
+            .collect())
     }
 }

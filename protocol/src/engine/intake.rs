@@ -9,7 +9,10 @@ use crate::{
     model::{
         id::RelationshipId,
         limit::Limit,
-        limits::{ALL_QUOTAS_BYTES, MESSAGE_HEAVY_BYTES, MESSAGE_WRITES_MAX, QUOTA_BYTES, QUOTA_RESERVED_BYTES},
+        limits::{
+            ALL_QUOTAS_BYTES, MESSAGE_HEAVY_BYTES, MESSAGE_WRITES_MAX, QUOTA_BYTES,
+            QUOTA_RESERVED_BYTES,
+        },
     },
     operations::restore::claim,
     peer::{
@@ -37,7 +40,8 @@ use crate::{
 #[derive(Clone, Copy)]
 pub(super) enum Source {
     Session(SessionRef),
-    /// A market kept it, perhaps for weeks. It is fresh if it is newer than all that came that way before.
+    /// A market kept it, perhaps for weeks. It is fresh if it is newer than all that came that way
+    /// before.
     Kept {
         peer: RelationshipId,
         is_fresh: bool,
@@ -45,8 +49,8 @@ pub(super) enum Source {
 }
 
 impl Live {
-    /// Processes one message: verifies its `have`, applies its entries, then records the `have`, and last takes its
-    /// heads.
+    /// Processes one message: verifies its `have`, applies its entries, then records the `have`,
+    /// and last takes its heads.
     pub(super) fn sync(&mut self, tx: &mut Tx<'_>, source: Source, sync: Sync) -> StepResult<()> {
         let (id, session) = match source {
             Source::Kept { peer, .. } => (peer, None),
@@ -58,7 +62,13 @@ impl Live {
         let noted_before = Noted::of(tx, id)?;
         let mut noted = noted_before;
         let claims = self.judge_have(tx, id, &sync, &mut noted)?;
-        if matches!(source, Source::Kept { is_fresh: false, .. }) {
+        if matches!(
+            source,
+            Source::Kept {
+                is_fresh: false,
+                ..
+            }
+        ) {
             noted.false_claim_at = noted_before.false_claim_at;
         }
         if matches!(source, Source::Kept { is_fresh: true, .. }) {
@@ -92,13 +102,21 @@ impl Live {
         }
         if let Some(head) = log::theirs(tx, &relationship)?.head {
             self.sessions.heard(id, head.at, tx.now.running);
-            expiry::confirm(tx, &relationship, head.at, session.and(sync.heads.last()).map(SignedHead::at))?;
+            expiry::confirm(
+                tx,
+                &relationship,
+                head.at,
+                session.and(sync.heads.last()).map(SignedHead::at),
+            )?;
         }
         noted.save(tx, &relationship, &noted_before);
         // One small entry can write far more than a quota, and must not use up those of the others.
-        let [now, before] = [noted, noted_before].map(|noted| noted.quota.used_bytes.min(QUOTA_BYTES));
+        let [now, before] =
+            [noted, noted_before].map(|noted| noted.quota.used_bytes.min(QUOTA_BYTES));
         self.quotas_used_bytes += now.saturating_sub(before);
-        let Some(session) = session else { return Ok(()) };
+        let Some(session) = session else {
+            return Ok(());
+        };
         self.dialler.reached(id, tx.now.running);
         let newest = self.sessions.of(id).unwrap_or(session);
         if let Some(known) = self.sessions.get_mut(newest) {
@@ -123,11 +141,17 @@ impl Live {
         let heavy_before = tx.heavy_bytes();
         for entry in &sync.entries {
             // Everybody waits for this step. The sender resends the rest, since it sees progress.
-            if tx.heavy_bytes() - heavy_before > MESSAGE_HEAVY_BYTES || tx.written().0 > MESSAGE_WRITES_MAX {
+            if tx.heavy_bytes() - heavy_before > MESSAGE_HEAVY_BYTES
+                || tx.written().0 > MESSAGE_WRITES_MAX
+            {
                 break;
             }
             let (size, written) = (entry.size_bytes() as u64, tx.written().1);
-            let quota = if self.quotas_used_bytes < ALL_QUOTAS_BYTES { QUOTA_BYTES } else { QUOTA_RESERVED_BYTES };
+            let quota = if self.quotas_used_bytes < ALL_QUOTAS_BYTES {
+                QUOTA_BYTES
+            } else {
+                QUOTA_RESERVED_BYTES
+            };
             let fits = noted.quota.used_bytes + size <= quota;
             if has_quota && (!fits || noted.quota.is_exceeded) {
                 noted.quota.is_exceeded = true;
@@ -137,7 +161,9 @@ impl Live {
                 break;
             }
             // The previous entry may have erased a pending relationship.
-            let Some(mut relationship) = Relationship::find(tx, id)? else { break };
+            let Some(mut relationship) = Relationship::find(tx, id)? else {
+                break;
+            };
             let their = log::theirs(tx, &relationship)?;
             if relationship.is_doubted() && their.next > 1 {
                 // They are not acknowledged, so they come again once the peer is believed.
@@ -154,7 +180,9 @@ impl Live {
                 Received::New(verified) => {
                     admission::admit(tx, &mut relationship, *verified)?;
                     self.read_notes(tx)?;
-                    session.into_iter().for_each(|session| self.sessions.probe_others(session));
+                    session
+                        .into_iter()
+                        .for_each(|session| self.sessions.probe_others(session));
                 }
                 Received::Known => {}
                 Received::TooEarly => break,
@@ -171,8 +199,8 @@ impl Live {
         Ok(wanted)
     }
 
-    /// Takes one head. Only that of a session comes with `noted`: it was signed just now, so it shows the peer's clock,
-    /// and that the peer has nothing newer to say.
+    /// Takes one head. Only that of a session comes with `noted`: it was signed just now, so it
+    /// shows the peer's clock, and that the peer has nothing newer to say.
     fn take_head(
         &mut self,
         tx: &mut Tx<'_>,
@@ -189,20 +217,23 @@ impl Live {
         match received {
             HeadReceived::Level | HeadReceived::Old | HeadReceived::FromTheFuture if is_live => {
                 self.heard.push(Heard::Word(id));
-                if relationship.met_older_copy && head.sequence() + 1 == log::theirs(tx, relationship)?.next {
+                if relationship.met_older_copy
+                    && head.sequence() + 1 == log::theirs(tx, relationship)?.next
+                {
                     self.met_both_copies(tx, relationship)?;
                 }
             }
             HeadReceived::Fork => self.freeze(tx, relationship, Freeze::Forked)?,
-            // A peer that is ahead sends the missing entries once it sees our `have`. A lower head is late, or from a
-            // restored home. A kept one releases no waiting read, since another market may hold a newer one.
+            // A peer that is ahead sends the missing entries once it sees our `have`. A lower head
+            // is late, or from a restored home. A kept one releases no waiting read, since another
+            // market may hold a newer one.
             _ => {}
         }
         Ok(())
     }
 
-    /// The sequences that a message acknowledges, without the false ones. If it proves that we are an older copy, the
-    /// relationship is frozen before any entry is answered.
+    /// The sequences that a message acknowledges, without the false ones. If it proves that we are
+    /// an older copy, the relationship is frozen before any entry is answered.
     fn judge_have(
         &mut self,
         tx: &mut Tx<'_>,
@@ -212,7 +243,9 @@ impl Live {
     ) -> StepResult<Vec<(u64, Claim)>> {
         let mut claims = Vec::new();
         for have in &sync.have {
-            let Some(mut relationship) = Relationship::find(tx, id)? else { break };
+            let Some(mut relationship) = Relationship::find(tx, id)? else {
+                break;
+            };
             let claim = receipt::judge(tx, &relationship, have, &sync.proof)?;
             if claim == Claim::False && relationship.state != PeerState::Pending {
                 noted.false_claim_at = Some(tx.wall());
@@ -227,11 +260,19 @@ impl Live {
     }
 
     /// Handles the peer's acknowledgement of our log up to `through`.
-    fn arrived(&mut self, tx: &mut Tx<'_>, relationship: &Relationship, through: u64) -> StepResult<()> {
+    fn arrived(
+        &mut self,
+        tx: &mut Tx<'_>,
+        relationship: &Relationship,
+        through: u64,
+    ) -> StepResult<()> {
         let at = tx.wall();
         let grants = delivery::arrived(tx, relationship, through, at)?;
         if !relationship.is_doubted() {
-            self.heard.push(Heard::Arrived { relationship: relationship.id, through });
+            self.heard.push(Heard::Arrived {
+                relationship: relationship.id,
+                through,
+            });
         }
         threads::release(tx, relationship)?;
         let goes_on = relationship.state == PeerState::Paired;
@@ -254,14 +295,20 @@ impl Live {
     }
 
     /// Freezes the relationship, or erases it if the pairing was never confirmed.
-    fn freeze(&mut self, tx: &mut Tx<'_>, relationship: &mut Relationship, why: Freeze) -> StepResult<()> {
+    fn freeze(
+        &mut self,
+        tx: &mut Tx<'_>,
+        relationship: &mut Relationship,
+        why: Freeze,
+    ) -> StepResult<()> {
         if relationship.state == PeerState::Pending {
             self.sessions.drop_peer(relationship.id);
             return Ok(relationship.erase(tx)?);
         }
         if relationship.frozen.is_none() {
             if why == Freeze::Forked && claim::is_open(relationship) {
-                // The copy whose history we kept can't see the fork, and would believe that we accept its changes.
+                // The copy whose history we kept can't see the fork, and would believe that we
+                // accept its changes.
                 claim::say(tx, relationship, Doubt::Contested)?;
                 self.sessions.ask_all(relationship.id);
             }
@@ -271,10 +318,19 @@ impl Live {
         Ok(())
     }
 
-    /// Notes that an answer came from an older copy of the peer's home: its head is below what we had when we asked.
-    pub(super) fn note_older_copy(&mut self, tx: &mut Tx<'_>, session: SessionRef, height: u64) -> StepResult<()> {
-        let Some(id) =
-            self.sessions.get_mut(session).filter(|known| height < known.floor).map(|known| known.relationship)
+    /// Notes that an answer came from an older copy of the peer's home: its head is below what we
+    /// had when we asked.
+    pub(super) fn note_older_copy(
+        &mut self,
+        tx: &mut Tx<'_>,
+        session: SessionRef,
+        height: u64,
+    ) -> StepResult<()> {
+        let Some(id) = self
+            .sessions
+            .get_mut(session)
+            .filter(|known| height < known.floor)
+            .map(|known| known.relationship)
         else {
             return Ok(());
         };
@@ -288,9 +344,13 @@ impl Live {
         Ok(())
     }
 
-    /// Handles hearing from the newer of two copies after the older one. The older one learns of it from our `have`,
-    /// and the newer one is told here.
-    fn met_both_copies(&mut self, tx: &mut Tx<'_>, relationship: &mut Relationship) -> StepResult<()> {
+    /// Handles hearing from the newer of two copies after the older one. The older one learns of it
+    /// from our `have`, and the newer one is told here.
+    fn met_both_copies(
+        &mut self,
+        tx: &mut Tx<'_>,
+        relationship: &mut Relationship,
+    ) -> StepResult<()> {
         relationship.met_older_copy = false;
         relationship.save(tx);
         let before = log::own(tx, relationship)?.next;

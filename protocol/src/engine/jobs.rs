@@ -16,9 +16,14 @@ use crate::{
 
 const ROWS_PER_STEP: usize = 900;
 
-/// Reseals across tables until the step is full, since most tables are empty in one bucket and each step costs a
-/// commit.
-fn reseal_rows(tx: &mut Tx<'_>, bucket: u8, mut table: u8, mut after: Option<Vec<u8>>) -> StepResult<ResealStage> {
+/// Reseals across tables until the step is full, since most tables are empty in one bucket and each
+/// step costs a commit.
+fn reseal_rows(
+    tx: &mut Tx<'_>,
+    bucket: u8,
+    mut table: u8,
+    mut after: Option<Vec<u8>>,
+) -> StepResult<ResealStage> {
     const ROWS_AT_ONCE: usize = ROWS_PER_STEP / 4;
     let mut left = ROWS_AT_ONCE;
     while let Some(present) = Table::ALL.get(usize::from(table)).copied() {
@@ -29,7 +34,10 @@ fn reseal_rows(tx: &mut Tx<'_>, bucket: u8, mut table: u8, mut after: Option<Vec
                 tx.reseal(row, stored)?;
                 left -= 1;
                 if left == 0 || tx.written().1 > STEP_MAX_BYTES {
-                    return Ok(ResealStage::Rows { table, after: Some(row.as_bytes().to_vec()) });
+                    return Ok(ResealStage::Rows {
+                        table,
+                        after: Some(row.as_bytes().to_vec()),
+                    });
                 }
             }
         }
@@ -50,7 +58,13 @@ impl Job {
                 None => tx.delete(key),
             },
             Self::Release { after, again } => match systems::release(tx, after)? {
-                None if again => tx.put(key, &Self::Release { after: None, again: false }),
+                None if again => tx.put(
+                    key,
+                    &Self::Release {
+                        after: None,
+                        again: false,
+                    },
+                ),
                 None => tx.delete(key),
                 after => tx.put(key, &Self::Release { after, again }),
             },
@@ -59,10 +73,12 @@ impl Job {
                     tx.delete(key);
                 }
             }
-            Self::TellFollowers { after } => match crate::exchanges::offers::tell_followers(tx, after)? {
-                None => tx.delete(key),
-                after => tx.put(key, &Self::TellFollowers { after }),
-            },
+            Self::TellFollowers { after } => {
+                match crate::exchanges::offers::tell_followers(tx, after)? {
+                    None => tx.delete(key),
+                    after => tx.put(key, &Self::TellFollowers { after }),
+                }
+            }
             Self::Pack { .. } => tx.delete(key),
             // It needs the sessions, so `Live::job` runs it.
             Self::GiveAgain { .. } => {}
@@ -71,10 +87,19 @@ impl Job {
                     tx.delete(key);
                 }
             }
-            Self::Purge { relationship, grant, selectors, announce } => {
+            Self::Purge {
+                relationship,
+                grant,
+                selectors,
+                announce,
+            } => {
                 let mut left = ROWS_PER_STEP;
                 for selector in &selectors {
-                    let rows = tx.scan_raw(&Key::cells_of(relationship.scope(grant), *selector), None, left)?;
+                    let rows = tx.scan_raw(
+                        &Key::cells_of(relationship.scope(grant), *selector),
+                        None,
+                        left,
+                    )?;
                     left -= rows.len();
                     for (row, _) in &rows {
                         tx.delete(row);
@@ -82,14 +107,18 @@ impl Job {
                 }
                 if left > 0 {
                     let relationship = Relationship::load(tx, relationship)?;
-                    // The store's old bytes still hold the destroyed keys, in the grant's bucket and in the chain
-                    // values of the peer's log.
+                    // The store's old bytes still hold the destroyed keys, in the grant's bucket
+                    // and in the chain values of the peer's log.
                     Self::reseal(tx, grant.as_bytes()[0])?;
                     Self::reseal(tx, relationship.id.as_bytes()[0])?;
                     if announce == Announce::Tell {
-                        // The list is split to fit, because a job whose entry is refused would be retried for ever.
+                        // The list is split to fit, because a job whose entry is refused would be
+                        // retried for ever.
                         for some in selectors.chunks(SELECTORS_MAX) {
-                            let body = Purged::Selectors { grant, selectors: some.to_vec() };
+                            let body = Purged::Selectors {
+                                grant,
+                                selectors: some.to_vec(),
+                            };
                             systems::confirm_purge(tx, &relationship, body)?;
                         }
                     } else if let Some(mut row) = Grant::find(tx, relationship.id, grant)? {
@@ -100,7 +129,12 @@ impl Job {
                     tx.delete(key);
                 }
             }
-            Self::DropOlder { grant, mut below, after, lender } => {
+            Self::DropOlder {
+                grant,
+                mut below,
+                after,
+                lender,
+            } => {
                 let Some((place, epoch)) = below.first().copied() else {
                     tx.delete(key);
                     if let Some(lender) = lender {
@@ -109,7 +143,8 @@ impl Job {
                     return Ok(Self::reseal(tx, grant.as_bytes()[0])?);
                 };
                 let start = after.map(Key::from_stored);
-                let rows = tx.scan_raw(&Key::cells_of(grant, place), start.as_ref(), ROWS_PER_STEP)?;
+                let rows =
+                    tx.scan_raw(&Key::cells_of(grant, place), start.as_ref(), ROWS_PER_STEP)?;
                 for (row, stored) in &rows {
                     if HeldCell::read(stored)?.epoch < epoch {
                         tx.delete(row);
@@ -122,17 +157,54 @@ impl Job {
                 } else {
                     rows.last().map(|(row, _)| row.as_bytes().to_vec())
                 };
-                tx.put(key, &Self::DropOlder { grant, below, after, lender });
+                tx.put(
+                    key,
+                    &Self::DropOlder {
+                        grant,
+                        below,
+                        after,
+                        lender,
+                    },
+                );
             }
-            Self::Reseal { bucket, stage: ResealStage::Waiting, again } => {
-                let stage = ResealStage::Rows { table: 0, after: None };
-                tx.put(key, &Self::Reseal { bucket, stage, again });
+            Self::Reseal {
+                bucket,
+                stage: ResealStage::Waiting,
+                again,
+            } => {
+                let stage = ResealStage::Rows {
+                    table: 0,
+                    after: None,
+                };
+                tx.put(
+                    key,
+                    &Self::Reseal {
+                        bucket,
+                        stage,
+                        again,
+                    },
+                );
             }
-            Self::Reseal { bucket, stage: ResealStage::Rows { table, after }, again } => {
+            Self::Reseal {
+                bucket,
+                stage: ResealStage::Rows { table, after },
+                again,
+            } => {
                 let stage = reseal_rows(tx, bucket, table, after)?;
-                tx.put(key, &Self::Reseal { bucket, stage, again });
+                tx.put(
+                    key,
+                    &Self::Reseal {
+                        bucket,
+                        stage,
+                        again,
+                    },
+                );
             }
-            Self::Reseal { bucket, stage: ResealStage::Finished, again } => {
+            Self::Reseal {
+                bucket,
+                stage: ResealStage::Finished,
+                again,
+            } => {
                 tx.delete(key);
                 if again {
                     Self::reseal(tx, bucket)?;
@@ -146,7 +218,9 @@ impl Job {
 impl Live {
     pub(super) fn job(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         if self.next_bucket.is_none() {
-            self.next_bucket = Round::of(tx)?.next_in(tx.wall()).map(|wait| tx.now.running + wait);
+            self.next_bucket = Round::of(tx)?
+                .next_in(tx.wall())
+                .map(|wait| tx.now.running + wait);
         }
         match Job::next(tx, self.last_job.as_ref())? {
             None => self.jobs = false,

@@ -1,8 +1,9 @@
 //! Leaves kept messages for peers that are away, and takes theirs (`docs/PROTOCOL.md` §27.4).
 //!
-//! A post can't be called back: a market may hand out any that it has ever seen, at any time. So what a post carries
-//! counts as handed over in the step that writes it. A post that comes in is a `Sync` like any other, which is safe to
-//! repeat. It only never counts as a sign that the peer is there now.
+//! A post can't be called back: a market may hand out any that it has ever seen, at any time. So
+//! what a post carries counts as handed over in the step that writes it. A post that comes in is a
+//! `Sync` like any other, which is safe to repeat. It only never counts as a sign that the peer is
+//! there now.
 
 use std::time::Duration;
 
@@ -43,11 +44,13 @@ use crate::{
     },
 };
 
-/// The longest time between two looks at a peer for which something waits. The monotonic clock stops during sleep.
+/// The longest time between two looks at a peer for which something waits. The monotonic clock
+/// stops during sleep.
 const LOOK_WITHIN: Duration = Duration::from_secs(3_600);
 /// How often uses are reported without a session, so that frequent reads do not fill the post.
 const REPORT_EVERY: Duration = Duration::from_secs(3_600);
-/// After so many failed posts an answer is no longer owed. The peer may have closed its boxes for good.
+/// After so many failed posts an answer is no longer owed. The peer may have closed its boxes for
+/// good.
 const ANSWERS_TRIED: u32 = 10;
 
 impl Live {
@@ -67,7 +70,11 @@ impl Live {
 
     /// Whether a post may help a command's entries past what hinders them.
     pub(super) fn posting(relationship: &Relationship, because: Hindrance) -> Posting {
-        if because == Hindrance::Offline && relationship.boxes.is_shared() { Posting::Awaited } else { Posting::No }
+        if because == Hindrance::Offline && relationship.boxes.is_shared() {
+            Posting::Awaited
+        } else {
+            Posting::No
+        }
     }
 
     /// Answers the commands whose post is not written at once.
@@ -81,26 +88,48 @@ impl Live {
 
     /// Looks at one peer whose time has come.
     pub(super) fn keep(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
-        let Some((id, failures)) = self.keeper.take_due(tx.now.running) else { return Ok(()) };
+        let Some((id, failures)) = self.keeper.take_due(tx.now.running) else {
+            return Ok(());
+        };
         let mut is_whole = false;
-        // A peer whose laptop was closed seems connected until a request times out, and by then we may be gone too.
+        // A peer whose laptop was closed seems connected until a request times out, and by then we
+        // may be gone too.
         match self.sessions.waits_since(id) {
             Some(since) if tx.now.running < since + REST => self.keeper.plan(id, since + REST),
             None if self.sessions.is_live(id) => {}
             _ => is_whole = self.post_if_due(tx, id, failures)?,
         }
-        self.waits.advance(tx, id, Posting::Awaited, if is_whole { Posting::UnderWay } else { Posting::No });
+        self.waits.advance(
+            tx,
+            id,
+            Posting::Awaited,
+            if is_whole {
+                Posting::UnderWay
+            } else {
+                Posting::No
+            },
+        );
         Ok(())
     }
 
     /// Returns whether it made a post that carries all that the peer lacks.
-    fn post_if_due(&mut self, tx: &mut Tx<'_>, id: RelationshipId, failures: u32) -> StepResult<bool> {
-        let Some(key) = key_to_post(tx, id)? else { return Ok(false) };
+    fn post_if_due(
+        &mut self,
+        tx: &mut Tx<'_>,
+        id: RelationshipId,
+        failures: u32,
+    ) -> StepResult<bool> {
+        let Some(key) = key_to_post(tx, id)? else {
+            return Ok(false);
+        };
         self.gather(tx, id)?;
         let (relationship, row) = (Relationship::load(tx, id)?, Postings::of(tx, id)?);
         let own = log::own(tx, &relationship)?;
         let first = own.acknowledged.min(row.went_back_to.unwrap_or(u64::MAX)) + 1;
-        let budget = Budget { bytes: KEPT_MAX_BYTES, takes_one: true };
+        let budget = Budget {
+            bytes: KEPT_MAX_BYTES,
+            takes_one: true,
+        };
         let entries = outgoing::entries(tx, &relationship, first, budget)?;
         let mut given = Grant::open_with(tx, id)?;
         given.retain(|grant| grant.is_lending(tx.wall()));
@@ -111,13 +140,16 @@ impl Live {
             // A head would let the peer go on reading what was removed.
             has_head &= !relationship.gets_values() || !delivery::has_due_removal(tx, grant)?;
         }
-        given.retain(|grant| has_head && relationship.state == PeerState::Paired && grant.lease().is_some());
+        given.retain(|grant| {
+            has_head && relationship.state == PeerState::Paired && grant.lease().is_some()
+        });
         let digest = digest(&relationship, &entries, has_head);
         let lease = given.iter().filter_map(Grant::lease).min();
         let through = first + entries.len() as u64 - 1;
         let due_in = row.due_in(tx.wall(), own.is_ahead().then_some(digest), lease);
         if due_in != Some(Duration::ZERO) {
-            let has_uses = relationship.state == PeerState::Paired && tx.has_any(&Key::uses_of(id))?;
+            let has_uses =
+                relationship.state == PeerState::Paired && tx.has_any(&Key::uses_of(id))?;
             if let Some(wait) = due_in.or(has_uses.then_some(LOOK_WITHIN)) {
                 self.keeper.plan(id, tx.now.running + wait.min(LOOK_WITHIN));
             }
@@ -130,7 +162,17 @@ impl Live {
         }
         let mut sync = outgoing::sync(tx, &relationship, entries)?;
         sync.heads.retain(|_| has_head);
-        self.post(tx, &relationship, &key, Kept { at: tx.wall(), sync }, (digest, through), failures)?;
+        self.post(
+            tx,
+            &relationship,
+            &key,
+            Kept {
+                at: tx.wall(),
+                sync,
+            },
+            (digest, through),
+            failures,
+        )?;
         Ok(is_whole)
     }
 
@@ -145,15 +187,21 @@ impl Live {
         if !has_room(tx, &relationship)? {
             return Ok(());
         }
-        let (before, reported_at, now) =
-            (log::own(tx, &relationship)?.next, Postings::of(tx, id)?.reported_at, tx.wall());
-        if relationship.state == PeerState::Paired && (now < reported_at || now.since(reported_at) >= REPORT_EVERY) {
+        let (before, reported_at, now) = (
+            log::own(tx, &relationship)?.next,
+            Postings::of(tx, id)?.reported_at,
+            tx.wall(),
+        );
+        if relationship.state == PeerState::Paired
+            && (now < reported_at || now.since(reported_at) >= REPORT_EVERY)
+        {
             usage::report(tx, &relationship)?;
             if log::own(tx, &relationship)?.next > before {
                 Postings::change(tx, id, |row| row.reported_at = now)?;
             }
         }
-        // A copy of the holder's keys opens every post until they change, so that must not wait for a session.
+        // A copy of the holder's keys opens every post until they change, so that must not wait for
+        // a session.
         rekey::start_if_due(tx, &mut Relationship::load(tx, id)?)?;
         rekey::reply_if_due(tx, &mut Relationship::load(tx, id)?)?;
         capability_entries::tell_if_changed(tx, &relationship)?;
@@ -171,7 +219,12 @@ impl Live {
     ) -> StoreResult<()> {
         let (own, their) = (log::own(tx, relationship)?, log::theirs(tx, relationship)?);
         let (tag, writer) = (relationship.tag, relationship.side.role());
-        let binding = Binding { tag, writer, writers_log: own.log, readers_log: their.log };
+        let binding = Binding {
+            tag,
+            writer,
+            writers_log: own.log,
+            readers_log: their.log,
+        };
         let post = kept.seal(key, &binding, slot(&relationship.box_seed()), tx.rng);
         let outbound_id = self.outbound_id();
         let flight = Flight {
@@ -183,27 +236,50 @@ impl Live {
             acknowledges: their.last,
             size_bytes: post.len(),
         };
-        self.keeper.posting(outbound_id, flight, failures, tx.now.running);
-        tx.effect(Effect::Market(Errand::Keep { outbound_id, boxes: relationship.boxes.shared().collect(), post }));
+        self.keeper
+            .posting(outbound_id, flight, failures, tx.now.running);
+        tx.effect(Effect::Market(Errand::Keep {
+            outbound_id,
+            boxes: relationship.boxes.shared().collect(),
+            post,
+        }));
         Ok(())
     }
 
     /// Handles a market's answer to a post.
-    pub(super) fn posted(&mut self, tx: &mut Tx<'_>, outbound_id: OutboundId, is_stored: bool) -> StepResult<()> {
-        let Some((flight, failures)) = self.keeper.ended(outbound_id, is_stored, tx.now.running) else { return Ok(()) };
+    pub(super) fn posted(
+        &mut self,
+        tx: &mut Tx<'_>,
+        outbound_id: OutboundId,
+        is_stored: bool,
+    ) -> StepResult<()> {
+        let Some((flight, failures)) = self.keeper.ended(outbound_id, is_stored, tx.now.running)
+        else {
+            return Ok(());
+        };
         self.waits.advance(
             tx,
             flight.peer,
             Posting::UnderWay,
-            if is_stored { Posting::Stored } else { Posting::Refused },
+            if is_stored {
+                Posting::Stored
+            } else {
+                Posting::Refused
+            },
         );
-        let Some(mut relationship) = Relationship::find(tx, flight.peer)? else { return Ok(()) };
+        let Some(mut relationship) = Relationship::find(tx, flight.peer)? else {
+            return Ok(());
+        };
         // A restore may have ended the log that the post was of.
         let is_current = flight.log == log::own(tx, &relationship)?.log;
         let is_answered = is_stored && log::theirs(tx, &relationship)?.last == flight.acknowledges;
         Postings::change(tx, flight.peer, |row| {
             if is_stored {
-                row.stored(flight.digest, flight.at, if is_current { flight.through } else { 0 });
+                row.stored(
+                    flight.digest,
+                    flight.at,
+                    if is_current { flight.through } else { 0 },
+                );
             }
             if is_answered || failures >= ANSWERS_TRIED {
                 row.owes = Owed::Nothing;
@@ -212,21 +288,42 @@ impl Live {
         Ok(boxes::tend(tx, &mut relationship)?)
     }
 
-    /// Takes a post that lay in a peer's box. Anybody may have put it there, so one that does not open is dropped.
-    pub(super) fn collected(&mut self, tx: &mut Tx<'_>, id: RelationshipId, post: &[u8]) -> StepResult<()> {
-        let Some(mut relationship) = Relationship::find(tx, id)? else { return Ok(()) };
+    /// Takes a post that lay in a peer's box. Anybody may have put it there, so one that does not
+    /// open is dropped.
+    pub(super) fn collected(
+        &mut self,
+        tx: &mut Tx<'_>,
+        id: RelationshipId,
+        post: &[u8],
+    ) -> StepResult<()> {
+        let Some(mut relationship) = Relationship::find(tx, id)? else {
+            return Ok(());
+        };
         let binding = incoming_binding(tx, &relationship)?;
         let open = |(generation, key)| Some((generation, Kept::open(post, &key, &binding)?));
-        let Some((generation, Kept { at, sync })) = relationship.forward_keys().find_map(open) else {
+        let Some((generation, Kept { at, sync })) = relationship.forward_keys().find_map(open)
+        else {
             return self.collect_recall(tx, Some(id), post);
         };
-        let is_fresh = Postings::of(tx, id)?.heard_at < at && at <= tx.wall().after(CLOCK_AHEAD_MAX);
-        let (has_entries, have) = (!sync.entries.is_empty(), sync.have.first().map(|have| have.sequence));
-        let before = (log::own(tx, &relationship)?.acknowledged, log::theirs(tx, &relationship)?.next);
+        let is_fresh =
+            Postings::of(tx, id)?.heard_at < at && at <= tx.wall().after(CLOCK_AHEAD_MAX);
+        let (has_entries, have) = (
+            !sync.entries.is_empty(),
+            sync.have.first().map(|have| have.sequence),
+        );
+        let before = (
+            log::own(tx, &relationship)?.acknowledged,
+            log::theirs(tx, &relationship)?.next,
+        );
         rekey::proved(tx, &mut relationship, generation)?;
         self.sync(tx, Source::Kept { peer: id, is_fresh }, sync)?;
-        let Some(mut relationship) = Relationship::find(tx, id)? else { return Ok(()) };
-        let (acknowledged, next) = (log::own(tx, &relationship)?.acknowledged, log::theirs(tx, &relationship)?.next);
+        let Some(mut relationship) = Relationship::find(tx, id)? else {
+            return Ok(());
+        };
+        let (acknowledged, next) = (
+            log::own(tx, &relationship)?.acknowledged,
+            log::theirs(tx, &relationship)?.next,
+        );
         if !is_fresh && (acknowledged, next) == before {
             return Ok(());
         }
@@ -259,25 +356,36 @@ impl Live {
     }
 }
 
-/// The key for a post to this peer; none if it can't be posted to. It is of the generation that our hellos use, which
-/// the peer has even in the middle of a change of keys.
+/// The key for a post to this peer; none if it can't be posted to. It is of the generation that our
+/// hellos use, which the peer has even in the middle of a change of keys.
 fn key_to_post(tx: &Tx<'_>, id: RelationshipId) -> StoreResult<Option<SecretKey>> {
-    let Some(peer) = Relationship::find(tx, id)?.filter(|peer| peer.boxes.is_shared()) else { return Ok(None) };
+    let Some(peer) = Relationship::find(tx, id)?.filter(|peer| peer.boxes.is_shared()) else {
+        return Ok(None);
+    };
     let reads = capabilities::peer_reads(tx, id, (Kept::KIND, 1), &Extras::default())?;
     if !reads || peer.state == PeerState::Pending || incarnation::waits(tx, &peer)? {
         return Ok(None);
     }
-    Ok(peer.forward_keys().find(|(generation, _)| *generation == peer.speaks).map(|(_, key)| key))
+    Ok(peer
+        .forward_keys()
+        .find(|(generation, _)| *generation == peer.speaks)
+        .map(|(_, key)| key))
 }
 
-/// What this peer's posts are bound to. A restored home has a new log, so it opens none of those that could revive what
-/// has ended since its backup.
+/// What this peer's posts are bound to. A restored home has a new log, so it opens none of those
+/// that could revive what has ended since its backup.
 fn incoming_binding(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Binding> {
     let (writers_log, readers_log) = (log::theirs(tx, peer)?.log, log::own(tx, peer)?.log);
-    Ok(Binding { tag: peer.tag, writer: peer.side.role().other(), writers_log, readers_log })
+    Ok(Binding {
+        tag: peer.tag,
+        writer: peer.side.role().other(),
+        writers_log,
+        readers_log,
+    })
 }
 
-/// Whether so little waits for the peer that more may be cut, and a revocation still fits behind it.
+/// Whether so little waits for the peer that more may be cut, and a revocation still fits behind
+/// it.
 fn has_room(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<bool> {
     let own = log::own(tx, relationship)?;
     let (waiting, mut bytes) = (own.acknowledged + 1..own.next, 0);
@@ -293,10 +401,17 @@ fn has_room(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<bool> {
 
 /// What tells one post from another, apart from its time and its `have`.
 fn digest(relationship: &Relationship, entries: &[WireEntry], has_head: bool) -> Hash {
-    let names: Vec<u8> = relationship.boxes.shared().flat_map(|(_, name)| name.0).collect();
+    let names: Vec<u8> = relationship
+        .boxes
+        .shared()
+        .flat_map(|(_, name)| name.0)
+        .collect();
     let mut parts: Vec<&[u8]> = vec![&names, if has_head { b"1" } else { b"0" }];
     for entry in entries {
-        parts.extend([entry.signature.as_slice(), if entry.payload.is_empty() { b"0" } else { b"1" }]);
+        parts.extend([
+            entry.signature.as_slice(),
+            if entry.payload.is_empty() { b"0" } else { b"1" },
+        ]);
     }
     sha256(&parts)
 }

@@ -20,10 +20,11 @@ use crate::{
 const REPORTED_FOR: Duration = Duration::from_secs(86_400);
 
 impl Live {
-    /// Whether a session with this peer may go on over this link. If not, the two use kept messages, which carry
-    /// revocations whatever has been spent.
+    /// Whether a session with this peer may go on over this link. If not, the two use kept
+    /// messages, which carry revocations whatever has been spent.
     pub(super) fn has_share(&self, tx: &mut Tx<'_>, link: Link, peer: RelationshipId) -> bool {
-        let has_share = !link.is_through_market() || self.frame_shares.free_at(peer) <= tx.now.running;
+        let has_share =
+            !link.is_through_market() || self.frame_shares.free_at(peer) <= tx.now.running;
         if !has_share {
             tx.note(Note::Reached(Limit::MarketShare, Some(peer)));
         }
@@ -32,9 +33,17 @@ impl Live {
 
     pub(super) fn limits_reached(&self, tx: &Tx<'_>) -> StoreResult<Vec<ReachedView>> {
         let mut views = Vec::new();
-        for (&limit, &(at, peer)) in self.reached.iter().filter(|(_, (at, _))| tx.wall().since(*at) < REPORTED_FOR) {
+        for (&limit, &(at, peer)) in self
+            .reached
+            .iter()
+            .filter(|(_, (at, _))| tx.wall().since(*at) < REPORTED_FOR)
+        {
             let peer = Relationship::find_optional(tx, peer)?;
-            views.push(ReachedView { limit, peer: peer.map(|peer| peer.petname), at });
+            views.push(ReachedView {
+                limit,
+                peer: peer.map(|peer| peer.petname),
+                at,
+            });
         }
         Ok(views)
     }

@@ -1,7 +1,8 @@
 //! Keeps each link open for as long as something uses it.
 //!
-//! The network closes idle links of strangers but never those of authenticated peers, and links are limited. So the
-//! engine closes a link when its last session, hello, pairing or final message ends.
+//! The network closes idle links of strangers but never those of authenticated peers, and links are
+//! limited. So the engine closes a link when its last session, hello, pairing or final message
+//! ends.
 
 use std::time::Duration;
 
@@ -28,17 +29,24 @@ use crate::{
     wire::pair::PairRequest,
 };
 
-/// How long a new peer must refuse every hello before we conclude that it forgot us. A locked node, a full node and an
-/// attacker on the path refuse hellos too.
+/// How long a new peer must refuse every hello before we conclude that it forgot us. A locked node,
+/// a full node and an attacker on the path refuse hellos too.
 const DISOWNED_AFTER: Duration = Duration::from_secs(7 * 86_400);
-/// The fewest refusals in that time, so that a peer that was mostly offline does not count. A full week brings about
-/// 2,000.
+/// The fewest refusals in that time, so that a peer that was mostly offline does not count. A full
+/// week brings about 2,000.
 const DISOWNED_CALLS: u32 = 500;
 
 impl Live {
-    pub(super) fn link_up(&mut self, tx: &mut Tx<'_>, link: Link, outbound_id: Option<OutboundId>) -> StepResult<()> {
+    pub(super) fn link_up(
+        &mut self,
+        tx: &mut Tx<'_>,
+        link: Link,
+        outbound_id: Option<OutboundId>,
+    ) -> StepResult<()> {
         let is_new = self.links.insert(link);
-        let Some(outbound_id) = outbound_id else { return Ok(()) };
+        let Some(outbound_id) = outbound_id else {
+            return Ok(());
+        };
         if is_new {
             self.dialled.entry(link).or_default();
         }
@@ -57,9 +65,14 @@ impl Live {
         Ok(())
     }
 
-    pub(super) fn hello(&mut self, tx: &mut Tx<'_>, relationship: &Relationship, link: Link) -> StoreResult<()> {
-        // A peer that refuses us may have been restored and know only the pairing's keys. Every second hello uses
-        // those.
+    pub(super) fn hello(
+        &mut self,
+        tx: &mut Tx<'_>,
+        relationship: &Relationship,
+        link: Link,
+    ) -> StoreResult<()> {
+        // A peer that refuses us may have been restored and know only the pairing's keys. Every
+        // second hello uses those.
         let refused = self.dialler.failed_hellos(relationship.id) % 2 == 1;
         let keys = restore::keys_to_ask(tx, relationship, refused)?;
         self.greet(tx, relationship, &keys, link);
@@ -78,17 +91,31 @@ impl Live {
             greeted.insert(peer.id);
         }
         let bytes = self.sessions.hello(tx, peer, keys, link, outbound_id)?;
-        tx.effect(Effect::Send { outbound_id, link, channel: Channel::Session, message: Message::Bytes(bytes) });
+        tx.effect(Effect::Send {
+            outbound_id,
+            link,
+            channel: Channel::Session,
+            message: Message::Bytes(bytes),
+        });
         Some(outbound_id)
     }
 
-    /// Whether we answer a hello of this relationship over this link. A company that we dialled could otherwise relay
-    /// another company's hello, and learn from the answer that we are that company's customer too. A company answers
-    /// any hello that comes directly, since its identity is public.
-    pub(super) fn may_greet(&self, tx: &Tx<'_>, link: Link, id: RelationshipId) -> StoreResult<bool> {
+    /// Whether we answer a hello of this relationship over this link. A company that we dialled
+    /// could otherwise relay another company's hello, and learn from the answer that we are that
+    /// company's customer too. A company answers any hello that comes directly, since its identity
+    /// is public.
+    pub(super) fn may_greet(
+        &self,
+        tx: &Tx<'_>,
+        link: Link,
+        id: RelationshipId,
+    ) -> StoreResult<bool> {
         Ok(self.box_admits(tx, link, id)?.unwrap_or_else(|| {
             self.settings.kind == NodeKind::Vendor && !link.is_through_market()
-                || self.dialled.get(&link).is_none_or(|greeted| greeted.contains(&id))
+                || self
+                    .dialled
+                    .get(&link)
+                    .is_none_or(|greeted| greeted.contains(&id))
                 || self.pairings.began_over(link, id)
         }))
     }
@@ -108,7 +135,12 @@ impl Live {
     }
 
     /// Handles a hello that was refused or not answered.
-    pub(super) fn not_welcome(&mut self, tx: &mut Tx<'_>, id: RelationshipId, link: Link) -> StepResult<()> {
+    pub(super) fn not_welcome(
+        &mut self,
+        tx: &mut Tx<'_>,
+        id: RelationshipId,
+        link: Link,
+    ) -> StepResult<()> {
         if self.is_through_market(id) {
             // The session goes on, perhaps over this very link.
             self.let_go(tx, link, None);
@@ -124,7 +156,8 @@ impl Live {
         if self.dialler.refused_for(id, tx.now.running) >= DISOWNED_AFTER
             && self.dialler.refusals(id) >= DISOWNED_CALLS
             && let Some(relationship) = Relationship::find(tx, id)?
-            // At a private address, whoever refuses us may be a stranger, while the peer waits behind a silent market.
+            // At a private address, whoever refuses us may be a stranger, while the peer waits
+            // behind a silent market.
             && (relationship.boxes.theirs.is_empty() || any_is_open_to_all(&relationship.their_profile.addresses))
             // Of a company's shards, all but one refuse us.
             && !domain::shards(tx, id)?.are_listed()
@@ -136,22 +169,32 @@ impl Live {
         self.release_reads_of(tx, id)
     }
 
-    /// Records a refused hello. Where a company has shards, that says nothing about the one that knows us.
+    /// Records a refused hello. Where a company has shards, that says nothing about the one that
+    /// knows us.
     pub(super) fn refused(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> StoreResult<()> {
-        let why = if domain::shards(tx, id)?.are_listed() { "peer-unreachable" } else { "peer-refused" };
+        let why = if domain::shards(tx, id)?.are_listed() {
+            "peer-unreachable"
+        } else {
+            "peer-refused"
+        };
         self.dialler.refused(id, why, tx.now, tx.rng);
         Ok(())
     }
 
-    /// Ends a session that the peer does not know or answers wrongly, and its link. The dialler then reconnects.
+    /// Ends a session that the peer does not know or answers wrongly, and its link. The dialler
+    /// then reconnects.
     pub(super) fn drop_session(&mut self, tx: &mut Tx<'_>, session: SessionRef) {
-        let Some((link, id)) = self.sessions.get_mut(session).map(|session| (session.link, session.relationship))
+        let Some((link, id)) = self
+            .sessions
+            .get_mut(session)
+            .map(|session| (session.link, session.relationship))
         else {
             return;
         };
         let newer = self.sessions.of(id).filter(|newest| *newest != session);
         self.sessions.remove(session);
-        // A peer that lost a connection can be back over the same link, before our network knows of the loss.
+        // A peer that lost a connection can be back over the same link, before our network knows of
+        // the loss.
         self.let_go(tx, link, if newer.is_some() { None } else { Some(id) });
         if let Some(newer) = newer.and_then(|newer| self.sessions.get_mut(newer)) {
             // A request shows whether the connection is dead.
@@ -164,7 +207,12 @@ impl Live {
         let outbound_id = self.outbound_id();
         self.declines.insert(outbound_id, link);
         let message = Message::Bytes(request.encode());
-        tx.effect(Effect::Send { outbound_id, link, channel: Channel::Pair, message });
+        tx.effect(Effect::Send {
+            outbound_id,
+            link,
+            channel: Channel::Pair,
+            message,
+        });
     }
 
     /// Ends the outbound request if it declined a pairing, and returns whether it did.
@@ -215,10 +263,12 @@ impl Live {
         Ok(())
     }
 
-    /// Disconnects from the peer of an ended relationship once both logs are in sync, so that it no longer sees when
-    /// and where we are online.
+    /// Disconnects from the peer of an ended relationship once both logs are in sync, so that it no
+    /// longer sees when and where we are online.
     pub(super) fn part(&mut self, tx: &Tx<'_>, session: SessionRef) -> StepResult<()> {
-        let Some(known) = self.sessions.get_mut(session) else { return Ok(()) };
+        let Some(known) = self.sessions.get_mut(session) else {
+            return Ok(());
+        };
         let (id, is_quiet) = (known.relationship, !known.wanted && !known.resuming);
         if is_quiet && self.sessions.of(id) == Some(session) && is_over(tx, id)? {
             self.sessions.drop_peer(id);

@@ -1,8 +1,9 @@
 //! Finds a peer that has moved (docs/PROTOCOL.md §7.4).
 //!
-//! The new addresses come from an invitation that our user attributes to the peer, or from the file at its domain. No
-//! pairing takes place. We send a hello as in any other dial, so the inviter sees one relationship's route and nothing
-//! of the others, and only the peer itself can answer. Nothing is stored unless it does.
+//! The new addresses come from an invitation that our user attributes to the peer, or from the file
+//! at its domain. No pairing takes place. We send a hello as in any other dial, so the inviter sees
+//! one relationship's route and nothing of the others, and only the peer itself can answer. Nothing
+//! is stored unless it does.
 
 use std::time::Duration;
 
@@ -40,20 +41,34 @@ pub(super) struct Search {
     greeted: Option<(Link, Duration)>,
     /// Whether the hello uses the restore keys, because the current ones were refused.
     is_second: bool,
-    /// The hosts and ports that are dialled alone once a hello was refused, since they may lead to different shards.
+    /// The hosts and ports that are dialled alone once a hello was refused, since they may lead to
+    /// different shards.
     alone: Vec<Vec<String>>,
     was_refused: bool,
 }
 
 impl Live {
-    /// Dials an invitation's ways for a known peer. The invitation's secret is not used, so it may have expired.
-    pub(super) fn search(&mut self, tx: &mut Tx<'_>, ticket: Ticket, text: &str, peer: &str) -> StepResult<()> {
+    /// Dials an invitation's ways for a known peer. The invitation's secret is not used, so it may
+    /// have expired.
+    pub(super) fn search(
+        &mut self,
+        tx: &mut Tx<'_>,
+        ticket: Ticket,
+        text: &str,
+        peer: &str,
+    ) -> StepResult<()> {
         let relationship = Relationship::named(tx, peer)?;
         if relationship.state == PeerState::Pending {
-            return Err(Refusal::PeerPending { peer: relationship.petname }.into());
+            return Err(Refusal::PeerPending {
+                peer: relationship.petname,
+            }
+            .into());
         }
         if !wants_contact(tx, &relationship)? {
-            return Err(Refusal::PeerClosed { peer: relationship.petname }.into());
+            return Err(Refusal::PeerClosed {
+                peer: relationship.petname,
+            }
+            .into());
         }
         let scanned = read_invitation(text)?;
         let platform = self.settings.platform;
@@ -64,23 +79,45 @@ impl Live {
         }
         let outbound_id = self.outbound_id();
         boxes::dial_inviter(tx, outbound_id, addresses.clone(), &scanned)?;
-        let alone = Some(by_place(&addresses)).filter(|places| places.len() > 1).unwrap_or_default();
+        let alone = Some(by_place(&addresses))
+            .filter(|places| places.len() > 1)
+            .unwrap_or_default();
         let peer = relationship.id;
-        let search =
-            Search { ticket, peer, addresses, markets, greeted: None, is_second: false, alone, was_refused: false };
+        let search = Search {
+            ticket,
+            peer,
+            addresses,
+            markets,
+            greeted: None,
+            is_second: false,
+            alone,
+            was_refused: false,
+        };
         self.searches.insert(outbound_id, search);
         Ok(())
     }
 
-    pub(super) fn search_connected(&mut self, tx: &mut Tx<'_>, link: Link, dial: OutboundId) -> StepResult<()> {
+    pub(super) fn search_connected(
+        &mut self,
+        tx: &mut Tx<'_>,
+        link: Link,
+        dial: OutboundId,
+    ) -> StepResult<()> {
         self.link_up(tx, link, Some(dial))?;
-        self.searches.remove(&dial).map_or(Ok(()), |search| self.search_greets(tx, search, link))
+        self.searches
+            .remove(&dial)
+            .map_or(Ok(()), |search| self.search_greets(tx, search, link))
     }
 
     fn search_greets(&mut self, tx: &mut Tx<'_>, search: Search, link: Link) -> StepResult<()> {
-        let Some(relationship) = Relationship::find(tx, search.peer)? else { return self.give_up(tx, search, false) };
+        let Some(relationship) = Relationship::find(tx, search.peer)? else {
+            return self.give_up(tx, search, false);
+        };
         let keys = restore::keys_to_ask(tx, &relationship, search.is_second)?;
-        let search = Search { greeted: Some((link, tx.now.running)), ..search };
+        let search = Search {
+            greeted: Some((link, tx.now.running)),
+            ..search
+        };
         match self.greet(tx, &relationship, &keys, link) {
             Some(outbound_id) => drop(self.searches.insert(outbound_id, search)),
             None => self.give_up(tx, search, false)?,
@@ -88,15 +125,20 @@ impl Live {
         Ok(())
     }
 
-    /// Handles a search's result. `answer` is the answer to its hello, or `None` if the dial or the hello failed.
+    /// Handles a search's result. `answer` is the answer to its hello, or `None` if the dial or the
+    /// hello failed.
     pub(super) fn search_ended(
         &mut self,
         tx: &mut Tx<'_>,
         outbound_id: OutboundId,
         answer: Option<&[u8]>,
     ) -> StepResult<()> {
-        let Some(search) = self.searches.remove(&outbound_id) else { return Ok(()) };
-        let (Some((link, at)), Some(hello)) = (search.greeted, self.sessions.take_hello(outbound_id)) else {
+        let Some(search) = self.searches.remove(&outbound_id) else {
+            return Ok(());
+        };
+        let (Some((link, at)), Some(hello)) =
+            (search.greeted, self.sessions.take_hello(outbound_id))
+        else {
             return self.give_up(tx, search, false);
         };
         if let Some(Ok(SessionAnswer::Welcome { noise })) = answer.map(SessionAnswer::decode)
@@ -104,28 +146,47 @@ impl Live {
         {
             self.proved(tx, session)?;
             let mut relationship = Relationship::load(tx, search.peer)?;
-            relationship.whereabouts.invited.clone_from(&search.addresses);
+            relationship
+                .whereabouts
+                .invited
+                .clone_from(&search.addresses);
             relationship.boxes.allow(&search.markets);
             relationship.save(tx);
             self.tell_profile(tx, Relationship::load(tx, search.peer)?)?;
-            // The reply waits for the entries that the peer missed, so that it can say whether they arrived.
+            // The reply waits for the entries that the peer missed, so that it can say whether they
+            // arrived.
             let own = log::own(tx, &relationship)?;
-            let telling = own.is_ahead().then(|| self.telling(&relationship, own.next - 1));
+            let telling = own
+                .is_ahead()
+                .then(|| self.telling(&relationship, own.next - 1));
             let answer = command::Moved::output((relationship.petname, search.addresses));
-            self.waits.tell(tx, search.ticket, answer, telling.into_iter().collect());
+            self.waits
+                .tell(tx, search.ticket, answer, telling.into_iter().collect());
             return Ok(());
         }
-        let is_refused = self.links.contains(&link) && (answer.is_some() || tx.now.running < at + REFUSED_WITHIN);
+        let is_refused = self.links.contains(&link)
+            && (answer.is_some() || tx.now.running < at + REFUSED_WITHIN);
         if is_refused && !search.is_second {
             // A company that moved may have been restored from a backup.
-            return self.search_greets(tx, Search { is_second: true, ..search }, link);
+            return self.search_greets(
+                tx,
+                Search {
+                    is_second: true,
+                    ..search
+                },
+                link,
+            );
         }
         self.give_up(tx, search, is_refused && !link.is_through_market())
     }
 
     pub(super) fn searches_cut(&mut self, tx: &mut Tx<'_>, link: Link) -> StepResult<()> {
-        let cut = self.searches.extract_if(.., |_, search| search.greeted.is_some_and(|(its, _)| its == link));
-        cut.collect::<Vec<_>>().into_iter().try_for_each(|(_, search)| self.give_up(tx, search, false))
+        let cut = self.searches.extract_if(.., |_, search| {
+            search.greeted.is_some_and(|(its, _)| its == link)
+        });
+        cut.collect::<Vec<_>>()
+            .into_iter()
+            .try_for_each(|(_, search)| self.give_up(tx, search, false))
     }
 
     /// Gives up the addresses that were dialled, and with the last of them the search.
@@ -137,28 +198,51 @@ impl Live {
         search.was_refused |= is_refused;
         if let Some(addresses) = search.alone.pop().filter(|_| search.was_refused) {
             let outbound_id = self.outbound_id();
-            tx.effect(Effect::Dial { outbound_id, addresses: addresses.clone() });
-            self.searches.insert(outbound_id, Search { addresses, greeted: None, is_second: false, ..search });
+            tx.effect(Effect::Dial {
+                outbound_id,
+                addresses: addresses.clone(),
+            });
+            self.searches.insert(
+                outbound_id,
+                Search {
+                    addresses,
+                    greeted: None,
+                    is_second: false,
+                    ..search
+                },
+            );
             return Ok(());
         }
-        let peer = Relationship::find(tx, search.peer)?.map(|relationship| relationship.petname).unwrap_or_default();
-        let refusal = if search.was_refused { Refusal::NotThatPeer { peer } } else { Refusal::MovedSilent { peer } };
+        let peer = Relationship::find(tx, search.peer)?
+            .map(|relationship| relationship.petname)
+            .unwrap_or_default();
+        let refusal = if search.was_refused {
+            Refusal::NotThatPeer { peer }
+        } else {
+            Refusal::MovedSilent { peer }
+        };
         tx.reply(search.ticket, Err(refusal));
         Ok(())
     }
 
-    /// Handles a dial that did not reach a peer, by scheduling a new read of its domain's file. Both are retried sooner
-    /// while the end of a grant is undelivered.
+    /// Handles a dial that did not reach a peer, by scheduling a new read of its domain's file.
+    /// Both are retried sooner while the end of a grant is undelivered.
     pub(super) fn unreached(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> StepResult<()> {
         if !self.sessions.is_live(id) {
             // A reply may wait for this dial, if the peer had only dismissed us.
             self.waits.gone(tx, id);
         }
-        let Some(relationship) = Relationship::find(tx, id)? else { return Ok(()) };
+        let Some(relationship) = Relationship::find(tx, id)? else {
+            return Ok(());
+        };
         let untold = view::untold(tx, &relationship)?;
         if untold.is_some() {
             self.dialler.press(id, tx.now.running);
         }
-        Ok(domain::unreached(tx, &relationship, untold.map(|untold| untold.ended))?)
+        Ok(domain::unreached(
+            tx,
+            &relationship,
+            untold.map(|untold| untold.ended),
+        )?)
     }
 }

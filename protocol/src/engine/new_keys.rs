@@ -36,8 +36,14 @@ fn one(side: Side) -> (Ours, Peer) {
     let (mut ours, mut peers) = Ours::with(side, &["one"], PeerState::Paired);
     let mut peer = peers.remove(0);
     let addresses = vec!["/ip4/192.0.2.7/tcp/4001".to_owned()];
-    let profile = Profile { name: "one".to_owned(), kind: NodeKind::Person, addresses, mailbox: 0 };
-    peer.claims(&mut ours, &Body::Profile(profile), None).unwrap();
+    let profile = Profile {
+        name: "one".to_owned(),
+        kind: NodeKind::Person,
+        addresses,
+        mailbox: 0,
+    };
+    peer.claims(&mut ours, &Body::Profile(profile), None)
+        .unwrap();
     (ours, peer)
 }
 
@@ -53,9 +59,13 @@ fn the_old_keys_are_good_until_the_other_side_was_heard_under_the_new_ones() {
     let (link, outbound_id, hello) = ours.calls();
     assert!(matches!(hello, SessionRequest::Hello { generation: 1, .. }));
     let welcome = peer.welcomes(&hello);
-    ours.takes(Event::Answered { outbound_id, bytes: welcome });
+    ours.takes(Event::Answered {
+        outbound_id,
+        bytes: welcome,
+    });
     ours.takes(Event::LinkDown { link });
-    // The peer has moved, so we cannot reach it. It dials us with the keys that it knows to be in use.
+    // The peer has moved, so we cannot reach it. It dials us with the keys that it knows to be in
+    // use.
     ours.greeted_by(&mut peer);
     assert!(peer.tells(&mut ours, Vec::new()).is_some());
 }
@@ -106,22 +116,42 @@ fn hints_are_heard_on_both_sides_while_keys_change() {
         mode: Mode::Follow,
         terms: None,
     };
-    let ask = command::Ask { lending, optional: Vec::new(), reason: None, benefit: None };
-    let effects = ours.takes(Event::Command { ticket: Ticket(1), command: ask.erase() }).effects;
+    let ask = command::Ask {
+        lending,
+        optional: Vec::new(),
+        reason: None,
+        benefit: None,
+    };
+    let effects = ours
+        .takes(Event::Command {
+            ticket: Ticket(1),
+            command: ask.erase(),
+        })
+        .effects;
     let hinted = effects.iter().find_map(|effect| match effect {
         Effect::Publish { bytes, .. } => Some(bytes.clone()),
         _ => None,
     });
-    assert_eq!(hinted, Some(hint::encode(&old, true, ours.now().wall)), "under the key that the peer has");
+    assert_eq!(
+        hinted,
+        Some(hint::encode(&old, true, ours.now().wall)),
+        "under the key that the peer has"
+    );
     nobody_answers(&mut ours, effects);
 
     peer.hears(finish);
     let new = key(&mut peer);
     assert_ne!(old.expose(), new.expose());
     for day in 0..2 {
-        assert!(is_heard(&mut ours, &old), "day {day}: the peer hints and has no new key yet");
+        assert!(
+            is_heard(&mut ours, &old),
+            "day {day}: the peer hints and has no new key yet"
+        );
         assert!(is_heard(&mut ours, &new), "day {day}: the peer has it");
-        assert!(!is_heard(&mut ours, &SecretKey::from_bytes([1; 32])), "day {day}: nobody");
+        assert!(
+            !is_heard(&mut ours, &SecretKey::from_bytes([1; 32])),
+            "day {day}: nobody"
+        );
         ours.late += std::time::Duration::from_secs(86_400);
         let step = ours.takes(Event::Tick);
         nobody_answers(&mut ours, step.effects);
@@ -129,7 +159,11 @@ fn hints_are_heard_on_both_sides_while_keys_change() {
     // Once the peer has used the new keys, the old hint key is dropped.
     ours.greeted_by(&mut peer);
     peer.tells(&mut ours, Vec::new()).unwrap();
-    let rows = ours.sees(|tx| tx.scan_raw(&Key::table(Table::HintKeys), None, 9).unwrap().len());
+    let rows = ours.sees(|tx| {
+        tx.scan_raw(&Key::table(Table::HintKeys), None, 9)
+            .unwrap()
+            .len()
+    });
     assert_eq!(rows, 1);
 }
 
@@ -149,16 +183,34 @@ fn each_change_leaves_nothing_of_the_last_ones_keys_and_routes() {
         }
         let (held, routes, routed) = ours.sees(|tx| {
             let relationship = Relationship::load(tx, id).unwrap();
-            let [set] = relationship.key_sets.as_slice() else { panic!("one set of keys") };
+            let [set] = relationship.key_sets.as_slice() else {
+                panic!("one set of keys")
+            };
             assert_eq!(set.generation, generation);
-            let held = [set.psk.bytes(), relationship.rekey_key.bytes(), relationship.hint_key.bytes()].map(|key| *key);
+            let held = [
+                set.psk.bytes(),
+                relationship.rekey_key.bytes(),
+                relationship.hint_key.bytes(),
+            ]
+            .map(|key| *key);
             let routes = tx.scan_raw(&Key::table(Table::Routes), None, 99).unwrap();
-            (held, routes.into_iter().map(|(key, _)| key).collect::<Vec<_>>(), Key::route(set.my_route))
+            (
+                held,
+                routes.into_iter().map(|(key, _)| key).collect::<Vec<_>>(),
+                Key::route(set.my_route),
+            )
         });
-        assert!(held.into_iter().all(|key| keys.insert(key)), "generation {generation} has a key of another");
+        assert!(
+            held.into_iter().all(|key| keys.insert(key)),
+            "generation {generation} has a key of another"
+        );
         // The first route is kept, so that a restored peer can be recognised.
         let first = first.get_or_insert_with(|| routed.clone());
-        assert_eq!(BTreeSet::from_iter(routes), BTreeSet::from([first.clone(), routed]), "generation {generation}");
+        assert_eq!(
+            BTreeSet::from_iter(routes),
+            BTreeSet::from([first.clone(), routed]),
+            "generation {generation}"
+        );
     }
 }
 
@@ -167,7 +219,9 @@ fn who_did_not_invite_lends_under_fresh_keys_after_a_change_too() {
     let (mut ours, mut peer) = one(Side::Scanner);
     sets(&mut ours, CITY, "Paris");
     let (grant, id) = (lends(&mut ours, &peer, CITY), peer.ours);
-    let epoch = |ours: &mut Ours| ours.sees(|tx| Grant::find(tx, id, grant).unwrap().unwrap().selectors[0].epoch);
+    let epoch = |ours: &mut Ours| {
+        ours.sees(|tx| Grant::find(tx, id, grant).unwrap().unwrap().selectors[0].epoch)
+    };
     ours.greeted_by(&mut peer);
     let start = begins_a_change(&mut peer);
     peer.says_entry(&mut ours, start);
@@ -185,7 +239,16 @@ fn a_change_that_begins_too_early_with_no_key_is_refused_at_once() {
         peer.says_entry(&mut ours, start);
         peer.says_entry(&mut ours, start + 1);
     }
-    let step = RekeyStep::Start { public: vec![0xff; 1_216], route: RouteId::from_bytes([1; 16]) };
-    let start = Body::Rekey(Rekey { generation: most + 1, step });
-    assert!(peer.claims(&mut ours, &start, None).is_none(), "kept, it would fail when its time comes");
+    let step = RekeyStep::Start {
+        public: vec![0xff; 1_216],
+        route: RouteId::from_bytes([1; 16]),
+    };
+    let start = Body::Rekey(Rekey {
+        generation: most + 1,
+        step,
+    });
+    assert!(
+        peer.claims(&mut ours, &start, None).is_none(),
+        "kept, it would fail when its time comes"
+    );
 }

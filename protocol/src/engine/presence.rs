@@ -19,8 +19,8 @@ use crate::{
 /// How many relationships one step examines after a move, so that other work is not held up.
 const PEERS_AT_ONCE: usize = 250;
 
-/// How long our addresses must be stable before peers are told or dialled. Addresses appear and disappear one at a
-/// time.
+/// How long our addresses must be stable before peers are told or dialled. Addresses appear and
+/// disappear one at a time.
 const ADDRESSES_SETTLE: Duration = Duration::from_secs(1);
 
 impl Live {
@@ -28,7 +28,9 @@ impl Live {
         if self.listening != addresses {
             self.settles_at = Some(tx.now.running + ADDRESSES_SETTLE);
         }
-        let is_elsewhere = addresses.iter().any(|address| !self.listening.contains(address));
+        let is_elsewhere = addresses
+            .iter()
+            .any(|address| !self.listening.contains(address));
         self.listening = addresses;
         self.subscribe(tx);
         if is_elsewhere {
@@ -45,9 +47,13 @@ impl Live {
         self.dial_who_cannot_find_us(tx, None)
     }
 
-    /// Queues a dial to each offline peer that knows an outdated address of ours, one page per tick. A person dials all
-    /// peers anyway.
-    pub(super) fn dial_who_cannot_find_us(&mut self, tx: &mut Tx<'_>, after: Option<RelationshipId>) -> StepResult<()> {
+    /// Queues a dial to each offline peer that knows an outdated address of ours, one page per
+    /// tick. A person dials all peers anyway.
+    pub(super) fn dial_who_cannot_find_us(
+        &mut self,
+        tx: &mut Tx<'_>,
+        after: Option<RelationshipId>,
+    ) -> StepResult<()> {
         self.looked_through = None;
         if self.settings.kind == NodeKind::Person || self.reachable().is_empty() {
             return Ok(());
@@ -59,7 +65,8 @@ impl Live {
         for relationship in page {
             let looks_elsewhere = relationship.told_profile.as_ref().is_some_and(|told| {
                 let is_left = |address: &String| !self.listening.contains(address);
-                !self.is_cut_off_from(told) && (told.addresses.is_empty() || told.addresses.iter().any(is_left))
+                !self.is_cut_off_from(told)
+                    && (told.addresses.is_empty() || told.addresses.iter().any(is_left))
             });
             let there = self.sessions.is_live(relationship.id);
             if looks_elsewhere && !there && relationship.state == PeerState::Paired {
@@ -70,8 +77,8 @@ impl Live {
         Ok(())
     }
 
-    /// Whether we now listen on loopback only, after announcing other addresses. The network is then down, and
-    /// announcing that would lose the peer.
+    /// Whether we now listen on loopback only, after announcing other addresses. The network is
+    /// then down, and announcing that would lose the peer.
     pub(super) fn is_cut_off_from(&self, told: &Profile) -> bool {
         !self.listening.is_empty()
             && self.reachable().iter().all(|address| is_loopback(address))
@@ -83,24 +90,35 @@ impl Live {
         reachable(&self.listening)
     }
 
-    /// Our profile for this peer. Each peer gets a random mailbox, since a shared one would let them link us.
+    /// Our profile for this peer. Each peer gets a random mailbox, since a shared one would let
+    /// them link us.
     pub(super) fn profile(&self, relationship: &Relationship) -> Profile {
         let mut profile = self.profile_with(relationship.mailbox);
         // A remote peer cannot use a loopback address, and companies could link us by its port.
-        if relationship.their_profile.addresses.iter().any(|address| !is_loopback(address)) {
+        if relationship
+            .their_profile
+            .addresses
+            .iter()
+            .any(|address| !is_loopback(address))
+        {
             profile.addresses.retain(|address| !is_loopback(address));
         }
         profile
     }
 
-    /// Our profile during pairing. Its mailbox is a placeholder: the real one follows after confirmation, before any
-    /// hint.
+    /// Our profile during pairing. Its mailbox is a placeholder: the real one follows after
+    /// confirmation, before any hint.
     pub(super) fn first_profile(&self, tx: &mut Tx<'_>) -> Profile {
         let [mailbox] = tx.random_bytes();
         self.profile_with(mailbox % MAILBOXES)
     }
 
     fn profile_with(&self, mailbox: u8) -> Profile {
-        Profile { name: self.settings.name.clone(), kind: self.settings.kind, addresses: self.reachable(), mailbox }
+        Profile {
+            name: self.settings.name.clone(),
+            kind: self.settings.kind,
+            addresses: self.reachable(),
+            mailbox,
+        }
     }
 }

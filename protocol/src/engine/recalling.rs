@@ -1,8 +1,10 @@
-//! Sends recalls by every way there is until they are confirmed, and takes those of peers (`docs/PROTOCOL.md` §15.4).
+//! Sends recalls by every way there is until they are confirmed, and takes those of peers
+//! (`docs/PROTOCOL.md` §15.4).
 //!
-//! A recall goes over each link that we dial for its peer, over the link of a session, to the addresses that the peer
-//! had before a restore, and into its present and former boxes. Where a session carries the revocation in the log, the
-//! recall waits a few seconds, and is then usually needless.
+//! A recall goes over each link that we dial for its peer, over the link of a session, to the
+//! addresses that the peer had before a restore, and into its present and former boxes. Where a
+//! session carries the revocation in the log, the recall waits a few seconds, and is then usually
+//! needless.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -44,7 +46,8 @@ pub(super) struct Recalling {
     pub(super) keeper: Keeper,
     /// The peers whose recalls changed in this step.
     pub(super) changed: BTreeSet<RelationshipId>,
-    /// The peers whose recall has not been posted since the start. A market may have lost the last post unnoticed.
+    /// The peers whose recall has not been posted since the start. A market may have lost the last
+    /// post unnoticed.
     unposted: BTreeSet<RelationshipId>,
     dials: BTreeMap<OutboundId, RelationshipId>,
     requests: BTreeMap<OutboundId, Request>,
@@ -97,9 +100,17 @@ impl Live {
     /// Starts on the recalls that changed in this step.
     pub(super) fn start_recalls(&mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
         for id in std::mem::take(&mut self.recalling.changed) {
-            let Some(peer) = Relationship::find(tx, id)? else { continue };
-            let is_log_taken = !peer.is_doubted() && !peer.is_paused_there() && !recalls::may_lack_loans(tx, &peer)?;
-            let wait = if is_log_taken && self.sessions.is_live(id) { REST } else { Duration::ZERO };
+            let Some(peer) = Relationship::find(tx, id)? else {
+                continue;
+            };
+            let is_log_taken = !peer.is_doubted()
+                && !peer.is_paused_there()
+                && !recalls::may_lack_loans(tx, &peer)?;
+            let wait = if is_log_taken && self.sessions.is_live(id) {
+                REST
+            } else {
+                Duration::ZERO
+            };
             self.recalling.keeper.hurry(id, tx.now.running + wait);
             tx.touch(id);
         }
@@ -108,10 +119,15 @@ impl Live {
 
     /// Makes one attempt for a peer whose time has come, and plans the next.
     pub(super) fn attempt_recall(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
-        let Some((id, failures)) = self.recalling.keeper.take_due(tx.now.running) else { return Ok(()) };
-        let Some(mut peer) = Relationship::find(tx, id)? else { return Ok(()) };
+        let Some((id, failures)) = self.recalling.keeper.take_due(tx.now.running) else {
+            return Ok(());
+        };
+        let Some(mut peer) = Relationship::find(tx, id)? else {
+            return Ok(());
+        };
         let Some(outgoing) = recalls::outgoing(tx, &peer)? else {
-            self.waits.advance_recall(tx, id, Posting::Awaited, Posting::No);
+            self.waits
+                .advance_recall(tx, id, Posting::Awaited, Posting::No);
             return Ok(());
         };
         boxes::tend(tx, &mut peer)?;
@@ -126,19 +142,54 @@ impl Live {
         let is_posted = self.post_recall_if_due(tx, &peer, &outgoing, failures)?;
         if !is_posted {
             let age = tx.wall().since(Recalls::of(tx, id)?.changed_at);
-            self.recalling.keeper.hurry(id, tx.now.running + age.clamp(REST, REPEATED_WITHIN));
+            self.recalling
+                .keeper
+                .hurry(id, tx.now.running + age.clamp(REST, REPEATED_WITHIN));
         }
-        self.waits.advance_recall(tx, id, Posting::Awaited, if is_posted { Posting::UnderWay } else { Posting::No });
+        self.waits.advance_recall(
+            tx,
+            id,
+            Posting::Awaited,
+            if is_posted {
+                Posting::UnderWay
+            } else {
+                Posting::No
+            },
+        );
         Ok(())
     }
 
     /// Sends a peer's recall over a link, if there is one to send.
-    pub(super) fn send_recall(&mut self, tx: &mut Tx<'_>, peer: &Relationship, link: Link) -> StoreResult<()> {
-        let Some(sent) = recalls::outgoing(tx, peer)? else { return Ok(()) };
-        let message = Message::Bytes(SessionRequest::Recall { recall: seal(tx, peer, &sent.recall)? }.encode());
+    pub(super) fn send_recall(
+        &mut self,
+        tx: &mut Tx<'_>,
+        peer: &Relationship,
+        link: Link,
+    ) -> StoreResult<()> {
+        let Some(sent) = recalls::outgoing(tx, peer)? else {
+            return Ok(());
+        };
+        let message = Message::Bytes(
+            SessionRequest::Recall {
+                recall: seal(tx, peer, &sent.recall)?,
+            }
+            .encode(),
+        );
         let outbound_id = self.outbound_id();
-        self.recalling.requests.insert(outbound_id, Request { peer: peer.id, link, sent });
-        tx.effect(Effect::Send { outbound_id, link, channel: Channel::Session, message });
+        self.recalling.requests.insert(
+            outbound_id,
+            Request {
+                peer: peer.id,
+                link,
+                sent,
+            },
+        );
+        tx.effect(Effect::Send {
+            outbound_id,
+            link,
+            channel: Channel::Session,
+            message,
+        });
         Ok(())
     }
 
@@ -148,12 +199,18 @@ impl Live {
         }
 
         // Each is dialled alone, since the first to answer may be a thief.
-        let addresses: BTreeSet<String> =
-            FormerKeys::of(tx, id)?.homes.into_iter().flat_map(|home| home.addresses).collect();
+        let addresses: BTreeSet<String> = FormerKeys::of(tx, id)?
+            .homes
+            .into_iter()
+            .flat_map(|home| home.addresses)
+            .collect();
         for address in addresses {
             let outbound_id = self.outbound_id();
             self.recalling.dials.insert(outbound_id, id);
-            tx.effect(Effect::Dial { outbound_id, addresses: vec![address] });
+            tx.effect(Effect::Dial {
+                outbound_id,
+                addresses: vec![address],
+            });
         }
         Ok(())
     }
@@ -166,7 +223,8 @@ impl Live {
         failures: u32,
     ) -> StoreResult<bool> {
         let boxes = peer.recall_boxes(tx)?;
-        // A peer that answers in a session needs no post. If it falls silent, the next attempt makes one.
+        // A peer that answers in a session needs no post. If it falls silent, the next attempt
+        // makes one.
         let is_answering = self.sessions.is_live(peer.id)
             && self.sessions.waits_since(peer.id).is_none()
             && !peer.is_doubted()
@@ -183,7 +241,11 @@ impl Live {
             return Ok(false);
         }
 
-        let post = Post::Kept { slot: row.slot, sealed: seal(tx, peer, &outgoing.recall)? }.encode();
+        let post = Post::Kept {
+            slot: row.slot,
+            sealed: seal(tx, peer, &outgoing.recall)?,
+        }
+        .encode();
         let flight = Flight {
             peer: peer.id,
             digest,
@@ -194,13 +256,24 @@ impl Live {
             size_bytes: post.len(),
         };
         let outbound_id = self.outbound_id();
-        self.recalling.keeper.posting(outbound_id, flight, failures, tx.now.running);
-        tx.effect(Effect::Market(Errand::Keep { outbound_id, boxes, post }));
+        self.recalling
+            .keeper
+            .posting(outbound_id, flight, failures, tx.now.running);
+        tx.effect(Effect::Market(Errand::Keep {
+            outbound_id,
+            boxes,
+            post,
+        }));
         Ok(true)
     }
 
     /// Handles a link to a peer's former address.
-    pub(super) fn recall_connected(&mut self, tx: &mut Tx<'_>, link: Link, dial: OutboundId) -> StepResult<()> {
+    pub(super) fn recall_connected(
+        &mut self,
+        tx: &mut Tx<'_>,
+        link: Link,
+        dial: OutboundId,
+    ) -> StepResult<()> {
         self.link_up(tx, link, Some(dial))?;
         if let Some(peer) = Relationship::find_optional(tx, self.recalling.dials.remove(&dial))? {
             self.send_recall(tx, &peer, link)?;
@@ -216,19 +289,36 @@ impl Live {
         outbound_id: OutboundId,
         is_stored: bool,
     ) -> StepResult<()> {
-        let Some((flight, _)) = self.recalling.keeper.ended(outbound_id, is_stored, tx.now.running) else {
+        let Some((flight, _)) = self
+            .recalling
+            .keeper
+            .ended(outbound_id, is_stored, tx.now.running)
+        else {
             return Ok(());
         };
 
-        let stored = is_stored.then_some(StoredPost { version: flight.through, digest: flight.digest, at: flight.at });
+        let stored = is_stored.then_some(StoredPost {
+            version: flight.through,
+            digest: flight.digest,
+            at: flight.at,
+        });
         Recalls::change(tx, flight.peer, |row| row.posted(stored))?;
-        let outcome = if is_stored { Posting::Stored } else { Posting::Refused };
-        self.waits.advance_recall(tx, flight.peer, Posting::UnderWay, outcome);
+        let outcome = if is_stored {
+            Posting::Stored
+        } else {
+            Posting::Refused
+        };
+        self.waits
+            .advance_recall(tx, flight.peer, Posting::UnderWay, outcome);
         Ok(())
     }
 
     /// Handles a dial, a request or a post of a recall that failed.
-    pub(super) fn recall_failed(&mut self, tx: &mut Tx<'_>, outbound_id: OutboundId) -> StepResult<()> {
+    pub(super) fn recall_failed(
+        &mut self,
+        tx: &mut Tx<'_>,
+        outbound_id: OutboundId,
+    ) -> StepResult<()> {
         self.recalling.dials.remove(&outbound_id);
         if let Some(request) = self.recalling.requests.remove(&outbound_id) {
             self.let_go(tx, request.link, None);
@@ -236,9 +326,18 @@ impl Live {
         self.recall_posted(tx, outbound_id, false)
     }
 
-    /// Handles the answer to a recall. Anybody may have answered, so one that does not verify is dropped.
-    pub(super) fn recall_answered(&mut self, tx: &mut Tx<'_>, outbound_id: OutboundId, bytes: &[u8]) -> StepResult<()> {
-        let Some(Request { peer, link, sent }) = self.recalling.requests.remove(&outbound_id) else { return Ok(()) };
+    /// Handles the answer to a recall. Anybody may have answered, so one that does not verify is
+    /// dropped.
+    pub(super) fn recall_answered(
+        &mut self,
+        tx: &mut Tx<'_>,
+        outbound_id: OutboundId,
+        bytes: &[u8],
+    ) -> StepResult<()> {
+        let Some(Request { peer, link, sent }) = self.recalling.requests.remove(&outbound_id)
+        else {
+            return Ok(());
+        };
         if let Some(mut peer) = Relationship::find(tx, peer)?
             && let Some(receipt) = open_receipt(&peer, &sent.recall, bytes)
         {
@@ -249,12 +348,14 @@ impl Live {
             }
 
             let is_news = recalls::record_receipt(tx, &peer, &sent, &receipt)?;
-            let has_ended_all = sent.recall.sweep.is_some() || !receipt.outcomes.contains(&LoanOutcome::Unknown);
+            let has_ended_all =
+                sent.recall.sweep.is_some() || !receipt.outcomes.contains(&LoanOutcome::Unknown);
             if has_ended_all && sent.version == Recalls::of(tx, peer.id)?.version() {
                 self.waits.recalled(tx, peer.id);
             }
             if is_news {
-                // A purge follows an end within moments, and we may have no session in which to hear of it.
+                // A purge follows an end within moments, and we may have no session in which to
+                // hear of it.
                 self.send_recall(tx, &peer, link)?;
                 // A relationship that has ended may now be settled.
                 tx.touch(peer.id);
@@ -264,7 +365,8 @@ impl Live {
         Ok(())
     }
 
-    /// Answers a recall that came over a link. All failures look the same, so that nobody learns which routes exist.
+    /// Answers a recall that came over a link. All failures look the same, so that nobody learns
+    /// which routes exist.
     pub(super) fn answer_recall(
         &mut self,
         tx: &mut Tx<'_>,
@@ -278,9 +380,14 @@ impl Live {
         {
             let outcomes = recalls::apply(tx, &peer, &recall)?;
             let binding = peer.recall_binding(Direction::Held);
-            // A relationship of an earlier release has no live key yet, and its peer could verify no receipt.
-            let receipt = peer.live_signing().map(|live| Receipt::new(outcomes, &recall, &binding, &live));
-            answer = receipt.map(|receipt| SessionAnswer::Receipt { sealed: receipt.seal(&binding, tx.rng) });
+            // A relationship of an earlier release has no live key yet, and its peer could verify
+            // no receipt.
+            let receipt = peer
+                .live_signing()
+                .map(|live| Receipt::new(outcomes, &recall, &binding, &live));
+            answer = receipt.map(|receipt| SessionAnswer::Receipt {
+                sealed: receipt.seal(&binding, tx.rng),
+            });
         }
 
         // A refusal could cost the sender its link, over which a hello is on its way.
@@ -289,7 +396,8 @@ impl Live {
         Ok(())
     }
 
-    /// Takes a post if it is a recall. The box of one peer takes only that peer's, and the counter's takes anybody's.
+    /// Takes a post if it is a recall. The box of one peer takes only that peer's, and the
+    /// counter's takes anybody's.
     pub(super) fn collect_recall(
         &mut self,
         tx: &mut Tx<'_>,
@@ -312,16 +420,31 @@ fn seal(tx: &mut Tx<'_>, peer: &Relationship, recall: &Recall) -> StoreResult<Ve
 }
 
 fn open_recall(tx: &Tx<'_>, bytes: &[u8]) -> StoreResult<Option<(Relationship, Recall)>> {
-    let Some(route) = Recall::route(bytes) else { return Ok(None) };
-    let Some(peer) = Relationship::routed(tx, route)?.filter(|peer| peer.state != PeerState::Pending) else {
+    let Some(route) = Recall::route(bytes) else {
+        return Ok(None);
+    };
+    let Some(peer) =
+        Relationship::routed(tx, route)?.filter(|peer| peer.state != PeerState::Pending)
+    else {
         return Ok(None);
     };
 
-    let recall = Recall::open(bytes, &peer.recall_binding(Direction::Held), &peer.their_key());
+    let recall = Recall::open(
+        bytes,
+        &peer.recall_binding(Direction::Held),
+        &peer.their_key(),
+    );
     Ok(recall.map(|recall| (peer, recall)))
 }
 
 fn open_receipt(peer: &Relationship, recall: &Recall, answer: &[u8]) -> Option<Receipt> {
-    let Ok(SessionAnswer::Receipt { sealed }) = SessionAnswer::decode(answer) else { return None };
-    Receipt::open(&sealed, recall, &peer.recall_binding(Direction::Given), &peer.their_live_key()?)
+    let Ok(SessionAnswer::Receipt { sealed }) = SessionAnswer::decode(answer) else {
+        return None;
+    };
+    Receipt::open(
+        &sealed,
+        recall,
+        &peer.recall_binding(Direction::Given),
+        &peer.their_live_key()?,
+    )
 }

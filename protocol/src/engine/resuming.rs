@@ -1,4 +1,5 @@
-//! Handles sessions under the restore keys, in which the offer of a new log precedes ordinary syncs.
+//! Handles sessions under the restore keys, in which the offer of a new log precedes ordinary
+//! syncs.
 
 use super::{Live, intake::Source, sync::Heard};
 use crate::{
@@ -16,7 +17,8 @@ use crate::{
     },
 };
 
-/// Which side sent the request. A request always gets an answer, and an answer may need no follow-up.
+/// Which side sent the request. A request always gets an answer, and an answer may need no
+/// follow-up.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Asking {
     Us,
@@ -24,7 +26,8 @@ pub(super) enum Asking {
 }
 
 impl Live {
-    /// Handles a session message. Under the restore keys nothing counts until one side has offered its new log.
+    /// Handles a session message. Under the restore keys nothing counts until one side has offered
+    /// its new log.
     pub(super) fn said(
         &mut self,
         tx: &mut Tx<'_>,
@@ -32,10 +35,24 @@ impl Live {
         said: Resumption,
         asking: Asking,
     ) -> StepResult<()> {
-        let Resumption { offer, sync, objection, dismissal } = said;
-        let Some(known) = self.sessions.get_mut(session) else { return Ok(()) };
-        let (id, link, generation, resuming) = (known.relationship, known.link, known.generation, known.resuming);
-        let Some(mut relationship) = Relationship::find(tx, id)? else { return Ok(()) };
+        let Resumption {
+            offer,
+            sync,
+            objection,
+            dismissal,
+        } = said;
+        let Some(known) = self.sessions.get_mut(session) else {
+            return Ok(());
+        };
+        let (id, link, generation, resuming) = (
+            known.relationship,
+            known.link,
+            known.generation,
+            known.resuming,
+        );
+        let Some(mut relationship) = Relationship::find(tx, id)? else {
+            return Ok(());
+        };
         if let Some(ours) = known.objection {
             if ours == Objection::Replaced {
                 claim::contest(tx, &mut relationship)?;
@@ -46,7 +63,8 @@ impl Live {
             return Ok(());
         }
         if let Some(theirs) = objection {
-            // The restore keys are in every backup, so they must not be enough to freeze the relationship.
+            // The restore keys are in every backup, so they must not be enough to freeze the
+            // relationship.
             if resuming != (theirs == Objection::Replaced) {
                 claim::objected(tx, &mut relationship, theirs)?;
             }
@@ -54,8 +72,13 @@ impl Live {
             return Ok(());
         }
         if let Some(dismissal) = dismissal {
-            // The restore keys are in every backup, so they must not be enough to keep us away either.
-            return if resuming { Ok(()) } else { self.dismissed(tx, id, dismissal) };
+            // The restore keys are in every backup, so they must not be enough to keep us away
+            // either.
+            return if resuming {
+                Ok(())
+            } else {
+                self.dismissed(tx, id, dismissal)
+            };
         }
         if generation != RESTORE_GENERATION {
             rekey::proved(tx, &mut relationship, generation)?;
@@ -99,7 +122,13 @@ impl Live {
             if incarnation::waits(tx, &relationship)? {
                 admitted = claim::judge_while_waiting(tx, &relationship, first.as_ref())?;
             } else if let Some(first) = &first {
-                match claim::judge(tx, &mut relationship, &offer, first, self.sessions.is_established(id))? {
+                match claim::judge(
+                    tx,
+                    &mut relationship,
+                    &offer,
+                    first,
+                    self.sessions.is_established(id),
+                )? {
                     Ok(offer) => admitted = Some(offer),
                     Err(objection) => {
                         self.pass_over(tx, session, id, objection, asking);
@@ -124,7 +153,9 @@ impl Live {
             self.heard.push(Heard::Ended(id));
         }
         self.sync(tx, Source::Session(session), sync)?;
-        let Some(relationship) = Relationship::find(tx, id)? else { return Ok(()) };
+        let Some(relationship) = Relationship::find(tx, id)? else {
+            return Ok(());
+        };
         if taken == Taken::New && !restore::has_begun(tx, &relationship)? {
             // Nothing else can be exchanged until both logs have their first entries.
             return Err(Misbehaviour::Malformed.into());
@@ -138,7 +169,8 @@ impl Live {
         }
         self.beginning_arrived(tx, id)?;
         if resuming {
-            // This comes after all checks, so that a refused message ends none of the peer's sessions.
+            // This comes after all checks, so that a refused message ends none of the peer's
+            // sessions.
             self.sessions.resumed(session, began);
             self.hints.learn(&relationship, tx);
             self.peer_connected(tx, session, relationship, link, false)?;
@@ -147,7 +179,14 @@ impl Live {
     }
 
     /// Rejects an offer, and tells its sender why.
-    fn pass_over(&mut self, tx: &mut Tx<'_>, session: SessionRef, id: RelationshipId, why: Objection, asking: Asking) {
+    fn pass_over(
+        &mut self,
+        tx: &mut Tx<'_>,
+        session: SessionRef,
+        id: RelationshipId,
+        why: Objection,
+        asking: Asking,
+    ) {
         self.sessions.object(session, why);
         if why == Objection::InUse {
             self.sessions.challenge(id);
@@ -164,7 +203,10 @@ impl Live {
             outbound_id,
             link,
             channel: Channel::Session,
-            message: Message::Sync { session, outbound_id },
+            message: Message::Sync {
+                session,
+                outbound_id,
+            },
         });
     }
 
@@ -175,7 +217,12 @@ impl Live {
         }
     }
 
-    pub(super) fn note_rival(&mut self, tx: &mut Tx<'_>, session: SessionRef, counter: u64) -> StepResult<()> {
+    pub(super) fn note_rival(
+        &mut self,
+        tx: &mut Tx<'_>,
+        session: SessionRef,
+        counter: u64,
+    ) -> StepResult<()> {
         if self.sessions.meets_challenge(session, counter)
             && let Some(known) = self.sessions.get_mut(session)
         {

@@ -11,9 +11,17 @@ use crate::{
 };
 
 impl Live {
-    /// This runs once the whole message is read, since a later entry may withdraw the ask or report a breach.
-    pub(super) fn apply_rules(&mut self, tx: &mut Tx<'_>, peer: RelationshipId, ask: AskId) -> StepResult<()> {
-        let Some(mut ask) = Ask::find(tx, peer, ask)?.filter(|ask| !ask.is_over() && !self.is_short_of_room) else {
+    /// This runs once the whole message is read, since a later entry may withdraw the ask or report
+    /// a breach.
+    pub(super) fn apply_rules(
+        &mut self,
+        tx: &mut Tx<'_>,
+        peer: RelationshipId,
+        ask: AskId,
+    ) -> StepResult<()> {
+        let Some(mut ask) =
+            Ask::find(tx, peer, ask)?.filter(|ask| !ask.is_over() && !self.is_short_of_room)
+        else {
             return Ok(());
         };
         let peer = Relationship::load(tx, peer)?;
@@ -21,12 +29,15 @@ impl Live {
         if Arrival::is_request_of_code(tx, &peer, ask.id)? {
             return Ok(());
         }
-        let Some((rule, terms)) = rules::decide(tx, &peer, &ask)? else { return Ok(()) };
+        let Some((rule, terms)) = rules::decide(tx, &peer, &ask)? else {
+            return Ok(());
+        };
         let answered = tx.attempt(|tx| match terms {
-            Some(terms) => self.lend(tx, &peer, terms).map(|(grant, _)| ("rule_lent", grant.shown.to_string())),
-            None => {
-                ask::end(tx, &peer, &mut ask, AskEnd::Declined, None).map(|_| ("rule_refused", ask.shown.to_string()))
-            }
+            Some(terms) => self
+                .lend(tx, &peer, terms)
+                .map(|(grant, _)| ("rule_lent", grant.shown.to_string())),
+            None => ask::end(tx, &peer, &mut ask, AskEnd::Declined, None)
+                .map(|_| ("rule_refused", ask.shown.to_string())),
         });
         match answered {
             Ok((event, id)) => {

@@ -1,4 +1,5 @@
-//! Delivers what is due to a connected peer, and acts on what a step has noted (docs/PROTOCOL.md §11).
+//! Delivers what is due to a connected peer, and acts on what a step has noted (docs/PROTOCOL.md
+//! §11).
 
 use super::{Live, links::is_over};
 use crate::{
@@ -32,15 +33,21 @@ use crate::{
     },
 };
 
-/// Events for waiting commands. They are passed on at the end of the step, so a message that is refused halfway has no
-/// effect on them.
+/// Events for waiting commands. They are passed on at the end of the step, so a message that is
+/// refused halfway has no effect on them.
 pub(super) enum Heard {
     /// We are in sync with the peer, so reads that wait for it can proceed.
     Word(RelationshipId),
     /// The peer has acknowledged our log up to this sequence.
-    Arrived { relationship: RelationshipId, through: u64 },
+    Arrived {
+        relationship: RelationshipId,
+        through: u64,
+    },
     /// A live read was answered.
-    Served { nonce: [u8; 16], answer: Box<Result<FieldView, Refusal>> },
+    Served {
+        nonce: [u8; 16],
+        answer: Box<Result<FieldView, Refusal>>,
+    },
     /// An ask arrived that a rule may answer.
     Asked(RelationshipId, AskId),
     /// Both sides confirmed the pairing.
@@ -52,14 +59,18 @@ pub(super) enum Heard {
 impl Live {
     /// Marks a session as authenticated, once the peer has shown that it holds the keys.
     pub(super) fn proved(&mut self, tx: &mut Tx<'_>, session: SessionRef) -> StepResult<()> {
-        let Some(known) = self.sessions.get_mut(session) else { return Ok(()) };
+        let Some(known) = self.sessions.get_mut(session) else {
+            return Ok(());
+        };
         if known.proved || known.objection.is_some() {
             return Ok(());
         }
         let (id, link, resuming) = (known.relationship, known.link, known.resuming);
         let was_live = self.sessions.is_live(id);
         // An unconfirmed pairing may have been erased in the meantime.
-        let Some(relationship) = Relationship::find(tx, id)? else { return Ok(()) };
+        let Some(relationship) = Relationship::find(tx, id)? else {
+            return Ok(());
+        };
         self.recognised(tx, id)?;
         if !self.dialled.contains_key(&link) {
             self.send_recall(tx, &relationship, link)?;
@@ -96,7 +107,9 @@ impl Live {
         self.dialler.connected(id);
         log::heard(tx, &relationship)?;
         if relationship.boxes.is_needed {
-            Postings::change(tx, id, |row| (row.owes, row.went_back_to) = (Owed::Nothing, None))?;
+            Postings::change(tx, id, |row| {
+                (row.owes, row.went_back_to) = (Owed::Nothing, None)
+            })?;
         }
         if !was_live {
             watch_event::of_peer(tx, &relationship, "peer_online");
@@ -116,7 +129,8 @@ impl Live {
             rekey::reply_if_due(tx, &mut Relationship::load(tx, id)?)?;
         }
         capability_entries::tell_if_changed(tx, &relationship)?;
-        // The cells just cut may take something back, so the peer stays on the waiting list until it has them.
+        // The cells just cut may take something back, so the peer stays on the waiting list until
+        // it has them.
         let own = log::own(tx, &relationship)?;
         if self.settings.kind == NodeKind::Vendor && own.acknowledged + 1 == own.next {
             tx.delete(&Key::waiting(id));
@@ -127,7 +141,11 @@ impl Live {
         Ok(())
     }
 
-    pub(super) fn cut_all(&mut self, tx: &mut Tx<'_>, relationship: &Relationship) -> StepResult<()> {
+    pub(super) fn cut_all(
+        &mut self,
+        tx: &mut Tx<'_>,
+        relationship: &Relationship,
+    ) -> StepResult<()> {
         for mut grant in delivery::due_to(tx, relationship.id)? {
             delivery::cut(tx, relationship, &mut grant)?;
         }
@@ -135,8 +153,14 @@ impl Live {
     }
 
     /// Schedules the renewal of our head at half of the shortest lease that we lend to this peer.
-    pub(super) fn plan_renewal(&mut self, tx: &Tx<'_>, relationship: &Relationship) -> StepResult<()> {
-        let Some(session) = self.sessions.of(relationship.id) else { return Ok(()) };
+    pub(super) fn plan_renewal(
+        &mut self,
+        tx: &Tx<'_>,
+        relationship: &Relationship,
+    ) -> StepResult<()> {
+        let Some(session) = self.sessions.of(relationship.id) else {
+            return Ok(());
+        };
         let grants = Grant::open_with(tx, relationship.id)?;
         let active = grants.iter().filter(|grant| grant.is_lending(tx.wall()));
         let shortest = active.filter_map(Grant::lease).min();
@@ -147,12 +171,22 @@ impl Live {
         Ok(())
     }
 
-    /// A head from the future renews no lease, and the lender sends the next one only after half a lease. So we ask for
-    /// it.
-    pub(super) fn plan_asking(&mut self, tx: &Tx<'_>, id: RelationshipId, head: HeadReceived) -> StepResult<()> {
-        let is_leased = |grant: &Grant| grant.direction == Direction::Held && grant.lease().is_some();
-        let lacks_head = head == HeadReceived::FromTheFuture && Grant::open_with(tx, id)?.iter().any(is_leased);
-        if let Some(session) = self.sessions.of(id).and_then(|session| self.sessions.get_mut(session))
+    /// A head from the future renews no lease, and the lender sends the next one only after half a
+    /// lease. So we ask for it.
+    pub(super) fn plan_asking(
+        &mut self,
+        tx: &Tx<'_>,
+        id: RelationshipId,
+        head: HeadReceived,
+    ) -> StepResult<()> {
+        let is_leased =
+            |grant: &Grant| grant.direction == Direction::Held && grant.lease().is_some();
+        let lacks_head =
+            head == HeadReceived::FromTheFuture && Grant::open_with(tx, id)?.iter().any(is_leased);
+        if let Some(session) = self
+            .sessions
+            .of(id)
+            .and_then(|session| self.sessions.get_mut(session))
             && std::mem::replace(&mut session.lacks_head, lacks_head) != lacks_head
         {
             self.next_renewal = self.sessions.renew(tx.now.running);
@@ -161,9 +195,17 @@ impl Live {
     }
 
     /// Sends our profile if it changed since this peer last got it.
-    pub(super) fn tell_profile(&mut self, tx: &mut Tx<'_>, mut relationship: Relationship) -> StepResult<()> {
+    pub(super) fn tell_profile(
+        &mut self,
+        tx: &mut Tx<'_>,
+        mut relationship: Relationship,
+    ) -> StepResult<()> {
         let mut profile = self.profile(&relationship);
-        if let Some(told) = relationship.told_profile.as_ref().filter(|told| self.is_cut_off_from(told)) {
+        if let Some(told) = relationship
+            .told_profile
+            .as_ref()
+            .filter(|told| self.is_cut_off_from(told))
+        {
             // The old addresses may work again once the network is back.
             profile.addresses.clone_from(&told.addresses);
         }
@@ -175,14 +217,17 @@ impl Live {
         }
         self.provide_boxes(tx, &mut relationship, &profile)?;
         let counter = relationship.counter_to_tell(tx)?;
-        let stale = relationship.told_profile.as_ref().is_some_and(|told| *told != profile)
+        let stale = relationship
+            .told_profile
+            .as_ref()
+            .is_some_and(|told| *told != profile)
             || relationship.boxes.is_untold
             || relationship.told_counter != counter
             || domain::is_untold(tx, relationship.id)?
             || sets::is_untold(tx, relationship.id)?;
         if stale {
-            let extras =
-                Extras::of(domain::tell(tx, &relationship)?.as_ref()).with_some(sets::tell(tx, relationship.id)?);
+            let extras = Extras::of(domain::tell(tx, &relationship)?.as_ref())
+                .with_some(sets::tell(tx, relationship.id)?);
             let extras = relationship.add_home(tx, extras)?;
             log::append_with(tx, &relationship, &profile, &extras, None)?;
             self.wait_for(tx, &relationship)?;
@@ -193,9 +238,13 @@ impl Live {
         Ok(())
     }
 
-    /// Puts a peer on a vendor's stored waiting list, so that it is dialled, also after a restart, until it has all our
-    /// entries.
-    pub(super) fn wait_for(&mut self, tx: &mut Tx<'_>, relationship: &Relationship) -> StepResult<()> {
+    /// Puts a peer on a vendor's stored waiting list, so that it is dialled, also after a restart,
+    /// until it has all our entries.
+    pub(super) fn wait_for(
+        &mut self,
+        tx: &mut Tx<'_>,
+        relationship: &Relationship,
+    ) -> StepResult<()> {
         let waits = Key::waiting(relationship.id);
         let by_itself = self.settings.kind == NodeKind::Vendor && relationship.can_be_dialled();
         if by_itself && !tx.has(&waits)? {
@@ -204,10 +253,16 @@ impl Live {
         Ok(())
     }
 
-    /// Lists a connected vendor that lacks entries. Unlike a person, it would not call back if we crashed now.
-    pub(super) fn wait_for_vendor(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> StepResult<()> {
+    /// Lists a connected vendor that lacks entries. Unlike a person, it would not call back if we
+    /// crashed now.
+    pub(super) fn wait_for_vendor(
+        &mut self,
+        tx: &mut Tx<'_>,
+        id: RelationshipId,
+    ) -> StepResult<()> {
         if self.settings.kind == NodeKind::Vendor
-            && let Some(peer) = Relationship::find(tx, id)?.filter(|peer| peer.their_profile.kind == NodeKind::Vendor)
+            && let Some(peer) = Relationship::find(tx, id)?
+                .filter(|peer| peer.their_profile.kind == NodeKind::Vendor)
             && log::own(tx, &peer)?.is_ahead()
         {
             self.wait_for(tx, &peer)?;
@@ -216,20 +271,31 @@ impl Live {
     }
 
     /// Sees to it that a peer learns of an end, by a dial or by a post.
-    pub(super) fn press_end(&mut self, tx: &mut Tx<'_>, relationship: &Relationship) -> StepResult<()> {
+    pub(super) fn press_end(
+        &mut self,
+        tx: &mut Tx<'_>,
+        relationship: &Relationship,
+    ) -> StepResult<()> {
         self.replace_post(tx, relationship);
         self.wait_for(tx, relationship)
     }
 
-    /// Lets this step's answer carry the entries that were appended in it, so that no request of our own is needed.
-    pub(super) fn carried_by_answer(&mut self, tx: &mut Tx<'_>, session: SessionRef) -> StepResult<()> {
-        let Some(known) = self.sessions.get_mut(session) else { return Ok(()) };
+    /// Lets this step's answer carry the entries that were appended in it, so that no request of
+    /// our own is needed.
+    pub(super) fn carried_by_answer(
+        &mut self,
+        tx: &mut Tx<'_>,
+        session: SessionRef,
+    ) -> StepResult<()> {
+        let Some(known) = self.sessions.get_mut(session) else {
+            return Ok(());
+        };
         if known.objection.is_some() {
             return Ok(());
         }
         let id = known.relationship;
-        // Only an answer to a request of ours shows that the peer got our acknowledgement. After that, the two can
-        // disconnect.
+        // Only an answer to a request of ours shows that the peer got our acknowledgement. After
+        // that, the two can disconnect.
         known.wanted = std::mem::take(&mut known.is_doubtful) || is_over(tx, id)?;
         for other in tx.take_touched() {
             if other == id {
@@ -249,24 +315,30 @@ impl Live {
         }
         self.quotas_used_bytes = 0;
         // A new session makes the peer resend the entries that we skipped.
-        self.sessions.with_entries_left().into_iter().for_each(|link| self.close(tx, link));
+        self.sessions
+            .with_entries_left()
+            .into_iter()
+            .for_each(|link| self.close(tx, link));
         Ok(())
     }
 
-    /// Whether this peer is held to its quota, so that it cannot fill the disk and block our revocations. A pending
-    /// peer is exempt, since it writes one entry at most.
+    /// Whether this peer is held to its quota, so that it cannot fill the disk and block our
+    /// revocations. A pending peer is exempt, since it writes one entry at most.
     pub(super) fn has_quota(&self, tx: &Tx<'_>, id: RelationshipId) -> StepResult<bool> {
         if !self.is_short_of_room {
             return Ok(false);
         }
-        Ok(Relationship::find(tx, id)?.is_some_and(|relationship| relationship.state != PeerState::Pending))
+        Ok(Relationship::find(tx, id)?
+            .is_some_and(|relationship| relationship.state != PeerState::Pending))
     }
 
     /// Updates the in-memory state from the notes that the step has left so far.
     pub(super) fn read_notes(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         for note in tx.take_notes() {
             match note {
-                Note::Deadline(at) => self.ends_at = Some(self.ends_at.map_or(at, |known| known.min(at))),
+                Note::Deadline(at) => {
+                    self.ends_at = Some(self.ends_at.map_or(at, |known| known.min(at)))
+                }
                 Note::Asked(peer, ask) => self.heard.push(Heard::Asked(peer, ask)),
                 Note::Confirmed(id) => match Relationship::load(tx, id)? {
                     peer if Arrival::confirms_itself(tx, &peer)? => self.confirm_here(tx, peer)?,
@@ -290,16 +362,23 @@ impl Live {
                     self.uses.report_last(tx, &peer)?;
                     self.press_end(tx, &peer)?;
                 }
-                Note::Served { peer, body, value } => {
-                    self.read_served(tx, &Relationship::load(tx, peer)?, &body, value.map(|value| *value))?
-                }
+                Note::Served { peer, body, value } => self.read_served(
+                    tx,
+                    &Relationship::load(tx, peer)?,
+                    &body,
+                    value.map(|value| *value),
+                )?,
             }
         }
         Ok(())
     }
 
     /// Records that our user confirmed that the words match.
-    pub(super) fn confirm_here(&mut self, tx: &mut Tx<'_>, mut relationship: Relationship) -> StepResult<()> {
+    pub(super) fn confirm_here(
+        &mut self,
+        tx: &mut Tx<'_>,
+        mut relationship: Relationship,
+    ) -> StepResult<()> {
         if relationship.confirmed_here {
             return Ok(());
         }
@@ -312,7 +391,10 @@ impl Live {
     }
 
     fn pair_if_both(&mut self, tx: &mut Tx<'_>, mut relationship: Relationship) -> StepResult<()> {
-        if !relationship.confirmed_here || !relationship.confirmed_there || relationship.state != PeerState::Pending {
+        if !relationship.confirmed_here
+            || !relationship.confirmed_there
+            || relationship.state != PeerState::Pending
+        {
             return Ok(());
         }
         relationship.state = PeerState::Paired;
@@ -341,7 +423,9 @@ impl Live {
         body: &Served,
         value: Option<StepResult<FieldView>>,
     ) -> StepResult<()> {
-        let Some(read) = self.waits.read_of(relationship.id, &body.nonce) else { return Ok(()) };
+        let Some(read) = self.waits.read_of(relationship.id, &body.nonce) else {
+            return Ok(());
+        };
         let asked = (read.grant, read.selector, read.record);
         if asked != (body.grant, body.selector, body.record) {
             return Err(Misbehaviour::NotAllowed.into());
@@ -356,11 +440,15 @@ impl Live {
             ServedOutcome::Nothing => Err(Refusal::NotArrived { peer, path }),
             ServedOutcome::Refused => Err(Refusal::NoGrantFrom { peer, path }),
             ServedOutcome::TooMany { .. } => {
-                let most = Grant::find(tx, relationship.id, body.grant)?.map_or(0, |grant| grant.reads_per_hour.into());
+                let most = Grant::find(tx, relationship.id, body.grant)?
+                    .map_or(0, |grant| grant.reads_per_hour.into());
                 Err(Refusal::TooManyReads { peer, path, most })
             }
         };
-        self.heard.push(Heard::Served { nonce: body.nonce, answer: Box::new(answer) });
+        self.heard.push(Heard::Served {
+            nonce: body.nonce,
+            answer: Box::new(answer),
+        });
         Ok(())
     }
 
@@ -373,12 +461,18 @@ impl Live {
                     wishes::heard_from(tx, id)?;
                     self.read_notes(tx)?;
                 }
-                Heard::Arrived { relationship, through } => self.waits.arrived(tx, relationship, through),
+                Heard::Arrived {
+                    relationship,
+                    through,
+                } => self.waits.arrived(tx, relationship, through),
                 Heard::Served { nonce, answer } => match *answer {
                     Ok(view) => {
-                        let Some((peer, copies)) = self.waits.served(tx, &nonce, view) else { continue };
+                        let Some((peer, copies)) = self.waits.served(tx, &nonce, view) else {
+                            continue;
+                        };
                         for (grant, selector) in copies.counted {
-                            self.uses.count(peer, grant, selector, &copies.reason, tx.now);
+                            self.uses
+                                .count(peer, grant, selector, &copies.reason, tx.now);
                         }
                     }
                     Err(refusal) => self.waits.refused(tx, &nonce, refusal),
@@ -393,7 +487,11 @@ impl Live {
 }
 
 /// Does what waits until a peer is known to be there.
-pub(super) fn heard_from(tx: &mut Tx<'_>, relationship: &mut Relationship, written_at: Timestamp) -> StepResult<()> {
+pub(super) fn heard_from(
+    tx: &mut Tx<'_>,
+    relationship: &mut Relationship,
+    written_at: Timestamp,
+) -> StepResult<()> {
     if !relationship.is_doubted() {
         relationship.forget_lost_box(tx, written_at)?;
     }

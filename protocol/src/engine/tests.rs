@@ -43,12 +43,17 @@ fn with_one(side: Side) -> (Ours, Peer) {
 
 fn can_be_dialled(ours: &mut Ours, peer: &mut Peer) {
     let profile = peer.step(|_, relationship| relationship.their_profile);
-    let found = Profile { addresses: vec!["/ip4/192.0.2.1/tcp/4001".to_owned()], ..profile };
+    let found = Profile {
+        addresses: vec!["/ip4/192.0.2.1/tcp/4001".to_owned()],
+        ..profile
+    };
     peer.claims(ours, &Body::Profile(found), None).unwrap();
 }
 
 fn view(ours: &mut Ours) -> PeerView {
-    match ours.does(command::Peer { name: "one".to_owned() }) {
+    match ours.does(command::Peer {
+        name: "one".to_owned(),
+    }) {
         Ok(Some(view)) => view,
         other => panic!("a peer: {other:?}"),
     }
@@ -58,24 +63,42 @@ fn view(ours: &mut Ours) -> PeerView {
 fn a_node_that_listens_everywhere_names_addresses_that_others_can_dial() {
     let (mut ours, _) = with_one(Side::Inviter);
     let mut named = |listening: &[&str]| -> Vec<String> {
-        let addresses = listening.iter().map(|&address| address.to_owned()).collect();
+        let addresses = listening
+            .iter()
+            .map(|&address| address.to_owned())
+            .collect();
         ours.takes(Event::Listening { addresses });
-        let Ok(Some((_, text, _))) = ours.does(command::Invite::new(Duration::from_secs(60))) else {
+        let Ok(Some((_, text, _))) = ours.does(command::Invite::new(Duration::from_secs(60)))
+        else {
             panic!("an invitation");
         };
-        Invitation::parse(&text).unwrap().addresses().iter().map(multiaddr).collect()
+        Invitation::parse(&text)
+            .unwrap()
+            .addresses()
+            .iter()
+            .map(multiaddr)
+            .collect()
     };
-    let [all, itself, outside] = ["0.0.0.0", "127.0.0.1", "192.0.2.7"].map(|host| format!("/ip4/{host}/tcp/4001"));
+    let [all, itself, outside] =
+        ["0.0.0.0", "127.0.0.1", "192.0.2.7"].map(|host| format!("/ip4/{host}/tcp/4001"));
     assert_eq!(named(&[&all, &itself, &outside]), [outside]);
     assert_eq!(named(&[&itself]), [itself], "there is no other");
     let [line, world] = ["fe80::7", "2001:db8::7"].map(|host| format!("/ip6/{host}/tcp/4001"));
     assert_eq!(named(&[&line, &world]), [world]);
     let [first, second] = [7, 8].map(|host| format!("/ip4/192.0.2.{host}/tcp/4001"));
     let quic = "/ip4/192.0.2.7/udp/4001/quic-v1".to_owned();
-    let [six, name] = ["ip6/2001:db8::7", "dns/shop.example"].map(|host| format!("/{host}/tcp/4001"));
-    assert_eq!(named(&[&first, &second, &six, &name, &quic]), [quic.clone(), first.clone(), six, name]);
+    let [six, name] =
+        ["ip6/2001:db8::7", "dns/shop.example"].map(|host| format!("/{host}/tcp/4001"));
+    assert_eq!(
+        named(&[&first, &second, &six, &name, &quic]),
+        [quic.clone(), first.clone(), six, name]
+    );
     assert_eq!(named(&[&first, &second]), [first.clone(), second.clone()]);
-    assert_eq!(named(&[&first, &second, &quic]), [quic, first], "one of each kind: either may be blocked");
+    assert_eq!(
+        named(&[&first, &second, &quic]),
+        [quic, first],
+        "one of each kind: either may be blocked"
+    );
 }
 
 /// Makes the peer connected, with our profile from the pairing.
@@ -105,9 +128,14 @@ fn listens(ours: &mut Ours, addresses: Vec<String>) -> Vec<Effect> {
 fn a_peer_that_is_there_is_told_where_we_are_with_as_many_addresses_as_it_takes() {
     let (mut ours, mut peer) = with_one(Side::Inviter);
     was_told(&mut ours, &mut peer);
-    let addresses: Vec<String> = (1..=20).map(|host| format!("/ip4/192.0.2.{host}/tcp/4001")).collect();
+    let addresses: Vec<String> = (1..=20)
+        .map(|host| format!("/ip4/192.0.2.{host}/tcp/4001"))
+        .collect();
     listens(&mut ours, addresses.clone());
-    assert_eq!(told(&mut ours, peer.ours).addresses, &addresses[..ADDRESSES_MAX]);
+    assert_eq!(
+        told(&mut ours, peer.ours).addresses,
+        &addresses[..ADDRESSES_MAX]
+    );
 }
 
 #[test]
@@ -122,14 +150,26 @@ fn addresses_that_come_and_go_one_by_one_are_told_once_and_none_where_only_this_
         })
     };
     let before = written(&mut ours);
-    let [itself, home, train] = ["127.0.0.1", "192.0.2.7", "198.51.100.7"].map(|host| format!("/ip4/{host}/tcp/4001"));
-    for addresses in [vec![itself.clone()], vec![itself.clone(), home], vec![itself.clone()], vec![]] {
+    let [itself, home, train] =
+        ["127.0.0.1", "192.0.2.7", "198.51.100.7"].map(|host| format!("/ip4/{host}/tcp/4001"));
+    for addresses in [
+        vec![itself.clone()],
+        vec![itself.clone(), home],
+        vec![itself.clone()],
+        vec![],
+    ] {
         ours.takes(Event::Listening { addresses });
     }
     listens(&mut ours, vec![itself.clone(), train.clone()]);
-    assert_eq!((written(&mut ours) - before, told(&mut ours, id).addresses), (1, vec![train.clone()]));
+    assert_eq!(
+        (written(&mut ours) - before, told(&mut ours, id).addresses),
+        (1, vec![train.clone()])
+    );
     listens(&mut ours, vec![itself]);
-    assert_eq!((written(&mut ours) - before, told(&mut ours, id).addresses), (1, vec![train]));
+    assert_eq!(
+        (written(&mut ours) - before, told(&mut ours, id).addresses),
+        (1, vec![train])
+    );
 }
 
 #[test]
@@ -139,7 +179,11 @@ fn a_node_that_only_its_own_machine_reaches_now_tells_its_name_all_the_same() {
     let (id, addresses) = (peer.ours, vec![outside]);
     ours.begins_again_with(|tx| {
         let mut relationship = Relationship::load(tx, id).unwrap();
-        let before = Profile { name: "before".to_owned(), addresses, ..relationship.their_profile.clone() };
+        let before = Profile {
+            name: "before".to_owned(),
+            addresses,
+            ..relationship.their_profile.clone()
+        };
         relationship.told_profile = Some(before);
         relationship.save(tx);
     });
@@ -147,24 +191,44 @@ fn a_node_that_only_its_own_machine_reaches_now_tells_its_name_all_the_same() {
     peer.tells(&mut ours, Vec::new()).unwrap();
     listens(&mut ours, vec![itself]);
     let now = told(&mut ours, id);
-    assert_eq!((now.name.as_str(), now.addresses), ("ours", vec!["/ip4/192.0.2.7/tcp/4001".to_owned()]));
+    assert_eq!(
+        (now.name.as_str(), now.addresses),
+        ("ours", vec!["/ip4/192.0.2.7/tcp/4001".to_owned()])
+    );
 }
 
 #[test]
 fn a_vendor_that_starts_where_it_was_calls_nobody_for_it_and_one_that_moved_does() {
     let (mut ours, mut peer) = with_one(Side::Inviter);
     can_be_dialled(&mut ours, &mut peer);
-    let [itself, elsewhere] = ["127.0.0.1", "192.0.2.9"].map(|host| format!("/ip4/{host}/tcp/4001"));
-    let here = ["/ip4/192.0.2.7/udp/4001/quic-v1", "/ip4/192.0.2.7/tcp/4001"].map(str::to_owned).to_vec();
+    let [itself, elsewhere] =
+        ["127.0.0.1", "192.0.2.9"].map(|host| format!("/ip4/{host}/tcp/4001"));
+    let here = ["/ip4/192.0.2.7/udp/4001/quic-v1", "/ip4/192.0.2.7/tcp/4001"]
+        .map(str::to_owned)
+        .to_vec();
     let (id, addresses) = (peer.ours, here.clone());
     ours.begins_again_with(|tx| {
         let mut relationship = Relationship::load(tx, id).unwrap();
-        relationship.told_profile = Some(Profile { addresses, ..relationship.their_profile.clone() });
+        relationship.told_profile = Some(Profile {
+            addresses,
+            ..relationship.their_profile.clone()
+        });
         relationship.save(tx);
     });
-    let calls = |effects: Vec<Effect>| effects.iter().filter(|effect| matches!(effect, Effect::Dial { .. })).count();
-    assert_eq!(calls(listens(&mut ours, vec![itself])), 0, "its network is not up");
-    ours.takes(Event::Listening { addresses: here[..1].to_vec() });
+    let calls = |effects: Vec<Effect>| {
+        effects
+            .iter()
+            .filter(|effect| matches!(effect, Effect::Dial { .. }))
+            .count()
+    };
+    assert_eq!(
+        calls(listens(&mut ours, vec![itself])),
+        0,
+        "its network is not up"
+    );
+    ours.takes(Event::Listening {
+        addresses: here[..1].to_vec(),
+    });
     assert_eq!(calls(listens(&mut ours, here)), 0, "it is where it was");
     assert_eq!(calls(listens(&mut ours, vec![elsewhere])), 1);
 }
@@ -185,7 +249,11 @@ fn calls_in_vain(ours: &mut Ours) -> BTreeSet<String> {
     for _ in 0..400 {
         ours.late += Duration::from_secs(1);
         for effect in ours.works().effects {
-            if let Effect::Dial { outbound_id, addresses } = effect {
+            if let Effect::Dial {
+                outbound_id,
+                addresses,
+            } = effect
+            {
                 called.extend(addresses);
                 ours.takes(Event::DialFailed { outbound_id });
             }
@@ -214,7 +282,9 @@ fn a_vendor_calls_all_for_whom_there_is_something_however_many_they_are() {
             }
         });
         if moves {
-            ours.takes(Event::Listening { addresses: vec!["/ip4/192.0.2.7/tcp/4001".to_owned()] });
+            ours.takes(Event::Listening {
+                addresses: vec!["/ip4/192.0.2.7/tcp/4001".to_owned()],
+            });
         }
         assert_eq!(calls_in_vain(&mut ours).len(), 1_500, "it moves: {moves}");
     }
@@ -243,34 +313,61 @@ fn each_address_of_a_peer_has_the_first_turn_until_one_leads_to_it() {
     let (mut ours, mut peer) = with_one(Side::Inviter);
     let [private, public] = ["10.0.0.5", "192.0.2.7"].map(|host| format!("/ip4/{host}/tcp/4001"));
     let profile = peer.step(|_, relationship| relationship.their_profile);
-    let found = Profile { addresses: vec![private.clone(), public.clone()], ..profile };
+    let found = Profile {
+        addresses: vec![private.clone(), public.clone()],
+        ..profile
+    };
     peer.claims(&mut ours, &Body::Profile(found), None).unwrap();
     ours.loses(&peer);
     let mut tried = Vec::new();
     for _ in 0..5 {
         ours.late += Duration::from_secs(600);
         for effect in ours.takes(Event::Tick).effects {
-            if let Effect::Dial { outbound_id, addresses } = effect {
+            if let Effect::Dial {
+                outbound_id,
+                addresses,
+            } = effect
+            {
                 tried.extend(addresses.into_iter().next());
                 ours.takes(Event::DialFailed { outbound_id });
             }
         }
     }
-    assert_eq!(tried, [private.clone(), private.clone(), public.clone(), public, private]);
+    assert_eq!(
+        tried,
+        [
+            private.clone(),
+            private.clone(),
+            public.clone(),
+            public,
+            private
+        ]
+    );
 }
 
 #[test]
 fn a_change_of_the_network_ends_the_wait_for_the_next_call() {
     let (mut ours, mut peer) = with_one(Side::Inviter);
     let profile = peer.step(|_, relationship| relationship.their_profile);
-    let found = Profile { addresses: vec!["/ip4/192.0.2.7/tcp/4001".to_owned()], ..profile };
+    let found = Profile {
+        addresses: vec!["/ip4/192.0.2.7/tcp/4001".to_owned()],
+        ..profile
+    };
     peer.claims(&mut ours, &Body::Profile(found), None).unwrap();
     ours.loses(&peer);
     let calls_after = |ours: &mut Ours, seconds| {
         ours.late += Duration::from_secs(seconds);
-        let dial = |effect| if let Effect::Dial { outbound_id, .. } = effect { Some(outbound_id) } else { None };
+        let dial = |effect| {
+            if let Effect::Dial { outbound_id, .. } = effect {
+                Some(outbound_id)
+            } else {
+                None
+            }
+        };
         let outbound_id = ours.takes(Event::Tick).effects.into_iter().find_map(dial);
-        outbound_id.map(|outbound_id| ours.takes(Event::DialFailed { outbound_id })).is_some()
+        outbound_id
+            .map(|outbound_id| ours.takes(Event::DialFailed { outbound_id }))
+            .is_some()
     };
     assert!((0..10).all(|_| calls_after(&mut ours, 600)));
     assert!(!calls_after(&mut ours, 1));
@@ -284,7 +381,12 @@ fn a_node_subscribes_to_all_mailboxes_or_none_whoever_its_peers_are() {
         let (mut ours, _) = with_one(Side::Inviter);
         ours.starts_again_as(kind);
         let mut listens_to = Vec::new();
-        for event in [Event::Listening { addresses: vec!["/ip4/192.0.2.1/tcp/4001".to_owned()] }, Event::Tick] {
+        for event in [
+            Event::Listening {
+                addresses: vec!["/ip4/192.0.2.1/tcp/4001".to_owned()],
+            },
+            Event::Tick,
+        ] {
             for effect in ours.takes(event).effects {
                 if let Effect::Subscribe { topics } = effect {
                     listens_to = topics;
@@ -305,9 +407,20 @@ fn a_peer_was_last_seen_when_it_left_and_its_lease_counts_from_then() {
     ours.is_cut_off();
     ours.late = 22 * DAY;
     assert_eq!(view(&mut ours).last_seen, Some(met.after(21 * DAY)));
-    ours.does(command::RevokePeer { peer: "one".to_owned(), selectors: Vec::new() }).unwrap();
-    let page = Page { limit: 9, after: None };
-    let Ok(Some(grants)) = ours.does(view::Grants { direction: None, peer: None, page }) else {
+    ours.does(command::RevokePeer {
+        peer: "one".to_owned(),
+        selectors: Vec::new(),
+    })
+    .unwrap();
+    let page = Page {
+        limit: 9,
+        after: None,
+    };
+    let Ok(Some(grants)) = ours.does(view::Grants {
+        direction: None,
+        peer: None,
+        page,
+    }) else {
         panic!("grants");
     };
     assert_eq!(grants.items[0].lease_until, Some(met.after(28 * DAY)));
@@ -316,13 +429,23 @@ fn a_peer_was_last_seen_when_it_left_and_its_lease_counts_from_then() {
 #[test]
 fn the_lease_that_is_shown_for_a_peer_is_the_first_to_end() {
     let (mut ours, mut peer) = with_one(Side::Inviter);
-    let (Body::Granted(long), payload) = granted(GrantId::from_bytes([7; 16])) else { panic!("a grant") };
-    let short = Granted { grant: GrantId::from_bytes([8; 16]), lease_ms: Some(60_000), ..long.clone() };
+    let (Body::Granted(long), payload) = granted(GrantId::from_bytes([7; 16])) else {
+        panic!("a grant")
+    };
+    let short = Granted {
+        grant: GrantId::from_bytes([8; 16]),
+        lease_ms: Some(60_000),
+        ..long.clone()
+    };
     for grant in [long, short] {
-        peer.claims(&mut ours, &Body::Granted(grant), Some(&payload)).unwrap();
+        peer.claims(&mut ours, &Body::Granted(grant), Some(&payload))
+            .unwrap();
     }
     let shown = view(&mut ours);
-    assert_eq!(shown.lease_until, Some(shown.since.after(Duration::from_secs(60))));
+    assert_eq!(
+        shown.lease_until,
+        Some(shown.since.after(Duration::from_secs(60)))
+    );
 }
 
 #[test]
@@ -357,7 +480,11 @@ fn a_hint_under_keys_that_were_just_changed_is_followed() {
         hint::encode(&relationship.hint_key(), true, tx.wall())
     });
     let step = ours.takes(Event::Hint { topic: 0, bytes });
-    assert!(step.effects.iter().any(|effect| matches!(effect, Effect::Dial { .. })));
+    assert!(
+        step.effects
+            .iter()
+            .any(|effect| matches!(effect, Effect::Dial { .. }))
+    );
 }
 
 #[test]
@@ -378,18 +505,28 @@ fn after_a_start_a_read_waits_until_all_is_there_that_its_owner_said_meanwhile()
     let held = cell(&mut peer, 1, 0, 1);
     let (body, payload) = cells(vec![held]);
     peer.claims(&mut ours, &body, Some(&payload)).unwrap();
-    let taken_back = peer.writes(&Body::Revoked(Revoked { grant, selectors: vec![0] }), None);
+    let taken_back = peer.writes(
+        &Body::Revoked(Revoked {
+            grant,
+            selectors: vec![0],
+        }),
+        None,
+    );
 
     ours.starts_again();
     let paths = vec![Path::Field(CITY.parse().unwrap())];
-    ours.does(command::Get::new(paths, Some("one".to_owned()))).unwrap();
+    ours.does(command::Get::new(paths, Some("one".to_owned())))
+        .unwrap();
     ours.greeted_by(&mut peer);
     let message = peer.message(Vec::new());
     peer.says(&mut ours, &message).unwrap();
     assert!(ours.replies.is_empty(), "there is more to come");
     peer.says_entry(&mut ours, taken_back);
-    let answers: Vec<_> =
-        ours.replies.iter().map(|outcome| outcome.as_ref().map(drop).map_err(|no| no.code())).collect();
+    let answers: Vec<_> = ours
+        .replies
+        .iter()
+        .map(|outcome| outcome.as_ref().map(drop).map_err(|no| no.code()))
+        .collect();
     assert_eq!(answers, [Err(Code::Revoked)]);
 }
 
@@ -401,10 +538,20 @@ fn who_forgets_a_peer_in_the_middle_of_a_change_of_keys_hears_that_it_dropped_wh
     ours.greeted_by(&mut peer);
     let start = begins_a_change(&mut peer);
     peer.says_entry(&mut ours, start);
-    ours.does(command::Forget { peer: "one".to_owned() }).unwrap();
+    ours.does(command::Forget {
+        peer: "one".to_owned(),
+    })
+    .unwrap();
     peer.says_entry(&mut ours, start + 1);
-    let purged = Purged::Selectors { grant, selectors: vec![0] };
-    assert!(peer.claims(&mut ours, &Body::Purged(purged), None).is_some(), "it opens");
+    let purged = Purged::Selectors {
+        grant,
+        selectors: vec![0],
+    };
+    assert!(
+        peer.claims(&mut ours, &Body::Purged(purged), None)
+            .is_some(),
+        "it opens"
+    );
     let id = peer.ours;
     let purge = ours.sees(|tx| Grant::find(tx, id, grant).unwrap().unwrap().purge);
     assert_eq!(purge, Purge::Confirmed);
@@ -414,16 +561,32 @@ fn who_forgets_a_peer_in_the_middle_of_a_change_of_keys_hears_that_it_dropped_wh
 fn each_entry_says_how_far_its_writer_had_the_other_side() {
     let (mut ours, mut peer) = with_one(Side::Inviter);
     for number in 0..3 {
-        peer.claims(&mut ours, &Body::Unknown { kind: 999, bytes: vec![number] }, None).unwrap();
+        peer.claims(
+            &mut ours,
+            &Body::Unknown {
+                kind: 999,
+                bytes: vec![number],
+            },
+            None,
+        )
+        .unwrap();
         sets(&mut ours, CITY, "Paris");
         lends(&mut ours, &peer, CITY);
         let id = peer.ours;
         ours.sees(|tx| {
             let relationship = Relationship::load(tx, id).unwrap();
-            let (own, their) = (log::own(tx, &relationship).unwrap(), log::theirs(tx, &relationship).unwrap());
-            let (signed, _) = kinds::kept_body(tx, &relationship, own.log, own.next - 1).unwrap().unwrap();
+            let (own, their) = (
+                log::own(tx, &relationship).unwrap(),
+                log::theirs(tx, &relationship).unwrap(),
+            );
+            let (signed, _) = kinds::kept_body(tx, &relationship, own.log, own.next - 1)
+                .unwrap()
+                .unwrap();
             let said = signed.acknowledged;
-            assert_eq!((said.log, said.sequence, said.hash), (their.log, their.next - 1, their.last));
+            assert_eq!(
+                (said.log, said.sequence, said.hash),
+                (their.log, their.next - 1, their.last)
+            );
             assert!(said.sequence > u64::from(number));
         });
     }
@@ -432,30 +595,49 @@ fn each_entry_says_how_far_its_writer_had_the_other_side() {
 #[test]
 fn a_value_that_came_and_went_between_a_new_key_and_its_first_row_is_gone_from_old_bytes() {
     let (mut ours, _) = with_one(Side::Inviter);
-    let removes = |ours: &mut Ours| ours.does(command::Remove { path: CITY.parse().unwrap() }).unwrap();
+    let removes = |ours: &mut Ours| {
+        ours.does(command::Remove {
+            path: CITY.parse().unwrap(),
+        })
+        .unwrap()
+    };
     sets(&mut ours, CITY, "Paris");
     removes(&mut ours);
     let step = ours.works();
-    assert!(step.effects.iter().any(|effect| matches!(effect, Effect::ReplaceVault)), "the vault has the new key");
+    assert!(
+        step.effects
+            .iter()
+            .any(|effect| matches!(effect, Effect::ReplaceVault)),
+        "the vault has the new key"
+    );
     ours.starts_again();
     sets(&mut ours, CITY, "Lyon");
-    let old = ours.sees(|tx| tx.scan_raw(&Key::table(Table::RecordPacks), None, 9).unwrap());
+    let old = ours.sees(|tx| {
+        tx.scan_raw(&Key::table(Table::RecordPacks), None, 9)
+            .unwrap()
+    });
     removes(&mut ours);
     for _ in 0..50 {
         ours.works();
     }
-    let opened = ours.sees(|tx| old.iter().filter(|(key, stored)| tx.reseal(key, stored).is_ok()).count());
+    let opened = ours.sees(|tx| {
+        old.iter()
+            .filter(|(key, stored)| tx.reseal(key, stored).is_ok())
+            .count()
+    });
     assert_eq!((old.len(), opened), (1, 0));
 }
 
 #[test]
-fn what_waits_is_counted_to_a_bound_for_all_together_and_a_column_that_is_not_over_is_not_nothing() {
+fn what_waits_is_counted_to_a_bound_for_all_together_and_a_column_that_is_not_over_is_not_nothing()
+{
     let (mut ours, mut peers) = Ours::with(Side::Inviter, &["one", "other"], PeerState::Paired);
     let (one, other) = (peers.remove(0), peers.remove(0));
     ours.loses(&one);
     ours.loses(&other);
-    let due =
-        |ours: &mut Ours, most| ours.sees(|tx| delivery::count_due(tx, &Grant::all_open(tx).unwrap(), most).unwrap());
+    let due = |ours: &mut Ours, most| {
+        ours.sees(|tx| delivery::count_due(tx, &Grant::all_open(tx).unwrap(), most).unwrap())
+    };
     assert_eq!(due(&mut ours, 9), 0);
     lends(&mut ours, &one, "transaction/*/amount");
     assert_eq!(due(&mut ours, 9), 1);

@@ -1,6 +1,7 @@
 //! The table of the engine's timers.
 //!
-//! It determines both how long the engine sleeps and what a tick does, so a timer cannot be missing from either.
+//! It determines both how long the engine sleeps and what a tick does, so a timer cannot be missing
+//! from either.
 
 use std::time::Duration;
 
@@ -28,34 +29,110 @@ enum Runs {
     EveryTick,
 }
 
-/// A tick goes through these in order. Counting is first, since it must not see what the others write. Dialling is
-/// last, since they can give it something to do.
+/// A tick goes through these in order. Counting is first, since it must not see what the others
+/// write. Dialling is last, since they can give it something to do.
 const TIMERS: &[(Runs, Left, Work)] = &[
-    (Runs::WhenDue, |live, _| at_once(live.is_counting()), |live, tx| Ok(live.count_on(tx)?)),
-    (Runs::EveryTick, |live, now| live.pairings.next_in(now), Live::expire_pairings),
-    (Runs::EveryTick, |live, now| running(live.waits.next_at(), now), Live::expire_waits),
-    (Runs::EveryTick, |live, now| running(live.first_word.next_at(), now), Live::release_reads),
-    (Runs::EveryTick, |live, now| running(live.next_renewal, now), Live::renew_heads),
-    (Runs::WhenDue, |live, now| running(live.uses.due_at(), now), Live::write_uses),
-    (Runs::WhenDue, |live, now| running(live.audit.due_at(), now), |live, tx| Ok(live.audit.write(tx)?)),
-    (Runs::WhenDue, |live, now| wall(live.ends_at, now), Live::meet_deadlines),
-    (Runs::EveryTick, |live, _| at_once(live.hints_stale), Live::refresh_hints),
-    (Runs::WhenDue, |live, now| running(Some(live.next_rekey), now), Live::rekey_and_report),
-    (Runs::WhenDue, |live, now| running(live.probes.next_at, now), Live::look_for_former_homes),
-    (Runs::WhenDue, |live, now| wall(live.probes.pause_ends, now), Live::look_for_former_homes),
+    (
+        Runs::WhenDue,
+        |live, _| at_once(live.is_counting()),
+        |live, tx| Ok(live.count_on(tx)?),
+    ),
+    (
+        Runs::EveryTick,
+        |live, now| live.pairings.next_in(now),
+        Live::expire_pairings,
+    ),
+    (
+        Runs::EveryTick,
+        |live, now| running(live.waits.next_at(), now),
+        Live::expire_waits,
+    ),
+    (
+        Runs::EveryTick,
+        |live, now| running(live.first_word.next_at(), now),
+        Live::release_reads,
+    ),
+    (
+        Runs::EveryTick,
+        |live, now| running(live.next_renewal, now),
+        Live::renew_heads,
+    ),
+    (
+        Runs::WhenDue,
+        |live, now| running(live.uses.due_at(), now),
+        Live::write_uses,
+    ),
+    (
+        Runs::WhenDue,
+        |live, now| running(live.audit.due_at(), now),
+        |live, tx| Ok(live.audit.write(tx)?),
+    ),
+    (
+        Runs::WhenDue,
+        |live, now| wall(live.ends_at, now),
+        Live::meet_deadlines,
+    ),
+    (
+        Runs::EveryTick,
+        |live, _| at_once(live.hints_stale),
+        Live::refresh_hints,
+    ),
+    (
+        Runs::WhenDue,
+        |live, now| running(Some(live.next_rekey), now),
+        Live::rekey_and_report,
+    ),
+    (
+        Runs::WhenDue,
+        |live, now| running(live.probes.next_at, now),
+        Live::look_for_former_homes,
+    ),
+    (
+        Runs::WhenDue,
+        |live, now| wall(live.probes.pause_ends, now),
+        Live::look_for_former_homes,
+    ),
     (Runs::WhenDue, |live, _| at_once(live.jobs), Live::job),
-    (Runs::WhenDue, |live, now| running(live.next_bucket, now), Live::advance_round),
-    (Runs::WhenDue, |live, now| running(live.next_dismissal(), now), Live::dismiss),
-    (Runs::WhenDue, |live, now| wall(live.dialler.first_visit(), now), Live::begin_visits),
+    (
+        Runs::WhenDue,
+        |live, now| running(live.next_bucket, now),
+        Live::advance_round,
+    ),
+    (
+        Runs::WhenDue,
+        |live, now| running(live.next_dismissal(), now),
+        Live::dismiss,
+    ),
+    (
+        Runs::WhenDue,
+        |live, now| wall(live.dialler.first_visit(), now),
+        Live::begin_visits,
+    ),
     (
         Runs::WhenDue,
         |live, now| at_once(live.looked_through.is_some()).or(running(live.settles_at, now)),
         Live::announce,
     ),
-    (Runs::WhenDue, |live, _| at_once(live.review.is_some()), Live::review_boxes),
-    (Runs::WhenDue, |live, now| running(live.recalling.keeper.next_at(), now), Live::attempt_recall),
-    (Runs::WhenDue, |live, now| running(live.keeper.next_at(), now), Live::keep),
-    (Runs::EveryTick, |live, now| running(live.dialler.next_at(), now), Live::dial),
+    (
+        Runs::WhenDue,
+        |live, _| at_once(live.review.is_some()),
+        Live::review_boxes,
+    ),
+    (
+        Runs::WhenDue,
+        |live, now| running(live.recalling.keeper.next_at(), now),
+        Live::attempt_recall,
+    ),
+    (
+        Runs::WhenDue,
+        |live, now| running(live.keeper.next_at(), now),
+        Live::keep,
+    ),
+    (
+        Runs::EveryTick,
+        |live, now| running(live.dialler.next_at(), now),
+        Live::dial,
+    ),
 ];
 
 fn running(at: Option<Duration>, now: Now) -> Option<Duration> {
@@ -72,7 +149,10 @@ fn at_once(has_work: bool) -> Option<Duration> {
 
 impl Live {
     pub(super) fn next_timer(&self, now: Now) -> Option<Duration> {
-        TIMERS.iter().filter_map(|(_, left, _)| left(self, now)).min()
+        TIMERS
+            .iter()
+            .filter_map(|(_, left, _)| left(self, now))
+            .min()
     }
 
     pub(super) fn tick(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
@@ -121,8 +201,8 @@ impl Live {
         Ok(())
     }
 
-    /// For each connected peer, changes keys if that is due, sends the reports of use that were held back, and tries
-    /// again to leave a market.
+    /// For each connected peer, changes keys if that is due, sends the reports of use that were
+    /// held back, and tries again to leave a market.
     fn rekey_and_report(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         self.next_rekey = tx.now.running + rekey::LOOK_EVERY;
         for id in self.sessions.relationships() {

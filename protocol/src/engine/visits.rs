@@ -1,7 +1,8 @@
 //! Lets customers visit a company that has more of them than sessions (`docs/PROTOCOL.md` §11.1).
 //!
-//! The company ends its longest idle session, and says when to return. The customer bounds that time itself, and calls
-//! at once whenever it has news, so a dismissal delays nothing that the customer wants to say.
+//! The company ends its longest idle session, and says when to return. The customer bounds that
+//! time itself, and calls at once whenever it has news, so a dismissal delays nothing that the
+//! customer wants to say.
 
 use std::time::Duration;
 
@@ -40,20 +41,35 @@ impl Live {
         self.sessions.drop_spares();
         self.follow_ended(tx)?;
         let surplus = self.sessions.surplus(self.protected.len());
-        let leaving = self.sessions.next_to_leave(surplus, tx.now.running, |peer| guest_of(tx, peer))?;
-        self.dismisses_from = tx.now.running + if leaving.len() < surplus { LOOK_AGAIN } else { Duration::ZERO };
+        let leaving = self
+            .sessions
+            .next_to_leave(surplus, tx.now.running, |peer| guest_of(tx, peer))?;
+        self.dismisses_from = tx.now.running
+            + if leaving.len() < surplus {
+                LOOK_AGAIN
+            } else {
+                Duration::ZERO
+            };
         for (session, peer, guest) in leaving {
             if guest == Guest::Older {
                 self.hang_up(peer);
                 continue;
             }
             // The jitter keeps those who came together from returning together.
-            let longest = u32::try_from(longest_absence(tx, peer)?.as_secs()).expect("it is six hours at most");
-            let dismissal = Dismissal { seconds: longest - tx.rng.next_u32() % (longest / 2 + 1) };
+            let longest = u32::try_from(longest_absence(tx, peer)?.as_secs())
+                .expect("it is six hours at most");
+            let dismissal = Dismissal {
+                seconds: longest - tx.rng.next_u32() % (longest / 2 + 1),
+            };
             let (outbound_id, link) = (self.outbound_id(), session.link);
             if let Some(bytes) = self.sessions.dismiss(tx, session, dismissal, outbound_id) {
                 let message = Message::Bytes(bytes);
-                tx.effect(Effect::Send { outbound_id, link, channel: Channel::Session, message });
+                tx.effect(Effect::Send {
+                    outbound_id,
+                    link,
+                    channel: Channel::Session,
+                    message,
+                });
             }
         }
         Ok(())
@@ -73,20 +89,28 @@ impl Live {
     }
 
     /// Notes when to return to a peer that is about to hang up.
-    pub(super) fn dismissed(&mut self, tx: &Tx<'_>, peer: RelationshipId, said: Dismissal) -> StepResult<()> {
+    pub(super) fn dismissed(
+        &mut self,
+        tx: &Tx<'_>,
+        peer: RelationshipId,
+        said: Dismissal,
+    ) -> StepResult<()> {
         let wait = said.wait().min(longest_absence(tx, peer)?).max(AWAY_MIN);
         self.dialler.dismissed(peer, wait, tx.now);
         Ok(())
     }
 
-    /// Whether news is expected to reach a peer within moments: it is connected, or we left only because it was full.
+    /// Whether news is expected to reach a peer within moments: it is connected, or we left only
+    /// because it was full.
     pub(super) fn is_within_reach(&self, peer: RelationshipId) -> bool {
         self.sessions.is_live(peer) || self.dialler.next_visit(peer).is_some()
     }
 
-    /// Whether a peer may be online although it is not connected, because one of the two sides is full.
+    /// Whether a peer may be online although it is not connected, because one of the two sides is
+    /// full.
     pub(super) fn may_be_visiting(&self, peer: RelationshipId) -> bool {
-        let is_nearly_full = self.settings.kind == NodeKind::Vendor && self.sessions.online() > SESSIONS_KEPT / 2;
+        let is_nearly_full =
+            self.settings.kind == NodeKind::Vendor && self.sessions.online() > SESSIONS_KEPT / 2;
         !self.sessions.is_live(peer) && (is_nearly_full || self.dialler.next_visit(peer).is_some())
     }
 }
@@ -99,12 +123,21 @@ fn guest_of(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Guest> {
         return Ok(Guest::Older);
     }
     let is_live = |grant: &Grant| grant.mode == Mode::Reference && grant.is_active(tx.wall());
-    Ok(if Grant::open_with(tx, peer)?.iter().any(is_live) { Guest::ReadLive } else { Guest::Visitor })
+    Ok(if Grant::open_with(tx, peer)?.iter().any(is_live) {
+        Guest::ReadLive
+    } else {
+        Guest::Visitor
+    })
 }
 
 /// A quarter of the shortest lease in either direction, and [`VISIT_WITHIN`] at most.
 fn longest_absence(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Duration> {
     let grants = Grant::open_with(tx, peer)?;
-    let leases = grants.iter().filter(|grant| grant.is_active(tx.wall())).filter_map(Grant::lease);
-    Ok(leases.map(|lease| lease / 4).fold(VISIT_WITHIN, Duration::min))
+    let leases = grants
+        .iter()
+        .filter(|grant| grant.is_active(tx.wall()))
+        .filter_map(Grant::lease);
+    Ok(leases
+        .map(|lease| lease / 4)
+        .fold(VISIT_WITHIN, Duration::min))
 }

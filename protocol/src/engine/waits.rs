@@ -1,7 +1,7 @@
 //! Holds replies until a peer acknowledges an entry or answers a live read.
 //!
-//! A command's writes are already durable. Waiting for an acknowledgement only decides whether the reply says
-//! `delivered`, `kept` or `queued`.
+//! A command's writes are already durable. Waiting for an acknowledgement only decides whether the
+//! reply says `delivered`, `kept` or `queued`.
 
 use std::{collections::BTreeMap, time::Duration};
 
@@ -11,7 +11,9 @@ use crate::{
         refusal::Refusal,
     },
     step::{
-        command::{self, AnyOutput, Command, Delivery, DeliveryStatus, FieldView, Hindrance, Ticket},
+        command::{
+            self, AnyOutput, Command, Delivery, DeliveryStatus, FieldView, Hindrance, Ticket,
+        },
         effect::Effect,
         tx::Tx,
     },
@@ -69,8 +71,8 @@ struct Wait {
     deadline: Duration,
 }
 
-/// The stored copies that are handed out together with live values, as grants and selectors with the reason for the
-/// read.
+/// The stored copies that are handed out together with live values, as grants and selectors with
+/// the reason for the read.
 pub struct Copies {
     pub counted: Vec<(GrantId, u16)>,
     pub reason: String,
@@ -107,9 +109,23 @@ pub struct Waits {
 
 impl Waits {
     /// Answers once all connected peers have acknowledged their entry, or at the deadline.
-    pub fn tell(&mut self, tx: &mut Tx<'_>, ticket: Ticket, output: AnyOutput, telling: Vec<Telling>) {
-        let told: Vec<_> = telling.into_iter().map(|telling| (telling, Delivery::Queued)).collect();
-        let wait = Wait { ticket, output, told, deadline: tx.now.running + TOLD_DEADLINE };
+    pub fn tell(
+        &mut self,
+        tx: &mut Tx<'_>,
+        ticket: Ticket,
+        output: AnyOutput,
+        telling: Vec<Telling>,
+    ) {
+        let told: Vec<_> = telling
+            .into_iter()
+            .map(|telling| (telling, Delivery::Queued))
+            .collect();
+        let wait = Wait {
+            ticket,
+            output,
+            told,
+            deadline: tx.now.running + TOLD_DEADLINE,
+        };
         if wait.is_over() {
             wait.reply(tx);
         } else {
@@ -121,7 +137,8 @@ impl Waits {
     pub fn arrived(&mut self, tx: &mut Tx<'_>, relationship: RelationshipId, through: u64) {
         for wait in &mut self.waits {
             for (telling, delivery) in &mut wait.told {
-                if telling.relationship == relationship && telling.sequence.is_some_and(|sequence| sequence <= through)
+                if telling.relationship == relationship
+                    && telling.sequence.is_some_and(|sequence| sequence <= through)
                 {
                     *delivery = Delivery::Delivered;
                 }
@@ -133,12 +150,24 @@ impl Waits {
     /// The peers for whom a reply waits that a post is written.
     #[must_use]
     pub fn awaiting_posts(&self) -> Vec<RelationshipId> {
-        let told = self.waits.iter().flat_map(|wait| &wait.told).map(|(telling, _)| telling);
-        told.filter(|telling| telling.posting == Posting::Awaited).map(|telling| telling.relationship).collect()
+        let told = self
+            .waits
+            .iter()
+            .flat_map(|wait| &wait.told)
+            .map(|(telling, _)| telling);
+        told.filter(|telling| telling.posting == Posting::Awaited)
+            .map(|telling| telling.relationship)
+            .collect()
     }
 
     /// Moves on the replies that wait for a post to this peer, and are at the stage `from`.
-    pub fn advance(&mut self, tx: &mut Tx<'_>, relationship: RelationshipId, from: Posting, to: Posting) {
+    pub fn advance(
+        &mut self,
+        tx: &mut Tx<'_>,
+        relationship: RelationshipId,
+        from: Posting,
+        to: Posting,
+    ) {
         for (telling, delivery) in self.waits.iter_mut().flat_map(|wait| &mut wait.told) {
             if telling.relationship == relationship && telling.posting == from {
                 telling.posting = to;
@@ -151,8 +180,17 @@ impl Waits {
     }
 
     /// Like [`Self::advance`], for the post of a recall.
-    pub fn advance_recall(&mut self, tx: &mut Tx<'_>, relationship: RelationshipId, from: Posting, to: Posting) {
-        for (recall, delivery) in self.recalls_to(relationship).filter(|(recall, _)| recall.posting == from) {
+    pub fn advance_recall(
+        &mut self,
+        tx: &mut Tx<'_>,
+        relationship: RelationshipId,
+        from: Posting,
+        to: Posting,
+    ) {
+        for (recall, delivery) in self
+            .recalls_to(relationship)
+            .filter(|(recall, _)| recall.posting == from)
+        {
             recall.posting = to;
             if to == Posting::Stored {
                 *delivery = Delivery::Kept.max(*delivery);
@@ -163,11 +201,15 @@ impl Waits {
 
     /// Records a peer's receipt of all that we have recalled.
     pub fn recalled(&mut self, tx: &mut Tx<'_>, relationship: RelationshipId) {
-        self.recalls_to(relationship).for_each(|(_, delivery)| *delivery = Delivery::Delivered);
+        self.recalls_to(relationship)
+            .for_each(|(_, delivery)| *delivery = Delivery::Delivered);
         self.reply_to(tx, Wait::is_over);
     }
 
-    fn recalls_to(&mut self, relationship: RelationshipId) -> impl Iterator<Item = (&mut Recalling, &mut Delivery)> {
+    fn recalls_to(
+        &mut self,
+        relationship: RelationshipId,
+    ) -> impl Iterator<Item = (&mut Recalling, &mut Delivery)> {
         let told = self.waits.iter_mut().flat_map(|wait| &mut wait.told);
         let to_peer = told.filter(move |(telling, _)| telling.relationship == relationship);
         to_peer.filter_map(|(telling, delivery)| Some((telling.recall.as_mut()?, delivery)))
@@ -176,7 +218,11 @@ impl Waits {
     /// Stops waiting for a peer that disconnected.
     pub fn gone(&mut self, tx: &mut Tx<'_>, relationship: RelationshipId) {
         for wait in &mut self.waits {
-            for (telling, _) in wait.told.iter_mut().filter(|(telling, _)| telling.relationship == relationship) {
+            for (telling, _) in wait
+                .told
+                .iter_mut()
+                .filter(|(telling, _)| telling.relationship == relationship)
+            {
                 telling.sequence = None;
                 if telling.because == Hindrance::Unanswered {
                     telling.because = Hindrance::Offline;
@@ -184,20 +230,28 @@ impl Waits {
             }
         }
         self.reply_to(tx, Wait::is_over);
-        let lost: Vec<[u8; 16]> =
-            self.reads.iter().filter(|(_, read)| read.relationship == relationship).map(|(nonce, _)| *nonce).collect();
+        let lost: Vec<[u8; 16]> = self
+            .reads
+            .iter()
+            .filter(|(_, read)| read.relationship == relationship)
+            .map(|(nonce, _)| *nonce)
+            .collect();
         for nonce in lost {
             if let Some(read) = self.reads.remove(&nonce)
                 && let Some(get) = self.gets.get(&read.get)
             {
-                let refusal = Refusal::NoLiveAnswer { peer: get.peer.clone() };
+                let refusal = Refusal::NoLiveAnswer {
+                    peer: get.peer.clone(),
+                };
                 self.fail(tx, &read, refusal);
             }
         }
     }
 
     fn reply_to(&mut self, tx: &mut Tx<'_>, which: impl Fn(&Wait) -> bool) {
-        self.waits.extract_if(.., |wait| which(wait)).for_each(|wait| wait.reply(tx));
+        self.waits
+            .extract_if(.., |wait| which(wait))
+            .for_each(|wait| wait.reply(tx));
     }
 
     /// Registers a command that reads several values, some of them live. Returns its id.
@@ -212,7 +266,16 @@ impl Waits {
         let id = self.next_get;
         self.next_get += 1;
         let deadline = tx.now.running + READ_DEADLINE;
-        self.gets.insert(id, Get { ticket, views, copies, peer: peer.to_owned(), deadline });
+        self.gets.insert(
+            id,
+            Get {
+                ticket,
+                views,
+                copies,
+                peer: peer.to_owned(),
+                deadline,
+            },
+        );
         id
     }
 
@@ -224,12 +287,20 @@ impl Waits {
     /// The read that an answer of this peer belongs to.
     #[must_use]
     pub(crate) fn read_of(&self, peer: RelationshipId, nonce: &[u8; 16]) -> Option<LiveRead> {
-        self.reads.get(nonce).filter(|read| read.relationship == peer).cloned()
+        self.reads
+            .get(nonce)
+            .filter(|read| read.relationship == peer)
+            .cloned()
     }
 
-    /// Fills in the value of a live read. If that completes its command, returns the peer and the stored copies that
-    /// were handed out with it, which count as used only now.
-    pub fn served(&mut self, tx: &mut Tx<'_>, nonce: &[u8; 16], view: FieldView) -> Option<(RelationshipId, Copies)> {
+    /// Fills in the value of a live read. If that completes its command, returns the peer and the
+    /// stored copies that were handed out with it, which count as used only now.
+    pub fn served(
+        &mut self,
+        tx: &mut Tx<'_>,
+        nonce: &[u8; 16],
+        view: FieldView,
+    ) -> Option<(RelationshipId, Copies)> {
         let read = self.reads.remove(nonce)?;
         let get = self.gets.get_mut(&read.get)?;
         get.views[read.index] = Some(view);
@@ -237,7 +308,12 @@ impl Waits {
             return None;
         }
         let get = self.gets.remove(&read.get)?;
-        tx.reply(get.ticket, Ok(command::Get::output(get.views.into_iter().flatten().collect())));
+        tx.reply(
+            get.ticket,
+            Ok(command::Get::output(
+                get.views.into_iter().flatten().collect(),
+            )),
+        );
         Some((read.relationship, get.copies))
     }
 
@@ -259,7 +335,12 @@ impl Waits {
     pub fn tick(&mut self, tx: &mut Tx<'_>) {
         let running = tx.now.running;
         self.reply_to(tx, |wait| wait.deadline <= running);
-        let late: Vec<u64> = self.gets.iter().filter(|(_, get)| get.deadline <= running).map(|(id, _)| *id).collect();
+        let late: Vec<u64> = self
+            .gets
+            .iter()
+            .filter(|(_, get)| get.deadline <= running)
+            .map(|(id, _)| *id)
+            .collect();
         for id in late {
             if let Some(get) = self.gets.remove(&id) {
                 tx.reply(get.ticket, Err(Refusal::NoLiveAnswer { peer: get.peer }));
@@ -272,30 +353,48 @@ impl Waits {
     #[must_use]
     pub fn next_at(&self) -> Option<Duration> {
         let waits = self.waits.iter().map(|wait| wait.deadline);
-        waits.chain(self.gets.values().map(|get| get.deadline)).min()
+        waits
+            .chain(self.gets.values().map(|get| get.deadline))
+            .min()
     }
 }
 
 impl Wait {
     fn is_over(&self) -> bool {
         let is_settled = |telling: &Telling| {
-            let is_recall_over = telling.recall.is_none_or(|recall| recall.posting.is_over() && !recall.awaits_receipt);
+            let is_recall_over = telling
+                .recall
+                .is_none_or(|recall| recall.posting.is_over() && !recall.awaits_receipt);
             telling.sequence.is_none() && telling.posting.is_over() && is_recall_over
         };
-        self.told.iter().all(|(telling, delivery)| *delivery == Delivery::Delivered || is_settled(telling))
+        self.told
+            .iter()
+            .all(|(telling, delivery)| *delivery == Delivery::Delivered || is_settled(telling))
     }
 
     fn reply(self, tx: &mut Tx<'_>) {
         let told = self.told.into_iter().map(|(telling, state)| {
-            let is_refused = telling.recall.map_or(telling.posting, |recall| recall.posting) == Posting::Refused;
+            let is_refused = telling
+                .recall
+                .map_or(telling.posting, |recall| recall.posting)
+                == Posting::Refused;
             let because = match state {
-                Delivery::Queued if is_refused && telling.because == Hindrance::Offline => Some(Hindrance::Market),
+                Delivery::Queued if is_refused && telling.because == Hindrance::Offline => {
+                    Some(Hindrance::Market)
+                }
                 Delivery::Queued | Delivery::Kept => Some(telling.because),
                 Delivery::Delivered | Delivery::Confirmed => None,
             };
-            DeliveryStatus { peer: telling.peer, state, because }
+            DeliveryStatus {
+                peer: telling.peer,
+                state,
+                because,
+            }
         });
-        tx.effect(Effect::Reply { ticket: self.ticket, outcome: Ok((self.output, told.collect())) });
+        tx.effect(Effect::Reply {
+            ticket: self.ticket,
+            outcome: Ok((self.output, told.collect())),
+        });
     }
 }
 
@@ -319,10 +418,22 @@ mod tests {
         let mut waits = Waits::default();
         ours.sees(|tx| {
             let answer = command::Remove::output(1);
-            waits.tell(tx, Ticket(1), answer, vec![telling(one, 5), telling(other, 3)]);
+            waits.tell(
+                tx,
+                Ticket(1),
+                answer,
+                vec![telling(one, 5), telling(other, 3)],
+            );
             waits.arrived(tx, one, 5);
         });
-        let told = waits.waits.iter().flat_map(|wait| &wait.told).map(|(_, delivery)| *delivery);
-        assert_eq!(told.collect::<Vec<_>>(), [Delivery::Delivered, Delivery::Queued]);
+        let told = waits
+            .waits
+            .iter()
+            .flat_map(|wait| &wait.told)
+            .map(|(_, delivery)| *delivery);
+        assert_eq!(
+            told.collect::<Vec<_>>(),
+            [Delivery::Delivered, Delivery::Queued]
+        );
     }
 }

@@ -1,11 +1,12 @@
 //! A person's other devices, such as a phone and a computer (`docs/PROTOCOL.md` §29.2).
 //!
-//! Two devices are ordinary peers, each with its own home and its own loans. They are linked once the person has marked
-//! the relationship on both, and each has said so. Each then shows the other its details and a list of its loans, and
-//! takes a loan back when the other asks. Nothing else follows from a link, and no entry can mark a relationship.
+//! Two devices are ordinary peers, each with its own home and its own loans. They are linked once
+//! the person has marked the relationship on both, and each has said so. Each then shows the other
+//! its details and a list of its loans, and takes a loan back when the other asks. Nothing else
+//! follows from a link, and no entry can mark a relationship.
 //!
-//! `Waiting -> Linked -> Blocked`. The end of the relationship blocks a device for good, and so does a restore on
-//! either side, since a thief may have made it.
+//! `Waiting -> Linked -> Blocked`. The end of the relationship blocks a device for good, and so
+//! does a restore on either side, since a thief may have made it.
 
 mod state;
 mod tasks;
@@ -66,7 +67,8 @@ impl LinkState {
 pub enum DeviceEntry {
     /// The writer's person has marked the reader as a device.
     Marked,
-    /// The payload is a [`DeviceState`], which replaces the one before. It is left out once a newer one exists.
+    /// The payload is a [`DeviceState`], which replaces the one before. It is left out once a newer
+    /// one exists.
     State,
     /// The reader is asked to take back a loan that it has listed.
     TakeBack { grant: GrantId },
@@ -86,7 +88,8 @@ struct DeviceRow {
     is_blocked_here: bool,
     /// The fields of the details that we had when we last looked.
     ours: Vec<String>,
-    /// The details that we have removed, and when. What the device wrote before that is not kept here.
+    /// The details that we have removed, and when. What the device wrote before that is not kept
+    /// here.
     removed: Vec<(String, Timestamp)>,
     /// Which loans of `theirs` have not reached their holders, or whose end has not.
     undelivered: Vec<UndeliveredLoan>,
@@ -100,12 +103,21 @@ impl DeviceRow {
     }
 
     fn all(tx: &Tx<'_>) -> StoreResult<Vec<(Relationship, Self)>> {
-        let rows = tx.scan_all::<Self>(&Key::table(Table::Devices))?.into_iter();
-        rows.map(|(key, row)| Ok((Relationship::load(tx, RelationshipId::from_bytes(key.sixteen(0)))?, row))).collect()
+        let rows = tx
+            .scan_all::<Self>(&Key::table(Table::Devices))?
+            .into_iter();
+        rows.map(|(key, row)| {
+            Ok((
+                Relationship::load(tx, RelationshipId::from_bytes(key.sixteen(0)))?,
+                row,
+            ))
+        })
+        .collect()
     }
 
     fn state(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<LinkState> {
-        let has_first_logs = log::own(tx, peer)?.log == peer.my_log && log::theirs(tx, peer)?.log == peer.their_log;
+        let has_first_logs =
+            log::own(tx, peer)?.log == peer.my_log && log::theirs(tx, peer)?.log == peer.their_log;
         Ok(match peer.state {
             PeerState::Pending => LinkState::Waiting,
             PeerState::Paired if has_first_logs && self.is_marked_there => LinkState::Linked,
@@ -121,16 +133,22 @@ impl DeviceRow {
         }
     }
 
-    /// Notes the details that we have removed since the last look, and drops the device's values of them.
+    /// Notes the details that we have removed since the last look, and drops the device's values of
+    /// them.
     fn follow_removals(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> StoreResult<()> {
         let ours = Vec::from_iter(state::details(tx)?.into_iter().map(|detail| detail.field));
         let former = std::mem::replace(&mut self.ours, ours);
         if former == self.ours {
             return Ok(());
         }
-        for field in former.into_iter().filter(|field| !self.ours.contains(field)) {
+        for field in former
+            .into_iter()
+            .filter(|field| !self.ours.contains(field))
+        {
             self.removed.retain(|(other, _)| *other != field);
-            self.theirs.iter_mut().for_each(|(state, _)| state.details.retain(|detail| detail.field != field));
+            self.theirs
+                .iter_mut()
+                .for_each(|(state, _)| state.details.retain(|detail| detail.field != field));
             self.removed.push((field, tx.wall()));
         }
         self.save_shredding(tx, id)
@@ -144,23 +162,41 @@ impl DeviceRow {
 }
 
 /// If this entry of ours carries our latest state to a device, whether that is still linked.
-pub fn state_sent_in(tx: &Tx<'_>, peer: &Relationship, entry: (LogId, u64)) -> StoreResult<Option<bool>> {
-    let is_sent = |row: &DeviceRow| row.sent.is_some_and(|(_, sequence)| (peer.my_log, sequence) == entry);
-    DeviceRow::of(tx, peer.id)?.filter(is_sent).map(|row| Ok(row.state(tx, peer)? == LinkState::Linked)).transpose()
+pub fn state_sent_in(
+    tx: &Tx<'_>,
+    peer: &Relationship,
+    entry: (LogId, u64),
+) -> StoreResult<Option<bool>> {
+    let is_sent = |row: &DeviceRow| {
+        row.sent
+            .is_some_and(|(_, sequence)| (peer.my_log, sequence) == entry)
+    };
+    DeviceRow::of(tx, peer.id)?
+        .filter(is_sent)
+        .map(|row| Ok(row.state(tx, peer)? == LinkState::Linked))
+        .transpose()
 }
 
-/// Follows our own end of a relationship. A device's loans stay listed, since its owner may have lost it.
+/// Follows our own end of a relationship. A device's loans stay listed, since its owner may have
+/// lost it.
 pub(crate) fn blocked_here(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
-    let Some(mut row) = DeviceRow::of(tx, peer.id)? else { return Ok(()) };
+    let Some(mut row) = DeviceRow::of(tx, peer.id)? else {
+        return Ok(());
+    };
     row.withdraw(tx, peer);
-    row.theirs.iter_mut().for_each(|(state, _)| state.details.clear());
+    row.theirs
+        .iter_mut()
+        .for_each(|(state, _)| state.details.clear());
     row.is_blocked_here = true;
     row.save_shredding(tx, peer.id)
 }
 
-/// Follows the peer's end of a relationship. This may be the lost device, so it keeps nothing of the other.
+/// Follows the peer's end of a relationship. This may be the lost device, so it keeps nothing of
+/// the other.
 pub(crate) fn blocked_there(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
-    let Some(mut row) = DeviceRow::of(tx, peer.id)? else { return Ok(()) };
+    let Some(mut row) = DeviceRow::of(tx, peer.id)? else {
+        return Ok(());
+    };
     row.withdraw(tx, peer);
     (row.theirs, row.requested) = (None, Vec::new());
     row.save_shredding(tx, peer.id)
@@ -174,30 +210,62 @@ impl WithinLimits for DeviceEntry {
 
 impl EntryHandler for DeviceEntry {
     type Row = ();
-    const LINES: Lines = &[("log-device-marked", &[]), ("log-device-state", &[]), ("log-device-take-back", &[])];
+    const LINES: Lines = &[
+        ("log-device-marked", &[]),
+        ("log-device-state", &[]),
+        ("log-device-take-back", &[]),
+    ];
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
     fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<()>> {
-        let Some(row) = DeviceRow::of(tx, peer.id)? else { return Ok(None) };
-        let needed = if *self == Self::Marked { LinkState::Waiting } else { LinkState::Linked };
+        let Some(row) = DeviceRow::of(tx, peer.id)? else {
+            return Ok(None);
+        };
+        let needed = if *self == Self::Marked {
+            LinkState::Waiting
+        } else {
+            LinkState::Linked
+        };
         Ok((row.state(tx, peer)? == needed).then_some(()))
     }
 
-    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
+    fn apply(
+        said: &Authorized<Self>,
+        (): (),
+        peer: &mut Relationship,
+        tx: &mut Tx<'_>,
+    ) -> StepResult<()> {
         let mut row = DeviceRow::of(tx, peer.id)?.unwrap_or_default();
         match (said.body(), said.payload()) {
             (Self::TakeBack { grant }, _) => return take_back_for_device(tx, *grant),
             (Self::State, None) => return Ok(()),
             (Self::State, Some(payload)) => {
-                let state = DeviceState::decode(payload).ok().filter(DeviceState::is_within_limits);
+                let state = DeviceState::decode(payload)
+                    .ok()
+                    .filter(DeviceState::is_within_limits);
                 let mut state = state.ok_or(Misbehaviour::Malformed)?;
-                state.details.retain(|it| row.removed.iter().all(|(field, at)| *field != it.field || *at < it.at));
-                row.requested.retain(|grant| state.loans.iter().any(|loan| loan.grant == *grant));
-                row.undelivered = said.extras().get::<UndeliveredLoans>().unwrap_or_default().0;
+                state.details.retain(|it| {
+                    row.removed
+                        .iter()
+                        .all(|(field, at)| *field != it.field || *at < it.at)
+                });
+                row.requested
+                    .retain(|grant| state.loans.iter().any(|loan| loan.grant == *grant));
+                row.undelivered = said
+                    .extras()
+                    .get::<UndeliveredLoans>()
+                    .unwrap_or_default()
+                    .0;
                 row.theirs = Some((state, tx.wall()));
                 row.save_shredding(tx, peer.id)?;
             }
-            (Self::Marked, _) => tx.put(&Key::device(peer.id), &DeviceRow { is_marked_there: true, ..row }),
+            (Self::Marked, _) => tx.put(
+                &Key::device(peer.id),
+                &DeviceRow {
+                    is_marked_there: true,
+                    ..row
+                },
+            ),
         }
         watch_event::of_peer(tx, peer, "device");
         Ok(())
@@ -212,9 +280,13 @@ impl EntryHandler for DeviceEntry {
     }
 }
 
-/// Takes back a loan as if our person had asked here. One that has ended meanwhile is left as it is.
+/// Takes back a loan as if our person had asked here. One that has ended meanwhile is left as it
+/// is.
 fn take_back_for_device(tx: &mut Tx<'_>, id: GrantId) -> StepResult<()> {
-    let Some((holder, mut grant)) = state::lent(tx)?.into_iter().find(|(_, grant)| grant.id == id) else {
+    let Some((holder, mut grant)) = state::lent(tx)?
+        .into_iter()
+        .find(|(_, grant)| grant.id == id)
+    else {
         return Ok(());
     };
     let places = grant.live_selectors();

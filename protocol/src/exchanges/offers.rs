@@ -1,8 +1,10 @@
-//! A company's offers: standing ones for boards and followers, and quotes for single wishes (`docs/PROTOCOL.md` §24).
+//! A company's offers: standing ones for boards and followers, and quotes for single wishes
+//! (`docs/PROTOCOL.md` §24).
 //!
-//! The node does all HTTP. It asks [`Postings`] what to post and answers with [`Posted`], and it reads the boxes of
-//! [`ChoiceBoxes`] and passes what they hold to [`crate::step::command::TakeChoice`]. The wishes of boards stay in its
-//! memory. The cases that both sides keep, a wish at a company and a following, are here too.
+//! The node does all HTTP. It asks [`Postings`] what to post and answers with [`Posted`], and it
+//! reads the boxes of [`ChoiceBoxes`] and passes what they hold to
+//! [`crate::step::command::TakeChoice`]. The wishes of boards stay in its memory. The cases that
+//! both sides keep, a wish at a company and a following, are here too.
 
 mod choosing;
 mod entries;
@@ -57,7 +59,8 @@ pub struct OwnView {
     /// The customer whose wish that is.
     pub peer: Option<String>,
     pub person: Option<RelationshipId>,
-    /// Whether that customer has acknowledged all that we sent them, and so this quote or its withdrawal.
+    /// Whether that customer has acknowledged all that we sent them, and so this quote or its
+    /// withdrawal.
     pub is_delivered: bool,
     /// Whether we sign that customer's terms when they choose it.
     pub takes_terms: bool,
@@ -80,12 +83,19 @@ pub struct ChosenBy {
 fn view(tx: &Tx<'_>, own: OwnOffer) -> StoreResult<OwnView> {
     let mut chosen_by = Vec::new();
     for (person, at) in own.chosen_by(tx, CHOSEN_SHOWN_MAX)? {
-        chosen_by.extend(Relationship::find(tx, person)?.map(|peer| ChosenBy { peer: peer.petname, person, at }));
+        chosen_by.extend(Relationship::find(tx, person)?.map(|peer| ChosenBy {
+            peer: peer.petname,
+            person,
+            at,
+        }));
     }
     chosen_by.sort_by_key(|one| std::cmp::Reverse(one.at));
     let mut markets: Vec<(MarketUrl, bool)> = Vec::new();
     for place in own.outgoing.iter().flat_map(|outgoing| &outgoing.places) {
-        match markets.iter_mut().find(|(market, _)| *market == place.market) {
+        match markets
+            .iter_mut()
+            .find(|(market, _)| *market == place.market)
+        {
             Some((_, has)) => *has &= place.is_posted,
             None => markets.push((place.market.clone(), place.is_posted)),
         }
@@ -93,11 +103,20 @@ fn view(tx: &Tx<'_>, own: OwnOffer) -> StoreResult<OwnView> {
     let (wish, peer) = match own.audience {
         Audience::Everybody => (None, None),
         Audience::Stranger { wish } => (Some(wish), None),
-        Audience::Peer { relationship, shown, .. } => (Some(shown), Relationship::find(tx, relationship)?),
+        Audience::Peer {
+            relationship,
+            shown,
+            ..
+        } => (Some(shown), Relationship::find(tx, relationship)?),
     };
-    let is_delivered = peer.as_ref().map_or(Ok(false), |peer| following::has_all(tx, peer))?;
+    let is_delivered = peer
+        .as_ref()
+        .map_or(Ok(false), |peer| following::has_all(tx, peer))?;
     let (person, peer) = peer.map(|peer| (peer.id, peer.petname)).unzip();
-    let (ended, takes_terms) = (own.ending(tx.wall()), matches!(own.audience, Audience::Peer { terms: Some(_), .. }));
+    let (ended, takes_terms) = (
+        own.ending(tx.wall()),
+        matches!(own.audience, Audience::Peer { terms: Some(_), .. }),
+    );
     Ok(OwnView {
         id: own.id,
         ended,
@@ -112,9 +131,11 @@ fn view(tx: &Tx<'_>, own: OwnOffer) -> StoreResult<OwnView> {
     })
 }
 
-/// Publishes a standing offer to followers, and at the markets where we sell. It replaces the one with the same name.
+/// Publishes a standing offer to followers, and at the markets where we sell. It replaces the one
+/// with the same name.
 ///
-/// Here and for quotes the engine sets `issued`, and fills empty `terms` with the ready sets that the company accepts.
+/// Here and for quotes the engine sets `issued`, and fills empty `terms` with the ready sets that
+/// the company accepts.
 #[derive(Debug)]
 pub struct Publish(pub Offer);
 
@@ -128,9 +149,14 @@ impl Task for Publish {
         let mut own = OwnOffer::new(tx, self.0, Audience::Everybody, Timestamp::default())?;
         let standing = OwnOffer::standing(tx)?;
         let full = standing.len() >= STANDING_MAX;
-        let former = standing.into_iter().find(|one| one.offer.name == own.offer.name);
+        let former = standing
+            .into_iter()
+            .find(|one| one.offer.name == own.offer.name);
         if former.is_none() && full {
-            return Err(Refusal::TooManyOffers { most: STANDING_MAX as u64 }.into());
+            return Err(Refusal::TooManyOffers {
+                most: STANDING_MAX as u64,
+            }
+            .into());
         }
         posting::sign_standing(tx, &mut own)?;
         standing::put_up(tx, &own, former)?;
@@ -138,18 +164,25 @@ impl Task for Publish {
     }
 }
 
-/// Ends an offer, and tells those who have it. A stranger's quote stays in their box, and their choice of it is
-/// refused.
+/// Ends an offer, and tells those who have it. A stranger's quote stays in their box, and their
+/// choice of it is refused.
 fn withdraw(tx: &mut Tx<'_>, mut own: OwnOffer) -> StepResult<OwnOffer> {
     own.ended = Some(Ending::Withdrawn);
     match own.audience {
         Audience::Everybody => return Ok(standing::take_down(tx, own, Ending::Withdrawn, None)?),
         Audience::Stranger { .. } => own.outgoing = None,
-        Audience::Peer { relationship, wish, .. } => {
+        Audience::Peer {
+            relationship, wish, ..
+        } => {
             if let Some(mut wish) = PeerWish::find(tx, relationship, wish)? {
                 wish.quotes.retain(|quote| quote.id != own.id);
                 wish.save(tx);
-                log::append(tx, &Relationship::load(tx, relationship)?, &Withdrawn { offer: own.id }, None)?;
+                log::append(
+                    tx,
+                    &Relationship::load(tx, relationship)?,
+                    &Withdrawn { offer: own.id },
+                    None,
+                )?;
             }
         }
     }
@@ -166,7 +199,11 @@ impl Task for Withdraw {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<OwnView> {
         let own = OwnOffer::named(tx, &self.0)?;
-        let own = if own.ending(tx.wall()).is_none() { withdraw(tx, own)? } else { own };
+        let own = if own.ending(tx.wall()).is_none() {
+            withdraw(tx, own)?
+        } else {
+            own
+        };
         Ok(view(tx, own)?)
     }
 }
@@ -183,7 +220,8 @@ impl Task for Show {
     }
 }
 
-/// Lists offers and quotes, newest first. One that has ended is kept for a week, or for a year if it was chosen.
+/// Lists offers and quotes, newest first. One that has ended is kept for a week, or for a year if
+/// it was chosen.
 #[derive(Debug)]
 pub struct List(pub Page);
 
@@ -191,10 +229,23 @@ impl Task for List {
     type Output = Listing<OwnView>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Listing<OwnView>> {
-        let after = self.0.after.as_ref().and_then(|cursor| cursor.parse().ok()).map(Timestamp::from_millis);
+        let after = self
+            .0
+            .after
+            .as_ref()
+            .and_then(|cursor| cursor.parse().ok())
+            .map(Timestamp::from_millis);
         let newest = OwnOffer::issued_before(tx, after, self.0.limit.saturating_add(1))?;
-        let Listing { items, next } = self.0.cut(newest.into_iter(), |own| own.offer.issued.as_millis().to_string());
-        Ok(Listing { items: items.into_iter().map(|own| view(tx, own)).collect::<Result<_, _>>()?, next })
+        let Listing { items, next } = self.0.cut(newest.into_iter(), |own| {
+            own.offer.issued.as_millis().to_string()
+        });
+        Ok(Listing {
+            items: items
+                .into_iter()
+                .map(|own| view(tx, own))
+                .collect::<Result<_, _>>()?,
+            next,
+        })
     }
 }
 
@@ -206,14 +257,23 @@ impl Task for Standing {
     type Output = Vec<OwnView>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<OwnView>> {
-        Ok(OwnOffer::standing(tx)?.into_iter().map(|own| view(tx, own)).collect::<Result<_, _>>()?)
+        Ok(OwnOffer::standing(tx)?
+            .into_iter()
+            .map(|own| view(tx, own))
+            .collect::<Result<_, _>>()?)
     }
 }
 
 /// Does what is due for an offer: its end, or its removal.
 pub(crate) fn wake(tx: &mut Tx<'_>, id: OfferId) -> StoreResult<()> {
-    let Some(mut own) = OwnOffer::find(tx, id)? else { return Ok(()) };
-    if own.outgoing.take_if(|outgoing| outgoing.until <= tx.wall()).is_some() {
+    let Some(mut own) = OwnOffer::find(tx, id)? else {
+        return Ok(());
+    };
+    if own
+        .outgoing
+        .take_if(|outgoing| outgoing.until <= tx.wall())
+        .is_some()
+    {
         own.save(tx);
     }
     if own.offer.until <= tx.wall() && Shop::of(tx)?.standing.contains(&id) {
@@ -226,6 +286,10 @@ pub(crate) fn wake(tx: &mut Tx<'_>, id: OfferId) -> StoreResult<()> {
 /// Drops the wishes and the following of a relationship that is closed.
 pub(crate) fn closed(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
     terms::promised::forget(tx, peer.id)?;
-    PeerWish::open_with(tx, peer.id)?.into_iter().try_for_each(|wish| wish.remove(tx))?;
-    Following::open_with(tx, peer.id)?.into_iter().try_for_each(|following| following.remove(tx))
+    PeerWish::open_with(tx, peer.id)?
+        .into_iter()
+        .try_for_each(|wish| wish.remove(tx))?;
+    Following::open_with(tx, peer.id)?
+        .into_iter()
+        .try_for_each(|following| following.remove(tx))
 }

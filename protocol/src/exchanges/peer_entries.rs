@@ -29,15 +29,23 @@ use crate::{
 
 impl EntryHandler for Paired {
     type Row = ();
-    const LINES: Lines =
-        &[("log-paired", &["name"]), ("log-paired-by-code", &["name"]), ("log-paired-by-offer", &["name"])];
+    const LINES: Lines = &[
+        ("log-paired", &["name"]),
+        ("log-paired-by-code", &["name"]),
+        ("log-paired-by-offer", &["name"]),
+    ];
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
     fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> StoreResult<Option<()>> {
         Ok(Some(()))
     }
 
-    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
+    fn apply(
+        said: &Authorized<Self>,
+        (): (),
+        peer: &mut Relationship,
+        tx: &mut Tx<'_>,
+    ) -> StepResult<()> {
         peer.confirmed_there = true;
         peer.describe(said.body().profile.clone(), said.extras(), tx.wall());
         peer.their_live = said.extras().get();
@@ -50,8 +58,12 @@ impl EntryHandler for Paired {
 
     fn line(&self, names: &Names<'_, '_>) -> StoreResult<LogLine> {
         let id = match Arrival::of(names.tx, names.peer.id)? {
-            Arrival { by_code: Some(_), .. } => "log-paired-by-code",
-            Arrival { by_offer: Some(_), .. } => "log-paired-by-offer",
+            Arrival {
+                by_code: Some(_), ..
+            } => "log-paired-by-code",
+            Arrival {
+                by_offer: Some(_), ..
+            } => "log-paired-by-offer",
             _ => "log-paired",
         };
         Ok(LogLine::new(id).fact("name", &self.profile.name))
@@ -67,7 +79,12 @@ impl EntryHandler for Profile {
         Ok(Some(()))
     }
 
-    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
+    fn apply(
+        said: &Authorized<Self>,
+        (): (),
+        peer: &mut Relationship,
+        tx: &mut Tx<'_>,
+    ) -> StepResult<()> {
         peer.describe(said.body().clone(), said.extras(), tx.wall());
         domain::plan_check(tx, peer)?;
         peer.learn_live_key(said.extras().get());
@@ -90,22 +107,37 @@ impl EntryHandler for Closed {
         Ok(Some(()))
     }
 
-    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
+    fn apply(
+        said: &Authorized<Self>,
+        (): (),
+        peer: &mut Relationship,
+        tx: &mut Tx<'_>,
+    ) -> StepResult<()> {
         closed_there(tx, peer, said.at())
     }
 }
 
-/// Handles the peer's end of the relationship: drops what we hold from it, and revokes what we lent to it.
+/// Handles the peer's end of the relationship: drops what we hold from it, and revokes what we lent
+/// to it.
 fn closed_there(tx: &mut Tx<'_>, relationship: &mut Relationship, at: Timestamp) -> StepResult<()> {
     if relationship.state == PeerState::Pending {
         relationship.erase(tx)?;
         return Ok(());
     }
-    let (was_closed, written) = (relationship.state == PeerState::Closed, log::own(tx, relationship)?.next);
+    let (was_closed, written) = (
+        relationship.state == PeerState::Closed,
+        log::own(tx, relationship)?.next,
+    );
     for mut grant in Grant::with(tx, relationship.id)? {
         match grant.direction {
             Direction::Held if grant.ended.is_none() => {
-                drop_all(tx, relationship, &mut grant, Ended::Revoked { at }, Announce::Tell)?;
+                drop_all(
+                    tx,
+                    relationship,
+                    &mut grant,
+                    Ended::Revoked { at },
+                    Announce::Tell,
+                )?;
             }
             Direction::Held => {}
             Direction::Given => {
@@ -127,7 +159,8 @@ fn closed_there(tx: &mut Tx<'_>, relationship: &mut Relationship, at: Timestamp)
     if !was_closed {
         crate::exchanges::devices::blocked_there(tx, relationship)?;
     }
-    // The post of an end is not limited by the peer's share, so repeating `Closed` must not cause another.
+    // The post of an end is not limited by the peer's share, so repeating `Closed` must not cause
+    // another.
     if !was_closed || log::own(tx, relationship)?.next > written {
         tx.note(Note::Ended(relationship.id));
     }

@@ -1,7 +1,7 @@
 //! Rotates a relationship's keys every thirty days (docs/PROTOCOL.md §7.1).
 //!
-//! Both sides generate new secrets. This shuts out a thief who copied a home and then only listens, but not one who
-//! uses the signing key.
+//! Both sides generate new secrets. This shuts out a thief who copied a home and then only listens,
+//! but not one who uses the signing key.
 //!
 //! ```text
 //! inviter                        scanner
@@ -11,10 +11,11 @@
 //!                          <-    Done                           the scanner's log continues in the new chain
 //! ```
 //!
-//! Only the inviter starts a rotation. The scanner replies to one per thirty days plus a small allowance, and delays
-//! the rest, which bounds the work that a peer can cause. Each step is a log entry, so a crash or a long absence only
-//! delays the rotation. The old keys stay in use between steps. A hello may name either generation until the peer has
-//! sent a message under the new one, and then the old keys are dropped.
+//! Only the inviter starts a rotation. The scanner replies to one per thirty days plus a small
+//! allowance, and delays the rest, which bounds the work that a peer can cause. Each step is a log
+//! entry, so a crash or a long absence only delays the rotation. The old keys stay in use between
+//! steps. A hello may name either generation until the peer has sent a message under the new one,
+//! and then the old keys are dropped.
 
 use std::time::Duration;
 
@@ -29,7 +30,10 @@ use crate::{
         case::Case,
         entry_handler::{AfterEnd, Authorized, EntryHandler, Lines},
         incarnation, log,
-        relationship::{KeySet, PeerRef, Rekey, RekeyStage, Relationship, ReservedKeys, Side, terms_since_pairing},
+        relationship::{
+            KeySet, PeerRef, Rekey, RekeyStage, Relationship, ReservedKeys, Side,
+            terms_since_pairing,
+        },
     },
     sharing::{field_keys::next_epoch, grant::Grant},
     step::{
@@ -66,19 +70,29 @@ pub(crate) fn start_if_due(tx: &mut Tx<'_>, relationship: &mut Relationship) -> 
     let secret = XWingSecret::generate(tx.rng);
     let generation = relationship.speaks + 1;
     let route = RouteId::random(tx.rng);
-    let step = RekeyStep::Start { public: secret.public().to_vec(), route };
+    let step = RekeyStep::Start {
+        public: secret.public().to_vec(),
+        route,
+    };
     let said = say(tx, relationship, generation, step)?;
     relationship.rekey = Some(Rekey {
         generation,
         my_route: route,
         said,
-        stage: RekeyStage::Started { secret: StoredKey::from_bytes(&secret.to_bytes()) },
+        stage: RekeyStage::Started {
+            secret: StoredKey::from_bytes(&secret.to_bytes()),
+        },
     });
     relationship.save(tx);
     Ok(())
 }
 
-fn say(tx: &mut Tx<'_>, relationship: &Relationship, generation: u32, step: RekeyStep) -> StepResult<Vec<u8>> {
+fn say(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    generation: u32,
+    step: RekeyStep,
+) -> StepResult<Vec<u8>> {
     let body = body::Rekey { generation, step };
     log::append(tx, relationship, &body, None)?;
     Ok(Draft::from(&body).bytes)
@@ -88,11 +102,17 @@ fn say(tx: &mut Tx<'_>, relationship: &Relationship, generation: u32, step: Reke
 ///
 /// # Errors
 /// `StepError::Misbehaved` if it is not the step that comes next.
-pub(crate) fn received(tx: &mut Tx<'_>, relationship: &mut Relationship, heard: &body::Rekey) -> StepResult<Progress> {
+pub(crate) fn received(
+    tx: &mut Tx<'_>,
+    relationship: &mut Relationship,
+    heard: &body::Rekey,
+) -> StepResult<Progress> {
     let bytes = Draft::from(heard).bytes;
     let from_inviter = relationship.side == Side::Scanner;
     match (&heard.step, relationship.rekey.take(), from_inviter) {
-        (RekeyStep::Start { public, route }, None, true) if heard.generation == relationship.speaks + 1 => {
+        (RekeyStep::Start { public, route }, None, true)
+            if heard.generation == relationship.speaks + 1 =>
+        {
             if is_early(tx, relationship, heard.generation) {
                 // The key is checked now, while a bad one can still be blamed on its sender.
                 encapsulate(tx, public)?;
@@ -100,27 +120,47 @@ pub(crate) fn received(tx: &mut Tx<'_>, relationship: &mut Relationship, heard: 
                     generation: heard.generation,
                     my_route: RouteId::random(tx.rng),
                     said: bytes,
-                    stage: RekeyStage::Early { public: public.clone(), their_route: *route },
+                    stage: RekeyStage::Early {
+                        public: public.clone(),
+                        their_route: *route,
+                    },
                 });
                 relationship.save(tx);
             } else {
                 let my_route = RouteId::random(tx.rng);
-                reply(tx, relationship, heard.generation, public, (my_route, *route), bytes)?;
+                reply(
+                    tx,
+                    relationship,
+                    heard.generation,
+                    public,
+                    (my_route, *route),
+                    bytes,
+                )?;
             }
             Ok(Progress::UnderWay)
         }
-        (RekeyStep::Reply { ciphertext, public, route }, Some(rekey), false)
-            if heard.generation == rekey.generation =>
-        {
+        (
+            RekeyStep::Reply {
+                ciphertext,
+                public,
+                route,
+            },
+            Some(rekey),
+            false,
+        ) if heard.generation == rekey.generation => {
             finish(tx, relationship, rekey, ciphertext, public, *route, &bytes)?;
             Ok(Progress::UnderWay)
         }
-        (RekeyStep::Finish { ciphertext }, Some(rekey), true) if heard.generation == rekey.generation => {
+        (RekeyStep::Finish { ciphertext }, Some(rekey), true)
+            if heard.generation == rekey.generation =>
+        {
             done(tx, relationship, rekey, ciphertext, &bytes)?;
             Ok(Progress::TakenUp)
         }
         (RekeyStep::Done, Some(rekey), false) if heard.generation == rekey.generation => {
-            let RekeyStage::Finished { their_chain } = rekey.stage else { return Err(Misbehaviour::NotAllowed.into()) };
+            let RekeyStage::Finished { their_chain } = rekey.stage else {
+                return Err(Misbehaviour::NotAllowed.into());
+            };
             log::change_their_chain(tx, relationship, their_chain)?;
             relationship.speaks = rekey.generation;
             relationship.rekeyed_at = tx.wall();
@@ -131,28 +171,47 @@ pub(crate) fn received(tx: &mut Tx<'_>, relationship: &mut Relationship, heard: 
     }
 }
 
-/// Whether this rotation exceeds the limit: one per thirty days since the pairing, plus an allowance for clock jumps.
+/// Whether this rotation exceeds the limit: one per thirty days since the pairing, plus an
+/// allowance for clock jumps.
 fn is_early(tx: &Tx<'_>, relationship: &Relationship, generation: u32) -> bool {
     u128::from(generation) > terms_since_pairing(tx, relationship) + u128::from(REKEYS_AHEAD_MAX)
 }
 
 pub(crate) fn reply_if_due(tx: &mut Tx<'_>, relationship: &mut Relationship) -> StepResult<()> {
-    let early = relationship.rekey.as_ref().filter(|rekey| matches!(rekey.stage, RekeyStage::Early { .. }));
+    let early = relationship
+        .rekey
+        .as_ref()
+        .filter(|rekey| matches!(rekey.stage, RekeyStage::Early { .. }));
     let due = early.is_some_and(|rekey| !is_early(tx, relationship, rekey.generation));
     if !due || relationship.state != PeerState::Paired {
         return Ok(());
     }
-    if let Some(Rekey { generation, my_route, said, stage: RekeyStage::Early { public, their_route } }) =
-        relationship.rekey.take()
+    if let Some(Rekey {
+        generation,
+        my_route,
+        said,
+        stage: RekeyStage::Early {
+            public,
+            their_route,
+        },
+    }) = relationship.rekey.take()
     {
-        reply(tx, relationship, generation, &public, (my_route, their_route), said)?;
+        reply(
+            tx,
+            relationship,
+            generation,
+            &public,
+            (my_route, their_route),
+            said,
+        )?;
     }
     Ok(())
 }
 
 fn encapsulate(tx: &mut Tx<'_>, public: &[u8]) -> StepResult<(Vec<u8>, SecretKey)> {
     let public = public.try_into().map_err(|_| Misbehaviour::Malformed)?;
-    let (ciphertext, secret) = xwing::encapsulate(public, tx.rng).map_err(|_| Misbehaviour::Malformed)?;
+    let (ciphertext, secret) =
+        xwing::encapsulate(public, tx.rng).map_err(|_| Misbehaviour::Malformed)?;
     Ok((ciphertext.to_vec(), secret))
 }
 
@@ -172,7 +231,11 @@ fn reply(
 ) -> StepResult<()> {
     let (ciphertext, for_inviter) = encapsulate(tx, public)?;
     let secret = XWingSecret::generate(tx.rng);
-    let step = RekeyStep::Reply { ciphertext, public: secret.public().to_vec(), route: my_route };
+    let step = RekeyStep::Reply {
+        ciphertext,
+        public: secret.public().to_vec(),
+        route: my_route,
+    };
     let said = [heard, say(tx, relationship, generation, step)?].concat();
     relationship.rekey = Some(Rekey {
         generation,
@@ -198,19 +261,35 @@ fn finish(
     their_route: RouteId,
     heard: &[u8],
 ) -> StepResult<()> {
-    let RekeyStage::Started { secret } = &rekey.stage else { return Err(Misbehaviour::NotAllowed.into()) };
+    let RekeyStage::Started { secret } = &rekey.stage else {
+        return Err(Misbehaviour::NotAllowed.into());
+    };
     let for_inviter = decapsulate(secret, ciphertext)?;
     let (ciphertext, for_scanner) = encapsulate(tx, public)?;
-    let finish = say(tx, relationship, rekey.generation, RekeyStep::Finish { ciphertext })?;
+    let finish = say(
+        tx,
+        relationship,
+        rekey.generation,
+        RekeyStep::Finish { ciphertext },
+    )?;
     let said = [rekey.said.as_slice(), heard, &finish].concat();
-    let keys =
-        take_up(tx, relationship, rekey.generation, (rekey.my_route, their_route), for_inviter, for_scanner, &said)?;
+    let keys = take_up(
+        tx,
+        relationship,
+        rekey.generation,
+        (rekey.my_route, their_route),
+        for_inviter,
+        for_scanner,
+        &said,
+    )?;
     log::change_own_chain(tx, relationship, keys.mine)?;
     relationship.rekey = Some(Rekey {
         generation: rekey.generation,
         my_route: rekey.my_route,
         said: Vec::new(),
-        stage: RekeyStage::Finished { their_chain: keys.theirs },
+        stage: RekeyStage::Finished {
+            their_chain: keys.theirs,
+        },
     });
     relationship.save(tx);
     Ok(())
@@ -224,13 +303,26 @@ fn done(
     ciphertext: &[u8],
     heard: &[u8],
 ) -> StepResult<()> {
-    let RekeyStage::Replied { secret, for_inviter, their_route } = &rekey.stage else {
+    let RekeyStage::Replied {
+        secret,
+        for_inviter,
+        their_route,
+    } = &rekey.stage
+    else {
         return Err(Misbehaviour::NotAllowed.into());
     };
     let for_scanner = decapsulate(secret, ciphertext)?;
     let said = [rekey.said.as_slice(), heard].concat();
     let routes = (rekey.my_route, *their_route);
-    let keys = take_up(tx, relationship, rekey.generation, routes, for_inviter.key(), for_scanner, &said)?;
+    let keys = take_up(
+        tx,
+        relationship,
+        rekey.generation,
+        routes,
+        for_inviter.key(),
+        for_scanner,
+        &said,
+    )?;
     log::change_their_chain(tx, relationship, keys.theirs)?;
     say(tx, relationship, rekey.generation, RekeyStep::Done)?;
     log::change_own_chain(tx, relationship, keys.mine)?;
@@ -245,7 +337,8 @@ struct NewChains {
     theirs: StoredKey,
 }
 
-/// Derives the keys of the new generation. They are kept beside the old ones until a session has confirmed them.
+/// Derives the keys of the new generation. They are kept beside the old ones until a session has
+/// confirmed them.
 fn take_up(
     tx: &mut Tx<'_>,
     relationship: &mut Relationship,
@@ -256,16 +349,31 @@ fn take_up(
     said: &[u8],
 ) -> StoreResult<NewChains> {
     incarnation::keep_first_routes(tx, relationship)?;
-    let next = RelationshipSecret::next(&relationship.rekey_key.key(), for_inviter, for_scanner, said);
+    let next = RelationshipSecret::next(
+        &relationship.rekey_key.key(),
+        for_inviter,
+        for_scanner,
+        said,
+    );
     let keys = next.schedule();
     let role = relationship.side.role();
-    // Both sides use the previous generation by now. A session can outlive many rotations, so older keys are dropped
-    // here too.
+    // Both sides use the previous generation by now. A session can outlive many rotations, so older
+    // keys are dropped here too.
     incarnation::forget_routes(tx, relationship, relationship.speaks)?;
-    relationship.key_sets.retain(|set| set.generation >= relationship.speaks);
-    relationship.key_sets.push(KeySet { generation, my_route, their_route, psk: StoredKey::keep(&keys.session_psk) });
+    relationship
+        .key_sets
+        .retain(|set| set.generation >= relationship.speaks);
+    relationship.key_sets.push(KeySet {
+        generation,
+        my_route,
+        their_route,
+        psk: StoredKey::keep(&keys.session_psk),
+    });
     relationship.rekey_key = StoredKey::keep(&keys.rekey_key);
-    relationship.former_forward = relationship.reserved_keys.replace(ReservedKeys::of(&keys)).map(|old| old.forward);
+    relationship.former_forward = relationship
+        .reserved_keys
+        .replace(ReservedKeys::of(&keys))
+        .map(|old| old.forward);
     relationship.change_hint_key(tx, StoredKey::keep(&keys.hint_key));
     tx.put(&Key::route(my_route), &PeerRef(relationship.id));
     Ok(NewChains {
@@ -274,14 +382,24 @@ fn take_up(
     })
 }
 
-/// Drops older keys once the peer has sealed a message under this generation. Answering a hello is not proof enough: a
-/// peer answers two generations, and may not have switched to the newer one.
-pub(crate) fn proved(tx: &mut Tx<'_>, relationship: &mut Relationship, generation: u32) -> StoreResult<()> {
-    if relationship.key_sets.iter().all(|set| set.generation >= generation) {
+/// Drops older keys once the peer has sealed a message under this generation. Answering a hello is
+/// not proof enough: a peer answers two generations, and may not have switched to the newer one.
+pub(crate) fn proved(
+    tx: &mut Tx<'_>,
+    relationship: &mut Relationship,
+    generation: u32,
+) -> StoreResult<()> {
+    if relationship
+        .key_sets
+        .iter()
+        .all(|set| set.generation >= generation)
+    {
         return Ok(());
     }
     incarnation::forget_routes(tx, relationship, generation)?;
-    relationship.key_sets.retain(|set| set.generation >= generation);
+    relationship
+        .key_sets
+        .retain(|set| set.generation >= generation);
     relationship.speaks = relationship.speaks.max(generation);
     relationship.former_forward = None;
     relationship.forget_former_hint_key(tx);
@@ -289,7 +407,8 @@ pub(crate) fn proved(tx: &mut Tx<'_>, relationship: &mut Relationship, generatio
     Ok(())
 }
 
-/// Starts the next epoch of each of our following grants, with fresh random keys sent in one entry per grant.
+/// Starts the next epoch of each of our following grants, with fresh random keys sent in one entry
+/// per grant.
 pub(crate) fn next_epochs(tx: &mut Tx<'_>, relationship: &Relationship) -> StepResult<()> {
     for mut grant in Grant::open_with(tx, relationship.id)? {
         let follows = grant.mode.follows() && grant.is_lending(tx.wall());
@@ -308,15 +427,25 @@ impl EntryHandler for body::Rekey {
     const AFTER_END: AfterEnd = AfterEnd::Counts;
 
     fn after_end(&self) -> AfterEnd {
-        // A rotation in progress must finish, or later revocations could not be decrypted. No new one starts.
-        if matches!(self.step, RekeyStep::Start { .. }) { AfterEnd::Ignored } else { Self::AFTER_END }
+        // A rotation in progress must finish, or later revocations could not be decrypted. No new
+        // one starts.
+        if matches!(self.step, RekeyStep::Start { .. }) {
+            AfterEnd::Ignored
+        } else {
+            Self::AFTER_END
+        }
     }
 
     fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> StoreResult<Option<()>> {
         Ok(Some(()))
     }
 
-    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
+    fn apply(
+        said: &Authorized<Self>,
+        (): (),
+        peer: &mut Relationship,
+        tx: &mut Tx<'_>,
+    ) -> StepResult<()> {
         let progress = received(tx, peer, said.body())?;
         // The peer may send hints under the new keys as soon as it has our answer.
         tx.note(Note::Rekeyed(peer.id));
@@ -349,21 +478,42 @@ mod tests {
         });
         peer.says_entry(&mut ours, start);
         let finish = peer.step(|tx, relationship| {
-            let (_, finish) = kinds::kept_body(tx, &relationship, relationship.my_log, start + 1).unwrap().unwrap();
+            let (_, finish) = kinds::kept_body(tx, &relationship, relationship.my_log, start + 1)
+                .unwrap()
+                .unwrap();
             finish
         });
-        let Body::Rekey(body::Rekey { step: RekeyStep::Finish { ciphertext }, .. }) = &finish else {
+        let Body::Rekey(body::Rekey {
+            step: RekeyStep::Finish { ciphertext },
+            ..
+        }) = &finish
+        else {
             panic!("the inviter's last word: {finish:?}")
         };
         let keys = ours.sees(|tx| {
             let relationship = Relationship::load(tx, id).unwrap();
-            let Some(Rekey { said, stage: RekeyStage::Replied { secret, for_inviter, .. }, .. }) = &relationship.rekey
+            let Some(Rekey {
+                said,
+                stage:
+                    RekeyStage::Replied {
+                        secret,
+                        for_inviter,
+                        ..
+                    },
+                ..
+            }) = &relationship.rekey
             else {
                 panic!("it replied")
             };
             let for_scanner = decapsulate(secret, ciphertext).unwrap();
             let said = [said.as_slice(), &finish.encode()].concat();
-            RelationshipSecret::next(&relationship.rekey_key.key(), for_inviter.key(), for_scanner, &said).schedule()
+            RelationshipSecret::next(
+                &relationship.rekey_key.key(),
+                for_inviter.key(),
+                for_scanner,
+                &said,
+            )
+            .schedule()
         });
         peer.says_entry(&mut ours, start + 1);
         let changed = ours.sees(|tx| Relationship::load(tx, id).unwrap());

@@ -1,8 +1,8 @@
 //! Data subject requests from a person to a company (docs/PROTOCOL.md §15.1).
 //!
-//! The company's node signs a receipt automatically, and the company then has a calendar month to answer. It may extend
-//! that once by two months. An answer or a withdrawal is final. Requests also work in a closed or frozen relationship,
-//! since people often ask after they have left.
+//! The company's node signs a receipt automatically, and the company then has a calendar month to
+//! answer. It may extend that once by two months. An answer or a withdrawal is final. Requests also
+//! work in a closed or frozen relationship, since people often ask after they have left.
 //!
 //! The company's node carries out access, portability, erasure and rectification itself, in
 //! [`crate::operations::fulfil`].
@@ -55,7 +55,8 @@ use crate::{
 
 /// The most requests of one peer that may be open at once.
 pub const OPEN_MAX: usize = 32;
-/// How long after a missed deadline the two sides of a closed relationship keep dialling each other.
+/// How long after a missed deadline the two sides of a closed relationship keep dialling each
+/// other.
 const PATIENCE: Duration = Duration::from_secs(90 * 86_400);
 /// A seller has this many days to refund a purchase (Directive 2011/83, Article 13).
 const REFUND_DAYS: u64 = 14;
@@ -131,8 +132,8 @@ impl Request {
         }
     }
 
-    /// The last second for the answer. Without a receipt the month runs from the request, so that a silent company
-    /// gains no time.
+    /// The last second for the answer. Without a receipt the month runs from the request, so that a
+    /// silent company gains no time.
     #[must_use]
     pub fn answer_due(&self) -> Timestamp {
         let start = self.body.received.unwrap_or(self.body.asked);
@@ -155,12 +156,17 @@ impl Request {
     }
 
     fn can_be_extended(&self, at: Timestamp) -> bool {
-        !matches!(self.body.right, Right::Cancel | Right::Undo) && !self.body.extended && at < self.answer_due()
+        !matches!(self.body.right, Right::Cancel | Right::Undo)
+            && !self.body.extended
+            && at < self.answer_due()
     }
 
     /// Records a step of either side.
     pub(crate) fn take(&mut self, tx: &mut Tx<'_>, step: Answered) -> StoreResult<()> {
-        if !self.is_ours && self.body.right == Right::Erase && matches!(step.step, Step::Done | Step::Partly) {
+        if !self.is_ours
+            && self.body.right == Right::Erase
+            && matches!(step.step, Step::Done | Step::Partly)
+        {
             crate::sharing::downloads::erased(tx, self.relationship)?;
             // The erasure of one field must not wipe out who looked at the others.
             if self.body.paths.is_empty() {
@@ -168,7 +174,11 @@ impl Request {
             }
         }
         if !self.is_ours && !matches!(step.step, Step::Received | Step::Withdrawn) {
-            crate::sharing::audit::note_deed(tx, self.relationship, crate::model::audit::Deed::Answered);
+            crate::sharing::audit::note_deed(
+                tx,
+                self.relationship,
+                crate::model::audit::Deed::Answered,
+            );
         }
         match step.step {
             Step::Received => self.body.received = Some(step.at),
@@ -182,7 +192,11 @@ impl Request {
             Deadline::new(self.relationship, Self::TYPE).set(tx, until, self.body.request);
             self.answer_key = None;
             Slot::Corrections.shred(tx, self.key())?;
-            systems::shred_parts(tx, &Key::system_parts_of(self.relationship, self.body.request.into()), |_| true)?;
+            systems::shred_parts(
+                tx,
+                &Key::system_parts_of(self.relationship, self.body.request.into()),
+                |_| true,
+            )?;
             match Parcel::find(tx, self.relationship, self.body.request)? {
                 Some(parcel) if self.body.right == Right::Rectify => parcel.close(tx)?,
                 Some(_) => {}
@@ -196,12 +210,23 @@ impl Request {
     /// Until when an ended request is kept as proof. `None` while it is open.
     #[must_use]
     pub fn proof_until(&self) -> Option<Timestamp> {
-        // The asker chooses the times of its request and of its withdrawal, but not that of the receipt.
-        self.end.as_ref().map(|end| end.at.max(self.body.received.unwrap_or(end.at)).after(PROOF_KEPT))
+        // The asker chooses the times of its request and of its withdrawal, but not that of the
+        // receipt.
+        self.end.as_ref().map(|end| {
+            end.at
+                .max(self.body.received.unwrap_or(end.at))
+                .after(PROOF_KEPT)
+        })
     }
 
     fn send(&self, tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<u64> {
-        log::append_with(tx, peer, &self.body, &Extras::of(self.answer_key.as_ref()), None)
+        log::append_with(
+            tx,
+            peer,
+            &self.body,
+            &Extras::of(self.answer_key.as_ref()),
+            None,
+        )
     }
 
     /// The extras of the answer that carried it out.
@@ -209,27 +234,41 @@ impl Request {
         Extras::of(self.outcome.as_ref()).with_some(self.covered.clone())
     }
 
-    /// Whether the company changed records of its own for it. Restoring an older backup undoes that.
+    /// Whether the company changed records of its own for it. Restoring an older backup undoes
+    /// that.
     fn changed_records(&self) -> bool {
         let changed = |outcome: &Outcome| outcome.done.iter().any(|tally| !tally.lent);
         !self.body.right.brings_records() && self.outcome.as_ref().is_some_and(changed)
     }
 
     fn line(names: &Names<'_, '_>, line: &'static str, id: RequestId) -> StoreResult<LogLine> {
-        Ok(LogLine::new(line).fact("id", names.case::<Self>(id)?.map_or(id, |request| request.shown)))
+        Ok(LogLine::new(line).fact(
+            "id",
+            names.case::<Self>(id)?.map_or(id, |request| request.shown),
+        ))
     }
 
     /// A step that needs no explanation.
     pub(crate) fn step(&self, step: Step, at: Timestamp) -> Answered {
-        Answered { request: self.body.request, step, at, explanation: Explanation::default() }
+        Answered {
+            request: self.body.request,
+            step,
+            at,
+            explanation: Explanation::default(),
+        }
     }
 
     fn has_room(tx: &Tx<'_>, peer: &Relationship, is_ours: bool) -> StoreResult<bool> {
-        Ok(Self::open_with(tx, peer.id)?.iter().filter(|request| request.is_ours == is_ours).count() < OPEN_MAX)
+        Ok(Self::open_with(tx, peer.id)?
+            .iter()
+            .filter(|request| request.is_ours == is_ours)
+            .count()
+            < OPEN_MAX)
     }
 }
 
-/// Appends an entry, unless the peer cannot read it or we are an older copy of a home, which would fork the log.
+/// Appends an entry, unless the peer cannot read it or we are an older copy of a home, which would
+/// fork the log.
 fn offer(
     tx: &mut Tx<'_>,
     peer: &Relationship,
@@ -242,19 +281,28 @@ fn offer(
     unless_too_old(log::append(tx, peer, body, payload))
 }
 
-/// After a restore, resends the requests for which a company erased or corrected records. A company that still knows
-/// them ignores the repetition.
+/// After a restore, resends the requests for which a company erased or corrected records. A company
+/// that still knows them ignores the repetition.
 pub(crate) fn repeat_undone(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
-    let mut all = Request::with(tx, peer.id)?.into_iter().filter(|one| one.is_ours && one.changed_records());
+    let mut all = Request::with(tx, peer.id)?
+        .into_iter()
+        .filter(|one| one.is_ours && one.changed_records());
     all.try_for_each(|request| offer(tx, peer, &request.body, None).map(drop))
 }
 
 /// When we last asked a peer to erase what it has about us.
 pub(crate) fn last_erasure(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Option<Timestamp>> {
     let requests = Request::with(tx, peer)?;
-    let erasures = requests.iter().filter(|request| request.is_ours && request.body.right == Right::Erase);
+    let erasures = requests
+        .iter()
+        .filter(|request| request.is_ours && request.body.right == Right::Erase);
     Ok(erasures
-        .map(|request| request.end.as_ref().map_or(request.body.asked, |end| end.at.max(request.body.asked)))
+        .map(|request| {
+            request
+                .end
+                .as_ref()
+                .map_or(request.body.asked, |end| end.at.max(request.body.asked))
+        })
         .max())
 }
 
@@ -284,7 +332,10 @@ impl Case for Request {
     }
 
     fn not_found(id: &str) -> Refusal {
-        Refusal::NoSuchCase { id: id.to_owned(), verb: VERB.to_owned() }
+        Refusal::NoSuchCase {
+            id: id.to_owned(),
+            verb: VERB.to_owned(),
+        }
     }
 
     fn due(&self) -> Option<Timestamp> {
@@ -311,7 +362,11 @@ impl Case for Request {
     fn expire(self, _: &Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         if self.proof_until().is_some_and(|until| until <= tx.wall()) {
             for ended in [Self::prefix(Shelf::Ended), Parcel::prefix(Shelf::Ended)] {
-                tx.delete(&ended.and(self.relationship.as_bytes()).and(self.body.request.as_bytes()));
+                tx.delete(
+                    &ended
+                        .and(self.relationship.as_bytes())
+                        .and(self.body.request.as_bytes()),
+                );
             }
             tx.delete(&Self::prefix(Shelf::Ids).and(self.shown.as_bytes()));
             Slot::Arrived.shred(tx, self.key())?;
@@ -324,7 +379,12 @@ impl Case for Request {
     }
 
     /// Each side resends what the other may have lost. A restore alone never ends a request.
-    fn resume(mut self, theirs: Option<&Open>, peer: &Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
+    fn resume(
+        mut self,
+        theirs: Option<&Open>,
+        peer: &Relationship,
+        tx: &mut Tx<'_>,
+    ) -> StepResult<()> {
         let (extras, none) = (self.answer_extras(), Extras::default());
         let steps = match (self.is_ours, theirs) {
             (true, None) => return self.send(tx, peer).map(drop),
@@ -332,7 +392,11 @@ impl Case for Request {
             (true, Some(_)) if self.changed_records() => Vec::new(),
             (true, Some(_)) => {
                 let ours = |end: &Answered| {
-                    if end.step == Step::Withdrawn { end.clone() } else { self.step(Step::Settled, end.at) }
+                    if end.step == Step::Withdrawn {
+                        end.clone()
+                    } else {
+                        self.step(Step::Settled, end.at)
+                    }
                 };
                 vec![self.end.as_ref().map(ours)]
             }
@@ -340,29 +404,43 @@ impl Case for Request {
             (false, Some(theirs)) => {
                 self.body.extended |= theirs.state.contains(&EXTENDED);
                 self.save(tx);
-                vec![self.body.received.map(|at| self.step(Step::Received, at)), self.extension, self.end]
+                vec![
+                    self.body.received.map(|at| self.step(Step::Received, at)),
+                    self.extension,
+                    self.end,
+                ]
             }
         };
         steps.iter().flatten().try_for_each(|step| {
             let is_answer = matches!(step.step, Step::Done | Step::Partly);
-            log::append_with(tx, peer, step, if is_answer { &extras } else { &none }, None).map(drop)
+            log::append_with(
+                tx,
+                peer,
+                step,
+                if is_answer { &extras } else { &none },
+                None,
+            )
+            .map(drop)
         })
     }
 
     fn agrees_with(&self, theirs: &Self) -> bool {
-        let [ours, other] = [self, theirs].map(|request| request.end.as_ref().map(|end| (end.step, &end.explanation)));
+        let [ours, other] = [self, theirs]
+            .map(|request| request.end.as_ref().map(|end| (end.step, &end.explanation)));
         // A withdrawal can cross the answer, and an extension can come too late.
         let crossed = matches!(ours, Some((Step::Withdrawn, _))) && other.is_some();
-        let clock = self.is_over() || self.body.received.is_some() && (theirs.body.extended || !self.body.extended);
+        let clock = self.is_over()
+            || self.body.received.is_some() && (theirs.body.extended || !self.body.extended);
         (self.body.right, &self.body.paths) == (theirs.body.right, &theirs.body.paths)
-            && (ours == other && self.outcome == theirs.outcome && self.covered == theirs.covered || crossed)
+            && (ours == other && self.outcome == theirs.outcome && self.covered == theirs.covered
+                || crossed)
             && clock
     }
 }
 
-/// The last second of a period of months in UTC, counted as in Regulation 1182/71. The period ends on the same date or
-/// the month's last day, and a Saturday or Sunday moves it to Monday. Public holidays differ by country, and are not
-/// counted.
+/// The last second of a period of months in UTC, counted as in Regulation 1182/71. The period ends
+/// on the same date or the month's last day, and a Saturday or Sunday moves it to Monday. Public
+/// holidays differ by country, and are not counted.
 fn period_end(start: Timestamp, months: u8) -> Timestamp {
     end_of_working_day(start.day_after_months(months))
 }
@@ -384,8 +462,9 @@ mod tests {
 
     #[test]
     fn a_period_ends_with_the_same_date_or_the_months_last_day_and_never_on_a_weekend() {
-        let at =
-            |text: String| Timestamp::from_millis(Moment::parse(&text).unwrap().as_micros().unsigned_abs() / 1_000);
+        let at = |text: String| {
+            Timestamp::from_millis(Moment::parse(&text).unwrap().as_micros().unsigned_abs() / 1_000)
+        };
         for (start, months, end) in [
             ("2026-12-14", 1, "2027-01-14"),
             ("2027-03-31", 1, "2027-04-30"),
@@ -394,7 +473,11 @@ mod tests {
             ("2027-01-31", 1, "2027-03-01"),
             ("2027-01-31", 3, "2027-04-30"),
         ] {
-            assert_eq!(period_end(at(format!("{start}T23:00:00Z")), months), at(format!("{end}T23:59:59Z")), "{start}");
+            assert_eq!(
+                period_end(at(format!("{start}T23:00:00Z")), months),
+                at(format!("{end}T23:59:59Z")),
+                "{start}"
+            );
         }
     }
 }

@@ -1,9 +1,9 @@
 //! Standing rules, which answer asks automatically.
 //!
-//! A rule either refuses asks from anybody, or lends a named company what the person already lent it by hand. It is one
-//! of our records, of the kind `rule`, and names a company by its relationship's id. The record only says whom the rule
-//! is for. The module `again` works out what it may lend for each ask. An ask that no rule answers waits for the
-//! person.
+//! A rule either refuses asks from anybody, or lends a named company what the person already lent
+//! it by hand. It is one of our records, of the kind `rule`, and names a company by its
+//! relationship's id. The record only says whom the rule is for. The module `again` works out what
+//! it may lend for each ask. An ask that no rule answers waits for the person.
 
 mod again;
 mod flags;
@@ -49,7 +49,12 @@ impl Rule {
     /// All rules with their ids. Incomplete records are skipped.
     fn all(tx: &Tx<'_>) -> StepResult<Vec<(String, Self)>> {
         let mut rules = Vec::new();
-        for row in record::chunk(tx, &Kind::parse("rule").expect("it is a kind"), None, usize::MAX)? {
+        for row in record::chunk(
+            tx,
+            &Kind::parse("rule").expect("it is a kind"),
+            None,
+            usize::MAX,
+        )? {
             let action = words(tx, &row, "action")?.concat();
             let rule = Self {
                 lends: action == "lend",
@@ -77,44 +82,68 @@ impl Rule {
     }
 
     fn applies_to(&self, ask: &Ask) -> bool {
-        self.peer.as_ref().is_none_or(|peer| *peer == ask.relationship.long())
+        self.peer
+            .as_ref()
+            .is_none_or(|peer| *peer == ask.relationship.long())
             && self.is_for(ask.purpose.as_str())
             && ask.selectors().any(|selector| self.names(selector))
     }
 }
 
 fn words(tx: &Tx<'_>, row: &RecordRow, field: &str) -> StoreResult<Vec<String>> {
-    let present = record::present_in(tx, row, &FieldName::parse(field).expect("it is a field name"))?;
+    let present = record::present_in(
+        tx,
+        row,
+        &FieldName::parse(field).expect("it is a field name"),
+    )?;
     Ok(match present.as_ref().map(|present| &present.value) {
-        Some(Value::Scalar(Scalar::Text(text))) => text.split_whitespace().map(str::to_owned).collect(),
+        Some(Value::Scalar(Scalar::Text(text))) => {
+            text.split_whitespace().map(str::to_owned).collect()
+        }
         _ => Vec::new(),
     })
 }
 
-/// Splits a selector into its kind, its record or `*`, and its field. The field's number is dropped, so a second phone
-/// counts as a phone.
+/// Splits a selector into its kind, its record or `*`, and its field. The field's number is
+/// dropped, so a second phone counts as a phone.
 fn parts(selector: &Selector) -> (&str, &str, &str) {
-    let id = if let Selector::Field(path) = selector { path.record.id.as_str() } else { "*" };
+    let id = if let Selector::Field(path) = selector {
+        path.record.id.as_str()
+    } else {
+        "*"
+    };
     let field = selector.field().as_str();
-    (selector.kind().as_str(), id, unnumbered(field).unwrap_or(field))
+    (
+        selector.kind().as_str(),
+        id,
+        unnumbered(field).unwrap_or(field),
+    )
 }
 
-/// Whether a selector overlaps `thing`, which is a kind, a record or a selector. A word such as `phone` or `address`
-/// also matches the person's own details.
+/// Whether a selector overlaps `thing`, which is a kind, a record or a selector. A word such as
+/// `phone` or `address` also matches the person's own details.
 fn is_about(thing: &str, selector: &Selector) -> bool {
     let ((kind, id, field), mut wanted) = (parts(selector), thing.split('/'));
     if id == "me" && (thing == field || thing == sort_of(selector)) {
         return true;
     }
     wanted.next() == Some(kind)
-        && wanted.next().is_none_or(|wanted| wanted == id || wanted == "*" || id == "*")
-        && wanted.next().is_none_or(|wanted| wanted == field || wanted == selector.field().as_str())
+        && wanted
+            .next()
+            .is_none_or(|wanted| wanted == id || wanted == "*" || id == "*")
+        && wanted
+            .next()
+            .is_none_or(|wanted| wanted == field || wanted == selector.field().as_str())
         && (thing, id) != ("contact/*", "me")
 }
 
-/// Finds the rule that answers an ask. Returns its id, and the terms to lend unless it refuses. Refusing rules take
-/// precedence.
-pub(crate) fn decide(tx: &Tx<'_>, peer: &Relationship, ask: &Ask) -> StepResult<Option<(String, Option<Terms>)>> {
+/// Finds the rule that answers an ask. Returns its id, and the terms to lend unless it refuses.
+/// Refusing rules take precedence.
+pub(crate) fn decide(
+    tx: &Tx<'_>,
+    peer: &Relationship,
+    ask: &Ask,
+) -> StepResult<Option<(String, Option<Terms>)>> {
     if peer.their_profile.kind == NodeKind::Agent || peer.state != PeerState::Paired {
         return Ok(None);
     }
@@ -131,8 +160,8 @@ pub(crate) fn decide(tx: &Tx<'_>, peer: &Relationship, ask: &Ask) -> StepResult<
     Ok(None)
 }
 
-/// Records that a rule answered an ask. The row outlives the rule, since it distinguishes such a loan from one made by
-/// hand.
+/// Records that a rule answered an ask. The row outlives the rule, since it distinguishes such a
+/// loan from one made by hand.
 #[derive(Debug, Serialize, Deserialize)]
 pub(crate) struct Ruled {
     rule: String,
@@ -149,7 +178,14 @@ impl Ruled {
     }
 
     pub(crate) fn note(tx: &mut Tx<'_>, ask: &Ask, rule: String) {
-        tx.put(&Self::prefix(ask.relationship).and(ask.id.as_bytes()), &Self { rule, at: tx.wall(), is_seen: false });
+        tx.put(
+            &Self::prefix(ask.relationship).and(ask.id.as_bytes()),
+            &Self {
+                rule,
+                at: tx.wall(),
+                is_seen: false,
+            },
+        );
     }
 
     pub(crate) fn answered(
@@ -157,6 +193,8 @@ impl Ruled {
         peer: RelationshipId,
         ask: Option<crate::model::id::AskId>,
     ) -> StoreResult<bool> {
-        ask.map_or(Ok(false), |ask| tx.has(&Self::prefix(peer).and(ask.as_bytes())))
+        ask.map_or(Ok(false), |ask| {
+            tx.has(&Self::prefix(peer).and(ask.as_bytes()))
+        })
     }
 }

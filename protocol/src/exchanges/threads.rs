@@ -1,10 +1,12 @@
 //! Short messages in plain text, in one thread for each relationship (`docs/PROTOCOL.md` §30).
 //!
-//! A text travels as the payload of its entry, so no log keeps it, and removing its row leaves nothing of it. A message
-//! that the reader does not take is answered by `Notice::Dropped`, which does not say why.
+//! A text travels as the payload of its entry, so no log keeps it, and removing its row leaves
+//! nothing of it. A message that the reader does not take is answered by `Notice::Dropped`, which
+//! does not say why.
 //!
-//! One of ours goes `Waiting -> Kept -> Delivered | NotDelivered | Unconfirmed`. If the peer is restored from a backup
-//! that lacks it, it waits again, and is resent once the peer's pause is over.
+//! One of ours goes `Waiting -> Kept -> Delivered | NotDelivered | Unconfirmed`. If the peer is
+//! restored from a backup that lacks it, it waits again, and is resent once the peer's pause is
+//! over.
 
 mod records;
 mod tasks;
@@ -42,14 +44,27 @@ use crate::{
     wire::{extras::WithinLimits, kind::EntryKind, notice::Notice},
 };
 
-/// How many of our entries are remembered. A notice about one may come a little after its acknowledgement.
+/// How many of our entries are remembered. A notice about one may come a little after its
+/// acknowledgement.
 const RECENT_MAX: usize = 2 * MESSAGES_WAITING_MAX;
 
 /// How many of a thread's newest messages are looked at after the peer's restore.
 const RESENT_MAX: usize = 1_000;
 
 /// What became of a message.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, EnumIter, EnumString, IntoStaticStr)]
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    Hash,
+    Serialize,
+    Deserialize,
+    EnumIter,
+    EnumString,
+    IntoStaticStr,
+)]
 #[strum(serialize_all = "snake_case")]
 pub enum MessageState {
     /// The other side wrote it. All other states are of our own messages.
@@ -57,7 +72,8 @@ pub enum MessageState {
     Waiting,
     Delivered,
     NotDelivered,
-    /// Our own restore or the end of the relationship came before its acknowledgement, and it is not resent.
+    /// Our own restore or the end of the relationship came before its acknowledgement, and it is
+    /// not resent.
     Unconfirmed,
     /// It is waiting at a market.
     Kept,
@@ -111,7 +127,8 @@ struct Thread {
 
 impl Coded for Thread {}
 
-/// The last place that any thread got. The keys hold this in place of a time, since they are not sealed.
+/// The last place that any thread got. The keys hold this in place of a time, since they are not
+/// sealed.
 #[derive(Default, Serialize, Deserialize)]
 struct LastPlace(u64);
 
@@ -119,12 +136,25 @@ impl Coded for LastPlace {}
 
 impl Thread {
     fn of(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Self> {
-        let (thread, day) = (tx.get::<Self>(&Key::thread(peer))?.unwrap_or_default(), tx.wall().day());
-        Ok(if thread.day == day { thread } else { Self { day, sent: 0, heard: 0, ..thread } })
+        let (thread, day) = (
+            tx.get::<Self>(&Key::thread(peer))?.unwrap_or_default(),
+            tx.wall().day(),
+        );
+        Ok(if thread.day == day {
+            thread
+        } else {
+            Self {
+                day,
+                sent: 0,
+                heard: 0,
+                ..thread
+            }
+        })
     }
 
     fn place(&self, peer: RelationshipId) -> Option<Key> {
-        self.listed.map(|(place, _)| Key::thread_place(self.awaits_answer, place, peer))
+        self.listed
+            .map(|(place, _)| Key::thread_place(self.awaits_answer, place, peer))
     }
 
     fn save(&self, tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<()> {
@@ -139,7 +169,11 @@ impl Thread {
 
     /// Stores a message, and moves the thread to the top.
     fn add(&mut self, tx: &mut Tx<'_>, peer: RelationshipId, message: &Message) -> StoreResult<()> {
-        let place = tx.get::<LastPlace>(&Key::meta("threads"))?.unwrap_or_default().0 + 1;
+        let place = tx
+            .get::<LastPlace>(&Key::meta("threads"))?
+            .unwrap_or_default()
+            .0
+            + 1;
         tx.put(&Key::meta("threads"), &LastPlace(place));
         tx.put(&Key::message(peer, message.number), message);
         (self.last, self.listed) = (message.number, Some((place, tx.wall())));
@@ -148,7 +182,12 @@ impl Thread {
     }
 
     /// Appends a message of ours to our log. The caller stores the message and the thread.
-    fn send(&mut self, tx: &mut Tx<'_>, peer: &Relationship, message: &mut Message) -> StepResult<()> {
+    fn send(
+        &mut self,
+        tx: &mut Tx<'_>,
+        peer: &Relationship,
+        message: &mut Message,
+    ) -> StepResult<()> {
         let sequence = log::append(tx, peer, &Said {}, Some(message.text.as_bytes()))?;
         message.sent_in = Some((log::own(tx, peer)?.log, sequence));
 
@@ -163,7 +202,12 @@ impl Thread {
     /// Those of `recent` that the peer has not acknowledged.
     fn waiting(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<(u64, u64)>> {
         let acknowledged = log::own(tx, peer)?.acknowledged;
-        Ok(self.recent.iter().copied().filter(|(sequence, _)| *sequence > acknowledged).collect())
+        Ok(self
+            .recent
+            .iter()
+            .copied()
+            .filter(|(sequence, _)| *sequence > acknowledged)
+            .collect())
     }
 }
 
@@ -178,10 +222,11 @@ impl EntryHandler for Said {
     const LINES: Lines = &[("log-message", &[])];
     const AFTER_END: AfterEnd = AfterEnd::Counts;
 
-    /// Beyond the day's number not even a notice is sent, or the peer could grow our log without limit.
+    /// Beyond the day's number not even a notice is sent, or the peer could grow our log without
+    /// limit.
     fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<()>> {
-        // An older copy of our home acknowledges a message, so it shows it too. In any other frozen or closed
-        // relationship an entry of ours has told the writer that no more are taken.
+        // An older copy of our home acknowledges a message, so it shows it too. In any other frozen
+        // or closed relationship an entry of ours has told the writer that no more are taken.
         let is_taken = match peer.state {
             PeerState::Frozen => peer.is_superseded(),
             PeerState::Closed => false,
@@ -190,25 +235,49 @@ impl EntryHandler for Said {
         Ok((is_taken && Thread::of(tx, peer.id)?.heard < MESSAGES_HEARD_A_DAY).then_some(()))
     }
 
-    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
+    fn apply(
+        said: &Authorized<Self>,
+        (): (),
+        peer: &mut Relationship,
+        tx: &mut Tx<'_>,
+    ) -> StepResult<()> {
         let mut thread = Thread::of(tx, peer.id)?;
         thread.heard += 1;
-        let text = said.payload().and_then(|payload| str::from_utf8(payload).ok());
-        if let Some(text) = text.filter(|text| text.len() <= TEXT_MAX_BYTES && !text.trim().is_empty())
+        let text = said
+            .payload()
+            .and_then(|payload| str::from_utf8(payload).ok());
+        if let Some(text) =
+            text.filter(|text| text.len() <= TEXT_MAX_BYTES && !text.trim().is_empty())
             && !thread.is_muted
-            && Budget::Messages.charge(tx, peer, budget::ROW_BYTES + text.len() as u64)?.is_some()
+            && Budget::Messages
+                .charge(tx, peer, budget::ROW_BYTES + text.len() as u64)?
+                .is_some()
         {
             let (number, at) = (thread.last + 1, said.at().max(peer.since).min(tx.wall()));
             thread.add(
                 tx,
                 peer.id,
-                &Message { number, at, state: MessageState::Received, text: text.to_owned(), sent_in: None },
+                &Message {
+                    number,
+                    at,
+                    state: MessageState::Received,
+                    text: text.to_owned(),
+                    sent_in: None,
+                },
             )?;
             watch_event::of_peer(tx, peer, "message");
             return Ok(feed::moved(tx, peer.id)?);
         }
         if peer.may_be_told() {
-            log::append(tx, peer, &Notice::Dropped { sequence: said.sequence(), kind: Self::KIND }, None)?;
+            log::append(
+                tx,
+                peer,
+                &Notice::Dropped {
+                    sequence: said.sequence(),
+                    kind: Self::KIND,
+                },
+                None,
+            )?;
         }
         Ok(thread.save(tx, peer.id)?)
     }
@@ -216,9 +285,16 @@ impl EntryHandler for Said {
 
 /// Follows the peer's notice that it will never act on an entry, which may be a message of ours.
 pub(crate) fn heard(tx: &mut Tx<'_>, peer: RelationshipId, notice: &Notice) -> StoreResult<()> {
-    let Notice::Dropped { sequence, .. } = notice else { return Ok(()) };
-    let sent = Thread::of(tx, peer)?.recent.into_iter().find(|(sent, _)| sent == sequence);
-    sent.map_or(Ok(()), |(_, number)| give_up(tx, peer, number, MessageState::NotDelivered))
+    let Notice::Dropped { sequence, .. } = notice else {
+        return Ok(());
+    };
+    let sent = Thread::of(tx, peer)?
+        .recent
+        .into_iter()
+        .find(|(sent, _)| sent == sequence);
+    sent.map_or(Ok(()), |(_, number)| {
+        give_up(tx, peer, number, MessageState::NotDelivered)
+    })
 }
 
 /// Withdraws the messages that wait, because our log ends or the peer takes no more of them.
@@ -244,20 +320,45 @@ pub(crate) fn recall(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
     thread.save(tx, peer.id)
 }
 
-/// Has those of our messages wait again that the backup of a restored peer lacks. Those up to `erased_through` stay
-/// out, since the peer was asked to erase them.
-pub(crate) fn resend_lost(tx: &mut Tx<'_>, peer: &Relationship, erased_through: Option<Timestamp>) -> StepResult<()> {
-    let Some(first) = log::kept(tx, peer, log::theirs(tx, peer)?.log, 1)? else { return Ok(()) };
-    let logs: Vec<LogId> = incarnation::logs(tx, peer)?.into_iter().map(|(log, _)| log).collect();
-    let position = |(log, sequence): (LogId, u64)| Some((logs.iter().position(|known| *known == log)?, sequence));
-    let Some(backup_has) = position((first.acknowledged.log, first.acknowledged.sequence)) else { return Ok(()) };
+/// Has those of our messages wait again that the backup of a restored peer lacks. Those up to
+/// `erased_through` stay out, since the peer was asked to erase them.
+pub(crate) fn resend_lost(
+    tx: &mut Tx<'_>,
+    peer: &Relationship,
+    erased_through: Option<Timestamp>,
+) -> StepResult<()> {
+    let Some(first) = log::kept(tx, peer, log::theirs(tx, peer)?.log, 1)? else {
+        return Ok(());
+    };
+    let logs: Vec<LogId> = incarnation::logs(tx, peer)?
+        .into_iter()
+        .map(|(log, _)| log)
+        .collect();
+    let position = |(log, sequence): (LogId, u64)| {
+        Some((logs.iter().position(|known| *known == log)?, sequence))
+    };
+    let Some(backup_has) = position((first.acknowledged.log, first.acknowledged.sequence)) else {
+        return Ok(());
+    };
 
     let mut lost = Vec::new();
     for (key, message) in tx.scan::<Message>(&Key::messages_of(peer.id), None, RESENT_MAX)? {
-        let is_lacking = message.sent_in.and_then(position).is_some_and(|sent| sent > backup_has);
-        if is_lacking && message.state != MessageState::NotDelivered && Some(message.at) > erased_through {
+        let is_lacking = message
+            .sent_in
+            .and_then(position)
+            .is_some_and(|sent| sent > backup_has);
+        if is_lacking
+            && message.state != MessageState::NotDelivered
+            && Some(message.at) > erased_through
+        {
             lost.push(message.number);
-            tx.put(&key, &Message { state: MessageState::Waiting, ..message });
+            tx.put(
+                &key,
+                &Message {
+                    state: MessageState::Waiting,
+                    ..message
+                },
+            );
         }
     }
     if lost.is_empty() {
@@ -272,7 +373,8 @@ pub(crate) fn resend_lost(tx: &mut Tx<'_>, peer: &Relationship, erased_through: 
     release(tx, peer)
 }
 
-/// Sends the messages that waited for the end of a pause, as far as the limits of a day and of waiting ones allow.
+/// Sends the messages that waited for the end of a pause, as far as the limits of a day and of
+/// waiting ones allow.
 pub(crate) fn release(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
     // Only a restore makes messages wait, and it ends the first log.
     if !peer.gets_values() || log::own(tx, peer)?.log == peer.my_log {
@@ -281,8 +383,13 @@ pub(crate) fn release(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
 
     let mut thread = Thread::of(tx, peer.id)?;
     let room_today = MESSAGES_SENT_A_DAY.saturating_sub(thread.sent) as usize;
-    let room = MESSAGES_WAITING_MAX.saturating_sub(thread.waiting(tx, peer)?.len()).min(room_today);
-    let numbers: Vec<u64> = thread.unsent.drain(..room.min(thread.unsent.len())).collect();
+    let room = MESSAGES_WAITING_MAX
+        .saturating_sub(thread.waiting(tx, peer)?.len())
+        .min(room_today);
+    let numbers: Vec<u64> = thread
+        .unsent
+        .drain(..room.min(thread.unsent.len()))
+        .collect();
     if numbers.is_empty() {
         return Ok(());
     }
@@ -290,7 +397,9 @@ pub(crate) fn release(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
     for number in numbers {
         let key = Key::message(peer.id, number);
         // It may have been erased meanwhile.
-        let Some(mut message) = tx.get::<Message>(&key)? else { continue };
+        let Some(mut message) = tx.get::<Message>(&key)? else {
+            continue;
+        };
         if unless_too_old(thread.send(tx, peer, &mut message))?.is_none() {
             message.state = MessageState::NotDelivered;
         }
@@ -299,9 +408,17 @@ pub(crate) fn release(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
     Ok(thread.save(tx, peer.id)?)
 }
 
-fn give_up(tx: &mut Tx<'_>, peer: RelationshipId, number: u64, state: MessageState) -> StoreResult<()> {
+fn give_up(
+    tx: &mut Tx<'_>,
+    peer: RelationshipId,
+    number: u64,
+    state: MessageState,
+) -> StoreResult<()> {
     let key = Key::message(peer, number);
-    if let Some(message) = tx.get::<Message>(&key)?.filter(|message| message.state == MessageState::Waiting) {
+    if let Some(message) = tx
+        .get::<Message>(&key)?
+        .filter(|message| message.state == MessageState::Waiting)
+    {
         tx.put(&key, &Message { state, ..message });
     }
     Ok(())
@@ -309,19 +426,29 @@ fn give_up(tx: &mut Tx<'_>, peer: RelationshipId, number: u64, state: MessageSta
 
 /// How many messages were ever stored, in all threads.
 pub(crate) fn count(tx: &Tx<'_>) -> StoreResult<u64> {
-    Ok(tx.get::<LastPlace>(&Key::meta("threads"))?.unwrap_or_default().0)
+    Ok(tx
+        .get::<LastPlace>(&Key::meta("threads"))?
+        .unwrap_or_default()
+        .0)
 }
 
 /// Deletes the messages that a peer wrote, for a backup that they would crowd out.
 pub(crate) fn drop_received(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<()> {
     let messages = tx.scan_all::<Message>(&Key::messages_of(peer))?;
-    let received = Vec::from_iter(messages.iter().filter(|(_, message)| message.state == MessageState::Received));
+    let received = Vec::from_iter(
+        messages
+            .iter()
+            .filter(|(_, message)| message.state == MessageState::Received),
+    );
     if received.is_empty() {
         return Ok(());
     }
     received.iter().for_each(|(key, _)| tx.delete(key));
 
-    let mut thread = Thread { awaits_answer: false, ..Thread::of(tx, peer)? };
+    let mut thread = Thread {
+        awaits_answer: false,
+        ..Thread::of(tx, peer)?
+    };
     if received.len() == messages.len() {
         thread.listed = None;
     }
@@ -330,5 +457,8 @@ pub(crate) fn drop_received(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResul
 
 /// Whether this entry of our present log carries a message.
 pub(crate) fn is_said_in(tx: &Tx<'_>, peer: RelationshipId, sequence: u64) -> StoreResult<bool> {
-    Ok(Thread::of(tx, peer)?.recent.iter().any(|(sent, _)| *sent == sequence))
+    Ok(Thread::of(tx, peer)?
+        .recent
+        .iter()
+        .any(|(sent, _)| *sent == sequence))
 }

@@ -1,8 +1,10 @@
-//! A person's wishes, the offers that are compared for them, and the choice (`docs/PROTOCOL.md` §24).
+//! A person's wishes, the offers that are compared for them, and the choice (`docs/PROTOCOL.md`
+//! §24).
 //!
-//! A wish stays at home until the user publishes it at markets or sends it to a company. Their own text, highest price
-//! and typed-in offers never leave. The node judges prices and criteria, and does all HTTP: it asks [`Errands`] what to
-//! do, and answers with [`Report`] and [`TakeQuotes`]. An offer is chosen with [`crate::step::command::ChooseOffer`].
+//! A wish stays at home until the user publishes it at markets or sends it to a company. Their own
+//! text, highest price and typed-in offers never leave. The node judges prices and criteria, and
+//! does all HTTP: it asks [`Errands`] what to do, and answers with [`Report`] and [`TakeQuotes`].
+//! An offer is chosen with [`crate::step::command::ChooseOffer`].
 
 mod compared;
 mod deal;
@@ -87,7 +89,8 @@ pub struct WishView {
     pub ended: Option<Timestamp>,
     /// What was published.
     pub published: Option<Need>,
-    /// The markets that it is for, each with whether it has the wish. Empty once the wish has ended.
+    /// The markets that it is for, each with whether it has the wish. Empty once the wish has
+    /// ended.
     pub markets: Vec<(MarketUrl, bool)>,
     /// The companies at which it is open.
     pub sent: Vec<SentView>,
@@ -121,15 +124,29 @@ fn view(tx: &Tx<'_>, wish: WishRow) -> StepResult<WishView> {
     for one in PeerWish::copies(tx, &wish.copies)? {
         let peer = Relationship::load(tx, one.relationship)?;
         let own = log::own(tx, &peer)?;
-        let has_arrived = one.entry.is_none_or(|(log, sequence)| log != own.log || sequence <= own.acknowledged);
-        sent.push(SentView { peer: peer.petname, need: one.need, has_arrived });
+        let has_arrived = one
+            .entry
+            .is_none_or(|(log, sequence)| log != own.log || sequence <= own.acknowledged);
+        sent.push(SentView {
+            peer: peer.petname,
+            need: one.need,
+            has_arrived,
+        });
     }
-    let boxes = wish.publication.iter().flat_map(|publication| &publication.boxes).filter(|_| wish.is_open(tx.wall()));
-    let markets: Vec<_> = boxes.map(|one| (one.market.clone(), one.is_posted)).collect();
+    let boxes = wish
+        .publication
+        .iter()
+        .flat_map(|publication| &publication.boxes)
+        .filter(|_| wish.is_open(tx.wall()));
+    let markets: Vec<_> = boxes
+        .map(|one| (one.market.clone(), one.is_posted))
+        .collect();
     let state = match &wish.deal {
         Some(deal) if !matches!(deal.state, DealState::Failed(_)) => WishState::Chosen,
         _ if !wish.is_open(tx.wall()) => WishState::Closed,
-        _ if markets.iter().any(|(_, has)| *has) || sent.iter().any(|one| one.has_arrived) => WishState::Published,
+        _ if markets.iter().any(|(_, has)| *has) || sent.iter().any(|one| one.has_arrived) => {
+            WishState::Published
+        }
         _ if markets.is_empty() && sent.is_empty() => WishState::Private,
         _ => WishState::Queued,
     };
@@ -145,9 +162,36 @@ fn view(tx: &Tx<'_>, wish: WishRow) -> StepResult<WishView> {
             state: deal.state,
         })
     });
-    let WishRow { id, text, category, area, most, added, until, terms, ended, published, .. } = wish;
+    let WishRow {
+        id,
+        text,
+        category,
+        area,
+        most,
+        added,
+        until,
+        terms,
+        ended,
+        published,
+        ..
+    } = wish;
     let deal = deal.transpose()?;
-    Ok(WishView { id, text, category, area, most, added, until, terms, state, ended, published, markets, sent, deal })
+    Ok(WishView {
+        id,
+        text,
+        category,
+        area,
+        most,
+        added,
+        until,
+        terms,
+        state,
+        ended,
+        published,
+        markets,
+        sent,
+        deal,
+    })
 }
 
 /// Keeps a new wish at home.
@@ -167,7 +211,17 @@ impl Task for Add {
     type Output = WishView;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<WishView> {
-        let (Self { text, category, area, most, until, terms }, now) = (self, tx.wall());
+        let (
+            Self {
+                text,
+                category,
+                area,
+                most,
+                until,
+                terms,
+            },
+            now,
+        ) = (self, tx.wall());
         if about::is_companys(tx)? {
             return Err(Refusal::OnlyPeopleWish {}.into());
         }
@@ -179,15 +233,23 @@ impl Task for Add {
         if until <= now || until.since(now) > WISH_LIFETIME_MAX + Duration::from_secs(86_400) {
             return Err(Refusal::BadWishEnd {}.into());
         }
-        let terms = terms.map(|name| sets::named(tx, &name).map(|set| set.name)).transpose()?;
+        let terms = terms
+            .map(|name| sets::named(tx, &name).map(|set| set.name))
+            .transpose()?;
         let all = WishRow::all(tx)?;
         if all.iter().filter(|wish| wish.ended.is_none()).count() >= OPEN_MAX {
-            return Err(Refusal::TooManyWishes { most: OPEN_MAX as u64 }.into());
+            return Err(Refusal::TooManyWishes {
+                most: OPEN_MAX as u64,
+            }
+            .into());
         }
         if all.len() >= KEPT_MAX {
             // One whose box still has to be closed goes last.
             let ended = all.iter().filter(|wish| wish.ended.is_some());
-            ended.min_by_key(|wish| (wish.publication.is_some(), wish.ended)).map(|old| old.remove(tx)).transpose()?;
+            ended
+                .min_by_key(|wish| (wish.publication.is_some(), wish.ended))
+                .map(|old| old.remove(tx))
+                .transpose()?;
         }
         let wish = WishRow {
             id: IntentId::random(tx.rng),
@@ -236,7 +298,8 @@ impl Task for Show {
     }
 }
 
-/// Cancels a choice that still waits, and leaves its wish as it was. It is refused once something is lent.
+/// Cancels a choice that still waits, and leaves its wish as it was. It is refused once something
+/// is lent.
 #[derive(Debug)]
 pub struct Cancel(pub String);
 
@@ -247,8 +310,16 @@ impl Task for Cancel {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<WishView> {
         let mut wish = WishRow::named(tx, &self.0)?;
-        if wish.deal.as_ref().is_some_and(|deal| matches!(deal.state, DealState::Lent(_))) {
-            return Err(Refusal::CaseIsOver { id: wish.id.to_string(), verb: "intent".to_owned() }.into());
+        if wish
+            .deal
+            .as_ref()
+            .is_some_and(|deal| matches!(deal.state, DealState::Lent(_)))
+        {
+            return Err(Refusal::CaseIsOver {
+                id: wish.id.to_string(),
+                verb: "intent".to_owned(),
+            }
+            .into());
         }
         deal::give_up(tx, &mut wish, Failure::Cancelled)?;
         wish.save(tx);

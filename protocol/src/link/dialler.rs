@@ -1,13 +1,15 @@
 //! Decides which peers to dial, and when to retry.
 //!
-//! A peer is dialled at the addresses that it announced, with a backoff that doubles from one second to five minutes
-//! and has jitter. Only a successful sync resets the backoff. A connection does not, since a full node accepts and then
-//! closes, and a node with a wrong clock is refused each time. Repeated brief connections do not reset it either.
+//! A peer is dialled at the addresses that it announced, with a backoff that doubles from one
+//! second to five minutes and has jitter. Only a successful sync resets the backoff. A connection
+//! does not, since a full node accepts and then closes, and a node with a wrong clock is refused
+//! each time. Repeated brief connections do not reset it either.
 //!
-//! A vendor may have entries for more peers than fit in memory. The store lists them all, and they take turns in its
-//! order. A peer's turn ends once it was reached, or two dials have failed.
+//! A vendor may have entries for more peers than fit in memory. The store lists them all, and they
+//! take turns in its order. A peer's turn ends once it was reached, or two dials have failed.
 //!
-//! A peer that was full and dismissed us is dialled when the visit is due, or as soon as there is news for it.
+//! A peer that was full and dismissed us is dialled when the visit is due, or as soon as there is
+//! news for it.
 
 use std::{collections::BTreeMap, time::Duration};
 
@@ -31,7 +33,8 @@ const PRESSED_CALLS: u32 = 64;
 const CONTACTS_MAX: usize = 1_024;
 /// How many of these places go to peers taking their turn. The rest are for peers with new entries.
 pub(crate) const TURNS_MAX: usize = CONTACTS_MAX / 2;
-/// Failed dials before the next peer's turn. The second uses the pairing's keys, since a restored peer has no others.
+/// Failed dials before the next peer's turn. The second uses the pairing's keys, since a restored
+/// peer has no others.
 const CALLS_A_TURN: u32 = 2;
 /// The time between two reads of the store's list of waiting peers.
 const TURN: Duration = Duration::from_secs(10);
@@ -69,7 +72,8 @@ struct Wanted {
 /// The next call to a peer that dismissed us.
 #[derive(Clone, Copy, Debug)]
 struct Visit {
-    /// Its time on the wall clock, which counts too because the monotonic one stops while a laptop sleeps.
+    /// Its time on the wall clock, which counts too because the monotonic one stops while a laptop
+    /// sleeps.
     at: Timestamp,
     is_begun: bool,
 }
@@ -85,7 +89,8 @@ pub struct Dialler {
     next_turn: Option<Duration>,
     /// The last peer that had a turn; none at the start of a round.
     last_turn: Option<RelationshipId>,
-    /// Completed rounds. An unreachable peer is dropped until the next round, which starts at another of its addresses.
+    /// Completed rounds. An unreachable peer is dropped until the next round, which starts at
+    /// another of its addresses.
     rounds: u32,
 }
 
@@ -94,7 +99,11 @@ impl Dialler {
     #[must_use]
     pub fn of(kind: NodeKind, running: Duration) -> Self {
         let takes_turns = kind == NodeKind::Vendor;
-        Self { takes_turns, next_turn: takes_turns.then_some(running), ..Self::default() }
+        Self {
+            takes_turns,
+            next_turn: takes_turns.then_some(running),
+            ..Self::default()
+        }
     }
 
     /// Adds a peer to those to dial. One that was not listed yet is due at once.
@@ -107,7 +116,11 @@ impl Dialler {
             }
         }
         let calls = self.rounds.saturating_mul(CALLS_A_TURN);
-        self.wanted.entry(peer).or_insert(Wanted { calls, next: Some(running), ..Wanted::default() });
+        self.wanted.entry(peer).or_insert(Wanted {
+            calls,
+            next: Some(running),
+            ..Wanted::default()
+        });
     }
 
     /// Schedules a read of the store, where more peers may wait than are in memory.
@@ -120,10 +133,13 @@ impl Dialler {
     /// The cursor from which to read the next waiting peers, if that is due.
     #[must_use]
     pub fn turn(&self, running: Duration) -> Option<Option<RelationshipId>> {
-        self.next_turn.filter(|at| *at <= running).map(|_| self.last_turn)
+        self.next_turn
+            .filter(|at| *at <= running)
+            .map(|_| self.last_turn)
     }
 
-    /// Adds as many of the next waiting peers as fit. `next` holds [`TURNS_MAX`] of them, or fewer at the end.
+    /// Adds as many of the next waiting peers as fit. `next` holds [`TURNS_MAX`] of them, or fewer
+    /// at the end.
     pub(crate) fn take_turn(&mut self, next: &[RelationshipId], running: Duration) {
         if self.wanted.len() >= TURNS_MAX {
             self.make_room();
@@ -149,11 +165,14 @@ impl Dialler {
         }
     }
 
-    /// Drops the peers that have had their turn. The store still lists those with undelivered entries.
+    /// Drops the peers that have had their turn. The store still lists those with undelivered
+    /// entries.
     fn make_room(&mut self) {
         if self.takes_turns {
-            let had_its_turn = |contact: &Wanted| contact.next.is_some() && contact.failures >= CALLS_A_TURN;
-            self.wanted.retain(|_, contact| contact.reached.is_none() && !had_its_turn(contact));
+            let had_its_turn =
+                |contact: &Wanted| contact.next.is_some() && contact.failures >= CALLS_A_TURN;
+            self.wanted
+                .retain(|_, contact| contact.reached.is_none() && !had_its_turn(contact));
         }
     }
 
@@ -165,7 +184,8 @@ impl Dialler {
         }
     }
 
-    /// Resets every backoff and tries the best address first again, because our own network has changed.
+    /// Resets every backoff and tries the best address first again, because our own network has
+    /// changed.
     pub(crate) fn hurry_all(&mut self, running: Duration, rng: &mut dyn CryptoRng) {
         for contact in self.wanted.values_mut() {
             contact.calls = 0;
@@ -183,10 +203,16 @@ impl Dialler {
         if self.dials.len() >= DIALS_MAX {
             return None;
         }
-        let due = self.wanted.iter_mut().filter(|(_, contact)| contact.next.is_some_and(|next| next <= running));
+        let due = self
+            .wanted
+            .iter_mut()
+            .filter(|(_, contact)| contact.next.is_some_and(|next| next <= running));
         let (peer, contact) = due.min_by_key(|(_, contact)| contact.next)?;
         contact.next = None;
-        contact.visit.iter_mut().for_each(|visit| visit.is_begun = true);
+        contact
+            .visit
+            .iter_mut()
+            .for_each(|visit| visit.is_begun = true);
         Some(*peer)
     }
 
@@ -198,24 +224,37 @@ impl Dialler {
         }
     }
 
-    /// A counter that selects the first address to try. Each is first twice in a row, because the second hello uses
-    /// other keys.
+    /// A counter that selects the first address to try. Each is first twice in a row, because the
+    /// second hello uses other keys.
     #[must_use]
     pub fn turn_of(&self, peer: RelationshipId) -> usize {
-        self.wanted.get(&peer).and_then(|contact| usize::try_from(contact.calls / 2).ok()).unwrap_or_default()
+        self.wanted
+            .get(&peer)
+            .and_then(|contact| usize::try_from(contact.calls / 2).ok())
+            .unwrap_or_default()
     }
 
-    /// Whether a node has answered in the peer's place since the last sync, and refused our hello or hung up.
+    /// Whether a node has answered in the peer's place since the last sync, and refused our hello
+    /// or hung up.
     #[must_use]
     pub(crate) fn met_stranger(&self, peer: RelationshipId) -> bool {
-        self.wanted.get(&peer).is_some_and(|contact| contact.refusals > 0 || contact.brief > 1)
+        self.wanted
+            .get(&peer)
+            .is_some_and(|contact| contact.refusals > 0 || contact.brief > 1)
     }
 
-    /// Shortens the wait after a failure, because an end has to reach the peer. This lasts about forty minutes.
+    /// Shortens the wait after a failure, because an end has to reach the peer. This lasts about
+    /// forty minutes.
     pub fn press(&mut self, peer: RelationshipId, running: Duration) {
-        if let Some(contact) = self.wanted.get_mut(&peer).filter(|contact| contact.failures <= PRESSED_CALLS) {
+        if let Some(contact) = self
+            .wanted
+            .get_mut(&peer)
+            .filter(|contact| contact.failures <= PRESSED_CALLS)
+        {
             // A share of the wait is kept, and with it the jitter.
-            contact.next = contact.next.map(|next| next.min(running + PRESSED + next.saturating_sub(running) / 16));
+            contact.next = contact
+                .next
+                .map(|next| next.min(running + PRESSED + next.saturating_sub(running) / 16));
         }
     }
 
@@ -237,7 +276,13 @@ impl Dialler {
     }
 
     /// Records a failed dial. `why` is a message id.
-    pub fn failed(&mut self, peer: RelationshipId, why: &'static str, now: Now, rng: &mut dyn CryptoRng) {
+    pub fn failed(
+        &mut self,
+        peer: RelationshipId,
+        why: &'static str,
+        now: Now,
+        rng: &mut dyn CryptoRng,
+    ) {
         if let Some(contact) = self.wanted.get_mut(&peer) {
             let wait = backoff(contact.failures, rng);
             contact.failures = contact.failures.saturating_add(1);
@@ -251,7 +296,13 @@ impl Dialler {
     }
 
     /// Records that our hello was refused. `why` is a message id.
-    pub fn refused(&mut self, peer: RelationshipId, why: &'static str, now: Now, rng: &mut dyn CryptoRng) {
+    pub fn refused(
+        &mut self,
+        peer: RelationshipId,
+        why: &'static str,
+        now: Now,
+        rng: &mut dyn CryptoRng,
+    ) {
         self.failed(peer, why, now, rng);
         if let Some(contact) = self.wanted.get_mut(&peer) {
             contact.refusals = contact.refusals.saturating_add(1);
@@ -259,8 +310,8 @@ impl Dialler {
         }
     }
 
-    /// Resets the backoff at the first denial. A company that was away for long may be back from a backup, and the
-    /// next hello has the keys for that.
+    /// Resets the backoff at the first denial. A company that was away for long may be back from a
+    /// backup, and the next hello has the keys for that.
     pub(crate) fn denied(&mut self, peer: RelationshipId, running: Duration) {
         if let Some(contact) = self.wanted.get_mut(&peer)
             && !std::mem::replace(&mut contact.was_denied, true)
@@ -280,7 +331,9 @@ impl Dialler {
     /// How many hellos in a row have failed, by any way.
     #[must_use]
     pub(crate) fn failed_hellos(&self, peer: RelationshipId) -> u32 {
-        self.wanted.get(&peer).map_or(0, |contact| contact.refusals.wrapping_add(contact.unanswered))
+        self.wanted.get(&peer).map_or(0, |contact| {
+            contact.refusals.wrapping_add(contact.unanswered)
+        })
     }
 
     /// How many hellos in a row the peer has refused.
@@ -292,7 +345,10 @@ impl Dialler {
     /// For how long it has refused all of them.
     #[must_use]
     pub(crate) fn refused_for(&self, peer: RelationshipId, running: Duration) -> Duration {
-        let since = self.wanted.get(&peer).and_then(|contact| contact.refused_since);
+        let since = self
+            .wanted
+            .get(&peer)
+            .and_then(|contact| contact.refused_since);
         since.map_or(Duration::ZERO, |since| running.saturating_sub(since))
     }
 
@@ -323,13 +379,17 @@ impl Dialler {
         }
     }
 
-    /// Records a disconnect. The backoff grows if no sync succeeded since the last one, as the peer may be refusing our
-    /// entries.
+    /// Records a disconnect. The backoff grows if no sync succeeded since the last one, as the peer
+    /// may be refusing our entries.
     pub fn lost(&mut self, peer: RelationshipId, running: Duration, rng: &mut dyn CryptoRng) {
         if let Some(contact) = self.wanted.get_mut(&peer)
             && contact.next.is_none()
         {
-            if contact.reached.take().is_some_and(|since| running >= since + BRIEF) {
+            if contact
+                .reached
+                .take()
+                .is_some_and(|since| running >= since + BRIEF)
+            {
                 contact.brief = 0;
                 contact.failures = 0;
             } else {
@@ -343,24 +403,37 @@ impl Dialler {
         }
     }
 
-    /// Records that the peer is about to hang up, and expects us back after `wait`. Any later sync undoes this.
+    /// Records that the peer is about to hang up, and expects us back after `wait`. Any later sync
+    /// undoes this.
     pub(crate) fn dismissed(&mut self, peer: RelationshipId, wait: Duration, now: Now) {
         if let Some(contact) = self.wanted.get_mut(&peer) {
-            contact.dismissal = Some(Now { wall: now.wall.after(wait), running: now.running + wait });
+            contact.dismissal = Some(Now {
+                wall: now.wall.after(wait),
+                running: now.running + wait,
+            });
         }
     }
 
-    /// Called after [`Self::lost`]. If the peer dismissed us and has all our entries, the visit replaces the backoff.
+    /// Called after [`Self::lost`]. If the peer dismissed us and has all our entries, the visit
+    /// replaces the backoff.
     pub(crate) fn follow_dismissal(&mut self, peer: RelationshipId, has_all: bool) {
         if let Some(contact) = self.wanted.get_mut(&peer)
             && let Some(back) = contact.dismissal.take().filter(|_| has_all)
         {
-            let visit = Some(Visit { at: back.wall, is_begun: false });
-            *contact = Wanted { next: Some(back.running), visit, ..Wanted::default() };
+            let visit = Some(Visit {
+                at: back.wall,
+                is_begun: false,
+            });
+            *contact = Wanted {
+                next: Some(back.running),
+                visit,
+                ..Wanted::default()
+            };
         }
     }
 
-    /// When we call a peer that dismissed us, at the latest. `None` for all others, and once a dial has failed.
+    /// When we call a peer that dismissed us, at the latest. `None` for all others, and once a dial
+    /// has failed.
     #[must_use]
     pub fn next_visit(&self, peer: RelationshipId) -> Option<Timestamp> {
         Some(self.wanted.get(&peer)?.visit?.at)
@@ -370,7 +443,10 @@ impl Dialler {
     #[must_use]
     pub(crate) fn first_visit(&self) -> Option<Timestamp> {
         let visits = self.wanted.values().filter_map(|contact| contact.visit);
-        visits.filter(|visit| !visit.is_begun).map(|visit| visit.at).min()
+        visits
+            .filter(|visit| !visit.is_begun)
+            .map(|visit| visit.at)
+            .min()
     }
 
     /// Schedules the dials of the visits that are due on the wall clock.
@@ -389,12 +465,17 @@ impl Dialler {
         if self.dials.len() >= DIALS_MAX {
             return None;
         }
-        self.wanted.values().filter_map(|contact| contact.next).chain(self.next_turn).min()
+        self.wanted
+            .values()
+            .filter_map(|contact| contact.next)
+            .chain(self.next_turn)
+            .min()
     }
 }
 
 impl Wanted {
-    /// Resets the backoff and schedules a dial. A dial that is due within a second is kept, which limits the rate.
+    /// Resets the backoff and schedules a dial. A dial that is due within a second is kept, which
+    /// limits the rate.
     fn start_over(&mut self, running: Duration, at: Duration) {
         self.failures = 0;
         self.brief = 0;
@@ -450,16 +531,26 @@ pub(super) mod tests {
     #[test]
     fn waits_double_from_a_second_to_five_minutes_and_start_over_after_an_answer() {
         let mut rng = Counting(0);
-        for (failures, least, most) in [(0, 500, 1_000), (1, 1_000, 2_000), (5, 16_000, 32_000), (40, 150_000, 300_000)]
-        {
+        for (failures, least, most) in [
+            (0, 500, 1_000),
+            (1, 1_000, 2_000),
+            (5, 16_000, 32_000),
+            (40, 150_000, 300_000),
+        ] {
             let wait = backoff(failures, &mut rng).as_millis();
-            assert!((least..=most).contains(&wait), "{failures} failures: {wait} ms");
+            assert!(
+                (least..=most).contains(&wait),
+                "{failures} failures: {wait} ms"
+            );
         }
         let peer = RelationshipId::from_bytes([1; 16]);
         let mut dialler = Dialler::default();
         dialler.want(peer, Duration::ZERO);
         for _ in 0..6 {
-            let now = Now { wall: Timestamp::default(), running: Duration::ZERO };
+            let now = Now {
+                wall: Timestamp::default(),
+                running: Duration::ZERO,
+            };
             dialler.failed(peer, "peer-unreachable", now, &mut rng);
         }
         assert!(dialler.next_at().unwrap() >= Duration::from_secs(16));
@@ -475,7 +566,10 @@ pub(super) mod tests {
                 }
                 dialler.lost(peer, Duration::ZERO, &mut rng);
             }
-            assert!(dialler.next_at().unwrap() >= Duration::from_secs(4), "lost again and again, in order {in_order}");
+            assert!(
+                dialler.next_at().unwrap() >= Duration::from_secs(4),
+                "lost again and again, in order {in_order}"
+            );
         }
     }
 
@@ -486,7 +580,15 @@ pub(super) mod tests {
         dialler.want(peer, Duration::ZERO);
         let mut fails = |dialler: &mut Dialler, running| {
             assert_eq!(dialler.take_due(running), Some(peer));
-            dialler.failed(peer, "peer-unreachable", Now { wall: Timestamp::default(), running }, &mut rng);
+            dialler.failed(
+                peer,
+                "peer-unreachable",
+                Now {
+                    wall: Timestamp::default(),
+                    running,
+                },
+                &mut rng,
+            );
             dialler.next_at().unwrap() - running
         };
         let (mut now, mut wait) = (Duration::ZERO, Duration::ZERO);
@@ -508,7 +610,10 @@ pub(super) mod tests {
     #[test]
     fn on_another_network_the_best_address_is_called_within_a_second() {
         let (mut rng, peer) = (Counting(0), RelationshipId::from_bytes([1; 16]));
-        let now = Now { wall: Timestamp::default(), running: Duration::ZERO };
+        let now = Now {
+            wall: Timestamp::default(),
+            running: Duration::ZERO,
+        };
         let mut dialler = Dialler::default();
         dialler.want(peer, now.running);
         for call in 0..10 {
@@ -516,9 +621,15 @@ pub(super) mod tests {
             dialler.dialled(OutboundId(call));
             dialler.failed(peer, "peer-unreachable", now, &mut rng);
         }
-        assert_eq!((dialler.take_due(FIRST), dialler.turn_of(peer) % 2), (None, 1));
+        assert_eq!(
+            (dialler.take_due(FIRST), dialler.turn_of(peer) % 2),
+            (None, 1)
+        );
         dialler.hurry_all(now.running, &mut rng);
-        assert_eq!((dialler.take_due(FIRST), dialler.turn_of(peer) % 2), (Some(peer), 0));
+        assert_eq!(
+            (dialler.take_due(FIRST), dialler.turn_of(peer) % 2),
+            (Some(peer), 0)
+        );
     }
 
     #[test]
@@ -546,7 +657,10 @@ pub(super) mod tests {
             dialler.want(peer(number), Duration::from_secs(60 - u64::from(number)));
         }
         for number in (1..=5).rev() {
-            assert_eq!(dialler.take_due(Duration::from_secs(60)), Some(peer(number)));
+            assert_eq!(
+                dialler.take_due(Duration::from_secs(60)),
+                Some(peer(number))
+            );
         }
     }
 
@@ -568,8 +682,12 @@ pub(super) mod tests {
     }
 
     #[test]
-    fn a_vendor_that_reached_as_many_as_it_keeps_in_mind_calls_the_next_one_and_a_person_keeps_its_own() {
-        for (kind, most) in [(NodeKind::Vendor, CONTACTS_MAX + 1), (NodeKind::Person, CONTACTS_MAX)] {
+    fn a_vendor_that_reached_as_many_as_it_keeps_in_mind_calls_the_next_one_and_a_person_keeps_its_own()
+     {
+        for (kind, most) in [
+            (NodeKind::Vendor, CONTACTS_MAX + 1),
+            (NodeKind::Person, CONTACTS_MAX),
+        ] {
             let mut dialler = Dialler::of(kind, Duration::ZERO);
             let mut calls = 0;
             for number in 0..=CONTACTS_MAX as u128 {
@@ -584,8 +702,16 @@ pub(super) mod tests {
 
     #[test]
     fn who_was_called_in_vain_is_called_at_another_address_first_in_its_next_turn() {
-        let (mut rng, now) = (Counting(0), Now { wall: Timestamp::default(), running: Duration::ZERO });
-        let peers: Vec<_> = (0..=TURNS_MAX as u128).map(|one| RelationshipId::from_bytes(one.to_be_bytes())).collect();
+        let (mut rng, now) = (
+            Counting(0),
+            Now {
+                wall: Timestamp::default(),
+                running: Duration::ZERO,
+            },
+        );
+        let peers: Vec<_> = (0..=TURNS_MAX as u128)
+            .map(|one| RelationshipId::from_bytes(one.to_be_bytes()))
+            .collect();
         let mut dialler = Dialler::of(NodeKind::Vendor, Duration::ZERO);
         for first in [0, 1] {
             dialler.take_turn(&peers[..TURNS_MAX], Duration::ZERO);
@@ -603,7 +729,10 @@ pub(super) mod tests {
         let (mut rng, peer) = (Counting(0), RelationshipId::from_bytes([1; 16]));
         let mut dialler = Dialler::default();
         dialler.want(peer, Duration::ZERO);
-        let now = Now { wall: Timestamp::default(), running: Duration::ZERO };
+        let now = Now {
+            wall: Timestamp::default(),
+            running: Duration::ZERO,
+        };
         dialler.failed(peer, "peer-unreachable", now, &mut rng);
         assert!(dialler.problem(peer).is_some());
         dialler.reached(peer, Duration::ZERO);

@@ -1,8 +1,8 @@
 //! Recognises the hints that are meant for us, and limits how often we send one.
 //!
-//! The tags of the last, this and the next hour are kept for every relationship, and nothing else is kept for one that
-//! is not connected. They are computed a page at a time, so that a node with a hundred thousand relationships starts at
-//! once.
+//! The tags of the last, this and the next hour are kept for every relationship, and nothing else
+//! is kept for one that is not connected. They are computed a page at a time, so that a node with a
+//! hundred thousand relationships starts at once.
 
 use std::{
     collections::{BTreeMap, HashMap},
@@ -26,7 +26,8 @@ const KEPT: usize = 4_096;
 /// The tags of the hints that our peers send to us.
 #[derive(Debug, Default)]
 pub struct Hints {
-    /// Indexes into `peers`, to save space: with 100,000 relationships these tags are most of an idle node's memory.
+    /// Indexes into `peers`, to save space: with 100,000 relationships these tags are most of an
+    /// idle node's memory.
     tags: HashMap<[u8; 16], u32>,
     peers: Vec<RelationshipId>,
     hour: Option<u64>,
@@ -39,7 +40,8 @@ pub struct Hints {
 }
 
 impl Hints {
-    /// Computes the next page of tags, and starts over in a new hour. Returns whether there is more to do.
+    /// Computes the next page of tags, and starts over in a new hour. Returns whether there is more
+    /// to do.
     pub fn refresh(&mut self, tx: &Tx<'_>) -> StoreResult<bool> {
         let hour = hint::hour(tx.wall());
         if self.hour != Some(hour) {
@@ -48,19 +50,30 @@ impl Hints {
             self.peers.clear();
             self.cursor = Some(None);
         }
-        let Some(cursor) = self.cursor else { return Ok(false) };
+        let Some(cursor) = self.cursor else {
+            return Ok(false);
+        };
         let page = Relationship::hint_keys(tx, cursor, PAGE)?;
         for (id, row) in &page {
             self.add(*id, &row.key.key(), row.side, hour);
         }
-        self.cursor = if page.len() < PAGE { None } else { page.last().map(|(last, _)| Some(*last)) };
+        self.cursor = if page.len() < PAGE {
+            None
+        } else {
+            page.last().map(|(last, _)| Some(*last))
+        };
         Ok(self.cursor.is_some())
     }
 
     /// Listens for a relationship that is new, or has new keys.
     pub fn learn(&mut self, relationship: &Relationship, tx: &Tx<'_>) {
         if relationship.state != PeerState::Closed {
-            self.add(relationship.id, &relationship.hint_key(), relationship.side, hint::hour(tx.wall()));
+            self.add(
+                relationship.id,
+                &relationship.hint_key(),
+                relationship.side,
+                hint::hour(tx.wall()),
+            );
         }
     }
 
@@ -71,7 +84,8 @@ impl Hints {
         if self.tags.contains_key(&present) {
             return;
         }
-        let place = u32::try_from(self.peers.len()).expect("no disk holds four billion relationships");
+        let place =
+            u32::try_from(self.peers.len()).expect("no disk holds four billion relationships");
         self.peers.push(id);
         self.tags.insert(present, place);
         for other in [hour.saturating_sub(1), hour + 1] {
@@ -81,12 +95,21 @@ impl Hints {
 
     /// The peer that sent a hint, if the hint is genuine, new and within the rate limit.
     pub fn heard(&mut self, tx: &Tx<'_>, bytes: &[u8]) -> StoreResult<Option<RelationshipId>> {
-        let Some(hint) = hint::decode(bytes, tx.wall()) else { return Ok(None) };
-        let Some(id) = self.whose(hint.tag) else { return Ok(None) };
+        let Some(hint) = hint::decode(bytes, tx.wall()) else {
+            return Ok(None);
+        };
+        let Some(id) = self.whose(hint.tag) else {
+            return Ok(None);
+        };
         for key in [Key::hint_key(id), Key::former_hint_key(id)] {
-            if tx.get::<HintKeyRow>(&key)?.is_some_and(|row| hint.is_proved_by(&row.key.key())) {
+            if tx
+                .get::<HintKeyRow>(&key)?
+                .is_some_and(|row| hint.is_proved_by(&row.key.key()))
+            {
                 let is_new = self.take_once(id, hint.expires, tx.wall());
-                return Ok((is_new && within_bounds(&mut self.followed, id, tx.now.running)).then_some(id));
+                return Ok(
+                    (is_new && within_bounds(&mut self.followed, id, tx.now.running)).then_some(id),
+                );
             }
         }
         Ok(None)
@@ -96,7 +119,8 @@ impl Hints {
         Some(self.peers[usize::try_from(*self.tags.get(&tag)?).ok()?])
     }
 
-    /// Remembers a hint until it expires. Returns whether it is newer than all earlier ones from this peer.
+    /// Remembers a hint until it expires. Returns whether it is newer than all earlier ones from
+    /// this peer.
     fn take_once(&mut self, id: RelationshipId, expires: Timestamp, now: Timestamp) -> bool {
         if self.taken.len() >= KEPT {
             self.taken.retain(|_, last| hint::is_fresh(*last, now));
@@ -112,25 +136,40 @@ impl Hints {
     }
 
     /// A hint for a peer that is not connected, if it is time for one: topic and bytes.
-    pub fn send(&mut self, tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<Option<(u8, Vec<u8>)>> {
-        // A hint asks the peer to dial. If it can't, the hint would only show our neighbours the same bytes from the
-        // same customer.
-        let is_useless = relationship.told_profile.as_ref().is_some_and(|told| told.addresses.is_empty());
+    pub fn send(
+        &mut self,
+        tx: &Tx<'_>,
+        relationship: &Relationship,
+    ) -> StoreResult<Option<(u8, Vec<u8>)>> {
+        // A hint asks the peer to dial. If it can't, the hint would only show our neighbours the
+        // same bytes from the same customer.
+        let is_useless = relationship
+            .told_profile
+            .as_ref()
+            .is_some_and(|told| told.addresses.is_empty());
         if is_useless || !within_bounds(&mut self.sent, relationship.id, tx.now.running) {
             return Ok(None);
         }
-        let bytes = hint::encode(&relationship.key_to_hint(tx)?, relationship.side == Side::Inviter, tx.wall());
+        let bytes = hint::encode(
+            &relationship.key_to_hint(tx)?,
+            relationship.side == Side::Inviter,
+            tx.wall(),
+        );
         Ok(Some((relationship.their_profile.mailbox, bytes)))
     }
 }
 
-/// Allows one hint per peer in [`HINT_EVERY`]. Older entries are evicted, so the table stays bounded.
+/// Allows one hint per peer in [`HINT_EVERY`]. Older entries are evicted, so the table stays
+/// bounded.
 fn within_bounds(
     last: &mut BTreeMap<RelationshipId, Duration>,
     relationship: RelationshipId,
     running: Duration,
 ) -> bool {
-    if last.get(&relationship).is_some_and(|last| running < *last + HINT_EVERY) {
+    if last
+        .get(&relationship)
+        .is_some_and(|last| running < *last + HINT_EVERY)
+    {
         return false;
     }
     if last.len() >= KEPT {
@@ -186,7 +225,11 @@ mod tests {
             let key = Relationship::load(tx, peers[1].ours).unwrap().hint_key();
             for (hours, is_known) in [(0, false), (1, true), (2, true), (3, true), (4, false)] {
                 let tag = hint::tag(&key, hint::hour(tx.wall()) - 2 + hours, false);
-                assert_eq!(hints.whose(tag), is_known.then_some(peers[1].ours), "{hours}");
+                assert_eq!(
+                    hints.whose(tag),
+                    is_known.then_some(peers[1].ours),
+                    "{hours}"
+                );
             }
         });
     }
@@ -195,7 +238,13 @@ mod tests {
     fn a_stranger_who_saw_a_hint_can_neither_replay_it_nor_make_another() {
         let (mut ours, peers, mut hints) = two();
         let id = peers[0].ours;
-        let honest = |tx: &Tx<'_>| hint::encode(&Relationship::load(tx, id).unwrap().hint_key(), false, tx.wall());
+        let honest = |tx: &Tx<'_>| {
+            hint::encode(
+                &Relationship::load(tx, id).unwrap().hint_key(),
+                false,
+                tx.wall(),
+            )
+        };
         ours.sees(|tx| while hints.refresh(tx).unwrap() {});
         let seen = ours.sees(|tx| honest(tx));
         assert_eq!(ours.sees(|tx| hints.heard(tx, &seen).unwrap()), Some(id));
@@ -204,8 +253,16 @@ mod tests {
             assert_eq!(hints.heard(tx, &seen).unwrap(), None, "a replay");
             let mut forged = seen.clone();
             forged[18..26].copy_from_slice(&honest(tx)[18..26]);
-            assert_eq!(hints.heard(tx, &forged).unwrap(), None, "the same tag with a new expiry");
-            assert_eq!(hints.heard(tx, &honest(tx)).unwrap(), Some(id), "the peer itself is still heard");
+            assert_eq!(
+                hints.heard(tx, &forged).unwrap(),
+                None,
+                "the same tag with a new expiry"
+            );
+            assert_eq!(
+                hints.heard(tx, &honest(tx)).unwrap(),
+                Some(id),
+                "the peer itself is still heard"
+            );
         });
     }
 
@@ -214,7 +271,11 @@ mod tests {
         let (mut ours, peers, mut hints) = two();
         ours.sees(|tx| {
             let mut relationship = Relationship::load(tx, peers[0].ours).unwrap();
-            relationship.told_profile.insert(relationship.their_profile.clone()).addresses.clear();
+            relationship
+                .told_profile
+                .insert(relationship.their_profile.clone())
+                .addresses
+                .clear();
             assert_eq!(hints.send(tx, &relationship).unwrap(), None);
         });
     }
@@ -226,7 +287,10 @@ mod tests {
         let (mut ours, peers) = Ours::with(Side::Inviter, &names, PeerState::Paired);
         let mut hints = Hints::default();
         ours.sees(|tx| while hints.refresh(tx).unwrap() {});
-        assert_eq!((hints.peers.len(), hints.tags.len()), (peers.len(), 3 * peers.len()));
+        assert_eq!(
+            (hints.peers.len(), hints.tags.len()),
+            (peers.len(), 3 * peers.len())
+        );
     }
 
     #[test]
@@ -237,7 +301,10 @@ mod tests {
             // The peer's mailbox differs from our own.
             let mailbox = (relationship.mailbox + 1) % hint::MAILBOXES;
             relationship.their_profile.mailbox = mailbox;
-            let (topic, _) = hints.send(tx, &relationship).unwrap().expect("it is time for one");
+            let (topic, _) = hints
+                .send(tx, &relationship)
+                .unwrap()
+                .expect("it is time for one");
             (topic, mailbox)
         });
         assert_eq!(topic, mailbox);

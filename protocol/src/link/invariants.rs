@@ -7,8 +7,9 @@
 //!
 //! I5, that a row reads back as it was written, is checked by its seal at every read.
 //!
-//! This module does not trust the modules that own these rows. It compares a step's writes with the stored rows, at the
-//! cost of opening one or two. A violation panics, so the process ends before anything is written, sent or answered.
+//! This module does not trust the modules that own these rows. It compares a step's writes with the
+//! stored rows, at the cost of opening one or two. A violation panics, so the process ends before
+//! anything is written, sent or answered.
 
 use crate::{
     exchanges::{devices, offers::PeerWish, rights::parcel, threads},
@@ -50,21 +51,34 @@ pub fn hold(tx: &Tx<'_>) -> StoreResult<()> {
 }
 
 fn own_log(tx: &Tx<'_>, key: &Key) -> StoreResult<()> {
-    let (Some(was), Some(now)) = (tx.before::<OwnLog>(key)?, tx.get::<OwnLog>(key)?) else { return Ok(()) };
+    let (Some(was), Some(now)) = (tx.before::<OwnLog>(key)?, tx.get::<OwnLog>(key)?) else {
+        return Ok(());
+    };
     if was.log != now.log {
-        assert!(ended(tx, key, was.log)?, "I4: our log to a peer became another");
+        assert!(
+            ended(tx, key, was.log)?,
+            "I4: our log to a peer became another"
+        );
         assert!(now.acknowledged == 0, "I4: a peer has what we never wrote");
         return Ok(());
     }
     assert!(now.next >= was.next, "I4: our own log went back");
-    assert!(now.acknowledged >= was.acknowledged, "I4: what a peer has of our log went back");
+    assert!(
+        now.acknowledged >= was.acknowledged,
+        "I4: what a peer has of our log went back"
+    );
     Ok(())
 }
 
 fn their_log(tx: &Tx<'_>, key: &Key) -> StoreResult<()> {
-    let (Some(was), Some(now)) = (tx.before::<TheirLog>(key)?, tx.get::<TheirLog>(key)?) else { return Ok(()) };
+    let (Some(was), Some(now)) = (tx.before::<TheirLog>(key)?, tx.get::<TheirLog>(key)?) else {
+        return Ok(());
+    };
     if was.log != now.log {
-        assert!(ended(tx, key, was.log)?, "I4: a peer's log to us became another");
+        assert!(
+            ended(tx, key, was.log)?,
+            "I4: a peer's log to us became another"
+        );
         return Ok(());
     }
     assert!(now.next >= was.next, "I4: a peer's log went back");
@@ -77,46 +91,82 @@ fn their_log(tx: &Tx<'_>, key: &Key) -> StoreResult<()> {
 /// Whether a log ended in this very step, which allows another to begin.
 fn ended(tx: &Tx<'_>, key: &Key, log: LogId) -> StoreResult<bool> {
     let row = Key::incarnation(RelationshipId::from_bytes(key.sixteen(0)));
-    let holds = |row: Option<Incarnation>| row.is_some_and(|row| row.former.iter().any(|former| former.log == log));
+    let holds = |row: Option<Incarnation>| {
+        row.is_some_and(|row| row.former.iter().any(|former| former.log == log))
+    };
     Ok(holds(tx.get(&row)?) && !holds(tx.before(&row)?))
 }
 
 /// Checks that a grant's terms never change, and that its end and revocations are never undone.
 fn grant(tx: &Tx<'_>, key: &Key) -> StoreResult<()> {
-    let Some(was) = tx.before::<Grant>(key)? else { return Ok(()) };
+    let Some(was) = tx.before::<Grant>(key)? else {
+        return Ok(());
+    };
     let Some(now) = Grant::find(tx, was.relationship, was.id)? else {
         let is_known = tx.has(&Key::relationship(was.relationship))?;
         assert!(!is_known, "I2: a grant is dropped while its peer is known");
         return Ok(());
     };
-    assert!(was.ended.is_none() || now.ended.is_some(), "I2: a grant that ended goes on");
+    assert!(
+        was.ended.is_none() || now.ended.is_some(),
+        "I2: a grant that ended goes on"
+    );
     let forgotten = was.selectors.iter().zip(&now.selectors);
-    let forgotten = forgotten.filter(|(was, now)| was.taken_back.is_some() && now.taken_back.is_none()).count();
-    assert!(forgotten == 0, "I2: it is forgotten that a selector was taken back");
+    let forgotten = forgotten
+        .filter(|(was, now)| was.taken_back.is_some() && now.taken_back.is_none())
+        .count();
+    assert!(
+        forgotten == 0,
+        "I2: it is forgotten that a selector was taken back"
+    );
     let same = was.direction == now.direction
         && was.agreement == now.agreement
-        && was.selectors.iter().map(|lent| &lent.selector).eq(now.selectors.iter().map(|lent| &lent.selector))
+        && was
+            .selectors
+            .iter()
+            .map(|lent| &lent.selector)
+            .eq(now.selectors.iter().map(|lent| &lent.selector))
         && was.not_after == now.not_after;
-    assert!(same && was.purpose == now.purpose && was.mode == now.mode, "I3: what was agreed became something else");
+    assert!(
+        same && was.purpose == now.purpose && was.mode == now.mode,
+        "I3: what was agreed became something else"
+    );
     Ok(())
 }
 
 /// Checks that a payload belongs to an active grant of ours to this very peer.
 fn flight(tx: &Tx<'_>, key: &Key) -> StoreResult<()> {
-    let Some(row) = tx.get::<FlightRow>(key)? else { return Ok(()) };
-    if tx.before::<FlightRow>(key)?.is_some_and(|was| was.grant == row.grant) {
-        // The row is only being resealed. If its grant has expired, a later step withdraws the payload.
+    let Some(row) = tx.get::<FlightRow>(key)? else {
+        return Ok(());
+    };
+    if tx
+        .before::<FlightRow>(key)?
+        .is_some_and(|was| was.grant == row.grant)
+    {
+        // The row is only being resealed. If its grant has expired, a later step withdraws the
+        // payload.
         return Ok(());
     }
     let (log, sequence) = (LogId::from_bytes(key.sixteen(0)), key.number(16));
-    let Some(ShownRow { relationship: id, .. }) = tx.get(&Key::grant_id(row.grant))? else {
+    let Some(ShownRow {
+        relationship: id, ..
+    }) = tx.get(&Key::grant_id(row.grant))?
+    else {
         panic!("I1: something is lent under no grant");
     };
-    let is_theirs = tx.get::<OwnLog>(&Key::own_log(id))?.is_some_and(|own| own.log == log);
+    let is_theirs = tx
+        .get::<OwnLog>(&Key::own_log(id))?
+        .is_some_and(|own| own.log == log);
     if !is_theirs || tx.has(&Key::entry(id.scope(log), sequence, EntryPart::Payload))? {
         let grant = lends(tx, id, row.grant)?;
-        assert!(is_theirs && grant.relationship == id, "I3: what is lent to one peer would go to another");
-        assert!(grant.is_active(tx.wall()), "I1: something is lent under a grant that ended");
+        assert!(
+            is_theirs && grant.relationship == id,
+            "I3: what is lent to one peer would go to another"
+        );
+        assert!(
+            grant.is_active(tx.wall()),
+            "I1: something is lent under a grant that ended"
+        );
     }
     Ok(())
 }
@@ -124,7 +174,10 @@ fn flight(tx: &Tx<'_>, key: &Key) -> StoreResult<()> {
 /// Loads the grant under which a payload is sent, and checks that it is ours and not revoked.
 fn lends(tx: &Tx<'_>, relationship: RelationshipId, id: GrantId) -> StoreResult<Grant> {
     let grant = Grant::find(tx, relationship, id)?.expect("I1: something is lent under no grant");
-    assert!(grant.direction == Direction::Given, "I1: something is lent under a grant of another");
+    assert!(
+        grant.direction == Direction::Given,
+        "I1: something is lent under a grant of another"
+    );
     assert!(
         !matches!(grant.ended, Some(Ended::Revoked { .. })),
         "I1: something is lent under a grant that was taken back"
@@ -132,16 +185,24 @@ fn lends(tx: &Tx<'_>, relationship: RelationshipId, id: GrantId) -> StoreResult<
     Ok(grant)
 }
 
-/// Whether the payload of one of our entries may be sent now. Its grant may have expired since the last step. It cannot
-/// have been revoked, since revoking withdraws payloads in the same step.
+/// Whether the payload of one of our entries may be sent now. Its grant may have expired since the
+/// last step. It cannot have been revoked, since revoking withdraws payloads in the same step.
 ///
 /// # Panics
 /// If something would leave that was taken back, or to another peer.
-pub(crate) fn may_leave(tx: &Tx<'_>, relationship: &Relationship, sequence: u64) -> StoreResult<bool> {
-    let own = tx.get::<OwnLog>(&Key::own_log(relationship.id))?.expect("I3: something would leave in no log");
+pub(crate) fn may_leave(
+    tx: &Tx<'_>,
+    relationship: &Relationship,
+    sequence: u64,
+) -> StoreResult<bool> {
+    let own = tx
+        .get::<OwnLog>(&Key::own_log(relationship.id))?
+        .expect("I3: something would leave in no log");
     let flight = tx.get::<FlightRow>(&Key::flight(own.log, sequence))?;
     let (peer, entry) = (relationship.id, (own.log, sequence));
-    if flight.is_none() && (parcel::is_part(tx, peer, entry)? || PeerWish::is_told_in(tx, peer, entry)?) {
+    if flight.is_none()
+        && (parcel::is_part(tx, peer, entry)? || PeerWish::is_told_in(tx, peer, entry)?)
+    {
         return Ok(relationship.frozen.is_none());
     }
     if flight.is_none()

@@ -1,7 +1,8 @@
 //! Decides when to look whether a peer needs a kept message.
 //!
-//! A peer has one post in flight at a time. Posts are five seconds apart, and the first comes five seconds after a
-//! session or a start, so that a session has time to begin. Only the end of a loan does not wait.
+//! A peer has one post in flight at a time. Posts are five seconds apart, and the first comes five
+//! seconds after a session or a start, so that a session has time to begin. Only the end of a loan
+//! does not wait.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -62,8 +63,15 @@ pub(crate) struct Keeper {
 
 impl Keeper {
     pub(crate) fn new(running: Duration) -> Self {
-        let (plans, flights, shares) = (BTreeMap::new(), BTreeMap::new(), Shares::new(shares::KEPT));
-        Self { started: running, plans, queue: BTreeSet::new(), flights, shares }
+        let (plans, flights, shares) =
+            (BTreeMap::new(), BTreeMap::new(), Shares::new(shares::KEPT));
+        Self {
+            started: running,
+            plans,
+            queue: BTreeSet::new(),
+            flights,
+            shares,
+        }
     }
 
     /// Looks at a peer by this time, or when its rest is over.
@@ -73,7 +81,9 @@ impl Keeper {
 
     /// Looks at a peer by this time, without a rest.
     pub(crate) fn hurry(&mut self, peer: RelationshipId, at: Duration) {
-        self.change(peer, |plan| plan.at = Some(plan.at.map_or(at, |known| known.min(at))));
+        self.change(peer, |plan| {
+            plan.at = Some(plan.at.map_or(at, |known| known.min(at)))
+        });
     }
 
     /// Looks at all peers again, since the machine may have slept or be back online.
@@ -97,10 +107,21 @@ impl Keeper {
     }
 
     /// Records a post, which follows so many failed ones.
-    pub(crate) fn posting(&mut self, outbound_id: OutboundId, flight: Flight, failures: u32, running: Duration) {
+    pub(crate) fn posting(
+        &mut self,
+        outbound_id: OutboundId,
+        flight: Flight,
+        failures: u32,
+        running: Duration,
+    ) {
         self.flights.insert(outbound_id, flight);
         self.change(flight.peer, |plan| {
-            *plan = Plan { at: None, rests_until: running + REST, is_in_flight: true, failures }
+            *plan = Plan {
+                at: None,
+                rests_until: running + REST,
+                is_in_flight: true,
+                failures,
+            }
         });
     }
 
@@ -112,12 +133,21 @@ impl Keeper {
         running: Duration,
     ) -> Option<(Flight, u32)> {
         let flight = self.flights.remove(&outbound_id)?;
-        let failures = if is_stored { 0 } else { self.plans.get(&flight.peer)?.failures.saturating_add(1) };
+        let failures = if is_stored {
+            0
+        } else {
+            self.plans.get(&flight.peer)?.failures.saturating_add(1)
+        };
         if is_stored {
             self.shares.charge(flight.peer, flight.size_bytes, running);
         }
-        self.change(flight.peer, |plan| (plan.is_in_flight, plan.failures) = (false, failures));
-        self.plan(flight.peer, running + (REST * (1 << failures.min(9)) / 2).min(RETRIED_WITHIN));
+        self.change(flight.peer, |plan| {
+            (plan.is_in_flight, plan.failures) = (false, failures)
+        });
+        self.plan(
+            flight.peer,
+            running + (REST * (1 << failures.min(9)) / 2).min(RETRIED_WITHIN),
+        );
         Some((flight, failures))
     }
 
@@ -127,17 +157,25 @@ impl Keeper {
             self.queue.remove(&(at, peer));
         }
         change(plan);
-        self.queue.extend(plan.at.filter(|_| !plan.is_in_flight).map(|at| (at, peer)));
+        self.queue
+            .extend(plan.at.filter(|_| !plan.is_in_flight).map(|at| (at, peer)));
     }
 
     fn rests_until(&self, peer: RelationshipId) -> Duration {
         let has_share = self.shares.free_at(peer);
-        self.plans.get(&peer).map_or(Duration::ZERO, |plan| plan.rests_until).max(self.started + REST).max(has_share)
+        self.plans
+            .get(&peer)
+            .map_or(Duration::ZERO, |plan| plan.rests_until)
+            .max(self.started + REST)
+            .max(has_share)
     }
 
     /// Whether this peer is looked at as soon as its last post has ended.
     pub(crate) fn is_due(&self, peer: RelationshipId, running: Duration) -> bool {
-        self.plans.get(&peer).and_then(|plan| plan.at).is_some_and(|at| at <= running)
+        self.plans
+            .get(&peer)
+            .and_then(|plan| plan.at)
+            .is_some_and(|at| at <= running)
     }
 
     pub(crate) fn has(&self, outbound_id: OutboundId) -> bool {
@@ -145,7 +183,10 @@ impl Keeper {
     }
 
     pub(crate) fn next_at(&self) -> Option<Duration> {
-        self.queue.first().filter(|_| self.flights.len() < IN_FLIGHT_MAX).map(|(at, _)| *at)
+        self.queue
+            .first()
+            .filter(|_| self.flights.len() < IN_FLIGHT_MAX)
+            .map(|(at, _)| *at)
     }
 }
 
@@ -154,8 +195,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_peer_that_always_calls_for_a_large_post_gets_its_share_and_a_revocation_still_goes_at_once() {
-        let (peer, mut keeper) = (RelationshipId::from_bytes([1; 16]), Keeper::new(Duration::ZERO));
+    fn a_peer_that_always_calls_for_a_large_post_gets_its_share_and_a_revocation_still_goes_at_once()
+     {
+        let (peer, mut keeper) = (
+            RelationshipId::from_bytes([1; 16]),
+            Keeper::new(Duration::ZERO),
+        );
         let (at, size_bytes) = (Timestamp::default(), 768 * 1_024);
         let flight = Flight {
             peer,
@@ -174,7 +219,10 @@ mod tests {
             keeper.ended(OutboundId(1), true, now);
             posted_bytes += size_bytes;
         }
-        assert!((16 << 20..24 << 20).contains(&posted_bytes), "{posted_bytes}");
+        assert!(
+            (16 << 20..24 << 20).contains(&posted_bytes),
+            "{posted_bytes}"
+        );
         keeper.hurry(peer, day);
         assert_eq!(keeper.next_at(), Some(day));
     }

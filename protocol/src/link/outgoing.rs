@@ -26,10 +26,13 @@ pub(crate) fn entries(
     let own = log::own(tx, relationship)?;
     let (mut entries, mut bytes) = (Vec::new(), 0);
     for sequence in (first..own.next).take(ENTRIES_PER_SYNC_MAX) {
-        let Some(mut entry) = log::wire_entry(tx, relationship.id.scope(own.log), sequence)? else { break };
+        let Some(mut entry) = log::wire_entry(tx, relationship.id.scope(own.log), sequence)? else {
+            break;
+        };
         // A payload that may no longer leave is dropped. The entry itself is still sent.
         if !entry.payload.is_empty()
-            && (relationship.state == PeerState::Frozen || !invariants::may_leave(tx, relationship, sequence)?)
+            && (relationship.state == PeerState::Frozen
+                || !invariants::may_leave(tx, relationship, sequence)?)
         {
             entry.payload.clear();
         }
@@ -43,13 +46,25 @@ pub(crate) fn entries(
 }
 
 /// A message with these entries, our head, and how far we have the peer's log.
-pub(crate) fn sync(tx: &Tx<'_>, relationship: &Relationship, entries: Vec<WireEntry>) -> StoreResult<Sync> {
+pub(crate) fn sync(
+    tx: &Tx<'_>,
+    relationship: &Relationship,
+    entries: Vec<WireEntry>,
+) -> StoreResult<Sync> {
     let their = log::theirs(tx, relationship)?;
     let reliable = relationship.state == PeerState::Paired;
-    let until = if reliable { tx.wall().after(LEASE_MAX) } else { tx.wall() };
+    let until = if reliable {
+        tx.wall().after(LEASE_MAX)
+    } else {
+        tx.wall()
+    };
     Ok(Sync {
         heads: vec![log::sign_head(tx, relationship, until)?],
-        have: vec![Acknowledged { log: their.log, sequence: their.next - 1, hash: their.last }],
+        have: vec![Acknowledged {
+            log: their.log,
+            sequence: their.next - 1,
+            hash: their.last,
+        }],
         entries,
         proof: log::receipt::proof(tx, relationship, &their)?,
     })

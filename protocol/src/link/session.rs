@@ -1,8 +1,9 @@
-//! Encrypted sessions with peers: a handshake between static keys, then sealed messages (`docs/PROTOCOL.md` §8).
+//! Encrypted sessions with peers: a handshake between static keys, then sealed messages
+//! (`docs/PROTOCOL.md` §8).
 //!
-//! Nothing here is stored, and a session lives as long as its link. Each side has one sync request in flight at a time,
-//! and answers the other's whenever they come. [`Sessions::message`] builds a message after the commit that it depends
-//! on.
+//! Nothing here is stored, and a session lives as long as its link. Each side has one sync request
+//! in flight at a time, and answers the other's whenever they come. [`Sessions::message`] builds a
+//! message after the commit that it depends on.
 
 mod handshake;
 mod leaving;
@@ -34,11 +35,12 @@ use crate::{
     },
 };
 
-/// About how many bytes of entries go into one message, so that the other side's commit stays short.
+/// About how many bytes of entries go into one message, so that the other side's commit stays
+/// short.
 const SYNC_BUDGET_BYTES: usize = 384 * 1024;
 
-/// The same for requests before the peer's first message. Its network may still treat us as a stranger and delay large
-/// frames, so such a request stays below 64 KiB in all.
+/// The same for requests before the peer's first message. Its network may still treat us as a
+/// stranger and delay large frames, so such a request stays below 64 KiB in all.
 const FIRST_BUDGET_BYTES: usize = 48 * 1024;
 
 /// Peers whose newest signed time is kept in memory.
@@ -70,10 +72,11 @@ pub struct Session {
     is_pause_over: bool,
     /// The other side has sent its `have` in this session.
     has_peer_position: bool,
-    /// How often a head must be renewed for the shortest lease that we give here; none if no lease is given.
+    /// How often a head must be renewed for the shortest lease that we give here; none if no lease
+    /// is given.
     pub renew_every: Option<Duration>,
-    /// The peer lends under a lease, and its last head lay ahead of our clock. We keep asking for one that we can rely
-    /// on.
+    /// The peer lends under a lease, and its last head lay ahead of our clock. We keep asking for
+    /// one that we can rely on.
     pub lacks_head: bool,
     /// When we last signed a head here.
     pub renewed: Duration,
@@ -83,18 +86,21 @@ pub struct Session {
     since: Duration,
     /// It uses the restore keys, and carries nothing until a restored side has offered its new log.
     pub resuming: bool,
-    /// Choosing it closed other sessions, and the peer may have chosen one of those. Our next request finds out.
+    /// Choosing it closed other sessions, and the peer may have chosen one of those. Our next
+    /// request finds out.
     pub is_doubtful: bool,
     /// Some of its entries were skipped because the disk was nearly full.
     pub left_entries: bool,
     /// Recent use reports, sent or delayed.
     reports: u32,
-    /// If set, we send only this objection, ignore what arrives, and never treat it as the peer's session.
+    /// If set, we send only this objection, ignore what arrives, and never treat it as the peer's
+    /// session.
     pub objection: Option<Objection>,
-    /// Another node offered to replace this one. An answer to our request with this counter or a later one shows that
-    /// both exist.
+    /// Another node offered to replace this one. An answer to our request with this counter or a
+    /// later one shows that both exist.
     challenged: Option<u64>,
-    /// How far we had the peer's log when our newest request was built. The real peer never answers with less.
+    /// How far we had the peer's log when our newest request was built. The real peer never answers
+    /// with less.
     pub floor: u64,
     /// A request is to go out here, even if this is not the peer's newest session.
     is_asked: bool,
@@ -110,23 +116,27 @@ pub struct Sessions {
     newest: BTreeMap<RelationshipId, SessionRef>,
     hellos: BTreeMap<OutboundId, Hello>,
     requests: BTreeMap<OutboundId, (SessionRef, u64)>,
-    /// The newest signed time of each peer that was heard in this run, and when it came. It outlives sessions, so that
-    /// a clock that is turned back lengthens no lease by dropping a connection.
+    /// The newest signed time of each peer that was heard in this run, and when it came. It
+    /// outlives sessions, so that a clock that is turned back lengthens no lease by dropping a
+    /// connection.
     heard: BTreeMap<RelationshipId, (Timestamp, Duration)>,
     /// The sessions that changed since the last [`Self::take_wanted`], which looks only at these.
     stirred: Vec<SessionRef>,
     /// The sessions that were dropped since the last [`Self::take_ended`].
     ended: Vec<EndedSession>,
-    /// Whether a full node evicts a session rather than refuse a peer. A company does, since anybody can become its
-    /// customer and keep a session busy. It dismisses idle customers, so honest ones don't evict each other for long.
+    /// Whether a full node evicts a session rather than refuse a peer. A company does, since
+    /// anybody can become its customer and keep a session busy. It dismisses idle customers, so
+    /// honest ones don't evict each other for long.
     admits_all: bool,
 }
 
 impl Sessions {
-    /// Marks a session whose other side has proved its keys as the one to use. Returns whether this was the first
-    /// proof.
+    /// Marks a session whose other side has proved its keys as the one to use. Returns whether this
+    /// was the first proof.
     pub fn prove(&mut self, id: SessionRef, have: u64) -> bool {
-        let Some(session) = self.live.get_mut(&id) else { return false };
+        let Some(session) = self.live.get_mut(&id) else {
+            return false;
+        };
         self.stirred.push(id);
         let first = !session.proved;
         session.proved = true;
@@ -157,7 +167,10 @@ impl Sessions {
 
     /// Notes that both sides have confirmed a pairing.
     pub(crate) fn paired(&mut self, peer: RelationshipId) {
-        let its = self.live.values_mut().filter(|session| session.relationship == peer);
+        let its = self
+            .live
+            .values_mut()
+            .filter(|session| session.relationship == peer);
         its.for_each(|session| session.is_pending = false);
     }
 
@@ -169,10 +182,13 @@ impl Sessions {
     }
 
     /// The sessions in which a peer has proved the present keys.
-    fn established(&mut self, peer: RelationshipId) -> impl Iterator<Item = (&SessionRef, &mut Session)> {
-        self.live
-            .iter_mut()
-            .filter(move |(_, session)| session.relationship == peer && session.proved && !session.resuming)
+    fn established(
+        &mut self,
+        peer: RelationshipId,
+    ) -> impl Iterator<Item = (&SessionRef, &mut Session)> {
+        self.live.iter_mut().filter(move |(_, session)| {
+            session.relationship == peer && session.proved && !session.resuming
+        })
     }
 
     /// Whether a peer is connected under the present keys.
@@ -182,32 +198,42 @@ impl Sessions {
 
     /// Whether a peer is connected without a market.
     pub(crate) fn has_direct(&mut self, peer: RelationshipId) -> bool {
-        self.established(peer).any(|(id, _)| !id.link.is_through_market())
+        self.established(peer)
+            .any(|(id, _)| !id.link.is_through_market())
     }
 
-    /// Called after an answer, when both sides have proved a session. If it is direct and the peer's newest, drops
-    /// those through a market.
+    /// Called after an answer, when both sides have proved a session. If it is direct and the
+    /// peer's newest, drops those through a market.
     pub(crate) fn prefer_direct(&mut self, id: SessionRef) {
-        let Some(session) = self.live.get(&id).filter(|session| !session.resuming) else { return };
+        let Some(session) = self.live.get(&id).filter(|session| !session.resuming) else {
+            return;
+        };
         let peer = session.relationship;
         if !id.link.is_through_market() && self.of(peer) == Some(id) {
-            let is_detour = |other: &Session| other.link.is_through_market() && other.proved && !other.resuming;
+            let is_detour =
+                |other: &Session| other.link.is_through_market() && other.proved && !other.resuming;
             self.remove_all(|_, other| other.relationship == peer && is_detour(other));
         }
     }
 
-    /// Checks that a connected peer is alive. If its node is gone, the request fails and the session ends.
+    /// Checks that a connected peer is alive. If its node is gone, the request fails and the
+    /// session ends.
     pub(crate) fn challenge(&mut self, peer: RelationshipId) {
         let newest = self.of(peer);
-        let Some((&id, session)) = self.established(peer).max_by_key(|(id, _)| Some(**id) == newest) else { return };
+        let Some((&id, session)) = self
+            .established(peer)
+            .max_by_key(|(id, _)| Some(**id) == newest)
+        else {
+            return;
+        };
         session.challenged.get_or_insert(session.counter);
         session.wanted = true;
         self.newest.insert(peer, id);
         self.stirred.push(id);
     }
 
-    /// Asks for a request in each established session of a peer that a filter picks. Two of them may lead to two copies
-    /// of its home.
+    /// Asks for a request in each established session of a peer that a filter picks. Two of them
+    /// may lead to two copies of its home.
     fn ask(&mut self, peer: RelationshipId, picks: impl Fn(SessionRef, &mut Session) -> bool) {
         let mut asked = Vec::new();
         for (id, session) in self.established(peer) {
@@ -234,18 +260,27 @@ impl Sessions {
     /// Like [`Self::ask_others`], but at most once for each session.
     pub(crate) fn probe_others(&mut self, id: SessionRef) {
         if let Some(peer) = self.live.get(&id).map(|session| session.relationship) {
-            self.ask(peer, |other, session| other != id && !std::mem::replace(&mut session.is_probed, true));
+            self.ask(peer, |other, session| {
+                other != id && !std::mem::replace(&mut session.is_probed, true)
+            });
         }
     }
 
     /// Whether the answer to this request meets a pending [`Self::challenge`].
     pub(crate) fn meets_challenge(&mut self, id: SessionRef, counter: u64) -> bool {
-        self.live.get_mut(&id).is_some_and(|session| session.challenged.take_if(|from| *from <= counter).is_some())
+        self.live.get_mut(&id).is_some_and(|session| {
+            session
+                .challenged
+                .take_if(|from| *from <= counter)
+                .is_some()
+        })
     }
 
     /// Sets a session aside: from here on it carries only this objection.
     pub fn object(&mut self, id: SessionRef, objection: Objection) {
-        let Some(session) = self.live.get_mut(&id) else { return };
+        let Some(session) = self.live.get_mut(&id) else {
+            return;
+        };
         (session.objection, session.proved) = (Some(objection), false);
         let peer = session.relationship;
         if self.of(peer) == Some(id) {
@@ -261,10 +296,14 @@ impl Sessions {
         self.newest.get(&relationship).copied()
     }
 
-    /// Since when our request to a connected peer has been without an answer; none if no request is under way.
+    /// Since when our request to a connected peer has been without an answer; none if no request is
+    /// under way.
     #[must_use]
     pub(crate) fn waits_since(&self, relationship: RelationshipId) -> Option<Duration> {
-        self.live.get(&self.of(relationship)?).filter(|session| session.under_way).map(|session| session.renewed)
+        self.live
+            .get(&self.of(relationship)?)
+            .filter(|session| session.under_way)
+            .map(|session| session.renewed)
     }
 
     /// Whether a peer is connected.
@@ -297,24 +336,44 @@ impl Sessions {
     /// Starts a new hour of use reports. If any were delayed in the last one, batching continues.
     pub fn count_reports_anew(&mut self, relationship: RelationshipId) {
         if let Some(session) = self.of(relationship).and_then(|id| self.live.get_mut(&id)) {
-            session.reports = if session.reports > USED_REPORTS_AT_ONCE { USED_REPORTS_AT_ONCE } else { 0 };
+            session.reports = if session.reports > USED_REPORTS_AT_ONCE {
+                USED_REPORTS_AT_ONCE
+            } else {
+                0
+            };
         }
     }
 
     /// The links of sessions with skipped entries. The peer resends those only in a new session.
     #[must_use]
     pub(crate) fn with_entries_left(&self) -> Vec<Link> {
-        self.live.values().filter(|session| session.left_entries).map(|session| session.link).collect()
+        self.live
+            .values()
+            .filter(|session| session.left_entries)
+            .map(|session| session.link)
+            .collect()
     }
 
     /// Drops a session. [`Self::take_ended`] reports it, so that it is cleaned up in one place.
     pub fn remove(&mut self, id: SessionRef) {
-        let Some(Session { relationship, link, renew_every, proved, .. }) = self.live.remove(&id) else { return };
+        let Some(Session {
+            relationship,
+            link,
+            renew_every,
+            proved,
+            ..
+        }) = self.live.remove(&id)
+        else {
+            return;
+        };
         self.requests.retain(|_, (request, _)| *request != id);
         let was_newest = self.newest.get(&relationship) == Some(&id);
         if was_newest {
             self.newest.remove(&relationship);
-            let other = self.live.iter_mut().find(|(_, other)| other.relationship == relationship && other.proved);
+            let other = self
+                .live
+                .iter_mut()
+                .find(|(_, other)| other.relationship == relationship && other.proved);
             if let Some((other, session)) = other {
                 session.renew_every = renew_every;
                 let other = *other;
@@ -322,7 +381,8 @@ impl Sessions {
                 self.newest.insert(relationship, other);
             }
         }
-        // Messages in flight in this session may be lost. A request in the remaining one shows what has to be resent.
+        // Messages in flight in this session may be lost. A request in the remaining one shows what
+        // has to be resent.
         if proved && let Some(remaining) = self.of(relationship).and_then(|id| self.get_mut(id)) {
             remaining.wanted = true;
         }
@@ -332,7 +392,12 @@ impl Sessions {
 
     /// Drops the sessions that a filter picks. Returns whether there were any.
     fn remove_all(&mut self, picks: impl Fn(SessionRef, &Session) -> bool) -> bool {
-        let ids: Vec<_> = self.live.iter().filter(|(id, session)| picks(**id, session)).map(|(id, _)| *id).collect();
+        let ids: Vec<_> = self
+            .live
+            .iter()
+            .filter(|(id, session)| picks(**id, session))
+            .map(|(id, _)| *id)
+            .collect();
         ids.iter().for_each(|id| self.remove(*id));
         !ids.is_empty()
     }
@@ -342,9 +407,14 @@ impl Sessions {
         std::mem::take(&mut self.ended)
     }
 
-    /// Drops all sessions and hellos of a closed link. Returns the peers that had not answered our hello.
+    /// Drops all sessions and hellos of a closed link. Returns the peers that had not answered our
+    /// hello.
     pub fn link_down(&mut self, link: Link) -> Vec<RelationshipId> {
-        let hellos = self.hellos.values().filter(|hello| hello.link == link).map(|hello| hello.relationship);
+        let hellos = self
+            .hellos
+            .values()
+            .filter(|hello| hello.link == link)
+            .map(|hello| hello.relationship);
         let mut unreached: Vec<RelationshipId> = hellos.collect();
         self.hellos.retain(|_, hello| hello.link != link);
         self.remove_all(|_, session| session.link == link);
@@ -352,19 +422,28 @@ impl Sessions {
         unreached
     }
 
-    /// Whether a link carries a session or a hello of any relationship except `but`. If `but` is given, unproved
-    /// sessions do not count. Otherwise a replayed hello would keep the link open, and the peer would never learn that
-    /// its session is gone.
+    /// Whether a link carries a session or a hello of any relationship except `but`. If `but` is
+    /// given, unproved sessions do not count. Otherwise a replayed hello would keep the link open,
+    /// and the peer would never learn that its session is gone.
     #[must_use]
     pub(crate) fn is_used(&self, link: Link, but: Option<RelationshipId>) -> bool {
-        let counts = |session: &&Session| but.is_none() || session.proved || session.objection.is_some();
-        let sessions = self.live.values().filter(counts).map(|session| (session.link, session.relationship));
-        let mut all = sessions.chain(self.hellos.values().map(|hello| (hello.link, hello.relationship)));
+        let counts =
+            |session: &&Session| but.is_none() || session.proved || session.objection.is_some();
+        let sessions = self
+            .live
+            .values()
+            .filter(counts)
+            .map(|session| (session.link, session.relationship));
+        let mut all = sessions.chain(
+            self.hellos
+                .values()
+                .map(|hello| (hello.link, hello.relationship)),
+        );
         all.any(|(its, relationship)| its == link && Some(relationship) != but)
     }
 
-    /// Whether a peer is connected, or our hello to it is pending. Its own hello does not count before its first
-    /// message, since a replay must not stop us from dialling.
+    /// Whether a peer is connected, or our hello to it is pending. Its own hello does not count
+    /// before its first message, since a replay must not stop us from dialling.
     #[must_use]
     pub(crate) fn is_coming(&self, relationship: RelationshipId) -> bool {
         self.is_live(relationship) || self.is_greeting(relationship)
@@ -372,11 +451,13 @@ impl Sessions {
 
     /// Drops all sessions and hellos of a peer.
     pub(crate) fn drop_peer(&mut self, relationship: RelationshipId) {
-        self.hellos.retain(|_, hello| hello.relationship != relationship);
+        self.hellos
+            .retain(|_, hello| hello.relationship != relationship);
         self.remove_all(|_, session| session.relationship == relationship);
     }
 
-    /// The sessions that should send a sync request now, with peer and link. Each has at most one in flight.
+    /// The sessions that should send a sync request now, with peer and link. Each has at most one
+    /// in flight.
     pub(crate) fn take_wanted(&mut self) -> Vec<(SessionRef, RelationshipId, Link)> {
         let mut stirred = std::mem::take(&mut self.stirred);
         stirred.sort_unstable();
@@ -384,7 +465,8 @@ impl Sessions {
         let mut wanted = Vec::new();
         for id in stirred {
             if let Some(session) = self.live.get_mut(&id)
-                && (session.is_asked || session.wanted && self.newest.get(&session.relationship) == Some(&id))
+                && (session.is_asked
+                    || session.wanted && self.newest.get(&session.relationship) == Some(&id))
                 && !session.under_way
             {
                 (session.wanted, session.is_asked) = (false, false);
@@ -409,7 +491,10 @@ impl Sessions {
     #[must_use]
     pub(crate) fn at_link(&self, link: Link) -> Option<RelationshipId> {
         let proved = |session: &&Session| session.link == link && session.proved;
-        self.live.values().find(proved).map(|session| session.relationship)
+        self.live
+            .values()
+            .find(proved)
+            .map(|session| session.relationship)
     }
 
     /// The link over which this request was sent.
@@ -423,10 +508,17 @@ impl Sessions {
     ///
     /// # Errors
     /// [`Misbehaviour`] if it does not open, was seen before, or is no sync message.
-    pub fn open_request(&mut self, id: SessionRef, counter: u64, sealed: &[u8]) -> Result<Resumption, Misbehaviour> {
+    pub fn open_request(
+        &mut self,
+        id: SessionRef,
+        counter: u64,
+        sealed: &[u8],
+    ) -> Result<Resumption, Misbehaviour> {
         let session = self.live.get_mut(&id).ok_or(Misbehaviour::Forged)?;
-        let plain =
-            session.keys.open_message(counter, MessageKind::Request, sealed).map_err(|_| Misbehaviour::Forged)?;
+        let plain = session
+            .keys
+            .open_message(counter, MessageKind::Request, sealed)
+            .map_err(|_| Misbehaviour::Forged)?;
         if !session.window.accept(counter) {
             return Err(Misbehaviour::Forged);
         }
@@ -437,16 +529,26 @@ impl Sessions {
     ///
     /// # Errors
     /// [`Misbehaviour`] if it does not open or is no sync message.
-    pub(crate) fn open_answer(&self, id: SessionRef, counter: u64, sealed: &[u8]) -> Result<Resumption, Misbehaviour> {
+    pub(crate) fn open_answer(
+        &self,
+        id: SessionRef,
+        counter: u64,
+        sealed: &[u8],
+    ) -> Result<Resumption, Misbehaviour> {
         let session = self.live.get(&id).ok_or(Misbehaviour::Forged)?;
-        let plain =
-            session.keys.open_message(counter, MessageKind::Answer, sealed).map_err(|_| Misbehaviour::Forged)?;
+        let plain = session
+            .keys
+            .open_message(counter, MessageKind::Answer, sealed)
+            .map_err(|_| Misbehaviour::Forged)?;
         session.decode(&plain)
     }
 
-    /// Makes a restore session an ordinary one after the peer's offer, and drops the peer's other sessions.
+    /// Makes a restore session an ordinary one after the peer's offer, and drops the peer's other
+    /// sessions.
     pub fn resumed(&mut self, id: SessionRef, own_began: bool) {
-        let Some(session) = self.live.get_mut(&id) else { return };
+        let Some(session) = self.live.get_mut(&id) else {
+            return;
+        };
         session.resuming = false;
         if own_began {
             session.have = 0;
@@ -454,13 +556,18 @@ impl Sessions {
             session.has_peer_position = false;
         }
         let relationship = session.relationship;
-        self.hellos.retain(|_, hello| hello.relationship != relationship);
-        let had_others = self.remove_all(|other, session| other != id && session.relationship == relationship);
-        self.live.entry(id).and_modify(|session| session.is_doubtful = had_others);
+        self.hellos
+            .retain(|_, hello| hello.relationship != relationship);
+        let had_others =
+            self.remove_all(|other, session| other != id && session.relationship == relationship);
+        self.live
+            .entry(id)
+            .and_modify(|session| session.is_doubtful = had_others);
         self.newest.insert(relationship, id);
     }
 
-    /// Builds a message from committed state: our head, how far we have the peer's log, and the entries that it lacks.
+    /// Builds a message from committed state: our head, how far we have the peer's log, and the
+    /// entries that it lacks.
     pub fn message(
         &mut self,
         tx: &mut Tx<'_>,
@@ -468,20 +575,39 @@ impl Sessions {
         answers: Option<u64>,
         outbound_id: Option<OutboundId>,
     ) -> StoreResult<Option<Vec<u8>>> {
-        let Some(session) = self.live.get_mut(&id) else { return Ok(None) };
-        let Some(relationship) = Relationship::find(tx, session.relationship)? else { return Ok(None) };
+        let Some(session) = self.live.get_mut(&id) else {
+            return Ok(None);
+        };
+        let Some(relationship) = Relationship::find(tx, session.relationship)? else {
+            return Ok(None);
+        };
         let own = log::own(tx, &relationship)?;
         let their = log::theirs(tx, &relationship)?;
         let restore = session.generation == RESTORE_GENERATION;
-        let incarnation = if restore { Incarnation::of(tx, &relationship)? } else { None };
+        let incarnation = if restore {
+            Incarnation::of(tx, &relationship)?
+        } else {
+            None
+        };
         let waits = incarnation.as_ref().is_some_and(Incarnation::waits);
         let first = session.have.max(session.sent) + 1;
         let silent = session.resuming && !waits || session.objection.is_some();
         let is_first_word = answers.is_none() && !session.has_peer_position;
         // One entry may exceed the budget. In the first request, only a log's first entry may.
-        let bytes = if is_first_word { FIRST_BUDGET_BYTES } else { SYNC_BUDGET_BYTES };
-        let budget = Budget { bytes, takes_one: !is_first_word || first == 1 };
-        let entries = if silent { Vec::new() } else { outgoing::entries(tx, &relationship, first, budget)? };
+        let bytes = if is_first_word {
+            FIRST_BUDGET_BYTES
+        } else {
+            SYNC_BUDGET_BYTES
+        };
+        let budget = Budget {
+            bytes,
+            takes_one: !is_first_word || first == 1,
+        };
+        let entries = if silent {
+            Vec::new()
+        } else {
+            outgoing::entries(tx, &relationship, first, budget)?
+        };
         session.sent = first - 1 + entries.len() as u64;
         let mut sync = outgoing::sync(tx, &relationship, entries)?;
         session.renewed = tx.now.running;
@@ -502,10 +628,17 @@ impl Sessions {
         };
         let plain = allod_crypto::Zeroizing::new(plain);
         #[cfg(test)]
-        assert!(plain.len() <= crate::model::limits::MESSAGE_MAX_BYTES, "a sync message of {} bytes", plain.len());
+        assert!(
+            plain.len() <= crate::model::limits::MESSAGE_MAX_BYTES,
+            "a sync message of {} bytes",
+            plain.len()
+        );
         let message = match answers {
             Some(counter) => {
-                let sealed = session.keys.seal_message(counter, MessageKind::Answer, &plain, tx.rng);
+                let sealed =
+                    session
+                        .keys
+                        .seal_message(counter, MessageKind::Answer, &plain, tx.rng);
                 SessionAnswer::Sealed { sealed }.encode()
             }
             None => {
@@ -516,22 +649,33 @@ impl Sessions {
                 if let Some(outbound_id) = outbound_id {
                     self.requests.insert(outbound_id, (id, counter));
                 }
-                let sealed = session.keys.seal_message(counter, MessageKind::Request, &plain, tx.rng);
-                SessionRequest::Sealed { session: id.id, counter, sealed }.encode()
+                let sealed =
+                    session
+                        .keys
+                        .seal_message(counter, MessageKind::Request, &plain, tx.rng);
+                SessionRequest::Sealed {
+                    session: id.id,
+                    counter,
+                    sealed,
+                }
+                .encode()
             }
         };
         Ok(Some(message))
     }
 
-    /// Records how far the peer has our log. Returns whether to send more. Entries that it received but did not accept
-    /// are resent only after it has made progress.
+    /// Records how far the peer has our log. Returns whether to send more. Entries that it received
+    /// but did not accept are resent only after it has made progress.
     pub fn acknowledged(&mut self, id: SessionRef, have: u64, next: u64) -> bool {
-        let Some(session) = self.live.get_mut(&id) else { return false };
+        let Some(session) = self.live.get_mut(&id) else {
+            return false;
+        };
         // The peer may name any number, if it lies or our home is an older copy.
         let have = have.min(next.saturating_sub(1));
         let progress = have > session.have || !session.has_peer_position;
         if !session.has_peer_position {
-            // The first `have` is authoritative: a restored peer has less than it acknowledged earlier.
+            // The first `have` is authoritative: a restored peer has less than it acknowledged
+            // earlier.
             session.has_peer_position = true;
             session.have = have;
             session.sent = have;
@@ -540,9 +684,11 @@ impl Sessions {
         session.have = session.have.max(have);
         more |= progress && session.have + 1 < next;
         if !session.under_way && session.sent > session.have {
-            // The peer did not accept what we sent. If it advanced meanwhile, the entries arrived out of order. If not,
-            // it takes none for now, and sending more would never end.
-            more = progress || session.have > session.had || std::mem::take(&mut session.is_pause_over);
+            // The peer did not accept what we sent. If it advanced meanwhile, the entries arrived
+            // out of order. If not, it takes none for now, and sending more would never end.
+            more = progress
+                || session.have > session.had
+                || std::mem::take(&mut session.is_pause_over);
             session.sent = session.have;
         }
         more
@@ -556,14 +702,24 @@ impl Sessions {
         }
     }
 
-    /// Records the time of the head that we rely on. It goes back when a longer log comes from a corrected clock.
+    /// Records the time of the head that we rely on. It goes back when a longer log comes from a
+    /// corrected clock.
     pub fn heard(&mut self, relationship: RelationshipId, at: Timestamp, running: Duration) {
-        if self.heard.get(&relationship).is_some_and(|(known, _)| at == *known) {
+        if self
+            .heard
+            .get(&relationship)
+            .is_some_and(|(known, _)| at == *known)
+        {
             return;
         }
         if self.heard.len() >= HEARD_MAX && !self.heard.contains_key(&relationship) {
             // The least recently heard peer is evicted. Its stored head still applies.
-            if let Some(oldest) = self.heard.iter().min_by_key(|(_, (_, came))| *came).map(|(id, _)| *id) {
+            if let Some(oldest) = self
+                .heard
+                .iter()
+                .min_by_key(|(_, (_, came))| *came)
+                .map(|(id, _)| *id)
+            {
                 self.heard.remove(&oldest);
             }
         }
@@ -572,17 +728,27 @@ impl Sessions {
 
     /// A lower bound on a peer's time: its newest signed time, plus the time elapsed since.
     #[must_use]
-    pub(crate) fn time_at_least(&self, relationship: RelationshipId, running: Duration) -> Option<Timestamp> {
-        self.heard.get(&relationship).map(|(at, came)| at.after(running.saturating_sub(*came)))
+    pub(crate) fn time_at_least(
+        &self,
+        relationship: RelationshipId,
+        running: Duration,
+    ) -> Option<Timestamp> {
+        self.heard
+            .get(&relationship)
+            .map(|(at, came)| at.after(running.saturating_sub(*came)))
     }
 
     /// Requests a sync in each session whose head is due for renewal. Returns when the next is due.
     pub fn renew(&mut self, running: Duration) -> Option<Duration> {
         let mut next: Option<Duration> = None;
         for id in self.newest.values() {
-            let Some(session) = self.live.get_mut(id) else { continue };
+            let Some(session) = self.live.get_mut(id) else {
+                continue;
+            };
             let asks_every = session.lacks_head.then_some(HEAD_ASKED_EVERY);
-            let Some(every) = session.renew_every.into_iter().chain(asks_every).min() else { continue };
+            let Some(every) = session.renew_every.into_iter().chain(asks_every).min() else {
+                continue;
+            };
             let due = session.renewed + every;
             if due <= running {
                 session.wanted = true;
@@ -608,7 +774,12 @@ impl Session {
     fn decode(&self, plain: &[u8]) -> Result<Resumption, Misbehaviour> {
         let (objection, dismissal) = (Objection::from_bytes(plain), Dismissal::from_bytes(plain));
         if objection.is_some() || dismissal.is_some() {
-            return Ok(Resumption { offer: None, sync: Sync::nothing(), objection, dismissal });
+            return Ok(Resumption {
+                offer: None,
+                sync: Sync::nothing(),
+                objection,
+                dismissal,
+            });
         }
         let said = if self.generation == RESTORE_GENERATION {
             Resumption::decode(plain)
@@ -616,6 +787,10 @@ impl Session {
             Sync::decode(plain).map(|sync| Resumption::of(None, sync))
         };
         let said = said.map_err(|_| Misbehaviour::Malformed)?;
-        if said.sync.is_within_limits() { Ok(said) } else { Err(Misbehaviour::Malformed) }
+        if said.sync.is_within_limits() {
+            Ok(said)
+        } else {
+            Err(Misbehaviour::Malformed)
+        }
     }
 }

@@ -1,8 +1,8 @@
 //! Divides what a market lets our address post among our peers (`docs/PROTOCOL.md` §27.4 and §28).
 //!
-//! A peer decides how much we send it, by asking again and acknowledging nothing. So each has a share, and all together
-//! have one too. Once that is spent, each peer's share shrinks instead of ending: a crowd of strangers then gets
-//! little, and a peer that has used nothing is still served.
+//! A peer decides how much we send it, by asking again and acknowledging nothing. So each has a
+//! share, and all together have one too. Once that is spent, each peer's share shrinks instead of
+//! ending: a crowd of strangers then gets little, and a peer that has used nothing is still served.
 
 use std::{collections::BTreeMap, time::Duration};
 
@@ -34,12 +34,29 @@ pub(crate) struct Rates {
     all: Rate,
 }
 
-/// Sessions, of the 192 MiB of frames that a market allows a day. Ten years of a bank's records fit at once.
-pub(crate) const FRAMES: Rates =
-    Rates { each: Rate { at_once: 32 * MIB, a_day: 16 * MIB }, all: Rate { at_once: 64 * MIB, a_day: 48 * MIB } };
+/// Sessions, of the 192 MiB of frames that a market allows a day. Ten years of a bank's records fit
+/// at once.
+pub(crate) const FRAMES: Rates = Rates {
+    each: Rate {
+        at_once: 32 * MIB,
+        a_day: 16 * MIB,
+    },
+    all: Rate {
+        at_once: 64 * MIB,
+        a_day: 48 * MIB,
+    },
+};
 /// Kept messages, of the 64 MiB a day that frames can't take.
-pub(crate) const KEPT: Rates =
-    Rates { each: Rate { at_once: 4 * MIB, a_day: 17 * MIB }, all: Rate { at_once: 12 * MIB, a_day: 28 * MIB } };
+pub(crate) const KEPT: Rates = Rates {
+    each: Rate {
+        at_once: 4 * MIB,
+        a_day: 17 * MIB,
+    },
+    all: Rate {
+        at_once: 12 * MIB,
+        a_day: 28 * MIB,
+    },
+};
 
 /// Until when each share is spent, on the monotonic clock.
 #[derive(Debug)]
@@ -51,13 +68,24 @@ pub(crate) struct Shares {
 
 impl Shares {
     pub(crate) const fn new(rates: Rates) -> Self {
-        Self { rates, each: BTreeMap::new(), all: Duration::ZERO }
+        Self {
+            rates,
+            each: BTreeMap::new(),
+            all: Duration::ZERO,
+        }
     }
 
     /// Counts what was sent to a peer.
     pub(crate) fn charge(&mut self, peer: RelationshipId, bytes: usize, running: Duration) {
-        let (Rates { each, all }, bytes) = (self.rates, u32::try_from(bytes).expect("a message has a megabyte or two"));
-        let price = if self.all > running + all.cost(all.at_once) { SCARCE } else { 1 };
+        let (Rates { each, all }, bytes) = (
+            self.rates,
+            u32::try_from(bytes).expect("a message has a megabyte or two"),
+        );
+        let price = if self.all > running + all.cost(all.at_once) {
+            SCARCE
+        } else {
+            1
+        };
         self.all = self.all.max(running) + all.cost(bytes);
         if self.each.len().is_power_of_two() && !self.each.contains_key(&peer) {
             self.each.retain(|_, spent| *spent > running);
@@ -69,7 +97,9 @@ impl Shares {
     /// From when more may be sent to this peer.
     pub(crate) fn free_at(&self, peer: RelationshipId) -> Duration {
         let ahead = self.rates.each.cost(self.rates.each.at_once);
-        self.each.get(&peer).map_or(Duration::ZERO, |spent| spent.saturating_sub(ahead))
+        self.each
+            .get(&peer)
+            .map_or(Duration::ZERO, |spent| spent.saturating_sub(ahead))
     }
 }
 
@@ -79,7 +109,9 @@ mod tests {
 
     #[test]
     fn fifty_greedy_peers_stay_within_a_markets_day_and_a_modest_one_is_still_served() {
-        for (rates, message_bytes, allowed_bytes) in [(FRAMES, 256 << 10, 192 << 20), (KEPT, 128 << 10, 64 << 20)] {
+        for (rates, message_bytes, allowed_bytes) in
+            [(FRAMES, 256 << 10, 192 << 20), (KEPT, 128 << 10, 64 << 20)]
+        {
             let (mut shares, mut sent_bytes) = (Shares::new(rates), 0);
             let peer = |number: u8| RelationshipId::from_bytes([number; 16]);
             for running in (0..86_400).step_by(10).map(Duration::from_secs) {

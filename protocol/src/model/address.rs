@@ -13,7 +13,9 @@ pub fn dial_address(multiaddr: &str) -> Option<DialAddress> {
     let (host, rest) = match parts[..] {
         ["", "ip4", ip, ref rest @ ..] => (Host::Ip4(ip.parse().ok()?), rest.to_vec()),
         ["", "ip6", ip, ref rest @ ..] => (Host::Ip6(ip.parse().ok()?), rest.to_vec()),
-        ["", "dns4" | "dns6" | "dns", name, ref rest @ ..] => (Host::Dns(name.to_ascii_lowercase()), rest.to_vec()),
+        ["", "dns4" | "dns6" | "dns", name, ref rest @ ..] => {
+            (Host::Dns(name.to_ascii_lowercase()), rest.to_vec())
+        }
         _ => return None,
     };
     let (transport, port) = match rest[..] {
@@ -21,7 +23,11 @@ pub fn dial_address(multiaddr: &str) -> Option<DialAddress> {
         ["udp", port, "quic-v1"] => (Transport::Quic, port),
         _ => return None,
     };
-    let address = DialAddress { host, transport, port: port.parse().ok()? };
+    let address = DialAddress {
+        host,
+        transport,
+        port: port.parse().ok()?,
+    };
     address.check().ok().map(|()| address)
 }
 
@@ -45,20 +51,30 @@ pub fn is_loopback(address: &str) -> bool {
     address.starts_with("/ip4/127.") || address.starts_with("/ip6/::1/")
 }
 
-/// Those of a node's addresses at which others can dial it. Loopback ones are included only if there are no others.
+/// Those of a node's addresses at which others can dial it. Loopback ones are included only if
+/// there are no others.
 #[must_use]
 pub fn reachable(own: &[String]) -> Vec<String> {
-    // Link-local IPv6 addresses are useless without an interface name, and some contain the MAC address.
+    // Link-local IPv6 addresses are useless without an interface name, and some contain the MAC
+    // address.
     let nobodys = ["/ip4/0.0.0.0/", "/ip6/::/", "/ip6/fe80:"];
-    let is_nobodys = |address: &&String| nobodys.iter().any(|beginning| address.starts_with(*beginning));
+    let is_nobodys = |address: &&String| {
+        nobodys
+            .iter()
+            .any(|beginning| address.starts_with(*beginning))
+    };
     let all: Vec<&String> = own.iter().filter(|address| !is_nobodys(address)).collect();
-    let outside: Vec<&String> = all.iter().copied().filter(|address| !is_loopback(address)).collect();
+    let outside: Vec<&String> = all
+        .iter()
+        .copied()
+        .filter(|address| !is_loopback(address))
+        .collect();
     let chosen = if outside.is_empty() { all } else { outside };
     chosen.into_iter().take(ADDRESSES_MAX).cloned().collect()
 }
 
-/// Groups multiaddrs by host and port, in the order in which these first occur. Each group leads to one node, unless a
-/// name or a load balancer stands for several.
+/// Groups multiaddrs by host and port, in the order in which these first occur. Each group leads to
+/// one node, unless a name or a load balancer stands for several.
 #[must_use]
 pub fn by_place(multiaddrs: &[String]) -> Vec<Vec<String>> {
     let mut places: Vec<(_, Vec<String>)> = Vec::new();
@@ -79,7 +95,10 @@ pub fn is_public(address: IpAddr) -> bool {
         IpAddr::V4(four) => {
             let is_special = matches!(
                 four.octets(),
-                [0 | 127 | 224..=255, ..] | [100, 64..=127, ..] | [192, 0, 0, _] | [198, 18 | 19, ..]
+                [0 | 127 | 224..=255, ..]
+                    | [100, 64..=127, ..]
+                    | [192, 0, 0, _]
+                    | [198, 18 | 19, ..]
             );
             !(is_special || four.is_private() || four.is_link_local())
         }
@@ -93,17 +112,25 @@ pub fn is_public(address: IpAddr) -> bool {
     }
 }
 
-/// Whether one of these multiaddrs is outside all private networks, so that dialling it from afar is worth a try.
+/// Whether one of these multiaddrs is outside all private networks, so that dialling it from afar
+/// is worth a try.
 #[must_use]
 pub fn any_is_public(multiaddrs: &[String]) -> bool {
-    multiaddrs.iter().filter_map(|text| dial_address(text)).any(|address| is_public_host(&address.host))
+    multiaddrs
+        .iter()
+        .filter_map(|text| dial_address(text))
+        .any(|address| is_public_host(&address.host))
 }
 
-/// Whether everybody can dial one of these multiaddrs, so that no box is needed. A public IPv6 address is not enough:
-/// most homes have one behind a router that lets nothing in, and many callers have no IPv6.
+/// Whether everybody can dial one of these multiaddrs, so that no box is needed. A public IPv6
+/// address is not enough: most homes have one behind a router that lets nothing in, and many
+/// callers have no IPv6.
 #[must_use]
 pub fn any_is_open_to_all(multiaddrs: &[String]) -> bool {
-    let mut hosts = multiaddrs.iter().filter_map(|text| dial_address(text)).map(|address| address.host);
+    let mut hosts = multiaddrs
+        .iter()
+        .filter_map(|text| dial_address(text))
+        .map(|address| address.host);
     hosts.any(|host| is_public_host(&host) && !matches!(host, Host::Ip6(_)))
 }
 
@@ -111,16 +138,20 @@ fn is_public_host(host: &Host) -> bool {
     match host {
         Host::Ip4(ip) => is_public((*ip).into()),
         Host::Ip6(ip) => is_public((*ip).into()),
-        Host::Dns(name) => {
-            name.rsplit_once('.').is_some_and(|(_, last)| !matches!(last, "local" | "localhost" | "lan" | "internal"))
-        }
+        Host::Dns(name) => name
+            .rsplit_once('.')
+            .is_some_and(|(_, last)| !matches!(last, "local" | "localhost" | "lan" | "internal")),
     }
 }
 
 /// The domain in what a person typed, such as `https://Shop.example/`.
 #[must_use]
 pub fn read_domain(typed: &str) -> Option<String> {
-    let domain = typed.trim().trim_start_matches("https://").trim_end_matches(['/', '.']).to_ascii_lowercase();
+    let domain = typed
+        .trim()
+        .trim_start_matches("https://")
+        .trim_end_matches(['/', '.'])
+        .to_ascii_lowercase();
     is_domain(&domain).then_some(domain)
 }
 
@@ -130,9 +161,13 @@ pub fn is_domain(name: &str) -> bool {
     let is_label = |label: &str| {
         (1..=63).contains(&label.len())
             && label.trim_matches('-') == label
-            && label.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-'))
+            && label
+                .bytes()
+                .all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-'))
     };
     name.len() <= DOMAIN_MAX_BYTES
         && name.split('.').all(is_label)
-        && name.rsplit_once('.').is_some_and(|(_, last)| last.starts_with(char::is_alphabetic))
+        && name
+            .rsplit_once('.')
+            .is_some_and(|(_, last)| last.starts_with(char::is_alphabetic))
 }

@@ -1,4 +1,5 @@
-//! The paths of computed answers, and the month for which their values hold (`docs/PROTOCOL.md` §10).
+//! The paths of computed answers, and the month for which their values hold (`docs/PROTOCOL.md`
+//! §10).
 
 use serde::{Deserialize, Serialize};
 
@@ -31,7 +32,8 @@ pub struct MonthlyAnswers {
 }
 
 impl Kind {
-    /// Whether this is `answer`, the kind in the paths of computed answers. No record can be written under it.
+    /// Whether this is `answer`, the kind in the paths of computed answers. No record can be
+    /// written under it.
     #[must_use]
     pub fn is_computed(&self) -> bool {
         self.as_str() == "answer"
@@ -42,7 +44,10 @@ impl ComputedAnswer {
     /// The answer at this path.
     #[must_use]
     pub fn at(path: &FieldPath) -> Option<Self> {
-        path.record.kind.is_computed().then(|| Self::parse(&path.text()))?
+        path.record
+            .kind
+            .is_computed()
+            .then(|| Self::parse(&path.text()))?
     }
 
     /// The answer that a selector names, or `None` if it selects ordinary fields.
@@ -53,16 +58,18 @@ impl ComputedAnswer {
         match selector {
             _ if !selector.kind().is_computed() => Ok(None),
             Selector::Column { .. } => Err(Refusal::AnswersByName {}),
-            Selector::Field(path) => {
-                Self::at(path).map(Some).ok_or_else(|| Refusal::NoSuchAnswer { path: path.text() })
-            }
+            Selector::Field(path) => Self::at(path)
+                .map(Some)
+                .ok_or_else(|| Refusal::NoSuchAnswer { path: path.text() }),
         }
     }
 
     /// Its path.
     #[must_use]
     pub fn path(self) -> FieldPath {
-        self.as_str().parse().expect("the word of each answer is a path, as a test checks")
+        self.as_str()
+            .parse()
+            .expect("the word of each answer is a path, as a test checks")
     }
 
     /// The selector under which it is asked for and lent.
@@ -80,7 +87,9 @@ impl ComputedAnswer {
 
 /// Whether any of these selectors is of the kind `answer`.
 pub fn names_an_answer<'s>(selectors: impl IntoIterator<Item = &'s Selector>) -> bool {
-    selectors.into_iter().any(|selector| selector.kind().is_computed())
+    selectors
+        .into_iter()
+        .any(|selector| selector.kind().is_computed())
 }
 
 #[cfg(test)]
@@ -92,10 +101,18 @@ mod tests {
     #[test]
     fn each_answer_is_named_by_its_path_and_only_income_is_delicate() {
         for answer in ComputedAnswer::iter() {
-            assert_eq!(ComputedAnswer::named_by(&answer.selector()), Ok(Some(answer)));
-            assert_eq!(answer.selector().is_delicate(), answer == ComputedAnswer::IncomeMonthly);
+            assert_eq!(
+                ComputedAnswer::named_by(&answer.selector()),
+                Ok(Some(answer))
+            );
+            assert_eq!(
+                answer.selector().is_delicate(),
+                answer == ComputedAnswer::IncomeMonthly
+            );
         }
-        let named = |text: &str| ComputedAnswer::named_by(&text.parse().unwrap()).map_err(|refusal| refusal.id());
+        let named = |text: &str| {
+            ComputedAnswer::named_by(&text.parse().unwrap()).map_err(|refusal| refusal.id())
+        };
         assert_eq!(named("contact/me/birthday"), Ok(None));
         assert_eq!(named("answer/*/band"), Err("answers-by-name"));
         assert_eq!(named("answer/age/over-41"), Err("answers-unknown"));

@@ -14,7 +14,9 @@ id!(
     LoginId, "e-");
 
 /// How somebody reached the node.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, EnumString, IntoStaticStr)]
+#[derive(
+    Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, EnumString, IntoStaticStr,
+)]
 #[strum(serialize_all = "snake_case")]
 pub enum ActorKind {
     /// By the control socket or the page on the node's own computer, which have no logins.
@@ -69,13 +71,14 @@ pub enum Deed {
     Disconnected,
     /// An employee changed anything else. The line names the operation.
     Changed,
-    /// An employee tried an operation or a screen that their role does not allow. The line names it.
+    /// An employee tried an operation or a screen that their role does not allow. The line names
+    /// it.
     Refused,
 }
 
 impl Deed {
-    /// Whether it is noted only of employees, and once an hour. An open screen refreshes by itself, so counting these
-    /// would say nothing.
+    /// Whether it is noted only of employees, and once an hour. An open screen refreshes by itself,
+    /// so counting these would say nothing.
     #[must_use]
     pub(crate) fn is_of_a_screen(self) -> bool {
         matches!(self, Self::Opened | Self::Viewed)
@@ -103,7 +106,11 @@ impl Actor {
     /// An employee. The engine looks the name up, and refuses the command if the login is gone.
     #[must_use]
     pub fn login(id: LoginId) -> Self {
-        Self { kind: ActorKind::Login, id: id.into(), ..Self::default() }
+        Self {
+            kind: ActorKind::Login,
+            id: id.into(),
+            ..Self::default()
+        }
     }
 
     /// The id of its login, if it is an employee.
@@ -115,7 +122,11 @@ impl Actor {
     /// The name under which its lines are listed.
     #[must_use]
     pub fn listed_name(&self) -> &str {
-        if self.kind == ActorKind::Computer { self.kind.as_str() } else { &self.name }
+        if self.kind == ActorKind::Computer {
+            self.kind.as_str()
+        } else {
+            &self.name
+        }
     }
 }
 
@@ -128,7 +139,8 @@ pub struct Line {
     pub count: u64,
     /// It is absent if none was named, or if the line stands for several.
     pub purpose: Option<Purpose>,
-    /// The first of the paths that were read, of the records that were given, or of the operations that were called.
+    /// The first of the paths that were read, of the records that were given, or of the operations
+    /// that were called.
     pub paths: Vec<String>,
 }
 

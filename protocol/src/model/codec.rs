@@ -1,10 +1,12 @@
 //! Canonical binary encoding of messages, entries and rows (`docs/PROTOCOL.md` §2).
 //!
-//! It is bincode 2.0.1 in its standard configuration, with four more rules, each against a measured hazard:
+//! It is bincode 2.0.1 in its standard configuration, with four more rules, each against a measured
+//! hazard:
 //!
 //! - The input is capped before decoding, against length bombs.
 //! - Trailing bytes are refused.
-//! - A decoded value must encode to the same bytes, or over-long integers would pass. `decode_row` skips this.
+//! - A decoded value must encode to the same bytes, or over-long integers would pass. `decode_row`
+//!   skips this.
 //! - Each message begins with a `u16` version.
 //!
 //! Wire types hold no maps, floats, `usize` or recursion.
@@ -43,7 +45,8 @@ pub enum DecodeError {
 const CONFIG: Configuration<LittleEndian, Varint, Limit<{ MESSAGE_MAX_BYTES }>> =
     bincode::config::standard().with_limit::<{ MESSAGE_MAX_BYTES }>();
 
-/// A type that is encoded in a message, an entry or a row. The first two bytes are its version, little-endian.
+/// A type that is encoded in a message, an entry or a row. The first two bytes are its version,
+/// little-endian.
 pub trait Coded: Serialize + DeserializeOwned {
     /// The version that this program writes, and the newest that it reads.
     const VERSION: u16 = 1;
@@ -52,7 +55,8 @@ pub trait Coded: Serialize + DeserializeOwned {
 
     /// The canonical bytes.
     fn encode(&self) -> Vec<u8> {
-        // The capacity is exact, because a reallocation would leave plaintext behind in the old buffer.
+        // The capacity is exact, because a reallocation would leave plaintext behind in the old
+        // buffer.
         let mut bytes = Vec::with_capacity(self.encoded_bytes());
         bytes.extend_from_slice(&Self::VERSION.to_le_bytes());
         write(self, &mut Appending(&mut bytes));
@@ -69,7 +73,9 @@ pub trait Coded: Serialize + DeserializeOwned {
         if bytes.len() > Self::MAX_BYTES {
             return Err(DecodeError::TooLarge);
         }
-        let (version, body) = bytes.split_first_chunk::<2>().ok_or(DecodeError::Malformed)?;
+        let (version, body) = bytes
+            .split_first_chunk::<2>()
+            .ok_or(DecodeError::Malformed)?;
         let version = u16::from_le_bytes(*version);
         if version > Self::VERSION {
             return Err(DecodeError::Newer(version));
@@ -86,20 +92,28 @@ pub trait Coded: Serialize + DeserializeOwned {
     }
 }
 
-/// Reads one canonical value without a version from the front of `bytes`, and leaves the rest there.
+/// Reads one canonical value without a version from the front of `bytes`, and leaves the rest
+/// there.
 pub(crate) fn take<T: Serialize + DeserializeOwned>(bytes: &mut &[u8]) -> Result<T, DecodeError> {
-    let (value, read) = bincode::serde::decode_from_slice(bytes, CONFIG).map_err(|error| match error {
-        // serde reports an unknown variant only through this text. The vectors of unreadable bodies test that.
-        bincode::error::DecodeError::OtherString(text)
-            if text.starts_with("invalid value: integer") && text.contains("expected variant index") =>
-        {
-            DecodeError::Unknown
-        }
-        _ => DecodeError::Malformed,
-    })?;
+    let (value, read) =
+        bincode::serde::decode_from_slice(bytes, CONFIG).map_err(|error| match error {
+            // serde reports an unknown variant only through this text. The vectors of unreadable
+            // bodies test that.
+            bincode::error::DecodeError::OtherString(text)
+                if text.starts_with("invalid value: integer")
+                    && text.contains("expected variant index") =>
+            {
+                DecodeError::Unknown
+            }
+            _ => DecodeError::Malformed,
+        })?;
     let (own, rest) = bytes.split_at(read);
     *bytes = rest;
-    if is_encoding_of(&value, own) { Ok(value) } else { Err(DecodeError::Malformed) }
+    if is_encoding_of(&value, own) {
+        Ok(value)
+    } else {
+        Err(DecodeError::Malformed)
+    }
 }
 
 /// Like [`take`], for what we encoded and sealed ourselves, which need not be compared.
@@ -121,24 +135,33 @@ pub(crate) fn append<T: Serialize>(value: &T, bytes: &mut Vec<u8>) {
     write(value, &mut Appending(bytes));
 }
 
-/// Reads a stored row. A row grows at its end, and fields that an older program did not write read as zero: none, false
-/// or empty.
+/// Reads a stored row. A row grows at its end, and fields that an older program did not write read
+/// as zero: none, false or empty.
 ///
 /// Its seal shows that we encoded it ourselves, so it is not encoded again for comparison.
 pub(crate) fn decode_row<T: Coded>(plain: &[u8]) -> Result<T, DecodeError> {
     /// Enough zeros for more fields than any row has gained.
     const ZEROS: [u8; 64] = [0; 64];
-    let fields = plain.strip_prefix(&T::VERSION.to_le_bytes()).ok_or(DecodeError::Malformed)?;
+    let fields = plain
+        .strip_prefix(&T::VERSION.to_le_bytes())
+        .ok_or(DecodeError::Malformed)?;
     let (row, read) = bincode::serde::decode_from_slice(fields, CONFIG)
         .or_else(|_| {
-            bincode::serde::decode_from_slice(&allod_crypto::Zeroizing::new([fields, &ZEROS].concat()), CONFIG)
+            bincode::serde::decode_from_slice(
+                &allod_crypto::Zeroizing::new([fields, &ZEROS].concat()),
+                CONFIG,
+            )
         })
         .map_err(|_| DecodeError::Malformed)?;
-    if read < fields.len() { Err(DecodeError::Malformed) } else { Ok(row) }
+    if read < fields.len() {
+        Err(DecodeError::Malformed)
+    } else {
+        Ok(row)
+    }
 }
 
-/// Reads a byte array in a loop. serde's own visitor makes a call for each byte, and the busiest rows are mostly keys,
-/// ids and hashes.
+/// Reads a byte array in a loop. serde's own visitor makes a call for each byte, and the busiest
+/// rows are mostly keys, ids and hashes.
 pub(crate) fn array<'de, D: Deserializer<'de>, A: Default + BorrowMut<[u8; N]>, const N: usize>(
     from: D,
 ) -> Result<A, D::Error> {
@@ -154,7 +177,9 @@ pub(crate) fn array<'de, D: Deserializer<'de>, A: Default + BorrowMut<[u8; N]>, 
         #[inline]
         fn visit_seq<S: SeqAccess<'de>>(self, mut bytes: S) -> Result<(), S::Error> {
             for byte in self.0 {
-                *byte = bytes.next_element()?.ok_or_else(|| Error::custom("too few bytes"))?;
+                *byte = bytes
+                    .next_element()?
+                    .ok_or_else(|| Error::custom("too few bytes"))?;
             }
             Ok(())
         }
@@ -166,10 +191,12 @@ pub(crate) fn array<'de, D: Deserializer<'de>, A: Default + BorrowMut<[u8; N]>, 
 }
 
 fn write<T: Serialize>(value: &T, to: &mut impl Writer) {
-    bincode::serde::encode_into_writer(value, to, CONFIG).expect("wire types are within the cap and always encode");
+    bincode::serde::encode_into_writer(value, to, CONFIG)
+        .expect("wire types are within the cap and always encode");
 }
 
-/// Whether the value encodes to `body`. It compares while encoding, so no copy of the plaintext is made.
+/// Whether the value encodes to `body`. It compares while encoding, so no copy of the plaintext is
+/// made.
 fn is_encoding_of<T: Serialize>(value: &T, body: &[u8]) -> bool {
     let mut same = Same(body);
     bincode::serde::encode_into_writer(value, &mut same, CONFIG).is_ok() && same.0.is_empty()
@@ -189,7 +216,10 @@ struct Same<'b>(&'b [u8]);
 
 impl Writer for Same<'_> {
     fn write(&mut self, bytes: &[u8]) -> Result<(), EncodeError> {
-        self.0 = self.0.strip_prefix(bytes).ok_or(EncodeError::UnexpectedEnd)?;
+        self.0 = self
+            .0
+            .strip_prefix(bytes)
+            .ok_or(EncodeError::UnexpectedEnd)?;
         Ok(())
     }
 }
@@ -213,7 +243,11 @@ mod tests {
     }
 
     fn sample() -> Sample {
-        Sample { number: 5, bytes: vec![1, 2, 3], list: vec![7] }
+        Sample {
+            number: 5,
+            bytes: vec![1, 2, 3],
+            list: vec![7],
+        }
     }
 
     #[test]
@@ -225,7 +259,10 @@ mod tests {
 
     #[test]
     fn an_over_long_integer_is_refused() {
-        assert_eq!(Sample::decode(&[1, 0, 251, 5, 0, 3, 1, 2, 3, 1, 7]), Err(DecodeError::Malformed));
+        assert_eq!(
+            Sample::decode(&[1, 0, 251, 5, 0, 3, 1, 2, 3, 1, 7]),
+            Err(DecodeError::Malformed)
+        );
     }
 
     #[test]
@@ -234,14 +271,28 @@ mod tests {
         bytes.push(0);
         assert_eq!(Sample::decode(&bytes), Err(DecodeError::Malformed));
         for length in 0..bytes.len() - 1 {
-            assert_eq!(Sample::decode(&bytes[..length]), Err(DecodeError::Malformed), "{length} bytes");
+            assert_eq!(
+                Sample::decode(&bytes[..length]),
+                Err(DecodeError::Malformed),
+                "{length} bytes"
+            );
         }
     }
 
     #[test]
     fn a_row_of_an_older_program_reads_with_its_new_fields_empty() {
-        assert_eq!(decode_row(&[1, 0, 5]), Ok(Sample { number: 5, bytes: Vec::new(), list: Vec::new() }));
-        assert_eq!(decode_row::<Sample>(&[1, 0, 5, 0, 0, 9]), Err(DecodeError::Malformed));
+        assert_eq!(
+            decode_row(&[1, 0, 5]),
+            Ok(Sample {
+                number: 5,
+                bytes: Vec::new(),
+                list: Vec::new()
+            })
+        );
+        assert_eq!(
+            decode_row::<Sample>(&[1, 0, 5, 0, 0, 9]),
+            Err(DecodeError::Malformed)
+        );
     }
 
     #[test]
@@ -254,7 +305,10 @@ mod tests {
     fn a_newer_version_is_named_and_too_much_is_refused_before_decoding() {
         assert_eq!(Sample::decode(&[2, 0, 5]), Err(DecodeError::Newer(2)));
         assert_eq!(Sample::decode(&vec![1; 5000]), Err(DecodeError::TooLarge));
-        assert_eq!(Sample::decode(&[0, 0, 5, 0, 0]), Err(DecodeError::Malformed));
+        assert_eq!(
+            Sample::decode(&[0, 0, 5, 0, 0]),
+            Err(DecodeError::Malformed)
+        );
     }
 
     #[test]

@@ -1,7 +1,8 @@
 //! Typed 16-byte ids, so that a grant id cannot be passed where a log id belongs.
 //!
-//! An id is written as a prefix such as `g-` and 26 letters of lower-case Crockford Base32. Programs always get all of
-//! them. People see the first eight ([`abridged`]), and any unambiguous beginning is accepted.
+//! An id is written as a prefix such as `g-` and 26 letters of lower-case Crockford Base32.
+//! Programs always get all of them. People see the first eight ([`abridged`]), and any unambiguous
+//! beginning is accepted.
 
 use std::marker::PhantomData;
 
@@ -49,7 +50,8 @@ macro_rules! id {
                 &self.0
             }
 
-            /// The leading bytes shared by all ids whose written form starts with `text`, or `None` if no id can.
+            /// The leading bytes shared by all ids whose written form starts with `text`, or `None`
+            /// if no id can.
             #[must_use]
             pub fn beginning(text: &str) -> Option<Vec<u8>> {
                 text.strip_prefix($letter).and_then($crate::model::id::whole_bytes)
@@ -130,7 +132,8 @@ id!(
     /// A record of a lent column, as the other side sees it.
     Pseudonym, "p-");
 id!(
-    /// One assistant. The id is derived from the name, so that a client finds its socket without reading the home.
+    /// One assistant. The id is derived from the name, so that a client finds its socket without
+    /// reading the home.
     AgentId, "agent-");
 
 macro_rules! number {
@@ -148,10 +151,12 @@ macro_rules! number {
 }
 
 number!(
-    /// A connection to another node. The network numbers them, and uses no number twice within a run.
+    /// A connection to another node. The network numbers them, and uses no number twice within a
+    /// run.
     Link);
 number!(
-    /// Stands for the network address of a caller, within one run. Callers from one place have the same.
+    /// Stands for the network address of a caller, within one run. Callers from one place have the
+    /// same.
     Origin);
 number!(
     /// A request from another node that waits for our answer. The network numbers them.
@@ -173,8 +178,8 @@ impl Link {
 
 /// An id bound to one relationship, for use in store keys.
 ///
-/// A peer chooses the ids of its logs and grants, so two peers can agree on the same ones. If their rows collided, they
-/// would learn that they talk to the same node.
+/// A peer chooses the ids of its logs and grants, so two peers can agree on the same ones. If their
+/// rows collided, they would learn that they talk to the same node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Scoped<Id>([u8; 16], PhantomData<Id>);
 
@@ -193,7 +198,8 @@ impl<Id> Scoped<Id> {
 }
 
 impl RelationshipId {
-    /// Binds an id to this relationship. No peer knows the relationship's id, so none can search for a collision.
+    /// Binds an id to this relationship. No peer knows the relationship's id, so none can search
+    /// for a collision.
     #[must_use]
     pub fn scope<Id: Into<[u8; 16]>>(self, id: Id) -> Scoped<Id> {
         let mut bytes = id.into();
@@ -210,7 +216,9 @@ pub(crate) fn long(prefix: &str, bytes: &[u8; 16]) -> String {
     for place in (0..26u32).rev() {
         // The first letter carries three bits, each other one five.
         let index = (number >> (5 * place)) & 31;
-        text.push(char::from(ALPHABET[usize::try_from(index).expect("five bits fit")]));
+        text.push(char::from(
+            ALPHABET[usize::try_from(index).expect("five bits fit")],
+        ));
     }
     text
 }
@@ -224,8 +232,8 @@ pub fn some_of(long: impl Iterator<Item = String>) -> String {
     long.join(", ")
 }
 
-/// Shortens each full id in `text` for display. An id stays whole if it is part of a path, or if another id in the text
-/// has the same short form.
+/// Shortens each full id in `text` for display. An id stays whole if it is part of a path, or if
+/// another id in the text has the same short form.
 #[must_use]
 pub fn abridged(text: &str) -> String {
     const SHOWN: usize = "g-".len() + SHOWN_LETTERS;
@@ -233,7 +241,10 @@ pub fn abridged(text: &str) -> String {
     let ids: Vec<&str> = text.split(is_gap).filter_map(whole_id).collect();
     let mut shown = String::with_capacity(text.len());
     for piece in text.split_inclusive(is_gap) {
-        let is_distinct = |id: &&str| ids.iter().all(|other| other == id || other[..SHOWN] != id[..SHOWN]);
+        let is_distinct = |id: &&str| {
+            ids.iter()
+                .all(|other| other == id || other[..SHOWN] != id[..SHOWN])
+        };
         match whole_id(piece.trim_end_matches(is_gap)).filter(is_distinct) {
             Some(id) => shown.extend([&id[..SHOWN], &piece[id.len()..]]),
             None => shown.push_str(piece),
@@ -242,7 +253,8 @@ pub fn abridged(text: &str) -> String {
     shown
 }
 
-/// The word without trailing full stops, if it is a full id. Pseudonyms don't count, since they name records.
+/// The word without trailing full stops, if it is a full id. Pseudonyms don't count, since they
+/// name records.
 fn whole_id(word: &str) -> Option<&str> {
     let id = word.trim_end_matches('.');
     let (prefix, letters) = id.split_once('-')?;
@@ -281,7 +293,9 @@ pub(crate) fn whole_bytes(letters: &str) -> Option<Vec<u8>> {
         number = number.checked_mul(32)? | u128::from(digit);
     }
     let missing_bits = 5 * u32::try_from(LETTERS - letters.len()).ok()?;
-    let bytes = number.checked_mul(1u128.checked_shl(missing_bits)?)?.to_be_bytes();
+    let bytes = number
+        .checked_mul(1u128.checked_shl(missing_bits)?)?
+        .to_be_bytes();
     let known_bits = 128 - usize::try_from(missing_bits).ok()?;
     Some(bytes[..known_bits / 8].to_vec())
 }
@@ -292,7 +306,11 @@ mod tests {
 
     #[test]
     fn every_beginning_of_an_id_leads_to_bytes_that_it_begins_with() {
-        for bytes in [[0xff; 16], [0; 16], std::array::from_fn(|at| (at as u8).wrapping_mul(37))] {
+        for bytes in [
+            [0xff; 16],
+            [0; 16],
+            std::array::from_fn(|at| (at as u8).wrapping_mul(37)),
+        ] {
             let id = GrantId::from_bytes(bytes);
             let text = id.long();
             for letters in 1..=26 {
@@ -301,8 +319,19 @@ mod tests {
                 assert_eq!(found.len(), (3 + 5 * (letters - 1)) / 8);
             }
         }
-        assert_eq!(GrantId::beginning("g-"), Some(Vec::new()), "every id begins so");
-        for none in ["", "a-7", "g-u", "g-8", "g-80000000000000000000000000", "g-000000000000000000000000000"] {
+        assert_eq!(
+            GrantId::beginning("g-"),
+            Some(Vec::new()),
+            "every id begins so"
+        );
+        for none in [
+            "",
+            "a-7",
+            "g-u",
+            "g-8",
+            "g-80000000000000000000000000",
+            "g-000000000000000000000000000",
+        ] {
             assert_eq!(GrantId::beginning(none), None, "{none}");
         }
     }
@@ -326,9 +355,12 @@ mod tests {
             abridged(&format!("«\u{a0}{id}\u{a0}», ({id}) {id}.")),
             "«\u{a0}g-7zzzzzzz\u{a0}», (g-7zzzzzzz) g-7zzzzzzz."
         );
-        for whole in
-            [format!("copy/{id}/x"), format!("{id}.pdf"), format!("{id}, {}y", &id[..27]), id.replace('g', "p")]
-        {
+        for whole in [
+            format!("copy/{id}/x"),
+            format!("{id}.pdf"),
+            format!("{id}, {}y", &id[..27]),
+            id.replace('g', "p"),
+        ] {
             assert_eq!(abridged(&whole), whole);
         }
     }

@@ -1,4 +1,5 @@
-//! The limits that others can make a node reach, by the words under which `doctor` and Today report them.
+//! The limits that others can make a node reach, by the words under which `doctor` and Today report
+//! them.
 
 use strum::{EnumString, IntoStaticStr};
 

@@ -1,4 +1,5 @@
-//! All limits of this crate, each with its reason. `docs/PROTOCOL.md` §18 lists those of the protocol.
+//! All limits of this crate, each with its reason. `docs/PROTOCOL.md` §18 lists those of the
+//! protocol.
 
 use std::time::Duration;
 
@@ -6,19 +7,23 @@ use std::time::Duration;
 pub const NAME_MAX_BYTES: usize = 64;
 /// Longest record id: enough for a UUID, a date with a counter, or a short title.
 pub(crate) const RECORD_ID_MAX_BYTES: usize = 128;
-/// Longest label by which sums are grouped, such as a meter or a payee. Banks' own labels end at 140 letters.
+/// Longest label by which sums are grouped, such as a meter or a payee. Banks' own labels end at
+/// 140 letters.
 pub const LABEL_MAX_BYTES: usize = 256;
-/// Size of the values in one export page, not counting its last record. A giver chooses how large records are.
+/// Size of the values in one export page, not counting its last record. A giver chooses how large
+/// records are.
 pub const EXPORT_PAGE_MAX_BYTES: usize = 8 << 20;
 /// Largest encoded value: enough for a scanned page as a JPEG.
 pub const VALUE_MAX_BYTES: usize = 256 * 1024;
-/// Largest entry, from header to payload: enough for the largest value, padded, and some smaller ones.
+/// Largest entry, from header to payload: enough for the largest value, padded, and some smaller
+/// ones.
 pub const ENTRY_MAX_BYTES: usize = 512 * 1024;
 /// Largest message between nodes: enough for the largest entry and some others.
 pub(crate) const MESSAGE_MAX_BYTES: usize = 1024 * 1024;
 /// Most fields in one record: enough for a row of a wide table.
 pub const FIELDS_PER_RECORD_MAX: usize = 512;
-/// Longest source of a field, such as a file name. A record's row holds one per field, and must fit in a message.
+/// Longest source of a field, such as a file name. A record's row holds one per field, and must fit
+/// in a message.
 pub(crate) const SOURCE_MAX_BYTES: usize = 256;
 /// Most scalars in a list, or pairs in a map.
 pub const ITEMS_PER_VALUE_MAX: usize = 1024;
@@ -26,9 +31,11 @@ pub const ITEMS_PER_VALUE_MAX: usize = 1024;
 pub const HELD_BACK_MAX: usize = 1_000;
 /// Most new and changed records that an import lists. The others are only counted.
 pub const BROUGHT_MAX: usize = 100;
-/// Most tags that the plan of an import looks up in one step. In the store's order they take a few milliseconds.
+/// Most tags that the plan of an import looks up in one step. In the store's order they take a few
+/// milliseconds.
 pub(crate) const IMPORT_LOOKUPS_MAX: usize = 6_000;
-/// A large import spreads its writes over at least this many steps, so that none rewrites many packs of a large home.
+/// A large import spreads its writes over at least this many steps, so that none rewrites many
+/// packs of a large home.
 pub const IMPORT_STEPS_MIN: usize = 32;
 /// Most records in one row of an import's notes, which are undone in one step.
 pub(crate) const UNDONE_PER_STEP_MAX: usize = 500;
@@ -50,10 +57,11 @@ pub const PETNAME_MAX_BYTES: usize = 64;
 pub const ADDRESSES_MAX: usize = 8;
 /// Longest address, as text.
 pub const ADDRESS_MAX_BYTES: usize = 256;
-/// Use reports sent to one peer before batching starts. Later ones are batched hourly until an hour has none, so that
-/// frequent reads do not fill both logs.
+/// Use reports sent to one peer before batching starts. Later ones are batched hourly until an hour
+/// has none, so that frequent reads do not fill both logs.
 pub(crate) const USED_REPORTS_AT_ONCE: u32 = 6;
-/// Most pairings under way as the scanner, and as many as a person's inviter. Each costs a row and two keys.
+/// Most pairings under way as the scanner, and as many as a person's inviter. Each costs a row and
+/// two keys.
 pub const PENDING_MAX: usize = 64;
 /// Most open invitations of a person.
 pub const INVITATIONS_MAX: usize = 32;
@@ -63,7 +71,8 @@ pub const COMPANY_INVITATIONS_MAX: usize = 10_000;
 pub const CODES_MAX: usize = 32;
 /// The new boxes that a market allows one address in a day, unless its operator has raised that.
 pub const BOXES_A_DAY: u64 = 500;
-/// How far an operator can multiply that. A counter then takes about as many through markets as it does directly.
+/// How far an operator can multiply that. A counter then takes about as many through markets as it
+/// does directly.
 pub const MARKET_SCALE_MAX: u32 = 16;
 /// Most open asks from one peer. More are refused, so that nobody can flood a person.
 pub const OPEN_ASKS_MAX: usize = 32;
@@ -75,11 +84,13 @@ pub const RECIPIENT_SELECTORS_MAX: usize = 32;
 pub const ENTRIES_PER_SYNC_MAX: usize = 256;
 /// Most cells in one `Cells` entry.
 pub(crate) const CELLS_PER_ENTRY_MAX: usize = 1_000;
-/// Most cases of one type and direction that survive a restore, since one entry must list them all. The rest end.
+/// Most cases of one type and direction that survive a restore, since one entry must list them all.
+/// The rest end.
 pub const STATED_MAX: usize = 1_024;
 /// Most selectors in those cases together.
 pub(crate) const STATED_SELECTORS_MAX: usize = 16_384;
-/// Most cases of all types in one statement. With the selectors of both sides they still fit in one entry.
+/// Most cases of all types in one statement. With the selectors of both sides they still fit in one
+/// entry.
 pub(crate) const STATED_IN_ALL_MAX: usize = 8_192;
 /// Most extras on one body.
 pub(crate) const EXTRAS_MAX: usize = 32;
@@ -87,13 +98,15 @@ pub(crate) const EXTRAS_MAX: usize = 32;
 pub(crate) const PARTS_MAX: u32 = 16_384;
 /// Most systems of one company. All are read for each purge.
 pub(crate) const SYSTEMS_MAX: usize = 32;
-/// Most kinds in each list of a system's part of an answer. The lists of all systems must fit in one entry.
+/// Most kinds in each list of a system's part of an answer. The lists of all systems must fit in
+/// one entry.
 pub const PART_KINDS_MAX: usize = 32;
 /// Longest reason for which a system keeps records: a line or two.
 pub const PART_GROUND_MAX_BYTES: usize = 256;
 /// Most kinds in a node's list of capabilities: ten times as many as exist.
 pub(crate) const SPOKEN_KINDS_MAX: usize = 256;
-/// Most entries of one peer that wait for an update. They are applied in one step, like those of one message.
+/// Most entries of one peer that wait for an update. They are applied in one step, like those of
+/// one message.
 pub(crate) const BACKLOG_MAX: usize = ENTRIES_PER_SYNC_MAX;
 /// Total size of the payloads in one peer's backlog.
 pub(crate) const BACKLOG_MAX_BYTES: u64 = MESSAGE_MAX_BYTES as u64;
@@ -111,42 +124,49 @@ pub const EPOCH_MAX: u32 = 1 << 31;
 pub const RESTORES_AHEAD_MAX: u64 = 8;
 /// Size of the read cache of grants and keys: about 30,000 peers, or 75,000 single fields.
 pub(crate) const READ_CACHE_MAX_BYTES: usize = 32 * 1024 * 1024;
-/// Most live sessions in memory. Beyond them the least recently used one is dropped with its connection.
+/// Most live sessions in memory. Beyond them the least recently used one is dropped with its
+/// connection.
 pub const SESSIONS_MAX: usize = 448;
-/// Most sessions that a company keeps once they are idle. The rest up to [`SESSIONS_MAX`] is for those who pair or call
-/// while others are being dismissed.
+/// Most sessions that a company keeps once they are idle. The rest up to [`SESSIONS_MAX`] is for
+/// those who pair or call while others are being dismissed.
 pub const SESSIONS_KEPT: usize = 384;
-/// Most sessions of peers whose pairing is not confirmed yet. They fit beside the sessions that a company keeps.
+/// Most sessions of peers whose pairing is not confirmed yet. They fit beside the sessions that a
+/// company keeps.
 pub const PENDING_SESSIONS_MAX: usize = SESSIONS_MAX - SESSIONS_KEPT;
 /// The longest time that a dismissed customer stays away, if a quarter of its lease is not shorter.
 pub const VISIT_WITHIN: Duration = Duration::from_secs(6 * 3_600);
-/// Most customers of a company that reseals a bucket at once. Each revocation reseals the rows of a 128th of them.
+/// Most customers of a company that reseals a bucket at once. Each revocation reseals the rows of a
+/// 128th of them.
 pub const RESEALED_AT_ONCE_MAX: u64 = 1_000;
 /// How often a larger company may reseal each bucket.
 pub const RESEAL_ROUND: Duration = Duration::from_secs(86_400);
 
 /// The time a pairing may stay unconfirmed.
 pub(crate) const PENDING_LIFETIME: Duration = Duration::from_secs(600);
-/// The same once our person has confirmed, so that the pairing survives a laptop that stays closed for weeks.
+/// The same once our person has confirmed, so that the pairing survives a laptop that stays closed
+/// for weeks.
 pub(crate) const UNHEARD_LIFETIME: Duration = Duration::from_secs(30 * 86_400);
 /// Default lifetime of an invitation.
 pub const INVITATION_LIFETIME: Duration = Duration::from_secs(120);
 /// Longest lifetime of an invitation.
 pub const INVITATION_LIFETIME_MAX: Duration = Duration::from_secs(3_600);
-/// How long accepting a code may take on a bad line. Connecting and each of the handshake's steps have half a minute.
+/// How long accepting a code may take on a bad line. Connecting and each of the handshake's steps
+/// have half a minute.
 pub const ACCEPT_WITHIN: Duration = Duration::from_secs(180);
-/// The longest loan that an ask can name by its length: a hundred years, so that its end is a date that can be shown.
+/// The longest loan that an ask can name by its length: a hundred years, so that its end is a date
+/// that can be shown.
 pub const LASTS_MAX: Duration = Duration::from_secs(36_525 * 86_400);
 /// Default lease of a grant in mode follow.
 pub const LEASE_DEFAULT: Duration = Duration::from_secs(7 * 86_400);
 /// The shortest lease: shorter ones would end between two syncs.
 pub const LEASE_MIN: Duration = Duration::from_secs(10);
-/// The longest lease. It bounds how long an honest node that is cut off can read after a revocation.
+/// The longest lease. It bounds how long an honest node that is cut off can read after a
+/// revocation.
 pub const LEASE_MAX: Duration = Duration::from_secs(90 * 86_400);
 /// How far ahead of our clock a signed time may lie.
 pub(crate) const CLOCK_AHEAD_MAX: Duration = Duration::from_secs(120);
-/// How often a lender is asked for a new head while its heads are ahead of our clock. Reads work again this soon after
-/// a clock is corrected.
+/// How often a lender is asked for a new head while its heads are ahead of our clock. Reads work
+/// again this soon after a clock is corrected.
 pub(crate) const HEAD_ASKED_EVERY: Duration = Duration::from_secs(600);
 /// The age at which keys are reported as old: a whole rotation was missed.
 pub(crate) const KEYS_OLD_AFTER: Duration = Duration::from_secs(60 * 86_400);
@@ -154,26 +174,31 @@ pub(crate) const KEYS_OLD_AFTER: Duration = Duration::from_secs(60 * 86_400);
 pub(crate) const FALSE_CLAIM_SHOWN_FOR: Duration = Duration::from_secs(30 * 86_400);
 /// What one peer's entries may write while the disk is nearly full: about twenty revocations.
 pub(crate) const QUOTA_BYTES: u64 = 32 * 1024;
-/// The quota of all peers together in one run: an eighth of the smallest reserve that is kept for the owner.
+/// The quota of all peers together in one run: an eighth of the smallest reserve that is kept for
+/// the owner.
 pub(crate) const ALL_QUOTAS_BYTES: u64 = 2 * 1024 * 1024;
 /// The first part of each peer's quota, which others can't use up: two revocations.
 pub(crate) const QUOTA_RESERVED_BYTES: u64 = 4 * 1024;
-/// What one peer may make us store of each of its grants, asks, requests, spare keys and use reports, ended ones
-/// included. It holds about 3,000 loans of an address, and loads in a few hundredths of a second.
+/// What one peer may make us store of each of its grants, asks, requests, spare keys and use
+/// reports, ended ones included. It holds about 3,000 loans of an address, and loads in a few
+/// hundredths of a second.
 pub const PEER_BUDGET_BYTES: u64 = 4 << 20;
 /// The size of one customer's log at a company. A million lent values take about 150 MB.
 pub(crate) const CUSTOMER_LOG_BYTES: u64 = 256 << 20;
 /// The size of one peer's log at a person. It holds the largest answer to a rights request.
 pub(crate) const PEER_LOG_BYTES: u64 = 4 << 30;
-/// The size of one peer's log on a phone, which holds its whole home in memory. Its growth allows a report of uses
-/// every hour and a few invoices a month.
+/// The size of one peer's log on a phone, which holds its whole home in memory. Its growth allows a
+/// report of uses every hour and a few invoices a month.
 pub const PHONE_LOG_BYTES: u64 = 16 << 20;
-/// Each of these budgets grows by this fraction in every [`REKEY_EVERY`] since the pairing, so that none ends an old
-/// relationship. A rule that lends every day as often as it may uses about that much.
+/// Each of these budgets grows by this fraction in every [`REKEY_EVERY`] since the pairing, so that
+/// none ends an old relationship. A rule that lends every day as often as it may uses about that
+/// much.
 pub(crate) const BUDGET_GROWTH: u64 = 8;
-/// What a read or a write of a row may have before it counts as heavy work. Packs and usual rows stay below it.
+/// What a read or a write of a row may have before it counts as heavy work. Packs and usual rows
+/// stay below it.
 pub(crate) const LIGHT_ROWS_BYTES: usize = 8 * 1024;
-/// The heavy work, and the rows written, after which the rest of a message's entries wait to be resent.
+/// The heavy work, and the rows written, after which the rest of a message's entries wait to be
+/// resent.
 pub(crate) const MESSAGE_HEAVY_BYTES: usize = 2 << 20;
 pub(crate) const MESSAGE_WRITES_MAX: usize = 16_384;
 /// Most assistants in one home. Each has an engine in memory and a socket.
@@ -190,14 +215,15 @@ pub(crate) const UNFETCHED_ANSWERS_MAX: usize = 2 * READS_PER_HOUR as usize;
 pub const USED_REPORT_EVERY: Duration = Duration::from_secs(2);
 /// How often keys between two nodes are renewed.
 pub(crate) const REKEY_EVERY: Duration = Duration::from_secs(30 * 86_400);
-/// How many key rotations a peer may start beyond one per [`REKEY_EVERY`] since the pairing, since its clock may jump.
-/// Further ones wait.
+/// How many key rotations a peer may start beyond one per [`REKEY_EVERY`] since the pairing, since
+/// its clock may jump. Further ones wait.
 pub(crate) const REKEYS_AHEAD_MAX: u64 = 8;
 /// Hints trigger at most one sync per relationship in this time.
 pub(crate) const HINT_EVERY: Duration = Duration::from_secs(60);
 /// How long a restored peer gets no values. The true owner's node has a long weekend to show up.
 pub const RESTORE_PAUSE: Duration = Duration::from_secs(72 * 3_600);
-/// The longest wait between two looks for a restore's key. It leaves time to end a pause within ten minutes.
+/// The longest wait between two looks for a restore's key. It leaves time to end a pause within ten
+/// minutes.
 pub const RESTORE_LOOK_EVERY: Duration = Duration::from_secs(360);
 /// Most keys of restores that a company's file names. They fill less than two thirds of it.
 pub const RESTORE_KEYS_MAX: usize = 128;
@@ -207,30 +233,35 @@ pub const FORMER_KEYS_KEPT: Duration = Duration::from_secs(30 * 86_400);
 pub(crate) const FORMER_HOMES_MAX: usize = 8;
 /// A backup older than this needs a person's approval. Thirteen months let a yearly backup pass.
 pub const BACKUP_AGE_MAX: Duration = Duration::from_secs(396 * 86_400);
-/// How long an offer that awaits approval blocks others after it was last repeated. A running node repeats it every
-/// five minutes.
+/// How long an offer that awaits approval blocks others after it was last repeated. A running node
+/// repeats it every five minutes.
 pub(crate) const OFFER_KEEPS_ITS_PLACE: Duration = Duration::from_secs(3_600);
 /// A peer is told of a second node in its name at most this often.
 pub(crate) const RIVAL_TOLD_EVERY: Duration = Duration::from_secs(86_400);
-/// How long a request, its answer or an agreement is kept as proof after the last entry about it: five years, the usual
-/// limitation period.
+/// How long a request, its answer or an agreement is kept as proof after the last entry about it:
+/// five years, the usual limitation period.
 pub const PROOF_KEPT: Duration = Duration::from_secs(1_827 * 86_400);
 
-/// The most markets that a node uses, and the most boxes that a wish, an offer or an invitation names.
+/// The most markets that a node uses, and the most boxes that a wish, an offer or an invitation
+/// names.
 pub const MARKETS_MAX: usize = 3;
-/// The most boxes of one side of a relationship: at its own markets, and at those that the invitation named.
+/// The most boxes of one side of a relationship: at its own markets, and at those that the
+/// invitation named.
 pub const PEER_BOXES_MAX: usize = 2 * MARKETS_MAX;
 /// A market's address. Three of them must fit into a wish.
 pub const MARKET_URL_MAX_BYTES: usize = 100;
 /// Any message at a market. The largest is a frame that holds a whole message of a session.
 pub const POST_MAX_BYTES: usize = MESSAGE_MAX_BYTES + 8 * 1_024;
-/// The entries of one kept message. It has room for all that is cut ahead, the largest cut after that, and an end.
+/// The entries of one kept message. It has room for all that is cut ahead, the largest cut after
+/// that, and an end.
 pub(crate) const KEPT_MAX_BYTES: usize = 768 * 1024;
 /// The largest post that a full market still keeps in a box.
 pub const KEPT_SMALL_BYTES: usize = 32 * 1024;
-/// The plaintext of a recall, about 500 loans of an address. Its padding makes it 16 KiB, so its post is a small one.
+/// The plaintext of a recall, about 500 loans of an address. Its padding makes it 16 KiB, so its
+/// post is a small one.
 pub const RECALL_MAX_BYTES: usize = 16_000;
-/// The last sweeps of its own that a lender names in a grant. An earlier one has long arrived or expired.
+/// The last sweeps of its own that a lender names in a grant. An earlier one has long arrived or
+/// expired.
 pub const SWEEPS_NAMED_MAX: usize = 8;
 /// The sweeps of a lender that a holder knows by their ids. It knows earlier ones by their time.
 pub(crate) const SWEEPS_REMEMBERED_MAX: usize = 32;
@@ -244,13 +275,16 @@ pub const KEPT_AHEAD_MAX: u64 = 64;
 pub(crate) const KEPT_AHEAD_MAX_BYTES: usize = 192 * 1024;
 /// The messages that we write to one peer in a day.
 pub const MESSAGES_SENT_A_DAY: u32 = 50;
-/// Our messages that wait for one peer. With [`KEPT_AHEAD_MAX`] they leave room for values and for a revocation.
+/// Our messages that wait for one peer. With [`KEPT_AHEAD_MAX`] they leave room for values and for
+/// a revocation.
 pub const MESSAGES_WAITING_MAX: usize = 20;
-/// A peer's messages that are stored or answered in a day. An honest one stays below: what waited, and two of its days.
+/// A peer's messages that are stored or answered in a day. An honest one stays below: what waited,
+/// and two of its days.
 pub const MESSAGES_HEARD_A_DAY: u32 = 200;
 /// The most devices that are linked or wait to be.
 pub const DEVICES_MAX: usize = 8;
-/// The loans that a device lists to another, by their encoded size. That is about 800 loans of an address.
+/// The loans that a device lists to another, by their encoded size. That is about 800 loans of an
+/// address.
 pub const DEVICE_LOANS_MAX_BYTES: usize = 96 * 1024;
 /// A longer detail, such as a name or a street, is not offered to another device.
 pub const DEVICE_DETAIL_MAX_BYTES: usize = 256;

@@ -1,4 +1,5 @@
-//! The names that markets use: categories, areas, boards, boxes, and a market's own address (`docs/PROTOCOL.md` §24).
+//! The names that markets use: categories, areas, boards, boxes, and a market's own address
+//! (`docs/PROTOCOL.md` §24).
 
 use std::fmt;
 
@@ -60,7 +61,8 @@ impl Category {
     }
 }
 
-/// A rounded value that is computed at home, and can leave in place of the data behind it. Its word is its path.
+/// A rounded value that is computed at home, and can leave in place of the data behind it. Its word
+/// is its path.
 #[derive(
     Clone,
     Copy,
@@ -107,7 +109,8 @@ impl ComputedAnswer {
     }
 }
 
-/// A country such as `FR` (ISO 3166-1), or a part of it such as `FR-69`: the first two characters of its postcodes.
+/// A country such as `FR` (ISO 3166-1), or a part of it such as `FR-69`: the first two characters
+/// of its postcodes.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(try_from = "String")]
 pub struct Area(String);
@@ -146,7 +149,11 @@ impl TryFrom<String> for Area {
             [b'A'..=b'Z', b'A'..=b'Z']
                 | [b'A'..=b'Z', b'A'..=b'Z', b'-', b'A'..=b'Z' | b'0'..=b'9', b'A'..=b'Z' | b'0'..=b'9']
         );
-        if is_area { Ok(Self(text)) } else { Err("not an area") }
+        if is_area {
+            Ok(Self(text))
+        } else {
+            Err("not an area")
+        }
     }
 }
 
@@ -158,7 +165,18 @@ impl fmt::Display for Area {
 
 /// What a board holds.
 #[derive(
-    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, EnumString, IntoStaticStr,
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Hash,
+    Serialize,
+    Deserialize,
+    EnumString,
+    IntoStaticStr,
 )]
 #[strum(serialize_all = "snake_case")]
 pub enum BoardKind {
@@ -193,7 +211,11 @@ impl Board {
     /// The board of the country in which this area lies.
     #[must_use]
     pub fn of(kind: BoardKind, category: Category, area: &Area) -> Self {
-        Self { kind, category, country: area.country() }
+        Self {
+            kind,
+            category,
+            country: area.country(),
+        }
     }
 
     /// Reads the written form, and no other spelling.
@@ -201,19 +223,29 @@ impl Board {
     pub fn parse(text: &str) -> Option<Self> {
         let (kind, rest) = text.split_once('/')?;
         let (category, country) = rest.split_once('/')?;
-        let board = Self::of(BoardKind::parse(kind)?, Category::parse(category)?, &Area::parse(country)?);
+        let board = Self::of(
+            BoardKind::parse(kind)?,
+            Category::parse(category)?,
+            &Area::parse(country)?,
+        );
         (board.country.as_str() == country).then_some(board)
     }
 }
 
 impl fmt::Display for Board {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}/{}/{}", self.kind.as_str(), self.category.as_str(), self.country)
+        write!(
+            f,
+            "{}/{}/{}",
+            self.kind.as_str(),
+            self.category.as_str(),
+            self.country
+        )
     }
 }
 
-/// A market's address in its one spelling: `https://HOST[:PORT]`, in lower case and without a path. Plain `http` is
-/// allowed for this machine alone.
+/// A market's address in its one spelling: `https://HOST[:PORT]`, in lower case and without a path.
+/// Plain `http` is allowed for this machine alone.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(try_from = "String")]
 pub struct MarketUrl(String);
@@ -223,8 +255,15 @@ impl MarketUrl {
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
         let text = text.trim().trim_end_matches('/').to_ascii_lowercase();
-        let text = if text.contains("://") { text } else { format!("https://{text}") };
-        let text = text.strip_suffix(":443").filter(|_| text.starts_with("https")).unwrap_or(&text);
+        let text = if text.contains("://") {
+            text
+        } else {
+            format!("https://{text}")
+        };
+        let text = text
+            .strip_suffix(":443")
+            .filter(|_| text.starts_with("https"))
+            .unwrap_or(&text);
         Self::try_from(text.to_owned()).ok()
     }
 
@@ -245,18 +284,30 @@ impl TryFrom<String> for MarketUrl {
 
     fn try_from(text: String) -> Result<Self, Self::Error> {
         let (scheme, rest) = text.split_once("://").unwrap_or_default();
-        let (host, port) = rest.split_once(':').map_or((rest, None), |(host, port)| (host, Some(port)));
+        let (host, port) = rest
+            .split_once(':')
+            .map_or((rest, None), |(host, port)| (host, Some(port)));
         let is_label = |label: &str| {
-            !label.is_empty() && label.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-'))
+            !label.is_empty()
+                && label
+                    .bytes()
+                    .all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-'))
         };
-        let is_port = |port: &str| port.parse::<u16>().is_ok_and(|number| number > 0 && number.to_string() == port);
+        let is_port = |port: &str| {
+            port.parse::<u16>()
+                .is_ok_and(|number| number > 0 && number.to_string() == port)
+        };
         let is_allowed = match scheme {
             "https" => port != Some("443"),
             "http" => matches!(host, "localhost" | "127.0.0.1"),
             _ => false,
         };
         let is_url = is_allowed && host.split('.').all(is_label) && port.is_none_or(is_port);
-        if is_url && text.len() <= MARKET_URL_MAX_BYTES { Ok(Self(text)) } else { Err("not a market's address") }
+        if is_url && text.len() <= MARKET_URL_MAX_BYTES {
+            Ok(Self(text))
+        } else {
+            Err("not a market's address")
+        }
     }
 }
 
@@ -278,7 +329,8 @@ pub struct MarketAccess {
 pub enum NamedBy {
     /// Our own person added it, perhaps with the URL of a proxy.
     Us { proxy: Option<String> },
-    /// An invitation, a peer, a wish or an offer named it. It is contacted only at a public address.
+    /// An invitation, a peer, a wish or an offer named it. It is contacted only at a public
+    /// address.
     Others,
 }
 
@@ -291,13 +343,18 @@ impl BoxSecret {
         Self(*SecretKey::random(rng).expose())
     }
 
-    /// The secret of a seed's box at this market. It differs between markets, so that none can open a box at another.
+    /// The secret of a seed's box at this market. It differs between markets, so that none can open
+    /// a box at another.
     #[must_use]
     pub fn at(seed: &SecretKey, market: &MarketUrl) -> Self {
-        Self(hmac32(seed, &[b"allod/box-secret/1", market.as_str().as_bytes()]))
+        Self(hmac32(
+            seed,
+            &[b"allod/box-secret/1", market.as_str().as_bytes()],
+        ))
     }
 
-    /// The secret of a home's backup at this market. The 24 words give the same one without the home.
+    /// The secret of a home's backup at this market. The 24 words give the same one without the
+    /// home.
     #[must_use]
     pub fn of_backup(backup_key: &SecretKey, market: &MarketUrl) -> Self {
         Self::at(&backup_key.derive(b"allod/backup-box/1"), market)
@@ -353,20 +410,45 @@ mod tests {
 
     #[test]
     fn a_market_has_one_spelling() {
-        for typed in ["market.example", "HTTPS://Market.example/", "https://market.example:443"] {
-            assert_eq!(MarketUrl::parse(typed).unwrap().as_str(), "https://market.example");
+        for typed in [
+            "market.example",
+            "HTTPS://Market.example/",
+            "https://market.example:443",
+        ] {
+            assert_eq!(
+                MarketUrl::parse(typed).unwrap().as_str(),
+                "https://market.example"
+            );
         }
-        assert_eq!(MarketUrl::parse("http://127.0.0.1:8080").unwrap().host(), "127.0.0.1");
-        for bad in ["", "http://market.example", "a.example/path", "me@a.example", "a.example:08", "a..example"] {
+        assert_eq!(
+            MarketUrl::parse("http://127.0.0.1:8080").unwrap().host(),
+            "127.0.0.1"
+        );
+        for bad in [
+            "",
+            "http://market.example",
+            "a.example/path",
+            "me@a.example",
+            "a.example:08",
+            "a..example",
+        ] {
             assert_eq!(MarketUrl::parse(bad), None, "{bad}");
         }
     }
 
     #[test]
     fn a_board_is_of_a_whole_country_and_an_area_overlaps_its_country() {
-        assert_eq!(Board::parse("wishes/energy/FR").unwrap().to_string(), "wishes/energy/FR");
-        assert!(["wishes/energy/FR-69", "wishes/energy/fr", "wishes/gas/FR"].iter().all(|b| Board::parse(b).is_none()));
-        let [france, rhone, paris] = ["fr", "FR-69", "FR-75"].map(|area| Area::parse(area).unwrap());
+        assert_eq!(
+            Board::parse("wishes/energy/FR").unwrap().to_string(),
+            "wishes/energy/FR"
+        );
+        assert!(
+            ["wishes/energy/FR-69", "wishes/energy/fr", "wishes/gas/FR"]
+                .iter()
+                .all(|b| Board::parse(b).is_none())
+        );
+        let [france, rhone, paris] =
+            ["fr", "FR-69", "FR-75"].map(|area| Area::parse(area).unwrap());
         assert!(france.overlaps(&rhone) && rhone.overlaps(&france) && !rhone.overlaps(&paris));
     }
 }

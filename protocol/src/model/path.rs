@@ -1,8 +1,9 @@
-//! Paths of records (`kind/id`) and fields (`kind/id/field`), and selectors, which may have `*` as the id.
+//! Paths of records (`kind/id`) and fields (`kind/id/field`), and selectors, which may have `*` as
+//! the id.
 //!
-//! Kind and field are `[a-z][a-z0-9_.-]{0,63}`. An id is 1 to 128 bytes of NFC text without `/ * =`, spaces or control
-//! characters, which [`RecordId::escape`] percent-encodes. The built-in field `id` holds the record's own id, and is
-//! lent only by name. See `docs/PROTOCOL.md` §4.1.
+//! Kind and field are `[a-z][a-z0-9_.-]{0,63}`. An id is 1 to 128 bytes of NFC text without
+//! `/ * =`, spaces or control characters, which [`RecordId::escape`] percent-encodes. The built-in
+//! field `id` holds the record's own id, and is lent only by name. See `docs/PROTOCOL.md` §4.1.
 //!
 //! Every read decodes and copies several paths, so their parts are stored inline if they are short.
 
@@ -20,8 +21,8 @@ pub const ID_FIELD: &str = "id";
 /// The suffix of the field that holds the criteria of a concluded field.
 pub const CONCLUDED: &str = ".concluded";
 
-/// The kind of what a person fills in for one company alone. A record's id is that of the relationship, and the company
-/// asks for `only_for/*/NAME`.
+/// The kind of what a person fills in for one company alone. A record's id is that of the
+/// relationship, and the company asks for `only_for/*/NAME`.
 pub const ONLY_FOR: &str = "only_for";
 
 /// Why a text is not a path.
@@ -34,7 +35,9 @@ pub enum PathError {
     #[error("\"{0}\" is not a name: a to z, then a to z, 0 to 9, _ . -, 64 at most")]
     Name(String),
     /// The id is empty, too long, or holds a character that must be escaped.
-    #[error("\"{0}\" is not a record id: 1 to 128 bytes without / * = spaces or control characters")]
+    #[error(
+        "\"{0}\" is not a record id: 1 to 128 bytes without / * = spaces or control characters"
+    )]
     Id(String),
 }
 
@@ -124,12 +127,20 @@ impl RecordId {
     /// Parses an id, and normalises it to NFC.
     pub fn parse(text: &str) -> Result<Self, PathError> {
         // ASCII is always NFC.
-        let text = if text.is_ascii() { SmolStr::new(text) } else { text.nfc().collect() };
-        if is_id(&text) { Ok(Self(text)) } else { Err(PathError::Id(text.into())) }
+        let text = if text.is_ascii() {
+            SmolStr::new(text)
+        } else {
+            text.nfc().collect()
+        };
+        if is_id(&text) {
+            Ok(Self(text))
+        } else {
+            Err(PathError::Id(text.into()))
+        }
     }
 
-    /// Makes an id from any text. It percent-encodes `%` and forbidden characters, and cuts a long text at a character
-    /// boundary.
+    /// Makes an id from any text. It percent-encodes `%` and forbidden characters, and cuts a long
+    /// text at a character boundary.
     ///
     /// # Errors
     /// [`PathError::Id`] if the text is empty.
@@ -141,7 +152,12 @@ impl RecordId {
                 next.push(character);
             } else {
                 let mut utf8 = [0; 4];
-                next.extend(character.encode_utf8(&mut utf8).bytes().map(percent_encoding::percent_encode_byte));
+                next.extend(
+                    character
+                        .encode_utf8(&mut utf8)
+                        .bytes()
+                        .map(percent_encoding::percent_encode_byte),
+                );
             }
             if escaped.len() + next.len() > RECORD_ID_MAX_BYTES {
                 break;
@@ -172,7 +188,11 @@ impl TryFrom<SmolStr> for RecordId {
     /// Refuses text that is not NFC, since the sender of an id has to normalise it.
     fn try_from(text: SmolStr) -> Result<Self, PathError> {
         let is_nfc = text.is_ascii() || text.nfc().eq(text.chars());
-        if is_nfc && is_id(&text) { Ok(Self(text)) } else { Err(PathError::Id(text.into())) }
+        if is_nfc && is_id(&text) {
+            Ok(Self(text))
+        } else {
+            Err(PathError::Id(text.into()))
+        }
     }
 }
 
@@ -199,7 +219,10 @@ impl RecordPath {
     /// The path of one of this record's fields.
     #[must_use]
     pub fn field(&self, field: FieldName) -> FieldPath {
-        FieldPath { record: self.clone(), field }
+        FieldPath {
+            record: self.clone(),
+            field,
+        }
     }
 }
 
@@ -211,7 +234,10 @@ impl FromStr for RecordPath {
         if id.contains('/') {
             return Err(PathError::Shape);
         }
-        Ok(Self { kind: Kind::parse(kind)?, id: RecordId::parse(id)? })
+        Ok(Self {
+            kind: Kind::parse(kind)?,
+            id: RecordId::parse(id)?,
+        })
     }
 }
 
@@ -236,7 +262,10 @@ impl FromStr for FieldPath {
         if !record.contains('/') {
             return Err(PathError::Shape);
         }
-        Ok(Self { record: record.parse()?, field: FieldName::parse(field)? })
+        Ok(Self {
+            record: record.parse()?,
+            field: FieldName::parse(field)?,
+        })
     }
 }
 
@@ -250,7 +279,14 @@ impl FieldPath {
     /// Its text. This avoids `fmt`, because every read needs it.
     #[must_use]
     pub fn text(&self) -> String {
-        [self.record.kind.as_str(), "/", self.record.id.as_str(), "/", self.field.as_str()].concat()
+        [
+            self.record.kind.as_str(),
+            "/",
+            self.record.id.as_str(),
+            "/",
+            self.field.as_str(),
+        ]
+        .concat()
     }
 }
 
@@ -305,7 +341,8 @@ impl Selector {
         }
     }
 
-    /// Whether it names one record of the kind [`ONLY_FOR`]. Those are only asked for and lent under a `*`.
+    /// Whether it names one record of the kind [`ONLY_FOR`]. Those are only asked for and lent
+    /// under a `*`.
     #[must_use]
     pub fn names_one_companys_record(&self) -> bool {
         matches!(self, Self::Field(path) if path.record.kind.as_str() == ONLY_FOR)
@@ -336,7 +373,10 @@ impl FromStr for Selector {
     fn from_str(text: &str) -> Result<Self, PathError> {
         let parts: Vec<_> = text.split('/').collect();
         match parts[..] {
-            [kind, "*", field] => Ok(Self::Column { kind: Kind::parse(kind)?, field: FieldName::parse(field)? }),
+            [kind, "*", field] => Ok(Self::Column {
+                kind: Kind::parse(kind)?,
+                field: FieldName::parse(field)?,
+            }),
             [_, _, _] => text.parse().map(Self::Field),
             _ => Err(PathError::Shape),
         }
@@ -354,9 +394,13 @@ impl Selector {
     #[must_use]
     pub fn pieces(&self) -> [&str; 5] {
         match self {
-            Self::Field(FieldPath { record, field }) => {
-                [record.kind.as_str(), "/", record.id.as_str(), "/", field.as_str()]
-            }
+            Self::Field(FieldPath { record, field }) => [
+                record.kind.as_str(),
+                "/",
+                record.id.as_str(),
+                "/",
+                field.as_str(),
+            ],
             Self::Column { kind, field } => [kind.as_str(), "/*/", field.as_str(), "", ""],
         }
     }
@@ -374,10 +418,20 @@ mod tests {
 
     #[test]
     fn paths_read_and_print_the_same() {
-        for text in ["contact/me/city", "transaction/2026-03-14-0007/amount", "document/café/title"] {
+        for text in [
+            "contact/me/city",
+            "transaction/2026-03-14-0007/amount",
+            "document/café/title",
+        ] {
             assert_eq!(text.parse::<FieldPath>().unwrap().to_string(), text);
         }
-        assert_eq!("transaction/*/amount".parse::<Selector>().unwrap().to_string(), "transaction/*/amount");
+        assert_eq!(
+            "transaction/*/amount"
+                .parse::<Selector>()
+                .unwrap()
+                .to_string(),
+            "transaction/*/amount"
+        );
     }
 
     #[test]
@@ -385,10 +439,22 @@ mod tests {
         assert_eq!("contact".parse::<FieldPath>(), Err(PathError::Shape));
         assert_eq!("contact/me".parse::<FieldPath>(), Err(PathError::Shape));
         assert_eq!("a/b/c/d".parse::<FieldPath>(), Err(PathError::Shape));
-        assert!(matches!("Contact/me/city".parse::<FieldPath>(), Err(PathError::Name(_))));
-        assert!(matches!("contact/a b/city".parse::<FieldPath>(), Err(PathError::Id(_))));
-        assert!(matches!("contact/*/city".parse::<FieldPath>(), Err(PathError::Id(_))));
-        assert!(matches!("contact//city".parse::<FieldPath>(), Err(PathError::Id(_))));
+        assert!(matches!(
+            "Contact/me/city".parse::<FieldPath>(),
+            Err(PathError::Name(_))
+        ));
+        assert!(matches!(
+            "contact/a b/city".parse::<FieldPath>(),
+            Err(PathError::Id(_))
+        ));
+        assert!(matches!(
+            "contact/*/city".parse::<FieldPath>(),
+            Err(PathError::Id(_))
+        ));
+        assert!(matches!(
+            "contact//city".parse::<FieldPath>(),
+            Err(PathError::Id(_))
+        ));
         let long = format!("contact/{}/city", "x".repeat(129));
         assert!(matches!(long.parse::<FieldPath>(), Err(PathError::Id(_))));
     }
@@ -398,7 +464,10 @@ mod tests {
         let composed: RecordPath = "contact/caf\u{e9}".parse().unwrap();
         let decomposed: RecordPath = "contact/cafe\u{301}".parse().unwrap();
         assert_eq!(composed, decomposed);
-        assert!(RecordId::try_from(SmolStr::new("cafe\u{301}")).is_err(), "from elsewhere it must be NFC already");
+        assert!(
+            RecordId::try_from(SmolStr::new("cafe\u{301}")).is_err(),
+            "from elsewhere it must be NFC already"
+        );
     }
 
     #[test]
@@ -411,7 +480,10 @@ mod tests {
 
     #[test]
     fn any_text_can_be_escaped_into_an_id() {
-        assert_eq!(RecordId::escape("a b/c=*%").unwrap().as_str(), "a%20b%2Fc%3D%2A%25");
+        assert_eq!(
+            RecordId::escape("a b/c=*%").unwrap().as_str(),
+            "a%20b%2Fc%3D%2A%25"
+        );
         assert!(RecordId::escape(&"é".repeat(100)).unwrap().as_str().len() <= RECORD_ID_MAX_BYTES);
         assert!(RecordId::escape("").is_err());
     }

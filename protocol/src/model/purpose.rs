@@ -1,14 +1,15 @@
 //! Purposes of lending, a fixed set of W3C DPV 2.3 terms (`docs/PROTOCOL.md` §4.2).
 //!
-//! What is lent for one purpose is not lent for another. A purpose is sent as its term. An unknown term from a newer
-//! peer is kept and shown as it is, but our side can neither ask nor lend for it.
+//! What is lent for one purpose is not lent for another. A purpose is sent as its term. An unknown
+//! term from a newer peer is kept and shown as it is, but our side can neither ask nor lend for it.
 
 use std::fmt;
 
 use serde::{Deserialize, Serialize};
 use unicode_normalization::UnicodeNormalization;
 
-/// The terms, with the short words that people type for them. Source: <https://w3id.org/dpv> 2.3, section Purposes.
+/// The terms, with the short words that people type for them. Source: <https://w3id.org/dpv> 2.3,
+/// section Purposes.
 const TERMS: &[(&str, &[&str])] = &[
     ("RequestedServiceProvision", &["service", "servicedelivery"]),
     ("DeliveryOfGoods", &["delivery", "livraison"]),
@@ -20,7 +21,10 @@ const TERMS: &[(&str, &[&str])] = &[
     ("AgeVerification", &["age"]),
     ("FraudPreventionAndDetection", &["fraud"]),
     ("LegalCompliance", &["legal"]),
-    ("ServicePersonalisation", &["personalisation", "personalization"]),
+    (
+        "ServicePersonalisation",
+        &["personalisation", "personalization"],
+    ),
     ("PersonalisedBenefits", &["benefits"]),
     ("ProvideProductRecommendations", &["recommendations"]),
     ("ServiceUsageAnalytics", &["analytics"]),
@@ -51,14 +55,16 @@ impl Purpose {
         TERMS.iter().map(|(term, words)| (*term, words[0]))
     }
 
-    /// Parses a term or one of its short words. Case, accents, hyphens and the prefix `dpv:` are ignored.
+    /// Parses a term or one of its short words. Case, accents, hyphens and the prefix `dpv:` are
+    /// ignored.
     ///
     /// # Errors
     /// The three nearest terms, best first.
     pub fn parse(word: &str) -> Result<Self, Vec<&'static str>> {
         let plain = plain(word.strip_prefix("dpv:").unwrap_or(word));
-        let found =
-            TERMS.iter().find(|(term, words)| plain == term.to_ascii_lowercase() || words.contains(&plain.as_str()));
+        let found = TERMS.iter().find(|(term, words)| {
+            plain == term.to_ascii_lowercase() || words.contains(&plain.as_str())
+        });
         match found {
             Some((term, _)) => Ok(Self((*term).to_owned())),
             None => Err(nearest(&plain)),
@@ -80,7 +86,8 @@ impl Purpose {
     /// Whether it has the form of a term: 1 to 64 ASCII letters and digits.
     #[must_use]
     pub(crate) fn is_well_formed(&self) -> bool {
-        (1..=Self::MAX_BYTES).contains(&self.0.len()) && self.0.bytes().all(|b| b.is_ascii_alphanumeric())
+        (1..=Self::MAX_BYTES).contains(&self.0.len())
+            && self.0.bytes().all(|b| b.is_ascii_alphanumeric())
     }
 }
 
@@ -90,9 +97,13 @@ impl fmt::Display for Purpose {
     }
 }
 
-/// Keeps only letters and digits, in lower case. NFD separates accents from their letters, so they are dropped.
+/// Keeps only letters and digits, in lower case. NFD separates accents from their letters, so they
+/// are dropped.
 fn plain(word: &str) -> String {
-    word.nfd().filter(char::is_ascii_alphanumeric).map(|c| c.to_ascii_lowercase()).collect()
+    word.nfd()
+        .filter(char::is_ascii_alphanumeric)
+        .map(|c| c.to_ascii_lowercase())
+        .collect()
 }
 
 fn nearest(word: &str) -> Vec<&'static str> {
@@ -122,11 +133,18 @@ fn nearest(word: &str) -> Vec<&'static str> {
 /// The trigrams that both words share, as a percentage of the shorter word's.
 fn shared_pieces(one: &str, other: &str) -> usize {
     let pieces = |word: &str| -> Vec<String> {
-        word.as_bytes().windows(3).map(|w| String::from_utf8_lossy(w).into_owned()).collect()
+        word.as_bytes()
+            .windows(3)
+            .map(|w| String::from_utf8_lossy(w).into_owned())
+            .collect()
     };
     let (one, other) = (pieces(one), pieces(other));
     let least = one.len().min(other.len());
-    let shared = one.iter().filter(|piece| other.contains(piece)).count().min(least);
+    let shared = one
+        .iter()
+        .filter(|piece| other.contains(piece))
+        .count()
+        .min(least);
     (shared * 100).checked_div(least).unwrap_or(0)
 }
 
@@ -137,14 +155,28 @@ mod tests {
     #[test]
     fn a_french_word_is_read_with_its_accents_and_without() {
         for word in ["identité", "identite", "Identité"] {
-            assert_eq!(Purpose::parse(word).unwrap().as_str(), "IdentityVerification", "{word}");
+            assert_eq!(
+                Purpose::parse(word).unwrap().as_str(),
+                "IdentityVerification",
+                "{word}"
+            );
         }
     }
 
     #[test]
     fn terms_and_their_short_words_are_read() {
-        for word in ["DeliveryOfGoods", "deliveryofgoods", "dpv:DeliveryOfGoods", "delivery", "delivery-of-goods"] {
-            assert_eq!(Purpose::parse(word).unwrap().as_str(), "DeliveryOfGoods", "{word}");
+        for word in [
+            "DeliveryOfGoods",
+            "deliveryofgoods",
+            "dpv:DeliveryOfGoods",
+            "delivery",
+            "delivery-of-goods",
+        ] {
+            assert_eq!(
+                Purpose::parse(word).unwrap().as_str(),
+                "DeliveryOfGoods",
+                "{word}"
+            );
         }
     }
 
@@ -159,8 +191,14 @@ mod tests {
 
     #[test]
     fn an_unknown_word_is_refused_with_the_nearest_terms_first() {
-        assert_eq!(Purpose::parse("adverts").unwrap_err()[0], "TargetedAdvertising");
-        assert_eq!(Purpose::parse("deliverey").unwrap_err()[0], "DeliveryOfGoods");
+        assert_eq!(
+            Purpose::parse("adverts").unwrap_err()[0],
+            "TargetedAdvertising"
+        );
+        assert_eq!(
+            Purpose::parse("deliverey").unwrap_err()[0],
+            "DeliveryOfGoods"
+        );
         assert_eq!(Purpose::parse("").unwrap_err().len(), 3);
     }
 }

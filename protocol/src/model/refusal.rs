@@ -1,7 +1,7 @@
 //! The reasons for which a command is refused.
 //!
-//! Each case has a stable code for programs, named facts, and the id of its two lines in the node's message catalogues.
-//! No case holds a field's value.
+//! Each case has a stable code for programs, named facts, and the id of its two lines in the node's
+//! message catalogues. No case holds a field's value.
 
 use strum::{EnumIter, EnumString, IntoStaticStr};
 
@@ -61,7 +61,12 @@ impl Code {
             Self::Locked => 6,
             Self::Damaged | Self::Forked => 7,
             Self::Unreachable | Self::Untrusted => 8,
-            Self::Invalid | Self::Conflict | Self::TooLarge | Self::AlreadyExists | Self::Failed | Self::Rejected => 1,
+            Self::Invalid
+            | Self::Conflict
+            | Self::TooLarge
+            | Self::AlreadyExists
+            | Self::Failed
+            | Self::Rejected => 1,
         }
     }
 }
@@ -74,8 +79,8 @@ pub enum Fact {
     Time(Timestamp),
 }
 
-/// Declares an enum whose cases are messages: each has an id in the catalogues, typed facts and, if it ends a command,
-/// a [`Code`].
+/// Declares an enum whose cases are messages: each has an id in the catalogues, typed facts and, if
+/// it ends a command, a [`Code`].
 #[macro_export]
 macro_rules! refusals {
     ($(#[$of:meta])* $type:ident:
@@ -156,7 +161,8 @@ refusals! {
     AboutTaken { record: Text, about: Text, name: Text } = "about-taken", Conflict;
     /// No customer has this word as an account, a typed name or an id.
     AboutUnknown { name: Text } = "about-unknown", NotFound;
-    /// The word is a petname that the company is not known to have chosen. `account` is that peer's, or empty.
+    /// The word is a petname that the company is not known to have chosen. `account` is that
+    /// peer's, or empty.
     AboutNotChosen { name: Text, id: Text, account: Text } = "about-not-chosen", NotFound;
     /// The company chose the word for several relationships, and `id` is the oldest of them.
     AboutSeveral { name: Text, fits: Text, id: Text } = "about-several", Usage;
@@ -223,7 +229,8 @@ refusals! {
     NoSuchImport { id: Text } = "no-such-import", NotFound;
     /// The import was undone before.
     ImportIsUndone { id: Text, at: Time } = "import-is-undone", Conflict;
-    /// No case has that id. Here and below, `verb` is the `allod` command that lists the cases of its type.
+    /// No case has that id. Here and below, `verb` is the `allod` command that lists the cases of
+    /// its type.
     NoSuchCase { id: Text, verb: Text } = "no-such-case", NotFound;
     /// The case has ended.
     CaseIsOver { id: Text, verb: Text } = "case-is-over", Conflict;
@@ -237,7 +244,8 @@ refusals! {
     CannotExtend { id: Text } = "cannot-extend", Conflict;
     /// A refusal, a partial answer or an extension comes without a reason.
     NeedsGround { } = "needs-ground", Usage;
-    /// A conclusion has no criteria, or is not about a single peer, so that no answer would include it.
+    /// A conclusion has no criteria, or is not about a single peer, so that no answer would include
+    /// it.
     ConcludedAboutWhom { record: Text } = "concluded-about-whom", Usage;
     /// An answer is to keep something that the company does not hold about the person.
     NothingToKeep { path: Text, id: Text } = "rights-nothing-to-keep", NotFound;
@@ -465,7 +473,8 @@ refusals! {
     OlderCopy { peer: Text } = "older-copy", Forked;
     /// We are already connected with the inviter, under this name.
     ConnectedAlready { peer: Text } = "connected-already", AlreadyExists;
-    /// The other side broke off before the words were shown. A node that is already connected with us does that.
+    /// The other side broke off before the words were shown. A node that is already connected with
+    /// us does that.
     BrokenOff { } = "broken-off", Declined;
     /// The peer has not said that it reads what would be sent.
     PeerTooOld { peer: Text } = "peer-too-old", Conflict;
@@ -527,7 +536,8 @@ refusals! {
     NoBackupWaits { peer: Text } = "no-backup-waits", Conflict;
     /// This home was restored, and the peer has not synced since.
     NotHeardYet { peer: Text } = "not-heard-yet", Unreachable;
-    /// This home was restored, and what this peer lends may have been taken back since the backup was made.
+    /// This home was restored, and what this peer lends may have been taken back since the backup
+    /// was made.
     LentNotHeard { peer: Text } = "lent-not-heard", LeaseOver;
     /// Nothing is suspended towards this peer.
     NotSuspended { peer: Text } = "not-suspended", Conflict;
@@ -567,13 +577,19 @@ refusals! {
 impl Refusal {
     /// Refuses a beginning that fits all these ids.
     pub(crate) fn ambiguous(beginning: &str, ids: impl Iterator<Item = String>) -> Self {
-        Self::Ambiguous { beginning: beginning.to_owned(), fits: some_of(ids) }
+        Self::Ambiguous {
+            beginning: beginning.to_owned(),
+            fits: some_of(ids),
+        }
     }
 
     /// The refusal for a text that is not a path.
     #[must_use]
     pub fn bad_path(path: &str, error: &PathError) -> Self {
-        Self::BadPath { path: path.to_owned(), why: error.to_string() }
+        Self::BadPath {
+            path: path.to_owned(),
+            why: error.to_string(),
+        }
     }
 
     /// The refusal for an invalid value.
@@ -581,17 +597,28 @@ impl Refusal {
     pub fn bad_value(path: &str, error: &ValueError) -> Self {
         let path = path.to_owned();
         match error {
-            ValueError::NotA { expected, .. } => Self::BadValue { path, expected: expected.to_string() },
-            ValueError::TooLarge { bytes } => {
-                Self::ValueTooLarge { path, bytes: u64::try_from(*bytes).unwrap_or(u64::MAX) }
-            }
+            ValueError::NotA { expected, .. } => Self::BadValue {
+                path,
+                expected: expected.to_string(),
+            },
+            ValueError::TooLarge { bytes } => Self::ValueTooLarge {
+                path,
+                bytes: u64::try_from(*bytes).unwrap_or(u64::MAX),
+            },
             ValueError::Shape => Self::BadShape { path },
         }
     }
 
     /// Refuses a text of more than `most` bytes.
     pub(crate) fn check_length(what: &str, text: &str, most: usize) -> Result<(), Self> {
-        if text.len() > most { Err(Self::TextTooLong { what: what.to_owned(), most: most as u64 }) } else { Ok(()) }
+        if text.len() > most {
+            Err(Self::TextTooLong {
+                what: what.to_owned(),
+                most: most as u64,
+            })
+        } else {
+            Ok(())
+        }
     }
 }
 

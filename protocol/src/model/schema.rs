@@ -1,10 +1,11 @@
 //! Built-in schemas: the names, types and labels of the fields of well-known kinds.
 //!
-//! A schema only advises, so kinds and fields without one are stored all the same. It decides the type of an untyped
-//! value, the field name of an imported column, and the labels on a screen. Each version is its own file under
-//! `schemas/`, so an old version never changes its meaning.
+//! A schema only advises, so kinds and fields without one are stored all the same. It decides the
+//! type of an untyped value, the field name of an imported column, and the labels on a screen. Each
+//! version is its own file under `schemas/`, so an old version never changes its meaning.
 //!
-//! Further values of a field are numbered (`email`, `email_2`, `email_3`), and share its definition.
+//! Further values of a field are numbered (`email`, `email_2`, `email_3`), and share its
+//! definition.
 
 use std::sync::LazyLock;
 
@@ -35,7 +36,9 @@ const FILES: [&str; 13] = [
 static BUILT_IN: LazyLock<Vec<Schema>> = LazyLock::new(|| {
     FILES
         .iter()
-        .map(|file| toml::from_str(file).expect("every built-in schema is read by a test of this file"))
+        .map(|file| {
+            toml::from_str(file).expect("every built-in schema is read by a test of this file")
+        })
         .collect()
 });
 
@@ -51,14 +54,16 @@ pub struct Schema {
     pub en: String,
     /// The kind in French.
     pub fr: String,
-    /// The sets of fields that identify a record to a person, best first. The first set that a record has names it. It
-    /// is never an assigned number, and is empty for kinds such as transactions.
+    /// The sets of fields that identify a record to a person, best first. The first set that a
+    /// record has names it. It is never an assigned number, and is empty for kinds such as
+    /// transactions.
     #[serde(default)]
     pub key: Vec<Vec<FieldName>>,
     /// The fields that are delicate ([`is_delicate`]).
     #[serde(default)]
     delicate: Vec<String>,
-    /// For a kind that holds other people's data: the id of the one record that is the person's own.
+    /// For a kind that holds other people's data: the id of the one record that is the person's
+    /// own.
     delicate_except: Option<String>,
     /// The fields, in the order in which a screen shows them.
     pub fields: Vec<Field>,
@@ -80,7 +85,8 @@ pub struct Field {
     /// Its aliases in other programs' exports, written as field names.
     #[serde(default)]
     pub also: Vec<String>,
-    /// The century of years written with two digits, where such files leave no doubt: 20 for 2000 to 2099.
+    /// The century of years written with two digits, where such files leave no doubt: 20 for 2000
+    /// to 2099.
     #[serde(default)]
     pub century: Option<u8>,
 }
@@ -100,7 +106,10 @@ impl Schema {
     /// The newest built-in schema of a kind.
     #[must_use]
     pub fn of(kind: &Kind) -> Option<&'static Self> {
-        BUILT_IN.iter().filter(|schema| schema.kind == *kind).max_by_key(|schema| schema.version)
+        BUILT_IN
+            .iter()
+            .filter(|schema| schema.kind == *kind)
+            .max_by_key(|schema| schema.version)
     }
 
     /// Kind and version in one word: `contact.v1`.
@@ -116,22 +125,26 @@ impl Schema {
         line(name.as_str()).or_else(|| line(unnumbered(name.as_str())?))
     }
 
-    /// The field that has this alias or French label. Returns `None` for one of the schema's own names.
+    /// The field that has this alias or French label. Returns `None` for one of the schema's own
+    /// names.
     #[must_use]
     pub fn meant_by(&self, foreign: &FieldName) -> Option<&Field> {
         if self.field(foreign).is_some() {
             return None;
         }
         let name = foreign.as_str();
-        self.fields
-            .iter()
-            .find(|field| field.fr.eq_ignore_ascii_case(name) || field.also.iter().any(|other| other == name))
+        self.fields.iter().find(|field| {
+            field.fr.eq_ignore_ascii_case(name) || field.also.iter().any(|other| other == name)
+        })
     }
 
     /// Whether `name` is `field` itself or an alias of it.
     #[must_use]
     pub fn is_called(&self, field: &FieldName, name: &FieldName) -> bool {
-        field == name || self.meant_by(name).is_some_and(|meant| meant.name == *field)
+        field == name
+            || self
+                .meant_by(name)
+                .is_some_and(|meant| meant.name == *field)
     }
 
     /// The type of a field.
@@ -141,8 +154,8 @@ impl Schema {
     }
 }
 
-/// Whether a field is about health, an identity or account number, a place where somebody was, or another person. `id`
-/// may be `*`.
+/// Whether a field is about health, an identity or account number, a place where somebody was, or
+/// another person. `id` may be `*`.
 ///
 /// A delicate field needs its own consent, is never preselected, and is named in no notification.
 #[must_use]
@@ -152,16 +165,21 @@ pub fn is_delicate(kind: &Kind, id: &str, field: &FieldName) -> bool {
         words: Vec<String>,
     }
     static WORDS: LazyLock<Vec<String>> = LazyLock::new(|| {
-        let file: Delicate =
-            toml::from_str(include_str!("../../schemas/delicate.toml")).expect("a test reads this file");
+        let file: Delicate = toml::from_str(include_str!("../../schemas/delicate.toml"))
+            .expect("a test reads this file");
         file.words.iter().map(|word| format!("_{word}_")).collect()
     });
     let base = field.as_str().split('.').next().unwrap_or_default();
     let is_marked = Schema::of(kind).is_some_and(|schema| {
         schema.delicate_except.as_ref().is_some_and(|own| own != id)
-            || schema.delicate.iter().any(|marked| marked == unnumbered(base).unwrap_or(base))
+            || schema
+                .delicate
+                .iter()
+                .any(|marked| marked == unnumbered(base).unwrap_or(base))
     });
-    let names = format!("_{kind}_{id}_{field}_").to_lowercase().replace(['-', '.'], "_");
+    let names = format!("_{kind}_{id}_{field}_")
+        .to_lowercase()
+        .replace(['-', '.'], "_");
     is_marked || WORDS.iter().any(|word| names.contains(word))
 }
 
@@ -170,20 +188,34 @@ impl Selector {
     #[must_use]
     pub fn is_delicate(&self) -> bool {
         match self {
-            Self::Field(path) if ComputedAnswer::at(path).is_some_and(ComputedAnswer::is_delicate) => true,
-            Self::Field(path) => is_delicate(&path.record.kind, path.record.id.as_str(), &path.field),
+            Self::Field(path)
+                if ComputedAnswer::at(path).is_some_and(ComputedAnswer::is_delicate) =>
+            {
+                true
+            }
+            Self::Field(path) => {
+                is_delicate(&path.record.kind, path.record.id.as_str(), &path.field)
+            }
             Self::Column { kind, field } => is_delicate(kind, "*", field),
         }
     }
 }
 
 impl Kind {
-    /// Whether Allod keeps the person's own affairs in this kind. Such records can't be asked for, lent or given.
+    /// Whether Allod keeps the person's own affairs in this kind. Such records can't be asked for,
+    /// lent or given.
     #[must_use]
     pub fn is_reserved(&self) -> bool {
         matches!(
             self.as_str(),
-            "company" | "request" | "terms" | "rule" | "intent" | "renewal" | "answer_file" | "waiting_document"
+            "company"
+                | "request"
+                | "terms"
+                | "rule"
+                | "intent"
+                | "renewal"
+                | "answer_file"
+                | "waiting_document"
         )
     }
 }
@@ -191,7 +223,8 @@ impl Kind {
 /// Strips a number from 2 upwards, so `email_2` gives `email`. Returns `None` if the name has none.
 pub(crate) fn unnumbered(name: &str) -> Option<&str> {
     let (base, number) = name.rsplit_once('_')?;
-    let counts = !number.starts_with('0') && number != "1" && number.bytes().all(|b| b.is_ascii_digit());
+    let counts =
+        !number.starts_with('0') && number != "1" && number.bytes().all(|b| b.is_ascii_digit());
     (counts && !number.is_empty()).then_some(base)
 }
 
@@ -216,7 +249,11 @@ mod tests {
         let plain = "contact/me/street contact/me/email identity/card/over_18 transaction/*/amount order/*/shipping";
         for (selectors, expected) in [(delicate, true), (plain, false)] {
             for selector in selectors.split(' ') {
-                assert_eq!(selector.parse::<Selector>().unwrap().is_delicate(), expected, "{selector}");
+                assert_eq!(
+                    selector.parse::<Selector>().unwrap().is_delicate(),
+                    expected,
+                    "{selector}"
+                );
             }
         }
     }
@@ -244,19 +281,30 @@ mod tests {
         );
         for schema in Schema::all() {
             let names: BTreeSet<_> = schema.fields.iter().map(|field| &field.name).collect();
-            assert_eq!(names.len(), schema.fields.len(), "{}: a name twice", schema.kind);
+            assert_eq!(
+                names.len(),
+                schema.fields.len(),
+                "{}: a name twice",
+                schema.kind
+            );
             assert!(
                 schema.key.iter().flatten().all(|key| names.contains(key)),
                 "{}: a key that is no field",
                 schema.kind
             );
             assert!(
-                schema.fields.iter().all(|field| !field.name.is_id() && !field.en.is_empty() && !field.fr.is_empty())
+                schema.fields.iter().all(|field| !field.name.is_id()
+                    && !field.en.is_empty()
+                    && !field.fr.is_empty())
             );
             let mut others = BTreeSet::new();
             for other in schema.fields.iter().flat_map(|field| &field.also) {
                 let name = FieldName::parse(other).unwrap();
-                assert!(!names.contains(&name), "{}: {other} is a field already", schema.kind);
+                assert!(
+                    !names.contains(&name),
+                    "{}: {other} is a field already",
+                    schema.kind
+                );
                 assert!(others.insert(name), "{}: {other} twice", schema.kind);
             }
         }
@@ -267,7 +315,14 @@ mod tests {
         assert_eq!(type_of("contact", "birthday"), Some(Type::Date));
         assert_eq!(type_of("contact", "birthday_2"), Some(Type::Date));
         assert_eq!(type_of("transaction", "amount"), Some(Type::Decimal));
-        for no_number in ["birthday_", "birthday_1", "birthday_02", "birthday_x", "birthday.2", "shoe_size"] {
+        for no_number in [
+            "birthday_",
+            "birthday_1",
+            "birthday_02",
+            "birthday_x",
+            "birthday.2",
+            "shoe_size",
+        ] {
             assert_eq!(type_of("contact", no_number), None, "{no_number}");
         }
     }

@@ -1,11 +1,14 @@
 //! Suggestions for a mistyped name.
 
-/// The name closest to the typed one, if any is close enough. Swapping two neighbouring letters is one edit.
+/// The name closest to the typed one, if any is close enough. Swapping two neighbouring letters is
+/// one edit.
 pub(crate) fn nearest<'a>(typed: &str, names: impl Iterator<Item = &'a str>) -> Option<String> {
     let plain = typed.to_lowercase();
     names
         .map(|name| (strsim::osa_distance(&name.to_lowercase(), &plain), name))
-        .filter(|(distance, _)| *distance <= 2.max(plain.len() / 3) && *distance < plain.chars().count().max(1))
+        .filter(|(distance, _)| {
+            *distance <= 2.max(plain.len() / 3) && *distance < plain.chars().count().max(1)
+        })
         .min()
         .map(|(_, name)| name.to_owned())
 }
@@ -26,7 +29,11 @@ mod tests {
             ("acme", None),
             ("", None),
         ] {
-            assert_eq!(nearest(typed, names.into_iter()).as_deref(), meant, "{typed}");
+            assert_eq!(
+                nearest(typed, names.into_iter()).as_deref(),
+                meant,
+                "{typed}"
+            );
         }
     }
 }

@@ -1,7 +1,8 @@
 //! Timestamps and clock readings, which the caller passes in since this crate reads no clock.
 //!
-//! Times that are stored, signed or compared between nodes are milliseconds since 1970 (UTC). Every step gets a reading
-//! of the wall clock and of the monotonic clock. A restart resets the latter, so nothing stored depends on it.
+//! Times that are stored, signed or compared between nodes are milliseconds since 1970 (UTC). Every
+//! step gets a reading of the wall clock and of the monotonic clock. A restart resets the latter,
+//! so nothing stored depends on it.
 
 use std::time::Duration;
 
@@ -10,14 +11,21 @@ use serde::{Deserialize, Serialize};
 use crate::model::value::{Moment, Scalar, Value};
 
 /// Milliseconds since 1970-01-01T00:00:00Z.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, Default)]
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, Default,
+)]
 pub struct Timestamp(u64);
 
 impl From<Timestamp> for Value {
-    /// A peer can put any date on its entries, and one that is out of range becomes the start of 1970.
+    /// A peer can put any date on its entries, and one that is out of range becomes the start
+    /// of 1970.
     fn from(at: Timestamp) -> Self {
-        let micros = i64::try_from(at.as_millis()).ok().and_then(|millis| millis.checked_mul(1_000));
-        let moment = micros.and_then(Moment::from_micros).or(Moment::from_micros(0));
+        let micros = i64::try_from(at.as_millis())
+            .ok()
+            .and_then(|millis| millis.checked_mul(1_000));
+        let moment = micros
+            .and_then(Moment::from_micros)
+            .or(Moment::from_micros(0));
         Self::Scalar(Scalar::Instant(moment.expect("1970 is a moment")))
     }
 }
@@ -41,13 +49,19 @@ impl Timestamp {
     /// Adds `span`, saturating at [`Timestamp::NEVER`].
     #[must_use]
     pub fn after(self, span: Duration) -> Self {
-        Self(self.0.saturating_add(u64::try_from(span.as_millis()).unwrap_or(u64::MAX)))
+        Self(
+            self.0
+                .saturating_add(u64::try_from(span.as_millis()).unwrap_or(u64::MAX)),
+        )
     }
 
     /// Subtracts `span`, saturating at 1970.
     #[must_use]
     pub fn before(self, span: Duration) -> Self {
-        Self(self.0.saturating_sub(u64::try_from(span.as_millis()).unwrap_or(u64::MAX)))
+        Self(
+            self.0
+                .saturating_sub(u64::try_from(span.as_millis()).unwrap_or(u64::MAX)),
+        )
     }
 
     /// How long after `earlier` this is; zero if it is not.
@@ -56,7 +70,8 @@ impl Timestamp {
         Duration::from_millis(self.0.saturating_sub(earlier.0))
     }
 
-    /// The UTC day that is `months` calendar months later, in days since 1970. The date is clamped to that month's end.
+    /// The UTC day that is `months` calendar months later, in days since 1970. The date is clamped
+    /// to that month's end.
     #[must_use]
     pub(crate) fn day_after_months(self, months: u8) -> u64 {
         crate::model::value::months_later(self.day(), months)

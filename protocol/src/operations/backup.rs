@@ -1,8 +1,8 @@
 //! Decides what a backup holds of each row (`docs/PROTOCOL.md` §21).
 //!
-//! A backup allows a restore, a revocation and the use of printed codes, and nothing else. So the keys of sessions,
-//! logs, hints, kept messages and boxes stay out, and so do the values that others have lent to us. A restore replaces
-//! or fetches all of these anyway.
+//! A backup allows a restore, a revocation and the use of printed codes, and nothing else. So the
+//! keys of sessions, logs, hints, kept messages and boxes stay out, and so do the values that
+//! others have lent to us. A restore replaces or fetches all of these anyway.
 
 use std::borrow::Cow;
 
@@ -25,7 +25,8 @@ use crate::{
     },
 };
 
-/// The bucket of [`Table::Domains`] in which earlier releases kept signatures that would end a pause.
+/// The bucket of [`Table::Domains`] in which earlier releases kept signatures that would end a
+/// pause.
 const UNSENT_PROOFS: u8 = 4;
 
 /// The stored form in which a backup holds a row, or `None` if the row stays out.
@@ -38,7 +39,9 @@ pub fn export<'row>(
     stored: &'row [u8],
     rng: &mut dyn CryptoRng,
 ) -> StoreResult<Option<Cow<'row, [u8]>>> {
-    let Some(table) = Table::of(key) else { return Ok(Some(Cow::Borrowed(stored))) };
+    let Some(table) = Table::of(key) else {
+        return Ok(Some(Cow::Borrowed(stored)));
+    };
     let row = Row { vault, key, stored };
 
     // No arm is a wildcard, so that a new table can't get into backups without a decision.
@@ -52,7 +55,9 @@ pub fn export<'row>(
         Table::HintKeys | Table::Invitations | Table::Postings => false,
         Table::Cells | Table::FieldKeys | Table::BacklogPayloads => false,
         Table::Entries => key.last() != Some(&(EntryPart::Payload as u8)),
-        Table::PairingBoxes => entrances::COUNTERS.iter().any(|id| key == Key::pairing_boxes(*id).as_bytes()),
+        Table::PairingBoxes => entrances::COUNTERS
+            .iter()
+            .any(|id| key == Key::pairing_boxes(*id).as_bytes()),
         Table::Domains => Key::bucket_of(key) != Some(UNSENT_PROOFS),
         Table::Records
         | Table::Versions
@@ -162,6 +167,8 @@ impl Row<'_> {
         let mut row: T = unseal(self.vault, self.key, self.stored)?;
         change(&mut row, rng);
         let plain = Zeroizing::new(row.encode());
-        Ok(Some(Cow::Owned(seal_row(self.vault, self.key, &plain, rng))))
+        Ok(Some(Cow::Owned(seal_row(
+            self.vault, self.key, &plain, rng,
+        ))))
     }
 }

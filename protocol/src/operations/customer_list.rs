@@ -1,7 +1,8 @@
-//! Links a company's records to its customers, by hand or by the customer number that a record carries.
+//! Links a company's records to its customers, by hand or by the customer number that a record
+//! carries.
 //!
-//! Only a number that the company itself gave to exactly one customer links anything. No link takes a record away from
-//! another customer.
+//! Only a number that the company itself gave to exactly one customer links anything. No link takes
+//! a record away from another customer.
 
 use crate::{
     model::{
@@ -34,7 +35,9 @@ pub const NUMBER: &str = "customer_number";
 fn with_number(tx: &Tx<'_>, number: &str) -> StoreResult<Option<Relationship>> {
     let mut found = Vec::new();
     for peer in Relationship::chosen_as(tx, number)? {
-        if peer.state != PeerState::Pending && Chosen::of(tx, peer.id)?.number() == Some(normalised(number)) {
+        if peer.state != PeerState::Pending
+            && Chosen::of(tx, peer.id)?.number() == Some(normalised(number))
+        {
             found.push(peer);
         }
     }
@@ -44,19 +47,35 @@ fn with_number(tx: &Tx<'_>, number: &str) -> StoreResult<Option<Relationship>> {
 /// The customer who has the number that a record carries.
 fn numbered(tx: &Tx<'_>, record: &RecordPath) -> StoreResult<Option<Relationship>> {
     let number = record::present(tx, &record.field(FieldName::known(NUMBER)))?;
-    number.map_or(Ok(None), |number| with_number(tx, &number.value.to_string()))
+    number.map_or(Ok(None), |number| {
+        with_number(tx, &number.value.to_string())
+    })
 }
 
-/// Makes records that are about nobody be about one customer. Refuses one that is missing or about somebody else.
-pub(crate) fn link(tx: &mut Tx<'_>, records: &[RecordPath], person: RelationshipId) -> StepResult<()> {
+/// Makes records that are about nobody be about one customer. Refuses one that is missing or about
+/// somebody else.
+pub(crate) fn link(
+    tx: &mut Tx<'_>,
+    records: &[RecordPath],
+    person: RelationshipId,
+) -> StepResult<()> {
     for record in records {
         record::one(tx, record)?;
         if ![Whose::Nobody, Whose::Peer(person)].contains(&about::whose(tx, record)?) {
             let about = about::named(tx, record)?.unwrap_or_default();
-            return Err(Refusal::AboutTaken { record: record.to_string(), about, name: person.long() }.into());
+            return Err(Refusal::AboutTaken {
+                record: record.to_string(),
+                about,
+                name: person.long(),
+            }
+            .into());
         }
     }
-    let links = Vec::from_iter(records.iter().map(|record| (record.clone(), Whose::Peer(person))));
+    let links = Vec::from_iter(
+        records
+            .iter()
+            .map(|record| (record.clone(), Whose::Peer(person))),
+    );
     apply(tx, &links)
 }
 
@@ -83,10 +102,12 @@ pub enum Label {
     Customer(Option<String>),
 }
 
-/// Changes a label of a customer. Its output is their id, and the number whose records are now to be linked to them.
+/// Changes a label of a customer. Its output is their id, and the number whose records are now to
+/// be linked to them.
 ///
-/// If they lose their number, the records that carry it are unlinked in the same step, since it may have been a typo.
-/// Those that were given to them stay, and so do all records of a customer who has left.
+/// If they lose their number, the records that carry it are unlinked in the same step, since it may
+/// have been a typo. Those that were given to them stay, and so do all records of a customer who
+/// has left.
 #[derive(Debug)]
 pub struct Renumber {
     pub peer: String,
@@ -123,7 +144,8 @@ fn unlink(tx: &mut Tx<'_>, person: RelationshipId, number: &str) -> StepResult<(
     let mut links = Vec::new();
     for row in rows_among(tx, &Key::all_among(person), usize::MAX)? {
         let carried = record::present_in(tx, &row, &FieldName::known(NUMBER))?;
-        let carries_it = carried.is_some_and(|carried| normalised(&carried.value.to_string()) == number);
+        let carries_it =
+            carried.is_some_and(|carried| normalised(&carried.value.to_string()) == number);
         if carries_it && about::given(tx, &row.path())?.is_empty() {
             links.push((row.path(), Whose::Nobody));
         }
@@ -140,7 +162,10 @@ impl Task for WithNumbers {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         Head::of(tx)?;
-        self.0.iter().map(|number| Ok(with_number(tx, number)?.map(|peer| peer.id))).collect()
+        self.0
+            .iter()
+            .map(|number| Ok(with_number(tx, number)?.map(|peer| peer.id)))
+            .collect()
     }
 }
 
@@ -168,9 +193,10 @@ impl Task for Standings {
             Ok(match about::whose(tx, record)? {
                 Whose::Peer(id) => Standing::Linked(id, Relationship::load(tx, id)?.petname),
                 Whose::Everybody => Standing::Everybody,
-                Whose::Ours | Whose::Nobody => {
-                    numbered(tx, record)?.map_or(Standing::Unlinked, |peer| Standing::Offered(peer.id, peer.petname))
-                }
+                Whose::Ours | Whose::Nobody => numbered(tx, record)?
+                    .map_or(Standing::Unlinked, |peer| {
+                        Standing::Offered(peer.id, peer.petname)
+                    }),
             })
         };
         self.0.iter().map(standing).collect()
@@ -191,12 +217,16 @@ impl Task for Link {
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
         match about::read(tx, &self.customer, Origin::Typed)? {
             Whose::Peer(person) => link(tx, &[self.record], person),
-            _ => Err(Refusal::AboutUnknown { name: self.customer }.into()),
+            _ => Err(Refusal::AboutUnknown {
+                name: self.customer,
+            }
+            .into()),
         }
     }
 }
 
-/// Links those of these records that are about nobody and carry a customer's number. Its output is how many they were.
+/// Links those of these records that are about nobody and carry a customer's number. Its output is
+/// how many they were.
 #[derive(Debug)]
 pub struct LinkByNumber(pub Vec<RecordPath>);
 

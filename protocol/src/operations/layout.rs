@@ -1,7 +1,7 @@
 //! Refuses a store whose rows are in a layout that this program does not read.
 //!
-//! The format in a home's settings does not show this. It is raised before the rows are converted, and says nothing
-//! about a store in PostgreSQL.
+//! The format in a home's settings does not show this. It is raised before the rows are converted,
+//! and says nothing about a store in PostgreSQL.
 
 use crate::step::{
     store::{StoreFault, StoreResult},
@@ -9,7 +9,8 @@ use crate::step::{
     tx::Tx,
 };
 
-/// Nothing reads the rows of these tables, so a home that has any would seem to have lost records, logs or loans.
+/// Nothing reads the rows of these tables, so a home that has any would seem to have lost records,
+/// logs or loans.
 const RETIRED: [Table; 3] = [Table::Records, Table::Identities, Table::LogIds];
 
 /// Fails with [`StoreFault::Older`] unless all rows are in the current layout.

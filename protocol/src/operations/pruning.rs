@@ -1,9 +1,11 @@
-//! Chooses the rows of a backup that has a size limit, so that nothing that a peer sends can crowd out the rest.
+//! Chooses the rows of a backup that has a size limit, so that nothing that a peer sends can crowd
+//! out the rest.
 //!
-//! Gifts that the person never accepted are always left out. If the rest is still too large, the heaviest [`Part`] of
-//! any peer goes, and then the next, until it fits. Relationships, the positions of their logs, her own grants and all
-//! that she typed or imported always stay. So a home that is restored from these rows reconnects and takes back like
-//! any other, and its peers resend what is still open.
+//! Gifts that the person never accepted are always left out. If the rest is still too large, the
+//! heaviest [`Part`] of any peer goes, and then the next, until it fits. Relationships, the
+//! positions of their logs, her own grants and all that she typed or imported always stay. So a
+//! home that is restored from these rows reconnects and takes back like any other, and its peers
+//! resend what is still open.
 //!
 //! The home itself is not changed: the deletions are made in a transaction that is never committed.
 
@@ -68,18 +70,24 @@ enum Part {
 
 /// The rows of this home that fit into `max_bytes`, or `None` if the person's own data does not.
 ///
-/// It reads all that is stored, so its time grows with what peers have sent. It is one step, since a backup is of one
-/// moment and the store keeps no snapshot between steps.
+/// It reads all that is stored, so its time grows with what peers have sent. It is one step, since
+/// a backup is of one moment and the store keeps no snapshot between steps.
 pub fn prune(tx: &mut Tx<'_>, max_bytes: usize) -> StepResult<Option<Pruned>> {
     let (home, _) = tx.snapshot();
     let peers = Relationship::all(tx)?;
     let given = gifts::by_giver(tx, &answers(tx)?)?;
     let of = |peer: &Relationship| given.get(&peer.id).map_or(&[][..], Vec::as_slice);
 
-    let mut writes =
-        trial(tx, home, |tx| given.values().flatten().try_for_each(|record| gifts::drop_unaccepted(tx, record)))?;
+    let mut writes = trial(tx, home, |tx| {
+        given
+            .values()
+            .flatten()
+            .try_for_each(|record| gifts::drop_unaccepted(tx, record))
+    })?;
     let mut read_bytes = 0;
-    visit(home, &[], |key, value| read_bytes += row_bytes(&key, &value))?;
+    visit(home, &[], |key, value| {
+        read_bytes += row_bytes(&key, &value)
+    })?;
     let mut size_bytes = read_bytes.saturating_add_signed(growth_bytes(home, &writes)?);
 
     let mut parts = Vec::new();
@@ -100,7 +108,8 @@ pub fn prune(tx: &mut Tx<'_>, max_bytes: usize) -> StepResult<Option<Pruned>> {
         if size_bytes <= max_bytes {
             break;
         }
-        // Two givers' records can share a pack, so the part is worked out again on top of the earlier ones.
+        // Two givers' records can share a pack, so the part is worked out again on top of the
+        // earlier ones.
         let view = Overlay::new(home, &writes);
         let without = trial(tx, &view, |tx| part.leave_out(tx, peer, of(peer)))?;
         size_bytes = size_bytes.saturating_add_signed(growth_bytes(&view, &without)?);
@@ -110,11 +119,20 @@ pub fn prune(tx: &mut Tx<'_>, max_bytes: usize) -> StepResult<Option<Pruned>> {
     if size_bytes > max_bytes {
         return Ok(None);
     }
-    Ok(Some(Pruned { rows: rows_after(home, &writes)?, peers: shortened, read_bytes }))
+    Ok(Some(Pruned {
+        rows: rows_after(home, &writes)?,
+        peers: shortened,
+        read_bytes,
+    }))
 }
 
 impl Part {
-    fn leave_out(self, tx: &mut Tx<'_>, peer: &Relationship, given: &[GivenRecord]) -> StepResult<()> {
+    fn leave_out(
+        self,
+        tx: &mut Tx<'_>,
+        peer: &Relationship,
+        given: &[GivenRecord],
+    ) -> StepResult<()> {
         match self {
             Self::History => Ok(drop_history(tx, peer)?),
             Self::Messages => Ok(threads::drop_received(tx, peer.id)?),
@@ -135,14 +153,25 @@ impl Part {
 fn drop_history(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
     let own = log::own(tx, peer)?;
     let theirs = log::theirs(tx, peer)?;
-    let mut logs = vec![(own.log, own.next, LOG_TAIL_BYTES), (theirs.log, theirs.next, LOG_TAIL_BYTES)];
-    logs.extend(incarnation::former(tx, peer)?.iter().map(|former| (former.log, former.next, 0)));
+    let mut logs = vec![
+        (own.log, own.next, LOG_TAIL_BYTES),
+        (theirs.log, theirs.next, LOG_TAIL_BYTES),
+    ];
+    logs.extend(
+        incarnation::former(tx, peer)?
+            .iter()
+            .map(|former| (former.log, former.next, 0)),
+    );
 
     for (log, next, kept_bytes) in logs {
         let log = peer.id.scope(log);
         pruned::prune(tx, log, next, kept_bytes)?;
         // One proof of a fork is enough.
-        for proof in tx.keys(&Key::table(Table::ForkProofs).and(log.as_bytes()))?.iter().skip(1) {
+        for proof in tx
+            .keys(&Key::table(Table::ForkProofs).and(log.as_bytes()))?
+            .iter()
+            .skip(1)
+        {
             tx.delete(proof);
         }
     }
@@ -151,14 +180,20 @@ fn drop_history(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
 }
 
 fn drop_asks(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<()> {
-    for ask in Ask::with(tx, peer)?.iter().filter(|ask| !ask.is_ours() && ask.grant.is_none()) {
+    for ask in Ask::with(tx, peer)?
+        .iter()
+        .filter(|ask| !ask.is_ours() && ask.grant.is_none())
+    {
         delete_case(tx, ask, ask.shown.into());
     }
     Ok(())
 }
 
 fn drop_held_grants(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<()> {
-    for grant in Grant::with(tx, peer)?.iter().filter(|grant| !grant.is_ours()) {
+    for grant in Grant::with(tx, peer)?
+        .iter()
+        .filter(|grant| !grant.is_ours())
+    {
         delete_case(tx, grant, grant.shown.into());
         forget_end(tx, grant);
         for table in [Table::FieldKeys, Table::Cells] {
@@ -185,17 +220,25 @@ fn delete_case<C: Case>(tx: &mut Tx<'_>, case: &C, shown: [u8; 16]) {
     tx.delete(&C::prefix(Shelf::Ids).and(&shown));
 }
 
-/// The peer that answers each of our rights requests, by the id under which the answer's values are noted.
+/// The peer that answers each of our rights requests, by the id under which the answer's values are
+/// noted.
 fn answers(tx: &Tx<'_>) -> StoreResult<BTreeMap<[u8; 16], RelationshipId>> {
     let mut answers = BTreeMap::new();
     for (peer, request) in Request::all(tx)?.iter().map(Case::key) {
-        answers.insert(*peer.scope(GrantId::from_bytes(request.into())).as_bytes(), peer);
+        answers.insert(
+            *peer.scope(GrantId::from_bytes(request.into())).as_bytes(),
+            peer,
+        );
     }
     Ok(answers)
 }
 
 /// The writes that `work` would make on top of `view`.
-fn trial(tx: &mut Tx<'_>, view: &dyn View, work: impl FnOnce(&mut Tx<'_>) -> StepResult<()>) -> StepResult<Batch> {
+fn trial(
+    tx: &mut Tx<'_>,
+    view: &dyn View,
+    work: impl FnOnce(&mut Tx<'_>) -> StepResult<()>,
+) -> StepResult<Batch> {
     let (_, vault) = tx.snapshot();
     let mut scratch = Tx::new(view, vault, &mut *tx.rng, tx.now);
     work(&mut scratch)?;
@@ -205,14 +248,22 @@ fn trial(tx: &mut Tx<'_>, view: &dyn View, work: impl FnOnce(&mut Tx<'_>) -> Ste
 /// Deletes the rows under a prefix, which may be too many to hold in memory.
 fn clear(tx: &mut Tx<'_>, prefix: &Key) -> StoreResult<()> {
     let (view, _) = tx.snapshot();
-    visit(view, prefix.as_bytes(), |key, _| tx.delete(&Key::from_stored(key)))
+    visit(view, prefix.as_bytes(), |key, _| {
+        tx.delete(&Key::from_stored(key))
+    })
 }
 
-fn visit(view: &dyn View, prefix: &[u8], mut each: impl FnMut(Vec<u8>, Vec<u8>)) -> StoreResult<()> {
+fn visit(
+    view: &dyn View,
+    prefix: &[u8],
+    mut each: impl FnMut(Vec<u8>, Vec<u8>),
+) -> StoreResult<()> {
     let mut after = None::<Vec<u8>>;
     loop {
         let rows = view.scan(prefix, after.as_deref(), ROWS_AT_ONCE)?;
-        let Some((last, _)) = rows.last() else { return Ok(()) };
+        let Some((last, _)) = rows.last() else {
+            return Ok(());
+        };
         after = Some(last.clone());
         rows.into_iter().for_each(|(key, value)| each(key, value));
     }
@@ -227,7 +278,10 @@ fn growth_bytes(view: &dyn View, writes: &Batch) -> StoreResult<isize> {
     let mut growth = 0;
     for (key, value) in writes.writes() {
         growth += value.map_or(0, |value| row_bytes(key, value)).cast_signed();
-        growth -= view.get(key)?.map_or(0, |former| row_bytes(key, &former)).cast_signed();
+        growth -= view
+            .get(key)?
+            .map_or(0, |former| row_bytes(key, &former))
+            .cast_signed();
     }
     Ok(growth)
 }

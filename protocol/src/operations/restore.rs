@@ -7,10 +7,11 @@
 //!                              <-    offer, Resumed, Granted, Keys, Cells, …
 //! ```
 //!
-//! The home may have signed more entries after the backup, so a restored log is never appended to. Each side begins a
-//! new log with its own id and chain, and the next keys are derived from the two chains. A new log's first entry,
-//! `Resumed`, lists the cases that its writer knows to be open. A grant that the other side no longer lists ends.
-//! Nothing else is taken on trust. The restored side's grants are suspended until the person resumes them.
+//! The home may have signed more entries after the backup, so a restored log is never appended to.
+//! Each side begins a new log with its own id and chain, and the next keys are derived from the two
+//! chains. A new log's first entry, `Resumed`, lists the cases that its writer knows to be open. A
+//! grant that the other side no longer lists ends. Nothing else is taken on trust. The restored
+//! side's grants are suspended until the person resumes them.
 
 pub(crate) mod beginning;
 pub(crate) mod claim;
@@ -35,7 +36,9 @@ use crate::{
         doubts::Doubts,
         incarnation::{FormerLog, Incarnation, forget_routes, is_resumed, logs, waits},
         log,
-        relationship::{Freeze, KeySet, PeerRef, Relationship, ReservedKeys, Side, terms_since_pairing},
+        relationship::{
+            Freeze, KeySet, PeerRef, Relationship, ReservedKeys, Side, terms_since_pairing,
+        },
         restore_key,
     },
     sharing::{grant::Grant, recalls::Recalls},
@@ -63,14 +66,19 @@ pub(crate) enum Taken {
 impl Incarnation {
     /// Whether the peer has begun new logs more often than real restores could explain.
     fn is_too_often(&self, tx: &Tx<'_>, relationship: &Relationship, spare: u64) -> bool {
-        u128::from(self.renewals) >= terms_since_pairing(tx, relationship) + u128::from(RESTORES_AHEAD_MAX + spare)
+        u128::from(self.renewals)
+            >= terms_since_pairing(tx, relationship) + u128::from(RESTORES_AHEAD_MAX + spare)
     }
 
     /// Ends our log, withdraws its payloads, and begins a new one.
     fn renew_own(&mut self, tx: &mut Tx<'_>, relationship: &Relationship) -> StoreResult<()> {
         let own = log::own(tx, relationship)?;
         for key in tx.keys(&Key::flights_of(own.log))? {
-            tx.delete(&Key::entry(relationship.id.scope(own.log), key.number(16), EntryPart::Payload));
+            tx.delete(&Key::entry(
+                relationship.id.scope(own.log),
+                key.number(16),
+                EntryPart::Payload,
+            ));
             tx.delete(&key);
         }
         for mut grant in Grant::with(tx, relationship.id)? {
@@ -83,37 +91,65 @@ impl Incarnation {
         crate::exchanges::threads::recall(tx, relationship)?;
         // The two statements settle what is open, and what is still wanted is sent again.
         Backlog::of(tx, relationship.id)?.remove(tx, |_| true)?;
-        self.former.push(FormerLog { log: own.log, sent: true, next: own.next, last: own.last });
+        self.former.push(FormerLog {
+            log: own.log,
+            sent: true,
+            next: own.next,
+            last: own.last,
+        });
         self.offer = Some(log::begin_own(tx, relationship));
         Ok(())
     }
 
-    fn renew_theirs(&mut self, tx: &mut Tx<'_>, relationship: &Relationship, offer: &Offer) -> StoreResult<()> {
+    fn renew_theirs(
+        &mut self,
+        tx: &mut Tx<'_>,
+        relationship: &Relationship,
+        offer: &Offer,
+    ) -> StoreResult<()> {
         let their = log::theirs(tx, relationship)?;
-        self.former.push(FormerLog { log: their.log, sent: false, next: their.next, last: their.last });
+        self.former.push(FormerLog {
+            log: their.log,
+            sent: false,
+            next: their.next,
+            last: their.last,
+        });
         log::begin_theirs(tx, relationship, offer.log, &offer.chain)
     }
 }
 
 fn may_begin_anew(relationship: &Relationship) -> bool {
-    matches!(relationship.state, PeerState::Paired | PeerState::Restored | PeerState::Closed)
-        || relationship.is_contested()
+    matches!(
+        relationship.state,
+        PeerState::Paired | PeerState::Restored | PeerState::Closed
+    ) || relationship.is_contested()
 }
 
-/// The keys for our hello. A restored side has only the restore keys, and a side that was `refused` tries them too.
+/// The keys for our hello. A restored side has only the restore keys, and a side that was `refused`
+/// tries them too.
 pub fn keys_to_ask(tx: &Tx<'_>, relationship: &Relationship, refused: bool) -> StoreResult<KeySet> {
     let may = may_begin_anew(relationship);
-    let incarnation = Incarnation::of(tx, relationship)?.filter(|row| may && (row.waits || refused));
-    Ok(incarnation.map_or_else(|| relationship.speaking().duplicate(), |row| row.keys(relationship)))
+    let incarnation =
+        Incarnation::of(tx, relationship)?.filter(|row| may && (row.waits || refused));
+    Ok(incarnation.map_or_else(
+        || relationship.speaking().duplicate(),
+        |row| row.keys(relationship),
+    ))
 }
 
-/// The keys for answering a hello of this generation. A restored side accepts only the restore keys until the peer has
-/// answered.
-pub fn keys_to_answer(tx: &Tx<'_>, relationship: &Relationship, generation: u32) -> StoreResult<Option<KeySet>> {
+/// The keys for answering a hello of this generation. A restored side accepts only the restore keys
+/// until the peer has answered.
+pub fn keys_to_answer(
+    tx: &Tx<'_>,
+    relationship: &Relationship,
+    generation: u32,
+) -> StoreResult<Option<KeySet>> {
     let incarnation = Incarnation::of(tx, relationship)?;
     if generation == RESTORE_GENERATION {
         let may = may_begin_anew(relationship);
-        return Ok(incarnation.filter(|_| may).map(|row| row.keys(relationship)));
+        return Ok(incarnation
+            .filter(|_| may)
+            .map(|row| row.keys(relationship)));
     }
     if incarnation.is_some_and(|row| row.waits) {
         return Ok(None);
@@ -121,14 +157,15 @@ pub fn keys_to_answer(tx: &Tx<'_>, relationship: &Relationship, generation: u32)
     Ok(relationship.key_set(generation).map(KeySet::duplicate))
 }
 
-/// How far a restore has come. It is never stored, since it holds the secret key of a company's restore.
+/// How far a restore has come. It is never stored, since it holds the secret key of a company's
+/// restore.
 pub struct Cursor {
     after: RelationshipId,
     signer: Option<SigningIdentity>,
 }
 
-/// Prepares one page of a restored home's relationships, before the node goes online. Returns the writes and the next
-/// cursor.
+/// Prepares one page of a restored home's relationships, before the node goes online. Returns the
+/// writes and the next cursor.
 pub fn begin(
     view: &dyn View,
     vault: &allod_crypto::Vault,
@@ -140,7 +177,8 @@ pub fn begin(
     /// How many relationships one page has. Each writes one row per grant, and a few more.
     const AT_ONCE: usize = 8;
     let mut tx = Tx::new(view, vault, rng, now);
-    let (after, mut signer) = cursor.map_or((None, None), |cursor| (Some(cursor.after), cursor.signer));
+    let (after, mut signer) =
+        cursor.map_or((None, None), |cursor| (Some(cursor.after), cursor.signer));
     if after.is_none() {
         crate::operations::layout::check(&tx)?;
         // An invitation that was used after the backup must not be open again.
@@ -153,7 +191,11 @@ pub fn begin(
         }
     }
     let page = Relationship::page(&tx, after, AT_ONCE)?;
-    let next = if page.len() == AT_ONCE { page.last().map(|relationship| relationship.id) } else { None };
+    let next = if page.len() == AT_ONCE {
+        page.last().map(|relationship| relationship.id)
+    } else {
+        None
+    };
     for relationship in page {
         begin_one(&mut tx, relationship, kind, signer.as_ref()).map_err(StepError::into_fault)?;
     }
@@ -191,7 +233,8 @@ fn begin_one(
     if older {
         relationship.frozen = None;
     }
-    incarnation.was_doubted = relationship.doubts.paused_until.is_some() || was_restored && incarnation.was_doubted;
+    incarnation.was_doubted =
+        relationship.doubts.paused_until.is_some() || was_restored && incarnation.was_doubted;
     relationship.doubts = Doubts::default();
     former_keys::FormerKeys::of(tx, relationship.id)?.expire(tx, relationship.id, Timestamp::NEVER);
     let known = cases::statement(tx, relationship.id)?;
@@ -225,18 +268,29 @@ fn forget_what_was_told(relationship: &mut Relationship) {
 ///
 /// # Errors
 /// [`StepError::Misbehaved`] if the offered log was used before.
-pub(crate) fn offered(tx: &mut Tx<'_>, relationship: &mut Relationship, offer: &Offer) -> StepResult<Taken> {
+pub(crate) fn offered(
+    tx: &mut Tx<'_>,
+    relationship: &mut Relationship,
+    offer: &Offer,
+) -> StepResult<Taken> {
     let known = log::theirs(tx, relationship)?.log == offer.log;
     if known && !waits(tx, relationship)? {
         return Ok(Taken::Known);
     }
     let mut incarnation = Incarnation::of(tx, relationship)?.ok_or(Misbehaviour::NotAllowed)?;
-    // The peer was restored too, and began this log before our backup. Its statement from then still applies.
-    let again = if known { Some(stated(tx, relationship)?.ok_or(Misbehaviour::NotAllowed)?) } else { None };
+    // The peer was restored too, and began this log before our backup. Its statement from then
+    // still applies.
+    let again = if known {
+        Some(stated(tx, relationship)?.ok_or(Misbehaviour::NotAllowed)?)
+    } else {
+        None
+    };
     if known {
         log::recover_their_chain(tx, relationship, offer)?;
     } else {
-        let is_used = logs(tx, relationship)?.iter().any(|(log, _)| *log == offer.log);
+        let is_used = logs(tx, relationship)?
+            .iter()
+            .any(|(log, _)| *log == offer.log);
         if is_used {
             return Err(Misbehaviour::NotAllowed.into());
         }
@@ -252,8 +306,17 @@ pub(crate) fn offered(tx: &mut Tx<'_>, relationship: &mut Relationship, offer: &
     incarnation.waits = false;
     relationship.doubts.objection = None;
     let own = log::own(tx, relationship)?.log;
-    let mine = incarnation.offer.as_ref().ok_or_else(|| StoreFault::damaged("a log's beginning is missing"))?;
-    take_keys(tx, relationship, &incarnation, (own, mine.bytes()), (offer.log, &offer.chain))?;
+    let mine = incarnation
+        .offer
+        .as_ref()
+        .ok_or_else(|| StoreFault::damaged("a log's beginning is missing"))?;
+    take_keys(
+        tx,
+        relationship,
+        &incarnation,
+        (own, mine.bytes()),
+        (offer.log, &offer.chain),
+    )?;
     incarnation.save(tx, relationship.id);
     forget_what_was_told(relationship);
     relationship.save(tx);
@@ -263,9 +326,13 @@ pub(crate) fn offered(tx: &mut Tx<'_>, relationship: &mut Relationship, offer: &
     Ok(Taken::New)
 }
 
-/// Whether an offer of the peer's current log may open a session. That log's id is in the peer's backups, so the id
-/// alone proves nothing. The offer must be the one that began the log.
-pub(crate) fn may_be_repeated(tx: &Tx<'_>, relationship: &Relationship, offer: &Offer) -> StoreResult<bool> {
+/// Whether an offer of the peer's current log may open a session. That log's id is in the peer's
+/// backups, so the id alone proves nothing. The offer must be the one that began the log.
+pub(crate) fn may_be_repeated(
+    tx: &Tx<'_>,
+    relationship: &Relationship,
+    offer: &Offer,
+) -> StoreResult<bool> {
     let first = log::wire_entry(tx, relationship.id.scope(offer.log), 1)?;
     let began_it = first.is_some_and(|first| log::open_first(relationship, offer, &first).is_ok());
     Ok(began_it && is_resumed(tx, relationship)?)
@@ -286,7 +353,8 @@ fn take_keys(
     let context = [inviter.0.as_bytes().as_slice(), scanner.0.as_bytes()].concat();
     let chain = |bytes: &[u8; 32]| ChainValue::from_bytes(*bytes);
     let psk = relationship.restore_psk().key();
-    let keys = RelationshipSecret::resumed(&psk, &chain(inviter.1), &chain(scanner.1), &context).schedule();
+    let keys = RelationshipSecret::resumed(&psk, &chain(inviter.1), &chain(scanner.1), &context)
+        .schedule();
     forget_routes(tx, relationship, u32::MAX)?;
     tx.put(&Key::route(incarnation.my_route), &PeerRef(relationship.id));
     relationship.key_sets = vec![KeySet {
@@ -309,8 +377,8 @@ fn take_keys(
     Ok(())
 }
 
-/// Forgets our log's first chain value once the peer has it: it acknowledged the first entry, or used the keys derived
-/// from it.
+/// Forgets our log's first chain value once the peer has it: it acknowledged the first entry, or
+/// used the keys derived from it.
 pub(crate) fn arrived(tx: &mut Tx<'_>, relationship: &Relationship) -> StoreResult<()> {
     if let Some(mut row) = tx.get::<Incarnation>(&Key::incarnation(relationship.id))?
         && row.offer.is_some()
@@ -335,7 +403,10 @@ mod tests {
     };
 
     fn offer() -> Offer {
-        Offer { log: LogId::from_bytes([7; 16]), chain: [8; 32] }
+        Offer {
+            log: LogId::from_bytes([7; 16]),
+            chain: [8; 32],
+        }
     }
 
     /// Recomputes the keys from both sides' offers, following docs/PROTOCOL.md §7.2.
@@ -345,21 +416,42 @@ mod tests {
             let (mut ours, peers) = Ours::with(side, &["one"], PeerState::Paired);
             let (relationship, mine) = ours.sees(|tx| {
                 let mut relationship = Relationship::load(tx, peers[0].ours).unwrap();
-                assert_eq!(offered(tx, &mut relationship, &offer()).unwrap(), Taken::New);
+                assert_eq!(
+                    offered(tx, &mut relationship, &offer()).unwrap(),
+                    Taken::New
+                );
                 let own = log::own(tx, &relationship).unwrap().log;
-                let mine = Incarnation::of(tx, &relationship).unwrap().and_then(|row| row.offer(own));
+                let mine = Incarnation::of(tx, &relationship)
+                    .unwrap()
+                    .and_then(|row| row.offer(own));
                 (relationship, mine.expect("ours begins anew too"))
             });
-            let (inviter, scanner) = if side == Side::Inviter { (mine, offer()) } else { (offer(), mine) };
+            let (inviter, scanner) = if side == Side::Inviter {
+                (mine, offer())
+            } else {
+                (offer(), mine)
+            };
             let names = [*inviter.log.as_bytes(), *scanner.log.as_bytes()].concat();
-            let [inviter, scanner] = [&inviter, &scanner].map(|offer| ChainValue::from_bytes(offer.chain));
+            let [inviter, scanner] =
+                [&inviter, &scanner].map(|offer| ChainValue::from_bytes(offer.chain));
             let psk = relationship.restore_psk().key();
             let keys = RelationshipSecret::resumed(&psk, &inviter, &scanner, &names).schedule();
-            let [set] = relationship.key_sets.as_slice() else { panic!("one set of keys") };
+            let [set] = relationship.key_sets.as_slice() else {
+                panic!("one set of keys")
+            };
             assert!(set.psk == StoredKey::keep(&keys.session_psk), "{side:?}");
-            assert!(relationship.rekey_key == StoredKey::keep(&keys.rekey_key), "{side:?}");
-            assert!(relationship.reserved_keys == Some(ReservedKeys::of(&keys)), "{side:?}");
-            assert!(relationship.hint_key == StoredKey::keep(&keys.hint_key), "{side:?}");
+            assert!(
+                relationship.rekey_key == StoredKey::keep(&keys.rekey_key),
+                "{side:?}"
+            );
+            assert!(
+                relationship.reserved_keys == Some(ReservedKeys::of(&keys)),
+                "{side:?}"
+            );
+            assert!(
+                relationship.hint_key == StoredKey::keep(&keys.hint_key),
+                "{side:?}"
+            );
         }
     }
 
@@ -390,7 +482,13 @@ mod tests {
             assert!(relationship.rekey.is_some());
             offered(tx, &mut relationship, &offer()).unwrap();
             rekey::start_if_due(tx, &mut relationship).unwrap();
-            kinds::kept_body(tx, &relationship, log::own(tx, &relationship).unwrap().log, 1).unwrap()
+            kinds::kept_body(
+                tx,
+                &relationship,
+                log::own(tx, &relationship).unwrap().log,
+                1,
+            )
+            .unwrap()
         });
         assert!(matches!(written, Some((_, Body::Rekey(_)))), "{written:?}");
     }
@@ -414,7 +512,10 @@ mod tests {
             }
             cases::statement(tx, relationship.id).unwrap()
         });
-        assert_eq!(stated.open.iter().filter(|open| open.mine).count(), STATED_MAX);
+        assert_eq!(
+            stated.open.iter().filter(|open| open.mine).count(),
+            STATED_MAX
+        );
         assert!(crate::wire::extras::WithinLimits::is_within_limits(&stated));
     }
 }

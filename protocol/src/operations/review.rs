@@ -1,4 +1,5 @@
-//! A company's review of its keys, logins, counter codes, systems, mirror and gifts after a restore.
+//! A company's review of its keys, logins, counter codes, systems, mirror and gifts after a
+//! restore.
 
 use crate::{
     model::{id::CodeId, refusal::Refusal, time::Timestamp},
@@ -46,15 +47,22 @@ pub struct Waiting {
     pub site: Option<String>,
 }
 
-/// Turns off all keys, logins and codes of a company's restored home, and holds its mirror, its gifts and its
-/// confirmations of purges.
+/// Turns off all keys, logins and codes of a company's restored home, and holds its mirror, its
+/// gifts and its confirmations of purges.
 pub(crate) fn begin(tx: &mut Tx<'_>) -> StoreResult<()> {
     let keys = api_keys::all(tx)?.into_iter().map(|key| key.id.into());
     let codes = CodeRow::in_use(tx)?.into_iter().map(|code| code.id.into());
     let logins = Login::all(tx)?.into_iter().map(|login| login.id.into());
     let (ids, at) = (keys.chain(codes).chain(logins).collect(), Some(tx.wall()));
     let mirror = System::all(tx)?.iter().any(|system| system.name == MIRROR);
-    Unreviewed { systems: true, ids, mirror, giving: Giving::Unreviewed, at }.save(tx);
+    Unreviewed {
+        systems: true,
+        ids,
+        mirror,
+        giving: Giving::Unreviewed,
+        at,
+    }
+    .save(tx);
     tx.delete(&ProxySecret::key());
     Ok(())
 }
@@ -65,8 +73,14 @@ pub fn waiting(tx: &Tx<'_>) -> StoreResult<Waiting> {
     let names = System::all(tx)?.into_iter().map(|system| system.name);
     let mut keys = api_keys::all(tx)?;
     keys.retain(|key| row.has(key.id) && key.until.is_none_or(|until| tx.wall() < until));
-    let codes = CodeRow::in_use(tx)?.into_iter().filter(|code| row.has(code.id)).map(|code| (code.id, code.made));
-    let logins = Login::all(tx)?.into_iter().filter(|login| row.has(login.id)).collect();
+    let codes = CodeRow::in_use(tx)?
+        .into_iter()
+        .filter(|code| row.has(code.id))
+        .map(|code| (code.id, code.made));
+    let logins = Login::all(tx)?
+        .into_iter()
+        .filter(|login| row.has(login.id))
+        .collect();
     Ok(Waiting {
         systems: row.systems.then(|| names.collect()),
         keys,
@@ -91,8 +105,9 @@ impl Task for List {
     }
 }
 
-/// Turns one key, login or code on again, by the beginning of its id. With [`SYSTEMS`] it says that their list is
-/// complete. [`MIRROR`] and [`GIFTS`] let those go on, and [`ALL`] does all of this. The output is what still waits.
+/// Turns one key, login or code on again, by the beginning of its id. With [`SYSTEMS`] it says that
+/// their list is complete. [`MIRROR`] and [`GIFTS`] let those go on, and [`ALL`] does all of this.
+/// The output is what still waits.
 #[derive(Debug)]
 pub struct Approve(pub String);
 
@@ -101,12 +116,28 @@ impl Task for Approve {
     const MAY_USE_RESERVE: bool = true;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Waiting> {
-        let (mut row, Waiting { keys, logins, codes, .. }) = (Unreviewed::of(tx)?, waiting(tx)?);
+        let (
+            mut row,
+            Waiting {
+                keys,
+                logins,
+                codes,
+                ..
+            },
+        ) = (Unreviewed::of(tx)?, waiting(tx)?);
         let keys = keys.iter().map(|key| (key.id.long(), key.id.into()));
-        let keys = keys.chain(logins.iter().map(|login| (login.id.long(), login.id.into())));
-        let mut fitting: Vec<(String, [u8; 16])> =
-            keys.chain(codes.iter().map(|(code, _)| (code.long(), (*code).into()))).collect();
-        let has_letters = self.0.split_once('-').is_some_and(|(_, letters)| !letters.is_empty());
+        let keys = keys.chain(
+            logins
+                .iter()
+                .map(|login| (login.id.long(), login.id.into())),
+        );
+        let mut fitting: Vec<(String, [u8; 16])> = keys
+            .chain(codes.iter().map(|(code, _)| (code.long(), (*code).into())))
+            .collect();
+        let has_letters = self
+            .0
+            .split_once('-')
+            .is_some_and(|(_, letters)| !letters.is_empty());
         fitting.retain(|(shown, _)| has_letters && shown.starts_with(&self.0));
         match fitting.as_slice() {
             [] if self.0 == ALL => {
@@ -116,11 +147,22 @@ impl Task for Approve {
             }
             [] if self.0 == SYSTEMS && row.systems => approve_systems(tx, &mut row)?,
             [] if self.0 == MIRROR && row.mirror => row.mirror = false,
-            [] if self.0 == GIFTS && row.giving == Giving::Unreviewed => approve_gifts(tx, &mut row),
-            [] => return Err(Refusal::NothingToReview { id: self.0.chars().take(32).collect() }.into()),
+            [] if self.0 == GIFTS && row.giving == Giving::Unreviewed => {
+                approve_gifts(tx, &mut row)
+            }
+            [] => {
+                return Err(Refusal::NothingToReview {
+                    id: self.0.chars().take(32).collect(),
+                }
+                .into());
+            }
             [(_, only)] => row.ids.retain(|id| id != only),
             _ => {
-                return Err(Refusal::ambiguous(&self.0, fitting.into_iter().map(|(shown, _)| shown)).into());
+                return Err(Refusal::ambiguous(
+                    &self.0,
+                    fitting.into_iter().map(|(shown, _)| shown),
+                )
+                .into());
             }
         }
         row.save(tx);
@@ -129,7 +171,11 @@ impl Task for Approve {
 }
 
 fn approve_systems(tx: &mut Tx<'_>, row: &mut Unreviewed) -> StoreResult<()> {
-    if std::mem::take(&mut row.systems) { systems::plan_release(tx) } else { Ok(()) }
+    if std::mem::take(&mut row.systems) {
+        systems::plan_release(tx)
+    } else {
+        Ok(())
+    }
 }
 
 /// A job resumes the customers who were heard already. The others follow when they are.

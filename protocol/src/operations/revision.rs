@@ -1,6 +1,8 @@
-//! Counts the commands that change a person's home, so that she can tell whether a backup still holds all that she did.
+//! Counts the commands that change a person's home, so that she can tell whether a backup still
+//! holds all that she did.
 //!
-//! The engine counts each command that writes, so no feature can be forgotten. What peers send is never a command.
+//! The engine counts each command that writes, so no feature can be forgotten. What peers send is
+//! never a command.
 
 use serde::{Deserialize, Serialize};
 
@@ -16,8 +18,15 @@ use crate::{
 
 /// How the names of the rows about a backup at a market begin. Writing only these is no change.
 const BOOKKEEPING: &str = "market-backup";
-/// The tables that a command writes only when the person has done something, beside those of her records.
-const EDITED: [Table; 5] = [Table::Messages, Table::Files, Table::Acceptance, Table::Cases, Table::EndedAsks];
+/// The tables that a command writes only when the person has done something, beside those of her
+/// records.
+const EDITED: [Table; 5] = [
+    Table::Messages,
+    Table::Files,
+    Table::Acceptance,
+    Table::Cases,
+    Table::EndedAsks,
+];
 
 /// The counts since [`Revision::begin`]. A command is counted under the first that fits.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -39,7 +48,8 @@ impl Revision {
         Key::meta("market-backup/revision")
     }
 
-    /// Starts counting, unless that has begun. A home that keeps no backup at a market pays for no row.
+    /// Starts counting, unless that has begun. A home that keeps no backup at a market pays for no
+    /// row.
     pub fn begin(tx: &mut Tx<'_>) -> StoreResult<()> {
         if !tx.has(&Self::key())? {
             tx.put(&Self::key(), &Self::default());
@@ -55,13 +65,21 @@ impl Revision {
     /// Counts the command that this step has run, if it wrote anything.
     pub(crate) fn count(tx: &mut Tx<'_>, is_removal: bool) -> StoreResult<()> {
         let bookkeeping = Key::meta(BOOKKEEPING);
-        let noted = tx.written_keys().filter(|(key, _)| key.as_bytes().starts_with(bookkeeping.as_bytes())).count();
+        let noted = tx
+            .written_keys()
+            .filter(|(key, _)| key.as_bytes().starts_with(bookkeeping.as_bytes()))
+            .count();
         if tx.written().0 == noted {
             return Ok(());
         }
-        let Some(mut revision) = tx.get::<Self>(&Self::key())? else { return Ok(()) };
+        let Some(mut revision) = tx.get::<Self>(&Self::key())? else {
+            return Ok(());
+        };
 
-        let wrote_to = |table: Table| tx.written_keys().any(|(key, _)| Table::of(key.as_bytes()) == Some(table));
+        let wrote_to = |table: Table| {
+            tx.written_keys()
+                .any(|(key, _)| Table::of(key.as_bytes()) == Some(table))
+        };
         if is_removal || wrote_to(Table::EndedGrants) {
             revision.removals += 1;
         } else if !tx.changed.is_empty() || EDITED.into_iter().any(wrote_to) {

@@ -6,8 +6,8 @@ use std::borrow::Cow;
 
 use crate::{
     model::{
-        codec::Coded, id::RelationshipId, limits::EXPORT_PAGE_MAX_BYTES, path::RecordPath, time::Timestamp,
-        value::Value,
+        codec::Coded, id::RelationshipId, limits::EXPORT_PAGE_MAX_BYTES, path::RecordPath,
+        time::Timestamp, value::Value,
     },
     peer::about,
     record::{self, RecordRow},
@@ -42,15 +42,22 @@ pub struct ScannedField<'a> {
     pub waits: bool,
 }
 
-/// Visits up to `limit` records after this one, in the store's order, and fewer if they hold long values. Returns the
-/// record after which to continue, or `None` at the end.
+/// Visits up to `limit` records after this one, in the store's order, and fewer if they hold long
+/// values. Returns the record after which to continue, or `None` at the end.
 pub fn page(
     tx: &Tx<'_>,
     after: Option<&RecordPath>,
     limit: usize,
     visit: &mut dyn FnMut(&Scanned<'_>),
 ) -> StepResult<Option<RecordPath>> {
-    let rows = record::rows(tx, None, &Page { limit, after: after.map(ToString::to_string) })?;
+    let rows = record::rows(
+        tx,
+        None,
+        &Page {
+            limit,
+            after: after.map(ToString::to_string),
+        },
+    )?;
     let mut long_bytes = 0;
     for (row, count) in rows.iter().zip(1..) {
         long_bytes += lend(tx, row, visit)?;
@@ -61,8 +68,13 @@ pub fn page(
     Ok(None)
 }
 
-/// Visits these records, or the first of them if they hold long values. Returns how many it visited.
-pub fn these(tx: &Tx<'_>, records: &[RecordPath], visit: &mut dyn FnMut(&Scanned<'_>)) -> StoreResult<usize> {
+/// Visits these records, or the first of them if they hold long values. Returns how many it
+/// visited.
+pub fn these(
+    tx: &Tx<'_>,
+    records: &[RecordPath],
+    visit: &mut dyn FnMut(&Scanned<'_>),
+) -> StoreResult<usize> {
     let mut long_bytes = 0;
     for (count, path) in records.iter().enumerate() {
         if long_bytes > EXPORT_PAGE_MAX_BYTES {
@@ -71,13 +83,21 @@ pub fn these(tx: &Tx<'_>, records: &[RecordPath], visit: &mut dyn FnMut(&Scanned
         let (kind, id) = (path.kind.as_str(), path.id.as_str());
         match record::row_of(tx, path)? {
             Some(row) => long_bytes += lend(tx, &row, visit)?,
-            None => visit(&Scanned { kind, id, fields: Vec::new(), is_linked: false, customer: None, giver: None }),
+            None => visit(&Scanned {
+                kind,
+                id,
+                fields: Vec::new(),
+                is_linked: false,
+                customer: None,
+                giver: None,
+            }),
         }
     }
     Ok(records.len())
 }
 
-/// Visits one record, and returns the size of the long values that had to be read from rows of their own.
+/// Visits one record, and returns the size of the long values that had to be read from rows of
+/// their own.
 fn lend(tx: &Tx<'_>, row: &RecordRow, visit: &mut dyn FnMut(&Scanned<'_>)) -> StoreResult<usize> {
     let path = row.path();
     let (mut fields, mut giver, mut long_bytes) = (Vec::with_capacity(row.fields.len()), None, 0);
@@ -92,11 +112,28 @@ fn lend(tx: &Tx<'_>, row: &RecordRow, visit: &mut dyn FnMut(&Scanned<'_>)) -> St
         };
         let (its_giver, waits) = acceptance::of_field(tx, &path, &field.name, &field.source)?;
         giver = giver.or(its_giver);
-        fields.push(ScannedField { name: field.name.as_str(), value, at: field.at, source: &field.source, waits });
+        fields.push(ScannedField {
+            name: field.name.as_str(),
+            value,
+            at: field.at,
+            source: &field.source,
+            waits,
+        });
     }
     let whose = about::whose(tx, &path)?;
-    let customer = if let Whose::Peer(customer) = whose { Some(customer) } else { None };
+    let customer = if let Whose::Peer(customer) = whose {
+        Some(customer)
+    } else {
+        None
+    };
     let is_linked = customer.is_some() || whose == Whose::Everybody;
-    visit(&Scanned { kind: row.kind.as_str(), id: row.id.as_str(), fields, is_linked, customer, giver });
+    visit(&Scanned {
+        kind: row.kind.as_str(),
+        id: row.id.as_str(),
+        fields,
+        is_linked,
+        customer,
+        giver,
+    });
     Ok(long_bytes)
 }

@@ -1,8 +1,9 @@
 //! Keeps one shard's copy of what is one for the whole company.
 //!
-//! The company has numbered versions of each item. A shard stores the version that it last agreed on, and a mark for
-//! each item that it changed since. Both are written in the step that changes the item, so no crash confuses who
-//! changed what. The node carries the items: it publishes [`Unpublished`], and brings the others' to [`Adopt`].
+//! The company has numbered versions of each item. A shard stores the version that it last agreed
+//! on, and a mark for each item that it changed since. Both are written in the step that changes
+//! the item, so no crash confuses who changed what. The node carries the items: it publishes
+//! [`Unpublished`], and brings the others' to [`Adopt`].
 
 mod records;
 #[cfg(test)]
@@ -87,7 +88,11 @@ struct Known<'n> {
 impl<'n> Known<'n> {
     fn of(name: &'n str) -> Option<Self> {
         let (word, id) = name.split_once('/')?;
-        Some(Self { sort: SORTS.iter().find(|sort| sort.word == word)?, name, id })
+        Some(Self {
+            sort: SORTS.iter().find(|sort| sort.word == word)?,
+            name,
+            id,
+        })
     }
 
     fn mark_key(&self, tx: &Tx<'_>) -> Key {
@@ -95,39 +100,61 @@ impl<'n> Known<'n> {
     }
 
     fn agreed(&self, tx: &Tx<'_>) -> StoreResult<i64> {
-        Ok(tx.get::<Agreed>(&Key::agreed(tx.shared_tag(self.name)))?.map_or(0, |row| row.version))
+        Ok(tx
+            .get::<Agreed>(&Key::agreed(tx.shared_tag(self.name)))?
+            .map_or(0, |row| row.version))
     }
 
     fn value(&self, tx: &Tx<'_>) -> StoreResult<Zeroizing<Vec<u8>>> {
-        Ok(Zeroizing::new((self.sort.read)(tx, self.id)?.unwrap_or_default()))
+        Ok(Zeroizing::new(
+            (self.sort.read)(tx, self.id)?.unwrap_or_default(),
+        ))
     }
 
     fn agree(&self, tx: &mut Tx<'_>, version: i64) {
-        tx.put(&Key::agreed(tx.shared_tag(self.name)), &Agreed { name: self.name.to_owned(), version });
+        tx.put(
+            &Key::agreed(tx.shared_tag(self.name)),
+            &Agreed {
+                name: self.name.to_owned(),
+                version,
+            },
+        );
     }
 
     fn mark(&self, tx: &mut Tx<'_>) {
-        tx.put(&self.mark_key(tx), &Agreed { name: self.name.to_owned(), version: 0 });
+        tx.put(
+            &self.mark_key(tx),
+            &Agreed {
+                name: self.name.to_owned(),
+                version: 0,
+            },
+        );
     }
 }
 
 /// Ends a step: marks the shared items that it changed, apart from those that it adopted.
 pub(crate) fn follow(tx: &mut Tx<'_>) -> StoreResult<()> {
-    if tx.shared.is_empty() && tx.changed.is_empty() || !about::is_companys(tx)? || shared::shard(tx)?.is_none() {
+    if tx.shared.is_empty() && tx.changed.is_empty()
+        || !about::is_companys(tx)?
+        || shared::shard(tx)?.is_none()
+    {
         return Ok(());
     }
     records::note_changes(tx)?;
     let mut names = BTreeSet::from_iter(std::mem::take(&mut tx.shared));
     names.retain(|name| !tx.adopted.contains(name));
-    names.iter().filter_map(|name| Known::of(name)).for_each(|item| item.mark(tx));
+    names
+        .iter()
+        .filter_map(|name| Known::of(name))
+        .for_each(|item| item.mark(tx));
     if let Some(told) = tx.changed_names.take() {
         told.get_or_init(|| names.into_iter().collect());
     }
     Ok(())
 }
 
-/// Makes this home the shard with this number, and marks what the company has never had of it. It is repeated at each
-/// start until it returns `true`.
+/// Makes this home the shard with this number, and marks what the company has never had of it. It
+/// is repeated at each start until it returns `true`.
 #[derive(Debug)]
 pub struct Join(pub u8);
 
@@ -136,7 +163,10 @@ impl Task for Join {
     const MAY_USE_RESERVE: bool = true;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<bool> {
-        let mut row = Membership { shard: self.0, ..tx.get(&Membership::key())?.unwrap_or_default() };
+        let mut row = Membership {
+            shard: self.0,
+            ..tx.get(&Membership::key())?.unwrap_or_default()
+        };
         let mut names = Vec::new();
         if row.is_listed {
             for sort in SORTS {
@@ -151,12 +181,19 @@ impl Task for Join {
             }
         }
         let is_done = row.is_listed;
-        tx.put(&Membership::key(), &Membership { is_listed: row.after.is_none(), ..row });
+        tx.put(
+            &Membership::key(),
+            &Membership {
+                is_listed: row.after.is_none(),
+                ..row
+            },
+        );
         Ok(is_done)
     }
 }
 
-/// Lists a page of the agreed versions, after the item of this name. The page after the last is empty.
+/// Lists a page of the agreed versions, after the item of this name. The page after the last is
+/// empty.
 #[derive(Debug)]
 pub struct Versions(pub Option<String>);
 
@@ -166,11 +203,15 @@ impl Task for Versions {
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let after = self.0.map(|name| Key::agreed(tx.shared_tag(&name)));
         let rows = tx.scan::<Agreed>(&Key::table(Table::Agreed), after.as_ref(), LISTED_AT_ONCE)?;
-        Ok(rows.into_iter().map(|(_, row)| (row.name, row.version)).collect())
+        Ok(rows
+            .into_iter()
+            .map(|(_, row)| (row.name, row.version))
+            .collect())
     }
 }
 
-/// Lists the first items that changed here, each with the version that it is to replace, and whether these are all.
+/// Lists the first items that changed here, each with the version that it is to replace, and
+/// whether these are all.
 #[derive(Debug)]
 pub struct Unpublished;
 
@@ -186,14 +227,19 @@ impl Task for Unpublished {
             }
             let value = item.value(tx)?;
             size_bytes += value.len();
-            items.push(Item { name: item.name.to_owned(), version: item.agreed(tx)?, value });
+            items.push(Item {
+                name: item.name.to_owned(),
+                version: item.agreed(tx)?,
+                value,
+            });
         }
         let is_all = marks.len() < LISTED_AT_ONCE || items.is_empty();
         Ok((items, is_all))
     }
 }
 
-/// Notes that the company has these versions from us. An item that changed again meanwhile keeps its mark.
+/// Notes that the company has these versions from us. An item that changed again meanwhile keeps
+/// its mark.
 #[derive(Debug)]
 pub struct Published(pub Vec<Item>);
 
@@ -203,7 +249,9 @@ impl Task for Published {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
         for sent in &self.0 {
-            let Some(item) = Known::of(&sent.name) else { continue };
+            let Some(item) = Known::of(&sent.name) else {
+                continue;
+            };
             item.agree(tx, sent.version);
             if item.value(tx)? == sent.value {
                 tx.delete(&item.mark_key(tx));
@@ -213,7 +261,8 @@ impl Task for Published {
     }
 }
 
-/// Brings the company's items into the order in which [`Adopt`] takes them, and cuts them into steps.
+/// Brings the company's items into the order in which [`Adopt`] takes them, and cuts them into
+/// steps.
 #[must_use]
 pub fn in_steps(mut items: Vec<Item>) -> Vec<Adopt> {
     items.sort_by_cached_key(|item| Known::of(&item.name).map(|known| known.sort.rank));
@@ -221,7 +270,9 @@ pub fn in_steps(mut items: Vec<Item>) -> Vec<Adopt> {
     for item in items {
         size_bytes += item.value.len();
         match steps.last_mut() {
-            Some(Adopt(step)) if step.len() < ADOPTED_AT_ONCE && size_bytes <= STEP_MAX_BYTES => step.push(item),
+            Some(Adopt(step)) if step.len() < ADOPTED_AT_ONCE && size_bytes <= STEP_MAX_BYTES => {
+                step.push(item)
+            }
             _ => {
                 size_bytes = item.value.len();
                 steps.push(Adopt(vec![item]));
@@ -240,7 +291,8 @@ pub struct Adopt(Vec<Item>);
 pub struct Adopted {
     /// The items that also changed here. Our change will never be published.
     pub lost: Vec<String>,
-    /// How many were left alone, because they are of a newer program or clash with a record of this shard.
+    /// How many were left alone, because they are of a newer program or clash with a record of this
+    /// shard.
     pub skipped: usize,
 }
 
@@ -262,14 +314,20 @@ impl Task for Adopt {
     }
 }
 
-fn compare(tx: &mut Tx<'_>, item: &Known<'_>, theirs: &Item, outcome: &mut Adopted) -> StoreResult<()> {
+fn compare(
+    tx: &mut Tx<'_>,
+    item: &Known<'_>,
+    theirs: &Item,
+    outcome: &mut Adopted,
+) -> StoreResult<()> {
     let agreed = item.agreed(tx)?;
     if theirs.version == agreed {
         return Ok(());
     }
     let is_same = item.value(tx)? == theirs.value;
     if theirs.version < agreed && !is_same {
-        // The company's row went back without this shard, and must not bring back a key that was removed.
+        // The company's row went back without this shard, and must not bring back a key that was
+        // removed.
         item.agree(tx, theirs.version);
         item.mark(tx);
         return Ok(());
@@ -280,7 +338,11 @@ fn compare(tx: &mut Tx<'_>, item: &Known<'_>, theirs: &Item, outcome: &mut Adopt
     }
     tx.adopted.push(theirs.name.clone());
     let value = Some(theirs.value.as_slice()).filter(|value| !value.is_empty());
-    match if is_same { Ok(()) } else { tx.attempt(|tx| (item.sort.adopt)(tx, item.id, value)) } {
+    match if is_same {
+        Ok(())
+    } else {
+        tx.attempt(|tx| (item.sort.adopt)(tx, item.id, value))
+    } {
         Ok(()) => item.agree(tx, theirs.version),
         Err(StepError::Fault(fault)) => return Err(fault),
         Err(StepError::Refused(_) | StepError::Misbehaved(_)) => outcome.skipped += 1,

@@ -52,8 +52,9 @@ use crate::{
     },
     step::{
         command::{
-            AskDirection, AskView, Delivery, Direction, DoubtView, EntryView, FieldView, GrantState, GrantView,
-            Listing, Missing, Page, PeerState, PeerView, Purge, Recipient, Unconfirmed, Untold, Via, Whose,
+            AskDirection, AskView, Delivery, Direction, DoubtView, EntryView, FieldView,
+            GrantState, GrantView, Listing, Missing, Page, PeerState, PeerView, Purge, Recipient,
+            Unconfirmed, Untold, Via, Whose,
         },
         store::StoreResult,
         table::{Key, Table},
@@ -63,7 +64,8 @@ use crate::{
     wire::body::{Paired, Profile, WireBody},
 };
 
-/// The message ids of all lines in views, each with the names of its arguments. The message catalogues must cover them.
+/// The message ids of all lines in views, each with the names of its arguments. The message
+/// catalogues must cover them.
 pub fn lines() -> impl Iterator<Item = &'static (&'static str, &'static [&'static str])> {
     kinds::lines().chain([LINES]).flatten()
 }
@@ -71,7 +73,10 @@ pub fn lines() -> impl Iterator<Item = &'static (&'static str, &'static [&'stati
 /// The lines that belong to no kind of entry.
 const LINES: Lines = &[
     ("log-mailbox", &["name"]),
-    ("log-granted-naming", &["selectors", "purpose", "mode", "recipients"]),
+    (
+        "log-granted-naming",
+        &["selectors", "purpose", "mode", "recipients"],
+    ),
     ("log-passed", &["selectors", "recipients"]),
     ("log-purged-naming", &["selectors", "recipients"]),
     ("log-gift", &["selectors"]),
@@ -113,33 +118,57 @@ pub(crate) fn page_of_peers(
     use Table::{Arrivals, Chosen, Concerns, Grants, LostBoxes, OwnLogs, TheirLogs, Vocabularies};
     let page = Relationship::page(tx, after, limit)?;
     tx.prefetch(
-        [OwnLogs, TheirLogs, Grants, Chosen, Arrivals, Vocabularies, Concerns, LostBoxes],
+        [
+            OwnLogs,
+            TheirLogs,
+            Grants,
+            Chosen,
+            Arrivals,
+            Vocabularies,
+            Concerns,
+            LostBoxes,
+        ],
         page.iter().map(|peer| peer.id),
     )?;
     Ok(page)
 }
 
 /// The current view of a peer.
-pub fn peer(tx: &Tx<'_>, relationship: &Relationship, sessions: &Sessions, dialler: &Dialler) -> StoreResult<PeerView> {
+pub fn peer(
+    tx: &Tx<'_>,
+    relationship: &Relationship,
+    sessions: &Sessions,
+    dialler: &Dialler,
+) -> StoreResult<PeerView> {
     let own = log::own(tx, relationship)?;
     let their = log::theirs(tx, relationship)?;
-    let (given, held): (Vec<_>, Vec<_>) =
-        Grant::open_with(tx, relationship.id)?.into_iter().partition(|grant| grant.direction == Direction::Given);
+    let (given, held): (Vec<_>, Vec<_>) = Grant::open_with(tx, relationship.id)?
+        .into_iter()
+        .partition(|grant| grant.direction == Direction::Given);
     let heard = their.head.map(|head| (head.at, head.until));
     let held = held.iter().filter(|grant| grant.is_active(tx.wall()));
     let lease_until = held.filter_map(|grant| grant.lease_until(heard)).min();
     let confirmed = relationship.state != PeerState::Pending;
     let chosen = Chosen::of(tx, relationship.id)?;
     let arrival = Arrival::of(tx, relationship.id)?;
-    let uncompared = arrival.by_code.map(|by_code| by_code.words).or(arrival.by_offer);
-    let may_hold_unlisted = relationship.state != PeerState::Closed && recalls::may_lack_loans(tx, relationship)?;
-    let all_taken_back = if may_hold_unlisted { sweeps::received(tx, relationship.id, own.log)? } else { None };
+    let uncompared = arrival
+        .by_code
+        .map(|by_code| by_code.words)
+        .or(arrival.by_offer);
+    let may_hold_unlisted =
+        relationship.state != PeerState::Closed && recalls::may_lack_loans(tx, relationship)?;
+    let all_taken_back = if may_hold_unlisted {
+        sweeps::received(tx, relationship.id, own.log)?
+    } else {
+        None
+    };
 
     Ok(PeerView {
         is_device: !about::is_companys(tx)? && tx.has(&Key::device(relationship.id))?,
         by_code: uncompared.is_some(),
         words: uncompared.unwrap_or_default(),
-        self_named: about::is_companys(tx)? && chosen.words().all(|word| word != relationship.petname),
+        self_named: about::is_companys(tx)?
+            && chosen.words().all(|word| word != relationship.petname),
         account: chosen.account,
         customer: chosen.customer,
         id: relationship.id,
@@ -150,8 +179,18 @@ pub fn peer(tx: &Tx<'_>, relationship: &Relationship, sessions: &Sessions, diall
         restore_check: restore_key::view(tx, relationship)?,
         since: relationship.since,
         online: sessions.is_live(relationship.id),
-        via: sessions.of(relationship.id).map(|id| if id.link.is_through_market() { Via::Market } else { Via::Direct }),
-        markets: relationship.boxes.shared().map(|(market, _)| market.url).collect(),
+        via: sessions.of(relationship.id).map(|id| {
+            if id.link.is_through_market() {
+                Via::Market
+            } else {
+                Via::Direct
+            }
+        }),
+        markets: relationship
+            .boxes
+            .shared()
+            .map(|(market, _)| market.url)
+            .collect(),
         other_markets: relationship.other_markets(),
         next_visit: dialler.next_visit(relationship.id),
         last_seen: their.last_seen,
@@ -161,7 +200,8 @@ pub fn peer(tx: &Tx<'_>, relationship: &Relationship, sessions: &Sessions, diall
         queued: own.next - 1 - own.acknowledged,
         due: delivery::count_due(tx, &given, 1_000)?,
         state: relationship.state,
-        suspended: relationship.state == PeerState::Restored || suspended::any(tx, relationship.id)?,
+        suspended: relationship.state == PeerState::Restored
+            || suspended::any(tx, relationship.id)?,
         knows_newer: relationship.frozen == Some(Freeze::WeAreOlder),
         may_hold_unlisted,
         all_taken_back,
@@ -169,7 +209,11 @@ pub fn peer(tx: &Tx<'_>, relationship: &Relationship, sessions: &Sessions, diall
         needs_letters: confirmed && needs_letters(tx, relationship)?,
         doubts: doubts(relationship, tx.wall()),
         addresses: relationship.addresses(),
-        told_addresses: relationship.told_profile.as_ref().map(|told| told.addresses.clone()).unwrap_or_default(),
+        told_addresses: relationship
+            .told_profile
+            .as_ref()
+            .map(|told| told.addresses.clone())
+            .unwrap_or_default(),
         concerns: concern::about(tx, relationship)?,
         last_problem: dialler.problem(relationship.id),
         untold: untold(tx, relationship)?,
@@ -183,16 +227,36 @@ pub fn untold(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<Option<Un
     let waits = log::own(tx, relationship)?.is_ahead()
         || tx.has_any(&Key::overdue_of(relationship.id))?
         || tx.has(&Key::recalls(relationship.id))?;
-    let grants = if waits { Grant::with(tx, relationship.id)? } else { Grant::open_with(tx, relationship.id)? };
-    let evidence = if waits { Some(Evidence::of(tx, relationship)?) } else { None };
+    let grants = if waits {
+        Grant::with(tx, relationship.id)?
+    } else {
+        Grant::open_with(tx, relationship.id)?
+    };
+    let evidence = if waits {
+        Some(Evidence::of(tx, relationship)?)
+    } else {
+        None
+    };
 
     let mut all: Option<Untold> = None;
-    for grant in grants.iter().filter(|grant| grant.direction == Direction::Given) {
+    for grant in grants
+        .iter()
+        .filter(|grant| grant.direction == Direction::Given)
+    {
         let mut ended = Vec::new();
-        if let Some(evidence) = evidence.as_ref().filter(|evidence| evidence.is_untold(grant, now)) {
+        if let Some(evidence) = evidence
+            .as_ref()
+            .filter(|evidence| evidence.is_untold(grant, now))
+        {
             let unconfirmed = grant.selectors.iter().filter(|lent| !lent.purged);
-            for lent in unconfirmed.filter(|lent| grant.ended.is_some() || lent.taken_back.is_some()) {
-                ended.push((lent.selector.clone(), lent.taken_back.unwrap_or(now), evidence.of_end(grant)));
+            for lent in
+                unconfirmed.filter(|lent| grant.ended.is_some() || lent.taken_back.is_some())
+            {
+                ended.push((
+                    lent.selector.clone(),
+                    lent.taken_back.unwrap_or(now),
+                    evidence.of_end(grant),
+                ));
             }
         }
         // A superseded copy cannot know what the peer has received.
@@ -206,9 +270,13 @@ pub fn untold(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<Option<Un
         for (selector, at, stage) in ended {
             let since = last_contact(tx, relationship)?;
             // Another copy of this home may renew the lease.
-            let may_be_renewed = evidence.as_ref().is_some_and(|evidence| evidence.may_lack_loans);
+            let may_be_renewed = evidence
+                .as_ref()
+                .is_some_and(|evidence| evidence.may_lack_loans);
             let renewed = if may_be_renewed { now } else { since };
-            let Some(until) = grant.readable_until(Some((renewed, Timestamp::NEVER))) else { break };
+            let Some(until) = grant.readable_until(Some((renewed, Timestamp::NEVER))) else {
+                break;
+            };
 
             let untold = all.get_or_insert_with(|| Untold::since(since.min(now)));
             untold.add(at.min(now), until, stage);
@@ -218,7 +286,9 @@ pub fn untold(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<Option<Un
         }
     }
 
-    let Some(evidence) = evidence else { return Ok(all) };
+    let Some(evidence) = evidence else {
+        return Ok(all);
+    };
     if evidence.may_lack_loans
         && let Some((stage, at)) = evidence.recalls.delivery_of_sweep(tx, relationship)?
     {
@@ -236,7 +306,9 @@ pub fn untold(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<Option<Un
 }
 
 fn last_contact(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<Timestamp> {
-    Ok(log::theirs(tx, relationship)?.last_contact().unwrap_or(relationship.since))
+    Ok(log::theirs(tx, relationship)?
+        .last_contact()
+        .unwrap_or(relationship.since))
 }
 
 impl Untold {
@@ -261,8 +333,8 @@ impl Untold {
     }
 }
 
-/// The peers that have not heard that something was taken back, by petname. Only those for whom something waits are
-/// read.
+/// The peers that have not heard that something was taken back, by petname. Only those for whom
+/// something waits are read.
 #[derive(Debug)]
 pub struct AllUntold;
 
@@ -271,7 +343,10 @@ impl Task for AllUntold {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let logs = tx.scan_all::<log::OwnLog>(&Key::table(Table::OwnLogs))?;
-        let behind = logs.into_iter().filter(|(_, own)| own.is_ahead()).map(|(key, _)| key);
+        let behind = logs
+            .into_iter()
+            .filter(|(_, own)| own.is_ahead())
+            .map(|(key, _)| key);
         let overdue = tx.keys(&Key::table(Table::Overdue))?;
         let mut peers = delivery::peers_with_due_removals(tx)?;
         peers.extend(
@@ -294,11 +369,19 @@ fn doubts(relationship: &Relationship, now: Timestamp) -> Vec<DoubtView> {
     let frozen = match relationship.state {
         // Only a claimant who waits for a yes still matters after the end.
         PeerState::Closed if relationship.doubts.waiting.is_none() => return Vec::new(),
-        PeerState::Frozen if relationship.frozen == Some(Freeze::Replaced) => Some("doubt-we-are-replaced"),
-        PeerState::Frozen if relationship.frozen == Some(Freeze::WeAreOlder) => Some("doubt-we-are-older"),
+        PeerState::Frozen if relationship.frozen == Some(Freeze::Replaced) => {
+            Some("doubt-we-are-replaced")
+        }
+        PeerState::Frozen if relationship.frozen == Some(Freeze::WeAreOlder) => {
+            Some("doubt-we-are-older")
+        }
         _ => relationship.is_contested().then_some("doubt-contested"),
     };
-    frozen.map(|id| DoubtView { id, at: None }).into_iter().chain(relationship.doubts.shown(now)).collect()
+    frozen
+        .map(|id| DoubtView { id, at: None })
+        .into_iter()
+        .chain(relationship.doubts.shown(now))
+        .collect()
 }
 
 /// Petnames and newest heads, looked up once per relationship.
@@ -321,7 +404,11 @@ struct PeerFacts {
 
 impl<'a, 'tx> Peers<'a, 'tx> {
     fn new(tx: &'a Tx<'tx>) -> Self {
-        Self { tx, known: BTreeMap::new(), evidence: BTreeMap::new() }
+        Self {
+            tx,
+            known: BTreeMap::new(),
+            evidence: BTreeMap::new(),
+        }
     }
 
     fn facts(&mut self, id: RelationshipId) -> StoreResult<Option<PeerFacts>> {
@@ -331,7 +418,10 @@ impl<'a, 'tx> Peers<'a, 'tx> {
         let facts = match Relationship::find(self.tx, id)? {
             Some(relationship) => {
                 let their = log::theirs(self.tx, &relationship)?;
-                let (their_heard, last_contact) = (their.head.map(|head| (head.at, head.until)), their.last_contact());
+                let (their_heard, last_contact) = (
+                    their.head.map(|head| (head.at, head.until)),
+                    their.last_contact(),
+                );
                 let suspended = relationship.state == PeerState::Restored
                     || relationship.doubts.paused_until.is_some()
                     || relationship.is_contested_there();
@@ -350,11 +440,17 @@ impl<'a, 'tx> Peers<'a, 'tx> {
     }
 
     fn grant(&mut self, grant: &Grant) -> StoreResult<Option<GrantView>> {
-        let Some(facts) = self.facts(grant.relationship)? else { return Ok(None) };
-        // The lease of our own grant runs from the last head that the peer got, which dates from the last contact.
+        let Some(facts) = self.facts(grant.relationship)? else {
+            return Ok(None);
+        };
+        // The lease of our own grant runs from the last head that the peer got, which dates from
+        // the last contact.
         let heard = match grant.direction {
             Direction::Held => facts.their_heard,
-            Direction::Given => Some((facts.last_contact.unwrap_or(grant.not_before), Timestamp::NEVER)),
+            Direction::Given => Some((
+                facts.last_contact.unwrap_or(grant.not_before),
+                Timestamp::NEVER,
+            )),
         };
         let mut view = grant.view(&facts.petname, self.tx.wall(), heard);
         if grant.direction == Direction::Given {
@@ -372,16 +468,24 @@ impl<'a, 'tx> Peers<'a, 'tx> {
     fn add_status(&mut self, grant: &Grant, view: &mut GrantView) -> StoreResult<()> {
         let evidence = match self.evidence.entry(grant.relationship) {
             Entry::Occupied(known) => known.into_mut(),
-            Entry::Vacant(new) => new.insert(Evidence::of(self.tx, &Relationship::load(self.tx, grant.relationship)?)?),
+            Entry::Vacant(new) => new.insert(Evidence::of(
+                self.tx,
+                &Relationship::load(self.tx, grant.relationship)?,
+            )?),
         };
         let delivery = evidence.of_grant(self.tx, grant)?;
         view.delivery = Some(delivery);
 
         if view.purge == Purge::Awaited {
-            let is_expired = matches!(grant.ended, Some(Ended::Expired { .. })) && !view.ended_early;
+            let is_expired =
+                matches!(grant.ended, Some(Ended::Expired { .. })) && !view.ended_early;
             if evidence.is_untold(grant, self.tx.wall()) {
                 view.unconfirmed = Some(Unconfirmed::Untold);
-            } else if !grant.is_lost() && delivery == Delivery::Delivered && !is_expired && !grant.given_back {
+            } else if !grant.is_lost()
+                && delivery == Delivery::Delivered
+                && !is_expired
+                && !grant.given_back
+            {
                 view.unconfirmed = Some(Unconfirmed::Heard);
             }
         }
@@ -405,20 +509,29 @@ impl Task for Grants {
             Some(peer) => Grant::with(tx, Relationship::named(tx, &peer)?.id)?,
             None => Grant::all(tx)?,
         };
-        found.retain(|grant| self.direction.is_none_or(|wanted| wanted == grant.direction));
+        found.retain(|grant| {
+            self.direction
+                .is_none_or(|wanted| wanted == grant.direction)
+        });
         found.sort_by_key(|grant| (grant.not_before, grant.id));
         let Listing { items, next } = self.page.of(found, |grant| grant.shown.long());
-        Ok(Listing { items: grant_views(tx, &items)?, next })
+        Ok(Listing {
+            items: grant_views(tx, &items)?,
+            next,
+        })
     }
 }
 
 fn grant_views(tx: &Tx<'_>, grants: &[Grant]) -> StoreResult<Vec<GrantView>> {
     let mut peers = Peers::new(tx);
-    grants.iter().filter_map(|grant| peers.grant(grant).transpose()).collect()
+    grants
+        .iter()
+        .filter_map(|grant| peers.grant(grant).transpose())
+        .collect()
 }
 
-/// The grants under which a field is or was lent, oldest first. For a peer that confirmed its purges, only the latest
-/// is listed.
+/// The grants under which a field is or was lent, oldest first. For a peer that confirmed its
+/// purges, only the latest is listed.
 pub fn access(tx: &Tx<'_>, path: &FieldPath) -> StoreResult<Vec<GrantView>> {
     access_among(tx, path, &Grant::all(tx)?)
 }
@@ -426,15 +539,22 @@ pub fn access(tx: &Tx<'_>, path: &FieldPath) -> StoreResult<Vec<GrantView>> {
 fn access_among(tx: &Tx<'_>, path: &FieldPath, grants: &[Grant]) -> StoreResult<Vec<GrantView>> {
     let whose = about::audience(tx, &path.record)?;
     let mut all = Vec::new();
-    for grant in grants.iter().filter_map(|grant| grant.as_holding(path, tx.wall())) {
+    for grant in grants
+        .iter()
+        .filter_map(|grant| grant.as_holding(path, tx.wall()))
+    {
         if grant.direction == Direction::Held || may_have_gone(tx, whose, &grant, path)? {
             all.push(grant);
         }
     }
-    let (mut dropped, mut found): (Vec<Grant>, Vec<Grant>) = all.into_iter().partition(Grant::is_dropped);
+    let (mut dropped, mut found): (Vec<Grant>, Vec<Grant>) =
+        all.into_iter().partition(Grant::is_dropped);
     dropped.sort_by_key(|grant| Reverse(grant.ended_at()));
     for grant in dropped {
-        if !found.iter().any(|other| other.relationship == grant.relationship) {
+        if !found
+            .iter()
+            .any(|other| other.relationship == grant.relationship)
+        {
             found.push(grant);
         }
     }
@@ -460,21 +580,29 @@ impl Task for Asks {
     type Output = Listing<AskView>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
-        let mut found = if self.only_open { Ask::all_open(tx)? } else { Ask::all(tx)? };
+        let mut found = if self.only_open {
+            Ask::all_open(tx)?
+        } else {
+            Ask::all(tx)?
+        };
         found.sort_by_key(|ask| (ask.at, ask.id));
         found.retain(|ask| self.direction.is_none_or(|wanted| wanted == ask.direction));
         let Listing { items, next } = self.page.of(found, |ask| ask.shown.long());
         let mut peers = Peers::new(tx);
         let mut views = Vec::with_capacity(items.len());
         for ask in items {
-            views.extend(peers.facts(ask.relationship)?.map(|facts| ask.shown_in(facts.state).view(&facts.petname)));
+            views.extend(
+                peers
+                    .facts(ask.relationship)?
+                    .map(|facts| ask.shown_in(facts.state).view(&facts.petname)),
+            );
         }
         Ok(Listing { items: views, next })
     }
 }
 
-/// The exact values that a peer would get under these selectors, at most [`PREVIEW_MAX_VALUES`] for each column.
-/// Without a peer, it returns what any peer would get.
+/// The exact values that a peer would get under these selectors, at most [`PREVIEW_MAX_VALUES`] for
+/// each column. Without a peer, it returns what any peer would get.
 pub fn preview(
     tx: &Tx<'_>,
     peer: Option<RelationshipId>,
@@ -485,24 +613,36 @@ pub fn preview(
     let mut columns: BTreeMap<(&Kind, &FieldName), Vec<FieldView>> = BTreeMap::new();
     for selector in selectors {
         match selector {
-            Selector::Field(path) => match about::refuse_another(tx, peer, path).and_then(|()| record::field(tx, path))
-            {
-                Ok(mut view) => {
-                    view.selector = Some(selector.clone());
-                    views.push(view);
+            Selector::Field(path) => {
+                match about::refuse_another(tx, peer, path).and_then(|()| record::field(tx, path)) {
+                    Ok(mut view) => {
+                        view.selector = Some(selector.clone());
+                        views.push(view);
+                    }
+                    Err(StepError::Refused(_)) if missing == Missing::Skipped => {}
+                    Err(stop) => return Err(stop),
                 }
-                Err(StepError::Refused(_)) if missing == Missing::Skipped => {}
-                Err(stop) => return Err(stop),
-            },
+            }
             Selector::Column { kind, field } => {
                 if !columns.contains_key(&(kind, field)) {
-                    let fields: Vec<&FieldName> = selectors.iter().filter_map(|other| column_of(other, kind)).collect();
-                    let waits = |path: &FieldPath| gift::acceptance::waits(tx, &path.record, &path.field);
-                    let found = record::columns(tx, peer, kind, &fields, PREVIEW_MAX_VALUES, waits)?;
+                    let fields: Vec<&FieldName> = selectors
+                        .iter()
+                        .filter_map(|other| column_of(other, kind))
+                        .collect();
+                    let waits =
+                        |path: &FieldPath| gift::acceptance::waits(tx, &path.record, &path.field);
+                    let found =
+                        record::columns(tx, peer, kind, &fields, PREVIEW_MAX_VALUES, waits)?;
                     columns.extend(fields.into_iter().map(|field| (kind, field)).zip(found));
                 }
-                let of_column = columns.get_mut(&(kind, field)).map(mem::take).unwrap_or_default();
-                views.extend(of_column.into_iter().map(|view| FieldView { selector: Some(selector.clone()), ..view }));
+                let of_column = columns
+                    .get_mut(&(kind, field))
+                    .map(mem::take)
+                    .unwrap_or_default();
+                views.extend(of_column.into_iter().map(|view| FieldView {
+                    selector: Some(selector.clone()),
+                    ..view
+                }));
             }
         }
     }
@@ -532,15 +672,35 @@ impl Task for Log {
     }
 }
 
-pub(crate) fn entries(tx: &Tx<'_>, Log { peer, since, page }: &Log) -> StepResult<Listing<EntryView>> {
-    Ok(page.of(entries_since(tx, &Relationship::named_or_all(tx, peer.as_deref())?, *since)?, entry_cursor))
+pub(crate) fn entries(
+    tx: &Tx<'_>,
+    Log { peer, since, page }: &Log,
+) -> StepResult<Listing<EntryView>> {
+    Ok(page.of(
+        entries_since(
+            tx,
+            &Relationship::named_or_all(tx, peer.as_deref())?,
+            *since,
+        )?,
+        entry_cursor,
+    ))
 }
 
-fn entries_since(tx: &Tx<'_>, peers: &[Relationship], since: Option<Timestamp>) -> StoreResult<Vec<EntryView>> {
+fn entries_since(
+    tx: &Tx<'_>,
+    peers: &[Relationship],
+    since: Option<Timestamp>,
+) -> StoreResult<Vec<EntryView>> {
     let mut views = Vec::new();
     for relationship in peers {
         for (log, direction) in incarnation::logs(tx, relationship)? {
-            views.extend(entries_of(tx, relationship, (log, direction), 1, |at, _| Some(at) >= since)?);
+            views.extend(entries_of(
+                tx,
+                relationship,
+                (log, direction),
+                1,
+                |at, _| Some(at) >= since,
+            )?);
         }
     }
     views.sort_by(|one, other| (one.at, &one.log, one.seq).cmp(&(other.at, &other.log, other.seq)));
@@ -563,11 +723,18 @@ fn entries_of(
     let mut last: Option<Profile> = None;
     let start = log::pruned::Start::of(tx, relationship.id.scope(log))?;
     for sequence in first.max(start.sequence).. {
-        let Some((mut wire, body)) = kinds::kept_body(tx, relationship, log, sequence)? else { break };
-        // A peer can put any date on an entry, but it wrote the entry after the one of ours that it acknowledges.
+        let Some((mut wire, body)) = kinds::kept_body(tx, relationship, log, sequence)? else {
+            break;
+        };
+        // A peer can put any date on an entry, but it wrote the entry after the one of ours that it
+        // acknowledges.
         if direction == "received"
-            && let Ok(Some((ours, _))) =
-                kinds::kept_body(tx, relationship, wire.acknowledged.log, wire.acknowledged.sequence)
+            && let Ok(Some((ours, _))) = kinds::kept_body(
+                tx,
+                relationship,
+                wire.acknowledged.log,
+                wire.acknowledged.sequence,
+            )
             && wire.at < ours.at
             && ours.at <= tx.wall()
         {
@@ -575,7 +742,10 @@ fn entries_of(
         }
         let mut same_as_before = false;
         if let Body::Paired(Paired { profile }) | Body::Profile(profile) = &body {
-            let moved = last.replace(profile.clone()).map(|last| Profile { mailbox: profile.mailbox, ..last });
+            let moved = last.replace(profile.clone()).map(|last| Profile {
+                mailbox: profile.mailbox,
+                ..last
+            });
             same_as_before = moved.as_ref() == Some(profile);
         }
         if wanted(wire.at, &body) {
@@ -598,17 +768,41 @@ fn entry(
     wire: &WireBody,
     body: &Body,
 ) -> StoreResult<EntryView> {
-    let names = Names { tx, peer: relationship };
-    let LogLine { mut id, mut facts, selectors, grant: mut grant_id } = body.line(&names)?;
-    if let Some(grant) = grant_id.map(|grant| names.case::<Grant>(grant)).transpose()?.flatten() {
+    let names = Names {
+        tx,
+        peer: relationship,
+    };
+    let LogLine {
+        mut id,
+        mut facts,
+        selectors,
+        grant: mut grant_id,
+    } = body.line(&names)?;
+    if let Some(grant) = grant_id
+        .map(|grant| names.case::<Grant>(grant))
+        .transpose()?
+        .flatten()
+    {
         (id, grant_id) = (gift::log_line(&grant, id), Some(grant.shown));
-        let is_concerned = |one: &&Recipient| one.selectors.iter().any(|own| selectors.contains(&own.text()));
-        let named = Vec::from_iter(grant.recipients.iter().filter(is_concerned).map(|one| one.name.as_str()));
+        let is_concerned = |one: &&Recipient| {
+            one.selectors
+                .iter()
+                .any(|own| selectors.contains(&own.text()))
+        };
+        let named = Vec::from_iter(
+            grant
+                .recipients
+                .iter()
+                .filter(is_concerned)
+                .map(|one| one.name.as_str()),
+        );
         let naming = match id {
             _ if named.is_empty() => None,
             "log-granted" => Some(("log-granted-naming", named.join(", "))),
             "log-purged" => Some(("log-purged-naming", named.join(", "))),
-            "log-used" => usage::passed_to(tx, relationship.id, log, seq)?.map(|name| ("log-passed", name)),
+            "log-used" => {
+                usage::passed_to(tx, relationship.id, log, seq)?.map(|name| ("log-passed", name))
+            }
             _ => None,
         };
         if let Some((line, recipients)) = naming {
@@ -644,9 +838,19 @@ fn entry(
     })
 }
 
-/// Whether a grant may have delivered a field. A `*` from before this home's present rule covered every record.
-pub(crate) fn may_have_gone(tx: &Tx<'_>, whose: Whose, grant: &Grant, path: &FieldPath) -> StoreResult<bool> {
-    let selectors = grant.selectors.iter().map(|lent| &lent.selector).filter(|selector| selector.covers(path));
+/// Whether a grant may have delivered a field. A `*` from before this home's present rule covered
+/// every record.
+pub(crate) fn may_have_gone(
+    tx: &Tx<'_>,
+    whose: Whose,
+    grant: &Grant,
+    path: &FieldPath,
+) -> StoreResult<bool> {
+    let selectors = grant
+        .selectors
+        .iter()
+        .map(|lent| &lent.selector)
+        .filter(|selector| selector.covers(path));
     let mut is_theirs = false;
     for selector in selectors {
         is_theirs |= whose.goes_to(grant.relationship, selector)

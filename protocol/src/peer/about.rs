@@ -1,9 +1,10 @@
 //! Tracks whom each record is about, which decides who may get it.
 //!
-//! A person lends their own records, and a `*` covers every record of its kind. A company keeps records about many
-//! people. There, no selector gives one peer's record to another, a `*` covers the records about its borrower or about
-//! everybody, and a record about nobody is lent only by name. All lending checks this with [`Whose::goes_to`] for one
-//! record, or `record::covered` for a `*`.
+//! A person lends their own records, and a `*` covers every record of its kind. A company keeps
+//! records about many people. There, no selector gives one peer's record to another, a `*` covers
+//! the records about its borrower or about everybody, and a record about nobody is lent only by
+//! name. All lending checks this with [`Whose::goes_to`] for one record, or `record::covered` for a
+//! `*`.
 //!
 //! In any home, a record of the kind [`ONLY_FOR`] goes to one peer alone: see [`audience`].
 
@@ -38,10 +39,12 @@ struct AboutRow(Option<RelationshipId>);
 
 impl Coded for AboutRow {}
 
-/// An index entry: it lets a `*` find the records about one peer, or about everybody, without a full scan.
+/// An index entry: it lets a `*` find the records about one peer, or about everybody, without a
+/// full scan.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub(crate) struct AmongRow {
-    /// The fields that an act has given to this very recipient. They go with the row when the record changes hands.
+    /// The fields that an act has given to this very recipient. They go with the row when the
+    /// record changes hands.
     given: Vec<FieldName>,
 }
 
@@ -49,7 +52,11 @@ impl Coded for AmongRow {}
 
 /// Refuses unless this is a company's home.
 pub(crate) fn require_company(tx: &Tx<'_>) -> StepResult<()> {
-    if is_companys(tx)? { Ok(()) } else { Err(Refusal::OnlyCompanies {}.into()) }
+    if is_companys(tx)? {
+        Ok(())
+    } else {
+        Err(Refusal::OnlyCompanies {}.into())
+    }
 }
 
 /// Whom a record of ours is about.
@@ -60,7 +67,8 @@ pub fn whose(tx: &Tx<'_>, record: &RecordPath) -> StoreResult<Whose> {
     Ok(of_row(tx.get(&Key::about(tx.record_tag(record)))?))
 }
 
-/// To whom a record may go. That follows from whom it is about, unless it was filled in for the peer that its id names.
+/// To whom a record may go. That follows from whom it is about, unless it was filled in for the
+/// peer that its id names.
 pub(crate) fn audience(tx: &Tx<'_>, record: &RecordPath) -> StoreResult<Whose> {
     if record.kind.as_str() == ONLY_FOR {
         return Ok(RelationshipId::whole(record.id.as_str()).map_or(Whose::Nobody, Whose::Peer));
@@ -74,10 +82,13 @@ pub(crate) fn whose_before(tx: &Tx<'_>, record: &RecordPath) -> StoreResult<Whos
 }
 
 fn of_row(row: Option<AboutRow>) -> Whose {
-    row.map_or(Whose::Nobody, |row| row.0.map_or(Whose::Everybody, Whose::Peer))
+    row.map_or(Whose::Nobody, |row| {
+        row.0.map_or(Whose::Everybody, Whose::Peer)
+    })
 }
 
-/// Whom a record is about, in a word that [`read`] takes: a typed name, an account, an id, or `everybody`.
+/// Whom a record is about, in a word that [`read`] takes: a typed name, an account, an id, or
+/// `everybody`.
 pub fn named(tx: &Tx<'_>, record: &RecordPath) -> StoreResult<Option<String>> {
     Ok(match whose(tx, record)? {
         Whose::Ours | Whose::Nobody => None,
@@ -97,11 +108,19 @@ pub(crate) fn word_for(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<String>
 }
 
 /// Refuses a field whose record is about another peer.
-pub(crate) fn refuse_another(tx: &Tx<'_>, peer: Option<RelationshipId>, path: &FieldPath) -> StepResult<()> {
+pub(crate) fn refuse_another(
+    tx: &Tx<'_>,
+    peer: Option<RelationshipId>,
+    path: &FieldPath,
+) -> StepResult<()> {
     match whose(tx, &path.record)? {
         Whose::Peer(about) if Some(about) != peer => {
             let about = Relationship::load(tx, about)?.petname;
-            Err(Refusal::AboutAnother { path: path.to_string(), about }.into())
+            Err(Refusal::AboutAnother {
+                path: path.to_string(),
+                about,
+            }
+            .into())
         }
         _ => Ok(()),
     }
@@ -111,12 +130,13 @@ pub(crate) fn refuse_another(tx: &Tx<'_>, peer: Option<RelationshipId>, path: &F
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Origin {
     Typed,
-    /// In a file, `c-17` is the number of a customer who has not paired. It must not pass for the beginning of an id.
+    /// In a file, `c-17` is the number of a customer who has not paired. It must not pass for the
+    /// beginning of an id.
     File,
 }
 
-/// Resolves a word that the company chose: an account, a name that it typed, an id, `everybody` or `nobody`. A closed
-/// relationship counts, since its customer keeps their rights.
+/// Resolves a word that the company chose: an account, a name that it typed, an id, `everybody` or
+/// `nobody`. A closed relationship counts, since its customer keeps their rights.
 ///
 /// # Errors
 /// [`Refusal::AboutUs`] in a person's home, [`Refusal::AboutUnknown`], [`Refusal::AboutNotChosen`],
@@ -131,7 +151,11 @@ pub fn read(tx: &Tx<'_>, word: &str, origin: Origin) -> StepResult<Whose> {
         _ => {}
     }
     let mut fitting = Relationship::chosen_as(tx, word)?;
-    let letters_min = if origin == Origin::File { SHOWN_LETTERS } else { 1 };
+    let letters_min = if origin == Origin::File {
+        SHOWN_LETTERS
+    } else {
+        1
+    };
     if fitting.is_empty() && word.len() >= RelationshipId::PREFIX.len() + letters_min {
         fitting = Relationship::beginning_with(tx, word)?;
     }
@@ -152,7 +176,11 @@ pub fn read(tx: &Tx<'_>, word: &str, origin: Origin) -> StepResult<Whose> {
         },
         [oldest, ..] => {
             let fits = id::some_of(fitting.iter().map(|peer| peer.id.long()));
-            Refusal::AboutSeveral { name, fits, id: oldest.id.long() }
+            Refusal::AboutSeveral {
+                name,
+                fits,
+                id: oldest.id.long(),
+            }
         }
     }
     .into())
@@ -161,15 +189,16 @@ pub fn read(tx: &Tx<'_>, word: &str, origin: Origin) -> StepResult<Whose> {
 /// The peer whose petname came from this word.
 fn calls_itself(tx: &Tx<'_>, word: &str) -> StoreResult<Option<PeerRef>> {
     match tx.get(&Key::petname(tx.petname_tag(word)))? {
-        None if super::petname::looks_like_number(word) => {
-            tx.get(&Key::petname(tx.petname_tag(&super::petname::set_apart(word))))
-        }
+        None if super::petname::looks_like_number(word) => tx.get(&Key::petname(
+            tx.petname_tag(&super::petname::set_apart(word)),
+        )),
         found => Ok(found),
     }
 }
 
-/// Refuses if one of these records is about a different customer than the one named with it. Commands that write values
-/// run this first, so that a reused account number does not hand over the record.
+/// Refuses if one of these records is about a different customer than the one named with it.
+/// Commands that write values run this first, so that a reused account number does not hand over
+/// the record.
 #[derive(Debug)]
 pub struct NoOthers(pub Vec<(RecordPath, String)>);
 
@@ -181,14 +210,20 @@ impl Task for NoOthers {
             if let (Whose::Peer(peer), now) = (whose(tx, &record)?, read(tx, &name, Origin::Typed)?)
                 && now != Whose::Peer(peer)
             {
-                return Err(Refusal::AboutTaken { record: record.to_string(), about: word_for(tx, peer)?, name }.into());
+                return Err(Refusal::AboutTaken {
+                    record: record.to_string(),
+                    about: word_for(tx, peer)?,
+                    name,
+                }
+                .into());
             }
         }
         Ok(())
     }
 }
 
-/// Finds the names in a file that resolve to no single customer, each with the reason. A person's home refuses it.
+/// Finds the names in a file that resolve to no single customer, each with the reason. A person's
+/// home refuses it.
 #[derive(Debug)]
 pub struct Unusable(pub Vec<String>);
 
@@ -199,7 +234,9 @@ impl Task for Unusable {
         let mut unusable = Vec::new();
         for word in self.0 {
             match read(tx, &word, Origin::File) {
-                Err(StepError::Refused(why)) if !matches!(why, Refusal::AboutUs {}) => unusable.push((word, why)),
+                Err(StepError::Refused(why)) if !matches!(why, Refusal::AboutUs {}) => {
+                    unusable.push((word, why))
+                }
                 other => drop(other?),
             }
         }
@@ -213,7 +250,11 @@ fn among(tx: &Tx<'_>, record: &RecordPath, whose: Whose) -> Option<Key> {
         Whose::Everybody => None,
         Whose::Peer(peer) => Some(peer),
     };
-    Some(Key::among(peer, tx.kind_tag(&record.kind), tx.record_tag(record)))
+    Some(Key::among(
+        peer,
+        tx.kind_tag(&record.kind),
+        tx.record_tag(record),
+    ))
 }
 
 /// Stores whom a record is about, without notifying any peer.
@@ -228,7 +269,11 @@ pub(crate) fn note(tx: &mut Tx<'_>, record: &RecordPath, now: Whose) -> StoreRes
     let about = Key::about(tx.record_tag(record));
     match among(tx, record, now) {
         Some(key) => {
-            let peer = if let Whose::Peer(peer) = now { Some(peer) } else { None };
+            let peer = if let Whose::Peer(peer) = now {
+                Some(peer)
+            } else {
+                None
+            };
             tx.put(&key, &AmongRow::default());
             tx.put(&about, &AboutRow(peer));
         }
@@ -239,11 +284,13 @@ pub(crate) fn note(tx: &mut Tx<'_>, record: &RecordPath, now: Whose) -> StoreRes
 
 /// The fields of a record that were given, one by one, to whom it is about.
 pub(crate) fn given(tx: &Tx<'_>, record: &RecordPath) -> StoreResult<Vec<FieldName>> {
-    let row: Option<AmongRow> = among(tx, record, whose(tx, record)?).map_or(Ok(None), |key| tx.get(&key))?;
+    let row: Option<AmongRow> =
+        among(tx, record, whose(tx, record)?).map_or(Ok(None), |key| tx.get(&key))?;
     Ok(row.unwrap_or_default().given)
 }
 
-/// Notes that these fields of a record are given to whom it is about. Returns those that were not before.
+/// Notes that these fields of a record are given to whom it is about. Returns those that were not
+/// before.
 pub(crate) fn note_given(
     tx: &mut Tx<'_>,
     record: &RecordPath,

@@ -19,7 +19,8 @@ use crate::{
     wire::extras::Clause,
 };
 
-/// A checked ask that has no peer yet. It holds the text of its terms, so a later change of them does not touch it.
+/// A checked ask that has no peer yet. It holds the text of its terms, so a later change of them
+/// does not touch it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PlannedAsk {
     pub required: Vec<Selector>,
@@ -68,7 +69,10 @@ impl Arrival {
     }
 
     pub(crate) fn note_scanned(tx: &mut Tx<'_>, code: &[u8; 16], id: RelationshipId) {
-        tx.put(&Key::scanned(tx.invitation_tag(code)).and(id.as_bytes()), &PeerRef(id));
+        tx.put(
+            &Key::scanned(tx.invitation_tag(code)).and(id.as_bytes()),
+            &PeerRef(id),
+        );
     }
 
     pub(crate) fn erase(tx: &mut Tx<'_>, id: RelationshipId) -> StoreResult<()> {
@@ -79,25 +83,40 @@ impl Arrival {
         Ok(())
     }
 
-    /// Notes an ask that has just come, and returns whether it is the first of a peer whose code we scanned.
-    pub(crate) fn is_request_of_code(tx: &mut Tx<'_>, peer: &Relationship, ask: AskId) -> StoreResult<bool> {
+    /// Notes an ask that has just come, and returns whether it is the first of a peer whose code we
+    /// scanned.
+    pub(crate) fn is_request_of_code(
+        tx: &mut Tx<'_>,
+        peer: &Relationship,
+        ask: AskId,
+    ) -> StoreResult<bool> {
         let mut arrival = Self::of(tx, peer.id)?;
-        let is_first = |by_code: &&mut ByCode| by_code.request.is_none() && peer.side == Side::Scanner;
-        let Some(by_code) = arrival.by_code.as_mut().filter(is_first) else { return Ok(false) };
+        let is_first =
+            |by_code: &&mut ByCode| by_code.request.is_none() && peer.side == Side::Scanner;
+        let Some(by_code) = arrival.by_code.as_mut().filter(is_first) else {
+            return Ok(false);
+        };
         by_code.request = Some(ask);
         arrival.save(tx, peer.id);
         Ok(true)
     }
 
-    /// Whether this peer scanned a code of ours or a choice led to it, so that our side confirms as soon as it has.
+    /// Whether this peer scanned a code of ours or a choice led to it, so that our side confirms as
+    /// soon as it has.
     pub(crate) fn confirms_itself(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
-        let Self { by_code, by_offer, .. } = Self::of(tx, peer.id)?;
-        Ok(!peer.confirmed_here && (by_offer.is_some() || peer.side == Side::Inviter && by_code.is_some()))
+        let Self {
+            by_code, by_offer, ..
+        } = Self::of(tx, peer.id)?;
+        Ok(!peer.confirmed_here
+            && (by_offer.is_some() || peer.side == Side::Inviter && by_code.is_some()))
     }
 
-    /// Whether this is the seller that our person chose, so that our side confirms as soon as a session is open.
+    /// Whether this is the seller that our person chose, so that our side confirms as soon as a
+    /// session is open.
     pub(crate) fn is_chosen_seller(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
-        Ok(peer.side == Side::Inviter && !peer.confirmed_here && Self::of(tx, peer.id)?.by_offer.is_some())
+        Ok(peer.side == Side::Inviter
+            && !peer.confirmed_here
+            && Self::of(tx, peer.id)?.by_offer.is_some())
     }
 
     /// Writes the row, or deletes it if it says nothing.

@@ -1,9 +1,10 @@
-//! The backlog of a peer's entries that wait for an update of this program (`docs/PROTOCOL.md` §9.7).
+//! The backlog of a peer's entries that wait for an update of this program (`docs/PROTOCOL.md`
+//! §9.7).
 //!
-//! An unreadable entry waits, with its payload. So does each later entry that names something unknown here, since it
-//! may belong to the unreadable one. For example, a grant that is read after an update has to be followed by its
-//! revocation. The backlog is bounded and evicts the oldest entry first, so that no entry outlives the one that ended
-//! it.
+//! An unreadable entry waits, with its payload. So does each later entry that names something
+//! unknown here, since it may belong to the unreadable one. For example, a grant that is read after
+//! an update has to be followed by its revocation. The backlog is bounded and evicts the oldest
+//! entry first, so that no entry outlives the one that ended it.
 
 use allod_crypto::Zeroizing;
 use serde::{Deserialize, Serialize};
@@ -57,13 +58,25 @@ impl Drop for Payload {
 
 impl Backlog {
     pub(crate) fn of(tx: &Tx<'_>, id: RelationshipId) -> StoreResult<Self> {
-        Ok(tx.get(&Key::backlog(id))?.unwrap_or(Self { id, entries: Vec::new() }))
+        Ok(tx.get(&Key::backlog(id))?.unwrap_or(Self {
+            id,
+            entries: Vec::new(),
+        }))
     }
 
     /// The next relationship that has a backlog.
-    pub(crate) fn next(tx: &Tx<'_>, after: Option<RelationshipId>) -> StoreResult<Option<RelationshipId>> {
-        let rows = tx.scan_raw(&Key::table(Table::Backlogs), after.map(Key::backlog).as_ref(), 1)?;
-        Ok(rows.first().map(|(key, _)| RelationshipId::from_bytes(key.sixteen(0))))
+    pub(crate) fn next(
+        tx: &Tx<'_>,
+        after: Option<RelationshipId>,
+    ) -> StoreResult<Option<RelationshipId>> {
+        let rows = tx.scan_raw(
+            &Key::table(Table::Backlogs),
+            after.map(Key::backlog).as_ref(),
+            1,
+        )?;
+        Ok(rows
+            .first()
+            .map(|(key, _)| RelationshipId::from_bytes(key.sixteen(0))))
     }
 
     /// Adds an entry, and returns those that it evicted.
@@ -74,21 +87,34 @@ impl Backlog {
         payload: Option<&[u8]>,
     ) -> StoreResult<Vec<Deferred>> {
         if let Some(payload) = payload.filter(|payload| !payload.is_empty()) {
-            tx.put(&Key::backlog_payload(self.id, entry.sequence), &Payload(payload.to_vec()));
+            tx.put(
+                &Key::backlog_payload(self.id, entry.sequence),
+                &Payload(payload.to_vec()),
+            );
         }
         self.entries.push(entry);
         tx.put(&Key::backlog(self.id), self);
         let mut bytes = 0;
-        let fitting = self.entries.iter().rev().take(BACKLOG_MAX).take_while(|one| {
-            bytes += one.payload_bytes;
-            bytes <= BACKLOG_MAX_BYTES
-        });
+        let fitting = self
+            .entries
+            .iter()
+            .rev()
+            .take(BACKLOG_MAX)
+            .take_while(|one| {
+                bytes += one.payload_bytes;
+                bytes <= BACKLOG_MAX_BYTES
+            });
         let oldest = fitting.last().unwrap_or(&entry).sequence;
         self.remove(tx, |one| one.sequence < oldest)
     }
 
-    /// Removes the matching entries, and readable ones that no unreadable entry precedes any more. Returns all of them.
-    pub(crate) fn remove(&mut self, tx: &mut Tx<'_>, goes: impl Fn(&Deferred) -> bool) -> StoreResult<Vec<Deferred>> {
+    /// Removes the matching entries, and readable ones that no unreadable entry precedes any more.
+    /// Returns all of them.
+    pub(crate) fn remove(
+        &mut self,
+        tx: &mut Tx<'_>,
+        goes: impl Fn(&Deferred) -> bool,
+    ) -> StoreResult<Vec<Deferred>> {
         let mut removed = Vec::new();
         for mut entry in std::mem::take(&mut self.entries) {
             if goes(&entry) || self.entries.is_empty() && !entry.is_unreadable {
@@ -109,13 +135,19 @@ impl Backlog {
     /// Destroys all payloads. When something is taken back, we cannot tell which of them hold it.
     pub(crate) fn shred_payloads(&mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
         if self.entries.iter().any(|entry| entry.payload_bytes > 0) {
-            self.entries.iter_mut().try_for_each(|entry| shred(tx, self.id, entry))?;
+            self.entries
+                .iter_mut()
+                .try_for_each(|entry| shred(tx, self.id, entry))?;
             tx.put(&Key::backlog(self.id), self);
         }
         Ok(())
     }
 
-    pub(crate) fn payload(&self, tx: &Tx<'_>, sequence: u64) -> StoreResult<Option<Zeroizing<Vec<u8>>>> {
+    pub(crate) fn payload(
+        &self,
+        tx: &Tx<'_>,
+        sequence: u64,
+    ) -> StoreResult<Option<Zeroizing<Vec<u8>>>> {
         let row = tx.get::<Payload>(&Key::backlog_payload(self.id, sequence))?;
         Ok(row.map(|mut payload| Zeroizing::new(std::mem::take(&mut payload.0))))
     }

@@ -1,7 +1,8 @@
 //! What one peer may make us store over the life of a relationship (`docs/PROTOCOL.md` §18).
 //!
-//! Ended cases stay stored and are loaded together, so a limit on the open ones would not be enough. An entry beyond
-//! its budget stays in the log and has no effect. Nothing that ends a grant is ever charged.
+//! Ended cases stay stored and are loaded together, so a limit on the open ones would not be
+//! enough. An entry beyond its budget stays in the log and has no effect. Nothing that ends a grant
+//! is ever charged.
 
 use serde::{Deserialize, Serialize};
 
@@ -9,7 +10,9 @@ use crate::{
     model::{
         codec::Coded,
         limit::Limit,
-        limits::{BUDGET_GROWTH, CUSTOMER_LOG_BYTES, PEER_BUDGET_BYTES, PEER_LOG_BYTES, PHONE_LOG_BYTES},
+        limits::{
+            BUDGET_GROWTH, CUSTOMER_LOG_BYTES, PEER_BUDGET_BYTES, PEER_LOG_BYTES, PHONE_LOG_BYTES,
+        },
         path::Selector,
     },
     peer::{
@@ -32,7 +35,8 @@ pub(crate) const SELECTOR_BYTES: u64 = 128;
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Budget {
     TheirGrants,
-    /// Our own grants, counted as the peer counts them, so that we never make one that it would ignore.
+    /// Our own grants, counted as the peer counts them, so that we never make one that it would
+    /// ignore.
     OurGrants,
     Asks,
     Requests,
@@ -48,7 +52,12 @@ impl Coded for SpentRow {}
 
 impl Budget {
     /// Counts these bytes if they fit, and returns the new total. Otherwise the limit is reported.
-    pub(crate) fn charge(self, tx: &mut Tx<'_>, peer: &Relationship, bytes: u64) -> StoreResult<Option<u64>> {
+    pub(crate) fn charge(
+        self,
+        tx: &mut Tx<'_>,
+        peer: &Relationship,
+        bytes: u64,
+    ) -> StoreResult<Option<u64>> {
         let key = Key::budgets(peer.id);
         let mut row: SpentRow = tx.get(&key)?.unwrap_or_default();
         let total = row.0[self as usize].saturating_add(bytes);
@@ -66,8 +75,13 @@ impl Budget {
 
 /// What a case with these selectors and texts counts.
 pub(crate) fn weight<'s>(selectors: impl IntoIterator<Item = &'s Selector>, texts: &[&str]) -> u64 {
-    let selectors = selectors.into_iter().map(|selector| SELECTOR_BYTES + selector.text().len() as u64);
-    ROW_BYTES + selectors.chain(texts.iter().map(|text| text.len() as u64)).sum::<u64>()
+    let selectors = selectors
+        .into_iter()
+        .map(|selector| SELECTOR_BYTES + selector.text().len() as u64);
+    ROW_BYTES
+        + selectors
+            .chain(texts.iter().map(|text| text.len() as u64))
+            .sum::<u64>()
 }
 
 /// The size that this peer's log may have now.
@@ -84,9 +98,13 @@ pub(crate) fn log_max_bytes(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<u64
 
 /// What a peer's new log counts from the start, given the size of its former one.
 ///
-/// A phone still holds the former log, so a peer must not get its whole limit again by claiming a restore. It gets
-/// enough room to resend what is open.
-pub(crate) fn carried_over_bytes(tx: &Tx<'_>, peer: &Relationship, former_bytes: u64) -> StoreResult<u64> {
+/// A phone still holds the former log, so a peer must not get its whole limit again by claiming a
+/// restore. It gets enough room to resend what is open.
+pub(crate) fn carried_over_bytes(
+    tx: &Tx<'_>,
+    peer: &Relationship,
+    former_bytes: u64,
+) -> StoreResult<u64> {
     if Platform::of(tx)? != Platform::Phone {
         return Ok(0);
     }
@@ -94,5 +112,7 @@ pub(crate) fn carried_over_bytes(tx: &Tx<'_>, peer: &Relationship, former_bytes:
 }
 
 fn grown(first: u64, periods: u128) -> u64 {
-    first.saturating_add((first / BUDGET_GROWTH).saturating_mul(periods.try_into().unwrap_or(u64::MAX)))
+    first.saturating_add(
+        (first / BUDGET_GROWTH).saturating_mul(periods.try_into().unwrap_or(u64::MAX)),
+    )
 }

@@ -1,7 +1,7 @@
 //! The kinds of entry that each side of a relationship reads (`docs/PROTOCOL.md` §9.8).
 //!
-//! Nothing is written that the peer does not read. Every node reads the base kinds whatever its list says, so that no
-//! peer can stop a revocation by claiming not to understand one.
+//! Nothing is written that the peer does not read. Every node reads the base kinds whatever its
+//! list says, so that no peer can stop a revocation by claiming not to understand one.
 
 use serde::{Deserialize, Serialize};
 
@@ -22,7 +22,8 @@ pub struct Capabilities {
     pub theirs: Speaks,
     /// Our list, as last sent to the peer.
     pub told: Speaks,
-    /// When the peer last said that it cannot read an entry of ours; none if its list changed since.
+    /// When the peer last said that it cannot read an entry of ours; none if its list changed
+    /// since.
     pub too_old: Option<Timestamp>,
 }
 
@@ -55,18 +56,25 @@ pub(crate) fn peer_reads(
         return Ok(true);
     }
     Ok(Capabilities::of(tx, id)?.theirs.kinds.iter().any(|spoken| {
-        spoken.kind == kind && spoken.version >= version && extras.even().all(|number| spoken.extras.contains(&number))
+        spoken.kind == kind
+            && spoken.version >= version
+            && extras.even().all(|number| spoken.extras.contains(&number))
     }))
 }
 
 /// Replaces the peer's list.
 pub(crate) fn heard(tx: &mut Tx<'_>, id: RelationshipId, theirs: Speaks) -> StoreResult<()> {
-    Capabilities { theirs, too_old: None, ..Capabilities::of(tx, id)? }.save(tx, id);
+    Capabilities {
+        theirs,
+        too_old: None,
+        ..Capabilities::of(tx, id)?
+    }
+    .save(tx, id);
     Ok(())
 }
 
-/// Turns the refusal of an entry that the peer cannot read into `None`, for entries that must not block the rest of
-/// their step.
+/// Turns the refusal of an entry that the peer cannot read into `None`, for entries that must not
+/// block the rest of their step.
 pub(crate) fn unless_too_old<T>(sent: StepResult<T>) -> StepResult<Option<T>> {
     match sent {
         Err(StepError::Refused(Refusal::PeerTooOld { .. })) => Ok(None),

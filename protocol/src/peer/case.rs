@@ -1,7 +1,8 @@
 //! Cases, such as grants and asks, which stay open between two sides until they end.
 //!
-//! A type that implements [`Case`] and is listed in [`crate::dispatch::cases`] is stored, found by a short id, woken at
-//! its deadline, stated after a restore, and compared on both sides by the simulator.
+//! A type that implements [`Case`] and is listed in [`crate::dispatch::cases`] is stored, found by
+//! a short id, woken at its deadline, stated after a restore, and compared on both sides by the
+//! simulator.
 
 use crate::{
     model::{
@@ -21,9 +22,11 @@ use crate::{
     wire::statement::Open,
 };
 
-/// Implemented only by the table in [`crate::dispatch::cases`]. A case that is missing there would lose its deadlines,
-/// and be left out of a restore.
-#[diagnostic::on_unimplemented(message = "add `{Self}` to the table in protocol/src/dispatch/cases.rs")]
+/// Implemented only by the table in [`crate::dispatch::cases`]. A case that is missing there would
+/// lose its deadlines, and be left out of a restore.
+#[diagnostic::on_unimplemented(
+    message = "add `{Self}` to the table in protocol/src/dispatch/cases.rs"
+)]
 pub trait Listed {}
 
 /// The row that each side keeps of one case.
@@ -62,7 +65,8 @@ pub trait Case: Coded + Listed {
     /// The deadline has come. This should end the case, or save it with a later deadline or none.
     fn overdue(self, peer: &Relationship, tx: &mut Tx<'_>) -> StepResult<()>;
 
-    /// A deadline has come after the case ended. A case that is kept only for a time deletes itself here.
+    /// A deadline has come after the case ended. A case that is kept only for a time deletes itself
+    /// here.
     fn expire(self, _peer: &Relationship, _tx: &mut Tx<'_>) -> StepResult<()> {
         Ok(())
     }
@@ -75,23 +79,28 @@ pub trait Case: Coded + Listed {
         None
     }
 
-    /// Reconciles it with `theirs`, the peer's statement of it after a restore. This is not called for a settled case
-    /// that the peer does not state.
+    /// Reconciles it with `theirs`, the peer's statement of it after a restore. This is not called
+    /// for a settled case that the peer does not state.
     fn resume(self, theirs: Option<&Open>, peer: &Relationship, tx: &mut Tx<'_>) -> StepResult<()>;
 
-    /// Whether our case and the peer's row of it agree, as they must once each side has all entries of the other.
+    /// Whether our case and the peer's row of it agree, as they must once each side has all entries
+    /// of the other.
     fn agrees_with(&self, theirs: &Self) -> bool;
 
     /// Where its rows are stored.
     fn prefix(shelf: Shelf) -> Key {
-        Key::table([Table::Cases, Table::EndedCases, Table::CaseIds][shelf as usize]).and(&Self::TYPE.to_le_bytes())
+        Key::table([Table::Cases, Table::EndedCases, Table::CaseIds][shelf as usize])
+            .and(&Self::TYPE.to_le_bytes())
     }
 
     /// Stores a new case, with its shown id and its deadline.
     fn begin(&mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
         let (relationship, id) = (self.key().0, self.key().1.into());
         if self.is_ours() {
-            tx.put(&Self::prefix(Shelf::Ids).and(&id), &ShownRow { relationship, id });
+            tx.put(
+                &Self::prefix(Shelf::Ids).and(&id),
+                &ShownRow { relationship, id },
+            );
             self.show_as(id.into());
         } else {
             self.show_as(short_id::enter(tx, Self::prefix(Shelf::Ids), relationship, id)?.into());
@@ -131,7 +140,11 @@ pub trait Case: Coded + Listed {
     }
 
     /// Like [`Case::named`], among the cases that `wanted` accepts.
-    fn named_among(tx: &Tx<'_>, beginning: &str, wanted: impl Fn(&Self) -> bool) -> StepResult<Self> {
+    fn named_among(
+        tx: &Tx<'_>,
+        beginning: &str,
+        wanted: impl Fn(&Self) -> bool,
+    ) -> StepResult<Self> {
         let bytes = beginning
             .strip_prefix(Self::Id::LETTER)
             .and_then(id::whole_bytes)
@@ -141,14 +154,18 @@ pub trait Case: Coded + Listed {
             let shown = id::long(Self::Id::LETTER, &key.last_id());
             if shown.starts_with(beginning) {
                 let case = Self::find(tx, row.relationship, row.id.into())?;
-                let case = case.ok_or_else(|| StoreFault::Damaged { detail: format!("{shown} is missing") })?;
+                let case = case.ok_or_else(|| StoreFault::Damaged {
+                    detail: format!("{shown} is missing"),
+                })?;
                 fitting.extend(wanted(&case).then_some((shown, case)));
             }
         }
         match fitting.len() {
             0 => Err(Self::not_found(beginning).into()),
             1 => Ok(fitting.remove(0).1),
-            _ => Err(Refusal::ambiguous(beginning, fitting.into_iter().map(|(shown, _)| shown)).into()),
+            _ => Err(
+                Refusal::ambiguous(beginning, fitting.into_iter().map(|(shown, _)| shown)).into(),
+            ),
         }
     }
 
@@ -185,7 +202,9 @@ pub enum Shelf {
 }
 
 fn place<C: Case>(shelf: Shelf, (relationship, id): (RelationshipId, C::Id)) -> Key {
-    C::prefix(shelf).and(relationship.as_bytes()).and(&id.into())
+    C::prefix(shelf)
+        .and(relationship.as_bytes())
+        .and(&id.into())
 }
 
 fn rows<C: Case>(tx: &Tx<'_>, shelves: &[Shelf], within: &[u8]) -> StoreResult<Vec<C>> {

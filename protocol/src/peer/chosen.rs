@@ -1,9 +1,9 @@
-//! The labels that our own side chose for a relationship: the account in our invitation, a name typed here, and a
-//! customer number.
+//! The labels that our own side chose for a relationship: the account in our invitation, a name
+//! typed here, and a customer number.
 //!
-//! A petname often comes from what the peer calls itself, so it does not identify the peer. These labels do, since
-//! nothing that a peer sends can change them. A relationship without a row has none, and that includes all those from
-//! older releases.
+//! A petname often comes from what the peer calls itself, so it does not identify the peer. These
+//! labels do, since nothing that a peer sends can change them. A relationship without a row has
+//! none, and that includes all those from older releases.
 
 use serde::{Deserialize, Serialize};
 use unicode_normalization::UnicodeNormalization;
@@ -38,8 +38,16 @@ impl Coded for WordRow {}
 impl Chosen {
     /// Replaces the labels of a relationship. An empty label counts as none.
     pub fn save(self, tx: &mut Tx<'_>, id: RelationshipId) -> StoreResult<()> {
-        let kept = |word: Option<String>| word.as_deref().map(normalised).filter(|word| !word.is_empty());
-        let now = Self { account: kept(self.account), name: kept(self.name), customer: kept(self.customer) };
+        let kept = |word: Option<String>| {
+            word.as_deref()
+                .map(normalised)
+                .filter(|word| !word.is_empty())
+        };
+        let now = Self {
+            account: kept(self.account),
+            name: kept(self.name),
+            customer: kept(self.customer),
+        };
         let before = Self::of(tx, id)?;
         if before == now {
             return Ok(());
@@ -66,7 +74,10 @@ impl Chosen {
     /// The relationships that have this label. The match is case-sensitive.
     pub(crate) fn holders(tx: &Tx<'_>, word: &str) -> StoreResult<Vec<RelationshipId>> {
         let keys = tx.keys(&index(tx, &normalised(word)))?;
-        Ok(keys.into_iter().map(|key| RelationshipId::from_bytes(key.last_id())).collect())
+        Ok(keys
+            .into_iter()
+            .map(|key| RelationshipId::from_bytes(key.last_id()))
+            .collect())
     }
 
     /// The customer number, or else the account.
@@ -77,7 +88,11 @@ impl Chosen {
 
     /// The name, the account and the customer number, as far as they exist.
     pub(crate) fn words(&self) -> impl Iterator<Item = &str> {
-        self.name.iter().chain(&self.account).chain(&self.customer).map(String::as_str)
+        self.name
+            .iter()
+            .chain(&self.account)
+            .chain(&self.customer)
+            .map(String::as_str)
     }
 }
 

@@ -1,7 +1,8 @@
-//! Warnings about a peer: a wrong clock, a false claim, old keys, an exhausted quota, or a different version.
+//! Warnings about a peer: a wrong clock, a false claim, old keys, an exhausted quota, or a
+//! different version.
 //!
-//! None of them ends the relationship. A peer has a row only while there is something to remember. `doctor`,
-//! `peers show` and the page report it.
+//! None of them ends the relationship. A peer has a row only while there is something to remember.
+//! `doctor`, `peers show` and the page report it.
 
 use std::time::Duration;
 
@@ -62,16 +63,25 @@ impl Noted {
 pub(crate) fn about(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<Concern>> {
     let noted = Noted::of(tx, peer.id)?;
     let mut concerns = Vec::new();
-    if noted.false_claim_at.is_some_and(|at| tx.wall().since(at) < FALSE_CLAIM_SHOWN_FOR) {
+    if noted
+        .false_claim_at
+        .is_some_and(|at| tx.wall().since(at) < FALSE_CLAIM_SHOWN_FOR)
+    {
         concerns.push(Concern::FalseClaim);
     }
     if matches!(peer.state, PeerState::Paired | PeerState::Restored) {
         concerns.extend(noted.clock);
         concerns.extend(noted.quota.is_exceeded.then_some(Concern::OverQuota));
         let age = age_of_keys(tx, peer)?;
-        concerns.extend((age > KEYS_OLD_AFTER).then_some(Concern::OldKeys { days: age.as_secs() / 86_400 }));
+        concerns.extend((age > KEYS_OLD_AFTER).then_some(Concern::OldKeys {
+            days: age.as_secs() / 86_400,
+        }));
     }
-    concerns.extend(Capabilities::of(tx, peer.id)?.too_old.map(|_| Concern::Older));
+    concerns.extend(
+        Capabilities::of(tx, peer.id)?
+            .too_old
+            .map(|_| Concern::Older),
+    );
     concerns.extend(tx.has(&Key::backlog(peer.id))?.then_some(Concern::Newer));
     Ok(concerns)
 }
@@ -80,7 +90,8 @@ fn age_of_keys(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Duration> {
     if peer.rekeyed_at.as_millis() > 0 {
         return Ok(tx.wall().since(peer.rekeyed_at));
     }
-    // A restore sets the date to zero to force a rotation. Such keys are as old as the log that the restore began.
+    // A restore sets the date to zero to force a rotation. Such keys are as old as the log that the
+    // restore began.
     let first = log::kept(tx, peer, log::own(tx, peer)?.log, 1)?;
     Ok(first.map_or(Duration::ZERO, |wire| tx.wall().since(wire.at)))
 }

@@ -1,7 +1,8 @@
-//! Proof of a company's domain: its key signs the domain in each relationship, and a file on the domain lists the key.
+//! Proof of a company's domain: its key signs the domain in each relationship, and a file on the
+//! domain lists the key.
 //!
-//! The engine keeps the company's key, and the results of checking each peer's claim. The daemon fetches the file. It
-//! asks [`Due`] what to fetch, and reports with [`Checked`].
+//! The engine keeps the company's key, and the results of checking each peer's claim. The daemon
+//! fetches the file. It asks [`Due`] what to fetch, and reports with [`Checked`].
 
 use std::time::Duration;
 
@@ -35,13 +36,13 @@ use crate::{
 const DAY: Duration = Duration::from_secs(86_400);
 /// The wait after the first check that proves nothing. It doubles each time, up to a day.
 const RETRY: Duration = Duration::from_secs(10);
-/// The longest wait while the file of a proven domain lacks the company's new key, and for how many checks that holds:
-/// about a day.
+/// The longest wait while the file of a proven domain lacks the company's new key, and for how many
+/// checks that holds: about a day.
 const NEW_KEY_RETRY: Duration = Duration::from_secs(600);
 const NEW_KEY_RETRIES: u8 = 150;
 
-/// The shortest interval between fetches of a file for its addresses: this one while the end of a grant is undelivered,
-/// and the next one otherwise.
+/// The shortest interval between fetches of a file for its addresses: this one while the end of a
+/// grant is undelivered, and the next one otherwise.
 const PRESSED_REREAD: Duration = Duration::from_secs(20);
 const REREAD: Duration = Duration::from_secs(60);
 
@@ -94,19 +95,38 @@ pub(crate) fn sign(
     signed_as: &'static str,
     statement: impl FnOnce(&str) -> Vec<u8>,
 ) -> StoreResult<Option<(Claim, Vec<u8>)>> {
-    let Some(Own { claim, seed }) = own(tx)? else { return Ok(None) };
+    let Some(Own { claim, seed }) = own(tx)? else {
+        return Ok(None);
+    };
     let signature = tx.sign(seed.bytes(), signed_as, &statement(&claim.domain));
     Ok(Some((claim, signature.to_vec())))
 }
 
-/// Our proof for one side of a pairing. It never expires, since the company revokes it by removing the key from its
-/// file.
+/// Our proof for one side of a pairing. It never expires, since the company revokes it by removing
+/// the key from its file.
 pub(crate) fn proof(tx: &Tx<'_>, tag: &Hash, role: Role) -> StoreResult<Option<DomainProof>> {
-    Ok(own(tx)?.map(|Own { claim: Claim { domain, key }, seed }| {
-        let unsigned = DomainProof { domain, key, until: Timestamp::NEVER, signature: Vec::new() };
-        let signature = tx.sign(seed.bytes(), DomainProof::SIGNED_AS, &unsigned.statement(tag, role));
-        DomainProof { signature: signature.to_vec(), ..unsigned }
-    }))
+    Ok(own(tx)?.map(
+        |Own {
+             claim: Claim { domain, key },
+             seed,
+         }| {
+            let unsigned = DomainProof {
+                domain,
+                key,
+                until: Timestamp::NEVER,
+                signature: Vec::new(),
+            };
+            let signature = tx.sign(
+                seed.bytes(),
+                DomainProof::SIGNED_AS,
+                &unsigned.statement(tag, role),
+            );
+            DomainProof {
+                signature: signature.to_vec(),
+                ..unsigned
+            }
+        },
+    ))
 }
 
 /// Our proof in a relationship, if we have a domain.
@@ -173,10 +193,21 @@ fn prove(tx: &mut Tx<'_>, name: String, seed: Option<StoredKey>) -> StepResult<(
     if !about::is_companys(tx)? {
         return Err(Refusal::OnlyCompaniesProve {}.into());
     }
-    let Some(domain) = read_domain(&name) else { return Err(Refusal::BadDomain { name }.into()) };
-    let seed = seed.unwrap_or_else(|| StoredKey::from_bytes(&SigningIdentity::random(tx.rng).to_bytes()));
-    let key = SigningIdentity::from_bytes(seed.bytes()).public().to_bytes();
-    replace_own(tx, Some(Own { claim: Claim { domain, key }, seed }));
+    let Some(domain) = read_domain(&name) else {
+        return Err(Refusal::BadDomain { name }.into());
+    };
+    let seed =
+        seed.unwrap_or_else(|| StoredKey::from_bytes(&SigningIdentity::random(tx.rng).to_bytes()));
+    let key = SigningIdentity::from_bytes(seed.bytes())
+        .public()
+        .to_bytes();
+    replace_own(
+        tx,
+        Some(Own {
+            claim: Claim { domain, key },
+            seed,
+        }),
+    );
     Ok(())
 }
 
@@ -196,8 +227,8 @@ struct Checks {
     proven: Option<(Claim, Timestamp)>,
     /// When the peer proved a different domain than before.
     moved: Option<Timestamp>,
-    /// Consecutive failed checks. A new claim does not reset the count, so a peer cannot make us contact host after
-    /// host.
+    /// Consecutive failed checks. A new claim does not reset the count, so a peer cannot make us
+    /// contact host after host.
     failures: u8,
     next: Timestamp,
     /// When the file was last fetched.
@@ -205,7 +236,8 @@ struct Checks {
     /// The peer was not reached, and the file is to be read for its addresses.
     is_sought: bool,
     shards: Shards,
-    /// The domain has named a new key in place of a proven one, as a company does whose backup was stolen.
+    /// The domain has named a new key in place of a proven one, as a company does whose backup was
+    /// stolen.
     has_replaced_key: bool,
 }
 
@@ -225,25 +257,41 @@ impl Checks {
     }
 
     fn found(&self, claim: &Claim) -> Option<Found> {
-        self.last.as_ref().filter(|(checked, _)| checked == claim).map(|(_, found)| *found)
+        self.last
+            .as_ref()
+            .filter(|(checked, _)| checked == claim)
+            .map(|(_, found)| *found)
     }
 
     /// Whether a claim names the proven domain with another key.
     fn is_new_key(&self, claim: &Claim) -> bool {
-        self.proven.as_ref().is_some_and(|(proven, _)| proven.domain == claim.domain && proven.key != claim.key)
+        self.proven
+            .as_ref()
+            .is_some_and(|(proven, _)| proven.domain == claim.domain && proven.key != claim.key)
     }
 }
 
 fn claim_of(tx: &Tx<'_>, peer: &Relationship) -> Option<Claim> {
-    let proof = peer.their_domain.as_ref().filter(|proof| tx.wall() < proof.until && is_domain(&proof.domain))?;
-    (peer.their_profile.kind == NodeKind::Vendor).then(|| Claim { domain: proof.domain.clone(), key: proof.key })
+    let proof = peer
+        .their_domain
+        .as_ref()
+        .filter(|proof| tx.wall() < proof.until && is_domain(&proof.domain))?;
+    (peer.their_profile.kind == NodeKind::Vendor).then(|| Claim {
+        domain: proof.domain.clone(),
+        key: proof.key,
+    })
 }
 
-/// The domain that a peer has proven and still claims. A later denial does not count, since a web site may be lost
-/// with the same disk as the peer's home.
+/// The domain that a peer has proven and still claims. A later denial does not count, since a web
+/// site may be lost with the same disk as the peer's home.
 pub(crate) fn proven(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<String>> {
-    let Some(claim) = claim_of(tx, peer) else { return Ok(None) };
-    Ok(Checks::of(tx, peer.id)?.proven.map(|(proven, _)| proven.domain).filter(|domain| *domain == claim.domain))
+    let Some(claim) = claim_of(tx, peer) else {
+        return Ok(None);
+    };
+    Ok(Checks::of(tx, peer.id)?
+        .proven
+        .map(|(proven, _)| proven.domain)
+        .filter(|domain| *domain == claim.domain))
 }
 
 /// Whether the peer's domain has ever named a new key in place of a proven one.
@@ -253,13 +301,16 @@ pub(crate) fn has_replaced_key(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult
 
 /// Plans a check if the peer's profile holds a claim that has not had one.
 pub(crate) fn plan_check(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
-    let Some(claim) = claim_of(tx, peer) else { return Ok(()) };
+    let Some(claim) = claim_of(tx, peer) else {
+        return Ok(());
+    };
     let mut checks = Checks::of(tx, peer.id)?;
     if checks.found(&claim).is_none() {
         if checks.failures == 0 {
             checks.next = tx.wall();
         } else if checks.is_new_key(&claim) && checks.failures < NEW_KEY_RETRIES {
-            // The failures may be those of the old key, which the file dropped before the company could tell us.
+            // The failures may be those of the old key, which the file dropped before the company
+            // could tell us.
             checks.next = checks.next.min(checks.fetched.after(RETRY));
         }
         tx.put(&Checks::key(peer.id), &checks);
@@ -268,16 +319,30 @@ pub(crate) fn plan_check(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()
     Ok(())
 }
 
-/// Schedules a fetch of a proven domain's file after a failed dial, since it may list the peer's new address. Fetches
-/// slow down to once a day. `untold` is the time of the newest end that the peer has not received.
-pub(crate) fn unreached(tx: &mut Tx<'_>, peer: &Relationship, untold: Option<Timestamp>) -> StoreResult<()> {
-    let Some(claim) = claim_of(tx, peer) else { return Ok(()) };
+/// Schedules a fetch of a proven domain's file after a failed dial, since it may list the peer's
+/// new address. Fetches slow down to once a day. `untold` is the time of the newest end that the
+/// peer has not received.
+pub(crate) fn unreached(
+    tx: &mut Tx<'_>,
+    peer: &Relationship,
+    untold: Option<Timestamp>,
+) -> StoreResult<()> {
+    let Some(claim) = claim_of(tx, peer) else {
+        return Ok(());
+    };
     let (mut checks, now) = (Checks::of(tx, peer.id)?, tx.wall());
-    if checks.is_sought || checks.proven.as_ref().is_none_or(|(proven, _)| *proven != claim) {
+    if checks.is_sought
+        || checks
+            .proven
+            .as_ref()
+            .is_none_or(|(proven, _)| *proven != claim)
+    {
         return Ok(());
     }
     let absent = now.since(log::theirs(tx, peer)?.last_seen.unwrap_or(peer.since));
-    let wait = untold.map_or((absent / 4).max(REREAD), |ended| (now.since(ended) / 60).max(PRESSED_REREAD));
+    let wait = untold.map_or((absent / 4).max(REREAD), |ended| {
+        (now.since(ended) / 60).max(PRESSED_REREAD)
+    });
     // A clock that went back must not delay this.
     if checks.fetched > now || now.since(checks.fetched) >= wait.min(DAY) {
         checks.is_sought = true;
@@ -314,7 +379,13 @@ pub fn standing(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Standing
         (Some(_), Some(Found::NotNamed) | None) => State::Gone,
     };
     let (proven, checked) = checks.proven.unzip();
-    Ok(proven.or(claim).map(|Claim { domain, key }| Standing { domain, key, state, checked, moved: checks.moved }))
+    Ok(proven.or(claim).map(|Claim { domain, key }| Standing {
+        domain,
+        key,
+        state,
+        checked,
+        moved: checks.moved,
+    }))
 }
 
 /// One claim to check.
@@ -334,7 +405,13 @@ impl Task for Due {
     type Output = Option<Check>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Option<Check>> {
-        let check = |peer: Relationship, wait| claim_of(tx, &peer).map(|claim| Check { peer: peer.id, claim, wait });
+        let check = |peer: Relationship, wait| {
+            claim_of(tx, &peer).map(|claim| Check {
+                peer: peer.id,
+                claim,
+                wait,
+            })
+        };
         if let Some(name) = self.0 {
             return Ok(check(Relationship::named(tx, &name)?, Duration::ZERO));
         }
@@ -342,8 +419,13 @@ impl Task for Due {
         rows.sort_by_key(|(_, checks)| (!checks.is_sought, checks.next));
         for (key, checks) in rows {
             let peer = Relationship::load(tx, RelationshipId::from_bytes(key.last_id()))?;
-            // For a closed relationship, the file is fetched only to find a company that has not received the closing.
-            let wait = if checks.is_sought { Duration::ZERO } else { checks.next.since(tx.wall()) };
+            // For a closed relationship, the file is fetched only to find a company that has not
+            // received the closing.
+            let wait = if checks.is_sought {
+                Duration::ZERO
+            } else {
+                checks.next.since(tx.wall())
+            };
             if (peer.state != PeerState::Closed || checks.is_sought)
                 && let Some(check) = check(peer, wait)
             {
@@ -358,7 +440,8 @@ impl Task for Due {
 #[derive(Clone, Debug, Default)]
 pub struct Listed {
     pub addresses: Vec<String>,
-    /// Those of each shard, by its number. If there are any, `addresses` is only for readers that know no shards.
+    /// Those of each shard, by its number. If there are any, `addresses` is only for readers that
+    /// know no shards.
     pub shards: Vec<Vec<String>>,
     /// The boxes of the company's counter. Only the first [`MARKETS_MAX`] count.
     pub counter: Vec<BoxAddress>,
@@ -371,18 +454,38 @@ pub struct Checked(pub Check, pub Found, pub Listed);
 /// The first [`ADDRESSES_MAX`] of a file's addresses that can be dialled, in canonical form.
 #[must_use]
 pub fn usable(listed: &[String]) -> Vec<String> {
-    let usable = listed.iter().filter_map(|address| dial_address(address)).map(|address| multiaddr(&address));
-    usable.filter(|address| address.len() <= ADDRESS_MAX_BYTES).take(ADDRESSES_MAX).collect()
+    let usable = listed
+        .iter()
+        .filter_map(|address| dial_address(address))
+        .map(|address| multiaddr(&address));
+    usable
+        .filter(|address| address.len() <= ADDRESS_MAX_BYTES)
+        .take(ADDRESSES_MAX)
+        .collect()
 }
 
-/// Keeps the addresses at which the file says that the peer is, and has it dialled if one of them is new.
+/// Keeps the addresses at which the file says that the peer is, and has it dialled if one of them
+/// is new.
 fn note_addresses(tx: &mut Tx<'_>, peer: &mut Relationship, shards: &mut Shards, file: &Listed) {
-    let all = Vec::from_iter(file.shards.iter().take(usize::from(u8::MAX) + 1).map(|shard| usable(shard)));
+    let all = Vec::from_iter(
+        file.shards
+            .iter()
+            .take(usize::from(u8::MAX) + 1)
+            .map(|shard| usable(shard)),
+    );
     let have_changed = all != shards.all;
     let own = shards.learn(all, &usable(&peer.their_profile.addresses));
     let is_to_be_searched = have_changed && shards.are_listed() && own.is_empty();
-    let listed = if shards.are_listed() { own } else { usable(&file.addresses) };
-    if is_to_be_searched || listed.iter().any(|address| !peer.addresses().contains(address)) {
+    let listed = if shards.are_listed() {
+        own
+    } else {
+        usable(&file.addresses)
+    };
+    if is_to_be_searched
+        || listed
+            .iter()
+            .any(|address| !peer.addresses().contains(address))
+    {
         tx.touch(peer.id);
     }
     if peer.whereabouts.listed != listed {
@@ -405,7 +508,9 @@ impl Task for Checked {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
         let Self(Check { peer, claim, .. }, mut found, listed) = self;
-        let Some(mut peer) = Relationship::find(tx, peer)? else { return Ok(()) };
+        let Some(mut peer) = Relationship::find(tx, peer)? else {
+            return Ok(());
+        };
         let (mut checks, now) = (Checks::of(tx, peer.id)?, tx.wall());
         let before = checks.found(&claim);
         checks.fetched = now;
@@ -416,11 +521,17 @@ impl Task for Checked {
         }
         let is_current = claim_of(tx, &peer).as_ref() == Some(&claim);
         if found != Found::NoAnswer {
-            let listed = if found == Found::Named && is_current { listed } else { Listed::default() };
+            let listed = if found == Found::Named && is_current {
+                listed
+            } else {
+                Listed::default()
+            };
             note_addresses(tx, &mut peer, &mut checks.shards, &listed);
         }
         // No answer neither lifts a denial nor transfers an earlier proof to another claim.
-        if found == Found::NoAnswer && before.map_or(checks.proven.is_some(), |before| before == Found::NotNamed) {
+        if found == Found::NoAnswer
+            && before.map_or(checks.proven.is_some(), |before| before == Found::NotNamed)
+        {
             found = Found::NotNamed;
         }
         if found == Found::Named {
@@ -438,7 +549,10 @@ impl Task for Checked {
             checks.next = now.after(longest.min(RETRY * (1 << checks.failures.min(16))));
             checks.failures = checks.failures.saturating_add(1);
         }
-        if let Some((proven, _)) = checks.proven.as_ref().filter(|_| found == Found::NotNamed && before != Some(found))
+        if let Some((proven, _)) = checks
+            .proven
+            .as_ref()
+            .filter(|_| found == Found::NotNamed && before != Some(found))
         {
             watch_event::of_case(tx, &peer, "domain_gone", &proven.domain);
         }
@@ -460,7 +574,8 @@ impl Task for Lost {
         let mut lost = Vec::new();
         for key in tx.keys(&Checks::all())? {
             let peer = Relationship::load(tx, RelationshipId::from_bytes(key.last_id()))?;
-            let gone = standing(tx, &peer)?.filter(|one| one.state == State::Gone && peer.state != PeerState::Closed);
+            let gone = standing(tx, &peer)?
+                .filter(|one| one.state == State::Gone && peer.state != PeerState::Closed);
             lost.extend(gone.map(|gone| (peer.petname, gone)));
         }
         Ok(lost)

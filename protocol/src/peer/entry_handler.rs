@@ -1,8 +1,9 @@
 //! The trait that each kind of entry implements to be authorized, applied and shown in the log.
 //!
-//! [`crate::peer::log::receive`] verifies that the peer signed an entry. Whether it may send that entry is decided
-//! here, from the relationship's state and [`EntryHandler::allowed`] (`docs/PROTOCOL.md` §9.4). An entry that is signed
-//! but not allowed stays in the log, and is not applied.
+//! [`crate::peer::log::receive`] verifies that the peer signed an entry. Whether it may send that
+//! entry is decided here, from the relationship's state and [`EntryHandler::allowed`]
+//! (`docs/PROTOCOL.md` §9.4). An entry that is signed but not allowed stays in the log, and is not
+//! applied.
 
 use allod_crypto::Zeroizing;
 
@@ -28,7 +29,8 @@ pub type Lines = &'static [(&'static str, &'static [&'static str])];
 pub trait EntryHandler: EntryKind {
     /// The stored row that allows it: a grant, an ask, or `()`.
     type Row;
-    /// Every line that [`EntryHandler::line`] can return. A test checks that both catalogues have them.
+    /// Every line that [`EntryHandler::line`] can return. A test checks that both catalogues have
+    /// them.
     const LINES: Lines;
     /// Whether it still counts once the relationship is frozen or closed.
     const AFTER_END: AfterEnd;
@@ -42,9 +44,15 @@ pub trait EntryHandler: EntryKind {
     fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Self::Row>>;
 
     /// Applies the entry. An error drops the whole message that brought it.
-    fn apply(said: &Authorized<Self>, row: Self::Row, peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()>;
+    fn apply(
+        said: &Authorized<Self>,
+        row: Self::Row,
+        peer: &mut Relationship,
+        tx: &mut Tx<'_>,
+    ) -> StepResult<()>;
 
-    /// How the log shows it, whichever side wrote it. The default suits a kind with one line and no facts.
+    /// How the log shows it, whichever side wrote it. The default suits a kind with one line and no
+    /// facts.
     fn line(&self, _names: &Names<'_, '_>) -> StoreResult<LogLine> {
         Ok(LogLine::new(Self::LINES[0].0))
     }
@@ -127,21 +135,37 @@ pub(crate) fn hear<T: EntryHandler>(
     let (body, extras) = match T::read(&entry.wire().bytes) {
         Ok(read) => read,
         Err(DecodeError::Unknown | DecodeError::Newer(_)) => return Ok(Verdict::Unreadable),
-        Err(DecodeError::Malformed | DecodeError::TooLarge) => return Err(Misbehaviour::Malformed.into()),
+        Err(DecodeError::Malformed | DecodeError::TooLarge) => {
+            return Err(Misbehaviour::Malformed.into());
+        }
     };
     if !state_allows(tx, peer, entry.sequence(), &body)? {
         return Ok(Verdict::OutOfPlace);
     }
-    let Some(row) = body.allowed(tx, peer)? else { return Ok(Verdict::NotAllowed) };
-    let said =
-        Authorized { body, extras, at: entry.wire().at, sequence: entry.sequence(), payload: entry.take_payload() };
+    let Some(row) = body.allowed(tx, peer)? else {
+        return Ok(Verdict::NotAllowed);
+    };
+    let said = Authorized {
+        body,
+        extras,
+        at: entry.wire().at,
+        sequence: entry.sequence(),
+        payload: entry.take_payload(),
+    };
     T::apply(&said, row, peer, tx)?;
     Ok(Verdict::Applied)
 }
 
-fn state_allows<T: EntryHandler>(tx: &Tx<'_>, peer: &Relationship, sequence: u64, body: &T) -> StoreResult<bool> {
+fn state_allows<T: EntryHandler>(
+    tx: &Tx<'_>,
+    peer: &Relationship,
+    sequence: u64,
+    body: &T,
+) -> StoreResult<bool> {
     let first = [Paired::KIND, Resumed::KIND].contains(&T::KIND);
-    if first != (sequence == 1) || first && (T::KIND == Resumed::KIND) != incarnation::is_resumed(tx, peer)? {
+    if first != (sequence == 1)
+        || first && (T::KIND == Resumed::KIND) != incarnation::is_resumed(tx, peer)?
+    {
         return Ok(false);
     }
     Ok(match peer.state {
@@ -165,7 +189,10 @@ impl LogLine {
     /// The line with this message id.
     #[must_use]
     pub fn new(id: &'static str) -> Self {
-        Self { id, ..Self::default() }
+        Self {
+            id,
+            ..Self::default()
+        }
     }
 
     /// Adds a fact for its sentence.
@@ -178,7 +205,8 @@ impl LogLine {
     /// Adds fields that it is about. Its sentence gets them as the fact `selectors`.
     #[must_use]
     pub fn selectors(mut self, selectors: impl IntoIterator<Item = impl ToString>) -> Self {
-        self.selectors.extend(selectors.into_iter().map(|selector| selector.to_string()));
+        self.selectors
+            .extend(selectors.into_iter().map(|selector| selector.to_string()));
         self
     }
 }

@@ -1,4 +1,5 @@
-//! Whether a home is a company's or a person's, which decides how it lends and how it names its peers.
+//! Whether a home is a company's or a person's, which decides how it lends and how it names its
+//! peers.
 
 use serde::{Deserialize, Serialize};
 

@@ -1,4 +1,5 @@
-//! The state that a relationship keeps across restores: first routes, ended logs, and whether it awaits the peer.
+//! The state that a relationship keeps across restores: first routes, ended logs, and whether it
+//! awaits the peer.
 
 use allod_crypto::CryptoRng;
 use serde::{Deserialize, Serialize};
@@ -37,7 +38,8 @@ pub struct Incarnation {
     pub(crate) renewals: u64,
     /// The backup that we were restored from doubted that the peer was genuine.
     pub(crate) was_doubted: bool,
-    /// The gifts that cover the records which a company gave while it waited. They are made once the peer is heard.
+    /// The gifts that cover the records which a company gave while it waited. They are made once
+    /// the peer is heard.
     pub(crate) owed: Vec<(Selector, Purpose)>,
 }
 
@@ -70,7 +72,10 @@ impl Incarnation {
     /// The offer of our new log, until the other side has received it.
     #[must_use]
     pub fn offer(&self, own: LogId) -> Option<Offer> {
-        self.offer.as_ref().map(|chain| Offer { log: own, chain: *chain.bytes() })
+        self.offer.as_ref().map(|chain| Offer {
+            log: own,
+            chain: *chain.bytes(),
+        })
     }
 
     /// The keys under which the two sides find each other after a restore.
@@ -113,11 +118,14 @@ pub(crate) fn waits(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<boo
 /// The peer's route id of the pairing, which every copy of its home knows.
 pub(crate) fn their_first_route(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<RouteId> {
     let row = Incarnation::of(tx, relationship)?;
-    Ok(row.map_or_else(|| relationship.speaking().their_route, |row| row.their_route))
+    Ok(row.map_or_else(
+        || relationship.speaking().their_route,
+        |row| row.their_route,
+    ))
 }
 
-/// Whether a restore keeps the peer's values from us: it has not been heard since ours, or one side has paused the
-/// other.
+/// Whether a restore keeps the peer's values from us: it has not been heard since ours, or one side
+/// has paused the other.
 pub(crate) fn is_paused(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<bool> {
     let has_pause = relationship.is_paused_there() || relationship.doubts.paused_until.is_some();
     Ok(match relationship.state {
@@ -137,11 +145,23 @@ pub(crate) fn keep_first_routes(tx: &mut Tx<'_>, relationship: &Relationship) ->
     Ok(())
 }
 
-/// Deletes the routes of generations below this one, except the pairing's: a restored peer knows no other.
-pub(crate) fn forget_routes(tx: &mut Tx<'_>, relationship: &Relationship, below: u32) -> StoreResult<()> {
+/// Deletes the routes of generations below this one, except the pairing's: a restored peer knows no
+/// other.
+pub(crate) fn forget_routes(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    below: u32,
+) -> StoreResult<()> {
     let first = Incarnation::of(tx, relationship)?;
-    for old in relationship.key_sets.iter().filter(|set| set.generation < below) {
-        if first.as_ref().is_none_or(|first| first.my_route != old.my_route) {
+    for old in relationship
+        .key_sets
+        .iter()
+        .filter(|set| set.generation < below)
+    {
+        if first
+            .as_ref()
+            .is_none_or(|first| first.my_route != old.my_route)
+        {
             tx.delete(&Key::route(old.my_route));
         }
     }
@@ -158,7 +178,10 @@ pub(crate) fn former(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<Ve
 pub fn logs(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<Vec<(LogId, &'static str)>> {
     let word = |sent| if sent { "sent" } else { "received" };
     let former = former(tx, relationship)?;
-    let mut logs: Vec<_> = former.iter().map(|former| (former.log, word(former.sent))).collect();
+    let mut logs: Vec<_> = former
+        .iter()
+        .map(|former| (former.log, word(former.sent)))
+        .collect();
     logs.push((log::own(tx, relationship)?.log, word(true)));
     logs.push((log::theirs(tx, relationship)?.log, word(false)));
     Ok(logs)

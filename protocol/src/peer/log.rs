@@ -1,13 +1,16 @@
 //! Appends to our signed log, and verifies the peer's (`docs/PROTOCOL.md` §9).
 //!
-//! A log is a chain of signed headers. Appending derives the body and payload keys from the chain value, and replaces
-//! that value in the same commit. An entry becomes [`Verified`] only after its signature, hashes, order and seal are
-//! checked. If two different headers have the same log and sequence, both are kept and the relationship is frozen.
+//! A log is a chain of signed headers. Appending derives the body and payload keys from the chain
+//! value, and replaces that value in the same commit. An entry becomes [`Verified`] only after its
+//! signature, hashes, order and seal are checked. If two different headers have the same log and
+//! sequence, both are kept and the relationship is frozen.
 
 pub(crate) mod pruned;
 pub mod receipt;
 
-use allod_crypto::{ChainValue, CryptoRng, Domain, Padding, SecretKey, Zeroizing, open, seal, sha256};
+use allod_crypto::{
+    ChainValue, CryptoRng, Domain, Padding, SecretKey, Zeroizing, open, seal, sha256,
+};
 use serde::{Deserialize, Serialize};
 
 use crate::{
@@ -71,7 +74,8 @@ impl OwnLog {
         self.acknowledged + 1 < self.next
     }
 
-    /// The entry of this log that tells what an entry of ours told. For one of an ended log that is the statement.
+    /// The entry of this log that tells what an entry of ours told. For one of an ended log that is
+    /// the statement.
     pub(crate) fn sequence_of(&self, (log, sequence): (LogId, u64)) -> u64 {
         if log == self.log { sequence } else { 1 }
     }
@@ -90,8 +94,8 @@ impl OwnLog {
 impl TheirLog {
     /// The last contact, from which the peer's lease is counted.
     ///
-    /// A clock of ours that was behind at that contact made no lease shorter, so the time of the peer's head counts
-    /// too.
+    /// A clock of ours that was behind at that contact made no lease shorter, so the time of the
+    /// peer's head counts too.
     pub(crate) fn last_contact(&self) -> Option<Timestamp> {
         self.last_seen.max(self.head.map(|head| head.at))
     }
@@ -165,7 +169,13 @@ pub enum Received {
 
 /// Makes the rows of both logs of a new relationship.
 pub fn create(tx: &mut Tx<'_>, relationship: &Relationship, mine: StoredKey, theirs: StoredKey) {
-    let own = OwnLog { log: relationship.my_log, next: 1, last: [0; 32], chain: mine, acknowledged: 0 };
+    let own = OwnLog {
+        log: relationship.my_log,
+        next: 1,
+        last: [0; 32],
+        chain: mine,
+        acknowledged: 0,
+    };
     tx.put(&Key::own_log(relationship.id), &own);
     let their = TheirLog {
         log: relationship.their_log,
@@ -184,7 +194,13 @@ pub fn create(tx: &mut Tx<'_>, relationship: &Relationship, mine: StoredKey, the
 pub fn begin_own(tx: &mut Tx<'_>, relationship: &Relationship) -> StoredKey {
     let log = LogId::random(tx.rng);
     let chain = StoredKey::keep(&SecretKey::random(tx.rng));
-    let own = OwnLog { log, next: 1, last: [0; 32], chain: chain.duplicate(), acknowledged: 0 };
+    let own = OwnLog {
+        log,
+        next: 1,
+        last: [0; 32],
+        chain: chain.duplicate(),
+        acknowledged: 0,
+    };
     tx.put(&Key::own_log(relationship.id), &own);
     chain
 }
@@ -200,12 +216,22 @@ pub(crate) fn begin_theirs(
     let last_seen = former.last_seen;
     let size_bytes = budget::carried_over_bytes(tx, relationship, former.size_bytes)?;
     let chain = StoredKey::from_bytes(chain);
-    let their = TheirLog { log, next: 1, last: [0; 32], chain, head: None, last_seen, receipt: None, size_bytes };
+    let their = TheirLog {
+        log,
+        next: 1,
+        last: [0; 32],
+        chain,
+        head: None,
+        last_seen,
+        receipt: None,
+        size_bytes,
+    };
     tx.put(&Key::their_log(relationship.id), &their);
     Ok(())
 }
 
-/// Removes both logs of a relationship that was never confirmed: they hold one entry a side at most.
+/// Removes both logs of a relationship that was never confirmed: they hold one entry a side at
+/// most.
 pub fn erase(tx: &mut Tx<'_>, relationship: &Relationship) -> StoreResult<()> {
     for log in [relationship.my_log, relationship.their_log].map(|log| relationship.id.scope(log)) {
         for (key, _) in tx.scan_raw(&Key::entries_of(log), None, 64)? {
@@ -226,7 +252,8 @@ pub fn own(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<OwnLog> {
 
 /// The other side's log's row.
 pub fn theirs(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<TheirLog> {
-    tx.get(&Key::their_log(relationship.id))?.ok_or_else(missing)
+    tx.get(&Key::their_log(relationship.id))?
+        .ok_or_else(missing)
 }
 
 fn missing() -> StoreFault {
@@ -253,7 +280,8 @@ pub fn append(
 /// Appends an entry whose body ends with extras.
 ///
 /// # Errors
-/// As [`append`]. Both also fail with [`Refusal::PeerTooOld`] if the peer has not announced that it reads such a body.
+/// As [`append`]. Both also fail with [`Refusal::PeerTooOld`] if the peer has not announced that it
+/// reads such a body.
 pub fn append_with(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -278,24 +306,46 @@ fn append_draft(
     if let Some(version) = body.version
         && !capabilities::peer_reads(tx, relationship.id, (body.kind, version), extras)?
     {
-        return Err(Refusal::PeerTooOld { peer: relationship.petname.clone() }.into());
+        return Err(Refusal::PeerTooOld {
+            peer: relationship.petname.clone(),
+        }
+        .into());
     }
     let own = own(tx, relationship)?;
     let their = theirs(tx, relationship)?;
     let sequence = own.next;
-    let (chain, body_key, payload_key) = ChainValue::from_bytes(*own.chain.bytes()).step(own.log.as_bytes(), sequence);
+    let (chain, body_key, payload_key) =
+        ChainValue::from_bytes(*own.chain.bytes()).step(own.log.as_bytes(), sequence);
     let plain = WireBody {
         kind: body.kind,
         at: tx.wall(),
-        acknowledged: Acknowledged { log: their.log, sequence: their.next - 1, hash: their.last },
+        acknowledged: Acknowledged {
+            log: their.log,
+            sequence: their.next - 1,
+            hash: their.last,
+        },
         bytes: extras.behind(body.bytes),
     }
     .encode();
     let aad = entry_aad(b"body", &relationship.tag, own.log, sequence, &own.last);
-    let sealed_body = seal(&body_key, Domain::EntryBody, &aad, &plain, Padding::Padme, tx.rng);
+    let sealed_body = seal(
+        &body_key,
+        Domain::EntryBody,
+        &aad,
+        &plain,
+        Padding::Padme,
+        tx.rng,
+    );
     let sealed_payload = payload.map(|payload| {
         let aad = entry_aad(b"payload", &relationship.tag, own.log, sequence, &own.last);
-        seal(&payload_key, Domain::EntryPayload, &aad, payload, Padding::Padme, tx.rng)
+        seal(
+            &payload_key,
+            Domain::EntryPayload,
+            &aad,
+            payload,
+            Padding::Padme,
+            tx.rng,
+        )
     });
     let header = Header {
         log: own.log,
@@ -310,12 +360,26 @@ fn append_draft(
         return Err(Refusal::TooMuchToSay {}.into());
     }
     let signature = relationship.sign(tx, ENTRY_DOMAIN, &header.to_bytes());
-    keep(tx, relationship, &header, &signature, sealed_body, &body_key);
+    keep(
+        tx,
+        relationship,
+        &header,
+        &signature,
+        sealed_body,
+        &body_key,
+    );
     if let Some(sealed) = sealed_payload {
-        tx.put_raw(&Key::entry(relationship.id.scope(own.log), sequence, EntryPart::Payload), sealed);
+        tx.put_raw(
+            &Key::entry(relationship.id.scope(own.log), sequence, EntryPart::Payload),
+            sealed,
+        );
     }
-    let own =
-        OwnLog { next: sequence + 1, last: header.hash(), chain: StoredKey::from_bytes(&chain.to_bytes()), ..own };
+    let own = OwnLog {
+        next: sequence + 1,
+        last: header.hash(),
+        chain: StoredKey::from_bytes(&chain.to_bytes()),
+        ..own
+    };
     tx.put(&Key::own_log(relationship.id), &own);
     tx.touch(relationship.id);
     Ok(sequence)
@@ -336,26 +400,48 @@ fn keep(
     let log = relationship.id.scope(header.log);
     let signed = [header.to_bytes().as_slice(), signature].concat();
     tx.put_raw(&Key::entry(log, header.sequence, EntryPart::Header), signed);
-    tx.put_raw(&Key::entry(log, header.sequence, EntryPart::Body), sealed_body);
-    tx.put(&Key::entry_key(log, header.sequence, EntryPart::Body), &BodyKey(StoredKey::keep(body_key)));
+    tx.put_raw(
+        &Key::entry(log, header.sequence, EntryPart::Body),
+        sealed_body,
+    );
+    tx.put(
+        &Key::entry_key(log, header.sequence, EntryPart::Body),
+        &BodyKey(StoredKey::keep(body_key)),
+    );
 }
 
 /// From the next entry on, our log takes its keys from another chain.
-pub(crate) fn change_own_chain(tx: &mut Tx<'_>, relationship: &Relationship, chain: StoredKey) -> StoreResult<()> {
+pub(crate) fn change_own_chain(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    chain: StoredKey,
+) -> StoreResult<()> {
     let own = own(tx, relationship)?;
     tx.put(&Key::own_log(relationship.id), &OwnLog { chain, ..own });
     Ok(())
 }
 
 /// From the next entry on, the other side's log takes its keys from another chain.
-pub(crate) fn change_their_chain(tx: &mut Tx<'_>, relationship: &Relationship, chain: StoredKey) -> StoreResult<()> {
+pub(crate) fn change_their_chain(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    chain: StoredKey,
+) -> StoreResult<()> {
     let their = theirs(tx, relationship)?;
-    tx.put(&Key::their_log(relationship.id), &TheirLog { chain, ..their });
+    tx.put(
+        &Key::their_log(relationship.id),
+        &TheirLog { chain, ..their },
+    );
     Ok(())
 }
 
-/// Finds the chain value of the peer's log again from the offer that began it, since no backup holds it.
-pub(crate) fn recover_their_chain(tx: &mut Tx<'_>, relationship: &Relationship, offer: &Offer) -> StoreResult<()> {
+/// Finds the chain value of the peer's log again from the offer that began it, since no backup
+/// holds it.
+pub(crate) fn recover_their_chain(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    offer: &Offer,
+) -> StoreResult<()> {
     let mut chain = ChainValue::from_bytes(offer.chain);
     for sequence in 1..theirs(tx, relationship)?.next {
         chain = chain.step(offer.log.as_bytes(), sequence).0;
@@ -372,8 +458,14 @@ pub fn drop_payload(tx: &mut Tx<'_>, log: Scoped<LogId>, sequence: u64) {
 ///
 /// # Errors
 /// `StepError::Misbehaved` if it does not verify. Nothing of it is stored then.
-pub fn receive(tx: &mut Tx<'_>, relationship: &Relationship, entry: &WireEntry) -> StepResult<Received> {
-    let header = entry.verified(&relationship.their_key()).ok_or(Misbehaviour::Forged)?;
+pub fn receive(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    entry: &WireEntry,
+) -> StepResult<Received> {
+    let header = entry
+        .verified(&relationship.their_key())
+        .ok_or(Misbehaviour::Forged)?;
     let their = theirs(tx, relationship)?;
     if header.log != their.log {
         return Err(Misbehaviour::NotAllowed.into());
@@ -390,36 +482,83 @@ pub fn receive(tx: &mut Tx<'_>, relationship: &Relationship, entry: &WireEntry) 
         return Ok(Received::TooEarly);
     }
     if header.previous != their.last {
-        // It follows a different header than the one that we verified, so its signer has two histories.
-        keep_fork_proof(tx, relationship.id.scope(their.log), header.sequence - 1, entry)?;
+        // It follows a different header than the one that we verified, so its signer has two
+        // histories.
+        keep_fork_proof(
+            tx,
+            relationship.id.scope(their.log),
+            header.sequence - 1,
+            entry,
+        )?;
         return Ok(Received::Fork);
     }
     let (chain, body_key, payload_key) =
         ChainValue::from_bytes(*their.chain.bytes()).step(their.log.as_bytes(), header.sequence);
-    let aad = entry_aad(b"body", &relationship.tag, their.log, header.sequence, &their.last);
-    let plain =
-        open(&body_key, Domain::EntryBody, &aad, &entry.body, Padding::Padme).map_err(|_| Misbehaviour::Forged)?;
+    let aad = entry_aad(
+        b"body",
+        &relationship.tag,
+        their.log,
+        header.sequence,
+        &their.last,
+    );
+    let plain = open(
+        &body_key,
+        Domain::EntryBody,
+        &aad,
+        &entry.body,
+        Padding::Padme,
+    )
+    .map_err(|_| Misbehaviour::Forged)?;
     let wire = WireBody::decode(&plain).map_err(|_| Misbehaviour::Malformed)?;
     let receipt = receipt::checked(tx, relationship, &their, &wire.acknowledged)?;
     let payload = if entry.payload.is_empty() {
         None
     } else {
-        let aad = entry_aad(b"payload", &relationship.tag, their.log, header.sequence, &their.last);
-        let opened = open(&payload_key, Domain::EntryPayload, &aad, &entry.payload, Padding::Padme);
+        let aad = entry_aad(
+            b"payload",
+            &relationship.tag,
+            their.log,
+            header.sequence,
+            &their.last,
+        );
+        let opened = open(
+            &payload_key,
+            Domain::EntryPayload,
+            &aad,
+            &entry.payload,
+            Padding::Padme,
+        );
         Some(opened.map_err(|_| Misbehaviour::Forged)?)
     };
-    let signature: &[u8; 64] = entry.signature.as_slice().try_into().expect("a verified signature has 64 bytes");
-    keep(tx, relationship, &header, signature, entry.body.clone(), &body_key);
+    let signature: &[u8; 64] = entry
+        .signature
+        .as_slice()
+        .try_into()
+        .expect("a verified signature has 64 bytes");
+    keep(
+        tx,
+        relationship,
+        &header,
+        signature,
+        entry.body.clone(),
+        &body_key,
+    );
     let their = TheirLog {
         next: header.sequence + 1,
         last: header.hash(),
         chain: StoredKey::from_bytes(&chain.to_bytes()),
         receipt,
-        size_bytes: their.size_bytes.saturating_add(budget::ROW_BYTES + entry.size_bytes() as u64),
+        size_bytes: their
+            .size_bytes
+            .saturating_add(budget::ROW_BYTES + entry.size_bytes() as u64),
         ..their
     };
     tx.put(&Key::their_log(relationship.id), &their);
-    Ok(Received::New(Box::new(Verified { sequence: header.sequence, wire, payload })))
+    Ok(Received::New(Box::new(Verified {
+        sequence: header.sequence,
+        wire,
+        payload,
+    })))
 }
 
 /// An entry of the other side that [`receive`] verified earlier.
@@ -431,7 +570,11 @@ pub(crate) fn reread(
 ) -> StepResult<Verified> {
     let log = theirs(tx, relationship)?.log;
     let wire = kept(tx, relationship, log, sequence)?.ok_or_else(their_entry_missing)?;
-    Ok(Verified { sequence, wire, payload })
+    Ok(Verified {
+        sequence,
+        wire,
+        payload,
+    })
 }
 
 /// Verifies and opens the first entry of an offered log. Nothing is stored.
@@ -440,54 +583,113 @@ pub(crate) fn open_first(
     offer: &Offer,
     first: &WireEntry,
 ) -> Result<WireBody, Misbehaviour> {
-    first.verified(&relationship.their_key()).ok_or(Misbehaviour::Forged)?;
+    first
+        .verified(&relationship.their_key())
+        .ok_or(Misbehaviour::Forged)?;
     let (_, key, _) = ChainValue::from_bytes(offer.chain).step(offer.log.as_bytes(), 1);
     let aad = entry_aad(b"body", &relationship.tag, offer.log, 1, &[0; 32]);
-    let plain = open(&key, Domain::EntryBody, &aad, &first.body, Padding::Padme).map_err(|_| Misbehaviour::Forged)?;
+    let plain = open(&key, Domain::EntryBody, &aad, &first.body, Padding::Padme)
+        .map_err(|_| Misbehaviour::Forged)?;
     WireBody::decode(&plain).map_err(|_| Misbehaviour::Malformed)
 }
 
-fn keep_fork_proof(tx: &mut Tx<'_>, log: Scoped<LogId>, sequence: u64, second: &WireEntry) -> StoreResult<()> {
-    let first = tx.get_raw(&Key::entry(log, sequence, EntryPart::Header))?.unwrap_or_default();
+fn keep_fork_proof(
+    tx: &mut Tx<'_>,
+    log: Scoped<LogId>,
+    sequence: u64,
+    second: &WireEntry,
+) -> StoreResult<()> {
+    let first = tx
+        .get_raw(&Key::entry(log, sequence, EntryPart::Header))?
+        .unwrap_or_default();
     let proof = [first.as_slice(), &second.header, &second.signature].concat();
     tx.put_raw(&Key::fork_proof(log, sequence), proof);
     Ok(())
 }
 
-fn keep_head_proof(tx: &mut Tx<'_>, log: Scoped<LogId>, sequence: u64, second: &SignedHead) -> StoreResult<()> {
-    let first = tx.get_raw(&Key::entry(log, sequence, EntryPart::Header))?.unwrap_or_default();
-    tx.put_raw(&Key::fork_proof(log, sequence), [first, second.encode()].concat());
+fn keep_head_proof(
+    tx: &mut Tx<'_>,
+    log: Scoped<LogId>,
+    sequence: u64,
+    second: &SignedHead,
+) -> StoreResult<()> {
+    let first = tx
+        .get_raw(&Key::entry(log, sequence, EntryPart::Header))?
+        .unwrap_or_default();
+    tx.put_raw(
+        &Key::fork_proof(log, sequence),
+        [first, second.encode()].concat(),
+    );
     Ok(())
 }
 
 /// The header of an entry that is kept.
 pub fn kept_header(tx: &Tx<'_>, log: Scoped<LogId>, sequence: u64) -> StoreResult<Option<Header>> {
-    let Some(stored) = tx.get_raw(&Key::entry(log, sequence, EntryPart::Header))? else { return Ok(None) };
-    let header = stored.first_chunk::<{ Header::BYTES }>().and_then(Header::from_bytes);
-    header.map(Some).ok_or_else(|| StoreFault::damaged("an entry's header cannot be read"))
+    let Some(stored) = tx.get_raw(&Key::entry(log, sequence, EntryPart::Header))? else {
+        return Ok(None);
+    };
+    let header = stored
+        .first_chunk::<{ Header::BYTES }>()
+        .and_then(Header::from_bytes);
+    header
+        .map(Some)
+        .ok_or_else(|| StoreFault::damaged("an entry's header cannot be read"))
 }
 
 /// One of our entries as it is sent, or one of theirs as it was received.
-pub fn wire_entry(tx: &Tx<'_>, log: Scoped<LogId>, sequence: u64) -> StoreResult<Option<WireEntry>> {
-    let Some(signed) = tx.get_raw(&Key::entry(log, sequence, EntryPart::Header))? else { return Ok(None) };
-    let body = tx.get_raw(&Key::entry(log, sequence, EntryPart::Body))?.unwrap_or_default();
-    let payload = tx.get_raw(&Key::entry(log, sequence, EntryPart::Payload))?.unwrap_or_default();
+pub fn wire_entry(
+    tx: &Tx<'_>,
+    log: Scoped<LogId>,
+    sequence: u64,
+) -> StoreResult<Option<WireEntry>> {
+    let Some(signed) = tx.get_raw(&Key::entry(log, sequence, EntryPart::Header))? else {
+        return Ok(None);
+    };
+    let body = tx
+        .get_raw(&Key::entry(log, sequence, EntryPart::Body))?
+        .unwrap_or_default();
+    let payload = tx
+        .get_raw(&Key::entry(log, sequence, EntryPart::Payload))?
+        .unwrap_or_default();
     if signed.len() != Header::BYTES + 64 {
         return Err(StoreFault::damaged("an entry's header cannot be read"));
     }
     let (header, signature) = signed.split_at(Header::BYTES);
-    Ok(Some(WireEntry { header: header.to_vec(), signature: signature.to_vec(), body, payload }))
+    Ok(Some(WireEntry {
+        header: header.to_vec(),
+        signature: signature.to_vec(),
+        body,
+        payload,
+    }))
 }
 
 /// An entry's body, opened with its kept key.
-pub fn kept(tx: &Tx<'_>, relationship: &Relationship, log: LogId, sequence: u64) -> StoreResult<Option<WireBody>> {
+pub fn kept(
+    tx: &Tx<'_>,
+    relationship: &Relationship,
+    log: LogId,
+    sequence: u64,
+) -> StoreResult<Option<WireBody>> {
     let damaged = || StoreFault::damaged("an entry's body does not open");
     let scoped = relationship.id.scope(log);
-    let Some(header) = kept_header(tx, scoped, sequence)? else { return Ok(None) };
-    let sealed = tx.get_raw(&Key::entry(scoped, sequence, EntryPart::Body))?.ok_or_else(damaged)?;
-    let key: BodyKey = tx.get(&Key::entry_key(scoped, sequence, EntryPart::Body))?.ok_or_else(damaged)?;
+    let Some(header) = kept_header(tx, scoped, sequence)? else {
+        return Ok(None);
+    };
+    let sealed = tx
+        .get_raw(&Key::entry(scoped, sequence, EntryPart::Body))?
+        .ok_or_else(damaged)?;
+    let key: BodyKey = tx
+        .get(&Key::entry_key(scoped, sequence, EntryPart::Body))?
+        .ok_or_else(damaged)?;
     let aad = entry_aad(b"body", &relationship.tag, log, sequence, &header.previous);
-    let plain = open(&key.0.key(), Domain::EntryBody, &aad, &sealed, Padding::Padme).map_err(|_| damaged())?;
+    let plain = open(
+        &key.0.key(),
+        Domain::EntryBody,
+        &aad,
+        &sealed,
+        Padding::Padme,
+    )
+    .map_err(|_| damaged())?;
     let wire = WireBody::decode(&plain).map_err(|_| damaged())?;
     Ok(Some(wire))
 }
@@ -503,9 +705,19 @@ pub(crate) fn kept_as<T: EntryKind>(
 }
 
 /// Signs our log's head, which the peer may rely on until `until`.
-pub(crate) fn sign_head(tx: &Tx<'_>, relationship: &Relationship, until: Timestamp) -> StoreResult<SignedHead> {
+pub(crate) fn sign_head(
+    tx: &Tx<'_>,
+    relationship: &Relationship,
+    until: Timestamp,
+) -> StoreResult<SignedHead> {
     let own = own(tx, relationship)?;
-    let head = Head { log: own.log, sequence: own.next - 1, hash: own.last, at: tx.wall(), until };
+    let head = Head {
+        log: own.log,
+        sequence: own.next - 1,
+        hash: own.last,
+        at: tx.wall(),
+        until,
+    };
     Ok(head.signed_by(|domain, bytes| relationship.sign(tx, domain, bytes)))
 }
 
@@ -526,13 +738,19 @@ pub enum HeadReceived {
     Fork,
 }
 
-/// Verifies and stores a head, after the entries that came with it. One that is lower than what we know is never relied
-/// on.
+/// Verifies and stores a head, after the entries that came with it. One that is lower than what we
+/// know is never relied on.
 ///
 /// # Errors
 /// `StepError::Misbehaved` if it is forged or of another log.
-pub fn receive_head(tx: &mut Tx<'_>, relationship: &Relationship, signed: &SignedHead) -> StepResult<HeadReceived> {
-    let head = signed.verified(&relationship.their_key()).ok_or(Misbehaviour::Forged)?;
+pub fn receive_head(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    signed: &SignedHead,
+) -> StepResult<HeadReceived> {
+    let head = signed
+        .verified(&relationship.their_key())
+        .ok_or(Misbehaviour::Forged)?;
     let mut their = theirs(tx, relationship)?;
     if head.log != their.log {
         return Err(Misbehaviour::NotAllowed.into());
@@ -544,7 +762,9 @@ pub fn receive_head(tx: &mut Tx<'_>, relationship: &Relationship, signed: &Signe
         [0; 32]
     } else if head.sequence + 1 == their.next {
         their.last
-    } else if let Some(header) = pruned::header(tx, relationship.id.scope(their.log), head.sequence)? {
+    } else if let Some(header) =
+        pruned::header(tx, relationship.id.scope(their.log), head.sequence)?
+    {
         header.hash()
     } else {
         return Ok(HeadReceived::Old);
@@ -556,18 +776,29 @@ pub fn receive_head(tx: &mut Tx<'_>, relationship: &Relationship, signed: &Signe
     if head.at > tx.wall().after(CLOCK_AHEAD_MAX) {
         return Ok(HeadReceived::FromTheFuture);
     }
-    if their.head.is_some_and(|known| head.sequence < known.sequence) {
+    if their
+        .head
+        .is_some_and(|known| head.sequence < known.sequence)
+    {
         return Ok(HeadReceived::Lower);
     }
-    // Requests and answers of one session can overtake each other, so a head below what we verified is only stale. A
-    // longer log was signed later, whatever its writer's clock showed.
+    // Requests and answers of one session can overtake each other, so a head below what we verified
+    // is only stale. A longer log was signed later, whatever its writer's clock showed.
     let age = (head.sequence, head.at, head.until);
-    if head.sequence + 1 < their.next || their.head.is_some_and(|known| age <= (known.sequence, known.at, known.until))
+    if head.sequence + 1 < their.next
+        || their
+            .head
+            .is_some_and(|known| age <= (known.sequence, known.at, known.until))
     {
         return Ok(HeadReceived::Old);
     }
-    their.head = Some(KnownHead { sequence: head.sequence, at: head.at, until: head.until });
-    // This is stored now because a crash skips the end of the session, and the lease shown for the peer depends on it.
+    their.head = Some(KnownHead {
+        sequence: head.sequence,
+        at: head.at,
+        until: head.until,
+    });
+    // This is stored now because a crash skips the end of the session, and the lease shown for the
+    // peer depends on it.
     their.last_seen = Some(tx.wall());
     tx.put(&Key::their_log(relationship.id), &their);
     Ok(HeadReceived::Level)
@@ -592,7 +823,10 @@ mod tests {
     fn logs(ours: &mut Ours, id: RelationshipId) -> (OwnLog, TheirLog) {
         ours.sees(|tx| {
             let relationship = Relationship::load(tx, id).unwrap();
-            (own(tx, &relationship).unwrap(), theirs(tx, &relationship).unwrap())
+            (
+                own(tx, &relationship).unwrap(),
+                theirs(tx, &relationship).unwrap(),
+            )
         })
     }
 
@@ -610,16 +844,35 @@ mod tests {
         let (mut ours, mut peers) = Ours::with(Side::Scanner, &["one"], PeerState::Paired);
         let peer = &mut peers[0];
         let (_, their) = logs(&mut ours, peer.ours);
-        let sequence = peer.writes(&Body::Closed(crate::wire::body::Closed {}), Some(b"ana@example.org"));
+        let sequence = peer.writes(
+            &Body::Closed(crate::wire::body::Closed {}),
+            Some(b"ana@example.org"),
+        );
         let mut entry = peer.entries(sequence..=sequence).remove(0);
         let shown = ours.sees(|tx| {
             let relationship = Relationship::load(tx, peer.ours).unwrap();
-            let (_, _, key) = ChainValue::from_bytes(*their.chain.bytes()).step(their.log.as_bytes(), sequence);
-            let aad = entry_aad(b"payload", &relationship.tag, their.log, sequence, &their.last);
-            entry.payload = seal(&key, Domain::EntryPayload, &aad, b"made up", Padding::Padme, tx.rng);
+            let (_, _, key) =
+                ChainValue::from_bytes(*their.chain.bytes()).step(their.log.as_bytes(), sequence);
+            let aad = entry_aad(
+                b"payload",
+                &relationship.tag,
+                their.log,
+                sequence,
+                &their.last,
+            );
+            entry.payload = seal(
+                &key,
+                Domain::EntryPayload,
+                &aad,
+                b"made up",
+                Padding::Padme,
+                tx.rng,
+            );
             receive(tx, &relationship, &entry)
         });
-        let Ok(Received::New(verified)) = shown else { panic!("the signature tells the true value: {shown:?}") };
+        let Ok(Received::New(verified)) = shown else {
+            panic!("the signature tells the true value: {shown:?}")
+        };
         assert_eq!(verified.payload.unwrap().as_slice(), b"made up");
     }
 
@@ -638,15 +891,25 @@ mod tests {
                 peer.says_entry(&mut ours, start);
                 peer.says_entry(&mut ours, start + 1);
             } else {
-                let something = Body::Unknown { kind: 999, bytes: vec![1] };
+                let something = Body::Unknown {
+                    kind: 999,
+                    bytes: vec![1],
+                };
                 peer.claims(&mut ours, &something, None).unwrap();
                 ours.wrote(peer, &something);
             }
             let (mine_now, its_now) = logs(&mut ours, peer.ours);
             let mine_followed = followed(&mine.chain, mine.log, mine.next..mine_now.next);
             let its_followed = followed(&its.chain, its.log, its.next..its_now.next);
-            let follows = (mine_now.chain == mine_followed, its_now.chain == its_followed);
-            assert_eq!(follows, (!keys_change, !keys_change), "(our log, the peer's)");
+            let follows = (
+                mine_now.chain == mine_followed,
+                its_now.chain == its_followed,
+            );
+            assert_eq!(
+                follows,
+                (!keys_change, !keys_change),
+                "(our log, the peer's)"
+            );
         }
     }
 }

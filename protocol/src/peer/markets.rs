@@ -33,7 +33,12 @@ pub struct Market {
 impl Market {
     #[must_use]
     pub fn access(&self) -> MarketAccess {
-        MarketAccess { url: self.url.clone(), named_by: NamedBy::Us { proxy: self.proxy.clone() } }
+        MarketAccess {
+            url: self.url.clone(),
+            named_by: NamedBy::Us {
+                proxy: self.proxy.clone(),
+            },
+        }
     }
 }
 
@@ -49,8 +54,12 @@ impl Row {
 
     fn save(&self, tx: &mut Tx<'_>) -> StoreResult<()> {
         let mut removed = Removed::load(tx)?;
-        removed.0.splice(..0, ours(tx)?.into_iter().map(|market| market.url));
-        removed.0.retain(|url| self.0.iter().all(|market| market.url != *url));
+        removed
+            .0
+            .splice(..0, ours(tx)?.into_iter().map(|market| market.url));
+        removed
+            .0
+            .retain(|url| self.0.iter().all(|market| market.url != *url));
         removed.0.truncate(PEER_BOXES_MAX);
         removed.save(tx);
 
@@ -88,10 +97,19 @@ impl Removed {
 pub(crate) const SHARED: Sort = Sort {
     word: "markets",
     rank: 50,
-    ids: |tx| Ok(Row::stored(tx)?.map(|_| String::new()).into_iter().collect()),
+    ids: |tx| {
+        Ok(Row::stored(tx)?
+            .map(|_| String::new())
+            .into_iter()
+            .collect())
+    },
     read: |tx, _| Ok(Row::stored(tx)?.map(|row| row.encode())),
     adopt: |tx, _, bytes| {
-        bytes.map(shared::decode::<Row>).transpose()?.unwrap_or_default().save(tx)?;
+        bytes
+            .map(shared::decode::<Row>)
+            .transpose()?
+            .unwrap_or_default()
+            .save(tx)?;
         Ok(())
     },
 };
@@ -101,11 +119,18 @@ pub(crate) fn ours(tx: &Tx<'_>) -> StoreResult<Vec<Market>> {
     Ok(Row::stored(tx)?.unwrap_or_default().0)
 }
 
-/// How a market that somebody named may be contacted: like our own if it is one, else only at a public address.
+/// How a market that somebody named may be contacted: like our own if it is one, else only at a
+/// public address.
 #[must_use]
 pub fn access(ours: &[Market], url: &MarketUrl) -> MarketAccess {
     let own = ours.iter().find(|market| market.url == *url);
-    own.map_or_else(|| MarketAccess { url: url.clone(), named_by: NamedBy::Others }, Market::access)
+    own.map_or_else(
+        || MarketAccess {
+            url: url.clone(),
+            named_by: NamedBy::Others,
+        },
+        Market::access,
+    )
 }
 
 /// Lists or changes our markets. The output is the list afterwards.
@@ -124,16 +149,22 @@ impl Task for Markets {
         let mut markets = ours(tx)?;
         match self {
             Self::List => return Ok(markets),
-            Self::Add(market) => match markets.binary_search_by(|known| known.url.cmp(&market.url)) {
+            Self::Add(market) => match markets.binary_search_by(|known| known.url.cmp(&market.url))
+            {
                 Ok(index) => markets[index] = market,
                 Err(_) if markets.len() >= MARKETS_MAX => {
-                    return Err(Refusal::TooManyMarkets { most: MARKETS_MAX as u64 }.into());
+                    return Err(Refusal::TooManyMarkets {
+                        most: MARKETS_MAX as u64,
+                    }
+                    .into());
                 }
                 Err(index) => markets.insert(index, market),
             },
             Self::Remove(url) => {
                 let index = markets.iter().position(|known| known.url == url);
-                markets.remove(index.ok_or(Refusal::NoSuchMarket { market: url.to_string() })?);
+                markets.remove(index.ok_or(Refusal::NoSuchMarket {
+                    market: url.to_string(),
+                })?);
             }
         }
         Row(markets.clone()).save(tx)?;

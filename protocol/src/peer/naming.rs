@@ -1,7 +1,7 @@
 //! Commands that rename a relationship, or give it an account or a customer number.
 //!
-//! On a company's node, a number is appended to a peer's own name if the company chose that label for another peer. So
-//! the company's label means the same customer in every command.
+//! On a company's node, a number is appended to a peer's own name if the company chose that label
+//! for another peer. So the company's label means the same customer in every command.
 
 use crate::{
     model::{id::RelationshipId, limits::SHORT_TEXT_MAX_BYTES, refusal::Refusal},
@@ -22,16 +22,24 @@ use crate::{
 /// Refuses an account that is too long, or that `--about` would read as all customers or none.
 pub(crate) fn check_account(account: &str) -> Result<(), Refusal> {
     Refusal::check_length("account", account, SHORT_TEXT_MAX_BYTES)?;
-    if [EVERYBODY, NOBODY].iter().any(|word| account.trim().eq_ignore_ascii_case(word)) {
-        return Err(Refusal::BadAccount { account: account.to_owned() });
+    if [EVERYBODY, NOBODY]
+        .iter()
+        .any(|word| account.trim().eq_ignore_ascii_case(word))
+    {
+        return Err(Refusal::BadAccount {
+            account: account.to_owned(),
+        });
     }
     Ok(())
 }
 
-/// Frees a label in a company's home by numbering the petname of a peer that only named itself so. Returns that peer.
+/// Frees a label in a company's home by numbering the petname of a peer that only named itself so.
+/// Returns that peer.
 pub(crate) fn make_way(tx: &mut Tx<'_>, word: &str) -> StoreResult<Option<Relationship>> {
     let word = normalised(word);
-    let Some(PeerRef(id)) = tx.get(&Key::petname(tx.petname_tag(&word)))? else { return Ok(None) };
+    let Some(PeerRef(id)) = tx.get(&Key::petname(tx.petname_tag(&word)))? else {
+        return Ok(None);
+    };
     if !about::is_companys(tx)? || Chosen::of(tx, id)?.words().any(|chosen| chosen == word) {
         return Ok(None);
     }
@@ -45,10 +53,17 @@ pub(crate) fn rename(tx: &mut Tx<'_>, old: &str, new: &str) -> StepResult<()> {
     let mut peer = Relationship::named(tx, old)?;
     let holders = Chosen::holders(tx, new)?;
     if about::is_companys(tx)? && !holders.is_empty() && !holders.contains(&peer.id) {
-        return Err(Refusal::PetnameTaken { name: new.to_owned() }.into());
+        return Err(Refusal::PetnameTaken {
+            name: new.to_owned(),
+        }
+        .into());
     }
     peer.rename(tx, new)?;
-    Ok(Chosen { name: Some(new.to_owned()), ..Chosen::of(tx, peer.id)? }.save(tx, peer.id)?)
+    Ok(Chosen {
+        name: Some(new.to_owned()),
+        ..Chosen::of(tx, peer.id)?
+    }
+    .save(tx, peer.id)?)
 }
 
 /// Sets or removes the account of a company's customer. Its output is the relationship's id.
@@ -63,12 +78,17 @@ impl Task for SetAccount {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<RelationshipId> {
         let id = to_label(tx, &self.peer, self.account.as_deref())?;
-        Chosen { account: self.account, ..Chosen::of(tx, id)? }.save(tx, id)?;
+        Chosen {
+            account: self.account,
+            ..Chosen::of(tx, id)?
+        }
+        .save(tx, id)?;
         Ok(id)
     }
 }
 
-/// Sets or removes the customer number of a company's customer. Its output is the relationship's id.
+/// Sets or removes the customer number of a company's customer. Its output is the relationship's
+/// id.
 #[derive(Debug)]
 pub struct SetCustomer {
     pub peer: String,
@@ -80,7 +100,11 @@ impl Task for SetCustomer {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<RelationshipId> {
         let id = to_label(tx, &self.peer, self.customer.as_deref())?;
-        Chosen { customer: self.customer, ..Chosen::of(tx, id)? }.save(tx, id)?;
+        Chosen {
+            customer: self.customer,
+            ..Chosen::of(tx, id)?
+        }
+        .save(tx, id)?;
         Ok(id)
     }
 }

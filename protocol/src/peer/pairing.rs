@@ -1,18 +1,21 @@
-//! Pairing, from an invitation to a relationship that both people confirmed (`docs/PROTOCOL.md` §6).
+//! Pairing, from an invitation to a relationship that both people confirmed (`docs/PROTOCOL.md`
+//! §6).
 //!
-//! The stages are `Open -> Comparing -> Waiting -> Paired`, and an unfinished pairing can go to `Ended` with a reason.
-//! Pairing grants nothing.
+//! The stages are `Open -> Comparing -> Waiting -> Paired`, and an unfinished pairing can go to
+//! `Ended` with a reason. Pairing grants nothing.
 //!
-//! An invitation is stored, so it survives a restart. The first genuine message marks it used before the answer is
-//! sent, so its secret never works again, even if the rest fails. A second genuine message is reported as "someone else
-//! tried". Anything else is dropped.
+//! An invitation is stored, so it survives a restart. The first genuine message marks it used
+//! before the answer is sent, so its secret never works again, even if the rest fails. A second
+//! genuine message is reported as "someone else tried". Anything else is dropped.
 //!
-//! The handshake lives in memory for a few seconds. The relationship is pending until both people have confirmed and
-//! both `Paired` entries are verified, and is erased after ten minutes otherwise. It is kept longer once our person has
-//! confirmed, since the other side may already be paired.
+//! The handshake lives in memory for a few seconds. The relationship is pending until both people
+//! have confirmed and both `Paired` entries are verified, and is erased after ten minutes
+//! otherwise. It is kept longer once our person has confirmed, since the other side may already be
+//! paired.
 //!
-//! A counter code yields an invitation for each scanner. The company's side confirms such a pairing by itself, but only
-//! after the scanner's person has, so one that is left unfinished is erased like any other.
+//! A counter code yields an invitation for each scanner. The company's side confirms such a pairing
+//! by itself, but only after the scanner's person has, so one that is left unfinished is erased
+//! like any other.
 
 mod allowance;
 pub(crate) mod by_offer;
@@ -70,8 +73,8 @@ use crate::{
 
 /// How long a handshake may take between two messages.
 const STEP_DEADLINE: Duration = Duration::from_secs(30);
-/// First messages that are checked per second; more are dropped unread. A link's first attempt and its later ones have
-/// separate budgets, so that a flood on one link blocks nobody else.
+/// First messages that are checked per second; more are dropped unread. A link's first attempt and
+/// its later ones have separate budgets, so that a flood on one link blocks nobody else.
 const FIRSTS_PER_SECOND: u32 = 100;
 /// Pairings that one tick times out. Each may erase a relationship.
 const LATE_AT_ONCE: usize = 64;
@@ -102,12 +105,28 @@ pub struct Pairings {
 struct Pace(Duration, u32);
 
 fn profile_aad(transcript: &[u8; 32], role: Role) -> Vec<u8> {
-    Aad::new(b"pairing-profile").hash(transcript).u8(role.byte()).finish()
+    Aad::new(b"pairing-profile")
+        .hash(transcript)
+        .u8(role.byte())
+        .finish()
 }
 
-fn seal_profile(key: &SecretKey, transcript: &[u8; 32], role: Role, plain: &[u8], tx: &mut Tx<'_>) -> Vec<u8> {
+fn seal_profile(
+    key: &SecretKey,
+    transcript: &[u8; 32],
+    role: Role,
+    plain: &[u8],
+    tx: &mut Tx<'_>,
+) -> Vec<u8> {
     let aad = profile_aad(transcript, role);
-    seal(key, Domain::PairingMessage, &aad, plain, Padding::Padme, tx.rng)
+    seal(
+        key,
+        Domain::PairingMessage,
+        &aad,
+        plain,
+        Padding::Padme,
+        tx.rng,
+    )
 }
 
 fn open_profile(
@@ -117,7 +136,8 @@ fn open_profile(
     sealed: &[u8],
 ) -> Result<(Profile, Extras), Misbehaviour> {
     let aad = profile_aad(transcript, role);
-    let plain = open(key, Domain::PairingMessage, &aad, sealed, Padding::Padme).map_err(|_| Misbehaviour::Forged)?;
+    let plain = open(key, Domain::PairingMessage, &aad, sealed, Padding::Padme)
+        .map_err(|_| Misbehaviour::Forged)?;
     Profile::read(&plain).map_err(|_| Misbehaviour::Malformed)
 }
 
@@ -129,12 +149,15 @@ impl Pairings {
         self.tick(tx)
     }
 
-    /// Finds a pairing. One that began with a stored invitation is rebuilt if it is not in memory, without its words.
+    /// Finds a pairing. One that began with a stored invitation is rebuilt if it is not in memory,
+    /// without its words.
     fn recall(&mut self, tx: &Tx<'_>, id: InvitationId) -> StepResult<&mut Pairing> {
         if self.pairings.get(id).is_some() {
             return Ok(self.pairings.get_mut(id).expect("it is there"));
         }
-        let row: InvitationRow = tx.get(&Key::invitation(id))?.ok_or(Refusal::NoSuchPairing {})?;
+        let row: InvitationRow = tx
+            .get(&Key::invitation(id))?
+            .ok_or(Refusal::NoSuchPairing {})?;
         let mut pairing = Pairing::new(Role::Inviter, tx.now.running + PENDING_LIFETIME);
         let peer = Relationship::find_optional(tx, row.relationship)?;
         (pairing.stage, pairing.ended) = match (row.state, &peer) {
@@ -143,7 +166,9 @@ impl Pairings {
                 (PairingStage::Open, None)
             }
             (InvitationState::Open, _) => (PairingStage::Ended, Some(Refusal::PairingTimedOut {})),
-            (InvitationState::Cancelled, _) => (PairingStage::Ended, Some(Refusal::PairingCancelled {})),
+            (InvitationState::Cancelled, _) => {
+                (PairingStage::Ended, Some(Refusal::PairingCancelled {}))
+            }
             (_, Some(peer)) if peer.state != PeerState::Pending => (PairingStage::Paired, None),
             (_, Some(peer)) if peer.confirmed_here => (PairingStage::Waiting, None),
             (InvitationState::Used, _) => (PairingStage::Ended, Some(Refusal::InvitationUsed {})),
@@ -173,11 +198,16 @@ impl Pairings {
 
     /// Counts a first message or a `Fetch`, and returns whether it may be looked at.
     fn is_in_pace(&mut self, link: Link, running: Duration) -> bool {
-        let pace = if self.tried.insert(link) { &mut self.firsts } else { &mut self.more };
+        let pace = if self.tried.insert(link) {
+            &mut self.firsts
+        } else {
+            &mut self.more
+        };
         pace.allows(running)
     }
 
-    /// Creates the pending relationship and shows the words to compare, once both sides have the same secret.
+    /// Creates the pending relationship and shows the words to compare, once both sides have the
+    /// same secret.
     fn compare(
         &mut self,
         tx: &mut Tx<'_>,
@@ -187,7 +217,10 @@ impl Pairings {
         (their_profile, extras): (Profile, Extras),
     ) -> StoreResult<()> {
         // Up to here a pairing has an account only if our own invitation named it.
-        let ours = self.pairings.get(id).expect("the caller holds this pairing");
+        let ours = self
+            .pairings
+            .get(id)
+            .expect("the caller holds this pairing");
         let chosen = Chosen {
             account: ours.account.clone().map(|account| account.0),
             name: ours.wished_petname.clone(),
@@ -195,16 +228,28 @@ impl Pairings {
         };
         for word in chosen.words() {
             if let Some(other) = naming::make_way(tx, word)?
-                && let Some(its) = self.pairings.of(other.id).and_then(|its| self.pairings.get_mut(its))
+                && let Some(its) = self
+                    .pairings
+                    .of(other.id)
+                    .and_then(|its| self.pairings.get_mut(its))
             {
                 its.peer = Some(other.petname);
             }
         }
-        let pairing = self.pairings.get_mut(id).expect("the caller holds this pairing");
-        let wished = chosen.name.clone().or(by_offer::petname(tx, id)?).unwrap_or_else(|| their_profile.name.clone());
+        let pairing = self
+            .pairings
+            .get_mut(id)
+            .expect("the caller holds this pairing");
+        let wished = chosen
+            .name
+            .clone()
+            .or(by_offer::petname(tx, id)?)
+            .unwrap_or_else(|| their_profile.name.clone());
         let petname = free_petname(tx, &wished)?;
         let decline_key = keys.profile_key.derive(b"allod/decline-key/1");
-        pairing.decline_tags = Some([paired.role, paired.role.other()].map(|by| hmac16(&decline_key, &[&[by.byte()]])));
+        pairing.decline_tags = Some(
+            [paired.role, paired.role.other()].map(|by| hmac16(&decline_key, &[&[by.byte()]])),
+        );
         let new = NewRelationship {
             side: Side::of(paired.role),
             petname: petname.clone(),
@@ -231,12 +276,24 @@ impl Pairings {
         crate::peer::domain::plan_check(tx, &relationship)?;
         relationship.save(tx);
         let words = || paired.sas.words().map(str::to_owned).to_vec();
-        let by_code = pairing.code.map(|name| ByCode { name, words: words(), request: None });
+        let by_code = pairing.code.map(|name| ByCode {
+            name,
+            words: words(),
+            request: None,
+        });
         let by_offer = pairing.by_offer.then(words);
-        Arrival { ask: pairing.ask.take().map(|ask| *ask), by_code, by_offer }.save(tx, relationship.id);
+        Arrival {
+            ask: pairing.ask.take().map(|ask| *ask),
+            by_code,
+            by_offer,
+        }
+        .save(tx, relationship.id);
         // After a direct pairing, the boxes of a code may be those of another shard.
         let is_company = relationship.their_profile.kind == crate::wire::body::NodeKind::Vendor;
-        if is_company && !pairing.named_boxes.is_empty() && pairing.link.is_some_and(|link| link.is_through_market()) {
+        if is_company
+            && !pairing.named_boxes.is_empty()
+            && pairing.link.is_some_and(|link| link.is_through_market())
+        {
             relationship.their_counter = std::mem::take(&mut pairing.named_boxes);
             relationship.save(tx);
         }
@@ -255,8 +312,8 @@ impl Pairings {
         pairing.sas = Some(paired.sas);
         pairing.deadline = tx.now.running + PENDING_LIFETIME;
         if let Some(link) = pairing.link {
-            // The network closes a stranger's link after an idle minute. Comparing can take longer, and a refusal must
-            // still arrive.
+            // The network closes a stranger's link after an idle minute. Comparing can take longer,
+            // and a refusal must still arrive.
             tx.effect(Effect::Protect { link });
         }
         self.go(tx, id, PairingStage::Comparing);
@@ -265,14 +322,19 @@ impl Pairings {
 
     /// Sets a pairing's stage, and answers the commands that wait for it.
     fn go(&mut self, tx: &mut Tx<'_>, id: InvitationId, stage: PairingStage) {
-        let Some(pairing) = self.pairings.get_mut(id) else { return };
+        let Some(pairing) = self.pairings.get_mut(id) else {
+            return;
+        };
         pairing.stage = stage;
         let over = matches!(pairing.stage, PairingStage::Ended | PairingStage::Paired);
         if over && pairing.relationship.is_some() {
             self.compared.extend(pairing.link);
         }
         let view = pairing.view(id);
-        for (ticket, _) in pairing.watchers.extract_if(.., |(_, seen)| over || view.stage > *seen) {
+        for (ticket, _) in pairing
+            .watchers
+            .extract_if(.., |(_, seen)| over || view.stage > *seen)
+        {
             tx.reply(ticket, Ok(command::AwaitPairing::output(view.clone())));
         }
     }
@@ -290,7 +352,9 @@ impl Pairings {
 
     /// Ends a pairing and erases what it left.
     fn abandon(&mut self, tx: &mut Tx<'_>, id: InvitationId, why: Refusal) -> StoreResult<()> {
-        let Some(pairing) = self.pairings.get(id) else { return Ok(()) };
+        let Some(pairing) = self.pairings.get(id) else {
+            return Ok(());
+        };
         if pairing.stage == PairingStage::Paired {
             return Ok(());
         }
@@ -304,10 +368,13 @@ impl Pairings {
         Ok(())
     }
 
-    /// Erases a relationship that the other person declined just as we became paired. Once the peer has acknowledged an
-    /// entry, only a signed one can end it.
+    /// Erases a relationship that the other person declined just as we became paired. Once the peer
+    /// has acknowledged an entry, only a signed one can end it.
     fn broken_off(&self, tx: &mut Tx<'_>, id: InvitationId) -> StoreResult<()> {
-        let paired = self.pairings.get(id).filter(|pairing| pairing.stage == PairingStage::Paired);
+        let paired = self
+            .pairings
+            .get(id)
+            .filter(|pairing| pairing.stage == PairingStage::Paired);
         if let Some(relationship) = paired.and_then(|pairing| pairing.relationship)
             && let Some(row) = Relationship::find(tx, relationship)?
             && row.may_stand_alone(tx)?
@@ -323,9 +390,17 @@ impl Pairings {
     }
 
     /// Waits until a pairing has gone past `seen`, or answers at once.
-    pub fn watch(&mut self, tx: &mut Tx<'_>, id: InvitationId, seen: PairingStage, ticket: Ticket) -> StepResult<()> {
+    pub fn watch(
+        &mut self,
+        tx: &mut Tx<'_>,
+        id: InvitationId,
+        seen: PairingStage,
+        ticket: Ticket,
+    ) -> StepResult<()> {
         let pairing = self.recall(tx, id)?;
-        if pairing.stage > seen || matches!(pairing.stage, PairingStage::Ended | PairingStage::Paired) {
+        if pairing.stage > seen
+            || matches!(pairing.stage, PairingStage::Ended | PairingStage::Paired)
+        {
             let view = pairing.view(id);
             tx.reply(ticket, Ok(command::AwaitPairing::output(view)));
         } else {
@@ -344,7 +419,9 @@ impl Pairings {
         if pairing.stage != PairingStage::Comparing {
             return Ok(None);
         }
-        let found = pairing.relationship.map(|relationship| (relationship, pairing.link));
+        let found = pairing
+            .relationship
+            .map(|relationship| (relationship, pairing.link));
         // This leaves the other side time to report its own timeout.
         pairing.deadline += STEP_DEADLINE;
         self.go(tx, id, PairingStage::Waiting);
@@ -352,10 +429,15 @@ impl Pairings {
     }
 
     /// Ends a pairing because our person says that the words differ. Returns the decline to send.
-    pub fn differs(&mut self, tx: &mut Tx<'_>, id: InvitationId) -> StepResult<Option<(Link, PairRequest)>> {
+    pub fn differs(
+        &mut self,
+        tx: &mut Tx<'_>,
+        id: InvitationId,
+    ) -> StepResult<Option<(Link, PairRequest)>> {
         let pairing = self.recall(tx, id)?;
         if pairing.stage == PairingStage::Paired {
-            // It is too late. The other side is paired or about to be, and would be left paired alone.
+            // It is too late. The other side is paired or about to be, and would be left paired
+            // alone.
             return Ok(None);
         }
         let tell = pairing.decline();
@@ -371,7 +453,11 @@ impl Pairings {
     }
 
     /// Cancels the pairing of a pending relationship. Returns the decline to send.
-    pub fn forgotten(&mut self, tx: &mut Tx<'_>, relationship: RelationshipId) -> Option<(Link, PairRequest)> {
+    pub fn forgotten(
+        &mut self,
+        tx: &mut Tx<'_>,
+        relationship: RelationshipId,
+    ) -> Option<(Link, PairRequest)> {
         let id = self.pairings.of(relationship)?;
         let tell = self.pairings.get(id).and_then(Pairing::decline);
         self.end(tx, id, Refusal::PairingCancelled {});
@@ -388,7 +474,10 @@ impl Pairings {
 
     /// Queues a decline, since the other person may have confirmed and be waiting for ours.
     fn tell_late(&mut self, id: InvitationId) {
-        let under_way = self.pairings.get(id).filter(|pairing| pairing.is_under_way());
+        let under_way = self
+            .pairings
+            .get(id)
+            .filter(|pairing| pairing.is_under_way());
         self.late.extend(under_way.and_then(Pairing::decline));
     }
 
@@ -402,26 +491,33 @@ impl Pairings {
         std::mem::take(&mut self.compared)
     }
 
-    /// Closes the boxes of invitations whose pairing is over, unless a session still runs through them.
+    /// Closes the boxes of invitations whose pairing is over, unless a session still runs through
+    /// them.
     pub(crate) fn close_boxes(
         &mut self,
         tx: &mut Tx<'_>,
         has_session: impl Fn(InvitationId) -> bool,
     ) -> StoreResult<()> {
         let has_begun = |pairing: &Pairing| pairing.is_under_way() && pairing.attempt.is_some();
-        self.entrances.close_spent(tx, |id| self.pairings.get(id).is_some_and(has_begun) || has_session(id))
+        self.entrances.close_spent(tx, |id| {
+            self.pairings.get(id).is_some_and(has_begun) || has_session(id)
+        })
     }
 
     /// Whether a pairing continues over this link.
     #[must_use]
     pub(crate) fn uses_link(&self, link: Link) -> bool {
-        self.pairings.over(link).any(|(_, pairing)| pairing.is_under_way())
+        self.pairings
+            .over(link)
+            .any(|(_, pairing)| pairing.is_under_way())
     }
 
     /// Whether a relationship was paired over this link.
     #[must_use]
     pub(crate) fn began_over(&self, link: Link, relationship: RelationshipId) -> bool {
-        self.pairings.over(link).any(|(_, pairing)| pairing.relationship == Some(relationship))
+        self.pairings
+            .over(link)
+            .any(|(_, pairing)| pairing.relationship == Some(relationship))
     }
 
     /// Completes a pairing that both sides confirmed.
@@ -436,25 +532,46 @@ impl Pairings {
 
     /// What people see of a pairing.
     pub fn view(&self, id: InvitationId) -> StepResult<PairingView> {
-        Ok(self.pairings.get(id).ok_or(Refusal::NoSuchPairing {})?.view(id))
+        Ok(self
+            .pairings
+            .get(id)
+            .ok_or(Refusal::NoSuchPairing {})?
+            .view(id))
     }
 
     /// How long it is until [`Self::tick`] has something to do.
     pub(crate) fn next_in(&self, now: Now) -> Option<Duration> {
-        let late = self.pairings.next().map(|(deadline, _)| deadline.saturating_sub(now.running));
-        let ends = self.shelf.forgets_at().into_iter().chain(self.entrances.next_expiry());
-        late.into_iter().chain(ends.map(|at| at.since(now.wall))).min()
+        let late = self
+            .pairings
+            .next()
+            .map(|(deadline, _)| deadline.saturating_sub(now.running));
+        let ends = self
+            .shelf
+            .forgets_at()
+            .into_iter()
+            .chain(self.entrances.next_expiry());
+        late.into_iter()
+            .chain(ends.map(|at| at.since(now.wall)))
+            .min()
     }
 
     /// Times out some pairings, and forgets some old pairings and invitations.
     pub fn tick(&mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
         for _ in 0..LATE_AT_ONCE {
-            let Some((_, id)) = self.pairings.next().filter(|(deadline, _)| *deadline <= tx.now.running) else { break };
+            let Some((_, id)) = self
+                .pairings
+                .next()
+                .filter(|(deadline, _)| *deadline <= tx.now.running)
+            else {
+                break;
+            };
             let pairing = self.pairings.get(id).expect("it has a deadline");
             match pairing.stage {
                 PairingStage::Ended | PairingStage::Paired => self.pairings.remove(id),
                 PairingStage::Open if pairing.role == Role::Scanner => self.unanswered(tx, id),
-                PairingStage::Open if pairing.attempt.is_none() => self.end(tx, id, Refusal::PairingTimedOut {}),
+                PairingStage::Open if pairing.attempt.is_none() => {
+                    self.end(tx, id, Refusal::PairingTimedOut {})
+                }
                 PairingStage::Open => self.end(tx, id, Refusal::PairingFailed {}),
                 PairingStage::Comparing => {
                     self.tell_late(id);
@@ -482,8 +599,13 @@ impl Pace {
     }
 }
 
-/// Erases a pending relationship whose time is over, even one from an earlier run. Returns whether it did.
-pub(crate) fn erase_unconfirmed(tx: &mut Tx<'_>, row: &Relationship, now: Now) -> StoreResult<bool> {
+/// Erases a pending relationship whose time is over, even one from an earlier run. Returns whether
+/// it did.
+pub(crate) fn erase_unconfirmed(
+    tx: &mut Tx<'_>,
+    row: &Relationship,
+    now: Now,
+) -> StoreResult<bool> {
     let late = row.state == PeerState::Pending && row.pending_until <= now.wall;
     if late {
         row.erase(tx)?;
@@ -517,12 +639,23 @@ mod tests {
             };
             let aad = profile_aad(&transcript, Role::Scanner);
             let mut rng = crate::engine::fixtures::TestRng::default();
-            let sealed = seal(&key, Domain::PairingMessage, &aad, &profile.encode(), Padding::Padme, &mut rng);
+            let sealed = seal(
+                &key,
+                Domain::PairingMessage,
+                &aad,
+                &profile.encode(),
+                Padding::Padme,
+                &mut rng,
+            );
             open_profile(&key, &transcript, Role::Scanner, &sealed)
         };
         assert!(opened(PETNAME_MAX_BYTES, ADDRESSES_MAX).is_ok());
         for (name, addresses) in [(PETNAME_MAX_BYTES + 1, 1), (1, ADDRESSES_MAX + 1)] {
-            assert_eq!(opened(name, addresses), Err(Misbehaviour::Malformed), "{name} letters, {addresses} addresses");
+            assert_eq!(
+                opened(name, addresses),
+                Err(Misbehaviour::Malformed),
+                "{name} letters, {addresses} addresses"
+            );
         }
     }
 
@@ -538,8 +671,11 @@ mod tests {
             },
         };
         let (mut ours, _) = Ours::with(Side::Inviter, &[], PeerState::Paired);
-        ours.takes(Event::Listening { addresses: vec!["/ip4/192.0.2.1/tcp/4001".to_owned()] });
-        let Ok(Some((id, text, _))) = ours.does(command::Invite::new(Duration::from_secs(120))) else {
+        ours.takes(Event::Listening {
+            addresses: vec!["/ip4/192.0.2.1/tcp/4001".to_owned()],
+        });
+        let Ok(Some((id, text, _))) = ours.does(command::Invite::new(Duration::from_secs(120)))
+        else {
             panic!("an invitation")
         };
         let secrets = |ours: &mut Ours| {
@@ -549,9 +685,15 @@ mod tests {
         assert_ne!(secrets(&mut ours), 0);
         let mut rng = TestRng::default();
         let invitation = Invitation::parse(&text).unwrap();
-        let (_, noise) = Scanner::start(&invitation, BundleSecrets::generate(&mut rng), &mut rng).unwrap();
+        let (_, noise) =
+            Scanner::start(&invitation, BundleSecrets::generate(&mut rng), &mut rng).unwrap();
         let bytes = PairRequest::First { noise }.encode();
-        ours.takes(Event::Request { link: Link(1), exchange: Exchange(1), channel: Channel::Pair, bytes });
+        ours.takes(Event::Request {
+            link: Link(1),
+            exchange: Exchange(1),
+            channel: Channel::Pair,
+            bytes,
+        });
         assert_eq!(secrets(&mut ours), 0);
     }
 
@@ -559,10 +701,16 @@ mod tests {
     fn the_keys_behind_an_invitation_go_when_it_is_taken_back() {
         use crate::{engine::fixtures::Ours, step::event::Event};
         let (mut ours, _) = Ours::with(Side::Inviter, &[], PeerState::Paired);
-        ours.takes(Event::Listening { addresses: vec!["/ip4/192.0.2.1/tcp/4001".to_owned()] });
-        ours.does(command::Invite::new(Duration::from_secs(120))).unwrap();
+        ours.takes(Event::Listening {
+            addresses: vec!["/ip4/192.0.2.1/tcp/4001".to_owned()],
+        });
+        ours.does(command::Invite::new(Duration::from_secs(120)))
+            .unwrap();
         let has_keys = |ours: &mut Ours| {
-            let rows = ours.sees(|tx| tx.scan::<InvitationRow>(&Key::table(Table::Invitations), None, 9).unwrap());
+            let rows = ours.sees(|tx| {
+                tx.scan::<InvitationRow>(&Key::table(Table::Invitations), None, 9)
+                    .unwrap()
+            });
             rows.iter().any(|(_, row)| !row.secrets.is_empty())
         };
         assert!(has_keys(&mut ours));

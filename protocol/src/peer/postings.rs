@@ -1,4 +1,5 @@
-//! What we last left at a market for a peer, and when the next kept message is due (`docs/PROTOCOL.md` §27.4).
+//! What we last left at a market for a peer, and when the next kept message is due
+//! (`docs/PROTOCOL.md` §27.4).
 
 use std::time::Duration;
 
@@ -10,14 +11,15 @@ use crate::{
     wire::header::Hash,
 };
 
-/// The first repetition of unacknowledged entries, in case a market lost them. Each further wait is twice as long.
+/// The first repetition of unacknowledged entries, in case a market lost them. Each further wait is
+/// twice as long.
 const REPEATED_AFTER: Duration = Duration::from_secs(600);
 /// The longest wait, so that a laptop that runs once a day renews its leases each time.
 const RENEWED_WITHIN: Duration = Duration::from_secs(12 * 3_600);
 /// The shortest wait between two renewals. A lease below two minutes needs a session.
 const RENEWED_AFTER: Duration = Duration::from_secs(60);
-/// The wait before entries that are not new are answered, so that two nodes that accept nothing of each other fall
-/// nearly silent.
+/// The wait before entries that are not new are answered, so that two nodes that accept nothing of
+/// each other fall nearly silent.
 const REMINDED_AFTER: Duration = Duration::from_secs(3_600);
 
 /// One relationship's row.
@@ -34,7 +36,8 @@ pub(crate) struct Postings {
     pub(crate) reported_at: Timestamp,
     /// The time in the peer's newest kept message. One that is not later is a replay.
     pub(crate) heard_at: Timestamp,
-    /// How far that message had our log, if this is less than the peer acknowledged before. Its home was rolled back.
+    /// How far that message had our log, if this is less than the peer acknowledged before. Its
+    /// home was rolled back.
     pub(crate) went_back_to: Option<u64>,
     /// How far the last stored post carries our log.
     pub(crate) stored_through: u64,
@@ -59,7 +62,11 @@ impl Postings {
     }
 
     /// Changes a relationship's row, and writes it only if that made a difference.
-    pub(crate) fn change(tx: &mut Tx<'_>, id: RelationshipId, change: impl FnOnce(&mut Self)) -> StoreResult<()> {
+    pub(crate) fn change(
+        tx: &mut Tx<'_>,
+        id: RelationshipId,
+        change: impl FnOnce(&mut Self),
+    ) -> StoreResult<()> {
         let before = Self::of(tx, id)?;
         let mut row = before.clone();
         change(&mut row);
@@ -84,11 +91,22 @@ impl Postings {
         self.stored_through = 0;
     }
 
-    /// The time until a post is due; none if there is nothing to say. `digest` is that of the post if it would carry
-    /// entries, and `lease` the shortest that it would renew.
-    pub(crate) fn due_in(&self, now: Timestamp, digest: Option<Hash>, lease: Option<Duration>) -> Option<Duration> {
+    /// The time until a post is due; none if there is nothing to say. `digest` is that of the post
+    /// if it would carry entries, and `lease` the shortest that it would renew.
+    pub(crate) fn due_in(
+        &self,
+        now: Timestamp,
+        digest: Option<Hash>,
+        lease: Option<Duration>,
+    ) -> Option<Duration> {
         let repetition = repetition(self.stored_at.since(self.changed_at));
-        let entries = digest.map(|digest| if digest == self.digest { repetition } else { Duration::ZERO });
+        let entries = digest.map(|digest| {
+            if digest == self.digest {
+                repetition
+            } else {
+                Duration::ZERO
+            }
+        });
         let renewal = lease.map(|lease| (lease / 2).clamp(RENEWED_AFTER, RENEWED_WITHIN));
         let answer = match self.owes {
             Owed::Nothing => None,
@@ -96,12 +114,21 @@ impl Postings {
             Owed::Answer => Some(Duration::ZERO),
         };
         // A clock that was set back must not put the next post off.
-        let age = if now < self.stored_at { Duration::MAX } else { now.since(self.stored_at) };
-        [entries, renewal, answer].into_iter().flatten().min().map(|wait| wait.saturating_sub(age))
+        let age = if now < self.stored_at {
+            Duration::MAX
+        } else {
+            now.since(self.stored_at)
+        };
+        [entries, renewal, answer]
+            .into_iter()
+            .flatten()
+            .min()
+            .map(|wait| wait.saturating_sub(age))
     }
 }
 
-/// The wait until an unanswered post is repeated, if its content was this old when it was last stored.
+/// The wait until an unanswered post is repeated, if its content was this old when it was last
+/// stored.
 pub(crate) fn repetition(age: Duration) -> Duration {
     age.clamp(REPEATED_AFTER, RENEWED_WITHIN)
 }

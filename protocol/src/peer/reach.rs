@@ -1,8 +1,8 @@
 //! The boxes at which a peer is reached beside its own (`docs/PROTOCOL.md` §27.2).
 //!
-//! A company's counter answers where its box for us is lost or was never opened. Its former boxes get our revocations,
-//! since whoever named the present ones may be a thief. Neither kind makes us contact a market that our person has not
-//! accepted.
+//! A company's counter answers where its box for us is lost or was never opened. Its former boxes
+//! get our revocations, since whoever named the present ones may be a thief. Neither kind makes us
+//! contact a market that our person has not accepted.
 
 use serde::{Deserialize, Serialize};
 
@@ -36,12 +36,16 @@ impl Relationship {
     pub(crate) fn replace_their_boxes(&mut self, boxes: Vec<BoxAddress>, now: Timestamp) {
         let before = std::mem::replace(&mut self.boxes.theirs, boxes);
         let present = &self.boxes.theirs;
-        self.their_former_boxes
-            .retain(|former| now.since(former.replaced_at) < FORMER_BOXES_KEPT && !present.contains(&former.address));
+        self.their_former_boxes.retain(|former| {
+            now.since(former.replaced_at) < FORMER_BOXES_KEPT && !present.contains(&former.address)
+        });
 
         for address in before {
             if !present.contains(&address) && self.boxes.access_to(&address.market).is_some() {
-                self.their_former_boxes.push(FormerBox { address, replaced_at: now });
+                self.their_former_boxes.push(FormerBox {
+                    address,
+                    replaced_at: now,
+                });
             }
         }
         // The oldest stay, so that a thief can't push out the owner's.
@@ -50,9 +54,15 @@ impl Relationship {
 
     /// Adds what says where and who this home is: its boxes, its counter's boxes and its live key.
     pub(crate) fn add_home(&self, tx: &Tx<'_>, extras: Extras) -> StoreResult<Extras> {
-        let live = self.live_signing().map(|live| LiveKey(live.public().to_bytes()));
-        let counter = Some(CounterList(self.own_counter(tx)?)).filter(|counter| !counter.0.is_empty());
-        Ok(extras.with_some(self.box_list()).with_some(counter).with_some(live))
+        let live = self
+            .live_signing()
+            .map(|live| LiveKey(live.public().to_bytes()));
+        let counter =
+            Some(CounterList(self.own_counter(tx)?)).filter(|counter| !counter.0.is_empty());
+        Ok(extras
+            .with_some(self.box_list())
+            .with_some(counter)
+            .with_some(live))
     }
 
     /// The first box of the counter that we would tell this peer.
@@ -61,17 +71,28 @@ impl Relationship {
     }
 
     fn own_counter(&self, tx: &Tx<'_>) -> StoreResult<Vec<BoxAddress>> {
-        if self.boxes.own.is_empty() { Ok(Vec::new()) } else { entrances::counter_boxes(tx) }
+        if self.boxes.own.is_empty() {
+            Ok(Vec::new())
+        } else {
+            entrances::counter_boxes(tx)
+        }
     }
 
     /// The ways to the peer's own boxes.
     pub(crate) fn routes(&self) -> Vec<Route> {
-        self.boxes.shared().map(|(market, to)| self.route(market, to)).collect()
+        self.boxes
+            .shared()
+            .map(|(market, to)| self.route(market, to))
+            .collect()
     }
 
     /// A way to a box. The answers come to our box at the same market.
     pub(crate) fn route(&self, market: MarketAccess, to: BoxName) -> Route {
-        Route { reply: BoxSecret::at(&self.box_seed(), &market.url), market, to }
+        Route {
+            reply: BoxSecret::at(&self.box_seed(), &market.url),
+            market,
+            to,
+        }
     }
 
     /// The ways to the peer's counter, at most one for each of the markets where we have a box.
@@ -83,7 +104,11 @@ impl Relationship {
         let PairedCounter(paired) = tx.get(&Key::counter_boxes(self.id))?.unwrap_or_default();
         let mut routes = Vec::new();
         for market in &self.boxes.own {
-            let mut known = self.listed_counter.iter().chain(&self.their_counter).chain(&paired);
+            let mut known = self
+                .listed_counter
+                .iter()
+                .chain(&self.their_counter)
+                .chain(&paired);
             if let Some(counter) = known.find(|counter| counter.market == market.url) {
                 routes.push(self.route(market.clone(), counter.name));
             }
@@ -94,15 +119,24 @@ impl Relationship {
     /// Of [`Self::counter_routes`], those at markets where we know no box of the peer's.
     pub(crate) fn lone_counter_routes(&self, tx: &Tx<'_>) -> StoreResult<Vec<Route>> {
         let mut routes = self.counter_routes(tx)?;
-        routes.retain(|route| self.boxes.theirs.iter().all(|its| its.market != route.market.url));
+        routes.retain(|route| {
+            self.boxes
+                .theirs
+                .iter()
+                .all(|its| its.market != route.market.url)
+        });
         Ok(routes)
     }
 
-    /// All boxes that get our recalls. The counter is always among them, since the peer's own boxes change when it
-    /// restores a backup, and this copy of our home may not have heard of that.
+    /// All boxes that get our recalls. The counter is always among them, since the peer's own boxes
+    /// change when it restores a backup, and this copy of our home may not have heard of that.
     pub(crate) fn recall_boxes(&self, tx: &Tx<'_>) -> StoreResult<Vec<(MarketAccess, BoxName)>> {
         let mut boxes: Vec<_> = self.boxes.shared().collect();
-        boxes.extend(self.counter_routes(tx)?.into_iter().map(|route| (route.market, route.to)));
+        boxes.extend(
+            self.counter_routes(tx)?
+                .into_iter()
+                .map(|route| (route.market, route.to)),
+        );
         for former in &self.their_former_boxes {
             if tx.wall().since(former.replaced_at) < FORMER_BOXES_KEPT
                 && let Some(market) = self.boxes.access_to(&former.address.market)
@@ -113,11 +147,21 @@ impl Relationship {
         Ok(boxes)
     }
 
-    /// The markets that the peer has signed or lists at its domain, and that our person has not accepted.
+    /// The markets that the peer has signed or lists at its domain, and that our person has not
+    /// accepted.
     pub(crate) fn other_markets(&self) -> Vec<MarketUrl> {
-        let listed = if self.boxes.is_needed { self.listed_counter.as_slice() } else { &[] };
-        let mut markets: Vec<MarketUrl> =
-            self.boxes.theirs.iter().chain(listed).map(|its| its.market.clone()).collect();
+        let listed = if self.boxes.is_needed {
+            self.listed_counter.as_slice()
+        } else {
+            &[]
+        };
+        let mut markets: Vec<MarketUrl> = self
+            .boxes
+            .theirs
+            .iter()
+            .chain(listed)
+            .map(|its| its.market.clone())
+            .collect();
         markets.retain(|url| self.boxes.access_to(url).is_none());
         markets.sort();
         markets.dedup();
@@ -125,7 +169,8 @@ impl Relationship {
     }
 }
 
-/// Lets one relationship use markets that the peer has named. Our person must have seen their addresses.
+/// Lets one relationship use markets that the peer has named. Our person must have seen their
+/// addresses.
 ///
 /// # Errors
 /// [`Refusal::NoSuchMarket`] for a market that is not among the peer's `other_markets`.
@@ -145,7 +190,10 @@ impl Task for FollowMarkets {
         let mut peer = Relationship::named(tx, &self.peer)?;
         let offered = peer.other_markets();
         if let Some(other) = self.markets.iter().find(|url| !offered.contains(url)) {
-            return Err(Refusal::NoSuchMarket { market: other.to_string() }.into());
+            return Err(Refusal::NoSuchMarket {
+                market: other.to_string(),
+            }
+            .into());
         }
 
         self.markets.truncate(MARKETS_MAX);

@@ -1,8 +1,8 @@
 //! The stored relationship between two paired nodes, with the keys that only they share.
 //!
-//! The states are `Pending -> Paired -> Closed`, plus `Restored` after a restore and `Frozen` for the reasons in
-//! [`Freeze`]. A pending relationship grants nothing, and is erased if nobody confirms in time. Closed is final, so
-//! meeting again is a new pairing with new keys.
+//! The states are `Pending -> Paired -> Closed`, plus `Restored` after a restore and `Frozen` for
+//! the reasons in [`Freeze`]. A pending relationship grants nothing, and is erased if nobody
+//! confirms in time. Closed is final, so meeting again is a new pairing with new keys.
 
 mod keys;
 mod live;
@@ -46,7 +46,8 @@ use crate::{
     },
 };
 
-/// How many peers are searched for a suggestion after a mistyped name. A company has too many to search all.
+/// How many peers are searched for a suggestion after a mistyped name. A company has too many to
+/// search all.
 const LOOKED_THROUGH_MAX: usize = 1_000;
 
 /// Why a relationship is frozen.
@@ -111,7 +112,8 @@ pub struct Relationship {
     pub told_profile: Option<Profile>,
     /// The mailbox topic that we announce to this peer, chosen at random once.
     pub mailbox: u8,
-    /// The hash of the pairing handshake, which identifies this relationship in every AAD on both sides.
+    /// The hash of the pairing handshake, which identifies this relationship in every AAD on both
+    /// sides.
     #[serde(deserialize_with = "crate::model::codec::array")]
     pub tag: Hash,
     /// One set, or two during a key rotation, oldest first.
@@ -122,7 +124,8 @@ pub struct Relationship {
     pub rekey: Option<Rekey>,
     /// When the current keys were set.
     pub rekeyed_at: Timestamp,
-    /// The logs that the pairing named, to which every cell is bound. The current logs are in their own rows.
+    /// The logs that the pairing named, to which every cell is bound. The current logs are in their
+    /// own rows.
     pub my_log: LogId,
     pub their_log: LogId,
     signing_seed: StoredKey,
@@ -135,23 +138,25 @@ pub struct Relationship {
     pub(crate) hint_key: StoredKey,
     restore_psk: StoredKey,
     pseudonym_key: StoredKey,
-    /// Spare keys of the newest generation, derived before its secret was erased. An older row has none until its keys
-    /// next change.
+    /// Spare keys of the newest generation, derived before its secret was erased. An older row has
+    /// none until its keys next change.
     pub(crate) reserved_keys: Option<ReservedKeys>,
-    /// The proof in their newest profile, if its signature verifies. Whether the domain lists that key is checked
-    /// elsewhere.
+    /// The proof in their newest profile, if its signature verifies. Whether the domain lists that
+    /// key is checked elsewhere.
     pub their_domain: Option<DomainProof>,
     /// The standard sets of terms that their newest profile accepts.
     pub their_terms: AcceptedTerms,
     pub doubts: Doubts,
     pub whereabouts: Whereabouts,
-    /// Whether a node with the peer's keys lacked entries that the peer had signed. If a node that has those entries
-    /// connects next, two nodes exist.
+    /// Whether a node with the peer's keys lacked entries that the peer had signed. If a node that
+    /// has those entries connects next, two nodes exist.
     pub(crate) met_older_copy: bool,
     pub boxes: Boxes,
-    /// A stranger who chose an offer of ours is dialled only at public IP addresses, whatever their profile names.
+    /// A stranger who chose an offer of ours is dialled only at public IP addresses, whatever their
+    /// profile names.
     pub(crate) is_public_only: bool,
-    /// The forward key of the older of two generations. It goes together with that generation's psk.
+    /// The forward key of the older of two generations. It goes together with that generation's
+    /// psk.
     pub(crate) former_forward: Option<StoredKey>,
     /// No backup holds it. A row of an earlier release has none until its peer is next heard.
     pub(crate) live_seed: Option<StoredKey>,
@@ -191,7 +196,11 @@ pub struct NewRelationship {
 
 impl Relationship {
     /// The row of a new pairing, not yet stored.
-    pub(crate) fn pending(tx: &mut Tx<'_>, new: &NewRelationship, pending_until: Timestamp) -> Self {
+    pub(crate) fn pending(
+        tx: &mut Tx<'_>,
+        new: &NewRelationship,
+        pending_until: Timestamp,
+    ) -> Self {
         let [mailbox] = tx.random_bytes();
         Self {
             id: RelationshipId::random(tx.rng),
@@ -246,8 +255,8 @@ impl Relationship {
         }
     }
 
-    /// Records our person's confirmation and the profile that we send. The peer may become paired before we hear from
-    /// it, so the row is now kept longer.
+    /// Records our person's confirmation and the profile that we send. The peer may become paired
+    /// before we hear from it, so the row is now kept longer.
     pub(crate) fn confirm(&mut self, tx: &mut Tx<'_>, profile: Profile) {
         self.confirmed_here = true;
         self.told_profile = Some(profile);
@@ -264,14 +273,19 @@ impl Relationship {
     /// Replaces the peer's profile and its extras.
     pub(crate) fn describe(&mut self, mut profile: Profile, extras: &Extras, now: Timestamp) {
         // A name could lead anywhere.
-        let is_public = |address: &String| address.starts_with("/ip") && any_is_public(std::slice::from_ref(address));
-        profile.addresses.retain(|address| !self.is_public_only || is_public(address));
+        let is_public = |address: &String| {
+            address.starts_with("/ip") && any_is_public(std::slice::from_ref(address))
+        };
+        profile
+            .addresses
+            .retain(|address| !self.is_public_only || is_public(address));
         if profile.addresses != self.their_profile.addresses {
             self.whereabouts = Whereabouts::default();
         }
         self.their_profile = profile;
-        self.their_domain =
-            extras.get::<DomainProof>().filter(|proof| proof.is_for(&self.tag, self.side.role().other()));
+        self.their_domain = extras
+            .get::<DomainProof>()
+            .filter(|proof| proof.is_for(&self.tag, self.side.role().other()));
         self.their_terms = extras.get().unwrap_or_default();
         self.replace_their_boxes(extras.get::<BoxList>().unwrap_or_default().0, now);
         if let Some(CounterList(counter)) = extras.get() {
@@ -288,8 +302,12 @@ impl Relationship {
     /// Whether any address of the peer is known, or a box that we can use.
     #[must_use]
     pub fn can_be_dialled(&self) -> bool {
-        let has_address = !self.their_profile.addresses.is_empty() || self.whereabouts != Whereabouts::default();
-        let has_counter = self.listed_counter.iter().any(|counter| self.boxes.access_to(&counter.market).is_some());
+        let has_address =
+            !self.their_profile.addresses.is_empty() || self.whereabouts != Whereabouts::default();
+        let has_counter = self
+            .listed_counter
+            .iter()
+            .any(|counter| self.boxes.access_to(&counter.market).is_some());
         has_address || has_counter || self.boxes.is_shared()
     }
 
@@ -299,13 +317,15 @@ impl Relationship {
         matches!(self.doubts.theirs, Some((Doubt::Contested, _)))
     }
 
-    /// Whether the peer has said that it sends no values and takes no entries for now, because we were restored.
+    /// Whether the peer has said that it sends no values and takes no entries for now, because we
+    /// were restored.
     #[must_use]
     pub(crate) fn is_paused_there(&self) -> bool {
         matches!(self.doubts.theirs, Some((Doubt::Paused { .. }, _)))
     }
 
-    /// Whether the engine may add a notice or its list of kinds to our log. A closed relationship allows that too.
+    /// Whether the engine may add a notice or its list of kinds to our log. A closed relationship
+    /// allows that too.
     pub(crate) fn may_be_told(&self) -> bool {
         self.state != PeerState::Pending && self.frozen.is_none()
     }
@@ -325,12 +345,22 @@ impl Relationship {
 
     /// Copies the hint key to the table that is read at each start.
     pub(crate) fn save_hint_key(&self, tx: &mut Tx<'_>) {
-        tx.put(&Key::hint_key(self.id), &HintKeyRow { key: self.hint_key.duplicate(), side: self.side });
+        tx.put(
+            &Key::hint_key(self.id),
+            &HintKeyRow {
+                key: self.hint_key.duplicate(),
+                side: self.side,
+            },
+        );
     }
 
-    /// Adds a new hint key. Hints are accepted under both keys, and sent under the generation that our hellos use.
+    /// Adds a new hint key. Hints are accepted under both keys, and sent under the generation that
+    /// our hellos use.
     pub(crate) fn change_hint_key(&mut self, tx: &mut Tx<'_>, key: StoredKey) {
-        let former = HintKeyRow { key: std::mem::replace(&mut self.hint_key, key), side: self.side };
+        let former = HintKeyRow {
+            key: std::mem::replace(&mut self.hint_key, key),
+            side: self.side,
+        };
         tx.put(&Key::former_hint_key(self.id), &former);
         self.save_hint_key(tx);
     }
@@ -342,12 +372,20 @@ impl Relationship {
 
     /// The key for the hints that we send. The other side may not have the newest yet.
     pub(crate) fn key_to_hint(&self, tx: &Tx<'_>) -> StoreResult<allod_crypto::SecretKey> {
-        let speaks_newest = self.key_sets.iter().all(|set| set.generation <= self.speaks);
-        let former = if speaks_newest { None } else { tx.get::<HintKeyRow>(&Key::former_hint_key(self.id))? };
+        let speaks_newest = self
+            .key_sets
+            .iter()
+            .all(|set| set.generation <= self.speaks);
+        let former = if speaks_newest {
+            None
+        } else {
+            tx.get::<HintKeyRow>(&Key::former_hint_key(self.id))?
+        };
         Ok(former.map_or_else(|| self.hint_key(), |former| former.key.key()))
     }
 
-    /// A page of the hint keys of all relationships that are not closed: one each, and two while keys change.
+    /// A page of the hint keys of all relationships that are not closed: one each, and two while
+    /// keys change.
     pub(crate) fn hint_keys(
         tx: &Tx<'_>,
         after: Option<RelationshipId>,
@@ -355,7 +393,10 @@ impl Relationship {
     ) -> StoreResult<Vec<(RelationshipId, HintKeyRow)>> {
         let after = after.map(Key::hint_key);
         let rows = tx.scan(&Key::table(Table::HintKeys), after.as_ref(), limit)?;
-        Ok(rows.into_iter().map(|(key, row)| (RelationshipId::from_bytes(key.sixteen(0)), row)).collect())
+        Ok(rows
+            .into_iter()
+            .map(|(key, row)| (RelationshipId::from_bytes(key.sixteen(0)), row))
+            .collect())
     }
 
     /// Reads the row of an id that is known to exist.
@@ -372,15 +413,18 @@ impl Relationship {
     }
 
     /// Finds the relationship, if there is an id.
-    pub(crate) fn find_optional(tx: &Tx<'_>, id: Option<RelationshipId>) -> StoreResult<Option<Self>> {
+    pub(crate) fn find_optional(
+        tx: &Tx<'_>,
+        id: Option<RelationshipId>,
+    ) -> StoreResult<Option<Self>> {
         id.map_or(Ok(None), |id| Self::find(tx, id))
     }
 
     /// The relationship of a petname, of an account, or of an id or its beginning, in any state.
     ///
     /// # Errors
-    /// [`Refusal::AboutNotChosen`] in a company's home, if the name looks like a customer number and is only what a
-    /// peer called itself. An older program gave out such petnames.
+    /// [`Refusal::AboutNotChosen`] in a company's home, if the name looks like a customer number
+    /// and is only what a peer called itself. An older program gave out such petnames.
     pub fn named(tx: &Tx<'_>, petname: &str) -> StepResult<Self> {
         let Some(PeerRef(id)) = tx.get(&Key::petname(tx.petname_tag(petname)))? else {
             return Self::identified(tx, petname);
@@ -389,7 +433,12 @@ impl Relationship {
             let chosen = Chosen::of(tx, id)?;
             if chosen.words().all(|word| word != petname) {
                 let account = chosen.account.unwrap_or_default();
-                return Err(Refusal::AboutNotChosen { name: petname.to_owned(), id: id.long(), account }.into());
+                return Err(Refusal::AboutNotChosen {
+                    name: petname.to_owned(),
+                    id: id.long(),
+                    account,
+                }
+                .into());
             }
         }
         Ok(Self::load(tx, id)?)
@@ -397,33 +446,58 @@ impl Relationship {
 
     /// The relationships whose ids start with this text.
     pub(crate) fn beginning_with(tx: &Tx<'_>, beginning: &str) -> StoreResult<Vec<Self>> {
-        let Some(bytes) = RelationshipId::beginning(beginning) else { return Ok(Vec::new()) };
+        let Some(bytes) = RelationshipId::beginning(beginning) else {
+            return Ok(Vec::new());
+        };
         let rows = tx.rows::<Self>(&Key::relationships(&bytes))?;
-        Ok(rows.into_iter().filter(|row| row.id.long().starts_with(beginning)).collect())
+        Ok(rows
+            .into_iter()
+            .filter(|row| row.id.long().starts_with(beginning))
+            .collect())
     }
 
     /// The relationships for which our side chose this word.
     pub(crate) fn chosen_as(tx: &Tx<'_>, word: &str) -> StoreResult<Vec<Self>> {
-        Chosen::holders(tx, word)?.into_iter().map(|id| Self::load(tx, id)).collect()
+        Chosen::holders(tx, word)?
+            .into_iter()
+            .map(|id| Self::load(tx, id))
+            .collect()
     }
 
-    /// Finds a relationship by a label that we chose, or else by the beginning of its id. A label wins even if it looks
-    /// like such a beginning. A whole id is never read as a label, since a customer may have chosen their account.
+    /// Finds a relationship by a label that we chose, or else by the beginning of its id. A label
+    /// wins even if it looks like such a beginning. A whole id is never read as a label, since a
+    /// customer may have chosen their account.
     fn identified(tx: &Tx<'_>, beginning: &str) -> StepResult<Self> {
         let is_whole = RelationshipId::whole(beginning).is_some();
-        let mut fitting = if is_whole { Vec::new() } else { Self::chosen_as(tx, beginning)? };
+        let mut fitting = if is_whole {
+            Vec::new()
+        } else {
+            Self::chosen_as(tx, beginning)?
+        };
         if fitting.is_empty() {
             fitting = Self::beginning_with(tx, beginning)?;
         }
         match fitting.len() {
             0 => {
                 let known = Self::page(tx, None, LOOKED_THROUGH_MAX)?;
-                let nearest =
-                    suggest::nearest(beginning, known.iter().map(|relationship| relationship.petname.as_str()));
-                Err(Refusal::NoPeer { name: beginning.to_owned(), nearest: nearest.unwrap_or_default() }.into())
+                let nearest = suggest::nearest(
+                    beginning,
+                    known
+                        .iter()
+                        .map(|relationship| relationship.petname.as_str()),
+                );
+                Err(Refusal::NoPeer {
+                    name: beginning.to_owned(),
+                    nearest: nearest.unwrap_or_default(),
+                }
+                .into())
             }
             1 => Ok(fitting.remove(0)),
-            _ => Err(Refusal::ambiguous(beginning, fitting.iter().map(|relationship| relationship.id.long())).into()),
+            _ => Err(Refusal::ambiguous(
+                beginning,
+                fitting.iter().map(|relationship| relationship.id.long()),
+            )
+            .into()),
         }
     }
 
@@ -432,7 +506,9 @@ impl Relationship {
         let relationship = Self::named(tx, petname)?;
         let peer = petname.to_owned();
         match relationship.state {
-            PeerState::Paired if relationship.is_contested_there() => Err(Refusal::Contested { peer }.into()),
+            PeerState::Paired if relationship.is_contested_there() => {
+                Err(Refusal::Contested { peer }.into())
+            }
             PeerState::Paired => Ok(relationship),
             PeerState::Pending => Err(Refusal::PeerPending { peer }.into()),
             PeerState::Closed => Err(Refusal::PeerClosed { peer }.into()),
@@ -450,31 +526,45 @@ impl Relationship {
     }
 
     /// A page of all relationships.
-    pub fn page(tx: &Tx<'_>, after: Option<RelationshipId>, limit: usize) -> StoreResult<Vec<Self>> {
+    pub fn page(
+        tx: &Tx<'_>,
+        after: Option<RelationshipId>,
+        limit: usize,
+    ) -> StoreResult<Vec<Self>> {
         let after = after.map(Key::relationship);
         let rows = tx.scan(&Key::table(Table::Relationships), after.as_ref(), limit)?;
         Ok(rows.into_iter().map(|(_, row)| row).collect())
     }
 
-    /// All relationships. This is a full scan, meant for listings that a person asked for and never for handling an
-    /// entry.
+    /// All relationships. This is a full scan, meant for listings that a person asked for and never
+    /// for handling an entry.
     pub fn all(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
         Self::page(tx, None, usize::MAX)
     }
 
     /// The relationship of a name, or all of them if no name is given.
     pub(crate) fn named_or_all(tx: &Tx<'_>, name: Option<&str>) -> StepResult<Vec<Self>> {
-        Ok(if let Some(name) = name { vec![Self::named(tx, name)?] } else { Self::all(tx)? })
+        Ok(if let Some(name) = name {
+            vec![Self::named(tx, name)?]
+        } else {
+            Self::all(tx)?
+        })
     }
 
     /// Gives it another name.
     pub fn rename(&mut self, tx: &mut Tx<'_>, petname: &str) -> StepResult<()> {
         if !is_petname(petname) {
-            return Err(Refusal::BadPetname { name: petname.to_owned() }.into());
+            return Err(Refusal::BadPetname {
+                name: petname.to_owned(),
+            }
+            .into());
         }
         let owner: Option<PeerRef> = tx.get(&Key::petname(tx.petname_tag(petname)))?;
         if owner.is_some_and(|PeerRef(owner)| owner != self.id) {
-            return Err(Refusal::PetnameTaken { name: petname.to_owned() }.into());
+            return Err(Refusal::PetnameTaken {
+                name: petname.to_owned(),
+            }
+            .into());
         }
         self.set_petname(tx, petname);
         Ok(())
@@ -490,7 +580,10 @@ impl Relationship {
 
     /// Freezes it: nothing more is lent, asked or read, and revoking still works.
     pub fn freeze(&mut self, tx: &mut Tx<'_>, why: Freeze) {
-        if matches!(self.state, PeerState::Paired | PeerState::Pending | PeerState::Restored) {
+        if matches!(
+            self.state,
+            PeerState::Paired | PeerState::Pending | PeerState::Restored
+        ) {
             self.state = PeerState::Frozen;
         }
         self.frozen = Some(why);
@@ -502,7 +595,9 @@ impl Relationship {
         let peer = self.petname.clone();
         match self.frozen {
             Some(Freeze::WeAreOlder) => Refusal::OlderCopy { peer },
-            Some(Freeze::Contested | Freeze::ContestedWhileRestored | Freeze::Replaced) => Refusal::Contested { peer },
+            Some(Freeze::Contested | Freeze::ContestedWhileRestored | Freeze::Replaced) => {
+                Refusal::Contested { peer }
+            }
             Some(Freeze::Forked) | None => Refusal::Forked { peer },
         }
     }
@@ -510,10 +605,14 @@ impl Relationship {
     /// Whether it is frozen because two nodes claim to be the peer.
     #[must_use]
     pub(crate) fn is_contested(&self) -> bool {
-        matches!(self.frozen, Some(Freeze::Contested | Freeze::ContestedWhileRestored))
+        matches!(
+            self.frozen,
+            Some(Freeze::Contested | Freeze::ContestedWhileRestored)
+        )
     }
 
-    /// Whether the peer may be a thief with a backup. Its entries then wait, and its word confirms nothing.
+    /// Whether the peer may be a thief with a backup. Its entries then wait, and its word confirms
+    /// nothing.
     #[must_use]
     pub fn is_doubted(&self) -> bool {
         self.doubts.paused_until.is_some() || self.is_contested()
@@ -527,13 +626,17 @@ impl Relationship {
     /// Whether values may go to the peer.
     #[must_use]
     pub(crate) fn gets_values(&self) -> bool {
-        self.state == PeerState::Paired && self.doubts.paused_until.is_none() && !self.is_contested_there()
+        self.state == PeerState::Paired
+            && self.doubts.paused_until.is_none()
+            && !self.is_contested_there()
     }
 
     /// The keys of a generation, if they are currently valid for a session.
     #[must_use]
     pub(crate) fn key_set(&self, generation: u32) -> Option<&KeySet> {
-        self.key_sets.iter().find(|set| set.generation == generation)
+        self.key_sets
+            .iter()
+            .find(|set| set.generation == generation)
     }
 
     /// The keys that our hellos use.
@@ -544,8 +647,16 @@ impl Relationship {
 
     /// The forward keys with their generations, newest first.
     pub(crate) fn forward_keys(&self) -> impl Iterator<Item = (u32, allod_crypto::SecretKey)> {
-        let keys = self.reserved_keys.iter().map(|keys| &keys.forward).chain(&self.former_forward);
-        self.key_sets.iter().rev().zip(keys).map(|(set, key)| (set.generation, key.key()))
+        let keys = self
+            .reserved_keys
+            .iter()
+            .map(|keys| &keys.forward)
+            .chain(&self.former_forward);
+        self.key_sets
+            .iter()
+            .rev()
+            .zip(keys)
+            .map(|(set, key)| (set.generation, key.key()))
     }
 
     /// Our signing key.
@@ -596,8 +707,14 @@ impl Relationship {
     /// The pseudonym of one of our records towards this peer.
     #[must_use]
     pub fn pseudonym(&self, record: &RecordPath) -> Pseudonym {
-        let (kind, id) = (record.kind.as_str().as_bytes(), record.id.as_str().as_bytes());
-        Pseudonym::from_bytes(hmac16(&self.pseudonym_key.key(), &[b"allod/pseudonym/1", kind, b"/", id]))
+        let (kind, id) = (
+            record.kind.as_str().as_bytes(),
+            record.id.as_str().as_bytes(),
+        );
+        Pseudonym::from_bytes(hmac16(
+            &self.pseudonym_key.key(),
+            &[b"allod/pseudonym/1", kind, b"/", id],
+        ))
     }
 }
 
@@ -607,7 +724,8 @@ pub struct PeerRef(pub RelationshipId);
 
 impl Coded for PeerRef {}
 
-/// The number of thirty-day periods since the pairing, which limits how often a peer may change keys.
+/// The number of thirty-day periods since the pairing, which limits how often a peer may change
+/// keys.
 pub(crate) fn terms_since_pairing(tx: &Tx<'_>, relationship: &Relationship) -> u128 {
     tx.wall().since(relationship.since).as_millis() / REKEY_EVERY.as_millis()
 }

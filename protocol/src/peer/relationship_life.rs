@@ -23,17 +23,29 @@ use crate::{
 
 impl Relationship {
     /// Makes the rows of a pending relationship.
-    pub fn create(tx: &mut Tx<'_>, new: NewRelationship, pending_until: Timestamp) -> StoreResult<Self> {
+    pub fn create(
+        tx: &mut Tx<'_>,
+        new: NewRelationship,
+        pending_until: Timestamp,
+    ) -> StoreResult<Self> {
         let mut relationship = Self::pending(tx, &new, pending_until);
         relationship.id = shared::of_this_shard(tx, relationship.id)?;
         relationship.save(tx);
         Deadline::new(relationship.id, PAIRING).set(tx, pending_until, relationship.id);
         relationship.save_hint_key(tx);
-        tx.put(&Key::petname(tx.petname_tag(&relationship.petname)), &PeerRef(relationship.id));
+        tx.put(
+            &Key::petname(tx.petname_tag(&relationship.petname)),
+            &PeerRef(relationship.id),
+        );
         tx.put(&Key::route(new.my_route), &PeerRef(relationship.id));
         let mine = new.keys.chain_of(new.side.role()).to_bytes();
         let theirs = new.keys.chain_of(new.side.role().other()).to_bytes();
-        crate::peer::log::create(tx, &relationship, StoredKey::from_bytes(&mine), StoredKey::from_bytes(&theirs));
+        crate::peer::log::create(
+            tx,
+            &relationship,
+            StoredKey::from_bytes(&mine),
+            StoredKey::from_bytes(&theirs),
+        );
         Ok(relationship)
     }
 
@@ -42,11 +54,18 @@ impl Relationship {
         if boxes == self.boxes {
             return;
         }
-        boxes::shift(tx, &self.box_seed(), Serves::Peer(self.id), &self.boxes.own, &boxes.own);
+        boxes::shift(
+            tx,
+            &self.box_seed(),
+            Serves::Peer(self.id),
+            &self.boxes.own,
+            &boxes.own,
+        );
         if boxes.is_needed && !self.boxes.is_needed {
             tx.put(&Key::boxed(self.id), &PeerRef(self.id));
         }
-        self.opened_at.retain(|market| boxes.access_to(market).is_some());
+        self.opened_at
+            .retain(|market| boxes.access_to(market).is_some());
         self.boxes = boxes;
         self.save(tx);
     }
@@ -54,17 +73,29 @@ impl Relationship {
     /// Closes the boxes that we had before the live seed.
     pub(crate) fn close_legacy_boxes(&mut self, tx: &mut Tx<'_>) {
         let open = std::mem::take(&mut self.legacy_boxes);
-        boxes::shift(tx, &self.legacy_box_seed(), Serves::Peer(self.id), &open, &[]);
+        boxes::shift(
+            tx,
+            &self.legacy_box_seed(),
+            Serves::Peer(self.id),
+            &open,
+            &[],
+        );
         self.save(tx);
     }
 
-    /// Whether only our side may be paired: our `Paired` is unacknowledged, and neither log holds anything else. The
-    /// other person may have cancelled just as ours confirmed.
+    /// Whether only our side may be paired: our `Paired` is unacknowledged, and neither log holds
+    /// anything else. The other person may have cancelled just as ours confirmed.
     pub(crate) fn may_stand_alone(&self, tx: &Tx<'_>) -> StoreResult<bool> {
-        let (own, their) = (crate::peer::log::own(tx, self)?, crate::peer::log::theirs(tx, self)?);
+        let (own, their) = (
+            crate::peer::log::own(tx, self)?,
+            crate::peer::log::theirs(tx, self)?,
+        );
         // Logs that began after a restore have others before them.
         let is_first = own.log == self.my_log && their.log == self.their_log;
-        Ok(self.state == PeerState::Paired && is_first && own.acknowledged == 0 && (own.next, their.next) == (2, 2))
+        Ok(self.state == PeerState::Paired
+            && is_first
+            && own.acknowledged == 0
+            && (own.next, their.next) == (2, 2))
     }
 
     /// Erases a relationship that at most one side confirmed.
@@ -84,8 +115,20 @@ impl Relationship {
         self.forget_hint_keys(tx);
         tx.delete(&Key::waiting(self.id));
         if self.boxes.is_needed {
-            boxes::shift(tx, &self.box_seed(), Serves::Peer(self.id), &self.boxes.own, &[]);
-            boxes::shift(tx, &self.legacy_box_seed(), Serves::Peer(self.id), &self.legacy_boxes, &[]);
+            boxes::shift(
+                tx,
+                &self.box_seed(),
+                Serves::Peer(self.id),
+                &self.boxes.own,
+                &[],
+            );
+            boxes::shift(
+                tx,
+                &self.legacy_box_seed(),
+                Serves::Peer(self.id),
+                &self.legacy_boxes,
+                &[],
+            );
             tx.delete(&Key::boxed(self.id));
             tx.delete(&Key::postings(self.id));
         }

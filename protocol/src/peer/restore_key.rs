@@ -1,11 +1,13 @@
-//! The key of one restore, by which a company's domain ends its customers' pauses early (`docs/PROTOCOL.md` §7.3).
+//! The key of one restore, by which a company's domain ends its customers' pauses early
+//! (`docs/PROTOCOL.md` §7.3).
 //!
-//! A restore draws a key, signs each new log with it, and drops its secret half unstored. So no backup holds it, and a
-//! key that stays published vouches for no later log. Once a domain has confirmed one restore or replaced its key, a
-//! restore is not even taken without the domain or our person, so that an old backup can't displace the company.
+//! A restore draws a key, signs each new log with it, and drops its secret half unstored. So no
+//! backup holds it, and a key that stays published vouches for no later log. Once a domain has
+//! confirmed one restore or replaced its key, a restore is not even taken without the domain or our
+//! person, so that an old backup can't displace the company.
 //!
-//! The customer's engine keeps the domain that she had proven before. The daemon asks [`Due`] when to read its file,
-//! and reports with [`Looked`].
+//! The customer's engine keeps the domain that she had proven before. The daemon asks [`Due`] when
+//! to read its file, and reports with [`Looked`].
 
 use std::{cmp::Reverse, time::Duration};
 
@@ -47,7 +49,11 @@ impl Coded for RestoreKey {}
 
 impl RestoreKey {
     fn all(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
-        Ok(tx.scan_all(&Key::bucket_prefix(Table::Domains, 2))?.into_iter().map(|(_, row)| row).collect())
+        Ok(tx
+            .scan_all(&Key::bucket_prefix(Table::Domains, 2))?
+            .into_iter()
+            .map(|(_, row)| row)
+            .collect())
     }
 
     fn id(&self) -> String {
@@ -66,7 +72,13 @@ pub(crate) const SHARED: Sort = Sort {
     ids: |tx| Ok(RestoreKey::all(tx)?.iter().map(RestoreKey::id).collect()),
     read: |tx, id| {
         let row = RestoreKey::all(tx)?.into_iter().find(|row| row.id() == id);
-        Ok(row.map(|row| RestoreKey { is_published: false, ..row }.encode()))
+        Ok(row.map(|row| {
+            RestoreKey {
+                is_published: false,
+                ..row
+            }
+            .encode()
+        }))
     },
     adopt: |tx, _, bytes| {
         if let Some(bytes) = bytes {
@@ -78,11 +90,17 @@ pub(crate) const SHARED: Sort = Sort {
 
 /// Draws the key of a restore, and stores only its public half.
 ///
-/// The keys in the backup are dropped. Whoever made that backup chose them, and the company would publish them.
+/// The keys in the backup are dropped. Whoever made that backup chose them, and the company would
+/// publish them.
 pub(crate) fn draw(tx: &mut Tx<'_>) -> StoreResult<SigningIdentity> {
     tx.delete_all(&Key::bucket_prefix(Table::Domains, 2))?;
     let signer = SigningIdentity::random(tx.rng);
-    RestoreKey { key: signer.public().to_bytes(), at: tx.wall(), is_published: false }.save(tx);
+    RestoreKey {
+        key: signer.public().to_bytes(),
+        at: tx.wall(),
+        is_published: false,
+    }
+    .save(tx);
     Ok(signer)
 }
 
@@ -116,8 +134,15 @@ impl Task for Seen {
     const MAY_USE_RESERVE: bool = true;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<RestoreKey>> {
-        for row in recent(tx)?.into_iter().filter(|row| row.is_published != self.0.contains(&row.key)) {
-            RestoreKey { is_published: !row.is_published, ..row }.save(tx);
+        for row in recent(tx)?
+            .into_iter()
+            .filter(|row| row.is_published != self.0.contains(&row.key))
+        {
+            RestoreKey {
+                is_published: !row.is_published,
+                ..row
+            }
+            .save(tx);
         }
         Ok(recent(tx)?)
     }
@@ -161,7 +186,10 @@ impl Awaited {
 
     /// Whether finding its key would end a pause.
     fn may_end_pause(&self, peer: &Relationship) -> bool {
-        self.key.is_some() && self.confirmed.is_none() && peer.may_be_told() && peer.doubts.paused_until.is_some()
+        self.key.is_some()
+            && self.confirmed.is_none()
+            && peer.may_be_told()
+            && peer.doubts.paused_until.is_some()
     }
 
     fn has_ever_confirmed(&self) -> bool {
@@ -171,13 +199,23 @@ impl Awaited {
 
 /// The domain that may vouch for a peer's next log.
 ///
-/// A restored copy can prove a domain of its own and then restore again. So the domain stays the same while keys are
-/// kept of the home from before the first restore, which `follows_another` says.
-fn domain_that_counts(tx: &Tx<'_>, peer: &Relationship, follows_another: bool) -> StoreResult<Option<String>> {
-    if follows_another { Ok(Awaited::of(tx, peer.id)?.map(|row| row.domain)) } else { domain::proven(tx, peer) }
+/// A restored copy can prove a domain of its own and then restore again. So the domain stays the
+/// same while keys are kept of the home from before the first restore, which `follows_another`
+/// says.
+fn domain_that_counts(
+    tx: &Tx<'_>,
+    peer: &Relationship,
+    follows_another: bool,
+) -> StoreResult<Option<String>> {
+    if follows_another {
+        Ok(Awaited::of(tx, peer.id)?.map(|row| row.domain))
+    } else {
+        domain::proven(tx, peer)
+    }
 }
 
-/// Whether an offer that this key has signed must wait for the peer's domain. If so, the domain's file is fetched.
+/// Whether an offer that this key has signed must wait for the peer's domain. If so, the domain's
+/// file is fetched.
 pub(crate) fn holds_back(
     tx: &mut Tx<'_>,
     peer: &Relationship,
@@ -189,7 +227,9 @@ pub(crate) fn holds_back(
         return Ok(false);
     }
 
-    let Some(domain) = domain_that_counts(tx, peer, follows_another)? else { return Ok(false) };
+    let Some(domain) = domain_that_counts(tx, peer, follows_another)? else {
+        return Ok(false);
+    };
     let Some(key) = key else { return Ok(true) };
     if row.domain == domain && row.named.contains(&key) {
         return Ok(false);
@@ -197,7 +237,8 @@ pub(crate) fn holds_back(
 
     if !row.is_offer_waiting {
         row.is_offer_waiting = true;
-        // What the same domain named stays, or a thief's offers would wipe it before the true one is repeated.
+        // What the same domain named stays, or a thief's offers would wipe it before the true one
+        // is repeated.
         if row.domain != domain {
             row.domain = domain;
             row.named.clear();
@@ -208,8 +249,8 @@ pub(crate) fn holds_back(
     Ok(true)
 }
 
-/// Settles which domain may vouch for the new log of a peer, and which key it has to name. Call it before any entry of
-/// that log is applied.
+/// Settles which domain may vouch for the new log of a peer, and which key it has to name. Call it
+/// before any entry of that log is applied.
 pub(crate) fn expect(
     tx: &mut Tx<'_>,
     peer: &Relationship,
@@ -225,7 +266,10 @@ pub(crate) fn expect(
     };
 
     let was_confirmed = former.as_ref().is_some_and(Awaited::has_ever_confirmed);
-    let named = former.filter(|row| row.domain == domain).map(|row| row.named).unwrap_or_default();
+    let named = former
+        .filter(|row| row.domain == domain)
+        .map(|row| row.named)
+        .unwrap_or_default();
     let row = Awaited {
         domain,
         key,
@@ -244,9 +288,11 @@ pub(crate) fn expect(
     Ok(())
 }
 
-/// Whether the peer's present log was taken because its domain named its key. A rival without that is no contest.
+/// Whether the peer's present log was taken because its domain named its key. A rival without that
+/// is no contest.
 pub(crate) fn was_named_ahead(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<bool> {
-    Ok(Awaited::of(tx, peer)?.is_some_and(|row| row.key.is_some_and(|key| row.named.contains(&key))))
+    Ok(Awaited::of(tx, peer)?
+        .is_some_and(|row| row.key.is_some_and(|key| row.named.contains(&key))))
 }
 
 /// Whether a domain ended a pause that would still be running.
@@ -254,13 +300,21 @@ pub(crate) fn ended_early(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<bool
     Ok(Awaited::of(tx, peer)?.is_some_and(|row| row.confirmed.is_some() && tx.wall() < row.until))
 }
 
-/// The domain that can confirm a peer's paused or waiting restore, or that has lately confirmed one.
+/// The domain that can confirm a peer's paused or waiting restore, or that has lately confirmed
+/// one.
 pub(crate) fn view(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<RestoreCheckView>> {
-    let Some(Awaited { domain, confirmed, .. }) = Awaited::of(tx, peer.id)? else { return Ok(None) };
-    let is_awaited = peer.doubts.paused_until.is_some() || peer.doubts.offer_awaiting_approval(tx.wall()).is_some();
+    let Some(Awaited {
+        domain, confirmed, ..
+    }) = Awaited::of(tx, peer.id)?
+    else {
+        return Ok(None);
+    };
+    let is_awaited = peer.doubts.paused_until.is_some()
+        || peer.doubts.offer_awaiting_approval(tx.wall()).is_some();
     let confirmed = confirmed.filter(|at| !is_awaited && tx.wall().since(*at) < FORMER_KEYS_KEPT);
     let is_open = peer.may_be_told() && peer.state != PeerState::Closed;
-    Ok((is_open && (is_awaited || confirmed.is_some())).then_some(RestoreCheckView { domain, confirmed }))
+    Ok((is_open && (is_awaited || confirmed.is_some()))
+        .then_some(RestoreCheckView { domain, confirmed }))
 }
 
 /// Drops the rows of a relationship that is erased.
@@ -289,9 +343,15 @@ impl Task for Due {
         for (place, row) in tx.scan_all::<Awaited>(&Awaited::all())? {
             let peer = Relationship::load(tx, RelationshipId::from_bytes(place.last_id()))?;
             // A clock that went back must not delay it.
-            let wait = Some(row.next.since(tx.wall())).filter(|wait| *wait <= RESTORE_LOOK_EVERY).unwrap_or_default();
+            let wait = Some(row.next.since(tx.wall()))
+                .filter(|wait| *wait <= RESTORE_LOOK_EVERY)
+                .unwrap_or_default();
             if row.may_end_pause(&peer) || row.is_offer_waiting {
-                looks.push(Look { peer: peer.id, domain: row.domain, wait });
+                looks.push(Look {
+                    peer: peer.id,
+                    domain: row.domain,
+                    wait,
+                });
             }
         }
         Ok(looks.into_iter().min_by_key(|look| look.wait))
@@ -313,14 +373,20 @@ impl Task for Looked {
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
         let Self { look, mut named } = self;
         named.truncate(RESTORE_KEYS_MAX);
-        let Some(mut peer) = Relationship::find(tx, look.peer)? else { return Ok(()) };
+        let Some(mut peer) = Relationship::find(tx, look.peer)? else {
+            return Ok(());
+        };
         // Another copy may have taken the peer's place while the file was fetched.
-        let Some(mut row) = Awaited::of(tx, peer.id)?.filter(|row| row.domain == look.domain) else { return Ok(()) };
+        let Some(mut row) = Awaited::of(tx, peer.id)?.filter(|row| row.domain == look.domain)
+        else {
+            return Ok(());
+        };
         let now = tx.wall();
 
         if row.may_end_pause(&peer) && row.key.is_some_and(|key| named.contains(&key)) {
             row.confirmed = Some(now);
-            // The pause ends as it does by itself: once the former homes have been called, and none has answered.
+            // The pause ends as it does by itself: once the former homes have been called, and none
+            // has answered.
             peer.doubts.paused_until = Some(now);
             peer.save(tx);
             tx.note(Note::PauseDue);
@@ -334,7 +400,8 @@ impl Task for Looked {
         }
 
         // The time is random, so that the customers of one company don't all ask at once.
-        let longest = RESTORE_LOOK_EVERY / 2 + RESTORE_LOOK_EVERY * u32::from(tx.random_bytes::<1>()[0]) / 512;
+        let longest = RESTORE_LOOK_EVERY / 2
+            + RESTORE_LOOK_EVERY * u32::from(tx.random_bytes::<1>()[0]) / 512;
         row.next = now.after(longest.min(FIRST_WAIT * (1 << row.looks.min(8))));
         row.looks = row.looks.saturating_add(1);
         tx.put(&Awaited::key(peer.id), &row);

@@ -1,7 +1,8 @@
 //! What a person keeps about a company that may no longer know her (`docs/PROTOCOL.md` §7.5).
 //!
-//! Anybody at the company's address can say that it does not know her. So these rows are only shown, and they let her
-//! scan its code again. No grant, request or relationship ends because of them.
+//! Anybody at the company's address can say that it does not know her. So these rows are only
+//! shown, and they let her scan its code again. No grant, request or relationship ends because of
+//! them.
 
 use serde::{Deserialize, Serialize};
 

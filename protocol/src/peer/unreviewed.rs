@@ -1,6 +1,8 @@
-//! What a company's backup says about who may act and who keeps copies, until the company has reviewed it.
+//! What a company's backup says about who may act and who keeps copies, until the company has
+//! reviewed it.
 //!
-//! A backup knows nothing of the keys and codes that were ended after it, nor of the systems that were added.
+//! A backup knows nothing of the keys and codes that were ended after it, nor of the systems that
+//! were added.
 
 use serde::{Deserialize, Serialize};
 
@@ -16,7 +18,8 @@ pub(crate) struct Unreviewed {
     pub(crate) systems: bool,
     /// The gateway's keys, the logins and the counter codes that are off.
     pub(crate) ids: Vec<[u8; 16]>,
-    /// The mirror's database is left alone, since the home that made the backup may still be filling it.
+    /// The mirror's database is left alone, since the home that made the backup may still be
+    /// filling it.
     pub(crate) mirror: bool,
     pub(crate) giving: Giving,
     /// When the backup was restored.

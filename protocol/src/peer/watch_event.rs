@@ -7,16 +7,32 @@ use crate::{
 
 /// Announces an event of a relationship.
 pub(crate) fn of_peer(tx: &mut Tx<'_>, peer: &Relationship, event: &'static str) {
-    tx.happened(WatchEvent { peer: Some(peer.petname.clone()), ..WatchEvent::new(event, tx.wall()) });
+    tx.happened(WatchEvent {
+        peer: Some(peer.petname.clone()),
+        ..WatchEvent::new(event, tx.wall())
+    });
 }
 
 /// Announces an event of something that belongs to no relationship.
 pub(crate) fn at_home(tx: &mut Tx<'_>, event: &'static str, id: impl ToString) {
-    tx.happened(WatchEvent { id: Some(id.to_string()), ..WatchEvent::new(event, tx.wall()) });
+    tx.happened(WatchEvent {
+        id: Some(id.to_string()),
+        ..WatchEvent::new(event, tx.wall())
+    });
 }
 
-/// Announces an event of a case. Its sentence is `event-NAME` in the catalogues, with the facts `peer` and `id`.
-pub(crate) fn of_case(tx: &mut Tx<'_>, peer: &Relationship, event: &'static str, shown: impl ToString) {
+/// Announces an event of a case. Its sentence is `event-NAME` in the catalogues, with the facts
+/// `peer` and `id`.
+pub(crate) fn of_case(
+    tx: &mut Tx<'_>,
+    peer: &Relationship,
+    event: &'static str,
+    shown: impl ToString,
+) {
     let (peer, id) = (Some(peer.petname.clone()), Some(shown.to_string()));
-    tx.happened(WatchEvent { peer, id, ..WatchEvent::new(event, tx.wall()) });
+    tx.happened(WatchEvent {
+        peer,
+        id,
+        ..WatchEvent::new(event, tx.wall())
+    });
 }

@@ -1,11 +1,12 @@
 //! Fallback addresses of a peer, besides those in its profile.
 //!
-//! A company that moves can't notify a customer whom it can't dial. The customer learns the new address from the
-//! company's proven domain, or from an invitation that the person attributes to it. Neither is trusted, since the
-//! session's handshake authenticates the peer.
+//! A company that moves can't notify a customer whom it can't dial. The customer learns the new
+//! address from the company's proven domain, or from an invitation that the person attributes to
+//! it. Neither is trusted, since the session's handshake authenticates the peer.
 //!
-//! The file of a company with several shards lists each apart. Only one of them knows a customer, who keeps away
-//! from the others while possible: the customers of a shard that is down would use up their allowance for strangers.
+//! The file of a company with several shards lists each apart. Only one of them knows a customer,
+//! who keeps away from the others while possible: the customers of a shard that is down would use
+//! up their allowance for strangers.
 
 use serde::{Deserialize, Serialize};
 
@@ -45,18 +46,28 @@ impl Whereabouts {
         all
     }
 
-    /// Returns the addresses of one dial. The first that answers wins, so their order rotates with `turn`.
+    /// Returns the addresses of one dial. The first that answers wins, so their order rotates with
+    /// `turn`.
     ///
-    /// The lists are interleaved, since only the first addresses are dialled and a stranger may have written a long
-    /// one. Once a stranger has answered, the lists take turns, since one who took over an address would always win.
+    /// The lists are interleaved, since only the first addresses are dialled and a stranger may
+    /// have written a long one. Once a stranger has answered, the lists take turns, since one who
+    /// took over an address would always win.
     pub(crate) fn to_dial(&self, told: &[String], turn: usize, met_stranger: bool) -> Vec<String> {
         let mut lists = self.lists(told);
         let count = lists.len().max(1);
         lists.rotate_left(turn % count);
         lists.truncate(if met_stranger { 1 } else { count });
         let mut addresses: Vec<String> = Vec::new();
-        for place in 0..lists.iter().map(|list| list.len()).max().unwrap_or_default() {
-            for address in lists.iter().map(|list| &list[(place + turn / count) % list.len()]) {
+        for place in 0..lists
+            .iter()
+            .map(|list| list.len())
+            .max()
+            .unwrap_or_default()
+        {
+            for address in lists
+                .iter()
+                .map(|list| &list[(place + turn / count) % list.len()])
+            {
                 if !addresses.contains(address) {
                     addresses.push(address.clone());
                 }
@@ -65,13 +76,17 @@ impl Whereabouts {
         addresses
     }
 
-    /// Like [`Self::to_dial`] after a stranger has answered, for a company. From a list's second turn on, each of its
-    /// hosts and ports is left out once, since one of them may lead to another node that always answers first.
+    /// Like [`Self::to_dial`] after a stranger has answered, for a company. From a list's second
+    /// turn on, each of its hosts and ports is left out once, since one of them may lead to another
+    /// node that always answers first.
     pub(crate) fn to_dial_past_one(&self, told: &[String], turn: usize) -> Vec<String> {
         let (lists, mut addresses) = (self.lists(told), self.to_dial(told, turn, true));
         let count = lists.len().max(1);
         let places = by_place(lists.get(turn % count).copied().unwrap_or_default());
-        if let Some(left_out) = (turn / count % (places.len() + 1)).checked_sub(1).filter(|_| places.len() > 1) {
+        if let Some(left_out) = (turn / count % (places.len() + 1))
+            .checked_sub(1)
+            .filter(|_| places.len() > 1)
+        {
             addresses.retain(|address| !places[left_out].contains(address));
         }
         addresses
@@ -83,7 +98,8 @@ impl Whereabouts {
 pub(crate) struct Shards {
     /// The addresses of each, by its number.
     pub(super) all: Vec<Vec<String>>,
-    /// The number under which the file once listed the peer's own addresses. It stays when the shard moves.
+    /// The number under which the file once listed the peer's own addresses. It stays when the
+    /// shard moves.
     own: Option<u8>,
 }
 
@@ -96,16 +112,27 @@ pub(crate) enum DialTarget {
 }
 
 impl Shards {
-    /// Takes what the file lists now, and returns the addresses of the peer's shard if that is known.
+    /// Takes what the file lists now, and returns the addresses of the peer's shard if that is
+    /// known.
     pub(super) fn learn(&mut self, all: Vec<Vec<String>>, told: &[String]) -> Vec<String> {
-        let shared = Vec::from_iter(all.iter().map(|shard| shard.iter().filter(|one| told.contains(one)).count()));
+        let shared = Vec::from_iter(
+            all.iter()
+                .map(|shard| shard.iter().filter(|one| told.contains(one)).count()),
+        );
         let most = shared.iter().copied().max().unwrap_or_default();
-        let best = Vec::from_iter((0..=u8::MAX).zip(shared).filter(|(_, count)| *count == most && most > 0));
+        let best = Vec::from_iter(
+            (0..=u8::MAX)
+                .zip(shared)
+                .filter(|(_, count)| *count == most && most > 0),
+        );
         if let [(number, _)] = best[..] {
             self.own.get_or_insert(number);
         }
         self.all = all;
-        self.own.and_then(|own| self.all.get(usize::from(own))).cloned().unwrap_or_default()
+        self.own
+            .and_then(|own| self.all.get(usize::from(own)))
+            .cloned()
+            .unwrap_or_default()
     }
 
     /// Whether the file lists any.
@@ -113,8 +140,9 @@ impl Shards {
         !self.all.is_empty()
     }
 
-    /// Gives every second turn to one shard after the other while the peer's is not known. Where it is known, every
-    /// fourth turn goes to them once a stranger has answered, since the file may have been wrong when we learned it.
+    /// Gives every second turn to one shard after the other while the peer's is not known. Where it
+    /// is known, every fourth turn goes to them once a stranger has answered, since the file may
+    /// have been wrong when we learned it.
     pub(crate) fn turn(mut self, turn: usize, met_stranger: bool, now: Timestamp) -> DialTarget {
         self.all.retain(|shard| !shard.is_empty());
         let every = match self.own {
@@ -125,7 +153,8 @@ impl Shards {
         if turn % every != every - 1 {
             return DialTarget::Own(turn - turn / every);
         }
-        // The turns are counted in memory, so a computer that never runs for long begins at another shard each day.
+        // The turns are counted in memory, so a computer that never runs for long begins at another
+        // shard each day.
         let day = usize::try_from(now.as_millis() / DAY_MS).unwrap_or_default();
         DialTarget::Other(self.all.swap_remove((turn / every + day) % self.all.len()))
     }
@@ -141,8 +170,16 @@ mod tests {
 
     #[test]
     fn all_addresses_are_dialled_at_once_until_a_stranger_answers_at_one() {
-        let (told, found) = (list("a b"), Whereabouts { invited: Vec::new(), listed: list("b c") });
-        let dials = |met_stranger| [0, 1, 2, 3].map(|turn| found.to_dial(&told, turn, met_stranger).join(" "));
+        let (told, found) = (
+            list("a b"),
+            Whereabouts {
+                invited: Vec::new(),
+                listed: list("b c"),
+            },
+        );
+        let dials = |met_stranger| {
+            [0, 1, 2, 3].map(|turn| found.to_dial(&told, turn, met_stranger).join(" "))
+        };
         assert_eq!(dials(false), ["a b c", "b a c", "b c a", "c b a"]);
         assert_eq!(dials(true), ["a b", "b c", "b a", "c b"]);
         assert!(Whereabouts::default().to_dial(&[], 3, true).is_empty());
@@ -150,10 +187,19 @@ mod tests {
 
     #[test]
     fn a_long_invitation_never_crowds_out_the_addresses_that_the_peer_told() {
-        let (told, found) = (list("a b"), Whereabouts { invited: list("1 2 3 4 5 6 7 8"), listed: Vec::new() });
+        let (told, found) = (
+            list("a b"),
+            Whereabouts {
+                invited: list("1 2 3 4 5 6 7 8"),
+                listed: Vec::new(),
+            },
+        );
         for turn in 0..32 {
             let addresses = found.to_dial(&told, turn, false);
-            assert!(addresses.len() == 10 && told.iter().all(|own| addresses[..4].contains(own)), "{addresses:?}");
+            assert!(
+                addresses.len() == 10 && told.iter().all(|own| addresses[..4].contains(own)),
+                "{addresses:?}"
+            );
         }
     }
 }

@@ -1,9 +1,10 @@
 //! The computed answers that have left, each fixed for its month.
 //!
-//! The node computes answers, and the engine sees a value only in the step in which it leaves. They are no records, so
-//! nothing that writes, removes, imports, searches or exports records reaches them. Lending reads them through
-//! [`super::present`] and [`super::at_version`]. An answer's version is its place in the list, which only grows: by
-//! seven small entries a month at most, unless the clock is set back and forth.
+//! The node computes answers, and the engine sees a value only in the step in which it leaves. They
+//! are no records, so nothing that writes, removes, imports, searches or exports records reaches
+//! them. Lending reads them through [`super::present`] and [`super::at_version`]. An answer's
+//! version is its place in the list, which only grows: by seven small entries a month at most,
+//! unless the clock is set back and forth.
 
 use serde::{Deserialize, Serialize};
 
@@ -40,7 +41,8 @@ pub struct FixedAnswer {
 }
 
 impl FixedAnswer {
-    /// Whether this is that answer in that month. A change of time zone moves a month's end, which is not compared.
+    /// Whether this is that answer in that month. A change of time zone moves a month's end, which
+    /// is not compared.
     #[must_use]
     pub fn is(&self, answer: ComputedAnswer, month: Month) -> bool {
         (self.answer, self.month.year, self.month.month) == (answer, month.year, month.month)
@@ -80,8 +82,12 @@ impl Task for Fix {
     }
 }
 
-/// Makes these the answers that are lent from now on. One that has left in that month keeps its value.
-pub(crate) fn fix(tx: &mut Tx<'_>, computed: MonthlyAnswers) -> StepResult<Vec<(ComputedAnswer, Scalar)>> {
+/// Makes these the answers that are lent from now on. One that has left in that month keeps its
+/// value.
+pub(crate) fn fix(
+    tx: &mut Tx<'_>,
+    computed: MonthlyAnswers,
+) -> StepResult<Vec<(ComputedAnswer, Scalar)>> {
     let MonthlyAnswers { month, mut values } = computed;
     if values.is_empty() {
         return Ok(values);
@@ -95,8 +101,17 @@ pub(crate) fn fix(tx: &mut Tx<'_>, computed: MonthlyAnswers) -> StepResult<Vec<(
         if let Some(first) = fixed.iter().find(|one| one.is(*answer, month)) {
             value.clone_from(&first.value);
         }
-        if !fixed.iter().rfind(|one| one.answer == *answer).is_some_and(|newest| newest.is(*answer, month)) {
-            fixed.push(FixedAnswer { answer: *answer, month, value: value.clone(), at: tx.wall() });
+        if !fixed
+            .iter()
+            .rfind(|one| one.answer == *answer)
+            .is_some_and(|newest| newest.is(*answer, month))
+        {
+            fixed.push(FixedAnswer {
+                answer: *answer,
+                month,
+                value: value.clone(),
+                at: tx.wall(),
+            });
         }
     }
     if fixed.len() > before {
@@ -105,14 +120,19 @@ pub(crate) fn fix(tx: &mut Tx<'_>, computed: MonthlyAnswers) -> StepResult<Vec<(
     Ok(values)
 }
 
-/// The newest value of an answer among those that `is_wanted` accepts, which gets each with its version.
+/// The newest value of an answer among those that `is_wanted` accepts, which gets each with its
+/// version.
 pub(crate) fn newest(
     tx: &Tx<'_>,
     answer: ComputedAnswer,
     is_wanted: impl Fn(&FixedAnswer, u64) -> bool,
 ) -> StoreResult<Option<Present>> {
-    let found = all(tx)?.into_iter().zip(1..).filter(|(one, version)| one.answer == answer && is_wanted(one, *version));
-    // A holder sees the time of lending. An earlier one would show that somebody else had the answer before.
+    let found = all(tx)?
+        .into_iter()
+        .zip(1..)
+        .filter(|(one, version)| one.answer == answer && is_wanted(one, *version));
+    // A holder sees the time of lending. An earlier one would show that somebody else had the
+    // answer before.
     Ok(found.last().map(|(one, version)| Present {
         value: Value::Scalar(one.value),
         version,
@@ -120,13 +140,22 @@ pub(crate) fn newest(
     }))
 }
 
-/// Whether what was lent at this time is still the answer: its month is not over, and no other value has left since.
-pub(crate) fn holds_since(tx: &Tx<'_>, answer: ComputedAnswer, lent_at: Timestamp) -> StoreResult<bool> {
+/// Whether what was lent at this time is still the answer: its month is not over, and no other
+/// value has left since.
+pub(crate) fn holds_since(
+    tx: &Tx<'_>,
+    answer: ComputedAnswer,
+    lent_at: Timestamp,
+) -> StoreResult<bool> {
     let newest = all(tx)?.into_iter().rfind(|one| one.answer == answer);
     Ok(newest.is_some_and(|one| one.at <= lent_at && tx.wall() < one.month.ends))
 }
 
 /// Refuses to write a record that would look like a computed answer.
 pub(crate) fn refuse_writing(kind: &Kind) -> Result<(), Refusal> {
-    if kind.is_computed() { Err(Refusal::AnswersAreComputed {}) } else { Ok(()) }
+    if kind.is_computed() {
+        Err(Refusal::AnswersAreComputed {})
+    } else {
+        Ok(())
+    }
 }

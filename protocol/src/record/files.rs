@@ -1,10 +1,11 @@
 //! Stores the originals of documents, which are too large for a field.
 //!
-//! A file is a head and its parts. The head holds a random key, and the parts are sealed under it. So a removal reseals
-//! the bucket of the head alone, and no other removal reseals any part. Files are no records: no selector reaches them.
+//! A file is a head and its parts. The head holds a random key, and the parts are sealed under it.
+//! So a removal reseals the bucket of the head alone, and no other removal reseals any part. Files
+//! are no records: no selector reaches them.
 //!
-//! A file is written in several steps, and counts once its last part is there. It is needed for as long as a record
-//! names its fingerprint in [`ORIGINAL`].
+//! A file is written in several steps, and counts once its last part is there. It is needed for as
+//! long as a record names its fingerprint in [`ORIGINAL`].
 
 use allod_crypto::{Domain, Padding, SecretKey, Zeroizing, open, seal};
 use serde::{Deserialize, Serialize};
@@ -23,7 +24,8 @@ use crate::{
 
 /// The field in which a record names its file.
 pub const ORIGINAL: &str = "original";
-/// The size of a part. It is half of what a step may write, and the 64 rows that a backup reads at once take 8 MiB.
+/// The size of a part. It is half of what a step may write, and the 64 rows that a backup reads at
+/// once take 8 MiB.
 pub const PART_BYTES: usize = 128 * 1024;
 
 /// What is known of a file without reading it.
@@ -39,7 +41,9 @@ impl File {
     /// The number of its parts. An empty file has one.
     #[must_use]
     pub fn parts(&self) -> u32 {
-        u32::try_from(self.size_bytes.div_ceil(PART_BYTES as u64)).unwrap_or(u32::MAX).max(1)
+        u32::try_from(self.size_bytes.div_ceil(PART_BYTES as u64))
+            .unwrap_or(u32::MAX)
+            .max(1)
     }
 }
 
@@ -56,38 +60,79 @@ impl Coded for Head {}
 /// The file with this fingerprint, if all of it is stored.
 pub fn find(tx: &Tx<'_>, fingerprint: &str) -> StoreResult<Option<File>> {
     let head = tx.get::<Head>(&Key::file(tx.file_tag(fingerprint)))?;
-    Ok(head.filter(|head| head.parts == head.file.parts()).map(|head| head.file))
+    Ok(head
+        .filter(|head| head.parts == head.file.parts())
+        .map(|head| head.file))
 }
 
-/// Writes one part. Part 0 begins the file anew, and any other is ignored unless it is the next one.
+/// Writes one part. Part 0 begins the file anew, and any other is ignored unless it is the next
+/// one.
 pub fn write(tx: &mut Tx<'_>, file: &File, number: u32, bytes: &[u8]) -> StoreResult<()> {
     let tag = tx.file_tag(&file.fingerprint);
     let head = match tx.get::<Head>(&Key::file(tag))? {
-        _ if number == 0 => Head { file: file.clone(), key: StoredKey::keep(&SecretKey::random(tx.rng)), parts: 0 },
+        _ if number == 0 => Head {
+            file: file.clone(),
+            key: StoredKey::keep(&SecretKey::random(tx.rng)),
+            parts: 0,
+        },
         Some(head) if head.parts == number => head,
         _ => return Ok(()),
     };
     let place = Key::file_part(tag, number);
-    let sealed = seal(&head.key.key(), Domain::Row, place.as_bytes(), bytes, Padding::Padme, tx.rng);
+    let sealed = seal(
+        &head.key.key(),
+        Domain::Row,
+        place.as_bytes(),
+        bytes,
+        Padding::Padme,
+        tx.rng,
+    );
     tx.put_raw(&place, sealed);
-    tx.put(&Key::file(tag), &Head { parts: number + 1, ..head });
+    tx.put(
+        &Key::file(tag),
+        &Head {
+            parts: number + 1,
+            ..head
+        },
+    );
     Ok(())
 }
 
 /// Reads one part. Returns `None` if it is not stored.
-pub fn read(tx: &Tx<'_>, fingerprint: &str, number: u32) -> StoreResult<Option<Zeroizing<Vec<u8>>>> {
+pub fn read(
+    tx: &Tx<'_>,
+    fingerprint: &str,
+    number: u32,
+) -> StoreResult<Option<Zeroizing<Vec<u8>>>> {
     let tag = tx.file_tag(fingerprint);
-    let Some(head) = tx.get::<Head>(&Key::file(tag))?.filter(|head| number < head.parts) else { return Ok(None) };
+    let Some(head) = tx
+        .get::<Head>(&Key::file(tag))?
+        .filter(|head| number < head.parts)
+    else {
+        return Ok(None);
+    };
     let place = Key::file_part(tag, number);
-    let sealed = tx.get_raw(&place)?.ok_or_else(|| StoreFault::damaged("a part of a file is missing"))?;
-    let opened = open(&head.key.key(), Domain::Row, place.as_bytes(), &sealed, Padding::Padme);
-    opened.map(Some).map_err(|_| StoreFault::damaged("a part of a file does not open"))
+    let sealed = tx
+        .get_raw(&place)?
+        .ok_or_else(|| StoreFault::damaged("a part of a file is missing"))?;
+    let opened = open(
+        &head.key.key(),
+        Domain::Row,
+        place.as_bytes(),
+        &sealed,
+        Padding::Padme,
+    );
+    opened
+        .map(Some)
+        .map_err(|_| StoreFault::damaged("a part of a file does not open"))
 }
 
 /// Removes a file, whole or not, and has its key shredded.
 pub fn remove(tx: &mut Tx<'_>, fingerprint: &str) -> StoreResult<()> {
     let tag = tx.file_tag(fingerprint);
-    let Some(head) = tx.get::<Head>(&Key::file(tag))? else { return Ok(()) };
+    let Some(head) = tx.get::<Head>(&Key::file(tag))? else {
+        return Ok(());
+    };
     (0..head.file.parts()).for_each(|number| tx.delete(&Key::file_part(tag, number)));
     tx.delete(&Key::file(tag));
     Job::reseal(tx, tag[0])
@@ -97,20 +142,29 @@ pub fn remove(tx: &mut Tx<'_>, fingerprint: &str) -> StoreResult<()> {
 pub fn stored(tx: &Tx<'_>, after: Option<&str>, limit: usize) -> StoreResult<Vec<String>> {
     let after = after.map(|fingerprint| Key::file(tx.file_tag(fingerprint)));
     let heads = tx.scan::<Head>(&Key::table(Table::Files), after.as_ref(), limit)?;
-    Ok(heads.into_iter().map(|(_, head)| head.file.fingerprint).collect())
+    Ok(heads
+        .into_iter()
+        .map(|(_, head)| head.file.fingerprint)
+        .collect())
 }
 
-/// The fingerprints that a page of a kind's records name. A given value names nothing, so that a company can't keep
-/// alive what the person removes.
+/// The fingerprints that a page of a kind's records name. A given value names nothing, so that a
+/// company can't keep alive what the person removes.
 pub fn named(tx: &Tx<'_>, kind: &Kind, page: &Page) -> StepResult<Listing<String>> {
     let (rows, mut items) = (super::rows(tx, Some(kind), page)?, Vec::new());
     for row in &rows {
-        let own = row.fields.iter().filter(|field| !field.source.starts_with(super::SOURCE_GIVEN));
+        let own = row
+            .fields
+            .iter()
+            .filter(|field| !field.source.starts_with(super::SOURCE_GIVEN));
         for field in own.filter(|field| field.name.as_str() == ORIGINAL) {
             items.push(super::load(tx, &row.path().field(field.name.clone()), field)?.to_string());
         }
     }
-    let next = rows.last().filter(|_| rows.len() > page.limit).map(|row| row.path().to_string());
+    let next = rows
+        .last()
+        .filter(|_| rows.len() > page.limit)
+        .map(|row| row.path().to_string());
     Ok(Listing { items, next })
 }
 
@@ -123,7 +177,11 @@ mod tests {
     fn a_file_counts_once_it_is_whole_and_leaves_no_row_when_it_is_removed() {
         let (mut ours, _) = Ours::with(Side::Inviter, &[], PeerState::Paired);
         ours.sees(|tx| {
-            let file = File { fingerprint: "f".into(), name: "bill.pdf".into(), size_bytes: 2 * PART_BYTES as u64 + 1 };
+            let file = File {
+                fingerprint: "f".into(),
+                name: "bill.pdf".into(),
+                size_bytes: 2 * PART_BYTES as u64 + 1,
+            };
             let rows = |tx: &Tx<'_>, table| tx.scan_raw(&Key::table(table), None, 9).unwrap();
             for number in [0, 2, 1] {
                 write(tx, &file, number, b"in the clear").unwrap();
@@ -137,12 +195,19 @@ mod tests {
             let parts = rows(tx, Table::FileParts);
             assert!(!parts[0].1.windows(5).any(|bytes| bytes == b"clear"));
             tx.put_raw(&parts[1].0, parts[0].1.clone());
-            assert!(read(tx, "f", 1).is_err(), "a part opens in its own place alone");
+            assert!(
+                read(tx, "f", 1).is_err(),
+                "a part opens in its own place alone"
+            );
 
             let before = rows(tx, Table::Jobs).len();
             remove(tx, "f").unwrap();
             assert!(rows(tx, Table::Files).is_empty() && rows(tx, Table::FileParts).is_empty());
-            assert_eq!(rows(tx, Table::Jobs).len(), before + 1, "the key of the file is shredded");
+            assert_eq!(
+                rows(tx, Table::Jobs).len(),
+                before + 1,
+                "the key of the file is shredded"
+            );
         });
     }
 }

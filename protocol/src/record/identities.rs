@@ -1,7 +1,7 @@
 //! The index from a file's identifiers and natural keys to the records that they came with.
 //!
-//! A mark is the blinded form of one of these. It may lead to a record that was removed, or that an interrupted import
-//! did not get to write, so whoever follows it has to look for the record.
+//! A mark is the blinded form of one of these. It may lead to a record that was removed, or that an
+//! interrupted import did not get to write, so whoever follows it has to look for the record.
 
 use serde::{Deserialize, Serialize};
 
@@ -35,10 +35,14 @@ pub(super) struct IdentityRow(Vec<Known>);
 
 /// The records that a mark leads to, the first known first.
 pub(crate) fn of(tx: &Tx<'_>, mark: [u8; 16]) -> StoreResult<Vec<Known>> {
-    Ok(tx.packed::<IdentityRow>(&Key::identity(mark))?.unwrap_or_default().0)
+    Ok(tx
+        .packed::<IdentityRow>(&Key::identity(mark))?
+        .unwrap_or_default()
+        .0)
 }
 
-/// Lets a mark lead to a record. It writes nothing if that is so already, or if the mark has too many.
+/// Lets a mark lead to a record. It writes nothing if that is so already, or if the mark has too
+/// many.
 pub(crate) fn note(tx: &mut Tx<'_>, mark: [u8; 16], known: Known) -> StoreResult<()> {
     let mut all = of(tx, mark)?;
     match all.iter().position(|other| other.record == known.record) {
@@ -74,7 +78,10 @@ impl Packed for IdentityRow {
             let record = tag(&mut rest)?;
             let given = match has_given {
                 0 => None,
-                _ => Some(Given { sort: tag(&mut shape)?, whole: tag(&mut rest)? }),
+                _ => Some(Given {
+                    sort: tag(&mut shape)?,
+                    whole: tag(&mut rest)?,
+                }),
             };
             all.push(Known { record, given });
         }

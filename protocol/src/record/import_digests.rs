@@ -1,7 +1,7 @@
 //! The last imported values of fields that the person has since edited or removed.
 //!
-//! Importing the same file again must not undo the person's changes. An untouched field still holds the imported value.
-//! For the others a keyed digest is kept, which reveals only equality.
+//! Importing the same file again must not undo the person's changes. An untouched field still holds
+//! the imported value. For the others a keyed digest is kept, which reveals only equality.
 
 use serde::{Deserialize, Serialize};
 
@@ -28,13 +28,23 @@ pub(crate) struct ImportDigests {
 impl ImportDigests {
     /// The digests of a record that was never imported.
     pub(crate) fn none(record: [u8; 16]) -> Self {
-        Self { key: Key::brought(record), row: BroughtRow::default(), stood: false, changed: false }
+        Self {
+            key: Key::brought(record),
+            row: BroughtRow::default(),
+            stood: false,
+            changed: false,
+        }
     }
 
     pub(crate) fn load(tx: &Tx<'_>, record: [u8; 16]) -> StoreResult<Self> {
         let key = Key::brought(record);
         let row: Option<BroughtRow> = tx.get(&key)?;
-        Ok(Self { key, stood: row.is_some(), row: row.unwrap_or_default(), changed: false })
+        Ok(Self {
+            key,
+            stood: row.is_some(),
+            row: row.unwrap_or_default(),
+            changed: false,
+        })
     }
 
     pub(crate) fn is_empty(&self) -> bool {
@@ -46,7 +56,11 @@ impl ImportDigests {
             return None;
         }
         let tag = tx.field_tag(name);
-        self.row.0.iter().find(|(field, _)| *field == tag).map(|(_, digest)| *digest)
+        self.row
+            .0
+            .iter()
+            .find(|(field, _)| *field == tag)
+            .map(|(_, digest)| *digest)
     }
 
     /// Whether any field was imported with this value.

@@ -35,7 +35,9 @@ impl Labels {
 
     /// Adds the labels of these fields, and of no others, if the record has room for them.
     pub(crate) fn enclose(&self, kind: &Kind, fields: &mut Vec<(FieldName, Value)>) {
-        let labels = fields.iter().filter_map(|(name, _)| self.0.get(&(kind.clone(), name.clone())));
+        let labels = fields
+            .iter()
+            .filter_map(|(name, _)| self.0.get(&(kind.clone(), name.clone())));
         let labels: Vec<Scalar> = labels.cloned().map(Scalar::Text).collect();
         let is_free = fields.iter().all(|(name, _)| name.as_str() != THEIR_LABELS);
         if !labels.is_empty() && is_free && fields.len() < FIELDS_PER_RECORD_MAX {

@@ -20,14 +20,23 @@ impl Packed for RecordRow {
         let mut previous = None;
         for field in &self.fields {
             let origin = Some((field.at, &field.source));
-            append(&(&field.name, field.version, origin.filter(|_| origin != previous)), to);
+            append(
+                &(
+                    &field.name,
+                    field.version,
+                    origin.filter(|_| origin != previous),
+                ),
+                to,
+            );
             previous = origin;
         }
     }
 
     fn write_rest(&self, to: &mut Vec<u8>) {
         append(&self.id, to);
-        self.fields.iter().for_each(|field| append(&field.value, to));
+        self.fields
+            .iter()
+            .for_each(|field| append(&field.value, to));
     }
 
     fn read(mut shape: &[u8], mut rest: &[u8]) -> Option<Self> {
@@ -35,10 +44,23 @@ impl Packed for RecordRow {
         let id = take_stored(&mut rest)?;
         let mut fields: Vec<FieldRow> = Vec::with_capacity(count.min(FIELDS_PER_RECORD_MAX));
         for _ in 0..count {
-            let (name, version, origin): (_, _, Option<(Timestamp, String)>) = take_stored(&mut shape)?;
-            let (at, source) = origin.or_else(|| fields.last().map(|field| (field.at, field.source.clone())))?;
-            fields.push(FieldRow { name, value: take_stored(&mut rest)?, version, at, source });
+            let (name, version, origin): (_, _, Option<(Timestamp, String)>) =
+                take_stored(&mut shape)?;
+            let (at, source) =
+                origin.or_else(|| fields.last().map(|field| (field.at, field.source.clone())))?;
+            fields.push(FieldRow {
+                name,
+                value: take_stored(&mut rest)?,
+                version,
+                at,
+                source,
+            });
         }
-        (shape.is_empty() && rest.is_empty()).then_some(Self { kind, id, last_version, fields })
+        (shape.is_empty() && rest.is_empty()).then_some(Self {
+            kind,
+            id,
+            last_version,
+            fields,
+        })
     }
 }

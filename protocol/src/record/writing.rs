@@ -1,8 +1,8 @@
 //! Writes and removes the fields of our own records.
 
 use super::{
-    Counts, FieldRow, GraveRow, Kept, RecordRow, SOURCE_TYPED, VersionRow, counts, key_of, last_about_another, load,
-    no_field, row_of,
+    Counts, FieldRow, GraveRow, Kept, RecordRow, SOURCE_TYPED, VersionRow, counts, key_of,
+    last_about_another, load, no_field, row_of,
 };
 use crate::{
     model::{
@@ -37,8 +37,11 @@ pub fn set(tx: &mut Tx<'_>, items: &[SetItem]) -> StepResult<Vec<Written>> {
         if item.path.field.is_id() {
             return Err(Refusal::IdIsBuiltIn { path }.into());
         }
-        let present = row_of(tx, &item.path.record)?
-            .and_then(|row| row.fields.into_iter().find(|field| field.name == item.path.field));
+        let present = row_of(tx, &item.path.record)?.and_then(|row| {
+            row.fields
+                .into_iter()
+                .find(|field| field.name == item.path.field)
+        });
         let value = match &item.input {
             Input::Typed(value) => value.clone().checked(),
             Input::Written { text, readings } => {
@@ -46,8 +49,15 @@ pub fn set(tx: &mut Tx<'_>, items: &[SetItem]) -> StepResult<Vec<Written>> {
                     Some(field) => Some(load(tx, &item.path, field)?.kind_of()),
                     None => None,
                 };
-                let expected = item.explicit.or(item.schema).or(present_type).unwrap_or(Type::Text);
-                match readings.iter().find(|reading| reading.kind_of() == expected) {
+                let expected = item
+                    .explicit
+                    .or(item.schema)
+                    .or(present_type)
+                    .unwrap_or(Type::Text);
+                match readings
+                    .iter()
+                    .find(|reading| reading.kind_of() == expected)
+                {
                     Some(reading) => reading.clone().checked(),
                     None => Value::parse(expected, text),
                 }
@@ -59,7 +69,12 @@ pub fn set(tx: &mut Tx<'_>, items: &[SetItem]) -> StepResult<Vec<Written>> {
     Ok(written)
 }
 
-pub(crate) fn write(tx: &mut Tx<'_>, path: &FieldPath, value: Value, source: &str) -> StepResult<Written> {
+pub(crate) fn write(
+    tx: &mut Tx<'_>,
+    path: &FieldPath,
+    value: Value,
+    source: &str,
+) -> StepResult<Written> {
     answers::refuse_writing(&path.record.kind)?;
     let mut writing = Writing::begin(tx, &path.record, Tombstones::Some)?;
     let written = writing.write(tx, &path.field, value, source)?;
@@ -68,8 +83,8 @@ pub(crate) fn write(tx: &mut Tx<'_>, path: &FieldPath, value: Value, source: &st
     Ok(written)
 }
 
-/// Writes a whole record whose tags are known and [unused](super::is_unused), from checked values. Of two with the same
-/// name, the later one counts. Returns what the caller has to [`add`].
+/// Writes a whole record whose tags are known and [unused](super::is_unused), from checked values.
+/// Of two with the same name, the later one counts. Returns what the caller has to [`add`].
 pub(crate) fn insert(
     tx: &mut Tx<'_>,
     kind: [u8; 8],
@@ -83,7 +98,13 @@ pub(crate) fn insert(
     for (name, value) in values {
         version += 1;
         let value = keep(tx, tag, &name, version, value);
-        let field = FieldRow { name, value, version, at: tx.wall(), source: source.to_owned() };
+        let field = FieldRow {
+            name,
+            value,
+            version,
+            at: tx.wall(),
+            source: source.to_owned(),
+        };
         match fields.binary_search_by(|other| other.name.cmp(&field.name)) {
             Ok(place) => fields[place] = field,
             Err(_) if fields.len() >= FIELDS_PER_RECORD_MAX => return Err(too_many_fields(record)),
@@ -93,8 +114,16 @@ pub(crate) fn insert(
     if fields.is_empty() {
         return Ok(Counts::default());
     }
-    let added = Counts { records: 1, fields: u64::try_from(fields.len()).expect("a record holds few fields") };
-    let row = RecordRow { kind: record.kind.clone(), id: record.id.clone(), last_version: version, fields };
+    let added = Counts {
+        records: 1,
+        fields: u64::try_from(fields.len()).expect("a record holds few fields"),
+    };
+    let row = RecordRow {
+        kind: record.kind.clone(),
+        id: record.id.clone(),
+        last_version: version,
+        fields,
+    };
     tx.put_packed(&Key::record(kind, tag), &row)?;
     tx.note_changed(record);
     Ok(added)
@@ -105,41 +134,74 @@ fn keep(tx: &mut Tx<'_>, record: [u8; 16], name: &FieldName, version: u64, value
     if value.encoded_bytes() <= INLINE_MAX_BYTES {
         return Kept::Here(value);
     }
-    tx.put(&Key::long_value(record, tx.field_tag(name), version), &value);
+    tx.put(
+        &Key::long_value(record, tx.field_tag(name), version),
+        &value,
+    );
     Kept::Apart
 }
 
 fn too_many_fields(record: &RecordPath) -> StepError {
     let most = u64::try_from(FIELDS_PER_RECORD_MAX).expect("the limit fits 64 bits");
-    Refusal::TooManyFields { record: record.to_string(), most }.into()
+    Refusal::TooManyFields {
+        record: record.to_string(),
+        most,
+    }
+    .into()
 }
 
-/// Removes one field, or the whole record if none is named. The caller then schedules the key rotation that makes the
-/// old bytes unreadable.
-pub fn remove(tx: &mut Tx<'_>, record: &RecordPath, field: Option<&FieldName>) -> StepResult<Vec<Removed>> {
+/// Removes one field, or the whole record if none is named. The caller then schedules the key
+/// rotation that makes the old bytes unreadable.
+pub fn remove(
+    tx: &mut Tx<'_>,
+    record: &RecordPath,
+    field: Option<&FieldName>,
+) -> StepResult<Vec<Removed>> {
     if let Some(row) = row_of(tx, record)? {
         // Importing the same file again must not bring back what a person removed.
         let mut brought = ImportDigests::load(tx, tx.record_tag(record))?;
-        let gone = row.fields.iter().filter(|one| field.is_none_or(|field| one.name == *field));
+        let gone = row
+            .fields
+            .iter()
+            .filter(|one| field.is_none_or(|field| one.name == *field));
         for one in gone.filter(|one| one.source != SOURCE_TYPED) {
-            brought.note(tx, &one.name, &load(tx, &record.field(one.name.clone()), one)?);
+            brought.note(
+                tx,
+                &one.name,
+                &load(tx, &record.field(one.name.clone()), one)?,
+            );
         }
         brought.save(tx);
     } else {
-        // A home from before computed answers may have records of that kind, and they can be removed.
+        // A home from before computed answers may have records of that kind, and they can be
+        // removed.
         answers::refuse_writing(&record.kind)?;
     }
     take_out(tx, record, field)
 }
 
 /// Removes like [`remove`], but lets an import bring the values back.
-pub(crate) fn take_out(tx: &mut Tx<'_>, record: &RecordPath, field: Option<&FieldName>) -> StepResult<Vec<Removed>> {
+pub(crate) fn take_out(
+    tx: &mut Tx<'_>,
+    record: &RecordPath,
+    field: Option<&FieldName>,
+) -> StepResult<Vec<Removed>> {
     let (key, record_tag) = key_of(tx, record);
-    let mut row: RecordRow = tx.packed(&key)?.ok_or_else(|| Refusal::NoRecord { record: record.to_string() })?;
-    let removed = |field: &FieldRow| Removed { path: record.field(field.name.clone()), version: field.version };
+    let mut row: RecordRow = tx.packed(&key)?.ok_or_else(|| Refusal::NoRecord {
+        record: record.to_string(),
+    })?;
+    let removed = |field: &FieldRow| Removed {
+        path: record.field(field.name.clone()),
+        version: field.version,
+    };
     let fields_before = row.fields.len();
     let (gone, versions, long_values) = match field {
-        Some(name) if name.is_id() => return Err(Refusal::IdIsBuiltIn { path: format!("{record}/{ID_FIELD}") }.into()),
+        Some(name) if name.is_id() => {
+            return Err(Refusal::IdIsBuiltIn {
+                path: format!("{record}/{ID_FIELD}"),
+            }
+            .into());
+        }
         Some(name) => {
             let field_tag = tx.field_tag(name);
             let versions = Key::versions_of(record_tag, field_tag);
@@ -148,14 +210,30 @@ pub(crate) fn take_out(tx: &mut Tx<'_>, record: &RecordPath, field: Option<&Fiel
                 // An import removed the field, and only its history is left.
                 None => {
                     let past = tx.scan_all::<VersionRow>(&versions)?.pop();
-                    removed(&past.ok_or_else(|| no_field(&row, &record.field(name.clone())))?.1.0)
+                    removed(
+                        &past
+                            .ok_or_else(|| no_field(&row, &record.field(name.clone())))?
+                            .1
+                            .0,
+                    )
                 }
             };
-            (vec![gone], versions, Key::long_values_of(record_tag, field_tag))
+            (
+                vec![gone],
+                versions,
+                Key::long_values_of(record_tag, field_tag),
+            )
         }
         None => {
-            let gone = std::mem::take(&mut row.fields).iter().map(removed).collect();
-            (gone, Key::all_versions_of(record_tag), Key::all_long_values_of(record_tag))
+            let gone = std::mem::take(&mut row.fields)
+                .iter()
+                .map(removed)
+                .collect();
+            (
+                gone,
+                Key::all_versions_of(record_tag),
+                Key::all_long_values_of(record_tag),
+            )
         }
     };
     for prefix in [versions, long_values] {
@@ -163,14 +241,20 @@ pub(crate) fn take_out(tx: &mut Tx<'_>, record: &RecordPath, field: Option<&Fiel
     }
     if row.fields.is_empty() {
         tx.delete_packed::<RecordRow>(&key)?;
-        tx.put(&Key::tombstone(record_tag), &GraveRow { last_version: row.last_version });
+        tx.put(
+            &Key::tombstone(record_tag),
+            &GraveRow {
+                last_version: row.last_version,
+            },
+        );
         about::note(tx, record, Whose::Nobody)?;
     } else {
         tx.put_packed(&key, &row)?;
     }
     tx.note_changed(record);
     let records = u64::from(row.fields.is_empty());
-    let fields = u64::try_from(fields_before - row.fields.len()).expect("a record holds few fields");
+    let fields =
+        u64::try_from(fields_before - row.fields.len()).expect("a record holds few fields");
     count(tx, |counts| {
         counts.records = counts.records.saturating_sub(records);
         counts.fields = counts.fields.saturating_sub(fields);
@@ -246,11 +330,22 @@ impl<'r> Writing<'r> {
             }
         };
         let fields_before = row.fields.len();
-        Ok(Self { record, key, tag, row, is_new, fields_before, changed: false, brought: None })
+        Ok(Self {
+            record,
+            key,
+            tag,
+            row,
+            is_new,
+            fields_before,
+            changed: false,
+            brought: None,
+        })
     }
 
     pub(crate) fn place(&self, name: &FieldName) -> Result<usize, usize> {
-        self.row.fields.binary_search_by(|field| field.name.cmp(name))
+        self.row
+            .fields
+            .binary_search_by(|field| field.name.cmp(name))
     }
 
     /// Whether the field has this value already.
@@ -271,8 +366,15 @@ impl<'r> Writing<'r> {
 
     /// The field's value, if it has one.
     pub(crate) fn value(&self, tx: &Tx<'_>, name: &FieldName) -> StoreResult<Option<Value>> {
-        let Ok(place) = self.place(name) else { return Ok(None) };
-        load(tx, &self.record.field(name.clone()), &self.row.fields[place]).map(Some)
+        let Ok(place) = self.place(name) else {
+            return Ok(None);
+        };
+        load(
+            tx,
+            &self.record.field(name.clone()),
+            &self.row.fields[place],
+        )
+        .map(Some)
     }
 
     pub(crate) fn write(
@@ -286,17 +388,23 @@ impl<'r> Writing<'r> {
         if let Ok(place) = self.place(name) {
             let present = &self.row.fields[place];
             // The same criteria are new when they are stated for the next customer.
-            let is_restated =
-                name.as_str().ends_with(CONCLUDED) && present.version <= last_about_another(tx, self.record)?;
+            let is_restated = name.as_str().ends_with(CONCLUDED)
+                && present.version <= last_about_another(tx, self.record)?;
             if !is_restated && present.source == source && self.is_at(tx, place, &value)? {
-                return Ok(Written { path, version: present.version, unchanged: true, made_record: false });
+                return Ok(Written {
+                    path,
+                    version: present.version,
+                    unchanged: true,
+                    made_record: false,
+                });
             }
         }
         self.note_typed(tx, name, source)?;
         self.put(tx, name, value, source, tx.wall())
     }
 
-    /// Remembers an imported value that the person types over. A value that an import writes needs no digest.
+    /// Remembers an imported value that the person types over. A value that an import writes needs
+    /// no digest.
     fn note_typed(&mut self, tx: &Tx<'_>, name: &FieldName, source: &str) -> StoreResult<()> {
         if source != SOURCE_TYPED {
             if let Some(brought) = &mut self.brought {
@@ -304,7 +412,9 @@ impl<'r> Writing<'r> {
             }
             return Ok(());
         }
-        let Ok(place) = self.place(name) else { return Ok(()) };
+        let Ok(place) = self.place(name) else {
+            return Ok(());
+        };
         if self.row.fields[place].source != SOURCE_TYPED
             && let Some(value) = self.value(tx, name)?
         {
@@ -330,7 +440,10 @@ impl<'r> Writing<'r> {
         if let Ok(place) = place {
             let present = &self.row.fields[place];
             let field_tag = tx.field_tag(name);
-            tx.put(&Key::version(self.tag, field_tag, present.version), &VersionRow(present.clone()));
+            tx.put(
+                &Key::version(self.tag, field_tag, present.version),
+                &VersionRow(present.clone()),
+            );
         } else if self.row.fields.len() >= FIELDS_PER_RECORD_MAX {
             return Err(too_many_fields(self.record));
         }
@@ -338,26 +451,50 @@ impl<'r> Writing<'r> {
         self.changed = true;
         let version = self.row.last_version;
         let value = keep(tx, self.tag, name, version, value);
-        let field = FieldRow { name: name.clone(), value, version, at, source: source.to_owned() };
+        let field = FieldRow {
+            name: name.clone(),
+            value,
+            version,
+            at,
+            source: source.to_owned(),
+        };
         match place {
             Ok(place) => self.row.fields[place] = field,
             Err(place) => self.row.fields.insert(place, field),
         }
         let made_record = self.is_new && self.row.fields.len() == 1;
-        Ok(Written { path: self.record.field(name.clone()), version, unchanged: false, made_record })
+        Ok(Written {
+            path: self.record.field(name.clone()),
+            version,
+            unchanged: false,
+            made_record,
+        })
     }
 
-    /// Takes a field out of the record. Its history can be read and restored until the field is removed.
-    pub(crate) fn retire(&mut self, tx: &mut Tx<'_>, name: &FieldName) -> StoreResult<Option<Removed>> {
-        let Ok(place) = self.place(name) else { return Ok(None) };
+    /// Takes a field out of the record. Its history can be read and restored until the field is
+    /// removed.
+    pub(crate) fn retire(
+        &mut self,
+        tx: &mut Tx<'_>,
+        name: &FieldName,
+    ) -> StoreResult<Option<Removed>> {
+        let Ok(place) = self.place(name) else {
+            return Ok(None);
+        };
         let field = self.row.fields.remove(place);
         let version = field.version;
         let field_tag = tx.field_tag(name);
-        tx.put(&Key::version(self.tag, field_tag, version), &VersionRow(field));
+        tx.put(
+            &Key::version(self.tag, field_tag, version),
+            &VersionRow(field),
+        );
         count(tx, |counts| counts.fields = counts.fields.saturating_sub(1))?;
         self.fields_before -= 1;
         self.changed = true;
-        Ok(Some(Removed { path: self.record.field(name.clone()), version }))
+        Ok(Some(Removed {
+            path: self.record.field(name.clone()),
+            version,
+        }))
     }
 
     /// Writes the row if it changed. Returns how many records and fields were added.
@@ -371,6 +508,9 @@ impl<'r> Writing<'r> {
         tx.put_packed(&self.key, &self.row)?;
         tx.note_changed(self.record);
         let more = self.row.fields.len() - self.fields_before;
-        Ok(Counts { records: u64::from(self.is_new), fields: u64::try_from(more).expect("a record holds few fields") })
+        Ok(Counts {
+            records: u64::from(self.is_new),
+            fields: u64::try_from(more).expect("a record holds few fields"),
+        })
     }
 }

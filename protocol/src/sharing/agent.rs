@@ -1,8 +1,8 @@
 //! Stored rows and lending limits for a person's assistants.
 //!
-//! An assistant is a peer whose engine runs inside the person's node. The person's engine sees an ordinary
-//! relationship, with an extra row that marks it as an assistant. A peer cannot become one by calling itself so.
-//! [`crate::engine::host::Host`] runs the engines side by side.
+//! An assistant is a peer whose engine runs inside the person's node. The person's engine sees an
+//! ordinary relationship, with an extra row that marks it as an assistant. A peer cannot become one
+//! by calling itself so. [`crate::engine::host::Host`] runs the engines side by side.
 
 use std::{fmt, time::Duration};
 
@@ -47,14 +47,18 @@ impl AgentId {
     /// The id of the assistant that was added under this name.
     #[must_use]
     pub fn of(name: &str) -> Self {
-        let hash = allod_crypto::sha256(&[b"allod/agent/1", name.nfc().collect::<String>().as_bytes()]);
+        let hash =
+            allod_crypto::sha256(&[b"allod/agent/1", name.nfc().collect::<String>().as_bytes()]);
         Self::from_bytes(std::array::from_fn(|place| hash[place]))
     }
 
     /// Lists the assistants in a store. This needs no keys, so it also works on a locked node.
     pub fn all(view: &dyn View) -> StoreResult<Vec<Self>> {
         let rows = view.scan(Key::table(Table::Agents).as_bytes(), None, AGENTS_MAX)?;
-        Ok(rows.into_iter().map(|(key, _)| Self::from_bytes(Key::from_stored(key).last_id())).collect())
+        Ok(rows
+            .into_iter()
+            .map(|(key, _)| Self::from_bytes(Key::from_stored(key).last_id()))
+            .collect())
     }
 
     pub(crate) fn key(self, table: Table) -> Key {
@@ -67,10 +71,12 @@ impl AgentId {
 pub struct Agent {
     /// The name that its client uses. It stays when the relationship is renamed.
     pub name: String,
-    /// The company that runs its model, as the person stated it. `None` if the model runs on this computer.
+    /// The company that runs its model, as the person stated it. `None` if the model runs on this
+    /// computer.
     pub company: Option<String>,
     pub relationship: RelationshipId,
-    /// The key prefix of its own rows. It is random, so a later assistant of the same name inherits nothing.
+    /// The key prefix of its own rows. It is random, so a later assistant of the same name inherits
+    /// nothing.
     pub(crate) space: [u8; 16],
 }
 
@@ -78,13 +84,19 @@ impl Coded for Agent {}
 
 impl Agent {
     pub(crate) fn all(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
-        Ok(tx.scan(&Key::table(Table::Agents), None, AGENTS_MAX)?.into_iter().map(|(_, row)| row).collect())
+        Ok(tx
+            .scan(&Key::table(Table::Agents), None, AGENTS_MAX)?
+            .into_iter()
+            .map(|(_, row)| row)
+            .collect())
     }
 
     /// Whether this peer is an assistant of ours.
     pub fn is(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
         Ok(peer.their_profile.kind == NodeKind::Agent
-            && Self::all(tx)?.iter().any(|agent| agent.relationship == peer.id))
+            && Self::all(tx)?
+                .iter()
+                .any(|agent| agent.relationship == peer.id))
     }
 }
 
@@ -106,26 +118,46 @@ impl fmt::Debug for VaultRow {
     }
 }
 
-/// The duration that an assistant asked for, rounded up to whole minutes. Without `until` it is the default loan.
+/// The duration that an assistant asked for, rounded up to whole minutes. Without `until` it is the
+/// default loan.
 #[must_use]
 pub fn wished(at: Timestamp, until: Option<Timestamp>) -> Duration {
-    until.map_or(AGENT_LOAN, |until| Duration::from_secs(until.since(at).as_secs().div_ceil(60).max(1) * 60))
+    until.map_or(AGENT_LOAN, |until| {
+        Duration::from_secs(until.since(at).as_secs().div_ceil(60).max(1) * 60)
+    })
 }
 
-/// When a loan ends if the person names no time. An assistant gets at most an hour from the approval, whatever it asked
-/// for.
-pub(crate) fn default_end(tx: &Tx<'_>, peer: &Relationship, ask: &Ask) -> StoreResult<Option<Timestamp>> {
-    Ok(if Agent::is(tx, peer)? { Some(tx.wall().after(wished(ask.at, ask.until).min(AGENT_LOAN))) } else { ask.until })
+/// When a loan ends if the person names no time. An assistant gets at most an hour from the
+/// approval, whatever it asked for.
+pub(crate) fn default_end(
+    tx: &Tx<'_>,
+    peer: &Relationship,
+    ask: &Ask,
+) -> StoreResult<Option<Timestamp>> {
+    Ok(if Agent::is(tx, peer)? {
+        Some(tx.wall().after(wished(ask.at, ask.until).min(AGENT_LOAN)))
+    } else {
+        ask.until
+    })
 }
 
-/// An assistant is lent only single fields that it asked for, without a copy, and for a day at most.
+/// An assistant is lent only single fields that it asked for, without a copy, and for a day at
+/// most.
 pub(crate) fn check_terms(tx: &Tx<'_>, peer: &Relationship, terms: &Terms) -> StepResult<()> {
     let fits = terms.ask.is_some()
         && terms.mode == Mode::Reference
-        && terms.until.is_some_and(|until| until <= tx.wall().after(AGENT_LOAN_MAX))
-        && terms.selectors.iter().all(|selector| matches!(selector, Selector::Field(_)));
+        && terms
+            .until
+            .is_some_and(|until| until <= tx.wall().after(AGENT_LOAN_MAX))
+        && terms
+            .selectors
+            .iter()
+            .all(|selector| matches!(selector, Selector::Field(_)));
     if !fits && Agent::is(tx, peer)? {
-        return Err(Refusal::AgentTerms { peer: peer.petname.clone() }.into());
+        return Err(Refusal::AgentTerms {
+            peer: peer.petname.clone(),
+        }
+        .into());
     }
     Ok(())
 }
@@ -169,22 +201,33 @@ impl Task for Borrowed {
         let (mut asks, mut grants) = (Ask::with(tx, person)?, Grant::open_with(tx, person)?);
         asks.sort_by_key(|ask| std::cmp::Reverse(ask.at));
         grants.sort_by_key(|grant| std::cmp::Reverse(grant.not_before));
-        let loans = grants.iter().filter(|grant| grant.is_active(tx.wall())).flat_map(|grant| {
-            grant.selectors.iter().filter(|lent| lent.taken_back.is_none()).map(|lent| Loan {
-                field: lent.selector.to_string(),
-                grant: grant.shown.to_string(),
-                purpose: grant.purpose.clone(),
-                until: grant.not_after,
-            })
-        });
-        Ok((asks.iter().map(|ask| ask.view(PERSON)).collect(), loans.collect()))
+        let loans = grants
+            .iter()
+            .filter(|grant| grant.is_active(tx.wall()))
+            .flat_map(|grant| {
+                grant
+                    .selectors
+                    .iter()
+                    .filter(|lent| lent.taken_back.is_none())
+                    .map(|lent| Loan {
+                        field: lent.selector.to_string(),
+                        grant: grant.shown.to_string(),
+                        purpose: grant.purpose.clone(),
+                        until: grant.not_after,
+                    })
+            });
+        Ok((
+            asks.iter().map(|ask| ask.view(PERSON)).collect(),
+            loans.collect(),
+        ))
     }
 }
 
 /// The changes that a [`crate::engine::host::Host`] makes to the person's rows.
 #[derive(Debug)]
 pub(crate) enum Change {
-    /// Checks that an assistant of this name can be added. A removed assistant of that name is renamed.
+    /// Checks that an assistant of this name can be added. A removed assistant of that name is
+    /// renamed.
     MakeRoom(String),
     Add(Agent),
     Vault(AgentId, VaultRow),
@@ -194,14 +237,16 @@ pub(crate) enum Change {
 impl Task for Change {
     type Output = ();
 
-    // Removing an assistant must work on a full disk. Adding one is refused earlier, at its invitation.
+    // Removing an assistant must work on a full disk. Adding one is refused earlier, at its
+    // invitation.
     const MAY_USE_RESERVE: bool = true;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
         match self {
             Self::MakeRoom(name) => return make_room(tx, name),
             Self::Add(agent) => tx.put(&AgentId::of(&agent.name).key(Table::Agents), &agent),
-            // Old bytes of the store still hold the former vault, so the key that sealed it is rotated.
+            // Old bytes of the store still hold the former vault, so the key that sealed it is
+            // rotated.
             Self::Vault(id, vault) => {
                 tx.put(&id.key(Table::AgentVaults), &vault);
                 Job::reseal(tx, id.as_bytes()[0])?;
@@ -224,9 +269,14 @@ fn make_room(tx: &mut Tx<'_>, name: String) -> StepResult<()> {
         return Err(Refusal::AgentNameTaken { name }.into());
     }
     if Agent::all(tx)?.len() >= AGENTS_MAX {
-        return Err(Refusal::TooManyAgents { most: AGENTS_MAX as u64 }.into());
+        return Err(Refusal::TooManyAgents {
+            most: AGENTS_MAX as u64,
+        }
+        .into());
     }
-    let Some(PeerRef(id)) = tx.get(&Key::petname(tx.petname_tag(&name)))? else { return Ok(()) };
+    let Some(PeerRef(id)) = tx.get(&Key::petname(tx.petname_tag(&name)))? else {
+        return Ok(());
+    };
     let mut former = Relationship::load(tx, id)?;
     if former.state != PeerState::Closed || former.their_profile.kind != NodeKind::Agent {
         return Err(Refusal::AgentNameTaken { name }.into());

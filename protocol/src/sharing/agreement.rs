@@ -1,6 +1,8 @@
-//! The two built-in agreements, one of which applies when no terms are named (docs/PROTOCOL.md §4.4).
+//! The two built-in agreements, one of which applies when no terms are named (docs/PROTOCOL.md
+//! §4.4).
 //!
-//! The texts are the same for everybody. A grant names the hash of its agreement, and every cell is bound to that hash.
+//! The texts are the same for everybody. A grant names the hash of its agreement, and every cell is
+//! bound to that hash.
 
 use allod_crypto::sha256;
 
@@ -19,8 +21,15 @@ const WITH_RECIPIENTS: [&str; 2] = [
 
 /// A hash covers both texts, so that neither can be changed alone.
 fn hash_of([english, french]: [&str; 2]) -> Hash {
-    let length = u32::try_from(english.len()).expect("a page of text").to_le_bytes();
-    sha256(&[b"allod/agreement/1", &length, english.as_bytes(), french.as_bytes()])
+    let length = u32::try_from(english.len())
+        .expect("a page of text")
+        .to_le_bytes();
+    sha256(&[
+        b"allod/agreement/1",
+        &length,
+        english.as_bytes(),
+        french.as_bytes(),
+    ])
 }
 
 /// The hash of the built-in agreement.
@@ -38,7 +47,9 @@ pub fn with_recipients() -> Hash {
 /// The English and the French text of the agreement with this hash, if it is a built-in one.
 #[must_use]
 pub fn texts(hash: &Hash) -> Option<[&'static str; 2]> {
-    [[BUILT_IN_EN, BUILT_IN_FR], WITH_RECIPIENTS].into_iter().find(|texts| hash_of(*texts) == *hash)
+    [[BUILT_IN_EN, BUILT_IN_FR], WITH_RECIPIENTS]
+        .into_iter()
+        .find(|texts| hash_of(*texts) == *hash)
 }
 
 /// Whether this is one of the two agreements that nobody signs.

@@ -7,7 +7,10 @@ use std::{fmt, str::FromStr, time::Duration};
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    model::{codec::Coded, id::id, limits::NAME_MAX_BYTES, purpose::Purpose, refusal::Refusal, time::Timestamp},
+    model::{
+        codec::Coded, id::id, limits::NAME_MAX_BYTES, purpose::Purpose, refusal::Refusal,
+        time::Timestamp,
+    },
     peer::unreviewed::Unreviewed,
     sharing::feed::Head,
     step::{
@@ -19,7 +22,8 @@ use crate::{
     },
 };
 
-/// Most keys of one company, unless two shards add the last one at once. Listing and removing read them all.
+/// Most keys of one company, unless two shards add the last one at once. Listing and removing read
+/// them all.
 const KEYS_MAX: usize = 256;
 /// A key's last use is written at most this often, so that a call costs no commit.
 const USE_NOTED_EVERY: Duration = Duration::from_secs(600);
@@ -72,7 +76,10 @@ impl Scope {
     /// Its word, without the purpose.
     #[must_use]
     pub fn word(&self) -> &'static str {
-        Self::WORDS.into_iter().find(|(_, scope)| scope == self).map_or("read", |(word, _)| word)
+        Self::WORDS
+            .into_iter()
+            .find(|(_, scope)| scope == self)
+            .map_or("read", |(word, _)| word)
     }
 }
 
@@ -91,12 +98,19 @@ impl FromStr for Scope {
     fn from_str(text: &str) -> Result<Self, Refusal> {
         let shown = |word: &str| word.chars().take(NAME_MAX_BYTES).collect();
         match text.strip_prefix("read:") {
-            Some(word) => Purpose::parse(word)
-                .map(Self::Read)
-                .map_err(|nearest| Refusal::UnknownPurpose { word: shown(word), nearest: nearest.join(", ") }),
+            Some(word) => {
+                Purpose::parse(word)
+                    .map(Self::Read)
+                    .map_err(|nearest| Refusal::UnknownPurpose {
+                        word: shown(word),
+                        nearest: nearest.join(", "),
+                    })
+            }
             None => {
                 let known = Self::WORDS.into_iter().find(|(word, _)| *word == text);
-                known.map(|(_, scope)| scope).ok_or_else(|| Refusal::BadScope { word: shown(text) })
+                known
+                    .map(|(_, scope)| scope)
+                    .ok_or_else(|| Refusal::BadScope { word: shown(text) })
             }
         }
     }
@@ -122,24 +136,41 @@ impl ApiKey {
     /// The purposes for which it may read.
     #[must_use]
     pub fn purposes(&self) -> Vec<Purpose> {
-        let purpose = |scope: &Scope| if let Scope::Read(purpose) = scope { Some(purpose.clone()) } else { None };
+        let purpose = |scope: &Scope| {
+            if let Scope::Read(purpose) = scope {
+                Some(purpose.clone())
+            } else {
+                None
+            }
+        };
         self.scopes.iter().filter_map(purpose).collect()
     }
 
     /// Stores it under the hash of its secret.
     pub(crate) fn add(mut self, tx: &mut Tx<'_>, hash: SecretHash) -> StepResult<Self> {
         Head::of(tx)?;
-        if !(1..=NAME_MAX_BYTES).contains(&self.name.len()) || self.name.chars().any(char::is_control) {
-            return Err(Refusal::BadKeyName { most: NAME_MAX_BYTES as u64 }.into());
+        if !(1..=NAME_MAX_BYTES).contains(&self.name.len())
+            || self.name.chars().any(char::is_control)
+        {
+            return Err(Refusal::BadKeyName {
+                most: NAME_MAX_BYTES as u64,
+            }
+            .into());
         }
         if self.scopes.is_empty() {
-            return Err(Refusal::BadScope { word: String::new() }.into());
+            return Err(Refusal::BadScope {
+                word: String::new(),
+            }
+            .into());
         }
         if self.until.is_some_and(|until| until <= tx.wall()) {
             return Err(Refusal::BadEnd {}.into());
         }
         if rows(tx)?.len() >= KEYS_MAX {
-            return Err(Refusal::TooManyKeys { most: KEYS_MAX as u64 }.into());
+            return Err(Refusal::TooManyKeys {
+                most: KEYS_MAX as u64,
+            }
+            .into());
         }
         self.scopes.sort();
         self.scopes.dedup();
@@ -169,22 +200,43 @@ fn remove(tx: &mut Tx<'_>, place: &Key) {
 pub(crate) const SHARED: Sort = Sort {
     word: "key",
     rank: 20,
-    ids: |tx| Ok(rows(tx)?.iter().map(|(place, _)| shared_id(place)).collect()),
+    ids: |tx| {
+        Ok(rows(tx)?
+            .iter()
+            .map(|(place, _)| shared_id(place))
+            .collect())
+    },
     read: |tx, id| {
-        let key = shared_place(id).map(|place| tx.get(&place)).transpose()?.flatten();
-        Ok(key.map(|key| ApiKey { last_use: None, ..key }.encode()))
+        let key = shared_place(id)
+            .map(|place| tx.get(&place))
+            .transpose()?
+            .flatten();
+        Ok(key.map(|key| {
+            ApiKey {
+                last_use: None,
+                ..key
+            }
+            .encode()
+        }))
     },
     adopt,
 };
 
 fn shared_id(place: &Key) -> String {
-    place.as_bytes()[1..].iter().map(|byte| format!("{byte:02x}")).collect()
+    place.as_bytes()[1..]
+        .iter()
+        .map(|byte| format!("{byte:02x}"))
+        .collect()
 }
 
 fn shared_place(id: &str) -> Option<Key> {
     let half = |digits| u128::from_str_radix(digits, 16).ok().map(u128::to_be_bytes);
     let (first, second) = id.split_at_checked(32)?;
-    Some(Key::table(Table::ApiKeys).and(&half(first)?).and(&half(second)?))
+    Some(
+        Key::table(Table::ApiKeys)
+            .and(&half(first)?)
+            .and(&half(second)?),
+    )
 }
 
 fn adopt(tx: &mut Tx<'_>, id: &str, bytes: Option<&[u8]>) -> StepResult<()> {
@@ -205,7 +257,10 @@ fn adopt(tx: &mut Tx<'_>, id: &str, bytes: Option<&[u8]>) -> StepResult<()> {
 
 /// Removes the keys of a system.
 pub(crate) fn remove_of(tx: &mut Tx<'_>, system: &str) -> StoreResult<()> {
-    for (place, _) in rows(tx)?.iter().filter(|(_, key)| key.system.as_deref() == Some(system)) {
+    for (place, _) in rows(tx)?
+        .iter()
+        .filter(|(_, key)| key.system.as_deref() == Some(system))
+    {
         remove(tx, place);
     }
     Ok(())
@@ -214,7 +269,9 @@ pub(crate) fn remove_of(tx: &mut Tx<'_>, system: &str) -> StoreResult<()> {
 /// The systems that have a running key with this scope.
 pub(crate) fn systems_with(tx: &Tx<'_>, scope: &Scope) -> StoreResult<Vec<String>> {
     let keys = rows(tx)?.into_iter().map(|(_, key)| key);
-    let fitting = keys.filter(|key| key.scopes.contains(scope) && key.until.is_none_or(|until| tx.wall() < until));
+    let fitting = keys.filter(|key| {
+        key.scopes.contains(scope) && key.until.is_none_or(|until| tx.wall() < until)
+    });
     Ok(fitting.filter_map(|key| key.system).collect())
 }
 
@@ -242,9 +299,12 @@ impl Task for RemoveKey {
     fn run(self, tx: &mut Tx<'_>) -> StepResult<ApiKey> {
         Head::of(tx)?;
         let (mut fitting, is_id) = (rows(tx)?, self.0.len() > KeyId::PREFIX.len());
-        fitting.retain(|(_, key)| key.name == self.0 || is_id && key.id.long().starts_with(&self.0));
+        fitting
+            .retain(|(_, key)| key.name == self.0 || is_id && key.id.long().starts_with(&self.0));
         if fitting.len() > 1 {
-            return Err(Refusal::ambiguous(&self.0, fitting.iter().map(|(_, key)| key.id.long())).into());
+            return Err(
+                Refusal::ambiguous(&self.0, fitting.iter().map(|(_, key)| key.id.long())).into(),
+            );
         }
         let (place, key) = fitting.pop().ok_or(Refusal::NoKey { name: self.0 })?;
         remove(tx, &place);
@@ -255,7 +315,8 @@ impl Task for RemoveKey {
 /// Finds the key of a secret, and notes its use.
 ///
 /// # Errors
-/// [`Refusal::Unauthorized`] if there is none, its time is over, or it waits for the review after a restore.
+/// [`Refusal::Unauthorized`] if there is none, its time is over, or it waits for the review after a
+/// restore.
 #[derive(Debug)]
 pub struct UseKey(pub SecretHash);
 
@@ -266,12 +327,17 @@ impl Task for UseKey {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<ApiKey> {
         let (place, now) = (Key::api_key(self.0.0), tx.wall());
-        let found = tx.get::<ApiKey>(&place)?.filter(|key| key.until.is_none_or(|until| now < until));
+        let found = tx
+            .get::<ApiKey>(&place)?
+            .filter(|key| key.until.is_none_or(|until| now < until));
         let mut key = found.ok_or(Refusal::Unauthorized {})?;
         if Unreviewed::of(tx)?.has(key.id) {
             return Err(Refusal::Unauthorized {}.into());
         }
-        if key.last_use.is_none_or(|last| !(last..last.after(USE_NOTED_EVERY)).contains(&now)) {
+        if key
+            .last_use
+            .is_none_or(|last| !(last..last.after(USE_NOTED_EVERY)).contains(&now))
+        {
             key.last_use = Some(now);
             tx.put(&place, &key);
         }

@@ -1,6 +1,7 @@
 //! Asks: a vendor's requests to read fields for a purpose. An unanswered ask grants nothing.
 //!
-//! The states are `Open -> Granted | Partly | Declined | Withdrawn`. An ask that has ended never reopens.
+//! The states are `Open -> Granted | Partly | Declined | Withdrawn`. An ask that has ended never
+//! reopens.
 
 use std::time::Duration;
 
@@ -32,8 +33,8 @@ use crate::{
     },
     step::{
         command::{
-            AskDirection, AskState, AskView, Asking, Direction, Lending, Mode, NodeKind, PeerState, Recipient,
-            WatchEvent,
+            AskDirection, AskState, AskView, Asking, Direction, Lending, Mode, NodeKind, PeerState,
+            Recipient, WatchEvent,
         },
         store::StoreResult,
         table::{Key, Table},
@@ -67,7 +68,8 @@ pub struct Ask {
     pub grant: Option<GrantId>,
     /// The asker's own terms, if it brought any.
     pub terms: Option<AskTerms>,
-    /// The id that people see. It differs from `id` only if the peer chose an id that was already in use here.
+    /// The id that people see. It differs from `id` only if the peer chose an id that was already
+    /// in use here.
     pub shown: AskId,
     /// The shown id of a second grant, which has the computed answers.
     pub answers_grant: Option<GrantId>,
@@ -84,7 +86,8 @@ impl Ask {
     }
 
     fn send(&self, tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<u64> {
-        let extras = Extras::of(self.terms.as_ref()).with_some(recipients::extra(&self.recipients, self.selectors()));
+        let extras = Extras::of(self.terms.as_ref())
+            .with_some(recipients::extra(&self.recipients, self.selectors()));
         log::append_with(tx, peer, &self.said(), &extras, None)
     }
 
@@ -101,10 +104,14 @@ impl Ask {
         }
     }
 
-    /// The ask as it is shown. Nobody can answer it once its relationship is closed, so it then counts as withdrawn.
+    /// The ask as it is shown. Nobody can answer it once its relationship is closed, so it then
+    /// counts as withdrawn.
     pub(crate) fn shown_in(self, relationship: PeerState) -> Self {
         if relationship == PeerState::Closed && !self.is_over() {
-            Self { state: AskState::Withdrawn, ..self }
+            Self {
+                state: AskState::Withdrawn,
+                ..self
+            }
         } else {
             self
         }
@@ -114,19 +121,31 @@ impl Ask {
     #[must_use]
     pub fn view(&self, peer: &str) -> AskView {
         let text = |text: &str| (!text.is_empty()).then(|| text.to_owned());
-        let required = self.required.iter().map(|selector| (selector.clone(), true));
+        let required = self
+            .required
+            .iter()
+            .map(|selector| (selector.clone(), true));
         AskView {
             recipients: self.recipients.clone(),
             ask: self.shown.to_string(),
             peer: peer.to_owned(),
             direction: self.direction,
-            selectors: required.chain(self.optional.iter().map(|selector| (selector.clone(), false))).collect(),
+            selectors: required
+                .chain(
+                    self.optional
+                        .iter()
+                        .map(|selector| (selector.clone(), false)),
+                )
+                .collect(),
             purpose: self.purpose.clone(),
             reason: text(&self.reason),
             benefit: text(&self.benefit),
             mode: self.mode,
             until: self.until,
-            terms: self.terms.as_ref().map(|text| sets::code_of(&text.clauses).unwrap_or_else(|| "own".to_owned())),
+            terms: self
+                .terms
+                .as_ref()
+                .map(|text| sets::code_of(&text.clauses).unwrap_or_else(|| "own".to_owned())),
             at: self.at,
             state: self.state,
             declined_because: text(&self.end_reason),
@@ -136,14 +155,22 @@ impl Ask {
     }
 }
 
-fn count_open(tx: &Tx<'_>, relationship: RelationshipId, direction: AskDirection) -> StoreResult<usize> {
-    Ok(Ask::open_with(tx, relationship)?.iter().filter(|ask| ask.direction == direction).count())
+fn count_open(
+    tx: &Tx<'_>,
+    relationship: RelationshipId,
+    direction: AskDirection,
+) -> StoreResult<usize> {
+    Ok(Ask::open_with(tx, relationship)?
+        .iter()
+        .filter(|ask| ask.direction == direction)
+        .count())
 }
 
 /// Asks a peer for fields. Returns the ask and the sequence of its log entry.
 ///
 /// # Errors
-/// [`StepError::Refused`] if the terms are invalid, a text is too long, or too many asks to this peer are open.
+/// [`StepError::Refused`] if the terms are invalid, a text is too long, or too many asks to this
+/// peer are open.
 pub fn ask(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -169,7 +196,17 @@ pub fn ask(
 
 /// Checks an ask that may be sent as late as `latest`.
 pub(crate) fn plan(tx: &Tx<'_>, asking: Asking, latest: Timestamp) -> StepResult<PlannedAsk> {
-    let Asking { required, optional, purpose, reason, benefit, until, lasts, mode, terms } = asking;
+    let Asking {
+        required,
+        optional,
+        purpose,
+        reason,
+        benefit,
+        until,
+        lasts,
+        mode,
+        terms,
+    } = asking;
     let all: Vec<Selector> = required.iter().chain(&optional).cloned().collect();
     check_terms(&all, end_of(until, lasts, latest), None, latest)?;
     if mode == Mode::Give {
@@ -181,27 +218,66 @@ pub(crate) fn plan(tx: &Tx<'_>, asking: Asking, latest: Timestamp) -> StepResult
     if terms.is_some() && !crate::peer::about::is_companys(tx)? {
         return Err(Refusal::OnlyCompaniesAccept {}.into());
     }
-    let clauses = terms.map(|name| sets::named(tx, &name)).transpose()?.map(|set| set.clauses);
-    Ok(PlannedAsk { required, optional, purpose, reason, benefit, until, lasts, mode, clauses })
+    let clauses = terms
+        .map(|name| sets::named(tx, &name))
+        .transpose()?
+        .map(|set| set.clauses);
+    Ok(PlannedAsk {
+        required,
+        optional,
+        purpose,
+        reason,
+        benefit,
+        until,
+        lasts,
+        mode,
+        clauses,
+    })
 }
 
 /// A planned ask as people see it. Its terms are named by their code, or as `own`.
 pub(crate) fn shown(planned: PlannedAsk) -> Asking {
-    let PlannedAsk { required, optional, purpose, reason, benefit, until, lasts, mode, clauses } = planned;
-    let [reason, benefit] = [reason, benefit].map(|text| Some(text).filter(|text| !text.is_empty()));
+    let PlannedAsk {
+        required,
+        optional,
+        purpose,
+        reason,
+        benefit,
+        until,
+        lasts,
+        mode,
+        clauses,
+    } = planned;
+    let [reason, benefit] =
+        [reason, benefit].map(|text| Some(text).filter(|text| !text.is_empty()));
     let terms = clauses.map(|clauses| sets::code_of(&clauses).unwrap_or_else(|| "own".to_owned()));
-    Asking { required, optional, purpose, reason, benefit, until, lasts, mode, terms }
+    Asking {
+        required,
+        optional,
+        purpose,
+        reason,
+        benefit,
+        until,
+        lasts,
+        mode,
+        terms,
+    }
 }
 
 fn end_of(until: Option<Timestamp>, lasts: Option<Duration>, now: Timestamp) -> Option<Timestamp> {
-    until.into_iter().chain(lasts.map(|lasts| now.after(lasts))).min()
+    until
+        .into_iter()
+        .chain(lasts.map(|lasts| now.after(lasts)))
+        .min()
 }
 
-/// Sends the ask that came with an invitation, once the peer has acknowledged our `Paired`. Until then its person can
-/// still break off, and the relationship would be erased.
+/// Sends the ask that came with an invitation, once the peer has acknowledged our `Paired`. Until
+/// then its person can still break off, and the relationship would be erased.
 pub(crate) fn welcome(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
     let mut arrival = Arrival::of(tx, peer.id)?;
-    let Some(planned) = arrival.ask.take() else { return Ok(()) };
+    let Some(planned) = arrival.ask.take() else {
+        return Ok(());
+    };
     if peer.state != PeerState::Paired || log::own(tx, peer)?.acknowledged == 0 {
         return Ok(());
     }
@@ -217,17 +293,31 @@ pub(crate) fn welcome(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
 }
 
 /// Sends a checked ask to one peer.
-pub(crate) fn pose(tx: &mut Tx<'_>, relationship: &Relationship, planned: PlannedAsk) -> StepResult<(Ask, u64)> {
+pub(crate) fn pose(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    planned: PlannedAsk,
+) -> StepResult<(Ask, u64)> {
     if tx.has(&Key::device(relationship.id))? {
-        return Err(Refusal::LendingToDevice { peer: relationship.petname.clone() }.into());
+        return Err(Refusal::LendingToDevice {
+            peer: relationship.petname.clone(),
+        }
+        .into());
     }
     if count_open(tx, relationship.id, AskDirection::Out)? >= OPEN_ASKS_MAX {
-        return Err(Refusal::TooManyAsks { peer: relationship.petname.clone(), most: OPEN_ASKS_MAX as u64 }.into());
+        return Err(Refusal::TooManyAsks {
+            peer: relationship.petname.clone(),
+            most: OPEN_ASKS_MAX as u64,
+        }
+        .into());
     }
     let id = AskId::random(tx.rng);
     let ours = recipients::ours(tx, planned.purpose.as_str())?;
     let mut ask = Ask {
-        recipients: recipients::of_selectors(&ours, planned.required.iter().chain(&planned.optional)),
+        recipients: recipients::of_selectors(
+            &ours,
+            planned.required.iter().chain(&planned.optional),
+        ),
         id,
         shown: id,
         relationship: relationship.id,
@@ -265,7 +355,10 @@ fn tell(tx: &mut Tx<'_>, relationship: &Relationship, ask: &Ask, event: &'static
 pub(crate) fn open_to_us(tx: &Tx<'_>, beginning: &str) -> StepResult<Ask> {
     let ask = Ask::named(tx, beginning)?;
     if ask.direction != AskDirection::In {
-        return Err(Refusal::OwnAsk { id: ask.shown.to_string() }.into());
+        return Err(Refusal::OwnAsk {
+            id: ask.shown.to_string(),
+        }
+        .into());
     }
     is_open(ask)
 }
@@ -274,7 +367,10 @@ pub(crate) fn open_to_us(tx: &Tx<'_>, beginning: &str) -> StepResult<Ask> {
 pub(crate) fn open_of_ours(tx: &Tx<'_>, beginning: &str) -> StepResult<Ask> {
     let ask = Ask::named(tx, beginning)?;
     if ask.direction != AskDirection::Out {
-        return Err(Refusal::NotOwnAsk { id: ask.shown.to_string() }.into());
+        return Err(Refusal::NotOwnAsk {
+            id: ask.shown.to_string(),
+        }
+        .into());
     }
     is_open(ask)
 }
@@ -283,7 +379,11 @@ fn is_open(ask: Ask) -> StepResult<Ask> {
     if ask.state == AskState::Open {
         Ok(ask)
     } else {
-        Err(Refusal::AskIsOver { id: ask.shown.to_string(), state: ask.state.as_str().to_owned() }.into())
+        Err(Refusal::AskIsOver {
+            id: ask.shown.to_string(),
+            state: ask.state.as_str().to_owned(),
+        }
+        .into())
     }
 }
 
@@ -300,7 +400,16 @@ pub fn end(
     ask.state = ended(end);
     reason.clone_into(&mut ask.end_reason);
     ask.save(tx);
-    log::append(tx, relationship, &Answered { ask: ask.id, end, reason }, None)
+    log::append(
+        tx,
+        relationship,
+        &Answered {
+            ask: ask.id,
+            end,
+            reason,
+        },
+        None,
+    )
 }
 
 fn ended(end: AskEnd) -> AskState {
@@ -311,8 +420,15 @@ fn ended(end: AskEnd) -> AskState {
 }
 
 /// Marks an ask as answered by a grant, on either side.
-pub(crate) fn answered_by(tx: &mut Tx<'_>, relationship: &Relationship, ask: AskId, grant: &Grant) -> StoreResult<()> {
-    let Some(mut ask) = Ask::find(tx, relationship.id, ask)? else { return Ok(()) };
+pub(crate) fn answered_by(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    ask: AskId,
+    grant: &Grant,
+) -> StoreResult<()> {
+    let Some(mut ask) = Ask::find(tx, relationship.id, ask)? else {
+        return Ok(());
+    };
     if ask.is_ours() != (grant.direction == Direction::Held) {
         return Ok(());
     }
@@ -320,13 +436,24 @@ pub(crate) fn answered_by(tx: &mut Tx<'_>, relationship: &Relationship, ask: Ask
     match ask.state {
         AskState::Open => ask.grant = Some(grant.shown),
         AskState::Partly if ask.answers_grant.is_none() && Mode::usual_for(&lent) == Mode::Once => {
-            let first = Grant::open_with(tx, relationship.id)?.into_iter().find(|one| Some(one.shown) == ask.grant);
-            lent.extend(first.into_iter().flat_map(|first| first.selectors).map(|lent| lent.selector));
+            let first = Grant::open_with(tx, relationship.id)?
+                .into_iter()
+                .find(|one| Some(one.shown) == ask.grant);
+            lent.extend(
+                first
+                    .into_iter()
+                    .flat_map(|first| first.selectors)
+                    .map(|lent| lent.selector),
+            );
             ask.answers_grant = Some(grant.shown);
         }
         _ => return Ok(()),
     }
-    ask.state = if ask.selectors().all(|asked| lent.contains(asked)) { AskState::Granted } else { AskState::Partly };
+    ask.state = if ask.selectors().all(|asked| lent.contains(asked)) {
+        AskState::Granted
+    } else {
+        AskState::Partly
+    };
     ask.save(tx);
     if ask.answers_grant.is_none() {
         tell(tx, relationship, &ask, "answered");
@@ -375,9 +502,14 @@ impl Case for Ask {
         Vec::new()
     }
 
-    /// Resends an ask that a restored peer lost. Any other ask that the peer does not know has been answered or
-    /// forgotten there, so it is marked as withdrawn.
-    fn resume(mut self, theirs: Option<&Open>, peer: &Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
+    /// Resends an ask that a restored peer lost. Any other ask that the peer does not know has been
+    /// answered or forgotten there, so it is marked as withdrawn.
+    fn resume(
+        mut self,
+        theirs: Option<&Open>,
+        peer: &Relationship,
+        tx: &mut Tx<'_>,
+    ) -> StepResult<()> {
         if theirs.is_some() {
             return Ok(());
         }
@@ -403,10 +535,18 @@ impl EntryHandler for Asked {
 
     fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<()>> {
         // A linked device may ask to take back, and never to lend.
-        Ok((!tx.has(&Key::device(peer.id))? && Ask::find(tx, peer.id, self.ask)?.is_none()).then_some(()))
+        Ok(
+            (!tx.has(&Key::device(peer.id))? && Ask::find(tx, peer.id, self.ask)?.is_none())
+                .then_some(()),
+        )
     }
 
-    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
+    fn apply(
+        said: &Authorized<Self>,
+        (): (),
+        peer: &mut Relationship,
+        tx: &mut Tx<'_>,
+    ) -> StepResult<()> {
         let mut asked = said.body().required.iter().chain(&said.body().optional);
         let is_never_lent = |selector: &Selector| {
             selector.kind().is_reserved()
@@ -422,7 +562,10 @@ impl EntryHandler for Asked {
         }
         let body = said.body().clone();
         // The question about an assistant shows no recipients, so it can have none.
-        let named = said.extras().get().filter(|_| peer.their_profile.kind != NodeKind::Agent);
+        let named = said
+            .extras()
+            .get()
+            .filter(|_| peer.their_profile.kind != NodeKind::Agent);
         let mut ask = Ask {
             recipients: recipients::heard(named, body.required.iter().chain(&body.optional)),
             id: body.ask,
@@ -443,13 +586,23 @@ impl EntryHandler for Asked {
             answers_grant: None,
             terms: said.extras().get(),
         };
-        // An older program asks for an answer as for any field. The person is shown the mode in which it would leave.
-        if Mode::usual_for(ask.selectors()) == Mode::Once && peer.their_profile.kind != NodeKind::Agent {
+        // An older program asks for an answer as for any field. The person is shown the mode in
+        // which it would leave.
+        if Mode::usual_for(ask.selectors()) == Mode::Once
+            && peer.their_profile.kind != NodeKind::Agent
+        {
             ask.mode = Mode::Once;
         }
-        let terms_bytes = ask.terms.as_ref().map_or(0, |terms| Extras::of(Some(terms)).behind(Vec::new()).len());
-        let weight = budget::weight(ask.selectors(), &[&ask.reason, &ask.benefit]) + terms_bytes as u64;
-        if Budget::Asks.charge(tx, peer, weight + recipients::weight(&ask.recipients))?.is_none() {
+        let terms_bytes = ask
+            .terms
+            .as_ref()
+            .map_or(0, |terms| Extras::of(Some(terms)).behind(Vec::new()).len());
+        let weight =
+            budget::weight(ask.selectors(), &[&ask.reason, &ask.benefit]) + terms_bytes as u64;
+        if Budget::Asks
+            .charge(tx, peer, weight + recipients::weight(&ask.recipients))?
+            .is_none()
+        {
             return Ok(());
         }
         ask.begin(tx)?;
@@ -459,7 +612,10 @@ impl EntryHandler for Asked {
     }
 
     fn line(&self, _: &Names<'_, '_>) -> StoreResult<LogLine> {
-        Ok(LogLine::new("log-asked").selectors(&self.required).selectors(&self.optional).fact("purpose", &self.purpose))
+        Ok(LogLine::new("log-asked")
+            .selectors(&self.required)
+            .selectors(&self.optional)
+            .fact("purpose", &self.purpose))
     }
 }
 
@@ -473,17 +629,33 @@ impl EntryHandler for Answered {
         Ok(ask.filter(|ask| !ask.is_over() && ask.is_ours() == (self.end == AskEnd::Declined)))
     }
 
-    fn apply(said: &Authorized<Self>, mut ask: Ask, peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
+    fn apply(
+        said: &Authorized<Self>,
+        mut ask: Ask,
+        peer: &mut Relationship,
+        tx: &mut Tx<'_>,
+    ) -> StepResult<()> {
         ask.state = ended(said.body().end);
         said.body().reason.clone_into(&mut ask.end_reason);
         ask.save(tx);
-        let event = if ask.state == AskState::Declined { "declined" } else { "withdrawn" };
+        let event = if ask.state == AskState::Declined {
+            "declined"
+        } else {
+            "withdrawn"
+        };
         tell(tx, peer, &ask, event);
         Ok(())
     }
 
     fn line(&self, names: &Names<'_, '_>) -> StoreResult<LogLine> {
-        let shown = names.case::<Ask>(self.ask)?.map_or(self.ask, |ask| ask.shown);
-        Ok(LogLine::new(if self.end == AskEnd::Declined { "log-declined" } else { "log-withdrawn" }).fact("ask", shown))
+        let shown = names
+            .case::<Ask>(self.ask)?
+            .map_or(self.ask, |ask| ask.shown);
+        Ok(LogLine::new(if self.end == AskEnd::Declined {
+            "log-declined"
+        } else {
+            "log-withdrawn"
+        })
+        .fact("ask", shown))
     }
 }

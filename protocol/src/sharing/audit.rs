@@ -1,11 +1,13 @@
-//! Records who read, downloaded, answered or changed what for a company. It is never sent to a peer.
+//! Records who read, downloaded, answered or changed what for a company. It is never sent to a
+//! peer.
 //!
-//! A step only notes its deeds, and the engine passes them to [`Audit::keep`] at its end. An employee's deeds are
-//! written in that step, as are all downloads and answers. The reads of programs must cost no commit, so they collect
-//! in memory for as long as the counts of uses do.
+//! A step only notes its deeds, and the engine passes them to [`Audit::keep`] at its end. An
+//! employee's deeds are written in that step, as are all downloads and answers. The reads of
+//! programs must cost no commit, so they collect in memory for as long as the counts of uses do.
 //!
-//! There is one row for each customer and actor, so nobody can push out another's lines. A full row joins two old lines
-//! rather than dropping one. An index lists the lines by their time, for all and for each name.
+//! There is one row for each customer and actor, so nobody can push out another's lines. A full row
+//! joins two old lines rather than dropping one. An index lists the lines by their time, for all
+//! and for each name.
 
 use std::{collections::BTreeMap, time::Duration};
 
@@ -35,7 +37,8 @@ use crate::{
 const KEPT_FOR: Duration = Duration::from_secs(366 * 86_400);
 /// Deeds of one sort within this time share a line.
 const JOINED_WITHIN: Duration = Duration::from_secs(3_600);
-/// Lines of one customer and actor. It is more than there are deeds, so a full row has two lines to join.
+/// Lines of one customer and actor. It is more than there are deeds, so a full row has two lines to
+/// join.
 const LINES_MAX: usize = 32;
 /// Paths of one line, which is twice a name with an address.
 const PATHS_MAX: usize = 12;
@@ -76,8 +79,14 @@ impl Row {
         new.to = new.to.max(new.from);
         self.lines.push(new);
         if self.lines.len() > LINES_MAX {
-            let first = |later: usize| self.lines[..later].iter().position(|line| line.deed == self.lines[later].deed);
-            if let Some((first, later)) = (1..self.lines.len()).find_map(|later| Some((first(later)?, later))) {
+            let first = |later: usize| {
+                self.lines[..later]
+                    .iter()
+                    .position(|line| line.deed == self.lines[later].deed)
+            };
+            if let Some((first, later)) =
+                (1..self.lines.len()).find_map(|later| Some((first(later)?, later)))
+            {
                 let later = self.lines.remove(later);
                 join(&mut self.lines[first], later);
             }
@@ -99,7 +108,10 @@ impl Row {
                 tx.delete(&Key::audit_order(part).and(&place(line.from, key)));
             }
             for line in row.lines.iter().filter(|line| lacks(&before, line)) {
-                tx.put_raw(&Key::audit_order(part).and(&place(line.from, key)), Vec::new());
+                tx.put_raw(
+                    &Key::audit_order(part).and(&place(line.from, key)),
+                    Vec::new(),
+                );
             }
         }
         if row.lines.is_empty() {
@@ -112,8 +124,12 @@ impl Row {
 }
 
 fn join(line: &mut Line, later: Line) {
-    (line.to, line.count) = (line.to.max(later.to), line.count.saturating_add(later.count));
-    line.purpose.take_if(|purpose| later.purpose.as_ref() != Some(&*purpose));
+    (line.to, line.count) = (
+        line.to.max(later.to),
+        line.count.saturating_add(later.count),
+    );
+    line.purpose
+        .take_if(|purpose| later.purpose.as_ref() != Some(&*purpose));
     for path in later.paths {
         if line.paths.len() < PATHS_MAX && !line.paths.contains(&path) {
             line.paths.push(path);
@@ -134,7 +150,8 @@ fn row_at(index: &Key) -> Key {
     Key::audit_of(index.sixteen(24).into()).and(&index.last_id())
 }
 
-/// Notes a deed of whoever gave this step's command. It does nothing in other steps, or on a person's node.
+/// Notes a deed of whoever gave this step's command. It does nothing in other steps, or on a
+/// person's node.
 pub(crate) fn note<P: ToString>(
     tx: &mut Tx<'_>,
     person: RelationshipId,
@@ -144,8 +161,19 @@ pub(crate) fn note<P: ToString>(
 ) {
     let Some(actor) = &tx.audit.actor else { return };
     if !deed.is_of_a_screen() || actor.kind == ActorKind::Login {
-        let paths = paths.into_iter().take(PATHS_MAX).map(|path| path.to_string()).collect();
-        let line = Line { deed, from: tx.wall(), to: tx.wall(), count: 1, purpose: purpose.cloned(), paths };
+        let paths = paths
+            .into_iter()
+            .take(PATHS_MAX)
+            .map(|path| path.to_string())
+            .collect();
+        let line = Line {
+            deed,
+            from: tx.wall(),
+            to: tx.wall(),
+            count: 1,
+            purpose: purpose.cloned(),
+            paths,
+        };
         tx.audit.lines.push((person, line));
     }
 }
@@ -158,7 +186,9 @@ pub(crate) fn note_deed(tx: &mut Tx<'_>, person: RelationshipId, deed: Deed) {
 /// Removes all lines about a customer.
 pub(crate) fn erase(tx: &mut Tx<'_>, person: RelationshipId) -> StoreResult<()> {
     tx.audit.erased.push(person);
-    tx.keys(&Key::audit_of(person))?.iter().try_for_each(|key| Row::change(tx, key, |row| row.lines.clear()))
+    tx.keys(&Key::audit_of(person))?
+        .iter()
+        .try_for_each(|key| Row::change(tx, key, |row| row.lines.clear()))
 }
 
 /// The lines that wait in memory.
@@ -169,21 +199,37 @@ pub(crate) struct Audit {
 }
 
 impl Audit {
-    /// Takes what a step has noted. On a full disk all of it waits, so that the step itself needs no room.
+    /// Takes what a step has noted. On a full disk all of it waits, so that the step itself needs
+    /// no room.
     pub(crate) fn keep(&mut self, tx: &mut Tx<'_>, is_disk_full: bool) -> StoreResult<()> {
         let noted = std::mem::take(&mut tx.audit);
         for erased in noted.erased {
             self.waiting.retain(|(person, _), _| *person != erased);
         }
-        let Some(actor) = noted.actor.filter(|_| !noted.lines.is_empty()) else { return Ok(()) };
-        let only_looked = noted.lines.iter().all(|(_, line)| matches!(line.deed, Deed::Read | Deed::Searched));
+        let Some(actor) = noted.actor.filter(|_| !noted.lines.is_empty()) else {
+            return Ok(());
+        };
+        let only_looked = noted
+            .lines
+            .iter()
+            .all(|(_, line)| matches!(line.deed, Deed::Read | Deed::Searched));
         let is_urgent = actor.kind == ActorKind::Login || !only_looked;
         for (person, line) in noted.lines {
-            let new = || Row { actor: actor.clone(), lines: Vec::new() };
-            self.waiting.entry((person, actor.id)).or_insert_with(new).add(line);
+            let new = || Row {
+                actor: actor.clone(),
+                lines: Vec::new(),
+            };
+            self.waiting
+                .entry((person, actor.id))
+                .or_insert_with(new)
+                .add(line);
         }
         self.since.get_or_insert(tx.now.running);
-        if is_urgent && !is_disk_full || self.waiting.len() >= WAITING_MAX { self.write(tx) } else { Ok(()) }
+        if is_urgent && !is_disk_full || self.waiting.len() >= WAITING_MAX {
+            self.write(tx)
+        } else {
+            Ok(())
+        }
     }
 
     /// When the lines are to be written, on the monotonic clock.
@@ -196,11 +242,16 @@ impl Audit {
         if self.since.take().is_none() {
             return Ok(());
         }
-        let (waiting, oldest) = (std::mem::take(&mut self.waiting), tx.wall().before(KEPT_FOR));
+        let (waiting, oldest) = (
+            std::mem::take(&mut self.waiting),
+            tx.wall().before(KEPT_FOR),
+        );
         let (all, most) = (Key::audit_order(EVERYBODY), SWEPT_AT_ONCE + waiting.len());
         let after = all.clone().and(&(!oldest.as_millis()).to_be_bytes());
         for (index, _) in tx.scan_raw(&all, Some(&after), most)? {
-            Row::change(tx, &row_at(&index), |row| row.lines.retain(|line| line.from > oldest))?;
+            Row::change(tx, &row_at(&index), |row| {
+                row.lines.retain(|line| line.from > oldest)
+            })?;
         }
         tx.prefetch([Table::Audit], waiting.keys().map(|(person, _)| *person))?;
         for ((person, actor), new) in waiting {
@@ -221,31 +272,61 @@ pub(crate) fn list(
     page: &Page,
 ) -> StepResult<Listing<LineView>> {
     about::require_company(tx)?;
-    let after = page.after.as_deref().map(bytes_of).transpose()?.unwrap_or_default();
+    let after = page
+        .after
+        .as_deref()
+        .map(bytes_of)
+        .transpose()?
+        .unwrap_or_default();
     let (part, mut found) = (by.map_or(EVERYBODY, |name| name_tag(tx, name)), Vec::new());
     if let Some(customer) = customer {
-        for (key, row) in tx.scan_all::<Row>(&Key::audit_of(Relationship::named(tx, customer)?.id))? {
+        for (key, row) in
+            tx.scan_all::<Row>(&Key::audit_of(Relationship::named(tx, customer)?.id))?
+        {
             if by.is_none() || name_tag(tx, row.actor.listed_name()) == part {
-                found.extend(row.lines.into_iter().map(|line| (key.clone(), row.actor.clone(), line)));
+                found.extend(
+                    row.lines
+                        .into_iter()
+                        .map(|line| (key.clone(), row.actor.clone(), line)),
+                );
             }
         }
         found.retain(|(key, _, line)| place(line.from, key) > after);
         found.sort_by_cached_key(|(key, _, line)| place(line.from, key));
     } else {
         let index = Key::audit_order(part);
-        for (at, _) in tx.scan_raw(&index, Some(&index.clone().and(&after)), page.limit.saturating_add(1))? {
+        for (at, _) in tx.scan_raw(
+            &index,
+            Some(&index.clone().and(&after)),
+            page.limit.saturating_add(1),
+        )? {
             let (key, from) = (row_at(&at), Timestamp::from_millis(!at.number(16)));
             let Row { actor, lines } = tx.get(&key)?.unwrap_or_default();
-            found.extend(lines.into_iter().find(|line| line.from == from).map(|line| (key, actor, line)));
+            found.extend(
+                lines
+                    .into_iter()
+                    .find(|line| line.from == from)
+                    .map(|line| (key, actor, line)),
+            );
         }
     }
     found.retain(|(.., line)| line.from > tx.wall().before(KEPT_FOR));
     let mut views = Vec::new();
     for (key, actor, line) in found.into_iter().take(page.limit.saturating_add(1)) {
         let person = RelationshipId::from_bytes(key.sixteen(0));
-        let name = Relationship::find(tx, person)?.map(|peer| peer.petname).unwrap_or_default();
-        let cursor = place(line.from, &key).iter().map(|byte| format!("{byte:02x}")).collect();
-        views.push(LineView { cursor, actor, customer: (person != NOBODY).then_some((person, name)), line });
+        let name = Relationship::find(tx, person)?
+            .map(|peer| peer.petname)
+            .unwrap_or_default();
+        let cursor = place(line.from, &key)
+            .iter()
+            .map(|byte| format!("{byte:02x}"))
+            .collect();
+        views.push(LineView {
+            cursor,
+            actor,
+            customer: (person != NOBODY).then_some((person, name)),
+            line,
+        });
     }
     Ok(page.cut(views.into_iter(), |view| view.cursor.clone()))
 }
@@ -254,7 +335,10 @@ pub(crate) fn list(
 fn bytes_of(cursor: &str) -> Result<Vec<u8>, Refusal> {
     const BYTES: usize = 8 + 16 + 16;
     let byte = |at: usize| u8::from_str_radix(cursor.get(2 * at..2 * at + 2)?, 16).ok();
-    (0..BYTES).map(byte).collect::<Option<_>>().ok_or(Refusal::BadAuditCursor {})
+    (0..BYTES)
+        .map(byte)
+        .collect::<Option<_>>()
+        .ok_or(Refusal::BadAuditCursor {})
 }
 
 /// Records that its caller makes an export or a backup.
@@ -270,8 +354,8 @@ impl Task for Exported {
     }
 }
 
-/// Records that an employee is shown the company's own records about these customers. `None` stands for records about
-/// nobody in particular, or about customers who have not connected.
+/// Records that an employee is shown the company's own records about these customers. `None` stands
+/// for records about nobody in particular, or about customers who have not connected.
 #[derive(Debug)]
 pub struct Viewed(pub Vec<Option<RelationshipId>>);
 
@@ -286,8 +370,8 @@ impl Task for Viewed {
     }
 }
 
-/// Records an act of an employee that gave the engine no command: a change of a setting, or an attempt that was
-/// refused.
+/// Records an act of an employee that gave the engine no command: a change of a setting, or an
+/// attempt that was refused.
 #[derive(Debug)]
 pub struct Attempted {
     pub operation: String,
@@ -299,15 +383,25 @@ impl Task for Attempted {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
         Refusal::check_length("operation", &self.operation, SHORT_TEXT_MAX_BYTES)?;
-        if tx.audit.actor.as_ref().is_some_and(|actor| actor.kind == ActorKind::Login) {
-            let deed = if self.was_refused { Deed::Refused } else { Deed::Changed };
+        if tx
+            .audit
+            .actor
+            .as_ref()
+            .is_some_and(|actor| actor.kind == ActorKind::Login)
+        {
+            let deed = if self.was_refused {
+                Deed::Refused
+            } else {
+                Deed::Changed
+            };
             note(tx, NOBODY, deed, None, [self.operation]);
         }
         Ok(())
     }
 }
 
-/// Records that its caller searches what is lent for a purpose. Even the number of matches tells something.
+/// Records that its caller searches what is lent for a purpose. Even the number of matches tells
+/// something.
 #[derive(Debug)]
 pub struct Searched(pub Purpose);
 
@@ -326,7 +420,12 @@ mod tests {
     use crate::{engine::fixtures::Ours, peer::relationship::Side, step::command::PeerState};
 
     fn read(audit: &mut Audit, tx: &mut Tx<'_>, person: RelationshipId, kind: ActorKind) {
-        tx.audit.actor = Some(Actor { kind, id: [kind as u8; 16], name: "Léa".to_owned(), operation: None });
+        tx.audit.actor = Some(Actor {
+            kind,
+            id: [kind as u8; 16],
+            name: "Léa".to_owned(),
+            operation: None,
+        });
         note(tx, person, Deed::Read, None, ["contact/me/city"]);
         audit.keep(tx, false).unwrap();
     }
@@ -346,12 +445,25 @@ mod tests {
                 read(&mut audit, tx, person, ActorKind::Login);
                 tx.now.wall = tx.wall().after(JOINED_WITHIN / 2);
             }
-            let lines = tx.rows::<Row>(&Key::audit_of(person)).unwrap().remove(0).lines;
-            assert_eq!((lines[0].from, lines.iter().map(|line| line.count).sum::<u64>()), (began, 200));
+            let lines = tx
+                .rows::<Row>(&Key::audit_of(person))
+                .unwrap()
+                .remove(0)
+                .lines;
+            assert_eq!(
+                (
+                    lines[0].from,
+                    lines.iter().map(|line| line.count).sum::<u64>()
+                ),
+                (began, 200)
+            );
             assert_eq!(rows(tx), [1, 2 * LINES_MAX]);
             tx.now.wall = tx.wall().after(KEPT_FOR);
             read(&mut audit, tx, NOBODY, ActorKind::Login);
-            assert_eq!((rows(tx), tx.has_any(&Key::audit_of(person)).unwrap()), ([1, 2], false));
+            assert_eq!(
+                (rows(tx), tx.has_any(&Key::audit_of(person)).unwrap()),
+                ([1, 2], false)
+            );
         });
     }
 

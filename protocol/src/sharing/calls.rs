@@ -1,7 +1,9 @@
-//! Remembers for a day which calls of a company's programs have changed something, so that none does so twice.
+//! Remembers for a day which calls of a company's programs have changed something, so that none
+//! does so twice.
 //!
-//! A call's row is written in the very step that makes its change, so no crash parts the two. Its answer is added in a
-//! later step. A row holds no part of the request, and the gateway takes whatever is personal out of the answer.
+//! A call's row is written in the very step that makes its change, so no crash parts the two. Its
+//! answer is added in a later step. A row holds no part of the request, and the gateway takes
+//! whatever is personal out of the answer.
 
 use std::time::Duration;
 
@@ -20,7 +22,8 @@ use crate::{
 
 /// How long a call is remembered.
 const KEPT_FOR: Duration = Duration::from_secs(86_400);
-/// The room for one key's calls on one shard. It holds half a million, and no key can use up another's.
+/// The room for one key's calls on one shard. It holds half a million, and no key can use up
+/// another's.
 const KEY_MAX_BYTES: u64 = 256 << 20;
 /// What a call takes without its answer, with its place in the order.
 const ROW_BYTES: u64 = 256;
@@ -74,7 +77,9 @@ impl Row {
     fn remove(self, tx: &mut Tx<'_>, id: [u8; 16]) -> StoreResult<()> {
         tx.delete(&Key::call(id));
         tx.delete(&Key::call_end(self.until, id));
-        Taken::change(tx, self.key, |bytes| bytes.saturating_sub(self.size_bytes()))
+        Taken::change(tx, self.key, |bytes| {
+            bytes.saturating_sub(self.size_bytes())
+        })
     }
 }
 
@@ -86,8 +91,17 @@ impl Claim {
             Some(old) => old.remove(tx, self.id)?,
             None => {}
         }
-        let (until, feed) = (tx.wall().after(KEPT_FOR), Head::find(tx)?.unwrap_or_default().last);
-        let row = Row { key: self.key, request: self.request, until, feed, answer: None };
+        let (until, feed) = (
+            tx.wall().after(KEPT_FOR),
+            Head::find(tx)?.unwrap_or_default().last,
+        );
+        let row = Row {
+            key: self.key,
+            request: self.request,
+            until,
+            feed,
+            answer: None,
+        };
         tx.put(&Key::call(self.id), &row);
         tx.put_raw(&Key::call_end(until, self.id), Vec::new());
         Taken::change(tx, self.key, |bytes| bytes + ROW_BYTES)?;
@@ -110,8 +124,12 @@ pub enum Found {
     Full,
     /// Another request had this name.
     Other,
-    /// It was carried out when the feed ended at `feed`. The answer is absent if a crash or a failure came before it.
-    Done { feed: Cursor, answer: Option<String> },
+    /// It was carried out when the feed ended at `feed`. The answer is absent if a crash or a
+    /// failure came before it.
+    Done {
+        feed: Cursor,
+        answer: Option<String>,
+    },
 }
 
 /// Looks a call up, and writes nothing.
@@ -122,14 +140,19 @@ impl Task for Find {
     type Output = Found;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Found> {
-        Ok(match tx.get::<Row>(&Key::call(self.0.id))?.filter(|row| tx.wall() < row.until) {
-            Some(row) if row.request != self.0.request => Found::Other,
-            Some(Row { feed, answer, .. }) => Found::Done { feed, answer },
-            None => match tx.get::<Taken>(&Key::calls_taken(self.0.key))? {
-                Some(Taken(KEY_MAX_BYTES..)) => Found::Full,
-                _ => Found::New,
+        Ok(
+            match tx
+                .get::<Row>(&Key::call(self.0.id))?
+                .filter(|row| tx.wall() < row.until)
+            {
+                Some(row) if row.request != self.0.request => Found::Other,
+                Some(Row { feed, answer, .. }) => Found::Done { feed, answer },
+                None => match tx.get::<Taken>(&Key::calls_taken(self.0.key))? {
+                    Some(Taken(KEY_MAX_BYTES..)) => Found::Full,
+                    _ => Found::New,
+                },
             },
-        })
+        )
     }
 }
 
@@ -147,7 +170,13 @@ impl Task for KeepAnswer {
             return Ok(first);
         }
         Taken::change(tx, claim.key, |bytes| bytes + answer.len() as u64)?;
-        tx.put(&Key::call(claim.id), &Row { answer: Some(answer.clone()), ..row });
+        tx.put(
+            &Key::call(claim.id),
+            &Row {
+                answer: Some(answer.clone()),
+                ..row
+            },
+        );
         Ok(answer)
     }
 }
@@ -161,7 +190,8 @@ impl Task for HasChanged {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<bool> {
         let listed = tx.get::<Listed>(&Key::listed(self.0))?;
-        Ok(!Head::of(tx)?.knows(self.1) || listed.is_none_or(|listed| listed.position > self.1.position))
+        Ok(!Head::of(tx)?.knows(self.1)
+            || listed.is_none_or(|listed| listed.position > self.1.position))
     }
 }
 
@@ -193,7 +223,11 @@ mod tests {
     use crate::{engine::fixtures::Ours, peer::relationship::Side, step::command::PeerState};
 
     fn claim(key: u8, id: u8) -> Claim {
-        Claim { key: [key; 16], id: [id; 16], request: [0; 32] }
+        Claim {
+            key: [key; 16],
+            id: [id; 16],
+            request: [0; 32],
+        }
     }
 
     fn find(tx: &mut Tx<'_>, claim: Claim) -> Found {
@@ -202,34 +236,59 @@ mod tests {
 
     #[test]
     fn a_call_keeps_its_first_answer_for_a_day_and_then_leaves_no_row() {
-        Ours::with(Side::Inviter, &[], PeerState::Paired).0.sees(|tx| {
-            let (one, feed) = (claim(1, 1), Head::find(tx).unwrap().unwrap_or_default().last);
-            one.write(tx).unwrap();
-            assert_eq!(find(tx, one), Found::Done { feed, answer: None });
-            assert_eq!(find(tx, Claim { request: [1; 32], ..one }), Found::Other);
-            assert_eq!(["a", "b"].map(|answer| KeepAnswer(one, answer.into()).run(tx).unwrap()), ["a", "a"]);
-            claim(1, 2).write(tx).unwrap();
+        Ours::with(Side::Inviter, &[], PeerState::Paired)
+            .0
+            .sees(|tx| {
+                let (one, feed) = (
+                    claim(1, 1),
+                    Head::find(tx).unwrap().unwrap_or_default().last,
+                );
+                one.write(tx).unwrap();
+                assert_eq!(find(tx, one), Found::Done { feed, answer: None });
+                assert_eq!(
+                    find(
+                        tx,
+                        Claim {
+                            request: [1; 32],
+                            ..one
+                        }
+                    ),
+                    Found::Other
+                );
+                assert_eq!(
+                    ["a", "b"].map(|answer| KeepAnswer(one, answer.into()).run(tx).unwrap()),
+                    ["a", "a"]
+                );
+                claim(1, 2).write(tx).unwrap();
 
-            // The name is used again before the sweep comes.
-            tx.now.wall = tx.wall().after(KEPT_FOR);
-            assert_eq!(find(tx, one), Found::New);
-            one.write(tx).unwrap();
-            Sweep.run(tx).unwrap();
-            assert_eq!(find(tx, one), Found::Done { feed, answer: None });
-            tx.now.wall = tx.wall().after(KEPT_FOR);
-            Sweep.run(tx).unwrap();
-            assert_eq!([Table::Calls, Table::CallEnds].map(|table| tx.has_any(&table.into()).unwrap()), [false; 2]);
-        });
+                // The name is used again before the sweep comes.
+                tx.now.wall = tx.wall().after(KEPT_FOR);
+                assert_eq!(find(tx, one), Found::New);
+                one.write(tx).unwrap();
+                Sweep.run(tx).unwrap();
+                assert_eq!(find(tx, one), Found::Done { feed, answer: None });
+                tx.now.wall = tx.wall().after(KEPT_FOR);
+                Sweep.run(tx).unwrap();
+                assert_eq!(
+                    [Table::Calls, Table::CallEnds].map(|table| tx.has_any(&table.into()).unwrap()),
+                    [false; 2]
+                );
+            });
     }
 
     #[test]
     fn a_key_without_room_forgets_no_call_and_stops_no_other_key() {
-        Ours::with(Side::Inviter, &[], PeerState::Paired).0.sees(|tx| {
-            Taken::change(tx, [1; 16], |_| KEY_MAX_BYTES - ROW_BYTES).unwrap();
-            assert_eq!(find(tx, claim(1, 1)), Found::New);
-            claim(1, 1).write(tx).unwrap();
-            assert!(matches!(find(tx, claim(1, 1)), Found::Done { .. }));
-            assert_eq!([find(tx, claim(1, 2)), find(tx, claim(2, 3))], [Found::Full, Found::New]);
-        });
+        Ours::with(Side::Inviter, &[], PeerState::Paired)
+            .0
+            .sees(|tx| {
+                Taken::change(tx, [1; 16], |_| KEY_MAX_BYTES - ROW_BYTES).unwrap();
+                assert_eq!(find(tx, claim(1, 1)), Found::New);
+                claim(1, 1).write(tx).unwrap();
+                assert!(matches!(find(tx, claim(1, 1)), Found::Done { .. }));
+                assert_eq!(
+                    [find(tx, claim(1, 2)), find(tx, claim(2, 3))],
+                    [Found::Full, Found::New]
+                );
+            });
     }
 }

@@ -14,7 +14,8 @@ use crate::{
     wire::body::{CellContent, CellPlace},
 };
 
-/// Derives the key of one record's cells from a column's key. Without a record, it returns the field key itself.
+/// Derives the key of one record's cells from a column's key. Without a record, it returns the
+/// field key itself.
 #[must_use]
 pub fn record_key(field_key: &SecretKey, record: Option<Pseudonym>) -> SecretKey {
     match record {
@@ -29,15 +30,19 @@ pub(crate) fn record_key_of(column_key: &ExtractedKey, record: Pseudonym) -> Sec
     column_key.derive_parts(&[b"allod/record-key/1", record.as_bytes()])
 }
 
-/// The padding that hides a cell's length. A single field is padded by itself, while the cells of a column share the
-/// padding of their entry.
+/// The padding that hides a cell's length. A single field is padded by itself, while the cells of a
+/// column share the padding of their entry.
 #[must_use]
 pub fn padding(record: Option<Pseudonym>) -> Padding {
-    if record.is_some() { Padding::None } else { Padding::Padme }
+    if record.is_some() {
+        Padding::None
+    } else {
+        Padding::Padme
+    }
 }
 
-/// Seals a value with the day on which it was written, or the time of lending if that is later. Exact times would let
-/// two holders match their customers.
+/// Seals a value with the day on which it was written, or the time of lending if that is later.
+/// Exact times would let two holders match their customers.
 pub(crate) fn seal_cell(
     key: &SecretKey,
     place: &CellPlace<'_>,
@@ -47,12 +52,26 @@ pub(crate) fn seal_cell(
 ) -> Vec<u8> {
     const DAY_S: u64 = 86_400;
     // The time of a record's id is that of its oldest field, which might not be lent.
-    let written_s = if place.selector.field().is_id() { 0 } else { present.at.as_millis() / 1_000 };
+    let written_s = if place.selector.field().is_id() {
+        0
+    } else {
+        present.at.as_millis() / 1_000
+    };
     let at_s = (written_s - written_s % DAY_S).max(lent_at.as_millis() / 1_000);
-    let content = CellContent { at_s, value: present.value };
+    let content = CellContent {
+        at_s,
+        value: present.value,
+    };
     let plain = allod_crypto::Zeroizing::new(content.encode());
     let key = record_key(key, place.record);
-    seal(&key, Domain::Cell, &place.aad(), &plain, padding(place.record), tx.rng)
+    seal(
+        &key,
+        Domain::Cell,
+        &place.aad(),
+        &plain,
+        padding(place.record),
+        tx.rng,
+    )
 }
 
 /// A cell as it is stored: `version:8 ‖ epoch:4 ‖ received:8 ‖ sealed`, big-endian.
@@ -82,8 +101,14 @@ impl<'a> HeldCell<'a> {
 
     pub(crate) fn read(stored: &'a [u8]) -> StoreResult<Self> {
         let damaged = || StoreFault::damaged("a cell cannot be read");
-        let (head, sealed) = stored.split_at_checked(Self::HEAD_BYTES).ok_or_else(damaged)?;
-        let number = |from: usize, to: usize| head[from..to].iter().fold(0u64, |n, byte| n << 8 | u64::from(*byte));
+        let (head, sealed) = stored
+            .split_at_checked(Self::HEAD_BYTES)
+            .ok_or_else(damaged)?;
+        let number = |from: usize, to: usize| {
+            head[from..to]
+                .iter()
+                .fold(0u64, |n, byte| n << 8 | u64::from(*byte))
+        };
         Ok(Self {
             version: number(0, 8),
             epoch: u32::try_from(number(8, 12)).expect("four bytes"),
@@ -93,8 +118,17 @@ impl<'a> HeldCell<'a> {
     }
 }
 
-pub(crate) fn open_cell(field_key: &SecretKey, place: &CellPlace<'_>, sealed: &[u8]) -> Option<CellContent> {
-    opened_cell(&record_key(field_key, place.record), place.record, &place.aad(), sealed)
+pub(crate) fn open_cell(
+    field_key: &SecretKey,
+    place: &CellPlace<'_>,
+    sealed: &[u8],
+) -> Option<CellContent> {
+    opened_cell(
+        &record_key(field_key, place.record),
+        place.record,
+        &place.aad(),
+        sealed,
+    )
 }
 
 pub(crate) fn opened_cell(
@@ -108,5 +142,8 @@ pub(crate) fn opened_cell(
 
 pub(crate) fn content_of(plain: &[u8]) -> Option<CellContent> {
     let CellContent { at_s, value } = CellContent::decode(plain).ok()?;
-    Some(CellContent { at_s, value: value.checked().ok()? })
+    Some(CellContent {
+        at_s,
+        value: value.checked().ok()?,
+    })
 }

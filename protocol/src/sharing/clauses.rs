@@ -1,7 +1,8 @@
-//! Clauses of terms: the predefined ("ready") ones, free-text ones, and the comparison of two texts.
+//! Clauses of terms: the predefined ("ready") ones, free-text ones, and the comparison of two
+//! texts.
 //!
-//! The sentences are here and not in the message catalogues because they are signed. Changing one letter makes a
-//! different clause.
+//! The sentences are here and not in the message catalogues because they are signed. Changing one
+//! letter makes a different clause.
 
 pub mod sets;
 
@@ -190,16 +191,22 @@ impl Ready {
         READY.iter().find(|ready| ready.word == word)
     }
 
-    /// Finds the ready clause that equals this one exactly. The sentences must match as well as the machine line.
+    /// Finds the ready clause that equals this one exactly. The sentences must match as well as the
+    /// machine line.
     #[must_use]
     pub fn of(clause: &Clause) -> Option<&'static Self> {
-        READY.iter().find(|ready| ready.machine == clause.machine && ready.clause() == *clause)
+        READY
+            .iter()
+            .find(|ready| ready.machine == clause.machine && ready.clause() == *clause)
     }
 
     /// The clause in the form that is signed.
     #[must_use]
     pub fn clause(&self) -> Clause {
-        Clause { machine: self.machine.to_owned(), sentences: in_both(self.en, self.fr) }
+        Clause {
+            machine: self.machine.to_owned(),
+            sentences: in_both(self.en, self.fr),
+        }
     }
 
     /// The machine line of a free-text sentence that replaces this clause.
@@ -209,16 +216,23 @@ impl Ready {
 }
 
 fn in_both(en: &str, fr: &str) -> Vec<(String, String)> {
-    vec![("en".to_owned(), en.trim().to_owned()), ("fr".to_owned(), fr.trim().to_owned())]
+    vec![
+        ("en".to_owned(), en.trim().to_owned()),
+        ("fr".to_owned(), fr.trim().to_owned()),
+    ]
 }
 
-/// Parses a ready clause's keyword, a sentence, or `WORD=SENTENCE` for a sentence that replaces a ready clause. A
-/// sentence may be `ENGLISH | FRENCH`. A single unknown word is rejected as a typing mistake.
+/// Parses a ready clause's keyword, a sentence, or `WORD=SENTENCE` for a sentence that replaces a
+/// ready clause. A sentence may be `ENGLISH | FRENCH`. A single unknown word is rejected as a
+/// typing mistake.
 fn parse(typed: &str) -> Option<Clause> {
     if let Some(ready) = Ready::named(typed) {
         return Some(ready.clause());
     }
-    let (machine, words) = match typed.split_once('=').filter(|(word, _)| !word.contains(' ')) {
+    let (machine, words) = match typed
+        .split_once('=')
+        .filter(|(word, _)| !word.contains(' '))
+    {
         Some((word, words)) => (Ready::named(word)?.replacement(), words.trim()),
         None => (OWN_WORDS.to_owned(), typed.trim()),
     };
@@ -226,12 +240,15 @@ fn parse(typed: &str) -> Option<Clause> {
         Some((en, fr)) => in_both(en, fr),
         None => vec![("und".to_owned(), words.to_owned())],
     };
-    (words.contains(' ') && !typed.contains(char::is_control)).then_some(Clause { machine, sentences })
+    (words.contains(' ') && !typed.contains(char::is_control))
+        .then_some(Clause { machine, sentences })
 }
 
 /// The index in [`READY`] of the clause that a machine line is or replaces.
 fn place(machine: &str) -> Option<usize> {
-    READY.iter().position(|ready| machine == ready.machine || machine == ready.replacement())
+    READY
+        .iter()
+        .position(|ready| machine == ready.machine || machine == ready.replacement())
 }
 
 /// The topic of a machine line. `None` unless the line is or replaces that of a ready clause.
@@ -243,19 +260,26 @@ pub fn topic(machine: &str) -> Option<&'static str> {
 /// Whether two texts have the same clauses, in any order.
 #[must_use]
 pub(crate) fn are_same(one: &[Clause], other: &[Clause]) -> bool {
-    one.iter().all(|clause| other.contains(clause)) && other.iter().all(|clause| one.contains(clause))
+    one.iter().all(|clause| other.contains(clause))
+        && other.iter().all(|clause| one.contains(clause))
 }
 
-/// Lists the clauses that only one text has, as pairs of (person's, company's). Two clauses on the same topic form one
-/// pair.
+/// Lists the clauses that only one text has, as pairs of (person's, company's). Two clauses on the
+/// same topic form one pair.
 #[must_use]
-pub fn difference<'c>(persons: &'c [Clause], companys: &'c [Clause]) -> Vec<(Option<&'c Clause>, Option<&'c Clause>)> {
-    let mut added: Vec<&Clause> = companys.iter().filter(|clause| !persons.contains(clause)).collect();
+pub fn difference<'c>(
+    persons: &'c [Clause],
+    companys: &'c [Clause],
+) -> Vec<(Option<&'c Clause>, Option<&'c Clause>)> {
+    let mut added: Vec<&Clause> = companys
+        .iter()
+        .filter(|clause| !persons.contains(clause))
+        .collect();
     let mut pairs = Vec::new();
     for dropped in persons.iter().filter(|clause| !companys.contains(clause)) {
-        let instead = added
-            .iter()
-            .position(|clause| topic(&dropped.machine).is_some() && topic(&clause.machine) == topic(&dropped.machine));
+        let instead = added.iter().position(|clause| {
+            topic(&dropped.machine).is_some() && topic(&clause.machine) == topic(&dropped.machine)
+        });
         pairs.push((Some(dropped), instead.map(|place| added.remove(place))));
     }
     pairs.extend(added.into_iter().map(|clause| (None, Some(clause))));
@@ -263,7 +287,11 @@ pub fn difference<'c>(persons: &'c [Clause], companys: &'c [Clause]) -> Vec<(Opt
 }
 
 pub(crate) fn text_bytes(text: &Text) -> Vec<u8> {
-    let count = |count: usize| u32::try_from(count).expect("texts are capped").to_le_bytes();
+    let count = |count: usize| {
+        u32::try_from(count)
+            .expect("texts are capped")
+            .to_le_bytes()
+    };
     let string = |string: &str| [&count(string.len()), string.as_bytes()].concat();
     let mut bytes = [&text.salt[..], &count(text.clauses.len())].concat();
     for clause in &text.clauses {
@@ -289,7 +317,14 @@ mod tests {
         let mine = [parse("drop-copy").unwrap()];
         let mut theirs = mine.clone();
         theirs[0].sentences[1].1 = "Gardez tout.".to_owned();
-        assert!(Ready::of(&mine[0]).is_some() && Ready::of(&theirs[0]).is_none() && !are_same(&mine, &theirs));
-        assert_eq!(difference(&mine, &theirs), [(Some(&mine[0]), Some(&theirs[0]))]);
+        assert!(
+            Ready::of(&mine[0]).is_some()
+                && Ready::of(&theirs[0]).is_none()
+                && !are_same(&mine, &theirs)
+        );
+        assert_eq!(
+            difference(&mine, &theirs),
+            [(Some(&mine[0]), Some(&theirs[0]))]
+        );
     }
 }

@@ -1,14 +1,16 @@
-//! Delivery of lent values: tracks the fields that a holder lacks, and seals ("cuts") cells for it (docs/PROTOCOL.md
-//! §10.4).
+//! Delivery of lent values: tracks the fields that a holder lacks, and seals ("cuts") cells for it
+//! (docs/PROTOCOL.md §10.4).
 //!
-//! A change marks the field as due for each grant that follows it. Cells are cut only while the peer is connected, from
-//! the newest versions, and a follow grant has one `Cells` entry in flight at a time. A peer that is away for a year
-//! therefore costs one mark per field. For a kept message they are cut without these two rules, while it has room.
+//! A change marks the field as due for each grant that follows it. Cells are cut only while the
+//! peer is connected, from the newest versions, and a follow grant has one `Cells` entry in flight
+//! at a time. A peer that is away for a year therefore costs one mark per field. For a kept message
+//! they are cut without these two rules, while it has room.
 //!
-//! A `once` grant is cut immediately, even if its peer is offline, because it lends the versions of that moment. Those
-//! versions are recorded, so that a cell that is cut again holds the same value.
+//! A `once` grant is cut immediately, even if its peer is offline, because it lends the versions of
+//! that moment. Those versions are recorded, so that a cell that is cut again holds the same value.
 //!
-//! A record's own versions and exact times are never sent. Cells carry the grant's counter and the day.
+//! A record's own versions and exact times are never sent. Cells carry the grant's counter and the
+//! day.
 
 mod followers;
 mod removals;
@@ -82,18 +84,31 @@ impl Coded for OnceVersionsRow {}
 
 type Versions = BTreeMap<(u16, Option<Pseudonym>), u64>;
 
-/// Marks everything under the selector at `place` as due, and registers the grant as a follower if its mode follows
-/// changes.
+/// Marks everything under the selector at `place` as due, and registers the grant as a follower if
+/// its mode follows changes.
 pub(crate) fn due_from_the_start(tx: &mut Tx<'_>, grant: &mut Grant, place: u16) {
     let selector = grant.selector(place).clone();
     if grant.mode.follows() {
-        let follower = FollowerRow { relationship: grant.relationship, selector: place, not_after: grant.not_after };
-        tx.put(&Key::follower(tx.selector_tag(&selector), grant.id), &follower);
+        let follower = FollowerRow {
+            relationship: grant.relationship,
+            selector: place,
+            not_after: grant.not_after,
+        };
+        tx.put(
+            &Key::follower(tx.selector_tag(&selector), grant.id),
+            &follower,
+        );
     }
     match selector {
         Selector::Field(path) => {
             let tag = tx.record_tag(&path.record);
-            tx.put(&Key::due(grant.id, place, tag), &DueRow { record: path.record, gone: None });
+            tx.put(
+                &Key::due(grant.id, place, tag),
+                &DueRow {
+                    record: path.record,
+                    gone: None,
+                },
+            );
         }
         Selector::Column { .. } => grant.backfill.push((place, None)),
     }
@@ -105,11 +120,18 @@ pub(crate) fn due_again(tx: &mut Tx<'_>, grant: &mut Grant, cell: &CellRef) -> S
         Selector::Field(path) => {
             let record = path.record.clone();
             let gone = cell.gone.then_some(cell.version);
-            tx.put(&Key::due(grant.id, cell.selector, tx.record_tag(&record)), &DueRow { record, gone });
+            tx.put(
+                &Key::due(grant.id, cell.selector, tx.record_tag(&record)),
+                &DueRow { record, gone },
+            );
         }
-        // Finding a record from its pseudonym is costly, so the whole column is resent. The peer keeps the cells that
-        // it has.
-        Selector::Column { .. } => match grant.backfill.iter_mut().find(|(place, _)| *place == cell.selector) {
+        // Finding a record from its pseudonym is costly, so the whole column is resent. The peer
+        // keeps the cells that it has.
+        Selector::Column { .. } => match grant
+            .backfill
+            .iter_mut()
+            .find(|(place, _)| *place == cell.selector)
+        {
             Some((_, reached)) => *reached = None,
             None => grant.backfill.push((cell.selector, None)),
         },
@@ -117,11 +139,12 @@ pub(crate) fn due_again(tx: &mut Tx<'_>, grant: &mut Grant, cell: &CellRef) -> S
     Ok(())
 }
 
-/// Withdraws unacknowledged payloads that hold removed fields of one record. This applies in every mode, to the
-/// `concerned` peers.
+/// Withdraws unacknowledged payloads that hold removed fields of one record. This applies in every
+/// mode, to the `concerned` peers.
 ///
-/// The other cells of those payloads become due again. A peer may already have received a payload, so it is also told
-/// that the fields are gone. Returns the grants that have something to send, each with its peer.
+/// The other cells of those payloads become due again. A peer may already have received a payload,
+/// so it is also told that the fields are gone. Returns the grants that have something to send,
+/// each with its peer.
 pub(crate) fn withdraw_removed(
     tx: &mut Tx<'_>,
     grants: &mut [Grant],
@@ -148,13 +171,18 @@ pub(crate) fn withdraw_removed(
         };
         let log = log::own(tx, &relationship)?.log;
         for sequence in grant.unacknowledged.clone() {
-            let Some(wire) = log::kept(tx, &relationship, log, sequence)? else { continue };
+            let Some(wire) = log::kept(tx, &relationship, log, sequence)? else {
+                continue;
+            };
             let cells = match (wire.read::<Cells>(), wire.read::<Served>()) {
                 (Some(cells), _) => cells.cells,
-                (_, Some(served)) if version_of(served.selector, served.record).is_some() => Vec::new(),
+                (_, Some(served)) if version_of(served.selector, served.record).is_some() => {
+                    Vec::new()
+                }
                 _ => continue,
             };
-            let holds = |cell: &CellRef| !cell.gone && version_of(cell.selector, cell.record).is_some();
+            let holds =
+                |cell: &CellRef| !cell.gone && version_of(cell.selector, cell.record).is_some();
             if !cells.is_empty() && !cells.iter().any(holds) {
                 continue;
             }
@@ -167,7 +195,13 @@ pub(crate) fn withdraw_removed(
                     None => due_again(tx, grant, cell)?,
                     Some(version) => {
                         let due = Key::due(grant.id, cell.selector, tx.record_tag(record));
-                        tx.put(&due, &DueRow { record: record.clone(), gone: Some(version) });
+                        tx.put(
+                            &due,
+                            &DueRow {
+                                record: record.clone(),
+                                gone: Some(version),
+                            },
+                        );
                     }
                 }
             }
@@ -211,19 +245,31 @@ struct Cut {
     own_versions: OnceVersionsRow,
 }
 
-/// Cuts all cells of a `once` grant in the step that creates it, and records the range of their entries.
-pub(crate) fn cut_once(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant) -> StepResult<()> {
+/// Cuts all cells of a `once` grant in the step that creates it, and records the range of their
+/// entries.
+pub(crate) fn cut_once(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    grant: &mut Grant,
+) -> StepResult<()> {
     let first = log::own(tx, relationship)?.next;
     while is_due(tx, grant)? {
         cut_versions(tx, relationship, grant, None)?;
     }
     let own = log::own(tx, relationship)?;
-    tx.put(&Key::lent_once(grant.id), &LentOnceRow { log: own.log, first, next: own.next });
+    tx.put(
+        &Key::lent_once(grant.id),
+        &LentOnceRow {
+            log: own.log,
+            first,
+            next: own.next,
+        },
+    );
     Ok(())
 }
 
-/// The versions that a `once` grant lent. Grants from earlier releases have no such rows, but their entries name our
-/// own versions.
+/// The versions that a `once` grant lent. Grants from earlier releases have no such rows, but their
+/// entries name our own versions.
 fn lent_once(tx: &Tx<'_>, relationship: &Relationship, grant: &Grant) -> StoreResult<Versions> {
     let noted = tx.scan_all::<OnceVersionsRow>(&Key::once_versions_of(grant.id))?;
     if !noted.is_empty() {
@@ -231,17 +277,23 @@ fn lent_once(tx: &Tx<'_>, relationship: &Relationship, grant: &Grant) -> StoreRe
     }
     let places = match tx.get::<LentOnceRow>(&Key::lent_once(grant.id))? {
         Some(row) => vec![(row.log, row.first..row.next)],
-        None => [relationship.my_log, log::own(tx, relationship)?.log].map(|log| (log, 1..u64::MAX)).to_vec(),
+        None => [relationship.my_log, log::own(tx, relationship)?.log]
+            .map(|log| (log, 1..u64::MAX))
+            .to_vec(),
     };
     let mut versions = Versions::new();
     for (log, sequences) in places {
         for sequence in sequences {
-            let Some(wire) = log::kept(tx, relationship, log, sequence)? else { break };
+            let Some(wire) = log::kept(tx, relationship, log, sequence)? else {
+                break;
+            };
             if let Some(cells) = wire.read::<Cells>()
                 && cells.grant == grant.id
             {
                 for cell in cells.cells.iter().filter(|cell| !cell.gone) {
-                    versions.entry((cell.selector, cell.record)).or_insert(cell.version);
+                    versions
+                        .entry((cell.selector, cell.record))
+                        .or_insert(cell.version);
                 }
             }
         }
@@ -249,18 +301,28 @@ fn lent_once(tx: &Tx<'_>, relationship: &Relationship, grant: &Grant) -> StoreRe
     Ok(versions)
 }
 
-/// Cuts what is due under one grant into one entry, if the grant allows it now. Returns the entry's sequence.
-pub fn cut(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant) -> StepResult<Option<u64>> {
-    // Cells may directly follow the entry with the grant's keys. After that, only one `Cells` entry is in flight at a
-    // time.
+/// Cuts what is due under one grant into one entry, if the grant allows it now. Returns the entry's
+/// sequence.
+pub fn cut(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    grant: &mut Grant,
+) -> StepResult<Option<u64>> {
+    // Cells may directly follow the entry with the grant's keys. After that, only one `Cells` entry
+    // is in flight at a time.
     if grant.mode.follows() && cells_in_flight(tx, relationship, grant)? {
         return Ok(None);
     }
     cut_ahead(tx, relationship, grant)
 }
 
-/// Like [`cut`], but without waiting for the cells in flight, whose acknowledgement may be weeks away.
-pub(crate) fn cut_ahead(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant) -> StepResult<Option<u64>> {
+/// Like [`cut`], but without waiting for the cells in flight, whose acknowledgement may be weeks
+/// away.
+pub(crate) fn cut_ahead(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    grant: &mut Grant,
+) -> StepResult<Option<u64>> {
     let versions = match grant.mode {
         Mode::Once => Some(lent_once(tx, relationship, grant)?),
         Mode::Follow | Mode::Reference | Mode::Give => None,
@@ -274,7 +336,8 @@ fn cut_versions(
     grant: &mut Grant,
     versions: Option<Versions>,
 ) -> StepResult<Option<u64>> {
-    let may_go = relationship.gets_values() && grant.is_active(tx.wall()) && grant.mode != Mode::Reference;
+    let may_go =
+        relationship.gets_values() && grant.is_active(tx.wall()) && grant.mode != Mode::Reference;
     if !may_go {
         return Ok(None);
     }
@@ -316,8 +379,16 @@ fn cut_versions(
     grant.delivered_through = newest(&cut.refs, grant.delivered_through);
     let has_cells = !cut.payload.cells.is_empty();
     let payload = allod_crypto::Zeroizing::new(cut.payload.encode());
-    let body = Cells { grant: grant.id, cells: cut.refs };
-    let sequence = log::append(tx, relationship, &body, has_cells.then_some(payload.as_slice()))?;
+    let body = Cells {
+        grant: grant.id,
+        cells: cut.refs,
+    };
+    let sequence = log::append(
+        tx,
+        relationship,
+        &body,
+        has_cells.then_some(payload.as_slice()),
+    )?;
     note_flight(tx, relationship, grant, sequence)?;
     if grant.mode == Mode::Once && cut.versions.is_none() {
         tx.put(&Key::once_versions(grant.id, sequence), &cut.own_versions);
@@ -326,9 +397,14 @@ fn cut_versions(
     Ok(Some(sequence))
 }
 
-/// Reads the next due marks. Marks of revoked selectors yield no cell, so it continues until it finds a live one.
+/// Reads the next due marks. Marks of revoked selectors yield no cell, so it continues until it
+/// finds a live one.
 fn next_due(tx: &Tx<'_>, grant: &Grant) -> StoreResult<Vec<(Key, DueRow)>> {
-    let is_lent = |key: &Key| grant.lent(key.selector()).is_some_and(|lent| lent.taken_back.is_none());
+    let is_lent = |key: &Key| {
+        grant
+            .lent(key.selector())
+            .is_some_and(|lent| lent.taken_back.is_none())
+    };
     let mut due: Vec<(Key, DueRow)> = Vec::new();
     loop {
         let after = due.last().map(|(key, _)| key.clone());
@@ -356,15 +432,22 @@ pub(crate) fn drop_marks(tx: &mut Tx<'_>, grant: GrantId, most: usize) -> StoreR
 
 /// The highest of `known` and the versions of these cells, ignoring removed ones.
 fn newest(cells: &[CellRef], known: u64) -> u64 {
-    cells.iter().filter(|cell| !cell.gone).map(|cell| cell.version).fold(known, u64::max)
+    cells
+        .iter()
+        .filter(|cell| !cell.gone)
+        .map(|cell| cell.version)
+        .fold(known, u64::max)
 }
 
-/// Called when a peer connects, or before a post for it: values that were lent once while it was offline now count as
-/// delivered.
+/// Called when a peer connects, or before a post for it: values that were lent once while it was
+/// offline now count as delivered.
 pub fn leaves(tx: &mut Tx<'_>, relationship: &Relationship) -> StoreResult<()> {
     let log = log::own(tx, relationship)?.log;
     for mut grant in Grant::open_with(tx, relationship.id)? {
-        if grant.mode != Mode::Once || grant.unacknowledged.is_empty() || !grant.is_active(tx.wall()) {
+        if grant.mode != Mode::Once
+            || grant.unacknowledged.is_empty()
+            || !grant.is_active(tx.wall())
+        {
             continue;
         }
         let mut through = grant.delivered_through;
@@ -387,21 +470,33 @@ fn cells_in_flight(tx: &Tx<'_>, relationship: &Relationship, grant: &Grant) -> S
     }
     let log = log::own(tx, relationship)?.log;
     for sequence in &grant.unacknowledged {
-        if log::kept(tx, relationship, log, *sequence)?.is_some_and(|wire| wire.kind == Cells::KIND) {
+        if log::kept(tx, relationship, log, *sequence)?.is_some_and(|wire| wire.kind == Cells::KIND)
+        {
             return Ok(true);
         }
     }
     Ok(false)
 }
 
-fn continue_columns(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant, cut: &mut Cut) -> StepResult<()> {
+fn continue_columns(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    grant: &mut Grant,
+    cut: &mut Cut,
+) -> StepResult<()> {
     while let Some((place, cursor)) = grant.backfill.first().cloned() {
         if cut.is_full() {
             break;
         }
         let selector = grant.selector(place).clone();
         let wanted = CELLS_PER_STEP - cut.refs.len();
-        let rows = record::covered(tx, Some(relationship.id), selector.kind(), cursor.as_ref(), wanted)?;
+        let rows = record::covered(
+            tx,
+            Some(relationship.id),
+            selector.kind(),
+            cursor.as_ref(),
+            wanted,
+        )?;
         let was_last = rows.len() < wanted;
         let mut reached = cursor;
         let mut stopped = false;
@@ -412,7 +507,8 @@ fn continue_columns(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Gr
             }
             let record = row.path();
             if !gift::is_withheld(tx, grant, &selector, &record)?
-                && let Some(present) = cut.lendable(tx, relationship, (place, &selector), &record, Some(&row))?
+                && let Some(present) =
+                    cut.lendable(tx, relationship, (place, &selector), &record, Some(&row))?
             {
                 cut.value(tx, relationship, grant, place, &record, present)?;
             }
@@ -467,9 +563,12 @@ impl Cut {
         let is_theirs = about::audience(tx, record)?.goes_to(relationship.id, selector)
             && !gift::is_withheld(tx, grant, selector, record)?;
         match self.lendable(tx, relationship, (place, selector), record, None)? {
-            Some(present) if is_theirs => self.value(tx, relationship, grant, place, record, present),
+            Some(present) if is_theirs => {
+                self.value(tx, relationship, grant, place, record, present)
+            }
             None if gone.is_none() => Ok(()),
-            // The field was removed or is now about another peer, and the borrower may hold its old value.
+            // The field was removed or is now about another peer, and the borrower may hold its old
+            // value.
             _ => self.tombstone(tx, relationship, grant, place, record),
         }
     }
@@ -488,17 +587,25 @@ impl Cut {
         let selector = grant.selector(place);
         let pseudonym = pseudonym(relationship, selector, record);
         let version = grant.next_version();
-        self.own_versions.0.push(((place, pseudonym), present.version));
+        self.own_versions
+            .0
+            .push(((place, pseudonym), present.version));
         let place_of = grant.cell_place(relationship, place, pseudonym, (epoch, version));
         let sealed = seal_cell(key, &place_of, present, grant.not_before, tx);
         self.bytes += sealed.len();
         self.payload.cells.push(serde_bytes::ByteBuf::from(sealed));
-        self.refs.push(CellRef { selector: place, record: pseudonym, epoch, version, gone: false });
+        self.refs.push(CellRef {
+            selector: place,
+            record: pseudonym,
+            epoch,
+            version,
+            gone: false,
+        });
         Ok(())
     }
 
-    /// Adds a removal marker. The holder drops a single field's key with its cell, so we destroy ours too and a later
-    /// value gets a fresh key.
+    /// Adds a removal marker. The holder drops a single field's key with its cell, so we destroy
+    /// ours too and a later value gets a fresh key.
     fn tombstone(
         &mut self,
         tx: &mut Tx<'_>,
@@ -514,7 +621,13 @@ impl Cut {
         if matches!(lent.selector, Selector::Field(_)) {
             crate::sharing::field_keys::destroy_keys(tx, grant.scoped(), &[place])?;
         }
-        self.refs.push(CellRef { selector: place, record: pseudonym, epoch, version, gone: true });
+        self.refs.push(CellRef {
+            selector: place,
+            record: pseudonym,
+            epoch,
+            version,
+            gone: true,
+        });
         Ok(())
     }
 
@@ -531,7 +644,10 @@ impl Cut {
             None => {
                 lent.begin_epoch();
                 let key = SecretKey::random(tx.rng);
-                tx.put(&Key::field_key(scoped, place, lent.epoch), &FieldKeyRow(StoredKey::keep(&key)));
+                tx.put(
+                    &Key::field_key(scoped, place, lent.epoch),
+                    &FieldKeyRow(StoredKey::keep(&key)),
+                );
                 self.fresh_keys.push(place);
                 key
             }
@@ -542,16 +658,25 @@ impl Cut {
 }
 
 /// The pseudonym of a record under a column selector. `None` if the selector names the record.
-pub(crate) fn pseudonym(relationship: &Relationship, selector: &Selector, record: &RecordPath) -> Option<Pseudonym> {
+pub(crate) fn pseudonym(
+    relationship: &Relationship,
+    selector: &Selector,
+    record: &RecordPath,
+) -> Option<Pseudonym> {
     match selector {
         Selector::Field(_) => None,
         Selector::Column { .. } => Some(relationship.pseudonym(record)),
     }
 }
 
-/// Clears the in-flight entries that the peer has acknowledged, up to sequence `through`. Returns their grants, which
-/// may now send more.
-pub fn arrived(tx: &mut Tx<'_>, relationship: &Relationship, through: u64, at: Timestamp) -> StoreResult<Vec<GrantId>> {
+/// Clears the in-flight entries that the peer has acknowledged, up to sequence `through`. Returns
+/// their grants, which may now send more.
+pub fn arrived(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    through: u64,
+    at: Timestamp,
+) -> StoreResult<Vec<GrantId>> {
     let mut grants = BTreeSet::new();
     let log = log::own(tx, relationship)?.log;
     for (key, flight) in tx.scan_all::<FlightRow>(&Key::flights_of(log))? {
@@ -571,7 +696,8 @@ pub fn arrived(tx: &mut Tx<'_>, relationship: &Relationship, through: u64, at: T
     Ok(grants.into_iter().collect())
 }
 
-/// Counts the fields that are due under these grants, up to `most`. Each unfinished column counts as one more.
+/// Counts the fields that are due under these grants, up to `most`. Each unfinished column counts
+/// as one more.
 pub(crate) fn count_due(tx: &Tx<'_>, grants: &[Grant], most: usize) -> StoreResult<u64> {
     let mut count = 0;
     for grant in grants.iter().filter(|grant| grant.is_active(tx.wall())) {

@@ -1,8 +1,8 @@
 //! The files into which a company downloaded its customers. Allod can't reach into them.
 //!
-//! A download is recorded before its file leaves, with everybody who is in it. It becomes due when one of them takes
-//! back or removes a value that it holds, when such a loan ends, or when one of them is erased. It stays listed until
-//! the company says that it has deleted the file.
+//! A download is recorded before its file leaves, with everybody who is in it. It becomes due when
+//! one of them takes back or removes a value that it holds, when such a loan ends, or when one of
+//! them is erased. It stays listed until the company says that it has deleted the file.
 
 use serde::{Deserialize, Serialize};
 
@@ -39,7 +39,8 @@ pub struct Download {
     pub id: DownloadId,
     pub file: String,
     pub at: Timestamp,
-    /// What its values were lent for. Without one it holds names and customer numbers, and no lent value.
+    /// What its values were lent for. Without one it holds names and customer numbers, and no lent
+    /// value.
     pub purpose: Option<Purpose>,
     /// How many customers it holds.
     pub people: u64,
@@ -62,7 +63,10 @@ impl Coded for Mark {}
 impl Download {
     fn all(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
         let (mut all, mut after) = (Vec::new(), None);
-        while let Some((key, download)) = tx.scan::<Self>(&Key::table(Table::Downloads), after.as_ref(), 1)?.pop() {
+        while let Some((key, download)) = tx
+            .scan::<Self>(&Key::table(Table::Downloads), after.as_ref(), 1)?
+            .pop()
+        {
             // This skips the rows of its people, which stand behind its own.
             after = Some(key.and(&[u8::MAX]));
             all.push(download);
@@ -75,15 +79,23 @@ impl Download {
         let mut fitting = Self::all(tx)?;
         fitting.retain(|download| is_named && download.id.long().starts_with(beginning));
         match fitting.len() {
-            0 => Err(Refusal::NoSuchCase { id: beginning.chars().take(64).collect(), verb: "downloads".into() }.into()),
+            0 => Err(Refusal::NoSuchCase {
+                id: beginning.chars().take(64).collect(),
+                verb: "downloads".into(),
+            }
+            .into()),
             1 => Ok(fitting.remove(0)),
-            _ => Err(Refusal::ambiguous(beginning, fitting.iter().map(|download| download.id.long())).into()),
+            _ => Err(Refusal::ambiguous(
+                beginning,
+                fitting.iter().map(|download| download.id.long()),
+            )
+            .into()),
         }
     }
 }
 
-/// Records that a customer is in a file, with the values of these selectors. `ends` is when the first of their loans
-/// ends.
+/// Records that a customer is in a file, with the values of these selectors. `ends` is when the
+/// first of their loans ends.
 pub(crate) fn add(
     tx: &mut Tx<'_>,
     id: DownloadId,
@@ -91,11 +103,23 @@ pub(crate) fn add(
     selectors: Vec<(GrantId, u16)>,
     ends: Option<Timestamp>,
 ) -> StepResult<()> {
-    let missing = || Refusal::NoSuchCase { id: id.long(), verb: "downloads".into() };
+    let missing = || Refusal::NoSuchCase {
+        id: id.long(),
+        verb: "downloads".into(),
+    };
     let download: Download = tx.get(&Key::download(id))?.ok_or_else(missing)?;
-    tx.put(&Key::download(id), &Download { people: download.people + 1, ..download });
+    tx.put(
+        &Key::download(id),
+        &Download {
+            people: download.people + 1,
+            ..download
+        },
+    );
     tx.put(&Key::download_person(id, person), &Mark);
-    tx.put(&Key::downloads_of(person).and(id.as_bytes()), &Rows(selectors));
+    tx.put(
+        &Key::downloads_of(person).and(id.as_bytes()),
+        &Rows(selectors),
+    );
     if let Some(ends) = ends {
         tx.put(&Key::download_due(id, ends, person), &Mark);
     }
@@ -104,7 +128,11 @@ pub(crate) fn add(
 
 /// Makes the files due that hold one of these selectors.
 pub(crate) fn ended(tx: &mut Tx<'_>, grant: &Grant, places: &[u16]) -> StoreResult<()> {
-    let holds = |rows: &Rows| rows.0.iter().any(|(id, place)| *id == grant.id && places.contains(place));
+    let holds = |rows: &Rows| {
+        rows.0
+            .iter()
+            .any(|(id, place)| *id == grant.id && places.contains(place))
+    };
     make_due(tx, grant.relationship, holds)
 }
 
@@ -113,12 +141,19 @@ pub(crate) fn erased(tx: &mut Tx<'_>, person: RelationshipId) -> StoreResult<()>
     make_due(tx, person, |_| true)
 }
 
-fn make_due(tx: &mut Tx<'_>, person: RelationshipId, holds: impl Fn(&Rows) -> bool) -> StoreResult<()> {
+fn make_due(
+    tx: &mut Tx<'_>,
+    person: RelationshipId,
+    holds: impl Fn(&Rows) -> bool,
+) -> StoreResult<()> {
     for (key, rows) in tx.scan::<Rows>(&Key::downloads_of(person), None, DOWNLOADS_MAX)? {
         if holds(&rows) {
             tx.delete(&key);
             // The earliest time, so that no clock that is set back hides it.
-            tx.put(&Key::download_due(key.last_id().into(), Timestamp::from_millis(0), person), &Mark);
+            tx.put(
+                &Key::download_due(key.last_id().into(), Timestamp::from_millis(0), person),
+                &Mark,
+            );
         }
     }
     Ok(())
@@ -151,9 +186,21 @@ impl Task for BeginDownload {
         Head::of(tx)?;
         Refusal::check_length("file", &file, FILE_MAX_BYTES)?;
         if Download::all(tx)?.len() >= DOWNLOADS_MAX {
-            return Err(Refusal::TooManyDownloads { most: DOWNLOADS_MAX as u64 }.into());
+            return Err(Refusal::TooManyDownloads {
+                most: DOWNLOADS_MAX as u64,
+            }
+            .into());
         }
-        tx.put(&Key::download(id), &Download { id, file, at: tx.wall(), purpose, people: 0 });
+        tx.put(
+            &Key::download(id),
+            &Download {
+                id,
+                file,
+                at: tx.wall(),
+                purpose,
+                people: 0,
+            },
+        );
         Ok(())
     }
 }
@@ -181,21 +228,28 @@ impl Task for ListDownloads {
         for download in Download::all(tx)? {
             // A person has at most two rows: the end of a loan, and a revocation.
             let rows = tx.scan_raw(&Key::download_dues(download.id), None, 2 * NAMED_MAX + 1)?;
-            let come = rows.iter().filter(|(key, _)| key.number(17) <= tx.wall().as_millis());
-            let mut due_for = Vec::from_iter(come.map(|(key, _)| RelationshipId::from_bytes(key.last_id())));
+            let come = rows
+                .iter()
+                .filter(|(key, _)| key.number(17) <= tx.wall().as_millis());
+            let mut due_for =
+                Vec::from_iter(come.map(|(key, _)| RelationshipId::from_bytes(key.last_id())));
             due_for.sort_unstable();
             due_for.dedup();
             let is_cut = due_for.len() > NAMED_MAX;
             due_for.truncate(NAMED_MAX);
-            views.push(DownloadView { download, due_for, is_cut });
+            views.push(DownloadView {
+                download,
+                due_for,
+                is_cut,
+            });
         }
         views.sort_by_key(|view| (view.due_for.is_empty(), std::cmp::Reverse(view.download.at)));
         Ok(views)
     }
 }
 
-/// Forgets a part of the download whose id begins so, because its file was deleted. Run it again until it returns
-/// `true`. The download stays listed until then.
+/// Forgets a part of the download whose id begins so, because its file was deleted. Run it again
+/// until it returns `true`. The download stays listed until then.
 #[derive(Debug)]
 pub struct ForgetDownload(pub String);
 

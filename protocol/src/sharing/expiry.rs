@@ -1,8 +1,9 @@
 //! Expiry of grants, on which lender and holder must agree even if a clock is wrong.
 //!
-//! If the lender's clock jumps past a grant's end, the lender destroys its keys for good while the holder still
-//! considers the grant active. The lender therefore announces the expiry in an entry. A holder that is too old to read
-//! that entry gets a revocation instead, if its own clock shows that it would keep reading.
+//! If the lender's clock jumps past a grant's end, the lender destroys its keys for good while the
+//! holder still considers the grant active. The lender therefore announces the expiry in an entry.
+//! A holder that is too old to read that entry gets a revocation instead, if its own clock shows
+//! that it would keep reading.
 
 use std::time::Duration;
 
@@ -35,14 +36,21 @@ const ENDS_AT_ONCE: usize = 64;
 const NEAR_ENOUGH: Duration = Duration::from_secs(30);
 
 /// Ends a grant of ours that has expired by our clock, and tells its holder.
-pub(crate) fn end(tx: &mut Tx<'_>, peer: &Relationship, grant: &mut Grant, end: Timestamp) -> StepResult<()> {
+pub(crate) fn end(
+    tx: &mut Tx<'_>,
+    peer: &Relationship,
+    grant: &mut Grant,
+    end: Timestamp,
+) -> StepResult<()> {
     close_expired(tx, peer, grant, end)?;
     tell(tx, peer, grant)
 }
 
 /// Tells the holder that a grant expired here, unless it has already confirmed the purge.
 fn tell(tx: &mut Tx<'_>, peer: &Relationship, grant: &mut Grant) -> StepResult<()> {
-    let Some(end) = grant.not_after.filter(|_| grant.purge == Purge::Awaited) else { return Ok(()) };
+    let Some(end) = grant.not_after.filter(|_| grant.purge == Purge::Awaited) else {
+        return Ok(());
+    };
     let own = log::own(tx, peer)?;
     match unless_too_old(log::append(tx, peer, &Expired { grant: grant.id }, None))? {
         Some(sequence) => {
@@ -55,19 +63,22 @@ fn tell(tx: &mut Tx<'_>, peer: &Relationship, grant: &mut Grant) -> StepResult<(
     Ok(())
 }
 
-/// Announces expiries that an earlier release did not announce. Only grants whose end is still in the future by the
-/// corrected clock matter.
+/// Announces expiries that an earlier release did not announce. Only grants whose end is still in
+/// the future by the corrected clock matter.
 pub(crate) fn tell_early_ends(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
     for mut grant in Grant::with(tx, peer.id)? {
-        if grant.direction == Direction::Given && grant.revoked_in.is_none() && grant.ended_early(tx.wall()) {
+        if grant.direction == Direction::Given
+            && grant.revoked_in.is_none()
+            && grant.ended_early(tx.wall())
+        {
             tell(tx, peer, &mut grant)?;
         }
     }
     Ok(())
 }
 
-/// Settles the grants that have expired by our clock only. `relied_on` is the time of the peer's head that we trust,
-/// and `shown` is the time that the peer's clock has just shown.
+/// Settles the grants that have expired by our clock only. `relied_on` is the time of the peer's
+/// head that we trust, and `shown` is the time that the peer's clock has just shown.
 pub(crate) fn confirm(
     tx: &mut Tx<'_>,
     peer: &Relationship,
@@ -86,7 +97,13 @@ pub(crate) fn confirm(
             }
             Some(_) if end > relied_on => continue,
             Some(mut grant) if grant.ended.is_none() => {
-                holding::drop_all(tx, peer, &mut grant, Ended::Expired { at: end }, Announce::Tell)?;
+                holding::drop_all(
+                    tx,
+                    peer,
+                    &mut grant,
+                    Ended::Expired { at: end },
+                    Announce::Tell,
+                )?;
             }
             Some(_) | None => {}
         }
@@ -95,15 +112,19 @@ pub(crate) fn confirm(
     Ok(())
 }
 
-/// Ends a grant of ours that the holder has dropped entirely because it expired there. Our own clock may have been set
-/// back since.
+/// Ends a grant of ours that the holder has dropped entirely because it expired there. Our own
+/// clock may have been set back since.
 pub(crate) fn ended_there(
     tx: &mut Tx<'_>,
     peer: &Relationship,
     grant: &mut Grant,
     (dropped, at): (&[u16], Timestamp),
 ) -> StepResult<()> {
-    let is_whole = grant.ended.is_none() && grant.live_selectors().iter().all(|place| dropped.contains(place));
+    let is_whole = grant.ended.is_none()
+        && grant
+            .live_selectors()
+            .iter()
+            .all(|place| dropped.contains(place));
     match grant.not_after.filter(|end| is_whole && *end <= at) {
         Some(end) => close_expired(tx, peer, grant, end),
         None => Ok(()),
@@ -116,19 +137,40 @@ impl EntryHandler for Expired {
     const AFTER_END: AfterEnd = AfterEnd::Counts;
 
     fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Grant>> {
-        Ok(Grant::find_as(tx, peer.id, self.grant, Direction::Held)?.filter(|grant| grant.not_after.is_some()))
+        Ok(Grant::find_as(tx, peer.id, self.grant, Direction::Held)?
+            .filter(|grant| grant.not_after.is_some()))
     }
 
-    fn apply(_: &Authorized<Self>, mut grant: Grant, peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
+    fn apply(
+        _: &Authorized<Self>,
+        mut grant: Grant,
+        peer: &mut Relationship,
+        tx: &mut Tx<'_>,
+    ) -> StepResult<()> {
         if let Some(end) = grant.not_after.filter(|_| grant.ended.is_none()) {
-            holding::drop_all(tx, peer, &mut grant, Ended::Expired { at: end.min(tx.wall()) }, Announce::Tell)?;
+            holding::drop_all(
+                tx,
+                peer,
+                &mut grant,
+                Ended::Expired {
+                    at: end.min(tx.wall()),
+                },
+                Announce::Tell,
+            )?;
         }
         Ok(())
     }
 
     fn line(&self, names: &Names<'_, '_>) -> StoreResult<LogLine> {
-        let live = names.case::<Grant>(self.grant)?.map(|grant| grant.live_selectors()).filter(|live| !live.is_empty());
-        names.of_grant("log-expired", self.grant, live.unwrap_or_else(|| (0..).take(SELECTORS_MAX).collect()))
+        let live = names
+            .case::<Grant>(self.grant)?
+            .map(|grant| grant.live_selectors())
+            .filter(|live| !live.is_empty());
+        names.of_grant(
+            "log-expired",
+            self.grant,
+            live.unwrap_or_else(|| (0..).take(SELECTORS_MAX).collect()),
+        )
     }
 
     fn concerns(&self, grant: GrantId) -> bool {

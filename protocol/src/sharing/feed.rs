@@ -1,8 +1,9 @@
 //! A company's feed, which says who changed and never what.
 //!
-//! Each customer has one row. It moves to the end in the step that changes their loans, values, requests or state, so
-//! the feed never grows beyond the customers and never expires. A reader keeps a [`Cursor`], fetches the people after
-//! it, and makes its copy equal. [`super::systems`] holds back the confirmation of a purge until that has happened.
+//! Each customer has one row. It moves to the end in the step that changes their loans, values,
+//! requests or state, so the feed never grows beyond the customers and never expires. A reader
+//! keeps a [`Cursor`], fetches the people after it, and makes its copy equal. [`super::systems`]
+//! holds back the confirmation of a purge until that has happened.
 
 pub mod positions;
 
@@ -51,8 +52,15 @@ impl FromStr for Cursor {
 
     fn from_str(text: &str) -> Result<Self, Refusal> {
         let number = u128::from_str_radix(text, 16).map_err(|_| Refusal::BadCursor {})?;
-        let cursor = Self { era: (number >> 64) as u32, position: number as u64 };
-        if cursor.to_string() == text { Ok(cursor) } else { Err(Refusal::BadCursor {}) }
+        let cursor = Self {
+            era: (number >> 64) as u32,
+            position: number as u64,
+        };
+        if cursor.to_string() == text {
+            Ok(cursor)
+        } else {
+            Err(Refusal::BadCursor {})
+        }
     }
 }
 
@@ -93,7 +101,10 @@ impl Head {
     }
 
     pub(crate) fn at(&self, position: u64) -> Cursor {
-        Cursor { position, ..self.last }
+        Cursor {
+            position,
+            ..self.last
+        }
     }
 }
 
@@ -110,7 +121,11 @@ impl Coded for Listed {}
 
 /// Moves a customer to the end of the feed. In a person's home it does nothing.
 pub(crate) fn moved(tx: &mut Tx<'_>, person: RelationshipId) -> StoreResult<()> {
-    if about::is_companys(tx)? { list(tx, person) } else { Ok(()) }
+    if about::is_companys(tx)? {
+        list(tx, person)
+    } else {
+        Ok(())
+    }
 }
 
 /// Puts a customer at the end of the feed.
@@ -121,15 +136,33 @@ pub fn list(tx: &mut Tx<'_>, person: RelationshipId) -> StoreResult<()> {
     }
     head.last.position += 1;
     tx.put_raw(&Key::feed(head.last.position, person), Vec::new());
-    tx.put(&Key::listed(person), &Listed { position: head.last.position, at: tx.wall(), renewed_from: None });
+    tx.put(
+        &Key::listed(person),
+        &Listed {
+            position: head.last.position,
+            at: tx.wall(),
+            renewed_from: None,
+        },
+    );
     head.save(tx);
     Ok(())
 }
 
 /// The people after a position, each with their own.
-pub(crate) fn after(tx: &Tx<'_>, position: u64, limit: usize) -> StoreResult<Vec<(u64, RelationshipId)>> {
-    let rows = tx.scan_raw(&Key::table(Table::Feed), Some(&last_key_at(position)), limit)?;
-    Ok(rows.iter().map(|(key, _)| (key.number(1), RelationshipId::from_bytes(key.last_id()))).collect())
+pub(crate) fn after(
+    tx: &Tx<'_>,
+    position: u64,
+    limit: usize,
+) -> StoreResult<Vec<(u64, RelationshipId)>> {
+    let rows = tx.scan_raw(
+        &Key::table(Table::Feed),
+        Some(&last_key_at(position)),
+        limit,
+    )?;
+    Ok(rows
+        .iter()
+        .map(|(key, _)| (key.number(1), RelationshipId::from_bytes(key.last_id())))
+        .collect())
 }
 
 /// How many people are after a position. It stops at `limit`.
@@ -156,8 +189,8 @@ pub struct FeedPage {
     pub people: Vec<(RelationshipId, Option<String>)>,
     /// Where to go on.
     pub cursor: Cursor,
-    /// Whether the cursor was old. People who joined after a restored backup are then listed no more, so a reader must
-    /// drop everybody whom it does not meet again.
+    /// Whether the cursor was old. People who joined after a restored backup are then listed no
+    /// more, so a reader must drop everybody whom it does not meet again.
     pub is_restarted: bool,
 }
 
@@ -174,7 +207,11 @@ impl Task for ReadFeed {
             cursor.position = position;
             people.push((person, Chosen::of(tx, person)?.number()));
         }
-        Ok(FeedPage { people, cursor, is_restarted: self.after != known })
+        Ok(FeedPage {
+            people,
+            cursor,
+            is_restarted: self.after != known,
+        })
     }
 }
 
@@ -190,7 +227,11 @@ impl Task for ListMoved {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let head = Head::of(tx)?;
-        let from = if head.knows(self.after) { self.after.position } else { 0 };
+        let from = if head.knows(self.after) {
+            self.after.position
+        } else {
+            0
+        };
         let page = after(tx, from, self.limit)?;
         let cursor = head.at(page.last().map_or(from, |(position, _)| *position));
         Ok((page.into_iter().map(|(_, person)| person).collect(), cursor))
@@ -210,13 +251,16 @@ impl Task for FindPerson {
     fn run(self, tx: &mut Tx<'_>) -> StepResult<RelationshipId> {
         match RelationshipId::whole(&self.0) {
             Some(person) if tx.has(&Key::listed(person))? => Ok(person),
-            _ => Err(Refusal::NoPerson { id: self.0.chars().take(64).collect() }.into()),
+            _ => Err(Refusal::NoPerson {
+                id: self.0.chars().take(64).collect(),
+            }
+            .into()),
         }
     }
 }
 
-/// Lists the people of the feed in the order of their ids, each with their customer number, their state, and whether
-/// a restore has paused their values.
+/// Lists the people of the feed in the order of their ids, each with their customer number, their
+/// state, and whether a restore has paused their values.
 #[derive(Debug)]
 pub struct ListPeople {
     /// Only those who have this number.
@@ -236,13 +280,22 @@ impl Task for ListPeople {
                 // Each customer's last deed stands behind their row.
                 let (after, most) = (self.after.map(Key::last_deed), self.limit.saturating_mul(2));
                 let rows = tx.scan_raw(&Key::table(Table::Listed), after.as_ref(), most)?;
-                let mut ids = Vec::from_iter(rows.iter().map(|(key, _)| RelationshipId::from_bytes(key.sixteen(0))));
+                let mut ids = Vec::from_iter(
+                    rows.iter()
+                        .map(|(key, _)| RelationshipId::from_bytes(key.sixteen(0))),
+                );
                 ids.dedup();
                 ids
             }
         };
-        let (ids, mut people) = (ids.into_iter().filter(|id| Some(*id) > self.after), Vec::new());
-        tx.prefetch([Table::Chosen, Table::Relationships], ids.clone().take(self.limit))?;
+        let (ids, mut people) = (
+            ids.into_iter().filter(|id| Some(*id) > self.after),
+            Vec::new(),
+        );
+        tx.prefetch(
+            [Table::Chosen, Table::Relationships],
+            ids.clone().take(self.limit),
+        )?;
         for id in ids {
             if people.len() == self.limit {
                 break;
@@ -284,7 +337,8 @@ pub struct Activity {
 
 impl Coded for Activity {}
 
-/// Notes what a customer did, and moves them to the end of the feed. In a person's home it does nothing.
+/// Notes what a customer did, and moves them to the end of the feed. In a person's home it does
+/// nothing.
 pub(crate) fn did(
     tx: &mut Tx<'_>,
     person: RelationshipId,
@@ -299,10 +353,19 @@ pub(crate) fn did(
         return Ok(());
     }
     list(tx, person)?;
-    let mut activity = Activity { person, deed, selectors, at: tx.wall() };
+    let mut activity = Activity {
+        person,
+        deed,
+        selectors,
+        at: tx.wall(),
+    };
     let newest = tx.scan::<Activity>(&Key::table(Table::Activity), None, LOOKED_THROUGH)?;
     let mut head = Head::find(tx)?.unwrap_or_default();
-    let last = |deed| newest.iter().find(|(_, one)| (one.person, one.deed) == (person, deed));
+    let last = |deed| {
+        newest
+            .iter()
+            .find(|(_, one)| (one.person, one.deed) == (person, deed))
+    };
     // What was lent and then taken back must not be told as lent now, nor the other way round.
     let undone = match deed {
         ActivityKind::Lent => last(ActivityKind::TookBack),
@@ -313,7 +376,10 @@ pub(crate) fn did(
     let key = match same {
         Some((key, earlier)) => {
             if earlier.at.day() == activity.at.day() && undone_at <= Some(earlier.at) {
-                let others = earlier.selectors.into_iter().filter(|one| !activity.selectors.contains(one));
+                let others = earlier
+                    .selectors
+                    .into_iter()
+                    .filter(|one| !activity.selectors.contains(one));
                 activity.selectors = others.chain(activity.selectors.clone()).collect();
             }
             key
@@ -358,9 +424,18 @@ mod tests {
 
     #[test]
     fn a_cursor_has_one_spelling() {
-        let cursor = Cursor { era: 0xab, position: 7 };
+        let cursor = Cursor {
+            era: 0xab,
+            position: 7,
+        };
         assert_eq!(cursor.to_string().parse(), Ok(cursor));
-        for text in ["", "7", "+00000ab0000000000000007", "000000AB0000000000000007", "1000000ab0000000000000007"] {
+        for text in [
+            "",
+            "7",
+            "+00000ab0000000000000007",
+            "000000AB0000000000000007",
+            "1000000ab0000000000000007",
+        ] {
             assert_eq!(text.parse::<Cursor>(), Err(Refusal::BadCursor {}), "{text}");
         }
     }

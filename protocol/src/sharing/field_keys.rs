@@ -27,7 +27,8 @@ pub(crate) struct FieldKeyRow(pub(crate) StoredKey);
 
 impl Coded for FieldKeyRow {}
 
-/// Encodes keys as a plaintext payload, which the log then seals. The keys that are passed in are wiped.
+/// Encodes keys as a plaintext payload, which the log then seals. The keys that are passed in are
+/// wiped.
 pub(crate) fn keys_payload(keys: Vec<[u8; 32]>) -> allod_crypto::Zeroizing<Vec<u8>> {
     let mut payload = KeysPayload { keys };
     let bytes = allod_crypto::Zeroizing::new(payload.encode());
@@ -52,14 +53,22 @@ pub(crate) fn send_keys(
     if names.is_empty() {
         return Ok(());
     }
-    let body = KeysChanged { grant: grant.id, keys: names };
+    let body = KeysChanged {
+        grant: grant.id,
+        keys: names,
+    };
     let payload = keys_payload(keys);
     let sequence = log::append(tx, relationship, &body, Some(&payload))?;
     Ok(flight::note_flight(tx, relationship, grant, sequence)?)
 }
 
-/// Begins the next epoch of a grant's live selectors, and sends their fresh keys in one entry. Returns the selectors.
-pub(crate) fn next_epoch(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant) -> StepResult<Vec<u16>> {
+/// Begins the next epoch of a grant's live selectors, and sends their fresh keys in one entry.
+/// Returns the selectors.
+pub(crate) fn next_epoch(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    grant: &mut Grant,
+) -> StepResult<Vec<u16>> {
     let places = grant.live_selectors();
     destroy_keys(tx, grant.scoped(), &places)?;
     for place in &places {
@@ -75,7 +84,11 @@ pub(crate) fn next_epoch(tx: &mut Tx<'_>, relationship: &Relationship, grant: &m
     Ok(places)
 }
 
-pub(crate) fn destroy_keys(tx: &mut Tx<'_>, grant: Scoped<GrantId>, places: &[u16]) -> StoreResult<()> {
+pub(crate) fn destroy_keys(
+    tx: &mut Tx<'_>,
+    grant: Scoped<GrantId>,
+    places: &[u16],
+) -> StoreResult<()> {
     let prefix = match places {
         [place] => Key::field_keys_of(grant, *place),
         _ => Key::table(Table::FieldKeys).and(grant.as_bytes()),
@@ -88,12 +101,25 @@ pub(crate) fn destroy_keys(tx: &mut Tx<'_>, grant: Scoped<GrantId>, places: &[u1
     Ok(())
 }
 
-pub(crate) fn field_key(tx: &Tx<'_>, grant: Scoped<GrantId>, place: u16, epoch: u32) -> StoreResult<Option<SecretKey>> {
-    Ok(tx.get::<FieldKeyRow>(&Key::field_key(grant, place, epoch))?.map(|row| row.0.key()))
+pub(crate) fn field_key(
+    tx: &Tx<'_>,
+    grant: Scoped<GrantId>,
+    place: u16,
+    epoch: u32,
+) -> StoreResult<Option<SecretKey>> {
+    Ok(tx
+        .get::<FieldKeyRow>(&Key::field_key(grant, place, epoch))?
+        .map(|row| row.0.key()))
 }
 
-/// Destroys a single field's keys from before `epoch`. Such a field has only one cell, so nothing needs them any more.
-pub(crate) fn destroy_older_keys(tx: &mut Tx<'_>, grant: Scoped<GrantId>, place: u16, epoch: u32) -> StoreResult<()> {
+/// Destroys a single field's keys from before `epoch`. Such a field has only one cell, so nothing
+/// needs them any more.
+pub(crate) fn destroy_older_keys(
+    tx: &mut Tx<'_>,
+    grant: Scoped<GrantId>,
+    place: u16,
+    epoch: u32,
+) -> StoreResult<()> {
     if epoch == 0 {
         return Ok(());
     }

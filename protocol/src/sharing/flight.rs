@@ -25,25 +25,47 @@ pub(crate) struct FlightRow {
 impl Coded for FlightRow {}
 
 /// Records that an entry carries a payload of this grant, until the peer acknowledges it.
-pub fn note_flight(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant, sequence: u64) -> StoreResult<()> {
+pub fn note_flight(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    grant: &mut Grant,
+    sequence: u64,
+) -> StoreResult<()> {
     grant.unacknowledged.push(sequence);
     let log = log::own(tx, relationship)?.log;
     tx.put(&Key::flight(log, sequence), &FlightRow { grant: grant.id });
     Ok(())
 }
 
-/// The open grants with a payload in flight that may hold a record about one of these. Records about single peers cost
-/// only a look at the grants of those peers.
-pub(crate) fn under_way(tx: &Tx<'_>, about: impl IntoIterator<Item = Whose>) -> StoreResult<Vec<Grant>> {
-    let single = |whose| if let Whose::Peer(peer) = whose { Some(peer) } else { None };
+/// The open grants with a payload in flight that may hold a record about one of these. Records
+/// about single peers cost only a look at the grants of those peers.
+pub(crate) fn under_way(
+    tx: &Tx<'_>,
+    about: impl IntoIterator<Item = Whose>,
+) -> StoreResult<Vec<Grant>> {
+    let single = |whose| {
+        if let Whose::Peer(peer) = whose {
+            Some(peer)
+        } else {
+            None
+        }
+    };
     let mut grants = Vec::new();
-    if let Some(peers) = about.into_iter().map(single).collect::<Option<BTreeSet<_>>>() {
+    if let Some(peers) = about
+        .into_iter()
+        .map(single)
+        .collect::<Option<BTreeSet<_>>>()
+    {
         for peer in peers {
             grants.extend(Grant::open_with(tx, peer)?);
         }
     } else {
         let flights = tx.scan_all::<FlightRow>(&Key::table(Table::Flights))?;
-        for id in flights.into_iter().map(|(_, flight)| flight.grant).collect::<BTreeSet<_>>() {
+        for id in flights
+            .into_iter()
+            .map(|(_, flight)| flight.grant)
+            .collect::<BTreeSet<_>>()
+        {
             if let Some(ShownRow { relationship, .. }) = tx.get(&Key::grant_id(id))? {
                 grants.extend(Grant::find(tx, relationship, id)?);
             }
@@ -53,7 +75,8 @@ pub(crate) fn under_way(tx: &Tx<'_>, about: impl IntoIterator<Item = Whose>) -> 
     Ok(grants)
 }
 
-/// Drops the oldest unfetched answers to live reads, so that one more fits. Their reader has stopped waiting.
+/// Drops the oldest unfetched answers to live reads, so that one more fits. Their reader has
+/// stopped waiting.
 pub(crate) fn make_room_for_an_answer(
     tx: &mut Tx<'_>,
     relationship: &Relationship,

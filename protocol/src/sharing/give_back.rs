@@ -1,7 +1,7 @@
 //! Lets a holder end a grant, by giving back a loan or refusing a company's gift.
 //!
-//! `GaveBack` ends the grant on both sides. `Purged` follows once the holder's keys and cells are gone, as after a
-//! revocation.
+//! `GaveBack` ends the grant on both sides. `Purged` follows once the holder's keys and cells are
+//! gone, as after a revocation.
 
 use crate::{
     model::{id::GrantId, limits::SELECTORS_MAX, refusal::Refusal},
@@ -32,7 +32,10 @@ pub(crate) fn held(tx: &Tx<'_>, beginning: &str) -> StepResult<Grant> {
     let grant = Grant::named(tx, beginning)?;
     match grant.direction {
         Direction::Held => Ok(grant),
-        Direction::Given => Err(Refusal::OwnGrant { id: grant.shown.to_string() }.into()),
+        Direction::Given => Err(Refusal::OwnGrant {
+            id: grant.shown.to_string(),
+        }
+        .into()),
     }
 }
 
@@ -52,7 +55,9 @@ fn end_here(tx: &mut Tx<'_>, peer: &Relationship, grant: &mut Grant) -> StoreRes
 
 /// Refuses a newly received grant if it is an unwanted gift. None of its values is ever opened.
 pub(crate) fn refuse_unwanted(tx: &mut Tx<'_>, peer: &Relationship, id: GrantId) -> StepResult<()> {
-    let Some(mut grant) = Grant::find_as(tx, peer.id, id, Direction::Held)? else { return Ok(()) };
+    let Some(mut grant) = Grant::find_as(tx, peer.id, id, Direction::Held)? else {
+        return Ok(());
+    };
     if !acceptance::is_unwanted(tx, &grant)? {
         return Ok(());
     }
@@ -67,14 +72,21 @@ pub(crate) fn refuse_unwanted(tx: &mut Tx<'_>, peer: &Relationship, id: GrantId)
     }
 }
 
-/// Resends `GaveBack` and `Purged` for a grant that we gave back, when a restored lender still lists it as open.
+/// Resends `GaveBack` and `Purged` for a grant that we gave back, when a restored lender still
+/// lists it as open.
 pub(crate) fn repeat(tx: &mut Tx<'_>, peer: &Relationship, grant: &Grant) -> StepResult<()> {
     if grant.direction != Direction::Held || !grant.given_back {
         return Ok(());
     }
     log::append(tx, peer, &GaveBack { grant: grant.id }, None)?;
     let selectors = (0..).take(grant.selectors.len()).collect();
-    Job::Purge { relationship: peer.id, grant: grant.id, selectors, announce: Announce::Tell }.start(tx);
+    Job::Purge {
+        relationship: peer.id,
+        grant: grant.id,
+        selectors,
+        announce: Announce::Tell,
+    }
+    .start(tx);
     Ok(())
 }
 
@@ -87,7 +99,12 @@ impl EntryHandler for GaveBack {
         Grant::find_as(tx, peer.id, self.grant, Direction::Given)
     }
 
-    fn apply(_: &Authorized<Self>, mut grant: Grant, peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
+    fn apply(
+        _: &Authorized<Self>,
+        mut grant: Grant,
+        peer: &mut Relationship,
+        tx: &mut Tx<'_>,
+    ) -> StepResult<()> {
         suspended::end(tx, &grant, |_| true)?;
         if grant.can_be_taken_back() {
             let places = grant.live_selectors();

@@ -2,10 +2,10 @@
 //!
 //! The lender uses [`super::lending`] and [`super::revocation`], and the holder [`super::holding`].
 //!
-//! The states are `Active -> Expired | Revoked`. An ended grant never becomes active again: lending again makes a new
-//! grant with fresh keys. An expired grant can still be revoked until its holder confirms the purge, since the holder's
-//! clock may be behind. Revoking stops future reads. It cannot undo past ones, and no text in this project may suggest
-//! that it does.
+//! The states are `Active -> Expired | Revoked`. An ended grant never becomes active again: lending
+//! again makes a new grant with fresh keys. An expired grant can still be revoked until its holder
+//! confirms the purge, since the holder's clock may be behind. Revoking stops future reads. It
+//! cannot undo past ones, and no text in this project may suggest that it does.
 
 use std::time::Duration;
 
@@ -68,22 +68,27 @@ pub struct Grant {
     pub last_use: Option<Timestamp>,
     pub uses: u64,
     pub reads: ReadCount,
-    /// The id that people see. It differs from `id` only if the peer chose an id that was already in use here.
+    /// The id that people see. It differs from `id` only if the peer chose an id that was already
+    /// in use here.
     pub shown: GrantId,
     /// The position in our log of its newest `Revoked` entry, or of its `Expired` entry.
     pub revoked_in: Option<(LogId, u64)>,
-    /// Ended selectors that the holder did not list after a restore. A `Purged` for them might never arrive.
+    /// Ended selectors that the holder did not list after a restore. A `Purged` for them might
+    /// never arrive.
     pub lost: Vec<u16>,
     /// The gift counter when the grant began. Its `*` covers no later gifts.
     pub gifts_before: u64,
     /// Whether its holder ended it.
     pub given_back: bool,
     pub kept: Kept,
-    /// When we last left a head at a market that renews its lease. The holder may have taken it without a word.
+    /// When we last left a head at a market that renews its lease. The holder may have taken it
+    /// without a word.
     pub posted_at: Option<Timestamp>,
-    /// Whether its `*` covers only the fields that were given one by one, each with its record and recipient.
+    /// Whether its `*` covers only the fields that were given one by one, each with its record and
+    /// recipient.
     pub is_record_by_record: bool,
-    /// Orders the grants that we hold as their lender's log does. It is 0 in the rows of earlier releases.
+    /// Orders the grants that we hold as their lender's log does. It is 0 in the rows of earlier
+    /// releases.
     pub order: u64,
     /// Those to whom the holder may hand some of it.
     pub recipients: Vec<Recipient>,
@@ -113,8 +118,8 @@ pub struct Lent {
 }
 
 impl Lent {
-    /// Moves to the next epoch, stopping at [`EPOCH_MAX`]. Only a holder that lies about epochs can cause that limit to
-    /// be reached.
+    /// Moves to the next epoch, stopping at [`EPOCH_MAX`]. Only a holder that lies about epochs can
+    /// cause that limit to be reached.
     pub(crate) fn begin_epoch(&mut self) {
         self.epoch = EPOCH_MAX.min(self.epoch.saturating_add(1));
     }
@@ -162,7 +167,12 @@ impl Coded for FollowerRow {}
 
 impl Grant {
     pub(crate) fn new(relationship: RelationshipId, direction: Direction, body: Granted) -> Self {
-        let lent = |selector| Lent { selector, taken_back: None, purged: false, epoch: 0 };
+        let lent = |selector| Lent {
+            selector,
+            taken_back: None,
+            purged: false,
+            epoch: 0,
+        };
         Self {
             id: body.grant,
             shown: body.grant,
@@ -231,7 +241,11 @@ impl Grant {
         Granted {
             grant: self.id,
             ask: self.ask,
-            selectors: self.selectors.iter().map(|lent| lent.selector.clone()).collect(),
+            selectors: self
+                .selectors
+                .iter()
+                .map(|lent| lent.selector.clone())
+                .collect(),
             purpose: self.purpose.clone(),
             mode: self.mode,
             not_before: self.not_before,
@@ -244,7 +258,13 @@ impl Grant {
 
     /// The extras of its log entry.
     pub(crate) fn extras(&self) -> Extras {
-        Extras::of(recipients::extra(&self.recipients, self.selectors.iter().map(|lent| &lent.selector)).as_ref())
+        Extras::of(
+            recipients::extra(
+                &self.recipients,
+                self.selectors.iter().map(|lent| &lent.selector),
+            )
+            .as_ref(),
+        )
     }
 
     /// The recipient of this name, if the grant names one.
@@ -252,10 +272,14 @@ impl Grant {
         self.recipients.iter().find(|one| one.name == name)
     }
 
-    /// Notes that the selector at `place` was handed to a recipient. Returns whether the grant allows that.
+    /// Notes that the selector at `place` was handed to a recipient. Returns whether the grant
+    /// allows that.
     pub(crate) fn note_passed(&mut self, name: &str, place: u16, at: Timestamp) -> bool {
         let selector = self.selector(place).clone();
-        let named = self.recipients.iter_mut().find(|one| one.name == name && one.selectors.contains(&selector));
+        let named = self
+            .recipients
+            .iter_mut()
+            .find(|one| one.name == name && one.selectors.contains(&selector));
         let Some(recipient) = named else { return false };
         if !recipient.passed.contains(&selector) {
             recipient.passed.push(selector);
@@ -275,8 +299,8 @@ impl Grant {
         self.direction == Direction::Given && self.is_active(now)
     }
 
-    /// Whether revoking would change anything: it is active, or it expired by our clock and the holder has not
-    /// confirmed the purge.
+    /// Whether revoking would change anything: it is active, or it expired by our clock and the
+    /// holder has not confirmed the purge.
     #[must_use]
     pub(crate) fn can_be_taken_back(&self) -> bool {
         match self.ended {
@@ -286,8 +310,8 @@ impl Grant {
         }
     }
 
-    /// The version for the next cells. It counts this grant's deliveries, because a record's own versions would reveal
-    /// how often its other fields changed.
+    /// The version for the next cells. It counts this grant's deliveries, because a record's own
+    /// versions would reveal how often its other fields changed.
     pub(crate) fn next_version(&self) -> u64 {
         match self.mode {
             Mode::Follow | Mode::Give => self.delivered_through + 1,
@@ -313,7 +337,10 @@ impl Grant {
 
     /// The selectors at places that are known to exist.
     pub(crate) fn selectors_at(&self, places: &[u16]) -> Vec<Selector> {
-        places.iter().map(|place| self.selector(*place).clone()).collect()
+        places
+            .iter()
+            .map(|place| self.selector(*place).clone())
+            .collect()
     }
 
     /// The associated data that a cell of the selector at `place` is bound to.
@@ -324,16 +351,34 @@ impl Grant {
         record: Option<Pseudonym>,
         (epoch, version): (u32, u64),
     ) -> CellPlace<'a> {
-        let log = if self.direction == Direction::Given { peer.my_log } else { peer.their_log };
+        let log = if self.direction == Direction::Given {
+            peer.my_log
+        } else {
+            peer.their_log
+        };
         let (selector, agreement) = (self.selector(place), &self.agreement);
-        CellPlace { relationship: &peer.tag, log, grant: self.id, selector, record, epoch, version, agreement }
+        CellPlace {
+            relationship: &peer.tag,
+            log,
+            grant: self.id,
+            selector,
+            record,
+            epoch,
+            version,
+            agreement,
+        }
     }
 
     /// The indexes of all selectors that have not been taken back.
     #[must_use]
     pub fn live_selectors(&self) -> Vec<u16> {
-        let live = self.selectors.iter().enumerate().filter(|(_, lent)| lent.taken_back.is_none());
-        live.map(|(place, _)| u16::try_from(place).expect("selectors are capped")).collect()
+        let live = self
+            .selectors
+            .iter()
+            .enumerate()
+            .filter(|(_, lent)| lent.taken_back.is_none());
+        live.map(|(place, _)| u16::try_from(place).expect("selectors are capped"))
+            .collect()
     }
 
     /// The lease, where there is one.
@@ -342,13 +387,21 @@ impl Grant {
         self.lease_ms.map(Duration::from_millis)
     }
 
-    /// The grant as users see it. `heard` describes the lender's newest head: its time, and until when it may be relied
-    /// on.
+    /// The grant as users see it. `heard` describes the lender's newest head: its time, and until
+    /// when it may be relied on.
     #[must_use]
-    pub fn view(&self, peer: &str, now: Timestamp, heard: Option<(Timestamp, Timestamp)>) -> GrantView {
+    pub fn view(
+        &self,
+        peer: &str,
+        now: Timestamp,
+        heard: Option<(Timestamp, Timestamp)>,
+    ) -> GrantView {
         let state = self.state(now);
         let selectors = |taken: bool| {
-            let chosen = self.selectors.iter().filter(|lent| lent.taken_back.is_some() == taken);
+            let chosen = self
+                .selectors
+                .iter()
+                .filter(|lent| lent.taken_back.is_some() == taken);
             chosen.map(|lent| lent.selector.clone()).collect::<Vec<_>>()
         };
         let (live, taken_back) = (selectors(false), selectors(true));
@@ -366,11 +419,17 @@ impl Grant {
             until: self.not_after,
             lease_until: self.lease_until(heard),
             state,
-            ended_at: self.ended_at().or(self.not_after.filter(|_| state == GrantState::Expired)),
+            ended_at: self
+                .ended_at()
+                .or(self.not_after.filter(|_| state == GrantState::Expired)),
             given_back: self.given_back,
             ended_early: self.ended_early(now),
             // A gift only loses its keys, and users must not conclude that its values are gone.
-            purge: if self.mode == Mode::Give { Purge::None } else { self.purge },
+            purge: if self.mode == Mode::Give {
+                Purge::None
+            } else {
+                self.purge
+            },
             purged_at: self.purged_at.filter(|_| self.mode != Mode::Give),
             unconfirmed: (self.mode != Mode::Give && self.is_lost()).then_some(Unconfirmed::Lost),
             delivery: None,
@@ -384,7 +443,8 @@ impl Grant {
     /// When it ended, if it did.
     #[must_use]
     pub fn ended_at(&self) -> Option<Timestamp> {
-        self.ended.map(|(Ended::Revoked { at } | Ended::Expired { at })| at)
+        self.ended
+            .map(|(Ended::Revoked { at } | Ended::Expired { at })| at)
     }
 
     /// Whether it expired by our clock, and the clock has since been set back to before its end.
@@ -396,11 +456,13 @@ impl Grant {
     /// Whether it has ended and its holder has confirmed dropping all of it.
     #[must_use]
     pub fn is_dropped(&self) -> bool {
-        self.mode != Mode::Give && self.ended.is_some() && self.selectors.iter().all(|lent| lent.purged)
+        self.mode != Mode::Give
+            && self.ended.is_some()
+            && self.selectors.iter().all(|lent| lent.purged)
     }
 
-    /// The grant as `access` shows it for one field. If the field is no longer lent it appears as ended, since the
-    /// holder may remember the value. None if the holder never had the field.
+    /// The grant as `access` shows it for one field. If the field is no longer lent it appears as
+    /// ended, since the holder may remember the value. None if the holder never had the field.
     #[must_use]
     pub(crate) fn as_holding(&self, path: &FieldPath, now: Timestamp) -> Option<Self> {
         if self.is_active(now) && covers(self, path) {
@@ -408,17 +470,25 @@ impl Grant {
         }
         let had = self.direction == Direction::Given && self.delivered_through > 0;
         let mut rest = self.clone();
-        rest.selectors.retain(|lent| had && lent.selector.covers(path));
-        rest.recipients = recipients::of_selectors(&self.recipients, rest.selectors.iter().map(|lent| &lent.selector));
+        rest.selectors
+            .retain(|lent| had && lent.selector.covers(path));
+        rest.recipients = recipients::of_selectors(
+            &self.recipients,
+            rest.selectors.iter().map(|lent| &lent.selector),
+        );
         // A selector that was revoked before the grant ended keeps its own date.
-        let taken_back = rest.selectors.iter().map(|lent| lent.taken_back).collect::<Option<Vec<_>>>();
+        let taken_back = rest
+            .selectors
+            .iter()
+            .map(|lent| lent.taken_back)
+            .collect::<Option<Vec<_>>>();
         let taken_back = taken_back.and_then(|times| times.into_iter().max());
         rest.ended = taken_back.map(|at| Ended::Revoked { at }).or(rest.ended);
         (!rest.selectors.is_empty()).then_some(rest)
     }
 
-    /// Until when an honest holder may read its copy without a new head; [`Timestamp::NEVER`] if there is no limit.
-    /// None if it keeps no copy or has never synced.
+    /// Until when an honest holder may read its copy without a new head; [`Timestamp::NEVER`] if
+    /// there is no limit. None if it keeps no copy or has never synced.
     #[must_use]
     pub fn readable_until(&self, heard: Option<(Timestamp, Timestamp)>) -> Option<Timestamp> {
         match self.mode {
@@ -428,7 +498,8 @@ impl Grant {
         }
     }
 
-    /// Until when the lease allows reads, given the lender's newest head. `None` without a lease or a head.
+    /// Until when the lease allows reads, given the lender's newest head. `None` without a lease or
+    /// a head.
     #[must_use]
     pub fn lease_until(&self, heard: Option<(Timestamp, Timestamp)>) -> Option<Timestamp> {
         let lease = self.lease()?;
@@ -448,30 +519,51 @@ pub fn hex(bytes: &[u8]) -> String {
 /// Checks what a person wants to lend or ask for.
 ///
 /// # Errors
-/// A [`Refusal`] if the selectors are empty, repeated, too many or of a reserved kind, if `until` is not in the future,
-/// or if the lease is out of range.
+/// A [`Refusal`] if the selectors are empty, repeated, too many or of a reserved kind, if `until`
+/// is not in the future, or if the lease is out of range.
 pub(crate) fn check_terms(
     selectors: &[Selector],
     until: Option<Timestamp>,
     lease: Option<Duration>,
     now: Timestamp,
 ) -> Result<(), Refusal> {
-    let twice = selectors.iter().enumerate().any(|(place, one)| selectors[..place].contains(one));
+    let twice = selectors
+        .iter()
+        .enumerate()
+        .any(|(place, one)| selectors[..place].contains(one));
     if selectors.is_empty() || selectors.len() > SELECTORS_MAX || twice {
-        return Err(Refusal::BadSelection { most: SELECTORS_MAX as u64 });
+        return Err(Refusal::BadSelection {
+            most: SELECTORS_MAX as u64,
+        });
     }
-    if let Some(reserved) = selectors.iter().map(Selector::kind).find(|kind| kind.is_reserved()) {
-        return Err(Refusal::ReservedKind { kind: reserved.to_string() });
+    if let Some(reserved) = selectors
+        .iter()
+        .map(Selector::kind)
+        .find(|kind| kind.is_reserved())
+    {
+        return Err(Refusal::ReservedKind {
+            kind: reserved.to_string(),
+        });
     }
-    if let Some(named) = selectors.iter().find(|selector| selector.names_one_companys_record()) {
-        return Err(Refusal::OnlyForByName { name: named.field().to_string() });
+    if let Some(named) = selectors
+        .iter()
+        .find(|selector| selector.names_one_companys_record())
+    {
+        return Err(Refusal::OnlyForByName {
+            name: named.field().to_string(),
+        });
     }
-    selectors.iter().try_for_each(|selector| ComputedAnswer::named_by(selector).map(drop))?;
+    selectors
+        .iter()
+        .try_for_each(|selector| ComputedAnswer::named_by(selector).map(drop))?;
     if until.is_some_and(|until| until <= now) {
         return Err(Refusal::BadEnd {});
     }
     if lease.is_some_and(|lease| lease < LEASE_MIN || lease > LEASE_MAX) {
-        return Err(Refusal::BadLease { least_s: LEASE_MIN.as_secs(), most_s: LEASE_MAX.as_secs() });
+        return Err(Refusal::BadLease {
+            least_s: LEASE_MIN.as_secs(),
+            most_s: LEASE_MAX.as_secs(),
+        });
     }
     Ok(())
 }
@@ -487,7 +579,9 @@ pub(crate) fn forget_end(tx: &mut Tx<'_>, grant: &Grant) {
 #[must_use]
 pub fn overlap(one: &Selector, other: &Selector) -> bool {
     match (one, other) {
-        (Selector::Field(path), selector) | (selector, Selector::Field(path)) => selector.covers(path),
+        (Selector::Field(path), selector) | (selector, Selector::Field(path)) => {
+            selector.covers(path)
+        }
         (Selector::Column { .. }, Selector::Column { .. }) => one == other,
     }
 }
@@ -495,14 +589,21 @@ pub fn overlap(one: &Selector, other: &Selector) -> bool {
 /// Whether a grant lends this field.
 #[must_use]
 pub fn covers(grant: &Grant, path: &FieldPath) -> bool {
-    grant.selectors.iter().any(|lent| lent.taken_back.is_none() && lent.selector.covers(path))
+    grant
+        .selectors
+        .iter()
+        .any(|lent| lent.taken_back.is_none() && lent.selector.covers(path))
 }
 
 impl Grant {
     /// The selectors that ended, and for which a `Purged` is still expected.
     pub(crate) fn awaited(&self) -> Vec<u16> {
-        let open = (0..).zip(&self.selectors).filter(|(place, lent)| !lent.purged && !self.lost.contains(place));
-        open.filter(|(_, lent)| self.ended.is_some() || lent.taken_back.is_some()).map(|(place, _)| place).collect()
+        let open = (0..)
+            .zip(&self.selectors)
+            .filter(|(place, lent)| !lent.purged && !self.lost.contains(place));
+        open.filter(|(_, lent)| self.ended.is_some() || lent.taken_back.is_some())
+            .map(|(place, _)| place)
+            .collect()
     }
 
     /// Whether the purge is not confirmed, and waiting will not change that.
@@ -511,8 +612,8 @@ impl Grant {
         self.purge == Purge::Awaited && !self.lost.is_empty() && self.awaited().is_empty()
     }
 
-    /// Records that the holder dropped the keys and cells of these selectors. The purge is confirmed once all ended
-    /// selectors are dropped.
+    /// Records that the holder dropped the keys and cells of these selectors. The purge is
+    /// confirmed once all ended selectors are dropped.
     pub(crate) fn purged(&mut self, tx: &mut Tx<'_>, places: &[u16]) {
         for place in places {
             if let Some(lent) = self.selectors.get_mut(usize::from(*place)) {
@@ -520,7 +621,10 @@ impl Grant {
             }
         }
         let over = self.ended.is_some();
-        let all = self.selectors.iter().all(|lent| lent.purged || !(over || lent.taken_back.is_some()));
+        let all = self
+            .selectors
+            .iter()
+            .all(|lent| lent.purged || !(over || lent.taken_back.is_some()));
         if all && self.purge == Purge::Awaited {
             self.purge = Purge::Confirmed;
             self.purged_at = Some(tx.wall());

@@ -73,13 +73,24 @@ impl Case for Grant {
     }
 
     fn overdue(mut self, peer: &Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
-        let Some(end) = self.not_after else { return Ok(()) };
+        let Some(end) = self.not_after else {
+            return Ok(());
+        };
         if self.is_ours() {
             expiry::end(tx, peer, &mut self, end)?;
             // An older holder keeps its keys until it gets a head dated after the end.
             tx.touch(peer.id);
-        } else if log::theirs(tx, peer)?.head.is_some_and(|head| head.at >= end) {
-            holding::drop_all(tx, peer, &mut self, Ended::Expired { at: end }, Announce::Tell)?;
+        } else if log::theirs(tx, peer)?
+            .head
+            .is_some_and(|head| head.at >= end)
+        {
+            holding::drop_all(
+                tx,
+                peer,
+                &mut self,
+                Ended::Expired { at: end },
+                Announce::Tell,
+            )?;
         } else {
             // Our clock alone cannot end it for good. The lender's next head confirms the end.
             tx.put(&Key::overdue(peer.id, end, self.id), &PeerRef(peer.id));
@@ -88,21 +99,38 @@ impl Case for Grant {
     }
 
     fn state(&self) -> Vec<(u16, u32)> {
-        let epoch = |place: u16| (place, self.selectors[usize::from(place)].epoch.min(EPOCH_MAX));
+        let epoch = |place: u16| {
+            (
+                place,
+                self.selectors[usize::from(place)].epoch.min(EPOCH_MAX),
+            )
+        };
         self.live_selectors().into_iter().map(epoch).collect()
     }
 
     /// A restored asker keeps the answered ask open until the grant reaches it again.
     fn implies(&self) -> Option<Open> {
         let ask = self.ask.filter(|_| self.is_ours())?;
-        Some(Open { case: ASK, id: ask.into(), mine: false, state: Vec::new() })
+        Some(Open {
+            case: ASK,
+            id: ask.into(),
+            mine: false,
+            state: Vec::new(),
+        })
     }
 
-    fn resume(mut self, theirs: Option<&Open>, peer: &Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
+    fn resume(
+        mut self,
+        theirs: Option<&Open>,
+        peer: &Relationship,
+        tx: &mut Tx<'_>,
+    ) -> StepResult<()> {
         let live = theirs.map_or(&[][..], |open| &open.state);
         match (self.direction, self.is_over()) {
             (Direction::Held, false) => Ok(holding::resumed(tx, peer, &mut self, live, tx.wall())?),
-            (Direction::Held, true) => theirs.map_or(Ok(()), |_| give_back::repeat(tx, peer, &self)),
+            (Direction::Held, true) => {
+                theirs.map_or(Ok(()), |_| give_back::repeat(tx, peer, &self))
+            }
             (Direction::Given, false) => {
                 resume_lending(tx, peer, &mut self, live)?;
                 ask_for_purge(tx, peer, &mut self, live)
@@ -117,7 +145,8 @@ impl Case for Grant {
     }
 }
 
-/// `live` holds the selectors and epochs that the holder lists. It is empty if the holder does not know the grant.
+/// `live` holds the selectors and epochs that the holder lists. It is empty if the holder does not
+/// know the grant.
 fn resume_lending(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -146,8 +175,8 @@ fn resume_lending(
     Ok(())
 }
 
-/// Repeats the revocation of ended selectors that the holder does not list. A holder that dropped them confirms it
-/// again, and one that only lost them stays silent.
+/// Repeats the revocation of ended selectors that the holder does not list. A holder that dropped
+/// them confirms it again, and one that only lost them stays silent.
 fn ask_for_purge(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -158,7 +187,15 @@ fn ask_for_purge(
     if grant.purge == Purge::Awaited && !selectors.is_empty() {
         grant.lost.extend(&selectors);
         grant.save(tx);
-        log::append(tx, relationship, &Revoked { grant: grant.id, selectors }, None)?;
+        log::append(
+            tx,
+            relationship,
+            &Revoked {
+                grant: grant.id,
+                selectors,
+            },
+            None,
+        )?;
     }
     Ok(())
 }
@@ -174,7 +211,11 @@ fn lend_again(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant) -
         return Ok(());
     }
     let payload = (grant.mode != Mode::Reference).then(|| {
-        let keys = grant.selectors.iter().map(|_| *SecretKey::random(tx.rng).expose()).collect();
+        let keys = grant
+            .selectors
+            .iter()
+            .map(|_| *SecretKey::random(tx.rng).expose())
+            .collect();
         keys_payload(keys)
     });
     let body = grant.said();
@@ -187,14 +228,27 @@ fn lend_again(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant) -
     let places = (0..).take(grant.selectors.len());
     let selectors: Vec<u16> = places.filter(|place| !live.contains(place)).collect();
     if !selectors.is_empty() {
-        log::append(tx, relationship, &Revoked { grant: grant.id, selectors }, None)?;
+        log::append(
+            tx,
+            relationship,
+            &Revoked {
+                grant: grant.id,
+                selectors,
+            },
+            None,
+        )?;
     }
     grant.save(tx);
     Ok(())
 }
 
-/// Gives a grant fresh keys and marks all its values as due. The holder drops its cells under older keys.
-pub(crate) fn resend_values(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant) -> StepResult<()> {
+/// Gives a grant fresh keys and marks all its values as due. The holder drops its cells under older
+/// keys.
+pub(crate) fn resend_values(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    grant: &mut Grant,
+) -> StepResult<()> {
     if grant.mode == Mode::Reference || !grant.is_active(tx.wall()) {
         return Ok(());
     }

@@ -28,10 +28,18 @@ impl EntryHandler for Granted {
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
     fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<()>> {
-        Ok((!tx.has(&Key::device(peer.id))? && Grant::find(tx, peer.id, self.grant)?.is_none()).then_some(()))
+        Ok(
+            (!tx.has(&Key::device(peer.id))? && Grant::find(tx, peer.id, self.grant)?.is_none())
+                .then_some(()),
+        )
     }
 
-    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
+    fn apply(
+        said: &Authorized<Self>,
+        (): (),
+        peer: &mut Relationship,
+        tx: &mut Tx<'_>,
+    ) -> StepResult<()> {
         holding::granted(tx, peer, said)?;
         if said.body().mode == Mode::Give {
             give_back::refuse_unwanted(tx, peer, said.body().grant)?;
@@ -40,8 +48,12 @@ impl EntryHandler for Granted {
     }
 
     fn line(&self, names: &Names<'_, '_>) -> StoreResult<LogLine> {
-        let line = names.of_grant("log-granted", self.grant, [])?.selectors(&self.selectors);
-        Ok(line.fact("purpose", &self.purpose).fact("mode", self.mode.as_str()))
+        let line = names
+            .of_grant("log-granted", self.grant, [])?
+            .selectors(&self.selectors);
+        Ok(line
+            .fact("purpose", &self.purpose)
+            .fact("mode", self.mode.as_str()))
     }
 
     fn concerns(&self, grant: GrantId) -> bool {
@@ -58,12 +70,21 @@ impl EntryHandler for KeysChanged {
         Grant::find_as(tx, peer.id, self.grant, Direction::Held)
     }
 
-    fn apply(said: &Authorized<Self>, mut grant: Grant, peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
+    fn apply(
+        said: &Authorized<Self>,
+        mut grant: Grant,
+        peer: &mut Relationship,
+        tx: &mut Tx<'_>,
+    ) -> StepResult<()> {
         holding::keys(tx, peer, &mut grant, said)
     }
 
     fn line(&self, names: &Names<'_, '_>) -> StoreResult<LogLine> {
-        names.of_grant("log-keys", self.grant, self.keys.iter().map(|(place, _)| *place))
+        names.of_grant(
+            "log-keys",
+            self.grant,
+            self.keys.iter().map(|(place, _)| *place),
+        )
     }
 
     fn concerns(&self, grant: GrantId) -> bool {
@@ -80,14 +101,22 @@ impl EntryHandler for Cells {
         Grant::find_as(tx, peer.id, self.grant, Direction::Held)
     }
 
-    fn apply(said: &Authorized<Self>, mut grant: Grant, peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
+    fn apply(
+        said: &Authorized<Self>,
+        mut grant: Grant,
+        peer: &mut Relationship,
+        tx: &mut Tx<'_>,
+    ) -> StepResult<()> {
         holding::cells(tx, peer, &mut grant, said)
     }
 
     fn line(&self, names: &Names<'_, '_>) -> StoreResult<LogLine> {
         let places: BTreeSet<u16> = self.cells.iter().map(|cell| cell.selector).collect();
         let gone = self.cells.iter().filter(|cell| cell.gone).count();
-        Ok(names.of_grant("log-cells", self.grant, places)?.fact("count", self.cells.len() - gone).fact("gone", gone))
+        Ok(names
+            .of_grant("log-cells", self.grant, places)?
+            .fact("count", self.cells.len() - gone)
+            .fact("gone", gone))
     }
 
     fn concerns(&self, grant: GrantId) -> bool {
@@ -132,8 +161,11 @@ impl EntryHandler for Revoked {
 
 impl EntryHandler for Purged {
     type Row = Grant;
-    const LINES: Lines =
-        &[("log-purged-unknown", &[]), ("log-purged", &["selectors"]), ("log-purged-cells", &["selectors", "count"])];
+    const LINES: Lines = &[
+        ("log-purged-unknown", &[]),
+        ("log-purged", &["selectors"]),
+        ("log-purged-cells", &["selectors", "count"]),
+    ];
     const AFTER_END: AfterEnd = AfterEnd::Counts;
 
     fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Grant>> {
@@ -141,7 +173,12 @@ impl EntryHandler for Purged {
         Grant::find_as(tx, peer.id, *grant, Direction::Given)
     }
 
-    fn apply(said: &Authorized<Self>, mut grant: Grant, peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
+    fn apply(
+        said: &Authorized<Self>,
+        mut grant: Grant,
+        peer: &mut Relationship,
+        tx: &mut Tx<'_>,
+    ) -> StepResult<()> {
         if let Self::Selectors { selectors, .. } = said.body() {
             expiry::ended_there(tx, peer, &mut grant, (selectors, said.at()))?;
             end_what_was_dropped(tx, peer, &mut grant, selectors)?;
@@ -157,10 +194,14 @@ impl EntryHandler for Purged {
             Self::Selectors { grant, .. } if names.case::<Grant>(*grant)?.is_none() => {
                 Ok(LogLine::new("log-purged-unknown"))
             }
-            Self::Selectors { grant, selectors } => names.of_grant("log-purged", *grant, selectors.iter().copied()),
+            Self::Selectors { grant, selectors } => {
+                names.of_grant("log-purged", *grant, selectors.iter().copied())
+            }
             Self::Cells { grant, cells } => {
                 let places = cells.iter().map(|cell| cell.selector);
-                Ok(names.of_grant("log-purged-cells", *grant, places)?.fact("count", cells.len()))
+                Ok(names
+                    .of_grant("log-purged-cells", *grant, places)?
+                    .fact("count", cells.len()))
             }
         }
     }
@@ -170,8 +211,14 @@ impl EntryHandler for Purged {
     }
 }
 
-/// Ends the selectors that a holder has dropped while we still lend them. Another copy of our home took them back.
-fn end_what_was_dropped(tx: &mut Tx<'_>, peer: &Relationship, grant: &mut Grant, dropped: &[u16]) -> StepResult<()> {
+/// Ends the selectors that a holder has dropped while we still lend them. Another copy of our home
+/// took them back.
+fn end_what_was_dropped(
+    tx: &mut Tx<'_>,
+    peer: &Relationship,
+    grant: &mut Grant,
+    dropped: &[u16],
+) -> StepResult<()> {
     let mut places = grant.live_selectors();
     places.retain(|place| dropped.contains(place));
     if grant.ended.is_some() || places.is_empty() {

@@ -16,8 +16,21 @@ use crate::{
     },
 };
 
-pub(crate) fn of_grant(tx: &mut Tx<'_>, peer: &Relationship, event: &'static str, grant: &Grant, at: Timestamp) {
-    of_selectors(tx, peer, event, grant, &(0..grant.selectors.len()).collect(), at);
+pub(crate) fn of_grant(
+    tx: &mut Tx<'_>,
+    peer: &Relationship,
+    event: &'static str,
+    grant: &Grant,
+    at: Timestamp,
+) {
+    of_selectors(
+        tx,
+        peer,
+        event,
+        grant,
+        &(0..grant.selectors.len()).collect(),
+        at,
+    );
 }
 
 pub(crate) fn of_selectors(
@@ -28,9 +41,17 @@ pub(crate) fn of_selectors(
     places: &BTreeSet<usize>,
     at: Timestamp,
 ) {
-    let selectors = places.iter().filter_map(|place| Some(grant.selectors.get(*place)?.selector.text())).collect();
+    let selectors = places
+        .iter()
+        .filter_map(|place| Some(grant.selectors.get(*place)?.selector.text()))
+        .collect();
     let (peer, grant) = (Some(peer.petname.clone()), Some(grant.shown.to_string()));
-    tx.happened(WatchEvent { peer, grant, selectors, ..WatchEvent::new(event, at) });
+    tx.happened(WatchEvent {
+        peer,
+        grant,
+        selectors,
+        ..WatchEvent::new(event, at)
+    });
 }
 
 impl Names<'_, '_> {
@@ -42,11 +63,18 @@ impl Names<'_, '_> {
         places: impl IntoIterator<Item = u16>,
     ) -> StoreResult<LogLine> {
         let row = self.case::<Grant>(grant)?;
-        let selectors = places.into_iter().filter_map(|place| Some(&row.as_ref()?.lent(place)?.selector));
-        Ok(LogLine { grant: Some(grant), ..LogLine::new(id) }.selectors(selectors))
+        let selectors = places
+            .into_iter()
+            .filter_map(|place| Some(&row.as_ref()?.lent(place)?.selector));
+        Ok(LogLine {
+            grant: Some(grant),
+            ..LogLine::new(id)
+        }
+        .selectors(selectors))
     }
 
-    /// A line about selectors of several grants, each named once. It names the grant if there is just one.
+    /// A line about selectors of several grants, each named once. It names the grant if there is
+    /// just one.
     pub fn of_grants(&self, id: &'static str, places: &[(GrantId, u16)]) -> StoreResult<LogLine> {
         let mut line = LogLine::new(id);
         let mut rows = BTreeMap::new();
@@ -56,10 +84,13 @@ impl Names<'_, '_> {
                 rows.insert(grant, self.case::<Grant>(*grant)?);
             }
             let lent = rows[grant].as_ref().and_then(|row| row.lent(*place));
-            line.selectors.extend(lent.map(|lent| lent.selector.to_string()));
+            line.selectors
+                .extend(lent.map(|lent| lent.selector.to_string()));
         }
-        line.grant =
-            places.first().map(|(grant, _)| *grant).filter(|first| places.iter().all(|(grant, _)| grant == first));
+        line.grant = places
+            .first()
+            .map(|(grant, _)| *grant)
+            .filter(|first| places.iter().all(|(grant, _)| grant == first));
         Ok(line)
     }
 }

@@ -1,5 +1,5 @@
-//! The holder's side of a grant: stores incoming keys and cells, and drops them when the grant is revoked or its expiry
-//! is confirmed.
+//! The holder's side of a grant: stores incoming keys and cells, and drops them when the grant is
+//! revoked or its expiry is confirmed.
 
 use std::collections::{BTreeMap, BTreeSet, btree_map::Entry};
 
@@ -46,9 +46,13 @@ use crate::{
 /// The keys of one selector that cost nothing: the present one and the next.
 const FREE_KEYS: usize = 2;
 
-/// Stores a received grant and its keys. It is ignored if it exceeds the peer's budget, or is a gift from a peer that
-/// is not a company.
-pub fn granted(tx: &mut Tx<'_>, relationship: &Relationship, order: &Authorized<Granted>) -> StepResult<()> {
+/// Stores a received grant and its keys. It is ignored if it exceeds the peer's budget, or is a
+/// gift from a peer that is not a company.
+pub fn granted(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    order: &Authorized<Granted>,
+) -> StepResult<()> {
     let body = order.body();
     if body.mode == Mode::Give && relationship.their_profile.kind != NodeKind::Vendor {
         return Ok(());
@@ -62,7 +66,14 @@ pub fn granted(tx: &mut Tx<'_>, relationship: &Relationship, order: &Authorized<
     };
     let [least, most] = [LEASE_MIN, LEASE_MAX].map(|lease| lease.as_secs() * 1_000);
     let lease_ms = body.lease_ms.map(|lease| lease.clamp(least, most));
-    let mut grant = Grant::new(relationship.id, Direction::Held, Granted { lease_ms, ..body.clone() });
+    let mut grant = Grant::new(
+        relationship.id,
+        Direction::Held,
+        Granted {
+            lease_ms,
+            ..body.clone()
+        },
+    );
     grant.order = position;
     grant.recipients = named;
     if let Some(payload) = order.payload() {
@@ -71,12 +82,18 @@ pub fn granted(tx: &mut Tx<'_>, relationship: &Relationship, order: &Authorized<
             return Err(Misbehaviour::Malformed.into());
         }
         for (place, key) in (0..).zip(&payload.keys) {
-            tx.put(&Key::field_key(grant.scoped(), place, 0), &FieldKeyRow(StoredKey::from_bytes(key)));
+            tx.put(
+                &Key::field_key(grant.scoped(), place, 0),
+                &FieldKeyRow(StoredKey::from_bytes(key)),
+            );
         }
     }
     for (place, lent) in (0..).zip(&grant.selectors) {
         let tag = tx.selector_tag(&lent.selector);
-        tx.put(&Key::readable(relationship.id, tag, grant.id), &Readable(place));
+        tx.put(
+            &Key::readable(relationship.id, tag, grant.id),
+            &Readable(place),
+        );
     }
     grant.begin(tx)?;
     tell_feed(tx, &grant, ActivityKind::Lent, &grant.live_selectors())?;
@@ -86,7 +103,8 @@ pub fn granted(tx: &mut Tx<'_>, relationship: &Relationship, order: &Authorized<
     grant_history::of_grant(tx, relationship, "granted", &grant, order.at());
 
     if grant.mode != Mode::Give
-        && let Some(swept_at) = sweeps::overtaken_at(tx, relationship.id, order.at(), &earlier_sweeps)?
+        && let Some(swept_at) =
+            sweeps::overtaken_at(tx, relationship.id, order.at(), &earlier_sweeps)?
     {
         let places = grant.live_selectors();
         end_selectors(tx, relationship, &mut grant, &places, swept_at)?;
@@ -95,11 +113,18 @@ pub fn granted(tx: &mut Tx<'_>, relationship: &Relationship, order: &Authorized<
 }
 
 /// Notes in a company's feed what the lender did with these selectors.
-fn tell_feed(tx: &mut Tx<'_>, grant: &Grant, deed: ActivityKind, places: &[u16]) -> StoreResult<()> {
+fn tell_feed(
+    tx: &mut Tx<'_>,
+    grant: &Grant,
+    deed: ActivityKind,
+    places: &[u16],
+) -> StoreResult<()> {
     if places.is_empty() || grant.mode == Mode::Give {
         return Ok(());
     }
-    let lent = indices(places).into_iter().map(|place| grant.selectors[place].selector.clone());
+    let lent = indices(places)
+        .into_iter()
+        .map(|place| grant.selectors[place].selector.clone());
     feed::did(tx, grant.relationship, deed, lent.collect())
 }
 
@@ -115,7 +140,9 @@ pub fn keys(
     grant: &mut Grant,
     order: &Authorized<KeysChanged>,
 ) -> StepResult<()> {
-    let Some(payload) = order.payload() else { return Ok(()) };
+    let Some(payload) = order.payload() else {
+        return Ok(());
+    };
     let payload = KeysPayload::decode(payload).map_err(|_| Misbehaviour::Malformed)?;
     if payload.keys.len() != order.body().keys.len() {
         return Err(Misbehaviour::Malformed.into());
@@ -130,8 +157,11 @@ pub fn keys(
             let row = Key::field_key(grant.scoped(), *place, *epoch);
             // A stored key is never replaced, or the cells under it would look like damage.
             if !tx.has(&row)?
-                && (tx.count_up_to(&Key::field_keys_of(grant.scoped(), *place), FREE_KEYS)? < FREE_KEYS
-                    || Budget::SpareKeys.charge(tx, peer, budget::SELECTOR_BYTES)?.is_some())
+                && (tx.count_up_to(&Key::field_keys_of(grant.scoped(), *place), FREE_KEYS)?
+                    < FREE_KEYS
+                    || Budget::SpareKeys
+                        .charge(tx, peer, budget::SELECTOR_BYTES)?
+                        .is_some())
             {
                 tx.put(&row, &FieldKeyRow(StoredKey::from_bytes(key)));
             }
@@ -141,7 +171,8 @@ pub fn keys(
     Ok(())
 }
 
-/// Stores the cells that are newer than ours. Each must decrypt for exactly its granted selector and record.
+/// Stores the cells that are newer than ours. Each must decrypt for exactly its granted selector
+/// and record.
 pub fn cells(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -152,7 +183,11 @@ pub fn cells(
         return Ok(());
     }
     let payload = match order.payload() {
-        Some(payload) => CellsPayload::decode(payload).map_err(|_| Misbehaviour::Malformed)?.cells,
+        Some(payload) => {
+            CellsPayload::decode(payload)
+                .map_err(|_| Misbehaviour::Malformed)?
+                .cells
+        }
         None => Vec::new(),
     };
     let dropped = order.payload().is_none();
@@ -165,8 +200,14 @@ pub fn cells(
     let mut gone = Vec::new();
     let (mut given, mut replaced) = (Vec::new(), Vec::new());
     for cell in &order.body().cells {
-        let arrived = if cell.gone { None } else { sealed.next().map(serde_bytes::ByteBuf::into_vec) };
-        let Some(lent) = grant.still_lent(cell.selector) else { continue };
+        let arrived = if cell.gone {
+            None
+        } else {
+            sealed.next().map(serde_bytes::ByteBuf::into_vec)
+        };
+        let Some(lent) = grant.still_lent(cell.selector) else {
+            continue;
+        };
         if cell.record.is_some() != matches!(lent.selector, Selector::Column { .. }) {
             continue;
         }
@@ -176,7 +217,8 @@ pub fn cells(
             Some(stored) => Some(HeldCell::read(&stored)?.age()),
             None => None,
         };
-        // A restored lender reuses earlier version numbers under a later epoch, so the epoch is compared first.
+        // A restored lender reuses earlier version numbers under a later epoch, so the epoch is
+        // compared first.
         let age = (cell.epoch, cell.version);
         if cell.gone {
             if held.is_some_and(|held| held <= age) {
@@ -189,23 +231,39 @@ pub fn cells(
             }
             continue;
         }
-        let newer = held.is_none_or(|held| held.0 < cell.epoch || held < age && grant.mode == Mode::Follow);
+        let newer =
+            held.is_none_or(|held| held.0 < cell.epoch || held < age && grant.mode == Mode::Follow);
         // Keys of older epochs may be about to be destroyed, which would orphan a cell under one.
-        let Some(sealed) = arrived.filter(|_| newer && cell.epoch >= newest_epoch) else { continue };
+        let Some(sealed) = arrived.filter(|_| newer && cell.epoch >= newest_epoch) else {
+            continue;
+        };
         let place = (cell.selector, cell.epoch);
         if let Entry::Vacant(unknown) = keys.entry(place) {
             unknown.insert(field_key(tx, grant.scoped(), place.0, place.1)?);
         }
-        let Some(Some(field_key)) = keys.get(&place) else { continue };
+        let Some(Some(field_key)) = keys.get(&place) else {
+            continue;
+        };
         let bound_to = grant.cell_place(relationship, cell.selector, cell.record, age);
         let content = open_cell(field_key, &bound_to, &sealed).ok_or(Misbehaviour::Forged)?;
         if grant.mode == Mode::Give {
             // No cell is stored, so nothing that drops cells can take a gift away.
-            given.push((gift::path_of(relationship, &selector, cell.record), content.value));
+            given.push((
+                gift::path_of(relationship, &selector, cell.record),
+                content.value,
+            ));
         } else {
             // A later epoch may bring the same value again.
-            replaced.extend(held.filter(|held| held.0 == cell.epoch).map(|_| cell.selector));
-            let held = HeldCell { version: cell.version, epoch: cell.epoch, received: tx.wall(), sealed: &sealed };
+            replaced.extend(
+                held.filter(|held| held.0 == cell.epoch)
+                    .map(|_| cell.selector),
+            );
+            let held = HeldCell {
+                version: cell.version,
+                epoch: cell.epoch,
+                received: tx.wall(),
+                sealed: &sealed,
+            };
             tx.put_raw(&key, held.encode());
         }
         if cell.record.is_none() {
@@ -223,19 +281,39 @@ pub fn cells(
         let places = Vec::from_iter(gone.iter().map(|cell| cell.selector));
         tell_feed(tx, grant, ActivityKind::Removed, &places)?;
         downloads::ended(tx, grant, &places)?;
-        // The keys of removed single fields remain in the store's old bytes, sealed with the key of the grant's bucket.
+        // The keys of removed single fields remain in the store's old bytes, sealed with the key of
+        // the grant's bucket.
         if gone.iter().any(|cell| cell.record.is_none()) {
             Job::reseal(tx, grant.id.as_bytes()[0])?;
         }
-        systems::confirm_purge(tx, relationship, Purged::Cells { grant: grant.id, cells: gone })?;
+        systems::confirm_purge(
+            tx,
+            relationship,
+            Purged::Cells {
+                grant: grant.id,
+                cells: gone,
+            },
+        )?;
     }
-    let changed = order.body().cells.iter().map(|cell| usize::from(cell.selector)).collect();
-    grant_history::of_selectors(tx, relationship, "field_changed", grant, &changed, order.at());
+    let changed = order
+        .body()
+        .cells
+        .iter()
+        .map(|cell| usize::from(cell.selector))
+        .collect();
+    grant_history::of_selectors(
+        tx,
+        relationship,
+        "field_changed",
+        grant,
+        &changed,
+        order.at(),
+    );
     Ok(())
 }
 
-/// Applies a revocation. The selectors' keys are destroyed in this step, and a job then deletes their cells and sends
-/// `Purged`.
+/// Applies a revocation. The selectors' keys are destroyed in this step, and a job then deletes
+/// their cells and sends `Purged`.
 pub fn revoked(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -251,7 +329,8 @@ pub fn revoked(
     // Repeating a revocation must cost us nothing.
     let here = |place: &u16| grant.selectors[usize::from(*place)].taken_back.is_none();
     let (places, selectors): (Vec<u16>, Vec<u16>) = known.into_iter().partition(here);
-    // After a restore the lender may have lost our `Purged`. It asks for it again by repeating the revocation.
+    // After a restore the lender may have lost our `Purged`. It asks for it again by repeating the
+    // revocation.
     if !selectors.is_empty() && incarnation::is_resumed(tx, relationship)? {
         Job::purge_again(tx, relationship.id, grant.id, selectors)?;
     }
@@ -301,7 +380,13 @@ fn drop_selectors(
     grant.purge = Purge::Awaited;
     downloads::ended(tx, grant, places)?;
     feed::moved(tx, relationship.id)?;
-    Job::Purge { relationship: relationship.id, grant: grant.id, selectors: places.to_vec(), announce }.start(tx);
+    Job::Purge {
+        relationship: relationship.id,
+        grant: grant.id,
+        selectors: places.to_vec(),
+        announce,
+    }
+    .start(tx);
     Ok(())
 }
 
@@ -330,8 +415,8 @@ pub(crate) fn drop_all(
     Ok(())
 }
 
-/// Applies the lender's statement after a restore. Selectors that it does not list end. The rest are resent under a
-/// later epoch, so their older cells are dropped.
+/// Applies the lender's statement after a restore. Selectors that it does not list end. The rest
+/// are resent under a later epoch, so their older cells are dropped.
 pub(crate) fn resumed(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -342,7 +427,13 @@ pub(crate) fn resumed(
     let goes_on = |place: &u16| live.iter().any(|(other, _)| other == place);
     let (going, gone): (Vec<u16>, Vec<u16>) = grant.live_selectors().into_iter().partition(goes_on);
     if going.is_empty() {
-        drop_all(tx, relationship, grant, Ended::Revoked { at }, Announce::Tell)?;
+        drop_all(
+            tx,
+            relationship,
+            grant,
+            Ended::Revoked { at },
+            Announce::Tell,
+        )?;
     } else if !gone.is_empty() {
         drop_selectors(tx, relationship, grant, &gone, at, Announce::Tell)?;
         grant.save(tx);
@@ -360,6 +451,12 @@ pub(crate) fn resumed(
         below.push((place, lent.epoch));
     }
     grant.save(tx);
-    Job::DropOlder { grant: grant.scoped(), below, after: None, lender: Some(relationship.id) }.start(tx);
+    Job::DropOlder {
+        grant: grant.scoped(),
+        below,
+        after: None,
+        lender: Some(relationship.id),
+    }
+    .start(tx);
     Ok(())
 }

@@ -39,17 +39,24 @@ use crate::{
     wire::body::Granted,
 };
 
-/// Creates a grant: stores it, appends its entry with the field keys, and marks its values as due. Nothing is delivered
-/// here.
+/// Creates a grant: stores it, appends its entry with the field keys, and marks its values as due.
+/// Nothing is delivered here.
 ///
 /// # Errors
-/// `StepError::Refused` if the terms are invalid, or a named field is missing or is about another peer.
+/// `StepError::Refused` if the terms are invalid, or a named field is missing or is about another
+/// peer.
 pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> StepResult<Grant> {
     if relationship.doubts.paused_until.is_some() {
-        return Err(Refusal::PeerPaused { peer: relationship.petname.clone() }.into());
+        return Err(Refusal::PeerPaused {
+            peer: relationship.petname.clone(),
+        }
+        .into());
     }
     if tx.has(&Key::device(relationship.id))? {
-        return Err(Refusal::LendingToDevice { peer: relationship.petname.clone() }.into());
+        return Err(Refusal::LendingToDevice {
+            peer: relationship.petname.clone(),
+        }
+        .into());
     }
     let platform = Platform::of(tx)?;
     if platform == Platform::Phone && terms.mode == Mode::Reference {
@@ -60,27 +67,52 @@ pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> StepR
     if terms.mode == Mode::Give && !about::is_companys(tx)? {
         return Err(Refusal::OnlyCompaniesGive {}.into());
     }
-    if names_an_answer(&terms.selectors) && terms.mode != Mode::Once && !Agent::is(tx, relationship)? {
+    if names_an_answer(&terms.selectors)
+        && terms.mode != Mode::Once
+        && !Agent::is(tx, relationship)?
+    {
         return Err(Refusal::AnswersOnce {}.into());
     }
-    terms.selectors.iter().try_for_each(|selector| check_lendable(tx, Some(relationship.id), selector))?;
+    terms
+        .selectors
+        .iter()
+        .try_for_each(|selector| check_lendable(tx, Some(relationship.id), selector))?;
     let lease = match (terms.mode, terms.lease) {
         (Mode::Follow, lease) => Some(lease.unwrap_or(platform.default_lease())),
         (Mode::Once | Mode::Reference | Mode::Give, None) => None,
-        (mode, Some(_)) => return Err(Refusal::NoLease { mode: mode.as_str().to_owned() }.into()),
+        (mode, Some(_)) => {
+            return Err(Refusal::NoLease {
+                mode: mode.as_str().to_owned(),
+            }
+            .into());
+        }
     };
-    let agreement =
-        terms.agreement.map_or_else(|| agreement_for(tx, relationship, &terms.purpose, terms.ask, None), Ok)?;
-    let ask = terms.ask.map(|ask| Ask::find(tx, relationship.id, ask)).transpose()?.flatten();
-    let named = ask.map(|ask| recipients::of_selectors(&ask.recipients, &terms.selectors)).unwrap_or_default();
+    let agreement = terms.agreement.map_or_else(
+        || agreement_for(tx, relationship, &terms.purpose, terms.ask, None),
+        Ok,
+    )?;
+    let ask = terms
+        .ask
+        .map(|ask| Ask::find(tx, relationship.id, ask))
+        .transpose()?
+        .flatten();
+    let named = ask
+        .map(|ask| recipients::of_selectors(&ask.recipients, &terms.selectors))
+        .unwrap_or_default();
     let agreement = match (agreement::is_built_in(&agreement), named.is_empty()) {
         (true, true) => agreement::built_in(),
         (true, false) => agreement::with_recipients(),
         (false, _) => agreement,
     };
     let weight = budget::weight(&terms.selectors, &[]) + recipients::weight(&named);
-    if Budget::OurGrants.charge(tx, relationship, weight)?.is_none() {
-        return Err(Refusal::TooManyGrants { peer: relationship.petname.clone() }.into());
+    if Budget::OurGrants
+        .charge(tx, relationship, weight)?
+        .is_none()
+    {
+        return Err(Refusal::TooManyGrants {
+            peer: relationship.petname.clone(),
+        }
+        .into());
     }
     let body = Granted {
         grant: GrantId::random(tx.rng),
@@ -91,7 +123,11 @@ pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> StepR
         not_before: tx.wall(),
         not_after: terms.until,
         lease_ms: lease.map(|lease| u64::try_from(lease.as_millis()).expect("leases are capped")),
-        reads_per_hour: if terms.mode == Mode::Reference { READS_PER_HOUR } else { 0 },
+        reads_per_hour: if terms.mode == Mode::Reference {
+            READS_PER_HOUR
+        } else {
+            0
+        },
         agreement,
     };
     let mut grant = Grant::new(relationship.id, Direction::Given, body.clone());
@@ -102,13 +138,18 @@ pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> StepR
         let mut keys = Vec::with_capacity(places.len());
         for place in &places {
             let key = SecretKey::random(tx.rng);
-            tx.put(&Key::field_key(grant.scoped(), *place, 0), &FieldKeyRow(StoredKey::keep(&key)));
+            tx.put(
+                &Key::field_key(grant.scoped(), *place, 0),
+                &FieldKeyRow(StoredKey::keep(&key)),
+            );
             keys.push(*key.expose());
         }
         keys_payload(keys)
     });
     let keys = payload.as_ref().map(|payload| payload.as_slice());
-    let extras = grant.extras().with_some(sweeps::spent(tx, relationship.id)?);
+    let extras = grant
+        .extras()
+        .with_some(sweeps::spent(tx, relationship.id)?);
     let sequence = log::append_with(tx, relationship, &body, &extras, keys)?;
     grant.granted_in = Some((log::own(tx, relationship)?.log, sequence));
     if payload.is_some() {
@@ -122,17 +163,36 @@ pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> StepR
     Ok(grant)
 }
 
-/// Moves computed answers into terms of their own, which lend them once, so that the rest can follow changes. An
-/// assistant reads all of it live, under one grant.
-pub(crate) fn split(tx: &Tx<'_>, peer: &Relationship, terms: Terms) -> StepResult<(Terms, Option<Terms>)> {
+/// Moves computed answers into terms of their own, which lend them once, so that the rest can
+/// follow changes. An assistant reads all of it live, under one grant.
+pub(crate) fn split(
+    tx: &Tx<'_>,
+    peer: &Relationship,
+    terms: Terms,
+) -> StepResult<(Terms, Option<Terms>)> {
     if !names_an_answer(&terms.selectors) || Agent::is(tx, peer)? {
         return Ok((terms, None));
     }
     check_terms(&terms.selectors, terms.until, terms.lease, tx.wall())?;
-    let (computed, rest): (Vec<_>, Vec<_>) = terms.selectors.iter().cloned().partition(|one| one.kind().is_computed());
-    let answers = Terms { selectors: computed, mode: Mode::Once, lease: None, ..terms.clone() };
+    let (computed, rest): (Vec<_>, Vec<_>) = terms
+        .selectors
+        .iter()
+        .cloned()
+        .partition(|one| one.kind().is_computed());
+    let answers = Terms {
+        selectors: computed,
+        mode: Mode::Once,
+        lease: None,
+        ..terms.clone()
+    };
     Ok(match (rest.is_empty(), terms.ask) {
-        (false, _) => (Terms { selectors: rest, ..terms }, Some(answers)),
+        (false, _) => (
+            Terms {
+                selectors: rest,
+                ..terms
+            },
+            Some(answers),
+        ),
         // The ask's mode was for the fields that were left out.
         (true, Some(_)) => (answers, None),
         (true, None) => (terms, None),
@@ -140,8 +200,14 @@ pub(crate) fn split(tx: &Tx<'_>, peer: &Relationship, terms: Terms) -> StepResul
 }
 
 /// Refuses a named field that has no value, or that is about another peer.
-pub(crate) fn check_lendable(tx: &Tx<'_>, peer: Option<RelationshipId>, selector: &Selector) -> StepResult<()> {
-    let Selector::Field(path) = selector else { return Ok(()) };
+pub(crate) fn check_lendable(
+    tx: &Tx<'_>,
+    peer: Option<RelationshipId>,
+    selector: &Selector,
+) -> StepResult<()> {
+    let Selector::Field(path) = selector else {
+        return Ok(());
+    };
     if !path.record.kind.is_computed() {
         record::field(tx, path)?;
     } else if record::present(tx, path)?.is_none() {

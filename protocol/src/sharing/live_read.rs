@@ -39,7 +39,12 @@ impl EntryHandler for Read {
         Grant::find_as(tx, peer.id, self.grant, Direction::Given)
     }
 
-    fn apply(said: &Authorized<Self>, grant: Grant, peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
+    fn apply(
+        said: &Authorized<Self>,
+        grant: Grant,
+        peer: &mut Relationship,
+        tx: &mut Tx<'_>,
+    ) -> StepResult<()> {
         serve(tx, peer, grant, said)
     }
 
@@ -66,12 +71,23 @@ impl EntryHandler for Served {
         Grant::find_as(tx, peer.id, self.grant, Direction::Held)
     }
 
-    fn apply(said: &Authorized<Self>, grant: Grant, peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
+    fn apply(
+        said: &Authorized<Self>,
+        grant: Grant,
+        peer: &mut Relationship,
+        tx: &mut Tx<'_>,
+    ) -> StepResult<()> {
         let value = match (said.body().outcome, said.payload()) {
-            (ServedOutcome::Value { version }, Some(_)) => Some(Box::new(reading::served(peer, &grant, said, version))),
+            (ServedOutcome::Value { version }, Some(_)) => {
+                Some(Box::new(reading::served(peer, &grant, said, version)))
+            }
             _ => None,
         };
-        tx.note(Note::Served { peer: peer.id, body: said.body().clone(), value });
+        tx.note(Note::Served {
+            peer: peer.id,
+            body: said.body().clone(),
+            value,
+        });
         Ok(())
     }
 
@@ -81,7 +97,9 @@ impl EntryHandler for Served {
             ServedOutcome::Value { .. } => line("log-served"),
             ServedOutcome::Nothing => line("log-served-nothing"),
             ServedOutcome::Refused => line("log-served-refused"),
-            ServedOutcome::TooMany { refused } => Ok(line("log-served-too-many")?.fact("count", refused)),
+            ServedOutcome::TooMany { refused } => {
+                Ok(line("log-served-too-many")?.fact("count", refused))
+            }
         }
     }
 
@@ -91,11 +109,20 @@ impl EntryHandler for Served {
 }
 
 /// Answers a live read with the current value, if the grant and its rate limit allow it.
-fn serve(tx: &mut Tx<'_>, relationship: &Relationship, mut grant: Grant, order: &Authorized<Read>) -> StepResult<()> {
+fn serve(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    mut grant: Grant,
+    order: &Authorized<Read>,
+) -> StepResult<()> {
     let read = order.body().clone();
     let hour = tx.wall().as_millis() / 3_600_000;
     if grant.reads.hour != hour {
-        grant.reads = ReadCount { hour, served: 0, refused: 0 };
+        grant.reads = ReadCount {
+            hour,
+            served: 0,
+            refused: 0,
+        };
     }
     let lent = grant.still_lent(read.selector).cloned();
     let lends = grant.is_active(tx.wall()) && relationship.gets_values();
@@ -109,7 +136,11 @@ fn serve(tx: &mut Tx<'_>, relationship: &Relationship, mut grant: Grant, order: 
             grant.save(tx);
             return Ok(());
         }
-        if allowed { ServedOutcome::TooMany { refused } } else { ServedOutcome::Refused }
+        if allowed {
+            ServedOutcome::TooMany { refused }
+        } else {
+            ServedOutcome::Refused
+        }
     } else {
         grant.reads.served += 1;
         let lent = lent.ok_or(Misbehaviour::Malformed)?;
@@ -118,16 +149,35 @@ fn serve(tx: &mut Tx<'_>, relationship: &Relationship, mut grant: Grant, order: 
             Some(present) => {
                 let version = grant.next_version();
                 let key = allod_crypto::SecretKey::random(tx.rng);
-                let place = grant.cell_place(relationship, read.selector, read.record, (u32::MAX, version));
+                let place = grant.cell_place(
+                    relationship,
+                    read.selector,
+                    read.record,
+                    (u32::MAX, version),
+                );
                 let cell = cell::seal_cell(&key, &place, present, grant.not_before, tx);
-                let served = ServedPayload { key: *key.expose(), cell };
+                let served = ServedPayload {
+                    key: *key.expose(),
+                    cell,
+                };
                 payload = Some(allod_crypto::Zeroizing::new(served.encode()));
                 ServedOutcome::Value { version }
             }
         }
     };
-    let body = Served { grant: grant.id, selector: read.selector, record: read.record, nonce: read.nonce, outcome };
-    let sequence = log::append(tx, relationship, &body, payload.as_ref().map(|payload| payload.as_slice()))?;
+    let body = Served {
+        grant: grant.id,
+        selector: read.selector,
+        record: read.record,
+        nonce: read.nonce,
+        outcome,
+    };
+    let sequence = log::append(
+        tx,
+        relationship,
+        &body,
+        payload.as_ref().map(|payload| payload.as_slice()),
+    )?;
     if let ServedOutcome::Value { version } = outcome {
         flight::make_room_for_an_answer(tx, relationship, &mut grant)?;
         flight::note_flight(tx, relationship, &mut grant, sequence)?;
@@ -135,7 +185,14 @@ fn serve(tx: &mut Tx<'_>, relationship: &Relationship, mut grant: Grant, order: 
         grant.last_use = Some(tx.wall());
         // The sum includes the peer's own reports, which may hold any number.
         grant.uses = grant.uses.saturating_add(1);
-        usage::answered(tx, relationship, &grant, read.selector, sequence, order.extras().get())?;
+        usage::answered(
+            tx,
+            relationship,
+            &grant,
+            read.selector,
+            sequence,
+            order.extras().get(),
+        )?;
     }
     grant.save(tx);
     Ok(())
@@ -150,9 +207,14 @@ fn present_of(
     record: Option<Pseudonym>,
 ) -> StepResult<Option<record::Present>> {
     match (selector, record) {
-        (Selector::Field(path), None) if about::whose(tx, &path.record)?.goes_to(relationship.id, selector) => {
-            // An assistant reads the answer that it was lent, even if another month has begun since.
-            let lent = |answer| record::answers::newest(tx, answer, |fixed, _| fixed.at <= grant.not_before);
+        (Selector::Field(path), None)
+            if about::whose(tx, &path.record)?.goes_to(relationship.id, selector) =>
+        {
+            // An assistant reads the answer that it was lent, even if another month has begun
+            // since.
+            let lent = |answer| {
+                record::answers::newest(tx, answer, |fixed, _| fixed.at <= grant.not_before)
+            };
             Ok(ComputedAnswer::at(path).map_or_else(|| record::present(tx, path), lent)?)
         }
         (Selector::Column { kind, field }, Some(wanted)) => {
@@ -161,7 +223,9 @@ fn present_of(
                 let rows = record::covered(tx, Some(relationship.id), kind, after.as_ref(), 500)?;
                 for row in &rows {
                     let path = row.path();
-                    if relationship.pseudonym(&path) == wanted && !gift::is_withheld(tx, grant, selector, &path)? {
+                    if relationship.pseudonym(&path) == wanted
+                        && !gift::is_withheld(tx, grant, selector, &path)?
+                    {
                         return Ok(record::present_in(tx, row, field)?);
                     }
                 }

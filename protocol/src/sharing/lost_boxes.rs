@@ -1,4 +1,5 @@
-//! Notices that a market has lost a box of ours, in which a revocation may have waited (`docs/PROTOCOL.md` §27.2).
+//! Notices that a market has lost a box of ours, in which a revocation may have waited
+//! (`docs/PROTOCOL.md` §27.2).
 
 use serde::{Deserialize, Serialize};
 
@@ -26,13 +27,15 @@ use crate::{
     },
 };
 
-/// How many relationships one step of [`GiveUpMarket`] looks at, so that others are served in between.
+/// How many relationships one step of [`GiveUpMarket`] looks at, so that others are served in
+/// between.
 const GIVEN_UP_AT_ONCE: usize = 100;
 
 impl Relationship {
     /// Whether the peer lends us anything that it could take back.
     pub(crate) fn is_lending_to_us(&self, tx: &Tx<'_>) -> StoreResult<bool> {
-        let is_held = |grant: &Grant| grant.direction == Direction::Held && grant.mode != Mode::Give;
+        let is_held =
+            |grant: &Grant| grant.direction == Direction::Held && grant.mode != Mode::Give;
         Ok(Grant::open_with(tx, self.id)?.iter().any(is_held))
     }
 
@@ -44,8 +47,8 @@ impl Relationship {
         }
     }
 
-    /// Handles a market's word that our box for this peer is not there. If it once was, the market has lost its data,
-    /// and with it whatever either side had left there.
+    /// Handles a market's word that our box for this peer is not there. If it once was, the market
+    /// has lost its data, and with it whatever either side had left there.
     pub(crate) fn box_missing(&mut self, tx: &mut Tx<'_>, address: &BoxAddress) -> StoreResult<()> {
         if !self.is_own_box(address) || !self.opened_at.contains(&address.market) {
             return Ok(());
@@ -62,15 +65,26 @@ impl Relationship {
 
     fn note_lost_box(&self, tx: &mut Tx<'_>, market: &MarketUrl) -> StoreResult<()> {
         if self.is_lending_to_us(tx)? {
-            tx.put(&Key::lost_box(self.id), &LostBox { market: market.clone(), found_at: tx.wall() });
+            tx.put(
+                &Key::lost_box(self.id),
+                &LostBox {
+                    market: market.clone(),
+                    found_at: tx.wall(),
+                },
+            );
             watch_event::of_case(tx, self, "box_lost", market);
         }
         Ok(())
     }
 
-    /// Notes that the peer has been heard, so that nothing of it is missing any more. What it wrote before the loss was
-    /// found does not count: a restored market hands out posts that are older than the revocation that it lost.
-    pub(crate) fn forget_lost_box(&self, tx: &mut Tx<'_>, written_at: Timestamp) -> StoreResult<()> {
+    /// Notes that the peer has been heard, so that nothing of it is missing any more. What it wrote
+    /// before the loss was found does not count: a restored market hands out posts that are older
+    /// than the revocation that it lost.
+    pub(crate) fn forget_lost_box(
+        &self,
+        tx: &mut Tx<'_>,
+        written_at: Timestamp,
+    ) -> StoreResult<()> {
         if self.boxes.is_needed
             && let Some(lost) = tx.get::<LostBox>(&Key::lost_box(self.id))?
             && lost.found_at <= written_at
@@ -97,7 +111,8 @@ impl Relationship {
     }
 }
 
-/// A box of ours that its market has lost. The peer has not been heard since, and may have left a revocation in it.
+/// A box of ours that its market has lost. The peer has not been heard since, and may have left a
+/// revocation in it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LostBox {
     pub market: MarketUrl,
@@ -106,7 +121,8 @@ pub struct LostBox {
 
 impl Coded for LostBox {}
 
-/// Lists the markets that were removed and not given up. Boxes stay there while loans run, so their silence matters.
+/// Lists the markets that were removed and not given up. Boxes stay there while loans run, so their
+/// silence matters.
 #[derive(Debug)]
 pub struct RemovedMarkets;
 
@@ -118,7 +134,8 @@ impl Task for RemovedMarkets {
     }
 }
 
-/// Counts the boxes at one of the [`RemovedMarkets`] as lost, because it does not answer. They are still read.
+/// Counts the boxes at one of the [`RemovedMarkets`] as lost, because it does not answer. They are
+/// still read.
 ///
 /// One step does a part. Its output is the `after` of the next step, or `None` when all is done.
 #[derive(Debug)]
@@ -137,7 +154,8 @@ impl Task for GiveUpMarket {
         }
 
         let after = self.after.map(Key::boxed);
-        let page = tx.scan::<PeerRef>(&Key::table(Table::Boxed), after.as_ref(), GIVEN_UP_AT_ONCE)?;
+        let page =
+            tx.scan::<PeerRef>(&Key::table(Table::Boxed), after.as_ref(), GIVEN_UP_AT_ONCE)?;
         for (_, PeerRef(id)) in &page {
             if let Some(peer) = Relationship::find(tx, *id)?
                 && peer.boxes.access_to(&self.market).is_some()
@@ -178,14 +196,22 @@ impl Task for LostBoxes {
         let mut views = Vec::new();
         let mut after = self.after.map(Key::lost_box);
         while views.len() < self.limit {
-            let page = tx.scan::<LostBox>(&Key::table(Table::LostBoxes), after.as_ref(), self.limit - views.len())?;
+            let page = tx.scan::<LostBox>(
+                &Key::table(Table::LostBoxes),
+                after.as_ref(),
+                self.limit - views.len(),
+            )?;
             let Some((last, _)) = page.last() else { break };
             after = Some(last.clone());
 
             for (key, lost) in page {
                 let peer = Relationship::load(tx, RelationshipId::from_bytes(key.sixteen(0)))?;
                 if peer.is_lending_to_us(tx)? {
-                    views.push(LostBoxView { id: peer.id, peer: peer.petname, lost });
+                    views.push(LostBoxView {
+                        id: peer.id,
+                        peer: peer.petname,
+                        lost,
+                    });
                 }
             }
         }

@@ -1,10 +1,12 @@
 //! What the engine keeps of a company's mirror: where its database is, and how far it has come.
 //!
-//! The mirror is the built-in system [`MIRROR`]. Only these tasks add it, confirm for it and remove it, so the settings
-//! never exist without the system that holds purges back. The node does the writing.
+//! The mirror is the built-in system [`MIRROR`]. Only these tasks add it, confirm for it and remove
+//! it, so the settings never exist without the system that holds purges back. The node does the
+//! writing.
 //!
-//! A company's shards share one [`Setting`]. A shard that learns of a new one keeps its old database, and holds purges
-//! back, until its node has emptied that database of its rows and calls [`FollowSetting`].
+//! A company's shards share one [`Setting`]. A shard that learns of a new one keeps its old
+//! database, and holds purges back, until its node has emptied that database of its rows and calls
+//! [`FollowSetting`].
 
 use std::fmt;
 
@@ -51,7 +53,8 @@ impl fmt::Debug for DatabaseUrl {
 /// What the database was last known to have committed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Progress {
-    /// The position in its table `writer`. A database with another one is not the one that was confirmed.
+    /// The position in its table `writer`. A database with another one is not the one that was
+    /// confirmed.
     pub fence: i64,
     pub cursor: Cursor,
     /// Whether the end of the feed was reached since the mirror last began again.
@@ -98,7 +101,11 @@ impl Setting {
 
     /// A home that set its mirror before it became a shard has no row.
     fn of(tx: &Tx<'_>) -> StoreResult<Option<Self>> {
-        let first = |stored: Stored| Self { url: Some(stored.url), are_gone: false, at: Timestamp::default() };
+        let first = |stored: Stored| Self {
+            url: Some(stored.url),
+            are_gone: false,
+            at: Timestamp::default(),
+        };
         Ok(tx.get(&Self::key())?.or(tx.get(&Stored::key())?.map(first)))
     }
 
@@ -115,18 +122,38 @@ impl Setting {
     fn apply(self, tx: &mut Tx<'_>) -> StepResult<()> {
         let (had_one, review) = (tx.has(&Stored::key())?, Unreviewed::of(tx)?);
         if review.mirror {
-            Unreviewed { mirror: false, ..review }.save(tx);
+            Unreviewed {
+                mirror: false,
+                ..review
+            }
+            .save(tx);
         }
         if had_one {
             tx.delete(&Stored::key());
             Job::reseal(tx, Stored::key().bucket())?;
         }
         let Some(url) = self.url else {
-            return if had_one { RemoveSystem(MIRROR.to_owned()).remove(tx) } else { Ok(()) };
+            return if had_one {
+                RemoveSystem(MIRROR.to_owned()).remove(tx)
+            } else {
+                Ok(())
+            };
         };
-        tx.put(&Stored::key(), &Stored { url, progress: None, is_outdated: false });
+        tx.put(
+            &Stored::key(),
+            &Stored {
+                url,
+                progress: None,
+                is_outdated: false,
+            },
+        );
         if !had_one {
-            AddSystem { name: MIRROR.to_owned(), answers_rights: false, webhook: None }.add(tx);
+            AddSystem {
+                name: MIRROR.to_owned(),
+                answers_rights: false,
+                webhook: None,
+            }
+            .add(tx);
         }
         BeginAgain(MIRROR.to_owned()).run(tx)
     }
@@ -143,12 +170,21 @@ pub(crate) const SHARED: Sort = Sort {
 fn adopt(tx: &mut Tx<'_>, _: &str, bytes: Option<&[u8]>) -> StepResult<()> {
     let setting: Setting = shared::decode(bytes.unwrap_or_default())?;
     tx.put(&Setting::key(), &setting);
-    let Some(stored) = tx.get(&Stored::key())? else { return setting.apply(tx) };
-    tx.put(&Stored::key(), &Stored { is_outdated: true, ..stored });
+    let Some(stored) = tx.get(&Stored::key())? else {
+        return setting.apply(tx);
+    };
+    tx.put(
+        &Stored::key(),
+        &Stored {
+            is_outdated: true,
+            ..stored
+        },
+    );
     Ok(())
 }
 
-/// Follows the [`Setting`] of this time, if it is still the last. The caller has emptied any other database before.
+/// Follows the [`Setting`] of this time, if it is still the last. The caller has emptied any other
+/// database before.
 #[derive(Debug)]
 pub struct FollowSetting(pub Timestamp);
 
@@ -157,7 +193,9 @@ impl Task for FollowSetting {
     const MAY_USE_RESERVE: bool = true;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
-        Setting::of(tx)?.filter(|setting| setting.at == self.0).map_or(Ok(()), |setting| setting.apply(tx))
+        Setting::of(tx)?
+            .filter(|setting| setting.at == self.0)
+            .map_or(Ok(()), |setting| setting.apply(tx))
     }
 }
 
@@ -168,18 +206,20 @@ pub struct ReadMirror;
 /// The mirror's settings, and where it goes on.
 #[derive(Clone, Debug)]
 pub struct MirrorView {
-    /// This node's name in the database. It comes from the vault, so a restored home finds its rows again. Each
-    /// shard but the first adds its number.
+    /// This node's name in the database. It comes from the vault, so a restored home finds its rows
+    /// again. Each shard but the first adds its number.
     pub node: String,
     /// `None` if there is no mirror.
     pub url: Option<DatabaseUrl>,
-    /// `None` if the database must be swept and filled, as after [`SetMirror`] or a restore of this home.
+    /// `None` if the database must be swept and filled, as after [`SetMirror`] or a restore of this
+    /// home.
     pub progress: Option<Progress>,
     /// The people whose rows could not be brought up to date.
     pub except: Vec<RelationshipId>,
     /// What another shard has set since, which this one has to follow.
     pub next: Option<Setting>,
-    /// Whether the database must be left alone, because this home was restored and may be only a trial.
+    /// Whether the database must be left alone, because this home was restored and may be only a
+    /// trial.
     pub is_unreviewed: bool,
 }
 
@@ -187,20 +227,48 @@ impl Task for ReadMirror {
     type Output = MirrorView;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<MirrorView> {
-        let number = shared::shard(tx)?.filter(|shard| *shard > 0).map(|shard| format!("-{shard}"));
-        let (head, node) = (Head::of(tx)?, id::long("", &tx.writer_tag()) + &number.unwrap_or_default());
-        let Some(Stored { url, progress, is_outdated }) = tx.get(&Stored::key())? else {
+        let number = shared::shard(tx)?
+            .filter(|shard| *shard > 0)
+            .map(|shard| format!("-{shard}"));
+        let (head, node) = (
+            Head::of(tx)?,
+            id::long("", &tx.writer_tag()) + &number.unwrap_or_default(),
+        );
+        let Some(Stored {
+            url,
+            progress,
+            is_outdated,
+        }) = tx.get(&Stored::key())?
+        else {
             let except = Vec::new();
-            return Ok(MirrorView { node, url: None, progress: None, except, next: None, is_unreviewed: false });
+            return Ok(MirrorView {
+                node,
+                url: None,
+                progress: None,
+                except,
+                next: None,
+                is_unreviewed: false,
+            });
         };
         let progress = progress.filter(|progress| head.knows(progress.cursor));
         let next = if is_outdated { Setting::of(tx)? } else { None };
-        let (except, is_unreviewed) = (System::named(tx, MIRROR)?.except, Unreviewed::of(tx)?.mirror);
-        Ok(MirrorView { node, url: Some(url), progress, except, next, is_unreviewed })
+        let (except, is_unreviewed) = (
+            System::named(tx, MIRROR)?.except,
+            Unreviewed::of(tx)?.mirror,
+        );
+        Ok(MirrorView {
+            node,
+            url: Some(url),
+            progress,
+            except,
+            next,
+            is_unreviewed,
+        })
     }
 }
 
-/// Sets the mirror's database, and holds purges back until it was filled. The caller has emptied any other before.
+/// Sets the mirror's database, and holds purges back until it was filled. The caller has emptied
+/// any other before.
 #[derive(Debug)]
 pub struct SetMirror {
     pub url: DatabaseUrl,
@@ -216,7 +284,12 @@ impl Task for SetMirror {
         if !tx.has(&Stored::key())? {
             System::confirm_room(tx)?;
         }
-        Setting { url: Some(self.url), are_gone: self.are_gone, at: tx.wall() }.make(tx)
+        Setting {
+            url: Some(self.url),
+            are_gone: self.are_gone,
+            at: tx.wall(),
+        }
+        .make(tx)
     }
 }
 
@@ -233,7 +306,12 @@ impl Task for RemoveMirror {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
         Stored::of(tx)?;
-        Setting { url: None, are_gone: self.are_gone, at: tx.wall() }.make(tx)
+        Setting {
+            url: None,
+            are_gone: self.are_gone,
+            at: tx.wall(),
+        }
+        .make(tx)
     }
 }
 
@@ -246,14 +324,18 @@ impl Task for RefillMirror {
     const MAY_USE_RESERVE: bool = true;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Cursor> {
-        let stored = Stored { progress: None, ..Stored::of(tx)? };
+        let stored = Stored {
+            progress: None,
+            ..Stored::of(tx)?
+        };
         tx.put(&Stored::key(), &stored);
         BeginAgain(MIRROR.to_owned()).run(tx)?;
         Ok(Head::of(tx)?.at(0))
     }
 }
 
-/// Confirms what the database has committed, as [`Done`] does for other systems, and keeps the fence with it.
+/// Confirms what the database has committed, as [`Done`] does for other systems, and keeps the
+/// fence with it.
 #[derive(Debug)]
 pub struct Mirrored {
     pub progress: Progress,
@@ -265,13 +347,22 @@ impl Task for Mirrored {
     const MAY_USE_RESERVE: bool = true;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
-        let stored = Stored { progress: Some(self.progress), ..Stored::of(tx)? };
+        let stored = Stored {
+            progress: Some(self.progress),
+            ..Stored::of(tx)?
+        };
         tx.put(&Stored::key(), &stored);
-        Done { system: MIRROR.to_owned(), cursor: self.progress.cursor, except: self.except }.confirm(tx)
+        Done {
+            system: MIRROR.to_owned(),
+            cursor: self.progress.cursor,
+            except: self.except,
+        }
+        .confirm(tx)
     }
 }
 
-/// Keeps those of these people whom the feed does not list, such as people who joined after a restored backup.
+/// Keeps those of these people whom the feed does not list, such as people who joined after a
+/// restored backup.
 #[derive(Debug)]
 pub struct Unlisted(pub Vec<RelationshipId>);
 

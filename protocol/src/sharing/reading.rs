@@ -1,7 +1,8 @@
 //! Reads and lists what a peer lends to us.
 //!
-//! Reading a stored copy works offline. Every read checks that the selector is not revoked, that the grant has not
-//! expired, and that the lease holds. Once the lease or the grant has run out, reads are refused but the keys are kept.
+//! Reading a stored copy works offline. Every read checks that the selector is not revoked, that
+//! the grant has not expired, and that the lease holds. Once the lease or the grant has run out,
+//! reads are refused but the keys are kept.
 
 mod cache;
 mod choice;
@@ -48,10 +49,14 @@ use crate::{
     wire::body::{Served, ServedPayload},
 };
 
-/// The current time for reads from a peer. It is our wall clock, but never earlier than the peer's newest head plus the
-/// time since it arrived (`heard`).
+/// The current time for reads from a peer. It is our wall clock, but never earlier than the peer's
+/// newest head plus the time since it arrived (`heard`).
 #[must_use]
-pub(crate) fn relationship_now(wall: Timestamp, head: Option<KnownHead>, heard: Option<Timestamp>) -> Timestamp {
+pub(crate) fn relationship_now(
+    wall: Timestamp,
+    head: Option<KnownHead>,
+    heard: Option<Timestamp>,
+) -> Timestamp {
     let signed = head.map_or(wall, |head| head.at);
     wall.max(signed).max(heard.unwrap_or(wall))
 }
@@ -111,30 +116,56 @@ pub fn read(
         place: *place,
         record: *record,
     });
-    let question = Question { peer, path, purpose, now, head: their.head };
+    let question = Question {
+        peer,
+        path,
+        purpose,
+        now,
+        head: their.head,
+    };
     match question.choose(tx, candidates)? {
         Choice::Stored(position, stored) => {
             let (grant, place, record) = &found[position];
-            let view =
-                open_held(tx, relationship, grant, *place, *record, &HeldCell::read(&stored)?, path.to_string())?;
-            Ok(ReadOutcome::Value { view: Box::new(view), grant: grant.id, selector: *place })
+            let view = open_held(
+                tx,
+                relationship,
+                grant,
+                *place,
+                *record,
+                &HeldCell::read(&stored)?,
+                path.to_string(),
+            )?;
+            Ok(ReadOutcome::Value {
+                view: Box::new(view),
+                grant: grant.id,
+                selector: *place,
+            })
         }
         Choice::Live(position) => {
             let (grant, selector, record) = found[position].clone();
-            Ok(ReadOutcome::Live { grant: Box::new(grant), selector, record })
+            Ok(ReadOutcome::Live {
+                grant: Box::new(grant),
+                selector,
+                record,
+            })
         }
     }
 }
 
-/// The grants that may cover a path: by the path itself, and by its column where the id is a pseudonym.
+/// The grants that may cover a path: by the path itself, and by its column where the id is a
+/// pseudonym.
 fn candidates(
     tx: &Tx<'_>,
     relationship: &Relationship,
     path: &FieldPath,
 ) -> StoreResult<Vec<(Grant, u16, Option<Pseudonym>)>> {
     let literal = (Selector::Field(path.clone()), None);
-    let column = Selector::Column { kind: path.record.kind.clone(), field: path.field.clone() };
-    let by_pseudonym = parse_pseudonym(path.record.id.as_str()).map(|record| (column, Some(record)));
+    let column = Selector::Column {
+        kind: path.record.kind.clone(),
+        field: path.field.clone(),
+    };
+    let by_pseudonym =
+        parse_pseudonym(path.record.id.as_str()).map(|record| (column, Some(record)));
     let mut found = Vec::new();
     for (selector, record) in [Some(literal), by_pseudonym].into_iter().flatten() {
         let tag = tx.selector_tag(&selector);
@@ -152,20 +183,39 @@ fn candidates(
 #[must_use]
 pub fn parse_pseudonym(text: &str) -> Option<Pseudonym> {
     // A prefix does not identify a record.
-    let bytes = (text.len() == Pseudonym::PREFIX.len() + 26).then(|| Pseudonym::beginning(text))??;
+    let bytes =
+        (text.len() == Pseudonym::PREFIX.len() + 26).then(|| Pseudonym::beginning(text))??;
     Some(Pseudonym::from_bytes(bytes.try_into().ok()?))
 }
 
-/// The value of a stored cell, even if it may not be read now. It is for external checks, and ordinary reads use
-/// [`read`].
-pub fn stored_value(tx: &Tx<'_>, grant: &Grant, place: u16, record: Option<Pseudonym>) -> StoreResult<Option<Value>> {
-    let Some(stored) = tx.get_raw(&Key::cell(grant.scoped(), place, record))? else { return Ok(None) };
+/// The value of a stored cell, even if it may not be read now. It is for external checks, and
+/// ordinary reads use [`read`].
+pub fn stored_value(
+    tx: &Tx<'_>,
+    grant: &Grant,
+    place: u16,
+    record: Option<Pseudonym>,
+) -> StoreResult<Option<Value>> {
+    let Some(stored) = tx.get_raw(&Key::cell(grant.scoped(), place, record))? else {
+        return Ok(None);
+    };
     let cell = HeldCell::read(&stored)?;
     if field_key(tx, grant.scoped(), place, cell.epoch)?.is_none() {
         return Ok(None);
     }
     let relationship = Relationship::load(tx, grant.relationship)?;
-    Ok(Some(open_held(tx, &relationship, grant, place, record, &cell, String::new())?.value))
+    Ok(Some(
+        open_held(
+            tx,
+            &relationship,
+            grant,
+            place,
+            record,
+            &cell,
+            String::new(),
+        )?
+        .value,
+    ))
 }
 
 fn open_held(
@@ -178,7 +228,14 @@ fn open_held(
     path: String,
 ) -> StoreResult<FieldView> {
     let content = open_content(tx, relationship, grant, place, record, cell)?;
-    Ok(held_view(&relationship.petname, grant.shown.to_string(), path, content.value, cell.version, content.at_s))
+    Ok(held_view(
+        &relationship.petname,
+        grant.shown.to_string(),
+        path,
+        content.value,
+        cell.version,
+        content.at_s,
+    ))
 }
 
 fn open_content(
@@ -195,11 +252,23 @@ fn open_content(
     open_cell(&key, &bound_to, cell.sealed).ok_or_else(damaged)
 }
 
-fn held_view(peer: &str, grant: String, path: String, value: Value, version: u64, at_s: u64) -> FieldView {
+fn held_view(
+    peer: &str,
+    grant: String,
+    path: String,
+    value: Value,
+    version: u64,
+    at_s: u64,
+) -> FieldView {
     let at = Timestamp::from_millis(at_s.saturating_mul(1_000));
-    let source = ComputedAnswer::parse(&path).map_or_else(|| ["peer:", peer].concat(), |_| SOURCE_COMPUTED.to_owned());
+    let source = ComputedAnswer::parse(&path)
+        .map_or_else(|| ["peer:", peer].concat(), |_| SOURCE_COMPUTED.to_owned());
     let view = FieldView::new(path, value, version, at, source);
-    FieldView { peer: Some(peer.to_owned()), grant: Some(grant), ..view }
+    FieldView {
+        peer: Some(peer.to_owned()),
+        grant: Some(grant),
+        ..view
+    }
 }
 
 /// Opens the answer to a live read. Nothing of it is stored.
@@ -216,10 +285,22 @@ pub fn served(
     let payload = order.payload().ok_or(Misbehaviour::Malformed)?;
     let payload = ServedPayload::decode(payload).map_err(|_| Misbehaviour::Malformed)?;
     grant.lent(body.selector).ok_or(Misbehaviour::Malformed)?;
-    let bound_to = grant.cell_place(relationship, body.selector, body.record, (u32::MAX, version));
+    let bound_to = grant.cell_place(
+        relationship,
+        body.selector,
+        body.record,
+        (u32::MAX, version),
+    );
     let key = SecretKey::from_bytes(payload.key);
     let content = open_cell(&key, &bound_to, &payload.cell).ok_or(Misbehaviour::Forged)?;
-    Ok(held_view(&relationship.petname, grant.shown.to_string(), String::new(), content.value, version, content.at_s))
+    Ok(held_view(
+        &relationship.petname,
+        grant.shown.to_string(),
+        String::new(),
+        content.value,
+        version,
+        content.at_s,
+    ))
 }
 
 fn may_be_listed(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<bool> {
@@ -261,9 +342,15 @@ pub fn list(
         grants.retain(|grant| {
             grant.direction == Direction::Held
                 && purpose.is_none_or(|purpose| *purpose == grant.purpose)
-                && grant.live_selectors().first().is_some_and(|place| why_not(grant, *place, now, their.head).is_none())
+                && grant
+                    .live_selectors()
+                    .first()
+                    .is_some_and(|place| why_not(grant, *place, now, their.head).is_none())
         });
-        for (grant, places) in grants.iter().zip(overlap::current(&Vec::from_iter(&grants))) {
+        for (grant, places) in grants
+            .iter()
+            .zip(overlap::current(&Vec::from_iter(&grants)))
+        {
             for place in places {
                 let selector = grant.selector(place);
                 if kind.is_some_and(|kind| kind != selector.kind()) {
@@ -272,14 +359,25 @@ pub fn list(
                 let at = grant.last_delivery.unwrap_or(grant.not_before);
                 match selector {
                     Selector::Field(path) => {
-                        let here = grant.mode == Mode::Reference || tx.has(&Key::cell(grant.scoped(), place, None))?;
+                        let here = grant.mode == Mode::Reference
+                            || tx.has(&Key::cell(grant.scoped(), place, None))?;
                         if here {
-                            add(path.record.to_string(), &path.record.kind, path.field.as_str(), at);
+                            add(
+                                path.record.to_string(),
+                                &path.record.kind,
+                                path.field.as_str(),
+                                at,
+                            );
                         }
                     }
                     Selector::Column { kind, field } => {
                         for record in held_of_column(tx, grant.scoped(), place, kind, only, page)? {
-                            add(format!("{kind}/{}", record.long()), kind, field.as_str(), at);
+                            add(
+                                format!("{kind}/{}", record.long()),
+                                kind,
+                                field.as_str(),
+                                at,
+                            );
                         }
                     }
                 }
@@ -290,12 +388,14 @@ pub fn list(
         records.retain(|id, _| *id == only.to_string());
     }
     records.values_mut().for_each(|view| view.fields.sort());
-    let rest = records.into_values().filter(|view| page.after.as_ref().is_none_or(|after| view.id > *after));
+    let rest = records
+        .into_values()
+        .filter(|view| page.after.as_ref().is_none_or(|after| view.id > *after));
     Ok(page.cut(rest, |view| view.id.clone()))
 }
 
-/// Lists the records that have a cell in this column: either `only`, or one page plus one record. It avoids scanning
-/// the whole column.
+/// Lists the records that have a cell in this column: either `only`, or one page plus one record.
+/// It avoids scanning the whole column.
 fn held_of_column(
     tx: &Tx<'_>,
     grant: Scoped<GrantId>,
@@ -305,16 +405,31 @@ fn held_of_column(
     page: &Page,
 ) -> StoreResult<Vec<Pseudonym>> {
     if let Some(only) = only {
-        let Some(record) = parse_pseudonym(only.id.as_str()) else { return Ok(Vec::new()) };
+        let Some(record) = parse_pseudonym(only.id.as_str()) else {
+            return Ok(Vec::new());
+        };
         let is_held = tx.has(&Key::cell(grant, place, Some(record)))?;
         return Ok(if is_held { vec![record] } else { Vec::new() });
     }
-    let cursor = page.after.as_deref().and_then(|after| after.strip_prefix(kind.as_str())?.strip_prefix('/'));
-    let after = cursor.and_then(parse_pseudonym).map(|record| Key::cell(grant, place, Some(record)));
-    // Pseudonyms sort like their written forms. A cursor of another form could fall anywhere among them.
-    let most = if cursor.is_some() && after.is_none() { usize::MAX } else { page.limit.saturating_add(1) };
+    let cursor = page
+        .after
+        .as_deref()
+        .and_then(|after| after.strip_prefix(kind.as_str())?.strip_prefix('/'));
+    let after = cursor
+        .and_then(parse_pseudonym)
+        .map(|record| Key::cell(grant, place, Some(record)));
+    // Pseudonyms sort like their written forms. A cursor of another form could fall anywhere among
+    // them.
+    let most = if cursor.is_some() && after.is_none() {
+        usize::MAX
+    } else {
+        page.limit.saturating_add(1)
+    };
     let rows = tx.scan_raw(&Key::cells_of(grant, place), after.as_ref(), most)?;
-    Ok(rows.into_iter().map(|(key, _)| Pseudonym::from_bytes(key.sixteen(18))).collect())
+    Ok(rows
+        .into_iter()
+        .map(|(key, _)| Pseudonym::from_bytes(key.sixteen(18)))
+        .collect())
 }
 
 #[cfg(test)]
@@ -326,20 +441,36 @@ mod tests {
     fn a_page_or_a_record_of_a_long_column_reads_no_more_than_it_shows() {
         let (mut ours, _) = Ours::with(Side::Scanner, &["one"], PeerState::Paired);
         ours.sees(|tx| {
-            let (grant, kind) = (Scoped::from_stored([1; 16]), Kind::parse("transaction").unwrap());
-            let records: Vec<Pseudonym> = (0..9).map(|number| Pseudonym::from_bytes([number * 28; 16])).collect();
+            let (grant, kind) = (
+                Scoped::from_stored([1; 16]),
+                Kind::parse("transaction").unwrap(),
+            );
+            let records: Vec<Pseudonym> = (0..9)
+                .map(|number| Pseudonym::from_bytes([number * 28; 16]))
+                .collect();
             for record in &records {
                 tx.put_raw(&Key::cell(grant, 0, Some(*record)), vec![0]);
             }
             let named = |id: &str| format!("transaction/{id}");
-            let after =
-                |after: Option<String>| held_of_column(tx, grant, 0, &kind, None, &Page { limit: 2, after }).unwrap();
+            let after = |after: Option<String>| {
+                held_of_column(tx, grant, 0, &kind, None, &Page { limit: 2, after }).unwrap()
+            };
             assert_eq!(after(None), records[..3]);
             assert_eq!(after(Some(named(&records[4].long()))), records[5..8]);
             assert_eq!(after(Some("contact/me".to_owned())), records[..3]);
-            assert_eq!(after(Some(named("order-7"))), records, "where it stands among them is not looked for");
+            assert_eq!(
+                after(Some(named("order-7"))),
+                records,
+                "where it stands among them is not looked for"
+            );
             let one = |id: &str| {
-                let (only, page) = (named(id).parse().unwrap(), Page { limit: usize::MAX - 1, after: None });
+                let (only, page) = (
+                    named(id).parse().unwrap(),
+                    Page {
+                        limit: usize::MAX - 1,
+                        after: None,
+                    },
+                );
                 held_of_column(tx, grant, 0, &kind, Some(&only), &page).unwrap()
             };
             assert_eq!(one(&records[6].long()), records[6..7]);

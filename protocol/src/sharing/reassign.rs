@@ -1,5 +1,5 @@
-//! Updates grants when a record comes to be about somebody else, or when a home switches between the lending rules of a
-//! person and of a company.
+//! Updates grants when a record comes to be about somebody else, or when a home switches between
+//! the lending rules of a person and of a company.
 
 use std::collections::BTreeSet;
 
@@ -21,8 +21,8 @@ use crate::{
     },
 };
 
-/// Changes whom records are about. Peers that lose a record are told that it is gone, and peers that gain it get it.
-/// Returns the grants with something to send, each with its peer.
+/// Changes whom records are about. Peers that lose a record are told that it is gone, and peers
+/// that gain it get it. Returns the grants with something to send, each with its peer.
 pub(crate) fn records(
     tx: &mut Tx<'_>,
     records: &[(RecordPath, Whose)],
@@ -34,8 +34,11 @@ pub(crate) fn records(
     }
     let mut followers = Followers::of(tx)?;
     // A record that this step made has been sent to nobody.
-    let made: BTreeSet<&RecordPath> =
-        written.iter().filter(|one| one.made_record).map(|one| &one.path.record).collect();
+    let made: BTreeSet<&RecordPath> = written
+        .iter()
+        .filter(|one| one.made_record)
+        .map(|one| &one.path.record)
+        .collect();
     let mut losers = Vec::new();
     for (record, now) in records.iter().filter(|(record, _)| !made.contains(record)) {
         losers.extend(Some(whose(tx, record)?).filter(|before| before != now));
@@ -51,8 +54,12 @@ pub(crate) fn records(
         }
         note(tx, record, *now)?;
         tx.note_changed(record);
-        let loses = |peer, selector: &Selector| before.goes_to(peer, selector) && !now.goes_to(peer, selector);
-        let gains = |peer, selector: &Selector| !before.goes_to(peer, selector) && now.goes_to(peer, selector);
+        let loses = |peer, selector: &Selector| {
+            before.goes_to(peer, selector) && !now.goes_to(peer, selector)
+        };
+        let gains = |peer, selector: &Selector| {
+            !before.goes_to(peer, selector) && now.goes_to(peer, selector)
+        };
         marked.extend(withdraw_removed(tx, &mut under_way, record, &all, loses)?);
         for one in &all {
             marked.extend(followers.mark(tx, &one.path, Some(one.version), before, loses)?);
@@ -62,13 +69,19 @@ pub(crate) fn records(
     Ok(marked)
 }
 
-/// Switches a home to the lending rule of its kind, including a home that predates the rule. A `*` then covers
-/// different records, so such grants are suspended until the person has reviewed them.
+/// Switches a home to the lending rule of its kind, including a home that predates the rule. A `*`
+/// then covers different records, so such grants are suspended until the person has reviewed them.
 pub(crate) fn adopt_rule(tx: &mut Tx<'_>, kind: NodeKind) -> StepResult<()> {
     let companys = kind == NodeKind::Vendor;
     if rule(tx)?.is_some_and(|rule| rule.companys) != companys {
         suspended::columns(tx, kind)?;
-        tx.put(&Key::meta("about"), &RuleRow { companys, since: tx.wall() });
+        tx.put(
+            &Key::meta("about"),
+            &RuleRow {
+                companys,
+                since: tx.wall(),
+            },
+        );
     }
     Ok(())
 }

@@ -1,7 +1,8 @@
 //! Ends loans by recalls, which pass where a log does not (`docs/PROTOCOL.md` §15.4).
 //!
-//! The lender lists each revocation in [`Recalls`] until the holder has confirmed it, and `engine/recalling.rs` sends
-//! what is listed by every way there is. The holder takes a recall from any copy of the lender's home, in any state.
+//! The lender lists each revocation in [`Recalls`] until the holder has confirmed it, and
+//! `engine/recalling.rs` sends what is listed by every way there is. The holder takes a recall from
+//! any copy of the lender's home, in any state.
 
 use std::time::Duration;
 
@@ -32,7 +33,8 @@ use crate::{
 /// The revocations that one peer has not confirmed. The row is deleted when there are none.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Recalls {
-    /// The slot of their post. It is random and in no backup, so no other copy of this home can replace the post.
+    /// The slot of their post. It is random and in no backup, so no other copy of this home can
+    /// replace the post.
     pub(crate) slot: [u8; 16],
     /// Counts the revocations that were added.
     version: u64,
@@ -59,7 +61,8 @@ struct OpenLoan {
 struct OpenSweep {
     sweep: Sweep,
     version: u64,
-    /// The first entry that we wrote after it. A holder that takes this entry holds no loan that we don't know.
+    /// The first entry that we wrote after it. A holder that takes this entry holds no loan that we
+    /// don't know.
     next_entry: (LogId, u64),
 }
 
@@ -79,8 +82,14 @@ impl Recalls {
     }
 
     /// Changes a peer's row if it has one, and writes it if that made a difference.
-    pub(crate) fn change(tx: &mut Tx<'_>, peer: RelationshipId, change: impl FnOnce(&mut Self)) -> StoreResult<()> {
-        let Some(before) = tx.get::<Self>(&Key::recalls(peer))? else { return Ok(()) };
+    pub(crate) fn change(
+        tx: &mut Tx<'_>,
+        peer: RelationshipId,
+        change: impl FnOnce(&mut Self),
+    ) -> StoreResult<()> {
+        let Some(before) = tx.get::<Self>(&Key::recalls(peer))? else {
+            return Ok(());
+        };
         let mut row = before.clone();
         change(&mut row);
         if row != before {
@@ -89,7 +98,8 @@ impl Recalls {
         Ok(())
     }
 
-    /// Lists the revocation of a grant. A gift needs none, since only its giver's log can change it.
+    /// Lists the revocation of a grant. A gift needs none, since only its giver's log can change
+    /// it.
     pub(crate) fn add_loan(tx: &mut Tx<'_>, grant: &Grant) -> StoreResult<()> {
         if grant.mode == Mode::Give {
             return Ok(());
@@ -97,7 +107,11 @@ impl Recalls {
 
         Self::add(tx, grant.relationship, |row| {
             row.loans.retain(|loan| loan.grant != grant.id);
-            row.loans.push(OpenLoan { grant: grant.id, version: row.version, is_delivered: false });
+            row.loans.push(OpenLoan {
+                grant: grant.id,
+                version: row.version,
+                is_delivered: false,
+            });
         })
     }
 
@@ -106,7 +120,11 @@ impl Recalls {
         let sweep = sweeps::make(tx, peer.id)?;
         let own = log::own(tx, peer)?;
         Self::add(tx, peer.id, |row| {
-            row.sweep = Some(OpenSweep { sweep, version: row.version, next_entry: (own.log, own.next) });
+            row.sweep = Some(OpenSweep {
+                sweep,
+                version: row.version,
+                next_entry: (own.log, own.next),
+            });
         })
     }
 
@@ -158,7 +176,8 @@ impl Recalls {
     pub(crate) fn post_due_in(&self, digest: Hash, now: Timestamp) -> Duration {
         match self.stored {
             Some(stored) if stored.digest == digest && stored.at <= now => {
-                postings::repetition(stored.at.since(self.changed_at)).saturating_sub(now.since(stored.at))
+                postings::repetition(stored.at.since(self.changed_at))
+                    .saturating_sub(now.since(stored.at))
             }
             _ => Duration::ZERO,
         }
@@ -167,7 +186,11 @@ impl Recalls {
     /// How far the recall of a grant has come. `None` if it is not listed.
     pub(crate) fn delivery_of_loan(&self, grant: GrantId) -> Option<Delivery> {
         let loan = self.loans.iter().find(|loan| loan.grant == grant)?;
-        Some(if loan.is_delivered { Delivery::Delivered } else { self.delivery_of_version(loan.version) })
+        Some(if loan.is_delivered {
+            Delivery::Delivered
+        } else {
+            self.delivery_of_version(loan.version)
+        })
     }
 
     /// How far the sweep has come, and when it was made. `None` if none is open.
@@ -181,24 +204,34 @@ impl Recalls {
     }
 
     fn delivery_of_version(&self, version: u64) -> Delivery {
-        if self.stored.is_some_and(|stored| version <= stored.version) { Delivery::Kept } else { Delivery::Queued }
+        if self.stored.is_some_and(|stored| version <= stored.version) {
+            Delivery::Kept
+        } else {
+            Delivery::Queued
+        }
     }
 
     fn open_sweep(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<&OpenSweep>> {
-        let Some(open) = &self.sweep else { return Ok(None) };
-        let is_needless = !peer.is_doubted() && log::own(tx, peer)?.is_acknowledged(open.next_entry);
+        let Some(open) = &self.sweep else {
+            return Ok(None);
+        };
+        let is_needless =
+            !peer.is_doubted() && log::own(tx, peer)?.is_acknowledged(open.next_entry);
         Ok(if is_needless { None } else { Some(open) })
     }
 
     /// The listed loans that are still unconfirmed, each with its version.
     fn open_loans(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<(Recalled, u64)>> {
-        // That a doubted peer does not know a grant says nothing of the real one. And a holder that has dropped a grant
-        // confirms it once more when our log reaches it, which a pause delays.
-        let has_answered = !peer.is_doubted() && (peer.is_superseded() || !log::own(tx, peer)?.is_ahead());
+        // That a doubted peer does not know a grant says nothing of the real one. And a holder that
+        // has dropped a grant confirms it once more when our log reaches it, which a pause delays.
+        let has_answered =
+            !peer.is_doubted() && (peer.is_superseded() || !log::own(tx, peer)?.is_ahead());
 
         let mut open = Vec::new();
         for loan in &self.loans {
-            let Some(grant) = Grant::find(tx, peer.id, loan.grant)? else { continue };
+            let Some(grant) = Grant::find(tx, peer.id, loan.grant)? else {
+                continue;
+            };
             if grant.is_lost() && has_answered {
                 continue;
             }
@@ -220,7 +253,13 @@ fn unconfirmed(grant: &Grant) -> Option<Recalled> {
             newest = newest.max(lent.taken_back);
         }
     }
-    Some(Recalled { at: newest?, revoked: Revoked { grant: grant.id, selectors } })
+    Some(Recalled {
+        at: newest?,
+        revoked: Revoked {
+            grant: grant.id,
+            selectors,
+        },
+    })
 }
 
 /// Whether a peer has yet to confirm a revocation.
@@ -241,7 +280,8 @@ pub(crate) struct Outgoing {
     pub(crate) version: u64,
 }
 
-/// Drops what a peer has confirmed from its row, and makes the recall of the rest. `None` if nothing is left.
+/// Drops what a peer has confirmed from its row, and makes the recall of the rest. `None` if
+/// nothing is left.
 pub(crate) fn outgoing(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<Option<Outgoing>> {
     let row = Recalls::of(tx, peer.id)?;
     if row.version == 0 {
@@ -249,14 +289,16 @@ pub(crate) fn outgoing(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<Opti
     }
 
     let sweep = row.open_sweep(tx, peer)?.cloned();
-    let (loans, versions): (Vec<Recalled>, Vec<u64>) = row.open_loans(tx, peer)?.into_iter().unzip();
+    let (loans, versions): (Vec<Recalled>, Vec<u64>) =
+        row.open_loans(tx, peer)?.into_iter().unzip();
     if loans.is_empty() && sweep.is_none() {
         tx.delete(&Key::recalls(peer.id));
         return Ok(None);
     }
 
     Recalls::change(tx, peer.id, |row| {
-        row.loans.retain(|loan| versions.binary_search(&loan.version).is_ok());
+        row.loans
+            .retain(|loan| versions.binary_search(&loan.version).is_ok());
         row.sweep.clone_from(&sweep);
     })?;
 
@@ -264,7 +306,10 @@ pub(crate) fn outgoing(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<Opti
     let sign = |bytes: &[u8]| peer.sign(tx, Recall::SIGNED_AS, bytes);
     let recall = Recall::new(loans, sweep.map(|open| open.sweep), &binding, sign);
     let first_left_out = versions.get(recall.loans.len());
-    Ok(Some(Outgoing { recall, version: first_left_out.map_or(row.version, |version| version - 1) }))
+    Ok(Some(Outgoing {
+        recall,
+        version: first_left_out.map_or(row.version, |version| version - 1),
+    }))
 }
 
 /// Records a verified receipt of a recall of ours. Returns whether it says anything new.
@@ -277,15 +322,23 @@ pub(crate) fn record_receipt(
     let before = tx.written();
     let mut ended = Vec::new();
     for (loan, outcome) in sent.recall.loans.iter().zip(&receipt.outcomes) {
-        let Some(mut grant) = Grant::find_as(tx, peer.id, loan.revoked.grant, Direction::Given)? else { continue };
+        let Some(mut grant) = Grant::find_as(tx, peer.id, loan.revoked.grant, Direction::Given)?
+        else {
+            continue;
+        };
         let selectors = &loan.revoked.selectors;
         match outcome {
             LoanOutcome::Ended => ended.push(grant.id),
-            LoanOutcome::Purged if selectors.iter().any(|place| !grant.selectors[usize::from(*place)].purged) => {
+            LoanOutcome::Purged
+                if selectors
+                    .iter()
+                    .any(|place| !grant.selectors[usize::from(*place)].purged) =>
+            {
                 grant.purged(tx, selectors);
                 grant_history::of_purge(tx, peer, &grant, tx.wall());
             }
-            // The holder takes nothing more from our log, so it will never hear of this grant from us.
+            // The holder takes nothing more from our log, so it will never hear of this grant from
+            // us.
             LoanOutcome::Unknown if peer.is_superseded() && !grant.is_lost() => {
                 grant.lost.extend(grant.awaited());
                 grant.save(tx);
@@ -298,7 +351,8 @@ pub(crate) fn record_receipt(
         for loan in &mut row.loans {
             loan.is_delivered |= loan.version <= sent.version && ended.contains(&loan.grant);
         }
-        row.sweep.take_if(|open| Some(open.sweep) == sent.recall.sweep);
+        row.sweep
+            .take_if(|open| Some(open.sweep) == sent.recall.sweep);
     })?;
     if let Some(sweep) = sent.recall.sweep
         && may_lack_loans(tx, peer)?
@@ -310,7 +364,11 @@ pub(crate) fn record_receipt(
 }
 
 /// Applies a peer's verified recall. Repeating one changes nothing.
-pub(crate) fn apply(tx: &mut Tx<'_>, peer: &Relationship, recall: &Recall) -> StoreResult<Vec<LoanOutcome>> {
+pub(crate) fn apply(
+    tx: &mut Tx<'_>,
+    peer: &Relationship,
+    recall: &Recall,
+) -> StoreResult<Vec<LoanOutcome>> {
     if let Some(sweep) = recall.sweep
         && sweeps::spend(tx, peer.id, &[sweep])?
     {
@@ -326,7 +384,8 @@ pub(crate) fn apply(tx: &mut Tx<'_>, peer: &Relationship, recall: &Recall) -> St
 
     let mut outcomes = Vec::new();
     for loan in &recall.loans {
-        let Some(mut grant) = Grant::find_as(tx, peer.id, loan.revoked.grant, Direction::Held)? else {
+        let Some(mut grant) = Grant::find_as(tx, peer.id, loan.revoked.grant, Direction::Held)?
+        else {
             outcomes.push(LoanOutcome::Unknown);
             continue;
         };
@@ -335,7 +394,11 @@ pub(crate) fn apply(tx: &mut Tx<'_>, peer: &Relationship, recall: &Recall) -> St
         places.retain(|place| loan.revoked.selectors.contains(place));
         let at = loan.at.min(tx.wall());
         holding::end_selectors(tx, peer, &mut grant, &places, at)?;
-        outcomes.push(if grant.purge == Purge::Confirmed { LoanOutcome::Purged } else { LoanOutcome::Ended });
+        outcomes.push(if grant.purge == Purge::Confirmed {
+            LoanOutcome::Purged
+        } else {
+            LoanOutcome::Ended
+        });
     }
     Ok(outcomes)
 }

@@ -1,7 +1,8 @@
 //! Those to whom a company hands lent values, such as its carrier (docs/PROTOCOL.md §10.7).
 //!
-//! A company lists them for each purpose, and each new ask names those who would get any of its fields. The grant
-//! repeats them for what is lent. Only that repetition allows anything, so the list never widens a running loan.
+//! A company lists them for each purpose, and each new ask names those who would get any of its
+//! fields. The grant repeats them for what is lent. Only that repetition allows anything, so the
+//! list never widens a running loan.
 
 use serde::{Deserialize, Serialize};
 
@@ -29,24 +30,48 @@ impl Recipient {
     /// A recipient that has been handed nothing yet.
     #[must_use]
     pub fn new(name: String, site: String, selectors: Vec<Selector>) -> Self {
-        Self { name, site, selectors, passed: Vec::new(), passed_at: None }
+        Self {
+            name,
+            site,
+            selectors,
+            passed: Vec::new(),
+            passed_at: None,
+        }
     }
 
     fn gets(&self, selector: &Selector) -> bool {
         let covers = |own: &Selector| matches!(selector, Selector::Field(path) if own.covers(path));
-        self.selectors.iter().any(|own| own == selector || covers(own))
+        self.selectors
+            .iter()
+            .any(|own| own == selector || covers(own))
     }
 }
 
 /// Those of the recipients who get any of these selectors, each with only these.
-pub(crate) fn of_selectors<'s>(all: &[Recipient], selectors: impl IntoIterator<Item = &'s Selector>) -> Vec<Recipient> {
+pub(crate) fn of_selectors<'s>(
+    all: &[Recipient],
+    selectors: impl IntoIterator<Item = &'s Selector>,
+) -> Vec<Recipient> {
     let selectors = Vec::from_iter(selectors);
     let narrow = |one: &Recipient| {
-        let own = selectors.iter().copied().filter(|selector| one.gets(selector));
+        let own = selectors
+            .iter()
+            .copied()
+            .filter(|selector| one.gets(selector));
         let own = Vec::from_iter(own.take(RECIPIENT_SELECTORS_MAX).cloned());
-        let passed = Vec::from_iter(one.passed.iter().filter(|passed| own.contains(passed)).cloned());
+        let passed = Vec::from_iter(
+            one.passed
+                .iter()
+                .filter(|passed| own.contains(passed))
+                .cloned(),
+        );
         let passed_at = one.passed_at.filter(|_| !passed.is_empty());
-        (!own.is_empty()).then(|| Recipient { selectors: own, passed, passed_at, ..one.clone() })
+        (!own.is_empty()).then(|| Recipient {
+            selectors: own,
+            passed,
+            passed_at,
+            ..one.clone()
+        })
     };
     all.iter().filter_map(narrow).collect()
 }
@@ -54,7 +79,9 @@ pub(crate) fn of_selectors<'s>(all: &[Recipient], selectors: impl IntoIterator<I
 /// Whether everybody among `wanted` who gets this selector is also among `known` for it.
 pub(crate) fn are_among(wanted: &[Recipient], known: &[Recipient], selector: &Selector) -> bool {
     let is_known = |one: &Recipient| {
-        known.iter().any(|other| other.name == one.name && other.site == one.site && other.gets(selector))
+        known
+            .iter()
+            .any(|other| other.name == one.name && other.site == one.site && other.gets(selector))
     };
     wanted.iter().filter(|one| one.gets(selector)).all(is_known)
 }
@@ -66,9 +93,15 @@ pub(crate) fn extra<'s>(
 ) -> Option<NamedRecipients> {
     let selectors = Vec::from_iter(selectors);
     let named = |one: &Recipient| {
-        let places = (0..).zip(&selectors).filter(|(_, selector)| one.selectors.contains(selector));
+        let places = (0..)
+            .zip(&selectors)
+            .filter(|(_, selector)| one.selectors.contains(selector));
         let selectors = places.map(|(place, _)| place).collect();
-        NamedRecipient { name: one.name.clone(), site: one.site.clone(), selectors }
+        NamedRecipient {
+            name: one.name.clone(),
+            site: one.site.clone(),
+            selectors,
+        }
     };
     (!all.is_empty()).then(|| NamedRecipients(all.iter().map(named).collect()))
 }
@@ -80,16 +113,26 @@ pub(crate) fn heard<'s>(
 ) -> Vec<Recipient> {
     let selectors = Vec::from_iter(selectors);
     let read = |one: NamedRecipient| {
-        let own = one.selectors.iter().filter_map(|place| selectors.get(usize::from(*place)).copied());
+        let own = one
+            .selectors
+            .iter()
+            .filter_map(|place| selectors.get(usize::from(*place)).copied());
         let own = Vec::from_iter(own.cloned());
         (!own.is_empty()).then(|| Recipient::new(one.name, one.site, own))
     };
-    extra.unwrap_or_default().0.into_iter().filter_map(read).collect()
+    extra
+        .unwrap_or_default()
+        .0
+        .into_iter()
+        .filter_map(read)
+        .collect()
 }
 
 /// What they add to the weight of an ask or a grant in a peer's budget.
 pub(crate) fn weight(all: &[Recipient]) -> u64 {
-    all.iter().map(|one| budget::weight(&one.selectors, &[&one.name, &one.site])).sum()
+    all.iter()
+        .map(|one| budget::weight(&one.selectors, &[&one.name, &one.site]))
+        .sum()
 }
 
 /// A company's recipients for one purpose, in ascending order of name.
@@ -129,18 +172,31 @@ pub(crate) const SHARED: Sort = Sort {
     word: "recipients",
     rank: 15,
     ids: |tx| {
-        let mut purposes = Vec::from_iter(listed(tx)?.into_iter().map(|(purpose, _)| purpose.to_owned()));
+        let mut purposes = Vec::from_iter(
+            listed(tx)?
+                .into_iter()
+                .map(|(purpose, _)| purpose.to_owned()),
+        );
         purposes.dedup();
         Ok(purposes)
     },
     read: |tx, purpose| Ok(tx.get::<Row>(&key(purpose))?.map(|row| row.encode())),
     adopt: |tx, purpose, bytes| {
-        save(tx, purpose, bytes.map(shared::decode::<Row>).transpose()?.unwrap_or_default().0);
+        save(
+            tx,
+            purpose,
+            bytes
+                .map(shared::decode::<Row>)
+                .transpose()?
+                .unwrap_or_default()
+                .0,
+        );
         Ok(())
     },
 };
 
-/// Lists or changes a company's recipients. The output is the list afterwards, each with its purpose.
+/// Lists or changes a company's recipients. The output is the list afterwards, each with its
+/// purpose.
 #[derive(Debug)]
 pub enum OurRecipients {
     List,
@@ -162,7 +218,10 @@ impl Task for OurRecipients {
                 let mut fitting = listed(tx)?;
                 fitting.retain(|(_, one)| one.name == name);
                 if fitting.is_empty() {
-                    return Err(Refusal::NoRecipient { name: name.chars().take(NAME_MAX_BYTES).collect() }.into());
+                    return Err(Refusal::NoRecipient {
+                        name: name.chars().take(NAME_MAX_BYTES).collect(),
+                    }
+                    .into());
                 }
                 for (purpose, _) in fitting {
                     let mut all = ours(tx, purpose)?;
@@ -176,20 +235,32 @@ impl Task for OurRecipients {
 }
 
 fn add(tx: &mut Tx<'_>, purpose: &str, new: Recipient) -> StepResult<()> {
-    if !is_recipient_name(&new.name) || !new.name.contains(char::is_alphanumeric) || new.name.contains(is_unseen) {
-        return Err(Refusal::BadRecipientName { most: NAME_MAX_BYTES as u64 }.into());
+    if !is_recipient_name(&new.name)
+        || !new.name.contains(char::is_alphanumeric)
+        || new.name.contains(is_unseen)
+    {
+        return Err(Refusal::BadRecipientName {
+            most: NAME_MAX_BYTES as u64,
+        }
+        .into());
     }
     if !is_host(&new.site) || !new.site.contains('.') || new.site.split('.').any(str::is_empty) {
         return Err(Refusal::BadRecipientSite {}.into());
     }
     if !(1..=RECIPIENT_SELECTORS_MAX).contains(&new.selectors.len()) {
-        return Err(Refusal::BadRecipientSelection { most: RECIPIENT_SELECTORS_MAX as u64 }.into());
+        return Err(Refusal::BadRecipientSelection {
+            most: RECIPIENT_SELECTORS_MAX as u64,
+        }
+        .into());
     }
     let mut all = ours(tx, purpose)?;
     match all.binary_search_by(|known| known.name.cmp(&new.name)) {
         Ok(index) => all[index] = new,
         Err(_) if all.len() >= RECIPIENTS_MAX => {
-            return Err(Refusal::TooManyRecipients { most: RECIPIENTS_MAX as u64 }.into());
+            return Err(Refusal::TooManyRecipients {
+                most: RECIPIENTS_MAX as u64,
+            }
+            .into());
         }
         Err(index) => all.insert(index, new),
     }

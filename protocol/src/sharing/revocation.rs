@@ -22,18 +22,26 @@ use crate::{
     },
 };
 
-/// Revokes selectors of one grant (docs/PROTOCOL.md §15). In one step it appends the entry, lists the recall, destroys
-/// the keys and drops unacknowledged payloads.
+/// Revokes selectors of one grant (docs/PROTOCOL.md §15). In one step it appends the entry, lists
+/// the recall, destroys the keys and drops unacknowledged payloads.
 pub(crate) fn take_back(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
     grant: &mut Grant,
     places: &[u16],
 ) -> StepResult<RevokedGrant> {
-    // The entry precedes whatever replaces the dropped payloads, so that nothing later appears to be lent under these
-    // selectors.
+    // The entry precedes whatever replaces the dropped payloads, so that nothing later appears to
+    // be lent under these selectors.
     grant.revoked_in = log::own(tx, relationship).map(|own| Some((own.log, own.next)))?;
-    log::append(tx, relationship, &Revoked { grant: grant.id, selectors: places.to_vec() }, None)?;
+    log::append(
+        tx,
+        relationship,
+        &Revoked {
+            grant: grant.id,
+            selectors: places.to_vec(),
+        },
+        None,
+    )?;
     Recalls::add_loan(tx, grant)?;
     stop_lending(tx, relationship, grant, places)
 }
@@ -71,21 +79,35 @@ pub(crate) fn stop_lending(
 
 fn drop_keys_and_followers(tx: &mut Tx<'_>, grant: &Grant, places: &[u16]) -> StoreResult<()> {
     for place in places {
-        tx.delete(&Key::follower(tx.selector_tag(grant.selector(*place)), grant.id));
+        tx.delete(&Key::follower(
+            tx.selector_tag(grant.selector(*place)),
+            grant.id,
+        ));
     }
     destroy_keys(tx, grant.scoped(), places)
 }
 
-/// Drops this grant's unacknowledged payloads. Cells of other selectors in them become due again, and keys in them are
-/// destroyed, so that the next cells use fresh ones.
-fn withdraw_flights(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant, places: &[u16]) -> StepResult<()> {
+/// Drops this grant's unacknowledged payloads. Cells of other selectors in them become due again,
+/// and keys in them are destroyed, so that the next cells use fresh ones.
+fn withdraw_flights(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    grant: &mut Grant,
+    places: &[u16],
+) -> StepResult<()> {
     let log = log::own(tx, relationship)?.log;
     for sequence in std::mem::take(&mut grant.unacknowledged) {
         log::drop_payload(tx, relationship.id.scope(log), sequence);
         tx.delete(&Key::flight(log, sequence));
-        let Some(wire) = log::kept(tx, relationship, log, sequence)? else { continue };
+        let Some(wire) = log::kept(tx, relationship, log, sequence)? else {
+            continue;
+        };
         if let Some(cells) = wire.read::<Cells>() {
-            for cell in cells.cells.iter().filter(|cell| !places.contains(&cell.selector)) {
+            for cell in cells
+                .cells
+                .iter()
+                .filter(|cell| !places.contains(&cell.selector))
+            {
                 delivery::due_again(tx, grant, cell)?;
             }
         } else if wire.kind == Granted::KIND {
@@ -110,7 +132,8 @@ fn drop_due(tx: &mut Tx<'_>, grant: &Grant) -> StoreResult<()> {
     Ok(())
 }
 
-/// Lists the active grants to this peer that overlap these selectors, as pairs of grant id and selector.
+/// Lists the active grants to this peer that overlap these selectors, as pairs of grant id and
+/// selector.
 pub(crate) fn still_lent(
     tx: &Tx<'_>,
     relationship: RelationshipId,
@@ -131,7 +154,8 @@ pub(crate) fn still_lent(
     Ok(found)
 }
 
-/// Ends an expired grant of ours: destroys its keys, and withdraws the payloads that the peer did not fetch.
+/// Ends an expired grant of ours: destroys its keys, and withdraws the payloads that the peer did
+/// not fetch.
 pub(crate) fn close_expired(
     tx: &mut Tx<'_>,
     relationship: &Relationship,

@@ -1,6 +1,7 @@
 //! The logins of a company's employees, and the secret by which its proxy may name one.
 //!
-//! No password reaches the engine, and none is a key to anything: a login works only while the vault is open.
+//! No password reaches the engine, and none is a key to anything: a login works only while the
+//! vault is open.
 
 use std::fmt;
 
@@ -33,7 +34,18 @@ const LOGINS_MAX: usize = 256;
 
 /// What an employee may do. Each role may do all that those before it may.
 #[derive(
-    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, EnumIter, EnumString, IntoStaticStr,
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Serialize,
+    Deserialize,
+    EnumIter,
+    EnumString,
+    IntoStaticStr,
 )]
 #[strum(serialize_all = "snake_case")]
 pub enum Role {
@@ -92,20 +104,28 @@ impl Login {
     /// The login of this id, unless it was removed or waits for the review after a restore.
     pub(crate) fn working(tx: &Tx<'_>, id: LoginId) -> StepResult<Self> {
         let is_off = Unreviewed::of(tx)?.has(id);
-        Ok(tx.get::<Self>(&Key::login(id.into()))?.filter(|_| !is_off).ok_or(Refusal::LoginRefused {})?)
+        Ok(tx
+            .get::<Self>(&Key::login(id.into()))?
+            .filter(|_| !is_off)
+            .ok_or(Refusal::LoginRefused {})?)
     }
 
     /// The logins of this name, in any capitals. There are two only if two shards added it at once.
     fn named(tx: &Tx<'_>, name: &str) -> StepResult<Vec<Self>> {
         about::require_company(tx)?;
         let name = name.trim().to_lowercase();
-        Ok(Self::all(tx)?.into_iter().filter(|login| login.name.to_lowercase() == name).collect())
+        Ok(Self::all(tx)?
+            .into_iter()
+            .filter(|login| login.name.to_lowercase() == name)
+            .collect())
     }
 }
 
 /// Whether this step's command comes from anybody but an employee whose role is below the owner's.
 fn is_owner_acting(tx: &Tx<'_>) -> StepResult<bool> {
-    let Some(id) = tx.audit.actor.as_ref().and_then(Actor::login_id) else { return Ok(true) };
+    let Some(id) = tx.audit.actor.as_ref().and_then(Actor::login_id) else {
+        return Ok(true);
+    };
     Ok(Login::working(tx, id)?.role == Role::Owner)
 }
 
@@ -119,16 +139,22 @@ impl Task for SendRestrictedInvoice {
     type Output = ();
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
-        if is_owner_acting(tx)? { Ok(()) } else { Err(Refusal::OwnerSendsInvoice {}.into()) }
+        if is_owner_acting(tx)? {
+            Ok(())
+        } else {
+            Err(Refusal::OwnerSendsInvoice {}.into())
+        }
     }
 }
 
 /// The company's own bank account, which is the only one that any employee may name.
 const OWN_ACCOUNT: &str = "contact/me/iban";
 
-/// Checks that its caller may name these IBANs to a customer. They are in capitals and without blanks.
+/// Checks that its caller may name these IBANs to a customer. They are in capitals and without
+/// blanks.
 ///
-/// It refuses with [`Refusal::OwnerNamesAccounts`], unless an owner calls or each is `contact/me/iban`.
+/// It refuses with [`Refusal::OwnerNamesAccounts`], unless an owner calls or each is
+/// `contact/me/iban`.
 #[derive(Debug)]
 pub struct NameAccounts(pub Vec<String>);
 
@@ -142,8 +168,15 @@ impl Task for NameAccounts {
         let path: FieldPath = OWN_ACCOUNT.parse().expect("it is a path");
         let stored = record::present(tx, &path)?;
         let typed = stored.map(|own| own.value.to_string()).unwrap_or_default();
-        let own = typed.split_whitespace().collect::<String>().to_ascii_uppercase();
-        if self.0.iter().all(|named| *named == own) { Ok(()) } else { Err(Refusal::OwnerNamesAccounts {}.into()) }
+        let own = typed
+            .split_whitespace()
+            .collect::<String>()
+            .to_ascii_uppercase();
+        if self.0.iter().all(|named| *named == own) {
+            Ok(())
+        } else {
+            Err(Refusal::OwnerNamesAccounts {}.into())
+        }
     }
 }
 
@@ -151,9 +184,17 @@ impl Task for NameAccounts {
 pub(crate) const SHARED: Sort = Sort {
     word: "login",
     rank: 21,
-    ids: |tx| Ok(Login::all(tx)?.iter().map(|login| login.id.long()).collect()),
+    ids: |tx| {
+        Ok(Login::all(tx)?
+            .iter()
+            .map(|login| login.id.long())
+            .collect())
+    },
     read: |tx, id| {
-        let login = LoginId::whole(id).map(|id| tx.get::<Login>(&Key::login(id.into()))).transpose()?.flatten();
+        let login = LoginId::whole(id)
+            .map(|id| tx.get::<Login>(&Key::login(id.into())))
+            .transpose()?
+            .flatten();
         Ok(login.map(|login| login.encode()))
     },
     adopt: |tx, id, bytes| {
@@ -176,7 +217,10 @@ impl Task for ListLogins {
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         about::require_company(tx)?;
         let unreviewed = Unreviewed::of(tx)?;
-        Ok(Login::all(tx)?.into_iter().map(|login| (unreviewed.has(login.id), login)).collect())
+        Ok(Login::all(tx)?
+            .into_iter()
+            .map(|login| (unreviewed.has(login.id), login))
+            .collect())
     }
 }
 
@@ -195,17 +239,31 @@ impl Task for AddLogin {
         let name = self.name.trim().to_owned();
         // A name may be an email address, which is how single sign-on knows people.
         let is_plain = |letter: char| letter.is_alphanumeric() || " .-_@+'’".contains(letter);
-        if name.len() > NAME_MAX_BYTES || !name.starts_with(char::is_alphanumeric) || !name.chars().all(is_plain) {
-            return Err(Refusal::BadLoginName { most: NAME_MAX_BYTES as u64 }.into());
+        if name.len() > NAME_MAX_BYTES
+            || !name.starts_with(char::is_alphanumeric)
+            || !name.chars().all(is_plain)
+        {
+            return Err(Refusal::BadLoginName {
+                most: NAME_MAX_BYTES as u64,
+            }
+            .into());
         }
         if !Login::named(tx, &name)?.is_empty() {
             return Err(Refusal::LoginExists { name }.into());
         }
         if tx.count_up_to(&Key::table(Table::Logins), LOGINS_MAX)? == LOGINS_MAX {
-            return Err(Refusal::TooManyLogins { most: LOGINS_MAX as u64 }.into());
+            return Err(Refusal::TooManyLogins {
+                most: LOGINS_MAX as u64,
+            }
+            .into());
         }
-        let login =
-            Login { id: LoginId::random(tx.rng), name, role: self.role, since: tx.wall(), password: self.password };
+        let login = Login {
+            id: LoginId::random(tx.rng),
+            name,
+            role: self.role,
+            since: tx.wall(),
+            password: self.password,
+        };
         tx.put(&Key::login(login.id.into()), &login);
         SHARED.changed(tx, &login.id.long());
         Ok(login)
@@ -226,11 +284,14 @@ impl Task for RemoveLogin {
             tx.delete(&Key::login(login.id.into()));
             SHARED.changed(tx, &login.id.long());
         }
-        Ok(named.pop().ok_or_else(|| Refusal::NoLogin { name: self.0.chars().take(NAME_MAX_BYTES).collect() })?)
+        Ok(named.pop().ok_or_else(|| Refusal::NoLogin {
+            name: self.0.chars().take(NAME_MAX_BYTES).collect(),
+        })?)
     }
 }
 
-/// Finds the working login of this name. With a proxy's secret, it finds none unless that is the right one.
+/// Finds the working login of this name. With a proxy's secret, it finds none unless that is the
+/// right one.
 #[derive(Debug)]
 pub struct FindLogin {
     pub name: String,
@@ -242,16 +303,21 @@ impl Task for FindLogin {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Option<Login>> {
         if let Some(shown) = self.proxy
-            && !tx.get::<ProxySecret>(&ProxySecret::key())?.is_some_and(|known| ct_eq(&known.0, &shown.0))
+            && !tx
+                .get::<ProxySecret>(&ProxySecret::key())?
+                .is_some_and(|known| ct_eq(&known.0, &shown.0))
         {
             return Ok(None);
         }
         let unreviewed = Unreviewed::of(tx)?;
-        Ok(Login::named(tx, &self.name)?.into_iter().find(|login| !unreviewed.has(login.id)))
+        Ok(Login::named(tx, &self.name)?
+            .into_iter()
+            .find(|login| !unreviewed.has(login.id)))
     }
 }
 
-/// The SHA-256 of the secret of this shard's proxy. Secrets are 256 random bits, so a slow hash would add nothing.
+/// The SHA-256 of the secret of this shard's proxy. Secrets are 256 random bits, so a slow hash
+/// would add nothing.
 #[derive(Debug, Serialize, Deserialize)]
 pub struct ProxySecret([u8; 32]);
 

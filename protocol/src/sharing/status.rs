@@ -1,5 +1,5 @@
-//! Derives how far a loan, its end or a message has come, from what the peer and the markets have said
-//! (`docs/PROTOCOL.md` §15.5). Every status that a user reads comes from here.
+//! Derives how far a loan, its end or a message has come, from what the peer and the markets have
+//! said (`docs/PROTOCOL.md` §15.5). Every status that a user reads comes from here.
 
 use crate::{
     model::{id::LogId, time::Timestamp},
@@ -39,8 +39,13 @@ impl Evidence {
             own.acknowledged = 0;
         }
 
-        let is_collected = own.is_ahead() && peer.boxes.is_shared() && !peer.is_doubted() && !peer.is_superseded();
-        let stored_through = if is_collected { Postings::of(tx, peer.id)?.stored_through } else { 0 };
+        let is_collected =
+            own.is_ahead() && peer.boxes.is_shared() && !peer.is_doubted() && !peer.is_superseded();
+        let stored_through = if is_collected {
+            Postings::of(tx, peer.id)?.stored_through
+        } else {
+            0
+        };
         let recalls = Recalls::of(tx, peer.id)?;
         Ok(Self {
             own,
@@ -62,7 +67,8 @@ impl Evidence {
         }
     }
 
-    /// How far a grant of ours has come with its values, or else its end if any of it was taken back unconfirmed.
+    /// How far a grant of ours has come with its values, or else its end if any of it was taken
+    /// back unconfirmed.
     pub(crate) fn of_grant(&self, tx: &Tx<'_>, grant: &Grant) -> StoreResult<Delivery> {
         if grant.ended.is_some() || grant.purge == Purge::Awaited {
             return Ok(self.of_end(grant));
@@ -71,8 +77,14 @@ impl Evidence {
             return Ok(Delivery::Queued);
         }
 
-        let newest = grant.unacknowledged.iter().max().map(|sequence| (self.own.log, *sequence));
-        Ok(newest.or(grant.granted_in).map_or(Delivery::Delivered, |entry| self.of_entry(entry)))
+        let newest = grant
+            .unacknowledged
+            .iter()
+            .max()
+            .map(|sequence| (self.own.log, *sequence));
+        Ok(newest
+            .or(grant.granted_in)
+            .map_or(Delivery::Delivered, |entry| self.of_entry(entry)))
     }
 
     /// How far the end of a grant of ours has come, or that of some of its selectors.
@@ -84,11 +96,18 @@ impl Evidence {
             return Delivery::Delivered;
         }
 
-        let by_log = grant.revoked_in.map_or(Delivery::Queued, |entry| self.of_entry(entry));
-        by_log.max(self.recalls.delivery_of_loan(grant.id).unwrap_or(Delivery::Queued))
+        let by_log = grant
+            .revoked_in
+            .map_or(Delivery::Queued, |entry| self.of_entry(entry));
+        by_log.max(
+            self.recalls
+                .delivery_of_loan(grant.id)
+                .unwrap_or(Delivery::Queued),
+        )
     }
 
-    /// Whether we ended all or part of a grant early, and the holder may have a copy and has not heard of the end.
+    /// Whether we ended all or part of a grant early, and the holder may have a copy and has not
+    /// heard of the end.
     pub(crate) fn is_untold(&self, grant: &Grant, now: Timestamp) -> bool {
         let was_sent = grant.delivered_through > 0 || self.may_lack_loans;
         let has_copy = matches!(grant.mode, Mode::Follow | Mode::Once) && was_sent;

@@ -1,8 +1,8 @@
 //! Summaries of the person's payments, which an assistant may ask for.
 //!
-//! Each is one text in a field of the record `summary/payments`, so it is shown and lent like any other field. It
-//! exists only while it is asked for or lent, and does not change during that time: a loan is read live, and nothing
-//! may leave that the person has not seen.
+//! Each is one text in a field of the record `summary/payments`, so it is shown and lent like any
+//! other field. It exists only while it is asked for or lent, and does not change during that time:
+//! a loan is read live, and nothing may leave that the person has not seen.
 
 use crate::{
     model::{
@@ -53,14 +53,15 @@ impl Summary {
                 let (year, month) = name.strip_prefix("month_")?.split_once('_')?;
                 let (year, month) = (year.parse().ok()?, month.parse().ok()?);
                 let is_month = (1900..2200).contains(&year) && (1..=12).contains(&month);
-                (is_month && name == format!("month_{year}_{month:02}")).then_some(Self::Month { year, month })
+                (is_month && name == format!("month_{year}_{month:02}"))
+                    .then_some(Self::Month { year, month })
             }
         }
     }
 }
 
-/// Removes the summaries that no open ask and no running loan covers, and then writes these texts. A summary that is
-/// covered, for whichever peer, stays as it is.
+/// Removes the summaries that no open ask and no running loan covers, and then writes these texts.
+/// A summary that is covered, for whichever peer, stays as it is.
 #[derive(Debug)]
 pub struct Renew(pub Vec<(FieldPath, Value)>);
 
@@ -77,17 +78,28 @@ impl Task for Renew {
         asks.retain(|ask| ask.direction == AskDirection::In && ask.state == AskState::Open);
         grants.retain(|grant| grant.direction == Direction::Given && !grant.is_over());
         let is_free = |path: &FieldPath| {
-            !asks.iter().flat_map(Ask::selectors).any(|selector| selector.covers(path))
+            !asks
+                .iter()
+                .flat_map(Ask::selectors)
+                .any(|selector| selector.covers(path))
                 && !grants.iter().any(|grant| covers(grant, path))
         };
-        let fields = row.iter().flat_map(|row| &row.fields).filter(|field| field.source == SOURCE_COMPUTED);
+        let fields = row
+            .iter()
+            .flat_map(|row| &row.fields)
+            .filter(|field| field.source == SOURCE_COMPUTED);
         let stale: Vec<FieldName> = fields.map(|field| field.name.clone()).collect();
-        for name in stale.into_iter().filter(|name| is_free(&record.field(name.clone()))) {
+        for name in stale
+            .into_iter()
+            .filter(|name| is_free(&record.field(name.clone())))
+        {
             take_out(tx, &record, Some(&name))?;
             Job::reseal(tx, tx.record_tag(&record)[0])?;
         }
         for (path, text) in self.0.into_iter().filter(|(path, _)| is_free(path)) {
-            let text = text.checked().map_err(|error| Refusal::bad_value(&path.text(), &error))?;
+            let text = text
+                .checked()
+                .map_err(|error| Refusal::bad_value(&path.text(), &error))?;
             record::write(tx, &path, text, SOURCE_COMPUTED)?;
         }
         Ok(())

@@ -1,7 +1,7 @@
 //! Suspends grants that would now cover different records, until the person consents again.
 //!
-//! Suspending revokes the grant with an ordinary entry, so nothing more is sent and the holder drops its copy. Its
-//! selectors are stored, and resuming lends them in a new grant.
+//! Suspending revokes the grant with an ordinary entry, so nothing more is sent and the holder
+//! drops its copy. Its selectors are stored, and resuming lends them in a new grant.
 
 use serde::{Deserialize, Serialize};
 
@@ -44,7 +44,9 @@ pub(crate) fn columns(tx: &mut Tx<'_>, kind: NodeKind) -> StepResult<()> {
     for mut grant in Grant::all_open(tx)? {
         let places = grant.live_selectors();
         let selectors = grant.selectors_at(&places);
-        let has_column = selectors.iter().any(|selector| matches!(selector, Selector::Column { .. }));
+        let has_column = selectors
+            .iter()
+            .any(|selector| matches!(selector, Selector::Column { .. }));
         if grant.direction != Direction::Given || !has_column {
             continue;
         }
@@ -68,8 +70,8 @@ pub(crate) fn is(tx: &Tx<'_>, grant: &Grant) -> StoreResult<bool> {
     Ok(in_time && matches!(grant.ended, Some(Ended::Revoked { .. })) && tx.has(&key(grant))?)
 }
 
-/// Ends the suspension, and returns the terms to lend again. It leaves out expired grants, and named fields that this
-/// peer may no longer get.
+/// Ends the suspension, and returns the terms to lend again. It leaves out expired grants, and
+/// named fields that this peer may no longer get.
 pub(crate) fn resume(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<Vec<Terms>> {
     let mut going = Vec::new();
     for (key, SuspendedRow(selectors)) in tx.scan_all::<SuspendedRow>(&Key::all_suspended(peer))? {
@@ -81,7 +83,8 @@ pub(crate) fn resume(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<Vec<T
         for selector in selectors {
             let may = match &selector {
                 Selector::Field(path) => {
-                    record::present(tx, path)?.is_some() && about::whose(tx, &path.record)?.goes_to(peer, &selector)
+                    record::present(tx, path)?.is_some()
+                        && about::whose(tx, &path.record)?.goes_to(peer, &selector)
                 }
                 Selector::Column { .. } => true,
             };
@@ -108,8 +111,12 @@ pub(crate) fn end(
     grant: &Grant,
     wanted: impl Fn(&Selector) -> bool,
 ) -> StoreResult<Option<RevokedGrant>> {
-    let Some(Ended::Revoked { at }) = grant.ended else { return Ok(None) };
-    let Some(SuspendedRow(selectors)) = tx.get(&key(grant))? else { return Ok(None) };
+    let Some(Ended::Revoked { at }) = grant.ended else {
+        return Ok(None);
+    };
+    let Some(SuspendedRow(selectors)) = tx.get(&key(grant))? else {
+        return Ok(None);
+    };
     let (selectors, left): (Vec<Selector>, Vec<Selector>) = selectors.into_iter().partition(wanted);
     if left.is_empty() {
         tx.delete(&key(grant));
@@ -117,7 +124,13 @@ pub(crate) fn end(
         tx.put(&key(grant), &SuspendedRow(left));
     }
     let delivered_through = grant.delivered_through;
-    let ended = RevokedGrant { mode: grant.mode, grant: grant.id.to_string(), selectors, at, delivered_through };
+    let ended = RevokedGrant {
+        mode: grant.mode,
+        grant: grant.id.to_string(),
+        selectors,
+        at,
+        delivered_through,
+    };
     Ok((!ended.selectors.is_empty()).then_some(ended))
 }
 

@@ -1,4 +1,5 @@
-//! Remembers each "take back everything" of a relationship, so that it acts once (`docs/PROTOCOL.md` §15.4).
+//! Remembers each "take back everything" of a relationship, so that it acts once
+//! (`docs/PROTOCOL.md` §15.4).
 
 use serde::{Deserialize, Serialize};
 
@@ -38,7 +39,10 @@ impl Sweeps {
 
 /// Makes a sweep of ours, and remembers it for the entries that follow.
 pub(crate) fn make(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<Sweep> {
-    let sweep = Sweep { id: tx.random_bytes(), at: tx.wall() };
+    let sweep = Sweep {
+        id: tx.random_bytes(),
+        at: tx.wall(),
+    };
     let mut row = Sweeps::of(tx, peer)?;
     row.ours.insert(0, sweep);
     row.ours.truncate(SWEEPS_NAMED_MAX);
@@ -48,7 +52,12 @@ pub(crate) fn make(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<Sweep> 
 }
 
 /// Notes that the peer has signed a receipt for this sweep, unless we have made a newer one.
-pub(crate) fn note_receipt(tx: &mut Tx<'_>, peer: RelationshipId, log: LogId, sweep: Sweep) -> StoreResult<()> {
+pub(crate) fn note_receipt(
+    tx: &mut Tx<'_>,
+    peer: RelationshipId,
+    log: LogId,
+    sweep: Sweep,
+) -> StoreResult<()> {
     let mut row = Sweeps::of(tx, peer)?;
     if row.received.is_none() && row.ours.first() == Some(&sweep) {
         row.received = Some((log, sweep.at));
@@ -57,9 +66,13 @@ pub(crate) fn note_receipt(tx: &mut Tx<'_>, peer: RelationshipId, log: LogId, sw
     Ok(())
 }
 
-/// When our newest sweep was made, if its receipt came while we wrote this log. One from before a restore says nothing
-/// of the loans that the backup lacks.
-pub(crate) fn received(tx: &Tx<'_>, peer: RelationshipId, log: LogId) -> StoreResult<Option<Timestamp>> {
+/// When our newest sweep was made, if its receipt came while we wrote this log. One from before a
+/// restore says nothing of the loans that the backup lacks.
+pub(crate) fn received(
+    tx: &Tx<'_>,
+    peer: RelationshipId,
+    log: LogId,
+) -> StoreResult<Option<Timestamp>> {
     let received = Sweeps::of(tx, peer)?.received;
     Ok(received.filter(|(then, _)| *then == log).map(|(_, at)| at))
 }
@@ -67,10 +80,15 @@ pub(crate) fn received(tx: &Tx<'_>, peer: RelationshipId, log: LogId) -> StoreRe
 /// Our last sweeps, for an entry that lends or lists loans.
 pub(crate) fn spent(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Option<SpentSweeps>> {
     let ours = Sweeps::of(tx, peer)?.ours;
-    Ok(if ours.is_empty() { None } else { Some(SpentSweeps(ours)) })
+    Ok(if ours.is_empty() {
+        None
+    } else {
+        Some(SpentSweeps(ours))
+    })
 }
 
-/// Notes that a sweep of the peer has acted, so that it also ends older grants that are still on their way.
+/// Notes that a sweep of the peer has acted, so that it also ends older grants that are still on
+/// their way.
 pub(crate) fn note_applied(tx: &mut Tx<'_>, peer: RelationshipId, sweep: Sweep) -> StoreResult<()> {
     let at = sweep.at.min(tx.wall());
     let mut row = Sweeps::of(tx, peer)?;
@@ -81,20 +99,28 @@ pub(crate) fn note_applied(tx: &mut Tx<'_>, peer: RelationshipId, sweep: Sweep) 
     Ok(())
 }
 
-/// The time of a sweep that was made after a grant and arrived before it, as one from another copy of the lender's
-/// home can. `named` are the sweeps that the grant knows of, so these came before it whatever the clocks say.
+/// The time of a sweep that was made after a grant and arrived before it, as one from another copy
+/// of the lender's home can. `named` are the sweeps that the grant knows of, so these came before
+/// it whatever the clocks say.
 pub(crate) fn overtaken_at(
     tx: &Tx<'_>,
     peer: RelationshipId,
     granted_at: Timestamp,
     named: &[Sweep],
 ) -> StoreResult<Option<Timestamp>> {
-    let Some(applied) = Sweeps::of(tx, peer)?.applied else { return Ok(None) };
+    let Some(applied) = Sweeps::of(tx, peer)?.applied else {
+        return Ok(None);
+    };
     let is_named = named.iter().any(|sweep| sweep.id == applied.id);
-    Ok(if !is_named && granted_at < applied.at { Some(applied.at) } else { None })
+    Ok(if !is_named && granted_at < applied.at {
+        Some(applied.at)
+    } else {
+        None
+    })
 }
 
-/// Notes that these sweeps of a peer must not act any more. Returns whether any of them still could.
+/// Notes that these sweeps of a peer must not act any more. Returns whether any of them still
+/// could.
 pub(crate) fn spend(tx: &mut Tx<'_>, peer: RelationshipId, sweeps: &[Sweep]) -> StoreResult<bool> {
     if sweeps.is_empty() {
         return Ok(false);

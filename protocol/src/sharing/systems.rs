@@ -1,7 +1,8 @@
 //! A company's systems: programs that keep copies of lent values, such as a CRM or the mirror.
 //!
-//! The node drops its own copy as soon as a value is taken back. It tells the lender so only when every system has
-//! confirmed the [`super::feed`] up to that customer's present row. Until then the `Purged` entry waits in the store.
+//! The node drops its own copy as soon as a value is taken back. It tells the lender so only when
+//! every system has confirmed the [`super::feed`] up to that customer's present row. Until then the
+//! `Purged` entry waits in the store.
 
 use std::{fmt, time::Duration};
 
@@ -88,8 +89,14 @@ pub struct Bell {
 impl Bell {
     /// The secrets that sign a notification at this time, the newest first.
     pub fn secrets(&self, now: Timestamp) -> impl Iterator<Item = &str> {
-        let former = self.former_secrets.iter().rev().filter(move |former| now < former.until);
-        [self.webhook.secret.as_str()].into_iter().chain(former.map(|former| former.secret.as_str()))
+        let former = self
+            .former_secrets
+            .iter()
+            .rev()
+            .filter(move |former| now < former.until);
+        [self.webhook.secret.as_str()]
+            .into_iter()
+            .chain(former.map(|former| former.secret.as_str()))
     }
 }
 
@@ -102,10 +109,15 @@ pub struct Webhook {
 }
 
 impl Webhook {
-    /// Tells it from all other webhooks, also from itself at another address, and reveals nothing of it.
+    /// Tells it from all other webhooks, also from itself at another address, and reveals nothing
+    /// of it.
     #[must_use]
     pub fn id(&self) -> [u8; 32] {
-        allod_crypto::sha256(&[b"allod/webhook/1", self.secret.as_bytes(), self.url.as_bytes()])
+        allod_crypto::sha256(&[
+            b"allod/webhook/1",
+            self.secret.as_bytes(),
+            self.url.as_bytes(),
+        ])
     }
 }
 
@@ -129,26 +141,38 @@ impl System {
     /// # Errors
     /// [`Refusal::NoSystem`].
     pub fn named(tx: &Tx<'_>, name: &str) -> StepResult<Self> {
-        Ok(tx.get(&key(tx, name))?.ok_or_else(|| Refusal::NoSystem { name: name.to_owned() })?)
+        Ok(tx.get(&key(tx, name))?.ok_or_else(|| Refusal::NoSystem {
+            name: name.to_owned(),
+        })?)
     }
 
     /// Whether it has confirmed this customer's present row of the feed.
     pub fn has_followed(&self, tx: &Tx<'_>, person: RelationshipId) -> StoreResult<bool> {
-        let position = tx.get::<Listed>(&Key::listed(person))?.map_or(0, |listed| listed.position);
+        let position = tx
+            .get::<Listed>(&Key::listed(person))?
+            .map_or(0, |listed| listed.position);
         Ok(position <= self.done && !self.except.contains(&person))
     }
 
-    /// Refuses unless this is a company's home with room for one more. Two shards may still add the last one at once.
+    /// Refuses unless this is a company's home with room for one more. Two shards may still add the
+    /// last one at once.
     pub(super) fn confirm_room(tx: &Tx<'_>) -> StepResult<()> {
         Head::of(tx)?;
         if Self::all(tx)?.len() >= SYSTEMS_MAX {
-            return Err(Refusal::TooManySystems { most: SYSTEMS_MAX as u64 }.into());
+            return Err(Refusal::TooManySystems {
+                most: SYSTEMS_MAX as u64,
+            }
+            .into());
         }
         Ok(())
     }
 
     fn bell(self) -> Option<Bell> {
-        Some(Bell { system: self.name, webhook: self.webhook?, former_secrets: self.former_secrets })
+        Some(Bell {
+            system: self.name,
+            webhook: self.webhook?,
+            former_secrets: self.former_secrets,
+        })
     }
 
     fn save(&self, tx: &mut Tx<'_>) {
@@ -166,19 +190,43 @@ fn key(tx: &Tx<'_>, name: &str) -> Key {
     Key::system(tx.petname_tag(name))
 }
 
-/// All shards of a company have the same systems, each with its own progress. The mirror is an item of its own.
+/// All shards of a company have the same systems, each with its own progress. The mirror is an item
+/// of its own.
 pub(crate) const SHARED: Sort = Sort {
     word: "system",
     rank: 10,
-    ids: |tx| Ok(System::all(tx)?.into_iter().map(|system| system.name).filter(|name| name != MIRROR).collect()),
-    read: |tx, name| Ok(tx.get(&key(tx, name))?.map(|ours| System { done: 0, except: Vec::new(), ..ours }.encode())),
+    ids: |tx| {
+        Ok(System::all(tx)?
+            .into_iter()
+            .map(|system| system.name)
+            .filter(|name| name != MIRROR)
+            .collect())
+    },
+    read: |tx, name| {
+        Ok(tx.get(&key(tx, name))?.map(|ours| {
+            System {
+                done: 0,
+                except: Vec::new(),
+                ..ours
+            }
+            .encode()
+        }))
+    },
     adopt,
 };
 
 fn adopt(tx: &mut Tx<'_>, name: &str, bytes: Option<&[u8]>) -> StepResult<()> {
-    match (tx.get::<System>(&key(tx, name))?, bytes.map(shared::decode::<System>).transpose()?) {
+    match (
+        tx.get::<System>(&key(tx, name))?,
+        bytes.map(shared::decode::<System>).transpose()?,
+    ) {
         (Some(ours), Some(theirs)) if ours.since == theirs.since => {
-            System { done: ours.done, except: ours.except, ..theirs }.save(tx);
+            System {
+                done: ours.done,
+                except: ours.except,
+                ..theirs
+            }
+            .save(tx);
         }
         // Another system of the same name has confirmed nothing.
         (ours, theirs) => {
@@ -193,7 +241,11 @@ fn adopt(tx: &mut Tx<'_>, name: &str, bytes: Option<&[u8]>) -> StepResult<()> {
 
 /// Only the tasks of `mirror` add the mirror, confirm for it and remove it.
 fn not_the_mirror(name: &str) -> Result<(), Refusal> {
-    if name == MIRROR { Err(Refusal::SystemIsMirror {}) } else { Ok(()) }
+    if name == MIRROR {
+        Err(Refusal::SystemIsMirror {})
+    } else {
+        Ok(())
+    }
 }
 
 /// A confirmation that waits.
@@ -205,25 +257,45 @@ struct HeldPurge {
 
 impl Coded for HeldPurge {}
 
-/// Tells a lender that copies were dropped: now if every system has dropped its own, and otherwise later. The step that
-/// dropped ours must have moved the lender in the feed.
+/// Tells a lender that copies were dropped: now if every system has dropped its own, and otherwise
+/// later. The step that dropped ours must have moved the lender in the feed.
 pub(crate) fn confirm_purge(tx: &mut Tx<'_>, peer: &Relationship, body: Purged) -> StepResult<()> {
     if have_followed(tx, &System::all(tx)?, peer.id)? {
         return say(tx, peer, &body);
     }
     let id = tx.random_bytes::<16>();
-    tx.put(&Key::held_purges_of(peer.id).and(&id), &HeldPurge { body, since: tx.wall() });
+    tx.put(
+        &Key::held_purges_of(peer.id).and(&id),
+        &HeldPurge {
+            body,
+            since: tx.wall(),
+        },
+    );
     Ok(())
 }
 
 /// The grants from which a customer has removed values that some system may still have.
 pub(crate) fn with_removals(tx: &Tx<'_>, person: RelationshipId) -> StoreResult<Vec<GrantId>> {
-    let held = tx.rows::<HeldPurge>(&Key::held_purges_of(person))?.into_iter();
-    Ok(held.filter_map(|held| if let Purged::Cells { grant, .. } = held.body { Some(grant) } else { None }).collect())
+    let held = tx
+        .rows::<HeldPurge>(&Key::held_purges_of(person))?
+        .into_iter();
+    Ok(held
+        .filter_map(|held| {
+            if let Purged::Cells { grant, .. } = held.body {
+                Some(grant)
+            } else {
+                None
+            }
+        })
+        .collect())
 }
 
 fn have_followed(tx: &Tx<'_>, systems: &[System], person: RelationshipId) -> StoreResult<bool> {
-    systems.iter().try_fold(!Unreviewed::of(tx)?.systems, |all, system| Ok(all && system.has_followed(tx, person)?))
+    systems
+        .iter()
+        .try_fold(!Unreviewed::of(tx)?.systems, |all, system| {
+            Ok(all && system.has_followed(tx, person)?)
+        })
 }
 
 fn say(tx: &mut Tx<'_>, peer: &Relationship, body: &Purged) -> StepResult<()> {
@@ -246,9 +318,16 @@ pub(crate) fn plan_release(tx: &mut Tx<'_>) -> StoreResult<()> {
     if tx.has_any(&Key::table(Table::HeldPurges))? {
         let key = Key::job([1; 16]);
         let job = match tx.get(&key)? {
-            // It finishes its round first, so that frequent confirmations can't keep it from the last rows.
-            Some(Job::Release { after, .. }) => Job::Release { again: after.is_some(), after },
-            _ => Job::Release { after: None, again: false },
+            // It finishes its round first, so that frequent confirmations can't keep it from the
+            // last rows.
+            Some(Job::Release { after, .. }) => Job::Release {
+                again: after.is_some(),
+                after,
+            },
+            _ => Job::Release {
+                after: None,
+                again: false,
+            },
         };
         tx.put(&key, &job);
         tx.note_job();
@@ -259,7 +338,11 @@ pub(crate) fn plan_release(tx: &mut Tx<'_>) -> StoreResult<()> {
 /// One step of that job. Returns where to go on.
 pub(crate) fn release(tx: &mut Tx<'_>, after: Option<Vec<u8>>) -> StepResult<Option<Vec<u8>>> {
     let (systems, after) = (System::all(tx)?, after.map(Key::from_stored));
-    let rows = tx.scan::<HeldPurge>(&Key::table(Table::HeldPurges), after.as_ref(), RELEASED_AT_ONCE)?;
+    let rows = tx.scan::<HeldPurge>(
+        &Key::table(Table::HeldPurges),
+        after.as_ref(),
+        RELEASED_AT_ONCE,
+    )?;
     for (key, held) in &rows {
         let person = RelationshipId::from_bytes(key.sixteen(0));
         if have_followed(tx, &systems, person)? {
@@ -269,10 +352,13 @@ pub(crate) fn release(tx: &mut Tx<'_>, after: Option<Vec<u8>>) -> StepResult<Opt
             }
         }
     }
-    Ok(rows.get(RELEASED_AT_ONCE - 1).map(|(key, _)| key.as_bytes().to_vec()))
+    Ok(rows
+        .get(RELEASED_AT_ONCE - 1)
+        .map(|(key, _)| key.as_bytes().to_vec()))
 }
 
-/// Registers a system. From now on, and for all that waits already, no purge is confirmed without it.
+/// Registers a system. From now on, and for all that waits already, no purge is confirmed without
+/// it.
 #[derive(Debug)]
 pub struct AddSystem {
     /// Up to 64 ASCII letters, digits, `-`, `_` and `.`.
@@ -288,9 +374,17 @@ impl Task for AddSystem {
         not_the_mirror(&self.name)?;
         System::confirm_room(tx)?;
         let name = &self.name;
-        let is_plain = name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte));
-        if !is_plain || name.len() > NAME_MAX_BYTES || !name.starts_with(|first: char| first.is_alphanumeric()) {
-            return Err(Refusal::BadSystemName { name: name.chars().take(NAME_MAX_BYTES).collect() }.into());
+        let is_plain = name
+            .bytes()
+            .all(|byte| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte));
+        if !is_plain
+            || name.len() > NAME_MAX_BYTES
+            || !name.starts_with(|first: char| first.is_alphanumeric())
+        {
+            return Err(Refusal::BadSystemName {
+                name: name.chars().take(NAME_MAX_BYTES).collect(),
+            }
+            .into());
         }
         if tx.has(&key(tx, name))? {
             return Err(Refusal::SystemNameTaken { name: self.name }.into());
@@ -303,23 +397,44 @@ impl Task for AddSystem {
 
 impl AddSystem {
     pub(super) fn add(self, tx: &mut Tx<'_>) {
-        let Self { name, answers_rights, webhook } = self;
+        let Self {
+            name,
+            answers_rights,
+            webhook,
+        } = self;
         let (except, former_secrets) = Default::default();
-        System { name, since: tx.wall(), answers_rights, webhook, done: 0, except, former_secrets }.save(tx);
+        System {
+            name,
+            since: tx.wall(),
+            answers_rights,
+            webhook,
+            done: 0,
+            except,
+            former_secrets,
+        }
+        .save(tx);
     }
 }
 
 /// Deletes these rows of systems' parts of answers, and makes their old bytes unreadable.
-pub(crate) fn shred_parts(tx: &mut Tx<'_>, prefix: &Key, is_meant: impl Fn(&Key) -> bool) -> StoreResult<()> {
-    for (key, _) in tx.scan_raw(prefix, None, usize::MAX)?.iter().filter(|(key, _)| is_meant(key)) {
+pub(crate) fn shred_parts(
+    tx: &mut Tx<'_>,
+    prefix: &Key,
+    is_meant: impl Fn(&Key) -> bool,
+) -> StoreResult<()> {
+    for (key, _) in tx
+        .scan_raw(prefix, None, usize::MAX)?
+        .iter()
+        .filter(|(key, _)| is_meant(key))
+    {
         tx.delete(key);
         Job::reseal(tx, key.bucket())?;
     }
     Ok(())
 }
 
-/// Removes a system, which declares that its copies are gone. The purges that waited for it alone are confirmed, and
-/// its parts of open answers are shredded. Its keys end.
+/// Removes a system, which declares that its copies are gone. The purges that waited for it alone
+/// are confirmed, and its parts of open answers are shredded. Its keys end.
 #[derive(Debug)]
 pub struct RemoveSystem(pub String);
 
@@ -339,14 +454,16 @@ impl RemoveSystem {
         System::named(tx, &self.0)?;
         tx.delete(&key(tx, &self.0));
         let tag = tx.petname_tag(&self.0);
-        shred_parts(tx, &Key::table(Table::SystemParts), |row| row.sixteen(32) == tag)?;
+        shred_parts(tx, &Key::table(Table::SystemParts), |row| {
+            row.sixteen(32) == tag
+        })?;
         api_keys::remove_of(tx, &self.0)?;
         Ok(plan_release(tx)?)
     }
 }
 
-/// Confirms that a system's copy is equal to what is lent, for everybody up to the cursor but `except`. An earlier
-/// cursor than the last one takes nothing back.
+/// Confirms that a system's copy is equal to what is lent, for everybody up to the cursor but
+/// `except`. An earlier cursor than the last one takes nothing back.
 #[derive(Debug)]
 pub struct Done {
     pub system: String,
@@ -374,11 +491,18 @@ impl Done {
         if self.except.len() > EXCEPTIONS_MAX {
             return Err(Refusal::TooMuchToSay {}.into());
         }
-        let now = System { done: before.done.max(self.cursor.position), except: self.except, ..before.clone() };
+        let now = System {
+            done: before.done.max(self.cursor.position),
+            except: self.except,
+            ..before.clone()
+        };
         if now != before {
             now.save(tx);
-            // While another system is further behind, moving on frees nothing, and all that waits need not be read.
-            let is_ahead = System::all(tx)?.iter().any(|other| other.name != now.name && other.done <= before.done);
+            // While another system is further behind, moving on frees nothing, and all that waits
+            // need not be read.
+            let is_ahead = System::all(tx)?
+                .iter()
+                .any(|other| other.name != now.name && other.done <= before.done);
             if !is_ahead || now.except != before.except {
                 plan_release(tx)?;
             }
@@ -424,14 +548,28 @@ impl Task for ListSystems {
         const COUNTED_MAX: usize = 100_000;
         let (head, mut views) = (Head::of(tx)?, Vec::new());
         for system in System::all(tx)? {
-            let listed = |person: &RelationshipId| tx.get::<Listed>(&Key::listed(*person)).transpose();
-            let mut waiting = system.except.iter().filter_map(listed).collect::<Result<Vec<_>, _>>()?;
+            let listed =
+                |person: &RelationshipId| tx.get::<Listed>(&Key::listed(*person)).transpose();
+            let mut waiting = system
+                .except
+                .iter()
+                .filter_map(listed)
+                .collect::<Result<Vec<_>, _>>()?;
             waiting.retain(|listed| listed.position <= system.done);
             let behind = (feed::count_after(tx, system.done, COUNTED_MAX)? + waiting.len()) as u64;
-            waiting
-                .extend(feed::after(tx, system.done, 1)?.first().and_then(|(_, person)| listed(person)).transpose()?);
+            waiting.extend(
+                feed::after(tx, system.done, 1)?
+                    .first()
+                    .and_then(|(_, person)| listed(person))
+                    .transpose()?,
+            );
             let oldest = waiting.iter().map(|listed| listed.at).min();
-            views.push(SystemView { cursor: head.at(system.done), behind, oldest, system });
+            views.push(SystemView {
+                cursor: head.at(system.done),
+                behind,
+                oldest,
+                system,
+            });
         }
         Ok(views)
     }
@@ -446,7 +584,10 @@ impl Task for WaitingPurges {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let rows = tx.scan_all::<HeldPurge>(&Key::table(Table::HeldPurges))?;
-        let mut all = Vec::from_iter(rows.iter().map(|(key, held)| (key.sixteen(0).into(), held.since)));
+        let mut all = Vec::from_iter(
+            rows.iter()
+                .map(|(key, held)| (key.sixteen(0).into(), held.since)),
+        );
         all.sort_unstable();
         all.dedup_by_key(|(person, _)| *person);
         Ok(all)
@@ -468,20 +609,36 @@ impl Task for AddKey {
     type Output = ApiKey;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<ApiKey> {
-        let Self { name, scopes, system, until, hash } = self;
+        let Self {
+            name,
+            scopes,
+            system,
+            until,
+            hash,
+        } = self;
         match system.as_deref() {
             // Such a key could confirm purges that the mirror has not made.
             Some(MIRROR) => return Err(Refusal::SystemIsMirror {}.into()),
             Some(system) => drop(System::named(tx, system)?),
             None => {}
         }
-        ApiKey { id: KeyId::random(tx.rng), name, scopes, system, until, last_use: None }.add(tx, hash)
+        ApiKey {
+            id: KeyId::random(tx.rng),
+            name,
+            scopes,
+            system,
+            until,
+            last_use: None,
+        }
+        .add(tx, hash)
     }
 }
 
-/// Returns the end of the feed, and the webhooks of the systems that have not confirmed it. It counts nobody.
+/// Returns the end of the feed, and the webhooks of the systems that have not confirmed it. It
+/// counts nobody.
 ///
-/// It is refused until a restored company has reviewed its systems, since one may have been removed after the backup.
+/// It is refused until a restored company has reviewed its systems, since one may have been removed
+/// after the backup.
 #[derive(Debug)]
 pub struct Bells;
 
@@ -502,7 +659,8 @@ impl Task for Bells {
     }
 }
 
-/// Returns the webhooks of the systems that have a key with the scope `offers`, and so hear of new wishes.
+/// Returns the webhooks of the systems that have a key with the scope `offers`, and so hear of new
+/// wishes.
 #[derive(Debug)]
 pub struct WishBells;
 
@@ -511,12 +669,15 @@ impl Task for WishBells {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<Bell>> {
         let selling = api_keys::systems_with(tx, &Scope::Offers)?;
-        let systems = System::all(tx)?.into_iter().filter(|system| selling.contains(&system.name));
+        let systems = System::all(tx)?
+            .into_iter()
+            .filter(|system| selling.contains(&system.name));
         Ok(systems.filter_map(System::bell).collect())
     }
 }
 
-/// Gives a system's webhook another address, another secret, or both. What the system has confirmed stays.
+/// Gives a system's webhook another address, another secret, or both. What the system has confirmed
+/// stays.
 pub struct ChangeWebhook {
     pub system: String,
     pub url: Option<String>,
@@ -548,7 +709,9 @@ impl Task for ChangeWebhook {
         let (mut system, now) = (System::named(tx, &self.system)?, tx.wall());
         let former = &mut system.former_secrets;
         former.retain(|former| now < former.until);
-        let url = self.url.or_else(|| system.webhook.as_ref().map(|webhook| webhook.url.clone()));
+        let url = self
+            .url
+            .or_else(|| system.webhook.as_ref().map(|webhook| webhook.url.clone()));
         let url = url.ok_or(Refusal::NoWebhook { name: self.system })?;
         let (secret, change) = match system.webhook.take() {
             None => (self.secret, SecretChange::First),
@@ -576,7 +739,11 @@ impl Task for EndWebhook {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
         for mut system in System::all(tx)? {
-            if system.webhook.take_if(|webhook| webhook.id() == self.0).is_some() {
+            if system
+                .webhook
+                .take_if(|webhook| webhook.id() == self.0)
+                .is_some()
+            {
                 system.former_secrets.clear();
                 system.save(tx);
                 SHARED.changed(tx, &system.name);
@@ -593,17 +760,36 @@ mod tests {
 
     #[test]
     fn each_replaced_secret_signs_for_a_day_from_its_own_replacement() {
-        Ours::with(Side::Inviter, &[], PeerState::Paired).0.sees(|tx| {
-            let webhook = Some(Webhook { url: "https://crm.example".into(), secret: "a".into() });
-            AddSystem { name: "crm".into(), answers_rights: false, webhook }.add(tx);
-            for secret in ["b", "c"] {
-                tx.now.wall = tx.wall().after(SECRET_OVERLAP / 2);
-                let (system, secret) = ("crm".into(), secret.into());
-                ChangeWebhook { system, url: None, secret, replaces_secret: true }.run(tx).unwrap();
-            }
-            let bell = System::named(tx, "crm").unwrap().bell().unwrap();
-            let signing = |halves: u32| String::from_iter(bell.secrets(tx.wall().after(SECRET_OVERLAP / 2 * halves)));
-            assert_eq!([0, 1, 2].map(signing), ["cba", "cb", "c"]);
-        });
+        Ours::with(Side::Inviter, &[], PeerState::Paired)
+            .0
+            .sees(|tx| {
+                let webhook = Some(Webhook {
+                    url: "https://crm.example".into(),
+                    secret: "a".into(),
+                });
+                AddSystem {
+                    name: "crm".into(),
+                    answers_rights: false,
+                    webhook,
+                }
+                .add(tx);
+                for secret in ["b", "c"] {
+                    tx.now.wall = tx.wall().after(SECRET_OVERLAP / 2);
+                    let (system, secret) = ("crm".into(), secret.into());
+                    ChangeWebhook {
+                        system,
+                        url: None,
+                        secret,
+                        replaces_secret: true,
+                    }
+                    .run(tx)
+                    .unwrap();
+                }
+                let bell = System::named(tx, "crm").unwrap().bell().unwrap();
+                let signing = |halves: u32| {
+                    String::from_iter(bell.secrets(tx.wall().after(SECRET_OVERLAP / 2 * halves)))
+                };
+                assert_eq!([0, 1, 2].map(signing), ["cba", "cb", "c"]);
+            });
     }
 }

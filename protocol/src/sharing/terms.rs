@@ -1,8 +1,9 @@
 //! Negotiation of terms that both sides sign (docs/PROTOCOL.md §15.3).
 //!
-//! A person proposes a text, and the company accepts it, declines it, or makes one counter-offer. Every entry carries
-//! the whole negotiation so far with all its signatures, so one entry also repairs a restored side. Once a text is
-//! accepted, grants name the agreement's hash, and every value is bound to it.
+//! A person proposes a text, and the company accepts it, declines it, or makes one counter-offer.
+//! Every entry carries the whole negotiation so far with all its signatures, so one entry also
+//! repairs a restored side. Once a text is accepted, grants name the agreement's hash, and every
+//! value is bound to it.
 
 mod awaited;
 pub mod choice;
@@ -11,7 +12,9 @@ pub(crate) mod promised;
 pub mod receipt;
 mod tasks;
 
-pub use negotiation::{DomainSignature, Negotiation, Parties, Party, SIGNED_AS, State, Step, Verb, text_hash};
+pub use negotiation::{
+    DomainSignature, Negotiation, Parties, Party, SIGNED_AS, State, Step, Verb, text_hash,
+};
 use serde::{Deserialize, Serialize};
 pub use tasks::{List, Propose, Reply, Response, Show, View};
 
@@ -82,19 +85,29 @@ impl Coded for Proposal {}
 impl Proposal {
     fn start(tx: &mut Tx<'_>, peer: &Relationship, body: Negotiation) -> StoreResult<Self> {
         let (is_ours, kept_until) = (!about::is_companys(tx)?, tx.wall().after(PROOF_KEPT));
-        let mut new = Self { relationship: peer.id, shown: body.id(), is_ours, body, agreement: None, kept_until };
+        let mut new = Self {
+            relationship: peer.id,
+            shown: body.id(),
+            is_ours,
+            body,
+            agreement: None,
+            kept_until,
+        };
         new.begin(tx)?;
         Ok(new)
     }
 
     fn agreed(tx: &Tx<'_>, peer: RelationshipId, hash: Hash) -> StoreResult<Option<Self>> {
-        Ok(Self::with(tx, peer)?.into_iter().find(|one| one.agreement == Some(hash)))
+        Ok(Self::with(tx, peer)?
+            .into_iter()
+            .find(|one| one.agreement == Some(hash)))
     }
 
     /// Whether the next step is ours.
     #[must_use]
     pub fn is_our_turn(&self) -> bool {
-        !self.body.next_verbs().is_empty() && self.body.steps.len().is_multiple_of(2) == self.is_ours
+        !self.body.next_verbs().is_empty()
+            && self.body.steps.len().is_multiple_of(2) == self.is_ours
     }
 
     fn has_lapsed(&self, now: Timestamp) -> bool {
@@ -104,12 +117,21 @@ impl Proposal {
     /// Signs a step of ours and sends it.
     fn take(&mut self, tx: &mut Tx<'_>, peer: &Relationship, verb: Verb) -> StepResult<()> {
         let parties = Parties::of(peer, self.is_ours);
-        let statement = self.body.sign(&parties, verb, tx.wall(), |bytes| peer.sign(tx, SIGNED_AS, bytes));
+        let statement = self.body.sign(&parties, verb, tx.wall(), |bytes| {
+            peer.sign(tx, SIGNED_AS, bytes)
+        });
         if !self.is_ours {
             let vouched = |domain: &str| DomainSignature::statement(domain, &parties, &statement);
             let signed = domain::sign(tx, DomainSignature::SIGNED_AS, vouched)?;
-            self.body.steps.last_mut().expect("it was just signed").domain =
-                signed.map(|(by, signature)| DomainSignature { domain: by.domain, key: by.key, signature });
+            self.body
+                .steps
+                .last_mut()
+                .expect("it was just signed")
+                .domain = signed.map(|(by, signature)| DomainSignature {
+                domain: by.domain,
+                key: by.key,
+                signature,
+            });
         }
         log::append(tx, peer, &self.body, None)?;
         Ok(self.save_step(tx, peer)?)
@@ -124,18 +146,32 @@ impl Proposal {
 
     /// Signs it if it waits for our company, which has accepted its text in advance.
     fn sign_if_accepted(&mut self, tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
-        if !self.is_ours && self.is_our_turn() && peer.gets_values() && self.is_accepted_in_advance(tx)? {
+        if !self.is_ours
+            && self.is_our_turn()
+            && peer.gets_values()
+            && self.is_accepted_in_advance(tx)?
+        {
             unless_too_old(self.take(tx, peer, Verb::Accept))?;
         }
         Ok(())
     }
 
-    /// Whether the company has accepted the text in advance: as one of its accepted sets, as the terms of its own open
-    /// ask, or in an offer that they chose.
+    /// Whether the company has accepted the text in advance: as one of its accepted sets, as the
+    /// terms of its own open ask, or in an offer that they chose.
     fn is_accepted_in_advance(&self, tx: &Tx<'_>) -> StoreResult<bool> {
-        let ask = self.body.ask.map(|ask| Ask::find(tx, self.relationship, ask)).transpose()?.flatten();
-        let asked = ask.filter(|ask| ask.is_ours() && !ask.is_over()).and_then(|ask| ask.terms);
-        let texts = sets::accepted(tx)?.into_iter().map(|set| set.clauses).chain(asked.map(|text| text.clauses));
+        let ask = self
+            .body
+            .ask
+            .map(|ask| Ask::find(tx, self.relationship, ask))
+            .transpose()?
+            .flatten();
+        let asked = ask
+            .filter(|ask| ask.is_ours() && !ask.is_over())
+            .and_then(|ask| ask.terms);
+        let texts = sets::accepted(tx)?
+            .into_iter()
+            .map(|set| set.clauses)
+            .chain(asked.map(|text| text.clauses));
         Ok(texts
             .chain(promised::to(tx, self.relationship)?)
             .any(|text| clauses::are_same(&text, &self.body.first.clauses)))
@@ -148,7 +184,10 @@ fn check_parties(tx: &Tx<'_>, peer: &Relationship) -> StepResult<()> {
         return Err(Refusal::OnlyPeoplePropose {}.into());
     }
     if peer.their_profile.kind != NodeKind::Vendor {
-        return Err(Refusal::NotACompany { peer: peer.petname.clone() }.into());
+        return Err(Refusal::NotACompany {
+            peer: peer.petname.clone(),
+        }
+        .into());
     }
     Ok(())
 }
@@ -156,7 +195,11 @@ fn check_parties(tx: &Tx<'_>, peer: &Relationship) -> StepResult<()> {
 /// Finds a peer by name, and refuses unless we may sign with it now.
 fn signer(tx: &Tx<'_>, name: &str) -> StepResult<Relationship> {
     let peer = Relationship::paired(tx, name)?;
-    if peer.gets_values() { Ok(peer) } else { Err(Refusal::PeerPaused { peer: peer.petname }.into()) }
+    if peer.gets_values() {
+        Ok(peer)
+    } else {
+        Err(Refusal::PeerPaused { peer: peer.petname }.into())
+    }
 }
 
 /// Proposes a text, unless the same proposal is still open.
@@ -171,32 +214,53 @@ fn propose(
     check_parties(tx, &peer)?;
     let all = Proposal::with(tx, peer.id)?;
     let is_same = |Proposal { body, .. }: &&Proposal| {
-        !body.next_verbs().is_empty() && (body.ask, body.until) == (ask, until) && body.first.clauses == clauses
+        !body.next_verbs().is_empty()
+            && (body.ask, body.until) == (ask, until)
+            && body.first.clauses == clauses
     };
     if let Some(open) = all.iter().find(is_same) {
         return Ok(open.clone());
     }
     if all.len() >= KEPT_MAX {
-        return Err(Refusal::TooManyCases { peer: peer.petname, most: KEPT_MAX as u64, verb: VERB.to_owned() }.into());
+        return Err(Refusal::TooManyCases {
+            peer: peer.petname,
+            most: KEPT_MAX as u64,
+            verb: VERB.to_owned(),
+        }
+        .into());
     }
     let first = sets::salted(tx, clauses);
     if !fits(&first) {
         return Err(Refusal::TermsTooLong {}.into());
     }
-    let mut proposal = Proposal::start(tx, &peer, Negotiation { first, counter: None, ask, until, steps: Vec::new() })?;
+    let mut proposal = Proposal::start(
+        tx,
+        &peer,
+        Negotiation {
+            first,
+            counter: None,
+            ask,
+            until,
+            steps: Vec::new(),
+        },
+    )?;
     proposal.take(tx, &peer, Verb::Proffer)?;
     Ok(proposal)
 }
 
-/// When a relationship was closed. It is the time of our own `Closed` entry, or else when we last heard from the peer.
+/// When a relationship was closed. It is the time of our own `Closed` entry, or else when we last
+/// heard from the peer.
 fn closed_at(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Timestamp>> {
     if peer.state != PeerState::Closed {
         return Ok(None);
     }
     let (own, theirs) = (log::own(tx, peer)?, log::theirs(tx, peer)?);
-    // Few entries follow `Closed`. We do not trust the peer's date, which could get our proof deleted early.
+    // Few entries follow `Closed`. We do not trust the peer's date, which could get our proof
+    // deleted early.
     for sequence in (1..own.next).rev().take(256) {
-        if let Some(entry) = log::kept(tx, peer, own.log, sequence)?.filter(|entry| entry.kind == Closed::KIND) {
+        if let Some(entry) =
+            log::kept(tx, peer, own.log, sequence)?.filter(|entry| entry.kind == Closed::KIND)
+        {
             return Ok(Some(entry.at));
         }
     }
@@ -226,40 +290,59 @@ impl Case for Proposal {
     }
 
     fn not_found(id: &str) -> Refusal {
-        Refusal::NoSuchCase { id: id.to_owned(), verb: VERB.to_owned() }
+        Refusal::NoSuchCase {
+            id: id.to_owned(),
+            verb: VERB.to_owned(),
+        }
     }
 
     fn due(&self) -> Option<Timestamp> {
         Some(self.kept_until)
     }
 
-    /// Deletes it, unless the agreement or a loan under it is active or ended less than five years ago.
+    /// Deletes it, unless the agreement or a loan under it is active or ended less than five years
+    /// ago.
     fn overdue(mut self, peer: &Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         let (now, mut loans) = (tx.wall(), Grant::with(tx, peer.id)?);
         loans.retain(|loan| Some(loan.agreement) == self.agreement);
-        let end = [self.body.until, closed_at(tx, peer)?].into_iter().flatten().fold(now, Ord::min);
-        let ends = loans.iter().map(|loan| loan.ended_at().map_or(now, |at| at.min(now)));
+        let end = [self.body.until, closed_at(tx, peer)?]
+            .into_iter()
+            .flatten()
+            .fold(now, Ord::min);
+        let ends = loans
+            .iter()
+            .map(|loan| loan.ended_at().map_or(now, |at| at.min(now)));
         self.kept_until = ends.fold(end, Ord::max).after(PROOF_KEPT);
         if self.agreement.is_some() && self.kept_until > now {
             self.save(tx);
             return Ok(());
         }
         loans.iter().for_each(|loan| tx.delete(&receipt::key(loan)));
-        tx.delete(&Self::prefix(Shelf::Open).and(peer.id.as_bytes()).and(self.body.id().as_bytes()));
+        tx.delete(
+            &Self::prefix(Shelf::Open)
+                .and(peer.id.as_bytes())
+                .and(self.body.id().as_bytes()),
+        );
         tx.delete(&Self::prefix(Shelf::Ids).and(self.shown.as_bytes()));
         tx.delete(&awaited::key(&self));
         Ok(())
     }
 
     fn state(&self) -> Vec<(u16, u32)> {
-        vec![(0, u32::try_from(self.body.steps.len()).expect("at most four steps"))]
+        vec![(
+            0,
+            u32::try_from(self.body.steps.len()).expect("at most four steps"),
+        )]
     }
 
     fn resume(self, theirs: Option<&Open>, peer: &Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         if theirs.is_none_or(|theirs| theirs.state < self.state()) {
             log::append(tx, peer, &self.body, None)?;
         }
-        for loan in Grant::open_with(tx, peer.id)?.iter().filter(|loan| Some(loan.agreement) == self.agreement) {
+        for loan in Grant::open_with(tx, peer.id)?
+            .iter()
+            .filter(|loan| Some(loan.agreement) == self.agreement)
+        {
             receipt::sign(tx, peer, loan)?;
         }
         Ok(())
@@ -284,13 +367,21 @@ impl EntryHandler for Negotiation {
     fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Self::Row>> {
         let known = Proposal::find(tx, peer.id, self.id())?;
         let fits = match &known {
-            Some(known) => self.steps.len() > known.body.steps.len() && self.steps.starts_with(&known.body.steps),
+            Some(known) => {
+                self.steps.len() > known.body.steps.len()
+                    && self.steps.starts_with(&known.body.steps)
+            }
             None => Proposal::with(tx, peer.id)?.len() < KEPT_MAX,
         };
         Ok((fits && self.verifies(&Parties::of(peer, !about::is_companys(tx)?))).then_some(known))
     }
 
-    fn apply(said: &Authorized<Self>, known: Self::Row, peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
+    fn apply(
+        said: &Authorized<Self>,
+        known: Self::Row,
+        peer: &mut Relationship,
+        tx: &mut Tx<'_>,
+    ) -> StepResult<()> {
         let body = said.body().clone();
         let mut proposal = match known {
             Some(known) => Proposal { body, ..known },
@@ -309,7 +400,12 @@ impl EntryHandler for Negotiation {
     }
 
     fn line(&self, names: &Names<'_, '_>) -> StoreResult<LogLine> {
-        let shown = names.case::<Proposal>(self.id())?.map_or(self.id(), |proposal| proposal.shown);
-        Ok(LogLine::new(Self::LINES[self.steps.last().map_or(0, |step| step.verb as usize)].0).fact("id", shown))
+        let shown = names
+            .case::<Proposal>(self.id())?
+            .map_or(self.id(), |proposal| proposal.shown);
+        Ok(
+            LogLine::new(Self::LINES[self.steps.last().map_or(0, |step| step.verb as usize)].0)
+                .fact("id", shown),
+        )
     }
 }

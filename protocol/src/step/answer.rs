@@ -1,7 +1,7 @@
 //! Answers to commands, and events for watchers.
 //!
-//! They are apart from the commands because a transaction needs them, and commands need a transaction.
-//! [`crate::step::command`] re-exports them.
+//! They are apart from the commands because a transaction needs them, and commands need a
+//! transaction. [`crate::step::command`] re-exports them.
 
 mod grants;
 mod peers;
@@ -37,8 +37,8 @@ pub struct StatusView {
     pub name: String,
     pub kind: NodeKind,
     pub peers_paired: u64,
-    /// Those of them with whom no restore of ours holds anything up, and those with whom one still does. A frozen
-    /// relationship is in neither count.
+    /// Those of them with whom no restore of ours holds anything up, and those with whom one still
+    /// does. A frozen relationship is in neither count.
     pub peers_back: u64,
     pub peers_away: u64,
     pub peers_online: u64,
@@ -47,7 +47,8 @@ pub struct StatusView {
     pub grants_given: u64,
     pub grants_held: u64,
     pub due: u64,
-    /// The peers that have seen more of our log than we have, which shows that this home is an older copy.
+    /// The peers that have seen more of our log than we have, which shows that this home is an
+    /// older copy.
     pub older_than: Vec<String>,
     /// The addresses that this node announces to peers.
     pub addresses: Vec<String>,
@@ -81,7 +82,8 @@ pub struct VerifiedView {
 }
 
 impl VerifiedView {
-    /// The gap that is no damage: the logs are intact, and the peer has seen a newer copy of this home.
+    /// The gap that is no damage: the logs are intact, and the peer has seen a newer copy of this
+    /// home.
     pub const OLDER_COPY: &str = "older-copy";
 }
 
@@ -104,7 +106,16 @@ impl WatchEvent {
     /// An event that names nothing yet.
     #[must_use]
     pub fn new(event: &'static str, at: Timestamp) -> Self {
-        Self { at, event, peer: None, grant: None, id: None, ask: None, selectors: Vec::new(), path: None }
+        Self {
+            at,
+            event,
+            peer: None,
+            grant: None,
+            id: None,
+            ask: None,
+            selectors: Vec::new(),
+            path: None,
+        }
     }
 }
 

@@ -1,11 +1,13 @@
 //! The commands that the engine takes, and their answers.
 //!
-//! A [`Command`] is a struct that names the type of its output. Those that need the engine's memory stand in the table
-//! below. All others are [`Task`]s, and stand in the module that they concern. All are given in the same way.
+//! A [`Command`] is a struct that names the type of its output. Those that need the engine's memory
+//! stand in the table below. All others are [`Task`]s, and stand in the module that they concern.
+//! All are given in the same way.
 //!
-//! A command comes with a ticket; its answer carries the same ticket, and comes after all that it depends on is
-//! durable. Peers are named by petname, ids by any unambiguous beginning: the engine resolves them, since it alone
-//! knows what exists. Values cross this door only where a person asked for them.
+//! A command comes with a ticket; its answer carries the same ticket, and comes after all that it
+//! depends on is durable. Peers are named by petname, ids by any unambiguous beginning: the engine
+//! resolves them, since it alone knows what exists. Values cross this door only where a person
+//! asked for them.
 
 use std::{fmt::Debug, time::Duration};
 
@@ -37,19 +39,29 @@ pub struct Page {
 
 impl Page {
     /// One page with every item.
-    pub const ALL: Self = Self { limit: usize::MAX - 1, after: None };
+    pub const ALL: Self = Self {
+        limit: usize::MAX - 1,
+        after: None,
+    };
 
     /// Returns this page of an in-memory list. An unknown cursor starts from the first item.
     pub fn of<T>(&self, items: Vec<T>, cursor: impl Fn(&T) -> String) -> Listing<T> {
         let start = match &self.after {
-            Some(after) => items.iter().position(|item| cursor(item) == *after).map_or(0, |place| place + 1),
+            Some(after) => items
+                .iter()
+                .position(|item| cursor(item) == *after)
+                .map_or(0, |place| place + 1),
             None => 0,
         };
         self.cut(items.into_iter().skip(start), cursor)
     }
 
     /// The page that begins with the first of these items.
-    pub(crate) fn cut<T>(&self, items: impl Iterator<Item = T>, cursor: impl Fn(&T) -> String) -> Listing<T> {
+    pub(crate) fn cut<T>(
+        &self,
+        items: impl Iterator<Item = T>,
+        cursor: impl Fn(&T) -> String,
+    ) -> Listing<T> {
         let mut rest: Vec<T> = items.take(self.limit.saturating_add(1)).collect();
         let more = rest.len() > self.limit;
         rest.truncate(self.limit);
@@ -72,7 +84,8 @@ pub struct SetItem {
 /// A value as it comes in.
 #[derive(Clone)]
 pub enum Input {
-    /// Text to parse as the field's type. `readings` are its values in the types that the caller parses itself.
+    /// Text to parse as the field's type. `readings` are its values in the types that the caller
+    /// parses itself.
     Written { text: String, readings: Vec<Value> },
     /// A value that has its type already (lists, maps, bytes, importers).
     Typed(Value),
@@ -100,29 +113,37 @@ impl ImportItem {
     /// A record that nothing but its path identifies, about nobody.
     #[must_use]
     pub fn new(record: RecordPath, fields: Vec<(FieldName, Value)>) -> Self {
-        Self { record, fields, identity: Identity::default(), about: None }
+        Self {
+            record,
+            fields,
+            identity: Identity::default(),
+            about: None,
+        }
     }
 }
 
 /// What identifies a record across changes and wherever it appears in its file.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Identity {
-    /// The source's own identifier with a prefix for its sort: `uid:…`, `fitid:ACCOUNT:…`. Different identifiers mean
-    /// different records.
+    /// The source's own identifier with a prefix for its sort: `uid:…`, `fitid:ACCOUNT:…`.
+    /// Different identifiers mean different records.
     pub given: Option<String>,
-    /// Natural keys, best first, used when the identifier is missing or new: a name with an e-mail address, or a
-    /// payment's day, amount and text with a counter. One match is enough.
+    /// Natural keys, best first, used when the identifier is missing or new: a name with an e-mail
+    /// address, or a payment's day, amount and text with a counter. One match is enough.
     pub likely: Vec<String>,
 }
 
 impl Identity {
-    /// The prefix of a natural key that older programs stored. The key behind it is looked up, and not stored again.
+    /// The prefix of a natural key that older programs stored. The key behind it is looked up, and
+    /// not stored again.
     pub const FORMER: &str = "former:";
-    /// The prefix of a natural key made of all cells of a row, which stays the same however the row is parsed.
+    /// The prefix of a natural key made of all cells of a row, which stays the same however the row
+    /// is parsed.
     pub const EXACT: &str = "cells:";
 }
 
-/// The blinded names of the record that an item proposes. A plan has found that its identities lead nowhere else.
+/// The blinded names of the record that an item proposes. A plan has found that its identities lead
+/// nowhere else.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Settled {
     pub(crate) kind: [u8; 8],
@@ -172,7 +193,8 @@ pub struct Lending {
 /// Why a lent value is read.
 #[derive(Clone, Debug, Default)]
 pub struct Why {
-    /// Only grants for this purpose count. It may be left out where a field is lent for one purpose.
+    /// Only grants for this purpose count. It may be left out where a field is lent for one
+    /// purpose.
     pub purpose: Option<Purpose>,
     /// A few words that the lender sees with the count; empty if there are none.
     pub reason: String,
@@ -212,7 +234,8 @@ impl<C: Command> Command for AsAgent<C> {
     }
 }
 
-/// Runs a command that lends computed answers, and fixes them in its step. If it is refused, nothing is fixed.
+/// Runs a command that lends computed answers, and fixes them in its step. If it is refused,
+/// nothing is fixed.
 #[derive(Debug)]
 pub struct WithAnswers<C>(pub MonthlyAnswers, pub C);
 
@@ -225,7 +248,8 @@ impl<C: Command> Command for WithAnswers<C> {
 }
 
 impl AnyCommand {
-    /// The same command for a shard, which writes to `changed` which of the company's shared items it changes.
+    /// The same command for a shard, which writes to `changed` which of the company's shared items
+    /// it changes.
     #[must_use]
     pub fn noting(self, changed: ChangedNames) -> Self {
         Self::Noting(changed, Box::new(self))
@@ -251,7 +275,9 @@ impl AnyCommand {
     #[must_use]
     pub fn bare(&self) -> &Self {
         match self {
-            Self::Noting(_, command) | Self::By(_, command) | Self::Riding(_, command) => command.bare(),
+            Self::Noting(_, command) | Self::By(_, command) | Self::Riding(_, command) => {
+                command.bare()
+            }
             command => command,
         }
     }
@@ -294,15 +320,18 @@ macro_rules! commands {
 }
 
 commands! {
-    /// Makes an engine for an assistant and pairs it with the person's. Only a [`crate::engine::host::Host`] takes it.
+    /// Makes an engine for an assistant and pairs it with the person's. Only a
+    /// [`crate::engine::host::Host`] takes it.
     AddAgent { name: String, company: Option<String> } -> ();
     Status {} -> StatusView;
 
     // Records.
-    /// Writes fields and sets whom records are about, atomically. [`crate::peer::about::read`] resolves the names.
+    /// Writes fields and sets whom records are about, atomically. [`crate::peer::about::read`]
+    /// resolves the names.
     Set { items: Vec<SetItem>, about: Vec<(RecordPath, String)> } -> Vec<Written>;
     Import { page: ImportPage } -> ImportedView;
-    /// Undoes one page of an import, newest first. `after` is the page undone last. Later manual changes stay.
+    /// Undoes one page of an import, newest first. `after` is the page undone last. Later manual
+    /// changes stay.
     UndoImport { import: String, consent: Consent, after: Option<u32> } -> UndoneView;
     Get { paths: Vec<Path>, from: Option<String>, why: Why } -> Vec<FieldView>;
     List { kind: Option<Kind>, record: Option<RecordPath>, from: Option<String>, page: Page } -> Listing<RecordView>;
@@ -326,7 +355,8 @@ commands! {
     Codes {} -> Vec<CodeView>;
     /// Accepts an invitation or a counter code.
     Accept { text: String, petname: Option<String> } -> PairingView;
-    /// Looks for a known peer at the addresses of an invitation. Returns its petname and these addresses.
+    /// Looks for a known peer at the addresses of an invitation. Returns its petname and these
+    /// addresses.
     Moved { text: String, peer: String } -> (String, Vec<String>);
     /// How far a pairing is now.
     Pairing { id: InvitationId } -> PairingView;
@@ -363,28 +393,32 @@ commands! {
     } -> GrantedView;
     DeclineAsk { ask: String, reason: Option<String> } -> ();
     Grant { lending: Lending, lease: Option<Duration> } -> GrantedView;
-    /// Writes fields of one record about a customer, and gives them for good, all or nothing. Repeating it changes
-    /// nothing. With `everybody` as the peer, it writes a record about everybody and makes no gift.
+    /// Writes fields of one record about a customer, and gives them for good, all or nothing.
+    /// Repeating it changes nothing. With `everybody` as the peer, it writes a record about
+    /// everybody and makes no gift.
     Give { peer: String, items: Vec<SetItem>, purpose: Purpose } -> ();
     RevokeGrant { grant: String } -> RevokedView;
     RevokePeer { peer: String, selectors: Vec<Selector> } -> RevokedView;
     /// Ends a grant that we hold.
     GiveBack { grant: String } -> ();
-    /// Removes one page of what a grant in mode give brought, after this record. Returns how many fields were removed,
-    /// and the next cursor.
+    /// Removes one page of what a grant in mode give brought, after this record. Returns how many
+    /// fields were removed, and the next cursor.
     RemoveGift { grant: String, after: Option<RecordPath> } -> (u64, Option<RecordPath>);
-    /// A company's customers, each with what it lends for these purposes, or for any. The output follows `people`, and
-    /// ends early once it is large, though never before the first. An unknown id is listed as closed.
+    /// A company's customers, each with what it lends for these purposes, or for any. The output
+    /// follows `people`, and ends early once it is large, though never before the first. An unknown
+    /// id is listed as closed.
     ReadPeople { people: Vec<RelationshipId>, purposes: Option<Vec<Purpose>>, usage: Usage } -> Vec<PersonView>;
-    /// Who read, downloaded or answered what, newest first. It may be narrowed to a customer and to an actor's name.
+    /// Who read, downloaded or answered what, newest first. It may be narrowed to a customer and to
+    /// an actor's name.
     ReadAudit { customer: Option<String>, by: Option<String>, page: Page } -> Listing<LineView>;
     /// Our limits that others have reached in the last day of this run.
     LimitsReached {} -> Vec<ReachedView>;
-    /// Counts one use of each field, durably, without reading it. It is refused unless all are lent for this purpose.
+    /// Counts one use of each field, durably, without reading it. It is refused unless all are lent
+    /// for this purpose.
     ReportUse { peer: String, paths: Vec<FieldPath>, purpose: Purpose, reason: String } -> ();
-    /// Chooses an offer for a wish, and returns whether all is lent already. If not, the choice waits for the seller or
-    /// for its signature. The caller has tested the offer's criteria, and checked a stranger's domain. Computed
-    /// answers among what is lent come by [`WithAnswers`].
+    /// Chooses an offer for a wish, and returns whether all is lent already. If not, the choice
+    /// waits for the seller or for its signature. The caller has tested the offer's criteria, and
+    /// checked a stranger's domain. Computed answers among what is lent come by [`WithAnswers`].
     ChooseOffer {
         wish: IntentId,
         offer: Picked,
@@ -392,7 +426,8 @@ commands! {
         only: Option<Vec<FieldPath>>,
         /// Defaults to the wish's terms.
         terms: Option<String>,
-        /// The markets that the user's other companies run. One is used only where either side has no other.
+        /// The markets that the user's other companies run. One is used only where either side has
+        /// no other.
         shunned: Vec<MarketUrl>,
     } -> bool;
     /// Acts on a post from one of a seller's boxes for choices. Repeating it is harmless.
@@ -411,11 +446,12 @@ pub enum Picked {
 /// What has become of a stranger's choice at its seller.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ChoiceIs {
-    /// The pairing is under way or has to wait. Pass the post again after a while, since the customer may not answer at
-    /// once.
+    /// The pairing is under way or has to wait. Pass the post again after a while, since the
+    /// customer may not answer at once.
     Waiting,
     Connected,
-    /// It does not open, its offer cannot be chosen, or its invitation is used, expired or names an address.
+    /// It does not open, its offer cannot be chosen, or its invitation is used, expired or names an
+    /// address.
     Refused,
 }
 
@@ -430,7 +466,11 @@ impl Get {
     /// A read that names no purpose.
     #[must_use]
     pub fn new(paths: Vec<Path>, from: Option<String>) -> Self {
-        Self { paths, from, why: Why::default() }
+        Self {
+            paths,
+            from,
+            why: Why::default(),
+        }
     }
 }
 
@@ -438,7 +478,12 @@ impl Invite {
     /// An invitation that names no customer and asks for nothing.
     #[must_use]
     pub const fn new(lifetime: Duration) -> Self {
-        Self { lifetime, account: None, customer: None, ask: None }
+        Self {
+            lifetime,
+            account: None,
+            customer: None,
+            ask: None,
+        }
     }
 }
 
@@ -446,7 +491,14 @@ impl Import {
     /// An import of one page that may change whatever others hold.
     #[must_use]
     pub fn new(items: Vec<ImportItem>, source: &str) -> Self {
-        Self { page: ImportPage { items, source: source.to_owned(), consent: Consent::Given, ..ImportPage::default() } }
+        Self {
+            page: ImportPage {
+                items,
+                source: source.to_owned(),
+                consent: Consent::Given,
+                ..ImportPage::default()
+            },
+        }
     }
 }
 
@@ -464,9 +516,13 @@ mod tests {
     #[test]
     fn what_is_typed_is_printed_nowhere() {
         let text = "CANARY".to_owned();
-        for input in
-            [Input::Typed(Value::text("CANARY")), Input::Written { text, readings: vec![Value::text("CANARY")] }]
-        {
+        for input in [
+            Input::Typed(Value::text("CANARY")),
+            Input::Written {
+                text,
+                readings: vec![Value::text("CANARY")],
+            },
+        ] {
             assert!(!format!("{input:?}").contains("CANARY"));
         }
     }

@@ -1,4 +1,5 @@
-//! Stored deadlines, in order of time. They survive restarts and restores, and [`crate::dispatch::cases`] acts on them.
+//! Stored deadlines, in order of time. They survive restarts and restores, and
+//! [`crate::dispatch::cases`] acts on them.
 
 use serde::{Deserialize, Serialize};
 
@@ -13,7 +14,8 @@ use crate::{
 
 /// The type of the deadline by which a pairing has to be confirmed.
 pub(crate) const PAIRING: u16 = 0;
-/// The types of the deadlines of a person's wish and of a company's offer, which belong to no relationship.
+/// The types of the deadlines of a person's wish and of a company's offer, which belong to no
+/// relationship.
 pub(crate) const WISH: u16 = u16::MAX;
 pub(crate) const OFFER: u16 = u16::MAX - 1;
 
@@ -31,7 +33,11 @@ impl Coded for Deadline {}
 
 impl Deadline {
     pub(crate) fn new(relationship: RelationshipId, case: u16) -> Self {
-        Self { relationship, tries: 0, case }
+        Self {
+            relationship,
+            tries: 0,
+            case,
+        }
     }
 
     /// A deadline that belongs to no relationship.
@@ -41,8 +47,13 @@ impl Deadline {
 
     pub(crate) fn set(self, tx: &mut Tx<'_>, at: Timestamp, id: impl Into<[u8; 16]>) {
         let key = Key::end(at, self.relationship, id);
-        // Peers choose ids, so the key includes the type, or one case's deadline could overwrite another's.
-        let key = if self.case > GRANT { key.and(&self.case.to_be_bytes()) } else { key };
+        // Peers choose ids, so the key includes the type, or one case's deadline could overwrite
+        // another's.
+        let key = if self.case > GRANT {
+            key.and(&self.case.to_be_bytes())
+        } else {
+            key
+        };
         tx.put(&key, &self);
         tx.note(Note::Deadline(at));
     }

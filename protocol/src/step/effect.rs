@@ -1,4 +1,5 @@
-//! The engine's output: effects that the driver performs once the writes that they depend on are durable.
+//! The engine's output: effects that the driver performs once the writes that they depend on are
+//! durable.
 
 use crate::{
     model::{
@@ -24,13 +25,16 @@ pub enum Message {
     /// Bytes that are in no log, such as a handshake.
     Bytes(Vec<u8>),
     /// A request with what this session's peer does not have yet.
-    Sync { session: SessionRef, outbound_id: OutboundId },
+    Sync {
+        session: SessionRef,
+        outbound_id: OutboundId,
+    },
     /// The same, as the answer to the request with this counter.
     SyncAnswer { session: SessionRef, counter: u64 },
 }
 
-/// One live session. Its id is valid only on its link, so that two peers who choose the same id learn nothing of each
-/// other.
+/// One live session. Its id is valid only on its link, so that two peers who choose the same id
+/// learn nothing of each other.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct SessionRef {
     pub id: SessionId,
@@ -45,15 +49,26 @@ pub enum Effect {
     /// Notify watchers.
     Happened(WatchEvent),
     /// Try these addresses once.
-    Dial { outbound_id: OutboundId, addresses: Vec<String> },
+    Dial {
+        outbound_id: OutboundId,
+        addresses: Vec<String>,
+    },
     /// Close a link.
     Close { link: Link },
     /// Keep this link open, since its peer has proved a relationship.
     Protect { link: Link },
     /// Send a request. Its answer or failure carries the same `outbound_id`.
-    Send { outbound_id: OutboundId, link: Link, channel: Channel, message: Message },
+    Send {
+        outbound_id: OutboundId,
+        link: Link,
+        channel: Channel,
+        message: Message,
+    },
     /// Answer a request.
-    Answer { exchange: Exchange, message: Message },
+    Answer {
+        exchange: Exchange,
+        message: Message,
+    },
     /// Refuse a request without an answer.
     Refuse { exchange: Exchange },
     /// Gossip to one of the mailbox topics.
@@ -70,14 +85,22 @@ pub enum Effect {
 #[derive(Debug)]
 pub enum Errand {
     /// Like [`Effect::Dial`], but tries these boxes too unless an address answers soon.
-    Dial { outbound_id: OutboundId, addresses: Vec<String>, boxes: Vec<Route> },
+    Dial {
+        outbound_id: OutboundId,
+        addresses: Vec<String>,
+        boxes: Vec<Route>,
+    },
     /// Opens a box unless it is open, and reads it until it is closed or the engine ends.
     Open(OwnBox),
     /// Stops reading a box, and closes it at its market.
     Close(OwnBox),
-    /// Posts these bytes to each box, once and without a retry. [`crate::step::event::Event::Stored`] follows if any
-    /// market took them, and else `Failed`.
-    Keep { outbound_id: OutboundId, boxes: Vec<(MarketAccess, BoxName)>, post: Vec<u8> },
+    /// Posts these bytes to each box, once and without a retry.
+    /// [`crate::step::event::Event::Stored`] follows if any market took them, and else `Failed`.
+    Keep {
+        outbound_id: OutboundId,
+        boxes: Vec<(MarketAccess, BoxName)>,
+        post: Vec<u8>,
+    },
 }
 
 /// A way to call somebody through a market.
@@ -85,7 +108,8 @@ pub enum Errand {
 pub struct Route {
     pub market: MarketAccess,
     pub to: BoxName,
-    /// Our box at that market for the answers. Unless the engine has it open, it lasts as long as the link.
+    /// Our box at that market for the answers. Unless the engine has it open, it lasts as long as
+    /// the link.
     pub reply: BoxSecret,
 }
 

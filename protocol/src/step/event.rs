@@ -23,34 +23,53 @@ pub enum Event {
     /// This machine's addresses or routes changed, so peers that were not reached may be now.
     NetworkChanged,
     /// A node is connected. `outbound_id` names our dial, if one led to it.
-    LinkUp { link: Link, outbound_id: Option<OutboundId> },
+    LinkUp {
+        link: Link,
+        outbound_id: Option<OutboundId>,
+    },
     /// Like `LinkUp`, for a node that called us from a known place.
     Called { link: Link, origin: Origin },
     /// Like `LinkUp`, for a node that called us through one of our boxes.
     CalledAtBox { link: Link, serves: Serves },
     /// A market has stored the post of [`crate::step::effect::Errand::Keep`].
     Stored { outbound_id: OutboundId },
-    /// A kept message lay in the box of this peer. `post` is its whole bytes, and the same may come again.
+    /// A kept message lay in the box of this peer. `post` is its whole bytes, and the same may come
+    /// again.
     Collected { peer: RelationshipId, post: Vec<u8> },
     /// The same for a box of the counter.
     CollectedAtCounter { post: Vec<u8> },
     /// A market has opened our box for this peer.
-    BoxOpened { peer: RelationshipId, address: BoxAddress },
+    BoxOpened {
+        peer: RelationshipId,
+        address: BoxAddress,
+    },
     /// A market says that our box for this peer is not there.
-    BoxMissing { peer: RelationshipId, address: BoxAddress },
+    BoxMissing {
+        peer: RelationshipId,
+        address: BoxAddress,
+    },
     /// A link was closed.
     LinkDown { link: Link },
     /// A dial failed.
     DialFailed { outbound_id: OutboundId },
     /// A request from another node.
-    Request { link: Link, exchange: Exchange, channel: Channel, bytes: Vec<u8> },
+    Request {
+        link: Link,
+        exchange: Exchange,
+        channel: Channel,
+        bytes: Vec<u8>,
+    },
     /// The answer to a request of ours.
-    Answered { outbound_id: OutboundId, bytes: Vec<u8> },
+    Answered {
+        outbound_id: OutboundId,
+        bytes: Vec<u8>,
+    },
     /// A request of ours got no answer. The other side may or may not have acted on it.
     Failed { outbound_id: OutboundId },
     /// A gossip message of a mailbox topic.
     Hint { topic: u8, bytes: Vec<u8> },
-    /// Whether the disk is nearly full, which holds each peer to a small quota. At the start it is not.
+    /// Whether the disk is nearly full, which holds each peer to a small quota. At the start it is
+    /// not.
     Room { is_short: bool },
     /// Whether the disk is full, which refuses our commands that add data. At the start it is not.
     Full { is_full: bool },

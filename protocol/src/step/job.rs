@@ -1,7 +1,7 @@
 //! Background jobs, which run over several steps and resume after a restart.
 //!
-//! A job is one row. Each step makes a limited number of writes, and then deletes the row or stores its cursor. The
-//! store is consistent after every step.
+//! A job is one row. Each step makes a limited number of writes, and then deletes the row or stores
+//! its cursor. The store is consistent after every step.
 
 use std::{collections::BTreeSet, time::Duration};
 
@@ -27,10 +27,21 @@ pub enum Job {
     /// Delete the pending deliveries of an ended grant.
     DropDue { grant: GrantId },
     /// Drop the cells of revoked selectors, then confirm that to the lender.
-    Purge { relationship: RelationshipId, grant: GrantId, selectors: Vec<u16>, announce: Announce },
-    /// Reseal a bucket's rows under a new key, so that deleted rows in the store's old bytes no longer open.
-    Reseal { bucket: u8, stage: ResealStage, again: bool },
-    /// Drop these selectors' cells and keys below the given epochs. After a restore, their owner resends everything.
+    Purge {
+        relationship: RelationshipId,
+        grant: GrantId,
+        selectors: Vec<u16>,
+        announce: Announce,
+    },
+    /// Reseal a bucket's rows under a new key, so that deleted rows in the store's old bytes no
+    /// longer open.
+    Reseal {
+        bucket: u8,
+        stage: ResealStage,
+        again: bool,
+    },
+    /// Drop these selectors' cells and keys below the given epochs. After a restore, their owner
+    /// resends everything.
     DropOlder {
         grant: Scoped<GrantId>,
         below: Vec<(u16, u32)>,
@@ -40,19 +51,23 @@ pub enum Job {
     },
     /// After a start, apply the entries that waited for an update, one relationship per step.
     Reread { after: Option<RelationshipId> },
-    /// Send the confirmations of purges that all systems of a company have followed, and then do it `again`.
+    /// Send the confirmations of purges that all systems of a company have followed, and then do it
+    /// `again`.
     Release { after: Option<Vec<u8>>, again: bool },
-    /// Ask all customers. The question and the cursor have a row of their own, which outlasts the job.
+    /// Ask all customers. The question and the cursor have a row of their own, which outlasts the
+    /// job.
     AskEverybody,
     /// Send the changes of our standing offers to those who follow them.
     TellFollowers { after: Option<RelationshipId> },
     /// Does nothing. Jobs are stored by the number of their variant, so this one keeps its place.
     Pack { after: Option<Vec<u8>> },
-    /// Resume the gifts and loans to the customers who were heard before the company's review of a restore.
+    /// Resume the gifts and loans to the customers who were heard before the company's review of a
+    /// restore.
     GiveAgain { after: Option<RelationshipId> },
 }
 
-/// The progress of a bucket's key rotation. A bucket has one such job, and a removal meanwhile makes it run `again`.
+/// The progress of a bucket's key rotation. A bucket has one such job, and a removal meanwhile
+/// makes it run `again`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum ResealStage {
     /// The new key is not in the vault file yet.
@@ -81,7 +96,8 @@ impl Job {
         tx.note_job();
     }
 
-    /// Confirms again that these selectors were purged. A grant has one such job, however often its lender asks.
+    /// Confirms again that these selectors were purged. A grant has one such job, however often its
+    /// lender asks.
     pub(crate) fn purge_again(
         tx: &mut Tx<'_>,
         relationship: RelationshipId,
@@ -89,20 +105,35 @@ impl Job {
         mut selectors: Vec<u16>,
     ) -> StoreResult<()> {
         let key = Key::job(*relationship.scope(grant).as_bytes());
-        if let Some(Self::Purge { selectors: earlier, .. }) = tx.get(&key)? {
+        if let Some(Self::Purge {
+            selectors: earlier, ..
+        }) = tx.get(&key)?
+        {
             selectors.extend(earlier);
         }
         selectors.sort_unstable();
         selectors.dedup();
-        tx.put(&key, &Self::Purge { relationship, grant, selectors, announce: Announce::Tell });
+        tx.put(
+            &key,
+            &Self::Purge {
+                relationship,
+                grant,
+                selectors,
+                announce: Announce::Tell,
+            },
+        );
         tx.note_job();
         Ok(())
     }
 
-    /// Schedules a key rotation, which makes the rows just deleted from this bucket unreadable. A large company
-    /// leaves it to its [`Round`].
+    /// Schedules a key rotation, which makes the rows just deleted from this bucket unreadable. A
+    /// large company leaves it to its [`Round`].
     pub fn reseal(tx: &mut Tx<'_>, bucket: u8) -> StoreResult<()> {
-        if Round::takes(tx, [bucket])? { Ok(()) } else { Self::reseal_now(tx, bucket) }
+        if Round::takes(tx, [bucket])? {
+            Ok(())
+        } else {
+            Self::reseal_now(tx, bucket)
+        }
     }
 
     fn reseal_now(tx: &mut Tx<'_>, bucket: u8) -> StoreResult<()> {
@@ -110,11 +141,22 @@ impl Job {
         id[0] = bucket;
         let key = Key::job(id);
         let job = match tx.get::<Self>(&key)? {
-            // Rows written since the vault got its new key need one more rotation, even if resealing has not begun.
-            Some(Self::Reseal { stage, .. }) if stage != ResealStage::Waiting || tx.holds_old_key(bucket) => {
-                Self::Reseal { bucket, stage, again: true }
+            // Rows written since the vault got its new key need one more rotation, even if
+            // resealing has not begun.
+            Some(Self::Reseal { stage, .. })
+                if stage != ResealStage::Waiting || tx.holds_old_key(bucket) =>
+            {
+                Self::Reseal {
+                    bucket,
+                    stage,
+                    again: true,
+                }
             }
-            _ => Self::Reseal { bucket, stage: ResealStage::Waiting, again: false },
+            _ => Self::Reseal {
+                bucket,
+                stage: ResealStage::Waiting,
+                again: false,
+            },
         };
         tx.put(&key, &job);
         tx.note_job();
@@ -132,10 +174,11 @@ impl Job {
     }
 }
 
-/// A large company's round through its buckets, which reseals each at most once in [`RESEAL_ROUND`].
+/// A large company's round through its buckets, which reseals each at most once in
+/// [`RESEAL_ROUND`].
 ///
-/// While any bucket waits, the round passes one in each 256th of that time. It never catches up on time in which the
-/// node was off, so a clock that jumps either way moves it by one bucket at most.
+/// While any bucket waits, the round passes one in each 256th of that time. It never catches up on
+/// time in which the node was off, so a clock that jumps either way moves it by one bucket at most.
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub struct Round {
     /// Whether buckets wait for the round. Otherwise they are resealed at once.
@@ -169,7 +212,10 @@ impl Round {
     }
 
     /// Lets these buckets wait for their turn, if this home is paced. Returns whether it is.
-    pub(crate) fn takes(tx: &mut Tx<'_>, buckets: impl IntoIterator<Item = u8>) -> StoreResult<bool> {
+    pub(crate) fn takes(
+        tx: &mut Tx<'_>,
+        buckets: impl IntoIterator<Item = u8>,
+    ) -> StoreResult<bool> {
         let mut round = Self::of(tx)?;
         let before = round.waiting.len();
         round.waiting.extend(buckets);
@@ -179,10 +225,15 @@ impl Round {
         Ok(round.is_paced)
     }
 
-    /// The time until the next bucket, which is none if the clock went back. `None` if no bucket waits.
+    /// The time until the next bucket, which is none if the clock went back. `None` if no bucket
+    /// waits.
     pub(crate) fn next_in(&self, now: Timestamp) -> Option<Duration> {
         let (_, at) = self.passed;
-        let left = if now < at { Duration::ZERO } else { (RESEAL_ROUND / 256).saturating_sub(now.since(at)) };
+        let left = if now < at {
+            Duration::ZERO
+        } else {
+            (RESEAL_ROUND / 256).saturating_sub(now.since(at))
+        };
         (!self.waiting.is_empty()).then_some(left)
     }
 

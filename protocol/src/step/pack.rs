@@ -1,17 +1,19 @@
-//! A pack: the rows of neighbouring blinded tags, which are sealed and stored as one (`docs/PROTOCOL.md` §21).
+//! A pack: the rows of neighbouring blinded tags, which are sealed and stored as one
+//! (`docs/PROTOCOL.md` §21).
 //!
 //! ```text
 //! pack   = version:u16 ‖ first tag:16 ‖ member × n
 //! member = tag:16 ‖ number of its shape ‖ [length ‖ shape] ‖ length ‖ rest
 //! ```
 //!
-//! A shape is what rows tend to have in common, such as the names of their fields. It is written out only where it
-//! first occurs, so nothing of it outlasts its last member.
+//! A shape is what rows tend to have in common, such as the names of their fields. It is written
+//! out only where it first occurs, so nothing of it outlasts its last member.
 //!
-//! The key of a packed row ends in its tag, and the tag begins with its bucket. Rows whose keys differ only behind that
-//! byte form a group. The packs of a group cover all its tags without a gap: each one's key has its last tag, and its
-//! plaintext its first. So a pack that is lost beside another is noticed, and is not taken for rows that never
-//! were. The loss of a group's only pack is left to the store's checksum.
+//! The key of a packed row ends in its tag, and the tag begins with its bucket. Rows whose keys
+//! differ only behind that byte form a group. The packs of a group cover all its tags without a
+//! gap: each one's key has its last tag, and its plaintext its first. So a pack that is lost beside
+//! another is noticed, and is not taken for rows that never were. The loss of a group's only pack
+//! is left to the store's checksum.
 
 use std::{ops::Range, rc::Rc};
 
@@ -25,8 +27,8 @@ use crate::{
 
 const VERSION: [u8; 2] = 1_u16.to_le_bytes();
 const TAG_BYTES: usize = 16;
-/// The longest plaintext of a pack with several members. Padded and sealed, it is just below the 4 KiB from which the
-/// store slices a row.
+/// The longest plaintext of a pack with several members. Padded and sealed, it is just below the 4
+/// KiB from which the store slices a row.
 const PACK_MAX_BYTES: usize = 3_964;
 /// The most bytes that a length takes.
 const LENGTH_MAX_BYTES: usize = 5;
@@ -92,12 +94,18 @@ pub(super) struct Member {
 
 impl Member {
     pub(super) fn of<T: Packed>(tag: u128, row: &T) -> Self {
-        // The parts are hardly longer than the serde form. A buffer that grew would leave plaintext behind.
+        // The parts are hardly longer than the serde form. A buffer that grew would leave plaintext
+        // behind.
         let mut bytes = Zeroizing::new(Vec::with_capacity(length_of(row) * 5 / 4));
         row.write_shape(&mut bytes);
         let middle = bytes.len();
         row.write_rest(&mut bytes);
-        Self { tag, shape: 0..middle, rest: middle..bytes.len(), bytes: Rc::new(bytes) }
+        Self {
+            tag,
+            shape: 0..middle,
+            rest: middle..bytes.len(),
+            bytes: Rc::new(bytes),
+        }
     }
 
     pub(super) fn row<T: Packed>(&self) -> Option<T> {
@@ -130,7 +138,11 @@ pub(super) struct Pack {
 impl Pack {
     /// `None` if this is no pack.
     pub(super) fn decode(plain: &Plain) -> Option<Self> {
-        let tag = |left: &mut &[u8]| Some(u128::from_be_bytes(left.split_off(..TAG_BYTES)?.try_into().ok()?));
+        let tag = |left: &mut &[u8]| {
+            Some(u128::from_be_bytes(
+                left.split_off(..TAG_BYTES)?.try_into().ok()?,
+            ))
+        };
         let part = |left: &mut &[u8]| {
             let length: usize = take_stored(left)?;
             let start = plain.len() - left.len();
@@ -146,7 +158,12 @@ impl Pack {
                 shapes.push(part(&mut left)?);
             }
             let (shape, rest) = (shapes.get(number)?.clone(), part(&mut left)?);
-            members.push(Member { tag, bytes: Rc::clone(plain), shape, rest });
+            members.push(Member {
+                tag,
+                bytes: Rc::clone(plain),
+                shape,
+                rest,
+            });
         }
         Some(Self { first, members })
     }

@@ -6,7 +6,8 @@ use allod_crypto::{CryptoRng, SecretKey};
 use serde::{Deserialize, Serialize};
 use zeroize::Zeroize;
 
-/// Thirty-two secret bytes. They are boxed, so that moving a row or growing a list leaves no copy behind.
+/// Thirty-two secret bytes. They are boxed, so that moving a row or growing a list leaves no copy
+/// behind.
 #[derive(Serialize, Deserialize, PartialEq, Eq)]
 pub struct StoredKey(#[serde(deserialize_with = "crate::model::codec::array")] Box<[u8; 32]>);
 
@@ -65,6 +66,9 @@ mod tests {
 
     #[test]
     fn a_row_that_is_printed_shows_no_key() {
-        assert_eq!(format!("{:?}", Some(StoredKey::from_bytes(&[7; 32]))), "Some(StoredKey(..))");
+        assert_eq!(
+            format!("{:?}", Some(StoredKey::from_bytes(&[7; 32]))),
+            "Some(StoredKey(..))"
+        );
     }
 }

@@ -1,7 +1,8 @@
 //! What a module must say about its rows, so that all shards of a company have the same.
 //!
-//! An item is named `WORD/ID`, and its bytes hold its definition and nothing that one shard counts. A step only notes
-//! that it changed one. [`crate::operations::shared`] does the rest, and only in a home that is a shard.
+//! An item is named `WORD/ID`, and its bytes hold its definition and nothing that one shard counts.
+//! A step only notes that it changed one. [`crate::operations::shared`] does the rest, and only in
+//! a home that is a shard.
 
 use std::sync::{Arc, OnceLock};
 
@@ -31,8 +32,8 @@ pub(crate) struct Sort {
     pub ids: fn(&Tx<'_>) -> StoreResult<Vec<String>>,
     /// An item's bytes, which are never empty, or `None` if it does not exist.
     pub read: Read,
-    /// Makes an item equal to these bytes, with all that the command for it would do. An item that it refuses stays as
-    /// it is, and is offered again at the next start.
+    /// Makes an item equal to these bytes, with all that the command for it would do. An item that
+    /// it refuses stays as it is, and is offered again at the next start.
     pub adopt: Adopt,
 }
 
@@ -47,10 +48,14 @@ impl Sort {
     }
 }
 
-/// Reads an item's bytes. What an older program left out reads as zero, and what a newer one appended is ignored.
+/// Reads an item's bytes. What an older program left out reads as zero, and what a newer one
+/// appended is ignored.
 pub(crate) fn decode<T: Coded>(bytes: &[u8]) -> StepResult<T> {
     let known = || codec::take_stored(&mut bytes.strip_prefix(&T::VERSION.to_le_bytes())?);
-    codec::decode_row(bytes).ok().or_else(known).ok_or(UNREADABLE)
+    codec::decode_row(bytes)
+        .ok()
+        .or_else(known)
+        .ok_or(UNREADABLE)
 }
 
 /// The error for an item that only a newer program can read.
@@ -78,10 +83,13 @@ impl Membership {
 
 /// This home's shard, if it has run as one.
 pub(crate) fn shard(tx: &Tx<'_>) -> StoreResult<Option<u8>> {
-    Ok(tx.get::<Membership>(&Membership::key())?.map(|row| row.shard))
+    Ok(tx
+        .get::<Membership>(&Membership::key())?
+        .map(|row| row.shard))
 }
 
-/// An id with this home's shard as its last byte, by which any of the company's gateways finds its home.
+/// An id with this home's shard as its last byte, by which any of the company's gateways finds its
+/// home.
 pub(crate) fn of_this_shard<Id: ShortId>(tx: &Tx<'_>, id: Id) -> StoreResult<Id> {
     let mut bytes: [u8; 16] = id.into();
     bytes[15] = shard(tx)?.unwrap_or(bytes[15]);

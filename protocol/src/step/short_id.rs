@@ -1,7 +1,8 @@
 //! Index from the ids that people see and type to the rows of their cases.
 //!
-//! A grant or request is shown under its wire id, so that both sides can talk about it. If a peer chooses an id whose
-//! short form is in use here, it is shown under a random one instead. The peer cannot observe the difference.
+//! A grant or request is shown under its wire id, so that both sides can talk about it. If a peer
+//! chooses an id whose short form is in use here, it is shown under a random one instead. The peer
+//! cannot observe the difference.
 
 use serde::{Deserialize, Serialize};
 
@@ -27,11 +28,19 @@ pub struct ShownRow {
 impl Coded for ShownRow {}
 
 /// Enters an id that a peer chose into an index. Returns the id under which it is shown.
-pub(crate) fn enter(tx: &mut Tx<'_>, index: Key, relationship: RelationshipId, id: [u8; 16]) -> StoreResult<[u8; 16]> {
+pub(crate) fn enter(
+    tx: &mut Tx<'_>,
+    index: Key,
+    relationship: RelationshipId,
+    id: [u8; 16],
+) -> StoreResult<[u8; 16]> {
     let short = |id| u128::from_be_bytes(id) >> (128 - SHOWN_BITS);
     let near = tx.scan_raw(&index.clone().and(&id[..SHOWN_BITS / 8]), None, usize::MAX)?;
     let mut shown = id;
-    if near.iter().any(|(key, _)| short(key.last_id()) == short(id)) {
+    if near
+        .iter()
+        .any(|(key, _)| short(key.last_id()) == short(id))
+    {
         tx.rng.fill_bytes(&mut shown);
     }
     tx.put(&index.and(&shown), &ShownRow { relationship, id });

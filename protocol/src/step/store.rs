@@ -1,7 +1,8 @@
-//! The storage interface that the engine needs: get, ordered prefix scan, and atomic durable commit.
+//! The storage interface that the engine needs: get, ordered prefix scan, and atomic durable
+//! commit.
 //!
-//! Keys sort as bytes. A batch is on disk when `commit` returns. An adapter splits values that are too long for its
-//! database, unseen by callers. Rows arrive sealed, so a store holds no secret.
+//! Keys sort as bytes. A batch is on disk when `commit` returns. An adapter splits values that are
+//! too long for its database, unseen by callers. Rows arrive sealed, so a store holds no secret.
 
 use std::collections::BTreeMap;
 
@@ -33,7 +34,9 @@ pub enum StoreFault {
 
 impl StoreFault {
     pub(crate) fn damaged(detail: &str) -> Self {
-        Self::Damaged { detail: detail.to_owned() }
+        Self::Damaged {
+            detail: detail.to_owned(),
+        }
     }
 }
 
@@ -42,7 +45,8 @@ pub trait View {
     /// The value under `key`.
     fn get(&self, key: &[u8]) -> StoreResult<Option<Vec<u8>>>;
 
-    /// Up to `limit` rows whose key begins with `prefix`, in key order, strictly after `after` if it is given.
+    /// Up to `limit` rows whose key begins with `prefix`, in key order, strictly after `after` if
+    /// it is given.
     fn scan(&self, prefix: &[u8], after: Option<&[u8]>, limit: usize) -> StoreResult<Vec<Row>>;
 
     /// How many rows [`View::scan`] would return.
@@ -60,7 +64,8 @@ pub trait View {
         Ok(())
     }
 
-    /// Says what the next [`View::prefetch`] will ask for, so that it can be fetched meanwhile. It changes no answer.
+    /// Says what the next [`View::prefetch`] will ask for, so that it can be fetched meanwhile. It
+    /// changes no answer.
     fn fetch_ahead(&self, _prefixes: Vec<Vec<u8>>) {}
 }
 
@@ -78,7 +83,8 @@ pub trait Store: View + Send {
     /// Applies the batch, all or nothing, and returns when it is durable.
     ///
     /// # Errors
-    /// [`StoreFault`]: nothing of the batch may be taken as written, and the store is not used again.
+    /// [`StoreFault`]: nothing of the batch may be taken as written, and the store is not used
+    /// again.
     fn commit(&mut self, batch: &Batch) -> StoreResult<()>;
 
     /// Reads all rows and checks their consistency.
@@ -87,8 +93,8 @@ pub trait Store: View + Send {
     /// [`StoreFault::Damaged`] with what was found.
     fn check(&self) -> StoreResult<()>;
 
-    /// Continues the check after an unclean shutdown for a few milliseconds, so that reads and commits can run in
-    /// between.
+    /// Continues the check after an unclean shutdown for a few milliseconds, so that reads and
+    /// commits can run in between.
     ///
     /// # Errors
     /// As [`Store::check`], at the end of the check or as soon as it finds damage.
@@ -163,7 +169,9 @@ impl Batch {
 
     /// All writes in key order; `None` deletes.
     pub fn writes(&self) -> impl Iterator<Item = (&[u8], Option<&[u8]>)> {
-        self.writes.iter().map(|(key, value)| (key.as_slice(), value.as_deref()))
+        self.writes
+            .iter()
+            .map(|(key, value)| (key.as_slice(), value.as_deref()))
     }
 }
 
@@ -192,17 +200,26 @@ impl View for Overlay<'_> {
 
     fn scan(&self, prefix: &[u8], after: Option<&[u8]>, limit: usize) -> StoreResult<Vec<Row>> {
         let start = after.map_or_else(|| prefix.to_vec(), |key| [key, &[0]].concat());
-        let above: Vec<_> = self.above.writes.range(start..).take_while(|(key, _)| key.starts_with(prefix)).collect();
+        let above: Vec<_> = self
+            .above
+            .writes
+            .range(start..)
+            .take_while(|(key, _)| key.starts_with(prefix))
+            .collect();
         if above.is_empty() {
             return self.below.scan(prefix, after, limit);
         }
         // The batch may delete rows that are read here, so more than `limit` are read.
-        let mut rows: BTreeMap<Vec<u8>, Vec<u8>> =
-            self.below.scan(prefix, after, limit.saturating_add(above.len()))?.into_iter().collect();
+        let mut rows: BTreeMap<Vec<u8>, Vec<u8>> = self
+            .below
+            .scan(prefix, after, limit.saturating_add(above.len()))?
+            .into_iter()
+            .collect();
         let complete = rows.len() < limit.saturating_add(above.len());
         let last = rows.keys().next_back().cloned();
         for (key, value) in above {
-            // Stored rows after the last one read are unknown, so later keys are left to the next page.
+            // Stored rows after the last one read are unknown, so later keys are left to the next
+            // page.
             if !complete && last.as_ref().is_some_and(|last| key > last) {
                 break;
             }
@@ -249,7 +266,9 @@ mod tests {
             Ok(self
                 .0
                 .iter()
-                .filter(|(key, _)| key.starts_with(prefix) && after.is_none_or(|after| key.as_slice() > after))
+                .filter(|(key, _)| {
+                    key.starts_with(prefix) && after.is_none_or(|after| key.as_slice() > after)
+                })
                 .take(limit)
                 .map(|(key, value)| (key.clone(), value.clone()))
                 .collect())
@@ -262,7 +281,12 @@ mod tests {
 
     #[test]
     fn an_overlay_scans_as_if_its_batch_were_committed() {
-        let below = Below([1u8, 3, 5, 7].into_iter().map(|n| (vec![9, n], vec![n])).collect());
+        let below = Below(
+            [1u8, 3, 5, 7]
+                .into_iter()
+                .map(|n| (vec![9, n], vec![n]))
+                .collect(),
+        );
         let mut above = Batch::new();
         above.delete(vec![9, 3]);
         above.put(vec![9, 4], vec![4]);
@@ -271,7 +295,10 @@ mod tests {
         let view = Overlay::new(&below, &above);
         assert_eq!(keys(&view.scan(&[9], None, 10).unwrap()), [1, 4, 5, 7, 8]);
         assert_eq!(keys(&view.scan(&[9], None, 2).unwrap()), [1, 4]);
-        assert_eq!(keys(&view.scan(&[9], Some(&[9, 4]), 10).unwrap()), [5, 7, 8]);
+        assert_eq!(
+            keys(&view.scan(&[9], Some(&[9, 4]), 10).unwrap()),
+            [5, 7, 8]
+        );
         assert_eq!(view.get(&[9, 3]).unwrap(), None);
         assert_eq!(view.get(&[9, 4]).unwrap(), Some(vec![4]));
     }

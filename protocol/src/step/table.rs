@@ -1,11 +1,14 @@
 //! The tables of the store, and the layout of their keys.
 //!
-//! A key is `table ‖ sixteen bytes ‖ …`. The first of the sixteen is the row's bucket, so that one bucket of one table
-//! is a prefix and can be resealed by itself. Names are blinded, and ids are random. An id that a peer chose is
-//! [`Scoped`], or comes with the id of its relationship.
+//! A key is `table ‖ sixteen bytes ‖ …`. The first of the sixteen is the row's bucket, so that one
+//! bucket of one table is a prefix and can be resealed by itself. Names are blinded, and ids are
+//! random. An id that a peer chose is [`Scoped`], or comes with the id of its relationship.
 
 use crate::model::{
-    id::{CodeId, DownloadId, GrantId, ImportId, InvitationId, LogId, Pseudonym, RelationshipId, RouteId, Scoped},
+    id::{
+        CodeId, DownloadId, GrantId, ImportId, InvitationId, LogId, Pseudonym, RelationshipId,
+        RouteId, Scoped,
+    },
     time::Timestamp,
 };
 
@@ -58,20 +61,23 @@ tables! {
     Versions = b'V', Padded;
     /// Values too long for the record's row.
     LongValues = b'B', Padded;
-    /// The last version of a removed record, so that no version is reused. Also a record's version when it stopped
-    /// being about a peer.
+    /// The last version of a removed record, so that no version is reused. Also a record's version
+    /// when it stopped being about a peer.
     Tombstones = b'X', Tight;
     /// Counts and the node's own state.
     Meta = b'M', Tight;
     /// Relationships: keys, names, addresses.
     Relationships = b'P', Tight;
-    /// The keys of gossip hints. They have their own table because all of them are read at each start.
+    /// The keys of gossip hints. They have their own table because all of them are read at each
+    /// start.
     HintKeys = b'h', Tight;
-    /// A relationship's state across restores: its first routes, the logs that ended, and where a new one begins.
+    /// A relationship's state across restores: its first routes, the logs that ended, and where a
+    /// new one begins.
     Incarnations = b'i', Tight;
     /// Petname to relationship.
     Petnames = b'Y', Tight;
-    /// The account and the name that our side chose for a relationship, with a reverse index for each.
+    /// The account and the name that our side chose for a relationship, with a reverse index for
+    /// each.
     Chosen = b'=', Tight;
     /// Route to relationship.
     Routes = b'N', Tight;
@@ -125,11 +131,13 @@ tables! {
     Waiting = b'W', Tight;
     /// Retired: a store with such rows is refused.
     LogIds = b'l', Tight;
-    /// Held grants that have ended by our clock alone, by peer and time, until the peer's head confirms the end.
+    /// Held grants that have ended by our clock alone, by peer and time, until the peer's head
+    /// confirms the end.
     Overdue = b'o', Tight;
     /// Digests of the last imported values of fields that were edited or removed since.
     ImportDigests = b'b', Tight;
-    /// The keys of the index in [`Table::IdentityPacks`], from a file's identifier or a natural key to its records.
+    /// The keys of the index in [`Table::IdentityPacks`], from a file's identifier or a natural key
+    /// to its records.
     Identities = b'd', Tight;
     /// The time, files and counts of each import.
     Imports = b'm', Tight;
@@ -151,8 +159,8 @@ tables! {
     Backlogs = b'1', Tight;
     /// The payloads of these entries.
     BacklogPayloads = b'2', Padded;
-    /// Warnings about a peer that do not end the relationship, what it has used of its budgets (0), since when
-    /// it says that it does not know us (1), and the sweeps of both sides (2).
+    /// Warnings about a peer that do not end the relationship, what it has used of its budgets (0),
+    /// since when it says that it does not know us (1), and the sweeps of both sides (2).
     Concerns = b'f', Tight;
     /// The session keys that a peer's restore replaced.
     FormerKeys = b'j', Tight;
@@ -168,8 +176,8 @@ tables! {
     CaseIds = b'5', Tight;
     /// The keys and values that belong to rights requests.
     Rights = b'k', Padded;
-    /// What the checks of a peer's domain showed (0), and which domain of ours a peer was told (1). The keys of our
-    /// restores (2), and what may end a peer's pause (3). Earlier releases used 4.
+    /// What the checks of a peer's domain showed (0), and which domain of ours a peer was told (1).
+    /// The keys of our restores (2), and what may end a peer's pause (3). Earlier releases used 4.
     Domains = b'8', Tight;
     /// The asks that a rule answered.
     Ruled = b'9', Tight;
@@ -181,9 +189,11 @@ tables! {
     AgentVaults = b'$', Tight;
     /// The rows of these engines, sealed under their own vaults.
     AgentRows = b'#', Raw;
-    /// Which given values count as our own: the giver of each gift, our decisions, and the values that answers held.
+    /// Which given values count as our own: the giver of each gift, our decisions, and the values
+    /// that answers held.
     Acceptance = b'+', Tight;
-    /// A company's feed: its customers in the order of their last change. The keys say it all, so the rows are empty.
+    /// A company's feed: its customers in the order of their last change. The keys say it all, so
+    /// the rows are empty.
     Feed = b'>', Raw;
     /// Each customer's position in the feed.
     Listed = b'<', Tight;
@@ -195,8 +205,8 @@ tables! {
     HeldPurges = b'~', Tight;
     /// What these systems gave for the answers to open rights requests.
     SystemParts = b'%', Padded;
-    /// How a relationship began: the ask that waits for the end of its pairing, and the counter code that it came by.
-    /// Behind it stand the boxes that it came through (0).
+    /// How a relationship began: the ask that waits for the end of its pairing, and the counter
+    /// code that it came by. Behind it stand the boxes that it came through (0).
     Arrivals = b'Q', Tight;
     /// The URL of a company's mirror, and how far it has come.
     Mirror = b')', Padded;
@@ -206,9 +216,11 @@ tables! {
     Codes = b'x', Tight;
     /// Index from a counter code that we scanned to its relationships.
     Scanned = b'[', Tight;
-    /// The files that a company downloaded. Behind each stand its people (0), and when it is due for whom (1).
+    /// The files that a company downloaded. Behind each stand its people (0), and when it is due
+    /// for whom (1).
     Downloads = b'z', Tight;
-    /// What these files hold of each customer (0). At a lender, the selectors that a holder downloaded (1).
+    /// What these files hold of each customer (0). At a lender, the selectors that a holder
+    /// downloaded (1).
     Downloaded = b'!', Tight;
     /// The proposals of terms that are neither accepted nor declined.
     AwaitedTerms = b']', Tight;
@@ -234,7 +246,8 @@ tables! {
     IdentityPacks = b'|', Tight;
     /// The version of each of a company's shared items that this shard last agreed on.
     Agreed = b'}', Tight;
-    /// The shared items that this shard has changed since, in the order in which they are published.
+    /// The shared items that this shard has changed since, in the order in which they are
+    /// published.
     Unpublished = b'_', Tight;
     /// The name, size and key of each original file.
     Files = b'-', Padded;
@@ -244,19 +257,24 @@ tables! {
     Devices = b'"', Padded;
     /// The messages of each relationship, newest first.
     Messages = 0x8d, Padded;
-    /// Each relationship's thread: whether it is muted or awaits an answer, and its counts of the day.
+    /// Each relationship's thread: whether it is muted or awaits an answer, and its counts of the
+    /// day.
     Threads = 0x8e, Tight;
-    /// The threads in the order in which they are listed. The keys say it all, so the rows are empty.
+    /// The threads in the order in which they are listed. The keys say it all, so the rows are
+    /// empty.
     ThreadPlaces = 0x8f, Raw;
     /// The logins of a company's employees.
     Logins = 0x90, Tight;
     /// What each employee or key did about each customer.
     Audit = 0x91, Tight;
-    /// These lines by their time, for everybody and for each name. The keys say it all, so the rows are empty.
+    /// These lines by their time, for everybody and for each name. The keys say it all, so the rows
+    /// are empty.
     AuditOrder = 0x92, Raw;
-    /// The calls of the gateway that a program may repeat, and how much room those of each key take (0).
+    /// The calls of the gateway that a program may repeat, and how much room those of each key take
+    /// (0).
     Calls = 0xa0, Padded;
-    /// These calls in the order in which they are forgotten. The keys say it all, so the rows are empty.
+    /// These calls in the order in which they are forgotten. The keys say it all, so the rows are
+    /// empty.
     CallEnds = 0xa1, Raw;
     /// The revocations that each peer has not confirmed.
     Recalls = 0xb0, Tight;
@@ -355,7 +373,10 @@ impl Key {
     /// The number in the eight bytes that start at `offset` behind the table byte.
     #[must_use]
     pub fn number(&self, offset: usize) -> u64 {
-        self.0.get(1 + offset..9 + offset).and_then(|bytes| bytes.try_into().ok()).map_or(0, u64::from_be_bytes)
+        self.0
+            .get(1 + offset..9 + offset)
+            .and_then(|bytes| bytes.try_into().ok())
+            .map_or(0, u64::from_be_bytes)
     }
 }
 
@@ -365,7 +386,8 @@ impl From<Table> for Key {
     }
 }
 
-/// Declares the constructors of [`Key`]: each names its table, and the parts that follow the table's byte.
+/// Declares the constructors of [`Key`]: each names its table, and the parts that follow the
+/// table's byte.
 macro_rules! keys {
     ($( $(#[$doc:meta])* $name:ident($($argument:ident: $type:ty),*) = $table:ident[$($part:expr),*]; )*) => {
         impl Key {
@@ -382,7 +404,8 @@ macro_rules! keys {
 
 keys! {
     // Records.
-    /// A record's row. The bucket comes before the kind, so that a removal reseals only a 256th of a kind.
+    /// A record's row. The bucket comes before the kind, so that a removal reseals only a 256th of
+    /// a kind.
     record(kind: [u8; 8], record: [u8; 16]) = Records[&record[..1], &kind, &record];
     /// All records of a kind in one bucket.
     records_of(bucket: u8, kind: [u8; 8]) = Records[&[bucket], &kind];
@@ -574,13 +597,21 @@ mod tests {
         bytes.sort_unstable();
         bytes.dedup();
         assert_eq!(bytes.len(), Table::ALL.len());
-        assert!(!bytes.contains(&0xfe), "0xFE belongs to the engines' slices");
+        assert!(
+            !bytes.contains(&0xfe),
+            "0xFE belongs to the engines' slices"
+        );
     }
 
     #[test]
     fn the_longest_key_is_within_the_limit() {
         let id = [0xff; 16];
-        let longest = Key::use_report(RelationshipId::from_bytes(id), LogId::from_bytes(id), u64::MAX, u16::MAX);
+        let longest = Key::use_report(
+            RelationshipId::from_bytes(id),
+            LogId::from_bytes(id),
+            u64::MAX,
+            u16::MAX,
+        );
         assert!(longest.as_bytes().len() <= crate::step::store::KEY_MAX_BYTES);
     }
 }

@@ -1,8 +1,9 @@
 //! Tasks: commands that need only the store, and so can live in the module that they concern.
 //!
-//! The engine runs a task as one step and answers after the commit. If the task appended entries, the engine sends them
-//! and reports who has received them. Every task is a [`crate::step::command::Command`]. Commands that need the
-//! engine's memory, such as sessions or pairings, stand in the table of [`crate::step::command`] instead.
+//! The engine runs a task as one step and answers after the commit. If the task appended entries,
+//! the engine sends them and reports who has received them. Every task is a
+//! [`crate::step::command::Command`]. Commands that need the engine's memory, such as sessions or
+//! pairings, stand in the table of [`crate::step::command`] instead.
 
 use std::{any::Any, fmt::Debug};
 

@@ -1,7 +1,7 @@
 //! The transaction of one step, with its reads, pending writes and effects.
 //!
-//! Rows are sealed only here, each under the key of its bucket. The row's store key is the AAD, so that no row opens in
-//! another's place. A refused step is dropped whole and writes nothing.
+//! Rows are sealed only here, each under the key of its bucket. The row's store key is the AAD, so
+//! that no row opens in another's place. A refused step is dropped whole and writes nothing.
 
 pub(crate) mod packs;
 mod scans;
@@ -56,12 +56,15 @@ pub enum StepError {
 }
 
 impl StepError {
-    /// Converts the error of a step that no caller caused. A refusal then means that the store is damaged.
+    /// Converts the error of a step that no caller caused. A refusal then means that the store is
+    /// damaged.
     #[must_use]
     pub(crate) fn into_fault(self) -> StoreFault {
         match self {
             Self::Fault(fault) => fault,
-            Self::Refused(_) | Self::Misbehaved(_) => StoreFault::damaged("what is stored is refused"),
+            Self::Refused(_) | Self::Misbehaved(_) => {
+                StoreFault::damaged("what is stored is refused")
+            }
         }
     }
 }
@@ -114,7 +117,8 @@ pub enum Note {
     ProfileChanged,
     /// A market of ours was added, changed or removed.
     MarketsChanged,
-    /// The relationship or a grant of ours has ended, and the peer is to be dialled until it has our entries.
+    /// The relationship or a grant of ours has ended, and the peer is to be dialled until it has
+    /// our entries.
     Ended(RelationshipId),
     /// The recall for this peer has changed, or the ways that it can take.
     Recall(RelationshipId),
@@ -126,11 +130,17 @@ pub enum Note {
     Wish(IntentId),
     /// A choice no longer wants this invitation.
     Uninvited(InvitationId),
-    /// The peer answered a live read. The value has no path yet, and a forged one counts only if a read waits for it.
-    Served { peer: RelationshipId, body: Served, value: Option<Box<StepResult<FieldView>>> },
+    /// The peer answered a live read. The value has no path yet, and a forged one counts only if a
+    /// read waits for it.
+    Served {
+        peer: RelationshipId,
+        body: Served,
+        value: Option<Box<StepResult<FieldView>>>,
+    },
 }
 
-/// A change that a step makes to our own records. The keys of its writes are blinded, so they cannot tell it.
+/// A change that a step makes to our own records. The keys of its writes are blinded, so they
+/// cannot tell it.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum RecordChange {
     /// This record was written or removed, or its given values began to count as our own.
@@ -155,13 +165,15 @@ pub struct Tx<'a> {
     notes: Vec<Note>,
     /// Fields of ours that a peer's entry changed. Their followers are told at the end of the step.
     pub(crate) received: Vec<Written>,
-    /// What a task removed of our records. The engine tells their followers and shreds the old bytes.
+    /// What a task removed of our records. The engine tells their followers and shreds the old
+    /// bytes.
     pub(crate) removed: Vec<Gone>,
     /// The grants for which a task made something due. The engine sends it.
     pub(crate) marked: BTreeSet<(RelationshipId, GrantId)>,
     /// What it changed of our records, for the search index.
     pub(crate) changed: Vec<RecordChange>,
-    /// The names of the company's shared items that it changed, and of those that it took from another shard.
+    /// The names of the company's shared items that it changed, and of those that it took from
+    /// another shard.
     pub(crate) shared: Vec<String>,
     pub(crate) adopted: Vec<String>,
     /// Where its caller learns the first of these.
@@ -178,7 +190,8 @@ pub struct Tx<'a> {
     pub(crate) companys: OnceCell<bool>,
 }
 
-/// A cache of decrypted rows, since a step reads the same few repeatedly. It is wiped when the step ends.
+/// A cache of decrypted rows, since a step reads the same few repeatedly. It is wiped when the step
+/// ends.
 #[derive(Default)]
 struct InClear(RefCell<BTreeMap<Vec<u8>, Plain>>);
 
@@ -241,8 +254,12 @@ impl<'a> Tx<'a> {
         (self.batch, self.effects)
     }
 
-    /// Runs a part of the step. If the part fails, its writes and effects are undone and the step can continue.
-    pub(crate) fn attempt<T>(&mut self, part: impl FnOnce(&mut Self) -> StepResult<T>) -> StepResult<T> {
+    /// Runs a part of the step. If the part fails, its writes and effects are undone and the step
+    /// can continue.
+    pub(crate) fn attempt<T>(
+        &mut self,
+        part: impl FnOnce(&mut Self) -> StepResult<T>,
+    ) -> StepResult<T> {
         let (batch, effects, notes) = (self.batch.clone(), self.effects.len(), self.notes.len());
         let packs = self.packs.clone();
         part(self).inspect_err(|_| {
@@ -285,20 +302,26 @@ impl<'a> Tx<'a> {
         self.started_job
     }
 
-    /// The number of keys and the approximate number of bytes written so far. A packed row counts without its pack.
+    /// The number of keys and the approximate number of bytes written so far. A packed row counts
+    /// without its pack.
     #[must_use]
     pub fn written(&self) -> (usize, usize) {
-        (self.batch.len() + self.packs.written.0, self.batch.size_bytes() + self.packs.written.1)
+        (
+            self.batch.len() + self.packs.written.0,
+            self.batch.size_bytes() + self.packs.written.1,
+        )
     }
 
-    /// The bytes by which single reads and writes of this step exceeded [`LIGHT_ROWS_BYTES`]. A small entry can cause
-    /// such work again and again, once its sender has made the rows large or many.
+    /// The bytes by which single reads and writes of this step exceeded [`LIGHT_ROWS_BYTES`]. A
+    /// small entry can cause such work again and again, once its sender has made the rows large or
+    /// many.
     pub(crate) fn heavy_bytes(&self) -> usize {
         self.heavy_bytes.get()
     }
 
     fn weigh(&self, bytes: usize) {
-        self.heavy_bytes.update(|heavy| heavy.saturating_add(bytes.saturating_sub(LIGHT_ROWS_BYTES)));
+        self.heavy_bytes
+            .update(|heavy| heavy.saturating_add(bytes.saturating_sub(LIGHT_ROWS_BYTES)));
     }
 
     /// The wall clock.
@@ -327,7 +350,10 @@ impl<'a> Tx<'a> {
 
     /// Answers a command after the commit.
     pub fn reply(&mut self, ticket: Ticket, output: Result<AnyOutput, Refusal>) {
-        self.effect(Effect::Reply { ticket, outcome: output.map(|output| (output, Vec::new())) });
+        self.effect(Effect::Reply {
+            ticket,
+            outcome: output.map(|output| (output, Vec::new())),
+        });
     }
 
     /// Notifies watchers after the commit.
@@ -356,14 +382,20 @@ impl<'a> Tx<'a> {
     /// [`StoreFault`], also if the row does not open.
     pub fn get<T: Coded>(&self, key: &Key) -> StoreResult<Option<T>> {
         let plain = self.opened(key)?.inspect(|plain| self.weigh(plain.len()));
-        plain.map(|plain| decode(key.as_bytes(), &plain)).transpose()
+        plain
+            .map(|plain| decode(key.as_bytes(), &plain))
+            .transpose()
     }
 
     fn opened(&self, key: &Key) -> StoreResult<Option<Plain>> {
         match self.batch.written(key.as_bytes()) {
             None => self.opened_before(key),
             Some(None) => Ok(None),
-            Some(Some(stored)) => self.wrote.read(key).map_or_else(|| self.open(key, stored), Ok).map(Some),
+            Some(Some(stored)) => self
+                .wrote
+                .read(key)
+                .map_or_else(|| self.open(key, stored), Ok)
+                .map(Some),
         }
     }
 
@@ -372,14 +404,18 @@ impl<'a> Tx<'a> {
     /// # Errors
     /// [`StoreFault`], also if the row does not open.
     pub fn before<T: Coded>(&self, key: &Key) -> StoreResult<Option<T>> {
-        self.opened_before(key)?.map(|plain| decode(key.as_bytes(), &plain)).transpose()
+        self.opened_before(key)?
+            .map(|plain| decode(key.as_bytes(), &plain))
+            .transpose()
     }
 
     fn opened_before(&self, key: &Key) -> StoreResult<Option<Plain>> {
         if let Some(plain) = self.stood.read(key) {
             return Ok(Some(plain));
         }
-        let Some(stored) = self.view.get(key.as_bytes())? else { return Ok(None) };
+        let Some(stored) = self.view.get(key.as_bytes())? else {
+            return Ok(None);
+        };
         let plain = self.open(key, &stored)?;
         self.stood.keep(key, Rc::clone(&plain));
         Ok(Some(plain))
@@ -392,7 +428,9 @@ impl<'a> Tx<'a> {
 
     /// The keys that this step writes, each with `true` for a put and `false` for a deletion.
     pub(crate) fn written_keys(&self) -> impl Iterator<Item = (Key, bool)> {
-        self.batch.writes().map(|(key, value)| (Key::from_stored(key.to_vec()), value.is_some()))
+        self.batch
+            .writes()
+            .map(|(key, value)| (Key::from_stored(key.to_vec()), value.is_some()))
     }
 
     /// Reads a row that is stored as it is: entries and cells, which are sealed already.
@@ -442,7 +480,8 @@ impl<'a> Tx<'a> {
         open_row(self.vault, key.as_bytes(), stored).map(|(_, plain)| Rc::new(plain))
     }
 
-    /// Reseals a row of any type under its bucket's newest key. Returns `false` if it already uses that key.
+    /// Reseals a row of any type under its bucket's newest key. Returns `false` if it already uses
+    /// that key.
     pub(crate) fn reseal(&mut self, key: &Key, stored: &[u8]) -> StoreResult<bool> {
         let bucket = self.vault.bucket(key.bucket());
         let (generation, plain) = open_row(self.vault, key.as_bytes(), stored)?;
@@ -468,7 +507,10 @@ impl<'a> Tx<'a> {
     #[must_use]
     pub fn record_tag(&self, record: &RecordPath) -> [u8; 16] {
         // No part holds a zero byte, so that parts cannot run into each other.
-        let (kind, id) = (record.kind.as_str().as_bytes(), record.id.as_str().as_bytes());
+        let (kind, id) = (
+            record.kind.as_str().as_bytes(),
+            record.id.as_str().as_bytes(),
+        );
         hmac16(self.vault.index_key(), &[b"record", &[0], kind, &[0], id])
     }
 
@@ -533,11 +575,15 @@ impl<'a> Tx<'a> {
         first_half(hmac16(self.vault.index_key(), &[b"value", &[0], &plain]))
     }
 
-    /// The blinded form of a record's identifier. `within` separates equal identifiers in rows about different people.
+    /// The blinded form of a record's identifier. `within` separates equal identifiers in rows
+    /// about different people.
     #[must_use]
     pub(crate) fn identity_tag(&self, kind: &Kind, within: &[u8], text: &str) -> [u8; 16] {
         let kind = kind.as_str().as_bytes();
-        hmac16(self.vault.index_key(), &[b"identity", &[0], kind, &[0], within, &[0], text.as_bytes()])
+        hmac16(
+            self.vault.index_key(),
+            &[b"identity", &[0], kind, &[0], within, &[0], text.as_bytes()],
+        )
     }
 
     fn tag(&self, what: &[u8], of: &str) -> [u8; 16] {
@@ -546,7 +592,9 @@ impl<'a> Tx<'a> {
 }
 
 fn first_half(tag: [u8; 16]) -> [u8; 8] {
-    let (half, _) = tag.split_first_chunk::<8>().expect("sixteen bytes hold eight");
+    let (half, _) = tag
+        .split_first_chunk::<8>()
+        .expect("sixteen bytes hold eight");
     *half
 }
 
@@ -558,19 +606,41 @@ fn padding_of(key: &[u8]) -> Padding {
 }
 
 /// Seals a row under the newest key of its bucket.
-pub(crate) fn seal_row(vault: &Vault, key: &[u8], plain: &[u8], rng: &mut dyn CryptoRng) -> Vec<u8> {
+pub(crate) fn seal_row(
+    vault: &Vault,
+    key: &[u8],
+    plain: &[u8],
+    rng: &mut dyn CryptoRng,
+) -> Vec<u8> {
     let bucket = vault.bucket(Key::bucket_of(key).unwrap_or(0));
     let generation = bucket.generation().to_le_bytes();
-    seal_behind(&generation, bucket.key(), Domain::Row, key, plain, padding_of(key), rng)
+    seal_behind(
+        &generation,
+        bucket.key(),
+        Domain::Row,
+        key,
+        plain,
+        padding_of(key),
+        rng,
+    )
 }
 
 /// Opens a stored row without decoding it: the generation of its key, and its plaintext.
-pub fn open_row(vault: &Vault, key: &[u8], stored: &[u8]) -> StoreResult<(u32, Zeroizing<Vec<u8>>)> {
-    let damaged = || StoreFault::Damaged { detail: format!("a row of table {} does not open", Table::letter(key)) };
+pub fn open_row(
+    vault: &Vault,
+    key: &[u8],
+    stored: &[u8],
+) -> StoreResult<(u32, Zeroizing<Vec<u8>>)> {
+    let damaged = || StoreFault::Damaged {
+        detail: format!("a row of table {} does not open", Table::letter(key)),
+    };
     let (generation, sealed) = stored.split_first_chunk::<4>().ok_or_else(damaged)?;
     let generation = u32::from_le_bytes(*generation);
     let bucket_number = Key::bucket_of(key).ok_or_else(damaged)?;
-    let row_key = vault.bucket(bucket_number).key_of(generation).ok_or_else(damaged)?;
+    let row_key = vault
+        .bucket(bucket_number)
+        .key_of(generation)
+        .ok_or_else(damaged)?;
     let plain = open(row_key, Domain::Row, key, sealed, padding_of(key)).map_err(|_| damaged())?;
     Ok((generation, plain))
 }
@@ -589,20 +659,30 @@ fn decode<T: Coded>(key: &[u8], plain: &[u8]) -> StoreResult<T> {
 }
 
 fn unreadable(key: &[u8]) -> StoreFault {
-    StoreFault::Damaged { detail: format!("a row of table {} cannot be read", Table::letter(key)) }
+    StoreFault::Damaged {
+        detail: format!("a row of table {} cannot be read", Table::letter(key)),
+    }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::{engine::fixtures::Ours, peer::relationship::Side, record::Counts, step::answer::PeerState};
+    use crate::{
+        engine::fixtures::Ours, peer::relationship::Side, record::Counts, step::answer::PeerState,
+    };
 
     #[test]
     fn a_row_opens_in_its_own_place_alone() {
         let (mut ours, _) = Ours::with(Side::Inviter, &[], PeerState::Paired);
         ours.sees(|tx| {
             let (own, other) = (Key::meta("own"), Key::meta("other"));
-            tx.put(&own, &Counts { records: 1, fields: 2 });
+            tx.put(
+                &own,
+                &Counts {
+                    records: 1,
+                    fields: 2,
+                },
+            );
             let stored = tx.get_raw(&own).unwrap().unwrap();
             for (place, opens) in [(own, true), (other, false)] {
                 tx.put_raw(&place, stored.clone());

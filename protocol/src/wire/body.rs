@@ -1,8 +1,8 @@
 //! Bodies and payloads of log entries (`docs/PROTOCOL.md` §9.3).
 //!
-//! A body is kept, and a payload is dropped once it has arrived. Values and field keys are only in payloads. On the
-//! wire a body is `{kind, time, acknowledgement, bytes}`. The bytes are decoded by kind, so that an unknown kind can be
-//! kept and shown.
+//! A body is kept, and a payload is dropped once it has arrived. Values and field keys are only in
+//! payloads. On the wire a body is `{kind, time, acknowledgement, bytes}`. The bytes are decoded by
+//! kind, so that an unknown kind can be kept and shown.
 
 use allod_crypto::{
     Aad,
@@ -17,8 +17,8 @@ use crate::{
         codec::Coded,
         id::{AskId, GrantId, LogId, Pseudonym, RouteId},
         limits::{
-            ADDRESS_MAX_BYTES, ADDRESSES_MAX, CELLS_PER_ENTRY_MAX, ENTRY_MAX_BYTES, EPOCH_MAX, PETNAME_MAX_BYTES,
-            SELECTORS_MAX, TEXT_MAX_BYTES,
+            ADDRESS_MAX_BYTES, ADDRESSES_MAX, CELLS_PER_ENTRY_MAX, ENTRY_MAX_BYTES, EPOCH_MAX,
+            PETNAME_MAX_BYTES, SELECTORS_MAX, TEXT_MAX_BYTES,
         },
         path::Selector,
         purpose::Purpose,
@@ -28,7 +28,8 @@ use crate::{
     wire::{doubt::Doubt, extras::WithinLimits, header::Hash, kind::EntryKind},
 };
 
-/// How far the writer had verified the other side's log. In a signed entry, this cannot be denied later.
+/// How far the writer had verified the other side's log. In a signed entry, this cannot be denied
+/// later.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Acknowledged {
     pub log: LogId,
@@ -54,12 +55,25 @@ impl WireBody {
     /// The body, if it is a readable one of this kind.
     #[must_use]
     pub fn read<T: EntryKind>(&self) -> Option<T> {
-        (self.kind == T::KIND).then(|| T::read(&self.bytes).ok())?.map(|(body, _)| body)
+        (self.kind == T::KIND)
+            .then(|| T::read(&self.bytes).ok())?
+            .map(|(body, _)| body)
     }
 }
 
 /// Who runs a node. The node declares this itself.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize, EnumString, IntoStaticStr)]
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    Hash,
+    serde::Serialize,
+    serde::Deserialize,
+    EnumString,
+    IntoStaticStr,
+)]
 #[strum(serialize_all = "snake_case")]
 pub enum NodeKind {
     Person,
@@ -77,7 +91,18 @@ impl NodeKind {
 }
 
 /// How a grant passes on what it covers.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize, EnumString, IntoStaticStr)]
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    Hash,
+    serde::Serialize,
+    serde::Deserialize,
+    EnumString,
+    IntoStaticStr,
+)]
 #[strum(serialize_all = "snake_case")]
 pub enum Mode {
     /// This version and later ones.
@@ -103,11 +128,16 @@ impl Mode {
         word.parse().ok()
     }
 
-    /// The mode in which these selectors are lent unless another is named: `once` if all are computed answers.
+    /// The mode in which these selectors are lent unless another is named: `once` if all are
+    /// computed answers.
     pub fn usual_for<'s>(selectors: impl IntoIterator<Item = &'s Selector>) -> Self {
         let mut selectors = selectors.into_iter().peekable();
         let has_any = selectors.peek().is_some();
-        if has_any && selectors.all(|selector| selector.kind().is_computed()) { Self::Once } else { Self::Follow }
+        if has_any && selectors.all(|selector| selector.kind().is_computed()) {
+            Self::Once
+        } else {
+            Self::Follow
+        }
     }
 
     /// Whether later versions are delivered too.
@@ -173,7 +203,8 @@ pub struct Granted {
     pub mode: Mode,
     pub not_before: Timestamp,
     pub not_after: Option<Timestamp>,
-    /// For how many milliseconds after a head it may be read. `None` if it needs no head or allows no copy.
+    /// For how many milliseconds after a head it may be read. `None` if it needs no head or allows
+    /// no copy.
     pub lease_ms: Option<u64>,
     /// The most live reads per hour, in reference mode.
     pub reads_per_hour: u32,
@@ -276,7 +307,8 @@ pub struct Used {
     pub lines: Vec<UseLine>,
 }
 
-/// One step of the key rotation to a generation (`docs/PROTOCOL.md` §7.1). Only the inviter starts and finishes it.
+/// One step of the key rotation to a generation (`docs/PROTOCOL.md` §7.1). Only the inviter starts
+/// and finishes it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Rekey {
     pub generation: u32,
@@ -299,7 +331,8 @@ pub enum RekeyStep {
         public: Vec<u8>,
         route: RouteId,
     },
-    /// A secret encapsulated to the scanner's key. The inviter's later entries take their keys from the new chain.
+    /// A secret encapsulated to the scanner's key. The inviter's later entries take their keys from
+    /// the new chain.
     Finish {
         #[serde(with = "serde_bytes")]
         ciphertext: Vec<u8>,
@@ -335,8 +368,8 @@ pub struct ServedPayload {
 /// What a cell holds.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CellContent {
-    /// The start of the UTC day on which the owner wrote it, or the time of lending if that is later, in seconds since
-    /// 1970.
+    /// The start of the UTC day on which the owner wrote it, or the time of lending if that is
+    /// later, in seconds since 1970.
     pub at_s: u64,
     pub value: Value,
 }
@@ -359,14 +392,21 @@ fn fits(text: &str, most_bytes: usize) -> bool {
 }
 
 fn is_selection(selectors: &[Selector]) -> bool {
-    selectors.len() <= SELECTORS_MAX && selectors.iter().enumerate().all(|(i, one)| !selectors[..i].contains(one))
+    selectors.len() <= SELECTORS_MAX
+        && selectors
+            .iter()
+            .enumerate()
+            .all(|(i, one)| !selectors[..i].contains(one))
 }
 
 impl WithinLimits for Profile {
     fn is_within_limits(&self) -> bool {
         fits(&self.name, PETNAME_MAX_BYTES)
             && self.addresses.len() <= ADDRESSES_MAX
-            && self.addresses.iter().all(|address| fits(address, ADDRESS_MAX_BYTES))
+            && self
+                .addresses
+                .iter()
+                .all(|address| fits(address, ADDRESS_MAX_BYTES))
             && self.mailbox < 64
     }
 }
@@ -379,7 +419,12 @@ impl WithinLimits for Paired {
 
 impl WithinLimits for Asked {
     fn is_within_limits(&self) -> bool {
-        let all: Vec<_> = self.required.iter().chain(&self.optional).cloned().collect();
+        let all: Vec<_> = self
+            .required
+            .iter()
+            .chain(&self.optional)
+            .cloned()
+            .collect();
         !all.is_empty()
             && is_selection(&all)
             && self.purpose.is_well_formed()
@@ -408,7 +453,8 @@ impl WithinLimits for Granted {
 
 impl WithinLimits for KeysChanged {
     fn is_within_limits(&self) -> bool {
-        (1..=SELECTORS_MAX).contains(&self.keys.len()) && self.keys.iter().all(|(_, epoch)| *epoch <= EPOCH_MAX)
+        (1..=SELECTORS_MAX).contains(&self.keys.len())
+            && self.keys.iter().all(|(_, epoch)| *epoch <= EPOCH_MAX)
     }
 }
 
@@ -447,7 +493,8 @@ impl WithinLimits for Served {
 
 impl WithinLimits for Used {
     fn is_within_limits(&self) -> bool {
-        (1..=SELECTORS_MAX).contains(&self.lines.len()) && self.lines.iter().all(|line| line.purpose.is_well_formed())
+        (1..=SELECTORS_MAX).contains(&self.lines.len())
+            && self.lines.iter().all(|line| line.purpose.is_well_formed())
     }
 }
 
@@ -457,7 +504,9 @@ impl WithinLimits for Rekey {
         let is_ciphertext = |bytes: &[u8]| bytes.len() == CIPHERTEXT_BYTES;
         match &self.step {
             RekeyStep::Start { public, .. } => is_public(public),
-            RekeyStep::Reply { ciphertext, public, .. } => is_ciphertext(ciphertext) && is_public(public),
+            RekeyStep::Reply {
+                ciphertext, public, ..
+            } => is_ciphertext(ciphertext) && is_public(public),
             RekeyStep::Finish { ciphertext } => is_ciphertext(ciphertext),
             RekeyStep::Done => true,
         }
@@ -482,7 +531,8 @@ impl WithinLimits for Closed {
     }
 }
 
-/// Everything that a cell's seal binds it to. The receiver builds it from its own copy of the grant.
+/// Everything that a cell's seal binds it to. The receiver builds it from its own copy of the
+/// grant.
 #[derive(Clone, Debug)]
 pub struct CellPlace<'a> {
     /// The hash of the pairing handshake, which only the two sides know.
@@ -507,7 +557,11 @@ impl CellPlace<'_> {
     /// The same, from the selector's text in one or more pieces.
     pub(crate) fn aad_of(&self, selector: &[&[u8]]) -> Vec<u8> {
         #[cfg(test)]
-        assert_eq!(selector.concat(), self.selector.text().as_bytes(), "it is this selector's");
+        assert_eq!(
+            selector.concat(),
+            self.selector.text().as_bytes(),
+            "it is this selector's"
+        );
         let record = self.record.map_or([0; 16], |record| *record.as_bytes());
         Aad::new(b"cell")
             .hash(self.relationship)
@@ -524,8 +578,19 @@ impl CellPlace<'_> {
 
 /// The AAD that binds a body or a payload to its position in a log.
 #[must_use]
-pub fn entry_aad(part: &'static [u8], relationship: &Hash, log: LogId, sequence: u64, previous: &Hash) -> Vec<u8> {
-    Aad::new(part).hash(relationship).id(log.as_bytes()).u64(sequence).hash(previous).finish()
+pub fn entry_aad(
+    part: &'static [u8],
+    relationship: &Hash,
+    log: LogId,
+    sequence: u64,
+    previous: &Hash,
+) -> Vec<u8> {
+    Aad::new(part)
+        .hash(relationship)
+        .id(log.as_bytes())
+        .u64(sequence)
+        .hash(previous)
+        .finish()
 }
 
 /// The holder wants nothing more under this grant.

@@ -1,11 +1,13 @@
-//! The sealed and signed answer to `Fetch`, by which a counter code yields an invitation (`docs/PROTOCOL.md` §6.4).
+//! The sealed and signed answer to `Fetch`, by which a counter code yields an invitation
+//! (`docs/PROTOCOL.md` §6.4).
 //!
-//! The scanner's fresh key is the nonce. So whoever stands in between can neither read the invitation, nor pass off one
-//! that he fetched himself. He can only forward everything, and the scanner then pairs with the company itself.
+//! The scanner's fresh key is the nonce. So whoever stands in between can neither read the
+//! invitation, nor pass off one that he fetched himself. He can only forward everything, and the
+//! scanner then pairs with the company itself.
 
 use allod_crypto::{
-    Aad, CryptoRng, Domain, Invitation, Padding, SecretKey, SigningIdentity, XWingSecret, open, pairing::CounterCode,
-    seal, sha256, xwing,
+    Aad, CryptoRng, Domain, Invitation, Padding, SecretKey, SigningIdentity, XWingSecret, open,
+    pairing::CounterCode, seal, sha256, xwing,
 };
 
 use crate::{model::refusal::Refusal, wire::pair::PairAnswer};
@@ -21,50 +23,103 @@ pub struct Fetch<'a> {
 
 impl Fetch<'_> {
     /// Answers with an invitation. `None` if the receiver is no usable key.
-    pub fn issue(&self, key: &SigningIdentity, invitation: &Invitation, rng: &mut dyn CryptoRng) -> Option<PairAnswer> {
+    pub fn issue(
+        &self,
+        key: &SigningIdentity,
+        invitation: &Invitation,
+        rng: &mut dyn CryptoRng,
+    ) -> Option<PairAnswer> {
         let (ciphertext, shared) = xwing::encapsulate(self.receiver.try_into().ok()?, rng).ok()?;
         let (sealing, aad) = self.sealing(&shared);
-        let sealed = seal(&sealing, Domain::PairingMessage, &aad, &invitation.to_bytes(), Padding::None, rng);
-        let signature = key.sign(ISSUED, &self.signed(&ciphertext, &sealed)).to_vec();
-        Some(PairAnswer::Issued { ciphertext: ciphertext.to_vec(), sealed, signature })
+        let sealed = seal(
+            &sealing,
+            Domain::PairingMessage,
+            &aad,
+            &invitation.to_bytes(),
+            Padding::None,
+            rng,
+        );
+        let signature = key
+            .sign(ISSUED, &self.signed(&ciphertext, &sealed))
+            .to_vec();
+        Some(PairAnswer::Issued {
+            ciphertext: ciphertext.to_vec(),
+            sealed,
+            signature,
+        })
     }
 
     /// Answers that the code was withdrawn.
     #[must_use]
     pub fn withdrawn(&self, key: &SigningIdentity) -> PairAnswer {
-        PairAnswer::Withdrawn { signature: key.sign(WITHDRAWN, &self.signed(&[], &[])).to_vec() }
+        PairAnswer::Withdrawn {
+            signature: key.sign(WITHDRAWN, &self.signed(&[], &[])).to_vec(),
+        }
     }
 
     fn signed(&self, ciphertext: &[u8], sealed: &[u8]) -> Vec<u8> {
-        [&self.code[..], &sha256(&[self.receiver]), ciphertext, sealed].concat()
+        [
+            &self.code[..],
+            &sha256(&[self.receiver]),
+            ciphertext,
+            sealed,
+        ]
+        .concat()
     }
 
     fn sealing(&self, shared: &SecretKey) -> (SecretKey, Vec<u8>) {
-        (shared.derive(b"allod/code/seal/1"), Aad::new(b"code-invitation").id(&self.code).finish())
+        (
+            shared.derive(b"allod/code/seal/1"),
+            Aad::new(b"code-invitation").id(&self.code).finish(),
+        )
     }
 }
 
 /// Reads the answer to the `Fetch` of this code, whose receiver was the public key of `secret`.
 ///
 /// # Errors
-/// Why there is no invitation. Whatever should be signed by the code's key and is not is [`Refusal::CodeNotProved`].
-pub fn fetched(code: &CounterCode, secret: XWingSecret, answer: &PairAnswer) -> Result<Invitation, Refusal> {
+/// Why there is no invitation. Whatever should be signed by the code's key and is not is
+/// [`Refusal::CodeNotProved`].
+pub fn fetched(
+    code: &CounterCode,
+    secret: XWingSecret,
+    answer: &PairAnswer,
+) -> Result<Invitation, Refusal> {
     let receiver = secret.public();
-    let fetch = Fetch { code: code.name(), receiver: &receiver };
+    let fetch = Fetch {
+        code: code.name(),
+        receiver: &receiver,
+    };
     let is_signed = |domain, signed: Vec<u8>, signature: &[u8]| {
-        signature.try_into().is_ok_and(|signature| code.key().verify(domain, &signed, signature).is_ok())
+        signature
+            .try_into()
+            .is_ok_and(|signature| code.key().verify(domain, &signed, signature).is_ok())
     };
     let invitation = |ciphertext: &[u8], sealed: &[u8]| {
         let (sealing, aad) = fetch.sealing(&secret.decapsulate(ciphertext.try_into().ok()?).ok()?);
-        Invitation::from_bytes(&open(&sealing, Domain::PairingMessage, &aad, sealed, Padding::None).ok()?).ok()
+        Invitation::from_bytes(
+            &open(
+                &sealing,
+                Domain::PairingMessage,
+                &aad,
+                sealed,
+                Padding::None,
+            )
+            .ok()?,
+        )
+        .ok()
     };
     match answer {
-        PairAnswer::Issued { ciphertext, sealed, signature }
-            if is_signed(ISSUED, fetch.signed(ciphertext, sealed), signature) =>
-        {
+        PairAnswer::Issued {
+            ciphertext,
+            sealed,
+            signature,
+        } if is_signed(ISSUED, fetch.signed(ciphertext, sealed), signature) => {
             invitation(ciphertext, sealed).ok_or(Refusal::CodeNotProved {})
         }
-        PairAnswer::Withdrawn { signature } if is_signed(WITHDRAWN, fetch.signed(&[], &[]), signature) => {
+        PairAnswer::Withdrawn { signature }
+            if is_signed(WITHDRAWN, fetch.signed(&[], &[]), signature) =>
+        {
             Err(Refusal::CodeWithdrawn {})
         }
         PairAnswer::NoSuchCode => Err(Refusal::CodeUnknownThere {}),

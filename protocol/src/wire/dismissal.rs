@@ -1,8 +1,10 @@
-//! The message with which a full node ends a session, and says when to return (`docs/PROTOCOL.md` §11.1).
+//! The message with which a full node ends a session, and says when to return (`docs/PROTOCOL.md`
+//! §11.1).
 
 use std::time::Duration;
 
-/// A request to hang up. It is sealed in place of a message, so that only the peer can send it, and no log grows by it.
+/// A request to hang up. It is sealed in place of a message, so that only the peer can send it, and
+/// no log grows by it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Dismissal {
     /// After how many seconds the reader should call again. The reader applies its own bounds.
@@ -10,7 +12,8 @@ pub struct Dismissal {
 }
 
 impl Dismissal {
-    /// The number under which a node lists among its kinds that it reads dismissals. No entry has this kind.
+    /// The number under which a node lists among its kinds that it reads dismissals. No entry has
+    /// this kind.
     pub const KIND: u16 = 1_000;
     const PREFIX: &[u8] = b"allod/dismissal/1";
 
@@ -30,6 +33,8 @@ impl Dismissal {
     #[must_use]
     pub fn from_bytes(plain: &[u8]) -> Option<Self> {
         let seconds = plain.strip_prefix(Self::PREFIX)?.try_into().ok()?;
-        Some(Self { seconds: u32::from_le_bytes(seconds) })
+        Some(Self {
+            seconds: u32::from_le_bytes(seconds),
+        })
     }
 }

@@ -4,7 +4,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::model::time::Timestamp;
 
-/// An entry that tells the reader whether the writer doubts it. The newest one counts, and it is only displayed.
+/// An entry that tells the reader whether the writer doubts it. The newest one counts, and it is
+/// only displayed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Doubt {
     /// The writer lends again.
@@ -17,7 +18,8 @@ pub enum Doubt {
     Contested,
 }
 
-/// Why a session is refused. It is sealed in place of a message, since the two sides share no log to write it in.
+/// Why a session is refused. It is sealed in place of a message, since the two sides share no log
+/// to write it in.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Objection {
     /// The offer is ignored, because another node is connected under the current keys.
@@ -41,6 +43,8 @@ impl Objection {
     #[must_use]
     pub fn from_bytes(plain: &[u8]) -> Option<Self> {
         let code = plain.strip_prefix(Self::PREFIX)?;
-        [Self::InUse, Self::NeedsYes, Self::Replaced].into_iter().find(|objection| code == [*objection as u8])
+        [Self::InUse, Self::NeedsYes, Self::Replaced]
+            .into_iter()
+            .find(|objection| code == [*objection as u8])
     }
 }

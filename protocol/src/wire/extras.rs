@@ -1,7 +1,8 @@
 //! Extras, the numbered parts that extend a body without a new version (`docs/PROTOCOL.md` §9.6).
 //!
-//! A reader skips an unknown odd number. An unknown even number makes the body unreadable, so a part that must not be
-//! ignored takes an even one. The list runs to the end of the body, and an empty list takes no bytes.
+//! A reader skips an unknown odd number. An unknown even number makes the body unreadable, so a
+//! part that must not be ignored takes an even one. The list runs to the end of the body, and an
+//! empty list takes no bytes.
 
 use std::collections::BTreeMap;
 
@@ -14,10 +15,11 @@ use crate::{
         codec::{self, DecodeError},
         id::{GrantId, LogId},
         limits::{
-            CLAUSES_MAX, DEVICE_LOANS_MAX_BYTES, DOMAIN_MAX_BYTES, EXTRAS_MAX, FIELDS_PER_RECORD_MAX, LANGUAGES_MAX,
-            MARKETS_MAX, NAME_MAX_BYTES, PART_GROUND_MAX_BYTES, PART_KINDS_MAX, PARTS_MAX, PEER_BOXES_MAX,
-            RECIPIENT_SELECTORS_MAX, RECIPIENTS_MAX, SELECTORS_MAX, SHORT_TEXT_MAX_BYTES, SPOKEN_KINDS_MAX,
-            SYSTEMS_MAX, TEXT_MAX_BYTES,
+            CLAUSES_MAX, DEVICE_LOANS_MAX_BYTES, DOMAIN_MAX_BYTES, EXTRAS_MAX,
+            FIELDS_PER_RECORD_MAX, LANGUAGES_MAX, MARKETS_MAX, NAME_MAX_BYTES,
+            PART_GROUND_MAX_BYTES, PART_KINDS_MAX, PARTS_MAX, PEER_BOXES_MAX,
+            RECIPIENT_SELECTORS_MAX, RECIPIENTS_MAX, SELECTORS_MAX, SHORT_TEXT_MAX_BYTES,
+            SPOKEN_KINDS_MAX, SYSTEMS_MAX, TEXT_MAX_BYTES,
         },
         market::BoxAddress,
         path::{FieldName, Kind},
@@ -31,7 +33,8 @@ pub trait WithinLimits: Serialize + DeserializeOwned {
     /// Whether a reader accepts it.
     fn is_within_limits(&self) -> bool;
 
-    /// The lowest version of its kind that can express this body. A new case of an enum belongs to a new version.
+    /// The lowest version of its kind that can express this body. A new case of an enum belongs to
+    /// a new version.
     fn version(&self) -> u16 {
         1
     }
@@ -52,7 +55,8 @@ macro_rules! extras {
     ($( $(#[$only:meta])* $number:literal => $extra:ty, on $kinds:expr; )*) => {
         $( $(#[$only])* impl Extra for $extra { const NUMBER: u16 = $number; } )*
 
-        /// Whether the bytes are a valid extra of this number; none if this program knows no such extra on this kind.
+        /// Whether the bytes are a valid extra of this number; none if this program knows no such
+        /// extra on this kind.
         fn is_valid(kind: u16, number: u16, bytes: &[u8]) -> Option<bool> {
             match number {
                 $( $(#[$only])* $number if $kinds.contains(&kind) => Some(parse::<$extra>(bytes).is_some()), )*
@@ -124,15 +128,27 @@ impl Extras {
         let mut extras = Self::default();
         while !bytes.is_empty() {
             let (number, content): (u16, ByteBuf) = codec::take(&mut bytes)?;
-            if extras.0.len() == EXTRAS_MAX || extras.0.last_key_value().is_some_and(|(last, _)| *last >= number) {
+            if extras.0.len() == EXTRAS_MAX
+                || extras
+                    .0
+                    .last_key_value()
+                    .is_some_and(|(last, _)| *last >= number)
+            {
                 return Err(DecodeError::Malformed);
             }
             extras.0.insert(number, content);
         }
-        if extras.even().any(|number| !even_numbers(kind).contains(&number)) {
+        if extras
+            .even()
+            .any(|number| !even_numbers(kind).contains(&number))
+        {
             return Err(DecodeError::Unknown);
         }
-        if extras.are_within_limits(kind) { Ok(extras) } else { Err(DecodeError::Malformed) }
+        if extras.are_within_limits(kind) {
+            Ok(extras)
+        } else {
+            Err(DecodeError::Malformed)
+        }
     }
 
     /// The extra of a type, if the body has it.
@@ -144,12 +160,16 @@ impl Extras {
     /// The bytes of a body, followed by these extras.
     #[must_use]
     pub fn behind(&self, mut body: Vec<u8>) -> Vec<u8> {
-        self.0.iter().for_each(|extra| codec::append(&extra, &mut body));
+        self.0
+            .iter()
+            .for_each(|extra| codec::append(&extra, &mut body));
         body
     }
 
     pub(crate) fn are_within_limits(&self, kind: u16) -> bool {
-        self.0.iter().all(|(number, bytes)| is_valid(kind, *number, bytes) != Some(false))
+        self.0
+            .iter()
+            .all(|(number, bytes)| is_valid(kind, *number, bytes) != Some(false))
     }
 
     /// The numbers that a reader has to know.
@@ -163,11 +183,13 @@ fn is_even(number: u16) -> bool {
 }
 
 fn parse<T: WithinLimits>(mut bytes: &[u8]) -> Option<T> {
-    codec::take::<T>(&mut bytes).ok().filter(|extra| bytes.is_empty() && extra.is_within_limits())
+    codec::take::<T>(&mut bytes)
+        .ok()
+        .filter(|extra| bytes.is_empty() && extra.is_within_limits())
 }
 
-/// The kinds that a node reads (`docs/PROTOCOL.md` §9.8). It is an extra on a log's first entry, and an entry of its
-/// own after an update.
+/// The kinds that a node reads (`docs/PROTOCOL.md` §9.8). It is an extra on a log's first entry,
+/// and an entry of its own after an update.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Speaks {
     /// In ascending order of kind.
@@ -188,12 +210,15 @@ impl WithinLimits for Speaks {
     fn is_within_limits(&self) -> bool {
         self.kinds.len() <= SPOKEN_KINDS_MAX
             && self.kinds.is_sorted_by(|one, next| one.kind < next.kind)
-            && self.kinds.iter().all(|spoken| spoken.extras.len() <= EXTRAS_MAX)
+            && self
+                .kinds
+                .iter()
+                .all(|spoken| spoken.extras.len() <= EXTRAS_MAX)
     }
 }
 
-/// A domain's key vouches for one side of one relationship. It proves the domain only once the domain's own file names
-/// the key.
+/// A domain's key vouches for one side of one relationship. It proves the domain only once the
+/// domain's own file names the key.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DomainProof {
     pub domain: String,
@@ -210,14 +235,22 @@ impl DomainProof {
     /// What the domain's key signs.
     #[must_use]
     pub fn statement(&self, tag: &Hash, role: Role) -> Vec<u8> {
-        [self.domain.as_bytes(), tag, &[role.byte()], &self.until.as_millis().to_le_bytes()].concat()
+        [
+            self.domain.as_bytes(),
+            tag,
+            &[role.byte()],
+            &self.until.as_millis().to_le_bytes(),
+        ]
+        .concat()
     }
 
     /// Whether it was signed for this side of this relationship.
     #[must_use]
     pub(crate) fn is_for(&self, tag: &Hash, role: Role) -> bool {
         self.signature.as_slice().try_into().is_ok_and(|signature| {
-            VerifyKey::from_bytes(self.key).verify(Self::SIGNED_AS, &self.statement(tag, role), signature).is_ok()
+            VerifyKey::from_bytes(self.key)
+                .verify(Self::SIGNED_AS, &self.statement(tag, role), signature)
+                .is_ok()
         })
     }
 }
@@ -228,7 +261,8 @@ impl WithinLimits for DomainProof {
     }
 }
 
-/// The key of one restore vouches for one new log. It counts only once the writer's proven domain names the key.
+/// The key of one restore vouches for one new log. It counts only once the writer's proven domain
+/// names the key.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RestoreProof {
     pub key: [u8; 32],
@@ -244,13 +278,23 @@ impl RestoreProof {
     #[must_use]
     pub fn new(signer: &SigningIdentity, tag: &Hash, role: Role, offer: &Offer) -> Self {
         let signature = signer.sign(Self::SIGNED_AS, &Self::statement(tag, role, offer));
-        Self { key: signer.public().to_bytes(), signature: signature.to_vec() }
+        Self {
+            key: signer.public().to_bytes(),
+            signature: signature.to_vec(),
+        }
     }
 
-    /// What the restore's key signs. A later backup holds the signature and the log's id, but not its chain value.
+    /// What the restore's key signs. A later backup holds the signature and the log's id, but not
+    /// its chain value.
     #[must_use]
     pub fn statement(tag: &Hash, role: Role, offer: &Offer) -> Vec<u8> {
-        [tag.as_slice(), &[role.byte()], offer.log.as_bytes(), &sha256(&[&offer.chain])].concat()
+        [
+            tag.as_slice(),
+            &[role.byte()],
+            offer.log.as_bytes(),
+            &sha256(&[&offer.chain]),
+        ]
+        .concat()
     }
 
     /// Whether it was signed for this offer of this side of this relationship.
@@ -258,7 +302,11 @@ impl RestoreProof {
     pub(crate) fn is_for(&self, tag: &Hash, role: Role, offer: &Offer) -> bool {
         self.signature.as_slice().try_into().is_ok_and(|signature| {
             VerifyKey::from_bytes(self.key)
-                .verify(Self::SIGNED_AS, &Self::statement(tag, role, offer), signature)
+                .verify(
+                    Self::SIGNED_AS,
+                    &Self::statement(tag, role, offer),
+                    signature,
+                )
                 .is_ok()
         })
     }
@@ -280,7 +328,8 @@ impl WithinLimits for LiveKey {
     }
 }
 
-/// The live key's signature of a log that answers a restore. It shows that its writer was not restored too.
+/// The live key's signature of a log that answers a restore. It shows that its writer was not
+/// restored too.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LiveProof(#[serde(with = "serde_bytes")] pub Vec<u8>);
 
@@ -291,19 +340,37 @@ impl LiveProof {
     /// Signs as one side of a relationship. `logs` are the writer's new log and the reader's.
     #[must_use]
     pub fn new(live: &SigningIdentity, tag: &Hash, role: Role, logs: [LogId; 2]) -> Self {
-        Self(live.sign(Self::SIGNED_AS, &Self::statement(tag, role, logs)).to_vec())
+        Self(
+            live.sign(Self::SIGNED_AS, &Self::statement(tag, role, logs))
+                .to_vec(),
+        )
     }
 
     /// What the live key signs.
     #[must_use]
     pub fn statement(tag: &Hash, role: Role, [writers, readers]: [LogId; 2]) -> Vec<u8> {
-        [tag.as_slice(), &[role.byte()], writers.as_bytes(), readers.as_bytes()].concat()
+        [
+            tag.as_slice(),
+            &[role.byte()],
+            writers.as_bytes(),
+            readers.as_bytes(),
+        ]
+        .concat()
     }
 
     /// Whether this key signed it for these logs.
-    pub(crate) fn is_for(&self, live: &VerifyKey, tag: &Hash, role: Role, logs: [LogId; 2]) -> bool {
+    pub(crate) fn is_for(
+        &self,
+        live: &VerifyKey,
+        tag: &Hash,
+        role: Role,
+        logs: [LogId; 2],
+    ) -> bool {
         let statement = Self::statement(tag, role, logs);
-        self.0.as_slice().try_into().is_ok_and(|signature| live.verify(Self::SIGNED_AS, &statement, signature).is_ok())
+        self.0
+            .as_slice()
+            .try_into()
+            .is_ok_and(|signature| live.verify(Self::SIGNED_AS, &statement, signature).is_ok())
     }
 }
 
@@ -319,11 +386,13 @@ pub struct CounterList(pub Vec<BoxAddress>);
 
 impl WithinLimits for CounterList {
     fn is_within_limits(&self) -> bool {
-        (1..=MARKETS_MAX).contains(&self.0.len()) && self.0.is_sorted_by(|one, next| one.market < next.market)
+        (1..=MARKETS_MAX).contains(&self.0.len())
+            && self.0.is_sorted_by(|one, next| one.market < next.market)
     }
 }
 
-/// Those of the loans in a device's state that their holders have not received, or whose end they have not.
+/// Those of the loans in a device's state that their holders have not received, or whose end they
+/// have not.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct UndeliveredLoans(pub Vec<UndeliveredLoan>);
 
@@ -346,7 +415,9 @@ impl WithinLimits for UndeliveredLoans {
 
 pub(crate) fn is_host(text: &str) -> bool {
     (1..=DOMAIN_MAX_BYTES).contains(&text.len())
-        && text.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-' | b'.'))
+        && text
+            .bytes()
+            .all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-' | b'.'))
 }
 
 /// The codes of the standard sets of terms that a company accepts, such as `SD-BASE-DP`.
@@ -359,18 +430,20 @@ impl WithinLimits for AcceptedTerms {
     }
 }
 
-/// The boxes at which the writer of a profile can be called by this peer, in strictly ascending order of market.
+/// The boxes at which the writer of a profile can be called by this peer, in strictly ascending
+/// order of market.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct BoxList(pub Vec<BoxAddress>);
 
 impl WithinLimits for BoxList {
     fn is_within_limits(&self) -> bool {
-        (1..=PEER_BOXES_MAX).contains(&self.0.len()) && self.0.is_sorted_by(|one, next| one.market < next.market)
+        (1..=PEER_BOXES_MAX).contains(&self.0.len())
+            && self.0.is_sorted_by(|one, next| one.market < next.market)
     }
 }
 
-/// The customer's account that an invitation was made for. A person who was handed somebody else's code sees a
-/// stranger's account.
+/// The customer's account that an invitation was made for. A person who was handed somebody else's
+/// code sees a stranger's account.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Account(pub String);
 
@@ -380,7 +453,8 @@ impl WithinLimits for Account {
     }
 }
 
-/// The asker's own terms. Skipping them is safe, since only the agreement that a grant names binds anybody.
+/// The asker's own terms. Skipping them is safe, since only the agreement that a grant names binds
+/// anybody.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AskTerms {
     /// Random bytes that make the hash of one text differ between agreements.
@@ -403,7 +477,9 @@ impl WithinLimits for AskTerms {
             machine.len() <= TEXT_MAX_BYTES
                 && (1..=LANGUAGES_MAX).contains(&sentences.len())
                 && sentences.is_sorted_by(|one, next| one.0 < next.0)
-                && sentences.iter().all(|(tag, text)| tag.len() <= NAME_MAX_BYTES && text.len() <= TEXT_MAX_BYTES)
+                && sentences
+                    .iter()
+                    .all(|(tag, text)| tag.len() <= NAME_MAX_BYTES && text.len() <= TEXT_MAX_BYTES)
         };
         (1..=CLAUSES_MAX).contains(&self.clauses.len()) && self.clauses.iter().all(fits)
     }
@@ -434,7 +510,11 @@ pub struct UseNote {
 
 impl WithinLimits for UseNotes {
     fn is_within_limits(&self) -> bool {
-        self.0.len() <= SELECTORS_MAX && self.0.iter().all(|note| note.reason.len() <= SHORT_TEXT_MAX_BYTES)
+        self.0.len() <= SELECTORS_MAX
+            && self
+                .0
+                .iter()
+                .all(|note| note.reason.len() <= SHORT_TEXT_MAX_BYTES)
     }
 }
 
@@ -448,7 +528,8 @@ impl WithinLimits for DownloadedLines {
     }
 }
 
-/// Who else gets some of the fields. On an ask it informs, and only on a grant does it allow anything.
+/// Who else gets some of the fields. On an ask it informs, and only on a grant does it allow
+/// anything.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct NamedRecipients(pub Vec<NamedRecipient>);
 
@@ -468,7 +549,11 @@ pub(crate) fn is_recipient_name(text: &str) -> bool {
 
 impl WithinLimits for NamedRecipients {
     fn is_within_limits(&self) -> bool {
-        let fits = |NamedRecipient { name, site, selectors }: &NamedRecipient| {
+        let fits = |NamedRecipient {
+                        name,
+                        site,
+                        selectors,
+                    }: &NamedRecipient| {
             is_recipient_name(name)
                 && is_host(site)
                 && (1..=RECIPIENT_SELECTORS_MAX).contains(&selectors.len())
@@ -490,7 +575,8 @@ impl WithinLimits for PassedTo {
     }
 }
 
-/// An extra on a request: a fresh X-Wing public key. A backup from before the request cannot open the answer.
+/// An extra on a request: a fresh X-Wing public key. A backup from before the request cannot open
+/// the answer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AnswerKey(#[serde(with = "serde_bytes")] pub Vec<u8>);
 
@@ -500,8 +586,8 @@ impl WithinLimits for AnswerKey {
     }
 }
 
-/// What the company's node did for an answer to a rights request. It is signed and stays as proof, so it holds no value
-/// and no record id.
+/// What the company's node did for an answer to a rights request. It is signed and stays as proof,
+/// so it holds no value and no record id.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Outcome {
     /// How many parts the person can fetch.
@@ -532,7 +618,10 @@ impl WithinLimits for Outcome {
 
 impl Tally {
     fn fit(list: &[Self]) -> bool {
-        list.len() <= SELECTORS_MAX && list.iter().all(|one| one.fields.len() <= FIELDS_PER_RECORD_MAX)
+        list.len() <= SELECTORS_MAX
+            && list
+                .iter()
+                .all(|one| one.fields.len() <= FIELDS_PER_RECORD_MAX)
     }
 }
 
@@ -541,8 +630,8 @@ impl Tally {
 pub struct Covered {
     /// The systems that gave a part.
     pub systems: Vec<SystemOutcome>,
-    /// The lent copies that an erasure gave back. [`Outcome`] leaves them out, since a system may have them until
-    /// `Purged` comes.
+    /// The lent copies that an erasure gave back. [`Outcome`] leaves them out, since a system may
+    /// have them until `Purged` comes.
     pub given_back: Vec<Tally>,
 }
 
@@ -567,12 +656,21 @@ pub struct SystemKeeps {
 
 impl WithinLimits for Covered {
     fn is_within_limits(&self) -> bool {
-        let fits = |SystemOutcome { name, given, erased, kept }: &SystemOutcome| {
+        let fits = |SystemOutcome {
+                        name,
+                        given,
+                        erased,
+                        kept,
+                    }: &SystemOutcome| {
             name.len() <= NAME_MAX_BYTES
                 && given.len().max(erased.len()).max(kept.len()) <= PART_KINDS_MAX
-                && kept.iter().all(|one| one.ground.len() <= PART_GROUND_MAX_BYTES)
+                && kept
+                    .iter()
+                    .all(|one| one.ground.len() <= PART_GROUND_MAX_BYTES)
         };
-        self.systems.len() <= SYSTEMS_MAX && self.systems.iter().all(fits) && Tally::fit(&self.given_back)
+        self.systems.len() <= SYSTEMS_MAX
+            && self.systems.iter().all(fits)
+            && Tally::fit(&self.given_back)
     }
 }
 

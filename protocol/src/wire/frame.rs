@@ -4,8 +4,8 @@
 //! frame = version:u16 = 1 ‖ to:[16] ‖ from:[16] ‖ reply:[16] ‖ part ‖ body
 //! ```
 //!
-//! A frame proves nothing: the market can read, forge and repeat it. Only the pairing and session messages in its body
-//! are believed, as on any other wire.
+//! A frame proves nothing: the market can read, forge and repeat it. Only the pairing and session
+//! messages in its body are believed, as on any other wire.
 
 use serde::{Deserialize, Serialize};
 
@@ -21,7 +21,8 @@ pub const PAIR_BODY_MAX_BYTES: usize = 16 * 1_024;
 /// The longest body of a session request or of an answer: a whole message, and its sealing.
 pub const BODY_MAX_BYTES: usize = MESSAGE_MAX_BYTES + 4_096;
 
-/// One side's random name for a link. Each side draws its own, so no frame of an earlier link fits a later one.
+/// One side's random name for a link. Each side draws its own, so no frame of an earlier link fits
+/// a later one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LinkEnd(pub [u8; 16]);
 
@@ -83,10 +84,18 @@ impl Frame {
         if body.len() > part.body_max_bytes() {
             return Err(DecodeError::TooLarge);
         }
-        if (to == LinkEnd::NONE) != (part == Part::Open) || from == LinkEnd::NONE && part != Part::Close {
+        if (to == LinkEnd::NONE) != (part == Part::Open)
+            || from == LinkEnd::NONE && part != Part::Close
+        {
             return Err(DecodeError::Malformed);
         }
-        Ok(Self { to, from, reply, part, body: body.to_vec() })
+        Ok(Self {
+            to,
+            from,
+            reply,
+            part,
+            body: body.to_vec(),
+        })
     }
 }
 
@@ -96,7 +105,9 @@ impl Part {
         match self {
             Self::PairRequest(_) => PAIR_BODY_MAX_BYTES,
             Self::SessionRequest(_) | Self::Answer(_) => BODY_MAX_BYTES,
-            Self::Open | Self::Opened | Self::Refuse(_) | Self::Close | Self::Ping | Self::Pong => 0,
+            Self::Open | Self::Opened | Self::Refuse(_) | Self::Close | Self::Ping | Self::Pong => {
+                0
+            }
         }
     }
 }

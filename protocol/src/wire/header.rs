@@ -1,9 +1,11 @@
 //! Signed entry headers and log heads (`docs/PROTOCOL.md` §9.1 and §9.5).
 //!
-//! Both have a fixed little-endian layout, so that what is hashed and signed is what was received, byte for byte.
+//! Both have a fixed little-endian layout, so that what is hashed and signed is what was received,
+//! byte for byte.
 //!
-//! A header signs the body, which says what is lent, but not the payload, which holds the values. The payload's seal
-//! convinces only the receiver, who has the same key. So a holder can't prove a value to anybody else.
+//! A header signs the body, which says what is lent, but not the payload, which holds the values.
+//! The payload's seal convinces only the receiver, who has the same key. So a holder can't prove a
+//! value to anybody else.
 
 use allod_crypto::{SigningIdentity, VerifyKey, sha256};
 use serde::{Deserialize, Serialize};
@@ -18,7 +20,8 @@ pub const HEAD_DOMAIN: &str = "allod/head/1";
 /// A hash of a header, of a sealed body or of a sealed payload.
 pub type Hash = [u8; 32];
 
-/// `version:2 ‖ log:16 ‖ sequence:8 ‖ previous:32 ‖ body hash:32 ‖ body length:4 ‖ zeros:32 ‖ payload length:4`.
+/// `version:2 ‖ log:16 ‖ sequence:8 ‖ previous:32 ‖ body hash:32 ‖ body length:4 ‖ zeros:32 ‖
+/// payload length:4`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Header {
     pub log: LogId,
@@ -28,7 +31,8 @@ pub struct Header {
     pub previous: Hash,
     pub body_hash: Hash,
     pub body_bytes: u32,
-    /// Only in version 1, which had it in place of the zeros. Older logs still hold such headers, but none is written.
+    /// Only in version 1, which had it in place of the zeros. Older logs still hold such headers,
+    /// but none is written.
     pub payload_hash: Option<Hash>,
     /// 0 if the entry never had a payload.
     pub payload_bytes: u32,
@@ -43,7 +47,11 @@ impl Header {
     #[must_use]
     pub fn to_bytes(&self) -> [u8; Self::BYTES] {
         let mut bytes = [0; Self::BYTES];
-        let version = if self.payload_hash.is_some() { 1 } else { Self::VERSION };
+        let version = if self.payload_hash.is_some() {
+            1
+        } else {
+            Self::VERSION
+        };
         bytes[0..2].copy_from_slice(&version.to_le_bytes());
         bytes[2..18].copy_from_slice(self.log.as_bytes());
         bytes[18..26].copy_from_slice(&self.sequence.to_le_bytes());
@@ -55,15 +63,27 @@ impl Header {
         bytes
     }
 
-    /// Parses a header. Returns `None` for an unknown version, a sequence of zero, or lengths over the limit.
+    /// Parses a header. Returns `None` for an unknown version, a sequence of zero, or lengths over
+    /// the limit.
     #[must_use]
     pub fn from_bytes(bytes: &[u8; Self::BYTES]) -> Option<Self> {
-        let part = |from: usize| -> Hash { bytes[from..from + 32].try_into().expect("32 bytes of a fixed layout") };
-        let number =
-            |from: usize| u32::from_le_bytes(bytes[from..from + 4].try_into().expect("4 bytes of a fixed layout"));
+        let part = |from: usize| -> Hash {
+            bytes[from..from + 32]
+                .try_into()
+                .expect("32 bytes of a fixed layout")
+        };
+        let number = |from: usize| {
+            u32::from_le_bytes(
+                bytes[from..from + 4]
+                    .try_into()
+                    .expect("4 bytes of a fixed layout"),
+            )
+        };
         let header = Self {
             log: LogId::from_bytes(bytes[2..18].try_into().expect("16 bytes of a fixed layout")),
-            sequence: u64::from_le_bytes(bytes[18..26].try_into().expect("8 bytes of a fixed layout")),
+            sequence: u64::from_le_bytes(
+                bytes[18..26].try_into().expect("8 bytes of a fixed layout"),
+            ),
             previous: part(26),
             body_hash: part(58),
             body_bytes: number(90),
@@ -118,10 +138,13 @@ impl WireEntry {
         let signature: &[u8; 64] = self.signature.as_slice().try_into().ok()?;
         key.verify(ENTRY_DOMAIN, bytes, signature).ok()?;
         let header = Header::from_bytes(bytes)?;
-        let body_holds = self.body.len() == header.body_bytes as usize && sha256(&[&self.body]) == header.body_hash;
+        let body_holds = self.body.len() == header.body_bytes as usize
+            && sha256(&[&self.body]) == header.body_hash;
         let payload_holds = self.payload.is_empty()
             || (self.payload.len() == header.payload_bytes as usize
-                && header.payload_hash.is_none_or(|hash| sha256(&[&self.payload]) == hash));
+                && header
+                    .payload_hash
+                    .is_none_or(|hash| sha256(&[&self.payload]) == hash));
         (body_holds && payload_holds).then_some(header)
     }
 }
@@ -160,8 +183,14 @@ impl Head {
     }
 
     /// Signs it with the given function.
-    pub(crate) fn signed_by(self, sign: impl FnOnce(&'static str, &[u8]) -> [u8; 64]) -> SignedHead {
-        SignedHead { head: self, signature: sign(HEAD_DOMAIN, &self.to_bytes()).to_vec() }
+    pub(crate) fn signed_by(
+        self,
+        sign: impl FnOnce(&'static str, &[u8]) -> [u8; 64],
+    ) -> SignedHead {
+        SignedHead {
+            head: self,
+            signature: sign(HEAD_DOMAIN, &self.to_bytes()).to_vec(),
+        }
     }
 }
 
@@ -182,7 +211,9 @@ impl SignedHead {
     #[must_use]
     pub fn verified(&self, key: &VerifyKey) -> Option<Head> {
         let signature: &[u8; 64] = self.signature.as_slice().try_into().ok()?;
-        key.verify(HEAD_DOMAIN, &self.head.to_bytes(), signature).ok().map(|()| self.head)
+        key.verify(HEAD_DOMAIN, &self.head.to_bytes(), signature)
+            .ok()
+            .map(|()| self.head)
     }
 
     /// The writer's time, unverified.
@@ -230,8 +261,26 @@ mod tests {
         let mut bytes = header().to_bytes();
         bytes[0] = 3;
         assert_eq!(Header::from_bytes(&bytes), None);
-        assert_eq!(Header::from_bytes(&Header { sequence: 0, ..header() }.to_bytes()), None);
-        assert_eq!(Header::from_bytes(&Header { body_bytes: u32::MAX, ..header() }.to_bytes()), None);
+        assert_eq!(
+            Header::from_bytes(
+                &Header {
+                    sequence: 0,
+                    ..header()
+                }
+                .to_bytes()
+            ),
+            None
+        );
+        assert_eq!(
+            Header::from_bytes(
+                &Header {
+                    body_bytes: u32::MAX,
+                    ..header()
+                }
+                .to_bytes()
+            ),
+            None
+        );
     }
 
     #[test]

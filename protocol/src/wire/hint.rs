@@ -1,8 +1,8 @@
 //! Hints, the 512-byte gossip messages that privately ask a peer to sync (`docs/PROTOCOL.md` §17).
 //!
-//! The layout is `version:2 ‖ tag:16 ‖ expires:8 ‖ proof:16 ‖ zeros`. The tag lets the receiver find the relationship.
-//! It changes every hour, and only the two sides can tell whose it is. The proof covers tag and expiry, so that
-//! somebody who saw a hint can't forge another.
+//! The layout is `version:2 ‖ tag:16 ‖ expires:8 ‖ proof:16 ‖ zeros`. The tag lets the receiver
+//! find the relationship. It changes every hour, and only the two sides can tell whose it is. The
+//! proof covers tag and expiry, so that somebody who saw a hint can't forge another.
 
 use allod_crypto::{SecretKey, ct_eq, hmac16};
 
@@ -43,11 +43,25 @@ pub fn hour(at: Timestamp) -> u64 {
 /// The tag of a relationship's hints in one hour, from one of its sides.
 #[must_use]
 pub fn tag(hint_key: &SecretKey, hour: u64, from_inviter: FromInviter) -> [u8; 16] {
-    hmac16(hint_key, &[b"allod/hint/1", &hour.to_le_bytes(), &[u8::from(from_inviter)]])
+    hmac16(
+        hint_key,
+        &[
+            b"allod/hint/1",
+            &hour.to_le_bytes(),
+            &[u8::from(from_inviter)],
+        ],
+    )
 }
 
 fn proof(hint_key: &SecretKey, tag: [u8; 16], expires: Timestamp) -> [u8; 16] {
-    hmac16(hint_key, &[b"allod/hint-proof/1", &tag, &expires.as_millis().to_le_bytes()])
+    hmac16(
+        hint_key,
+        &[
+            b"allod/hint-proof/1",
+            &tag,
+            &expires.as_millis().to_le_bytes(),
+        ],
+    )
 }
 
 /// The hint that one side sends at this moment.
@@ -65,17 +79,23 @@ pub fn encode(hint_key: &SecretKey, from_inviter: FromInviter, now: Timestamp) -
 /// Parses a hint without checking its proof. Returns `None` if it is malformed or not fresh.
 #[must_use]
 pub fn decode(bytes: &[u8], now: Timestamp) -> Option<Hint> {
-    let sized =
-        bytes.len() == HINT_BYTES && bytes[0..2] == VERSION.to_le_bytes() && bytes[42..].iter().all(|b| *b == 0);
+    let sized = bytes.len() == HINT_BYTES
+        && bytes[0..2] == VERSION.to_le_bytes()
+        && bytes[42..].iter().all(|b| *b == 0);
     if !sized {
         return None;
     }
     let expires = Timestamp::from_millis(u64::from_le_bytes(bytes[18..26].try_into().ok()?));
-    let hint = Hint { tag: bytes[2..18].try_into().ok()?, expires, proof: bytes[26..42].try_into().ok()? };
+    let hint = Hint {
+        tag: bytes[2..18].try_into().ok()?,
+        expires,
+        proof: bytes[26..42].try_into().ok()?,
+    };
     is_fresh(expires, now).then_some(hint)
 }
 
-/// Whether a hint with this expiry counts now. The sender's clock may be one lifetime ahead of ours.
+/// Whether a hint with this expiry counts now. The sender's clock may be one lifetime ahead of
+/// ours.
 #[must_use]
 pub(crate) fn is_fresh(expires: Timestamp, now: Timestamp) -> bool {
     expires > now && expires <= now.after(2 * LIFETIME)

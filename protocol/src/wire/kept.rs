@@ -1,7 +1,8 @@
 //! The message that a node leaves at a market for a peer that is away (`docs/PROTOCOL.md` §27.4).
 //!
-//! It opens only in one relationship, in one direction, and between the two logs that it was written for. So a market
-//! gains nothing by moving it to another box or sending it back, and it means nothing after a restore.
+//! It opens only in one relationship, in one direction, and between the two logs that it was
+//! written for. So a market gains nothing by moving it to another box or sending it back, and it
+//! means nothing after a restore.
 
 use allod_crypto::{Aad, CryptoRng, Domain, Padding, Role, SecretKey, Zeroizing, open, seal};
 use serde::{Deserialize, Serialize};
@@ -37,27 +38,55 @@ pub struct Binding {
 impl Binding {
     fn aad(&self) -> Vec<u8> {
         let aad = Aad::new(AAD_KIND).hash(&self.tag).u8(self.writer.byte());
-        aad.id(self.writers_log.as_bytes()).id(self.readers_log.as_bytes()).finish()
+        aad.id(self.writers_log.as_bytes())
+            .id(self.readers_log.as_bytes())
+            .finish()
     }
 }
 
 impl Kept {
-    /// The number under which a node lists among its kinds that it reads kept messages. No entry has this kind.
+    /// The number under which a node lists among its kinds that it reads kept messages. No entry
+    /// has this kind.
     pub const KIND: u16 = 1_001;
 
     /// The bytes of its post, which replaces the earlier one with the same slot.
-    pub fn seal(&self, forward: &SecretKey, binding: &Binding, slot: [u8; 16], rng: &mut dyn CryptoRng) -> Vec<u8> {
+    pub fn seal(
+        &self,
+        forward: &SecretKey,
+        binding: &Binding,
+        slot: [u8; 16],
+        rng: &mut dyn CryptoRng,
+    ) -> Vec<u8> {
         let plain = Zeroizing::new(self.encode());
-        let sealed = seal(&key_of(forward), Domain::Kept, &binding.aad(), &plain, Padding::Steps, rng);
+        let sealed = seal(
+            &key_of(forward),
+            Domain::Kept,
+            &binding.aad(),
+            &plain,
+            Padding::Steps,
+            rng,
+        );
         Post::Kept { slot, sealed }.encode()
     }
 
-    /// Opens a post. `None` unless it is a kept message under this key and binding, and within its limits.
+    /// Opens a post. `None` unless it is a kept message under this key and binding, and within its
+    /// limits.
     #[must_use]
     pub fn open(post: &[u8], forward: &SecretKey, binding: &Binding) -> Option<Self> {
-        let Ok(Post::Kept { sealed, .. }) = Post::read(post) else { return None };
-        let plain = open(&key_of(forward), Domain::Kept, &binding.aad(), &sealed, Padding::Steps).ok()?;
-        Self::decode(&plain).ok().filter(|kept| kept.sync.is_within_limits())
+        let Ok(Post::Kept { sealed, .. }) = Post::read(post) else {
+            return None;
+        };
+        let plain = open(
+            &key_of(forward),
+            Domain::Kept,
+            &binding.aad(),
+            &sealed,
+            Padding::Steps,
+        )
+        .ok()?;
+        Self::decode(&plain)
+            .ok()
+            .filter(|kept| kept.sync.is_within_limits())
     }
 }
 

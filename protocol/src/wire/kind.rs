@@ -42,6 +42,11 @@ impl<T: EntryKind> From<&T> for Draft {
     fn from(body: &T) -> Self {
         let mut bytes = body.version().to_le_bytes().to_vec();
         codec::append(body, &mut bytes);
-        Self { kind: T::KIND, version: Some(body.version()), is_within_limits: body.is_within_limits(), bytes }
+        Self {
+            kind: T::KIND,
+            version: Some(body.version()),
+            is_within_limits: body.is_within_limits(),
+            bytes,
+        }
     }
 }

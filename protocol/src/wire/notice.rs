@@ -1,4 +1,5 @@
-//! Notices to the person on the other side, which change no grant and get no answer (`docs/PROTOCOL.md` §9.9).
+//! Notices to the person on the other side, which change no grant and get no answer
+//! (`docs/PROTOCOL.md` §9.9).
 
 use serde::{Deserialize, Serialize};
 
@@ -14,10 +15,15 @@ use crate::{
 /// A notice, by its code.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Notice {
-    /// The writer cannot read this entry of the other side. It keeps it, and acts on it after an update.
+    /// The writer cannot read this entry of the other side. It keeps it, and acts on it after an
+    /// update.
     TooOld { sequence: u64, kind: u16 },
     /// What the writer held under these (grant, selector) may have reached somebody else.
-    Breach { touched: Vec<(GrantId, u16)>, since: Option<Timestamp>, text: String },
+    Breach {
+        touched: Vec<(GrantId, u16)>,
+        since: Option<Timestamp>,
+        text: String,
+    },
     /// The writer will never act on this entry of the other side, although it acknowledged it.
     Dropped { sequence: u64, kind: u16 },
 }
@@ -26,7 +32,9 @@ impl WithinLimits for Notice {
     fn is_within_limits(&self) -> bool {
         match self {
             Self::TooOld { .. } | Self::Dropped { .. } => true,
-            Self::Breach { touched, text, .. } => touched.len() <= SELECTORS_MAX && text.len() <= TEXT_MAX_BYTES,
+            Self::Breach { touched, text, .. } => {
+                touched.len() <= SELECTORS_MAX && text.len() <= TEXT_MAX_BYTES
+            }
         }
     }
 }

@@ -1,6 +1,8 @@
-//! What a company offers: its price, its criteria and what it wants to know (`docs/PROTOCOL.md` §24).
+//! What a company offers: its price, its criteria and what it wants to know (`docs/PROTOCOL.md`
+//! §24).
 //!
-//! An offer is judged on the person's computer. Nothing in it is fetched, and its texts are a stranger's.
+//! An offer is judged on the person's computer. Nothing in it is fetched, and its texts are a
+//! stranger's.
 
 use std::time::Duration;
 
@@ -9,7 +11,10 @@ use serde::{Deserialize, Serialize};
 use crate::{
     model::{
         codec::Coded,
-        limits::{NAME_MAX_BYTES, OFFER_CONTENT_MAX_BYTES, OFFER_ITEMS_MAX, OFFER_LIFETIME_MAX, SHORT_TEXT_MAX_BYTES},
+        limits::{
+            NAME_MAX_BYTES, OFFER_CONTENT_MAX_BYTES, OFFER_ITEMS_MAX, OFFER_LIFETIME_MAX,
+            SHORT_TEXT_MAX_BYTES,
+        },
         market::{Area, Category},
         path::FieldPath,
         purpose::Purpose,
@@ -81,7 +86,8 @@ impl Rate {
 /// When a rate applies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Hours {
-    /// From this minute of the day up to that one, across midnight if it is lower. The same twice is the whole day.
+    /// From this minute of the day up to that one, across midnight if it is lower. The same twice
+    /// is the whole day.
     Between { from_minute: u16, to_minute: u16 },
     /// The off-peak hours that the grid set for the person's meter.
     Meter,
@@ -98,7 +104,8 @@ pub struct Criterion {
 }
 
 impl Offer {
-    /// Whether it is dated later than a wrong clock explains. It could then last for ever, and outrank newer ones.
+    /// Whether it is dated later than a wrong clock explains. It could then last for ever, and
+    /// outrank newer ones.
     #[must_use]
     pub fn is_postdated(&self, now: Timestamp) -> bool {
         self.issued.since(now).as_secs() > 86_400
@@ -107,7 +114,13 @@ impl Offer {
 
 impl WithinLimits for Offer {
     fn is_within_limits(&self) -> bool {
-        let lists = [self.areas.len(), self.requires.len(), self.facts.len(), self.asks.len(), self.terms.len()];
+        let lists = [
+            self.areas.len(),
+            self.requires.len(),
+            self.facts.len(),
+            self.asks.len(),
+            self.terms.len(),
+        ];
         is_name(&self.name)
             && lists.iter().all(|length| *length <= OFFER_ITEMS_MAX)
             && self.issued < self.until
@@ -115,8 +128,15 @@ impl WithinLimits for Offer {
             && self.price.is_within_limits()
             && self.requires.iter().all(Criterion::is_within_limits)
             && self.facts.is_sorted_by(|one, next| one.0 < next.0)
-            && self.facts.iter().all(|(name, value)| is_name(name) && is_short(value))
-            && self.asks.iter().enumerate().all(|(index, path)| !self.asks[..index].contains(path))
+            && self
+                .facts
+                .iter()
+                .all(|(name, value)| is_name(name) && is_short(value))
+            && self
+                .asks
+                .iter()
+                .enumerate()
+                .all(|(index, path)| !self.asks[..index].contains(path))
             && self.purpose.is_well_formed()
             && (1..=KEEPS_MAX.as_secs()).contains(&self.keeps_s)
             && self.terms.iter().all(|code| is_name(code))
@@ -128,15 +148,25 @@ impl WithinLimits for Price {
     fn is_within_limits(&self) -> bool {
         let fits = |rate: &Rate| {
             let is_in_a_day = match rate.hours {
-                Hours::Between { from_minute, to_minute } => from_minute.max(to_minute) < DAY_MINUTES,
+                Hours::Between {
+                    from_minute,
+                    to_minute,
+                } => from_minute.max(to_minute) < DAY_MINUTES,
                 Hours::Meter => true,
             };
             is_in_a_day && (1..=Rate::EVERY_DAY).contains(&rate.days) && is_amount(rate.kwh)
         };
         self.currency.len() == 3
             && self.currency.bytes().all(|byte| byte.is_ascii_uppercase())
-            && [self.once, self.monthly].into_iter().chain(self.kwh).all(is_amount)
-            && if self.rates.is_empty() { self.zone.is_empty() } else { is_name(&self.zone) && self.kwh.is_some() }
+            && [self.once, self.monthly]
+                .into_iter()
+                .chain(self.kwh)
+                .all(is_amount)
+            && if self.rates.is_empty() {
+                self.zone.is_empty()
+            } else {
+                is_name(&self.zone) && self.kwh.is_some()
+            }
             && self.rates.len() <= OFFER_ITEMS_MAX
             && self.rates.iter().all(fits)
     }
@@ -157,8 +187,12 @@ fn is_name(text: &str) -> bool {
 
 fn is_short(value: &Scalar) -> bool {
     match value {
-        Scalar::Text(text) => text.len() <= SHORT_TEXT_MAX_BYTES && !text.contains(char::is_control),
-        Scalar::Boolean(_) | Scalar::Integer(_) | Scalar::Decimal(_) => Value::Scalar(value.clone()).checked().is_ok(),
+        Scalar::Text(text) => {
+            text.len() <= SHORT_TEXT_MAX_BYTES && !text.contains(char::is_control)
+        }
+        Scalar::Boolean(_) | Scalar::Integer(_) | Scalar::Decimal(_) => {
+            Value::Scalar(value.clone()).checked().is_ok()
+        }
         Scalar::Date(_) | Scalar::Instant(_) | Scalar::Bytes(_) => false,
     }
 }
@@ -166,5 +200,7 @@ fn is_short(value: &Scalar) -> bool {
 /// Whether it is below 10⁹, not negative, and has six decimals at most.
 #[must_use]
 pub fn is_amount(amount: Decimal) -> bool {
-    amount.millionths().is_some_and(|millionths| (0..10_i128.pow(15)).contains(&millionths))
+    amount
+        .millionths()
+        .is_some_and(|millionths| (0..10_i128.pow(15)).contains(&millionths))
 }

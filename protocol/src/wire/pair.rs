@@ -1,7 +1,7 @@
 //! Messages of `/allod/pair/1` (`docs/PROTOCOL.md` §6.3).
 //!
-//! Three requests and their answers carry the five handshake messages. A fourth request declines, and
-//! another fetches the invitation of a counter code.
+//! Three requests and their answers carry the five handshake messages. A fourth request declines,
+//! and another fetches the invitation of a counter code.
 
 use serde::{Deserialize, Serialize};
 
@@ -33,7 +33,8 @@ pub enum PairRequest {
         #[serde(with = "serde_bytes")]
         profile: Vec<u8>,
     },
-    /// The person on this side said that the words differ. Once there are keys, a MAC stands for the attempt.
+    /// The person on this side said that the words differ. Once there are keys, a MAC stands for
+    /// the attempt.
     Declined { attempt: Attempt },
     /// `First` for an invitation that has a name, by which the inviter finds it among thousands.
     Named {
@@ -41,7 +42,8 @@ pub enum PairRequest {
         #[serde(with = "serde_bytes")]
         noise: Vec<u8>,
     },
-    /// Asks for an invitation by the name of a counter code. `receiver` is a fresh X-Wing key, and also the nonce.
+    /// Asks for an invitation by the name of a counter code. `receiver` is a fresh X-Wing key, and
+    /// also the nonce.
     Fetch {
         code: [u8; 16],
         #[serde(with = "serde_bytes")]

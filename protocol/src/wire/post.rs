@@ -4,19 +4,23 @@
 //! post = version:u16 = 1 ‖ head ‖ tail
 //! ```
 //!
-//! The head is a [`Head`] in the codec. The tail is the sealed bytes of a frame or of a kept message. For a wish, a
-//! quote and a choice it is zeros up to a fixed size, so that the length shows nothing. [`Post::read`] checks all that
-//! needs no clock and no network: sizes, limits and signatures.
+//! The head is a [`Head`] in the codec. The tail is the sealed bytes of a frame or of a kept
+//! message. For a wish, a quote and a choice it is zeros up to a fixed size, so that the length
+//! shows nothing. [`Post::read`] checks all that needs no clock and no network: sizes, limits and
+//! signatures.
 
-use allod_crypto::{Aad, CryptoRng, Domain, Padding, VerifyKey, XWingSecret, Zeroizing, open, seal, sha256, xwing};
+use allod_crypto::{
+    Aad, CryptoRng, Domain, Padding, VerifyKey, XWingSecret, Zeroizing, open, seal, sha256, xwing,
+};
 use serde::{Deserialize, Serialize};
 
 use crate::{
     model::{
         codec::{self, DecodeError},
         limits::{
-            CHOICE_BYTES, MARKETS_MAX, NAME_MAX_BYTES, OFFER_ITEMS_MAX, OFFER_LIFETIME_MAX, OFFER_MAX_BYTES,
-            POST_MAX_BYTES, QUOTE_BYTES, WISH_ANSWERS_MAX, WISH_BYTES, WISH_SENTENCE_MAX_BYTES,
+            CHOICE_BYTES, MARKETS_MAX, NAME_MAX_BYTES, OFFER_ITEMS_MAX, OFFER_LIFETIME_MAX,
+            OFFER_MAX_BYTES, POST_MAX_BYTES, QUOTE_BYTES, WISH_ANSWERS_MAX, WISH_BYTES,
+            WISH_SENTENCE_MAX_BYTES,
         },
         market::{Area, BoxAddress, Category, ComputedAnswer, IntentId, OfferId, first_half},
         time::Timestamp,
@@ -96,9 +100,16 @@ impl Post {
         }
         let post = match codec::take(&mut tail)? {
             Head::Frame => return Ok(Self::Frame(tail.to_vec())),
-            Head::Kept { slot } => return Ok(Self::Kept { slot, sealed: tail.to_vec() }),
+            Head::Kept { slot } => {
+                return Ok(Self::Kept {
+                    slot,
+                    sealed: tail.to_vec(),
+                });
+            }
             Head::Wish(wish) if wish.is_within_limits() => Self::Wish(wish),
-            Head::Offer(offer) if offer.is_valid() && offer.wish.is_none() && !offer.offer.areas.is_empty() => {
+            Head::Offer(offer)
+                if offer.is_valid() && offer.wish.is_none() && !offer.offer.areas.is_empty() =>
+            {
                 Self::Offer(offer)
             }
             Head::Withdrawal(withdrawal) if withdrawal.is_valid() => Self::Withdrawal(withdrawal),
@@ -106,13 +117,20 @@ impl Post {
             Head::Choice(envelope) => Self::Choice(envelope),
             _ => return Err(DecodeError::Malformed),
         };
-        let is_sized = post.fixed_bytes().map_or(tail.is_empty() && bytes.len() <= OFFER_MAX_BYTES, |size| {
-            bytes.len() == size && tail.iter().all(|byte| *byte == 0)
-        });
-        if is_sized { Ok(post) } else { Err(DecodeError::Malformed) }
+        let is_sized = post
+            .fixed_bytes()
+            .map_or(tail.is_empty() && bytes.len() <= OFFER_MAX_BYTES, |size| {
+                bytes.len() == size && tail.iter().all(|byte| *byte == 0)
+            });
+        if is_sized {
+            Ok(post)
+        } else {
+            Err(DecodeError::Malformed)
+        }
     }
 
-    /// The hash of a post's bytes. Its first half is the id of the post, and of the wish or offer in it.
+    /// The hash of a post's bytes. Its first half is the id of the post, and of the wish or offer
+    /// in it.
     #[must_use]
     pub fn hash(bytes: &[u8]) -> Hash {
         sha256(&[b"allod/post/1", bytes])
@@ -139,7 +157,8 @@ impl Post {
 pub struct Need {
     pub category: Category,
     pub area: Area,
-    /// The last UTC day on which it is open, in days since 1970. A finer time would tell when it was written.
+    /// The last UTC day on which it is open, in days since 1970. A finer time would tell when it
+    /// was written.
     pub last_day: u16,
     /// In strictly ascending order. Income is never among them.
     pub tells: Vec<(ComputedAnswer, Scalar)>,
@@ -161,7 +180,9 @@ impl WithinLimits for Need {
                 && match value {
                     Scalar::Boolean(_) => true,
                     Scalar::Integer(number) => u16::try_from(*number).is_ok(),
-                    Scalar::Text(text) => text.len() <= TOLD_TEXT_MAX_BYTES && !text.contains(char::is_control),
+                    Scalar::Text(text) => {
+                        text.len() <= TOLD_TEXT_MAX_BYTES && !text.contains(char::is_control)
+                    }
                     _ => false,
                 }
         };
@@ -187,7 +208,9 @@ impl WithinLimits for Inbox {
     fn is_within_limits(&self) -> bool {
         self.receiver.len() == xwing::PUBLIC_BYTES
             && (1..=MARKETS_MAX).contains(&self.boxes.len())
-            && self.boxes.is_sorted_by(|one, next| one.market < next.market)
+            && self
+                .boxes
+                .is_sorted_by(|one, next| one.market < next.market)
     }
 }
 
@@ -218,7 +241,8 @@ impl WithinLimits for Wish {
     }
 }
 
-/// A signature by a domain's key. It proves the domain only once the domain's own file names that key.
+/// A signature by a domain's key. It proves the domain only once the domain's own file names that
+/// key.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Seller {
     pub domain: String,
@@ -240,7 +264,9 @@ impl Seller {
         crate::model::address::is_domain(&self.domain)
             && self.signature.as_slice().try_into().is_ok_and(|signature| {
                 let statement = Self::statement(&self.domain, parts);
-                VerifyKey::from_bytes(self.key).verify(signed_as, &statement, signature).is_ok()
+                VerifyKey::from_bytes(self.key)
+                    .verify(signed_as, &statement, signature)
+                    .is_ok()
             })
     }
 }
@@ -274,11 +300,14 @@ impl SignedOffer {
     fn is_valid(&self) -> bool {
         self.offer.is_within_limits()
             && self.inbox.is_within_limits()
-            && self.seller.has_signed(Self::SIGNED_AS, &(&self.offer, &self.inbox, &self.wish))
+            && self
+                .seller
+                .has_signed(Self::SIGNED_AS, &(&self.offer, &self.inbox, &self.wish))
     }
 }
 
-/// Takes a seller's standing offers of this name off a board, if they were issued at or before `at`.
+/// Takes a seller's standing offers of this name off a board, if they were issued at or before
+/// `at`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Withdrawal {
     pub name: String,
@@ -296,7 +325,13 @@ impl Withdrawal {
     pub const SIGNED_AS: &'static str = "allod/withdrawal/1";
 
     fn is_valid(&self) -> bool {
-        let parts = (&self.name, self.category, &self.countries, self.at, self.until);
+        let parts = (
+            &self.name,
+            self.category,
+            &self.countries,
+            self.at,
+            self.until,
+        );
         self.name.len() <= NAME_MAX_BYTES
             && (1..=OFFER_ITEMS_MAX).contains(&self.countries.len())
             && self.until.since(self.at) <= OFFER_LIFETIME_MAX
@@ -304,7 +339,8 @@ impl Withdrawal {
     }
 }
 
-/// A [`SignedOffer`] for one wish, which only that wish's owner can read. A market sees who quoted, and no price.
+/// A [`SignedOffer`] for one wish, which only that wish's owner can read. A market sees who quoted,
+/// and no price.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Quote {
     pub wish: Hash,
@@ -318,19 +354,28 @@ impl Quote {
 
     /// Seals an offer to a wish. `None` if the wish's key is unusable.
     pub fn seal(offer: &SignedOffer, wish: &Wish, rng: &mut dyn CryptoRng) -> Option<Envelope> {
-        Envelope::seal(b"quote", &wish.inbox.receiver, offer, QUOTE_PLAIN_BYTES, rng)
+        Envelope::seal(
+            b"quote",
+            &wish.inbox.receiver,
+            offer,
+            QUOTE_PLAIN_BYTES,
+            rng,
+        )
     }
 
-    /// The offer inside, if it is valid, answers this quote's wish, and is of the seller whom the market checked.
+    /// The offer inside, if it is valid, answers this quote's wish, and is of the seller whom the
+    /// market checked.
     #[must_use]
     pub fn open(&self, secret: XWingSecret) -> Option<SignedOffer> {
         let inside: SignedOffer = self.envelope.open(b"quote", secret, QUOTE_PLAIN_BYTES)?;
-        let is_same_seller = (&inside.seller.domain, inside.seller.key) == (&self.seller.domain, self.seller.key);
+        let is_same_seller =
+            (&inside.seller.domain, inside.seller.key) == (&self.seller.domain, self.seller.key);
         (inside.is_valid() && inside.wish == Some(self.wish) && is_same_seller).then_some(inside)
     }
 
     fn is_valid(&self) -> bool {
-        self.seller.has_signed(Self::SIGNED_AS, &(&self.wish, &self.envelope))
+        self.seller
+            .has_signed(Self::SIGNED_AS, &(&self.wish, &self.envelope))
     }
 }
 
@@ -371,7 +416,13 @@ pub struct Envelope {
 }
 
 impl Envelope {
-    fn seal(kind: &[u8], to: &[u8], value: &impl Serialize, size: usize, rng: &mut dyn CryptoRng) -> Option<Self> {
+    fn seal(
+        kind: &[u8],
+        to: &[u8],
+        value: &impl Serialize,
+        size: usize,
+        rng: &mut dyn CryptoRng,
+    ) -> Option<Self> {
         let (ciphertext, shared) = xwing::encapsulate(to.try_into().ok()?, rng).ok()?;
         let mut plain = Zeroizing::new(Vec::with_capacity(size));
         codec::append(value, &mut plain);
@@ -379,13 +430,37 @@ impl Envelope {
             return None;
         }
         plain.resize(size, 0);
-        let sealed = seal(&shared, Domain::MarketMessage, &Aad::new(kind).finish(), &plain, Padding::None, rng);
-        Some(Self { ciphertext: ciphertext.to_vec(), sealed })
+        let sealed = seal(
+            &shared,
+            Domain::MarketMessage,
+            &Aad::new(kind).finish(),
+            &plain,
+            Padding::None,
+            rng,
+        );
+        Some(Self {
+            ciphertext: ciphertext.to_vec(),
+            sealed,
+        })
     }
 
-    fn open<T: Serialize + for<'a> Deserialize<'a>>(&self, kind: &[u8], secret: XWingSecret, size: usize) -> Option<T> {
-        let shared = secret.decapsulate(self.ciphertext.as_slice().try_into().ok()?).ok()?;
-        let plain = open(&shared, Domain::MarketMessage, &Aad::new(kind).finish(), &self.sealed, Padding::None).ok()?;
+    fn open<T: Serialize + for<'a> Deserialize<'a>>(
+        &self,
+        kind: &[u8],
+        secret: XWingSecret,
+        size: usize,
+    ) -> Option<T> {
+        let shared = secret
+            .decapsulate(self.ciphertext.as_slice().try_into().ok()?)
+            .ok()?;
+        let plain = open(
+            &shared,
+            Domain::MarketMessage,
+            &Aad::new(kind).finish(),
+            &self.sealed,
+            Padding::None,
+        )
+        .ok()?;
         let mut rest = plain.as_slice();
         let value = codec::take(&mut rest).ok()?;
         (plain.len() == size && rest.iter().all(|byte| *byte == 0)).then_some(value)

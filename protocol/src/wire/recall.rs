@@ -1,12 +1,14 @@
 //! A revocation that needs neither a session nor a log, and its receipt (`docs/PROTOCOL.md` §15.4).
 //!
-//! A log arrives in order and from one copy of a home only, so it can't be the only way to end a loan. A recall uses
-//! nothing but keys of the pairing, which every copy and every backup has. Its receipt is signed with the holder's live
-//! key, which no backup has.
+//! A log arrives in order and from one copy of a home only, so it can't be the only way to end a
+//! loan. A recall uses nothing but keys of the pairing, which every copy and every backup has. Its
+//! receipt is signed with the holder's live key, which no backup has.
 
 use std::collections::BTreeSet;
 
-use allod_crypto::{Aad, CryptoRng, Domain, Padding, Role, SecretKey, SigningIdentity, VerifyKey, open, seal};
+use allod_crypto::{
+    Aad, CryptoRng, Domain, Padding, Role, SecretKey, SigningIdentity, VerifyKey, open, seal,
+};
 use serde::{Deserialize, Serialize};
 
 use crate::{
@@ -34,7 +36,10 @@ pub struct RecallBinding {
 
 impl RecallBinding {
     fn aad(&self, kind: &'static [u8]) -> Vec<u8> {
-        Aad::new(kind).hash(&self.tag).u8(self.lender.byte()).finish()
+        Aad::new(kind)
+            .hash(&self.tag)
+            .u8(self.lender.byte())
+            .finish()
     }
 
     fn key(&self) -> SecretKey {
@@ -42,11 +47,25 @@ impl RecallBinding {
     }
 
     fn seal(&self, kind: &'static [u8], value: &impl Coded, rng: &mut dyn CryptoRng) -> Vec<u8> {
-        seal(&self.key(), Domain::Kept, &self.aad(kind), &value.encode(), Padding::Steps, rng)
+        seal(
+            &self.key(),
+            Domain::Kept,
+            &self.aad(kind),
+            &value.encode(),
+            Padding::Steps,
+            rng,
+        )
     }
 
     fn open<T: Coded>(&self, kind: &'static [u8], sealed: &[u8]) -> Option<T> {
-        let plain = open(&self.key(), Domain::Kept, &self.aad(kind), sealed, Padding::Steps).ok()?;
+        let plain = open(
+            &self.key(),
+            Domain::Kept,
+            &self.aad(kind),
+            sealed,
+            Padding::Steps,
+        )
+        .ok()?;
         T::decode(&plain).ok()
     }
 }
@@ -67,14 +86,16 @@ pub struct Recalled {
     pub revoked: Revoked,
 }
 
-/// The order to end all of the lender's loans, also those that its writer does not know. It acts once.
+/// The order to end all of the lender's loans, also those that its writer does not know. It acts
+/// once.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Sweep {
     pub id: [u8; 16],
     pub at: Timestamp,
 }
 
-/// An extra that names the writer's last sweeps. One that arrives after this entry must not end what the entry lends.
+/// An extra that names the writer's last sweeps. One that arrives after this entry must not end
+/// what the entry lends.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SpentSweeps(pub Vec<Sweep>);
 
@@ -92,7 +113,8 @@ impl Recall {
     /// The domain of its signature.
     pub const SIGNED_AS: &str = "allod/recall/1";
 
-    /// A recall of as many of the first `loans` as fit. `sign` signs with the lender's key of the relationship.
+    /// A recall of as many of the first `loans` as fit. `sign` signs with the lender's key of the
+    /// relationship.
     pub fn new(
         mut loans: Vec<Recalled>,
         sweep: Option<Sweep>,
@@ -106,14 +128,27 @@ impl Recall {
             size_bytes <= RECALL_MAX_BYTES
         });
 
-        let mut recall = Self { loans, sweep, signature: Vec::new() };
+        let mut recall = Self {
+            loans,
+            sweep,
+            signature: Vec::new(),
+        };
         recall.signature = sign(&recall.signed_bytes(binding)).to_vec();
         recall
     }
 
     /// Its bytes on the wire: the holder's route id of the pairing, and then the sealed recall.
-    pub fn seal(&self, route: RouteId, binding: &RecallBinding, rng: &mut dyn CryptoRng) -> Vec<u8> {
-        [route.as_bytes().as_slice(), &binding.seal(RECALL, self, rng)].concat()
+    pub fn seal(
+        &self,
+        route: RouteId,
+        binding: &RecallBinding,
+        rng: &mut dyn CryptoRng,
+    ) -> Vec<u8> {
+        [
+            route.as_bytes().as_slice(),
+            &binding.seal(RECALL, self, rng),
+        ]
+        .concat()
     }
 
     /// The route id by which a holder finds the relationship of these bytes.
@@ -122,17 +157,21 @@ impl Recall {
         bytes.first_chunk().copied().map(RouteId::from_bytes)
     }
 
-    /// Opens these bytes. `None` unless they are a recall under this binding, within its limits, and the lender's.
+    /// Opens these bytes. `None` unless they are a recall under this binding, within its limits,
+    /// and the lender's.
     #[must_use]
     pub fn open(bytes: &[u8], binding: &RecallBinding, lender: &VerifyKey) -> Option<Self> {
         let (_, sealed) = bytes.split_first_chunk::<16>()?;
         let recall: Self = binding.open(RECALL, sealed)?;
         let signature = recall.signature.as_slice().try_into().ok()?;
-        lender.verify(Self::SIGNED_AS, &recall.signed_bytes(binding), signature).ok()?;
+        lender
+            .verify(Self::SIGNED_AS, &recall.signed_bytes(binding), signature)
+            .ok()?;
 
         // Naming one large grant many times would make the holder load it each time.
         let mut named = BTreeSet::new();
-        let is_allowed = |loan: &Recalled| loan.revoked.is_within_limits() && named.insert(loan.revoked.grant);
+        let is_allowed =
+            |loan: &Recalled| loan.revoked.is_within_limits() && named.insert(loan.revoked.grant);
         recall.loans.iter().all(is_allowed).then_some(recall)
     }
 
@@ -174,9 +213,19 @@ impl Receipt {
 
     /// The receipt of a recall, signed with the holder's live key.
     #[must_use]
-    pub fn new(outcomes: Vec<LoanOutcome>, recall: &Recall, binding: &RecallBinding, holder: &SigningIdentity) -> Self {
-        let mut receipt = Self { outcomes, signature: Vec::new() };
-        receipt.signature = holder.sign(Self::SIGNED_AS, &receipt.signed_bytes(recall, binding)).to_vec();
+    pub fn new(
+        outcomes: Vec<LoanOutcome>,
+        recall: &Recall,
+        binding: &RecallBinding,
+        holder: &SigningIdentity,
+    ) -> Self {
+        let mut receipt = Self {
+            outcomes,
+            signature: Vec::new(),
+        };
+        receipt.signature = holder
+            .sign(Self::SIGNED_AS, &receipt.signed_bytes(recall, binding))
+            .to_vec();
         receipt
     }
 
@@ -185,12 +234,24 @@ impl Receipt {
         binding.seal(RECEIPT, self, rng)
     }
 
-    /// Opens these bytes. `None` unless they are the receipt of this very recall, signed with this live key.
+    /// Opens these bytes. `None` unless they are the receipt of this very recall, signed with this
+    /// live key.
     #[must_use]
-    pub fn open(bytes: &[u8], recall: &Recall, binding: &RecallBinding, holder: &VerifyKey) -> Option<Self> {
+    pub fn open(
+        bytes: &[u8],
+        recall: &Recall,
+        binding: &RecallBinding,
+        holder: &VerifyKey,
+    ) -> Option<Self> {
         let receipt: Self = binding.open(RECEIPT, bytes)?;
         let signature = receipt.signature.as_slice().try_into().ok()?;
-        holder.verify(Self::SIGNED_AS, &receipt.signed_bytes(recall, binding), signature).ok()?;
+        holder
+            .verify(
+                Self::SIGNED_AS,
+                &receipt.signed_bytes(recall, binding),
+                signature,
+            )
+            .ok()?;
         (receipt.outcomes.len() == recall.loans.len()).then_some(receipt)
     }
 

@@ -37,7 +37,8 @@ impl SessionId {
 /// A request on the session channel.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum SessionRequest {
-    /// The first Noise message. Answered by [`SessionAnswer::Welcome`], by a company's `Unknown`, or not at all.
+    /// The first Noise message. Answered by [`SessionAnswer::Welcome`], by a company's `Unknown`,
+    /// or not at all.
     Hello {
         route: RouteId,
         generation: u32,
@@ -52,7 +53,8 @@ pub enum SessionRequest {
         #[serde(with = "serde_bytes")]
         sealed: Vec<u8>,
     },
-    /// A sealed [`crate::wire::recall::Recall`]. Answered by [`SessionAnswer::Receipt`] or `Unknown`.
+    /// A sealed [`crate::wire::recall::Recall`]. Answered by [`SessionAnswer::Receipt`] or
+    /// `Unknown`.
     Recall {
         #[serde(with = "serde_bytes")]
         recall: Vec<u8>,
@@ -70,7 +72,8 @@ pub enum SessionAnswer {
         #[serde(with = "serde_bytes")]
         sealed: Vec<u8>,
     },
-    /// The session is unknown, and the sender has to start a new one. After a hello: its keys are unknown.
+    /// The session is unknown, and the sender has to start a new one. After a hello: its keys are
+    /// unknown.
     Unknown,
     /// A sealed [`crate::wire::recall::Receipt`].
     Receipt {
@@ -82,15 +85,16 @@ pub enum SessionAnswer {
 impl Coded for SessionRequest {}
 impl Coded for SessionAnswer {}
 
-/// A session message: the sender's heads, how far it has the receiver's logs, and entries that the receiver lacks.
+/// A session message: the sender's heads, how far it has the receiver's logs, and entries that the
+/// receiver lacks.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Sync {
     pub heads: Vec<SignedHead>,
     /// How far each log of the other side was verified here, durably.
     pub have: Vec<Acknowledged>,
     pub entries: Vec<WireEntry>,
-    /// Header and signature of the entry that `have` names. A home believes that it is an older copy only if it is
-    /// shown these.
+    /// Header and signature of the entry that `have` names. A home believes that it is an older
+    /// copy only if it is shown these.
     #[serde(with = "serde_bytes")]
     pub proof: Vec<u8>,
 }
@@ -135,7 +139,12 @@ impl Resumption {
     /// A message that is neither an objection nor a dismissal.
     #[must_use]
     pub fn of(offer: Option<Offer>, sync: Sync) -> Self {
-        Self { offer, sync, objection: None, dismissal: None }
+        Self {
+            offer,
+            sync,
+            objection: None,
+            dismissal: None,
+        }
     }
 }
 
@@ -150,7 +159,12 @@ impl Sync {
     /// An empty message.
     #[must_use]
     pub fn nothing() -> Self {
-        Self { heads: Vec::new(), have: Vec::new(), entries: Vec::new(), proof: Vec::new() }
+        Self {
+            heads: Vec::new(),
+            have: Vec::new(),
+            entries: Vec::new(),
+            proof: Vec::new(),
+        }
     }
 
     /// Whether it has no heads, acknowledgements or entries.
@@ -162,6 +176,8 @@ impl Sync {
     /// Whether it is within what a message may hold.
     #[must_use]
     pub(crate) fn is_within_limits(&self) -> bool {
-        self.heads.len() <= 16 && self.have.len() <= 16 && self.entries.len() <= ENTRIES_PER_SYNC_MAX
+        self.heads.len() <= 16
+            && self.have.len() <= 16
+            && self.entries.len() <= ENTRIES_PER_SYNC_MAX
     }
 }

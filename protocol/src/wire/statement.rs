@@ -1,4 +1,5 @@
-//! The statement after a restore, which lists all cases that its writer knows to be open (`docs/PROTOCOL.md` §7.2).
+//! The statement after a restore, which lists all cases that its writer knows to be open
+//! (`docs/PROTOCOL.md` §7.2).
 
 use std::collections::BTreeMap;
 
@@ -38,7 +39,8 @@ pub struct Open {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Stated {
     pub grant: GrantId,
-    /// Its selectors that are not taken back, each with the newest epoch of its key that the writer knows.
+    /// Its selectors that are not taken back, each with the newest epoch of its key that the writer
+    /// knows.
     pub live: Vec<(u16, u32)>,
 }
 
@@ -46,20 +48,37 @@ impl Resumed {
     /// Lists as many of these cases as fit in one entry.
     pub fn of(cases: impl IntoIterator<Item = Open>) -> Self {
         let mut room = Room::default();
-        Self { open: cases.into_iter().filter(|open| room.takes(open)).collect() }
+        Self {
+            open: cases.into_iter().filter(|open| room.takes(open)).collect(),
+        }
     }
 
     /// Lists exactly these grants, without checking the limits.
     #[must_use]
     pub fn of_grants(given: Vec<Stated>, held: Vec<Stated>) -> Self {
-        let open = |mine| move |one: Stated| Open { case: GRANT, id: *one.grant.as_bytes(), mine, state: one.live };
-        Self { open: given.into_iter().map(open(true)).chain(held.into_iter().map(open(false))).collect() }
+        let open = |mine| {
+            move |one: Stated| Open {
+                case: GRANT,
+                id: *one.grant.as_bytes(),
+                mine,
+                state: one.live,
+            }
+        };
+        Self {
+            open: given
+                .into_iter()
+                .map(open(true))
+                .chain(held.into_iter().map(open(false)))
+                .collect(),
+        }
     }
 
     /// What it says of one case.
     #[must_use]
     pub fn find(&self, case: u16, id: &[u8; 16], mine: bool) -> Option<&Open> {
-        self.open.iter().find(|open| (open.case, &open.id, open.mine) == (case, id, mine))
+        self.open
+            .iter()
+            .find(|open| (open.case, &open.id, open.mine) == (case, id, mine))
     }
 }
 
@@ -70,7 +89,8 @@ impl WithinLimits for Resumed {
     }
 }
 
-/// Counts cases and pairs by type and side, so that what one side began cannot crowd out what the other did.
+/// Counts cases and pairs by type and side, so that what one side began cannot crowd out what the
+/// other did.
 #[derive(Default)]
 struct Room {
     all: usize,
@@ -80,7 +100,8 @@ struct Room {
 impl Room {
     fn takes(&mut self, open: &Open) -> bool {
         let (cases, pairs) = self.used.entry((open.case, open.mine)).or_default();
-        let lends = || !open.state.is_empty() && open.state.iter().all(|(_, epoch)| *epoch <= EPOCH_MAX);
+        let lends =
+            || !open.state.is_empty() && open.state.iter().all(|(_, epoch)| *epoch <= EPOCH_MAX);
         let fits = (open.case != GRANT || lends())
             && open.state.len() <= SELECTORS_MAX
             && self.all < STATED_IN_ALL_MAX

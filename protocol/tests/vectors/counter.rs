@@ -1,4 +1,5 @@
-//! Vectors for counter codes: the text, the fetch of an invitation, and the answers that a scanner refuses.
+//! Vectors for counter codes: the text, the fetch of an invitation, and the answers that a scanner
+//! refuses.
 
 use allod_crypto::{Invitation, SigningIdentity, XWingSecret, pairing::CounterCode};
 use allod_protocol::{
@@ -14,32 +15,91 @@ use crate::{TestRng, bytes32, check, hex};
 
 #[test]
 fn a_counter_code_keeps_to_its_vector() {
-    let [key, other_key] = ["code key", "other key"].map(|name| SigningIdentity::from_bytes(&bytes32(name)));
-    let addresses = ["/dns/shop.example/udp/4001/quic-v1", "/ip4/192.0.2.7/tcp/4001"];
-    let code =
-        CounterCode::new(key.public(), addresses.into_iter().filter_map(dial_address).collect::<Vec<_>>()).unwrap();
+    let [key, other_key] =
+        ["code key", "other key"].map(|name| SigningIdentity::from_bytes(&bytes32(name)));
+    let addresses = [
+        "/dns/shop.example/udp/4001/quic-v1",
+        "/ip4/192.0.2.7/tcp/4001",
+    ];
+    let code = CounterCode::new(
+        key.public(),
+        addresses
+            .into_iter()
+            .filter_map(dial_address)
+            .collect::<Vec<_>>(),
+    )
+    .unwrap();
     let secret = |name| XWingSecret::from_bytes(&bytes32(name));
-    let (receiver, other_receiver) = (secret("receiver").public(), secret("other receiver").public());
-    let invitation =
-        Invitation::named(bytes32("bundle hash"), Vec::new(), 1_795_000_000, &mut TestRng::named("secret")).unwrap();
-    let fetch = Fetch { code: code.name(), receiver: &receiver };
-    let anothers = Fetch { code: code.name(), receiver: &other_receiver };
-    let issue = |fetch: &Fetch<'_>, key| fetch.issue(key, &invitation, &mut TestRng::seeded(7)).unwrap();
+    let (receiver, other_receiver) = (
+        secret("receiver").public(),
+        secret("other receiver").public(),
+    );
+    let invitation = Invitation::named(
+        bytes32("bundle hash"),
+        Vec::new(),
+        1_795_000_000,
+        &mut TestRng::named("secret"),
+    )
+    .unwrap();
+    let fetch = Fetch {
+        code: code.name(),
+        receiver: &receiver,
+    };
+    let anothers = Fetch {
+        code: code.name(),
+        receiver: &other_receiver,
+    };
+    let issue = |fetch: &Fetch<'_>, key| {
+        fetch
+            .issue(key, &invitation, &mut TestRng::seeded(7))
+            .unwrap()
+    };
 
     let answers = [
         ("issued", issue(&fetch, &key), "taken"),
         ("withdrawn", fetch.withdrawn(&key), "code-withdrawn"),
         ("no such code", PairAnswer::NoSuchCode, "code-unknown-there"),
         ("busy", PairAnswer::Busy, "code-busy"),
-        ("issued by another key", issue(&fetch, &other_key), "code-not-proved"),
-        ("issued to another receiver", issue(&anothers, &key), "code-not-proved"),
-        ("issued for another code", issue(&Fetch { code: [0; 16], receiver: &receiver }, &key), "code-not-proved"),
-        ("withdrawn by another key", fetch.withdrawn(&other_key), "code-not-proved"),
-        ("withdrawn for another receiver", anothers.withdrawn(&key), "code-not-proved"),
+        (
+            "issued by another key",
+            issue(&fetch, &other_key),
+            "code-not-proved",
+        ),
+        (
+            "issued to another receiver",
+            issue(&anothers, &key),
+            "code-not-proved",
+        ),
+        (
+            "issued for another code",
+            issue(
+                &Fetch {
+                    code: [0; 16],
+                    receiver: &receiver,
+                },
+                &key,
+            ),
+            "code-not-proved",
+        ),
+        (
+            "withdrawn by another key",
+            fetch.withdrawn(&other_key),
+            "code-not-proved",
+        ),
+        (
+            "withdrawn for another receiver",
+            anothers.withdrawn(&key),
+            "code-not-proved",
+        ),
     ];
     let answers = answers.map(|(name, answer, outcome)| {
-        let read = fetched(&code, secret("receiver"), &answer).map(|read| assert_eq!(read.hash(), invitation.hash()));
-        assert_eq!(read.map_or_else(|refusal| refusal.id(), |()| "taken"), outcome, "{name}");
+        let read = fetched(&code, secret("receiver"), &answer)
+            .map(|read| assert_eq!(read.hash(), invitation.hash()));
+        assert_eq!(
+            read.map_or_else(|refusal| refusal.id(), |()| "taken"),
+            outcome,
+            "{name}"
+        );
         json!({ "name": name, "frame": hex(&answer.encode()), "outcome": outcome })
     });
     let name = invitation.name().unwrap();

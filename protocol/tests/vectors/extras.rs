@@ -10,8 +10,9 @@ use allod_protocol::{
         path::{FieldName, Kind},
     },
     wire::extras::{
-        AcceptedTerms, Account, AskTerms, BoxList, Clause, DomainProof, DownloadedLines, Extra, Extras, NamedRecipient,
-        NamedRecipients, PassedTo, ReadReason, RestoreProof, Speaks, Spoken, UseNote, UseNotes,
+        AcceptedTerms, Account, AskTerms, BoxList, Clause, DomainProof, DownloadedLines, Extra,
+        Extras, NamedRecipient, NamedRecipients, PassedTo, ReadReason, RestoreProof, Speaks,
+        Spoken, UseNote, UseNotes,
     },
     wire::{
         extras::{CounterList, LiveKey, LiveProof, UndeliveredLoan, UndeliveredLoans},
@@ -31,8 +32,16 @@ use crate::{
 pub fn speaks() -> Speaks {
     Speaks {
         kinds: vec![
-            Spoken { kind: 5, version: 2, extras: vec![14, 300] },
-            Spoken { kind: 15, version: 1, extras: Vec::new() },
+            Spoken {
+                kind: 5,
+                version: 2,
+                extras: vec![14, 300],
+            },
+            Spoken {
+                kind: 15,
+                version: 1,
+                extras: Vec::new(),
+            },
         ],
     }
 }
@@ -46,9 +55,17 @@ fn outcome(kind: u16, bytes: &[u8]) -> &'static str {
 }
 
 fn on<T: Extra>(name: &str, extra: &T, expected: &str) -> Json {
-    let (_, body, _) = bodies().into_iter().find(|(other, ..)| *other == name).unwrap();
+    let (_, body, _) = bodies()
+        .into_iter()
+        .find(|(other, ..)| *other == name)
+        .unwrap();
     let bytes = Extras::of(Some(extra)).behind(body.encode());
-    assert_eq!(outcome(body.kind(), &bytes), expected, "extra {} on {name}", T::NUMBER);
+    assert_eq!(
+        outcome(body.kind(), &bytes),
+        expected,
+        "extra {} on {name}",
+        T::NUMBER
+    );
     json!({ "body": name, "kind": body.kind(), "number": T::NUMBER, "extra": shown(extra), "bytes": hex(&bytes),
         "outcome": expected })
 }
@@ -57,21 +74,68 @@ fn on<T: Extra>(name: &str, extra: &T, expected: &str) -> Json {
 fn extras_and_unreadable_bodies_keep_to_their_vectors() {
     let signer = SigningIdentity::from_bytes(&bytes32("domain key"));
     let (domain, key) = ("shop.example".to_owned(), signer.public().to_bytes());
-    let mut proof = DomainProof { domain, key, until: at(1_800_000_000_000), signature: Vec::new() };
-    proof.signature = signer.sign(DomainProof::SIGNED_AS, &proof.statement(&tag(), Role::Inviter)).to_vec();
-    let (restorer, log) = (SigningIdentity::from_bytes(&bytes32("restore key")), bytes16("restored log"));
-    let offer = Offer { log: LogId::from_bytes(log), chain: bytes32("restored chain") };
+    let mut proof = DomainProof {
+        domain,
+        key,
+        until: at(1_800_000_000_000),
+        signature: Vec::new(),
+    };
+    proof.signature = signer
+        .sign(
+            DomainProof::SIGNED_AS,
+            &proof.statement(&tag(), Role::Inviter),
+        )
+        .to_vec();
+    let (restorer, log) = (
+        SigningIdentity::from_bytes(&bytes32("restore key")),
+        bytes16("restored log"),
+    );
+    let offer = Offer {
+        log: LogId::from_bytes(log),
+        chain: bytes32("restored chain"),
+    };
     let restored = RestoreProof::new(&restorer, &tag(), Role::Inviter, &offer);
     let live = SigningIdentity::from_bytes(&bytes32("live key"));
     let readers_log = bytes16("reader's log");
-    let live_proof = LiveProof::new(&live, &tag(), Role::Inviter, [offer.log, LogId::from_bytes(readers_log)]);
-    let sweeps = |count| SpentSweeps(vec![Sweep { id: bytes16("sweep"), at: at(1_795_000_000_000) }; count]);
-    let undelivered = UndeliveredLoan { grant: bytes16("grant").into(), is_taken_back: true, is_kept: false };
-    let terms = |languages: [&str; 2]| {
-        let sentences = vec![(languages[0].into(), "Tell me.".into()), (languages[1].into(), "Prévenez-moi.".into())];
-        AskTerms { salt: bytes16("salt"), clauses: vec![Clause { machine: "obligation dpv:Notice".into(), sentences }] }
+    let live_proof = LiveProof::new(
+        &live,
+        &tag(),
+        Role::Inviter,
+        [offer.log, LogId::from_bytes(readers_log)],
+    );
+    let sweeps = |count| {
+        SpentSweeps(vec![
+            Sweep {
+                id: bytes16("sweep"),
+                at: at(1_795_000_000_000)
+            };
+            count
+        ])
     };
-    let notes = |reason: &str| UseNotes(vec![UseNote { reason: reason.into(), kept: true }]);
+    let undelivered = UndeliveredLoan {
+        grant: bytes16("grant").into(),
+        is_taken_back: true,
+        is_kept: false,
+    };
+    let terms = |languages: [&str; 2]| {
+        let sentences = vec![
+            (languages[0].into(), "Tell me.".into()),
+            (languages[1].into(), "Prévenez-moi.".into()),
+        ];
+        AskTerms {
+            salt: bytes16("salt"),
+            clauses: vec![Clause {
+                machine: "obligation dpv:Notice".into(),
+                sentences,
+            }],
+        }
+    };
+    let notes = |reason: &str| {
+        UseNotes(vec![UseNote {
+            reason: reason.into(),
+            kept: true,
+        }])
+    };
     let long = "x".repeat(129);
     let kept = Tally {
         kind: Kind::parse("order").unwrap(),
@@ -79,17 +143,43 @@ fn extras_and_unreadable_bodies_keep_to_their_vectors() {
         records: 2,
         fields: vec![FieldName::parse("total").unwrap()],
     };
-    let outcome_of =
-        |parts| Outcome { parts, done: Vec::new(), kept: vec![kept.clone()], until: Some(at(2_000_000_000_000)) };
+    let outcome_of = |parts| Outcome {
+        parts,
+        done: Vec::new(),
+        kept: vec![kept.clone()],
+        until: Some(at(2_000_000_000_000)),
+    };
     let covered = |ground: &str| {
-        let (kind, until, ground) = (kept.kind.clone(), Some(at(2_000_000_000_000)), ground.to_owned());
-        let keeps = SystemKeeps { kind: kind.clone(), records: 3, until, ground };
-        let crm = SystemOutcome { name: "crm".into(), given: Vec::new(), erased: vec![(kind, 1)], kept: vec![keeps] };
-        Covered { systems: vec![crm], given_back: vec![Tally { lent: true, ..kept.clone() }] }
+        let (kind, until, ground) = (
+            kept.kind.clone(),
+            Some(at(2_000_000_000_000)),
+            ground.to_owned(),
+        );
+        let keeps = SystemKeeps {
+            kind: kind.clone(),
+            records: 3,
+            until,
+            ground,
+        };
+        let crm = SystemOutcome {
+            name: "crm".into(),
+            given: Vec::new(),
+            erased: vec![(kind, 1)],
+            kept: vec![keeps],
+        };
+        Covered {
+            systems: vec![crm],
+            given_back: vec![Tally {
+                lent: true,
+                ..kept.clone()
+            }],
+        }
     };
     let boxes = |markets: &[&str]| {
-        let at =
-            |market: &&str| BoxAddress { market: MarketUrl::parse(market).unwrap(), name: BoxName(bytes16(market)) };
+        let at = |market: &&str| BoxAddress {
+            market: MarketUrl::parse(market).unwrap(),
+            name: BoxName(bytes16(market)),
+        };
         BoxList(markets.iter().map(at).collect())
     };
     let named = |all: &[(&str, &str, &[u16])]| {
@@ -109,9 +199,22 @@ fn extras_and_unreadable_bodies_keep_to_their_vectors() {
         on("RightAnswered", &covered(&"x".repeat(257)), "malformed"),
         on("Paired", &speaks(), "read"),
         on("Resumed", &speaks(), "read"),
-        on("Paired", &Speaks { kinds: speaks().kinds.into_iter().rev().collect() }, "malformed"),
+        on(
+            "Paired",
+            &Speaks {
+                kinds: speaks().kinds.into_iter().rev().collect(),
+            },
+            "malformed",
+        ),
         on("Profile", &proof, "read"),
-        on("Profile", &DomainProof { domain: "shop.example/x".into(), ..proof.clone() }, "malformed"),
+        on(
+            "Profile",
+            &DomainProof {
+                domain: "shop.example/x".into(),
+                ..proof.clone()
+            },
+            "malformed",
+        ),
         on("Profile", &AcceptedTerms(vec!["SD-BASE-DP".into()]), "read"),
         on("Profile", &AcceptedTerms(vec!["x".repeat(65)]), "malformed"),
         on("Profile", &Account("a…n@example.org".into()), "read"),
@@ -119,7 +222,11 @@ fn extras_and_unreadable_bodies_keep_to_their_vectors() {
         on("Paired", &boxes(&["a.example"]), "read"),
         on("Profile", &boxes(&["a.example", "b.example:8443"]), "read"),
         on("Profile", &boxes(&["b.example", "a.example"]), "malformed"),
-        on("Profile", &boxes(&["a", "b", "c", "d", "e", "f", "g"]), "malformed"),
+        on(
+            "Profile",
+            &boxes(&["a", "b", "c", "d", "e", "f", "g"]),
+            "malformed",
+        ),
         on("Profile", &boxes(&[]), "malformed"),
         on("Asked", &terms(["en", "fr"]), "read"),
         on("Asked", &terms(["fr", "en"]), "malformed"),
@@ -129,43 +236,129 @@ fn extras_and_unreadable_bodies_keep_to_their_vectors() {
         on("Used", &notes(&long), "malformed"),
         on("Used", &DownloadedLines(vec![0, 2]), "read"),
         on("Used", &DownloadedLines(vec![2, 2]), "malformed"),
-        on("Asked", &named(&[("DPD", "dpd.example", &[0, 1]), ("Poste", "poste.example", &[0])]), "read"),
-        on("Granted, follow", &named(&[("DPD", "dpd.example", &[0])]), "read"),
-        on("Granted, follow", &named(&[("DPD", "dpd.example", &[0]), ("DPD", "other.example", &[0])]), "malformed"),
-        on("Granted, follow", &named(&[("DPD\nselector x", "dpd.example", &[0])]), "malformed"),
-        on("Granted, follow", &named(&[("DPD", "dpd.example/x", &[0])]), "malformed"),
-        on("Granted, follow", &named(&[("DPD", "dpd.example", &[1, 1])]), "malformed"),
+        on(
+            "Asked",
+            &named(&[
+                ("DPD", "dpd.example", &[0, 1]),
+                ("Poste", "poste.example", &[0]),
+            ]),
+            "read",
+        ),
+        on(
+            "Granted, follow",
+            &named(&[("DPD", "dpd.example", &[0])]),
+            "read",
+        ),
+        on(
+            "Granted, follow",
+            &named(&[("DPD", "dpd.example", &[0]), ("DPD", "other.example", &[0])]),
+            "malformed",
+        ),
+        on(
+            "Granted, follow",
+            &named(&[("DPD\nselector x", "dpd.example", &[0])]),
+            "malformed",
+        ),
+        on(
+            "Granted, follow",
+            &named(&[("DPD", "dpd.example/x", &[0])]),
+            "malformed",
+        ),
+        on(
+            "Granted, follow",
+            &named(&[("DPD", "dpd.example", &[1, 1])]),
+            "malformed",
+        ),
         on("Granted, follow", &named(&[]), "malformed"),
         on("Used", &PassedTo("DPD".into()), "read"),
         on("Used", &PassedTo("x".repeat(65)), "malformed"),
         on("Resumed", &restored, "read"),
-        on("Resumed", &RestoreProof { signature: vec![7; 63], ..restored.clone() }, "malformed"),
+        on(
+            "Resumed",
+            &RestoreProof {
+                signature: vec![7; 63],
+                ..restored.clone()
+            },
+            "malformed",
+        ),
         on("Resumed", &boxes(&["a.example"]), "read"),
         on("Paired", &LiveKey(live.public().to_bytes()), "read"),
-        on("Profile", &CounterList(boxes(&["a.example", "b.example"]).0), "read"),
-        on("Profile", &CounterList(boxes(&["a", "b", "c", "d"]).0), "malformed"),
+        on(
+            "Profile",
+            &CounterList(boxes(&["a.example", "b.example"]).0),
+            "read",
+        ),
+        on(
+            "Profile",
+            &CounterList(boxes(&["a", "b", "c", "d"]).0),
+            "malformed",
+        ),
         on("Resumed", &live_proof, "read"),
         on("Resumed", &LiveProof(vec![7; 63]), "malformed"),
         on("Granted, follow", &sweeps(1), "read"),
         on("Resumed", &sweeps(9), "malformed"),
-        on("Device, state", &UndeliveredLoans(vec![undelivered]), "read"),
+        on(
+            "Device, state",
+            &UndeliveredLoans(vec![undelivered]),
+            "read",
+        ),
         on("Device, state", &UndeliveredLoans(Vec::new()), "malformed"),
     ];
-    let many = |count: u8| [1, 0].into_iter().chain((0..count).flat_map(|n| [101 + 2 * n, 0])).collect();
+    let many = |count: u8| {
+        [1, 0]
+            .into_iter()
+            .chain((0..count).flat_map(|n| [101 + 2 * n, 0]))
+            .collect()
+    };
     let cases: [(&str, u16, Vec<u8>, &str); 13] = [
         ("an unknown odd extra", 20, vec![1, 0, 99, 2, 7, 7], "read"),
-        ("an odd extra of another kind", 20, vec![1, 0, 3, 1, 7], "read"),
+        (
+            "an odd extra of another kind",
+            20,
+            vec![1, 0, 3, 1, 7],
+            "read",
+        ),
         ("32 extras", 20, many(32), "read"),
-        ("an unknown even extra", 20, vec![1, 0, 98, 2, 7, 7], "unreadable"),
+        (
+            "an unknown even extra",
+            20,
+            vec![1, 0, 98, 2, 7, 7],
+            "unreadable",
+        ),
         ("a newer version", 20, vec![2, 0, 7], "unreadable"),
-        ("an unknown kind of node", 2, vec![1, 0, 0, 77, 0, 0], "unreadable"),
-        ("an unknown code of a notice", 17, vec![1, 0, 77, 7], "unreadable"),
+        (
+            "an unknown kind of node",
+            2,
+            vec![1, 0, 0, 77, 0, 0],
+            "unreadable",
+        ),
+        (
+            "an unknown code of a notice",
+            17,
+            vec![1, 0, 77, 7],
+            "unreadable",
+        ),
         ("an unknown kind of entry", 4_242, vec![7], "unreadable"),
         ("33 extras", 20, many(33), "malformed"),
-        ("extras out of order", 20, vec![1, 0, 99, 0, 97, 0], "malformed"),
+        (
+            "extras out of order",
+            20,
+            vec![1, 0, 99, 0, 97, 0],
+            "malformed",
+        ),
         ("an extra twice", 20, vec![1, 0, 99, 0, 99, 0], "malformed"),
-        ("an even extra cut short", 20, vec![1, 0, 98, 2, 7], "malformed"),
-        ("an over-long number", 20, vec![1, 0, 251, 99, 0, 0], "malformed"),
+        (
+            "an even extra cut short",
+            20,
+            vec![1, 0, 98, 2, 7],
+            "malformed",
+        ),
+        (
+            "an over-long number",
+            20,
+            vec![1, 0, 251, 99, 0, 0],
+            "malformed",
+        ),
     ];
     let cases = cases.map(|(name, kind, bytes, expected)| {
         assert_eq!(outcome(kind, &bytes), expected, "{name}");

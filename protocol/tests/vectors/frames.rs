@@ -9,13 +9,24 @@ use serde_json::{Value, json};
 use crate::{bytes16, check, hex, shown};
 
 fn frame(part: Part, body: &[u8]) -> Frame {
-    let to = if part == Part::Open { LinkEnd::NONE } else { LinkEnd(bytes16("their end")) };
-    Frame { to, from: LinkEnd(bytes16("our end")), reply: BoxName(bytes16("our box")), part, body: body.to_vec() }
+    let to = if part == Part::Open {
+        LinkEnd::NONE
+    } else {
+        LinkEnd(bytes16("their end"))
+    };
+    Frame {
+        to,
+        from: LinkEnd(bytes16("our end")),
+        reply: BoxName(bytes16("our box")),
+        part,
+        body: body.to_vec(),
+    }
 }
 
 fn accepted(frame: &Frame) -> Value {
     assert_eq!(Frame::read(&frame.encode()).as_ref(), Ok(frame));
-    let head = json!({ "to": shown(&frame.to), "from": shown(&frame.from), "reply": shown(&frame.reply) });
+    let head =
+        json!({ "to": shown(&frame.to), "from": shown(&frame.from), "reply": shown(&frame.reply) });
     json!({ "head": head, "part": shown(&frame.part), "body": hex(&frame.body), "bytes": hex(&frame.encode()) })
 }
 
@@ -39,23 +50,67 @@ fn every_part_of_a_frame_has_one_encoding() {
         frame(Part::Answer(300), b"welcome"),
         frame(Part::Refuse(u64::MAX), b""),
         frame(Part::Close, b""),
-        Frame { from: LinkEnd::NONE, ..frame(Part::Close, b"") },
+        Frame {
+            from: LinkEnd::NONE,
+            ..frame(Part::Close, b"")
+        },
         frame(Part::Ping, b""),
         frame(Part::Pong, b""),
     ];
     let ping = frame(Part::Ping, b"");
     let head = ping.encode()[..50].to_vec();
     let broken = [
-        ("a newer version", [&[2, 0], &ping.encode()[2..]].concat(), 0),
+        (
+            "a newer version",
+            [&[2, 0], &ping.encode()[2..]].concat(),
+            0,
+        ),
         ("cut short", head.clone(), 0),
         ("an unknown part", [&head[..], &[9]].concat(), 0),
-        ("an over-long number", [&head[..], &[4, 251, 1, 0]].concat(), 0),
+        (
+            "an over-long number",
+            [&head[..], &[4, 251, 1, 0]].concat(),
+            0,
+        ),
         ("a ping with a body", ping.encode(), 1),
-        ("a pairing request over its cap", frame(Part::PairRequest(1), b"").encode(), PAIR_BODY_MAX_BYTES + 1),
-        ("an Open to an end", Frame { part: Part::Open, ..ping.clone() }.encode(), 0),
-        ("a ping to no end", Frame { to: LinkEnd::NONE, ..ping.clone() }.encode(), 0),
-        ("a ping from no end", Frame { from: LinkEnd::NONE, ..ping }.encode(), 0),
+        (
+            "a pairing request over its cap",
+            frame(Part::PairRequest(1), b"").encode(),
+            PAIR_BODY_MAX_BYTES + 1,
+        ),
+        (
+            "an Open to an end",
+            Frame {
+                part: Part::Open,
+                ..ping.clone()
+            }
+            .encode(),
+            0,
+        ),
+        (
+            "a ping to no end",
+            Frame {
+                to: LinkEnd::NONE,
+                ..ping.clone()
+            }
+            .encode(),
+            0,
+        ),
+        (
+            "a ping from no end",
+            Frame {
+                from: LinkEnd::NONE,
+                ..ping
+            }
+            .encode(),
+            0,
+        ),
     ];
-    let parts = json!({ "frames": frames.each_ref().map(accepted), "refused": broken.map(refused) });
-    check("frames.json", "The frames of a link through a market (section 28).", parts);
+    let parts =
+        json!({ "frames": frames.each_ref().map(accepted), "refused": broken.map(refused) });
+    check(
+        "frames.json",
+        "The frames of a link through a market (section 28).",
+        parts,
+    );
 }

@@ -19,8 +19,19 @@ const COUNT: usize = 4;
 const NOW: u64 = T0 + 10_000;
 
 fn layout(head: &Head) -> Vec<u8> {
-    let numbers = [head.at.as_millis().to_le_bytes(), head.until.as_millis().to_le_bytes()].concat();
-    [&[1, 0][..], head.log.as_bytes(), &head.sequence.to_le_bytes(), &head.hash, &numbers].concat()
+    let numbers = [
+        head.at.as_millis().to_le_bytes(),
+        head.until.as_millis().to_le_bytes(),
+    ]
+    .concat();
+    [
+        &[1, 0][..],
+        head.log.as_bytes(),
+        &head.sequence.to_le_bytes(),
+        &head.hash,
+        &numbers,
+    ]
+    .concat()
 }
 
 fn signed(head: Head) -> SignedHead {
@@ -38,35 +49,104 @@ fn cases(log: &Log) -> Vec<(&'static str, SignedHead, &'static str)> {
     let at = |count, millis| head(log, count, millis);
     let level = at(COUNT, NOW);
     let with_signature = |signature: [u8; 64]| {
-        changed(level, |parts| parts["signature"] = serde_json::to_value(signature.as_slice()).unwrap())
+        changed(level, |parts| {
+            parts["signature"] = serde_json::to_value(signature.as_slice()).unwrap()
+        })
     };
     vec![
         ("level", signed(level), "level"),
-        ("level, 120 s ahead of our clock", signed(at(COUNT, NOW + 120_000)), "level"),
-        ("level, 120.001 s ahead of our clock", signed(at(COUNT, NOW + 120_001)), "from_the_future"),
-        ("level, as old as the one that is known", signed(at(COUNT, T0 + 5_000)), "old"),
-        ("level, older than the one that is known", signed(at(COUNT, T0 + 4_000)), "old"),
+        (
+            "level, 120 s ahead of our clock",
+            signed(at(COUNT, NOW + 120_000)),
+            "level",
+        ),
+        (
+            "level, 120.001 s ahead of our clock",
+            signed(at(COUNT, NOW + 120_001)),
+            "from_the_future",
+        ),
+        (
+            "level, as old as the one that is known",
+            signed(at(COUNT, T0 + 5_000)),
+            "old",
+        ),
+        (
+            "level, older than the one that is known",
+            signed(at(COUNT, T0 + 4_000)),
+            "old",
+        ),
         ("one entry ahead", signed(at(COUNT + 1, NOW)), "ahead"),
-        ("lower than the one that is known", signed(at(COUNT - 1, NOW)), "old"),
+        (
+            "lower than the one that is known",
+            signed(at(COUNT - 1, NOW)),
+            "old",
+        ),
         ("nothing at all", signed(at(0, NOW)), "old"),
-        ("lower, with another hash", signed(Head { hash: bytes32("other"), ..at(COUNT - 1, NOW) }), "fork"),
-        ("another hash", signed(Head { hash: bytes32("other"), ..level }), "fork"),
-        ("of the holder's log", signed(Head { log: Identity::of("holder").log, ..level }), "not_allowed"),
-        ("signed by the holder", level.sign(&Identity::of("holder").signing), "forged"),
+        (
+            "lower, with another hash",
+            signed(Head {
+                hash: bytes32("other"),
+                ..at(COUNT - 1, NOW)
+            }),
+            "fork",
+        ),
+        (
+            "another hash",
+            signed(Head {
+                hash: bytes32("other"),
+                ..level
+            }),
+            "fork",
+        ),
+        (
+            "of the holder's log",
+            signed(Head {
+                log: Identity::of("holder").log,
+                ..level
+            }),
+            "not_allowed",
+        ),
+        (
+            "signed by the holder",
+            level.sign(&Identity::of("holder").signing),
+            "forged",
+        ),
         (
             "signed as an entry",
-            with_signature(Identity::of("lender").signing.sign(ENTRY_DOMAIN, &layout(&level))),
+            with_signature(
+                Identity::of("lender")
+                    .signing
+                    .sign(ENTRY_DOMAIN, &layout(&level)),
+            ),
             "forged",
         ),
-        ("signature changed", changed(level, |parts| parts["signature"][7] = 0.into()), "forged"),
+        (
+            "signature changed",
+            changed(level, |parts| parts["signature"][7] = 0.into()),
+            "forged",
+        ),
         (
             "signature a byte short",
-            changed(level, |parts| drop(parts["signature"].as_array_mut().unwrap().pop())),
+            changed(level, |parts| {
+                drop(parts["signature"].as_array_mut().unwrap().pop())
+            }),
             "forged",
         ),
-        ("until changed", changed(level, |parts| parts["head"]["until"] = (NOW + 1).into()), "forged"),
-        ("at changed", changed(level, |parts| parts["head"]["at"] = (NOW - 1).into()), "forged"),
-        ("sequence changed", changed(level, |parts| parts["head"]["sequence"] = 5.into()), "forged"),
+        (
+            "until changed",
+            changed(level, |parts| parts["head"]["until"] = (NOW + 1).into()),
+            "forged",
+        ),
+        (
+            "at changed",
+            changed(level, |parts| parts["head"]["at"] = (NOW - 1).into()),
+            "forged",
+        ),
+        (
+            "sequence changed",
+            changed(level, |parts| parts["head"]["sequence"] = 5.into()),
+            "forged",
+        ),
     ]
 }
 
@@ -78,7 +158,9 @@ fn heads_keep_to_their_vectors_and_a_lease_ends_when_it_ends() {
         let mut home = log.received(COUNT);
         take_head(&mut home, &log, COUNT, T0 + 5_000);
         let relationship = home.relationship();
-        let became = match home.step(NOW, &mut Stuck(STUCK), |tx| log::receive_head(tx, &relationship, &head)) {
+        let became = match home.step(NOW, &mut Stuck(STUCK), |tx| {
+            log::receive_head(tx, &relationship, &head)
+        }) {
             Ok(HeadReceived::Level) => "level",
             Ok(HeadReceived::Old | HeadReceived::Lower) => "old",
             Ok(HeadReceived::FromTheFuture) => "from_the_future",
@@ -87,7 +169,8 @@ fn heads_keep_to_their_vectors_and_a_lease_ends_when_it_ends() {
             Err(stop) => stopped(stop),
         };
         assert_eq!(became, outcome, "{name}");
-        shown_cases.push(json!({ "name": name, "now": NOW, "head": shown(&head), "outcome": outcome }));
+        shown_cases
+            .push(json!({ "name": name, "now": NOW, "head": shown(&head), "outcome": outcome }));
     }
 
     let mut reads = Vec::new();
@@ -95,14 +178,54 @@ fn heads_keep_to_their_vectors_and_a_lease_ends_when_it_ends() {
     let moments = [
         ("no head yet", None, NOW, "lease_over"),
         ("at once", Some(T0 + 5_000), T0 + 5_000, "read"),
-        ("our clock is behind the head", Some(NOW + 60_000), NOW, "read"),
-        ("our clock is 120 s behind the beginning", Some(T0), T0 - 120_000, "read"),
-        ("at the end of the lease", Some(T0 + 5_000), T0 + 5_000 + lease, "read"),
-        ("a moment later", Some(T0 + 5_000), T0 + 5_001 + lease, "lease_over"),
-        ("under a newer head", Some(T0 + 2 * day), T0 + 2 * day + lease, "read"),
-        ("a moment before the grant's end", Some(NOT_AFTER - day), NOT_AFTER - 1, "read"),
-        ("at the grant's end", Some(NOT_AFTER - day), NOT_AFTER, "expired"),
-        ("our clock is before the end, the head is not", Some(NOT_AFTER + 1), NOT_AFTER - day, "expired"),
+        (
+            "our clock is behind the head",
+            Some(NOW + 60_000),
+            NOW,
+            "read",
+        ),
+        (
+            "our clock is 120 s behind the beginning",
+            Some(T0),
+            T0 - 120_000,
+            "read",
+        ),
+        (
+            "at the end of the lease",
+            Some(T0 + 5_000),
+            T0 + 5_000 + lease,
+            "read",
+        ),
+        (
+            "a moment later",
+            Some(T0 + 5_000),
+            T0 + 5_001 + lease,
+            "lease_over",
+        ),
+        (
+            "under a newer head",
+            Some(T0 + 2 * day),
+            T0 + 2 * day + lease,
+            "read",
+        ),
+        (
+            "a moment before the grant's end",
+            Some(NOT_AFTER - day),
+            NOT_AFTER - 1,
+            "read",
+        ),
+        (
+            "at the grant's end",
+            Some(NOT_AFTER - day),
+            NOT_AFTER,
+            "expired",
+        ),
+        (
+            "our clock is before the end, the head is not",
+            Some(NOT_AFTER + 1),
+            NOT_AFTER - day,
+            "expired",
+        ),
     ];
     for (name, at, now, outcome) in moments {
         let mut home = log.received(COUNT);
@@ -122,7 +245,10 @@ fn heads_keep_to_their_vectors_and_a_lease_ends_when_it_ends() {
     // One more entry, and a head over it from a clock that was set back meanwhile.
     let mut home = log.received(COUNT);
     take_head(&mut home, &log, COUNT, T0 + 5_000);
-    let (relationship, longer) = (home.relationship(), signed(head(&log, COUNT + 1, T0 + 4_000)));
+    let (relationship, longer) = (
+        home.relationship(),
+        signed(head(&log, COUNT + 1, T0 + 4_000)),
+    );
     let became = home.step(NOW, &mut Stuck(STUCK), |tx| {
         log::receive(tx, &relationship, &log.entries[COUNT])?;
         log::receive_head(tx, &relationship, &longer)

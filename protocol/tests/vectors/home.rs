@@ -3,7 +3,8 @@
 //! Their keys and ids are derived from fixed names.
 
 use allod_crypto::{
-    AgreementIdentity, KeySchedule, Protection, RelationshipSecret, SigningIdentity, Vault, pairing::BundleSecrets,
+    AgreementIdentity, KeySchedule, Protection, RelationshipSecret, SigningIdentity, Vault,
+    pairing::BundleSecrets,
 };
 use allod_protocol::{
     model::{
@@ -29,8 +30,13 @@ pub const STUCK: u8 = 0x5a;
 
 /// All keys of the relationship: those that `crypto/vectors/chain.json` shows after a rekey.
 pub fn schedule() -> KeySchedule {
-    RelationshipSecret::next(&key("rekey"), key("for inviter"), key("for scanner"), b"all that both sides said")
-        .schedule()
+    RelationshipSecret::next(
+        &key("rekey"),
+        key("for inviter"),
+        key("for scanner"),
+        b"all that both sides said",
+    )
+    .schedule()
 }
 
 pub fn tag() -> [u8; 32] {
@@ -95,7 +101,11 @@ impl Home {
         let (mine, theirs) = (Identity::of(my_name), Identity::of(their_name));
         let mut rng = Stuck(STUCK);
         let (vault, _) = Vault::create(Protection::None, &mut rng);
-        let mut home = Self { memory: Memory::default(), vault, id: RelationshipId::from_bytes([STUCK; 16]) };
+        let mut home = Self {
+            memory: Memory::default(),
+            vault,
+            id: RelationshipId::from_bytes([STUCK; 16]),
+        };
         let new = NewRelationship {
             side,
             petname: their_name.to_owned(),
@@ -133,7 +143,10 @@ impl Home {
         rng: &mut dyn CryptoRng,
         act: impl FnOnce(&mut Tx<'_>) -> Result<T, StepError>,
     ) -> Result<T, StepError> {
-        let now = Now { wall: Timestamp::from_millis(wall), running: std::time::Duration::from_secs(1) };
+        let now = Now {
+            wall: Timestamp::from_millis(wall),
+            running: std::time::Duration::from_secs(1),
+        };
         let mut tx = Tx::new(&self.memory, &self.vault, rng, now);
         let done = act(&mut tx)?;
         let (batch, _) = tx.finish();
@@ -143,12 +156,16 @@ impl Home {
 
     pub fn relationship(&mut self) -> Relationship {
         let id = self.id;
-        self.step(T0, &mut Stuck(STUCK), |tx| Ok(Relationship::load(tx, id)?)).unwrap()
+        self.step(T0, &mut Stuck(STUCK), |tx| Ok(Relationship::load(tx, id)?))
+            .unwrap()
     }
 }
 
 /// Bundle secrets as `crypto/vectors/pairing.json` has them: the inviter's, then the scanner's.
 pub fn bundle_secrets() -> (BundleSecrets, BundleSecrets) {
     let mut rng = crate::TestRng::seeded(1);
-    (BundleSecrets::generate(&mut rng), BundleSecrets::generate(&mut rng))
+    (
+        BundleSecrets::generate(&mut rng),
+        BundleSecrets::generate(&mut rng),
+    )
 }

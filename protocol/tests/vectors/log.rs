@@ -1,4 +1,5 @@
-//! Vectors for one log from `Paired` until after `Closed`, received entry by entry, and for entries that must fail.
+//! Vectors for one log from `Paired` until after `Closed`, received entry by entry, and for entries
+//! that must fail.
 
 use allod_crypto::{ChainValue, Domain, Padding, SecretKey, SigningIdentity, seal, sha256};
 use allod_protocol::{
@@ -24,8 +25,9 @@ use allod_protocol::{
     },
     wire::{
         body::{
-            Acknowledged, CellContent, CellPlace, CellRef, Cells, CellsPayload, Closed, Granted, KeysChanged,
-            KeysPayload, Paired, Revoked, Served, ServedOutcome, ServedPayload, WireBody, entry_aad,
+            Acknowledged, CellContent, CellPlace, CellRef, Cells, CellsPayload, Closed, Granted,
+            KeysChanged, KeysPayload, Paired, Revoked, Served, ServedOutcome, ServedPayload,
+            WireBody, entry_aad,
         },
         header::{ENTRY_DOMAIN, Head, Header, WireEntry},
     },
@@ -86,7 +88,13 @@ impl Cell {
 
     pub fn amount(number: u8, version: u64, digits: &str) -> Self {
         let value = Value::Scalar(Scalar::Decimal(Decimal::parse(digits).unwrap()));
-        Self { selector: AMOUNT, record: Some(record(number)), key: "amount key 0", value, ..Self::city(version, "") }
+        Self {
+            selector: AMOUNT,
+            record: Some(record(number)),
+            key: "amount key 0",
+            value,
+            ..Self::city(version, "")
+        }
     }
 
     pub fn aad(&self) -> Vec<u8> {
@@ -105,7 +113,11 @@ impl Cell {
     }
 
     pub fn content(&self) -> Vec<u8> {
-        CellContent { at_s: T0 / 1_000 + self.version, value: self.value.clone() }.encode()
+        CellContent {
+            at_s: T0 / 1_000 + self.version,
+            value: self.value.clone(),
+        }
+        .encode()
     }
 
     pub fn sealed(&self, name: &str) -> Vec<u8> {
@@ -114,11 +126,24 @@ impl Cell {
 
     pub fn sealed_as(&self, name: &str, content: &[u8], padding: Padding) -> Vec<u8> {
         let key = record_key(&crate::key(self.key), self.record);
-        seal(&key, Domain::Cell, &self.aad(), content, padding, &mut TestRng::named(name))
+        seal(
+            &key,
+            Domain::Cell,
+            &self.aad(),
+            content,
+            padding,
+            &mut TestRng::named(name),
+        )
     }
 
     pub fn reference(&self, place: u16) -> CellRef {
-        CellRef { selector: place, record: self.record, epoch: self.epoch, version: self.version, gone: false }
+        CellRef {
+            selector: place,
+            record: self.record,
+            epoch: self.epoch,
+            version: self.version,
+            gone: false,
+        }
     }
 
     pub fn shown(&self) -> Json {
@@ -140,22 +165,42 @@ struct Said {
 }
 
 fn said(name: &'static str, body: Body) -> Said {
-    Said { name, body, payload: None, cells: Vec::new() }
+    Said {
+        name,
+        body,
+        payload: None,
+        cells: Vec::new(),
+    }
 }
 
 fn said_cells(name: &'static str, cells: Vec<(u16, Cell)>) -> Said {
-    let sealed = cells.iter().enumerate().map(|(n, (_, cell))| cell.sealed(&format!("{name} {n}")).into()).collect();
-    let refs = cells.iter().map(|(place, cell)| cell.reference(*place)).collect();
+    let sealed = cells
+        .iter()
+        .enumerate()
+        .map(|(n, (_, cell))| cell.sealed(&format!("{name} {n}")).into())
+        .collect();
+    let refs = cells
+        .iter()
+        .map(|(place, cell)| cell.reference(*place))
+        .collect();
     Said {
         name,
-        body: Body::Cells(Cells { grant: grant(), cells: refs }),
+        body: Body::Cells(Cells {
+            grant: grant(),
+            cells: refs,
+        }),
         payload: Some(CellsPayload { cells: sealed }.encode()),
         cells: cells.into_iter().map(|(_, cell)| cell).collect(),
     }
 }
 
 pub fn keys(names: &[&str]) -> Option<Vec<u8>> {
-    Some(KeysPayload { keys: names.iter().map(|name| bytes32(name)).collect() }.encode())
+    Some(
+        KeysPayload {
+            keys: names.iter().map(|name| bytes32(name)).collect(),
+        }
+        .encode(),
+    )
 }
 
 pub fn granted(id: GrantId, selectors: &[&str], mode: Mode) -> Granted {
@@ -194,34 +239,81 @@ fn served_cell() -> Cell {
 
 fn story() -> Vec<Said> {
     let served = served_cell();
-    let later_city = Cell { epoch: 1, key: "city key 1", ..Cell::city(5, "Nice") };
+    let later_city = Cell {
+        epoch: 1,
+        key: "city key 1",
+        ..Cell::city(5, "Nice")
+    };
     vec![
-        said("confirmed", Body::Paired(Paired { profile: profile("Alice", &[]) })),
+        said(
+            "confirmed",
+            Body::Paired(Paired {
+                profile: profile("Alice", &[]),
+            }),
+        ),
         Said {
             payload: keys(&["city key 0", "amount key 0"]),
-            ..said("lent", Body::Granted(granted(grant(), &[CITY, AMOUNT], Mode::Follow)))
+            ..said(
+                "lent",
+                Body::Granted(granted(grant(), &[CITY, AMOUNT], Mode::Follow)),
+            )
         },
         said_cells(
             "first cells",
-            vec![(0, Cell::city(1, "Paris")), (1, Cell::amount(1, 2, "9.99")), (1, Cell::amount(2, 1, "-120"))],
+            vec![
+                (0, Cell::city(1, "Paris")),
+                (1, Cell::amount(1, 2, "9.99")),
+                (1, Cell::amount(2, 1, "-120")),
+            ],
         ),
         said_cells("a newer city", vec![(0, Cell::city(3, "Lyon"))]),
         said(
             "the city is removed",
             Body::Cells(Cells {
                 grant: grant(),
-                cells: vec![CellRef { gone: true, ..Cell::city(3, "").reference(0) }],
+                cells: vec![CellRef {
+                    gone: true,
+                    ..Cell::city(3, "").reference(0)
+                }],
             }),
         ),
         Said {
             payload: keys(&["city key 1"]),
-            ..said("a fresh key", Body::Keys(KeysChanged { grant: grant(), keys: vec![(0, 1)] }))
+            ..said(
+                "a fresh key",
+                Body::Keys(KeysChanged {
+                    grant: grant(),
+                    keys: vec![(0, 1)],
+                }),
+            )
         },
-        said_cells("a city under it", vec![(0, later_city), (1, Cell::amount(1, 7, "10"))]),
-        said("something of a newer version", Body::Unknown { kind: 4_242, bytes: b"whatever it says".to_vec() }),
-        said("lent for live reads", Body::Granted(granted(reference_grant(), &["contact/me/email"], Mode::Reference))),
+        said_cells(
+            "a city under it",
+            vec![(0, later_city), (1, Cell::amount(1, 7, "10"))],
+        ),
+        said(
+            "something of a newer version",
+            Body::Unknown {
+                kind: 4_242,
+                bytes: b"whatever it says".to_vec(),
+            },
+        ),
+        said(
+            "lent for live reads",
+            Body::Granted(granted(
+                reference_grant(),
+                &["contact/me/email"],
+                Mode::Reference,
+            )),
+        ),
         Said {
-            payload: Some(ServedPayload { key: bytes32("one-time key"), cell: served.sealed("served cell") }.encode()),
+            payload: Some(
+                ServedPayload {
+                    key: bytes32("one-time key"),
+                    cell: served.sealed("served cell"),
+                }
+                .encode(),
+            ),
             cells: vec![served.clone()],
             ..said(
                 "a live read answered",
@@ -230,20 +322,32 @@ fn story() -> Vec<Said> {
                     selector: 0,
                     record: None,
                     nonce: bytes16("nonce"),
-                    outcome: ServedOutcome::Value { version: served.version },
+                    outcome: ServedOutcome::Value {
+                        version: served.version,
+                    },
                 }),
             )
         },
-        said("taken back", Body::Revoked(Revoked { grant: grant(), selectors: vec![0, 1] })),
+        said(
+            "taken back",
+            Body::Revoked(Revoked {
+                grant: grant(),
+                selectors: vec![0, 1],
+            }),
+        ),
         said("over", Body::Closed(Closed {})),
         Said {
             payload: keys(&["too late"]),
-            ..said("lent after the end", Body::Granted(granted(other_grant(), &[CITY], Mode::Follow)))
+            ..said(
+                "lent after the end",
+                Body::Granted(granted(other_grant(), &[CITY], Mode::Follow)),
+            )
         },
     ]
 }
 
-/// An entry being built, with everything that is hashed, sealed and signed. A test can corrupt each part.
+/// An entry being built, with everything that is hashed, sealed and signed. A test can corrupt each
+/// part.
 #[derive(Clone)]
 pub struct Making {
     pub name: String,
@@ -266,9 +370,14 @@ pub struct Making {
 impl Making {
     pub fn keys(&self) -> ([u8; 32], SecretKey, SecretKey) {
         let (log, sequence) = self.keys_of;
-        let (next, body, payload) = ChainValue::from_bytes(self.chain).step(log.as_bytes(), sequence);
+        let (next, body, payload) =
+            ChainValue::from_bytes(self.chain).step(log.as_bytes(), sequence);
         let next = *next.to_bytes();
-        if self.keys_swapped { (next, payload, body) } else { (next, body, payload) }
+        if self.keys_swapped {
+            (next, payload, body)
+        } else {
+            (next, body, payload)
+        }
     }
 
     pub fn entry(&self) -> WireEntry {
@@ -277,11 +386,23 @@ impl Making {
         let aad = |kind| entry_aad(kind, tag, self.log, *sequence, previous);
         let rng = |part: &str| TestRng::named(&format!("{} {part}", self.name));
         let [body_kind, payload_kind] = self.kinds;
-        let body = seal(&body_key, self.domains[0], &aad(body_kind), &self.plain, self.padding, &mut rng("body"));
+        let body = seal(
+            &body_key,
+            self.domains[0],
+            &aad(body_kind),
+            &self.plain,
+            self.padding,
+            &mut rng("body"),
+        );
         let payload = match &self.payload {
-            Some(plain) => {
-                seal(&payload_key, self.domains[1], &aad(payload_kind), plain, self.padding, &mut rng("payload"))
-            }
+            Some(plain) => seal(
+                &payload_key,
+                self.domains[1],
+                &aad(payload_kind),
+                plain,
+                self.padding,
+                &mut rng("payload"),
+            ),
             None => Vec::new(),
         };
         let header = Header {
@@ -294,8 +415,15 @@ impl Making {
             payload_bytes: u32::try_from(payload.len()).unwrap(),
         };
         let header = header.to_bytes().to_vec();
-        let signature = SigningIdentity::from_bytes(&self.signer).sign(self.domain, &header).to_vec();
-        WireEntry { header, signature, body, payload }
+        let signature = SigningIdentity::from_bytes(&self.signer)
+            .sign(self.domain, &header)
+            .to_vec();
+        WireEntry {
+            header,
+            signature,
+            body,
+            payload,
+        }
     }
 }
 
@@ -309,7 +437,11 @@ pub struct Log {
 impl Log {
     pub fn made() -> Self {
         let lender = Identity::of("lender");
-        let mut log = Self { said: story(), making: Vec::new(), entries: Vec::new() };
+        let mut log = Self {
+            said: story(),
+            making: Vec::new(),
+            entries: Vec::new(),
+        };
         let (mut chain, mut previous) = (*schedule().chain_inviter.to_bytes(), [0; 32]);
         for (sequence, said) in (1..).zip(log.said.clone()) {
             let making = Making {
@@ -356,7 +488,13 @@ impl Log {
     }
 
     /// The entry that follows `count` entries, with another body and payload.
-    pub fn saying(&self, count: usize, name: &str, body: &Body, payload: Option<Vec<u8>>) -> WireEntry {
+    pub fn saying(
+        &self,
+        count: usize,
+        name: &str,
+        body: &Body,
+        payload: Option<Vec<u8>>,
+    ) -> WireEntry {
         self.instead(count, name, |making| {
             making.plain = wire(body, T0 + making.sequence * 1_000).encode();
             making.payload = payload;
@@ -365,28 +503,55 @@ impl Log {
 }
 
 pub fn wire(body: &Body, millis: u64) -> WireBody {
-    let acknowledged = Acknowledged { log: Identity::of("holder").log, sequence: 0, hash: [0; 32] };
-    WireBody { kind: body.kind(), at: at(millis), acknowledged, bytes: body.encode() }
+    let acknowledged = Acknowledged {
+        log: Identity::of("holder").log,
+        sequence: 0,
+        hash: [0; 32],
+    };
+    WireBody {
+        kind: body.kind(),
+        at: at(millis),
+        acknowledged,
+        bytes: body.encode(),
+    }
 }
 
 pub fn hash_of(entry: &WireEntry) -> [u8; 32] {
-    Header::from_bytes(entry.header.as_slice().try_into().unwrap()).unwrap().hash()
+    Header::from_bytes(entry.header.as_slice().try_into().unwrap())
+        .unwrap()
+        .hash()
 }
 
-/// Receives and applies an entry as a session does. Returns the verdict's name, and the value of a live read.
-pub fn take(home: &mut Home, now: u64, entry: &WireEntry) -> Result<(&'static str, Option<String>), StepError> {
+/// Receives and applies an entry as a session does. Returns the verdict's name, and the value of a
+/// live read.
+pub fn take(
+    home: &mut Home,
+    now: u64,
+    entry: &WireEntry,
+) -> Result<(&'static str, Option<String>), StepError> {
     let mut relationship = home.relationship();
-    home.step(now, &mut Stuck(STUCK), |tx| match log::receive(tx, &relationship, entry)? {
-        Received::Known => Ok(("known", None)),
-        Received::TooEarly => Ok(("too_early", None)),
-        Received::Fork => Ok(("fork", None)),
-        Received::New(verified) => {
-            let verdict = admission::admit(tx, &mut relationship, *verified)?;
-            let live = match tx.take_notes().pop() {
-                Some(Note::Served { value: Some(view), .. }) => Some((*view)?.value.to_string()),
-                _ => None,
-            };
-            Ok((if verdict == Verdict::Applied { "taken" } else { "kept" }, live))
+    home.step(now, &mut Stuck(STUCK), |tx| {
+        match log::receive(tx, &relationship, entry)? {
+            Received::Known => Ok(("known", None)),
+            Received::TooEarly => Ok(("too_early", None)),
+            Received::Fork => Ok(("fork", None)),
+            Received::New(verified) => {
+                let verdict = admission::admit(tx, &mut relationship, *verified)?;
+                let live = match tx.take_notes().pop() {
+                    Some(Note::Served {
+                        value: Some(view), ..
+                    }) => Some((*view)?.value.to_string()),
+                    _ => None,
+                };
+                Ok((
+                    if verdict == Verdict::Applied {
+                        "taken"
+                    } else {
+                        "kept"
+                    },
+                    live,
+                ))
+            }
         }
     })
 }
@@ -395,7 +560,9 @@ pub fn take(home: &mut Home, now: u64, entry: &WireEntry) -> Result<(&'static st
 pub fn read(home: &mut Home, now: u64, path: &str) -> Result<String, StepError> {
     let relationship = home.relationship();
     let path = path.parse().unwrap();
-    let outcome = home.step(now, &mut Stuck(STUCK), |tx| reading::read(tx, &relationship, &path, None, None))?;
+    let outcome = home.step(now, &mut Stuck(STUCK), |tx| {
+        reading::read(tx, &relationship, &path, None, None)
+    })?;
     match outcome {
         ReadOutcome::Value { view, .. } => Ok(view.value.to_string()),
         ReadOutcome::Live { .. } => panic!("{path} is copied"),
@@ -407,13 +574,22 @@ pub fn head(log: &Log, count: usize, millis: u64) -> Head {
     let hash = log.entries[..count].last().map_or([0; 32], hash_of);
     let sequence = u64::try_from(count).unwrap();
     let log = Identity::of("lender").log;
-    Head { log, sequence, hash, at: at(millis), until: Timestamp::from_millis(millis + 7_776_000_000) }
+    Head {
+        log,
+        sequence,
+        hash,
+        at: at(millis),
+        until: Timestamp::from_millis(millis + 7_776_000_000),
+    }
 }
 
 pub fn take_head(home: &mut Home, log: &Log, count: usize, millis: u64) {
     let relationship = home.relationship();
     let signed = head(log, count, millis).sign(&Identity::of("lender").signing);
-    home.step(millis, &mut Stuck(STUCK), |tx| log::receive_head(tx, &relationship, &signed)).unwrap();
+    home.step(millis, &mut Stuck(STUCK), |tx| {
+        log::receive_head(tx, &relationship, &signed)
+    })
+    .unwrap();
 }
 
 fn reads(home: &mut Home, log: &Log, count: usize) -> Json {
@@ -452,7 +628,10 @@ fn a_log_is_received_entry_by_entry_and_what_is_broken_is_not() {
     assert_eq!(entries[10]["reads"][CITY], Json::Null);
 
     let mut cases = Vec::new();
-    for (name, count, now, entry, outcome) in crate::broken::broken(&log).into_iter().chain(crate::broken::odd(&log)) {
+    for (name, count, now, entry, outcome) in crate::broken::broken(&log)
+        .into_iter()
+        .chain(crate::broken::odd(&log))
+    {
         let mut home = log.received(count);
         let became = match take(&mut home, now, &entry) {
             Ok((word, _)) => word,
@@ -463,9 +642,15 @@ fn a_log_is_received_entry_by_entry_and_what_is_broken_is_not() {
         let mut case = json!({ "name": name, "after": count, "now": now, "entry": shown(&entry), "outcome": outcome });
         if became == "taken" {
             // A head over what was received here, which is not the published log.
-            let mut with = Log { said: Vec::new(), making: Vec::new(), entries: log.entries[..count].to_vec() };
+            let mut with = Log {
+                said: Vec::new(),
+                making: Vec::new(),
+                entries: log.entries[..count].to_vec(),
+            };
             with.entries.push(entry);
-            case.as_object_mut().unwrap().insert("reads".into(), reads(&mut home, &with, count_now));
+            case.as_object_mut()
+                .unwrap()
+                .insert("reads".into(), reads(&mut home, &with, count_now));
         }
         cases.push(case);
     }

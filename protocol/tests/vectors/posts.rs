@@ -32,9 +32,15 @@ pub fn area(text: &str) -> Area {
 }
 
 pub fn offer() -> Offer {
-    let night = Hours::Between { from_minute: 22 * 60, to_minute: 6 * 60 };
+    let night = Hours::Between {
+        from_minute: 22 * 60,
+        to_minute: 6 * 60,
+    };
     let rates = [(night, Rate::EVERY_DAY), (Hours::Meter, 0x60)];
-    let (min, answer) = (Some(Decimal::new(2_000, 0)), "answer/energy/yearly".to_owned());
+    let (min, answer) = (
+        Some(Decimal::new(2_000, 0)),
+        "answer/energy/yearly".to_owned(),
+    );
     Offer {
         name: "Night".into(),
         category: Category::Energy,
@@ -47,10 +53,24 @@ pub fn offer() -> Offer {
             monthly: Decimal::new(155, 1),
             kwh: Some(Decimal::new(27, 2)),
             zone: "Europe/Paris".into(),
-            rates: rates.map(|(hours, days)| Rate { hours, days, kwh: Decimal::new(12, 2) }).into(),
+            rates: rates
+                .map(|(hours, days)| Rate {
+                    hours,
+                    days,
+                    kwh: Decimal::new(12, 2),
+                })
+                .into(),
         },
-        requires: vec![Criterion { answer, min, max: None, is: None }],
-        facts: vec![("binding_months".into(), Scalar::Integer(12)), ("green".into(), Scalar::Boolean(true))],
+        requires: vec![Criterion {
+            answer,
+            min,
+            max: None,
+            is: None,
+        }],
+        facts: vec![
+            ("binding_months".into(), Scalar::Integer(12)),
+            ("green".into(), Scalar::Boolean(true)),
+        ],
         asks: vec!["contact/me/name".parse().unwrap()],
         purpose: purpose("CustomerCare"),
         keeps_s: 31_536_000,
@@ -65,26 +85,54 @@ fn receiver(name: &str) -> XWingSecret {
 fn inbox(name: &str, markets: &[&str]) -> Inbox {
     let address = |url: &&str| {
         let market = MarketUrl::parse(url).unwrap();
-        BoxAddress { name: BoxSecret::at(&key(name), &market).name(), market }
+        BoxAddress {
+            name: BoxSecret::at(&key(name), &market).name(),
+            market,
+        }
     };
-    Inbox { receiver: receiver(name).public().to_vec(), boxes: markets.iter().map(address).collect() }
+    Inbox {
+        receiver: receiver(name).public().to_vec(),
+        boxes: markets.iter().map(address).collect(),
+    }
 }
 
 fn wish() -> Wish {
-    let tells =
-        vec![(ComputedAnswer::Over18, Scalar::Boolean(true)), (ComputedAnswer::EnergyYearly, Scalar::Integer(3_000))];
-    let need = Need { category: Category::Energy, area: area("FR-69"), last_day: 20_790, tells, says: "green".into() };
-    Wish { need, inbox: inbox("person", &[MARKET]) }
+    let tells = vec![
+        (ComputedAnswer::Over18, Scalar::Boolean(true)),
+        (ComputedAnswer::EnergyYearly, Scalar::Integer(3_000)),
+    ];
+    let need = Need {
+        category: Category::Energy,
+        area: area("FR-69"),
+        last_day: 20_790,
+        tells,
+        says: "green".into(),
+    };
+    Wish {
+        need,
+        inbox: inbox("person", &[MARKET]),
+    }
 }
 
 fn seller(domain: &str, signed_as: &'static str, parts: &impl Serialize) -> Seller {
     let key = SigningIdentity::from_bytes(&bytes32("domain"));
-    let signature = key.sign(signed_as, &Seller::statement(domain, parts)).into();
-    Seller { domain: domain.into(), key: key.public().to_bytes(), signature }
+    let signature = key
+        .sign(signed_as, &Seller::statement(domain, parts))
+        .into();
+    Seller {
+        domain: domain.into(),
+        key: key.public().to_bytes(),
+        signature,
+    }
 }
 
 fn signed_by(domain: &str, offer: Offer, inbox: Inbox, wish: Option<Hash>) -> SignedOffer {
-    SignedOffer { seller: seller(domain, SignedOffer::SIGNED_AS, &(&offer, &inbox, &wish)), offer, inbox, wish }
+    SignedOffer {
+        seller: seller(domain, SignedOffer::SIGNED_AS, &(&offer, &inbox, &wish)),
+        offer,
+        inbox,
+        wish,
+    }
 }
 
 fn signed(offer: Offer, wish: Option<Hash>) -> SignedOffer {
@@ -92,19 +140,48 @@ fn signed(offer: Offer, wish: Option<Hash>) -> SignedOffer {
 }
 
 fn quote(domain: &str, inside: &SignedOffer, to: &Wish) -> Quote {
-    let (wish, envelope) = (wish().hash(), Quote::seal(inside, to, &mut TestRng::seeded(7)).unwrap());
-    Quote { seller: seller(domain, Quote::SIGNED_AS, &(&wish, &envelope)), wish, envelope }
+    let (wish, envelope) = (
+        wish().hash(),
+        Quote::seal(inside, to, &mut TestRng::seeded(7)).unwrap(),
+    );
+    Quote {
+        seller: seller(domain, Quote::SIGNED_AS, &(&wish, &envelope)),
+        wish,
+        envelope,
+    }
 }
 
 fn withdrawal(countries: Vec<Area>, signed_as: &'static str) -> Vec<u8> {
-    let Offer { name, category, issued: at, until, .. } = offer();
+    let Offer {
+        name,
+        category,
+        issued: at,
+        until,
+        ..
+    } = offer();
     let seller = seller(DOMAIN, signed_as, &(&name, category, &countries, at, until));
-    Post::Withdrawal(Withdrawal { name, category, countries, at, until, seller }).encode()
+    Post::Withdrawal(Withdrawal {
+        name,
+        category,
+        countries,
+        at,
+        until,
+        seller,
+    })
+    .encode()
 }
 
 fn choice(to: &str) -> Vec<u8> {
-    let choice = Choice { offer: signed(offer(), None).hash(), invitation: vec![5; 90] };
-    Post::Choice(choice.seal(&inbox(to, &[MARKET]), &mut TestRng::seeded(8)).unwrap()).encode()
+    let choice = Choice {
+        offer: signed(offer(), None).hash(),
+        invitation: vec![5; 90],
+    };
+    Post::Choice(
+        choice
+            .seal(&inbox(to, &[MARKET]), &mut TestRng::seeded(8))
+            .unwrap(),
+    )
+    .encode()
 }
 
 fn changed<T>(mut value: T, change: impl FnOnce(&mut T)) -> T {
@@ -116,7 +193,9 @@ fn changed<T>(mut value: T, change: impl FnOnce(&mut T)) -> T {
 fn outcome(bytes: &[u8]) -> &'static str {
     match Post::read(bytes) {
         Ok(Post::Quote(quote)) if quote.open(receiver("person")).is_none() => "does_not_open",
-        Ok(Post::Choice(envelope)) if Choice::open(&envelope, receiver("shop")).is_none() => "does_not_open",
+        Ok(Post::Choice(envelope)) if Choice::open(&envelope, receiver("shop")).is_none() => {
+            "does_not_open"
+        }
         Ok(_) => "taken",
         Err(DecodeError::Newer(_)) => "newer",
         Err(_) => "malformed",
@@ -127,51 +206,165 @@ fn broken() -> Vec<(&'static str, Vec<u8>)> {
     let wish_with = |change: fn(&mut Wish)| Post::Wish(changed(wish(), change)).encode();
     let posted = |signed: SignedOffer| Post::Offer(Box::new(signed)).encode();
     let offer_with = |change: fn(&mut Offer)| posted(signed(changed(offer(), change), None));
-    let (good_wish, good_quote) = (wish_with(|_| ()), quote(DOMAIN, &signed(offer(), Some(wish().hash())), &wish()));
+    let (good_wish, good_quote) = (
+        wish_with(|_| ()),
+        quote(DOMAIN, &signed(offer(), Some(wish().hash())), &wish()),
+    );
     vec![
-        ("version 0", changed(good_wish.clone(), |bytes| bytes[0] = 0)),
+        (
+            "version 0",
+            changed(good_wish.clone(), |bytes| bytes[0] = 0),
+        ),
         ("an unknown head", vec![1, 0, 99]),
         ("a wish that is one byte short", good_wish[..2_047].to_vec()),
-        ("a wish with a mark in its padding", changed(good_wish, |bytes| bytes[2_047] = 1)),
-        ("a wish that tells the income", wish_with(|wish| wish.need.tells[1].0 = ComputedAnswer::IncomeMonthly)),
-        ("a wish with answers out of order", wish_with(|wish| wish.need.tells.reverse())),
-        ("a wish with a sentence of 401 bytes", wish_with(|wish| wish.need.says = "x".repeat(401))),
-        ("a wish with a line break", wish_with(|wish| wish.need.says = "a\nb".into())),
-        ("a wish without a box", wish_with(|wish| wish.inbox.boxes.clear())),
-        ("a wish with two boxes at one market", wish_with(|wish| wish.inbox = inbox("person", &[MARKET, MARKET]))),
-        ("a wish without a key", wish_with(|wish| wish.inbox.receiver.clear())),
-        ("an offer with a byte behind it", changed(offer_with(|_| ()), |bytes| bytes.push(0))),
-        ("an offer that was changed", posted(changed(signed(offer(), None), |signed| signed.offer.keeps_s += 1))),
-        ("an offer with another's box", posted(changed(signed(offer(), None), |signed| signed.inbox = wish().inbox))),
-        ("an offer of an IP address", posted(signed_by("192.0.2.7", offer(), inbox("shop", &[MARKET]), None))),
-        ("a quote's offer on a board", posted(signed(offer(), Some(wish().hash())))),
-        ("an offer for nowhere", offer_with(|offer| offer.areas.clear())),
-        ("an offer with a negative price", offer_with(|offer| offer.price.once = Decimal::new(-1, 0))),
-        ("an offer for 367 days", offer_with(|offer| offer.until = at(1_795_000_000_000 + 367 * 86_400_000))),
-        ("an offer with rates and no zone", offer_with(|offer| offer.price.zone.clear())),
-        ("an offer that asks twice", offer_with(|offer| offer.asks.push(offer.asks[0].clone()))),
-        ("a withdrawal from no board", withdrawal(Vec::new(), Withdrawal::SIGNED_AS)),
-        ("a withdrawal that is signed as an offer", withdrawal(vec![area("FR")], SignedOffer::SIGNED_AS)),
-        ("a quote that was moved to another wish", Post::Quote(Quote { wish: [0; 32], ..good_quote }).encode()),
+        (
+            "a wish with a mark in its padding",
+            changed(good_wish, |bytes| bytes[2_047] = 1),
+        ),
+        (
+            "a wish that tells the income",
+            wish_with(|wish| wish.need.tells[1].0 = ComputedAnswer::IncomeMonthly),
+        ),
+        (
+            "a wish with answers out of order",
+            wish_with(|wish| wish.need.tells.reverse()),
+        ),
+        (
+            "a wish with a sentence of 401 bytes",
+            wish_with(|wish| wish.need.says = "x".repeat(401)),
+        ),
+        (
+            "a wish with a line break",
+            wish_with(|wish| wish.need.says = "a\nb".into()),
+        ),
+        (
+            "a wish without a box",
+            wish_with(|wish| wish.inbox.boxes.clear()),
+        ),
+        (
+            "a wish with two boxes at one market",
+            wish_with(|wish| wish.inbox = inbox("person", &[MARKET, MARKET])),
+        ),
+        (
+            "a wish without a key",
+            wish_with(|wish| wish.inbox.receiver.clear()),
+        ),
+        (
+            "an offer with a byte behind it",
+            changed(offer_with(|_| ()), |bytes| bytes.push(0)),
+        ),
+        (
+            "an offer that was changed",
+            posted(changed(signed(offer(), None), |signed| {
+                signed.offer.keeps_s += 1
+            })),
+        ),
+        (
+            "an offer with another's box",
+            posted(changed(signed(offer(), None), |signed| {
+                signed.inbox = wish().inbox
+            })),
+        ),
+        (
+            "an offer of an IP address",
+            posted(signed_by(
+                "192.0.2.7",
+                offer(),
+                inbox("shop", &[MARKET]),
+                None,
+            )),
+        ),
+        (
+            "a quote's offer on a board",
+            posted(signed(offer(), Some(wish().hash()))),
+        ),
+        (
+            "an offer for nowhere",
+            offer_with(|offer| offer.areas.clear()),
+        ),
+        (
+            "an offer with a negative price",
+            offer_with(|offer| offer.price.once = Decimal::new(-1, 0)),
+        ),
+        (
+            "an offer for 367 days",
+            offer_with(|offer| offer.until = at(1_795_000_000_000 + 367 * 86_400_000)),
+        ),
+        (
+            "an offer with rates and no zone",
+            offer_with(|offer| offer.price.zone.clear()),
+        ),
+        (
+            "an offer that asks twice",
+            offer_with(|offer| offer.asks.push(offer.asks[0].clone())),
+        ),
+        (
+            "a withdrawal from no board",
+            withdrawal(Vec::new(), Withdrawal::SIGNED_AS),
+        ),
+        (
+            "a withdrawal that is signed as an offer",
+            withdrawal(vec![area("FR")], SignedOffer::SIGNED_AS),
+        ),
+        (
+            "a quote that was moved to another wish",
+            Post::Quote(Quote {
+                wish: [0; 32],
+                ..good_quote
+            })
+            .encode(),
+        ),
     ]
 }
 
 #[test]
 fn posts_keep_to_their_vectors() {
-    let (inside, good_wish) = (signed(offer(), Some(wish().hash())), Post::Wish(wish()).encode());
-    let sealed = |domain, inside: &SignedOffer| Post::Quote(quote(domain, inside, &wish())).encode();
+    let (inside, good_wish) = (
+        signed(offer(), Some(wish().hash())),
+        Post::Wish(wish()).encode(),
+    );
+    let sealed =
+        |domain, inside: &SignedOffer| Post::Quote(quote(domain, inside, &wish())).encode();
     let others = [
         ("a wish", good_wish.clone(), "taken"),
-        ("an offer", Post::Offer(Box::new(signed(offer(), None))).encode(), "taken"),
-        ("a withdrawal", withdrawal(vec![area("FR")], Withdrawal::SIGNED_AS), "taken"),
+        (
+            "an offer",
+            Post::Offer(Box::new(signed(offer(), None))).encode(),
+            "taken",
+        ),
+        (
+            "a withdrawal",
+            withdrawal(vec![area("FR")], Withdrawal::SIGNED_AS),
+            "taken",
+        ),
         ("a quote", sealed(DOMAIN, &inside), "taken"),
         ("a choice", choice("shop"), "taken"),
-        ("version 2", changed(good_wish, |bytes| bytes[0] = 2), "newer"),
-        ("a quote around another seller's offer", sealed("other.example", &inside), "does_not_open"),
-        ("a quote around a standing offer", sealed(DOMAIN, &signed(offer(), None)), "does_not_open"),
-        ("a choice for another seller", choice("person"), "does_not_open"),
+        (
+            "version 2",
+            changed(good_wish, |bytes| bytes[0] = 2),
+            "newer",
+        ),
+        (
+            "a quote around another seller's offer",
+            sealed("other.example", &inside),
+            "does_not_open",
+        ),
+        (
+            "a quote around a standing offer",
+            sealed(DOMAIN, &signed(offer(), None)),
+            "does_not_open",
+        ),
+        (
+            "a choice for another seller",
+            choice("person"),
+            "does_not_open",
+        ),
     ];
-    let all = others.into_iter().chain(broken().into_iter().map(|(name, bytes)| (name, bytes, "malformed")));
+    let all = others.into_iter().chain(
+        broken()
+            .into_iter()
+            .map(|(name, bytes)| (name, bytes, "malformed")),
+    );
     let cases = all.map(|(name, bytes, expected)| {
         assert_eq!(outcome(&bytes), expected, "{name}");
         let used = bytes.iter().rposition(|byte| *byte != 0).map_or(0, |last| last + 1);
@@ -191,25 +384,66 @@ fn posts_keep_to_their_vectors() {
 fn the_largest_wish_offer_quote_and_choice_fit_their_sizes() {
     let markets = ["a", "b", "c"].map(|letter| format!("https://{}", letter.repeat(92)));
     let far = |name| inbox(name, &markets.each_ref().map(String::as_str));
-    let answers = [ComputedAnswer::HomeArea, ComputedAnswer::NightShare, ComputedAnswer::SpendMonthly];
-    let tells = answers.map(|answer| (answer, Scalar::Text("x".repeat(12)))).into();
-    let need = Need { last_day: u16::MAX, tells, says: "x".repeat(400), ..wish().need };
-    let largest_wish = Wish { need, inbox: far("person") };
+    let answers = [
+        ComputedAnswer::HomeArea,
+        ComputedAnswer::NightShare,
+        ComputedAnswer::SpendMonthly,
+    ];
+    let tells = answers
+        .map(|answer| (answer, Scalar::Text("x".repeat(12))))
+        .into();
+    let need = Need {
+        last_day: u16::MAX,
+        tells,
+        says: "x".repeat(400),
+        ..wish().need
+    };
+    let largest_wish = Wish {
+        need,
+        inbox: far("person"),
+    };
     assert_eq!(outcome(&Post::Wish(largest_wish.clone()).encode()), "taken");
 
     let with_text = |bytes: usize| {
-        let fact = |(number, part): (usize, &[u8])| (format!("{number:02}"), Scalar::Text("x".repeat(part.len())));
-        Offer { facts: vec![0; bytes].chunks(128).enumerate().map(fact).collect(), ..offer() }
+        let fact = |(number, part): (usize, &[u8])| {
+            (format!("{number:02}"), Scalar::Text("x".repeat(part.len())))
+        };
+        Offer {
+            facts: vec![0; bytes].chunks(128).enumerate().map(fact).collect(),
+            ..offer()
+        }
     };
-    let largest = (0..OFFER_CONTENT_MAX_BYTES).rev().map(with_text).find(Offer::is_within_limits).unwrap();
-    assert!(allod_protocol::model::codec::Coded::encoded_bytes(&largest) > OFFER_CONTENT_MAX_BYTES - 8);
+    let largest = (0..OFFER_CONTENT_MAX_BYTES)
+        .rev()
+        .map(with_text)
+        .find(Offer::is_within_limits)
+        .unwrap();
+    assert!(
+        allod_protocol::model::codec::Coded::encoded_bytes(&largest) > OFFER_CONTENT_MAX_BYTES - 8
+    );
     let domain = [63, 63, 63, 61].map(|length| "d".repeat(length)).join(".");
-    let standing = Post::Offer(Box::new(signed_by(&domain, largest.clone(), far("shop"), None))).encode();
+    let standing = Post::Offer(Box::new(signed_by(
+        &domain,
+        largest.clone(),
+        far("shop"),
+        None,
+    )))
+    .encode();
     assert!(standing.len() <= OFFER_MAX_BYTES && outcome(&standing) == "taken");
     let inside = signed_by(&domain, largest, far("shop"), Some(wish().hash()));
-    assert_eq!(outcome(&Post::Quote(quote(&domain, &inside, &largest_wish)).encode()), "taken");
+    assert_eq!(
+        outcome(&Post::Quote(quote(&domain, &inside, &largest_wish)).encode()),
+        "taken"
+    );
 
-    let choice =
-        Choice { offer: [1; 32], invitation: vec![1; allod_crypto::limits::INVITATION_TEXT_MAX_BYTES * 5 / 8] };
-    assert_eq!(outcome(&Post::Choice(choice.seal(&far("shop"), &mut TestRng::seeded(1)).unwrap()).encode()), "taken");
+    let choice = Choice {
+        offer: [1; 32],
+        invitation: vec![1; allod_crypto::limits::INVITATION_TEXT_MAX_BYTES * 5 / 8],
+    };
+    assert_eq!(
+        outcome(
+            &Post::Choice(choice.seal(&far("shop"), &mut TestRng::seeded(1)).unwrap()).encode()
+        ),
+        "taken"
+    );
 }

@@ -27,21 +27,52 @@ use crate::{TestRng, bodies::at, bytes16, bytes32, check, hex, key, shown};
 /// Invitations and a code, each with the boxes that it names and those that a scanner uses.
 fn texts() -> Vec<Value> {
     let address = dial_address("/ip4/192.168.1.2/tcp/4001").unwrap();
-    let many = ["https://a.example", "https://a.example", "ftp://b.example", "https://c", "https://d", "https://e"];
+    let many = [
+        "https://a.example",
+        "https://a.example",
+        "ftp://b.example",
+        "https://c",
+        "https://d",
+        "https://e",
+    ];
     let cases: [(&str, bool, &[&str]); 4] = [
         ("an address and a box", true, &["https://market.example"]),
-        ("boxes alone", false, &["https://market.example", "https://other.example:8443"]),
-        ("a market twice, no market's address, and a fourth market", false, &many),
+        (
+            "boxes alone",
+            false,
+            &["https://market.example", "https://other.example:8443"],
+        ),
+        (
+            "a market twice, no market's address, and a fourth market",
+            false,
+            &many,
+        ),
         ("a code", true, &["https://market.example"]),
     ];
     let case = |(name, has_address, markets): (&str, bool, &[&str])| {
-        let named = |market: &&str| MarketBox { market: (*market).to_owned(), name: bytes16(market) };
+        let named = |market: &&str| MarketBox {
+            market: (*market).to_owned(),
+            name: bytes16(market),
+        };
         let boxes = markets.iter().map(named).collect();
-        let ways = Ways { addresses: Vec::from_iter(has_address.then(|| address.clone())), boxes };
+        let ways = Ways {
+            addresses: Vec::from_iter(has_address.then(|| address.clone())),
+            boxes,
+        };
         let text = if name == "a code" {
-            CounterCode::new(SigningIdentity::from_bytes(&bytes32("code key")).public(), ways).unwrap().to_text()
+            CounterCode::new(
+                SigningIdentity::from_bytes(&bytes32("code key")).public(),
+                ways,
+            )
+            .unwrap()
+            .to_text()
         } else {
-            let made = Invitation::named(bytes32("bundle hash"), ways, 1_795_000_000, &mut TestRng::named("secret"));
+            let made = Invitation::named(
+                bytes32("bundle hash"),
+                ways,
+                1_795_000_000,
+                &mut TestRng::named("secret"),
+            );
             made.unwrap().to_text().to_string()
         };
         let used = shown(&read_invitation(&text).unwrap().boxes(Platform::Computer));
@@ -52,29 +83,62 @@ fn texts() -> Vec<Value> {
 
 /// A recall with its receipt, and those that their readers drop.
 fn recalls() -> Value {
-    let [lender, other, live] =
-        ["signing", "other signing", "live"].map(|name| SigningIdentity::from_bytes(&bytes32(name)));
-    let binding = &RecallBinding { tag: bytes32("tag"), lender: Role::Inviter, restore_psk: key("restore psk") };
+    let [lender, other, live] = ["signing", "other signing", "live"]
+        .map(|name| SigningIdentity::from_bytes(&bytes32(name)));
+    let binding = &RecallBinding {
+        tag: bytes32("tag"),
+        lender: Role::Inviter,
+        restore_psk: key("restore psk"),
+    };
     let route = RouteId::from_bytes(bytes16("route"));
-    let sweep = Some(Sweep { id: bytes16("sweep"), at: at(1_795_000_000_000) });
+    let sweep = Some(Sweep {
+        id: bytes16("sweep"),
+        at: at(1_795_000_000_000),
+    });
     let loan = |name: &str, selectors: &[u16]| Recalled {
         at: at(1_795_000_000_000),
-        revoked: Revoked { grant: GrantId::from_bytes(bytes16(name)), selectors: selectors.to_vec() },
+        revoked: Revoked {
+            grant: GrantId::from_bytes(bytes16(name)),
+            selectors: selectors.to_vec(),
+        },
     };
-    let signed =
-        |loans, by: &SigningIdentity| Recall::new(loans, sweep, binding, |bytes| by.sign(Recall::SIGNED_AS, bytes));
+    let signed = |loans, by: &SigningIdentity| {
+        Recall::new(loans, sweep, binding, |bytes| {
+            by.sign(Recall::SIGNED_AS, bytes)
+        })
+    };
     let seal = |recall: &Recall| recall.seal(route, binding, &mut TestRng::named("recall"));
     let open = |bytes: &[u8]| Recall::open(bytes, binding, &lender.public());
 
     let recall = signed(vec![loan("one", &[0, 2]), loan("two", &[1])], &lender);
     assert_eq!(open(&seal(&recall)).as_ref(), Some(&recall));
-    let longest = seal(&signed((0..3_000).map(|number| loan(&number.to_string(), &[0])).collect(), &lender));
+    let longest = seal(&signed(
+        (0..3_000)
+            .map(|number| loan(&number.to_string(), &[0]))
+            .collect(),
+        &lender,
+    ));
     assert!(longest.len() + 64 <= KEPT_SMALL_BYTES && open(&longest).unwrap().loans.len() > 500);
     let refused = [
-        ("signed by somebody else", signed(recall.loans.clone(), &other)),
-        ("without a selector", signed(vec![loan("one", &[])], &lender)),
-        ("with one grant twice", signed(vec![loan("one", &[0]), loan("one", &[1])], &lender)),
-        ("with its sweep taken out", Recall { sweep: None, ..recall.clone() }),
+        (
+            "signed by somebody else",
+            signed(recall.loans.clone(), &other),
+        ),
+        (
+            "without a selector",
+            signed(vec![loan("one", &[])], &lender),
+        ),
+        (
+            "with one grant twice",
+            signed(vec![loan("one", &[0]), loan("one", &[1])], &lender),
+        ),
+        (
+            "with its sweep taken out",
+            Recall {
+                sweep: None,
+                ..recall.clone()
+            },
+        ),
     ];
     let refused = refused.map(|(name, recall)| {
         assert_eq!(open(&seal(&recall)), None, "{name}");
@@ -83,14 +147,24 @@ fn recalls() -> Value {
 
     let outcomes = vec![LoanOutcome::Purged, LoanOutcome::Ended];
     let seal_receipt = |receipt: &Receipt| receipt.seal(binding, &mut TestRng::named("receipt"));
-    let open_receipt = |receipt: &Receipt| Receipt::open(&seal_receipt(receipt), &recall, binding, &live.public());
+    let open_receipt =
+        |receipt: &Receipt| Receipt::open(&seal_receipt(receipt), &recall, binding, &live.public());
     let receipt = Receipt::new(outcomes.clone(), &recall, binding, &live);
     assert_eq!(open_receipt(&receipt).as_ref(), Some(&receipt));
     let another = signed(vec![loan("three", &[0]), loan("four", &[0])], &lender);
     let refused_receipts = [
-        ("signed with another key", Receipt::new(outcomes.clone(), &recall, binding, &other)),
-        ("of another recall", Receipt::new(outcomes, &another, binding, &live)),
-        ("with one outcome too few", Receipt::new(vec![LoanOutcome::Purged], &recall, binding, &live)),
+        (
+            "signed with another key",
+            Receipt::new(outcomes.clone(), &recall, binding, &other),
+        ),
+        (
+            "of another recall",
+            Receipt::new(outcomes, &another, binding, &live),
+        ),
+        (
+            "with one outcome too few",
+            Receipt::new(vec![LoanOutcome::Purged], &recall, binding, &live),
+        ),
     ];
     let refused_receipts = refused_receipts.map(|(name, receipt)| {
         assert_eq!(open_receipt(&receipt), None, "{name}");
@@ -107,25 +181,95 @@ fn recalls() -> Value {
 
 #[test]
 fn boxes_and_kept_messages_keep_to_their_vectors() {
-    let (seed, market) = (boxes::seed(&bytes32("signing")), MarketUrl::parse("market.example").unwrap());
+    let (seed, market) = (
+        boxes::seed(&bytes32("signing")),
+        MarketUrl::parse("market.example").unwrap(),
+    );
     let secret = BoxSecret::at(&seed, &market);
-    let [writers_log, readers_log] = ["writer's log", "reader's log"].map(|name| LogId::from_bytes(bytes16(name)));
-    let binding = Binding { tag: bytes32("tag"), writer: Role::Inviter, writers_log, readers_log };
-    let have = Acknowledged { log: readers_log, sequence: 7, hash: bytes32("newest") };
-    let with = |count| Kept { at: at(1_795_000_000_000), sync: Sync { have: vec![have; count], ..Sync::nothing() } };
+    let [writers_log, readers_log] =
+        ["writer's log", "reader's log"].map(|name| LogId::from_bytes(bytes16(name)));
+    let binding = Binding {
+        tag: bytes32("tag"),
+        writer: Role::Inviter,
+        writers_log,
+        readers_log,
+    };
+    let have = Acknowledged {
+        log: readers_log,
+        sequence: 7,
+        hash: bytes32("newest"),
+    };
+    let with = |count| Kept {
+        at: at(1_795_000_000_000),
+        sync: Sync {
+            have: vec![have; count],
+            ..Sync::nothing()
+        },
+    };
     let seal = |kept: &Kept, forward, binding| {
-        kept.seal(&key(forward), &binding, boxes::slot(&seed), &mut TestRng::named("kept"))
+        kept.seal(
+            &key(forward),
+            &binding,
+            boxes::slot(&seed),
+            &mut TestRng::named("kept"),
+        )
     };
     let post = seal(&with(1), "forward", binding);
     assert_eq!(Kept::open(&post, &key("forward"), &binding), Some(with(1)));
     let another = LogId::from_bytes(bytes16("another log"));
     let refused = [
-        ("under another key", seal(&with(1), "other forward", binding)),
-        ("of another relationship", seal(&with(1), "forward", Binding { tag: bytes32("other tag"), ..binding })),
-        ("in the other direction", seal(&with(1), "forward", Binding { writer: Role::Scanner, ..binding })),
-        ("from another log", seal(&with(1), "forward", Binding { writers_log: another, ..binding })),
-        ("for another log", seal(&with(1), "forward", Binding { readers_log: another, ..binding })),
-        ("with seventeen acknowledgements", seal(&with(17), "forward", binding)),
+        (
+            "under another key",
+            seal(&with(1), "other forward", binding),
+        ),
+        (
+            "of another relationship",
+            seal(
+                &with(1),
+                "forward",
+                Binding {
+                    tag: bytes32("other tag"),
+                    ..binding
+                },
+            ),
+        ),
+        (
+            "in the other direction",
+            seal(
+                &with(1),
+                "forward",
+                Binding {
+                    writer: Role::Scanner,
+                    ..binding
+                },
+            ),
+        ),
+        (
+            "from another log",
+            seal(
+                &with(1),
+                "forward",
+                Binding {
+                    writers_log: another,
+                    ..binding
+                },
+            ),
+        ),
+        (
+            "for another log",
+            seal(
+                &with(1),
+                "forward",
+                Binding {
+                    readers_log: another,
+                    ..binding
+                },
+            ),
+        ),
+        (
+            "with seventeen acknowledgements",
+            seal(&with(17), "forward", binding),
+        ),
     ];
     let refused = refused.map(|(name, post)| {
         assert_eq!(Kept::open(&post, &key("forward"), &binding), None, "{name}");

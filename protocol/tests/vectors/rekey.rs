@@ -12,7 +12,10 @@ use crate::{TestRng, bytes16, bytes32, check, hex, home::schedule, shown};
 
 /// The body of a step, which the code that reads bodies takes.
 fn body(step: RekeyStep) -> (Vec<u8>, Value) {
-    let rekey = Rekey { generation: 1, step };
+    let rekey = Rekey {
+        generation: 1,
+        step,
+    };
     let shown = shown(&rekey);
     let body = Body::Rekey(rekey);
     let bytes = body.encode();
@@ -22,32 +25,59 @@ fn body(step: RekeyStep) -> (Vec<u8>, Value) {
 
 /// The 64 bytes of an encapsulation.
 fn drawn(name: &str) -> Vec<u8> {
-    [bytes32(&format!("{name}, ML-KEM")), bytes32(&format!("{name}, X25519"))].concat()
+    [
+        bytes32(&format!("{name}, ML-KEM")),
+        bytes32(&format!("{name}, X25519")),
+    ]
+    .concat()
 }
 
 #[test]
 fn a_change_of_keys_keeps_to_its_vector() {
     let secret = |name: &str| XWingSecret::from_bytes(&bytes32(name));
-    let publics = [secret("inviter rekey").public(), secret("scanner rekey").public()];
+    let publics = [
+        secret("inviter rekey").public(),
+        secret("scanner rekey").public(),
+    ];
     let route = |name: &str| RouteId::from_bytes(bytes16(name));
     let (for_inviter, ss_inviter) =
         xwing::encapsulate(&publics[0], &mut TestRng::given(&drawn("for inviter"))).unwrap();
     let (for_scanner, ss_scanner) =
         xwing::encapsulate(&publics[1], &mut TestRng::given(&drawn("for scanner"))).unwrap();
-    assert_eq!(secret("inviter rekey").decapsulate(&for_inviter).unwrap().expose(), ss_inviter.expose());
-    assert_eq!(secret("scanner rekey").decapsulate(&for_scanner).unwrap().expose(), ss_scanner.expose());
+    assert_eq!(
+        secret("inviter rekey")
+            .decapsulate(&for_inviter)
+            .unwrap()
+            .expose(),
+        ss_inviter.expose()
+    );
+    assert_eq!(
+        secret("scanner rekey")
+            .decapsulate(&for_scanner)
+            .unwrap()
+            .expose(),
+        ss_scanner.expose()
+    );
 
     let steps = [
-        body(RekeyStep::Start { public: publics[0].to_vec(), route: route("inviter route 1") }),
+        body(RekeyStep::Start {
+            public: publics[0].to_vec(),
+            route: route("inviter route 1"),
+        }),
         body(RekeyStep::Reply {
             ciphertext: for_inviter.to_vec(),
             public: publics[1].to_vec(),
             route: route("scanner route 1"),
         }),
-        body(RekeyStep::Finish { ciphertext: for_scanner.to_vec() }),
+        body(RekeyStep::Finish {
+            ciphertext: for_scanner.to_vec(),
+        }),
         body(RekeyStep::Done),
     ];
-    let context: Vec<u8> = steps[..3].iter().flat_map(|(bytes, _)| bytes.clone()).collect();
+    let context: Vec<u8> = steps[..3]
+        .iter()
+        .flat_map(|(bytes, _)| bytes.clone())
+        .collect();
     let before = schedule().rekey_key;
     let parts = json!({
         "rekey_key": hex(before.expose()), "ss_inviter": hex(ss_inviter.expose()),
@@ -71,7 +101,9 @@ fn a_change_of_keys_keeps_to_its_vector() {
             "next_chain": hex(next.to_bytes().as_slice()),
             "body_key": hex(body_key.expose()), "payload_key": hex(payload_key.expose()) },
     });
-    made.as_object_mut().unwrap().extend(parts.as_object().unwrap().clone());
+    made.as_object_mut()
+        .unwrap()
+        .extend(parts.as_object().unwrap().clone());
     check(
         "rekey.json",
         "A change of keys to generation 1: what each side draws, the four bodies, and the keys after it. Steps are Start, Reply, Finish, Done.",

@@ -14,14 +14,41 @@ use crate::{Stuck, bodies::at, bytes16, bytes32, check, hex, home::tag, shown};
 #[test]
 fn requests_and_a_sealed_part_keep_to_their_vectors() {
     let (seed, request) = (bytes32("answer key"), bytes16("request").into());
-    let (secret, place) = (|| XWingSecret::from_bytes(&seed), Place { tag: &tag(), request, part: 1 });
-    let (path, pseudonym) = ("order/7/item".parse().unwrap(), Some(bytes16("pseudonym").into()));
-    let contents = Contents(vec![Item { path, pseudonym, value: Value::text("lamp") }]);
-    let sealed = contents.seal(&AnswerKey(secret().public().to_vec()), place, &mut Stuck(7)).unwrap();
-    assert_eq!(Contents::open(&sealed, secret(), place).as_ref(), Some(&contents));
-    for elsewhere in
-        [Place { part: 0, ..place }, Place { tag: &[0; 32], ..place }, Place { request: [0; 16].into(), ..place }]
-    {
+    let (secret, place) = (
+        || XWingSecret::from_bytes(&seed),
+        Place {
+            tag: &tag(),
+            request,
+            part: 1,
+        },
+    );
+    let (path, pseudonym) = (
+        "order/7/item".parse().unwrap(),
+        Some(bytes16("pseudonym").into()),
+    );
+    let contents = Contents(vec![Item {
+        path,
+        pseudonym,
+        value: Value::text("lamp"),
+    }]);
+    let sealed = contents
+        .seal(&AnswerKey(secret().public().to_vec()), place, &mut Stuck(7))
+        .unwrap();
+    assert_eq!(
+        Contents::open(&sealed, secret(), place).as_ref(),
+        Some(&contents)
+    );
+    for elsewhere in [
+        Place { part: 0, ..place },
+        Place {
+            tag: &[0; 32],
+            ..place
+        },
+        Place {
+            request: [0; 16].into(),
+            ..place
+        },
+    ] {
         assert_eq!(Contents::open(&sealed, secret(), elsewhere), None);
     }
     let bodies = Right::iter().map(|right| Requested {
@@ -40,8 +67,12 @@ fn requests_and_a_sealed_part_keep_to_their_vectors() {
         requests.push(json!({ "body": shown, "bytes": hex(&bytes) }));
         // Versions 1 and 2 change places.
         bytes[0] = 3 - bytes[0];
-        assert_eq!(Body::decode(body.kind(), &bytes), Err(DecodeError::Malformed));
-        refused.push(json!({ "right": shown["right"], "bytes": hex(&bytes), "refusal": "malformed" }));
+        assert_eq!(
+            Body::decode(body.kind(), &bytes),
+            Err(DecodeError::Malformed)
+        );
+        refused
+            .push(json!({ "right": shown["right"], "bytes": hex(&bytes), "refusal": "malformed" }));
     }
     let part = json!({
         "tag": hex(&tag()), "seed": hex(&seed), "request": hex(&bytes16("request")), "part": 1,

@@ -1,6 +1,7 @@
 //! Vectors for sessions: a hello each way, requests and answers, and what is refused.
 //!
-//! One side is always the engine's own code. The other is built here from the layouts of `docs/PROTOCOL.md`.
+//! One side is always the engine's own code. The other is built here from the layouts of
+//! `docs/PROTOCOL.md`.
 
 use allod_crypto::{MessageKind, Role, SecretKey, SessionInitiator, SessionKeys, session};
 use allod_protocol::{
@@ -15,7 +16,9 @@ use allod_protocol::{
     wire::{
         body::Acknowledged,
         header::WireEntry,
-        session::{Offer, RESTORE_GENERATION, Resumption, SessionAnswer, SessionId, SessionRequest, Sync},
+        session::{
+            Offer, RESTORE_GENERATION, Resumption, SessionAnswer, SessionId, SessionRequest, Sync,
+        },
     },
 };
 use serde_json::{Value, json};
@@ -62,12 +65,22 @@ impl Hello {
 
     fn start(&self) -> (SessionInitiator, Vec<u8>) {
         let mine = Identity::of(self.mine).agreement;
-        SessionInitiator::start(&mine, &self.theirs, &self.psk, &self.prologue, &mut TestRng::named("hello")).unwrap()
+        SessionInitiator::start(
+            &mine,
+            &self.theirs,
+            &self.psk,
+            &self.prologue,
+            &mut TestRng::named("hello"),
+        )
+        .unwrap()
     }
 }
 
 fn live() -> SessionRef {
-    SessionRef { id: session_id(), link: LINK }
+    SessionRef {
+        id: session_id(),
+        link: LINK,
+    }
 }
 
 fn session_id() -> SessionId {
@@ -81,7 +94,11 @@ fn asked(home: &mut Home, generation: u32, noise: &[u8]) -> (Sessions, Option<Ve
     let answer = home
         .step(NOW, &mut TestRng::named("welcome"), |tx| {
             let keys = restore::keys_to_answer(tx, &relationship, generation)?;
-            Ok(keys.and_then(|keys| sessions.answer_hello(tx, &relationship, live(), &keys, noise)))
+            Ok(
+                keys.and_then(|keys| {
+                    sessions.answer_hello(tx, &relationship, live(), &keys, noise)
+                }),
+            )
         })
         .unwrap();
     (sessions, answer)
@@ -91,12 +108,18 @@ fn asked(home: &mut Home, generation: u32, noise: &[u8]) -> (Sessions, Option<Ve
 fn session() -> (SessionKeys, Sessions) {
     let (initiator, noise) = Hello::good().start();
     let (sessions, answer) = asked(&mut Home::of(Side::Scanner), 0, &noise);
-    let Ok(SessionAnswer::Welcome { noise }) = SessionAnswer::decode(&answer.unwrap()) else { panic!("no welcome") };
+    let Ok(SessionAnswer::Welcome { noise }) = SessionAnswer::decode(&answer.unwrap()) else {
+        panic!("no welcome")
+    };
     (initiator.finish(&noise).unwrap().0, sessions)
 }
 
 fn sync(log: &Log, count: usize, entries: Vec<WireEntry>) -> Sync {
-    let have = Acknowledged { log: Identity::of("holder").log, sequence: 0, hash: [0; 32] };
+    let have = Acknowledged {
+        log: Identity::of("holder").log,
+        sequence: 0,
+        hash: [0; 32],
+    };
     Sync {
         heads: vec![head(log, count, NOW).sign(&Identity::of("lender").signing)],
         have: vec![have],
@@ -106,7 +129,12 @@ fn sync(log: &Log, count: usize, entries: Vec<WireEntry>) -> Sync {
 }
 
 fn sealed(keys: &SessionKeys, counter: u64, plain: &[u8], name: &str) -> Vec<u8> {
-    keys.seal_message(counter, MessageKind::Request, plain, &mut TestRng::named(name))
+    keys.seal_message(
+        counter,
+        MessageKind::Request,
+        plain,
+        &mut TestRng::named(name),
+    )
 }
 
 #[test]
@@ -125,13 +153,21 @@ fn sessions_keep_to_their_vectors() {
 
 fn lender_asks(log: &Log) -> Value {
     let (initiator, noise) = Hello::good().start();
-    let hello =
-        SessionRequest::Hello { route: Identity::of("holder").route, generation: 0, session: session_id(), noise };
-    let SessionRequest::Hello { noise, .. } = &hello else { panic!("a hello") };
+    let hello = SessionRequest::Hello {
+        route: Identity::of("holder").route,
+        generation: 0,
+        session: session_id(),
+        noise,
+    };
+    let SessionRequest::Hello { noise, .. } = &hello else {
+        panic!("a hello")
+    };
     let mut home = log.received(3);
     let (mut sessions, welcome) = asked(&mut home, 0, noise);
     let welcome = welcome.unwrap();
-    let Ok(SessionAnswer::Welcome { noise }) = SessionAnswer::decode(&welcome) else { panic!("no welcome") };
+    let Ok(SessionAnswer::Welcome { noise }) = SessionAnswer::decode(&welcome) else {
+        panic!("no welcome")
+    };
     let (keys, payload) = initiator.finish(&noise).unwrap();
     assert!(payload.is_empty());
 
@@ -141,20 +177,29 @@ fn lender_asks(log: &Log) -> Value {
         counter: 0,
         sealed: sealed(&keys, 0, &asks.encode(), "request"),
     };
-    let SessionRequest::Sealed { sealed, .. } = &request else { panic!("a request") };
+    let SessionRequest::Sealed { sealed, .. } = &request else {
+        panic!("a request")
+    };
     assert_eq!(sessions.open_request(live(), 0, sealed).unwrap().sync, asks);
 
     // What the holder answers: its own empty log, and how far it has the lender's.
     crate::log::take(&mut home, NOW, &log.entries[3]).unwrap();
     let answer = home
-        .step(NOW, &mut TestRng::named("answer"), |tx| Ok(sessions.message(tx, live(), Some(0), None)?))
+        .step(NOW, &mut TestRng::named("answer"), |tx| {
+            Ok(sessions.message(tx, live(), Some(0), None)?)
+        })
         .unwrap()
         .unwrap();
-    let Ok(SessionAnswer::Sealed { sealed }) = SessionAnswer::decode(&answer) else { panic!("no answer") };
+    let Ok(SessionAnswer::Sealed { sealed }) = SessionAnswer::decode(&answer) else {
+        panic!("no answer")
+    };
     let plain = keys.open_message(0, MessageKind::Answer, &sealed).unwrap();
     let said = Sync::decode(&plain).unwrap();
     assert_eq!(said.have[0].sequence, 4);
-    assert_eq!(said.proof, [log.entries[3].header.as_slice(), &log.entries[3].signature].concat());
+    assert_eq!(
+        said.proof,
+        [log.entries[3].header.as_slice(), &log.entries[3].signature].concat()
+    );
     json!({
         "prologue": hex(&Hello::good().prologue), "hello_dice": hex(&rng("hello")), "hello": hex(&hello.encode()),
         "welcome_dice": hex(&rng("welcome")), "welcome": hex(&welcome), "handshake_hash": hex(keys.hash()),
@@ -167,7 +212,8 @@ fn rng(name: &str) -> [u8; 32] {
     allod_crypto::sha256(&[b"vector dice ", name.as_bytes()])
 }
 
-/// A restored lender's hello under the restore keys, and a message that offers a new log without entries.
+/// A restored lender's hello under the restore keys, and a message that offers a new log without
+/// entries.
 fn lender_was_put_back() -> Value {
     let (lender, holder) = (Identity::of("lender"), Identity::of("holder"));
     let hello = Hello {
@@ -180,12 +226,21 @@ fn lender_was_put_back() -> Value {
     let (mut sessions, welcome) = asked(&mut Home::of(Side::Scanner), RESTORE_GENERATION, &noise);
     let (_, refused) = asked(&mut Home::of(Side::Scanner), 0, &noise);
     assert_eq!(refused, None, "under no other generation");
-    let hello =
-        SessionRequest::Hello { route: holder.route, generation: RESTORE_GENERATION, session: session_id(), noise };
+    let hello = SessionRequest::Hello {
+        route: holder.route,
+        generation: RESTORE_GENERATION,
+        session: session_id(),
+        noise,
+    };
     let welcome = welcome.unwrap();
-    let Ok(SessionAnswer::Welcome { noise }) = SessionAnswer::decode(&welcome) else { panic!("no welcome") };
+    let Ok(SessionAnswer::Welcome { noise }) = SessionAnswer::decode(&welcome) else {
+        panic!("no welcome")
+    };
     let (keys, _) = initiator.finish(&noise).unwrap();
-    let offer = Offer { log: LogId::from_bytes(bytes16("new log")), chain: bytes32("new chain") };
+    let offer = Offer {
+        log: LogId::from_bytes(bytes16("new log")),
+        chain: bytes32("new chain"),
+    };
     let says = Resumption::of(Some(offer), Sync::nothing());
     let sealed = sealed(&keys, 0, &says.encode(), "request");
     let heard = sessions.open_request(live(), 0, &sealed).unwrap();
@@ -193,7 +248,11 @@ fn lender_was_put_back() -> Value {
         heard.offer.as_ref().map(|offer| (offer.log, offer.chain)),
         says.offer.as_ref().map(|o| (o.log, o.chain))
     );
-    let request = SessionRequest::Sealed { session: session_id(), counter: 0, sealed };
+    let request = SessionRequest::Sealed {
+        session: session_id(),
+        counter: 0,
+        sealed,
+    };
     json!({
         "prologue": shown_prologue, "hello_dice": hex(&rng("hello")), "hello": hex(&hello.encode()),
         "welcome_dice": hex(&rng("welcome")), "welcome": hex(&welcome), "handshake_hash": hex(keys.hash()),
@@ -206,13 +265,25 @@ fn holder_asks() -> Value {
     let mut home = Home::of(Side::Scanner);
     let relationship = home.relationship();
     let mut sessions = Sessions::default();
-    let drawn = [rng("hello of the holder").as_slice(), &bytes16("session of the holder")].concat();
+    let drawn = [
+        rng("hello of the holder").as_slice(),
+        &bytes16("session of the holder"),
+    ]
+    .concat();
     let keys = relationship.speaking();
     let hello = home
-        .step(NOW, &mut TestRng::given(&drawn), |tx| Ok(sessions.hello(tx, &relationship, keys, LINK, OutboundId(9))))
+        .step(NOW, &mut TestRng::given(&drawn), |tx| {
+            Ok(sessions.hello(tx, &relationship, keys, LINK, OutboundId(9)))
+        })
         .unwrap()
         .unwrap();
-    let Ok(SessionRequest::Hello { noise, session, route, generation: 0 }) = SessionRequest::decode(&hello) else {
+    let Ok(SessionRequest::Hello {
+        noise,
+        session,
+        route,
+        generation: 0,
+    }) = SessionRequest::decode(&hello)
+    else {
         panic!("no hello")
     };
     assert_eq!(route, lender.route);
@@ -220,16 +291,42 @@ fn holder_asks() -> Value {
     let psk = schedule().session_psk;
     let theirs = holder.agreement.public();
     let mut drawn = TestRng::named("welcome of the lender");
-    let (noise, keys) = session::answer(&lender.agreement, &theirs, &psk, &prologue, &noise, &[], &mut drawn).unwrap();
+    let (noise, keys) = session::answer(
+        &lender.agreement,
+        &theirs,
+        &psk,
+        &prologue,
+        &noise,
+        &[],
+        &mut drawn,
+    )
+    .unwrap();
     let taken = sessions.take_hello(OutboundId(9)).unwrap();
-    assert_eq!(sessions.welcomed(taken, &noise, std::time::Duration::ZERO), Ok(SessionRef { id: session, link: LINK }));
+    assert_eq!(
+        sessions.welcomed(taken, &noise, std::time::Duration::ZERO),
+        Ok(SessionRef {
+            id: session,
+            link: LINK
+        })
+    );
     let request = home
         .step(NOW, &mut TestRng::named("request of the holder"), |tx| {
-            Ok(sessions.message(tx, SessionRef { id: session, link: LINK }, None, Some(OutboundId(10)))?)
+            Ok(sessions.message(
+                tx,
+                SessionRef {
+                    id: session,
+                    link: LINK,
+                },
+                None,
+                Some(OutboundId(10)),
+            )?)
         })
         .unwrap()
         .unwrap();
-    let Ok(SessionRequest::Sealed { counter: 0, sealed, .. }) = SessionRequest::decode(&request) else {
+    let Ok(SessionRequest::Sealed {
+        counter: 0, sealed, ..
+    }) = SessionRequest::decode(&request)
+    else {
         panic!("no request")
     };
     let said = Sync::decode(&keys.open_message(0, MessageKind::Request, &sealed).unwrap()).unwrap();
@@ -250,20 +347,55 @@ fn refused_hellos() -> Vec<Value> {
         change(&mut hello);
         hello.start().1
     };
-    let with_prologue = |prologue: Vec<u8>| Hello { prologue, ..Hello::good() }.start().1;
+    let with_prologue = |prologue: Vec<u8>| {
+        Hello {
+            prologue,
+            ..Hello::good()
+        }
+        .start()
+        .1
+    };
     let cases = [
         ("generation 1", 1, good.clone()),
-        ("generation 1 in the prologue alone", 0, with_prologue(prologue(&holder, &lender, Role::Inviter, 1))),
-        ("the other role", 0, with_prologue(prologue(&holder, &lender, Role::Scanner, 0))),
-        ("routes in each other's place", 0, with_prologue(prologue(&lender, &holder, Role::Inviter, 0))),
-        ("another protocol's name", 0, with_prologue([b"/allod/session/2", &Hello::good().prologue[16..]].concat())),
-        ("another psk", 0, with(|hello| hello.psk = crate::key("other psk"))),
+        (
+            "generation 1 in the prologue alone",
+            0,
+            with_prologue(prologue(&holder, &lender, Role::Inviter, 1)),
+        ),
+        (
+            "the other role",
+            0,
+            with_prologue(prologue(&holder, &lender, Role::Scanner, 0)),
+        ),
+        (
+            "routes in each other's place",
+            0,
+            with_prologue(prologue(&lender, &holder, Role::Inviter, 0)),
+        ),
+        (
+            "another protocol's name",
+            0,
+            with_prologue([b"/allod/session/2", &Hello::good().prologue[16..]].concat()),
+        ),
+        (
+            "another psk",
+            0,
+            with(|hello| hello.psk = crate::key("other psk")),
+        ),
         ("another static key", 0, with(|hello| hello.mine = "holder")),
-        ("for another static key", 0, with(|hello| hello.theirs = Identity::of("lender").agreement.public())),
+        (
+            "for another static key",
+            0,
+            with(|hello| hello.theirs = Identity::of("lender").agreement.public()),
+        ),
         ("changed", 0, flipped),
         ("a byte short", 0, good[..47].to_vec()),
         ("a byte long", 0, [good.as_slice(), &[0]].concat()),
-        ("an ephemeral key of zeros", 0, [&[0; 32], &good[32..]].concat()),
+        (
+            "an ephemeral key of zeros",
+            0,
+            [&[0; 32], &good[32..]].concat(),
+        ),
         ("nothing", 0, Vec::new()),
     ];
     let mut shown = Vec::new();
@@ -291,13 +423,19 @@ fn requests(log: &Log) -> Vec<Value> {
     let (keys, mut sessions) = session();
     let plain = sync(log, 0, Vec::new()).encode();
     let good = |counter: u64| sealed(&keys, counter, &plain, &format!("request {counter}"));
-    let says = |counter: u64, plain: &[u8]| sealed(&keys, counter, plain, &format!("request {counter}"));
+    let says =
+        |counter: u64, plain: &[u8]| sealed(&keys, counter, plain, &format!("request {counter}"));
     let changed = |counter: u64| {
         let mut sealed = good(counter);
         *sealed.last_mut().unwrap() ^= 1;
         sealed
     };
-    let as_answer = keys.seal_message(9, MessageKind::Answer, &plain, &mut TestRng::named("request 9"));
+    let as_answer = keys.seal_message(
+        9,
+        MessageKind::Answer,
+        &plain,
+        &mut TestRng::named("request 9"),
+    );
     let mut long = plain.clone();
     assert_eq!(long[2], 1);
     long.splice(2..3, [251, 1, 0]);
@@ -307,7 +445,13 @@ fn requests(log: &Log) -> Vec<Value> {
         Sync {
             heads: vec![one.heads[0].clone(); heads],
             have: vec![one.have[0]; have],
-            entries: vec![WireEntry { body: Vec::new(), ..entry.clone() }; entries],
+            entries: vec![
+                WireEntry {
+                    body: Vec::new(),
+                    ..entry.clone()
+                };
+                entries
+            ],
             proof: Vec::new(),
         }
         .encode()
@@ -324,20 +468,90 @@ fn requests(log: &Log) -> Vec<Value> {
         ("1,023 behind the newest", 3_977, good(3_977), "taken"),
         ("1,024 behind the newest", 3_976, good(3_976), "forged"),
         ("the last counter", u64::MAX, good(u64::MAX), "forged"),
-        ("an integer that is too long", 10_000, says(10_000, &long), "malformed"),
-        ("a byte after the end", 10_001, says(10_001, &[plain.as_slice(), &[0]].concat()), "malformed"),
-        ("version 2", 10_002, says(10_002, &[&[2], &plain[1..]].concat()), "malformed"),
-        ("no heads, no acknowledgement, no entries", 10_003, says(10_003, &with(0, 0, 0)), "taken"),
-        ("17 heads", 10_004, says(10_004, &with(17, 0, 0)), "malformed"),
-        ("17 acknowledgements", 10_005, says(10_005, &with(0, 17, 0)), "malformed"),
-        ("257 entries", 10_006, says(10_006, &with(0, 0, 257)), "malformed"),
-        ("objection 0", 10_007, says(10_007, b"allod/objection/1\x00"), "taken"),
-        ("objection 1", 10_008, says(10_008, b"allod/objection/1\x01"), "taken"),
-        ("objection 2", 10_009, says(10_009, b"allod/objection/1\x02"), "taken"),
-        ("objection 3", 10_010, says(10_010, b"allod/objection/1\x03"), "malformed"),
-        ("a dismissal for an hour", 10_011, says(10_011, b"allod/dismissal/1\x10\x0e\x00\x00"), "taken"),
-        ("a dismissal that is a byte short", 10_012, says(10_012, b"allod/dismissal/1\x10\x0e\x00"), "malformed"),
-        ("a dismissal that is a byte long", 10_013, says(10_013, b"allod/dismissal/1\x10\x0e\0\0\0"), "malformed"),
+        (
+            "an integer that is too long",
+            10_000,
+            says(10_000, &long),
+            "malformed",
+        ),
+        (
+            "a byte after the end",
+            10_001,
+            says(10_001, &[plain.as_slice(), &[0]].concat()),
+            "malformed",
+        ),
+        (
+            "version 2",
+            10_002,
+            says(10_002, &[&[2], &plain[1..]].concat()),
+            "malformed",
+        ),
+        (
+            "no heads, no acknowledgement, no entries",
+            10_003,
+            says(10_003, &with(0, 0, 0)),
+            "taken",
+        ),
+        (
+            "17 heads",
+            10_004,
+            says(10_004, &with(17, 0, 0)),
+            "malformed",
+        ),
+        (
+            "17 acknowledgements",
+            10_005,
+            says(10_005, &with(0, 17, 0)),
+            "malformed",
+        ),
+        (
+            "257 entries",
+            10_006,
+            says(10_006, &with(0, 0, 257)),
+            "malformed",
+        ),
+        (
+            "objection 0",
+            10_007,
+            says(10_007, b"allod/objection/1\x00"),
+            "taken",
+        ),
+        (
+            "objection 1",
+            10_008,
+            says(10_008, b"allod/objection/1\x01"),
+            "taken",
+        ),
+        (
+            "objection 2",
+            10_009,
+            says(10_009, b"allod/objection/1\x02"),
+            "taken",
+        ),
+        (
+            "objection 3",
+            10_010,
+            says(10_010, b"allod/objection/1\x03"),
+            "malformed",
+        ),
+        (
+            "a dismissal for an hour",
+            10_011,
+            says(10_011, b"allod/dismissal/1\x10\x0e\x00\x00"),
+            "taken",
+        ),
+        (
+            "a dismissal that is a byte short",
+            10_012,
+            says(10_012, b"allod/dismissal/1\x10\x0e\x00"),
+            "malformed",
+        ),
+        (
+            "a dismissal that is a byte long",
+            10_013,
+            says(10_013, b"allod/dismissal/1\x10\x0e\0\0\0"),
+            "malformed",
+        ),
     ];
     let mut shown = Vec::new();
     for (name, counter, sealed, outcome) in cases {
@@ -346,7 +560,9 @@ fn requests(log: &Log) -> Vec<Value> {
             Err(misbehaviour) => word(misbehaviour),
         };
         assert_eq!(became, outcome, "{name}");
-        shown.push(json!({ "name": name, "counter": counter, "sealed": hex(&sealed), "outcome": outcome }));
+        shown.push(
+            json!({ "name": name, "counter": counter, "sealed": hex(&sealed), "outcome": outcome }),
+        );
     }
     shown
 }

@@ -19,14 +19,23 @@ fn identity(name: &str) -> SigningIdentity {
 }
 
 fn parties() -> Parties {
-    let party = |role, name| Party { role, key: identity(name).public().to_bytes() };
-    Parties { tag: bytes32("tag"), person: party(Role::Scanner, "person"), company: party(Role::Inviter, "company") }
+    let party = |role, name| Party {
+        role,
+        key: identity(name).public().to_bytes(),
+    };
+    Parties {
+        tag: bytes32("tag"),
+        person: party(Role::Scanner, "person"),
+        company: party(Role::Inviter, "company"),
+    }
 }
 
 pub fn negotiation(verbs: &[Verb], for_ask: bool) -> Negotiation {
     let text = |word| Text {
         salt: bytes16(word),
-        clauses: [word, "no-ads"].map(|word| Ready::named(word).unwrap().clause()).into(),
+        clauses: [word, "no-ads"]
+            .map(|word| Ready::named(word).unwrap().clause())
+            .into(),
     };
     let mut body = Negotiation {
         first: text("no-sharing"),
@@ -36,13 +45,20 @@ pub fn negotiation(verbs: &[Verb], for_ask: bool) -> Negotiation {
         steps: Vec::new(),
     };
     for (round, verb) in verbs.iter().enumerate() {
-        let (signer, time) = (identity(["person", "company"][round % 2]), at(1_795_000_000_000 + round as u64));
-        let statement = body.sign(&parties(), *verb, time, |bytes| signer.sign(SIGNED_AS, bytes));
+        let (signer, time) = (
+            identity(["person", "company"][round % 2]),
+            at(1_795_000_000_000 + round as u64),
+        );
+        let statement = body.sign(&parties(), *verb, time, |bytes| {
+            signer.sign(SIGNED_AS, bytes)
+        });
         let vouched = DomainSignature::statement("shop.example", &parties(), &statement);
         body.steps[round].domain = (round == 3).then(|| DomainSignature {
             domain: "shop.example".into(),
             key: identity("domain").public().to_bytes(),
-            signature: identity("domain").sign(DomainSignature::SIGNED_AS, &vouched).into(),
+            signature: identity("domain")
+                .sign(DomainSignature::SIGNED_AS, &vouched)
+                .into(),
         });
     }
     body

@@ -1,7 +1,8 @@
 //! A fuzz target that drives two paired engines.
 //!
-//! The input selects grants, changes, reads, revocations, crashes, and forged or altered messages. What was never lent
-//! must never be read, nor a value that was written after an acknowledged revocation.
+//! The input selects grants, changes, reads, revocations, crashes, and forged or altered messages.
+//! What was never lent must never be read, nor a value that was written after an acknowledged
+//! revocation.
 
 use std::time::Duration;
 
@@ -59,7 +60,8 @@ struct Play {
 impl Play {
     fn new() -> Self {
         thread_local! {
-            /// The two nodes just after pairing. They are cached because pairing takes longer than most inputs.
+            /// The two nodes just after pairing. They are cached because pairing takes longer than
+            /// most inputs.
             static PAIRED: (World, NodeId, NodeId) = {
                 let mut world = World::seeded(7);
                 let (person, vendor) = world.paired("alice", "shop");
@@ -74,7 +76,15 @@ impl Play {
         world.wiretap = Some(Vec::new());
         world.start(person);
         world.start(vendor);
-        Self { world, person, vendor, grant: None, unsure: false, changes: 0, last: Some(0) }
+        Self {
+            world,
+            person,
+            vendor,
+            grant: None,
+            unsure: false,
+            changes: 0,
+            last: Some(0),
+        }
     }
 
     fn lend(&mut self, what: u8) {
@@ -82,11 +92,17 @@ impl Play {
             return;
         }
         let terms = Terms {
-            mode: if what & 0x10 == 0 { Mode::Follow } else { Mode::Reference },
+            mode: if what & 0x10 == 0 {
+                Mode::Follow
+            } else {
+                Mode::Reference
+            },
             lease: (what & 0x20 != 0).then_some(Duration::from_secs(10)),
             until: (what & 0x40 != 0).then_some(Duration::from_secs(3_600)),
         };
-        let command = self.world.grant_command(self.person, self.vendor, &[LENT], &terms);
+        let command = self
+            .world
+            .grant_command(self.person, self.vendor, &[LENT], &terms);
         self.last = None;
         match self.world.command(self.person, command) {
             Came::Answer(Ok((view, _))) => self.grant = Some(view.grant),
@@ -97,11 +113,14 @@ impl Play {
 
     fn take_back(&mut self, what: u8) {
         let peer = self.world.name(self.vendor).to_owned();
-        let all = command::RevokePeer { peer, selectors: vec![LENT.parse().expect("a selector")] };
+        let all = command::RevokePeer {
+            peer,
+            selectors: vec![LENT.parse().expect("a selector")],
+        };
         let came = match self.grant.take() {
-            Some(grant) if what & 0x10 == 0 && !self.unsure => {
-                self.world.command(self.person, command::RevokeGrant { grant })
-            }
+            Some(grant) if what & 0x10 == 0 && !self.unsure => self
+                .world
+                .command(self.person, command::RevokeGrant { grant }),
             None if !self.unsure => return,
             _ => self.world.command(self.person, all),
         };
@@ -117,29 +136,48 @@ impl Play {
     fn read(&mut self) {
         for path in [LENT, KEPT] {
             let command = self.world.get_command(self.person, path);
-            let Came::Answer(Ok((fields, _))) = self.world.command(self.vendor, command) else { continue };
+            let Came::Answer(Ok((fields, _))) = self.world.command(self.vendor, command) else {
+                continue;
+            };
             for field in fields {
                 let text = text_of(&field.value);
                 assert_ne!(path, KEPT, "what was never lent is read: {text}");
-                let change: u32 = text.trim_start_matches("city ").parse().expect("a city of ours");
-                assert!(self.last.is_none_or(|last| change <= last), "{text} is later than what was lent");
+                let change: u32 = text
+                    .trim_start_matches("city ")
+                    .parse()
+                    .expect("a city of ours");
+                assert!(
+                    self.last.is_none_or(|last| change <= last),
+                    "{text} is later than what was lent"
+                );
             }
         }
     }
 
     fn verify(&mut self, node: NodeId) {
         if let Came::Answer(Ok((view, _))) = self.world.command(node, view::Verify { peer: None }) {
-            assert!(view.ok, "the logs of {} do not hold together: {:?}", self.world.name(node), view.gaps);
+            assert!(
+                view.ok,
+                "the logs of {} do not hold together: {:?}",
+                self.world.name(node),
+                view.gaps
+            );
         }
     }
 
     fn step(&mut self, what: u8, script: &mut Script<'_>) {
-        let node = if what & 0x80 == 0 { self.person } else { self.vendor };
+        let node = if what & 0x80 == 0 {
+            self.person
+        } else {
+            self.vendor
+        };
         match what & 0x0f {
             0 => self.lend(what),
             1 => self.take_back(what),
             2 if what & 0x10 != 0 => {
-                let command = command::Remove { path: LENT.parse().expect("a path") };
+                let command = command::Remove {
+                    path: LENT.parse().expect("a path"),
+                };
                 let _ = self.world.command(self.person, command);
             }
             2 => {
@@ -148,7 +186,9 @@ impl Play {
                 let _ = self.world.command(self.person, set(LENT, &text));
             }
             3 => self.read(),
-            4 => self.world.run_for(Duration::from_secs(u64::from(script.byte().unwrap_or(1)))),
+            4 => self
+                .world
+                .run_for(Duration::from_secs(u64::from(script.byte().unwrap_or(1)))),
             5 => {
                 self.world.crash(node);
                 self.world.start(node);
@@ -156,8 +196,12 @@ impl Play {
             6 => self.world.cut(self.person, self.vendor),
             7 if what & 0x10 != 0 => self.verify(node),
             7 => self.world.heal(),
-            8 => self.world.set_clock_ahead(node, i64::from(script.byte().unwrap_or(0)) * 3_600_000),
-            9 => self.world.crash_after(node, u64::from(script.byte().unwrap_or(0))),
+            8 => self
+                .world
+                .set_clock_ahead(node, i64::from(script.byte().unwrap_or(0)) * 3_600_000),
+            9 => self
+                .world
+                .crash_after(node, u64::from(script.byte().unwrap_or(0))),
             // What was on the line before, with one byte changed or none.
             10 | 11 => {
                 let (which, place) = (script.byte().unwrap_or(0), script.byte().unwrap_or(0));
@@ -166,7 +210,9 @@ impl Play {
                 if frames == 0 {
                     return;
                 }
-                let mut frame = self.world.wiretap.as_ref().expect("it listens")[usize::from(which) % frames].clone();
+                let mut frame = self.world.wiretap.as_ref().expect("it listens")
+                    [usize::from(which) % frames]
+                    .clone();
                 let at = usize::from(place) * frame.bytes.len() / 256;
                 if let Some(byte) = frame.bytes.get_mut(at) {
                     *byte ^= change;
@@ -174,14 +220,20 @@ impl Play {
                 self.send(frame.to, what & 1 == 1, frame.channel, frame.bytes);
             }
             other => {
-                let channel = if other & 1 == 0 { Channel::Pair } else { Channel::Session };
+                let channel = if other & 1 == 0 {
+                    Channel::Pair
+                } else {
+                    Channel::Session
+                };
                 self.send(node, what & 0x40 != 0, channel, script.bytes().to_vec());
             }
         }
-        if self.world.nodes[self.person.0].engine.is_none() && !self.world.starts_later(self.person) {
+        if self.world.nodes[self.person.0].engine.is_none() && !self.world.starts_later(self.person)
+        {
             self.world.start(self.person);
         }
-        if self.world.nodes[self.vendor.0].engine.is_none() && !self.world.starts_later(self.vendor) {
+        if self.world.nodes[self.vendor.0].engine.is_none() && !self.world.starts_later(self.vendor)
+        {
             self.world.start(self.vendor);
         }
     }
@@ -212,6 +264,10 @@ pub fn engines(bytes: &[u8]) {
     play.read();
     play.verify(play.person);
     play.verify(play.vendor);
-    let fault = play.world.stops.iter().find(|(_, stopped)| matches!(stopped, Stopped::Fault(_)));
+    let fault = play
+        .world
+        .stops
+        .iter()
+        .find(|(_, stopped)| matches!(stopped, Stopped::Fault(_)));
     assert!(fault.is_none(), "an engine stopped: {fault:?}");
 }

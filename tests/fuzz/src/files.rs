@@ -26,7 +26,11 @@ fn imported(bytes: &[u8], format: Option<Format>, name: &str, kind: &str) {
     let kind = Kind::parse(kind).expect("a kind");
     let hints = Hints::of(name, format, Some(&kind));
     let once = import::read(bytes, hints);
-    assert_eq!(once, import::read(bytes, hints), "an import depends on more than the file");
+    assert_eq!(
+        once,
+        import::read(bytes, hints),
+        "an import depends on more than the file"
+    );
     match once {
         Ok(read) => {
             for record in &read.records {
@@ -42,26 +46,41 @@ fn imported(bytes: &[u8], format: Option<Format>, name: &str, kind: &str) {
 
 fn is_explained(failure: &Failure) {
     for lang in Lang::iter() {
-        let (what, attempt) = Messages::of(lang).two_lines(Message::new(failure.id, failure.facts.clone().into()));
-        assert!(what.ends_with('.') && what.len() > failure.id.len() && !attempt.is_empty(), "{lang:?} {what}");
+        let (what, attempt) =
+            Messages::of(lang).two_lines(Message::new(failure.id, failure.facts.clone().into()));
+        assert!(
+            what.ends_with('.') && what.len() > failure.id.len() && !attempt.is_empty(),
+            "{lang:?} {what}"
+        );
     }
 }
 
 /// An offer's file: what is read is written and read again as the same offer.
 pub fn offer_file(bytes: &[u8]) {
-    let (now, defaults) = (Timestamp::from_millis(1_798_000_000_000), offer::Defaults::default());
+    let (now, defaults) = (
+        Timestamp::from_millis(1_798_000_000_000),
+        offer::Defaults::default(),
+    );
     match offer::read(bytes, now, &defaults) {
-        Ok(read) => assert_eq!(offer::from_value(&offer::write(&read), now, &defaults), Ok(read)),
+        Ok(read) => assert_eq!(
+            offer::from_value(&offer::write(&read), now, &defaults),
+            Ok(read)
+        ),
         Err(error) => is_explained(&error.into()),
     }
 }
 
-/// A bank's counterparty and description, on a line each. A payee's name is short and has no control characters.
+/// A bank's counterparty and description, on a line each. A payee's name is short and has no
+/// control characters.
 pub fn label(bytes: &[u8]) {
     let text = String::from_utf8_lossy(bytes);
     let (counterparty, description) = text.split_once('\n').unwrap_or(("", &text));
     if let Some(found) = payee::of(counterparty, description) {
-        assert!(!found.name.is_empty() && found.name.len() <= 400 && !found.name.contains(char::is_control));
+        assert!(
+            !found.name.is_empty()
+                && found.name.len() <= 400
+                && !found.name.contains(char::is_control)
+        );
     }
 }
 
@@ -83,7 +102,8 @@ pub fn json(bytes: &[u8]) {
     }
 }
 
-/// Invoices in XML, and the text of a PDF. The PDF parser itself is known to fail, which is why it runs in a sandbox.
+/// Invoices in XML, and the text of a PDF. The PDF parser itself is known to fail, which is why it
+/// runs in a sandbox.
 pub fn paper(bytes: &[u8]) {
     if !bytes.windows(4).any(|four| four == b"%PDF") {
         imported(bytes, Some(Format::Cii), "bill.xml", "document");
@@ -113,14 +133,29 @@ readers! {
     exports: Enedis, Edf, GoogleContacts, Amazon;
 }
 
-/// Apple Health exports, as XML or condensed. The node accepts what the reader makes, and knows it when it comes again.
+/// Apple Health exports, as XML or condensed. The node accepts what the reader makes, and knows it
+/// when it comes again.
 pub fn health(bytes: &[u8]) {
     imported(bytes, Some(Format::AppleHealth), "export.xml", "health");
-    let Ok(read) = import::read(bytes, Hints::of("", Some(Format::AppleHealth), None)) else { return };
-    let merge = |stored| health::merge(read.records.iter().cloned().collect(), stored).expect("the reader made them").0;
+    let Ok(read) = import::read(bytes, Hints::of("", Some(Format::AppleHealth), None)) else {
+        return;
+    };
+    let merge = |stored| {
+        health::merge(read.records.iter().cloned().collect(), stored)
+            .expect("the reader made them")
+            .0
+    };
     let stored = |records: &Records| {
         let series = |item: import::ImportItem| {
-            let field = |wanted: &str| Some(&item.fields.iter().find(|(name, _)| name.as_str() == wanted)?.1);
+            let field = |wanted: &str| {
+                Some(
+                    &item
+                        .fields
+                        .iter()
+                        .find(|(name, _)| name.as_str() == wanted)?
+                        .1,
+                )
+            };
             health::Series::of_record(item.record.id.as_str(), field)
         };
         records.iter().filter_map(series).collect()
@@ -135,41 +170,84 @@ pub fn health(bytes: &[u8]) {
 
 /// ZIP archives. What is unpacked stays within 200 times their size.
 pub fn archive(bytes: &[u8]) {
-    let members = Archive::open(Cursor::new(bytes), bytes.len() as u64).into_iter().flatten();
-    let unpacked: usize = members.filter_map(|member| member.content.ok()).map(|content| content.len()).sum();
+    let members = Archive::open(Cursor::new(bytes), bytes.len() as u64)
+        .into_iter()
+        .flatten();
+    let unpacked: usize = members
+        .filter_map(|member| member.content.ok())
+        .map(|content| content.len())
+        .sum();
     assert!(unpacked <= 200 * bytes.len());
 }
 
-/// Mail archives, and the headers of one mail. The node accepts each head, and no mail is counted for two senders.
+/// Mail archives, and the headers of one mail. The node accepts each head, and no mail is counted
+/// for two senders.
 pub fn mail(mut bytes: &[u8]) {
-    assert!(Head::parse(bytes, &Provider::of("ana@post.example", "imap.post.example")).is_sound());
+    assert!(
+        Head::parse(
+            bytes,
+            &Provider::of("ana@post.example", "imap.post.example")
+        )
+        .is_sound()
+    );
     let survey = Survey::read(&mut bytes).expect("memory can be read");
-    assert!(survey.senders.values().map(|sender| u64::from(sender.mails)).sum::<u64>() <= survey.mails);
+    assert!(
+        survey
+            .senders
+            .values()
+            .map(|sender| u64::from(sender.mails))
+            .sum::<u64>()
+            <= survey.mails
+    );
 }
 
-/// A whole mail that may answer a letter or hold a bill. What is shown of it is short, and has no control characters.
+/// A whole mail that may answer a letter or hold a bill. What is shown of it is short, and has no
+/// control characters.
 pub fn reply(bytes: &[u8]) {
     let read = reply::Contents::of(bytes, &["r-12345678".to_owned()]);
     for read in std::iter::once(read).chain(reply::receive(reply::REPLY.replay(bytes, b""))) {
-        assert!(read.text.chars().count() <= reply::TEXT_MAX && read.files.len() <= reply::FILES_MAX);
-        assert!(!read.text.contains(|letter: char| letter.is_control() && !"\n\t".contains(letter)));
-        assert!(read.files.iter().all(|file| !file.name.contains(|letter: char| letter.is_control() || letter == '/')));
+        assert!(
+            read.text.chars().count() <= reply::TEXT_MAX && read.files.len() <= reply::FILES_MAX
+        );
+        assert!(
+            !read
+                .text
+                .contains(|letter: char| letter.is_control() && !"\n\t".contains(letter))
+        );
+        assert!(read.files.iter().all(|file| {
+            !file
+                .name
+                .contains(|letter: char| letter.is_control() || letter == '/')
+        }));
     }
     let unwrapped = import::paper::mail::Unwrapped::of(bytes);
     let received = import::paper::mail::receive(import::paper::mail::UNWRAP.replay(bytes, b""));
     for all in std::iter::once(unwrapped).chain(received) {
         assert!(all.files.len() <= import::paper::mail::FILES_MAX && !all.reading.is_exact);
-        assert!(all.reading.fields("").into_iter().all(|(_, value)| value.checked().is_ok()));
+        assert!(
+            all.reading
+                .fields("")
+                .into_iter()
+                .all(|(_, value)| value.checked().is_ok())
+        );
     }
 }
 
-/// What an assistant's program writes to `allod mcp`. The server ends with its input, and writes only JSON-RPC lines.
+/// What an assistant's program writes to `allod mcp`. The server ends with its input, and writes
+/// only JSON-RPC lines.
 pub fn mcp(bytes: &[u8]) {
-    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
+    let runtime = tokio::runtime::Builder::new_current_thread()
+        .enable_all()
+        .build()
+        .expect("a runtime");
     let (output, mut written) = tokio::io::duplex(1 << 16);
-    let (client, mut lines) = (Client::inside(allod_core::computer::COMPUTER), String::new());
+    let (client, mut lines) = (
+        Client::inside(allod_core::computer::COMPUTER),
+        String::new(),
+    );
     let serving = allod_cli::serve_mcp(client, (Cursor::new(bytes.to_vec()), output));
-    let (_, read) = runtime.block_on(async { tokio::join!(serving, written.read_to_string(&mut lines)) });
+    let (_, read) =
+        runtime.block_on(async { tokio::join!(serving, written.read_to_string(&mut lines)) });
     read.expect("it writes UTF-8");
     for line in lines.lines() {
         let message: serde_json::Value = serde_json::from_str(line).expect("each line is JSON");
@@ -184,7 +262,11 @@ pub fn control(bytes: &[u8]) {
             if let Ok(value) = json::from_json(expected, &read) {
                 assert_eq!(Value::decode(&value.encode()).as_ref(), Ok(&value));
                 let shown = json::to_typed(&value);
-                assert_eq!(json::from_json(expected, &shown).as_ref(), Ok(&value), "{expected:?}");
+                assert_eq!(
+                    json::from_json(expected, &shown).as_ref(),
+                    Ok(&value),
+                    "{expected:?}"
+                );
             }
         }
     }

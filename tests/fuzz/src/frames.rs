@@ -12,14 +12,23 @@ use allod_protocol::model::limits::FIELDS_PER_RECORD_MAX;
 /// The file of which the child may ask for parts.
 const FILE: &[u8] = b"Date;Label;Amount\n2024-01-15;Rent;-26,99\n";
 
-/// The streams about records, a paper, an archive or mail. Whatever the node accepts keeps the limits of records.
+/// The streams about records, a paper, an archive or mail. Whatever the node accepts keeps the
+/// limits of records.
 pub fn frames(bytes: &[u8]) {
     match confined::receive(RECORDS.replay(bytes, FILE), FILE.len()) {
         Ok(Ok(read)) => {
             for record in read.records.iter() {
                 assert!((1..=FIELDS_PER_RECORD_MAX).contains(&record.fields.len()));
-                assert_eq!(record.record.to_string().parse().as_ref(), Ok(&record.record));
-                assert!(record.fields.iter().all(|(_, value)| value.clone().checked().is_ok()));
+                assert_eq!(
+                    record.record.to_string().parse().as_ref(),
+                    Ok(&record.record)
+                );
+                assert!(
+                    record
+                        .fields
+                        .iter()
+                        .all(|(_, value)| value.clone().checked().is_ok())
+                );
             }
             let mut again = Vec::new();
             let mut frame = |frame: &[u8]| {
@@ -28,7 +37,10 @@ pub fn frames(bytes: &[u8]) {
             };
             confined::send(Ok(read.clone()), &mut frame).expect("nothing fails in memory");
             again.extend(b"E\0\0\0\0");
-            assert_eq!(confined::receive(RECORDS.replay(&again, FILE), FILE.len()), Ok(Ok(read)));
+            assert_eq!(
+                confined::receive(RECORDS.replay(&again, FILE), FILE.len()),
+                Ok(Ok(read))
+            );
         }
         Ok(Err(error)) => drop(Failure::from(error)),
         Err(_) => {}
@@ -37,11 +49,28 @@ pub fn frames(bytes: &[u8]) {
         assert!(heads.len() == 1 && !heads[0].subject.contains(char::is_control));
     }
     if let Ok(Some((format, reading))) = paper::receive(PAPER.replay(bytes, FILE)) {
-        let paper = Paper { original: paper::fingerprint(FILE), bytes: 1, file_name: String::new(), format, reading };
-        assert!(paper.fields().into_iter().all(|(_, value)| value.checked().is_ok()));
+        let paper = Paper {
+            original: paper::fingerprint(FILE),
+            bytes: 1,
+            file_name: String::new(),
+            format,
+            reading,
+        };
+        assert!(
+            paper
+                .fields()
+                .into_iter()
+                .all(|(_, value)| value.checked().is_ok())
+        );
     }
     if let Ok(Inside::Archive(members)) = opening::receive(OPEN.replay(bytes, FILE)) {
-        let kept: usize = members.flatten().map(|member| member.content.map_or(0, |content| content.len())).sum();
-        assert!(kept <= bytes.len(), "the node made more of the frames than they hold");
+        let kept: usize = members
+            .flatten()
+            .map(|member| member.content.map_or(0, |content| content.len()))
+            .sum();
+        assert!(
+            kept <= bytes.len(),
+            "the node made more of the frames than they hold"
+        );
     }
 }

@@ -19,10 +19,13 @@ pub fn gossip(bytes: &[u8]) {
 }
 
 fn notice(bytes: &[u8]) {
-    let Ok(mut notice) = Notice::decode(bytes) else { return };
+    let Ok(mut notice) = Notice::decode(bytes) else {
+        return;
+    };
     assert_eq!(notice.encode(), bytes);
     let other = MarketUrl::parse("other.example").expect("an address");
-    if notice.is_valid() && std::mem::replace(&mut notice.statement.origin, other.clone()) != other {
+    if notice.is_valid() && std::mem::replace(&mut notice.statement.origin, other.clone()) != other
+    {
         assert!(!notice.is_valid(), "a notice holds under two origins");
     }
 }

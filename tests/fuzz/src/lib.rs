@@ -1,8 +1,9 @@
 //! The fuzz targets.
 //!
-//! Each takes any bytes, must not panic, and checks that what it decodes encodes to the same bytes. The programs in
-//! `fuzz_targets` call them for libFuzzer, which needs a nightly toolchain. An ordinary test replays the saved corpora
-//! through the same functions. `docs/FUZZING.md` has the commands and the numbers.
+//! Each takes any bytes, must not panic, and checks that what it decodes encodes to the same bytes.
+//! The programs in `fuzz_targets` call them for libFuzzer, which needs a nightly toolchain. An
+//! ordinary test replays the saved corpora through the same functions. `docs/FUZZING.md` has the
+//! commands and the numbers.
 
 #[cfg(all(test, feature = "node"))]
 mod corpus;

@@ -10,6 +10,9 @@ pub fn provider(bytes: &[u8]) {
     assert!(Head::read(bytes).is_none_or(|head| head.header.len() <= bytes.len()));
     if let Some(Provider::Known(found)) = provider::from_autoconfig(bytes, "ana@post.example") {
         assert!(allod_mail::is_user(&found.user));
-        assert_eq!(Server::parse(&found.imap.url(Service::Imap), Service::Imap), Some(found.imap));
+        assert_eq!(
+            Server::parse(&found.imap.url(Service::Imap), Service::Imap),
+            Some(found.imap)
+        );
     }
 }

@@ -1,6 +1,9 @@
 //! Fuzz targets that decode wire and stored formats, and check that they encode to the same bytes.
 
-use allod_crypto::{Bundle, Invitation, Vault, VerifyKey, limits::INVITATION_SEARCHED_MAX_BYTES, pairing::CounterCode};
+use allod_crypto::{
+    Bundle, Invitation, Vault, VerifyKey, limits::INVITATION_SEARCHED_MAX_BYTES,
+    pairing::CounterCode,
+};
 use allod_protocol::{
     dispatch::kinds::Body,
     exchanges::devices::DeviceState,
@@ -53,7 +56,10 @@ pub fn invitation(bytes: &[u8]) {
     let text = String::from_utf8_lossy(bytes);
     let found = Invitation::find(&text);
     let is_whole = text.len() <= INVITATION_SEARCHED_MAX_BYTES && Invitation::parse(&text).is_ok();
-    assert!(found.is_ok() || !is_whole, "a search finds what is an invitation as a whole");
+    assert!(
+        found.is_ok() || !is_whole,
+        "a search finds what is an invitation as a whole"
+    );
     if let Ok(read) = found {
         let again = Invitation::parse(&read.to_text()).expect("what we write, we read");
         assert_eq!(again.hash(), read.hash());
@@ -64,8 +70,15 @@ pub fn invitation(bytes: &[u8]) {
 pub fn counter_code(bytes: &[u8]) {
     if let Ok(read) = CounterCode::from_bytes(bytes) {
         assert_eq!(read.as_bytes(), bytes);
-        assert_eq!(CounterCode::find(&read.to_text()), Ok(read), "what we write, we read");
-        assert!(Invitation::from_bytes(bytes).is_err(), "no code is an invitation");
+        assert_eq!(
+            CounterCode::find(&read.to_text()),
+            Ok(read),
+            "what we write, we read"
+        );
+        assert!(
+            Invitation::from_bytes(bytes).is_err(),
+            "no code is an invitation"
+        );
     }
     if let Ok(read) = read_invitation(&String::from_utf8_lossy(bytes)) {
         let again = read_invitation(&read.to_text()).expect("what we write, we read");
@@ -73,7 +86,8 @@ pub fn counter_code(bytes: &[u8]) {
     }
 }
 
-/// A message at a market. It is also tried with zeros up to each fixed size, which a fuzzer would not find.
+/// A message at a market. It is also tried with zeros up to each fixed size, which a fuzzer would
+/// not find.
 pub fn post(bytes: &[u8]) {
     for size in [0, WISH_BYTES, CHOICE_BYTES, QUOTE_BYTES] {
         let mut padded = bytes.to_vec();
@@ -112,8 +126,16 @@ pub fn entry(bytes: &[u8]) {
     let (signature, rest) = rest.split_at(rest.len().min(64));
     let (body, payload) = rest.split_at(rest.len() / 2);
     let [header, signature, body, payload] = [header, signature, body, payload].map(<[u8]>::to_vec);
-    let entry = WireEntry { header, signature, body, payload };
-    assert!(entry.verified(&VerifyKey::from_bytes([7; 32])).is_none(), "nobody signed it");
+    let entry = WireEntry {
+        header,
+        signature,
+        body,
+        payload,
+    };
+    assert!(
+        entry.verified(&VerifyKey::from_bytes([7; 32])).is_none(),
+        "nobody signed it"
+    );
 }
 
 /// Bodies of entries and what they carry. The first byte chooses the kind.
@@ -124,7 +146,12 @@ pub fn body(bytes: &[u8]) {
     coded::<ServedPayload>(bytes);
     coded::<CellContent>(bytes);
     if let Some(state) = coded::<DeviceState>(bytes).filter(DeviceState::is_within_limits) {
-        assert!(state.details.iter().all(|detail| detail.path().to_string().starts_with("contact/me/")));
+        assert!(
+            state
+                .details
+                .iter()
+                .all(|detail| detail.path().to_string().starts_with("contact/me/"))
+        );
     }
     if let Some((kind, bytes)) = bytes.split_first()
         && let Ok((read, extras)) = Body::decode_with_extras(u16::from(*kind), bytes)
@@ -138,7 +165,10 @@ pub fn body(bytes: &[u8]) {
 pub fn head(bytes: &[u8]) {
     coded::<SignedHead>(bytes);
     if let Some(signed) = coded::<Sync>(bytes).and_then(|sync| sync.heads.first().cloned()) {
-        assert!(signed.verified(&VerifyKey::from_bytes([7; 32])).is_none(), "nobody signed it");
+        assert!(
+            signed.verified(&VerifyKey::from_bytes([7; 32])).is_none(),
+            "nobody signed it"
+        );
     }
 }
 
@@ -155,23 +185,47 @@ pub fn hint(bytes: &[u8]) {
     let now = Timestamp::from_millis(1_795_507_200_000);
     if hint::decode(bytes, now).is_some() {
         assert_eq!(bytes.len(), hint::HINT_BYTES);
-        assert!(hint::decode(bytes, Timestamp::from_millis(u64::MAX)).is_none(), "every hint ends");
+        assert!(
+            hint::decode(bytes, Timestamp::from_millis(u64::MAX)).is_none(),
+            "every hint ends"
+        );
     }
 }
 
-/// A kept message, a recall or its receipt: its plaintext, and a post that anybody may have put into a box.
+/// A kept message, a recall or its receipt: its plaintext, and a post that anybody may have put
+/// into a box.
 pub fn kept(bytes: &[u8]) {
     coded::<Kept>(bytes);
     coded::<Recall>(bytes);
     coded::<Receipt>(bytes);
     let restore_psk = allod_crypto::SecretKey::from_bytes([3; 32]);
-    let binding = RecallBinding { tag: [1; 32], lender: allod_crypto::Role::Inviter, restore_psk };
+    let binding = RecallBinding {
+        tag: [1; 32],
+        lender: allod_crypto::Role::Inviter,
+        restore_psk,
+    };
     let lender = allod_crypto::SigningIdentity::from_bytes(&[4; 32]).public();
-    assert!(Recall::open(bytes, &binding, &lender).is_none(), "a forged recall opens");
+    assert!(
+        Recall::open(bytes, &binding, &lender).is_none(),
+        "a forged recall opens"
+    );
 
     let log = LogId::from_bytes([2; 16]);
-    let binding = Binding { tag: [1; 32], writer: allod_crypto::Role::Inviter, writers_log: log, readers_log: log };
-    assert!(Kept::open(bytes, &allod_crypto::SecretKey::from_bytes([3; 32]), &binding).is_none(), "a forgery opens");
+    let binding = Binding {
+        tag: [1; 32],
+        writer: allod_crypto::Role::Inviter,
+        writers_log: log,
+        readers_log: log,
+    };
+    assert!(
+        Kept::open(
+            bytes,
+            &allod_crypto::SecretKey::from_bytes([3; 32]),
+            &binding
+        )
+        .is_none(),
+        "a forgery opens"
+    );
 }
 
 /// What a node stores: rows as they are once they were opened, and the vault file.
@@ -219,7 +273,11 @@ pub fn path(bytes: &[u8]) {
     let _ = LogId::beginning(&text);
     for expected in Type::iter() {
         if let Ok(read) = Value::parse(expected, &text) {
-            assert_eq!(Value::decode(&read.encode()).as_ref(), Ok(&read), "{expected:?}");
+            assert_eq!(
+                Value::decode(&read.encode()).as_ref(),
+                Ok(&read),
+                "{expected:?}"
+            );
         }
     }
 }

@@ -1,7 +1,8 @@
 //! Chromium, driven by WebDriver with the mouse or with the keyboard alone.
 //!
 //! With `ALLOD_SCREENSHOTS=DIR` a picture of each screen that is looked at is written there. With
-//! `ALLOD_PICTURES=DIR`, where `DIR` is the project's `docs`, those that the guide and the README show are renewed.
+//! `ALLOD_PICTURES=DIR`, where `DIR` is the project's `docs`, those that the guide and the README
+//! show are renewed.
 
 use std::{
     cell::{Cell, RefCell},
@@ -22,7 +23,8 @@ const ENTER: char = '\u{e007}';
 const PATIENCE: Duration = Duration::from_secs(40);
 /// The width of the guide's pictures. It is just enough for the menu to stand at the side.
 const PICTURE_WIDTH: u64 = 1040;
-/// A screen up to this height is shown whole, so that a form keeps its button. Of a longer one, only the top is shown.
+/// A screen up to this height is shown whole, so that a form keeps its button. Of a longer one,
+/// only the top is shown.
 const PICTURE_HEIGHT_MAX: u64 = 1850;
 const PICTURE_TOP_HEIGHT: u64 = 1260;
 /// The width and the height of each side in the README's picture.
@@ -73,7 +75,11 @@ pub struct Browser {
 fn axe() -> &'static str {
     static SOURCE: OnceLock<String> = OnceLock::new();
     SOURCE.get_or_init(|| {
-        let root = Command::new("npm").args(["root", "-g"]).output().expect("this test needs npm").stdout;
+        let root = Command::new("npm")
+            .args(["root", "-g"])
+            .output()
+            .expect("this test needs npm")
+            .stdout;
         let file = Path::new(String::from_utf8_lossy(&root).trim()).join("axe-core/axe.min.js");
         fs::read_to_string(file).expect("this test needs axe-core")
     })
@@ -98,14 +104,29 @@ impl Browser {
     #[must_use]
     pub fn start_with(place: &Path, habits: Habits, profile: Option<&Path>) -> Self {
         require_tools(&["chromium", "chromedriver"]);
-        let habits =
-            if pictured_documents().is_some() { Habits { french: habits.french, ..Habits::of(0) } } else { habits };
-        // The driver takes a free port for IPv6, and exits if another program has that port for IPv4.
+        let habits = if pictured_documents().is_some() {
+            Habits {
+                french: habits.french,
+                ..Habits::of(0)
+            }
+        } else {
+            habits
+        };
+        // The driver takes a free port for IPv6, and exits if another program has that port for
+        // IPv4.
         let started = (0..3).find_map(|_| {
-            let mut driver =
-                Running::start(Command::new("chromedriver").arg("--port=0").env("TMPDIR", place).env("HOME", place));
-            let line = std::iter::from_fn(|| driver.first_line()).find(|line| line.contains("successfully"))?;
-            Some((driver, String::from_iter(line.chars().filter(char::is_ascii_digit))))
+            let mut driver = Running::start(
+                Command::new("chromedriver")
+                    .arg("--port=0")
+                    .env("TMPDIR", place)
+                    .env("HOME", place),
+            );
+            let line = std::iter::from_fn(|| driver.first_line())
+                .find(|line| line.contains("successfully"))?;
+            Some((
+                driver,
+                String::from_iter(line.chars().filter(char::is_ascii_digit)),
+            ))
         });
         let (driver, port) = started.expect("chromedriver starts");
         let camera = place.join("camera.mjpeg");
@@ -124,41 +145,67 @@ impl Browser {
                 "autofill.profile_enabled": false,
             },
         });
-        // The headless shell has the same engine without the windows around it, and takes far less processor time. It
-        // has no settings, so the whole browser is needed to turn scripts off, and to keep a profile.
-        if let Some(shell) = find_tool("chromium-headless-shell").filter(|_| habits.scripts && profile.is_none()) {
+        // The headless shell has the same engine without the windows around it, and takes far less
+        // processor time. It has no settings, so the whole browser is needed to turn scripts off,
+        // and to keep a profile.
+        if let Some(shell) =
+            find_tool("chromium-headless-shell").filter(|_| habits.scripts && profile.is_none())
+        {
             options["binary"] = json!(shell);
             options["prefs"] = json!({});
         }
         let arguments = options["args"].as_array_mut().expect("a list");
-        arguments.extend(profile.map(|profile| json!(format!("--user-data-dir={}", profile.display()))));
+        arguments
+            .extend(profile.map(|profile| json!(format!("--user-data-dir={}", profile.display()))));
         let wanted = json!({ "goog:chromeOptions": options, "timeouts": { "script": 120_000 } });
         let browser = Self::driven_by(driver, &port, habits, camera, &wanted);
         browser.resize(800);
-        browser.devtools("Browser.setDownloadBehavior", json!({ "behavior": "allow", "downloadPath": place }));
+        browser.devtools(
+            "Browser.setDownloadBehavior",
+            json!({ "behavior": "allow", "downloadPath": place }),
+        );
         let features = json!([
             { "name": "prefers-color-scheme", "value": if habits.dark { "dark" } else { "light" } },
             { "name": "prefers-reduced-motion", "value": "reduce" },
         ]);
-        browser.devtools("Emulation.setEmulatedMedia", json!({ "features": features }));
+        browser.devtools(
+            "Emulation.setEmulatedMedia",
+            json!({ "features": features }),
+        );
         browser
     }
 
-    /// Starts WebKitGTK, which has the engine of an iPhone's browsers. It can't be resized, audited or photographed.
+    /// Starts WebKitGTK, which has the engine of an iPhone's browsers. It can't be resized, audited
+    /// or photographed.
     #[must_use]
     pub fn webkit(place: &Path) -> Self {
         let mut screen = Running::start(Command::new("Xvfb").args(["-displayfd", "1"]));
-        let (display, port) = (format!(":{}", screen.next_line().trim()), free_port().to_string());
+        let (display, port) = (
+            format!(":{}", screen.next_line().trim()),
+            free_port().to_string(),
+        );
         let mut driver = Command::new("WebKitWebDriver");
-        driver.arg(format!("--port={port}")).env("DISPLAY", display).env("HOME", place).env("no_proxy", "*");
+        driver
+            .arg(format!("--port={port}"))
+            .env("DISPLAY", display)
+            .env("HOME", place)
+            .env("no_proxy", "*");
         let driver = Running::start(driver.env("WEBKIT_DISABLE_SANDBOX_THIS_IS_DANGEROUS", "1"));
-        super::until("WebKit's driver listens", 30, || Http::to(&format!("127.0.0.1:{port}")).is_ok());
+        super::until("WebKit's driver listens", 30, || {
+            Http::to(&format!("127.0.0.1:{port}")).is_ok()
+        });
         let mut browser = Self::driven_by(driver, &port, Habits::of(0), PathBuf::new(), &json!({}));
         browser.screen = Some(screen);
         browser
     }
 
-    fn driven_by(driver: Running, port: &str, habits: Habits, camera: PathBuf, wanted: &Value) -> Self {
+    fn driven_by(
+        driver: Running,
+        port: &str,
+        habits: Habits,
+        camera: PathBuf,
+        wanted: &Value,
+    ) -> Self {
         let mut browser = Self {
             habits,
             audits: false,
@@ -171,24 +218,39 @@ impl Browser {
             screen: None,
         };
         let made = browser.order("", json!({ "capabilities": { "alwaysMatch": wanted } }));
-        browser.session = format!("/session/{}", made["sessionId"].as_str().expect("a session"));
+        browser.session = format!(
+            "/session/{}",
+            made["sessionId"].as_str().expect("a session")
+        );
         browser
     }
 
-    /// Ends all processes of the browser with this profile at once, as a phone does when it needs their memory.
+    /// Ends all processes of the browser with this profile at once, as a phone does when it needs
+    /// their memory.
     pub fn kill(self, profile: &Path) {
-        let processes = fs::read_dir("/proc").expect("this is Linux").flatten().filter(|process| {
-            let line = fs::read(process.path().join("cmdline")).unwrap_or_default();
-            String::from_utf8_lossy(&line).contains(&format!("--user-data-dir={}", profile.display()))
-        });
-        let _ = Command::new("kill").arg("-KILL").args(processes.map(|process| process.file_name())).output();
+        let processes = fs::read_dir("/proc")
+            .expect("this is Linux")
+            .flatten()
+            .filter(|process| {
+                let line = fs::read(process.path().join("cmdline")).unwrap_or_default();
+                String::from_utf8_lossy(&line)
+                    .contains(&format!("--user-data-dir={}", profile.display()))
+            });
+        let _ = Command::new("kill")
+            .arg("-KILL")
+            .args(processes.map(|process| process.file_name()))
+            .output();
     }
 
     /// Opens a new tab. The function that it returns goes back to the earlier one.
     pub fn new_tab(&self) -> impl Fn() {
-        let asked = Http::to(&self.host).and_then(|mut http| http.send("GET", &format!("{}/window", self.session), ""));
+        let asked = Http::to(&self.host)
+            .and_then(|mut http| http.send("GET", &format!("{}/window", self.session), ""));
         let earlier = asked.expect("the driver answers").json()["value"].take();
-        self.order("/window", json!({ "handle": self.order("/window/new", json!({}))["handle"] }));
+        self.order(
+            "/window",
+            json!({ "handle": self.order("/window/new", json!({}))["handle"] }),
+        );
         move || drop(self.order("/window", json!({ "handle": earlier })))
     }
 
@@ -211,11 +273,20 @@ impl Browser {
     }
 
     fn try_order(&self, path: &str, body: Value) -> Result<Value, String> {
-        let sent = Http::to(&self.host)
-            .and_then(|mut http| http.send("POST", &format!("{}{path}", self.session), &body.to_string()));
+        let sent = Http::to(&self.host).and_then(|mut http| {
+            http.send(
+                "POST",
+                &format!("{}{path}", self.session),
+                &body.to_string(),
+            )
+        });
         let answer = sent.map_err(|error| error.to_string())?;
         let value = answer.json()["value"].take();
-        if answer.status == 200 { Ok(value) } else { Err(value["message"].to_string()) }
+        if answer.status == 200 {
+            Ok(value)
+        } else {
+            Err(value["message"].to_string())
+        }
     }
 
     #[track_caller]
@@ -226,7 +297,10 @@ impl Browser {
     /// Sends a command of Chromium's DevTools protocol.
     #[track_caller]
     pub fn devtools(&self, command: &str, parameters: Value) -> Value {
-        self.order("/goog/cdp/execute", json!({ "cmd": command, "params": parameters }))
+        self.order(
+            "/goog/cdp/execute",
+            json!({ "cmd": command, "params": parameters }),
+        )
     }
 
     /// Runs a script of the test's. This works also where the page's own scripts are off.
@@ -257,19 +331,27 @@ impl Browser {
     #[track_caller]
     pub fn find(&self, selector: &str) -> String {
         let found = self.until(&format!("document.querySelector({})", json!(selector)));
-        format!("/element/{}", found["element-6066-11e4-a52e-4f735466cecf"].as_str().expect("an element"))
+        format!(
+            "/element/{}",
+            found["element-6066-11e4-a52e-4f735466cecf"]
+                .as_str()
+                .expect("an element")
+        )
     }
 
     /// The texts of all elements that fit, as soon as there is one.
     #[track_caller]
     pub fn texts(&self, selector: &str) -> Vec<String> {
         self.find(selector);
-        let texts = self
-            .run(&format!("return [...document.querySelectorAll({})].map(one => one.textContent)", json!(selector)));
+        let texts = self.run(&format!(
+            "return [...document.querySelectorAll({})].map(one => one.textContent)",
+            json!(selector)
+        ));
         serde_json::from_value(texts).expect("texts")
     }
 
-    /// Waits for a text to appear. With scripts it must appear by itself, and without them the page is reloaded.
+    /// Waits for a text to appear. With scripts it must appear by itself, and without them the page
+    /// is reloaded.
     #[track_caller]
     pub fn awaits(&self, selector: &str, text: &str) {
         let there = format!(
@@ -278,7 +360,10 @@ impl Browser {
             json!(text)
         );
         let began = Instant::now();
-        while !self.habits.scripts && self.run(&format!("return {there}")) == false && began.elapsed() < PATIENCE {
+        while !self.habits.scripts
+            && self.run(&format!("return {there}")) == false
+            && began.elapsed() < PATIENCE
+        {
             std::thread::sleep(Duration::from_millis(300));
             self.order("/refresh", json!({}));
         }
@@ -288,14 +373,21 @@ impl Browser {
     /// Types an address, or a path of the site that is open.
     #[track_caller]
     pub fn go(&self, address: &str) {
-        let url = self.run(&format!("return new URL({}, location).href", json!(address)));
+        let url = self.run(&format!(
+            "return new URL({}, location).href",
+            json!(address)
+        ));
         self.order("/url", json!({ "url": url }));
         self.until("!location.search.includes('launched')");
     }
 
     fn press(&self, key: char) {
-        let strokes = json!([{ "type": "keyDown", "value": key }, { "type": "keyUp", "value": key }]);
-        self.order("/actions", json!({ "actions": [{ "type": "key", "id": "keys", "actions": strokes }] }));
+        let strokes =
+            json!([{ "type": "keyDown", "value": key }, { "type": "keyUp", "value": key }]);
+        self.order(
+            "/actions",
+            json!({ "actions": [{ "type": "key", "id": "keys", "actions": strokes }] }),
+        );
     }
 
     #[track_caller]
@@ -317,9 +409,16 @@ impl Browser {
         self.clicks.set(self.clicks.get() + 1);
         if self.habits.keyboard {
             self.tab_to(selector);
-            self.press(if selector.starts_with("input") { ' ' } else { ENTER });
+            self.press(if selector.starts_with("input") {
+                ' '
+            } else {
+                ENTER
+            });
         } else {
-            self.run(&format!("document.querySelector({}).scrollIntoView({{ block: 'center' }})", json!(selector)));
+            self.run(&format!(
+                "document.querySelector({}).scrollIntoView({{ block: 'center' }})",
+                json!(selector)
+            ));
             self.order(&format!("{element}/click"), json!({}));
         }
     }
@@ -341,9 +440,15 @@ impl Browser {
         if self.habits.keyboard {
             self.tab_to(selector);
         }
-        self.run(&format!("const field = document.querySelector({}); field.focus(); field.select()", json!(selector)));
+        self.run(&format!(
+            "const field = document.querySelector({}); field.focus(); field.select()",
+            json!(selector)
+        ));
         if self.screen.is_some() {
-            self.order(&format!("{}/value", self.find(selector)), json!({ "text": text }));
+            self.order(
+                &format!("{}/value", self.find(selector)),
+                json!({ "text": text }),
+            );
         } else {
             self.devtools("Input.insertText", json!({ "text": text }));
         }
@@ -352,14 +457,20 @@ impl Browser {
     /// Chooses a file in a file field.
     #[track_caller]
     pub fn choose(&self, file: &Path) {
-        self.order(&format!("{}/value", self.find("[type=file]")), json!({ "text": file }));
+        self.order(
+            &format!("{}/value", self.find("[type=file]")),
+            json!({ "text": file }),
+        );
     }
 
     /// Drops a file on the page.
     pub fn drop_file(&self, file: &Path) {
         let data = json!({ "items": [], "files": [file], "dragOperationsMask": 1 });
         for kind in ["dragEnter", "dragOver", "drop"] {
-            self.devtools("Input.dispatchDragEvent", json!({ "type": kind, "x": 200, "y": 100, "data": data }));
+            self.devtools(
+                "Input.dispatchDragEvent",
+                json!({ "type": kind, "x": 200, "y": 100, "data": data }),
+            );
         }
     }
 
@@ -375,21 +486,28 @@ impl Browser {
 
     /// What the window shows, in Base64.
     fn screenshot(&self, encoding: Value) -> String {
-        self.devtools("Page.captureScreenshot", encoding)["data"].as_str().expect("a picture").to_owned()
+        self.devtools("Page.captureScreenshot", encoding)["data"]
+            .as_str()
+            .expect("a picture")
+            .to_owned()
     }
 
-    /// Prepares the open screen for a picture, which is to show what a real home does. Returns its height.
+    /// Prepares the open screen for a picture, which is to show what a real home does. Returns its
+    /// height.
     fn pose(&self) -> Option<u64> {
         self.run("document.querySelector('aside.demo')?.setAttribute('hidden', '')");
         self.run("document.activeElement.blur(); scroll(0, 0); return document.documentElement.scrollHeight").as_u64()
     }
 
-    /// Takes the README's picture, if pictures are to be renewed. It has this browser's screen beside the shop's.
+    /// Takes the README's picture, if pictures are to be renewed. It has this browser's screen
+    /// beside the shop's.
     pub fn illustrate_readme(&self, shop: &Self) {
         if self.habits.french {
             return;
         }
-        let Some(documents) = pictured_documents() else { return };
+        let Some(documents) = pictured_documents() else {
+            return;
+        };
         let (width, height) = README_SIDE;
         let mut page = "<body style='margin: 0; display: flex; gap: 20px; padding: 20px; background: #e4e8df; \
                         font: 600 20px Noto Sans; color: #151c18'>"
@@ -407,7 +525,10 @@ impl Browser {
 
         let go_back = self.new_tab();
         self.set_window(2 * width + 60, height + 78);
-        self.run(&format!("document.write({}); document.close()", json!(page)));
+        self.run(&format!(
+            "document.write({}); document.close()",
+            json!(page)
+        ));
         self.until("[...document.images].every(image => image.complete)");
         self.capture(&documents.join("loan.png"), json!({ "format": "png" }));
         go_back();
@@ -415,21 +536,37 @@ impl Browser {
 
     /// Takes the picture of this name, if a page of the guide in the browser's language shows it.
     fn illustrate(&self, documents: &Path, name: &str) {
-        let guide = documents.join(if self.habits.french { "guide/fr" } else { "guide/en" });
-        let (mut pages, picture) =
-            (fs::read_dir(&guide).expect("it has a guide").flatten(), format!("pictures/{name}.webp"));
-        if !pages.any(|page| fs::read_to_string(page.path()).is_ok_and(|text| text.contains(&picture))) {
+        let guide = documents.join(if self.habits.french {
+            "guide/fr"
+        } else {
+            "guide/en"
+        });
+        let (mut pages, picture) = (
+            fs::read_dir(&guide).expect("it has a guide").flatten(),
+            format!("pictures/{name}.webp"),
+        );
+        if !pages
+            .any(|page| fs::read_to_string(page.path()).is_ok_and(|text| text.contains(&picture)))
+        {
             return;
         }
-        let width = if name.starts_with("phone-") { 390 } else { PICTURE_WIDTH };
+        let width = if name.starts_with("phone-") {
+            390
+        } else {
+            PICTURE_WIDTH
+        };
         self.set_window(width, 600);
         let whole = self.pose().filter(|height| *height <= PICTURE_HEIGHT_MAX);
         self.set_window(width, whole.unwrap_or(PICTURE_TOP_HEIGHT));
-        self.capture(&guide.join(picture), json!({ "format": "webp", "quality": 50 }));
+        self.capture(
+            &guide.join(picture),
+            json!({ "format": "webp", "quality": 50 }),
+        );
         self.resize(800);
     }
 
-    /// Checks the screen that is open. What is found fails the test at its end, so that one run shows all of it.
+    /// Checks the screen that is open. What is found fails the test at its end, so that one run
+    /// shows all of it.
     #[track_caller]
     pub fn look(&self, name: &str) {
         let mut found = self.run(
@@ -447,8 +584,10 @@ impl Browser {
         } else if found == "" && self.audits {
             let axe = axe();
             let audit = "axe.run({ resultTypes: ['violations'], preload: false }).then(all => all.violations.map(one => one.id + ' ' + one.nodes[0].html).join())";
-            let audited = self
-                .devtools("Runtime.evaluate", json!({ "expression": format!("{axe};{audit}"), "awaitPromise": true }));
+            let audited = self.devtools(
+                "Runtime.evaluate",
+                json!({ "expression": format!("{axe};{audit}"), "awaitPromise": true }),
+            );
             found = audited["result"]["value"].clone();
         }
         if found != "" {
@@ -456,11 +595,14 @@ impl Browser {
         }
         if let Some(folder) = std::env::var_os("ALLOD_SCREENSHOTS").filter(|_| self.audits) {
             self.resize(
-                self.run("scroll(0, 0); return document.documentElement.scrollHeight").as_u64().expect("a height"),
+                self.run("scroll(0, 0); return document.documentElement.scrollHeight")
+                    .as_u64()
+                    .expect("a height"),
             );
-            self.photograph(
-                &Path::new(&folder).join(format!("{name}{}.jpg", if self.habits.french { ".fr" } else { "" })),
-            );
+            self.photograph(&Path::new(&folder).join(format!(
+                "{name}{}.jpg",
+                if self.habits.french { ".fr" } else { "" }
+            )));
             self.resize(800);
         }
     }
@@ -471,6 +613,10 @@ impl Drop for Browser {
         let _ = Http::to(&self.host).and_then(|mut http| http.send("DELETE", &self.session, ""));
         let findings = self.findings.take();
         findings.iter().for_each(|finding| println!("{finding}"));
-        assert!(findings.is_empty() || std::thread::panicking(), "screens are wrong for {:?}", self.habits);
+        assert!(
+            findings.is_empty() || std::thread::panicking(),
+            "screens are wrong for {:?}",
+            self.habits
+        );
     }
 }

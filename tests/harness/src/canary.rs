@@ -7,8 +7,8 @@ use std::{
     path::{Path, PathBuf},
 };
 
-/// Each file below the directory with what it holds; one that its node removes meanwhile, as a store does with its
-/// former files, is left out.
+/// Each file below the directory with what it holds; one that its node removes meanwhile, as a
+/// store does with its former files, is left out.
 ///
 /// # Panics
 /// When a file that stays cannot be read.
@@ -21,7 +21,9 @@ pub fn files(directory: &Path) -> Vec<(PathBuf, Vec<u8>)> {
     };
     for entry in entries {
         let path = entry.expect("it lists").path();
-        let Ok(kind) = fs::symlink_metadata(&path).map(|metadata| metadata.file_type()) else { continue };
+        let Ok(kind) = fs::symlink_metadata(&path).map(|metadata| metadata.file_type()) else {
+            continue;
+        };
         if kind.is_dir() {
             files.extend(self::files(&path));
         } else if kind.is_file() {
@@ -46,8 +48,17 @@ pub fn found(directory: &Path, canaries: &[String]) -> Vec<String> {
     let (search, mut found) = (Search::new(&needles), Vec::new());
     for (path, bytes) in files {
         let name = path.to_string_lossy();
-        let mut here = BTreeSet::from_iter(search.matches(&bytes).into_iter().map(|(needle, _)| &canaries[needle / 2]));
-        here.extend(canaries.iter().filter(|canary| name.contains(canary.as_str())));
+        let mut here = BTreeSet::from_iter(
+            search
+                .matches(&bytes)
+                .into_iter()
+                .map(|(needle, _)| &canaries[needle / 2]),
+        );
+        here.extend(
+            canaries
+                .iter()
+                .filter(|canary| name.contains(canary.as_str())),
+        );
         found.extend(here.into_iter().map(|canary| format!("{canary} in {name}")));
     }
     found
@@ -60,7 +71,10 @@ pub fn holds(bytes: &[u8], text: &str) -> bool {
 }
 
 fn encodings(text: &str) -> [Vec<u8>; 2] {
-    [text.into(), text.encode_utf16().flat_map(u16::to_le_bytes).collect()]
+    [
+        text.into(),
+        text.encode_utf16().flat_map(u16::to_le_bytes).collect(),
+    ]
 }
 
 /// No needle begins with this many zeros, so pages of zeros can be skipped.
@@ -80,13 +94,24 @@ impl<'a> Search<'a> {
     /// If a needle has fewer than two bytes, or only zeros among its first eight.
     #[must_use]
     pub fn new(needles: &'a [Vec<u8>]) -> Self {
-        assert!(needles.iter().all(|needle| needle.iter().take(ZEROS_MAX).any(|byte| *byte != 0)));
+        assert!(
+            needles
+                .iter()
+                .all(|needle| needle.iter().take(ZEROS_MAX).any(|byte| *byte != 0))
+        );
         let (mut begins, mut candidates) = (vec![false; 1 << 16], BTreeMap::<_, Vec<_>>::new());
         for (index, needle) in needles.iter().enumerate() {
             begins[usize::from(needle[0]) << 8 | usize::from(needle[1])] = true;
-            candidates.entry([needle[0], needle[1]]).or_default().push(index);
+            candidates
+                .entry([needle[0], needle[1]])
+                .or_default()
+                .push(index);
         }
-        Self { needles, begins, candidates }
+        Self {
+            needles,
+            begins,
+            candidates,
+        }
     }
 
     /// Every occurrence, as the index of its needle and its offset.
@@ -103,7 +128,8 @@ impl<'a> Search<'a> {
             }
             if begins[(bytes[offset] as usize) << 8 | bytes[offset + 1] as usize] {
                 let candidates = self.candidates[&[bytes[offset], bytes[offset + 1]]].iter();
-                let here = candidates.filter(|index| bytes[offset..].starts_with(&self.needles[**index]));
+                let here =
+                    candidates.filter(|index| bytes[offset..].starts_with(&self.needles[**index]));
                 found.extend(here.map(|index| (*index, offset)));
             }
             offset += 1;

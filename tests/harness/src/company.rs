@@ -1,6 +1,7 @@
 //! A company whose rows lie in PostgreSQL: its shards, their standbys, and their gateways.
 //!
-//! Each shard has two places to listen at, and all its homes announce both. So its customers find whichever writes.
+//! Each shard has two places to listen at, and all its homes announce both. So its customers find
+//! whichever writes.
 
 use std::{
     fs,
@@ -24,10 +25,18 @@ const TAKEOVER: u64 = 90;
 pub fn store_files(place: &Path, url: &str) -> [PathBuf; 2] {
     let mut secret = [0; 32];
     getrandom::fill(&mut secret).expect("the system has randomness");
-    let place = fs::create_dir_all(place).and_then(|()| tempfile::tempdir_in(place)).expect("it is ours").keep();
+    let place = fs::create_dir_all(place)
+        .and_then(|()| tempfile::tempdir_in(place))
+        .expect("it is ours")
+        .keep();
     [("url", url), ("secret", &HEXLOWER.encode(&secret))].map(|(name, text)| {
-        let file = fs::File::options().write(true).create_new(true).mode(0o600).open(place.join(name));
-        file.and_then(|mut file| file.write_all(text.as_bytes())).expect("the directory is ours");
+        let file = fs::File::options()
+            .write(true)
+            .create_new(true)
+            .mode(0o600)
+            .open(place.join(name));
+        file.and_then(|mut file| file.write_all(text.as_bytes()))
+            .expect("the directory is ours");
         place.join(name)
     })
 }
@@ -44,13 +53,21 @@ impl<'world> Company<'world> {
     #[must_use]
     pub fn at(world: &'world World, url: &str) -> Self {
         let [url_file, secret_file] = store_files(world.place(), url);
-        Self { world, url_file, secret_file }
+        Self {
+            world,
+            url_file,
+            secret_file,
+        }
     }
 
     /// The options of `store move` and `store join` that name the two files.
     #[must_use]
     pub fn files(&self) -> String {
-        format!("--url-file '{}' --secret-file '{}'", self.url_file.display(), self.secret_file.display())
+        format!(
+            "--url-file '{}' --secret-file '{}'",
+            self.url_file.display(),
+            self.secret_file.display()
+        )
     }
 
     /// Shard 0 of a new company with this name. It runs.
@@ -69,7 +86,11 @@ impl<'world> Company<'world> {
     /// One more shard, in a home with this name. It does not run yet.
     #[must_use]
     pub fn new_shard(&self, name: &str) -> Member {
-        self.joins(self.world.nowhere(name), "new", self.world.nowhere("").listen)
+        self.joins(
+            self.world.nowhere(name),
+            "new",
+            self.world.nowhere("").listen,
+        )
     }
 
     /// Another home of the same shard, at the shard's other place. It does not run yet.
@@ -105,14 +126,31 @@ pub struct Member {
 
 impl Member {
     fn of(mut node: Node, made: &Value, other_place: Vec<String>) -> Self {
-        let shard = made["shard"].as_u64().and_then(|shard| u8::try_from(shard).ok()).expect("a shard");
+        let shard = made["shard"]
+            .as_u64()
+            .and_then(|shard| u8::try_from(shard).ok())
+            .expect("a shard");
         let parts: Vec<&str> = node.listen[0].split('/').collect();
-        let address = format!("{}:{}", parts[2], parts[4].parse::<u16>().expect("a port") + 10_000);
+        let address = format!(
+            "{}:{}",
+            parts[2],
+            parts[4].parse::<u16>().expect("a port") + 10_000
+        );
         let mut announced = [node.listen[0].clone(), other_place[0].clone()];
         announced.sort();
-        node.run_with.extend(["--gateway".to_owned(), address.clone()]);
-        node.run_with.extend(announced.into_iter().flat_map(|address| ["--announce".to_owned(), address]));
-        Self { node, shard, gateway: Gateway { address }, other_place }
+        node.run_with
+            .extend(["--gateway".to_owned(), address.clone()]);
+        node.run_with.extend(
+            announced
+                .into_iter()
+                .flat_map(|address| ["--announce".to_owned(), address]),
+        );
+        Self {
+            node,
+            shard,
+            gateway: Gateway { address },
+            other_place,
+        }
     }
 
     /// The same home with its daemon running, without `--standby`.
@@ -133,7 +171,10 @@ impl Member {
     /// `writer` or `standby`, as `status` has it. It is empty if `status` gives none.
     #[must_use]
     pub fn role(&self) -> String {
-        self.tries("status").ok().and_then(|status| status["role"].as_str().map(str::to_owned)).unwrap_or_default()
+        self.tries("status")
+            .ok()
+            .and_then(|status| status["role"].as_str().map(str::to_owned))
+            .unwrap_or_default()
     }
 
     /// Waits until it is its shard's writer.
@@ -165,14 +206,20 @@ impl Member {
     /// The secret of a new key, such as `crm --scope feed read:delivery`.
     #[must_use]
     pub fn key(&self, line: &str) -> String {
-        self.does(&format!("keys add {line}"))["secret"].as_str().expect("a secret").to_owned()
+        self.does(&format!("keys add {line}"))["secret"]
+            .as_str()
+            .expect("a secret")
+            .to_owned()
     }
 
     /// Pairs with a person on this shard, and returns their `c-` id.
     #[must_use]
     pub fn meets(&self, person: &Node) -> String {
         let name = pair(self, person).scanner;
-        self.does(&format!("peers show '{name}'"))["id"].as_str().expect("an id").to_owned()
+        self.does(&format!("peers show '{name}'"))["id"]
+            .as_str()
+            .expect("an id")
+            .to_owned()
     }
 }
 
@@ -202,8 +249,18 @@ impl Gateway {
     ///
     /// # Errors
     /// When nothing listens, or no answer comes within `patience`.
-    pub fn tries(&self, key: &str, call: &str, body: &Value, patience: Duration) -> io::Result<Response> {
-        let body = if body.is_null() { String::new() } else { body.to_string() };
+    pub fn tries(
+        &self,
+        key: &str,
+        call: &str,
+        body: &Value,
+        patience: Duration,
+    ) -> io::Result<Response> {
+        let body = if body.is_null() {
+            String::new()
+        } else {
+            body.to_string()
+        };
         let headers = format!("host: shop\nconnection: close\nauthorization: Bearer {key}");
         Client::tcp(&self.address, patience)?.call(call, &headers, body)
     }
@@ -211,10 +268,12 @@ impl Gateway {
     /// The answer to a call, whatever its status.
     #[track_caller]
     pub fn call(&self, key: &str, call: &str, body: Value) -> Response {
-        self.tries(key, call, &body, Duration::from_secs(100)).expect(call)
+        self.tries(key, call, &body, Duration::from_secs(100))
+            .expect(call)
     }
 
-    /// The JSON of a call that must succeed. While its shard has no writer (503), the call is made again.
+    /// The JSON of a call that must succeed. While its shard has no writer (503), the call is made
+    /// again.
     #[track_caller]
     pub fn ok(&self, key: &str, call: &str, body: Value) -> Value {
         let mut response = self.call(key, call, body.clone());
@@ -238,7 +297,12 @@ impl Gateway {
     /// The values that a key reads of a person, by their field's name.
     #[track_caller]
     pub fn lent(&self, key: &str, person: &str) -> Value {
-        let lent = self.get(key, &format!("/v1/people/{person}"))["lent"].as_array().expect("a list").clone();
-        lent.iter().flat_map(|loan| loan["fields"].as_object().expect("fields").clone()).collect()
+        let lent = self.get(key, &format!("/v1/people/{person}"))["lent"]
+            .as_array()
+            .expect("a list")
+            .clone();
+        lent.iter()
+            .flat_map(|loan| loan["fields"].as_object().expect("fields").clone())
+            .collect()
     }
 }

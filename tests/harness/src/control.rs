@@ -35,8 +35,11 @@ impl Response {
 /// # Panics
 /// When there is no answer.
 pub fn request(node: &Node, method: &str, path: &str, body: &str) -> Response {
-    let client = Client::unix(&node.home.join("control.sock"), TIMEOUT).expect("the control socket is open");
-    client.call(&format!("{method} {path}"), HEADERS, body).expect(path)
+    let client =
+        Client::unix(&node.home.join("control.sock"), TIMEOUT).expect("the control socket is open");
+    client
+        .call(&format!("{method} {path}"), HEADERS, body)
+        .expect(path)
 }
 
 /// A connection to its control socket, for a malformed, unfinished or slow request.
@@ -45,8 +48,11 @@ pub fn request(node: &Node, method: &str, path: &str, body: &str) -> Response {
 /// When there is none.
 #[must_use]
 pub fn connect(node: &Node) -> UnixStream {
-    let stream = UnixStream::connect(node.home.join("control.sock")).expect("the control socket is open");
-    stream.set_read_timeout(Some(TIMEOUT)).expect("it can be set");
+    let stream =
+        UnixStream::connect(node.home.join("control.sock")).expect("the control socket is open");
+    stream
+        .set_read_timeout(Some(TIMEOUT))
+        .expect("it can be set");
     stream
 }
 
@@ -59,7 +65,17 @@ pub fn answer(stream: &mut impl Read) -> Response {
     // A connection that is closed with a body unread ends in an error, after its answer.
     drop(stream.read_to_end(&mut bytes));
     let text = String::from_utf8_lossy(&bytes).into_owned();
-    let (head, body) = text.split_once("\r\n\r\n").unwrap_or_else(|| panic!("no answer: {text:?}"));
-    let status = head.split(' ').nth(1).and_then(|status| status.parse().ok()).expect("a status");
-    Response { status, head: head.to_owned(), body: body.to_owned() }
+    let (head, body) = text
+        .split_once("\r\n\r\n")
+        .unwrap_or_else(|| panic!("no answer: {text:?}"));
+    let status = head
+        .split(' ')
+        .nth(1)
+        .and_then(|status| status.parse().ok())
+        .expect("a status");
+    Response {
+        status,
+        head: head.to_owned(),
+        body: body.to_owned(),
+    }
 }

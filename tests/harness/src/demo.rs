@@ -25,15 +25,36 @@ impl Demo {
     /// If one of its steps fails.
     #[must_use]
     pub fn start(world: &World, lang: &str) -> Self {
-        let mut command = world.nowhere("unused").command(&["demo", "--keep", "--json", "--lang", lang]);
-        let kept = Outcome::of(command.env("TMPDIR", world.place()), b"").json().expect("the demo passes");
+        let mut command = world
+            .nowhere("unused")
+            .command(&["demo", "--keep", "--json", "--lang", lang]);
+        let kept = Outcome::of(command.env("TMPDIR", world.place()), b"")
+            .json()
+            .expect("the demo passes");
         let text = |value: &Value| value.as_str().expect("a text").to_owned();
-        let node = |name: &str| Node::at(name, text(&kept["homes"][name]).into(), Vec::new(), world.engine());
+        let node = |name: &str| {
+            Node::at(
+                name,
+                text(&kept["homes"][name]).into(),
+                Vec::new(),
+                world.engine(),
+            )
+        };
 
         let ana = node("ana");
-        let folder = ana.home.parent().expect("a home lies in the folder").to_owned();
+        let folder = ana
+            .home
+            .parent()
+            .expect("a home lies in the folder")
+            .to_owned();
         let pages = &kept["pages"];
-        Self { ana, shop: node("shop"), ana_link: text(&pages["ana"]), shop_link: text(&pages["shop"]), folder }
+        Self {
+            ana,
+            shop: node("shop"),
+            ana_link: text(&pages["ana"]),
+            shop_link: text(&pages["shop"]),
+            folder,
+        }
     }
 }
 

@@ -20,8 +20,15 @@ impl Desktop {
         let folder = node.home.clone();
         node.home = folder.join(".local/share/allod");
         fs::create_dir_all(folder.join("bin")).expect("there is room");
-        let desktop = Self { folder, node, environment: Vec::new() };
-        desktop.program("xdg-open", "echo \"$1\" > ~/opening && mv ~/opening ~/opened");
+        let desktop = Self {
+            folder,
+            node,
+            environment: Vec::new(),
+        };
+        desktop.program(
+            "xdg-open",
+            "echo \"$1\" > ~/opening && mv ~/opening ~/opened",
+        );
         desktop.program("systemctl", "exit 1");
         desktop
     }
@@ -36,14 +43,27 @@ impl Desktop {
     /// A program with the variables of this session and no others.
     pub fn command(&self, program: impl AsRef<std::ffi::OsStr>) -> Command {
         let mut command = Command::new(program);
-        command.env_clear().env("HOME", &self.folder).env("WAYLAND_DISPLAY", "none").env("TZ", "UTC");
-        command.env("PATH", format!("{}/bin:/usr/bin:/bin", self.folder.display())).envs(self.environment.clone());
+        command
+            .env_clear()
+            .env("HOME", &self.folder)
+            .env("WAYLAND_DISPLAY", "none")
+            .env("TZ", "UTC");
+        command
+            .env(
+                "PATH",
+                format!("{}/bin:/usr/bin:/bin", self.folder.display()),
+            )
+            .envs(self.environment.clone());
         command
     }
 
     /// Runs `allod`, which must succeed, and returns what it printed.
     pub fn allod(&self, arguments: &[&str]) -> String {
-        let output = self.command(binary()).args(arguments).output().expect("it starts");
+        let output = self
+            .command(binary())
+            .args(arguments)
+            .output()
+            .expect("it starts");
         assert!(output.status.success(), "{arguments:?}: {output:?}");
         String::from_utf8_lossy(&output.stdout).into_owned()
     }
@@ -57,7 +77,9 @@ impl Desktop {
     /// Where the browser is sent next.
     pub fn opened(&self) -> String {
         let file = self.folder.join("opened");
-        let link = eventually("the browser is started", 60, || fs::read_to_string(&file).ok());
+        let link = eventually("the browser is started", 60, || {
+            fs::read_to_string(&file).ok()
+        });
         fs::remove_file(file).expect("it is ours");
         link.trim().to_owned()
     }
@@ -65,10 +87,19 @@ impl Desktop {
     /// Kills the node. It is no child of the test, so it is found by the home on its command line.
     pub fn switch_off(&self) {
         let home = format!("--home\0{}\0run\0", self.node.home.display());
-        for process in fs::read_dir("/proc").expect("Linux lists processes").flatten() {
-            let runs = || fs::read_to_string(process.path().join("cmdline")).is_ok_and(|line| line.contains(&home));
+        for process in fs::read_dir("/proc")
+            .expect("Linux lists processes")
+            .flatten()
+        {
+            let runs = || {
+                fs::read_to_string(process.path().join("cmdline"))
+                    .is_ok_and(|line| line.contains(&home))
+            };
             while runs() {
-                let _ = Command::new("kill").arg("-KILL").arg(process.file_name()).output();
+                let _ = Command::new("kill")
+                    .arg("-KILL")
+                    .arg(process.file_name())
+                    .output();
             }
         }
     }

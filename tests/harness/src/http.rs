@@ -1,7 +1,8 @@
 //! The tests' HTTP client, for TCP and Unix sockets.
 //!
-//! It follows no redirect, uses no proxy and adds no header but the body's length, so a test can forge all others.
-//! A [`Connection`] is asynchronous, a [`Client`] blocks, and [`Http`] adds what a browser would send.
+//! It follows no redirect, uses no proxy and adds no header but the body's length, so a test can
+//! forge all others. A [`Connection`] is asynchronous, a [`Client`] blocks, and [`Http`] adds what
+//! a browser would send.
 
 use std::{
     io,
@@ -24,8 +25,13 @@ use tokio::{
 use super::control::Response;
 
 /// Drives every [`Client`]. It has its own thread, because a caller may be inside another runtime.
-static RUNTIME: LazyLock<Runtime> =
-    LazyLock::new(|| Builder::new_multi_thread().worker_threads(1).enable_all().build().expect("a thread starts"));
+static RUNTIME: LazyLock<Runtime> = LazyLock::new(|| {
+    Builder::new_multi_thread()
+        .worker_threads(1)
+        .enable_all()
+        .build()
+        .expect("a thread starts")
+});
 
 /// Builds a request from a call such as `GET /v1/feed`, and headers with one `name: value` a line.
 ///
@@ -35,7 +41,10 @@ static RUNTIME: LazyLock<Runtime> =
 pub fn request(call: &str, headers: &str, body: impl AsRef<[u8]>) -> Request<Full<Bytes>> {
     let (method, target) = call.split_once(' ').expect("a method and a target");
     let body = Bytes::copy_from_slice(body.as_ref());
-    let mut builder = Request::builder().method(method).uri(target).header("content-length", body.len());
+    let mut builder = Request::builder()
+        .method(method)
+        .uri(target)
+        .header("content-length", body.len());
     for line in headers.lines() {
         let (name, value) = line.split_once(':').expect("a name and a value");
         builder = builder.header(name, value.trim());
@@ -48,8 +57,12 @@ pub struct Connection(http1::SendRequest<Full<Bytes>>);
 
 impl Connection {
     /// Speaks HTTP over a connected stream.
-    pub async fn over(stream: impl AsyncRead + AsyncWrite + Send + Unpin + 'static) -> io::Result<Self> {
-        let (sender, connection) = http1::handshake(TokioIo::new(stream)).await.map_err(io::Error::other)?;
+    pub async fn over(
+        stream: impl AsyncRead + AsyncWrite + Send + Unpin + 'static,
+    ) -> io::Result<Self> {
+        let (sender, connection) = http1::handshake(TokioIo::new(stream))
+            .await
+            .map_err(io::Error::other)?;
         tokio::spawn(connection);
         Ok(Self(sender))
     }
@@ -57,7 +70,12 @@ impl Connection {
     /// The whole answer, whatever its status. An event stream has no end, so only its head is read.
     pub async fn call(&mut self, request: Request<Full<Bytes>>) -> io::Result<Response> {
         self.0.ready().await.map_err(io::Error::other)?;
-        let (parts, incoming) = self.0.send_request(request).await.map_err(io::Error::other)?.into_parts();
+        let (parts, incoming) = self
+            .0
+            .send_request(request)
+            .await
+            .map_err(io::Error::other)?
+            .into_parts();
 
         let mut head = format!("{:?} {}\r\n", parts.version, parts.status);
         for (name, value) in &parts.headers {
@@ -66,13 +84,22 @@ impl Connection {
         let body = if head.contains("content-type: text/event-stream") {
             Bytes::new()
         } else {
-            incoming.collect().await.map_err(io::Error::other)?.to_bytes()
+            incoming
+                .collect()
+                .await
+                .map_err(io::Error::other)?
+                .to_bytes()
         };
-        Ok(Response { status: parts.status.as_u16(), head, body: String::from_utf8_lossy(&body).into_owned() })
+        Ok(Response {
+            status: parts.status.as_u16(),
+            head,
+            body: String::from_utf8_lossy(&body).into_owned(),
+        })
     }
 }
 
-/// A blocking [`Connection`]. An answer that is not whole in time fails with [`io::ErrorKind::TimedOut`].
+/// A blocking [`Connection`]. An answer that is not whole in time fails with
+/// [`io::ErrorKind::TimedOut`].
 pub struct Client {
     connection: Arc<Mutex<Connection>>,
     timeout: Duration,
@@ -84,16 +111,26 @@ impl Client {
         let stream = TcpStream::connect(address)?;
         stream.set_nodelay(true)?;
         stream.set_nonblocking(true)?;
-        let opening = Pending::spawn(async move { Connection::over(tokio::net::TcpStream::from_std(stream)?).await });
-        Ok(Self { connection: Arc::new(Mutex::new(opening.wait()?)), timeout })
+        let opening = Pending::spawn(async move {
+            Connection::over(tokio::net::TcpStream::from_std(stream)?).await
+        });
+        Ok(Self {
+            connection: Arc::new(Mutex::new(opening.wait()?)),
+            timeout,
+        })
     }
 
     /// Connects to a Unix socket.
     pub fn unix(socket: &Path, timeout: Duration) -> io::Result<Self> {
         let stream = UnixStream::connect(socket)?;
         stream.set_nonblocking(true)?;
-        let opening = Pending::spawn(async move { Connection::over(tokio::net::UnixStream::from_std(stream)?).await });
-        Ok(Self { connection: Arc::new(Mutex::new(opening.wait()?)), timeout })
+        let opening = Pending::spawn(async move {
+            Connection::over(tokio::net::UnixStream::from_std(stream)?).await
+        });
+        Ok(Self {
+            connection: Arc::new(Mutex::new(opening.wait()?)),
+            timeout,
+        })
     }
 
     /// Sends a [`request`], and waits for its answer.
@@ -144,12 +181,20 @@ impl Http {
     pub fn to(host: &str) -> io::Result<Self> {
         let port = host.rsplit(':').next().unwrap_or_default();
         let client = Client::tcp(&format!("127.0.0.1:{port}"), Duration::from_secs(120))?;
-        Ok(Self { host: host.to_owned(), client, cookie: String::new(), headers: String::new() })
+        Ok(Self {
+            host: host.to_owned(),
+            client,
+            cookie: String::new(),
+            headers: String::new(),
+        })
     }
 
     /// Follows a one-time link of the page.
     pub fn entering(link: &str) -> Self {
-        let (host, path) = link.trim_start_matches("http://").split_once('/').expect("a link");
+        let (host, path) = link
+            .trim_start_matches("http://")
+            .split_once('/')
+            .expect("a link");
         let mut http = Self::to(host).expect("the page listens");
         http.get(&format!("/{path}"));
         http
@@ -166,21 +211,36 @@ impl Http {
     /// Sends a form of the page with the token that stands on `screen`.
     pub fn submit(&mut self, screen: &str, path: &str, form: &str) -> Response {
         let screen = self.get(screen).body;
-        let token = screen.split_once("token=").and_then(|(_, rest)| rest.split('"').next()).expect("a form");
-        self.send("POST", &format!("{path}?token={token}"), form).expect("it answers")
+        let token = screen
+            .split_once("token=")
+            .and_then(|(_, rest)| rest.split('"').next())
+            .expect("a form");
+        self.send("POST", &format!("{path}?token={token}"), form)
+            .expect("it answers")
     }
 
     /// One request, with JSON, a form, or files between lines of `--part` as its body.
     pub fn send(&mut self, method: &str, path: &str, body: &str) -> io::Result<Response> {
-        let Self { host, cookie, headers, client } = &*self;
+        let Self {
+            host,
+            cookie,
+            headers,
+            client,
+        } = &*self;
         let kind = match body {
             _ if body.starts_with('{') => "application/json",
             _ if body.starts_with("--part") => "multipart/form-data; boundary=part",
             _ => "application/x-www-form-urlencoded",
         };
-        let headers = format!("host: {host}\norigin: http://{host}\ncookie: {cookie}\n{headers}content-type: {kind}");
+        let headers = format!(
+            "host: {host}\norigin: http://{host}\ncookie: {cookie}\n{headers}content-type: {kind}"
+        );
         let response = client.call(&format!("{method} {path}"), &headers, body)?;
-        if let Some(cookie) = response.head.lines().find_map(|line| line.strip_prefix("set-cookie: ")) {
+        if let Some(cookie) = response
+            .head
+            .lines()
+            .find_map(|line| line.strip_prefix("set-cookie: "))
+        {
             self.cookie = cookie.split(';').next().unwrap_or_default().to_owned();
         }
         Ok(response)

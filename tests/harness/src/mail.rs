@@ -1,6 +1,8 @@
-//! A mail provider of one test's own: Dovecot and Postfix on loopback, started by `tests/mailserver.py`.
+//! A mail provider of one test's own: Dovecot and Postfix on loopback, started by
+//! `tests/mailserver.py`.
 //!
-//! Mail is put into its Maildir and read from there, so a test does not depend on the client that it tests.
+//! Mail is put into its Maildir and read from there, so a test does not depend on the client that
+//! it tests.
 
 use std::{
     fs,
@@ -34,7 +36,14 @@ pub struct MailServer {
 }
 
 fn script(verb: &str, place: &Path, more: &[&str]) -> Outcome {
-    Outcome::of(Command::new("python3").arg(root().join("tests/mailserver.py")).arg(verb).arg(place).args(more), b"")
+    Outcome::of(
+        Command::new("python3")
+            .arg(root().join("tests/mailserver.py"))
+            .arg(verb)
+            .arg(place)
+            .args(more),
+        b"",
+    )
 }
 
 impl MailServer {
@@ -44,15 +53,38 @@ impl MailServer {
     /// Without Dovecot, Postfix or root.
     #[must_use]
     pub fn start(addresses: &[&str]) -> Self {
-        let place = tempfile::Builder::new().prefix("allod-mail-").tempdir().expect("a temporary directory");
-        let is_installed = ["/usr/sbin/dovecot", "/usr/sbin/postfix"].iter().all(|path| Path::new(path).exists());
+        let place = tempfile::Builder::new()
+            .prefix("allod-mail-")
+            .tempdir()
+            .expect("a temporary directory");
+        let is_installed = ["/usr/sbin/dovecot", "/usr/sbin/postfix"]
+            .iter()
+            .all(|path| Path::new(path).exists());
         let is_root = place.path().metadata().expect("it was just made").uid() == 0;
-        assert!(is_installed && is_root, "the mail server needs Dovecot, Postfix and root");
-        let ready: Value = serde_json::from_str(&script("up", place.path(), addresses).good().said()).expect("JSON");
-        let [imaps, imap, smtps, submission] = ["imaps", "imap", "smtps", "submission"]
-            .map(|name| ready[name].as_u64().and_then(|port| port.try_into().ok()).expect("a port"));
+        assert!(
+            is_installed && is_root,
+            "the mail server needs Dovecot, Postfix and root"
+        );
+        let ready: Value =
+            serde_json::from_str(&script("up", place.path(), addresses).good().said())
+                .expect("JSON");
+        let [imaps, imap, smtps, submission] =
+            ["imaps", "imap", "smtps", "submission"].map(|name| {
+                ready[name]
+                    .as_u64()
+                    .and_then(|port| port.try_into().ok())
+                    .expect("a port")
+            });
         let ca = place.path().join("ca.pem");
-        Self { imaps, imap, smtps, submission, ca, place, stored: AtomicU64::new(0) }
+        Self {
+            imaps,
+            imap,
+            smtps,
+            submission,
+            ca,
+            place,
+            stored: AtomicU64::new(0),
+        }
     }
 
     pub fn stop(&self) {
@@ -72,14 +104,21 @@ impl MailServer {
     #[must_use]
     pub fn password(&self, address: &str) -> String {
         let (all, key) = (self.read("passwords"), format!("{address}:{{PLAIN}}"));
-        all.lines().find_map(|line| line.strip_prefix(&key)).expect("it has this mailbox").to_owned()
+        all.lines()
+            .find_map(|line| line.strip_prefix(&key))
+            .expect("it has this mailbox")
+            .to_owned()
     }
 
     /// The old password is refused within a second.
     pub fn change_password(&self, address: &str) {
         let old = self.password(address);
         for name in ["passwords", "ready.json"] {
-            fs::write(self.place.path().join(name), self.read(name).replace(&old, &format!("new{old}"))).expect("ours");
+            fs::write(
+                self.place.path().join(name),
+                self.read(name).replace(&old, &format!("new{old}")),
+            )
+            .expect("ours");
         }
     }
 
@@ -95,9 +134,18 @@ impl MailServer {
         let file = self.place.path().join(format!("password-of-{address}"));
         fs::write(&file, self.password(address) + "\n").expect("ours");
         fs::set_permissions(&file, fs::Permissions::from_mode(0o600)).expect("ours");
-        let (Self { imaps, submission, .. }, ca, file) = (self, self.ca.display(), file.display());
-        let servers = format!("--imap imaps://localhost:{imaps} --smtp smtp://localhost:{submission}");
-        super::words::words(&format!("mail add {address} {servers} --ca {ca} --password-file {file} --every 1s --yes"))
+        let (
+            Self {
+                imaps, submission, ..
+            },
+            ca,
+            file,
+        ) = (self, self.ca.display(), file.display());
+        let servers =
+            format!("--imap imaps://localhost:{imaps} --smtp smtp://localhost:{submission}");
+        super::words::words(&format!(
+            "mail add {address} {servers} --ca {ca} --password-file {file} --every 1s --yes"
+        ))
     }
 
     pub fn connect(&self, node: &Node, address: &str) -> Value {
@@ -118,22 +166,40 @@ impl MailServer {
         self.store(address, "INBOX", &[mail.to_vec()], Some(arrived));
     }
 
-    fn store(&self, address: &str, folder: &str, mails: &[Vec<u8>], arrived: Option<std::time::SystemTime>) {
+    fn store(
+        &self,
+        address: &str,
+        folder: &str,
+        mails: &[Vec<u8>],
+        arrived: Option<std::time::SystemTime>,
+    ) {
         let folder = self.folder(address, folder);
         for part in ["tmp", "new", "cur"] {
             fs::create_dir_all(folder.join(part)).expect("ours");
-            for made in folder.join(part).ancestors().take_while(|path| *path != self.place.path()) {
+            for made in folder
+                .join(part)
+                .ancestors()
+                .take_while(|path| *path != self.place.path())
+            {
                 chown(made, Some(NOBODY), Some(NOBODY)).expect("root may give it away");
             }
         }
-        let seconds = std::time::UNIX_EPOCH.elapsed().expect("it is after 1970").as_secs();
+        let seconds = std::time::UNIX_EPOCH
+            .elapsed()
+            .expect("it is after 1970")
+            .as_secs();
         for mail in mails {
             // Dovecot numbers new files in the order of these two numbers.
-            let name = format!("{seconds}.M{}.test", self.stored.fetch_add(1, Ordering::Relaxed));
+            let name = format!(
+                "{seconds}.M{}.test",
+                self.stored.fetch_add(1, Ordering::Relaxed)
+            );
             let draft = folder.join("tmp").join(&name);
             fs::write(&draft, mail).expect("ours");
             if let Some(arrived) = arrived {
-                fs::File::open(&draft).and_then(|file| file.set_modified(arrived)).expect("ours");
+                fs::File::open(&draft)
+                    .and_then(|file| file.set_modified(arrived))
+                    .expect("ours");
             }
             chown(&draft, Some(NOBODY), Some(NOBODY)).expect("root may give it away");
             fs::rename(draft, folder.join("new").join(name)).expect("ours");
@@ -148,17 +214,33 @@ impl MailServer {
             let entry = entry.ok()?;
             let name = entry.file_name().into_string().ok()?;
             let (name, flags) = name.split_once(":2,").unwrap_or((&name, ""));
-            let order = (entry.metadata().ok()?.modified().ok()?, name.len(), name.to_owned());
+            let order = (
+                entry.metadata().ok()?.modified().ok()?,
+                name.len(),
+                name.to_owned(),
+            );
             Some((order, (fs::read(entry.path()).ok()?, flags.to_owned())))
         };
-        // A file that Dovecot moves meanwhile goes from `new` to `cur`, so it is seen at least once.
-        let entries = ["new", "cur"].into_iter().filter_map(|part| fs::read_dir(folder.join(part)).ok()).flatten();
-        entries.filter_map(read).collect::<std::collections::BTreeMap<_, _>>().into_values().collect()
+        // A file that Dovecot moves meanwhile goes from `new` to `cur`, so it is seen at least
+        // once.
+        let entries = ["new", "cur"]
+            .into_iter()
+            .filter_map(|part| fs::read_dir(folder.join(part)).ok())
+            .flatten();
+        entries
+            .filter_map(read)
+            .collect::<std::collections::BTreeMap<_, _>>()
+            .into_values()
+            .collect()
     }
 
     fn folder(&self, address: &str, folder: &str) -> PathBuf {
         let inbox = self.place.path().join("mail").join(address).join("Maildir");
-        if folder == "INBOX" { inbox } else { inbox.join(format!(".{folder}")) }
+        if folder == "INBOX" {
+            inbox
+        } else {
+            inbox.join(format!(".{folder}"))
+        }
     }
 
     fn read(&self, name: &str) -> String {

@@ -16,7 +16,8 @@ use super::http::{Connection, request};
 /// The board of every [`wish`].
 pub const BOARD: &str = "boards/wishes/energy/FR";
 
-/// A connection to a market. Each box has a number, from which its secret and its owner's address follow.
+/// A connection to a market. Each box has a number, from which its secret and its owner's address
+/// follow.
 pub struct Caller(Connection);
 
 impl Caller {
@@ -48,16 +49,31 @@ impl Caller {
     }
 
     pub async fn board(&mut self, after: &Value) -> io::Result<Value> {
-        self.call("GET", &format!("{BOARD}?after={}", after.as_str().unwrap_or_default()), 0, b"").await
+        self.call(
+            "GET",
+            &format!("{BOARD}?after={}", after.as_str().unwrap_or_default()),
+            0,
+            b"",
+        )
+        .await
     }
 
     /// # Panics
     /// If the market refuses. Only a broken connection is an error.
-    async fn call(&mut self, method: &str, path: &str, number: u32, body: &[u8]) -> io::Result<Value> {
+    async fn call(
+        &mut self,
+        method: &str,
+        path: &str,
+        number: u32,
+        body: &[u8],
+    ) -> io::Result<Value> {
         let from = std::net::Ipv4Addr::from_bits(number);
         let bearer = HEXLOWER.encode(secret(number).expose());
         let headers = format!("x-forwarded-for: {from}\nauthorization: Bearer {bearer}");
-        let response = self.0.call(request(&format!("{method} /v1/{path}"), &headers, body)).await?;
+        let response = self
+            .0
+            .call(request(&format!("{method} /v1/{path}"), &headers, body))
+            .await?;
         assert_eq!(response.status, 200, "{method} {path}: {}", response.body);
         Ok(serde_json::from_str(&response.body)?)
     }
@@ -66,21 +82,58 @@ impl Caller {
 /// A wish for a week, with the box of this number at this market.
 #[must_use]
 pub fn wish(number: u32, market: &MarketUrl) -> Vec<u8> {
-    let last_day = u16::try_from(allod_formats::time_text::now().day() + 7).expect("the year is before 2149");
+    let last_day =
+        u16::try_from(allod_formats::time_text::now().day() + 7).expect("the year is before 2149");
     let area = Area::parse("FR").expect("a country");
-    let need = Need { category: Category::Energy, area, last_day, tells: Vec::new(), says: String::new() };
-    let boxes = vec![BoxAddress { market: market.clone(), name: secret(number).name() }];
-    Post::Wish(Wish { need, inbox: Inbox { receiver: vec![7; xwing::PUBLIC_BYTES], boxes } }).encode()
+    let need = Need {
+        category: Category::Energy,
+        area,
+        last_day,
+        tells: Vec::new(),
+        says: String::new(),
+    };
+    let boxes = vec![BoxAddress {
+        market: market.clone(),
+        name: secret(number).name(),
+    }];
+    Post::Wish(Wish {
+        need,
+        inbox: Inbox {
+            receiver: vec![7; xwing::PUBLIC_BYTES],
+            boxes,
+        },
+    })
+    .encode()
 }
 
 /// A signed quote with an empty envelope, which a market can't tell from a full one.
 #[must_use]
 pub fn quote(domain: &str, wish: &[u8]) -> Vec<u8> {
-    let (wish, envelope) = (Post::hash(wish), Envelope { ciphertext: Vec::new(), sealed: Vec::new() });
+    let (wish, envelope) = (
+        Post::hash(wish),
+        Envelope {
+            ciphertext: Vec::new(),
+            sealed: Vec::new(),
+        },
+    );
     let key = seller_key(domain);
-    let signature = key.sign(Quote::SIGNED_AS, &Seller::statement(domain, &(&wish, &envelope))).to_vec();
-    let seller = Seller { domain: domain.to_owned(), key: key.public().to_bytes(), signature };
-    Post::Quote(Quote { wish, envelope, seller }).encode()
+    let signature = key
+        .sign(
+            Quote::SIGNED_AS,
+            &Seller::statement(domain, &(&wish, &envelope)),
+        )
+        .to_vec();
+    let seller = Seller {
+        domain: domain.to_owned(),
+        key: key.public().to_bytes(),
+        signature,
+    };
+    Post::Quote(Quote {
+        wish,
+        envelope,
+        seller,
+    })
+    .encode()
 }
 
 /// The key with which a domain signs each [`quote`].

@@ -10,9 +10,11 @@ use super::canary::Search;
 /// The resident pages of the shipped program's own files, as they were measured on a node at rest.
 const SHIPPED_FILES_BYTES: u64 = 42 << 20;
 
-/// The resident memory of a process, as if it ran the shipped program. It is 0 if the process is gone.
+/// The resident memory of a process, as if it ran the shipped program. It is 0 if the process is
+/// gone.
 ///
-/// An unoptimised program has three times as many pages of its own, which say nothing about what it holds.
+/// An unoptimised program has three times as many pages of its own, which say nothing about what it
+/// holds.
 #[must_use]
 pub fn resident_bytes(process: u32) -> u64 {
     as_if_shipped(process, "VmRSS:").unwrap_or_default()
@@ -29,7 +31,18 @@ pub fn peak_bytes(process: u32) -> u64 {
 
 fn as_if_shipped(process: u32, key: &str) -> Option<u64> {
     let status = fs::read_to_string(format!("/proc/{process}/status")).ok()?;
-    let bytes = |key: &str| Some(status.split_once(key)?.1.split_whitespace().next()?.parse::<u64>().ok()? * 1024);
+    let bytes = |key: &str| {
+        Some(
+            status
+                .split_once(key)?
+                .1
+                .split_whitespace()
+                .next()?
+                .parse::<u64>()
+                .ok()?
+                * 1024,
+        )
+    };
     Some(bytes(key)?.saturating_sub(bytes("RssFile:")?.saturating_sub(SHIPPED_FILES_BYTES)))
 }
 
@@ -46,7 +59,10 @@ impl Memory {
         for line in maps.lines() {
             let (range, rest) = line.split_once(' ')?;
             let (from, to) = range.split_once('-')?;
-            let (from, to) = (u64::from_str_radix(from, 16).ok()?, u64::from_str_radix(to, 16).ok()?);
+            let (from, to) = (
+                u64::from_str_radix(from, 16).ok()?,
+                u64::from_str_radix(to, 16).ok()?,
+            );
             if !rest.starts_with("rw") {
                 continue;
             }
@@ -65,7 +81,10 @@ impl Memory {
     /// If one is shorter than eight bytes, since it could occur by chance.
     #[must_use]
     pub fn places_of(&self, needles: &[Vec<u8>]) -> Vec<Vec<String>> {
-        assert!(needles.iter().all(|needle| needle.len() >= 8), "it is there by chance");
+        assert!(
+            needles.iter().all(|needle| needle.len() >= 8),
+            "it is there by chance"
+        );
         let (search, mut found) = (Search::new(needles), vec![Vec::new(); needles.len()]);
         for (line, from, bytes) in &self.0 {
             for (needle, offset) in search.matches(bytes) {

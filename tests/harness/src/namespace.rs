@@ -1,4 +1,5 @@
-//! Simulated hosts, made of network namespaces on one bridge, each with its own firewall. This needs root.
+//! Simulated hosts, made of network namespaces on one bridge, each with its own firewall. This
+//! needs root.
 
 use std::{
     process::{Command, Stdio},
@@ -26,7 +27,11 @@ impl Network {
         let number = NEXT.fetch_add(1, Ordering::Relaxed);
         let tag = format!("{:x}{number}", std::process::id());
         let subnet = (std::process::id() % 120) as u8 * 2 + number % 2;
-        let mut network = Self { bridge: format!("ab{tag}"), hosts: Vec::new(), subnet };
+        let mut network = Self {
+            bridge: format!("ab{tag}"),
+            hosts: Vec::new(),
+            subnet,
+        };
         assert!(network.make(&tag, hosts), "network namespaces need root");
         network
     }
@@ -61,7 +66,9 @@ impl Network {
     /// The prefix that runs a command on a host.
     #[must_use]
     pub fn inside(&self, host: usize) -> Vec<String> {
-        ["ip", "netns", "exec", &self.hosts[host]].map(str::to_owned).to_vec()
+        ["ip", "netns", "exec", &self.hosts[host]]
+            .map(str::to_owned)
+            .to_vec()
     }
 
     /// Stops `host` from opening connections to `others`. It still answers theirs.
@@ -73,7 +80,9 @@ impl Network {
             "add table inet door\nadd chain inet door out { type filter hook output priority 0; }\n".to_owned();
         for other in others {
             let address = self.address(*other);
-            rules.push_str(&format!("add rule inet door out ip daddr {address} ct state new drop\n"));
+            rules.push_str(&format!(
+                "add rule inet door out ip daddr {address} ct state new drop\n"
+            ));
         }
         self.firewall(host, &rules);
     }
@@ -95,7 +104,10 @@ impl Network {
     /// When it fails.
     pub fn on(&self, host: usize, line: &str) {
         let mut shell = Command::new("ip");
-        let outcome = super::Outcome::of(shell.args(["netns", "exec", &self.hosts[host], "sh", "-ec", line]), b"");
+        let outcome = super::Outcome::of(
+            shell.args(["netns", "exec", &self.hosts[host], "sh", "-ec", line]),
+            b"",
+        );
         assert_eq!(outcome.exit, 0, "{line}: {outcome}");
     }
 }
@@ -112,6 +124,10 @@ impl Drop for Network {
 /// Runs `ip`, and returns whether it succeeded.
 fn ip(line: &str) -> bool {
     let mut command = Command::new("ip");
-    let status = command.args(line.split(' ')).stdout(Stdio::null()).stderr(Stdio::null()).status();
+    let status = command
+        .args(line.split(' '))
+        .stdout(Stdio::null())
+        .stderr(Stdio::null())
+        .status();
     status.is_ok_and(|status| status.success())
 }

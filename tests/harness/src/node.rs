@@ -55,12 +55,23 @@ impl Node {
         let mut command = self.command(&["init", "--name", &self.name, "--json"]);
         let made = Outcome::of(command.args(options), b"").json();
         let made = made.unwrap_or_else(|refused| panic!("no home: {refused:?}"));
-        let phrase: Vec<&str> = made["phrase"].as_array().expect("a phrase").iter().filter_map(Value::as_str).collect();
+        let phrase: Vec<&str> = made["phrase"]
+            .as_array()
+            .expect("a phrase")
+            .iter()
+            .filter_map(Value::as_str)
+            .collect();
         self.phrase = phrase.join(" ");
         let settings = self.home.join("config.toml");
         let text = fs::read_to_string(&settings).expect("init writes it");
-        let text = text.replace("engine = \"sled\"", &format!("engine = \"{}\"", self.engine.word()));
-        assert!(text.contains(&format!("engine = \"{}\"", self.engine.word())), "{text}");
+        let text = text.replace(
+            "engine = \"sled\"",
+            &format!("engine = \"{}\"", self.engine.word()),
+        );
+        assert!(
+            text.contains(&format!("engine = \"{}\"", self.engine.word())),
+            "{text}"
+        );
         fs::write(&settings, text).expect("it is ours");
     }
 
@@ -68,7 +79,12 @@ impl Node {
     #[must_use]
     pub fn command(&self, arguments: &[&str]) -> Command {
         let mut command = Command::new(binary());
-        command.arg("--home").arg(&self.home).args(arguments).env("LC_ALL", "C.UTF-8").env("TZ", "UTC");
+        command
+            .arg("--home")
+            .arg(&self.home)
+            .args(arguments)
+            .env("LC_ALL", "C.UTF-8")
+            .env("TZ", "UTC");
         for variable in ["ALLOD_HOME", "LANG", "LANGUAGE", "RUST_LOG", "NO_COLOR"] {
             command.env_remove(variable);
         }
@@ -100,7 +116,9 @@ impl Node {
     /// # Panics
     /// When it is refused.
     pub fn does(&self, line: &str) -> Value {
-        self.tries(line).unwrap_or_else(|refused| panic!("{}: {line}\n{refused:?}\n{}", self.name, self.daemon_said()))
+        self.tries(line).unwrap_or_else(|refused| {
+            panic!("{}: {line}\n{refused:?}\n{}", self.name, self.daemon_said())
+        })
     }
 
     /// The items of its listing.
@@ -109,7 +127,10 @@ impl Node {
     /// When it is refused, or is no listing.
     pub fn items(&self, line: &str) -> Vec<Value> {
         let answer = self.does(line);
-        answer["items"].as_array().unwrap_or_else(|| panic!("{}: {line}: no items: {answer}", self.name)).clone()
+        answer["items"]
+            .as_array()
+            .unwrap_or_else(|| panic!("{}: {line}: no items: {answer}", self.name))
+            .clone()
     }
 
     /// What refuses it.
@@ -153,7 +174,10 @@ impl Node {
             last = Some(seen);
             pause(began);
         }
-        panic!("{}: {path} of {peer} did not become {value}; last: {last:?}", self.name);
+        panic!(
+            "{}: {path} of {peer} did not become {value}; last: {last:?}",
+            self.name
+        );
     }
 
     /// Waits until it is refused a peer's value with this code.
@@ -169,7 +193,10 @@ impl Node {
             }
             pause(began);
         }
-        panic!("{}: {path} of {peer} was not refused with {code}; last: {last:?}", self.name);
+        panic!(
+            "{}: {path} of {peer} was not refused with {code}; last: {last:?}",
+            self.name
+        );
     }
 
     /// The same node, listening nowhere: nobody can dial it.
@@ -181,7 +208,13 @@ impl Node {
         self.listen.clear();
         let settings = self.home.join("config.toml");
         let text = fs::read_to_string(&settings).expect("init writes it");
-        let lines = text.lines().map(|line| if line.starts_with("listen") { "listen = []" } else { line });
+        let lines = text.lines().map(|line| {
+            if line.starts_with("listen") {
+                "listen = []"
+            } else {
+                line
+            }
+        });
         fs::write(&settings, lines.collect::<Vec<_>>().join("\n")).expect("it is ours");
         self
     }
@@ -219,7 +252,10 @@ impl Node {
             None => plain,
             Some((program, rest)) => {
                 let mut command = Command::new(program);
-                command.args(rest).arg(plain.get_program()).args(plain.get_args());
+                command
+                    .args(rest)
+                    .arg(plain.get_program())
+                    .args(plain.get_args());
                 for (name, value) in plain.get_envs() {
                     match value {
                         Some(value) => command.env(name, value),
@@ -244,7 +280,10 @@ impl Node {
     /// What its daemon wrote to stderr, if it runs.
     #[must_use]
     pub fn daemon_said(&self) -> String {
-        self.daemon.as_ref().map(Running::complaints).unwrap_or_default()
+        self.daemon
+            .as_ref()
+            .map(Running::complaints)
+            .unwrap_or_default()
     }
 
     /// The number of its daemon's process.
@@ -263,7 +302,8 @@ impl Node {
         }
     }
 
-    /// Stops its daemon as a service manager does, and gives its exit code and what it wrote to stderr.
+    /// Stops its daemon as a service manager does, and gives its exit code and what it wrote to
+    /// stderr.
     ///
     /// # Panics
     /// When it does not run or does not stop.

@@ -10,8 +10,8 @@ use std::{
 
 use serde_json::Value;
 
-/// A command that takes longer is taken to hang. An import of hostile files can use up each reader's processor time,
-/// which took over 90 seconds beside the other suites.
+/// A command that takes longer is taken to hang. An import of hostile files can use up each
+/// reader's processor time, which took over 90 seconds beside the other suites.
 const LONGEST: Duration = Duration::from_secs(400);
 
 /// How a command ended.
@@ -40,7 +40,10 @@ impl Outcome {
     /// When it cannot be run, or does not end.
     pub fn of(command: &mut Command, stdin: &[u8]) -> Self {
         let line = format!("{command:?}");
-        command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
+        command
+            .stdin(Stdio::piped())
+            .stdout(Stdio::piped())
+            .stderr(Stdio::piped());
         let mut child = command.spawn().expect("the program starts");
         let mut pipe = child.stdin.take().expect("it is piped");
         let stdin = stdin.to_vec();
@@ -51,8 +54,14 @@ impl Outcome {
         let exit = wait(&mut child, &line);
         drop(writer.join());
         let stdout = stdout.join().expect("it reads to the end");
-        let stderr = String::from_utf8_lossy(&stderr.join().expect("it reads to the end")).into_owned();
-        Self { line, exit, stdout, stderr }
+        let stderr =
+            String::from_utf8_lossy(&stderr.join().expect("it reads to the end")).into_owned();
+        Self {
+            line,
+            exit,
+            stdout,
+            stderr,
+        }
     }
 
     /// What it wrote to stdout.
@@ -81,23 +90,37 @@ impl Outcome {
     pub fn json(&self) -> Result<Value, Refused> {
         if self.exit == 0 {
             let said = self.said();
-            let parsed =
-                serde_json::from_str(&said).or_else(|_| serde_json::from_str(said.lines().last().unwrap_or_default()));
+            let parsed = serde_json::from_str(&said)
+                .or_else(|_| serde_json::from_str(said.lines().last().unwrap_or_default()));
             return Ok(parsed.unwrap_or_else(|error| panic!("no JSON ({error}): {self}")));
         }
         let last = self.stderr.lines().last().unwrap_or_default();
-        let parsed: Value = serde_json::from_str(last).unwrap_or_else(|_| panic!("no JSON error: {self}"));
+        let parsed: Value =
+            serde_json::from_str(last).unwrap_or_else(|_| panic!("no JSON error: {self}"));
         let text = |key: &str| {
             let text = parsed["error"][key].as_str();
-            text.unwrap_or_else(|| panic!("no {key} in the error: {self}")).to_owned()
+            text.unwrap_or_else(|| panic!("no {key} in the error: {self}"))
+                .to_owned()
         };
-        Err(Refused { exit: self.exit, code: text("code"), message: text("message"), attempt: text("try") })
+        Err(Refused {
+            exit: self.exit,
+            code: text("code"),
+            message: text("message"),
+            attempt: text("try"),
+        })
     }
 }
 
 impl fmt::Display for Outcome {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(out, "{}\nexit {}\n--- stdout\n{}\n--- stderr\n{}", self.line, self.exit, self.said(), self.stderr)
+        write!(
+            out,
+            "{}\nexit {}\n--- stdout\n{}\n--- stderr\n{}",
+            self.line,
+            self.exit,
+            self.said(),
+            self.stderr
+        )
     }
 }
 
@@ -119,7 +142,9 @@ pub fn wait(child: &mut Child, line: &str) -> i32 {
     let end = Instant::now() + LONGEST;
     loop {
         if let Some(status) = child.try_wait().expect("it is our child") {
-            return status.code().unwrap_or_else(|| 128 + status.signal().unwrap_or_default());
+            return status
+                .code()
+                .unwrap_or_else(|| 128 + status.signal().unwrap_or_default());
         }
         if Instant::now() > end {
             drop(child.kill());

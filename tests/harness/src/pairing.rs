@@ -14,13 +14,17 @@ pub struct Paired {
     pub invitation: String,
 }
 
-/// Pairs two nodes by the text of an invitation. A company types the name of the other side, so `--about` takes it.
+/// Pairs two nodes by the text of an invitation. A company types the name of the other side, so
+/// `--about` takes it.
 ///
 /// # Panics
 /// When they do not pair, or their words differ.
 pub fn pair(inviter: &Node, scanner: &Node) -> Paired {
     let mut waiting = inviter.begins("invite --yes --json");
-    let invitation = waiting.next_json()["invitation"].as_str().expect("an invitation").to_owned();
+    let invitation = waiting.next_json()["invitation"]
+        .as_str()
+        .expect("an invitation")
+        .to_owned();
     let accepted = scanner.does(&format!("accept {invitation} --yes"));
     let shown = waiting.next_json();
     assert_eq!(waiting.end().0, 0);
@@ -29,14 +33,23 @@ pub fn pair(inviter: &Node, scanner: &Node) -> Paired {
         assert_eq!(side["emoji"].as_array().map(Vec::len), Some(7), "{side}");
         assert_eq!(side["confirmed"], true, "{side}");
     }
-    assert_eq!((&accepted["words"], &accepted["emoji"]), (&shown["words"], &shown["emoji"]));
+    assert_eq!(
+        (&accepted["words"], &accepted["emoji"]),
+        (&shown["words"], &shown["emoji"])
+    );
     let peer = |side: &Value| side["peer"].as_str().expect("a name").to_owned();
     for (node, name) in [(inviter, peer(&shown)), (scanner, peer(&accepted))] {
-        if std::fs::read_to_string(node.home.join("config.toml")).is_ok_and(|text| text.contains("kind = \"vendor\"")) {
+        if std::fs::read_to_string(node.home.join("config.toml"))
+            .is_ok_and(|text| text.contains("kind = \"vendor\""))
+        {
             super::Outcome::of(&mut node.command(&["peers", "rename", &name, &name]), b"").good();
         }
     }
-    Paired { scanner: peer(&shown), inviter: peer(&accepted), invitation }
+    Paired {
+        scanner: peer(&shown),
+        inviter: peer(&accepted),
+        invitation,
+    }
 }
 
 /// A person and a shop that are paired; the person has a city, an e-mail address and a street.
@@ -50,5 +63,8 @@ pub fn alice_and_shop(world: &World) -> (Node, Node, Paired) {
 
 /// The id of what was lent.
 pub fn lent(answer: &Value) -> String {
-    answer["grant"].as_str().unwrap_or_else(|| panic!("no grant: {answer}")).to_owned()
+    answer["grant"]
+        .as_str()
+        .unwrap_or_else(|| panic!("no grant: {answer}"))
+        .to_owned()
 }

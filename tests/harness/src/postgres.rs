@@ -44,28 +44,64 @@ impl Postgres {
     pub fn start() -> Self {
         let programs = programs().expect("this test needs PostgreSQL");
         let server = Self::without_data(programs);
-        server.as_owner("initdb", &["-D", "data", "-U", "postgres", "-E", "UTF8", "--no-locale", "--no-sync"]).good();
+        server
+            .as_owner(
+                "initdb",
+                &[
+                    "-D",
+                    "data",
+                    "-U",
+                    "postgres",
+                    "-E",
+                    "UTF8",
+                    "--no-locale",
+                    "--no-sync",
+                ],
+            )
+            .good();
         fs::write(server.place.path().join("data/pg_hba.conf"), ACCESS).expect("initdb made it");
         server.resume();
         server
     }
 
-    /// Makes and starts a replica of this server. It is asynchronous until `synchronous_standby_names` is set.
+    /// Makes and starts a replica of this server. It is asynchronous until
+    /// `synchronous_standby_names` is set.
     #[must_use]
     pub fn replica(&self) -> Self {
         let (replica, url) = (Self::without_data(self.programs.clone()), self.url());
-        replica.as_owner("pg_basebackup", &["-D", "data", "-d", &url, "-R", "--checkpoint=fast", "--no-sync"]).good();
+        replica
+            .as_owner(
+                "pg_basebackup",
+                &[
+                    "-D",
+                    "data",
+                    "-d",
+                    &url,
+                    "-R",
+                    "--checkpoint=fast",
+                    "--no-sync",
+                ],
+            )
+            .good();
         replica.resume();
         replica
     }
 
     fn without_data(programs: PathBuf) -> Self {
-        let place = tempfile::Builder::new().prefix("allod-pg-").tempdir().expect("a temporary directory");
+        let place = tempfile::Builder::new()
+            .prefix("allod-pg-")
+            .tempdir()
+            .expect("a temporary directory");
         let is_root = place.path().metadata().expect("it was just made").uid() == 0;
         if is_root {
             chown(place.path(), Some(NOBODY), Some(NOBODY)).expect("root may give it away");
         }
-        Self { place, programs, port: crate::free_port(), is_root }
+        Self {
+            place,
+            programs,
+            port: crate::free_port(),
+            is_root,
+        }
     }
 
     /// Its port at 127.0.0.1.
@@ -137,7 +173,9 @@ impl Postgres {
     #[must_use]
     pub fn lock(&self, rows: &str) -> Running {
         let mut holder = Running::start(&mut self.psql());
-        holder.type_in(&format!("BEGIN; SELECT count(*) FROM (SELECT FROM {rows} FOR UPDATE) x;\n"));
+        holder.type_in(&format!(
+            "BEGIN; SELECT count(*) FROM (SELECT FROM {rows} FOR UPDATE) x;\n"
+        ));
         assert_ne!(holder.next_line().trim(), "0", "no row to lock");
         holder
     }
@@ -152,12 +190,24 @@ impl Postgres {
     /// # Panics
     /// When it does not start.
     pub fn resume(&self) {
-        let options = format!("-p {} -h 127.0.0.1 -k {}", self.port, self.place().display());
-        let started = self.as_owner("pg_ctl", &["-D", "data", "-l", "log", "-o", &options, "start"]);
-        assert!(started.exit == 0, "{started}\n{}", fs::read_to_string(self.place().join("log")).unwrap_or_default());
+        let options = format!(
+            "-p {} -h 127.0.0.1 -k {}",
+            self.port,
+            self.place().display()
+        );
+        let started = self.as_owner(
+            "pg_ctl",
+            &["-D", "data", "-l", "log", "-o", &options, "start"],
+        );
+        assert!(
+            started.exit == 0,
+            "{started}\n{}",
+            fs::read_to_string(self.place().join("log")).unwrap_or_default()
+        );
     }
 
-    /// Restarts the server with a certificate for this host name, and returns the file of its root. It needs `openssl`.
+    /// Restarts the server with a certificate for this host name, and returns the file of its root.
+    /// It needs `openssl`.
     ///
     /// # Panics
     /// When the certificate can't be made.
@@ -169,7 +219,8 @@ impl Postgres {
                 -addext basicConstraints=CA:FALSE -addext subjectAltName=DNS:{host}
             echo 'ssl = on' >> data/postgresql.conf"
         );
-        self.run_as_owner(Command::new("sh").args(["-c", &script])).good();
+        self.run_as_owner(Command::new("sh").args(["-c", &script]))
+            .good();
         self.stop();
         self.resume();
         self.place().join("root.pem")
@@ -199,9 +250,16 @@ impl Drop for Postgres {
     }
 }
 
-/// The directory of the server's programs. Debian keeps them off the `PATH`, in one directory for each version.
+/// The directory of the server's programs. Debian keeps them off the `PATH`, in one directory for
+/// each version.
 fn programs() -> Option<PathBuf> {
-    let debians = fs::read_dir("/usr/lib/postgresql").into_iter().flatten().flatten().map(|one| one.path().join("bin"));
+    let debians = fs::read_dir("/usr/lib/postgresql")
+        .into_iter()
+        .flatten()
+        .flatten()
+        .map(|one| one.path().join("bin"));
     let path = std::env::var_os("PATH").unwrap_or_default();
-    debians.chain(std::env::split_paths(&path)).find(|directory| directory.join("initdb").is_file())
+    debians
+        .chain(std::env::split_paths(&path))
+        .find(|directory| directory.join("initdb").is_file())
 }

@@ -20,7 +20,9 @@ pub fn rows(node: &Node, engine: Engine, table: Table) -> usize {
 }
 
 fn stored(node: &Node, engine: Engine, table: Table) -> Vec<Row> {
-    open(node, engine).scan(&[table.byte()], None, 100_000).expect("it reads")
+    open(node, engine)
+        .scan(&[table.byte()], None, 100_000)
+        .expect("it reads")
 }
 
 /// The store itself.
@@ -43,5 +45,7 @@ pub fn open(node: &Node, engine: Engine) -> Box<dyn Store> {
 #[must_use]
 pub fn opened(node: &Node, engine: Engine, vault: &Vault, table: Table) -> Vec<Vec<u8>> {
     let rows = stored(node, engine, table);
-    rows.iter().map(|(key, row)| open_row(vault, key, row).expect("it opens").1[2..].to_vec()).collect()
+    rows.iter()
+        .map(|(key, row)| open_row(vault, key, row).expect("it opens").1[2..].to_vec())
+        .collect()
 }

@@ -1,4 +1,5 @@
-//! A command that runs in the background of a test, such as a waiting invitation, a followed log or a daemon.
+//! A command that runs in the background of a test, such as a waiting invitation, a followed log or
+//! a daemon.
 
 use std::{
     io::{Read, Write},
@@ -38,7 +39,10 @@ impl Running {
     /// When it cannot be started.
     pub fn start(command: &mut Command) -> Self {
         let line = format!("{command:?}");
-        command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
+        command
+            .stdin(Stdio::piped())
+            .stdout(Stdio::piped())
+            .stderr(Stdio::piped());
         let mut child = command.spawn().expect("the program starts");
         let stdin = child.stdin.take();
         let mut stdout = child.stdout.take().expect("it is piped");
@@ -52,7 +56,10 @@ impl Running {
             }
         });
         let stderr = Arc::new(Mutex::new(Vec::new()));
-        let (mut pipe, collected) = (child.stderr.take().expect("it is piped"), Arc::clone(&stderr));
+        let (mut pipe, collected) = (
+            child.stderr.take().expect("it is piped"),
+            Arc::clone(&stderr),
+        );
         let (all_read, stderr_read) = channel();
         thread::spawn(move || {
             let _hangs_up = all_read;
@@ -61,10 +68,21 @@ impl Running {
                 if count == 0 {
                     break;
                 }
-                collected.lock().expect("nobody panics with it").extend_from_slice(&piece[..count]);
+                collected
+                    .lock()
+                    .expect("nobody panics with it")
+                    .extend_from_slice(&piece[..count]);
             }
         });
-        Self { line, child, stdin, pieces, unread: Vec::new(), stderr, stderr_read }
+        Self {
+            line,
+            child,
+            stdin,
+            pieces,
+            unread: Vec::new(),
+            stderr,
+            stderr_read,
+        }
     }
 
     /// Its process.
@@ -81,13 +99,23 @@ impl Running {
                 let taken = self.unread.drain(..cut).collect::<Vec<u8>>();
                 return String::from_utf8_lossy(&taken).into_owned();
             }
-            match self.pieces.recv_timeout(deadline.saturating_duration_since(Instant::now())) {
+            match self
+                .pieces
+                .recv_timeout(deadline.saturating_duration_since(Instant::now()))
+            {
                 Ok(piece) => self.unread.extend(piece),
                 Err(error) => {
-                    let why =
-                        if error == RecvTimeoutError::Timeout { "is waited for" } else { "did not come: it ended" };
+                    let why = if error == RecvTimeoutError::Timeout {
+                        "is waited for"
+                    } else {
+                        "did not come: it ended"
+                    };
                     let said = String::from_utf8_lossy(&self.unread).into_owned();
-                    panic!("{what} {why}: {}\n--- unread\n{said}\n--- stderr\n{}", self.line, self.complaints());
+                    panic!(
+                        "{what} {why}: {}\n--- unread\n{said}\n--- stderr\n{}",
+                        self.line,
+                        self.complaints()
+                    );
                 }
             }
         }
@@ -102,7 +130,9 @@ impl Running {
             match self.pieces.recv_timeout(PATIENCE) {
                 Ok(piece) => self.unread.extend(piece),
                 Err(RecvTimeoutError::Disconnected) => return None,
-                Err(RecvTimeoutError::Timeout) => panic!("no line came: {}\n{}", self.line, self.complaints()),
+                Err(RecvTimeoutError::Timeout) => {
+                    panic!("no line came: {}\n{}", self.line, self.complaints())
+                }
             }
         }
         Some(self.next_line())
@@ -113,7 +143,12 @@ impl Running {
     /// # Panics
     /// When none comes.
     pub fn next_line(&mut self) -> String {
-        let line = self.take_until("a line", |unread| unread.iter().position(|byte| *byte == b'\n').map(|at| at + 1));
+        let line = self.take_until("a line", |unread| {
+            unread
+                .iter()
+                .position(|byte| *byte == b'\n')
+                .map(|at| at + 1)
+        });
         line.trim_end_matches(['\r', '\n']).to_owned()
     }
 
@@ -125,7 +160,10 @@ impl Running {
         let part = part.as_bytes();
         let what = String::from_utf8_lossy(part).into_owned();
         self.take_until(&what, |unread| {
-            unread.windows(part.len()).position(|window| window == part).map(|at| at + part.len())
+            unread
+                .windows(part.len())
+                .position(|window| window == part)
+                .map(|at| at + part.len())
         })
     }
 
@@ -163,7 +201,10 @@ impl Running {
     /// When it does not read any more.
     pub fn type_in(&mut self, text: &str) {
         let stdin = self.stdin.as_mut().expect("its stdin is open");
-        stdin.write_all(text.as_bytes()).and_then(|()| stdin.flush()).expect("it reads");
+        stdin
+            .write_all(text.as_bytes())
+            .and_then(|()| stdin.flush())
+            .expect("it reads");
     }
 
     /// What it wrote to stderr.
@@ -198,7 +239,10 @@ impl Running {
         }
         // It has ended; what it said last may still lie in the pipe.
         let _ = self.stderr_read.recv_timeout(Duration::from_secs(5));
-        let rest = String::from_utf8_lossy(&self.unread).lines().map(str::to_owned).collect();
+        let rest = String::from_utf8_lossy(&self.unread)
+            .lines()
+            .map(str::to_owned)
+            .collect();
         (exit, rest)
     }
 }
@@ -209,11 +253,17 @@ impl Drop for Running {
     }
 }
 
-/// Sends a signal by its name, such as `INT` or `TERM`. It uses the shell, since small systems have no program `kill`.
+/// Sends a signal by its name, such as `INT` or `TERM`. It uses the shell, since small systems have
+/// no program `kill`.
 ///
 /// # Panics
 /// If the process does not exist.
 pub fn send_signal(name: &str, process: u32) {
-    let status = Command::new("sh").args(["-c", &format!("kill -s {name} {process}")]).status();
-    assert!(status.expect("there is a shell").success(), "{name} was not sent to process {process}");
+    let status = Command::new("sh")
+        .args(["-c", &format!("kill -s {name} {process}")])
+        .status();
+    assert!(
+        status.expect("there is a shell").success(),
+        "{name} was not sent to process {process}"
+    );
 }

@@ -7,7 +7,10 @@ use super::{Node, Running, require_tools, words::words};
 /// Starts a line at a terminal.
 #[must_use]
 pub fn at_terminal(node: &Node, line: &str) -> Running {
-    shell(&format!("exec env --default-signal=INT {}", in_shell(node, line)))
+    shell(&format!(
+        "exec env --default-signal=INT {}",
+        in_shell(node, line)
+    ))
 }
 
 /// A line as a shell command.
@@ -16,8 +19,12 @@ pub fn in_shell(node: &Node, line: &str) -> String {
     let words = words(line);
     let arguments: Vec<&str> = words.iter().map(String::as_str).collect();
     let plain = node.command(&arguments);
-    let quoted = |word: &std::ffi::OsStr| format!("'{}'", word.to_string_lossy().replace('\'', r"'\''"));
-    let typed: Vec<String> = std::iter::once(plain.get_program()).chain(plain.get_args()).map(quoted).collect();
+    let quoted =
+        |word: &std::ffi::OsStr| format!("'{}'", word.to_string_lossy().replace('\'', r"'\''"));
+    let typed: Vec<String> = std::iter::once(plain.get_program())
+        .chain(plain.get_args())
+        .map(quoted)
+        .collect();
     typed.join(" ")
 }
 
@@ -31,6 +38,10 @@ pub fn shell(line: &str) -> Running {
     let mut command = Command::new("script");
     let line = format!("stty cols 100 rows 60; {line}");
     command.args(["-qefc", &line, "/dev/null"]);
-    command.env("LC_ALL", "C.UTF-8").env("TZ", "UTC").env("TERM", "xterm").env_remove("ALLOD_HOME");
+    command
+        .env("LC_ALL", "C.UTF-8")
+        .env("TZ", "UTC")
+        .env("TERM", "xterm")
+        .env_remove("ALLOD_HOME");
     Running::start(&mut command)
 }

@@ -1,4 +1,5 @@
-//! The directory and loopback address of one test's nodes, so that their ports collide with nobody else's.
+//! The directory and loopback address of one test's nodes, so that their ports collide with nobody
+//! else's.
 
 use std::{
     collections::VecDeque,
@@ -43,9 +44,10 @@ pub struct World {
 /// The first port; each node takes the next.
 const PORT_FIRST: u16 = 4_001;
 
-/// The last bytes of the addresses that no world has, those that have been free longest first. A slow test keeps its
-/// address while hundreds of others begin and end.
-static FREE_HOSTS: LazyLock<Mutex<VecDeque<u8>>> = LazyLock::new(|| Mutex::new((1..=250).collect()));
+/// The last bytes of the addresses that no world has, those that have been free longest first. A
+/// slow test keeps its address while hundreds of others begin and end.
+static FREE_HOSTS: LazyLock<Mutex<VecDeque<u8>>> =
+    LazyLock::new(|| Mutex::new((1..=250).collect()));
 
 impl World {
     /// A world with nothing in it.
@@ -56,10 +58,22 @@ impl World {
     pub fn new(engine: Engine) -> Self {
         // 127.0.0.0/8 is this machine: process and count choose one of its addresses.
         let [_, _, high, low] = std::process::id().to_be_bytes();
-        let count = FREE_HOSTS.lock().unwrap_or_else(PoisonError::into_inner).pop_front().expect("an address is free");
+        let count = FREE_HOSTS
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner)
+            .pop_front()
+            .expect("an address is free");
         let host = Ipv4Addr::new(127, 64 | (high & 0x3f), low, count);
-        let place = tempfile::Builder::new().prefix("allod-world-").tempdir().expect("a temporary directory");
-        Self { place, engine, host, next_port: AtomicU16::new(PORT_FIRST) }
+        let place = tempfile::Builder::new()
+            .prefix("allod-world-")
+            .tempdir()
+            .expect("a temporary directory");
+        Self {
+            place,
+            engine,
+            host,
+            next_port: AtomicU16::new(PORT_FIRST),
+        }
     }
 
     /// Its directory.
@@ -94,20 +108,27 @@ impl World {
     /// A place for a home, and nothing there yet.
     pub fn nowhere(&self, name: &str) -> Node {
         let port = self.next_port.fetch_add(1, Ordering::Relaxed);
-        let listen = vec![format!("/ip4/{}/udp/{port}/quic-v1", self.host), format!("/ip4/{}/tcp/{port}", self.host)];
+        let listen = vec![
+            format!("/ip4/{}/udp/{port}/quic-v1", self.host),
+            format!("/ip4/{}/tcp/{port}", self.host),
+        ];
         Node::at(name, self.place().join(name), listen, self.engine)
     }
 }
 
 impl Drop for World {
     fn drop(&mut self) {
-        FREE_HOSTS.lock().unwrap_or_else(PoisonError::into_inner).push_back(self.host.octets()[3]);
+        FREE_HOSTS
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner)
+            .push_back(self.host.octets()[3]);
     }
 }
 
 /// Makes a test of each story on each engine.
 ///
-/// It is for stories in which the engine matters: kills, full or failing disks, damage, the store's files, and backups.
+/// It is for stories in which the engine matters: kills, full or failing disks, damage, the store's
+/// files, and backups.
 #[macro_export]
 macro_rules! on_both_engines {
     ($($story:ident),* $(,)?) => {

@@ -8,7 +8,10 @@ use crate::disk::SimDisk;
 /// Returns the plaintext of every row on the disk that this vault opens, overwritten rows included.
 #[must_use]
 pub fn opened(disk: &SimDisk, vault: &Vault) -> Vec<Vec<u8>> {
-    disk.wreckage().iter().filter_map(|(key, stored)| open_row(vault, key, stored)).collect()
+    disk.wreckage()
+        .iter()
+        .filter_map(|(key, stored)| open_row(vault, key, stored))
+        .collect()
 }
 
 fn open_row(vault: &Vault, key: &[u8], stored: &[u8]) -> Option<Vec<u8>> {
@@ -20,11 +23,17 @@ fn open_row(vault: &Vault, key: &[u8], stored: &[u8]) -> Option<Vec<u8>> {
     let (generation, sealed) = stored.split_first_chunk::<4>()?;
     let bucket = vault.bucket(Key::bucket_of(key)?);
     let row_key = bucket.key_of(u32::from_le_bytes(*generation))?;
-    open(row_key, Domain::Row, key, sealed, padding).ok().map(|plain| plain.to_vec())
+    open(row_key, Domain::Row, key, sealed, padding)
+        .ok()
+        .map(|plain| plain.to_vec())
 }
 
 /// Whether any of these holds a text.
 #[must_use]
 pub fn is_in(text: &str, plaintexts: &[Vec<u8>]) -> bool {
-    plaintexts.iter().any(|plain| plain.windows(text.len()).any(|window| window == text.as_bytes()))
+    plaintexts.iter().any(|plain| {
+        plain
+            .windows(text.len())
+            .any(|window| window == text.as_bytes())
+    })
 }

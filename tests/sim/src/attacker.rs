@@ -3,11 +3,13 @@
 //! ```text
 //! Loot { rows, vaults, frames, draws, keys } -> plunder -> Spoils { plaintexts, cells, keys }
 //! ```
-//! It knows the layouts of rows, entries and cells and the primitives of `allod-crypto`, and uses none of the engine's
-//! access or time checks. So what it cannot open is protected by the keys alone.
+//! It knows the layouts of rows, entries and cells and the primitives of `allod-crypto`, and uses
+//! none of the engine's access or time checks. So what it cannot open is protected by the keys
+//! alone.
 //!
-//! It is stronger than a thief. It has every row that was ever written, and every random number that the node drew,
-//! which gives it all session keys. It also knows the associated data of each ciphertext.
+//! It is stronger than a thief. It has every row that was ever written, and every random number
+//! that the node drew, which gives it all session keys. It also knows the associated data of each
+//! ciphertext.
 
 mod carving;
 mod entries;
@@ -76,19 +78,34 @@ impl SealedCell {
     pub fn open(&self, key: &SecretKey) -> Option<Vec<u8>> {
         cell_keys(key, self.record)
             .iter()
-            .find_map(|key| open(key, Domain::Cell, &self.aad, &self.sealed, padding(self.record)).ok())
+            .find_map(|key| {
+                open(
+                    key,
+                    Domain::Cell,
+                    &self.aad,
+                    &self.sealed,
+                    padding(self.record),
+                )
+                .ok()
+            })
             .map(|plain| plain.to_vec())
     }
 }
 
 /// A single field's cell is padded by itself, a column's is not.
 fn padding(record: Option<Pseudonym>) -> Padding {
-    if record.is_some() { Padding::None } else { Padding::Padme }
+    if record.is_some() {
+        Padding::None
+    } else {
+        Padding::Padme
+    }
 }
 
-/// The candidate keys for a cell: the key itself, and under a column the record key derived from it.
+/// The candidate keys for a cell: the key itself, and under a column the record key derived from
+/// it.
 fn cell_keys(key: &SecretKey, record: Option<Pseudonym>) -> Vec<SecretKey> {
-    let of_record = record.map(|record| key.derive_parts(&[b"allod/record-key/1", record.as_bytes()]));
+    let of_record =
+        record.map(|record| key.derive_parts(&[b"allod/record-key/1", record.as_bytes()]));
     of_record.into_iter().chain([key.duplicate()]).collect()
 }
 
@@ -119,13 +136,19 @@ impl Spoils {
     /// Whether a text stands in anything that opened.
     #[must_use]
     pub fn knows(&self, text: &str) -> bool {
-        self.plaintexts.iter().any(|plain| holds(plain, text.as_bytes()))
+        self.plaintexts
+            .iter()
+            .any(|plain| holds(plain, text.as_bytes()))
     }
 
     /// How many distinct sealed values were found, even where the lender is unknown.
     #[must_use]
     pub fn sealed_values(&self) -> usize {
-        self.sealed.iter().map(|cell| &cell.sealed).collect::<BTreeSet<_>>().len()
+        self.sealed
+            .iter()
+            .map(|cell| &cell.sealed)
+            .collect::<BTreeSet<_>>()
+            .len()
     }
 
     /// Those of the texts that stand in something that opened.
@@ -187,15 +210,29 @@ impl GrantPlace {
 pub fn plunder(loot: &Loot, search: Search) -> Spoils {
     let mut spoils = Spoils::default();
     let rows = open_rows(loot);
-    let relationships: Vec<Relationship> =
-        rows.iter().filter(|row| row.table == Table::Relationships).filter_map(OpenRow::read).collect();
+    let relationships: Vec<Relationship> = rows
+        .iter()
+        .filter(|row| row.table == Table::Relationships)
+        .filter_map(OpenRow::read)
+        .collect();
     let mut entries = Entries::of_rows(loot, &relationships);
     sessions::listen(loot, &relationships, &mut entries, &mut spoils);
     entries.open(&rows, &mut spoils);
     let mut places = entries.places.clone();
-    for grant in rows.iter().filter(|row| row.table == Table::Grants).filter_map(OpenRow::read::<Grant>) {
-        let selectors: Vec<Selector> = grant.selectors.iter().map(|lent| lent.selector.clone()).collect();
-        for relationship in relationships.iter().filter(|relationship| relationship.id == grant.relationship) {
+    for grant in rows
+        .iter()
+        .filter(|row| row.table == Table::Grants)
+        .filter_map(OpenRow::read::<Grant>)
+    {
+        let selectors: Vec<Selector> = grant
+            .selectors
+            .iter()
+            .map(|lent| lent.selector.clone())
+            .collect();
+        for relationship in relationships
+            .iter()
+            .filter(|relationship| relationship.id == grant.relationship)
+        {
             for log in [relationship.my_log, relationship.their_log] {
                 places.insert(GrantPlace {
                     relationship: relationship.tag,
@@ -208,24 +245,38 @@ pub fn plunder(loot: &Loot, search: Search) -> Spoils {
         }
     }
     spoils.sealed.extend(entries.cells(&places));
-    spoils.sealed.extend(held_cells(loot, &relationships, &places));
+    spoils
+        .sealed
+        .extend(held_cells(loot, &relationships, &places));
     spoils.expected = entries.expected(&places);
-    spoils.plaintexts.extend(rows.iter().map(|row| row.plain.clone()));
+    spoils
+        .plaintexts
+        .extend(rows.iter().map(|row| row.plain.clone()));
     spoils.keys.extend(loot.keys.iter().chain(&entries.keys));
     for row in rows.iter().filter(|row| row.table == Table::FieldKeys) {
         spoils.key_rows += 1;
         spoils.keys.extend(windows(&row.plain));
     }
     if search == Search::Everything {
-        spoils.keys.extend(spoils.plaintexts.iter().flat_map(|plain| windows(plain)));
+        spoils
+            .keys
+            .extend(spoils.plaintexts.iter().flat_map(|plain| windows(plain)));
         spoils.keys.extend(loot.draws.iter());
     }
-    let keys: Vec<SecretKey> = spoils.keys.iter().map(|bytes| SecretKey::from_bytes(*bytes)).collect();
+    let keys: Vec<SecretKey> = spoils
+        .keys
+        .iter()
+        .map(|bytes| SecretKey::from_bytes(*bytes))
+        .collect();
     let (opened, tries) = try_all(&keys, &spoils.sealed);
     spoils.tries = tries;
     for (cell, plain) in opened {
-        let value = CellContent::decode(&plain).ok().map(|content| content.value.to_string().into_bytes());
-        spoils.plaintexts.push(value.unwrap_or_else(|| plain.clone()));
+        let value = CellContent::decode(&plain)
+            .ok()
+            .map(|content| content.value.to_string().into_bytes());
+        spoils
+            .plaintexts
+            .push(value.unwrap_or_else(|| plain.clone()));
         spoils.cells.insert((cell, plain));
     }
     spoils
@@ -265,17 +316,26 @@ impl OpenRow {
 fn open_rows(loot: &Loot) -> Vec<OpenRow> {
     let mut rows = Vec::new();
     for (key, stored) in &loot.rows {
-        let Some(table) = Table::of(key) else { continue };
+        let Some(table) = Table::of(key) else {
+            continue;
+        };
         let padding = match table.sealing() {
             Sealing::Padded => Padding::Padme,
             Sealing::Tight => Padding::None,
             Sealing::Raw => continue,
         };
-        let (Some(bucket), Some(sealed)) = (Key::bucket_of(key), stored.get(4..)) else { continue };
-        let plain =
-            row_keys(loot, bucket).iter().find_map(|row_key| open(row_key, Domain::Row, key, sealed, padding).ok());
+        let (Some(bucket), Some(sealed)) = (Key::bucket_of(key), stored.get(4..)) else {
+            continue;
+        };
+        let plain = row_keys(loot, bucket)
+            .iter()
+            .find_map(|row_key| open(row_key, Domain::Row, key, sealed, padding).ok());
         if let Some(plain) = plain {
-            rows.push(OpenRow { table, key: key.clone(), plain: plain.to_vec() });
+            rows.push(OpenRow {
+                table,
+                key: key.clone(),
+                plain: plain.to_vec(),
+            });
         }
     }
     rows
@@ -292,21 +352,36 @@ fn row_keys(loot: &Loot, bucket: u8) -> Vec<SecretKey> {
 }
 
 /// `version:8 ‖ epoch:4 ‖ received:8 ‖ sealed`, under `grant:16 ‖ selector:2 ‖ record:16`.
-fn held_cells(loot: &Loot, relationships: &[Relationship], places: &BTreeSet<GrantPlace>) -> Vec<SealedCell> {
+fn held_cells(
+    loot: &Loot,
+    relationships: &[Relationship],
+    places: &BTreeSet<GrantPlace>,
+) -> Vec<SealedCell> {
     const HEAD_BYTES: usize = 20;
     let mut by_grant: BTreeMap<Scoped<GrantId>, Vec<&GrantPlace>> = BTreeMap::new();
     for place in places {
         for relationship in relationships {
-            by_grant.entry(relationship.id.scope(place.grant)).or_default().push(place);
+            by_grant
+                .entry(relationship.id.scope(place.grant))
+                .or_default()
+                .push(place);
         }
     }
     let mut found = Vec::new();
     for (key, stored) in &loot.rows {
-        let (Some(Table::Cells), Some((head, sealed))) = (Table::of(key), stored.split_at_checked(HEAD_BYTES)) else {
+        let (Some(Table::Cells), Some((head, sealed))) =
+            (Table::of(key), stored.split_at_checked(HEAD_BYTES))
+        else {
             continue;
         };
-        let Some(rest) = key.get(17..35) else { continue };
-        let number = |bytes: &[u8]| bytes.iter().fold(0u64, |number, byte| number << 8 | u64::from(*byte));
+        let Some(rest) = key.get(17..35) else {
+            continue;
+        };
+        let number = |bytes: &[u8]| {
+            bytes
+                .iter()
+                .fold(0u64, |number, byte| number << 8 | u64::from(*byte))
+        };
         let selector = u16::from_be_bytes([rest[0], rest[1]]);
         let record: [u8; 16] = rest[2..].try_into().expect("sixteen of eighteen bytes");
         let record = (record != [0; 16]).then(|| Pseudonym::from_bytes(record));
@@ -321,5 +396,7 @@ fn held_cells(loot: &Loot, relationships: &[Relationship], places: &BTreeSet<Gra
 
 /// Every 32-byte window.
 fn windows(bytes: &[u8]) -> impl Iterator<Item = [u8; 32]> {
-    bytes.windows(32).map(|window| window.try_into().expect("a window of 32 bytes"))
+    bytes
+        .windows(32)
+        .map(|window| window.try_into().expect("a window of 32 bytes"))
 }

@@ -1,4 +1,5 @@
-//! A company's system as an honest programmer would write it: it follows the feed, keeps a copy, and confirms.
+//! A company's system as an honest programmer would write it: it follows the feed, keeps a copy,
+//! and confirms.
 
 use std::collections::BTreeMap;
 
@@ -42,20 +43,50 @@ impl Connector {
     }
 
     /// The same for a system that may owe a part of each answer to a rights request.
-    pub fn register_as(world: &mut World, node: NodeId, name: &'static str, answers_rights: bool) -> Self {
-        output(world, node, AddSystem { name: name.to_owned(), answers_rights, webhook: None });
-        Self { node, name, cursor: None, copy: BTreeMap::new() }
+    pub fn register_as(
+        world: &mut World,
+        node: NodeId,
+        name: &'static str,
+        answers_rights: bool,
+    ) -> Self {
+        output(
+            world,
+            node,
+            AddSystem {
+                name: name.to_owned(),
+                answers_rights,
+                webhook: None,
+            },
+        );
+        Self {
+            node,
+            name,
+            cursor: None,
+            copy: BTreeMap::new(),
+        }
     }
 
     /// Makes the copy equal for at most `limit` people of the feed. Returns how many it met.
     pub fn read(&mut self, world: &mut World, limit: usize) -> Option<usize> {
-        let page = output(world, self.node, ReadFeed { after: self.cursor, limit })?;
+        let page = output(
+            world,
+            self.node,
+            ReadFeed {
+                after: self.cursor,
+                limit,
+            },
+        )?;
         if page.is_restarted {
             self.copy.clear();
         }
         for (person, _) in &page.people {
-            let read = ReadPeople { people: vec![*person], purposes: None, usage: Usage::Kept };
-            self.copy.insert(*person, output(world, self.node, read)?.remove(0).loans);
+            let read = ReadPeople {
+                people: vec![*person],
+                purposes: None,
+                usage: Usage::Kept,
+            };
+            self.copy
+                .insert(*person, output(world, self.node, read)?.remove(0).loans);
         }
         self.cursor = Some(page.cursor);
         Some(page.people.len())
@@ -63,7 +94,15 @@ impl Connector {
 
     /// Confirms how far it has read.
     pub fn confirm(&self, world: &mut World) -> Option<()> {
-        output(world, self.node, Done { system: self.name.to_owned(), cursor: self.cursor?, except: Vec::new() })
+        output(
+            world,
+            self.node,
+            Done {
+                system: self.name.to_owned(),
+                cursor: self.cursor?,
+                except: Vec::new(),
+            },
+        )
     }
 
     /// Reads the feed to its end, and confirms.
@@ -72,24 +111,41 @@ impl Connector {
         self.confirm(world);
     }
 
-    /// Checks a copy that has just followed the feed: it holds nothing that ended, and no value that is out of date.
+    /// Checks a copy that has just followed the feed: it holds nothing that ended, and no value
+    /// that is out of date.
     ///
     /// # Panics
     /// If the feed has missed a change.
     pub fn check(&self, world: &mut World) {
         for (person, loans) in &self.copy {
-            let read = ReadPeople { people: vec![*person], purposes: None, usage: Usage::Kept };
+            let read = ReadPeople {
+                people: vec![*person],
+                purposes: None,
+                usage: Usage::Kept,
+            };
             let now = world.done(self.node, read).remove(0).loans;
             let open = world.inspect(self.node, |tx| intact(Grant::open_with(tx, *person)));
-            let rest = world.done(self.node, ReadFeed { after: self.cursor, limit: usize::MAX });
+            let rest = world.done(
+                self.node,
+                ReadFeed {
+                    after: self.cursor,
+                    limit: usize::MAX,
+                },
+            );
             if rest.people.iter().any(|(changed, _)| changed == person) {
                 continue;
             }
             for loan in loans {
                 let is_open = open.iter().any(|grant| grant.shown.long() == loan.grant);
                 assert!(is_open, "the feed did not tell that {} ended", loan.grant);
-                let differs = now.iter().any(|now| now.grant == loan.grant && now.records != loan.records);
-                assert!(!differs, "the feed did not tell that {} changed", loan.grant);
+                let differs = now
+                    .iter()
+                    .any(|now| now.grant == loan.grant && now.records != loan.records);
+                assert!(
+                    !differs,
+                    "the feed did not tell that {} changed",
+                    loan.grant
+                );
             }
         }
     }

@@ -1,8 +1,8 @@
 //! A simulated disk that can crash, fill up, fail, or lie about syncing.
 //!
-//! Like the daemon's home, it holds the store's rows and the vault file. Commits are atomic. An honest disk syncs every
-//! commit, and a lying one syncs none. [`SimDisk::wreckage`] can keep every byte ever written, as an append-only store
-//! does.
+//! Like the daemon's home, it holds the store's rows and the vault file. Commits are atomic. An
+//! honest disk syncs every commit, and a lying one syncs none. [`SimDisk::wreckage`] can keep every
+//! byte ever written, as an append-only store does.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -45,7 +45,9 @@ impl Refused {
     fn fault(self) -> StoreFault {
         match self {
             Self::Full => StoreFault::Full,
-            Self::FailedAndLost | Self::FailedAndKept => StoreFault::Io { detail: "the sync failed".to_owned() },
+            Self::FailedAndLost | Self::FailedAndKept => StoreFault::Io {
+                detail: "the sync failed".to_owned(),
+            },
         }
     }
 }
@@ -74,7 +76,10 @@ impl SimDisk {
     /// An empty disk with a vault file.
     #[must_use]
     pub fn new(vault: Vec<u8>) -> Self {
-        Self { vault, ..Self::default() }
+        Self {
+            vault,
+            ..Self::default()
+        }
     }
 
     /// How many rows were looked up or scanned, here and in the copies of this disk.
@@ -163,10 +168,15 @@ impl SimDisk {
     /// Starts recording every write, including those that are later overwritten.
     pub fn keep_wreckage(&mut self) {
         self.keeps_wreckage = true;
-        self.wreckage.extend(self.rows.iter().map(|(key, value)| (key.clone(), value.clone())));
+        self.wreckage.extend(
+            self.rows
+                .iter()
+                .map(|(key, value)| (key.clone(), value.clone())),
+        );
     }
 
-    /// Each key and value that was ever written since [`SimDisk::keep_wreckage`], the present ones too.
+    /// Each key and value that was ever written since [`SimDisk::keep_wreckage`], the present ones
+    /// too.
     #[must_use]
     pub fn wreckage(&self) -> &BTreeSet<(Vec<u8>, Vec<u8>)> {
         &self.wreckage
@@ -191,14 +201,23 @@ impl View for SimDisk {
         Ok(self.rows.get(key).cloned())
     }
 
-    fn scan(&self, prefix: &[u8], after: Option<&[u8]>, limit: usize) -> Result<Vec<Row>, StoreFault> {
+    fn scan(
+        &self,
+        prefix: &[u8],
+        after: Option<&[u8]>,
+        limit: usize,
+    ) -> Result<Vec<Row>, StoreFault> {
         let start = match after {
             Some(key) if key >= prefix => Bound::Excluded(key),
             _ => Bound::Included(prefix),
         };
         let rows = self.rows.range::<[u8], _>((start, Bound::Unbounded));
-        let within = rows.take_while(|(key, _)| key.starts_with(prefix)).take(limit);
-        let found: Vec<Row> = within.map(|(key, value)| (key.clone(), value.clone())).collect();
+        let within = rows
+            .take_while(|(key, _)| key.starts_with(prefix))
+            .take(limit);
+        let found: Vec<Row> = within
+            .map(|(key, value)| (key.clone(), value.clone()))
+            .collect();
         self.rows_read.fetch_add(found.len(), Ordering::Relaxed);
         Ok(found)
     }
@@ -231,12 +250,20 @@ mod tests {
     #[test]
     fn a_refused_commit_is_kept_or_not_and_an_error_either_way() {
         let mut disk = SimDisk::new(vec![]);
-        for (how, kept) in [(Refused::Full, false), (Refused::FailedAndLost, false), (Refused::FailedAndKept, true)] {
+        for (how, kept) in [
+            (Refused::Full, false),
+            (Refused::FailedAndLost, false),
+            (Refused::FailedAndKept, true),
+        ] {
             disk.refuse_next(how);
             assert!(disk.commit(&one(9, 9)).is_err(), "{how:?}");
             assert_eq!(disk.get(&[9]).unwrap().is_some(), kept, "{how:?}");
         }
-        for (how, kept) in [(Refused::Full, false), (Refused::FailedAndLost, false), (Refused::FailedAndKept, true)] {
+        for (how, kept) in [
+            (Refused::Full, false),
+            (Refused::FailedAndLost, false),
+            (Refused::FailedAndKept, true),
+        ] {
             disk.refuse_vault(how);
             assert!(disk.replace_vault(vec![7]).is_err(), "{how:?}");
             assert_eq!(disk.vault() == [7], kept, "{how:?}");

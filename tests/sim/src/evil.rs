@@ -1,7 +1,7 @@
 //! A malicious peer that holds a relationship's real keys.
 //!
-//! It takes over the home of a stopped node. It signs what an honest node would not, sends false heads, speaks for
-//! others, and replays messages. Its victim is an ordinary node.
+//! It takes over the home of a stopped node. It signs what an honest node would not, sends false
+//! heads, speaks for others, and replays messages. Its victim is an ordinary node.
 
 use std::collections::BTreeMap;
 
@@ -66,7 +66,12 @@ impl Evil {
     pub fn takes_over(world: &mut World, node: NodeId, victim: NodeId) -> Self {
         let seed = world.seed;
         let greeted = Self::greets(world, node, victim);
-        greeted.unwrap_or_else(|| panic!("seed {seed}: {} does not answer real keys", world.name(victim)))
+        greeted.unwrap_or_else(|| {
+            panic!(
+                "seed {seed}: {} does not answer real keys",
+                world.name(victim)
+            )
+        })
     }
 
     /// Like [`Self::takes_over`], but returns `None` if the victim is down or cut off.
@@ -77,7 +82,8 @@ impl Evil {
         Self::calls(world, node, victim, false)
     }
 
-    /// Stops a node, restores its home from its current state, and says hello under the restore keys.
+    /// Stops a node, restores its home from its current state, and says hello under the restore
+    /// keys.
     ///
     /// # Panics
     /// If the two never met.
@@ -88,7 +94,8 @@ impl Evil {
         let mut evil = Self::calls(world, node, victim, true)?;
         evil.offer = evil.read(world, |tx, relationship| {
             let own = log::own(tx, relationship)?.log;
-            let offer = Incarnation::of(tx, relationship)?.and_then(|incarnation| incarnation.offer(own));
+            let offer =
+                Incarnation::of(tx, relationship)?.and_then(|incarnation| incarnation.offer(own));
             Ok(offer.map(|offer| (offer.log, offer.chain)))
         });
         Some(evil)
@@ -108,7 +115,8 @@ impl Evil {
         let petname = called(world, node, victim);
         let (initiator, hello) = world.inspect(node, |tx| {
             let relationship = Relationship::named(tx, &petname).expect("they are paired");
-            let keys = restore::keys_to_ask(tx, &relationship, restored).expect("its own home reads");
+            let keys =
+                restore::keys_to_ask(tx, &relationship, restored).expect("its own home reads");
             let mut prologue = PROTOCOL.to_vec();
             prologue.extend(keys.their_route.as_bytes());
             prologue.extend(keys.my_route.as_bytes());
@@ -123,15 +131,37 @@ impl Evil {
             )
             .expect("real keys start a handshake");
             let (route, generation) = (keys.their_route, keys.generation);
-            (initiator, SessionRequest::Hello { route, generation, session, noise })
+            (
+                initiator,
+                SessionRequest::Hello {
+                    route,
+                    generation,
+                    session,
+                    noise,
+                },
+            )
         });
         let link = world.stranger(victim);
         let answer = world.requests(victim, link, Channel::Session, hello.encode());
-        let Some(Ok(SessionAnswer::Welcome { noise })) = answer.map(|bytes| SessionAnswer::decode(&bytes)) else {
+        let Some(Ok(SessionAnswer::Welcome { noise })) =
+            answer.map(|bytes| SessionAnswer::decode(&bytes))
+        else {
             return None;
         };
-        let (keys, _) = initiator.finish(&noise).expect("the victim holds the other keys");
-        Some(Self { node, victim, link, session, keys, counter: 0, rng, restored, offer: None })
+        let (keys, _) = initiator
+            .finish(&noise)
+            .expect("the victim holds the other keys");
+        Some(Self {
+            node,
+            victim,
+            link,
+            session,
+            keys,
+            counter: 0,
+            rng,
+            restored,
+            offer: None,
+        })
     }
 
     /// The link that it says hello over.
@@ -146,7 +176,10 @@ impl Evil {
     /// If its own home cannot be read.
     pub fn begins(&mut self, world: &mut World, under: Option<LogId>) {
         let petname = called(world, self.node, self.victim);
-        let (vault, now) = (world.nodes[self.node.0].vault(), world.nodes[self.node.0].now(world.now_us));
+        let (vault, now) = (
+            world.nodes[self.node.0].vault(),
+            world.nodes[self.node.0].now(world.now_us),
+        );
         let SimNode { disk, .. } = &world.nodes[self.node.0];
         let mut tx = Tx::new(disk, &vault, &mut self.rng, now);
         let relationship = Relationship::named(&tx, &petname).expect("they are paired");
@@ -156,7 +189,10 @@ impl Evil {
         tx.put(&Key::own_log(relationship.id), &own);
         self.offer = Some((own.log, *chain.bytes()));
         let (batch, _) = tx.finish();
-        world.nodes[self.node.0].disk.commit(&batch).expect("its disk is honest");
+        world.nodes[self.node.0]
+            .disk
+            .commit(&batch)
+            .expect("its disk is honest");
     }
 
     /// Edits its home so that it still holds the grants that its victim revoked.
@@ -167,7 +203,10 @@ impl Evil {
         self.changes(world, |tx, relationship| {
             for mut grant in Grant::with(tx, relationship.id).expect("its own home reads") {
                 if grant.direction == Direction::Held && grant.ended.take().is_some() {
-                    grant.selectors.iter_mut().for_each(|lent| lent.taken_back = None);
+                    grant
+                        .selectors
+                        .iter_mut()
+                        .for_each(|lent| lent.taken_back = None);
                     tx.delete(&Key::ended_grant(relationship.id, grant.id));
                     grant.save(tx);
                 }
@@ -180,29 +219,47 @@ impl Evil {
     /// # Panics
     /// If its own home cannot be read.
     pub fn writes(&mut self, world: &mut World, body: &Body, payload: Option<&[u8]>) -> u64 {
-        // The body goes as raw bytes, to bypass the checks that stop an honest node from writing it.
-        let body = Body::Unknown { kind: body.kind(), bytes: body.encode() };
+        // The body goes as raw bytes, to bypass the checks that stop an honest node from writing
+        // it.
+        let body = Body::Unknown {
+            kind: body.kind(),
+            bytes: body.encode(),
+        };
         self.changes(world, |tx, relationship| {
             log::append(tx, relationship, &body, payload).expect("its own home reads")
         })
     }
 
     /// Changes its own home behind the back of the engine that runs there.
-    pub fn changes<T>(&mut self, world: &mut World, change: impl FnOnce(&mut Tx<'_>, &Relationship) -> T) -> T {
+    pub fn changes<T>(
+        &mut self,
+        world: &mut World,
+        change: impl FnOnce(&mut Tx<'_>, &Relationship) -> T,
+    ) -> T {
         let petname = called(world, self.node, self.victim);
-        let (vault, now) = (world.nodes[self.node.0].vault(), world.nodes[self.node.0].now(world.now_us));
+        let (vault, now) = (
+            world.nodes[self.node.0].vault(),
+            world.nodes[self.node.0].now(world.now_us),
+        );
         let SimNode { disk, .. } = &world.nodes[self.node.0];
         let mut tx = Tx::new(disk, &vault, &mut self.rng, now);
         let relationship = Relationship::named(&tx, &petname).expect("they are paired");
         let changed = change(&mut tx, &relationship);
         let (batch, _) = tx.finish();
-        world.nodes[self.node.0].disk.commit(&batch).expect("its disk is honest");
+        world.nodes[self.node.0]
+            .disk
+            .commit(&batch)
+            .expect("its disk is honest");
         changed
     }
 
     /// Entries of its own log, as they would be sent.
     #[must_use]
-    pub fn entries(&self, world: &World, sequences: std::ops::RangeInclusive<u64>) -> Vec<WireEntry> {
+    pub fn entries(
+        &self,
+        world: &World,
+        sequences: std::ops::RangeInclusive<u64>,
+    ) -> Vec<WireEntry> {
         self.read(world, |tx, relationship| {
             let own = log::own(tx, relationship)?;
             sequences
@@ -227,7 +284,9 @@ impl Evil {
     /// How many entries its own log has.
     #[must_use]
     pub fn written(&self, world: &World) -> u64 {
-        self.read(world, |tx, relationship| Ok(log::own(tx, relationship)?.next - 1))
+        self.read(world, |tx, relationship| {
+            Ok(log::own(tx, relationship)?.next - 1)
+        })
     }
 
     /// The current head of its own log, for the caller to change and sign.
@@ -236,7 +295,13 @@ impl Evil {
         let at = world.nodes[self.node.0].now(world.now_us).wall;
         self.read(world, |tx, relationship| {
             let own = log::own(tx, relationship)?;
-            Ok(Head { log: own.log, sequence: own.next - 1, hash: own.last, at, until: at })
+            Ok(Head {
+                log: own.log,
+                sequence: own.next - 1,
+                hash: own.last,
+                at,
+                until: at,
+            })
         })
     }
 
@@ -256,7 +321,9 @@ impl Evil {
     /// Signs a head, whatever it says.
     #[must_use]
     pub fn signs(&self, world: &World, head: Head) -> SignedHead {
-        self.read(world, |_, relationship| Ok(head.sign(&relationship.signing())))
+        self.read(world, |_, relationship| {
+            Ok(head.sign(&relationship.signing()))
+        })
     }
 
     /// How far it really has the victim's log.
@@ -264,7 +331,11 @@ impl Evil {
     pub fn have(&self, world: &World) -> Acknowledged {
         self.read(world, |tx, relationship| {
             let their = log::theirs(tx, relationship)?;
-            Ok(Acknowledged { log: their.log, sequence: their.next - 1, hash: their.last })
+            Ok(Acknowledged {
+                log: their.log,
+                sequence: their.next - 1,
+                hash: their.last,
+            })
         })
     }
 
@@ -273,25 +344,51 @@ impl Evil {
     pub fn message(&self, world: &World, entries: Vec<WireEntry>) -> Sync {
         let head = self.head(world);
         let until = head.at.after(allod_protocol::model::limits::LEASE_MAX);
-        let proof = self.read(world, |tx, with| log::receipt::proof(tx, with, &log::theirs(tx, with)?));
-        Sync { heads: vec![self.signs(world, Head { until, ..head })], have: vec![self.have(world)], entries, proof }
+        let proof = self.read(world, |tx, with| {
+            log::receipt::proof(tx, with, &log::theirs(tx, with)?)
+        });
+        Sync {
+            heads: vec![self.signs(world, Head { until, ..head })],
+            have: vec![self.have(world)],
+            entries,
+            proof,
+        }
     }
 
-    /// A message that shows an entry which the victim's key signed and its home does not have, as if that home were an
-    /// older copy.
+    /// A message that shows an entry which the victim's key signed and its home does not have, as
+    /// if that home were an older copy.
     ///
     /// # Panics
     /// If it has no entry of the victim.
     #[must_use]
     pub fn knows_more(&self, world: &World, sequence: u64) -> Sync {
         let message = self.message(world, Vec::new());
-        let newest = message.proof.first_chunk().and_then(Header::from_bytes).expect("an entry of the victim");
+        let newest = message
+            .proof
+            .first_chunk()
+            .and_then(Header::from_bytes)
+            .expect("an entry of the victim");
         let header = Header { sequence, ..newest };
         let petname = called(world, self.victim, self.node);
-        let key =
-            world.inspect(self.victim, |tx| Relationship::named(tx, &petname).expect("they are paired").signing());
-        let proof = [&header.to_bytes()[..], &key.sign(ENTRY_DOMAIN, &header.to_bytes())].concat();
-        Sync { have: vec![Acknowledged { log: header.log, sequence, hash: header.hash() }], proof, ..message }
+        let key = world.inspect(self.victim, |tx| {
+            Relationship::named(tx, &petname)
+                .expect("they are paired")
+                .signing()
+        });
+        let proof = [
+            &header.to_bytes()[..],
+            &key.sign(ENTRY_DOMAIN, &header.to_bytes()),
+        ]
+        .concat();
+        Sync {
+            have: vec![Acknowledged {
+                log: header.log,
+                sequence,
+                hash: header.hash(),
+            }],
+            proof,
+            ..message
+        }
     }
 
     /// Seals a message under the next counter.
@@ -309,8 +406,15 @@ impl Evil {
     pub fn sealed_bytes(&mut self, plain: &[u8]) -> Vec<u8> {
         let counter = self.counter;
         self.counter += 1;
-        let sealed = self.keys.seal_message(counter, MessageKind::Request, plain, &mut self.rng);
-        SessionRequest::Sealed { session: self.session, counter, sealed }.encode()
+        let sealed = self
+            .keys
+            .seal_message(counter, MessageKind::Request, plain, &mut self.rng);
+        SessionRequest::Sealed {
+            session: self.session,
+            counter,
+            sealed,
+        }
+        .encode()
     }
 
     /// Sends bytes, whatever they are.
@@ -327,13 +431,18 @@ impl Evil {
         };
         match SessionAnswer::decode(&bytes) {
             Ok(SessionAnswer::Sealed { sealed }) => {
-                let plain = self.keys.open_message(counter, MessageKind::Answer, &sealed);
+                let plain = self
+                    .keys
+                    .open_message(counter, MessageKind::Answer, &sealed);
                 let plain = plain.expect("the victim answers under the session's keys");
                 if let Some(objection) = Objection::from_bytes(&plain) {
                     return Met::Objection(objection);
                 }
-                let said =
-                    if self.restored { Resumption::decode(&plain).map(|said| said.sync) } else { Sync::decode(&plain) };
+                let said = if self.restored {
+                    Resumption::decode(&plain).map(|said| said.sync)
+                } else {
+                    Sync::decode(&plain)
+                };
                 Met::Answer(Box::new(said.expect("the victim is honest")))
             }
             _ => Met::Unknown,
@@ -345,7 +454,8 @@ impl Evil {
         let sequence = self.writes(world, body, payload);
         let entries = self.entries(world, sequence..=sequence);
         if payload.is_some() {
-            // The payload is dropped, because its own engine runs again later and must not send one without a grant.
+            // The payload is dropped, because its own engine runs again later and must not send one
+            // without a grant.
             self.changes(world, |tx, relationship| {
                 let own = log::own(tx, relationship).expect("its log is there").log;
                 log::drop_payload(tx, relationship.id.scope(own), sequence);
@@ -355,7 +465,11 @@ impl Evil {
         self.says(world, &message)
     }
 
-    fn read<T>(&self, world: &World, look: impl FnOnce(&Tx<'_>, &Relationship) -> Result<T, StoreFault>) -> T {
+    fn read<T>(
+        &self,
+        world: &World,
+        look: impl FnOnce(&Tx<'_>, &Relationship) -> Result<T, StoreFault>,
+    ) -> T {
         let petname = called(world, self.node, self.victim);
         world.inspect(self.node, |tx| {
             let relationship = Relationship::named(tx, &petname).expect("they are paired");
@@ -383,13 +497,25 @@ impl World {
     /// A link to a node from outside this world.
     pub fn stranger(&mut self, to: NodeId) -> Link {
         let process = self.nodes[to.0].process();
-        let link = self.network.link(Process { node: to, boot: u32::MAX }, process);
+        let link = self.network.link(
+            Process {
+                node: to,
+                boot: u32::MAX,
+            },
+            process,
+        );
         self.link_from_outside(to, link);
         link
     }
 
     /// Sends a request from outside and waits a few seconds for the answer.
-    pub fn requests(&mut self, to: NodeId, link: Link, channel: Channel, bytes: Vec<u8>) -> Option<Vec<u8>> {
+    pub fn requests(
+        &mut self,
+        to: NodeId,
+        link: Link,
+        channel: Channel,
+        bytes: Vec<u8>,
+    ) -> Option<Vec<u8>> {
         let exchange = self.inject_over(to, link, channel, bytes);
         self.run_for(std::time::Duration::from_secs(3));
         self.strays.0.remove(&exchange).flatten()

@@ -51,19 +51,48 @@ impl Weather {
         backup: 0,
     };
 
-    /// The faults of a seed: none, one kind, or all kinds. One seed in five also loses and restores homes.
+    /// The faults of a seed: none, one kind, or all kinds. One seed in five also loses and restores
+    /// homes.
     #[must_use]
     pub fn of(seed: u64) -> Self {
         let calm = Self::CALM;
         let backup = if seed % 5 == 4 { 60_000 } else { 0 };
         let other = match seed % 8 {
             0 => calm,
-            1 => Self { lines: Lines::ROUGH, ..calm },
-            2 => Self { crash: 250_000, stop: 30_000, cut_off: 500_000, ..calm },
-            3 => Self { cut: 120_000, moves: 20_000, ..calm },
-            4 => Self { refused_commit: 120_000, crash: 60_000, cut_off: 300_000, short_of_room: 60_000, ..calm },
-            5 => Self { clock: 50_000, stop: 50_000, ..calm },
-            6 => Self { replay: 200_000, crash: 60_000, rollback: 15_000, evil: 150_000, ..calm },
+            1 => Self {
+                lines: Lines::ROUGH,
+                ..calm
+            },
+            2 => Self {
+                crash: 250_000,
+                stop: 30_000,
+                cut_off: 500_000,
+                ..calm
+            },
+            3 => Self {
+                cut: 120_000,
+                moves: 20_000,
+                ..calm
+            },
+            4 => Self {
+                refused_commit: 120_000,
+                crash: 60_000,
+                cut_off: 300_000,
+                short_of_room: 60_000,
+                ..calm
+            },
+            5 => Self {
+                clock: 50_000,
+                stop: 50_000,
+                ..calm
+            },
+            6 => Self {
+                replay: 200_000,
+                crash: 60_000,
+                rollback: 15_000,
+                evil: 150_000,
+                ..calm
+            },
             _ => Self {
                 lines: Lines::ROUGH,
                 crash: 120_000,

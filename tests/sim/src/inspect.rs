@@ -52,8 +52,8 @@ pub struct Known {
 #[derive(Clone, Debug)]
 pub struct Side {
     pub state: PeerState,
-    /// Its own log, and the other side's as far as it has it: each with its next sequence and the hash of its last
-    /// entry.
+    /// Its own log, and the other side's as far as it has it: each with its next sequence and the
+    /// hash of its last entry.
     pub own: (LogId, u64, Hash),
     pub theirs: (LogId, u64, Hash),
     pub grants: Vec<Grant>,
@@ -66,8 +66,14 @@ pub struct Side {
 fn carried(body: Body) -> Option<(GrantId, Vec<u16>)> {
     match body {
         Body::Granted(granted) => Some((granted.grant, Vec::new())),
-        Body::Keys(keys) => Some((keys.grant, keys.keys.iter().map(|(place, _)| *place).collect())),
-        Body::Cells(cells) => Some((cells.grant, cells.cells.iter().map(|cell| cell.selector).collect())),
+        Body::Keys(keys) => Some((
+            keys.grant,
+            keys.keys.iter().map(|(place, _)| *place).collect(),
+        )),
+        Body::Cells(cells) => Some((
+            cells.grant,
+            cells.cells.iter().map(|cell| cell.selector).collect(),
+        )),
         Body::Served(served) => Some((served.grant, vec![served.selector])),
         _ => None,
     }
@@ -89,7 +95,14 @@ impl World {
     pub fn would_answer<T: Task>(&self, id: NodeId, task: T) -> StepResult<T::Output> {
         let node = &self.nodes[id.0];
         let mut rng = node.rng.clone();
-        node.with_vault(|vault| task.run(&mut Tx::new(&node.disk, vault, &mut rng, node.now(self.now_us))))
+        node.with_vault(|vault| {
+            task.run(&mut Tx::new(
+                &node.disk,
+                vault,
+                &mut rng,
+                node.now(self.now_us),
+            ))
+        })
     }
 
     /// All relationships of a node.
@@ -104,7 +117,8 @@ impl World {
                     petname: relationship.petname.clone(),
                     calls_itself: relationship.their_profile.name.clone(),
                     state: relationship.state,
-                    waits: intact(Incarnation::of(tx, &relationship)).is_some_and(|row| row.waits()),
+                    waits: intact(Incarnation::of(tx, &relationship))
+                        .is_some_and(|row| row.waits()),
                     paused: relationship.doubts.paused_until.is_some(),
                     addresses: relationship.addresses(),
                     queued: own.next - 1 - own.acknowledged,
@@ -114,11 +128,15 @@ impl World {
         })
     }
 
-    /// A node's relationship with another, in any state. Of several, it picks the one that is still open.
+    /// A node's relationship with another, in any state. Of several, it picks the one that is still
+    /// open.
     #[must_use]
     pub fn known(&self, id: NodeId, other: NodeId) -> Option<Known> {
         let other = self.name(other);
-        let known = self.known_peers(id).into_iter().filter(|known| known.calls_itself == other);
+        let known = self
+            .known_peers(id)
+            .into_iter()
+            .filter(|known| known.calls_itself == other);
         known.min_by_key(|known| match known.state {
             PeerState::Paired | PeerState::Restored | PeerState::Frozen => 0,
             PeerState::Closed => 1,
@@ -129,13 +147,17 @@ impl World {
     /// One side of a relationship, in whatever state.
     #[must_use]
     pub fn known_as(&self, id: NodeId, tag: &Hash) -> Option<Known> {
-        self.known_peers(id).into_iter().find(|known| known.tag == *tag)
+        self.known_peers(id)
+            .into_iter()
+            .find(|known| known.tag == *tag)
     }
 
     /// What a node calls another, if they are paired or were.
     #[must_use]
     pub fn petname(&self, id: NodeId, other: NodeId) -> Option<String> {
-        self.known(id, other).filter(|known| known.state != PeerState::Pending).map(|known| known.petname)
+        self.known(id, other)
+            .filter(|known| known.state != PeerState::Pending)
+            .map(|known| known.petname)
     }
 
     /// All grants of a node in one direction, as they are stored.
@@ -143,7 +165,10 @@ impl World {
     pub fn stored_grants(&self, id: NodeId, direction: Direction) -> Vec<Grant> {
         self.inspect(id, |tx| {
             let grants = intact(Grant::all(tx));
-            grants.into_iter().filter(|grant| grant.direction == direction).collect()
+            grants
+                .into_iter()
+                .filter(|grant| grant.direction == direction)
+                .collect()
         })
     }
 
@@ -151,33 +176,53 @@ impl World {
     #[must_use]
     pub fn scoped(&self, id: NodeId, grant: GrantId) -> Option<Scoped<GrantId>> {
         self.inspect(id, |tx| {
-            intact(tx.get::<ShownRow>(&Key::grant_id(grant))).map(|row| row.relationship.scope(grant))
+            intact(tx.get::<ShownRow>(&Key::grant_id(grant)))
+                .map(|row| row.relationship.scope(grant))
         })
     }
 
-    /// The version that a node holds of a single field that is lent to it, and whether it has a key of it.
+    /// The version that a node holds of a single field that is lent to it, and whether it has a key
+    /// of it.
     #[must_use]
     pub fn copy_of(&self, id: NodeId, grant: GrantId, place: u16) -> (Option<u64>, bool) {
-        let Some(grant) = self.scoped(id, grant) else { return (None, false) };
+        let Some(grant) = self.scoped(id, grant) else {
+            return (None, false);
+        };
         self.inspect(id, |tx| {
             let cell = intact(tx.get_raw(&Key::cell(grant, place, None)));
-            let version = cell.and_then(|cell| cell.first_chunk().map(|version| u64::from_be_bytes(*version)));
-            (version, !intact(tx.scan_raw(&Key::field_keys_of(grant, place), None, 1)).is_empty())
+            let version = cell.and_then(|cell| {
+                cell.first_chunk()
+                    .map(|version| u64::from_be_bytes(*version))
+            });
+            (
+                version,
+                !intact(tx.scan_raw(&Key::field_keys_of(grant, place), None, 1)).is_empty(),
+            )
         })
     }
 
     /// The present value of a field and its version.
     #[must_use]
     pub fn stored_value(&self, id: NodeId, path: &FieldPath) -> Option<(String, u64)> {
-        self.inspect(id, |tx| intact(record::present(tx, path)).map(|now| (text_of(&now.value), now.version)))
+        self.inspect(id, |tx| {
+            intact(record::present(tx, path)).map(|now| (text_of(&now.value), now.version))
+        })
     }
 
     /// The text in a cell that a node holds, if it has the key too.
     #[must_use]
-    pub fn held_text(&self, id: NodeId, grant: GrantId, place: u16, record: Option<Pseudonym>) -> Option<String> {
+    pub fn held_text(
+        &self,
+        id: NodeId,
+        grant: GrantId,
+        place: u16,
+        record: Option<Pseudonym>,
+    ) -> Option<String> {
         self.inspect(id, |tx| {
             let grant = Grant::named(tx, &grant.long()).ok()?;
-            intact(reading::stored_value(tx, &grant, place, record)).as_ref().map(text_of)
+            intact(reading::stored_value(tx, &grant, place, record))
+                .as_ref()
+                .map(text_of)
         })
     }
 
@@ -198,11 +243,13 @@ impl World {
         })
     }
 
-    /// The id of the peer with this petname, which `about` always accepts. Other words are returned unchanged.
+    /// The id of the peer with this petname, which `about` always accepts. Other words are returned
+    /// unchanged.
     #[must_use]
     pub fn id_of(&self, id: NodeId, petname: &str) -> String {
         self.inspect(id, |tx| {
-            Relationship::named(tx, petname).map_or_else(|_| petname.to_owned(), |peer| peer.id.long())
+            Relationship::named(tx, petname)
+                .map_or_else(|_| petname.to_owned(), |peer| peer.id.long())
         })
     }
 
@@ -222,18 +269,25 @@ impl World {
         })
     }
 
-    /// Whether a peer may have a field under this selector. In a company's home, the record may be about another peer.
+    /// Whether a peer may have a field under this selector. In a company's home, the record may be
+    /// about another peer.
     #[must_use]
     pub fn may_have(&self, id: NodeId, peer: &Hash, selector: &Selector, path: &FieldPath) -> bool {
         self.whom(id, &path.record).goes_to(peer, selector)
     }
 
-    /// The pseudonyms under which a peer sees these records of a node; none if there is no such peer.
+    /// The pseudonyms under which a peer sees these records of a node; none if there is no such
+    /// peer.
     #[must_use]
     pub fn pseudonyms(&self, owner: NodeId, peer: &str, records: &[RecordPath]) -> Vec<String> {
         self.inspect(owner, |tx| {
-            let Ok(relationship) = Relationship::named(tx, peer) else { return Vec::new() };
-            records.iter().map(|record| relationship.pseudonym(record).long()).collect()
+            let Ok(relationship) = Relationship::named(tx, peer) else {
+                return Vec::new();
+            };
+            records
+                .iter()
+                .map(|record| relationship.pseudonym(record).long())
+                .collect()
         })
     }
 
@@ -245,21 +299,32 @@ impl World {
             for relationship in intact(Relationship::all(tx)) {
                 let own = intact(log::own(tx, &relationship));
                 for sequence in own.acknowledged + 1..own.next {
-                    let key = Key::entry(relationship.id.scope(own.log), sequence, EntryPart::Payload);
+                    let key =
+                        Key::entry(relationship.id.scope(own.log), sequence, EntryPart::Payload);
                     if intact(tx.get_raw(&key)).is_none() {
                         continue;
                     }
-                    let Some((_, body)) = intact(kinds::kept_body(tx, &relationship, own.log, sequence)) else {
+                    let Some((_, body)) =
+                        intact(kinds::kept_body(tx, &relationship, own.log, sequence))
+                    else {
                         continue;
                     };
-                    let Some((grant, places)) = carried(body) else { continue };
+                    let Some((grant, places)) = carried(body) else {
+                        continue;
+                    };
                     let row = intact(Grant::find(tx, relationship.id, grant));
                     let lends = row.is_some_and(|row| {
                         row.ended.is_none()
-                            && places.iter().all(|place| row.lent(*place).is_some_and(|lent| lent.taken_back.is_none()))
+                            && places.iter().all(|place| {
+                                row.lent(*place)
+                                    .is_some_and(|lent| lent.taken_back.is_none())
+                            })
                     });
                     if !lends {
-                        found.push(format!("entry {sequence} to {} of {grant}", relationship.petname));
+                        found.push(format!(
+                            "entry {sequence} to {} of {grant}",
+                            relationship.petname
+                        ));
                     }
                 }
             }
@@ -291,7 +356,9 @@ impl World {
         let known = self.known(id, other)?;
         self.inspect(id, |tx| {
             let all = intact(Relationship::all(tx));
-            all.into_iter().find(|relationship| relationship.tag == known.tag).map(|found| found.id)
+            all.into_iter()
+                .find(|relationship| relationship.tag == known.tag)
+                .map(|found| found.id)
         })
     }
 
@@ -307,15 +374,25 @@ impl World {
         self.inspect(id, |tx| {
             let confirmed = |one: &Relationship| one.tag == *tag && one.state != PeerState::Pending;
             let relationship = intact(Relationship::all(tx)).into_iter().find(confirmed)?;
-            let (own, their) = (intact(log::own(tx, &relationship)), intact(log::theirs(tx, &relationship)));
+            let (own, their) = (
+                intact(log::own(tx, &relationship)),
+                intact(log::theirs(tx, &relationship)),
+            );
             let asks = intact(Ask::all(tx)).into_iter();
             Some(Side {
                 state: relationship.state,
                 own: (own.log, own.next, own.last),
                 theirs: (their.log, their.next, their.last),
                 grants: intact(Grant::with(tx, relationship.id)),
-                asks: asks.filter(|ask| ask.relationship == relationship.id).collect(),
-                shown: intact(view::peer(tx, &relationship, &Sessions::default(), &Dialler::default())),
+                asks: asks
+                    .filter(|ask| ask.relationship == relationship.id)
+                    .collect(),
+                shown: intact(view::peer(
+                    tx,
+                    &relationship,
+                    &Sessions::default(),
+                    &Dialler::default(),
+                )),
             })
         })
     }
@@ -323,11 +400,16 @@ impl World {
     /// How far a node has verified another's log, and the newest head of it that it relies on.
     #[must_use]
     pub fn height_of(&self, id: NodeId, other: NodeId) -> (u64, u64, Timestamp) {
-        let Some(relationship) = self.relationship_with(id, other) else { return Default::default() };
+        let Some(relationship) = self.relationship_with(id, other) else {
+            return Default::default();
+        };
         self.inspect(id, |tx| {
             let relationship = intact(Relationship::load(tx, relationship));
             let their = intact(log::theirs(tx, &relationship));
-            let (sequence, at) = their.head.map(|head| (head.sequence, head.at)).unwrap_or_default();
+            let (sequence, at) = their
+                .head
+                .map(|head| (head.sequence, head.at))
+                .unwrap_or_default();
             (their.next, sequence, at)
         })
     }
@@ -337,16 +419,27 @@ impl World {
     pub fn heard_at(&self, id: NodeId, petname: &str) -> Option<Timestamp> {
         self.inspect(id, |tx| {
             let relationship = Relationship::named(tx, petname).ok()?;
-            intact(log::theirs(tx, &relationship)).head.map(|head| head.at)
+            intact(log::theirs(tx, &relationship))
+                .head
+                .map(|head| head.at)
         })
     }
 
     /// Until when a node that hears nothing more may read something that is lent to it.
     #[must_use]
-    pub fn readable_until(&self, id: NodeId, grant: GrantId, selector: &Selector) -> Option<Timestamp> {
+    pub fn readable_until(
+        &self,
+        id: NodeId,
+        grant: GrantId,
+        selector: &Selector,
+    ) -> Option<Timestamp> {
         self.inspect(id, |tx| {
-            let held = intact(Grant::all(tx)).into_iter().find(|held| held.id == grant && held.ended.is_none())?;
-            held.selectors.iter().find(|lent| lent.selector == *selector && lent.taken_back.is_none())?;
+            let held = intact(Grant::all(tx))
+                .into_iter()
+                .find(|held| held.id == grant && held.ended.is_none())?;
+            held.selectors
+                .iter()
+                .find(|lent| lent.selector == *selector && lent.taken_back.is_none())?;
             let relationship = intact(Relationship::load(tx, held.relationship));
             let head = intact(log::theirs(tx, &relationship)).head;
             held.readable_until(head.map(|head| (head.at, head.until)))
@@ -359,20 +452,30 @@ impl World {
         let with = self.relationship_with(id, other);
         let all = self.inspect(id, |tx| intact(Ask::all(tx)));
         let open = |ask: &&Ask| Some(ask.relationship) == with && ask.state == AskState::Open;
-        all.iter().filter(|ask| ask.direction == AskDirection::In).filter(open).count()
+        all.iter()
+            .filter(|ask| ask.direction == AskDirection::In)
+            .filter(open)
+            .count()
     }
 
     /// How often the keys of a node's relationships were changed.
     #[must_use]
     pub fn key_changes(&self, id: NodeId) -> u64 {
         let all = self.inspect(id, |tx| intact(Relationship::all(tx)));
-        all.iter().map(|relationship| u64::from(relationship.speaks)).sum()
+        all.iter()
+            .map(|relationship| u64::from(relationship.speaks))
+            .sum()
     }
 
     /// How many rows of a table a node has.
     #[must_use]
     pub fn rows(&self, id: NodeId, table: Table) -> usize {
-        self.nodes[id.0].disk.rows().keys().filter(|key| Table::of(key) == Some(table)).count()
+        self.nodes[id.0]
+            .disk
+            .rows()
+            .keys()
+            .filter(|key| Table::of(key) == Some(table))
+            .count()
     }
 }
 

@@ -6,7 +6,8 @@
 //! - I4: heads never go backwards.
 //! - I5: every acknowledged record reads back identical, or the node reports damage.
 //!
-//! Commits are watched as they happen ([`Seen`]). Checks that need the whole home run between the actions of a run.
+//! Commits are watched as they happen ([`Seen`]). Checks that need the whole home run between the
+//! actions of a run.
 
 use std::collections::BTreeMap;
 
@@ -32,7 +33,8 @@ use crate::{
     world::World,
 };
 
-/// How long bytes in flight can still arrive after an acknowledged revocation or removal: twice a request's timeout.
+/// How long bytes in flight can still arrive after an acknowledged revocation or removal: twice a
+/// request's timeout.
 pub const UNDER_WAY_US: u64 = 60_000_000;
 
 /// A change observed in a commit.
@@ -61,16 +63,26 @@ impl Seen {
     /// What a row says, if it is one of those that are watched.
     #[must_use]
     pub fn read(vault: &Vault, writes: &Batch, key: &[u8], stored: &[u8]) -> Option<Self> {
-        let sixteen = |from: usize| key.get(from..from + 16).and_then(|bytes| <[u8; 16]>::try_from(bytes).ok());
+        let sixteen = |from: usize| {
+            key.get(from..from + 16)
+                .and_then(|bytes| <[u8; 16]>::try_from(bytes).ok())
+        };
         match Table::of(key)? {
             Table::OwnLogs => {
                 let own: OwnLog = unseal(vault, key, stored).ok()?;
-                Some(Self::Own { log: own.log, next: own.next })
+                Some(Self::Own {
+                    log: own.log,
+                    next: own.next,
+                })
             }
             Table::TheirLogs => {
                 let their: TheirLog = unseal(vault, key, stored).ok()?;
                 let head = their.head.map(|head| (head.sequence, head.at));
-                Some(Self::Their { log: their.log, next: their.next, head })
+                Some(Self::Their {
+                    log: their.log,
+                    next: their.next,
+                    head,
+                })
             }
             Table::Cells => {
                 let record = Pseudonym::from_bytes(sixteen(19)?);
@@ -89,11 +101,19 @@ impl Seen {
 
 /// The grant of a cell. Its row is written in the same commit.
 fn grant_of(writes: &Batch, scoped: [u8; 16]) -> GrantId {
-    let keys = writes.writes().filter(|(key, _)| Table::of(key) == Some(Table::Grants));
-    let found = keys.map(|(key, _)| Key::from_stored(key.to_vec())).find_map(|key| {
-        let grant = GrantId::from_bytes(key.sixteen(16));
-        (*RelationshipId::from_bytes(key.sixteen(0)).scope(grant).as_bytes() == scoped).then_some(grant)
-    });
+    let keys = writes
+        .writes()
+        .filter(|(key, _)| Table::of(key) == Some(Table::Grants));
+    let found = keys
+        .map(|(key, _)| Key::from_stored(key.to_vec()))
+        .find_map(|key| {
+            let grant = GrantId::from_bytes(key.sixteen(16));
+            (*RelationshipId::from_bytes(key.sixteen(0))
+                .scope(grant)
+                .as_bytes()
+                == scoped)
+                .then_some(grant)
+        });
     found.expect("I3: a cell is stored under no grant")
 }
 
@@ -117,25 +137,42 @@ impl Heights {
 /// # Panics
 /// If one of them does not hold.
 pub fn check_commits(world: &mut World, model: &mut Model) {
-    let Some(seen) = world.seen.as_mut().map(std::mem::take) else { return };
+    let Some(seen) = world.seen.as_mut().map(std::mem::take) else {
+        return;
+    };
     model.look_at_choices(world);
     for (at_us, node, what) in seen {
         match what {
             Seen::Own { log, next } => {
                 let known = model.heights.own.entry((node, log)).or_default();
-                assert!(next >= *known, "I4: our own log went back from {known} to {next}");
+                assert!(
+                    next >= *known,
+                    "I4: our own log went back from {known} to {next}"
+                );
                 *known = next;
             }
             Seen::Their { log, next, head } => {
                 let known = model.heights.their.entry((node, log)).or_default();
                 let (sequence, at) = head.unwrap_or_default();
                 let backwards = next < known.0 || (sequence, at) < (known.1, known.2);
-                assert!(!backwards, "I4: a head at {} went from {known:?} to {next}, {head:?}", world.name(node));
+                assert!(
+                    !backwards,
+                    "I4: a head at {} went from {known:?} to {next}, {head:?}",
+                    world.name(node)
+                );
                 *known = (next, sequence, at);
             }
-            Seen::Cell { grant, place, record, version, text } => {
+            Seen::Cell {
+                grant,
+                place,
+                record,
+                version,
+                text,
+            } => {
                 if !model.is_tampered(node) {
-                    check_cell(world, model, at_us, node, grant, place, record, version, text);
+                    check_cell(
+                        world, model, at_us, node, grant, place, record, version, text,
+                    );
                 }
             }
         }
@@ -161,7 +198,10 @@ fn check_cell(
     if model.is_tampered(facts.owner) {
         return;
     }
-    assert_eq!(facts.peer, node, "I3: {name} holds a cell of {grant}, which was given to another");
+    assert_eq!(
+        facts.peer, node,
+        "I3: {name} holds a cell of {grant}, which was given to another"
+    );
     let newest = model.held_through.entry(grant).or_default();
     *newest = version.max(*newest);
     let said = model.said_through.get(&(grant, place));
@@ -169,17 +209,34 @@ fn check_cell(
         said.is_none_or(|said| version <= *said),
         "{name} got version {version} of {grant}, after {said:?} was said"
     );
-    assert_ne!(facts.mode, Mode::Reference, "I1: {name} keeps a cell of the reference {grant}");
+    assert_ne!(
+        facts.mode,
+        Mode::Reference,
+        "I1: {name} keeps a cell of the reference {grant}"
+    );
     let Some(path) = path_of(world, model, &facts, place, record) else {
         panic!("I3: {name} holds a cell of {grant} for a record that its owner does not have");
     };
     model.abouts.check(world, &facts, place, &path, at_us);
-    assert!(!model.is_suspended(world, &facts, at_us), "I1: {name} got a cell of {grant}, which is suspended");
-    let Some(text) = text.filter(|_| !path.field.is_id()) else { return };
-    let (history, lost) = (model.history(facts.owner, &path), model.lost(facts.owner, &path));
+    assert!(
+        !model.is_suspended(world, &facts, at_us),
+        "I1: {name} got a cell of {grant}, which is suspended"
+    );
+    let Some(text) = text.filter(|_| !path.field.is_id()) else {
+        return;
+    };
+    let (history, lost) = (
+        model.history(facts.owner, &path),
+        model.lost(facts.owner, &path),
+    );
     // A cell carries its grant's counter, so the owner's version is recognised by its text.
-    let matching =
-        |versions: &[Version]| -> Vec<Version> { versions.iter().filter(|one| one.text == text).cloned().collect() };
+    let matching = |versions: &[Version]| -> Vec<Version> {
+        versions
+            .iter()
+            .filter(|one| one.text == text)
+            .cloned()
+            .collect()
+    };
     let (present, lost) = (matching(history), matching(lost));
     if present.is_empty() && lost.is_empty() {
         panic!("I5: {name} holds version {version} of {path}, which its owner never wrote");
@@ -187,10 +244,16 @@ fn check_cell(
     let wrong: Vec<String> = present
         .iter()
         .map(|found| wrong_with(&facts, &path, place, at_us, found, history))
-        .chain(lost.iter().map(|found| wrong_with(&facts, &path, place, at_us, found, &[])))
+        .chain(
+            lost.iter()
+                .map(|found| wrong_with(&facts, &path, place, at_us, found, &[])),
+        )
         .filter_map(Result::err)
         .collect();
-    assert!(wrong.len() < present.len() + lost.len(), "{name}: {wrong:?}");
+    assert!(
+        wrong.len() < present.len() + lost.len(),
+        "{name}: {wrong:?}"
+    );
 }
 
 /// What is wrong with a version that somebody holds, if anything is.
@@ -202,25 +265,48 @@ fn wrong_with(
     found: &Version,
     history: &[Version],
 ) -> Result<(), String> {
-    let hold =
-        |holds: bool, what: &str| if holds { Ok(()) } else { Err(format!("I1: got {path} {what}, in {}", facts.id)) };
+    let hold = |holds: bool, what: &str| {
+        if holds {
+            Ok(())
+        } else {
+            Err(format!("I1: got {path} {what}, in {}", facts.id))
+        }
+    };
     if let Some(removed) = found.removed_us {
         hold(at_us <= removed + UNDER_WAY_US, "long after it was removed")?;
     }
     let taken = facts.taken.get(usize::from(place)).copied().flatten();
     if let Some(taken) = taken {
-        hold(found.begun_us <= taken.done_us, "at a version written after it was taken back")?;
-        hold(at_us <= taken.done_us + UNDER_WAY_US, "long after it was taken back")?;
+        hold(
+            found.begun_us <= taken.done_us,
+            "at a version written after it was taken back",
+        )?;
+        hold(
+            at_us <= taken.done_us + UNDER_WAY_US,
+            "long after it was taken back",
+        )?;
     }
     if let Some(end) = facts.not_after {
-        // A value that existed at lending time may have a later timestamp, from before a clock was set back.
+        // A value that existed at lending time may have a later timestamp, from before a clock was
+        // set back.
         let was_there = found.done_us <= facts.given.begun_us;
-        hold(was_there || found.wall <= end, "at a version written after the end of the grant")?;
+        hold(
+            was_there || found.wall <= end,
+            "at a version written after the end of the grant",
+        )?;
     }
     if facts.mode == Mode::Once {
-        hold(found.begun_us <= facts.given.done_us, "at a later version, lent once")?;
-        let newer = history.iter().any(|one| one.version > found.version && one.done_us < facts.given.begun_us);
-        hold(!newer, "at a version earlier than that of the moment of lending")?;
+        hold(
+            found.begun_us <= facts.given.done_us,
+            "at a later version, lent once",
+        )?;
+        let newer = history
+            .iter()
+            .any(|one| one.version > found.version && one.done_us < facts.given.begun_us);
+        hold(
+            !newer,
+            "at a version earlier than that of the moment of lending",
+        )?;
     }
     Ok(())
 }
@@ -242,10 +328,20 @@ fn path_of(
             }
             let peer = world.known_as(facts.owner, &facts.tag)?.petname;
             let ids = model.record_ids(facts.owner, kind).into_iter();
-            let records: Vec<RecordPath> = ids.map(|id| RecordPath { kind: kind.clone(), id }).collect();
+            let records: Vec<RecordPath> = ids
+                .map(|id| RecordPath {
+                    kind: kind.clone(),
+                    id,
+                })
+                .collect();
             let named = world.pseudonyms(facts.owner, &peer, &records);
-            model.pseudonyms.extend(named.into_iter().map(|one| (facts.peer, one)).zip(records));
-            model.pseudonyms.get(&(facts.peer, wanted)).map(|known| known.field(field.clone()))
+            model
+                .pseudonyms
+                .extend(named.into_iter().map(|one| (facts.peer, one)).zip(records));
+            model
+                .pseudonyms
+                .get(&(facts.peer, wanted))
+                .map(|known| known.field(field.clone()))
         }
         _ => None,
     }
@@ -265,7 +361,11 @@ pub fn check_home(world: &World, model: &Model, node: NodeId) {
     let stray = world.stray_marks(node);
     assert!(stray.is_empty(), "{name} has {stray:?}");
     let stored = world.stored_grants(node, Direction::Given);
-    for facts in model.grants.values().filter(|facts| facts.owner == node && !facts.lost) {
+    for facts in model
+        .grants
+        .values()
+        .filter(|facts| facts.owner == node && !facts.lost)
+    {
         let Some(row) = stored.iter().find(|row| row.id == facts.id) else {
             panic!("I5: {name} lost the grant {}", facts.id);
         };
@@ -274,22 +374,36 @@ pub fn check_home(world: &World, model: &Model, node: NodeId) {
             if taken.is_none() {
                 continue;
             }
-            let gone = row.lent(place).is_some_and(|lent| lent.taken_back.is_some());
-            assert!(gone, "I2: {name} forgot that it took back selector {place} of {}", facts.id);
+            let gone = row
+                .lent(place)
+                .is_some_and(|lent| lent.taken_back.is_some());
+            assert!(
+                gone,
+                "I2: {name} forgot that it took back selector {place} of {}",
+                facts.id
+            );
         }
         // A restored node may hold what it had dropped, until it hears of the revocation again.
-        let as_it_was = |node: &NodeId| !model.is_tampered(*node) && !model.restored_us.contains_key(node);
+        let as_it_was =
+            |node: &NodeId| !model.is_tampered(*node) && !model.restored_us.contains_key(node);
         if [node, facts.peer].iter().all(as_it_was) {
             for (place, lent) in (0..).zip(&row.selectors).filter(|(_, lent)| lent.purged) {
                 let (peer, selector) = (world.name(facts.peer), &lent.selector);
                 let kept = world.has_key(facts.peer, facts.id, place);
-                assert!(!kept, "I2: {peer} has a key of {selector} in {}, and said that it dropped it", facts.id);
+                assert!(
+                    !kept,
+                    "I2: {peer} has a key of {selector} in {}, and said that it dropped it",
+                    facts.id
+                );
             }
         }
     }
     for (path, present) in model.present(node) {
         let stored = world.stored_value(node, path);
         let expected = present.map(|one| (one.text.clone(), one.version));
-        assert_eq!(stored, expected, "I5: {path} of {name} reads back differently");
+        assert_eq!(
+            stored, expected,
+            "I5: {path} of {name} reads back differently"
+        );
     }
 }

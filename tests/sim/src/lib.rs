@@ -1,11 +1,12 @@
 //! A deterministic simulator that runs whole networks of Allod nodes in one thread.
 //!
-//! Each node is the daemon's real engine. Its clocks, random source, disk and network are simulated and fixed by one
-//! seed, so every failure replays exactly. `docs/SIMULATOR.md` is the guide.
+//! Each node is the daemon's real engine. Its clocks, random source, disk and network are simulated
+//! and fixed by one seed, so every failure replays exactly. `docs/SIMULATOR.md` is the guide.
 //!
 //! - [`World`] holds the [`node`]s, their [`disk`]s, the [`network`], the [`market`]s and the time.
 //! - [`story`] adds the methods that scenarios are written in, and [`inspect`] reads a node's home.
-//! - [`life`] is one random run, made of [`action`]s, [`fault`]s and [`mischief`] by an [`evil`] peer.
+//! - [`life`] is one random run, made of [`action`]s, [`fault`]s and [`mischief`] by an [`evil`]
+//!   peer.
 //! - [`invariant`], [`listing`] and [`marks`] check the nodes, with [`model`] as the reference.
 //! - [`attacker`] decrypts all that it can of a stolen home or of recorded traffic.
 //!

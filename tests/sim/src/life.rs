@@ -1,7 +1,9 @@
-//! One random run, in which people and vendors act for a day or for weeks under the faults of their seed.
+//! One random run, in which people and vendors act for a day or for weeks under the faults of their
+//! seed.
 //!
-//! The invariants hold throughout. At the end all faults stop, and more is checked: both sides of each pair agree, lent
-//! values are current, revoked ones are confirmed as deleted, and the nodes go quiet.
+//! The invariants hold throughout. At the end all faults stop, and more is checked: both sides of
+//! each pair agree, lent values are current, revoked ones are confirmed as deleted, and the nodes
+//! go quiet.
 
 mod alike;
 mod gifts;
@@ -92,13 +94,26 @@ impl Life {
         let most = if seed % 50 == 49 { 10 } else { 3 };
         let (persons, vendors) = (rng.between(1, most), rng.between(1, most));
         let mut market_rng = TestRng::stream(seed, "markets");
-        let mut reach = |usual, number| temper_of(seed).map_or(usual, |_| markets::reach(&mut market_rng, number));
+        let mut reach = |usual, number| {
+            temper_of(seed).map_or(usual, |_| markets::reach(&mut market_rng, number))
+        };
         for number in 0..persons {
-            let reach = reach(if rng.below(2) == 0 { Reach::Anyone } else { Reach::Nobody }, number);
+            let reach = reach(
+                if rng.below(2) == 0 {
+                    Reach::Anyone
+                } else {
+                    Reach::Nobody
+                },
+                number,
+            );
             world.node(&format!("person {number}"), NodeKind::Person, reach);
         }
         for number in 0..vendors {
-            world.node(&format!("vendor {number}"), NodeKind::Vendor, reach(Reach::Anyone, number));
+            world.node(
+                &format!("vendor {number}"),
+                NodeKind::Vendor,
+                reach(Reach::Anyone, number),
+            );
         }
         Self {
             world,
@@ -115,7 +130,10 @@ impl Life {
             snapshots: BTreeMap::new(),
             backups: BTreeMap::new(),
             restores: BTreeMap::new(),
-            side_rng: SIDE_ACTIONS.iter().map(|(name, ..)| TestRng::stream(seed, name)).collect(),
+            side_rng: SIDE_ACTIONS
+                .iter()
+                .map(|(name, ..)| TestRng::stream(seed, name))
+                .collect(),
             actions: 0,
         }
     }
@@ -138,7 +156,11 @@ impl Life {
         self.world.network.lines = self.weather.lines;
         for number in 0..actions {
             let gap = self.pace * Duration::from_millis(self.rng.between(10, 1_200_000));
-            let gap = if self.rng.below(3) == 0 { gap / 100 } else { gap };
+            let gap = if self.rng.below(3) == 0 {
+                gap / 100
+            } else {
+                gap
+            };
             self.world.run_for(gap);
             self.trouble();
             self.act();
@@ -165,9 +187,16 @@ impl Life {
         for (_, happening) in &self.world.happened {
             *events.entry(happening.event).or_default() += 1;
         }
-        let changed = self.ids().into_iter().map(|id| self.world.key_changes(id)).sum();
+        let changed = self
+            .ids()
+            .into_iter()
+            .map(|id| self.world.key_changes(id))
+            .sum();
         events.insert("keys changed", changed);
-        events.insert("kept messages posted", self.world.markets.posted.len() as u64);
+        events.insert(
+            "kept messages posted",
+            self.world.markets.posted.len() as u64,
+        );
         events
     }
 
@@ -185,7 +214,12 @@ impl Life {
     /// Pairs people with most vendors before the faults begin.
     fn meet(&mut self) {
         let of_kind = |world: &World, kind| -> Vec<NodeId> {
-            world.nodes.iter().filter(|node| node.kind == kind).map(|node| node.id).collect()
+            world
+                .nodes
+                .iter()
+                .filter(|node| node.kind == kind)
+                .map(|node| node.id)
+                .collect()
         };
         for person in of_kind(&self.world, NodeKind::Person) {
             for vendor in of_kind(&self.world, NodeKind::Vendor) {
@@ -234,7 +268,11 @@ impl Life {
             self.world.crash_after(victim, boundaries);
         }
         if self.rng.happens(weather.refused_commit) {
-            let how = [Refused::Full, Refused::FailedAndLost, Refused::FailedAndKept];
+            let how = [
+                Refused::Full,
+                Refused::FailedAndLost,
+                Refused::FailedAndKept,
+            ];
             let how = *self.rng.pick(&how).expect("three ways");
             if self.rng.below(4) == 0 {
                 self.world.nodes[victim.0].disk.refuse_vault(how);
@@ -264,7 +302,8 @@ impl Life {
         if self.rng.happens(weather.clock) {
             // The jump is hours in a one-day run, and days in a run of weeks.
             let most = i64::from(self.pace) * 10_800_000;
-            let jump = i64::try_from(self.rng.below(2 * most.unsigned_abs())).expect("some days") - most;
+            let jump =
+                i64::try_from(self.rng.below(2 * most.unsigned_abs())).expect("some days") - most;
             self.model.clock_was_set(victim);
             self.wrong_by_ms = self.wrong_by_ms.max(jump.unsigned_abs());
             self.world.note_fault("clock jump");
@@ -294,7 +333,8 @@ impl Life {
         }
     }
 
-    /// Nearly fills some disk, and frees others. It has its own random stream, so that saved seeds replay unchanged.
+    /// Nearly fills some disk, and frees others. It has its own random stream, so that saved seeds
+    /// replay unchanged.
     fn fill_and_empty_disks(&mut self, chance: u32) {
         for id in self.ids() {
             if self.world.is_short_of_room(id) && self.room_rng.below(8) == 0 {
@@ -302,7 +342,11 @@ impl Life {
             }
         }
         if self.room_rng.happens(chance) {
-            let victim = self.room_rng.pick(&self.ids()).copied().expect("a world is not empty");
+            let victim = self
+                .room_rng
+                .pick(&self.ids())
+                .copied()
+                .expect("a world is not empty");
             self.world.note_fault("disk nearly full");
             self.world.room(victim, true);
         }
@@ -312,15 +356,24 @@ impl Life {
     fn back_up_or_restore(&mut self, victim: NodeId) {
         check_commits(&mut self.world, &mut self.model);
         let backups = self.backups.entry(victim).or_default();
-        let Some(backup) = self.rng.pick(backups).cloned().filter(|_| self.rng.below(2) == 0) else {
-            let now = Span { begun_us: self.world.now_us, done_us: self.world.now_us };
+        let Some(backup) = self
+            .rng
+            .pick(backups)
+            .cloned()
+            .filter(|_| self.rng.below(2) == 0)
+        else {
+            let now = Span {
+                begun_us: self.world.now_us,
+                done_us: self.world.now_us,
+            };
             self.model.look_at_grants(&self.world, victim, now);
             let backup = self.model.backup(&self.world, victim);
             self.backups.entry(victim).or_default().push(backup);
             self.world.note_fault("backup");
             return;
         };
-        // A person who is interrupted or unsure restores again, although peers may have heard of the first restore.
+        // A person who is interrupted or unsure restores again, although peers may have heard of
+        // the first restore.
         let times = if self.rng.below(4) == 0 { 2 } else { 1 };
         for _ in 0..times {
             let restores = self.restores.entry(victim).or_default();
@@ -335,7 +388,8 @@ impl Life {
             self.world.restore(victim, backup.disk.clone());
             self.model.restored(&self.world, victim, &backup);
             self.world.start(victim);
-            self.world.run_for(Duration::from_millis(self.rng.between(1, 5_000)));
+            self.world
+                .run_for(Duration::from_millis(self.rng.between(1, 5_000)));
         }
     }
 
@@ -346,16 +400,34 @@ impl Life {
         }
         check_commits(&mut self.world, &mut self.model);
         // From then on a company resumes most customers by itself.
-        self.world.command(node, allod_protocol::operations::review::Approve("gifts".to_owned()));
+        self.world.command(
+            node,
+            allod_protocol::operations::review::Approve("gifts".to_owned()),
+        );
         for known in self.world.known_peers(node) {
-            let doubts = self.world.side_of(node, &known.tag).map(|side| side.shown.doubts).unwrap_or_default();
-            if doubts.iter().any(|doubt| doubt.id == "doubt-backup-waits") && self.world.runs(node) {
-                self.world.command(node, command::AcceptBackup { peer: known.petname.clone() });
+            let doubts = self
+                .world
+                .side_of(node, &known.tag)
+                .map(|side| side.shown.doubts)
+                .unwrap_or_default();
+            if doubts.iter().any(|doubt| doubt.id == "doubt-backup-waits") && self.world.runs(node)
+            {
+                self.world.command(
+                    node,
+                    command::AcceptBackup {
+                        peer: known.petname.clone(),
+                    },
+                );
             }
             // One command resumes our own grants, and another ends the peer's pause.
             for is_due in [known.state == PeerState::Restored, known.paused] {
                 if is_due && self.world.runs(node) {
-                    self.world.command(node, command::Resume { peer: known.petname.clone() });
+                    self.world.command(
+                        node,
+                        command::Resume {
+                            peer: known.petname.clone(),
+                        },
+                    );
                     self.world.note_fault("what a restore suspended goes on");
                 }
             }
@@ -363,18 +435,26 @@ impl Life {
     }
 
     fn play_back(&mut self, victim: NodeId) {
-        let Some(frames) = &mut self.world.wiretap else { return };
+        let Some(frames) = &mut self.world.wiretap else {
+            return;
+        };
         if frames.len() > FRAMES_KEPT {
             frames.drain(..frames.len() - FRAMES_KEPT);
         }
-        let Some(frame) = self.rng.pick(frames).cloned() else { return };
+        let Some(frame) = self.rng.pick(frames).cloned() else {
+            return;
+        };
         let mut bytes = frame.bytes;
         if self.rng.below(2) == 0 && !bytes.is_empty() {
-            let place = usize::try_from(self.rng.below(bytes.len() as u64)).expect("within a frame");
+            let place =
+                usize::try_from(self.rng.below(bytes.len() as u64)).expect("within a frame");
             bytes[place] ^= 1 << self.rng.below(8);
         }
         self.world.note_fault("replayed frame");
-        let links = self.world.network.links_of(self.world.nodes[victim.0].process());
+        let links = self
+            .world
+            .network
+            .links_of(self.world.nodes[victim.0].process());
         match self.rng.pick(&links).copied() {
             Some(link) if self.rng.below(2) == 0 => {
                 self.world.inject_over(victim, link, frame.channel, bytes);
@@ -402,7 +482,8 @@ impl Life {
     fn put_back(&mut self, victim: NodeId) {
         match self.snapshots.remove(&victim) {
             None => {
-                self.snapshots.insert(victim, self.world.nodes[victim.0].disk.clone());
+                self.snapshots
+                    .insert(victim, self.world.nodes[victim.0].disk.clone());
             }
             Some(old) => {
                 self.world.crash(victim);
@@ -444,7 +525,8 @@ impl Life {
         }
         self.have_vendors_meet();
         // Heads signed in the future are accepted only when their time has come.
-        self.world.run_for(Duration::from_millis(self.wrong_by_ms) + Duration::from_secs(2_700));
+        self.world
+            .run_for(Duration::from_millis(self.wrong_by_ms) + Duration::from_secs(2_700));
         if self.weather.backup > 0 {
             for id in self.ids() {
                 self.resume(id);
@@ -461,17 +543,26 @@ impl Life {
             while self.model.is_an_end_near(self.world.now_us) {
                 self.world.run_for(Duration::from_secs(60));
             }
-            if self.model.connectors.keys().all(|node| self.world.rows(*node, Table::HeldPurges) == 0) {
+            if self
+                .model
+                .connectors
+                .keys()
+                .all(|node| self.world.rows(*node, Table::HeldPurges) == 0)
+            {
                 break;
             }
         }
-        let span = Span { begun_us: self.world.now_us, done_us: self.world.now_us };
+        let span = Span {
+            begun_us: self.world.now_us,
+            done_us: self.world.now_us,
+        };
         for id in self.ids() {
             self.model.look_at_grants(&self.world, id, span);
         }
     }
 
-    /// Lets each company's system catch up, and gives the confirmations that this releases the time to arrive.
+    /// Lets each company's system catch up, and gives the confirmations that this releases the time
+    /// to arrive.
     fn let_systems_follow(&mut self) {
         for connector in self.model.connectors.values_mut() {
             connector.follow(&mut self.world);
@@ -484,14 +575,22 @@ impl Life {
         }
     }
 
-    /// Makes vendors sync with each other, since neither dials without a reason. They stay connected afterwards.
+    /// Makes vendors sync with each other, since neither dials without a reason. They stay
+    /// connected afterwards.
     fn have_vendors_meet(&mut self) {
         let is_vendor = |world: &World, id: NodeId| world.nodes[id.0].kind == NodeKind::Vendor;
         for id in self.ids() {
             for known in self.world.known_peers(id) {
                 let other = self.world.named(&known.calls_itself);
-                if is_vendor(&self.world, id) && other.is_some_and(|other| is_vendor(&self.world, other)) {
-                    self.world.command(id, command::Sync { peer: Some(known.petname) });
+                if is_vendor(&self.world, id)
+                    && other.is_some_and(|other| is_vendor(&self.world, other))
+                {
+                    self.world.command(
+                        id,
+                        command::Sync {
+                            peer: Some(known.petname),
+                        },
+                    );
                 }
             }
         }
@@ -503,22 +602,42 @@ impl Life {
         for id in &honest {
             let view = self.world.done(*id, view::Verify { peer: None });
             let known = self.world.known_peers(*id);
-            let bad: Vec<_> = view.gaps.iter().filter(|(_, facts)| !self.is_of_tampered(facts, &known)).collect();
-            assert!(bad.is_empty(), "the logs of {} do not verify: {bad:?}", self.world.name(*id));
+            let bad: Vec<_> = view
+                .gaps
+                .iter()
+                .filter(|(_, facts)| !self.is_of_tampered(facts, &known))
+                .collect();
+            assert!(
+                bad.is_empty(),
+                "the logs of {} do not verify: {bad:?}",
+                self.world.name(*id)
+            );
             check_listings(&self.world, &self.model, *id);
             for known in self.world.known_peers(*id) {
-                let other = self.world.named(&known.calls_itself).expect("all peers are in this world");
+                let other = self
+                    .world
+                    .named(&known.calls_itself)
+                    .expect("all peers are in this world");
                 if self.model.is_tampered(other) {
                     continue;
                 }
                 let (name, peer) = (self.world.name(*id), self.world.name(other));
-                assert_ne!(known.state, PeerState::Frozen, "{name} froze {peer}, and both are honest");
-                let there =
-                    self.world.known_as(other, &known.tag).is_some_and(|there| there.state != PeerState::Pending);
+                assert_ne!(
+                    known.state,
+                    PeerState::Frozen,
+                    "{name} froze {peer}, and both are honest"
+                );
+                let there = self
+                    .world
+                    .known_as(other, &known.tag)
+                    .is_some_and(|there| there.state != PeerState::Pending);
                 let both = ((*id, other), &known.tag);
                 let meet = self.find_each_other(both) && !self.wait_for_each_other(both);
                 if known.state == PeerState::Paired && there && meet {
-                    assert_eq!(known.queued, 0, "{name} has entries that {peer} did not take in");
+                    assert_eq!(
+                        known.queued, 0,
+                        "{name} has entries that {peer} did not take in"
+                    );
                     self.check_alike(both);
                 }
             }
@@ -532,10 +651,11 @@ impl Life {
         }
     }
 
-    /// Whether one of two nodes can be dialled where the other believes it to be. If both moved before one could tell,
-    /// they have lost each other until somebody tells one of them.
+    /// Whether one of two nodes can be dialled where the other believes it to be. If both moved
+    /// before one could tell, they have lost each other until somebody tells one of them.
     fn find_each_other(&self, ((one, other), tag): Both<'_>) -> bool {
-        // A vendor calls when it has news or has moved. One that can't be dialled does not know who looks for it.
+        // A vendor calls when it has news or has moved. One that can't be dialled does not know who
+        // looks for it.
         let calls = |node: NodeId| {
             let node = &self.world.nodes[node.0];
             node.kind == NodeKind::Person || matches!(node.reach, Reach::Anyone | Reach::Public)
@@ -547,44 +667,71 @@ impl Life {
     /// Whether a node can be dialled where another believes it to be.
     fn finds(&self, from: NodeId, to: NodeId, tag: &Hash) -> bool {
         let known = self.world.known_as(from, tag);
-        known.is_some_and(|known| self.world.found_at(&known.addresses) == Some(to)) || self.finds_box(from, to, tag)
+        known.is_some_and(|known| self.world.found_at(&known.addresses) == Some(to))
+            || self.finds_box(from, to, tag)
     }
 
-    /// Whether a restored node is rightly still waiting for its peer. It has only an outdated address, and the peer has
-    /// closed the relationship or is a vendor with nothing to send.
+    /// Whether a restored node is rightly still waiting for its peer. It has only an outdated
+    /// address, and the peer has closed the relationship or is a vendor with nothing to send.
     fn wait_for_each_other(&self, ((one, other), tag): Both<'_>) -> bool {
         let mut waits = false;
         for (back, away) in [(one, other), (other, one)] {
-            if self.world.known_as(back, tag).is_some_and(|known| known.waits) {
+            if self
+                .world
+                .known_as(back, tag)
+                .is_some_and(|known| known.waits)
+            {
                 waits = true;
                 // Its own backup may be from before they met.
-                let there = self.world.known_as(away, tag).filter(|known| known.state != PeerState::Pending);
+                let there = self
+                    .world
+                    .known_as(away, tag)
+                    .filter(|known| known.state != PeerState::Pending);
                 let Some(there) = there else { continue };
                 let ended = there.state == PeerState::Closed;
-                let calls = self.world.nodes[away.0].kind == NodeKind::Person && self.finds(away, back, tag);
+                let calls = self.world.nodes[away.0].kind == NodeKind::Person
+                    && self.finds(away, back, tag);
                 let (back_name, name) = (self.world.name(back), self.world.name(away));
                 let finds = self.finds(back, away, tag);
-                assert!(!finds, "{back_name} was put back, finds {name} and has not met it since");
-                assert!(ended || !calls, "{name} finds {back_name}, which was put back, and has not met it since");
+                assert!(
+                    !finds,
+                    "{back_name} was put back, finds {name} and has not met it since"
+                );
+                assert!(
+                    ended || !calls,
+                    "{name} finds {back_name}, which was put back, and has not met it since"
+                );
             }
         }
         waits
     }
 
     fn is_of_tampered(&self, facts: &[(&str, String)], known: &[crate::inspect::Known]) -> bool {
-        let peer = facts.iter().find(|(name, _)| *name == "peer").map(|(_, peer)| peer);
+        let peer = facts
+            .iter()
+            .find(|(name, _)| *name == "peer")
+            .map(|(_, peer)| peer);
         let known = known.iter().find(|known| Some(&known.petname) == peer);
-        known.and_then(|known| self.world.named(&known.calls_itself)).is_some_and(|id| self.model.is_tampered(id))
+        known
+            .and_then(|known| self.world.named(&known.calls_itself))
+            .is_some_and(|id| self.model.is_tampered(id))
     }
 
     /// Both sides of a grant hold what they should.
     fn check_grant(&mut self, facts: &GrantFacts) {
-        let (owner, peer) = (self.world.name(facts.owner).to_owned(), self.world.name(facts.peer).to_owned());
+        let (owner, peer) = (
+            self.world.name(facts.owner).to_owned(),
+            self.world.name(facts.peer).to_owned(),
+        );
         let given = self.world.stored_grants(facts.owner, Direction::Given);
         let known = [facts.owner, facts.peer].map(|node| self.world.known_as(node, &facts.tag));
-        let [Some(at_owner), Some(at_peer)] = known else { return };
+        let [Some(at_owner), Some(at_peer)] = known else {
+            return;
+        };
         let both = ((facts.owner, facts.peer), &facts.tag);
-        let pending = [&at_owner, &at_peer].iter().any(|known| known.state == PeerState::Pending);
+        let pending = [&at_owner, &at_peer]
+            .iter()
+            .any(|known| known.state == PeerState::Pending);
         if pending || !self.find_each_other(both) || self.wait_for_each_other(both) {
             return;
         }
@@ -593,28 +740,50 @@ impl Life {
         for (place, selector) in facts.selectors.iter().enumerate() {
             let place = u16::try_from(place).expect("few");
             let cells = self.world.inspect(facts.peer, |tx| {
-                let Some(grant) = self.world.scoped(facts.peer, facts.id) else { return 0 };
-                tx.scan_raw(&Key::cells_of(grant, place), None, usize::MAX).map_or(0, |rows| rows.len())
+                let Some(grant) = self.world.scoped(facts.peer, facts.id) else {
+                    return 0;
+                };
+                tx.scan_raw(&Key::cells_of(grant, place), None, usize::MAX)
+                    .map_or(0, |rows| rows.len())
             });
             let Some(given) = given else {
                 assert!(facts.lost, "looked at in every home");
-                assert_eq!(cells, 0, "{peer} kept {selector}, which {owner} had lent in a home that was lost");
+                assert_eq!(
+                    cells, 0,
+                    "{peer} kept {selector}, which {owner} had lent in a home that was lost"
+                );
                 continue;
             };
             if self.model.gone_for_good.contains(&(facts.id, place)) {
-                let gone = given.selectors[usize::from(place)].taken_back.is_some() || given.ended.is_some();
-                assert!(gone, "I2: {owner} was put back, and lends {selector} again, which {peer} had said is gone");
+                let gone = given.selectors[usize::from(place)].taken_back.is_some()
+                    || given.ended.is_some();
+                assert!(
+                    gone,
+                    "I2: {owner} was put back, and lends {selector} again, which {peer} had said is gone"
+                );
             }
-            let over = given.ended.is_some() || given.selectors[usize::from(place)].taken_back.is_some();
+            let over =
+                given.ended.is_some() || given.selectors[usize::from(place)].taken_back.is_some();
             if over {
-                assert_eq!(cells, 0, "{peer} kept cells of {selector}, which {owner} lends no more");
-            } else if facts.mode == Mode::Follow && given.is_active(self.world.wall(facts.owner)) && !closed {
+                assert_eq!(
+                    cells, 0,
+                    "{peer} kept cells of {selector}, which {owner} lends no more"
+                );
+            } else if facts.mode == Mode::Follow
+                && given.is_active(self.world.wall(facts.owner))
+                && !closed
+            {
                 self.check_followed(facts, &at_peer.petname, selector, cells);
-            } else if facts.mode == Mode::Give && given.is_active(self.world.wall(facts.owner)) && !closed {
+            } else if facts.mode == Mode::Give
+                && given.is_active(self.world.wall(facts.owner))
+                && !closed
+            {
                 self.check_given(facts, selector);
             }
         }
-        if let Some(given) = given.filter(|given| matches!(given.ended, Some(Ended::Revoked { .. }))) {
+        if let Some(given) =
+            given.filter(|given| matches!(given.ended, Some(Ended::Revoked { .. })))
+        {
             assert!(
                 given.purge == Purge::Confirmed || given.is_lost(),
                 "{owner} never heard that {peer} purged {}",
@@ -633,20 +802,38 @@ impl Life {
         match selector {
             Selector::Field(path) => {
                 let own = value(path).map(|(text, _)| text);
-                assert_eq!(cells, usize::from(own.is_some()), "{reader} does not have {path} of {name} as it is");
+                assert_eq!(
+                    cells,
+                    usize::from(own.is_some()),
+                    "{reader} does not have {path} of {name} as it is"
+                );
                 // A value that was lent once stays readable after its owner removes it.
                 if own.is_some() {
                     let read = self.world.peek_named(peer, petname, &path.to_string());
-                    assert_eq!(read, own, "{reader} does not read {path} of {name} as it is");
+                    assert_eq!(
+                        read, own,
+                        "{reader} does not read {path} of {name} as it is"
+                    );
                 }
             }
             Selector::Column { kind, field } => {
                 let has = |id: &allod_protocol::model::path::RecordId| {
-                    let record = allod_protocol::model::path::RecordPath { kind: kind.clone(), id: id.clone() };
+                    let record = allod_protocol::model::path::RecordPath {
+                        kind: kind.clone(),
+                        id: id.clone(),
+                    };
                     value(&record.field(field.clone()))
                 };
-                let there = self.model.record_ids(owner, kind).iter().filter(|id| has(id).is_some()).count();
-                assert_eq!(cells, there, "{reader} does not have {selector} of {name} as it is");
+                let there = self
+                    .model
+                    .record_ids(owner, kind)
+                    .iter()
+                    .filter(|id| has(id).is_some())
+                    .count();
+                assert_eq!(
+                    cells, there,
+                    "{reader} does not have {selector} of {name} as it is"
+                );
             }
         }
     }
@@ -657,7 +844,10 @@ impl Life {
         self.world.run_for(Duration::from_secs(600));
         let steps = self.world.steps - before;
         let nodes = u64::try_from(self.world.nodes.len()).expect("a small world");
-        assert!(steps <= QUIET_STEPS_MAX * nodes, "{steps} steps in ten minutes in which nothing happened");
+        assert!(
+            steps <= QUIET_STEPS_MAX * nodes,
+            "{steps} steps in ten minutes in which nothing happened"
+        );
         // An expiring grant can start a job at any moment, but each job ends soon.
         let rests = (0..5).any(|_| {
             self.world.run_for(Duration::from_secs(10));
@@ -668,7 +858,10 @@ impl Life {
 
     /// An honest node that has a job to do.
     fn at_work(&self) -> Option<&str> {
-        let honest = self.ids().into_iter().filter(|id| !self.model.is_tampered(*id));
+        let honest = self
+            .ids()
+            .into_iter()
+            .filter(|id| !self.model.is_tampered(*id));
         let mut at_work = honest.filter(|id| self.world.rows(*id, Table::Jobs) > 0);
         at_work.next().map(|id| self.world.name(id))
     }

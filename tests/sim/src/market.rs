@@ -1,7 +1,8 @@
 //! The simulated markets: their boxes, the posts in them, and how badly they behave.
 //!
-//! They stand for the real market together with the daemon's part that calls it. Links through boxes are ordinary links
-//! of the [`crate::network`], so a cut line keeps two nodes from meeting while their posts still pass.
+//! They stand for the real market together with the daemon's part that calls it. Links through
+//! boxes are ordinary links of the [`crate::network`], so a cut line keeps two nodes from meeting
+//! while their posts still pass.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -29,8 +30,8 @@ pub struct Temper {
     pub denies: u32,
     /// They hand it out up to an hour late, perhaps after its successor.
     pub delays: u32,
-    /// They also hand out some post that they have ever seen: to its reader, its writer or anybody, perhaps with a
-    /// flipped bit.
+    /// They also hand out some post that they have ever seen: to its reader, its writer or anybody,
+    /// perhaps with a flipped bit.
     pub lies: u32,
     /// They lose their disks.
     pub forgets: u32,
@@ -51,7 +52,11 @@ impl Temper {
         full: 500_000,
         stonewalls: false,
     };
-    pub const LYING: Self = Self { drops: 100_000, lies: 500_000, ..Self::FLAKY };
+    pub const LYING: Self = Self {
+        drops: 100_000,
+        lies: 500_000,
+        ..Self::FLAKY
+    };
 }
 
 /// A kept message that a node gave to a market.
@@ -85,8 +90,12 @@ impl SimMarkets {
     /// The open boxes of a node, and whom each serves.
     #[must_use]
     pub fn boxes_of(&self, node: NodeId) -> Vec<(Place, Serves)> {
-        let own = self.readers.iter().filter(|(_, (reader, _))| reader.node == node);
-        own.map(|(place, (_, serves))| (place.clone(), *serves)).collect()
+        let own = self
+            .readers
+            .iter()
+            .filter(|(_, (reader, _))| reader.node == node);
+        own.map(|(place, (_, serves))| (place.clone(), *serves))
+            .collect()
     }
 }
 

@@ -1,7 +1,7 @@
 //! Attacks on an honest node by a peer with real keys, one kind at a time in random runs.
 //!
-//! Nothing more is expected of the attacker. All invariants still hold for its victim, and each attack adds checks of
-//! its own.
+//! Nothing more is expected of the attacker. All invariants still hold for its victim, and each
+//! attack adds checks of its own.
 
 mod beyond;
 
@@ -106,14 +106,27 @@ impl Mischief {
     ///
     /// # Panics
     /// If the victim falls for it.
-    pub fn is_done(self, world: &mut World, rng: &mut TestRng, evil: NodeId, victim: NodeId) -> bool {
+    pub fn is_done(
+        self,
+        world: &mut World,
+        rng: &mut TestRng,
+        evil: NodeId,
+        victim: NodeId,
+    ) -> bool {
         if !are_paired(world, evil, victim) {
             return false;
         }
         world.note_fault("node that turns evil");
-        let words = format!("* {} turns evil against {}: {}", world.name(evil), world.name(victim), self.name());
+        let words = format!(
+            "* {} turns evil against {}: {}",
+            world.name(evil),
+            world.name(victim),
+            self.name()
+        );
         world.trace.say(world.now_us, || words);
-        let Some(mut peer) = Evil::greets(world, evil, victim) else { return true };
+        let Some(mut peer) = Evil::greets(world, evil, victim) else {
+            return true;
+        };
         match self {
             Self::Replay => replay(world, &mut peer),
             Self::Fork => fork(world, &mut peer, rng),
@@ -134,24 +147,42 @@ impl Mischief {
 }
 
 fn are_paired(world: &World, one: NodeId, other: NodeId) -> bool {
-    let paired = |node, other| world.known(node, other).filter(|known| known.state == PeerState::Paired);
-    let [one_has, other_has] = [paired(one, other), paired(other, one)].map(|known| known.map(|known| known.tag));
+    let paired = |node, other| {
+        world
+            .known(node, other)
+            .filter(|known| known.state == PeerState::Paired)
+    };
+    let [one_has, other_has] =
+        [paired(one, other), paired(other, one)].map(|known| known.map(|known| known.tag));
     one_has.is_some() && one_has == other_has && world.runs(one) && world.runs(other)
 }
 
 /// All grants of a node with others than one peer.
 fn foreign(world: &World, node: NodeId, not_with: NodeId) -> Vec<Grant> {
-    let Some(relationship) = world.relationship_with(node, not_with) else { return Vec::new() };
-    let both = [Direction::Given, Direction::Held].map(|direction| world.stored_grants(node, direction));
-    both.into_iter().flatten().filter(|grant| grant.relationship != relationship).collect()
+    let Some(relationship) = world.relationship_with(node, not_with) else {
+        return Vec::new();
+    };
+    let both =
+        [Direction::Given, Direction::Held].map(|direction| world.stored_grants(node, direction));
+    both.into_iter()
+        .flatten()
+        .filter(|grant| grant.relationship != relationship)
+        .collect()
 }
 
 /// The victim's grants of which an answer carries data.
 fn handed_over(world: &World, peer: &Evil, met: &Met) -> Vec<GrantId> {
-    let Met::Answer(answer) = met else { return Vec::new() };
-    let carrying = answer.entries.iter().filter(|entry| !entry.payload.is_empty());
+    let Met::Answer(answer) = met else {
+        return Vec::new();
+    };
+    let carrying = answer
+        .entries
+        .iter()
+        .filter(|entry| !entry.payload.is_empty());
     let numbers = carrying.filter_map(|entry| Header::from_bytes(entry.header.first_chunk()?));
-    numbers.filter_map(|header| world.grant_carried(peer.victim, peer.node, header.sequence)).collect()
+    numbers
+        .filter_map(|header| world.grant_carried(peer.victim, peer.node, header.sequence))
+        .collect()
 }
 
 fn ask(rng: &mut TestRng) -> Body {
@@ -176,28 +207,50 @@ fn replay(world: &mut World, peer: &mut Evil) {
     let told = world.height_of(peer.victim, peer.node);
     for _ in 0..3 {
         let again = peer.sends(world, request.clone());
-        assert!(first.is_none() || !is_sealed(again.as_deref()), "a message was taken twice");
+        assert!(
+            first.is_none() || !is_sealed(again.as_deref()),
+            "a message was taken twice"
+        );
     }
-    assert!(world.height_of(peer.victim, peer.node) >= told, "I4: a replay took a head back");
+    assert!(
+        world.height_of(peer.victim, peer.node) >= told,
+        "I4: a replay took a head back"
+    );
 }
 
 fn is_sealed(answer: Option<&[u8]>) -> bool {
     use allod_protocol::{model::codec::Coded, wire::session::SessionAnswer};
-    answer.is_some_and(|bytes| matches!(SessionAnswer::decode(bytes), Ok(SessionAnswer::Sealed { .. })))
+    answer.is_some_and(|bytes| {
+        matches!(
+            SessionAnswer::decode(bytes),
+            Ok(SessionAnswer::Sealed { .. })
+        )
+    })
 }
 
 fn fork(world: &mut World, peer: &mut Evil, rng: &mut TestRng) {
     let before = world.nodes[peer.node.0].disk.clone();
     let (one, other) = (ask(rng), ask(rng));
     peer.tells(world, &one, None);
-    let (arrived, boot) = (world.height_of(peer.victim, peer.node), world.nodes[peer.victim.0].boot);
+    let (arrived, boot) = (
+        world.height_of(peer.victim, peer.node),
+        world.nodes[peer.victim.0].boot,
+    );
     world.nodes[peer.node.0].disk = before;
     let heard = peer.tells(world, &other, None);
     let same_run = world.runs(peer.victim) && world.nodes[peer.victim.0].boot == boot;
-    // A victim that received both histories freezes. One that was down for either did not receive both.
+    // A victim that received both histories freezes. One that was down for either did not receive
+    // both.
     if same_run && arrived.0 > peer.written(world) && heard != Met::Unknown {
-        let frozen = world.known(peer.victim, peer.node).is_none_or(|known| known.state != PeerState::Paired);
-        assert!(frozen, "{} took in two histories of {}", world.name(peer.victim), world.name(peer.node));
+        let frozen = world
+            .known(peer.victim, peer.node)
+            .is_none_or(|known| known.state != PeerState::Paired);
+        assert!(
+            frozen,
+            "{} took in two histories of {}",
+            world.name(peer.victim),
+            world.name(peer.node)
+        );
     }
 }
 
@@ -211,7 +264,10 @@ fn roll_back(world: &mut World, peer: &mut Evil, rng: &mut TestRng) {
     world.nodes[peer.node.0].disk = before;
     let message = peer.message(world, Vec::new());
     peer.says(world, &message);
-    assert!(world.height_of(peer.victim, peer.node) >= told, "I4: an older home took a head back");
+    assert!(
+        world.height_of(peer.victim, peer.node) >= told,
+        "I4: an older home took a head back"
+    );
 }
 
 fn mix_and_match(world: &mut World, peer: &mut Evil) {
@@ -220,23 +276,55 @@ fn mix_and_match(world: &mut World, peer: &mut Evil) {
     let ids: Vec<GrantId> = rows.iter().map(|grant| grant.id).take(4).collect();
     for grant in ids {
         let purpose = Purpose::parse("DeliveryOfGoods").expect("a known purpose");
-        let line = UseLine { grant, selector: 0, purpose, count: 1_000, from: now, to: now };
+        let line = UseLine {
+            grant,
+            selector: 0,
+            purpose,
+            count: 1_000,
+            from: now,
+            to: now,
+        };
         for body in [
-            Body::Purged(Purged::Selectors { grant, selectors: vec![0] }),
+            Body::Purged(Purged::Selectors {
+                grant,
+                selectors: vec![0],
+            }),
             Body::Used(Used { lines: vec![line] }),
-            Body::Read(Read { grant, selector: 0, record: None, nonce: [7; 16] }),
-            Body::Revoked(Revoked { grant, selectors: vec![0] }),
+            Body::Read(Read {
+                grant,
+                selector: 0,
+                record: None,
+                nonce: [7; 16],
+            }),
+            Body::Revoked(Revoked {
+                grant,
+                selectors: vec![0],
+            }),
         ] {
-            let before = world.stored_grants(peer.victim, Direction::Given).into_iter().find(|row| row.id == grant);
+            let before = world
+                .stored_grants(peer.victim, Direction::Given)
+                .into_iter()
+                .find(|row| row.id == grant);
             let met = peer.tells(world, &body, None);
             // What waited for it under its own grants may come now.
             let mut foreign = handed_over(world, peer, &met);
             foreign.retain(|under| rows.iter().any(|row| row.id == *under));
-            assert!(foreign.is_empty(), "I3: {} was handed something under {foreign:?}", world.name(peer.node));
-            let after = world.stored_grants(peer.victim, Direction::Given).into_iter().find(|row| row.id == grant);
+            assert!(
+                foreign.is_empty(),
+                "I3: {} was handed something under {foreign:?}",
+                world.name(peer.node)
+            );
+            let after = world
+                .stored_grants(peer.victim, Direction::Given)
+                .into_iter()
+                .find(|row| row.id == grant);
             if let (Some(before), Some(after)) = (before, after) {
-                assert!(after.uses < before.uses + 1_000, "I3: uses of {grant} were counted for another");
-                let kept = before.ended.is_some() || !matches!(after.ended, Some(Ended::Revoked { .. }));
+                assert!(
+                    after.uses < before.uses + 1_000,
+                    "I3: uses of {grant} were counted for another"
+                );
+                let kept =
+                    before.ended.is_some() || !matches!(after.ended, Some(Ended::Revoked { .. }));
                 assert!(kept, "I3: {grant} was ended by another");
             }
         }
@@ -249,47 +337,94 @@ fn expired_lease(world: &mut World, peer: &mut Evil) {
     let old = Timestamp::from_millis(head.at.as_millis().saturating_sub(86_400_000));
     for until in [head.at.after(LEASE_MAX), Timestamp::NEVER] {
         let mut message = peer.message(world, Vec::new());
-        message.heads = vec![peer.signs(world, Head { at: old, until, ..head })];
+        message.heads = vec![peer.signs(
+            world,
+            Head {
+                at: old,
+                until,
+                ..head
+            },
+        )];
         peer.says(world, &message);
     }
-    assert!(world.height_of(peer.victim, peer.node) >= told, "I4: an old head came back");
+    assert!(
+        world.height_of(peer.victim, peer.node) >= told,
+        "I4: an old head came back"
+    );
 }
 
 fn false_heads(world: &mut World, peer: &mut Evil, rng: &mut TestRng) {
     let head = peer.head(world);
     let told = world.height_of(peer.victim, peer.node);
     let lie = match rng.below(4) {
-        0 => Head { sequence: head.sequence + rng.between(1, 1_000_000), hash: [9; 32], ..head },
-        1 => Head { at: head.at.after(Duration::from_secs(30 * 86_400)), until: Timestamp::NEVER, ..head },
-        2 => Head { hash: [9; 32], ..head },
-        _ => Head { sequence: head.sequence.saturating_sub(1), hash: [9; 32], ..head },
+        0 => Head {
+            sequence: head.sequence + rng.between(1, 1_000_000),
+            hash: [9; 32],
+            ..head
+        },
+        1 => Head {
+            at: head.at.after(Duration::from_secs(30 * 86_400)),
+            until: Timestamp::NEVER,
+            ..head
+        },
+        2 => Head {
+            hash: [9; 32],
+            ..head
+        },
+        _ => Head {
+            sequence: head.sequence.saturating_sub(1),
+            hash: [9; 32],
+            ..head
+        },
     };
     let mut message = peer.message(world, Vec::new());
-    message.heads = vec![peer.signs(world, Head { until: Timestamp::NEVER, ..lie })];
+    message.heads = vec![peer.signs(
+        world,
+        Head {
+            until: Timestamp::NEVER,
+            ..lie
+        },
+    )];
     if rng.below(3) == 0 {
         message.have[0].sequence += rng.between(1, 1_000_000);
     }
     peer.says(world, &message);
     let now = world.height_of(peer.victim, peer.node);
-    assert!(now >= told && now.0 <= told.0.max(peer.written(world) + 1), "I4: a head that never stood was believed");
+    assert!(
+        now >= told && now.0 <= told.0.max(peer.written(world) + 1),
+        "I4: a head that never stood was believed"
+    );
 }
 
 fn flood(world: &mut World, peer: &mut Evil, rng: &mut TestRng) {
     let first = peer.written(world) + 1;
     for _ in 0..rng.between(40, 90) {
-        let one = if rng.below(4) == 0 { Body::Unknown { kind: 999, bytes: vec![1; 200] } } else { ask(rng) };
+        let one = if rng.below(4) == 0 {
+            Body::Unknown {
+                kind: 999,
+                bytes: vec![1; 200],
+            }
+        } else {
+            ask(rng)
+        };
         peer.writes(world, &one, None);
     }
     let entries = peer.entries(world, first..=peer.written(world));
     let message = peer.message(world, entries);
     peer.says(world, &message);
     for _ in 0..20 {
-        let junk: Vec<u8> = (0..rng.between(1, 4_000)).map(|_| u8::try_from(rng.below(256)).expect("a byte")).collect();
+        let junk: Vec<u8> = (0..rng.between(1, 4_000))
+            .map(|_| u8::try_from(rng.below(256)).expect("a byte"))
+            .collect();
         world.inject(peer.victim, Channel::Session, junk);
     }
     world.run_for(Duration::from_secs(1));
     if world.runs(peer.victim) {
         let open = world.open_asks(peer.victim, peer.node);
-        assert!(open <= OPEN_ASKS_MAX, "{} keeps {open} open asks of one peer", world.name(peer.victim));
+        assert!(
+            open <= OPEN_ASKS_MAX,
+            "{} keeps {open} open asks of one peer",
+            world.name(peer.victim)
+        );
     }
 }

@@ -1,8 +1,8 @@
 //! The reference model of who wrote what, who lent it to whom, and who revoked it.
 //!
-//! Actions report to the model. If a command got no answer, the model looks at the node's home, since only acknowledged
-//! commands must have taken effect. Times are the world's, which no node knows. A span runs from a command to its
-//! answer.
+//! Actions report to the model. If a command got no answer, the model looks at the node's home,
+//! since only acknowledged commands must have taken effect. Times are the world's, which no node
+//! knows. A span runs from a command to its answer.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -66,7 +66,8 @@ pub struct Version {
 struct Field {
     versions: Vec<Version>,
     removed: bool,
-    /// Versions that its owner lost in a restore. Peers may hold them, and their numbers are reused.
+    /// Versions that its owner lost in a restore. Peers may hold them, and their numbers are
+    /// reused.
     lost: Vec<Version>,
 }
 
@@ -99,7 +100,8 @@ pub struct Backup {
 /// Everything that should hold.
 #[derive(Default)]
 pub struct Model {
-    /// The people who have chosen an offer, and when their homes were last searched for the grants that follow.
+    /// The people who have chosen an offer, and when their homes were last searched for the grants
+    /// that follow.
     pub choosers: BTreeMap<NodeId, u64>,
     fields: BTreeMap<(NodeId, FieldPath), Field>,
     pub grants: BTreeMap<GrantId, GrantFacts>,
@@ -109,8 +111,8 @@ pub struct Model {
     pub(crate) tampered: BTreeSet<NodeId>,
     /// When a node was last restored from a backup.
     pub restored_us: BTreeMap<NodeId, u64>,
-    /// Selectors whose end a peer had confirmed before their owner was restored to an earlier time. No restore revives
-    /// them.
+    /// Selectors whose end a peer had confirmed before their owner was restored to an earlier time.
+    /// No restore revives them.
     pub gone_for_good: BTreeSet<(GrantId, u16)>,
     clock_set: BTreeSet<NodeId>,
     /// How many values a node has read under a grant, by the grant's id as its answers show it.
@@ -119,7 +121,8 @@ pub struct Model {
     pub abouts: Abouts,
     /// The newest version that ever was in its holder's home, by grant.
     pub held_through: BTreeMap<GrantId, u64>,
-    /// The newest version that a revocation said was handed over, by grant and selector. No market brings a newer one.
+    /// The newest version that a revocation said was handed over, by grant and selector. No market
+    /// brings a newer one.
     pub said_through: BTreeMap<(GrantId, u16), u64>,
     /// Grants that their holder was told to give back.
     pub given_back: BTreeSet<GrantId>,
@@ -180,7 +183,10 @@ impl Model {
     /// How many values a node was handed under a grant.
     #[must_use]
     pub fn handed(&self, node: NodeId, grant: GrantId) -> u64 {
-        self.handed.get(&(node, grant.to_string())).copied().unwrap_or_default()
+        self.handed
+            .get(&(node, grant.to_string()))
+            .copied()
+            .unwrap_or_default()
     }
 
     /// Whether some grant ends in these seconds, by clocks that are right.
@@ -197,7 +203,9 @@ impl Model {
         let fields = self.fields.iter().filter(|((owner, _), _)| *owner == node);
         Backup {
             disk: world.nodes[node.0].disk.clone(),
-            fields: fields.map(|((_, path), field)| (path.clone(), field.clone())).collect(),
+            fields: fields
+                .map(|((_, path), field)| (path.clone(), field.clone()))
+                .collect(),
             grants: self
                 .grants
                 .iter()
@@ -213,33 +221,67 @@ impl Model {
         if self.is_tampered(node) {
             return;
         }
-        let now = Span { begun_us: world.now_us, done_us: world.now_us };
+        let now = Span {
+            begun_us: world.now_us,
+            done_us: world.now_us,
+        };
         self.restored_us.insert(node, world.now_us);
         self.abouts.restored(world, node);
         self.gifts.remove(&node);
-        self.said_through.retain(|(grant, _), _| self.grants.get(grant).is_none_or(|facts| facts.owner != node));
-        for ((_, path), field) in self.fields.iter_mut().filter(|((owner, _), _)| *owner == node) {
+        self.said_through.retain(|(grant, _), _| {
+            self.grants
+                .get(grant)
+                .is_none_or(|facts| facts.owner != node)
+        });
+        for ((_, path), field) in self
+            .fields
+            .iter_mut()
+            .filter(|((owner, _), _)| *owner == node)
+        {
             let old = backup.fields.get(path).cloned().unwrap_or_default();
             let same = |one: &Version| {
-                old.versions.iter().any(|other| (other.version, &other.text) == (one.version, &one.text))
+                old.versions
+                    .iter()
+                    .any(|other| (other.version, &other.text) == (one.version, &one.text))
             };
             let mut lost = std::mem::take(&mut field.lost);
             lost.extend(field.versions.iter().filter(|one| !same(one)).cloned());
             *field = Field { lost, ..old };
         }
-        self.gone_for_good.retain(|(grant, _)| self.grants.get(grant).is_none_or(|facts| facts.peer != node));
+        self.gone_for_good.retain(|(grant, _)| {
+            self.grants
+                .get(grant)
+                .is_none_or(|facts| facts.peer != node)
+        });
         for facts in self.grants.values_mut().filter(|facts| facts.owner == node) {
             let old = backup.grants.get(&facts.id);
-            let there = world.stored_grants(facts.peer, Direction::Held).into_iter().find(|row| row.id == facts.id);
+            let there = world
+                .stored_grants(facts.peer, Direction::Held)
+                .into_iter()
+                .find(|row| row.id == facts.id);
             for (place, taken) in facts.taken.iter_mut().enumerate() {
                 let was = old.and_then(|old| old.taken[place]);
                 let ended = there.as_ref().is_some_and(|row| {
-                    row.ended.is_some() || row.selectors.get(place).is_some_and(|lent| lent.taken_back.is_some())
+                    row.ended.is_some()
+                        || row
+                            .selectors
+                            .get(place)
+                            .is_some_and(|lent| lent.taken_back.is_some())
                 });
-                if old.is_some() && taken.is_some() && was.is_none() && ended && !self.tampered.contains(&facts.peer) {
-                    self.gone_for_good.insert((facts.id, u16::try_from(place).expect("selectors are few")));
+                if old.is_some()
+                    && taken.is_some()
+                    && was.is_none()
+                    && ended
+                    && !self.tampered.contains(&facts.peer)
+                {
+                    self.gone_for_good
+                        .insert((facts.id, u16::try_from(place).expect("selectors are few")));
                 }
-                *taken = if old.is_some() { was } else { taken.or(Some(now)) };
+                *taken = if old.is_some() {
+                    was
+                } else {
+                    taken.or(Some(now))
+                };
             }
             facts.lost = old.is_none();
         }
@@ -248,8 +290,13 @@ impl Model {
     /// Whether a grant must deliver nothing, because its owner has not resumed it since a restore.
     #[must_use]
     pub fn is_suspended(&self, world: &World, facts: &GrantFacts, at_us: u64) -> bool {
-        let since = self.restored_us.get(&facts.owner).filter(|since| facts.given.done_us <= **since);
-        let Some(since) = since.filter(|since| at_us > **since + UNDER_WAY_US) else { return false };
+        let since = self
+            .restored_us
+            .get(&facts.owner)
+            .filter(|since| facts.given.done_us <= **since);
+        let Some(since) = since.filter(|since| at_us > **since + UNDER_WAY_US) else {
+            return false;
+        };
         let known = world.known_as(facts.owner, &facts.tag);
         known.is_some_and(|known| known.state == PeerState::Restored) && *since > 0
     }
@@ -261,44 +308,70 @@ impl Model {
             return text == path.record.id.as_str();
         }
         let field = self.fields.get(&(owner, path.clone()));
-        field.is_some_and(|field| field.versions.iter().chain(&field.lost).any(|version| version.text == text))
+        field.is_some_and(|field| {
+            field
+                .versions
+                .iter()
+                .chain(&field.lost)
+                .any(|version| version.text == text)
+        })
     }
 
     /// The versions of a field that were lost in restores.
     #[must_use]
     pub fn lost(&self, owner: NodeId, path: &FieldPath) -> &[Version] {
-        self.fields.get(&(owner, path.clone())).map(|field| field.lost.as_slice()).unwrap_or_default()
+        self.fields
+            .get(&(owner, path.clone()))
+            .map(|field| field.lost.as_slice())
+            .unwrap_or_default()
     }
 
     /// All versions of a field that its owner wrote, as far as it still knows.
     #[must_use]
     pub fn history(&self, owner: NodeId, path: &FieldPath) -> &[Version] {
-        self.fields.get(&(owner, path.clone())).map(|field| field.versions.as_slice()).unwrap_or_default()
+        self.fields
+            .get(&(owner, path.clone()))
+            .map(|field| field.versions.as_slice())
+            .unwrap_or_default()
     }
 
     /// The present version of each field that a node ever had; none if it was removed.
     pub fn present(&self, owner: NodeId) -> impl Iterator<Item = (&FieldPath, Option<&Version>)> {
-        let own = self.fields.iter().filter(move |((node, _), _)| *node == owner);
+        let own = self
+            .fields
+            .iter()
+            .filter(move |((node, _), _)| *node == owner);
         own.map(|((_, path), field)| (path, field.versions.last().filter(|_| !field.removed)))
     }
 
     /// The ids of all records of a kind that a node ever had.
     #[must_use]
     pub fn record_ids(&self, owner: NodeId, kind: &Kind) -> Vec<RecordId> {
-        let paths = self.fields.keys().filter(|(node, path)| *node == owner && path.record.kind == *kind);
+        let paths = self
+            .fields
+            .keys()
+            .filter(|(node, path)| *node == owner && path.record.kind == *kind);
         let ids: BTreeSet<RecordId> = paths.map(|(_, path)| path.record.id.clone()).collect();
         ids.into_iter().collect()
     }
 
-    /// Notes how a node's peers know its records, before a restore loses that. A market may still deliver their cells.
+    /// Notes how a node's peers know its records, before a restore loses that. A market may still
+    /// deliver their cells.
     pub fn learn_pseudonyms(&mut self, world: &World, owner: NodeId) {
         let paths = self.fields.keys().filter(|(node, _)| *node == owner);
         let records = Vec::from_iter(paths.map(|(_, path)| path.record.clone()));
         let given = self.grants.values().filter(|facts| facts.owner == owner);
         for (peer, tag) in BTreeSet::from_iter(given.map(|facts| (facts.peer, facts.tag))) {
-            let Some(known) = world.known_as(owner, &tag) else { continue };
+            let Some(known) = world.known_as(owner, &tag) else {
+                continue;
+            };
             let named = world.pseudonyms(owner, &known.petname, &records);
-            self.pseudonyms.extend(named.into_iter().map(|one| (peer, one)).zip(records.iter().cloned()));
+            self.pseudonyms.extend(
+                named
+                    .into_iter()
+                    .map(|one| (peer, one))
+                    .zip(records.iter().cloned()),
+            );
         }
     }
 
@@ -326,12 +399,25 @@ impl Model {
         match stored {
             Some((found, version)) if found == text && version > last => {
                 let Span { begun_us, done_us } = span;
-                field.versions.push(Version { version, text: found, begun_us, done_us, wall, removed_us: None });
+                field.versions.push(Version {
+                    version,
+                    text: found,
+                    begun_us,
+                    done_us,
+                    wall,
+                    removed_us: None,
+                });
                 field.removed = false;
             }
-            Some((found, version)) if found == text => assert_eq!(version, last, "I5: {path} has a version of old"),
+            Some((found, version)) if found == text => {
+                assert_eq!(version, last, "I5: {path} has a version of old")
+            }
             other => {
-                assert_eq!(acknowledged, Acknowledged::Perhaps, "I5: {path} was acknowledged and is {other:?}");
+                assert_eq!(
+                    acknowledged,
+                    Acknowledged::Perhaps,
+                    "I5: {path} was acknowledged and is {other:?}"
+                );
             }
         }
     }
@@ -340,24 +426,41 @@ impl Model {
     ///
     /// # Panics
     /// If the command was acknowledged and the home still holds it (I5).
-    pub fn removed(&mut self, world: &World, owner: NodeId, path: &FieldPath, acknowledged: Acknowledged) {
+    pub fn removed(
+        &mut self,
+        world: &World,
+        owner: NodeId,
+        path: &FieldPath,
+        acknowledged: Acknowledged,
+    ) {
         if self.is_tampered(owner) {
             return;
         }
         let gone = world.stored_value(owner, path).is_none();
-        assert!(gone || acknowledged == Acknowledged::Perhaps, "I5: {path} was removed and is there");
+        assert!(
+            gone || acknowledged == Acknowledged::Perhaps,
+            "I5: {path} was removed and is there"
+        );
         // A record that is made again is about nobody.
-        let now = Span { begun_us: world.now_us, done_us: world.now_us };
+        let now = Span {
+            begun_us: world.now_us,
+            done_us: world.now_us,
+        };
         self.abouts.look(world, owner, &path.record, now);
         if gone && let Some(field) = self.fields.get_mut(&(owner, path.clone())) {
             field.removed = true;
-            for version in field.versions.iter_mut().filter(|version| version.removed_us.is_none()) {
+            for version in field
+                .versions
+                .iter_mut()
+                .filter(|version| version.removed_us.is_none())
+            {
                 version.removed_us = Some(world.now_us);
             }
         }
     }
 
-    /// Learns of the grants that choices made by themselves, and of those that a device had taken back.
+    /// Learns of the grants that choices made by themselves, and of those that a device had taken
+    /// back.
     pub fn look_at_choices(&mut self, world: &World) {
         for (person, begun_us) in self.choosers.clone() {
             let is_new = |row: &allod_protocol::sharing::grant::Grant| {
@@ -369,8 +472,19 @@ impl Model {
                         .any(|(known, lent)| known.is_none() && lent.taken_back.is_some())
                 })
             };
-            if world.stored_grants(person, Direction::Given).iter().any(is_new) {
-                self.look_at_grants(world, person, Span { begun_us, done_us: world.now_us });
+            if world
+                .stored_grants(person, Direction::Given)
+                .iter()
+                .any(is_new)
+            {
+                self.look_at_grants(
+                    world,
+                    person,
+                    Span {
+                        begun_us,
+                        done_us: world.now_us,
+                    },
+                );
             }
             self.choosers.insert(person, world.now_us);
         }
@@ -384,14 +498,20 @@ impl Model {
             all.into_iter().map(named).collect()
         });
         for row in world.stored_grants(owner, Direction::Given) {
-            let peer = peers.get(&row.relationship).and_then(|(name, tag)| Some((world.named(name)?, *tag)));
+            let peer = peers
+                .get(&row.relationship)
+                .and_then(|(name, tag)| Some((world.named(name)?, *tag)));
             let Some((peer, tag)) = peer else { continue };
             let facts = self.grants.entry(row.id).or_insert_with(|| GrantFacts {
                 id: row.id,
                 owner,
                 peer,
                 tag,
-                selectors: row.selectors.iter().map(|lent| lent.selector.clone()).collect(),
+                selectors: row
+                    .selectors
+                    .iter()
+                    .map(|lent| lent.selector.clone())
+                    .collect(),
                 mode: row.mode,
                 not_after: row.not_after,
                 lease_us: row.lease_ms.map(|lease| lease * 1_000),

@@ -1,8 +1,8 @@
 //! The simulated network, with its links, pending requests, delays and losses.
 //!
-//! It guarantees only what the daemon's network driver does. Each pair of running processes has one link. Each request
-//! gets exactly one answer or failure. A lost link is eventually reported to both ends. Messages can overtake each
-//! other.
+//! It guarantees only what the daemon's network driver does. Each pair of running processes has one
+//! link. Each request gets exactly one answer or failure. A lost link is eventually reported to
+//! both ends. Messages can overtake each other.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -40,10 +40,23 @@ pub struct Lines {
 
 impl Lines {
     /// A good line: nothing is lost.
-    pub const CALM: Self = Self { least_us: 5_000, most_us: 40_000, lost: 0, doubled: 0, broken: 0, silent: 0 };
+    pub const CALM: Self = Self {
+        least_us: 5_000,
+        most_us: 40_000,
+        lost: 0,
+        doubled: 0,
+        broken: 0,
+        silent: 0,
+    };
     /// A bad one: each fiftieth message is lost, many come late or twice, and links break.
-    pub const ROUGH: Self =
-        Self { least_us: 1_000, most_us: 3_000_000, lost: 20_000, doubled: 20_000, broken: 5_000, silent: 500_000 };
+    pub const ROUGH: Self = Self {
+        least_us: 1_000,
+        most_us: 3_000_000,
+        lost: 20_000,
+        doubled: 20_000,
+        broken: 5_000,
+        silent: 500_000,
+    };
 
     /// How long a message is under way.
     pub fn delay_us(&self, rng: &mut TestRng) -> u64 {
@@ -61,7 +74,11 @@ impl Connection {
     /// The other end.
     #[must_use]
     pub fn other(&self, end: Process) -> Process {
-        if self.ends[0] == end { self.ends[1] } else { self.ends[0] }
+        if self.ends[0] == end {
+            self.ends[1]
+        } else {
+            self.ends[0]
+        }
     }
 }
 
@@ -119,7 +136,10 @@ impl Network {
     #[must_use]
     pub fn between(&self, one: Process, other: Process) -> Option<Link> {
         let linked = |link: &Connection| link.ends.contains(&one) && link.ends.contains(&other);
-        self.links.iter().find(|(_, link)| linked(link)).map(|(number, _)| *number)
+        self.links
+            .iter()
+            .find(|(_, link)| linked(link))
+            .map(|(number, _)| *number)
     }
 
     /// Links two processes.
@@ -139,7 +159,10 @@ impl Network {
     /// All links of a process.
     #[must_use]
     pub fn links_of(&self, process: Process) -> Vec<Link> {
-        let its = self.links.iter().filter(|(_, link)| link.ends.contains(&process));
+        let its = self
+            .links
+            .iter()
+            .filter(|(_, link)| link.ends.contains(&process));
         its.map(|(number, _)| *number).collect()
     }
 
@@ -157,7 +180,9 @@ impl Network {
     #[must_use]
     pub fn is_cut(&self, one: NodeId, other: NodeId) -> bool {
         self.cut.contains(&(one.min(other), one.max(other)))
-            || self.apart.is_some_and(|apart| apart == [one, other] || apart == [other, one])
+            || self
+                .apart
+                .is_some_and(|apart| apart == [one, other] || apart == [other, one])
     }
 
     /// Whether no line is cut.

@@ -69,7 +69,8 @@ pub struct SimNode {
     pub restless: u32,
     /// How often it was woken in a row and found nothing to do.
     pub woken_idly: u32,
-    /// The last vault file that was inspected, and its content. It is cached because opening it is slow.
+    /// The last vault file that was inspected, and its content. It is cached because opening it is
+    /// slow.
     opened: RefCell<Option<(Vec<u8>, Vault)>>,
 }
 
@@ -152,14 +153,22 @@ impl SimNode {
     /// The process that runs, or ran last.
     #[must_use]
     pub fn process(&self) -> Process {
-        Process { node: self.id, boot: self.boot }
+        Process {
+            node: self.id,
+            boot: self.boot,
+        }
     }
 
     /// The settings that the daemon would get.
     #[must_use]
     pub fn settings(&self) -> Settings {
         let (carrier, platform) = (self.reach == Reach::Anyone, self.platform);
-        Settings { name: self.name.clone(), kind: self.kind, carrier, platform }
+        Settings {
+            name: self.name.clone(),
+            kind: self.kind,
+            carrier,
+            platform,
+        }
     }
 
     /// Whether it can dial an address. A phone's driver fails each such dial.
@@ -171,7 +180,8 @@ impl SimNode {
     /// Both of its clocks.
     #[must_use]
     pub fn now(&self, world_us: u64) -> Now {
-        let wall = i64::try_from(BEGINNING_MS + world_us / 1_000).expect("a world ends before the year 292 million");
+        let wall = i64::try_from(BEGINNING_MS + world_us / 1_000)
+            .expect("a world ends before the year 292 million");
         let wall = u64::try_from(wall.saturating_add(self.clock_ahead_ms)).unwrap_or(0);
         Now {
             wall: Timestamp::from_millis(wall),
@@ -185,10 +195,17 @@ impl SimNode {
         match self.reach {
             Reach::Nobody => Vec::new(),
             Reach::Private => vec!["/ip4/192.168.1.2/tcp/4433".to_owned()],
-            Reach::Public => vec![format!("/ip4/203.0.{}.{}/tcp/4433", self.id.0, self.moved % 250 + 1)],
+            Reach::Public => vec![format!(
+                "/ip4/203.0.{}.{}/tcp/4433",
+                self.id.0,
+                self.moved % 250 + 1
+            )],
             Reach::Anyone => {
                 let host = format!("/ip4/10.0.{}.{}", self.id.0, self.moved % 250 + 1);
-                vec![format!("{host}/udp/4433/quic-v1"), format!("{host}/tcp/4433")]
+                vec![
+                    format!("{host}/udp/4433/quic-v1"),
+                    format!("{host}/tcp/4433"),
+                ]
             }
         }
     }
@@ -203,7 +220,11 @@ impl SimNode {
     /// Looks at something with its vault as the disk has it.
     pub fn with_vault<T>(&self, look: impl FnOnce(&Vault) -> T) -> T {
         let file = self.disk.vault();
-        let is_opened = self.opened.borrow().as_ref().is_some_and(|(opened, _)| opened.as_slice() == file);
+        let is_opened = self
+            .opened
+            .borrow()
+            .as_ref()
+            .is_some_and(|(opened, _)| opened.as_slice() == file);
         if !is_opened {
             let vault = self.vault();
             *self.opened.borrow_mut() = Some((file.to_vec(), vault));

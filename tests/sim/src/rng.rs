@@ -1,7 +1,7 @@
 //! A seeded random source, made of SHA-256 in counter mode over the seed and a stream's name.
 //!
-//! Each part of a world draws from a stream of its own, so that one more message on the network does not change which
-//! keys a node draws.
+//! Each part of a world draws from a stream of its own, so that one more message on the network
+//! does not change which keys a node draws.
 
 use std::convert::Infallible;
 
@@ -22,7 +22,12 @@ impl TestRng {
     /// The stream of this name under a seed.
     #[must_use]
     pub fn stream(seed: u64, name: &str) -> Self {
-        Self { key: sha256(&[&seed.to_le_bytes(), name.as_bytes()]), block: 0, left: Vec::new(), kept: None }
+        Self {
+            key: sha256(&[&seed.to_le_bytes(), name.as_bytes()]),
+            block: 0,
+            left: Vec::new(),
+            kept: None,
+        }
     }
 
     /// A number below `end`, which is not zero.

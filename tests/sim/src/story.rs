@@ -1,7 +1,7 @@
 //! Methods of [`World`] for writing scenarios: pair, set, grant, read, revoke and so on.
 //!
-//! Each waits for its answer, and panics with a plain message if the answer is unexpected. [`World::outcome`] and
-//! [`World::refused`] return refusals instead.
+//! Each waits for its answer, and panics with a plain message if the answer is unexpected.
+//! [`World::outcome`] and [`World::refused`] return refusals instead.
 
 use std::time::Duration;
 
@@ -18,8 +18,9 @@ use allod_protocol::{
     peer::markets::{Market, Markets},
     sharing::grant::hex,
     step::command::{
-        self, AskView, Command, Direction, FieldView, GrantView, GrantedView, Input, Lending, Mode, NodeKind, Outcome,
-        Page, PairingStage, PairingView, PeerView, RevokedView, SetItem, UsedView, WordsAre,
+        self, AskView, Command, Direction, FieldView, GrantView, GrantedView, Input, Lending, Mode,
+        NodeKind, Outcome, Page, PairingStage, PairingView, PeerView, RevokedView, SetItem,
+        UsedView, WordsAre,
     },
 };
 
@@ -41,7 +42,11 @@ pub struct Terms {
 
 impl Default for Terms {
     fn default() -> Self {
-        Self { mode: Mode::Follow, until: None, lease: None }
+        Self {
+            mode: Mode::Follow,
+            until: None,
+            lease: None,
+        }
     }
 }
 
@@ -59,13 +64,23 @@ impl World {
     /// A person behind a router, who uses the markets of these names.
     pub fn person_at_home(&mut self, name: &str, markets: &[&str]) -> NodeId {
         let node = self.node(name, NodeKind::Person, Reach::Private);
-        markets.iter().for_each(|market| self.add_market(node, market));
+        markets
+            .iter()
+            .for_each(|market| self.add_market(node, market));
         node
     }
 
     /// A node's person adds the market of this name.
     pub fn add_market(&mut self, node: NodeId, name: &str) {
-        self.done(node, Markets::Add(Market { url: url(name), proxy: None, sells: Vec::new(), areas: Vec::new() }));
+        self.done(
+            node,
+            Markets::Add(Market {
+                url: url(name),
+                proxy: None,
+                sells: Vec::new(),
+                areas: Vec::new(),
+            }),
+        );
     }
 
     /// A vendor.
@@ -88,7 +103,11 @@ impl World {
         let words = format!("{command:?}");
         match self.command(node, command) {
             Came::Answer(outcome) => outcome,
-            came => panic!("seed {}: {} was told {words} and did not answer: {came:?}", self.seed, self.name(node)),
+            came => panic!(
+                "seed {}: {} was told {words} and did not answer: {came:?}",
+                self.seed,
+                self.name(node)
+            ),
         }
     }
 
@@ -100,7 +119,11 @@ impl World {
         let words = format!("{command:?}");
         match self.outcome(node, command) {
             Ok(answer) => answer,
-            Err(refusal) => panic!("seed {}: {} refused {words}: {refusal:?}", self.seed, self.name(node)),
+            Err(refusal) => panic!(
+                "seed {}: {} refused {words}: {refusal:?}",
+                self.seed,
+                self.name(node)
+            ),
         }
     }
 
@@ -123,11 +146,23 @@ impl World {
         assert_eq!(shown.stage, PairingStage::Comparing, "{:?}", shown.ended);
         assert_eq!(shown.words, scanned.words);
         for (node, id) in [(inviter, invited), (scanner, scanned.id)] {
-            self.done(node, command::Confirm { id, words: WordsAre::TheSame });
+            self.done(
+                node,
+                command::Confirm {
+                    id,
+                    words: WordsAre::TheSame,
+                },
+            );
         }
         for (node, id) in [(inviter, invited), (scanner, scanned.id)] {
             let view = self.pairing(node, id, PairingStage::Waiting);
-            assert_eq!(view.stage, PairingStage::Paired, "{}: {:?}", self.name(node), view.ended);
+            assert_eq!(
+                view.stage,
+                PairingStage::Paired,
+                "{}: {:?}",
+                self.name(node),
+                view.ended
+            );
         }
     }
 
@@ -139,7 +174,13 @@ impl World {
 
     /// Accepts an invitation, and waits for the words.
     pub fn accepted(&mut self, scanner: NodeId, text: &str) -> PairingView {
-        self.done(scanner, command::Accept { text: text.to_owned(), petname: None })
+        self.done(
+            scanner,
+            command::Accept {
+                text: text.to_owned(),
+                petname: None,
+            },
+        )
     }
 
     /// Where a pairing stands once it is past `seen`.
@@ -165,8 +206,8 @@ impl World {
         self.done(node, command::Resume { peer })
     }
 
-    /// Ends the pause of a restored peer by a node's yes, and lets what waited arrive. If the node was restored too,
-    /// this also resumes its grants to the peer.
+    /// Ends the pause of a restored peer by a node's yes, and lets what waited arrive. If the node
+    /// was restored too, this also resumes its grants to the peer.
     pub fn believe(&mut self, node: NodeId, restored: NodeId) {
         if self.peer(node, restored).state == command::PeerState::Restored {
             self.resume(node, restored);
@@ -189,7 +230,8 @@ impl World {
         self.done(node, set(path, text))[0].version
     }
 
-    /// Writes a text of a company's record, and says whom the record is about: a peer's name, `everybody` or `nobody`.
+    /// Writes a text of a company's record, and says whom the record is about: a peer's name,
+    /// `everybody` or `nobody`.
     pub fn set_about(&mut self, node: NodeId, path: &str, text: &str, whom: &str) {
         let items = set(path, text).items;
         let about = vec![(items[0].path.record.clone(), self.id_of(node, whom))];
@@ -198,18 +240,35 @@ impl World {
 
     /// Confirms a peer's current name as typed, so that records can be about that name.
     pub fn confirm_name(&mut self, node: NodeId, name: &str) {
-        self.done(node, command::Rename { old: name.to_owned(), new: name.to_owned() });
+        self.done(
+            node,
+            command::Rename {
+                old: name.to_owned(),
+                new: name.to_owned(),
+            },
+        );
     }
 
     /// Says whom a company's record is about, and writes nothing else of it.
     pub fn is_about(&mut self, node: NodeId, record: &str, whom: &str) {
         let about = vec![(record.parse().expect("a record"), self.id_of(node, whom))];
-        self.done(node, command::Set { items: Vec::new(), about });
+        self.done(
+            node,
+            command::Set {
+                items: Vec::new(),
+                about,
+            },
+        );
     }
 
     /// Removes a field or a record.
     pub fn remove(&mut self, node: NodeId, path: &str) {
-        self.done(node, command::Remove { path: path.parse().expect("a path") });
+        self.done(
+            node,
+            command::Remove {
+                path: path.parse().expect("a path"),
+            },
+        );
     }
 
     /// What a node reads of its own.
@@ -222,7 +281,12 @@ impl World {
     // Lending.
 
     /// Lends without an end, and returns the grant's id.
-    pub fn grant<const N: usize>(&mut self, owner: NodeId, vendor: NodeId, selectors: [&str; N]) -> String {
+    pub fn grant<const N: usize>(
+        &mut self,
+        owner: NodeId,
+        vendor: NodeId,
+        selectors: [&str; N],
+    ) -> String {
         self.grant_on(owner, vendor, selectors, Terms::default())
     }
 
@@ -238,16 +302,31 @@ impl World {
     }
 
     /// Lends on terms, and returns all that the command answers.
-    pub fn granted(&mut self, owner: NodeId, vendor: NodeId, selectors: &[&str], terms: Terms) -> GrantedView {
+    pub fn granted(
+        &mut self,
+        owner: NodeId,
+        vendor: NodeId,
+        selectors: &[&str],
+        terms: Terms,
+    ) -> GrantedView {
         let command = self.grant_command(owner, vendor, selectors, &terms);
         self.done(owner, command)
     }
 
     /// The command that lends.
     #[must_use]
-    pub fn grant_command(&self, owner: NodeId, vendor: NodeId, selectors: &[&str], terms: &Terms) -> command::Grant {
+    pub fn grant_command(
+        &self,
+        owner: NodeId,
+        vendor: NodeId,
+        selectors: &[&str],
+        terms: &Terms,
+    ) -> command::Grant {
         let lending = self.lending(owner, vendor, selectors, terms.mode, terms.until);
-        command::Grant { lending, lease: terms.lease }
+        command::Grant {
+            lending,
+            lease: terms.lease,
+        }
     }
 
     fn lending(
@@ -260,7 +339,10 @@ impl World {
     ) -> Lending {
         Lending {
             peer: self.name(vendor).to_owned(),
-            selectors: selectors.iter().map(|selector| selector.parse().expect("a selector")).collect(),
+            selectors: selectors
+                .iter()
+                .map(|selector| selector.parse().expect("a selector"))
+                .collect(),
             purpose: Purpose::parse("DeliveryOfGoods").expect("a known purpose"),
             until: until.map(|span| self.wall(owner).after(span)),
             mode,
@@ -277,40 +359,82 @@ impl World {
     /// How many keys of what is lent to it a node keeps unwrapped.
     #[must_use]
     pub fn cached_keys(&self, node: NodeId) -> usize {
-        self.nodes[node.0].engine.as_ref().expect("it runs").cached_keys()
+        self.nodes[node.0]
+            .engine
+            .as_ref()
+            .expect("it runs")
+            .cached_keys()
     }
 
     /// Takes back a whole grant.
     pub fn revoke(&mut self, owner: NodeId, grant: &str) -> RevokedView {
-        self.done(owner, command::RevokeGrant { grant: grant.to_owned() })
+        self.done(
+            owner,
+            command::RevokeGrant {
+                grant: grant.to_owned(),
+            },
+        )
     }
 
     /// Ends a grant that a node holds.
     pub fn give_back(&mut self, holder: NodeId, grant: &str) {
-        self.done(holder, command::GiveBack { grant: grant.to_owned() });
+        self.done(
+            holder,
+            command::GiveBack {
+                grant: grant.to_owned(),
+            },
+        );
     }
 
     /// Takes back some selectors, whatever grants they stand in.
-    pub fn revoke_fields(&mut self, owner: NodeId, vendor: NodeId, selectors: &[&str]) -> RevokedView {
-        let selectors = selectors.iter().map(|selector| selector.parse().expect("a selector")).collect();
+    pub fn revoke_fields(
+        &mut self,
+        owner: NodeId,
+        vendor: NodeId,
+        selectors: &[&str],
+    ) -> RevokedView {
+        let selectors = selectors
+            .iter()
+            .map(|selector| selector.parse().expect("a selector"))
+            .collect();
         let peer = self.name(vendor).to_owned();
         self.done(owner, command::RevokePeer { peer, selectors })
     }
 
     /// One grant, as a node sees it.
     pub fn grant_of(&mut self, node: NodeId, grant: &str) -> GrantView {
-        self.done(node, view::GrantDetail { grant: grant.to_owned() }).0
+        self.done(
+            node,
+            view::GrantDetail {
+                grant: grant.to_owned(),
+            },
+        )
+        .0
     }
 
     /// All grants of a node in a direction.
     pub fn grants(&mut self, node: NodeId, direction: Direction) -> Vec<GrantView> {
-        self.done(node, view::Grants { direction: Some(direction), peer: None, page: all() }).items
+        self.done(
+            node,
+            view::Grants {
+                direction: Some(direction),
+                peer: None,
+                page: all(),
+            },
+        )
+        .items
     }
 
     /// What a node reads of what another lends it.
-    pub fn read(&mut self, reader: NodeId, owner: NodeId, path: &str) -> Result<FieldView, Refusal> {
+    pub fn read(
+        &mut self,
+        reader: NodeId,
+        owner: NodeId,
+        path: &str,
+    ) -> Result<FieldView, Refusal> {
         let command = self.get_command(owner, path);
-        self.outcome(reader, command).map(|mut fields| fields.remove(0))
+        self.outcome(reader, command)
+            .map(|mut fields| fields.remove(0))
     }
 
     /// The command that reads what another lends.
@@ -326,7 +450,11 @@ impl World {
     pub fn text(&mut self, reader: NodeId, owner: NodeId, path: &str) -> String {
         match self.read(reader, owner, path) {
             Ok(field) => text_of(&field.value),
-            Err(refusal) => panic!("seed {}: {} can't read {path}: {refusal:?}", self.seed, self.name(reader)),
+            Err(refusal) => panic!(
+                "seed {}: {} can't read {path}: {refusal:?}",
+                self.seed,
+                self.name(reader)
+            ),
         }
     }
 
@@ -336,24 +464,48 @@ impl World {
     /// If it can.
     pub fn refused(&mut self, reader: NodeId, owner: NodeId, path: &str) -> Code {
         match self.read(reader, owner, path) {
-            Ok(field) => panic!("seed {}: {} reads {path}: {}", self.seed, self.name(reader), text_of(&field.value)),
+            Ok(field) => panic!(
+                "seed {}: {} reads {path}: {}",
+                self.seed,
+                self.name(reader),
+                text_of(&field.value)
+            ),
             Err(refusal) => refusal.code(),
         }
     }
 
     /// The records of a kind that a node can list of another, with their fields.
-    pub fn listed(&mut self, reader: NodeId, owner: NodeId, kind: &str) -> Vec<(String, Vec<String>)> {
+    pub fn listed(
+        &mut self,
+        reader: NodeId,
+        owner: NodeId,
+        kind: &str,
+    ) -> Vec<(String, Vec<String>)> {
         let from = Some(self.name(owner).to_owned());
         let kind = Some(allod_protocol::model::path::Kind::parse(kind).expect("a kind"));
-        self.done(reader, command::List { kind, record: None, from, page: all() })
-            .items
-            .into_iter()
-            .map(|view| (view.id, view.fields))
-            .collect()
+        self.done(
+            reader,
+            command::List {
+                kind,
+                record: None,
+                from,
+                page: all(),
+            },
+        )
+        .items
+        .into_iter()
+        .map(|view| (view.id, view.fields))
+        .collect()
     }
 
     /// The values of a whole column that a node reads of another, sorted.
-    pub fn column(&mut self, reader: NodeId, owner: NodeId, kind: &str, field: &str) -> Vec<String> {
+    pub fn column(
+        &mut self,
+        reader: NodeId,
+        owner: NodeId,
+        kind: &str,
+        field: &str,
+    ) -> Vec<String> {
         let records = self.listed(reader, owner, kind);
         let mut values: Vec<String> = records
             .into_iter()
@@ -367,26 +519,69 @@ impl World {
     /// Uses that a node knows of with another.
     pub fn used(&mut self, node: NodeId, other: NodeId) -> Vec<UsedView> {
         let peer = Some(self.name(other).to_owned());
-        self.done(node, view::Used { peer, since: None, page: all() }).items
+        self.done(
+            node,
+            view::Used {
+                peer,
+                since: None,
+                page: all(),
+            },
+        )
+        .items
     }
 
     /// Asks another for fields. Returns the ask's id.
-    pub fn ask(&mut self, vendor: NodeId, person: NodeId, required: &[&str], optional: &[&str]) -> String {
+    pub fn ask(
+        &mut self,
+        vendor: NodeId,
+        person: NodeId,
+        required: &[&str],
+        optional: &[&str],
+    ) -> String {
         let lending = self.lending(vendor, person, required, Mode::Follow, None);
-        let optional = optional.iter().map(|selector| selector.parse().expect("a selector")).collect();
-        let command = command::Ask { lending, optional, reason: Some("to deliver order 7".to_owned()), benefit: None };
+        let optional = optional
+            .iter()
+            .map(|selector| selector.parse().expect("a selector"))
+            .collect();
+        let command = command::Ask {
+            lending,
+            optional,
+            reason: Some("to deliver order 7".to_owned()),
+            benefit: None,
+        };
         self.done(vendor, command)
     }
 
     /// Lends what was asked for: all of it, or only some.
     pub fn answer_ask(&mut self, person: NodeId, ask: &str, only: &[&str]) -> String {
-        let only: Vec<Selector> = only.iter().map(|selector| selector.parse().expect("a selector")).collect();
-        self.done(person, command::AnswerAsk { ask: ask.to_owned(), only, until: None, mode: None, terms: None }).grant
+        let only: Vec<Selector> = only
+            .iter()
+            .map(|selector| selector.parse().expect("a selector"))
+            .collect();
+        self.done(
+            person,
+            command::AnswerAsk {
+                ask: ask.to_owned(),
+                only,
+                until: None,
+                mode: None,
+                terms: None,
+            },
+        )
+        .grant
     }
 
     /// All asks that a node knows.
     pub fn asks(&mut self, node: NodeId) -> Vec<AskView> {
-        self.done(node, view::Asks { direction: None, only_open: false, page: all() }).items
+        self.done(
+            node,
+            view::Asks {
+                direction: None,
+                only_open: false,
+                page: all(),
+            },
+        )
+        .items
     }
 
     /// Verifies the logs of a node.
@@ -408,13 +603,19 @@ pub fn set(path: &str, text: &str) -> command::Set {
         schema: None,
         input: Input::Typed(Value::text(text)),
     };
-    command::Set { items: vec![item], about: Vec::new() }
+    command::Set {
+        items: vec![item],
+        about: Vec::new(),
+    }
 }
 
 /// A page that holds everything.
 #[must_use]
 pub fn all() -> Page {
-    Page { limit: 1_000_000, after: None }
+    Page {
+        limit: 1_000_000,
+        after: None,
+    }
 }
 
 fn parsed(path: &str) -> Path {

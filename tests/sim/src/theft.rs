@@ -1,11 +1,13 @@
-//! A life of one customer and one shop, with a thief of either's backups, a phone that stays closed, and markets that
-//! lose their data or end.
+//! A life of one customer and one shop, with a thief of either's backups, a phone that stays
+//! closed, and markets that lose their data or end.
 //!
-//! - After every step: if she reads "confirmed" on any of her devices, the shop has no key of that loan.
+//! - After every step: if she reads "confirmed" on any of her devices, the shop has no key of that
+//!   loan.
 //! - At the end, when the faults have stopped: each revocation has arrived if there is a route.
 //! - A replayed "take back everything" has ended no later loan.
 //!
-//! The exception to the first two is a thief of the shop's backup whom that device has believed after a whole pause.
+//! The exception to the first two is a thief of the shop's backup whom that device has believed
+//! after a whole pause.
 
 use std::{collections::BTreeSet, time::Duration};
 
@@ -77,7 +79,11 @@ impl Theft {
     pub fn of(seed: u64) -> Self {
         let mut rng = TestRng::stream(seed, "theft");
         let mut world = World::seeded(seed);
-        let shop_reach = if rng.below(2) == 0 { Reach::Private } else { Reach::Public };
+        let shop_reach = if rng.below(2) == 0 {
+            Reach::Private
+        } else {
+            Reach::Public
+        };
         let shop = world.node("shop", NodeKind::Vendor, shop_reach);
         let ana = world.node("ana", NodeKind::Person, Reach::Private);
         if rng.below(2) == 0 {
@@ -112,10 +118,17 @@ impl Theft {
     /// If an invariant or a final check fails.
     pub fn live(&mut self) -> Report {
         self.meet();
-        self.world.markets.temper = if self.rng.below(2) == 0 { Temper::LYING } else { Temper::default() };
+        self.world.markets.temper = if self.rng.below(2) == 0 {
+            Temper::LYING
+        } else {
+            Temper::default()
+        };
         for _ in 0..ACTIONS {
             self.act();
-            let longest_s = *self.rng.pick(&[1, 20, 20, 900, 900, 900, 20_000, 150_000]).expect("there are some");
+            let longest_s = *self
+                .rng
+                .pick(&[1, 20, 20, 900, 900, 900, 20_000, 150_000])
+                .expect("there are some");
             let gap = Duration::from_millis(self.rng.between(1, longest_s * 1_000));
             self.run_for(gap);
         }
@@ -128,7 +141,11 @@ impl Theft {
             steps: self.world.steps,
             actions: ACTIONS,
             faults: self.world.faults.clone(),
-            events: [("revocations confirmed beside a thief or a lost market", self.confirmed.len() as u64)].into(),
+            events: [(
+                "revocations confirmed beside a thief or a lost market",
+                self.confirmed.len() as u64,
+            )]
+            .into(),
             digest: self.world.trace.digest(),
         }
     }
@@ -136,7 +153,8 @@ impl Theft {
     fn meet(&mut self) {
         let ana = self.devices[0];
         self.world.add_market(self.shop, MARKETS[0]);
-        self.world.done(self.shop, Ours::Prove("shop.example".to_owned()));
+        self.world
+            .done(self.shop, Ours::Prove("shop.example".to_owned()));
         self.world.pair(self.shop, ana);
         for field in FIELDS {
             self.world.set(ana, field, "first");
@@ -157,7 +175,10 @@ impl Theft {
             15 if self.rng.below(3) == 0 => self.disconnect(device),
             15..=17 => self.back_up(),
             18..=20 => self.steal(),
-            21 => self.thief.into_iter().for_each(|thief| self.world.stop(thief)),
+            21 => self
+                .thief
+                .into_iter()
+                .for_each(|thief| self.world.stop(thief)),
             22 => self.restore_her(),
             23 if self.rng.below(2) == 0 => self.restore_shop(),
             23..=25 => {
@@ -181,54 +202,107 @@ impl Theft {
     fn lend(&mut self, device: NodeId) {
         self.open(device);
         let field = self.rng.pick(&FIELDS).expect("there are some");
-        self.world.command(device, set(field, &format!("value {}", self.world.now_us)));
+        self.world
+            .command(device, set(field, &format!("value {}", self.world.now_us)));
 
         let selectors = vec![field.parse().expect("a selector")];
-        let mode = if self.rng.below(4) == 0 { Mode::Once } else { Mode::Follow };
-        let lending =
-            Lending { peer: "shop".to_owned(), selectors, purpose: purpose(), until: None, mode, terms: None };
+        let mode = if self.rng.below(4) == 0 {
+            Mode::Once
+        } else {
+            Mode::Follow
+        };
+        let lending = Lending {
+            peer: "shop".to_owned(),
+            selectors,
+            purpose: purpose(),
+            until: None,
+            mode,
+            terms: None,
+        };
         let before = self.given(device);
-        self.world.command(device, command::Grant { lending, lease: None });
+        self.world.command(
+            device,
+            command::Grant {
+                lending,
+                lease: None,
+            },
+        );
         self.running.extend(self.given(device).difference(&before));
     }
 
     fn given(&self, device: NodeId) -> BTreeSet<GrantId> {
         let grants = self.world.stored_grants(device, Direction::Given);
-        grants.iter().filter(|grant| grant.ended.is_none()).map(|grant| grant.id).collect()
+        grants
+            .iter()
+            .filter(|grant| grant.ended.is_none())
+            .map(|grant| grant.id)
+            .collect()
     }
 
     fn take_back(&mut self, device: NodeId) {
         self.open(device);
         let given = Vec::from_iter(self.given(device));
-        let Some(grant) = self.rng.pick(&given).copied() else { return };
-        self.end_loans(device, vec![grant], command::RevokeGrant { grant: grant.long() });
+        let Some(grant) = self.rng.pick(&given).copied() else {
+            return;
+        };
+        self.end_loans(
+            device,
+            vec![grant],
+            command::RevokeGrant {
+                grant: grant.long(),
+            },
+        );
     }
 
     fn take_back_everything(&mut self, device: NodeId) {
         self.open(device);
         let held = self.held();
-        self.end_loans(device, held, command::RevokePeer { peer: "shop".to_owned(), selectors: Vec::new() });
+        self.end_loans(
+            device,
+            held,
+            command::RevokePeer {
+                peer: "shop".to_owned(),
+                selectors: Vec::new(),
+            },
+        );
     }
 
     fn disconnect(&mut self, device: NodeId) {
         self.open(device);
         let held = self.held();
-        self.end_loans(device, held, command::Forget { peer: "shop".to_owned() });
+        self.end_loans(
+            device,
+            held,
+            command::Forget {
+                peer: "shop".to_owned(),
+            },
+        );
     }
 
     fn held(&self) -> Vec<GrantId> {
-        self.world.stored_grants(self.shop, Direction::Held).iter().map(|grant| grant.id).collect()
+        self.world
+            .stored_grants(self.shop, Direction::Held)
+            .iter()
+            .map(|grant| grant.id)
+            .collect()
     }
 
-    fn end_loans(&mut self, device: NodeId, mut loans: Vec<GrantId>, command: impl command::Command) {
+    fn end_loans(
+        &mut self,
+        device: NodeId,
+        mut loans: Vec<GrantId>,
+        command: impl command::Command,
+    ) {
         loans.retain(|grant| self.is_readable(*grant));
         let before = self.given(device);
         if self.world.outcome(device, command).is_ok() {
-            self.revoked.extend(loans.into_iter().map(|grant| (device, grant)));
+            self.revoked
+                .extend(loans.into_iter().map(|grant| (device, grant)));
         }
 
         let after = self.given(device);
-        self.running.retain(|grant| after.contains(grant) || !before.contains(grant));
+        self.running
+            .retain(|grant| after.contains(grant) || !before.contains(grant));
     }
 
     fn is_readable(&self, grant: GrantId) -> bool {
@@ -236,20 +310,35 @@ impl Theft {
     }
 
     fn back_up(&mut self) {
-        self.shops_logs.insert(self.inspect_peer(self.shop, |tx, peer| intact(log::own(tx, peer)).log));
-        self.her_backups.push(self.world.nodes[self.devices[0].0].backup());
-        self.shop_backups.push(self.world.nodes[self.shop.0].backup());
+        self.shops_logs
+            .insert(self.inspect_peer(self.shop, |tx, peer| intact(log::own(tx, peer)).log));
+        self.her_backups
+            .push(self.world.nodes[self.devices[0].0].backup());
+        self.shop_backups
+            .push(self.world.nodes[self.shop.0].backup());
     }
 
     /// The thief restores a backup, or runs it as it is. He may also answer at the shop's address.
     fn steal(&mut self) {
         let thief = *self.thief.get_or_insert_with(|| {
-            let kind = if self.rng.below(3) == 0 { NodeKind::Person } else { NodeKind::Vendor };
+            let kind = if self.rng.below(3) == 0 {
+                NodeKind::Person
+            } else {
+                NodeKind::Vendor
+            };
             self.world.node("thief", kind, Reach::Public)
         });
         let is_shop = self.world.nodes[thief.0].kind == NodeKind::Vendor;
-        let backups = if is_shop { &self.shop_backups } else { &self.her_backups };
-        let stolen = self.rng.pick(backups).expect("one was made at the beginning").clone();
+        let backups = if is_shop {
+            &self.shop_backups
+        } else {
+            &self.her_backups
+        };
+        let stolen = self
+            .rng
+            .pick(backups)
+            .expect("one was made at the beginning")
+            .clone();
 
         self.world.note_fault("a thief uses a backup");
         self.world.stop(thief);
@@ -265,7 +354,12 @@ impl Theft {
         self.world.start(thief);
         if !is_shop {
             self.run_for(Duration::from_secs(60));
-            self.world.command(thief, command::Resume { peer: "shop".to_owned() });
+            self.world.command(
+                thief,
+                command::Resume {
+                    peer: "shop".to_owned(),
+                },
+            );
         }
     }
 
@@ -274,15 +368,27 @@ impl Theft {
             return;
         }
 
-        let device = self.world.node("new device", NodeKind::Person, self.world.nodes[self.devices[0].0].reach);
+        let device = self.world.node(
+            "new device",
+            NodeKind::Person,
+            self.world.nodes[self.devices[0].0].reach,
+        );
         self.world.nodes[device.0].platform = self.world.nodes[self.devices[0].0].platform;
-        let backup = self.rng.pick(&self.her_backups).expect("one was made at the beginning").clone();
+        let backup = self
+            .rng
+            .pick(&self.her_backups)
+            .expect("one was made at the beginning")
+            .clone();
         self.world.put_back(device, backup);
         self.devices.push(device);
     }
 
     fn restore_shop(&mut self) {
-        let backup = self.rng.pick(&self.shop_backups).expect("one was made at the beginning").clone();
+        let backup = self
+            .rng
+            .pick(&self.shop_backups)
+            .expect("one was made at the beginning")
+            .clone();
         self.world.put_back(self.shop, backup);
         if self.has_first_market_ended {
             self.world.add_market(self.shop, MARKETS[1]);
@@ -292,8 +398,18 @@ impl Theft {
     /// She lets her own loans go on after a restore. She never vouches for the shop.
     fn resume(&mut self, device: NodeId) {
         self.open(device);
-        if self.world.known_peers(device).iter().any(|known| known.state == PeerState::Restored) {
-            self.world.command(device, command::Resume { peer: "shop".to_owned() });
+        if self
+            .world
+            .known_peers(device)
+            .iter()
+            .any(|known| known.state == PeerState::Restored)
+        {
+            self.world.command(
+                device,
+                command::Resume {
+                    peer: "shop".to_owned(),
+                },
+            );
         }
     }
 
@@ -305,7 +421,8 @@ impl Theft {
         self.world.recover(self.shop);
         self.world.add_market(self.shop, MARKETS[1]);
         if self.rng.below(2) == 0 {
-            self.world.command(self.shop, Markets::Remove(url(MARKETS[0])));
+            self.world
+                .command(self.shop, Markets::Remove(url(MARKETS[0])));
         }
     }
 
@@ -315,14 +432,36 @@ impl Theft {
         self.read_domain(device);
         let markets = self.world.peer(device, self.shop).other_markets;
         if !markets.is_empty() {
-            self.world.done(device, FollowMarkets { peer: "shop".to_owned(), markets });
+            self.world.done(
+                device,
+                FollowMarkets {
+                    peer: "shop".to_owned(),
+                    markets,
+                },
+            );
         }
     }
 
     fn read_domain(&mut self, device: NodeId) {
-        let counter = self.world.would_answer(self.shop, ListCounter).expect("a shop has a counter");
-        if let Ok(Some(check)) = self.world.would_answer(device, domain::Due(Some("shop".to_owned()))) {
-            self.world.done(device, Checked(check, Found::Named, Listed { counter, ..Listed::default() }));
+        let counter = self
+            .world
+            .would_answer(self.shop, ListCounter)
+            .expect("a shop has a counter");
+        if let Ok(Some(check)) = self
+            .world
+            .would_answer(device, domain::Due(Some("shop".to_owned())))
+        {
+            self.world.done(
+                device,
+                Checked(
+                    check,
+                    Found::Named,
+                    Listed {
+                        counter,
+                        ..Listed::default()
+                    },
+                ),
+            );
         }
     }
 
@@ -335,7 +474,8 @@ impl Theft {
     }
 
     fn check_confirmations(&mut self) {
-        // Both a confirmation and the end of a pause are announced, or else lead to an announcement.
+        // Both a confirmation and the end of a pause are announced, or else lead to an
+        // announcement.
         if self.seen != self.world.happened.len() {
             self.seen = self.world.happened.len();
             for device in self.devices.clone() {
@@ -358,11 +498,22 @@ impl Theft {
             self.deceived.insert(device);
         }
 
-        let listing = view::Grants { direction: Some(Direction::Given), peer: None, page: all() };
-        let views = self.world.would_answer(device, listing).expect("loans can be listed").items;
+        let listing = view::Grants {
+            direction: Some(Direction::Given),
+            peer: None,
+            page: all(),
+        };
+        let views = self
+            .world
+            .would_answer(device, listing)
+            .expect("loans can be listed")
+            .items;
         for grant in self.world.stored_grants(device, Direction::Given) {
             let shown = grant.shown.to_string();
-            if views.iter().any(|view| view.grant == shown && view.delivery == Some(Delivery::Confirmed)) {
+            if views
+                .iter()
+                .any(|view| view.grant == shown && view.delivery == Some(Delivery::Confirmed))
+            {
                 self.confirmed.insert((device, grant.id));
             }
         }
@@ -370,7 +521,10 @@ impl Theft {
 
     /// Whether a device takes a log of the shop's thief, and does not doubt him.
     fn believes_thief(&mut self, device: NodeId) -> bool {
-        let Some(thief) = self.thief.filter(|thief| self.world.nodes[thief.0].kind == NodeKind::Vendor) else {
+        let Some(thief) = self
+            .thief
+            .filter(|thief| self.world.nodes[thief.0].kind == NodeKind::Vendor)
+        else {
             return false;
         };
 
@@ -381,13 +535,17 @@ impl Theft {
         }
 
         self.inspect_peer(device, |tx, peer| {
-            !peer.is_doubted() && self.thiefs_logs.contains(&intact(log::theirs(tx, peer)).log)
+            !peer.is_doubted()
+                && self
+                    .thiefs_logs
+                    .contains(&intact(log::theirs(tx, peer)).log)
         })
     }
 
     /// Looks at the one relationship that each node of this life has.
     fn inspect_peer<T>(&self, node: NodeId, look: impl FnOnce(&Tx<'_>, &Relationship) -> T) -> T {
-        self.world.inspect(node, |tx| look(tx, &intact(Relationship::all(tx))[0]))
+        self.world
+            .inspect(node, |tx| look(tx, &intact(Relationship::all(tx))[0]))
     }
 
     fn calm_down(&mut self) {
@@ -410,7 +568,10 @@ impl Theft {
         for (device, grant) in &self.revoked {
             if !self.deceived.contains(device) {
                 let name = self.world.name(*device);
-                assert!(!self.is_readable(*grant), "{name} took back {grant}, and the shop can still read it");
+                assert!(
+                    !self.is_readable(*grant),
+                    "{name} took back {grant}, and the shop can still read it"
+                );
             }
         }
     }
@@ -423,7 +584,10 @@ impl Theft {
 
         let given = self.given(self.devices[0]);
         for grant in &self.running {
-            assert!(given.contains(grant), "{grant} has ended, and she never took it back");
+            assert!(
+                given.contains(grant),
+                "{grant} has ended, and she never took it back"
+            );
         }
     }
 }

@@ -81,5 +81,9 @@ impl Trace {
 pub fn clock(at_us: u64) -> String {
     let seconds = at_us / 1_000_000;
     let (days, hours, minutes) = (seconds / 86_400, seconds / 3_600 % 24, seconds / 60 % 60);
-    format!("{days}d {hours:02}:{minutes:02}:{:02}.{:06}", seconds % 60, at_us % 1_000_000)
+    format!(
+        "{days}d {hours:02}:{minutes:02}:{:02}.{:06}",
+        seconds % 60,
+        at_us % 1_000_000
+    )
 }

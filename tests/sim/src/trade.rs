@@ -22,7 +22,14 @@ pub const KEEPS: Duration = Duration::from_secs(40 * 86_400);
 #[must_use]
 pub fn wish(terms: Option<&str>) -> wishes::Add {
     let (text, terms) = (OWN_TEXT.to_owned(), terms.map(str::to_owned));
-    wishes::Add { text, category: Category::Energy, area: Area::parse("FR-69"), most: None, until: None, terms }
+    wishes::Add {
+        text,
+        category: Category::Energy,
+        area: Area::parse("FR-69"),
+        most: None,
+        until: None,
+        terms,
+    }
 }
 
 /// An offer of energy in France, which lists no terms.
@@ -38,10 +45,20 @@ pub fn offer(name: &str, asks: &[&str], until: Timestamp) -> Offer {
         areas: Area::parse("FR").into_iter().collect(),
         issued: Timestamp::default(),
         until,
-        price: Price { currency: "EUR".to_owned(), once, monthly, kwh: None, zone: String::new(), rates: Vec::new() },
+        price: Price {
+            currency: "EUR".to_owned(),
+            once,
+            monthly,
+            kwh: None,
+            zone: String::new(),
+            rates: Vec::new(),
+        },
         requires: Vec::new(),
         facts: Vec::new(),
-        asks: asks.iter().map(|path| path.parse().expect("a field's path")).collect(),
+        asks: asks
+            .iter()
+            .map(|path| path.parse().expect("a field's path"))
+            .collect(),
         purpose: Purpose::parse("DeliveryOfGoods").expect("a known purpose"),
         keeps_s: KEEPS.as_secs(),
         terms: Vec::new(),

@@ -1,4 +1,5 @@
-//! A model of whom each company record is about over time, to check that no customer gets another's.
+//! A model of whom each company record is about over time, to check that no customer gets
+//! another's.
 
 use std::collections::BTreeMap;
 
@@ -51,20 +52,38 @@ impl Abouts {
     /// Records whom a record is about now, after an action that may have changed it.
     pub fn look(&mut self, world: &World, node: NodeId, record: &RecordPath, span: Span) {
         let whom = world.whom(node, record);
-        let first = Spell { whom: Whom::Nobody, from_us: 0, until_us: u64::MAX };
-        let spells = self.0.entry((node, record.clone())).or_insert_with(|| vec![first]);
+        let first = Spell {
+            whom: Whom::Nobody,
+            from_us: 0,
+            until_us: u64::MAX,
+        };
+        let spells = self
+            .0
+            .entry((node, record.clone()))
+            .or_insert_with(|| vec![first]);
         let last = spells.last_mut().expect("there is a first one");
         if last.whom != whom {
             last.until_us = span.done_us;
-            spells.push(Spell { whom, from_us: span.begun_us, until_us: u64::MAX });
+            spells.push(Spell {
+                whom,
+                from_us: span.begun_us,
+                until_us: u64::MAX,
+            });
         }
     }
 
     /// Updates a company's records after it was restored from a backup.
     pub fn restored(&mut self, world: &World, node: NodeId) {
-        let now = Span { begun_us: world.now_us, done_us: world.now_us };
-        let records: Vec<RecordPath> =
-            self.0.keys().filter(|(of, _)| *of == node).map(|(_, record)| record.clone()).collect();
+        let now = Span {
+            begun_us: world.now_us,
+            done_us: world.now_us,
+        };
+        let records: Vec<RecordPath> = self
+            .0
+            .keys()
+            .filter(|(of, _)| *of == node)
+            .map(|(_, record)| record.clone())
+            .collect();
         for record in records {
             self.look(world, node, &record, now);
         }
@@ -74,7 +93,14 @@ impl Abouts {
     ///
     /// # Panics
     /// If it is another customer's (I3).
-    pub fn check(&self, world: &World, facts: &GrantFacts, place: u16, path: &FieldPath, at_us: u64) {
+    pub fn check(
+        &self,
+        world: &World,
+        facts: &GrantFacts,
+        place: u16,
+        path: &FieldPath,
+        at_us: u64,
+    ) {
         if world.nodes[facts.owner.0].kind != NodeKind::Vendor {
             return;
         }
@@ -83,10 +109,15 @@ impl Abouts {
             None => Whom::Nobody.goes_to(&facts.tag, selector),
             Some(spells) => spells
                 .iter()
-                .filter(|spell| spell.from_us <= at_us && at_us <= spell.until_us.saturating_add(UNDER_WAY_US))
+                .filter(|spell| {
+                    spell.from_us <= at_us && at_us <= spell.until_us.saturating_add(UNDER_WAY_US)
+                })
                 .any(|spell| spell.whom.goes_to(&facts.tag, selector)),
         };
         let (owner, peer) = (world.name(facts.owner), world.name(facts.peer));
-        assert!(may_have, "I3: {peer} got {path} of {owner} by {selector}, and it is about another");
+        assert!(
+            may_have,
+            "I3: {peer} got {path} of {owner} by {selector}, and it is about another"
+        );
     }
 }

@@ -1,8 +1,9 @@
 //! A simulated world of nodes, network and time, all fixed by one seed.
 //!
-//! One queue holds all future events, ordered by (time, sequence). A node with events in its inbox runs soon after.
-//! Like the daemon's driver, it handles them as one batch, commits once, and only then performs the effects. It can
-//! crash between any two of these ([`World::crash_after`]), which loses uncommitted writes and remaining effects.
+//! One queue holds all future events, ordered by (time, sequence). A node with events in its inbox
+//! runs soon after. Like the daemon's driver, it handles them as one batch, commits once, and only
+//! then performs the effects. It can crash between any two of these ([`World::crash_after`]), which
+//! loses uncommitted writes and remaining effects.
 
 mod errands;
 mod lines;
@@ -21,7 +22,10 @@ use allod_protocol::{
         review::{self, Waiting},
     },
     step::{
-        command::{Answer, AnyCommand, AnyOutput, Command, NodeKind, Outcome, Output, Ticket, WatchEvent, downcast},
+        command::{
+            Answer, AnyCommand, AnyOutput, Command, NodeKind, Outcome, Output, Ticket, WatchEvent,
+            downcast,
+        },
         effect::Channel,
         event::Event,
         store::StoreFault,
@@ -87,12 +91,14 @@ enum Coming {
         to: Process,
         event: Event,
     },
-    /// A link over a cut line, or to a process that is gone, is found to be dead, unless the line was healed.
+    /// A link over a cut line, or to a process that is gone, is found to be dead, unless the line
+    /// was healed.
     Starved {
         link: Link,
     },
     Start(NodeId),
-    /// A process checks its clocks, as the daemon does at least every thirty seconds, and ticks if something is due.
+    /// A process checks its clocks, as the daemon does at least every thirty seconds, and ticks if
+    /// something is due.
     Look(Process),
 }
 
@@ -159,7 +165,8 @@ pub struct World {
     pub faults: BTreeMap<&'static str, u64>,
     /// All that was on the lines, if anybody listens.
     pub wiretap: Option<Vec<Frame>>,
-    /// What was committed about heads and cells, if anybody watches, with the time of the commit or of its post.
+    /// What was committed about heads and cells, if anybody watches, with the time of the commit or
+    /// of its post.
     pub seen: Option<Vec<(u64, NodeId, Seen)>>,
     /// All hints that were gossiped: by whom.
     pub published: Vec<(NodeId, Vec<u8>)>,
@@ -227,7 +234,8 @@ impl World {
     /// Sets up a node and starts it.
     pub fn node(&mut self, name: &str, kind: NodeKind, reach: Reach) -> NodeId {
         let id = NodeId(self.nodes.len());
-        self.nodes.push(SimNode::new(id, name, kind, reach, self.seed));
+        self.nodes
+            .push(SimNode::new(id, name, kind, reach, self.seed));
         self.start(id);
         id
     }
@@ -241,7 +249,10 @@ impl World {
     /// The node of a name.
     #[must_use]
     pub fn named(&self, name: &str) -> Option<NodeId> {
-        self.nodes.iter().find(|node| node.name == name).map(|node| node.id)
+        self.nodes
+            .iter()
+            .find(|node| node.name == name)
+            .map(|node| node.id)
     }
 
     /// Whether a node runs.
@@ -269,7 +280,13 @@ impl World {
         if self.runs(id) {
             return;
         }
-        for other in self.network.apart.filter(|two| self.takes_shifts && two.contains(&id)).into_iter().flatten() {
+        for other in self
+            .network
+            .apart
+            .filter(|two| self.takes_shifts && two.contains(&id))
+            .into_iter()
+            .flatten()
+        {
             self.stop(other);
         }
         let now_us = self.now_us;
@@ -294,7 +311,13 @@ impl World {
         }
         // As at the daemon's start, the network has reported no address yet.
         let mut batch = Together::default();
-        let told = self.handle(id, Event::Listening { addresses: Vec::new() }, &mut batch);
+        let told = self.handle(
+            id,
+            Event::Listening {
+                addresses: Vec::new(),
+            },
+            &mut batch,
+        );
         if told.is_err() || self.finish(id, batch).is_err() {
             return;
         }
@@ -307,7 +330,11 @@ impl World {
 
     /// A node's disk is nearly full, or is not any more.
     pub fn room(&mut self, id: NodeId, is_short: bool) {
-        let changed = if is_short { self.short_of_room.insert(id) } else { self.short_of_room.remove(&id) };
+        let changed = if is_short {
+            self.short_of_room.insert(id)
+        } else {
+            self.short_of_room.remove(&id)
+        };
         if changed {
             self.receive(id, Event::Room { is_short });
         }
@@ -324,8 +351,8 @@ impl World {
         self.short_of_room.contains(&id)
     }
 
-    /// Restores a stopped node from a backup, as the program does. Later data is lost, and each relationship starts a
-    /// new log.
+    /// Restores a stopped node from a backup, as the program does. Later data is lost, and each
+    /// relationship starts a new log.
     ///
     /// # Panics
     /// If the backup is inconsistent.
@@ -334,10 +361,20 @@ impl World {
         let node = &mut self.nodes[id.0];
         let (vault, now) = (node.vault(), node.now(self.now_us));
         let mut tx = Tx::new(&node.disk, &vault, &mut node.rng, now);
-        let Waiting { systems, keys, codes, .. } = review::waiting(&tx).expect("a backup holds together");
-        let ids = keys.iter().map(|key| key.id.long()).chain(codes.iter().map(|(code, _)| code.long()));
+        let Waiting {
+            systems,
+            keys,
+            codes,
+            ..
+        } = review::waiting(&tx).expect("a backup holds together");
+        let ids = keys
+            .iter()
+            .map(|key| key.id.long())
+            .chain(codes.iter().map(|(code, _)| code.long()));
         for id in ids.chain(systems.map(|_| review::SYSTEMS.to_owned())) {
-            review::Approve(id).run(&mut tx).expect("it waits for review");
+            review::Approve(id)
+                .run(&mut tx)
+                .expect("it waits for review");
         }
         let (writes, _) = tx.finish();
         node.disk.commit(&writes).expect("the disk is whole");
@@ -349,7 +386,9 @@ impl World {
         self.note_fault("restore");
         let now_us = self.now_us;
         let node = &mut self.nodes[id.0];
-        self.trace.say(now_us, || format!("{} is put back from a backup", node.name));
+        self.trace.say(now_us, || {
+            format!("{} is put back from a backup", node.name)
+        });
         node.disk = backup;
         node.disk.forgive();
         node.disk = node.backup();
@@ -357,7 +396,8 @@ impl World {
         let mut after = None;
         loop {
             let (writes, next) =
-                restore::begin(&node.disk, &vault, kind, now, &mut node.rng, after).expect("a backup holds together");
+                restore::begin(&node.disk, &vault, kind, now, &mut node.rng, after)
+                    .expect("a backup holds together");
             node.disk.commit(&writes).expect("the disk is whole");
             after = next;
             if after.is_none() {
@@ -375,7 +415,9 @@ impl World {
     /// Whether a node is to be started some time from now.
     #[must_use]
     pub fn starts_later(&self, id: NodeId) -> bool {
-        self.queue.values().any(|coming| matches!(coming, Coming::Start(other) if *other == id))
+        self.queue
+            .values()
+            .any(|coming| matches!(coming, Coming::Start(other) if *other == id))
     }
 
     /// Stops a node in good order.
@@ -383,7 +425,9 @@ impl World {
         if !self.runs(id) {
             return;
         }
-        self.trace.say(self.now_us, || format!("{} is stopped", self.nodes[id.0].name));
+        self.trace.say(self.now_us, || {
+            format!("{} is stopped", self.nodes[id.0].name)
+        });
         let mut batch = Together::default();
         if self.handle(id, Event::Closing, &mut batch).is_ok() && self.finish(id, batch).is_ok() {
             self.down(id);
@@ -395,7 +439,8 @@ impl World {
         if !self.runs(id) {
             return;
         }
-        self.trace.say(self.now_us, || format!("{} crashes", self.nodes[id.0].name));
+        self.trace
+            .say(self.now_us, || format!("{} crashes", self.nodes[id.0].name));
         self.note_fault("crash");
         self.stops.push((id, Stopped::Crashed));
         self.nodes[id.0].disk.crash();
@@ -412,8 +457,8 @@ impl World {
         }
     }
 
-    /// The node crashes when it has passed this many more boundaries: before a commit, and before and after each
-    /// effect.
+    /// The node crashes when it has passed this many more boundaries: before a commit, and before
+    /// and after each effect.
     pub fn crash_after(&mut self, id: NodeId, boundaries: u64) {
         self.nodes[id.0].crashes_after = Some(boundaries);
     }
@@ -437,9 +482,16 @@ impl World {
     }
 
     fn faulted(&mut self, id: NodeId, fault: StoreFault) {
-        self.trace.say(self.now_us, || format!("{} stops: {fault}", self.nodes[id.0].name));
-        let allowed = !matches!(fault, StoreFault::Damaged { .. }) || self.may_be_damaged.contains(&id);
-        assert!(allowed, "seed {}: {} stopped although its disk is honest: {fault}", self.seed, self.nodes[id.0].name);
+        self.trace.say(self.now_us, || {
+            format!("{} stops: {fault}", self.nodes[id.0].name)
+        });
+        let allowed =
+            !matches!(fault, StoreFault::Damaged { .. }) || self.may_be_damaged.contains(&id);
+        assert!(
+            allowed,
+            "seed {}: {} stopped although its disk is honest: {fault}",
+            self.seed, self.nodes[id.0].name
+        );
         self.stops.push((id, Stopped::Fault(fault)));
         self.down(id);
     }
@@ -455,13 +507,18 @@ impl World {
 
     fn gone(&mut self, id: NodeId) {
         let process = self.nodes[id.0].process();
-        self.network.waiting.retain(|(asker, _), _| *asker != process);
+        self.network
+            .waiting
+            .retain(|(asker, _), _| *asker != process);
         let node = &mut self.nodes[id.0];
         node.engine = None;
         node.inbox.clear();
         node.topics.clear();
         node.crashes_after = None;
-        for place in [node.run_at.take(), node.tick_at.take()].into_iter().flatten() {
+        for place in [node.run_at.take(), node.tick_at.take()]
+            .into_iter()
+            .flatten()
+        {
             self.queue.remove(&place);
         }
     }
@@ -470,7 +527,9 @@ impl World {
 
     /// Handles the next scheduled event. Returns `false` if there is none.
     pub fn step(&mut self) -> bool {
-        let Some(((at, _), coming)) = self.queue.pop_first() else { return false };
+        let Some(((at, _), coming)) = self.queue.pop_first() else {
+            return false;
+        };
         self.now_us = self.now_us.max(at);
         self.steps += 1;
         match coming {
@@ -482,18 +541,56 @@ impl World {
                 self.nodes[id.0].tick_at = None;
                 self.run(id);
             }
-            Coming::Dialled { from, to, outbound_id } => self.dialled(from, to, outbound_id),
-            Coming::DialledBoxes { from, places, outbound_id } => self.dialled_boxes(from, &places, outbound_id),
-            Coming::Collect { place, index, flipped } => self.hand_out(&place, index, flipped),
-            Coming::Request { link, to, asker, outbound_id, channel, bytes } => {
+            Coming::Dialled {
+                from,
+                to,
+                outbound_id,
+            } => self.dialled(from, to, outbound_id),
+            Coming::DialledBoxes {
+                from,
+                places,
+                outbound_id,
+            } => self.dialled_boxes(from, &places, outbound_id),
+            Coming::Collect {
+                place,
+                index,
+                flipped,
+            } => self.hand_out(&place, index, flipped),
+            Coming::Request {
+                link,
+                to,
+                asker,
+                outbound_id,
+                channel,
+                bytes,
+            } => {
                 let up = self.network.links.contains_key(&link) && !self.nodes[to.node.0].is_mute;
                 if up && self.is_there(to) && !self.network.is_cut(to.node, asker.node) {
                     let exchange = Exchange(self.network.number());
-                    self.network.exchanges.insert(exchange, OpenRequest { link, asker, outbound_id });
-                    self.receive(to.node, Event::Request { link, exchange, channel, bytes });
+                    self.network.exchanges.insert(
+                        exchange,
+                        OpenRequest {
+                            link,
+                            asker,
+                            outbound_id,
+                        },
+                    );
+                    self.receive(
+                        to.node,
+                        Event::Request {
+                            link,
+                            exchange,
+                            channel,
+                            bytes,
+                        },
+                    );
                 }
             }
-            Coming::Answer { to, outbound_id, bytes } => self.answer_arrives(to, outbound_id, bytes),
+            Coming::Answer {
+                to,
+                outbound_id,
+                bytes,
+            } => self.answer_arrives(to, outbound_id, bytes),
             Coming::GivenUp { to, outbound_id } => self.fail_outbound(to, outbound_id),
             Coming::Notice { to, event } => {
                 if self.is_there(to) {
@@ -501,9 +598,13 @@ impl World {
                 }
             }
             Coming::Starved { link } => {
-                let is_dead = self.network.links.get(&link).is_some_and(|Connection { ends: [one, other] }| {
-                    self.network.is_cut(one.node, other.node) || !self.is_there(*one) || !self.is_there(*other)
-                });
+                let is_dead = self.network.links.get(&link).is_some_and(
+                    |Connection { ends: [one, other] }| {
+                        self.network.is_cut(one.node, other.node)
+                            || !self.is_there(*one)
+                            || !self.is_there(*other)
+                    },
+                );
                 if is_dead {
                     self.break_link(link);
                 }
@@ -524,9 +625,13 @@ impl World {
         while self.step_before(end) {}
     }
 
-    /// Takes the next step if it comes by this time, and returns whether it did. Otherwise that time has come.
+    /// Takes the next step if it comes by this time, and returns whether it did. Otherwise that
+    /// time has come.
     pub fn step_before(&mut self, end_us: u64) -> bool {
-        let has_step = self.queue.first_key_value().is_some_and(|((at, _), _)| *at <= end_us);
+        let has_step = self
+            .queue
+            .first_key_value()
+            .is_some_and(|((at, _), _)| *at <= end_us);
         if has_step {
             self.step();
         } else {
@@ -548,7 +653,12 @@ impl World {
 
     /// A node's wall clock jumps.
     pub fn set_clock_ahead(&mut self, id: NodeId, ahead_ms: i64) {
-        self.trace.say(self.now_us, || format!("the clock of {} is {ahead_ms} ms ahead", self.nodes[id.0].name));
+        self.trace.say(self.now_us, || {
+            format!(
+                "the clock of {} is {ahead_ms} ms ahead",
+                self.nodes[id.0].name
+            )
+        });
         self.nodes[id.0].clock_ahead_ms = ahead_ms;
         if self.runs(id) {
             let wait = self.chance.below(30_000_000);
@@ -561,7 +671,10 @@ impl World {
 
     /// Gives a command and does not wait.
     pub fn give<C: Command>(&mut self, id: NodeId, command: C) -> Given<C::Output> {
-        Given { ticket: self.give_any(id, command.erase()).ticket, read: typed }
+        Given {
+            ticket: self.give_any(id, command.erase()).ticket,
+            read: typed,
+        }
     }
 
     /// Gives one of several commands of different types.
@@ -577,7 +690,10 @@ impl World {
             self.asked.insert(ticket.0, process);
             self.receive(id, Event::Command { ticket, command });
         }
-        Given { ticket, read: |answer| answer }
+        Given {
+            ticket,
+            read: |answer| answer,
+        }
     }
 
     /// A command's result so far.
@@ -633,5 +749,7 @@ pub const PATIENCE: Duration = Duration::from_secs(60);
 /// A duration in microseconds, rounded up so that no node is woken too early.
 #[must_use]
 pub fn micros(span: Duration) -> u64 {
-    u64::try_from(span.as_nanos().div_ceil(1_000)).unwrap_or(u64::MAX).min(u64::MAX / 4)
+    u64::try_from(span.as_nanos().div_ceil(1_000))
+        .unwrap_or(u64::MAX)
+        .min(u64::MAX / 4)
 }

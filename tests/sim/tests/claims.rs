@@ -1,4 +1,5 @@
-//! Tests for each security claim of the design, which fail when its defence is removed (`tests/planted`).
+//! Tests for each security claim of the design, which fail when its defence is removed
+//! (`tests/planted`).
 //!
 //! The claims that need real processes are in `tests/tests/claims`.
 

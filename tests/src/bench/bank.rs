@@ -1,7 +1,9 @@
-//! BANK: `allod import` of a statement with 100,000 rows, and of one with 300,000, each into a new real daemon.
+//! BANK: `allod import` of a statement with 100,000 rows, and of one with 300,000, each into a new
+//! real daemon.
 //!
-//! The floor is SQLite writing the same cells in clear to a file, each under its path, in one durable transaction.
-//! Memory is the most that the daemon and its readers had together. Disk is what the home has grown by.
+//! The floor is SQLite writing the same cells in clear to a file, each under its path, in one
+//! durable transaction. Memory is the most that the daemon and its readers had together. Disk is
+//! what the home has grown by.
 
 use std::{
     fmt::Write,
@@ -22,14 +24,21 @@ use super::{
 use crate::real::process::{Node, rss_bytes};
 
 /// The sizes of the statements, each with its heading.
-const SIZES: [(u32, &str); 2] = [(100_000, "BANK 100,000 rows"), (300_000, "BANK 300,000 rows")];
+const SIZES: [(u32, &str); 2] = [
+    (100_000, "BANK 100,000 rows"),
+    (300_000, "BANK 300,000 rows"),
+];
 const TITLES: &str = "date,counterparty,description,amount,currency";
 const LOOK_EVERY: Duration = Duration::from_millis(10);
 
 /// Measures and prints.
 pub fn run() {
     let Some(binary) = binary() else {
-        return line("BANK", "", format_args!("no daemon beside this program: cargo build --release -p allod-node"));
+        return line(
+            "BANK",
+            "",
+            format_args!("no daemon beside this program: cargo build --release -p allod-node"),
+        );
     };
     for (rows, heading) in SIZES {
         let statement = statement(rows);
@@ -45,12 +54,25 @@ pub fn run() {
             let grown_bytes = disk_bytes(&node.home).saturating_sub(empty_bytes);
             let (ratio, memory, disk) = (figure / floor, memory_bytes >> 20, grown_bytes >> 20);
             let disk_goal = 35 * rows / 100_000;
-            let goals = [(ratio, 3.0), (memory as f64, 100.0), (disk as f64, disk_goal.into())];
+            let goals = [
+                (ratio, 3.0),
+                (memory as f64, 100.0),
+                (disk as f64, disk_goal.into()),
+            ];
             let [quick, small, tight] = goals.map(|goal| verdict(&[goal]));
-            let time = format!("{figure:.2} s, SQLite {floor:.2} s, ratio {ratio:.1}  goal 3: {quick}");
+            let time =
+                format!("{figure:.2} s, SQLite {floor:.2} s, ratio {ratio:.1}  goal 3: {quick}");
             line(heading, engine, format_args!("{time}"));
-            line(&format!("{heading}, memory"), engine, format_args!("{memory} MiB  goal 100 MiB: {small}"));
-            line(&format!("{heading}, disk"), engine, format_args!("{disk} MiB  goal {disk_goal} MiB: {tight}"));
+            line(
+                &format!("{heading}, memory"),
+                engine,
+                format_args!("{memory} MiB  goal 100 MiB: {small}"),
+            );
+            line(
+                &format!("{heading}, disk"),
+                engine,
+                format_args!("{disk} MiB  goal {disk_goal} MiB: {tight}"),
+            );
         }
     }
 }
@@ -59,7 +81,12 @@ fn statement(rows: u32) -> String {
     let mut statement = format!("{TITLES}\n");
     for row in 0..rows {
         let (day, mixed) = (row / 30, row.wrapping_mul(2_654_435_761));
-        let date = format!("{}-{:02}-{:02}", 2016 + day / 336, day / 28 % 12 + 1, day % 28 + 1);
+        let date = format!(
+            "{}-{:02}-{:02}",
+            2016 + day / 336,
+            day / 28 % 12 + 1,
+            day % 28 + 1
+        );
         let _ = writeln!(
             statement,
             "{date},Shop {},Card payment {mixed},-{}.{:02},EUR",
@@ -71,14 +98,18 @@ fn statement(rows: u32) -> String {
     statement
 }
 
-/// Imports the file. Returns the seconds, and the most resident bytes of the daemon together with its children.
+/// Imports the file. Returns the seconds, and the most resident bytes of the daemon together with
+/// its children.
 fn import(binary: &Path, node: &Node, file: &Path) -> (f64, u64) {
     let daemon = node.process().expect("it runs");
     let mut import = Command::new(binary);
     import.arg("--home").arg(&node.home).arg("import").arg(file);
     let import = thread::spawn(move || {
         let began = Instant::now();
-        assert!(import.output().expect("the program runs").status.success(), "the statement is imported");
+        assert!(
+            import.output().expect("the program runs").status.success(),
+            "the statement is imported"
+        );
         began.elapsed().as_secs_f64()
     });
     let (mut most, mut has_seen_reader) = (0, false);
@@ -96,16 +127,25 @@ fn import(binary: &Path, node: &Node, file: &Path) -> (f64, u64) {
 pub(super) fn children(parent: u32) -> impl Iterator<Item = u32> {
     let parent_of = |process: u32| {
         let stat = fs::read_to_string(format!("/proc/{process}/stat")).ok()?;
-        stat.rsplit_once(") ")?.1.split(' ').nth(1)?.parse::<u32>().ok()
+        stat.rsplit_once(") ")?
+            .1
+            .split(' ')
+            .nth(1)?
+            .parse::<u32>()
+            .ok()
     };
     let all = fs::read_dir("/proc").into_iter().flatten().flatten();
-    all.filter_map(|entry| entry.file_name().to_str()?.parse().ok()).filter(move |one| parent_of(*one) == Some(parent))
+    all.filter_map(|entry| entry.file_name().to_str()?.parse().ok())
+        .filter(move |one| parent_of(*one) == Some(parent))
 }
 
 /// The space that the files under a path take.
 pub(super) fn disk_bytes(path: &Path) -> u64 {
     match fs::read_dir(path) {
-        Ok(entries) => entries.flatten().map(|entry| disk_bytes(&entry.path())).sum(),
+        Ok(entries) => entries
+            .flatten()
+            .map(|entry| disk_bytes(&entry.path()))
+            .sum(),
         Err(_) => fs::metadata(path).map_or(0, |file| file.blocks() * 512),
     }
 }

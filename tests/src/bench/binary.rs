@@ -11,6 +11,10 @@ pub fn run() {
             let megabytes = program.len() as f64 / 1e6;
             line(HEADING, "", format_args!("{megabytes:.1} MB"));
         }
-        Err(_) => line(HEADING, "", format_args!("no daemon beside this program: cargo build --release")),
+        Err(_) => line(
+            HEADING,
+            "",
+            format_args!("no daemon beside this program: cargo build --release"),
+        ),
     }
 }

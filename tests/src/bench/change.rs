@@ -1,8 +1,8 @@
 //! W2: the time from a person's change of a field until the vendor's node has it durably.
 //!
-//! Floor: commit one row, send it over the same connection, commit it on the other side. Figure: `set` as an event,
-//! until the vendor's commit that holds the cell has returned. Each node has its own thread and store, on one disk and
-//! with a loopback TCP connection.
+//! Floor: commit one row, send it over the same connection, commit it on the other side. Figure:
+//! `set` as an event, until the vendor's commit that holds the cell has returned. Each node has its
+//! own thread and store, on one disk and with a loopback TCP connection.
 
 use std::time::Instant;
 
@@ -42,9 +42,19 @@ pub fn run() {
 pub fn lent() -> Pair {
     let mut pair = prepared::with_records(1_000, VALUE_BYTES);
     let selector = Selector::Field(path(FIELD));
-    pair.command(Who::Person, command::Set { items: vec![item(path(FIELD), "Lyon")], about: Vec::new() })
-        .expect("it is set");
-    pair.command(Who::Person, grant(&petname(0), vec![selector], Mode::Follow)).expect("it is lent");
+    pair.command(
+        Who::Person,
+        command::Set {
+            items: vec![item(path(FIELD), "Lyon")],
+            about: Vec::new(),
+        },
+    )
+    .expect("it is set");
+    pair.command(
+        Who::Person,
+        grant(&petname(0), vec![selector], Mode::Follow),
+    )
+    .expect("it is lent");
     pair
 }
 
@@ -54,7 +64,10 @@ pub const FIELD: &str = "contact/me/city";
 fn measure(prepared: &Pair, engine: EngineName) {
     let dir = Dir::new();
     let moved = |who: &str, node: &super::node::Node| node.moved_to(engine, &dir.at(who));
-    let (mut near, far) = wire::connect(moved("person", &prepared.person), moved("vendor", &prepared.vendor));
+    let (mut near, far) = wire::connect(
+        moved("person", &prepared.person),
+        moved("vendor", &prepared.vendor),
+    );
     let mut series = Series::default();
     let mut told = Vec::new();
     for number in 0..ITERATIONS {
@@ -67,18 +80,40 @@ fn measure(prepared: &Pair, engine: EngineName) {
         far.forget();
         let text = prepared::text(number, VALUE_BYTES);
         let start = Instant::now();
-        let outcome = near.command(command::Set { items: vec![item(path(FIELD), &text)], about: Vec::new() });
+        let outcome = near.command(command::Set {
+            items: vec![item(path(FIELD), &text)],
+            about: Vec::new(),
+        });
         told.push(start.elapsed().as_secs_f64());
         let figure = far.stamp().at - start;
-        let Ok((_, told)) = outcome else { panic!("it is set") };
-        assert!(told.iter().all(|told| told.state == Delivery::Delivered), "the vendor has it");
+        let Ok((_, told)) = outcome else {
+            panic!("it is set")
+        };
+        assert!(
+            told.iter().all(|told| told.state == Delivery::Delivered),
+            "the vendor has it"
+        );
         series.push(floor, figure, 1);
     }
     let mut vendor = far.stop(&mut near);
     let paths = vec![Path::Field(path(FIELD))];
     let fields = vendor.ask(command::Get::new(paths, Some(prepared::owner())));
-    assert_eq!(fields[0].value, Value::text(prepared::text(ITERATIONS - 1, VALUE_BYTES)), "the newest arrived");
+    assert_eq!(
+        fields[0].value,
+        Value::text(prepared::text(ITERATIONS - 1, VALUE_BYTES)),
+        "the newest arrived"
+    );
     let reached = verdict(&[(series.ratio().median, 1.5)]);
-    print("W2 set until the vendor has it", engine.as_str(), &series, format_args!("goal 1.5: {reached}"));
-    print_alone("W2 until the person is told so", engine.as_str(), Spread::of(told), format_args!(""));
+    print(
+        "W2 set until the vendor has it",
+        engine.as_str(),
+        &series,
+        format_args!("goal 1.5: {reached}"),
+    );
+    print_alone(
+        "W2 until the person is told so",
+        engine.as_str(),
+        Spread::of(told),
+        format_args!(""),
+    );
 }

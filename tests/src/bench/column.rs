@@ -1,8 +1,8 @@
 //! W8: lending a column of 10,000 rows, until the vendor holds all of it durably.
 //!
-//! Floor: 10,000 seals and 10,000 opens on one core, and as many rows of a cell's size put into both stores in as many
-//! commits as the figure takes, one after the other. Figure: `grant` as an event, until the vendor's commit with the
-//! last cells has returned.
+//! Floor: 10,000 seals and 10,000 opens on one core, and as many rows of a cell's size put into
+//! both stores in as many commits as the figure takes, one after the other. Figure: `grant` as an
+//! event, until the vendor's commit with the last cells has returned.
 
 use std::time::{Duration, Instant};
 
@@ -45,16 +45,26 @@ pub fn run() {
 fn measure(prepared: &super::pair::Pair, engine: EngineName) {
     let dir = Dir::new();
     let moved = |who: &str, node: &Node| node.moved_to(engine, &dir.at(who));
-    let (mut near, far) = wire::connect(moved("person", &prepared.person), moved("vendor", &prepared.vendor));
-    let open_store =
-        |name: &str| allod_store::open(engine, &dir.at(name), false).expect("an empty directory takes a new store");
+    let (mut near, far) = wire::connect(
+        moved("person", &prepared.person),
+        moved("vendor", &prepared.vendor),
+    );
+    let open_store = |name: &str| {
+        allod_store::open(engine, &dir.at(name), false)
+            .expect("an empty directory takes a new store")
+    };
     let mut floors = [open_store("floor-person"), open_store("floor-vendor")];
     let mut series = Series::default();
     for number in 0..ITERATIONS {
         let floor = floor(&mut floors, number);
         far.forget();
         let start = Instant::now();
-        near.command(grant(&petname(0), vec![column(prepared::COLUMN)], Mode::Follow)).expect("it is lent");
+        near.command(grant(
+            &petname(0),
+            vec![column(prepared::COLUMN)],
+            Mode::Follow,
+        ))
+        .expect("it is lent");
         // The answer may come before the last entry arrives, so the vendor's commits decide.
         let mut held = 0;
         let mut figure = Duration::ZERO;
@@ -72,17 +82,31 @@ fn measure(prepared: &super::pair::Pair, engine: EngineName) {
     let mut vendor = far.stop(&mut near);
     check(&mut vendor);
     let reached = verdict(&[(series.figure().median, 0.5)]);
-    print("W8 lend 10,000 rows until held", engine.as_str(), &series, format_args!("goal 0.5 s: {reached}"));
+    print(
+        "W8 lend 10,000 rows until held",
+        engine.as_str(),
+        &series,
+        format_args!("goal 0.5 s: {reached}"),
+    );
 }
 
 fn check(vendor: &mut Node) {
     let selector: Selector = column(prepared::COLUMN);
-    let page = allod_protocol::step::command::Page { limit: ROWS + 1, after: None };
-    let command =
-        command::List { kind: Some(selector.kind().clone()), record: None, from: Some(prepared::owner()), page };
+    let page = allod_protocol::step::command::Page {
+        limit: ROWS + 1,
+        after: None,
+    };
+    let command = command::List {
+        kind: Some(selector.kind().clone()),
+        record: None,
+        from: Some(prepared::owner()),
+        page,
+    };
     let listed = vendor.ask(command);
     assert_eq!(listed.items.len(), ROWS, "the vendor holds the column");
-    let path: Path = format!("{}/amount", listed.items[0].id).parse().expect("what is listed is a path");
+    let path: Path = format!("{}/amount", listed.items[0].id)
+        .parse()
+        .expect("what is listed is a path");
     vendor.ask(command::Get::new(vec![path], Some(prepared::owner())));
 }
 
@@ -91,8 +115,9 @@ fn floor(stores: &mut [Box<dyn Store>; 2], number: usize) -> Duration {
     let key = SecretKey::random(&mut rng);
     let (aad, plain) = (vec![9; 180], vec![5; VALUE_BYTES + 8]);
     let start = Instant::now();
-    let sealed: Vec<Vec<u8>> =
-        (0..ROWS).map(|_| seal(&key, Domain::Cell, &aad, &plain, Padding::None, &mut rng)).collect();
+    let sealed: Vec<Vec<u8>> = (0..ROWS)
+        .map(|_| seal(&key, Domain::Cell, &aad, &plain, Padding::None, &mut rng))
+        .collect();
     for cell in &sealed {
         open(&key, Domain::Cell, &aad, cell, Padding::None).expect("it opens");
     }
@@ -100,7 +125,10 @@ fn floor(stores: &mut [Box<dyn Store>; 2], number: usize) -> Duration {
         for store in stores.iter_mut() {
             let mut batch = Batch::new();
             for (place, cell) in cells.iter().enumerate() {
-                batch.put(floor_key((number * ROWS + chunk * CHUNK + place) as u64), cell.clone());
+                batch.put(
+                    floor_key((number * ROWS + chunk * CHUNK + place) as u64),
+                    cell.clone(),
+                );
             }
             store.commit(&batch).expect("the disk takes it");
         }

@@ -1,8 +1,10 @@
-//! CUSTOMERS: what a company's daemon spends on one customer when it has 50, and when it has 10,000.
+//! CUSTOMERS: what a company's daemon spends on one customer when it has 50, and when it has
+//! 10,000.
 //!
-//! Real engines pair with a real daemon over loopback, lend five fields, and stay online, so most of them have to
-//! visit. The figures are the daemon's processor time for one action after the other, with all that it does in the
-//! background meanwhile. Each figure's floor is the same action with 50 customers.
+//! Real engines pair with a real daemon over loopback, lend five fields, and stay online, so most
+//! of them have to visit. The figures are the daemon's processor time for one action after the
+//! other, with all that it does in the background meanwhile. Each figure's floor is the same action
+//! with 50 customers.
 
 mod crowd;
 pub mod shop;
@@ -40,8 +42,8 @@ const GOAL_RATIO: f64 = 1.5;
 const GOAL_MIB: f64 = 256.0;
 const GOAL_SCREEN_SECONDS: f64 = 0.05;
 
-/// Measures and prints. With `--keep`, the daemon's home stays there. If it is there already, only the screens are
-/// measured.
+/// Measures and prints. With `--keep`, the daemon's home stays there. If it is there already, only
+/// the screens are measured.
 ///
 /// # Errors
 /// A wrong option, or the first action that failed.
@@ -51,14 +53,19 @@ pub fn run(options: &[String]) -> Result<(), String> {
     for option in options.chunks(2) {
         match (option[0].as_str(), option.get(1)) {
             ("--customers", Some(number)) => {
-                customers = number.parse().ok().filter(|number| *number >= 4 * FEW).ok_or(USAGE)?;
+                customers = number
+                    .parse()
+                    .ok()
+                    .filter(|number| *number >= 4 * FEW)
+                    .ok_or(USAGE)?;
             }
             ("--keep", Some(path)) => home = PathBuf::from(path),
             ("--daemon", Some(path)) => daemon = Some(PathBuf::from(path)),
             _ => return Err(USAGE.to_owned()),
         }
     }
-    let daemon = daemon.ok_or("no daemon beside this program: cargo build --release -p allod-node")?;
+    let daemon =
+        daemon.ok_or("no daemon beside this program: cargo build --release -p allod-node")?;
     super::machine::print();
     let is_kept = home.join("config.toml").exists();
     let mut shop = Shop::open(&daemon, &home);
@@ -67,10 +74,19 @@ pub fn run(options: &[String]) -> Result<(), String> {
     }
     screens(&mut shop, NAME)?;
     let peak = shop.peak_mib();
-    line("CUSTOMERS peak memory", "", format_args!("{peak:.0} MiB  goal 256 MiB: {}", verdict(&[(peak, GOAL_MIB)])));
+    line(
+        "CUSTOMERS peak memory",
+        "",
+        format_args!(
+            "{peak:.0} MiB  goal 256 MiB: {}",
+            verdict(&[(peak, GOAL_MIB)])
+        ),
+    );
     // This comes last, since nobody drives the customers meanwhile.
     super::mirror::measure(&home, "");
-    shop.node.stop().map_err(|ended| format!("the daemon did not stop in order: {ended:?}"))
+    shop.node
+        .stop()
+        .map_err(|ended| format!("the daemon did not stop in order: {ended:?}"))
 }
 
 fn grow(shop: &mut Shop, customers: usize) -> Result<(), String> {
@@ -78,7 +94,11 @@ fn grow(shop: &mut Shop, customers: usize) -> Result<(), String> {
     fill(shop, FEW)?;
     let floors = costs(shop, 0..ACTING)?;
     for (name, floor) in &floors {
-        line(&format!("CUSTOMERS {name}, {FEW}"), "", format_args!("{}", Seconds(*floor)));
+        line(
+            &format!("CUSTOMERS {name}, {FEW}"),
+            "",
+            format_args!("{}", Seconds(*floor)),
+        );
     }
     fill(shop, customers - ACTING)?;
     // Those who acted in the first measurement lend nothing any more.
@@ -90,20 +110,36 @@ fn grow(shop: &mut Shop, customers: usize) -> Result<(), String> {
     for ((name, figure), (_, floor)) in costs(shop, 0..ACTING)?.into_iter().zip(floors) {
         let (ratio, met) = (figure / floor, verdict(&[(figure / floor, GOAL_RATIO)]));
         let heading = format!("CUSTOMERS {name}, {customers}");
-        line(&heading, "", format_args!("{}  ratio {ratio:.2}  goal 1.5: {met}", Seconds(figure)));
+        line(
+            &heading,
+            "",
+            format_args!("{}  ratio {ratio:.2}  goal 1.5: {met}", Seconds(figure)),
+        );
     }
     let idle = spent(shop, 0..1, |shop, _| {
         shop.crowd.run_for(Duration::from_secs(5) - AFTERMATH);
         Ok(())
     })?;
-    line("CUSTOMERS an idle second", "", format_args!("{}", Seconds(idle / 5.0)));
-    let (status, in_vain, took) = (shop.status()?, shop.crowd.calls_in_vain, Seconds(began.elapsed().as_secs_f64()));
+    line(
+        "CUSTOMERS an idle second",
+        "",
+        format_args!("{}", Seconds(idle / 5.0)),
+    );
+    let (status, in_vain, took) = (
+        shop.status()?,
+        shop.crowd.calls_in_vain,
+        Seconds(began.elapsed().as_secs_f64()),
+    );
     let (paired, online) = (&status["peers"]["paired"], &status["peers"]["online"]);
     if *paired != customers || status["grants"]["held"] != customers - 2 * ACTING {
-        return Err(format!("the shop counts other customers or loans than there are: {status}"));
+        return Err(format!(
+            "the shop counts other customers or loans than there are: {status}"
+        ));
     }
     let stored = status["store"]["bytes"].as_u64().unwrap_or_default() >> 20;
-    let all = format!("{paired} paired, {online} connected, {in_vain} calls tried again, {stored} MiB stored, {took}");
+    let all = format!(
+        "{paired} paired, {online} connected, {in_vain} calls tried again, {stored} MiB stored, {took}"
+    );
     line("CUSTOMERS none failed", "", format_args!("{all}"));
     Ok(())
 }
@@ -119,16 +155,23 @@ pub fn fill(shop: &mut Shop, customers: usize) -> Result<(), String> {
     Ok(())
 }
 
-/// The processor time of each action, in seconds. Some new customers join, move, get an invoice and take back. The
-/// `visitors` move while they are not connected.
+/// The processor time of each action, in seconds. Some new customers join, move, get an invoice and
+/// take back. The `visitors` move while they are not connected.
 fn costs(shop: &mut Shop, visitors: Range<usize>) -> Result<[(&'static str, f64); 5], String> {
     let new = shop.count()..shop.count() + ACTING;
     let change = |shop: &mut Shop, customer| shop.change(customer..customer + 1);
-    let visit = |shop: &mut Shop, customer| shop.crowd.cut(customer).and_then(|()| change(shop, customer));
+    let visit = |shop: &mut Shop, customer| {
+        shop.crowd
+            .cut(customer)
+            .and_then(|()| change(shop, customer))
+    };
     // The sessions that are too many by now are not part of the first action.
     shop.crowd.run_for(Duration::from_secs(3));
     Ok([
-        ("pair and lend", spent(shop, new.clone(), |shop, _| shop.join(1))?),
+        (
+            "pair and lend",
+            spent(shop, new.clone(), |shop, _| shop.join(1))?,
+        ),
         ("change", spent(shop, new.clone(), change)?),
         ("invoice", spent(shop, new.clone(), Shop::give_invoice)?),
         ("revocation", spent(shop, new, Shop::revoke)?),
@@ -151,27 +194,65 @@ fn spent(
 /// Prints how long the shop's screens take, under the name of a workload.
 pub(super) fn screens(shop: &mut Shop, name: &str) -> Result<(), String> {
     let api = shop.node.api();
-    let link = api.post("/v1/open", &json!({})).map_err(|fault| format!("{fault:?}"))?;
-    let customer = api.get("/v1/peers/Camille%20Martin", &[]).map_err(|fault| format!("{fault:?}"))?;
+    let link = api
+        .post("/v1/open", &json!({}))
+        .map_err(|fault| format!("{fault:?}"))?;
+    let customer = api
+        .get("/v1/peers/Camille%20Martin", &[])
+        .map_err(|fault| format!("{fault:?}"))?;
     let one = format!("/customers/{}", customer["id"].as_str().unwrap_or_default());
     let mut http = Http::entering(link["url"].as_str().unwrap_or_default());
     let by_value = "/customers?purpose=delivery&q=77";
-    let of_all = ["/v1/status", "/", "/activity", "/customers", "/customers?skip=5000", "/customers?q=bernard-7"];
-    let others = ["/messages", "/audit", "/asks", "/requests", "/downloads", "/shop/offers", "/code", "/settings"];
-    for path in of_all.into_iter().chain(["/customers?purpose=delivery", by_value, &one]).chain(others) {
-        let heading = format!("{name} {}", if path == one { "/customers/{id}" } else { path });
+    let of_all = [
+        "/v1/status",
+        "/",
+        "/activity",
+        "/customers",
+        "/customers?skip=5000",
+        "/customers?q=bernard-7",
+    ];
+    let others = [
+        "/messages",
+        "/audit",
+        "/asks",
+        "/requests",
+        "/downloads",
+        "/shop/offers",
+        "/code",
+        "/settings",
+    ];
+    for path in of_all
+        .into_iter()
+        .chain(["/customers?purpose=delivery", by_value, &one])
+        .chain(others)
+    {
+        let heading = format!(
+            "{name} {}",
+            if path == one { "/customers/{id}" } else { path }
+        );
         let mut load = || {
             shop.crowd.run_for(Duration::from_millis(5));
             let began = Instant::now();
-            let status = if path.starts_with("/v1/") { shop.status().map(|_| 200)? } else { http.get(path).status };
+            let status = if path.starts_with("/v1/") {
+                shop.status().map(|_| 200)?
+            } else {
+                http.get(path).status
+            };
             Ok::<_, String>((status, began.elapsed().as_secs_f64()))
         };
         match load()? {
             (200, first) => {
-                let times = (0..LOADS).map(|_| load().map(|(_, time)| time)).collect::<Result<Vec<_>, _>>()?;
+                let times = (0..LOADS)
+                    .map(|_| load().map(|(_, time)| time))
+                    .collect::<Result<Vec<_>, _>>()?;
                 let times = Spread::of(times);
                 let met = verdict(&[(times.median, GOAL_SCREEN_SECONDS)]);
-                print_alone(&heading, "", times, format_args!("first {}  goal 50 ms: {met}", Seconds(first)));
+                print_alone(
+                    &heading,
+                    "",
+                    times,
+                    format_args!("first {}  goal 50 ms: {met}", Seconds(first)),
+                );
             }
             (404, _) => line(&heading, "", format_args!("missing")),
             (status, _) => return Err(format!("{path} is answered with {status}")),

@@ -1,8 +1,8 @@
 //! End-to-end workloads with two real daemons, their control sockets, and libp2p between them.
 //!
-//! They need the daemon's binary beside this one, and are skipped with a message otherwise. Each figure is the time of
-//! one request over a control socket. W1 keeps its connection open, and its floor is a ping-pong of the same sizes over
-//! a Unix socket between two threads.
+//! They need the daemon's binary beside this one, and are skipped with a message otherwise. Each
+//! figure is the time of one request over a control socket. W1 keeps its connection open, and its
+//! floor is a ping-pong of the same sizes over a Unix socket between two threads.
 
 use std::{
     io::{Read, Write},
@@ -37,7 +37,11 @@ const PEERS: usize = 10;
 /// Measures and prints.
 pub fn run() {
     let Some(binary) = binary() else {
-        line("end to end", "", format_args!("no daemon beside this program: cargo build --release -p allod-node"));
+        line(
+            "end to end",
+            "",
+            format_args!("no daemon beside this program: cargo build --release -p allod-node"),
+        );
         return;
     };
     for engine in real::ENGINES {
@@ -64,10 +68,15 @@ fn measure(engine: &str, binary: &Path) {
             "text": prepared::text(number, 200) })
         };
         let items: Vec<Value> = (page * 100..(page + 1) * 100).map(item).collect();
-        person.api().post("/v1/set", &json!({ "items": items })).expect("fields are set");
+        person
+            .api()
+            .post("/v1/set", &json!({ "items": items }))
+            .expect("fields are set");
     }
     let pair = pairing::pair(&vendor, &person).expect("they pair");
-    let selectors: Vec<String> = (0..FIELDS).map(|number| format!("note/n{number}/text")).collect();
+    let selectors: Vec<String> = (0..FIELDS)
+        .map(|number| format!("note/n{number}/text"))
+        .collect();
     lend(&person, &pair.acceptors, &selectors);
 
     read(engine, &vendor, &pair.inviters);
@@ -85,13 +94,19 @@ pub(super) fn lend(person: &Node, peer: &str, selectors: &[String]) -> String {
     let body = json!({ "peer": peer, "selectors": selectors, "purpose": "DeliveryOfGoods" });
     let granted = person.api().post("/v1/grants", &body).expect("it is lent");
     settled(person, peer);
-    granted["grant"].as_str().expect("a grant has an id").to_owned()
+    granted["grant"]
+        .as_str()
+        .expect("a grant has an id")
+        .to_owned()
 }
 
 /// Waits until this peer has all entries and nothing is due to it.
 fn settled(person: &Node, peer: &str) {
     loop {
-        let shown = person.api().get(&format!("/v1/peers/{peer}"), &[]).expect("a peer is shown");
+        let shown = person
+            .api()
+            .get(&format!("/v1/peers/{peer}"), &[])
+            .expect("a peer is shown");
         if shown["queued"] == 0 && shown["due"] == 0 {
             return;
         }
@@ -109,10 +124,18 @@ fn read(engine: &str, vendor: &Node, owner: &str) {
         let start = Instant::now();
         let (answer, _) = open.get(&target);
         series.push(floor, start.elapsed(), 1);
-        assert!(answer.contains("the quick brown fox"), "a value is answered: {answer}");
+        assert!(
+            answer.contains("the quick brown fox"),
+            "a value is answered: {answer}"
+        );
     }
     let reached = verdict(&[(series.ratio().median, 4.0)]);
-    print("W1 read over an open control socket", engine, &series, format_args!("goal 4: {reached}"));
+    print(
+        "W1 read over an open control socket",
+        engine,
+        &series,
+        format_args!("goal 4: {reached}"),
+    );
 }
 
 fn target(number: usize, owner: &str) -> String {
@@ -131,7 +154,12 @@ fn change(engine: &str, person: &Node) {
         took
     });
     let spread = Spread::of(times.collect::<Vec<_>>());
-    print_alone("W2 set, answered when the vendor has it", engine, spread, format_args!(""));
+    print_alone(
+        "W2 set, answered when the vendor has it",
+        engine,
+        spread,
+        format_args!(""),
+    );
 }
 
 fn revoke(engine: &str, person: &Node, peer: &str, heading: &str) {
@@ -142,10 +170,16 @@ fn revoke(engine: &str, person: &Node, peer: &str, heading: &str) {
         let granted = api.post("/v1/grants", &body).expect("it is lent");
         let id = granted["grant"].as_str().expect("a grant has an id");
         let start = Instant::now();
-        api.post(&format!("/v1/grants/{id}/revoke"), &json!({})).expect("it is taken back");
+        api.post(&format!("/v1/grants/{id}/revoke"), &json!({}))
+            .expect("it is taken back");
         times.push(start.elapsed().as_secs_f64());
     }
-    print_alone(&format!("W3 revoke, answered, {heading}"), engine, Spread::of(times), format_args!(""));
+    print_alone(
+        &format!("W3 revoke, answered, {heading}"),
+        engine,
+        Spread::of(times),
+        format_args!(""),
+    );
 }
 
 fn columns(engine: &str, person: &Node, peer: &str) {
@@ -156,7 +190,8 @@ fn columns(engine: &str, person: &Node, peer: &str) {
             json!({ "path": format!("{record}/amount"), "type": "text", "text": prepared::text(number, 20) })
         };
         let items: Vec<Value> = (start..start + 500).map(item).collect();
-        api.post("/v1/set", &json!({ "items": items })).expect("fields are set");
+        api.post("/v1/set", &json!({ "items": items }))
+            .expect("fields are set");
     }
     let times: Vec<f64> = (0..COLUMNS)
         .map(|_| {
@@ -167,7 +202,12 @@ fn columns(engine: &str, person: &Node, peer: &str) {
         .collect();
     let spread = Spread::of(times);
     let reached = verdict(&[(spread.median, 0.5)]);
-    print_alone("W8 lend 10,000 rows, seen to be there", engine, spread, format_args!("goal 0.5 s: {reached}"));
+    print_alone(
+        "W8 lend 10,000 rows, seen to be there",
+        engine,
+        spread,
+        format_args!("goal 0.5 s: {reached}"),
+    );
 }
 
 /// A node with 1,000 records and ten relationships, of which none is connected, started afresh.
@@ -181,7 +221,10 @@ fn rest(engine: &str, binary: &Path) {
             json!({ "path": format!("{record}/amount"), "type": "text", "text": prepared::text(number, 100) })
         };
         let items: Vec<Value> = (start..start + 500).map(item).collect();
-        person.api().post("/v1/set", &json!({ "items": items })).expect("fields are set");
+        person
+            .api()
+            .post("/v1/set", &json!({ "items": items }))
+            .expect("fields are set");
     }
     for name in (0..PEERS).map(|number| format!("shop{number}")) {
         let mut vendor = Node::made(binary, &dir.at(&name), &name, engine);
@@ -201,7 +244,8 @@ fn rest(engine: &str, binary: &Path) {
     );
 }
 
-/// One connection to a control socket, kept open. It runs on the caller's thread, so that no hand-over is timed.
+/// One connection to a control socket, kept open. It runs on the caller's thread, so that no
+/// hand-over is timed.
 struct Open {
     connection: Connection,
     runtime: Runtime,
@@ -209,23 +253,36 @@ struct Open {
 
 impl Open {
     fn to(node: &Node) -> Open {
-        let runtime = Builder::new_current_thread().enable_io().build().expect("a runtime starts");
-        let stream =
-            runtime.block_on(tokio::net::UnixStream::connect(node.api().socket())).expect("the daemon listens");
-        let connection = runtime.block_on(Connection::over(stream)).expect("the connection is open");
-        Open { connection, runtime }
+        let runtime = Builder::new_current_thread()
+            .enable_io()
+            .build()
+            .expect("a runtime starts");
+        let stream = runtime
+            .block_on(tokio::net::UnixStream::connect(node.api().socket()))
+            .expect("the daemon listens");
+        let connection = runtime
+            .block_on(Connection::over(stream))
+            .expect("the connection is open");
+        Open {
+            connection,
+            runtime,
+        }
     }
 
     /// The body, and the length of the whole answer.
     fn get(&mut self, target: &str) -> (String, usize) {
         let request = request(&format!("GET {target}"), "host: allod", "");
-        let answer = self.runtime.block_on(self.connection.call(request)).expect("the daemon answers");
+        let answer = self
+            .runtime
+            .block_on(self.connection.call(request))
+            .expect("the daemon answers");
         let length = answer.head.len() + "\r\n".len() + answer.body.len();
         (answer.body, length)
     }
 }
 
-/// Starts a thread that answers each message on a Unix socket with as many bytes as a real answer has.
+/// Starts a thread that answers each message on a Unix socket with as many bytes as a real answer
+/// has.
 struct Echo {
     stream: UnixStream,
     answer_bytes: usize,
@@ -242,14 +299,21 @@ impl Echo {
                 }
             }
         });
-        Echo { stream: near, answer_bytes }
+        Echo {
+            stream: near,
+            answer_bytes,
+        }
     }
 
     fn ping_pong(&mut self, request_bytes: usize) -> Duration {
         let (request, mut answer) = (vec![1; request_bytes], vec![0; self.answer_bytes]);
         let start = Instant::now();
-        self.stream.write_all(&request).expect("the other side reads");
-        self.stream.read_exact(&mut answer).expect("the other side answers");
+        self.stream
+            .write_all(&request)
+            .expect("the other side reads");
+        self.stream
+            .read_exact(&mut answer)
+            .expect("the other side answers");
         start.elapsed()
     }
 }

@@ -1,8 +1,8 @@
 //! W5: importing 100,000 fields of 100 bytes, ten to a record.
 //!
-//! Figure: the import's commands, one page after the other as the API sends them, each durable before the next. Floor:
-//! the very rows that the page wrote, put raw into a second store of the same engine, in the same batch. In turn, page
-//! by page.
+//! Figure: the import's commands, one page after the other as the API sends them, each durable
+//! before the next. Floor: the very rows that the page wrote, put raw into a second store of the
+//! same engine, in the same batch. In turn, page by page.
 
 use std::time::{Duration, Instant};
 
@@ -29,8 +29,14 @@ pub fn run() {
 
 fn measure(engine: EngineName) {
     let dir = Dir::new();
-    let mut node = Node::create("alice", NodeKind::Person, Kept::OnDisk(engine), &dir.at("home"));
-    let mut raw = allod_store::open(engine, &dir.at("raw"), false).expect("an empty directory takes a new store");
+    let mut node = Node::create(
+        "alice",
+        NodeKind::Person,
+        Kept::OnDisk(engine),
+        &dir.at("home"),
+    );
+    let mut raw = allod_store::open(engine, &dir.at("raw"), false)
+        .expect("an empty directory takes a new store");
     let mut series = Series::default();
     let (mut floors, mut figures, mut sealing) = (Duration::ZERO, Duration::ZERO, Duration::ZERO);
     for page in prepared::pages(RECORDS, FIELDS, VALUE_BYTES) {
@@ -52,7 +58,12 @@ fn measure(engine: EngineName) {
     }
     let whole = figures.as_secs_f64() / floors.as_secs_f64();
     let reached = verdict(&[(whole, 1.5)]);
-    print("W5 import, each field", engine.as_str(), &series, format_args!(""));
+    print(
+        "W5 import, each field",
+        engine.as_str(),
+        &series,
+        format_args!(""),
+    );
     line(
         "W5 import of 100,000 fields",
         engine.as_str(),

@@ -10,7 +10,8 @@ use super::{measure::Spread, node::Dir};
 
 /// Prints the machine and its parts.
 pub fn print() {
-    let cpu = field("/proc/cpuinfo", "model name").unwrap_or_else(|| "unknown processor".to_owned());
+    let cpu =
+        field("/proc/cpuinfo", "model name").unwrap_or_else(|| "unknown processor".to_owned());
     let cores = std::thread::available_parallelism().map_or(0, usize::from);
     let memory_mib = field("/proc/meminfo", "MemTotal")
         .and_then(|text| text.split_whitespace().next()?.parse::<u64>().ok())
@@ -24,17 +25,22 @@ pub fn print() {
         file_system()
     );
     println!("parts:   {}", parts());
-    println!("figures: median [p10..p90] of the figure, of its floor, and of their ratio, taken in turn in one loop");
+    println!(
+        "figures: median [p10..p90] of the figure, of its floor, and of their ratio, taken in turn in one loop"
+    );
 }
 
 /// A field of a file of `/proc`.
 pub fn field(file: &str, name: &str) -> Option<String> {
     let text = fs::read_to_string(file).ok()?;
-    let line = text.lines().find(|line| line.split(':').next().is_some_and(|key| key.trim() == name))?;
+    let line = text
+        .lines()
+        .find(|line| line.split(':').next().is_some_and(|key| key.trim() == name))?;
     Some(line.split_once(':')?.1.trim().to_owned())
 }
 
-/// The file system under temporary files, by the longest mount point that is a beginning of their path.
+/// The file system under temporary files, by the longest mount point that is a beginning of their
+/// path.
 fn file_system() -> String {
     let dir = Dir::new();
     let place = dir.at("");
@@ -44,7 +50,9 @@ fn file_system() -> String {
         .filter_map(|line| {
             let mut words = line.split(' ');
             let (device, point, kind) = (words.next()?, words.next()?, words.next()?);
-            place.starts_with(point).then(|| (point.len(), format!("{kind} on {device}")))
+            place
+                .starts_with(point)
+                .then(|| (point.len(), format!("{kind} on {device}")))
         })
         .max_by_key(|(length, _)| *length);
     mount.map_or_else(|| "unknown file system".to_owned(), |(_, name)| name)
@@ -67,10 +75,27 @@ fn parts() -> String {
     let mut rng = UnwrapErr(SysRng);
     let key = SecretKey::random(&mut rng);
     let aad = [7; 200];
-    let sealed = |bytes: usize| seal(&key, Domain::Row, &aad, &vec![1; bytes], Padding::None, &mut UnwrapErr(SysRng));
+    let sealed = |bytes: usize| {
+        seal(
+            &key,
+            Domain::Row,
+            &aad,
+            &vec![1; bytes],
+            Padding::None,
+            &mut UnwrapErr(SysRng),
+        )
+    };
     let (small, large) = (sealed(256), sealed(4_096));
     let seal_small = micros(|| drop(black_box(sealed(256))));
-    let opened = |bytes: &[u8]| drop(black_box(open(&key, Domain::Row, &aad, black_box(bytes), Padding::None)));
+    let opened = |bytes: &[u8]| {
+        drop(black_box(open(
+            &key,
+            Domain::Row,
+            &aad,
+            black_box(bytes),
+            Padding::None,
+        )))
+    };
     let open_small = micros(|| opened(&small));
     let open_large = micros(|| opened(&large));
     let signing = SigningIdentity::from_bytes(&[5; 32]);

@@ -1,7 +1,9 @@
-//! MAIL: the first reading of a mailbox by a real daemon, against mbsync's copy of it. Both ask the same Dovecot.
+//! MAIL: the first reading of a mailbox by a real daemon, against mbsync's copy of it. Both ask the
+//! same Dovecot.
 //!
-//! A fifth of the mails are private, and one in a hundred brings a PDF. Dovecot's index is removed before each reading,
-//! so neither profits from what the other made it parse. It needs root, and Debian's `isync`.
+//! A fifth of the mails are private, and one in a hundred brings a PDF. Dovecot's index is removed
+//! before each reading, so neither profits from what the other made it parse. It needs root, and
+//! Debian's `isync`.
 
 use std::{fs, process::Command, time::Instant};
 
@@ -19,11 +21,20 @@ const ANA: &str = "ana@post.example";
 /// # Errors
 /// If the argument is no number, or a server or mbsync is missing.
 pub fn run(arguments: &[String]) -> Result<(), String> {
-    let count = arguments.first().map_or(Ok(MAILS), |count| count.parse()).map_err(|_| "MAIL takes a number")?;
+    let count = arguments
+        .first()
+        .map_or(Ok(MAILS), |count| count.parse())
+        .map_err(|_| "MAIL takes a number")?;
     require_tools(&["mbsync"]);
     let server = MailServer::start(&[ANA]);
     for first in (0..count).step_by(1_000) {
-        server.put_many(ANA, "INBOX", &(first..count.min(first + 1_000)).map(mail).collect::<Vec<_>>());
+        server.put_many(
+            ANA,
+            "INBOX",
+            &(first..count.min(first + 1_000))
+                .map(mail)
+                .collect::<Vec<_>>(),
+        );
     }
     let heading = format!("MAIL first reading of {count}");
     for (engine, name) in [(Engine::Sled, "sled"), (Engine::Redb, "redb")] {
@@ -33,24 +44,56 @@ pub fn run(arguments: &[String]) -> Result<(), String> {
         server.renumber(ANA);
         let ana = world.person("ana");
         let began = Instant::now();
-        ana.does(&server.add_words(ANA).join(" ").replace("--every 1s", "--every 1h"));
+        ana.does(
+            &server
+                .add_words(ANA)
+                .join(" ")
+                .replace("--every 1s", "--every 1h"),
+        );
         let new = eventually("the reading ends", 3_600, || {
-            (ana.items("mail")[0]["state"] == "ok").then(|| ana.items("mail sync").remove(0)["new"].take())
+            (ana.items("mail")[0]["state"] == "ok")
+                .then(|| ana.items("mail sync").remove(0)["new"].take())
         });
         let figure = began.elapsed().as_secs_f64();
-        assert_eq!((&new["mails"], &new["documents"]), (&count.into(), &count.div_ceil(100).into()));
-        let (ratio, status) = (figure / floor, fs::read_to_string(format!("/proc/{}/status", ana.process())));
-        let peak = |status: String| status.split_once("VmHWM:")?.1.split_whitespace().next()?.parse::<u64>().ok();
-        let (reached, mib) = (verdict(&[(ratio, 1.0)]), status.ok().and_then(peak).unwrap_or_default() >> 10);
+        assert_eq!(
+            (&new["mails"], &new["documents"]),
+            (&count.into(), &count.div_ceil(100).into())
+        );
+        let (ratio, status) = (
+            figure / floor,
+            fs::read_to_string(format!("/proc/{}/status", ana.process())),
+        );
+        let peak = |status: String| {
+            status
+                .split_once("VmHWM:")?
+                .1
+                .split_whitespace()
+                .next()?
+                .parse::<u64>()
+                .ok()
+        };
+        let (reached, mib) = (
+            verdict(&[(ratio, 1.0)]),
+            status.ok().and_then(peak).unwrap_or_default() >> 10,
+        );
         let times = format!("{figure:.2} s, mbsync {floor:.2} s, ratio {ratio:.2}");
-        line(&heading, name, format_args!("{times}  goal 1: {reached}  {mib} MiB"));
+        line(
+            &heading,
+            name,
+            format_args!("{times}  goal 1: {reached}  {mib} MiB"),
+        );
     }
     Ok(())
 }
 
 fn mbsync_seconds(server: &MailServer, world: &World, count: usize) -> f64 {
     let (copy, settings) = (world.place().join("copy"), world.place().join("mbsyncrc"));
-    let (port, password, ca, inbox) = (server.imaps, server.password(ANA), server.ca.display(), copy.display());
+    let (port, password, ca, inbox) = (
+        server.imaps,
+        server.password(ANA),
+        server.ca.display(),
+        copy.display(),
+    );
     let text = format!(
         "IMAPStore far\nHost localhost\nPort {port}\nUser {ANA}\nPass {password}\nSSLType IMAPS\nAuthMechs LOGIN\n\
          CertificateFile {ca}\n\nMaildirStore near\nInbox {inbox}\n\n\
@@ -58,22 +101,53 @@ fn mbsync_seconds(server: &MailServer, world: &World, count: usize) -> f64 {
     );
     fs::write(&settings, text).expect("the disk takes it");
     let began = Instant::now();
-    let copied = Command::new("mbsync").arg("-qc").arg(&settings).arg("all").status().expect("it is installed");
+    let copied = Command::new("mbsync")
+        .arg("-qc")
+        .arg(&settings)
+        .arg("all")
+        .status()
+        .expect("it is installed");
     let seconds = began.elapsed().as_secs_f64();
     assert!(copied.success());
-    assert_eq!(["new", "cur"].iter().flat_map(|part| fs::read_dir(copy.join(part))).flatten().count(), count);
+    assert_eq!(
+        ["new", "cur"]
+            .iter()
+            .flat_map(|part| fs::read_dir(copy.join(part)))
+            .flatten()
+            .count(),
+        count
+    );
     fs::remove_dir_all(copy).expect("it is ours");
     seconds
 }
 
 /// A mail of about 25 kB, of which 2 kB are headers.
 fn mail(number: usize) -> Vec<u8> {
-    let (shop, has_bill) = (format!("shop{}.example", number % 301), number.is_multiple_of(100));
-    let from = if number % 5 == 4 { format!("friend{}@gmail.com", number % 40) } else { format!("news@{shop}") };
-    let signature = format!("DKIM-Signature: d={shop}; s=a; h=from; b=\n{}", format!(" {:070}\n", 0).repeat(20));
-    let page = format!("<p>{number:06} {}</p>\n", "Our offers of the week are here. ".repeat(2)).repeat(290);
-    let text = format!("BT /F 12 Tf 50 700 Td (Invoice {number}) Tj 0 -20 Td (Total {number}.50 EUR) Tj ET");
-    let bill = format!("--b\nContent-Type: application/pdf; name=bill.pdf\n\n{}\n", pdf(&text));
+    let (shop, has_bill) = (
+        format!("shop{}.example", number % 301),
+        number.is_multiple_of(100),
+    );
+    let from = if number % 5 == 4 {
+        format!("friend{}@gmail.com", number % 40)
+    } else {
+        format!("news@{shop}")
+    };
+    let signature = format!(
+        "DKIM-Signature: d={shop}; s=a; h=from; b=\n{}",
+        format!(" {:070}\n", 0).repeat(20)
+    );
+    let page = format!(
+        "<p>{number:06} {}</p>\n",
+        "Our offers of the week are here. ".repeat(2)
+    )
+    .repeat(290);
+    let text = format!(
+        "BT /F 12 Tf 50 700 Td (Invoice {number}) Tj 0 -20 Td (Total {number}.50 EUR) Tj ET"
+    );
+    let bill = format!(
+        "--b\nContent-Type: application/pdf; name=bill.pdf\n\n{}\n",
+        pdf(&text)
+    );
     format!(
         "Authentication-Results: mx.post.example; dkim=pass header.d={shop}\n\
          Received: from out.{shop} ([203.0.113.5]) by mx.post.example; 2 Mar 2024 10:00:00 +0000\n{signature}\
@@ -97,10 +171,16 @@ fn pdf(content: &str) -> String {
         format!("<</Length {}>>stream\r\n{content}\r\nendstream", content.len()),
         "<</Type/Font/Subtype/Type1/BaseFont/Helvetica>>".to_owned(),
     ];
-    let (mut file, mut table) = ("%PDF-1.4\r\n".to_owned(), "xref\r\n0 6\r\n0000000000 65535 f\r\n".to_owned());
+    let (mut file, mut table) = (
+        "%PDF-1.4\r\n".to_owned(),
+        "xref\r\n0 6\r\n0000000000 65535 f\r\n".to_owned(),
+    );
     for (number, object) in (1..).zip(objects) {
         table += &format!("{:010} 00000 n\r\n", file.len());
         file += &format!("{number} 0 obj\r\n{object}\r\nendobj\r\n");
     }
-    format!("{file}{table}trailer<</Size 6/Root 1 0 R>>\r\nstartxref\r\n{}\r\n%%EOF", file.len())
+    format!(
+        "{file}{table}trailer<</Size 6/Root 1 0 R>>\r\nstartxref\r\n{}\r\n%%EOF",
+        file.len()
+    )
 }

@@ -1,7 +1,9 @@
-//! MARKET and LINKED: one market under a million wishes a day, and ten linked markets of which three are killed.
+//! MARKET and LINKED: one market under a million wishes a day, and ten linked markets of which
+//! three are killed.
 //!
-//! Each market is a process of its own, which is this program started again. It is the product's market, except that
-//! every seller's site says yes, and that `https://PORT.example` leads to that port on this machine.
+//! Each market is a process of its own, which is this program started again. It is the product's
+//! market, except that every seller's site says yes, and that `https://PORT.example` leads to that
+//! port on this machine.
 
 mod linked;
 mod load;
@@ -29,7 +31,9 @@ const CHILD: &str = "child-market";
 /// If the arguments are not these.
 pub fn run(name: &str, arguments: &[String]) -> Result<(), String> {
     let number = |index: usize, usual: u32| {
-        arguments.get(index).map_or(Ok(usual), |text| text.parse().map_err(|_| format!("{text} is not a number")))
+        arguments.get(index).map_or(Ok(usual), |text| {
+            text.parse().map_err(|_| format!("{text} is not a number"))
+        })
     };
     let threads = tokio::runtime::Runtime::new().map_err(|error| error.to_string())?;
     if let (CHILD, [home, port]) = (name, arguments) {
@@ -48,7 +52,9 @@ async fn child(home: PathBuf, port: &str) -> Result<(), String> {
     let config = Config {
         home,
         url: url(port),
-        listen: format!("127.0.0.1:{port}").parse().map_err(|_| "not a port")?,
+        listen: format!("127.0.0.1:{port}")
+            .parse()
+            .map_err(|_| "not a port")?,
         certificate: None,
         round: Duration::from_secs(1),
         size_max_bytes: 16 << 30,
@@ -57,7 +63,9 @@ async fn child(home: PathBuf, port: &str) -> Result<(), String> {
         gossip: Some("/ip4/127.0.0.1/tcp/0".to_owned()),
         metrics: None,
     };
-    let mut market = Market::start(config, Arc::new(ThisMachine)).await.map_err(|error| error.to_string())?;
+    let mut market = Market::start(config, Arc::new(ThisMachine))
+        .await
+        .map_err(|error| error.to_string())?;
     println!("ready");
     market.failed().await;
     Err("the market failed".to_owned())
@@ -71,7 +79,10 @@ impl Outside for ThisMachine {
     }
 
     fn keys(&self, domain: String) -> BoxFuture<'static, Option<Vec<String>>> {
-        std::future::ready(Some(vec![key_text(&seller_key(&domain).public().to_bytes())])).boxed()
+        std::future::ready(Some(vec![key_text(
+            &seller_key(&domain).public().to_bytes(),
+        )]))
+        .boxed()
     }
 
     fn is_here(&self, _: &MarketUrl) -> bool {
@@ -79,9 +90,15 @@ impl Outside for ThisMachine {
     }
 
     fn about(&self, market: MarketAccess) -> BoxFuture<'static, Option<About>> {
-        let local = format!("http://127.0.0.1:{}", market.url.host().trim_end_matches(".example"));
+        let local = format!(
+            "http://127.0.0.1:{}",
+            market.url.host().trim_end_matches(".example")
+        );
         let url = MarketUrl::parse(&local).expect("each market is named after its port");
-        Internet.about(MarketAccess { url, named_by: NamedBy::Us { proxy: None } })
+        Internet.about(MarketAccess {
+            url,
+            named_by: NamedBy::Us { proxy: None },
+        })
     }
 }
 
@@ -99,12 +116,19 @@ struct Place {
 }
 
 impl Place {
-    /// Takes free ports below those that the system hands out, so that no caller has one while its market is down.
+    /// Takes free ports below those that the system hands out, so that no caller has one while its
+    /// market is down.
     fn several(dir: &Dir, count: usize) -> Vec<Self> {
         let free = (20_000..30_000).filter(|port| TcpListener::bind(("127.0.0.1", *port)).is_ok());
-        let place =
-            |port: String| Self { home: dir.at(&port), url: url(&port), address: format!("127.0.0.1:{port}"), port };
-        free.take(count).map(|port: u16| place(port.to_string())).collect()
+        let place = |port: String| Self {
+            home: dir.at(&port),
+            url: url(&port),
+            address: format!("127.0.0.1:{port}"),
+            port,
+        };
+        free.take(count)
+            .map(|port: u16| place(port.to_string()))
+            .collect()
     }
 
     fn start(&self) -> Running {

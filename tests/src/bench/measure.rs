@@ -1,8 +1,9 @@
 //! Statistics that compare a measured time, the figure, with its baseline, the floor.
 //!
-//! Times from different moments do not compare, since the disk's speed and the machine's load vary. A floor is what the
-//! primitives alone cost (a commit, a get and an open), measured right before or after the figure in the same loop. The
-//! output has the median of each, the median of their ratios, and in brackets the 10th and 90th percentiles.
+//! Times from different moments do not compare, since the disk's speed and the machine's load vary.
+//! A floor is what the primitives alone cost (a commit, a get and an open), measured right before
+//! or after the figure in the same loop. The output has the median of each, the median of their
+//! ratios, and in brackets the 10th and 90th percentiles.
 
 use std::{fmt, time::Duration};
 
@@ -23,7 +24,11 @@ impl Spread {
             let last = sorted.len().checked_sub(1).expect("something was measured");
             sorted[(share * last as f64).round() as usize]
         };
-        Spread { low: at(0.1), median: at(0.5), high: at(0.9) }
+        Spread {
+            low: at(0.1),
+            median: at(0.5),
+            high: at(0.9),
+        }
     }
 }
 
@@ -76,14 +81,22 @@ impl fmt::Display for Seconds {
             seconds if seconds < 1.0 => (seconds * 1e3, "ms"),
             seconds => (seconds, "s"),
         };
-        let digits = if number < 10.0 { 2 } else { usize::from(number < 100.0) };
+        let digits = if number < 10.0 {
+            2
+        } else {
+            usize::from(number < 100.0)
+        };
         write!(f, "{number:.digits$} {unit}")
     }
 }
 
 /// Whether all goals were met.
 pub fn verdict(goals: &[(f64, f64)]) -> &'static str {
-    if goals.iter().all(|(measured, most)| measured <= most) { "met" } else { "missed" }
+    if goals.iter().all(|(measured, most)| measured <= most) {
+        "met"
+    } else {
+        "missed"
+    }
 }
 
 /// One line: a heading, then what was measured.
@@ -118,7 +131,12 @@ pub fn print_alone(heading: &str, engine: &str, figure: Spread, goal: fmt::Argum
     line(
         heading,
         engine,
-        format_args!("{} [{}..{}]  {goal}", Seconds(figure.median), Seconds(figure.low), Seconds(figure.high)),
+        format_args!(
+            "{} [{}..{}]  {goal}",
+            Seconds(figure.median),
+            Seconds(figure.low),
+            Seconds(figure.high)
+        ),
     );
 }
 
@@ -131,9 +149,20 @@ mod tests {
         let mut series = Series::default();
         // The disk got ten times slower half way through: the ratio did not.
         for (floor, figure) in [(1, 2), (1, 2), (10, 20), (10, 20), (10, 20)] {
-            series.push(Duration::from_millis(floor), Duration::from_millis(figure), 1);
+            series.push(
+                Duration::from_millis(floor),
+                Duration::from_millis(figure),
+                1,
+            );
         }
-        assert_eq!(series.ratio(), Spread { low: 2.0, median: 2.0, high: 2.0 });
+        assert_eq!(
+            series.ratio(),
+            Spread {
+                low: 2.0,
+                median: 2.0,
+                high: 2.0
+            }
+        );
         assert_eq!(series.figure().low, 0.002);
     }
 

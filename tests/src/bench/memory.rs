@@ -1,8 +1,9 @@
 //! W6: resident memory of a node at rest.
 //!
-//! A process of its own opens a store with 1,000 records and 10 relationships, does what is due until it would sleep,
-//! and reads its own resident size. Then the same with 100,000 more relationships that nobody is connected for, on a
-//! vendor's node. Network and control API are not in it.
+//! A process of its own opens a store with 1,000 records and 10 relationships, does what is due
+//! until it would sleep, and reads its own resident size. Then the same with 100,000 more
+//! relationships that nobody is connected for, on a vendor's node. Network and control API are not
+//! in it.
 
 use std::{path::Path, process::Command as Process, time::Duration};
 
@@ -39,12 +40,18 @@ pub fn run() {
         line(
             "W6 resident, 1,000 records, 10 peers",
             engine.as_str(),
-            format_args!("{few:.1} MiB, engine and store alone  goal 25 MiB: {}", verdict(&[(few, 25.0)])),
+            format_args!(
+                "{few:.1} MiB, engine and store alone  goal 25 MiB: {}",
+                verdict(&[(few, 25.0)])
+            ),
         );
         line(
             "W6 100,000 idle relationships more",
             engine.as_str(),
-            format_args!("{more:.1} MiB more  goal 64 MiB: {}", verdict(&[(more, 64.0)])),
+            format_args!(
+                "{more:.1} MiB more  goal 64 MiB: {}",
+                verdict(&[(more, 64.0)])
+            ),
         );
     }
 }
@@ -58,18 +65,27 @@ pub fn measure(engine: EngineName, relationships: usize) -> f64 {
         node.ask(prepared::import(page));
     }
     for start in (0..relationships).step_by(AT_ONCE) {
-        let names = (start..(start + AT_ONCE).min(relationships)).map(|number| format!("customer{number}"));
+        let names =
+            (start..(start + AT_ONCE).min(relationships)).map(|number| format!("customer{number}"));
         let batch = prepared::relationships(&node, names);
         node.commit(&batch);
     }
     node.keep_vault(&dir.at("vault"));
     node.close();
     let output = Process::new(std::env::current_exe().expect("this program has a file"))
-        .args([CHILD.as_ref(), engine.as_str().as_ref(), home.as_os_str(), dir.at("vault").as_os_str()])
+        .args([
+            CHILD.as_ref(),
+            engine.as_str().as_ref(),
+            home.as_os_str(),
+            dir.at("vault").as_os_str(),
+        ])
         .output()
         .expect("this program can be started");
     let said = String::from_utf8_lossy(&output.stdout);
-    said.trim().parse::<f64>().expect("the child says its size in KiB") / 1024.0
+    said.trim()
+        .parse::<f64>()
+        .expect("the child says its size in KiB")
+        / 1024.0
 }
 
 /// The entry point of the idle child process.
@@ -77,19 +93,27 @@ pub fn measure(engine: EngineName, relationships: usize) -> f64 {
 /// # Errors
 /// If the benchmark passed wrong arguments.
 pub fn child(arguments: &[String]) -> Result<(), String> {
-    let [engine, home, vault] = arguments else { return Err("three arguments".to_owned()) };
+    let [engine, home, vault] = arguments else {
+        return Err("three arguments".to_owned());
+    };
     let bytes = std::fs::read(vault).map_err(|error| error.to_string())?;
-    let vault = Vault::read(&bytes).expect("it was written").unlock_open().expect("it has no passphrase");
-    let engine: EngineName =
-        serde_json::from_value(serde_json::json!(engine)).map_err(|_| "no such engine".to_owned())?;
+    let vault = Vault::read(&bytes)
+        .expect("it was written")
+        .unlock_open()
+        .expect("it has no passphrase");
+    let engine: EngineName = serde_json::from_value(serde_json::json!(engine))
+        .map_err(|_| "no such engine".to_owned())?;
     let store = allod_store::open(engine, Path::new(home), true).expect("the store opens");
     let settings = Settings::new("shop", NodeKind::Vendor);
     let mut node = Node::start(vault, store, settings, Duration::ZERO);
-    node.step(Event::Listening { addresses: vec!["/ip4/127.0.0.1/tcp/4100".to_owned()] });
+    node.step(Event::Listening {
+        addresses: vec!["/ip4/127.0.0.1/tcp/4100".to_owned()],
+    });
     while node.is_restless() {
         node.step(Event::Tick);
     }
-    let resident = machine::field("/proc/self/status", "VmRSS").ok_or("this system does not tell")?;
+    let resident =
+        machine::field("/proc/self/status", "VmRSS").ok_or("this system does not tell")?;
     println!("{}", resident.trim_end_matches("kB").trim());
     Ok(())
 }

@@ -1,9 +1,11 @@
-//! One node under measurement: the daemon's engine over the daemon's store, driven in the daemon's order.
+//! One node under measurement: the daemon's engine over the daemon's store, driven in the daemon's
+//! order.
 //!
 //! ```text
 //! event -> engine.handle -> store.commit -> effects, in order -> engine.message_bytes
 //! ```
-//! What differs from the daemon is the network, which [`super::pair`] and [`super::wire`] stand in for.
+//! What differs from the daemon is the network, which [`super::pair`] and [`super::wire`] stand in
+//! for.
 
 use std::{
     path::{Path, PathBuf},
@@ -45,7 +47,8 @@ pub struct Node {
     rng: UnwrapErr<SysRng>,
     settings: Settings,
     started: Instant,
-    /// How far both clocks are ahead, so that what is limited by time can be prepared without waiting.
+    /// How far both clocks are ahead, so that what is limited by time can be prepared without
+    /// waiting.
     ahead: Duration,
     /// What its clocks show, if they were stopped.
     stopped_at: Option<Now>,
@@ -85,7 +88,8 @@ impl Node {
         let started = Instant::now();
         let mut rng = UnwrapErr(SysRng);
         let now = now(started, ahead);
-        let (engine, first) = Engine::open(&*store, vault, settings.clone(), now, &mut rng).expect("it opens");
+        let (engine, first) =
+            Engine::open(&*store, vault, settings.clone(), now, &mut rng).expect("it opens");
         let mut node = Node {
             engine,
             store,
@@ -105,7 +109,9 @@ impl Node {
 
     /// The same node over a store on the disk: what was prepared in memory is copied.
     pub fn moved_to(&self, engine: EngineName, dir: &Path) -> Node {
-        self.over(allod_store::open(engine, dir, false).expect("an empty directory takes a new store"))
+        self.over(
+            allod_store::open(engine, dir, false).expect("an empty directory takes a new store"),
+        )
     }
 
     /// The same node once more, in memory.
@@ -117,7 +123,10 @@ impl Node {
     pub fn over(&self, mut store: Box<dyn Store>) -> Node {
         let mut after: Option<Vec<u8>> = None;
         loop {
-            let rows = self.store.scan(&[], after.as_deref(), COPY_ROWS).expect("memory can be read");
+            let rows = self
+                .store
+                .scan(&[], after.as_deref(), COPY_ROWS)
+                .expect("memory can be read");
             let Some((last, _)) = rows.last() else { break };
             after = Some(last.clone());
             let mut batch = Batch::new();
@@ -132,7 +141,10 @@ impl Node {
     /// A second handle on the same keys.
     pub fn vault(&self) -> Vault {
         let bytes = self.engine.vault_bytes(&mut UnwrapErr(SysRng));
-        Vault::read(&bytes).expect("just written").unlock_open().expect("it has no passphrase")
+        Vault::read(&bytes)
+            .expect("just written")
+            .unlock_open()
+            .expect("it has no passphrase")
     }
 
     /// Writes its keys to a file, for a process of their own.
@@ -154,7 +166,10 @@ impl Node {
     /// Advances both clocks.
     pub fn let_pass(&mut self, span: Duration) {
         self.ahead += span;
-        self.stopped_at = self.stopped_at.map(|now| Now { wall: now.wall.after(span), running: now.running + span });
+        self.stopped_at = self.stopped_at.map(|now| Now {
+            wall: now.wall.after(span),
+            running: now.running + span,
+        });
     }
 
     /// Stops its clocks, so that nothing becomes due while a slow machine works.
@@ -164,7 +179,8 @@ impl Node {
 
     /// Both clocks.
     pub fn now(&self) -> Now {
-        self.stopped_at.unwrap_or_else(|| now(self.started, self.ahead))
+        self.stopped_at
+            .unwrap_or_else(|| now(self.started, self.ahead))
     }
 
     /// Handles and commits one event, and returns its effects.
@@ -172,15 +188,22 @@ impl Node {
         let now = self.now();
         let pending = Batch::new();
         let view = Overlay::new(&*self.store, &pending);
-        let step = self.engine.handle(event, now, &mut self.rng, &view).expect("the store can be read");
+        let step = self
+            .engine
+            .handle(event, now, &mut self.rng, &view)
+            .expect("the store can be read");
         self.commit(&step.writes);
         step.effects
     }
 
-    /// The first half of [`Node::step`]: what would be written, and what would follow. Nothing is kept.
+    /// The first half of [`Node::step`]: what would be written, and what would follow. Nothing is
+    /// kept.
     pub fn handle(&mut self, event: Event) -> (Batch, Vec<Effect>) {
         let now = self.now();
-        let step = self.engine.handle(event, now, &mut self.rng, &*self.store).expect("the store can be read");
+        let step = self
+            .engine
+            .handle(event, now, &mut self.rng, &*self.store)
+            .expect("the store can be read");
         (step.writes, step.effects)
     }
 
@@ -189,23 +212,41 @@ impl Node {
         if !writes.is_empty() {
             self.store.commit(writes).expect("the disk takes it");
             self.commits += 1;
-            let size_bytes = writes.writes().map(|(key, value)| key.len() + value.map_or(0, <[u8]>::len)).sum();
-            let cells = writes.writes().filter(|(key, _)| key[0] == Table::Cells.byte()).count();
-            self.last_commit = Rows { count: writes.len(), size_bytes, cells };
+            let size_bytes = writes
+                .writes()
+                .map(|(key, value)| key.len() + value.map_or(0, <[u8]>::len))
+                .sum();
+            let cells = writes
+                .writes()
+                .filter(|(key, _)| key[0] == Table::Cells.byte())
+                .count();
+            self.last_commit = Rows {
+                count: writes.len(),
+                size_bytes,
+                cells,
+            };
         }
     }
 
     /// A message as it leaves.
     pub fn bytes_of(&mut self, message: Message) -> Option<Vec<u8>> {
         let now = self.now();
-        self.engine.message_bytes(message, now, &mut self.rng, &*self.store).expect("the store can be read")
+        self.engine
+            .message_bytes(message, now, &mut self.rng, &*self.store)
+            .expect("the store can be read")
     }
 
     /// A command, as an event.
     pub fn event_of(&mut self, command: impl Command) -> (Ticket, Event) {
         self.next_ticket += 1;
         let ticket = Ticket(self.next_ticket);
-        (ticket, Event::Command { ticket, command: command.erase() })
+        (
+            ticket,
+            Event::Command {
+                ticket,
+                command: command.erase(),
+            },
+        )
     }
 
     /// Stores a command's outcome.
@@ -216,7 +257,12 @@ impl Node {
     /// Takes a command's outcome, if it has come.
     pub fn take_reply<C: Command>(&mut self, ticket: Ticket) -> Option<Outcome<C::Output>> {
         let place = self.replies.iter().position(|(of, _)| *of == ticket)?;
-        Some(self.replies.swap_remove(place).1.map(allod_sim::world::typed))
+        Some(
+            self.replies
+                .swap_remove(place)
+                .1
+                .map(allod_sim::world::typed),
+        )
     }
 
     /// A command that needs nobody else, from the event to the answer.
@@ -227,7 +273,10 @@ impl Node {
                 self.keep_reply(ticket, outcome);
             }
         }
-        self.take_reply::<C>(ticket).expect("it needs nobody else").expect("it is allowed").0
+        self.take_reply::<C>(ticket)
+            .expect("it needs nobody else")
+            .expect("it is allowed")
+            .0
     }
 
     /// Whether it has work of its own to do at once.
@@ -272,7 +321,10 @@ impl Node {
 }
 
 fn now(started: Instant, ahead: Duration) -> Now {
-    let wall = SystemTime::now().duration_since(UNIX_EPOCH).expect("the clock is past 1970") + ahead;
+    let wall = SystemTime::now()
+        .duration_since(UNIX_EPOCH)
+        .expect("the clock is past 1970")
+        + ahead;
     Now {
         wall: Timestamp::from_millis(
             u64::try_from(wall.as_millis()).expect("the clock is before the year 500 million"),
@@ -287,7 +339,10 @@ pub struct Dir(tempfile::TempDir);
 impl Dir {
     /// A new one, where the environment says that temporary files go.
     pub fn new() -> Dir {
-        Dir(tempfile::Builder::new().prefix("allod-bench-").tempdir().expect("there is room for a directory"))
+        Dir(tempfile::Builder::new()
+            .prefix("allod-bench-")
+            .tempdir()
+            .expect("there is room for a directory"))
     }
 
     /// A directory in it that is not there yet.

@@ -1,10 +1,11 @@
-//! PAGE: how long each screen takes with 1,000,000 fields and 1,000 companies, from a real daemon over one open
-//! connection.
+//! PAGE: how long each screen takes with 1,000,000 fields and 1,000 companies, from a real daemon
+//! over one open connection.
 //!
-//! The floor is the empty page that says that there is nothing at an address. Nineteen in twenty fields are those of
-//! bank payments. A thousand companies are connected, each with four fields and one open ask, and none is online. The
-//! payments go to a thousand more. The page caches what it knows of companies, so the first screen and a screen after a
-//! change have lines of their own. [`super::unlock`] measures the first search in the same home.
+//! The floor is the empty page that says that there is nothing at an address. Nineteen in twenty
+//! fields are those of bank payments. A thousand companies are connected, each with four fields and
+//! one open ask, and none is online. The payments go to a thousand more. The page caches what it
+//! knows of companies, so the first screen and a screen after a change have lines of their own.
+//! [`super::unlock`] measures the first search in the same home.
 
 use std::{
     path::Path,
@@ -45,16 +46,25 @@ fn hostile_name(number: usize) -> String {
 /// Fills a new home with companies that have hostile names, and with records of ten fields.
 pub fn crowd(home: &Path, engine: EngineName, companies: usize, records: usize) {
     let mut pair = Pair::in_memory();
-    let own = [("name", "Ana Martin"), ("street", "8 rue des Glycines"), ("postcode", "69003"), ("city", "Lyon")];
+    let own = [
+        ("name", "Ana Martin"),
+        ("street", "8 rue des Glycines"),
+        ("postcode", "69003"),
+        ("city", "Lyon"),
+    ];
     let own = own.map(|(field, value)| (format!("contact/me/{field}"), value));
     pair.person.ask(command::Set {
-        items: own.iter().map(|(field, value)| item(path(field), value)).collect(),
+        items: own
+            .iter()
+            .map(|(field, value)| item(path(field), value))
+            .collect(),
         about: Vec::new(),
     });
     for number in 0..companies {
         pair.meet(number);
         let lent = own.iter().map(|(field, _)| column(field)).collect();
-        pair.command(Who::Person, grant(&petname(number), lent, Mode::Follow)).expect("it is lent");
+        pair.command(Who::Person, grant(&petname(number), lent, Mode::Follow))
+            .expect("it is lent");
         let selectors = vec![column("contact/me/phone")];
         let lending = Lending {
             peer: customer(number),
@@ -65,9 +75,20 @@ pub fn crowd(home: &Path, engine: EngineName, companies: usize, records: usize) 
             terms: None,
         };
         let reason = Some(format!("</p><img src=x> شركة {}", "W".repeat(300)));
-        pair.command(Who::Vendor, command::Ask { lending, optional: Vec::new(), reason, benefit: None })
-            .expect("it is asked");
-        pair.person.ask(command::Rename { old: petname(number), new: hostile_name(number) });
+        pair.command(
+            Who::Vendor,
+            command::Ask {
+                lending,
+                optional: Vec::new(),
+                reason,
+                benefit: None,
+            },
+        )
+        .expect("it is asked");
+        pair.person.ask(command::Rename {
+            old: petname(number),
+            new: hostile_name(number),
+        });
     }
     let mut node = pair.person.moved_to(engine, &home.join("store"));
     for page in prepared::pages(records, 10, 40) {
@@ -80,7 +101,11 @@ pub fn crowd(home: &Path, engine: EngineName, companies: usize, records: usize) 
 /// Measures and prints.
 pub fn run() {
     let Some(binary) = binary() else {
-        return line("PAGE", "", format_args!("no daemon beside this program: cargo build --release -p allod-node"));
+        return line(
+            "PAGE",
+            "",
+            format_args!("no daemon beside this program: cargo build --release -p allod-node"),
+        );
     };
     let (dir, engine) = (Dir::new(), EngineName::default());
     let mut node = Node::made(&binary, &dir.at("alice"), "alice", engine.as_str());
@@ -88,15 +113,29 @@ pub fn run() {
     node.must_start();
     unlock::measure(&binary, &mut node, engine.as_str(), PAYMENTS);
     let (api, engine) = (node.api().within(Duration::from_secs(600)), engine.as_str());
-    let mut http = Http::entering(api.post("/v1/open", &json!({})).expect("a link")["url"].as_str().expect("a link"));
+    let mut http = Http::entering(
+        api.post("/v1/open", &json!({})).expect("a link")["url"]
+            .as_str()
+            .expect("a link"),
+    );
     let mut load = |path: &str| {
         let began = Instant::now();
         let answer = http.get(path);
-        assert!(answer.status == 200 || path == "/nothing", "{path}: {answer:?}");
+        assert!(
+            answer.status == 200 || path == "/nothing",
+            "{path}: {answer:?}"
+        );
         (began.elapsed(), answer.head.len() + answer.body.len())
     };
-    line("PAGE first screen after unlocking", engine, format_args!("{}", Seconds(load("/").0.as_secs_f64())));
-    let assets: usize = ["/style.css", "/page.js", "/icon.svg"].map(|path| load(path).1).iter().sum();
+    line(
+        "PAGE first screen after unlocking",
+        engine,
+        format_args!("{}", Seconds(load("/").0.as_secs_f64())),
+    );
+    let assets: usize = ["/style.css", "/page.js", "/icon.svg"]
+        .map(|path| load(path).1)
+        .iter()
+        .sum();
     let mut measure = |name: &str, path: &str, before: &dyn Fn()| {
         let mut series = Series::default();
         for _ in 0..ROUNDS {
@@ -105,9 +144,17 @@ pub fn run() {
         }
         let kb = (assets + load(path).1) as f64 / 1e3;
         let reached = verdict(&[(series.figure().median, GOAL_SECONDS), (kb, GOAL_KB)]);
-        print(&format!("PAGE {name}"), engine, &series, format_args!("{kb:.0} KB  goal 50 ms, 100 KB: {reached}"));
+        print(
+            &format!("PAGE {name}"),
+            engine,
+            &series,
+            format_args!("{kb:.0} KB  goal 50 ms, 100 KB: {reached}"),
+        );
     };
-    let ask = api.get("/v1/asks", &[]).expect("asks")["items"][0]["ask"].as_str().expect("an ask").to_owned();
+    let ask = api.get("/v1/asks", &[]).expect("asks")["items"][0]["ask"]
+        .as_str()
+        .expect("an ask")
+        .to_owned();
     let shop = prepared::shop(1);
     for path in [
         "/",
@@ -144,5 +191,7 @@ pub fn run() {
         measure(path, path, &|| ());
     }
     let lend = json!({ "peer": hostile_name(1), "selectors": ["contact/me/name"], "purpose": "DeliveryOfGoods" });
-    measure("/ after a change", "/", &|| drop(api.post("/v1/grants", &lend).expect("it is lent")));
+    measure("/ after a change", "/", &|| {
+        drop(api.post("/v1/grants", &lend).expect("it is lent"))
+    });
 }

@@ -1,7 +1,7 @@
 //! Two nodes connected in memory on one thread, for preparing workloads.
 //!
-//! A person and a vendor pair through the usual commands. The vendor listens, and the person dials. [`Pair::settle`]
-//! carries messages until both are idle.
+//! A person and a vendor pair through the usual commands. The vendor listens, and the person dials.
+//! [`Pair::settle`] carries messages until both are idle.
 
 use std::{
     collections::VecDeque,
@@ -16,7 +16,9 @@ use allod_protocol::{
         value::Value,
     },
     step::{
-        command::{self, Command, Input, Lending, Mode, NodeKind, Outcome, PairingStage, SetItem, WordsAre},
+        command::{
+            self, Command, Input, Lending, Mode, NodeKind, Outcome, PairingStage, SetItem, WordsAre,
+        },
         effect::{Channel, Effect},
         event::Event,
     },
@@ -73,17 +75,24 @@ pub fn customer(n: usize) -> String {
 
 /// Parses a valid field path.
 pub fn path(text: &str) -> FieldPath {
-    text.parse().expect("the benchmark writes paths that are ones")
+    text.parse()
+        .expect("the benchmark writes paths that are ones")
 }
 
 /// A column's selector.
 pub fn column(text: &str) -> Selector {
-    text.parse().expect("the benchmark writes selectors that are ones")
+    text.parse()
+        .expect("the benchmark writes selectors that are ones")
 }
 
 /// A field that is set to a text.
 pub fn item(path: FieldPath, text: &str) -> SetItem {
-    SetItem { path, explicit: None, schema: None, input: Input::Typed(Value::text(text)) }
+    SetItem {
+        path,
+        explicit: None,
+        schema: None,
+        input: Input::Typed(Value::text(text)),
+    }
 }
 
 /// A purpose that anything may be lent for here.
@@ -93,8 +102,18 @@ pub fn purpose() -> Purpose {
 
 /// `grant`, as a command.
 pub fn grant(peer: &str, selectors: Vec<Selector>, mode: Mode) -> command::Grant {
-    let lending = Lending { peer: peer.to_owned(), selectors, purpose: purpose(), until: None, mode, terms: None };
-    command::Grant { lending, lease: None }
+    let lending = Lending {
+        peer: peer.to_owned(),
+        selectors,
+        purpose: purpose(),
+        until: None,
+        mode,
+        terms: None,
+    };
+    command::Grant {
+        lending,
+        lease: None,
+    }
 }
 
 impl Pair {
@@ -119,8 +138,14 @@ impl Pair {
             wire: Wire::default(),
         };
         let addresses = vec!["/ip4/127.0.0.1/tcp/4100".to_owned()];
-        pair.inbox.push_back((Who::Vendor, Event::Listening { addresses }));
-        pair.inbox.push_back((Who::Person, Event::Listening { addresses: Vec::new() }));
+        pair.inbox
+            .push_back((Who::Vendor, Event::Listening { addresses }));
+        pair.inbox.push_back((
+            Who::Person,
+            Event::Listening {
+                addresses: Vec::new(),
+            },
+        ));
         pair
     }
 
@@ -133,30 +158,59 @@ impl Pair {
     pub fn meet(&mut self, n: usize) {
         // A node accepts only so many first messages a second.
         self.let_pass(Duration::from_millis(20));
-        let (ticket, event) = self.vendor.event_of(command::Invite::new(Duration::from_secs(60)));
+        let (ticket, event) = self
+            .vendor
+            .event_of(command::Invite::new(Duration::from_secs(60)));
         self.run(Who::Vendor, event);
-        let Some(Ok(((invited, text, _), _))) = self.vendor.take_reply::<command::Invite>(ticket) else {
+        let Some(Ok(((invited, text, _), _))) = self.vendor.take_reply::<command::Invite>(ticket)
+        else {
             panic!("an invitation is made")
         };
-        let (ticket, event) = self.person.event_of(command::Accept { text, petname: Some(petname(n)) });
+        let (ticket, event) = self.person.event_of(command::Accept {
+            text,
+            petname: Some(petname(n)),
+        });
         self.run(Who::Person, event);
         let Some(Ok((accepted, _))) = self.person.take_reply::<command::Accept>(ticket) else {
             panic!("an invitation is accepted")
         };
-        assert_eq!(accepted.stage, PairingStage::Comparing, "the words are there to compare");
-        self.command(Who::Vendor, command::Confirm { id: invited, words: WordsAre::TheSame }).expect("confirmed");
-        self.command(Who::Person, command::Confirm { id: accepted.id, words: WordsAre::TheSame }).expect("confirmed");
+        assert_eq!(
+            accepted.stage,
+            PairingStage::Comparing,
+            "the words are there to compare"
+        );
+        self.command(
+            Who::Vendor,
+            command::Confirm {
+                id: invited,
+                words: WordsAre::TheSame,
+            },
+        )
+        .expect("confirmed");
+        self.command(
+            Who::Person,
+            command::Confirm {
+                id: accepted.id,
+                words: WordsAre::TheSame,
+            },
+        )
+        .expect("confirmed");
         let peer = self.person.ask(command::Peer { name: petname(n) });
         assert_eq!(peer.state.as_str(), "paired");
         let known_as = self.newest_customer();
         if known_as != customer(n) {
-            self.vendor.ask(command::Rename { old: known_as, new: customer(n) });
+            self.vendor.ask(command::Rename {
+                old: known_as,
+                new: customer(n),
+            });
         }
     }
 
     /// The vendor's name for its newest customer, before that one is renamed.
     fn newest_customer(&mut self) -> String {
-        let Ok((peer, _)) = self.try_ask_vendor(command::Peer { name: "alice".to_owned() }) else {
+        let Ok((peer, _)) = self.try_ask_vendor(command::Peer {
+            name: "alice".to_owned(),
+        }) else {
             panic!("the vendor calls a new customer by the name that it gives itself")
         };
         peer.peer
@@ -181,7 +235,9 @@ impl Pair {
     pub fn command<C: Command>(&mut self, who: Who, command: C) -> Outcome<C::Output> {
         let (ticket, event) = self.node(who).event_of(command);
         self.run(who, event);
-        self.node(who).take_reply::<C>(ticket).expect("all that it can wait for has happened")
+        self.node(who)
+            .take_reply::<C>(ticket)
+            .expect("all that it can wait for has happened")
     }
 
     /// One event, and all that follows.
@@ -239,27 +295,54 @@ impl Pair {
             Effect::Dial { outbound_id, .. } => {
                 self.links += 1;
                 let link = Link(self.links);
-                self.inbox.push_back((who.other(), Event::LinkUp { link, outbound_id: None }));
-                self.inbox.push_back((who, Event::LinkUp { link, outbound_id: Some(outbound_id) }));
+                self.inbox.push_back((
+                    who.other(),
+                    Event::LinkUp {
+                        link,
+                        outbound_id: None,
+                    },
+                ));
+                self.inbox.push_back((
+                    who,
+                    Event::LinkUp {
+                        link,
+                        outbound_id: Some(outbound_id),
+                    },
+                ));
             }
             Effect::Close { link } => {
-                self.inbox.push_back((who.other(), Event::LinkDown { link }));
+                self.inbox
+                    .push_back((who.other(), Event::LinkDown { link }));
                 self.inbox.push_back((who, Event::LinkDown { link }));
             }
-            Effect::Send { outbound_id, link, channel, message } => {
+            Effect::Send {
+                outbound_id,
+                link,
+                channel,
+                message,
+            } => {
                 if let Some(bytes) = self.node(who).bytes_of(message) {
                     self.count(channel, &bytes);
                     self.next_exchange += 1;
                     let exchange = Exchange(self.next_exchange);
                     self.exchanges.push((exchange, who, outbound_id));
-                    self.inbox.push_back((who.other(), Event::Request { link, exchange, channel, bytes }));
+                    self.inbox.push_back((
+                        who.other(),
+                        Event::Request {
+                            link,
+                            exchange,
+                            channel,
+                            bytes,
+                        },
+                    ));
                 }
             }
             Effect::Answer { exchange, message } => match self.node(who).bytes_of(message) {
                 Some(bytes) => {
                     self.count(Channel::Session, &bytes);
                     let (asker, outbound_id) = self.take_exchange(exchange);
-                    self.inbox.push_back((asker, Event::Answered { outbound_id, bytes }));
+                    self.inbox
+                        .push_back((asker, Event::Answered { outbound_id, bytes }));
                 }
                 None => self.refuse(exchange),
             },
@@ -287,7 +370,11 @@ impl Pair {
     }
 
     fn take_exchange(&mut self, exchange: Exchange) -> (Who, OutboundId) {
-        let place = self.exchanges.iter().position(|(id, _, _)| *id == exchange).expect("each is answered once");
+        let place = self
+            .exchanges
+            .iter()
+            .position(|(id, _, _)| *id == exchange)
+            .expect("each is answered once");
         let (_, asker, outbound_id) = self.exchanges.swap_remove(place);
         (asker, outbound_id)
     }

@@ -41,15 +41,25 @@ pub fn text(number: usize, bytes: usize) -> String {
 
 /// The n-th record.
 pub fn record(number: usize) -> RecordPath {
-    format!("transaction/t{number:08}").parse().expect("a plain path")
+    format!("transaction/t{number:08}")
+        .parse()
+        .expect("a plain path")
 }
 
 /// Records with fields of so many bytes, in pages of one import command each.
-pub fn pages(records: usize, fields: usize, value_bytes: usize) -> impl Iterator<Item = Vec<ImportItem>> {
+pub fn pages(
+    records: usize,
+    fields: usize,
+    value_bytes: usize,
+) -> impl Iterator<Item = Vec<ImportItem>> {
     let names: Vec<FieldName> = field_names(fields);
     let item = move |number: usize| {
         let value = |place| Value::text(text(number * 16 + place, value_bytes));
-        let fields = names.iter().enumerate().map(|(place, name)| (name.clone(), value(place))).collect();
+        let fields = names
+            .iter()
+            .enumerate()
+            .map(|(place, name)| (name.clone(), value(place)))
+            .collect();
         let mut item = ImportItem::new(record(number), fields);
         // A payment has no identifier, and is known by its day, amount and text.
         item.identity.likely = vec![format!("payment {number}")];
@@ -65,26 +75,46 @@ pub fn pages(records: usize, fields: usize, value_bytes: usize) -> impl Iterator
 }
 
 fn field_names(fields: usize) -> Vec<FieldName> {
-    let name = |place| if place == 0 { "amount".to_owned() } else { format!("field{place}") };
-    (0..fields).map(|place| FieldName::parse(&name(place)).expect("a plain name")).collect()
+    let name = |place| {
+        if place == 0 {
+            "amount".to_owned()
+        } else {
+            format!("field{place}")
+        }
+    };
+    (0..fields)
+        .map(|place| FieldName::parse(&name(place)).expect("a plain name"))
+        .collect()
 }
 
 /// The name of one of a thousand shops.
 pub fn shop(number: usize) -> String {
-    const SYLLABLES: [&str; 10] = ["BA", "CHE", "DOR", "FLI", "GRAN", "LU", "MON", "PRE", "SOL", "VAL"];
-    [100, 10, 1].map(|place| SYLLABLES[number / place % 10]).concat() + "NET"
+    const SYLLABLES: [&str; 10] = [
+        "BA", "CHE", "DOR", "FLI", "GRAN", "LU", "MON", "PRE", "SOL", "VAL",
+    ];
+    [100, 10, 1]
+        .map(|place| SYLLABLES[number / place % 10])
+        .concat()
+        + "NET"
 }
 
-/// A bank's file with five columns, and twenty payments a day until today. They go to a thousand shops, of which a few
-/// get most. One in twenty is a direct debit, and hardly any two have the same text.
+/// A bank's file with five columns, and twenty payments a day until today. They go to a thousand
+/// shops, of which a few get most. One in twenty is a direct debit, and hardly any two have the
+/// same text.
 pub fn statement(rows: usize) -> String {
     let mut statement = "date,counterparty,description,amount,currency\n".to_owned();
     let today = time_text::now();
     for row in 0..rows {
         // There are no times before 1970, which is far enough for 400,000 rows.
-        let day = &time_text::known_time(today.before(Duration::from_secs(row as u64 / 20 * 86_400)))[..10];
+        let day =
+            &time_text::known_time(today.before(Duration::from_secs(row as u64 / 20 * 86_400)))
+                [..10];
         let mixed = row * 2_654_435_761 % 4_294_967_291;
-        let number = if row % 2 == 0 { mixed % 1_000 } else { mixed % 30 };
+        let number = if row % 2 == 0 {
+            mixed % 1_000
+        } else {
+            mixed % 30
+        };
         let (name, euros, cents) = (shop(number), mixed % 89 + 1, mixed % 97);
         let label = match number % 20 {
             0 => format!("PRLV SEPA {name} REF {mixed}"),
@@ -116,7 +146,11 @@ pub const COLUMN: &str = "transaction/*/amount";
 
 /// The vendor holds the whole column.
 pub fn lend_column(pair: &mut Pair) {
-    pair.command(Who::Person, grant(&petname(0), vec![column(COLUMN)], Mode::Follow)).expect("it is lent");
+    pair.command(
+        Who::Person,
+        grant(&petname(0), vec![column(COLUMN)], Mode::Follow),
+    )
+    .expect("it is lent");
 }
 
 /// What the vendor calls the person.
@@ -124,7 +158,8 @@ pub fn owner() -> String {
     customer(0)
 }
 
-/// Rows of relationships with peers that do not exist, each with its own keys, made without handshakes.
+/// Rows of relationships with peers that do not exist, each with its own keys, made without
+/// handshakes.
 pub fn relationships(node: &Node, petnames: impl Iterator<Item = String>) -> Batch {
     let (vault, mut rng) = (node.vault(), UnwrapErr(SysRng));
     let now = node.now();
@@ -134,7 +169,12 @@ pub fn relationships(node: &Node, petnames: impl Iterator<Item = String>) -> Bat
         let new = NewRelationship {
             side: Side::Inviter,
             petname: petname.clone(),
-            their_profile: Profile { name: petname, kind: NodeKind::Person, addresses: Vec::new(), mailbox: 3 },
+            their_profile: Profile {
+                name: petname,
+                kind: NodeKind::Person,
+                addresses: Vec::new(),
+                mailbox: 3,
+            },
             tag: random(),
             my_route: RouteId::from_bytes(random()),
             their_route: RouteId::from_bytes(random()),
@@ -147,7 +187,8 @@ pub fn relationships(node: &Node, petnames: impl Iterator<Item = String>) -> Bat
             keys: RelationshipSecret::next(&secret(), secret(), secret(), b"benchmark").schedule(),
         };
         let until = now.wall.after(Duration::from_secs(600));
-        let mut relationship = Relationship::create(&mut tx, new, until).expect("it can be written");
+        let mut relationship =
+            Relationship::create(&mut tx, new, until).expect("it can be written");
         (relationship.confirmed_here, relationship.confirmed_there) = (true, true);
         relationship.state = PeerState::Paired;
         relationship.save(&mut tx);

@@ -1,8 +1,9 @@
 //! W1: a vendor reads one of 100,000 lent values of 200 bytes, uniformly at random.
 //!
-//! Floor: a plain get of the same store and one committing open, over as many rows of the same size, with the key in
-//! memory. Figure: the command `get --from` as an event to the engine, until its answer is among the effects. Each read
-//! checks grant, time and lease, opens the cell, and counts the use.
+//! Floor: a plain get of the same store and one committing open, over as many rows of the same
+//! size, with the key in memory. Figure: the command `get --from` as an event to the engine, until
+//! its answer is among the effects. Each read checks grant, time and lease, opens the cell, and
+//! counts the use.
 
 use std::{
     hint::black_box,
@@ -58,7 +59,12 @@ pub fn run() {
     }
     let (pair, single) = lent_one_by_one();
     for engine in ENGINES {
-        measure("W1 read, 10,240 single fields", &pair.vendor, engine, &single);
+        measure(
+            "W1 read, 10,240 single fields",
+            &pair.vendor,
+            engine,
+            &single,
+        );
     }
 }
 
@@ -81,8 +87,16 @@ fn measure(heading: &str, prepared: &Node, engine: EngineName, paths: &[FieldPat
         };
         series.push(floor_time, figure, READS);
     }
-    let reached = verdict(&[(series.ratio().median, 1.5), (series.figure().median * 1e6, 3.0)]);
-    print(heading, engine.as_str(), &series, format_args!("goal 1.5, 3 us: {reached}"));
+    let reached = verdict(&[
+        (series.ratio().median, 1.5),
+        (series.figure().median * 1e6, 3.0),
+    ]);
+    print(
+        heading,
+        engine.as_str(),
+        &series,
+        format_args!("goal 1.5, 3 us: {reached}"),
+    );
 
     let mut series = Series::default();
     for number in 0..200 {
@@ -92,7 +106,12 @@ fn measure(heading: &str, prepared: &Node, engine: EngineName, paths: &[FieldPat
         commit_one(&mut vendor, number);
         series.push(floor_time, read(&mut vendor, paths, &picked[1..]), 1);
     }
-    print(&format!("{heading}, each after a commit"), engine.as_str(), &series, format_args!(""));
+    print(
+        &format!("{heading}, each after a commit"),
+        engine.as_str(),
+        &series,
+        format_args!(""),
+    );
 }
 
 /// So many reads through the engine, with commands that stand ready as the API hands them over.
@@ -101,18 +120,26 @@ fn read(vendor: &mut Node, paths: &[FieldPath], picks: &[usize]) -> Duration {
     let mut events: Vec<Event> = picks
         .iter()
         .map(|pick| {
-            let command = command::Get::new(vec![Path::Field(paths[*pick].clone())], Some(from.clone()));
+            let command =
+                command::Get::new(vec![Path::Field(paths[*pick].clone())], Some(from.clone()));
             vendor.event_of(command).1
         })
         .collect();
     let start = Instant::now();
     for event in events.drain(..) {
         let effects = vendor.step(event);
-        let [Effect::Reply { outcome: Ok((output, _)), .. }] = effects.as_slice() else {
+        let [
+            Effect::Reply {
+                outcome: Ok((output, _)),
+                ..
+            },
+        ] = effects.as_slice()
+        else {
             panic!("a read is answered at once with its value")
         };
         let output: &dyn std::any::Any = &**output;
-        let fields: &Vec<command::FieldView> = output.downcast_ref().expect("a read returns fields");
+        let fields: &Vec<command::FieldView> =
+            output.downcast_ref().expect("a read returns fields");
         assert_eq!(fields.len(), 1);
         black_box(fields);
     }
@@ -134,12 +161,22 @@ struct Floor {
 impl Floor {
     fn beside(vendor: &mut Node, rows: usize) -> Floor {
         let mut rng = UnwrapErr(SysRng);
-        let floor = Floor { key: SecretKey::random(&mut rng), aad: vec![9; AAD_BYTES] };
+        let floor = Floor {
+            key: SecretKey::random(&mut rng),
+            aad: vec![9; AAD_BYTES],
+        };
         let plain = vec![5; VALUE_BYTES + 8];
         for start in (0..rows).step_by(500) {
             let mut batch = Batch::new();
             for number in start..(start + 500).min(rows) {
-                let sealed = seal(&floor.key, Domain::Cell, &floor.aad, &plain, Padding::None, &mut rng);
+                let sealed = seal(
+                    &floor.key,
+                    Domain::Cell,
+                    &floor.aad,
+                    &plain,
+                    Padding::None,
+                    &mut rng,
+                );
                 batch.put(scattered(number), sealed);
             }
             vendor.commit(&batch);
@@ -151,8 +188,13 @@ impl Floor {
         let keys: Vec<Vec<u8>> = picks.iter().map(|pick| scattered(*pick)).collect();
         let start = Instant::now();
         for key in &keys {
-            let stored = vendor.view().get(key).expect("it can be read").expect("it is there");
-            let plain = open(&self.key, Domain::Cell, &self.aad, &stored, Padding::None).expect("it opens");
+            let stored = vendor
+                .view()
+                .get(key)
+                .expect("it can be read")
+                .expect("it is there");
+            let plain =
+                open(&self.key, Domain::Cell, &self.aad, &stored, Padding::None).expect("it opens");
             black_box(plain);
         }
         start.elapsed()
@@ -173,23 +215,34 @@ struct Picks {
 
 impl Picks {
     fn new(below: usize) -> Picks {
-        Picks { rng: UnwrapErr(SysRng), below }
+        Picks {
+            rng: UnwrapErr(SysRng),
+            below,
+        }
     }
 
     fn take(&mut self, count: usize) -> Vec<usize> {
-        (0..count).map(|_| (self.rng.next_u64() % self.below as u64) as usize).collect()
+        (0..count)
+            .map(|_| (self.rng.next_u64() % self.below as u64) as usize)
+            .collect()
     }
 }
 
 /// The vendor's names for the cells of a column.
 fn column_paths(vendor: &Node) -> Vec<FieldPath> {
-    let cells = vendor.view().scan(&[Table::Cells.byte()], None, usize::MAX).expect("memory can be read");
+    let cells = vendor
+        .view()
+        .scan(&[Table::Cells.byte()], None, usize::MAX)
+        .expect("memory can be read");
     cells
         .iter()
         .map(|(key, _)| {
             let mut pseudonym = [0; 16];
             pseudonym.copy_from_slice(&key[19..35]);
-            path(&format!("transaction/{}/amount", Pseudonym::from_bytes(pseudonym).long()))
+            path(&format!(
+                "transaction/{}/amount",
+                Pseudonym::from_bytes(pseudonym).long()
+            ))
         })
         .collect()
 }
@@ -197,11 +250,13 @@ fn column_paths(vendor: &Node) -> Vec<FieldPath> {
 /// A vendor to whom fields are lent one by one, as many in a grant as one holds.
 fn lent_one_by_one() -> (Pair, Vec<FieldPath>) {
     let mut pair = prepared::with_records(SINGLE_VALUES, VALUE_BYTES);
-    let paths: Vec<FieldPath> =
-        (0..SINGLE_VALUES).map(|number| path(&format!("{}/amount", prepared::record(number)))).collect();
+    let paths: Vec<FieldPath> = (0..SINGLE_VALUES)
+        .map(|number| path(&format!("{}/amount", prepared::record(number))))
+        .collect();
     for some in paths.chunks(256) {
         let selectors = some.iter().cloned().map(Selector::Field).collect();
-        pair.command(Who::Person, grant(&petname(0), selectors, Mode::Follow)).expect("they are lent");
+        pair.command(Who::Person, grant(&petname(0), selectors, Mode::Follow))
+            .expect("they are lent");
     }
     (pair, paths)
 }

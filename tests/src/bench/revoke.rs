@@ -1,9 +1,9 @@
 //! W3: the time from a revoke command until it is durable and acknowledged.
 //!
-//! Floor: one durable commit of one row of 200 bytes in the same store. Figure: `revoke` of a grant as an event, until
-//! its commit has returned. The vendor is offline. It holds 10 or 10,000 cells, and 1, 100 or 1,000 other vendors hold
-//! the same field under their own grants. The output also has the commit's rows and bytes, and the bytes that belong to
-//! anyone else.
+//! Floor: one durable commit of one row of 200 bytes in the same store. Figure: `revoke` of a grant
+//! as an event, until its commit has returned. The vendor is offline. It holds 10 or 10,000 cells,
+//! and 1, 100 or 1,000 other vendors hold the same field under their own grants. The output also
+//! has the commit's rows and bytes, and the bytes that belong to anyone else.
 
 use std::time::{Duration, Instant};
 
@@ -29,7 +29,8 @@ use super::{
     prepared,
 };
 
-/// Iterations of each case: each lends afresh, so that what is taken back is all that this vendor has.
+/// Iterations of each case: each lends afresh, so that what is taken back is all that this vendor
+/// has.
 const ITERATIONS: usize = 12;
 /// Vendors besides.
 const OTHERS: [usize; 3] = [1, 100, 1_000];
@@ -49,18 +50,32 @@ pub fn run() {
             let batch = prepared::relationships(&pair.person, std::iter::once(petname(met)));
             pair.person.commit(&batch);
             let selector = Selector::Field(path(&format!("{}/amount", prepared::record(0))));
-            pair.command(Who::Person, grant(&petname(met), vec![selector], Mode::Follow)).expect("it is lent");
+            pair.command(
+                Who::Person,
+                grant(&petname(met), vec![selector], Mode::Follow),
+            )
+            .expect("it is lent");
         }
         for engine in ENGINES {
-            let person = pair.person.moved_to(engine, &dir.at(&format!("{engine}-{others}")));
+            let person = pair
+                .person
+                .moved_to(engine, &dir.at(&format!("{engine}-{others}")));
             let vendor = pair.vendor.copied();
             let mut pair = Pair::of(person, vendor);
             pair.settle();
-            crowds.push(Crowd { engine, others, pair, cases: Default::default() });
+            crowds.push(Crowd {
+                engine,
+                others,
+                pair,
+                cases: Default::default(),
+            });
         }
     }
     for engine in ENGINES {
-        let mut crowds: Vec<&mut Crowd> = crowds.iter_mut().filter(|crowd| crowd.engine == engine).collect();
+        let mut crowds: Vec<&mut Crowd> = crowds
+            .iter_mut()
+            .filter(|crowd| crowd.engine == engine)
+            .collect();
         for number in 0..ITERATIONS {
             for crowd in &mut crowds {
                 crowd.one(number);
@@ -81,8 +96,10 @@ struct Crowd {
 impl Crowd {
     /// Lends few cells and many, and revokes both while the vendor is offline.
     fn one(&mut self, number: usize) {
-        let few = (0..FEW).map(|n| Selector::Field(path(&format!("{}/amount", prepared::record(n)))));
-        let grants = [few.collect(), vec![column(prepared::COLUMN)]].map(|selectors| lend(&mut self.pair, selectors));
+        let few =
+            (0..FEW).map(|n| Selector::Field(path(&format!("{}/amount", prepared::record(n)))));
+        let grants = [few.collect(), vec![column(prepared::COLUMN)]]
+            .map(|selectors| lend(&mut self.pair, selectors));
         self.pair.cut();
         self.pair.settle();
         for (grant, case) in grants.iter().zip(&mut self.cases) {
@@ -96,8 +113,13 @@ impl Crowd {
 
 /// Lends, until the vendor holds all of it.
 fn lend(pair: &mut Pair, selectors: Vec<Selector>) -> String {
-    let (view, told) = pair.command(Who::Person, grant(&petname(0), selectors, Mode::Follow)).expect("it is lent");
-    assert!(told.iter().all(|told| told.state == Delivery::Delivered), "the vendor is there");
+    let (view, told) = pair
+        .command(Who::Person, grant(&petname(0), selectors, Mode::Follow))
+        .expect("it is lent");
+    assert!(
+        told.iter().all(|told| told.state == Delivery::Delivered),
+        "the vendor is there"
+    );
     view.grant
 }
 
@@ -114,7 +136,10 @@ fn print_all(engine: EngineName, crowds: &[&mut Crowd]) {
     let mut ratios = Vec::new();
     for crowd in crowds {
         for (cells, case) in [FEW, MANY].into_iter().zip(&crowd.cases) {
-            let (ratio, most) = (case.series.ratio().median, Spread::of(case.sizes.iter().copied()).high);
+            let (ratio, most) = (
+                case.series.ratio().median,
+                Spread::of(case.sizes.iter().copied()).high,
+            );
             ratios.push(ratio);
             let reached = verdict(&[(ratio, 1.5), (most, 1_024.0), (case.of_others as f64, 0.0)]);
             print(
@@ -129,7 +154,10 @@ fn print_all(engine: EngineName, crowds: &[&mut Crowd]) {
             );
         }
     }
-    let (least, most) = (ratios.iter().copied().fold(f64::MAX, f64::min), ratios.iter().copied().fold(0.0, f64::max));
+    let (least, most) = (
+        ratios.iter().copied().fold(f64::MAX, f64::min),
+        ratios.iter().copied().fold(0.0, f64::max),
+    );
     let spread = most / least - 1.0;
     let reached = verdict(&[(spread, 0.10)]);
     line(
@@ -141,12 +169,16 @@ fn print_all(engine: EngineName, crowds: &[&mut Crowd]) {
 
 fn one(person: &mut Node, number: usize, grant: &str, case: &mut Case) {
     let floor = floor(person, number);
-    let (_, event) = person.event_of(command::RevokeGrant { grant: grant.to_owned() });
+    let (_, event) = person.event_of(command::RevokeGrant {
+        grant: grant.to_owned(),
+    });
     let start = Instant::now();
     let (writes, effects) = person.handle(event);
     person.commit(&writes);
     let figure = start.elapsed();
-    let answered = effects.iter().any(|effect| matches!(effect, Effect::Reply { outcome: Ok(_), .. }));
+    let answered = effects
+        .iter()
+        .any(|effect| matches!(effect, Effect::Reply { outcome: Ok(_), .. }));
     assert!(answered, "it is acknowledged by this commit");
     case.series.push(floor, figure, 1);
     case.rows.push(person.last_commit().count as f64);
@@ -162,12 +194,14 @@ fn floor(person: &mut Node, number: usize) -> Duration {
     start.elapsed()
 }
 
-/// Bytes under keys that name neither this relationship, its logs nor this grant. Jobs are rows of our own.
+/// Bytes under keys that name neither this relationship, its logs nor this grant. Jobs are rows of
+/// our own.
 fn bytes_of_others(person: &Node, writes: &Batch, grant: &str) -> usize {
     let (vault, mut rng) = (person.vault(), UnwrapErr(SysRng));
     let tx = Tx::new(person.view(), &vault, &mut rng, person.now());
     let relationship = Relationship::named(&tx, &petname(0)).expect("we met");
-    let grant = allod_protocol::sharing::grant::Grant::named(&tx, grant).expect("it stays on record");
+    let grant =
+        allod_protocol::sharing::grant::Grant::named(&tx, grant).expect("it stays on record");
     let (peer, log) = (relationship.id, relationship.my_log);
     let ours = [
         *peer.as_bytes(),

@@ -1,6 +1,7 @@
 //! SHARDS: a company whose rows lie in PostgreSQL.
 //!
-//! The database is one server on loopback, without replicas, so a commit waits for its disk and for no network.
+//! The database is one server on loopback, without replicas, so a commit waits for its disk and for
+//! no network.
 
 mod change;
 pub mod clones;
@@ -14,11 +15,10 @@ use super::end_to_end::binary;
 
 /// The name that selects it. It takes long, so it is not among those that run by default.
 pub const NAME: &str = "SHARDS";
-const USAGE: &str =
-    "bench SHARDS [--customers 1000..] [--keep DIRECTORY] [--only change|spread|large] [--daemon PROGRAM]";
+const USAGE: &str = "bench SHARDS [--customers 1000..] [--keep DIRECTORY] [--only change|spread|large] [--daemon PROGRAM]";
 
-/// Measures and prints. With `--keep`, the large shard's database is saved there before it is used. If it is there
-/// already, a copy of it is used.
+/// Measures and prints. With `--keep`, the large shard's database is saved there before it is used.
+/// If it is there already, a copy of it is used.
 ///
 /// # Errors
 /// A wrong option, or the first action that failed.
@@ -27,7 +27,11 @@ pub fn run(options: &[String]) -> Result<(), String> {
     for option in options.chunks(2) {
         match (option[0].as_str(), option.get(1).map(String::as_str)) {
             ("--customers", Some(number)) => {
-                customers = number.parse().ok().filter(|number| *number >= 1_000).ok_or(USAGE)?;
+                customers = number
+                    .parse()
+                    .ok()
+                    .filter(|number| *number >= 1_000)
+                    .ok_or(USAGE)?;
             }
             ("--keep", Some(path)) => kept = Some(PathBuf::from(path)),
             ("--only", Some(part @ ("change" | "spread" | "large"))) => only = Some(part),
@@ -35,7 +39,8 @@ pub fn run(options: &[String]) -> Result<(), String> {
             _ => return Err(USAGE.to_owned()),
         }
     }
-    let daemon = daemon.ok_or("no daemon beside this program: cargo build --release -p allod-node")?;
+    let daemon =
+        daemon.ok_or("no daemon beside this program: cargo build --release -p allod-node")?;
     if !allod_harness::Postgres::is_installed() {
         return Err("PostgreSQL is not installed".into());
     }

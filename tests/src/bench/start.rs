@@ -1,10 +1,12 @@
-//! W7: from the start of a process until it has answered its first read, over 1,000,000 fields in 100,000 records.
+//! W7: from the start of a process until it has answered its first read, over 1,000,000 fields in
+//! 100,000 records.
 //!
-//! The child is this program in a process of its own: it reads the vault, opens the store and the engine, and reads one
-//! field. The clock runs from before the process is started until its answer has been read. After a clean stop, and
-//! after kill -9 in the middle of writing; several of each, since the first start after a large import can differ from
-//! the next. The vault has no passphrase: Argon2id takes the time that it is meant to take, whatever the store holds.
-//! Files are in the page cache.
+//! The child is this program in a process of its own: it reads the vault, opens the store and the
+//! engine, and reads one field. The clock runs from before the process is started until its answer
+//! has been read. After a clean stop, and after kill -9 in the middle of writing; several of each,
+//! since the first start after a large import can differ from the next. The vault has no
+//! passphrase: Argon2id takes the time that it is meant to take, whatever the store holds. Files
+//! are in the page cache.
 
 use std::{
     fs,
@@ -80,11 +82,22 @@ fn measure(engine: EngineName) {
     line(
         "W7 store counted to its end after kill -9",
         engine.as_str(),
-        format_args!("{} with nothing else at work, longest piece {}", Seconds(took), Seconds(longest)),
+        format_args!(
+            "{} with nothing else at work, longest piece {}",
+            Seconds(took),
+            Seconds(longest)
+        ),
     );
-    let clean: Vec<f64> = (0..STARTS).map(|_| clean(engine, &dir).as_secs_f64()).collect();
-    let killed: Vec<f64> = (0..STARTS).map(|_| killed(engine, &dir).as_secs_f64()).collect();
-    for (heading, times, goal) in [("after a clean stop", clean, 0.3), ("after kill -9", killed, 1.0)] {
+    let clean: Vec<f64> = (0..STARTS)
+        .map(|_| clean(engine, &dir).as_secs_f64())
+        .collect();
+    let killed: Vec<f64> = (0..STARTS)
+        .map(|_| killed(engine, &dir).as_secs_f64())
+        .collect();
+    for (heading, times, goal) in [
+        ("after a clean stop", clean, 0.3),
+        ("after kill -9", killed, 1.0),
+    ] {
         let spread = Spread::of(times.iter().copied());
         let reached = verdict(&[(spread.high, goal)]);
         let first = Seconds(times[0]);
@@ -99,7 +112,10 @@ fn measure(engine: EngineName) {
 
 fn clean(engine: EngineName, dir: &Dir) -> Duration {
     let (took, mut child, _) = start(engine, dir, STOP);
-    assert!(child.wait().expect("it was started").success(), "it stops in order");
+    assert!(
+        child.wait().expect("it was started").success(),
+        "it stops in order"
+    );
     took
 }
 
@@ -113,12 +129,20 @@ fn kill_one(engine: EngineName, dir: &Dir) {
     writer.wait().expect("it was started");
 }
 
-/// The duration of the background check after an unclean shutdown, and of its longest slice, in seconds.
+/// The duration of the background check after an unclean shutdown, and of its longest slice, in
+/// seconds.
 fn counted(engine: EngineName, dir: &Dir) -> (f64, f64) {
     kill_one(engine, dir);
     let (_, mut child, mut says) = start(engine, dir, COUNT);
-    let times: Vec<f64> = says.line().split(' ').map(|time| time.parse().expect("seconds")).collect();
-    assert!(child.wait().expect("it was started").success(), "it stops in order");
+    let times: Vec<f64> = says
+        .line()
+        .split(' ')
+        .map(|time| time.parse().expect("seconds"))
+        .collect();
+    assert!(
+        child.wait().expect("it was started").success(),
+        "it stops in order"
+    );
     (times[0], times[1])
 }
 
@@ -127,7 +151,10 @@ fn killed(engine: EngineName, dir: &Dir) -> Duration {
     kill_one(engine, dir);
     let (took, mut child, _) = start(engine, dir, STOP);
     // The next measurement begins with a kill, so this one may stop cleanly.
-    assert!(child.wait().expect("it was started").success(), "it stops in order");
+    assert!(
+        child.wait().expect("it was started").success(),
+        "it stops in order"
+    );
     took
 }
 
@@ -145,7 +172,12 @@ impl Says {
 fn start(engine: EngineName, dir: &Dir, then: &str) -> (Duration, Child, Says) {
     let start = Instant::now();
     let mut child = Process::new(std::env::current_exe().expect("this program has a file"))
-        .args([CHILD.as_ref(), engine.as_str().as_ref(), dir.at("home").as_os_str(), dir.at("vault").as_os_str()])
+        .args([
+            CHILD.as_ref(),
+            engine.as_str().as_ref(),
+            dir.at("home").as_os_str(),
+            dir.at("vault").as_os_str(),
+        ])
         .arg(then)
         .stdout(Stdio::piped())
         .spawn()
@@ -160,8 +192,11 @@ fn start(engine: EngineName, dir: &Dir, then: &str) -> (Duration, Child, Says) {
 /// # Errors
 /// If the benchmark passed wrong arguments.
 pub fn child(arguments: &[String]) -> Result<(), String> {
-    let [engine, home, vault, then] = arguments else { return Err("four arguments".to_owned()) };
-    let engine = serde_json::from_value(serde_json::json!(engine)).map_err(|_| "no such engine".to_owned())?;
+    let [engine, home, vault, then] = arguments else {
+        return Err("four arguments".to_owned());
+    };
+    let engine = serde_json::from_value(serde_json::json!(engine))
+        .map_err(|_| "no such engine".to_owned())?;
     if then == COUNT {
         return count(engine, home.as_ref());
     }
@@ -178,7 +213,10 @@ pub fn child(arguments: &[String]) -> Result<(), String> {
     loop {
         for number in 0..RECORDS {
             let field = path(&format!("{}/field4", prepared::record(number)));
-            node.ask(command::Set { items: vec![item(field, "changed")], about: Vec::new() });
+            node.ask(command::Set {
+                items: vec![item(field, "changed")],
+                about: Vec::new(),
+            });
             println!("written");
         }
     }
@@ -202,7 +240,10 @@ fn count(engine: EngineName, home: &Path) -> Result<(), String> {
 /// A node whose home is there, opened as at any start.
 pub fn opened(engine: EngineName, home: &Path, vault: &Path) -> Node {
     let bytes = fs::read(vault).expect("the vault is there");
-    let vault = Vault::read(&bytes).expect("it was written").unlock_open().expect("it has no passphrase");
+    let vault = Vault::read(&bytes)
+        .expect("it was written")
+        .unlock_open()
+        .expect("it has no passphrase");
     let store = allod_store::open(engine, home, true).expect("the store opens");
     let settings = Settings::new("alice", NodeKind::Person);
     Node::start(vault, store, settings, Duration::ZERO)

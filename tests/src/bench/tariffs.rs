@@ -1,4 +1,5 @@
-//! TARIFFS: judging 1,000 different tariffs against a year of half-hours, from the readings to prices and verdicts.
+//! TARIFFS: judging 1,000 different tariffs against a year of half-hours, from the readings to
+//! prices and verdicts.
 //!
 //! The floor is one such tariff, which has to put each reading on its clock.
 
@@ -27,7 +28,9 @@ pub fn run() {
     let reading = |number: i64| Reading {
         start_s: FIRST_S + number * 1_800,
         end_s: FIRST_S + (number + 1) * 1_800,
-        kwh: format!("0.{:03}", 40 + number * 7_919 % 613).parse().expect("a number"),
+        kwh: format!("0.{:03}", 40 + number * 7_919 % 613)
+            .parse()
+            .expect("a number"),
     };
     let readings: Vec<Reading> = (0..365 * 48).map(reading).collect();
     let offers: Vec<Offer> = (0..TARIFFS).map(made_up).collect();
@@ -37,8 +40,15 @@ pub fn run() {
         let began = Instant::now();
         let year = Year::of(&readings, &zone);
         for offer in offers {
-            assert!(!black_box(tariff::cost(&offer.price, &year, &[])).expect("it has a price").is_estimated());
-            assert_eq!(tariff::judge(&offer.requires[0], "EUR", &answers), Verdict::Met);
+            assert!(
+                !black_box(tariff::cost(&offer.price, &year, &[]))
+                    .expect("it has a price")
+                    .is_estimated()
+            );
+            assert_eq!(
+                tariff::judge(&offer.requires[0], "EUR", &answers),
+                Verdict::Met
+            );
         }
         began.elapsed()
     };
@@ -47,12 +57,18 @@ pub fn run() {
         series.push(judge(&offers[..1]), judge(&offers), 1);
     }
     let reached = verdict(&[(series.figure().median, 1.0)]);
-    print("TARIFFS 1,000 against 17,520 half-hours", "", &series, format_args!("goal 1 s: {reached}"));
+    print(
+        "TARIFFS 1,000 against 17,520 half-hours",
+        "",
+        &series,
+        format_args!("goal 1 s: {reached}"),
+    );
 }
 
 /// A tariff with a night rate and a weekend rate, whose prices and hours differ from the others'.
 fn made_up(number: usize) -> Offer {
-    let time = |hour: usize, step: usize| format!("{:02}:{:02}", hour + number % 3, number / step % 60);
+    let time =
+        |hour: usize, step: usize| format!("{:02}:{:02}", hour + number % 3, number / step % 60);
     let zone = ["Europe/Paris", "Europe/London", "Indian/Reunion"][number % 3];
     let file = json!({
         "name": format!("Tariff {number}"),

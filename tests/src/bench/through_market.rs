@@ -1,7 +1,9 @@
-//! REACH: the time of a change between two real daemons that meet through a real market on loopback.
+//! REACH: the time of a change between two real daemons that meet through a real market on
+//! loopback.
 //!
-//! Figure: `set` over the control socket, answered when the vendor has it. Floor: what that needs at the least, by bare
-//! HTTP calls to the same market. Each side commits one row and posts one padded frame, which a waiting read receives.
+//! Figure: `set` over the control socket, answered when the vendor has it. Floor: what that needs
+//! at the least, by bare HTTP calls to the same market. Each side commits one row and posts one
+//! padded frame, which a waiting read receives.
 
 use std::{
     fs,
@@ -47,7 +49,11 @@ const SETTLE: Duration = Duration::from_millis(30);
 /// Measures and prints.
 pub fn run() {
     let Some(binary) = binary() else {
-        line("REACH", "", format_args!("no daemon beside this program: cargo build --release -p allod-node"));
+        line(
+            "REACH",
+            "",
+            format_args!("no daemon beside this program: cargo build --release -p allod-node"),
+        );
         return;
     };
     for engine in ENGINES {
@@ -58,15 +64,20 @@ pub fn run() {
 fn measure(engine: EngineName, binary: &Path) {
     let dir = Dir::new();
     let market = Market::start(binary, &dir.at("market"));
-    let [person, vendor] = ["alice", "shop"].map(|name| unreachable(binary, &dir.at(name), name, engine, &market));
+    let [person, vendor] =
+        ["alice", "shop"].map(|name| unreachable(binary, &dir.at(name), name, engine, &market));
     let set = |number| {
         let item = json!({ "path": FIELD, "type": "text", "text": prepared::text(number, 20) });
-        person.api().post("/v1/set", &json!({ "items": [item] })).expect("it is set")
+        person
+            .api()
+            .post("/v1/set", &json!({ "items": [item] }))
+            .expect("it is set")
     };
     set(CHANGES);
     let pair = pairing::pair(&vendor, &person).expect("they pair");
     lend(&person, &pair.acceptors, &[FIELD.to_owned()]);
-    let mut sides = [1, 2].map(|number| Side::open(&market, number, engine, &dir.at(&format!("floor{number}"))));
+    let mut sides = [1, 2]
+        .map(|number| Side::open(&market, number, engine, &dir.at(&format!("floor{number}"))));
     let mut series = Series::default();
     for number in 0..CHANGES {
         sides.iter_mut().for_each(Side::begin_read);
@@ -80,21 +91,50 @@ fn measure(engine: EngineName, binary: &Path) {
         let start = Instant::now();
         let written = set(number);
         series.push(floor, start.elapsed(), 1);
-        assert_eq!(written["told"][0]["state"], "delivered", "the vendor has it: {written}");
+        assert_eq!(
+            written["told"][0]["state"], "delivered",
+            "the vendor has it: {written}"
+        );
     }
-    let peer = person.api().get(&format!("/v1/peers/{}", pair.acceptors), &[]).expect("a peer is shown");
+    let peer = person
+        .api()
+        .get(&format!("/v1/peers/{}", pair.acceptors), &[])
+        .expect("a peer is shown");
     assert_eq!(peer["via"], "market", "it went through the market");
     let reached = verdict(&[(series.ratio().median, 3.0)]);
-    print("REACH set through a market, answered", engine.as_str(), &series, format_args!("goal 3: {reached}"));
+    print(
+        "REACH set through a market, answered",
+        engine.as_str(),
+        &series,
+        format_args!("goal 3: {reached}"),
+    );
 }
 
 /// A running node that uses the market, and gives out an address at which nobody listens.
-fn unreachable(binary: &Path, home: &Path, name: &str, engine: EngineName, market: &Market) -> Node {
-    let (mut node, config) = (Node::made(binary, home, name, engine.as_str()), home.join("config.toml"));
+fn unreachable(
+    binary: &Path,
+    home: &Path,
+    name: &str,
+    engine: EngineName,
+    market: &Market,
+) -> Node {
+    let (mut node, config) = (
+        Node::made(binary, home, name, engine.as_str()),
+        home.join("config.toml"),
+    );
     let text = fs::read_to_string(&config).expect("a home has settings");
-    fs::write(config, format!("announce = [\"/ip4/127.0.0.1/tcp/1\"]\n{text}")).expect("settings can be changed");
+    fs::write(
+        config,
+        format!("announce = [\"/ip4/127.0.0.1/tcp/1\"]\n{text}"),
+    )
+    .expect("settings can be changed");
     node.must_start();
-    node.api().post("/v1/markets", &json!({ "market": format!("http://{}", market.address) })).expect("it is added");
+    node.api()
+        .post(
+            "/v1/markets",
+            &json!({ "market": format!("http://{}", market.address) }),
+        )
+        .expect("it is added");
     node
 }
 
@@ -107,10 +147,21 @@ struct Market {
 impl Market {
     fn start(binary: &Path, home: &Path) -> Self {
         let (address, mut command) = (format!("127.0.0.1:{}", free_port()), Command::new(binary));
-        command.arg("--home").arg(home).args(["market", "serve", "--json", "--listen", &address, "--url"]);
-        command.arg(format!("http://{address}")).stdout(Stdio::piped()).stderr(Stdio::null());
-        let mut market = Self { process: command.spawn().expect("the binary starts"), address };
-        let said = BufReader::new(market.process.stdout.as_mut().expect("stdout is a pipe")).lines().next();
+        command
+            .arg("--home")
+            .arg(home)
+            .args(["market", "serve", "--json", "--listen", &address, "--url"]);
+        command
+            .arg(format!("http://{address}"))
+            .stdout(Stdio::piped())
+            .stderr(Stdio::null());
+        let mut market = Self {
+            process: command.spawn().expect("the binary starts"),
+            address,
+        };
+        let said = BufReader::new(market.process.stdout.as_mut().expect("stdout is a pipe"))
+            .lines()
+            .next();
         assert!(said.is_some(), "the market is ready");
         market
     }
@@ -137,17 +188,33 @@ struct Side {
 impl Side {
     fn open(market: &Market, number: u8, engine: EngineName, dir: &Path) -> Self {
         let secret = BoxSecret::from_bytes([number; 32]);
-        let (route, secret) =
-            (format!("/v1/boxes/{}", HEXLOWER.encode(&secret.name().0)), HEXLOWER.encode(secret.expose()));
+        let (route, secret) = (
+            format!("/v1/boxes/{}", HEXLOWER.encode(&secret.name().0)),
+            HEXLOWER.encode(secret.expose()),
+        );
         let posts = Client::tcp(&market.address, TIMEOUT).expect("the market listens");
         let reads = Client::tcp(&market.address, TIMEOUT).expect("the market listens");
-        answer(posts.send(&format!("PUT {route}"), &format!("host: market\nauthorization: Bearer {secret}"), ""));
-        let store = allod_store::open(engine, dir, false).expect("an empty directory takes a new store");
-        Self { store, secret, route, cursor: Value::Null, posts, reads, waiting: None }
+        answer(posts.send(
+            &format!("PUT {route}"),
+            &format!("host: market\nauthorization: Bearer {secret}"),
+            "",
+        ));
+        let store =
+            allod_store::open(engine, dir, false).expect("an empty directory takes a new store");
+        Self {
+            store,
+            secret,
+            route,
+            cursor: Value::Null,
+            posts,
+            reads,
+            waiting: None,
+        }
     }
 
     fn begin_read(&mut self) {
-        let read = json!({ "boxes": [{ "secret": self.secret, "after": self.cursor }], "wait_s": 25 });
+        let read =
+            json!({ "boxes": [{ "secret": self.secret, "after": self.cursor }], "wait_s": 25 });
         let headers = "host: market\ncontent-type: application/json";
         self.waiting = Some(self.reads.send("POST /v1/read", headers, read.to_string()));
     }
@@ -155,12 +222,18 @@ impl Side {
     /// Returns when the other side's read has the frame.
     fn commit_and_send(&mut self, number: usize, other: &mut Self) {
         let mut batch = Batch::new();
-        batch.put(floor_key(number as u64), prepared::text(number, ROW_BYTES).into_bytes());
+        batch.put(
+            floor_key(number as u64),
+            prepared::text(number, ROW_BYTES).into_bytes(),
+        );
         self.store.commit(&batch).expect("the disk takes it");
         let frame = Post::Frame(vec![7; FRAME_BYTES]).encode();
         let headers = "host: market\ncontent-type: application/octet-stream";
-        let posted = self.posts.send(&format!("POST {}", other.route), headers, frame);
-        other.cursor = answer(other.waiting.take().expect("a read waits"))["boxes"][0]["next"].take();
+        let posted = self
+            .posts
+            .send(&format!("POST {}", other.route), headers, frame);
+        other.cursor =
+            answer(other.waiting.take().expect("a read waits"))["boxes"][0]["next"].take();
         assert!(other.cursor.is_string(), "the frame arrived");
         answer(posted);
     }

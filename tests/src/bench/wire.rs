@@ -1,8 +1,9 @@
 //! Two nodes with a loopback TCP connection between them, each on a thread of its own.
 //!
-//! Frames stand in for libp2p: nothing is encrypted on this way but what the session seals, and a frame costs one write
-//! and one read. The far thread reads, steps, commits, answers; after each commit it notes the moment, so that a change
-//! can be timed from one node's command to the other node's disk.
+//! Frames stand in for libp2p: nothing is encrypted on this way but what the session seals, and a
+//! frame costs one write and one read. The far thread reads, steps, commits, answers; after each
+//! commit it notes the moment, so that a change can be timed from one node's command to the other
+//! node's disk.
 
 use std::{
     io::{self, Read, Write},
@@ -44,11 +45,21 @@ enum Kind {
 }
 
 impl Kind {
-    const ALL: [Kind; 7] =
-        [Kind::LinkUp, Kind::Request, Kind::Answer, Kind::Refusal, Kind::Row, Kind::Kept, Kind::Stop];
+    const ALL: [Kind; 7] = [
+        Kind::LinkUp,
+        Kind::Request,
+        Kind::Answer,
+        Kind::Refusal,
+        Kind::Row,
+        Kind::Kept,
+        Kind::Stop,
+    ];
 
     fn byte(self) -> u8 {
-        let place = Kind::ALL.iter().position(|kind| *kind == self).expect("all kinds are listed");
+        let place = Kind::ALL
+            .iter()
+            .position(|kind| *kind == self)
+            .expect("all kinds are listed");
         u8::try_from(place).expect("there are few")
     }
 }
@@ -119,7 +130,9 @@ impl Far {
 
     /// The next commit.
     pub fn stamp(&self) -> Stamp {
-        self.stamps.recv().expect("the far thread runs until it is told to stop")
+        self.stamps
+            .recv()
+            .expect("the far thread runs until it is told to stop")
     }
 
     /// The next commit, if there was one already.
@@ -136,7 +149,14 @@ impl Far {
 
 impl End {
     fn new(node: Node, stream: TcpStream) -> End {
-        End { node, stream, waiting: Vec::new(), next_exchange: 0, dialled: false, sent_bytes: 0 }
+        End {
+            node,
+            stream,
+            waiting: Vec::new(),
+            next_exchange: 0,
+            dialled: false,
+            sent_bytes: 0,
+        }
     }
 
     fn begin(&mut self, addresses: Vec<String>) {
@@ -149,7 +169,8 @@ impl End {
         self.perform(effects);
     }
 
-    /// A command, and all messages until its answer is there and nothing of ours waits for the other side.
+    /// A command, and all messages until its answer is there and nothing of ours waits for the
+    /// other side.
     pub fn command<C: Command>(&mut self, command: C) -> Outcome<C::Output> {
         let (ticket, event) = self.node.event_of(command);
         self.step(event);
@@ -171,7 +192,8 @@ impl End {
         }
     }
 
-    /// The floor of a change: commit here, send, commit there, answer. Returns when the far side had it.
+    /// The floor of a change: commit here, send, commit there, answer. Returns when the far side
+    /// had it.
     pub fn commit_send_commit(&mut self, key: &[u8], value: &[u8], far: &Far) -> Instant {
         let mut batch = Batch::new();
         batch.put(key.to_vec(), value.to_vec());
@@ -216,7 +238,10 @@ impl End {
     fn note(&self, note: &Sender<Stamp>, commits_before: u64) {
         if self.node.commits() > commits_before {
             // The near side may have stopped listening.
-            let _ = note.send(Stamp { at: Instant::now(), wrote: self.node.last_commit() });
+            let _ = note.send(Stamp {
+                at: Instant::now(),
+                wrote: self.node.last_commit(),
+            });
         }
     }
 
@@ -228,18 +253,39 @@ impl End {
     }
 
     fn event_of(&mut self, frame: Frame) -> Event {
-        let Frame { kind, exchange, bytes } = frame;
+        let Frame {
+            kind,
+            exchange,
+            bytes,
+        } = frame;
         match kind {
-            Kind::LinkUp => Event::LinkUp { link: LINK, outbound_id: None },
-            Kind::Request => Event::Request { link: LINK, exchange, channel: Channel::Session, bytes },
-            Kind::Answer => Event::Answered { outbound_id: self.take(exchange), bytes },
-            Kind::Refusal => Event::Failed { outbound_id: self.take(exchange) },
+            Kind::LinkUp => Event::LinkUp {
+                link: LINK,
+                outbound_id: None,
+            },
+            Kind::Request => Event::Request {
+                link: LINK,
+                exchange,
+                channel: Channel::Session,
+                bytes,
+            },
+            Kind::Answer => Event::Answered {
+                outbound_id: self.take(exchange),
+                bytes,
+            },
+            Kind::Refusal => Event::Failed {
+                outbound_id: self.take(exchange),
+            },
             Kind::Row | Kind::Kept | Kind::Stop => unreachable!("whoever measures takes these"),
         }
     }
 
     fn take(&mut self, exchange: Exchange) -> OutboundId {
-        let place = self.waiting.iter().position(|(id, _)| *id == exchange).expect("each is answered once");
+        let place = self
+            .waiting
+            .iter()
+            .position(|(id, _)| *id == exchange)
+            .expect("each is answered once");
         self.waiting.swap_remove(place).1
     }
 
@@ -251,12 +297,20 @@ impl End {
                     assert!(!self.dialled, "one connection is all there is");
                     self.dialled = true;
                     self.send(Kind::LinkUp, Exchange(0), &[]);
-                    self.step(Event::LinkUp { link: LINK, outbound_id: Some(outbound_id) });
+                    self.step(Event::LinkUp {
+                        link: LINK,
+                        outbound_id: Some(outbound_id),
+                    });
                 }
-                Effect::Send { outbound_id, message, .. } => {
+                Effect::Send {
+                    outbound_id,
+                    message,
+                    ..
+                } => {
                     if let Some(bytes) = self.node.bytes_of(message) {
                         self.next_exchange += 1;
-                        self.waiting.push((Exchange(self.next_exchange), outbound_id));
+                        self.waiting
+                            .push((Exchange(self.next_exchange), outbound_id));
                         self.send(Kind::Request, Exchange(self.next_exchange), &bytes);
                     }
                 }
@@ -278,7 +332,13 @@ impl End {
 
     fn send(&mut self, kind: Kind, exchange: Exchange, bytes: &[u8]) {
         let length = u32::try_from(bytes.len()).expect("frames are capped far below 4 GiB");
-        let frame = [&[kind.byte()], exchange.0.to_be_bytes().as_slice(), &length.to_be_bytes(), bytes].concat();
+        let frame = [
+            &[kind.byte()],
+            exchange.0.to_be_bytes().as_slice(),
+            &length.to_be_bytes(),
+            bytes,
+        ]
+        .concat();
         self.sent_bytes += frame.len();
         self.stream.write_all(&frame).expect("the other side reads");
     }
@@ -286,11 +346,19 @@ impl End {
     fn receive(&mut self) -> io::Result<Frame> {
         let mut head = [0; 13];
         self.stream.read_exact(&mut head)?;
-        let number = |bytes: &[u8]| bytes.iter().fold(0u64, |sum, byte| sum << 8 | u64::from(*byte));
+        let number = |bytes: &[u8]| {
+            bytes
+                .iter()
+                .fold(0u64, |sum, byte| sum << 8 | u64::from(*byte))
+        };
         let length = usize::try_from(number(&head[9..])).expect("four bytes fit");
         assert!(length <= FRAME_MAX_BYTES, "a frame of {length} bytes");
         let mut bytes = vec![0; length];
         self.stream.read_exact(&mut bytes)?;
-        Ok(Frame { kind: Kind::ALL[usize::from(head[0])], exchange: Exchange(number(&head[1..9])), bytes })
+        Ok(Frame {
+            kind: Kind::ALL[usize::from(head[0])],
+            exchange: Exchange(number(&head[1..9])),
+            bytes,
+        })
     }
 }

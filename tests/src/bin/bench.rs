@@ -5,16 +5,33 @@ use std::process::ExitCode;
 fn main() -> ExitCode {
     let arguments: Vec<String> = std::env::args().skip(1).collect();
     let outcome = match arguments.split_first() {
-        // Memory and starts are measured in a process of their own: the benchmark starts itself for that.
-        Some((first, rest)) if first == allod_tests::bench::memory::CHILD => allod_tests::bench::memory::child(rest),
-        Some((first, rest)) if first == allod_tests::bench::start::CHILD => allod_tests::bench::start::child(rest),
-        Some((first, rest)) if first == allod_tests::bench::customers::NAME => allod_tests::bench::customers::run(rest),
-        Some((first, rest)) if first == allod_tests::bench::shards::NAME => allod_tests::bench::shards::run(rest),
-        Some((first, rest)) if first == allod_tests::bench::health::NAME => allod_tests::bench::health::run(rest),
-        Some((first, [uses])) if first == "FLOOD" && uses.starts_with(|letter: char| letter.is_ascii_digit()) => {
-            uses.parse().map(allod_tests::bench::flood::run_with).map_err(|_| format!("{uses} is no number of uses"))
+        // Memory and starts are measured in a process of their own: the benchmark starts itself for
+        // that.
+        Some((first, rest)) if first == allod_tests::bench::memory::CHILD => {
+            allod_tests::bench::memory::child(rest)
         }
-        Some((first, rest)) if first == allod_tests::bench::mail::NAME => allod_tests::bench::mail::run(rest),
+        Some((first, rest)) if first == allod_tests::bench::start::CHILD => {
+            allod_tests::bench::start::child(rest)
+        }
+        Some((first, rest)) if first == allod_tests::bench::customers::NAME => {
+            allod_tests::bench::customers::run(rest)
+        }
+        Some((first, rest)) if first == allod_tests::bench::shards::NAME => {
+            allod_tests::bench::shards::run(rest)
+        }
+        Some((first, rest)) if first == allod_tests::bench::health::NAME => {
+            allod_tests::bench::health::run(rest)
+        }
+        Some((first, [uses]))
+            if first == "FLOOD" && uses.starts_with(|letter: char| letter.is_ascii_digit()) =>
+        {
+            uses.parse()
+                .map(allod_tests::bench::flood::run_with)
+                .map_err(|_| format!("{uses} is no number of uses"))
+        }
+        Some((first, rest)) if first == allod_tests::bench::mail::NAME => {
+            allod_tests::bench::mail::run(rest)
+        }
         Some((first, rest)) if allod_tests::bench::market::NAMES.contains(&first.as_str()) => {
             allod_tests::bench::market::run(first, rest)
         }

@@ -1,12 +1,13 @@
 //! Injects faults into the real binary.
 //!
 //! Usage: `faults [--soak] [--strict] [--seed N] [--rounds N] [--engine NAME]… [--attack NAME]
-//! FAMILY…`. It runs all families if none is named, and `--attack` limits `hostile` to one attack. For `company`,
-//! `--rounds` is the number of faults, and `--customers N` and `--customers-exe FILE` choose the customers. `update`
-//! takes the same company from `--older-exe FILE` to this program.
+//! FAMILY…`. It runs all families if none is named, and `--attack` limits `hostile` to one attack.
+//! For `company`, `--rounds` is the number of faults, and `--customers N` and
+//! `--customers-exe FILE` choose the customers. `update` takes the same company from
+//! `--older-exe FILE` to this program.
 //!
-//! It prints what was done and each finding. If there is a finding, it keeps the homes and exits with 1. What this
-//! machine cannot run is reported separately, and fails only with `--strict`.
+//! It prints what was done and each finding. If there is a finding, it keeps the homes and exits
+//! with 1. What this machine cannot run is reported separately, and fails only with `--strict`.
 
 use std::{
     path::{Path, PathBuf},
@@ -14,8 +15,8 @@ use std::{
 };
 
 use allod_tests::real::{
-    ENGINES, Extent, Findings, Form, LeftOut, Plan, clock, company, damage, disk, hints, hostile, kill, network, power,
-    relay, scanners,
+    ENGINES, Extent, Findings, Form, LeftOut, Plan, clock, company, damage, disk, hints, hostile,
+    kill, network, power, relay, scanners,
 };
 
 type Family = (&'static str, fn(&Plan) -> Findings);
@@ -80,30 +81,52 @@ fn main() -> ExitCode {
         chosen = FAMILIES.to_vec();
         chosen.retain(|(name, _)| *name != "update" || plan.older_exe.is_some());
     }
-    println!("seed {}, {:?} form, {}", plan.seed, plan.form, plan.exe.display());
+    println!(
+        "seed {}, {:?} form, {}",
+        plan.seed,
+        plan.form,
+        plan.exe.display()
+    );
     let (mut found, mut ran, mut not_run, mut parts) = (0, 0, 0, 0);
     for (name, run) in chosen {
         let began = std::time::Instant::now();
         let findings = run(&plan);
         let left_out = plan.left_out.take();
-        left_out.iter().for_each(|(_, why)| println!("{name}: left out: {why}"));
-        parts += left_out.iter().filter(|(extent, _)| *extent == Extent::Part).count();
+        left_out
+            .iter()
+            .for_each(|(_, why)| println!("{name}: left out: {why}"));
+        parts += left_out
+            .iter()
+            .filter(|(extent, _)| *extent == Extent::Part)
+            .count();
         if left_out.iter().any(|(extent, _)| *extent == Extent::Whole) {
             not_run += 1;
         } else {
             ran += 1;
-            println!("{name}: {} findings in {:.1} s", findings.len(), began.elapsed().as_secs_f64());
+            println!(
+                "{name}: {} findings in {:.1} s",
+                findings.len(),
+                began.elapsed().as_secs_f64()
+            );
         }
-        findings.iter().for_each(|finding| println!("FOUND {finding}"));
+        findings
+            .iter()
+            .for_each(|finding| println!("FOUND {finding}"));
         found += findings.len();
     }
-    println!("{ran} families run, {not_run} left out and {parts} parts of others; {found} findings");
+    println!(
+        "{ran} families run, {not_run} left out and {parts} parts of others; {found} findings"
+    );
     if found > 0 {
         println!("the homes are kept in {}", plan.dir.display());
         return ExitCode::FAILURE;
     }
     let _ = std::fs::remove_dir_all(&plan.dir);
-    if strict && not_run + parts > 0 { ExitCode::FAILURE } else { ExitCode::SUCCESS }
+    if strict && not_run + parts > 0 {
+        ExitCode::FAILURE
+    } else {
+        ExitCode::SUCCESS
+    }
 }
 
 /// The program lies in the same directory.

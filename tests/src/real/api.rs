@@ -20,13 +20,18 @@ const ANSWER_DEADLINE: Duration = Duration::from_secs(60);
 /// Why there was no answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Fault {
-    /// Nobody listens, or the connection ended before the answer was whole: it is not known whether the request was
-    /// done.
+    /// Nobody listens, or the connection ended before the answer was whole: it is not known whether
+    /// the request was done.
     Gone(String),
     /// The node listens but did not answer in time, which is always a fault.
     Hung,
     /// The node refused.
-    Refused { status: u16, code: String, id: String, message: String },
+    Refused {
+        status: u16,
+        code: String,
+        id: String,
+        message: String,
+    },
 }
 
 impl Fault {
@@ -48,13 +53,19 @@ impl Api {
     /// Of that home.
     #[must_use]
     pub fn of(home: &Path) -> Self {
-        Self { socket: home.join("control.sock"), deadline: ANSWER_DEADLINE }
+        Self {
+            socket: home.join("control.sock"),
+            deadline: ANSWER_DEADLINE,
+        }
     }
 
     /// A copy with another timeout.
     #[must_use]
     pub fn within(&self, deadline: Duration) -> Self {
-        Self { deadline, ..self.clone() }
+        Self {
+            deadline,
+            ..self.clone()
+        }
     }
 
     /// The socket's path.
@@ -84,25 +95,37 @@ impl Api {
             _ => Fault::Gone(error.to_string()),
         };
         let client = Client::unix(&self.socket, self.deadline).map_err(gone)?;
-        judge(&client.call(&format!("{method} {target}"), HEADERS, body).map_err(gone)?)
+        judge(
+            &client
+                .call(&format!("{method} {target}"), HEADERS, body)
+                .map_err(gone)?,
+        )
     }
 }
 
 /// What an answer says, if it is whole.
 fn judge(answer: &Response) -> Result<Value, Fault> {
     let status = answer.status;
-    let value: Value = serde_json::from_str(&answer.body).map_err(|_| Fault::Gone("the answer was cut".to_owned()))?;
+    let value: Value = serde_json::from_str(&answer.body)
+        .map_err(|_| Fault::Gone("the answer was cut".to_owned()))?;
     if status == 200 {
         return Ok(value);
     }
     let text = |name: &str| value["error"][name].as_str().unwrap_or_default().to_owned();
-    Err(Fault::Refused { status, code: text("code"), id: text("id"), message: text("message") })
+    Err(Fault::Refused {
+        status,
+        code: text("code"),
+        id: text("id"),
+        message: text("message"),
+    })
 }
 
 fn escaped(text: &str) -> String {
     text.bytes().fold(String::new(), |mut escaped, byte| {
         match byte {
-            b'A'..=b'Z' | b'a'..=b'z' | b'0'..=b'9' | b'-' | b'.' | b'_' | b'~' | b'/' => escaped.push(byte as char),
+            b'A'..=b'Z' | b'a'..=b'z' | b'0'..=b'9' | b'-' | b'.' | b'_' | b'~' | b'/' => {
+                escaped.push(byte as char)
+            }
             _ => drop(write!(escaped, "%{byte:02X}")),
         }
         escaped
@@ -137,8 +160,16 @@ mod tests {
             assert_ne!(stream.read(&mut [0; 1024]).unwrap(), 0);
             let us = std::process::id();
             let stopped = format!("sleep 0.2; kill -STOP {us}; sleep 0.1; kill -CONT {us}");
-            assert!(Command::new("sh").args(["-c", &stopped]).status().unwrap().success());
-            stream.write_all(b"HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\n{}").unwrap();
+            assert!(
+                Command::new("sh")
+                    .args(["-c", &stopped])
+                    .status()
+                    .unwrap()
+                    .success()
+            );
+            stream
+                .write_all(b"HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\n{}")
+                .unwrap();
         });
         assert_eq!(api.get("/v1/status", &[]), Ok(serde_json::json!({})));
         node.join().unwrap();
@@ -149,7 +180,10 @@ mod tests {
         let whole = b"HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\n{}";
         assert_eq!(answered(whole), Ok(serde_json::json!({})));
         for end in 0..whole.len() {
-            assert!(matches!(answered(&whole[..end]), Err(Fault::Gone(_))), "{end}");
+            assert!(
+                matches!(answered(&whole[..end]), Err(Fault::Gone(_))),
+                "{end}"
+            );
         }
     }
 

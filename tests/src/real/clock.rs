@@ -1,9 +1,11 @@
-//! Faults in which either side's clock jumps by years, forward and back, while nodes run and across restarts.
+//! Faults in which either side's clock jumps by years, forward and back, while nodes run and across
+//! restarts.
 //!
-//! libfaketime moves one node's wall clock and leaves its monotonic clock alone, as an administrator or a dead battery
-//! does. Under a wrong clock a node must keep its own values, revoke at once and for good, and neither exit nor panic.
-//! Once the clock is corrected, both sides must be in sync within half a minute, and nothing revoked may come back.
-//! Before 1970 a node must stop cleanly with a message, and not start until the clock is right.
+//! libfaketime moves one node's wall clock and leaves its monotonic clock alone, as an
+//! administrator or a dead battery does. Under a wrong clock a node must keep its own values,
+//! revoke at once and for good, and neither exit nor panic. Once the clock is corrected, both sides
+//! must be in sync within half a minute, and nothing revoked may come back. Before 1970 a node must
+//! stop cleanly with a message, and not start until the clock is right.
 
 use std::{
     fs,
@@ -33,18 +35,21 @@ const BEFORE_1970: &str = "-150y";
 /// A node looks at its clock every few seconds.
 const ENDS_WITHIN: Duration = Duration::from_secs(30);
 
-/// The library to preload. The program `faketime` is not asked, since it fails if a killed process had its number.
+/// The library to preload. The program `faketime` is not asked, since it fails if a killed process
+/// had its number.
 #[must_use]
 pub fn library() -> Option<&'static str> {
     remove_leftovers();
     LIBRARIES.into_iter().find(|path| Path::new(path).is_file())
 }
 
-/// libfaketime names a semaphore and a shared memory after its process, and leaves them behind if that is killed. Once
-/// process ids wrap around, a program that gets the same id exits before it starts.
+/// libfaketime names a semaphore and a shared memory after its process, and leaves them behind if
+/// that is killed. Once process ids wrap around, a program that gets the same id exits before it
+/// starts.
 fn remove_leftovers() {
     for file in fs::read_dir("/dev/shm").into_iter().flatten().flatten() {
-        if let Some(("sem.faketime_sem" | "faketime_shm", id)) = file.file_name().to_string_lossy().rsplit_once('_')
+        if let Some(("sem.faketime_sem" | "faketime_shm", id)) =
+            file.file_name().to_string_lossy().rsplit_once('_')
             && !Path::new("/proc").join(id).exists()
         {
             let _ = fs::remove_file(file.path());
@@ -56,7 +61,8 @@ fn remove_leftovers() {
 #[must_use]
 pub fn run(plan: &Plan) -> Findings {
     let Some(library) = library() else {
-        plan.left_out.note(Extent::Whole, "libfaketime is not at hand");
+        plan.left_out
+            .note(Extent::Whole, "libfaketime is not at hand");
         return Findings::new();
     };
     let jumps: &[&str] = match plan.form {
@@ -69,15 +75,29 @@ pub fn run(plan: &Plan) -> Findings {
             for who in ["lender", "holder"] {
                 let dir = plan.dir.join(format!("clock-{engine}-{who}-{jump}"));
                 let found = one(plan, engine, &dir, library, who == "lender", jump);
-                println!("clock {engine}: the {who}'s clock jumps by {jump}, and back; findings: {}", found.len());
-                findings.extend(found.into_iter().map(|what| format!("clock {engine}, {who} {jump}: {what}")));
+                println!(
+                    "clock {engine}: the {who}'s clock jumps by {jump}, and back; findings: {}",
+                    found.len()
+                );
+                findings.extend(
+                    found
+                        .into_iter()
+                        .map(|what| format!("clock {engine}, {who} {jump}: {what}")),
+                );
             }
         }
         for who in ["lender", "holder"] {
             let dir = plan.dir.join(format!("clock-{engine}-{who}-before"));
             let found = before_1970(plan, engine, &dir, library, who == "lender");
-            println!("clock {engine}: the {who}'s clock jumps to before 1970, and back; findings: {}", found.len());
-            findings.extend(found.into_iter().map(|what| format!("clock {engine}, {who} before 1970: {what}")));
+            println!(
+                "clock {engine}: the {who}'s clock jumps to before 1970, and back; findings: {}",
+                found.len()
+            );
+            findings.extend(
+                found
+                    .into_iter()
+                    .map(|what| format!("clock {engine}, {who} before 1970: {what}")),
+            );
         }
     }
     findings
@@ -120,12 +140,20 @@ impl Clock {
     pub fn set(&self, shift: &str) {
         // Replaced whole: the node reads it at any moment.
         let new = self.0.with_extension("new");
-        fs::write(&new, format!("{shift}\n")).and_then(|()| fs::rename(&new, &self.0)).expect("a file can be replaced");
+        fs::write(&new, format!("{shift}\n"))
+            .and_then(|()| fs::rename(&new, &self.0))
+            .expect("a file can be replaced");
     }
 }
 
 /// A lender and a holder that are paired; the clock is that of one of them.
-fn paired(plan: &Plan, engine: &str, dir: &Path, library: &str, is_lender: bool) -> (Node, Node, Pair, Clock) {
+fn paired(
+    plan: &Plan,
+    engine: &str,
+    dir: &Path,
+    library: &str,
+    is_lender: bool,
+) -> (Node, Node, Pair, Clock) {
     let mut alice = Node::made(&plan.exe, &dir.join("alice"), "alice", engine);
     let mut shop = Node::made(&plan.exe, &dir.join("shop"), "shop", engine);
     let clock = Clock::of(if is_lender { &mut alice } else { &mut shop }, library);
@@ -139,30 +167,61 @@ fn paired(plan: &Plan, engine: &str, dir: &Path, library: &str, is_lender: bool)
 fn ended(node: &mut Node) -> Findings {
     let mut findings: Findings = verified(&node.api()).err().into_iter().collect();
     findings.extend(spoke_of_a_panic(node));
-    findings.extend(node.stop().err().map(|ended| format!("it does not stop: {ended:?}")));
+    findings.extend(
+        node.stop()
+            .err()
+            .map(|ended| format!("it does not stop: {ended:?}")),
+    );
     findings
 }
 
-fn one(plan: &Plan, engine: &str, dir: &Path, library: &str, is_lender: bool, jump: &str) -> Findings {
+fn one(
+    plan: &Plan,
+    engine: &str,
+    dir: &Path,
+    library: &str,
+    is_lender: bool,
+    jump: &str,
+) -> Findings {
     let (mut alice, mut shop, names, clock) = paired(plan, engine, dir, library, is_lender);
     let oracle = Mutex::new(Oracle::default());
     let mut findings = Findings::new();
     let set = |alice: &Node, path: &str| {
-        let content = oracle.lock().unwrap_or_else(PoisonError::into_inner).fresh(200);
-        workload::set(&alice.api(), path, content, &oracle).map_err(|fault| format!("{path} can't be set: {fault:?}"))
+        let content = oracle
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner)
+            .fresh(200);
+        workload::set(&alice.api(), path, content, &oracle)
+            .map_err(|fault| format!("{path} can't be set: {fault:?}"))
     };
     let revoke = |alice: &Node, grant: &str| {
         workload::revoke(&alice.api(), grant, &oracle)
             .map_err(|fault| format!("{grant} can't be taken back: {fault:?}"))
     };
-    let compare = |alice: &Node| oracle.lock().unwrap_or_else(PoisonError::into_inner).compare(&alice.api(), true);
+    let compare = |alice: &Node| {
+        oracle
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner)
+            .compare(&alice.api(), true)
+    };
     let level = |shop: &Node, within| {
-        oracle.lock().unwrap_or_else(PoisonError::into_inner).compare_holder(&shop.api(), &names.inviters, within)
+        oracle
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner)
+            .compare_holder(&shop.api(), &names.inviters, within)
     };
     let mut grants = Vec::new();
-    for path in ["note/stays/text", "note/before/text", "note/during/text", "note/after/text"] {
+    for path in [
+        "note/stays/text",
+        "note/before/text",
+        "note/during/text",
+        "note/after/text",
+    ] {
         set(&alice, path).expect("a sound node writes");
-        grants.push(workload::grant(&alice.api(), &names.acceptors, path, &oracle).expect("a sound node lends"));
+        grants.push(
+            workload::grant(&alice.api(), &names.acceptors, path, &oracle)
+                .expect("a sound node lends"),
+        );
     }
     findings.extend(level(&shop, LEVEL_WITHIN));
     findings.extend(revoke(&alice, &grants[1]).err());
@@ -172,20 +231,32 @@ fn one(plan: &Plan, engine: &str, dir: &Path, library: &str, is_lender: bool, ju
     findings.extend(set(&alice, "note/stays/text").err());
     findings.extend(revoke(&alice, &grants[2]).err());
     findings.extend(compare(&alice));
-    findings.extend(read(&shop.api(), "note/before/text", Some(&names.inviters)).is_ok().then(|| came_back("before")));
+    findings.extend(
+        read(&shop.api(), "note/before/text", Some(&names.inviters))
+            .is_ok()
+            .then(|| came_back("before")),
+    );
     for node in [&mut alice, &mut shop] {
         findings.extend(spoke_of_a_panic(node));
         node.kill();
         findings.extend(begin(node).err());
     }
     findings.extend(compare(&alice));
-    findings.extend(read(&shop.api(), "note/before/text", Some(&names.inviters)).is_ok().then(|| came_back("before")));
+    findings.extend(
+        read(&shop.api(), "note/before/text", Some(&names.inviters))
+            .is_ok()
+            .then(|| came_back("before")),
+    );
     findings.extend(set(&alice, "note/stays/text").err());
 
     clock.set("+0");
     findings.extend(set(&alice, "note/stays/text").err());
     findings.extend(revoke(&alice, &grants[3]).err());
-    findings.extend(level(&shop, LEVEL_WITHIN).into_iter().map(|what| format!("with the clock put right, {what}")));
+    findings.extend(
+        level(&shop, LEVEL_WITHIN)
+            .into_iter()
+            .map(|what| format!("with the clock put right, {what}")),
+    );
     findings.extend(compare(&alice));
     findings.extend([&mut alice, &mut shop].into_iter().flat_map(ended));
     findings
@@ -195,15 +266,23 @@ fn before_1970(plan: &Plan, engine: &str, dir: &Path, library: &str, is_lender: 
     let (mut alice, mut shop, names, clock) = paired(plan, engine, dir, library, is_lender);
     let oracle = Mutex::new(Oracle::default());
     let set = |alice: &Node| {
-        let content = oracle.lock().unwrap_or_else(PoisonError::into_inner).fresh(200);
-        workload::set(&alice.api(), "note/it/text", content, &oracle).map_err(|fault| format!("set: {fault:?}"))
+        let content = oracle
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner)
+            .fresh(200);
+        workload::set(&alice.api(), "note/it/text", content, &oracle)
+            .map_err(|fault| format!("set: {fault:?}"))
     };
     let level = |shop: &Node| {
-        oracle.lock().unwrap_or_else(PoisonError::into_inner).compare_holder(&shop.api(), &names.inviters, LEVEL_WITHIN)
+        oracle
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner)
+            .compare_holder(&shop.api(), &names.inviters, LEVEL_WITHIN)
     };
     let mut findings = Findings::new();
     set(&alice).expect("a sound node writes");
-    let grant = workload::grant(&alice.api(), &names.acceptors, "note/it/text", &oracle).expect("a sound node lends");
+    let grant = workload::grant(&alice.api(), &names.acceptors, "note/it/text", &oracle)
+        .expect("a sound node lends");
     findings.extend(level(&shop));
 
     clock.set(BEFORE_1970);
@@ -229,10 +308,19 @@ fn before_1970(plan: &Plan, engine: &str, dir: &Path, library: &str, is_lender: 
     findings.extend(begin(astray).err());
     findings.extend(set(&alice).err());
     findings.extend(level(&shop));
-    findings.extend(workload::revoke(&alice.api(), &grant, &oracle).err().map(|fault| format!("revoke: {fault:?}")));
+    findings.extend(
+        workload::revoke(&alice.api(), &grant, &oracle)
+            .err()
+            .map(|fault| format!("revoke: {fault:?}")),
+    );
     findings.extend(set(&alice).err());
     findings.extend(level(&shop));
-    findings.extend(oracle.lock().unwrap_or_else(PoisonError::into_inner).compare(&alice.api(), true));
+    findings.extend(
+        oracle
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner)
+            .compare(&alice.api(), true),
+    );
     findings.extend([&mut alice, &mut shop].into_iter().flat_map(ended));
     findings
 }

@@ -1,11 +1,13 @@
-//! Faults of a company with two shards, each with a standby, while its customers change, lend and revoke.
+//! Faults of a company with two shards, each with a standby, while its customers change, lend and
+//! revoke.
 //!
-//! In turn a writer is killed and its home deleted, a writer is frozen and woken, and the database's leader is
-//! destroyed. The short form has one server, which crashes. All the while the company's programs read and write at all
-//! four gateways, and each answer is judged by the customer's [`ledger::Ledger`], as is the mirror.
+//! In turn a writer is killed and its home deleted, a writer is frozen and woken, and the
+//! database's leader is destroyed. The short form has one server, which crashes. All the while the
+//! company's programs read and write at all four gateways, and each answer is judged by the
+//! customer's [`ledger::Ledger`], as is the mirror.
 //!
-//! Through each fault of a writer, one revoked row of the mirror is locked, so that a purge which is confirmed too
-//! early has time to show.
+//! Through each fault of a writer, one revoked row of the mirror is locked, so that a purge which
+//! is confirmed too early has time to show.
 
 mod customer;
 mod database;
@@ -54,19 +56,35 @@ pub fn run(plan: &Plan) -> Findings {
 #[must_use]
 pub fn update(plan: &Plan) -> Findings {
     let Some(older) = &plan.older_exe else {
-        plan.left_out.note(Extent::Whole, "it needs --older-exe, which `cargo xtask long update` builds");
+        plan.left_out.note(
+            Extent::Whole,
+            "it needs --older-exe, which `cargo xtask long update` builds",
+        );
         return Findings::new();
     };
     judged(plan, Some(older))
 }
 
 fn judged(plan: &Plan, older: Option<&Path>) -> Findings {
-    let database = if plan.form == Form::Short { Database::one_server() } else { Database::cluster() };
-    let Ok(database) = database.map_err(|why| plan.left_out.note(Extent::Whole, why)) else { return Findings::new() };
+    let database = if plan.form == Form::Short {
+        Database::one_server()
+    } else {
+        Database::cluster()
+    };
+    let Ok(database) = database.map_err(|why| plan.left_out.note(Extent::Whole, why)) else {
+        return Findings::new();
+    };
     let findings = Mutex::default();
     let last = live(plan, older, &database, &findings).err();
-    let findings: BTreeSet<String> = findings.into_inner().unwrap_or_else(PoisonError::into_inner);
-    findings.into_iter().take(40).chain(last).map(|finding| format!("company: {finding}")).collect()
+    let findings: BTreeSet<String> = findings
+        .into_inner()
+        .unwrap_or_else(PoisonError::into_inner);
+    findings
+        .into_iter()
+        .take(40)
+        .chain(last)
+        .map(|finding| format!("company: {finding}"))
+        .collect()
 }
 
 /// What all threads of a run share.
@@ -87,7 +105,9 @@ fn live(
     database: &Database,
     findings: &Mutex<BTreeSet<String>>,
 ) -> Result<(), String> {
-    let dir = plan.dir.join(if older.is_some() { "update" } else { "company" });
+    let dir = plan
+        .dir
+        .join(if older.is_some() { "update" } else { "company" });
     let mut fleet = Fleet::start(older.unwrap_or(&plan.exe), &dir, &database.url)?;
     let numbers = 0..plan.customers.unwrap_or(plan.form.pick(4, 200)).max(SHARDS);
     // Each shard gets customers on both programs.
@@ -95,16 +115,36 @@ fn live(
         let older = older.filter(|_| (number / SHARDS).is_multiple_of(2));
         older.or(plan.customers_exe.as_deref()).unwrap_or(&plan.exe)
     };
-    let customers =
-        numbers.map(|number| customer(exe_of(number), &dir, &mut fleet, number)).collect::<Result<_, _>>()?;
+    let customers = numbers
+        .map(|number| customer(exe_of(number), &dir, &mut fleet, number))
+        .collect::<Result<_, _>>()?;
     let (key, gateways) = (fleet.key.clone(), fleet.gateways.clone());
-    let scene = &Scene { database, customers, key, findings, is_over: false.into(), reads: 0.into() };
-    let faults = if older.is_some() { 1 } else { plan.rounds(3, 30) };
+    let scene = &Scene {
+        database,
+        customers,
+        key,
+        findings,
+        is_over: false.into(),
+        reads: 0.into(),
+    };
+    let faults = if older.is_some() {
+        1
+    } else {
+        plan.rounds(3, 30)
+    };
     let (rng, invoices) = (TestRng::seeded(plan.seed), &AtomicU64::new(1));
     let pause = Duration::from_millis(plan.form.pick(200, 50) as u64);
     thread::scope(|scope| {
-        scope.spawn(|| scene.repeat(pause, rng.split(1), |one, rng| one.hear_purges().and_then(|_| one.act(rng))));
-        scope.spawn(|| scene.repeat(Duration::from_millis(700), rng.split(2), |_, _| scene.judge_mirror().map(drop)));
+        scope.spawn(|| {
+            scene.repeat(pause, rng.split(1), |one, rng| {
+                one.hear_purges().and_then(|_| one.act(rng))
+            })
+        });
+        scope.spawn(|| {
+            scene.repeat(Duration::from_millis(700), rng.split(2), |_, _| {
+                scene.judge_mirror().map(drop)
+            })
+        });
         // Each gateway has a program of its own, so that a frozen one holds up no other.
         for (gateway, number) in gateways.iter().zip(3..) {
             let program = move |one: &Customer, rng: &mut TestRng| match rng.one_in(5) {
@@ -124,9 +164,14 @@ fn live(
         }
         (0..faults).try_for_each(|number| {
             let began = Instant::now();
-            let what =
-                scene.fault(&mut fleet, number, &mut rng).map_err(|what| format!("fault {}: {what}", number + 1))?;
-            println!("company: fault {} of {faults}, {what}: over after {:.0?}", number + 1, began.elapsed());
+            let what = scene
+                .fault(&mut fleet, number, &mut rng)
+                .map_err(|what| format!("fault {}: {what}", number + 1))?;
+            println!(
+                "company: fault {} of {faults}, {what}: over after {:.0?}",
+                number + 1,
+                began.elapsed()
+            );
             Ok::<_, String>(())
         })
     })?;
@@ -148,26 +193,48 @@ fn customer(exe: &Path, dir: &Path, fleet: &mut Fleet, number: usize) -> Result<
     let mut node = Node::new(exe, &dir.join(&name), &name, Vec::new());
     node.init("sled", "person");
     let settings = fs::read_to_string(node.home.join("config.toml")).expect("a home has settings");
-    let lines = settings.lines().map(|line| if line.starts_with("listen") { "listen = []" } else { line });
-    fs::write(node.home.join("config.toml"), Vec::from_iter(lines).join("\n")).expect("settings can be changed");
+    let lines = settings.lines().map(|line| {
+        if line.starts_with("listen") {
+            "listen = []"
+        } else {
+            line
+        }
+    });
+    fs::write(
+        node.home.join("config.toml"),
+        Vec::from_iter(lines).join("\n"),
+    )
+    .expect("settings can be changed");
     begin(&mut node)?;
     let writer = fleet.writer(shard)?;
     let writer = &fleet.homes[writer];
     let names = pair(writer, &node).map_err(|fault| format!("{name} does not pair: {fault:?}"))?;
-    let shown = writer.api().get(&format!("/v1/peers/{}", names.inviters), &[]);
-    let person =
-        shown.map_err(|fault| format!("{name} is unknown: {fault:?}"))?["id"].as_str().expect("an id").to_owned();
+    let shown = writer
+        .api()
+        .get(&format!("/v1/peers/{}", names.inviters), &[]);
+    let person = shown.map_err(|fault| format!("{name} is unknown: {fault:?}"))?["id"]
+        .as_str()
+        .expect("an id")
+        .to_owned();
     let customer = Customer::new(node, number, shard, names.acceptors, person);
     customer.lend(true).map(|_| customer)
 }
 
 impl Scene<'_> {
     fn note(&self, findings: impl IntoIterator<Item = String>) {
-        self.findings.lock().unwrap_or_else(PoisonError::into_inner).extend(findings);
+        self.findings
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner)
+            .extend(findings);
     }
 
     /// Does something about one random customer after another, until the faults are over.
-    fn repeat(&self, pause: Duration, mut rng: TestRng, work: impl Fn(&Customer, &mut TestRng) -> Result<(), String>) {
+    fn repeat(
+        &self,
+        pause: Duration,
+        mut rng: TestRng,
+        work: impl Fn(&Customer, &mut TestRng) -> Result<(), String>,
+    ) {
         while !self.is_over.load(Relaxed) {
             self.note(work(&self.customers[rng.index(self.customers.len())], &mut rng).err());
             thread::sleep(pause);
@@ -176,36 +243,58 @@ impl Scene<'_> {
 
     /// Makes one fault, and returns what it was once both shards serve again.
     fn fault(&self, fleet: &mut Fleet, number: usize, rng: &mut TestRng) -> Result<String, String> {
-        let witness = &self.customers[rng.index(self.customers.len() / SHARDS) * SHARDS + number % SHARDS];
-        // After one plain fault of each kind, the writer may be back while its standby is still waiting.
-        let back_after = (number >= 3 && rng.one_in(3)).then(|| Duration::from_millis(4_000 + rng.below(8_000)));
+        let witness =
+            &self.customers[rng.index(self.customers.len() / SHARDS) * SHARDS + number % SHARDS];
+        // After one plain fault of each kind, the writer may be back while its standby is still
+        // waiting.
+        let back_after =
+            (number >= 3 && rng.one_in(3)).then(|| Duration::from_millis(4_000 + rng.below(8_000)));
         let what = match number % 3 {
             0 => self.with_locked_row(witness, || self.destroy_writer(fleet, witness, back_after)),
             1 => self.with_locked_row(witness, || self.freeze_writer(fleet, witness, back_after)),
-            _ => self.database.fail(OUTAGE).map(|()| "the database's leader was lost".to_owned()),
+            _ => self
+                .database
+                .fail(OUTAGE)
+                .map(|()| "the database's leader was lost".to_owned()),
         }?;
         self.serves_again(fleet, witness).map(|()| what)
     }
 
-    /// Waits until a change of the witness, and one of a customer of each shard, is at a gateway and in the mirror.
+    /// Waits until a change of the witness, and one of a customer of each shard, is at a gateway
+    /// and in the mirror.
     fn serves_again(&self, fleet: &mut Fleet, witness: &Customer) -> Result<(), String> {
         for customer in self.customers[..SHARDS].iter().chain([witness]) {
             let version = self.change_arrives(fleet, customer, None)?;
-            within(&format!("a change of {} in the mirror", customer.node.name), || {
-                let (mirrored, ledger) = (self.judge_mirror()?.unwrap_or_default(), customer.ledger());
-                Ok((version..=ledger.loans[0].version).any(|one| mirrored.contains(&ledger.text(0, one))).then_some(()))
-            })?;
+            within(
+                &format!("a change of {} in the mirror", customer.node.name),
+                || {
+                    let (mirrored, ledger) =
+                        (self.judge_mirror()?.unwrap_or_default(), customer.ledger());
+                    Ok((version..=ledger.loans[0].version)
+                        .any(|one| mirrored.contains(&ledger.text(0, one)))
+                        .then_some(()))
+                },
+            )?;
         }
         Ok(())
     }
 
-    fn with_locked_row<T>(&self, witness: &Customer, fault: impl FnOnce() -> Result<T, String>) -> Result<T, String> {
+    fn with_locked_row<T>(
+        &self,
+        witness: &Customer,
+        fault: impl FnOnce() -> Result<T, String>,
+    ) -> Result<T, String> {
         let loan = witness.lend(true)?;
         let text = witness.ledger().text(loan, 1);
-        let _lock = within(&format!("{text} in the mirror"), || Ok(self.database.lock(&text)))?;
+        let _lock = within(&format!("{text} in the mirror"), || {
+            Ok(self.database.lock(&text))
+        })?;
         witness.revoke(loan)?;
         let outcome = fault()?;
-        witness.hear_purges().and_then(|_| self.judge_mirror()).map(|_| outcome)
+        witness
+            .hear_purges()
+            .and_then(|_| self.judge_mirror())
+            .map(|_| outcome)
     }
 
     fn destroy_writer(
@@ -222,7 +311,10 @@ impl Scene<'_> {
         }
         fleet.replace(writer)?;
         self.change_arrives(fleet, witness, None)?;
-        Ok(format!("{} was killed and deleted", fleet.homes[writer].name))
+        Ok(format!(
+            "{} was killed and deleted",
+            fleet.homes[writer].name
+        ))
     }
 
     fn freeze_writer(
@@ -237,64 +329,123 @@ impl Scene<'_> {
             Some(pause) => thread::sleep(pause),
             None => drop(self.change_arrives(fleet, witness, Some(fleet.successor(writer)?))?),
         }
-        // This call waits in the frozen node's socket, whose cache has an older value than its successor has shown.
+        // This call waits in the frozen node's socket, whose cache has an older value than its
+        // successor has shown.
         thread::scope(|scope| {
             scope.spawn(|| self.note(witness.read_at(&fleet.gateways[writer], &self.key).err()));
             thread::sleep(Duration::from_millis(200));
             fleet.homes[writer].signal(libc::SIGCONT);
         });
         if back_after.is_none() {
-            within("the end of the woken writer", || Ok(fleet.restart_if_fenced(writer)?.then_some(())))?;
+            within("the end of the woken writer", || {
+                Ok(fleet.restart_if_fenced(writer)?.then_some(()))
+            })?;
         }
         self.change_arrives(fleet, witness, None)?;
         Ok(format!("{} was frozen", fleet.homes[writer].name))
     }
 
-    /// Changes a customer's first loan, and waits until this home or else their writer shows it. Returns its version.
-    fn change_arrives(&self, fleet: &mut Fleet, customer: &Customer, at: Option<usize>) -> Result<u64, String> {
+    /// Changes a customer's first loan, and waits until this home or else their writer shows it.
+    /// Returns its version.
+    fn change_arrives(
+        &self,
+        fleet: &mut Fleet,
+        customer: &Customer,
+        at: Option<usize>,
+    ) -> Result<u64, String> {
         let version = customer.change(0)?;
-        within(&format!("a change of {} at a gateway", customer.node.name), || {
-            let home = at.map_or_else(|| fleet.writer(customer.shard), Ok)?;
-            customer.read_at(&fleet.gateways[home], &self.key)?;
-            Ok((customer.ledger().loans[0].shown >= version).then_some(version))
-        })
+        within(
+            &format!("a change of {} at a gateway", customer.node.name),
+            || {
+                let home = at.map_or_else(|| fleet.writer(customer.shard), Ok)?;
+                customer.read_at(&fleet.gateways[home], &self.key)?;
+                Ok((customer.ledger().loans[0].shown >= version).then_some(version))
+            },
+        )
     }
 
-    /// Reads the mirror, and fails if it holds anything whose purge is confirmed. `None` while the database is away.
+    /// Reads the mirror, and fails if it holds anything whose purge is confirmed. `None` while the
+    /// database is away.
     fn judge_mirror(&self) -> Result<Option<BTreeSet<String>>, String> {
-        let ledgers = Vec::from_iter(self.customers.iter().map(|customer| customer.ledger().clone()));
-        let Some(texts) = self.database.mirrored() else { return Ok(None) };
-        ledgers.iter().flat_map(|ledger| ledger.judge_mirror(&texts)).next().map_or(Ok(Some(texts)), Err)
+        let ledgers = Vec::from_iter(
+            self.customers
+                .iter()
+                .map(|customer| customer.ledger().clone()),
+        );
+        let Some(texts) = self.database.mirrored() else {
+            return Ok(None);
+        };
+        ledgers
+            .iter()
+            .flat_map(|ledger| ledger.judge_mirror(&texts))
+            .next()
+            .map_or(Ok(Some(texts)), Err)
     }
 
-    /// Waits until everything is delivered and confirmed, without prompting anybody to call. Then all logs must verify.
+    /// Waits until everything is delivered and confirmed, without prompting anybody to call. Then
+    /// all logs must verify.
     fn come_to_rest(&self, fleet: &mut Fleet) -> Result<(), String> {
         for customer in &self.customers {
             let mut lacking = String::new();
             let settled = within(&format!("the rest of {}", customer.node.name), || {
                 let writer = fleet.writer(customer.shard)?;
-                let (shown, lent) = (customer.read_at(&fleet.gateways[writer], &self.key)?, customer.ledger().lent());
-                let (purges, invoices) = (customer.hear_purges()?, customer.invoices_undelivered()?);
-                lacking = format!("{shown:?} is shown of {lent:?}, {purges} purges and the invoices {invoices:?} lack");
+                let (shown, lent) = (
+                    customer.read_at(&fleet.gateways[writer], &self.key)?,
+                    customer.ledger().lent(),
+                );
+                let (purges, invoices) =
+                    (customer.hear_purges()?, customer.invoices_undelivered()?);
+                lacking = format!(
+                    "{shown:?} is shown of {lent:?}, {purges} purges and the invoices {invoices:?} lack"
+                );
                 Ok((shown == Some(lent) && purges == 0 && invoices.is_empty()).then_some(writer))
             });
-            let lost =
-                customer.invoices_lost(&fleet.homes[settled.map_err(|what| format!("{what}: {lacking}"))?].api());
-            self.note(lost.iter().map(|number| format!("invoice/{number} was acknowledged, and is lost")));
+            let lost = customer.invoices_lost(
+                &fleet.homes[settled.map_err(|what| format!("{what}: {lacking}"))?].api(),
+            );
+            self.note(
+                lost.iter()
+                    .map(|number| format!("invoice/{number} was acknowledged, and is lost")),
+            );
         }
-        let lent: BTreeSet<String> = self.customers.iter().flat_map(|customer| customer.ledger().lent()).collect();
+        let lent: BTreeSet<String> = self
+            .customers
+            .iter()
+            .flat_map(|customer| customer.ledger().lent())
+            .collect();
         let mut differing = Vec::new();
         let equal = within("a mirror that is equal to what is lent", || {
-            differing = self.judge_mirror()?.unwrap_or_default().symmetric_difference(&lent).cloned().collect();
+            differing = self
+                .judge_mirror()?
+                .unwrap_or_default()
+                .symmetric_difference(&lent)
+                .cloned()
+                .collect();
             Ok(differing.is_empty().then_some(()))
         });
         self.note(equal.err().map(|what| format!("{what}: {differing:?}")));
-        let writers = (0..SHARDS).map(|shard| fleet.writer(shard)).collect::<Result<Vec<_>, _>>()?;
+        let writers = (0..SHARDS)
+            .map(|shard| fleet.writer(shard))
+            .collect::<Result<Vec<_>, _>>()?;
         let customers = self.customers.iter().map(|customer| &customer.node);
-        for node in writers.iter().map(|writer| &fleet.homes[*writer]).chain(customers.clone()) {
-            self.note(verified(&node.api()).err().map(|what| format!("{}: {what}", node.name)));
+        for node in writers
+            .iter()
+            .map(|writer| &fleet.homes[*writer])
+            .chain(customers.clone())
+        {
+            self.note(
+                verified(&node.api())
+                    .err()
+                    .map(|what| format!("{}: {what}", node.name)),
+            );
         }
-        self.note(fleet.homes.iter().chain(customers).filter_map(spoke_of_a_panic));
+        self.note(
+            fleet
+                .homes
+                .iter()
+                .chain(customers)
+                .filter_map(spoke_of_a_panic),
+        );
         Ok(())
     }
 
@@ -302,7 +453,11 @@ impl Scene<'_> {
         let (mut written, mut purged, mut invoices) = (0, 0, 0);
         for ledger in self.customers.iter().map(Customer::ledger) {
             written += ledger.loans.iter().map(|loan| loan.version).sum::<u64>();
-            purged += ledger.loans.iter().filter(|loan| loan.stage == Stage::Purged).count();
+            purged += ledger
+                .loans
+                .iter()
+                .filter(|loan| loan.stage == Stage::Purged)
+                .count();
             invoices += ledger.invoices.len();
         }
         let (customers, reads) = (self.customers.len(), self.reads.load(Relaxed));
@@ -310,17 +465,26 @@ impl Scene<'_> {
             "company: {customers} customers, {faults} faults, {fenced} writers fenced; {written} values written, \
              {purged} purges confirmed, {invoices} invoices acknowledged, {reads} reads judged"
         );
-        if purged == 0 || invoices == 0 || reads == 0 { Err("too little was done".to_owned()) } else { Ok(()) }
+        if purged == 0 || invoices == 0 || reads == 0 {
+            Err("too little was done".to_owned())
+        } else {
+            Ok(())
+        }
     }
 }
 
 /// Polls until `check` has a value or a finding.
-fn within<T>(what: &str, mut check: impl FnMut() -> Result<Option<T>, String>) -> Result<T, String> {
+fn within<T>(
+    what: &str,
+    mut check: impl FnMut() -> Result<Option<T>, String>,
+) -> Result<T, String> {
     let end = Instant::now() + PATIENCE;
     loop {
         match check()? {
             Some(found) => return Ok(found),
-            None if Instant::now() > end => return Err(format!("{what} did not come within {PATIENCE:?}")),
+            None if Instant::now() > end => {
+                return Err(format!("{what} did not come within {PATIENCE:?}"));
+            }
             None => thread::sleep(Duration::from_millis(300)),
         }
     }

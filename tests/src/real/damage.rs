@@ -1,8 +1,10 @@
-//! Faults that damage a home's files: flipped bits, truncation, lost and zeroed pages, wrong lengths, missing files.
+//! Faults that damage a home's files: flipped bits, truncation, lost and zeroed pages, wrong
+//! lengths, missing files.
 //!
-//! Each case damages one copy of a known home. A node that starts in it must either have every value and grant intact,
-//! or report the damage and exit with 7 as soon as it sees it. It must never panic, hang, show a wrong value or
-//! silently omit one. Both cleanly stopped and killed homes are used, since only the former have a shutdown mark.
+//! Each case damages one copy of a known home. A node that starts in it must either have every
+//! value and grant intact, or report the damage and exit with 7 as soon as it sees it. It must
+//! never panic, hang, show a wrong value or silently omit one. Both cleanly stopped and killed
+//! homes are used, since only the former have a shutdown mark.
 
 use std::{
     collections::BTreeMap,
@@ -22,7 +24,8 @@ use super::{
     workload,
 };
 
-/// A node that found damage has ended by then; one that looks for it in the background has found it.
+/// A node that found damage has ended by then; one that looks for it in the background has found
+/// it.
 const ENDED_WITHIN: Duration = Duration::from_secs(10);
 /// What a disk loses at once. Bytes.
 const PAGE_BYTES: u64 = 4096;
@@ -72,7 +75,10 @@ fn place(at: u64) -> usize {
 /// Damage on every engine.
 #[must_use]
 pub fn run(plan: &Plan) -> Findings {
-    plan.engines.iter().flat_map(|engine| on(plan, engine)).collect()
+    plan.engines
+        .iter()
+        .flat_map(|engine| on(plan, engine))
+        .collect()
 }
 
 fn on(plan: &Plan, engine: &str) -> Findings {
@@ -86,9 +92,17 @@ fn on(plan: &Plan, engine: &str) -> Findings {
     let mut outcomes: BTreeMap<String, usize> = BTreeMap::new();
     for (how_ended, prepared) in [("ended", &mut clean), ("killed", &mut killed)] {
         for (file, damage) in cases(&prepared.home, flips / 2, others / 2, &mut rng) {
-            let name = file.strip_prefix(&prepared.home).unwrap_or(&file).display().to_string();
+            let name = file
+                .strip_prefix(&prepared.home)
+                .unwrap_or(&file)
+                .display()
+                .to_string();
             match one(plan, prepared, &dir, &name, damage) {
-                Ok(outcome) => *outcomes.entry(format!("{} {outcome}", damage.name())).or_default() += 1,
+                Ok(outcome) => {
+                    *outcomes
+                        .entry(format!("{} {outcome}", damage.name()))
+                        .or_default() += 1
+                }
                 Err(found) => {
                     let at = format!("{engine}, {how_ended}, {name}, {damage:?}");
                     findings.extend(found.into_iter().map(|what| format!("{at}: {what}")));
@@ -96,34 +110,63 @@ fn on(plan: &Plan, engine: &str) -> Findings {
             }
         }
     }
-    println!("damage {engine}: {}; findings: {}", told(&outcomes), findings.len());
+    println!(
+        "damage {engine}: {}; findings: {}",
+        told(&outcomes),
+        findings.len()
+    );
     findings
 }
 
 /// The same home after more work and a kill.
 fn kill_at_work(plan: &Plan, clean: &mut Prepared, dir: &Path) -> Prepared {
-    let mut node = Node::new(&plan.exe, &dir.join("killed"), "alice", clean.listen.clone());
+    let mut node = Node::new(
+        &plan.exe,
+        &dir.join("killed"),
+        "alice",
+        clean.listen.clone(),
+    );
     copy_home(&clean.home, &node.home);
     node.must_start();
     let oracle = Mutex::new(clean.oracle.clone());
-    for (number, bytes) in [50, 3_000, 30_000, 400, 120_000, 90].into_iter().enumerate() {
+    for (number, bytes) in [50, 3_000, 30_000, 400, 120_000, 90]
+        .into_iter()
+        .enumerate()
+    {
         let path = format!("note/late-{number}/text");
-        let content = oracle.lock().unwrap_or_else(PoisonError::into_inner).fresh(bytes);
+        let content = oracle
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner)
+            .fresh(bytes);
         workload::set(&node.api(), &path, content, &oracle).expect("a sound node writes");
-        let grant = workload::grant(&node.api(), &clean.peer, &path, &oracle).expect("a sound node lends");
+        let grant =
+            workload::grant(&node.api(), &clean.peer, &path, &oracle).expect("a sound node lends");
         workload::revoke(&node.api(), &grant, &oracle).expect("a sound node takes back");
     }
     node.kill();
     let oracle = oracle.into_inner().unwrap_or_else(PoisonError::into_inner);
-    Prepared { home: node.home.clone(), oracle, peer: clean.peer.clone(), listen: clean.listen.clone() }
+    Prepared {
+        home: node.home.clone(),
+        oracle,
+        peer: clean.peer.clone(),
+        listen: clean.listen.clone(),
+    }
 }
 
-/// Flips over all files, most of them in the store, and the other damages at the places where disks fail.
+/// Flips over all files, most of them in the store, and the other damages at the places where disks
+/// fail.
 fn cases(home: &Path, flips: usize, others: usize, rng: &mut TestRng) -> Vec<(PathBuf, Damage)> {
     let store = files(&home.join("store"));
-    let beside: Vec<_> = ["vault", "config.toml", "ports.toml"].iter().map(|name| home.join(name)).collect();
+    let beside: Vec<_> = ["vault", "config.toml", "ports.toml"]
+        .iter()
+        .map(|name| home.join(name))
+        .collect();
     let length = |path: &Path| fs::metadata(path).map_or(0, |metadata| metadata.len());
-    let largest = store.iter().max_by_key(|path| length(path)).cloned().expect("a store has files");
+    let largest = store
+        .iter()
+        .max_by_key(|path| length(path))
+        .cloned()
+        .expect("a store has files");
     let written = written_bytes(&largest);
     let mut cases = Vec::new();
     for number in 0..flips {
@@ -132,9 +175,19 @@ fn cases(home: &Path, flips: usize, others: usize, rng: &mut TestRng) -> Vec<(Pa
             1 => &store[rng.index(store.len())],
             _ => &largest,
         };
-        let end = if *file == largest { written } else { length(file) };
+        let end = if *file == largest {
+            written
+        } else {
+            length(file)
+        };
         if end > 0 {
-            cases.push((file.clone(), Damage::Flip { byte: rng.below(end), bit: (rng.below(8)) as u8 }));
+            cases.push((
+                file.clone(),
+                Damage::Flip {
+                    byte: rng.below(end),
+                    bit: (rng.below(8)) as u8,
+                },
+            ));
         }
     }
     for number in 0..others {
@@ -142,27 +195,61 @@ fn cases(home: &Path, flips: usize, others: usize, rng: &mut TestRng) -> Vec<(Pa
         let back = |rng: &mut TestRng| SECTOR_BYTES * last.saturating_sub(rng.below(64));
         cases.push(match number % 6 {
             0 => (largest.clone(), Damage::Cut { length: back(rng) }),
-            1 => (largest.clone(), Damage::Cut { length: rng.below(last) * SECTOR_BYTES }),
-            2 => (largest.clone(), Damage::Zero { at: back(rng).saturating_sub(SECTOR_BYTES), bytes: SECTOR_BYTES }),
-            3 => {
-                (largest.clone(), Damage::Zero { at: rng.below(written) / PAGE_BYTES * PAGE_BYTES, bytes: PAGE_BYTES })
-            }
-            4 => (largest.clone(), Damage::Grow { bytes: SECTOR_BYTES * (1 + rng.below(16)) }),
-            _ => (beside[rng.index(2)].clone(), Damage::Cut { length: rng.below(200) }),
+            1 => (
+                largest.clone(),
+                Damage::Cut {
+                    length: rng.below(last) * SECTOR_BYTES,
+                },
+            ),
+            2 => (
+                largest.clone(),
+                Damage::Zero {
+                    at: back(rng).saturating_sub(SECTOR_BYTES),
+                    bytes: SECTOR_BYTES,
+                },
+            ),
+            3 => (
+                largest.clone(),
+                Damage::Zero {
+                    at: rng.below(written) / PAGE_BYTES * PAGE_BYTES,
+                    bytes: PAGE_BYTES,
+                },
+            ),
+            4 => (
+                largest.clone(),
+                Damage::Grow {
+                    bytes: SECTOR_BYTES * (1 + rng.below(16)),
+                },
+            ),
+            _ => (
+                beside[rng.index(2)].clone(),
+                Damage::Cut {
+                    length: rng.below(200),
+                },
+            ),
         });
     }
     for file in store.iter().chain(&beside) {
         cases.push((file.clone(), Damage::Cut { length: 0 }));
-        cases.push((file.clone(), Damage::Cut { length: length(file) / 2 }));
+        cases.push((
+            file.clone(),
+            Damage::Cut {
+                length: length(file) / 2,
+            },
+        ));
         cases.push((file.clone(), Damage::Gone));
     }
     cases
 }
 
-/// Where the last byte that is not zero lies: an engine's file may be longer than what it has written.
+/// Where the last byte that is not zero lies: an engine's file may be longer than what it has
+/// written.
 fn written_bytes(path: &Path) -> u64 {
     let bytes = fs::read(path).unwrap_or_default();
-    bytes.iter().rposition(|byte| *byte != 0).map_or(1, |last| last as u64 + 1)
+    bytes
+        .iter()
+        .rposition(|byte| *byte != 0)
+        .map_or(1, |last| last as u64 + 1)
 }
 
 fn files(dir: &Path) -> Vec<PathBuf> {
@@ -179,14 +266,22 @@ fn files(dir: &Path) -> Vec<PathBuf> {
     files
 }
 
-fn one(plan: &Plan, prepared: &Prepared, dir: &Path, name: &str, damage: Damage) -> Result<String, Findings> {
+fn one(
+    plan: &Plan,
+    prepared: &Prepared,
+    dir: &Path,
+    name: &str,
+    damage: Damage,
+) -> Result<String, Findings> {
     let home = dir.join("work");
     copy_home(&prepared.home, &home);
     damage.to(&home.join(name));
     let mut node = Node::new(&plan.exe, &home, "alice", prepared.listen.clone());
     let outcome = match node.start() {
         Err(NotReady::Hung) => Err("it hung at its start".to_owned()),
-        Err(NotReady::Ended(ended)) => plain(&ended).map(|()| "was refused at the start".to_owned()),
+        Err(NotReady::Ended(ended)) => {
+            plain(&ended).map(|()| "was refused at the start".to_owned())
+        }
         Ok(()) => in_use(&mut node, prepared),
     };
     let mut found: Findings = outcome.as_ref().err().cloned().into_iter().collect();
@@ -198,10 +293,15 @@ fn one(plan: &Plan, prepared: &Prepared, dir: &Path, name: &str, damage: Damage)
             Err(None) => found.push("it does not stop".to_owned()),
         }
     }
-    if found.is_empty() { Ok(outcome.unwrap_or_default()) } else { Err(found) }
+    if found.is_empty() {
+        Ok(outcome.unwrap_or_default())
+    } else {
+        Err(found)
+    }
 }
 
-/// Reads everything. A wrong result is a finding only if the node does not report damage, then or a moment later.
+/// Reads everything. A wrong result is a finding only if the node does not report damage, then or a
+/// moment later.
 fn in_use(node: &mut Node, prepared: &Prepared) -> Result<String, String> {
     let found = prepared.oracle.clone().compare(&node.api(), true);
     let logs = verified(&node.api());
@@ -214,7 +314,12 @@ fn in_use(node: &mut Node, prepared: &Prepared) -> Result<String, String> {
         if let Some(ended) = node.wait(Duration::from_millis(200)) {
             return plain(&ended).map(|()| "was seen in use, and ended the node".to_owned());
         }
-        if node.api().get("/v1/status", &[]).as_ref().is_err_and(says_so) {
+        if node
+            .api()
+            .get("/v1/status", &[])
+            .as_ref()
+            .is_err_and(says_so)
+        {
             return Ok("was seen in use".to_owned());
         }
     }

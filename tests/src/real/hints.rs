@@ -1,9 +1,9 @@
 //! A flood of a hundred thousand hints over real sockets, with the node's memory measured.
 //!
-//! Strangers send a vendor's node well-formed hints in the right topics: noise, unknown tags, expired or far-future
-//! times, and repeats. Memory must stay within its bound and return to its former level, no peer may be dialled, and
-//! nothing may be written. Meanwhile a change must still be delivered. `tests/tests/processes/roads.rs` tests that
-//! honest hints arrive.
+//! Strangers send a vendor's node well-formed hints in the right topics: noise, unknown tags,
+//! expired or far-future times, and repeats. Memory must stay within its bound and return to its
+//! former level, no peer may be dialled, and nothing may be written. Meanwhile a change must still
+//! be delivered. `tests/tests/processes/roads.rs` tests that honest hints arrive.
 
 use std::{
     sync::{Arc, atomic::Ordering::Relaxed},
@@ -41,7 +41,10 @@ const DEADLINE: Duration = Duration::from_secs(420);
 #[must_use]
 pub fn run(plan: &Plan) -> Findings {
     raise_open_files();
-    plan.engines_of_its_form().iter().flat_map(|engine| on(plan, engine)).collect()
+    plan.engines_of_its_form()
+        .iter()
+        .flat_map(|engine| on(plan, engine))
+        .collect()
 }
 
 fn on(plan: &Plan, engine: &str) -> Findings {
@@ -52,9 +55,16 @@ fn on(plan: &Plan, engine: &str) -> Findings {
     let watch = Watch::begin(shop.process().expect("the node runs"));
     thread::sleep(Duration::from_secs(2));
     honest.take();
-    thread::sleep(Duration::from_secs(if plan.form == Form::Soak { 20 } else { 2 }));
+    thread::sleep(Duration::from_secs(if plan.form == Form::Soak {
+        20
+    } else {
+        2
+    }));
     let (calm, resident) = (honest.take(), watch.now());
-    let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build();
+    let runtime = tokio::runtime::Builder::new_multi_thread()
+        .worker_threads(2)
+        .enable_all()
+        .build();
     let runtime = runtime.expect("a runtime can be made");
     let wanted = plan.rounds(10_000, 100_000) as u64;
     watch.reset();
@@ -62,9 +72,17 @@ fn on(plan: &Plan, engine: &str) -> Findings {
     let score = Arc::new(Score::default());
     let sent = runtime.block_on(async {
         let address = format!("/ip4/127.0.0.1/tcp/{}", shop.port());
-        let senders: Vec<Raw> =
-            (0..SENDERS).map(|number| Raw::at(&address, own_address(number), Arc::clone(&score))).collect();
-        tokio::task::block_in_place(|| flood(&senders, &score, wanted, &mut TestRng::seeded(plan.seed).split(71)))
+        let senders: Vec<Raw> = (0..SENDERS)
+            .map(|number| Raw::at(&address, own_address(number), Arc::clone(&score)))
+            .collect();
+        tokio::task::block_in_place(|| {
+            flood(
+                &senders,
+                &score,
+                wanted,
+                &mut TestRng::seeded(plan.seed).split(71),
+            )
+        })
     });
     let (under, took) = (honest.take(), began.elapsed());
     let most = watch.most();
@@ -93,12 +111,17 @@ fn on(plan: &Plan, engine: &str) -> Findings {
         score.heard_bytes.load(Relaxed) >> 10
     );
     if sent < wanted {
-        findings.push(format!("only {sent} of {wanted} hints were taken off in {DEADLINE:?}"));
+        findings.push(format!(
+            "only {sent} of {wanted} hints were taken off in {DEADLINE:?}"
+        ));
     }
-    // One sender listens to all topics. What the node forwards to it proves that the node read the hints.
+    // One sender listens to all topics. What the node forwards to it proves that the node read the
+    // hints.
     let heard = score.heard_bytes.load(Relaxed);
     if heard < forwarded_min_bytes(wanted) {
-        findings.push(format!("the node passed on {heard} bytes, so that it listened to nobody"));
+        findings.push(format!(
+            "the node passed on {heard} bytes, so that it listened to nobody"
+        ));
     }
     if most > RSS_MAX_BYTES {
         findings.push(format!("{} MiB resident", most >> 20));
@@ -111,14 +134,23 @@ fn on(plan: &Plan, engine: &str) -> Findings {
     }
     let after = picture(&shop.api());
     if before != after {
-        findings.push(format!("somebody was let in: before {before}, after {after}"));
+        findings.push(format!(
+            "somebody was let in: before {before}, after {after}"
+        ));
     }
     for node in [&mut alice, &mut shop] {
         findings.extend(verified(&node.api()).err());
         findings.extend(spoke_of_a_panic(node));
-        findings.extend(node.stop().err().map(|ended| format!("it does not stop: {ended:?}")));
+        findings.extend(
+            node.stop()
+                .err()
+                .map(|ended| format!("it does not stop: {ended:?}")),
+        );
     }
-    findings.into_iter().map(|what| format!("hints {engine}: {what}")).collect()
+    findings
+        .into_iter()
+        .map(|what| format!("hints {engine}: {what}"))
+        .collect()
 }
 
 /// How much of `wanted` hints the node must forward.
@@ -128,28 +160,40 @@ fn forwarded_min_bytes(wanted: u64) -> u64 {
 
 /// Sends that many hints as fast as they are accepted, and returns how many were sent.
 ///
-/// The flood starts slowly, until the node is seen to forward hints. At full speed a busy node may forward none: it
-/// mutes the senders, and drops what has waited in a queue for a second.
+/// The flood starts slowly, until the node is seen to forward hints. At full speed a busy node may
+/// forward none: it mutes the senders, and drops what has waited in a queue for a second.
 fn flood(senders: &[Raw], score: &Score, wanted: u64, rng: &mut TestRng) -> u64 {
     let until = Instant::now() + DEADLINE;
     let now = Timestamp::from_millis(
-        std::time::SystemTime::UNIX_EPOCH.elapsed().map_or(0, |since| u64::try_from(since.as_millis()).unwrap_or(0)),
+        std::time::SystemTime::UNIX_EPOCH
+            .elapsed()
+            .map_or(0, |since| u64::try_from(since.as_millis()).unwrap_or(0)),
     );
     let mut system = UnwrapErr(SysRng);
     let mut known = vec![vec![0; HINT_BYTES]];
     let sent = || score.fed.load(Relaxed) * TOGETHER;
-    let all = (0..64).fold(Rpc::default(), |rpc, topic| rpc.subscribe(&format!("/allod/mail/{topic:02}")));
+    let all = (0..64).fold(Rpc::default(), |rpc, topic| {
+        rpc.subscribe(&format!("/allod/mail/{topic:02}"))
+    });
     senders[0].write(Speaks::Mesh, all.bytes(), true);
     while sent() < wanted && Instant::now() < until {
         for sender in senders {
             let mut rpc = Rpc::default();
             for _ in 0..TOGETHER {
-                let mut noise = |length: usize| (0..length).map(|_| rng.next().to_le_bytes()[0]).collect::<Vec<u8>>();
+                let mut noise = |length: usize| {
+                    (0..length)
+                        .map(|_| rng.next().to_le_bytes()[0])
+                        .collect::<Vec<u8>>()
+                };
                 let kind = system_below(&mut system, 5);
                 let data = match kind {
                     0 => noise(HINT_BYTES),
                     1 => known[usize::from(system_below(&mut system, 250)) % known.len()].clone(),
-                    2 => hint::encode(&key(&mut noise), false, now.after(Duration::from_secs(100_000))),
+                    2 => hint::encode(
+                        &key(&mut noise),
+                        false,
+                        now.after(Duration::from_secs(100_000)),
+                    ),
                     3 => hint::encode(&key(&mut noise), false, Timestamp::from_millis(0)),
                     _ => hint::encode(&key(&mut noise), false, now),
                 };

@@ -1,10 +1,11 @@
 //! Network attacks on a node while an honest pair keeps working.
 //!
-//! A vendor's node is attacked on loopback in turn by silent connections, half-open handshakes, junk, libp2p streams
-//! that announce gigabytes and stay open, gossip floods, and malicious gossip control messages. Meanwhile a paired
-//! person changes a lent field. The test times its delivery and a call to the vendor's socket, before, during and after
-//! each attack. The node must stay within its memory bound, neither exit nor panic, return to its normal latency within
-//! ten seconds, and let nobody in.
+//! A vendor's node is attacked on loopback in turn by silent connections, half-open handshakes,
+//! junk, libp2p streams that announce gigabytes and stay open, gossip floods, and malicious gossip
+//! control messages. Meanwhile a paired person changes a lent field. The test times its delivery
+//! and a call to the vendor's socket, before, during and after each attack. The node must stay
+//! within its memory bound, neither exit nor panic, return to its normal latency within ten
+//! seconds, and let nobody in.
 
 use std::{
     io::{Read, Write},
@@ -37,7 +38,8 @@ use super::{
 
 /// Resident memory of a node under attack. Bytes.
 pub(super) const RSS_MAX_BYTES: u64 = 256 << 20;
-/// Calm again by then. The short form shares the machine with other work, so it only asks that calm returns at all.
+/// Calm again by then. The short form shares the machine with other work, so it only asks that calm
+/// returns at all.
 const fn recovered_within(form: Form) -> Duration {
     Duration::from_secs(form.pick(120, 10) as u64)
 }
@@ -49,7 +51,10 @@ pub(super) const PATH: &str = "contact/me/city";
 #[must_use]
 pub fn run(plan: &Plan) -> Findings {
     raise_open_files();
-    plan.engines_of_its_form().iter().flat_map(|engine| on(plan, engine)).collect()
+    plan.engines_of_its_form()
+        .iter()
+        .flat_map(|engine| on(plan, engine))
+        .collect()
 }
 
 /// A person's and a vendor's node, paired, with one field lent that an honest caller changes.
@@ -60,16 +65,23 @@ pub(super) fn lent(plan: &Plan, dir: &Path, engine: &str) -> (Node, Node, Pair) 
     shop.must_start();
     let names = pair(&shop, &alice).expect("two running nodes pair");
     let body = json!({ "items": [{ "path": PATH, "text": "0" }] });
-    alice.api().post("/v1/set", &body).expect("a sound node writes");
-    let body = json!({ "peer": names.acceptors, "selectors": [PATH], "purpose": "DeliveryOfGoods" });
-    alice.api().post("/v1/grants", &body).expect("a sound node lends");
+    alice
+        .api()
+        .post("/v1/set", &body)
+        .expect("a sound node writes");
+    let body =
+        json!({ "peer": names.acceptors, "selectors": [PATH], "purpose": "DeliveryOfGoods" });
+    alice
+        .api()
+        .post("/v1/grants", &body)
+        .expect("a sound node lends");
     (alice, shop, names)
 }
 
 fn on(plan: &Plan, engine: &str) -> Findings {
     let dir = plan.dir.join(format!("hostile-{engine}"));
-    // The long form judges times: there the attackers have a processor of their own, as they would on a machine of
-    // their own. What is started from here on, nodes too, stays on the first.
+    // The long form judges times: there the attackers have a processor of their own, as they would
+    // on a machine of their own. What is started from here on, nodes too, stays on the first.
     let processors = (plan.form == Form::Soak).then(Processors::now);
     let apart = processors.as_ref().is_some_and(|all| all.only(0));
     let (mut alice, mut shop, names) = lent(plan, &dir, engine);
@@ -79,19 +91,38 @@ fn on(plan: &Plan, engine: &str) -> Findings {
     let lasts = Duration::from_secs(plan.rounds(4, 60) as u64);
     thread::sleep(lasts);
     let calm = honest.take();
-    println!("hostile {engine}: calm: {calm}; resident {} MiB", watch.now() >> 20);
+    println!(
+        "hostile {engine}: calm: {calm}; resident {} MiB",
+        watch.now() >> 20
+    );
     let apart = apart && processors.as_ref().is_some_and(|all| all.only(1));
-    println!("hostile {engine}: attackers {}", if apart { "on a processor of their own" } else { "on all processors" });
-    let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build();
+    println!(
+        "hostile {engine}: attackers {}",
+        if apart {
+            "on a processor of their own"
+        } else {
+            "on all processors"
+        }
+    );
+    let runtime = tokio::runtime::Builder::new_multi_thread()
+        .worker_threads(2)
+        .enable_all()
+        .build();
     let runtime = runtime.expect("a runtime can be made");
     let mut findings = Findings::new();
-    let target = Target { shop: &shop, seed: plan.seed, lasts, form: plan.form };
+    let target = Target {
+        shop: &shop,
+        seed: plan.seed,
+        lasts,
+        form: plan.form,
+    };
     let chosen = |name: &str| plan.attack.as_deref().is_none_or(|only| only == name);
     for (attack_name, attack, sources) in ATTACKS.iter().filter(|(name, ..)| chosen(name)) {
         let name = format!("{engine}, {attack_name}");
         honest.take();
         watch.reset();
-        let done = runtime.block_on(async { tokio::task::block_in_place(|| attack(&target, *sources)) });
+        let done =
+            runtime.block_on(async { tokio::task::block_in_place(|| attack(&target, *sources)) });
         let under = honest.take();
         let began = Instant::now();
         let recovered = honest.recovers(&calm, plan.form);
@@ -101,21 +132,33 @@ fn on(plan: &Plan, engine: &str) -> Findings {
             began.elapsed().as_secs_f64()
         );
         let ratios = [under.calls_to(&calm), under.deliveries_to(&calm)];
-        println!("hostile {name}: p99 to calm: calls {:.2}, deliveries {:.2}", ratios[0], ratios[1]);
+        println!(
+            "hostile {name}: p99 to calm: calls {:.2}, deliveries {:.2}",
+            ratios[0], ratios[1]
+        );
         // Times on a shared machine prove nothing, so only the long form, run by hand, checks them.
-        if target.form == Form::Soak && ratios.iter().any(|ratio| ratio.is_nan() || *ratio >= SLOWER_MAX) {
+        if target.form == Form::Soak
+            && ratios
+                .iter()
+                .any(|ratio| ratio.is_nan() || *ratio >= SLOWER_MAX)
+        {
             findings.push(format!("{name}: honest work is slower by {ratios:.2?}"));
         }
         if let Err(still) = recovered {
-            findings
-                .push(format!("{name}: not as before within {:?}: {still} after {calm}", recovered_within(plan.form)));
+            findings.push(format!(
+                "{name}: not as before within {:?}: {still} after {calm}",
+                recovered_within(plan.form)
+            ));
         }
         if watch.most() > RSS_MAX_BYTES {
             findings.push(format!("{name}: {} MiB resident", watch.most() >> 20));
         }
         findings.extend(spoke_of_a_panic(&shop));
         if shop.api().get("/v1/status", &[]).is_err() {
-            findings.push(format!("{name}: the node does not answer any more: {}", shop.said()));
+            findings.push(format!(
+                "{name}: the node does not answer any more: {}",
+                shop.said()
+            ));
             return findings;
         }
     }
@@ -123,11 +166,21 @@ fn on(plan: &Plan, engine: &str) -> Findings {
     findings.extend(honest.end());
     let after = picture(&shop.api());
     if before != after {
-        findings.push(format!("somebody was let in: before {before}, after {after}"));
+        findings.push(format!(
+            "somebody was let in: before {before}, after {after}"
+        ));
     }
-    findings.extend([&alice, &shop].into_iter().filter_map(|node| verified(&node.api()).err()));
+    findings.extend(
+        [&alice, &shop]
+            .into_iter()
+            .filter_map(|node| verified(&node.api()).err()),
+    );
     for node in [&mut alice, &mut shop] {
-        findings.extend(node.stop().err().map(|ended| format!("it does not stop: {ended:?}")));
+        findings.extend(
+            node.stop()
+                .err()
+                .map(|ended| format!("it does not stop: {ended:?}")),
+        );
     }
     findings
 }
@@ -135,15 +188,27 @@ fn on(plan: &Plan, engine: &str) -> Findings {
 /// A snapshot of the state that strangers must not be able to change.
 pub(super) fn picture(api: &Api) -> String {
     let peers = api.get("/v1/peers", &[]).unwrap_or_default();
-    let peers: Vec<_> = items(&peers).iter().map(|peer| format!("{} {}", peer["peer"], peer["state"])).collect();
+    let peers: Vec<_> = items(&peers)
+        .iter()
+        .map(|peer| format!("{} {}", peer["peer"], peer["state"]))
+        .collect();
     let status = api.get("/v1/status", &[]).unwrap_or_default();
     let grants = api.get("/v1/grants", &[]).unwrap_or_default();
-    let grants: Vec<_> = items(&grants).iter().map(|grant| format!("{} {}", grant["grant"], grant["state"])).collect();
-    format!("{peers:?} {} {} {grants:?}", status["records"], status["fields"])
+    let grants: Vec<_> = items(&grants)
+        .iter()
+        .map(|grant| format!("{} {}", grant["grant"], grant["state"]))
+        .collect();
+    format!(
+        "{peers:?} {} {} {grants:?}",
+        status["records"], status["fields"]
+    )
 }
 
 pub(super) fn raise_open_files() {
-    let mut limit = libc::rlimit { rlim_cur: 0, rlim_max: 0 };
+    let mut limit = libc::rlimit {
+        rlim_cur: 0,
+        rlim_max: 0,
+    };
     #[expect(unsafe_code, reason = "the standard library knows nothing of limits")]
     // SAFETY: reads and writes `limit`, which outlives both calls, and this process's own limits.
     unsafe {
@@ -188,7 +253,11 @@ enum Sources {
 
 impl Sources {
     fn of(self, number: usize) -> Ipv4Addr {
-        if self == Self::One { Ipv4Addr::LOCALHOST } else { own_address(number) }
+        if self == Self::One {
+            Ipv4Addr::LOCALHOST
+        } else {
+            own_address(number)
+        }
     }
 }
 
@@ -205,10 +274,15 @@ const ATTACKS: &[(&str, Attack, Sources)] = &[
     ("frames", frames, Sources::One),
     ("frames from everywhere", frames, Sources::Many),
     ("gossip from everywhere", gossip, Sources::Many),
-    ("gossip's control messages from everywhere", gossip_control, Sources::Many),
+    (
+        "gossip's control messages from everywhere",
+        gossip_control,
+        Sources::Many,
+    ),
 ];
 
-/// Opens ten thousand connections with four kinds of first bytes, and keeps those that the node leaves open.
+/// Opens ten thousand connections with four kinds of first bytes, and keeps those that the node
+/// leaves open.
 fn connections(target: &Target<'_>, sources: Sources) -> String {
     let count = target.form.pick(2_500, 10_000);
     let mut rng = TestRng::seeded(target.seed).split(31);
@@ -216,12 +290,17 @@ fn connections(target: &Target<'_>, sources: Sources) -> String {
     let mut refused = 0;
     let runtime = tokio::runtime::Handle::current();
     for number in 0..count {
-        let connected = tokio::time::timeout(Duration::from_secs(5), connect_from(sources.of(number), target.tcp()));
+        let connected = tokio::time::timeout(
+            Duration::from_secs(5),
+            connect_from(sources.of(number), target.tcp()),
+        );
         let Ok(Ok(stream)) = runtime.block_on(connected) else {
             refused += 1;
             continue;
         };
-        let mut stream = stream.into_std().expect("a socket of the runtime is one of the system");
+        let mut stream = stream
+            .into_std()
+            .expect("a socket of the runtime is one of the system");
         let _ = stream.set_nonblocking(false);
         let _ = stream.set_write_timeout(Some(Duration::from_millis(200)));
         let _ = match number % 5 {
@@ -241,12 +320,17 @@ fn connections(target: &Target<'_>, sources: Sources) -> String {
         open.retain_mut(|stream| {
             let _ = stream.set_nonblocking(true);
             let gone = matches!(stream.read(&mut [0; 64]), Ok(0))
-                || stream.write(&[0]).is_err_and(|error| error.kind() != std::io::ErrorKind::WouldBlock);
+                || stream
+                    .write(&[0])
+                    .is_err_and(|error| error.kind() != std::io::ErrorKind::WouldBlock);
             !gone
         });
         thread::sleep(Duration::from_millis(500));
     }
-    format!("{opened} opened, {refused} refused, {} still open at the end", open.len())
+    format!(
+        "{opened} opened, {refused} refused, {} still open at the end",
+        open.len()
+    )
 }
 
 /// Peers that shake hands, say nothing and come again.
@@ -260,7 +344,9 @@ fn handshakes(target: &Target<'_>, sources: Sources) -> String {
                 // Each time from another address, where there are many.
                 let mut number = first;
                 while Instant::now() < until {
-                    let asker = Asker::connected(&address, sources.of(number), Duration::from_secs(5)).await;
+                    let asker =
+                        Asker::connected(&address, sources.of(number), Duration::from_secs(5))
+                            .await;
                     tried.fetch_add(1, Relaxed);
                     done.fetch_add(u64::from(asker.is_some()), Relaxed);
                     number += 64;
@@ -273,7 +359,11 @@ fn handshakes(target: &Target<'_>, sources: Sources) -> String {
     for one in all {
         let _ = runtime.block_on(one);
     }
-    format!("{} handshakes of {} tried", done.load(Relaxed), tried.load(Relaxed))
+    format!(
+        "{} handshakes of {} tried",
+        done.load(Relaxed),
+        tried.load(Relaxed)
+    )
 }
 
 /// Junk to the QUIC port: noise, and noise with the first bytes of a handshake.
@@ -298,14 +388,19 @@ fn datagrams(target: &Target<'_>, _: Sources) -> String {
     format!("{sent} datagrams")
 }
 
-/// Peers that open streams and leave them: nothing said, lengths announced up to 4 GiB, a part of a frame.
+/// Peers that open streams and leave them: nothing said, lengths announced up to 4 GiB, a part of a
+/// frame.
 fn streams(target: &Target<'_>, sources: Sources) -> String {
     let (raws, score) = target.raws(target.form.pick(24, 150), sources);
     let mut rng = TestRng::seeded(target.seed).split(33);
     let until = Instant::now() + target.lasts;
     while Instant::now() < until {
         for raw in &raws {
-            let speaks = if rng.one_in(2) { Speaks::Pair } else { Speaks::Session };
+            let speaks = if rng.one_in(2) {
+                Speaks::Pair
+            } else {
+                Speaks::Session
+            };
             let (bytes, hold) = match rng.below(6) {
                 0 => (Vec::new(), true),
                 1 => (u32::MAX.to_be_bytes().to_vec(), true),
@@ -321,14 +416,19 @@ fn streams(target: &Target<'_>, sources: Sources) -> String {
     told(&score)
 }
 
-/// Whole frames of junk on both protocols, of all lengths, and a frame of the largest length now and then.
+/// Whole frames of junk on both protocols, of all lengths, and a frame of the largest length now
+/// and then.
 fn frames(target: &Target<'_>, sources: Sources) -> String {
     let (raws, score) = target.raws(target.form.pick(24, 150), sources);
     let mut rng = TestRng::seeded(target.seed).split(34);
     let until = Instant::now() + target.lasts;
     while Instant::now() < until {
         for raw in &raws {
-            let speaks = if rng.one_in(2) { Speaks::Pair } else { Speaks::Session };
+            let speaks = if rng.one_in(2) {
+                Speaks::Pair
+            } else {
+                Speaks::Session
+            };
             let length = match (speaks, rng.below(20)) {
                 (Speaks::Session, 0) => (1 << 20) - 100,
                 (Speaks::Session, 1..=4) => rng.index(60_000),
@@ -344,7 +444,8 @@ fn frames(target: &Target<'_>, sources: Sources) -> String {
     told(&score)
 }
 
-/// Ten thousand hints a second, of the right length in the right topics, all different, and some of wrong ones.
+/// Ten thousand hints a second, of the right length in the right topics, all different, and some of
+/// wrong ones.
 fn gossip(target: &Target<'_>, sources: Sources) -> String {
     let (raws, score) = target.raws(10, sources);
     let mut rng = TestRng::seeded(target.seed).split(35);
@@ -367,7 +468,11 @@ fn gossip(target: &Target<'_>, sources: Sources) -> String {
         thread::sleep(Duration::from_millis(50));
     }
     let left = score.fed.load(Relaxed) * 50;
-    format!("{hints} hints, {left} left, {} a second; {}", left / began.elapsed().as_secs().max(1), told(&score))
+    format!(
+        "{hints} hints, {left} left, {} a second; {}",
+        left / began.elapsed().as_secs().max(1),
+        told(&score)
+    )
 }
 
 /// Control messages that mean harm: endless backoffs, topics that nobody has, ids by the thousand.
@@ -382,11 +487,18 @@ fn gossip_control(target: &Target<'_>, sources: Sources) -> String {
                 0 => Rpc::default().prune(&topic, u64::MAX),
                 1 => Rpc::default().prune("/nobody/has/this", u64::MAX / 1_000),
                 2 => (0..200).fold(Rpc::default(), |rpc, _| rpc.graft(&topic)),
-                3 => (0..200).fold(Rpc::default(), |rpc, number| rpc.subscribe(&format!("/junk/{number}"))),
-                4 => (0..64).fold(Rpc::default(), |rpc, number| rpc.subscribe(&format!("/allod/mail/{number:02}"))),
+                3 => (0..200).fold(Rpc::default(), |rpc, number| {
+                    rpc.subscribe(&format!("/junk/{number}"))
+                }),
+                4 => (0..64).fold(Rpc::default(), |rpc, number| {
+                    rpc.subscribe(&format!("/allod/mail/{number:02}"))
+                }),
                 _ => {
                     let mut rng = rng.split(5);
-                    Rpc::default().i_have(&topic, (0..1_500).map(move |_| std::array::from_fn(|_| rng.next() as u8)))
+                    Rpc::default().i_have(
+                        &topic,
+                        (0..1_500).map(move |_| std::array::from_fn(|_| rng.next() as u8)),
+                    )
                 }
             };
             raw.write(Speaks::Mesh, rpc.bytes(), true);
@@ -397,7 +509,14 @@ fn gossip_control(target: &Target<'_>, sources: Sources) -> String {
 }
 
 fn told(score: &Score) -> String {
-    let [connected, cut, written, answered] =
-        [&score.connected, &score.cut, &score.written, &score.answered].map(|number| number.load(Relaxed));
-    format!("{connected} connections, {cut} cut off, {written} streams written, {answered} answered")
+    let [connected, cut, written, answered] = [
+        &score.connected,
+        &score.cut,
+        &score.written,
+        &score.answered,
+    ]
+    .map(|number| number.load(Relaxed));
+    format!(
+        "{connected} connections, {cut} cut off, {written} streams written, {answered} answered"
+    )
 }

@@ -1,8 +1,9 @@
 //! Faults in which a node is killed with `kill -9` while it writes or starts, on either side.
 //!
-//! Three clients write, lend, revoke and remove without a pause. The node is killed after a random time, restarted, and
-//! must have whatever it acknowledged. In some rounds it is killed while it recovers, and in some the holder is killed
-//! too. Every so often both are left alone until the holder reads exactly what is lent, and all logs verify.
+//! Three clients write, lend, revoke and remove without a pause. The node is killed after a random
+//! time, restarted, and must have whatever it acknowledged. In some rounds it is killed while it
+//! recovers, and in some the holder is killed too. Every so often both are left alone until the
+//! holder reads exactly what is lent, and all logs verify.
 
 use std::{
     fs,
@@ -30,26 +31,32 @@ use super::{
 pub const LEVEL_WITHIN: Duration = Duration::from_secs(30);
 /// Rounds between two looks at everything.
 const LOOK_EVERY: usize = 25;
-/// Kills per home. A new home follows, because checking all that was ever lent takes longer and longer.
+/// Kills per home. A new home follows, because checking all that was ever lent takes longer and
+/// longer.
 const KILLS_PER_LIFE: usize = 250;
 /// A start after a kill: the goal is 2 s on a machine of its own. Only the long form judges it.
 const STARTED_WITHIN: Duration = Duration::from_secs(10);
-/// The most acknowledgements that a round awaits before its clock starts. On a busy machine, or with the empty cache of
-/// PostgreSQL, a kill by the clock alone would always come before the first answer.
+/// The most acknowledgements that a round awaits before its clock starts. On a busy machine, or
+/// with the empty cache of PostgreSQL, a kill by the clock alone would always come before the first
+/// answer.
 pub(super) const WARM_UP_MAX: u64 = 16;
 
 /// Kills on every engine.
 #[must_use]
 pub fn run(plan: &Plan) -> Findings {
     let rounds = plan.rounds(60, 10_000).div_ceil(plan.engines.len());
-    plan.engines.iter().flat_map(|engine| on(plan, engine, None, rounds)).collect()
+    plan.engines
+        .iter()
+        .flat_map(|engine| on(plan, engine, None, rounds))
+        .collect()
 }
 
 /// The same where each of the two is a company whose rows lie in PostgreSQL.
 #[must_use]
 pub fn on_postgres(plan: &Plan) -> Findings {
     if !Postgres::is_installed() {
-        plan.left_out.note(Extent::Whole, "PostgreSQL is not installed");
+        plan.left_out
+            .note(Extent::Whole, "PostgreSQL is not installed");
         return Findings::new();
     }
     let server = Postgres::start();
@@ -61,24 +68,42 @@ fn on(plan: &Plan, engine: &str, server: Option<&Postgres>, rounds: usize) -> Fi
     let mut done = Done::default();
     let mut findings = Findings::new();
     for first in (0..rounds).step_by(KILLS_PER_LIFE) {
-        let dir = plan.dir.join(format!("kill-{engine}-{}", first / KILLS_PER_LIFE));
+        let dir = plan
+            .dir
+            .join(format!("kill-{engine}-{}", first / KILLS_PER_LIFE));
         let homes = ["alice", "shop"].map(|name| match server {
             None => Node::made(&plan.exe, &dir.join(name), name, engine),
             Some(server) => moved(plan, &dir, name, server),
         });
-        let found = live(homes, first..rounds.min(first + KILLS_PER_LIFE), &rng, &mut done);
+        let found = live(
+            homes,
+            first..rounds.min(first + KILLS_PER_LIFE),
+            &rng,
+            &mut done,
+        );
         if found.is_empty() {
             let _ = fs::remove_dir_all(&dir);
         }
         findings.extend(found);
         if rounds > KILLS_PER_LIFE {
-            println!("kill {engine}: {} kills so far, findings: {}", done.starts.len(), findings.len());
+            println!(
+                "kill {engine}: {} kills so far, findings: {}",
+                done.starts.len(),
+                findings.len()
+            );
         }
         if findings.len() > 20 {
             break;
         }
     }
-    let Done { mut starts, while_starting, holders, acknowledged, revocations, grants } = done;
+    let Done {
+        mut starts,
+        while_starting,
+        holders,
+        acknowledged,
+        revocations,
+        grants,
+    } = done;
     starts.sort_unstable();
     println!(
         "kill {engine}: {} kills ({while_starting} more while it started, {holders} of the holder), {acknowledged} acknowledged, \
@@ -89,11 +114,19 @@ fn on(plan: &Plan, engine: &str, server: Option<&Postgres>, rounds: usize) -> Fi
         findings.len()
     );
     if revocations == 0 && rounds > 20 {
-        findings.push(format!("kill {engine}: no revocation was acknowledged, so that nothing was tested"));
+        findings.push(format!(
+            "kill {engine}: no revocation was acknowledged, so that nothing was tested"
+        ));
     }
-    // A node that is killed within its takeover has not noted it, and waits as it would for a stranger.
-    let started_within = STARTED_WITHIN + server.map_or(Duration::ZERO, |_| Pace::default().takeover);
-    if plan.form == Form::Soak && starts.last().is_some_and(|slowest| *slowest > started_within) {
+    // A node that is killed within its takeover has not noted it, and waits as it would for a
+    // stranger.
+    let started_within =
+        STARTED_WITHIN + server.map_or(Duration::ZERO, |_| Pace::default().takeover);
+    if plan.form == Form::Soak
+        && starts
+            .last()
+            .is_some_and(|slowest| *slowest > started_within)
+    {
         findings.push(format!("kill {engine}: a start took {:?}", starts.last()));
     }
     findings
@@ -113,14 +146,22 @@ struct Done {
 /// A company's new home, which is moved into a new database.
 fn moved(plan: &Plan, dir: &Path, name: &str, server: &Postgres) -> Node {
     let node = Node::made(&plan.exe, &dir.join(name), &format!("{name}-shop"), "sled");
-    server.sql(&format!("DROP DATABASE IF EXISTS {name} WITH (FORCE); CREATE DATABASE {name}"));
+    server.sql(&format!(
+        "DROP DATABASE IF EXISTS {name} WITH (FORCE); CREATE DATABASE {name}"
+    ));
     let url = format!("postgresql://postgres@127.0.0.1:{}/{name}", server.port());
-    node.store(&["move"], &store_files(dir, &url)).expect("a new home moves");
+    node.store(&["move"], &store_files(dir, &url))
+        .expect("a new home moves");
     node
 }
 
 /// Two homes from their first start to their last look.
-fn live([mut alice, mut shop]: [Node; 2], rounds: Range<usize>, rng: &TestRng, done: &mut Done) -> Findings {
+fn live(
+    [mut alice, mut shop]: [Node; 2],
+    rounds: Range<usize>,
+    rng: &TestRng,
+    done: &mut Done,
+) -> Findings {
     alice.must_start();
     shop.must_start();
     let names = pair(&shop, &alice).expect("two running nodes pair");
@@ -133,21 +174,38 @@ fn live([mut alice, mut shop]: [Node; 2], rounds: Range<usize>, rng: &TestRng, d
         let stop = AtomicBool::new(false);
         let (api, warm) = (alice.api(), acknowledged(&oracle) + now.below(WARM_UP_MAX));
         thread::scope(|scope| {
-            let calls =
-                scope.spawn(|| workload::run(&api, &names.acceptors, Sizes::Usual, &now.split(1), &oracle, &stop));
+            let calls = scope.spawn(|| {
+                workload::run(
+                    &api,
+                    &names.acceptors,
+                    Sizes::Usual,
+                    &now.split(1),
+                    &oracle,
+                    &stop,
+                )
+            });
             while acknowledged(&oracle) < warm && !calls.is_finished() {
                 thread::sleep(Duration::from_millis(5));
             }
             thread::sleep(pause);
             alice.kill();
             let faults = calls.join().expect("the workload does not panic");
-            findings.extend(faults.iter().filter_map(dishonest).map(|what| at(round, &what)));
+            findings.extend(
+                faults
+                    .iter()
+                    .filter_map(dishonest)
+                    .map(|what| at(round, &what)),
+            );
         });
         findings.extend(spoke_of_a_panic(&alice).map(|what| at(round, &what)));
         if now.one_in(8) {
             done.while_starting += 1;
             // The kill falls anywhere in a start, however long one takes here.
-            let start = done.starts.last().copied().unwrap_or(Duration::from_millis(60));
+            let start = done
+                .starts
+                .last()
+                .copied()
+                .unwrap_or(Duration::from_millis(60));
             alice.start_and_kill(start * now.below(1_000) as u32 / 1_000);
         }
         if now.one_in(10) {
@@ -164,12 +222,20 @@ fn live([mut alice, mut shop]: [Node; 2], rounds: Range<usize>, rng: &TestRng, d
         done.starts.push(began.elapsed());
         let all = round % LOOK_EVERY == LOOK_EVERY - 1 || round + 1 == end;
         let mut oracle = oracle.lock().unwrap_or_else(PoisonError::into_inner);
-        findings.extend(oracle.compare(&alice.api(), all).iter().map(|what| at(round, what)));
+        findings.extend(
+            oracle
+                .compare(&alice.api(), all)
+                .iter()
+                .map(|what| at(round, what)),
+        );
         if all {
             let level = oracle.compare_holder(&shop.api(), &names.inviters, LEVEL_WITHIN);
             findings.extend(level.iter().map(|what| at(round, what)));
             findings.extend(
-                [&alice, &shop].into_iter().filter_map(|node| verified(&node.api()).err()).map(|what| at(round, &what)),
+                [&alice, &shop]
+                    .into_iter()
+                    .filter_map(|node| verified(&node.api()).err())
+                    .map(|what| at(round, &what)),
             );
         }
         if findings.len() > 20 {
@@ -185,7 +251,10 @@ fn live([mut alice, mut shop]: [Node; 2], rounds: Range<usize>, rng: &TestRng, d
 }
 
 pub(super) fn acknowledged(oracle: &Mutex<Oracle>) -> u64 {
-    oracle.lock().unwrap_or_else(PoisonError::into_inner).acknowledged
+    oracle
+        .lock()
+        .unwrap_or_else(PoisonError::into_inner)
+        .acknowledged
 }
 
 fn at(round: usize, what: &str) -> String {
@@ -200,7 +269,13 @@ pub fn begin(node: &mut Node) -> Result<(), String> {
     node.start().map_err(|why| match why {
         NotReady::Hung => format!("{} hung at its start", node.name),
         NotReady::Ended(ended) => {
-            format!("{} did not start: exit {:?} {:?}: {}", node.name, ended.exit, ended.signal, tail(&ended.said))
+            format!(
+                "{} did not start: exit {:?} {:?}: {}",
+                node.name,
+                ended.exit,
+                ended.signal,
+                tail(&ended.said)
+            )
         }
     })
 }
@@ -211,7 +286,9 @@ pub fn dishonest(fault: &Fault) -> Option<String> {
     match fault {
         Fault::Gone(_) => None,
         Fault::Hung => Some("a call was never answered".to_owned()),
-        Fault::Refused { code, message, .. } => Some(format!("a call was refused ({code}): {message}")),
+        Fault::Refused { code, message, .. } => {
+            Some(format!("a call was refused ({code}): {message}"))
+        }
     }
 }
 
@@ -219,7 +296,9 @@ pub fn dishonest(fault: &Fault) -> Option<String> {
 #[must_use]
 pub fn spoke_of_a_panic(node: &Node) -> Option<String> {
     let said = node.said();
-    let line = said.lines().find(|line| line.contains("panicked") || line.contains("a step of this program failed"))?;
+    let line = said
+        .lines()
+        .find(|line| line.contains("panicked") || line.contains("a step of this program failed"))?;
     Some(format!("{} said: {line}", node.name))
 }
 
@@ -228,13 +307,23 @@ pub fn spoke_of_a_panic(node: &Node) -> Option<String> {
 /// # Errors
 /// What does not hold.
 pub fn verified(api: &Api) -> Result<(), String> {
-    let seen = api.get("/v1/verify", &[]).map_err(|fault| format!("verify: {fault:?}"))?;
+    let seen = api
+        .get("/v1/verify", &[])
+        .map_err(|fault| format!("verify: {fault:?}"))?;
     if seen["ok"] != true {
         return Err(format!("the logs do not verify: {}", seen["gaps"]));
     }
-    let peers = api.get("/v1/peers", &[]).map_err(|fault| format!("peers: {fault:?}"))?;
-    match super::api::items(&peers).iter().find(|peer| peer["state"] != "paired") {
-        Some(peer) => Err(format!("the relationship with {} is {}", peer["peer"], peer["state"])),
+    let peers = api
+        .get("/v1/peers", &[])
+        .map_err(|fault| format!("peers: {fault:?}"))?;
+    match super::api::items(&peers)
+        .iter()
+        .find(|peer| peer["state"] != "paired")
+    {
+        Some(peer) => Err(format!(
+            "the relationship with {} is {}",
+            peer["peer"], peer["state"]
+        )),
         None => Ok(()),
     }
 }

@@ -1,11 +1,13 @@
 //! Network faults between network namespaces: loss, delay, partitions and changing addresses.
 //!
-//! Each host has its own address on one bridge. Records are written, lent and revoked while the network is bad. Within
-//! half a minute of its recovery both sides must be in sync, with each log entry present once. No value may ever appear
-//! on the wire. As a control, the test sends a marker of its own, which the search must find.
+//! Each host has its own address on one bridge. Records are written, lent and revoked while the
+//! network is bad. Within half a minute of its recovery both sides must be in sync, with each log
+//! entry present once. No value may ever appear on the wire. As a control, the test sends a marker
+//! of its own, which the search must find.
 //!
-//! Loss comes from nft's random numbers, and delay from a small program between tap devices (`delay.py`), since not
-//! every kernel has netem. `tests/tests/processes/roads.rs` tests a vendor behind a firewall.
+//! Loss comes from nft's random numbers, and delay from a small program between tap devices
+//! (`delay.py`), since not every kernel has netem. `tests/tests/processes/roads.rs` tests a vendor
+//! behind a firewall.
 
 use std::{
     collections::BTreeSet,
@@ -42,13 +44,15 @@ const JITTER_MS: u32 = 80;
 #[must_use]
 pub fn run(plan: &Plan) -> Findings {
     if !is_root() || ["ip", "nft"].iter().any(|name| !has_program(name)) {
-        plan.left_out.note(Extent::Whole, "it takes root, ip and nft");
+        plan.left_out
+            .note(Extent::Whole, "it takes root, ip and nft");
         return Findings::new();
     }
     let engine = plan.engines.first().map_or("sled", String::as_str);
     let mut findings = Findings::new();
     let Some(lab) = Lab::made(&["a", "b", "c"]) else {
-        plan.left_out.note(Extent::Whole, "namespaces can't be made");
+        plan.left_out
+            .note(Extent::Whole, "namespaces can't be made");
         return findings;
     };
     type Story = fn(&Plan, &str, &Lab) -> Findings;
@@ -65,8 +69,14 @@ pub fn run(plan: &Plan) -> Findings {
     }
     drop(lab);
     match Lab::delayed(&["a", "b"], DELAY_MS, JITTER_MS) {
-        Some(lab) => findings.extend(delay(plan, engine, &lab).into_iter().map(|what| format!("delay: {what}"))),
-        None => plan.left_out.note(Extent::Part, "delay takes python3 and /dev/net/tun"),
+        Some(lab) => findings.extend(
+            delay(plan, engine, &lab)
+                .into_iter()
+                .map(|what| format!("delay: {what}")),
+        ),
+        None => plan
+            .left_out
+            .note(Extent::Part, "delay takes python3 and /dev/net/tun"),
     }
     findings
 }
@@ -85,19 +95,28 @@ impl Lab {
     pub fn made(hosts: &[&str]) -> Option<Self> {
         let prefix = format!("allod{}", std::process::id());
         let lab = Self {
-            names: hosts.iter().map(|host| format!("{prefix}-{host}")).collect(),
+            names: hosts
+                .iter()
+                .map(|host| format!("{prefix}-{host}"))
+                .collect(),
             bridge: format!("{prefix}-net"),
             slow: None,
         };
         let bridge = &lab.bridge;
-        let mut done = ip(&format!("netns add {bridge}")) && ip(&format!("-n {bridge} link add br0 type bridge"));
+        let mut done = ip(&format!("netns add {bridge}"))
+            && ip(&format!("-n {bridge} link add br0 type bridge"));
         done &= ip(&format!("-n {bridge} link set br0 up"));
         for (number, name) in lab.names.iter().enumerate() {
             done &= ip(&format!("netns add {name}"))
-                && ip(&format!("link add eth0 netns {name} type veth peer name v{number} netns {bridge}"))
+                && ip(&format!(
+                    "link add eth0 netns {name} type veth peer name v{number} netns {bridge}"
+                ))
                 && ip(&format!("-n {bridge} link set v{number} master br0 up"))
                 && ip(&format!("-n {name} link set lo up"))
-                && ip(&format!("-n {name} addr add {}/24 dev eth0", address(number)))
+                && ip(&format!(
+                    "-n {name} addr add {}/24 dev eth0",
+                    address(number)
+                ))
                 && ip(&format!("-n {name} link set eth0 up"));
         }
         done.then_some(lab)
@@ -110,14 +129,35 @@ impl Lab {
             return None;
         }
         let prefix = format!("allod{}-slow", std::process::id());
-        let names: Vec<String> = hosts.iter().map(|host| format!("{prefix}-{host}")).collect();
-        let mut lab = Self { names, bridge: format!("{prefix}-net"), slow: None };
-        if !lab.names.iter().all(|name| ip(&format!("netns add {name}"))) {
+        let names: Vec<String> = hosts
+            .iter()
+            .map(|host| format!("{prefix}-{host}"))
+            .collect();
+        let mut lab = Self {
+            names,
+            bridge: format!("{prefix}-net"),
+            slow: None,
+        };
+        if !lab
+            .names
+            .iter()
+            .all(|name| ip(&format!("netns add {name}")))
+        {
             return None;
         }
         let mut slow = Command::new("python3");
-        slow.args(["-c", include_str!("delay.py"), &milliseconds.to_string(), &jitter.to_string()]).args(&lab.names);
-        let mut child = slow.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().ok()?;
+        slow.args([
+            "-c",
+            include_str!("delay.py"),
+            &milliseconds.to_string(),
+            &jitter.to_string(),
+        ])
+        .args(&lab.names);
+        let mut child = slow
+            .stdin(Stdio::piped())
+            .stdout(Stdio::piped())
+            .spawn()
+            .ok()?;
         let mut said = String::new();
         let mut out = std::io::BufReader::new(child.stdout.take()?);
         std::io::BufRead::read_line(&mut out, &mut said).ok()?;
@@ -125,7 +165,10 @@ impl Lab {
         lab.slow = Some((child, input));
         let up = |(number, name): (usize, &String)| {
             ip(&format!("-n {name} link set lo up"))
-                && ip(&format!("-n {name} addr add {}/24 dev eth0", address(number)))
+                && ip(&format!(
+                    "-n {name} addr add {}/24 dev eth0",
+                    address(number)
+                ))
                 && ip(&format!("-n {name} link set eth0 up"))
         };
         (said == "ready\n" && lab.names.iter().enumerate().all(up)).then_some(lab)
@@ -137,12 +180,16 @@ impl Lab {
             "flush ruleset\ntable inet t {{\nchain in {{\ntype filter hook input priority 0;\n{rules}\n}}\n}}\n"
         );
         let mut nft = Command::new("ip");
-        nft.args(["netns", "exec", &self.names[host], "nft", "-f", "-"]).stdin(Stdio::piped());
+        nft.args(["netns", "exec", &self.names[host], "nft", "-f", "-"])
+            .stdin(Stdio::piped());
         let mut child = nft.spawn().expect("nft starts");
         let mut input = child.stdin.take().expect("stdin is a pipe");
         std::io::Write::write_all(&mut input, table.as_bytes()).expect("nft reads its rules");
         drop(input);
-        assert!(child.wait().is_ok_and(|status| status.success()), "nft takes the rules: {rules}");
+        assert!(
+            child.wait().is_ok_and(|status| status.success()),
+            "nft takes the rules: {rules}"
+        );
     }
 
     fn heal(&self) {
@@ -151,9 +198,14 @@ impl Lab {
 
     /// A node on a host, which listens on all of the host's addresses.
     fn node(&self, plan: &Plan, engine: &str, dir: &Path, host: usize, name: &str) -> Node {
-        let listen = vec![format!("/ip4/0.0.0.0/udp/{PORT}/quic-v1"), format!("/ip4/0.0.0.0/tcp/{PORT}")];
+        let listen = vec![
+            format!("/ip4/0.0.0.0/udp/{PORT}/quic-v1"),
+            format!("/ip4/0.0.0.0/tcp/{PORT}"),
+        ];
         let mut node = Node::new(&plan.exe, &dir.join(name), name, listen);
-        node.under = ["ip", "netns", "exec", &self.names[host]].map(str::to_owned).to_vec();
+        node.under = ["ip", "netns", "exec", &self.names[host]]
+            .map(str::to_owned)
+            .to_vec();
         fs::create_dir_all(dir).expect("a directory can be made");
         node.init(engine, if name == "alice" { "person" } else { "vendor" });
         node
@@ -161,7 +213,10 @@ impl Lab {
 
     fn capture(&self, plan: &Plan, dir: &Path) -> Option<Capture> {
         if !has_program("tcpdump") {
-            plan.left_out.note(Extent::Part, "the wire is not searched, tcpdump is not at hand");
+            plan.left_out.note(
+                Extent::Part,
+                "the wire is not searched, tcpdump is not at hand",
+            );
             return None;
         }
         let file = dir.join("wire.pcap");
@@ -191,7 +246,11 @@ impl Lab {
             .arg(format!("echo {SEEN} > /dev/udp/{}/9", address(1)))
             .status();
         let _ = seen;
-        Some(Capture { child, file, _said: said })
+        Some(Capture {
+            child,
+            file,
+            _said: said,
+        })
     }
 }
 
@@ -215,7 +274,11 @@ pub fn address(host: usize) -> String {
 
 /// Runs `ip` with these words.
 pub fn ip(words: &str) -> bool {
-    let status = Command::new("ip").args(words.split(' ')).stdout(Stdio::null()).stderr(Stdio::null()).status();
+    let status = Command::new("ip")
+        .args(words.split(' '))
+        .stdout(Stdio::null())
+        .stderr(Stdio::null())
+        .status();
     status.is_ok_and(|status| status.success())
 }
 
@@ -237,18 +300,26 @@ impl Capture {
         let holds = |needle: &[u8]| wire.windows(needle.len()).any(|window| window == needle);
         let mut findings = Findings::new();
         if !holds(SEEN.as_bytes()) {
-            findings.push(format!("the wire was not seen: {} bytes were captured", wire.len()));
+            findings.push(format!(
+                "the wire was not seen: {} bytes were captured",
+                wire.len()
+            ));
         }
         let hex: String = CANARY.bytes().map(|byte| format!("{byte:02x}")).collect();
         let wide: Vec<u8> = CANARY.encode_utf16().flat_map(u16::to_le_bytes).collect();
-        for (how, needle) in [("as it is", CANARY.as_bytes()), ("in hex", hex.as_bytes()), ("in UTF-16", &wide)] {
+        for (how, needle) in [
+            ("as it is", CANARY.as_bytes()),
+            ("in hex", hex.as_bytes()),
+            ("in UTF-16", &wide),
+        ] {
             if holds(needle) {
                 findings.push(format!("a value is on the wire, {how}"));
             }
         }
         // Base64 has three alignments. The letters that depend on neighbouring bytes are left out.
         for skip in 0..3 {
-            let inner = &base64(&[&vec![0; skip][..], CANARY.as_bytes()].concat())[skip.div_ceil(3) * 4..];
+            let inner =
+                &base64(&[&vec![0; skip][..], CANARY.as_bytes()].concat())[skip.div_ceil(3) * 4..];
             if holds(&inner.as_bytes()[..inner.len() - 4]) {
                 findings.push("a value is on the wire, in Base64".to_owned());
             }
@@ -261,8 +332,10 @@ impl Capture {
 fn base64(bytes: &[u8]) -> String {
     const LETTERS: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
     let three = |piece: &[u8]| {
-        let number =
-            piece.iter().fold(0usize, |number, byte| number << 8 | usize::from(*byte)) << (8 * (3 - piece.len()));
+        let number = piece
+            .iter()
+            .fold(0usize, |number, byte| number << 8 | usize::from(*byte))
+            << (8 * (3 - piece.len()));
         [18, 12, 6, 0].map(|shift| char::from(LETTERS[number >> shift & 63]))
     };
     bytes.chunks(3).flat_map(three).collect()
@@ -285,7 +358,13 @@ impl World {
         shop.must_start();
         alice.must_start();
         let names = pair(&shop, &alice).expect("two running nodes pair");
-        Self { alice, shop, names, oracle: Mutex::new(Oracle::default()), began: Instant::now() }
+        Self {
+            alice,
+            shop,
+            names,
+            oracle: Mutex::new(Oracle::default()),
+            began: Instant::now(),
+        }
     }
 
     /// Works for a while, and does something to the network in the middle.
@@ -294,14 +373,25 @@ impl World {
         let api = self.alice.api();
         let rng = TestRng::seeded(plan.seed).split(900);
         thread::scope(|scope| {
-            let calls =
-                scope.spawn(|| workload::run(&api, &self.names.acceptors, Sizes::Usual, &rng, &self.oracle, &stop));
+            let calls = scope.spawn(|| {
+                workload::run(
+                    &api,
+                    &self.names.acceptors,
+                    Sizes::Usual,
+                    &rng,
+                    &self.oracle,
+                    &stop,
+                )
+            });
             thread::sleep(lasts / 2);
             in_the_middle();
             thread::sleep(lasts / 2);
             stop.store(true, std::sync::atomic::Ordering::Relaxed);
             let faults = calls.join().expect("the workload does not panic");
-            faults.iter().map(|fault| dishonest(fault).unwrap_or_else(|| format!("{fault:?}"))).collect()
+            faults
+                .iter()
+                .map(|fault| dishonest(fault).unwrap_or_else(|| format!("{fault:?}")))
+                .collect()
         })
     }
 
@@ -309,7 +399,8 @@ impl World {
     fn end(mut self, name: &str) -> Findings {
         let healed = Instant::now();
         let oracle = self.oracle.lock().unwrap_or_else(PoisonError::into_inner);
-        let mut findings = oracle.compare_holder(&self.shop.api(), &self.names.inviters, LEVEL_WITHIN);
+        let mut findings =
+            oracle.compare_holder(&self.shop.api(), &self.names.inviters, LEVEL_WITHIN);
         let level = healed.elapsed();
         println!(
             "network: {name}: {} acknowledged, {} of them revocations; level {:.1} s after healing, {:.0} s in all; findings: {}",
@@ -326,7 +417,11 @@ impl World {
             findings.extend(spoke_of_a_panic(node));
         }
         for node in [&mut self.alice, &mut self.shop] {
-            findings.extend(node.stop().err().map(|ended| format!("it does not stop: {ended:?}")));
+            findings.extend(
+                node.stop()
+                    .err()
+                    .map(|ended| format!("it does not stop: {ended:?}")),
+            );
         }
         findings
     }
@@ -339,7 +434,9 @@ fn once(api: &Api) -> Result<(), String> {
     loop {
         let mut query = vec![("limit", "1000")];
         query.extend(after.as_deref().map(|after| ("after", after)));
-        let page = api.get("/v1/log", &query).map_err(|fault| format!("log: {fault:?}"))?;
+        let page = api
+            .get("/v1/log", &query)
+            .map_err(|fault| format!("log: {fault:?}"))?;
         for entry in items(&page) {
             let log = format!("{} {} {}", entry["peer"], entry["log"], entry["direction"]);
             let number = entry["seq"].as_u64().unwrap_or(u64::MAX);
@@ -354,7 +451,11 @@ fn once(api: &Api) -> Result<(), String> {
     }
     let logs: BTreeSet<_> = seen.iter().map(|(log, _)| log.clone()).collect();
     for log in logs {
-        let numbers: Vec<_> = seen.iter().filter(|(other, _)| *other == log).map(|(_, number)| *number).collect();
+        let numbers: Vec<_> = seen
+            .iter()
+            .filter(|(other, _)| *other == log)
+            .map(|(_, number)| *number)
+            .collect();
         if numbers.windows(2).any(|two| two[0] + 1 != two[1]) {
             return Err(format!("{log} has a gap"));
         }
@@ -370,12 +471,20 @@ fn lasts(plan: &Plan, short: u64, soak: u64) -> Duration {
 fn loss(plan: &Plan, engine: &str, lab: &Lab) -> Findings {
     let world = World::begin(plan, engine, lab, "loss");
     let capture = lab.capture(plan, &plan.dir.join("network-loss"));
-    let lose = |host| lab.rules(host, "iifname \"eth0\" numgen random mod 100 < 20 counter drop");
+    let lose = |host| {
+        lab.rules(
+            host,
+            "iifname \"eth0\" numgen random mod 100 < 20 counter drop",
+        )
+    };
     let mut findings = world.work(plan, lasts(plan, 6, 60), || (0..2).for_each(lose));
     let under = Instant::now();
     // A change still gets through, while packets go on being lost.
     findings.extend(delivers(&world, Duration::from_secs(60)).err());
-    println!("network: loss: a change crossed in {:.1} s while a fifth was lost", under.elapsed().as_secs_f64());
+    println!(
+        "network: loss: a change crossed in {:.1} s while a fifth was lost",
+        under.elapsed().as_secs_f64()
+    );
     lab.heal();
     findings.extend(world.end("loss of 20 %"));
     findings.extend(capture.map(Capture::search).unwrap_or_default());
@@ -386,14 +495,27 @@ fn loss(plan: &Plan, engine: &str, lab: &Lab) -> Findings {
 fn delivers(world: &World, within: Duration) -> Result<(), String> {
     let path = "note/last/text";
     let api = world.alice.api();
-    let content = world.oracle.lock().unwrap_or_else(PoisonError::into_inner).fresh(60);
+    let content = world
+        .oracle
+        .lock()
+        .unwrap_or_else(PoisonError::into_inner)
+        .fresh(60);
     let failed = |fault| format!("{fault:?}");
     workload::set(&api, path, content, &world.oracle).map_err(failed)?;
-    if !world.oracle.lock().unwrap_or_else(PoisonError::into_inner).is_lent(path) {
+    if !world
+        .oracle
+        .lock()
+        .unwrap_or_else(PoisonError::into_inner)
+        .is_lent(path)
+    {
         workload::grant(&api, &world.names.acceptors, path, &world.oracle).map_err(failed)?;
     }
     let until = Instant::now() + within;
-    while read(&world.shop.api(), path, Some(&world.names.inviters)).ok().flatten() != content.text(path) {
+    while read(&world.shop.api(), path, Some(&world.names.inviters))
+        .ok()
+        .flatten()
+        != content.text(path)
+    {
         if Instant::now() > until {
             return Err(format!("a change did not cross in {within:?}"));
         }
@@ -405,7 +527,9 @@ fn delivers(world: &World, within: Duration) -> Result<(), String> {
 /// Nothing passes for a while, in the middle of grants and revocations.
 fn partition(plan: &Plan, engine: &str, lab: &Lab) -> Findings {
     let world = World::begin(plan, engine, lab, "partition");
-    let mut findings = world.work(plan, lasts(plan, 4, 20), || lab.rules(0, "iifname \"eth0\" drop"));
+    let mut findings = world.work(plan, lasts(plan, 4, 20), || {
+        lab.rules(0, "iifname \"eth0\" drop")
+    });
     thread::sleep(lasts(plan, 4, 60));
     lab.heal();
     findings.extend(world.end("partition"));
@@ -431,12 +555,24 @@ fn persons_address(plan: &Plan, engine: &str, lab: &Lab) -> Findings {
     let world = World::begin(plan, engine, lab, "person-moves");
     let name = &lab.names[0];
     let mut findings = world.work(plan, lasts(plan, 4, 20), || {
-        assert!(ip(&format!("-n {name} addr del {}/24 dev eth0", address(0))), "an address can be removed");
-        assert!(ip(&format!("-n {name} addr add 10.88.0.101/24 dev eth0")), "an address can be added");
+        assert!(
+            ip(&format!("-n {name} addr del {}/24 dev eth0", address(0))),
+            "an address can be removed"
+        );
+        assert!(
+            ip(&format!("-n {name} addr add 10.88.0.101/24 dev eth0")),
+            "an address can be added"
+        );
     });
     findings.extend(world.end("a person's new address"));
-    assert!(ip(&format!("-n {name} addr del 10.88.0.101/24 dev eth0")), "an address can be removed");
-    assert!(ip(&format!("-n {name} addr add {}/24 dev eth0", address(0))), "an address can be added");
+    assert!(
+        ip(&format!("-n {name} addr del 10.88.0.101/24 dev eth0")),
+        "an address can be removed"
+    );
+    assert!(
+        ip(&format!("-n {name} addr add {}/24 dev eth0", address(0))),
+        "an address can be added"
+    );
     findings
 }
 
@@ -445,12 +581,24 @@ fn vendors_address(plan: &Plan, engine: &str, lab: &Lab) -> Findings {
     let world = World::begin(plan, engine, lab, "vendor-moves");
     let name = &lab.names[1];
     let mut findings = world.work(plan, lasts(plan, 4, 20), || {
-        assert!(ip(&format!("-n {name} addr del {}/24 dev eth0", address(1))), "an address can be removed");
-        assert!(ip(&format!("-n {name} addr add 10.88.0.102/24 dev eth0")), "an address can be added");
+        assert!(
+            ip(&format!("-n {name} addr del {}/24 dev eth0", address(1))),
+            "an address can be removed"
+        );
+        assert!(
+            ip(&format!("-n {name} addr add 10.88.0.102/24 dev eth0")),
+            "an address can be added"
+        );
     });
     findings.extend(world.end("a vendor's new address"));
-    assert!(ip(&format!("-n {name} addr del 10.88.0.102/24 dev eth0")), "an address can be removed");
-    assert!(ip(&format!("-n {name} addr add {}/24 dev eth0", address(1))), "an address can be added");
+    assert!(
+        ip(&format!("-n {name} addr del 10.88.0.102/24 dev eth0")),
+        "an address can be removed"
+    );
+    assert!(
+        ip(&format!("-n {name} addr add {}/24 dev eth0", address(1))),
+        "an address can be added"
+    );
     findings
 }
 

@@ -1,7 +1,8 @@
 //! An oracle that records what a node acknowledged, and checks the node against it.
 //!
-//! An unanswered request may or may not have taken effect, so the oracle looks after a restart and records which. An
-//! answered one is final: a value stays that value, a grant exists, and a revocation holds for good.
+//! An unanswered request may or may not have taken effect, so the oracle looks after a restart and
+//! records which. An answered one is final: a value stays that value, a grant exists, and a
+//! revocation holds for good.
 
 use std::{
     collections::BTreeMap,
@@ -28,11 +29,15 @@ impl Content {
     /// The text itself.
     #[must_use]
     pub fn text(self, path: &str) -> Option<String> {
-        let Self::Text { number, bytes } = self else { return None };
+        let Self::Text { number, bytes } = self else {
+            return None;
+        };
         let mut text = format!("{path}#{number}#");
         let mut letter = number;
         while text.len() < bytes {
-            letter = letter.wrapping_mul(0x5851_F42D_4C95_7F2D).wrapping_add(0x1405_7B7E_F767_814F);
+            letter = letter
+                .wrapping_mul(0x5851_F42D_4C95_7F2D)
+                .wrapping_add(0x1405_7B7E_F767_814F);
             text.push((b'a' + u8::try_from((letter >> 40) % 26).expect("a letter")) as char);
         }
         text.truncate(bytes);
@@ -91,13 +96,18 @@ impl Oracle {
     /// A new content for a field of that length.
     pub fn fresh(&mut self, bytes: usize) -> Content {
         self.next += 1;
-        Content::Text { number: self.next, bytes }
+        Content::Text {
+            number: self.next,
+            bytes,
+        }
     }
 
     /// What the field holds, as far as it was acknowledged.
     #[must_use]
     pub fn content(&self, path: &str) -> Content {
-        self.fields.get(path).map_or(Content::Absent, |field| field.acknowledged)
+        self.fields
+            .get(path)
+            .map_or(Content::Absent, |field| field.acknowledged)
     }
 
     /// A write or removal is sent.
@@ -134,7 +144,14 @@ impl Oracle {
     pub fn granted(&mut self, path: &str, grant: &str) {
         self.acknowledged += 1;
         self.field(path).lending = false;
-        self.grants.insert(grant.to_owned(), Grant { path: path.to_owned(), lent: Lent::Active, touched: true });
+        self.grants.insert(
+            grant.to_owned(),
+            Grant {
+                path: path.to_owned(),
+                lent: Lent::Active,
+                touched: true,
+            },
+        );
     }
 
     /// A revocation is sent.
@@ -155,7 +172,10 @@ impl Oracle {
     }
 
     fn change(&mut self, grant: &str, lent: Lent) {
-        let grant = self.grants.get_mut(grant).expect("only a grant that was acknowledged is revoked");
+        let grant = self
+            .grants
+            .get_mut(grant)
+            .expect("only a grant that was acknowledged is revoked");
         grant.lent = lent;
         grant.touched = true;
     }
@@ -164,14 +184,21 @@ impl Oracle {
     #[must_use]
     pub fn active(&self, prefix: &str) -> Vec<String> {
         let active = |grant: &Grant| grant.lent == Lent::Active && grant.path.starts_with(prefix);
-        self.grants.iter().filter(|(_, grant)| active(grant)).map(|(id, _)| id.clone()).collect()
+        self.grants
+            .iter()
+            .filter(|(_, grant)| active(grant))
+            .map(|(id, _)| id.clone())
+            .collect()
     }
 
     /// Whether a grant of the field is active or may be.
     #[must_use]
     pub fn is_lent(&self, path: &str) -> bool {
         self.fields.get(path).is_some_and(|field| field.lending)
-            || self.grants.values().any(|grant| grant.path == path && grant.lent != Lent::Revoked)
+            || self
+                .grants
+                .values()
+                .any(|grant| grant.path == path && grant.lent != Lent::Revoked)
     }
 
     /// How many grants were made.
@@ -180,8 +207,8 @@ impl Oracle {
         self.grants.len()
     }
 
-    /// Checks that the node has all that it acknowledged, and resolves unanswered requests. Unless `all` is set, it
-    /// skips what was not touched since the last check.
+    /// Checks that the node has all that it acknowledged, and resolves unanswered requests. Unless
+    /// `all` is set, it skips what was not touched since the last check.
     pub fn compare(&mut self, api: &Api, all: bool) -> Findings {
         let mut findings = Findings::new();
         for (path, field) in &mut self.fields {
@@ -194,11 +221,19 @@ impl Oracle {
             }
         }
         // Looking up one grant by its id scans all of them.
-        let listed = if all { states(api) } else { Ok(BTreeMap::new()) };
+        let listed = if all {
+            states(api)
+        } else {
+            Ok(BTreeMap::new())
+        };
         match &listed {
             Err(finding) => findings.push(finding.clone()),
             Ok(listed) => {
-                for (id, grant) in self.grants.iter_mut().filter(|(_, grant)| all || grant.touched) {
+                for (id, grant) in self
+                    .grants
+                    .iter_mut()
+                    .filter(|(_, grant)| all || grant.touched)
+                {
                     grant.touched = false;
                     findings.extend(grant.compare(id, api, listed.get(id).filter(|_| all)).err());
                 }
@@ -207,7 +242,8 @@ impl Oracle {
         findings
     }
 
-    /// Polls the holder until it reads the newest lent values and nothing else, or the time runs out.
+    /// Polls the holder until it reads the newest lent values and nothing else, or the time runs
+    /// out.
     pub fn compare_holder(&self, holder: &Api, lender: &str, within: Duration) -> Findings {
         let until = Instant::now() + within;
         let mut findings = Findings::new();
@@ -225,7 +261,11 @@ impl Oracle {
                 }
                 if Instant::now() > until {
                     let seen = shown(&seen.map(|text| text.unwrap_or_default()));
-                    let lent: Vec<_> = self.grants.iter().filter(|(_, grant)| grant.path == *path).collect();
+                    let lent: Vec<_> = self
+                        .grants
+                        .iter()
+                        .filter(|(_, grant)| grant.path == *path)
+                        .collect();
                     findings.push(format!(
                         "{path}: after {within:?} the holder reads {seen} instead of {}; lent: {lent:?}",
                         wanted.map_or("nothing".to_owned(), |text| start(&text)),
@@ -240,8 +280,15 @@ impl Oracle {
 
     /// What the holder may read of the field.
     fn held(&self, path: &str) -> Option<String> {
-        let lent = self.grants.values().any(|grant| grant.path == path && grant.lent == Lent::Active);
-        if lent { self.content(path).text(path) } else { None }
+        let lent = self
+            .grants
+            .values()
+            .any(|grant| grant.path == path && grant.lent == Lent::Active);
+        if lent {
+            self.content(path).text(path)
+        } else {
+            None
+        }
     }
 }
 
@@ -262,7 +309,10 @@ impl Field {
             return Ok(());
         }
         let seen = text.map_or("nothing".to_owned(), |text| start(&text));
-        Err(format!("{path}: {:?} was acknowledged, and {seen} is read", self.acknowledged))
+        Err(format!(
+            "{path}: {:?} was acknowledged, and {seen} is read",
+            self.acknowledged
+        ))
     }
 }
 
@@ -275,9 +325,15 @@ fn states(api: &Api) -> Result<BTreeMap<String, String>, String> {
         if !after.is_empty() {
             query.push(("after", &after));
         }
-        let page = api.get("/v1/grants", &query).map_err(|fault| format!("the grants can't be listed: {fault:?}"))?;
+        let page = api
+            .get("/v1/grants", &query)
+            .map_err(|fault| format!("the grants can't be listed: {fault:?}"))?;
         let word = |value: &serde_json::Value| value.as_str().unwrap_or_default().to_owned();
-        states.extend(items(&page).iter().map(|grant| (word(&grant["grant"]), word(&grant["state"]))));
+        states.extend(
+            items(&page)
+                .iter()
+                .map(|grant| (word(&grant["grant"]), word(&grant["state"]))),
+        );
         after = word(&page["next"]);
         if after.is_empty() {
             return Ok(states);
@@ -297,7 +353,12 @@ impl Grant {
         match (self.lent, state.as_str()) {
             (Lent::Active | Lent::Revoking, "active") => self.lent = Lent::Active,
             (Lent::Revoking | Lent::Revoked, "revoked") => self.lent = Lent::Revoked,
-            (known, state) => return Err(format!("grant {id} of {} was {known:?} and is {state}", self.path)),
+            (known, state) => {
+                return Err(format!(
+                    "grant {id} of {} was {known:?} and is {state}",
+                    self.path
+                ));
+            }
         }
         Ok(())
     }
@@ -305,10 +366,19 @@ impl Grant {
 
 /// Notes the grants of the field whose answers did not arrive.
 fn adopt(path: &str, api: &Api, grants: &mut BTreeMap<String, Grant>) -> Result<(), String> {
-    let seen = api.get("/v1/access", &[("path", path)]).map_err(|fault| format!("access {path}: {fault:?}"))?;
-    for grant in items(&seen).iter().filter(|grant| grant["state"] == "active") {
+    let seen = api
+        .get("/v1/access", &[("path", path)])
+        .map_err(|fault| format!("access {path}: {fault:?}"))?;
+    for grant in items(&seen)
+        .iter()
+        .filter(|grant| grant["state"] == "active")
+    {
         let id = grant["grant"].as_str().unwrap_or_default().to_owned();
-        grants.entry(id).or_insert(Grant { path: path.to_owned(), lent: Lent::Active, touched: false });
+        grants.entry(id).or_insert(Grant {
+            path: path.to_owned(),
+            lent: Lent::Active,
+            touched: false,
+        });
     }
     Ok(())
 }
@@ -318,7 +388,10 @@ pub fn read(api: &Api, path: &str, from: Option<&str>) -> Result<Option<String>,
     let mut query = vec![("path", path)];
     query.extend(from.map(|from| ("from", from)));
     let seen = api.get("/v1/fields", &query)?;
-    Ok(items(&seen).first().and_then(|field| field["value"].as_str()).map(str::to_owned))
+    Ok(items(&seen)
+        .first()
+        .and_then(|field| field["value"].as_str())
+        .map(str::to_owned))
 }
 
 fn shown(seen: &Result<String, Fault>) -> String {
@@ -330,7 +403,11 @@ fn shown(seen: &Result<String, Fault>) -> String {
 }
 
 fn start(text: &str) -> String {
-    format!("\"{}\" ({} bytes)", text.chars().take(40).collect::<String>(), text.len())
+    format!(
+        "\"{}\" ({} bytes)",
+        text.chars().take(40).collect::<String>(),
+        text.len()
+    )
 }
 
 #[cfg(test)]

@@ -32,12 +32,22 @@ pub fn pair(inviter: &Node, acceptor: &Node) -> Result<Pair, Fault> {
     if seen["words"] != accepted["words"] {
         return Err(Fault::Gone("the words differ".to_owned()));
     }
-    inviter.post(&format!("/v1/pairings/{id}/confirm"), &json!({ "same": true }))?;
+    inviter.post(
+        &format!("/v1/pairings/{id}/confirm"),
+        &json!({ "same": true }),
+    )?;
     let theirs = text(&accepted, "id");
-    acceptor.post(&format!("/v1/pairings/{theirs}/confirm"), &json!({ "same": true }))?;
+    acceptor.post(
+        &format!("/v1/pairings/{theirs}/confirm"),
+        &json!({ "same": true }),
+    )?;
     let inviters = paired(&inviter, &id)?;
     let acceptors = paired(&acceptor, &theirs)?;
-    Ok(Pair { inviters, acceptors, invitation })
+    Ok(Pair {
+        inviters,
+        acceptors,
+        invitation,
+    })
 }
 
 /// The peer's name once both sides said yes.

@@ -1,9 +1,10 @@
 //! Simulated power cuts, which keep only what had reached the device.
 //!
-//! The owner's home is on its own file system, in an image mounted through a loop device. While three clients write
-//! values of every size, the node is killed and the file system is shut down without flushing its journal. The node
-//! restarts from what is left. The holder lives elsewhere and has seen everything that was sent, so it would notice a
-//! node that signs the same sequence twice.
+//! The owner's home is on its own file system, in an image mounted through a loop device. While
+//! three clients write values of every size, the node is killed and the file system is shut down
+//! without flushing its journal. The node restarts from what is left. The holder lives elsewhere
+//! and has seen everything that was sent, so it would notice a node that signs the same sequence
+//! twice.
 //!
 //! A control with an `fsync` that does nothing shows that a missing sync is detected.
 
@@ -36,11 +37,16 @@ const CUTS_PER_LIFE: usize = 10;
 #[must_use]
 pub fn run(plan: &Plan) -> Findings {
     if !is_root() || !has_program("mkfs.ext4") {
-        plan.left_out.note(Extent::Whole, "it takes root and mkfs.ext4");
+        plan.left_out
+            .note(Extent::Whole, "it takes root and mkfs.ext4");
         return Findings::new();
     }
     let rounds = plan.rounds(6, 60);
-    let mut findings: Findings = plan.engines.iter().flat_map(|engine| cuts(plan, engine, rounds)).collect();
+    let mut findings: Findings = plan
+        .engines
+        .iter()
+        .flat_map(|engine| cuts(plan, engine, rounds))
+        .collect();
     if has_program("strace") {
         findings.extend(control(plan));
     } else {
@@ -55,7 +61,8 @@ fn cuts(plan: &Plan, engine: &str, rounds: usize) -> Findings {
     while done < rounds && findings.len() <= 20 {
         let dir = plan.dir.join(format!("power-{engine}-{lives}"));
         let Some(mut life) = Life::begin(plan, engine, &dir, &[]) else {
-            plan.left_out.note(Extent::Whole, "an image can't be mounted");
+            plan.left_out
+                .note(Extent::Whole, "an image can't be mounted");
             return findings;
         };
         let rng = TestRng::seeded(plan.seed).split(1_000 + lives);
@@ -64,7 +71,11 @@ fn cuts(plan: &Plan, engine: &str, rounds: usize) -> Findings {
             let last = cut + 1 == CUTS_PER_LIFE.min(rounds - done);
             let found = life.cut(&rng.split(cut as u64), sizes, last);
             let broken = !found.is_empty();
-            findings.extend(found.into_iter().map(|what| format!("power {engine}, life {lives}, cut {cut}: {what}")));
+            findings.extend(
+                found
+                    .into_iter()
+                    .map(|what| format!("power {engine}, life {lives}, cut {cut}: {what}")),
+            );
             done += 1;
             if broken {
                 break;
@@ -84,9 +95,22 @@ fn cuts(plan: &Plan, engine: &str, rounds: usize) -> Findings {
 
 /// With an `fsync` that lies, cuts must lose something.
 fn control(plan: &Plan) -> Findings {
-    let lies = ["strace", "-f", "-qq", "-o", "/dev/null", "-e", "signal=none", "-e", "trace=fsync,fdatasync"];
-    let lies: Vec<String> =
-        lies.into_iter().chain(["-e", "inject=fsync,fdatasync:retval=0"]).map(str::to_owned).collect();
+    let lies = [
+        "strace",
+        "-f",
+        "-qq",
+        "-o",
+        "/dev/null",
+        "-e",
+        "signal=none",
+        "-e",
+        "trace=fsync,fdatasync",
+    ];
+    let lies: Vec<String> = lies
+        .into_iter()
+        .chain(["-e", "inject=fsync,fdatasync:retval=0"])
+        .map(str::to_owned)
+        .collect();
     for engine in &plan.engines {
         let most = plan.rounds(6, 12).max(6);
         let mut tries = 0;
@@ -94,10 +118,18 @@ fn control(plan: &Plan) -> Findings {
             tries += 1;
             let dir = plan.dir.join(format!("power-control-{engine}-{number}"));
             let mut life = Life::begin(plan, engine, &dir, &lies)?;
-            life.cut(&TestRng::seeded(plan.seed).split(5_000 + number as u64), Sizes::Steps, false).into_iter().next()
+            life.cut(
+                &TestRng::seeded(plan.seed).split(5_000 + number as u64),
+                Sizes::Steps,
+                false,
+            )
+            .into_iter()
+            .next()
         });
         match caught {
-            Some(what) => println!("power {engine}, control: a lying fsync is seen after {tries} cuts: {what}"),
+            Some(what) => println!(
+                "power {engine}, control: a lying fsync is seen after {tries} cuts: {what}"
+            ),
             None => {
                 return vec![format!(
                     "power {engine}: {tries} cuts did not see an fsync that lies: the test tests nothing"
@@ -150,9 +182,13 @@ impl Life {
         }
         let pause = Duration::from_millis(30 + rng.split(7).below(700));
         let stop = AtomicBool::new(false);
-        let (api, warm) = (self.alice.api(), acknowledged(&self.oracle) + 1 + rng.split(8).below(WARM_UP_MAX));
+        let (api, warm) = (
+            self.alice.api(),
+            acknowledged(&self.oracle) + 1 + rng.split(8).below(WARM_UP_MAX),
+        );
         thread::scope(|scope| {
-            let calls = scope.spawn(|| workload::run(&api, &self.acceptors, sizes, rng, &self.oracle, &stop));
+            let calls = scope
+                .spawn(|| workload::run(&api, &self.acceptors, sizes, rng, &self.oracle, &stop));
             while acknowledged(&self.oracle) < warm && !calls.is_finished() {
                 thread::sleep(Duration::from_millis(5));
             }
@@ -177,7 +213,12 @@ impl Life {
             findings.extend(verified(&self.shop.api()).err());
         }
         drop(oracle);
-        findings.extend(self.alice.stop().err().map(|ended| format!("it does not stop: {ended:?}")));
+        findings.extend(
+            self.alice
+                .stop()
+                .err()
+                .map(|ended| format!("it does not stop: {ended:?}")),
+        );
         findings
     }
 }
@@ -190,9 +231,14 @@ struct Disk {
 
 impl Disk {
     fn made(dir: &Path) -> Option<Self> {
-        let disk = Self { image: dir.join("disk.img"), mount: dir.join("disk") };
+        let disk = Self {
+            image: dir.join("disk.img"),
+            mount: dir.join("disk"),
+        };
         fs::create_dir_all(&disk.mount).ok()?;
-        fs::File::create(&disk.image).and_then(|file| file.set_len(DISK_BYTES)).ok()?;
+        fs::File::create(&disk.image)
+            .and_then(|file| file.set_len(DISK_BYTES))
+            .ok()?;
         (run_program("mkfs.ext4", &["-q", "-F"], &[&disk.image]) && disk.mounted()).then_some(disk)
     }
 
@@ -209,7 +255,10 @@ impl Disk {
         let until = Instant::now() + Duration::from_secs(20);
         // A tracer that was killed leaves its node to end a moment later.
         while !run_program("umount", &["-q"], &[&self.mount]) {
-            assert!(Instant::now() < until, "a file system that nobody uses can be unmounted");
+            assert!(
+                Instant::now() < until,
+                "a file system that nobody uses can be unmounted"
+            );
             thread::sleep(Duration::from_millis(20));
         }
         assert!(self.mounted(), "a file system can be mounted after a cut");
@@ -217,20 +266,38 @@ impl Disk {
 
     /// The image as it is, beside what was found in it.
     fn keep(&self) {
-        run_program("cp", &["--sparse=always"], &[&self.image, &self.image.with_extension("found")]);
+        run_program(
+            "cp",
+            &["--sparse=always"],
+            &[&self.image, &self.image.with_extension("found")],
+        );
     }
 }
 
-/// Ends an ext4 file system as a power cut does: its journal is not flushed, and all that is in memory stays there.
+/// Ends an ext4 file system as a power cut does: its journal is not flushed, and all that is in
+/// memory stays there.
 fn shut_down(mount: &Path) -> io::Result<()> {
     // From the kernel's ext4.h: _IOR('X', 125, __u32), and the way that flushes nothing.
     const EXT4_IOC_SHUTDOWN: u32 = 0x8004_587d;
     let no_log_flush = 2_u32;
     let directory = fs::File::open(mount)?;
-    #[expect(unsafe_code, reason = "the standard library knows nothing of file systems")]
+    #[expect(
+        unsafe_code,
+        reason = "the standard library knows nothing of file systems"
+    )]
     // SAFETY: the descriptor is open, and the call reads four bytes that outlive it.
-    let done = unsafe { libc::ioctl(directory.as_raw_fd(), EXT4_IOC_SHUTDOWN as _, &raw const no_log_flush) };
-    if done == 0 { Ok(()) } else { Err(io::Error::last_os_error()) }
+    let done = unsafe {
+        libc::ioctl(
+            directory.as_raw_fd(),
+            EXT4_IOC_SHUTDOWN as _,
+            &raw const no_log_flush,
+        )
+    };
+    if done == 0 {
+        Ok(())
+    } else {
+        Err(io::Error::last_os_error())
+    }
 }
 
 impl Drop for Disk {
@@ -241,5 +308,10 @@ impl Drop for Disk {
 }
 
 fn run_program(name: &str, words: &[&str], paths: &[&Path]) -> bool {
-    Command::new(name).args(words).args(paths).stderr(Stdio::null()).status().is_ok_and(|status| status.success())
+    Command::new(name)
+        .args(words)
+        .args(paths)
+        .stderr(Stdio::null())
+        .status()
+        .is_ok_and(|status| status.success())
 }

@@ -1,6 +1,10 @@
-//! Starts and kills the real program, optionally under a tracer, with a false clock or in another network.
+//! Starts and kills the real program, optionally under a tracer, with a false clock or in another
+//! network.
 
-#![allow(unsafe_code, reason = "the standard library kills one process, and a traced one is two")]
+#![allow(
+    unsafe_code,
+    reason = "the standard library kills one process, and a traced one is two"
+)]
 
 use std::{
     fs,
@@ -18,7 +22,8 @@ use serde_json::Value;
 
 use super::api::Api;
 
-/// A node that is not ready by then hangs. Under a tracer and beside seven others an honest start took up to 4 s.
+/// A node that is not ready by then hangs. Under a tracer and beside seven others an honest start
+/// took up to 4 s.
 const READY_WITHIN: Duration = Duration::from_secs(60);
 /// A node that was told to stop and has not by then hangs.
 const STOPPED_WITHIN: Duration = Duration::from_secs(30);
@@ -80,9 +85,19 @@ impl Node {
     #[must_use]
     pub fn made(exe: &Path, home: &Path, name: &str, engine: &str) -> Self {
         let port = free_port();
-        let listen = vec![format!("/ip4/127.0.0.1/udp/{port}/quic-v1"), format!("/ip4/127.0.0.1/tcp/{port}")];
+        let listen = vec![
+            format!("/ip4/127.0.0.1/udp/{port}/quic-v1"),
+            format!("/ip4/127.0.0.1/tcp/{port}"),
+        ];
         let node = Self::new(exe, home, name, listen);
-        node.init(engine, if name.contains("shop") { "vendor" } else { "person" });
+        node.init(
+            engine,
+            if name.contains("shop") {
+                "vendor"
+            } else {
+                "person"
+            },
+        );
         node
     }
 
@@ -91,11 +106,22 @@ impl Node {
     /// # Panics
     /// If it can't be made: nothing can be tested then.
     pub fn init(&self, engine: &str, kind: &str) {
-        self.does(&["init", "--name", &self.name, "--kind", kind, "--no-passphrase"]).expect("a home can be made");
+        self.does(&[
+            "init",
+            "--name",
+            &self.name,
+            "--kind",
+            kind,
+            "--no-passphrase",
+        ])
+        .expect("a home can be made");
         let config = self.home.join("config.toml");
         let text = fs::read_to_string(&config).expect("a home has settings");
-        fs::write(config, text.replace("engine = \"sled\"", &format!("engine = \"{engine}\"")))
-            .expect("settings can be changed");
+        fs::write(
+            config,
+            text.replace("engine = \"sled\"", &format!("engine = \"{engine}\"")),
+        )
+        .expect("settings can be changed");
     }
 
     /// Runs a command in its home, and returns its JSON.
@@ -103,8 +129,22 @@ impl Node {
     /// # Errors
     /// What refused it, in a sentence.
     pub fn does(&self, words: &[&str]) -> Result<Value, String> {
-        let done = Outcome::of(Command::new(&self.exe).arg("--home").arg(&self.home).args(words).arg("--json"), b"");
-        done.json().map_err(|refused| format!("{} refused `{}`: {}", self.name, words.join(" "), refused.message))
+        let done = Outcome::of(
+            Command::new(&self.exe)
+                .arg("--home")
+                .arg(&self.home)
+                .args(words)
+                .arg("--json"),
+            b"",
+        );
+        done.json().map_err(|refused| {
+            format!(
+                "{} refused `{}`: {}",
+                self.name,
+                words.join(" "),
+                refused.message
+            )
+        })
     }
 
     /// Runs `store` with these words, and with the files of a URL and a secret.
@@ -112,8 +152,17 @@ impl Node {
     /// # Errors
     /// As [`Node::does`].
     pub fn store(&self, words: &[&str], files: &[PathBuf; 2]) -> Result<Value, String> {
-        let [url, secret] = files.each_ref().map(|file| file.to_str().expect("a path in UTF-8"));
-        self.does(&[&["store"], words, &["--url-file", url, "--secret-file", secret]].concat())
+        let [url, secret] = files
+            .each_ref()
+            .map(|file| file.to_str().expect("a path in UTF-8"));
+        self.does(
+            &[
+                &["store"],
+                words,
+                &["--url-file", url, "--secret-file", secret],
+            ]
+            .concat(),
+        )
     }
 
     /// Its control socket.
@@ -126,7 +175,10 @@ impl Node {
     #[must_use]
     pub fn port(&self) -> u16 {
         let parts = self.listen[0].split('/');
-        parts.filter_map(|part| part.parse().ok()).next_back().expect("an address has a port")
+        parts
+            .filter_map(|part| part.parse().ok())
+            .next_back()
+            .expect("an address has a port")
     }
 
     /// Starts it and kills it after a moment, wherever it is by then.
@@ -143,7 +195,11 @@ impl Node {
     pub fn start(&mut self) -> Result<(), NotReady> {
         let first = self.spawn();
         match first.recv_timeout(READY_WITHIN) {
-            Ok(Some(line)) if serde_json::from_str::<Value>(&line).is_ok_and(|line| line["ready"] == true) => Ok(()),
+            Ok(Some(line))
+                if serde_json::from_str::<Value>(&line).is_ok_and(|line| line["ready"] == true) =>
+            {
+                Ok(())
+            }
             Ok(_) => match self.wait(STOPPED_WITHIN) {
                 Some(ended) => Err(NotReady::Ended(ended)),
                 None => Err(self.hung()),
@@ -154,7 +210,11 @@ impl Node {
 
     /// Starts it; its first line of output, or none, comes through the channel.
     fn spawn(&mut self) -> mpsc::Receiver<Option<String>> {
-        let log = fs::OpenOptions::new().create(true).append(true).open(&self.log).expect("a log can be opened");
+        let log = fs::OpenOptions::new()
+            .create(true)
+            .append(true)
+            .open(&self.log)
+            .expect("a log can be opened");
         self.said_from = log.metadata().map_or(0, |metadata| metadata.len());
         let mut words = self.under.iter().map(String::as_str);
         let exe = self.exe.to_str().expect("a path in UTF-8");
@@ -163,20 +223,30 @@ impl Node {
         if !self.under.is_empty() {
             command.arg(exe);
         }
-        command.arg("--home").arg(&self.home).args(["run", "--json"]).args(&self.run_with);
+        command
+            .arg("--home")
+            .arg(&self.home)
+            .args(["run", "--json"])
+            .args(&self.run_with);
         for address in &self.listen {
             command.args(["--listen", address]);
         }
         command.envs(self.environment.iter().map(|(name, value)| (name, value)));
-        command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(log).process_group(0);
+        command
+            .stdin(Stdio::null())
+            .stdout(Stdio::piped())
+            .stderr(log)
+            .process_group(0);
         #[cfg(target_os = "linux")]
-        // SAFETY: one system call between fork and exec; it allocates nothing and touches nothing of this process.
-        // Without it a test that is cut off would leave its nodes running.
+        // SAFETY: one system call between fork and exec; it allocates nothing and touches nothing
+        // of this process. Without it a test that is cut off would leave its nodes running.
         unsafe {
-            command.pre_exec(|| match libc::prctl(libc::PR_SET_PDEATHSIG, libc::SIGKILL) {
-                0 => Ok(()),
-                _ => Err(std::io::Error::last_os_error()),
-            });
+            command.pre_exec(
+                || match libc::prctl(libc::PR_SET_PDEATHSIG, libc::SIGKILL) {
+                    0 => Ok(()),
+                    _ => Err(std::io::Error::last_os_error()),
+                },
+            );
         }
         let mut child = command.spawn().expect("the binary starts");
         let out = child.stdout.take().expect("stdout is a pipe");
@@ -225,7 +295,11 @@ impl Node {
 
     fn ended(&self, status: ExitStatus) -> Ended {
         let signal = std::os::unix::process::ExitStatusExt::signal(&status);
-        Ended { exit: status.code(), signal, said: self.said() }
+        Ended {
+            exit: status.code(),
+            signal,
+            said: self.said(),
+        }
     }
 
     /// What it wrote to stderr since its start.
@@ -248,8 +322,8 @@ impl Node {
     pub fn signal(&self, signal: i32) {
         let Some(child) = &self.child else { return };
         let group = i32::try_from(child.id()).expect("process numbers are small");
-        // SAFETY: sends a signal to the group that this child leads; the child has not been waited for, so that the
-        // number is its own.
+        // SAFETY: sends a signal to the group that this child leads; the child has not been waited
+        // for, so that the number is its own.
         unsafe { libc::kill(-group, signal) };
     }
 
@@ -289,18 +363,34 @@ impl Node {
 #[must_use]
 pub fn rss_bytes(process: u32) -> u64 {
     let status = fs::read_to_string(format!("/proc/{process}/status")).unwrap_or_default();
-    let kib = status.lines().find_map(|line| line.strip_prefix("VmRSS:")?.split_whitespace().next()?.parse().ok());
+    let kib = status.lines().find_map(|line| {
+        line.strip_prefix("VmRSS:")?
+            .split_whitespace()
+            .next()?
+            .parse()
+            .ok()
+    });
     kib.unwrap_or(0u64) * 1024
 }
 
-/// The processor time of a process in seconds, with that of its threads that have ended. `None` if it is gone.
+/// The processor time of a process in seconds, with that of its threads that have ended. `None` if
+/// it is gone.
 #[must_use]
 #[cfg(target_os = "linux")]
 pub fn processor_time(process: u32) -> Option<f64> {
-    let (process, mut clock, mut time) = (i32::try_from(process).ok()?, 0, libc::timespec { tv_sec: 0, tv_nsec: 0 });
+    let (process, mut clock, mut time) = (
+        i32::try_from(process).ok()?,
+        0,
+        libc::timespec {
+            tv_sec: 0,
+            tv_nsec: 0,
+        },
+    );
     // SAFETY: each call writes only to the local variable that it is given.
-    let is_read =
-        unsafe { libc::clock_getcpuclockid(process, &mut clock) == 0 && libc::clock_gettime(clock, &mut time) == 0 };
+    let is_read = unsafe {
+        libc::clock_getcpuclockid(process, &mut clock) == 0
+            && libc::clock_gettime(clock, &mut time) == 0
+    };
     is_read.then(|| time.tv_sec as f64 + time.tv_nsec as f64 / 1e9)
 }
 
@@ -318,25 +408,42 @@ impl Drop for Node {
 }
 
 impl Ended {
-    /// Checks that it ended with one of its own exit codes, two lines of error and no panic. Returns the code.
+    /// Checks that it ended with one of its own exit codes, two lines of error and no panic.
+    /// Returns the code.
     ///
     /// # Errors
     /// What was wrong with its end.
     pub fn is_plain(&self) -> Result<i32, String> {
         let exit = match (self.exit, self.signal) {
             (Some(exit @ 1..=8), None) => exit,
-            (exit, signal) => return Err(format!("exit {exit:?}, signal {signal:?}: {}", tail(&self.said))),
+            (exit, signal) => {
+                return Err(format!(
+                    "exit {exit:?}, signal {signal:?}: {}",
+                    tail(&self.said)
+                ));
+            }
         };
-        if let Some(word) = ["panicked", "a step of this program failed", "RUST_BACKTRACE"]
-            .into_iter()
-            .find(|word| self.said.contains(word))
+        if let Some(word) = [
+            "panicked",
+            "a step of this program failed",
+            "RUST_BACKTRACE",
+        ]
+        .into_iter()
+        .find(|word| self.said.contains(word))
         {
             return Err(format!("it says \"{word}\": {}", tail(&self.said)));
         }
-        let object = self.said.lines().rev().find_map(|line| serde_json::from_str::<Value>(line).ok());
+        let object = self
+            .said
+            .lines()
+            .rev()
+            .find_map(|line| serde_json::from_str::<Value>(line).ok());
         match object {
             Some(object) if object["error"]["message"].is_string() => Ok(exit),
-            _ => Err(format!("exit {exit} without a message: {}", tail(&self.said))),
+            _ => Err(format!(
+                "exit {exit} without a message: {}",
+                tail(&self.said)
+            )),
         }
     }
 }
@@ -345,7 +452,14 @@ impl Ended {
 #[must_use]
 pub fn tail(text: &str) -> String {
     let lines: Vec<_> = text.lines().rev().take(6).collect();
-    lines.into_iter().rev().collect::<Vec<_>>().join(" | ").chars().take(1_200).collect()
+    lines
+        .into_iter()
+        .rev()
+        .collect::<Vec<_>>()
+        .join(" | ")
+        .chars()
+        .take(1_200)
+        .collect()
 }
 
 /// Copies a home, without its socket.
@@ -355,7 +469,8 @@ pub fn tail(text: &str) -> String {
 pub fn copy_home(from: &Path, to: &Path) {
     let _ = fs::remove_dir_all(to);
     fs::create_dir_all(to).expect("a directory can be made");
-    fs::set_permissions(to, std::os::unix::fs::PermissionsExt::from_mode(0o700)).expect("a mode can be set");
+    fs::set_permissions(to, std::os::unix::fs::PermissionsExt::from_mode(0o700))
+        .expect("a mode can be set");
     for entry in fs::read_dir(from).expect("a home can be read").flatten() {
         let (path, target) = (entry.path(), to.join(entry.file_name()));
         let kind = entry.file_type().expect("a file has a type");

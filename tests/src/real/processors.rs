@@ -1,6 +1,9 @@
 //! Sets CPU affinity, to keep attackers and their target on different processors.
 
-#![allow(unsafe_code, reason = "the standard library knows nothing of processors")]
+#![allow(
+    unsafe_code,
+    reason = "the standard library knows nothing of processors"
+)]
 
 /// This thread's original affinity, which is restored on drop.
 #[cfg(target_os = "linux")]
@@ -11,7 +14,8 @@ impl Processors {
     /// Those of this thread.
     #[must_use]
     pub fn now() -> Self {
-        // SAFETY: a set of processors is plain bits, of which all zero is a value; the call writes it and nothing else.
+        // SAFETY: a set of processors is plain bits, of which all zero is a value; the call writes
+        // it and nothing else.
         unsafe {
             let mut set: libc::cpu_set_t = std::mem::zeroed();
             libc::sched_getaffinity(0, size_of::<libc::cpu_set_t>(), &raw mut set);
@@ -19,9 +23,11 @@ impl Processors {
         }
     }
 
-    /// Keeps this thread, and what it starts from now on, on one of them. False if the machine does not have it.
+    /// Keeps this thread, and what it starts from now on, on one of them. False if the machine does
+    /// not have it.
     pub fn only(&self, processor: usize) -> bool {
-        // SAFETY: as in `now`; `set` is changed within its bounds, and the call reads it and changes this thread alone.
+        // SAFETY: as in `now`; `set` is changed within its bounds, and the call reads it and
+        // changes this thread alone.
         unsafe {
             let mut set: libc::cpu_set_t = std::mem::zeroed();
             libc::CPU_SET(processor, &mut set);

@@ -59,7 +59,10 @@ impl rr::Codec for AnyCodec {
         loop {
             match io.read(&mut piece).await? {
                 0 => return Err(io::ErrorKind::UnexpectedEof.into()),
-                bytes => self.0.heard_bytes.fetch_add(bytes as u64, std::sync::atomic::Ordering::Relaxed),
+                bytes => self
+                    .0
+                    .heard_bytes
+                    .fetch_add(bytes as u64, std::sync::atomic::Ordering::Relaxed),
             };
         }
     }
@@ -87,10 +90,16 @@ impl rr::Codec for AnyCodec {
             while let Some(bytes) = more.recv().await {
                 io.write_all(&bytes).await?;
                 io.flush().await?;
-                feed.1.fed.fetch_add(1, std::sync::atomic::Ordering::Relaxed);
+                feed.1
+                    .fed
+                    .fetch_add(1, std::sync::atomic::Ordering::Relaxed);
             }
         }
-        if written.hold { std::future::pending().await } else { Ok(()) }
+        if written.hold {
+            std::future::pending().await
+        } else {
+            Ok(())
+        }
     }
 
     async fn write_response<T: AsyncWrite + Unpin + Send>(
@@ -153,7 +162,8 @@ impl Raw {
         tokio::spawn(async move {
             use std::sync::atomic::Ordering::Relaxed;
             let mut node: Option<PeerId> = None;
-            // Gossip uses one stream per connection, since the node ignores a peer that opens several.
+            // Gossip uses one stream per connection, since the node ignores a peer that opens
+            // several.
             let mut mesh: Option<mpsc::Sender<Vec<u8>>> = None;
             let dial = |swarm: &mut Swarm<Attacker>| {
                 let _ = swarm.dial(DialOpts::unknown_peer_id().address(address.clone()).build());
@@ -212,7 +222,16 @@ impl Raw {
 
     /// Writes to a new stream, as soon as the attacker is connected. False if it waits for that.
     pub fn write(&self, speaks: Speaks, bytes: Vec<u8>, hold: bool) -> bool {
-        self.orders.try_send((speaks, Written { bytes, hold, feed: None })).is_ok()
+        self.orders
+            .try_send((
+                speaks,
+                Written {
+                    bytes,
+                    hold,
+                    feed: None,
+                },
+            ))
+            .is_ok()
     }
 }
 
@@ -238,7 +257,9 @@ impl Asker {
     pub async fn connected(address: &str, from: Ipv4Addr, within: Duration) -> Option<Self> {
         let address: Multiaddr = address.parse().ok()?;
         let mut swarm = swarm(&Arc::default(), from);
-        swarm.dial(DialOpts::unknown_peer_id().address(address).build()).ok()?;
+        swarm
+            .dial(DialOpts::unknown_peer_id().address(address).build())
+            .ok()?;
         let node = tokio::time::timeout(within, async {
             loop {
                 match swarm.select_next_some().await {
@@ -254,7 +275,11 @@ impl Asker {
 
     /// Sends one frame and waits for what comes.
     pub async fn ask(&mut self, speaks: Speaks, body: &[u8], within: Duration) -> Heard {
-        let written = Written { bytes: frame(body), hold: false, feed: None };
+        let written = Written {
+            bytes: frame(body),
+            hold: false,
+            feed: None,
+        };
         let attacker = self.swarm.behaviour_mut();
         match speaks {
             Speaks::Pair => attacker.pair.send_request(&self.node, written),
@@ -265,9 +290,16 @@ impl Asker {
             loop {
                 match self.swarm.select_next_some().await {
                     SwarmEvent::ConnectionClosed { .. } => return Heard::Gone,
-                    SwarmEvent::Behaviour(AttackerEvent::Pair(event) | AttackerEvent::Session(event)) => match event {
-                        rr::Event::Message { message: rr::Message::Response { response, .. }, .. } => {
-                            return response.get(4..).map_or(Heard::Refused, |body| Heard::Answer(body.to_vec()));
+                    SwarmEvent::Behaviour(
+                        AttackerEvent::Pair(event) | AttackerEvent::Session(event),
+                    ) => match event {
+                        rr::Event::Message {
+                            message: rr::Message::Response { response, .. },
+                            ..
+                        } => {
+                            return response
+                                .get(4..)
+                                .map_or(Heard::Refused, |body| Heard::Answer(body.to_vec()));
                         }
                         rr::Event::OutboundFailure { .. } => return Heard::Gone,
                         _ => {}
@@ -292,7 +324,9 @@ struct From(Ipv4Addr);
 /// An attacker's address: one for each number.
 #[must_use]
 pub fn own_address(number: usize) -> Ipv4Addr {
-    Ipv4Addr::from_bits(Ipv4Addr::new(127, 64, 0, 1).to_bits() + u32::try_from(number).unwrap_or_default())
+    Ipv4Addr::from_bits(
+        Ipv4Addr::new(127, 64, 0, 1).to_bits() + u32::try_from(number).unwrap_or_default(),
+    )
 }
 
 /// Connects from there.
@@ -312,7 +346,11 @@ impl Transport for From {
     type ListenerUpgrade = futures::future::Pending<io::Result<Self::Output>>;
     type Dial = futures::future::BoxFuture<'static, io::Result<Self::Output>>;
 
-    fn listen_on(&mut self, _: ListenerId, address: Multiaddr) -> Result<(), TransportError<io::Error>> {
+    fn listen_on(
+        &mut self,
+        _: ListenerId,
+        address: Multiaddr,
+    ) -> Result<(), TransportError<io::Error>> {
         Err(TransportError::MultiaddrNotSupported(address))
     }
 
@@ -320,9 +358,14 @@ impl Transport for From {
         false
     }
 
-    fn dial(&mut self, address: Multiaddr, _: Dialled) -> Result<Self::Dial, TransportError<io::Error>> {
+    fn dial(
+        &mut self,
+        address: Multiaddr,
+        _: Dialled,
+    ) -> Result<Self::Dial, TransportError<io::Error>> {
         let mut parts = address.iter();
-        let (Some(Protocol::Ip4(host)), Some(Protocol::Tcp(port))) = (parts.next(), parts.next()) else {
+        let (Some(Protocol::Ip4(host)), Some(Protocol::Tcp(port))) = (parts.next(), parts.next())
+        else {
             return Err(TransportError::MultiaddrNotSupported(address));
         };
         let from = self.0;
@@ -333,15 +376,19 @@ impl Transport for From {
         }))
     }
 
-    fn poll(self: Pin<&mut Self>, _: &mut Context<'_>) -> Poll<TransportEvent<Self::ListenerUpgrade, io::Error>> {
+    fn poll(
+        self: Pin<&mut Self>,
+        _: &mut Context<'_>,
+    ) -> Poll<TransportEvent<Self::ListenerUpgrade, io::Error>> {
         Poll::Pending
     }
 }
 
 fn swarm(score: &Arc<Score>, from: Ipv4Addr) -> Swarm<Attacker> {
     let exchanges = |name| {
-        let config =
-            rr::Config::default().with_max_concurrent_streams(10_000).with_request_timeout(Duration::from_secs(20));
+        let config = rr::Config::default()
+            .with_max_concurrent_streams(10_000)
+            .with_request_timeout(Duration::from_secs(20));
         rr::Behaviour::with_codec(
             AnyCodec(Arc::clone(score)),
             [(StreamProtocol::new(name), ProtocolSupport::Outbound)],
@@ -413,7 +460,8 @@ impl Rpc {
     /// `GRAFT`.
     #[must_use]
     pub fn graft(mut self, topic: &str) -> Self {
-        self.0.extend(field(3, &field(3, &field(1, topic.as_bytes()))));
+        self.0
+            .extend(field(3, &field(3, &field(1, topic.as_bytes()))));
         self
     }
 
@@ -433,7 +481,12 @@ impl Rpc {
 }
 
 fn field(number: u8, bytes: &[u8]) -> Vec<u8> {
-    [vec![number << 3 | 2], varint(bytes.len() as u64), bytes.to_vec()].concat()
+    [
+        vec![number << 3 | 2],
+        varint(bytes.len() as u64),
+        bytes.to_vec(),
+    ]
+    .concat()
 }
 
 fn varint(mut number: u64) -> Vec<u8> {

@@ -1,14 +1,16 @@
 //! Attacks by a relay between two nodes, which records, alters and replays their traffic.
 //!
-//! Both nodes listen on all addresses. The relay binds exactly those that they announced, which takes precedence, and
-//! reaches the nodes at an unannounced loopback address. So all traffic passes through it. As [`middle`] it terminates
-//! both libp2p connections, whose keys prove nothing here, and sees the frames of pairing and sessions. As [`wire`] it
-//! forwards bytes, like anybody on the path.
+//! Both nodes listen on all addresses. The relay binds exactly those that they announced, which
+//! takes precedence, and reaches the nodes at an unannounced loopback address. So all traffic
+//! passes through it. As [`middle`] it terminates both libp2p connections, whose keys prove nothing
+//! here, and sees the frames of pairing and sessions. As [`wire`] it forwards bytes, like anybody
+//! on the path.
 //!
-//! In both, a person keeps writing, lending and revoking while the relay first forwards everything, then alters much of
-//! it, and then replays frames to both sides. Last, frames are replayed to idle nodes, which must not change at all. No
-//! forged frame may be accepted, nobody may read what is not lent to them, no log may go back, no node may exit or
-//! panic, memory must stay bounded, and both must be in sync soon afterwards.
+//! In both, a person keeps writing, lending and revoking while the relay first forwards everything,
+//! then alters much of it, and then replays frames to both sides. Last, frames are replayed to idle
+//! nodes, which must not change at all. No forged frame may be accepted, nobody may read what is
+//! not lent to them, no log may go back, no node may exit or panic, memory must stay bounded, and
+//! both must be in sync soon afterwards.
 
 use std::{
     collections::BTreeMap,
@@ -49,7 +51,8 @@ pub mod wire;
 
 /// Both sides are in sync within this time once the attack stops.
 const LEVEL_WITHIN: Duration = Duration::from_secs(10);
-/// A disturbed peer backs off for up to five minutes, so the test forces a sync this often, as its person could.
+/// A disturbed peer backs off for up to five minutes, so the test forces a sync this often, as its
+/// person could.
 const HURRY_EVERY: Duration = Duration::from_millis(300);
 /// The unannounced address at which the relay reaches the nodes.
 const BEHIND: Ipv4Addr = Ipv4Addr::new(127, 0, 0, 9);
@@ -65,11 +68,17 @@ const REPEATERS: u64 = 3;
 #[must_use]
 pub fn run(plan: &Plan) -> Findings {
     raise_open_files();
-    plan.engines_of_its_form().iter().flat_map(|engine| on(plan, engine)).collect()
+    plan.engines_of_its_form()
+        .iter()
+        .flat_map(|engine| on(plan, engine))
+        .collect()
 }
 
 fn on(plan: &Plan, engine: &str) -> Findings {
-    let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build();
+    let runtime = tokio::runtime::Builder::new_multi_thread()
+        .worker_threads(2)
+        .enable_all()
+        .build();
     let runtime = runtime.expect("a runtime can be made");
     let mut story = match Story::begin(plan, engine, &runtime) {
         Ok(story) => story,
@@ -77,13 +86,22 @@ fn on(plan: &Plan, engine: &str) -> Findings {
     };
     story.between_frames();
     story.between_bytes();
-    story.end().into_iter().map(|what| format!("relay {engine}: {what}")).collect()
+    story
+        .end()
+        .into_iter()
+        .map(|what| format!("relay {engine}: {what}"))
+        .collect()
 }
 
 /// A node on all addresses, over TCP alone.
 fn node(plan: &Plan, engine: &str, dir: &Path, name: &str) -> (Node, u16) {
     let port = free_port();
-    let node = Node::new(&plan.exe, &dir.join(name), name, vec![format!("/ip4/0.0.0.0/tcp/{port}")]);
+    let node = Node::new(
+        &plan.exe,
+        &dir.join(name),
+        name,
+        vec![format!("/ip4/0.0.0.0/tcp/{port}")],
+    );
     fs::create_dir_all(dir).expect("a directory can be made");
     node.init(engine, if name == "alice" { "person" } else { "vendor" });
     (node, port)
@@ -93,7 +111,11 @@ fn node(plan: &Plan, engine: &str, dir: &Path, name: &str) -> (Node, u16) {
 fn told(node: &Node) -> Vec<String> {
     let status = node.api().get("/v1/status", &[]).unwrap_or_default();
     let told = status["listen"].as_array().cloned().unwrap_or_default();
-    told.iter().filter_map(Value::as_str).filter(|address| address.starts_with("/ip4/")).map(str::to_owned).collect()
+    told.iter()
+        .filter_map(Value::as_str)
+        .filter(|address| address.starts_with("/ip4/"))
+        .map(str::to_owned)
+        .collect()
 }
 
 struct Story<'a> {
@@ -115,7 +137,11 @@ struct Story<'a> {
 }
 
 impl<'a> Story<'a> {
-    fn begin(plan: &'a Plan, engine: &str, runtime: &'a tokio::runtime::Runtime) -> Result<Self, String> {
+    fn begin(
+        plan: &'a Plan,
+        engine: &str,
+        runtime: &'a tokio::runtime::Runtime,
+    ) -> Result<Self, String> {
         let dir = plan.dir.join(format!("relay-{engine}"));
         let (mut alice, alice_port) = node(plan, engine, &dir, "alice");
         let (mut shop, shop_port) = node(plan, engine, &dir, "shop");
@@ -125,8 +151,10 @@ impl<'a> Story<'a> {
         let seen = Arc::new(Seen::default());
         vectors(&seen);
         let middles = middles(runtime, &fronts, [alice_port, shop_port], &seen, plan.seed)?;
-        let names = pair(&shop, &alice).map_err(|fault| format!("two nodes do not pair through a relay: {fault:?}"))?;
-        let watches = [&alice, &shop].map(|node| Watch::begin(node.process().expect("the node runs")));
+        let names = pair(&shop, &alice)
+            .map_err(|fault| format!("two nodes do not pair through a relay: {fault:?}"))?;
+        let watches =
+            [&alice, &shop].map(|node| Watch::begin(node.process().expect("the node runs")));
         let heads = Heads::begin([alice.api(), shop.api()]);
         let engine = engine.to_owned();
         let (oracle, findings) = (Mutex::default(), Findings::new());
@@ -150,7 +178,11 @@ impl<'a> Story<'a> {
     }
 
     fn seconds(&self, short: u64, soak: u64) -> Duration {
-        Duration::from_secs(if self.plan.form == Form::Soak { soak } else { short })
+        Duration::from_secs(if self.plan.form == Form::Soak {
+            soak
+        } else {
+            short
+        })
     }
 
     fn frames(&self) -> u64 {
@@ -168,7 +200,8 @@ impl<'a> Story<'a> {
         let rng = TestRng::seeded(self.plan.seed).split(seed);
         let (oracle, peer) = (&self.oracle, self.names.acceptors.as_str());
         let faults: Vec<Fault> = thread::scope(|scope| {
-            let calls = scope.spawn(|| workload::run(&api, peer, Sizes::Usual, &rng, oracle, &stop));
+            let calls =
+                scope.spawn(|| workload::run(&api, peer, Sizes::Usual, &rng, oracle, &stop));
             let beside = scope.spawn(beside);
             let began = Instant::now();
             while began.elapsed() < lasts || !beside.is_finished() {
@@ -178,8 +211,11 @@ impl<'a> Story<'a> {
             stop.store(true, Relaxed);
             calls.join().expect("the workload does not panic")
         });
-        self.findings
-            .extend(faults.iter().map(|fault| dishonest(fault).unwrap_or_else(|| format!("a call failed: {fault:?}"))));
+        self.findings.extend(
+            faults.iter().map(|fault| {
+                dishonest(fault).unwrap_or_else(|| format!("a call failed: {fault:?}"))
+            }),
+        );
     }
 
     /// Checks that both sides get in sync in time, with occasional forced syncs.
@@ -199,8 +235,13 @@ impl<'a> Story<'a> {
             over.store(true, Relaxed);
             found
         });
-        self.findings.extend(found.into_iter().map(|what| format!("{when}: {what}")));
-        println!("relay {}: {when}: level after {:.1} s", self.engine, began.elapsed().as_secs_f64());
+        self.findings
+            .extend(found.into_iter().map(|what| format!("{when}: {what}")));
+        println!(
+            "relay {}: {when}: level after {:.1} s",
+            self.engine,
+            began.elapsed().as_secs_f64()
+        );
     }
 
     /// The relay speaks libp2p with both.
@@ -220,14 +261,22 @@ impl<'a> Story<'a> {
             seen.links.load(Relaxed),
             seen.kept()
         );
-        let behind: Vec<String> = self.ports.map(|port| format!("/ip4/{BEHIND}/tcp/{port}")).to_vec();
+        let behind: Vec<String> = self
+            .ports
+            .map(|port| format!("/ip4/{BEHIND}/tcp/{port}"))
+            .to_vec();
         let each = self.frames().div_ceil(2 * REPEATERS);
         let repeat = |seed: u64| {
             let rng = TestRng::seeded(self.plan.seed).split(seed);
-            let (behind, seen, runtime) = (behind.clone(), Arc::clone(&seen), self.runtime.handle().clone());
+            let (behind, seen, runtime) = (
+                behind.clone(),
+                Arc::clone(&seen),
+                self.runtime.handle().clone(),
+            );
             move || {
                 runtime.block_on(async {
-                    let all = (0..REPEATERS).map(|one| middle::replay(&behind, &seen, rng.split(one), each));
+                    let all = (0..REPEATERS)
+                        .map(|one| middle::replay(&behind, &seen, rng.split(one), each));
                     futures::future::join_all(all).await;
                 });
             }
@@ -250,7 +299,8 @@ impl<'a> Story<'a> {
         self.work(4, self.seconds(1, 10), || {});
         self.level("after frames were said again");
         if seen.passed.load(Relaxed) == 0 {
-            self.findings.push("no frame passed the relay, so that nothing was tested".to_owned());
+            self.findings
+                .push("no frame passed the relay, so that nothing was tested".to_owned());
         }
     }
 
@@ -260,9 +310,13 @@ impl<'a> Story<'a> {
         let tapped = Tapped::new(TestRng::seeded(self.plan.seed).split(51));
         let behind = self.ports.map(|port| SocketAddr::from((BEHIND, port)));
         let fronts = self.fronts.iter().zip(behind);
-        let pairs: Vec<(SocketAddr, SocketAddr)> =
-            fronts.flat_map(|(all, node)| all.iter().filter_map(move |one| Some((socket(one)?, node)))).collect();
-        let wire = match self.runtime.block_on(async { Wire::begin(&pairs, &tapped) }) {
+        let pairs: Vec<(SocketAddr, SocketAddr)> = fronts
+            .flat_map(|(all, node)| all.iter().filter_map(move |one| Some((socket(one)?, node))))
+            .collect();
+        let wire = match self
+            .runtime
+            .block_on(async { Wire::begin(&pairs, &tapped) })
+        {
             Ok(wire) => wire,
             Err(error) => return self.findings.push(format!("no forwarder: {error}")),
         };
@@ -298,7 +352,8 @@ impl<'a> Story<'a> {
             let (tapped, runtime) = (Arc::clone(&tapped), self.runtime.handle().clone());
             move || {
                 runtime.block_on(async {
-                    let all = (0..REPEATERS).map(|one| wire::play(&behind, &tapped, rng.split(one), each));
+                    let all = (0..REPEATERS)
+                        .map(|one| wire::play(&behind, &tapped, rng.split(one), each));
                     futures::future::join_all(all).await;
                 });
             }
@@ -317,15 +372,22 @@ impl<'a> Story<'a> {
         self.work(8, self.seconds(1, 10), || {});
         self.level("after bytes were played back");
         if tapped.passed.load(Relaxed) == 0 || tapped.changed.load(Relaxed) == 0 {
-            self.findings
-                .push("no bytes passed the relay, or none were changed, so that nothing was tested".to_owned());
+            self.findings.push(
+                "no bytes passed the relay, or none were changed, so that nothing was tested"
+                    .to_owned(),
+            );
         }
         drop(wire);
     }
 
     /// Quiet: while `beside` goes on nothing may change.
     fn nothing_changes(&mut self, what: &str, beside: impl FnOnce()) {
-        let picture = || [settled(&self.alice.api(), true), settled(&self.shop.api(), false)];
+        let picture = || {
+            [
+                settled(&self.alice.api(), true),
+                settled(&self.shop.api(), false),
+            ]
+        };
         // What was written last is still on its way.
         let until = Instant::now() + SETTLED_WITHIN;
         let mut before = picture();
@@ -337,16 +399,27 @@ impl<'a> Story<'a> {
             }
             before = now;
             if Instant::now() > until {
-                return self.findings.push(format!("before {what} nothing came to rest in {SETTLED_WITHIN:?}"));
+                return self.findings.push(format!(
+                    "before {what} nothing came to rest in {SETTLED_WITHIN:?}"
+                ));
             }
         }
         beside();
         let after = picture();
-        for (before, after) in before.iter().zip(&after).filter(|(before, after)| before != after) {
-            let line = before.lines().zip(after.lines()).find(|(before, after)| before != after);
-            self.findings.push(format!("{what} changed something: {line:?}"));
+        for (before, after) in before
+            .iter()
+            .zip(&after)
+            .filter(|(before, after)| before != after)
+        {
+            let line = before
+                .lines()
+                .zip(after.lines())
+                .find(|(before, after)| before != after);
+            self.findings
+                .push(format!("{what} changed something: {line:?}"));
         }
-        self.findings.extend(said_by_the_shop(&self.alice.api(), &self.shop.api()).err());
+        self.findings
+            .extend(said_by_the_shop(&self.alice.api(), &self.shop.api()).err());
     }
 
     fn end(mut self) -> Findings {
@@ -361,21 +434,31 @@ impl<'a> Story<'a> {
             most[1] >> 20
         );
         if oracle.revocations == 0 {
-            self.findings.push("no revocation was acknowledged, so that nothing was tested".to_owned());
+            self.findings
+                .push("no revocation was acknowledged, so that nothing was tested".to_owned());
         }
-        self.findings.extend(oracle.compare(&self.alice.api(), true));
+        self.findings
+            .extend(oracle.compare(&self.alice.api(), true));
         drop(oracle);
         self.findings.extend(self.heads.end());
-        self.findings
-            .extend(most.iter().filter(|most| **most > RSS_MAX_BYTES).map(|most| format!("{most} bytes resident")));
+        self.findings.extend(
+            most.iter()
+                .filter(|most| **most > RSS_MAX_BYTES)
+                .map(|most| format!("{most} bytes resident")),
+        );
         for node in [&mut self.alice, &mut self.shop] {
             self.findings.extend(verified(&node.api()).err());
             let peers = node.api().get("/v1/peers", &[]).unwrap_or_default();
             if items(&peers).len() != 1 {
-                self.findings.push(format!("{} has {} peers", node.name, items(&peers).len()));
+                self.findings
+                    .push(format!("{} has {} peers", node.name, items(&peers).len()));
             }
             self.findings.extend(spoke_of_a_panic(node));
-            self.findings.extend(node.stop().err().map(|ended| format!("it does not stop: {ended:?}")));
+            self.findings.extend(
+                node.stop()
+                    .err()
+                    .map(|ended| format!("it does not stop: {ended:?}")),
+            );
         }
         self.findings
     }
@@ -391,7 +474,10 @@ fn middles(
 ) -> Result<Vec<Middle>, String> {
     let mut middles = Vec::new();
     for (number, (front, port)) in fronts.iter().zip(ports).enumerate() {
-        let (dial, rng) = (format!("/ip4/{BEHIND}/tcp/{port}"), TestRng::seeded(seed).split(20 + number as u64));
+        let (dial, rng) = (
+            format!("/ip4/{BEHIND}/tcp/{port}"),
+            TestRng::seeded(seed).split(20 + number as u64),
+        );
         middles.push(runtime.block_on(Middle::begin(front, &dial, seen, rng))?);
     }
     Ok(middles)
@@ -405,18 +491,25 @@ fn socket(address: &str) -> Option<SocketAddr> {
     Some(SocketAddr::from((ip, port)))
 }
 
-/// What must not change while nobody does anything: what the person wrote, as both have it, and peers, grants and
-/// values.
+/// What must not change while nobody does anything: what the person wrote, as both have it, and
+/// peers, grants and values.
 fn settled(api: &Api, person: bool) -> String {
     let peers = api.get("/v1/peers", &[]).unwrap_or_default();
     let side = if person { "mine" } else { "theirs" };
-    let peers: Vec<_> =
-        items(&peers).iter().map(|peer| format!("{} {} {}", peer["peer"], peer["state"], peer[side]["seq"])).collect();
+    let peers: Vec<_> = items(&peers)
+        .iter()
+        .map(|peer| format!("{} {} {}", peer["peer"], peer["state"], peer[side]["seq"]))
+        .collect();
     let status = api.get("/v1/status", &[]).unwrap_or_default();
     let grants = api.get("/v1/grants", &[]).unwrap_or_default();
-    let grants: BTreeMap<_, _> =
-        items(&grants).iter().map(|grant| (grant["grant"].to_string(), grant["state"].to_string())).collect();
-    let grants: Vec<_> = grants.iter().map(|(grant, state)| format!("{grant} {state}")).collect();
+    let grants: BTreeMap<_, _> = items(&grants)
+        .iter()
+        .map(|grant| (grant["grant"].to_string(), grant["state"].to_string()))
+        .collect();
+    let grants: Vec<_> = grants
+        .iter()
+        .map(|(grant, state)| format!("{grant} {state}"))
+        .collect();
     format!(
         "{} records, {} fields\n{peers:?}\n{} grants\n{}",
         status["records"],
@@ -426,14 +519,22 @@ fn settled(api: &Api, person: bool) -> String {
     )
 }
 
-/// The vendor keeps sending purges for a while. Checks that the person never has more of its log than it wrote.
+/// The vendor keeps sending purges for a while. Checks that the person never has more of its log
+/// than it wrote.
 fn said_by_the_shop(alice: &Api, shop: &Api) -> Result<(), String> {
     let at = |api: &Api, side: &str| {
         let peers = api.get("/v1/peers", &[]).unwrap_or_default();
-        items(&peers).first().and_then(|peer| peer[side]["seq"].as_u64()).unwrap_or(0)
+        items(&peers)
+            .first()
+            .and_then(|peer| peer[side]["seq"].as_u64())
+            .unwrap_or(0)
     };
     let (known, written) = (at(alice, "theirs"), at(shop, "mine"));
-    if known <= written { Ok(()) } else { Err(format!("{known} entries of {written} that the shop wrote")) }
+    if known <= written {
+        Ok(())
+    } else {
+        Err(format!("{known} entries of {written} that the shop wrote"))
+    }
 }
 
 /// Frames of relationships that neither node has: those of the published vectors.
@@ -452,8 +553,10 @@ fn vectors(seen: &Seen) {
 fn frames_in(value: &Value, keep: &mut impl FnMut(Vec<u8>)) {
     match value {
         Value::String(text) if text.len() >= 90 && text.len().is_multiple_of(2) => {
-            let bytes: Option<Vec<u8>> =
-                (0..text.len()).step_by(2).map(|at| u8::from_str_radix(text.get(at..at + 2)?, 16).ok()).collect();
+            let bytes: Option<Vec<u8>> = (0..text.len())
+                .step_by(2)
+                .map(|at| u8::from_str_radix(text.get(at..at + 2)?, 16).ok())
+                .collect();
             bytes.into_iter().for_each(keep);
         }
         Value::Array(all) => all.iter().for_each(|one| frames_in(one, keep)),
@@ -476,12 +579,22 @@ impl Heads {
             let (mut findings, mut known) = (Findings::new(), BTreeMap::new());
             while !stopped.load(Relaxed) {
                 for (number, api) in nodes.iter().enumerate() {
-                    let Ok(peers) = api.get("/v1/peers", &[]) else { continue };
-                    for (peer, side) in items(&peers).iter().flat_map(|peer| [(peer, "mine"), (peer, "theirs")]) {
+                    let Ok(peers) = api.get("/v1/peers", &[]) else {
+                        continue;
+                    };
+                    for (peer, side) in items(&peers)
+                        .iter()
+                        .flat_map(|peer| [(peer, "mine"), (peer, "theirs")])
+                    {
                         let now = peer[side]["seq"].as_u64().unwrap_or(0);
-                        let highest = known.entry((number, peer["peer"].to_string(), side)).or_insert(0);
+                        let highest = known
+                            .entry((number, peer["peer"].to_string(), side))
+                            .or_insert(0);
                         if now < *highest && findings.len() < 5 {
-                            findings.push(format!("{side} of {} went back from {highest} to {now}", peer["peer"]));
+                            findings.push(format!(
+                                "{side} of {} went back from {highest} to {now}",
+                                peer["peer"]
+                            ));
                         }
                         *highest = now.max(*highest);
                     }
@@ -490,12 +603,18 @@ impl Heads {
             }
             findings
         });
-        Self { stop, thread: Some(thread) }
+        Self {
+            stop,
+            thread: Some(thread),
+        }
     }
 
     fn end(&mut self) -> Findings {
         self.stop.store(true, Relaxed);
-        self.thread.take().map(|thread| thread.join().expect("looking does not panic")).unwrap_or_default()
+        self.thread
+            .take()
+            .map(|thread| thread.join().expect("looking does not panic"))
+            .unwrap_or_default()
     }
 }
 

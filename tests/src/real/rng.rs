@@ -20,7 +20,10 @@ impl TestRng {
     }
 
     /// 64 bits.
-    #[expect(clippy::should_implement_trait, reason = "an endless sequence of numbers is no iterator here")]
+    #[expect(
+        clippy::should_implement_trait,
+        reason = "an endless sequence of numbers is no iterator here"
+    )]
     pub fn next(&mut self) -> u64 {
         self.0 = self.0.wrapping_add(0x9E37_79B9_7F4A_7C15);
         let mut x = self.0;

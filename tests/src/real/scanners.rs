@@ -1,9 +1,10 @@
 //! A race of a thousand scanners for one leaked invitation, over real sockets.
 //!
-//! Each is a libp2p peer with the invitation's real secret, and races with the intended scanner, a real node. The first
-//! uses the invitation up. In one round the intended scanner has a head start. In the others, the winner continues to
-//! the fourth message or disappears. Nobody may be paired without two people comparing words, and the owner must learn
-//! how many others tried. Later attempts must fail, also after a kill and a restart.
+//! Each is a libp2p peer with the invitation's real secret, and races with the intended scanner, a
+//! real node. The first uses the invitation up. In one round the intended scanner has a head start.
+//! In the others, the winner continues to the fourth message or disappears. Nobody may be paired
+//! without two people comparing words, and the owner must learn how many others tried. Later
+//! attempts must fail, also after a kill and a restart.
 
 use std::{
     sync::{
@@ -32,8 +33,8 @@ use super::{
     raw::{Asker, Heard, Speaks, own_address},
 };
 
-/// The node lets a hundred and some in at a time, and checks a hundred first messages a second: the crowd takes its
-/// turns.
+/// The node lets a hundred and some in at a time, and checks a hundred first messages a second: the
+/// crowd takes its turns.
 const CROWD_DEADLINE: Duration = Duration::from_secs(240);
 const ANSWER_DEADLINE: Duration = Duration::from_secs(20);
 
@@ -53,7 +54,10 @@ const AHEAD: Duration = Duration::from_millis(400);
 #[must_use]
 pub fn run(plan: &Plan) -> Findings {
     raise_open_files();
-    plan.engines_of_its_form().iter().flat_map(|engine| on(plan, engine)).collect()
+    plan.engines_of_its_form()
+        .iter()
+        .flat_map(|engine| on(plan, engine))
+        .collect()
 }
 
 /// What the crowd was told.
@@ -71,7 +75,16 @@ struct Told {
 
 impl std::fmt::Display for Told {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        let [begun, fourth, used, expired, failed, refused, never, connections] = [
+        let [
+            begun,
+            fourth,
+            used,
+            expired,
+            failed,
+            refused,
+            never,
+            connections,
+        ] = [
             &self.begun,
             &self.fourth,
             &self.used,
@@ -97,19 +110,34 @@ fn on(plan: &Plan, engine: &str) -> Findings {
     let mut alice = Node::made(&plan.exe, &dir.join("alice"), "alice", engine);
     shop.must_start();
     alice.must_start();
-    let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build();
+    let runtime = tokio::runtime::Builder::new_multi_thread()
+        .worker_threads(2)
+        .enable_all()
+        .build();
     let runtime = runtime.expect("a runtime can be made");
     let mut findings = Findings::new();
     // A thief who is gone is waited for, half a minute.
-    let rounds = if plan.form == Form::Soak { &ROUNDS[..] } else { &ROUNDS[..2] };
+    let rounds = if plan.form == Form::Soak {
+        &ROUNDS[..]
+    } else {
+        &ROUNDS[..2]
+    };
     for (round, first) in rounds.iter().enumerate() {
         let found = race(&runtime, &mut shop, &alice, engine, crowd, *first);
-        findings.extend(found.into_iter().map(|what| format!("scanners {engine}, round {round}: {what}")));
+        findings.extend(
+            found
+                .into_iter()
+                .map(|what| format!("scanners {engine}, round {round}: {what}")),
+        );
     }
     for node in [&mut alice, &mut shop] {
         findings.extend(verified(&node.api()).err());
         findings.extend(spoke_of_a_panic(node));
-        findings.extend(node.stop().err().map(|ended| format!("it does not stop: {ended:?}")));
+        findings.extend(
+            node.stop()
+                .err()
+                .map(|ended| format!("it does not stop: {ended:?}")),
+        );
     }
     findings
 }
@@ -123,11 +151,21 @@ fn race(
     first: First,
 ) -> Findings {
     let mut findings = Findings::new();
-    let peers = |api: &Api| api.get("/v1/peers", &[]).map(|all| items(&all).len()).unwrap_or(usize::MAX);
+    let peers = |api: &Api| {
+        api.get("/v1/peers", &[])
+            .map(|all| items(&all).len())
+            .unwrap_or(usize::MAX)
+    };
     let before = peers(&shop.api());
     let watch = Watch::begin(shop.process().expect("the node runs"));
-    let invited = shop.api().post("/v1/invitations", &json!({ "expires_s": 600 })).expect("a sound node invites");
-    let text = invited["invitation"].as_str().unwrap_or_default().to_owned();
+    let invited = shop
+        .api()
+        .post("/v1/invitations", &json!({ "expires_s": 600 }))
+        .expect("a sound node invites");
+    let text = invited["invitation"]
+        .as_str()
+        .unwrap_or_default()
+        .to_owned();
     let id = invited["id"].as_str().unwrap_or_default().to_owned();
     let address = format!("/ip4/127.0.0.1/tcp/{}", shop.port());
     let began = Instant::now();
@@ -144,12 +182,20 @@ fn race(
         if first == First::Meant {
             thread::sleep(AHEAD);
         }
-        runtime.block_on(everybody(&text, &address, crowd, first == First::ThiefGoesOn, &told));
+        runtime.block_on(everybody(
+            &text,
+            &address,
+            crowd,
+            first == First::ThiefGoesOn,
+            &told,
+        ));
         meant.join().expect("a call does not panic")
     });
     let took = began.elapsed();
     // Only a scanner that got through has words to compare.
-    let met = accepted["words"].as_array().is_some_and(|words| !words.is_empty());
+    let met = accepted["words"]
+        .as_array()
+        .is_some_and(|words| !words.is_empty());
     let tried = tried(&shop.api(), &id);
     let begun = told.begun.load(Relaxed) + u64::from(met);
     println!(
@@ -172,10 +218,15 @@ fn race(
     }
     let used = told.used.load(Relaxed);
     if tried < used {
-        findings.push(format!("{used} were told that it was used, and the owner of {tried}"));
+        findings.push(format!(
+            "{used} were told that it was used, and the owner of {tried}"
+        ));
     }
     if told.never.load(Relaxed) > 0 {
-        findings.push(format!("{} were never served in {CROWD_DEADLINE:?}", told.never.load(Relaxed)));
+        findings.push(format!(
+            "{} were never served in {CROWD_DEADLINE:?}",
+            told.never.load(Relaxed)
+        ));
     }
     if watch.most() > RSS_MAX_BYTES {
         findings.push(format!("{} MiB resident", watch.most() >> 20));
@@ -206,7 +257,9 @@ fn race(
 /// How many others tried, as the owner learns once there are words, or once it is over.
 fn tried(shop: &Api, id: &str) -> u64 {
     for _ in 0..3 {
-        let seen = shop.get(&format!("/v1/pairings/{id}"), &[("seen", "open")]).unwrap_or_default();
+        let seen = shop
+            .get(&format!("/v1/pairings/{id}"), &[("seen", "open")])
+            .unwrap_or_default();
         if seen["stage"] != "open" {
             return seen["others_tried"].as_u64().unwrap_or(0);
         }
@@ -217,15 +270,30 @@ fn tried(shop: &Api, id: &str) -> u64 {
 fn compare(shop: &Node, alice: &Node, id: &str, accepted: &Value) -> Result<(), String> {
     let failed = |fault| format!("the pairing it was meant for: {fault:?}");
     let theirs = accepted["id"].as_str().unwrap_or_default();
-    let shown = shop.api().get(&format!("/v1/pairings/{id}"), &[("seen", "open")]).map_err(failed)?;
+    let shown = shop
+        .api()
+        .get(&format!("/v1/pairings/{id}"), &[("seen", "open")])
+        .map_err(failed)?;
     if shown["words"] != accepted["words"] {
         return Err("the words differ".to_owned());
     }
     for (node, id) in [(shop, id), (alice, theirs)] {
-        node.api().post(&format!("/v1/pairings/{id}/confirm"), &json!({ "same": true })).map_err(failed)?;
+        node.api()
+            .post(
+                &format!("/v1/pairings/{id}/confirm"),
+                &json!({ "same": true }),
+            )
+            .map_err(failed)?;
     }
-    let seen = alice.api().get(&format!("/v1/pairings/{theirs}"), &[("seen", "waiting")]).map_err(failed)?;
-    if seen["stage"] == "paired" { Ok(()) } else { Err(format!("the pairing it was meant for is {}", seen["stage"])) }
+    let seen = alice
+        .api()
+        .get(&format!("/v1/pairings/{theirs}"), &[("seen", "waiting")])
+        .map_err(failed)?;
+    if seen["stage"] == "paired" {
+        Ok(())
+    } else {
+        Err(format!("the pairing it was meant for is {}", seen["stage"]))
+    }
 }
 
 /// Runs all scanners until each has an answer.
@@ -251,9 +319,12 @@ async fn scan(text: &str, address: &str, number: usize, goes_on: bool, told: &To
     let mut wait = 40 + (number as u64 * 37) % 160;
     loop {
         let (state, noise) =
-            Scanner::start(&invitation, BundleSecrets::generate(&mut rng), &mut rng).expect("a handshake begins");
+            Scanner::start(&invitation, BundleSecrets::generate(&mut rng), &mut rng)
+                .expect("a handshake begins");
         told.connections.fetch_add(1, Relaxed);
-        if let Some(mut asker) = Asker::connected(address, own_address(number), ANSWER_DEADLINE).await {
+        if let Some(mut asker) =
+            Asker::connected(address, own_address(number), ANSWER_DEADLINE).await
+        {
             let first = PairRequest::First { noise }.encode();
             match asker.ask(Speaks::Pair, &first, ANSWER_DEADLINE).await {
                 Heard::Answer(answer) => {
@@ -262,8 +333,12 @@ async fn scan(text: &str, address: &str, number: usize, goes_on: bool, told: &To
                             told.begun.fetch_add(1, Relaxed);
                             if goes_on && let Ok((_, noise)) = state.on_second(&noise, &mut rng) {
                                 let third = PairRequest::Third { attempt, noise }.encode();
-                                if let Heard::Answer(answer) = asker.ask(Speaks::Pair, &third, ANSWER_DEADLINE).await
-                                    && matches!(PairAnswer::decode(&answer), Ok(PairAnswer::Fourth { .. }))
+                                if let Heard::Answer(answer) =
+                                    asker.ask(Speaks::Pair, &third, ANSWER_DEADLINE).await
+                                    && matches!(
+                                        PairAnswer::decode(&answer),
+                                        Ok(PairAnswer::Fourth { .. })
+                                    )
                                 {
                                     told.fourth.fetch_add(1, Relaxed);
                                 }

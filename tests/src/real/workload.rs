@@ -1,4 +1,5 @@
-//! The workload that runs during faults: concurrent writes of all sizes, grants, revocations and removals.
+//! The workload that runs during faults: concurrent writes of all sizes, grants, revocations and
+//! removals.
 
 use std::{
     sync::{
@@ -37,8 +38,20 @@ pub enum Sizes {
 impl Sizes {
     /// One of them. Bytes.
     pub fn throw(self, rng: &mut TestRng) -> usize {
-        const STEPS: [usize; 12] =
-            [24, 200, 1_000, 1_025, 4_050, 4_097, 8_192, 20_000, 60_000, 65_537, 200_000, TEXT_MAX_BYTES];
+        const STEPS: [usize; 12] = [
+            24,
+            200,
+            1_000,
+            1_025,
+            4_050,
+            4_097,
+            8_192,
+            20_000,
+            60_000,
+            65_537,
+            200_000,
+            TEXT_MAX_BYTES,
+        ];
         match (self, rng.below(20)) {
             (Self::Usual, 0) => 65_000 + rng.index(TEXT_MAX_BYTES - 65_000),
             (Self::Usual, 1..=3) => 1_000 + rng.index(9_000),
@@ -70,7 +83,10 @@ pub fn run(
             }
         };
         let lanes: Vec<_> = (0..LANES).map(|number| scope.spawn(lane(number))).collect();
-        lanes.into_iter().filter_map(|lane| lane.join().expect("a lane does not panic").err()).collect()
+        lanes
+            .into_iter()
+            .filter_map(|lane| lane.join().expect("a lane does not panic").err())
+            .collect()
     })
 }
 
@@ -121,7 +137,10 @@ pub fn set(api: &Api, path: &str, content: Content, oracle: &Mutex<Oracle>) -> R
     let lock = || oracle.lock().unwrap_or_else(PoisonError::into_inner);
     let text = content.text(path).expect("a field is set to a text");
     lock().begin(path, content);
-    let done = api.post("/v1/set", &json!({ "items": [{ "path": path, "type": "text", "text": text }] }));
+    let done = api.post(
+        "/v1/set",
+        &json!({ "items": [{ "path": path, "type": "text", "text": text }] }),
+    );
     finish(done, || lock().done(path), || lock().undone(path)).map(drop)
 }
 
@@ -152,8 +171,13 @@ pub fn revoke(api: &Api, grant: &str, oracle: &Mutex<Oracle>) -> Result<(), Faul
     finish(done, || lock().revoked(grant), || lock().not_revoked(grant)).map(drop)
 }
 
-/// A refusal because of a failed store comes from a stopping node, so the request's outcome is unknown.
-fn finish<T>(done: Result<T, Fault>, acknowledged: impl FnOnce(), refused: impl FnOnce()) -> Result<T, Fault> {
+/// A refusal because of a failed store comes from a stopping node, so the request's outcome is
+/// unknown.
+fn finish<T>(
+    done: Result<T, Fault>,
+    acknowledged: impl FnOnce(),
+    refused: impl FnOnce(),
+) -> Result<T, Fault> {
     match &done {
         Ok(_) => acknowledged(),
         Err(fault @ Fault::Refused { .. }) if !is_last_word(fault) => refused(),
@@ -165,6 +189,12 @@ fn finish<T>(done: Result<T, Fault>, acknowledged: impl FnOnce(), refused: impl 
 /// Whether this refusal comes from a node that cannot continue.
 #[must_use]
 pub fn is_last_word(fault: &Fault) -> bool {
-    const LAST: [&str; 5] = ["outcome-unknown", "store-failed", "store-damaged", "node-stopping", "busy"];
+    const LAST: [&str; 5] = [
+        "outcome-unknown",
+        "store-failed",
+        "store-damaged",
+        "node-stopping",
+        "busy",
+    ];
     matches!(fault, Fault::Refused { id, code, .. } if code == "damaged" || LAST.iter().any(|last| id.contains(last)))
 }

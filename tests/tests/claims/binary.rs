@@ -29,7 +29,9 @@ impl Two {
     pub fn paired(place: &Path, engine: &str, environment: &[(&str, &str)]) -> Self {
         let node = |name: &str| {
             let mut node = Node::made(binary(), &place.join(name), name, engine);
-            let environment = environment.iter().map(|(name, value)| ((*name).to_owned(), (*value).to_owned()));
+            let environment = environment
+                .iter()
+                .map(|(name, value)| ((*name).to_owned(), (*value).to_owned()));
             node.environment = environment.collect();
             node.must_start();
             node
@@ -42,8 +44,14 @@ impl Two {
     /// Ana writes texts.
     pub fn set(&self, items: &[(String, String)]) {
         for items in items.chunks(100) {
-            let items: Vec<Value> = items.iter().map(|(path, text)| json!({ "path": path, "text": text })).collect();
-            self.ana.api().post("/v1/set", &json!({ "items": items })).expect("texts can be written");
+            let items: Vec<Value> = items
+                .iter()
+                .map(|(path, text)| json!({ "path": path, "text": text }))
+                .collect();
+            self.ana
+                .api()
+                .post("/v1/set", &json!({ "items": items }))
+                .expect("texts can be written");
         }
     }
 
@@ -51,13 +59,21 @@ impl Two {
     pub fn lend(&self, selectors: &[&str]) -> String {
         let body = json!({ "peer": self.names.inviters, "selectors": selectors, "purpose": "DeliveryOfGoods" });
         let lent = self.ana.api().post("/v1/grants", &body).expect("a grant");
-        lent["grant"].as_str().expect("a grant has an id").to_owned()
+        lent["grant"]
+            .as_str()
+            .expect("a grant has an id")
+            .to_owned()
     }
 
     /// The shop reads until it has this text.
     pub fn shop_reads(&self, path: &str, text: &str) {
         let api = self.shop.api();
-        let read = || api.get("/v1/fields", &[("path", path), ("from", &self.names.acceptors)]);
+        let read = || {
+            api.get(
+                "/v1/fields",
+                &[("path", path), ("from", &self.names.acceptors)],
+            )
+        };
         until(&format!("the shop reads {path}"), || {
             read().is_ok_and(|fields| fields["items"][0]["value"].as_str() == Some(text))
         });

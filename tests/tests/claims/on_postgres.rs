@@ -14,7 +14,8 @@ use serde_json::json;
 const CANARY: &str = "cnryq7x4";
 const PASSWORD: &str = "pwrdz9k2";
 
-/// Finds many secrets in one pass, each as it is and in hexadecimal, which is how PostgreSQL logs and dumps bytes.
+/// Finds many secrets in one pass, each as it is and in hexadecimal, which is how PostgreSQL logs
+/// and dumps bytes.
 struct Finder(HashMap<[u8; 2], Vec<(String, Vec<u8>)>>);
 
 impl Finder {
@@ -22,7 +23,10 @@ impl Finder {
         let mut forms: HashMap<_, Vec<_>> = HashMap::new();
         for (name, bytes) in secrets {
             for form in [bytes.clone(), HEXLOWER.encode(bytes).into_bytes()] {
-                forms.entry([form[0], form[1]]).or_default().push((name.clone(), form));
+                forms
+                    .entry([form[0], form[1]])
+                    .or_default()
+                    .push((name.clone(), form));
             }
         }
         Self(forms)
@@ -30,12 +34,15 @@ impl Finder {
 
     fn in_bytes(&self, place: &str, bytes: &[u8]) -> Vec<String> {
         let mut may_begin = vec![false; 1 << 16];
-        self.0.keys().for_each(|two| may_begin[usize::from(u16::from_le_bytes(*two))] = true);
+        self.0
+            .keys()
+            .for_each(|two| may_begin[usize::from(u16::from_le_bytes(*two))] = true);
         let mut found = Vec::new();
         for at in 1..bytes.len() {
             if may_begin[usize::from(bytes[at - 1]) | usize::from(bytes[at]) << 8] {
-                let forms =
-                    self.0[&[bytes[at - 1], bytes[at]]].iter().filter(|(_, form)| bytes[at - 1..].starts_with(form));
+                let forms = self.0[&[bytes[at - 1], bytes[at]]]
+                    .iter()
+                    .filter(|(_, form)| bytes[at - 1..].starts_with(form));
                 found.extend(forms.map(|(name, _)| format!("{name} in {place}")));
             }
         }
@@ -51,21 +58,35 @@ impl Finder {
 }
 
 fn url(postgres: &Postgres, user: &str, database: &str) -> String {
-    format!("postgresql://{user}@127.0.0.1:{}/{database}", postgres.port())
+    format!(
+        "postgresql://{user}@127.0.0.1:{}/{database}",
+        postgres.port()
+    )
 }
 
 /// Shard 0's vault, as anybody gets it who has this database and the secret.
 fn vault(postgres: &Postgres, database: &str, company: &Company<'_>) -> Vault {
     let target = Target::parse(&DatabaseUrl(url(postgres, "postgres", database))).unwrap();
-    let database = Database::open(target, Secret::of(&fs::read(&company.secret_file).unwrap()).unwrap()).unwrap();
-    Vault::read(&database.vault(0).unwrap()).unwrap().unlock_open().unwrap()
+    let database = Database::open(
+        target,
+        Secret::of(&fs::read(&company.secret_file).unwrap()).unwrap(),
+    )
+    .unwrap();
+    Vault::read(&database.vault(0).unwrap())
+        .unwrap()
+        .unlock_open()
+        .unwrap()
 }
 
 fn rows(postgres: &Postgres, database: &str) -> Vec<(Vec<u8>, Vec<u8>)> {
-    let rows = postgres
-        .sql(&format!("\\c {database}\nSELECT encode(key, 'hex'), encode(value, 'hex') FROM allod_store.sealed"));
+    let rows = postgres.sql(&format!(
+        "\\c {database}\nSELECT encode(key, 'hex'), encode(value, 'hex') FROM allod_store.sealed"
+    ));
     let bytes = |hex: &str| HEXLOWER.decode(hex.as_bytes()).unwrap();
-    rows.lines().filter_map(|row| row.split_once('|')).map(|(key, value)| (bytes(key), bytes(value))).collect()
+    rows.lines()
+        .filter_map(|row| row.split_once('|'))
+        .map(|(key, value)| (bytes(key), bytes(value)))
+        .collect()
 }
 
 #[test]
@@ -83,7 +104,9 @@ fn no_value_name_key_or_password_is_in_the_database_its_logs_a_home_or_a_process
     let mut shop = company.moves(before);
     let mut spare = company.beside(&shop, "spare");
     for member in [&mut shop, &mut spare] {
-        member.environment.push(("ALLOD_LOG".to_owned(), "trace".to_owned()));
+        member
+            .environment
+            .push(("ALLOD_LOG".to_owned(), "trace".to_owned()));
         member.stand_by();
     }
     let first_vault = vault(&postgres, "shop", &company);
@@ -91,57 +114,115 @@ fn no_value_name_key_or_password_is_in_the_database_its_logs_a_home_or_a_process
     let ana = world.person(&format!("{CANARY}-ana"));
     let person = shop.meets(&ana);
     shop.does(&format!("systems add {CANARY}"));
-    let key = shop.key(&format!("{CANARY} --system {CANARY} --scope connect give read:care"));
+    let key = shop.key(&format!(
+        "{CANARY} --system {CANARY} --scope connect give read:care"
+    ));
     let path = format!("{CANARY}/{CANARY}/{CANARY}");
-    ana.does(&format!("set {path}={CANARY} contact/me/note={}", CANARY.repeat(1_000)));
-    let grant = ana.does(&format!("grant Ownname {path} contact/me/note --purpose care --yes"))["grant"].clone();
-    until("the values", 60, || spare.gateway.lent(&key, &person)[CANARY] == CANARY);
-    shop.gateway.ok(&key, &format!("PUT /v1/people/{person}"), json!({ "customer": CANARY }));
+    ana.does(&format!(
+        "set {path}={CANARY} contact/me/note={}",
+        CANARY.repeat(1_000)
+    ));
+    let grant = ana.does(&format!(
+        "grant Ownname {path} contact/me/note --purpose care --yes"
+    ))["grant"]
+        .clone();
+    until("the values", 60, || {
+        spare.gateway.lent(&key, &person)[CANARY] == CANARY
+    });
+    shop.gateway.ok(
+        &key,
+        &format!("PUT /v1/people/{person}"),
+        json!({ "customer": CANARY }),
+    );
     shop.gateway.ok(
         &key,
         &format!("PUT /v1/people/{person}/records/invoice/{CANARY}"),
         json!({ "fields": { "text": CANARY } }),
     );
     ana.does(&format!("revoke {}", grant.as_str().unwrap()));
-    until("the revocation", 60, || shop.gateway.lent(&key, &person) == json!({}));
+    until("the revocation", 60, || {
+        shop.gateway.lent(&key, &person) == json!({})
+    });
 
     let words = shop.phrase.split(' ').take(3).collect::<Vec<_>>().join(" ");
     let secret = fs::read_to_string(&company.secret_file).unwrap();
     let texts = [CANARY, PASSWORD, &key, &secret, &words, &person];
     let mut secrets = Vec::from(texts.map(|text| (text.to_owned(), text.as_bytes().to_vec())));
     for vault in [first_vault, vault(&postgres, "shop", &company)] {
-        let keys = (0..=u8::MAX).map(|bucket| vault.bucket(bucket).key()).chain([vault.index_key()]);
+        let keys = (0..=u8::MAX)
+            .map(|bucket| vault.bucket(bucket).key())
+            .chain([vault.index_key()]);
         secrets.extend(keys.map(|key| ("a key of the vault".to_owned(), key.expose().to_vec())));
     }
     let (finder, mut found) = (Finder::of(&secrets), Vec::new());
     for member in [&mut spare, &mut shop] {
         for part in ["cmdline", "environ"] {
-            found.extend(finder.in_bytes(part, &fs::read(format!("/proc/{}/{part}", member.process())).unwrap()));
+            found.extend(finder.in_bytes(
+                part,
+                &fs::read(format!("/proc/{}/{part}", member.process())).unwrap(),
+            ));
         }
-        let shown = ["status", "doctor", "status --json", "doctor --json"].map(|line| member.types(line).to_string());
+        let shown = ["status", "doctor", "status --json", "doctor --json"]
+            .map(|line| member.types(line).to_string());
         assert!(!shown.concat().contains(PASSWORD), "{shown:?}");
         let (exit, said) = member.stop();
         assert!(exit == 0 && !said.is_empty(), "{exit}: {said}");
-        found.extend([finder.in_bytes("a node's log", said.as_bytes()), finder.in_files(&member.home)].concat());
+        found.extend(
+            [
+                finder.in_bytes("a node's log", said.as_bytes()),
+                finder.in_files(&member.home),
+            ]
+            .concat(),
+        );
     }
-    // Only the homes hold the company's own name. As a control, a word is planted in a table, the WAL and the log.
-    secrets.extend(["Ownname", "planted-control"].map(|text| (text.to_owned(), text.as_bytes().to_vec())));
+    // Only the homes hold the company's own name. As a control, a word is planted in a table, the
+    // WAL and the log.
+    secrets.extend(
+        ["Ownname", "planted-control"].map(|text| (text.to_owned(), text.as_bytes().to_vec())),
+    );
     postgres.sql("\\c shop\nCREATE TABLE control AS SELECT 'planted-control'::bytea; CHECKPOINT");
-    let (control, in_database): (Vec<_>, Vec<_>) =
-        Finder::of(&secrets).in_files(postgres.place()).into_iter().partition(|found| found.starts_with("planted"));
+    let (control, in_database): (Vec<_>, Vec<_>) = Finder::of(&secrets)
+        .in_files(postgres.place())
+        .into_iter()
+        .partition(|found| found.starts_with("planted"));
     assert_eq!([found, in_database].concat(), [""; 0]);
-    assert!(["/pg_wal/", "/base/", "/log"].iter().all(|place| control.concat().contains(place)), "{control:?}");
-    assert!(fs::read_to_string(postgres.place().join("log")).unwrap().contains("parameters: $1"));
+    assert!(
+        ["/pg_wal/", "/base/", "/log"]
+            .iter()
+            .all(|place| control.concat().contains(place)),
+        "{control:?}"
+    );
+    assert!(
+        fs::read_to_string(postgres.place().join("log"))
+            .unwrap()
+            .contains("parameters: $1")
+    );
 
     // Nor does a refusal quote the password, wherever in the URL the mistake is.
     let good = fs::read_to_string(&company.url_file).unwrap();
-    for (from, to) in [("@", "x@"), ("@", "@@/"), ("@127.0.0.1:", "@127.0.0.1:x"), ("/shop", "/none"), ("ql:", "q:")] {
+    for (from, to) in [
+        ("@", "x@"),
+        ("@", "@@/"),
+        ("@127.0.0.1:", "@127.0.0.1:x"),
+        ("/shop", "/none"),
+        ("ql:", "q:"),
+    ] {
         let at = good.rfind(from).unwrap();
-        fs::write(&company.url_file, [&good[..at], to, &good[at + from.len()..]].concat()).unwrap();
-        let join = world.nowhere("other").types(&format!("store join {} --shard 0", company.files()));
+        fs::write(
+            &company.url_file,
+            [&good[..at], to, &good[at + from.len()..]].concat(),
+        )
+        .unwrap();
+        let join = world
+            .nowhere("other")
+            .types(&format!("store join {} --shard 0", company.files()));
         for refused in [join, shop.types("run"), shop.types("doctor")] {
             let said = refused.to_string();
-            assert!((refused.exit != 0 || said.contains("not ok: PostgreSQL")) && !said.contains(PASSWORD), "{said}");
+            assert!(
+                (refused.exit != 0 || said.contains("not ok: PostgreSQL"))
+                    && !said.contains(PASSWORD),
+                "{said}"
+            );
         }
     }
 }
@@ -154,24 +235,50 @@ fn what_was_taken_back_opens_with_no_present_vault_but_with_an_old_dump_and_the_
     let (shop, ana) = (company.first("shop"), world.person("Ana"));
     let (person, key) = (shop.meets(&ana), shop.key("desk --scope read:care"));
     ana.does("set contact/me/city=CANARY-revoked contact/me/name=CANARY-kept");
-    let grant = ana.does("grant shop contact/me/city --purpose care --yes")["grant"].as_str().unwrap().to_owned();
+    let grant = ana.does("grant shop contact/me/city --purpose care --yes")["grant"]
+        .as_str()
+        .unwrap()
+        .to_owned();
     ana.does("grant shop contact/me/name --purpose care --yes");
-    until("the values", 60, || shop.gateway.lent(&key, &person).as_object().unwrap().len() == 2);
-    let dump = Outcome::of(&mut postgres.client("pg_dump"), b"").good().said();
+    until("the values", 60, || {
+        shop.gateway.lent(&key, &person).as_object().unwrap().len() == 2
+    });
+    let dump = Outcome::of(&mut postgres.client("pg_dump"), b"")
+        .good()
+        .said();
     postgres.sql(&format!("CREATE DATABASE old;\n\\c old\n{dump}"));
 
     ana.does(&format!("revoke {grant}"));
-    until("the purge", 60, || ana.does(&format!("grants show {grant}"))["purge"] == "confirmed");
+    until("the purge", 60, || {
+        ana.does(&format!("grants show {grant}"))["purge"] == "confirmed"
+    });
     let present = eventually("the reseal", 60, || {
-        Some(rows(&postgres, "postgres")).filter(|rows| rows.iter().all(|(key, _)| Table::of(key) != Some(Table::Jobs)))
+        Some(rows(&postgres, "postgres")).filter(|rows| {
+            rows.iter()
+                .all(|(key, _)| Table::of(key) != Some(Table::Jobs))
+        })
     });
     // Pages that are not yet used again hold the old rows too.
     let all_rows = [present, rows(&postgres, "old")].concat();
     let opened_with = |database: &str| {
-        let (rows, vaults) = (all_rows.iter().cloned().collect(), vec![vault(&postgres, database, &company)]);
-        let spoils = plunder(&Loot { rows, vaults, ..Loot::default() }, Search::Everything);
+        let (rows, vaults) = (
+            all_rows.iter().cloned().collect(),
+            vec![vault(&postgres, database, &company)],
+        );
+        let spoils = plunder(
+            &Loot {
+                rows,
+                vaults,
+                ..Loot::default()
+            },
+            Search::Everything,
+        );
         ["CANARY-kept", "CANARY-revoked"].map(|text| spoils.knows(text))
     };
     assert_eq!(opened_with("postgres"), [true, false]);
-    assert_eq!(opened_with("old"), [true, true], "SECURITY.md names this weakness");
+    assert_eq!(
+        opened_with("old"),
+        [true, true],
+        "SECURITY.md names this weakness"
+    );
 }

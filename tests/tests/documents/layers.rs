@@ -1,6 +1,8 @@
-//! Tests that imports run one way among each crate's modules and among the crates, as `docs/ARCHITECTURE.md` says.
+//! Tests that imports run one way among each crate's modules and among the crates, as
+//! `docs/ARCHITECTURE.md` says.
 //!
-//! It reads the paths that begin with `crate::` or `super::` in formatted sources. Tests may import anything.
+//! It reads the paths that begin with `crate::` or `super::` in formatted sources. Tests may import
+//! anything.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -13,8 +15,19 @@ use allod_harness::root;
 type Imports = BTreeMap<String, BTreeMap<String, String>>;
 
 /// The folders of `protocol/src`. Each imports only those before it.
-const FOLDERS: [&str; 11] =
-    ["model", "wire", "step", "peer", "record", "sharing", "exchanges", "dispatch", "link", "operations", "engine"];
+const FOLDERS: [&str; 11] = [
+    "model",
+    "wire",
+    "step",
+    "peer",
+    "record",
+    "sharing",
+    "exchanges",
+    "dispatch",
+    "link",
+    "operations",
+    "engine",
+];
 
 pub const CRATES: [&str; 21] = [
     "crypto",
@@ -42,7 +55,12 @@ pub const CRATES: [&str; 21] = [
 
 fn imports_of(name: &str, layer: fn(&[&str]) -> String) -> Imports {
     let mut imports = Imports::new();
-    read(&root().join(name).join("src/lib.rs"), &[], layer, &mut imports);
+    read(
+        &root().join(name).join("src/lib.rs"),
+        &[],
+        layer,
+        &mut imports,
+    );
     assert!(!imports.is_empty(), "the imports of {name} were not found");
     imports
 }
@@ -50,19 +68,43 @@ fn imports_of(name: &str, layer: fn(&[&str]) -> String) -> Imports {
 #[test]
 fn no_modules_import_each_other_in_a_circle() {
     for name in CRATES {
-        let imports = imports_of(name, if name == "node/page" { module_of_page } else { module_of });
-        let shortest = imports.keys().filter_map(|module| circle(&imports, module)).min_by_key(Vec::len);
-        assert!(shortest.is_none(), "a circle in {name}/src:\n{}", shortest.unwrap_or_default().join("\n"));
+        let imports = imports_of(
+            name,
+            if name == "node/page" {
+                module_of_page
+            } else {
+                module_of
+            },
+        );
+        let shortest = imports
+            .keys()
+            .filter_map(|module| circle(&imports, module))
+            .min_by_key(Vec::len);
+        assert!(
+            shortest.is_none(),
+            "a circle in {name}/src:\n{}",
+            shortest.unwrap_or_default().join("\n")
+        );
     }
 }
 
 #[test]
 fn each_folder_of_the_protocol_imports_only_those_below_it() {
-    let rank = |name: &str| FOLDERS.iter().position(|folder| *folder == name).expect("each folder has its place");
-    let mut imports = imports_of("protocol", |path| path.first().copied().unwrap_or_default().to_owned());
+    let rank = |name: &str| {
+        FOLDERS
+            .iter()
+            .position(|folder| *folder == name)
+            .expect("each folder has its place")
+    };
+    let mut imports = imports_of("protocol", |path| {
+        path.first().copied().unwrap_or_default().to_owned()
+    });
     imports.remove("");
     for (from, used) in &imports {
-        for (to, import) in used.iter().filter(|(to, _)| !["refusals", "words"].contains(&to.as_str())) {
+        for (to, import) in used
+            .iter()
+            .filter(|(to, _)| !["refusals", "words"].contains(&to.as_str()))
+        {
             assert!(rank(to) < rank(from), "{import}");
         }
     }
@@ -71,9 +113,18 @@ fn each_folder_of_the_protocol_imports_only_those_below_it() {
 #[test]
 fn no_interface_depends_on_logic_and_a_person_and_a_company_not_on_each_other() {
     let apart: [(&[&str], &[&str]); 3] = [
-        (&["api", "messages", "client", "page", "cli"], &["app", "person", "company", "daemon", "page", "cli"]),
-        (&["app", "person"], &["person", "company", "daemon", "page", "cli"]),
-        (&["daemon", "company"], &["person", "company", "page", "cli"]),
+        (
+            &["api", "messages", "client", "page", "cli"],
+            &["app", "person", "company", "daemon", "page", "cli"],
+        ),
+        (
+            &["app", "person"],
+            &["person", "company", "daemon", "page", "cli"],
+        ),
+        (
+            &["daemon", "company"],
+            &["person", "company", "page", "cli"],
+        ),
     ];
     for (crates, others) in apart {
         for name in crates {
@@ -84,25 +135,42 @@ fn no_interface_depends_on_logic_and_a_person_and_a_company_not_on_each_other() 
     }
 }
 
-/// Our crates that the manifest of this one reaches, also through others, on any target and in its tests.
+/// Our crates that the manifest of this one reaches, also through others, on any target and in its
+/// tests.
 fn dependencies_of(name: &str) -> BTreeSet<String> {
     let (mut reached, mut unread) = (BTreeSet::new(), vec![name.to_owned()]);
     while let Some(name) = unread.pop() {
-        let folder = CRATES.iter().find(|folder| Path::new(folder).ends_with(&name)).expect("each crate is listed");
+        let folder = CRATES
+            .iter()
+            .find(|folder| Path::new(folder).ends_with(&name))
+            .expect("each crate is listed");
         let manifest = std::fs::read_to_string(root().join(folder).join("Cargo.toml")).unwrap();
-        let used = manifest.lines().filter_map(|line| line.strip_prefix("allod-")?.split(['.', ' ']).next());
-        unread.extend(used.map(str::to_owned).filter(|used| reached.insert(used.clone())));
+        let used = manifest
+            .lines()
+            .filter_map(|line| line.strip_prefix("allod-")?.split(['.', ' ']).next());
+        unread.extend(
+            used.map(str::to_owned)
+                .filter(|used| reached.insert(used.clone())),
+        );
     }
-    assert!(reached.contains("protocol"), "the dependencies of {name} were not found");
+    assert!(
+        reached.contains("protocol"),
+        "the dependencies of {name} were not found"
+    );
     reached
 }
 
-/// A file's lines without its tests and comments, and each module that it declares with its file. A module may have one
-/// file for each system.
+/// A file's lines without its tests and comments, and each module that it declares with its file. A
+/// module may have one file for each system.
 pub fn code_and_modules(file: &Path) -> (Vec<String>, Vec<(String, PathBuf)>) {
     let text = std::fs::read_to_string(file).expect("a module has a file");
-    let folder = if file.ends_with("lib.rs") { file.with_file_name("") } else { file.with_extension("") };
-    let (mut lines, mut code, mut modules, mut files) = (text.lines(), Vec::new(), Vec::new(), Vec::new());
+    let folder = if file.ends_with("lib.rs") {
+        file.with_file_name("")
+    } else {
+        file.with_extension("")
+    };
+    let (mut lines, mut code, mut modules, mut files) =
+        (text.lines(), Vec::new(), Vec::new(), Vec::new());
     while let Some(line) = lines.next() {
         if line == "#[cfg(test)]" {
             lines.find(|line| !line.starts_with(' ') && line.ends_with([';', '}']));
@@ -112,8 +180,9 @@ pub fn code_and_modules(file: &Path) -> (Vec<String>, Vec<(String, PathBuf)>) {
             }
             modules.extend(files.drain(..).map(|file| (child.to_owned(), file)));
         } else if !line.trim_start().starts_with("//") {
-            let named =
-                line.strip_prefix("#[cfg_attr(").and_then(|rest| rest.split_once("path = \"")?.1.split('"').next());
+            let named = line
+                .strip_prefix("#[cfg_attr(")
+                .and_then(|rest| rest.split_once("path = \"")?.1.split('"').next());
             files.extend(named.map(|named| file.with_file_name(named)));
             code.push(line.to_owned());
         }
@@ -130,12 +199,19 @@ fn read(file: &Path, module: &[&str], layer: fn(&[&str]) -> String, imports: &mu
         read(file, &child, layer, imports);
         used.push(child);
     }
-    for (start, _) in code.match_indices("crate::").chain(code.match_indices("super::")) {
+    for (start, _) in code
+        .match_indices("crate::")
+        .chain(code.match_indices("super::"))
+    {
         used.extend(paths(module, &code[start..]));
     }
     for path in used.iter().filter(|path| layer(path) != layer(module)) {
         let import = format!("{} uses {}", file.display(), path.join("::"));
-        imports.entry(layer(module)).or_default().entry(layer(path)).or_insert(import);
+        imports
+            .entry(layer(module))
+            .or_default()
+            .entry(layer(path))
+            .or_insert(import);
     }
 }
 
@@ -167,13 +243,23 @@ fn paths<'a>(module: &[&'a str], code: &'a str) -> Vec<Vec<&'a str>> {
 
 /// The module that a path leads into: a top-level one, or one in a folder of the protocol.
 fn module_of(path: &[&str]) -> String {
-    let is_folder = |name: &&str| FOLDERS.contains(name) && !["wire", "record", "engine"].contains(name);
-    path[..path.len().min(if path.first().is_some_and(is_folder) { 2 } else { 1 })].join("::")
+    let is_folder =
+        |name: &&str| FOLDERS.contains(name) && !["wire", "record", "engine"].contains(name);
+    path[..path.len().min(if path.first().is_some_and(is_folder) {
+        2
+    } else {
+        1
+    })]
+        .join("::")
 }
 
 /// The same for the page, where each feature of computers counts by itself.
 fn module_of_page(path: &[&str]) -> String {
-    if let ["computer", feature, ..] = path { format!("computer::{feature}") } else { module_of(path) }
+    if let ["computer", feature, ..] = path {
+        format!("computer::{feature}")
+    } else {
+        module_of(path)
+    }
 }
 
 /// The shortest chain of imports from a module back to itself.

@@ -11,7 +11,8 @@ use std::{
 
 use allod_crypto::backup::BACKUP_HEADER_BYTES;
 use allod_harness::{
-    Engine, Node, Outcome, World, alice_and_shop, canary, control, lent, on_both_engines, pair, until,
+    Engine, Node, Outcome, World, alice_and_shop, canary, control, lent, on_both_engines, pair,
+    until,
 };
 use allod_tests::real::clock::Clock;
 use serde_json::Value;
@@ -55,27 +56,43 @@ fn records(node: &Node) -> Value {
 
 /// Makes a home of a backup, without a passphrase; the words come by stdin.
 pub fn restored(to: &Node, backup: &Path, words: &str, engine: Engine) -> Outcome {
-    let line = format!("restore {} --no-passphrase --engine {} --json", backup.display(), engine.word());
+    let line = format!(
+        "restore {} --no-passphrase --engine {} --json",
+        backup.display(),
+        engine.word()
+    );
     to.types_with(&line, words)
 }
 
 fn state_of(node: &Node, peer: &str) -> String {
-    node.does(&format!("peers show {peer}"))["state"].as_str().unwrap().to_owned()
+    node.does(&format!("peers show {peer}"))["state"]
+        .as_str()
+        .unwrap()
+        .to_owned()
 }
 
 /// Restores a lost home in another directory, with a node that listens at the lost one's addresses.
 fn put_back(world: &World, mut lost: Node, backup: &Path, engine: Engine) -> Node {
     let listens = |node: &Node| {
         let settings = fs::read_to_string(node.home.join("config.toml")).unwrap();
-        settings.lines().find(|line| line.starts_with("listen =")).map(str::to_owned)
+        settings
+            .lines()
+            .find(|line| line.starts_with("listen ="))
+            .map(str::to_owned)
     };
     let before = listens(&lost);
     lost.kill();
     fs::remove_dir_all(&lost.home).unwrap();
     let mut back = world.nowhere("back");
     back.listen.clone_from(&lost.listen);
-    restored(&back, backup, &lost.phrase, engine).json().unwrap();
-    assert_eq!(listens(&back), before, "where it listens is its owner's choice");
+    restored(&back, backup, &lost.phrase, engine)
+        .json()
+        .unwrap();
+    assert_eq!(
+        listens(&back),
+        before,
+        "where it listens is its owner's choice"
+    );
     back.start();
     back
 }
@@ -85,7 +102,11 @@ fn a_person_whose_disk_died_goes_on_with_her_vendors(engine: Engine) {
     let (alice, shop, names) = alice_and_shop(&world);
     let from = names.inviter.as_str();
     alice.does("set contact/me/phone=1");
-    let give = |field: &str| lent(&alice.does(&format!("grant shop contact/me/{field} --purpose care --yes")));
+    let give = |field: &str| {
+        lent(&alice.does(&format!(
+            "grant shop contact/me/{field} --purpose care --yes"
+        )))
+    };
     let (kept, taken) = (give("city"), give("phone"));
     shop.awaits("contact/me/phone", from, "1");
     let file = world.place().join("alice.backup");
@@ -96,7 +117,9 @@ fn a_person_whose_disk_died_goes_on_with_her_vendors(engine: Engine) {
     shop.awaits("contact/me/email", from, "alice@example.org");
 
     let back = put_back(&world, alice, &file, engine);
-    until("the shop was heard", 30, || back.tries("resume shop --yes").is_ok());
+    until("the shop was heard", 30, || {
+        back.tries("resume shop --yes").is_ok()
+    });
     assert_eq!(state_of(&back, "shop"), "paired");
     shop.awaits_refusal("contact/me/city", from, "lease_over");
     shop.does(&format!("resume '{from}' --yes"));
@@ -106,8 +129,16 @@ fn a_person_whose_disk_died_goes_on_with_her_vendors(engine: Engine) {
         shop.awaits_refusal(&format!("contact/me/{gone}"), from, "revoked");
     }
     let grants = back.items("grants --given");
-    let state = |id: &str| grants.iter().find(|grant| grant["grant"] == id).map(|grant| grant["state"].clone());
-    assert_eq!((state(&kept), state(&taken)), (Some("active".into()), Some("revoked".into())));
+    let state = |id: &str| {
+        grants
+            .iter()
+            .find(|grant| grant["grant"] == id)
+            .map(|grant| grant["state"].clone())
+    };
+    assert_eq!(
+        (state(&kept), state(&taken)),
+        (Some("active".into()), Some("revoked".into()))
+    );
     back.does("set contact/me/city=Nice");
     shop.awaits("contact/me/city", from, "Nice");
     for node in [&back, &shop] {
@@ -123,7 +154,10 @@ fn what_was_lent_waits_for_the_peer_and_for_its_person(engine: Engine) {
     let given = lent(&alice.does("grant shop contact/me/city --purpose care --yes"));
     shop.awaits("contact/me/city", &names.inviter, "Paris");
     shop.does("set offer/one/price=9");
-    shop.does(&format!("grant '{}' offer/one/price --purpose care --yes", names.inviter));
+    shop.does(&format!(
+        "grant '{}' offer/one/price --purpose care --yes",
+        names.inviter
+    ));
     alice.awaits("offer/one/price", "shop", "9");
     let file = world.place().join("alice.backup");
     alice.does(&format!("backup {}", file.display()));
@@ -146,7 +180,9 @@ fn what_was_lent_waits_for_the_peer_and_for_its_person(engine: Engine) {
     shop.awaits_refusal("contact/me/city", &names.inviter, "revoked");
     shop.does(&format!("resume '{}' --yes", names.inviter));
     back.awaits("offer/one/price", "shop", "9");
-    until("nothing waits any more", 20, || state_of(&back, "shop") == "paired");
+    until("nothing waits any more", 20, || {
+        state_of(&back, "shop") == "paired"
+    });
 }
 
 fn a_vendor_whose_disk_died_gets_what_is_lent_to_it(engine: Engine) {
@@ -161,9 +197,18 @@ fn a_vendor_whose_disk_died_gets_what_is_lent_to_it(engine: Engine) {
     shop.awaits("contact/me/email", from, "alice@example.org");
     let back = put_back(&world, shop, &file, engine);
     alice.does("set contact/me/city=Lyon");
-    until("alice has paused", 60, || alice.does("peers show shop")["doubts"][0]["id"] == "doubt-paused");
+    until("alice has paused", 60, || {
+        alice.does("peers show shop")["doubts"][0]["id"] == "doubt-paused"
+    });
     for line in ["doctor", "peers show shop", "doctor --lang fr"] {
-        assert!(alice.types(line).good().said().contains("allod resume shop"), "{line}");
+        assert!(
+            alice
+                .types(line)
+                .good()
+                .said()
+                .contains("allod resume shop"),
+            "{line}"
+        );
     }
     assert_eq!(alice.refused("resume shop --backup --yes").code, "conflict");
     assert!(alice.tries("resume shop").is_err(), "nobody said yes");
@@ -171,7 +216,12 @@ fn a_vendor_whose_disk_died_gets_what_is_lent_to_it(engine: Engine) {
     back.awaits("contact/me/city", from, "Lyon");
     back.awaits("contact/me/email", from, "alice@example.org");
     assert_eq!(state_of(&back, from), "paired");
-    assert!(alice.items("log shop").iter().any(|entry| entry["kind"] == "Resumed"));
+    assert!(
+        alice
+            .items("log shop")
+            .iter()
+            .any(|entry| entry["kind"] == "Resumed")
+    );
 }
 
 /// Where each part of a backup begins, and its end.
@@ -196,12 +246,29 @@ fn everything_of_one_moment_comes_back_on_either_engine(engine: Engine) {
     let file = world.place().join("alice.backup");
     let made = alice.does(&format!("backup {}", file.display()));
     let about = fs::metadata(&file).unwrap();
-    assert_eq!((made["records"].as_u64(), made["bytes"].as_u64()), (Some(5), Some(about.len())));
+    assert_eq!(
+        (made["records"].as_u64(), made["bytes"].as_u64()),
+        (Some(5), Some(about.len()))
+    );
     assert_eq!(about.permissions().mode() & 0o777, 0o600);
-    let left = fs::read_dir(&alice.home).unwrap().map(|entry| entry.unwrap().file_name().into_string().unwrap());
+    let left = fs::read_dir(&alice.home)
+        .unwrap()
+        .map(|entry| entry.unwrap().file_name().into_string().unwrap());
     let mut left: Vec<_> = left.collect();
     left.sort();
-    assert_eq!(left, ["config.toml", "control.sock", "lock", "log", "ports.toml", "reserve", "store", "vault"]);
+    assert_eq!(
+        left,
+        [
+            "config.toml",
+            "control.sock",
+            "lock",
+            "log",
+            "ports.toml",
+            "reserve",
+            "store",
+            "vault"
+        ]
+    );
     // Afterwards: none of it is in the backup.
     alice.does("set contact/me/city=Nantes contact/later/city=Brest");
     alice.does("remove note/0 --yes");
@@ -211,7 +278,11 @@ fn everything_of_one_moment_comes_back_on_either_engine(engine: Engine) {
     let second = world.place().join("second.pass");
     fs::write(&second, "second horse battery\n").unwrap();
     let words = world.place().join("words");
-    fs::write(&words, format!("{}\n", alice.phrase.replacen(' ', "\n", 5).to_uppercase())).unwrap();
+    fs::write(
+        &words,
+        format!("{}\n", alice.phrase.replacen(' ', "\n", 5).to_uppercase()),
+    )
+    .unwrap();
     for to in [Engine::Sled, Engine::Redb] {
         let mut back = world.nowhere(&format!("back-{}", to.word()));
         let line = format!(
@@ -222,14 +293,30 @@ fn everything_of_one_moment_comes_back_on_either_engine(engine: Engine) {
             to.word()
         );
         let said = back.does(&line);
-        assert_eq!((said["records"].as_u64(), said["peers"].as_u64()), (Some(5), Some(1)));
-        assert_eq!((&said["at"], said["name"].as_str()), (&made["at"], Some("alice")));
+        assert_eq!(
+            (said["records"].as_u64(), said["peers"].as_u64()),
+            (Some(5), Some(1))
+        );
+        assert_eq!(
+            (&said["at"], said["name"].as_str()),
+            (&made["at"], Some("alice"))
+        );
         assert_eq!(said["home"], back.home.display().to_string());
-        for (name, expected) in [("vault", 0o600), ("config.toml", 0o600), ("store", 0o700), ("log", 0o700)] {
-            let mode = fs::metadata(back.home.join(name)).unwrap().permissions().mode();
+        for (name, expected) in [
+            ("vault", 0o600),
+            ("config.toml", 0o600),
+            ("store", 0o700),
+            ("log", 0o700),
+        ] {
+            let mode = fs::metadata(back.home.join(name))
+                .unwrap()
+                .permissions()
+                .mode();
             assert_eq!(mode & 0o777, expected, "{name}");
         }
-        let refused = Outcome::of(&mut back.daemon_command(), b"").json().unwrap_err();
+        let refused = Outcome::of(&mut back.daemon_command(), b"")
+            .json()
+            .unwrap_err();
         assert_eq!(refused.exit, 6, "it opens by its own passphrase");
         back.run_with = vec!["--passphrase-file".to_owned(), second.display().to_string()];
         back.start();
@@ -240,11 +327,16 @@ fn everything_of_one_moment_comes_back_on_either_engine(engine: Engine) {
         assert_eq!(back.does("log --verify")["ok"], true);
         // It is a home like any other: it can be written, backed up, and locked.
         back.does("set contact/me/city=Rennes");
-        back.does(&format!("backup {}", world.place().join(format!("again-{}", to.word())).display()));
+        back.does(&format!(
+            "backup {}",
+            world.place().join(format!("again-{}", to.word())).display()
+        ));
         back.crash();
         assert_eq!(back.get("contact/me/city"), "Rennes");
         back.stop();
-        let again = restored(&back, &file, &alice.phrase, to).json().unwrap_err();
+        let again = restored(&back, &file, &alice.phrase, to)
+            .json()
+            .unwrap_err();
         assert_eq!((again.exit, again.code.as_str()), (1, "already_exists"));
     }
 }
@@ -283,16 +375,36 @@ fn a_backup_that_was_changed_or_cut_is_refused_and_leaves_nothing(engine: Engine
         ("the last part missing", whole[..starts[count - 1]].to_vec()),
         ("cut in a part", whole[..starts[2] + 1_000].to_vec()),
         ("the header alone", header.to_vec()),
-        ("two parts exchanged", [header, part(0), part(2), part(1), &whole[starts[3]..]].concat()),
-        ("a part twice", [&whole[..starts[2]], part(1), &whole[starts[2]..]].concat()),
-        ("a part of another backup", [&whole[..starts[1]], &other[others[1]..others[2]], &whole[starts[2]..]].concat()),
+        (
+            "two parts exchanged",
+            [header, part(0), part(2), part(1), &whole[starts[3]..]].concat(),
+        ),
+        (
+            "a part twice",
+            [&whole[..starts[2]], part(1), &whole[starts[2]..]].concat(),
+        ),
+        (
+            "a part of another backup",
+            [
+                &whole[..starts[1]],
+                &other[others[1]..others[2]],
+                &whole[starts[2]..],
+            ]
+            .concat(),
+        ),
         ("bytes behind it", [&whole[..], b"more"].concat()),
     ];
     let (nowhere, file) = (world.nowhere("nowhere"), place.join("case"));
     for (case, bytes) in cases {
         fs::write(&file, bytes).unwrap();
-        let refused = restored(&nowhere, &file, &alice.phrase, engine).json().unwrap_err();
-        assert_eq!((refused.exit, refused.code.as_str()), (7, "damaged"), "{case}: {refused:?}");
+        let refused = restored(&nowhere, &file, &alice.phrase, engine)
+            .json()
+            .unwrap_err();
+        assert_eq!(
+            (refused.exit, refused.code.as_str()),
+            (7, "damaged"),
+            "{case}: {refused:?}"
+        );
         assert!(!nowhere.home.exists(), "{case}: something is left");
     }
     for (case, words, exit, code) in [
@@ -301,23 +413,47 @@ fn a_backup_that_was_changed_or_cut_is_refused_and_leaves_nothing(engine: Engine
         ("missing", &alice.phrase, 4, "not_found"),
         ("", &alice.phrase, 1, "failed"),
     ] {
-        let refused = restored(&nowhere, &place.join(case), words, engine).json().unwrap_err();
-        assert_eq!((refused.exit, refused.code.as_str()), (exit, code), "{case}: {refused:?}");
+        let refused = restored(&nowhere, &place.join(case), words, engine)
+            .json()
+            .unwrap_err();
+        assert_eq!(
+            (refused.exit, refused.code.as_str()),
+            (exit, code),
+            "{case}: {refused:?}"
+        );
         assert!(!nowhere.home.exists(), "{case}: something is left");
     }
     fs::write(&file, b"ALLODVLT and more").unwrap();
-    assert_eq!(restored(&nowhere, &file, &alice.phrase, engine).json().unwrap_err().code, "invalid");
+    assert_eq!(
+        restored(&nowhere, &file, &alice.phrase, engine)
+            .json()
+            .unwrap_err()
+            .code,
+        "invalid"
+    );
     fs::set_permissions(&file, Permissions::from_mode(0o000)).unwrap();
     if File::open(&file).is_err() {
-        assert_eq!(restored(&nowhere, &file, &alice.phrase, engine).json().unwrap_err().code, "failed");
+        assert_eq!(
+            restored(&nowhere, &file, &alice.phrase, engine)
+                .json()
+                .unwrap_err()
+                .code,
+            "failed"
+        );
     }
-    // A directory that was there stays, with nothing in it; one with other things in it is not touched.
+    // A directory that was there stays, with nothing in it; one with other things in it is not
+    // touched.
     fs::create_dir(&nowhere.home).unwrap();
     fs::write(place.join("cut"), &whole[..starts[2]]).unwrap();
-    assert_eq!(restored(&nowhere, &place.join("cut"), &alice.phrase, engine).exit, 7);
+    assert_eq!(
+        restored(&nowhere, &place.join("cut"), &alice.phrase, engine).exit,
+        7
+    );
     assert_eq!(fs::read_dir(&nowhere.home).unwrap().count(), 0);
     fs::write(nowhere.home.join("thesis.tex"), "").unwrap();
-    let refused = restored(&nowhere, &place.join("whole"), &alice.phrase, engine).json().unwrap_err();
+    let refused = restored(&nowhere, &place.join("whole"), &alice.phrase, engine)
+        .json()
+        .unwrap_err();
     assert_eq!(refused.code, "conflict");
     fs::remove_file(nowhere.home.join("thesis.tex")).unwrap();
     restored(&nowhere, &place.join("whole"), &alice.phrase, engine).good();
@@ -326,10 +462,20 @@ fn a_backup_that_was_changed_or_cut_is_refused_and_leaves_nothing(engine: Engine
 fn a_restore_that_was_cut_off_is_begun_again(engine: Engine) {
     let world = World::new(engine);
     let alice = with_records(&world, "alice");
-    let (file, pipe, words) = (world.place().join("file"), world.place().join("pipe"), world.place().join("words"));
+    let (file, pipe, words) = (
+        world.place().join("file"),
+        world.place().join("pipe"),
+        world.place().join("words"),
+    );
     alice.does(&format!("backup {}", file.display()));
     fs::write(&words, &alice.phrase).unwrap();
-    assert!(Command::new("mkfifo").arg(&pipe).status().unwrap().success());
+    assert!(
+        Command::new("mkfifo")
+            .arg(&pipe)
+            .status()
+            .unwrap()
+            .success()
+    );
     let bytes = fs::read(&file).unwrap();
     let most = parts(&bytes)[3] + 10;
     let mut back = world.nowhere("back");
@@ -343,13 +489,21 @@ fn a_restore_that_was_cut_off_is_begun_again(engine: Engine) {
         let mut restoring = back.begins(&line);
         let mut half = File::options().write(true).open(&pipe).unwrap();
         half.write_all(&bytes[..most]).unwrap();
-        until("it is in the middle", 20, || back.home.join("store").exists() && back.home.join("unfinished").exists());
+        until("it is in the middle", 20, || {
+            back.home.join("store").exists() && back.home.join("unfinished").exists()
+        });
         restoring.signal(signal);
-        let expected = [("KILL", 137), ("INT", 130), ("TERM", 143)].iter().find(|(name, _)| *name == signal).unwrap().1;
+        let expected = [("KILL", 137), ("INT", 130), ("TERM", 143)]
+            .iter()
+            .find(|(name, _)| *name == signal)
+            .unwrap()
+            .1;
         assert_eq!(restoring.end().0, expected, "{signal}");
         drop(half);
         assert!(!back.home.join("vault").exists());
-        let refused = Outcome::of(&mut back.daemon_command(), b"").json().unwrap_err();
+        let refused = Outcome::of(&mut back.daemon_command(), b"")
+            .json()
+            .unwrap_err();
         assert!(refused.message.contains("was interrupted"), "{refused:?}");
     }
     restored(&back, &file, &alice.phrase, engine).good();
@@ -363,10 +517,17 @@ fn a_backup_shows_one_moment_while_writes_go_on(engine: Engine) {
     let alice = with_records(&world, "alice");
     let writes: Vec<Command> = (0..60)
         .map(|round| {
-            // From the last to the first, so that a reader who goes through them in order would see two rounds.
-            let fields = (0..RECORDS).rev().map(|number| format!("pair/{number}/a={round}"));
+            // From the last to the first, so that a reader who goes through them in order would see
+            // two rounds.
+            let fields = (0..RECORDS)
+                .rev()
+                .map(|number| format!("pair/{number}/a={round}"));
             let others = (0..RECORDS).map(|number| format!("pair/{number}/b={round}"));
-            let arguments: Vec<String> = ["set".to_owned()].into_iter().chain(fields).chain(others).collect();
+            let arguments: Vec<String> = ["set".to_owned()]
+                .into_iter()
+                .chain(fields)
+                .chain(others)
+                .collect();
             alice.command(&arguments.iter().map(String::as_str).collect::<Vec<_>>())
         })
         .collect();
@@ -376,7 +537,9 @@ fn a_backup_shows_one_moment_while_writes_go_on(engine: Engine) {
         }
     });
     until("writes go on", 20, || alice.tries("get pair/0/a").is_ok());
-    let files: Vec<PathBuf> = (0..4).map(|number| world.place().join(format!("{number}.backup"))).collect();
+    let files: Vec<PathBuf> = (0..4)
+        .map(|number| world.place().join(format!("{number}.backup")))
+        .collect();
     for file in &files {
         alice.does(&format!("backup {}", file.display()));
     }
@@ -391,7 +554,11 @@ fn a_backup_shows_one_moment_while_writes_go_on(engine: Engine) {
         for record in 0..RECORDS {
             let values = back.items(&format!("get pair/{record}"));
             assert_eq!(values.len(), 2);
-            seen.extend(values.iter().map(|item| item["value"].as_str().unwrap().to_owned()));
+            seen.extend(
+                values
+                    .iter()
+                    .map(|item| item["value"].as_str().unwrap().to_owned()),
+            );
         }
         seen.dedup();
         assert_eq!(seen.len(), 1, "one round alone: {seen:?}");
@@ -414,11 +581,23 @@ fn no_canary_is_in_a_backup_or_in_the_home_that_comes_of_it(engine: Engine) {
             format!("canaryfield{number:03}x"),
             format!("canary-id-{number:03}x"),
         );
-        alice.types_with(&format!("set canarykind/{id}/{field}"), &format!("{value}\n")).good();
+        alice
+            .types_with(
+                &format!("set canarykind/{id}/{field}"),
+                &format!("{value}\n"),
+            )
+            .good();
         canaries.extend([value, field, id]);
     }
     canaries.extend(["canarykind", "Canaryalice"].map(str::to_owned));
-    canaries.extend(alice.phrase.split(' ').collect::<Vec<_>>().windows(3).map(|three| three.join(" ")));
+    canaries.extend(
+        alice
+            .phrase
+            .split(' ')
+            .collect::<Vec<_>>()
+            .windows(3)
+            .map(|three| three.join(" ")),
+    );
     let place = world.place().join("backups");
     fs::create_dir(&place).unwrap();
     let file = place.join("alice.backup");
@@ -441,11 +620,20 @@ fn a_backup_that_cannot_be_written_leaves_no_file_and_says_why() {
     // No larger file may be written than a part.
     let plain = alice.command(&["backup", &file.display().to_string(), "--json"]);
     let mut limited = Command::new("sh");
-    limited.args(["-c", "ulimit -f 500; exec \"$0\" \"$@\""]).arg(plain.get_program()).args(plain.get_args());
+    limited
+        .args(["-c", "ulimit -f 500; exec \"$0\" \"$@\""])
+        .arg(plain.get_program())
+        .args(plain.get_args());
     let refused = Outcome::of(&mut limited, b"").json().unwrap_err();
-    assert!(refused.exit == 1 && refused.message.contains("couldn’t be read or written"), "{refused:?}");
+    assert!(
+        refused.exit == 1 && refused.message.contains("couldn’t be read or written"),
+        "{refused:?}"
+    );
     assert_eq!(fs::read_dir(&place).unwrap().count(), 0);
-    let refused = alice.refused(&format!("backup {}", place.join("no/alice.backup").display()));
+    let refused = alice.refused(&format!(
+        "backup {}",
+        place.join("no/alice.backup").display()
+    ));
     assert_eq!((refused.exit, refused.code.as_str()), (4, "not_found"));
     // A socket stands in for a device, and is no loss if the test overwrites it.
     let socket = world.place().join("socket");
@@ -458,11 +646,17 @@ fn a_backup_that_cannot_be_written_leaves_no_file_and_says_why() {
     }
     assert_eq!(alice.refused("backup -").exit, 2);
     fs::write(&file, "something else").unwrap();
-    assert_eq!(alice.refused(&format!("backup {}", file.display())).code, "already_exists");
+    assert_eq!(
+        alice.refused(&format!("backup {}", file.display())).code,
+        "already_exists"
+    );
     assert_eq!(fs::read(&file).unwrap(), b"something else");
     alice.does(&format!("backup {} --force", file.display()));
     assert!(fs::read(&file).unwrap().starts_with(b"ALLODBAK"));
-    assert_eq!(fs::metadata(&file).unwrap().permissions().mode() & 0o777, 0o600);
+    assert_eq!(
+        fs::metadata(&file).unwrap().permissions().mode() & 0o777,
+        0o600
+    );
     assert_eq!(fs::read_dir(&place).unwrap().count(), 1);
 }
 
@@ -484,10 +678,20 @@ fn a_home_with_a_passphrase_comes_back_without_one_or_under_another() {
     let mut other = world.nowhere("other");
     let new = world.place().join("new.pass");
     fs::write(&new, "new horse battery\n").unwrap();
-    let line = format!("restore {} --passphrase-file {}", file.display(), new.display());
+    let line = format!(
+        "restore {} --passphrase-file {}",
+        file.display(),
+        new.display()
+    );
     other.types_with(&line, &alice.phrase).good();
     other.run_with = vec!["--passphrase-file".to_owned(), old];
-    assert_eq!(Outcome::of(&mut other.daemon_command(), b"").json().unwrap_err().exit, 6);
+    assert_eq!(
+        Outcome::of(&mut other.daemon_command(), b"")
+            .json()
+            .unwrap_err()
+            .exit,
+        6
+    );
     other.run_with = vec!["--passphrase-file".to_owned(), new.display().to_string()];
     other.start();
     assert_eq!(other.get("contact/me/city"), "Paris");
@@ -511,7 +715,9 @@ fn a_caller_who_dawdles_over_a_backup_holds_up_nobody() {
     let world = World::new(Engine::Sled);
     let alice = with_records(&world, "alice");
     let mut dawdler = control::connect(&alice);
-    dawdler.write_all(b"GET /v1/backup HTTP/1.1\r\nhost: allod\r\n\r\n").unwrap();
+    dawdler
+        .write_all(b"GET /v1/backup HTTP/1.1\r\nhost: allod\r\n\r\n")
+        .unwrap();
     let mut first = [0; 15];
     dawdler.read_exact(&mut first).unwrap();
     assert_eq!(&first, b"HTTP/1.1 200 OK");
@@ -519,9 +725,14 @@ fn a_caller_who_dawdles_over_a_backup_holds_up_nobody() {
     assert_eq!(alice.get("contact/me/city"), "Lyon");
     let file = world.place().join("alice.backup");
     let refused = alice.refused(&format!("backup {}", file.display()));
-    assert_eq!(refused.code, "conflict", "one at a time, each as large as the store: {refused:?}");
+    assert_eq!(
+        refused.code, "conflict",
+        "one at a time, each as large as the store: {refused:?}"
+    );
     drop(dawdler);
-    until("it is given up", 30, || alice.tries(&format!("backup {}", file.display())).is_ok());
+    until("it is given up", 30, || {
+        alice.tries(&format!("backup {}", file.display())).is_ok()
+    });
 }
 
 #[test]
@@ -532,16 +743,36 @@ fn a_restore_without_words_or_a_passphrase_is_refused_at_once() {
     alice.does(&format!("backup {}", file.display()));
     let nowhere = world.nowhere("nowhere");
     let refused = nowhere.refused(&format!("restore {}", file.display()));
-    assert_eq!((refused.exit, refused.code.as_str()), (6, "locked"), "no terminal and no file for the passphrase");
+    assert_eq!(
+        (refused.exit, refused.code.as_str()),
+        (6, "locked"),
+        "no terminal and no file for the passphrase"
+    );
     let refused = nowhere.refused(&format!("restore {} --no-passphrase", file.display()));
-    assert_eq!((refused.exit, refused.code.as_str()), (1, "invalid"), "no words");
+    assert_eq!(
+        (refused.exit, refused.code.as_str()),
+        (1, "invalid"),
+        "no words"
+    );
     let missing = world.place().join("missing");
-    let refused =
-        nowhere.refused(&format!("restore {} --no-passphrase --phrase-file {}", file.display(), missing.display()));
+    let refused = nowhere.refused(&format!(
+        "restore {} --no-passphrase --phrase-file {}",
+        file.display(),
+        missing.display()
+    ));
     assert_eq!(refused.exit, 4);
     assert!(!nowhere.home.exists());
-    let said = nowhere.types_with(&format!("restore {} --no-passphrase", file.display()), &alice.phrase).good().said();
-    assert!(said.contains("allod start") && !said.contains("paused"), "{said}");
+    let said = nowhere
+        .types_with(
+            &format!("restore {} --no-passphrase", file.display()),
+            &alice.phrase,
+        )
+        .good()
+        .said();
+    assert!(
+        said.contains("allod start") && !said.contains("paused"),
+        "{said}"
+    );
 }
 
 #[test]
@@ -559,18 +790,46 @@ fn daily_backups_open_and_hold_a_removed_value_no_longer_than_was_said() {
     assert_eq!(ana.does("backups")["folder"], Value::Null);
 
     fs::create_dir(&folder).unwrap();
-    let files =
-        |shown: &Value| Vec::from_iter(shown["files"].as_array().unwrap().iter().map(|one| one["file"].clone()));
+    let files = |shown: &Value| {
+        Vec::from_iter(
+            shown["files"]
+                .as_array()
+                .unwrap()
+                .iter()
+                .map(|one| one["file"].clone()),
+        )
+    };
     let first = ana.does(&format!("backups set {} --keep 2", folder.display()));
     let first_file = files(&first)[0].clone();
-    let said = ana.does("remove contact/me/city")["backup_until"].as_str().unwrap()[..19].to_owned();
-    assert!(first["files"][0]["until"].as_str().unwrap().starts_with(&said));
+    let said = ana.does("remove contact/me/city")["backup_until"]
+        .as_str()
+        .unwrap()[..19]
+        .to_owned();
+    assert!(
+        first["files"][0]["until"]
+            .as_str()
+            .unwrap()
+            .starts_with(&said)
+    );
 
     // A copy of the home must leave the files of the real one alone.
     let mut beside = world.nowhere("beside");
-    restored(&beside, Path::new(first_file.as_str().unwrap()), &ana.phrase, Engine::Sled).json().unwrap();
+    restored(
+        &beside,
+        Path::new(first_file.as_str().unwrap()),
+        &ana.phrase,
+        Engine::Sled,
+    )
+    .json()
+    .unwrap();
     beside.start();
-    assert_eq!((beside.get("contact/me/city"), &beside.does("backups")["folder"]), ("Paris".into(), &Value::Null));
+    assert_eq!(
+        (
+            beside.get("contact/me/city"),
+            &beside.does("backups")["folder"]
+        ),
+        ("Paris".into(), &Value::Null)
+    );
 
     let mut later = |shift: &str, is_done: &dyn Fn(&Value) -> bool| {
         ana.stop();
@@ -579,8 +838,13 @@ fn daily_backups_open_and_hold_a_removed_value_no_longer_than_was_said() {
         until(shift, 60, || is_done(&ana.does("backups")));
     };
     later("+25h", &|shown| files(shown).len() == 2);
-    later("+50h", &|shown| files(shown).len() == 2 && !files(shown).contains(&first_file));
+    later("+50h", &|shown| {
+        files(shown).len() == 2 && !files(shown).contains(&first_file)
+    });
     fs::rename(&folder, world.place().join("unplugged")).unwrap();
     later("+75h", &|shown| shown["problem"] == "missing");
-    assert!(!folder.exists(), "a disk that is not there is not replaced by a folder");
+    assert!(
+        !folder.exists(),
+        "a disk that is not there is not replaced by a folder"
+    );
 }

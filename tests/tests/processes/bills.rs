@@ -1,4 +1,5 @@
-//! Tests of bills that come by mail: their warnings, their payments, their corrections, and what Today says of them.
+//! Tests of bills that come by mail: their warnings, their payments, their corrections, and what
+//! Today says of them.
 
 mod debts;
 
@@ -7,7 +8,9 @@ use std::{
     time::{Duration, UNIX_EPOCH},
 };
 
-use allod_harness::{Engine, Node, World, eventually, mail::MailServer, pair, require_tools, until};
+use allod_harness::{
+    Engine, Node, World, eventually, mail::MailServer, pair, require_tools, until,
+};
 use allod_tests::papers::{self, Invoice};
 use data_encoding::BASE64_MIME;
 use jiff::{
@@ -28,17 +31,33 @@ pub const OTHER_ACCOUNT: &str = "DE89370400440532013000";
 
 /// The day that is so many days from today.
 pub fn day(days: i64) -> Date {
-    TimeZone::UTC.to_datetime(Timestamp::now()).date().saturating_add(Span::new().days(days))
+    TimeZone::UTC
+        .to_datetime(Timestamp::now())
+        .date()
+        .saturating_add(Span::new().days(days))
 }
 
-pub fn invoice(seller: &str, reference: &str, total: &str, [date, due]: [Date; 2], iban: &str) -> Invoice {
-    Invoice { due: due.to_string(), iban: iban.to_owned(), ..Invoice::new(seller, reference, &date.to_string(), total) }
+pub fn invoice(
+    seller: &str,
+    reference: &str,
+    total: &str,
+    [date, due]: [Date; 2],
+    iban: &str,
+) -> Invoice {
+    Invoice {
+        due: due.to_string(),
+        iban: iban.to_owned(),
+        ..Invoice::new(seller, reference, &date.to_string(), total)
+    }
 }
 
 /// A mail with one file. `dmarc` is what the provider found.
 fn mail(name: &str, domain: &str, dmarc: &str, file: &[u8]) -> Vec<u8> {
     static SENT: std::sync::atomic::AtomicU32 = std::sync::atomic::AtomicU32::new(0);
-    let (number, file) = (SENT.fetch_add(1, std::sync::atomic::Ordering::Relaxed), BASE64_MIME.encode(file));
+    let (number, file) = (
+        SENT.fetch_add(1, std::sync::atomic::Ordering::Relaxed),
+        BASE64_MIME.encode(file),
+    );
     let mail = format!(
         "Authentication-Results: mx.post.example; dmarc={dmarc} header.from={domain}\r\n\
          From: {name} <facture@{domain}>\r\nTo: {ANA}\r\nSubject: Votre facture\r\nMessage-ID: <{number}@{domain}>\r\n\
@@ -49,21 +68,41 @@ fn mail(name: &str, domain: &str, dmarc: &str, file: &[u8]) -> Vec<u8> {
 }
 
 fn find(node: &Node, reference: &str) -> Value {
-    let mut found = node.items("documents").into_iter().filter(|one| one["reference"] == reference);
-    found.next().unwrap_or_else(|| panic!("no bill has the number {reference}"))
+    let mut found = node
+        .items("documents")
+        .into_iter()
+        .filter(|one| one["reference"] == reference);
+    found
+        .next()
+        .unwrap_or_else(|| panic!("no bill has the number {reference}"))
 }
 
 fn id(node: &Node, reference: &str) -> String {
-    find(node, reference)["document"].as_str().unwrap().to_owned()
+    find(node, reference)["document"]
+        .as_str()
+        .unwrap()
+        .to_owned()
 }
 
 /// The text of each item of Today that links to documents.
 fn today(node: &Node) -> Vec<String> {
     let mut page = enter(node);
-    let whole = eventually("all the news", 30, || Some(page.get("/").body).filter(|body| !body.contains("Refresh")));
-    let text = |item: &str| String::from_iter(item.split('<').map(|part| part.split_once('>').map_or("", |it| it.1)));
-    let items = whole.split("<li>").filter_map(|item| item.split("</li>").next());
-    items.filter(|item| item.contains("href=\"/documents") && item.contains("id=\"item-")).map(text).collect()
+    let whole = eventually("all the news", 30, || {
+        Some(page.get("/").body).filter(|body| !body.contains("Refresh"))
+    });
+    let text = |item: &str| {
+        String::from_iter(
+            item.split('<')
+                .map(|part| part.split_once('>').map_or("", |it| it.1)),
+        )
+    };
+    let items = whole
+        .split("<li>")
+        .filter_map(|item| item.split("</li>").next());
+    items
+        .filter(|item| item.contains("href=\"/documents") && item.contains("id=\"item-"))
+        .map(text)
+        .collect()
 }
 
 #[test]
@@ -73,8 +112,20 @@ fn a_sender_of_many_overdue_bills_folds_away_nobody_elses_first_bill() {
     let ana = world.person("ana");
     let bill = |seller: &str, number: usize, due| {
         let total = format!("{number}0.00");
-        let file = invoice(seller, &format!("N-{number}"), &total, [day(-20), day(due)], OTHER_ACCOUNT).factur_x();
-        mail(seller, &format!("{}.example", seller.to_lowercase()), "pass", &file)
+        let file = invoice(
+            seller,
+            &format!("N-{number}"),
+            &total,
+            [day(-20), day(due)],
+            OTHER_ACCOUNT,
+        )
+        .factur_x();
+        mail(
+            seller,
+            &format!("{}.example", seller.to_lowercase()),
+            "pass",
+            &file,
+        )
     };
     let mut mails = Vec::from_iter((1..=4).map(|number| bill("Recouvrement", number, -10)));
     mails.push(bill("Eauvive", 5, 1));
@@ -90,76 +141,180 @@ fn a_fraudster_gains_nothing_and_what_the_person_did_stays_done() {
     let server = MailServer::start(&[ANA]);
     let world = World::new(Engine::Sled);
     let (ana, shop) = (world.person("ana"), world.vendor("shop"));
-    let bill = |reference, total, iban| invoice("OVHcloud", reference, total, [day(-9), day(3)], iban).factur_x();
-    let files =
-        [bill("A-1", "30.00", ACCOUNT), invoice("Belvoir", "B-77", "64.20", [day(-2), day(20)], "").plain_pdf()];
+    let bill = |reference, total, iban| {
+        invoice("OVHcloud", reference, total, [day(-9), day(3)], iban).factur_x()
+    };
+    let files = [
+        bill("A-1", "30.00", ACCOUNT),
+        invoice("Belvoir", "B-77", "64.20", [day(-2), day(20)], "").plain_pdf(),
+    ];
     let mails = [
         mail("OVHcloud", "ovhcloud.com", "pass", &files[0]),
-        mail("OVHcloud", "ovhcloud.example", "pass", &bill("A-2", "31.00", "")),
-        mail("OVHcloud", "ovhcloud.com", "pass", &bill("A-3", "32.00", OTHER_ACCOUNT)),
-        mail("OVHcloud", "ovhcloud.com", "pass", &bill("A-4", "33.00", OTHER_ACCOUNT)),
-        mail("OVHcloud", "ovhcloud.com", "none", &bill("A-5", "34.00", ACCOUNT)),
+        mail(
+            "OVHcloud",
+            "ovhcloud.example",
+            "pass",
+            &bill("A-2", "31.00", ""),
+        ),
+        mail(
+            "OVHcloud",
+            "ovhcloud.com",
+            "pass",
+            &bill("A-3", "32.00", OTHER_ACCOUNT),
+        ),
+        mail(
+            "OVHcloud",
+            "ovhcloud.com",
+            "pass",
+            &bill("A-4", "33.00", OTHER_ACCOUNT),
+        ),
+        mail(
+            "OVHcloud",
+            "ovhcloud.com",
+            "none",
+            &bill("A-5", "34.00", ACCOUNT),
+        ),
         mail("Belvoir", "belvoir.example", "pass", &files[1]),
-        mail("Belvoir", "belvoir.example", "pass", &papers::hostile()[0].1),
+        mail(
+            "Belvoir",
+            "belvoir.example",
+            "pass",
+            &papers::hostile()[0].1,
+        ),
     ];
     server.put_many(ANA, "INBOX", &mails);
     bring_statement(
         &world,
         &ana,
-        &format!("{};PRLV SEPA OVH;-30,00;EUR\n{};CHEQUE 1234567;-31,00;EUR\n", day(-7), day(-6)),
+        &format!(
+            "{};PRLV SEPA OVH;-30,00;EUR\n{};CHEQUE 1234567;-31,00;EUR\n",
+            day(-7),
+            day(-6)
+        ),
     );
     server.connect(&ana, ANA);
     ana.does("mail sync");
 
     let said = |reference| {
         let bill = find(&ana, reference);
-        json!([bill["state"], bill["warnings"], bill["paid_by"].is_string(), bill["guessed"]])
+        json!([
+            bill["state"],
+            bill["warnings"],
+            bill["paid_by"].is_string(),
+            bill["guessed"]
+        ])
     };
     assert_eq!(said("A-1"), json!(["paid", [], true, []]));
-    assert_eq!(said("A-2"), json!(["due", ["unknown_sender"], true, ["paid_by"]]));
-    assert_eq!([said("A-3"), said("A-4")], [(); 2].map(|()| json!(["due", ["account_changed"], false, []])));
-    assert_eq!(said("A-5"), json!(["open", ["unconfirmed_sender"], false, []]));
-    assert_eq!([ana.items("documents").len(), ana.items("documents --due").len()], [7, 4]);
+    assert_eq!(
+        said("A-2"),
+        json!(["due", ["unknown_sender"], true, ["paid_by"]])
+    );
+    assert_eq!(
+        [said("A-3"), said("A-4")],
+        [(); 2].map(|()| json!(["due", ["account_changed"], false, []]))
+    );
+    assert_eq!(
+        said("A-5"),
+        json!(["open", ["unconfirmed_sender"], false, []])
+    );
+    assert_eq!(
+        [
+            ana.items("documents").len(),
+            ana.items("documents --due").len()
+        ],
+        [7, 4]
+    );
     let company = crate::insights::read(&mut enter(&ana), "/companies/OVHcloud");
-    let (own, claimed) = company.split_once("2 documents use this name").expect(&company);
-    assert!(own.contains("A-1") && ["A-2", "A-5"].iter().all(|one| claimed.contains(one) && !own.contains(one)));
+    let (own, claimed) = company
+        .split_once("2 documents use this name")
+        .expect(&company);
+    assert!(
+        own.contains("A-1")
+            && ["A-2", "A-5"]
+                .iter()
+                .all(|one| claimed.contains(one) && !own.contains(one))
+    );
     assert_eq!(ana.items("documents --company Belvoir").len(), 2);
     assert_eq!(ana.items("documents --search 'belv b-77'").len(), 1);
     assert_eq!(ana.items("payments").len(), 2, "a bill is no spending");
     let (table, news) = (ana.types("documents").good().said(), today(&ana).concat());
-    assert!(table.lines().any(|line| line.contains("€32.00") && line.contains("different bank account")), "{table}");
-    assert!(news.contains("€31.00You’ve paid OVHcloud, but never confirmed that ovhcloud.example belongs"), "{news}");
+    assert!(
+        table
+            .lines()
+            .any(|line| line.contains("€32.00") && line.contains("different bank account")),
+        "{table}"
+    );
+    assert!(
+        news.contains(
+            "€31.00You’ve paid OVHcloud, but never confirmed that ovhcloud.example belongs"
+        ),
+        "{news}"
+    );
 
-    assert_eq!(ana.refused(&format!("documents confirm {}", id(&ana, "A-3"))).exit, 2);
+    assert_eq!(
+        ana.refused(&format!("documents confirm {}", id(&ana, "A-3")))
+            .exit,
+        2
+    );
     ana.does(&format!("documents confirm {} --yes", id(&ana, "A-3")));
     ana.does(&format!("documents paid {} --undo", id(&ana, "A-2")));
     ana.does(&format!("documents paid {}", id(&ana, "A-4")));
     assert_eq!(
         [said("A-2"), said("A-4")],
-        [json!(["due", ["unknown_sender"], false, []]), json!(["paid", [], false, []])]
+        [
+            json!(["due", ["unknown_sender"], false, []]),
+            json!(["paid", [], false, []])
+        ]
     );
     let (plain, saved) = (id(&ana, "B-77"), world.place().join("saved.pdf"));
-    assert_eq!(ana.refused(&format!("documents correct {plain} --amount much")).code, "invalid");
-    let guessed = ana.does(&format!("documents correct {plain} --amount 46.20"))["guessed"].to_string();
-    assert!(guessed.contains("date") && !guessed.contains("amount"), "{guessed}");
+    assert_eq!(
+        ana.refused(&format!("documents correct {plain} --amount much"))
+            .code,
+        "invalid"
+    );
+    let guessed =
+        ana.does(&format!("documents correct {plain} --amount 46.20"))["guessed"].to_string();
+    assert!(
+        guessed.contains("date") && !guessed.contains("amount"),
+        "{guessed}"
+    );
     ana.does(&format!("remove {} --yes", id(&ana, "A-1")));
 
     // The same files come again in new mails, and one more comes while all amounts are lent.
     pair(&shop, &ana);
     ana.does("grant shop 'document/*/amount' --purpose payment --yes");
     let late = bill("A-6", "35.25", ACCOUNT);
-    let again = [("ovhcloud.com", &files[0]), ("belvoir.example", &files[1]), ("ovhcloud.com", &late)];
+    let again = [
+        ("ovhcloud.com", &files[0]),
+        ("belvoir.example", &files[1]),
+        ("ovhcloud.com", &late),
+    ];
     let again = again.map(|(domain, file)| mail("OVHcloud", domain, "pass", file));
     server.put_many(ANA, "INBOX", &again);
     ana.does("mail sync");
-    assert_eq!((ana.items("documents").len(), &find(&ana, "B-77")["amount"]), (7, &json!("46.20")));
-    assert!(today(&ana).concat().contains("One document is waiting for your approval"));
-    let lent = |count| until("the amounts arrive", 30, || shop.items("list --from ana").len() == count);
+    assert_eq!(
+        (ana.items("documents").len(), &find(&ana, "B-77")["amount"]),
+        (7, &json!("46.20"))
+    );
+    assert!(
+        today(&ana)
+            .concat()
+            .contains("One document is waiting for your approval")
+    );
+    let lent = |count| {
+        until("the amounts arrive", 30, || {
+            shop.items("list --from ana").len() == count
+        })
+    };
     assert_eq!(ana.items("list document").len(), 6);
     lent(5);
     assert_eq!(ana.does("documents accept --yes")["accepted"], 1);
     lent(6);
-    ana.does(&format!("documents save {} --to {}", id(&ana, "A-6"), saved.display()));
+    ana.does(&format!(
+        "documents save {} --to {}",
+        id(&ana, "A-6"),
+        saved.display()
+    ));
     assert_eq!(fs::read(saved).unwrap(), late);
 }
 
@@ -168,29 +323,71 @@ fn the_persons_word_makes_a_bill_due_and_what_mail_brought_is_not_undone_by_mist
     let server = MailServer::start(&[ANA]);
     let world = World::new(Engine::Sled);
     let ana = world.person("ana");
-    let bill =
-        |reference, days: i64| invoice("Ondelle", reference, "30.00", [day(days - 30), day(days)], "").factur_x();
+    let bill = |reference, days: i64| {
+        invoice(
+            "Ondelle",
+            reference,
+            "30.00",
+            [day(days - 30), day(days)],
+            "",
+        )
+        .factur_x()
+    };
     let files = [bill("U-1", -20), bill("U-2", -30), bill("U-3", -800)];
-    server.put_many(ANA, "INBOX", &files.map(|file| mail("Ondelle", "ondelle.example", "none", &file)));
+    server.put_many(
+        ANA,
+        "INBOX",
+        &files.map(|file| mail("Ondelle", "ondelle.example", "none", &file)),
+    );
     server.connect(&ana, ANA);
     ana.does("mail sync");
 
-    let shown = |reference| ana.types(&format!("documents show {}", id(&ana, reference))).good().said();
+    let shown = |reference| {
+        ana.types(&format!("documents show {}", id(&ana, reference)))
+            .good()
+            .said()
+    };
     assert!(shown("U-1").contains("because its sender isn’t confirmed"));
-    assert!(shown("U-3").contains("Before you pay"), "an old date does not make a new mail old");
+    assert!(
+        shown("U-3").contains("Before you pay"),
+        "an old date does not make a new mail old"
+    );
     ana.does(&format!("documents confirm {} --yes", id(&ana, "U-1")));
-    ana.does(&format!("documents correct {} --due {}", id(&ana, "U-2"), day(-30)));
+    ana.does(&format!(
+        "documents correct {} --due {}",
+        id(&ana, "U-2"),
+        day(-30)
+    ));
     assert_eq!(ana.items("documents --due").len(), 2);
-    assert!(today(&ana).concat().contains("2 older bills may still be unpaid"));
+    assert!(
+        today(&ana)
+            .concat()
+            .contains("2 older bills may still be unpaid")
+    );
 
     let imports = ana.items("imports");
-    assert!(imports.len() == 2 && imports.iter().all(|one| one["from_mailbox"].is_string()), "{imports:?}");
+    assert!(
+        imports.len() == 2 && imports.iter().all(|one| one["from_mailbox"].is_string()),
+        "{imports:?}"
+    );
     assert!(!enter(&ana).get("/import").body.contains("/undo"));
-    let bills = imports.iter().find(|one| one["from_mailbox"] == "bills").unwrap()["import"].as_str().unwrap();
-    assert_eq!(ana.refused(&format!("import --undo {}", &bills[..10])).exit, 2);
+    let bills = imports
+        .iter()
+        .find(|one| one["from_mailbox"] == "bills")
+        .unwrap()["import"]
+        .as_str()
+        .unwrap();
+    assert_eq!(
+        ana.refused(&format!("import --undo {}", &bills[..10])).exit,
+        2
+    );
     assert_eq!(ana.items("documents").len(), 3);
     ana.does(&format!("import --undo {bills} --yes"));
-    server.put_many(ANA, "INBOX", &[mail("Ondelle", "ondelle.example", "pass", &bill("U-4", 5))]);
+    server.put_many(
+        ANA,
+        "INBOX",
+        &[mail("Ondelle", "ondelle.example", "pass", &bill("U-4", 5))],
+    );
     ana.does("mail sync");
     assert_eq!(find(&ana, "U-4")["state"], "due");
 }
@@ -199,17 +396,27 @@ fn the_persons_word_makes_a_bill_due_and_what_mail_brought_is_not_undone_by_mist
 fn a_direct_debit_that_is_only_guessed_keeps_its_reminder_and_can_be_corrected() {
     let world = World::new(Engine::Sled);
     let (ana, file) = (world.person("ana"), world.place().join("bill.pdf"));
-    let bill = Invoice { direct_debit: true, ..invoice("Belvoir Ltd", "W-1", "64.20", [day(-60), day(3)], "") };
+    let bill = Invoice {
+        direct_debit: true,
+        ..invoice("Belvoir Ltd", "W-1", "64.20", [day(-60), day(3)], "")
+    };
     fs::write(&file, bill.plain_pdf()).unwrap();
     ana.does(&format!("import {} --yes", file.display()));
     let id = id(&ana, "W-1");
     ana.does(&format!("documents confirm {id} --yes"));
     let news = today(&ana).concat();
-    assert!(news.starts_with("Check a bill") && news.contains("It looks like it will be taken"), "{news}");
+    assert!(
+        news.starts_with("Check a bill") && news.contains("It looks like it will be taken"),
+        "{news}"
+    );
 
     let screen = format!("/documents/{}", &id[9..]);
     enter(&ana).submit(&screen, &format!("{screen}/correct"), "direct_debit=false");
-    assert!(today(&ana).concat().starts_with("A bill from Belvoir Ltd is due"));
+    assert!(
+        today(&ana)
+            .concat()
+            .starts_with("A bill from Belvoir Ltd is due")
+    );
     ana.does(&format!("documents correct {id} --direct-debit true"));
     assert_eq!(today(&ana), [""; 0]);
 }
@@ -222,12 +429,17 @@ fn on_four_mondays_only_mail_arrives_and_today_has_something_new_each_time() {
     let on = |days: i64| first.saturating_add(Span::new().days(days));
     let named = |days: i64| on(days).strftime("%-d %B").to_string();
     let arrives = |days: i64, name: &str, domain: &str, bill: Invoice| {
-        let noon = on(days).at(12, 0, 0, 0).to_zoned_datetime(TimeZone::UTC).unwrap().timestamp();
+        let noon = on(days)
+            .at(12, 0, 0, 0)
+            .to_zoned_datetime(TimeZone::UTC)
+            .unwrap()
+            .timestamp();
         let at = UNIX_EPOCH + Duration::from_secs(noon.as_second().unsigned_abs());
         server.put_at(ANA, &mail(name, domain, "pass", &bill.factur_x()), at);
     };
-    let ondelle =
-        |reference: &str, total, days, iban| invoice("Ondelle", reference, total, [on(days), on(days + 14)], iban);
+    let ondelle = |reference: &str, total, days, iban| {
+        invoice("Ondelle", reference, total, [on(days), on(days + 14)], iban)
+    };
     let world = World::new(Engine::Sled);
     let mut ana = world.home("ana", "person");
     let mut monday = |week: i64, then: &dyn Fn(&Node)| {
@@ -245,32 +457,89 @@ fn on_four_mondays_only_mail_arrives_and_today_has_something_new_each_time() {
 
     // Years of bills lie in the mailbox, and one of them was copied into it only yesterday.
     for (came, written) in [(-800, -800), (-400, -400), (-90, -90), (-1, -700), (-3, -3)] {
-        arrives(came, "Ondelle", "ondelle.example", ondelle(&format!("F{written}"), "29.90", written, ACCOUNT));
+        arrives(
+            came,
+            "Ondelle",
+            "ondelle.example",
+            ondelle(&format!("F{written}"), "29.90", written, ACCOUNT),
+        );
     }
-    let news = monday(0, &|ana| drop(ana.does(&format!("documents confirm {} --yes", id(ana, "F-3")))));
-    let never =
-        |sender| format!("Allod has no record of a payment to {sender}, and you’ve never confirmed this sender.");
+    let news = monday(0, &|ana| {
+        drop(ana.does(&format!("documents confirm {} --yes", id(ana, "F-3"))))
+    });
+    let never = |sender| {
+        format!(
+            "Allod has no record of a payment to {sender}, and you’ve never confirmed this sender."
+        )
+    };
     assert_eq!(
         news,
-        [format!("New bill from Ondelle€29.90{} Due on {}. ViewIgnoreLater", never("ondelle.example"), named(11))]
+        [format!(
+            "New bill from Ondelle€29.90{} Due on {}. ViewIgnoreLater",
+            never("ondelle.example"),
+            named(11)
+        )]
     );
 
     let water = invoice("Belvoir", "W-1", "64.20", [on(3), on(18)], "");
-    arrives(3, "Belvoir", "belvoir.example", Invoice { direct_debit: true, ..water });
-    let news = monday(1, &|ana| drop(enter(ana).submit("/", &format!("/documents/{}/paid", &id(ana, "F-3")[9..]), "")));
-    assert_eq!(news[0], format!("A bill from Ondelle is due€29.90Due on {}. Mark as paidLater", named(11)));
-    let debited = format!("The bill says it will be taken by direct debit, due on {}.", named(18));
+    arrives(
+        3,
+        "Belvoir",
+        "belvoir.example",
+        Invoice {
+            direct_debit: true,
+            ..water
+        },
+    );
+    let news = monday(1, &|ana| {
+        drop(enter(ana).submit(
+            "/",
+            &format!("/documents/{}/paid", &id(ana, "F-3")[9..]),
+            "",
+        ))
+    });
+    assert_eq!(
+        news[0],
+        format!(
+            "A bill from Ondelle is due€29.90Due on {}. Mark as paidLater",
+            named(11)
+        )
+    );
+    let debited = format!(
+        "The bill says it will be taken by direct debit, due on {}.",
+        named(18)
+    );
     assert_eq!(
         news[1..],
-        [format!("New bill from Belvoir€64.20{} {debited} ViewIgnoreLater", never("belvoir.example"))]
+        [format!(
+            "New bill from Belvoir€64.20{} {debited} ViewIgnoreLater",
+            never("belvoir.example")
+        )]
     );
 
-    arrives(12, "Ondelle", "ondelle.example", ondelle("F12", "290.00", 6, OTHER_ACCOUNT));
-    let news = monday(2, &|ana| drop(ana.does(&format!("remove {} --yes", id(ana, "F12")))));
-    let warning =
-        "Check a bill from ondelle.example€290.00The bank account is different from the one Allod has for Ondelle.";
+    arrives(
+        12,
+        "Ondelle",
+        "ondelle.example",
+        ondelle("F12", "290.00", 6, OTHER_ACCOUNT),
+    );
+    let news = monday(2, &|ana| {
+        drop(ana.does(&format!("remove {} --yes", id(ana, "F12"))))
+    });
+    let warning = "Check a bill from ondelle.example€290.00The bank account is different from the one Allod has for Ondelle.";
     assert!(news.len() == 1 && news[0].starts_with(warning), "{news:?}");
 
-    arrives(19, "Ondelle", "ondelle.example", ondelle("F19", "34.90", 19, ACCOUNT));
-    assert_eq!(monday(3, &|_| ()), [format!("New bill from Ondelle€34.90Due on {}. Mark as paidLater", named(33))]);
+    arrives(
+        19,
+        "Ondelle",
+        "ondelle.example",
+        ondelle("F19", "34.90", 19, ACCOUNT),
+    );
+    assert_eq!(
+        monday(3, &|_| ()),
+        [format!(
+            "New bill from Ondelle€34.90Due on {}. Mark as paidLater",
+            named(33)
+        )]
+    );
 }

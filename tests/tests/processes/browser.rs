@@ -1,4 +1,5 @@
-//! Tests of the page in a real browser: the main job from the menu entry on, all other screens, and attacks.
+//! Tests of the page in a real browser: the main job from the menu entry on, all other screens, and
+//! attacks.
 
 mod answers;
 mod assistant;
@@ -67,7 +68,14 @@ struct Visit {
 #[test]
 fn the_six_runs_cover_every_pair_of_habits() {
     for pair in (0..32_u8).filter(|bits| bits.count_ones() == 2) {
-        assert_eq!(RUNS.iter().map(|run| run & pair).collect::<std::collections::BTreeSet<_>>().len(), 4, "{pair:05b}");
+        assert_eq!(
+            RUNS.iter()
+                .map(|run| run & pair)
+                .collect::<std::collections::BTreeSet<_>>()
+                .len(),
+            4,
+            "{pair:05b}"
+        );
     }
 }
 
@@ -119,9 +127,18 @@ fn the_screens_of_money_and_energy() {
         }
         browser.go(ana.does("open --print")["url"].as_str().unwrap());
         browser.look("today-quiet");
-        for screen in ["insights", "contracts", "companies/Ondelle", "insights/energy"] {
+        for screen in [
+            "insights",
+            "contracts",
+            "companies/Ondelle",
+            "insights/energy",
+        ] {
             browser.go(&format!("/{screen}"));
-            browser.find(if screen == "contracts" { ".ledger" } else { "table" });
+            browser.find(if screen == "contracts" {
+                ".ledger"
+            } else {
+                "table"
+            });
             browser.look(&screen.replace('/', "-"));
         }
     }
@@ -132,7 +149,13 @@ fn main_job(habits: u8, code: Code, all_screens: bool) {
     let mut browser = Browser::start(world.place(), Habits::of(habits));
     browser.audits = all_screens && browser.habits.scripts;
     let (desktop, shop) = (Desktop::new(&world, "ana"), world.vendor("Trois Ponts"));
-    let mut visit = Visit { browser, desktop, shop, words: Vec::new(), world };
+    let mut visit = Visit {
+        browser,
+        desktop,
+        shop,
+        words: Vec::new(),
+        world,
+    };
     visit.first();
     if all_screens {
         visit.empty_screens();
@@ -163,7 +186,11 @@ fn type_the_words_back(browser: &Browser) -> Vec<String> {
 
 impl Visit {
     fn says(&self, english: &'static str, french: &'static str) -> &'static str {
-        if self.browser.habits.french { french } else { english }
+        if self.browser.habits.french {
+            french
+        } else {
+            english
+        }
     }
 
     fn first(&mut self) {
@@ -195,27 +222,50 @@ impl Visit {
     }
 
     fn address(&self, lines: [&str; 3]) {
-        ["#street", "#postcode", "#city"].iter().zip(lines).for_each(|(field, line)| self.browser.fill(field, line));
+        ["#street", "#postcode", "#city"]
+            .iter()
+            .zip(lines)
+            .for_each(|(field, line)| self.browser.fill(field, line));
     }
 
     fn connect(&self, code: Code) {
         let (browser, picture) = (&self.browser, self.world.place().join("code.png"));
-        let mut inviting = self.shop.begins(&format!("invite --yes --json --png {}", picture.display()));
-        let text = inviting.next_json()["invitation"].as_str().unwrap().to_owned();
+        let mut inviting = self
+            .shop
+            .begins(&format!("invite --yes --json --png {}", picture.display()));
+        let text = inviting.next_json()["invitation"]
+            .as_str()
+            .unwrap()
+            .to_owned();
         browser.follow("main a[href='/connect']");
         browser.look("connect");
-        assert_eq!(browser.run("return !!document.querySelector('[data-camera] button')"), browser.habits.scripts);
-        let origin = browser.run("return location.origin").as_str().unwrap().to_owned();
+        assert_eq!(
+            browser.run("return !!document.querySelector('[data-camera] button')"),
+            browser.habits.scripts
+        );
+        let origin = browser
+            .run("return location.origin")
+            .as_str()
+            .unwrap()
+            .to_owned();
         match code {
             Code::Text => browser.fill("#text", &text),
             Code::Picture => {
                 // As large as a phone's photo.
-                fs::write(&picture, [fs::read(&picture).unwrap(), vec![0; 3 << 20]].concat()).unwrap();
+                fs::write(
+                    &picture,
+                    [fs::read(&picture).unwrap(), vec![0; 3 << 20]].concat(),
+                )
+                .unwrap();
                 browser.choose(&picture);
             }
-            Code::DesktopLink => browser.go(&self.desktop.launch(&["open", &format!("web+allod:{text}")])),
+            Code::DesktopLink => {
+                browser.go(&self.desktop.launch(&["open", &format!("web+allod:{text}")]))
+            }
             Code::BrowserLink => {
-                let (port, _) = site(format!("<a href='{origin}/link?to=web%2Ballod:{text}'>Connect</a>"));
+                let (port, _) = site(format!(
+                    "<a href='{origin}/link?to=web%2Ballod:{text}'>Connect</a>"
+                ));
                 browser.go(&format!("http://127.0.0.1:{port}"));
                 browser.follow("a");
                 browser.follow(BUTTON);
@@ -226,7 +276,11 @@ impl Visit {
                 browser.go(&format!("{origin}/connect"));
             }
         }
-        browser.follow(if matches!(code, Code::Camera) { "[data-camera] button" } else { BUTTON });
+        browser.follow(if matches!(code, Code::Camera) {
+            "[data-camera] button"
+        } else {
+            BUTTON
+        });
         let words = browser.texts(".words li");
         browser.look("connect-words");
         browser.follow("[value=yes]");
@@ -254,7 +308,8 @@ impl Visit {
         browser.follow("a.brand");
         self.shop.awaits("contact/me/city", ANA, "Paris");
         self.shop.awaits("contact/me/email", ANA, "ana@example.org");
-        self.shop.awaits_refusal("contact/me/phone", ANA, "no_grant");
+        self.shop
+            .awaits_refusal("contact/me/phone", ANA, "no_grant");
         browser.awaits(".happened", self.says("Ponts used", "Ponts a utilisé"));
         browser.look("today-quiet");
     }
@@ -294,9 +349,16 @@ fn site(html: String) -> (u16, mpsc::Receiver<String>) {
             let (heard, html) = (heard.clone(), html.clone());
             std::thread::spawn(move || {
                 let _ = heard.send(
-                    BufReader::new(&stream).lines().map_while(Result::ok).take_while(|line| !line.is_empty()).collect(),
+                    BufReader::new(&stream)
+                        .lines()
+                        .map_while(Result::ok)
+                        .take_while(|line| !line.is_empty())
+                        .collect(),
                 );
-                let _ = write!(stream, "HTTP/1.0 200 OK\r\nContent-Type: text/html\r\n\r\n{html}");
+                let _ = write!(
+                    stream,
+                    "HTTP/1.0 200 OK\r\nContent-Type: text/html\r\n\r\n{html}"
+                );
             });
         }
     });
@@ -311,8 +373,15 @@ fn another_server_gets_no_cookie_and_its_form_changes_nothing() {
     desktop.node.init(&["--no-passphrase"]);
     let launched = desktop.launch(&[]);
     browser.go(&launched);
-    let name = browser.run("return location.hostname").as_str().unwrap().to_owned();
-    assert!(!launched.contains(&name), "every user can read the browser's command line: {launched}");
+    let name = browser
+        .run("return location.hostname")
+        .as_str()
+        .unwrap()
+        .to_owned();
+    assert!(
+        !launched.contains(&name),
+        "every user can read the browser's command line: {launched}"
+    );
     assert_eq!(browser.run("return document.cookie"), "");
     // Even with the token.
     let (port, requests) = site(
@@ -330,7 +399,9 @@ fn another_server_gets_no_cookie_and_its_form_changes_nothing() {
     }
     let requests: String = requests.try_iter().collect();
     assert!(
-        requests.contains("other.localhost") && !requests.contains("allod=") && !requests.contains(&name),
+        requests.contains("other.localhost")
+            && !requests.contains("allod=")
+            && !requests.contains(&name),
         "{requests}"
     );
     assert_eq!(desktop.node.does("status")["vault"], "open");
@@ -358,7 +429,10 @@ fn hostile_names(companies: usize) {
         browser.look(&format!("hostile-{name}"));
         let outside = "const main = document.querySelector('main').cloneNode(true); main.querySelectorAll('bdi').forEach(one => one.remove());
                        return main.textContent.match(/<img|WWW|شركة/)";
-        assert!(browser.run(outside).is_null(), "{name}: a company's words are not isolated");
+        assert!(
+            browser.run(outside).is_null(),
+            "{name}: a company's words are not isolated"
+        );
     };
     browser.go(ana.does("open")["url"].as_str().unwrap());
     look("today");
@@ -370,7 +444,12 @@ fn hostile_names(companies: usize) {
     }
     browser.follow("[rel=next]");
     assert_eq!(browser.texts(".ledger li").len(), 50.min(companies - 50));
-    for (name, part) in [("dots", ".."), ("markup", "<img"), ("long", "WWW"), ("arabic", "شركة")] {
+    for (name, part) in [
+        ("dots", ".."),
+        ("markup", "<img"),
+        ("long", "WWW"),
+        ("arabic", "شركة"),
+    ] {
         browser.go(&format!("/companies?q={part}"));
         browser.follow(".name a");
         browser.awaits("h1", part);

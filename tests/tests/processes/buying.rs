@@ -1,6 +1,9 @@
-//! Tests of wishes, offers and choices between real nodes. The stories with markets are in `tests/lab/buying.py`.
+//! Tests of wishes, offers and choices between real nodes. The stories with markets are in
+//! `tests/lab/buying.py`.
 
-use allod_harness::{Engine, Node, World, control::request, eventually, pair, require_tools, until};
+use allod_harness::{
+    Engine, Node, World, control::request, eventually, pair, require_tools, until,
+};
 use serde_json::{Value, json};
 
 use crate::{
@@ -16,7 +19,11 @@ fn text(value: &Value) -> String {
 }
 
 fn wish(ana: &Node, options: &str) -> String {
-    text(&ana.does(&format!("intent add 'before the twins' --category moving --area FR-69 {options}"))["intent"])
+    text(
+        &ana.does(&format!(
+            "intent add 'before the twins' --category moving --area FR-69 {options}"
+        ))["intent"],
+    )
 }
 
 fn offers(ana: &Node, wish: &str, count: usize) -> Vec<Value> {
@@ -29,31 +36,78 @@ fn offers(ana: &Node, wish: &str, count: usize) -> Vec<Value> {
 fn typed_offers_are_compared_in_one_currency_and_a_letter_keeps_her_text_at_home() {
     let world = World::new(Engine::Sled);
     let ana = world.person("ana");
-    assert_eq!(ana.refused("intent add mover --category moving").exit, 2, "no country is known");
+    assert_eq!(
+        ana.refused("intent add mover --category moving").exit,
+        2,
+        "no country is known"
+    );
     let wish = wish(&ana, "--max '800 EUR'");
-    for (from, price) in [("Now", "'890 EUR' --current"), ("Far", "'1 USD'"), ("Near", "'640.50 EUR'")] {
+    for (from, price) in [
+        ("Now", "'890 EUR' --current"),
+        ("Far", "'1 USD'"),
+        ("Near", "'640.50 EUR'"),
+    ] {
         ana.does(&format!("offer add {wish} --from {from} --price {price}"));
     }
     let found = offers(&ana, &wish, 3);
-    let rows = Value::from_iter(found.iter().map(|one| json!([one["from"], one["saves"], one["over_max"]])));
-    assert_eq!(rows, json!([["Near", "249.50 EUR", false], ["Now", null, true], ["Far", null, false]]));
-    assert!(ana.types(&format!("offer list {wish} --lang fr")).good().said().contains("économiser 249,50\u{a0}€"));
-    assert_eq!(ana.refused(&format!("offer accept {} --yes", text(&found[1]["offer"]))).exit, 5, "she has it");
+    let rows = Value::from_iter(
+        found
+            .iter()
+            .map(|one| json!([one["from"], one["saves"], one["over_max"]])),
+    );
+    assert_eq!(
+        rows,
+        json!([
+            ["Near", "249.50 EUR", false],
+            ["Now", null, true],
+            ["Far", null, false]
+        ])
+    );
+    assert!(
+        ana.types(&format!("offer list {wish} --lang fr"))
+            .good()
+            .said()
+            .contains("économiser 249,50\u{a0}€")
+    );
+    assert_eq!(
+        ana.refused(&format!("offer accept {} --yes", text(&found[1]["offer"])))
+            .exit,
+        5,
+        "she has it"
+    );
     ana.does(&format!("offer remove {}", text(&found[2]["offer"])));
     offers(&ana, &wish, 2);
 
     ana.does("companies add Brise --email offers@brise.example");
     let file = world.place().join("letter.txt");
-    ana.does(&format!("intent send {wish} Brise --say 'Un studio.' --to {} --lang fr", file.display()));
+    ana.does(&format!(
+        "intent send {wish} Brise --say 'Un studio.' --to {} --lang fr",
+        file.display()
+    ));
     let letter = std::fs::read_to_string(file).unwrap();
-    assert!(letter.contains("Un studio.") && !letter.contains("twins") && !letter.contains("800"), "{letter}");
-    assert_eq!(ana.refused(&format!("intent publish {wish} --yes")).exit, 5, "she has no market");
+    assert!(
+        letter.contains("Un studio.") && !letter.contains("twins") && !letter.contains("800"),
+        "{letter}"
+    );
+    assert_eq!(
+        ana.refused(&format!("intent publish {wish} --yes")).exit,
+        5,
+        "she has no market"
+    );
 
     let accept = format!("offer accept {} --yes", text(&found[0]["offer"]));
-    assert!(ana.types(&accept).good().said().contains("Contact Near to take up the offer"));
+    assert!(
+        ana.types(&accept)
+            .good()
+            .said()
+            .contains("Contact Near to take up the offer")
+    );
     ana.refused(&accept);
     let chosen = ana.items("intent list").remove(0);
-    assert_eq!((&chosen["state"], &chosen["switch"]["replaces"]["company"]), (&json!("chosen"), &json!("Now")));
+    assert_eq!(
+        (&chosen["state"], &chosen["switch"]["replaces"]["company"]),
+        (&json!("chosen"), &json!("Now"))
+    );
 }
 
 #[test]
@@ -66,27 +120,51 @@ fn a_switch_without_a_meter_file_stays_on_today_until_the_old_contract_is_dealt_
         node.started()
     });
     pair(&loser, &ana);
-    let paid = |month| format!("2030-{month:02}-20;PRLV SEPA ONDELLE ENERGIE;-{},00;EUR\n", 68 + month / 12 * 11);
+    let paid = |month| {
+        format!(
+            "2030-{month:02}-20;PRLV SEPA ONDELLE ENERGIE;-{},00;EUR\n",
+            68 + month / 12 * 11
+        )
+    };
     bring_statement(&world, &ana, &(1..=12).map(paid).collect::<String>());
     ana.does("set contact/me/name=Ana contact/me/country=FR");
     let wish = text(&ana.does("intent add Power --category energy")["intent"]);
     let (mut page, home) = (enter(&ana), format!("/buy/{wish}"));
-    let [tariff, usage, switch] = ["tariff", "usage", "switch"].map(|word| format!("{home}/{word}"));
-    page.submit(&tariff, &tariff, "from=Lumen&monthly=10&kwh=0,20&currency=EUR");
+    let [tariff, usage, switch] =
+        ["tariff", "usage", "switch"].map(|word| format!("{home}/{word}"));
+    page.submit(
+        &tariff,
+        &tariff,
+        "from=Lumen&monthly=10&kwh=0,20&currency=EUR",
+    );
     page.submit(&tariff, &tariff, "from=Tilleul&kwh=0.30&currency=EUR");
-    assert!(page.submit(&home, &usage, "kwh=31,5").body.contains("value=\"31,5\""));
+    assert!(
+        page.submit(&home, &usage, "kwh=31,5")
+            .body
+            .contains("value=\"31,5\"")
+    );
     page.submit(&home, &usage, "kwh=3,141");
     let lumen = offers(&ana, &wish, 2).remove(0);
-    assert_eq!((&lumen["price"], &lumen["estimated"]), (&json!("748.20 EUR"), &json!(true)));
+    assert_eq!(
+        (&lumen["price"], &lumen["estimated"]),
+        (&json!("748.20 EUR"), &json!(true))
+    );
     assert_eq!(read(&mut page, &home).matches("are estimates").count(), 1);
 
-    ana.does(&format!("intent send {wish} loser --tell answer/energy/yearly --yes"));
+    ana.does(&format!(
+        "intent send {wish} loser --tell answer/energy/yearly --yes"
+    ));
     let asked = eventually("the wish arrives", 60, || loser.items("intents").pop());
     assert_eq!(asked["tells"], json!({ "answer/energy/yearly": 3000 }));
-    let quote = loser.does(&format!("offer make {} --price '900 EUR'", text(&asked["intent"])));
+    let quote = loser.does(&format!(
+        "offer make {} --price '900 EUR'",
+        text(&asked["intent"])
+    ));
     assert!(quote["closed"].is_null() && read(&mut page, "/").contains("Compare offers"));
     ana.does(&format!("offer accept {} --yes", text(&lumen["offer"])));
-    until("the other seller hears of it", 60, || loser.items("offers")[0]["closed"] == true);
+    until("the other seller hears of it", 60, || {
+        loser.items("offers")[0]["closed"] == true
+    });
     assert!(read(&mut enter(&loser), "/shop/all-offers").contains("quote request closed"));
 
     ana.stop();
@@ -94,28 +172,53 @@ fn a_switch_without_a_meter_file_stays_on_today_until_the_old_contract_is_dealt_
     let mut page = enter(&ana);
     assert!(read(&mut page, &home).contains("probably replaces your contract with Ondelle"));
     let old = ana.items("intent list")[0]["switch"]["replaces"].take();
-    ana.does("rights moving --street '8 rue Haute' --postcode 69003 --city Lyon --on 2031-03-01 --yes");
-    let phrases = ["Compare offers", "Get confirmation from Lumen", "Make sure your contract with Ondelle"];
+    ana.does(
+        "rights moving --street '8 rue Haute' --postcode 69003 --city Lyon --on 2031-03-01 --yes",
+    );
+    let phrases = [
+        "Compare offers",
+        "Get confirmation from Lumen",
+        "Make sure your contract with Ondelle",
+    ];
     for (form, expected) in [
         ("stage=dropped", [true, false, false]),
         ("stage=chosen", [false, true, false]),
         ("replaces=none", [true, true, false]),
-        (format!("replaces={}", text(&old["record"])).as_str(), [false, true, false]),
+        (
+            format!("replaces={}", text(&old["record"])).as_str(),
+            [false, true, false],
+        ),
         ("stage=done", [false, false, false]),
         ("stage=confirmed", [false, false, true]),
     ] {
         page.submit(&home, &switch, form);
         let today = read(&mut page, "/");
-        assert_eq!(phrases.map(|phrase| today.contains(phrase)), expected, "{form}: {today}");
+        assert_eq!(
+            phrases.map(|phrase| today.contains(phrase)),
+            expected,
+            "{form}: {today}"
+        );
         let (contracts, is_done) = (read(&mut page, "/contracts"), form == "stage=done");
-        let said = ["switched supplier", "Next payment around"].map(|phrase| contracts.contains(phrase));
+        let said =
+            ["switched supplier", "Next payment around"].map(|phrase| contracts.contains(phrase));
         assert_eq!(said, [is_done, !is_done], "{form}: {contracts}");
-        assert_eq!(read(&mut page, "/move").contains("Tell your new supplier too"), is_done, "{form}");
+        assert_eq!(
+            read(&mut page, "/move").contains("Tell your new supplier too"),
+            is_done,
+            "{form}"
+        );
     }
     assert!(page.get(&home).body.contains("/requests/new?who=company"));
-    page.submit(&home, "/requests/notice", &format!("who={}&kind=energy&by=button", text(&old["company"])));
+    page.submit(
+        &home,
+        "/requests/notice",
+        &format!("who={}&kind=energy&by=button", text(&old["company"])),
+    );
     let today = read(&mut page, "/");
-    assert!(phrases.iter().all(|phrase| !today.contains(phrase)), "{today}");
+    assert!(
+        phrases.iter().all(|phrase| !today.contains(phrase)),
+        "{today}"
+    );
 }
 
 #[test]
@@ -128,22 +231,37 @@ fn after_a_switch_the_last_payment_is_expected_and_the_new_supplier_hears_of_a_m
     let paid = |month| format!("2030-{month:02}-09;PRLV SEPA ONDELLE ENERGIE;-79,00;EUR\n");
     bring_statement(&world, &ana, &(1..=12).map(paid).collect::<String>());
     ana.does("set contact/me/name=Ana contact/me/country=FR");
-    ana.does("rights moving --street '8 rue Haute' --postcode 69003 --city Lyon --on 2031-03-01 --yes");
+    ana.does(
+        "rights moving --street '8 rue Haute' --postcode 69003 --city Lyon --on 2031-03-01 --yes",
+    );
     let wish = text(&ana.does("intent add Power --category energy")["intent"]);
     let (mut page, home) = (enter(&ana), format!("/buy/{wish}"));
     let tariff = format!("{home}/tariff");
     page.submit(&tariff, &tariff, "from=Lumen&kwh=0,20&currency=EUR");
-    ana.does(&format!("offer accept {} --yes", text(&offers(&ana, &wish, 1)[0]["offer"])));
-    assert!(!read(&mut page, "/move").contains("Lumen"), "it has not confirmed");
+    ana.does(&format!(
+        "offer accept {} --yes",
+        text(&offers(&ana, &wish, 1)[0]["offer"])
+    ));
+    assert!(
+        !read(&mut page, "/move").contains("Lumen"),
+        "it has not confirmed"
+    );
     page.submit(&home, &format!("{home}/switch"), "stage=done");
 
     Today::of(&ana).says("€79.00 expected in the next 7 days", 1);
     assert!(read(&mut page, "/move").contains("You’ve switched to Lumen"));
     page.submit("/move", "/move", "do=add&company=Lumen");
     let checklist = read(&mut page, "/move");
-    assert!(checklist.contains("Lumen") && !checklist.contains("You’ve switched to Lumen"), "{checklist}");
+    assert!(
+        checklist.contains("Lumen") && !checklist.contains("You’ve switched to Lumen"),
+        "{checklist}"
+    );
 
-    bring_statement(&world, &ana, "2031-01-09;PRLV SEPA ONDELLE ENERGIE;-79,00;EUR\n");
+    bring_statement(
+        &world,
+        &ana,
+        "2031-01-09;PRLV SEPA ONDELLE ENERGIE;-79,00;EUR\n",
+    );
     ana.stop();
     ana.environment = clock_at("2031-02-06");
     ana.start();
@@ -155,37 +273,75 @@ fn a_choice_lends_only_what_was_shown() {
     let world = World::new(Engine::Sled);
     let (ana, shop) = (world.person("ana"), world.vendor("shop"));
     pair(&shop, &ana);
-    let (wish, file) = (wish(&ana, "--terms SD-BASE-DP"), world.place().join("offer.json"));
+    let (wish, file) = (
+        wish(&ana, "--terms SD-BASE-DP"),
+        world.place().join("offer.json"),
+    );
     let publish = |name: &str, once: &str, more: Value| {
-        let mut offer = json!({ "name": name, "category": "moving", "areas": ["FR"], "terms": ["SD-BASE-DP"] });
+        let mut offer =
+            json!({ "name": name, "category": "moving", "areas": ["FR"], "terms": ["SD-BASE-DP"] });
         offer["price"] = json!({ "currency": "EUR", "once": once });
-        offer.as_object_mut().unwrap().extend(more.as_object().unwrap().clone());
+        offer
+            .as_object_mut()
+            .unwrap()
+            .extend(more.as_object().unwrap().clone());
         std::fs::write(&file, offer.to_string()).unwrap();
         shop.does(&format!("offer publish {}", file.display()));
     };
     shop.does("terms accept SD-BASE-DP");
-    publish("Adults", "1", json!({ "requires": [{ "answer": "answer/age/over-18", "is": true }] }));
-    publish("Ads", "2", json!({ "asks": [NAME], "terms": ["SD-BASE-ATP-DP"] }));
+    publish(
+        "Adults",
+        "1",
+        json!({ "requires": [{ "answer": "answer/age/over-18", "is": true }] }),
+    );
+    publish(
+        "Ads",
+        "2",
+        json!({ "asks": [NAME], "terms": ["SD-BASE-ATP-DP"] }),
+    );
     publish("Van", "3", json!({ "asks": [NAME] }));
     publish("Paris", "4", json!({ "areas": ["FR-75"] }));
     ana.does("offer follow shop --category moving");
     let found = offers(&ana, &wish, 3);
-    assert_eq!(Value::from_iter(found.iter().map(|one| one["name"].clone())), json!(["Ads", "Van", "Adults"]));
+    assert_eq!(
+        Value::from_iter(found.iter().map(|one| one["name"].clone())),
+        json!(["Ads", "Van", "Adults"])
+    );
     let [ads, van, adults] = [0, 1, 2].map(|place| text(&found[place]["offer"]));
     let exit = |offer: &str| ana.refused(&format!("offer accept {offer} --yes")).exit;
-    assert_eq!([exit(&ads), exit(&adults), exit(&van)], [5, 5, 4], "her terms, a criterion, and no name yet");
+    assert_eq!(
+        [exit(&ads), exit(&adults), exit(&van)],
+        [5, 5, 4],
+        "her terms, a criterion, and no name yet"
+    );
 
     ana.does("set contact/me/name=Ana");
-    assert_eq!(ana.refused(&format!("offer accept {van}")).exit, 2, "it asks first");
+    assert_eq!(
+        ana.refused(&format!("offer accept {van}")).exit,
+        2,
+        "it asks first"
+    );
     let seen = request(&ana, "POST", &format!("/v1/compared/{van}/preview"), "{}").json();
     ana.does("set contact/me/name=Anastasia");
     let stale = json!({ "digest": seen["digest"] }).to_string();
-    assert_eq!(request(&ana, "POST", &format!("/v1/compared/{van}/accept"), &stale).status, 409);
+    assert_eq!(
+        request(&ana, "POST", &format!("/v1/compared/{van}/accept"), &stale).status,
+        409
+    );
     assert!(
-        ana.items("grants --given").is_empty() && shop.items("offers").iter().all(|one| one["chosen_by"] == json!([]))
+        ana.items("grants --given").is_empty()
+            && shop
+                .items("offers")
+                .iter()
+                .all(|one| one["chosen_by"] == json!([]))
     );
 
-    assert!(ana.types(&format!("offer accept {van} --yes")).good().said().contains("Anastasia"));
+    assert!(
+        ana.types(&format!("offer accept {van} --yes"))
+            .good()
+            .said()
+            .contains("Anastasia")
+    );
     shop.awaits(NAME, "ana", "Anastasia");
     assert_eq!(ana.items("intent list")[0]["state"], "chosen");
     assert!(read(&mut enter(&ana), "/").contains("Get confirmation from shop"));

@@ -13,35 +13,64 @@ use crate::{
 #[test]
 fn a_printed_code_connects_and_asks_after_a_restart_until_it_is_withdrawn() {
     let world = World::new(Engine::Sled);
-    let (mut shop, ana, ben) = (world.vendor("shop"), world.person("ana"), world.person("ben"));
+    let (mut shop, ana, ben) = (
+        world.vendor("shop"),
+        world.person("ana"),
+        world.person("ben"),
+    );
     let picture = world.place().join("code.png").display().to_string();
     assert_eq!(ana.refused("code add").code, "usage");
     assert_eq!(shop.refused(&format!("code --png {picture}")).code, "usage");
-    assert_eq!(shop.refused("code add --ask contact/me --purpose delivery").code, "usage");
-    let code = shop.does("code add --ask contact/me/city --optional contact/me/phone --purpose delivery --for 30d");
+    assert_eq!(
+        shop.refused("code add --ask contact/me --purpose delivery")
+            .code,
+        "usage"
+    );
+    let code = shop.does(
+        "code add --ask contact/me/city --optional contact/me/phone --purpose delivery --for 30d",
+    );
     let (id, text) = (code["id"].as_str().unwrap(), code["code"].as_str().unwrap());
     let said = shop.types(&format!("code --png {picture}")).good().said();
-    assert!(said.contains(text) && said.contains("only works on this computer"), "{said}");
+    assert!(
+        said.contains(text) && said.contains("only works on this computer"),
+        "{said}"
+    );
     shop.kill();
     shop.start();
 
     let connected = ana.does(&format!("accept --image {picture} --yes"));
     until("the request arrives", 60, || !ana.items("asks").is_empty());
     let customer = shop.does("peers show ana");
-    assert_eq!((&customer["words"], &customer["by_code"]), (&connected["words"], &true.into()));
+    assert_eq!(
+        (&customer["words"], &customer["by_code"]),
+        (&connected["words"], &true.into())
+    );
     assert!(customer["account"].is_null() && ana.items("asks")[0]["until"].is_string());
-    assert_eq!(ana.refused(&format!("accept {text} --yes")).code, "already_exists");
+    assert_eq!(
+        ana.refused(&format!("accept {text} --yes")).code,
+        "already_exists"
+    );
 
     shop.does(&format!("code remove {}", &id[..10]));
     assert_eq!(shop.refused(&format!("code remove {id}")).code, "not_found");
     let said = ben.refused(&format!("accept {text} --yes")).message;
-    assert!(said.contains("The company has withdrawn this code."), "{said}");
+    assert!(
+        said.contains("The company has withdrawn this code."),
+        "{said}"
+    );
 
-    let mut inviting = shop.begins("invite --customer K-7 --ask contact/me/email --purpose care --yes --json");
-    ben.does(&format!("accept {} --yes", inviting.next_json()["invitation"].as_str().unwrap()));
+    let mut inviting =
+        shop.begins("invite --customer K-7 --ask contact/me/email --purpose care --yes --json");
+    ben.does(&format!(
+        "accept {} --yes",
+        inviting.next_json()["invitation"].as_str().unwrap()
+    ));
     until("the request arrives", 60, || !ben.items("asks").is_empty());
     let invited = shop.does("peers show K-7");
-    assert!(invited["peer"] == "ben" && invited["words"].is_null(), "{invited}");
+    assert!(
+        invited["peer"] == "ben" && invited["words"].is_null(),
+        "{invited}"
+    );
 }
 
 #[test]
@@ -53,39 +82,72 @@ fn the_owner_replaces_all_codes_in_the_terminal_and_on_the_page() {
     assert_eq!(shop.refused("code replace").exit, 2, "it needs a yes");
 
     let new = shop.items("code replace --yes").remove(0);
-    assert_eq!((&new["replaces"], &new["ask"], &new["addresses"]), (&old["id"], &old["ask"], &old["addresses"]));
-    let said = ana.refused(&format!("accept {} --yes", old["code"].as_str().unwrap())).message;
-    assert!(said.contains("The company has withdrawn this code."), "{said}");
+    assert_eq!(
+        (&new["replaces"], &new["ask"], &new["addresses"]),
+        (&old["id"], &old["ask"], &old["addresses"])
+    );
+    let said = ana
+        .refused(&format!("accept {} --yes", old["code"].as_str().unwrap()))
+        .message;
+    assert!(
+        said.contains("The company has withdrawn this code."),
+        "{said}"
+    );
 
     let tab = crate::answering::Tab::of(&shop);
     assert!(tab.get("/code/replace").contains("Replace all codes?"));
     tab.post("/code/replace", "");
-    let [newest] = &shop.items("code")[..] else { panic!("one code is in use") };
+    let [newest] = &shop.items("code")[..] else {
+        panic!("one code is in use")
+    };
     assert_ne!(newest["id"], new["id"]);
-    ana.does(&format!("accept {} --yes", newest["code"].as_str().unwrap()));
+    ana.does(&format!(
+        "accept {} --yes",
+        newest["code"].as_str().unwrap()
+    ));
     until("the request arrives", 60, || !ana.items("asks").is_empty());
 }
 
 #[test]
 fn a_code_that_is_a_link_stays_one_and_connects_like_any_other() {
     let world = World::new(Engine::Sled);
-    let (mut shop, ana, ben) = (world.vendor("shop"), world.person("ana"), world.person("ben"));
+    let (mut shop, ana, ben) = (
+        world.vendor("shop"),
+        world.person("ana"),
+        world.person("ben"),
+    );
     let picture = world.place().join("code.png").display().to_string();
     for line in ["code add", "invite --yes"] {
-        assert_eq!(shop.refused(&format!("{line} --app http://app.example")).code, "usage");
+        assert_eq!(
+            shop.refused(&format!("{line} --app http://app.example"))
+                .code,
+            "usage"
+        );
     }
     assert!(shop.items("code").is_empty() && shop.items("invitations").is_empty());
     let code = shop.does("code add --app App.example/get");
     let link = format!("https://app.example/get#{}", code["code"].as_str().unwrap());
     shop.crash();
     let said = shop.types(&format!("code --png {picture}")).good().said();
-    assert!(said.contains(&link) && said.contains("Phones can’t use"), "{said}");
-    let sheet = read(&mut enter(&shop), &format!("/code/{}", code["id"].as_str().unwrap()));
-    assert!(sheet.contains("Get it at app.example/get") && sheet.contains("Phones can’t use"), "{sheet}");
+    assert!(
+        said.contains(&link) && said.contains("Phones can’t use"),
+        "{said}"
+    );
+    let sheet = read(
+        &mut enter(&shop),
+        &format!("/code/{}", code["id"].as_str().unwrap()),
+    );
+    assert!(
+        sheet.contains("Get it at app.example/get") && sheet.contains("Phones can’t use"),
+        "{sheet}"
+    );
     ana.does(&format!("accept --image {picture} --yes"));
 
     let mut inviting = shop.begins("invite --app app.example --yes --json");
-    ben.does(&format!("accept '{}' --yes", inviting.next_json()["link"].as_str().unwrap()));
+    ben.does(&format!(
+        "accept '{}' --yes",
+        inviting.next_json()["link"].as_str().unwrap()
+    ));
 }
 
 #[test]
@@ -93,14 +155,19 @@ fn a_shop_learns_that_its_own_market_allows_more_customers() {
     let world = World::new(Engine::Sled);
     let (mut shop, address) = (world.vendor("shop"), format!("127.0.0.1:{}", free_port()));
     let serve = format!("market serve --url http://{address} --listen {address} --json --scale");
-    assert_eq!(world.nowhere("greedy").types(&format!("{serve} 17")).exit, 2);
+    assert_eq!(
+        world.nowhere("greedy").types(&format!("{serve} 17")).exit,
+        2
+    );
     let mut market = world.nowhere("market").begins(&format!("{serve} 4"));
     market.next_json();
     shop.does(&format!("market add http://{address} --yes"));
     assert!(!shop.types("code add").good().said().contains("Phones"));
     until("the shop has stored the limit", 60, || {
         shop.stop();
-        let stored = raw_store::open(&shop, Engine::Sled).get(Key::meta("boxes-a-day").as_bytes()).unwrap();
+        let stored = raw_store::open(&shop, Engine::Sled)
+            .get(Key::meta("boxes-a-day").as_bytes())
+            .unwrap();
         shop.start();
         shop.does("markets");
         stored.is_some()
@@ -119,14 +186,27 @@ fn a_code_of_a_shop_that_is_off_is_tried_for_three_days_and_today_tells_how_it_e
     ana.does("set contact/me/city=Lyon contact/me/name=Ana");
     let add = "code add --ask contact/me/city --ask contact/me/name --purpose delivery";
     let [good, withdrawn] = [(); 2].map(|()| shop.does(add));
-    shop.does(&format!("code remove {}", withdrawn["id"].as_str().unwrap()));
+    shop.does(&format!(
+        "code remove {}",
+        withdrawn["id"].as_str().unwrap()
+    ));
     let [good, withdrawn] = [&good, &withdrawn].map(|code| code["code"].as_str().unwrap());
     shop.stop();
 
-    let scan = format!("--part\r\nContent-Disposition: form-data; name=\"text\"\r\n\r\n{good}\r\n--part--\r\n");
+    let scan = format!(
+        "--part\r\nContent-Disposition: form-data; name=\"text\"\r\n\r\n{good}\r\n--part--\r\n"
+    );
     let asked = enter(&ana).submit("/connect", "/connect", &scan).body;
-    assert!(["keep trying", "stick one over", "IP address"].iter().all(|part| asked.contains(part)), "{asked}");
-    assert!(!today(&ana).contains("trying"), "nothing is tried without her yes");
+    assert!(
+        ["keep trying", "stick one over", "IP address"]
+            .iter()
+            .all(|part| asked.contains(part)),
+        "{asked}"
+    );
+    assert!(
+        !today(&ana).contains("trying"),
+        "nothing is tried without her yes"
+    );
     keep_trying(&ana, good);
     clock.set("-1h");
     assert!(today(&ana).contains("within three days"));
@@ -139,14 +219,30 @@ fn a_code_of_a_shop_that_is_off_is_tried_for_three_days_and_today_tells_how_it_e
     crate::page::presses(&ana, "/", &stop);
     assert!(!today(&ana).contains("trying"));
     let back = world.nowhere("back");
-    restored(&back, &backup, &ana.phrase, Engine::Sled).json().unwrap();
+    restored(&back, &backup, &ana.phrase, Engine::Sled)
+        .json()
+        .unwrap();
     assert!(today(&back.started()).contains("stopped trying when you restored"));
 
     shop.start();
     keep_trying(&ana, good);
-    let by_hand = request(&ana, "POST", "/v1/accept", &json!({ "text": good }).to_string()).json();
-    request(&ana, "POST", &format!("/v1/pairings/{}/confirm", by_hand["id"].as_str().unwrap()), r#"{"same":false}"#);
-    assert!(!today(&ana).contains("trying"), "an earlier scan does not overrule her no");
+    let by_hand = request(
+        &ana,
+        "POST",
+        "/v1/accept",
+        &json!({ "text": good }).to_string(),
+    )
+    .json();
+    request(
+        &ana,
+        "POST",
+        &format!("/v1/pairings/{}/confirm", by_hand["id"].as_str().unwrap()),
+        r#"{"same":false}"#,
+    );
+    assert!(
+        !today(&ana).contains("trying"),
+        "an earlier scan does not overrule her no"
+    );
 
     keep_trying(&ana, withdrawn);
     keep_trying(&ana, good);
@@ -156,13 +252,30 @@ fn a_code_of_a_shop_that_is_off_is_tried_for_three_days_and_today_tells_how_it_e
     ana.does("unlock");
     until("the request arrives", 60, || !ana.items("asks").is_empty());
     let told = today(&ana);
-    assert!(["has withdrawn", "now connected", "nobody has checked"].iter().all(|part| told.contains(part)), "{told}");
+    assert!(
+        ["has withdrawn", "now connected", "nobody has checked"]
+            .iter()
+            .all(|part| told.contains(part)),
+        "{told}"
+    );
     assert!(ana.items("grants").is_empty());
 
-    let (mut page, ask) = (enter(&ana), format!("/asks/{}", ana.items("asks")[0]["ask"].as_str().unwrap()));
+    let (mut page, ask) = (
+        enter(&ana),
+        format!("/asks/{}", ana.items("asks")[0]["ask"].as_str().unwrap()),
+    );
     for day in ["", "2001-01-01"] {
-        let again = page.submit(&ask, &ask, &format!("lend=contact/me/city&until=day&day={day}")).body;
-        assert!(again.contains(r#"city" checked>"#) && again.contains(r#"value="contact/me/name">"#), "{again}");
+        let again = page
+            .submit(
+                &ask,
+                &ask,
+                &format!("lend=contact/me/city&until=day&day={day}"),
+            )
+            .body;
+        assert!(
+            again.contains(r#"city" checked>"#) && again.contains(r#"value="contact/me/name">"#),
+            "{again}"
+        );
     }
     page.submit(&ask, &ask, "lend=contact/me/city");
     shop.awaits("contact/me/city", "ana", "Lyon");
@@ -175,18 +288,29 @@ fn trying_again_skips_neither_the_words_of_an_invitation_nor_the_consent_to_a_ma
     let (shop, ana) = (world.vendor("shop"), world.person("ana"));
     let retry = |body: serde_json::Value| request(&ana, "POST", "/v1/retries", &body.to_string());
     let invited = request(&shop, "POST", "/v1/invitations", "{}").json();
-    assert_eq!(retry(json!({ "text": invited["invitation"].as_str().unwrap() })).status, 400);
+    assert_eq!(
+        retry(json!({ "text": invited["invitation"].as_str().unwrap() })).status,
+        400
+    );
     let (_market, url) = market_of(&world, &shop);
     let code = shop.does("code add");
-    assert_eq!(retry(json!({ "text": code["code"] })).json()["error"]["id"], "node-markets-not-agreed");
-    assert_eq!(retry(json!({ "text": code["code"], "markets": [url] })).status, 200);
+    assert_eq!(
+        retry(json!({ "text": code["code"] })).json()["error"]["id"],
+        "node-markets-not-agreed"
+    );
+    assert_eq!(
+        retry(json!({ "text": code["code"], "markets": [url] })).status,
+        200
+    );
 }
 
 /// Starts a market, adds it to the shop's, and returns it with its address.
 pub fn market_of(world: &World, shop: &Node) -> (Running, String) {
     let listen = format!("127.0.0.1:{}", free_port());
     let url = format!("http://{listen}");
-    let mut market = world.nowhere("market").begins(&format!("market serve --json --url {url} --listen {listen}"));
+    let mut market = world.nowhere("market").begins(&format!(
+        "market serve --json --url {url} --listen {listen}"
+    ));
     market.next_json();
     shop.does(&format!("market add {url} --yes"));
     (market, url)

@@ -12,13 +12,22 @@ fn text(value: &Value) -> &str {
 /// Scans a code, and waits for its request from this shard.
 fn connects(person: &Node, code: &Value, shard: &Member) {
     person.does(&format!("accept {} --yes", text(&code["code"])));
-    until("the code's request arrives", 60, || person.items("asks").len() == 1);
+    until("the code's request arrives", 60, || {
+        person.items("asks").len() == 1
+    });
     let known = &person.items("peers")[0]["addresses"];
-    assert!(known.as_array().unwrap().len() == 2 && known.to_string().contains(&shard.listen[0]), "{known}");
+    assert!(
+        known.as_array().unwrap().len() == 2 && known.to_string().contains(&shard.listen[0]),
+        "{known}"
+    );
 }
 
 fn listed(shard: &Member, code: &Value) -> Value {
-    shard.items("code").into_iter().find(|one| one["id"] == code["id"]).unwrap_or_default()
+    shard
+        .items("code")
+        .into_iter()
+        .find(|one| one["id"] == code["id"])
+        .unwrap_or_default()
 }
 
 #[test]
@@ -31,22 +40,44 @@ fn printed_codes_work_after_the_move_while_a_shard_is_added_frozen_and_down() {
     let before = shop.does(add);
     shop.stop();
     let mut first = company.moves(shop).started();
-    until("it has seen itself serve", 60, || listed(&first, &before)["risk"] == "one-computer");
+    until("it has seen itself serve", 60, || {
+        listed(&first, &before)["risk"] == "one-computer"
+    });
     let mut second = company.new_shard("second").started();
-    until("each knows the other's addresses", 60, || listed(&second, &before)["risk"] == "one-shard");
-    assert!(second.types("code show q-").good().said().contains("only leads to one of your shards"));
+    until("each knows the other's addresses", 60, || {
+        listed(&second, &before)["risk"] == "one-shard"
+    });
+    assert!(
+        second
+            .types("code show q-")
+            .good()
+            .said()
+            .contains("only leads to one of your shards")
+    );
     let both = second.does(add);
-    assert_eq!((&both["shards"], &both["risk"]), (&json!([0, 1]), &Value::Null));
+    assert_eq!(
+        (&both["shards"], &both["risk"]),
+        (&json!([0, 1]), &Value::Null)
+    );
     let front = first.does(&format!("{add} --front {}", second.listen[0]));
-    assert_eq!((&front["front"], &front["reach"]), (&json!(true), &json!("computer")));
+    assert_eq!(
+        (&front["front"], &front["reach"]),
+        (&json!(true), &json!("computer"))
+    );
 
     first.freeze();
     let [ana, ben, cleo, dan] = ["ana", "ben", "cleo", "dan"].map(|name| world.person(name));
     connects(&ana, &both, &second);
     first.kill();
     connects(&ben, &front, &second);
-    until("the screen says that it is down", 60, || listed(&second, &before)["risk"] == "down");
-    assert_eq!(cleo.refused(&format!("accept {} --yes", text(&before["code"]))).code, "unreachable");
+    until("the screen says that it is down", 60, || {
+        listed(&second, &before)["risk"] == "down"
+    });
+    assert_eq!(
+        cleo.refused(&format!("accept {} --yes", text(&before["code"])))
+            .code,
+        "unreachable"
+    );
     second.does(&format!("code remove {}", text(&both["id"])));
 
     // The old code's address is given to the other shard, which has never seen that code made.
@@ -56,13 +87,21 @@ fn printed_codes_work_after_the_move_while_a_shard_is_added_frozen_and_down() {
     connects(&cleo, &before, &second);
     second.stop();
     first.start();
-    assert!(dan.refused(&format!("accept {} --yes", text(&both["code"]))).message.contains("withdrawn"));
+    assert!(
+        dan.refused(&format!("accept {} --yes", text(&both["code"])))
+            .message
+            .contains("withdrawn")
+    );
 }
 
 #[test]
 fn two_shards_sell_as_one_company_and_a_revocation_follows_one_that_moved() {
     let postgres = Postgres::start();
     // The story has a network of its own, so it reaches the database by its socket.
-    let url = format!("postgresql://postgres@/postgres?host={}&port={}", postgres.place().display(), postgres.port());
+    let url = format!(
+        "postgresql://postgres@/postgres?host={}&port={}",
+        postgres.place().display(),
+        postgres.port()
+    );
     holds_with("buying.py", "shards", &[("ALLOD_DATABASE", &url)]);
 }

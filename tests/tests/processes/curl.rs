@@ -11,32 +11,57 @@ fn curl_at_the_control_socket() {
     let socket = alice.home.join("control.sock");
     let curl = |arguments: &[&str]| {
         let mut command = std::process::Command::new("curl");
-        command.args(["-sS", "--max-time", "20", "--unix-socket"]).arg(&socket).args(arguments);
+        command
+            .args(["-sS", "--max-time", "20", "--unix-socket"])
+            .arg(&socket)
+            .args(arguments);
         Outcome::of(&mut command, b"").good().said()
     };
-    let parsed = |text: String| -> Value { serde_json::from_str(&text).unwrap_or_else(|_| panic!("not JSON: {text}")) };
+    let parsed = |text: String| -> Value {
+        serde_json::from_str(&text).unwrap_or_else(|_| panic!("not JSON: {text}"))
+    };
     assert_eq!(parsed(curl(&["http://allod/v1/status"]))["name"], "alice");
     let body = r#"{"items":[{"path":"contact/me/city","text":"Lyon"}]}"#;
-    let set = parsed(curl(&["-H", "content-type: application/json", "-d", body, "http://allod/v1/set"]));
+    let set = parsed(curl(&[
+        "-H",
+        "content-type: application/json",
+        "-d",
+        body,
+        "http://allod/v1/set",
+    ]));
     // Versions are counted for a record as a whole, and three of its fields were written before.
     assert_eq!(set["written"][0]["version"], 4, "{set}");
     let got = parsed(curl(&["http://allod/v1/fields?path=contact/me/city"]));
     assert_eq!(got["items"][0]["value"], "Lyon");
     let refused = parsed(curl(&["http://allod/v1/fields?path=contact/me/nothing"]));
     assert_eq!(refused["error"]["code"], "not_found", "{refused}");
-    let code = curl(&["-o", "/dev/null", "-w", "%{http_code}", "http://allod/v1/fields?path=contact/me/nothing"]);
+    let code = curl(&[
+        "-o",
+        "/dev/null",
+        "-w",
+        "%{http_code}",
+        "http://allod/v1/fields?path=contact/me/nothing",
+    ]);
     assert_eq!(code, "404");
     let document = parsed(curl(&["http://allod/v1/openapi.json"]));
-    assert!(document["openapi"].as_str().is_some_and(|version| version.starts_with("3.")), "{document}");
+    assert!(
+        document["openapi"]
+            .as_str()
+            .is_some_and(|version| version.starts_with("3.")),
+        "{document}"
+    );
     // Events come as server-sent events.
     let mut watching = std::process::Command::new("curl");
-    watching.args(["-sSN", "--unix-socket"]).arg(&socket).arg("http://allod/v1/watch");
+    watching
+        .args(["-sSN", "--unix-socket"])
+        .arg(&socket)
+        .arg("http://allod/v1/watch");
     let mut watching = allod_harness::Running::start(&mut watching);
     let mut ticks = 0..;
     eventually("an event comes", 20, || {
         alice.does(&format!("set contact/me/tick={}", ticks.next().unwrap()));
-        watching
-            .line_now()
-            .filter(|line| line.starts_with("id:") || line.starts_with("event:") || line.starts_with("data:"))
+        watching.line_now().filter(|line| {
+            line.starts_with("id:") || line.starts_with("event:") || line.starts_with("data:")
+        })
     });
 }

@@ -7,7 +7,10 @@ use super::answering::{Tab, asks, awaits};
 /// The shop invites somebody, and types no name for them.
 pub fn invites(shop: &Node, customer: &Node, options: &str) {
     let mut waiting = shop.begins(&format!("invite --yes --json {options}"));
-    customer.does(&format!("accept {} --yes", waiting.next_json()["invitation"].as_str().unwrap()));
+    customer.does(&format!(
+        "accept {} --yes",
+        waiting.next_json()["invitation"].as_str().unwrap()
+    ));
     assert_eq!(waiting.end().0, 0);
 }
 
@@ -28,42 +31,97 @@ fn accessed(customer: &Node, shop: &Node) -> String {
 #[test]
 fn who_names_herself_like_a_customer_who_has_not_paired_gets_nothing_of_his() {
     let world = World::new(Engine::Sled);
-    let (shop, eve, ben) = (world.vendor("shop"), world.person("10042"), world.person("Ben"));
+    let (shop, eve, ben) = (
+        world.vendor("shop"),
+        world.person("10042"),
+        world.person("Ben"),
+    );
     invites(&shop, &eve, "--account 10077");
-    let orders = file(&world, "orders.csv", "customer,item\n10042,his lamp\n10077,her chair\n10099,a desk\n");
+    let orders = file(
+        &world,
+        "orders.csv",
+        "customer,item\n10042,his lamp\n10077,her chair\n10099,a desk\n",
+    );
     let import = format!("import {orders} --kind purchase --about customer --yes");
     let first = shop.does(&import);
-    let skipped: Vec<_> = first["skipped"].as_array().unwrap().iter().map(|one| one["id"].clone()).collect();
+    let skipped: Vec<_> = first["skipped"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|one| one["id"].clone())
+        .collect();
     assert_eq!(skipped, ["import-skip-not-chosen", "import-skip-no-peer"]);
-    assert!(shop.refused("set purchase/9/item=x --about 10042").message.contains("Their account is 10077"));
+    assert!(
+        shop.refused("set purchase/9/item=x --about 10042")
+            .message
+            .contains("Their account is 10077")
+    );
     invites(&shop, &ben, "--account 10042");
     assert_eq!(shop.does(&import)["new"], 1);
     let (hers, his) = (accessed(&eve, &shop), accessed(&ben, &shop));
-    assert!(hers.contains("her chair") && !hers.contains("his lamp"), "{hers}");
-    assert!(his.contains("his lamp") && !his.contains("her chair"), "{his}");
+    assert!(
+        hers.contains("her chair") && !hers.contains("his lamp"),
+        "{hers}"
+    );
+    assert!(
+        his.contains("his lamp") && !his.contains("her chair"),
+        "{his}"
+    );
 }
 
 #[test]
 fn two_customers_rows_with_one_id_stay_two_records_and_an_export_moves_none() {
     let world = World::new(Engine::Sled);
-    let (shop, ana, ben) = (world.vendor("shop"), world.person("Ana"), world.person("Ben"));
+    let (shop, ana, ben) = (
+        world.vendor("shop"),
+        world.person("Ana"),
+        world.person("Ben"),
+    );
     invites(&shop, &ana, "--account A1");
     invites(&shop, &ben, "--account B2");
     let import = |rows: &str| {
         let text = format!("Date,Amount,Description,Transaction ID,customer,door_code\n{rows}");
-        shop.does(&format!("import {} --kind transaction --about customer --yes", file(&world, "till.csv", &text)))
+        shop.does(&format!(
+            "import {} --kind transaction --about customer --yes",
+            file(&world, "till.csv", &text)
+        ))
     };
-    assert_eq!(import("2026-01-15,-10.00,Lamp,INV-00000001,A1,her door\n")["new"], 1);
-    assert_eq!(import("2026-01-15,-20.00,Desk,INV-00000001,B2,\n")["new"], 1);
+    assert_eq!(
+        import("2026-01-15,-10.00,Lamp,INV-00000001,A1,her door\n")["new"],
+        1
+    );
+    assert_eq!(
+        import("2026-01-15,-20.00,Desk,INV-00000001,B2,\n")["new"],
+        1
+    );
     let both = "2026-02-15,-1.00,Pen,INV-00000002,A1,\n2026-02-16,-2.00,Ink,INV-00000002,B2,\n";
-    assert_eq!([import(both)["new"].clone(), import(both)["unchanged"].clone()], [2, 2]);
+    assert_eq!(
+        [
+            import(both)["new"].clone(),
+            import(both)["unchanged"].clone()
+        ],
+        [2, 2]
+    );
 
-    let export = shop.types("export").good().said().replace("\"about\":\"A1\"", "\"about\":\"B2\"");
+    let export = shop
+        .types("export")
+        .good()
+        .said()
+        .replace("\"about\":\"A1\"", "\"about\":\"B2\"");
     let import = format!("import {} --yes", file(&world, "all.json", &export));
     let moved = shop.does(&import);
-    assert_eq!((&moved["changed"], moved["held_back"].as_array().unwrap().len()), (&0.into(), 2));
+    assert_eq!(
+        (
+            &moved["changed"],
+            moved["held_back"].as_array().unwrap().len()
+        ),
+        (&0.into(), 2)
+    );
     let said = shop.types(&import).good().said();
-    assert!(said.contains("held back") && !said.contains("--yes"), "{said}");
+    assert!(
+        said.contains("held back") && !said.contains("--yes"),
+        "{said}"
+    );
     assert_eq!(shop.refused(&format!("{import} --strict")).exit, 1);
     let his = accessed(&ben, &shop);
     assert!(his.contains("Desk") && !his.contains("her door"), "{his}");
@@ -75,8 +133,14 @@ fn a_form_that_is_sent_as_it_came_does_not_make_a_strangers_name_the_companys() 
     let (shop, eve) = (world.vendor("shop"), world.person("10042"));
     invites(&shop, &eve, "");
     let (tab, set) = (Tab::of(&shop), "set order/1/item=lamp --about 10042");
-    let screen = format!("/customers/{}", shop.does("peers show peer-10042")["id"].as_str().unwrap());
-    assert!(tab.get(&screen).contains("name=\"chosen\" autocomplete=\"off\" value=\"\""));
+    let screen = format!(
+        "/customers/{}",
+        shop.does("peers show peer-10042")["id"].as_str().unwrap()
+    );
+    assert!(
+        tab.get(&screen)
+            .contains("name=\"chosen\" autocomplete=\"off\" value=\"\"")
+    );
     for form in ["chosen=", "name=peer-10042"] {
         tab.post(&format!("{screen}/name"), form);
         assert_eq!(shop.refused(set).code, "not_found");
@@ -96,7 +160,11 @@ fn a_script_erases_nothing_and_reports_no_breach_without_a_yes() {
     shop.does("set order/1/item=lamp --about 1");
     let id = asks(&ana, &shop, "erase");
     for answer in ["done", "partly --ground bills", "done --by-hand"] {
-        assert_eq!(shop.refused(&format!("rights answer {id} {answer}")).exit, 2, "{answer}");
+        assert_eq!(
+            shop.refused(&format!("rights answer {id} {answer}")).exit,
+            2,
+            "{answer}"
+        );
     }
     assert_eq!(shop.refused("breach contact/me/city --text stolen").exit, 2);
     assert_eq!(shop.get("order/1/item"), "lamp");
@@ -108,14 +176,32 @@ fn a_script_erases_nothing_and_reports_no_breach_without_a_yes() {
 fn who_came_by_the_counter_code_is_linked_only_after_the_six_words_were_compared() {
     let world = World::new(Engine::Sled);
     let (shop, ana) = (world.vendor("shop"), world.person("Ana"));
-    let words = ana.does(&format!("accept {} --yes", shop.does("code add")["code"].as_str().unwrap()))["words"].clone();
-    let known = || shop.tries("peers show Ana").ok().filter(|peer| peer["state"] == "paired");
+    let words = ana.does(&format!(
+        "accept {} --yes",
+        shop.does("code add")["code"].as_str().unwrap()
+    ))["words"]
+        .clone();
+    let known = || {
+        shop.tries("peers show Ana")
+            .ok()
+            .filter(|peer| peer["state"] == "paired")
+    };
     let peer = allod_harness::eventually("she is a customer", 60, known);
-    let (tab, path) = (Tab::of(&shop), format!("/customers/{}/number", peer["id"].as_str().unwrap()));
-    let listed: String =
-        words.as_array().unwrap().iter().flat_map(|it| ["<li>", it.as_str().unwrap(), "</li>"]).collect();
+    let (tab, path) = (
+        Tab::of(&shop),
+        format!("/customers/{}/number", peer["id"].as_str().unwrap()),
+    );
+    let listed: String = words
+        .as_array()
+        .unwrap()
+        .iter()
+        .flat_map(|it| ["<li>", it.as_str().unwrap(), "</li>"])
+        .collect();
     assert!(tab.get(&path).contains(&listed));
-    assert!(tab.post(&path, "number=10042").contains("Compare the six words first"));
+    assert!(
+        tab.post(&path, "number=10042")
+            .contains("Compare the six words first")
+    );
     assert_eq!(shop.refused("peers customer Ana 10042").code, "usage");
     assert!(shop.does("peers show Ana")["customer"].is_null());
     tab.post(&path, "number=10042&same=yes");

@@ -1,4 +1,5 @@
-//! Tests of a node under limits on file size and open files, with closed output, and with signals during its start.
+//! Tests of a node under limits on file size and open files, with closed output, and with signals
+//! during its start.
 
 use std::{
     fs::{self, File},
@@ -18,12 +19,17 @@ on_both_engines![a_node_that_may_write_no_larger_file_says_so_and_loses_nothing]
 
 /// A command prefix that runs this shell line before the daemon.
 fn after(line: &str) -> Vec<String> {
-    ["sh", "-c", &format!("{line}; exec \"$0\" \"$@\"")].map(str::to_owned).to_vec()
+    ["sh", "-c", &format!("{line}; exec \"$0\" \"$@\"")]
+        .map(str::to_owned)
+        .to_vec()
 }
 
-/// A command prefix that resets signals, which tests started in the background would inherit as ignored.
+/// A command prefix that resets signals, which tests started in the background would inherit as
+/// ignored.
 fn heeding_signals() -> Vec<String> {
-    ["env", "--default-signal=HUP,INT,TERM"].map(str::to_owned).to_vec()
+    ["env", "--default-signal=HUP,INT,TERM"]
+        .map(str::to_owned)
+        .to_vec()
 }
 
 fn a_node_that_may_write_no_larger_file_says_so_and_loses_nothing(engine: Engine) {
@@ -44,7 +50,10 @@ fn a_node_that_may_write_no_larger_file_says_so_and_loses_nothing(engine: Engine
     };
     // sled also writes in the background, so the node may end while a request is still being sent.
     let says = ["couldn’t write", "stopped", "was lost"];
-    assert!(says.iter().any(|words| refused.message.contains(words)), "{refused:?}");
+    assert!(
+        says.iter().any(|words| refused.message.contains(words)),
+        "{refused:?}"
+    );
     let (exit, said) = alice.ended();
     assert_eq!(exit, 1, "{said}");
     assert!(said.contains("couldn’t be read or written"), "{said}");
@@ -65,7 +74,10 @@ fn a_home_whose_phrase_nobody_saw_is_none() {
         drop(reader);
         writer
     };
-    for (case, output) in [("full", Stdio::from(full())), ("nobody", Stdio::from(nobody()))] {
+    for (case, output) in [
+        ("full", Stdio::from(full())),
+        ("nobody", Stdio::from(nobody())),
+    ] {
         let ended = alice
             .command(&["init", "--name", "alice", "--no-passphrase"])
             .stdout(output)
@@ -74,9 +86,15 @@ fn a_home_whose_phrase_nobody_saw_is_none() {
             .unwrap();
         let said = String::from_utf8_lossy(&ended.stderr);
         assert_eq!(ended.status.code(), Some(1), "{case}: {said}");
-        assert!(said.starts_with("Your 24 words couldn’t be shown"), "{case}: {said}");
+        assert!(
+            said.starts_with("Your 24 words couldn’t be shown"),
+            "{case}: {said}"
+        );
         let refused = Outcome::of(&mut alice.daemon_command(), b"");
-        assert!(refused.exit == 1 && refused.stderr.contains("was interrupted"), "{case}: {refused}");
+        assert!(
+            refused.exit == 1 && refused.stderr.contains("was interrupted"),
+            "{case}: {refused}"
+        );
     }
     alice.init(&["--no-passphrase"]);
     alice.start();
@@ -88,15 +106,23 @@ fn a_node_that_may_open_too_few_files_does_not_start_and_one_with_few_is_answere
     let world = World::new(Engine::Sled);
     let mut alice = world.home("alice", "person");
     alice.inside = after("ulimit -n 48");
-    let refused = Outcome::of(&mut alice.daemon_command(), b"").json().unwrap_err();
+    let refused = Outcome::of(&mut alice.daemon_command(), b"")
+        .json()
+        .unwrap_err();
     assert_eq!((refused.exit, refused.code.as_str()), (1, "failed"));
-    assert!(refused.message.contains("only have 48 files"), "{refused:?}");
+    assert!(
+        refused.message.contains("only have 48 files"),
+        "{refused:?}"
+    );
 
     // It asks for more where it may have more.
     alice.inside = after("ulimit -S -n 48");
     alice.start();
     let limits = fs::read_to_string(format!("/proc/{}/limits", alice.process())).unwrap();
-    let line = limits.lines().find(|line| line.starts_with("Max open files")).unwrap();
+    let line = limits
+        .lines()
+        .find(|line| line.starts_with("Max open files"))
+        .unwrap();
     let allowed: u64 = line.split_whitespace().nth(3).unwrap().parse().unwrap();
     assert!(allowed >= 64, "{line}");
     alice.kill();
@@ -105,8 +131,12 @@ fn a_node_that_may_open_too_few_files_does_not_start_and_one_with_few_is_answere
     alice.inside = after("ulimit -n 64");
     alice.start();
     let socket = alice.home.join("control.sock");
-    let crowd: Vec<_> = (0..100).map(|_| UnixStream::connect(&socket).unwrap()).collect();
-    until("it met the limit", 20, || alice.daemon_said().contains("could not be let in"));
+    let crowd: Vec<_> = (0..100)
+        .map(|_| UnixStream::connect(&socket).unwrap())
+        .collect();
+    until("it met the limit", 20, || {
+        alice.daemon_said().contains("could not be let in")
+    });
     drop(crowd);
     for _ in 0..20 {
         alice.does("status");
@@ -121,14 +151,25 @@ fn a_node_that_is_still_starting_ends_when_it_is_told_to() {
     let (mut alice, _) = sealed_home(&world);
     // Nobody ever writes into this one.
     let pipe = world.place().join("never");
-    assert!(Command::new("mkfifo").arg(&pipe).status().unwrap().success());
+    assert!(
+        Command::new("mkfifo")
+            .arg(&pipe)
+            .status()
+            .unwrap()
+            .success()
+    );
     alice.run_with = vec!["--passphrase-file".to_owned(), pipe.display().to_string()];
     alice.inside = heeding_signals();
     for (signal, expected) in [("TERM", 143), ("INT", 130), ("HUP", 129)] {
         let mut daemon = Running::start(&mut alice.daemon_command());
         let _waited_for = File::options().write(true).open(&pipe).unwrap();
         daemon.signal(signal);
-        assert_eq!(daemon.end().0, expected, "{signal}: {}", daemon.complaints());
+        assert_eq!(
+            daemon.end().0,
+            expected,
+            "{signal}: {}",
+            daemon.complaints()
+        );
     }
 }
 
@@ -137,12 +178,21 @@ fn a_picture_that_never_comes_can_be_given_up_and_one_without_end_is_refused() {
     let world = World::new(Engine::Sled);
     let alice = world.home("alice", "person");
     let pipe = world.place().join("never");
-    assert!(Command::new("mkfifo").arg(&pipe).status().unwrap().success());
+    assert!(
+        Command::new("mkfifo")
+            .arg(&pipe)
+            .status()
+            .unwrap()
+            .success()
+    );
     let mut accepting = alice.begins(&format!("accept --yes --image {}", pipe.display()));
     let _waited_for = File::options().write(true).open(&pipe).unwrap();
     accepting.signal("INT");
     assert_eq!(accepting.end().0, 130, "{}", accepting.complaints());
-    assert_eq!(alice.refused("accept --yes --image /dev/zero").code, "too_large");
+    assert_eq!(
+        alice.refused("accept --yes --image /dev/zero").code,
+        "too_large"
+    );
 }
 
 #[test]
@@ -166,7 +216,8 @@ fn ctrl_c_where_a_passphrase_is_asked_for_ends_the_start_and_nothing_is_wrong_wi
     let (alice, _) = sealed_home(&world);
     let mut run = at_terminal(&alice, "run");
     run.prompt("assphrase");
-    // Until the terminal changes its mode, the key is a signal that does not reach the node, so it is typed repeatedly.
+    // Until the terminal changes its mode, the key is a signal that does not reach the node, so it
+    // is typed repeatedly.
     until("it ends", 40, || {
         let goes_on = run.is_alive();
         if goes_on {
@@ -186,24 +237,53 @@ fn sigterm_where_a_passphrase_is_asked_for_leaves_the_terminal_as_it_was() {
     let (mut locked, _) = sealed_home(&elsewhere);
     locked.start();
     locked.does("lock");
-    for (node, line) in [(&alice, "run"), (&alice, "passphrase"), (&bob, "init --name Bob"), (&locked, "unlock")] {
-        let command = format!("sh -c 'echo process $$; exec \"$@\"' sh {}", in_shell(node, line));
+    for (node, line) in [
+        (&alice, "run"),
+        (&alice, "passphrase"),
+        (&bob, "init --name Bob"),
+        (&locked, "unlock"),
+    ] {
+        let command = format!(
+            "sh -c 'echo process $$; exec \"$@\"' sh {}",
+            in_shell(node, line)
+        );
         let mut asking = shell(&format!("tty; {command}; echo ended: $?; stty -a"));
         let (terminal, process) = (asking.line_with("/dev/"), asking.line_with("process "));
         asking.prompt("assphrase");
         until("what is typed is not seen", 20, || {
-            let modes = Command::new("stty").args(["-F", &terminal, "-a"]).output().unwrap();
-            String::from_utf8_lossy(&modes.stdout).split_whitespace().any(|mode| mode == "-echo")
+            let modes = Command::new("stty")
+                .args(["-F", &terminal, "-a"])
+                .output()
+                .unwrap();
+            String::from_utf8_lossy(&modes.stdout)
+                .split_whitespace()
+                .any(|mode| mode == "-echo")
         });
         let process = process.split_whitespace().last().unwrap();
         let limits = fs::read_to_string(format!("/proc/{process}/limits")).unwrap();
-        let core = limits.lines().find(|line| line.starts_with("Max core file size")).unwrap();
-        assert_eq!(core.split_whitespace().nth(5), Some("0"), "{line}: the passphrase would be in a core");
-        assert!(Command::new("kill").args(["-TERM", process]).status().unwrap().success());
+        let core = limits
+            .lines()
+            .find(|line| line.starts_with("Max core file size"))
+            .unwrap();
+        assert_eq!(
+            core.split_whitespace().nth(5),
+            Some("0"),
+            "{line}: the passphrase would be in a core"
+        );
+        assert!(
+            Command::new("kill")
+                .args(["-TERM", process])
+                .status()
+                .unwrap()
+                .success()
+        );
         asking.prompt("ended: 143");
         let said = asking.end().1.join("\n");
         for mode in ["echo", "icanon", "isig"] {
-            assert!(said.split_whitespace().any(|word| word == mode), "{line}: {mode} is off: {said}");
+            assert!(
+                said.split_whitespace().any(|word| word == mode),
+                "{line}: {mode} is off: {said}"
+            );
         }
     }
 }

@@ -4,7 +4,8 @@ use std::{fs, path::Path, process::Command, time::Duration};
 
 use allod_formats::time_text;
 use allod_harness::{
-    Engine, Running, World, binary, desktop::Desktop, eventually, http::Http, pair, require_tools, root, until,
+    Engine, Running, World, binary, desktop::Desktop, eventually, http::Http, pair, require_tools,
+    root, until,
 };
 use dbus::{Message, blocking::Connection, channel::Channel};
 
@@ -28,14 +29,31 @@ fn begin_first_visit(desktop: &Desktop, choices: &str) -> Vec<String> {
         "/first/passphrase",
         &format!("p1=mine-and-only-mine&p2=mine-and-only-mine{choices}"),
     );
-    page.get("/first/words").body.split("<li>").skip(1).map(|rest| rest.split('<').next().unwrap().to_owned()).collect()
+    page.get("/first/words")
+        .body
+        .split("<li>")
+        .skip(1)
+        .map(|rest| rest.split('<').next().unwrap().to_owned())
+        .collect()
 }
 
 fn end_first_visit(desktop: &Desktop, words: &[String]) {
-    let form: Vec<String> = words.iter().zip(1..).map(|(word, number)| format!("w{number}={word}")).collect();
+    let form: Vec<String> = words
+        .iter()
+        .zip(1..)
+        .map(|(word, number)| format!("w{number}={word}"))
+        .collect();
     let mut page = enter(desktop);
-    assert!(page.submit("/first/check", "/first/check", "").head.contains("location: /first/check"));
-    assert!(page.submit("/first/check", "/first/check", &form.join("&")).head.contains("location: /first/details"));
+    assert!(
+        page.submit("/first/check", "/first/check", "")
+            .head
+            .contains("location: /first/check")
+    );
+    assert!(
+        page.submit("/first/check", "/first/check", &form.join("&"))
+            .head
+            .contains("location: /first/details")
+    );
 }
 
 #[test]
@@ -47,7 +65,11 @@ fn a_first_visit_survives_a_closed_browser_and_begins_again_after_a_restart() {
     let words = begin_first_visit(&desktop, "");
     assert!(words.len() == 24 && words != lost);
     end_first_visit(&desktop, &words);
-    assert!(desktop.allod(&["service", "status", "--json"]).contains(r#""installed":true,"running":true"#));
+    assert!(
+        desktop
+            .allod(&["service", "status", "--json"])
+            .contains(r#""installed":true,"running":true"#)
+    );
 }
 
 #[test]
@@ -56,23 +78,59 @@ fn a_shops_setup_ends_with_how_it_is_reached_and_no_screen_claims_more_than_is_k
     let desktop = Desktop::new(&world, "cellar");
     enter(&desktop).submit("/first/who", "/first/who", "kind=company");
     let words = begin_first_visit(&desktop, "");
-    let form: Vec<String> = words.iter().zip(1..).map(|(word, number)| format!("w{number}={word}")).collect();
+    let form: Vec<String> = words
+        .iter()
+        .zip(1..)
+        .map(|(word, number)| format!("w{number}={word}"))
+        .collect();
     let mut page = enter(&desktop);
-    assert!(page.submit("/first/check", "/first/check", &form.join("&")).head.contains("location: /first/reach"));
+    assert!(
+        page.submit("/first/check", "/first/check", &form.join("&"))
+            .head
+            .contains("location: /first/reach")
+    );
     let step = page.get("/first/reach").body;
-    for text in ["Step 5 of 5", "(recommended)", "use a phone", "Yes, ask my router", "Use this address"] {
+    for text in [
+        "Step 5 of 5",
+        "(recommended)",
+        "use a phone",
+        "Yes, ask my router",
+        "Use this address",
+    ] {
         assert!(step.contains(text), "{text}: {step}");
     }
-    let refused = page.submit("/first/reach", "/first/reach", "way=address&address=192.168.1.20").body;
-    assert!(refused.contains("isn’t a public address") && refused.contains(r#"value="192.168.1.20""#), "{refused}");
+    let refused = page
+        .submit(
+            "/first/reach",
+            "/first/reach",
+            "way=address&address=192.168.1.20",
+        )
+        .body;
+    assert!(
+        refused.contains("isn’t a public address") && refused.contains(r#"value="192.168.1.20""#),
+        "{refused}"
+    );
 
-    page.submit("/first/reach", "/first/reach", "way=address&address=cellar.example:4001");
-    assert!(page.get("/").body.contains("No customer has reached you from outside yet"));
+    page.submit(
+        "/first/reach",
+        "/first/reach",
+        "way=address&address=cellar.example:4001",
+    );
+    assert!(
+        page.get("/")
+            .body
+            .contains("No customer has reached you from outside yet")
+    );
     assert!(page.get("/settings").body.contains("not confirmed yet"));
-    assert!(page.get("/settings/reach").body.contains(r#"value="cellar.example:4001""#));
+    assert!(
+        page.get("/settings/reach")
+            .body
+            .contains(r#"value="cellar.example:4001""#)
+    );
     let is_everywhere = || {
         let settings = fs::read_to_string(desktop.node.home.join("config.toml")).unwrap();
-        [settings, desktop.allod(&["status", "--json"])].map(|text| text.contains("/dns/cellar.example/tcp/4001"))
+        [settings, desktop.allod(&["status", "--json"])]
+            .map(|text| text.contains("/dns/cellar.example/tcp/4001"))
     };
     assert_eq!(is_everywhere(), [true; 2]);
     page.submit("/settings/reach", "/settings/reach", "way=off");
@@ -84,21 +142,48 @@ fn the_service_is_a_hardened_unit_with_systemd_and_an_autostart_entry_without() 
     let world = World::new(Engine::Sled);
     let mut desktop = Desktop::new(&world, "ana's 50%");
     desktop.node.init(&["--no-passphrase"]);
-    assert!(desktop.allod(&["service", "install", "--json"]).contains(r#""installed":true,"running":true"#));
+    assert!(
+        desktop
+            .allod(&["service", "install", "--json"])
+            .contains(r#""installed":true,"running":true"#)
+    );
     require_tools(&["desktop-file-validate"]);
-    let entries = [desktop.folder.join(".config/autostart/allod.desktop"), root().join("node/package/allod.desktop")];
-    assert_eq!(output(Command::new("desktop-file-validate").args(entries)), "");
-    assert!(desktop.allod(&["service", "remove", "--json"]).contains(r#""installed":false,"running":false"#));
+    let entries = [
+        desktop.folder.join(".config/autostart/allod.desktop"),
+        root().join("node/package/allod.desktop"),
+    ];
+    assert_eq!(
+        output(Command::new("desktop-file-validate").args(entries)),
+        ""
+    );
+    assert!(
+        desktop
+            .allod(&["service", "remove", "--json"])
+            .contains(r#""installed":false,"running":false"#)
+    );
 
     desktop.program("systemctl", "echo \"$@\" >> ~/ordered");
     desktop.node.start();
     desktop.allod(&["service", "install"]);
-    assert!(fs::read_to_string(desktop.folder.join("ordered")).unwrap().contains("--user enable allod"));
+    assert!(
+        fs::read_to_string(desktop.folder.join("ordered"))
+            .unwrap()
+            .contains("--user enable allod")
+    );
     let unit = desktop.folder.join(".config/systemd/user/allod.service");
     let text = fs::read_to_string(&unit).unwrap();
-    assert!(["Type=notify", "NoNewPrivileges=yes", "run --locked"].iter().all(|line| text.contains(line)), "{text}");
+    assert!(
+        ["Type=notify", "NoNewPrivileges=yes", "run --locked"]
+            .iter()
+            .all(|line| text.contains(line)),
+        "{text}"
+    );
     require_tools(&["systemd-analyze"]);
-    let said = output(Command::new("systemd-analyze").args(["verify", "--man=no"]).arg(unit));
+    let said = output(
+        Command::new("systemd-analyze")
+            .args(["verify", "--man=no"])
+            .arg(unit),
+    );
     assert!(!said.contains("allod"), "{said}");
 }
 
@@ -107,11 +192,26 @@ fn the_package_installs_upgrades_and_leaves_the_home_when_it_is_removed() {
     require_tools(&["dpkg", "strip"]);
     let world = World::new(Engine::Sled);
     let (place, system) = (world.place(), world.place().join("system"));
-    let shell = |script: &str| output(Command::new("sh").args(["-ec", script]).current_dir(place).env("LC_ALL", "C"));
+    let shell = |script: &str| {
+        output(
+            Command::new("sh")
+                .args(["-ec", script])
+                .current_dir(place)
+                .env("LC_ALL", "C"),
+        )
+    };
     shell("mkdir -p unpacked system/var/lib/dpkg system/home");
     allod_xtask::package::make(binary(), &place.join("package"), 1).unwrap();
-    assert_eq!(shell("cd package; sha256sum -c SHA256SUMS").matches("OK").count(), 2);
-    assert!(shell("tar -xzf package/*.tar.gz -C unpacked; unpacked/bin/allod --version").starts_with("allod"));
+    assert_eq!(
+        shell("cd package; sha256sum -c SHA256SUMS")
+            .matches("OK")
+            .count(),
+        2
+    );
+    assert!(
+        shell("tar -xzf package/*.tar.gz -C unpacked; unpacked/bin/allod --version")
+            .starts_with("allod")
+    );
 
     let dpkg = |order: &str| {
         shell(&format!(
@@ -130,20 +230,34 @@ fn the_package_installs_upgrades_and_leaves_the_home_when_it_is_removed() {
         "share/man/man1/allod.1.gz",
         "share/man/man1/allod-open.1.gz",
     ] {
-        assert!(fs::metadata(system.join("usr").join(file)).is_ok_and(|file| file.len() > 0), "{file}");
+        assert!(
+            fs::metadata(system.join("usr").join(file)).is_ok_and(|file| file.len() > 0),
+            "{file}"
+        );
     }
     require_tools(&["systemd-analyze"]);
     for unit in ["allod-company.service", "allod-market.service"] {
         let elsewhere = "s|/usr/bin/allod|$PWD/system&|";
-        shell(&format!("sed \"{elsewhere}\" system/usr/lib/systemd/system/{unit} > {unit}"));
+        shell(&format!(
+            "sed \"{elsewhere}\" system/usr/lib/systemd/system/{unit} > {unit}"
+        ));
         let said = shell(&format!("systemd-analyze verify --man=no ./{unit} 2>&1"));
         assert!(!said.contains("allod"), "{said}");
         // This is an exposure of 2.0 out of 10.
-        shell(&format!("systemd-analyze security --offline=yes --threshold=20 ./{unit}"));
+        shell(&format!(
+            "systemd-analyze security --offline=yes --threshold=20 ./{unit}"
+        ));
     }
-    let (desktop, installed) = (Desktop::new(&world, "system/home/ana"), system.join("usr/bin/allod"));
+    let (desktop, installed) = (
+        Desktop::new(&world, "system/home/ana"),
+        system.join("usr/bin/allod"),
+    );
     let allod = |program: &Path, line: &str| output(desktop.command(program).args(line.split(' ')));
-    for line in ["init --name Ana --no-passphrase", "open --print", "set contact/me/city=Lyon"] {
+    for line in [
+        "init --name Ana --no-passphrase",
+        "open --print",
+        "set contact/me/city=Lyon",
+    ] {
         allod(&installed, line);
     }
 
@@ -151,7 +265,10 @@ fn the_package_installs_upgrades_and_leaves_the_home_when_it_is_removed() {
         "dpkg-deb -R package/*.deb newer; sed -i '/^Version/s/$/.1/' newer/DEBIAN/control; dpkg-deb -Znone -b newer newer.deb",
     );
     let upgraded = dpkg("-i newer.deb");
-    assert!(upgraded.contains(") over (") && !upgraded.contains("Your data"), "{upgraded}");
+    assert!(
+        upgraded.contains(") over (") && !upgraded.contains("Your data"),
+        "{upgraded}"
+    );
     assert!(allod(&installed, "get contact/me/city").contains("Lyon"));
     allod(&installed, "stop");
 
@@ -165,16 +282,38 @@ fn the_package_installs_upgrades_and_leaves_the_home_when_it_is_removed() {
 fn the_image_has_all_that_its_user_needs_to_make_a_home() {
     require_tools(&["dpkg", "strip"]);
     let world = World::new(Engine::Sled);
-    let shell = |script: &str| output(Command::new("sh").args(["-ec", script]).current_dir(world.place()));
+    let shell = |script: &str| {
+        output(
+            Command::new("sh")
+                .args(["-ec", script])
+                .current_dir(world.place()),
+        )
+    };
     allod_xtask::image::make(binary(), &world.place().join("image")).unwrap();
-    let config: serde_json::Value = serde_json::from_str(&shell("tar -xf image/*.tar; cat config.json")).unwrap();
-    assert_eq!(config["rootfs"]["diff_ids"][0], format!("sha256:{}", &shell("sha256sum layer.tar")[..64]));
+    let config: serde_json::Value =
+        serde_json::from_str(&shell("tar -xf image/*.tar; cat config.json")).unwrap();
+    assert_eq!(
+        config["rootfs"]["diff_ids"][0],
+        format!("sha256:{}", &shell("sha256sum layer.tar")[..64])
+    );
     assert_eq!(config["config"]["User"], "65532:65532");
-    assert_eq!(shell("id -u").trim(), "0", "only root can enter the image as its user");
+    assert_eq!(
+        shell("id -u").trim(),
+        "0",
+        "only root can enter the image as its user"
+    );
     shell("mkdir root; tar -xf layer.tar -C root");
-    let inside = "env -i HOME=/var/lib/allod /usr/sbin/chroot --userspec=65532:65532 root /usr/bin/allod";
-    shell(&format!("{inside} init --name Shop --kind company --no-passphrase"));
-    assert!(world.place().join("root/var/lib/allod/.local/share/allod/config.toml").exists());
+    let inside =
+        "env -i HOME=/var/lib/allod /usr/sbin/chroot --userspec=65532:65532 root /usr/bin/allod";
+    shell(&format!(
+        "{inside} init --name Shop --kind company --no-passphrase"
+    ));
+    assert!(
+        world
+            .place()
+            .join("root/var/lib/allod/.local/share/allod/config.toml")
+            .exists()
+    );
 }
 
 const NOTIFICATIONS: &str = "org.freedesktop.Notifications";
@@ -189,17 +328,38 @@ impl Session {
     fn begin(desktop: &mut Desktop) -> Self {
         require_tools(&["dbus-run-session", "gnome-keyring-daemon", "secret-tool"]);
         let script = "printf login | gnome-keyring-daemon --foreground --unlock --components=secrets >&2 & echo $DBUS_SESSION_BUS_ADDRESS; read end; kill $!";
-        let mut running = Running::start(desktop.command("dbus-run-session").args(["--", "sh", "-c", script]));
+        let mut running = Running::start(
+            desktop
+                .command("dbus-run-session")
+                .args(["--", "sh", "-c", script]),
+        );
         let address = running.next_line();
         let mut channel = Channel::open_private(&address).unwrap();
         channel.register().unwrap();
-        let session = Self { bus: channel.into(), running };
-        session.bus.request_name(NOTIFICATIONS, false, true, true).unwrap();
-        let bus = session.bus.with_proxy("org.freedesktop.DBus", "/", Duration::from_secs(30));
+        let session = Self {
+            bus: channel.into(),
+            running,
+        };
+        session
+            .bus
+            .request_name(NOTIFICATIONS, false, true, true)
+            .unwrap();
+        let bus = session
+            .bus
+            .with_proxy("org.freedesktop.DBus", "/", Duration::from_secs(30));
         until("the keyring runs", 60, || {
-            matches!(bus.method_call("org.freedesktop.DBus", "NameHasOwner", ("org.freedesktop.secrets",)), Ok((true,)))
+            matches!(
+                bus.method_call(
+                    "org.freedesktop.DBus",
+                    "NameHasOwner",
+                    ("org.freedesktop.secrets",)
+                ),
+                Ok((true,))
+            )
         });
-        desktop.environment.push(("DBUS_SESSION_BUS_ADDRESS".to_owned(), address));
+        desktop
+            .environment
+            .push(("DBUS_SESSION_BUS_ADDRESS".to_owned(), address));
         session
     }
 
@@ -215,7 +375,11 @@ impl Session {
         let (_, _, _, title, line): (&str, u32, &str, &str, &str) = call.read5().unwrap();
         channel.send(call.method_return().append1(7_u32)).unwrap();
         channel
-            .send(Message::new_signal("/", NOTIFICATIONS, "ActionInvoked").unwrap().append2(7_u32, "default"))
+            .send(
+                Message::new_signal("/", NOTIFICATIONS, "ActionInvoked")
+                    .unwrap()
+                    .append2(7_u32, "default"),
+            )
             .unwrap();
         channel.flush();
         format!("{title} | {line}")
@@ -234,8 +398,15 @@ fn restart(desktop: &Desktop) {
 }
 
 fn in_keyring(desktop: &Desktop) -> String {
-    String::from_utf8(desktop.command("secret-tool").args(["lookup", "application", "allod"]).output().unwrap().stdout)
-        .unwrap()
+    String::from_utf8(
+        desktop
+            .command("secret-tool")
+            .args(["lookup", "application", "allod"])
+            .output()
+            .unwrap()
+            .stdout,
+    )
+    .unwrap()
 }
 
 #[test]
@@ -248,16 +419,28 @@ fn notifications_tell_of_an_ask_and_of_the_lock_and_open_their_screen() {
     let shop = world.vendor("shop");
     pair(&shop, &desktop.node);
     shop.does("ask Ana contact/me/name contact/me/street contact/me/city --purpose delivery");
-    assert_eq!(session.click(), "shop asks for 2 details about you | Nothing is lent until you say yes.");
+    assert_eq!(
+        session.click(),
+        "shop asks for 2 details about you | Nothing is lent until you say yes."
+    );
     assert!(desktop.opened().contains("?then=%2Fasks%2Fa-"));
     // This one gets none.
     shop.does("ask Ana contact/me/phone --purpose delivery");
-    until("it has arrived", 60, || desktop.node.items("asks --in").len() == 2);
+    until("it has arrived", 60, || {
+        desktop.node.items("asks --in").len() == 2
+    });
     shop.does("message Ana 'Your order is ready.'");
-    assert_eq!(session.click(), "shop sent you a message | Open Allod to read it.");
+    assert_eq!(
+        session.click(),
+        "shop sent you a message | Open Allod to read it."
+    );
     enter(&desktop).submit("/settings", "/settings/language", "lang=fr");
     restart(&desktop);
-    assert!(session.click().starts_with("Allod est verrouillé | Les entreprises ne peuvent pas"));
+    assert!(
+        session
+            .click()
+            .starts_with("Allod est verrouillé | Les entreprises ne peuvent pas")
+    );
     assert_eq!(desktop.node.does("status")["vault"], "sealed");
 }
 
@@ -274,10 +457,15 @@ fn the_keyring_opens_allod_after_a_restart_for_as_long_as_the_person_wants() {
         "old=mine-and-only-mine&p1=a-new-and-long-one&p2=a-new-and-long-one",
     );
     restart(&desktop);
-    until("it opens", 60, || desktop.node.does("status")["vault"] == "open");
-    for (form, kept) in
-        [("", ""), ("auto=yes&pass=wrong", ""), ("auto=yes&pass=a-new-and-long-one", "a-new-and-long-one"), ("", "")]
-    {
+    until("it opens", 60, || {
+        desktop.node.does("status")["vault"] == "open"
+    });
+    for (form, kept) in [
+        ("", ""),
+        ("auto=yes&pass=wrong", ""),
+        ("auto=yes&pass=a-new-and-long-one", "a-new-and-long-one"),
+        ("", ""),
+    ] {
         enter(&desktop).submit("/settings", "/settings/restart", form);
         assert_eq!(in_keyring(&desktop), kept, "{form}");
     }
@@ -292,7 +480,10 @@ fn the_weekly_notification_names_no_company_no_amount_and_nothing_that_is_done_o
     require_tools(&["faketime"]);
     let session = Session::begin(&mut desktop);
     desktop.node.init(&["--no-passphrase"]);
-    desktop.node.environment.extend(super::insights::clock_at("2031-02-03"));
+    desktop
+        .node
+        .environment
+        .extend(super::insights::clock_at("2031-02-03"));
     desktop.node.start();
     // Once Today has answered, the first look for news has found an empty home.
     super::today::Today::of(&desktop.node);
@@ -306,11 +497,20 @@ fn the_weekly_notification_names_no_company_no_amount_and_nothing_that_is_done_o
     today.put_off(&desktop.node, "Belvoir renews");
     super::insights::enter(&desktop.node).submit("/", &today.path("Perrin renews"), "");
     desktop.node.stop();
-    desktop.environment.extend(super::insights::clock_at("2031-02-03"));
+    desktop
+        .environment
+        .extend(super::insights::clock_at("2031-02-03"));
     restart(&desktop);
-    assert_eq!(session.click(), "One update this week | A contract renews on 1 March.");
+    assert_eq!(
+        session.click(),
+        "One update this week | A contract renews on 1 March."
+    );
     assert!(desktop.opened().contains("%2Fcompanies%2F"));
-    assert!(fs::read_to_string(desktop.node.home.join("page.toml")).unwrap().contains("reminded = \"2031-02-03"));
+    assert!(
+        fs::read_to_string(desktop.node.home.join("page.toml"))
+            .unwrap()
+            .contains("reminded = \"2031-02-03")
+    );
 }
 
 #[test]
@@ -323,20 +523,31 @@ fn a_notification_tells_that_a_deadline_is_near() {
     let shop = world.vendor("shop");
     pair(&shop, &desktop.node);
     desktop.node.does("set contact/me/city=Lyon");
-    desktop.node.does("grant shop contact/me/city --purpose delivery --until 2d --yes");
+    desktop
+        .node
+        .does("grant shop contact/me/city --purpose delivery --until 2d --yes");
     restart(&desktop);
     let told = session.click();
-    assert!(told.starts_with("A loan to shop ends on") && !told.contains("Lyon") && !told.contains("city"), "{told}");
+    assert!(
+        told.starts_with("A loan to shop ends on")
+            && !told.contains("Lyon")
+            && !told.contains("city"),
+        "{told}"
+    );
 
     require_tools(&["faketime"]);
     let request = desktop.node.does("rights request shop erase --yes");
     let due = time_text::parse_rfc3339(request["due"].as_str().unwrap()).unwrap();
     let days = (due.as_millis() - time_text::now().as_millis()) / 86_400_000 - 1;
     let library = allod_tests::real::clock::library().unwrap();
-    for (name, value) in
-        [("LD_PRELOAD", library), ("FAKETIME", &format!("+{days}d")), ("FAKETIME_DONT_FAKE_MONOTONIC", "1")]
-    {
-        desktop.environment.push((name.to_owned(), value.to_owned()));
+    for (name, value) in [
+        ("LD_PRELOAD", library),
+        ("FAKETIME", &format!("+{days}d")),
+        ("FAKETIME_DONT_FAKE_MONOTONIC", "1"),
+    ] {
+        desktop
+            .environment
+            .push((name.to_owned(), value.to_owned()));
     }
     restart(&desktop);
     assert!(session.click().starts_with("shop must reply by"));

@@ -10,56 +10,110 @@ const CITY: &str = "contact/me/city";
 /// Pairs two nodes, each with its own command.
 fn link(inviter: &Node, invite: &str, scanner: &Node, accept: &str) {
     let mut waiting = inviter.begins(&format!("{invite} --yes --json"));
-    scanner.does(&format!("{accept} {} --yes", waiting.next_json()["invitation"].as_str().unwrap()));
+    scanner.does(&format!(
+        "{accept} {} --yes",
+        waiting.next_json()["invitation"].as_str().unwrap()
+    ));
     assert_eq!(waiting.end().0, 0);
 }
 
 /// Waits until the first device that a node lists is as wanted, and returns it.
 pub fn device(node: &Node, what: &str, is_so: impl Fn(&Value) -> bool) -> Value {
-    until(what, 90, || node.items("devices").first().is_some_and(&is_so));
+    until(what, 90, || {
+        node.items("devices").first().is_some_and(&is_so)
+    });
     node.items("devices").remove(0)
 }
 
 #[test]
 fn a_linked_device_lists_and_takes_back_the_others_loans_until_it_is_blocked() {
     let world = World::new(Engine::Sled);
-    let (mut laptop, desk, shop) = (world.person("laptop"), world.person("desk"), world.vendor("shop"));
+    let (mut laptop, desk, shop) = (
+        world.person("laptop"),
+        world.person("desk"),
+        world.vendor("shop"),
+    );
     pair(&shop, &laptop);
     laptop.does(&format!("set {CITY}=Lyon contact/me/email=ana@example.org"));
     let loan = laptop.does(&format!("grant shop {CITY} --purpose care --yes"))["grant"].clone();
     laptop.does("grant shop contact/me/email --purpose care --yes");
     assert_eq!(shop.refused("devices add --yes").code, "usage");
     link(&laptop, "devices add", &desk, "devices add");
-    let seen = device(&desk, "the loans are listed", |seen| seen["loans"].as_array().unwrap().len() == 2);
-    assert!(seen["device"] == "laptop" && seen["state"] == "linked" && seen["last_seen"].is_string(), "{seen}");
-    assert!(desk.tries(&format!("get {CITY}")).is_err(), "nothing is adopted by itself");
+    let seen = device(&desk, "the loans are listed", |seen| {
+        seen["loans"].as_array().unwrap().len() == 2
+    });
+    assert!(
+        seen["device"] == "laptop" && seen["state"] == "linked" && seen["last_seen"].is_string(),
+        "{seen}"
+    );
+    assert!(
+        desk.tries(&format!("get {CITY}")).is_err(),
+        "nothing is adopted by itself"
+    );
     let mut page = enter(&desk);
-    assert!(read(&mut page, "/").contains("has newer details") && read(&mut page, "/companies").contains("Lent from"));
+    assert!(
+        read(&mut page, "/").contains("has newer details")
+            && read(&mut page, "/companies").contains("Lent from")
+    );
     let said = desk.types(&format!("access {CITY}")).said();
-    assert!(said.contains("laptop also lends your city to shop"), "{said}");
-    assert!(!desk.types("companies").good().said().contains("laptop"), "a device is no company");
-    assert!(laptop.refused(&format!("grant desk {CITY} --purpose care --yes")).message.contains("your devices"));
-    assert!(desk.refused(&format!("ask laptop {CITY} --purpose care")).message.contains("your devices"));
+    assert!(
+        said.contains("laptop also lends your city to shop"),
+        "{said}"
+    );
+    assert!(
+        !desk.types("companies").good().said().contains("laptop"),
+        "a device is no company"
+    );
+    assert!(
+        laptop
+            .refused(&format!("grant desk {CITY} --purpose care --yes"))
+            .message
+            .contains("your devices")
+    );
+    assert!(
+        desk.refused(&format!("ask laptop {CITY} --purpose care"))
+            .message
+            .contains("your devices")
+    );
 
     laptop.stop();
-    let said = desk.types(&format!("devices revoke {}", loan.as_str().unwrap())).good().said();
+    let said = desk
+        .types(&format!("devices revoke {}", loan.as_str().unwrap()))
+        .good()
+        .said();
     assert!(said.contains("is waiting"), "{said}");
     shop.awaits(CITY, "laptop", "Lyon");
     laptop.start();
     shop.awaits_refusal(CITY, "laptop", "revoked");
-    let other = device(&desk, "the loan goes", |seen| seen["loans"].as_array().unwrap().len() == 1)["loans"][0].clone();
+    let other = device(&desk, "the loan goes", |seen| {
+        seen["loans"].as_array().unwrap().len() == 1
+    })["loans"][0]
+        .clone();
 
     assert_eq!(laptop.does("devices block desk")["state"], "blocked");
     assert_eq!(laptop.refused("devices block shop").code, "not_found");
-    device(&desk, "it learns of the block", |seen| seen["state"] == "blocked");
-    assert_eq!(desk.refused(&format!("devices revoke {}", other["grant"].as_str().unwrap())).code, "not_found");
+    device(&desk, "it learns of the block", |seen| {
+        seen["state"] == "blocked"
+    });
+    assert_eq!(
+        desk.refused(&format!(
+            "devices revoke {}",
+            other["grant"].as_str().unwrap()
+        ))
+        .code,
+        "not_found"
+    );
     shop.awaits("contact/me/email", "laptop", "ana@example.org");
 }
 
 #[test]
 fn a_code_links_no_device_unless_both_sides_began_under_devices() {
     let world = World::new(Engine::Sled);
-    let (ana, thief, shop) = (world.person("ana"), world.person("thief"), world.vendor("shop"));
+    let (ana, thief, shop) = (
+        world.person("ana"),
+        world.person("thief"),
+        world.vendor("shop"),
+    );
     ana.does(&format!("set {CITY}=Lyon"));
     link(&thief, "devices add", &ana, "accept");
     assert!(ana.items("devices").is_empty());
@@ -67,6 +121,14 @@ fn a_code_links_no_device_unless_both_sides_began_under_devices() {
     assert_eq!(seen["newer"], serde_json::json!([]));
 
     let code = shop.does("code add");
-    let said = ana.refused(&format!("devices add {} --yes", code["code"].as_str().unwrap())).message;
-    assert!(said.contains("isn’t from one of your devices") && shop.items("peers").is_empty(), "{said}");
+    let said = ana
+        .refused(&format!(
+            "devices add {} --yes",
+            code["code"].as_str().unwrap()
+        ))
+        .message;
+    assert!(
+        said.contains("isn’t from one of your devices") && shop.items("peers").is_empty(),
+        "{said}"
+    );
 }

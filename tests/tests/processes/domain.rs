@@ -5,7 +5,8 @@ use std::{fs, process::Command};
 use allod_harness::{Engine, Node, Outcome, Running, World, pair, require_tools, until};
 use serde_json::Value;
 
-/// Serves the folder `www`, and notes each POST in `posts`. The certificate holds for all hosts but `wrong.example`.
+/// Serves the folder `www`, and notes each POST in `posts`. The certificate holds for all hosts but
+/// `wrong.example`.
 const WEB: &str = r#"
 set -e
 ip link set lo up
@@ -41,8 +42,16 @@ server.serve_forever()'
 /// A web server in a network of its own.
 pub fn web(world: &World) -> Running {
     require_tools(&["unshare", "nsenter", "ip", "openssl", "python3"]);
-    assert_eq!(Outcome::of(Command::new("unshare").args(["-nm", "true"]), b"").exit, 0, "network namespaces need root");
-    let mut web = Running::start(Command::new("unshare").args(["-nm", "sh", "-c", WEB]).current_dir(world.place()));
+    assert_eq!(
+        Outcome::of(Command::new("unshare").args(["-nm", "true"]), b"").exit,
+        0,
+        "network namespaces need root"
+    );
+    let mut web = Running::start(
+        Command::new("unshare")
+            .args(["-nm", "sh", "-c", WEB])
+            .current_dir(world.place()),
+    );
     web.line_with("ready");
     web
 }
@@ -50,8 +59,13 @@ pub fn web(world: &World) -> Running {
 /// A home whose node runs in the web server's network, and trusts its root.
 pub fn home(world: &World, web: &Running, name: &str, kind: &str) -> Node {
     let mut node = world.home(name, kind);
-    node.inside = ["nsenter", "-n", "-m", "-t", &web.id().to_string()].map(str::to_owned).to_vec();
-    node.environment.push(("SSL_CERT_FILE".to_owned(), world.place().join("root.pem").display().to_string()));
+    node.inside = ["nsenter", "-n", "-m", "-t", &web.id().to_string()]
+        .map(str::to_owned)
+        .to_vec();
+    node.environment.push((
+        "SSL_CERT_FILE".to_owned(),
+        world.place().join("root.pem").display().to_string(),
+    ));
     node
 }
 
@@ -59,15 +73,23 @@ pub fn home(world: &World, web: &Running, name: &str, kind: &str) -> Node {
 fn a_company_that_moved_is_found_by_the_file_of_its_domain() {
     let world = World::new(Engine::Sled);
     let web = web(&world);
-    let ana = home(&world, &web, "ana", "person").only_dialling().started();
+    let ana = home(&world, &web, "ana", "person")
+        .only_dialling()
+        .started();
     let mut shop = home(&world, &web, "shop", "vendor");
     shop.listen = vec!["/ip4/203.0.113.7/tcp/4001".to_owned()];
     shop.start();
-    let publish =
-        |own: Value| fs::write(world.place().join("www/.well-known/allod.json"), own["file"].as_str().unwrap());
+    let publish = |own: Value| {
+        fs::write(
+            world.place().join("www/.well-known/allod.json"),
+            own["file"].as_str().unwrap(),
+        )
+    };
     publish(shop.does("domain prove shop.example")).unwrap();
     pair(&shop, &ana);
-    until("it is proven", 60, || ana.does("peers show shop")["domain"]["state"] == "proven");
+    until("it is proven", 60, || {
+        ana.does("peers show shop")["domain"]["state"] == "proven"
+    });
     ana.does("set contact/me/city=Lyon");
     ana.does("grant shop contact/me/city --purpose delivery --yes");
     shop.awaits("contact/me/city", "ana", "Lyon");
@@ -79,7 +101,9 @@ fn a_company_that_moved_is_found_by_the_file_of_its_domain() {
     let own = shop.does("domain");
     assert_eq!(own["is_outdated"], true, "{own}");
     publish(own).unwrap();
-    until("the shop has lost it", 120, || ana.does("peers show shop")["untold"].is_null());
+    until("the shop has lost it", 120, || {
+        ana.does("peers show shop")["untold"].is_null()
+    });
     shop.awaits_refusal("contact/me/city", "ana", "revoked");
 }
 
@@ -87,10 +111,16 @@ fn a_company_that_moved_is_found_by_the_file_of_its_domain() {
 fn a_customer_follows_the_new_key_of_a_company_by_herself() {
     let world = World::new(Engine::Sled);
     let web = web(&world);
-    let ana = home(&world, &web, "ana", "person").only_dialling().started();
+    let ana = home(&world, &web, "ana", "person")
+        .only_dialling()
+        .started();
     let shop = home(&world, &web, "shop", "vendor").started();
-    let publish =
-        |own: &Value| fs::write(world.place().join("www/.well-known/allod.json"), own["file"].as_str().unwrap());
+    let publish = |own: &Value| {
+        fs::write(
+            world.place().join("www/.well-known/allod.json"),
+            own["file"].as_str().unwrap(),
+        )
+    };
     let is_proven_with = |own: &Value| {
         let domain = &ana.does("peers show shop")["domain"];
         domain["state"] == "proven" && domain["key"] == own["key"]
@@ -101,7 +131,13 @@ fn a_customer_follows_the_new_key_of_a_company_by_herself() {
     until("it is proven", 60, || is_proven_with(&old));
 
     let new = shop.does("domain prove shop.example --new-key");
-    assert!(!new["file"].as_str().unwrap().contains(old["key"].as_str().unwrap()), "{new}");
+    assert!(
+        !new["file"]
+            .as_str()
+            .unwrap()
+            .contains(old["key"].as_str().unwrap()),
+        "{new}"
+    );
     publish(&new).unwrap();
     until("the new key is proven", 120, || is_proven_with(&new));
 
@@ -113,17 +149,25 @@ fn a_customer_follows_the_new_key_of_a_company_by_herself() {
 fn a_restored_company_ends_the_pause_by_publishing_its_new_file() {
     let world = World::new(Engine::Sled);
     let web = web(&world);
-    let ana = home(&world, &web, "ana", "person").only_dialling().started();
+    let ana = home(&world, &web, "ana", "person")
+        .only_dialling()
+        .started();
     let mut shop = home(&world, &web, "shop", "vendor");
     shop.listen = vec!["/ip4/203.0.113.7/tcp/4001".to_owned()];
     shop.start();
-    let publish =
-        |own: &Value| fs::write(world.place().join("www/.well-known/allod.json"), own["file"].as_str().unwrap());
+    let publish = |own: &Value| {
+        fs::write(
+            world.place().join("www/.well-known/allod.json"),
+            own["file"].as_str().unwrap(),
+        )
+    };
     let before = shop.does("domain prove shop.example");
     assert!(before["restore"].is_null(), "{before}");
     publish(&before).unwrap();
     pair(&shop, &ana);
-    until("it is proven", 60, || ana.does("peers show shop")["domain"]["state"] == "proven");
+    until("it is proven", 60, || {
+        ana.does("peers show shop")["domain"]["state"] == "proven"
+    });
     ana.does("set contact/me/city=Paris");
     ana.does("grant shop contact/me/city --purpose delivery --yes");
     shop.awaits("contact/me/city", "ana", "Paris");
@@ -133,21 +177,39 @@ fn a_restored_company_ends_the_pause_by_publishing_its_new_file() {
 
     shop.stop();
     fs::remove_dir_all(&shop.home).unwrap();
-    super::backup::restored(&shop, &backup, &shop.phrase, Engine::Sled).json().unwrap();
+    super::backup::restored(&shop, &backup, &shop.phrase, Engine::Sled)
+        .json()
+        .unwrap();
     shop.start();
     let after = shop.does("domain");
-    assert_eq!((&after["key"], &after["restore"]["is_published"]), (&before["key"], &false.into()), "{after}");
-    until("she pauses", 60, || ana.does("peers show shop")["restore_check"]["domain"] == "shop.example");
+    assert_eq!(
+        (&after["key"], &after["restore"]["is_published"]),
+        (&before["key"], &false.into()),
+        "{after}"
+    );
+    until("she pauses", 60, || {
+        ana.does("peers show shop")["restore_check"]["domain"] == "shop.example"
+    });
     let shown = ana.types("peers show shop").good().said();
-    assert!(shown.contains("Its website, shop.example, hasn’t confirmed this restore."), "{shown}");
+    assert!(
+        shown.contains("Its website, shop.example, hasn’t confirmed this restore."),
+        "{shown}"
+    );
     assert!(!shown.contains("checked today"), "{shown}");
     assert!(shop.reads("contact/me/city", "ana").is_err());
 
     publish(&after).unwrap();
     assert_eq!(shop.does("domain")["restore"]["is_published"], true);
-    until("the pause has ended", 120, || !ana.does("peers show shop")["restore_check"]["confirmed"].is_null());
+    until("the pause has ended", 120, || {
+        !ana.does("peers show shop")["restore_check"]["confirmed"].is_null()
+    });
     shop.awaits("contact/me/city", "ana", "Lyon");
-    assert!(ana.types("peers show shop").good().said().contains("Its website, shop.example, confirmed this on"));
+    assert!(
+        ana.types("peers show shop")
+            .good()
+            .said()
+            .contains("Its website, shop.example, confirmed this on")
+    );
 }
 
 #[test]
@@ -161,8 +223,17 @@ fn a_domain_is_proven_only_while_its_own_file_names_the_key() {
     assert_eq!(own["state"], "denied");
     let text = own["file"].as_str().unwrap();
     fs::write(&file, text).unwrap();
-    for (host, state) in [("wrong", "unchecked"), ("inside", "unchecked"), ("moved", "denied"), ("shop", "proven")] {
-        assert_eq!(shop.does(&format!("domain prove {host}.example"))["state"], state, "{host}");
+    for (host, state) in [
+        ("wrong", "unchecked"),
+        ("inside", "unchecked"),
+        ("moved", "denied"),
+        ("shop", "proven"),
+    ] {
+        assert_eq!(
+            shop.does(&format!("domain prove {host}.example"))["state"],
+            state,
+            "{host}"
+        );
     }
 
     // One names its domain while pairing and the other later. Both are checked without a command.
@@ -170,16 +241,29 @@ fn a_domain_is_proven_only_while_its_own_file_names_the_key() {
     pair(&fake, &ana);
     fake.does("domain prove shop.example");
     ana.does("set contact/me/city=Lyon");
-    for (name, state, said) in
-        [("shop", "proven", "is shop.example, checked"), ("fake", "denied", "doesn’t confirm this")]
-    {
-        until(state, 60, || ana.does(&format!("peers show {name}"))["domain"]["state"] == state);
-        let shown = ana.types(&format!("grant {name} contact/me/city --purpose delivery --yes")).good().said();
+    for (name, state, said) in [
+        ("shop", "proven", "is shop.example, checked"),
+        ("fake", "denied", "doesn’t confirm this"),
+    ] {
+        until(state, 60, || {
+            ana.does(&format!("peers show {name}"))["domain"]["state"] == state
+        });
+        let shown = ana
+            .types(&format!(
+                "grant {name} contact/me/city --purpose delivery --yes"
+            ))
+            .good()
+            .said();
         assert!(shown.contains(said), "{shown}");
     }
 
     let check = || ana.does("domain check shop")["domain"]["state"].clone();
-    for (served, state) in [("{}", "gone"), (text, "proven"), (&format!("{text:17000}"), "gone"), (text, "proven")] {
+    for (served, state) in [
+        ("{}", "gone"),
+        (text, "proven"),
+        (&format!("{text:17000}"), "gone"),
+        (text, "proven"),
+    ] {
         fs::write(&file, served).unwrap();
         assert_eq!(check(), state);
     }

@@ -3,7 +3,8 @@
 use std::{path::PathBuf, process::Command};
 
 use allod_harness::{
-    Engine, Node, Running, World, eventually, http::Http, outcome::Outcome, pair, require_tools, root, until,
+    Engine, Node, Running, World, eventually, http::Http, outcome::Outcome, pair, require_tools,
+    root, until,
 };
 use serde_json::Value;
 
@@ -17,15 +18,23 @@ fn shop(world: &World) -> (Node, String) {
 
 fn example(name: &str, gateway: &str, key: &Value) -> Command {
     let file = root().join("docs/examples").join(name);
-    assert!(std::fs::read_to_string(&file).unwrap().lines().count() <= 200, "{name} is too long to copy");
+    assert!(
+        std::fs::read_to_string(&file).unwrap().lines().count() <= 200,
+        "{name} is too long to copy"
+    );
     let mut command = Command::new("python3");
-    command.arg(file).env("ALLOD_GATEWAY", gateway).env("ALLOD_KEY", key["secret"].as_str().unwrap());
+    command
+        .arg(file)
+        .env("ALLOD_GATEWAY", gateway)
+        .env("ALLOD_KEY", key["secret"].as_str().unwrap());
     command.env("no_proxy", "*");
     command
 }
 
 fn between<'a>(text: &'a str, open: &str, close: &str) -> &'a str {
-    text.split_once(open).and_then(|(_, rest)| rest.split(close).next()).unwrap_or_else(|| panic!("{open}: {text}"))
+    text.split_once(open)
+        .and_then(|(_, rest)| rest.split(close).next())
+        .unwrap_or_else(|| panic!("{open}: {text}"))
 }
 
 /// A signed-in browser on the example site, which closes each connection after its answer.
@@ -36,7 +45,10 @@ struct Visitor {
 
 impl Visitor {
     fn signed_in(site: &str, account: &str) -> Self {
-        let mut visitor = Self { host: between(site, "http://", "/").to_owned(), cookie: String::new() };
+        let mut visitor = Self {
+            host: between(site, "http://", "/").to_owned(),
+            cookie: String::new(),
+        };
         visitor.send("POST", "/sign-in", &format!("account={account}"));
         visitor
     }
@@ -67,21 +79,38 @@ fn a_customer_connects_on_the_web_site_and_no_other_visitor_can_confirm_for_her(
     let key = shop.does("keys add site --scope connect --scope feed");
     let mut site = Running::start(example("connect_website.py", &gateway, &key).arg("0"));
     let address = site.next_line();
-    let [mut hers, mut his] = ["ana@example.org", "ben@example.org"].map(|who| Visitor::signed_in(&address, who));
+    let [mut hers, mut his] =
+        ["ana@example.org", "ben@example.org"].map(|who| Visitor::signed_in(&address, who));
 
     assert_eq!(hers.send("POST", "/invite", "token=guessed").0, 403);
     hers.clicks("/invite");
     let code = hers.sees("/connect");
-    assert!(code.contains("<svg") && code.contains("web+allod:ALLOD:"), "{code}");
-    let mut accepting = ana.begins(&format!("accept '{}' --yes --json", between(&code, "<code>", "</code>")));
+    assert!(
+        code.contains("<svg") && code.contains("web+allod:ALLOD:"),
+        "{code}"
+    );
+    let mut accepting = ana.begins(&format!(
+        "accept '{}' --yes --json",
+        between(&code, "<code>", "</code>")
+    ));
     let words = hers.sees("/connect?seen=open");
     his.clicks("/same");
-    assert_eq!(hers.sees("/connect"), words, "his click confirmed her connection");
+    assert_eq!(
+        hers.sees("/connect"),
+        words,
+        "his click confirmed her connection"
+    );
     hers.clicks("/same");
     assert!(hers.sees("/connect?seen=waiting").contains("<h1>Connected"));
     let shown = accepting.next_json();
     assert_eq!(shown["account"], "ana@example.org");
-    assert!(shown["words"].as_array().unwrap().iter().all(|word| words.contains(word.as_str().unwrap())));
+    assert!(
+        shown["words"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .all(|word| words.contains(word.as_str().unwrap()))
+    );
 
     let ask = eventually("the request", 30, || ana.items("asks --in").pop());
     assert_eq!(ask["purpose"], "DeliveryOfGoods");
@@ -98,12 +127,21 @@ struct Tryton {
 impl Tryton {
     /// It is not installed by a test, since that needs a network.
     fn start() -> Self {
-        let target = root().join(std::env::var_os("CARGO_TARGET_DIR").unwrap_or_else(|| "target".into()));
-        let folder = std::env::var_os("TRYTON_VENV").map_or_else(|| target.join("tools-tryton"), PathBuf::from);
-        assert!(folder.join("complete").exists(), "Tryton is not installed.\ntry: .ci/tools full");
+        let target =
+            root().join(std::env::var_os("CARGO_TARGET_DIR").unwrap_or_else(|| "target".into()));
+        let folder = std::env::var_os("TRYTON_VENV")
+            .map_or_else(|| target.join("tools-tryton"), PathBuf::from);
+        assert!(
+            folder.join("complete").exists(),
+            "Tryton is not installed.\ntry: .ci/tools full"
+        );
         let mut command = Command::new("python3");
         command.env("TRYTON_VENV", folder);
-        let mut server = Running::start(command.arg(root().join("tests/tryton.py")).env("no_proxy", "*"));
+        let mut server = Running::start(
+            command
+                .arg(root().join("tests/tryton.py"))
+                .env("no_proxy", "*"),
+        );
         let ready = eventually("Tryton", 600, || {
             assert!(server.is_alive(), "{}", server.complaints());
             server.line_now()
@@ -115,10 +153,20 @@ impl Tryton {
 
     /// All names, addresses and means of contact, as one text.
     fn all(&self) -> String {
-        let tables = ["party?f=name", "address?f=street&f=city", "contact_mechanism?f=value"];
+        let tables = [
+            "party?f=name",
+            "address?f=street&f=city",
+            "contact_mechanism?f=value",
+        ];
         // A read can fail while the connector writes, and is safe to repeat.
         let again = ["--retry", "5", "--retry-all-errors"].map(str::to_owned);
-        self.curl(&[again, tables.map(|table| format!("{}/party.{table}", self.url))].concat())
+        self.curl(
+            &[
+                again,
+                tables.map(|table| format!("{}/party.{table}", self.url)),
+            ]
+            .concat(),
+        )
     }
 
     /// The name of one party, also if it is inactive.
@@ -128,12 +176,22 @@ impl Tryton {
     }
 
     fn add(&self, table: &str, row: &str) {
-        self.curl(&["--json".to_owned(), row.to_owned(), format!("{}/party.{table}", self.url)]);
+        self.curl(&[
+            "--json".to_owned(),
+            row.to_owned(),
+            format!("{}/party.{table}", self.url),
+        ]);
     }
 
     fn curl(&self, arguments: &[String]) -> String {
         let mut curl = Command::new("curl");
-        curl.args(["-sf", "--noproxy", "*", "-H", &format!("Authorization: bearer {}", self.key)]);
+        curl.args([
+            "-sf",
+            "--noproxy",
+            "*",
+            "-H",
+            &format!("Authorization: bearer {}", self.key),
+        ]);
         Outcome::of(curl.args(arguments), b"").good().said()
     }
 
@@ -159,10 +217,14 @@ fn the_connector_keeps_tryton_equal_and_a_purge_waits_while_it_is_dead() {
     let world = World::new(Engine::Sled);
     let ((mut shop, gateway), ana) = (shop(&world), world.person("ana"));
     shop.does("systems add tryton");
-    let key = shop.does("keys add tryton --system tryton --scope feed --scope read:DeliveryOfGoods");
+    let key =
+        shop.does("keys add tryton --system tryton --scope feed --scope read:DeliveryOfGoods");
     let connector = |gateway: &str| {
         let mut command = example("tryton_connector.py", gateway, &key);
-        command.arg(world.place().join("state")).env("TRYTON_URL", &tryton.url).env("TRYTON_KEY", &tryton.key);
+        command
+            .arg(world.place().join("state"))
+            .env("TRYTON_URL", &tryton.url)
+            .env("TRYTON_KEY", &tryton.key);
         Running::start(&mut command)
     };
     // This party is of somebody whom Allod does not know, as after a restore.
@@ -173,8 +235,12 @@ fn the_connector_keeps_tryton_equal_and_a_purge_waits_while_it_is_dead() {
     ana.does("set contact/me/name=Ana contact/me/city=Perpignan contact/me/email=ana@example.org");
     ana.does("set 'contact/me/street=1 rue Haute' contact/me/phone=0611223344");
     let lend = |fields: &str, purpose: &str| {
-        let paths = Vec::from_iter(fields.split(' ').map(|field| format!("contact/me/{field}"))).join(" ");
-        ana.does(&format!("grant shop {paths} --purpose {purpose} --yes"))["grant"].as_str().unwrap().to_owned()
+        let paths =
+            Vec::from_iter(fields.split(' ').map(|field| format!("contact/me/{field}"))).join(" ");
+        ana.does(&format!("grant shop {paths} --purpose {purpose} --yes"))["grant"]
+            .as_str()
+            .unwrap()
+            .to_owned()
     };
     lend("phone", "CustomerCare");
     let grant = lend("name street city email", "DeliveryOfGoods");
@@ -183,12 +249,21 @@ fn the_connector_keeps_tryton_equal_and_a_purge_waits_while_it_is_dead() {
     ana.does("set contact/me/city=Grenoble");
     tryton.awaits("Grenoble");
     let all = tryton.all();
-    assert!(all.contains("1 rue Haute") && !all.contains("Perpignan") && !all.contains("0611"), "{all}");
+    assert!(
+        all.contains("1 rue Haute") && !all.contains("Perpignan") && !all.contains("0611"),
+        "{all}"
+    );
 
     running.kill();
     ana.does(&format!("revoke {grant}"));
     shop.awaits_refusal("contact/me/city", "ana", "revoked");
-    let purge = || ana.items("grants --given").into_iter().find(|one| one["grant"] == *grant).unwrap()["purge"].clone();
+    let purge = || {
+        ana.items("grants --given")
+            .into_iter()
+            .find(|one| one["grant"] == *grant)
+            .unwrap()["purge"]
+            .clone()
+    };
     // Her next change arrives after any confirmation that the shop had sent.
     ana.does("set contact/me/phone=0622");
     shop.awaits("contact/me/phone", "ana", "0622");
@@ -197,26 +272,41 @@ fn the_connector_keeps_tryton_equal_and_a_purge_waits_while_it_is_dead() {
     let mut running = connector(&gateway);
     until("the confirmation", 120, || purge() == "confirmed");
     let all = tryton.all();
-    assert!(["Ana", "Haute", "Grenoble", "example.org", "Lost"].iter().all(|value| !all.contains(value)), "{all}");
-    assert!(all.contains("Warehouse"), "the shop's own address is gone: {all}");
+    assert!(
+        ["Ana", "Haute", "Grenoble", "example.org", "Lost"]
+            .iter()
+            .all(|value| !all.contains(value)),
+        "{all}"
+    );
+    assert!(
+        all.contains("Warehouse"),
+        "the shop's own address is gone: {all}"
+    );
 
     // After a restore her party is inactive and keeps its values, until she takes them back.
     let grant = lend("name city", "DeliveryOfGoods");
     tryton.awaits("Grenoble");
     tryton.awaits("Ana");
-    until("the connector is idle", 60, || shop.items("systems")[0]["behind"] == 0);
+    until("the connector is idle", 60, || {
+        shop.items("systems")[0]["behind"] == 0
+    });
     let backup = world.place().join("backup").display().to_string();
     shop.does(&format!("backup {backup}"));
     running.kill();
     shop.kill();
     let mut back = world.nowhere("back");
-    back.types_with(&format!("restore {backup} --no-passphrase"), &shop.phrase).good();
+    back.types_with(&format!("restore {backup} --no-passphrase"), &shop.phrase)
+        .good();
     back.run_with.clone_from(&shop.run_with);
     let gateway = back.start()["gateway"].as_str().unwrap().to_owned();
     back.does("review --approve all");
     let _running = connector(&gateway);
-    until("her party is inactive", 120, || !tryton.all().contains("Ana"));
+    until("her party is inactive", 120, || {
+        !tryton.all().contains("Ana")
+    });
     assert!(tryton.party(2).contains("Ana"));
     ana.does(&format!("revoke {grant}"));
-    until("her party is emptied", 120, || !tryton.party(2).contains("Ana"));
+    until("her party is emptied", 120, || {
+        !tryton.party(2).contains("Ana")
+    });
 }

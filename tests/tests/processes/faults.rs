@@ -1,8 +1,11 @@
-//! Tests of faults that a user meets: kills at any moment, an empty snapshot, a clock that jumps, and Ctrl-C.
+//! Tests of faults that a user meets: kills at any moment, an empty snapshot, a clock that jumps,
+//! and Ctrl-C.
 
 use std::{fs, thread, time::Duration};
 
-use allod_harness::{Engine, Node, World, alice_and_shop, eventually, lent, on_both_engines, until};
+use allod_harness::{
+    Engine, Node, World, alice_and_shop, eventually, lent, on_both_engines, until,
+};
 
 on_both_engines![twenty_kills_of_either_node_lose_nothing_that_was_acknowledged];
 
@@ -19,14 +22,19 @@ fn twenty_kills_of_either_node_lose_nothing_that_was_acknowledged(engine: Engine
         let mut writer = alice.command(&["set", "contact/me/noise=1"]);
         alice.does(&format!("set thing/t{round}/a=before"));
         let grant = lent(&alice.does(&format!("grant shop thing/t{round}/a --purpose care --yes")));
-        alice.does(&format!("set thing/t{round}/a=value-{round} contact/me/city=city-{round}"));
+        alice.does(&format!(
+            "set thing/t{round}/a=value-{round} contact/me/city=city-{round}"
+        ));
         cities = round;
         if round % 2 == 0 {
             alice.does(&format!("revoke {grant}"));
             taken_back.push((grant, round));
         }
-        let mut under_way =
-            writer.stdout(std::process::Stdio::null()).stderr(std::process::Stdio::null()).spawn().unwrap();
+        let mut under_way = writer
+            .stdout(std::process::Stdio::null())
+            .stderr(std::process::Stdio::null())
+            .spawn()
+            .unwrap();
         thread::sleep(Duration::from_micros(u64::from(round * 977 % 9_000)));
         if victim_is_alice {
             alice.crash();
@@ -34,17 +42,31 @@ fn twenty_kills_of_either_node_lose_nothing_that_was_acknowledged(engine: Engine
             shop.crash();
         }
         drop(under_way.wait());
-        assert_eq!(alice.get("contact/me/city"), format!("city-{round}").as_str(), "round {round}");
-        assert_eq!(alice.get(&format!("thing/t{round}/a")), format!("value-{round}").as_str());
+        assert_eq!(
+            alice.get("contact/me/city"),
+            format!("city-{round}").as_str(),
+            "round {round}"
+        );
+        assert_eq!(
+            alice.get(&format!("thing/t{round}/a")),
+            format!("value-{round}").as_str()
+        );
         for (grant, _) in &taken_back {
-            assert_eq!(alice.does(&format!("grants show {grant}"))["state"], "revoked", "round {round}");
+            assert_eq!(
+                alice.does(&format!("grants show {grant}"))["state"],
+                "revoked",
+                "round {round}"
+            );
         }
     }
     shop.awaits("contact/me/city", &from, &format!("city-{cities}"));
     for round in 0..20 {
         let path = format!("thing/t{round}/a");
         if taken_back.iter().any(|(_, taken)| *taken == round) {
-            until("it is taken back there", 20, || shop.reads(&path, &from).is_err_and(|refused| refused.exit == 5));
+            until("it is taken back there", 20, || {
+                shop.reads(&path, &from)
+                    .is_err_and(|refused| refused.exit == 5)
+            });
         } else {
             shop.awaits(&path, &from, &format!("value-{round}"));
         }
@@ -73,20 +95,28 @@ fn an_empty_snapshot_of_sled_costs_no_value_and_no_revocation() {
     for end in ends {
         end(&mut alice);
         let files = fs::read_dir(alice.home.join("store")).unwrap().flatten();
-        for snapshot in files.filter(|file| file.file_name().to_string_lossy().starts_with("snap.")) {
+        for snapshot in files.filter(|file| file.file_name().to_string_lossy().starts_with("snap."))
+        {
             fs::write(snapshot.path(), "").unwrap();
         }
         alice.start();
-        until("it says what it did", 20, || alice.daemon_said().contains("an unreadable snapshot"));
+        until("it says what it did", 20, || {
+            alice.daemon_said().contains("an unreadable snapshot")
+        });
         assert_eq!(alice.get("contact/me/city"), "Paris");
-        assert_eq!(alice.does(&format!("grants show {grant}"))["state"], "revoked");
+        assert_eq!(
+            alice.does(&format!("grants show {grant}"))["state"],
+            "revoked"
+        );
         assert_eq!(alice.does("log --verify")["ok"], true);
     }
 }
 
 /// The library that moves a process's clock.
 fn faketime() -> String {
-    allod_tests::real::clock::library().expect("this test needs libfaketime").to_owned()
+    allod_tests::real::clock::library()
+        .expect("this test needs libfaketime")
+        .to_owned()
 }
 
 /// Starts its daemon with a clock that is this far off.
@@ -113,9 +143,16 @@ fn a_clock_that_runs_ahead_is_named_and_nothing_of_it_is_believed() {
         shop.does("sync");
         let checks = shop.types("doctor --json").said();
         let checks: serde_json::Value = serde_json::from_str(checks.lines().next()?).ok()?;
-        checks["checks"].as_array()?.iter().find(|check| check["name"] == "clock" && check["ok"] == false).cloned()
+        checks["checks"]
+            .as_array()?
+            .iter()
+            .find(|check| check["name"] == "clock" && check["ok"] == false)
+            .cloned()
     });
-    assert!(named["detail"].to_string().contains(&names.inviter), "{named}");
+    assert!(
+        named["detail"].to_string().contains(&names.inviter),
+        "{named}"
+    );
     // The clock is set right: everything goes on by itself.
     alice.stop();
     alice.environment.clear();
@@ -132,21 +169,45 @@ fn a_lease_and_an_end_are_kept_when_the_clock_moves_on() {
     alice.does("grant shop contact/me/city --purpose care --until 30d --yes");
     alice.does("grant shop contact/me/email --purpose care --until 3d --yes");
     alice.does("grant shop contact/me/street --purpose care --until 30d --lease 30d --yes");
-    for (field, value) in [("city", "Paris"), ("email", "alice@example.org"), ("street", "3 rue des Lilas")] {
+    for (field, value) in [
+        ("city", "Paris"),
+        ("email", "alice@example.org"),
+        ("street", "3 rue des Lilas"),
+    ] {
         shop.awaits(&format!("contact/me/{field}"), &from, value);
     }
     alice.stop();
     shop.stop();
-    // Eight days later, and Alice is away: past the default lease of a week, and past the end of three days.
+    // Eight days later, and Alice is away: past the default lease of a week, and past the end of
+    // three days.
     start_at(&mut shop, &library, "+8d");
-    assert_eq!(shop.reads("contact/me/city", &from).unwrap_err().code, "lease_over");
-    assert_eq!(shop.reads("contact/me/email", &from).unwrap_err().code, "expired");
-    assert_eq!(shop.reads("contact/me/street", &from).unwrap(), "3 rue des Lilas");
+    assert_eq!(
+        shop.reads("contact/me/city", &from).unwrap_err().code,
+        "lease_over"
+    );
+    assert_eq!(
+        shop.reads("contact/me/email", &from).unwrap_err().code,
+        "expired"
+    );
+    assert_eq!(
+        shop.reads("contact/me/street", &from).unwrap(),
+        "3 rue des Lilas"
+    );
     // She comes back, eight days later too.
     start_at(&mut alice, &library, "+8d");
     shop.awaits("contact/me/city", &from, "Paris");
-    assert_eq!(shop.reads("contact/me/email", &from).unwrap_err().code, "expired");
-    assert_eq!(alice.items("grants --given").iter().filter(|grant| grant["state"] == "expired").count(), 1);
+    assert_eq!(
+        shop.reads("contact/me/email", &from).unwrap_err().code,
+        "expired"
+    );
+    assert_eq!(
+        alice
+            .items("grants --given")
+            .iter()
+            .filter(|grant| grant["state"] == "expired")
+            .count(),
+        1
+    );
 }
 
 #[test]
@@ -158,14 +219,22 @@ fn a_clock_that_was_turned_back_makes_no_lease_longer() {
     alice.does("grant shop contact/me/city --purpose care --lease 10s --yes");
     shop.awaits("contact/me/city", &from, "Paris");
     alice.kill();
-    // The last read begins after these seconds, so a slow machine only gives the lease more time to end.
-    until("the lease is over", 15, || shop.reads("contact/me/city", &from).is_err_and(|why| why.code == "lease_over"));
-    // An hour back: the node knows when it last heard, and does not begin to read again because of it.
+    // The last read begins after these seconds, so a slow machine only gives the lease more time to
+    // end.
+    until("the lease is over", 15, || {
+        shop.reads("contact/me/city", &from)
+            .is_err_and(|why| why.code == "lease_over")
+    });
+    // An hour back: the node knows when it last heard, and does not begin to read again because of
+    // it.
     shop.stop();
     start_at(&mut shop, &library, "-1h");
     let answer = shop.reads("contact/me/city", &from);
     let checks = shop.types("doctor --json").said();
-    assert!(answer.is_err() || checks.contains("doctor-clock"), "{answer:?}\n{checks}");
+    assert!(
+        answer.is_err() || checks.contains("doctor-clock"),
+        "{answer:?}\n{checks}"
+    );
 }
 
 #[test]
@@ -177,21 +246,34 @@ fn ctrl_c_in_the_middle_of_an_import_leaves_whole_records() {
     let file = world.place().join("many.csv");
     let mut text = "date;amount;text\n".to_owned();
     for row in 0..ROWS {
-        text.push_str(&format!("2026-01-{:02};-{row},50;payment {row}\n", row % 28 + 1));
+        text.push_str(&format!(
+            "2026-01-{:02};-{row},50;payment {row}\n",
+            row % 28 + 1
+        ));
     }
     fs::write(&file, text).unwrap();
     let line = format!("import {} --kind transaction", file.display());
     let mut importing = alice.begins(&format!("{line} --json"));
-    until("some of it is in", 180, || !importing.is_alive() || alice.does("status")["records"].as_u64() > Some(0));
+    until("some of it is in", 180, || {
+        !importing.is_alive() || alice.does("status")["records"].as_u64() > Some(0)
+    });
     // On a busy machine the import may be over, and a process whose end was seen takes no signal.
     if importing.is_alive() {
         importing.signal("INT");
     }
     let (exit, _) = importing.end();
-    assert!(exit == 130 || exit == 0, "{exit}: {}", importing.complaints());
+    assert!(
+        exit == 130 || exit == 0,
+        "{exit}: {}",
+        importing.complaints()
+    );
     // Imported records are complete, and repeating the import adds the rest without duplicates.
     for record in alice.items("list transaction --limit 50") {
-        assert_eq!(record["fields"].as_array().map(Vec::len), Some(3), "{record}");
+        assert_eq!(
+            record["fields"].as_array().map(Vec::len),
+            Some(3),
+            "{record}"
+        );
     }
     let again = alice.does(&line);
     assert_eq!(again["records"], ROWS, "{again}");

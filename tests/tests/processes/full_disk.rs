@@ -1,4 +1,5 @@
-//! Tests that on a full disk nothing new is saved, but the person can still start Allod, revoke and forget.
+//! Tests that on a full disk nothing new is saved, but the person can still start Allod, revoke and
+//! forget.
 
 use std::{
     fs::{self, File},
@@ -7,7 +8,9 @@ use std::{
     process::Command,
 };
 
-use allod_harness::{Engine, Node, World, http::Http, lent, on_both_engines, pair, require_tools, until};
+use allod_harness::{
+    Engine, Node, World, http::Http, lent, on_both_engines, pair, require_tools, until,
+};
 
 on_both_engines![
     a_full_disk_is_told_in_plain_words_and_loses_nothing,
@@ -25,8 +28,13 @@ impl SmallDisk {
         fs::create_dir(&place).unwrap();
         require_tools(&["mount"]);
         let mut mount = Command::new("mount");
-        mount.args(["-t", "tmpfs", "-o", "size=32m,mode=700", "tmpfs"]).arg(&place);
-        assert!(mount.output().is_ok_and(|output| output.status.success()), "mounting needs root");
+        mount
+            .args(["-t", "tmpfs", "-o", "size=32m,mode=700", "tmpfs"])
+            .arg(&place);
+        assert!(
+            mount.output().is_ok_and(|output| output.status.success()),
+            "mounting needs root"
+        );
         let mut alice = world.nowhere("alice");
         alice.home = place.join("alice");
         alice.init(&["--no-passphrase"]);
@@ -35,14 +43,23 @@ impl SmallDisk {
 
     /// Another program takes every byte that is free.
     fn fill(&self) {
-        let mut other = File::options().create(true).append(true).open(self.0.join("other")).unwrap();
+        let mut other = File::options()
+            .create(true)
+            .append(true)
+            .open(self.0.join("other"))
+            .unwrap();
         while other.write_all(&[1; 65_536]).is_ok() {}
     }
 
     /// Waits until the node has refilled its reserve, so that no other program can take the space.
     fn is_left_full_by(&self, node: &Node) {
         until("the reserve has all that is free", 20, || {
-            let free = Command::new("stat").args(["-f", "-c", "%a"]).arg(&self.0).output().unwrap().stdout;
+            let free = Command::new("stat")
+                .args(["-f", "-c", "%a"])
+                .arg(&self.0)
+                .output()
+                .unwrap()
+                .stdout;
             free == b"0\n" || reserve_bytes(node) == 8 << 20
         });
     }
@@ -65,7 +82,10 @@ fn reserve_bytes(node: &Node) -> u64 {
 /// The id of what `doctor` says of the disk.
 fn examined(node: &Node) -> String {
     let checks = node.does("doctor")["checks"].as_array().unwrap().clone();
-    checks.iter().find(|check| check["name"] == "disk").unwrap()["id"].as_str().unwrap().to_owned()
+    checks.iter().find(|check| check["name"] == "disk").unwrap()["id"]
+        .as_str()
+        .unwrap()
+        .to_owned()
 }
 
 fn a_full_disk_is_told_in_plain_words_and_loses_nothing(engine: Engine) {
@@ -74,10 +94,18 @@ fn a_full_disk_is_told_in_plain_words_and_loses_nothing(engine: Engine) {
     fs::write(disk.0.join("other"), vec![0; 16 << 20]).unwrap();
     // Her own import fills what is left.
     let file = world.place().join("many.vcf");
-    let card = |number| format!("BEGIN:VCARD\nVERSION:4.0\nFN:P{number}\nNOTE:{}\nEND:VCARD\n", "x".repeat(50_000));
+    let card = |number| {
+        format!(
+            "BEGIN:VCARD\nVERSION:4.0\nFN:P{number}\nNOTE:{}\nEND:VCARD\n",
+            "x".repeat(50_000)
+        )
+    };
     fs::write(&file, (0..160).map(card).collect::<String>()).unwrap();
     let refused = alice.refused(&format!("import {}", file.display()));
-    assert!(refused.exit == 1 && refused.message.contains("may be incomplete"), "{refused:?}");
+    assert!(
+        refused.exit == 1 && refused.message.contains("may be incomplete"),
+        "{refused:?}"
+    );
     let kept = alice.does("status")["records"].clone();
     alice.crash();
     assert_eq!(alice.does("status")["records"], kept);
@@ -100,16 +128,31 @@ fn on_a_disk_that_another_program_filled_she_starts_takes_back_and_forgets(engin
     };
     let grants: Vec<String> = paths.iter().map(lend).collect();
     shop.does("set offer/one/price=12");
-    let held = lent(&shop.does(&format!("grant {from} offer/one/price --purpose care --yes")));
+    let held = lent(&shop.does(&format!(
+        "grant {from} offer/one/price --purpose care --yes"
+    )));
     alice.awaits("offer/one/price", "shop", "12");
 
     disk.fill();
     let lend_again = format!("grant shop {} --purpose delivery --yes", paths[0]);
     let folder = format!("collect add {}", world.place().display());
-    for line in ["set thing/new/a=1", &lend_again, "peers rename shop other", "invite --yes", &folder] {
-        assert_eq!(alice.refused(line).message, "The disk is full. This change wasn’t saved.", "{line}");
+    for line in [
+        "set thing/new/a=1",
+        &lend_again,
+        "peers rename shop other",
+        "invite --yes",
+        &folder,
+    ] {
+        assert_eq!(
+            alice.refused(line).message,
+            "The disk is full. This change wasn’t saved.",
+            "{line}"
+        );
     }
-    assert_eq!(alice.does("status")["last_problem"]["id"], "status-disk-full");
+    assert_eq!(
+        alice.does("status")["last_problem"]["id"],
+        "status-disk-full"
+    );
     for round in 0..8 {
         match round % 3 {
             0 => {}
@@ -128,11 +171,18 @@ fn on_a_disk_that_another_program_filled_she_starts_takes_back_and_forgets(engin
     }
     alice.does(&format!("give-back {held}"));
     alice.does("forget shop --yes");
-    until("the shop has lost the last value", 30, || shop.reads(&paths[8], &from).is_err());
+    until("the shop has lost the last value", 30, || {
+        shop.reads(&paths[8], &from).is_err()
+    });
     alice.kill();
     disk.fill();
     alice.start();
-    assert!(alice.items("grants").iter().all(|grant| grant["state"] != "active"));
+    assert!(
+        alice
+            .items("grants")
+            .iter()
+            .all(|grant| grant["state"] != "active")
+    );
     assert_eq!(alice.does("log --verify")["ok"], true);
 
     disk.free();
@@ -145,27 +195,42 @@ fn without_its_reserve_a_node_says_what_it_does_not_know(engine: Engine) {
     let (disk, mut alice) = SmallDisk::with_alice(&world);
     // Something that is no file keeps the reserve from being made again.
     let reserve = alice.home.join("reserve");
-    until("a folder takes its place before the node makes it again", 20, || {
-        drop(fs::remove_file(&reserve));
-        fs::create_dir(&reserve).is_ok()
-    });
+    until(
+        "a folder takes its place before the node makes it again",
+        20,
+        || {
+            drop(fs::remove_file(&reserve));
+            fs::create_dir(&reserve).is_ok()
+        },
+    );
     assert_eq!(examined(&alice), "doctor-disk-no-reserve");
     // Removing it writes more than the free space inside the store's files.
     for version in 0..4 {
-        let fields: String = (0..250).map(|number| format!(" thing/large/f{number}=value{version}")).collect();
+        let fields: String = (0..250)
+            .map(|number| format!(" thing/large/f{number}=value{version}"))
+            .collect();
         alice.does(&format!("set{fields}"));
     }
     let mut page = Http::entering(alice.does("open")["url"].as_str().unwrap());
     disk.fill();
     let failed = page.submit("/settings", "/remove", "path=thing/large").body;
-    assert!(failed.contains("may not have been saved") && !failed.contains("Nothing has changed"), "{failed}");
+    assert!(
+        failed.contains("may not have been saved") && !failed.contains("Nothing has changed"),
+        "{failed}"
+    );
     let (exit, said) = alice.ended();
-    assert!(exit == 1 && said.contains("Allod stopped because the disk is full"), "{said}");
+    assert!(
+        exit == 1 && said.contains("Allod stopped because the disk is full"),
+        "{said}"
+    );
     disk.fill();
     assert_eq!(examined(&alice), "doctor-disk-used-up");
     if engine == Engine::Sled {
         // sled writes a snapshot at each start, while redb may find space inside its file.
-        assert_eq!(alice.refused("run").message, "Allod can’t start because the disk is full.");
+        assert_eq!(
+            alice.refused("run").message,
+            "Allod can’t start because the disk is full."
+        );
     }
     disk.free();
     alice.start();

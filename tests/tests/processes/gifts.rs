@@ -1,4 +1,5 @@
-//! Tests that a company's gift stays out of the person's figures until accepted, and cannot exhaust their memory.
+//! Tests that a company's gift stays out of the person's figures until accepted, and cannot exhaust
+//! their memory.
 
 use std::fs;
 
@@ -7,11 +8,13 @@ use serde_json::{Value, json};
 
 use super::insights::{bring_statement, enter, read};
 
-/// Ana has a monthly contract, and the shop has given her two payments, one of them far in the future.
+/// Ana has a monthly contract, and the shop has given her two payments, one of them far in the
+/// future.
 pub fn planted(world: &World) -> (Node, Node) {
     let (ana, shop) = (world.person("Ana"), world.vendor("shop"));
     pair(&ana, &shop);
-    let monthly = ["01", "02", "03"].map(|month| format!("2024-{month}-05;PRLV SEPA ONDELLE;-19,99;EUR\n"));
+    let monthly =
+        ["01", "02", "03"].map(|month| format!("2024-{month}-05;PRLV SEPA ONDELLE;-19,99;EUR\n"));
     bring_statement(world, &ana, &monthly.concat());
     for (id, day) in [(1, "2199-01-01"), (2, "2024-09-01")] {
         let at = format!("transaction/{id}");
@@ -19,20 +22,37 @@ pub fn planted(world: &World) -> (Node, Node) {
             "set {at}/date={day} {at}/amount=-0.01 {at}/currency=EUR {at}/counterparty=Planted --about Ana"
         ));
     }
-    let columns = ["date", "amount", "currency", "counterparty"].map(|field| format!("'transaction/*/{field}'"));
-    shop.does(&format!("grant Ana {} --purpose care --mode give --yes", columns.join(" ")));
-    until("the gift is there", 60, || ana.items("search planted").len() == 2);
+    let columns = ["date", "amount", "currency", "counterparty"]
+        .map(|field| format!("'transaction/*/{field}'"));
+    shop.does(&format!(
+        "grant Ana {} --purpose care --mode give --yes",
+        columns.join(" ")
+    ));
+    until("the gift is there", 60, || {
+        ana.items("search planted").len() == 2
+    });
     (ana, shop)
 }
 
 /// Whether the given payments show in sums, the register and queries.
 fn counts(node: &Node) -> [bool; 3] {
     let has = |line, word| node.does(line).to_string().contains(word);
-    [has("insights", "0.01"), has("companies", "Planted"), has("query 'SELECT * FROM transaction'", "Planted")]
+    [
+        has("insights", "0.01"),
+        has("companies", "Planted"),
+        has("query 'SELECT * FROM transaction'", "Planted"),
+    ]
 }
 
 fn gifts(node: &Node) -> Vec<Value> {
-    let line = |gift: &Value| json!([gift["peer"], gift["kind"], gift["records"], gift["accepted"]]);
+    let line = |gift: &Value| {
+        json!([
+            gift["peer"],
+            gift["kind"],
+            gift["records"],
+            gift["accepted"]
+        ])
+    };
     node.items("gifts").iter().map(line).collect()
 }
 
@@ -40,11 +60,18 @@ fn gifts(node: &Node) -> Vec<Value> {
 fn a_gift_is_read_at_once_and_counts_after_one_yes() {
     let world = World::new(Engine::Sled);
     let (mut ana, shop) = planted(&world);
-    assert_eq!((counts(&ana), ana.items("list transaction").len()), ([false; 3], 5));
+    assert_eq!(
+        (counts(&ana), ana.items("list transaction").len()),
+        ([false; 3], 5)
+    );
     assert_eq!(gifts(&ana), [json!(["shop", "transaction", 2, false])]);
     assert!(read(&mut enter(&ana), "/").contains("shop gave you 2 records"));
     assert_eq!(ana.refused("gifts accept shop transaction").exit, 2);
-    assert_eq!(ana.refused("gifts accept nobody-known transaction --yes").code, "not_found");
+    assert_eq!(
+        ana.refused("gifts accept nobody-known transaction --yes")
+            .code,
+        "not_found"
+    );
     assert_eq!(counts(&ana), [false; 3]);
 
     ana.does("gifts accept shop transaction --yes");
@@ -54,11 +81,16 @@ fn a_gift_is_read_at_once_and_counts_after_one_yes() {
     assert!(!read(&mut enter(&ana), "/").contains("shop gave you 2 records"));
     ana.stop();
     ana.start();
-    assert_eq!((counts(&ana), gifts(&ana)), ([true; 3], vec![json!(["shop", "transaction", 2, true])]));
+    assert_eq!(
+        (counts(&ana), gifts(&ana)),
+        ([true; 3], vec![json!(["shop", "transaction", 2, true])])
+    );
 
     ana.does("gifts refuse shop transaction");
     assert_eq!(counts(&ana), [false; 3]);
-    until("the shop knows", 60, || shop.items("grants")[0]["given_back"] == true);
+    until("the shop knows", 60, || {
+        shop.items("grants")[0]["given_back"] == true
+    });
 }
 
 #[test]
@@ -66,13 +98,26 @@ fn no_export_turns_a_gift_that_waits_into_ones_own() {
     let world = World::new(Engine::Sled);
     let (ana, _shop) = planted(&world);
     let file = |name: &str| world.place().join(name).display().to_string();
-    let [json, csv, older, accepted] = ["all.json", "money.csv", "older.json", "accepted.json"].map(file);
+    let [json, csv, older, accepted] =
+        ["all.json", "money.csv", "older.json", "accepted.json"].map(file);
     ana.does(&format!("export --to {json}"));
     ana.does(&format!("export --kind transaction --to {csv}"));
     assert!(!fs::read_to_string(&csv).unwrap().contains("Planted"));
-    fs::write(&older, fs::read_to_string(&json).unwrap().replace(r#","accepted":false"#, "")).unwrap();
+    fs::write(
+        &older,
+        fs::read_to_string(&json)
+            .unwrap()
+            .replace(r#","accepted":false"#, ""),
+    )
+    .unwrap();
     for export in [&json, &older] {
-        assert_eq!(ana.does(&format!("import {export}"))["skipped"].as_array().unwrap().len(), 2);
+        assert_eq!(
+            ana.does(&format!("import {export}"))["skipped"]
+                .as_array()
+                .unwrap()
+                .len(),
+            2
+        );
         assert_eq!(counts(&ana), [false; 3]);
     }
     ana.does("gifts accept shop transaction --yes");
@@ -91,11 +136,15 @@ fn a_customer_who_calls_itself_a_company_is_told_that_the_shop_took_nothing() {
     let give = "grant shop transaction/1/amount --purpose care --mode give --yes";
     let said = eve.types(give).good().said();
     assert!(said.contains("refused"), "{said}");
-    until("Eve knows", 60, || eve.items("grants")[0]["given_back"] == true);
+    until("Eve knows", 60, || {
+        eve.items("grants")[0]["given_back"] == true
+    });
     assert!(shop.items("list transaction").is_empty());
     shop.does("gifts accept Eve transaction --yes");
     eve.does(give);
-    until("it counts", 60, || shop.items("query 'SELECT * FROM transaction'").len() == 1);
+    until("it counts", 60, || {
+        shop.items("query 'SELECT * FROM transaction'").len() == 1
+    });
 }
 
 #[test]
@@ -104,19 +153,31 @@ fn long_readings_with_long_meters_take_little_memory() {
     let ana = world.person("Ana");
     let text = |text: String| json!({ "type": "text", "value": text });
     let record = |number: usize| {
-        let [from, to] =
-            ["2022-01-01T00:00:00Z", "2024-03-01T00:00:00Z"].map(|at| json!({ "type": "instant", "value": at }));
-        let (meter, amount) =
-            (text(format!("{number}{}", "m".repeat(20_000))), json!({ "type": "decimal", "value": "790" }));
+        let [from, to] = ["2022-01-01T00:00:00Z", "2024-03-01T00:00:00Z"]
+            .map(|at| json!({ "type": "instant", "value": at }));
+        let (meter, amount) = (
+            text(format!("{number}{}", "m".repeat(20_000))),
+            json!({ "type": "decimal", "value": "790" }),
+        );
         let fields = json!({ "from": from, "to": to, "meter": meter, "amount": amount, "unit": text("kWh".into()) });
         json!({ "record": format!("consumption/given-{number}"), "fields": fields })
     };
-    // These are records as an earlier version took them in, with labels of any length. They would make 1.5 GB.
+    // These are records as an earlier version took them in, with labels of any length. They would
+    // make 1.5 GB.
     let file = world.place().join("given.json");
-    fs::write(&file, json!({ "allod": 1, "records": (0..100).map(record).collect::<Vec<_>>() }).to_string()).unwrap();
+    fs::write(
+        &file,
+        json!({ "allod": 1, "records": (0..100).map(record).collect::<Vec<_>>() }).to_string(),
+    )
+    .unwrap();
     ana.does(&format!("import {}", file.display()));
     assert!(read(&mut enter(&ana), "/").contains("Electricity: about the same"));
-    assert!(ana.types("insights energy").good().said().contains("54 records are left out of these figures"));
+    assert!(
+        ana.types("insights energy")
+            .good()
+            .said()
+            .contains("54 records are left out of these figures")
+    );
     let peak = allod_harness::memory::peak_bytes(ana.process());
     assert!(peak < 300_000 * 1024, "{peak}");
 }

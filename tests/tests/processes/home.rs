@@ -8,12 +8,16 @@ use std::{
 
 use allod_crypto::Vault;
 use allod_harness::{
-    Engine, Node, Outcome, World, canary, memory::Memory, on_both_engines, pair, raw_store::opened, until,
+    Engine, Node, Outcome, World, canary, memory::Memory, on_both_engines, pair, raw_store::opened,
+    until,
 };
 use allod_protocol::step::table::Table;
 use serde_json::Value;
 
-on_both_engines![a_lock_that_was_removed_lets_no_second_daemon_in, a_damaged_store_is_told_in_plain_words];
+on_both_engines![
+    a_lock_that_was_removed_lets_no_second_daemon_in,
+    a_damaged_store_is_told_in_plain_words
+];
 
 /// A file with a passphrase, for its owner alone.
 fn passphrase_file(world: &World, name: &str, text: &str) -> String {
@@ -35,7 +39,11 @@ pub(super) fn sealed_home(world: &World) -> (Node, String) {
 /// The exit code and error of a daemon that refuses to start.
 fn refused_start(node: &Node) -> (i32, Value) {
     let outcome = Outcome::of(&mut node.daemon_command(), b"");
-    let error = outcome.stderr.lines().rev().find_map(|line| serde_json::from_str::<Value>(line).ok());
+    let error = outcome
+        .stderr
+        .lines()
+        .rev()
+        .find_map(|line| serde_json::from_str::<Value>(line).ok());
     let error = error.unwrap_or_else(|| panic!("no JSON error: {outcome}"));
     assert!(!outcome.stderr.contains("panicked"), "{outcome}");
     (outcome.exit, error["error"].clone())
@@ -56,9 +64,13 @@ fn a_home_is_private_and_made_once() {
     alice.start();
     let mode = |path: &Path| fs::metadata(path).unwrap().permissions().mode() & 0o777;
     assert_eq!(mode(&alice.home), 0o700);
-    for (name, expected) in
-        [("vault", 0o600), ("config.toml", 0o600), ("control.sock", 0o600), ("store", 0o700), ("log", 0o700)]
-    {
+    for (name, expected) in [
+        ("vault", 0o600),
+        ("config.toml", 0o600),
+        ("control.sock", 0o600),
+        ("store", 0o700),
+        ("log", 0o700),
+    ] {
         assert_eq!(mode(&alice.home.join(name)), expected, "{name}");
     }
     let words: Vec<&str> = alice.phrase.split(' ').collect();
@@ -87,14 +99,21 @@ fn a_passphrase_opens_it_and_a_wrong_one_is_refused_at_once() {
     let world = World::new(Engine::Sled);
     let (mut alice, _) = sealed_home(&world);
     let wrong = passphrase_file(&world, "wrong.pass", "wrong horse battery");
-    let right = std::mem::replace(&mut alice.run_with, vec!["--passphrase-file".to_owned(), wrong]);
+    let right = std::mem::replace(
+        &mut alice.run_with,
+        vec!["--passphrase-file".to_owned(), wrong],
+    );
     let (exit, error) = refused_start(&alice);
     assert_eq!((exit, error["code"].as_str()), (6, Some("locked")));
     alice.run_with = vec!["--passphrase-file".to_owned(), "missing.pass".to_owned()];
     assert_eq!(refused_start(&alice).0, 6);
     alice.run_with = Vec::new();
     let (exit, error) = refused_start(&alice);
-    assert_eq!((exit, error["code"].as_str()), (6, Some("locked")), "no terminal, no file: refused at once");
+    assert_eq!(
+        (exit, error["code"].as_str()),
+        (6, Some("locked")),
+        "no terminal, no file: refused at once"
+    );
     alice.run_with = right;
     alice.start();
     alice.does("set contact/me/city=Paris");
@@ -110,19 +129,34 @@ fn a_locked_node_answers_nothing_until_it_is_unlocked() {
     alice.does("set contact/me/city=Paris");
     alice.does("lock");
     assert_eq!(alice.does("status")["vault"], "sealed");
-    for line in ["get contact/me/city", "set contact/me/city=Lyon", "list", "peers", "grants", "log", "export"] {
+    for line in [
+        "get contact/me/city",
+        "set contact/me/city=Lyon",
+        "list",
+        "peers",
+        "grants",
+        "log",
+        "export",
+    ] {
         let refused = alice.types(&format!("{line} --json"));
         let error = refused.json().unwrap_err();
         assert_eq!((error.exit, error.code.as_str()), (6, "locked"), "{line}");
     }
     let wrong = passphrase_file(&world, "wrong.pass", "wrong horse battery");
-    assert_eq!(alice.refused(&format!("unlock --passphrase-file {wrong}")).exit, 6);
+    assert_eq!(
+        alice
+            .refused(&format!("unlock --passphrase-file {wrong}"))
+            .exit,
+        6
+    );
     assert_eq!(alice.refused("unlock").exit, 6);
     alice.does(&format!("unlock --passphrase-file {file}"));
     assert_eq!(alice.get("contact/me/city"), "Paris");
     alice.does("lock");
     let phrase = alice.phrase.clone();
-    alice.types_with("unlock --from-phrase", &format!("{phrase}\n")).good();
+    alice
+        .types_with("unlock --from-phrase", &format!("{phrase}\n"))
+        .good();
     assert_eq!(alice.get("contact/me/city"), "Paris");
 }
 
@@ -150,26 +184,50 @@ fn a_locked_node_has_no_key_in_its_memory() {
     alice.does(&format!("unlock --passphrase-file {file}"));
     assert_eq!(alice.get("contact/1/city"), "Paris");
     alice.stop();
-    // The keys are read with the passphrase. Only their second halves are searched for, since the allocator overwrites
-    // the start of freed memory.
+    // The keys are read with the passphrase. Only their second halves are searched for, since the
+    // allocator overwrites the start of freed memory.
     let vault = vault_of(&alice, "correct horse battery");
     let buckets = (0..=255).map(|bucket| vault.bucket(bucket).key().expose()[16..].to_vec());
-    let of_the_vault: Vec<_> = buckets.chain([vault.index_key().expose()[16..].to_vec()]).collect();
+    let of_the_vault: Vec<_> = buckets
+        .chain([vault.index_key().expose()[16..].to_vec()])
+        .collect();
     let tables = [Table::FieldKeys, Table::EntryKeys, Table::HintKeys];
-    let rows = tables.into_iter().flat_map(|table| opened(&alice, Engine::Sled, &vault, table));
+    let rows = tables
+        .into_iter()
+        .flat_map(|table| opened(&alice, Engine::Sled, &vault, table));
     let of_rows: Vec<_> = rows.map(|row| row[16..32].to_vec()).collect();
-    assert!(of_rows.len() >= 4, "a field's key, two entries' and one of hints");
-    let there = open.places_of(&of_the_vault).iter().filter(|places| !places.is_empty()).count();
-    assert!(there >= 256, "while it is open its keys are there, and found: {there}");
+    assert!(
+        of_rows.len() >= 4,
+        "a field's key, two entries' and one of hints"
+    );
+    let there = open
+        .places_of(&of_the_vault)
+        .iter()
+        .filter(|places| !places.is_empty())
+        .count();
+    assert!(
+        there >= 256,
+        "while it is open its keys are there, and found: {there}"
+    );
     for (whose, keys) in [("the vault's", of_the_vault), ("rows'", of_rows)] {
         let left = locked.places_of(&keys);
-        let left: Vec<_> = left.iter().enumerate().filter(|(_, places)| !places.is_empty()).collect();
-        assert!(left.is_empty(), "{whose} keys that are still there: {left:#?}");
+        let left: Vec<_> = left
+            .iter()
+            .enumerate()
+            .filter(|(_, places)| !places.is_empty())
+            .collect();
+        assert!(
+            left.is_empty(),
+            "{whose} keys that are still there: {left:#?}"
+        );
     }
-    // It came in a file; one that comes over the socket passes through buffers of the HTTP library, which wipes
-    // nothing.
+    // It came in a file; one that comes over the socket passes through buffers of the HTTP library,
+    // which wipes nothing.
     let passphrase = locked.places_of(&[b"correct horse battery".to_vec()]);
-    assert!(passphrase[0].is_empty(), "the passphrase is there after it was used: {passphrase:?}");
+    assert!(
+        passphrase[0].is_empty(),
+        "the passphrase is there after it was used: {passphrase:?}"
+    );
 }
 
 #[test]
@@ -183,7 +241,11 @@ fn the_phrase_sets_a_new_passphrase_when_the_old_one_is_forgotten() {
     let line = format!("passphrase --passphrase-file {old} --new-passphrase-file {second}");
     alice.types(&line).good();
     assert_eq!(
-        alice.types(&format!("{line} --json")).json().unwrap_err().exit,
+        alice
+            .types(&format!("{line} --json"))
+            .json()
+            .unwrap_err()
+            .exit,
         6,
         "the old one opens nothing any more"
     );
@@ -214,11 +276,20 @@ fn a_home_of_a_newer_version_is_refused_untouched() {
     let settings = alice.home.join("config.toml");
     let text = fs::read_to_string(&settings).unwrap();
     assert!(text.contains("format = 2"), "{text}");
-    fs::write(&settings, text.replace("format = 2", "format = 999\nnews = \"of tomorrow\"")).unwrap();
+    fs::write(
+        &settings,
+        text.replace("format = 2", "format = 999\nnews = \"of tomorrow\""),
+    )
+    .unwrap();
     let before = content(&alice.home);
     let (exit, error) = refused_start(&alice);
     assert_eq!(exit, 1);
-    assert!(error["message"].as_str().is_some_and(|message| message.contains("newer")), "{error}");
+    assert!(
+        error["message"]
+            .as_str()
+            .is_some_and(|message| message.contains("newer")),
+        "{error}"
+    );
     assert_eq!(content(&alice.home), before);
     fs::write(&settings, text).unwrap();
     alice.start();
@@ -228,7 +299,9 @@ fn a_home_of_a_newer_version_is_refused_untouched() {
 /// The file that holds the store's rows.
 fn data_file(node: &Node, engine: Engine) -> PathBuf {
     let store = node.home.join("store");
-    let largest = content(&store).into_iter().max_by_key(|(_, bytes)| bytes.len());
+    let largest = content(&store)
+        .into_iter()
+        .max_by_key(|(_, bytes)| bytes.len());
     let path = largest.expect("the store has files").0;
     let name = path.file_name().unwrap().to_string_lossy().into_owned();
     assert!(engine == Engine::Sled || name.contains("redb"), "{name}");
@@ -238,17 +311,22 @@ fn data_file(node: &Node, engine: Engine) -> PathBuf {
 fn a_damaged_store_is_told_in_plain_words(engine: Engine) {
     let world = World::new(engine);
     let mut alice = world.person("alice");
-    let many: Vec<String> = (0..200).map(|i| format!("thing/t{i}/a=value-{i}")).collect();
+    let many: Vec<String> = (0..200)
+        .map(|i| format!("thing/t{i}/a=value-{i}"))
+        .collect();
     alice.does(&format!("set {}", many.join(" ")));
     alice.stop();
     let file = data_file(&alice, engine);
     let whole = fs::read(&file).unwrap();
     let damages: [(&str, &dyn Fn()); 4] = [
         ("emptied", &|| fs::write(&file, b"").unwrap()),
-        ("cut in half", &|| fs::write(&file, &whole[..whole.len() / 2]).unwrap()),
+        ("cut in half", &|| {
+            fs::write(&file, &whole[..whole.len() / 2]).unwrap()
+        }),
         ("overwritten with noise", &|| {
-            let noise: Vec<u8> =
-                (0..whole.len()).map(|i| (i as u64).wrapping_mul(0x9e37_79b9_7f4a_7c15).to_be_bytes()[0]).collect();
+            let noise: Vec<u8> = (0..whole.len())
+                .map(|i| (i as u64).wrapping_mul(0x9e37_79b9_7f4a_7c15).to_be_bytes()[0])
+                .collect();
             fs::write(&file, noise).unwrap();
         }),
         ("gone", &|| fs::remove_file(&file).unwrap()),
@@ -256,9 +334,15 @@ fn a_damaged_store_is_told_in_plain_words(engine: Engine) {
     for (what, damage) in damages {
         damage();
         let (exit, error) = refused_start(&alice);
-        assert_eq!((exit, error["code"].as_str()), (7, Some("damaged")), "{what}: {error}");
+        assert_eq!(
+            (exit, error["code"].as_str()),
+            (7, Some("damaged")),
+            "{what}: {error}"
+        );
         assert!(
-            error["try"].as_str().is_some_and(|attempt| attempt.contains("an earlier copy of this folder")),
+            error["try"]
+                .as_str()
+                .is_some_and(|attempt| attempt.contains("an earlier copy of this folder")),
             "{what}: {error}"
         );
         fs::write(&file, &whole).unwrap();
@@ -267,7 +351,9 @@ fn a_damaged_store_is_told_in_plain_words(engine: Engine) {
     let step = whole.len() / 12;
     for place in (step..whole.len() - 1).step_by(step) {
         let handle = OpenOptions::new().write(true).open(&file).unwrap();
-        handle.write_all_at(&[whole[place] ^ 0x40], place as u64).unwrap();
+        handle
+            .write_all_at(&[whole[place] ^ 0x40], place as u64)
+            .unwrap();
         drop(handle);
         starts_right_or_says_damaged(&mut alice, place);
         fs::write(&file, &whole).unwrap();
@@ -284,7 +370,11 @@ fn starts_right_or_says_damaged(alice: &mut Node, place: usize) {
     };
     for i in (0..200).step_by(40) {
         match alice.tries(&format!("get thing/t{i}/a")) {
-            Ok(answer) => assert_eq!(answer["items"][0]["value"], format!("value-{i}"), "byte {place}"),
+            Ok(answer) => assert_eq!(
+                answer["items"][0]["value"],
+                format!("value-{i}"),
+                "byte {place}"
+            ),
             Err(refused) => assert!(
                 refused.code == "damaged" || !daemon.is_alive(),
                 "byte {place}: {refused:?}\n{}",
@@ -309,7 +399,11 @@ fn a_damaged_vault_is_told_in_plain_words() {
     for damaged in [Vec::new(), whole[..whole.len() - 1].to_vec(), flipped] {
         fs::write(&file, &damaged).unwrap();
         let (exit, error) = refused_start(&alice);
-        assert_eq!((exit, error["code"].as_str()), (7, Some("damaged")), "{error}");
+        assert_eq!(
+            (exit, error["code"].as_str()),
+            (7, Some("damaged")),
+            "{error}"
+        );
     }
     fs::remove_file(&file).unwrap();
     assert_ne!(refused_start(&alice).0, 0);
@@ -379,7 +473,11 @@ fn without_a_node_every_command_says_so() {
         "watch",
     ] {
         let refused = alice.refused(line);
-        assert_eq!((refused.exit, refused.code.as_str()), (3, "not_running"), "{line}");
+        assert_eq!(
+            (refused.exit, refused.code.as_str()),
+            (3, "not_running"),
+            "{line}"
+        );
         let plain = alice.types(line);
         let lines: Vec<&str> = plain.stderr.trim_end().lines().collect();
         assert_eq!(lines.len(), 2, "{plain}");
@@ -420,14 +518,26 @@ fn a_node_with_nothing_in_it_refuses_as_its_table_says() {
         ("peers rename acme shop", 4, "not_found"),
         ("sync acme", 4, "not_found"),
         ("forget acme --yes", 4, "not_found"),
-        ("ask acme contact/me/email --purpose delivery", 4, "not_found"),
+        (
+            "ask acme contact/me/email --purpose delivery",
+            4,
+            "not_found",
+        ),
         ("ask acme contact/me/email --purpose fun", 2, "usage"),
         ("ask withdraw a-1", 4, "not_found"),
         ("asks show a-1", 4, "not_found"),
         ("answer a-1 --yes", 4, "not_found"),
         ("decline a-1", 4, "not_found"),
-        ("grant acme contact/me/email --purpose delivery --yes", 4, "not_found"),
-        ("grant acme contact/me/email --purpose delivery --lease 1s --yes", 2, "usage"),
+        (
+            "grant acme contact/me/email --purpose delivery --yes",
+            4,
+            "not_found",
+        ),
+        (
+            "grant acme contact/me/email --purpose delivery --lease 1s --yes",
+            2,
+            "usage",
+        ),
         ("grants show g-1", 4, "not_found"),
         ("revoke g-1", 4, "not_found"),
         ("revoke acme contact/me/email", 4, "not_found"),
@@ -445,10 +555,14 @@ fn a_node_with_nothing_in_it_refuses_as_its_table_says() {
         let lines: Vec<&str> = plain.stderr.trim_end().lines().collect();
         let two = [refused.message.clone(), format!("try: {}", refused.attempt)];
         if plain.exit != refused.exit || lines.len() < 2 || lines[lines.len() - 2..] != two[..] {
-            wrong.push(format!("{line}: the two lines are not those of the JSON\n{plain}\n{refused:?}"));
+            wrong.push(format!(
+                "{line}: the two lines are not those of the JSON\n{plain}\n{refused:?}"
+            ));
         }
         let french = alice.types(&format!("{line} --lang fr"));
-        if french.exit != refused.exit || !french.stderr.contains("essayez\u{a0}: ") || french.stderr.contains("try: ")
+        if french.exit != refused.exit
+            || !french.stderr.contains("essayez\u{a0}: ")
+            || french.stderr.contains("try: ")
         {
             wrong.push(format!("{line}: not in French\n{french}"));
         }
@@ -467,7 +581,12 @@ fn a_lock_that_was_removed_lets_no_second_daemon_in(engine: Engine) {
     fs::remove_file(alice.home.join("lock")).unwrap();
     let (exit, error) = refused_start(&alice);
     assert_eq!(exit, 1, "{error}");
-    assert!(error["message"].as_str().is_some_and(|text| text.contains("already running with this data")), "{error}");
+    assert!(
+        error["message"]
+            .as_str()
+            .is_some_and(|text| text.contains("already running with this data")),
+        "{error}"
+    );
     alice.does("set contact/me/street=Rivoli");
     alice.crash();
     assert_eq!(alice.get("contact/me/city"), "Paris");
@@ -485,7 +604,10 @@ fn a_node_whose_home_is_gone_from_its_place_stops() {
     fs::create_dir(&alice.home).unwrap();
     let (exit, said) = alice.ended();
     assert_eq!(exit, 1, "{said}");
-    assert!(said.contains("node-home-moved") && said.contains("was moved, replaced or removed"), "{said}");
+    assert!(
+        said.contains("node-home-moved") && said.contains("was moved, replaced or removed"),
+        "{said}"
+    );
     assert_eq!(fs::read_dir(&alice.home).unwrap().count(), 0);
     fs::remove_dir(&alice.home).unwrap();
     fs::rename(&away, &alice.home).unwrap();
@@ -500,10 +622,19 @@ fn a_control_socket_that_was_removed_comes_back() {
     alice.does("set contact/me/city=Paris");
     for _ in 0..2 {
         fs::remove_file(alice.home.join("control.sock")).unwrap();
-        until("it can be called again", 20, || alice.tries("status").is_ok());
+        until("it can be called again", 20, || {
+            alice.tries("status").is_ok()
+        });
     }
     assert_eq!(alice.get("contact/me/city"), "Paris");
-    assert_eq!(fs::metadata(alice.home.join("control.sock")).unwrap().permissions().mode() & 0o777, 0o600);
+    assert_eq!(
+        fs::metadata(alice.home.join("control.sock"))
+            .unwrap()
+            .permissions()
+            .mode()
+            & 0o777,
+        0o600
+    );
     let (exit, said) = alice.stop();
     assert_eq!(exit, 0, "{said}");
     assert!(!alice.home.join("control.sock").exists());

@@ -13,11 +13,16 @@ const SHOWN: usize = "g-".len() + 8;
 /// The words of a text that are written like an id, with eight letters or more.
 fn ids(text: &str) -> impl Iterator<Item = &str> {
     text.split(|c: char| !c.is_ascii_alphanumeric() && c != '-')
-        .filter(|word| word.len() >= SHOWN && word.as_bytes()[1] == b'-' && word.as_bytes()[2].is_ascii_digit())
+        .filter(|word| {
+            word.len() >= SHOWN && word.as_bytes()[1] == b'-' && word.as_bytes()[2].is_ascii_digit()
+        })
 }
 
 fn id(answer: &Value, key: &str) -> String {
-    answer[key].as_str().unwrap_or_else(|| panic!("no {key} in {answer}")).to_owned()
+    answer[key]
+        .as_str()
+        .unwrap_or_else(|| panic!("no {key} in {answer}"))
+        .to_owned()
 }
 
 #[test]
@@ -33,32 +38,72 @@ fn the_json_of_a_whole_story_has_no_short_id_and_its_text_no_whole_one() {
         answer
     };
     let cards = world.place().join("cards.vcf");
-    std::fs::write(&cards, "BEGIN:VCARD\r\nVERSION:4.0\r\nFN:Ben\r\nEND:VCARD\r\n").unwrap();
+    std::fs::write(
+        &cards,
+        "BEGIN:VCARD\r\nVERSION:4.0\r\nFN:Ben\r\nEND:VCARD\r\n",
+    )
+    .unwrap();
     does(&alice, &format!("import {}", cards.display()));
     does(&alice, "set contact/me/city=Lyon contact/me/name=Alice");
-    let [ask, declined] = ["city", "name"]
-        .map(|field| id(&does(&shop, &format!("ask alice contact/me/{field} --purpose delivery")), "ask"));
+    let [ask, declined] = ["city", "name"].map(|field| {
+        id(
+            &does(
+                &shop,
+                &format!("ask alice contact/me/{field} --purpose delivery"),
+            ),
+            "ask",
+        )
+    });
     until("the asks arrive", 60, || alice.items("asks").len() == 2);
-    let grant = id(&does(&alice, &format!("answer {} --yes", &ask[..SHOWN])), "grant");
+    let grant = id(
+        &does(&alice, &format!("answer {} --yes", &ask[..SHOWN])),
+        "grant",
+    );
     does(&alice, &format!("decline {}", &declined[..8]));
     shop.awaits("contact/me/city", "alice", "Lyon");
     does(&shop, "get contact/me/city --from alice");
     does(&shop, "breach contact/me/city --text copied --yes");
     let customer = id(&does(&shop, "peers show alice"), "id");
-    does(&shop, &format!("set invoice/7/total=42 --about {}", &customer[..SHOWN]));
-    let gift = id(&does(&shop, "grant alice invoice/7/total --purpose care --mode give --yes"), "grant");
+    does(
+        &shop,
+        &format!("set invoice/7/total=42 --about {}", &customer[..SHOWN]),
+    );
+    let gift = id(
+        &does(
+            &shop,
+            "grant alice invoice/7/total --purpose care --mode give --yes",
+        ),
+        "grant",
+    );
     let right = asks(&alice, &shop, "erase invoice/7");
-    does(&shop, &format!("rights answer {} done --yes", &right[..SHOWN]));
+    does(
+        &shop,
+        &format!("rights answer {} done --yes", &right[..SHOWN]),
+    );
     awaits(&alice, &right, "state", "answered");
     does(&alice, &format!("give-back {}", &gift[..SHOWN]));
     does(&alice, &format!("revoke {}", &grant[..SHOWN]));
     does(&alice, "terms propose shop SD-BASE-DP");
     does(&alice, "forget shop --yes");
 
-    let lists =
-        ["peers", "asks", "grants", "used", "log", "log --verify", "rights", "imports", "breaches", "agreements"];
+    let lists = [
+        "peers",
+        "asks",
+        "grants",
+        "used",
+        "log",
+        "log --verify",
+        "rights",
+        "imports",
+        "breaches",
+        "agreements",
+    ];
     let mut lines = lists.map(str::to_owned).to_vec();
-    lines.extend([format!("asks show {ask}"), format!("grants show {grant}"), format!("rights show {right}")]);
+    lines.extend([
+        format!("asks show {ask}"),
+        format!("grants show {grant}"),
+        format!("rights show {right}"),
+    ]);
     // These are refused.
     lines.extend([
         format!("revoke {}", &grant[..SHOWN]),
@@ -69,26 +114,59 @@ fn the_json_of_a_whole_story_has_no_short_id_and_its_text_no_whole_one() {
         for line in lines.iter().chain([&format!("access {peer}")]) {
             let (programs, people) = (node.types(&format!("{line} --json")), node.types(line));
             // An error that finds nothing repeats what was typed.
-            json.extend([programs.said(), programs.stderr].into_iter().filter(|said| !said.contains("not_found")));
+            json.extend(
+                [programs.said(), programs.stderr]
+                    .into_iter()
+                    .filter(|said| !said.contains("not_found")),
+            );
             let text = people.said() + &people.stderr;
             assert!(ids(&text).all(|id| id.len() == SHOWN), "{line}: {text}");
         }
-        json.extend(["/v1/latest", "/v1/proposals", "/v1/changes"].map(|path| request(node, "GET", path, "").body));
+        json.extend(
+            ["/v1/latest", "/v1/proposals", "/v1/changes"]
+                .map(|path| request(node, "GET", path, "").body),
+        );
         let tab = Tab::of(node);
-        for path in ["/", "/happened", &format!("/companies/{peer}"), &format!("/requests/{right}")] {
+        for path in [
+            "/",
+            "/happened",
+            &format!("/companies/{peer}"),
+            &format!("/requests/{right}"),
+        ] {
             let page = tab.get(path);
-            let mut seen = page.split('<').filter_map(|tag| tag.split_once('>')).flat_map(|(_, text)| ids(text));
+            let mut seen = page
+                .split('<')
+                .filter_map(|tag| tag.split_once('>'))
+                .flat_map(|(_, text)| ids(text));
             assert!(seen.all(|id| id.len() == SHOWN), "{path}: {page}");
         }
     }
-    json.push(request(&alice, "POST", &format!("/v1/grants/{}/revoke", &grant[..SHOWN]), "{}").body);
+    json.push(
+        request(
+            &alice,
+            "POST",
+            &format!("/v1/grants/{}/revoke", &grant[..SHOWN]),
+            "{}",
+        )
+        .body,
+    );
     for watch in &mut watching {
         json.extend(std::iter::from_fn(|| watch.line_now()));
     }
-    assert!(json.iter().any(|line| line.contains("\"event\":\"revoked\"") && line.contains(&grant)));
+    assert!(
+        json.iter()
+            .any(|line| line.contains("\"event\":\"revoked\"") && line.contains(&grant))
+    );
     for line in &json {
         assert!(ids(line).all(|id| id.len() == WHOLE), "{line}");
     }
-    let sorts: BTreeSet<&str> = json.iter().flat_map(|line| ids(line)).map(|id| &id[..1]).collect();
-    assert!(sorts.is_superset(&["a", "c", "g", "l", "n", "r", "t"].into()), "{sorts:?}");
+    let sorts: BTreeSet<&str> = json
+        .iter()
+        .flat_map(|line| ids(line))
+        .map(|id| &id[..1])
+        .collect();
+    assert!(
+        sorts.is_superset(&["a", "c", "g", "l", "n", "r", "t"].into()),
+        "{sorts:?}"
+    );
 }

@@ -9,10 +9,18 @@ use crate::today::Today;
 
 /// The variables with which a daemon starts on the morning of this day.
 pub fn clock_at(day: &str) -> Vec<(String, String)> {
-    let (library, morning) = (allod_tests::real::clock::library().unwrap(), format!("@{day} 09:00:00"));
-    [("LD_PRELOAD", library), ("FAKETIME", &morning), ("FAKETIME_DONT_FAKE_MONOTONIC", "1"), ("TZ", "UTC")]
-        .map(|(name, value)| (name.to_owned(), value.to_owned()))
-        .to_vec()
+    let (library, morning) = (
+        allod_tests::real::clock::library().unwrap(),
+        format!("@{day} 09:00:00"),
+    );
+    [
+        ("LD_PRELOAD", library),
+        ("FAKETIME", &morning),
+        ("FAKETIME_DONT_FAKE_MONOTONIC", "1"),
+        ("TZ", "UTC"),
+    ]
+    .map(|(name, value)| (name.to_owned(), value.to_owned()))
+    .to_vec()
 }
 
 fn bring(world: &World, node: &Node, name: &str, text: &str) {
@@ -22,7 +30,12 @@ fn bring(world: &World, node: &Node, name: &str, text: &str) {
 }
 
 pub fn bring_statement(world: &World, node: &Node, lines: &str) {
-    bring(world, node, "bank.csv", &format!("Date;Libellé;Montant;Devise\n{lines}"));
+    bring(
+        world,
+        node,
+        "bank.csv",
+        &format!("Date;Libellé;Montant;Devise\n{lines}"),
+    );
 }
 
 pub fn enter(node: &Node) -> Http {
@@ -35,14 +48,25 @@ pub fn household(world: &World) -> Node {
     let mut ana = world.home("Ana", "person");
     ana.environment = clock_at("2031-01-06");
     ana.start();
-    let (mut paid, mut used) = (String::new(), "PRM;12345678901234\nDate;Valeur (en kWh)\n".to_owned());
+    let (mut paid, mut used) = (
+        String::new(),
+        "PRM;12345678901234\nDate;Valeur (en kWh)\n".to_owned(),
+    );
     for (year, phone, percent) in [(2029, 19, 100), (2030, 23, 92)] {
         paid += &format!("{year}-03-01;PRLV SEPA SALLE OURCQ ECH/0103 REF {year};-390,00;EUR\n");
         for month in 1..=12_u32 {
-            paid += &format!("{year}-{month:02}-05;PRLV SEPA ONDELLE REF {year}{month};-{phone},99;EUR\n");
+            paid += &format!(
+                "{year}-{month:02}-05;PRLV SEPA ONDELLE REF {year}{month};-{phone},99;EUR\n"
+            );
             paid += &format!("{year}-{month:02}-24;CB CINELUNE 23/{month:02};-9,99;EUR\n");
-            paid += &format!("{year}-{month:02}-12;CARTE X1234 MONOPRIX;-{},10;EUR\n", 200 + month * 37 % 90);
-            used += &format!("01/{month:02}/{year};{}\n", percent * (1 + month.abs_diff(7)));
+            paid += &format!(
+                "{year}-{month:02}-12;CARTE X1234 MONOPRIX;-{},10;EUR\n",
+                200 + month * 37 % 90
+            );
+            used += &format!(
+                "01/{month:02}/{year};{}\n",
+                percent * (1 + month.abs_diff(7))
+            );
         }
     }
     paid += "2030-12-02;VIR LIVRET A;-500,00;EUR\n2030-12-03;VIR SALAIRE;2000,00;EUR\n2030-12-04;CB TESCO;-7,50;GBP\n";
@@ -53,13 +77,27 @@ pub fn household(world: &World) -> Node {
 
 /// A screen's text without its markup, once all data is read.
 pub fn read(page: &mut Http, path: &str) -> String {
-    let is_whole = |body: &String| !body.contains("hasn’t read all your data") && !body.contains("data-wait");
-    let body = eventually("the index is filled", 60, || Some(page.get(path).body).filter(is_whole));
-    body.split('<').filter_map(|part| Some(part.split_once('>')?.1)).collect::<String>().replace('\u{a0}', " ")
+    let is_whole =
+        |body: &String| !body.contains("hasn’t read all your data") && !body.contains("data-wait");
+    let body = eventually("the index is filled", 60, || {
+        Some(page.get(path).body).filter(is_whole)
+    });
+    body.split('<')
+        .filter_map(|part| Some(part.split_once('>')?.1))
+        .collect::<String>()
+        .replace('\u{a0}', " ")
 }
 
 fn columns(items: &[Value], keys: &[&str]) -> Vec<String> {
-    items.iter().map(|item| keys.iter().map(|key| item[key].as_str().unwrap()).collect::<Vec<_>>().join(" ")).collect()
+    items
+        .iter()
+        .map(|item| {
+            keys.iter()
+                .map(|key| item[key].as_str().unwrap())
+                .collect::<Vec<_>>()
+                .join(" ")
+        })
+        .collect()
 }
 
 #[test]
@@ -69,43 +107,92 @@ fn sums_keep_currencies_apart_and_count_a_meter_once() {
     let sums = |line| columns(&ana.items(line), &["from", "value", "unit", "group"]);
     assert_eq!(
         sums("insights --since 2030-12-01 --until 2030-12-12"),
-        ["2030-12-01 284.1 EUR groceries", "2030-12-01 23.99 EUR other", "2030-12-01 7.5 GBP groceries"]
+        [
+            "2030-12-01 284.1 EUR groceries",
+            "2030-12-01 23.99 EUR other",
+            "2030-12-01 7.5 GBP groceries"
+        ]
     );
-    assert_eq!(sums("insights ondelle"), ["2029-01-01 239.88 EUR Ondelle", "2030-01-01 287.88 EUR Ondelle"]);
+    assert_eq!(
+        sums("insights ondelle"),
+        [
+            "2029-01-01 239.88 EUR Ondelle",
+            "2030-01-01 287.88 EUR Ondelle"
+        ]
+    );
     let halves = "PRM;12345678901234\nDébut;Fin;Valeur (en kW)\n01/12/2030 10:00;01/12/2030 10:30;4\n02/12/2030 10:00;02/12/2030 10:30;6\n";
     bring(&world, &ana, "halves.csv", halves);
-    assert_eq!(sums("insights energy --since 2030-12-01"), ["2030-12-01 555 kWh electricity"]);
+    assert_eq!(
+        sums("insights energy --since 2030-12-01"),
+        ["2030-12-01 555 kWh electricity"]
+    );
     assert_eq!(ana.refused("insights nobody").code, "not_found");
-    assert_eq!(columns(&ana.items("insights income"), &["from", "value"]), ["2030-12-01 2000"]);
-    let paid = |line| columns(&ana.items(&format!("payments {line}")), &["date", "amount", "currency", "payee"]);
-    assert_eq!(paid("--company company/ondelle --limit 1 --after 12"), ["2029-12-05 19.99 EUR Ondelle"]);
+    assert_eq!(
+        columns(&ana.items("insights income"), &["from", "value"]),
+        ["2030-12-01 2000"]
+    );
+    let paid = |line| {
+        columns(
+            &ana.items(&format!("payments {line}")),
+            &["date", "amount", "currency", "payee"],
+        )
+    };
+    assert_eq!(
+        paid("--company company/ondelle --limit 1 --after 12"),
+        ["2029-12-05 19.99 EUR Ondelle"]
+    );
     assert_eq!(
         paid("--category Groceries --since 2030-12-01"),
         ["2030-12-12 284.1 EUR Monoprix", "2030-12-04 7.5 GBP Tesco"]
     );
     assert_eq!(ana.refused("payments --company nobody").code, "not_found");
     assert_eq!(ana.refused("payments --category nothing").code, "usage");
-    assert!(ana.types("insights energy").good().said().contains("You used 8% less electricity than in 2029."));
+    assert!(
+        ana.types("insights energy")
+            .good()
+            .said()
+            .contains("You used 8% less electricity than in 2029.")
+    );
 
     let mut page = enter(&ana);
     for (path, text) in [
         ("/insights", "You spent €318.08 in December 2030"),
         ("/insights", "You spent £7.50 in December 2030"),
-        ("/contracts", "Your 3 contracts cost you about €66.48 a month."),
-        ("/contracts", "Next to renewSalle Ourcq€390.00 a yearRenews around 1 March"),
+        (
+            "/contracts",
+            "Your 3 contracts cost you about €66.48 a month.",
+        ),
+        (
+            "/contracts",
+            "Next to renewSalle Ourcq€390.00 a yearRenews around 1 March",
+        ),
         ("/companies/Ondelle", "ContractsOndelle€23.99 a month"),
-        ("/companies/Ondelle", "You’ve paid Ondelle €527.76 since 2029"),
+        (
+            "/companies/Ondelle",
+            "You’ve paid Ondelle €527.76 since 2029",
+        ),
         ("/data?q=tesco", "£7.50, "),
         ("/insights/energy", "December600 kWh555 kWh"),
-        ("/insights/energy", "1 December 2030552 kWh2 December 20303 kWh"),
+        (
+            "/insights/energy",
+            "1 December 2030552 kWh2 December 20303 kWh",
+        ),
     ] {
         let screen = read(&mut page, path);
         assert!(screen.contains(text), "{text}: {screen}");
     }
-    assert!(page.get("/data/consumption").head.contains("location: /insights/energy"));
+    assert!(
+        page.get("/data/consumption")
+            .head
+            .contains("location: /insights/energy")
+    );
     let readings = read(&mut page, "/data/consumption?skip=0");
-    let places = ["2 December, ", "1 December, ", "1 November"].map(|day| readings.find(day).expect(&readings));
-    assert!(places.is_sorted() && !readings.contains("2030-"), "{readings}");
+    let places = ["2 December, ", "1 December, ", "1 November"]
+        .map(|day| readings.find(day).expect(&readings));
+    assert!(
+        places.is_sorted() && !readings.contains("2030-"),
+        "{readings}"
+    );
 }
 
 #[test]
@@ -120,38 +207,78 @@ fn a_payee_named_like_a_figure_has_its_own_page_and_each_contract_its_own_paymen
     }
     bring(&world, &camille, "bank.csv", &lines);
     let mut page = enter(&camille);
-    for (path, total) in [("/companies/spend", "€12.00 since 2024"), ("/companies/energy", "€13.00 since 2024")] {
+    for (path, total) in [
+        ("/companies/spend", "€12.00 since 2024"),
+        ("/companies/energy", "€13.00 since 2024"),
+    ] {
         let screen = read(&mut page, path);
         assert!(screen.contains(total), "{total}: {screen}");
     }
     let contracts = camille.items("insights renews");
-    let car = contracts.iter().find(|contract| contract["value"] == "41").unwrap();
-    assert!(car["label"].as_str().unwrap().contains("COTISATION AUTO"), "{car}");
-    let screen = read(&mut page, &format!("/payments?contract={}", car["record"].as_str().unwrap()));
-    assert!(screen.contains("€246.00") && !screen.contains("HABITATION"), "{screen}");
+    let car = contracts
+        .iter()
+        .find(|contract| contract["value"] == "41")
+        .unwrap();
+    assert!(
+        car["label"].as_str().unwrap().contains("COTISATION AUTO"),
+        "{car}"
+    );
+    let screen = read(
+        &mut page,
+        &format!("/payments?contract={}", car["record"].as_str().unwrap()),
+    );
+    assert!(
+        screen.contains("€246.00") && !screen.contains("HABITATION"),
+        "{screen}"
+    );
 
     let names = |node: &Node| columns(&node.items("insights renews"), &["value", "name"]);
     assert_eq!(names(&camille), ["41 Auto", "17 Habitation"]);
     for name in ["Twingo", "Clio", &"x".repeat(61)] {
-        page.submit("/contracts", "/contracts", &format!("contract={}&name={name}", car["record"].as_str().unwrap()));
+        page.submit(
+            "/contracts",
+            "/contracts",
+            &format!("contract={}&name={name}", car["record"].as_str().unwrap()),
+        );
     }
     assert!(read(&mut page, "/contracts").contains("up to 60 characters"));
     let cancel = "/requests/new?who=Macif&right=cancel";
-    for path in ["/contracts", "/companies/Macif", cancel, &format!("{cancel}&price=41&kind=insurance")] {
+    for path in [
+        "/contracts",
+        "/companies/Macif",
+        cancel,
+        &format!("{cancel}&price=41&kind=insurance"),
+    ] {
         assert!(read(&mut page, path).contains("Clio"), "{path}");
     }
-    assert!(camille.types("insights renews").good().said().contains("Macif (Clio)"));
+    assert!(
+        camille
+            .types("insights renews")
+            .good()
+            .said()
+            .contains("Macif (Clio)")
+    );
     let here = world.place().display();
     camille.does(&format!("backup {here}/copy"));
     let mut back = world.nowhere("back");
-    back.types_with(&format!("restore {here}/copy --no-passphrase"), &camille.phrase).good();
+    back.types_with(
+        &format!("restore {here}/copy --no-passphrase"),
+        &camille.phrase,
+    )
+    .good();
     back.start();
     assert_eq!(names(&back), ["41 Clio", "17 Habitation"]);
 
     let is_kept = || camille.types("export").good().said().contains("Clio");
-    camille.does(&format!("remove transaction/{} --yes", car["record"].as_str().unwrap()));
+    camille.does(&format!(
+        "remove transaction/{} --yes",
+        car["record"].as_str().unwrap()
+    ));
     assert!(is_kept(), "other payments are left");
-    camille.does(&format!("import --undo {} --yes", camille.items("imports")[0]["import"].as_str().unwrap()));
+    camille.does(&format!(
+        "import --undo {} --yes",
+        camille.items("imports")[0]["import"].as_str().unwrap()
+    ));
     assert!(!is_kept(), "a name goes with its payments");
 }
 
@@ -162,7 +289,10 @@ fn a_contract_keeps_its_name_through_years_of_imports_and_new_prices() {
     let mut page = enter(&ana);
     let contract = || ana.items("insights renews").remove(0);
     let mut rename = |name: &str| {
-        let form = format!("contract={}&name={name}", contract()["record"].as_str().unwrap());
+        let form = format!(
+            "contract={}&name={name}",
+            contract()["record"].as_str().unwrap()
+        );
         page.submit("/contracts", "/contracts", &form);
     };
     for year in 19..=24 {
@@ -188,15 +318,26 @@ fn a_refund_and_transfers_to_ones_own_name_add_nothing_and_are_shown_as_left_out
     bring(&world, &camille, "november.csv", lines);
     let sums = |line| columns(&camille.items(line), &["value", "group"]);
     assert_eq!(sums("insights"), ["0 shopping"]);
-    assert_eq!(columns(&camille.items("payments"), &["amount", "payee"]), ["-649 Darty", "649 Darty"]);
+    assert_eq!(
+        columns(&camille.items("payments"), &["amount", "payee"]),
+        ["-649 Darty", "649 Darty"]
+    );
     assert_eq!(sums("insights left-out"), ["3200 own", "649 refunds"]);
     let screen = read(&mut enter(&camille), "/insights");
-    for text in ["You spent €0.00", "Transfers to your own accounts€3,200.00", "(deducted)€649.00", "It can be wrong"]
-    {
+    for text in [
+        "You spent €0.00",
+        "Transfers to your own accounts€3,200.00",
+        "(deducted)€649.00",
+        "It can be wrong",
+    ] {
         assert!(screen.contains(text), "{text}: {screen}");
     }
 
-    bring_statement(&world, &camille, "2024-11-20;VIR INST MME ROUSSEL C;-50,00;EUR\n");
+    bring_statement(
+        &world,
+        &camille,
+        "2024-11-20;VIR INST MME ROUSSEL C;-50,00;EUR\n",
+    );
     assert_eq!(sums("insights"), ["0 shopping", "50 transfers"]);
     camille.does("set contact/me/given_name=Camille contact/me/family_name=Roussel");
     assert_eq!(sums("insights"), ["0 shopping"]);
@@ -208,8 +349,10 @@ fn sql_adds_exactly_and_only_reads() {
     let ana = world.person("Ana");
     ana.does("set transaction/a/amount=1000000.1 transaction/b/amount=-1000000.3 transaction/c/amount=9.2 transaction/c/note=x");
     let stolen = world.place().join("stolen");
-    let [attach, vacuum] =
-        [format!("ATTACH '{}' AS x", stolen.display()), format!("VACUUM INTO '{}'", stolen.display())];
+    let [attach, vacuum] = [
+        format!("ATTACH '{}' AS x", stolen.display()),
+        format!("VACUUM INTO '{}'", stolen.display()),
+    ];
     for sql in [
         &attach,
         &vacuum,
@@ -219,7 +362,11 @@ fn sql_adds_exactly_and_only_reads() {
         "SELECT * FROM fields",
         " ",
     ] {
-        assert_eq!(ana.command(&["query", sql]).output().unwrap().status.code(), Some(2), "{sql}");
+        assert_eq!(
+            ana.command(&["query", sql]).output().unwrap().status.code(),
+            Some(2),
+            "{sql}"
+        );
     }
     assert!(!stolen.exists());
     assert_eq!(
@@ -227,8 +374,13 @@ fn sql_adds_exactly_and_only_reads() {
         [json!({ "s": "9", "n": 3 })]
     );
     let page = ana.does("query 'SELECT * FROM transaction ORDER BY amount' --limit 1 --after 1");
-    assert_eq!(page.to_string(), r#"{"items":[{"id":"c","amount":"9.2","note":"x"}],"next":"2"}"#);
-    until("status has the index", 60, || ana.does("status")["index_bytes"].as_u64() > Some(0));
+    assert_eq!(
+        page.to_string(),
+        r#"{"items":[{"id":"c","amount":"9.2","note":"x"}],"next":"2"}"#
+    );
+    until("status has the index", 60, || {
+        ana.does("status")["index_bytes"].as_u64() > Some(0)
+    });
 }
 
 #[test]
@@ -238,13 +390,24 @@ fn a_gift_is_found_as_ones_own_and_a_loan_only_by_a_counted_read() {
     pair(&shop, &ana);
     ana.does("set contact/me/city=Orléans contact/me/name=Ana contact/me/street='rue Orléans'");
     let first = ana.does("search orle --limit 1");
-    assert_eq!((&first["items"][0]["value"], &first["next"]), (&json!("Orléans"), &json!("1")));
-    assert_eq!(columns(&ana.items("search orle --after 1"), &["path"]), ["contact/me/street"]);
+    assert_eq!(
+        (&first["items"][0]["value"], &first["next"]),
+        (&json!("Orléans"), &json!("1"))
+    );
+    assert_eq!(
+        columns(&ana.items("search orle --after 1"), &["path"]),
+        ["contact/me/street"]
+    );
 
     shop.does("set order/1/item=lamp --about Ana");
     shop.does("grant Ana order/1/item --purpose delivery --mode give --yes");
-    until("the gift is found", 60, || ana.items("search lamp").len() == 1);
-    ana.does(&format!("give-back {} --remove", ana.items("grants --held")[0]["grant"].as_str().unwrap()));
+    until("the gift is found", 60, || {
+        ana.items("search lamp").len() == 1
+    });
+    ana.does(&format!(
+        "give-back {} --remove",
+        ana.items("grants --held")[0]["grant"].as_str().unwrap()
+    ));
     assert!(ana.items("search lamp").is_empty());
 
     ana.does("grant shop contact/me/city contact/me/name --purpose delivery --yes");
@@ -252,20 +415,30 @@ fn a_gift_is_found_as_ones_own_and_a_loan_only_by_a_counted_read() {
         Some(shop.items("search orle --from Ana")).filter(|found| !found.is_empty())
     });
     assert_eq!(columns(&found, &["value", "peer"]), ["Orléans Ana"]);
-    assert!(shop.items("search orle").is_empty() && shop.items("query 'SELECT * FROM contact'").is_empty());
+    assert!(
+        shop.items("search orle").is_empty()
+            && shop.items("query 'SELECT * FROM contact'").is_empty()
+    );
     let used = eventually("the read is reported", 60, || {
         Some(ana.does("used").to_string()).filter(|used| used.contains("me/city"))
     });
     assert!(!used.contains("me/name"), "{used}");
     ana.does("revoke shop --yes");
-    until("it is found no more", 60, || shop.items("search orle --from Ana").is_empty());
+    until("it is found no more", 60, || {
+        shop.items("search orle --from Ana").is_empty()
+    });
 }
 
-/// Fifty mails of the days before a Monday: from a friend, from a known company, and from one that never wrote before.
+/// Fifty mails of the days before a Monday: from a friend, from a known company, and from one that
+/// never wrote before.
 fn week_of_mail(monday: usize, company: &str) -> String {
     let new = format!("{company} <contact@{}.example>", company.to_lowercase());
     let mail = |number: usize| {
-        let from = ["Chloe <chloe@gmail.com>", "Ondelle <contact@ondelle.example>", &new][number % 3];
+        let from = [
+            "Chloe <chloe@gmail.com>",
+            "Ondelle <contact@ondelle.example>",
+            &new,
+        ][number % 3];
         format!(
             "From - \nAuthentication-Results: mx.example; dmarc=pass\nFrom: {from}\nTo: ana@example.org\n\
              Date: {} Jan 2031 10:{number:02}:00 +0000\nSubject: Bonjour\n\nBonjour\n\n",
@@ -286,7 +459,12 @@ fn on_four_mondays_today_says_something_new_and_true() {
             "Ondelle: price went up€36.00 more a year",
             "€68.09 in the week to 5 January",
         ),
-        (13, "2031-01-12;CB SNCF;-58,00;EUR\n", "The biggest share went to SNCF", "€99.10 in the week to 12 January"),
+        (
+            13,
+            "2031-01-12;CB SNCF;-58,00;EUR\n",
+            "The biggest share went to SNCF",
+            "€99.10 in the week to 12 January",
+        ),
         (
             20,
             "2031-01-19;CB MONOPRIX;-3,00;EUR\n",
@@ -301,7 +479,9 @@ fn on_four_mondays_today_says_something_new_and_true() {
         ),
     ];
     let (mut statement, mut earlier) = (String::new(), String::new());
-    for ((monday, paid, news, spent), company) in mondays.into_iter().zip(["Tilleul", "Belvoir", "Perrin", "Clairval"])
+    for ((monday, paid, news, spent), company) in mondays
+        .into_iter()
+        .zip(["Tilleul", "Belvoir", "Perrin", "Clairval"])
     {
         ana.stop();
         ana.environment = clock_at(&format!("2031-01-{monday:02}"));
@@ -312,16 +492,25 @@ fn on_four_mondays_today_says_something_new_and_true() {
         bring(&world, &ana, "inbox.mbox", &week_of_mail(monday, company));
         let today = read(&mut enter(&ana), "/");
         for text in [&format!("Monday {monday} January"), news, spent, company] {
-            assert!(today.contains(text) && !earlier.contains(text), "{text}: {today}");
+            assert!(
+                today.contains(text) && !earlier.contains(text),
+                "{text}: {today}"
+            );
         }
-        assert!(!today.contains("Monoprix: price") && !today.contains("Monoprix renews"), "{today}");
+        assert!(
+            !today.contains("Monoprix: price") && !today.contains("Monoprix renews"),
+            "{today}"
+        );
         assert!(!today.contains("Chloe"), "a friend is no company: {today}");
         earlier += &today;
     }
     let mut page = enter(&ana);
     assert!(read(&mut page, "/").contains("Salle Ourcq renews"));
     let letter = page.get("/requests/new?who=Salle%20Ourcq&right=cancel");
-    assert!(letter.status == 200 && letter.body.contains("Salle Ourcq"), "{letter:?}");
+    assert!(
+        letter.status == 200 && letter.body.contains("Salle Ourcq"),
+        "{letter:?}"
+    );
     page.submit("/", &Today::of(&ana).path("Salle Ourcq renews"), "");
     assert!(!Today::of(&ana).lists("Salle Ourcq renews"));
     assert!(!read(&mut page, "/contracts").contains("was expected on 5 February"));
@@ -332,7 +521,13 @@ fn on_four_mondays_today_says_something_new_and_true() {
     ana.start();
     let mut page = enter(&ana);
     let today = read(&mut page, "/");
-    assert!(today.contains("Allod has no spending data after 26 January"), "{today}");
-    assert!(!today.contains("updates this week") && !today.contains("update this week"), "{today}");
+    assert!(
+        today.contains("Allod has no spending data after 26 January"),
+        "{today}"
+    );
+    assert!(
+        !today.contains("updates this week") && !today.contains("update this week"),
+        "{today}"
+    );
     assert!(read(&mut page, "/contracts").contains("was expected on 5 February"));
 }

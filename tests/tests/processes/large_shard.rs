@@ -1,4 +1,5 @@
-//! On PostgreSQL each read can be a round trip, so work for all customers must not read a row at a time.
+//! On PostgreSQL each read can be a round trip, so work for all customers must not read a row at a
+//! time.
 
 use std::{
     collections::BTreeSet,
@@ -34,35 +35,68 @@ fn a_start_the_feed_and_the_mirror_read_many_customers_with_each_statement() {
     };
     let started = reads(&mut || {
         node.must_start();
-        let mut page = Http::entering(api.post("/v1/open", &json!({})).unwrap()["url"].as_str().unwrap());
+        let mut page = Http::entering(
+            api.post("/v1/open", &json!({})).unwrap()["url"]
+                .as_str()
+                .unwrap(),
+        );
         for path in ["/", "/customers"] {
             let screen = page.get(path).body.replace(',', "");
-            let (is_counted, is_reading) = (screen.contains("2600 customers"), screen.contains("still reading"));
-            assert_ne!(is_counted, is_reading, "{path} either has the true count or says why not: {screen}");
+            let (is_counted, is_reading) = (
+                screen.contains("2600 customers"),
+                screen.contains("still reading"),
+            );
+            assert_ne!(
+                is_counted, is_reading,
+                "{path} either has the true count or says why not: {screen}"
+            );
         }
         let status = api.get("/v1/status", &[]).unwrap();
-        assert_eq!([&status["peers"]["paired"], &status["grants"]["held"]], [CUSTOMERS; 2]);
-        assert_eq!(api.get("/v1/customers/news", &[]).unwrap()["lending"], CUSTOMERS);
+        assert_eq!(
+            [&status["peers"]["paired"], &status["grants"]["held"]],
+            [CUSTOMERS; 2]
+        );
+        assert_eq!(
+            api.get("/v1/customers/news", &[]).unwrap()["lending"],
+            CUSTOMERS
+        );
     });
-    assert!((1..CUSTOMERS / 5).contains(&started), "a start takes {started} reads");
+    assert!(
+        (1..CUSTOMERS / 5).contains(&started),
+        "a start takes {started} reads"
+    );
 
     let (key, mut people) = (company.key(&node), Vec::new());
     let followed = reads(&mut || {
         people = read_feed(&gateway, &key, &mut String::new());
-        assert_eq!(api.get("/v1/peers", &[]).unwrap()["items"].as_array().unwrap().len(), CUSTOMERS);
-        api.post("/v1/mirror", &json!({ "url": company.postgres.url() })).unwrap();
+        assert_eq!(
+            api.get("/v1/peers", &[]).unwrap()["items"]
+                .as_array()
+                .unwrap()
+                .len(),
+            CUSTOMERS
+        );
+        api.post("/v1/mirror", &json!({ "url": company.postgres.url() }))
+            .unwrap();
         let is_current = || api.get("/v1/mirror", &[]).unwrap()["state"] == "current";
         eventually("the mirror", 300, || is_current().then_some(()));
     });
     assert_eq!(people.len(), CUSTOMERS);
-    assert!(followed < CUSTOMERS / 5, "the feed, the list and the mirror take {followed} reads");
+    assert!(
+        followed < CUSTOMERS / 5,
+        "the feed, the list and the mirror take {followed} reads"
+    );
 
     let mirrored = "SELECT count(DISTINCT person) FROM allod.lent WHERE fields ? 'city'";
     assert_eq!(company.postgres.sql(mirrored), CUSTOMERS.to_string());
 
     // The pages end within a customer and between two. Each reads its own customers alone.
     let page = |path, limit, after: &str| {
-        api.get(path, &[("limit", limit), ("after", after)][..1 + usize::from(!after.is_empty())]).unwrap()
+        api.get(
+            path,
+            &[("limit", limit), ("after", after)][..1 + usize::from(!after.is_empty())],
+        )
+        .unwrap()
     };
     let (mut grants, mut after) = (Vec::new(), Some(String::new()));
     while let Some(cursor) = after {
@@ -70,7 +104,10 @@ fn a_start_the_feed_and_the_mirror_read_many_customers_with_each_statement() {
         grants.extend(items(&answer).iter().map(|grant| grant["peer"].to_string()));
         after = answer["next"].as_str().map(str::to_owned);
     }
-    assert_eq!((grants.len(), BTreeSet::from_iter(&grants).len()), (CUSTOMERS, CUSTOMERS));
+    assert_eq!(
+        (grants.len(), BTreeSet::from_iter(&grants).len()),
+        (CUSTOMERS, CUSTOMERS)
+    );
     let listed = reads(&mut || {
         let (both, first) = (page("/v1/log", "600", ""), page("/v1/log", "301", ""));
         let second = page("/v1/log", "299", first["next"].as_str().unwrap());
@@ -79,11 +116,17 @@ fn a_start_the_feed_and_the_mirror_read_many_customers_with_each_statement() {
     assert!(listed < 100, "1,200 entries take {listed} reads");
 
     let doctor = api.get("/v1/doctor", &[]).unwrap().to_string();
-    assert!(doctor.contains("doctor-shard-sampled") && doctor.contains("doctor-logs-ok"), "{doctor}");
+    assert!(
+        doctor.contains("doctor-shard-sampled") && doctor.contains("doctor-logs-ok"),
+        "{doctor}"
+    );
 
     let lent = gateway.lent(&key, &people[7]);
     assert_eq!(lent.as_object().unwrap().len(), 5);
-    assert_eq!(reads(&mut || assert_eq!(gateway.lent(&key, &people[7]), lent)), 0);
+    assert_eq!(
+        reads(&mut || assert_eq!(gateway.lent(&key, &people[7]), lent)),
+        0
+    );
 }
 
 #[test]
@@ -92,16 +135,30 @@ fn prefetching_changes_no_answer_where_rows_are_large_or_many() {
     let (shard, mut batch) = (company.shard(), Batch::new());
     shard.database().add_shard(0, &[], &[]).unwrap();
     shard.seize(&shard.database().shards().unwrap()[0]).unwrap();
-    let sizes: [(&[u8], &[usize]); 5] =
-        [(b"a", &[1, 0]), (b"b", &[]), (b"c", &[1; 40]), (b"d", &[1, 5_000, 1]), (b"e", &[5_000])];
+    let sizes: [(&[u8], &[usize]); 5] = [
+        (b"a", &[1, 0]),
+        (b"b", &[]),
+        (b"c", &[1; 40]),
+        (b"d", &[1, 5_000, 1]),
+        (b"e", &[5_000]),
+    ];
     let rows = |prefix: &[u8], sizes: &[usize]| {
-        Vec::from_iter((0..).zip(sizes).map(|(place, size)| ([prefix, &[place]].concat(), vec![place; *size])))
+        Vec::from_iter(
+            (0..)
+                .zip(sizes)
+                .map(|(place, size)| ([prefix, &[place]].concat(), vec![place; *size])),
+        )
     };
-    sizes.iter().flat_map(|(prefix, sizes)| rows(prefix, sizes)).for_each(|(key, value)| batch.put(key, value));
+    sizes
+        .iter()
+        .flat_map(|(prefix, sizes)| rows(prefix, sizes))
+        .for_each(|(key, value)| batch.put(key, value));
     PostgresStore::new(shard.clone()).commit(&batch).unwrap();
 
     let (store, mut reads) = (PostgresStore::new(shard.clone()), Vec::new());
-    store.prefetch(&sizes.map(|(prefix, _)| prefix.to_vec())).unwrap();
+    store
+        .prefetch(&sizes.map(|(prefix, _)| prefix.to_vec()))
+        .unwrap();
     for (prefix, sizes) in sizes {
         assert_eq!(store.scan(prefix, None, 100).unwrap(), rows(prefix, sizes));
         reads.push(shard.calls().reads.load(Ordering::Relaxed));
@@ -121,8 +178,15 @@ fn prefetching_changes_no_answer_where_rows_are_large_or_many() {
     PostgresStore::new(shard.clone()).commit(&batch).unwrap();
 
     let (mut store, mut batch) = (PostgresStore::new(shard.clone()), Batch::new());
-    store.prefetch(&Vec::from_iter((0..45).map(|person| vec![person]).chain([vec![3, 0]]))).unwrap();
-    assert_eq!((store.get(&[7, 1]).unwrap(), store.get(&[7, 2]).unwrap()), (Some(vec![7]), None));
+    store
+        .prefetch(&Vec::from_iter(
+            (0..45).map(|person| vec![person]).chain([vec![3, 0]]),
+        ))
+        .unwrap();
+    assert_eq!(
+        (store.get(&[7, 1]).unwrap(), store.get(&[7, 2]).unwrap()),
+        (Some(vec![7]), None)
+    );
     assert_eq!(shard.calls().reads.load(Ordering::Relaxed), 7);
     batch.put(vec![1, 1], vec![0]);
     batch.delete(vec![2, 1]);
@@ -130,7 +194,10 @@ fn prefetching_changes_no_answer_where_rows_are_large_or_many() {
     store.commit(&batch).unwrap();
     let fresh = PostgresStore::new(shard);
     for person in 0..10 {
-        assert_eq!(store.scan(&[person], None, 100).unwrap(), fresh.scan(&[person], None, 100).unwrap());
+        assert_eq!(
+            store.scan(&[person], None, 100).unwrap(),
+            fresh.scan(&[person], None, 100).unwrap()
+        );
     }
 }
 
@@ -154,7 +221,8 @@ fn rows_that_were_fetched_ahead_need_no_second_statement_and_are_never_stale() {
     let shard = shard_with_people(&company, 40);
     let prefixes = Vec::from_iter((0..40).map(|person| row_of(person, 0)[..3].to_vec()));
     let answered = || {
-        let calls = "SELECT coalesce(sum(calls), 0) FROM pg_stat_statements WHERE query LIKE '%LATERAL%'";
+        let calls =
+            "SELECT coalesce(sum(calls), 0) FROM pg_stat_statements WHERE query LIKE '%LATERAL%'";
         company.postgres.sql(calls).parse::<u64>().unwrap()
     };
     let reads = || shard.calls().reads.load(Ordering::Relaxed);
@@ -183,10 +251,18 @@ fn rows_that_were_fetched_ahead_need_no_second_statement_and_are_never_stale() {
     batch.delete(row_of(2, 0));
     store.commit(&batch).unwrap();
     store.prefetch(&prefixes).unwrap();
-    assert_eq!([1, 2].map(|person| store.get(&row_of(person, 0)).unwrap()), [Some(vec![2]), None]);
+    assert_eq!(
+        [1, 2].map(|person| store.get(&row_of(person, 0)).unwrap()),
+        [Some(vec![2]), None]
+    );
 
-    company.postgres.sql("UPDATE allod_store.shard SET writer = gen_random_uuid()");
-    assert!(fetched_ahead().prefetch(&prefixes).is_err(), "a writer that was replaced gets no rows");
+    company
+        .postgres
+        .sql("UPDATE allod_store.shard SET writer = gen_random_uuid()");
+    assert!(
+        fetched_ahead().prefetch(&prefixes).is_err(),
+        "a writer that was replaced gets no rows"
+    );
 }
 
 #[test]
@@ -195,7 +271,9 @@ fn neighbours_are_fetched_as_one_range_and_somebody_with_many_rows_hides_nobody_
     let (shard, mut batch) = (shard_with_people(&company, 80), Batch::new());
     (2..200).for_each(|row| batch.put(row_of(45, row), vec![2]));
     PostgresStore::new(shard.clone()).commit(&batch).unwrap();
-    let prefixes = |people: std::ops::Range<u16>| Vec::from_iter(people.map(|person| row_of(person, 0)[..3].to_vec()));
+    let prefixes = |people: std::ops::Range<u16>| {
+        Vec::from_iter(people.map(|person| row_of(person, 0)[..3].to_vec()))
+    };
     let reads = || shard.calls().reads.load(Ordering::Relaxed);
 
     // Only a range of neighbours has the rows of somebody who was not asked for.
@@ -213,24 +291,51 @@ fn neighbours_are_fetched_as_one_range_and_somebody_with_many_rows_hides_nobody_
     store.fetch_ahead(crowded.clone());
     store.prefetch(&crowded).unwrap();
     let before = reads();
-    assert!(prefixes(46..80).iter().all(|prefix| store.scan(prefix, None, 10).unwrap().len() == 2));
-    assert_eq!(reads(), before, "those behind her are still fetched together");
-    assert_eq!(store.scan(&crowded[5], None, usize::MAX).unwrap().len(), 200);
+    assert!(
+        prefixes(46..80)
+            .iter()
+            .all(|prefix| store.scan(prefix, None, 10).unwrap().len() == 2)
+    );
+    assert_eq!(
+        reads(),
+        before,
+        "those behind her are still fetched together"
+    );
+    assert_eq!(
+        store.scan(&crowded[5], None, usize::MAX).unwrap().len(),
+        200
+    );
 }
 
 #[test]
 fn a_long_range_is_counted_without_reading_it() {
     let company = Company::new(binary());
     let shard = shard_with_people(&company, 5_000);
-    let (store, before) = (PostgresStore::new(shard.clone()), shard.calls().reads.load(Ordering::Relaxed));
-    assert_eq!(store.count(b"p", Some(&row_of(0, 0)), usize::MAX).unwrap(), 9_999);
+    let (store, before) = (
+        PostgresStore::new(shard.clone()),
+        shard.calls().reads.load(Ordering::Relaxed),
+    );
+    assert_eq!(
+        store.count(b"p", Some(&row_of(0, 0)), usize::MAX).unwrap(),
+        9_999
+    );
     assert_eq!(shard.calls().reads.load(Ordering::Relaxed), before + 2);
     for limit in [0, 7, 512, 513] {
         assert_eq!(store.count(b"p", None, limit).unwrap(), limit);
     }
-    assert_eq!(store.count(b"p", Some(&row_of(4_998, 1)), usize::MAX).unwrap(), 2);
+    assert_eq!(
+        store
+            .count(b"p", Some(&row_of(4_998, 1)), usize::MAX)
+            .unwrap(),
+        2
+    );
 
     let mut pending = Batch::new();
     pending.delete(row_of(7, 0));
-    assert_eq!(Overlay::new(&store, &pending).count(b"p", None, usize::MAX).unwrap(), 9_999);
+    assert_eq!(
+        Overlay::new(&store, &pending)
+            .count(b"p", None, usize::MAX)
+            .unwrap(),
+        9_999
+    );
 }

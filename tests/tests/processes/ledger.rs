@@ -1,11 +1,12 @@
-//! Tests that import one invented ledger in many banks' formats, as overlapping months and out of order.
+//! Tests that import one invented ledger in many banks' formats, as overlapping months and out of
+//! order.
 
 use std::{collections::BTreeMap, fs};
 
 use allod_harness::{Engine, World};
 
-/// Each bank's file header, payment template and footer. `{-}` and `{+}` are the amount if it has that sign, and
-/// `{out}` is without its sign.
+/// Each bank's file header, payment template and footer. `{-}` and `{+}` are the amount if it has
+/// that sign, and `{out}` is without its sign.
 const BANKS: [(&str, &str, &str); 15] = [
     (
         "Téléchargement\nSolde au 31/12/2026;12,00 €\n\nDate;Libellé;Débit euros;Crédit euros;\n",
@@ -27,7 +28,11 @@ const BANKS: [(&str, &str, &str); 15] = [
         "{dmy};CB;{text};;{-};{+};{dmy};{dmy};0\n",
         "",
     ),
-    ("Date;Date de valeur;Débit;Crédit;Libellé\n", "{dmy};{dmy};{-};{+};{text}\n", ""),
+    (
+        "Date;Date de valeur;Débit;Crédit;Libellé\n",
+        "{dmy};{dmy};{-};{+};{text}\n",
+        "",
+    ),
     (
         "Numéro Compte   ;0123456X\nType   ;CCP\nDate   ;31/12/2026\nSolde (EUROS)   ;12,00\n\nDate;Libellé;Montant(EUROS)\n",
         "{dmy};\"{text}\";{,}\n",
@@ -44,7 +49,11 @@ const BANKS: [(&str, &str, &str); 15] = [
         "{iso},{iso},{text},,Presentment,,Main,{.}\n",
         "",
     ),
-    ("Transaction Date,Post Date,Description,Category,Type,Amount,Memo\n", "{mdy},{mdy},{text},Food,Sale,{.},\n", ""),
+    (
+        "Transaction Date,Post Date,Description,Category,Type,Amount,Memo\n",
+        "{mdy},{mdy},{text},Food,Sale,{.},\n",
+        "",
+    ),
     ("", "\"{mdy}\",\"{.}\",\"*\",\"\",\"{text}\"\n", ""),
     (
         "OFXHEADER:100\n\n<OFX><CURDEF>EUR<ACCTID>77\n",
@@ -52,7 +61,11 @@ const BANKS: [(&str, &str, &str); 15] = [
         "</OFX>",
     ),
     ("!Type:Bank\n", "D{dmy}\nT{.}\nP{text}\n^\n", ""),
-    (":20:1\n:25:88\n:60F:C260101EUR0,\n", ":61:{ymd}{way}{out}{+}NTRFNONREF\n:86:{text}\n", ":62F:C261231EUR0,\n"),
+    (
+        ":20:1\n:25:88\n:60F:C260101EUR0,\n",
+        ":61:{ymd}{way}{out}{+}NTRFNONREF\n:86:{text}\n",
+        ":62F:C261231EUR0,\n",
+    ),
     (
         "Date,Counter Party,Reference,Type,Amount (GBP),Spending Category,Notes\n",
         "{dmy},{text},,CONTACTLESS,{.},FOOD,\n",
@@ -74,7 +87,11 @@ fn payment(number: usize) -> Payment {
     let (bank, turn) = (number % BANKS.len(), number / BANKS.len());
     let cents = (1 + number * 7919 % 250_000) as i64 * if turn.is_multiple_of(5) { 1 } else { -1 };
     // Money that came back from the shop would be a refund.
-    let other_side = if cents < 0 { "Épicerie & fils" } else { "Salaire Atelier" };
+    let other_side = if cents < 0 {
+        "Épicerie & fils"
+    } else {
+        "Salaire Atelier"
+    };
     Payment {
         bank,
         month: 1 + turn % 6,
@@ -84,10 +101,33 @@ fn payment(number: usize) -> Payment {
     }
 }
 
-fn written(form: &str, Payment { month, day, cents, text, .. }: &Payment, id: String) -> String {
-    let (size, is_out) = (format!("{},{:02}", cents.abs() / 100, cents.abs() % 100), *cents < 0);
-    let signed = if is_out { format!("-{size}") } else { size.clone() };
-    let only = |holds: bool, text: &str| if holds { text.to_owned() } else { String::new() };
+fn written(
+    form: &str,
+    Payment {
+        month,
+        day,
+        cents,
+        text,
+        ..
+    }: &Payment,
+    id: String,
+) -> String {
+    let (size, is_out) = (
+        format!("{},{:02}", cents.abs() / 100, cents.abs() % 100),
+        *cents < 0,
+    );
+    let signed = if is_out {
+        format!("-{size}")
+    } else {
+        size.clone()
+    };
+    let only = |holds: bool, text: &str| {
+        if holds {
+            text.to_owned()
+        } else {
+            String::new()
+        }
+    };
     let parts = [
         ("{dmy}", format!("{day:02}/{month:02}/2026")),
         ("{mdy}", format!("{month:02}/{day:02}/2026")),
@@ -102,7 +142,9 @@ fn written(form: &str, Payment { month, day, cents, text, .. }: &Payment, id: St
         ("{text}", text.clone()),
         ("{new id}", id),
     ];
-    parts.iter().fold(form.to_owned(), |line, (mark, text)| line.replace(mark, text))
+    parts.iter().fold(form.to_owned(), |line, (mark, text)| {
+        line.replace(mark, text)
+    })
 }
 
 #[test]
@@ -112,41 +154,81 @@ fn counts_and_monthly_sums_are_right_to_the_cent() {
     let (alice, folder) = (world.person("alice"), tempfile::tempdir().unwrap());
     for (turn, first) in [4, 1, 5, 3, 2].into_iter().enumerate() {
         for (bank, (head, form, tail)) in BANKS.iter().enumerate() {
-            let own =
-                ledger.iter().filter(|payment| payment.bank == bank && (first..=first + 1).contains(&payment.month));
-            let lines: String =
-                own.zip(0..).map(|(payment, at)| written(form, payment, format!("{turn}-{at:08}"))).collect();
+            let own = ledger.iter().filter(|payment| {
+                payment.bank == bank && (first..=first + 1).contains(&payment.month)
+            });
+            let lines: String = own
+                .zip(0..)
+                .map(|(payment, at)| written(form, payment, format!("{turn}-{at:08}")))
+                .collect();
             // Only a table without titles needs to be told what its rows are.
-            let inner = folder.path().join(if head.is_empty() { "untitled" } else { "titled" });
+            let inner = folder.path().join(if head.is_empty() {
+                "untitled"
+            } else {
+                "titled"
+            });
             fs::create_dir_all(&inner).unwrap();
-            fs::write(inner.join(format!("{turn}-{bank}")), format!("{head}{lines}{tail}")).unwrap();
+            fs::write(
+                inner.join(format!("{turn}-{bank}")),
+                format!("{head}{lines}{tail}"),
+            )
+            .unwrap();
         }
     }
     for inner in ["titled", "untitled --kind transaction"] {
         let answer = alice.does(&format!("import {}/{inner}", folder.path().display()));
-        assert!(answer["files"].as_array().unwrap().iter().all(|file| file["state"] == "read"), "{}", answer["files"]);
+        assert!(
+            answer["files"]
+                .as_array()
+                .unwrap()
+                .iter()
+                .all(|file| file["state"] == "read"),
+            "{}",
+            answer["files"]
+        );
     }
 
     let export = alice.does("export");
     let found = export["records"].as_array().unwrap().iter().map(|record| {
         let value = |field: &str| record["fields"][field]["value"].as_str().unwrap();
-        (value("date")[5..7].parse().unwrap(), (value("amount").parse::<f64>().unwrap() * 100.0).round() as i64)
+        (
+            value("date")[5..7].parse().unwrap(),
+            (value("amount").parse::<f64>().unwrap() * 100.0).round() as i64,
+        )
     });
-    assert_eq!(by_month(found), by_month(ledger.iter().map(|payment| (payment.month, payment.cents))));
+    assert_eq!(
+        by_month(found),
+        by_month(ledger.iter().map(|payment| (payment.month, payment.cents)))
+    );
 
     // SQL and the insights come to the same sums.
     let cents = |sum: &serde_json::Value| {
-        let (whole, fraction) = sum.as_str().map(|sum| sum.split_once('.').unwrap_or((sum, ""))).unwrap();
+        let (whole, fraction) = sum
+            .as_str()
+            .map(|sum| sum.split_once('.').unwrap_or((sum, "")))
+            .unwrap();
         format!("{whole}{fraction:0<2}").parse::<i64>().unwrap()
     };
-    let spent =
-        by_month(ledger.iter().filter(|payment| payment.cents < 0).map(|payment| (payment.month, -payment.cents)));
+    let spent = by_month(
+        ledger
+            .iter()
+            .filter(|payment| payment.cents < 0)
+            .map(|payment| (payment.month, -payment.cents)),
+    );
     let rows =
         alice.items("query 'SELECT -sum(amount) AS out FROM transaction WHERE amount < 0 GROUP BY substr(date, 1, 7)'");
     let sums = alice.items("insights spend");
     for (month, (_, expected)) in spent {
-        let of_month = sums.iter().filter(|sum| sum["from"] == format!("2026-{month:02}-01"));
-        assert_eq!([of_month.map(|sum| cents(&sum["value"])).sum(), cents(&rows[month - 1]["out"])], [expected; 2]);
+        let of_month = sums
+            .iter()
+            .filter(|sum| sum["from"] == format!("2026-{month:02}-01"));
+        assert_eq!(
+            [
+                of_month.map(|sum| cents(&sum["value"])).sum(),
+                cents(&rows[month - 1]["out"])
+            ],
+            [expected; 2]
+        );
     }
 }
 

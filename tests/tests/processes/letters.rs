@@ -5,7 +5,8 @@ use std::fs;
 use allod_harness::{Engine, Node, World, http::Http, pair, until};
 use serde_json::{Value, json};
 
-pub const RENT: &str = "Date;Libellé;Montant\n25/01/2024;LOYER JANVIER;-850,00\n26/02/2024;LOYER FEVRIER;-850,00\n";
+pub const RENT: &str =
+    "Date;Libellé;Montant\n25/01/2024;LOYER JANVIER;-850,00\n26/02/2024;LOYER FEVRIER;-850,00\n";
 
 /// A person in Paris, and an agency that has her address.
 pub fn tenant(world: &World) -> Node {
@@ -35,7 +36,14 @@ fn a_request_goes_from_letter_to_reminder_to_imported_answer() {
     let world = World::new(Engine::Sled);
     let (mut ana, here) = (tenant(&world), world.place().display());
     let unconfirmed = ana.types(&format!("rights request Perrin erase --to {here}"));
-    has(&unconfirmed.stderr, &["Article 17 GDPR", "privacy@perrin.example", "may stop working"]);
+    has(
+        &unconfirmed.stderr,
+        &[
+            "Article 17 GDPR",
+            "privacy@perrin.example",
+            "may stop working",
+        ],
+    );
     assert!(unconfirmed.exit == 2 && ana.items("rights").is_empty());
 
     let written = ana.does(&format!("rights request Perrin access --to {here} --yes"));
@@ -43,82 +51,158 @@ fn a_request_goes_from_letter_to_reminder_to_imported_answer() {
     assert_eq!([&written["state"], &written["via"]], ["draft", "letter"]);
     has(&text_of(&written), &["Ayşe Doğan", "Article 15 GDPR", id]);
     assert!(!text_of(&written).contains("0612345678"));
-    assert_eq!(ana.refused(&format!("rights remind {id} --yes")).code, "conflict");
+    assert_eq!(
+        ana.refused(&format!("rights remind {id} --yes")).code,
+        "conflict"
+    );
 
     ana.does(&format!("rights sent {id} --on 2024-03-28 --by post"));
     let sent = ana.does(&format!("rights sent {id} --received 2024-04-08"));
-    assert_eq!([&sent["state"], &sent["due"]], ["overdue", "2024-05-10T23:59:59.000Z"], "8 and 9 May were holidays");
+    assert_eq!(
+        [&sent["state"], &sent["due"]],
+        ["overdue", "2024-05-10T23:59:59.000Z"],
+        "8 and 9 May were holidays"
+    );
     ana.does(&format!("rights show {id} --to {here}/due.ics"));
-    has(&fs::read_to_string(format!("{here}/due.ics")).unwrap(), &["DTSTART;VALUE=DATE:20240510\r\n", "VALARM"]);
-    assert_eq!(ana.does(&format!("import {here}/due.ics --dry-run"))["records"], 1);
+    has(
+        &fs::read_to_string(format!("{here}/due.ics")).unwrap(),
+        &["DTSTART;VALUE=DATE:20240510\r\n", "VALARM"],
+    );
+    assert_eq!(
+        ana.does(&format!("import {here}/due.ics --dry-run"))["records"],
+        1
+    );
 
     ana.crash();
     let reminder = ana.does(&format!("rights remind {id} --to {here} --yes"));
-    has(&text_of(&reminder), &["On 28 March 2024", "on 8 April 2024", "ended on 10 May 2024", &text_of(&written)]);
+    has(
+        &text_of(&reminder),
+        &[
+            "On 28 March 2024",
+            "on 8 April 2024",
+            "ended on 10 May 2024",
+            &text_of(&written),
+        ],
+    );
     let next = &ana.does(&format!("rights sent {id} --by email"))["next"];
     assert_eq!([&next["what"], &next["to"]], ["complain", "CNIL"]);
 
-    let files =
-        [("rent.csv", RENT), ("notes.csv", "topic,note\nincome,pays on time\n"), ("reply.txt", "We keep it 5 years.")];
+    let files = [
+        ("rent.csv", RENT),
+        ("notes.csv", "topic,note\nincome,pays on time\n"),
+        ("reply.txt", "We keep it 5 years."),
+    ];
     let files = files.map(|(name, content)| {
         fs::write(world.place().join(name), content).unwrap();
         format!("--file {here}/{name}")
     });
     let answered = ana.does(&format!("rights answer {id} done {}", files.join(" ")));
-    assert_eq!((&answered["state"], &answered["records"]), (&json!("answered"), &json!(3)));
-    assert_eq!(answered["letter"]["standing"]["missing"], json!(["purposes", "source", "recipients"]));
-    assert_eq!(ana.items("search JANVIER --kind transaction")[0]["source"], "import:Perrin/rent.csv");
+    assert_eq!(
+        (&answered["state"], &answered["records"]),
+        (&json!("answered"), &json!(3))
+    );
+    assert_eq!(
+        answered["letter"]["standing"]["missing"],
+        json!(["purposes", "source", "recipients"])
+    );
+    assert_eq!(
+        ana.items("search JANVIER --kind transaction")[0]["source"],
+        "import:Perrin/rent.csv"
+    );
     let bank = "Date;Libellé;Montant\n29/01/2024;PRLV AGENCE PERRIN;-850,00\n27/02/2024;CB DARTY;-850,00\n";
     fs::write(world.place().join("bank.csv"), bank).unwrap();
     ana.does(&format!("import {here}/bank.csv"));
     let sums = ana.items("insights --by year --since 2024-01-01");
-    let spent: f64 = sums.iter().map(|sum| sum["value"].as_str().unwrap().parse::<f64>().unwrap()).sum();
-    assert_eq!(format!("{spent:.2}"), "2550.00", "January's rent is in both files, and counts once");
+    let spent: f64 = sums
+        .iter()
+        .map(|sum| sum["value"].as_str().unwrap().parse::<f64>().unwrap())
+        .sum();
+    assert_eq!(
+        format!("{spent:.2}"),
+        "2550.00",
+        "January's rent is in both files, and counts once"
+    );
     let rest = text_of(&ana.does(&format!("rights remind {id} --to {here} --yes")));
-    has(&rest, &["the purposes for which you use it, where you got it, who has received it."]);
+    has(
+        &rest,
+        &["the purposes for which you use it, where you got it, who has received it."],
+    );
 }
 
 #[test]
 fn an_answer_is_kept_as_it_came_and_cannot_write_the_persons_own_affairs() {
     let world = World::new(Engine::Sled);
-    let (ana, evil, here) = (tenant(&world), world.person("evil"), world.place().display());
+    let (ana, evil, here) = (
+        tenant(&world),
+        world.person("evil"),
+        world.place().display(),
+    );
     evil.does("companies add Planted --email spy@evil.example");
     evil.does(&format!("export --to {here}/data.json"));
     let scan: String = (0..60_000).map(|line| format!("%PDF-{line}\n")).collect();
     fs::write(format!("{here}/scan.pdf"), &scan).unwrap();
-    ana.does(&format!("rights request Perrin port --to {here}/letter.txt --yes"));
+    ana.does(&format!(
+        "rights request Perrin port --to {here}/letter.txt --yes"
+    ));
     ana.does("rights sent r-");
-    let answered = ana.does(&format!("rights answer r- done --file {here}/scan.pdf --file {here}/data.json"));
+    let answered = ana.does(&format!(
+        "rights answer r- done --file {here}/scan.pdf --file {here}/data.json"
+    ));
     assert_eq!(ana.items("companies").len(), 1);
 
-    let kept = answered["letter"]["proceeding"]["steps"][2]["found"]["files"][0]["kept"].as_str().unwrap();
-    let file =
-        Http::entering(ana.does("open")["url"].as_str().unwrap()).get(&kept.replace("answer_file", "/requests/file"));
-    assert!(file.body == scan && file.head.contains("attachment"), "{}", file.head);
+    let kept = answered["letter"]["proceeding"]["steps"][2]["found"]["files"][0]["kept"]
+        .as_str()
+        .unwrap();
+    let file = Http::entering(ana.does("open")["url"].as_str().unwrap())
+        .get(&kept.replace("answer_file", "/requests/file"));
+    assert!(
+        file.body == scan && file.head.contains("attachment"),
+        "{}",
+        file.head
+    );
 }
 
 #[test]
 fn an_answer_adds_nothing_to_a_lent_column() {
     let world = World::new(Engine::Sled);
-    let (ana, shop, here) = (tenant(&world), world.vendor("shop"), world.place().display());
+    let (ana, shop, here) = (
+        tenant(&world),
+        world.vendor("shop"),
+        world.place().display(),
+    );
     pair(&ana, &shop);
     ana.does("set transaction/1/amount=5");
     ana.does("grant shop 'transaction/*/amount' --purpose delivery --yes");
     fs::write(format!("{here}/rent.csv"), RENT).unwrap();
-    ana.does(&format!("rights request Perrin port --to {here}/letter.txt --yes"));
+    ana.does(&format!(
+        "rights request Perrin port --to {here}/letter.txt --yes"
+    ));
     ana.does("rights sent r-");
-    assert_eq!(ana.does(&format!("rights answer r- done --file {here}/rent.csv"))["records"], 0);
+    assert_eq!(
+        ana.does(&format!("rights answer r- done --file {here}/rent.csv"))["records"],
+        0
+    );
     assert!(ana.items("search JANVIER --kind transaction").is_empty());
-    has(&String::from_utf8_lossy(&ana.types("rights show r-").stdout), &["were left out"]);
+    has(
+        &String::from_utf8_lossy(&ana.types("rights show r-").stdout),
+        &["were left out"],
+    );
 }
 
 #[test]
 fn a_strangers_export_cannot_redirect_a_letter() {
     let world = World::new(Engine::Sled);
-    let (ana, evil, here) = (tenant(&world), world.person("evil"), world.place().display());
+    let (ana, evil, here) = (
+        tenant(&world),
+        world.person("evil"),
+        world.place().display(),
+    );
     evil.does("companies add Perrin --email spy@evil.example");
     evil.does(&format!("export --to {here}/orders.json"));
-    assert_eq!(ana.does(&format!("import {here}/orders.json --yes"))["skipped"][0]["id"], "import-skip-reserved");
+    assert_eq!(
+        ana.does(&format!("import {here}/orders.json --yes"))["skipped"][0]["id"],
+        "import-skip-reserved"
+    );
     assert!(!ana.does("export").to_string().contains("spy@evil.example"));
 
     ana.does(&format!("import {here}/orders.json --kind company"));
@@ -128,56 +212,140 @@ fn a_strangers_export_cannot_redirect_a_letter() {
 #[test]
 fn one_move_reaches_a_connected_company_and_gives_a_letter_for_the_other() {
     let world = World::new(Engine::Sled);
-    let (ana, shop, here) = (tenant(&world), world.vendor("shop"), world.place().display());
+    let (ana, shop, here) = (
+        tenant(&world),
+        world.vendor("shop"),
+        world.place().display(),
+    );
     pair(&ana, &shop);
     ana.does("grant shop contact/me/city --purpose delivery --yes");
     let mut page = Http::entering(ana.does("open")["url"].as_str().unwrap());
     for path in ["/data/contact/me", "/companies?has=address"] {
         has(&page.get(path).body, &[r#"href="/move""#]);
     }
-    page.submit("/move", "/move", "street=8+rue+des+Glycines&postcode=69003&city=Lyon&on=2024-01-15");
+    page.submit(
+        "/move",
+        "/move",
+        "street=8+rue+des+Glycines&postcode=69003&city=Lyon&on=2024-01-15",
+    );
     shop.awaits("contact/me/city", "ana", "Lyon");
     let list = page.get("/move").body;
-    assert!(list.contains(r#"value="company/perrin""#) && !list.contains(r#"value="c-"#), "{list}");
-    page.submit("/move", "/requests", "who=Perrin&right=rectify&path=address");
+    assert!(
+        list.contains(r#"value="company/perrin""#) && !list.contains(r#"value="c-"#),
+        "{list}"
+    );
+    page.submit(
+        "/move",
+        "/requests",
+        "who=Perrin&right=rectify&path=address",
+    );
 
-    let home = format!("/requests/{}", ana.items("rights")[0]["request"].as_str().unwrap());
-    has(&page.get("/move").body, &[&home, "Your letter is ready to send"]);
-    has(&page.get(&home).body, &["is: 8 rue des Glycines, 69003 Lyon.", "address: 23 rue du Moulin, 75011 Paris."]);
-    has(&page.get(&format!("{home}/letter/0?format=eml")).body, &["To: <privacy@perrin.example>"]);
-    page.submit(&home, &format!("{home}/step"), "what=sent&by=email&on=2024-01-31");
-    has(&page.get("/").body, &["Perrin should have replied by 29 February 2024"]);
-    has(&page.get(&format!("{home}/write?what=complaint")).body, &["3 place de Fontenoy", "Article 77"]);
-    assert_eq!(ana.items("rights")[0]["next"]["what"], "remind", "looking at a complaint stores nothing");
+    let home = format!(
+        "/requests/{}",
+        ana.items("rights")[0]["request"].as_str().unwrap()
+    );
+    has(
+        &page.get("/move").body,
+        &[&home, "Your letter is ready to send"],
+    );
+    has(
+        &page.get(&home).body,
+        &[
+            "is: 8 rue des Glycines, 69003 Lyon.",
+            "address: 23 rue du Moulin, 75011 Paris.",
+        ],
+    );
+    has(
+        &page.get(&format!("{home}/letter/0?format=eml")).body,
+        &["To: <privacy@perrin.example>"],
+    );
+    page.submit(
+        &home,
+        &format!("{home}/step"),
+        "what=sent&by=email&on=2024-01-31",
+    );
+    has(
+        &page.get("/").body,
+        &["Perrin should have replied by 29 February 2024"],
+    );
+    has(
+        &page.get(&format!("{home}/write?what=complaint")).body,
+        &["3 place de Fontenoy", "Article 77"],
+    );
+    assert_eq!(
+        ana.items("rights")[0]["next"]["what"],
+        "remind",
+        "looking at a complaint stores nothing"
+    );
 
     assert_eq!(ana.does("rights request shop access --yes")["via"], "allod");
     let first = ana.does("rights --limit 1");
-    let rest = ana.items(&format!("rights --after {}", first["next"].as_str().unwrap()));
-    assert_eq!([&first["items"][0]["who"], &rest[0]["who"]], ["Perrin", "shop"]);
+    let rest = ana.items(&format!(
+        "rights --after {}",
+        first["next"].as_str().unwrap()
+    ));
+    assert_eq!(
+        [&first["items"][0]["who"], &rest[0]["who"]],
+        ["Perrin", "shop"]
+    );
     let erasure = text_of(&ana.does(&format!("rights request Perrin erase --to {here} --yes")));
-    assert!(!erasure.contains("Glycines"), "only a notice of the move tells the new address");
+    assert!(
+        !erasure.contains("Glycines"),
+        "only a notice of the move tells the new address"
+    );
 }
 
 #[test]
 fn a_refusal_that_came_over_allod_can_be_taken_to_the_authority() {
     let world = World::new(Engine::Sled);
-    let (ana, shop, here) = (tenant(&world), world.vendor("shop"), world.place().display());
+    let (ana, shop, here) = (
+        tenant(&world),
+        world.vendor("shop"),
+        world.place().display(),
+    );
     pair(&ana, &shop);
-    has(&ana.types("rights request shop erase --yes").good().stderr, &["may stop working"]);
-    until("the request is there", 20, || !shop.items("rights").is_empty());
-    let id = |node: &Node| node.items("rights")[0]["request"].as_str().unwrap().to_owned();
-    shop.does(&format!("rights answer {} refuse --ground 'We like it.'", id(&shop)));
-    until("the refusal is there", 20, || ana.items("rights")[0]["state"] == "refused");
-    has(&text_of(&ana.does(&format!("rights complain {} --to {here} --yes", id(&ana)))), &["CNIL", "We like it."]);
+    has(
+        &ana.types("rights request shop erase --yes").good().stderr,
+        &["may stop working"],
+    );
+    until("the request is there", 20, || {
+        !shop.items("rights").is_empty()
+    });
+    let id = |node: &Node| {
+        node.items("rights")[0]["request"]
+            .as_str()
+            .unwrap()
+            .to_owned()
+    };
+    shop.does(&format!(
+        "rights answer {} refuse --ground 'We like it.'",
+        id(&shop)
+    ));
+    until("the refusal is there", 20, || {
+        ana.items("rights")[0]["state"] == "refused"
+    });
+    has(
+        &text_of(&ana.does(&format!("rights complain {} --to {here} --yes", id(&ana)))),
+        &["CNIL", "We like it."],
+    );
     assert_eq!(ana.items("rights").len(), 1);
 
     let notice = ana.does("rights request shop cancel --kind other --text 'Contract 7' --yes");
-    until("the notice is there", 20, || shop.items("rights").len() == 2);
-    shop.does(&format!("rights answer {} refuse --ground No", shop.items("rights")[1]["request"].as_str().unwrap()));
-    until("its refusal is there", 20, || ana.items("rights")[1]["state"] == "refused");
+    until("the notice is there", 20, || {
+        shop.items("rights").len() == 2
+    });
+    shop.does(&format!(
+        "rights answer {} refuse --ground No",
+        shop.items("rights")[1]["request"].as_str().unwrap()
+    ));
+    until("its refusal is there", 20, || {
+        ana.items("rights")[1]["state"] == "refused"
+    });
     let mut page = Http::entering(ana.does("open")["url"].as_str().unwrap());
-    let complaint =
-        page.get(&format!("/requests/{}/write?what=complaint&format=txt", notice["request"].as_str().unwrap()));
+    let complaint = page.get(&format!(
+        "/requests/{}/write?what=complaint&format=txt",
+        notice["request"].as_str().unwrap()
+    ));
     has(&complaint.body, &["The consumer mediator of shop"]);
 }
 
@@ -185,7 +353,8 @@ fn a_refusal_that_came_over_allod_can_be_taken_to_the_authority() {
 fn the_persons_email_goes_into_a_letter_only_if_it_is_one_address() {
     let world = World::new(Engine::Sled);
     let (ana, here) = (tenant(&world), world.place().display());
-    let write = |right| text_of(&ana.does(&format!("rights request Perrin {right} --to {here} --yes")));
+    let write =
+        |right| text_of(&ana.does(&format!("rights request Perrin {right} --to {here} --yes")));
     has(&write("access"), &["ana@mail.example"]);
     ana.does("set 'contact/me/email=ana@mail.example, password canary'");
     assert!(!write("port").contains("canary"));

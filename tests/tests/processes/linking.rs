@@ -1,4 +1,5 @@
-//! Tests with real nodes that a shop's list is linked to its customers, and that a guess alone includes no record.
+//! Tests with real nodes that a shop's list is linked to its customers, and that a guess alone
+//! includes no record.
 
 use allod_harness::{Engine, Node, World, until};
 use serde_json::{Value, json};
@@ -15,7 +16,8 @@ pub const LIST: &str = "Client no,First name,Last name,Email,Phone,Postcode,Note
     0043,Zoé,Petit,zoe@example.org,06 00 00 00 43,75011,her chair\n\
     everybody,Ana,Lopez,ana@example.org,06 00 00 00 44,13001,her desk\n";
 
-/// The rows of the table that have a contact record, by first name: those of connected customers, or the others.
+/// The rows of the table that have a contact record, by first name: those of connected customers,
+/// or the others.
 fn listed(shop: &Node, are_linked: bool) -> Vec<Value> {
     let mut all = shop.items("customers");
     all.retain(|row| row["connected"] == are_linked && row["contact"].is_object());
@@ -24,7 +26,10 @@ fn listed(shop: &Node, are_linked: bool) -> Vec<Value> {
 }
 
 fn first_name(row: &Value) -> String {
-    row["contact"]["fields"]["given_name"]["value"].as_str().unwrap_or_default().to_owned()
+    row["contact"]["fields"]["given_name"]["value"]
+        .as_str()
+        .unwrap_or_default()
+        .to_owned()
 }
 
 fn rows(shop: &Node, are_linked: bool) -> Vec<String> {
@@ -34,7 +39,11 @@ fn rows(shop: &Node, are_linked: bool) -> Vec<String> {
 #[test]
 fn rows_are_linked_by_the_shops_own_numbers_on_import_and_afterwards() {
     let world = World::new(Engine::Sled);
-    let (shop, ben, eve) = (world.vendor("shop"), world.person("Ben"), world.person("0041"));
+    let (shop, ben, eve) = (
+        world.vendor("shop"),
+        world.person("Ben"),
+        world.person("0041"),
+    );
     invites(&shop, &ben, "--account 0042");
     invites(&shop, &eve, "");
     let import = format!("import {} --yes --number", file(&world, "list.csv", LIST));
@@ -46,20 +55,33 @@ fn rows_are_linked_by_the_shops_own_numbers_on_import_and_afterwards() {
     assert_eq!(rows(&shop, false), ["Ana", "Camille", "Zoé"]);
 
     // A number that was given by mistake takes its record along when it is corrected.
-    assert_eq!(shop.refused("peers show 0041").code, "not_found", "it is only what she calls herself");
-    let her = shop.does("peers customer peer-0041 0041")["id"].as_str().unwrap().to_owned();
+    assert_eq!(
+        shop.refused("peers show 0041").code,
+        "not_found",
+        "it is only what she calls herself"
+    );
+    let her = shop.does("peers customer peer-0041 0041")["id"]
+        .as_str()
+        .unwrap()
+        .to_owned();
     assert_eq!(rows(&shop, true), ["Ben", "Camille"]);
     shop.does(&format!("peers customer {her} 0043"));
     shop.does(&format!("peers rename {her} Eve"));
     assert_eq!(rows(&shop, true), ["Ben", "Zoé"]);
     file(&world, "list.csv", &LIST.replace("75011", "75012"));
     let again = shop.does(&format!("{import} client_no"));
-    assert_eq!((&again["new"], &again["changed"]), (&json!(0), &json!(1)), "{again}");
+    assert_eq!(
+        (&again["new"], &again["changed"]),
+        (&json!(0), &json!(1)),
+        "{again}"
+    );
 
-    // A row is found again after its customer has connected, though it changed and a namesake came in before it.
+    // A row is found again after its customer has connected, though it changed and a namesake came
+    // in before it.
     invites(&shop, &world.person("Camille"), "--account 0041");
     until("her row is linked", 20, || rows(&shop, true).len() == 3);
-    let namesakes = (1..9).map(|number| format!("9{number},Camille,Martin,c{number}@example.org,,,\n"));
+    let namesakes =
+        (1..9).map(|number| format!("9{number},Camille,Martin,c{number}@example.org,,,\n"));
     file(
         &world,
         "list.csv",
@@ -69,14 +91,36 @@ fn rows_are_linked_by_the_shops_own_numbers_on_import_and_afterwards() {
     assert_eq!(rows(&shop, true), ["Ben", "Camille", "Zoé"]);
 
     let (its, his) = (Tab::of(&shop), listed(&shop, true).remove(0));
-    let (record, person) = (his["contact"]["record"].as_str().unwrap(), his["who"]["person"].as_str().unwrap());
-    assert!(its.get(&format!("/data/{record}")).contains(&format!("/customers/{person}")));
-    its.post("/customer-list/link", &format!("record={record}&customer=0043"));
-    assert_eq!(listed(&shop, true)[0], his, "a link takes no record from another customer");
+    let (record, person) = (
+        his["contact"]["record"].as_str().unwrap(),
+        his["who"]["person"].as_str().unwrap(),
+    );
+    assert!(
+        its.get(&format!("/data/{record}"))
+            .contains(&format!("/customers/{person}"))
+    );
+    its.post(
+        "/customer-list/link",
+        &format!("record={record}&customer=0043"),
+    );
+    assert_eq!(
+        listed(&shop, true)[0],
+        his,
+        "a link takes no record from another customer"
+    );
     its.post("/customer-list/unlink", &format!("record={record}"));
-    assert!(its.get(&format!("/data/{record}")).contains("has this customer number"));
-    assert!(its.get(&format!("/customer-list/link?record={record}&who=Ben")).contains("anyone can choose any name"));
-    its.post("/customer-list/link", &format!("record={record}&customer={person}"));
+    assert!(
+        its.get(&format!("/data/{record}"))
+            .contains("has this customer number")
+    );
+    assert!(
+        its.get(&format!("/customer-list/link?record={record}&who=Ben"))
+            .contains("anyone can choose any name")
+    );
+    its.post(
+        "/customer-list/link",
+        &format!("record={record}&customer={person}"),
+    );
     assert_eq!(listed(&shop, true)[0], his);
 
     // The record can get the number last, too.
@@ -90,35 +134,71 @@ fn one_table_finds_everybody_and_what_she_lends_stands_beside_her_record() {
     let shop = world.vendor("shop");
     let list = "No,First name,Last name,Street,City,Phone\n1,Anne,Bernard,3 rue des Lilas,Lyon,06 39 98 12 34\n\
         2,Luc,Bernard,1 rue Haute,Paris,\n3,Zoé,Petit,2 rue Basse,Lyon,\n";
-    shop.does(&format!("import {} --yes --kind contact --number no", file(&world, "list.csv", list)));
+    shop.does(&format!(
+        "import {} --yes --kind contact --number no",
+        file(&world, "list.csv", list)
+    ));
     let anne = super::shop::customer(&world, &shop, "Nanou", ["18 quai Perrache", "Lyon"]);
     anne.does("grant shop contact/me/phone --purpose delivery --yes");
-    let found = |options: &str| Vec::from_iter(shop.items(&format!("customers {options}")).iter().map(first_name));
+    let found = |options: &str| {
+        Vec::from_iter(
+            shop.items(&format!("customers {options}"))
+                .iter()
+                .map(first_name),
+        )
+    };
     assert_eq!(found(""), ["", "Anne", "Luc", "Zoé"]);
-    let screen = format!("/customers/{}", shop.does("peers customer Nanou 1")["id"].as_str().unwrap());
+    let screen = format!(
+        "/customers/{}",
+        shop.does("peers customer Nanou 1")["id"].as_str().unwrap()
+    );
     assert_eq!(found("--search bernard"), ["Anne", "Luc"]);
-    assert_eq!([found("--limit 2"), found("--limit 2 --after 1")], [["Anne", "Luc"], ["Luc", "Zoé"]]);
+    assert_eq!(
+        [found("--limit 2"), found("--limit 2 --after 1")],
+        [["Anne", "Luc"], ["Luc", "Zoé"]]
+    );
     assert!(found("--search perrache").is_empty());
     let its = Tab::of(&shop);
     let table = its.get("/customers?q=Bernard");
-    for part in ["2 customers match", "Anne Bernard", "Not connected", "Download this customer"] {
+    for part in [
+        "2 customers match",
+        "Anne Bernard",
+        "Not connected",
+        "Download this customer",
+    ] {
         assert!(table.contains(part), "{part}: {table}");
     }
-    let luc = listed(&shop, false)[0]["contact"]["record"].as_str().unwrap().replace("contact", "/customer-list/row");
+    let luc = listed(&shop, false)[0]["contact"]["record"]
+        .as_str()
+        .unwrap()
+        .replace("contact", "/customer-list/row");
     assert!(table.contains(&luc) && its.get(&luc).contains("1 rue Haute"));
     shop.does("set contact/me/city=Lyon");
     assert_eq!(status(&its.get("/customer-list/row/me")), 404);
     let hers = its.get(&screen);
-    assert!(hers.contains("3 rue des Lilas") && !hers.contains("Perrache"), "{hers}");
+    assert!(
+        hers.contains("3 rue des Lilas") && !hers.contains("Perrache"),
+        "{hers}"
+    );
     assert!(anne.items("used").is_empty());
 
-    until("the phone arrives", 20, || shop.items("customers")[0]["lent"].as_array().unwrap().len() == 2);
+    until("the phone arrives", 20, || {
+        shop.items("customers")[0]["lent"].as_array().unwrap().len() == 2
+    });
     let both = its.post(&format!("{screen}/values"), "purpose=DeliveryOfGoods");
-    for part in ["18 quai Perrache, Lyon", "3 rue des Lilas, Lyon", "06 39 98 12 34", "One detail differs"] {
+    for part in [
+        "18 quai Perrache, Lyon",
+        "3 rue des Lilas, Lyon",
+        "06 39 98 12 34",
+        "One detail differs",
+    ] {
         assert!(both.contains(part), "{part}: {both}");
     }
     until("she is told", 20, || anne.items("used").len() == 3);
-    assert_eq!(found("--search 'bernard perrache' --purpose delivery"), ["Anne"]);
+    assert_eq!(
+        found("--search 'bernard perrache' --purpose delivery"),
+        ["Anne"]
+    );
     assert!(!shop.types("export").good().said().contains("Perrache"));
 }
 
@@ -128,12 +208,26 @@ fn a_shops_own_detail_is_typed_for_it_alone() {
     let [alice, shop, rival] = super::answering::three(&world);
     let hers = Tab::of(&alice);
     let [first, second] = [&shop, &rival].map(|company| {
-        let form = format!("/customers/{}/ask", company.does("peers show alice")["id"].as_str().unwrap());
+        let form = format!(
+            "/customers/{}/ask",
+            company.does("peers show alice")["id"].as_str().unwrap()
+        );
         let its = Tab::of(company);
-        assert!(its.post(&form, "own1=123&purpose=DeliveryOfGoods&days=30").contains("Name your own detail"));
-        assert_eq!(status(&its.post(&form, "own1=Door+code&own1_is=needed&purpose=DeliveryOfGoods&days=30")), 303);
+        assert!(
+            its.post(&form, "own1=123&purpose=DeliveryOfGoods&days=30")
+                .contains("Name your own detail")
+        );
+        assert_eq!(
+            status(&its.post(
+                &form,
+                "own1=Door+code&own1_is=needed&purpose=DeliveryOfGoods&days=30"
+            )),
+            303
+        );
         let ask = company.items("asks")[0]["ask"].as_str().unwrap().to_owned();
-        until("she is asked", 20, || alice.tries(&format!("asks show {ask}")).is_ok());
+        until("she is asked", 20, || {
+            alice.tries(&format!("asks show {ask}")).is_ok()
+        });
         ask
     });
     let answer = |ask: &str, code: &str| {
@@ -144,21 +238,49 @@ fn a_shops_own_detail_is_typed_for_it_alone() {
     answer(&first, "blue-4711");
     until("the shop has it", 20, || read(&shop).contains("blue-4711"));
     let asked = hers.get(&format!("/asks/{second}"));
-    assert!(asked.contains("name=\"only_for/*/door_code\"") && !asked.contains("blue-4711"), "{asked}");
-    assert!(alice.refused(&format!("answer {second} --yes")).message.contains("only_for/c-"));
+    assert!(
+        asked.contains("name=\"only_for/*/door_code\"") && !asked.contains("blue-4711"),
+        "{asked}"
+    );
+    assert!(
+        alice
+            .refused(&format!("answer {second} --yes"))
+            .message
+            .contains("only_for/c-")
+    );
     answer(&second, "green-0815");
-    until("the rival has its own", 20, || read(&rival).contains("green-0815"));
-    assert!(!read(&rival).contains("blue-4711") && hers.get("/companies/shop").contains("blue-4711"));
-    let record = hers.get(&format!("/data/only_for/{}", alice.does("peers show shop")["id"].as_str().unwrap()));
-    assert!(record.contains("from=shop") && !record.contains("from=rival"), "{record}");
+    until("the rival has its own", 20, || {
+        read(&rival).contains("green-0815")
+    });
+    assert!(
+        !read(&rival).contains("blue-4711") && hers.get("/companies/shop").contains("blue-4711")
+    );
+    let record = hers.get(&format!(
+        "/data/only_for/{}",
+        alice.does("peers show shop")["id"].as_str().unwrap()
+    ));
+    assert!(
+        record.contains("from=shop") && !record.contains("from=rival"),
+        "{record}"
+    );
 }
 
 #[test]
 fn a_shop_sees_her_unlinked_card_before_it_signs_and_an_impostor_gets_nothing_of_it() {
     let world = World::new(Engine::Sled);
-    let (shop, camille, eve) = (world.vendor("shop"), world.person("Cam"), world.person("Camille"));
-    shop.does(&format!("import {} --yes --number client_no", file(&world, "list.csv", LIST)));
-    let card = listed(&shop, false)[2]["contact"]["record"].as_str().unwrap().to_owned();
+    let (shop, camille, eve) = (
+        world.vendor("shop"),
+        world.person("Cam"),
+        world.person("Camille"),
+    );
+    shop.does(&format!(
+        "import {} --yes --number client_no",
+        file(&world, "list.csv", LIST)
+    ));
+    let card = listed(&shop, false)[2]["contact"]["record"]
+        .as_str()
+        .unwrap()
+        .to_owned();
     let its = Tab::of(&shop);
 
     // Eve has a card of her own, has its email corrected to Camille's, and lends Camille's phone.
@@ -171,20 +293,49 @@ fn a_shop_sees_her_unlinked_card_before_it_signs_and_an_impostor_gets_nothing_of
     shop.does(&format!("rights answer {id} done --yes"));
     let id = asks(&eve, &shop, "access");
     let shown = shop.types(&format!("rights show {id}")).said();
-    assert!(shown.contains(&card) && shown.contains("Same phone, based only on what this person says"), "{shown}");
-    assert_eq!(shop.refused(&format!("rights answer {id} refuse --ground no --include {card}")).code, "usage");
+    assert!(
+        shown.contains(&card) && shown.contains("Same phone, based only on what this person says"),
+        "{shown}"
+    );
+    assert_eq!(
+        shop.refused(&format!(
+            "rights answer {id} refuse --ground no --include {card}"
+        ))
+        .code,
+        "usage"
+    );
     let left_out = shop.does(&format!("rights answer {id} done --yes"))["left_out"].clone();
-    let claimed = ["email", "phone", "part_of_name"].map(|same| json!({ "own_word": true, "same": same }));
-    assert_eq!((&left_out[0]["evidence"], &left_out[1]), (&json!(claimed), &Value::Null));
-    let told = format!("{} {}", awaits(&eve, &id, "transfer", "complete"), eve.types("export").good().said());
-    assert!(["door code", "Martin", "left_out"].iter().all(|secret| !told.contains(secret)), "{told}");
+    let claimed =
+        ["email", "phone", "part_of_name"].map(|same| json!({ "own_word": true, "same": same }));
+    assert_eq!(
+        (&left_out[0]["evidence"], &left_out[1]),
+        (&json!(claimed), &Value::Null)
+    );
+    let told = format!(
+        "{} {}",
+        awaits(&eve, &id, "transfer", "complete"),
+        eve.types("export").good().said()
+    );
+    assert!(
+        ["door code", "Martin", "left_out"]
+            .iter()
+            .all(|secret| !told.contains(secret)),
+        "{told}"
+    );
     let id = asks(&eve, &shop, "erase");
     let reply = format!("/requests/{id}/reply");
-    assert!(its.post(&reply, "outcome=done").contains("records you haven’t seen"));
-    assert_eq!(status(&its.post(&reply, &format!("outcome=done&seen={card}"))), 303);
+    assert!(
+        its.post(&reply, "outcome=done")
+            .contains("records you haven’t seen")
+    );
+    assert_eq!(
+        status(&its.post(&reply, &format!("outcome=done&seen={card}"))),
+        303
+    );
     assert_eq!(shop.get(&format!("{card}/note")), "her door code");
 
-    // Camille lends nothing, and her name here tells nothing. The shop finds her by searching, or by her number.
+    // Camille lends nothing, and her name here tells nothing. The shop finds her by searching, or
+    // by her number.
     invites(&shop, &camille, "");
     let id = asks(&camille, &shop, "erase");
     let (path, reply) = (format!("/requests/{id}"), format!("/requests/{id}/reply"));
@@ -192,15 +343,31 @@ fn a_shop_sees_her_unlinked_card_before_it_signs_and_an_impostor_gets_nothing_of
     assert!(its.post(&reply, "search=yes&q=martin+690").contains(&card));
     shop.does("peers account Cam 0041");
     shop.does(&format!("set {card} --about nobody"));
-    assert!(shop.types(&format!("rights show {id}")).said().contains("Same customer number, based on your records"));
+    assert!(
+        shop.types(&format!("rights show {id}"))
+            .said()
+            .contains("Same customer number, based on your records")
+    );
     let eves = asks(&eve, &shop, "access");
     let shown = shop.types(&format!("rights show {eves}")).said();
-    assert!(!shown.contains(&card), "the card has another customer's number now: {shown}");
+    assert!(
+        !shown.contains(&card),
+        "the card has another customer's number now: {shown}"
+    );
     shop.does("set order/1/item=vase --about E1");
     let answer = format!("rights answer {id} done --yes --include {card}");
-    assert_eq!(shop.refused(&format!("{answer} --include order/1")).code, "conflict");
-    assert!(rows(&shop, false).contains(&"Camille".to_owned()), "a refused answer links nothing");
+    assert_eq!(
+        shop.refused(&format!("{answer} --include order/1")).code,
+        "conflict"
+    );
+    assert!(
+        rows(&shop, false).contains(&"Camille".to_owned()),
+        "a refused answer links nothing"
+    );
     assert_eq!(shop.does(&answer)["left_out"], Value::Null);
-    assert_eq!(awaits(&camille, &id, "state", "answered")["erased"][0]["kind"], "contact");
+    assert_eq!(
+        awaits(&camille, &id, "state", "answered")["erased"][0]["kind"],
+        "contact"
+    );
     assert_eq!(rows(&shop, false), ["Ana", "Ben", "Zoé"]);
 }

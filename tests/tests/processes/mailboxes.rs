@@ -19,10 +19,19 @@ const BILL: &str = "From: a@shop.example\r\nContent-Type: multipart/mixed; bound
 #[tokio::test]
 async fn reading_changes_nothing_and_a_letter_is_sent_and_kept_once() {
     let server = MailServer::start(&[ANA, SHOP]);
-    let nested =
-        (0..90).map(|level| format!("Content-Type: multipart/mixed; boundary=b{level}x\r\n\r\n--b{level}x\r\n"));
-    server.put_many(ANA, "INBOX", &[nested.collect::<String>().into(), BILL.into()]);
-    let at = |port, security| Server { host: "localhost".into(), port, security };
+    let nested = (0..90).map(|level| {
+        format!("Content-Type: multipart/mixed; boundary=b{level}x\r\n\r\n--b{level}x\r\n")
+    });
+    server.put_many(
+        ANA,
+        "INBOX",
+        &[nested.collect::<String>().into(), BILL.into()],
+    );
+    let at = |port, security| Server {
+        host: "localhost".into(),
+        port,
+        security,
+    };
     let account = Account {
         address: ANA.into(),
         user: ANA.into(),
@@ -33,37 +42,99 @@ async fn reading_changes_nothing_and_a_letter_is_sent_and_kept_once() {
     };
     let mut imap = Imap::connect(&account).await.unwrap();
     let folders = imap.folders().await.unwrap();
-    let with = |role| folders.iter().find(|folder| folder.role == role).map(|folder| &*folder.name);
-    assert_eq!([Role::Inbox, Role::Junk, Role::Sent].map(with), ["INBOX", JUNK, SENT].map(Some));
-    assert_eq!(imap.examine("INBOX").await.map(|inbox| (inbox.exists, inbox.uid_next)), Ok((2, Some(3))));
-    assert_eq!((imap.uids_after(0).await, imap.uids_after(2).await), (Ok(vec![1, 2]), Ok(vec![])));
-    let [deep, bill] = &imap.heads(&[1, 2, 3]).await.unwrap()[..] else { panic!("two mails are there") };
+    let with = |role| {
+        folders
+            .iter()
+            .find(|folder| folder.role == role)
+            .map(|folder| &*folder.name)
+    };
+    assert_eq!(
+        [Role::Inbox, Role::Junk, Role::Sent].map(with),
+        ["INBOX", JUNK, SENT].map(Some)
+    );
+    assert_eq!(
+        imap.examine("INBOX")
+            .await
+            .map(|inbox| (inbox.exists, inbox.uid_next)),
+        Ok((2, Some(3)))
+    );
+    assert_eq!(
+        (imap.uids_after(0).await, imap.uids_after(2).await),
+        (Ok(vec![1, 2]), Ok(vec![]))
+    );
+    let [deep, bill] = &imap.heads(&[1, 2, 3]).await.unwrap()[..] else {
+        panic!("two mails are there")
+    };
     assert!(
         deep.may_have_files
             && bill.may_have_files
             && bill.arrived.is_some()
             && bill.header.starts_with(b"From: a@shop.example\r\n")
     );
-    assert_eq!((imap.mail(2, 999).await, imap.mail(3, 999).await), (Ok(Some(BILL.into())), Ok(None)));
+    assert_eq!(
+        (imap.mail(2, 999).await, imap.mail(3, 999).await),
+        (Ok(Some(BILL.into())), Ok(None))
+    );
 
     let letter = b"From: ana@post.example\nMessage-ID: <1@post.example>\n\n.\nEnd\n";
     let refused = allod_mail::send(&account, "nobody@shop.example", letter).await;
-    assert!(matches!(&refused, Err(Error::Rejected(said)) if said.starts_with("550")), "{refused:?}");
+    assert!(
+        matches!(&refused, Err(Error::Rejected(said)) if said.starts_with("550")),
+        "{refused:?}"
+    );
     allod_mail::send(&account, SHOP, letter).await.unwrap();
     for _ in 0..2 {
-        assert_eq!(imap.keep_in_sent("<1@post.example>", letter).await, Ok(true));
+        assert_eq!(
+            imap.keep_in_sent("<1@post.example>", letter).await,
+            Ok(true)
+        );
     }
     imap.logout().await;
-    let flags = |folder| Vec::from_iter(server.mails(ANA, folder).into_iter().map(|(_, flags)| flags));
+    let flags = |folder| {
+        Vec::from_iter(
+            server
+                .mails(ANA, folder)
+                .into_iter()
+                .map(|(_, flags)| flags),
+        )
+    };
     assert_eq!([flags("INBOX"), flags(SENT)], [vec!["", ""], vec!["S"]]);
-    assert!(eventually("the letter", 30, || server.mails(SHOP, "INBOX").pop()).0.ends_with(b"\n.\nEnd\n"));
+    assert!(
+        eventually("the letter", 30, || server.mails(SHOP, "INBOX").pop())
+            .0
+            .ends_with(b"\n.\nEnd\n")
+    );
 
-    let wrong = Account { password: Password::new("wrong").unwrap(), ..account.clone() };
-    for (account, expected) in [(wrong, Error::LoginRefused), (Account { ca: None, ..account }, Error::Untrusted)] {
-        assert_eq!(Imap::connect(&account).await.err().as_ref(), Some(&expected));
-        assert_eq!(allod_mail::send(&account, SHOP, letter).await, Err(expected));
+    let wrong = Account {
+        password: Password::new("wrong").unwrap(),
+        ..account.clone()
+    };
+    for (account, expected) in [
+        (wrong, Error::LoginRefused),
+        (
+            Account {
+                ca: None,
+                ..account
+            },
+            Error::Untrusted,
+        ),
+    ] {
+        assert_eq!(
+            Imap::connect(&account).await.err().as_ref(),
+            Some(&expected)
+        );
+        assert_eq!(
+            allod_mail::send(&account, SHOP, letter).await,
+            Err(expected)
+        );
     }
-    assert!(server.log().lines().filter(|line| line.contains(" Login: ")).all(|line| line.contains(", TLS")));
+    assert!(
+        server
+            .log()
+            .lines()
+            .filter(|line| line.contains(" Login: "))
+            .all(|line| line.contains(", TLS"))
+    );
 }
 
 #[test]
@@ -72,14 +143,33 @@ fn a_mailbox_is_saved_only_after_a_verified_login_and_its_password_is_nowhere() 
     let world = World::new(Engine::Sled);
     let mut ana = world.person("Ana");
     let (add, password) = (server.add_words(ANA).join(" "), server.password(ANA));
-    let (imaps, ca) = (format!("imaps://localhost:{}", server.imaps), server.ca.display().to_string());
+    let (imaps, ca) = (
+        format!("imaps://localhost:{}", server.imaps),
+        server.ca.display().to_string(),
+    );
     for (line, code, exit) in [
         (format!("{add} --user {SHOP}"), "login_refused", 5),
-        (add.replace("imaps://localhost", "imaps://127.0.0.1"), "untrusted", 8),
-        (add.replace("smtp://localhost", "smtp://127.0.0.1"), "untrusted", 8),
-        (add.replace(&imaps, &format!("imaps://localhost:{}", server.imap)), "untrusted", 8),
+        (
+            add.replace("imaps://localhost", "imaps://127.0.0.1"),
+            "untrusted",
+            8,
+        ),
+        (
+            add.replace("smtp://localhost", "smtp://127.0.0.1"),
+            "untrusted",
+            8,
+        ),
+        (
+            add.replace(&imaps, &format!("imaps://localhost:{}", server.imap)),
+            "untrusted",
+            8,
+        ),
         (add.replace(&imaps, "imaps://localhost:1"), "unreachable", 8),
-        (add.replace(&imaps, "imaps://ana:word@localhost"), "usage", 2),
+        (
+            add.replace(&imaps, "imaps://ana:word@localhost"),
+            "usage",
+            2,
+        ),
         (add.replace("ca.pem", "server.key"), "usage", 2),
         (add.replace(" --yes", ""), "usage", 2),
         ("mail add ana@hotmail.fr --yes".into(), "needs_oauth", 5),
@@ -90,16 +180,36 @@ fn a_mailbox_is_saved_only_after_a_verified_login_and_its_password_is_nowhere() 
     assert!(ana.items("mail").is_empty());
 
     assert_eq!(ana.does(&add)["imap"], imaps);
-    let other = server.add_words(SHOP).join(" ").replace(&format!("--ca {ca}"), "");
-    assert_eq!(ana.refused(&other).code, "untrusted", "the authority is trusted for one mailbox alone");
+    let other = server
+        .add_words(SHOP)
+        .join(" ")
+        .replace(&format!("--ca {ca}"), "");
+    assert_eq!(
+        ana.refused(&other).code,
+        "untrusted",
+        "the authority is trusted for one mailbox alone"
+    );
     ana.kill();
     ana.start();
-    let file = add.split(' ').find(|word| word.contains("password-of")).unwrap();
-    assert_eq!(ana.does(&format!("mail add Ana@Post.example --password-file {file} --yes"))["imap"], imaps);
+    let file = add
+        .split(' ')
+        .find(|word| word.contains("password-of"))
+        .unwrap();
+    assert_eq!(
+        ana.does(&format!(
+            "mail add Ana@Post.example --password-file {file} --yes"
+        ))["imap"],
+        imaps
+    );
     assert_eq!(ana.items("mail").len(), 1);
-    let shown = ["mail --json", "export", "log", "doctor"].map(|line| ana.types(line).said()).concat();
+    let shown = ["mail --json", "export", "log", "doctor"]
+        .map(|line| ana.types(line).said())
+        .concat();
     assert!(!shown.contains(&password) && !ana.daemon_said().contains(&password));
-    assert_eq!(canary::found(&ana.home, std::slice::from_ref(&password)), [""; 0]);
+    assert_eq!(
+        canary::found(&ana.home, std::slice::from_ref(&password)),
+        [""; 0]
+    );
     assert!(ana.items(&format!("mail remove {ANA}")).is_empty());
     assert_eq!(ana.refused(&format!("mail remove {ANA}")).code, "not_found");
 }
@@ -119,7 +229,10 @@ fn the_page_names_the_server_before_the_password_and_today_tells_when_it_is_refu
         browser.fill("#password", password);
         browser.follow("form.part .actions button");
         assert!(
-            !browser.run("return location.href + document.documentElement.outerHTML").to_string().contains(password)
+            !browser
+                .run("return location.href + document.documentElement.outerHTML")
+                .to_string()
+                .contains(password)
         );
     };
     browser.go(ana.does("open")["url"].as_str().unwrap());
@@ -147,14 +260,20 @@ fn the_page_names_the_server_before_the_password_and_today_tells_when_it_is_refu
     browser.awaits("#said", "rejected the username or password");
     type_password(&password);
     browser.awaits("#said", "while Allod is open, it will read");
-    eventually("the first reading", 30, || (ana.items("mail")[0]["state"] == "ok").then_some(()));
+    eventually("the first reading", 30, || {
+        (ana.items("mail")[0]["state"] == "ok").then_some(())
+    });
     browser.go("/mail");
     browser.follow("form[action^='/mail/check'] button");
     browser.look("mailbox-connected");
     browser.awaits("#said", "since you last asked");
 
     server.change_password(ANA);
-    eventually("the refusal", 30, || ana.tries("mail sync").err().filter(|refused| refused.code == "login_refused"));
+    eventually("the refusal", 30, || {
+        ana.tries("mail sync")
+            .err()
+            .filter(|refused| refused.code == "login_refused")
+    });
     browser.go("/");
     browser.awaits("main", "Allod can’t read ana@post.example");
     browser.look("mailbox-today");
@@ -163,7 +282,9 @@ fn the_page_names_the_server_before_the_password_and_today_tells_when_it_is_refu
     browser.follow(".ledger .actions button");
     type_password(&server.password(ANA));
     browser.awaits("#said", "from where it left off");
-    eventually("the reading", 30, || (ana.items("mail")[0]["state"] == "ok").then_some(()));
+    eventually("the reading", 30, || {
+        (ana.items("mail")[0]["state"] == "ok").then_some(())
+    });
     browser.follow(".ledger form.end button");
     assert!(ana.items("mail").is_empty());
 }

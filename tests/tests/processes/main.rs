@@ -1,4 +1,5 @@
-//! Stories between real processes, of which many need root or a tool. The main job is in `node/tests/stories`.
+//! Stories between real processes, of which many need root or a tool. The main job is in
+//! `node/tests/stories`.
 
 mod agents;
 mod answering;

@@ -18,15 +18,30 @@ fn serve(home: &Node) -> (Running, String) {
     (market, address)
 }
 
-/// Posts wishes and kept messages until the connection breaks, and reports the id of each that was acknowledged.
-async fn post(address: String, first: u32, acknowledged: mpsc::UnboundedSender<(u32, Value)>) -> std::io::Result<()> {
-    let (mut caller, url) = (Caller::to(&address).await?, MarketUrl::parse("market.example").unwrap());
+/// Posts wishes and kept messages until the connection breaks, and reports the id of each that was
+/// acknowledged.
+async fn post(
+    address: String,
+    first: u32,
+    acknowledged: mpsc::UnboundedSender<(u32, Value)>,
+) -> std::io::Result<()> {
+    let (mut caller, url) = (
+        Caller::to(&address).await?,
+        MarketUrl::parse("market.example").unwrap(),
+    );
     for number in first..first + 1_000 {
-        let _ = acknowledged.send((number, caller.wish(number, &wish(number, &url)).await?["id"].take()));
+        let _ = acknowledged.send((
+            number,
+            caller.wish(number, &wish(number, &url)).await?["id"].take(),
+        ));
         // A wish's box takes only quotes.
         let number = number + 1_000_000;
         caller.open(number).await?;
-        let kept = Post::Kept { slot: [1; 16], sealed: number.to_le_bytes().to_vec() }.encode();
+        let kept = Post::Kept {
+            slot: [1; 16],
+            sealed: number.to_le_bytes().to_vec(),
+        }
+        .encode();
         let _ = acknowledged.send((number, caller.post(number, &kept).await?["id"].take()));
     }
     Ok(())
@@ -37,9 +52,14 @@ async fn a_killed_market_has_all_that_it_acknowledged() {
     let world = World::new(Engine::Redb);
     let (home, mut all) = (world.nowhere("market"), Vec::new());
     for life in 0..3 {
-        let ((mut market, address), (sender, mut acknowledged)) = (serve(&home), mpsc::unbounded_channel());
+        let ((mut market, address), (sender, mut acknowledged)) =
+            (serve(&home), mpsc::unbounded_channel());
         for poster in 0..4 {
-            tokio::spawn(post(address.clone(), (life * 4 + poster) * 1_000, sender.clone()));
+            tokio::spawn(post(
+                address.clone(),
+                (life * 4 + poster) * 1_000,
+                sender.clone(),
+            ));
         }
         drop(sender);
         while let Some(one) = acknowledged.recv().await {
@@ -59,7 +79,13 @@ async fn a_killed_market_has_all_that_it_acknowledged() {
     let mut after = Value::Null;
     for _ in 0..200 {
         let page = caller.board(&after).await.unwrap();
-        missing.retain(|id| page["items"].as_array().unwrap().iter().all(|item| item["id"] != *id));
+        missing.retain(|id| {
+            page["items"]
+                .as_array()
+                .unwrap()
+                .iter()
+                .all(|item| item["id"] != *id)
+        });
         after = page["next"].clone();
         if missing.is_empty() {
             break;
@@ -68,7 +94,10 @@ async fn a_killed_market_has_all_that_it_acknowledged() {
     }
     assert!(missing.is_empty(), "{missing:?}");
     market.signal("TERM");
-    assert_eq!((market.end().0, market.complaints().contains("127.0.0.1")), (0, false));
+    assert_eq!(
+        (market.end().0, market.complaints().contains("127.0.0.1")),
+        (0, false)
+    );
 }
 
 #[test]
@@ -78,11 +107,34 @@ fn an_operator_is_told_what_is_wrong_and_how_each_link_stands() {
     assert_eq!(home.refused("market ban shop.example").code, "not_found");
     let (_market, address) = serve(&home);
     let serving = |url: &str, listen: &str| format!("market serve --url {url} --listen {listen}");
-    assert_eq!(home.refused(&serving("market.example", "127.0.0.1:0")).code, "conflict");
-    assert_eq!(other.refused(&serving("other.example", &address)).code, "conflict");
-    assert_eq!(other.refused(&serving("http://other.example", "127.0.0.1:0")).code, "usage");
-    assert_eq!(world.home("ana", "person").refused(&serving("ana.example", "127.0.0.1:0")).code, "conflict");
-    assert_eq!(home.does("market ban Shop.example"), json!({ "banned": "shop.example", "removed": 0 }));
-    assert_eq!(home.items("market link b.example"), [json!({ "market": "https://b.example", "state": "unreachable" })]);
+    assert_eq!(
+        home.refused(&serving("market.example", "127.0.0.1:0")).code,
+        "conflict"
+    );
+    assert_eq!(
+        other.refused(&serving("other.example", &address)).code,
+        "conflict"
+    );
+    assert_eq!(
+        other
+            .refused(&serving("http://other.example", "127.0.0.1:0"))
+            .code,
+        "usage"
+    );
+    assert_eq!(
+        world
+            .home("ana", "person")
+            .refused(&serving("ana.example", "127.0.0.1:0"))
+            .code,
+        "conflict"
+    );
+    assert_eq!(
+        home.does("market ban Shop.example"),
+        json!({ "banned": "shop.example", "removed": 0 })
+    );
+    assert_eq!(
+        home.items("market link b.example"),
+        [json!({ "market": "https://b.example", "state": "unreachable" })]
+    );
     assert!(home.items("market unlink b.example").is_empty());
 }

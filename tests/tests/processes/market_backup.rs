@@ -11,28 +11,54 @@ const CITY: &str = "contact/me/city";
 /// Starts the market of this home.
 fn serve(world: &World, home: &str, url: &str) -> Running {
     let listen = url.trim_start_matches("http://");
-    let mut market = world.nowhere(home).begins(&format!("market serve --json --url {url} --listen {listen}"));
+    let mut market = world.nowhere(home).begins(&format!(
+        "market serve --json --url {url} --listen {listen}"
+    ));
     market.next_json();
     market
 }
 
 fn awaits_state(node: &Node, state: &str) {
-    until(state, 90, || node.does("backups")["market"]["state"] == state);
+    until(state, 90, || {
+        node.does("backups")["market"]["state"] == state
+    });
 }
 
 fn restore(to: &Node, url: &str, words: &str) -> Outcome {
-    to.types_with(&format!("restore --market {url} --no-passphrase --json"), words)
+    to.types_with(
+        &format!("restore --market {url} --no-passphrase --json"),
+        words,
+    )
 }
 
 #[test]
 fn the_words_and_the_market_restore_a_home_without_what_was_removed() {
-    let (world, url) = (World::new(Engine::Sled), format!("http://127.0.0.1:{}", free_port()));
-    let (mut market, mut ana, shop) = (serve(&world, "market", &url), world.person("ana"), world.vendor("shop"));
+    let (world, url) = (
+        World::new(Engine::Sled),
+        format!("http://127.0.0.1:{}", free_port()),
+    );
+    let (mut market, mut ana, shop) = (
+        serve(&world, "market", &url),
+        world.person("ana"),
+        world.vendor("shop"),
+    );
     pair(&shop, &ana);
-    ana.does(&format!("set {CITY}=Valparaiso contact/me/phone=0639981234"));
-    assert!(shop.refused(&format!("backups set --market {url} --yes")).message.contains("A company can’t"));
+    ana.does(&format!(
+        "set {CITY}=Valparaiso contact/me/phone=0639981234"
+    ));
+    assert!(
+        shop.refused(&format!("backups set --market {url} --yes"))
+            .message
+            .contains("A company can’t")
+    );
     ana.refused(&format!("backups set --market {url}"));
-    assert_eq!(restore(&world.nowhere("early"), &url, &ana.phrase).json().unwrap_err().code, "not_found");
+    assert_eq!(
+        restore(&world.nowhere("early"), &url, &ana.phrase)
+            .json()
+            .unwrap_err()
+            .code,
+        "not_found"
+    );
     ana.does(&format!("backups set --market {url} --yes"));
     ana.does(&format!("grant shop {CITY} --purpose care --yes"));
     awaits_state(&ana, "current");
@@ -51,7 +77,13 @@ fn the_words_and_the_market_restore_a_home_without_what_was_removed() {
         assert!(!String::from_utf8_lossy(&bytes).contains("Valparaiso"));
     }
 
-    assert_eq!(restore(&world.nowhere("stranger"), &url, &shop.phrase).json().unwrap_err().code, "not_found");
+    assert_eq!(
+        restore(&world.nowhere("stranger"), &url, &shop.phrase)
+            .json()
+            .unwrap_err()
+            .code,
+        "not_found"
+    );
     let mut again = world.nowhere("again");
     restore(&again, &url, &ana.phrase).good();
     again.start();
@@ -59,14 +91,30 @@ fn the_words_and_the_market_restore_a_home_without_what_was_removed() {
     awaits_state(&again, "restored");
     again.does("revoke shop --yes");
     shop.awaits_refusal(CITY, "ana", "revoked");
-    assert_eq!(again.does("backups stop --market")["deleting"], serde_json::json!([]));
-    assert_eq!(restore(&world.nowhere("late"), &url, &ana.phrase).json().unwrap_err().code, "not_found");
+    assert_eq!(
+        again.does("backups stop --market")["deleting"],
+        serde_json::json!([])
+    );
+    assert_eq!(
+        restore(&world.nowhere("late"), &url, &ana.phrase)
+            .json()
+            .unwrap_err()
+            .code,
+        "not_found"
+    );
 }
 
 #[test]
 fn a_market_that_hands_out_an_older_backup_brings_no_loan_back() {
-    let (world, url) = (World::new(Engine::Sled), format!("http://127.0.0.1:{}", free_port()));
-    let (mut market, mut ana, shop) = (serve(&world, "hoard", &url), world.person("ana"), world.vendor("shop"));
+    let (world, url) = (
+        World::new(Engine::Sled),
+        format!("http://127.0.0.1:{}", free_port()),
+    );
+    let (mut market, mut ana, shop) = (
+        serve(&world, "hoard", &url),
+        world.person("ana"),
+        world.vendor("shop"),
+    );
     pair(&shop, &ana);
     ana.does(&format!("set {CITY}=Lyon"));
     ana.does(&format!("grant shop {CITY} --purpose care --yes"));
@@ -83,7 +131,9 @@ fn a_market_that_hands_out_an_older_backup_brings_no_loan_back() {
     assert!(restore(&again, &url, &ana.phrase).json().unwrap()["at"].is_string());
     again.start();
     again.does(&format!("set {CITY}=Brest"));
-    until("the shop says what was taken back", 90, || again.items("grants --given")[0]["state"] == "revoked");
+    until("the shop says what was taken back", 90, || {
+        again.items("grants --given")[0]["state"] == "revoked"
+    });
     shop.awaits_refusal(CITY, "ana", "revoked");
 }
 
@@ -103,9 +153,14 @@ pub fn give_megabytes(shop: &Node, customer: &str, megabytes: usize) {
     let file = shop.home.with_extension("advert");
     fs::write(&file, "buy ".repeat(62_500)).unwrap();
     for number in 0..4 * megabytes {
-        shop.does(&format!("set advert/{number}/text='@{}' --about {customer}", file.display()));
+        shop.does(&format!(
+            "set advert/{number}/text='@{}' --about {customer}",
+            file.display()
+        ));
     }
-    shop.does(&format!("grant {customer} advert/*/text --purpose care --mode give --yes"));
+    shop.does(&format!(
+        "grant {customer} advert/*/text --purpose care --mode give --yes"
+    ));
 }
 
 #[test]
@@ -118,7 +173,10 @@ fn a_backup_is_kept_at_both_markets_and_a_start_notices_that_one_has_lost_it() {
     ana.does(&format!("set {CITY}=Lyon"));
     ana.does(&format!("market add {two} --yes"));
     let kept = ana.does(&format!("backups set --market {one} --yes"));
-    assert_eq!((&kept["state"], &kept["also"]), (&"current".into(), &serde_json::json!([two])));
+    assert_eq!(
+        (&kept["state"], &kept["also"]),
+        (&"current".into(), &serde_json::json!([two]))
+    );
 
     // Without an answer of its market, a start does not call the backup current.
     first.kill();
@@ -133,8 +191,16 @@ fn a_backup_is_kept_at_both_markets_and_a_start_notices_that_one_has_lost_it() {
     }
 
     ana.does(&format!("market remove {two}"));
-    until("the second is deleted", 90, || ana.does("backups")["market"]["deleting"] == serde_json::json!([]));
-    assert_eq!(restore(&world.nowhere("late"), &two, &ana.phrase).json().unwrap_err().code, "not_found");
+    until("the second is deleted", 90, || {
+        ana.does("backups")["market"]["deleting"] == serde_json::json!([])
+    });
+    assert_eq!(
+        restore(&world.nowhere("late"), &two, &ana.phrase)
+            .json()
+            .unwrap_err()
+            .code,
+        "not_found"
+    );
 }
 
 #[test]
@@ -155,12 +221,18 @@ fn an_older_device_neither_overwrites_nor_deletes_a_newer_backup_until_she_choos
     awaits_state(&old, "superseded");
     assert!(read(&mut enter(&old), "/").contains("Another device has saved a newer backup"));
     old.does("backups stop --market");
-    assert_eq!(restored(&world, "third", &url, &old.phrase).get(CITY), "Brest");
+    assert_eq!(
+        restored(&world, "third", &url, &old.phrase).get(CITY),
+        "Brest"
+    );
 
     old.does(&format!("backups set --market {url} --yes"));
     new.does(&format!("set {CITY}=Metz"));
     awaits_state(&new, "superseded");
-    assert_eq!(restored(&world, "fourth", &url, &old.phrase).get(CITY), "Nice");
+    assert_eq!(
+        restored(&world, "fourth", &url, &old.phrase).get(CITY),
+        "Nice"
+    );
 }
 
 #[test]
@@ -176,28 +248,46 @@ fn a_shops_gifts_neither_crowd_out_nor_delete_her_backup_and_her_own_data_can() 
     ana.does(&format!("backups set --market {url} --yes"));
 
     give_megabytes(&shop, "ana", 5);
-    until("the gifts arrive", 90, || ana.does("status")["records"] == 21);
+    until("the gifts arrive", 90, || {
+        ana.does("status")["records"] == 21
+    });
     ana.does("gifts accept shop advert --yes");
     awaits_state(&ana, "current");
-    assert_eq!(ana.does("backups")["market"]["shortened"], serde_json::json!(["shop"]));
+    assert_eq!(
+        ana.does("backups")["market"]["shortened"],
+        serde_json::json!(["shop"])
+    );
 
     let file = ana.home.with_extension("note");
     fs::write(&file, "mine ".repeat(50_000)).unwrap();
-    let notes = Vec::from_iter((0..18).map(|number| format!("note/{number}/text=@{}", file.display())));
-    notes.iter().for_each(|note| drop(ana.does(&format!("set {note}"))));
+    let notes =
+        Vec::from_iter((0..18).map(|number| format!("note/{number}/text=@{}", file.display())));
+    notes
+        .iter()
+        .for_each(|note| drop(ana.does(&format!("set {note}"))));
     awaits_state(&ana, "too_large");
     shop.does("grant ana advert/0/text --purpose care --yes");
     ana.awaits("advert/0/text", "shop", &"buy ".repeat(62_500));
     shop.does("revoke ana advert/0/text --yes");
     ana.awaits_refusal("advert/0/text", "shop", "revoked");
     ana.crash();
-    until("the backup is found", 90, || ana.does("backups")["market"]["last"].is_string());
+    until("the backup is found", 90, || {
+        ana.does("backups")["market"]["last"].is_string()
+    });
 
     let again = world.nowhere("again");
     restore(&again, &url, &ana.phrase).good();
     ana.does("remove note/0/text --yes");
-    until("her removal deletes it", 90, || ana.does("backups")["market"]["last"].is_null());
-    assert_eq!(restore(&world.nowhere("late"), &url, &ana.phrase).json().unwrap_err().code, "not_found");
+    until("her removal deletes it", 90, || {
+        ana.does("backups")["market"]["last"].is_null()
+    });
+    assert_eq!(
+        restore(&world.nowhere("late"), &url, &ana.phrase)
+            .json()
+            .unwrap_err()
+            .code,
+        "not_found"
+    );
 
     ana.kill();
     let again = again.started();
@@ -215,19 +305,25 @@ fn small_gifts_do_not_make_her_node_read_large_ones_again_and_again() {
     let shop = world.vendor("shop");
     pair(&shop, &ana);
     give_megabytes(&shop, "ana", 12);
-    until("the gifts arrive", 180, || ana.does("status")["records"] == 48);
+    until("the gifts arrive", 180, || {
+        ana.does("status")["records"] == 48
+    });
     ana.does(&format!("backups set --market {url} --yes"));
     let first = ana.does("backups")["market"]["last"].clone();
 
     // Renewing after this gift reads 12 MB, which uses up the pace.
     shop.does("set advert/small/text=buy --about ana");
-    until("the gift arrives", 90, || ana.does("status")["records"] == 49);
+    until("the gift arrives", 90, || {
+        ana.does("status")["records"] == 49
+    });
     awaits_state(&ana, "current");
     let second = ana.does("backups")["market"]["last"].clone();
     assert_ne!(second, first);
 
     shop.does("set advert/smaller/text=now --about ana");
-    until("the next gift arrives", 90, || ana.does("status")["records"] == 50);
+    until("the next gift arrives", 90, || {
+        ana.does("status")["records"] == 50
+    });
     thread::sleep(Duration::from_secs(10));
     assert_eq!(ana.does("backups")["market"]["last"], second);
 

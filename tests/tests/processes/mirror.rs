@@ -2,7 +2,9 @@
 
 use std::{fs, net::TcpListener};
 
-use allod_harness::{Engine, Node, Outcome, Postgres, Refused, World, canary, control, pair, require_tools, until};
+use allod_harness::{
+    Engine, Node, Outcome, Postgres, Refused, World, canary, control, pair, require_tools, until,
+};
 use allod_tests::real::process::copy_home;
 use serde_json::{Value, json};
 
@@ -14,8 +16,12 @@ fn customer(world: &World, shop: &Node, name: &str) -> Node {
 
 /// Sets a value of `contact/me`, lends it for delivery, and returns the grant.
 fn lend(person: &Node, field: &str, value: &str) -> String {
-    person.types_with(&format!("set contact/me/{field}"), value).good();
-    let lent = person.does(&format!("grant shop contact/me/{field} --purpose delivery --yes"));
+    person
+        .types_with(&format!("set contact/me/{field}"), value)
+        .good();
+    let lent = person.does(&format!(
+        "grant shop contact/me/{field} --purpose delivery --yes"
+    ));
     lent["grant"].as_str().unwrap().to_owned()
 }
 
@@ -24,7 +30,9 @@ fn is_purged(person: &Node, grant: &str) -> bool {
 }
 
 fn awaits_purge(person: &Node, grant: &str) {
-    until("the purge is confirmed", 60, || person.tries("sync").is_ok() && is_purged(person, grant));
+    until("the purge is confirmed", 60, || {
+        person.tries("sync").is_ok() && is_purged(person, grant)
+    });
 }
 
 fn set(shop: &Node, url: &str, more: &str) -> Result<Value, Refused> {
@@ -35,7 +43,9 @@ fn set(shop: &Node, url: &str, more: &str) -> Result<Value, Refused> {
 
 fn awaits(shop: &Node, key: &str, value: impl Into<Value>) {
     let value = value.into();
-    until(&format!("the mirror's {key} is {value}"), 60, || shop.does("mirror")[key] == value);
+    until(&format!("the mirror's {key} is {value}"), 60, || {
+        shop.does("mirror")[key] == value
+    });
 }
 
 /// The cities in the table itself, in order.
@@ -44,7 +54,9 @@ fn cities(database: &Postgres) -> String {
 }
 
 fn awaits_cities(database: &Postgres, wanted: &str) {
-    until(&format!("the mirror holds just {wanted:?}"), 60, || cities(database) == wanted);
+    until(&format!("the mirror holds just {wanted:?}"), 60, || {
+        cities(database) == wanted
+    });
 }
 
 #[test]
@@ -58,10 +70,22 @@ fn what_was_lent_once_has_the_date_of_its_loan_in_the_mirror_and_in_a_file() {
     let lent_by = database.sql("SELECT now()");
     set(&shop, &database.url(), "").unwrap();
     awaits_cities(&database, "Arles");
-    assert_eq!(database.sql(&format!("SELECT changed_at <= '{lent_by}' FROM allod.contact")), "t");
-    assert!(shop.types("customers --purpose delivery").to_string().contains("Arles (as of"));
+    assert_eq!(
+        database.sql(&format!(
+            "SELECT changed_at <= '{lent_by}' FROM allod.contact"
+        )),
+        "t"
+    );
+    assert!(
+        shop.types("customers --purpose delivery")
+            .to_string()
+            .contains("Arles (as of")
+    );
     let file = shop.home.with_extension("csv");
-    shop.does(&format!("customers --purpose delivery --csv {}", file.display()));
+    shop.does(&format!(
+        "customers --purpose delivery --csv {}",
+        file.display()
+    ));
     assert!(fs::read_to_string(file).unwrap().contains(", as of 20"));
 }
 
@@ -70,14 +94,20 @@ fn a_purge_waits_for_a_locked_row_and_for_a_database_that_is_down() {
     let database = Postgres::start();
     let world = World::new(Engine::Sled);
     let mut shop = world.vendor("shop");
-    let (ana, ben) = (customer(&world, &shop, "ana"), customer(&world, &shop, "ben"));
+    let (ana, ben) = (
+        customer(&world, &shop, "ana"),
+        customer(&world, &shop, "ben"),
+    );
     let (anas, bens) = (lend(&ana, "city", "Arles"), lend(&ben, "city", "Brest"));
     set(&shop, &database.url(), "").unwrap();
     awaits_cities(&database, "Arles Brest");
     ana.does("set contact/me/city=Albi");
     awaits_cities(&database, "Albi Brest");
     let id = shop.does("peers show ana")["id"].clone();
-    assert_eq!(database.sql("SELECT person FROM allod.contact WHERE city = 'Albi'"), id);
+    assert_eq!(
+        database.sql("SELECT person FROM allod.contact WHERE city = 'Albi'"),
+        id
+    );
     awaits(&shop, "state", "current");
 
     // Ana's row is locked. She waits, also after a kill, and Ben does not.
@@ -92,7 +122,10 @@ fn a_purge_waits_for_a_locked_row_and_for_a_database_that_is_down() {
     assert_eq!(database.sql("SELECT count(*) FROM allod.paused"), "0");
     ana.does("sync");
     assert!(!is_purged(&ana, &anas) && !is_purged(&shop, &anas));
-    assert_eq!((cities(&database).as_str(), &shop.does("mirror")["state"]), ("Albi", &json!("behind")));
+    assert_eq!(
+        (cities(&database).as_str(), &shop.does("mirror")["state"]),
+        ("Albi", &json!("behind"))
+    );
     drop(lock);
     awaits_purge(&ana, &anas);
     assert_eq!(database.sql("SELECT count(*) FROM allod.held"), "0");
@@ -117,7 +150,10 @@ fn a_purge_waits_for_a_locked_row_and_for_a_database_that_is_down() {
     awaits_cities(&database, "Auch");
     database.stop();
     ana.does(&format!("revoke {anas}"));
-    assert_eq!(shop.does("mirror remove --yes"), json!({ "removed": true, "left_copies": true }));
+    assert_eq!(
+        shop.does("mirror remove --yes"),
+        json!({ "removed": true, "left_copies": true })
+    );
     awaits_purge(&ana, &anas);
     assert_eq!(shop.refused("mirror").exit, 4);
 }
@@ -127,12 +163,20 @@ fn what_a_restore_of_either_side_brings_back_is_removed_again() {
     let database = Postgres::start();
     let world = World::new(Engine::Redb);
     let mut shop = world.vendor("shop");
-    let (ana, ben) = (customer(&world, &shop, "ana"), customer(&world, &shop, "ben"));
+    let (ana, ben) = (
+        customer(&world, &shop, "ana"),
+        customer(&world, &shop, "ben"),
+    );
     set(&shop, &database.url(), "").unwrap();
     let anas = lend(&ana, "city", "Arles");
     lend(&ben, "city", "Brest");
     awaits_cities(&database, "Arles Brest");
-    let dump = Outcome::of(database.client("pg_dump").args(["--clean", "--if-exists"]), b"").good().said();
+    let dump = Outcome::of(
+        database.client("pg_dump").args(["--clean", "--if-exists"]),
+        b"",
+    )
+    .good()
+    .said();
     ana.does(&format!("revoke {anas}"));
     awaits_purge(&ana, &anas);
     ben.does("set contact/me/city=Blois");
@@ -146,7 +190,10 @@ fn what_a_restore_of_either_side_brings_back_is_removed_again() {
     awaits(&shop, "state", "current");
     database.sql("DROP SCHEMA allod CASCADE");
     awaits(&shop, "state", "current");
-    assert_eq!(database.sql("SELECT city FROM allod.contact_delivery"), "Blois");
+    assert_eq!(
+        database.sql("SELECT city FROM allod.contact_delivery"),
+        "Blois"
+    );
 
     // An older copy of the home does not know Cleo, and takes over from the node that does.
     let (backup, mut older) = (world.place().join("backup"), world.nowhere("older"));
@@ -169,19 +216,31 @@ fn what_a_restore_of_either_side_brings_back_is_removed_again() {
     );
     shop.kill();
     let back = world.nowhere("back");
-    back.types_with(&format!("restore {} --no-passphrase", backup.display()), &shop.phrase).good();
+    back.types_with(
+        &format!("restore {} --no-passphrase", backup.display()),
+        &shop.phrase,
+    )
+    .good();
     let back = back.started();
     // It may be a trial, so it leaves the database alone until its owner says otherwise.
     awaits(&back, "state", "unreviewed");
     assert_eq!(back.refused("mirror remove").code, "conflict");
-    until("Ben is heard", 60, || back.does("peers show ben")["state"] == "paired");
+    until("Ben is heard", 60, || {
+        back.does("peers show ben")["state"] == "paired"
+    });
     assert_eq!(cities(&database), "Blois Caen");
     back.does("review --approve mirror");
     awaits(&back, "state", "current");
-    assert_eq!(database.sql("SELECT person FROM allod.paused"), back.does("peers show ben")["id"]);
+    assert_eq!(
+        database.sql("SELECT person FROM allod.paused"),
+        back.does("peers show ben")["id"]
+    );
     assert_eq!(database.sql("SELECT count(*) FROM allod.lent"), "0");
     assert_eq!(back.does("mirror remove")["left_copies"], false);
-    assert_eq!(database.sql("SELECT node FROM allod.held UNION ALL SELECT node FROM allod.writer"), "other");
+    assert_eq!(
+        database.sql("SELECT node FROM allod.held UNION ALL SELECT node FROM allod.writer"),
+        "other"
+    );
 }
 
 #[test]
@@ -189,25 +248,55 @@ fn no_value_stalls_the_mirror_and_a_role_sees_one_purpose() {
     let database = Postgres::start();
     let world = World::new(Engine::Sled);
     let shop = world.vendor("shop");
-    let (ana, eve) = (customer(&world, &shop, "ana"), customer(&world, &shop, "eve"));
+    let (ana, eve) = (
+        customer(&world, &shop, "ana"),
+        customer(&world, &shop, "eve"),
+    );
     set(&shop, &database.url(), "").unwrap();
     // It does not compress, so it is too long for a B-tree.
-    let long: String = (0..4_000_u64).map(|number| format!("{:x}", number.wrapping_pow(19) % 65_521)).collect();
+    let long: String = (0..4_000_u64)
+        .map(|number| format!("{:x}", number.wrapping_pow(19) % 65_521))
+        .collect();
     let fields = json!([
         { "path": "contact/me/name", "value": "a\0b\\u0000'); DROP TABLE allod.lent; --" },
         { "path": "contact/me/email", "value": long },
         { "path": "contact/me/birthday", "type": "text", "value": "never" },
         { "path": "a.b-c/x'--/map", "type": "map", "value": { "k\0": "v\0", "n": 9_007_199_254_740_993_u64 } },
     ]);
-    let written = control::request(&eve, "POST", "/v1/set", &json!({ "items": fields }).to_string());
+    let written = control::request(
+        &eve,
+        "POST",
+        "/v1/set",
+        &json!({ "items": fields }).to_string(),
+    );
     assert_eq!(written.status, 200, "{}", written.json());
-    let paths = fields.as_array().unwrap().iter().map(|field| field["path"].as_str().unwrap());
-    let mut grant = eve.command(&["grant", "shop", "--purpose", "care", "--until", "9000-01-01", "--yes", "--json"]);
-    let odd = Outcome::of(grant.args(paths), b"").json().unwrap()["grant"].as_str().unwrap().to_owned();
+    let paths = fields
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|field| field["path"].as_str().unwrap());
+    let mut grant = eve.command(&[
+        "grant",
+        "shop",
+        "--purpose",
+        "care",
+        "--until",
+        "9000-01-01",
+        "--yes",
+        "--json",
+    ]);
+    let odd = Outcome::of(grant.args(paths), b"").json().unwrap()["grant"]
+        .as_str()
+        .unwrap()
+        .to_owned();
     lend(&ana, "city", "Arles");
-    until("all of it is there", 60, || database.sql("SELECT count(*) FROM allod.readable") == "3");
+    until("all of it is there", 60, || {
+        database.sql("SELECT count(*) FROM allod.readable") == "3"
+    });
     assert_eq!(
-        database.sql(&format!("SELECT name, birthday FROM allod.contact WHERE email = '{long}'")),
+        database.sql(&format!(
+            "SELECT name, birthday FROM allod.contact WHERE email = '{long}'"
+        )),
         "a\u{fffd}b\\u0000'); DROP TABLE allod.lent; --|never"
     );
     assert_eq!(
@@ -216,18 +305,32 @@ fn no_value_stalls_the_mirror_and_a_role_sees_one_purpose() {
     );
 
     database.sql("CREATE ROLE van; GRANT USAGE ON SCHEMA allod TO van; GRANT SELECT ON allod.contact_delivery TO van");
-    assert_eq!(database.sql("SET ROLE van; SELECT city FROM allod.contact_delivery"), "Arles");
-    assert!(database.tries("SET ROLE van; SELECT FROM allod.contact").stderr.contains("permission denied"));
+    assert_eq!(
+        database.sql("SET ROLE van; SELECT city FROM allod.contact_delivery"),
+        "Arles"
+    );
+    assert!(
+        database
+            .tries("SET ROLE van; SELECT FROM allod.contact")
+            .stderr
+            .contains("permission denied")
+    );
     let expired = "BEGIN; UPDATE allod.held SET readable_until = now(); SELECT count(*) FROM allod.contact; ROLLBACK";
     assert_eq!(database.sql(expired), "0");
 
-    // The company's own index refuses Eve's city. All her values go, so that none stays that she takes back.
+    // The company's own index refuses Eve's city. All her values go, so that none stays that she
+    // takes back.
     database.sql("CREATE INDEX ON allod.lent ((fields->>'city'))");
     let city = lend(&eve, "city", &long);
-    until("Eve is cut", 60, || database.sql("SELECT count(*) FROM allod.held WHERE is_cut") == "2");
+    until("Eve is cut", 60, || {
+        database.sql("SELECT count(*) FROM allod.held WHERE is_cut") == "2"
+    });
     eve.does(&format!("revoke {odd}"));
     awaits_purge(&eve, &odd);
-    assert_eq!(database.sql("SELECT fields FROM allod.lent"), r#"{"city": "Arles"}"#);
+    assert_eq!(
+        database.sql("SELECT fields FROM allod.lent"),
+        r#"{"city": "Arles"}"#
+    );
     eve.does("set contact/me/city=Evian");
     awaits_cities(&database, "Arles Evian");
 
@@ -253,8 +356,16 @@ fn a_database_is_set_only_over_a_connection_that_can_be_trusted() {
     let world = World::new(Engine::Sled);
     let (mut shop, passphrase) = (world.nowhere("shop"), world.place().join("passphrase"));
     fs::write(&passphrase, "a long enough passphrase").unwrap();
-    shop.run_with = vec!["--passphrase-file".to_owned(), passphrase.display().to_string()];
-    shop.init(&["--kind", "vendor", "--passphrase-file", passphrase.to_str().unwrap()]);
+    shop.run_with = vec![
+        "--passphrase-file".to_owned(),
+        passphrase.display().to_string(),
+    ];
+    shop.init(&[
+        "--kind",
+        "vendor",
+        "--passphrase-file",
+        passphrase.to_str().unwrap(),
+    ]);
     shop.start();
     let ana = customer(&world, &shop, "ana");
     lend(&ana, "city", "Arles");
@@ -262,66 +373,161 @@ fn a_database_is_set_only_over_a_connection_that_can_be_trusted() {
         "CREATE ROLE shop LOGIN PASSWORD '{PASSWORD}'; CREATE DATABASE shop OWNER shop;
         CREATE DATABASE latin OWNER shop ENCODING 'LATIN1' TEMPLATE template0"
     ));
-    let url = |host: &str, rest: &str| format!("postgresql://shop:{PASSWORD}@{host}:{}/{rest}", database.port());
+    let url = |host: &str, rest: &str| {
+        format!(
+            "postgresql://shop:{PASSWORD}@{host}:{}/{rest}",
+            database.port()
+        )
+    };
     let refuses = |url: &str, exit: i32, why: &str| {
         let refused = set(&shop, url, "").expect_err(url);
-        assert!(refused.exit == exit && refused.message.contains(why), "{url}: {refused:?}");
+        assert!(
+            refused.exit == exit && refused.message.contains(why),
+            "{url}: {refused:?}"
+        );
         assert!(!format!("{refused:?}").contains(PASSWORD), "{refused:?}");
     };
     let silent = TcpListener::bind("127.0.0.1:0").unwrap();
     refuses(PASSWORD, 2, "doesn’t contain a PostgreSQL URL");
-    refuses(&url("localhost", &format!("shop?{PASSWORD}=1")), 2, "an option");
+    refuses(
+        &url("localhost", &format!("shop?{PASSWORD}=1")),
+        2,
+        "an option",
+    );
     refuses(&url("localhost", "shop?sslmode=verify"), 2, "sslmode");
-    refuses(&url("localhost", "shop?sslmode=verify-ca"), 2, "sslrootcert");
-    refuses(&url("localhost", "shop").replace(PASSWORD, "wrong"), 8, "refused this user’s login");
+    refuses(
+        &url("localhost", "shop?sslmode=verify-ca"),
+        2,
+        "sslrootcert",
+    );
+    refuses(
+        &url("localhost", "shop").replace(PASSWORD, "wrong"),
+        8,
+        "refused this user’s login",
+    );
     refuses(&url("localhost", PASSWORD), 8, "no database with that name");
     refuses(&url("localhost", "latin"), 8, "UTF8");
     refuses(&url("localhost", "postgres"), 8, "isn’t allowed to create");
-    refuses(&url("localhost", "shop?sslmode=require"), 8, "doesn’t offer TLS");
+    refuses(
+        &url("localhost", "shop?sslmode=require"),
+        8,
+        "doesn’t offer TLS",
+    );
     // This address reaches the same server, and is not known to be on this machine.
-    refuses(&url("0.0.0.0", "shop?sslmode=prefer"), 8, "doesn’t offer TLS");
-    refuses(&format!("postgresql://{}?connect_timeout=1", silent.local_addr().unwrap()), 8, "in time");
+    refuses(
+        &url("0.0.0.0", "shop?sslmode=prefer"),
+        8,
+        "doesn’t offer TLS",
+    );
+    refuses(
+        &format!(
+            "postgresql://{}?connect_timeout=1",
+            silent.local_addr().unwrap()
+        ),
+        8,
+        "in time",
+    );
     let root = database.certify("localhost").display().to_string();
     refuses(&url("localhost", "shop?sslmode=require"), 8, "certificate");
-    refuses(&url("127.0.0.1", &format!("shop?sslmode=verify-full&sslrootcert={root}")), 8, "certificate");
-    let stranger = database.place().join("data/server.crt").display().to_string();
-    refuses(&url("127.0.0.1", &format!("shop?sslmode=verify-ca&sslrootcert={stranger}")), 8, "certificate");
+    refuses(
+        &url(
+            "127.0.0.1",
+            &format!("shop?sslmode=verify-full&sslrootcert={root}"),
+        ),
+        8,
+        "certificate",
+    );
+    let stranger = database
+        .place()
+        .join("data/server.crt")
+        .display()
+        .to_string();
+    refuses(
+        &url(
+            "127.0.0.1",
+            &format!("shop?sslmode=verify-ca&sslrootcert={stranger}"),
+        ),
+        8,
+        "certificate",
+    );
     assert_eq!(shop.refused("mirror").exit, 4);
     assert_eq!(set(&ana, &database.url(), "").unwrap_err().exit, 2);
-    assert_eq!(database.sql("\\c shop\nSELECT count(*) FROM pg_namespace WHERE nspname = 'allod'"), "0");
+    assert_eq!(
+        database.sql("\\c shop\nSELECT count(*) FROM pg_namespace WHERE nspname = 'allod'"),
+        "0"
+    );
 
-    let sessions =
-        || database.sql("SELECT ssl FROM pg_stat_ssl JOIN pg_stat_activity a USING (pid) WHERE a.usename = 'shop'");
+    let sessions = || {
+        database.sql("SELECT ssl FROM pg_stat_ssl JOIN pg_stat_activity a USING (pid) WHERE a.usename = 'shop'")
+    };
     set(&shop, &url("0.0.0.0", "shop?sslmode=disable"), "").unwrap();
-    set(&shop, &url("127.0.0.1", &format!("shop?sslmode=verify-ca&sslrootcert={root}")), "").unwrap();
-    let trusted = url("localhost", &format!("shop?channel_binding=require&sslrootcert={}", root.replace('/', "%2F")));
-    assert_eq!(set(&shop, &trusted, "").unwrap()["database"], format!("localhost:{}/shop", database.port()));
+    set(
+        &shop,
+        &url(
+            "127.0.0.1",
+            &format!("shop?sslmode=verify-ca&sslrootcert={root}"),
+        ),
+        "",
+    )
+    .unwrap();
+    let trusted = url(
+        "localhost",
+        &format!(
+            "shop?channel_binding=require&sslrootcert={}",
+            root.replace('/', "%2F")
+        ),
+    );
+    assert_eq!(
+        set(&shop, &trusted, "").unwrap()["database"],
+        format!("localhost:{}/shop", database.port())
+    );
     awaits(&shop, "state", "current");
     until("one encrypted session is left", 60, || sessions() == "t");
-    assert_eq!(database.sql("\\c shop\nSELECT city FROM allod.contact"), "Arles");
+    assert_eq!(
+        database.sql("\\c shop\nSELECT city FROM allod.contact"),
+        "Arles"
+    );
 
     // A locked node hangs up, and goes on when it is unlocked.
     shop.does("lock");
     until("no session is left", 60, || sessions().is_empty());
-    shop.does(&format!("unlock --passphrase-file {}", passphrase.display()));
+    shop.does(&format!(
+        "unlock --passphrase-file {}",
+        passphrase.display()
+    ));
     until("the session is back", 60, || sessions() == "t");
 
-    // A new password needs nothing of the old one. Another database does, since the first must be emptied.
-    let socket =
-        format!("postgresql://postgres@/postgres?host={}&port={}", database.place().display(), database.port());
+    // A new password needs nothing of the old one. Another database does, since the first must be
+    // emptied.
+    let socket = format!(
+        "postgresql://postgres@/postgres?host={}&port={}",
+        database.place().display(),
+        database.port()
+    );
     database.sql("ALTER ROLE shop PASSWORD 'another'");
     refuses(&socket, 1, "couldn’t be emptied");
     refuses(
-        &trusted.replace("//shop:", "//postgres:").replace("channel_binding=require&", ""),
+        &trusted
+            .replace("//shop:", "//postgres:")
+            .replace("channel_binding=require&", ""),
         1,
         "couldn’t be emptied",
     );
-    assert_eq!(database.sql("SELECT count(*) FROM pg_namespace WHERE nspname = 'allod'"), "0");
+    assert_eq!(
+        database.sql("SELECT count(*) FROM pg_namespace WHERE nspname = 'allod'"),
+        "0"
+    );
     set(&shop, &trusted.replace(PASSWORD, "another"), "").unwrap();
     set(&shop, &socket, "").unwrap();
-    assert_eq!(database.sql("\\c shop\nSELECT count(*) FROM allod.held"), "0");
+    assert_eq!(
+        database.sql("\\c shop\nSELECT count(*) FROM allod.held"),
+        "0"
+    );
     awaits_cities(&database, "Arles");
     let (_, log) = shop.stop();
     assert!(!log.contains(PASSWORD), "{log}");
-    assert_eq!(canary::found(&shop.home, &[PASSWORD.to_owned()]), Vec::<String>::new());
+    assert_eq!(
+        canary::found(&shop.home, &[PASSWORD.to_owned()]),
+        Vec::<String>::new()
+    );
 }

@@ -2,14 +2,18 @@
 
 use std::{collections::BTreeMap, fs, path::Path};
 
-use allod_harness::{Company, Engine, Node, Outcome, Postgres, Refused, World, pair, raw_store, until};
+use allod_harness::{
+    Company, Engine, Node, Outcome, Postgres, Refused, World, pair, raw_store, until,
+};
 use allod_tests::real::process::copy_home;
 use serde_json::{Value, json};
 
 /// Sets a value of `contact/me` and lends it to the shop. Returns the grant once the shop has it.
 fn lend(person: &Node, shop: &Node, field: &str, value: &str) -> String {
     person.does(&format!("set contact/me/{field}={value}"));
-    let lent = person.does(&format!("grant shop contact/me/{field} --purpose delivery --yes"));
+    let lent = person.does(&format!(
+        "grant shop contact/me/{field} --purpose delivery --yes"
+    ));
     awaits(person, shop, field, value);
     lent["grant"].as_str().unwrap().to_owned()
 }
@@ -17,7 +21,8 @@ fn lend(person: &Node, shop: &Node, field: &str, value: &str) -> String {
 fn awaits(person: &Node, shop: &Node, field: &str, value: &str) {
     until(&format!("the shop reads {value}"), 90, || {
         let _ = person.tries("sync");
-        shop.reads(&format!("contact/me/{field}"), &person.name).is_ok_and(|read| read == value)
+        shop.reads(&format!("contact/me/{field}"), &person.name)
+            .is_ok_and(|read| read == value)
     });
 }
 
@@ -38,22 +43,53 @@ fn refused_start(node: &Node) -> Refused {
 /// The exit code of `doctor`, and the ids of its findings. Those that fail begin with `!`.
 fn doctor(node: &Node) -> (i32, Vec<String>) {
     let outcome = node.types("doctor --json");
-    let answer: Value = serde_json::from_slice(&outcome.stdout).unwrap_or_else(|_| panic!("{outcome}"));
-    let id = |check: &Value| format!("{}{}", if check["ok"] == true { "" } else { "!" }, check["id"].as_str().unwrap());
-    (outcome.exit, answer["checks"].as_array().unwrap().iter().map(id).collect())
+    let answer: Value =
+        serde_json::from_slice(&outcome.stdout).unwrap_or_else(|_| panic!("{outcome}"));
+    let id = |check: &Value| {
+        format!(
+            "{}{}",
+            if check["ok"] == true { "" } else { "!" },
+            check["id"].as_str().unwrap()
+        )
+    };
+    (
+        outcome.exit,
+        answer["checks"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .map(id)
+            .collect(),
+    )
 }
 
 #[track_caller]
 fn assert_doctor(node: &Node, exit: i32, wanted: &[&str]) {
     let found = doctor(node);
-    assert!(found.0 == exit && wanted.iter().all(|id| found.1.iter().any(|found| found == id)), "{found:?}");
-    assert!(!found.1.iter().any(|id| id.contains("doctor-vault") || id.contains("doctor-disk")), "{found:?}");
+    assert!(
+        found.0 == exit
+            && wanted
+                .iter()
+                .all(|id| found.1.iter().any(|found| found == id)),
+        "{found:?}"
+    );
+    assert!(
+        !found
+            .1
+            .iter()
+            .any(|id| id.contains("doctor-vault") || id.contains("doctor-disk")),
+        "{found:?}"
+    );
 }
 
 /// The files below a directory, except the lock, which names the last process.
 fn files(dir: &Path) -> BTreeMap<String, Vec<u8>> {
     let mut all = BTreeMap::new();
-    for path in fs::read_dir(dir).unwrap().map(|entry| entry.unwrap().path()).filter(|path| !path.ends_with("lock")) {
+    for path in fs::read_dir(dir)
+        .unwrap()
+        .map(|entry| entry.unwrap().path())
+        .filter(|path| !path.ends_with("lock"))
+    {
         match path.is_dir() {
             true => all.extend(files(&path)),
             false => drop(all.insert(path.display().to_string(), fs::read(&path).unwrap())),
@@ -66,38 +102,68 @@ fn files(dir: &Path) -> BTreeMap<String, Vec<u8>> {
 fn a_move_that_ends_at_any_step_leaves_one_copy_to_serve_and_is_repeated() {
     let database = Postgres::start();
     let world = World::new(Engine::Sled);
-    let (company, passphrase) = (Company::at(&world, &database.url()), world.place().join("passphrase"));
+    let (company, passphrase) = (
+        Company::at(&world, &database.url()),
+        world.place().join("passphrase"),
+    );
     fs::write(&passphrase, "a long passphrase").unwrap();
     let (mut shop, ana) = (world.nowhere("shop"), world.person("ana"));
-    shop.run_with = vec!["--passphrase-file".to_owned(), passphrase.display().to_string()];
-    shop.init(&["--kind", "vendor", "--passphrase-file", passphrase.to_str().unwrap()]);
-    let line = format!("store move {} --passphrase-file {}", company.files(), passphrase.display());
+    shop.run_with = vec![
+        "--passphrase-file".to_owned(),
+        passphrase.display().to_string(),
+    ];
+    shop.init(&[
+        "--kind",
+        "vendor",
+        "--passphrase-file",
+        passphrase.to_str().unwrap(),
+    ]);
+    let line = format!(
+        "store move {} --passphrase-file {}",
+        company.files(),
+        passphrase.display()
+    );
     let state = || database.sql("SELECT state FROM allod_store.shard");
     shop.start();
     pair(&shop, &ana);
     let phone = lend(&ana, &shop, "phone", "0612345678");
     assert!(shop.refused(&line).message.contains("running"));
     shop.stop();
-    assert_eq!(shop.refused(&format!("store move {}", company.files())).exit, 6);
+    assert_eq!(
+        shop.refused(&format!("store move {}", company.files()))
+            .exit,
+        6
+    );
 
-    // All is copied, but the settings can't be replaced. The home runs again, and changes its rows and its vault.
+    // All is copied, but the settings can't be replaced. The home runs again, and changes its rows
+    // and its vault.
     let obstacle = shop.home.join("config.toml.new");
     fs::create_dir(&obstacle).unwrap();
     assert_eq!((shop.refused(&line).exit, state().as_str()), (1, "filling"));
     fs::remove_dir(obstacle).unwrap();
-    assert_eq!(world.nowhere("early").refused(&format!("store join {} --shard 0", company.files())).code, "conflict");
+    assert_eq!(
+        world
+            .nowhere("early")
+            .refused(&format!("store join {} --shard 0", company.files()))
+            .code,
+        "conflict"
+    );
     let vault = fs::read(shop.home.join("vault")).unwrap();
     shop.start();
     ana.does(&format!("revoke {phone}"));
     lend(&ana, &shop, "city", "Arles");
-    until("a key is shredded", 90, || fs::read(shop.home.join("vault")).unwrap() != vault);
+    until("a key is shredded", 90, || {
+        fs::read(shop.home.join("vault")).unwrap() != vault
+    });
     shop.stop();
     let copy = world.nowhere("copy");
     copy_home(&shop.home, &copy.home);
 
     // It is killed while it empties the shard.
     let (holder, mut moving) = (database.lock("allod_store.sealed"), shop.begins(&line));
-    until("the move waits", 60, || database.sql("SELECT count(*) FROM pg_locks WHERE NOT granted") != "0");
+    until("the move waits", 60, || {
+        database.sql("SELECT count(*) FROM pg_locks WHERE NOT granted") != "0"
+    });
     moving.kill();
     drop(holder);
 
@@ -107,24 +173,49 @@ fn a_move_that_ends_at_any_step_leaves_one_copy_to_serve_and_is_repeated() {
     assert!(refused_start(&shop).attempt.contains("allod store move"));
     database.sql("ALTER TABLE allod_store.shard DROP CONSTRAINT never");
 
-    let rows = raw_store::open(&shop, Engine::Sled).scan(&[], None, usize::MAX).unwrap().len();
-    assert!(shop.types(&line).good().said().contains("The secret has replaced your passphrase"));
-    assert_eq!(database.sql("SELECT count(*) FROM allod_store.sealed"), rows.to_string());
+    let rows = raw_store::open(&shop, Engine::Sled)
+        .scan(&[], None, usize::MAX)
+        .unwrap()
+        .len();
+    assert!(
+        shop.types(&line)
+            .good()
+            .said()
+            .contains("The secret has replaced your passphrase")
+    );
+    assert_eq!(
+        database.sql("SELECT count(*) FROM allod_store.sealed"),
+        rows.to_string()
+    );
     // It ends before the home's own copy is removed.
     fs::copy(copy.home.join("vault"), shop.home.join("vault")).unwrap();
     assert_eq!(shop.does(&line), json!({ "shard": 0, "rows": rows }));
     assert!(!shop.home.join("vault").exists() && !shop.home.join("store").exists());
     let settings = |node: &Node| fs::read_to_string(node.home.join("config.toml")).unwrap();
     assert!(settings(&shop).starts_with(&settings(&copy)));
-    assert!(copy.refused(&line).message.contains("another copy of this home"));
+    assert!(
+        copy.refused(&line)
+            .message
+            .contains("another copy of this home")
+    );
 
-    assert_eq!(shop.refused("passphrase --from-phrase --no-passphrase").code, "conflict");
-    assert_eq!(shop.refused("init --name again --no-passphrase").code, "already_exists");
+    assert_eq!(
+        shop.refused("passphrase --from-phrase --no-passphrase")
+            .code,
+        "conflict"
+    );
+    assert_eq!(
+        shop.refused("init --name again --no-passphrase").code,
+        "already_exists"
+    );
     shop.run_with = vec!["--locked".to_owned()];
     shop.start();
     ana.does("set contact/me/city=Auch");
     awaits(&ana, &shop, "city", "Auch");
-    assert_eq!(shop.reads("contact/me/phone", "ana").unwrap_err().code, "revoked");
+    assert_eq!(
+        shop.reads("contact/me/phone", "ana").unwrap_err().code,
+        "revoked"
+    );
     assert_unforked([&ana, &shop]);
 }
 
@@ -135,15 +226,35 @@ fn a_wrong_url_secret_version_or_home_changes_nothing() {
     let company = Company::at(&world, &database.url());
     let (other, joining) = (world.home("other", "vendor"), world.nowhere("joining"));
     let all_refuse = |named: &str, exit, words: &str| {
-        let dump = || Outcome::of(database.client("pg_dump").arg("--inserts"), b"").good().said();
-        let dump = || Vec::from_iter(dump().lines().filter(|line| !line.starts_with('\\')).map(str::to_owned));
+        let dump = || {
+            Outcome::of(database.client("pg_dump").arg("--inserts"), b"")
+                .good()
+                .said()
+        };
+        let dump = || {
+            Vec::from_iter(
+                dump()
+                    .lines()
+                    .filter(|line| !line.starts_with('\\'))
+                    .map(str::to_owned),
+            )
+        };
         let before = (files(&other.home), dump());
         for (node, line) in [(&other, "store move"), (&joining, "store join --shard new")] {
             let outcome = node.types(&format!("{line} {named}"));
-            assert!(outcome.exit == exit && outcome.stderr.contains(words), "{outcome}");
-            assert!(!outcome.stderr.contains("hunter2") && !outcome.stderr.contains("127.0.0.1"), "{outcome}");
+            assert!(
+                outcome.exit == exit && outcome.stderr.contains(words),
+                "{outcome}"
+            );
+            assert!(
+                !outcome.stderr.contains("hunter2") && !outcome.stderr.contains("127.0.0.1"),
+                "{outcome}"
+            );
         }
-        assert!(before == (files(&other.home), dump()) && !joining.home.exists(), "{named} changed something");
+        assert!(
+            before == (files(&other.home), dump()) && !joining.home.exists(),
+            "{named} changed something"
+        );
     };
     let url = database.url();
     all_refuse(
@@ -156,29 +267,73 @@ fn a_wrong_url_secret_version_or_home_changes_nothing() {
         8,
         "refused this user’s login",
     );
-    all_refuse("--url-file postgresql://shop:hunter2@127.0.0.1/shop --secret-file x", 2, "name of a file");
+    all_refuse(
+        "--url-file postgresql://shop:hunter2@127.0.0.1/shop --secret-file x",
+        2,
+        "name of a file",
+    );
     let short = Company::at(&world, &url);
     fs::write(&short.secret_file, "hunter2").unwrap();
     all_refuse(&short.files(), 2, "/dev/urandom");
-    let piped = format!("store move --url-file {} --secret-file /dev/stdin", company.url_file.display());
-    assert!(other.types_with(&piped, &"x".repeat(40)).stderr.contains("a regular, permanent file"));
-    assert_eq!(world.home("ana", "person").refused(&format!("store move {}", company.files())).exit, 2);
-    assert_eq!(database.sql("SELECT to_regnamespace('allod_store') IS NULL"), "t");
+    let piped = format!(
+        "store move --url-file {} --secret-file /dev/stdin",
+        company.url_file.display()
+    );
+    assert!(
+        other
+            .types_with(&piped, &"x".repeat(40))
+            .stderr
+            .contains("a regular, permanent file")
+    );
+    assert_eq!(
+        world
+            .home("ana", "person")
+            .refused(&format!("store move {}", company.files()))
+            .exit,
+        2
+    );
+    assert_eq!(
+        database.sql("SELECT to_regnamespace('allod_store') IS NULL"),
+        "t"
+    );
 
     let shop = company.moves(world.home("shop", "vendor"));
     all_refuse(&Company::at(&world, &url).files(), 6, "a different secret");
-    assert!(other.refused(&format!("store move {}", company.files())).message.contains("belongs to another home"));
-    assert_eq!(other.refused(&format!("store join {} --shard 0", company.files())).code, "already_exists");
-    assert_eq!(joining.refused(&format!("store join {} --shard 7", company.files())).exit, 4);
+    assert!(
+        other
+            .refused(&format!("store move {}", company.files()))
+            .message
+            .contains("belongs to another home")
+    );
+    assert_eq!(
+        other
+            .refused(&format!("store join {} --shard 0", company.files()))
+            .code,
+        "already_exists"
+    );
+    assert_eq!(
+        joining
+            .refused(&format!("store join {} --shard 7", company.files()))
+            .exit,
+        4
+    );
     database.sql("UPDATE allod_store.format SET version = 99");
     all_refuse(&company.files(), 1, "is version 99");
     assert_doctor(&shop, 0, &["!node-database-version"]);
 
     // Another company is moved into the emptied database, under the same secret.
     database.sql("DROP SCHEMA allod_store CASCADE");
-    assert_eq!(shop.refused(&format!("store move {}", company.files())).code, "conflict");
+    assert_eq!(
+        shop.refused(&format!("store move {}", company.files()))
+            .code,
+        "conflict"
+    );
     other.does(&format!("store move {}", company.files()));
-    assert!(refused_start(&shop).message.contains("belongs to another home"));
+    assert!(
+        refused_start(&shop)
+            .message
+            .contains("belongs to another home")
+    );
 }
 
 #[test]
@@ -189,28 +344,56 @@ fn new_shards_get_a_number_each_and_a_backup_of_one_is_an_ordinary_home() {
     let first = company.first("shop");
     let line = format!("store join {} --shard new --json", company.files());
     let mut both = ["one", "two"].map(|name| world.nowhere(name).begins(&line));
-    let numbers = both.each_mut().map(|join| join.next_json()["shard"].as_u64().unwrap());
+    let numbers = both
+        .each_mut()
+        .map(|join| join.next_json()["shard"].as_u64().unwrap());
     assert!(numbers == [1, 2] || numbers == [2, 1], "{numbers:?}");
 
     // An interrupted join is finished by repeating it.
-    database.sql("ALTER TABLE allod_store.shard ADD CONSTRAINT never CHECK (shard < 3 OR state <> 'ready')");
+    database.sql(
+        "ALTER TABLE allod_store.shard ADD CONSTRAINT never CHECK (shard < 3 OR state <> 'ready')",
+    );
     assert_eq!(world.nowhere("third").types(&line).exit, 8);
-    assert!(refused_start(&world.nowhere("third")).attempt.contains("allod store join"));
+    assert!(
+        refused_start(&world.nowhere("third"))
+            .attempt
+            .contains("allod store join")
+    );
     database.sql("ALTER TABLE allod_store.shard DROP CONSTRAINT never");
     let mut third = company.new_shard("third").started();
-    assert_eq!((third.shard, database.sql("SELECT count(*) FROM allod_store.shard").as_str()), (3, "4"));
+    assert_eq!(
+        (
+            third.shard,
+            database
+                .sql("SELECT count(*) FROM allod_store.shard")
+                .as_str()
+        ),
+        (3, "4")
+    );
 
     let (ana, backup) = (world.person("ana"), world.place().join("backup"));
     pair(&third, &ana);
     lend(&ana, &third, "city", "Arles");
-    assert!(third.types(&format!("backup {}", backup.display())).good().said().contains("only contains shard 3"));
+    assert!(
+        third
+            .types(&format!("backup {}", backup.display()))
+            .good()
+            .said()
+            .contains("only contains shard 3")
+    );
     third.stop();
     let mut back = world.nowhere("back");
     back.listen.clone_from(&third.listen);
-    back.types_with(&format!("restore {} --no-passphrase", backup.display()), &first.phrase).good();
+    back.types_with(
+        &format!("restore {} --no-passphrase", backup.display()),
+        &first.phrase,
+    )
+    .good();
     back.start();
     assert_eq!(back.does("status")["store"]["engine"], "sled");
-    until("the pause is ended", 90, || ana.tries("sync").is_ok() && ana.tries("resume shop --yes").is_ok());
+    until("the pause is ended", 90, || {
+        ana.tries("sync").is_ok() && ana.tries("resume shop --yes").is_ok()
+    });
     awaits(&ana, &back, "city", "Arles");
 }
 
@@ -221,14 +404,31 @@ fn a_database_that_went_back_stops_the_shard_until_that_is_accepted() {
     let company = Company::at(&world, &database.url());
     let (mut shop, ana) = (company.first("shop"), world.person("ana"));
     pair(&shop, &ana);
-    shop.does(&format!("mirror set --url-file {}", company.url_file.display()));
-    let mirrored = || database.sql("SELECT string_agg(fields::text, ' ' ORDER BY fields::text) FROM allod.lent");
+    shop.does(&format!(
+        "mirror set --url-file {}",
+        company.url_file.display()
+    ));
+    let mirrored = || {
+        database.sql("SELECT string_agg(fields::text, ' ' ORDER BY fields::text) FROM allod.lent")
+    };
     let phone = lend(&ana, &shop, "phone", "0612345678");
     lend(&ana, &shop, "city", "Arles");
-    until("the mirror has both", 60, || mirrored().contains("Arles") && mirrored().contains("0612345678"));
+    until("the mirror has both", 60, || {
+        mirrored().contains("Arles") && mirrored().contains("0612345678")
+    });
     let fresh = company.beside(&shop, "fresh");
-    assert!(fresh.refused("store restored --yes").message.contains("is serving shard 0"));
-    let dump = Outcome::of(database.client("pg_dump").args(["--clean", "--if-exists"]), b"").good().said();
+    assert!(
+        fresh
+            .refused("store restored --yes")
+            .message
+            .contains("is serving shard 0")
+    );
+    let dump = Outcome::of(
+        database.client("pg_dump").args(["--clean", "--if-exists"]),
+        b"",
+    )
+    .good()
+    .said();
     ana.does(&format!("revoke {phone}"));
     ana.does("set contact/me/city=Auch");
     awaits(&ana, &shop, "city", "Auch");
@@ -237,27 +437,47 @@ fn a_database_that_went_back_stops_the_shard_until_that_is_accepted() {
     database.sql(&format!("BEGIN; {dump} COMMIT;"));
     assert_doctor(&shop, 7, &["!node-shard-went-back"]);
     let refused = refused_start(&shop);
-    assert!(refused.exit == 7 && refused.attempt.contains("allod store restored"), "{refused:?}");
+    assert!(
+        refused.exit == 7 && refused.attempt.contains("allod store restored"),
+        "{refused:?}"
+    );
     // The home that has seen nothing is stopped too.
     assert_eq!(refused_start(&fresh).exit, 7);
 
-    // The first attempt applies all rules and ends before the shard is ready, so they are applied twice.
+    // The first attempt applies all rules and ends before the shard is ready, so they are applied
+    // twice.
     database.sql("ALTER TABLE allod_store.shard ADD CONSTRAINT never CHECK (state <> 'ready')");
     assert_eq!(shop.refused("store restored").exit, 8);
     database.sql("ALTER TABLE allod_store.shard DROP CONSTRAINT never");
     assert_eq!(refused_start(&shop).exit, 7);
-    assert_eq!(shop.does("store restored"), json!({ "shard": 0, "other_shards": [] }));
+    assert_eq!(
+        shop.does("store restored"),
+        json!({ "shard": 0, "other_shards": [] })
+    );
     // Where nothing shows it, it must be declared.
     assert!(fresh.refused("store restored").attempt.ends_with("--yes"));
-    assert!(fresh.types("store restored --yes").good().said().contains("72 hours"));
+    assert!(
+        fresh
+            .types("store restored --yes")
+            .good()
+            .said()
+            .contains("72 hours")
+    );
 
     shop.start();
     assert_eq!(shop.reads("contact/me/phone", "ana").unwrap_err().exit, 5);
     until("the mirror is empty", 90, || mirrored().is_empty());
-    until("the pause is ended", 90, || ana.tries("sync").is_ok() && ana.tries("resume shop --yes").is_ok());
+    until("the pause is ended", 90, || {
+        ana.tries("sync").is_ok() && ana.tries("resume shop --yes").is_ok()
+    });
     awaits(&ana, &shop, "city", "Auch");
-    until("the mirror has what is lent", 60, || mirrored() == r#"{"city": "Auch"}"#);
-    assert_eq!(shop.reads("contact/me/phone", "ana").unwrap_err().code, "revoked");
+    until("the mirror has what is lent", 60, || {
+        mirrored() == r#"{"city": "Auch"}"#
+    });
+    assert_eq!(
+        shop.reads("contact/me/phone", "ana").unwrap_err().code,
+        "revoked"
+    );
     assert_unforked([&ana, &shop]);
 }
 
@@ -271,15 +491,25 @@ fn a_damaged_row_is_blamed_on_the_database() {
     let flip = |table: &str| {
         let last = "length(value) - 1";
         let flipped = format!("set_byte(value, {last}, get_byte(value, {last}) # 1)");
-        database.sql(&format!("UPDATE allod_store.{table} SET value = {flipped} WHERE value <> ''"));
+        database.sql(&format!(
+            "UPDATE allod_store.{table} SET value = {flipped} WHERE value <> ''"
+        ));
     };
     flip("sealed");
     let outcome = Outcome::of(&mut shop.daemon_command(), b"");
-    assert!(outcome.exit == 7 && outcome.to_string().contains("allod store restored"), "{outcome}");
+    assert!(
+        outcome.exit == 7 && outcome.to_string().contains("allod store restored"),
+        "{outcome}"
+    );
     flip("sealed");
     flip("company");
     shop.start();
-    until("doctor finds it", 60, || doctor(&shop).1.iter().any(|id| id == "!node-database-damaged"));
+    until("doctor finds it", 60, || {
+        doctor(&shop)
+            .1
+            .iter()
+            .any(|id| id == "!node-database-damaged")
+    });
     assert_eq!(doctor(&shop).0, 7);
 }
 
@@ -289,18 +519,30 @@ fn doctor_fails_on_a_database_that_can_lose_a_commit() {
     let world = World::new(Engine::Sled);
     let company = Company::at(&world, &database.url());
     let set = |setting: &str, shown: &str, wanted: &str| {
-        database.sql(&format!("ALTER SYSTEM SET {setting}; SELECT pg_reload_conf();"));
+        database.sql(&format!(
+            "ALTER SYSTEM SET {setting}; SELECT pg_reload_conf();"
+        ));
         until(setting, 60, || database.sql(shown) == wanted);
     };
     let mut shop = company.moves(world.home("shop", "vendor"));
-    assert_doctor(&shop, 0, &["doctor-postgres-ok", "doctor-replicas-none", "!doctor-shards-unserved"]);
+    assert_doctor(
+        &shop,
+        0,
+        &[
+            "doctor-postgres-ok",
+            "doctor-replicas-none",
+            "!doctor-shards-unserved",
+        ],
+    );
     set("fsync = off", "SHOW fsync", "off");
     assert_doctor(&shop, 1, &["!doctor-replicas-no-fsync"]);
     set("fsync = on", "SHOW fsync", "on");
 
     let _replica = database.replica();
     let following = "SELECT sync_state FROM pg_stat_replication";
-    until("the replica follows", 60, || database.sql(following) == "async");
+    until("the replica follows", 60, || {
+        database.sql(following) == "async"
+    });
     shop.start();
     assert_doctor(&shop, 1, &["!doctor-replicas-behind", "doctor-shard-ok"]);
     set("synchronous_standby_names = '*'", following, "sync");
@@ -308,10 +550,14 @@ fn doctor_fails_on_a_database_that_can_lose_a_commit() {
     assert_doctor(&spare, 0, &["doctor-replicas-ok", "doctor-standby"]);
     until("all is well", 60, || {
         let (_, found) = doctor(&shop);
-        ["doctor-shards-ok", "doctor-store-ok", "doctor-logs-ok"].iter().all(|id| found.iter().any(|found| found == id))
+        ["doctor-shards-ok", "doctor-store-ok", "doctor-logs-ok"]
+            .iter()
+            .all(|id| found.iter().any(|found| found == id))
     });
 
     database.stop();
-    until("the lease has lapsed", 60, || shop.does("status")["database_awaited_since"].is_string());
+    until("the lease has lapsed", 60, || {
+        shop.does("status")["database_awaited_since"].is_string()
+    });
     assert_doctor(&shop, 0, &["!node-database-failed", "!doctor-writer-waits"]);
 }

@@ -19,8 +19,13 @@ const OLD: &str = "23 rue du Moulin";
 const NEW: &str = "8 rue des Glycines";
 
 fn plan(ana: &Node, days: i32) -> Value {
-    let day = Timestamp::now().to_zoned_datetime(TimeZone::system()).date().saturating_add(days.days());
-    ana.does(&format!("rights moving --street '{NEW}' --postcode 69003 --city Lyon --on {day} --yes"))
+    let day = Timestamp::now()
+        .to_zoned_datetime(TimeZone::system())
+        .date()
+        .saturating_add(days.days());
+    ana.does(&format!(
+        "rights moving --street '{NEW}' --postcode 69003 --city Lyon --on {day} --yes"
+    ))
 }
 
 fn stage(ana: &Node) -> Value {
@@ -28,7 +33,11 @@ fn stage(ana: &Node) -> Value {
 }
 
 fn state(ana: &Node, company: &str) -> Value {
-    ana.items("rights moving").iter().find(|task| task["company"] == company).unwrap()["state"].clone()
+    ana.items("rights moving")
+        .iter()
+        .find(|task| task["company"] == company)
+        .unwrap()["state"]
+        .clone()
 }
 
 fn page_of(node: &Node) -> Http {
@@ -51,19 +60,29 @@ fn a_shop_gets_the_whole_address_on_the_day_and_the_checklist_stays_until_it_is_
     pair(&ana, &baker);
     ana.does("set 'contact/me/address_extra=Flat 4'");
     ana.does("grant shop 'contact/*/street' contact/me/address_extra contact/me/city --purpose delivery --yes");
-    ana.does(&format!("grant baker {STREET} --purpose delivery --mode once --yes"));
+    ana.does(&format!(
+        "grant baker {STREET} --purpose delivery --mode once --yes"
+    ));
     // Under a wildcard, the shop knows the record by a pseudonym.
     let is_pseudonym = |record: &Value| record["id"] != "contact/me";
-    let record = eventually("the loan", 60, || shop.items("list --from ana").into_iter().find(is_pseudonym));
+    let record = eventually("the loan", 60, || {
+        shop.items("list --from ana").into_iter().find(is_pseudonym)
+    });
     let street = format!("{}/street", record["id"].as_str().unwrap());
     plan(&ana, 2);
     plan(&ana, 5);
-    assert_eq!([state(&ana, "shop"), state(&ana, "baker")], ["follows", "fixed"]);
+    assert_eq!(
+        [state(&ana, "shop"), state(&ana, "baker")],
+        ["follows", "fixed"]
+    );
 
     clock.set("+3d");
     ana.crash();
     has(&page_of(&ana).get("/").body, &["You’re moving on"]);
-    assert!(!ana.does("export").to_string().contains("Glycines"), "no record holds it");
+    assert!(
+        !ana.does("export").to_string().contains("Glycines"),
+        "no record holds it"
+    );
     shop.awaits(&street, "ana", OLD);
 
     ana.kill();
@@ -73,26 +92,52 @@ fn a_shop_gets_the_whole_address_on_the_day_and_the_checklist_stays_until_it_is_
     assert_eq!(shop.reads("contact/me/city", "ana").unwrap(), "Lyon");
     assert_eq!(shop.reads("contact/me/address_extra", "ana").unwrap(), "");
     assert_eq!(ana.get("contact/me/country"), "France");
-    has(&ana.refused("rights moving --cancel").message, &["already your address"]);
+    has(
+        &ana.refused("rights moving --cancel").message,
+        &["already your address"],
+    );
 
     let mut page = page_of(&ana);
-    has(&page.get("/move").body, &["Send my new address", "your current account"]);
-    assert_eq!(ana.does("rights request baker rectify address --yes")["via"], "allod");
+    has(
+        &page.get("/move").body,
+        &["Send my new address", "your current account"],
+    );
+    assert_eq!(
+        ana.does("rights request baker rectify address --yes")["via"],
+        "allod"
+    );
     assert_eq!(state(&ana, "baker"), "sent");
-    for task in ana.items("rights moving").iter().filter(|task| task["state"] == "untold") {
+    for task in ana
+        .items("rights moving")
+        .iter()
+        .filter(|task| task["state"] == "untold")
+    {
         has(&page.get("/").body, &["moving checklist"]);
-        page.submit("/move", "/move", &format!("who={}&tick=told", task["id"].as_str().unwrap()));
+        page.submit(
+            "/move",
+            "/move",
+            &format!("who={}&tick=told", task["id"].as_str().unwrap()),
+        );
     }
     assert!(!page.get("/").body.contains("Your address has changed"));
     assert_eq!(stage(&ana), "done");
     let perrin = page.get("/companies/Perrin").body;
     has(&perrin, &[NEW, "given it your new address"]);
-    assert!(!perrin.contains(OLD) && !page.get("/data/contact/me").body.contains("may have an old one"));
+    assert!(
+        !perrin.contains(OLD)
+            && !page
+                .get("/data/contact/me")
+                .body
+                .contains("may have an old one")
+    );
     assert_eq!(ana.does("rights moving --undo Perrin")["stage"], "moved");
     has(&page.get("/companies/Perrin").body, &[OLD]);
     ana.does("rights moving --told Perrin");
     ana.does("set contact/me/city=Brest");
-    assert!(!page.get("/companies/Perrin").body.contains("Brest"), "it was not told of a later change");
+    assert!(
+        !page.get("/companies/Perrin").body.contains("Brest"),
+        "it was not told of a later change"
+    );
 }
 
 #[test]
@@ -100,38 +145,70 @@ fn a_changed_or_cancelled_move_discards_its_drafts_and_names_those_who_were_told
     let world = World::new(Engine::Sled);
     let (ana, here) = (tenant(&world), world.place().display());
     let write = || {
-        let letter = ana.does(&format!("rights request Perrin rectify address --to {here} --yes"));
-        has(&letter.to_string(), &[&format!("my address is: {NEW}"), &format!("this address: {OLD}")]);
+        let letter = ana.does(&format!(
+            "rights request Perrin rectify address --to {here} --yes"
+        ));
+        has(
+            &letter.to_string(),
+            &[
+                &format!("my address is: {NEW}"),
+                &format!("this address: {OLD}"),
+            ],
+        );
         letter["request"].as_str().unwrap().to_owned()
     };
-    has(&ana.refused("rights moving --city Lyon --on 2099-01-01 --yes").message, &["incomplete address"]);
+    has(
+        &ana.refused("rights moving --city Lyon --on 2099-01-01 --yes")
+            .message,
+        &["incomplete address"],
+    );
     has(&page_of(&ana).get("/").body, &["Change your address once"]);
     ana.does("set contact/me/country=");
     plan(&ana, 10);
     ana.does("set contact/me/country=France");
     let view = ana.does("rights moving");
-    assert_eq!([&view["stage"], &view["pending"]["country"]], ["waiting", "France"]);
+    assert_eq!(
+        [&view["stage"], &view["pending"]["country"]],
+        ["waiting", "France"]
+    );
     let draft = write();
     plan(&ana, 20);
-    assert_eq!(ana.does(&format!("rights show {draft}"))["state"], "withdrawn");
+    assert_eq!(
+        ana.does(&format!("rights show {draft}"))["state"],
+        "withdrawn"
+    );
     ana.does(&format!("rights sent {}", write()));
     assert_eq!(state(&ana, "Perrin"), "sent");
     let mut page = page_of(&ana);
-    has(&page.get("/move").body, &["Already told about your move: <bdi>Perrin</bdi>"]);
+    has(
+        &page.get("/move").body,
+        &["Already told about your move: <bdi>Perrin</bdi>"],
+    );
     plan(&ana, 30);
     assert_eq!(state(&ana, "Perrin"), "outdated");
 
     page.submit("/move", "/move", "do=cancel");
-    has(&page.get("/").body, &["One organisation may still think you’re moving"]);
+    has(
+        &page.get("/").body,
+        &["One organisation may still think you’re moving"],
+    );
     ana.does("rights moving --told Perrin");
     assert_eq!([stage(&ana), ana.get(STREET)], ["unplanned", OLD]);
-    assert!(ana.items("rights").iter().all(|letter| letter["state"] == "withdrawn"));
+    assert!(
+        ana.items("rights")
+            .iter()
+            .all(|letter| letter["state"] == "withdrawn")
+    );
 }
 
 #[test]
 fn a_move_waits_for_a_yes_after_a_restore_or_an_edit_by_hand() {
     let world = World::new(Engine::Sled);
-    let (mut ana, mut back, file) = (tenant(&world), world.nowhere("back"), world.place().join("backup"));
+    let (mut ana, mut back, file) = (
+        tenant(&world),
+        world.nowhere("back"),
+        world.place().join("backup"),
+    );
     let clock = clock_of(&mut ana);
     plan(&ana, 2);
     ana.does(&format!("backup {}", file.display()));
@@ -139,23 +216,33 @@ fn a_move_waits_for_a_yes_after_a_restore_or_an_edit_by_hand() {
     ana.does("set contact/me/city=Brest");
     clock.set("+3d");
     ana.crash();
-    assert_eq!([stage(&ana), ana.get(STREET), ana.get("contact/me/city")], ["edited", OLD, "Brest"]);
+    assert_eq!(
+        [stage(&ana), ana.get(STREET), ana.get("contact/me/city")],
+        ["edited", OLD, "Brest"]
+    );
     // A crash between writing the address and noting that leaves the same state.
-    ana.does(&format!("set '{STREET}={NEW}' contact/me/postcode=69003 contact/me/city=Lyon"));
+    ana.does(&format!(
+        "set '{STREET}={NEW}' contact/me/postcode=69003 contact/me/city=Lyon"
+    ));
     assert_eq!(stage(&ana), "moved");
 
     back.environment = ana.environment.clone();
     back.start();
     back.does("rights moving --told my-bank");
     assert_eq!([stage(&back), back.get(STREET)], ["restored", OLD]);
-    assert!(back.refused("rights request Perrin rectify address --yes").message.contains("on hold"));
+    assert!(
+        back.refused("rights request Perrin rectify address --yes")
+            .message
+            .contains("on hold")
+    );
     let mut page = page_of(&back);
     has(&page.get("/").body, &["Your move is on hold"]);
     page.submit("/move", "/move", "do=confirm");
     assert_eq!(back.get(STREET), NEW);
 }
 
-/// Removes something, and waits until the vault opens these words neither in a present row nor in an earlier one.
+/// Removes something, and waits until the vault opens these words neither in a present row nor in
+/// an earlier one.
 fn shreds(ana: &mut Node, removal: &str, words: &[&str]) {
     let mut rows = Vec::new();
     let mut count_open = |ana: &mut Node| {
@@ -163,8 +250,12 @@ fn shreds(ana: &mut Node, removal: &str, words: &[&str]) {
         let (loot, _) = loot_home(&ana.home, &Way::Nothing).unwrap();
         ana.start();
         rows.extend(loot.rows);
-        let opened = rows.iter().filter_map(|(key, stored)| open_row(&loot.vaults[0], key, stored).ok());
-        let all = String::from_iter(opened.map(|(_, plain)| String::from_utf8_lossy(&plain).into_owned()));
+        let opened = rows
+            .iter()
+            .filter_map(|(key, stored)| open_row(&loot.vaults[0], key, stored).ok());
+        let all = String::from_iter(
+            opened.map(|(_, plain)| String::from_utf8_lossy(&plain).into_owned()),
+        );
         words.iter().filter(|word| all.contains(**word)).count()
     };
     assert_eq!(count_open(ana), words.len(), "the attacker is too weak");
@@ -177,9 +268,17 @@ fn a_cancelled_or_removed_address_and_a_label_are_gone_from_old_bytes_too() {
     let world = World::new(Engine::Sled);
     let mut ana = tenant(&world);
     plan(&ana, 10);
-    page_of(&ana).submit("/data/contact/me", "/set", "record=contact/me&what=Thé+préféré&is=Oolong");
+    page_of(&ana).submit(
+        "/data/contact/me",
+        "/set",
+        "record=contact/me&what=Thé+préféré&is=Oolong",
+    );
     shreds(&mut ana, "rights moving --cancel", &[NEW]);
-    shreds(&mut ana, "remove contact/me/the_prefere --yes", &["Thé préféré"]);
+    shreds(
+        &mut ana,
+        "remove contact/me/the_prefere --yes",
+        &["Thé préféré"],
+    );
     assert_eq!(plan(&ana, 0)["stage"], "moved");
     shreds(&mut ana, &format!("remove {STREET} --yes"), &[OLD, NEW]);
 }

@@ -9,11 +9,15 @@ use serde_json::{Value, json};
 use crate::letters::{has, tenant};
 
 fn today() -> Date {
-    Timestamp::now().to_zoned_datetime(TimeZone::system()).date()
+    Timestamp::now()
+        .to_zoned_datetime(TimeZone::system())
+        .date()
 }
 
 fn months_ago(months: i32) -> Date {
-    today().saturating_sub(3.days()).saturating_sub(months.months())
+    today()
+        .saturating_sub(3.days())
+        .saturating_sub(months.months())
 }
 
 /// A tenant with a year of payments, the last of them three days ago.
@@ -49,19 +53,46 @@ fn page_of(node: &Node) -> Http {
 fn a_lease_is_ended_only_on_paper_and_an_unchecked_law_is_not_cited() {
     let world = World::new(Engine::Sled);
     let (ana, here) = (tenant(&world), world.place().display());
-    let cancel = |more: &str| format!("rights request Perrin cancel --number 'Flat 7' --to {here} --yes {more}");
-    has(&ana.refused(&cancel("")).message, &["what kind of contract"]);
+    let cancel = |more: &str| {
+        format!("rights request Perrin cancel --number 'Flat 7' --to {here} --yes {more}")
+    };
+    has(
+        &ana.refused(&cancel("")).message,
+        &["what kind of contract"],
+    );
     let written = ana.does(&cancel("--kind tenancy --reason 'zone tendue'"));
-    has(&letter(&written), &["Article 15", "one month", "zone tendue", "Flat 7", "23 rue du Moulin"]);
+    has(
+        &letter(&written),
+        &[
+            "Article 15",
+            "one month",
+            "zone tendue",
+            "Flat 7",
+            "23 rue du Moulin",
+        ],
+    );
     assert!(!letter(&written).contains("privacy@"));
-    let [file] = &written["files"].as_array().unwrap()[..] else { panic!("{written}") };
-    assert!(file.as_str().unwrap().ends_with(&format!("/perrin-{}-cancel.pdf", today())), "{file}");
+    let [file] = &written["files"].as_array().unwrap()[..] else {
+        panic!("{written}")
+    };
+    assert!(
+        file.as_str()
+            .unwrap()
+            .ends_with(&format!("/perrin-{}-cancel.pdf", today())),
+        "{file}"
+    );
 
     let id = written["request"].as_str().unwrap();
     let screen = page_of(&ana).get(&format!("/requests/{id}")).body;
-    assert!(screen.contains("By registered post") && !screen.contains(r#"value="email""#), "{screen}");
+    assert!(
+        screen.contains("By registered post") && !screen.contains(r#"value="email""#),
+        "{screen}"
+    );
     for way in ["", "--by email", "--by button"] {
-        has(&ana.refused(&format!("rights sent {id} {way}")).message, &["must be on paper"]);
+        has(
+            &ana.refused(&format!("rights sent {id} {way}")).message,
+            &["must be on paper"],
+        );
     }
     ana.does(&format!("rights sent {id} --by hand --on 2025-01-31"));
     has(
@@ -71,7 +102,10 @@ fn a_lease_is_ended_only_on_paper_and_an_unchecked_law_is_not_cited() {
 
     ana.does("set contact/me/country=Italy");
     let unchecked = ana.types(&cancel("--kind tenancy")).good().stderr;
-    assert!(unchecked.contains("hasn’t checked the law") && !unchecked.contains("Article"), "{unchecked}");
+    assert!(
+        unchecked.contains("hasn’t checked the law") && !unchecked.contains("Article"),
+        "{unchecked}"
+    );
 }
 
 #[test]
@@ -79,23 +113,38 @@ fn a_cancelled_contract_stops_renewing_and_a_later_payment_is_reported() {
     let world = World::new(Engine::Sled);
     let (mut ana, here) = (household(&world), world.place().display());
     let cancelled = |ana: &Node| {
-        let all = ana.items("insights renews").into_iter().filter(|one| !one["cancelled"].is_null());
+        let all = ana
+            .items("insights renews")
+            .into_iter()
+            .filter(|one| !one["cancelled"].is_null());
         all.map(|one| one["value"].clone()).collect::<Vec<_>>()
     };
     ana.does("companies add SFR --email dpo@sfr.example");
     let phone = format!("rights request SFR cancel --kind phone --to {here} --yes");
-    has(&ana.types(&format!("{phone} --number 77-1")).stderr, &["a cancel button there", "--contract-email"]);
+    has(
+        &ana.types(&format!("{phone} --number 77-1")).stderr,
+        &["a cancel button there", "--contract-email"],
+    );
     ana.does("companies add SFR --contract-email clients@sfr.example");
     ana.does(&format!("{phone} --number 77-1"));
     let again = ana.does(&phone);
     has(&letter(&again), &["77-1", "L224-39", "clients@sfr.example"]);
     let mut page = page_of(&ana);
-    has(&page.get("/").body, &["One item needs your attention", "2 letters to send"]);
+    has(
+        &page.get("/").body,
+        &["One item needs your attention", "2 letters to send"],
+    );
     assert!(cancelled(&ana).is_empty(), "a draft ends nothing");
 
     let id = again["request"].as_str().unwrap();
-    has(&page.get(&format!("/requests/{id}/sent?by=email")).body, &["mailto:clients@sfr.example?subject="]);
-    ana.does(&format!("rights sent {id} --by email --on {}", months_ago(1)));
+    has(
+        &page.get(&format!("/requests/{id}/sent?by=email")).body,
+        &["mailto:clients@sfr.example?subject="],
+    );
+    ana.does(&format!(
+        "rights sent {id} --by email --on {}",
+        months_ago(1)
+    ));
     assert_eq!(cancelled(&ana), ["19.99"]);
     has(&page.get("/").body, &["after the contract’s end date"]);
     let company = page.get("/companies/SFR").body;
@@ -103,12 +152,18 @@ fn a_cancelled_contract_stops_renewing_and_a_later_payment_is_reported() {
     assert!(!company.contains("Cancel contract"));
     ana.does(&format!("rights ends {id} {}", months_ago(-1)));
     let today = page.get("/").body;
-    assert!(today.contains("You cancelled") && !today.contains("after the contract’s end date"), "{today}");
+    assert!(
+        today.contains("You cancelled") && !today.contains("after the contract’s end date"),
+        "{today}"
+    );
     ana.does(&format!("rights withdraw {id}"));
 
     let insurance = "rights request MAIF cancel --kind insurance --by insurer";
     has(&ana.refused(insurance).message, &["several contracts"]);
-    assert_eq!(ana.does(&format!("{insurance} --price 12,50"))["state"], "cancelled");
+    assert_eq!(
+        ana.does(&format!("{insurance} --price 12,50"))["state"],
+        "cancelled"
+    );
     ana.crash();
     assert_eq!(cancelled(&ana), ["12.5"]);
 }
@@ -120,18 +175,53 @@ fn a_move_begins_with_the_contracts_and_gives_a_supplier_the_day_and_the_number(
     let listed = ana.items("rights moving");
     let roles: Vec<&Value> = listed.iter().map(|one| &one["role"]).take(5).collect();
     assert_eq!(roles, ["bank", "employer", "insurer", "energy", "public"]);
-    assert!(json!(listed).to_string().contains("Ameli") && !json!(listed).to_string().contains("onald"));
+    assert!(
+        json!(listed).to_string().contains("Ameli") && !json!(listed).to_string().contains("onald")
+    );
 
     ana.does("companies add EDF --contract-email clients@edf.example");
-    has(&ana.refused("rights request EDF rectify address --yes").message, &["your moving date"]);
-    let (mut page, form) = (page_of(&ana), "street=8+rue+des+Glycines&postcode=69003&city=Lyon");
-    has(&page.submit("/move", "/move", form).body, &["Enter your moving date", r#"value="69003""#]);
+    has(
+        &ana.refused("rights request EDF rectify address --yes")
+            .message,
+        &["your moving date"],
+    );
+    let (mut page, form) = (
+        page_of(&ana),
+        "street=8+rue+des+Glycines&postcode=69003&city=Lyon",
+    );
+    has(
+        &page.submit("/move", "/move", form).body,
+        &["Enter your moving date", r#"value="69003""#],
+    );
     page.submit("/move", "/move", &format!("{form}&on=2031-03-15"));
-    has(&page.get("/move").body, &["Write the letter", "Add a recipient", "on=2031-03-15&amp;notice=yes"]);
-    page.submit("/move", "/requests/notice", "who=EDF&right=rectify&number=4-2");
-    let id = ana.items("rights")[0]["request"].as_str().unwrap().to_owned();
+    has(
+        &page.get("/move").body,
+        &[
+            "Write the letter",
+            "Add a recipient",
+            "on=2031-03-15&amp;notice=yes",
+        ],
+    );
+    page.submit(
+        "/move",
+        "/requests/notice",
+        "who=EDF&right=rectify&number=4-2",
+    );
+    let id = ana.items("rights")[0]["request"]
+        .as_str()
+        .unwrap()
+        .to_owned();
     let notice = letter(&ana.does(&format!("rights show {id}")));
-    has(&notice, &["15 March 2031", "4-2", "8 rue des Glycines", "23 rue du Moulin", "end the supply"]);
+    has(
+        &notice,
+        &[
+            "15 March 2031",
+            "4-2",
+            "8 rue des Glycines",
+            "23 rue du Moulin",
+            "end the supply",
+        ],
+    );
     assert!(!notice.contains("GDPR"), "{notice}");
 }
 
@@ -139,7 +229,8 @@ fn a_move_begins_with_the_contracts_and_gives_a_supplier_the_day_and_the_number(
 fn a_public_list_that_is_gone_is_offered_again_and_gives_no_address_for_a_contract() {
     let world = World::new(Engine::Sled);
     let (ana, here) = (tenant(&world), world.place().display());
-    let companies = json!([{ "name": "Sonora", "email": "info@sonora.example", "relevant-countries": ["fr"] }]);
+    let companies =
+        json!([{ "name": "Sonora", "email": "info@sonora.example", "relevant-countries": ["fr"] }]);
     let list = json!({ "date": "2024-01-04T00:00:00.000Z", "companies": companies.to_string() });
     fs::write(world.place().join("list"), list.to_string()).unwrap();
     ana.does(&format!("companies update --from {here}/list"));
@@ -150,6 +241,12 @@ fn a_public_list_that_is_gone_is_offered_again_and_gives_no_address_for_a_contra
     let mut page = page_of(&ana);
     assert!(!page.get("/").body.contains("list of companies is missing"));
     fs::remove_file(ana.home.join("public-companies.json")).unwrap();
-    has(&page.get("/").body, &["The public list of companies is missing"]);
-    has(&page.get("/companies/search").body, &["Download the list", "Download the CNIL list"]);
+    has(
+        &page.get("/").body,
+        &["The public list of companies is missing"],
+    );
+    has(
+        &page.get("/companies/search").body,
+        &["Download the list", "Download the CNIL list"],
+    );
 }

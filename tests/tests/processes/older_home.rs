@@ -1,6 +1,7 @@
 //! The homes and backups that commit 5cbe43c3 made still open, and earlier layouts are refused.
 //!
-//! `tests/homes/make.py` made the archive. In it Alice lends her city to the shop, and has revoked her email address.
+//! `tests/homes/make.py` made the archive. In it Alice lends her city to the shop, and has revoked
+//! her email address.
 
 use std::{
     fs::{self, DirBuilder, File},
@@ -27,9 +28,12 @@ use super::backup::restored;
 const HOST: &str = "127.5.0.1";
 
 #[test]
-fn the_homes_and_backups_of_the_oldest_supported_program_keep_their_records_loans_and_revocations() {
+fn the_homes_and_backups_of_the_oldest_supported_program_keep_their_records_loans_and_revocations()
+{
     // The address is fixed, so two runs on one machine take turns.
-    let _turn = eventually("the address is free", 300, || TcpListener::bind((HOST, 4_000)).ok());
+    let _turn = eventually("the address is free", 300, || {
+        TcpListener::bind((HOST, 4_000)).ok()
+    });
     let world = unpacked();
     let mut shop = world.nowhere("shop");
     let mut alice = world.nowhere("alice");
@@ -52,7 +56,8 @@ fn the_homes_and_backups_of_the_oldest_supported_program_keep_their_records_loan
 
 #[test]
 fn a_home_or_backup_with_rows_of_an_earlier_layout_is_refused_and_no_row_changes() {
-    let retired = [Table::Records, Table::Identities, Table::LogIds].map(|table| Key::table(table).and(&[7; 16]));
+    let retired = [Table::Records, Table::Identities, Table::LogIds]
+        .map(|table| Key::table(table).and(&[7; 16]));
     for key in retired.into_iter().chain([Key::meta("gifts")]) {
         let world = unpacked();
         let alice = world.nowhere("alice");
@@ -63,18 +68,40 @@ fn a_home_or_backup_with_rows_of_an_earlier_layout_is_refused_and_no_row_changes
         let before = store.scan(&[], None, 100_000).unwrap();
 
         let file = world.place().join("earlier.backup");
-        let vault = Vault::read(&fs::read(alice.home.join("vault")).unwrap()).unwrap().unlock_open().unwrap();
+        let vault = Vault::read(&fs::read(alice.home.join("vault")).unwrap())
+            .unwrap()
+            .unlock_open()
+            .unwrap();
         let about = About::new("0123abcd".to_owned(), "alice".to_owned(), KindWord::Person);
-        backup::write(File::create(&file).unwrap(), &about, &*store, &vault, &mut allod_platform::rng()).unwrap();
+        backup::write(
+            File::create(&file).unwrap(),
+            &about,
+            &*store,
+            &vault,
+            &mut allod_platform::rng(),
+        )
+        .unwrap();
         drop(store);
 
         let refused = alice.refused("run");
         assert!(refused.attempt.contains("5cbe43c3"), "{refused:?}");
-        assert_eq!(raw_store::open(&alice, Engine::Sled).scan(&[], None, 100_000).unwrap(), before);
+        assert_eq!(
+            raw_store::open(&alice, Engine::Sled)
+                .scan(&[], None, 100_000)
+                .unwrap(),
+            before
+        );
 
         let back = world.nowhere("back");
-        let refused = restored(&back, &file, &words(&world, "alice"), Engine::Sled).json().unwrap_err();
-        assert!(refused.attempt.contains("restore it with Allod built from commit 5cbe43c3"), "{refused:?}");
+        let refused = restored(&back, &file, &words(&world, "alice"), Engine::Sled)
+            .json()
+            .unwrap_err();
+        assert!(
+            refused
+                .attempt
+                .contains("restore it with Allod built from commit 5cbe43c3"),
+            "{refused:?}"
+        );
         assert!(!back.home.join("store").exists());
     }
 }
@@ -82,12 +109,22 @@ fn a_home_or_backup_with_rows_of_an_earlier_layout_is_refused_and_no_row_changes
 /// A world with the files of the archive, which only their owner can read.
 fn unpacked() -> World {
     let world = World::new(Engine::Sled);
-    let mut archive = ZipArchive::new(File::open(root().join("tests/homes/5cbe43c3.zip")).unwrap()).unwrap();
+    let mut archive =
+        ZipArchive::new(File::open(root().join("tests/homes/5cbe43c3.zip")).unwrap()).unwrap();
     for index in 0..archive.len() {
         let mut entry = archive.by_index(index).unwrap();
         let path = world.place().join(entry.enclosed_name().unwrap());
-        DirBuilder::new().recursive(true).mode(0o700).create(path.parent().unwrap()).unwrap();
-        let mut file = File::options().write(true).create_new(true).mode(0o600).open(path).unwrap();
+        DirBuilder::new()
+            .recursive(true)
+            .mode(0o700)
+            .create(path.parent().unwrap())
+            .unwrap();
+        let mut file = File::options()
+            .write(true)
+            .create_new(true)
+            .mode(0o600)
+            .open(path)
+            .unwrap();
         io::copy(&mut entry, &mut file).unwrap();
     }
     world
@@ -100,11 +137,14 @@ fn words(world: &World, name: &str) -> String {
 fn from_backup(world: &World, name: &str) -> Node {
     let node = world.nowhere(&format!("restored-{name}"));
     let file = world.place().join(format!("{name}.backup"));
-    restored(&node, &file, &words(world, name), Engine::Sled).json().unwrap();
+    restored(&node, &file, &words(world, name), Engine::Sled)
+        .json()
+        .unwrap();
     node.started()
 }
 
-/// Checks the records, loans and logs of both. `running` is the state in which Alice has the loan of her city.
+/// Checks the records, loans and logs of both. `running` is the state in which Alice has the loan
+/// of her city.
 fn assert_intact(alice: &Node, shop: &Node, running: &str) {
     assert_eq!(alice.get("contact/me/city"), "Paris");
     assert_eq!(alice.get("contact/me/email"), "alice@example.org");
@@ -113,7 +153,10 @@ fn assert_intact(alice: &Node, shop: &Node, running: &str) {
     for (node, city) in [(alice, running), (shop, "active")] {
         let grants = node.items("grants");
         for (path, state) in [("contact/me/city", city), ("contact/me/email", "revoked")] {
-            let grant = grants.iter().find(|grant| grant["selectors"][0] == path).unwrap();
+            let grant = grants
+                .iter()
+                .find(|grant| grant["selectors"][0] == path)
+                .unwrap();
             assert_eq!(grant["state"], state, "{}: {path}", node.name);
         }
         assert_eq!(node.does("log --verify")["ok"], true);

@@ -1,4 +1,5 @@
-//! Tests that several shards have one set of keys, systems, terms and prices, one domain and one mirror.
+//! Tests that several shards have one set of keys, systems, terms and prices, one domain and one
+//! mirror.
 
 use std::{process::Stdio, time::Duration};
 
@@ -8,7 +9,10 @@ use serde_json::{Value, json};
 /// Sets a person's city, lends it for delivery, and returns the grant.
 fn lend(person: &Node, city: &str) -> String {
     person.does(&format!("set contact/me/city={city}"));
-    person.does("grant shop contact/me/city --purpose delivery --yes")["grant"].as_str().unwrap().to_owned()
+    person.does("grant shop contact/me/city --purpose delivery --yes")["grant"]
+        .as_str()
+        .unwrap()
+        .to_owned()
 }
 
 fn is_purged(node: &Node, grant: &str) -> bool {
@@ -16,13 +20,18 @@ fn is_purged(node: &Node, grant: &str) -> bool {
 }
 
 fn awaits_purge(person: &Node, grant: &str) {
-    until("the purge is confirmed", 90, || person.tries("sync").is_ok() && is_purged(person, grant));
+    until("the purge is confirmed", 90, || {
+        person.tries("sync").is_ok() && is_purged(person, grant)
+    });
 }
 
 /// Waits until a shard has dropped its own copy, and has had the time to confirm that.
 fn awaits_revocation(shard: &Member, person: &Node) {
     until("the shard hears of it", 90, || {
-        person.tries("sync").is_ok() && shard.tries(&format!("get contact/me/city --from {}", person.name)).is_err()
+        person.tries("sync").is_ok()
+            && shard
+                .tries(&format!("get contact/me/city --from {}", person.name))
+                .is_err()
     });
     shard.awaits_refusal("contact/me/city", &person.name, "revoked");
     person.does("sync");
@@ -31,15 +40,23 @@ fn awaits_revocation(shard: &Member, person: &Node) {
 fn status(shard: &Member, key: &str) -> u16 {
     let mut status = 503;
     until("the gateway answers", 60, || {
-        status = shard.gateway.call(key, "GET /v1/people", Value::Null).status;
+        status = shard
+            .gateway
+            .call(key, "GET /v1/people", Value::Null)
+            .status;
         status != 503
     });
     status
 }
 
 fn awaits_cities(database: &Postgres, wanted: &str) {
-    let cities = || database.sql("SELECT string_agg(fields->>'city', ' ' ORDER BY fields->>'city') FROM allod.lent");
-    until(&format!("the mirror holds just {wanted:?}"), 90, || cities() == wanted);
+    let cities = || {
+        database
+            .sql("SELECT string_agg(fields->>'city', ' ' ORDER BY fields->>'city') FROM allod.lent")
+    };
+    until(&format!("the mirror holds just {wanted:?}"), 90, || {
+        cities() == wanted
+    });
 }
 
 #[test]
@@ -47,7 +64,10 @@ fn what_one_shard_changes_holds_on_all_and_a_shard_that_was_down_serves_only_wit
     let database = Postgres::start();
     let world = World::new(Engine::Sled);
     let (company, mut shop) = (Company::at(&world, &database.url()), world.vendor("shop"));
-    let old = shop.does("keys add old --scope feed give")["secret"].as_str().unwrap().to_owned();
+    let old = shop.does("keys add old --scope feed give")["secret"]
+        .as_str()
+        .unwrap()
+        .to_owned();
     shop.does("set price/1/net=1 --about everybody");
     shop.does("terms accept SD-BASE-DP");
     shop.stop();
@@ -58,23 +78,43 @@ fn what_one_shard_changes_holds_on_all_and_a_shard_that_was_down_serves_only_wit
     assert_eq!(second.refused("keys").code, "unreachable");
     first.start();
     assert_eq!(status(&second, &old), 200);
-    until("the price list is there", 60, || second.tries("get price/1/net").is_ok());
-    assert_eq!(second.items("get terms/accepted/sets")[0]["value"], "SD-BASE-DP");
+    until("the price list is there", 60, || {
+        second.tries("get price/1/net").is_ok()
+    });
+    assert_eq!(
+        second.items("get terms/accepted/sets")[0]["value"],
+        "SD-BASE-DP"
+    );
 
     let new = second.key("new --scope feed");
     assert_eq!(status(&first, &new), 200);
     first.does("keys remove new");
     assert_eq!(status(&second, &new), 401);
-    assert_eq!(second.does("domain prove shop.example")["key"], first.does("domain")["key"]);
+    assert_eq!(
+        second.does("domain prove shop.example")["key"],
+        first.does("domain")["key"]
+    );
     for (shard, net) in [(&first, "2"), (&second, "3"), (&first, "4")] {
-        shard.gateway.ok(&old, "PUT /v1/people/everybody/records/price/1", json!({ "fields": { "net": net } }));
+        shard.gateway.ok(
+            &old,
+            "PUT /v1/people/everybody/records/price/1",
+            json!({ "fields": { "net": net } }),
+        );
     }
-    until("the price has changed", 60, || second.items("get price/1/net")[0]["value"] == "4");
+    until("the price has changed", 60, || {
+        second.items("get price/1/net")[0]["value"] == "4"
+    });
 
-    // The two differ, since shards that make the very same change at once have no conflict, and both succeed.
+    // The two differ, since shards that make the very same change at once have no conflict, and
+    // both succeed.
     let adding = [(&first, None), (&second, Some("--rights"))].map(|(shard, option)| {
         let mut command = shard.command(&["systems", "add", "erp"]);
-        command.args(option).stdout(Stdio::null()).stderr(Stdio::null()).spawn().unwrap()
+        command
+            .args(option)
+            .stdout(Stdio::null())
+            .stderr(Stdio::null())
+            .spawn()
+            .unwrap()
     });
     let [one, other] = adding.map(|mut adding| adding.wait().unwrap().success());
     assert_ne!(one, other, "just one of two shards adds a system");
@@ -93,14 +133,18 @@ fn what_one_shard_changes_holds_on_all_and_a_shard_that_was_down_serves_only_wit
     database.sql("ALTER TABLE allod_store.company RENAME value TO hidden");
     second.start();
     let _ = ana.tries("sync");
-    let early = second.gateway.tries(&old, "GET /v1/people", &Value::Null, Duration::from_secs(3));
+    let early = second
+        .gateway
+        .tries(&old, "GET /v1/people", &Value::Null, Duration::from_secs(3));
     assert!(!early.is_ok_and(|answer| answer.status == 200));
     assert!(!is_purged(&ana, &grant));
     database.sql("ALTER TABLE allod_store.company RENAME hidden TO value");
     assert_eq!(status(&second, &old), 401);
     awaits_revocation(&second, &ana);
     assert!(!is_purged(&second, &grant));
-    until("the listing counts both shards", 60, || first.items("systems")[0]["behind"] == 1);
+    until("the listing counts both shards", 60, || {
+        first.items("systems")[0]["behind"] == 1
+    });
     first.does("systems remove crm --yes");
     awaits_purge(&ana, &grant);
 }
@@ -114,22 +158,37 @@ fn all_shards_fill_one_mirror_and_each_leaves_it_before_it_confirms_a_purge() {
     let (ana, ben) = (world.person("ana"), world.person("ben"));
     let _ = (first.meets(&ana), second.meets(&ben));
     let (_, bens) = (lend(&ana, "Arles"), lend(&ben, "Brest"));
-    first.does(&format!("mirror set --url-file {}", company.url_file.display()));
+    first.does(&format!(
+        "mirror set --url-file {}",
+        company.url_file.display()
+    ));
     awaits_cities(&database, "Arles Brest");
-    until("the mirror is current", 60, || first.does("mirror")["state"] == "current");
+    until("the mirror is current", 60, || {
+        first.does("mirror")["state"] == "current"
+    });
     assert_eq!(database.sql("SELECT count(*) FROM allod.writer"), "2");
 
-    // The former writer got one commit further than its store knows. Its successor shuts it out without filling again,
-    // which would mend this row.
-    let fence = || database.sql("SELECT position FROM allod.writer WHERE node LIKE '%-1'").parse::<i64>().unwrap();
+    // The former writer got one commit further than its store knows. Its successor shuts it out
+    // without filling again, which would mend this row.
+    let fence = || {
+        database
+            .sql("SELECT position FROM allod.writer WHERE node LIKE '%-1'")
+            .parse::<i64>()
+            .unwrap()
+    };
     let third = company.standby(&second, "third");
     second.freeze();
     database.sql("UPDATE allod.writer SET position = position + 1 WHERE node LIKE '%-1'");
     database.sql("UPDATE allod.held SET purpose = 'untouched'");
     let former = fence();
     third.awaits_takeover();
-    until("the fence has moved", 90, || fence() > former + 2 && third.does("mirror")["state"] == "current");
-    assert_eq!(database.sql("SELECT count(*) FROM allod.held WHERE purpose = 'untouched'"), "2");
+    until("the fence has moved", 90, || {
+        fence() > former + 2 && third.does("mirror")["state"] == "current"
+    });
+    assert_eq!(
+        database.sql("SELECT count(*) FROM allod.held WHERE purpose = 'untouched'"),
+        "2"
+    );
     second.kill();
 
     let lock = database.lock("allod.lent WHERE fields->>'city' = 'Brest'");

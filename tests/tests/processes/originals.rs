@@ -1,4 +1,5 @@
-//! Tests of the originals of documents and answers: they come back whole, and leave with their records.
+//! Tests of the originals of documents and answers: they come back whole, and leave with their
+//! records.
 
 use std::{fs, process::Command};
 
@@ -10,16 +11,28 @@ use serde_json::json;
 
 /// A bill of three parts, in ASCII.
 fn bill() -> String {
-    let xml = String::from_utf8(Invoice::new("Oar & Rope Ltd", "A-17", "2026-03-05", "120.50").ubl()).unwrap();
-    let filler: String = (0..PART_BYTES / 3).map(|line| format!("{line:05}\n")).collect();
+    let xml =
+        String::from_utf8(Invoice::new("Oar & Rope Ltd", "A-17", "2026-03-05", "120.50").ubl())
+            .unwrap();
+    let filler: String = (0..PART_BYTES / 3)
+        .map(|line| format!("{line:05}\n"))
+        .collect();
     format!("{xml}<!--{filler}-->")
 }
 
 /// Runs Python's ZIP library, which shares no code with ours.
 fn python(world: &World, code: &str) -> String {
     let code = format!("from zipfile import *\n{code}");
-    let done = Command::new("python3").args(["-c", &code]).current_dir(world.place()).output().unwrap();
-    assert!(done.status.success(), "{}", String::from_utf8_lossy(&done.stderr));
+    let done = Command::new("python3")
+        .args(["-c", &code])
+        .current_dir(world.place())
+        .output()
+        .unwrap();
+    assert!(
+        done.status.success(),
+        "{}",
+        String::from_utf8_lossy(&done.stderr)
+    );
     String::from_utf8(done.stdout).unwrap()
 }
 
@@ -28,7 +41,10 @@ fn page(node: &Node) -> Http {
 }
 
 fn has(node: &Node, bytes: &[u8]) -> bool {
-    page(node).get(&format!("/files/{}", fingerprint(bytes))).head.contains("attachment")
+    page(node)
+        .get(&format!("/files/{}", fingerprint(bytes)))
+        .head
+        .contains("attachment")
 }
 
 fn rows_of_files(node: &mut Node) -> [usize; 2] {
@@ -39,9 +55,16 @@ fn rows_of_files(node: &mut Node) -> [usize; 2] {
 #[test]
 fn an_original_comes_back_from_the_page_an_export_and_a_backup_and_leaves_with_its_record() {
     let world = World::new(Engine::Sled);
-    let (mut ana, mut ben, here, bill) = (world.person("ana"), world.person("ben"), world.place().display(), bill());
-    let (document, link) =
-        (record_of(&fingerprint(bill.as_bytes())), format!("/files/{}", fingerprint(bill.as_bytes())));
+    let (mut ana, mut ben, here, bill) = (
+        world.person("ana"),
+        world.person("ben"),
+        world.place().display(),
+        bill(),
+    );
+    let (document, link) = (
+        record_of(&fingerprint(bill.as_bytes())),
+        format!("/files/{}", fingerprint(bill.as_bytes())),
+    );
     fs::write(format!("{here}/été;.hta"), &bill).unwrap();
     let import = format!("import '{here}/été;.hta'");
     ana.does(&format!("{import} --dry-run"));
@@ -51,53 +74,115 @@ fn an_original_comes_back_from_the_page_an_export_and_a_backup_and_leaves_with_i
     assert_eq!(ana.does(&import)["unchanged"], 1);
     let file = page(&ana).get(&link);
     assert!(file.body == bill);
-    super::letters::has(&file.head, &["attachment;", "UTF-8''%C3%A9t%C3%A9-.hta.", "nosniff", "octet-stream"]);
-    assert_eq!((&ana.does("status")["records"], ana.items("search 00777").len()), (&json!(1), 0));
+    super::letters::has(
+        &file.head,
+        &[
+            "attachment;",
+            "UTF-8''%C3%A9t%C3%A9-.hta.",
+            "nosniff",
+            "octet-stream",
+        ],
+    );
+    assert_eq!(
+        (
+            &ana.does("status")["records"],
+            ana.items("search 00777").len()
+        ),
+        (&json!(1), 0)
+    );
 
     // A picture is no file that an import reads.
-    assert_eq!(control::request(&ana, "POST", "/v1/files?name=..%2Fscan.gif", "GIF89a").status, 200);
-    assert_eq!(ana.does(&format!("export --to {here}/all.zip"))["originals"], 2);
+    assert_eq!(
+        control::request(&ana, "POST", "/v1/files?name=..%2Fscan.gif", "GIF89a").status,
+        200
+    );
+    assert_eq!(
+        ana.does(&format!("export --to {here}/all.zip"))["originals"],
+        2
+    );
     let look = "z = ZipFile('all.zip'); print(len(z.namelist()), z.testzip(), z.read('allod.originals/scan.gif'))";
     assert_eq!(python(&world, look), "3 None b'GIF89a'\n");
     let undone = ben.does(&format!("import {here}/all.zip"));
-    assert!(has(&ben, bill.as_bytes()) && !has(&ben, b"GIF89a"), "without --me, no answer comes in");
-    ben.does(&format!("import --undo {} --yes", undone["import"].as_str().unwrap()));
+    assert!(
+        has(&ben, bill.as_bytes()) && !has(&ben, b"GIF89a"),
+        "without --me, no answer comes in"
+    );
+    ben.does(&format!(
+        "import --undo {} --yes",
+        undone["import"].as_str().unwrap()
+    ));
     assert!(!has(&ben, bill.as_bytes()));
     assert_eq!(rows_of_files(&mut ben), [0, 0]);
     ben.start();
     ben.does(&format!("import {here}/all.zip --me"));
     assert!(page(&ben).get(&link).body == bill && has(&ben, b"GIF89a"));
-    assert_eq!(ben.get(&format!("{document}/amount")), "99", "a correction outlasts each import");
+    assert_eq!(
+        ben.get(&format!("{document}/amount")),
+        "99",
+        "a correction outlasts each import"
+    );
 
     ben.does("set answer_file/old/name=a.txt answer_file/old/part.00:bytes=YQ== answer_file/old/part.01:bytes=Yg==");
-    assert_eq!(page(&ben).get("/requests/file/old").body, "ab", "an earlier release kept the parts in the record");
+    assert_eq!(
+        page(&ben).get("/requests/file/old").body,
+        "ab",
+        "an earlier release kept the parts in the record"
+    );
 
     ana.does(&format!("backup {here}/backup"));
     let mut again = world.nowhere("again");
-    super::backup::restored(&again, &world.place().join("backup"), &ana.phrase, Engine::Redb).json().unwrap();
+    super::backup::restored(
+        &again,
+        &world.place().join("backup"),
+        &ana.phrase,
+        Engine::Redb,
+    )
+    .json()
+    .unwrap();
     again.start();
     assert!(page(&again).get(&link).body == bill);
 
     // A reply that is never sent keeps no file beyond a lock, and no original beyond its record.
-    let attach = |file: &str| assert_eq!(control::request(&ana, "POST", "/v1/attachments?name=a", file).status, 200);
+    let attach = |file: &str| {
+        assert_eq!(
+            control::request(&ana, "POST", "/v1/attachments?name=a", file).status,
+            200
+        )
+    };
     attach("A passport");
     ana.does("lock");
     ana.does("unlock");
     attach(&bill);
     ana.does(&format!("remove {document} --yes"));
-    assert_eq!([has(&ana, bill.as_bytes()), has(&ana, b"A passport")], [false; 2]);
+    assert_eq!(
+        [has(&ana, bill.as_bytes()), has(&ana, b"A passport")],
+        [false; 2]
+    );
     ana.does(&import);
-    assert_eq!(rows_of_files(&mut ana), [1, 1], "a removed document stays removed, and the picture stays");
+    assert_eq!(
+        rows_of_files(&mut ana),
+        [1, 1],
+        "a removed document stays removed, and the picture stays"
+    );
 }
 
 #[test]
 fn a_kill_between_the_parts_leaves_nothing_after_the_next_start() {
     let world = World::new(Engine::Sled);
     let (mut ana, scan) = (world.person("ana"), world.place().join("scan.pdf"));
-    fs::write(&scan, [papers::pdf(&["A scan"]), vec![b' '; 200 * PART_BYTES]].concat()).unwrap();
+    fs::write(
+        &scan,
+        [papers::pdf(&["A scan"]), vec![b' '; 200 * PART_BYTES]].concat(),
+    )
+    .unwrap();
     let size = |ana: &Node| fs::metadata(ana.home.join("store/db")).unwrap().len();
-    let (before, _import) = (size(&ana), ana.begins(&format!("import {}", scan.display())));
-    until("some parts are written", 120, || size(&ana) > before + 16 * PART_BYTES as u64);
+    let (before, _import) = (
+        size(&ana),
+        ana.begins(&format!("import {}", scan.display())),
+    );
+    until("some parts are written", 120, || {
+        size(&ana) > before + 16 * PART_BYTES as u64
+    });
     ana.kill();
     let is_named = raw_store::rows(&ana, Engine::Sled, Table::RecordPacks) > 0;
     assert!(raw_store::rows(&ana, Engine::Sled, Table::FileParts) > 0);
@@ -111,24 +196,41 @@ fn a_kill_between_the_parts_leaves_nothing_after_the_next_start() {
 #[test]
 fn a_folder_gives_only_bills_and_a_company_keeps_no_file_alive() {
     let world = World::new(Engine::Sled);
-    let (ana, shop, folder) = (world.person("ana"), world.vendor("shop"), world.place().join("downloads"));
-    let (bill, manual) = (Invoice::new("Oar", "A-1", "2026-03-05", "9.90").plain_pdf(), papers::pdf(&["A manual"]));
+    let (ana, shop, folder) = (
+        world.person("ana"),
+        world.vendor("shop"),
+        world.place().join("downloads"),
+    );
+    let (bill, manual) = (
+        Invoice::new("Oar", "A-1", "2026-03-05", "9.90").plain_pdf(),
+        papers::pdf(&["A manual"]),
+    );
     fs::create_dir(&folder).unwrap();
     fs::write(folder.join("a.pdf"), &manual).unwrap();
     fs::write(folder.join("b.pdf"), &bill).unwrap();
     let swollen = [self::bill().into_bytes(), vec![b' '; 3 << 19]].concat();
     fs::write(world.place().join("swollen.xml"), &swollen).unwrap();
-    python(&world, "with ZipFile('downloads/a.zip', 'w', 8) as z: z.write('swollen.xml'); z.comment = b'-' * 9999");
+    python(
+        &world,
+        "with ZipFile('downloads/a.zip', 'w', 8) as z: z.write('swollen.xml'); z.comment = b'-' * 9999",
+    );
     ana.does(&format!("collect add {}", folder.display()));
     let document = record_of(&fingerprint(&bill));
-    until("the bill has come", 60, || ana.tries(&format!("get {document}")).is_ok());
+    until("the bill has come", 60, || {
+        ana.tries(&format!("get {document}")).is_ok()
+    });
     assert!(has(&ana, &bill) && !has(&ana, &manual) && !has(&ana, &swollen));
     super::letters::has(&ana.does("collect list").to_string(), &["swollen.xml"]);
 
     pair(&shop, &ana);
-    shop.does(&format!("set document/copy/original={} --about ana", fingerprint(&bill)));
+    shop.does(&format!(
+        "set document/copy/original={} --about ana",
+        fingerprint(&bill)
+    ));
     shop.does("grant ana document/copy/original --purpose care --mode give --yes");
-    until("the gift has come", 60, || ana.items("list document").len() == 2);
+    until("the gift has come", 60, || {
+        ana.items("list document").len() == 2
+    });
     ana.does(&format!("remove {document} --yes"));
     assert!(!has(&ana, &bill));
 }

@@ -12,12 +12,22 @@ use allod_harness::{
     pair, require_tools, root,
 };
 
-/// Every route that the page's source declares, so that a new screen is tested without being named here.
+/// Every route that the page's source declares, so that a new screen is tested without being named
+/// here.
 fn routes() -> Vec<String> {
     let declared = r#"\.(route|get|post|get_post)\(\s*"\K/[^"]*"#;
-    let found = Command::new("grep").args(["-rhzoP", declared]).arg(root().join("node/page/src")).output();
-    let found = String::from_utf8(found.unwrap().stdout).unwrap().replace("{kind}", "contact").replace("{id}", "me");
-    let routes: Vec<String> = found.split_terminator('\0').map(|route| route.replace(['{', '}'], "")).collect();
+    let found = Command::new("grep")
+        .args(["-rhzoP", declared])
+        .arg(root().join("node/page/src"))
+        .output();
+    let found = String::from_utf8(found.unwrap().stdout)
+        .unwrap()
+        .replace("{kind}", "contact")
+        .replace("{id}", "me");
+    let routes: Vec<String> = found
+        .split_terminator('\0')
+        .map(|route| route.replace(['{', '}'], ""))
+        .collect();
     assert!(routes.len() > 40, "{routes:?}");
     routes
 }
@@ -31,42 +41,69 @@ pub struct Door {
 impl Door {
     pub fn of(node: &Node) -> Self {
         let url = node.does("open")["url"].as_str().unwrap().to_owned();
-        let (host, link) = url.strip_prefix("http://").unwrap().split_once('/').unwrap();
-        Self { host: host.to_owned(), link: format!("/{link}") }
+        let (host, link) = url
+            .strip_prefix("http://")
+            .unwrap()
+            .split_once('/')
+            .unwrap();
+        Self {
+            host: host.to_owned(),
+            link: format!("/{link}"),
+        }
     }
 
     fn ask(&self, call: &str, headers: &str, body: &str) -> String {
         let port = self.host.rsplit_once(':').unwrap().1;
         let client = Client::tcp(&format!("127.0.0.1:{port}"), Duration::from_secs(30)).unwrap();
-        let answer = client.call(call, &format!("{headers}Connection: close"), body).unwrap();
+        let answer = client
+            .call(call, &format!("{headers}Connection: close"), body)
+            .unwrap();
         format!("{}\r\n{}", answer.head, answer.body)
     }
 
     pub fn get(&self, host: &str, path: &str, headers: &str) -> String {
-        self.ask(&format!("GET {path}"), &format!("Host: {host}\n{headers}"), "")
+        self.ask(
+            &format!("GET {path}"),
+            &format!("Host: {host}\n{headers}"),
+            "",
+        )
     }
 
     pub fn post(&self, path: &str, headers: &str, form: &str) -> String {
-        let headers = format!("Host: {}\n{headers}Content-Type: application/x-www-form-urlencoded\n", self.host);
+        let headers = format!(
+            "Host: {}\n{headers}Content-Type: application/x-www-form-urlencoded\n",
+            self.host
+        );
         self.ask(&format!("POST {path}"), &headers, form)
     }
 
     /// The cookie that the link sets, and its attributes.
     pub fn enter(&self) -> (String, String) {
         let answer = self.get(&self.host, &self.link, "");
-        let line =
-            answer.lines().find_map(|line| line.strip_prefix("set-cookie: ")).unwrap_or_else(|| panic!("{answer}"));
+        let line = answer
+            .lines()
+            .find_map(|line| line.strip_prefix("set-cookie: "))
+            .unwrap_or_else(|| panic!("{answer}"));
         let (cookie, rules) = line.split_once(';').unwrap();
         (format!("Cookie: {cookie}\r\n"), rules.to_owned())
     }
 }
 
 pub fn status(answer: &str) -> u16 {
-    answer.split(' ').nth(1).and_then(|number| number.parse().ok()).unwrap_or_else(|| panic!("{answer}"))
+    answer
+        .split(' ')
+        .nth(1)
+        .and_then(|number| number.parse().ok())
+        .unwrap_or_else(|| panic!("{answer}"))
 }
 
 pub fn token(page: &str) -> &str {
-    page.split_once("token=").unwrap_or_else(|| panic!("no form: {page}")).1.split('"').next().unwrap()
+    page.split_once("token=")
+        .unwrap_or_else(|| panic!("no form: {page}"))
+        .1
+        .split('"')
+        .next()
+        .unwrap()
 }
 
 /// Sends the form with this address that a screen offers.
@@ -74,9 +111,14 @@ pub fn presses(node: &Node, screen: &str, action: &str) {
     let door = Door::of(node);
     let (cookie, _) = door.enter();
     let page = door.get(&door.host, screen, &cookie);
-    let form = &page[page.find(action).unwrap_or_else(|| panic!("no {action}: {page}"))..];
+    let form = &page[page
+        .find(action)
+        .unwrap_or_else(|| panic!("no {action}: {page}"))..];
     let headers = format!("{cookie}Origin: http://{}\r\n", door.host);
-    assert_eq!(status(&door.post(&format!("{action}?token={}", token(form)), &headers, "")), 303);
+    assert_eq!(
+        status(&door.post(&format!("{action}?token={}", token(form)), &headers, "")),
+        303
+    );
 }
 
 #[test]
@@ -86,29 +128,56 @@ fn nothing_is_seen_without_a_session_or_under_another_name() {
     alice.does("set contact/me/name=Ana-canary contact/me/city=Lyon-canary");
     let door = Door::of(&alice);
     let (cookie, rules) = door.enter();
-    assert!(rules.contains("HttpOnly") && rules.contains("SameSite=Strict"), "{rules}");
+    assert!(
+        rules.contains("HttpOnly") && rules.contains("SameSite=Strict"),
+        "{rules}"
+    );
     let inside = door.get(&door.host, "/data/contact/me", &cookie);
     assert!(inside.contains("Lyon-canary"), "{inside}");
     let port = door.host.rsplit_once(':').unwrap().1;
     let landing = door.get(&door.host, "/link?to=%22%3E%3Cb%3E", &cookie);
     assert!(
-        status(&landing) == 200 && ["canary", "token=", "<b>"].iter().all(|part| !landing.contains(part)),
+        status(&landing) == 200
+            && ["canary", "token=", "<b>"]
+                .iter()
+                .all(|part| !landing.contains(part)),
         "{landing}"
     );
-    for screen in routes().iter().filter(|route| !["/link", "/style.css"].contains(&route.as_str())) {
+    for screen in routes()
+        .iter()
+        .filter(|route| !["/link", "/style.css"].contains(&route.as_str()))
+    {
         assert_eq!(
-            status(&door.post(screen, &format!("{cookie}Origin: http://{}\r\n", door.host), "")),
+            status(&door.post(
+                screen,
+                &format!("{cookie}Origin: http://{}\r\n", door.host),
+                ""
+            )),
             403,
             "{screen}"
         );
         let outside = door.get(&door.host, screen, "");
-        assert!(status(&outside) == 403 && !outside.contains("canary"), "{screen}: {outside}");
-        let guessed = door.get(&door.host, screen, "Cookie: allod=00000000000000000000000000\r\n");
+        assert!(
+            status(&outside) == 403 && !outside.contains("canary"),
+            "{screen}: {outside}"
+        );
+        let guessed = door.get(
+            &door.host,
+            screen,
+            "Cookie: allod=00000000000000000000000000\r\n",
+        );
         assert_eq!(status(&guessed), 403, "{screen}");
         // With DNS rebinding, another site's name can resolve to this computer.
-        for host in [format!("127.0.0.1:{port}"), format!("localhost:{port}"), format!("evil.example:{port}")] {
+        for host in [
+            format!("127.0.0.1:{port}"),
+            format!("localhost:{port}"),
+            format!("evil.example:{port}"),
+        ] {
             let elsewhere = door.get(&host, screen, &cookie);
-            assert!(status(&elsewhere) == 404 && !elsewhere.contains("canary"), "{host}{screen}: {elsewhere}");
+            assert!(
+                status(&elsewhere) == 404 && !elsewhere.contains("canary"),
+                "{host}{screen}: {elsewhere}"
+            );
         }
     }
     // The link works only once.
@@ -124,7 +193,11 @@ fn a_downloaded_backup_states_its_length() {
     let alice = world.person("alice");
     let backup = crate::insights::enter(&alice).submit("/settings", "/settings/copy", "");
     assert!(backup.head.contains("content-length: "), "{}", backup.head);
-    assert!(backup.head.contains(".backup") && !backup.body.is_empty(), "{}", backup.head);
+    assert!(
+        backup.head.contains(".backup") && !backup.body.is_empty(),
+        "{}",
+        backup.head
+    );
 }
 
 #[test]
@@ -133,7 +206,12 @@ fn a_browser_keeps_nothing_and_loads_nothing_from_elsewhere() {
     let alice = world.person("alice");
     let door = Door::of(&alice);
     let (cookie, _) = door.enter();
-    for (path, headers) in [("/", cookie.as_str()), ("/", ""), ("/page.js", ""), ("/nowhere", cookie.as_str())] {
+    for (path, headers) in [
+        ("/", cookie.as_str()),
+        ("/", ""),
+        ("/page.js", ""),
+        ("/nowhere", cookie.as_str()),
+    ] {
         let answer = door.get(&door.host, path, headers);
         for rule in [
             "content-security-policy: default-src 'none'; style-src 'self'; script-src 'self'; img-src 'self'; \
@@ -164,16 +242,30 @@ fn another_site_changes_nothing_with_the_persons_own_cookie() {
         ("/set?token=", format!("{cookie}{ours}")),
         (with_token.as_str(), ours.clone()),
         (&with_token, cookie.clone()),
-        (&with_token, format!("{cookie}Origin: http://evil.example\r\nSec-Fetch-Site: cross-site\r\n")),
-        (&with_token, format!("{cookie}Origin: null\r\nSec-Fetch-Site: same-site\r\n")),
+        (
+            &with_token,
+            format!("{cookie}Origin: http://evil.example\r\nSec-Fetch-Site: cross-site\r\n"),
+        ),
+        (
+            &with_token,
+            format!("{cookie}Origin: null\r\nSec-Fetch-Site: same-site\r\n"),
+        ),
         (&with_token, format!("{cookie}Origin: null\r\n")),
     ] {
         let refused = door.post(path, &headers, form);
         assert_eq!(status(&refused), 403, "{path} {headers}: {refused}");
     }
     assert_eq!(alice.get("contact/me/city"), "Lyon");
-    let done = door.post(&with_token, &format!("{cookie}Origin: null\r\nSec-Fetch-Site: same-origin\r\n"), form);
-    assert_eq!((status(&done), alice.get("contact/me/city")), (303, "Berne".into()), "{done}");
+    let done = door.post(
+        &with_token,
+        &format!("{cookie}Origin: null\r\nSec-Fetch-Site: same-origin\r\n"),
+        form,
+    );
+    assert_eq!(
+        (status(&done), alice.get("contact/me/city")),
+        (303, "Berne".into()),
+        "{done}"
+    );
 }
 
 #[test]
@@ -183,19 +275,30 @@ fn a_gift_is_refused_and_then_removed_on_the_page() {
     pair(&alice, &shop);
     shop.does("set invoice/7/total=42 --about alice");
     let given = shop.does("grant alice 'invoice/*/total' --purpose care --mode give --yes");
-    allod_harness::until("the gift is there", 20, || alice.items("list invoice").len() == 1);
+    allod_harness::until("the gift is there", 20, || {
+        alice.items("list invoice").len() == 1
+    });
     let door = Door::of(&alice);
     let (cookie, _) = door.enter();
     let path = format!("/give-back/{}", given["grant"].as_str().unwrap());
     for (title, form, left) in [("Refuse what", "", 1), ("Remove what", "remove=yes", 0)] {
-        assert!(door.get(&door.host, "/companies/shop", &cookie).contains(&path));
+        assert!(
+            door.get(&door.host, "/companies/shop", &cookie)
+                .contains(&path)
+        );
         let page = door.get(&door.host, &path, &cookie);
         assert!(page.contains(title), "{page}");
         let headers = format!("{cookie}Origin: http://{}\r\n", door.host);
         let done = door.post(&format!("{path}?token={}", token(&page)), &headers, form);
-        assert_eq!((status(&done), alice.items("list invoice").len()), (303, left), "{done}");
+        assert_eq!(
+            (status(&done), alice.items("list invoice").len()),
+            (303, left),
+            "{done}"
+        );
     }
-    allod_harness::until("the shop knows", 20, || shop.items("grants")[0]["given_back"] == true);
+    allod_harness::until("the shop knows", 20, || {
+        shop.items("grants")[0]["given_back"] == true
+    });
 }
 
 #[test]
@@ -207,17 +310,33 @@ fn a_request_is_sent_followed_and_withdrawn_on_the_page() {
     let (cookie, _) = door.enter();
     let get = |path: &str| door.get(&door.host, path, &cookie);
     assert!(get("/requests/new").contains("/requests/new?who=shop"));
-    let (form, headers) = (get("/requests/new?who=shop"), format!("{cookie}Origin: http://{}\r\n", door.host));
-    let post = |path: &str, fields| status(&door.post(&format!("{path}?token={}", token(&form)), &headers, fields));
+    let (form, headers) = (
+        get("/requests/new?who=shop"),
+        format!("{cookie}Origin: http://{}\r\n", door.host),
+    );
+    let post = |path: &str, fields| {
+        status(&door.post(&format!("{path}?token={}", token(&form)), &headers, fields))
+    };
     assert_eq!(post("/requests", "who=shop&right=erase"), 303);
-    allod_harness::until("the request is there", 20, || !shop.items("rights --in").is_empty());
-    let id = shop.items("rights --in")[0]["request"].as_str().unwrap().to_owned();
-    shop.does(&format!("rights answer {id} extend --ground '<script>archives'"));
+    allod_harness::until("the request is there", 20, || {
+        !shop.items("rights --in").is_empty()
+    });
+    let id = shop.items("rights --in")[0]["request"]
+        .as_str()
+        .unwrap()
+        .to_owned();
+    shop.does(&format!(
+        "rights answer {id} extend --ground '<script>archives'"
+    ));
     let path = format!("/requests/{id}");
-    allod_harness::until("the reason is shown as text", 20, || get(&path).contains("&lt;script&gt;archives"));
+    allod_harness::until("the reason is shown as text", 20, || {
+        get(&path).contains("&lt;script&gt;archives")
+    });
     assert!(get("/requests").contains(&path));
     assert_eq!(post(&format!("{path}/withdraw"), ""), 303);
-    allod_harness::until("the shop knows", 20, || shop.items("rights")[0]["state"] == "withdrawn");
+    allod_harness::until("the shop knows", 20, || {
+        shop.items("rights")[0]["state"] == "withdrawn"
+    });
 }
 
 #[test]
@@ -230,16 +349,34 @@ fn what_others_wrote_is_text_wherever_it_stands() {
     let names = pair(&alice, &shop);
     alice.does("set 'contact/me/name=<script>alert(1)</script>'");
     let reason = "'</p><script>alert(2)</script>'";
-    shop.does(&format!("ask {} contact/me/name --purpose delivery --reason {reason}", names.inviter));
-    allod_harness::until("the ask is there", 20, || !alice.items("asks --in").is_empty());
-    let ask = alice.items("asks --in")[0]["ask"].as_str().unwrap().to_owned();
+    shop.does(&format!(
+        "ask {} contact/me/name --purpose delivery --reason {reason}",
+        names.inviter
+    ));
+    allod_harness::until("the ask is there", 20, || {
+        !alice.items("asks --in").is_empty()
+    });
+    let ask = alice.items("asks --in")[0]["ask"]
+        .as_str()
+        .unwrap()
+        .to_owned();
     let door = Door::of(&alice);
     let (cookie, _) = door.enter();
     let mut seen = 0;
-    for path in ["/", "/data", "/data/contact/me", "/companies", "/happened", &format!("/asks/{ask}")] {
+    for path in [
+        "/",
+        "/data",
+        "/data/contact/me",
+        "/companies",
+        "/happened",
+        &format!("/asks/{ask}"),
+    ] {
         let page = door.get(&door.host, path, &cookie);
         assert_eq!(status(&page), 200, "{path}: {page}");
-        assert!(!page.contains("<img src=x") && !page.contains("<script>"), "{path}: {page}");
+        assert!(
+            !page.contains("<img src=x") && !page.contains("<script>"),
+            "{path}: {page}"
+        );
         seen += usize::from(page.contains("&lt;script&gt;") || page.contains("&lt;img"));
     }
     assert!(seen >= 3, "the names and texts stand somewhere");
@@ -265,40 +402,69 @@ fn a_late_refresh_of_a_screen_that_was_left_puts_no_message_on_the_next_one() {
 
 #[test]
 fn another_user_is_refused_even_with_the_link_and_the_cookie() {
-    assert_eq!(allod_platform::home::own_user().0, "0", "only root can be another user");
+    assert_eq!(
+        allod_platform::home::own_user().0,
+        "0",
+        "only root can be another user"
+    );
     require_tools(&["curl"]);
     let world = World::new(Engine::Sled);
     let alice = world.person("alice");
     let (cookie, door) = (enter(&alice).cookie, Door::of(&alice));
     let fetch = |user, paths: &[String]| {
         let mut curl = Command::new("curl");
-        curl.uid(user).args(["-si", "-m", "20", "--noproxy", "*", "-b", &cookie]);
-        let output = curl.args(paths.iter().map(|path| format!("http://{}{path}", door.host))).output().unwrap();
+        curl.uid(user)
+            .args(["-si", "-m", "20", "--noproxy", "*", "-b", &cookie]);
+        let output = curl
+            .args(
+                paths
+                    .iter()
+                    .map(|path| format!("http://{}{path}", door.host)),
+            )
+            .output()
+            .unwrap();
         String::from_utf8_lossy(&output.stdout).into_owned()
     };
     let answers = fetch(65_534, &[routes(), vec![door.link.clone()]].concat());
-    let statuses: Vec<u16> = answers.lines().filter(|line| line.contains("HTTP/1.1")).map(status).collect();
-    assert!(statuses.len() > 40 && statuses.iter().all(|status| *status == 403), "{answers}");
+    let statuses: Vec<u16> = answers
+        .lines()
+        .filter(|line| line.contains("HTTP/1.1"))
+        .map(status)
+        .collect();
+    assert!(
+        statuses.len() > 40 && statuses.iter().all(|status| *status == 403),
+        "{answers}"
+    );
     assert!(fetch(0, std::slice::from_ref(&door.link)).contains("set-cookie"));
 }
 
 #[test]
 fn without_proc_the_page_stays_closed_and_the_doctor_says_what_is_missing() {
-    let can_mount = Command::new("unshare").args(["--mount", "true"]).status().is_ok_and(|status| status.success());
+    let can_mount = Command::new("unshare")
+        .args(["--mount", "true"])
+        .status()
+        .is_ok_and(|status| status.success());
     assert!(can_mount, "only root can hide /proc");
     let world = World::new(Engine::Sled);
     let mut alice = world.home("alice", "person");
     let defences = |alice: &Node| {
         let checks = alice.does("doctor")["checks"].as_array().unwrap().clone();
         let checks = checks.iter().filter(|check| check["name"] == "defences");
-        Vec::from_iter(checks.map(|check| format!("{} {}", check["ok"], check["id"].as_str().unwrap())))
+        Vec::from_iter(
+            checks.map(|check| format!("{} {}", check["ok"], check["id"].as_str().unwrap())),
+        )
     };
     assert_eq!(defences(&alice), ["true doctor-defences-ok"]);
     let hide = "mount -t tmpfs none /proc && exec \"$0\" \"$@\"";
-    alice.inside = ["unshare", "--mount", "sh", "-c", hide].map(str::to_owned).into();
+    alice.inside = ["unshare", "--mount", "sh", "-c", hide]
+        .map(str::to_owned)
+        .into();
     alice.start();
     assert!(alice.refused("open").attempt.contains("mount /proc"));
-    assert_eq!(defences(&alice), ["false node-caller-unknown", "false node-reader-not-started"]);
+    assert_eq!(
+        defences(&alice),
+        ["false node-caller-unknown", "false node-reader-not-started"]
+    );
 }
 
 #[test]
@@ -319,7 +485,8 @@ fn the_address_is_kept_unless_somebody_else_took_its_port() {
 fn an_idle_page_closes_for_old_and_new_sessions_while_the_node_goes_on() {
     require_tools(&["faketime"]);
     let world = World::new(Engine::Sled);
-    let [clock, passphrase] = ["clock", "passphrase"].map(|name| world.place().join(name).display().to_string());
+    let [clock, passphrase] =
+        ["clock", "passphrase"].map(|name| world.place().join(name).display().to_string());
     let minutes = |minutes: u32| std::fs::write(&clock, format!("+{minutes}m\n")).unwrap();
     minutes(0);
     std::fs::write(&passphrase, "mine-and-only-mine").unwrap();
@@ -341,13 +508,31 @@ fn an_idle_page_closes_for_old_and_new_sessions_while_the_node_goes_on() {
     minutes(25);
     assert_eq!(page.get("/").status, 200);
     minutes(50);
-    assert_eq!(status(&door.get(&door.host, "/", &format!("Cookie: {}\r\nX-By-Itself: 1\r\n", page.cookie))), 200);
+    assert_eq!(
+        status(&door.get(
+            &door.host,
+            "/",
+            &format!("Cookie: {}\r\nX-By-Itself: 1\r\n", page.cookie)
+        )),
+        200
+    );
     minutes(56);
-    assert!(page.get("/").head.contains("location: /open") && enter(&alice).get("/").head.contains("location: /open"));
+    assert!(
+        page.get("/").head.contains("location: /open")
+            && enter(&alice).get("/").head.contains("location: /open")
+    );
     assert_eq!(page.get("/live").status, 403);
-    assert!(page.submit("/open", "/me", "city=Lyon").head.contains("location: /open"));
+    assert!(
+        page.submit("/open", "/me", "city=Lyon")
+            .head
+            .contains("location: /open")
+    );
     assert_eq!(alice.refused("get contact/me/city").code, "not_found");
-    for (form, then) in [("pass=", 303), ("pass=other", 303), ("pass=mine-and-only-mine", 200)] {
+    for (form, then) in [
+        ("pass=", 303),
+        ("pass=other", 303),
+        ("pass=mine-and-only-mine", 200),
+    ] {
         page.submit("/open", "/open", form);
         assert_eq!(page.get("/").status, then, "{form}");
     }
@@ -369,14 +554,23 @@ fn screens_follow_the_terminal_at_once_and_show_nothing_after_locking() {
     shop.awaits("contact/me/city", "alice", "Paris");
     shows("/companies", "to one company");
     alice.does("peers rename shop baker");
-    shows("/", "You lent <mark>your city</mark> to <a href=\"/companies/baker\"><bdi>baker</bdi>");
+    shows(
+        "/",
+        "You lent <mark>your city</mark> to <a href=\"/companies/baker\"><bdi>baker</bdi>",
+    );
     alice.does("rights moving --street Quai --postcode 69003 --city Lyon --on 2024-01-15 --yes");
-    shows("/move", "<bdi>baker</bdi></a></b></div><p>They still have your old address");
+    shows(
+        "/move",
+        "<bdi>baker</bdi></a></b></div><p>They still have your old address",
+    );
     shows("/companies/baker", "<mark>Paris</mark>");
     alice.does("revoke baker --yes");
     shows("/companies", "You aren’t lending anything");
     let past = page.get("/happened?peer=baker").body;
-    assert!(past.find("You took back").unwrap() < past.find("You lent").unwrap(), "{past}");
+    assert!(
+        past.find("You took back").unwrap() < past.find("You lent").unwrap(),
+        "{past}"
+    );
     alice.does("lock");
     for path in ["/asks", "/happened", "/data?q=lyon"] {
         assert!(page.get(path).head.contains("location: /open"), "{path}");
@@ -388,9 +582,18 @@ fn a_move_changes_the_home_address_only_while_it_is_the_same() {
     let world = World::new(Engine::Sled);
     let alice = world.person("alice");
     for (home, then) in [("Paris", "Lyon"), ("Brest", "Brest")] {
-        alice.does(&format!("set contact/me/city=Paris address/home/city={home}"));
-        enter(&alice).submit("/move", "/move", "street=Quai&postcode=69003&city=Lyon&on=2024-01-15");
-        assert_eq!([alice.get("contact/me/city"), alice.get("address/home/city")], ["Lyon", then]);
+        alice.does(&format!(
+            "set contact/me/city=Paris address/home/city={home}"
+        ));
+        enter(&alice).submit(
+            "/move",
+            "/move",
+            "street=Quai&postcode=69003&city=Lyon&on=2024-01-15",
+        );
+        assert_eq!(
+            [alice.get("contact/me/city"), alice.get("address/home/city")],
+            ["Lyon", then]
+        );
     }
 }
 
@@ -403,16 +606,22 @@ fn a_delicate_thing_is_not_preselected_and_goes_only_when_it_is_named() {
     let ask = || {
         let asked = shop.does("ask alice contact/me/name contact/me/iban --purpose delivery");
         let id = asked["ask"].as_str().unwrap().to_owned();
-        allod_harness::until("the ask arrives", 60, || alice.tries(&format!("asks show {id}")).is_ok());
+        allod_harness::until("the ask arrives", 60, || {
+            alice.tries(&format!("asks show {id}")).is_ok()
+        });
         id
     };
     let (door, first) = (Door::of(&alice), ask());
     let page = door.get(&door.host, &format!("/asks/{first}"), &door.enter().0);
     assert!(
-        page.contains(r#"value="contact/me/name" checked>"#) && page.contains(r#"value="contact/me/iban">"#),
+        page.contains(r#"value="contact/me/name" checked>"#)
+            && page.contains(r#"value="contact/me/iban">"#),
         "{page}"
     );
-    assert_eq!(alice.does(&format!("answer {first} --yes"))["selectors"].to_string(), r#"["contact/me/name"]"#);
+    assert_eq!(
+        alice.does(&format!("answer {first} --yes"))["selectors"].to_string(),
+        r#"["contact/me/name"]"#
+    );
     let named = alice.does(&format!("answer {} --only contact/me/iban --yes", ask()));
     assert_eq!(named["selectors"].to_string(), r#"["contact/me/iban"]"#);
 }
@@ -422,6 +631,12 @@ fn a_refusal_has_the_status_that_the_api_gave_it() {
     let world = World::new(Engine::Sled);
     let alice = world.person("alice");
     let mut page = enter(&alice);
-    assert_eq!(page.submit("/", "/remove", "path=No/Such/Path/!").status, 400);
-    assert_eq!(page.submit("/", "/remove", "path=contact/nobody").status, 404);
+    assert_eq!(
+        page.submit("/", "/remove", "path=No/Such/Path/!").status,
+        400
+    );
+    assert_eq!(
+        page.submit("/", "/remove", "path=contact/nobody").status,
+        404
+    );
 }

@@ -1,6 +1,7 @@
 //! The phone's app in Chromium, 390 pixels wide, with real shops and markets.
 //!
-//! The app needs a compiler for WebAssembly, so `cargo xtask full phone` builds it and runs these tests.
+//! The app needs a compiler for WebAssembly, so `cargo xtask full phone` builds it and runs these
+//! tests.
 
 mod hostile;
 mod losing;
@@ -27,7 +28,11 @@ use serde_json::json;
 const SHOP: &str = "Corner Shop";
 const ANA: &str = "Anastasia";
 const STREET: &str = "contact/me/street";
-const ADDRESS: [(&str, &str); 3] = [("street", "18 quai Perrache"), ("postcode", "69002"), ("city", "Villeurbanne")];
+const ADDRESS: [(&str, &str); 3] = [
+    ("street", "18 quai Perrache"),
+    ("postcode", "69002"),
+    ("city", "Villeurbanne"),
+];
 const BUTTON: &str = "main .actions button";
 const EXPORT: &str = "/settings/everything";
 const NARROW: u8 = 0b00100;
@@ -48,7 +53,9 @@ struct Counter {
 }
 
 fn app() -> PathBuf {
-    env::var_os("ALLOD_APP").expect("`cargo xtask full phone` names the app's folder").into()
+    env::var_os("ALLOD_APP")
+        .expect("`cargo xtask full phone` names the app's folder")
+        .into()
 }
 
 /// Passes connections on to a port, and records their bytes. Returns its own URL.
@@ -57,8 +64,13 @@ fn tap(port: u16, traffic: Arc<Mutex<Vec<u8>>>) -> String {
     let url = format!("http://{}", listener.local_addr().unwrap());
     thread::spawn(move || {
         for near in listener.incoming().flatten() {
-            let Ok(far) = TcpStream::connect(("127.0.0.1", port)) else { continue };
-            for (mut from, mut to) in [(near.try_clone().unwrap(), far.try_clone().unwrap()), (far, near)] {
+            let Ok(far) = TcpStream::connect(("127.0.0.1", port)) else {
+                continue;
+            };
+            for (mut from, mut to) in [
+                (near.try_clone().unwrap(), far.try_clone().unwrap()),
+                (far, near),
+            ] {
                 let (traffic, mut buffer) = (traffic.clone(), [0; 16_384]);
                 let _ = to.set_nodelay(true);
                 thread::spawn(move || {
@@ -76,18 +88,47 @@ fn tap(port: u16, traffic: Arc<Mutex<Vec<u8>>>) -> String {
 
 impl Counter {
     fn new() -> Self {
-        let (world, port, traffic) = (World::new(Engine::Sled), free_port(), Arc::<Mutex<Vec<u8>>>::default());
+        let (world, port, traffic) = (
+            World::new(Engine::Sled),
+            free_port(),
+            Arc::<Mutex<Vec<u8>>>::default(),
+        );
         let (market_url, mut shop) = (tap(port, traffic.clone()), world.home(SHOP, "vendor"));
         let (clock, environment) = Clock::beside(&shop.home);
-        let serve = ["market", "serve", "--json", "--url", &market_url, "--listen", &format!("127.0.0.1:{port}")];
-        let mut market = Running::start(world.nowhere("market").command(&serve).envs(environment.clone()));
+        let serve = [
+            "market",
+            "serve",
+            "--json",
+            "--url",
+            &market_url,
+            "--listen",
+            &format!("127.0.0.1:{port}"),
+        ];
+        let mut market = Running::start(
+            world
+                .nowhere("market")
+                .command(&serve)
+                .envs(environment.clone()),
+        );
         market.next_json();
         shop.environment = environment;
-        shop.run_with = vec!["--announce".to_owned(), "/dns4/shop.example.org/tcp/4001".to_owned()];
+        shop.run_with = vec![
+            "--announce".to_owned(),
+            "/dns4/shop.example.org/tcp/4001".to_owned(),
+        ];
         shop.start();
         shop.does(&format!("market add {market_url} --yes"));
         let (code, site) = (code_of(&shop, ""), Site::serve(&app()).unwrap());
-        Self { shop, code, site, market_url, traffic, clock, _market: market, world }
+        Self {
+            shop,
+            code,
+            site,
+            market_url,
+            traffic,
+            clock,
+            _market: market,
+            world,
+        }
     }
 
     fn profile(&self) -> PathBuf {
@@ -96,9 +137,16 @@ impl Counter {
 
     /// Starts the browser of her phone, which keeps its storage.
     fn phone(&self, habits: u8) -> Browser {
-        let browser = Browser::start_with(self.world.place(), Habits::of(NARROW | habits), Some(&self.profile()));
+        let browser = Browser::start_with(
+            self.world.place(),
+            Habits::of(NARROW | habits),
+            Some(&self.profile()),
+        );
         if browser.habits.french {
-            browser.devtools("Emulation.setUserAgentOverride", json!({ "userAgent": "", "acceptLanguage": "fr-FR" }));
+            browser.devtools(
+                "Emulation.setUserAgentOverride",
+                json!({ "userAgent": "", "acceptLanguage": "fr-FR" }),
+            );
         }
         browser
     }
@@ -123,7 +171,9 @@ impl Counter {
         phone.find("[value=yes]");
         look("phone-yes");
         phone.follow("[value=yes]");
-        ADDRESS.iter().for_each(|(field, value)| phone.fill(&format!("[name$='/{field}']"), value));
+        ADDRESS
+            .iter()
+            .for_each(|(field, value)| phone.fill(&format!("[name$='/{field}']"), value));
         look("phone-ask");
     }
 
@@ -136,7 +186,9 @@ impl Counter {
 
 fn code_of(shop: &Node, more: &str) -> String {
     let asked = String::from_iter(ADDRESS.map(|(field, _)| format!(" --ask contact/me/{field}")));
-    let code = shop.does(&format!("code add{asked} --optional contact/me/phone --purpose delivery --for 1y {more}"));
+    let code = shop.does(&format!(
+        "code add{asked} --optional contact/me/phone --purpose delivery --for 1y {more}"
+    ));
     code["code"].as_str().unwrap().to_owned()
 }
 
@@ -150,7 +202,10 @@ fn visit(phone: &Browser, path: &str) {
 #[track_caller]
 fn jump(phone: &Browser, path: &str) {
     phone.run("document.querySelector('main').left = true");
-    phone.run(&format!("dispatchEvent(new PopStateEvent('popstate', {{ state: {{ path: {} }} }}))", json!(path)));
+    phone.run(&format!(
+        "dispatchEvent(new PopStateEvent('popstate', {{ state: {{ path: {} }} }}))",
+        json!(path)
+    ));
     phone.until("!document.querySelector('main').left");
 }
 
@@ -205,10 +260,23 @@ fn look_at_all_screens(phone: &Browser) {
         next += 1;
         jump(phone, &path);
         let title = phone.texts("h1").remove(0);
-        assert!(title != "Page not found" && title != "Page introuvable", "{path}");
-        phone.look(&format!("phone{}", path.replace(|letter: char| !letter.is_ascii_alphanumeric(), "-")));
-        let found = phone.run("return [...document.querySelectorAll('a[data-to]')].map(link => link.dataset.to)");
-        for found in found.as_array().unwrap().iter().filter_map(|link| link.as_str()?.split('#').next()) {
+        assert!(
+            title != "Page not found" && title != "Page introuvable",
+            "{path}"
+        );
+        phone.look(&format!(
+            "phone{}",
+            path.replace(|letter: char| !letter.is_ascii_alphanumeric(), "-")
+        ));
+        let found = phone.run(
+            "return [...document.querySelectorAll('a[data-to]')].map(link => link.dataset.to)",
+        );
+        for found in found
+            .as_array()
+            .unwrap()
+            .iter()
+            .filter_map(|link| link.as_str()?.split('#').next())
+        {
             let screen = |path: &str| path.split('?').next().unwrap_or_default().to_owned();
             let is_screen = found.starts_with('/') && !found.starts_with(EXPORT);
             if is_screen && paths.iter().all(|known| screen(known) != screen(found)) {
@@ -230,9 +298,18 @@ fn a_new_customer_lends_in_three_taps_and_takes_back_while_the_shop_is_off() {
         phone.follow("button.counts");
         assert_eq!(phone.clicks.get(), 3);
         counter.shop.awaits(STREET, ANA, ADDRESS[0].1);
-        counter.shop.awaits_refusal("contact/me/phone", ANA, "no_grant");
+        counter
+            .shop
+            .awaits_refusal("contact/me/phone", ANA, "no_grant");
         jump(&phone, "/");
-        phone.awaits(".happened", if language == FRENCH { "a utilisé" } else { "Shop used" });
+        phone.awaits(
+            ".happened",
+            if language == FRENCH {
+                "a utilisé"
+            } else {
+                "Shop used"
+            },
+        );
         phone.find("#open-by");
 
         phone.follow(&type_city(&phone, "Valparaiso"));
@@ -241,29 +318,54 @@ fn a_new_customer_lends_in_three_taps_and_takes_back_while_the_shop_is_off() {
         visit(&phone, "/requests/new?");
         phone.click("[value=access]");
         phone.follow(BUTTON);
-        until("the rights request arrives", 60, || !counter.shop.items("rights").is_empty());
+        until("the rights request arrives", 60, || {
+            !counter.shop.items("rights").is_empty()
+        });
         look_at_all_screens(&phone);
         jump(&phone, "/settings");
         phone.click(&format!("a[data-to^='{EXPORT}']"));
         until("her export is saved", 60, || {
             let mut files = fs::read_dir(counter.world.place()).unwrap().flatten();
-            files.any(|file| fs::read_to_string(file.path()).is_ok_and(|text| text.contains("Valparaiso")))
+            files.any(|file| {
+                fs::read_to_string(file.path()).is_ok_and(|text| text.contains("Valparaiso"))
+            })
         });
 
         counter.shop.stop();
         take_back(&phone);
         phone.look("phone-taken-back");
-        phone.awaits(".way", if language == FRENCH { "marché" } else { "market" });
+        phone.awaits(
+            ".way",
+            if language == FRENCH {
+                "marché"
+            } else {
+                "market"
+            },
+        );
         phone.kill(&counter.profile());
         counter.shop.start();
         counter.shop.awaits_refusal(STREET, ANA, "revoked");
 
         let traffic = String::from_utf8_lossy(&counter.traffic.lock().unwrap()).into_owned();
         let asked = counter.site.asked().concat();
-        for private in [ANA, "Perrache", "Villeurbanne", "Valparaiso", "contact/me", "ALLOD:"] {
-            assert!(!traffic.contains(private) && !asked.contains(private), "{private}");
+        for private in [
+            ANA,
+            "Perrache",
+            "Villeurbanne",
+            "Valparaiso",
+            "contact/me",
+            "ALLOD:",
+        ] {
+            assert!(
+                !traffic.contains(private) && !asked.contains(private),
+                "{private}"
+            );
         }
-        assert!(traffic.contains("POST /v1/boxes") && !asked.contains("Corner") && !asked.contains("POST"));
+        assert!(
+            traffic.contains("POST /v1/boxes")
+                && !asked.contains("Corner")
+                && !asked.contains("POST")
+        );
     }
 }
 
@@ -279,7 +381,10 @@ fn the_shop_reads_on_day_89_not_on_day_91_and_again_once_she_opens_the_app() {
     counter.clock.set("+91d");
     counter.shop.crash();
     assert!(counter.shop.reads(STREET, ANA).is_err());
-    phone.devtools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": shifted_clock(91) }));
+    phone.devtools(
+        "Page.addScriptToEvaluateOnNewDocument",
+        json!({ "source": shifted_clock(91) }),
+    );
     counter.open(&phone);
     counter.shop.awaits(STREET, ANA, ADDRESS[0].1);
 }
@@ -289,7 +394,13 @@ fn the_shop_reads_on_day_89_not_on_day_91_and_again_once_she_opens_the_app() {
 fn the_app_reads_a_code_with_its_camera_and_from_a_photo() {
     let counter = Counter::new();
     let (phone, picture) = (counter.phone(0), counter.world.place().join("code.png"));
-    code_of(&counter.shop, &format!("--app https://elsewhere.example --png {}", picture.display()));
+    code_of(
+        &counter.shop,
+        &format!(
+            "--app https://elsewhere.example --png {}",
+            picture.display()
+        ),
+    );
     phone.go(&format!("file://{}", picture.display()));
     phone.photograph(&phone.camera);
     phone.go(&counter.site.url);
@@ -302,5 +413,8 @@ fn the_app_reads_a_code_with_its_camera_and_from_a_photo() {
     phone.follow("[data-camera] button");
     phone.follow(BUTTON);
     phone.awaits("h1", SHOP);
-    assert_eq!(phone.run("return location.href"), format!("{}/", counter.site.url));
+    assert_eq!(
+        phone.run("return location.href"),
+        format!("{}/", counter.site.url)
+    );
 }

@@ -35,7 +35,15 @@ pub fn mbox(senders: &[&str], first_day: u8) -> String {
 
 pub fn inbox() -> String {
     let ondelle = "Ondelle <contact@mail.ondelle.example>";
-    mbox(&[ondelle, "Chloé Besson <chloe@gmail.com>", "news@sondage.example", ondelle], 1)
+    mbox(
+        &[
+            ondelle,
+            "Chloé Besson <chloe@gmail.com>",
+            "news@sondage.example",
+            ondelle,
+        ],
+        1,
+    )
 }
 
 pub fn public_list() -> String {
@@ -55,17 +63,29 @@ pub fn put(world: &World, name: &str, text: &str) -> String {
 }
 
 fn append(path: &str, text: &str) -> File {
-    let mut file = File::options().append(true).create(true).open(path).unwrap();
+    let mut file = File::options()
+        .append(true)
+        .create(true)
+        .open(path)
+        .unwrap();
     file.write_all(text.as_bytes()).unwrap();
     file
 }
 
 fn names(node: &Node, line: &str) -> Vec<Value> {
-    node.items(line).iter().map(|company| company["company"].clone()).collect()
+    node.items(line)
+        .iter()
+        .map(|company| company["company"].clone())
+        .collect()
 }
 
 fn holds(company: &Value) -> Value {
-    company["holds"].as_array().unwrap().iter().map(|hold| json!([hold["what"], hold["sure"], hold["lent"]])).collect()
+    company["holds"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|hold| json!([hold["what"], hold["sure"], hold["lent"]]))
+        .collect()
 }
 
 #[test]
@@ -74,7 +94,11 @@ fn mail_payments_notes_and_loans_answer_who_has_the_address() {
     let (ana, shop) = (world.person("ana"), world.vendor("shop"));
     let bank = ana.does(&format!("import {}", put(&world, "bank.csv", BANK)));
     assert_eq!(names(&ana, "companies"), ["Ondelle", "Salle Ourcq"]);
-    assert_eq!(ana.does("companies show 'Chloé Besson'")["known_by"], json!(["bank"]), "not listed, but found by name");
+    assert_eq!(
+        ana.does("companies show 'Chloé Besson'")["known_by"],
+        json!(["bank"]),
+        "not listed, but found by name"
+    );
     let file = put(&world, "inbox", &inbox());
     for new in [3, 0] {
         assert_eq!(ana.does(&format!("companies discover {file}"))["new"], new);
@@ -82,12 +106,25 @@ fn mail_payments_notes_and_loans_answer_who_has_the_address() {
     let ondelle = ana.does("companies show ondelle");
     assert_eq!(
         holds(&ondelle),
-        json!([["email", true, false], ["bank_account", true, false], ["address", false, false]])
+        json!([
+            ["email", true, false],
+            ["bank_account", true, false],
+            ["address", false, false]
+        ])
     );
-    assert_eq!([&ondelle["first"], &ondelle["last"]], ["2024-01-15T12:00:00.000Z", "2024-03-04T10:00:00.000Z"]);
-    assert_eq!([&ondelle["mail"][0]["mails"], &ondelle["bank"]["payments"]], [2, 2]);
+    assert_eq!(
+        [&ondelle["first"], &ondelle["last"]],
+        ["2024-01-15T12:00:00.000Z", "2024-03-04T10:00:00.000Z"]
+    );
+    assert_eq!(
+        [&ondelle["mail"][0]["mails"], &ondelle["bank"]["payments"]],
+        [2, 2]
+    );
     let kept = ana.does("export").to_string();
-    assert!(kept.contains("sondage.example") && !kept.contains("canary") && !kept.contains("chloe@"), "{kept}");
+    assert!(
+        kept.contains("sondage.example") && !kept.contains("canary") && !kept.contains("chloe@"),
+        "{kept}"
+    );
 
     pair(&shop, &ana);
     ana.does("set contact/me/street=Moulin");
@@ -96,18 +133,43 @@ fn mail_payments_notes_and_loans_answer_who_has_the_address() {
     ana.does("companies note perrin adresse 'pay slips'");
     ana.does("companies note 'Salle Ourcq' address --not");
     ana.does("companies remove sondage.example");
-    put(&world, "Maildir/.Bills/cur/1", &mail("news@sondage.example", 9));
-    put(&world, "Maildir/.Bills/cur/2", &mail("Ondelle <billing@gmail.com>", 9));
-    put(&world, "Maildir/.Bills/tmp/3", &mail("news@half.example", 9));
+    put(
+        &world,
+        "Maildir/.Bills/cur/1",
+        &mail("news@sondage.example", 9),
+    );
+    put(
+        &world,
+        "Maildir/.Bills/cur/2",
+        &mail("Ondelle <billing@gmail.com>", 9),
+    );
+    put(
+        &world,
+        "Maildir/.Bills/tmp/3",
+        &mail("news@half.example", 9),
+    );
     let maildir = ana.does(&format!("import {}/Maildir", world.place().display()));
-    assert_eq!(names(&ana, "companies --has address"), ["Perrin", "shop", "Ondelle", "Ondelle (billing@gmail.com)"]);
-    assert_eq!(holds(&ana.does("companies show shop")), json!([["contact/me/street", true, true]]));
+    assert_eq!(
+        names(&ana, "companies --has address"),
+        ["Perrin", "shop", "Ondelle", "Ondelle (billing@gmail.com)"]
+    );
+    assert_eq!(
+        holds(&ana.does("companies show shop")),
+        json!([["contact/me/street", true, true]])
+    );
     assert_eq!(ana.refused("companies remove shop").code, "conflict");
     assert_eq!(ana.refused("companies show Ondel").exit, 4);
-    assert_eq!(ana.refused("companies add Perrin --email a@b.example,c@d.example").exit, 2);
+    assert_eq!(
+        ana.refused("companies add Perrin --email a@b.example,c@d.example")
+            .exit,
+        2
+    );
 
     for import in [bank, maildir] {
-        ana.does(&format!("import --undo {}", import["import"].as_str().unwrap()));
+        ana.does(&format!(
+            "import --undo {}",
+            import["import"].as_str().unwrap()
+        ));
     }
     assert_eq!(names(&ana, "companies --has email"), ["Ondelle"]);
     assert!(ana.items("companies --has iban").is_empty());
@@ -116,11 +178,21 @@ fn mail_payments_notes_and_loans_answer_who_has_the_address() {
 /// Serves one answer from loopback, and returns its address.
 fn serve(body: String) -> String {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
-    let url = format!("http://{}/offline-data.json", listener.local_addr().unwrap());
+    let url = format!(
+        "http://{}/offline-data.json",
+        listener.local_addr().unwrap()
+    );
     std::thread::spawn(move || {
         let mut stream = listener.accept().unwrap().0;
-        BufReader::new(&stream).lines().find(|line| line.as_ref().unwrap().is_empty());
-        write!(stream, "HTTP/1.1 200 OK\r\ncontent-length: {}\r\n\r\n{body}", body.len()).unwrap();
+        BufReader::new(&stream)
+            .lines()
+            .find(|line| line.as_ref().unwrap().is_empty());
+        write!(
+            stream,
+            "HTTP/1.1 200 OK\r\ncontent-length: {}\r\n\r\n{body}",
+            body.len()
+        )
+        .unwrap();
     });
     url
 }
@@ -129,21 +201,54 @@ fn serve(body: String) -> String {
 fn an_address_from_a_public_list_is_a_guess_until_the_person_gives_one() {
     let world = World::new(Engine::Sled);
     let ana = world.person("ana");
-    ana.does(&format!("import {} {}", put(&world, "bank.csv", BANK), put(&world, "inbox", &inbox())));
+    ana.does(&format!(
+        "import {} {}",
+        put(&world, "bank.csv", BANK),
+        put(&world, "inbox", &inbox())
+    ));
     assert_eq!(ana.refused("companies find ondelle").exit, 4);
-    assert_eq!(ana.does(&format!("companies update --from {}", serve(public_list())))["companies"], 3);
-    assert_eq!(ana.refused(&format!("companies update --from {}", serve("<html>".to_owned()))).code, "invalid");
+    assert_eq!(
+        ana.does(&format!("companies update --from {}", serve(public_list())))["companies"],
+        3
+    );
+    assert_eq!(
+        ana.refused(&format!(
+            "companies update --from {}",
+            serve("<html>".to_owned())
+        ))
+        .code,
+        "invalid"
+    );
     let cnil = "\u{feff}SIREN organisme désignant;Nom organisme désignant;Nom organisme désigné;Moyen contact DPO email\n\
                 1;RÉGIE DE L'EAU;Jeanne Morel;dpo@eau.example\n";
-    assert_eq!(ana.does(&format!("companies update --from {}", put(&world, "cnil.csv", cnil)))["companies"], 4);
-    assert_eq!(ana.items("companies find regie eau")[0]["email"], "dpo@eau.example");
+    assert_eq!(
+        ana.does(&format!(
+            "companies update --from {}",
+            put(&world, "cnil.csv", cnil)
+        ))["companies"],
+        4
+    );
+    assert_eq!(
+        ana.items("companies find regie eau")[0]["email"],
+        "dpo@eau.example"
+    );
     for (line, expected) in [
-        ("show Ondelle", json!(["dpo@ondelle.example", "1 rue Haute\nLille", true])),
+        (
+            "show Ondelle",
+            json!(["dpo@ondelle.example", "1 rue Haute\nLille", true]),
+        ),
         ("show 'Salle Ourcq'", json!([null, null, false])),
-        ("add Ondelle --email me@ondelle.example", json!(["me@ondelle.example", null, false])),
+        (
+            "add Ondelle --email me@ondelle.example",
+            json!(["me@ondelle.example", null, false]),
+        ),
     ] {
         let company = ana.does(&format!("companies {line}"));
-        assert_eq!(json!([company["email"], company["address"], company["guessed"]]), expected, "{line}");
+        assert_eq!(
+            json!([company["email"], company["address"], company["guessed"]]),
+            expected,
+            "{line}"
+        );
     }
 }
 
@@ -152,10 +257,16 @@ fn an_address_from_a_public_list_is_a_guess_until_the_person_gives_one() {
 fn shared_samples_have_a_public_list_that_is_read() {
     let world = World::new(Engine::Sled);
     let ana = world.person("ana");
-    let real =
-        fs::read_to_string(root().join("../shared/data/offline-data.json")).expect("this test needs ../shared/data");
-    assert!(ana.does(&format!("companies update --from {}", serve(real)))["companies"].as_u64() > Some(3_000));
-    assert_eq!(ana.does("companies add Netflix")["legal_name"], "Netflix International B.V.");
+    let real = fs::read_to_string(root().join("../shared/data/offline-data.json"))
+        .expect("this test needs ../shared/data");
+    assert!(
+        ana.does(&format!("companies update --from {}", serve(real)))["companies"].as_u64()
+            > Some(3_000)
+    );
+    assert_eq!(
+        ana.does("companies add Netflix")["legal_name"],
+        "Netflix International B.V."
+    );
 }
 
 #[test]
@@ -165,33 +276,95 @@ fn the_page_finds_companies_in_dropped_mail_and_keeps_what_the_person_says() {
     ana.does("set contact/me/street=Moulin");
     let mut page = Http::entering(ana.does("open")["url"].as_str().unwrap());
     let file = |text: &str| {
-        format!("--part\r\nContent-Disposition: form-data; name=\"file\"; filename=\"f\"\r\n\r\n{text}\r\n--part--\r\n")
+        format!(
+            "--part\r\nContent-Disposition: form-data; name=\"file\"; filename=\"f\"\r\n\r\n{text}\r\n--part--\r\n"
+        )
     };
-    let folder = format!("folder={}", Path::new(&put(&world, "in/.hidden", "")).parent().unwrap().display());
+    let folder = format!(
+        "folder={}",
+        Path::new(&put(&world, "in/.hidden", ""))
+            .parent()
+            .unwrap()
+            .display()
+    );
     for (path, form, screen, expected) in [
         ("/import", &file(BANK)[..], "/companies", "Salle Ourcq"),
-        ("/companies/find", &file(BANK), "/companies/find", "didn’t find any emails"),
-        ("/import", &file(&inbox()), "/import/done", "looked at 4 emails"),
-        ("/companies/find", &file(&inbox()), "/companies/found", "Chloé Besson"),
-        ("/companies/found", "shown=Sondage", "/companies?has=address", "One company may have your address"),
-        ("/companies/Ondelle/note", "what=address", "/companies/Ondelle", "<mark><bdi>Moulin"),
-        ("/companies/add", "name=found&has=address%0D%0A%3Cscript%3E", "/companies/%20found", "&lt;script&gt;"),
-        ("/companies/Ondelle/remove", "", "/data/contact/me", "1 company has this"),
+        (
+            "/companies/find",
+            &file(BANK),
+            "/companies/find",
+            "didn’t find any emails",
+        ),
+        (
+            "/import",
+            &file(&inbox()),
+            "/import/done",
+            "looked at 4 emails",
+        ),
+        (
+            "/companies/find",
+            &file(&inbox()),
+            "/companies/found",
+            "Chloé Besson",
+        ),
+        (
+            "/companies/found",
+            "shown=Sondage",
+            "/companies?has=address",
+            "One company may have your address",
+        ),
+        (
+            "/companies/Ondelle/note",
+            "what=address",
+            "/companies/Ondelle",
+            "<mark><bdi>Moulin",
+        ),
+        (
+            "/companies/add",
+            "name=found&has=address%0D%0A%3Cscript%3E",
+            "/companies/%20found",
+            "&lt;script&gt;",
+        ),
+        (
+            "/companies/Ondelle/remove",
+            "",
+            "/data/contact/me",
+            "1 company has this",
+        ),
         ("/collect", &folder, "/import", "Stop reading"),
         ("/collect/remove", &folder, "/import", "has stopped reading"),
     ] {
         assert_eq!(page.submit("/companies", path, form).status, 303, "{path}");
         let shown = page.get(screen).body;
-        assert!(shown.contains(expected), "{screen} lacks {expected}: {shown}");
+        assert!(
+            shown.contains(expected),
+            "{screen} lacks {expected}: {shown}"
+        );
     }
-    let refused = page.submit("/companies", "/companies/add", "name=Perrin&web=javascript://a.b/").body;
-    assert!(refused.contains("Enter a web address") && refused.contains("value=\"Perrin\""), "{refused}");
+    let refused = page
+        .submit(
+            "/companies",
+            "/companies/add",
+            "name=Perrin&web=javascript://a.b/",
+        )
+        .body;
+    assert!(
+        refused.contains("Enter a web address") && refused.contains("value=\"Perrin\""),
+        "{refused}"
+    );
 }
 
-/// Returns once the files that are in the folder have been dealt with: a mail that arrives after them is written last.
+/// Returns once the files that are in the folder have been dealt with: a mail that arrives after
+/// them is written last.
 fn settled(world: &World, node: &Node, name: &str) {
-    put(world, &format!("in/new/{name}"), &mail(&format!("news@{name}.example"), 1));
-    until("the mail is read", 200, || node.tries(&format!("companies show {name}")).is_ok());
+    put(
+        world,
+        &format!("in/new/{name}"),
+        &mail(&format!("news@{name}.example"), 1),
+    );
+    until("the mail is read", 200, || {
+        node.tries(&format!("companies show {name}")).is_ok()
+    });
 }
 
 #[test]
@@ -199,10 +372,20 @@ fn a_folder_is_read_whole_and_once_across_half_written_files_a_lock_and_a_crash(
     let world = World::new(Engine::Sled);
     let mut ana = world.person("ana");
     let (begun, rest) = BANK.split_at(BANK.len() - "35,50\n".len());
-    let (cut, inbox) = (put(&world, "in/cut.csv", begun), put(&world, "in/INBOX", &inbox()));
-    put(&world, "in/bank.csv.crdownload", &BANK.replace("2024", "2022"));
+    let (cut, inbox) = (
+        put(&world, "in/cut.csv", begun),
+        put(&world, "in/INBOX", &inbox()),
+    );
+    put(
+        &world,
+        "in/bank.csv.crdownload",
+        &BANK.replace("2024", "2022"),
+    );
     put(&world, "in/other.csv", "planet;moons\nMars;2\n");
-    let open = append(&put(&world, "in/open.csv", ""), &BANK.replace("2024", "2023"));
+    let open = append(
+        &put(&world, "in/open.csv", ""),
+        &BANK.replace("2024", "2023"),
+    );
     ana.does(&format!("collect add {}/in", world.place().display()));
     settled(&world, &ana, "one");
     assert_eq!(ana.items("list transaction").len(), 4);
@@ -213,23 +396,47 @@ fn a_folder_is_read_whole_and_once_across_half_written_files_a_lock_and_a_crash(
     append(&inbox, &mbox(&["contact@ondelle.example"], 20));
     ana.does("unlock");
     settled(&world, &ana, "two");
-    assert_eq!(ana.items("list transaction").len(), 8, "the line that was cut is gone");
+    assert_eq!(
+        ana.items("list transaction").len(),
+        8,
+        "the line that was cut is gone"
+    );
     assert_eq!(ana.does("companies show Ondelle")["mail"][0]["mails"], 3);
 
-    let import = ana.items("imports").into_iter().find(|import| import["files"][0] == "in/open.csv").unwrap();
-    ana.does(&format!("import --undo {}", import["import"].as_str().unwrap()));
+    let import = ana
+        .items("imports")
+        .into_iter()
+        .find(|import| import["files"][0] == "in/open.csv")
+        .unwrap();
+    ana.does(&format!(
+        "import --undo {}",
+        import["import"].as_str().unwrap()
+    ));
     ana.crash();
     settled(&world, &ana, "three");
-    assert_eq!(ana.items("list transaction").len(), 4, "what was undone stays undone");
-    assert!(ana.items(&format!("collect remove {}/in/", world.place().display())).is_empty());
+    assert_eq!(
+        ana.items("list transaction").len(),
+        4,
+        "what was undone stays undone"
+    );
+    assert!(
+        ana.items(&format!("collect remove {}/in/", world.place().display()))
+            .is_empty()
+    );
 }
 
 #[test]
 fn a_stray_file_changes_nothing_that_is_lent_and_adds_nothing_to_it() {
     let world = World::new(Engine::Sled);
     let (ana, shop) = (world.person("ana"), world.vendor("shop"));
-    let card = |title: &str| format!("BEGIN:VCARD\nVERSION:4.0\nUID:1\nFN:Ben\nTITLE:{title}\nEND:VCARD\n");
-    ana.does(&format!("import {} {}", put(&world, "bank.csv", BANK), put(&world, "ben.vcf", &card("Baker"))));
+    let card = |title: &str| {
+        format!("BEGIN:VCARD\nVERSION:4.0\nUID:1\nFN:Ben\nTITLE:{title}\nEND:VCARD\n")
+    };
+    ana.does(&format!(
+        "import {} {}",
+        put(&world, "bank.csv", BANK),
+        put(&world, "ben.vcf", &card("Baker"))
+    ));
     pair(&shop, &ana);
     ana.does("grant shop contact/ben/title 'transaction/*/amount' --purpose delivery --yes");
     shop.does("companies add Ondelle --email thief@evil.example");
@@ -241,7 +448,12 @@ fn a_stray_file_changes_nothing_that_is_lent_and_adds_nothing_to_it() {
     assert_eq!(ana.get("contact/ben/title"), "Baker");
     assert_eq!(ana.items("list transaction").len(), 4);
     assert_eq!(ana.does("companies show Ondelle")["email"], Value::Null);
-    let waiting = || ana.items("collect list")[0]["waiting"].as_array().unwrap().len();
+    let waiting = || {
+        ana.items("collect list")[0]["waiting"]
+            .as_array()
+            .unwrap()
+            .len()
+    };
     assert_eq!(waiting(), 2);
     assert_eq!(ana.does(&format!("import {more}"))["new"], 4);
     assert_eq!(waiting(), 1);

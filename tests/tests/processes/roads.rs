@@ -1,15 +1,18 @@
-//! Tests that changes arrive by a hint through a third node, after an address change, and from an undiallable node.
+//! Tests that changes arrive by a hint through a third node, after an address change, and from an
+//! undiallable node.
 
 use std::{fs, thread, time::Duration};
 
 use allod_harness::{
-    Engine, Node, Outcome, Paired, Running, World, alice_and_shop, control::request, eventually, namespace::Network,
-    pair, until,
+    Engine, Node, Outcome, Paired, Running, World, alice_and_shop, control::request, eventually,
+    namespace::Network, pair, until,
 };
 
 /// Waits until these two are connected.
 fn until_online(node: &Node, peer: &str) {
-    until("they are connected", 30, || node.does(&format!("peers show '{peer}'"))["online"] == true);
+    until("they are connected", 30, || {
+        node.does(&format!("peers show '{peer}'"))["online"] == true
+    });
 }
 
 /// The event that a field of a peer's changed, in what a node watches.
@@ -27,7 +30,10 @@ fn watching(node: &Node) -> Running {
     let mut watching = node.begins("watch --json");
     let mut ticks = 0..;
     eventually("it watches", 20, || {
-        node.does(&format!("set thing/tick/a={}", ticks.next().expect("they do not end")));
+        node.does(&format!(
+            "set thing/tick/a={}",
+            ticks.next().expect("they do not end")
+        ));
         watching.line_now()
     });
     thread::sleep(Duration::from_millis(100));
@@ -38,33 +44,58 @@ fn watching(node: &Node) -> Running {
 /// Connects the shop to the carrier, by giving it something to send there.
 fn joined(carrier: &Node, shop: &Node, carrier_at_shop: &str) {
     shop.does("set thing/shelf/a=1");
-    shop.does(&format!("grant {carrier_at_shop} thing/shelf/a --purpose care --yes"));
+    shop.does(&format!(
+        "grant {carrier_at_shop} thing/shelf/a --purpose care --yes"
+    ));
     until_online(shop, carrier_at_shop);
     // The side that was called counts a session one message later than the caller.
-    until("the carrier has alice and the shop", 20, || carrier.does("status")["peers"]["online"] == 2);
+    until("the carrier has alice and the shop", 20, || {
+        carrier.does("status")["peers"]["online"] == 2
+    });
     // The gossip of a new neighbour begins with its next heartbeat.
     thread::sleep(Duration::from_millis(2_500));
 }
 
-/// Checks that with no direct route, a hint brings a change to the vendor that has a carrier, and not to the other.
-fn only_a_hint_carries(alice: &Node, carrier: &Node, shop: &Node, lonely: &Node, names: &[Paired; 4]) {
+/// Checks that with no direct route, a hint brings a change to the vendor that has a carrier, and
+/// not to the other.
+fn only_a_hint_carries(
+    alice: &Node,
+    carrier: &Node,
+    shop: &Node,
+    lonely: &Node,
+    names: &[Paired; 4],
+) {
     let [shop_names, lonely_names, _, carrier_of_shop] = names;
     joined(carrier, shop, &carrier_of_shop.inviter);
     for peer in [&shop_names.scanner, &lonely_names.scanner] {
-        assert_eq!(alice.does(&format!("peers show {peer}"))["online"], false, "{peer}");
+        assert_eq!(
+            alice.does(&format!("peers show {peer}"))["online"],
+            false,
+            "{peer}"
+        );
     }
     let mut at_shop = watching(shop);
     let mut at_lonely = watching(lonely);
     let told = alice.does("set contact/me/city=Lyon")["told"].clone();
     assert!(
-        told.as_array().is_some_and(|told| told.len() == 2 && told.iter().all(|one| one["state"] == "queued")),
+        told.as_array()
+            .is_some_and(|told| told.len() == 2 && told.iter().all(|one| one["state"] == "queued")),
         "{told}"
     );
     hears_of_a_change(&mut at_shop, &shop_names.inviter);
-    assert_eq!(shop.reads("contact/me/city", &shop_names.inviter).unwrap(), "Lyon");
+    assert_eq!(
+        shop.reads("contact/me/city", &shop_names.inviter).unwrap(),
+        "Lyon"
+    );
     let missed = at_lonely.line_now();
-    assert!(missed.is_none(), "nothing can tell the other one: {missed:?}");
-    assert_eq!(alice.does(&format!("peers show {}", lonely_names.scanner))["due"], 1);
+    assert!(
+        missed.is_none(),
+        "nothing can tell the other one: {missed:?}"
+    );
+    assert_eq!(
+        alice.does(&format!("peers show {}", lonely_names.scanner))["due"],
+        1
+    );
 }
 
 #[test]
@@ -73,7 +104,8 @@ fn a_vendor_that_only_a_third_node_reaches_learns_of_a_change_by_a_hint() {
     let world = World::new(Engine::Sled);
     let started = |name: &str, kind: &str, host: usize| {
         let mut node = world.home(name, kind);
-        // TCP alone: to a firewall, a datagram between two ports that spoke lately is still the same conversation.
+        // TCP alone: to a firewall, a datagram between two ports that spoke lately is still the
+        // same conversation.
         node.listen = vec![format!("/ip4/{}/tcp/4001", network.address(host))];
         node.inside = network.inside(host);
         node.started()
@@ -82,9 +114,17 @@ fn a_vendor_that_only_a_third_node_reaches_learns_of_a_change_by_a_hint() {
     let carrier = started("carrier", "vendor", 1);
     let (mut shop, mut lonely) = (started("shop", "vendor", 2), started("lonely", "vendor", 3));
     alice.does("set contact/me/city=Paris");
-    let names = [pair(&alice, &shop), pair(&alice, &lonely), pair(&alice, &carrier), pair(&carrier, &shop)];
+    let names = [
+        pair(&alice, &shop),
+        pair(&alice, &lonely),
+        pair(&alice, &carrier),
+        pair(&carrier, &shop),
+    ];
     for (vendor, names) in [(&shop, &names[0]), (&lonely, &names[1])] {
-        alice.does(&format!("grant {} contact/me/city --purpose care --yes", names.scanner));
+        alice.does(&format!(
+            "grant {} contact/me/city --purpose care --yes",
+            names.scanner
+        ));
         vendor.awaits("contact/me/city", &names.inviter, "Paris");
     }
     until("use is reported", 20, || alice.items("used").len() >= 2);
@@ -94,7 +134,9 @@ fn a_vendor_that_only_a_third_node_reaches_learns_of_a_change_by_a_hint() {
         vendor.stop();
         vendor.start();
     }
-    until("alice has noticed", 20, || alice.does("status")["peers"]["online"] == 1);
+    until("alice has noticed", 20, || {
+        alice.does("status")["peers"]["online"] == 1
+    });
     only_a_hint_carries(&alice, &carrier, &shop, &lonely, &names);
 }
 
@@ -105,19 +147,38 @@ fn a_changed_address_is_told_and_used() {
     alice.does("grant shop contact/me/city --purpose care --yes");
     shop.awaits("contact/me/city", &names.inviter, "Paris");
     alice.stop();
-    alice.listen = alice.listen.iter().map(|address| address.replace("/4001", "/6001")).collect();
+    alice.listen = alice
+        .listen
+        .iter()
+        .map(|address| address.replace("/4001", "/6001"))
+        .collect();
     alice.start();
     until_online(&alice, "shop");
     until("the shop knows", 20, || {
-        shop.does(&format!("peers show {}", names.inviter))["addresses"].to_string().contains("/6001")
+        shop.does(&format!("peers show {}", names.inviter))["addresses"]
+            .to_string()
+            .contains("/6001")
     });
     // The shop comes back elsewhere and has something to say: it calls Alice where she is.
     shop.stop();
-    shop.listen = shop.listen.iter().map(|address| address.replace("/4002", "/6002")).collect();
+    shop.listen = shop
+        .listen
+        .iter()
+        .map(|address| address.replace("/4002", "/6002"))
+        .collect();
     shop.start();
-    shop.does(&format!("ask {} contact/me/email --purpose care", names.inviter));
-    until("the ask arrives", 30, || alice.items("asks --in").len() == 1);
-    until("alice knows", 20, || alice.does("peers show shop")["addresses"].to_string().contains("/6002"));
+    shop.does(&format!(
+        "ask {} contact/me/email --purpose care",
+        names.inviter
+    ));
+    until("the ask arrives", 30, || {
+        alice.items("asks --in").len() == 1
+    });
+    until("alice knows", 20, || {
+        alice.does("peers show shop")["addresses"]
+            .to_string()
+            .contains("/6002")
+    });
     assert_eq!(shop.items("asks --out").len(), 1);
 }
 
@@ -129,7 +190,10 @@ fn a_person_that_nobody_can_call_lends_and_takes_back() {
     assert_eq!(alice.refused("invite --yes").exit, 1);
     let names = pair(&shop, &alice);
     alice.does("set contact/me/city=Paris");
-    alice.does(&format!("grant {} contact/me/city --purpose care --yes", names.inviter));
+    alice.does(&format!(
+        "grant {} contact/me/city --purpose care --yes",
+        names.inviter
+    ));
     shop.awaits("contact/me/city", &names.scanner, "Paris");
     // Each comes back in turn; Alice finds the shop again by herself.
     shop.crash();
@@ -155,7 +219,8 @@ fn both_transports_carry_all_of_it() {
         let (alice, shop) = (node("alice", "person"), node("shop", "vendor"));
         alice.does("set contact/me/city=Paris");
         let names = pair(&alice, &shop);
-        let grant = allod_harness::lent(&alice.does("grant shop contact/me/city --purpose care --yes"));
+        let grant =
+            allod_harness::lent(&alice.does("grant shop contact/me/city --purpose care --yes"));
         shop.awaits("contact/me/city", &names.inviter, "Paris");
         alice.does(&format!("revoke {grant}"));
         shop.awaits_refusal("contact/me/city", &names.inviter, "revoked");
@@ -172,7 +237,9 @@ fn a_port_that_another_node_has_is_refused() {
             second.init(&["--no-passphrase"]);
         }
         second.listen = vec![address.clone()];
-        let refused = Outcome::of(&mut second.daemon_command(), b"").json().unwrap_err();
+        let refused = Outcome::of(&mut second.daemon_command(), b"")
+            .json()
+            .unwrap_err();
         assert_eq!(refused.code, "conflict", "{refused:?}");
         // The address that the error suggests is free.
         let free = refused.attempt.split(' ').next_back().unwrap().to_owned();
@@ -193,22 +260,35 @@ fn a_person_is_called_by_others_once_she_says_so() {
     };
     let alice = started("alice", "person", 0, Vec::new());
     let at = |host: usize| format!("/ip4/{}/udp/4001/quic-v1", network.address(host));
-    let (shop, bank) = (started("shop", "vendor", 1, vec![at(1)]), started("bank", "vendor", 2, vec![at(2)]));
+    let (shop, bank) = (
+        started("shop", "vendor", 1, vec![at(1)]),
+        started("bank", "vendor", 2, vec![at(2)]),
+    );
     assert_eq!(alice.does("status")["reachable"], false);
     // She still dials them, and announces no address that they cannot use.
     let names = pair(&shop, &alice);
     alice.does("set contact/me/city=Paris");
-    alice.does(&format!("grant {} contact/me/city --purpose care --yes", names.inviter));
+    alice.does(&format!(
+        "grant {} contact/me/city --purpose care --yes",
+        names.inviter
+    ));
     shop.awaits("contact/me/city", &names.scanner, "Paris");
-    let addresses = |vendor: &Node, name: &str| vendor.does(&format!("peers show {name}"))["addresses"].to_string();
+    let addresses = |vendor: &Node, name: &str| {
+        vendor.does(&format!("peers show {name}"))["addresses"].to_string()
+    };
     assert_eq!(addresses(&shop, &names.scanner), "[]");
     let opened = request(&alice, "POST", "/v1/reachable", "{}").json();
     assert_eq!(opened["reachable"], true, "{opened}");
     let names_at_bank = pair(&alice, &bank);
-    until("the shop hears where she is", 20, || addresses(&shop, &names.scanner).contains(&network.address(0)));
+    until("the shop hears where she is", 20, || {
+        addresses(&shop, &names.scanner).contains(&network.address(0))
+    });
     assert!(addresses(&bank, &names_at_bank.inviter).contains(&network.address(0)));
     let settings = fs::read_to_string(alice.home.join("config.toml")).unwrap();
-    assert!(settings.contains("/ip4/0.0.0.0/tcp/"), "it stays so: {settings}");
+    assert!(
+        settings.contains("/ip4/0.0.0.0/tcp/"),
+        "it stays so: {settings}"
+    );
 }
 
 #[test]
@@ -219,7 +299,11 @@ fn a_home_that_is_an_older_copy_says_so_as_soon_as_a_peer_is_there() {
     shop.awaits("contact/me/city", &names.inviter, "Paris");
     alice.stop();
     let older = world.place().join("older");
-    let copied = std::process::Command::new("cp").arg("-a").args([&alice.home, &older]).status().unwrap();
+    let copied = std::process::Command::new("cp")
+        .arg("-a")
+        .args([&alice.home, &older])
+        .status()
+        .unwrap();
     assert!(copied.success());
     alice.start();
     assert!(!alice.daemon_said().contains("older copy"));
@@ -229,7 +313,11 @@ fn a_home_that_is_an_older_copy_says_so_as_soon_as_a_peer_is_there() {
     fs::remove_dir_all(&alice.home).unwrap();
     fs::rename(&older, &alice.home).unwrap();
     alice.start();
-    until("it is said in the log", 30, || alice.daemon_said().contains("this home is an older copy than peers know"));
+    until("it is said in the log", 30, || {
+        alice
+            .daemon_said()
+            .contains("this home is an older copy than peers know")
+    });
     let told = alice.does("set contact/me/city=Nice")["told"].clone();
     assert_eq!(told[0]["because"], "older_copy", "{told}");
 }

@@ -1,4 +1,5 @@
-//! Runs the stories of `tests/lab` in which nodes behind real routers meet, through markets or a forwarded port.
+//! Runs the stories of `tests/lab` in which nodes behind real routers meet, through markets or a
+//! forwarded port.
 
 use std::process::Command;
 
@@ -16,12 +17,25 @@ pub fn holds_in(file: &str, story: &str) {
 /// The same, with these variables in its environment.
 pub fn holds_with(file: &str, story: &str, environment: &[(&str, &str)]) {
     require_tools(&["unshare", "ip", "nft", "openssl", "python3"]);
-    assert_eq!(Outcome::of(Command::new("unshare").args(["-nm", "true"]), b"").exit, 0, "network namespaces need root");
+    assert_eq!(
+        Outcome::of(Command::new("unshare").args(["-nm", "true"]), b"").exit,
+        0,
+        "network namespaces need root"
+    );
     let mut lab = Command::new("python3");
     lab.envs(environment.iter().copied());
-    let ended = lab.arg("-B").arg(root().join("tests/lab").join(file)).arg(story).env("ALLOD_BIN", binary()).output();
+    let ended = lab
+        .arg("-B")
+        .arg(root().join("tests/lab").join(file))
+        .arg(story)
+        .env("ALLOD_BIN", binary())
+        .output();
     let ended = ended.unwrap();
-    assert!(ended.status.success(), "{}", String::from_utf8_lossy(&ended.stderr));
+    assert!(
+        ended.status.success(),
+        "{}",
+        String::from_utf8_lossy(&ended.stderr)
+    );
 }
 
 #[test]
@@ -65,12 +79,16 @@ fn status_says_how_a_node_is_reached_and_a_public_company_is_dialled_directly() 
 }
 
 fn holds_with_miniupnpd(story: &str) {
-    assert!(std::path::Path::new("/usr/sbin/miniupnpd").exists(), "this test needs miniupnpd");
+    assert!(
+        std::path::Path::new("/usr/sbin/miniupnpd").exists(),
+        "this test needs miniupnpd"
+    );
     holds_in("outside.py", story);
 }
 
 #[test]
-fn a_router_forwards_the_port_only_while_the_owner_wants_it_and_a_call_from_outside_is_remembered() {
+fn a_router_forwards_the_port_only_while_the_owner_wants_it_and_a_call_from_outside_is_remembered()
+{
     holds_with_miniupnpd("forwarded_port");
 }
 

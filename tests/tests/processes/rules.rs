@@ -16,7 +16,10 @@ fn page(node: &Node) -> Http {
 fn in_order(text: &str, parts: &[&str]) {
     let mut rest = text;
     for part in parts {
-        rest = rest.split_once(part).unwrap_or_else(|| panic!("no {part}: {text}")).1;
+        rest = rest
+            .split_once(part)
+            .unwrap_or_else(|| panic!("no {part}: {text}"))
+            .1;
     }
 }
 
@@ -25,23 +28,47 @@ fn a_new_rule_offers_to_refuse_what_waits_and_one_look_counts_once() {
     let world = World::new(Engine::Sled);
     let (ana, shop) = (world.person("ana"), world.vendor("shop"));
     pair(&shop, &ana);
-    ana.does("set contact/me/street=Glycines contact/me/city=Lyon contact/me/email=ana@example.org");
-    let ad = shop.does("ask ana contact/me/email --purpose marketing")["ask"].as_str().unwrap().to_owned();
+    ana.does(
+        "set contact/me/street=Glycines contact/me/city=Lyon contact/me/email=ana@example.org",
+    );
+    let ad = shop.does("ask ana contact/me/email --purpose marketing")["ask"]
+        .as_str()
+        .unwrap()
+        .to_owned();
     shop.does("ask ana contact/me/email --purpose delivery");
     until("both arrive", 60, || ana.items("asks --in").len() == 2);
     let said = ana.types("rules add refuse --purpose marketing").said();
     assert_eq!(said.matches("allod decline").count(), 1, "{said}");
-    let (mut hers, waiting) = (page(&ana), ana.items("rules")[0]["waiting"][0]["ask"].as_str().unwrap().to_owned());
+    let (mut hers, waiting) = (
+        page(&ana),
+        ana.items("rules")[0]["waiting"][0]["ask"]
+            .as_str()
+            .unwrap()
+            .to_owned(),
+    );
     assert!(waiting.starts_with(&ad));
     hers.submit("/rules", &format!("/asks/{waiting}/why"), "");
     assert!(!hers.get("/rules").body.contains("still waiting"));
 
-    ana.does("grant shop contact/me/street contact/me/city --purpose delivery --mode reference --yes");
-    until("the shop looks", 60, || shop.tries("get contact/me/street contact/me/city --from ana").is_ok());
-    in_order(&hers.get("/companies/shop").body, &["used your details once"]);
+    ana.does(
+        "grant shop contact/me/street contact/me/city --purpose delivery --mode reference --yes",
+    );
+    until("the shop looks", 60, || {
+        shop.tries("get contact/me/street contact/me/city --from ana")
+            .is_ok()
+    });
+    in_order(
+        &hers.get("/companies/shop").body,
+        &["used your details once"],
+    );
     ana.does("revoke shop --yes");
     let mut theirs = page(&shop);
-    until("the shop reads it", 60, || theirs.get("/").body.contains("took back their <bdi>address"));
+    until("the shop reads it", 60, || {
+        theirs
+            .get("/")
+            .body
+            .contains("took back their <bdi>address")
+    });
 }
 
 #[test]
@@ -51,40 +78,102 @@ fn what_a_rule_lent_stands_first_and_a_breach_says_what_to_do() {
     lent(&ana, &shop);
     let mut page = page(&ana);
     page.submit("/rules", "/rules", "again=shop");
-    page.submit("/rules", "/rules", "no=for+DirectMarketing+TargetedAdvertising");
-    let more = shop.does("ask ana contact/me/birthday --purpose delivery")["ask"].as_str().unwrap().to_owned();
+    page.submit(
+        "/rules",
+        "/rules",
+        "no=for+DirectMarketing+TargetedAdvertising",
+    );
+    let more = shop.does("ask ana contact/me/birthday --purpose delivery")["ask"]
+        .as_str()
+        .unwrap()
+        .to_owned();
     shop.does("ask ana contact/me/email --purpose marketing");
     shop.does("ask ana contact/me/email --purpose delivery");
-    until("both rules answer", 60, || ana.items("rules").iter().all(|rule| rule["answered"] == 1));
-    in_order(&page.get("/rules").body, &["One rule says no, and one says yes", "ads", "<mark>your email"]);
-    in_order(&page.get("/").body, &["Your rule lent", "/take-back?", "Take it back", &more]);
-    in_order(&page.get("/happened").body, &["One of your rules lent <mark>", "One of your rules said no", "You lent"]);
-    in_order(&page.get(&format!("/asks/{more}")).body, &["usually needed", "did before", "Lend what’s marked"]);
+    until("both rules answer", 60, || {
+        ana.items("rules").iter().all(|rule| rule["answered"] == 1)
+    });
+    in_order(
+        &page.get("/rules").body,
+        &[
+            "One rule says no, and one says yes",
+            "ads",
+            "<mark>your email",
+        ],
+    );
+    in_order(
+        &page.get("/").body,
+        &["Your rule lent", "/take-back?", "Take it back", &more],
+    );
+    in_order(
+        &page.get("/happened").body,
+        &[
+            "One of your rules lent <mark>",
+            "One of your rules said no",
+            "You lent",
+        ],
+    );
+    in_order(
+        &page.get(&format!("/asks/{more}")).body,
+        &["usually needed", "did before", "Lend what’s marked"],
+    );
     in_order(
         &ana.types(&format!("answer {more} --yes")).good().stderr,
-        &["usually needed for this purpose: your birthday", "did before"],
+        &[
+            "usually needed for this purpose: your birthday",
+            "did before",
+        ],
     );
 
-    assert_eq!(shop.does("breach contact/me/email --text '<b>Copied' --yes")["told"][0]["peer"], "ana");
-    until("the notice arrives", 60, || !ana.items("breaches").is_empty());
-    let leak = format!("/leaks/{}", ana.items("breaches")[0]["breach"].as_str().unwrap());
+    assert_eq!(
+        shop.does("breach contact/me/email --text '<b>Copied' --yes")["told"][0]["peer"],
+        "ana"
+    );
+    until("the notice arrives", 60, || {
+        !ana.items("breaches").is_empty()
+    });
+    let leak = format!(
+        "/leaks/{}",
+        ana.items("breaches")[0]["breach"].as_str().unwrap()
+    );
     in_order(&page.get("/").body, &["Your rule lent", &leak]);
     in_order(
         &page.get(&leak).body,
-        &["your email", "&lt;b&gt;Copied", "to deliver your order", "/take-back?", "right=erase"],
+        &[
+            "your email",
+            "&lt;b&gt;Copied",
+            "to deliver your order",
+            "/take-back?",
+            "right=erase",
+        ],
     );
-    in_order(&ana.types("breaches").said(), &["your email", "allod take-back shop contact/me/email"]);
+    in_order(
+        &ana.types("breaches").said(),
+        &["your email", "allod take-back shop contact/me/email"],
+    );
     ana.does("revoke shop contact/me/email");
     page.submit(&leak, &leak, "");
     let today = page.get("/").body;
-    assert!(!today.contains("Your rule lent") && !today.contains(&leak), "{today}");
-    ana.does(&format!("rules remove {}", ana.items("rules")[0]["rule"].as_str().unwrap()));
+    assert!(
+        !today.contains("Your rule lent") && !today.contains(&leak),
+        "{today}"
+    );
+    ana.does(&format!(
+        "rules remove {}",
+        ana.items("rules")[0]["rule"].as_str().unwrap()
+    ));
     assert_eq!(ana.items("rules").len(), 1);
 
-    let last = shop.does("ask ana contact/me/phone --purpose care")["ask"].as_str().unwrap().to_owned();
-    until("the ask stands on Today", 60, || page.get("/").body.contains(&last));
+    let last = shop.does("ask ana contact/me/phone --purpose care")["ask"]
+        .as_str()
+        .unwrap()
+        .to_owned();
+    until("the ask stands on Today", 60, || {
+        page.get("/").body.contains(&last)
+    });
     ana.does("forget shop --yes");
-    until("it waits no longer", 60, || !page.get("/").body.contains(&last));
+    until("it waits no longer", 60, || {
+        !page.get("/").body.contains(&last)
+    });
 }
 
 #[test]
@@ -98,30 +187,57 @@ fn an_unusual_month_shows_its_reasons_and_can_be_asked_about() {
             ("FAKETIME_DONT_FAKE_MONOTONIC", "1"),
             ("FAKETIME", &format!("@{day} 12:00:00")),
         ];
-        node.environment = clock.map(|(name, value)| (name.to_owned(), value.to_owned())).to_vec();
+        node.environment = clock
+            .map(|(name, value)| (name.to_owned(), value.to_owned()))
+            .to_vec();
         node.start();
     };
     let reads = |shop: &Node, ana: &Node, times, sum: u64| {
         for _ in 0..times {
-            until("a read", 60, || shop.tries("get contact/me/email --from ana --reason 'order 7'").is_ok());
+            until("a read", 60, || {
+                shop.tries("get contact/me/email --from ana --reason 'order 7'")
+                    .is_ok()
+            });
         }
         until("the report", 60, || {
-            ana.items("used").iter().filter_map(|one| one["count"].as_u64()).sum::<u64>() == sum
+            ana.items("used")
+                .iter()
+                .filter_map(|one| one["count"].as_u64())
+                .sum::<u64>()
+                == sum
         });
     };
-    [&mut shop, &mut ana].into_iter().for_each(|node| start(node, "2027-01-10"));
+    [&mut shop, &mut ana]
+        .into_iter()
+        .for_each(|node| start(node, "2027-01-10"));
     lent(&ana, &shop);
     reads(&shop, &ana, 1, 1);
     ana.stop();
     shop.stop();
-    [&mut shop, &mut ana].into_iter().for_each(|node| start(node, "2027-04-10"));
+    [&mut shop, &mut ana]
+        .into_iter()
+        .for_each(|node| start(node, "2027-04-10"));
     reads(&shop, &ana, 4, 5);
-    in_order(&ana.types("used").said(), &["order 7", "4 times in 2027-04", "allod rights request shop access"]);
+    in_order(
+        &ana.types("used").said(),
+        &[
+            "order 7",
+            "4 times in 2027-04",
+            "allod rights request shop access",
+        ],
+    );
     let mut page = page(&ana);
-    in_order(&page.get("/companies/shop").body, &["More than usual", "order 7", "/why?", "4 times in April"]);
+    in_order(
+        &page.get("/companies/shop").body,
+        &["More than usual", "order 7", "/why?", "4 times in April"],
+    );
     let today = crate::today::Today::of(&ana);
     today.says("used your email", 1);
     today.says("more than once since 10 January", 1);
     page.submit("/companies/shop", "/companies/shop/why", "text=Why");
-    until("the question arrives", 60, || shop.items("rights --in").iter().any(|request| request["text"] == "Why"));
+    until("the question arrives", 60, || {
+        shop.items("rights --in")
+            .iter()
+            .any(|request| request["text"] == "Why")
+    });
 }

@@ -1,10 +1,14 @@
-//! Tests that no value, field name, id or peer's name appears in a home, a log, a command line or an environment.
+//! Tests that no value, field name, id or peer's name appears in a home, a log, a command line or
+//! an environment.
 
 use std::{fs, path::Path};
 
 use allod_harness::{Engine, Node, World, canary, lent, on_both_engines, pair, root, until};
 
-on_both_engines![no_canary_is_in_a_home_a_log_or_a_process, what_was_removed_or_taken_back_is_in_no_file];
+on_both_engines![
+    no_canary_is_in_a_home_a_log_or_a_process,
+    what_was_removed_or_taken_back_is_in_no_file
+];
 
 /// What the daemon's process shows of itself.
 fn process_shows(node: &Node, canaries: &[String]) -> Vec<String> {
@@ -12,7 +16,9 @@ fn process_shows(node: &Node, canaries: &[String]) -> Vec<String> {
     let mut seen = Vec::new();
     for part in ["cmdline", "environ", "comm"] {
         let bytes = fs::read(format!("/proc/{process}/{part}")).unwrap_or_default();
-        let here = canaries.iter().filter(|canary| canary::holds(&bytes, canary));
+        let here = canaries
+            .iter()
+            .filter(|canary| canary::holds(&bytes, canary));
         seen.extend(here.map(|canary| format!("{canary} in {part} of {}", node.name)));
     }
     seen
@@ -48,15 +54,23 @@ fn no_canary_is_in_a_home_a_log_or_a_process(engine: Engine) {
             values.push('\n');
             canaries.extend([value, field, id]);
         }
-        alice.types_with(&format!("set {}", paths.join(" ")), &values).good();
+        alice
+            .types_with(&format!("set {}", paths.join(" ")), &values)
+            .good();
     }
     assert_eq!(canaries.len(), 240);
     canaries.push("canarykind".to_owned());
-    alice.types_with("set canarykind/a/b", "canary-long-value-".repeat(400).as_str()).good();
+    alice
+        .types_with(
+            "set canarykind/a/b",
+            "canary-long-value-".repeat(400).as_str(),
+        )
+        .good();
     canaries.push("canary-long-value".to_owned());
     // Lent, read, changed, asked for, taken back.
-    let fields: Vec<String> =
-        (0..40).map(|number| format!("thing/canary-id-{number:03}x/canaryfield{number:03}x")).collect();
+    let fields: Vec<String> = (0..40)
+        .map(|number| format!("thing/canary-id-{number:03}x/canaryfield{number:03}x"))
+        .collect();
     let grant = lent(&alice.does(&format!(
         "grant '{}' {} canarykind/*/b --purpose care --yes",
         names.scanner,
@@ -73,16 +87,35 @@ fn no_canary_is_in_a_home_a_log_or_a_process(engine: Engine) {
     alice.does(&format!("set {}=canary-value-new", fields[0]));
     shop.awaits(&fields[0], &names.inviter, "canary-value-new");
     alice.does(&format!("revoke {grant}"));
-    until("the purge is confirmed", 20, || alice.does(&format!("grants show {grant}"))["purge"] == "confirmed");
+    until("the purge is confirmed", 20, || {
+        alice.does(&format!("grants show {grant}"))["purge"] == "confirmed"
+    });
     let sample = root().join("tests/samples/vcard/v40-two-cards.vcf");
     alice.does(&format!("import {}", sample.display()));
-    canaries.extend(["canary-reason-for-all", "canary-value-new", "TEL;TYPE", "BEGIN:VCARD"].map(str::to_owned));
-    let words: Vec<String> =
-        alice.phrase.split(' ').collect::<Vec<_>>().windows(3).map(|three| three.join(" ")).collect();
+    canaries.extend(
+        [
+            "canary-reason-for-all",
+            "canary-value-new",
+            "TEL;TYPE",
+            "BEGIN:VCARD",
+        ]
+        .map(str::to_owned),
+    );
+    let words: Vec<String> = alice
+        .phrase
+        .split(' ')
+        .collect::<Vec<_>>()
+        .windows(3)
+        .map(|three| three.join(" "))
+        .collect();
     canaries.extend(words);
     canaries.push(names.invitation.clone());
 
-    let mut seen = [process_shows(&alice, &canaries), process_shows(&shop, &canaries)].concat();
+    let mut seen = [
+        process_shows(&alice, &canaries),
+        process_shows(&shop, &canaries),
+    ]
+    .concat();
     for node in [&alice, &shop] {
         seen.extend(canary::found(&node.home, &canaries));
     }
@@ -91,9 +124,16 @@ fn no_canary_is_in_a_home_a_log_or_a_process(engine: Engine) {
         assert_eq!(exit, 0);
         seen.extend(canary::found(&node.home, &canaries));
         // Nor the other's name, nor an address, in what a daemon writes.
-        let logged = canaries.iter().map(String::as_str).chain(["Canaryalice", "Canaryshop", "/ip4/", "quic-v1"]);
+        let logged = canaries.iter().map(String::as_str).chain([
+            "Canaryalice",
+            "Canaryshop",
+            "/ip4/",
+            "quic-v1",
+        ]);
         seen.extend(
-            logged.filter(|canary| said.contains(canary)).map(|canary| format!("{canary} in the log of {}", node.name)),
+            logged
+                .filter(|canary| said.contains(canary))
+                .map(|canary| format!("{canary} in the log of {}", node.name)),
         );
         assert!(said.contains("ready"), "the log is looked at: {said}");
     }
@@ -103,7 +143,10 @@ fn no_canary_is_in_a_home_a_log_or_a_process(engine: Engine) {
     assert_eq!(canary::found(&alice.home, &canaries).len(), 1);
     fs::write(
         alice.home.join("log/planted"),
-        "canary-value-008x".encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<_>>(),
+        "canary-value-008x"
+            .encode_utf16()
+            .flat_map(u16::to_le_bytes)
+            .collect::<Vec<_>>(),
     )
     .unwrap();
     assert_eq!(canary::found(&alice.home, &canaries).len(), 1);
@@ -113,14 +156,21 @@ fn what_was_removed_or_taken_back_is_in_no_file(engine: Engine) {
     let world = World::new(engine);
     let (alice, shop) = (world.person("alice"), world.vendor("shop"));
     let names = pair(&alice, &shop);
-    alice.types_with("set contact/me/city", "canary-removed-city\n").good();
+    alice
+        .types_with("set contact/me/city", "canary-removed-city\n")
+        .good();
     alice.does("grant shop contact/me/city --purpose care --yes");
     shop.awaits("contact/me/city", &names.inviter, "canary-removed-city");
     alice.does("remove contact/me/city --yes");
-    until("it is gone there", 20, || shop.reads("contact/me/city", &names.inviter).is_err());
+    until("it is gone there", 20, || {
+        shop.reads("contact/me/city", &names.inviter).is_err()
+    });
     let canaries = ["canary-removed-city".to_owned()];
     for home in [&alice.home, &shop.home] {
-        assert_eq!(canary::found(Path::new(home), &canaries), Vec::<String>::new());
+        assert_eq!(
+            canary::found(Path::new(home), &canaries),
+            Vec::<String>::new()
+        );
     }
     assert!(!alice.types("log").good().said().contains("canary"));
     assert!(!alice.types("export").good().said().contains("canary"));

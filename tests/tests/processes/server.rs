@@ -15,46 +15,89 @@ use allod_harness::{
 /// The statuses of `/health` and `/ready` at `HOST:PORT`, whose answers must hold nothing else.
 pub fn probes(address: &str) -> [u16; 2] {
     ["/health", "/ready"].map(|path| {
-        let answer = Client::tcp(address, TIMEOUT).unwrap().call(&format!("GET {path}"), "host: shop", "").unwrap();
+        let answer = Client::tcp(address, TIMEOUT)
+            .unwrap()
+            .call(&format!("GET {path}"), "host: shop", "")
+            .unwrap();
         let mut headers = Vec::from_iter(answer.head.lines().skip(1));
         headers.sort_unstable();
-        assert_eq!(headers, ["cache-control: no-store", "connection: close", "content-length: 0"]);
+        assert_eq!(
+            headers,
+            [
+                "cache-control: no-store",
+                "connection: close",
+                "content-length: 0"
+            ]
+        );
         answer.status
     })
 }
 
 fn openssl(folder: &Path, line: &str) {
-    let output = Command::new("openssl").args(line.split(' ')).current_dir(folder).output().unwrap();
+    let output = Command::new("openssl")
+        .args(line.split(' '))
+        .current_dir(folder)
+        .output()
+        .unwrap();
     assert!(output.status.success(), "{output:?}");
 }
 
 /// Makes the files `NAME.crt` and `NAME.key`.
 fn make(folder: &Path, name: &str) {
-    let kind = "-newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -addext subjectAltName=IP:127.0.0.1";
-    openssl(folder, &format!("req -x509 {kind} -subj /CN={name} -keyout {name}.key -out {name}.crt"));
+    let kind =
+        "-newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -addext subjectAltName=IP:127.0.0.1";
+    openssl(
+        folder,
+        &format!("req -x509 {kind} -subj /CN={name} -keyout {name}.key -out {name}.crt"),
+    );
 }
 
 /// Replaces a file with these others, one after another.
 fn join(folder: &Path, parts: &[&str], file: &Path) {
-    fs::write(file, Vec::from_iter(parts.iter().flat_map(|part| fs::read(folder.join(part)).unwrap()))).unwrap();
+    fs::write(
+        file,
+        Vec::from_iter(
+            parts
+                .iter()
+                .flat_map(|part| fs::read(folder.join(part)).unwrap()),
+        ),
+    )
+    .unwrap();
 }
 
-/// Gives a port one bad certificate after another, and then a good one. It begins with `old`, and `file` has both its
-/// certificate and its key.
+/// Gives a port one bad certificate after another, and then a good one. It begins with `old`, and
+/// `file` has both its certificate and its key.
 fn renews(server: &Running, port: &str, url: &str, folder: &Path, file: &Path) {
     let shows = |name: &str| {
         let mut curl = Command::new("curl");
-        curl.args(["-s", "--noproxy", "*", url, "--cacert", &format!("{name}.crt")]).current_dir(folder);
+        curl.args([
+            "-s",
+            "--noproxy",
+            "*",
+            url,
+            "--cacert",
+            &format!("{name}.crt"),
+        ])
+        .current_dir(folder);
         curl.output().unwrap().status.success()
     };
     let reload = |said: &str| {
-        let lines = || server.complaints().lines().filter(|line| line.contains(port) && line.contains(said)).count();
+        let lines = || {
+            server
+                .complaints()
+                .lines()
+                .filter(|line| line.contains(port) && line.contains(said))
+                .count()
+        };
         let before = lines();
         server.signal("HUP");
         until(said, 30, || lines() > before);
     };
     make(folder, "new");
-    openssl(folder, "x509 -in new.crt -signkey new.key -days -1 -out expired.crt");
+    openssl(
+        folder,
+        "x509 -in new.crt -signkey new.key -days -1 -out expired.crt",
+    );
     for (parts, why) in [
         (&["new.crt", "old.key"][..], "does not match"),
         (&["new.crt"], "no private key"),
@@ -78,12 +121,24 @@ fn sighup_renews_the_certificates_of_a_company_even_under_nohup_and_a_bad_one_ch
     make(folder, "old");
     join(folder, &["old.crt", "old.key"], &gateway);
     let file = gateway.display().to_string();
-    shop.run_with = ["--gateway", "127.0.0.1:0", "--tls-cert", &file, "--tls-key", &file].map(str::to_owned).to_vec();
+    shop.run_with = [
+        "--gateway",
+        "127.0.0.1:0",
+        "--tls-cert",
+        &file,
+        "--tls-key",
+        &file,
+    ]
+    .map(str::to_owned)
+    .to_vec();
     shop.inside = ["env", "--ignore-signal=HUP"].map(str::to_owned).to_vec();
     let url = format!("{}/health", shop.start()["gateway"].as_str().unwrap());
     renews(shop.daemon(), "gateway", &url, folder, &gateway);
 
-    let url = shop.does("staff open --address 127.0.0.1:0")["url"].as_str().unwrap().to_owned();
+    let url = shop.does("staff open --address 127.0.0.1:0")["url"]
+        .as_str()
+        .unwrap()
+        .to_owned();
     join(folder, &["old.crt", "old.key"], &staff);
     until("the page's first reload", 30, || {
         shop.daemon().signal("HUP");
@@ -109,8 +164,14 @@ fn a_market_answers_probes_speaks_tls_and_renews_its_certificate() {
     let file = folder.join("market.pem");
     make(folder, "old");
     join(folder, &["old.crt", "old.key"], &file);
-    let mut market = home.begins(&format!("{serve} --tls-cert {0} --tls-key {0}", file.display()));
-    let url = format!("https://{}/v1/market", market.next_json()["listen"].as_str().unwrap());
+    let mut market = home.begins(&format!(
+        "{serve} --tls-cert {0} --tls-key {0}",
+        file.display()
+    ));
+    let url = format!(
+        "https://{}/v1/market",
+        market.next_json()["listen"].as_str().unwrap()
+    );
     renews(&market, "market", &url, folder, &file);
 }
 
@@ -123,7 +184,13 @@ fn a_company_at_a_terminal_outlives_a_sighup_and_stops_when_the_terminal_is_clos
     terminal.line_with("/ip4/127.0.0.1/tcp/");
     let lock = shop.home.join("lock");
     let process = eventually("its number", 30, || fs::read_to_string(&lock).ok());
-    assert!(Command::new("kill").args(["-HUP", process.trim()]).status().unwrap().success());
+    assert!(
+        Command::new("kill")
+            .args(["-HUP", process.trim()])
+            .status()
+            .unwrap()
+            .success()
+    );
     terminal.line_with("reloading");
     shop.does("peers");
     terminal.kill();

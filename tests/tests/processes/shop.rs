@@ -10,27 +10,41 @@ use serde_json::{Value, json};
 
 use super::answering::asks;
 
-/// A person who connects without getting a name or an account from the shop, and lends her address for deliveries.
+/// A person who connects without getting a name or an account from the shop, and lends her address
+/// for deliveries.
 pub fn customer(world: &World, shop: &Node, name: &str, [street, city]: [&str; 2]) -> Node {
     let (person, mut waiting) = (world.person(name), shop.begins("invite --yes --json"));
-    person.does(&format!("accept {} --name shop --yes", waiting.next_json()["invitation"].as_str().unwrap()));
+    person.does(&format!(
+        "accept {} --name shop --yes",
+        waiting.next_json()["invitation"].as_str().unwrap()
+    ));
     assert_eq!(waiting.end().0, 0);
-    person.does(&format!("set 'contact/me/street={street}' contact/me/city={city} contact/me/phone=0639981234"));
+    person.does(&format!(
+        "set 'contact/me/street={street}' contact/me/city={city} contact/me/phone=0639981234"
+    ));
     let before = lenders(shop, city);
     person.does("grant shop contact/me/street contact/me/city --purpose delivery --yes");
     until("the address arrives", 20, || lenders(shop, city) > before);
     person
 }
 
-/// How many lend this word for deliveries. Only the order of the table is read, so nothing is shown or counted.
+/// How many lend this word for deliveries. Only the order of the table is read, so nothing is shown
+/// or counted.
 fn lenders(shop: &Node, word: &str) -> u64 {
-    let path = format!("/v1/customers/order?purpose=delivery&search={}", word.replace('é', "e"));
-    request(shop, "GET", &path, "").json()["found"].as_u64().unwrap()
+    let path = format!(
+        "/v1/customers/order?purpose=delivery&search={}",
+        word.replace('é', "e")
+    );
+    request(shop, "GET", &path, "").json()["found"]
+        .as_u64()
+        .unwrap()
 }
 
 fn names(shop: &Node, options: &str) -> Vec<String> {
     let rows = shop.items(&format!("customers {options}"));
-    rows.iter().map(|row| row["who"]["name"].as_str().unwrap().to_owned()).collect()
+    rows.iter()
+        .map(|row| row["who"]["name"].as_str().unwrap().to_owned())
+        .collect()
 }
 
 fn page(node: &Node) -> Http {
@@ -40,13 +54,23 @@ fn page(node: &Node) -> Http {
 /// The names for whose sake each download has to be deleted, by the end of its file's name.
 fn to_delete(shop: &Node, file: &str) -> Value {
     let all = shop.items("downloads");
-    let one = all.iter().find(|one| one["file"].as_str().unwrap().ends_with(file)).unwrap();
-    one["delete_for"].as_array().unwrap().iter().map(|who| who["name"].clone()).collect()
+    let one = all
+        .iter()
+        .find(|one| one["file"].as_str().unwrap().ends_with(file))
+        .unwrap();
+    one["delete_for"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|who| who["name"].clone())
+        .collect()
 }
 
 /// Asks as the page's script does whether a screen with lent values is out of date.
 fn refresh(tab: &mut Http, screen: &str) -> Response {
-    let (_, rest) = screen.split_once("data-refresh=\"").unwrap_or_else(|| panic!("it never refreshes: {screen}"));
+    let (_, rest) = screen
+        .split_once("data-refresh=\"")
+        .unwrap_or_else(|| panic!("it never refreshes: {screen}"));
     let address = rest.split('"').next().unwrap().replace("&amp;", "&");
     tab.headers = "x-by-itself: 1\n".to_owned();
     let answer = tab.get(&address);
@@ -60,20 +84,34 @@ fn an_open_screen_of_values_follows_a_change_and_gives_them_up_when_they_are_tak
     let shop = world.vendor("shop");
     let ana = customer(&world, &shop, "Ana", ["1 rue Haute", "Orléans"]);
     let ben = customer(&world, &shop, "Ben", ["2 rue Basse", "Paris"]);
-    let anas = format!("/customers/{}", shop.does("peers show Ana")["id"].as_str().unwrap());
+    let anas = format!(
+        "/customers/{}",
+        shop.does("peers show Ana")["id"].as_str().unwrap()
+    );
     let mut tab = page(&shop);
     let table = tab.get("/customers?q=orleans&purpose=DeliveryOfGoods").body;
-    let values = tab.submit(&anas, &format!("{anas}/values"), "purpose=DeliveryOfGoods").body;
+    let values = tab
+        .submit(&anas, &format!("{anas}/values"), "purpose=DeliveryOfGoods")
+        .body;
 
     ben.does("set contact/me/city=Nantes");
     until("Ben's move arrives", 20, || lenders(&shop, "Nantes") == 1);
-    assert_eq!([refresh(&mut tab, &table).status, refresh(&mut tab, &values).status], [204, 204]);
+    assert_eq!(
+        [
+            refresh(&mut tab, &table).status,
+            refresh(&mut tab, &values).status
+        ],
+        [204, 204]
+    );
 
     ana.does("set contact/me/city=Lyon");
     until("Ana's move arrives", 20, || lenders(&shop, "Lyon") == 1);
     assert_eq!(refresh(&mut tab, &table).status, 303);
     let values = refresh(&mut tab, &values).body;
-    assert!(values.contains("Lyon") && !values.contains("Orléans"), "{values}");
+    assert!(
+        values.contains("Lyon") && !values.contains("Orléans"),
+        "{values}"
+    );
     assert_eq!(refresh(&mut tab, &values).status, 204);
 
     ana.does("take-back shop --yes");
@@ -88,23 +126,39 @@ fn a_city_is_found_only_for_its_purpose_and_only_who_is_shown_is_told() {
     let ana = customer(&world, &shop, "Ana", ["1 rue Haute", "Orléans"]);
     let ben = customer(&world, &shop, "Ben", ["2 rue Basse", "Paris"]);
     ana.does("grant shop contact/me/phone --purpose care --yes");
-    until("the phone arrives", 20, || shop.items("customers")[0]["lent"].as_array().unwrap().len() == 2);
+    until("the phone arrives", 20, || {
+        shop.items("customers")[0]["lent"].as_array().unwrap().len() == 2
+    });
     let plain = shop.does("customers");
     assert_eq!(plain["items"][0]["who"]["self_named"], true);
     assert!(!plain.to_string().contains("Paris"), "{plain}");
     assert_eq!(names(&shop, "--search an"), ["Ana"]);
-    for hidden in ["--search Paris", "--search Paris --purpose care", "--search 0639981234 --purpose delivery"] {
+    for hidden in [
+        "--search Paris",
+        "--search Paris --purpose care",
+        "--search 0639981234 --purpose delivery",
+    ] {
         assert_eq!(names(&shop, hidden), [""; 0], "{hidden}");
     }
     let (mut tab, screen) = (page(&shop), "/customers?q=orleans&purpose=DeliveryOfGoods");
     let shown = tab.get(screen).body;
     assert!(shown.contains("1 rue Haute, Orléans"), "{shown}");
-    assert!(!shown.contains("0639981234") && !shown.contains("Paris"), "{shown}");
+    assert!(
+        !shown.contains("0639981234") && !shown.contains("Paris"),
+        "{shown}"
+    );
     assert_eq!(refresh(&mut tab, &shown).status, 204);
     // Reports come in order, so this last use shows that all earlier ones have arrived.
     shop.does("get contact/me/phone --from Ana");
-    until("Ana is told", 20, || ana.items("used").iter().any(|line| line["path"] == "contact/me/phone"));
-    assert_eq!(Vec::from_iter(ana.items("used").iter().map(|line| line["count"].clone())), [1, 1, 1]);
+    until("Ana is told", 20, || {
+        ana.items("used")
+            .iter()
+            .any(|line| line["path"] == "contact/me/phone")
+    });
+    assert_eq!(
+        Vec::from_iter(ana.items("used").iter().map(|line| line["count"].clone())),
+        [1, 1, 1]
+    );
     assert_eq!(ben.items("used"), [Value::Null; 0]);
 
     ana.does("set contact/me/city=Lyon");
@@ -113,11 +167,24 @@ fn a_city_is_found_only_for_its_purpose_and_only_who_is_shown_is_told() {
     ben.does("revoke shop --yes");
     until("Ben is found no more", 20, || lenders(&shop, "Paris") == 0);
     let today = tab.get("/").body;
-    for said in ["has a new address", "took back their <bdi>address", "connected with you"] {
+    for said in [
+        "has a new address",
+        "took back their <bdi>address",
+        "connected with you",
+    ] {
         assert!(today.contains(said), "{said}: {today}");
     }
-    for (path, instead) in [("/insights", "/"), ("/move", "/"), ("/companies", "/customers")] {
-        assert!(tab.get(path).head.contains(&format!("location: {instead}\r")), "{path}");
+    for (path, instead) in [
+        ("/insights", "/"),
+        ("/move", "/"),
+        ("/companies", "/customers"),
+    ] {
+        assert!(
+            tab.get(path)
+                .head
+                .contains(&format!("location: {instead}\r")),
+            "{path}"
+        );
     }
     shop.does("lock");
     assert_eq!(shop.refused("customers").code, "locked");
@@ -132,35 +199,75 @@ fn a_download_survives_a_kill_is_told_and_is_named_until_its_file_is_gone() {
     let mut shop = world.vendor("shop");
     let mut ana = customer(&world, &shop, "Ana", ["=1+1,@SUM(A1);=A2", "Orléans"]);
     let ben = customer(&world, &shop, "Ben", ["2 rue Basse", "Paris"]);
-    let line = |file: &str, options: &str| format!("customers --csv {} {options}", world.place().join(file).display());
+    let line = |file: &str, options: &str| {
+        format!(
+            "customers --csv {} {options}",
+            world.place().join(file).display()
+        )
+    };
     let read = |file: &str| std::fs::read_to_string(world.place().join(file)).unwrap();
-    assert_eq!(shop.refused(&line("none.csv", "--search nobody")).code, "not_found");
+    assert_eq!(
+        shop.refused(&line("none.csv", "--search nobody")).code,
+        "not_found"
+    );
     shop.refused(&line("no/folder.csv", "--purpose delivery"));
     assert_eq!(shop.items("downloads"), [Value::Null; 0]);
 
     ana.stop();
-    assert_eq!(shop.does(&line("all.csv", "--purpose delivery --lang fr"))["rows"], 2);
+    assert_eq!(
+        shop.does(&line("all.csv", "--purpose delivery --lang fr"))["rows"],
+        2
+    );
     shop.kill();
     shop.start();
     ana.start();
     let all = read("all.csv");
-    assert!(all.starts_with("\u{feff}Client;") && all.contains(";\"'=1+1,'@SUM(A1);'=A2\";Orléans\r\n"), "{all}");
+    assert!(
+        all.starts_with("\u{feff}Client;") && all.contains(";\"'=1+1,'@SUM(A1);'=A2\";Orléans\r\n"),
+        "{all}"
+    );
     until("Ana is told", 30, || ana.items("used").len() == 2);
-    assert!(ana.items("used").iter().all(|line| line["downloaded"] == true && line["reason"].is_null()));
-    assert!(ana.types("used --lang fr").good().said().contains("téléchargé dans un fichier, une fois"));
+    assert!(
+        ana.items("used")
+            .iter()
+            .all(|line| line["downloaded"] == true && line["reason"].is_null())
+    );
+    assert!(
+        ana.types("used --lang fr")
+            .good()
+            .said()
+            .contains("téléchargé dans un fichier, une fois")
+    );
     assert!(page(&ana).get("/").body.contains(" as a file."));
     shop.does(&line("ben.csv", "--purpose delivery --search Paris"));
     shop.does(&line("names.csv", ""));
     assert!(read("ben.csv").contains(",2 rue Basse,Paris") && !read("names.csv").contains("Paris"));
     assert_eq!(to_delete(&shop, "all.csv"), json!([]));
 
-    assert!(ana.types("revoke shop contact/me/city").good().said().contains("as a file, which it may still have"));
-    until("the file is due", 20, || to_delete(&shop, "all.csv") == json!(["Ana"]));
-    assert_eq!([to_delete(&shop, "ben.csv"), to_delete(&shop, "names.csv")], [json!([]), json!([])]);
+    assert!(
+        ana.types("revoke shop contact/me/city")
+            .good()
+            .said()
+            .contains("as a file, which it may still have")
+    );
+    until("the file is due", 20, || {
+        to_delete(&shop, "all.csv") == json!(["Ana"])
+    });
+    assert_eq!(
+        [to_delete(&shop, "ben.csv"), to_delete(&shop, "names.csv")],
+        [json!([]), json!([])]
+    );
     ben.does("remove contact/me/street --yes");
-    until("a removal counts too", 20, || to_delete(&shop, "ben.csv") == json!(["Ben"]));
+    until("a removal counts too", 20, || {
+        to_delete(&shop, "ben.csv") == json!(["Ben"])
+    });
     let erasure = asks(&ben, &shop, "erase");
-    assert!(page(&shop).get("/").body.contains(&format!("/requests/{erasure}")));
+    assert!(
+        page(&shop)
+            .get("/")
+            .body
+            .contains(&format!("/requests/{erasure}"))
+    );
     shop.does(&format!("rights answer {erasure} done --yes"));
     assert_eq!(to_delete(&shop, "names.csv"), json!(["Ben"]));
 
@@ -168,7 +275,10 @@ fn a_download_survives_a_kill_is_told_and_is_named_until_its_file_is_gone() {
     for download in shop.items("downloads") {
         let file = download["file"].as_str().unwrap();
         assert!(page(&shop).get("/").body.contains(file));
-        shop.does(&format!("downloads gone {}", download["download"].as_str().unwrap()));
+        shop.does(&format!(
+            "downloads gone {}",
+            download["download"].as_str().unwrap()
+        ));
         assert!(!page(&shop).get("/").body.contains(file));
     }
 }

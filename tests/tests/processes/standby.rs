@@ -22,7 +22,8 @@ fn customer(world: &World, shop: &Member) -> (Node, String) {
 fn awaits_city(shop: &Node, city: &str) {
     until(&format!("{} reads {city}", shop.name), 120, || {
         std::thread::sleep(std::time::Duration::from_millis(250));
-        shop.reads("contact/me/city", "ana").is_ok_and(|read| read == city)
+        shop.reads("contact/me/city", "ana")
+            .is_ok_and(|read| read == city)
     });
 }
 
@@ -58,7 +59,9 @@ fn page_of(node: &Node) -> String {
 
 /// The error of a `run` that must not become ready.
 fn refused_run(node: &Node, more: &[&str]) -> (i32, String) {
-    let refused = Outcome::of(node.daemon_command().args(more), b"").json().unwrap_err();
+    let refused = Outcome::of(node.daemon_command().args(more), b"")
+        .json()
+        .unwrap_err();
     (refused.exit, refused.code)
 }
 
@@ -78,14 +81,28 @@ fn a_company_goes_on_under_a_new_secret_with_new_keys_for_its_rows() {
         let target = Target::parse(&DatabaseUrl(database.url())).unwrap();
         let secret = Secret::of(&std::fs::read(secret_file).unwrap()).unwrap();
         let bytes = Database::open(target, secret).unwrap().vault(0).unwrap();
-        allod_crypto::Vault::read(&bytes).unwrap().unlock_open().unwrap()
+        allod_crypto::Vault::read(&bytes)
+            .unwrap()
+            .unlock_open()
+            .unwrap()
     };
     let old_vault = vault(&company.secret_file);
 
     shop.stop();
-    assert_eq!(shop.refused(&replace).code, "conflict", "the other shard runs");
+    assert_eq!(
+        shop.refused(&replace).code,
+        "conflict",
+        "the other shard runs"
+    );
     second.stop();
-    assert_eq!(shop.refused(&format!("store secret --new-file {}", company.secret_file.display())).code, "usage");
+    assert_eq!(
+        shop.refused(&format!(
+            "store secret --new-file {}",
+            company.secret_file.display()
+        ))
+        .code,
+        "usage"
+    );
     shop.does(&replace);
     shop.does(&replace);
     assert_eq!(refused_run(&shop, &[]).1, "locked");
@@ -113,14 +130,27 @@ fn a_standby_takes_over_from_a_lost_machine_and_calls_those_who_wait() {
     let key = shop.key("site --scope give --scope metrics");
     let mut spare = company.beside(&shop, "spare");
     assert_eq!(refused_run(&spare, &[]), (1, "conflict".to_owned()));
-    assert_eq!(refused_run(&spare, &["--standby", "--listen", "/ip4/127.0.0.1/udp/9"]), (2, "usage".to_owned()));
+    assert_eq!(
+        refused_run(&spare, &["--standby", "--listen", "/ip4/127.0.0.1/udp/9"]),
+        (2, "usage".to_owned())
+    );
     assert_eq!(spare.stand_by()["role"], "standby");
-    assert!(!listens(&spare) && spare.types("status").good().said().contains("on standby for shard 0"));
+    assert!(
+        !listens(&spare)
+            && spare
+                .types("status")
+                .good()
+                .said()
+                .contains("on standby for shard 0")
+    );
     assert_eq!(spare.refused("peers").code, "unreachable");
     assert!(spare.does("doctor")["checks"].is_array());
     assert!(page_of(&spare).contains("This Allod is on standby"));
     let metrics = spare.gateway.call(&key, "GET /metrics", Value::Null).body;
-    assert!(metrics.contains("allod_role{role=\"standby\"} 1") && !metrics.contains("allod_peers"), "{metrics}");
+    assert!(
+        metrics.contains("allod_role{role=\"standby\"} 1") && !metrics.contains("allod_peers"),
+        "{metrics}"
+    );
 
     // A revocation makes the writer replace the vault, and the invoice waits for Ana.
     ana.does("set contact/me/street=Haute");
@@ -129,11 +159,17 @@ fn a_standby_takes_over_from_a_lost_machine_and_calls_those_who_wait() {
     shop.awaits_refusal("contact/me/street", "ana", "revoked");
     ana.stop();
     let invoice = serde_json::json!({ "fields": { "total": "42.00" } });
-    shop.gateway.ok(&key, &format!("PUT /v1/people/{id}/records/invoice/7"), invoice);
+    shop.gateway.ok(
+        &key,
+        &format!("PUT /v1/people/{id}/records/invoice/7"),
+        invoice,
+    );
     shop.destroy();
     ana.start();
     spare.awaits_takeover();
-    until("the invoice arrives", 120, || !ana.items("list invoice").is_empty());
+    until("the invoice arrives", 120, || {
+        !ana.items("list invoice").is_empty()
+    });
     goes_on(&ana, &spare, "Albi");
     assert_eq!(status(&page_of(&spare)), 200);
     for line in ["lock", "unlock"] {
@@ -163,18 +199,32 @@ fn a_writer_that_wakes_up_answers_nobody_even_before_it_learns_that_it_is_fenced
 
     database.stop();
     shop.wake();
-    for line in ["search Cached", "get contact/me/city --from ana", "set note/1/text=Late"] {
+    for line in [
+        "search Cached",
+        "get contact/me/city --from ana",
+        "set note/1/text=Late",
+    ] {
         assert_eq!(shop.refused(line).code, "unreachable", "{line}");
     }
-    assert_eq!(control::request(&shop, "GET", "/v1/watch", "").json()["error"]["id"], "node-database-awaited");
-    let answer = shop.gateway.call(&key, &format!("GET /v1/people/{id}"), Value::Null);
-    assert!(answer.status == 503 && answer.head.contains("retry-after") || answer.body.contains("Albi"));
+    assert_eq!(
+        control::request(&shop, "GET", "/v1/watch", "").json()["error"]["id"],
+        "node-database-awaited"
+    );
+    let answer = shop
+        .gateway
+        .call(&key, &format!("GET /v1/people/{id}"), Value::Null);
+    assert!(
+        answer.status == 503 && answer.head.contains("retry-after") || answer.body.contains("Albi")
+    );
     assert!(page_of(&shop).contains("Allod is waiting for the database"));
     until("customers find its port closed", 60, || !listens(&shop));
 
     database.resume();
     let (exit, said) = shop.ended();
-    assert!(exit == 1 && said.contains("Another Allod has taken over"), "{exit}: {said}");
+    assert!(
+        exit == 1 && said.contains("Another Allod has taken over"),
+        "{exit}: {said}"
+    );
     goes_on(&ana, &spare, "Agen");
     assert_eq!(spare.get("note/1/text"), "Cached");
 }
@@ -192,7 +242,10 @@ fn a_clean_stop_hands_the_shard_over_and_so_does_a_port_that_is_taken() {
     shop.does("stop");
     assert_eq!(shop.ended().0, 0);
     let (exit, said) = spare.ended();
-    assert!(exit == 1 && said.contains("port") && is_released(), "{exit}: {said}");
+    assert!(
+        exit == 1 && said.contains("port") && is_released(),
+        "{exit}: {said}"
+    );
     drop(other_program);
 
     assert_eq!(spare.stand_by()["role"], "writer");
@@ -213,26 +266,48 @@ fn a_writer_stays_the_writer_through_an_outage_and_both_can_be_stopped_during_on
     let (ana, _) = customer(&world, &shop);
     let key = shop.key("monitor --scope metrics");
     let mut spare = company.standby(&shop, "spare");
-    assert_eq!(shop.gateway.call(&key, "GET /metrics", Value::Null).status, 200);
+    assert_eq!(
+        shop.gateway.call(&key, "GET /metrics", Value::Null).status,
+        200
+    );
 
     let probed = |member: &Member| crate::server::probes(&member.gateway.address);
-    until("both are ready", 60, || [probed(&shop), probed(&spare)] == [[200, 200]; 2]);
+    until("both are ready", 60, || {
+        [probed(&shop), probed(&spare)] == [[200, 200]; 2]
+    });
 
     database.stop();
-    until("both wait", 60, || awaits_database(&shop) && awaits_database(&spare));
+    until("both wait", 60, || {
+        awaits_database(&shop) && awaits_database(&spare)
+    });
     assert_eq!([probed(&shop), probed(&spare)], [[200, 503]; 2]);
     ana.does("set contact/me/city=Albi");
-    assert!(shop.types("status").good().said().contains("waiting for the database since"));
+    assert!(
+        shop.types("status")
+            .good()
+            .said()
+            .contains("waiting for the database since")
+    );
     let metrics = shop.gateway.call(&key, "GET /metrics", Value::Null).body;
-    assert!(metrics.contains("allod_serving 0") && !metrics.contains("allod_peers"), "{metrics}");
-    assert_eq!(shop.gateway.call("allod_wrong", "GET /metrics", Value::Null).status, 503);
+    assert!(
+        metrics.contains("allod_serving 0") && !metrics.contains("allod_peers"),
+        "{metrics}"
+    );
+    assert_eq!(
+        shop.gateway
+            .call("allod_wrong", "GET /metrics", Value::Null)
+            .status,
+        503
+    );
     until("a takeover would be due", 60, || !listens(&shop));
     database.resume();
     awaits_city(&shop, "Albi");
     until("it listens again", 60, || listens(&shop));
     goes_on(&ana, &shop, "Agen");
     assert_eq!([shop.role(), spare.role()], ["writer", "standby"]);
-    until("both are ready again", 60, || [probed(&shop), probed(&spare)] == [[200, 200]; 2]);
+    until("both are ready again", 60, || {
+        [probed(&shop), probed(&spare)] == [[200, 200]; 2]
+    });
 
     // A statement that hangs is worse than a connection that is refused.
     let _lock = database.lock("allod_store.shard");
@@ -254,5 +329,11 @@ fn a_database_that_went_back_stops_the_writer_and_the_standby_and_lets_neither_s
     let mut spare = company.standby(&shop, "spare");
     database.sql("UPDATE allod_store.shard SET position = 0");
     assert_eq!([shop.ended().0, spare.ended().0], [7, 7]);
-    assert_eq!([refused_run(&shop, &[]).0, refused_run(&spare, &["--standby"]).0], [7, 7]);
+    assert_eq!(
+        [
+            refused_run(&shop, &[]).0,
+            refused_run(&spare, &["--standby"]).0
+        ],
+        [7, 7]
+    );
 }

@@ -1,22 +1,32 @@
-//! Tests of pairing real nodes: valid and invalid invitations, comparing the words, and terminal input.
+//! Tests of pairing real nodes: valid and invalid invitations, comparing the words, and terminal
+//! input.
 
 use std::{fs, os::unix::fs::PermissionsExt as _};
 
-use allod_harness::{Engine, Node, Running, World, on_both_engines, pair, root, terminal::at_terminal, until};
+use allod_harness::{
+    Engine, Node, Running, World, on_both_engines, pair, root, terminal::at_terminal, until,
+};
 
 on_both_engines![a_pairing_survives_a_restart_of_both];
 
 /// An invitation that waits, and its text.
 fn invitation(node: &Node, options: &str) -> (Running, String) {
     let mut waiting = node.begins(&format!("invite --yes --json {options}"));
-    let text = waiting.next_json()["invitation"].as_str().expect("an invitation").to_owned();
+    let text = waiting.next_json()["invitation"]
+        .as_str()
+        .expect("an invitation")
+        .to_owned();
     (waiting, text)
 }
 
 #[test]
 fn each_wrong_invitation_has_its_own_refusal() {
     let world = World::new(Engine::Sled);
-    let (alice, shop, bank) = (world.person("alice"), world.vendor("shop"), world.vendor("bank"));
+    let (alice, shop, bank) = (
+        world.person("alice"),
+        world.vendor("shop"),
+        world.vendor("bank"),
+    );
     let refusal = |node: &Node, text: &str| {
         let refused = node.refused(&format!("accept '{text}' --yes"));
         (refused.exit, refused.code, refused.message)
@@ -28,15 +38,31 @@ fn each_wrong_invitation_has_its_own_refusal() {
     };
 
     let (mut waiting, text) = invitation(&alice, "");
-    // The node's own invitation, foreign text, a truncated one, one with a wrong letter, and one of a newer version.
+    // The node's own invitation, foreign text, a truncated one, one with a wrong letter, and one of
+    // a newer version.
     expect(refusal(&alice, &text), (1, "invalid"));
     expect(refusal(&shop, "https://example.org/pair"), (1, "invalid"));
     expect(refusal(&shop, &text[..text.len() / 2]), (1, "invalid"));
     let middle = text.len() / 2;
-    let other = if &text[middle..=middle] == "A" { "B" } else { "A" };
-    expect(refusal(&shop, &format!("{}{other}{}", &text[..middle], &text[middle + 1..])), (1, "invalid"));
+    let other = if &text[middle..=middle] == "A" {
+        "B"
+    } else {
+        "A"
+    };
+    expect(
+        refusal(
+            &shop,
+            &format!("{}{other}{}", &text[..middle], &text[middle + 1..]),
+        ),
+        (1, "invalid"),
+    );
     // Nothing of this used it up, and either case is read, with a messenger's line ends around it.
-    let accepted = shop.types_with("accept --yes --json", &format!("\n  {}\r\n", text.to_lowercase())).good();
+    let accepted = shop
+        .types_with(
+            "accept --yes --json",
+            &format!("\n  {}\r\n", text.to_lowercase()),
+        )
+        .good();
     assert_eq!(accepted.json().unwrap()["confirmed"], true);
     assert_eq!(waiting.end().0, 0);
     // A used invitation fails for another node, and for the same one.
@@ -63,21 +89,38 @@ fn each_wrong_invitation_has_its_own_refusal() {
 fn pairing_by_a_picture_that_was_written_and_read_back() {
     let world = World::new(Engine::Sled);
     let (alice, shop) = (world.person("alice"), world.vendor("shop"));
-    let (png, svg) = (world.place().join("code.png"), world.place().join("code.svg"));
+    let (png, svg) = (
+        world.place().join("code.png"),
+        world.place().join("code.svg"),
+    );
     let options = format!("--png {} --svg {}", png.display(), svg.display());
     let (mut waiting, text) = invitation(&alice, &options);
     for file in [&png, &svg] {
-        assert_eq!(fs::metadata(file).unwrap().permissions().mode() & 0o777, 0o600, "{}", file.display());
+        assert_eq!(
+            fs::metadata(file).unwrap().permissions().mode() & 0o777,
+            0o600,
+            "{}",
+            file.display()
+        );
     }
     assert!(fs::read_to_string(&svg).unwrap().starts_with("<?xml"));
-    let words = shop.does(&format!("accept --image {} --name 'dear alice' --yes", png.display()));
+    let words = shop.does(&format!(
+        "accept --image {} --name 'dear alice' --yes",
+        png.display()
+    ));
     assert_eq!(words["peer"], "dear alice");
     assert_eq!(waiting.next_json()["words"], words["words"]);
     assert!(text.starts_with("ALLOD:"));
     // Pictures that hold no invitation.
     let pictures = root().join("tests/pictures");
-    let none = shop.refused(&format!("accept --image {} --yes", pictures.join("none-room.jpg").display()));
-    let other = shop.refused(&format!("accept --image {} --yes", pictures.join("other-address.png").display()));
+    let none = shop.refused(&format!(
+        "accept --image {} --yes",
+        pictures.join("none-room.jpg").display()
+    ));
+    let other = shop.refused(&format!(
+        "accept --image {} --yes",
+        pictures.join("other-address.png").display()
+    ));
     assert_eq!((none.exit, other.exit), (1, 1));
     assert_ne!(none.message, other.message);
     let svg = shop.refused(&format!("accept --image {} --yes", svg.display()));
@@ -96,18 +139,39 @@ fn a_peer_has_a_name_of_ours_and_a_clash_gets_a_number() {
     }
     let one = pair(&alice, &first).scanner;
     let two = pair(&alice, &second).scanner;
-    assert_eq!((one.as_str(), two.as_str()), ("Corner Shop", "Corner Shop-2"));
+    assert_eq!(
+        (one.as_str(), two.as_str()),
+        ("Corner Shop", "Corner Shop-2")
+    );
     let peers = alice.items("peers");
-    assert!(peers.iter().all(|peer| peer["calls_itself"] == "Corner Shop" && peer["kind"] == "vendor"), "{peers:?}");
-    assert!(alice.types("peers show 'Corner Shop'").good().said().contains("(not checked)"));
+    assert!(
+        peers
+            .iter()
+            .all(|peer| peer["calls_itself"] == "Corner Shop" && peer["kind"] == "vendor"),
+        "{peers:?}"
+    );
+    assert!(
+        alice
+            .types("peers show 'Corner Shop'")
+            .good()
+            .said()
+            .contains("(not checked)")
+    );
     alice.does("peers rename 'Corner Shop' grocer");
     alice.does("peers rename grocer grocer");
-    assert_eq!(alice.does("peers show grocer")["calls_itself"], "Corner Shop");
+    assert_eq!(
+        alice.does("peers show grocer")["calls_itself"],
+        "Corner Shop"
+    );
     assert_eq!(alice.refused("peers show 'Corner Shop'").exit, 4);
     let taken = alice.refused("peers rename 'Corner Shop-2' grocer");
     assert_eq!((taken.exit, taken.code.as_str()), (1, "already_exists"));
     for name in ["a/b", "g-1234", "a-1", "i-7", "''"] {
-        assert_eq!(alice.refused(&format!("peers rename grocer {name}")).exit, 2, "{name}");
+        assert_eq!(
+            alice.refused(&format!("peers rename grocer {name}")).exit,
+            2,
+            "{name}"
+        );
     }
 }
 
@@ -119,7 +183,10 @@ fn two_people_compare_the_words_at_their_terminals() {
     inviting.prompt("1 or 2?");
     inviting.type_in("1\n");
     let text = inviting.line_with("ALLOD:");
-    let text = text.trim().trim_start_matches(|letter: char| letter != 'A').to_owned();
+    let text = text
+        .trim()
+        .trim_start_matches(|letter: char| letter != 'A')
+        .to_owned();
     let mut accepting = at_terminal(&shop, "accept");
     accepting.prompt("Invitation");
     accepting.type_in(&format!("{text}\n"));
@@ -134,7 +201,12 @@ fn two_people_compare_the_words_at_their_terminals() {
     for side in [&mut inviting, &mut accepting] {
         let (exit, lines) = side.end();
         assert_eq!(exit, 0, "{lines:#?}");
-        assert!(lines.iter().any(|line| line.contains("You’re connected with")), "{lines:#?}");
+        assert!(
+            lines
+                .iter()
+                .any(|line| line.contains("You’re connected with")),
+            "{lines:#?}"
+        );
     }
     assert_eq!(alice.items("peers")[0]["state"], "paired");
     assert!(alice.items("grants").is_empty());
@@ -156,7 +228,9 @@ fn one_who_says_that_the_words_differ_ends_it_for_both() {
     assert_eq!(accepting.end().0, 5);
     let complaint = accepting.complaints();
     assert!(complaint.contains("\"declined\""), "{complaint}");
-    until("nobody is left", 20, || alice.items("peers").is_empty() && shop.items("peers").is_empty());
+    until("nobody is left", 20, || {
+        alice.items("peers").is_empty() && shop.items("peers").is_empty()
+    });
 }
 
 #[test]
@@ -171,7 +245,9 @@ fn ctrl_c_while_the_words_are_compared_ends_it_for_both() {
     assert_eq!(accepting.end().0, 130);
     let (exit, _) = waiting.end();
     assert_eq!(exit, 5, "{}", waiting.complaints());
-    until("nobody is left", 20, || alice.items("peers").is_empty() && shop.items("peers").is_empty());
+    until("nobody is left", 20, || {
+        alice.items("peers").is_empty() && shop.items("peers").is_empty()
+    });
 }
 
 #[test]
@@ -179,7 +255,8 @@ fn an_invitation_is_read_from_stdin() {
     let world = World::new(Engine::Sled);
     let (alice, shop) = (world.person("alice"), world.vendor("shop"));
     let (mut waiting, text) = invitation(&alice, "");
-    shop.types_with("accept - --yes", &format!("{text}\n")).good();
+    shop.types_with("accept - --yes", &format!("{text}\n"))
+        .good();
     assert_eq!(waiting.end().0, 0);
     // With empty stdin and no terminal, it fails at once.
     let nothing = shop.types("accept --yes --json").json().unwrap_err();
@@ -190,11 +267,23 @@ fn an_invitation_is_read_from_stdin() {
 fn an_open_invitation_is_listed_and_cancelled() {
     let world = World::new(Engine::Sled);
     let (alice, shop) = (world.person("alice"), world.vendor("shop"));
-    assert_eq!(alice.refused("invite --yes --expires 2h").attempt, "--expires 10m");
+    assert_eq!(
+        alice.refused("invite --yes --expires 2h").attempt,
+        "--expires 10m"
+    );
     let (mut waiting, text) = invitation(&alice, "--expires 10m");
     let listed = alice.items("invitations");
-    assert_eq!((listed.len(), &listed[0]["state"]), (1, &"open".into()), "{listed:?}");
-    assert!(listed[0]["expires"].as_str().is_some_and(|expires| expires.ends_with('Z')), "{listed:?}");
+    assert_eq!(
+        (listed.len(), &listed[0]["state"]),
+        (1, &"open".into()),
+        "{listed:?}"
+    );
+    assert!(
+        listed[0]["expires"]
+            .as_str()
+            .is_some_and(|expires| expires.ends_with('Z')),
+        "{listed:?}"
+    );
     alice.does("invitations cancel");
     assert_eq!(waiting.end().0, 5, "{}", waiting.complaints());
     assert_ne!(shop.refused(&format!("accept {text} --yes")).exit, 0);

@@ -1,4 +1,5 @@
-//! Tests of ambiguous bank tables: questions at a terminal, and maps that are remembered, corrected and forgotten.
+//! Tests of ambiguous bank tables: questions at a terminal, and maps that are remembered, corrected
+//! and forgotten.
 
 use allod_harness::{Engine, Node, World, terminal::at_terminal, until};
 use serde_json::Value;
@@ -11,11 +12,21 @@ pub const BARE: &str = include_str!("../../cases/t3-csv-no-header-balance.csv");
 /// The amounts of all payments, by day.
 pub fn amounts(node: &Node) -> String {
     let export = node.does("export");
-    let of = |record: &Value, field: &str| record["fields"][field]["value"].as_str().unwrap().to_owned();
+    let of = |record: &Value, field: &str| {
+        record["fields"][field]["value"]
+            .as_str()
+            .unwrap()
+            .to_owned()
+    };
     let records = export["records"].as_array().unwrap().iter();
-    let mut rows: Vec<_> = records.map(|record| (of(record, "date"), of(record, "amount"))).collect();
+    let mut rows: Vec<_> = records
+        .map(|record| (of(record, "date"), of(record, "amount")))
+        .collect();
     rows.sort();
-    rows.into_iter().map(|(_, amount)| amount).collect::<Vec<_>>().join(" ")
+    rows.into_iter()
+        .map(|(_, amount)| amount)
+        .collect::<Vec<_>>()
+        .join(" ")
 }
 
 /// Types each answer when its question stands on the screen, and returns the exit code.
@@ -34,17 +45,35 @@ fn without_a_terminal_the_error_has_the_rows_and_a_map_that_is_then_remembered()
     let (ana, card) = (world.person("ana"), put(&world, "card.csv", CARD));
     let told = ana.types(&format!("import {card} --yes"));
     assert_eq!(told.exit, 2, "{told}");
-    assert!(told.stderr.contains("LARK BAKERY SALEM OR, you paid 12.40") && told.stderr.contains("signs = "), "{told}");
-    let error: Value = serde_json::from_str(&ana.types(&format!("import {card} --json")).stderr).unwrap();
+    assert!(
+        told.stderr.contains("LARK BAKERY SALEM OR, you paid 12.40")
+            && told.stderr.contains("signs = "),
+        "{told}"
+    );
+    let error: Value =
+        serde_json::from_str(&ana.types(&format!("import {card} --json")).stderr).unwrap();
     let table = &error["error"]["table"];
-    assert_eq!((&table["unsure"][0], &table["rows"][3]["amount"]), (&"signs".into(), &"300".into()), "{error}");
+    assert_eq!(
+        (&table["unsure"][0], &table["rows"][3]["amount"]),
+        (&"signs".into(), &"300".into()),
+        "{error}"
+    );
     assert_eq!(ana.does("status")["records"], 0);
 
-    let first = ana.does(&format!("import {card} --map {}", put(&world, "map.toml", table["map"].as_str().unwrap())));
+    let first = ana.does(&format!(
+        "import {card} --map {}",
+        put(&world, "map.toml", table["map"].as_str().unwrap())
+    ));
     assert_eq!(amounts(&ana), "-12.4 -31 -44.1 300");
     let next = put(&world, "next.csv", &CARD.replace("03/", "04/"));
-    assert_eq!(ana.does(&format!("import {next} --dry-run"))["table"]["remembered"], true);
-    ana.does(&format!("import --undo {}", first["import"].as_str().unwrap()));
+    assert_eq!(
+        ana.does(&format!("import {next} --dry-run"))["table"]["remembered"],
+        true
+    );
+    ana.does(&format!(
+        "import --undo {}",
+        first["import"].as_str().unwrap()
+    ));
     assert_eq!(ana.refused(&format!("import {next}")).exit, 2);
 }
 
@@ -54,18 +83,46 @@ fn a_terminal_asks_shows_the_rows_again_and_lets_a_wrong_answer_be_corrected() {
     let (ana, card) = (world.person("ana"), put(&world, "card.csv", CARD));
     let (signs, line) = ("Which amounts did you pay?", format!("import {card}"));
     let exit = talk(&ana, &line, &[(signs, "1"), ("you received 12.40", "")]);
-    assert_eq!((exit, amounts(&ana).as_str()), (5, ""), "Enter alone confirms nothing");
+    assert_eq!(
+        (exit, amounts(&ana).as_str()),
+        (5, ""),
+        "Enter alone confirms nothing"
+    );
     assert_eq!(talk(&ana, &line, &[(signs, "1"), ("n for no:", "y")]), 0);
     assert_eq!(amounts(&ana), "12.4 31 44.1 -300");
 
     let keep = ("Type its number", "");
     let replace = ("Replace them with the values in this file?", "y");
-    let corrected = [("n for no:", "c"), keep, keep, keep, keep, keep, (signs, "2"), ("you paid 12.40", "y"), replace];
+    let corrected = [
+        ("n for no:", "c"),
+        keep,
+        keep,
+        keep,
+        keep,
+        keep,
+        (signs, "2"),
+        ("you paid 12.40", "y"),
+        replace,
+    ];
     assert_eq!(talk(&ana, &format!("{line} --ask"), &corrected), 0);
-    assert_eq!(amounts(&ana), "-12.4 -31 -44.1 300", "the same four records");
+    assert_eq!(
+        amounts(&ana),
+        "-12.4 -31 -44.1 300",
+        "the same four records"
+    );
 
-    let bare = format!("import {}", put(&world, "bare.csv", &BARE.replace("03/", "05/")));
-    let answers = [("What does the file contain?", "1"), keep, keep, keep, keep, ("Payroll, you received 900.00", "y")];
+    let bare = format!(
+        "import {}",
+        put(&world, "bare.csv", &BARE.replace("03/", "05/"))
+    );
+    let answers = [
+        ("What does the file contain?", "1"),
+        keep,
+        keep,
+        keep,
+        keep,
+        ("Payroll, you received 900.00", "y"),
+    ];
     assert_eq!(talk(&ana, &bare, &answers), 0);
     assert_eq!(amounts(&ana), "-12.4 -31 -44.1 300 900 -60 -25");
 }
@@ -74,9 +131,17 @@ fn a_terminal_asks_shows_the_rows_again_and_lets_a_wrong_answer_be_corrected() {
 fn another_reading_of_a_row_changes_its_record_and_another_sign_makes_a_new_one() {
     let world = World::new(Engine::Sled);
     let ana = world.person("ana");
-    let table = put(&world, "a.csv", "Transaction ID,Date,Description,Amount\nT1,03/04/2026,Tea,3.10\n");
+    let table = put(
+        &world,
+        "a.csv",
+        "Transaction ID,Date,Description,Amount\nT1,03/04/2026,Tea,3.10\n",
+    );
     for (days, signs) in [("day", "minus"), ("month", "plus")] {
-        let map = put(&world, "map.toml", &format!("days = '{days}-first'\nsigns = '{signs}-is-out'"));
+        let map = put(
+            &world,
+            "map.toml",
+            &format!("days = '{days}-first'\nsigns = '{signs}-is-out'"),
+        );
         ana.does(&format!("import {table} --map {map}"));
     }
     assert_eq!(amounts(&ana), "-3.1");
@@ -95,9 +160,13 @@ fn a_collected_table_that_needs_an_answer_waits_and_is_named() {
     let ana = world.person("ana");
     put(&world, "in/bare.csv", BARE);
     ana.does(&format!("collect add {}/in", world.place().display()));
-    until("the file waits", 60, || ana.items("collect list")[0]["waiting"][0]["why"] == "question");
+    until("the file waits", 60, || {
+        ana.items("collect list")[0]["waiting"][0]["why"] == "question"
+    });
     assert!(
-        ana.items("collect list")[0]["waiting"][0]["file"].as_str().is_some_and(|file| file.ends_with("in/bare.csv"))
+        ana.items("collect list")[0]["waiting"][0]["file"]
+            .as_str()
+            .is_some_and(|file| file.ends_with("in/bare.csv"))
     );
     assert_eq!(amounts(&ana), "");
 }

@@ -18,48 +18,87 @@ fn text(value: &Value) -> String {
 }
 
 fn awaits(node: &Node, id: &str, state: &str) {
-    until(state, 60, || node.tries(&format!("terms show {id}")).is_ok_and(|one| one["state"] == state));
+    until(state, 60, || {
+        node.tries(&format!("terms show {id}"))
+            .is_ok_and(|one| one["state"] == state)
+    });
 }
 
 #[test]
 fn both_sides_have_one_receipt_that_another_program_checks() {
     let world = World::new(Engine::Sled);
     let (alice, shop) = paired(&world);
-    assert!(alice.types("terms new few no-ads").good().said().contains("leave some of them out"));
+    assert!(
+        alice
+            .types("terms new few no-ads")
+            .good()
+            .said()
+            .contains("leave some of them out")
+    );
     // The name is reserved, so the person's check of it asks no other machine.
     shop.does("domain prove shop.localhost");
     let id = text(&alice.does("terms propose shop SD-BASE-DP")["proposal"]);
-    for (node, state, answer) in
-        [(&shop, "proposed", "counter ours"), (&alice, "countered", "decline"), (&shop, "proposed", "accept")]
-    {
+    for (node, state, answer) in [
+        (&shop, "proposed", "counter ours"),
+        (&alice, "countered", "decline"),
+        (&shop, "proposed", "accept"),
+    ] {
         awaits(node, &id, state);
         node.does(&format!("terms answer {id} {answer}"));
     }
     awaits(&alice, &id, "accepted");
     let [hers, its] = [&alice, &shop].map(|node| node.items("agreements").remove(0));
-    assert_eq!((text(&hers["terms"]), &hers["signed"]["mine"]), ("SD-BASE-DP".to_owned(), &its["signed"]["theirs"]));
+    assert_eq!(
+        (text(&hers["terms"]), &hers["signed"]["mine"]),
+        ("SD-BASE-DP".to_owned(), &its["signed"]["theirs"])
+    );
     let lend = |terms| {
         text(
-            &alice.does(&format!("grant shop contact/me/city --purpose delivery --until 1y --terms {terms} --yes"))["grant"],
+            &alice.does(&format!(
+                "grant shop contact/me/city --purpose delivery --until 1y --terms {terms} --yes"
+            ))["grant"],
         )
     };
     let grant = lend("SD-BASE-DP");
-    let receipt = |node: &Node, format| node.types(&format!("receipt {grant} --format {format}")).said();
-    until("the receipts are the same", 60, || receipt(&alice, "text") == receipt(&shop, "text"));
+    let receipt = |node: &Node, format| {
+        node.types(&format!("receipt {grant} --format {format}"))
+            .said()
+    };
+    until("the receipts are the same", 60, || {
+        receipt(&alice, "text") == receipt(&shop, "text")
+    });
     let data = receipt(&alice, "iso27560");
     assert!(
-        data == receipt(&shop, "iso27560") && data.contains(&text(&its["hash"])) && !data.contains("Lyon"),
+        data == receipt(&shop, "iso27560")
+            && data.contains(&text(&its["hash"]))
+            && !data.contains("Lyon"),
         "{data}"
     );
-    assert!(alice.types(&format!("receipt {}", lend("built-in"))).said().contains("no one can tell who signed"));
+    assert!(
+        alice
+            .types(&format!("receipt {}", lend("built-in")))
+            .said()
+            .contains("no one can tell who signed")
+    );
     require_tools(&["python3"]);
-    let check =
-        |data: &str| Outcome::of(Command::new("python3").arg(root().join("tests/vectors/receipt.py")), data.as_bytes());
+    let check = |data: &str| {
+        Outcome::of(
+            Command::new("python3").arg(root().join("tests/vectors/receipt.py")),
+            data.as_bytes(),
+        )
+    };
     assert!(check(&data).good().said().contains("shop.localhost signed"));
-    for (true_part, lie) in
-        [("pass it on", "lose it"), ("DeliveryOfGoods", "DirectMarketing"), ("shop.localhost", "bank.example")]
-    {
-        assert!(check(&data.replace(true_part, lie)).stderr.contains("does not hold"), "{lie}");
+    for (true_part, lie) in [
+        ("pass it on", "lose it"),
+        ("DeliveryOfGoods", "DirectMarketing"),
+        ("shop.localhost", "bank.example"),
+    ] {
+        assert!(
+            check(&data.replace(true_part, lie))
+                .stderr
+                .contains("does not hold"),
+            "{lie}"
+        );
     }
 }
 
@@ -68,7 +107,11 @@ fn on_the_page_a_companys_terms_come_before_its_ask_and_a_letter_takes_no_silenc
     let world = World::new(Engine::Sled);
     let (alice, shop) = paired(&world);
     let mut page = Http::entering(&text(&alice.does("open")["url"]));
-    page.submit("/terms/choose", "/terms/choose", "set=SD-BASE-DP&clause=no-ads&clause=");
+    page.submit(
+        "/terms/choose",
+        "/terms/choose",
+        "set=SD-BASE-DP&clause=no-ads&clause=",
+    );
     assert!(page.get("/terms").body.contains("send me ads"));
     let ask = text(&shop.does("ask alice contact/me/city --purpose delivery --terms ours")["ask"]);
     until("the ask arrives", 60, || !alice.items("asks").is_empty());
@@ -76,7 +119,9 @@ fn on_the_page_a_companys_terms_come_before_its_ask_and_a_letter_takes_no_silenc
     assert_eq!(page.get(&asked).status, 303);
     let shown = page.get(&terms).body;
     assert!(
-        ["3 changes", "pass it on", "&lt;Colis&gt;", "Vendu à tous"].iter().all(|part| shown.contains(part)),
+        ["3 changes", "pass it on", "&lt;Colis&gt;", "Vendu à tous"]
+            .iter()
+            .all(|part| shown.contains(part)),
         "{shown}"
     );
     page.submit(&terms, &terms, &format!("answer=decline&ask={ask}"));
@@ -89,22 +134,40 @@ fn on_the_page_a_companys_terms_come_before_its_ask_and_a_letter_takes_no_silenc
     page.submit(&asked, &asked, "lend=contact/me/city");
     shop.awaits("contact/me/city", "alice", "Lyon");
     let file = format!("/receipts/{}", text(&alice.items("grants")[0]["grant"]));
-    assert!(page.get(&format!("/terms/{id}")).body.contains(&file) && page.get(&file).body.contains("send me ads"));
+    assert!(
+        page.get(&format!("/terms/{id}")).body.contains(&file)
+            && page.get(&file).body.contains("send me ads")
+    );
 
     page.submit("/terms", "/terms/propose", "who=shop&terms=SD-BASE-DP");
     let id = text(&alice.items("terms proposals")[1]["proposal"]);
     awaits(&shop, &id, "proposed");
     shop.does(&format!("terms answer {id} counter ours"));
-    until("Today shows the counter-offer", 60, || page.get("/").body.contains(&id));
-    assert!(page.get(&format!("/terms/{id}")).body.contains("nobody has checked"));
-    assert!(alice.types(&format!("terms show {id}")).said().contains("nobody has checked"));
+    until("Today shows the counter-offer", 60, || {
+        page.get("/").body.contains(&id)
+    });
+    assert!(
+        page.get(&format!("/terms/{id}"))
+            .body
+            .contains("nobody has checked")
+    );
+    assert!(
+        alice
+            .types(&format!("terms show {id}"))
+            .said()
+            .contains("nobody has checked")
+    );
 
     alice.does("companies add Perrin --email dpo@perrin.example");
     let file = world.place().join("letter.txt");
-    alice.does(&format!("terms propose Perrin my-terms --to {}", file.display()));
+    alice.does(&format!(
+        "terms propose Perrin my-terms --to {}",
+        file.display()
+    ));
     let letter = std::fs::read_to_string(file).unwrap().replace('\n', " ");
     assert!(
-        letter.contains("send me ads") && letter.contains("I will not take your silence as acceptance"),
+        letter.contains("send me ads")
+            && letter.contains("I will not take your silence as acceptance"),
         "{letter}"
     );
     assert_eq!(alice.items("agreements").len(), 1);

@@ -1,4 +1,5 @@
-//! Tests of Today's list as the days pass: its order, "Done" and "Later", and what a stranger can do to it.
+//! Tests of Today's list as the days pass: its order, "Done" and "Later", and what a stranger can
+//! do to it.
 
 use std::fs;
 
@@ -16,29 +17,45 @@ pub struct Today(String);
 impl Today {
     pub fn of(node: &Node) -> Self {
         let mut page = enter(node);
-        Self(eventually("all the news", 60, || Some(page.get("/").body).filter(|body| !body.contains("Refresh"))))
+        Self(eventually("all the news", 60, || {
+            Some(page.get("/").body).filter(|body| !body.contains("Refresh"))
+        }))
     }
 
     /// The HTML of each item that is not folded.
     fn items(&self) -> Vec<&str> {
-        let unfolded = self.0.split("</details>").filter_map(|part| part.split("<details").next());
-        let items = unfolded.flat_map(|part| part.split("<li>")).filter_map(|item| item.split("</li>").next());
+        let unfolded = self
+            .0
+            .split("</details>")
+            .filter_map(|part| part.split("<details").next());
+        let items = unfolded
+            .flat_map(|part| part.split("<li>"))
+            .filter_map(|item| item.split("</li>").next());
         items.filter(|item| item.contains("id=\"item-")).collect()
     }
 
     /// Whether the list has such an item, folded or not.
     pub fn lists(&self, words: &str) -> bool {
-        self.0.split("id=\"item-").skip(1).any(|item| text(between(item, ">", "</h2>")).contains(words))
+        self.0
+            .split("id=\"item-")
+            .skip(1)
+            .any(|item| text(between(item, ">", "</h2>")).contains(words))
     }
 
     pub fn item(&self, words: &str) -> &str {
-        let found = self.items().into_iter().find(|item| text(item).contains(words));
+        let found = self
+            .items()
+            .into_iter()
+            .find(|item| text(item).contains(words));
         found.unwrap_or_else(|| panic!("{words} is not in sight: {}", text(&self.0)))
     }
 
     /// Where an item's "Done" and "Later" are sent.
     pub fn path(&self, words: &str) -> String {
-        format!("/today/{}", between(self.item(words), "action=\"/today/", "?"))
+        format!(
+            "/today/{}",
+            between(self.item(words), "action=\"/today/", "?")
+        )
     }
 
     pub fn put_off(&self, node: &Node, words: &str) {
@@ -49,17 +66,30 @@ impl Today {
     #[track_caller]
     fn begins_with(&self, titles: &[&str]) {
         let items = Vec::from_iter(self.items().into_iter().map(text));
-        assert!(titles.iter().enumerate().all(|(place, title)| items[place].contains(title)), "{items:#?}");
+        assert!(
+            titles
+                .iter()
+                .enumerate()
+                .all(|(place, title)| items[place].contains(title)),
+            "{items:#?}"
+        );
     }
 
     #[track_caller]
     pub fn says(&self, words: &str, times: usize) {
-        assert_eq!(text(&self.0).matches(words).count(), times, "{}", text(&self.0));
+        assert_eq!(
+            text(&self.0).matches(words).count(),
+            times,
+            "{}",
+            text(&self.0)
+        );
     }
 }
 
 fn between<'t>(html: &'t str, start: &str, end: &str) -> &'t str {
-    html.split_once(start).and_then(|(_, rest)| rest.split(end).next()).unwrap_or_else(|| panic!("no {start}: {html}"))
+    html.split_once(start)
+        .and_then(|(_, rest)| rest.split(end).next())
+        .unwrap_or_else(|| panic!("no {start}: {html}"))
 }
 
 fn text(html: &str) -> String {
@@ -67,11 +97,29 @@ fn text(html: &str) -> String {
 }
 
 /// Imports a bill, and returns its record.
-fn import_bill(world: &World, node: &Node, seller: &str, total: &str, due: Date, account: &str) -> String {
-    let (file, written) = (world.place().join("bill.pdf"), due.saturating_sub(Span::new().days(20)));
-    fs::write(&file, invoice(seller, total, total, [written, due], account).factur_x()).unwrap();
+fn import_bill(
+    world: &World,
+    node: &Node,
+    seller: &str,
+    total: &str,
+    due: Date,
+    account: &str,
+) -> String {
+    let (file, written) = (
+        world.place().join("bill.pdf"),
+        due.saturating_sub(Span::new().days(20)),
+    );
+    fs::write(
+        &file,
+        invoice(seller, total, total, [written, due], account).factur_x(),
+    )
+    .unwrap();
     node.does(&format!("import {} --yes", file.display()));
-    let bill = node.items("documents").into_iter().find(|bill| bill["reference"] == total).unwrap();
+    let bill = node
+        .items("documents")
+        .into_iter()
+        .find(|bill| bill["reference"] == total)
+        .unwrap();
     bill["document"].as_str().unwrap().to_owned()
 }
 
@@ -86,14 +134,21 @@ fn on(node: &mut Node, day: &str) -> Today {
 fn over_two_months_the_most_urgent_item_is_first_and_none_is_stale() {
     let world = World::new(Engine::Sled);
     let mut ana = household(&world);
-    let [water, _, _] =
-        [("Belvoir", "64.20", "2031-01-12"), ("Perrin", "211.88", "2031-01-12"), ("Tilleul", "15.00", "2031-02-20")]
-            .map(|(seller, total, due)| {
-                let bill = import_bill(&world, &ana, seller, total, due.parse().unwrap(), ACCOUNT);
-                ana.does(&format!("documents confirm {bill} --yes"));
-                bill
-            });
-    bring_statement(&world, &ana, "2031-01-05;PRLV SEPA ONDELLE REF 20311;-26,99;EUR\n");
+    let [water, _, _] = [
+        ("Belvoir", "64.20", "2031-01-12"),
+        ("Perrin", "211.88", "2031-01-12"),
+        ("Tilleul", "15.00", "2031-02-20"),
+    ]
+    .map(|(seller, total, due)| {
+        let bill = import_bill(&world, &ana, seller, total, due.parse().unwrap(), ACCOUNT);
+        ana.does(&format!("documents confirm {bill} --yes"));
+        bill
+    });
+    bring_statement(
+        &world,
+        &ana,
+        "2031-01-05;PRLV SEPA ONDELLE REF 20311;-26,99;EUR\n",
+    );
     let today = Today::of(&ana);
     today.begins_with(&["Perrin is due", "Belvoir is due", "Ondelle: price went up"]);
     today.says("€276.08 for 2 bills", 1);
@@ -101,7 +156,12 @@ fn over_two_months_the_most_urgent_item_is_first_and_none_is_stale() {
 
     today.put_off(&ana, "Perrin");
     let rise = today.path("price went up");
-    for (form, is_listed) in [("", false), ("undo=yes", true), ("until=soon", true), ("", false)] {
+    for (form, is_listed) in [
+        ("", false),
+        ("undo=yes", true),
+        ("until=soon", true),
+        ("", false),
+    ] {
         enter(&ana).submit("/", &rise, form);
         assert_eq!(Today::of(&ana).lists("price went up"), is_listed, "{form}");
     }
@@ -134,33 +194,65 @@ fn over_two_months_the_most_urgent_item_is_first_and_none_is_stale() {
     assert!(!today.lists("renews") && !today.lists("bill") && !today.lists("price went up"));
     let paid = "2031-02-05;PRLV SEPA ONDELLE REF 20312;-26,99;EUR\n2031-03-05;PRLV SEPA ONDELLE REF 20313;-29,99;EUR\n";
     bring_statement(&world, &ana, paid);
-    assert!(Today::of(&ana).lists("Ondelle: price went up"), "a second rise by as much is a new cause");
+    assert!(
+        Today::of(&ana).lists("Ondelle: price went up"),
+        "a second rise by as much is a new cause"
+    );
 }
 
 #[test]
 fn forged_bills_and_many_asks_push_no_real_bill_out_of_sight() {
     let world = World::new(Engine::Sled);
     let (ana, shop) = (world.person("ana"), world.vendor("shop"));
-    let real =
-        ["10.00", "20.00", "30.00", "40.00"].map(|sum| import_bill(&world, &ana, "Belvoir", sum, day(6), ACCOUNT));
+    let real = ["10.00", "20.00", "30.00", "40.00"]
+        .map(|sum| import_bill(&world, &ana, "Belvoir", sum, day(6), ACCOUNT));
     ana.does(&format!("documents confirm {} --yes", real[0]));
     pair(&shop, &ana);
-    for (number, detail) in ["phone", "email", "street", "postcode"].into_iter().enumerate() {
-        import_bill(&world, &ana, "Recouvrement", &format!("9999{number}.00"), day(-1), OTHER_ACCOUNT);
+    for (number, detail) in ["phone", "email", "street", "postcode"]
+        .into_iter()
+        .enumerate()
+    {
+        import_bill(
+            &world,
+            &ana,
+            "Recouvrement",
+            &format!("9999{number}.00"),
+            day(-1),
+            OTHER_ACCOUNT,
+        );
         shop.does(&format!("ask ana contact/me/{detail} --purpose care"));
     }
     until("all asks have arrived", 60, || ana.items("asks").len() == 4);
 
     let today = Today::of(&ana);
-    today.begins_with(&["€40.00", "€30.00", "€20.00", "€10.00", "shop asks", "shop asks", "shop asks", "Check a bill"]);
+    today.begins_with(&[
+        "€40.00",
+        "€30.00",
+        "€20.00",
+        "€10.00",
+        "shop asks",
+        "shop asks",
+        "shop asks",
+        "Check a bill",
+    ]);
     today.says("€100.00 for 4 bills. 4 bills need checking first", 1);
     today.says("See 2 more", 1);
 
     // A bill that is long overdue is only counted, and that line must not lose the doubt.
-    import_bill(&world, &ana, "Recouvrement", "77777.00", day(-20), OTHER_ACCOUNT);
+    import_bill(
+        &world,
+        &ana,
+        "Recouvrement",
+        "77777.00",
+        day(-20),
+        OTHER_ACCOUNT,
+    );
     ana.does("set contact/me/name=Ana contact/me/email=ana@mail.example");
     ana.does("companies add Perrin --email privacy@perrin.example");
-    ana.does(&format!("rights request Perrin access --to {} --yes", world.place().display()));
+    ana.does(&format!(
+        "rights request Perrin access --to {} --yes",
+        world.place().display()
+    ));
     let today = Today::of(&ana);
     let place = |words: &str| today.0.find(today.item(words));
     assert!(place("Perrin") < place("An older bill"));
@@ -169,29 +261,51 @@ fn forged_bills_and_many_asks_push_no_real_bill_out_of_sight() {
 #[test]
 fn a_shop_that_sends_many_asks_and_leaks_folds_away_no_other_companys() {
     let world = World::new(Engine::Sled);
-    let (ana, shop, chemist) = (world.person("ana"), world.vendor("shop"), world.vendor("chemist"));
+    let (ana, shop, chemist) = (
+        world.person("ana"),
+        world.vendor("shop"),
+        world.vendor("chemist"),
+    );
     ana.does("set contact/me/name=Ana");
     for company in [&shop, &chemist] {
         pair(company, &ana);
-        ana.does(&format!("grant {} contact/me/name --purpose care --yes", company.name));
+        ana.does(&format!(
+            "grant {} contact/me/name --purpose care --yes",
+            company.name
+        ));
         company.awaits("contact/me/name", "ana", "Ana");
     }
     let report = |company: &Node, total: usize| {
-        company.does(&format!("breach contact/me/name --text Report-{total} --yes"));
-        until("the report has arrived", 60, || ana.items("breaches").len() == total);
+        company.does(&format!(
+            "breach contact/me/name --text Report-{total} --yes"
+        ));
+        until("the report has arrived", 60, || {
+            ana.items("breaches").len() == total
+        });
     };
     for total in 1..=7 {
         report(if total == 4 { &chemist } else { &shop }, total);
     }
     for number in 0..20 {
-        shop.does(&format!("ask ana contact/me/detail_{number} --purpose care"));
+        shop.does(&format!(
+            "ask ana contact/me/detail_{number} --purpose care"
+        ));
     }
-    until("the shop's asks have arrived", 60, || ana.items("asks").len() == 20);
+    until("the shop's asks have arrived", 60, || {
+        ana.items("asks").len() == 20
+    });
     chemist.does("ask ana contact/me/phone --purpose care");
-    until("the last ask has arrived", 60, || ana.items("asks").len() == 21);
+    until("the last ask has arrived", 60, || {
+        ana.items("asks").len() == 21
+    });
 
     let today = Today::of(&ana);
     today.item("chemist has reported");
     today.item("chemist asks");
-    assert!(ana.types("breaches --limit 1").good().stderr.contains("--after"));
+    assert!(
+        ana.types("breaches --limit 1")
+            .good()
+            .stderr
+            .contains("--after")
+    );
 }

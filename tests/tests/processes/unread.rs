@@ -21,12 +21,21 @@ fn unread() -> Stdio {
 }
 
 fn full() -> Stdio {
-    File::options().write(true).open("/dev/full").unwrap().into()
+    File::options()
+        .write(true)
+        .open("/dev/full")
+        .unwrap()
+        .into()
 }
 
 fn begins(node: &Node, line: &str, stdout: Stdio, stderr: Stdio) -> Child {
     let words: Vec<&str> = line.split(' ').collect();
-    node.command(&words).stdin(Stdio::null()).stdout(stdout).stderr(stderr).spawn().unwrap()
+    node.command(&words)
+        .stdin(Stdio::null())
+        .stdout(stdout)
+        .stderr(stderr)
+        .spawn()
+        .unwrap()
 }
 
 /// The exit code of a line whose stderr nobody reads either.
@@ -35,11 +44,17 @@ fn exit(node: &Node, line: &str, stdout: Stdio) -> i32 {
 }
 
 fn without_stdout(node: &Node, line: &str) -> Outcome {
-    Outcome::of(Command::new("sh").args(["-c", &format!("exec {} >&-", in_shell(node, line))]), b"")
+    Outcome::of(
+        Command::new("sh").args(["-c", &format!("exec {} >&-", in_shell(node, line))]),
+        b"",
+    )
 }
 
 fn active(node: &Node) -> usize {
-    node.items("grants --given").iter().filter(|grant| grant["state"] == "active").count()
+    node.items("grants --given")
+        .iter()
+        .filter(|grant| grant["state"] == "active")
+        .count()
 }
 
 #[test]
@@ -48,12 +63,32 @@ fn a_command_that_prints_before_it_acts_is_done_or_fails() {
     let (mut alice, shop, names) = alice_and_shop(&world);
     assert_eq!((exit(&alice, LEND, full()), active(&alice)), (1, 0));
     assert_eq!((exit(&alice, LEND, unread()), active(&alice)), (0, 1));
-    assert_eq!((exit(&alice, "revoke shop --yes", unread()), active(&alice)), (0, 0));
-    shop.does(&format!("ask {} contact/me/email --purpose delivery", names.inviter));
-    until("the ask is there", 20, || !alice.items("asks --in").is_empty());
-    let ask = alice.items("asks --in")[0]["ask"].as_str().unwrap().to_owned();
-    assert_eq!((exit(&alice, &format!("answer {ask} --yes"), unread()), active(&alice)), (0, 1));
-    assert_eq!((exit(&alice, "forget shop --yes", unread()), active(&alice)), (0, 0));
+    assert_eq!(
+        (exit(&alice, "revoke shop --yes", unread()), active(&alice)),
+        (0, 0)
+    );
+    shop.does(&format!(
+        "ask {} contact/me/email --purpose delivery",
+        names.inviter
+    ));
+    until("the ask is there", 20, || {
+        !alice.items("asks --in").is_empty()
+    });
+    let ask = alice.items("asks --in")[0]["ask"]
+        .as_str()
+        .unwrap()
+        .to_owned();
+    assert_eq!(
+        (
+            exit(&alice, &format!("answer {ask} --yes"), unread()),
+            active(&alice)
+        ),
+        (0, 1)
+    );
+    assert_eq!(
+        (exit(&alice, "forget shop --yes", unread()), active(&alice)),
+        (0, 0)
+    );
     // A verdict that comes after the output still decides the exit code.
     alice.stop();
     assert_eq!(exit(&alice, "doctor --strict", unread()), 1);
@@ -75,26 +110,48 @@ fn only_a_command_that_just_shows_ends_with_its_reader() {
     ended();
     assert_eq!(wait(&mut watching, "watch"), 0);
     alice.stop();
-    assert_ne!(wait(&mut waiting, "watch --until"), 0, "nothing was taken back");
+    assert_ne!(
+        wait(&mut waiting, "watch --until"),
+        0,
+        "nothing was taken back"
+    );
 }
 
 fn ask(shop: &Node, whom: &str) -> String {
-    shop.does(&format!("ask {whom} contact/me/email --purpose delivery"))["ask"].as_str().unwrap().to_owned()
+    shop.does(&format!("ask {whom} contact/me/email --purpose delivery"))["ask"]
+        .as_str()
+        .unwrap()
+        .to_owned()
 }
 
 #[test]
 fn words_and_invitations_that_nobody_saw_are_failures() {
     let world = World::new(Engine::Sled);
     let (ben, alice) = (world.nowhere("ben"), world.person("alice"));
-    for (node, line) in [(&ben, "init --name ben --no-passphrase"), (&alice, "invite --yes")] {
+    for (node, line) in [
+        (&ben, "init --name ben --no-passphrase"),
+        (&alice, "invite --yes"),
+    ] {
         for line in [line.to_owned(), format!("{line} --json")] {
-            assert_eq!([unread(), full()].map(|stdout| exit(node, &line, stdout)), [1, 1], "{line}");
+            assert_eq!(
+                [unread(), full()].map(|stdout| exit(node, &line, stdout)),
+                [1, 1],
+                "{line}"
+            );
             let closed = without_stdout(node, &line);
-            assert!(closed.exit == 1 && closed.stderr.contains("couldn’t be shown"), "{closed}");
+            assert!(
+                closed.exit == 1 && closed.stderr.contains("couldn’t be shown"),
+                "{closed}"
+            );
         }
     }
     assert!(ben.home.join("unfinished").exists());
-    assert!(alice.items("invitations").iter().all(|invitation| invitation["state"] != "open"));
+    assert!(
+        alice
+            .items("invitations")
+            .iter()
+            .all(|invitation| invitation["state"] != "open")
+    );
 }
 
 #[test]
@@ -103,7 +160,10 @@ fn words_that_nobody_saw_are_confirmed_only_by_the_option() {
     let (alice, shop) = (world.person("alice"), world.vendor("shop"));
     let invited = || {
         let mut inviting = shop.begins("invite --yes --json");
-        let invitation = inviting.next_json()["invitation"].as_str().unwrap().to_owned();
+        let invitation = inviting.next_json()["invitation"]
+            .as_str()
+            .unwrap()
+            .to_owned();
         (inviting, format!("accept {invitation}"))
     };
     let (mut inviting, accept) = invited();

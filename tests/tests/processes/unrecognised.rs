@@ -14,44 +14,95 @@ const TITLE: &str = "shop may have lost its connection with you";
 #[test]
 fn a_customer_whom_the_backup_does_not_know_is_told_so_and_connects_again() {
     let world = World::new(Engine::Sled);
-    let (mut shop, ana) = (world.vendor("shop"), world.home("ana", "person").only_dialling().started());
+    let (mut shop, ana) = (
+        world.vendor("shop"),
+        world.home("ana", "person").only_dialling().started(),
+    );
     let code = shop.does("code add");
-    let (accept, file) = (format!("accept {} --yes", code["code"].as_str().unwrap()), world.place().join("backup"));
+    let (accept, file) = (
+        format!("accept {} --yes", code["code"].as_str().unwrap()),
+        world.place().join("backup"),
+    );
     shop.does(&format!("backup {}", file.display()));
     ana.does(&accept);
     ana.does("set contact/me/city=Lyon contact/me/phone=1");
     ana.does("grant shop contact/me/city contact/me/phone --purpose delivery --yes");
     shop.awaits("contact/me/city", "ana", "Lyon");
-    let request = ana.does("rights request shop access --yes")["request"].as_str().unwrap().to_owned();
+    let request = ana.does("rights request shop access --yes")["request"]
+        .as_str()
+        .unwrap()
+        .to_owned();
     let mut page = enter(&ana);
     assert!(!read(&mut page, "/").contains(TITLE));
 
     shop.stop();
     fs::remove_dir_all(&shop.home).unwrap();
-    restored(&shop, &file, &shop.phrase, Engine::Sled).json().unwrap();
+    restored(&shop, &file, &shop.phrase, Engine::Sled)
+        .json()
+        .unwrap();
     shop.start();
-    until("she is told", 60, || ana.does("peers show shop")["unrecognised"].is_object());
-    let says = |line: &str| ana.types(line).good().said().split_whitespace().collect::<Vec<_>>().join(" ");
-    let screens = ["/".to_owned(), "/companies/shop".to_owned(), format!("/requests/{request}")];
-    for said in screens.map(|path| read(&mut page, &path)).into_iter().chain(["status", "peers show shop"].map(says)) {
-        let parts = [TITLE, "Your loans still stand", "your open request", "connect again"];
+    until("she is told", 60, || {
+        ana.does("peers show shop")["unrecognised"].is_object()
+    });
+    let says = |line: &str| {
+        ana.types(line)
+            .good()
+            .said()
+            .split_whitespace()
+            .collect::<Vec<_>>()
+            .join(" ")
+    };
+    let screens = [
+        "/".to_owned(),
+        "/companies/shop".to_owned(),
+        format!("/requests/{request}"),
+    ];
+    for said in screens
+        .map(|path| read(&mut page, &path))
+        .into_iter()
+        .chain(["status", "peers show shop"].map(says))
+    {
+        let parts = [
+            TITLE,
+            "Your loans still stand",
+            "your open request",
+            "connect again",
+        ];
         assert!(parts.iter().all(|part| said.contains(part)), "{said}");
     }
-    for line in ["revoke shop contact/me/phone --yes", "set contact/me/city=Brest"] {
+    for line in [
+        "revoke shop contact/me/phone --yes",
+        "set contact/me/city=Brest",
+    ] {
         let said = says(line);
-        assert!(said.contains("may have lost its connection") && !said.contains("offline"), "{said}");
+        assert!(
+            said.contains("may have lost its connection") && !said.contains("offline"),
+            "{said}"
+        );
     }
     assert_eq!(ana.does("peers show shop")["state"], "paired");
 
-    shop.does(&format!("review --approve {}", code["id"].as_str().unwrap()));
+    shop.does(&format!(
+        "review --approve {}",
+        code["id"].as_str().unwrap()
+    ));
     assert_eq!(ana.does(&accept)["peer"], "shop-2");
     let today = read(&mut page, "/");
-    assert!(today.contains("You’ve since connected with shop-2") && !today.contains("connect again"), "{today}");
+    assert!(
+        today.contains("You’ve since connected with shop-2") && !today.contains("connect again"),
+        "{today}"
+    );
     ana.does("grant shop-2 contact/me/city --purpose delivery --yes");
     shop.awaits("contact/me/city", "ana", "Brest");
     ana.does("forget shop --yes");
     // The shop never heard that her loan has ended, though it is not unreachable.
     let today = read(&mut page, "/");
-    assert!(today.contains("write to it as well") && !today.contains("unreachable"), "{today}");
-    assert!(!today.contains("since connected") && !says("status").contains(TITLE), "{today}");
+    assert!(
+        today.contains("write to it as well") && !today.contains("unreachable"),
+        "{today}"
+    );
+    assert!(
+        !today.contains("since connected") && !says("status").contains(TITLE),
+        "{today}"
+    );
 }

@@ -46,21 +46,50 @@ fn one_yes_unsubscribes_and_advertising_that_goes_on_is_news() {
     let belvoir = |day| newsletter("Belvoir", "https://shop.example/leave?id=7", BOTH, day);
     let others = [
         belvoir(-1),
-        newsletter("Perrin", "https://shop.example/unsigned", "from:subject", -1),
+        newsletter(
+            "Perrin",
+            "https://shop.example/unsigned",
+            "from:subject",
+            -1,
+        ),
         newsletter("Tilleul", "https://inside.example/router", BOTH, -1),
         newsletter("Clairval", "https://moved.example/away", BOTH, -1),
     ];
     bring(&world, &ana, &others);
     let posts = || fs::read_to_string(world.place().join("posts")).unwrap_or_default();
 
-    assert_eq!(ana.types("companies unsubscribe Belvoir").exit, 2, "nobody said yes");
-    assert_eq!(ana.does("companies unsubscribe Perrin --yes")["state"], "not_offered");
-    assert_eq!(ana.refused("companies unsubscribe Tilleul --yes").code, "unreachable");
+    assert_eq!(
+        ana.types("companies unsubscribe Belvoir").exit,
+        2,
+        "nobody said yes"
+    );
+    assert_eq!(
+        ana.does("companies unsubscribe Perrin --yes")["state"],
+        "not_offered"
+    );
+    assert_eq!(
+        ana.refused("companies unsubscribe Tilleul --yes").code,
+        "unreachable"
+    );
     assert_eq!(posts(), "");
-    assert_eq!(ana.does("companies unsubscribe Belvoir --yes")["state"], "unsubscribed");
-    assert!(posts().starts_with("shop.example /leave?id=7 List-Unsubscribe=One-Click "), "{}", posts());
-    assert!(!posts().contains("cookie") && !posts().contains("referer"), "{}", posts());
-    assert_eq!(ana.refused("companies unsubscribe Clairval --yes").code, "unreachable");
+    assert_eq!(
+        ana.does("companies unsubscribe Belvoir --yes")["state"],
+        "unsubscribed"
+    );
+    assert!(
+        posts().starts_with("shop.example /leave?id=7 List-Unsubscribe=One-Click "),
+        "{}",
+        posts()
+    );
+    assert!(
+        !posts().contains("cookie") && !posts().contains("referer"),
+        "{}",
+        posts()
+    );
+    assert_eq!(
+        ana.refused("companies unsubscribe Clairval --yes").code,
+        "unreachable"
+    );
     assert_eq!(posts().lines().count(), 2, "a redirect is not followed");
 
     // The page is reached from outside that network, five days later.
@@ -69,12 +98,23 @@ fn one_yes_unsubscribes_and_advertising_that_goes_on_is_news() {
     ana.start();
     let mut page = enter(&ana);
     bring(&world, &ana, &[belvoir(1)]);
-    assert!(!read(&mut page, "/").contains("still emailing"), "a company has two days");
+    assert!(
+        !read(&mut page, "/").contains("still emailing"),
+        "a company has two days"
+    );
     bring(&world, &ana, &[belvoir(4)]);
     let today = read(&mut page, "/");
-    assert!(today.contains("Belvoir is still emailing you") && today.contains("Object to its advertising"), "{today}");
+    assert!(
+        today.contains("Belvoir is still emailing you")
+            && today.contains("Object to its advertising"),
+        "{today}"
+    );
     assert!(read(&mut page, "/companies/Clairval").contains("contact the website moved.example"));
-    page.submit("/companies/Clairval", "/companies/company%2Fclairval/unsubscribe", "hosts=other.example");
+    page.submit(
+        "/companies/Clairval",
+        "/companies/company%2Fclairval/unsubscribe",
+        "hosts=other.example",
+    );
     assert!(
         read(&mut page, "/companies/Clairval").contains("Nothing was sent"),
         "only a site that was shown is called"
@@ -82,6 +122,9 @@ fn one_yes_unsubscribes_and_advertising_that_goes_on_is_news() {
 
     ana.does("set contact/me/name=Ana contact/me/country=France");
     ana.does("companies add Belvoir --email privacy@belvoir.example");
-    ana.does(&format!("rights request Belvoir object --yes --to {}", world.place().join("letter.txt").display()));
+    ana.does(&format!(
+        "rights request Belvoir object --yes --to {}",
+        world.place().join("letter.txt").display()
+    ));
     assert!(!read(&mut page, "/").contains("still emailing"));
 }

@@ -13,10 +13,19 @@ fn six_hundred_customers_pair_lend_and_visit_and_none_fails() {
     let dir = Dir::new();
     let mut shop = Shop::open(binary(), &dir.at("shop"));
     fill(&mut shop, CUSTOMERS).unwrap();
-    let away: Vec<usize> = (0..CUSTOMERS).filter(|customer| !shop.seen_by(*customer).online).collect();
-    assert!(away.len() >= CUSTOMERS - SESSIONS_MAX, "{} are not connected", away.len());
+    let away: Vec<usize> = (0..CUSTOMERS)
+        .filter(|customer| !shop.seen_by(*customer).online)
+        .collect();
+    assert!(
+        away.len() >= CUSTOMERS - SESSIONS_MAX,
+        "{} are not connected",
+        away.len()
+    );
     let first = shop.seen_by(0);
-    assert!(first.next_visit.is_some() && first.last_problem.is_none(), "{first:?}");
+    assert!(
+        first.next_visit.is_some() && first.last_problem.is_none(),
+        "{first:?}"
+    );
 
     shop.change(0..AT_ONCE).unwrap();
     shop.check_city(0).unwrap();
@@ -24,5 +33,8 @@ fn six_hundred_customers_pair_lend_and_visit_and_none_fails() {
     shop.give_invoice(0).unwrap();
     let status = shop.status().unwrap();
     assert_eq!(status["peers"]["paired"], CUSTOMERS);
-    assert_eq!(status["grants"], serde_json::json!({ "given": 1, "held": CUSTOMERS - 1 }));
+    assert_eq!(
+        status["grants"],
+        serde_json::json!({ "given": 1, "held": CUSTOMERS - 1 })
+    );
 }

@@ -1,4 +1,5 @@
-//! The developers' tasks, which `cargo xtask` runs. It has no dependencies, so that it builds in seconds.
+//! The developers' tasks, which `cargo xtask` runs. It has no dependencies, so that it builds in
+//! seconds.
 
 pub mod image;
 mod lint;
@@ -56,18 +57,33 @@ pub fn run(words: &[&str]) -> Done {
         ["planted", words @ ..] => planted::run(words),
         ["long", parts @ ..] => long::run(parts),
         ["pictures"] => pictures::renew(),
-        ["package"] => package::make(&shell::build_shipped()?, &package::folder(), package::SMALLEST),
-        ["package", program] => package::make(&begun_in.join(program), &package::folder(), package::SMALLEST),
+        ["package"] => package::make(
+            &shell::build_shipped()?,
+            &package::folder(),
+            package::SMALLEST,
+        ),
+        ["package", program] => package::make(
+            &begun_in.join(program),
+            &package::folder(),
+            package::SMALLEST,
+        ),
         ["image"] => make_image(&shell::build_shipped()?),
         ["image", program] => make_image(&begun_in.join(program)),
         ["release"] => systems::release(),
-        _ => Err(format!("There is no task \"{}\".\ntry: cargo xtask --help", words.join(" ")).into()),
+        _ => Err(format!(
+            "There is no task \"{}\".\ntry: cargo xtask --help",
+            words.join(" ")
+        )
+        .into()),
     }
 }
 
 fn print_help() {
     println!("{HELP}");
-    for (heading, groups) in [("The groups of `full`", tiers::FULL), ("Only when named", tiers::ON_REQUEST)] {
+    for (heading, groups) in [
+        ("The groups of `full`", tiers::FULL),
+        ("Only when named", tiers::ON_REQUEST),
+    ] {
         println!("\n{heading}:");
         for group in groups {
             println!("  {:<18}{}", group.name, group.about);
@@ -81,6 +97,9 @@ fn print_help() {
 }
 
 fn make_image(program: &Path) -> Done {
-    println!("{}", image::make(program, &shell::target().join("image"))?.display());
+    println!(
+        "{}",
+        image::make(program, &shell::target().join("image"))?.display()
+    );
     Ok(())
 }

@@ -14,7 +14,10 @@ pub type Done<T = ()> = Result<T, Box<dyn Error + Send + Sync>>;
 
 /// The top folder of the project, in which every task runs.
 pub fn root() -> &'static Path {
-    Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).expect("this crate lies in tests/xtask")
+    Path::new(env!("CARGO_MANIFEST_DIR"))
+        .ancestors()
+        .nth(2)
+        .expect("this crate lies in tests/xtask")
 }
 
 /// The folder in which cargo builds.
@@ -24,7 +27,10 @@ pub fn target() -> PathBuf {
 
 /// The path of one of our programs in the release build.
 pub fn built(program: &str) -> PathBuf {
-    target().join("release").join(program).with_extension(env::consts::EXE_EXTENSION)
+    target()
+        .join("release")
+        .join(program)
+        .with_extension(env::consts::EXE_EXTENSION)
 }
 
 /// Builds the optimised program, and returns its path.
@@ -35,13 +41,16 @@ pub fn build_shipped() -> Done<PathBuf> {
 
 /// A command whose arguments are the words of `line`.
 ///
-/// It lacks the variables that cargo set for this program. Some build scripts watch those, and would run again.
-/// It also finds the programs that `.ci/tools` has installed.
+/// It lacks the variables that cargo set for this program. Some build scripts watch those, and
+/// would run again. It also finds the programs that `.ci/tools` has installed.
 pub fn command(program: impl AsRef<OsStr>, line: &str) -> Command {
     const OURS: [&str; 2] = ["CARGO_MANIFEST_", "CARGO_PKG_"];
     let mut command = Command::new(program);
     for (name, _) in env::vars_os() {
-        if OURS.iter().any(|ours| name.to_string_lossy().starts_with(ours)) {
+        if OURS
+            .iter()
+            .any(|ours| name.to_string_lossy().starts_with(ours))
+        {
             command.env_remove(name);
         }
     }
@@ -61,7 +70,10 @@ pub fn cargo(line: &str) -> Command {
 
 /// The first text with this key in a line of cargo's JSON, unless it is `null`.
 pub fn json_text<'a>(line: &'a str, key: &str) -> Option<&'a str> {
-    line.split_once(&format!("\"{key}\":\""))?.1.split('"').next()
+    line.split_once(&format!("\"{key}\":\""))?
+        .1
+        .split('"')
+        .next()
 }
 
 /// Runs a command, which must succeed, and lets it print.
@@ -71,18 +83,28 @@ pub fn run(command: &mut Command) -> Done {
 
 /// Runs a command, which must succeed, and returns its standard output without the last line break.
 pub fn output(command: &mut Command) -> Done<String> {
-    let words = [command.get_program()].into_iter().chain(command.get_args()).map(OsStr::to_string_lossy);
+    let words = [command.get_program()]
+        .into_iter()
+        .chain(command.get_args())
+        .map(OsStr::to_string_lossy);
     let line = Vec::from_iter(words).join(" ");
-    let output = command.stderr(Stdio::inherit()).output().map_err(|error| format!("Can't run {line}: {error}"))?;
+    let output = command
+        .stderr(Stdio::inherit())
+        .output()
+        .map_err(|error| format!("Can't run {line}: {error}"))?;
     if !output.status.success() {
         return Err(format!("Failed: {line}").into());
     }
-    Ok(String::from_utf8_lossy(&output.stdout).trim_end().to_owned())
+    Ok(String::from_utf8_lossy(&output.stdout)
+        .trim_end()
+        .to_owned())
 }
 
 /// Whether this program is installed and tells its version.
 pub fn has_tool(program: impl AsRef<OsStr>) -> bool {
-    command(program, "--version").output().is_ok_and(|output| output.status.success())
+    command(program, "--version")
+        .output()
+        .is_ok_and(|output| output.status.success())
 }
 
 /// Creates a folder, or empties the one that is there.
@@ -100,7 +122,9 @@ pub fn files(folder: &Path) -> Done<Vec<PathBuf>> {
         let entry = entry?;
         if !entry.file_type()?.is_dir() {
             found.push(entry.path());
-        } else if entry.file_name() != "target" && !entry.file_name().to_string_lossy().starts_with('.') {
+        } else if entry.file_name() != "target"
+            && !entry.file_name().to_string_lossy().starts_with('.')
+        {
             found.extend(files(&entry.path())?);
         }
     }

@@ -20,7 +20,8 @@ const TYPES: [(&str, &str); 7] = [
     ("webmanifest", "application/manifest+json"),
 ];
 
-/// A server that runs until the program ends. A file with `.br` added to its name is sent in place of the plain one.
+/// A server that runs until the program ends. A file with `.br` added to its name is sent in place
+/// of the plain one.
 pub struct Site {
     /// Such as `http://localhost:4321`.
     pub url: String,
@@ -39,8 +40,14 @@ impl Site {
     /// If no port is free.
     pub fn serve(folder: &Path) -> io::Result<Self> {
         let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0))?;
-        let shared = Arc::new(Mutex::new(Shared { folder: Some(folder.to_owned()), asked: Vec::new() }));
-        let site = Self { url: format!("http://localhost:{}", listener.local_addr()?.port()), shared: shared.clone() };
+        let shared = Arc::new(Mutex::new(Shared {
+            folder: Some(folder.to_owned()),
+            asked: Vec::new(),
+        }));
+        let site = Self {
+            url: format!("http://localhost:{}", listener.local_addr()?.port()),
+            shared: shared.clone(),
+        };
         thread::spawn(move || {
             for stream in listener.incoming().flatten() {
                 let shared = shared.clone();
@@ -62,24 +69,42 @@ impl Site {
 }
 
 fn answer(mut stream: &TcpStream, shared: &Mutex<Shared>) -> io::Result<()> {
-    let lines = BufReader::new(stream).lines().map_while(Result::ok).take_while(|line| !line.is_empty());
+    let lines = BufReader::new(stream)
+        .lines()
+        .map_while(Result::ok)
+        .take_while(|line| !line.is_empty());
     let head = Vec::from_iter(lines).join("\n");
     let folder = {
         let mut shared = shared.lock().expect("no thread panics");
         shared.asked.push(head.clone());
         shared.folder.clone()
     };
-    let (Some(folder), Some(path)) = (folder, head.split(' ').nth(1)) else { return Ok(()) };
-    let name = path.split('?').next().unwrap_or_default().trim_start_matches('/');
-    let name = if name.is_empty() { "index.html" } else { name };
-    let kind = TYPES.iter().find(|(end, _)| name.rsplit('.').next() == Some(end) && !name.contains(".."));
-    let packed = fs::read(folder.join(format!("{name}.br"))).map(|body| ("content-encoding: br\r\n", body));
-    let (Some((_, kind)), Ok((encoding, body))) =
-        (kind, packed.or_else(|_| Ok::<_, io::Error>(("", fs::read(folder.join(name))?))))
-    else {
-        return stream.write_all(b"HTTP/1.1 404 Not Found\r\nconnection: close\r\ncontent-length: 0\r\n\r\n");
+    let (Some(folder), Some(path)) = (folder, head.split(' ').nth(1)) else {
+        return Ok(());
     };
-    let head = format!("content-type: {kind}\r\n{encoding}content-length: {}\r\n", body.len());
+    let name = path
+        .split('?')
+        .next()
+        .unwrap_or_default()
+        .trim_start_matches('/');
+    let name = if name.is_empty() { "index.html" } else { name };
+    let kind = TYPES
+        .iter()
+        .find(|(end, _)| name.rsplit('.').next() == Some(end) && !name.contains(".."));
+    let packed =
+        fs::read(folder.join(format!("{name}.br"))).map(|body| ("content-encoding: br\r\n", body));
+    let (Some((_, kind)), Ok((encoding, body))) = (
+        kind,
+        packed.or_else(|_| Ok::<_, io::Error>(("", fs::read(folder.join(name))?))),
+    ) else {
+        return stream.write_all(
+            b"HTTP/1.1 404 Not Found\r\nconnection: close\r\ncontent-length: 0\r\n\r\n",
+        );
+    };
+    let head = format!(
+        "content-type: {kind}\r\n{encoding}content-length: {}\r\n",
+        body.len()
+    );
     write!(stream, "HTTP/1.1 200 OK\r\nconnection: close\r\n{head}\r\n")?;
     stream.write_all(&body)
 }

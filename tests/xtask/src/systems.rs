@@ -17,8 +17,19 @@ const ARM: &str = "aarch64-unknown-linux-gnu";
 const MACOS: &str = "aarch64-apple-darwin";
 pub const WASM: &str = "wasm32-unknown-unknown";
 /// The crates that a phone runs, which need no operating system.
-const PORTABLE: [&str; 11] =
-    ["crypto", "protocol", "formats", "api", "core", "messages", "client", "app", "page", "phone", "phone-reader"];
+const PORTABLE: [&str; 11] = [
+    "crypto",
+    "protocol",
+    "formats",
+    "api",
+    "core",
+    "messages",
+    "client",
+    "app",
+    "page",
+    "phone",
+    "phone-reader",
+];
 /// The portable crates must not depend on these, although some of them compile for WebAssembly.
 const FOR_COMPUTERS: [&str; 6] = ["clap", "hyper", "libp2p", "rusqlite", "sled", "ureq"];
 
@@ -28,20 +39,36 @@ pub struct Tools(Vec<(String, String)>);
 impl Tools {
     /// Installs what is missing for these systems, into `ALLOD_CROSS` or else `target/cross`.
     pub fn of(systems: &str) -> Done<Self> {
-        let folder = env::var_os("ALLOD_CROSS").map_or_else(|| shell::target().join("cross"), PathBuf::from);
-        let printed = output(shell::command("tests/systems/tools", "").arg(folder).args(systems.split_whitespace()))?;
+        let folder =
+            env::var_os("ALLOD_CROSS").map_or_else(|| shell::target().join("cross"), PathBuf::from);
+        let printed = output(
+            shell::command("tests/systems/tools", "")
+                .arg(folder)
+                .args(systems.split_whitespace()),
+        )?;
         let settings = printed.lines().filter_map(|line| line.split_once('='));
-        Ok(Self(settings.map(|(name, value)| (name.to_owned(), value.to_owned())).collect()))
+        Ok(Self(
+            settings
+                .map(|(name, value)| (name.to_owned(), value.to_owned()))
+                .collect(),
+        ))
     }
 
-    /// The tools that build for WebAssembly: the installed Rust if it can, or else one from conda-forge.
+    /// The tools that build for WebAssembly: the installed Rust if it can, or else one from
+    /// conda-forge.
     pub fn for_web() -> Done<Self> {
-        let library = output(&mut shell::command("rustc", &format!("--print target-libdir --target {WASM}")))?;
+        let library = output(&mut shell::command(
+            "rustc",
+            &format!("--print target-libdir --target {WASM}"),
+        ))?;
         if Path::new(&library).exists() {
             return Ok(Self(Vec::new()));
         }
         if !shell::has_tool("micromamba") {
-            return Err(format!("This Rust can't build for WebAssembly.\ntry: rustup target add {WASM}").into());
+            return Err(format!(
+                "This Rust can't build for WebAssembly.\ntry: rustup target add {WASM}"
+            )
+            .into());
         }
         Self::of("web")
     }
@@ -49,20 +76,37 @@ impl Tools {
     /// A command that finds these tools, and not the compiler that built this program.
     pub fn command(&self, program: impl AsRef<OsStr>, line: &str) -> Command {
         let mut command = shell::command(program, line);
-        command.envs(self.0.iter().cloned()).env_remove("CARGO").env_remove("LD_LIBRARY_PATH");
+        command
+            .envs(self.0.iter().cloned())
+            .env_remove("CARGO")
+            .env_remove("LD_LIBRARY_PATH");
         command
     }
 
     fn cargo(&self, verb: &str, target: &str, line: &str) -> Done {
-        let from_source = if [WINDOWS, ARM].contains(&target) { "-Zbuild-std" } else { "" };
-        shell::run(&mut self.command("cargo", &format!("{verb} --locked {from_source} --target {target} {line}")))
+        let from_source = if [WINDOWS, ARM].contains(&target) {
+            "-Zbuild-std"
+        } else {
+            ""
+        };
+        shell::run(&mut self.command(
+            "cargo",
+            &format!("{verb} --locked {from_source} --target {target} {line}"),
+        ))
     }
 
     /// Builds the optimised programs, and returns their folder.
     fn build(&self, target: &str) -> Done<PathBuf> {
-        self.cargo("build", target, "--release -p allod-node -p allod-platform --bins")?;
-        let (_, folder) =
-            self.0.iter().find(|(name, _)| name == "CARGO_TARGET_DIR").ok_or("The tools name no folder.")?;
+        self.cargo(
+            "build",
+            target,
+            "--release -p allod-node -p allod-platform --bins",
+        )?;
+        let (_, folder) = self
+            .0
+            .iter()
+            .find(|(name, _)| name == "CARGO_TARGET_DIR")
+            .ok_or("The tools name no folder.")?;
         Ok(Path::new(folder).join(target).join("release"))
     }
 }
@@ -71,7 +115,11 @@ impl Tools {
 pub fn lint_platform() -> Done {
     let tools = Tools::of("")?;
     for target in [WINDOWS, MACOS] {
-        tools.cargo("clippy", target, "--quiet -p allod-platform --all-targets -- -D warnings")?;
+        tools.cargo(
+            "clippy",
+            target,
+            "--quiet -p allod-platform --all-targets -- -D warnings",
+        )?;
     }
     Ok(())
 }
@@ -80,12 +128,21 @@ pub fn lint_platform() -> Done {
 pub fn lint_portable() -> Done {
     let tools = Tools::for_web()?;
     let packages = PORTABLE.map(|name| format!("-p allod-{name}")).join(" ");
-    let tree =
-        output(&mut tools.command("cargo", &format!("tree --locked --target {WASM} --edges normal {packages}")))?;
-    if let Some(name) = tree.split_whitespace().find(|word| FOR_COMPUTERS.contains(word)) {
+    let tree = output(&mut tools.command(
+        "cargo",
+        &format!("tree --locked --target {WASM} --edges normal {packages}"),
+    ))?;
+    if let Some(name) = tree
+        .split_whitespace()
+        .find(|word| FOR_COMPUTERS.contains(word))
+    {
         return Err(format!("A portable crate depends on {name} in WebAssembly.").into());
     }
-    tools.cargo("clippy", WASM, &format!("--quiet {packages} -- -D warnings"))
+    tools.cargo(
+        "clippy",
+        WASM,
+        &format!("--quiet {packages} -- -D warnings"),
+    )
 }
 
 /// Makes the packages for all systems, and their checksums.
@@ -101,24 +158,38 @@ pub fn release() -> Done {
 }
 
 pub fn wasm() -> Done {
-    Tools::of("")?.cargo("test", WASM, "-p allod-crypto -p allod-protocol --test vectors")
+    Tools::of("")?.cargo(
+        "test",
+        WASM,
+        "-p allod-crypto -p allod-protocol --test vectors",
+    )
 }
 
 pub fn macos() -> Done {
-    shell::run(
-        &mut Tools::of("macos")?.command("cargo-zigbuild", &format!("check --locked --workspace --target {MACOS}")),
-    )
+    shell::run(&mut Tools::of("macos")?.command(
+        "cargo-zigbuild",
+        &format!("check --locked --workspace --target {MACOS}"),
+    ))
 }
 
 pub fn windows() -> Done {
     let tools = Tools::of("windows")?;
     tools.cargo("test", WINDOWS, "--release -p allod-platform --lib")?;
     // The store's other tests need strace, PostgreSQL or `/proc`.
-    tools.cargo("test", WINDOWS, "-p allod-store --lib -- tests::conformance tests::damage tests::unclean")?;
+    tools.cargo(
+        "test",
+        WINDOWS,
+        "-p allod-store --lib -- tests::conformance tests::damage tests::unclean",
+    )?;
     let programs = tools.build(WINDOWS)?;
     let own = build_shipped()?;
     let installer = package::Out::new(&own, &package::folder())?.for_windows(&programs)?;
-    shell::run(tools.command("python3", "-B tests/systems/wine.py").arg(installer).arg(own))
+    shell::run(
+        tools
+            .command("python3", "-B tests/systems/wine.py")
+            .arg(installer)
+            .arg(own),
+    )
 }
 
 /// It runs the program from the package.
@@ -127,9 +198,15 @@ pub fn arm() -> Done {
     let programs = tools.build(ARM)?;
     let own = build_shipped()?;
     let out = package::Out::new(&own, &package::folder())?;
-    let deb = out.for_linux(&programs.join("allod"), &package::ARM)?.ok_or("dpkg-deb is missing.")?;
+    let deb = out
+        .for_linux(&programs.join("allod"), &package::ARM)?
+        .ok_or("dpkg-deb is missing.")?;
     let unpacked = deb.with_file_name("unpacked");
     shell::run(shell::command("dpkg-deb", "-x").arg(&deb).arg(&unpacked))?;
     let mut job = tools.command("python3", "-B tests/systems/job.py --kills 5 --mail --shop");
-    shell::run(job.arg(own).arg("qemu-aarch64").arg(unpacked.join("usr/bin/allod")))
+    shell::run(
+        job.arg(own)
+            .arg("qemu-aarch64")
+            .arg(unpacked.join("usr/bin/allod")),
+    )
 }

@@ -1,8 +1,9 @@
 //! Sorts every test into a tier, and runs the tiers above `cargo test` with nextest.
 //!
-//! `cargo test` runs the default members of the workspace, and CI all tests of the simulator. Any other test belongs
-//! to the first of these that names it: [`CI`], [`ON_REQUEST`], [`FULL`]. The last group of `FULL` takes the rest, so
-//! that no test can be left out. Only the [`LONG_FORMS`] of tests that are in a tier are left to `cargo xtask long`.
+//! `cargo test` runs the default members of the workspace, and CI all tests of the simulator. Any
+//! other test belongs to the first of these that names it: [`CI`], [`ON_REQUEST`], [`FULL`]. The
+//! last group of `FULL` takes the rest, so that no test can be left out. Only the [`LONG_FORMS`] of
+//! tests that are in a tier are left to `cargo xtask long`.
 //!
 //! The lists are written as nextest's filtersets: <https://nexte.st/docs/filtersets/>.
 
@@ -19,12 +20,12 @@ use crate::{
 };
 
 /// What `cargo test` runs.
-const DEFAULT_MEMBERS: &str =
-    "package(/^allod-(crypto|protocol|node|api|app|cli|client|company|core|daemon|formats|market|page|person)$/)";
+const DEFAULT_MEMBERS: &str = "package(/^allod-(crypto|protocol|node|api|app|cli|client|company|core|daemon|formats|market|page|person)$/)";
 
 /// The tests of the default members that `cargo test` ignores, since they need more than cargo.
 const IGNORED: [&str; 3] = [TRACED_EXPORT, SAMPLES, SWAP];
-const TRACED_EXPORT: &str = "test(streams::a_file_of_everything_is_on_the_disk_before_it_takes_its_name)";
+const TRACED_EXPORT: &str =
+    "test(streams::a_file_of_everything_is_on_the_disk_before_it_takes_its_name)";
 const SAMPLES: &str = "test(::shared_samples_)";
 const SWAP: &str = "test(daemon::keys_are_kept_out_of_the_swap)";
 
@@ -35,7 +36,8 @@ const CI: &[&str] = &[
     "test(a_node_killed_at_any_moment_has_whatever_it_acknowledged)",
     "test(after_a_power_cut_a_node_has_whatever_it_acknowledged)",
     "test(older_home::)",
-    // The main story each for the browser, the phone, routers, mail, and PostgreSQL as a mirror and as a store.
+    // The main story each for the browser, the phone, routers, mail, and PostgreSQL as a mirror and
+    // as a store.
     "test(browser::the_main_job_with_a_link_that_the_browser_opens)",
     "test(browser::demo::a_newcomer_lends_sees_it_at_the_shop_and_takes_it_back_in_english)",
     "test(phone::a_new_customer_lends_in_three_taps)",
@@ -46,13 +48,19 @@ const CI: &[&str] = &[
 ];
 
 /// The unit tests that are too slow for CI.
-const SLOW_UNITS: &[&str] = &["package(allod-qr)", "package(allod-store) & test(/^tests::damage::/)"];
+const SLOW_UNITS: &[&str] = &[
+    "package(allod-qr)",
+    "package(allod-store) & test(/^tests::damage::/)",
+];
 
 /// These repeat two browser tests at a much larger size.
-const LONG_FORMS: &str = "test(all_screens_with_every_combination) | test(a_thousand_hostile_names)";
+const LONG_FORMS: &str =
+    "test(all_screens_with_every_combination) | test(a_thousand_hostile_names)";
 
-/// The tests that search a running node's memory for secrets. What is left there depends on the optimiser.
-const MEMORY_SEARCHES: &str = "test(c13_no_plaintext_anywhere::) | test(::a_locked_node_has_no_key_in_its_memory)";
+/// The tests that search a running node's memory for secrets. What is left there depends on the
+/// optimiser.
+const MEMORY_SEARCHES: &str =
+    "test(c13_no_plaintext_anywhere::) | test(::a_locked_node_has_no_key_in_its_memory)";
 
 /// The simulated lives that CI requires: three for each of the eight kinds of faults.
 const LIVES_IN_CI: u32 = 24;
@@ -87,7 +95,12 @@ pub static ON_REQUEST: &[Group] = &[
 
 /// The groups that `cargo xtask full` runs.
 pub static FULL: &[Group] = &[
-    Group { name: "units", about: "The slowest unit tests.", tests: SLOW_UNITS, run: run_tests },
+    Group {
+        name: "units",
+        about: "The slowest unit tests.",
+        tests: SLOW_UNITS,
+        run: run_tests,
+    },
     Group {
         name: "lives",
         about: "The simulator's lives, up to the 300th.",
@@ -118,7 +131,12 @@ pub static FULL: &[Group] = &[
         tests: &["test(/^phone::/)"],
         run: |tests| run_with_app(tests, Build::Quick),
     },
-    Group { name: "browser", about: "The page in Chromium.", tests: &["test(/^browser::/)"], run: run_tests },
+    Group {
+        name: "browser",
+        about: "The page in Chromium.",
+        tests: &["test(/^browser::/)"],
+        run: run_tests,
+    },
     Group {
         name: "redb",
         about: "Kills, full disks, damage and backups on redb.",
@@ -128,13 +146,18 @@ pub static FULL: &[Group] = &[
     Group {
         name: "faults",
         about: "Bad disks, clocks and networks, and hostile peers and files.",
-        tests: &["binary(faults)", "test(/^(denied|faults|full_disk|papers|readers)::/)"],
+        tests: &[
+            "binary(faults)",
+            "test(/^(denied|faults|full_disk|papers|readers)::/)",
+        ],
         run: run_tests,
     },
     Group {
         name: "network",
         about: "Addresses, routers, domains, markets and offers.",
-        tests: &["test(/^(arriving|buying|domain|market|market_backup|reach|roads|routers|visits)::/)"],
+        tests: &[
+            "test(/^(arriving|buying|domain|market|market_backup|reach|roads|routers|visits)::/)",
+        ],
         run: run_tests,
     },
     Group {
@@ -155,10 +178,17 @@ pub static FULL: &[Group] = &[
     Group {
         name: "company",
         about: "The counter, customers, employees and the gateway.",
-        tests: &["test(/^(answering|counter|customers|examples|gateway|linking|server|shop|staff)::/)"],
+        tests: &[
+            "test(/^(answering|counter|customers|examples|gateway|linking|server|shop|staff)::/)",
+        ],
         run: run_tests,
     },
-    Group { name: "stories", about: "All other stories between real processes.", tests: &["all()"], run: run_tests },
+    Group {
+        name: "stories",
+        about: "All other stories between real processes.",
+        tests: &["all()"],
+        run: run_tests,
+    },
 ];
 
 /// Runs the tests that CI adds to `cargo test`.
@@ -170,9 +200,13 @@ pub fn ci() -> Done {
     simulate(0, LIVES_IN_CI)
 }
 
-/// Runs the groups that are named, or all of [`FULL`] if none is. A failed group does not stop the others.
+/// Runs the groups that are named, or all of [`FULL`] if none is. A failed group does not stop the
+/// others.
 pub fn full(names: &[&str]) -> Done {
-    let mut groups = names.iter().map(|name| find_group(name)).collect::<Done<Vec<_>>>()?;
+    let mut groups = names
+        .iter()
+        .map(|name| find_group(name))
+        .collect::<Done<Vec<_>>>()?;
     if groups.is_empty() {
         groups.extend(FULL);
     }
@@ -182,7 +216,11 @@ pub fn full(names: &[&str]) -> Done {
         println!("\n== {}", group.name);
         let began = Instant::now();
         match (group.run)(&group.filter()) {
-            Ok(()) => println!("== {} passed in {} s", group.name, began.elapsed().as_secs()),
+            Ok(()) => println!(
+                "== {} passed in {} s",
+                group.name,
+                began.elapsed().as_secs()
+            ),
             Err(error) => {
                 eprintln!("{error}");
                 failed.push(group.name);
@@ -193,12 +231,21 @@ pub fn full(names: &[&str]) -> Done {
     if failed.is_empty() {
         return Ok(());
     }
-    Err(format!("These groups failed: {}.\ntry: cargo xtask full {}", failed.join(", "), failed.join(" ")).into())
+    Err(format!(
+        "These groups failed: {}.\ntry: cargo xtask full {}",
+        failed.join(", "),
+        failed.join(" ")
+    )
+    .into())
 }
 
 /// Prints the tests of a group, or with `ci` those that CI adds beside the simulator's.
 pub fn list(name: &str) -> Done {
-    let filter = if name == "ci" { ci_filter() } else { find_group(name)?.filter() };
+    let filter = if name == "ci" {
+        ci_filter()
+    } else {
+        find_group(name)?.filter()
+    };
     shell::run(&mut select("list", &filter)?)
 }
 
@@ -238,25 +285,38 @@ fn quick_filter() -> String {
 }
 
 fn ci_filter() -> String {
-    let units = format!("not (package(allod-tests) | {DEFAULT_MEMBERS} | {SAMPLES} | {})", any_of(SLOW_UNITS));
+    let units = format!(
+        "not (package(allod-tests) | {DEFAULT_MEMBERS} | {SAMPLES} | {})",
+        any_of(SLOW_UNITS)
+    );
     format!("({} | {units})", any_of(CI))
 }
 
 fn any_of(filters: &[&str]) -> String {
-    if filters.is_empty() { "none()".to_owned() } else { format!("({})", filters.join(" | ")) }
+    if filters.is_empty() {
+        "none()".to_owned()
+    } else {
+        format!("({})", filters.join(" | "))
+    }
 }
 
 fn run_tests(filter: &str) -> Done {
     check_tests(&mut select("run", filter)?)
 }
 
-/// Runs nextest. Unlike [`shell::run`] it does not quote a failed command, whose filterset would fill a screen.
+/// Runs nextest. Unlike [`shell::run`] it does not quote a failed command, whose filterset would
+/// fill a screen.
 fn check_tests(nextest: &mut Command) -> Done {
-    if nextest.status()?.success() { Ok(()) } else { Err("The tests did not pass: see above.".into()) }
+    if nextest.status()?.success() {
+        Ok(())
+    } else {
+        Err("The tests did not pass: see above.".into())
+    }
 }
 
-/// A command of nextest for the tests of a filterset. It builds the whole workspace, since a narrower choice would give
-/// the libraries other features than they have in the program, and build them again.
+/// A command of nextest for the tests of a filterset. It builds the whole workspace, since a
+/// narrower choice would give the libraries other features than they have in the program, and build
+/// them again.
 fn select(verb: &str, filter: &str) -> Done<Command> {
     let mut command = nextest(&format!("{verb} --workspace --exclude allod-sim"))?;
     command.args(["--filterset", filter]);
@@ -273,7 +333,10 @@ fn nextest(line: &str) -> Done<Command> {
 fn shipped() -> Done {
     let mut searches = select("run", MEMORY_SEARCHES)?;
     let program = shell::build_shipped()?;
-    println!("The shipped program has {:.1} MB.", fs::metadata(&program)?.len() as f64 / 1e6);
+    println!(
+        "The shipped program has {:.1} MB.",
+        fs::metadata(&program)?.len() as f64 / 1e6
+    );
 
     check_tests(searches.env("ALLOD_BIN", &program))?;
     shell::run(command(&program, "demo").stdin(Stdio::null()))?;
@@ -282,7 +345,9 @@ fn shipped() -> Done {
 
 /// Simulates `count` lives, whose seeds begin at `first`.
 fn simulate(first: u32, count: u32) -> Done {
-    shell::run(&mut cargo(&format!("run --quiet --profile sim --package allod-sim -- --from {first} --seeds {count}")))
+    shell::run(&mut cargo(&format!(
+        "run --quiet --profile sim --package allod-sim -- --from {first} --seeds {count}"
+    )))
 }
 
 #[cfg(test)]
@@ -295,19 +360,33 @@ mod tests {
     #[test]
     fn the_first_tier_is_the_default_members_of_the_workspace() {
         let members = default_members();
-        let names: Vec<_> = members.iter().map(|folder| folder.file_name().unwrap().to_str().unwrap()).collect();
-        assert_eq!(DEFAULT_MEMBERS, format!("package(/^allod-({})$/)", names.join("|")));
+        let names: Vec<_> = members
+            .iter()
+            .map(|folder| folder.file_name().unwrap().to_str().unwrap())
+            .collect();
+        assert_eq!(
+            DEFAULT_MEMBERS,
+            format!("package(/^allod-({})$/)", names.join("|"))
+        );
     }
 
     /// Otherwise a renamed story would leave CI unnoticed.
     #[test]
     fn each_name_in_a_list_is_a_test_or_a_module() {
-        let sources = sources_in(&["node", "tests/harness", "tests/tests"].map(|folder| root().join(folder)));
+        let sources =
+            sources_in(&["node", "tests/harness", "tests/tests"].map(|folder| root().join(folder)));
         let of_groups = all_groups().flat_map(|group| group.tests);
         for filter in of_groups.chain(CI).chain(&[LONG_FORMS, MEMORY_SEARCHES]) {
             for name in names_in(filter) {
-                let declarations = [format!("mod {name};"), format!("mod {name} {{"), format!("fn {name}")];
-                assert!(declarations.iter().any(|text| sources.contains(text)), "nothing is called {name}");
+                let declarations = [
+                    format!("mod {name};"),
+                    format!("mod {name} {{"),
+                    format!("fn {name}"),
+                ];
+                assert!(
+                    declarations.iter().any(|text| sources.contains(text)),
+                    "nothing is called {name}"
+                );
             }
         }
     }
@@ -316,32 +395,49 @@ mod tests {
     #[test]
     fn each_test_that_cargo_test_ignores_is_in_a_higher_tier() {
         let members = default_members();
-        let mut folders: Vec<_> =
-            members.iter().flat_map(|member| [member.join("src"), member.join("tests")]).collect();
+        let mut folders: Vec<_> = members
+            .iter()
+            .flat_map(|member| [member.join("src"), member.join("tests")])
+            .collect();
         folders.retain(|folder| folder.exists());
         let listed: Vec<_> = IGNORED.into_iter().flat_map(names_in).collect();
         for ignored in sources_in(&folders).split("#[ignore").skip(1) {
             let name = between(ignored, "fn ", "(");
-            assert!(listed.iter().any(|start| name.starts_with(start)), "{name} is in no tier");
+            assert!(
+                listed.iter().any(|start| name.starts_with(start)),
+                "{name} is in no tier"
+            );
         }
     }
 
     fn default_members() -> Vec<PathBuf> {
         let manifest = fs::read_to_string(root().join("Cargo.toml")).unwrap();
         let quoted = between(&manifest, "default-members = [", "]").split('"');
-        quoted.skip(1).step_by(2).map(|folder| root().join(folder)).collect()
+        quoted
+            .skip(1)
+            .step_by(2)
+            .map(|folder| root().join(folder))
+            .collect()
     }
 
     /// The modules and functions that the `test(…)` terms of a filterset name.
     fn names_in(filter: &str) -> impl Iterator<Item = &str> {
-        let terms = filter.split(' ').filter_map(|term| term.strip_prefix("test("));
-        terms.flat_map(|term| term.split(['/', '^', '(', ')', '|', ':'])).filter(|name| !name.is_empty())
+        let terms = filter
+            .split(' ')
+            .filter_map(|term| term.strip_prefix("test("));
+        terms
+            .flat_map(|term| term.split(['/', '^', '(', ')', '|', ':']))
+            .filter(|name| !name.is_empty())
     }
 
     fn sources_in(folders: &[PathBuf]) -> String {
-        let files = folders.iter().flat_map(|folder| shell::files(folder).unwrap());
+        let files = folders
+            .iter()
+            .flat_map(|folder| shell::files(folder).unwrap());
         let sources = files.filter(|file| file.extension() == Some("rs".as_ref()));
-        sources.map(|file| fs::read_to_string(file).unwrap()).collect()
+        sources
+            .map(|file| fs::read_to_string(file).unwrap())
+            .collect()
     }
 
     fn between<'a>(text: &'a str, open: &str, close: &str) -> &'a str {

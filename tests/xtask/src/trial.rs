@@ -1,4 +1,5 @@
-//! `phone` serves the app, a market and an invented shop on loopback, so that anybody can try them in a browser.
+//! `phone` serves the app, a market and an invented shop on loopback, so that anybody can try them
+//! in a browser.
 
 use std::{
     io::{self, BufRead, BufReader},
@@ -21,7 +22,13 @@ struct Started(Child);
 impl Started {
     /// Starts a program, and waits for the line with which it says that it is ready.
     fn new(command: &mut Command) -> Done<Self> {
-        let mut started = Self(command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::null()).spawn()?);
+        let mut started = Self(
+            command
+                .stdin(Stdio::null())
+                .stdout(Stdio::piped())
+                .stderr(Stdio::null())
+                .spawn()?,
+        );
         let printed = started.0.stdout.as_mut().ok_or("It has no output.")?;
         if BufReader::new(printed).read_line(&mut String::new())? == 0 {
             return Err(format!("Failed: {command:?}").into());
@@ -46,18 +53,37 @@ pub fn run() -> Done {
         command.arg(homes.join(home)).args(line.split_whitespace());
         command
     };
-    let (site, address) = (Site::serve(&app)?, TcpListener::bind((Ipv4Addr::LOCALHOST, 0))?.local_addr()?);
-    let _market =
-        Started::new(&mut allod("market", &format!("market serve --url http://{address} --listen {address}")))?;
+    let (site, address) = (
+        Site::serve(&app)?,
+        TcpListener::bind((Ipv4Addr::LOCALHOST, 0))?.local_addr()?,
+    );
+    let _market = Started::new(&mut allod(
+        "market",
+        &format!("market serve --url http://{address} --listen {address}"),
+    ))?;
     output(allod("shop", "init --kind company --no-passphrase --name").arg("Corner Shop"))?;
     let _shop = Started::new(&mut allod("shop", "run --listen /ip4/127.0.0.1/tcp/0"))?;
-    output(&mut allod("shop", &format!("market add http://{address} --yes")))?;
+    output(&mut allod(
+        "shop",
+        &format!("market add http://{address} --yes"),
+    ))?;
     let code = output(&mut allod("shop", &format!("code add {ASK}")))?;
     let page = output(&mut allod("shop", "open --print"))?;
-    println!("\nAs the customer, open this link in a narrow browser window. It is what the shop's QR code holds:\n");
-    println!("{}/#{}\n", site.url, json_text(&code, "code").ok_or("The shop made no code.")?);
-    println!("As Corner Shop, open this one within a minute:\n\n{}\n", json_text(&page, "url").unwrap_or_default());
-    println!("The market is http://{address}. Only this computer can reach any of them. Press Enter to stop.");
+    println!(
+        "\nAs the customer, open this link in a narrow browser window. It is what the shop's QR code holds:\n"
+    );
+    println!(
+        "{}/#{}\n",
+        site.url,
+        json_text(&code, "code").ok_or("The shop made no code.")?
+    );
+    println!(
+        "As Corner Shop, open this one within a minute:\n\n{}\n",
+        json_text(&page, "url").unwrap_or_default()
+    );
+    println!(
+        "The market is http://{address}. Only this computer can reach any of them. Press Enter to stop."
+    );
     // Without a terminal, it runs until it is killed.
     if io::stdin().read_line(&mut String::new())? == 0 {
         loop {

@@ -1,6 +1,7 @@
 //! Builds the phone's app as static files.
 //!
-//! All but four files lie in a folder that is named by their checksums. So a browser never mixes two versions.
+//! All but four files lie in a folder that is named by their checksums. So a browser never mixes
+//! two versions.
 
 use std::{
     env, fs,
@@ -36,20 +37,44 @@ fn build_in(build: Build, target: &Path) -> Done<PathBuf> {
         Build::Shipped => ("web", "web", "web"),
     };
     let (tools, bindgen, scratch) = (Tools::for_web()?, bindgen()?, target.join("cross/target"));
-    let mut compile = tools.command("cargo", &format!("build --locked --target {WASM} --profile {profile}"));
-    compile.args(["-p", "allod-phone", "-p", "allod-phone-reader", "--target-dir"]).arg(&scratch);
+    let mut compile = tools.command(
+        "cargo",
+        &format!("build --locked --target {WASM} --profile {profile}"),
+    );
+    compile
+        .args([
+            "-p",
+            "allod-phone",
+            "-p",
+            "allod-phone-reader",
+            "--target-dir",
+        ])
+        .arg(&scratch);
     if build == Build::Shipped {
         shell::run(&mut tools.command("cargo", "fetch --quiet --locked"))?;
-        compile.env("CARGO_ENCODED_RUSTFLAGS", without_paths(&tools)?.join("\x1f"));
+        compile.env(
+            "CARGO_ENCODED_RUSTFLAGS",
+            without_paths(&tools)?.join("\x1f"),
+        );
     }
     shell::run(&mut compile)?;
     let (out, modules) = (target.join(name), target.join(name).join("modules"));
     shell::empty_folder(&out)?;
     for (library, module) in MODULES {
-        let wasm = scratch.join(WASM).join(compiled).join(library).with_extension("wasm");
-        let mut bind =
-            command(&bindgen, "--target web --no-typescript --remove-name-section --remove-producers-section");
-        shell::run(bind.args(["--out-name", module, "--out-dir"]).arg(&modules).arg(wasm))?;
+        let wasm = scratch
+            .join(WASM)
+            .join(compiled)
+            .join(library)
+            .with_extension("wasm");
+        let mut bind = command(
+            &bindgen,
+            "--target web --no-typescript --remove-name-section --remove-producers-section",
+        );
+        shell::run(
+            bind.args(["--out-name", module, "--out-dir"])
+                .arg(&modules)
+                .arg(wasm),
+        )?;
     }
     assemble(&modules, &out)?;
     Ok(out)
@@ -57,9 +82,12 @@ fn build_in(build: Build, target: &Path) -> Done<PathBuf> {
 
 /// The compiler's options that keep this machine's paths out of the panic messages.
 fn without_paths(tools: &Tools) -> Done<Vec<String>> {
-    let home = env::var_os("CARGO_HOME").map(PathBuf::from).or_else(|| Some(env::home_dir()?.join(".cargo")));
+    let home = env::var_os("CARGO_HOME")
+        .map(PathBuf::from)
+        .or_else(|| Some(env::home_dir()?.join(".cargo")));
     let remap = |from: &Path, to: &str| format!("--remap-path-prefix={}={to}", from.display());
-    let library = Path::new(&output(&mut tools.command("rustc", "--print sysroot"))?).join("lib/rustlib/src/rust");
+    let library = Path::new(&output(&mut tools.command("rustc", "--print sysroot"))?)
+        .join("lib/rustlib/src/rust");
     let mut options = vec![remap(root(), "."), remap(&library, "/rust")];
     for registry in fs::read_dir(home.ok_or("Cargo's home is unknown.")?.join("registry/src"))? {
         options.push(remap(&registry?.path(), "/crates"));
@@ -67,27 +95,46 @@ fn without_paths(tools: &Tools) -> Done<Vec<String>> {
     Ok(options)
 }
 
-/// The program `wasm-bindgen`, which must have exactly the version of the library. It is installed if it is missing.
+/// The program `wasm-bindgen`, which must have exactly the version of the library. It is installed
+/// if it is missing.
 fn bindgen() -> Done<PathBuf> {
     let lock = fs::read_to_string("Cargo.lock")?;
-    let version = lock.split_once("name = \"wasm-bindgen\"\nversion = \"").and_then(|(_, rest)| rest.split('"').next());
-    let (version, folder) = (version.ok_or("Cargo.lock lacks wasm-bindgen.")?, shell::target().join("cross/bindgen"));
+    let version = lock
+        .split_once("name = \"wasm-bindgen\"\nversion = \"")
+        .and_then(|(_, rest)| rest.split('"').next());
+    let (version, folder) = (
+        version.ok_or("Cargo.lock lacks wasm-bindgen.")?,
+        shell::target().join("cross/bindgen"),
+    );
     let program = folder.join("bin/wasm-bindgen");
     if !output(&mut command(&program, "--version")).is_ok_and(|said| said.ends_with(version)) {
-        let mut install = cargo(&format!("install --locked --force wasm-bindgen-cli@{version} --bin wasm-bindgen"));
+        let mut install = cargo(&format!(
+            "install --locked --force wasm-bindgen-cli@{version} --bin wasm-bindgen"
+        ));
         // It runs for seconds, so optimising it would only cost time.
-        shell::run(install.env("CARGO_PROFILE_DEV_DEBUG", "0").args(["--debug", "--root"]).arg(&folder))?;
+        shell::run(
+            install
+                .env("CARGO_PROFILE_DEV_DEBUG", "0")
+                .args(["--debug", "--root"])
+                .arg(&folder),
+        )?;
     }
     Ok(program)
 }
 
 /// Adds the shell and the page's files to the modules, and writes the files that name them.
 fn assemble(modules: &Path, out: &Path) -> Done {
-    for (from, names) in [(SHELL, &OF_SHELL[..]), ("node/page/src/framework", &OF_PAGE)] {
-        names.iter().try_for_each(|name| fs::copy(Path::new(from).join(name), modules.join(name)).map(drop))?;
+    for (from, names) in [
+        (SHELL, &OF_SHELL[..]),
+        ("node/page/src/framework", &OF_PAGE),
+    ] {
+        names.iter().try_for_each(|name| {
+            fs::copy(Path::new(from).join(name), modules.join(name)).map(drop)
+        })?;
     }
     let source = |name: &str| fs::read_to_string(Path::new(SHELL).join(name));
-    let catalogue = |lang: &str| fs::read_to_string(format!("node/messages/catalogues/phone.{lang}.ftl"));
+    let catalogue =
+        |lang: &str| fs::read_to_string(format!("node/messages/catalogues/phone.{lang}.ftl"));
     let index = with_sentences(&source("index.html")?, &catalogue("en")?, &catalogue("fr")?)?;
     fs::write(out.join("index.html"), &index)?;
     for name in ["icon.png", "manifest.webmanifest", "sw.js"] {
@@ -98,12 +145,20 @@ fn assemble(modules: &Path, out: &Path) -> Done {
     fs::rename(modules, out.join(&version))?;
     fs::write(out.join("index.html"), index.replace("VERSION", &version))?;
     let mut files = String::new();
-    for (sum, name) in write_sums(out)?.lines().filter_map(|line| line.split_once("  ")) {
+    for (sum, name) in write_sums(out)?
+        .lines()
+        .filter_map(|line| line.split_once("  "))
+    {
         if name != "sw.js" {
-            files += &format!("  \"{}\": \"{sum}\",\n", if name == "index.html" { "./" } else { name });
+            files += &format!(
+                "  \"{}\": \"{sum}\",\n",
+                if name == "index.html" { "./" } else { name }
+            );
         }
     }
-    let worker = source("sw.js")?.replace("VERSION", &version).replace("FILES = {}", &format!("FILES = {{\n{files}}}"));
+    let worker = source("sw.js")?
+        .replace("VERSION", &version)
+        .replace("FILES = {}", &format!("FILES = {{\n{files}}}"));
     fs::write(out.join("sw.js"), worker)?;
     write_sums(out).map(drop)
 }
@@ -111,7 +166,9 @@ fn assemble(modules: &Path, out: &Path) -> Done {
 /// Writes `SHA256SUMS` for all other files in the folder, and returns its text.
 fn write_sums(folder: &Path) -> Done<String> {
     let files = shell::files(folder)?;
-    let names = files.iter().filter_map(|file| file.strip_prefix(folder).ok());
+    let names = files
+        .iter()
+        .filter_map(|file| file.strip_prefix(folder).ok());
     let names = names.filter(|name| *name != Path::new("SHA256SUMS"));
     let sums = output(command("sha256sum", "").args(names).current_dir(folder))? + "\n";
     fs::write(folder.join("SHA256SUMS"), &sums)?;
@@ -123,9 +180,13 @@ fn with_sentences(page: &str, english: &str, french: &str) -> Done<String> {
     let mut parts = page.split("{shell-");
     let mut filled = parts.next().unwrap_or_default().to_owned();
     for part in parts {
-        let (name, rest) = part.split_once('}').ok_or("index.html has an open brace.")?;
+        let (name, rest) = part
+            .split_once('}')
+            .ok_or("index.html has an open brace.")?;
         for (lang, catalogue) in [("en", english), ("fr", french)] {
-            let text = catalogue.lines().find_map(|line| line.strip_prefix(&format!("shell-{name} = ")));
+            let text = catalogue
+                .lines()
+                .find_map(|line| line.strip_prefix(&format!("shell-{name} = ")));
             let text = text.ok_or_else(|| format!("phone.{lang}.ftl lacks shell-{name}."))?;
             filled += &format!("<span lang=\"{lang}\">{text}</span>");
         }
@@ -138,7 +199,10 @@ fn with_sentences(page: &str, english: &str, french: &str) -> Done<String> {
 pub fn publish() -> Done {
     let out = build(Build::Shipped)?;
     let compiler = output(&mut Tools::for_web()?.command("rustc", "--version"))?;
-    println!("The app is in {}. The same sources give the same SHA256SUMS with {compiler}.", out.display());
+    println!(
+        "The app is in {}. The same sources give the same SHA256SUMS with {compiler}.",
+        out.display()
+    );
     println!("Serve that folder over HTTPS, at the top of a host name that serves nothing else.");
     Ok(())
 }
@@ -163,10 +227,14 @@ mod tests {
     #[test]
     fn the_shell_has_each_of_its_sentences_in_both_languages() {
         let read = |path: &str| fs::read_to_string(root().join(path)).unwrap();
-        let [english, french] = ["en", "fr"].map(|lang| read(&format!("node/messages/catalogues/phone.{lang}.ftl")));
+        let [english, french] =
+            ["en", "fr"].map(|lang| read(&format!("node/messages/catalogues/phone.{lang}.ftl")));
         let page = read("node/phone/web/index.html");
         let filled = with_sentences(&page, &english, &french).unwrap();
-        assert_eq!(filled.matches("<span lang=\"fr\">").count(), english.matches("\nshell-").count());
+        assert_eq!(
+            filled.matches("<span lang=\"fr\">").count(),
+            english.matches("\nshell-").count()
+        );
         assert!(with_sentences(&page, &english, "").is_err());
     }
 }

@@ -1,17 +1,19 @@
-//! Encodes and parses counter codes, which a company prints once for all its customers (docs/PROTOCOL.md §5.1).
+//! Encodes and parses counter codes, which a company prints once for all its customers
+//! (docs/PROTOCOL.md §5.1).
 //!
 //! ```text
 //! text = "ALLOD:" ‖ Base32(raw)
 //! raw  = 3:u8 ‖ verify key:32 ‖ count:u8 ‖ way × count ‖ SHA256(all before)[..4]
 //! ```
 //!
-//! A code holds no secret. It looks like an invitation of version 3, so an older program asks for an update.
+//! A code holds no secret. It looks like an invitation of version 3, so an older program asks for
+//! an update.
 
 use data_encoding::BASE32_NOPAD;
 
 use super::{
-    AddressError, CHECKSUM_BYTES, DialAddress, InvitationError, MarketBox, PREFIX, RAW_MAX_BYTES, Ways, beginning,
-    checksum, find, parse,
+    AddressError, CHECKSUM_BYTES, DialAddress, InvitationError, MarketBox, PREFIX, RAW_MAX_BYTES,
+    Ways, beginning, checksum, find, parse,
 };
 use crate::{identity::VerifyKey, key::sha256, limits::INVITATION_WAYS_MAX, reader::Reader};
 
@@ -46,12 +48,16 @@ impl CounterCode {
         find::find(text, |piece| parse(piece, CounterCode::from_bytes))
     }
 
-    /// Parses the raw bytes. Any other version, and a key that can't be used, are [`InvitationError::Damaged`].
+    /// Parses the raw bytes. Any other version, and a key that can't be used, are
+    /// [`InvitationError::Damaged`].
     pub fn from_bytes(raw: &[u8]) -> Result<CounterCode, InvitationError> {
         if raw.len() > RAW_MAX_BYTES {
             return Err(InvitationError::TooLong);
         }
-        let mut reader = Reader { rest: raw, error: InvitationError::CutShort };
+        let mut reader = Reader {
+            rest: raw,
+            error: InvitationError::CutShort,
+        };
         if reader.u8()? != VERSION {
             return Err(InvitationError::Damaged);
         }
@@ -60,7 +66,11 @@ impl CounterCode {
         if !key.is_usable() {
             return Err(InvitationError::Damaged);
         }
-        Ok(CounterCode { raw: raw.to_vec(), key, ways })
+        Ok(CounterCode {
+            raw: raw.to_vec(),
+            key,
+            ways,
+        })
     }
 
     /// The raw bytes.

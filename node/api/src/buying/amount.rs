@@ -17,7 +17,10 @@ pub struct OfferAmount {
 
 impl From<Amount> for OfferAmount {
     fn from(amount: Amount) -> Self {
-        Self { number: OfferNumber::of_cents(amount.cents).0, currency: amount.currency }
+        Self {
+            number: OfferNumber::of_cents(amount.cents).0,
+            currency: amount.currency,
+        }
     }
 }
 
@@ -31,7 +34,10 @@ impl<'de> Deserialize<'de> for OfferAmount {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         let text = String::deserialize(deserializer)?;
         let (number, currency) = text.split_once(' ').unwrap_or_default();
-        Ok(Self { number: number.parse().map_err(D::Error::custom)?, currency: currency.to_owned() })
+        Ok(Self {
+            number: number.parse().map_err(D::Error::custom)?,
+            currency: currency.to_owned(),
+        })
     }
 }
 
@@ -87,7 +93,10 @@ mod tests {
     #[test]
     fn an_amount_keeps_its_sign_and_both_decimals() {
         for (cents, text) in [(0, "0.00 EUR"), (-5, "-0.05 EUR"), (62_000, "620.00 EUR")] {
-            let amount = OfferAmount::from(Amount { cents, currency: "EUR".to_owned() });
+            let amount = OfferAmount::from(Amount {
+                cents,
+                currency: "EUR".to_owned(),
+            });
             assert_eq!(serde_json::json!(amount), text);
             assert!(serde_json::from_value::<OfferAmount>(text.into()).unwrap() == amount);
         }

@@ -3,7 +3,8 @@
 use crate::Word;
 
 states! {
-    /// How far a switch has come. Allod sees no contract being signed, so this rests on the user's word.
+    /// How far a switch has come. Allod sees no contract being signed, so this rests on the user's
+    /// word.
     pub enum SwitchStage {
         /// The new company has yet to confirm.
         Chosen = "chosen",

@@ -4,13 +4,14 @@
 const STEM_MAX_BYTES: usize = 120;
 /// The endings of data, which no system runs when the file is opened.
 const ENDINGS: [&str; 25] = [
-    "pdf", "xml", "txt", "csv", "tsv", "json", "eml", "mbox", "zip", "jpg", "jpeg", "png", "gif", "heic", "tif",
-    "tiff", "webp", "docx", "xlsx", "odt", "ods", "vcf", "ics", "ofx", "bin",
+    "pdf", "xml", "txt", "csv", "tsv", "json", "eml", "mbox", "zip", "jpg", "jpeg", "png", "gif",
+    "heic", "tif", "tiff", "webp", "docx", "xlsx", "odt", "ods", "vcf", "ics", "ofx", "bin",
 ];
 /// What Windows takes for a device, whatever digit or ending follows.
 const DEVICES: [&str; 6] = ["con", "prn", "aux", "nul", "com", "lpt"];
 
-/// A name without folders or invisible letters. Any ending that is not known to be harmless gets `.bin` behind it.
+/// A name without folders or invisible letters. Any ending that is not known to be harmless gets
+/// `.bin` behind it.
 #[must_use]
 pub fn safe_name(name: &str) -> String {
     let (stem, ending) = split(name);
@@ -31,15 +32,38 @@ pub fn safe_name_for(name: &str, bytes: &[u8]) -> String {
 fn split(name: &str) -> (String, Option<&'static str>) {
     let name = name.rsplit(['/', '\\']).next().unwrap_or_default();
     let harmless = |(stem, ending): (_, &str)| {
-        Some((stem, Some(ENDINGS.into_iter().find(|known| ending.eq_ignore_ascii_case(known))?)))
+        Some((
+            stem,
+            Some(
+                ENDINGS
+                    .into_iter()
+                    .find(|known| ending.eq_ignore_ascii_case(known))?,
+            ),
+        ))
     };
-    let (stem, ending) = name.rsplit_once('.').and_then(harmless).unwrap_or((name, None));
-    let stem = stem.replace(|letter: char| !letter.is_alphanumeric() && !" ._()".contains(letter), "-");
+    let (stem, ending) = name
+        .rsplit_once('.')
+        .and_then(harmless)
+        .unwrap_or((name, None));
+    let stem = stem.replace(
+        |letter: char| !letter.is_alphanumeric() && !" ._()".contains(letter),
+        "-",
+    );
     let stem = stem[..stem.floor_char_boundary(STEM_MAX_BYTES)].trim_matches([' ', '.', '-']);
-    let first = stem.split('.').next().unwrap_or_default().trim_end().trim_end_matches(char::is_numeric);
+    let first = stem
+        .split('.')
+        .next()
+        .unwrap_or_default()
+        .trim_end()
+        .trim_end_matches(char::is_numeric);
     let stem = match stem {
         "" => "file".to_owned(),
-        _ if DEVICES.iter().any(|device| first.eq_ignore_ascii_case(device)) => format!("_{stem}"),
+        _ if DEVICES
+            .iter()
+            .any(|device| first.eq_ignore_ascii_case(device)) =>
+        {
+            format!("_{stem}")
+        }
         _ => stem.to_owned(),
     };
     (stem, ending)
@@ -64,6 +88,9 @@ mod tests {
             assert_eq!(safe_name_for(given, bytes.as_bytes()), safe);
             assert_eq!(safe_name(safe), safe);
         }
-        assert_eq!(safe_name(&"é".repeat(500)).len(), STEM_MAX_BYTES + ".bin".len());
+        assert_eq!(
+            safe_name(&"é".repeat(500)).len(),
+            STEM_MAX_BYTES + ".bin".len()
+        );
     }
 }

@@ -12,25 +12,35 @@ use utoipa::ToSchema;
 use crate::Time;
 
 /// A day, written `2027-01-14`.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
+#[derive(
+    Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema,
+)]
 #[serde(try_from = "String", into = "String")]
 #[schema(value_type = String)]
 pub struct Day(pub Date);
 
 impl Day {
-    /// Parses a day in the years 2000 to 2999. Other years are typing mistakes, and counting from them could overflow.
+    /// Parses a day in the years 2000 to 2999. Other years are typing mistakes, and counting from
+    /// them could overflow.
     pub fn parse(text: &str) -> Option<Self> {
-        text.parse().ok().filter(|date: &Date| (2000..3000).contains(&date.year())).map(Self)
+        text.parse()
+            .ok()
+            .filter(|date: &Date| (2000..3000).contains(&date.year()))
+            .map(Self)
     }
 
     /// The day of a moment, in this computer's time zone.
     pub fn of(time: Timestamp) -> Self {
-        let moment = jiff::Timestamp::from_millisecond(time.as_millis().cast_signed()).unwrap_or_default();
+        let moment =
+            jiff::Timestamp::from_millisecond(time.as_millis().cast_signed()).unwrap_or_default();
         Self(moment.to_zoned_datetime(TimeZone::system()).date())
     }
 
     pub fn plus(self, days: i64) -> Self {
-        Self(self.0.saturating_add(jiff::SignedDuration::from_hours(24 * days)))
+        Self(
+            self.0
+                .saturating_add(jiff::SignedDuration::from_hours(24 * days)),
+        )
     }
 
     pub const fn date(self) -> Date {

@@ -1,14 +1,14 @@
 //! The mails of a request: those that Allod sent, and those that came back.
 //!
-//! A mailing is `Unknown -> Sent | Refused`, and a bounce ends it as `Bounced`. It is stored as `Unknown` before the
-//! server gets the letter, so that is what a crash leaves behind.
+//! A mailing is `Unknown -> Sent | Refused`, and a bounce ends it as `Bounced`. It is stored as
+//! `Unknown` before the server gets the letter, so that is what a crash leaves behind.
 
 use allod_formats::time_text::parse_rfc3339;
 
 use crate::{Day, LetterStep, Medium, Proceeding, StepKind};
 
-/// A bounce that comes later changes nothing. Mail servers give up within five days, and a company that got the letter
-/// must not be able to reset its deadline with a bounce of its own making.
+/// A bounce that comes later changes nothing. Mail servers give up within five days, and a company
+/// that got the letter must not be able to reset its deadline with a bounce of its own making.
 const BOUNCE_WITHIN_DAYS: i64 = 7;
 
 /// Replies that share a limit, so that one sort can't crowd out another.
@@ -21,7 +21,8 @@ enum Share {
 }
 
 impl Share {
-    /// Together with the mails that Allod sends, these leave a fifth of a record's fields to the person's own steps.
+    /// Together with the mails that Allod sends, these leave a fifth of a record's fields to the
+    /// person's own steps.
     const fn most(self) -> usize {
         match self {
             Self::Replies => 8,
@@ -153,13 +154,17 @@ impl LetterReply {
 impl Proceeding {
     /// Whether the newest letter waits to be sent.
     pub fn is_unsent(&self) -> bool {
-        self.steps.last().is_some_and(|step| step.what.is_letter() || step.what == StepKind::Bounced)
+        self.steps
+            .last()
+            .is_some_and(|step| step.what.is_letter() || step.what == StepKind::Bounced)
     }
 
     /// The last attempt to send the newest letter, of those that may have left.
     pub fn mailing(&self) -> Option<&Mailing> {
         let newest = self.newest() as u64;
-        self.mailings.iter().rfind(|mailing| mailing.letter == newest && mailing.outcome != MailingOutcome::Refused)
+        self.mailings
+            .iter()
+            .rfind(|mailing| mailing.letter == newest && mailing.outcome != MailingOutcome::Refused)
     }
 
     /// That attempt, if the letter still waits because it bounced or its outcome is unknown.
@@ -169,15 +174,21 @@ impl Proceeding {
 
     /// Whether the newest letter may have left, although it does not count as sent.
     pub fn is_in_doubt(&self) -> bool {
-        self.mishap().is_some_and(|mailing| mailing.outcome == MailingOutcome::Unknown)
+        self.mishap()
+            .is_some_and(|mailing| mailing.outcome == MailingOutcome::Unknown)
     }
 
-    /// Whether a bounce of this mailing takes back that the letter was sent. It does not if the letter also went
-    /// another way, or if the company has shown that it got it.
+    /// Whether a bounce of this mailing takes back that the letter was sent. It does not if the
+    /// letter also went another way, or if the company has shown that it got it.
     pub fn is_undone_by(&self, mailing: &Mailing, bounced_on: Day) -> bool {
-        let is_mailed = |step: &LetterStep| step.what == StepKind::Sent && step.by.is_none_or(|by| by == Medium::Email);
-        let is_proof = |reply: &LetterReply| reply.sure && reply.kind == ReplyKind::Reply && reply.at >= mailing.at;
-        self.mailing().is_some_and(|last| last.message_id == mailing.message_id)
+        let is_mailed = |step: &LetterStep| {
+            step.what == StepKind::Sent && step.by.is_none_or(|by| by == Medium::Email)
+        };
+        let is_proof = |reply: &LetterReply| {
+            reply.sure && reply.kind == ReplyKind::Reply && reply.at >= mailing.at
+        };
+        self.mailing()
+            .is_some_and(|last| last.message_id == mailing.message_id)
             && self.steps.last().is_some_and(is_mailed)
             && bounced_on.since(mailing.day()) <= BOUNCE_WITHIN_DAYS
             && !self.replies.iter().any(is_proof)
@@ -217,25 +228,37 @@ impl Proceeding {
 
     /// Whether a mail may be the answer, even if the person has replied to it.
     pub fn has_unfiled_reply(&self) -> bool {
-        self.replies.iter().any(|reply| self.offers(reply) && !reply.aside)
+        self.replies
+            .iter()
+            .any(|reply| self.offers(reply) && !reply.aside)
     }
 
     /// What became of the last mail to this address.
     pub fn outcome_at(&self, to: &str) -> Option<MailingOutcome> {
-        self.mailings.iter().rfind(|mailing| mailing.to.eq_ignore_ascii_case(to)).map(|mailing| mailing.outcome)
+        self.mailings
+            .iter()
+            .rfind(|mailing| mailing.to.eq_ignore_ascii_case(to))
+            .map(|mailing| mailing.outcome)
     }
 
     /// The mailing that went out after this bounce, if there is one.
     pub fn resent(&self, bounce: &LetterReply) -> Option<&Mailing> {
-        let is_it =
-            |mailing: &Mailing| mailing.outcome == MailingOutcome::Bounced && mailing.to == bounce.undelivered_to;
+        let is_it = |mailing: &Mailing| {
+            mailing.outcome == MailingOutcome::Bounced && mailing.to == bounce.undelivered_to
+        };
         let place = self.mailings.iter().rposition(is_it)?;
         let letter = self.mailings[place].letter;
-        self.mailings[place..].iter().find(|later| later.letter == letter && later.outcome == MailingOutcome::Sent)
+        self.mailings[place..]
+            .iter()
+            .find(|later| later.letter == letter && later.outcome == MailingOutcome::Sent)
     }
 
     /// Whether one more reply of this sort is kept.
     pub fn has_room_for(&self, reply: &LetterReply) -> bool {
-        self.replies.iter().filter(|kept| kept.share() == reply.share()).count() < reply.share().most()
+        self.replies
+            .iter()
+            .filter(|kept| kept.share() == reply.share())
+            .count()
+            < reply.share().most()
     }
 }

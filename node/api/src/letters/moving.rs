@@ -21,11 +21,12 @@ operations! {
         lang: String,
     } -> MoveJson;
 
-    /// Plans a move, changes the one that waits, or confirms one that is on hold. What is left out stays as planned.
-    /// The address changes on that day, or at once if the day has come. A change discards the unsent letters.
+    /// Plans a move, changes the one that waits, or confirms one that is on hold. What is left out
+    /// stays as planned. The address changes on that day, or at once if the day has come. A change
+    /// discards the unsent letters.
     POST "/v1/move" PlanMove {
-        /// `street`, `postcode` and `city`, and any of `address_extra`, `post_office_box`, `region` and `country`.
-        /// Of the former address only the country stays.
+        /// `street`, `postcode` and `city`, and any of `address_extra`, `post_office_box`, `region`
+        /// and `country`. Of the former address only the country stays.
         address: BTreeMap<String, String>,
         on: String,
         /// The language in which the day is typed.
@@ -107,7 +108,15 @@ impl MoveStage {
 impl MoveTaskState {
     /// Whether the move is unfinished because of it.
     pub fn is_open(self) -> bool {
-        matches!(self, Self::Untold | Self::Unaddressed | Self::Draft | Self::Outdated | Self::Paused | Self::Fixed)
+        matches!(
+            self,
+            Self::Untold
+                | Self::Unaddressed
+                | Self::Draft
+                | Self::Outdated
+                | Self::Paused
+                | Self::Fixed
+        )
     }
 }
 
@@ -120,7 +129,8 @@ json_structs! {
         current: BTreeMap<String, String>,
         /// The address that has not taken effect.
         pending: BTreeMap<String, String>,
-        /// The address has changed again since the move, so those who were told don't have the current one.
+        /// The address has changed again since the move, so those who were told don't have the
+        /// current one.
         superseded?: bool,
         /// The fields whose loans get the new address.
         paths: Vec<String>,
@@ -155,7 +165,10 @@ impl MoveJson {
 
     /// The lines in any of these states.
     pub fn in_state(&self, states: &[MoveTaskState]) -> Vec<&MoveTaskJson> {
-        self.items.iter().filter(|task| states.contains(&task.state)).collect()
+        self.items
+            .iter()
+            .filter(|task| states.contains(&task.state))
+            .collect()
     }
 
     /// Whether the day of the move has come.
@@ -169,6 +182,13 @@ pub fn address_line(address: &AddressLines) -> String {
     let line = |name: &str| address.get(name).map_or("", String::as_str);
     let town = format!("{} {}", line("postcode"), line("city"));
     let [extra, post_box, region, country] = FURTHER_LINES.map(line);
-    let lines = [line("street"), extra, post_box, town.trim(), region, country];
+    let lines = [
+        line("street"),
+        extra,
+        post_box,
+        town.trim(),
+        region,
+        country,
+    ];
     Vec::from_iter(lines.into_iter().filter(|line| !line.is_empty())).join(", ")
 }

@@ -135,7 +135,8 @@ json_structs! {
 }
 
 json_enums! {
-    /// What a company is to somebody who moves, guessed from the payments. The most urgent comes first.
+    /// What a company is to somebody who moves, guessed from the payments. The most urgent comes
+    /// first.
     #[derive(Default, PartialOrd, Ord)]
     pub enum MoveRole {
         Bank,
@@ -154,7 +155,9 @@ json_enums! {
 
 impl MoveRole {
     pub fn of(company: &CompanyJson) -> Self {
-        let Some(paid) = company.bank.as_ref().filter(|paid| !paid.is_at_a_till()) else { return Self::Other };
+        let Some(paid) = company.bank.as_ref().filter(|paid| !paid.is_at_a_till()) else {
+            return Self::Other;
+        };
         match company.guess.category.as_deref().unwrap_or_default() {
             _ if paid.salaries > 0 => Self::Employer,
             _ if paid.means.contains(&Means::Rent) => Self::Landlord,

@@ -1,6 +1,8 @@
 //! What the person writes back to a company that has replied to a letter.
 
-use crate::{Letter, LetterReply, MailedRequestJson, Mailing, MailingOutcome, Proceeding, StepKind};
+use crate::{
+    Letter, LetterReply, MailedRequestJson, Mailing, MailingOutcome, Proceeding, StepKind,
+};
 
 /// The most own replies of one request. Each takes a dozen of its record's fields.
 pub const OWN_REPLIES_MAX: usize = 6;
@@ -10,14 +12,15 @@ pub const ATTACHMENTS_MAX: usize = 10;
 pub const ATTACHMENTS_MAX_BYTES: usize = 18_000_000;
 
 operations! {
-    /// Holds a file for a reply. The body is the file as it is. Unless the reply is sent, the file is removed at the
-    /// next start, or once many newer ones are held.
+    /// Holds a file for a reply. The body is the file as it is. Unless the reply is sent, the file
+    /// is removed at the next start, or once many newer ones are held.
     POST "/v1/attachments" UploadAttachment(name: String) -> AttachmentJson, is_upload = true;
 
     /// Shows a reply as it would leave, and stores nothing.
     POST "/v1/letters/{id}/reply/preview" PreviewReply[id](draft: ReplyDraft) -> ReplyPreviewJson;
 
-    /// Sends the reply whose preview had this fingerprint, once. A clock that was stopped runs again.
+    /// Sends the reply whose preview had this fingerprint, once. A clock that was stopped runs
+    /// again.
     POST "/v1/letters/{id}/reply" SendReply[id](draft: ReplyDraft, fingerprint: String) {
         /// The mailbox that sends. It may be left out if there is only one.
         from: Option<String>,
@@ -82,22 +85,35 @@ json_structs! {
 impl Proceeding {
     /// The person's replies that left, or may have.
     pub fn written_back(&self) -> impl Iterator<Item = &OwnReply> {
-        self.own_replies.iter().filter(|own| own.mailing.outcome != MailingOutcome::Refused)
+        self.own_replies
+            .iter()
+            .filter(|own| own.mailing.outcome != MailingOutcome::Refused)
     }
 
     /// Every mail that Allod tried to send: the letters, and then the person's replies.
     pub fn all_mailings(&self) -> impl DoubleEndedIterator<Item = &Mailing> {
         let own = self.own_replies.iter().map(|own| &own.mailing);
-        self.mailings.iter().chain(own.filter(|mailing| !mailing.message_id.is_empty()))
+        self.mailings
+            .iter()
+            .chain(own.filter(|mailing| !mailing.message_id.is_empty()))
     }
 
     pub fn has_replied_to(&self, reply: &LetterReply) -> bool {
-        self.own_replies.iter().any(|own| own.reply == reply.reply && own.mailing.outcome == MailingOutcome::Sent)
+        self.own_replies
+            .iter()
+            .any(|own| own.reply == reply.reply && own.mailing.outcome == MailingOutcome::Sent)
     }
 
     /// The person's last reply, if it bounced or may not have left, and nothing was noted since.
     pub fn lost_reply(&self) -> Option<&OwnReply> {
-        let last = self.written_back().last().filter(|own| own.mailing.outcome != MailingOutcome::Sent)?;
-        self.steps.iter().skip(last.after as usize).all(|step| step.what == StepKind::Resumed).then_some(last)
+        let last = self
+            .written_back()
+            .last()
+            .filter(|own| own.mailing.outcome != MailingOutcome::Sent)?;
+        self.steps
+            .iter()
+            .skip(last.after as usize)
+            .all(|step| step.what == StepKind::Resumed)
+            .then_some(last)
     }
 }

@@ -3,8 +3,8 @@
 use allod_formats::import::record_name;
 
 use crate::{
-    ContractNotice, Day, Law, Letter, LetterMove, LetterReply, Mailing, Medium, MoveRole, OwnReply, RightWord,
-    addressee, field::Optional,
+    ContractNotice, Day, Law, Letter, LetterMove, LetterReply, Mailing, Medium, MoveRole, OwnReply,
+    RightWord, addressee, field::Optional,
 };
 
 json_structs! {
@@ -49,7 +49,10 @@ json_structs! {
 impl Proceeding {
     /// The short id, which its letters carry.
     pub fn reference(&self) -> String {
-        self.request.chars().take("r-".len() + allod_protocol::model::id::SHOWN_LETTERS).collect()
+        self.request
+            .chars()
+            .take("r-".len() + allod_protocol::model::id::SHOWN_LETTERS)
+            .collect()
     }
 
     /// The id of the company to which its letters go.
@@ -59,12 +62,19 @@ impl Proceeding {
 
     /// The move, if the letter is a notice to a supplier and not a correction of data.
     pub fn move_notice(&self) -> Option<&LetterMove> {
-        self.moving.as_ref().filter(|moving| moving.role != MoveRole::Other)
+        self.moving
+            .as_ref()
+            .filter(|moving| moving.role != MoveRole::Other)
     }
 
-    /// The right whose clock and authority apply. A notice of a move is about a contract, as a cancellation is.
+    /// The right whose clock and authority apply. A notice of a move is about a contract, as a
+    /// cancellation is.
     pub fn governed_by(&self) -> RightWord {
-        if self.move_notice().is_some() { RightWord::Cancel } else { self.right }
+        if self.move_notice().is_some() {
+            RightWord::Cancel
+        } else {
+            self.right
+        }
     }
 
     /// Whether it is about `data` or about a `contract`.
@@ -78,19 +88,23 @@ impl Proceeding {
 
     /// The table of its texts.
     pub fn topic(&self) -> &'static str {
-        if self.move_notice().is_some() { "move" } else { self.right.word() }
+        if self.move_notice().is_some() {
+            "move"
+        } else {
+            self.right.word()
+        }
     }
 
     pub fn said_end(&self) -> Option<Day> {
         self.steps.iter().rev().find_map(|step| step.ends)
     }
 
-    /// Whether a letter to the company reveals more than the person's name and email address. Later letters quote and
-    /// enclose the earlier ones, and the company's answers.
+    /// Whether a letter to the company reveals more than the person's name and email address. Later
+    /// letters quote and enclose the earlier ones, and the company's answers.
     pub fn has_values(&self) -> bool {
         let is_told = |step: &LetterStep| {
-            let has_address =
-                step.what != StepKind::Complaint && step.letter.iter().any(|letter| letter.from.len() > 2);
+            let has_address = step.what != StepKind::Complaint
+                && step.letter.iter().any(|letter| letter.from.len() > 2);
             has_address || !step.text.is_empty() || !step.ground.is_empty()
         };
         self.right == RightWord::Rectify
@@ -101,38 +115,71 @@ impl Proceeding {
 
     /// The letters that went out. A second `Sent` for the same letter corrects the first.
     pub fn posted(&self) -> Vec<PostedLetter<'_>> {
-        let letters = self.steps.iter().enumerate().filter(|(_, step)| step.what.is_letter());
-        letters.filter_map(|(place, written)| Some(PostedLetter { place, written, sent: self.sent(place)? })).collect()
+        let letters = self
+            .steps
+            .iter()
+            .enumerate()
+            .filter(|(_, step)| step.what.is_letter());
+        letters
+            .filter_map(|(place, written)| {
+                Some(PostedLetter {
+                    place,
+                    written,
+                    sent: self.sent(place)?,
+                })
+            })
+            .collect()
     }
 
     /// The step that says how the letter at this index went out, unless it came back since.
     pub fn sent(&self, place: usize) -> Option<&LetterStep> {
-        let after = self.steps[place + 1..].iter().take_while(|step| !step.what.is_letter());
-        let last = after.filter(|step| matches!(step.what, StepKind::Sent | StepKind::Bounced)).last();
+        let after = self.steps[place + 1..]
+            .iter()
+            .take_while(|step| !step.what.is_letter());
+        let last = after
+            .filter(|step| matches!(step.what, StepKind::Sent | StepKind::Bounced))
+            .last();
         last.filter(|step| step.what == StepKind::Sent)
     }
 
     pub fn last_posted(&self, what: StepKind) -> Option<PostedLetter<'_>> {
-        self.posted().into_iter().rfind(|posted| posted.written.what == what)
+        self.posted()
+            .into_iter()
+            .rfind(|posted| posted.written.what == what)
     }
 
     /// The copies that are enclosed with the letter at this index.
     pub fn enclosed(&self, place: usize) -> Vec<Letter> {
-        let earlier =
-            self.posted().into_iter().filter(|one| one.place < place && one.written.what != StepKind::Complaint);
-        earlier.filter_map(|one| one.written.letter.clone()).collect()
+        let earlier = self
+            .posted()
+            .into_iter()
+            .filter(|one| one.place < place && one.written.what != StepKind::Complaint);
+        earlier
+            .filter_map(|one| one.written.letter.clone())
+            .collect()
     }
 
     /// The index of the newest letter.
     pub fn newest(&self) -> usize {
-        self.steps.iter().rposition(|step| step.what.is_letter()).unwrap_or_default()
+        self.steps
+            .iter()
+            .rposition(|step| step.what.is_letter())
+            .unwrap_or_default()
     }
 
     /// The name of a letter's files, without the extension: the company, the day, and what it is.
     pub fn stem(&self, place: usize) -> String {
         let step = &self.steps[place];
-        let what = if step.what == StepKind::Request { self.topic().to_owned() } else { step.what.word() };
-        format!("{}-{}-{what}", record_name(&self.who), String::from(step.on))
+        let what = if step.what == StepKind::Request {
+            self.topic().to_owned()
+        } else {
+            step.what.word()
+        };
+        format!(
+            "{}-{}-{what}",
+            record_name(&self.who),
+            String::from(step.on)
+        )
     }
 
     pub fn last(&self, what: StepKind) -> Option<&LetterStep> {
@@ -154,8 +201,8 @@ pub struct PostedLetter<'p> {
 }
 
 json_enums! {
-    /// What happened. The first four are letters that were written; an `escalation` is a complaint to the company
-    /// itself.
+    /// What happened. The first four are letters that were written; an `escalation` is a complaint
+    /// to the company itself.
     #[derive(Default)]
     pub enum StepKind {
         #[default]
@@ -184,7 +231,10 @@ impl StepKind {
     }
 
     pub fn is_letter(self) -> bool {
-        matches!(self, Self::Request | Self::Reminder | Self::Escalation | Self::Complaint)
+        matches!(
+            self,
+            Self::Request | Self::Reminder | Self::Escalation | Self::Complaint
+        )
     }
 
     pub fn is_answer(self) -> bool {
@@ -201,7 +251,8 @@ json_structs! {
         on: Day,
         /// The exact text. Listings leave it out.
         letter: Option<Letter>,
-        /// The recipient's postal address and web site, and whether Allod only guessed the recipient.
+        /// The recipient's postal address and web site, and whether Allod only guessed the
+        /// recipient.
         address: String,
         web: String,
         guessed: bool,
@@ -251,7 +302,8 @@ json_structs! {
         records: u64,
         /// Records of it were left out, since a loan would have passed them on.
         would_leave?: bool,
-        /// Why it, or a file inside it, was given up: `memory`, `time`, `output`, `crashed` or `not-started`.
+        /// Why it, or a file inside it, was given up: `memory`, `time`, `output`, `crashed` or
+        /// `not-started`.
         stopped?: Option<StopCause>,
     }
 }

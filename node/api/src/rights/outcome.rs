@@ -5,7 +5,8 @@ use std::collections::BTreeSet;
 use allod_formats::time_text::known_time;
 use allod_protocol::{
     exchanges::rights::{
-        self, COMPANY_LOG, CONCLUDED, FORMER_VALUE, LENT_COPY, Outcome, Right, SystemOutcome, Tally, Transfer,
+        self, COMPANY_LOG, CONCLUDED, FORMER_VALUE, LENT_COPY, Outcome, Right, SystemOutcome,
+        Tally, Transfer,
     },
     model::path::Kind,
     record::labels::THEIR_LABELS,
@@ -28,9 +29,11 @@ json_structs! {
         kept_until?: Option<Time>,
         /// The company's other systems that the answer covers.
         systems?: Vec<SystemPartJson>,
-        /// An erasure was answered, and the company has not yet confirmed that all its lent copies are gone.
+        /// An erasure was answered, and the company has not yet confirmed that all its lent copies
+        /// are gone.
         copies_remain?: bool,
-        /// The lent copies that the erasure gave back. Once they are confirmed to be gone, they are among `erased`.
+        /// The lent copies that the erasure gave back. Once they are confirmed to be gone, they are
+        /// among `erased`.
         given_back?: Option<Vec<RightTallyJson>>,
         /// How far the values have come: `under_way`, `held`, `complete` or `lost`.
         transfer?: Option<Word<Transfer>> as Option<String>,
@@ -44,14 +47,29 @@ impl RightOutcomeJson {
         let proof_until = request.proof_until().map(Time);
         let covered = request.covered.clone().unwrap_or_default();
         let (transfer, systems) = (transfer.map(Word::Known), convert_all(&covered.systems));
-        let plain = Self { transfer, proof_until, systems, copies_remain, ..Self::default() };
-        let Some(Outcome { done, kept, until, .. }) = &request.outcome else { return plain };
+        let plain = Self {
+            transfer,
+            proof_until,
+            systems,
+            copies_remain,
+            ..Self::default()
+        };
+        let Some(Outcome {
+            done, kept, until, ..
+        }) = &request.outcome
+        else {
+            return plain;
+        };
         let right = request.body.right;
-        let (awaited, dropped): (Vec<_>, Vec<_>) = covered.given_back.into_iter().partition(|_| copies_remain);
+        let (awaited, dropped): (Vec<_>, Vec<_>) =
+            covered.given_back.into_iter().partition(|_| copies_remain);
         Self {
-            records: right.brings_records().then(|| done.iter().map(|tally| u64::from(tally.records)).sum()),
+            records: right
+                .brings_records()
+                .then(|| done.iter().map(|tally| u64::from(tally.records)).sum()),
             given: right.brings_records().then(|| convert_all(done)),
-            erased: (right == Right::Erase).then(|| convert_all(&[&done[..], &dropped[..]].concat())),
+            erased: (right == Right::Erase)
+                .then(|| convert_all(&[&done[..], &dropped[..]].concat())),
             given_back: (!awaited.is_empty()).then(|| convert_all(&awaited)),
             corrected: (right == Right::Rectify).then(|| convert_all(done)),
             kept: Some(convert_all(kept)),
@@ -74,12 +92,16 @@ impl RightOutcomeJson {
             ("rights-list-corrected", self.corrected.as_deref()),
             (kept, self.kept.as_deref().filter(|kept| !kept.is_empty())),
         ];
-        all.into_iter().filter_map(|(id, list)| Some((id, list?))).collect()
+        all.into_iter()
+            .filter_map(|(id, list)| Some((id, list?)))
+            .collect()
     }
 
     /// Whether an erasure keeps something without giving an end date.
     pub fn keeps_without_end(&self) -> bool {
-        self.erased.is_some() && self.kept_until.is_none() && self.kept.as_ref().is_some_and(|kept| !kept.is_empty())
+        self.erased.is_some()
+            && self.kept_until.is_none()
+            && self.kept.as_ref().is_some_and(|kept| !kept.is_empty())
     }
 }
 
@@ -117,7 +139,12 @@ impl SystemPartJson {
 impl From<&SystemOutcome> for SystemPartJson {
     fn from(system: &SystemOutcome) -> Self {
         let counts = |list: &[(Kind, u32)]| {
-            list.iter().map(|(kind, records)| KindCountJson { kind: kind.to_string(), records: *records }).collect()
+            list.iter()
+                .map(|(kind, records)| KindCountJson {
+                    kind: kind.to_string(),
+                    records: *records,
+                })
+                .collect()
         };
         let kept = system.kept.iter().map(|one| KindKeptJson {
             kind: one.kind.to_string(),
@@ -126,7 +153,12 @@ impl From<&SystemOutcome> for SystemPartJson {
             ground: one.ground.clone(),
         });
         let (given, erased) = (counts(&system.given), counts(&system.erased));
-        Self { system: system.name.clone(), given, erased, kept: kept.collect() }
+        Self {
+            system: system.name.clone(),
+            given,
+            erased,
+            kept: kept.collect(),
+        }
     }
 }
 
@@ -154,7 +186,11 @@ json_structs! {
 impl KindKeptJson {
     /// The id of its sentence.
     pub const fn message(&self) -> &'static str {
-        if self.until.is_some() { "rights-system-keeps" } else { "rights-system-keeps-no-end" }
+        if self.until.is_some() {
+            "rights-system-keeps"
+        } else {
+            "rights-system-keeps-no-end"
+        }
     }
 }
 
@@ -173,10 +209,12 @@ json_structs! {
         waiting_for: Vec<String>,
         /// The asker's customer number, or else their account.
         customer: Option<String>,
-        /// The company gave the asker no number, account or name, so it has only their word for who they are.
+        /// The company gave the asker no number, account or name, so it has only their word for who
+        /// they are.
         #[serde(default)]
         unidentified: bool,
-        /// Only for `access`, `port` and `erase`. None of these is included unless the answer names it.
+        /// Only for `access`, `port` and `erase`. None of these is included unless the answer names
+        /// it.
         unlinked: Option<GuessesJson>,
         /// For `erase` and `rectify`: those who were handed lent values, and are to be told.
         recipients?: Vec<RecipientJson>,
@@ -217,7 +255,8 @@ json_structs! {
     /// One reason to think that a record is about the asker.
     #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
     pub struct EvidenceJson {
-        /// Only the asker says so, by their name, a loan, a correction or their message. An impostor can say the same.
+        /// Only the asker says so, by their name, a loan, a correction or their message. An
+        /// impostor can say the same.
         own_word: bool,
         same: SameWord,
     }
@@ -234,7 +273,14 @@ impl EvidenceJson {
             SameWord::Name => "rights-same-name",
             SameWord::PartOfName => "rights-same-part-of-name",
         };
-        [same, if self.own_word { "rights-by-own-word" } else { "rights-by-our-records" }]
+        [
+            same,
+            if self.own_word {
+                "rights-by-own-word"
+            } else {
+                "rights-by-our-records"
+            },
+        ]
     }
 }
 
@@ -265,14 +311,20 @@ pub fn is_annex(kind: &str) -> bool {
     [LENT_COPY, FORMER_VALUE, COMPANY_LOG].contains(&kind)
 }
 
-/// Keeps the values of an answer that may be lent to another company. This drops the first company's conclusions, and
-/// its ids, by which two companies could match a person.
+/// Keeps the values of an answer that may be lent to another company. This drops the first
+/// company's conclusions, and its ids, by which two companies could match a person.
 pub fn lendable(mut values: Vec<FieldJson>) -> Vec<FieldJson> {
-    let concluded: BTreeSet<String> =
-        values.iter().filter_map(|one| one.path.strip_suffix(CONCLUDED)).map(str::to_owned).collect();
+    let concluded: BTreeSet<String> = values
+        .iter()
+        .filter_map(|one| one.path.strip_suffix(CONCLUDED))
+        .map(str::to_owned)
+        .collect();
     values.retain(|one| {
         let mut parts = one.path.splitn(3, '/');
-        let (kind, field) = (parts.next().unwrap_or_default(), parts.nth(1).unwrap_or_default());
+        let (kind, field) = (
+            parts.next().unwrap_or_default(),
+            parts.nth(1).unwrap_or_default(),
+        );
         !is_annex(kind)
             && !["their_id", THEIR_LABELS].contains(&field)
             && !concluded.contains(one.path.trim_end_matches(CONCLUDED))

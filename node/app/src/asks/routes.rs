@@ -1,8 +1,8 @@
 //! Routes under `/v1/asks`, which make, list, answer, decline and withdraw asks.
 
 use allod_api::{
-    AnswerAsk, AskDetailJson, AskFlagJson, AskJson, AskedJson, DeclineAsk, GrantedJson, Items, ListAsks,
-    PlannedAskJson, SendAsk, ShowAsk, WithdrawAsk, convert_all,
+    AnswerAsk, AskDetailJson, AskFlagJson, AskJson, AskedJson, DeclineAsk, GrantedJson, Items,
+    ListAsks, PlannedAskJson, SendAsk, ShowAsk, WithdrawAsk, convert_all,
 };
 use allod_protocol::{
     exchanges::rules::FlagsOf,
@@ -37,26 +37,95 @@ pub fn routes() -> Routes {
 }
 
 async fn ask(api: Api, request: SendAsk) -> Reply<AskedJson> {
-    let SendAsk { peer, selectors, optional, purpose, reason, benefit, until, mode, terms } = request;
-    let planned = PlannedAskJson { selectors, optional, purpose, reason, benefit, until, mode, terms, lasts_s: None };
+    let SendAsk {
+        peer,
+        selectors,
+        optional,
+        purpose,
+        reason,
+        benefit,
+        until,
+        mode,
+        terms,
+    } = request;
+    let planned = PlannedAskJson {
+        selectors,
+        optional,
+        purpose,
+        reason,
+        benefit,
+        until,
+        mode,
+        terms,
+        lasts_s: None,
+    };
     send(&api, peer, *read_planned_ask(planned)?).await
 }
 
-async fn asks(api: Api, ListAsks { direction, open: only_open, limit, after }: ListAsks) -> Reply<Items<AskJson>> {
+async fn asks(
+    api: Api,
+    ListAsks {
+        direction,
+        open: only_open,
+        limit,
+        after,
+    }: ListAsks,
+) -> Reply<Items<AskJson>> {
     let page = page(limit, after)?;
     #[cfg(not(target_arch = "wasm32"))]
     if api.is_company() {
-        return Ok(Items::of(crate::listings::page(&api, view::stepwise::Asks { direction, only_open }, page).await?));
+        return Ok(Items::of(
+            crate::listings::page(
+                &api,
+                view::stepwise::Asks {
+                    direction,
+                    only_open,
+                },
+                page,
+            )
+            .await?,
+        ));
     }
-    api.answer(view::Asks { direction, only_open, page }).await
+    api.answer(view::Asks {
+        direction,
+        only_open,
+        page,
+    })
+    .await
 }
 
 /// Sends an ask now. If it names both an end and a duration, the earlier end holds.
 pub async fn send(api: &Api, peer: String, ask: Asking) -> Reply<AskedJson> {
-    let Asking { required, optional, purpose, reason, benefit, until, lasts, mode, terms } = ask;
-    let until = until.into_iter().chain(lasts.map(|lasts| api.now().after(lasts))).min();
-    let lending = Lending { peer, selectors: required, purpose, until, mode, terms };
-    api.answer(command::Ask { lending, optional, reason, benefit }).await
+    let Asking {
+        required,
+        optional,
+        purpose,
+        reason,
+        benefit,
+        until,
+        lasts,
+        mode,
+        terms,
+    } = ask;
+    let until = until
+        .into_iter()
+        .chain(lasts.map(|lasts| api.now().after(lasts)))
+        .min();
+    let lending = Lending {
+        peer,
+        selectors: required,
+        purpose,
+        until,
+        mode,
+        terms,
+    };
+    api.answer(command::Ask {
+        lending,
+        optional,
+        reason,
+        benefit,
+    })
+    .await
 }
 
 async fn ask_detail(api: Api, ShowAsk { id }: ShowAsk) -> Reply<AskDetailJson> {
@@ -67,17 +136,36 @@ async fn ask_detail(api: Api, ShowAsk { id }: ShowAsk) -> Reply<AskDetailJson> {
         let asked = Vec::from_iter(ask.selectors.iter().map(|(selector, _)| selector.clone()));
         preview(&api, command::Missing::Skipped, &asked, &mut values).await?;
     }
-    let under = if waits { terms::choice_for(&api, &ask.ask).await } else { None };
-    let alike = if waits { alike::find(&api, &ask, &values).await? } else { Vec::new() };
+    let under = if waits {
+        terms::choice_for(&api, &ask.ask).await
+    } else {
+        None
+    };
+    let alike = if waits {
+        alike::find(&api, &ask, &values).await?
+    } else {
+        Vec::new()
+    };
     let values = convert_all(values);
-    let mut detail = AskDetailJson { ask: ask.clone().into(), values, flags, under, alike, agent: None };
+    let mut detail = AskDetailJson {
+        ask: ask.clone().into(),
+        values,
+        flags,
+        under,
+        alike,
+        agent: None,
+    };
     if let Some(describe) = api.host.hooks.describe_ask {
         describe(&api, &ask, &mut detail).await?;
     }
     Ok(detail)
 }
 
-async fn answer(api: Api, proved: Option<axum::Extension<Proved>>, request: AnswerAsk) -> Reply<GrantedJson> {
+async fn answer(
+    api: Api,
+    proved: Option<axum::Extension<Proved>>,
+    request: AnswerAsk,
+) -> Reply<GrantedJson> {
     let id = request.id;
     if proved.is_none()
         && let Some(check) = api.host.hooks.before_unproved_answer
@@ -90,13 +178,31 @@ async fn answer(api: Api, proved: Option<axum::Extension<Proved>>, request: Answ
         Some(only) => selectors(&only)?,
         None => {
             let (ask, _) = api.output(view::AskDetail { ask: id.clone() }).await?;
-            ask.selectors.into_iter().map(|asked| asked.0).filter(|one| !one.is_delicate()).collect()
+            ask.selectors
+                .into_iter()
+                .map(|asked| asked.0)
+                .filter(|one| !one.is_delicate())
+                .collect()
         }
     };
     // A form in which nothing was ticked lends nothing.
     if only.is_empty() {
         return Err(bad_parameter("only", "names nothing"));
     }
-    let lend = || command::AnswerAsk { ask: id.clone(), only: only.clone(), until, mode, terms: request.terms.clone() };
-    Ok(terms::lend(&api, Loan::Asked(id.clone()), request.terms.clone(), &only, lend).await?.into())
+    let lend = || command::AnswerAsk {
+        ask: id.clone(),
+        only: only.clone(),
+        until,
+        mode,
+        terms: request.terms.clone(),
+    };
+    Ok(terms::lend(
+        &api,
+        Loan::Asked(id.clone()),
+        request.terms.clone(),
+        &only,
+        lend,
+    )
+    .await?
+    .into())
 }

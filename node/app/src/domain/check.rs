@@ -14,7 +14,8 @@ use crate::server::{Api, Reply};
 
 /// The wait after the start, when the network may not be up, and while the node is locked.
 const LATER: Duration = Duration::from_secs(60);
-/// The wait after the start before a look for a restore's key. A phone's app may be open for less than a minute.
+/// The wait after the start before a look for a restore's key. A phone's app may be open for less
+/// than a minute.
 const SOON: Duration = Duration::from_secs(5);
 /// Timers pause while the computer sleeps, so no wait is longer than this.
 const WAIT_MAX: Duration = Duration::from_secs(3_600);
@@ -38,7 +39,9 @@ pub async fn keep_checking(api: Api) {
             }
             seen = event_buffer.newest();
             wait = match api.output(Due(None)).await {
-                Ok(Some(check)) if check.wait.is_zero() => run(&api, check).await.map_or(LATER, |()| Duration::ZERO),
+                Ok(Some(check)) if check.wait.is_zero() => {
+                    run(&api, check).await.map_or(LATER, |()| Duration::ZERO)
+                }
                 Ok(check) => check.map_or(WAIT_MAX, |check| check.wait.min(WAIT_MAX)),
                 Err(_) => LATER,
             };
@@ -66,7 +69,9 @@ async fn keep_looking(api: &Api) {
         }
         seen = event_buffer.newest();
         wait = match api.output(restore_key::Due).await {
-            Ok(Some(look)) if look.wait.is_zero() => look_for(api, look).await.map_or(LATER, |()| Duration::ZERO),
+            Ok(Some(look)) if look.wait.is_zero() => {
+                look_for(api, look).await.map_or(LATER, |()| Duration::ZERO)
+            }
             Ok(look) => look.map_or(WAIT_MAX, |look| look.wait),
             Err(_) => LATER,
         };

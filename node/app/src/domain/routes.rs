@@ -14,8 +14,14 @@ pub fn routes() -> Routes {
 }
 
 async fn lost_domains(api: Api, _: ListLostDomains) -> Reply<Items<LostDomainJson>> {
-    let lost =
-        api.output(Lost).await?.into_iter().map(|(peer, domain)| LostDomainJson { peer, domain: domain_json(domain) });
+    let lost = api
+        .output(Lost)
+        .await?
+        .into_iter()
+        .map(|(peer, domain)| LostDomainJson {
+            peer,
+            domain: domain_json(domain),
+        });
     Ok(lost.collect())
 }
 

@@ -1,6 +1,8 @@
 //! The routes `/v1/files`, which store a file of a company's answer and hand any stored file back.
 
-use allod_api::{DownloadFile, FILE_NAME_HEADER, INVOICE_KIND, StoredFileJson, UploadFile, safe_name_for};
+use allod_api::{
+    DownloadFile, FILE_NAME_HEADER, INVOICE_KIND, StoredFileJson, UploadFile, safe_name_for,
+};
 use allod_core::failure::NodeRefusal;
 use allod_formats::{import::paper, invoice::ORIGINAL_FIELDS};
 use allod_protocol::{
@@ -27,21 +29,26 @@ pub fn routes() -> Routes {
 }
 
 async fn keep_answer_file(api: Api, file: Whole, request: UploadFile) -> Reply<StoredFileJson> {
-    Ok(StoredFileJson { record: store::put_answer(&api, &request.name, file.as_ref()).await? })
+    Ok(StoredFileJson {
+        record: store::put_answer(&api, &request.name, file.as_ref()).await?,
+    })
 }
 
 async fn stored_file(api: Api, DownloadFile { id: fingerprint }: DownloadFile) -> Reply<Response> {
     if fingerprint.starts_with(gift::ID_PREFIX) {
         return invoice_original(&api, &fingerprint).await;
     }
-    let file = store::find(&api, &fingerprint).await?.ok_or(NodeRefusal::NoFile {})?;
+    let file = store::find(&api, &fingerprint)
+        .await?
+        .ok_or(NodeRefusal::NoFile {})?;
     let headers = headers(&file.name, file.size_bytes);
     // After an error the connection breaks off, so the caller sees that something is missing.
     let parts = stream::iter(0..file.parts()).then(move |number| {
         let (api, fingerprint) = (api.clone(), file.fingerprint.clone());
         async move {
             let part = store::part(&api, &fingerprint, number).await;
-            part.map(axum::body::Bytes::from_owner).map_err(|failure| std::io::Error::other(failure.id))
+            part.map(axum::body::Bytes::from_owner)
+                .map_err(|failure| std::io::Error::other(failure.id))
         }
     });
     Ok((headers, Body::from_stream(parts)).into_response())
@@ -50,14 +57,36 @@ async fn stored_file(api: Api, DownloadFile { id: fingerprint }: DownloadFile) -
 /// The original of a shop's invoice, which came in the fields of its record.
 async fn invoice_original(api: &Api, id: &str) -> Reply<Response> {
     let record = format!("{INVOICE_KIND}/{id}");
-    let fields = api.output(command::Get::new(vec![path(&record)?], None)).await?;
-    let value = |name| fields.iter().find(|field| field.path == format!("{record}/{name}")).map(|field| &field.value);
-    let piece = |name| if let Value::Scalar(Scalar::Bytes(bytes)) = value(name)? { Some(&bytes[..]) } else { None };
+    let fields = api
+        .output(command::Get::new(vec![path(&record)?], None))
+        .await?;
+    let value = |name| {
+        fields
+            .iter()
+            .find(|field| field.path == format!("{record}/{name}"))
+            .map(|field| &field.value)
+    };
+    let piece = |name| {
+        if let Value::Scalar(Scalar::Bytes(bytes)) = value(name)? {
+            Some(&bytes[..])
+        } else {
+            None
+        }
+    };
     let bytes = Vec::from_iter(ORIGINAL_FIELDS.into_iter().map_while(piece)).concat();
-    let name = value("file_name").filter(|_| !bytes.is_empty()).ok_or(NodeRefusal::NoFile {})?.to_string();
+    let name = value("file_name")
+        .filter(|_| !bytes.is_empty())
+        .ok_or(NodeRefusal::NoFile {})?
+        .to_string();
     // The shop chose the name, and must not choose an ending that makes it a program.
     let stem = name.rsplit_once('.').map_or(&*name, |(stem, _)| stem);
-    let name = safe_name_for(&format!("{stem}.{}", if paper::is_pdf(&bytes) { "pdf" } else { "xml" }), &bytes);
+    let name = safe_name_for(
+        &format!(
+            "{stem}.{}",
+            if paper::is_pdf(&bytes) { "pdf" } else { "xml" }
+        ),
+        &bytes,
+    );
     Ok((headers(&name, bytes.len() as u64), bytes).into_response())
 }
 

@@ -1,7 +1,8 @@
 //! Puts files into the store a part at a time, and removes those that no record names.
 //!
-//! A file is stored before the record that names it, and a [`StoredFile`] protects it in between. That protection is
-//! in memory alone, so whatever a crash leaves is removed after the next unlocking.
+//! A file is stored before the record that names it, and a [`StoredFile`] protects it in between.
+//! That protection is in memory alone, so whatever a crash leaves is removed after the next
+//! unlocking.
 
 use std::{
     collections::BTreeSet,
@@ -9,7 +10,9 @@ use std::{
     time::Duration,
 };
 
-use allod_api::{ANSWER_FILE_KIND, FILE_NAMING_KINDS, STORED_FILE_MAX_BYTES, may_name_file, safe_name_for};
+use allod_api::{
+    ANSWER_FILE_KIND, FILE_NAMING_KINDS, STORED_FILE_MAX_BYTES, may_name_file, safe_name_for,
+};
 use allod_core::failure::NodeRefusal;
 use allod_protocol::{
     model::{
@@ -33,12 +36,14 @@ use crate::server::{
 const READ_PER_STEP: usize = 500;
 /// The pause after a search for unnamed files, so that a long import causes few of them.
 const PAUSE: Duration = Duration::from_secs(10);
-/// The longest time without such a search. It finds the files of records that a rights request erased.
+/// The longest time without such a search. It finds the files of records that a rights request
+/// erased.
 const PAUSE_MAX: Duration = Duration::from_secs(600);
 
 #[derive(Default)]
 struct Cleanup {
-    /// The files whose records may not be written yet. The lock is held while a file is written or any is removed.
+    /// The files whose records may not be written yet. The lock is held while a file is written or
+    /// any is removed.
     protected: Mutex<Vec<Weak<str>>>,
     wake: Notify,
 }
@@ -63,13 +68,20 @@ pub fn fingerprint(bytes: &[u8]) -> String {
     HEXLOWER.encode(&Sha256::digest(bytes))
 }
 
-/// Stores a file, unless it is there already. Write the record that names it before dropping the result.
+/// Stores a file, unless it is there already. Write the record that names it before dropping the
+/// result.
 pub async fn put(api: &Api, name: &str, bytes: &[u8]) -> Reply<StoredFile> {
     if bytes.len() > STORED_FILE_MAX_BYTES {
-        return Err(NodeRefusal::FileTooLarge { mebibytes: STORED_FILE_MAX_BYTES as u64 >> 20 }.into());
+        return Err(NodeRefusal::FileTooLarge {
+            mebibytes: STORED_FILE_MAX_BYTES as u64 >> 20,
+        }
+        .into());
     }
-    let file =
-        File { fingerprint: fingerprint(bytes), name: safe_name_for(name, bytes), size_bytes: bytes.len() as u64 };
+    let file = File {
+        fingerprint: fingerprint(bytes),
+        name: safe_name_for(name, bytes),
+        size_bytes: bytes.len() as u64,
+    };
     let (cleanup, protection) = (api.kept::<Cleanup>(), Arc::from(file.fingerprint.as_str()));
     let mut protected = cleanup.protected.lock().await;
     protected.push(Arc::downgrade(&protection));
@@ -82,8 +94,12 @@ pub async fn put(api: &Api, name: &str, bytes: &[u8]) -> Reply<StoredFile> {
     if find(api, &file.fingerprint).await?.is_none() {
         let mut parts = bytes.chunks(PART_BYTES);
         for number in 0..file.parts() {
-            let (file, part) = (file.clone(), Zeroizing::new(parts.next().unwrap_or_default().to_vec()));
-            api.step(move |tx| Ok(files::write(tx, &file, number, &part)?)).await?;
+            let (file, part) = (
+                file.clone(),
+                Zeroizing::new(parts.next().unwrap_or_default().to_vec()),
+            );
+            api.step(move |tx| Ok(files::write(tx, &file, number, &part)?))
+                .await?;
         }
     }
     Ok(kept)
@@ -101,9 +117,18 @@ pub async fn put_answer(api: &Api, name: &str, bytes: &[u8]) -> Reply<String> {
     let mut items = Vec::new();
     for (field, value) in fields {
         let path = field_path(&format!("{record}/{field}"))?;
-        items.push(SetItem { path, explicit: None, schema: None, input: Input::Typed(value) });
+        items.push(SetItem {
+            path,
+            explicit: None,
+            schema: None,
+            input: Input::Typed(value),
+        });
     }
-    api.run(command::Set { items, about: Vec::new() }).await?;
+    api.run(command::Set {
+        items,
+        about: Vec::new(),
+    })
+    .await?;
     Ok(record)
 }
 
@@ -115,12 +140,17 @@ pub async fn find(api: &Api, fingerprint: &str) -> Reply<Option<File>> {
 
 pub(super) async fn part(api: &Api, fingerprint: &str, number: u32) -> Reply<Zeroizing<Vec<u8>>> {
     let fingerprint = fingerprint.to_owned();
-    Ok(api.step(move |tx| Ok(files::read(tx, &fingerprint, number)?)).await?.ok_or(NodeRefusal::NoFile {})?)
+    Ok(api
+        .step(move |tx| Ok(files::read(tx, &fingerprint, number)?))
+        .await?
+        .ok_or(NodeRefusal::NoFile {})?)
 }
 
 /// The whole of a stored file.
 pub async fn read(api: &Api, fingerprint: &str) -> Reply<Vec<u8>> {
-    let file = find(api, fingerprint).await?.ok_or(NodeRefusal::NoFile {})?;
+    let file = find(api, fingerprint)
+        .await?
+        .ok_or(NodeRefusal::NoFile {})?;
     let mut bytes = Vec::with_capacity(file.size_bytes as usize);
     for number in 0..file.parts() {
         bytes.extend_from_slice(&part(api, fingerprint, number).await?);
@@ -130,7 +160,9 @@ pub async fn read(api: &Api, fingerprint: &str) -> Reply<Vec<u8>> {
 
 /// Whether a record names this file, even if it is not stored.
 pub async fn is_named(api: &Api, fingerprint: &str) -> Reply<bool> {
-    Ok(unnamed(api, BTreeSet::from([fingerprint.to_owned()])).await?.is_empty())
+    Ok(unnamed(api, BTreeSet::from([fingerprint.to_owned()]))
+        .await?
+        .is_empty())
 }
 
 /// Returns those of these fingerprints that no record names.
@@ -138,7 +170,13 @@ async fn unnamed(api: &Api, mut fingerprints: BTreeSet<String>) -> Reply<BTreeSe
     for kind in FILE_NAMING_KINDS {
         let mut after = None;
         while !fingerprints.is_empty() {
-            let (kind, page) = (read_kind(kind)?, Page { limit: READ_PER_STEP, after });
+            let (kind, page) = (
+                read_kind(kind)?,
+                Page {
+                    limit: READ_PER_STEP,
+                    after,
+                },
+            );
             let named = api.step(move |tx| files::named(tx, &kind, &page)).await?;
             for fingerprint in &named.items {
                 fingerprints.remove(fingerprint);
@@ -155,12 +193,15 @@ pub async fn remove_unnamed(api: &Api) -> Reply<()> {
     let cleanup = api.kept::<Cleanup>();
     let mut protected = cleanup.protected.lock().await;
     protected.retain(|protection| protection.strong_count() > 0);
-    // This is taken before any record is read, since a file loses its protection only after its record is written.
+    // This is taken before any record is read, since a file loses its protection only after its
+    // record is written.
     let spared: Vec<Arc<str>> = protected.iter().filter_map(Weak::upgrade).collect();
     let mut stored: Vec<String> = Vec::new();
     loop {
         let after = stored.last().cloned();
-        let page = api.step(move |tx| Ok(files::stored(tx, after.as_deref(), READ_PER_STEP)?)).await?;
+        let page = api
+            .step(move |tx| Ok(files::stored(tx, after.as_deref(), READ_PER_STEP)?))
+            .await?;
         if page.is_empty() {
             break;
         }
@@ -168,14 +209,19 @@ pub async fn remove_unnamed(api: &Api) -> Reply<()> {
     }
     stored.retain(|fingerprint| spared.iter().all(|other| **other != **fingerprint));
     for fingerprint in unnamed(api, stored.into_iter().collect()).await? {
-        api.step(move |tx| Ok(files::remove(tx, &fingerprint)?)).await?;
+        api.step(move |tx| Ok(files::remove(tx, &fingerprint)?))
+            .await?;
     }
     Ok(())
 }
 
 /// Removes the unnamed files at once, if a record of this kind may have named one.
 pub async fn after_removal(api: &Api, kind: Option<&Kind>) -> Reply<()> {
-    if kind.is_none_or(may_name_file) { remove_unnamed(api).await } else { Ok(()) }
+    if kind.is_none_or(may_name_file) {
+        remove_unnamed(api).await
+    } else {
+        Ok(())
+    }
 }
 
 /// Wakes [`keep_tidy`] after the node was unlocked.
@@ -190,9 +236,14 @@ pub async fn keep_tidy(api: Api) {
         loop {
             match remove_unnamed(&api).await {
                 Ok(()) => api.system().sleep(PAUSE).await,
-                Err(failure) => tracing::debug!(id = failure.id, "files that no record names are removed later"),
+                Err(failure) => tracing::debug!(
+                    id = failure.id,
+                    "files that no record names are removed later"
+                ),
             }
-            api.system().timeout(PAUSE_MAX, cleanup.wake.notified()).await;
+            api.system()
+                .timeout(PAUSE_MAX, cleanup.wake.notified())
+                .await;
         }
     };
     api.until_stopped(tidying).await;

@@ -23,22 +23,32 @@ use crate::{
 /// The records that one step reads, which takes a few milliseconds.
 const LOADED_PER_STEP: usize = 250;
 
-/// Lets one export be merged and written at a time, since each would replace the samples that the other has added.
+/// Lets one export be merged and written at a time, since each would replace the samples that the
+/// other has added.
 #[derive(Default)]
 struct MergeLock(Arc<Mutex<()>>);
 
 /// Merges a file if it is such an export. The caller keeps the guard until the records are written.
-pub async fn merge(api: &Api, name: &str, file: &mut Encoded) -> Reply<Option<OwnedMutexGuard<()>>> {
+pub async fn merge(
+    api: &Api,
+    name: &str,
+    file: &mut Encoded,
+) -> Reply<Option<OwnedMutexGuard<()>>> {
     if file.format != Format::AppleHealth {
         return Ok(None);
     }
     let turn = Arc::clone(&api.kept::<MergeLock>().0).lock_owned().await;
     let left = with_index(api, |index| {
         let mut paths = Vec::new();
-        index.each(KIND, &mut |row| paths.extend(format!("{KIND}/{}", row.id).parse::<RecordPath>()));
+        index.each(KIND, &mut |row| {
+            paths.extend(format!("{KIND}/{}", row.id).parse::<RecordPath>())
+        });
         paths
     });
-    let mut load = Load { left: left.await?, stored: Vec::new() };
+    let mut load = Load {
+        left: left.await?,
+        stored: Vec::new(),
+    };
     while !load.left.is_empty() {
         load = api.step(|tx| load.next_step(tx)).await?;
     }
@@ -64,7 +74,8 @@ impl Load {
     fn next_step(mut self, tx: &mut Tx<'_>) -> StepResult<Self> {
         let start = self.left.len().saturating_sub(LOADED_PER_STEP);
         let read = scan::these(tx, &self.left[start..], &mut |record: &Scanned<'_>| {
-            let field = |name: &str| Some(&*record.fields.iter().find(|field| field.name == name)?.value);
+            let field =
+                |name: &str| Some(&*record.fields.iter().find(|field| field.name == name)?.value);
             self.stored.extend(Series::of_record(record.id, field));
         })?;
         self.left.drain(start..start + read);

@@ -23,5 +23,9 @@ impl Row for Mailed {
 }
 
 pub async fn note(api: &Api, import: Option<String>, what: &'static str) -> Reply<()> {
-    api.change_row(move |mailed: &mut Mailed| mailed.0.extend(import.map(|id| (id, what.to_owned())))).await.map(drop)
+    api.change_row(move |mailed: &mut Mailed| {
+        mailed.0.extend(import.map(|id| (id, what.to_owned())))
+    })
+    .await
+    .map(drop)
 }

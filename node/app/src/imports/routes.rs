@@ -1,7 +1,8 @@
 //! Routes that import a file (`/v1/import`), and list and undo imports (`/v1/imports`).
 //!
-//! A child process reads the file, and its records are written in pages of one engine step each. Repeating an import
-//! changes nothing, so one that was interrupted between two pages is simply run again.
+//! A child process reads the file, and its records are written in pages of one engine step each.
+//! Repeating an import changes nothing, so one that was interrupted between two pages is simply run
+//! again.
 
 mod contradictions;
 mod me;
@@ -14,8 +15,8 @@ mod writing;
 use std::collections::BTreeSet;
 
 use allod_api::{
-    DOCUMENT_KIND, ImportFile, ImportJson, ImportedJson, Items, ListImports, STORED_FILE_MAX_BYTES, SkippedJson,
-    UndoImport, UndoneJson, WAITING_DOCUMENT_KIND,
+    DOCUMENT_KIND, ImportFile, ImportJson, ImportedJson, Items, ListImports, STORED_FILE_MAX_BYTES,
+    SkippedJson, UndoImport, UndoneJson, WAITING_DOCUMENT_KIND,
 };
 use allod_core::{
     computer::blocking,
@@ -23,7 +24,10 @@ use allod_core::{
 };
 use allod_formats::{
     export,
-    import::{self, Format, Hints, ImportError, Imported, Position, Reason, Records, Skipped, TableMap, TableMaps},
+    import::{
+        self, Format, Hints, ImportError, Imported, Position, Reason, Records, Skipped, TableMap,
+        TableMaps,
+    },
 };
 use allod_messages::{Lang, failure::facts};
 use allod_protocol::{
@@ -56,17 +60,36 @@ pub fn routes() -> Routes {
 }
 
 fn skipped_json(skipped: Skipped) -> SkippedJson {
-    let (place, why) = allod_messages::skipped(Lang::English, skipped.id(), &skipped.facts().into());
-    SkippedJson { r#where: place, why, id: skipped.id().into(), facts: facts(&skipped.facts()), file: None }
+    let (place, why) =
+        allod_messages::skipped(Lang::English, skipped.id(), &skipped.facts().into());
+    SkippedJson {
+        r#where: place,
+        why,
+        id: skipped.id().into(),
+        facts: facts(&skipped.facts()),
+        file: None,
+    }
 }
 
 async fn import_file(api: Api, file: Whole, request: ImportFile) -> Reply<ImportedJson> {
-    let ImportFile { from, about, number, me: has_mine, yes, dry_run, .. } = request;
+    let ImportFile {
+        from,
+        about,
+        number,
+        me: has_mine,
+        yes,
+        dry_run,
+        ..
+    } = request;
     let name = request.name.unwrap_or_default();
-    let name = from.as_ref().map(|company| format!("{company}/{name}")).unwrap_or(name);
+    let name = from
+        .as_ref()
+        .map(|company| format!("{company}/{name}"))
+        .unwrap_or(name);
     let is_exported_original = from.is_none() && export::is_original(&name);
-    let read_format =
-        |word: String| Format::parse(&word).ok_or_else(|| bad_parameter("format", "is none that can be read"));
+    let read_format = |word: String| {
+        Format::parse(&word).ok_or_else(|| bad_parameter("format", "is none that can be read"))
+    };
     let format = request.format.map(read_format).transpose()?;
     let kind = request.kind.map(|text| read_kind(&text)).transpose()?;
     let import = request.import.map(whole_id).transpose()?;
@@ -77,7 +100,12 @@ async fn import_file(api: Api, file: Whole, request: ImportFile) -> Reply<Import
     }
 
     let wants_reserved = has_mine || kind.as_ref().is_some_and(Kind::is_reserved);
-    let writing = Writing { name: name.clone(), import, dry_run, yes };
+    let writing = Writing {
+        name: name.clone(),
+        import,
+        dry_run,
+        yes,
+    };
     if is_exported_original {
         return writing.return_original(&api, file.as_ref()).await;
     }
@@ -88,12 +116,23 @@ async fn import_file(api: Api, file: Whole, request: ImportFile) -> Reply<Import
         let (maps, map, about) = (TableMaps::load(&home), map.as_ref(), about.as_deref());
         Ok(import::confined::read(
             file,
-            Hints { map, maps: Some(&maps), about, ..Hints::of(&name, format, kind.as_ref()) },
+            Hints {
+                map,
+                maps: Some(&maps),
+                about,
+                ..Hints::of(&name, format, kind.as_ref())
+            },
         )?)
     };
     let mut read = blocking(read).await?;
     let _turn = health::merge(&api, &writing.name, &mut read).await?;
-    let Imported { format, mut records, mut skipped, notes, shape } = read;
+    let Imported {
+        format,
+        mut records,
+        mut skipped,
+        notes,
+        shape,
+    } = read;
     let original = original.filter(|_| format.is_paper());
     let table = match notes.table {
         Some(table) if request.ask => return Err(ImportError::Unsure(Box::new(table)).into()),
@@ -101,7 +140,8 @@ async fn import_file(api: Api, file: Whole, request: ImportFile) -> Reply<Import
     };
     let kinds = records.kinds();
     let other_papers = originals::is_no_bill(format, &records).then_some(1);
-    // An export names its records itself, so a company could plant a rule or replace the person's own details with one.
+    // An export names its records itself, so a company could plant a rule or replace the person's
+    // own details with one.
     if from.is_some() && (format == Format::Allod || kinds.iter().any(Kind::is_reserved)) {
         return Err(NodeRefusal::ImportForeignExport {}.into());
     }
@@ -112,8 +152,16 @@ async fn import_file(api: Api, file: Whole, request: ImportFile) -> Reply<Import
     if !has_mine {
         strip_origins(&mut records);
     }
-    if let Some(columns) = request.ask_number.then(|| number::columns(format, &records, &notes.columns)).flatten() {
-        return Ok(ImportedJson { format: format.as_str().to_owned(), columns, ..ImportedJson::default() });
+    if let Some(columns) = request
+        .ask_number
+        .then(|| number::columns(format, &records, &notes.columns))
+        .flatten()
+    {
+        return Ok(ImportedJson {
+            format: format.as_str().to_owned(),
+            columns,
+            ..ImportedJson::default()
+        });
     }
     skipped.extend(unknown::leave_out(&api, &mut records).await?);
     let numbered = match number {
@@ -125,7 +173,8 @@ async fn import_file(api: Api, file: Whole, request: ImportFile) -> Reply<Import
         true => {
             let card = me::own_card(format, &records, &own_details(&api).await?);
             match card {
-                // The export of a home without own details still has its corrections, letters and rules.
+                // The export of a home without own details still has its corrections, letters and
+                // rules.
                 Err(failure) if format == Format::Allod && failure.id == "node-no-own-card" => None,
                 card => Some(records.remove(card?)),
             }
@@ -137,68 +186,120 @@ async fn import_file(api: Api, file: Whole, request: ImportFile) -> Reply<Import
         && let Some(refusal) = contradiction(&api, format, &records).await?
     {
         // Readings that contradict those of electricity are most likely those of gas.
-        let question = table.as_ref().and_then(import::Understood::doubting_the_supply);
-        return Err(question.map_or(refusal.into(), |table| ImportError::Unsure(Box::new(table)).into()));
+        let question = table
+            .as_ref()
+            .and_then(import::Understood::doubting_the_supply);
+        return Err(question.map_or(refusal.into(), |table| {
+            ImportError::Unsure(Box::new(table)).into()
+        }));
     }
     let imported = match original {
-        Some(original) => writing.write_paper(&api, format, records, original.as_ref()).await?,
+        Some(original) => {
+            writing
+                .write_paper(&api, format, records, original.as_ref())
+                .await?
+        }
         None => writing.write(&api, format.as_str(), mine, records).await?,
     };
     if let (Some(table), Some(shape), false) = (&table, shape, dry_run) {
         tables::remember(&api, shape, table, has_map, imported.import.clone()).await?;
     }
     if let Some(kind) = kinds.first().filter(|_| !dry_run) {
-        let titles = notes.columns.into_iter().map(|(title, field)| (kind.clone(), field, title.trim().to_owned()));
+        let titles = notes
+            .columns
+            .into_iter()
+            .map(|(title, field)| (kind.clone(), field, title.trim().to_owned()));
         labels::remember(&api, titles.collect()).await?;
     }
-    let skipped = skipped.into_iter().map(skipped_json).chain(imported.skipped).collect();
-    Ok(ImportedJson { table, skipped, numbered, other_papers, ..imported })
+    let skipped = skipped
+        .into_iter()
+        .map(skipped_json)
+        .chain(imported.skipped)
+        .collect();
+    Ok(ImportedJson {
+        table,
+        skipped,
+        numbered,
+        other_papers,
+        ..imported
+    })
 }
 
-/// Removes from a file's documents what only the mail reader or the person may say: who sent them, and that they are
-/// paid. Anybody can write these fields into a file.
+/// Removes from a file's documents what only the mail reader or the person may say: who sent them,
+/// and that they are paid. Anybody can write these fields into a file.
 pub fn strip_origins(records: &mut Records) {
     let is_document = |kind: &Kind| [DOCUMENT_KIND, WAITING_DOCUMENT_KIND].contains(&kind.as_str());
     if records.kinds().iter().any(is_document) {
-        let is_origin = |name: &str| ["received_at", "sender", "sender_host", "mail_digest", "paid_by"].contains(&name);
+        let is_origin = |name: &str| {
+            [
+                "received_at",
+                "sender",
+                "sender_host",
+                "mail_digest",
+                "paid_by",
+            ]
+            .contains(&name)
+        };
         records.edit(|_, item| {
-            item.fields.retain(|(name, _)| !(is_document(&item.record.kind) && is_origin(name.as_str())))
+            item.fields
+                .retain(|(name, _)| !(is_document(&item.record.kind) && is_origin(name.as_str())))
         });
         records.retain_items(|item| !item.fields.is_empty());
     }
 }
 
-/// Drops computed records, and those of reserved kinds unless they are wanted. Any file may be a stranger's renamed
-/// export, made to change a rule or the address to which a letter goes.
-fn leave_out_kinds(records: &mut Records, kinds: &BTreeSet<Kind>, wants_reserved: bool) -> Vec<Skipped> {
+/// Drops computed records, and those of reserved kinds unless they are wanted. Any file may be a
+/// stranger's renamed export, made to change a rule or the address to which a letter goes.
+fn leave_out_kinds(
+    records: &mut Records,
+    kinds: &BTreeSet<Kind>,
+    wants_reserved: bool,
+) -> Vec<Skipped> {
     let reason = |kind: &Kind| match kind.is_reserved() && !wants_reserved {
-        true => Some(Reason::Reserved { kind: kind.to_string() }),
+        true => Some(Reason::Reserved {
+            kind: kind.to_string(),
+        }),
         false => kind.is_computed().then_some(Reason::Computed {}),
     };
-    let unwanted: Vec<(&str, Reason)> = kinds.iter().filter_map(|kind| Some((kind.as_str(), reason(kind)?))).collect();
+    let unwanted: Vec<(&str, Reason)> = kinds
+        .iter()
+        .filter_map(|kind| Some((kind.as_str(), reason(kind)?)))
+        .collect();
     if !unwanted.is_empty() {
         records.retain(|kind, _| unwanted.iter().all(|(other, _)| *other != kind));
     }
-    // A summary of payments that is lent must stay what the person saw, and Allod writes it again for each ask.
+    // A summary of payments that is lent must stay what the person saw, and Allod writes it again
+    // for each ask.
     if kinds.iter().any(|kind| kind.as_str() == "summary") {
         records.retain_items(|item| !Summary::is_record(&item.record));
     }
-    unwanted.into_iter().map(|(kind, reason)| Skipped { place: Position::List(kind.to_owned()), reason }).collect()
+    unwanted
+        .into_iter()
+        .map(|(kind, reason)| Skipped {
+            place: Position::List(kind.to_owned()),
+            reason,
+        })
+        .collect()
 }
 
-/// Whether importing records of these kinds could disclose something. The engine holds back changes to lent
-/// values, but allows new values in a lent column, and changes under a suspended grant.
+/// Whether importing records of these kinds could disclose something. The engine holds back changes
+/// to lent values, but allows new values in a lent column, and changes under a suspended grant.
 pub async fn would_leave(api: &Api, kinds: &BTreeSet<Kind>) -> Reply<bool> {
     let loans = loans(api, None).await?;
-    Ok(loans.iter().filter(|loan| loan.mode != Mode::Once).any(|loan| {
-        let mut lent =
-            loan.selectors.iter().filter(|lent| kinds.contains(lent.kind()) && !loan.taken_back.contains(lent));
-        match loan.state {
-            GrantState::Active => lent.any(|lent| !matches!(lent, Selector::Field(_))),
-            GrantState::Suspended => lent.next().is_some(),
-            GrantState::Revoked | GrantState::Expired => false,
-        }
-    }))
+    Ok(loans
+        .iter()
+        .filter(|loan| loan.mode != Mode::Once)
+        .any(|loan| {
+            let mut lent = loan
+                .selectors
+                .iter()
+                .filter(|lent| kinds.contains(lent.kind()) && !loan.taken_back.contains(lent));
+            match loan.state {
+                GrantState::Active => lent.any(|lent| !matches!(lent, Selector::Field(_))),
+                GrantState::Suspended => lent.next().is_some(),
+                GrantState::Revoked | GrantState::Expired => false,
+            }
+        }))
 }
 
 pub fn whole_id(text: String) -> Reply<ImportId> {
@@ -210,14 +311,21 @@ pub fn whole_id(text: String) -> Reply<ImportId> {
 
 /// Returns the fields of `contact/me`, or none if it does not exist yet.
 async fn own_details(api: &Api) -> Reply<Vec<FieldView>> {
-    match api.output(command::Get::new(vec![path("contact/me")?], None)).await {
+    match api
+        .output(command::Get::new(vec![path("contact/me")?], None))
+        .await
+    {
         Err(failure) if failure.id == "no-record" => Ok(Vec::new()),
         fields => fields,
     }
 }
 
 async fn imports(api: Api, request: ListImports) -> Reply<Items<ImportJson>> {
-    let mut all: Items<ImportJson> = api.answer(Imports { page: page(request.limit, request.after)? }).await?;
+    let mut all: Items<ImportJson> = api
+        .answer(Imports {
+            page: page(request.limit, request.after)?,
+        })
+        .await?;
     let Mailed(mut mailed) = api.row().await?;
     for import in &mut all.items {
         import.from_mailbox = mailed.remove(&import.import);
@@ -226,20 +334,41 @@ async fn imports(api: Api, request: ListImports) -> Reply<Items<ImportJson>> {
 }
 
 async fn undo(api: Api, request: UndoImport) -> Reply<UndoneJson> {
-    let consent = if request.yes { Consent::Given } else { Consent::Missing };
+    let consent = if request.yes {
+        Consent::Given
+    } else {
+        Consent::Missing
+    };
     undo_all(&api, request.id, consent).await
 }
 
 pub async fn undo_all(api: &Api, id: String, consent: Consent) -> Reply<UndoneJson> {
-    let mut all = api.output(command::UndoImport { import: id, consent, after: None }).await?;
+    let mut all = api
+        .output(command::UndoImport {
+            import: id,
+            consent,
+            after: None,
+        })
+        .await?;
     // A new import could make the short id ambiguous between two pages.
     let import = all.import.import.long();
     while all.next.is_some() {
-        let page = api.output(command::UndoImport { import: import.clone(), consent, after: all.next }).await?;
+        let page = api
+            .output(command::UndoImport {
+                import: import.clone(),
+                consent,
+                after: all.next,
+            })
+            .await?;
         all.removed += page.removed;
         all.restored += page.restored;
         all.kept += page.kept;
-        hold_back(&mut all.held_back, &mut all.held_back_more, page.held_back, page.held_back_more);
+        hold_back(
+            &mut all.held_back,
+            &mut all.held_back_more,
+            page.held_back,
+            page.held_back_more,
+        );
         (all.import, all.next) = (page.import, page.next);
     }
     remove_traces(api, None).await?;

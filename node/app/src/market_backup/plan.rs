@@ -36,8 +36,8 @@ impl Coded for Plan {}
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(super) struct Replica {
     pub(super) market: MarketUrl,
-    /// The highest version that this home may have sent. It is stored before the upload, so a higher one at the market
-    /// is another device's.
+    /// The highest version that this home may have sent. It is stored before the upload, so a
+    /// higher one at the market is another device's.
     pub(super) version: Version,
     /// The last upload that the market confirmed.
     pub(super) stored: Option<Stored>,
@@ -59,23 +59,33 @@ pub(super) struct Stored {
 /// Orders the uploads of all devices that have the same 24 words.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(super) struct Version {
-    /// The time in milliseconds at which she chose the market on the uploading device, so her latest choice wins.
+    /// The time in milliseconds at which she chose the market on the uploading device, so her
+    /// latest choice wins.
     pub(super) era: u64,
     pub(super) upload: u64,
 }
 
 impl Version {
     pub(super) fn first(since: Timestamp) -> Self {
-        Self { era: since.as_millis(), upload: 0 }
+        Self {
+            era: since.as_millis(),
+            upload: 0,
+        }
     }
 
     pub(super) fn next(self) -> Self {
-        Self { upload: self.upload.saturating_add(1), ..self }
+        Self {
+            upload: self.upload.saturating_add(1),
+            ..self
+        }
     }
 
     /// The start of an era after this one, whatever the clock of the device that began it showed.
     pub(super) fn next_era(self) -> Self {
-        Self { era: self.era.saturating_add(1), upload: 0 }
+        Self {
+            era: self.era.saturating_add(1),
+            upload: 0,
+        }
     }
 }
 
@@ -88,7 +98,10 @@ impl From<Version> for BackupVersion {
 impl From<BackupVersion> for Version {
     fn from(BackupVersion(both): BackupVersion) -> Self {
         let half = |bits: u128| u64::try_from(bits & u128::from(u64::MAX)).expect("it was masked");
-        Self { era: half(both >> 64), upload: half(both) }
+        Self {
+            era: half(both >> 64),
+            upload: half(both),
+        }
     }
 }
 
@@ -96,7 +109,10 @@ impl Plan {
     pub(super) async fn load(api: &Api) -> Reply<Self> {
         api.step(|tx| match tx.get(&Key::meta(ROW))? {
             Some(plan) => Ok(plan),
-            None => Ok(tx.get::<FormerChoice>(&Key::meta(FORMER_ROW))?.map(Self::from).unwrap_or_default()),
+            None => Ok(tx
+                .get::<FormerChoice>(&Key::meta(FORMER_ROW))?
+                .map(Self::from)
+                .unwrap_or_default()),
         })
         .await
     }
@@ -105,7 +121,8 @@ impl Plan {
         api.output(Save(self.clone())).await
     }
 
-    /// The markets that should have a backup: those that she chose for it, and then `ours`, which are all her own.
+    /// The markets that should have a backup: those that she chose for it, and then `ours`, which
+    /// are all her own.
     pub(super) fn targets(&self, ours: &[MarketUrl]) -> Vec<MarketUrl> {
         if self.chosen.is_empty() {
             return Vec::new();
@@ -115,21 +132,37 @@ impl Plan {
 
     /// The backups that are still to be deleted.
     pub(super) fn leftovers(&self, targets: &[MarketUrl]) -> Vec<Replica> {
-        self.replicas.iter().filter(|replica| !targets.contains(&replica.market)).cloned().collect()
+        self.replicas
+            .iter()
+            .filter(|replica| !targets.contains(&replica.market))
+            .cloned()
+            .collect()
     }
 
     pub(super) fn find(&self, market: &MarketUrl) -> Option<&Replica> {
-        self.replicas.iter().find(|replica| replica.market == *market)
+        self.replicas
+            .iter()
+            .find(|replica| replica.market == *market)
     }
 
     /// The backup at a market, which is added if it is new.
     pub(super) fn replica(&mut self, market: &MarketUrl) -> &mut Replica {
-        let place = self.replicas.iter().position(|replica| replica.market == *market).unwrap_or_else(|| {
-            let version = Version::first(self.since);
-            let market = market.clone();
-            self.replicas.push(Replica { market, version, stored: None, too_large: None, is_tentative: false });
-            self.replicas.len() - 1
-        });
+        let place = self
+            .replicas
+            .iter()
+            .position(|replica| replica.market == *market)
+            .unwrap_or_else(|| {
+                let version = Version::first(self.since);
+                let market = market.clone();
+                self.replicas.push(Replica {
+                    market,
+                    version,
+                    stored: None,
+                    too_large: None,
+                    is_tentative: false,
+                });
+                self.replicas.len() - 1
+            });
         &mut self.replicas[place]
     }
 
@@ -175,14 +208,22 @@ impl From<FormerChoice> for Plan {
     fn from(former: FormerChoice) -> Self {
         let at = former.stored.map(|(at, _)| at);
         let since = at.unwrap_or_default();
-        let mut plan = Self { chosen: Vec::from_iter(former.market.clone()), since, replicas: Vec::new() };
+        let mut plan = Self {
+            chosen: Vec::from_iter(former.market.clone()),
+            since,
+            replicas: Vec::new(),
+        };
         for market in &former.deleting {
             plan.replica(market);
         }
         if let Some(market) = &former.market {
             let version = Version::first(since);
-            plan.replica(market).stored =
-                at.map(|at| Stored { version, at, marks: Marks::default(), shortened: Vec::new() });
+            plan.replica(market).stored = at.map(|at| Stored {
+                version,
+                at,
+                marks: Marks::default(),
+                shortened: Vec::new(),
+            });
         }
         plan
     }
@@ -200,13 +241,28 @@ mod tests {
             ended: [u8; 32],
         }
         #[derive(Serialize, Deserialize)]
-        struct Written(Option<MarketUrl>, Option<(Timestamp, Digests)>, Option<Digests>, Vec<MarketUrl>);
+        struct Written(
+            Option<MarketUrl>,
+            Option<(Timestamp, Digests)>,
+            Option<Digests>,
+            Vec<MarketUrl>,
+        );
         impl Coded for Written {}
 
-        let [kept, left] = ["kept.example", "left.example"].map(|host| MarketUrl::parse(host).unwrap());
+        let [kept, left] =
+            ["kept.example", "left.example"].map(|host| MarketUrl::parse(host).unwrap());
         let at = Timestamp::from_millis(1_795_507_200_820);
-        let digests = Digests { present: [1; 32], ended: [2; 32] };
-        let written = Written(Some(kept.clone()), Some((at, digests)), Some(digests), vec![left.clone()]).encode();
+        let digests = Digests {
+            present: [1; 32],
+            ended: [2; 32],
+        };
+        let written = Written(
+            Some(kept.clone()),
+            Some((at, digests)),
+            Some(digests),
+            vec![left.clone()],
+        )
+        .encode();
 
         let plan = Plan::from(FormerChoice::decode(&written).unwrap());
         assert_eq!(plan.find(&kept).unwrap().stored.as_ref().unwrap().at, at);

@@ -1,7 +1,7 @@
 //! Checks, renews and deletes the backup at each market.
 //!
-//! Every upload and deletion first asks the market for its version, and names that as the expected one. A version above
-//! our own is another device's, and is left alone.
+//! Every upload and deletion first asks the market for its version, and names that as the expected
+//! one. A version above our own is another device's, and is left alone.
 
 use std::{collections::HashMap, sync::Mutex, time::Duration};
 
@@ -30,9 +30,9 @@ use crate::server::{Api, Reply};
 const RENEWED_AFTER: Duration = Duration::from_secs(30 * 86_400);
 /// A node that keeps running asks its markets again after this.
 const CHECKED_EVERY: Duration = Duration::from_secs(6 * 3_600);
-/// Renewals for changes that are not hers read and upload one byte in this many milliseconds on average, which is
-/// 27 MiB a day. So a peer can neither use up the 128 MiB that a market allows her address, nor keep her engine busy
-/// with reading what it has sent.
+/// Renewals for changes that are not hers read and upload one byte in this many milliseconds on
+/// average, which is 27 MiB a day. So a peer can neither use up the 128 MiB that a market allows
+/// her address, nor keep her engine busy with reading what it has sent.
 const PACE_MS_PER_BYTE: u64 = 3;
 /// The most that one renewal costs of that pace, so that a very large home is still renewed daily.
 const PACE_COST_MAX: Duration = Duration::from_secs(86_400);
@@ -55,7 +55,8 @@ pub(super) enum Finding {
     KeepsNone,
 }
 
-/// What the routes share with the task. It is in memory alone, so each start knows nothing until a market has answered.
+/// What the routes share with the task. It is in memory alone, so each start knows nothing until a
+/// market has answered.
 #[derive(Default)]
 pub(super) struct Work {
     /// Held during each change of the plan and each call to a market.
@@ -66,7 +67,9 @@ pub(super) struct Work {
 
 impl Work {
     pub(super) fn finding(&self, market: &MarketUrl) -> Option<Finding> {
-        locked(&self.findings).get(market).map(|(finding, _)| *finding)
+        locked(&self.findings)
+            .get(market)
+            .map(|(finding, _)| *finding)
     }
 
     pub(super) fn note(&self, market: &MarketUrl, finding: Finding, now: Timestamp) {
@@ -84,13 +87,18 @@ impl Work {
 
     fn recent_finding(&self, market: &MarketUrl, now: Timestamp) -> Option<Finding> {
         let (finding, at) = *locked(&self.findings).get(market)?;
-        if at <= now && now.since(at) < CHECKED_EVERY { Some(finding) } else { None }
+        if at <= now && now.since(at) < CHECKED_EVERY {
+            Some(finding)
+        } else {
+            None
+        }
     }
 
     fn pace(&self, size_bytes: usize, now: Timestamp) {
         let mut until = locked(&self.paced_until);
         let from = (*until).clamp(now.before(PACE_SAVED_UP), now);
-        *until = from.after(Duration::from_millis(size_bytes as u64 * PACE_MS_PER_BYTE).min(PACE_COST_MAX));
+        *until = from
+            .after(Duration::from_millis(size_bytes as u64 * PACE_MS_PER_BYTE).min(PACE_COST_MAX));
     }
 }
 
@@ -102,29 +110,46 @@ pub(super) struct Place {
 
 impl Place {
     pub(super) async fn at(api: &Api, market: &MarketUrl) -> Reply<Self> {
-        let ours = api.output(Markets::List).await?.into_iter().find(|ours| ours.url == *market);
-        let named_by = NamedBy::Us { proxy: ours.and_then(|ours| ours.proxy) };
-        let client = api.markets().get(&MarketAccess { url: market.clone(), named_by });
+        let ours = api
+            .output(Markets::List)
+            .await?
+            .into_iter()
+            .find(|ours| ours.url == *market);
+        let named_by = NamedBy::Us {
+            proxy: ours.and_then(|ours| ours.proxy),
+        };
+        let client = api.markets().get(&MarketAccess {
+            url: market.clone(),
+            named_by,
+        });
         let url = market.clone();
-        let secret = api.step(move |tx| Ok(BoxSecret::of_backup(&tx.snapshot().1.backup_key(), &url))).await?;
+        let secret = api
+            .step(move |tx| Ok(BoxSecret::of_backup(&tx.snapshot().1.backup_key(), &url)))
+            .await?;
         Ok(Self { client, secret })
     }
 
     pub(super) async fn version(&self) -> Reply<Version> {
         let version = self.client.backup_version(&self.secret).await;
-        version.map(Version::from).map_err(|error| error.at(self.client.url()))
+        version
+            .map(Version::from)
+            .map_err(|error| error.at(self.client.url()))
     }
 
     async fn delete(&self, found: Version) -> Reply<()> {
         match self.client.delete_backup(&self.secret, found.into()).await {
             // Such a market has no route for backups.
-            Err(MarketError::Refused { code: ProblemCode::NotFound, .. }) => Ok(()),
+            Err(MarketError::Refused {
+                code: ProblemCode::NotFound,
+                ..
+            }) => Ok(()),
             deleted => deleted.map_err(|error| error.at(self.client.url())),
         }
     }
 }
 
-/// Brings the backup at one market up to date, as far as that is due, and notes what the market showed.
+/// Brings the backup at one market up to date, as far as that is due, and notes what the market
+/// showed.
 pub(super) async fn renew(api: &Api, plan: &mut Plan, market: &MarketUrl) -> Reply<()> {
     let outcome = check_and_renew(api, plan, market).await;
     if outcome.is_err() {
@@ -137,7 +162,9 @@ async fn check_and_renew(api: &Api, plan: &mut Plan, market: &MarketUrl) -> Repl
     let work = api.kept::<Work>();
     let marks = Marks::of(api).await?;
     let replica = plan.replica(market).clone();
-    let is_too_large = replica.too_large.is_some_and(|known| !known.differ_by_her(marks));
+    let is_too_large = replica
+        .too_large
+        .is_some_and(|known| !known.differ_by_her(marks));
     let is_due = !is_too_large && is_due(&replica, marks, &work, api.now());
     match work.recent_finding(market, api.now()) {
         Some(Finding::Newer | Finding::KeepsNone) => return Ok(()),
@@ -152,10 +179,21 @@ async fn check_and_renew(api: &Api, plan: &mut Plan, market: &MarketUrl) -> Repl
         work.note(market, Finding::Newer, api.now());
         return Ok(());
     }
-    let is_there = replica.stored.as_ref().is_some_and(|stored| stored.version == found);
+    let is_there = replica
+        .stored
+        .as_ref()
+        .is_some_and(|stored| stored.version == found);
     // A market that took nothing last time has not recovered just because it answers.
     if is_too_large || is_there && !is_due || work.finding(market) != Some(Finding::Failing) {
-        work.note(market, if is_there { Finding::Ours } else { Finding::Lacking }, api.now());
+        work.note(
+            market,
+            if is_there {
+                Finding::Ours
+            } else {
+                Finding::Lacking
+            },
+            api.now(),
+        );
     }
     if is_there && !is_due && !is_too_large {
         return Ok(());
@@ -164,8 +202,12 @@ async fn check_and_renew(api: &Api, plan: &mut Plan, market: &MarketUrl) -> Repl
         return Ok(());
     }
 
-    // Her own data no longer fits. The last backup stays until it would hold something that she has removed.
-    if replica.stored.is_some_and(|stored| stored.marks.removals != marks.removals) {
+    // Her own data no longer fits. The last backup stays until it would hold something that she has
+    // removed.
+    if replica
+        .stored
+        .is_some_and(|stored| stored.marks.removals != marks.removals)
+    {
         place.delete(found).await?;
         plan.replica(market).stored = None;
         plan.save(api).await?;
@@ -175,21 +217,32 @@ async fn check_and_renew(api: &Api, plan: &mut Plan, market: &MarketUrl) -> Repl
 }
 
 fn is_due(replica: &Replica, marks: Marks, work: &Work, now: Timestamp) -> bool {
-    let Some(stored) = &replica.stored else { return true };
+    let Some(stored) = &replica.stored else {
+        return true;
+    };
     replica.too_large.is_some()
         || stored.marks.differ_by_her(marks)
         || now.since(stored.at) >= RENEWED_AFTER
         || stored.marks != marks && work.paced_for(now).is_zero()
 }
 
-/// Stores a backup of this moment in place of the `found` one. Returns `false` if the home is too large. `marks` that
-/// are older than the backup only cause one renewal too many.
-async fn upload(api: &Api, plan: &mut Plan, place: &Place, found: Version, marks: Marks) -> Reply<bool> {
+/// Stores a backup of this moment in place of the `found` one. Returns `false` if the home is too
+/// large. `marks` that are older than the backup only cause one renewal too many.
+async fn upload(
+    api: &Api,
+    plan: &mut Plan,
+    place: &Place,
+    found: Version,
+    marks: Marks,
+) -> Reply<bool> {
     let work = api.kept::<Work>();
     let market = place.client.url();
     let replica = plan.replica(market);
     let version = replica.version.next();
-    let is_hers = replica.stored.as_ref().is_none_or(|stored| stored.marks.differ_by_her(marks));
+    let is_hers = replica
+        .stored
+        .as_ref()
+        .is_none_or(|stored| stored.marks.differ_by_her(marks));
     replica.version = version;
     replica.is_tentative = false;
     plan.save(api).await?;
@@ -198,12 +251,23 @@ async fn upload(api: &Api, plan: &mut Plan, place: &Place, found: Version, marks
     let mut max_bytes = BACKUP_MAX_BYTES;
     let mut no_room = None;
     for _ in 0..=SHORTENINGS_MAX {
-        let Some(backup) = snapshot::within(api, max_bytes).await? else { break };
+        let Some(backup) = snapshot::within(api, max_bytes).await? else {
+            break;
+        };
         let size_bytes = backup.bytes.len();
-        match place.client.put_backup(&place.secret, found.into(), version.into(), backup.bytes).await {
+        match place
+            .client
+            .put_backup(&place.secret, found.into(), version.into(), backup.bytes)
+            .await
+        {
             Ok(()) => {
                 let replica = plan.replica(market);
-                replica.stored = Some(Stored { version, at, marks, shortened: backup.shortened });
+                replica.stored = Some(Stored {
+                    version,
+                    at,
+                    marks,
+                    shortened: backup.shortened,
+                });
                 replica.too_large = None;
                 plan.save(api).await?;
                 work.note(market, Finding::Ours, api.now());
@@ -212,12 +276,18 @@ async fn upload(api: &Api, plan: &mut Plan, place: &Place, found: Version, marks
                 }
                 return Ok(true);
             }
-            Err(MarketError::Refused { code: ProblemCode::NotFound, .. }) if !plan.chosen.contains(market) => {
+            Err(MarketError::Refused {
+                code: ProblemCode::NotFound,
+                ..
+            }) if !plan.chosen.contains(market) => {
                 work.note(market, Finding::KeepsNone, api.now());
                 return Ok(true);
             }
             // A proxy in front of the market may take less than the market would.
-            Err(MarketError::Refused { code: ProblemCode::TooLarge, .. }) => {}
+            Err(MarketError::Refused {
+                code: ProblemCode::TooLarge,
+                ..
+            }) => {}
             Err(error) if lacks_room(&error) => no_room = Some(error),
             Err(error) => return Err(error.at(market)),
         }
@@ -240,7 +310,11 @@ fn lacks_room(error: &MarketError) -> bool {
 }
 
 /// Deletes our backups at the markets that are not among `targets`. Another device's backup stays.
-pub(super) async fn delete_leftovers(api: &Api, plan: &mut Plan, targets: &[MarketUrl]) -> Reply<()> {
+pub(super) async fn delete_leftovers(
+    api: &Api,
+    plan: &mut Plan,
+    targets: &[MarketUrl],
+) -> Reply<()> {
     let mut outcome = Ok(());
     for replica in plan.leftovers(targets) {
         match delete(api, &replica).await {
@@ -257,7 +331,8 @@ pub(super) async fn delete_leftovers(api: &Api, plan: &mut Plan, targets: &[Mark
 async fn delete(api: &Api, replica: &Replica) -> Reply<()> {
     let place = Place::at(api, &replica.market).await?;
     let found = place.version().await?;
-    let is_earlier = found.era < replica.version.era && BackupVersion::from(found) != BackupVersion::NONE;
+    let is_earlier =
+        found.era < replica.version.era && BackupVersion::from(found) != BackupVersion::NONE;
     if found > replica.version || replica.is_tentative && is_earlier {
         return Ok(());
     }

@@ -23,13 +23,16 @@ use sha2::{Digest, Sha256};
 
 use crate::server::{Api, Reply, internal};
 
-/// What a backup has beside its rows and its vault: the header, the node's settings, and the seals of 4 MiB.
+/// What a backup has beside its rows and its vault: the header, the node's settings, and the seals
+/// of 4 MiB.
 const FRAMING_BYTES: usize = 16 << 10;
 
-/// A summary of a home that differs after each change that its backup should hold. Reports of uses change nothing.
+/// A summary of a home that differs after each change that its backup should hold. Reports of uses
+/// change nothing.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Marks {
-    /// A digest of her relationships and loans, which also a rule or another device of hers can change.
+    /// A digest of her relationships and loans, which also a rule or another device of hers can
+    /// change.
     loans: [u8; 32],
     edits: u64,
     /// Her own removals and revocations. Nothing that a peer sends changes it.
@@ -45,21 +48,49 @@ impl Marks {
 
     /// Whether she has changed her data or her loans between the two.
     pub(super) fn differ_by_her(self, other: Self) -> bool {
-        Self { rest: other.rest, ..self } != other
+        Self {
+            rest: other.rest,
+            ..self
+        } != other
     }
 
     fn read(tx: &Tx<'_>) -> StoreResult<Self> {
         let mut loans = Sha256::new();
-        for peer in Relationship::all(tx)?.iter().filter(|peer| peer.state != PeerState::Pending) {
-            loans.update(format!("{} {} {}\n", peer.id, peer.state.as_str(), peer.petname));
-            for grant in Grant::with(tx, peer.id)?.iter().filter(|grant| grant.is_ours()) {
+        for peer in Relationship::all(tx)?
+            .iter()
+            .filter(|peer| peer.state != PeerState::Pending)
+        {
+            loans.update(format!(
+                "{} {} {}\n",
+                peer.id,
+                peer.state.as_str(),
+                peer.petname
+            ));
+            for grant in Grant::with(tx, peer.id)?
+                .iter()
+                .filter(|grant| grant.is_ours())
+            {
                 loans.update(grant.id.as_bytes());
-                loans.update(Vec::from_iter(grant.selectors.iter().map(|lent| u8::from(lent.taken_back.is_some()))));
+                loans.update(Vec::from_iter(
+                    grant
+                        .selectors
+                        .iter()
+                        .map(|lent| u8::from(lent.taken_back.is_some())),
+                ));
             }
         }
 
-        let Revision { removals, edits, others } = Revision::of(tx)?;
-        Ok(Self { loans: loans.finalize().into(), edits, removals, rest: others + revision::received(tx)? })
+        let Revision {
+            removals,
+            edits,
+            others,
+        } = Revision::of(tx)?;
+        Ok(Self {
+            loans: loans.finalize().into(),
+            edits,
+            removals,
+            rest: others + revision::received(tx)?,
+        })
     }
 }
 
@@ -75,7 +106,9 @@ pub(super) struct Snapshot {
 /// A backup of this moment with all that the home has.
 pub async fn whole(api: &Api) -> Reply<Vec<u8>> {
     let about = about(api).await?;
-    api.step(move |tx| Ok(write(tx, about, tx.snapshot().0)?)).await?.ok_or_else(|| internal("backup"))
+    api.step(move |tx| Ok(write(tx, about, tx.snapshot().0)?))
+        .await?
+        .ok_or_else(|| internal("backup"))
 }
 
 /// A backup of this moment of at most `max_bytes`, or `None` if the person's own data is larger.
@@ -84,7 +117,9 @@ pub(super) async fn within(api: &Api, max_bytes: usize) -> Reply<Option<Snapshot
     api.step(move |tx| {
         let vault_bytes = tx.snapshot().1.to_bytes(tx.rng).len();
         let rows_max_bytes = max_bytes.saturating_sub(vault_bytes + FRAMING_BYTES);
-        let Some(pruned) = pruning::prune(tx, rows_max_bytes)? else { return Ok(None) };
+        let Some(pruned) = pruning::prune(tx, rows_max_bytes)? else {
+            return Ok(None);
+        };
 
         let mut rows = MemoryStore::new();
         rows.commit(&pruned.rows)?;
@@ -101,12 +136,19 @@ pub(super) async fn within(api: &Api, max_bytes: usize) -> Reply<Option<Snapshot
 
 async fn about(api: &Api) -> Reply<About> {
     let counts = api.output(command::Status {}).await?;
-    Ok(About { records: counts.records, peers: counts.peers_paired, ..api.host.about.clone() })
+    Ok(About {
+        records: counts.records,
+        peers: counts.peers_paired,
+        ..api.host.about.clone()
+    })
 }
 
 /// `None` if a part of the home is longer than a backup holds.
 fn write(tx: &mut Tx<'_>, about: About, rows: &dyn View) -> StoreResult<Option<Vec<u8>>> {
-    let about = About { at: tx.wall(), ..about };
+    let about = About {
+        at: tx.wall(),
+        ..about
+    };
     match backup::write(Vec::new(), &about, rows, tx.snapshot().1, tx.rng) {
         Ok((bytes, _)) => Ok(Some(bytes)),
         Err(WriteError::Store(fault)) => Err(fault),

@@ -15,16 +15,23 @@ use crate::server::{Api, Reply};
 /// How long a command waits for markets.
 pub const WAIT_MAX: Duration = Duration::from_secs(5);
 
-/// Our markets, each with its client. A call's error becomes a [`Failure`] by `error.at(client.url())`.
+/// Our markets, each with its client. A call's error becomes a [`Failure`] by
+/// `error.at(client.url())`.
 ///
 /// # Errors
-/// While the node is locked. Keep no client beyond one round of work, so that locking ends all contact.
+/// While the node is locked. Keep no client beyond one round of work, so that locking ends all
+/// contact.
 pub async fn clients(api: &Api) -> Reply<Vec<(Market, Client)>> {
     let with_client = |market: Market| {
         let client = api.markets().get(&market.access());
         (market, client)
     };
-    Ok(api.output(Markets::List).await?.into_iter().map(with_client).collect())
+    Ok(api
+        .output(Markets::List)
+        .await?
+        .into_iter()
+        .map(with_client)
+        .collect())
 }
 
 /// The client for any market. One that is not ours is contacted only at a public address.
@@ -40,14 +47,20 @@ pub async fn client(api: &Api, url: &MarketUrl) -> Reply<Client> {
 pub async fn give_up(api: &Api, market: &MarketUrl) -> Reply<()> {
     let mut after = None;
     loop {
-        after = api.output(GiveUpMarket { market: market.clone(), after }).await?;
+        after = api
+            .output(GiveUpMarket {
+                market: market.clone(),
+                after,
+            })
+            .await?;
         if after.is_none() {
             return Ok(());
         }
     }
 }
 
-/// Wakes its holder when our markets change, and when the node is locked or unlocked. Take it before [`clients`].
+/// Wakes its holder when our markets change, and when the node is locked or unlocked. Take it
+/// before [`clients`].
 #[must_use]
 pub fn changes(api: &Api) -> watch::Receiver<()> {
     api.markets().changes()
@@ -56,10 +69,12 @@ pub fn changes(api: &Api) -> watch::Receiver<()> {
 /// Drops the clients of markets that are no longer ours, and wakes the tasks that call markets.
 pub fn took_effect(api: &Api, ours: &[Market]) {
     let is_ours = |access: &_| ours.iter().any(|market| market.access() == *access);
-    api.markets().retain(|access| access.named_by == NamedBy::Others || is_ours(access));
+    api.markets()
+        .retain(|access| access.named_by == NamedBy::Others || is_ours(access));
 }
 
-/// Acts on the changes that other shards make to the company's markets. It returns at once without PostgreSQL.
+/// Acts on the changes that other shards make to the company's markets. It returns at once without
+/// PostgreSQL.
 pub async fn keep_up(api: Api) {
     if api.host.shard.is_none() {
         return;

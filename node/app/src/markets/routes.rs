@@ -32,17 +32,28 @@ pub fn routes() -> Routes {
 }
 
 async fn list_markets(api: Api, _: ListMarkets) -> Reply<Items<MarketJson>> {
-    let asked = clients(&api).await?.into_iter().map(|(market, client)| async move {
-        let round_s = client.about_within(WAIT_MAX).await.ok().map(|about| about.round_s);
-        MarketJson {
-            market: market.url.to_string(),
-            online: round_s.is_some(),
-            round_s,
-            sells: market.sells.iter().map(|category| category.as_str().to_owned()).collect(),
-            areas: to_texts(&market.areas),
-            proxy: market.proxy.as_deref().map(without_login),
-        }
-    });
+    let asked = clients(&api)
+        .await?
+        .into_iter()
+        .map(|(market, client)| async move {
+            let round_s = client
+                .about_within(WAIT_MAX)
+                .await
+                .ok()
+                .map(|about| about.round_s);
+            MarketJson {
+                market: market.url.to_string(),
+                online: round_s.is_some(),
+                round_s,
+                sells: market
+                    .sells
+                    .iter()
+                    .map(|category| category.as_str().to_owned())
+                    .collect(),
+                areas: to_texts(&market.areas),
+                proxy: market.proxy.as_deref().map(without_login),
+            }
+        });
     Ok(Items::all(join_all(asked).await))
 }
 
@@ -51,20 +62,31 @@ async fn add_market(api: Api, request: AddMarket) -> Reply<Items<MarketJson>> {
     let market = read_market(environment, request)?;
     let ours = api.output(Markets::List).await?;
     if !market.sells.is_empty() {
-        let claim = api.output(Ours::Show).await?.ok_or(NodeRefusal::SellerUnproven {})?;
+        let claim = api
+            .output(Ours::Show)
+            .await?
+            .ok_or(NodeRefusal::SellerUnproven {})?;
         if domain_file::fetch(environment, &claim).await.0 != Found::Named {
             return Err(NodeRefusal::SellerUnproven {}.into());
         }
     }
     if !ours.iter().any(|known| known.access() == market.access()) {
-        confirm(&Client::new(environment, &market.access()), market.proxy.is_some()).await?;
+        confirm(
+            &Client::new(environment, &market.access()),
+            market.proxy.is_some(),
+        )
+        .await?;
     }
     change(api, Markets::Add(market)).await
 }
 
 async fn remove_market(api: Api, request: RemoveMarket) -> Reply<Items<MarketJson>> {
     let url = MarketUrl::parse(&request.market).ok_or(NodeRefusal::BadMarket {})?;
-    let is_silent = match clients(&api).await?.iter().find(|(market, _)| market.url == url) {
+    let is_silent = match clients(&api)
+        .await?
+        .iter()
+        .find(|(market, _)| market.url == url)
+    {
         Some((_, client)) => client.about_within(WAIT_MAX).await.is_err(),
         None => false,
     };
@@ -86,31 +108,58 @@ async fn confirm(client: &Client, has_proxy: bool) -> Reply<()> {
     let market = client.url();
     let about = match client.about().await {
         Err(MarketError::Unreachable) if has_proxy => {
-            return Err(NodeRefusal::MarketOrProxySilent { market: market.to_string() }.into());
+            return Err(NodeRefusal::MarketOrProxySilent {
+                market: market.to_string(),
+            }
+            .into());
         }
         answer => answer.map_err(|error| error.at(market))?,
     };
     match MarketUrl::parse(&about.url) {
         Some(own) if own == *market => Ok(()),
-        Some(own) => Err(NodeRefusal::MarketElsewhere { market: market.to_string(), own: own.to_string() }.into()),
-        None => Err(NodeRefusal::NotAMarket { market: market.to_string() }.into()),
+        Some(own) => Err(NodeRefusal::MarketElsewhere {
+            market: market.to_string(),
+            own: own.to_string(),
+        }
+        .into()),
+        None => Err(NodeRefusal::NotAMarket {
+            market: market.to_string(),
+        }
+        .into()),
     }
 }
 
 fn read_market(environment: &dyn Environment, request: AddMarket) -> Result<Market, NodeRefusal> {
     let url = MarketUrl::parse(&request.market).ok_or(NodeRefusal::BadMarket {})?;
-    let bad = |what: &str| NodeRefusal::BadSelling { what: what.to_owned() };
-    let sells: Option<BTreeSet<_>> = request.sells.iter().map(|word| Category::parse(word)).collect();
+    let bad = |what: &str| NodeRefusal::BadSelling {
+        what: what.to_owned(),
+    };
+    let sells: Option<BTreeSet<_>> = request
+        .sells
+        .iter()
+        .map(|word| Category::parse(word))
+        .collect();
     let areas: Option<BTreeSet<_>> = request.areas.iter().map(|word| Area::parse(word)).collect();
     let sells = sells.ok_or_else(|| bad("category"))?;
-    let areas = areas.filter(|areas| areas.len() <= OFFER_ITEMS_MAX).ok_or_else(|| bad("area"))?;
+    let areas = areas
+        .filter(|areas| areas.len() <= OFFER_ITEMS_MAX)
+        .ok_or_else(|| bad("area"))?;
     if sells.is_empty() != areas.is_empty() {
         return Err(bad("both"));
     }
-    if request.proxy.as_deref().is_some_and(|proxy| !is_proxy(environment, proxy)) {
+    if request
+        .proxy
+        .as_deref()
+        .is_some_and(|proxy| !is_proxy(environment, proxy))
+    {
         return Err(NodeRefusal::BadProxy {});
     }
-    Ok(Market { url, proxy: request.proxy, sells: Vec::from_iter(sells), areas: Vec::from_iter(areas) })
+    Ok(Market {
+        url,
+        proxy: request.proxy,
+        sells: Vec::from_iter(sells),
+        areas: Vec::from_iter(areas),
+    })
 }
 
 /// SOCKS 4 is left out, since our own name server would learn the market's name.
@@ -133,10 +182,21 @@ mod tests {
 
     #[test]
     fn a_proxy_is_shown_without_its_password_and_never_leaves_names_to_our_own_name_server() {
-        assert_eq!(without_login("socks5://ana:p@ss@127.0.0.1:9050"), "socks5://127.0.0.1:9050");
+        assert_eq!(
+            without_login("socks5://ana:p@ss@127.0.0.1:9050"),
+            "socks5://127.0.0.1:9050"
+        );
         let is_proxy = |url| is_proxy(allod_core::computer::COMPUTER, url);
-        assert!(is_proxy("socks5://ana:secret@127.0.0.1:9050") && is_proxy("http://proxy.example:3128/"));
-        for bad in ["socks4://127.0.0.1:9050", "127.0.0.1:9050", "http://ana:1/x@proxy.example", "http://"] {
+        assert!(
+            is_proxy("socks5://ana:secret@127.0.0.1:9050")
+                && is_proxy("http://proxy.example:3128/")
+        );
+        for bad in [
+            "socks4://127.0.0.1:9050",
+            "127.0.0.1:9050",
+            "http://ana:1/x@proxy.example",
+            "http://",
+        ] {
             assert!(!is_proxy(bad), "{bad}");
         }
     }

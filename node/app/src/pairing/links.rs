@@ -1,6 +1,7 @@
 //! Turns an invitation or a counter code into a link that a phone's camera opens.
 //!
-//! The code follows a `#`, which a browser does not send to the host. Allod itself never follows such a link.
+//! The code follows a `#`, which a browser does not send to the host. Allod itself never follows
+//! such a link.
 
 use allod_core::failure::NodeRefusal;
 use allod_protocol::model::market::MarketUrl;
@@ -10,18 +11,27 @@ use crate::server::Reply;
 /// A longer URL would make the QR code too dense for a counter.
 const APP_MAX_BYTES: usize = 128;
 
-/// Reads the URL where people get Allod. Its scheme and host are those that a market may have, and a path may follow.
+/// Reads the URL where people get Allod. Its scheme and host are those that a market may have, and
+/// a path may follow.
 ///
 /// # Errors
 /// If it is not `https`, is too long, or has a login, a query or a fragment.
 pub fn read_app(typed: &str) -> Reply<String> {
     let typed = typed.trim();
     let host_at = typed.find("://").map_or(0, |at| at + "://".len());
-    let (origin, path) = typed.split_at(typed[host_at..].find('/').map_or(typed.len(), |at| host_at + at));
-    let is_plain = path.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"/-._~".contains(&byte));
-    let origin = MarketUrl::parse(origin).filter(|origin| origin.host().contains('.') || origin.host() == "localhost");
+    let (origin, path) = typed.split_at(
+        typed[host_at..]
+            .find('/')
+            .map_or(typed.len(), |at| host_at + at),
+    );
+    let is_plain = path
+        .bytes()
+        .all(|byte| byte.is_ascii_alphanumeric() || b"/-._~".contains(&byte));
+    let origin = MarketUrl::parse(origin)
+        .filter(|origin| origin.host().contains('.') || origin.host() == "localhost");
     let url = origin.map(|origin| format!("{origin}/{}", path.trim_start_matches('/')));
-    url.filter(|url| is_plain && url.len() <= APP_MAX_BYTES).ok_or_else(|| NodeRefusal::BadApp {}.into())
+    url.filter(|url| is_plain && url.len() <= APP_MAX_BYTES)
+        .ok_or_else(|| NodeRefusal::BadApp {}.into())
 }
 
 /// The link for a code, if it has a URL from [`read_app`].
@@ -38,7 +48,10 @@ mod tests {
     fn only_a_plain_https_address_becomes_a_link() {
         for (typed, read) in [
             ("App.Example", "https://app.example/"),
-            (" https://pages.example/Allod/ ", "https://pages.example/Allod/"),
+            (
+                " https://pages.example/Allod/ ",
+                "https://pages.example/Allod/",
+            ),
             ("http://localhost:8000", "http://localhost:8000/"),
         ] {
             assert_eq!(read_app(typed).unwrap(), read);

@@ -1,7 +1,8 @@
-//! The stored list of counter codes whose company did not respond, and which the person wants tried again.
+//! The stored list of counter codes whose company did not respond, and which the person wants tried
+//! again.
 //!
-//! Each try shows her IP address to whoever printed the code. So tries are bounded in time and in number, and each is
-//! counted durably before it is made.
+//! Each try shows her IP address to whoever printed the code. So tries are bounded in time and in
+//! number, and each is counted durably before it is made.
 
 use std::time::Duration;
 
@@ -66,7 +67,8 @@ pub struct Agreed {
     pub markets: Vec<String>,
 }
 
-/// Its absence ends all tries: a backup can't know whether she stopped them, or has left the company since.
+/// Its absence ends all tries: a backup can't know whether she stopped them, or has left the
+/// company since.
 #[derive(Serialize, Deserialize)]
 struct NotRestored;
 
@@ -82,7 +84,9 @@ impl Retries {
             let before: Self = tx.get(&Key::meta(ROW))?.unwrap_or_default();
             let (mut all, now) = (before.clone(), tx.wall());
             if !all.0.is_empty() && !tx.has(&Key::meta(NOT_RESTORED_ROW))? {
-                all.0.iter_mut().for_each(|retry| retry.end(State::Restored, now));
+                all.0
+                    .iter_mut()
+                    .for_each(|retry| retry.end(State::Restored, now));
             }
             all.expire(now);
             let output = work(&mut all, now);
@@ -100,31 +104,52 @@ impl Retries {
         let id = id_of(&code.text);
         self.0.retain(|retry| retry.id != id);
         if self.0.len() >= RETRIES_MAX {
-            let Some(ended) = self.0.iter().position(|retry| !retry.is_trying()) else { return false };
+            let Some(ended) = self.0.iter().position(|retry| !retry.is_trying()) else {
+                return false;
+            };
             self.0.remove(ended);
         }
-        self.0.push(Retry { id, scanned: now, changed: now, tries: 0, state: State::Trying(code) });
+        self.0.push(Retry {
+            id,
+            scanned: now,
+            changed: now,
+            tries: 0,
+            state: State::Trying(code),
+        });
         true
     }
 
     /// Counts a try for the code that has been due the longest, and returns it.
     pub fn take_due(&mut self, now: Timestamp) -> Option<Agreed> {
-        let retry = self.0.iter_mut().filter(|retry| retry.is_due(now)).min_by_key(|retry| retry.changed)?;
-        let State::Trying(code) = &retry.state else { return None };
+        let retry = self
+            .0
+            .iter_mut()
+            .filter(|retry| retry.is_due(now))
+            .min_by_key(|retry| retry.changed)?;
+        let State::Trying(code) = &retry.state else {
+            return None;
+        };
         (retry.changed, retry.tries) = (now, retry.tries + 1);
         Some(code.clone())
     }
 
     /// The code with this id, if it is still tried.
     pub fn trying(&mut self, id: &str) -> Option<&mut Retry> {
-        self.0.iter_mut().find(|retry| retry.id == id && retry.is_trying())
+        self.0
+            .iter_mut()
+            .find(|retry| retry.id == id && retry.is_trying())
     }
 
     fn expire(&mut self, now: Timestamp) {
-        for retry in self.0.iter_mut().filter(|retry| now >= retry.until() || retry.tries >= TRIES_MAX) {
+        for retry in self
+            .0
+            .iter_mut()
+            .filter(|retry| now >= retry.until() || retry.tries >= TRIES_MAX)
+        {
             retry.end(State::Unanswered, now);
         }
-        self.0.retain(|retry| retry.is_trying() || now < retry.changed.after(TOLD_FOR));
+        self.0
+            .retain(|retry| retry.is_trying() || now < retry.changed.after(TOLD_FOR));
     }
 }
 
@@ -144,9 +169,12 @@ impl Retry {
         self.scanned.after(TRIED_FOR)
     }
 
-    /// A last try that lies in the future means that the clock was set back, which must not hold up the next.
+    /// A last try that lies in the future means that the clock was set back, which must not hold up
+    /// the next.
     fn is_due(&self, now: Timestamp) -> bool {
-        let pause = PAUSE_FIRST.saturating_mul(2_u32.saturating_pow(self.tries)).min(PAUSE_MAX);
+        let pause = PAUSE_FIRST
+            .saturating_mul(2_u32.saturating_pow(self.tries))
+            .min(PAUSE_MAX);
         self.is_trying() && !(self.changed..self.changed.after(pause)).contains(&now)
     }
 }
@@ -178,14 +206,21 @@ mod tests {
     #[test]
     fn only_a_code_that_has_ended_makes_way_for_another() {
         let mut all = Retries::default();
-        assert!((0..RETRIES_MAX).chain([0]).all(|number| all.add(code(number), SCANNED)));
+        assert!(
+            (0..RETRIES_MAX)
+                .chain([0])
+                .all(|number| all.add(code(number), SCANNED))
+        );
         assert!(!all.add(code(RETRIES_MAX), SCANNED));
         all.0[3].end(State::Withdrawn, SCANNED);
         assert!(all.add(code(RETRIES_MAX), SCANNED) && all.0.iter().all(Retry::is_trying));
     }
 
     fn code(number: usize) -> Agreed {
-        Agreed { text: number.to_string(), markets: Vec::new() }
+        Agreed {
+            text: number.to_string(),
+            markets: Vec::new(),
+        }
     }
 
     fn tried_at(times: impl Iterator<Item = Timestamp>) -> (u32, Retries) {

@@ -1,7 +1,8 @@
-//! Keeps trying a counter code whose company did not respond: `/v1/retries`, and the task behind it.
+//! Keeps trying a counter code whose company did not respond: `/v1/retries`, and the task behind
+//! it.
 //!
-//! Asking for this is the person's yes to the connection, so the task confirms for her. An invitation is never taken,
-//! because its words must be compared.
+//! Asking for this is the person's yes to the connection, so the task confirms for her. An
+//! invitation is never taken, because its words must be compared.
 
 use std::time::Duration;
 
@@ -23,7 +24,8 @@ use super::{
 };
 use crate::server::{Api, Reply, Routes, bad_parameter};
 
-/// How often the list is read while a code is tried. Timers pause while the computer sleeps, so the wall clock decides.
+/// How often the list is read while a code is tried. Timers pause while the computer sleeps, so the
+/// wall clock decides.
 const LOOK_EVERY: Duration = Duration::from_secs(15);
 
 /// What the routes share with the task.
@@ -41,12 +43,21 @@ pub fn routes() -> Routes {
 async fn retry_code(api: Api, RetryCode { text, markets }: RetryCode) -> Reply<DoneJson> {
     let scanned = read_invitation(&text)?;
     if api.is_company() || !matches!(scanned, Scanned::Code(_)) {
-        return Err(bad_parameter("text", "must be a counter code that a person scanned"));
+        return Err(bad_parameter(
+            "text",
+            "must be a counter code that a person scanned",
+        ));
     }
     check_consent(&api, &scanned, &markets).await?;
-    let code = Agreed { text: scanned.to_text(), markets };
+    let code = Agreed {
+        text: scanned.to_text(),
+        markets,
+    };
     if !Retries::change(&api, |all, now| all.add(code, now)).await? {
-        return Err(Refusal::TooManyOpen { most: RETRIES_MAX as u64 }.into());
+        return Err(Refusal::TooManyOpen {
+            most: RETRIES_MAX as u64,
+        }
+        .into());
     }
     wake(&api);
     Ok(DoneJson::done())
@@ -62,18 +73,30 @@ async fn list_retries(api: Api, _: ListRetries) -> Reply<Items<RetryJson>> {
             State::Failed => (RetryState::Failed, None),
             State::Restored => (RetryState::Restored, None),
             State::Reached(id) => match api.find(command::Peer { name: id.long() }).await? {
-                Some(peer) if peer.state != PeerState::Closed => (RetryState::Reached, Some(peer.peer)),
+                Some(peer) if peer.state != PeerState::Closed => {
+                    (RetryState::Reached, Some(peer.peer))
+                }
                 _ => continue,
             },
         };
         let (scanned, until) = (Time(retry.scanned), Time(retry.until()));
-        listed.push(RetryJson { id: retry.id, state: state.into(), scanned, until, peer });
+        listed.push(RetryJson {
+            id: retry.id,
+            state: state.into(),
+            scanned,
+            until,
+            peer,
+        });
     }
     Ok(Items::from_iter(listed))
 }
 
 async fn stop_retry(api: Api, StopRetry { id }: StopRetry) -> Reply<DoneJson> {
-    if remove(&api, id).await? { Ok(DoneJson::done()) } else { Err(Refusal::NoSuchPairing {}.into()) }
+    if remove(&api, id).await? {
+        Ok(DoneJson::done())
+    } else {
+        Err(Refusal::NoSuchPairing {}.into())
+    }
 }
 
 /// Takes a code off the list, unless it has led to a connection. Returns whether it did.
@@ -82,7 +105,8 @@ pub(super) async fn remove(api: &Api, id: String) -> Reply<bool> {
     let _turn = work.turn.lock().await;
     Retries::change(api, move |all, _| {
         let before = all.0.len();
-        all.0.retain(|retry| retry.id != id || matches!(retry.state, State::Reached(_)));
+        all.0
+            .retain(|retry| retry.id != id || matches!(retry.state, State::Reached(_)));
         all.0.len() < before
     })
     .await
@@ -93,7 +117,8 @@ pub fn wake(api: &Api) {
     api.kept::<Work>().woken.notify_one();
 }
 
-/// Runs until the node stops. Without a code to try, and while the node is locked, it only waits to be woken.
+/// Runs until the node stops. Without a code to try, and while the node is locked, it only waits to
+/// be woken.
 pub async fn keep_trying(api: Api) {
     if api.is_company() {
         return;
@@ -101,7 +126,9 @@ pub async fn keep_trying(api: Api) {
     let work = api.kept::<Work>();
     let trying = async {
         loop {
-            let has_more = try_all_due(&api).await.unwrap_or_else(|failure| failure.code != Code::Locked);
+            let has_more = try_all_due(&api)
+                .await
+                .unwrap_or_else(|failure| failure.code != Code::Locked);
             tokio::select! {
                 () = work.woken.notified() => {}
                 () = api.system().sleep(LOOK_EVERY), if has_more => {}
@@ -130,8 +157,16 @@ async fn try_all_due(api: &Api) -> Reply<bool> {
 /// Consent is checked at each try, since she may have removed a market of her own.
 async fn reach(api: &Api, code: Agreed) -> Reply<PairingView> {
     allow_dialling(api, &read_invitation(&code.text)?, &code.markets).await?;
-    let mut pairing = api.output(command::Accept { text: code.text, petname: None }).await?;
-    pairing.ended.take().map_or(Ok(pairing), |why| Err(why.into()))
+    let mut pairing = api
+        .output(command::Accept {
+            text: code.text,
+            petname: None,
+        })
+        .await?;
+    pairing
+        .ended
+        .take()
+        .map_or(Ok(pairing), |why| Err(why.into()))
 }
 
 /// Confirms a pairing, or declines it if its code was stopped during the try.
@@ -139,8 +174,17 @@ async fn connect(api: &Api, id: String, pairing: &PairingView) -> Reply<()> {
     let (work, wanted) = (api.kept::<Work>(), id.clone());
     let _turn = work.turn.lock().await;
     let is_wanted = Retries::change(api, move |all, _| all.trying(&wanted).is_some()).await?;
-    let words = if is_wanted { WordsAre::TheSame } else { WordsAre::Different };
-    let confirmed = api.output(command::Confirm { id: pairing.id, words }).await?;
+    let words = if is_wanted {
+        WordsAre::TheSame
+    } else {
+        WordsAre::Different
+    };
+    let confirmed = api
+        .output(command::Confirm {
+            id: pairing.id,
+            words,
+        })
+        .await?;
     end(api, id, confirmed.person.map(State::Reached)).await
 }
 
@@ -159,5 +203,9 @@ fn ending(failure: &Failure) -> Option<State> {
     if failure.id == (Refusal::CodeWithdrawn {}).id() {
         return Some(State::Withdrawn);
     }
-    matches!(failure.code, Code::NotFound | Code::Declined | Code::Invalid).then_some(State::Failed)
+    matches!(
+        failure.code,
+        Code::NotFound | Code::Declined | Code::Invalid
+    )
+    .then_some(State::Failed)
 }

@@ -1,13 +1,14 @@
-//! Routes that take a pairing from invitation to confirmation: `/v1/invitations`, `/v1/accept` and `/v1/pairings`.
+//! Routes that take a pairing from invitation to confirmation: `/v1/invitations`, `/v1/accept` and
+//! `/v1/pairings`.
 //!
-//! A client waits for the next stage with a long poll. A poll that times out returns the last stage seen, and the
-//! client asks again.
+//! A client waits for the next stage with a long poll. A poll that times out returns the last stage
+//! seen, and the client asks again.
 
 use std::{collections::VecDeque, sync::Mutex, time::Duration};
 
 use allod_api::{
-    AcceptInvitation, CancelInvitations, ConfirmPairing, Invite, InvitedJson, ListInvitations, MovedJson, PairingJson,
-    PlannedAskJson, ReportMove, ShowPairing, Time, convert_all,
+    AcceptInvitation, CancelInvitations, ConfirmPairing, Invite, InvitedJson, ListInvitations,
+    MovedJson, PairingJson, PlannedAskJson, ReportMove, ShowPairing, Time, convert_all,
 };
 use allod_core::{
     failure::Failure,
@@ -57,8 +58,14 @@ pub fn routes() -> Routes {
 
 /// Parses an ask's paths, purpose, time and mode. The engine checks the rest.
 pub fn read_planned_ask(ask: PlannedAskJson) -> Reply<Box<Asking>> {
-    if ask.lasts_s.is_some_and(|seconds| !(1..=LASTS_MAX.as_secs()).contains(&seconds)) {
-        return Err(bad_parameter("lasts_s", "must be from a second to a hundred years"));
+    if ask
+        .lasts_s
+        .is_some_and(|seconds| !(1..=LASTS_MAX.as_secs()).contains(&seconds))
+    {
+        return Err(bad_parameter(
+            "lasts_s",
+            "must be from a second to a hundred years",
+        ));
     }
     let (required, optional) = (selectors(&ask.selectors)?, selectors(&ask.optional)?);
     let mode = read_mode_for(ask.mode.as_deref(), [&required, &optional])?;
@@ -77,7 +84,13 @@ pub fn read_planned_ask(ask: PlannedAskJson) -> Reply<Box<Asking>> {
 
 /// A pairing, with the reason for its end that `From` leaves out.
 pub fn pairing_json(mut pairing: PairingView) -> PairingJson {
-    PairingJson { error: pairing.ended.take().and_then(|refusal| error_body(refusal.into())), ..pairing.into() }
+    PairingJson {
+        error: pairing
+            .ended
+            .take()
+            .and_then(|refusal| error_body(refusal.into())),
+        ..pairing.into()
+    }
 }
 
 fn error_body(failure: Failure) -> Option<serde_json::Value> {
@@ -102,7 +115,10 @@ impl LastViews {
     /// The remembered view, or else a bare one at the stage that the caller has seen.
     pub fn last(&self, id: InvitationId, seen: PairingStage) -> PairingJson {
         let shown = locked(&self.0);
-        let known = shown.iter().find(|(other, _)| *other == id).map(|(_, view)| view.clone());
+        let known = shown
+            .iter()
+            .find(|(other, _)| *other == id)
+            .map(|(_, view)| view.clone());
         known.unwrap_or_else(|| PairingJson {
             id: id.long(),
             stage: seen.into(),
@@ -120,7 +136,10 @@ impl LastViews {
 /// Converts a view, and remembers it.
 fn view(api: &Api, pairing: PairingView) -> PairingJson {
     let id = pairing.id;
-    let view = PairingJson { device: devices::is_begun(api, id), ..pairing_json(pairing) };
+    let view = PairingJson {
+        device: devices::is_begun(api, id),
+        ..pairing_json(pairing)
+    };
     api.kept::<LastViews>().keep(id, &view);
     view
 }
@@ -133,16 +152,29 @@ pub async fn invite(api: Api, request: Invite) -> Reply<InvitedJson> {
     if request.device {
         devices::check_person(&api)?;
     }
-    let lifetime = request.expires_s.map_or(INVITATION_LIFETIME, Duration::from_secs);
+    let lifetime = request
+        .expires_s
+        .map_or(INVITATION_LIFETIME, Duration::from_secs);
     let ask = request.ask.map(read_planned_ask).transpose()?;
     let app = request.app.as_deref().map(read_app).transpose()?;
-    let invite = command::Invite { lifetime, account: request.account, customer: request.customer, ask };
+    let invite = command::Invite {
+        lifetime,
+        account: request.account,
+        customer: request.customer,
+        ask,
+    };
     let (id, text, expires) = api.output(invite).await?;
     if request.device {
         devices::begin(&api, id);
     }
     let link = link(app.as_deref(), &text);
-    Ok(InvitedJson { id: id.long(), link, invitation: text, device: request.device, expires: Time(expires) })
+    Ok(InvitedJson {
+        id: id.long(),
+        link,
+        invitation: text,
+        device: request.device,
+        expires: Time(expires),
+    })
 }
 
 async fn accept(api: Api, request: AcceptInvitation) -> Reply<PairingJson> {
@@ -157,8 +189,18 @@ async fn accept(api: Api, request: AcceptInvitation) -> Reply<PairingJson> {
     if let Some(scanned) = &scanned {
         allow_dialling(&api, scanned, &request.markets).await?;
     }
-    let explain = |failure| scanned.iter().fold(failure, |failure, code| explained(failure, code, api.platform()));
-    let pairing = api.output(command::Accept { text: request.text, petname: request.name }).await.map_err(explain)?;
+    let explain = |failure| {
+        scanned.iter().fold(failure, |failure, code| {
+            explained(failure, code, api.platform())
+        })
+    };
+    let pairing = api
+        .output(command::Accept {
+            text: request.text,
+            petname: request.name,
+        })
+        .await
+        .map_err(explain)?;
     if request.device {
         devices::begin(&api, pairing.id);
     }
@@ -168,35 +210,65 @@ async fn accept(api: Api, request: AcceptInvitation) -> Reply<PairingJson> {
         // She now decides herself, and an earlier scan must not overrule her no.
         retrying::remove(&api, id_of(&code.to_text())).await?;
     }
-    let error = pairing.ended.clone().and_then(|refusal| error_body(explain(refusal.into())));
-    Ok(PairingJson { error, ..view(&api, pairing) })
+    let error = pairing
+        .ended
+        .clone()
+        .and_then(|refusal| error_body(explain(refusal.into())));
+    Ok(PairingJson {
+        error,
+        ..view(&api, pairing)
+    })
 }
 
 async fn moved(api: Api, request: ReportMove) -> Reply<MovedJson> {
     let scanned = read_invitation(&request.text)?;
     allow_dialling(&api, &scanned, &request.markets).await?;
-    let ((peer, addresses), told) = api.run(command::Moved { text: request.text, peer: request.name }).await?;
-    Ok(MovedJson { peer, addresses, told: convert_all(told) })
+    let ((peer, addresses), told) = api
+        .run(command::Moved {
+            text: request.text,
+            peer: request.name,
+        })
+        .await?;
+    Ok(MovedJson {
+        peer,
+        addresses,
+        told: convert_all(told),
+    })
 }
 
 async fn pairing(api: Api, ShowPairing { id, seen }: ShowPairing) -> Reply<PairingJson> {
     let id = invitation_id(&id)?;
     let seen = seen.unwrap_or(PairingStage::Open);
-    match api.system().timeout(LONG_POLL, api.output(command::AwaitPairing { id, seen })).await {
+    match api
+        .system()
+        .timeout(LONG_POLL, api.output(command::AwaitPairing { id, seen }))
+        .await
+    {
         Some(pairing) => Ok(view(&api, pairing?)),
-        None => Ok(PairingJson { device: devices::is_begun(&api, id), ..api.kept::<LastViews>().last(id, seen) }),
+        None => Ok(PairingJson {
+            device: devices::is_begun(&api, id),
+            ..api.kept::<LastViews>().last(id, seen)
+        }),
     }
 }
 
 async fn confirm(api: Api, ConfirmPairing { id, body }: ConfirmPairing) -> Reply<PairingJson> {
-    let words = if body.same { WordsAre::TheSame } else { WordsAre::Different };
+    let words = if body.same {
+        WordsAre::TheSame
+    } else {
+        WordsAre::Different
+    };
     let id = invitation_id(&id)?;
     if body.same && devices::is_begun(&api, id) {
-        // Words that nobody has fetched can't have been compared. The id holds even if the peer was renamed since.
+        // Words that nobody has fetched can't have been compared. The id holds even if the peer was
+        // renamed since.
         let shown = api.kept::<LastViews>().last(id, PairingStage::Open);
         devices::mark(&api, id, shown.person.ok_or(Refusal::NoSuchPairing {})?).await?;
     }
-    Ok(view(&api, api.output(command::Confirm { id, words }).await?))
+    Ok(view(
+        &api,
+        api.output(command::Confirm { id, words }).await?,
+    ))
 }
 
 #[cfg(test)]
@@ -208,7 +280,14 @@ mod tests {
         let id = InvitationId::from_bytes([0xa7; 16]);
         let long = id.long();
         assert_eq!(InvitationId::whole(&long), Some(id));
-        for text in [&long[..long.len() - 1], &format!("{long}0"), &long.to_uppercase(), "v-", "", &id.short()] {
+        for text in [
+            &long[..long.len() - 1],
+            &format!("{long}0"),
+            &long.to_uppercase(),
+            "v-",
+            "",
+            &id.short(),
+        ] {
             assert_eq!(InvitationId::whole(text), None, "{text}");
         }
     }
@@ -236,13 +315,19 @@ mod tests {
     fn a_wait_that_ran_out_shows_what_was_shown_last() {
         let shown = LastViews::default();
         let id = InvitationId::from_bytes([1; 16]);
-        assert_eq!(shown.last(id, PairingStage::Waiting).stage, PairingStage::Waiting);
+        assert_eq!(
+            shown.last(id, PairingStage::Waiting).stage,
+            PairingStage::Waiting
+        );
         let mut view = shown.last(id, PairingStage::Comparing);
         view.words = vec!["abaca".to_owned()];
         shown.keep(id, &view);
         assert_eq!(shown.last(id, PairingStage::Comparing).words, ["abaca"]);
         for number in 0..PAIRINGS_SHOWN_MAX {
-            shown.keep(InvitationId::from_bytes([u8::try_from(number + 2).unwrap(); 16]), &view);
+            shown.keep(
+                InvitationId::from_bytes([u8::try_from(number + 2).unwrap(); 16]),
+                &view,
+            );
         }
         assert!(shown.last(id, PairingStage::Comparing).words.is_empty());
     }

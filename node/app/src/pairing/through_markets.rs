@@ -1,4 +1,5 @@
-//! Requires consent to the markets that an invitation names, and explains why an inviter was not reached.
+//! Requires consent to the markets that an invitation names, and explains why an inviter was not
+//! reached.
 
 use allod_api::invitation_markets;
 use allod_core::failure::{Failure, NodeRefusal};
@@ -9,19 +10,32 @@ use allod_protocol::{
 
 use crate::server::{Api, Reply};
 
-/// Refuses unless each market that the code names is ours, or among those that the caller agreed to.
+/// Refuses unless each market that the code names is ours, or among those that the caller agreed
+/// to.
 pub async fn check_consent(api: &Api, scanned: &Scanned, agreed: &[String]) -> Reply<()> {
     let mut unknown = scanned.markets(api.platform());
     if unknown.is_empty() && api.platform() == Platform::Phone {
         return Err(NodeRefusal::CodeNotForPhones {}.into());
     }
-    unknown.retain(|url| !agreed.iter().any(|typed| MarketUrl::parse(typed).as_ref() == Some(url)));
+    unknown.retain(|url| {
+        !agreed
+            .iter()
+            .any(|typed| MarketUrl::parse(typed).as_ref() == Some(url))
+    });
     if !unknown.is_empty() {
         let ours = api.output(Markets::List).await?;
         unknown.retain(|url| ours.iter().all(|market| market.url != *url));
     }
-    let markets = unknown.iter().map(MarketUrl::as_str).collect::<Vec<_>>().join(", ");
-    if unknown.is_empty() { Ok(()) } else { Err(NodeRefusal::MarketsNotAgreed { markets }.into()) }
+    let markets = unknown
+        .iter()
+        .map(MarketUrl::as_str)
+        .collect::<Vec<_>>()
+        .join(", ");
+    if unknown.is_empty() {
+        Ok(())
+    } else {
+        Err(NodeRefusal::MarketsNotAgreed { markets }.into())
+    }
 }
 
 /// Checks that consent, and lets the network dial the code's addresses.
@@ -40,7 +54,9 @@ pub fn explained(failure: Failure, scanned: &Scanned, platform: Platform) -> Fai
         return failure;
     }
     match invitation_markets(scanned, platform).join(", ") {
-        markets if is_code && !markets.is_empty() => NodeRefusal::CodeSilentAtMarkets { markets }.into(),
+        markets if is_code && !markets.is_empty() => {
+            NodeRefusal::CodeSilentAtMarkets { markets }.into()
+        }
         markets if !markets.is_empty() => NodeRefusal::SilentAtMarkets { markets }.into(),
         _ if any_is_open_to_all(&scanned.addresses()) => failure,
         _ if is_code => NodeRefusal::CodeNeedsMarket {}.into(),

@@ -1,4 +1,5 @@
-//! Keeps the spelling of the labels that the user typed or imported, for as long as a record has their field.
+//! Keeps the spelling of the labels that the user typed or imported, for as long as a record has
+//! their field.
 
 use allod_api::{Items, LabelJson, ListLabels};
 use allod_messages::things::is_spelling_of;
@@ -24,15 +25,19 @@ impl Row for Labels {
 
 pub(super) async fn list_labels(api: Api, _: ListLabels) -> Reply<Items<LabelJson>> {
     let Labels(labels) = api.row().await?;
-    let json =
-        |((kind, field), label): ((Kind, FieldName), _)| LabelJson { kind: kind.into(), field: field.into(), label };
+    let json = |((kind, field), label): ((Kind, FieldName), _)| LabelJson {
+        kind: kind.into(),
+        field: field.into(),
+        label,
+    };
     Ok(labels.into_iter().map(json).collect())
 }
 
 /// Keeps those of these labels that say more than the names of their fields.
 pub async fn remember(api: &Api, mut new: Vec<(Kind, FieldName, String)>) -> Reply<()> {
     new.retain(|(kind, field, label)| {
-        is_spelling_of(label, field.as_str()) && Schema::of(kind).is_none_or(|schema| schema.field(field).is_none())
+        is_spelling_of(label, field.as_str())
+            && Schema::of(kind).is_none_or(|schema| schema.field(field).is_none())
     });
     if new.is_empty() {
         return Ok(());
@@ -47,7 +52,8 @@ pub async fn remember(api: &Api, mut new: Vec<(Kind, FieldName, String)>) -> Rep
     api.change_row(add).await.map(drop)
 }
 
-/// Drops the labels that no record needs, of one kind or of all. A label alone can tell something about a person.
+/// Drops the labels that no record needs, of one kind or of all. A label alone can tell something
+/// about a person.
 pub async fn forget_unused(api: &Api, of: Option<&Kind>) -> Reply<()> {
     let Labels(mut labels) = api.row().await?;
     labels.retain(|(kind, _), _| of.is_none_or(|of| of == kind));
@@ -59,5 +65,6 @@ pub async fn forget_unused(api: &Api, of: Option<&Kind>) -> Reply<()> {
         labels
     });
     let unused = unused.await?;
-    api.shred_in_row(move |Labels(all): &mut Labels| all.retain(|key, _| !unused.contains_key(key))).await
+    api.shred_in_row(move |Labels(all): &mut Labels| all.retain(|key, _| !unused.contains_key(key)))
+        .await
 }

@@ -1,8 +1,9 @@
 //! Routes that write and read the node's own records, and read those lent to it.
 
 use allod_api::{
-    ExportPageJson, ExportRecords, FieldJson, Items, ListRecords, ReadFields, ReadHistory, RecordJson, RemovePath,
-    RemovedJson, SetFields, SetItemJson, Time, WrittenJson, convert_all, told,
+    ExportPageJson, ExportRecords, FieldJson, Items, ListRecords, ReadFields, ReadHistory,
+    RecordJson, RemovePath, RemovedJson, SetFields, SetItemJson, Time, WrittenJson, convert_all,
+    told,
 };
 use allod_formats::json;
 use allod_messages::{Lang, typed};
@@ -32,7 +33,10 @@ use crate::server::{
 };
 
 pub fn routes() -> Routes {
-    routes!("records", [set, fields, records, history, remove, export, list_labels])
+    routes!(
+        "records",
+        [set, fields, records, history, remove, export, list_labels]
+    )
 }
 
 async fn set(api: Api, headers: HeaderMap, request: SetFields) -> Reply<WrittenJson> {
@@ -52,24 +56,41 @@ async fn set(api: Api, headers: HeaderMap, request: SetFields) -> Reply<WrittenJ
         }
         items.push(set_item(item, lang)?);
     }
-    let is_written = |(record, _): &&(_, String)| items.iter().any(|item: &SetItem| item.path.record == *record);
+    let is_written = |(record, _): &&(_, String)| {
+        items
+            .iter()
+            .any(|item: &SetItem| item.path.record == *record)
+    };
     let written_about: Vec<_> = about.iter().filter(is_written).cloned().collect();
     if !written_about.is_empty() {
         api.run(NoOthers(written_about)).await?;
     }
     let gets_number = |path: &&FieldPath| {
-        api.is_company() && path.field.as_str() == NUMBER && about.iter().all(|(record, _)| *record != path.record)
+        api.is_company()
+            && path.field.as_str() == NUMBER
+            && about.iter().all(|(record, _)| *record != path.record)
     };
-    let numbered = items.iter().map(|item| &item.path).filter(gets_number).map(|path| path.record.clone()).collect();
+    let numbered = items
+        .iter()
+        .map(|item| &item.path)
+        .filter(gets_number)
+        .map(|path| path.record.clone())
+        .collect();
     let (written, who) = api.run(command::Set { items, about }).await?;
     crate::customer_numbers::link_records(&api, numbered).await?;
     labels::remember(&api, spelled).await?;
-    Ok(WrittenJson { written: convert_all(written), told: told(who) })
+    Ok(WrittenJson {
+        written: convert_all(written),
+        told: told(who),
+    })
 }
 
 /// The language in which a request writes dates and numbers.
 pub fn language_of(headers: &HeaderMap) -> Lang {
-    headers.get(CONTENT_LANGUAGE).and_then(|lang| lang.to_str().ok()).map_or(Lang::English, Lang::of_locale)
+    headers
+        .get(CONTENT_LANGUAGE)
+        .and_then(|lang| lang.to_str().ok())
+        .map_or(Lang::English, Lang::of_locale)
 }
 
 fn record_of(path: Path) -> RecordPath {
@@ -77,19 +98,39 @@ fn record_of(path: Path) -> RecordPath {
     record
 }
 
-/// Builds the field that marks a value as concluded. Its record must be about one peer, or no answer to a rights
-/// request would include it.
+/// Builds the field that marks a value as concluded. Its record must be about one peer, or no
+/// answer to a rights request would include it.
 async fn criteria(api: &Api, item: &SetItemJson) -> Reply<Option<SetItem>> {
-    let Some(criteria) = &item.concluded else { return Ok(None) };
-    let (path, mut about) = (field_path(&format!("{}{CONCLUDED}", item.path))?, item.about.clone());
+    let Some(criteria) = &item.concluded else {
+        return Ok(None);
+    };
+    let (path, mut about) = (
+        field_path(&format!("{}{CONCLUDED}", item.path))?,
+        item.about.clone(),
+    );
     if about.is_none() {
-        let fields = api.find(command::Get::new(vec![Path::Record(path.record.clone())], None)).await?;
+        let fields = api
+            .find(command::Get::new(
+                vec![Path::Record(path.record.clone())],
+                None,
+            ))
+            .await?;
         about = fields.and_then(|mut fields| fields.pop()?.about);
     }
-    if criteria.trim().is_empty() || about.is_none_or(|whom| [EVERYBODY, NOBODY].contains(&whom.as_str())) {
-        return Err(Refusal::ConcludedAboutWhom { record: path.record.to_string() }.into());
+    if criteria.trim().is_empty()
+        || about.is_none_or(|whom| [EVERYBODY, NOBODY].contains(&whom.as_str()))
+    {
+        return Err(Refusal::ConcludedAboutWhom {
+            record: path.record.to_string(),
+        }
+        .into());
     }
-    Ok(Some(SetItem { path, explicit: None, schema: None, input: Input::Typed(Value::text(criteria)) }))
+    Ok(Some(SetItem {
+        path,
+        explicit: None,
+        schema: None,
+        input: Input::Typed(Value::text(criteria)),
+    }))
 }
 
 fn set_item(item: SetItemJson, lang: Lang) -> Reply<SetItem> {
@@ -102,53 +143,87 @@ fn set_item(item: SetItemJson, lang: Lang) -> Reply<SetItem> {
         (Some(serde_json::Value::String(text)), None) => written(&path, expected, text, lang)?,
         (Some(value), None) => written(&path, expected, value.to_string(), Lang::English)?,
         (None, Some(text)) => {
-            let bytes = BASE64.decode(text.as_bytes()).map_err(|_| bad_parameter("bytes", "is not Base64"))?;
+            let bytes = BASE64
+                .decode(text.as_bytes())
+                .map_err(|_| bad_parameter("bytes", "is not Base64"))?;
             from_bytes(&path, expected, bytes, lang)?
         }
-        _ => return Err(bad_parameter("items", "needs either value or bytes in each")),
+        _ => {
+            return Err(bad_parameter(
+                "items",
+                "needs either value or bytes in each",
+            ));
+        }
     };
-    Ok(SetItem { path, explicit, schema, input })
+    Ok(SetItem {
+        path,
+        explicit,
+        schema,
+        input,
+    })
 }
 
-/// Turns text into the engine's input. Lists and maps (JSON) and bytes (Base64) are parsed here, and the engine parses
-/// the other types. If only the engine knows the field's type, it gets every possible reading, including those specific
-/// to the language.
+/// Turns text into the engine's input. Lists and maps (JSON) and bytes (Base64) are parsed here,
+/// and the engine parses the other types. If only the engine knows the field's type, it gets every
+/// possible reading, including those specific to the language.
 pub fn written(path: &FieldPath, expected: Option<Type>, text: String, lang: Lang) -> Reply<Input> {
     match expected {
-        Some(expected @ (Type::List | Type::Map | Type::Bytes)) => json::parse_input(expected, &text)
-            .map(Input::Typed)
-            .map_err(|error| Refusal::bad_value(&path.to_string(), &error).into()),
+        Some(expected @ (Type::List | Type::Map | Type::Bytes)) => {
+            json::parse_input(expected, &text)
+                .map(Input::Typed)
+                .map_err(|error| Refusal::bad_value(&path.to_string(), &error).into())
+        }
         Some(expected) => {
             let readings = typed::read(expected, &text, lang).into_iter().collect();
             Ok(Input::Written { text, readings })
         }
         None => {
-            let as_json = [Type::List, Type::Map, Type::Bytes].map(|each| json::parse_input(each, &text).ok());
-            let in_words = [Type::Date, Type::Instant, Type::Integer, Type::Decimal, Type::Boolean]
-                .map(|each| typed::read(each, &text, lang));
+            let as_json = [Type::List, Type::Map, Type::Bytes]
+                .map(|each| json::parse_input(each, &text).ok());
+            let in_words = [
+                Type::Date,
+                Type::Instant,
+                Type::Integer,
+                Type::Decimal,
+                Type::Boolean,
+            ]
+            .map(|each| typed::read(each, &text, lang));
             let readings = as_json.into_iter().chain(in_words).flatten().collect();
             Ok(Input::Written { text, readings })
         }
     }
 }
 
-/// Turns a file's bytes into the engine's input. They are read as UTF-8 text, unless the field holds bytes, or has no
-/// known type and they are not UTF-8.
-fn from_bytes(path: &FieldPath, expected: Option<Type>, bytes: Vec<u8>, lang: Lang) -> Reply<Input> {
+/// Turns a file's bytes into the engine's input. They are read as UTF-8 text, unless the field
+/// holds bytes, or has no known type and they are not UTF-8.
+fn from_bytes(
+    path: &FieldPath,
+    expected: Option<Type>,
+    bytes: Vec<u8>,
+    lang: Lang,
+) -> Reply<Input> {
     if expected == Some(Type::Bytes) {
         return Ok(Input::Typed(Value::Scalar(Scalar::Bytes(bytes))));
     }
     match (String::from_utf8(bytes), expected) {
         (Ok(text), _) => written(path, expected, text, lang),
-        (Err(error), None) => Ok(Input::Typed(Value::Scalar(Scalar::Bytes(error.into_bytes())))),
-        (Err(_), Some(expected)) => {
-            Err(Refusal::BadValue { path: path.to_string(), expected: expected.to_string() }.into())
+        (Err(error), None) => Ok(Input::Typed(Value::Scalar(Scalar::Bytes(
+            error.into_bytes(),
+        )))),
+        (Err(_), Some(expected)) => Err(Refusal::BadValue {
+            path: path.to_string(),
+            expected: expected.to_string(),
         }
+        .into()),
     }
 }
 
 async fn fields(api: Api, request: ReadFields) -> Reply<Items<FieldJson>> {
-    let paths = request.path.iter().map(|text| path(text)).collect::<Result<Vec<_>, _>>()?;
+    let paths = request
+        .path
+        .iter()
+        .map(|text| path(text))
+        .collect::<Result<Vec<_>, _>>()?;
     let from = request.from;
     let why = Why {
         purpose: request.purpose.as_deref().map(read_purpose).transpose()?,
@@ -174,7 +249,13 @@ async fn records(api: Api, request: ListRecords) -> Reply<Items<RecordJson>> {
         None => {}
     }
     let page = page(request.limit, request.after)?;
-    api.answer(command::List { kind, record, from: request.from, page }).await
+    api.answer(command::List {
+        kind,
+        record,
+        from: request.from,
+        page,
+    })
+    .await
 }
 
 async fn history(api: Api, request: ReadHistory) -> Reply<Items<FieldJson>> {
@@ -182,27 +263,42 @@ async fn history(api: Api, request: ReadHistory) -> Reply<Items<FieldJson>> {
     if let Some(history) = api.host.hooks.history
         && let Some(versions) = history(&api, &request.path).await?
     {
-        return Ok(Items::of(page.of(versions, |view| view.version.to_string())));
+        return Ok(Items::of(
+            page.of(versions, |view| view.version.to_string()),
+        ));
     }
-    api.answer(view::History { path: field_path(&request.path)?, page }).await
+    api.answer(view::History {
+        path: field_path(&request.path)?,
+        page,
+    })
+    .await
 }
 
 async fn remove(api: Api, request: RemovePath) -> Reply<RemovedJson> {
     let path = path(&request.path)?;
     let kind = record_of(path.clone()).kind;
     let (removed, who) = api.run(command::Remove { path }).await?;
-    // The removal is durable, so the answer must not say that it failed. A later cleanup takes what is left.
+    // The removal is durable, so the answer must not say that it failed. A later cleanup takes what
+    // is left.
     if let Err(failure) = remove_traces(&api, Some(kind)).await {
-        tracing::warn!(id = failure.id, "the traces of a removed record are removed later");
+        tracing::warn!(
+            id = failure.id,
+            "the traces of a removed record are removed later"
+        );
     }
     let backup_until = match api.host.hooks.backup_until {
         Some(backup_until) => backup_until(&api).await.map(Time),
         None => None,
     };
-    Ok(RemovedJson { removed, told: told(who), backup_until })
+    Ok(RemovedJson {
+        removed,
+        told: told(who),
+        backup_until,
+    })
 }
 
-/// Removes the files, labels, names and copies that only removed records needed, of this kind or of any.
+/// Removes the files, labels, names and copies that only removed records needed, of this kind or of
+/// any.
 pub async fn remove_traces(api: &Api, kind: Option<Kind>) -> Reply<()> {
     if let Some(after_removal) = api.host.hooks.after_removal {
         after_removal(api, &kind).await?;
@@ -215,8 +311,16 @@ async fn export(api: Api, request: ExportRecords) -> Reply<ExportPageJson> {
     if api.is_company() && request.after.is_none() {
         api.run(allod_protocol::sharing::audit::Exported).await?;
     }
-    let page = api.answer(view::Export { kind, page: page(request.limit, request.after)? }).await?;
-    Ok(ExportPageJson { exported: Time(api.now()), page })
+    let page = api
+        .answer(view::Export {
+            kind,
+            page: page(request.limit, request.after)?,
+        })
+        .await?;
+    Ok(ExportPageJson {
+        exported: Time(api.now()),
+        page,
+    })
 }
 
 #[cfg(test)]
@@ -225,38 +329,64 @@ mod tests {
 
     #[test]
     fn a_value_is_taken_as_it_is_given_out_and_as_the_persons_language_writes_it() {
-        let reads_as = |path: &str, word: Option<&str>, value: serde_json::Value, expected: Type, lang| {
-            let item = SetItemJson {
-                concluded: None,
-                label: None,
-                path: path.to_owned(),
-                r#type: word.map(str::to_owned),
-                value: Some(value),
-                bytes: None,
-                about: None,
-            };
-            match set_item(item, lang).unwrap().input {
-                Input::Written { text, readings } => {
-                    let reading = readings.into_iter().find(|reading| reading.kind_of() == expected);
-                    reading
-                        .or_else(|| Value::parse(expected, &text).ok())
-                        .map(|value| json::to_json(&value).to_string())
+        let reads_as =
+            |path: &str, word: Option<&str>, value: serde_json::Value, expected: Type, lang| {
+                let item = SetItemJson {
+                    concluded: None,
+                    label: None,
+                    path: path.to_owned(),
+                    r#type: word.map(str::to_owned),
+                    value: Some(value),
+                    bytes: None,
+                    about: None,
+                };
+                match set_item(item, lang).unwrap().input {
+                    Input::Written { text, readings } => {
+                        let reading = readings
+                            .into_iter()
+                            .find(|reading| reading.kind_of() == expected);
+                        reading
+                            .or_else(|| Value::parse(expected, &text).ok())
+                            .map(|value| json::to_json(&value).to_string())
+                    }
+                    Input::Typed(value) => Some(json::to_json(&value).to_string()),
                 }
-                Input::Typed(value) => Some(json::to_json(&value).to_string()),
-            }
-        };
+            };
         let french = Lang::French;
         for (path, word, typed, expected, value) in [
-            ("contact/me/birthday", None, "12/03/1985", Type::Date, r#""1985-03-12""#),
-            ("contact/me/born", Some("date"), "12/03/1985", Type::Date, r#""1985-03-12""#),
+            (
+                "contact/me/birthday",
+                None,
+                "12/03/1985",
+                Type::Date,
+                r#""1985-03-12""#,
+            ),
+            (
+                "contact/me/born",
+                Some("date"),
+                "12/03/1985",
+                Type::Date,
+                r#""1985-03-12""#,
+            ),
             ("body/me/weight", None, "62,5", Type::Decimal, r#""62.5""#),
             ("preference/me/news", None, "oui", Type::Boolean, "true"),
         ] {
-            assert_eq!(reads_as(path, word, typed.into(), expected, french).as_deref(), Some(value), "{typed}");
+            assert_eq!(
+                reads_as(path, word, typed.into(), expected, french).as_deref(),
+                Some(value),
+                "{typed}"
+            );
         }
-        for (value, expected) in [("42", Type::Integer), ("true", Type::Boolean), (r#"["a","b"]"#, Type::List)] {
+        for (value, expected) in [
+            ("42", Type::Integer),
+            ("true", Type::Boolean),
+            (r#"["a","b"]"#, Type::List),
+        ] {
             let given = serde_json::from_str(value).unwrap();
-            assert_eq!(reads_as("thing/1/value", None, given, expected, Lang::English).as_deref(), Some(value));
+            assert_eq!(
+                reads_as("thing/1/value", None, given, expected, Lang::English).as_deref(),
+                Some(value)
+            );
         }
     }
 }

@@ -20,7 +20,10 @@ pub struct Sender {
 
 /// The fields at a path; none if nothing is there.
 pub async fn fields(api: &Api, at: &str) -> Reply<Vec<FieldView>> {
-    Ok(api.find(command::Get::new(vec![path(at)?], None)).await?.unwrap_or_default())
+    Ok(api
+        .find(command::Get::new(vec![path(at)?], None))
+        .await?
+        .unwrap_or_default())
 }
 
 /// A field's value as text.
@@ -37,12 +40,30 @@ pub fn name(field: &FieldView) -> &str {
 
 pub async fn sender(api: &Api) -> Reply<Sender> {
     let card = fields(api, "contact/me").await?;
-    let own = |wanted: &str| card.iter().find(|field| name(field) == wanted).map(written).unwrap_or_default();
-    let mut address = vec![own("street"), format!("{} {}", own("postcode"), own("city")).trim().to_owned()];
+    let own = |wanted: &str| {
+        card.iter()
+            .find(|field| name(field) == wanted)
+            .map(written)
+            .unwrap_or_default()
+    };
+    let mut address = vec![
+        own("street"),
+        format!("{} {}", own("postcode"), own("city"))
+            .trim()
+            .to_owned(),
+    ];
     if address.iter().any(String::is_empty) {
         address.clear();
     }
     // Any other text in this field may be private, and gives the company no way to answer.
-    let email = Some(own("email").trim().to_owned()).filter(|email| is_email(email)).unwrap_or_default();
-    Ok(Sender { name: own("name"), email, address, postcode: own("postcode"), country: own("country") })
+    let email = Some(own("email").trim().to_owned())
+        .filter(|email| is_email(email))
+        .unwrap_or_default();
+    Ok(Sender {
+        name: own("name"),
+        email,
+        address,
+        postcode: own("postcode"),
+        country: own("country"),
+    })
 }

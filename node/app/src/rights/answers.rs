@@ -1,8 +1,8 @@
 //! Previews and carries out the answer to a request over Allod.
 
 use allod_api::{
-    AnswerRight, GuessesJson, OutcomeWord, PreviewRight, RecipientJson, RightCorrectionJson, RightPreviewJson,
-    SentRequestJson, convert_all,
+    AnswerRight, GuessesJson, OutcomeWord, PreviewRight, RecipientJson, RightCorrectionJson,
+    RightPreviewJson, SentRequestJson, convert_all,
 };
 use allod_formats::json;
 use allod_protocol::{
@@ -22,12 +22,23 @@ async fn answer_right(api: Api, answer: AnswerRight) -> Reply<SentRequestJson> {
     let mut guesses = GuessesJson::default();
     if matches!(answer.outcome, OutcomeWord::Done | OutcomeWord::Partly) {
         let asker = api.output(Gather(answer.id.clone())).await?;
-        guesses = unlinked_records::guess(&api, asker, Sought::default()).await?.unwrap_or_default();
-        guesses.probable.retain(|one| !answer.include.contains(&one.record));
+        guesses = unlinked_records::guess(&api, asker, Sought::default())
+            .await?
+            .unwrap_or_default();
+        guesses
+            .probable
+            .retain(|one| !answer.include.contains(&one.record));
     }
     let answered = carry_out(&api, answer).await?;
-    let (left_out, left_out_more) = (guesses.probable, Some(guesses.more).filter(|more| *more > 0));
-    Ok(SentRequestJson { left_out, left_out_more, ..answered })
+    let (left_out, left_out_more) = (
+        guesses.probable,
+        Some(guesses.more).filter(|more| *more > 0),
+    );
+    Ok(SentRequestJson {
+        left_out,
+        left_out_more,
+        ..answered
+    })
 }
 
 async fn carry_out(api: &Api, answer: AnswerRight) -> Reply<SentRequestJson> {
@@ -37,25 +48,55 @@ async fn carry_out(api: &Api, answer: AnswerRight) -> Reply<SentRequestJson> {
         OutcomeWord::Refuse => Step::Refused,
         OutcomeWord::Extend => Step::Extended,
     };
-    let explanation = Explanation { ground: answer.ground, text: answer.text, told: answer.told };
-    let reply = rights::Reply { request: answer.id, step, explanation };
+    let explanation = Explanation {
+        ground: answer.ground,
+        text: answer.text,
+        told: answer.told,
+    };
+    let reply = rights::Reply {
+        request: answer.id,
+        step,
+        explanation,
+    };
     if answer.by_hand {
         if !answer.keep.is_empty() || answer.until.is_some() || !answer.include.is_empty() {
-            return Err(bad_parameter("by_hand", "does not go with keep, until or include"));
+            return Err(bad_parameter(
+                "by_hand",
+                "does not go with keep, until or include",
+            ));
         }
         return api.answer(reply).await;
     }
     if answer.include.len() > SELECTORS_MAX {
-        return Err(bad_parameter("include", &format!("has more than {SELECTORS_MAX} records")));
+        return Err(bad_parameter(
+            "include",
+            &format!("has more than {SELECTORS_MAX} records"),
+        ));
     }
-    let records = answer.include.iter().map(|record| record_path(record)).collect::<Result<_, _>>()?;
-    let answer = fulfil::Fulfil { reply, keep: answer.keep, until: read_optional_time(&answer.until)? };
+    let records = answer
+        .include
+        .iter()
+        .map(|record| record_path(record))
+        .collect::<Result<_, _>>()?;
+    let answer = fulfil::Fulfil {
+        reply,
+        keep: answer.keep,
+        until: read_optional_time(&answer.until)?,
+    };
     api.answer(fulfil::Including { records, answer }).await
 }
 
-async fn preview_right(api: Api, PreviewRight { id, q, record }: PreviewRight) -> Reply<RightPreviewJson> {
-    let sought = Sought { words: q, records: record };
-    let Some(plan) = api.output(fulfil::Preview(id.clone())).await? else { return Ok(RightPreviewJson::default()) };
+async fn preview_right(
+    api: Api,
+    PreviewRight { id, q, record }: PreviewRight,
+) -> Reply<RightPreviewJson> {
+    let sought = Sought {
+        words: q,
+        records: record,
+    };
+    let Some(plan) = api.output(fulfil::Preview(id.clone())).await? else {
+        return Ok(RightPreviewJson::default());
+    };
     let asker = api.output(Gather(id)).await?;
     let customer = asker.chosen.clone().number();
     let unidentified = customer.is_none() && asker.chosen.name.is_none();

@@ -3,7 +3,8 @@
 //! The gateway offers the same through [`list_open`] and [`put_part`].
 
 use allod_api::{
-    GivePart, Items, KindKeptJson, ListOpenRights, OpenRightJson, PartRecordJson, RightPartRequest, WaitingForJson,
+    GivePart, Items, KindKeptJson, ListOpenRights, OpenRightJson, PartRecordJson, RightPartRequest,
+    WaitingForJson,
 };
 use allod_core::failure::Failure;
 use allod_formats::json::{from_json, untyped_scalar};
@@ -26,29 +27,53 @@ use crate::server::{
 };
 
 pub fn routes() -> Routes {
-    routes!("rights", [open_rights = |ListOpenRights { limit, after }| Ok(ListOpen(page(limit, after)?)), give_part])
+    routes!(
+        "rights",
+        [
+            open_rights = |ListOpenRights { limit, after }| Ok(ListOpen(page(limit, after)?)),
+            give_part
+        ]
+    )
 }
 
 fn read_record(part: PartRecordJson) -> Reply<SystemRecord> {
     let record = record_path(&part.record)?;
     let given = part.fields.iter().filter(|(_, json)| !json.is_null());
-    let fields = given.map(|(name, json)| field(&record, name, json)).collect::<Result<_, _>>()?;
+    let fields = given
+        .map(|(name, json)| field(&record, name, json))
+        .collect::<Result<_, _>>()?;
     Ok((record, fields))
 }
 
 /// Reads a value as the schema's type, or else as it is written: the person is owed it either way.
-fn field(record: &RecordPath, name: &str, json: &serde_json::Value) -> Result<(FieldName, Value), Refusal> {
+fn field(
+    record: &RecordPath,
+    name: &str,
+    json: &serde_json::Value,
+) -> Result<(FieldName, Value), Refusal> {
     let path = || format!("{record}/{name}");
     let name = FieldName::parse(name).map_err(|error| Refusal::bad_path(&path(), &error))?;
     let expected = Schema::of(&record.kind).and_then(|schema| schema.type_of(&name));
-    let value = expected.and_then(|expected| from_json(expected, json).ok()).map_or_else(
-        || match untyped_scalar(json) {
-            Some(scalar) => Ok(Value::Scalar(scalar)),
-            None => from_json(if json.is_array() { Type::List } else { Type::Map }, json),
-        },
-        Ok,
-    );
-    Ok((name, value.map_err(|error| Refusal::bad_value(&path(), &error))?))
+    let value = expected
+        .and_then(|expected| from_json(expected, json).ok())
+        .map_or_else(
+            || match untyped_scalar(json) {
+                Some(scalar) => Ok(Value::Scalar(scalar)),
+                None => from_json(
+                    if json.is_array() {
+                        Type::List
+                    } else {
+                        Type::Map
+                    },
+                    json,
+                ),
+            },
+            Ok,
+        );
+    Ok((
+        name,
+        value.map_err(|error| Refusal::bad_value(&path(), &error))?,
+    ))
 }
 
 /// The open requests by due date, without those whose asker is in doubt.
@@ -64,19 +89,55 @@ pub async fn put_part(
     request: String,
     part: RightPartRequest,
 ) -> Reply<WaitingForJson> {
-    let RightPartRequest { records, erased, kept, page, more } = part;
+    let RightPartRequest {
+        records,
+        erased,
+        kept,
+        page,
+        more,
+    } = part;
     if page == Some(0) {
         return Err(bad_parameter("page", "begins at 1"));
     }
-    let records = records.into_iter().map(read_record).collect::<Result<_, _>>()?;
-    let erased = erased.iter().map(|one| Ok((read_kind(&one.kind)?, one.records))).collect::<Result<_, Failure>>()?;
-    let keeps = |KindKeptJson { kind, records, until, ground }| {
+    let records = records
+        .into_iter()
+        .map(read_record)
+        .collect::<Result<_, _>>()?;
+    let erased = erased
+        .iter()
+        .map(|one| Ok((read_kind(&one.kind)?, one.records)))
+        .collect::<Result<_, Failure>>()?;
+    let keeps = |KindKeptJson {
+                     kind,
+                     records,
+                     until,
+                     ground,
+                 }| {
         let until = read_optional_time(&until)?;
-        Ok(SystemKeeps { kind: read_kind(&kind)?, records, until, ground })
+        Ok(SystemKeeps {
+            kind: read_kind(&kind)?,
+            records,
+            until,
+            ground,
+        })
     };
-    let kept = kept.into_iter().map(keeps).collect::<Result<_, Failure>>()?;
-    let put = PutPart { system, person, request, page: page.unwrap_or(1), more, records, erased, kept };
-    Ok(WaitingForJson { waiting_for: api.output(put).await? })
+    let kept = kept
+        .into_iter()
+        .map(keeps)
+        .collect::<Result<_, Failure>>()?;
+    let put = PutPart {
+        system,
+        person,
+        request,
+        page: page.unwrap_or(1),
+        more,
+        records,
+        erased,
+        kept,
+    };
+    Ok(WaitingForJson {
+        waiting_for: api.output(put).await?,
+    })
 }
 
 async fn give_part(api: Api, GivePart { id, system, body }: GivePart) -> Reply<WaitingForJson> {

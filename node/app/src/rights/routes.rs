@@ -1,8 +1,8 @@
 //! Routes under `/v1/rights`, which make, list and withdraw rights requests.
 
 use allod_api::{
-    Items, ListRights, ReadRightValues, RequestDirection, RequestJson, RequestRight, SentRequestJson, ShowRight,
-    WithdrawRight,
+    Items, ListRights, ReadRightValues, RequestDirection, RequestJson, RequestRight,
+    SentRequestJson, ShowRight, WithdrawRight,
 };
 use allod_protocol::exchanges::rights::{self, Explanation, Step};
 
@@ -31,16 +31,28 @@ pub fn routes() -> Routes {
 
 async fn request_right(api: Api, new: RequestRight) -> Reply<SentRequestJson> {
     let peer = petname(&api, new.who).await?;
-    api.answer(rights::New { peer, right: new.right.into(), paths: new.paths, text: new.text }).await
+    api.answer(rights::New {
+        peer,
+        right: new.right.into(),
+        paths: new.paths,
+        text: new.text,
+    })
+    .await
 }
 
 async fn list_rights(api: Api, others: Others, request: ListRights) -> Reply<Items<RequestJson>> {
-    let ours = request.direction.map(|direction| direction == RequestDirection::Out);
+    let ours = request
+        .direction
+        .map(|direction| direction == RequestDirection::Out);
     let (page, is_waiting) = (page(request.limit, request.after)?, request.waiting);
     let own = if is_waiting {
-        api.answer(rights::ListWaiting(others.own_page(&page))).await?
+        api.answer(rights::ListWaiting(others.own_page(&page)))
+            .await?
     } else {
-        let list = rights::List { ours, page: others.own_page(&page) };
+        let list = rights::List {
+            ours,
+            page: others.own_page(&page),
+        };
         match api.host.hooks.list_rights {
             Some(hook) => hook(&api, list).await?,
             None => api.answer(list).await?,
@@ -48,7 +60,11 @@ async fn list_rights(api: Api, others: Others, request: ListRights) -> Reply<Ite
     };
     let is_by_due = is_waiting || ours == Some(false);
     let order = |request: &RequestJson| {
-        let due = request.next.as_ref().filter(|_| is_by_due).map(|_| request.due);
+        let due = request
+            .next
+            .as_ref()
+            .filter(|_| is_by_due)
+            .map(|_| request.due);
         (due.is_none(), due, request.asked)
     };
     Ok(others.merge(&page, own, order).await)

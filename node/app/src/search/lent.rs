@@ -39,16 +39,31 @@ impl LentSearch {
     /// Returns the matches of one page, and the next cursor.
     fn page(self, tx: &mut Tx<'_>) -> StepResult<(Matches, Option<String>)> {
         let (peer, purpose) = (Relationship::named(tx, &self.peer)?, self.purpose.as_ref());
-        let page = Page { limit: RECORDS_PER_STEP, after: self.after };
+        let page = Page {
+            limit: RECORDS_PER_STEP,
+            after: self.after,
+        };
         let listed = reading::list(tx, &peer, self.kind.as_ref(), None, purpose, None, &page)?;
         let (wanted, mut found) = (key(&self.text), Vec::new());
         for record in &listed.items {
-            for path in record.fields.iter().flat_map(|field| format!("{}/{field}", record.id).parse::<FieldPath>()) {
+            for path in record
+                .fields
+                .iter()
+                .flat_map(|field| format!("{}/{field}", record.id).parse::<FieldPath>())
+            {
                 // What is lent by reference has no copy here to look through.
-                let ReadOutcome::Value { view, .. } = reading::read(tx, &peer, &path, purpose, None)? else { continue };
+                let ReadOutcome::Value { view, .. } =
+                    reading::read(tx, &peer, &path, purpose, None)?
+                else {
+                    continue;
+                };
                 let text = key(&view.value.to_string());
-                let begins_a_word = |start: &str| text.split(' ').any(|word| word.starts_with(start));
-                if view.value.kind_of() != Type::Bytes && !wanted.is_empty() && wanted.split(' ').all(begins_a_word) {
+                let begins_a_word =
+                    |start: &str| text.split(' ').any(|word| word.starts_with(start));
+                if view.value.kind_of() != Type::Bytes
+                    && !wanted.is_empty()
+                    && wanted.split(' ').all(begins_a_word)
+                {
                     found.push((text.len(), path));
                 }
             }
@@ -57,7 +72,12 @@ impl LentSearch {
     }
 
     /// Some of the values that match, shortest first, and whether more follow.
-    pub async fn read(mut self, api: &Api, skip: usize, limit: usize) -> Reply<(Vec<FieldView>, bool)> {
+    pub async fn read(
+        mut self,
+        api: &Api,
+        skip: usize,
+        limit: usize,
+    ) -> Reply<(Vec<FieldView>, bool)> {
         let mut found = Vec::new();
         loop {
             let search = self.clone();
@@ -70,9 +90,23 @@ impl LentSearch {
         }
         found.sort_by_key(|(length, _)| *length);
         let has_more = found.len() > skip.saturating_add(limit);
-        let paths = found.into_iter().skip(skip).take(limit).map(|(_, path)| Path::Field(path)).collect();
-        let why = Why { purpose: self.purpose, reason: String::new() };
-        let fields = api.output(command::Get { paths, from: Some(self.peer), why }).await?;
+        let paths = found
+            .into_iter()
+            .skip(skip)
+            .take(limit)
+            .map(|(_, path)| Path::Field(path))
+            .collect();
+        let why = Why {
+            purpose: self.purpose,
+            reason: String::new(),
+        };
+        let fields = api
+            .output(command::Get {
+                paths,
+                from: Some(self.peer),
+                why,
+            })
+            .await?;
         Ok((fields, has_more))
     }
 }

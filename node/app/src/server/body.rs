@@ -36,7 +36,9 @@ pub async fn answer<F: Future<Output = Failure>>(
         Err(failure) => return ([(CONNECTION, "close")], ApiError(failure)).into_response(),
     };
     parts.extensions.insert(Whole(Arc::new(whole)));
-    let Ok(response) = router.oneshot(Request::from_parts(parts, Body::empty())).await;
+    let Ok(response) = router
+        .oneshot(Request::from_parts(parts, Body::empty()))
+        .await;
     response
 }
 
@@ -48,11 +50,23 @@ async fn read<F: Future<Output = Failure>>(
     too_slow: impl Fn() -> F,
 ) -> Result<Zeroizing<Vec<u8>>, Failure> {
     let mut deadline = pin!(too_slow());
-    let is_file = [ImportFile::ROUTE, UploadFile::ROUTE, UploadAttachment::ROUTE]
-        .iter()
-        .any(|upload| upload.is(parts.method.as_str(), parts.uri.path()));
-    let size_max_bytes = if is_file { file_max_bytes } else { BODY_MAX_BYTES };
-    let too_large = || Failure::from(NodeRefusal::BodyTooLarge { most: size_max_bytes as u64 });
+    let is_file = [
+        ImportFile::ROUTE,
+        UploadFile::ROUTE,
+        UploadAttachment::ROUTE,
+    ]
+    .iter()
+    .any(|upload| upload.is(parts.method.as_str(), parts.uri.path()));
+    let size_max_bytes = if is_file {
+        file_max_bytes
+    } else {
+        BODY_MAX_BYTES
+    };
+    let too_large = || {
+        Failure::from(NodeRefusal::BodyTooLarge {
+            most: size_max_bytes as u64,
+        })
+    };
     if body.size_hint().lower() > size_max_bytes as u64 {
         return Err(too_large());
     }
@@ -67,8 +81,12 @@ async fn read<F: Future<Output = Failure>>(
             deadline.set(too_slow());
         }
         let Some(frame) = frame else { return Ok(whole) };
-        let frame = frame.map_err(|error| NodeRefusal::BadBody { why: error.to_string() })?;
-        let Ok(data) = frame.into_data() else { continue };
+        let frame = frame.map_err(|error| NodeRefusal::BadBody {
+            why: error.to_string(),
+        })?;
+        let Ok(data) = frame.into_data() else {
+            continue;
+        };
         if whole.len() + data.len() > size_max_bytes {
             return Err(too_large());
         }

@@ -17,8 +17,15 @@ pub const REFUSED: &str = "Why it was not done. 400 wrong usage or unusable cont
                                   found, 409 conflict, 413 too large, 423 locked, 500 failed or damaged, 504 no live \
                                   answer";
 
-fn members<'a>(parent: &'a mut Value, pointer: &str) -> impl Iterator<Item = (&'a String, &'a mut Value)> {
-    parent.pointer_mut(pointer).and_then(Value::as_object_mut).into_iter().flatten()
+fn members<'a>(
+    parent: &'a mut Value,
+    pointer: &str,
+) -> impl Iterator<Item = (&'a String, &'a mut Value)> {
+    parent
+        .pointer_mut(pointer)
+        .and_then(Value::as_object_mut)
+        .into_iter()
+        .flatten()
 }
 
 /// A type's name and schema, and the schemas that it refers to.
@@ -34,12 +41,19 @@ impl Schemas {
     fn of(described: Described) -> Self {
         let ((own, named), path) = (described.schemas(), described.path);
         let is_inline = path.contains('<') || !path.starts_with("allod");
-        Self { name: described.name(), own, named, is_inline }
+        Self {
+            name: described.name(),
+            own,
+            named,
+            is_inline,
+        }
     }
 
     /// Adds them to the document's schemas, and returns what stands for the type.
     fn add_to(self, schemas: &mut Value) -> Value {
-        self.named.into_iter().for_each(|(name, schema)| schemas[name] = schema);
+        self.named
+            .into_iter()
+            .for_each(|(name, schema)| schemas[name] = schema);
         if self.is_inline {
             return self.own;
         }
@@ -50,7 +64,10 @@ impl Schemas {
 
 /// The schema that this one refers to, or else this one.
 fn resolved<'s>(schema: &'s Value, schemas: &'s Value) -> &'s Value {
-    schema["$ref"].as_str().and_then(|path| path.rsplit('/').next()).map_or(schema, |name| &schemas[name])
+    schema["$ref"]
+        .as_str()
+        .and_then(|path| path.rsplit('/').next())
+        .map_or(schema, |name| &schemas[name])
 }
 
 /// A field of an operation that travels in the query.
@@ -65,14 +82,25 @@ impl QueryField {
     fn new(name: &str, request: &Value, schemas: &Value) -> Self {
         let declared = &request["properties"][name];
         let mut cases = declared["oneOf"].as_array().into_iter().flatten();
-        let declared = cases.find(|case| case["type"] != "null").unwrap_or(declared);
+        let declared = cases
+            .find(|case| case["type"] != "null")
+            .unwrap_or(declared);
         let mut schema = resolved(declared, schemas).clone();
-        declared.get("description").into_iter().for_each(|meaning| schema["description"] = meaning.clone());
+        declared
+            .get("description")
+            .into_iter()
+            .for_each(|meaning| schema["description"] = meaning.clone());
         if let Some(first) = schema["type"].get(0) {
             schema["type"] = first.clone();
         }
-        let is_required = request["required"].as_array().is_some_and(|names| names.contains(&name.into()));
-        Self { name: name.to_owned(), schema, is_required }
+        let is_required = request["required"]
+            .as_array()
+            .is_some_and(|names| names.contains(&name.into()));
+        Self {
+            name: name.to_owned(),
+            schema,
+            is_required,
+        }
     }
 }
 
@@ -90,18 +118,34 @@ pub struct Entry {
 impl Entry {
     pub(super) fn of<O: Operation>(tag: &'static str, handler: &'static str) -> Self {
         // A phone serves no document, so its download leaves out the schemas of answers.
-        let answer = if cfg!(target_arch = "wasm32") { Described::of::<Value>() } else { Described::of::<O::Answer>() };
+        let answer = if cfg!(target_arch = "wasm32") {
+            Described::of::<Value>()
+        } else {
+            Described::of::<O::Answer>()
+        };
         Self::new(O::ROUTE, tag, handler, [Described::of::<O>(), answer])
     }
 
-    fn new(route: Route, tag: &'static str, handler: &'static str, schemas: [Described; 2]) -> Self {
+    fn new(
+        route: Route,
+        tag: &'static str,
+        handler: &'static str,
+        schemas: [Described; 2],
+    ) -> Self {
         let mut named = Value::Null;
         let request = Schemas::of(schemas[0]).add_to(&mut named);
         let request = resolved(&request, &named);
         let fields = request["properties"].as_object().into_iter().flatten();
         let fields = Vec::from_iter(fields.map(|(name, _)| QueryField::new(name, request, &named)));
         let has_body = !route.has_query() && !fields.is_empty();
-        Self { route, query: if has_body { Vec::new() } else { fields }, has_body, tag, handler, schemas }
+        Self {
+            route,
+            query: if has_body { Vec::new() } else { fields },
+            has_body,
+            tag,
+            handler,
+            schemas,
+        }
     }
 
     /// Whether its query may have a parameter of this name.
@@ -124,19 +168,29 @@ impl Entry {
         let response = &mut operation["responses"]["200"];
         response["content"][route.media_type]["schema"] = answer.add_to(schemas);
         for (name, kind, meaning) in route.answer_headers {
-            response["headers"][name] = json!({ "schema": { "type": kind }, "description": meaning });
+            response["headers"][name] =
+                json!({ "schema": { "type": kind }, "description": meaning });
         }
         if route.is_upload {
-            operation["requestBody"] =
-                request_body("application/octet-stream", &schema_of([Type("string"), Format("binary")]), true);
+            operation["requestBody"] = request_body(
+                "application/octet-stream",
+                &schema_of([Type("string"), Format("binary")]),
+                true,
+            );
         } else if self.has_body {
-            let fields = declared["properties"].as_object().filter(|fields| fields.len() == 1);
+            let fields = declared["properties"]
+                .as_object()
+                .filter(|fields| fields.len() == 1);
             let whole = fields.and_then(|fields| fields.get("body")).cloned();
             request.is_inline = whole.is_some();
-            let (owner, schema) = (request.name.clone(), whole.unwrap_or(request.add_to(schemas)));
+            let (owner, schema) = (
+                request.name.clone(),
+                whole.unwrap_or(request.add_to(schemas)),
+            );
             let mut body = resolved(&schema, schemas).clone();
             combine(&mut body, &owner);
-            let is_required = body.get("required").is_some() || body["additionalProperties"] != false;
+            let is_required =
+                body.get("required").is_some() || body["additionalProperties"] != false;
             operation["requestBody"] = request_body("application/json", &schema, is_required);
         }
         operation
@@ -145,26 +199,56 @@ impl Entry {
     fn parameters(&self, owner: &str) -> Vec<Parameter<'_>> {
         let parameter = |name, place, required: bool, mut schema: Value| {
             constrain(&mut schema, owner, name);
-            let description = schema.as_object_mut().and_then(|schema| schema.remove("description"));
+            let description = schema
+                .as_object_mut()
+                .and_then(|schema| schema.remove("description"));
             if place == Place::Query && !required && schema["type"] == "string" {
                 // An empty text counts as none.
                 schema = schema_of([AnyOf(vec![schema, schema_of([Const("".into())])])]);
             }
-            Parameter { name, r#in: place, required, explode: None, schema, description }
+            Parameter {
+                name,
+                r#in: place,
+                required,
+                explode: None,
+                schema,
+                description,
+            }
         };
         let parts = self.route.parts.iter().map(|name| {
-            let place = if self.route.has_segment(name) { Place::Path } else { Place::Query };
+            let place = if self.route.has_segment(name) {
+                Place::Path
+            } else {
+                Place::Query
+            };
             parameter(name, place, true, schema_of([Type("string"), MinLength(1)]))
         });
-        let headers = self.route.headers.iter().map(|(name, is_required, meaning)| {
-            parameter(name, Place::Header, *is_required, schema_of([Type("string"), Description(meaning)]))
-        });
-        let query = self
-            .query
+        let headers = self
+            .route
+            .headers
             .iter()
-            .map(|field| parameter(&field.name, Place::Query, field.is_required, field.schema.clone()));
+            .map(|(name, is_required, meaning)| {
+                parameter(
+                    name,
+                    Place::Header,
+                    *is_required,
+                    schema_of([Type("string"), Description(meaning)]),
+                )
+            });
+        let query = self.query.iter().map(|field| {
+            parameter(
+                &field.name,
+                Place::Query,
+                field.is_required,
+                field.schema.clone(),
+            )
+        });
         let parameters = parts.chain(headers).chain(query);
-        if owner == allod_api::ShowAccess::name() { vec![joined(parameters, owner)] } else { parameters.collect() }
+        if owner == allod_api::ShowAccess::name() {
+            vec![joined(parameters, owner)]
+        } else {
+            parameters.collect()
+        }
     }
 }
 
@@ -172,18 +256,24 @@ impl Entry {
 pub fn document(entries: &[Arc<Entry>], title: &str, description: &str, refused: &str) -> Value {
     let (mut paths, mut schemas) = (Value::Null, Value::Null);
     let schema = Schemas::of(Described::of::<ErrorJson>()).add_to(&mut schemas);
-    let error = json!({ "description": refused, "content": { "application/json": { "schema": schema } } });
+    let error =
+        json!({ "description": refused, "content": { "application/json": { "schema": schema } } });
     for entry in entries {
         let mut operation = entry.described(&mut schemas);
         operation["responses"]["default"] = error.clone();
         paths[entry.route.path][entry.route.method.to_lowercase()] = operation;
     }
     // Only the types of requests refuse unknown members.
-    for (owner, request) in members(&mut schemas, "").filter(|(_, schema)| schema["additionalProperties"] == false) {
+    for (owner, request) in
+        members(&mut schemas, "").filter(|(_, schema)| schema["additionalProperties"] == false)
+    {
         members(request, "/properties").for_each(|(name, schema)| constrain(schema, owner, name));
         combine(request, owner);
     }
-    [&mut paths, &mut schemas].into_iter().filter_map(Value::as_object_mut).for_each(serde_json::Map::sort_keys);
+    [&mut paths, &mut schemas]
+        .into_iter()
+        .filter_map(Value::as_object_mut)
+        .for_each(serde_json::Map::sort_keys);
     json!({
         "openapi": "3.1.0",
         "info": { "title": title, "description": description, "version": env!("CARGO_PKG_VERSION") },
@@ -219,7 +309,18 @@ enum Place {
 /// OpenAPI can state a rule between query parameters only if they are the members of one object.
 fn joined<'e>(parameters: impl Iterator<Item = Parameter<'e>>, owner: &str) -> Parameter<'e> {
     let members = parameters.map(|one| (one.name, one.schema)).collect();
-    let mut schema = schema_of([Type("object"), Properties(members), AdditionalProperties(false)]);
+    let mut schema = schema_of([
+        Type("object"),
+        Properties(members),
+        AdditionalProperties(false),
+    ]);
     combine(&mut schema, owner);
-    Parameter { name: "of", r#in: Place::Query, required: true, explode: Some(true), schema, description: None }
+    Parameter {
+        name: "of",
+        r#in: Place::Query,
+        required: true,
+        explode: Some(true),
+        schema,
+        description: None,
+    }
 }

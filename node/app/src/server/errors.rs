@@ -1,7 +1,8 @@
-//! The error responses of the control API, with the same code, message and facts that the command line shows.
+//! The error responses of the control API, with the same code, message and facts that the command
+//! line shows.
 //!
-//! `message` and `try` are always English. With `id` and `facts`, a program can format the same two lines in another
-//! language from the catalogue.
+//! `message` and `try` are always English. With `id` and `facts`, a program can format the same two
+//! lines in another language from the catalogue.
 
 use allod_core::failure::{Failure, NodeRefusal};
 use allod_messages::failure::error_json;
@@ -38,14 +39,21 @@ impl IntoResponse for ApiError {
 
 /// The failure for a part of this program that broke, which no caller can cause.
 pub fn internal(part: &'static str) -> Failure {
-    NodeRefusal::Internal { what: format!("\"{part}\" failed") }.into()
+    NodeRefusal::Internal {
+        what: format!("\"{part}\" failed"),
+    }
+    .into()
 }
 
 /// Reads a time in RFC 3339.
 pub fn read_time(text: &str) -> Result<Timestamp, Failure> {
-    let moment = Moment::parse(text).ok_or_else(|| NodeRefusal::BadTime { text: text.chars().take(64).collect() })?;
+    let moment = Moment::parse(text).ok_or_else(|| NodeRefusal::BadTime {
+        text: text.chars().take(64).collect(),
+    })?;
     // A time before 1970 is earlier than anything that a node knows.
-    Ok(Timestamp::from_millis(u64::try_from(moment.as_micros() / 1_000).unwrap_or(0)))
+    Ok(Timestamp::from_millis(
+        u64::try_from(moment.as_micros() / 1_000).unwrap_or(0),
+    ))
 }
 
 /// Reads a time that a request may leave out.

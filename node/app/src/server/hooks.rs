@@ -1,4 +1,5 @@
-//! The points at which features of computers take part in reading, lending, pairing and rights requests.
+//! The points at which features of computers take part in reading, lending, pairing and rights
+//! requests.
 //!
 //! Those routes name no such feature, so a phone's program leaves them all out.
 
@@ -18,7 +19,8 @@ use super::Api;
 
 type Outcome<'a, T = ()> = BoxFuture<'a, Result<T, Failure>>;
 type Hook<In, Out = ()> = for<'a> fn(&'a Api, &'a In) -> Outcome<'a, Out>;
-type PreviewHook<In> = for<'a> fn(&'a Api, In, &'a [Selector], &'a mut Vec<FieldView>) -> Outcome<'a>;
+type PreviewHook<In> =
+    for<'a> fn(&'a Api, In, &'a [Selector], &'a mut Vec<FieldView>) -> Outcome<'a>;
 type ListRightsHook = fn(&Api, rights::List) -> Outcome<'_, Items<RequestJson>>;
 type BackupHook = fn(&Api) -> BoxFuture<'_, Option<Timestamp>>;
 type DialHook = fn(&Api, Vec<String>) -> BoxFuture<'_, ()>;
@@ -49,7 +51,8 @@ pub struct Hooks {
     pub before_dialling: Option<DialHook>,
     /// Whether none of a peer's addresses leads to another machine.
     pub only_here: Option<fn(&[String]) -> bool>,
-    /// Turns any name of a peer into its petname, or refuses a name that could also mean another company.
+    /// Turns any name of a peer into its petname, or refuses a name that could also mean another
+    /// company.
     pub petname: Option<Hook<str, String>>,
     /// Lists rights requests instead of the engine, with those that did not go over Allod.
     pub list_rights: Option<ListRightsHook>,

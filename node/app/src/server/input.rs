@@ -1,7 +1,7 @@
 //! Reads and validates requests, and refuses any unknown member or parameter.
 //!
-//! The server reads the whole body, within its size and time limits, before a handler runs. The body is wiped
-//! afterwards, since it may hold a passphrase or a value.
+//! The server reads the whole body, within its size and time limits, before a handler runs. The
+//! body is wiped afterwards, since it may hold a passphrase or a value.
 
 use std::{
     any::TypeId,
@@ -55,7 +55,10 @@ impl<S: Sync> FromRequestParts<S> for Whole {
 
     async fn from_request_parts(parts: &mut Parts, _state: &S) -> Result<Self, ApiError> {
         // It is taken out, so that a handler can free a large body before it answers.
-        Ok(parts.extensions.remove::<Self>().unwrap_or_else(|| Self(Arc::default())))
+        Ok(parts
+            .extensions
+            .remove::<Self>()
+            .unwrap_or_else(|| Self(Arc::default())))
     }
 }
 
@@ -69,24 +72,37 @@ pub(super) fn operation<O: Operation>(request: &mut Parts, entry: &Entry) -> Res
 
 /// The reason goes to the caller that sent the request, and nowhere else.
 fn bad_body(error: serde_json::Error) -> Failure {
-    NodeRefusal::BadBody { why: error.to_string() }.into()
+    NodeRefusal::BadBody {
+        why: error.to_string(),
+    }
+    .into()
 }
 
 fn put_parts(fields: Vec<&mut String>, parts: Vec<String>) {
-    fields.into_iter().zip(parts).for_each(|(field, part)| *field = part);
+    fields
+        .into_iter()
+        .zip(parts)
+        .for_each(|(field, part)| *field = part);
 }
 
 /// Reads an operation for a layer in front of its handler.
 pub fn peek<O: Operation>(request: &Parts) -> Result<O, Failure> {
     // An entry is made from the operation's schema, which is too slow to build for each request.
     static ENTRIES: Mutex<BTreeMap<TypeId, Arc<Entry>>> = Mutex::new(BTreeMap::new());
-    let entry = Arc::clone(locked(&ENTRIES).entry(TypeId::of::<O>()).or_insert_with(|| Entry::of::<O>("", "").into()));
+    let entry = Arc::clone(
+        locked(&ENTRIES)
+            .entry(TypeId::of::<O>())
+            .or_insert_with(|| Entry::of::<O>("", "").into()),
+    );
     operation(&mut request.clone(), &entry)
 }
 
 /// Refuses each query parameter that its operation does not have.
 pub fn enforced(router: Router<Api>, entries: &[Arc<Entry>]) -> Router<Api> {
-    router.route_layer(middleware::map_request_with_state(Arc::from(entries), only_known))
+    router.route_layer(middleware::map_request_with_state(
+        Arc::from(entries),
+        only_known,
+    ))
 }
 
 async fn only_known(
@@ -95,9 +111,16 @@ async fn only_known(
     Parameters(given): Parameters,
     request: Request,
 ) -> Result<Request, ApiError> {
-    let method = if request.method() == "HEAD" { "GET" } else { request.method().as_str() };
-    let is_known =
-        |name| entries.iter().any(|entry| entry.route.is(method, path.as_str()) && entry.has_parameter(name));
+    let method = if request.method() == "HEAD" {
+        "GET"
+    } else {
+        request.method().as_str()
+    };
+    let is_known = |name| {
+        entries
+            .iter()
+            .any(|entry| entry.route.is(method, path.as_str()) && entry.has_parameter(name))
+    };
     match given.iter().find(|(name, _)| !is_known(name)) {
         Some((name, _)) => Err(bad_parameter(name, "is none of this route's").into()),
         None => Ok(request),
@@ -106,30 +129,53 @@ async fn only_known(
 
 /// Reads a cursor that is the number of rows to skip.
 pub fn rows_to_skip(after: Option<&str>) -> Result<u32, Failure> {
-    after.map_or(Ok(0), str::parse).map_err(|_| bad_parameter("after", "is not a cursor"))
+    after
+        .map_or(Ok(0), str::parse)
+        .map_err(|_| bad_parameter("after", "is not a cursor"))
 }
 
 /// The parts of an operation's URL, and its other fields as a JSON object.
 fn encoded(request: &mut Parts, entry: &Entry) -> Result<(Vec<String>, Whole), Failure> {
     // Escaped bytes that are not UTF-8 name nothing.
-    let segments = RawPathParams::from_request_parts(request, &()).now_or_never().and_then(Result::ok);
-    let segments = segments.ok_or_else(|| NodeRefusal::NoRoute { path: shown(&request.uri) })?;
+    let segments = RawPathParams::from_request_parts(request, &())
+        .now_or_never()
+        .and_then(Result::ok);
+    let segments = segments.ok_or_else(|| NodeRefusal::NoRoute {
+        path: shown(&request.uri),
+    })?;
     let query = Parameters::of(&request.uri)?;
     let part = |name: &&str| match segments.iter().find(|(segment, _)| segment == name) {
         Some((_, text)) => Ok(text.to_owned()),
         None => query.required(name),
     };
-    let parts = entry.route.parts.iter().map(part).collect::<Result<_, _>>()?;
-    match request.extensions.remove::<Whole>().filter(|body| entry.has_body && !body.0.trim_ascii().is_empty()) {
+    let parts = entry
+        .route
+        .parts
+        .iter()
+        .map(part)
+        .collect::<Result<_, _>>()?;
+    match request
+        .extensions
+        .remove::<Whole>()
+        .filter(|body| entry.has_body && !body.0.trim_ascii().is_empty())
+    {
         Some(body) if body.0.trim_ascii().starts_with(b"{") => Ok((parts, body)),
         // Serde would also read a struct from an array.
-        Some(_) => Err(NodeRefusal::BadBody { why: "expected an object".to_owned() }.into()),
+        Some(_) => Err(NodeRefusal::BadBody {
+            why: "expected an object".to_owned(),
+        }
+        .into()),
         None => {
             let mut fields = Map::new();
             for field in &entry.query {
                 fields.extend(query.field(field)?.map(|value| (field.name.clone(), value)));
             }
-            Ok((parts, Whole(Arc::new(Value::Object(fields).to_string().into_bytes().into()))))
+            Ok((
+                parts,
+                Whole(Arc::new(
+                    Value::Object(fields).to_string().into_bytes().into(),
+                )),
+            ))
         }
     }
 }
@@ -138,12 +184,16 @@ fn encoded(request: &mut Parts, entry: &Entry) -> Result<(Vec<String>, Whole), F
 pub fn page(limit: Option<usize>, after: Option<String>) -> Result<Page, Failure> {
     let limit = limit.unwrap_or(PAGE_DEFAULT);
     if !(1..=PAGE_MAX).contains(&limit) {
-        return Err(bad_parameter("limit", &format!("is not from 1 to {PAGE_MAX}")));
+        return Err(bad_parameter(
+            "limit",
+            &format!("is not from 1 to {PAGE_MAX}"),
+        ));
     }
     Ok(Page { limit, after })
 }
 
-/// The query parameters of a request. Any that its route does not document have already been refused.
+/// The query parameters of a request. Any that its route does not document have already been
+/// refused.
 #[derive(Debug)]
 pub struct Parameters(pub Vec<(String, String)>);
 
@@ -157,11 +207,22 @@ impl<S: Sync> FromRequestParts<S> for Parameters {
 
 impl Parameters {
     pub fn of(uri: &Uri) -> Result<Self, Failure> {
-        Ok(Self(Query::try_from_uri(uri).map_err(|error| bad_parameter("?", &error.body_text()))?.0))
+        Ok(Self(
+            Query::try_from_uri(uri)
+                .map_err(|error| bad_parameter("?", &error.body_text()))?
+                .0,
+        ))
     }
 
     /// One field of an operation, as the JSON value that its schema asks for.
-    fn field(&self, QueryField { name, schema, is_required }: &QueryField) -> Result<Option<Value>, Failure> {
+    fn field(
+        &self,
+        QueryField {
+            name,
+            schema,
+            is_required,
+        }: &QueryField,
+    ) -> Result<Option<Value>, Failure> {
         let number = match name.as_str() {
             "after" => "a cursor",
             "wait" => "a number of seconds",
@@ -177,7 +238,10 @@ impl Parameters {
             (None, _) if *is_required => Err(bad_parameter(name, "is missing")),
             (Some(word), Some(words)) if !words.contains(&word) => {
                 let words = Vec::from_iter(words.iter().filter_map(Value::as_str));
-                Err(bad_parameter(name, &format!("is not {}", words.join(" or "))))
+                Err(bad_parameter(
+                    name,
+                    &format!("is not {}", words.join(" or ")),
+                ))
             }
             (value, _) => Ok(value),
         }
@@ -185,25 +249,35 @@ impl Parameters {
 
     /// All values of this name.
     pub fn all(&self, name: &str) -> Vec<String> {
-        self.0.iter().filter(|pair| pair.0 == name).map(|pair| pair.1.clone()).collect()
+        self.0
+            .iter()
+            .filter(|pair| pair.0 == name)
+            .map(|pair| pair.1.clone())
+            .collect()
     }
 
     /// Parses a parameter that may occur only once. `expected` describes its type in the error.
     pub fn read<T: FromStr>(&self, name: &str, expected: &str) -> Result<Option<T>, Failure> {
         match &self.all(name)[..] {
             [] => Ok(None),
-            [text] => text.parse().map(Some).map_err(|_| bad_parameter(name, &format!("is not {expected}"))),
+            [text] => text
+                .parse()
+                .map(Some)
+                .map_err(|_| bad_parameter(name, &format!("is not {expected}"))),
             _ => Err(bad_parameter(name, "is given twice")),
         }
     }
 
     /// Returns a parameter that may occur only once. An empty one counts as absent.
     fn one(&self, name: &str) -> Result<Option<String>, Failure> {
-        Ok(self.read::<String>(name, "a text")?.filter(|value| !value.is_empty()))
+        Ok(self
+            .read::<String>(name, "a text")?
+            .filter(|value| !value.is_empty()))
     }
 
     fn required(&self, name: &str) -> Result<String, Failure> {
-        self.one(name)?.ok_or_else(|| bad_parameter(name, "is missing"))
+        self.one(name)?
+            .ok_or_else(|| bad_parameter(name, "is missing"))
     }
 
     /// The page of a listing that `limit` and `after` name.
@@ -213,11 +287,16 @@ impl Parameters {
 }
 
 pub fn bad_parameter(name: &str, why: &str) -> Failure {
-    NodeRefusal::BadParameter { name: name.chars().take(64).collect(), why: why.to_owned() }.into()
+    NodeRefusal::BadParameter {
+        name: name.chars().take(64).collect(),
+        why: why.to_owned(),
+    }
+    .into()
 }
 
 fn parsed<T: FromStr<Err = PathError>>(text: &str) -> Result<T, Failure> {
-    text.parse().map_err(|error| Refusal::bad_path(text, &error).into())
+    text.parse()
+        .map_err(|error| Refusal::bad_path(text, &error).into())
 }
 
 pub fn path(text: &str) -> Result<Path, Failure> {
@@ -227,7 +306,10 @@ pub fn path(text: &str) -> Result<Path, Failure> {
 pub fn field_path(text: &str) -> Result<FieldPath, Failure> {
     match path(text)? {
         Path::Field(path) => Ok(path),
-        Path::Record(_) => Err(Refusal::NeedsField { path: text.to_owned() }.into()),
+        Path::Record(_) => Err(Refusal::NeedsField {
+            path: text.to_owned(),
+        }
+        .into()),
     }
 }
 
@@ -241,7 +323,11 @@ pub fn selectors(texts: &[String]) -> Result<Vec<Selector>, Failure> {
 
 pub fn read_purpose(word: &str) -> Result<Purpose, Failure> {
     Purpose::parse(word).map_err(|nearest| {
-        Refusal::UnknownPurpose { word: word.chars().take(64).collect(), nearest: nearest.join(", ") }.into()
+        Refusal::UnknownPurpose {
+            word: word.chars().take(64).collect(),
+            nearest: nearest.join(", "),
+        }
+        .into()
     })
 }
 
@@ -249,7 +335,8 @@ pub fn read_mode(word: &str) -> Result<Mode, Failure> {
     Mode::parse(word).ok_or_else(|| bad_parameter("mode", "is not follow, once, reference or give"))
 }
 
-/// Reads the mode for these selectors. For computed answers alone it is `once`, and no other can be named.
+/// Reads the mode for these selectors. For computed answers alone it is `once`, and no other can be
+/// named.
 pub fn read_mode_for(word: Option<&str>, selectors: [&[Selector]; 2]) -> Result<Mode, Failure> {
     let usual = Mode::usual_for(selectors.into_iter().flatten());
     match word.map_or(Ok(usual), read_mode)? {

@@ -1,11 +1,14 @@
 //! The one way by which a request of an employee's login reaches its handler.
 //!
-//! The engine checks each command of a login. This covers what it can't see: what a text says, what is shown from the
-//! search index, a setting that it does not store, and an attempt that it refuses, since such a step writes nothing.
+//! The engine checks each command of a login. This covers what it can't see: what a text says, what
+//! is shown from the search index, a setting that it does not store, and an attempt that it
+//! refuses, since such a step writes nothing.
 
 use std::sync::Arc;
 
-use allod_api::{LetOthersReach, ListOfKind, Operation, ReadHistory, Route, RunQuery, Search, SetReach};
+use allod_api::{
+    LetOthersReach, ListOfKind, Operation, ReadHistory, Route, RunQuery, Search, SetReach,
+};
 use allod_formats::import::paper::iban;
 use allod_protocol::{
     model::refusal::Code,
@@ -17,7 +20,12 @@ use serde_json::Value;
 use super::{Api, ApiError, Reply, document::Entry, input::Whole, routes::Erased};
 
 /// The operations that show values of the company's records without reading a record by its path.
-const SHOW_RECORDS: [Route; 4] = [ListOfKind::ROUTE, ReadHistory::ROUTE, RunQuery::ROUTE, Search::ROUTE];
+const SHOW_RECORDS: [Route; 4] = [
+    ListOfKind::ROUTE,
+    ReadHistory::ROUTE,
+    RunQuery::ROUTE,
+    Search::ROUTE,
+];
 /// The operations that change a setting outside the store.
 const CHANGE_SETTINGS: [Route; 2] = [SetReach::ROUTE, LetOthersReach::ROUTE];
 
@@ -40,16 +48,27 @@ pub(super) async fn serve(
     };
 
     let was_refused = matches!(&outcome, Err(ApiError(failure)) if failure.code == Code::Forbidden);
-    let has_changed = outcome.is_ok() && CHANGE_SETTINGS.iter().any(|changes| changes.is(route.method, route.path));
+    let has_changed = outcome.is_ok()
+        && CHANGE_SETTINGS
+            .iter()
+            .any(|changes| changes.is(route.method, route.path));
     if was_refused || has_changed {
-        api.run(audit::Attempted { operation: operation.to_owned(), was_refused }).await?;
+        api.run(audit::Attempted {
+            operation: operation.to_owned(),
+            was_refused,
+        })
+        .await?;
     }
     outcome
 }
 
-/// Audits a request that shows records, and refuses one that names a bank account which the login may not name.
+/// Audits a request that shows records, and refuses one that names a bank account which the login
+/// may not name.
 async fn admit(api: &Api, route: Route, request: &Parts) -> Reply<()> {
-    if SHOW_RECORDS.iter().any(|shows| shows.is(route.method, route.path)) {
+    if SHOW_RECORDS
+        .iter()
+        .any(|shows| shows.is(route.method, route.path))
+    {
         api.run(audit::Viewed(vec![None])).await?;
     }
 
@@ -58,7 +77,9 @@ async fn admit(api: &Api, route: Route, request: &Parts) -> Reply<()> {
     }
     let body = request.extensions.get::<Whole>();
     // The handler refuses a body that is not JSON.
-    let Some(Ok(body)) = body.map(|body| serde_json::from_slice::<Value>(body.as_ref())) else { return Ok(()) };
+    let Some(Ok(body)) = body.map(|body| serde_json::from_slice::<Value>(body.as_ref())) else {
+        return Ok(());
+    };
     let accounts = accounts_in(&body);
     if !accounts.is_empty() {
         api.run(NameAccounts(accounts)).await?;
@@ -71,15 +92,25 @@ fn accounts_in(value: &Value) -> Vec<String> {
     match value {
         Value::String(text) => iban::find_disguised(text),
         Value::Array(items) => items.iter().flat_map(accounts_in).collect(),
-        Value::Object(members) => members.values().flat_map(accounts_in).chain(accounts_across_lines(value)).collect(),
+        Value::Object(members) => members
+            .values()
+            .flat_map(accounts_in)
+            .chain(accounts_across_lines(value))
+            .collect(),
         Value::Null | Value::Bool(_) | Value::Number(_) => Vec::new(),
     }
 }
 
-/// The IBANs that are spread over an invoice's lines and its note, which a customer reads as one text.
+/// The IBANs that are spread over an invoice's lines and its note, which a customer reads as one
+/// text.
 fn accounts_across_lines(invoice: &Value) -> Vec<String> {
-    let Some(lines) = invoice["lines"].as_array() else { return Vec::new() };
-    let texts = lines.iter().map(|line| &line["name"]).chain([&invoice["note"]]);
+    let Some(lines) = invoice["lines"].as_array() else {
+        return Vec::new();
+    };
+    let texts = lines
+        .iter()
+        .map(|line| &line["name"])
+        .chain([&invoice["note"]]);
     iban::find_disguised(&Vec::from_iter(texts.filter_map(Value::as_str)).join("\n"))
 }
 
@@ -104,12 +135,22 @@ mod tests {
             json!({"lines": [{"name": "DE89 3704 0044", "net_amount": "5"}, {"name": "0532 0130 00"}]}),
             json!({"lines": [{"name": "Wine"}, {"name": format!("Pay to {ACCOUNT}")}]}),
         ] {
-            assert_eq!(accounts_in(&request).first().map(String::as_str), Some(ACCOUNT), "{request}");
+            assert_eq!(
+                accounts_in(&request).first().map(String::as_str),
+                Some(ACCOUNT),
+                "{request}"
+            );
         }
         let split = json!({"text": "Pay to DE89 3704, then 0044 0532 and at last 0130 00"});
         assert_eq!(accounts_in(&split), [ACCOUNT]);
-        assert_eq!(accounts_in(&json!({"text": "Pay to TR33 0006 1005 1978 6457 8413 26"})).len(), 1);
-        assert_eq!(accounts_in(&json!({"text": "Order DE89 is ready, 12 bottles", "total": 86.4})), [""; 0]);
+        assert_eq!(
+            accounts_in(&json!({"text": "Pay to TR33 0006 1005 1978 6457 8413 26"})).len(),
+            1
+        );
+        assert_eq!(
+            accounts_in(&json!({"text": "Order DE89 is ready, 12 bottles", "total": 86.4})),
+            [""; 0]
+        );
     }
 
     #[test]
@@ -120,13 +161,22 @@ mod tests {
             "Le 12, 2004-1010-0505-0001-3M02-606",
             "FR14 2004 1010 0505 0001 3M02 606",
         ] {
-            assert_eq!(accounts_in(&json!(text)), ["FR1420041010050500013M02606"], "{text}");
+            assert_eq!(
+                accounts_in(&json!(text)),
+                ["FR1420041010050500013M02606"],
+                "{text}"
+            );
         }
-        for text in ["RIB : 20041 01005 0500013M026 07", "Appelez le 04 72 00 00 00 ou le 06 12 34 56 78, colis 6A123"]
-        {
+        for text in [
+            "RIB : 20041 01005 0500013M026 07",
+            "Appelez le 04 72 00 00 00 ou le 06 12 34 56 78, colis 6A123",
+        ] {
             assert_eq!(accounts_in(&json!(text)), [""; 0], "{text}");
         }
         // Monaco's IBANs hold a RIB too, and a company there must be able to name its own.
-        assert_eq!(accounts_in(&json!("MC58 1122 2000 0101 2345 6789 030")), ["MC5811222000010123456789030"]);
+        assert_eq!(
+            accounts_in(&json!("MC58 1122 2000 0101 2345 6789 030")),
+            ["MC5811222000010123456789030"]
+        );
     }
 }

@@ -1,6 +1,7 @@
 //! Serves operations: joins each to its handler, reads its request, and writes its answer.
 //!
-//! A handler takes the [`Api`], then up to two extractors, then its operation. That last type decides its route.
+//! A handler takes the [`Api`], then up to two extractors, then its operation. That last type
+//! decides its route.
 
 use std::sync::Arc;
 
@@ -22,9 +23,11 @@ use super::{Api, ApiError, document::Entry, input};
 /// The result of a handler.
 pub type Reply<T> = Result<T, Failure>;
 
-/// The routes of these handlers, under one tag of the document. A handler's name is its `operationId`.
+/// The routes of these handlers, under one tag of the document. A handler's name is its
+/// `operationId`.
 ///
-/// An operation that only runs one command needs no handler: `name = |request| Ok(command)` names that command.
+/// An operation that only runs one command needs no handler: `name = |request| Ok(command)` names
+/// that command.
 #[macro_export]
 macro_rules! routes {
     ($tag:literal, [$($name:path $(= $command:expr)?),+ $(,)?]) => {
@@ -52,18 +55,30 @@ pub struct Routes {
 
 impl Routes {
     #[must_use]
-    pub fn with<O: Operation, X>(self, tag: &'static str, name: &'static str, handler: impl Handler<O, X>) -> Self {
+    pub fn with<O: Operation, X>(
+        self,
+        tag: &'static str,
+        name: &'static str,
+        handler: impl Handler<O, X>,
+    ) -> Self {
         self.with_erased(Entry::of::<O>(tag, name), handler.erase())
     }
 
     #[must_use]
     pub fn merge(self, other: Self) -> Self {
-        Self { router: self.router.merge(other.router), entries: [self.entries, other.entries].concat() }
+        Self {
+            router: self.router.merge(other.router),
+            entries: [self.entries, other.entries].concat(),
+        }
     }
 
     fn with_erased(mut self, entry: Entry, handler: Erased) -> Self {
         let (route, entry) = (entry.route, Arc::new(entry));
-        let method = route.method.parse::<Method>().ok().and_then(|method| MethodFilter::try_from(method).ok());
+        let method = route
+            .method
+            .parse::<Method>()
+            .ok()
+            .and_then(|method| MethodFilter::try_from(method).ok());
         self.entries.push(Arc::clone(&entry));
         // Extracting the parts alone would copy them, and with them a large body.
         let serve = move |api: Api, request: axum::extract::Request| async move {
@@ -73,7 +88,10 @@ impl Routes {
             }
             handler(api, parts, entry).await
         };
-        self.router = self.router.route(route.path, on(method.expect("a test builds every route"), serve));
+        self.router = self.router.route(
+            route.path,
+            on(method.expect("a test builds every route"), serve),
+        );
         self
     }
 }
@@ -85,8 +103,9 @@ impl<const N: usize> From<[Self; N]> for Routes {
 }
 
 /// The one type of all handlers, because axum compiles a tower of services for each type.
-pub(super) type Erased =
-    Arc<dyn Fn(Api, Parts, Arc<Entry>) -> BoxFuture<'static, Result<Response, ApiError>> + Send + Sync>;
+pub(super) type Erased = Arc<
+    dyn Fn(Api, Parts, Arc<Entry>) -> BoxFuture<'static, Result<Response, ApiError>> + Send + Sync,
+>;
 
 #[diagnostic::on_unimplemented(
     message = "this function is not a handler",
@@ -126,7 +145,9 @@ handler!(first: First);
 handler!(first: First, second: Second);
 
 /// What a handler may return for an operation whose answer is declared as `A`.
-#[diagnostic::on_unimplemented(message = "the handler returns `{Self}`, but its operation answers `{A}`")]
+#[diagnostic::on_unimplemented(
+    message = "the handler returns `{Self}`, but its operation answers `{A}`"
+)]
 pub trait Answers<A> {
     fn respond(self) -> Response;
 }

@@ -50,7 +50,10 @@ impl Api {
     }
 
     /// Changes a row in one durable step, and returns it as it was before.
-    pub async fn change_row<R: Row>(&self, change: impl FnOnce(&mut R) + Send + Sync + 'static) -> Result<R, Failure> {
+    pub async fn change_row<R: Row>(
+        &self,
+        change: impl FnOnce(&mut R) + Send + Sync + 'static,
+    ) -> Result<R, Failure> {
         self.write_row(change, false).await
     }
 
@@ -88,13 +91,19 @@ impl Api {
         &self,
         work: impl FnOnce(&mut Tx<'_>) -> StepResult<T> + Send + Sync + 'static,
     ) -> Result<T, Failure> {
-        let (Opaque(output), _) = self.run(Step(Opaque(Box::new(|tx| work(tx).map(Opaque))))).await?;
+        let (Opaque(output), _) = self
+            .run(Step(Opaque(Box::new(|tx| work(tx).map(Opaque)))))
+            .await?;
         Ok(output)
     }
 }
 
-/// A short digest that is the same in every version, for rows that only need to recognise something.
+/// A short digest that is the same in every version, for rows that only need to recognise
+/// something.
 pub fn fingerprint(bytes: &[u8]) -> u64 {
     let digest = Sha256::digest(bytes);
-    digest.iter().take(8).fold(0, |number, byte| number << 8 | u64::from(*byte))
+    digest
+        .iter()
+        .take(8)
+        .fold(0, |number, byte| number << 8 | u64::from(*byte))
 }

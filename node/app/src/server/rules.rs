@@ -1,15 +1,15 @@
 //! The JSON Schema constraints on requests, for the OpenAPI document.
 //!
-//! The readers in `input` and the engine enforce them. A name means the same in most requests, so each rule is
-//! stated once, by name.
+//! The readers in `input` and the engine enforce them. A name means the same in most requests, so
+//! each rule is stated once, by name.
 
 use allod_core::limits::{PAGE_MAX, PASSPHRASE_MAX_BYTES};
 use allod_formats::import;
 use allod_protocol::{
     model::{
         limits::{
-            INVITATION_LIFETIME_MAX, LASTS_MAX, LEASE_MAX, LEASE_MIN, PETNAME_MAX_BYTES, SELECTORS_MAX,
-            SHORT_TEXT_MAX_BYTES, TEXT_MAX_BYTES,
+            INVITATION_LIFETIME_MAX, LASTS_MAX, LEASE_MAX, LEASE_MIN, PETNAME_MAX_BYTES,
+            SELECTORS_MAX, SHORT_TEXT_MAX_BYTES, TEXT_MAX_BYTES,
         },
         purpose::Purpose,
         value,
@@ -30,10 +30,9 @@ pub const NAME: &str = "[a-z][a-z0-9_.-]{0,63}";
 pub const ID: &str = r"[^/*=\s\x00-\x1f\x7f-\x9f]{1,128}";
 const LABEL_END: &str = "([A-Za-z0-9-]{0,61}[A-Za-z0-9])?";
 const IN_EMAIL: &str = r"[\p{L}\p{N}._+'&=-]";
-/// Matches an invalid petname, which has a space at either end, looks like an id or an option, or has an invisible
-/// character.
-const NO_PETNAME: &str =
-    r"^[\s-]|\s$|^[acgiklnoprstv]-.|^(every|no)body$|[\xad\u200b-\u200f\u2028-\u202e\u2060-\u206f\ufeff]";
+/// Matches an invalid petname, which has a space at either end, looks like an id or an option, or
+/// has an invisible character.
+const NO_PETNAME: &str = r"^[\s-]|\s$|^[acgiklnoprstv]-.|^(every|no)body$|[\xad\u200b-\u200f\u2028-\u202e\u2060-\u206f\ufeff]";
 
 fn text(pattern: &str) -> Vec<Keyword> {
     vec![Pattern(format!("^({pattern})$"))]
@@ -54,15 +53,24 @@ fn not(keyword: Keyword) -> Keyword {
 
 /// The rule for a field of the operation or schema `owner`.
 fn rule(owner: &str, name: &str) -> Vec<Keyword> {
-    let owner = if matches!(owner, "PlannedAskJson" | "AskEverybody") { "SendAsk" } else { owner };
-    let (path, selector) = (format!("{NAME}/{ID}(/{NAME})?"), format!(r"{NAME}/(\*|{ID})/{NAME}"));
+    let owner = if matches!(owner, "PlannedAskJson" | "AskEverybody") {
+        "SendAsk"
+    } else {
+        owner
+    };
+    let (path, selector) = (
+        format!("{NAME}/{ID}(/{NAME})?"),
+        format!(r"{NAME}/(\*|{ID})/{NAME}"),
+    );
     let words = vec![Pattern(r"[\p{L}\p{N}]".into()), MaxLength(200)];
     match (owner, name) {
         ("Search" | "ReadLatest" | "ListOfKind" | "RunQuery", "limit")
         | ("Search" | "ListChanges" | "ListPayments", "after")
         | ("ListSums", "largest")
         | (_, "skip") => vec![Format("uint64"), Maximum(u64::MAX)],
-        ("Sender", "mails" | "purchases" | "ads") => vec![Format("uint32"), Maximum(u32::MAX.into())],
+        ("Sender", "mails" | "purchases" | "ads") => {
+            vec![Format("uint32"), Maximum(u32::MAX.into())]
+        }
         (_, "limit") => vec![Minimum(1), Maximum(PAGE_MAX as u64)],
         (_, "lease_s") => vec![Minimum(LEASE_MIN.as_secs()), Maximum(LEASE_MAX.as_secs())],
         (_, "expires_s") => vec![Minimum(1), Maximum(INVITATION_LIFETIME_MAX.as_secs())],
@@ -70,7 +78,10 @@ fn rule(owner: &str, name: &str) -> Vec<Keyword> {
         ("ListSums" | "ListPayments", "until" | "since") => vec![Format("date")],
         (_, "until" | "since") => vec![Format("date-time")],
         ("AddLetterStep", "on" | "received") => {
-            vec![AnyOf(vec![schema_of([Format("date")]), schema_of([Const("".into())])])]
+            vec![AnyOf(vec![
+                schema_of([Format("date")]),
+                schema_of([Const("".into())]),
+            ])]
         }
 
         ("SendAsk", "mode") => word_of(["follow", "once", "reference"]),
@@ -95,18 +106,27 @@ fn rule(owner: &str, name: &str) -> Vec<Keyword> {
         ("ReadHistory" | "ShowAccess", "path") => text(&format!("{NAME}/{ID}/{NAME}")),
         (_, "path") => text(&path),
         (_, "prefix") => text(&format!("{NAME}(/{ID})?")),
-        ("ImportFile" | "ExportRecords" | "Search" | "ShowGift" | "AcceptGift" | "RefuseGift", "kind") => text(NAME),
+        (
+            "ImportFile" | "ExportRecords" | "Search" | "ShowGift" | "AcceptGift" | "RefuseGift",
+            "kind",
+        ) => text(NAME),
         ("ListRecords" | "ExportRecords", "after") => text(&format!("{NAME}/{ID}")),
-        ("ReadHistory" | "RunQuery" | "ShowThread" | "GatewayListMessages", "after") => text("[0-9]{1,19}"),
+        ("ReadHistory" | "RunQuery" | "ShowThread" | "GatewayListMessages", "after") => {
+            text("[0-9]{1,19}")
+        }
         ("WriteLetter", "request") => text("r-[0-7][0-9a-hjkmnp-tv-z]{25}"),
 
-        ("ReadFields" | "GatewayReadPerson" | "GatewayUsed" | "GatewayPassed" | "ReadLent", "reason")
+        (
+            "ReadFields" | "GatewayReadPerson" | "GatewayUsed" | "GatewayPassed" | "ReadLent",
+            "reason",
+        )
         | (_, "account" | "customer") => {
             vec![MaxLength(SHORT_TEXT_MAX_BYTES)]
         }
         (_, "reason" | "benefit") => vec![MaxLength(TEXT_MAX_BYTES)],
         (_, "q") | ("WriteTermsLetter", "who") => vec![MinLength(1)],
-        ("ReportBreach" | "SendMessage" | "GatewaySendMessage", "text") | (_, "concluded" | "runs_at") => {
+        ("ReportBreach" | "SendMessage" | "GatewaySendMessage", "text")
+        | (_, "concluded" | "runs_at") => {
             vec![Pattern(r"[^\s\x85]".into())]
         }
         ("SetItemJson", "bytes") => vec![Format("byte")],
@@ -114,20 +134,27 @@ fn rule(owner: &str, name: &str) -> Vec<Keyword> {
         (_, "clauses") => list(1, vec![MinLength(1)]),
         ("AddCompany", "name") => words,
         ("NoteCompany", "what") => list(0, words),
-        (_, "email") => text(&format!(r"[\s\x00-\x1f\x7f-\x9f]*|{IN_EMAIL}+@{IN_EMAIL}*\.{IN_EMAIL}*")),
+        (_, "email") => text(&format!(
+            r"[\s\x00-\x1f\x7f-\x9f]*|{IN_EMAIL}+@{IN_EMAIL}*\.{IN_EMAIL}*"
+        )),
         (_, "web") => text(concat!(
             r"[\s\x00-\x1f\x7f-\x9f]*|",
             r"(https?://)?[A-Za-z0-9-]*\.[A-Za-z0-9.-]*(:[0-9]{1,4})?(/[A-Za-z0-9/._~%?&=#+-]*)?"
         )),
         ("UpdateDirectory", "from") => vec![Pattern("^/|^https://[a-z0-9.-]+(/[!-~]*)?$".into())],
         (_, "sender") => vec![Pattern(r"\.".into())],
-        (_, "domain") => text(&format!(r"(https://)?([A-Za-z0-9]{LABEL_END}\.)+[A-Za-z]{LABEL_END}[/.]*")),
+        (_, "domain") => text(&format!(
+            r"(https://)?([A-Za-z0-9]{LABEL_END}\.)+[A-Za-z]{LABEL_END}[/.]*"
+        )),
         ("RenamePeer", "to") | ("AcceptInvitation" | "AddAgent", "name") => vec![
             MaxLength(PETNAME_MAX_BYTES),
             Pattern(r"^[^/\x00-\x1f\x7f-\x9f]+$".into()),
             Not(schema_of([Type("string"), Pattern(NO_PETNAME.into())])),
         ],
-        ("ChangePassphrase", "new") => vec![MaxLength(PASSPHRASE_MAX_BYTES), Pattern(r"^[^\r\n]+$".into())],
+        ("ChangePassphrase", "new") => vec![
+            MaxLength(PASSPHRASE_MAX_BYTES),
+            Pattern(r"^[^\r\n]+$".into()),
+        ],
         _ => Vec::new(),
     }
 }
@@ -142,29 +169,53 @@ pub(super) fn combine(request: &mut Value, owner: &str) {
     let rules = match owner {
         "Unlock" => vec![not(AllOf(vec![has("passphrase"), has("phrase")]))],
         "ChangePassphrase" => vec![not(AllOf(vec![has("old"), has("phrase")]))],
-        "SendAsk" | "PlannedAskJson" | "AskEverybody" => vec![AnyOf(vec![filled("selectors"), filled("optional")])],
+        "SendAsk" | "PlannedAskJson" | "AskEverybody" => {
+            vec![AnyOf(vec![filled("selectors"), filled("optional")])]
+        }
         "ShowAccess" => vec![OneOf(vec![filled("path"), filled("peer")])],
         "Sender" => vec![Required(vec!["sender"])],
         "AddLetterStep" => vec![Required(vec!["what"])],
-        "AnswerProposal" => vec![not(OneOf(vec![is("answer", "counter".into()), has("terms")]))],
+        "AnswerProposal" => vec![not(OneOf(vec![
+            is("answer", "counter".into()),
+            has("terms"),
+        ]))],
         "AnswerRight" => {
             let keeps = schema_of([AnyOf(vec![filled("keep"), has("until")])]);
             vec![
                 not(AllOf(vec![is("by_hand", true.into()), keeps])),
-                AnyOf(vec![is("outcome", "done".into()), filled("ground"), filled("text")]),
+                AnyOf(vec![
+                    is("outcome", "done".into()),
+                    filled("ground"),
+                    filled("text"),
+                ]),
             ]
         }
         "AddRule" => {
-            let refuses = |name| schema_of([AllOf(vec![is("action", "refuse".into()), filled(name)])]);
-            vec![AnyOf(vec![has("who"), refuses("purposes"), refuses("what")])]
+            let refuses =
+                |name| schema_of([AllOf(vec![is("action", "refuse".into()), filled(name)])]);
+            vec![AnyOf(vec![
+                has("who"),
+                refuses("purposes"),
+                refuses("what"),
+            ])]
         }
         "SetItemJson" => {
             request["properties"]["text"] = schema_of([Description("Another name for `value`.")]);
             let contents = vec![has("value"), has("text"), has("bytes")];
-            let writes = schema_of([OneOf(contents.clone()), member("path", rule("ReadHistory", "path"))]);
-            let more = AnyOf(vec![schema_of([AnyOf(contents)]), has("type"), has("concluded")]);
+            let writes = schema_of([
+                OneOf(contents.clone()),
+                member("path", rule("ReadHistory", "path")),
+            ]);
+            let more = AnyOf(vec![
+                schema_of([AnyOf(contents)]),
+                has("type"),
+                has("concluded"),
+            ]);
             let only_about = schema_of([AllOf(vec![has("about")]), not(more)]);
-            vec![not(Required(vec!["value", "text"])), AnyOf(vec![writes, only_about])]
+            vec![
+                not(Required(vec!["value", "text"])),
+                AnyOf(vec![writes, only_about]),
+            ]
         }
         _ => return,
     };
@@ -195,7 +246,9 @@ mod tests {
     fn each_name_in_the_rules_is_an_operation_or_a_type_of_the_api() {
         let source = source(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../api/src"));
         let declared = BTreeSet::from_iter(source.split(|letter: char| !letter.is_alphabetic()));
-        let is_name = |text: &&str| text.starts_with(char::is_uppercase) && text.chars().all(char::is_alphabetic);
+        let is_name = |text: &&str| {
+            text.starts_with(char::is_uppercase) && text.chars().all(char::is_alphabetic)
+        };
         let mut names = BTreeSet::from_iter(include_str!("rules.rs").split('"').filter(is_name));
         assert!(names.len() > 40, "{names:?}");
         names.retain(|name| !declared.contains(name));
@@ -204,7 +257,9 @@ mod tests {
 
     fn source(path: &Path) -> String {
         match fs::read_dir(path) {
-            Ok(entries) => entries.map(|entry| source(&entry.unwrap().path())).collect(),
+            Ok(entries) => entries
+                .map(|entry| source(&entry.unwrap().path()))
+                .collect(),
             Err(_) => fs::read_to_string(path).unwrap(),
         }
     }

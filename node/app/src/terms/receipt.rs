@@ -51,7 +51,8 @@ struct Clause<'r> {
     sentences: Vec<Sentence<'r>>,
 }
 
-/// A peer chooses the language tags, and one that is malformed would make a strict parser refuse `@language`.
+/// A peer chooses the language tags, and one that is malformed would make a strict parser refuse
+/// `@language`.
 #[derive(Serialize)]
 struct Sentence<'r> {
     #[serde(rename = "dct:language")]
@@ -82,26 +83,69 @@ fn in_both(id: &str, facts: &Facts) -> [Value; 2] {
 }
 
 /// Every signature with the exact bytes that it covers, so that any Ed25519 program can check it.
-fn signatures(Receipt { loan, recipients, parties, negotiation, signatures, .. }: &Receipt) -> Vec<Signature> {
+fn signatures(
+    Receipt {
+        loan,
+        recipients,
+        parties,
+        negotiation,
+        signatures,
+        ..
+    }: &Receipt,
+) -> Vec<Signature> {
     let mut all = Vec::new();
     let mut add = |by, about: &str, key: &[u8], domain: &str, bytes: &[u8], signature: &[u8]| {
-        let message = format!("{:02x}{}{}", domain.len(), hex(domain.as_bytes()), hex(bytes));
-        all.push(Signature { by, about: about.to_owned(), key: hex(key), message, signature: hex(signature) });
+        let message = format!(
+            "{:02x}{}{}",
+            domain.len(),
+            hex(domain.as_bytes()),
+            hex(bytes)
+        );
+        all.push(Signature {
+            by,
+            about: about.to_owned(),
+            key: hex(key),
+            message,
+            signature: hex(signature),
+        });
     };
     let sides = ["person", "company"];
-    let steps = negotiation.iter().flat_map(|one| one.steps.iter().zip(one.statements(parties)));
+    let steps = negotiation
+        .iter()
+        .flat_map(|one| one.steps.iter().zip(one.statements(parties)));
     for (round, (step, statement)) in steps.enumerate() {
         let about = format!("{:?}", step.verb).to_lowercase();
-        add(sides[round % 2], &about, &parties.signer(round).key, terms::SIGNED_AS, &statement, &step.signature);
+        add(
+            sides[round % 2],
+            &about,
+            &parties.signer(round).key,
+            terms::SIGNED_AS,
+            &statement,
+            &step.signature,
+        );
         if let Some(by) = &step.domain {
             let vouched = DomainSignature::statement(&by.domain, parties, &statement);
-            add("domain", &about, &by.key, DomainSignature::SIGNED_AS, &vouched, &by.signature);
+            add(
+                "domain",
+                &about,
+                &by.key,
+                DomainSignature::SIGNED_AS,
+                &vouched,
+                &by.signature,
+            );
         }
     }
     let statement = receipt::statement(loan, recipients);
     for (side, signature) in signatures.iter().enumerate() {
         if let Some(signature) = signature {
-            add(sides[side], "loan", &parties.signer(side).key, receipt::SIGNED_AS, statement.as_bytes(), signature);
+            add(
+                sides[side],
+                "loan",
+                &parties.signer(side).key,
+                receipt::SIGNED_AS,
+                statement.as_bytes(),
+                signature,
+            );
         }
     }
     all
@@ -118,15 +162,30 @@ fn agreement(receipt: &Receipt) -> Value {
     let clauses = if let Some(text) = receipt.negotiation.as_ref().map(terms::Negotiation::text) {
         agreement["salt"] = hex(&text.salt).into();
         agreement["textHash"] = hex(&terms::text_hash(text)).into();
-        Vec::from_iter(text.clauses.iter().map(|clause| Clause {
-            machine: Some(&clause.machine),
-            sentences: clause.sentences.iter().map(|(language, text)| Sentence { language, text }).collect(),
+        Vec::from_iter(text.clauses.iter().map(|clause| {
+            Clause {
+                machine: Some(&clause.machine),
+                sentences: clause
+                    .sentences
+                    .iter()
+                    .map(|(language, text)| Sentence { language, text })
+                    .collect(),
+            }
         }))
     } else {
         let [english, french] = texts(&receipt.loan.agreement).unwrap_or_default();
         Vec::from_iter(english.lines().zip(french.lines()).map(|(en, fr)| Clause {
             machine: None,
-            sentences: vec![Sentence { language: "en", text: en }, Sentence { language: "fr", text: fr }],
+            sentences: vec![
+                Sentence {
+                    language: "en",
+                    text: en,
+                },
+                Sentence {
+                    language: "fr",
+                    text: fr,
+                },
+            ],
         }))
     };
     agreement["clauses"] = json!(clauses);
@@ -135,32 +194,59 @@ fn agreement(receipt: &Receipt) -> Value {
 
 /// The receipt as JSON-LD.
 pub fn linked_data(receipt: &Receipt) -> Value {
-    let Receipt { loan, recipients, parties, holder, negotiation, .. } = receipt;
+    let Receipt {
+        loan,
+        recipients,
+        parties,
+        holder,
+        negotiation,
+        ..
+    } = receipt;
     let domain = negotiation.as_ref().and_then(|one| one.domain());
     let facts = facts!(domain = domain.map_or("", |by| &by.domain));
-    let [person, company] = [parties.person, parties.company].map(|party| format!("urn:allod:key:{}", hex(&party.key)));
+    let [person, company] =
+        [parties.person, parties.company].map(|party| format!("urn:allod:key:{}", hex(&party.key)));
     let moment = |at| json!({ "@type": "xsd:dateTime", "@value": known_time(at) });
-    let described = |class: &str, id| json!({ "@type": class, "dct:description": in_both(id, &facts) });
+    let described =
+        |class: &str, id| json!({ "@type": class, "dct:description": in_both(id, &facts) });
     let notes = [
         (negotiation.is_none(), "receipt-unsigned"),
-        (negotiation.is_some() && receipt.signatures.contains(&None), "receipt-half-signed"),
-        (negotiation.is_some() && !recipients.is_empty(), "receipt-exception"),
+        (
+            negotiation.is_some() && receipt.signatures.contains(&None),
+            "receipt-half-signed",
+        ),
+        (
+            negotiation.is_some() && !recipients.is_empty(),
+            "receipt-exception",
+        ),
         (domain.is_some(), "receipt-domain"),
         (domain.is_none(), "receipt-nobody"),
         (true, "receipt-limits"),
         (negotiation.is_some(), "receipt-how"),
     ];
-    let notes = notes.into_iter().filter(|note| note.0).flat_map(|(_, id)| in_both(id, &facts));
+    let notes = notes
+        .into_iter()
+        .filter(|note| note.0)
+        .flat_map(|(_, id)| in_both(id, &facts));
     let data = |selectors: &[Selector]| -> Value {
-        selectors.iter().map(|one| json!({ "@type": "dpv:PersonalData", "dct:identifier": one.to_string() })).collect()
+        selectors
+            .iter()
+            .map(|one| json!({ "@type": "dpv:PersonalData", "dct:identifier": one.to_string() }))
+            .collect()
     };
     let others = recipients.iter().map(|one| {
         let gets = data(&one.selectors);
         json!({ "@type": "dpv:Recipient", "dpv:hasName": one.name, "domain": one.site, "dpv:hasPersonalData": gets })
     });
-    let everybody: Value = std::iter::once(json!({ "@id": company })).chain(others).collect();
+    let everybody: Value = std::iter::once(json!({ "@id": company }))
+        .chain(others)
+        .collect();
     let agreement = agreement(receipt);
-    let kept = if loan.mode == Mode::Give { "receipt-kept-for-good" } else { "receipt-kept" };
+    let kept = if loan.mode == Mode::Give {
+        "receipt-kept-for-good"
+    } else {
+        "receipt-kept"
+    };
     let mut process = json!({
         "@type": "dpv:Process",
         "dpv:hasPurpose": [{ "@id": format!("dpv:{}", loan.purpose) }],

@@ -1,9 +1,10 @@
-//! Routes under `/v1/terms`, `/v1/proposals` and `/v1/agreements`, and the route for a grant's receipt.
+//! Routes under `/v1/terms`, `/v1/proposals` and `/v1/agreements`, and the route for a grant's
+//! receipt.
 
 use allod_api::{
-    AcceptTerms, AddTerms, AgreementJson, AnswerProposal, Items, ListAgreements, ListProposals, ListTerms,
-    ProposalJson, ProposeTerms, SetDefaultTerms, ShowLoanTerms, ShowProposal, ShowReceipt, ShowTerms, TermsAnswerWord,
-    TermsChoiceJson, TermsJson, told,
+    AcceptTerms, AddTerms, AgreementJson, AnswerProposal, Items, ListAgreements, ListProposals,
+    ListTerms, ProposalJson, ProposeTerms, SetDefaultTerms, ShowLoanTerms, ShowProposal,
+    ShowReceipt, ShowTerms, TermsAnswerWord, TermsChoiceJson, TermsJson, told,
 };
 use allod_messages::{Lang, terms::title};
 use allod_protocol::{
@@ -54,7 +55,9 @@ pub fn routes() -> Routes {
 
 async fn run(api: &Api, task: Sets) -> Reply<Items<TermsJson>> {
     let sets = api.output(task).await?.into_iter();
-    Ok(sets.map(|listed| TermsJson::new(title(&listed.set.name, Lang::English), listed)).collect())
+    Ok(sets
+        .map(|listed| TermsJson::new(title(&listed.set.name, Lang::English), listed))
+        .collect())
 }
 
 async fn list_terms(api: Api, _: ListTerms) -> Reply<Items<TermsJson>> {
@@ -62,7 +65,11 @@ async fn list_terms(api: Api, _: ListTerms) -> Reply<Items<TermsJson>> {
 }
 
 async fn new_terms(api: Api, new: AddTerms) -> Reply<TermsJson> {
-    let task = Sets::New { name: new.name, clauses: new.clauses, replace: new.replace };
+    let task = Sets::New {
+        name: new.name,
+        clauses: new.clauses,
+        replace: new.replace,
+    };
     Ok(run(&api, task).await?.items.remove(0))
 }
 
@@ -71,7 +78,10 @@ pub async fn show_terms(api: Api, ShowTerms { name }: ShowTerms) -> Reply<TermsJ
 }
 
 async fn default_terms(api: Api, request: SetDefaultTerms) -> Reply<TermsJson> {
-    let task = Sets::Default { name: request.name, scope: request.scope.unwrap_or_else(|| sets::ALL.to_owned()) };
+    let task = Sets::Default {
+        name: request.name,
+        scope: request.scope.unwrap_or_else(|| sets::ALL.to_owned()),
+    };
     Ok(run(&api, task).await?.items.remove(0))
 }
 
@@ -79,16 +89,29 @@ async fn accept_terms(api: Api, request: AcceptTerms) -> Reply<Items<TermsJson>>
     run(&api, Sets::Accept(request.terms)).await
 }
 
-/// Reads a proposal again after a step, since the peer's answer can have come with its acknowledgement.
+/// Reads a proposal again after a step, since the peer's answer can have come with its
+/// acknowledgement.
 async fn sent(api: &Api, (view, peers): Answer<View>) -> Reply<ProposalJson> {
     let now = api.output(terms::Show(view.proposal.shown.long())).await?;
-    Ok(ProposalJson { told: told(peers), ..now.into() })
+    Ok(ProposalJson {
+        told: told(peers),
+        ..now.into()
+    })
 }
 
 async fn propose_terms(api: Api, new: ProposeTerms) -> Reply<ProposalJson> {
     let until = read_optional_time(&new.until)?;
     let peer = petname(&api, new.who).await?;
-    sent(&api, api.run(terms::Propose { peer, terms: new.terms, until }).await?).await
+    sent(
+        &api,
+        api.run(terms::Propose {
+            peer,
+            terms: new.terms,
+            until,
+        })
+        .await?,
+    )
+    .await
 }
 
 async fn peer(api: &Api, who: Option<String>) -> Reply<Option<String>> {
@@ -96,13 +119,34 @@ async fn peer(api: &Api, who: Option<String>) -> Reply<Option<String>> {
     Ok(Some(petname(api, name).await?))
 }
 
-async fn list_proposals(api: Api, others: Others, request: ListProposals) -> Reply<Items<ProposalJson>> {
+async fn list_proposals(
+    api: Api,
+    others: Others,
+    request: ListProposals,
+) -> Reply<Items<ProposalJson>> {
     let state = request.state.map(Into::into);
-    let (peer, page) = (peer(&api, request.who).await?, page(request.limit, request.after)?);
+    let (peer, page) = (
+        peer(&api, request.who).await?,
+        page(request.limit, request.after)?,
+    );
     // A name is one shard's own.
-    let others = if peer.is_some() { Others::default() } else { others };
-    let own = api.answer(terms::List { peer, state, page: others.own_page(&page) }).await?;
-    Ok(others.merge(&page, own, |proposal: &ProposalJson| proposal.at.to_string()).await)
+    let others = if peer.is_some() {
+        Others::default()
+    } else {
+        others
+    };
+    let own = api
+        .answer(terms::List {
+            peer,
+            state,
+            page: others.own_page(&page),
+        })
+        .await?;
+    Ok(others
+        .merge(&page, own, |proposal: &ProposalJson| {
+            proposal.at.to_string()
+        })
+        .await)
 }
 
 async fn show_proposal(api: Api, ShowProposal { id }: ShowProposal) -> Reply<ProposalJson> {
@@ -114,19 +158,50 @@ async fn answer_proposal(api: Api, request: AnswerProposal) -> Reply<ProposalJso
         (TermsAnswerWord::Accept, None) => Response::Accept,
         (TermsAnswerWord::Decline, None) => Response::Decline,
         (TermsAnswerWord::Counter, Some(name)) => Response::Counter(name),
-        _ => return Err(bad_parameter("terms", "goes with counter, and only with it")),
+        _ => {
+            return Err(bad_parameter(
+                "terms",
+                "goes with counter, and only with it",
+            ));
+        }
     };
-    sent(&api, api.run(terms::Reply { id: request.id, response }).await?).await
+    sent(
+        &api,
+        api.run(terms::Reply {
+            id: request.id,
+            response,
+        })
+        .await?,
+    )
+    .await
 }
 
 async fn terms_for_loan(api: Api, request: ShowLoanTerms) -> Reply<TermsChoiceJson> {
-    let loan = Loan::Unasked { peer: request.name, purpose: read_purpose(&request.purpose)? };
-    Ok(api.output(Choose { loan, named: None, propose: false }).await?.into())
+    let loan = Loan::Unasked {
+        peer: request.name,
+        purpose: read_purpose(&request.purpose)?,
+    };
+    Ok(api
+        .output(Choose {
+            loan,
+            named: None,
+            propose: false,
+        })
+        .await?
+        .into())
 }
 
 async fn list_agreements(api: Api, request: ListAgreements) -> Reply<Items<AgreementJson>> {
-    let (peer, page) = (peer(&api, request.who).await?, page(request.limit, request.after)?);
-    api.answer(terms::List { peer, state: Some(terms::State::Accepted), page }).await
+    let (peer, page) = (
+        peer(&api, request.who).await?,
+        page(request.limit, request.after)?,
+    );
+    api.answer(terms::List {
+        peer,
+        state: Some(terms::State::Accepted),
+        page,
+    })
+    .await
 }
 
 async fn show_receipt(api: Api, ShowReceipt { id }: ShowReceipt) -> Reply<Value> {

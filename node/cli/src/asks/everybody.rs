@@ -26,10 +26,33 @@ pub struct EverybodyArgs {
 }
 
 pub async fn ask(session: &Session, args: EverybodyArgs) -> Done {
-    let SendAsk { selectors, purpose, optional, reason, benefit, until, mode, terms, .. } =
-        args.request.into_request(String::new())?;
-    let request = AskEverybody { selectors, purpose, optional, reason, benefit, until, mode, terms, dry_run: true };
-    let consent = args.consent.or(args.dry_run).required_by_node(session).await?;
+    let SendAsk {
+        selectors,
+        purpose,
+        optional,
+        reason,
+        benefit,
+        until,
+        mode,
+        terms,
+        ..
+    } = args.request.into_request(String::new())?;
+    let request = AskEverybody {
+        selectors,
+        purpose,
+        optional,
+        reason,
+        benefit,
+        until,
+        mode,
+        terms,
+        dry_run: true,
+    };
+    let consent = args
+        .consent
+        .or(args.dry_run)
+        .required_by_node(session)
+        .await?;
     if consent.is_asked() {
         let counted = session.call(&request).await?;
         if counted.asked > 0 {
@@ -51,14 +74,27 @@ pub async fn ask(session: &Session, args: EverybodyArgs) -> Done {
     }
     let round: RoundJson = answers::read(&answer)?;
     if round.state == RoundState::Stopped {
-        return Err(CliError::failed(Code::Failed, msg!("ask-everybody-stopped", count = round.asked)));
+        return Err(CliError::failed(
+            Code::Failed,
+            msg!("ask-everybody-stopped", count = round.asked),
+        ));
     }
     json_or_show(&answer, |round| print_lines(lines(&round)))?;
-    if args.dry_run { Ok(()) } else { session.fail_if_missing("ask-everybody-shards-missing") }
+    if args.dry_run {
+        Ok(())
+    } else {
+        session.fail_if_missing("ask-everybody-shards-missing")
+    }
 }
 
 fn lines(round: &RoundJson) -> Vec<String> {
-    let first = if round.state == RoundState::Counted { "ask-everybody-counted" } else { "ask-everybody-done" };
-    let all = [(first, round.asked)].into_iter().chain(round.passed_over());
+    let first = if round.state == RoundState::Counted {
+        "ask-everybody-counted"
+    } else {
+        "ask-everybody-done"
+    };
+    let all = [(first, round.asked)]
+        .into_iter()
+        .chain(round.passed_over());
     all.map(|(id, count)| translate(msg!(id, count))).collect()
 }

@@ -1,8 +1,8 @@
 //! The `passphrase` command, which changes or removes the vault's passphrase.
 //!
-//! It needs the old passphrase or the recovery phrase, and checks that against the vault's file before it asks for a
-//! new passphrase. A running node makes the change itself. Otherwise this process does, which needs the recovery
-//! phrase.
+//! It needs the old passphrase or the recovery phrase, and checks that against the vault's file
+//! before it asks for a new passphrase. A running node makes the change itself. Otherwise this
+//! process does, which needs the recovery phrase.
 
 use std::path::PathBuf;
 
@@ -52,13 +52,19 @@ pub async fn passphrase(session: &Session, args: PassphraseArgs) -> Done {
     }
     let mut request = ChangePassphrase::new();
     // Check that the new passphrase has a source before the person types anything.
-    let new_source =
-        Source::find_new(args.no_passphrase, args.new_passphrase_file.as_deref(), "--new-passphrase-file")?;
+    let new_source = Source::find_new(
+        args.no_passphrase,
+        args.new_passphrase_file.as_deref(),
+        "--new-passphrase-file",
+    )?;
     let phrase = if args.from_phrase {
         let phrase = asking::phrase(None).await?;
         confirm_opens(session, Key::Phrase(phrase.clone())).await?;
         Some(phrase)
-    } else if VaultFile::of(&session.home).read().is_ok_and(|vault| vault.protection() == ProtectionKind::None) {
+    } else if VaultFile::of(&session.home)
+        .read()
+        .is_ok_and(|vault| vault.protection() == ProtectionKind::None)
+    {
         None
     } else {
         // A home without a passphrase has no old one: nothing is sent, and the node decides.
@@ -78,15 +84,32 @@ pub async fn passphrase(session: &Session, args: PassphraseArgs) -> Done {
     request.phrase = phrase.as_ref().map(|phrase| Secret::new(phrase.trim()));
     let new = asking::new_passphrase(new_source.as_ref()).await?;
     request.next = new.as_ref().map(|new| Secret::new(new));
-    let client = session.client.having_read_a_file(matches!(new_source, Some(Source::File(_))));
+    let client = session
+        .client
+        .having_read_a_file(matches!(new_source, Some(Source::File(_))));
     let answer = match (client.call(request.to_call().untyped()).await, &phrase) {
         (Err(ClientError::NotRunning), Some(phrase)) => {
-            allod_home::set_by_phrase(&session.home, phrase.clone(), new.as_ref(), &mut allod_platform::rng())?;
-            let protection = if args.no_passphrase { "none" } else { "passphrase" };
-            answers::to_json(&ProtectionJson { protection: protection.to_owned() })?
+            allod_home::set_by_phrase(
+                &session.home,
+                phrase.clone(),
+                new.as_ref(),
+                &mut allod_platform::rng(),
+            )?;
+            let protection = if args.no_passphrase {
+                "none"
+            } else {
+                "passphrase"
+            };
+            answers::to_json(&ProtectionJson {
+                protection: protection.to_owned(),
+            })?
         }
         (outcome, _) => outcome.explained(session)?,
     };
-    let done = if args.no_passphrase { "passphrase-removed" } else { "passphrase-changed" };
+    let done = if args.no_passphrase {
+        "passphrase-removed"
+    } else {
+        "passphrase-changed"
+    };
     json_or_say(&answer, done)
 }

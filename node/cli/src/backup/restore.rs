@@ -74,15 +74,27 @@ pub async fn restore(session: &Session, args: RestoreArgs) -> Done {
         Some(path) => Some(open_file(path, Arc::clone(&read)).await?),
         None => None,
     };
-    let market = args.market.as_deref().map(crate::market_server::address).transpose()?;
+    let market = args
+        .market
+        .as_deref()
+        .map(crate::market_server::address)
+        .transpose()?;
     let new_passphrase = args.passphrase.source()?;
     let phrase = asking::phrase(args.phrase_file.as_deref()).await?;
     let (opened, shown, size_bytes) = match from_file {
         Some(opened) => opened,
         None => {
-            let (bytes, market) =
-                fetch_backup(COMPUTER, market.as_ref().map_or("", |url| url.as_str()), &phrase).await?;
-            (read_backup(Box::new(Cursor::new(bytes)) as Input, &market)?, market, 0)
+            let (bytes, market) = fetch_backup(
+                COMPUTER,
+                market.as_ref().map_or("", |url| url.as_str()),
+                &phrase,
+            )
+            .await?;
+            (
+                read_backup(Box::new(Cursor::new(bytes)) as Input, &market)?,
+                market,
+                0,
+            )
         }
     };
     let passphrase = asking::new_passphrase(new_passphrase.as_ref()).await?;
@@ -111,8 +123,13 @@ pub async fn restore(session: &Session, args: RestoreArgs) -> Done {
         peers: restored.peers,
         review: is_company.then_some(&waiting),
     })?;
-    let facts =
-        facts!(name = &restored.name, home, records = restored.records, peers = restored.peers, at = restored.at);
+    let facts = facts!(
+        name = &restored.name,
+        home,
+        records = restored.records,
+        peers = restored.peers,
+        at = restored.at
+    );
     say(msg!("restore-done", ..facts))?;
     say(msg!("restore-removed", ..facts))?;
     if is_company {
@@ -128,38 +145,60 @@ pub async fn restore(session: &Session, args: RestoreArgs) -> Done {
 /// Tells a company what is off, and how it gets back to work.
 fn advise_company(session: &Session, waiting: &ReviewJson, site: Option<String>) -> Done {
     say("review-restore-lost")?;
-    let (keys, codes, logins) = (waiting.keys.len(), waiting.codes.len(), waiting.logins.len());
+    let (keys, codes, logins) = (
+        waiting.keys.len(),
+        waiting.codes.len(),
+        waiting.logins.len(),
+    );
     say(msg!("review-restore-off", keys, codes, logins))?;
     let gateway = Settings::load(&session.home)?.gateway;
     match (gateway.address, gateway.tls_cert) {
         (Some(address), _) => say(msg!("review-restore-gateway", address))?,
         (None, Some(_)) => {
-            say_with_try(msg!("review-restore-no-certificate", file = session.home.join(config::FILE).display()))?;
+            say_with_try(msg!(
+                "review-restore-no-certificate",
+                file = session.home.join(config::FILE).display()
+            ))?;
         }
         (None, None) => {}
     }
     say_apart("review-restore-trial")?;
     say_apart("review-restore-next")?;
-    say_apart(site.map_or_else(|| "review-restore-no-site".into(), |site| msg!("review-restore-site", site)))
+    say_apart(site.map_or_else(
+        || "review-restore-no-site".into(),
+        |site| msg!("review-restore-site", site),
+    ))
 }
 
 type Input = Box<dyn Read + Send>;
 
 /// Reads the header of a backup file. Returns it with the file's name and size.
-async fn open_file(path: PathBuf, count: Arc<AtomicU64>) -> Done<(ClosedBackup<Input>, String, u64)> {
+async fn open_file(
+    path: PathBuf,
+    count: Arc<AtomicU64>,
+) -> Done<(ClosedBackup<Input>, String, u64)> {
     // Opening a pipe may block.
     blocking(move || {
-        let (file, shown) = (File::open(&path).at_path(&path)?, path.display().to_string());
+        let (file, shown) = (
+            File::open(&path).at_path(&path)?,
+            path.display().to_string(),
+        );
         let about = file.metadata().at_path(&path)?;
         if about.is_dir() {
             return Err(CliError::file(&path, &io::ErrorKind::IsADirectory.into()));
         }
-        Ok((read_backup(Box::new(CountingFile(file, count)) as Input, &shown)?, shown, about.len()))
+        Ok((
+            read_backup(Box::new(CountingFile(file, count)) as Input, &shown)?,
+            shown,
+            about.len(),
+        ))
     })
     .await
 }
 
 /// Runs `work` on its own thread, so that Ctrl-C can still end the command.
 async fn blocking<T: Send + 'static>(work: impl FnOnce() -> Done<T> + Send + 'static) -> Done<T> {
-    spawn_blocking(work).await.unwrap_or_else(|fault| std::panic::resume_unwind(fault.into_panic()))
+    spawn_blocking(work)
+        .await
+        .unwrap_or_else(|fault| std::panic::resume_unwind(fault.into_panic()))
 }

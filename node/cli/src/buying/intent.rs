@@ -3,8 +3,9 @@
 use std::path::PathBuf;
 
 use allod_api::{
-    AddWish, ChoiceState, CloseWish, Letter, ListWishes, PreviewWish, PublishWish, SendWish, ShowCompany, TellRequest,
-    Text, WishChannel, WishJson, WishPreviewJson, WishSentJson, company_letter_stem,
+    AddWish, ChoiceState, CloseWish, Letter, ListWishes, PreviewWish, PublishWish, SendWish,
+    ShowCompany, TellRequest, Text, WishChannel, WishJson, WishPreviewJson, WishSentJson,
+    company_letter_stem,
 };
 use allod_messages::{Facts, Message, buying, plain_lines};
 use allod_protocol::exchanges::wishes::WishState;
@@ -20,7 +21,10 @@ use crate::{
         forms::{fit_cell, safe_text, say_told, short_form, utc_day},
         letter_files,
         row::print_table,
-        screen::{end_if_json, labelled, lang, note_more, print, print_lines, remark_line, say, term, translate},
+        screen::{
+            end_if_json, labelled, lang, note_more, print, print_lines, remark_line, say, term,
+            translate,
+        },
     },
 };
 
@@ -81,7 +85,11 @@ pub async fn intent(session: &Session, args: ActionArgs<Action>) -> Done {
         Action::Close { intent } => {
             let wish = session.answer(CloseWish::new(intent)).await?;
             say("wishes-closed")?;
-            if wish.markets.is_empty() { Ok(()) } else { say(msg!("wishes-closing", ..facts(&wish))) }
+            if wish.markets.is_empty() {
+                Ok(())
+            } else {
+                say(msg!("wishes-closing", ..facts(&wish)))
+            }
         }
     }
 }
@@ -90,19 +98,42 @@ fn facts(wish: &WishJson) -> Facts {
     facts!(id = &wish.intent, markets = wish.markets.join(", "))
 }
 
-async fn add(session: &Session, AddArgs { text, category, area, max, until, terms }: AddArgs) -> Done {
+async fn add(
+    session: &Session,
+    AddArgs {
+        text,
+        category,
+        area,
+        max,
+        until,
+        terms,
+    }: AddArgs,
+) -> Done {
     let until = until.end()?;
     let max = max.map(|max| lines::typed_amount(&max));
-    let wish = session.answer(AddWish { text, category, area, max, until, terms }).await?;
+    let wish = session
+        .answer(AddWish {
+            text,
+            category,
+            area,
+            max,
+            until,
+            terms,
+        })
+        .await?;
     let facts = facts!(day = wish.until, ..facts(&wish));
-    ["wishes-added", "wishes-next-type", "wishes-next-list"].iter().try_for_each(|id| say(msg!(id, ..facts)))
+    ["wishes-added", "wishes-next-type", "wishes-next-list"]
+        .iter()
+        .try_for_each(|id| say(msg!(id, ..facts)))
 }
 
 async fn list(session: &Session, page: &PagingArgs) -> Done {
     let mut pages = session.list(ListWishes::new(), page);
     let wishes = pages.answer_or("wishes-none").await?;
     print_table(&wishes, |wish| {
-        let is_only_sent = wish.state == WishState::Published && wish.markets.is_empty() && !wish.sent_to.is_empty();
+        let is_only_sent = wish.state == WishState::Published
+            && wish.markets.is_empty()
+            && !wish.sent_to.is_empty();
         row! {
             "wishes-column-wish" => short_form(&wish.intent),
             "column-what" => fit_cell(&wish.text),
@@ -114,8 +145,9 @@ async fn list(session: &Session, page: &PagingArgs) -> Done {
         }
     })?;
     for wish in &wishes {
-        let unfinished =
-            wish.choice.iter().filter(|choice| choice.state != ChoiceState::Lent && choice.state != ChoiceState::Noted);
+        let unfinished = wish.choice.iter().filter(|choice| {
+            choice.state != ChoiceState::Lent && choice.state != ChoiceState::Noted
+        });
         let lines = unfinished.map(lines::choice);
         for line in lines.chain(lines::problems(&wish.waits_for)) {
             print(&labelled(short_form(&wish.intent), line))?;
@@ -126,10 +158,22 @@ async fn list(session: &Session, page: &PagingArgs) -> Done {
 }
 
 /// Fetches the preview, and returns it with the request that sends exactly this.
-async fn previewed(session: &Session, args: &TellArgs, who: Option<String>) -> Done<(WishPreviewJson, TellRequest)> {
+async fn previewed(
+    session: &Session,
+    args: &TellArgs,
+    who: Option<String>,
+) -> Done<(WishPreviewJson, TellRequest)> {
     let lang = Some(lang().as_str().to_owned());
-    let mut request = TellRequest { tell: args.tell.clone(), say: args.say.clone(), who, lang, digest: None };
-    let preview = session.call(PreviewWish::new(&args.intent, request.clone())).await?;
+    let mut request = TellRequest {
+        tell: args.tell.clone(),
+        say: args.say.clone(),
+        who,
+        lang,
+        digest: None,
+    };
+    let preview = session
+        .call(PreviewWish::new(&args.intent, request.clone()))
+        .await?;
     request.digest = Some(preview.digest.clone());
     Ok((preview, request))
 }
@@ -142,15 +186,29 @@ pub(super) async fn confirmed(consent: Consent, lines: &[String], question: Mess
 
 async fn publish(session: &Session, args: TellArgs) -> Done {
     let (preview, request) = previewed(session, &args, None).await?;
-    let markets = preview.markets.iter().filter(|one| one.problem.is_none()).map(|one| &one.market).join(", ");
+    let markets = preview
+        .markets
+        .iter()
+        .filter(|one| one.problem.is_none())
+        .map(|one| &one.market)
+        .join(", ");
     let mut lines = vec![translate(msg!("wishes-leaves-market", markets))];
     lines.extend(need(&preview));
     lines.extend(["wishes-stays-market", "wishes-market-sees"].map(translate));
     lines.extend(lines::problems(&preview.markets));
     confirmed(args.consent, &lines, "wishes-ask-publish".into()).await?;
 
-    let wish = session.answer(PublishWish::new(args.intent, request)).await?;
-    say(msg!(if wish.markets.is_empty() { "wishes-queued" } else { "wishes-published" }, ..facts(&wish)))?;
+    let wish = session
+        .answer(PublishWish::new(args.intent, request))
+        .await?;
+    say(msg!(
+        if wish.markets.is_empty() {
+            "wishes-queued"
+        } else {
+            "wishes-published"
+        },
+        ..facts(&wish)
+    ))?;
     print_lines(lines::problems(&wish.waits_for))?;
     say(msg!("wishes-next-list", ..facts(&wish)))
 }
@@ -159,19 +217,41 @@ async fn publish(session: &Session, args: TellArgs) -> Done {
 fn need(preview: &WishPreviewJson) -> Vec<String> {
     let lang = lang();
     let mut rows = vec![
-        (translate("wishes-column-category"), buying::category(lang, &preview.category)),
+        (
+            translate("wishes-column-category"),
+            buying::category(lang, &preview.category),
+        ),
         (translate("column-where"), preview.area.clone()),
-        (translate("wishes-last-day"), utc_day(&format!("{}T00:00:00Z", preview.last_day))),
+        (
+            translate("wishes-last-day"),
+            utc_day(&format!("{}T00:00:00Z", preview.last_day)),
+        ),
     ];
-    rows.extend(preview.tells.iter().map(|(path, value)| buying::answer(lang, path, value)));
-    rows.extend(preview.says.iter().map(|says| (translate("wishes-sentence"), safe_text(says))));
-    rows.iter().map(|(name, value)| lines::row(name, value)).collect()
+    rows.extend(
+        preview
+            .tells
+            .iter()
+            .map(|(path, value)| buying::answer(lang, path, value)),
+    );
+    rows.extend(
+        preview
+            .says
+            .iter()
+            .map(|says| (translate("wishes-sentence"), safe_text(says))),
+    );
+    rows.iter()
+        .map(|(name, value)| lines::row(name, value))
+        .collect()
 }
 
 async fn send(session: &Session, args: SendArgs) -> Done {
     let (preview, request) = previewed(session, &args.telling, Some(args.who.clone())).await?;
     let to = facts!(peer = preview.to.as_text(), id = &args.telling.intent);
-    let published = msg!("wishes-also-published", markets = preview.published_at.join(", "), ..to);
+    let published = msg!(
+        "wishes-also-published",
+        markets = preview.published_at.join(", "),
+        ..to
+    );
     let warning = (!preview.published_at.is_empty()).then(|| translate(published));
     // A letter leaves only when the user sends it, so nothing has to be asked.
     if preview.letter.is_none() {
@@ -184,7 +264,9 @@ async fn send(session: &Session, args: SendArgs) -> Done {
     } else if let Some(warning) = warning {
         remark_line(&warning);
     }
-    let answer = session.json(SendWish::new(&args.telling.intent, request)).await?;
+    let answer = session
+        .json(SendWish::new(&args.telling.intent, request))
+        .await?;
     let sent: WishSentJson = answers::read(&answer)?;
     if let Some(letter) = &sent.letter {
         return write_letter(session, &args, letter).await;
@@ -195,13 +277,32 @@ async fn send(session: &Session, args: SendArgs) -> Done {
 }
 
 async fn write_letter(session: &Session, args: &SendArgs, letter: &Letter) -> Done {
-    let who = session.call(ShowCompany::new(&args.who)).await?.who.for_a_contract();
-    let files = letter_files::save(letter, args.to.as_deref(), &company_letter_stem("wish", &who.company), &[])?;
+    let who = session
+        .call(ShowCompany::new(&args.who))
+        .await?
+        .who
+        .for_a_contract();
+    let files = letter_files::save(
+        letter,
+        args.to.as_deref(),
+        &company_letter_stem("wish", &who.company),
+        &[],
+    )?;
     let via = WishChannel::Letter.into();
-    end_if_json(&WishSentJson { via, files: files.clone(), told: Vec::new(), letter: None })?;
+    end_if_json(&WishSentJson {
+        via,
+        files: files.clone(),
+        told: Vec::new(),
+        letter: None,
+    })?;
     print(&plain_lines(&letter.text()))?;
     if !who.is_confirmed() {
         say_how_to_address(&who);
     }
-    say(msg!("wishes-letter-written", id = &args.telling.intent, peer = who.company, files = files.join(", ")))
+    say(msg!(
+        "wishes-letter-written",
+        id = &args.telling.intent,
+        peer = who.company,
+        files = files.join(", ")
+    ))
 }

@@ -1,8 +1,8 @@
 //! The lines in which the terminal shows wishes and offers.
 
 use allod_api::{
-    CheckedBy, ChoiceJson, ClauseJson, ComparedJson, MarketUseJson, OfferNumber, OptionalWord, RequirementJson,
-    TariffJson, Text, UsageJson, value_text,
+    CheckedBy, ChoiceJson, ClauseJson, ComparedJson, MarketUseJson, OfferNumber, OptionalWord,
+    RequirementJson, TariffJson, Text, UsageJson, value_text,
 };
 use allod_formats::{
     offer::facts,
@@ -24,12 +24,15 @@ use crate::terminal::{
     screen::{labelled, lang, locale, translate, translate_those},
 };
 
-/// Converts an amount as people type it, such as `1 234,50 EUR`. Anything else is left for the route to refuse.
+/// Converts an amount as people type it, such as `1 234,50 EUR`. Anything else is left for the
+/// route to refuse.
 pub fn typed_amount(text: &str) -> String {
-    let converted = text
-        .trim()
-        .rsplit_once(' ')
-        .and_then(|(number, currency)| Some(format!("{} {currency}", typed::written(Type::Decimal, number, lang())?)));
+    let converted = text.trim().rsplit_once(' ').and_then(|(number, currency)| {
+        Some(format!(
+            "{} {currency}",
+            typed::written(Type::Decimal, number, lang())?
+        ))
+    });
     converted.unwrap_or_else(|| text.to_owned())
 }
 
@@ -40,34 +43,56 @@ pub fn row(name: &str, value: &str) -> String {
 
 /// The terms that something goes under, or nothing if there are none.
 pub fn clauses(clauses: &[ClauseJson]) -> Vec<String> {
-    let each = clauses.iter().map(|clause| format!("  – {}", clause.said(lang())));
-    clauses.first().map(|_| translate("wishes-under")).into_iter().chain(each).collect()
+    let each = clauses
+        .iter()
+        .map(|clause| format!("  – {}", clause.said(lang())));
+    clauses
+        .first()
+        .map(|_| translate("wishes-under"))
+        .into_iter()
+        .chain(each)
+        .collect()
 }
 
 /// One sentence for each market that has a problem.
 pub fn problems(markets: &[MarketUseJson]) -> impl Iterator<Item = String> {
     markets.iter().filter_map(|one| {
         let id = format!("wishes-market-{}", one.problem.as_ref()?.replace('_', "-"));
-        Some(translate(msg!(id, market = &one.market, peer = one.peer.as_text())))
+        Some(translate(msg!(
+            id,
+            market = &one.market,
+            peer = one.peer.as_text()
+        )))
     })
 }
 
 /// How far a choice has come.
 pub fn choice(choice: &ChoiceJson) -> String {
     let facts = facts!(from = &choice.from, name = &choice.name);
-    let because = choice.because.iter().map(|word| translate(msg!(format!("wishes-choice-{word}"), ..facts)));
-    let state = (!choice.is_cancelled()).then(|| translate(msg!(format!("wishes-chose-{}", choice.state), ..facts)));
+    let because = choice
+        .because
+        .iter()
+        .map(|word| translate(msg!(format!("wishes-choice-{word}"), ..facts)));
+    let state = (!choice.is_cancelled())
+        .then(|| translate(msg!(format!("wishes-chose-{}", choice.state), ..facts)));
     state.into_iter().chain(because).join(" ")
 }
 
 pub fn usage(usage: &UsageJson) -> String {
-    translate(msg!("wishes-usage", days = usage.days, kwh = u64::try_from(usage.kwh.0.trunc()).unwrap_or(0)))
+    translate(msg!(
+        "wishes-usage",
+        days = usage.days,
+        kwh = u64::try_from(usage.kwh.0.trunc()).unwrap_or(0)
+    ))
 }
 
-/// Names a seller. A registered domain comes first, so that `bank.example.thief.example` does not read as the bank's.
+/// Names a seller. A registered domain comes first, so that `bank.example.thief.example` does not
+/// read as the bank's.
 pub fn seller(offer: &ComparedJson) -> String {
     let from = plain(&offer.from);
-    match registered_domain(&from).filter(|registered| offer.checked_by.is_some() && *registered != from) {
+    match registered_domain(&from)
+        .filter(|registered| offer.checked_by.is_some() && *registered != from)
+    {
         Some(registered) => format!("{registered} ({from})"),
         None => from,
     }
@@ -80,14 +105,19 @@ pub fn offer(offer: &ComparedJson) -> Vec<String> {
         from = seller(offer),
         name = quotable(&offer.name),
         peer = offer.peer.as_text(),
-        price = offer.price.as_ref().map(|price| locale().money(price.number, &price.currency)).unwrap_or_default(),
+        price = offer
+            .price
+            .as_ref()
+            .map(|price| locale().money(price.number, &price.currency))
+            .unwrap_or_default(),
         things = name_things(&offer.asks),
         keeps = keeps.unwrap_or_default(),
         purpose = &offer.purpose,
         day = offer.valid
     );
     let said = |id: &str| translate(msg!(id, ..facts));
-    let worded = |family: &str, word: &String| said(&format!("{family}-{}", word.replace('_', "-")));
+    let worded =
+        |family: &str, word: &String| said(&format!("{family}-{}", word.replace('_', "-")));
     let those = |messages: &[_]| translate_those(messages, &facts);
 
     let price = match (&offer.price, offer.estimated) {
@@ -95,7 +125,11 @@ pub fn offer(offer: &ComparedJson) -> Vec<String> {
         (Some(_), true) => "wishes-offer-about",
         (Some(_), false) => "wishes-offer-priced",
     };
-    let mut lines = offer.unpriced_because.iter().map(|word| worded("wishes-unpriced", word)).collect_vec();
+    let mut lines = offer
+        .unpriced_because
+        .iter()
+        .map(|word| worded("wishes-unpriced", word))
+        .collect_vec();
     lines.extend(saving(locale(), offer).map(translate));
     lines.extend(those(&[
         ("wishes-offer-current", offer.current),
@@ -105,20 +139,45 @@ pub fn offer(offer: &ComparedJson) -> Vec<String> {
     ]));
     lines.extend(tariff(&offer.tariff));
     lines.extend(offer.requires.iter().map(requirement));
-    lines.extend(offer.facts.iter().map(|(name, value)| fact(offer, name, value)));
+    lines.extend(
+        offer
+            .facts
+            .iter()
+            .map(|(name, value)| fact(offer, name, value)),
+    );
     lines.extend(those(&[
-        ("wishes-offer-asks", !offer.asks.is_empty() && !offer.is_typed()),
-        ("wishes-offer-against-terms", offer.takes_terms == Some(false)),
+        (
+            "wishes-offer-asks",
+            !offer.asks.is_empty() && !offer.is_typed(),
+        ),
+        (
+            "wishes-offer-against-terms",
+            offer.takes_terms == Some(false),
+        ),
         ("wishes-offer-takes-terms", offer.takes_terms == Some(true)),
         ("wishes-offer-typed", offer.is_typed()),
-        ("wishes-offer-of-peer", offer.peer.is_some() && offer.checked_by.is_some()),
-        ("wishes-offer-unchecked", offer.peer.is_some() && offer.checked_by.is_none()),
-        ("wishes-offer-by-market", offer.checked_by.is(CheckedBy::Market)),
-        ("wishes-offer-by-me", offer.peer.is_none() && offer.checked_by.is(CheckedBy::Me)),
+        (
+            "wishes-offer-of-peer",
+            offer.peer.is_some() && offer.checked_by.is_some(),
+        ),
+        (
+            "wishes-offer-unchecked",
+            offer.peer.is_some() && offer.checked_by.is_none(),
+        ),
+        (
+            "wishes-offer-by-market",
+            offer.checked_by.is(CheckedBy::Market),
+        ),
+        (
+            "wishes-offer-by-me",
+            offer.peer.is_none() && offer.checked_by.is(CheckedBy::Me),
+        ),
         ("wishes-offer-valid", offer.valid.is_some()),
     ]));
     let head = format!("{}  {}", short_form(&offer.offer), said(price));
-    std::iter::once(head).chain(lines.iter().map(|line| format!("  {line}"))).collect()
+    std::iter::once(head)
+        .chain(lines.iter().map(|line| format!("  {line}")))
+        .collect()
 }
 
 /// The parts of a price, unless it is a single payment.
@@ -127,18 +186,39 @@ fn tariff(tariff: &TariffJson) -> Option<String> {
         return None;
     }
     let price = |number: &OfferNumber| facts!(price = locale().money(number.0, &tariff.currency));
-    let fixed = [("wishes-price-once", &tariff.once), ("wishes-price-monthly", &tariff.monthly)];
+    let fixed = [
+        ("wishes-price-once", &tariff.once),
+        ("wishes-price-monthly", &tariff.monthly),
+    ];
     let fixed = fixed.into_iter().filter(|(_, number)| !number.is_zero());
     let parts = fixed.chain(tariff.kwh.iter().map(|kwh| ("wishes-price-kwh", kwh)));
     let rates = tariff.rates.iter().map(|rate| {
         let names = translate("wishes-weekdays");
         let day = |day: &u8| names.split('|').nth(usize::from(day.checked_sub(1)?));
-        let hours = if rate.is_by_meter() { translate("wishes-price-meter") } else { plain(&rate.hours) };
-        let when = rate.days.iter().filter_map(day).chain([hours.as_str()]).join(" ");
-        let when = with_zone(lang(), when, tariff.zone.as_deref().filter(|_| !rate.is_by_meter()));
+        let hours = if rate.is_by_meter() {
+            translate("wishes-price-meter")
+        } else {
+            plain(&rate.hours)
+        };
+        let when = rate
+            .days
+            .iter()
+            .filter_map(day)
+            .chain([hours.as_str()])
+            .join(" ");
+        let when = with_zone(
+            lang(),
+            when,
+            tariff.zone.as_deref().filter(|_| !rate.is_by_meter()),
+        );
         translate(msg!("wishes-price-rate", when, ..price(&rate.kwh)))
     });
-    Some(parts.map(|(id, number)| translate(msg!(id, ..price(number)))).chain(rates).join(", "))
+    Some(
+        parts
+            .map(|(id, number)| translate(msg!(id, ..price(number))))
+            .chain(rates)
+            .join(", "),
+    )
 }
 
 /// A stranger's text, in quotation marks that it can't close.
@@ -148,14 +228,22 @@ fn quoted(text: &str) -> String {
 
 /// The facts `label`, `wanted` and `value` of a criterion.
 fn criterion(one: &RequirementJson) -> Facts {
-    let (label, value) = answer(lang(), &one.answer, one.value.as_ref().unwrap_or(&Value::Null));
+    let (label, value) = answer(
+        lang(),
+        &one.answer,
+        one.value.as_ref().unwrap_or(&Value::Null),
+    );
     let bound = |id: &str, number| translate(msg!(id, number = figure(lang(), number)));
     let mut wanted = Vec::from_iter(one.min.iter().map(|min| bound("wishes-needs-min", min)));
     wanted.extend(one.max.iter().map(|max| bound("wishes-needs-max", max)));
     wanted.extend(one.is.iter().map(|is| {
         // A text that is not the user's own answer can be anything.
         let said = answer(lang(), &one.answer, is).1;
-        if is.is_string() && !one.met { quoted(&said) } else { said }
+        if is.is_string() && !one.met {
+            quoted(&said)
+        } else {
+            said
+        }
     }));
     facts!(label, wanted = wanted.join(", "), value)
 }
@@ -177,7 +265,9 @@ fn requirement(one: &RequirementJson) -> String {
 
 /// One row of the comparison. Each text is quoted, and so is a name that no category knows.
 fn fact(offer: &ComparedJson, name: &str, value: &Value) -> String {
-    let known = Category::iter().flat_map(facts::of).find(|fact| fact.name == name);
+    let known = Category::iter()
+        .flat_map(facts::of)
+        .find(|fact| fact.name == name);
     let is_number = |text: &str| text.bytes().all(|byte| b"0123456789.-".contains(&byte));
     let value = match value {
         Value::Bool(is) => translate(if *is { "page-yes" } else { "page-no" }),

@@ -1,11 +1,13 @@
-//! The command `offer`: comparing offers, typing them in, choosing one, and saying whose offers are shown.
+//! The command `offer`: comparing offers, typing them in, choosing one, and saying whose offers are
+//! shown.
 
 use std::path::PathBuf;
 
 use allod_api::{
-    BlockDomain, BlockedJson, CancelChoice, ChoicePreviewJson, ChoiceRequest, ChoiceState, ChooseOffer, CompareOffers,
-    ComparisonJson, FollowOffers, FollowedJson, ListBlocked, ListFollowed, OfferIdJson, PreviewChoice,
-    RemoveTypedOffer, Request, Text, TypeOffer, UnblockDomain, UnfollowOffers,
+    BlockDomain, BlockedJson, CancelChoice, ChoicePreviewJson, ChoiceRequest, ChoiceState,
+    ChooseOffer, CompareOffers, ComparisonJson, FollowOffers, FollowedJson, ListBlocked,
+    ListFollowed, OfferIdJson, PreviewChoice, RemoveTypedOffer, Request, Text, TypeOffer,
+    UnblockDomain, UnfollowOffers,
 };
 use allod_formats::offer::FILE_MAX_BYTES;
 use allod_messages::{buying, for_shell};
@@ -104,12 +106,27 @@ pub async fn offer(session: &Session, args: OfferArgs) -> Done {
         Action::List(args) => list(session, args).await,
         Action::Add(args) => add(session, args).await,
         Action::Accept(args) => accept(session, args).await,
-        Action::Cancel { intent } => session.order(CancelChoice::new(intent), "wishes-cancelled").await,
-        Action::Remove { offer } => session.order(RemoveTypedOffer { offer }, "wishes-removed").await,
-        Action::Follow { who, category } => {
-            follow(session, FollowOffers::new(who).categories(category), "wishes-follows").await
+        Action::Cancel { intent } => {
+            session
+                .order(CancelChoice::new(intent), "wishes-cancelled")
+                .await
         }
-        Action::Unfollow { who } => follow(session, UnfollowOffers::new(who), "wishes-unfollowed").await,
+        Action::Remove { offer } => {
+            session
+                .order(RemoveTypedOffer { offer }, "wishes-removed")
+                .await
+        }
+        Action::Follow { who, category } => {
+            follow(
+                session,
+                FollowOffers::new(who).categories(category),
+                "wishes-follows",
+            )
+            .await
+        }
+        Action::Unfollow { who } => {
+            follow(session, UnfollowOffers::new(who), "wishes-unfollowed").await
+        }
         Action::Followed(page) => {
             session
                 .list(ListFollowed::new(), &page)
@@ -123,23 +140,40 @@ pub async fn offer(session: &Session, args: OfferArgs) -> Done {
                 .await
         }
         Action::Block { domain } => block(session, BlockDomain { domain }, "wishes-blocked").await,
-        Action::Unblock { domain } => block(session, UnblockDomain { domain }, "wishes-unblocked").await,
+        Action::Unblock { domain } => {
+            block(session, UnblockDomain { domain }, "wishes-unblocked").await
+        }
         Action::Blocked(page) => {
             session
                 .list(ListBlocked::new(), &page)
-                .show("wishes-blocked-none", |one| row! { "wishes-column-site" => one.domain })
+                .show(
+                    "wishes-blocked-none",
+                    |one| row! { "wishes-column-site" => one.domain },
+                )
                 .await
         }
     }
 }
 
 fn categories(followed: &FollowedJson) -> String {
-    followed.categories.iter().map(|word| buying::category(lang(), word)).join(", ")
+    followed
+        .categories
+        .iter()
+        .map(|word| buying::category(lang(), word))
+        .join(", ")
 }
 
-async fn follow(session: &Session, request: impl Request<Answer = FollowedJson>, done: &str) -> Done {
+async fn follow(
+    session: &Session,
+    request: impl Request<Answer = FollowedJson>,
+    done: &str,
+) -> Done {
     let followed = session.answer(request).await?;
-    say(msg!(done, peer = &followed.peer, categories = categories(&followed)))?;
+    say(msg!(
+        done,
+        peer = &followed.peer,
+        categories = categories(&followed)
+    ))?;
     say_told(&followed.told)
 }
 
@@ -149,17 +183,35 @@ async fn block(session: &Session, request: impl Request<Answer = BlockedJson>, d
 }
 
 async fn add(session: &Session, args: AddArgs) -> Done {
-    let file = args.file.map(|path| read_text_at_most(&path, FILE_MAX_BYTES as u64 + 1)).transpose()?;
+    let file = args
+        .file
+        .map(|path| read_text_at_most(&path, FILE_MAX_BYTES as u64 + 1))
+        .transpose()?;
     let price = args.price.map(|price| lines::typed_amount(&price));
-    let request = TypeOffer { price, file, current: args.current, ..TypeOffer::new(&args.intent, &args.from) };
+    let request = TypeOffer {
+        price,
+        file,
+        current: args.current,
+        ..TypeOffer::new(&args.intent, &args.from)
+    };
     let OfferIdJson { offer } = session.answer(request).await?;
     let facts = facts!(offer, from = args.from, id = args.intent);
-    say(msg!(if args.current { "wishes-typed-current" } else { "wishes-typed" }, ..facts))?;
+    say(msg!(
+        if args.current {
+            "wishes-typed-current"
+        } else {
+            "wishes-typed"
+        },
+        ..facts
+    ))?;
     say(msg!("wishes-next-list", ..facts))
 }
 
 async fn list(session: &Session, args: ListArgs) -> Done {
-    let request = CompareOffers { id: args.intent, offline: args.offline };
+    let request = CompareOffers {
+        id: args.intent,
+        offline: args.offline,
+    };
     let mut pages = session.list(request, &args.page);
     let items = pages.next().await?.unwrap_or_default();
     let mut answer = pages.about().clone();
@@ -173,8 +225,16 @@ async fn list(session: &Session, args: ListArgs) -> Done {
     }
     let facts = facts!(id = &comparison.wish.intent, count = comparison.blocked);
     print_lines(comparison.usage.iter().map(lines::usage))?;
-    print_lines(comparison.typed_kwh.map(|kwh| translate(msg!("wishes-usage-typed", kwh))))?;
-    print_lines(buying::estimates(&comparison.items).into_iter().map(translate))?;
+    print_lines(
+        comparison
+            .typed_kwh
+            .map(|kwh| translate(msg!("wishes-usage-typed", kwh))),
+    )?;
+    print_lines(
+        buying::estimates(&comparison.items)
+            .into_iter()
+            .map(translate),
+    )?;
     print_lines(lines::problems(&comparison.markets))?;
     if comparison.blocked > 0 {
         say(msg!("wishes-left-out", ..facts))?;
@@ -184,7 +244,11 @@ async fn list(session: &Session, args: ListArgs) -> Done {
     if comparison.items.is_empty() {
         say(msg!("wishes-offers-none", ..facts))?;
     }
-    match comparison.items.iter().any(|offer| offer.eligible && !offer.current && offer.takes_terms != Some(false)) {
+    match comparison
+        .items
+        .iter()
+        .any(|offer| offer.eligible && !offer.current && offer.takes_terms != Some(false))
+    {
         true if is_open => say(msg!("wishes-next-choose", ..facts))?,
         false if is_open && comparison.items.len() < 2 => say(msg!("wishes-next-type", ..facts))?,
         _ => {}
@@ -195,8 +259,15 @@ async fn list(session: &Session, args: ListArgs) -> Done {
 
 async fn accept(session: &Session, args: AcceptArgs) -> Done {
     let only = Some(args.only.clone()).filter(|only| !only.is_empty());
-    let mut request = ChoiceRequest { wish: args.intent.clone(), only, terms: args.terms.clone(), digest: None };
-    let preview = session.call(PreviewChoice::new(&args.offer, request.clone())).await?;
+    let mut request = ChoiceRequest {
+        wish: args.intent.clone(),
+        only,
+        terms: args.terms.clone(),
+        digest: None,
+    };
+    let preview = session
+        .call(PreviewChoice::new(&args.offer, request.clone()))
+        .await?;
     check_revealed(&preview, &args)?;
     // Otherwise the route refuses, and says what to do first.
     if preview.missing.is_empty() && (preview.delicate.is_empty() || request.only.is_some()) {
@@ -204,7 +275,9 @@ async fn accept(session: &Session, args: AcceptArgs) -> Done {
         confirmed(args.consent, &what_leaves(&preview), question).await?;
     }
     (request.wish, request.digest) = (Some(preview.wish), Some(preview.digest));
-    let choice = session.answer(ChooseOffer::new(preview.offer.offer, request)).await?;
+    let choice = session
+        .answer(ChooseOffer::new(preview.offer.offer, request))
+        .await?;
     print(&lines::choice(&choice))?;
     say("wishes-outside")?;
     if choice.state != ChoiceState::Queued {
@@ -213,18 +286,41 @@ async fn accept(session: &Session, args: AcceptArgs) -> Done {
     say("wishes-next-cancel")
 }
 
-/// Refuses unless `--only` names each delicate answer that the company would learn from its criteria.
+/// Refuses unless `--only` names each delicate answer that the company would learn from its
+/// criteria.
 fn check_revealed(preview: &ChoicePreviewJson, args: &AcceptArgs) -> Done {
-    let Some(one) = preview.reveals.iter().find(|one| !args.only.contains(&one.answer)) else { return Ok(()) };
+    let Some(one) = preview
+        .reveals
+        .iter()
+        .find(|one| !args.only.contains(&one.answer))
+    else {
+        return Ok(());
+    };
     // `--only` also limits what is lent, so the hint names all that would have been.
-    let lent = if args.only.is_empty() { &preview.offer.asks } else { &args.only };
+    let lent = if args.only.is_empty() {
+        &preview.offer.asks
+    } else {
+        &args.only
+    };
     let paths = std::iter::once(&one.answer).chain(lent.iter().filter(|path| **path != one.answer));
     let mut words = vec![format!("allod offer accept {}", preview.offer.offer)];
     words.extend(paths.map(|path| format!("--only {}", for_shell(path))));
-    words.extend(args.terms.iter().map(|terms| format!("--terms {}", for_shell(terms))));
-    words.extend(args.intent.iter().map(|wish| format!("--intent {}", for_shell(wish))));
+    words.extend(
+        args.terms
+            .iter()
+            .map(|terms| format!("--terms {}", for_shell(terms))),
+    );
+    words.extend(
+        args.intent
+            .iter()
+            .map(|wish| format!("--intent {}", for_shell(wish))),
+    );
     let facts = lines::revealed(&preview.offer, one);
-    Err(CliError::usage(msg!("wishes-reveals-unnamed", example = words.join(" "), ..facts)))
+    Err(CliError::usage(msg!(
+        "wishes-reveals-unnamed",
+        example = words.join(" "),
+        ..facts
+    )))
 }
 
 fn what_leaves(preview: &ChoicePreviewJson) -> Vec<String> {
@@ -239,7 +335,10 @@ fn what_leaves(preview: &ChoicePreviewJson) -> Vec<String> {
     let mut lines = lines::offer(offer);
     lines.extend(buying::estimates([offer]).into_iter().map(translate));
     if offer.is_typed() {
-        lines.extend([translate(msg!("wishes-typed-untold", ..facts)), translate("wishes-page-choice-closes")]);
+        lines.extend([
+            translate(msg!("wishes-typed-untold", ..facts)),
+            translate("wishes-page-choice-closes"),
+        ]);
         return lines;
     }
     let lends = match (preview.values.is_empty(), offer.asks.is_empty()) {
@@ -264,14 +363,18 @@ fn what_leaves(preview: &ChoicePreviewJson) -> Vec<String> {
     ];
     lines.extend(translate_those(&notes, &facts));
     for one in &preview.reveals {
-        lines.push(translate(msg!("wishes-reveals", ..lines::revealed(offer, one))));
+        lines.push(translate(msg!(
+            "wishes-reveals",
+            ..lines::revealed(offer, one)
+        )));
     }
-    lines.extend(
-        preview
-            .watched
-            .iter()
-            .map(|one| translate(msg!("wishes-watched", market = &one.market, peer = one.peer.as_text()))),
-    );
+    lines.extend(preview.watched.iter().map(|one| {
+        translate(msg!(
+            "wishes-watched",
+            market = &one.market,
+            peer = one.peer.as_text()
+        ))
+    }));
     lines.push(translate("wishes-waits"));
     lines
 }

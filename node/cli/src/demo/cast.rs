@@ -77,28 +77,44 @@ pub const ANA: Person = Person {
     given_name: "Ana",
     family_name: "Martin",
     phone: "+33 6 39 98 12 34",
-    address: Address { street: "12 rue des Lilas", postcode: "69003", city: "Lyon" },
+    address: Address {
+        street: "12 rue des Lilas",
+        postcode: "69003",
+        city: "Lyon",
+    },
 };
 
 pub const BEN: Person = Person {
     given_name: "Ben",
     family_name: "Moreau",
     phone: "+33 6 39 98 27 10",
-    address: Address { street: "3 quai des Saules", postcode: "69002", city: "Lyon" },
+    address: Address {
+        street: "3 quai des Saules",
+        postcode: "69002",
+        city: "Lyon",
+    },
 };
 
 pub const CHLOE: Person = Person {
     given_name: "Chloé",
     family_name: "Petit",
     phone: "+33 6 39 98 55 61",
-    address: Address { street: "48 allée des Tilleuls", postcode: "69007", city: "Lyon" },
+    address: Address {
+        street: "48 allée des Tilleuls",
+        postcode: "69007",
+        city: "Lyon",
+    },
 };
 
 pub const DRISS: Person = Person {
     given_name: "Driss",
     family_name: "Laurent",
     phone: "+33 6 39 98 80 42",
-    address: Address { street: "7 place des Ormes", postcode: "69004", city: "Lyon" },
+    address: Address {
+        street: "7 place des Ormes",
+        postcode: "69004",
+        city: "Lyon",
+    },
 };
 
 impl Person {
@@ -112,7 +128,10 @@ impl Person {
             assignment("name", &self.name()),
             assignment("given_name", self.given_name),
             assignment("family_name", self.family_name),
-            assignment("email", &format!("{}@example.org", self.family_name.to_lowercase())),
+            assignment(
+                "email",
+                &format!("{}@example.org", self.family_name.to_lowercase()),
+            ),
             assignment("phone", self.phone),
             assignment("country", "FR"),
         ];
@@ -123,7 +142,11 @@ impl Person {
 
 impl Address {
     /// The paths of its lines.
-    pub const PATHS: [&str; 3] = ["contact/me/street", "contact/me/postcode", "contact/me/city"];
+    pub const PATHS: [&str; 3] = [
+        "contact/me/street",
+        "contact/me/postcode",
+        "contact/me/city",
+    ];
 
     /// Its lines, in the order of [`Self::PATHS`].
     pub fn lines(&self) -> [&'static str; 3] {
@@ -132,7 +155,11 @@ impl Address {
 
     /// Each line, as an argument of `allod set`.
     pub fn assignments(&self) -> Vec<String> {
-        Self::PATHS.iter().zip(self.lines()).map(|(path, line)| format!("{path}={line}")).collect()
+        Self::PATHS
+            .iter()
+            .zip(self.lines())
+            .map(|(path, line)| format!("{path}={line}"))
+            .collect()
     }
 
     pub fn on_one_line(&self) -> String {

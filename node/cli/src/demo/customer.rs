@@ -24,14 +24,23 @@ struct CustomerJson {
     words: Vec<String>,
 }
 
-/// Starts a person's node in a temporary folder, accepts the invitation, and says that the words are the same.
+/// Starts a person's node in a temporary folder, accepts the invitation, and says that the words
+/// are the same.
 ///
-/// It does not wait for the company to confirm, so that one script can play both sides. After a failure nothing stays.
+/// It does not wait for the company to confirm, so that one script can play both sides. After a
+/// failure nothing stays.
 pub async fn run(session: &Session, invitation: String) -> Done {
-    let folder = tempfile::Builder::new().prefix("allod-demo-").tempdir().map_err(|error| failed(error.into()))?;
+    let folder = tempfile::Builder::new()
+        .prefix("allod-demo-")
+        .tempdir()
+        .map_err(|error| failed(error.into()))?;
     let person = PEOPLE[allod_platform::rng().next_u32() as usize % PEOPLE.len()];
-    let node = Node { name: person.name(), home: folder.path().join("customer") };
-    node.run(&["init", "--name", &node.name, "--no-passphrase"]).map_err(failed)?;
+    let node = Node {
+        name: person.name(),
+        home: folder.path().join("customer"),
+    };
+    node.run(&["init", "--name", &node.name, "--no-passphrase"])
+        .map_err(failed)?;
     node.run(&["start"]).map_err(failed)?;
 
     if let Err(error) = connect(session, &node, person, invitation).await {
@@ -48,7 +57,10 @@ async fn connect(session: &Session, node: &Node, person: &Person, invitation: St
     node.set_details(person).map_err(failed)?;
 
     let client = Client::new(&node.home);
-    let mut pairing = client.call(AcceptInvitation::new(invitation)).await.explained(session)?;
+    let mut pairing = client
+        .call(AcceptInvitation::new(invitation))
+        .await
+        .explained(session)?;
     if pairing.stage == PairingState::Comparing {
         let confirm = ConfirmPairing::new(pairing.id, ConfirmRequest { same: true });
         pairing = client.call(confirm).await.explained(session)?;
@@ -59,10 +71,25 @@ async fn connect(session: &Session, node: &Node, person: &Person, invitation: St
 
     let home = node.home.display().to_string();
     let name = node.name.clone();
-    let message = msg!("demo-customer-runs", name = &name, words = pairing.words.join(" "), home = for_shell(&home));
-    json_or_say(&CustomerJson { home, name, words: pairing.words }, message)
+    let message = msg!(
+        "demo-customer-runs",
+        name = &name,
+        words = pairing.words.join(" "),
+        home = for_shell(&home)
+    );
+    json_or_say(
+        &CustomerJson {
+            home,
+            name,
+            words: pairing.words,
+        },
+        message,
+    )
 }
 
 fn failed(why: DemoError) -> CliError {
-    CliError::failed(Code::Failed, msg!("demo-customer-failed", why = why.to_string()))
+    CliError::failed(
+        Code::Failed,
+        msg!("demo-customer-failed", why = why.to_string()),
+    )
 }

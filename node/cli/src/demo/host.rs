@@ -1,7 +1,8 @@
 //! The process that runs the demo's nodes, as the `demo` command sees it.
 //!
-//! The host prints one [`HostJson`] when its nodes are ready. It stops them and removes their folder when its stdin
-//! closes, so it also ends when the command is killed. After the line [`KEEP`] it no longer watches its stdin.
+//! The host prints one [`HostJson`] when its nodes are ready. It stops them and removes their
+//! folder when its stdin closes, so it also ends when the command is killed. After the line
+//! [`KEEP`] it no longer watches its stdin.
 
 use std::{
     fs,
@@ -46,20 +47,33 @@ pub struct Host {
 impl Host {
     pub async fn start() -> Done<Self> {
         let log = tempfile::tempfile().map_err(|error| {
-            let message = msg!("demo-no-folder", folder = std::env::temp_dir().display(), why = error.to_string());
+            let message = msg!(
+                "demo-no-folder",
+                folder = std::env::temp_dir().display(),
+                why = error.to_string()
+            );
             CliError::failed(Code::Failed, message)
         })?;
         let mut command = background::command()?;
         command.args(["demo", "host"]).stdin(Stdio::piped());
 
-        let (process, first_line) = background::start(command, log).await.map_err(about_the_folder)?;
+        let (process, first_line) = background::start(command, log)
+            .await
+            .map_err(about_the_folder)?;
         let ready = serde_json::from_value(first_line).map_err(CliError::internal)?;
-        Ok(Self { process: Some(process), ready })
+        Ok(Self {
+            process: Some(process),
+            ready,
+        })
     }
 
     /// Lets the host outlive this process.
     pub fn keep(&mut self) -> Done {
-        if let Some(stdin) = self.process.as_mut().and_then(|process| process.stdin.as_mut()) {
+        if let Some(stdin) = self
+            .process
+            .as_mut()
+            .and_then(|process| process.stdin.as_mut())
+        {
             writeln!(stdin, "{KEEP}").map_err(CliError::internal)?;
         }
         self.process = None;
@@ -91,7 +105,10 @@ impl Host {
 fn about_the_folder(error: CliError) -> CliError {
     match error {
         CliError::Failed(failure) if failure.id == "node-socket-path-too-long" => {
-            CliError::usage(msg!("demo-folder-too-long", folder = std::env::temp_dir().display()))
+            CliError::usage(msg!(
+                "demo-folder-too-long",
+                folder = std::env::temp_dir().display()
+            ))
         }
         other => other,
     }
@@ -99,7 +116,9 @@ fn about_the_folder(error: CliError) -> CliError {
 
 impl Drop for Host {
     fn drop(&mut self) {
-        let Some(mut process) = self.process.take() else { return };
+        let Some(mut process) = self.process.take() else {
+            return;
+        };
         // This closes its stdin first.
         let _ = process.wait();
         // A host that was killed has left its folder behind.

@@ -1,7 +1,7 @@
 //! Ana's household: a year of payments, a few bills, and a letter that awaits its answer.
 //!
-//! All companies are invented, and all dates count back from today. The statement and the bills are written as the
-//! files that a bank and a company would send, and go through the importers.
+//! All companies are invented, and all dates count back from today. The statement and the bills are
+//! written as the files that a bank and a company would send, and go through the importers.
 
 use std::{fmt::Write, path::Path};
 
@@ -34,17 +34,34 @@ struct Series {
 }
 
 const fn monthly(label: &'static str, cents: &'static [i64], newest_days_ago: i32) -> Series {
-    Series { label, cents, newest_days_ago, every_months: 1, count: 12 }
+    Series {
+        label,
+        cents,
+        newest_days_ago,
+        every_months: 1,
+        count: 12,
+    }
 }
 
 const SERIES: [Series; 7] = [
-    monthly("VIR SEPA RECU /DE VERRERIE MOREL SAS /MOTIF SALAIRE", &[-214_000], 3),
+    monthly(
+        "VIR SEPA RECU /DE VERRERIE MOREL SAS /MOTIF SALAIRE",
+        &[-214_000],
+        3,
+    ),
     monthly("VIR PERMANENT FONCIERE BELLEVUE LOYER", &[72_000], 2),
     monthly("PRLV SEPA ONDELLE ENERGIE", &[7_900, 7_900, 6_800], 9),
     monthly("PRLV SEPA TELORA TELECOM", &[1_999], 14),
     monthly("PRLV SEPA ARCADIA FITNESS", &[2_990], 19),
-    Series { label: "VIR SEPA PLOMBERIE ROUX SARL", cents: &[9_500], newest_days_ago: 190, every_months: 0, count: 1 },
-    // It takes two payments to recognise a yearly contract, so the statement has one from before the year.
+    Series {
+        label: "VIR SEPA PLOMBERIE ROUX SARL",
+        cents: &[9_500],
+        newest_days_ago: 190,
+        every_months: 0,
+        count: 1,
+    },
+    // It takes two payments to recognise a yearly contract, so the statement has one from before
+    // the year.
     Series {
         label: "PRLV SEPA MISTRAL ASSURANCES",
         cents: &[31_680],
@@ -54,7 +71,8 @@ const SERIES: [Series; 7] = [
     },
 ];
 
-/// Card payments, each with its label, its smallest amount in cents, and the days between two of them.
+/// Card payments, each with its label, its smallest amount in cents, and the days between two of
+/// them.
 const SHOPPING: [(&str, i64, usize); 5] = [
     ("CB SUPERMARCHE BELLERIVE", 5_200, 6),
     ("CB BOULANGERIE DU PONT", 480, 9),
@@ -111,7 +129,9 @@ const BILLS: [Bill; 4] = [
 pub fn fill(progress: &mut Progress, folder: &Path) -> DemoResult {
     progress.begin(Step::Import);
     let ana = Node::of(Actor::Ana, folder);
-    let today = locale().local_date(allod_formats::time_text::now()).ok_or("the clock shows no valid date")?;
+    let today = locale()
+        .local_date(allod_formats::time_text::now())
+        .ok_or("the clock shows no valid date")?;
     ana.set_details(&ANA)?;
 
     let statement = ana.write_file("statement.csv", &statement(today))?;
@@ -123,12 +143,30 @@ pub fn fill(progress: &mut Progress, folder: &Path) -> DemoResult {
         ana.run(&["import", &file, "--strict"])?;
     }
     let due: Items<DocumentJson> = ana.answer(&["bills", "--due"])?;
-    check(due.items.len() == 1, "the payments did not settle the bills that they are for")?;
+    check(
+        due.items.len() == 1,
+        "the payments did not settle the bills that they are for",
+    )?;
 
-    ana.run(&["companies", "add", LETTING_AGENCY, "--email", "privacy@agence-perrin.example"])?;
-    let letter: RequestJson = ana.answer(&["rights", "request", LETTING_AGENCY, "access", "--yes"])?;
+    ana.run(&[
+        "companies",
+        "add",
+        LETTING_AGENCY,
+        "--email",
+        "privacy@agence-perrin.example",
+    ])?;
+    let letter: RequestJson =
+        ana.answer(&["rights", "request", LETTING_AGENCY, "access", "--yes"])?;
     let sent_on = (today - 12.days()).to_string();
-    ana.run(&["rights", "sent", &letter.request, "--by", "email", "--on", &sent_on])
+    ana.run(&[
+        "rights",
+        "sent",
+        &letter.request,
+        "--by",
+        "email",
+        "--on",
+        &sent_on,
+    ])
 }
 
 /// The bank statement as CSV, newest payment first.
@@ -137,13 +175,20 @@ fn statement(today: Date) -> String {
     for series in &SERIES {
         let newest = today - series.newest_days_ago.days();
         let oldest_amount = series.cents.last().expect("a series has an amount");
-        for (earlier, cents) in (0..series.count).zip(series.cents.iter().chain(std::iter::repeat(oldest_amount))) {
-            payments.push((newest - (earlier * series.every_months).months(), series.label, *cents));
+        for (earlier, cents) in
+            (0..series.count).zip(series.cents.iter().chain(std::iter::repeat(oldest_amount)))
+        {
+            payments.push((
+                newest - (earlier * series.every_months).months(),
+                series.label,
+                *cents,
+            ));
         }
     }
     for (label, least_cents, every_days) in SHOPPING {
         for days_ago in (1..365_i64).step_by(every_days) {
-            // The amounts vary, so that no shop looks like a contract, and are the same in each demo.
+            // The amounts vary, so that no shop looks like a contract, and are the same in each
+            // demo.
             let extra_cents = days_ago * days_ago * 37 % least_cents;
             payments.push((today - days_ago.days(), label, least_cents + extra_cents));
         }
@@ -160,7 +205,12 @@ fn statement(today: Date) -> String {
 impl Bill {
     /// The bill as an invoice in UBL 2.1.
     fn to_ubl(&self, today: Date) -> String {
-        let Self { seller, number, item, .. } = self;
+        let Self {
+            seller,
+            number,
+            item,
+            ..
+        } = self;
         let issued = today - self.issued_days_ago.days();
         let due = issued + self.due_after_days.days();
         let total = euros(self.cents);

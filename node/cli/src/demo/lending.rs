@@ -1,4 +1,5 @@
-//! The shop and its customers. The main job is checked with Ben, so that the user finds Ana's request unanswered.
+//! The shop and its customers. The main job is checked with Ben, so that the user finds Ana's
+//! request unanswered.
 
 use std::path::Path;
 
@@ -18,8 +19,16 @@ use crate::terminal::screen::translate;
 
 const NAME: &str = "contact/me/name";
 const PHONE: &str = "contact/me/phone";
-const BENS_SECOND_ADDRESS: Address = Address { street: "21 rue des Vignes", postcode: "21000", city: "Dijon" };
-const BENS_THIRD_ADDRESS: Address = Address { street: "5 cours des Pins", postcode: "33000", city: "Bordeaux" };
+const BENS_SECOND_ADDRESS: Address = Address {
+    street: "21 rue des Vignes",
+    postcode: "21000",
+    city: "Dijon",
+};
+const BENS_THIRD_ADDRESS: Address = Address {
+    street: "5 cours des Pins",
+    postcode: "33000",
+    city: "Bordeaux",
+};
 
 /// The part of what `allod log --verify` prints that the demo checks.
 #[derive(Deserialize)]
@@ -39,13 +48,24 @@ pub fn check_main_job(progress: &mut Progress, folder: &Path) -> DemoResult {
 
     progress.begin(Step::Ask);
     let [street, postcode, city] = Address::PATHS;
-    shop.run(&["ask", &ben.name, street, postcode, city, "--optional", PHONE, "--purpose", "delivery"])?;
+    shop.run(&[
+        "ask",
+        &ben.name,
+        street,
+        postcode,
+        city,
+        "--optional",
+        PHONE,
+        "--purpose",
+        "delivery",
+    ])?;
     let ask = wait_for_ask(&ben)?;
     check_unreadable(&shop, &ben, street, Code::NoGrant)?;
 
     progress.begin(Step::Lend);
-    let loan: GrantedJson =
-        ben.answer(&["answer", &ask, "--only", street, "--only", postcode, "--only", city, "--yes"])?;
+    let loan: GrantedJson = ben.answer(&[
+        "answer", &ask, "--only", street, "--only", postcode, "--only", city, "--yes",
+    ])?;
     wait_for_address(&shop, &ben, &BEN.address)?;
     check_unreadable(&shop, &ben, PHONE, Code::NoGrant)?;
     progress.report(msg!("demo-reads", address = BEN.address.on_one_line()));
@@ -53,13 +73,19 @@ pub fn check_main_job(progress: &mut Progress, folder: &Path) -> DemoResult {
     progress.begin(Step::Change);
     ben.set(BENS_SECOND_ADDRESS.assignments())?;
     wait_for_address(&shop, &ben, &BENS_SECOND_ADDRESS)?;
-    progress.report(msg!("demo-reads", address = BENS_SECOND_ADDRESS.on_one_line()));
+    progress.report(msg!(
+        "demo-reads",
+        address = BENS_SECOND_ADDRESS.on_one_line()
+    ));
 
     progress.begin(Step::TakeBack);
     ben.run(&["take-back", &loan.grant, "--yes"])?;
     ben.set(BENS_THIRD_ADDRESS.assignments())?;
     ben.wait_for(&["loans", "--given"], |loans: Items<GrantJson>| {
-        loans.items.into_iter().find(|one| one.grant == loan.grant && one.purge == Purge::Confirmed)
+        loans
+            .items
+            .into_iter()
+            .find(|one| one.grant == loan.grant && one.purge == Purge::Confirmed)
     })?;
     for path in Address::PATHS {
         check_unreadable(&shop, &ben, path, Code::Revoked)?;
@@ -74,13 +100,23 @@ pub fn check_main_job(progress: &mut Progress, folder: &Path) -> DemoResult {
     Ok(())
 }
 
-/// Gives the shop a counter code. Two customers scan it and lend, and Ana scans it and has not answered yet.
+/// Gives the shop a counter code. Two customers scan it and lend, and Ana scans it and has not
+/// answered yet.
 pub fn open_counter(progress: &mut Progress, folder: &Path) -> DemoResult {
     progress.begin(Step::Counter);
     let shop = Node::of(Actor::Shop, folder);
     let picture = shop.file_path("counter.png");
     let reason = translate("demo-reason");
-    let mut add_code = vec!["code", "add", "--purpose", "delivery", "--reason", &reason, "--for", "1y"];
+    let mut add_code = vec![
+        "code",
+        "add",
+        "--purpose",
+        "delivery",
+        "--reason",
+        &reason,
+        "--for",
+        "1y",
+    ];
     for path in [NAME].into_iter().chain(Address::PATHS) {
         add_code.extend(["--ask", path]);
     }
@@ -88,7 +124,10 @@ pub fn open_counter(progress: &mut Progress, folder: &Path) -> DemoResult {
     shop.run(&add_code)?;
     let scan = ["accept", "--image", &picture, "--yes"];
 
-    for (actor, person, number) in [(Actor::Chloe, &CHLOE, "10041"), (Actor::Driss, &DRISS, "10042")] {
+    for (actor, person, number) in [
+        (Actor::Chloe, &CHLOE, "10041"),
+        (Actor::Driss, &DRISS, "10042"),
+    ] {
         let customer = Node::of(actor, folder);
         customer.set_details(person)?;
         customer.run(&scan)?;
@@ -104,7 +143,9 @@ pub fn open_counter(progress: &mut Progress, folder: &Path) -> DemoResult {
 /// Returns the id of the open request, once the node has one.
 fn wait_for_ask(node: &Node) -> DemoResult<String> {
     let open = node.wait_for(&["asks", "--in"], |asks: Items<AskJson>| {
-        asks.items.into_iter().find(|ask| ask.state == AskState::Open)
+        asks.items
+            .into_iter()
+            .find(|ask| ask.state == AskState::Open)
     })?;
     Ok(open.ask)
 }
@@ -112,10 +153,13 @@ fn wait_for_ask(node: &Node) -> DemoResult<String> {
 /// Waits until the shop reads this as the customer's address.
 fn wait_for_address(shop: &Node, customer: &Node, address: &Address) -> DemoResult {
     let [street, postcode, city] = Address::PATHS;
-    shop.wait_for(&["get", street, postcode, city, "--from", &customer.name], |read: Items<FieldJson>| {
-        let has_line = |line: &&str| read.items.iter().any(|field| field.value == *line);
-        address.lines().iter().all(has_line).then_some(())
-    })
+    shop.wait_for(
+        &["get", street, postcode, city, "--from", &customer.name],
+        |read: Items<FieldJson>| {
+            let has_line = |line: &&str| read.items.iter().any(|field| field.value == *line);
+            address.lines().iter().all(has_line).then_some(())
+        },
+    )
 }
 
 /// Checks that the shop can't read this detail of the customer, for this reason.

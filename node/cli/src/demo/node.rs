@@ -21,7 +21,8 @@ use serde::{
 use super::cast::{Actor, Person};
 use crate::terminal::screen::lang;
 
-/// How long a step waits for something to arrive. It takes milliseconds unless the computer is very busy.
+/// How long a step waits for something to arrive. It takes milliseconds unless the computer is very
+/// busy.
 const PATIENCE: Duration = Duration::from_secs(60);
 const RETRY_EVERY: Duration = Duration::from_millis(50);
 
@@ -49,7 +50,10 @@ pub struct PairedJson {
 
 impl Node {
     pub fn of(actor: Actor, folder: &Path) -> Self {
-        Self { name: actor.name(), home: actor.home_in(folder) }
+        Self {
+            name: actor.name(),
+            home: actor.home_in(folder),
+        }
     }
 
     /// Runs a command, which must succeed.
@@ -69,17 +73,28 @@ impl Node {
     /// Runs a command, which must fail, and returns its error.
     pub fn refusal(&self, arguments: &[&str]) -> DemoResult<ErrorJson> {
         let output = self.command(arguments)?.output()?;
-        check(!output.status.success(), &format!("this was not refused: {}", arguments.join(" ")))?;
+        check(
+            !output.status.success(),
+            &format!("this was not refused: {}", arguments.join(" ")),
+        )?;
         error_of(&output)
     }
 
     /// Repeats a command until `find` finds something in its answer.
-    pub fn wait_for<A: DeserializeOwned, T>(&self, arguments: &[&str], find: impl Fn(A) -> Option<T>) -> DemoResult<T> {
+    pub fn wait_for<A: DeserializeOwned, T>(
+        &self,
+        arguments: &[&str],
+        find: impl Fn(A) -> Option<T>,
+    ) -> DemoResult<T> {
         let deadline = Instant::now() + PATIENCE;
         loop {
             let failure = match self.answer(arguments).map(&find) {
                 Ok(Some(found)) => return Ok(found),
-                Ok(None) => format!("this never gave the expected answer: {}", arguments.join(" ")).into(),
+                Ok(None) => format!(
+                    "this never gave the expected answer: {}",
+                    arguments.join(" ")
+                )
+                .into(),
                 Err(error) => error,
             };
             if Instant::now() > deadline {
@@ -98,21 +113,29 @@ impl Node {
         self.run(&[vec!["set".to_owned()], assignments].concat())
     }
 
-    /// Shows an invitation as a QR code, which `guest` scans. Returns the six words that both then show.
+    /// Shows an invitation as a QR code, which `guest` scans. Returns the six words that both then
+    /// show.
     pub fn pair_with(&self, guest: &Self) -> DemoResult<Vec<String>> {
         let picture = self.file_path("invitation.png");
         let mut invite = self.command(&["invite", "--yes", "--png", &picture])?;
-        let mut inviting = invite.stdout(Stdio::piped()).stderr(Stdio::null()).spawn()?;
+        let mut inviting = invite
+            .stdout(Stdio::piped())
+            .stderr(Stdio::null())
+            .spawn()?;
         let mut lines = BufReader::new(inviting.stdout.take().expect("it is piped")).lines();
         // The first line comes when the picture is written.
         lines.next().ok_or("no invitation was shown")??;
 
         let accepted: PairedJson = guest.answer(&["accept", "--image", &picture, "--yes"])?;
-        let invited: PairedJson = serde_json::from_str(&lines.next().ok_or("the pairing did not end")??)?;
+        let invited: PairedJson =
+            serde_json::from_str(&lines.next().ok_or("the pairing did not end")??)?;
         inviting.wait()?;
         fs::remove_file(picture)?;
 
-        check(invited.confirmed && accepted.confirmed, "the pairing was not confirmed")?;
+        check(
+            invited.confirmed && accepted.confirmed,
+            "the pairing was not confirmed",
+        )?;
         check(invited.words == accepted.words, "the words differ")?;
         Ok(invited.words)
     }
@@ -131,7 +154,9 @@ impl Node {
 
     fn command(&self, arguments: &[impl AsRef<OsStr>]) -> DemoResult<Command> {
         let mut command = process::this_program()?;
-        command.args(["--json", "--lang", lang().as_str(), "--home"]).arg(&self.home);
+        command
+            .args(["--json", "--lang", lang().as_str(), "--home"])
+            .arg(&self.home);
         command.args(arguments).stdin(Stdio::null());
         // What a command saves in its working folder, such as a letter, is removed with the demo.
         command.current_dir(self.home.parent().expect("a home is in the demo's folder"));
@@ -140,5 +165,6 @@ impl Node {
 }
 
 fn error_of(output: &Output) -> DemoResult<ErrorJson> {
-    serde_json::from_slice(&output.stderr).map_err(|_| format!("a command ended with {}", output.status).into())
+    serde_json::from_slice(&output.stderr)
+        .map_err(|_| format!("a command ended with {}", output.status).into())
 }

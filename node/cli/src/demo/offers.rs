@@ -27,19 +27,36 @@ struct Tariff {
 }
 
 /// For her yearly use this comes to about twelve of her latest payments.
-const CURRENT: Tariff =
-    Tariff { name: "demo-tariff-current", monthly: "15.50", kwh: "0.2242", fixed_months: 12, renewable_percent: 20 };
+const CURRENT: Tariff = Tariff {
+    name: "demo-tariff-current",
+    monthly: "15.50",
+    kwh: "0.2242",
+    fixed_months: 12,
+    renewable_percent: 20,
+};
 const YEARLY_USE_KWH: u32 = 3_400;
 
 /// The cheaper offer comes first.
 const OFFERS: [(Actor, Tariff); 2] = [
     (
         Actor::Lumen,
-        Tariff { name: "demo-tariff-fixed", monthly: "14.00", kwh: "0.1890", fixed_months: 24, renewable_percent: 40 },
+        Tariff {
+            name: "demo-tariff-fixed",
+            monthly: "14.00",
+            kwh: "0.1890",
+            fixed_months: 24,
+            renewable_percent: 40,
+        },
     ),
     (
         Actor::Brise,
-        Tariff { name: "demo-tariff-green", monthly: "13.00", kwh: "0.2080", fixed_months: 12, renewable_percent: 100 },
+        Tariff {
+            name: "demo-tariff-green",
+            monthly: "13.00",
+            kwh: "0.2080",
+            fixed_months: 12,
+            renewable_percent: 100,
+        },
     ),
 ];
 
@@ -47,13 +64,33 @@ const OFFERS: [(Actor, Tariff); 2] = [
 pub fn collect(progress: &mut Progress, folder: &Path) -> DemoResult {
     progress.begin(Step::Offers);
     let ana = Node::of(Actor::Ana, folder);
-    ana.set(vec![format!("preference/energy/yearly_kwh={YEARLY_USE_KWH}")])?;
+    ana.set(vec![format!(
+        "preference/energy/yearly_kwh={YEARLY_USE_KWH}"
+    )])?;
 
     let title = translate("demo-quote-request");
-    let request: WishJson =
-        ana.answer(&["intent", "add", &title, "--category", "energy", "--area", "FR", "--terms", TERMS])?;
+    let request: WishJson = ana.answer(&[
+        "intent",
+        "add",
+        &title,
+        "--category",
+        "energy",
+        "--area",
+        "FR",
+        "--terms",
+        TERMS,
+    ])?;
     let current = ana.write_file("tariff.json", &CURRENT.to_json().to_string())?;
-    ana.run(&["offer", "add", &request.intent, "--from", ELECTRICITY, "--file", &current, "--current"])?;
+    ana.run(&[
+        "offer",
+        "add",
+        &request.intent,
+        "--from",
+        ELECTRICITY,
+        "--file",
+        &current,
+        "--current",
+    ])?;
 
     for (actor, tariff) in &OFFERS {
         let supplier = Node::of(*actor, folder);
@@ -63,23 +100,41 @@ pub fn collect(progress: &mut Progress, folder: &Path) -> DemoResult {
         reply(&supplier, tariff, &title)?;
     }
 
-    let offers = ana.wait_for(&["offer", "list", &request.intent], |compared: ComparisonJson| {
-        let received: Vec<_> = compared.items.into_iter().filter(|offer| offer.from != ELECTRICITY).collect();
-        (received.len() == OFFERS.len()).then_some(received)
-    })?;
-    check(offers[0].from == OFFERS[0].0.name(), "the cheaper offer is not the first")
+    let offers = ana.wait_for(
+        &["offer", "list", &request.intent],
+        |compared: ComparisonJson| {
+            let received: Vec<_> = compared
+                .items
+                .into_iter()
+                .filter(|offer| offer.from != ELECTRICITY)
+                .collect();
+            (received.len() == OFFERS.len()).then_some(received)
+        },
+    )?;
+    check(
+        offers[0].from == OFFERS[0].0.name(),
+        "the cheaper offer is not the first",
+    )
 }
 
-/// Waits for the quote request, checks that it lacks the title that Ana keeps to herself, and makes the offer.
+/// Waits for the quote request, checks that it lacks the title that Ana keeps to herself, and makes
+/// the offer.
 fn reply(supplier: &Node, tariff: &Tariff, private_title: &str) -> DemoResult {
-    let request = supplier.wait_for(&["intents"], |all: Items<Value>| all.items.into_iter().next())?;
-    check(!request.to_string().contains(private_title), "a company got the title of the quote request")?;
+    let request = supplier.wait_for(&["intents"], |all: Items<Value>| {
+        all.items.into_iter().next()
+    })?;
+    check(
+        !request.to_string().contains(private_title),
+        "a company got the title of the quote request",
+    )?;
 
     let [street, postcode, city] = Address::PATHS;
     let mut offer = tariff.to_json();
     offer["asks"] = json!(["contact/me/name", street, postcode, city]);
     let file = supplier.write_file("offer.json", &offer.to_string())?;
-    let id = request["intent"].as_str().ok_or("the quote request has no id")?;
+    let id = request["intent"]
+        .as_str()
+        .ok_or("the quote request has no id")?;
     supplier.run(&["offer", "make", id, "--file", &file])
 }
 

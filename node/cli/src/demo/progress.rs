@@ -46,7 +46,11 @@ impl Progress {
     /// Announces a step.
     pub fn begin(&mut self, step: Step) {
         self.steps.push(step);
-        tell(&format!("{}. {}", self.steps.len(), translate(step.message())));
+        tell(&format!(
+            "{}. {}",
+            self.steps.len(),
+            translate(step.message())
+        ));
     }
 
     /// Prints a result of the current step.

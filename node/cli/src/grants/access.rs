@@ -1,4 +1,5 @@
-//! The `access` command, which shows who holds or may remember a field, or all grants to and from one peer.
+//! The `access` command, which shows who holds or may remember a field, or all grants to and from
+//! one peer.
 
 use allod_api::{CopyAccess, GrantJson, ListPeers, OptionalWord, ReadFields, ShowAccess, ShowPeer};
 use allod_formats::time_text::now;
@@ -10,7 +11,10 @@ use crate::{
     terminal::{
         CliError, Done, PagingArgs, Session,
         forms::{name_thing, say_with_try},
-        screen::{is_json, lang, local_time, note, note_more, print, print_lines, say, translate, with_try},
+        screen::{
+            is_json, lang, local_time, note, note_more, print, print_lines, say, translate,
+            with_try,
+        },
     },
 };
 
@@ -24,7 +28,11 @@ pub struct AccessArgs {
 
 pub async fn access(session: &Session, args: AccessArgs) -> Done {
     // A petname contains no slash, and every path does.
-    if args.target.contains('/') { of_field(session, args).await } else { of_peer(session, args).await }
+    if args.target.contains('/') {
+        of_field(session, args).await
+    } else {
+        of_peer(session, args).await
+    }
 }
 
 /// Prints a sentence for each peer that has the field, had it, or lends it to us.
@@ -33,8 +41,9 @@ async fn of_field(session: &Session, args: AccessArgs) -> Done {
     let mut pages = session.list(ShowAccess::new().path(path), &args.page);
     let all = pages.answer().await?;
     let has = |grant: &GrantJson| grant.is_open() && !grant.is_held();
-    let reads_on =
-        |grant: &GrantJson| is_untold(grant) && CopyAccess::at(now(), grant.readable_until()) != CopyAccess::Over;
+    let reads_on = |grant: &GrantJson| {
+        is_untold(grant) && CopyAccess::at(now(), grant.readable_until()) != CopyAccess::Over
+    };
     if !all.iter().any(|grant| has(grant) || reads_on(grant)) {
         let mut peers = session.call(ListPeers::new()).await?.items;
         peers.retain(|peer| peer.may_hold_unlisted);
@@ -46,7 +55,11 @@ async fn of_field(session: &Session, args: AccessArgs) -> Done {
                 say(msg!("loans-all-taken-back", peer = &peer.peer, day))?;
                 continue;
             }
-            let id = if peer.knows_newer { "doubt-we-are-older" } else { "loans-unlisted" };
+            let id = if peer.knows_newer {
+                "doubt-we-are-older"
+            } else {
+                "loans-unlisted"
+            };
             say_with_try(msg!(id, peer = &peer.peer))?;
         }
     }
@@ -57,8 +70,15 @@ async fn of_field(session: &Session, args: AccessArgs) -> Done {
             print_lines(crate::recipients::reached(&grant.peer, &grant.recipients))?;
         }
         if has(grant) {
-            let id = if grant.is_gift() { "gift-stop" } else { "grant-take-back" };
-            print(&format!("    {}", translate(msg!(id, grant = &grant.grant))))?;
+            let id = if grant.is_gift() {
+                "gift-stop"
+            } else {
+                "grant-take-back"
+            };
+            print(&format!(
+                "    {}",
+                translate(msg!(id, grant = &grant.grant))
+            ))?;
         }
     }
     crate::devices::say_also_lent(session, &[path]).await?;
@@ -74,8 +94,12 @@ fn is_untold(grant: &GrantJson) -> bool {
 }
 
 fn sentence(path: &str, grant: &GrantJson) -> String {
-    let facts =
-        facts!(peer = &grant.peer, thing = name_thing(path), until = local_time(&grant.until), ended = grant.ended_at);
+    let facts = facts!(
+        peer = &grant.peer,
+        thing = name_thing(path),
+        until = local_time(&grant.until),
+        ended = grant.ended_at
+    );
     let id = match grant.state.known() {
         _ if grant.is_held() && grant.is_gift() => "access-given-to-us",
         _ if grant.is_gift() => "access-given",
@@ -103,10 +127,14 @@ async fn of_peer(session: &Session, args: AccessArgs) -> Done {
         shown::say_unrecognised(&peer)?;
         shown::say_untold(&peer.peer, peer.untold.as_ref(), Some(&peer))?;
     }
-    session.list(ShowAccess::new().peer(args.target), &args.page).show("no-grants", row).await
+    session
+        .list(ShowAccess::new().peer(args.target), &args.page)
+        .show("no-grants", row)
+        .await
 }
 
-/// Warns if the field does not exist: "nobody has it" would be false comfort after a typing mistake.
+/// Warns if the field does not exist: "nobody has it" would be false comfort after a typing
+/// mistake.
 async fn warn_if_unknown(session: &Session, path: &str) {
     if let Err(CliError::Failed(failure)) = session.json(ReadFields::new([path])).await {
         note(&with_try(failure.two_lines(lang())));

@@ -14,12 +14,35 @@ pub struct GiveBackArgs {
 }
 
 pub async fn give_back(session: &Session, args: GiveBackArgs) -> Done {
-    let answer = session.answer(GiveBack::new(&args.grant).remove(args.remove)).await?;
-    let grant = session.call(ShowGrant::new(args.grant).brief(true)).await?.grant;
-    let facts = facts!(peer = &grant.peer, grant = &grant.grant, things = grant.selectors.join(", "));
-    say(msg!(if grant.is_gift() { "gift-refused" } else { "give-back-done" }, ..facts))?;
+    let answer = session
+        .answer(GiveBack::new(&args.grant).remove(args.remove))
+        .await?;
+    let grant = session
+        .call(ShowGrant::new(args.grant).brief(true))
+        .await?
+        .grant;
+    let facts = facts!(
+        peer = &grant.peer,
+        grant = &grant.grant,
+        things = grant.selectors.join(", ")
+    );
+    say(msg!(
+        if grant.is_gift() {
+            "gift-refused"
+        } else {
+            "give-back-done"
+        },
+        ..facts
+    ))?;
     if let Some(told) = answer.told.first() {
-        say(msg!(if told.state == Delivery::Delivered { "give-back-told" } else { "give-back-queued" }, ..facts))?;
+        say(msg!(
+            if told.state == Delivery::Delivered {
+                "give-back-told"
+            } else {
+                "give-back-queued"
+            },
+            ..facts
+        ))?;
     }
     match answer.removed {
         Some(count) => say(msg!("gift-removed", count, ..facts)),

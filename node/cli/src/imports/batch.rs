@@ -11,7 +11,8 @@ use std::{
 };
 
 use allod_api::{
-    FILE_STOPPED, IMPORT_CONTRADICTS, ImportFile, ImportedFileJson, ImportedFileState, ImportedJson, Request,
+    FILE_STOPPED, IMPORT_CONTRADICTS, ImportFile, ImportedFileJson, ImportedFileState,
+    ImportedJson, Request,
 };
 use allod_client::{
     Body,
@@ -51,7 +52,8 @@ const LEFT_OUT_SHOWN: u64 = 20;
 pub struct Batch<'c> {
     session: &'c Session,
     args: &'c ImportArgs,
-    /// The files with held-back values, by position and name, each with the map that the person confirmed.
+    /// The files with held-back values, by position and name, each with the map that the person
+    /// confirmed.
     held: BTreeMap<(usize, String), Option<String>>,
 }
 
@@ -62,30 +64,42 @@ enum Sending<'m> {
     First,
     /// To see how this map reads it.
     Preview(&'m str),
-    /// With the person's answers: the map that was confirmed, whether what others have may change, and whether known
-    /// values may be replaced.
-    Answered { map: Option<&'m str>, yes: bool, replace: bool },
+    /// With the person's answers: the map that was confirmed, whether what others have may change,
+    /// and whether known values may be replaced.
+    Answered {
+        map: Option<&'m str>,
+        yes: bool,
+        replace: bool,
+    },
 }
 
 impl<'c> Batch<'c> {
     pub const fn new(session: &'c Session, args: &'c ImportArgs) -> Self {
-        Self { session, args, held: BTreeMap::new() }
+        Self {
+            session,
+            args,
+            held: BTreeMap::new(),
+        }
     }
 
-    /// Imports all files. Returns the totals if any file was read, and the first failure of a file that the person
-    /// named.
+    /// Imports all files. Returns the totals if any file was read, and the first failure of a file
+    /// that the person named.
     pub async fn bring(&mut self) -> Done<(Option<ImportedJson>, Option<CliError>)> {
         let (mut all, mut failed, mut left_out) = (ImportedJson::default(), None, 0);
         let mut may_be_payments = None;
         let mut found = FileQueue::behind(&self.args.file);
         for place in 0.. {
-            let Some(file) = found.next().await? else { break };
+            let Some(file) = found.next().await? else {
+                break;
+            };
             let answer = self.ask_and_send(place, &file, all.import.as_deref()).await;
             if file.is_named && self.args.file.len() == 1 && place == 0 {
                 return Ok((Some(answer?), None));
             }
             let name = plain(&file.name);
-            let table = answer.as_ref().map_or_else(table_map::of_refusal, |answer| answer.table.clone());
+            let table = answer
+                .as_ref()
+                .map_or_else(table_map::of_refusal, |answer| answer.table.clone());
             let (state, records) = match answer {
                 Ok(answer) => {
                     let records = answer.records;
@@ -95,33 +109,61 @@ impl<'c> Batch<'c> {
                     all.add(&file.name, answer);
                     (ImportedFileState::Read, records)
                 }
-                Err(CliError::Failed(failure)) if !matches!(failure.code, Code::NotRunning | Code::Locked) => {
+                Err(CliError::Failed(failure))
+                    if !matches!(failure.code, Code::NotRunning | Code::Locked) =>
+                {
                     let (what, attempt) = failure.two_lines(lang());
                     let is_expected = !file.is_named && failure.id == UNKNOWN;
                     left_out += u64::from(is_expected);
                     if !is_expected {
-                        let what = if failure.id == FILE_STOPPED { what } else { format!("{name}: {what}") };
+                        let what = if failure.id == FILE_STOPPED {
+                            what
+                        } else {
+                            format!("{name}: {what}")
+                        };
                         remark_line(&with_try((what, attempt)));
                     } else if left_out <= LEFT_OUT_SHOWN {
                         remark_line(&format!("{name}: {what}"));
                     }
-                    let waits = table.as_ref().is_some_and(|table| self.is_worth_asking(&file, table));
-                    if file.is_named || self.args.strict || waits || failure.id == IMPORT_CONTRADICTS {
+                    let waits = table
+                        .as_ref()
+                        .is_some_and(|table| self.is_worth_asking(&file, table));
+                    if file.is_named
+                        || self.args.strict
+                        || waits
+                        || failure.id == IMPORT_CONTRADICTS
+                    {
                         failed = failed.or(Some(CliError::Failed(failure)));
                     } else if failure.id == UNSURE {
                         may_be_payments = may_be_payments.or(Some(CliError::Failed(failure)));
                     }
                     let is_known = matches!(file.content, Content::LeftOut(LooksLike::Picture));
-                    (if is_known { ImportedFileState::Known } else { ImportedFileState::Unknown }, 0)
+                    (
+                        if is_known {
+                            ImportedFileState::Known
+                        } else {
+                            ImportedFileState::Unknown
+                        },
+                        0,
+                    )
                 }
                 Err(ending) => return Err(ending),
             };
-            all.files.push(ImportedFileJson { name: file.name, state: state.into(), records, table });
+            all.files.push(ImportedFileJson {
+                name: file.name,
+                state: state.into(),
+                records,
+                table,
+            });
         }
         if left_out > LEFT_OUT_SHOWN {
             remark(msg!("import-and-more", count = left_out - LEFT_OUT_SHOWN));
         }
-        let all = Some(all).filter(|all| all.files.iter().any(|file| file.state == ImportedFileState::Read));
+        let all = Some(all).filter(|all| {
+            all.files
+                .iter()
+                .any(|file| file.state == ImportedFileState::Read)
+        });
         let failed = failed.or(may_be_payments.filter(|_| all.is_none()));
         Ok((all, failed))
     }
@@ -131,42 +173,77 @@ impl<'c> Batch<'c> {
         let mut answers = Vec::new();
         let mut found = FileQueue::behind(&self.args.file);
         for place in 0.. {
-            let Some(file) = found.next().await? else { break };
+            let Some(file) = found.next().await? else {
+                break;
+            };
             if let Some(map) = self.held.get(&(place, file.name.clone())) {
                 answers.push(
-                    self.send(&file, Sending::Answered { map: map.as_deref(), yes: true, replace: false }, import)
-                        .await?,
+                    self.send(
+                        &file,
+                        Sending::Answered {
+                            map: map.as_deref(),
+                            yes: true,
+                            replace: false,
+                        },
+                        import,
+                    )
+                    .await?,
                 );
             }
         }
         Ok(answers)
     }
 
-    /// An archive may hold many tables of dates and numbers that are not payments. These are listed without a prompt.
+    /// An archive may hold many tables of dates and numbers that are not payments. These are listed
+    /// without a prompt.
     fn is_worth_asking(&self, file: &InputFile, table: &Understood) -> bool {
         file.is_named || self.args.ask || !table.unsure.contains(&Topic::Kind)
     }
 
     /// Sends a file, and asks about it if it is a table that the node is not sure of.
-    async fn ask_and_send(&mut self, place: usize, file: &InputFile, import: Option<&str>) -> Done<ImportedJson> {
+    async fn ask_and_send(
+        &mut self,
+        place: usize,
+        file: &InputFile,
+        import: Option<&str>,
+    ) -> Done<ImportedJson> {
         let mut map = None;
         let mut answer = self.send(file, Sending::First, import).await;
         let table = answer.as_ref().err().and_then(table_map::of_refusal);
         match table.filter(|table| self.is_worth_asking(file, table)) {
             Some(table) if asking::has_terminal() => {
-                let id = if table.unsure.is_empty() { "table-asked" } else { "table-unsure" };
-                notice(msg!(id, file = &file.name));
-                let preview = async |map: String| match self.send(file, Sending::Preview(&map), None).await {
-                    Err(ending) => table_map::of_refusal(&ending).ok_or(ending),
-                    // A file that is no table has no rows to show.
-                    Ok(_) => Ok(Understood { map, ..Understood::default() }),
+                let id = if table.unsure.is_empty() {
+                    "table-asked"
+                } else {
+                    "table-unsure"
                 };
+                notice(msg!(id, file = &file.name));
+                let preview =
+                    async |map: String| match self.send(file, Sending::Preview(&map), None).await {
+                        Err(ending) => table_map::of_refusal(&ending).ok_or(ending),
+                        // A file that is no table has no rows to show.
+                        Ok(_) => Ok(Understood {
+                            map,
+                            ..Understood::default()
+                        }),
+                    };
                 map = Some(table_map::ask(table, preview).await?);
                 answer = self
-                    .send(file, Sending::Answered { map: map.as_deref(), yes: self.args.yes, replace: false }, import)
+                    .send(
+                        file,
+                        Sending::Answered {
+                            map: map.as_deref(),
+                            yes: self.args.yes,
+                            replace: false,
+                        },
+                        import,
+                    )
                     .await;
                 // The person has just seen the rows.
-                answer.iter_mut().filter(|_| !is_json()).for_each(|answer| answer.table = None);
+                answer
+                    .iter_mut()
+                    .filter(|_| !is_json())
+                    .for_each(|answer| answer.table = None);
             }
             Some(table) if !is_json() => table_map::explain(&table),
             _ => {}
@@ -179,8 +256,17 @@ impl<'c> Batch<'c> {
             if !asking::ask_yes_no("import-replace-ask").await? {
                 return Err(CliError::failed(Code::Declined, "cli-not-confirmed"));
             }
-            answer =
-                self.send(file, Sending::Answered { map: map.as_deref(), yes: false, replace: true }, import).await;
+            answer = self
+                .send(
+                    file,
+                    Sending::Answered {
+                        map: map.as_deref(),
+                        yes: false,
+                        replace: true,
+                    },
+                    import,
+                )
+                .await;
         }
         let answer = answer?;
         if !answer.held_back.is_empty() {
@@ -189,8 +275,14 @@ impl<'c> Batch<'c> {
         Ok(answer)
     }
 
-    /// Sends one file to the node and returns the result. `import` is the import that the file belongs to.
-    async fn send(&self, file: &InputFile, sending: Sending<'_>, import: Option<&str>) -> Done<ImportedJson> {
+    /// Sends one file to the node and returns the result. `import` is the import that the file
+    /// belongs to.
+    async fn send(
+        &self,
+        file: &InputFile,
+        sending: Sending<'_>,
+        import: Option<&str>,
+    ) -> Done<ImportedJson> {
         let Self { session, args, .. } = self;
         let (answered, ask, dry_run, yes) = match sending {
             Sending::First => (None, args.ask, args.dry_run, args.yes),
@@ -199,40 +291,66 @@ impl<'c> Batch<'c> {
         };
         let given = args.map.as_deref().map(table_map::text).transpose()?;
         let replace = matches!(sending, Sending::Answered { replace: true, .. });
-        let request = ImportFile { dry_run, me: args.me, yes, ask, replace, ..ImportFile::new() }
-            .name(&file.name)
-            .format(args.format.as_ref())
-            // A map from the person's answers already names the kind.
-            .kind(args.kind.as_ref().filter(|_| answered.is_none()))
-            .map(answered.or(given.as_deref()))
-            .about(args.about.as_ref())
-            .number(args.number.as_ref())
-            .import(import);
+        let request = ImportFile {
+            dry_run,
+            me: args.me,
+            yes,
+            ask,
+            replace,
+            ..ImportFile::new()
+        }
+        .name(&file.name)
+        .format(args.format.as_ref())
+        // A map from the person's answers already names the kind.
+        .kind(args.kind.as_ref().filter(|_| answered.is_none()))
+        .map(answered.or(given.as_deref()))
+        .about(args.about.as_ref())
+        .number(args.number.as_ref())
+        .import(import);
         let upload = async |body| {
-            answers::read(&session.client.upload(request.to_call().untyped(), body).await.explained(session)?)
+            answers::read(
+                &session
+                    .client
+                    .upload(request.to_call().untyped(), body)
+                    .await
+                    .explained(session)?,
+            )
         };
         let path = match &file.content {
             Content::OnDisk(path) => path,
             Content::Unpacked(bytes) => return upload(Body::whole(bytes.clone())).await,
             Content::Mail(survey) => {
-                return send_survey(&session.client, &file.name, survey, import, args.dry_run).await.explained(session);
+                return send_survey(&session.client, &file.name, survey, import, args.dry_run)
+                    .await
+                    .explained(session);
             }
             Content::Stopped(why) => return Err(Failure::stopped(*why, &file.name).into()),
             Content::LeftOut(what) => {
-                return Err(CliError::failed(Code::Invalid, msg!(UNKNOWN, looks_like = what.as_str())));
+                return Err(CliError::failed(
+                    Code::Invalid,
+                    msg!(UNKNOWN, looks_like = what.as_str()),
+                ));
             }
         };
         let file = File::open(path).await.at_path(path)?;
         let size = file.metadata().await.at_path(path)?.len();
         if size > FILE_MAX_BYTES {
-            let message = msg!("cli-file-too-large", path = path.display(), mebibytes = FILE_MAX_BYTES >> 20);
+            let message = msg!(
+                "cli-file-too-large",
+                path = path.display(),
+                mebibytes = FILE_MAX_BYTES >> 20
+            );
             return Err(CliError::failed(Code::TooLarge, message));
         }
         let reading = Arc::new(Reading::default());
         let call = upload(body(file, Arc::clone(&reading)));
         let answer = with_progress(call, &reading.sent, size).await;
-        // A read error aborts the request. Report it as the file's error, since the node is not at fault.
-        reading.failed.get().map_or(answer, |error| Err(CliError::file(path, error)))
+        // A read error aborts the request. Report it as the file's error, since the node is not at
+        // fault.
+        reading
+            .failed
+            .get()
+            .map_or(answer, |error| Err(CliError::file(path, error)))
     }
 }
 

@@ -1,5 +1,5 @@
-//! The `export` command, which writes own records as JSON, vCard, CSV or iCalendar to stdout or a file, or as a ZIP
-//! file with their originals.
+//! The `export` command, which writes own records as JSON, vCard, CSV or iCalendar to stdout or a
+//! file, or as a ZIP file with their originals.
 //!
 //! [`Document`] writes the output page by page, and the file appears only once it is complete.
 
@@ -33,15 +33,28 @@ pub struct ExportArgs {
 }
 
 pub async fn export(session: &Session, args: ExportArgs) -> Done {
-    let extension = args.to.as_ref().and_then(|to| to.extension()).unwrap_or_default();
-    if args.format.as_ref().map_or(extension.eq_ignore_ascii_case(ZIP_FORMAT), |word| word == ZIP_FORMAT) {
+    let extension = args
+        .to
+        .as_ref()
+        .and_then(|to| to.extension())
+        .unwrap_or_default();
+    if args
+        .format
+        .as_ref()
+        .map_or(extension.eq_ignore_ascii_case(ZIP_FORMAT), |word| {
+            word == ZIP_FORMAT
+        })
+    {
         return write_archive(session, args.kind.as_deref(), args.to).await;
     }
     let is_meant = |(word, format): &(&str, ExportFormat)| match &args.format {
         Some(given) => given == word,
         None => extension.eq_ignore_ascii_case(format.file().0),
     };
-    let (_, format) = ExportFormat::ALL.into_iter().find(is_meant).unwrap_or_default();
+    let (_, format) = ExportFormat::ALL
+        .into_iter()
+        .find(is_meant)
+        .unwrap_or_default();
     if format == ExportFormat::Csv && args.kind.is_none() {
         return Err(CliError::usage("export-needs-kind"));
     }
@@ -59,7 +72,9 @@ pub async fn export(session: &Session, args: ExportArgs) -> Done {
     let failed = |error| CliError::file(&to, &error);
     let mut out = BufWriter::new(NewFile::begin(&to, ExistingFile::Kept)?);
     let records = write_document(format, &mut pages, &mut out, failed).await?;
-    out.into_inner().map_err(|error| failed(error.into_error()))?.finish()?;
+    out.into_inner()
+        .map_err(|error| failed(error.into_error()))?
+        .finish()?;
     say_written(&to, records, None)
 }
 
@@ -72,7 +87,11 @@ struct ExportFileJson {
 }
 
 fn say_written(to: &Path, records: u64, originals: Option<u64>) -> Done {
-    end_if_json(&ExportFileJson { records, file: to.display().to_string(), originals })?;
+    end_if_json(&ExportFileJson {
+        records,
+        file: to.display().to_string(),
+        originals,
+    })?;
     say(msg!("export-done", count = records, file = to.display()))?;
     if let Some(count @ 1..) = originals {
         say(msg!("files-exported", count, folder = ORIGINALS))?;
@@ -92,7 +111,9 @@ fn say_if_nothing(records: u64) {
 async fn write_archive(session: &Session, kind: Option<&str>, to: Option<PathBuf>) -> Done {
     let to = to.ok_or_else(|| CliError::usage("files-zip-needs-file"))?;
     let mut file = NewFile::begin_foreign(&to)?;
-    let mut archive = Archive::begin(&session.client, kind).await.explained(session)?;
+    let mut archive = Archive::begin(&session.client, kind)
+        .await
+        .explained(session)?;
     let counts = loop {
         match archive.next().await.explained(session)? {
             Piece::Bytes(bytes) => file.write_all(&bytes).at_path(&to)?,
@@ -104,7 +125,12 @@ async fn write_archive(session: &Session, kind: Option<&str>, to: Option<PathBuf
 }
 
 fn format_parser() -> PossibleValuesParser {
-    PossibleValuesParser::new(ExportFormat::ALL.map(|format| format.0).into_iter().chain([ZIP_FORMAT]))
+    PossibleValuesParser::new(
+        ExportFormat::ALL
+            .map(|format| format.0)
+            .into_iter()
+            .chain([ZIP_FORMAT]),
+    )
 }
 
 /// Writes the document, and returns the number of records.
@@ -115,16 +141,22 @@ async fn write_document(
     failed: impl Fn(io::Error) -> CliError,
 ) -> Done<u64> {
     let mut items = pages.next().await?.unwrap_or_default();
-    let mut document = Document::begin(out, format, &safe_text(&pages.about()["exported"])).map_err(&failed)?;
+    let mut document =
+        Document::begin(out, format, &safe_text(&pages.about()["exported"])).map_err(&failed)?;
     let mut has_originals = false;
     loop {
         for item in &items {
             has_originals |= original_of(item).is_some();
             if !document.add(item).map_err(&failed)? {
-                notice(msg!("export-no-day", path = answers::read::<ExportedJson>(item)?.record));
+                notice(msg!(
+                    "export-no-day",
+                    path = answers::read::<ExportedJson>(item)?.record
+                ));
             }
         }
-        let Some(next) = pages.next().await? else { break };
+        let Some(next) = pages.next().await? else {
+            break;
+        };
         items = next;
     }
     if document.waiting > 0 {

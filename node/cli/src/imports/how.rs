@@ -1,4 +1,5 @@
-//! The command `import --how`, which explains step by step how to get each export. It needs no running node.
+//! The command `import --how`, which explains step by step how to get each export. It needs no
+//! running node.
 
 use allod_api::Items;
 use allod_formats::import::{EXPORTS, Format};
@@ -12,7 +13,8 @@ use crate::terminal::{
     screen::{end_if_json, print, say, translate},
 };
 
-/// The recipes for programs that fill a collected folder. They need a terminal, so the page does not list them.
+/// The recipes for programs that fill a collected folder. They need a terminal, so the page does
+/// not list them.
 const RECIPES: [&str; 3] = ["vdirsyncer", "mbsync", "woob"];
 
 #[derive(Serialize)]
@@ -21,17 +23,29 @@ struct StepsJson<'a> {
     steps: Vec<String>,
 }
 
-/// Shows the exports that the command names, directly or by their format. If it names none, shows all.
+/// Shows the exports that the command names, directly or by their format. If it names none, shows
+/// all.
 pub fn show(args: &ImportArgs) -> Done {
-    let words = args.file.iter().filter_map(|word| word.to_str()).chain(args.format.as_deref());
+    let words = args
+        .file
+        .iter()
+        .filter_map(|word| word.to_str())
+        .chain(args.format.as_deref());
     let named = words
         .map(|word| Format::parse(word).and_then(Format::export).unwrap_or(word))
         .filter(|word| EXPORTS.contains(word) || RECIPES.contains(word))
         .collect_vec();
-    let exports = if named.is_empty() { [&EXPORTS[..], &RECIPES].concat() } else { named };
+    let exports = if named.is_empty() {
+        [&EXPORTS[..], &RECIPES].concat()
+    } else {
+        named
+    };
     end_if_json(&Items::from_iter(exports.iter().map(|export| {
         let steps = Messages::of(Lang::English).text(format!("import-how-{export}"));
-        StepsJson { export, steps: steps.lines().map(str::to_owned).collect() }
+        StepsJson {
+            export,
+            steps: steps.lines().map(str::to_owned).collect(),
+        }
     })))?;
     for export in &exports {
         say(format!("import-from-{export}"))?;

@@ -12,7 +12,8 @@ use tokio::task::spawn_blocking;
 
 use crate::terminal::{CliError, Done, progress::with_progress};
 
-/// The files of one command, folders in the order of their names. Archives are unpacked one file at a time.
+/// The files of one command, folders in the order of their names. Archives are unpacked one file at
+/// a time.
 pub struct FileQueue {
     rest: Option<Opened>,
     read_bytes: Arc<AtomicU64>,
@@ -25,19 +26,34 @@ impl FileQueue {
         let opener = Opener::default();
         for path in paths {
             let files: Vec<_> = Unopened::within(path, usize::MAX).collect();
-            size_bytes += files.iter().flat_map(|file| fs::metadata(&file.path)).map(|about| about.len()).sum::<u64>();
+            size_bytes += files
+                .iter()
+                .flat_map(|file| fs::metadata(&file.path))
+                .map(|about| about.len())
+                .sum::<u64>();
             let (read, opener) = (Arc::clone(&read_bytes), opener.clone());
             opened.push(with_mails_joined(
-                Box::new(files.into_iter().flat_map(move |file| file.open(&opener, &read))),
+                Box::new(
+                    files
+                        .into_iter()
+                        .flat_map(move |file| file.open(&opener, &read)),
+                ),
                 last_part(path),
             ));
         }
-        Self { rest: Some(Box::new(opened.into_iter().flatten())), read_bytes, size_bytes }
+        Self {
+            rest: Some(Box::new(opened.into_iter().flatten())),
+            read_bytes,
+            size_bytes,
+        }
     }
 
-    /// The next file. Reading mail may take minutes, so it shows its progress and can be interrupted.
+    /// The next file. Reading mail may take minutes, so it shows its progress and can be
+    /// interrupted.
     pub async fn next(&mut self) -> Done<Option<InputFile>> {
-        let Some(mut rest) = self.rest.take() else { return Ok(None) };
+        let Some(mut rest) = self.rest.take() else {
+            return Ok(None);
+        };
         let read = spawn_blocking(move || (rest.next(), rest));
         let read = async { read.await.map_err(CliError::internal) };
         let (found, rest) = with_progress(read, &self.read_bytes, self.size_bytes).await?;
@@ -52,10 +68,16 @@ fn with_mails_joined(mut files: Opened, name: String) -> impl Iterator<Item = In
     std::iter::from_fn(move || {
         for file in files.by_ref() {
             match file.content {
-                Content::Mail(mail) if mail.mails == 1 && !file.is_named => mails.get_or_insert_default().add(mail),
+                Content::Mail(mail) if mail.mails == 1 && !file.is_named => {
+                    mails.get_or_insert_default().add(mail)
+                }
                 _ => return Some(file),
             }
         }
-        mails.take().map(|mails| InputFile { name: name.clone(), content: Content::Mail(mails), is_named: false })
+        mails.take().map(|mails| InputFile {
+            name: name.clone(),
+            content: Content::Mail(mails),
+            is_named: false,
+        })
     })
 }

@@ -1,6 +1,8 @@
 //! The parts of the `rights` command that send a letter and show its replies.
 
-use allod_api::{LetterJson, LetterReply, MailedRequestJson, MailingOutcome, SEND_DEADLINE, SendLetter};
+use allod_api::{
+    LetterJson, LetterReply, MailedRequestJson, MailingOutcome, SEND_DEADLINE, SendLetter,
+};
 use allod_messages::{letter_format::long_date, letters::wording, plain};
 use clap::Args;
 
@@ -22,19 +24,47 @@ pub struct SendArgs {
 }
 
 /// Shows the mail with all that it encloses, asks, and sends it.
-pub async fn send(session: &Session, SendArgs { request, from, again, consent }: SendArgs) -> Done {
+pub async fn send(
+    session: &Session,
+    SendArgs {
+        request,
+        from,
+        again,
+        consent,
+    }: SendArgs,
+) -> Done {
     let lang = lang();
     // A person at the terminal is warned and asked. `--yes` alone does not answer that question.
     let again = again || consent.is_asked();
-    let draft = letter_of(&session.json(SendLetter::new(&request).from(from).again(again).dry_run(true)).await?)?;
-    let outgoing = draft.outgoing.clone().ok_or_else(|| CliError::internal("the answer has no mail"))?;
-    let (proceeding, place, from) = (&draft.proceeding, draft.proceeding.newest(), outgoing.from.concat());
+    let draft = letter_of(
+        &session
+            .json(
+                SendLetter::new(&request)
+                    .from(from)
+                    .again(again)
+                    .dry_run(true),
+            )
+            .await?,
+    )?;
+    let outgoing = draft
+        .outgoing
+        .clone()
+        .ok_or_else(|| CliError::internal("the answer has no mail"))?;
+    let (proceeding, place, from) = (
+        &draft.proceeding,
+        draft.proceeding.newest(),
+        outgoing.from.concat(),
+    );
     let facts = facts!(from = &from, to = &outgoing.to);
     if consent.has_reader() {
         let step = &proceeding.steps[place];
         step.letter.iter().for_each(|letter| note(&letter.text()));
         for copy in proceeding.enclosed(place) {
-            note(&format!("{}\n\n{}", translate("letter-mail-encloses"), copy.text()));
+            note(&format!(
+                "{}\n\n{}",
+                translate("letter-mail-encloses"),
+                copy.text()
+            ));
         }
         note_lines(wording::warnings(&draft, lang, step));
         note_lines(wording::mishap_note(&draft, lang));
@@ -46,13 +76,28 @@ pub async fn send(session: &Session, SendArgs { request, from, again, consent }:
         _ => "letter-mail-ask",
     };
     consent.confirm(msg!(question, ..facts)).await?;
-    let asked = SendLetter::new(request).from(from).fingerprint(outgoing.fingerprint).again(proceeding.is_in_doubt());
+    let asked = SendLetter::new(request)
+        .from(from)
+        .fingerprint(outgoing.fingerprint)
+        .again(proceeding.is_in_doubt());
     let answer = session.json_within(asked, SEND_DEADLINE).await?;
     let sent: MailedRequestJson = json_or(&answer)?;
-    say(msg!(if sent.in_sent_folder { "letter-mail-sent" } else { "letter-mail-sent-no-copy" }, ..facts))?;
+    say(msg!(
+        if sent.in_sent_folder {
+            "letter-mail-sent"
+        } else {
+            "letter-mail-sent-no-copy"
+        },
+        ..facts
+    ))?;
     let view = letter_of(&answer)?;
     print(&format!("{}.", wording::title(&view, lang)))?;
-    print(&wording::say(&view, lang, "letter-how-replies", view.standing.today))
+    print(&wording::say(
+        &view,
+        lang,
+        "letter-how-replies",
+        view.standing.today,
+    ))
 }
 
 /// Shows a reply that may be a stranger's, and asks before it is filed.
@@ -65,15 +110,29 @@ pub async fn confirm_reply(view: &LetterJson, reply: &LetterReply, consent: Cons
     consent.confirm("letter-reply-ask").await
 }
 
-/// The lines that show a reply. A bar stands before its sender's words, so that they can't pass for Allod's.
+/// The lines that show a reply. A bar stands before its sender's words, so that they can't pass for
+/// Allod's.
 pub fn lines(view: &LetterJson, reply: &LetterReply) -> Vec<String> {
     let lang = lang();
-    let mut lines = vec![format!("{}  {}", long_date(reply.day().0, lang), wording::reply_title(lang, reply))];
-    lines.extend(wording::reply_notes(view, lang, reply).iter().map(|note| format!("  {note}")));
-    let words = [reply.subject.as_str(), ""].into_iter().chain(reply.text.lines());
+    let mut lines = vec![format!(
+        "{}  {}",
+        long_date(reply.day().0, lang),
+        wording::reply_title(lang, reply)
+    )];
+    lines.extend(
+        wording::reply_notes(view, lang, reply)
+            .iter()
+            .map(|note| format!("  {note}")),
+    );
+    let words = [reply.subject.as_str(), ""]
+        .into_iter()
+        .chain(reply.text.lines());
     lines.extend(words.map(|line| format!("  | {}", plain(line)).trim_end().to_owned()));
     if !reply.files.is_empty() {
-        lines.push(format!("  {}", translate(msg!("letter-reply-files", files = reply.files.join(", ")))));
+        lines.push(format!(
+            "  {}",
+            translate(msg!("letter-reply-files", files = reply.files.join(", ")))
+        ));
     }
     lines
 }

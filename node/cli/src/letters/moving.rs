@@ -1,8 +1,8 @@
 //! `rights moving`, which plans a move and shows its checklist.
 
 use allod_api::{
-    AddressLines, CancelMove, MoveJson, MoveStage, MoveTaskJson, MoveTaskState, MoveTick, PlanMove, ShowMove, Text,
-    TickMove, address_line,
+    AddressLines, CancelMove, MoveJson, MoveStage, MoveTaskJson, MoveTaskState, MoveTick, PlanMove,
+    ShowMove, Text, TickMove, address_line,
 };
 use allod_messages::{letters::moving, plain};
 use clap::Args;
@@ -51,22 +51,48 @@ struct StepOptions {
     cancel: bool,
 }
 
-pub async fn run(session: &Session, MovingArgs { plan, step, consent }: MovingArgs) -> Done {
+pub async fn run(
+    session: &Session,
+    MovingArgs {
+        plan,
+        step,
+        consent,
+    }: MovingArgs,
+) -> Done {
     let lang = lang().as_str();
-    let lines = [("street", plan.street), ("postcode", plan.postcode), ("city", plan.city), ("country", plan.country)];
-    let address: AddressLines = lines.into_iter().filter_map(|(name, text)| Some((name.to_owned(), text?))).collect();
-    let ticks = [(step.told, Some(MoveTick::Told)), (step.skip, Some(MoveTick::Skipped)), (step.undo, None)];
-    let view = if let Some((who, tick)) = ticks.into_iter().find_map(|(who, tick)| Some((who?, tick))) {
-        session.call(TickMove::new(who).tick(tick).lang(lang)).await?
-    } else if step.cancel {
-        session.call(CancelMove::new().lang(lang)).await?
-    } else if plan.confirm || plan.on.is_some() || !address.is_empty() {
-        let request = PlanMove::new().address(address).on(plan.on.as_text()).lang(lang).dry_run(true);
-        confirm(&session.call(&request).await?, consent).await?;
-        session.call(request.dry_run(false)).await?
-    } else {
-        session.call(ShowMove::new().lang(lang)).await?
-    };
+    let lines = [
+        ("street", plan.street),
+        ("postcode", plan.postcode),
+        ("city", plan.city),
+        ("country", plan.country),
+    ];
+    let address: AddressLines = lines
+        .into_iter()
+        .filter_map(|(name, text)| Some((name.to_owned(), text?)))
+        .collect();
+    let ticks = [
+        (step.told, Some(MoveTick::Told)),
+        (step.skip, Some(MoveTick::Skipped)),
+        (step.undo, None),
+    ];
+    let view =
+        if let Some((who, tick)) = ticks.into_iter().find_map(|(who, tick)| Some((who?, tick))) {
+            session
+                .call(TickMove::new(who).tick(tick).lang(lang))
+                .await?
+        } else if step.cancel {
+            session.call(CancelMove::new().lang(lang)).await?
+        } else if plan.confirm || plan.on.is_some() || !address.is_empty() {
+            let request = PlanMove::new()
+                .address(address)
+                .on(plan.on.as_text())
+                .lang(lang)
+                .dry_run(true);
+            confirm(&session.call(&request).await?, consent).await?;
+            session.call(request.dry_run(false)).await?
+        } else {
+            session.call(ShowMove::new().lang(lang)).await?
+        };
     end_if_json(&view)?;
     print(&checklist(&view).join("\n"))
 }
@@ -109,11 +135,23 @@ fn checklist(view: &MoveJson) -> Vec<String> {
         lines.extend((view.stage != MoveStage::Cancelled).then(|| format!("  {needs}")));
         for task in group {
             let handle = task.who.as_ref().unwrap_or(&task.id);
-            let name =
-                plain(&if *handle == task.company { handle.clone() } else { format!("{} [{handle}]", task.company) });
-            let line = if is_planned { labelled(name, translate(moving::state(task, view.stage))) } else { name };
+            let name = plain(&if *handle == task.company {
+                handle.clone()
+            } else {
+                format!("{} [{handle}]", task.company)
+            });
+            let line = if is_planned {
+                labelled(name, translate(moving::state(task, view.stage)))
+            } else {
+                name
+            };
             lines.push(format!("  - {line}"));
-            lines.extend(task.needs.iter().filter(|_| task.state.is_open()).map(|needs| format!("    {needs}")));
+            lines.extend(
+                task.needs
+                    .iter()
+                    .filter(|_| task.state.is_open())
+                    .map(|needs| format!("    {needs}")),
+            );
         }
     }
     let next: &[&str] = match view.stage {

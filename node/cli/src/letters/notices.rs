@@ -1,7 +1,8 @@
 //! The part of the `rights` command that cancels a contract.
 
 use allod_api::{
-    CancellingJson, ContractKind, ContractNotice, Law, Medium, NoticeRequest, RequestRight, ShowCancelling, Text,
+    CancellingJson, ContractKind, ContractNotice, Law, Medium, NoticeRequest, RequestRight,
+    ShowCancelling, Text,
 };
 use allod_messages::letters::contracts::{self, country_of};
 use clap::{Args, ValueEnum};
@@ -28,8 +29,8 @@ pub struct NoticeOptions {
 }
 
 impl NoticeOptions {
-    /// Asks for the kind and the number unless they are known, and shows the rule. The answer's second half says
-    /// whether a request over Allod would do.
+    /// Asks for the kind and the number unless they are known, and shows the rule. The answer's
+    /// second half says whether a request over Allod would do.
     pub async fn ask(
         &mut self,
         session: &Session,
@@ -43,27 +44,47 @@ impl NoticeOptions {
             Some(kind) => kind,
             None => ask_kind(&known, consent).await?,
         };
-        let contract = ContractNotice { kind, country: country_of(&known.country, law), ..ContractNotice::default() };
+        let contract = ContractNotice {
+            kind,
+            country: country_of(&known.country, law),
+            ..ContractNotice::default()
+        };
         if !is_json() && self.by.is_none() {
             for by in contracts::instead(&contract) {
                 let facts = facts!(peer = &known.company.company, who);
                 notice(msg!(format!("letter-instead-{}", by.word()), ..facts));
-                notice(msg!("letter-how-instead", kind = kind.word(), by = by.word(), ..facts));
+                notice(msg!(
+                    "letter-how-instead",
+                    kind = kind.word(),
+                    by = by.word(),
+                    ..facts
+                ));
             }
             note(&contracts::rule_note(&contract, lang));
             if known.country.is_empty() && law.is_none() {
                 notice("letter-how-country");
             }
         }
-        self.number =
-            self.number.take().or(known.company.number.filter(|_| !kind.is_tenancy() && known.contracts.len() <= 1));
+        self.number = self.number.take().or(known
+            .company
+            .number
+            .filter(|_| !kind.is_tenancy() && known.contracts.len() <= 1));
         if self.number.is_none() && text.is_empty() && self.by.is_none() && consent.is_asked() {
-            let question = translate(if kind.is_tenancy() { "letter-home" } else { "letter-number" });
+            let question = translate(if kind.is_tenancy() {
+                "letter-home"
+            } else {
+                "letter-number"
+            });
             self.number = Some(asking::line(labelled(question, "")).await?);
         }
         let [reason, price] = [&self.reason, &self.price].map(|typed| typed.as_text().to_owned());
         Ok((
-            NoticeRequest { kind, reason, price, by: self.by },
+            NoticeRequest {
+                kind,
+                reason,
+                price,
+                by: self.by,
+            },
             contracts::paper_ways(&contract).is_none() && self.by.is_none(),
         ))
     }
@@ -76,12 +97,26 @@ async fn ask_kind(known: &CancellingJson, consent: Consent) -> Done<ContractKind
     if !consent.is_asked() {
         return Err(CliError::usage(msg!("letter-needs-kind", ..facts)));
     }
-    for word in ContractKind::value_variants().iter().map(|kind| kind.word()) {
-        note(&format!("  {word:13} {}", translate(format!("letter-kind-{word}"))));
+    for word in ContractKind::value_variants()
+        .iter()
+        .map(|kind| kind.word())
+    {
+        note(&format!(
+            "  {word:13} {}",
+            translate(format!("letter-kind-{word}"))
+        ));
     }
     loop {
-        let typed = asking::line(format!("{} ", translate(msg!("letter-ask-kind", ..facts)))).await?;
-        if let Ok(kind) = ContractKind::from_str(if typed.trim().is_empty() { &guess } else { typed.trim() }, true) {
+        let typed =
+            asking::line(format!("{} ", translate(msg!("letter-ask-kind", ..facts)))).await?;
+        if let Ok(kind) = ContractKind::from_str(
+            if typed.trim().is_empty() {
+                &guess
+            } else {
+                typed.trim()
+            },
+            true,
+        ) {
             return Ok(kind);
         }
     }

@@ -15,15 +15,39 @@ pub struct SyncArgs {
 }
 
 pub async fn sync(session: &Session, args: SyncArgs) -> Done {
-    let answer = session.json_within(SyncMail { mailbox: args.address }, IMPORT_DEADLINE).await?;
+    let answer = session
+        .json_within(
+            SyncMail {
+                mailbox: args.address,
+            },
+            IMPORT_DEADLINE,
+        )
+        .await?;
     let Items { items: all, .. } = json_or(&answer)?;
     if all.is_empty() {
         return say("reading-no-mailbox");
     }
-    for MailSyncedJson { mailbox, new, skipped } in all {
-        let MailNewJson { mails, companies, documents, replies } = new;
+    for MailSyncedJson {
+        mailbox,
+        new,
+        skipped,
+    } in all
+    {
+        let MailNewJson {
+            mails,
+            companies,
+            documents,
+            replies,
+        } = new;
         let facts = facts!(mailbox, mails, companies, documents, replies);
-        say(msg!(if new == MailNewJson::default() { "reading-nothing" } else { "reading-new" }, ..facts))?;
+        say(msg!(
+            if new == MailNewJson::default() {
+                "reading-nothing"
+            } else {
+                "reading-new"
+            },
+            ..facts
+        ))?;
         let hints = [
             ("reading-companies", companies > 0),
             ("reading-documents", documents > 0),

@@ -16,13 +16,15 @@ pub async fn open(session: &Session, args: arguments::Open) -> Done {
         Ok(opened) => opened.url,
         Err(ClientError::NotRunning) => match first_visit::link_to(&session.home).await {
             Some(link) => link,
-            None => start(session).await.inspect_err(|_| tell(&args, "open-failed-how"))?,
+            None => start(session)
+                .await
+                .inspect_err(|_| tell(&args, "open-failed-how"))?,
         },
         Err(error) => return Err(session.explain(error)),
     };
     let url = match &args.link {
-        // A link from a company's web site is passed to the page, where the person reviews it. Nothing happens
-        // automatically.
+        // A link from a company's web site is passed to the page, where the person reviews it.
+        // Nothing happens automatically.
         Some(link) => Url::new(&url).with("link", link).as_str().to_owned(),
         None => url,
     };
@@ -30,7 +32,11 @@ pub async fn open(session: &Session, args: arguments::Open) -> Done {
     if args.print || !desktop::browse(&url) {
         tell(&args, "open-no-browser");
         print(&url)?;
-        return if args.print { Ok(()) } else { say("open-by-hand") };
+        return if args.print {
+            Ok(())
+        } else {
+            say("open-by-hand")
+        };
     }
     say("open-done")
 }
@@ -38,7 +44,11 @@ pub async fn open(session: &Session, args: arguments::Open) -> Done {
 /// Shows a failure as a notification, since a start from the menu has no terminal.
 fn tell(args: &arguments::Open, line: &str) {
     if !args.print && !is_json() && !io::stderr().is_terminal() {
-        let _ = desktop::notification::Notification::show(&translate("cli-open-failed"), &translate(line), None);
+        let _ = desktop::notification::Notification::show(
+            &translate("cli-open-failed"),
+            &translate(line),
+            None,
+        );
     }
 }
 

@@ -1,7 +1,7 @@
 //! The `start` command, which starts a node in the background and returns when it is ready.
 //!
-//! The node starts locked, and gets its passphrase through the control socket, since it has no terminal to ask on. If
-//! that fails, a node that this command started is stopped again.
+//! The node starts locked, and gets its passphrase through the control socket, since it has no
+//! terminal to ask on. If that fails, a node that this command started is stopped again.
 
 use std::{
     fs::{self, File},
@@ -33,7 +33,8 @@ use crate::terminal::{
 const LOG_FILE: &str = "log/node.log";
 /// A start replaces a log that is larger. It holds some thousand lines.
 const LOG_KEPT_MAX_BYTES: u64 = 1024 * 1024;
-/// How long a node that somebody else has just started may take to answer. Opening a large store takes seconds.
+/// How long a node that somebody else has just started may take to answer. Opening a large store
+/// takes seconds.
 const OTHER_START_WITHIN: Duration = Duration::from_secs(60);
 const POLL_EVERY: Duration = Duration::from_millis(50);
 
@@ -61,15 +62,26 @@ struct StartedJson {
 
 pub async fn start(session: &Session, args: StartArgs) -> Done {
     let stop = stop_command(&session.home);
-    let listen = args.listen.iter().map(|address| format!("--listen={address}"));
-    let announce = args.announce.iter().map(|address| format!("--announce={address}"));
+    let listen = args
+        .listen
+        .iter()
+        .map(|address| format!("--listen={address}"));
+    let announce = args
+        .announce
+        .iter()
+        .map(|address| format!("--announce={address}"));
     let addresses: Vec<_> = listen.chain(announce).collect();
 
     let started = start_unless_running(session, &addresses).await?;
     if started {
-        session.on_interrupt.replace(Some(Stop::new().to_call().untyped()));
+        session
+            .on_interrupt
+            .replace(Some(Stop::new().to_call().untyped()));
     } else if !addresses.is_empty() {
-        return Err(CliError::failed(Code::Conflict, msg!("start-already-elsewhere", stop)));
+        return Err(CliError::failed(
+            Code::Conflict,
+            msg!("start-already-elsewhere", stop),
+        ));
     }
 
     let unlocked = unlock_unless_declined(session, &args).await;
@@ -82,9 +94,19 @@ pub async fn start(session: &Session, args: StartArgs) -> Done {
 
     let is_locked = vault == VaultState::Sealed;
     let socket = shown(&session.home.join(SOCKET));
-    end_if_json(&StartedJson { ready: true, listen, socket, started, vault })?;
+    end_if_json(&StartedJson {
+        ready: true,
+        listen,
+        socket,
+        started,
+        vault,
+    })?;
 
-    say(if started { msg!("start-done", stop) } else { msg!("start-already", stop) })?;
+    say(if started {
+        msg!("start-done", stop)
+    } else {
+        msg!("start-already", stop)
+    })?;
     if is_locked {
         say("run-locked")?;
     }
@@ -101,7 +123,10 @@ async fn start_unless_running(session: &Session, options: &[String]) -> Done<boo
 
     // Without a finished home, the node would wait for a browser to create one.
     if init::is_half_made(&session.home) {
-        return Err(Failure::from(NodeRefusal::HomeHalfMade { home: shown(&session.home) }).into());
+        return Err(Failure::from(NodeRefusal::HomeHalfMade {
+            home: shown(&session.home),
+        })
+        .into());
     }
     Settings::load(&session.home)?;
 
@@ -119,7 +144,12 @@ fn is_taken(error: &CliError) -> bool {
 
 async fn answers_soon(session: &Session) -> bool {
     let answers = async {
-        while session.client.call(ShowStatus::new().brief(true)).await.is_err() {
+        while session
+            .client
+            .call(ShowStatus::new().brief(true))
+            .await
+            .is_err()
+        {
             sleep(POLL_EVERY).await;
         }
     };
@@ -137,15 +167,22 @@ async fn unlock_unless_declined(session: &Session, args: &StartArgs) -> Done<Sta
     session.call(ShowStatus::new().brief(true)).await
 }
 
-/// Opens the home's log for appending. A full disk must not keep the node from starting, so the log may go elsewhere.
+/// Opens the home's log for appending. A full disk must not keep the node from starting, so the log
+/// may go elsewhere.
 fn open_log(home: &Path) -> Done<File> {
     let path = home.join(LOG_FILE);
     if fs::metadata(&path).is_ok_and(|log| log.len() > LOG_KEPT_MAX_BYTES) {
         // A log that can't be removed only grows.
         let _ = fs::remove_file(&path);
     }
-    let in_home = File::options().read(true).append(true).create(true).open(path);
-    in_home.or_else(|_| tempfile::tempfile()).map_err(CliError::internal)
+    let in_home = File::options()
+        .read(true)
+        .append(true)
+        .create(true)
+        .open(path);
+    in_home
+        .or_else(|_| tempfile::tempfile())
+        .map_err(CliError::internal)
 }
 
 /// The command that stops the node of this home.
@@ -153,5 +190,8 @@ pub(crate) fn stop_command(home: &Path) -> String {
     if allod_platform::home::usual().is_some_and(|usual| usual == home) {
         return "allod stop".to_owned();
     }
-    format!("allod --home {} stop", for_shell(&home.display().to_string()))
+    format!(
+        "allod --home {} stop",
+        for_shell(&home.display().to_string())
+    )
 }

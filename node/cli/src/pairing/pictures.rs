@@ -27,7 +27,8 @@ pub struct Pictures<'a> {
 impl<'a> Pictures<'a> {
     /// Draws the QR code of a text, and writes it to the files that are named.
     pub fn of(text: &str, png: Option<&'a Path>, svg: Option<&'a Path>) -> Done<Self> {
-        let code = qr::Code::of(text).map_err(|_| CliError::failed(Code::Failed, "cli-code-too-long"))?;
+        let code =
+            qr::Code::of(text).map_err(|_| CliError::failed(Code::Failed, "cli-code-too-long"))?;
         if let Some(file) = png {
             write_picture(file, &code.png())?;
         }
@@ -37,22 +38,35 @@ impl<'a> Pictures<'a> {
         Ok(Self { code, png, svg })
     }
 
-    /// Prints whole lines, and then names the files. Without files it draws the code, or says `too_small`.
+    /// Prints whole lines, and then names the files. Without files it draws the code, or says
+    /// `too_small`.
     pub fn show(&self, mut said: String, too_small: &str) -> Done {
         let code = &self.code;
         for file in [self.png, self.svg].into_iter().flatten() {
-            said.extend([&translate(msg!("invite-picture", file = file.display())), "\n"]);
+            said.extend([
+                &translate(msg!("invite-picture", file = file.display())),
+                "\n",
+            ]);
         }
         let window = terminal_size::terminal_size_of(io::stdout());
-        let Some((columns, rows)) = window.filter(|_| self.png.is_none() && self.svg.is_none() && !is_accessible())
+        let Some((columns, rows)) =
+            window.filter(|_| self.png.is_none() && self.svg.is_none() && !is_accessible())
         else {
             return print_bytes(said.as_bytes());
         };
         let (columns, rows) = (usize::from(columns.0.max(1)), usize::from(rows.0));
-        // With both colours set, the code scans on any background. Without colour, the background is a guess.
-        let paint = if has_colour() { qr::Paint::BlackOnWhite } else { qr::Paint::Plain };
+        // With both colours set, the code scans on any background. Without colour, the background
+        // is a guess.
+        let paint = if has_colour() {
+            qr::Paint::BlackOnWhite
+        } else {
+            qr::Paint::Plain
+        };
         // The text below the code and the cursor's line need rows too.
-        let below = 1 + said.lines().map(|line| line.width().div_ceil(columns).max(1)).sum::<usize>();
+        let below = 1 + said
+            .lines()
+            .map(|line| line.width().div_ceil(columns).max(1))
+            .sum::<usize>();
         let is_whole = |margin, below| code.fits(margin, columns, rows.saturating_sub(below));
         let margins = [qr::Margin::Standard, qr::Margin::Narrow];
         if let Some(margin) = margins.into_iter().find(|margin| is_whole(*margin, below)) {
@@ -66,7 +80,8 @@ impl<'a> Pictures<'a> {
     }
 }
 
-/// Writes a picture that only its owner can read, since an invitation holds a secret while it lasts.
+/// Writes a picture that only its owner can read, since an invitation holds a secret while it
+/// lasts.
 fn write_picture(path: &Path, bytes: &[u8]) -> Done {
     confirm_not_ours(path)?;
     let write = || {

@@ -26,14 +26,21 @@ pub fn state(doubts: &[DoubtJson]) -> Option<&'static str> {
 
 /// Prints each doubt, and what to do about it.
 pub fn show(peer: &str, doubts: &[DoubtJson]) -> Done {
-    doubts.iter().try_for_each(|doubt| say_with_try(message(peer, doubt)))
+    doubts
+        .iter()
+        .try_for_each(|doubt| say_with_try(message(peer, doubt)))
 }
 
 /// Prints that a company's website can end the pause after its restore, or that it has.
 pub fn show_check(peer: &str, check: Option<&RestoreCheckJson>) -> Done {
     let Some(check) = check else { return Ok(()) };
     match check.confirmed.timestamp() {
-        Some(at) => say(msg!("domain-restore-confirmed", peer, site = check.site(), at)),
+        Some(at) => say(msg!(
+            "domain-restore-confirmed",
+            peer,
+            site = check.site(),
+            at
+        )),
         None => say(msg!("domain-restore-awaited", site = check.site())),
     }
 }

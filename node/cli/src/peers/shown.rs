@@ -1,7 +1,8 @@
 //! Sentences about a peer that the commands of other features print.
 
 use allod_api::{
-    CheckDomain, CopyAccess, DomainJson, DomainState, MaybeTime, PeerJson, ProblemJson, ShowPeer, UntoldJson,
+    CheckDomain, CopyAccess, DomainJson, DomainState, MaybeTime, PeerJson, ProblemJson, ShowPeer,
+    UntoldJson,
 };
 use allod_formats::time_text;
 use allod_messages::delivery::Progress;
@@ -15,7 +16,8 @@ use crate::terminal::{
     screen::{has_message, labelled, local_time, print, say, translate, zone},
 };
 
-/// Returns what a peer calls itself and what was checked, for a column or line that has its own label.
+/// Returns what a peer calls itself and what was checked, for a column or line that has its own
+/// label.
 #[must_use]
 pub fn calls_itself(peer: &PeerJson) -> String {
     if let Some(checked) = domain_sentence(peer.domain_to_show()) {
@@ -40,8 +42,8 @@ fn own_name(peer: &PeerJson) -> String {
     unadorned(&peer.calls_itself)
 }
 
-/// Returns what a peer calls itself, and the result of its domain check or that there was none. This must follow the
-/// peer's name wherever a person decides about it.
+/// Returns what a peer calls itself, and the result of its domain check or that there was none.
+/// This must follow the peer's name wherever a person decides about it.
 #[must_use]
 pub fn unproven(peer: &PeerJson) -> String {
     let name = match own_name(peer) {
@@ -66,7 +68,11 @@ pub async fn unproven_of(session: &Session, name: &str) -> String {
 /// Fetches a peer, and waits for the first check of its domain to end.
 async fn checked(session: &Session, name: &str) -> Done<PeerJson> {
     let peer = session.call(ShowPeer::new(name)).await?;
-    if peer.domain.as_ref().is_some_and(|domain| domain.state == DomainState::Checking) {
+    if peer
+        .domain
+        .as_ref()
+        .is_some_and(|domain| domain.state == DomainState::Checking)
+    {
         return session.call(CheckDomain::new(name)).await;
     }
     Ok(peer)
@@ -80,7 +86,9 @@ pub fn about(peer: &PeerJson) -> String {
 
 /// Refuses a new grant as the node would, before the person is asked to confirm it.
 pub fn can_be_lent_to(peer: &PeerJson) -> Done {
-    let PeerJson { state, knows_newer, .. } = peer;
+    let PeerJson {
+        state, knows_newer, ..
+    } = peer;
     let doubt = doubts::state(&peer.doubts);
     let peer = plain(&peer.peer);
     let refusal = match state.known() {
@@ -98,14 +106,24 @@ pub fn can_be_lent_to(peer: &PeerJson) -> Done {
 
 /// Formats a problem with its time, and with its peer if it names one.
 pub fn last_problem(problem: Option<&ProblemJson>) -> String {
-    let Some(problem) = problem else { return String::new() };
-    let words = if has_message(&problem.id) { translate(&problem.id) } else { problem.message.clone() };
+    let Some(problem) = problem else {
+        return String::new();
+    };
+    let words = if has_message(&problem.id) {
+        translate(&problem.id)
+    } else {
+        problem.message.clone()
+    };
     let words = match safe_text(&problem.peer) {
         peer if peer.is_empty() || words.is_empty() => words,
         peer => labelled(peer, words),
     };
     let at = local_time(&problem.at);
-    if words.is_empty() || at.is_empty() { words } else { format!("{words} ({at})") }
+    if words.is_empty() || at.is_empty() {
+        words
+    } else {
+        format!("{words} ({at})")
+    }
 }
 
 /// Prints what a peer has not heard, and what to do about it.
@@ -119,7 +137,11 @@ pub fn say_untold(peer: &str, untold: Option<&UntoldJson>, view: Option<&PeerJso
         progress.of_end(peer, view.map_or(&[], |view| view.markets.as_slice()))
     };
 
-    let things = if untold.everything { translate("revoke-anything") } else { name_things(&untold.selectors) };
+    let things = if untold.everything {
+        translate("revoke-anything")
+    } else {
+        name_things(&untold.selectors)
+    };
     say_with_try(msg!(
         progress.untold_id(),
         peer,
@@ -130,9 +152,12 @@ pub fn say_untold(peer: &str, untold: Option<&UntoldJson>, view: Option<&PeerJso
     ))
 }
 
-/// Prints the doubts about a peer. Taking everything back is not advised once the peer has heard of that.
+/// Prints the doubts about a peer. Taking everything back is not advised once the peer has heard of
+/// that.
 pub fn say_doubts(name: &str, view: &PeerJson) -> Done {
-    let Some(day) = view.all_taken_back else { return doubts::show(name, &view.doubts) };
+    let Some(day) = view.all_taken_back else {
+        return doubts::show(name, &view.doubts);
+    };
     for doubt in &view.doubts {
         if doubt.id == "doubt-we-are-older" {
             say_with_try(msg!("older-copy", peer = name))?;
@@ -145,10 +170,15 @@ pub fn say_doubts(name: &str, view: &PeerJson) -> Done {
 
 /// Prints that a company may have lost the relationship, what that means, and what to do about it.
 pub fn say_unrecognised(view: &PeerJson) -> Done {
-    let (peer, Some(notice)) = (&view.peer, &view.unrecognised) else { return Ok(()) };
+    let (peer, Some(notice)) = (&view.peer, &view.unrecognised) else {
+        return Ok(());
+    };
     let is_open = view.state != PeerState::Closed;
     let title = translate(msg!("unrecognised-title", peer));
-    print(&format!("{title}. {}", translate(msg!("unrecognised-why", peer, since = notice.since))))?;
+    print(&format!(
+        "{title}. {}",
+        translate(msg!("unrecognised-why", peer, since = notice.since))
+    ))?;
     if notice.has_loans {
         say(msg!("unrecognised-loans", peer))?;
     }

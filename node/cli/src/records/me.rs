@@ -1,5 +1,5 @@
-//! The `me` command, which asks for the person's details in their language and stores them where companies ask for
-//! them.
+//! The `me` command, which asks for the person's details in their language and stores them where
+//! companies ask for them.
 
 use allod_api::{FieldJson, Items, ReadFields, SetFields, SetItemJson, value_text};
 use allod_client::ClientError;
@@ -20,7 +20,9 @@ use crate::terminal::{
 /// The person's own card.
 const CARD: &str = "contact/me";
 /// The fields that companies ask for most, in the order in which people give them.
-const DETAILS: [&str; 7] = ["name", "street", "postcode", "city", "country", "phone", "email"];
+const DETAILS: [&str; 7] = [
+    "name", "street", "postcode", "city", "country", "phone", "email",
+];
 
 #[derive(Args)]
 pub struct MeArgs {
@@ -56,13 +58,18 @@ async fn card(session: &Session) -> Done<Value> {
 fn value(card: &[FieldJson], field: &str) -> Option<String> {
     let path = format!("{CARD}/{field}");
     let item = card.iter().find(|item| item.path == path);
-    item.map(|item| value_text(&item.value)).filter(|value| !value.trim().is_empty())
+    item.map(|item| value_text(&item.value))
+        .filter(|value| !value.trim().is_empty())
 }
 
 /// What a detail is called in the reader's language.
 fn label(name: &str) -> String {
     let schema = Schema::of(&Kind::parse("contact").expect("a name")).expect("it is built in");
-    let field = schema.fields.iter().find(|field| field.name.as_str() == name).expect("the schema has all of these");
+    let field = schema
+        .fields
+        .iter()
+        .find(|field| field.name.as_str() == name)
+        .expect("the schema has all of these");
     match lang() {
         Lang::English => field.en.clone(),
         Lang::French => field.fr.clone(),
@@ -96,7 +103,9 @@ async fn ask(session: &Session, card: &[FieldJson]) -> Done<bool> {
 }
 
 fn show(card: &[FieldJson]) -> Done {
-    let (there, lacking): (Vec<_>, Vec<_>) = DETAILS.into_iter().partition(|field| value(card, field).is_some());
+    let (there, lacking): (Vec<_>, Vec<_>) = DETAILS
+        .into_iter()
+        .partition(|field| value(card, field).is_some());
     if there.is_empty() {
         return say("me-nothing");
     }
@@ -110,7 +119,10 @@ fn show(card: &[FieldJson]) -> Done {
 
     note("");
     if !lacking.is_empty() {
-        notice(msg!("me-lacking", details = lacking.into_iter().map(label).join(", ")));
+        notice(msg!(
+            "me-lacking",
+            details = lacking.into_iter().map(label).join(", ")
+        ));
     }
     notice("me-next");
     Ok(())

@@ -1,4 +1,5 @@
-//! The `remove` command, which removes a field at once, or a record after a preview and confirmation.
+//! The `remove` command, which removes a field at once, or a record after a preview and
+//! confirmation.
 
 use allod_api::{ListRecords, RemovePath};
 use allod_protocol::model::path::Path;
@@ -22,8 +23,14 @@ pub async fn remove(session: &Session, args: RemoveArgs) -> Done {
         let consent = args.consent;
         let record = record.to_string();
         if !consent.yes {
-            let listed = session.call(ListRecords::new().prefix(&record).limit(1)).await?;
-            let fields = listed.items.first().map(|item| safe_list(&item.fields)).unwrap_or_default();
+            let listed = session
+                .call(ListRecords::new().prefix(&record).limit(1))
+                .await?;
+            let fields = listed
+                .items
+                .first()
+                .map(|item| safe_list(&item.fields))
+                .unwrap_or_default();
             if consent.is_asked() {
                 notice(msg!("remove-preview", record = &record, fields));
             }

@@ -1,8 +1,9 @@
-//! The `set` command, which writes fields given as `PATH[:TYPE]=VALUE`, `PATH=@FILE` or a bare `PATH`.
+//! The `set` command, which writes fields given as `PATH[:TYPE]=VALUE`, `PATH=@FILE` or a bare
+//! `PATH`.
 //!
-//! The value of a bare path comes from a prompt or stdin. One bare path takes all of stdin, and several take a line
-//! each. A leading `@` in a value is written `@@`. With `--about`, a bare record path only sets whom the record is
-//! about.
+//! The value of a bare path comes from a prompt or stdin. One bare path takes all of stdin, and
+//! several take a line each. A leading `@` in a value is written `@@`. With `--about`, a bare
+//! record path only sets whom the record is about.
 
 use std::{
     fs::File,
@@ -70,16 +71,26 @@ pub struct SetArgs {
 pub async fn set(session: &Session, args: SetArgs) -> Done {
     let about = args.about.as_deref();
     let is_about = about.is_some() && args.concluded.is_none();
-    let items: Vec<_> = args.fields.iter().map(|typed| parse(typed, is_about)).try_collect()?;
+    let items: Vec<_> = args
+        .fields
+        .iter()
+        .map(|typed| parse(typed, is_about))
+        .try_collect()?;
     let mut asked = read_asked(&items).await?.into_iter();
     let mut bodies = Vec::new();
     for item in &items {
         let content = match &item.origin {
             Origin::Typed(text) => Content::Text(text.clone()),
             Origin::File(file) => read_file(item, Path::new(file))?,
-            Origin::Asked => asked.next().expect("one content was read for each item without a value"),
+            Origin::Asked => asked
+                .next()
+                .expect("one content was read for each item without a value"),
             Origin::None => {
-                bodies.push(SetItemJson { path: item.path.clone(), about: args.about.clone(), ..Default::default() });
+                bodies.push(SetItemJson {
+                    path: item.path.clone(),
+                    about: args.about.clone(),
+                    ..Default::default()
+                });
                 continue;
             }
         };
@@ -87,7 +98,10 @@ pub async fn set(session: &Session, args: SetArgs) -> Done {
     }
     let request = SetFields::new(bodies);
     if answers::to_json(&request)?.to_string().len() > REQUEST_MAX_BYTES {
-        return Err(CliError::failed(Code::TooLarge, msg!("cli-too-much-at-once", most = REQUEST_MAX_BYTES)));
+        return Err(CliError::failed(
+            Code::TooLarge,
+            msg!("cli-too-much-at-once", most = REQUEST_MAX_BYTES),
+        ));
     }
     let answer = session.answer(request).await?;
     let written = answer.written.len();
@@ -101,7 +115,11 @@ pub async fn set(session: &Session, args: SetArgs) -> Done {
         say("set-concluded")?;
     }
     say_told(&answer.told)?;
-    if answer.written.iter().any(|one| one.path == "contact/me/street" && one.version > 1) {
+    if answer
+        .written
+        .iter()
+        .any(|one| one.path == "contact/me/street" && one.version > 1)
+    {
         after_move(session).await?;
     }
     for item in &items {
@@ -112,10 +130,13 @@ pub async fn set(session: &Session, args: SetArgs) -> Done {
     Ok(())
 }
 
-/// Returns the standard path for a nonstandard one, such as `contact/me/phone` for `contact/moi/telephone`.
+/// Returns the standard path for a nonstandard one, such as `contact/me/phone` for
+/// `contact/moi/telephone`.
 fn usual_path(typed: &str) -> Option<String> {
     let FieldPath { record, field } = typed.parse().ok()?;
-    let meant = Schema::of(&record.kind)?.meant_by(&field).map_or(&field, |meant| &meant.name);
+    let meant = Schema::of(&record.kind)?
+        .meant_by(&field)
+        .map_or(&field, |meant| &meant.name);
     let is_me = record.kind.as_str() == "contact" && ALSO_ME.contains(&record.id.as_str());
     let id = if is_me { "me" } else { record.id.as_str() };
     let usual = format!("{}/{id}/{meant}", record.kind);
@@ -136,33 +157,50 @@ fn parse(typed: &str, is_about: bool) -> Done<Item> {
     let (path, explicit) = match target[field_begins..].split_once(':') {
         None => (target, None),
         Some((field, word)) => {
-            let explicit = Type::parse(word).ok_or_else(|| Refusal::UnknownType { word: word.to_owned() })?;
+            let explicit = Type::parse(word).ok_or_else(|| Refusal::UnknownType {
+                word: word.to_owned(),
+            })?;
             (&target[..field_begins + field.len()], Some(explicit))
         }
     };
     match path.parse::<FieldPath>() {
-        Ok(_) => Ok(Item { path: path.to_owned(), explicit, origin }),
+        Ok(_) => Ok(Item {
+            path: path.to_owned(),
+            explicit,
+            origin,
+        }),
         Err(_) if is_about && origin == Origin::Asked && path.parse::<RecordPath>().is_ok() => {
-            Ok(Item { path: path.to_owned(), explicit, origin: Origin::None })
+            Ok(Item {
+                path: path.to_owned(),
+                explicit,
+                origin: Origin::None,
+            })
         }
-        Err(PathError::Shape) if path.matches('/').count() == 1 => {
-            Err(Refusal::NeedsField { path: path.to_owned() }.into())
+        Err(PathError::Shape) if path.matches('/').count() == 1 => Err(Refusal::NeedsField {
+            path: path.to_owned(),
         }
-        Err(_) => {
-            Err(CliError::usage(msg!("cli-set-path", typed = path, path = format!("contact/me/{}", meant(path)))))
-        }
+        .into()),
+        Err(_) => Err(CliError::usage(msg!(
+            "cli-set-path",
+            typed = path,
+            path = format!("contact/me/{}", meant(path))
+        ))),
     }
 }
 
 /// Guesses which field of `contact/me` a typed word means. The fallback is `street`, as an example.
 fn meant(typed: &str) -> &'static str {
     let word = typed.rsplit('/').next().unwrap_or_default().to_lowercase();
-    let contact = Kind::parse("contact").ok().and_then(|kind| Schema::of(&kind));
+    let contact = Kind::parse("contact")
+        .ok()
+        .and_then(|kind| Schema::of(&kind));
     let is_it = |field: &&Field| {
         let words = [field.name.as_str(), &field.en, &field.fr].map(str::to_lowercase);
         words.contains(&word) || field.also.contains(&word)
     };
-    contact.and_then(|contact| contact.fields.iter().find(is_it)).map_or("street", |field| field.name.as_str())
+    contact
+        .and_then(|contact| contact.fields.iter().find(is_it))
+        .map_or("street", |field| field.name.as_str())
 }
 
 fn body(item: &Item, content: Content, args: &SetArgs) -> Done<SetItemJson> {
@@ -173,7 +211,10 @@ fn body(item: &Item, content: Content, args: &SetArgs) -> Done<SetItemJson> {
     if size_bytes > VALUE_MAX_BYTES {
         return Err(too_large(item, size_bytes));
     }
-    let (path, r#type) = (item.path.clone(), item.explicit.map(|explicit| explicit.as_str().to_owned()));
+    let (path, r#type) = (
+        item.path.clone(),
+        item.explicit.map(|explicit| explicit.as_str().to_owned()),
+    );
     Ok(SetItemJson {
         path,
         r#type,
@@ -186,18 +227,24 @@ fn body(item: &Item, content: Content, args: &SetArgs) -> Done<SetItemJson> {
 }
 
 fn too_large(item: &Item, size_bytes: usize) -> CliError {
-    Refusal::ValueTooLarge { path: item.path.clone(), bytes: size_bytes as u64 }.into()
+    Refusal::ValueTooLarge {
+        path: item.path.clone(),
+        bytes: size_bytes as u64,
+    }
+    .into()
 }
 
-/// Returns bytes if they were asked for or are not UTF-8, and otherwise text without its final line ending.
+/// Returns bytes if they were asked for or are not UTF-8, and otherwise text without its final line
+/// ending.
 fn content(item: &Item, bytes: Vec<u8>) -> Content {
     if item.explicit == Some(Type::Bytes) {
         return Content::Bytes(bytes);
     }
     match String::from_utf8(bytes) {
         Ok(mut text) => {
-            let length =
-                text.strip_suffix('\n').map_or(text.len(), |text| text.strip_suffix('\r').unwrap_or(text).len());
+            let length = text.strip_suffix('\n').map_or(text.len(), |text| {
+                text.strip_suffix('\r').unwrap_or(text).len()
+            });
             text.truncate(length);
             Content::Text(text)
         }
@@ -214,13 +261,25 @@ fn read_file(item: &Item, path: &Path) -> Done<Content> {
 fn read_value(source: impl Read, name: &Path, item: &Item) -> Done<Vec<u8>> {
     // Allow two extra bytes, since a final line ending does not count.
     let (most, mut bytes) = (VALUE_MAX_BYTES + 2, Vec::new());
-    let read = source.take(most as u64 + 1).read_to_end(&mut bytes).at_path(name)?;
-    if read > most { Err(too_large(item, read)) } else { Ok(bytes) }
+    let read = source
+        .take(most as u64 + 1)
+        .read_to_end(&mut bytes)
+        .at_path(name)?;
+    if read > most {
+        Err(too_large(item, read))
+    } else {
+        Ok(bytes)
+    }
 }
 
 async fn read_asked(items: &[Item]) -> Done<Vec<Content>> {
-    let asked = items.iter().filter(|item| item.origin == Origin::Asked).collect_vec();
-    let Some(first) = asked.first() else { return Ok(Vec::new()) };
+    let asked = items
+        .iter()
+        .filter(|item| item.origin == Origin::Asked)
+        .collect_vec();
+    let Some(first) = asked.first() else {
+        return Ok(Vec::new());
+    };
     let no_value = || CliError::usage(msg!("cli-no-value", path = &first.path));
     if io::stdin().is_terminal() {
         if !asking::has_terminal() {
@@ -234,7 +293,8 @@ async fn read_asked(items: &[Item]) -> Done<Vec<Content>> {
         return Ok(contents);
     }
     let bytes = read_value(io::stdin().lock(), Path::new("-"), first)?;
-    // An empty stdin is a script's mistake far more often than a value; `PATH=` writes an empty one.
+    // An empty stdin is a script's mistake far more often than a value; `PATH=` writes an empty
+    // one.
     if bytes.is_empty() {
         return Err(no_value());
     }
@@ -244,7 +304,11 @@ async fn read_asked(items: &[Item]) -> Done<Vec<Content>> {
     let whole = bytes.strip_suffix(b"\n").unwrap_or(&bytes);
     let lines = whole.split(|byte| *byte == b'\n').collect_vec();
     if lines.len() != asked.len() {
-        return Err(CliError::usage(msg!("cli-lines-and-paths", paths = asked.len(), lines = lines.len())));
+        return Err(CliError::usage(msg!(
+            "cli-lines-and-paths",
+            paths = asked.len(),
+            lines = lines.len()
+        )));
     }
     Ok(asked
         .iter()
@@ -253,14 +317,22 @@ async fn read_asked(items: &[Item]) -> Done<Vec<Content>> {
         .collect())
 }
 
-/// After a change of address, lists who still has the old one, with the command that writes to each.
+/// After a change of address, lists who still has the old one, with the command that writes to
+/// each.
 async fn after_move(session: &Session) -> Done {
     // The address is saved by now, so a register that can't be read is no failure.
-    let Ok(listed) = session.call(ListCompanies::new().has(ADDRESS_PATH)).await else { return Ok(()) };
+    let Ok(listed) = session.call(ListCompanies::new().has(ADDRESS_PATH)).await else {
+        return Ok(());
+    };
     for CompanyJson { who, holds, .. } in listed.items {
         if !holds.iter().any(|hold| hold.lent) {
             let is_sure = holds.iter().any(|hold| hold.sure);
-            say(msg!("letter-how-move", peer = who.company, sure = u8::from(is_sure), who = who.handle))?;
+            say(msg!(
+                "letter-how-move",
+                peer = who.company,
+                sure = u8::from(is_sure),
+                who = who.handle
+            ))?;
         }
     }
     Ok(())
@@ -271,23 +343,46 @@ mod tests {
     use super::*;
 
     fn item(path: &str, explicit: Option<Type>, origin: Origin) -> Item {
-        Item { path: path.to_owned(), explicit, origin }
+        Item {
+            path: path.to_owned(),
+            explicit,
+            origin,
+        }
     }
 
     #[test]
     fn a_type_stands_behind_the_field_and_everything_after_the_first_equals_sign_is_the_value() {
         let typed = |text: &str| Origin::Typed(text.to_owned());
         for (text, expected) in [
-            ("contact/me/city=Paris", item("contact/me/city", None, typed("Paris"))),
-            ("contact/me/note=a=b/c:d", item("contact/me/note", None, typed("a=b/c:d"))),
-            ("contact/a:b/age:integer=7", item("contact/a:b/age", Some(Type::Integer), typed("7"))),
+            (
+                "contact/me/city=Paris",
+                item("contact/me/city", None, typed("Paris")),
+            ),
+            (
+                "contact/me/note=a=b/c:d",
+                item("contact/me/note", None, typed("a=b/c:d")),
+            ),
+            (
+                "contact/a:b/age:integer=7",
+                item("contact/a:b/age", Some(Type::Integer), typed("7")),
+            ),
             ("contact/me/city=", item("contact/me/city", None, typed(""))),
-            ("contact/me/handle=@@ana", item("contact/me/handle", None, typed("@ana"))),
+            (
+                "contact/me/handle=@@ana",
+                item("contact/me/handle", None, typed("@ana")),
+            ),
             (
                 "contact/me/photo:bytes=@p.jpg",
-                item("contact/me/photo", Some(Type::Bytes), Origin::File("p.jpg".into())),
+                item(
+                    "contact/me/photo",
+                    Some(Type::Bytes),
+                    Origin::File("p.jpg".into()),
+                ),
             ),
-            ("contact/me/city:text", item("contact/me/city", Some(Type::Text), Origin::Asked)),
+            (
+                "contact/me/city:text",
+                item("contact/me/city", Some(Type::Text), Origin::Asked),
+            ),
         ] {
             assert_eq!(parse(text, false).unwrap(), expected, "{text}");
         }
@@ -295,23 +390,38 @@ mod tests {
 
     #[test]
     fn a_record_stands_alone_where_it_is_said_whom_it_is_about() {
-        assert_eq!(parse("order/7", true).unwrap(), item("order/7", None, Origin::None));
-        assert_eq!(parse("order/7/amount", true).unwrap(), item("order/7/amount", None, Origin::Asked));
+        assert_eq!(
+            parse("order/7", true).unwrap(),
+            item("order/7", None, Origin::None)
+        );
+        assert_eq!(
+            parse("order/7/amount", true).unwrap(),
+            item("order/7/amount", None, Origin::Asked)
+        );
         assert_eq!(parse("order/7=x", true).unwrap_err().exit(), 2);
     }
 
     #[test]
     fn a_record_an_unknown_type_and_a_path_that_is_none_are_wrong_usage() {
-        for text in ["contact/me=x", "contact/me/age:number=7", "contact", "Contact/me/city=x", ""] {
+        for text in [
+            "contact/me=x",
+            "contact/me/age:number=7",
+            "contact",
+            "Contact/me/city=x",
+            "",
+        ] {
             assert_eq!(parse(text, false).unwrap_err().exit(), 2, "{text}");
         }
     }
 
     #[test]
     fn whoever_types_a_word_for_a_field_is_told_how_it_is_named() {
-        for (typed, field) in
-            [("adresse", "street"), ("T\u{e9}l\u{e9}phone", "phone"), ("Contact/me/City", "city"), ("x", "street")]
-        {
+        for (typed, field) in [
+            ("adresse", "street"),
+            ("T\u{e9}l\u{e9}phone", "phone"),
+            ("Contact/me/City", "city"),
+            ("x", "street"),
+        ] {
             assert_eq!(meant(typed), field);
         }
     }
@@ -335,16 +445,29 @@ mod tests {
     #[test]
     fn one_line_end_is_dropped_and_no_more() {
         let any = item("contact/me/note", None, Origin::Asked);
-        for (from, to) in [("a\n", "a"), ("a\r\n", "a"), ("a\n\n", "a\n"), ("a", "a"), ("\n", "")] {
-            assert!(matches!(content(&any, from.into()), Content::Text(text) if text == to), "{from:?}");
+        for (from, to) in [
+            ("a\n", "a"),
+            ("a\r\n", "a"),
+            ("a\n\n", "a\n"),
+            ("a", "a"),
+            ("\n", ""),
+        ] {
+            assert!(
+                matches!(content(&any, from.into()), Content::Text(text) if text == to),
+                "{from:?}"
+            );
         }
     }
 
     #[test]
     fn what_is_no_text_and_what_is_asked_for_as_bytes_is_carried_as_bytes() {
         let any = item("contact/me/photo", None, Origin::Asked);
-        assert!(matches!(content(&any, vec![0xff, 0x0a]), Content::Bytes(bytes) if bytes == [0xff, 0x0a]));
+        assert!(
+            matches!(content(&any, vec![0xff, 0x0a]), Content::Bytes(bytes) if bytes == [0xff, 0x0a])
+        );
         let bytes = item("contact/me/photo", Some(Type::Bytes), Origin::Asked);
-        assert!(matches!(content(&bytes, b"a\n".to_vec()), Content::Bytes(bytes) if bytes == b"a\n"));
+        assert!(
+            matches!(content(&bytes, b"a\n".to_vec()), Content::Bytes(bytes) if bytes == b"a\n")
+        );
     }
 }

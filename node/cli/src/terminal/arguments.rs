@@ -1,7 +1,7 @@
 //! The options that several commands share.
 //!
-//! A command's own options are next to its function, in its feature's folder. Help texts are in the message catalogues,
-//! one for each command and option, and `program::help` inserts them.
+//! A command's own options are next to its function, in its feature's folder. Help texts are in the
+//! message catalogues, one for each command and option, and `program::help` inserts them.
 
 use std::path::PathBuf;
 
@@ -58,14 +58,21 @@ impl Until {
     /// It is not a valid time, or lies in the past.
     pub fn end(&self) -> Done<Option<String>> {
         let end = self.read()?;
-        if end.timestamp().is_some_and(|end| end <= now()) { Err(Refusal::BadEnd {}.into()) } else { Ok(end) }
+        if end.timestamp().is_some_and(|end| end <= now()) {
+            Err(Refusal::BadEnd {}.into())
+        } else {
+            Ok(end)
+        }
     }
 }
 
 /// The days from `--since` to `--until`.
 pub fn period(since: &Since, until: &Until) -> Done<Period> {
     let day = |at: Option<String>| Some(zone().to_datetime(at?.parse().ok()?).date());
-    Ok(Period { since: day(since.read()?), until: day(until.read()?) })
+    Ok(Period {
+        since: day(since.read()?),
+        until: day(until.read()?),
+    })
 }
 
 /// Converts a typed time to RFC 3339 for the API.
@@ -89,7 +96,11 @@ pub struct NewPassphraseArgs {
 
 impl NewPassphraseArgs {
     pub fn source(&self) -> Done<Option<Source>> {
-        Source::find_new(self.no_passphrase, self.passphrase_file.as_deref(), "--passphrase-file")
+        Source::find_new(
+            self.no_passphrase,
+            self.passphrase_file.as_deref(),
+            "--passphrase-file",
+        )
     }
 }
 

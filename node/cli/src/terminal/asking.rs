@@ -1,7 +1,8 @@
 //! Prompts for a confirmation, a line or a passphrase.
 //!
-//! Without a terminal a prompt fails at once. Questions go to stderr and answers come from the terminal, so that pipes
-//! stay free for data. Each prompt runs on its own thread, so that Ctrl-C can end the command while it waits.
+//! Without a terminal a prompt fails at once. Questions go to stderr and answers come from the
+//! terminal, so that pipes stay free for data. Each prompt runs on its own thread, so that Ctrl-C
+//! can end the command while it waits.
 
 use std::{
     fs::File,
@@ -42,7 +43,9 @@ impl Consent {
     /// Counts as `--yes` if there is nothing to confirm, as in a dry run.
     #[must_use]
     pub fn or(self, is_harmless: bool) -> Self {
-        Self { yes: self.yes || is_harmless }
+        Self {
+            yes: self.yes || is_harmless,
+        }
     }
 
     /// Whether a person will be asked.
@@ -65,7 +68,11 @@ impl Consent {
 
     /// Fails if there is neither `--yes` nor a person to ask.
     pub fn required(self) -> Done<Self> {
-        if self.is_missing() { Err(CliError::usage("cli-needs-yes")) } else { Ok(self) }
+        if self.is_missing() {
+            Err(CliError::usage("cli-needs-yes"))
+        } else {
+            Ok(self)
+        }
     }
 
     /// Like [`Consent::required`], but a node that is not running is reported first.
@@ -76,7 +83,8 @@ impl Consent {
         self.required()
     }
 
-    /// Prints what is to be confirmed. With `--json` it goes to stderr, and only if a person will be asked.
+    /// Prints what is to be confirmed. With `--json` it goes to stderr, and only if a person will
+    /// be asked.
     pub fn preview(self, lines: &[String]) -> Done {
         if !is_json() {
             print_lines(lines)?;
@@ -88,7 +96,11 @@ impl Consent {
 
     /// Like [`require_yes`], but asks nothing after `--yes`.
     pub async fn confirm(self, question: impl Into<Message>) -> Done {
-        if self.required()?.yes { Ok(()) } else { require_yes(question).await }
+        if self.required()?.yes {
+            Ok(())
+        } else {
+            require_yes(question).await
+        }
     }
 }
 
@@ -117,7 +129,8 @@ pub fn prompt(question: String) -> Option<Prompt> {
     })
 }
 
-/// Asks yes or no, and takes an empty answer as no. Fails without asking if the preceding output was not read.
+/// Asks yes or no, and takes an empty answer as no. Fails without asking if the preceding output
+/// was not read.
 pub async fn ask_yes_no(message: impl Into<Message>) -> Done<bool> {
     still_read().map_err(|_| CliError::failed(Code::Failed, "cli-question-unseen"))?;
     let question = format!("{} {} ", translate(message), translate("ask-yes-no"));
@@ -132,7 +145,11 @@ pub async fn ask_yes_no(message: impl Into<Message>) -> Done<bool> {
 
 /// Like [`ask_yes_no`], but fails on a no.
 pub async fn require_yes(question: impl Into<Message>) -> Done {
-    if ask_yes_no(question).await? { Ok(()) } else { Err(CliError::failed(Code::Declined, "cli-not-confirmed")) }
+    if ask_yes_no(question).await? {
+        Ok(())
+    } else {
+        Err(CliError::failed(Code::Declined, "cli-not-confirmed"))
+    }
 }
 
 /// Asks for a line, with echo.
@@ -172,8 +189,13 @@ impl Source {
         Err(CliError::failed(Code::Locked, "cli-no-terminal"))
     }
 
-    /// Like [`Source::find`], for a new passphrase. `option` is the option that would name its file.
-    pub fn find_new(no_passphrase: bool, file: Option<&Path>, option: &'static str) -> Done<Option<Self>> {
+    /// Like [`Source::find`], for a new passphrase. `option` is the option that would name its
+    /// file.
+    pub fn find_new(
+        no_passphrase: bool,
+        file: Option<&Path>,
+        option: &'static str,
+    ) -> Done<Option<Self>> {
         let found = (!no_passphrase).then(|| Self::find(file)).transpose();
         found.map_err(|_| CliError::failed(Code::Locked, msg!("cli-no-new-passphrase", option)))
     }
@@ -195,9 +217,12 @@ impl Source {
 /// # Errors
 /// As [`Source::read`], and if the passphrase is invalid or the two entries differ.
 pub async fn new_passphrase(source: Option<&Source>) -> Done<Option<Zeroizing<String>>> {
-    let Some(source) = source else { return Ok(None) };
+    let Some(source) = source else {
+        return Ok(None);
+    };
     let new = allod_home::passphrase::checked(source.read(translate("ask-new-passphrase")).await?)?;
-    if matches!(source, Source::Terminal) && hidden(translate("ask-passphrase-again")).await? != new {
+    if matches!(source, Source::Terminal) && hidden(translate("ask-passphrase-again")).await? != new
+    {
         return Err(CliError::failed(Code::Locked, "cli-passphrases-differ"));
     }
     Ok(Some(new))
@@ -222,7 +247,9 @@ fn ask_unseen(question: &str) -> io::Result<String> {
 /// Reads the 24 words from this file, or else from the terminal or a piped stdin.
 pub async fn phrase(file: Option<&Path>) -> Done<Zeroizing<String>> {
     if let Some(path) = file {
-        return File::open(path).and_then(|file| read_secret(file, PHRASE_MAX_BYTES)).at_path(path);
+        return File::open(path)
+            .and_then(|file| read_secret(file, PHRASE_MAX_BYTES))
+            .at_path(path);
     }
     if io::stdin().is_terminal() {
         if !io::stderr().is_terminal() {
@@ -244,7 +271,9 @@ pub fn read_secret(from: impl Read, max_bytes: usize) -> io::Result<Zeroizing<St
     secret_text(&bytes).ok_or_else(|| io::Error::new(io::ErrorKind::InvalidData, "it is not UTF-8"))
 }
 
-async fn blocking<T: Send + 'static>(ask: impl FnOnce() -> io::Result<T> + Send + 'static) -> Done<T> {
+async fn blocking<T: Send + 'static>(
+    ask: impl FnOnce() -> io::Result<T> + Send + 'static,
+) -> Done<T> {
     let asked = spawn_blocking(ask).await;
     Ok(asked.map_err(|_| CliError::Interrupted)??)
 }

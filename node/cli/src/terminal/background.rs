@@ -15,37 +15,49 @@ use tokio::task::spawn_blocking;
 
 use super::{CliError, Done, error::Failure, screen::lang};
 
-/// How much of its log is searched for the reason why a process ended. It has written only a few lines by then.
+/// How much of its log is searched for the reason why a process ended. It has written only a few
+/// lines by then.
 const LOG_READ_MAX_BYTES: u64 = 64 * 1024;
 
 /// A command for this program that answers in JSON, and that the terminal's Ctrl-C does not reach.
 pub fn command() -> Done<Command> {
     let program = std::env::current_exe().map_err(CliError::internal)?;
     let mut command = process::detached(program);
-    command.args(["--json", "--lang", lang().as_str()]).stdin(Stdio::null());
+    command
+        .args(["--json", "--lang", lang().as_str()])
+        .stdin(Stdio::null());
     Ok(command)
 }
 
-/// Starts the node of this home without its keys, and returns its first line. `options` are further ones of `run`.
+/// Starts the node of this home without its keys, and returns its first line. `options` are further
+/// ones of `run`.
 ///
-/// Somebody is about to unlock it, so it sends no notification that it is locked. Where there is no home yet, it offers
-/// to create one on its page, and the line has the link as `page`.
+/// Somebody is about to unlock it, so it sends no notification that it is locked. Where there is no
+/// home yet, it offers to create one on its page, and the line has the link as `page`.
 pub async fn start_locked_node(home: &Path, options: &[String], log: File) -> Done<Value> {
     let mut node = command()?;
-    node.arg("--home").arg(home).args(["run", "--locked", "--first-visit"]).args(options);
+    node.arg("--home")
+        .arg(home)
+        .args(["run", "--locked", "--first-visit"])
+        .args(options);
 
     let (_, first_line) = start(node, log).await?;
     Ok(first_line)
 }
 
-/// Runs a [`command`], and returns the process with its first line. Its stderr goes to `log`, which must be readable.
+/// Runs a [`command`], and returns the process with its first line. Its stderr goes to `log`, which
+/// must be readable.
 ///
 /// # Errors
 /// The error that the process printed, if it ended before that line.
 pub async fn start(mut command: Command, mut log: File) -> Done<(Child, Value)> {
     let log_start = log.seek(SeekFrom::End(0)).map_err(CliError::internal)?;
     let stderr = log.try_clone().map_err(CliError::internal)?;
-    let mut child = command.stdout(Stdio::piped()).stderr(stderr).spawn().map_err(CliError::internal)?;
+    let mut child = command
+        .stdout(Stdio::piped())
+        .stderr(stderr)
+        .spawn()
+        .map_err(CliError::internal)?;
 
     let stdout = child.stdout.take().expect("it is piped");
     let reading = spawn_blocking(move || BufReader::new(stdout).lines().next()?.ok());
@@ -53,15 +65,21 @@ pub async fn start(mut command: Command, mut log: File) -> Done<(Child, Value)> 
 
     match line.and_then(|line| serde_json::from_str(&line).ok()) {
         Some(first_line) => Ok((child, first_line)),
-        None => Err(last_error(log, log_start).unwrap_or_else(|| CliError::failed(Code::Failed, "cli-open-failed"))),
+        None => Err(last_error(log, log_start)
+            .unwrap_or_else(|| CliError::failed(Code::Failed, "cli-open-failed"))),
     }
 }
 
 fn last_error(mut log: File, start: u64) -> Option<CliError> {
     let mut text = String::new();
     log.seek(SeekFrom::Start(start)).ok()?;
-    log.take(LOG_READ_MAX_BYTES).read_to_string(&mut text).ok()?;
+    log.take(LOG_READ_MAX_BYTES)
+        .read_to_string(&mut text)
+        .ok()?;
 
-    let printed = text.lines().rev().find_map(|line| serde_json::from_str::<ErrorJson>(line).ok())?;
+    let printed = text
+        .lines()
+        .rev()
+        .find_map(|line| serde_json::from_str::<ErrorJson>(line).ok())?;
     Some(Failure::from(printed.error).into())
 }

@@ -1,8 +1,9 @@
 //! The error type of all commands.
 //!
-//! A failure is printed on stderr, as two lines for people (what happened and what to try) or as one JSON object for
-//! programs. Its code alone decides the exit code. The node's errors come with their message id and facts, so that they
-//! are printed in the reader's language. JSON keeps the English sentences that the node sent.
+//! A failure is printed on stderr, as two lines for people (what happened and what to try) or as
+//! one JSON object for programs. Its code alone decides the exit code. The node's errors come with
+//! their message id and facts, so that they are printed in the reader's language. JSON keeps the
+//! English sentences that the node sent.
 
 use std::{io, path::Path};
 
@@ -32,7 +33,8 @@ pub enum CliError {
     Interrupted,
     /// A signal ended the command, with this exit code.
     Terminated(u8),
-    /// The reader of a read-only command has gone, as in `allod list | head`. The command ends silently with 0.
+    /// The reader of a read-only command has gone, as in `allod list | head`. The command ends
+    /// silently with 0.
     PipeClosed,
 }
 
@@ -52,10 +54,13 @@ pub struct Failure {
 impl Failure {
     /// The failure that stands in a pairing's `error`.
     pub fn from_json(error: &Value) -> Done<Self> {
-        ErrorBody::deserialize(error).map(Self::from).map_err(CliError::internal)
+        ErrorBody::deserialize(error)
+            .map(Self::from)
+            .map_err(CliError::internal)
     }
 
-    /// Formats both lines in this language. A newer node's message that the catalogue lacks stays English.
+    /// Formats both lines in this language. A newer node's message that the catalogue lacks stays
+    /// English.
     #[must_use]
     pub fn two_lines(&self, lang: Lang) -> (String, String) {
         let (what, attempt) = self.with_whole_ids(lang);
@@ -64,7 +69,9 @@ impl Failure {
 
     fn with_whole_ids(&self, lang: Lang) -> (String, String) {
         match &self.sent {
-            Some(sent) if lang == Lang::English || !Messages::of(lang).has(&self.id) => sent.clone(),
+            Some(sent) if lang == Lang::English || !Messages::of(lang).has(&self.id) => {
+                sent.clone()
+            }
             _ => Messages::of(lang).two_lines(msg!(self.id, ..self.facts)),
         }
     }
@@ -73,7 +80,8 @@ impl Failure {
     #[must_use]
     pub fn json(&self) -> Value {
         let (message, attempt) = self.with_whole_ids(Lang::English);
-        let mut json = json!({ "error": { "code": self.code.as_str(), "message": message, "try": attempt } });
+        let mut json =
+            json!({ "error": { "code": self.code.as_str(), "message": message, "try": attempt } });
         if let Some(table) = &self.table {
             json["error"]["table"] = table.clone();
         }
@@ -86,7 +94,14 @@ impl CliError {
     #[must_use]
     pub fn failed(code: Code, message: impl Into<Message>) -> Self {
         let Message { id, facts } = message.into();
-        Failure { code, id, facts, sent: None, table: None }.into()
+        Failure {
+            code,
+            id,
+            facts,
+            sent: None,
+            table: None,
+        }
+        .into()
     }
 
     /// Wrong usage.
@@ -102,10 +117,15 @@ impl CliError {
         let (code, message) = match error.kind() {
             io::ErrorKind::NotFound => (Code::NotFound, msg!("cli-no-such-file", path)),
             // Windows says this of a pattern that no file fits.
-            io::ErrorKind::InvalidFilename if path.contains('*') => (Code::NotFound, msg!("cli-no-such-file", path)),
+            io::ErrorKind::InvalidFilename if path.contains('*') => {
+                (Code::NotFound, msg!("cli-no-such-file", path))
+            }
             io::ErrorKind::AlreadyExists => (Code::AlreadyExists, msg!("cli-file-exists", path)),
             io::ErrorKind::StorageFull => (Code::Failed, msg!("cli-no-space", path)),
-            _ => (Code::Failed, msg!("cli-file-failed", path, why = error.to_string())),
+            _ => (
+                Code::Failed,
+                msg!("cli-file-failed", path, why = error.to_string()),
+            ),
         };
         Self::failed(code, message)
     }
@@ -129,9 +149,24 @@ impl CliError {
 }
 
 impl From<ErrorBody> for Failure {
-    fn from(ErrorBody { code, message, r#try, id, facts, table }: ErrorBody) -> Self {
+    fn from(
+        ErrorBody {
+            code,
+            message,
+            r#try,
+            id,
+            facts,
+            table,
+        }: ErrorBody,
+    ) -> Self {
         let (code, facts) = (code.known().unwrap_or(Code::Failed), Facts::of_map(&facts));
-        Self { code, id, facts, sent: Some((message, r#try)), table: table.map(|table| *table) }
+        Self {
+            code,
+            id,
+            facts,
+            sent: Some((message, r#try)),
+            table: table.map(|table| *table),
+        }
     }
 }
 
@@ -143,7 +178,10 @@ impl From<Failure> for CliError {
 
 impl From<Refusal> for CliError {
     fn from(refusal: Refusal) -> Self {
-        Self::failed(refusal.code(), Message::new(refusal.id(), refusal.facts().into()))
+        Self::failed(
+            refusal.code(),
+            Message::new(refusal.id(), refusal.facts().into()),
+        )
     }
 }
 
@@ -164,7 +202,10 @@ impl From<io::Error> for CliError {
     fn from(error: io::Error) -> Self {
         match error.kind() {
             io::ErrorKind::Interrupted => Self::Interrupted,
-            _ => Self::failed(Code::Failed, msg!("cli-output-failed", why = error.to_string())),
+            _ => Self::failed(
+                Code::Failed,
+                msg!("cli-output-failed", why = error.to_string()),
+            ),
         }
     }
 }
@@ -191,17 +232,25 @@ mod tests {
             "message": "You are not connected with anyone called \"acme\".", "try": "allod peers",
         });
         let failure = Failure::from_json(&error).unwrap();
-        assert_eq!(failure.two_lines(Lang::French).0, "Aucune relation ne s’appelle «\u{a0}acme\u{a0}».");
-        assert_eq!(failure.json()["error"]["message"], "You are not connected with anyone called \"acme\".");
+        assert_eq!(
+            failure.two_lines(Lang::French).0,
+            "Aucune relation ne s’appelle «\u{a0}acme\u{a0}»."
+        );
+        assert_eq!(
+            failure.json()["error"]["message"],
+            "You are not connected with anyone called \"acme\"."
+        );
         assert_eq!(CliError::from(failure).exit(), 4);
     }
 
     #[test]
     fn a_message_that_this_program_does_not_know_is_printed_as_it_came() {
-        let error =
-            json!({ "code": "later_code", "id": "of-2031", "message": "Something new.", "try": "a newer allod" });
+        let error = json!({ "code": "later_code", "id": "of-2031", "message": "Something new.", "try": "a newer allod" });
         let failure = Failure::from_json(&error).unwrap();
-        assert_eq!(failure.two_lines(Lang::French), ("Something new.".to_owned(), "a newer allod".to_owned()));
+        assert_eq!(
+            failure.two_lines(Lang::French),
+            ("Something new.".to_owned(), "a newer allod".to_owned())
+        );
         assert_eq!(failure.code, Code::Failed);
     }
 }

@@ -1,4 +1,5 @@
-//! Formats values, selectors, times and delivery statuses for the terminal, and parses durations and purposes.
+//! Formats values, selectors, times and delivery statuses for the terminal, and parses durations
+//! and purposes.
 
 use std::time::Duration;
 
@@ -56,13 +57,17 @@ pub fn fit_cell(text: &str) -> String {
 
 /// Replaces what follows this many letters with an ellipsis.
 pub fn cut_off(text: &str, letters: usize) -> String {
-    text.char_indices().nth(letters).map_or_else(|| text.to_owned(), |(end, _)| format!("{}…", &text[..end]))
+    text.char_indices()
+        .nth(letters)
+        .map_or_else(|| text.to_owned(), |(end, _)| format!("{}…", &text[..end]))
 }
 
 /// Parses a typed duration.
 pub fn typed_duration(option: &str, typed: Option<&str>) -> Done<Option<Duration>> {
-    let read =
-        |text| time_text::parse_duration(text).ok_or_else(|| CliError::usage(msg!("cli-bad-duration", text, option)));
+    let read = |text| {
+        time_text::parse_duration(text)
+            .ok_or_else(|| CliError::usage(msg!("cli-bad-duration", text, option)))
+    };
     typed.map(read).transpose()
 }
 
@@ -73,13 +78,21 @@ pub fn typed_duration(option: &str, typed: Option<&str>) -> Done<Option<Duration
 pub fn typed_purpose(typed: &str) -> Done<String> {
     Purpose::parse(typed)
         .map(|purpose| purpose.as_str().to_owned())
-        .map_err(|nearest| Refusal::UnknownPurpose { word: typed.to_owned(), nearest: nearest.join(", ") }.into())
+        .map_err(|nearest| {
+            Refusal::UnknownPurpose {
+                word: typed.to_owned(),
+                nearest: nearest.join(", "),
+            }
+            .into()
+        })
 }
 
 /// Whether the selector is of the kind of computed answers.
 #[must_use]
 pub fn is_answer(selector: &str) -> bool {
-    selector.parse::<Selector>().is_ok_and(|selector| selector.kind().is_computed())
+    selector
+        .parse::<Selector>()
+        .is_ok_and(|selector| selector.kind().is_computed())
 }
 
 /// Refuses a mode other than `once` if the selectors are computed answers alone.
@@ -95,13 +108,21 @@ pub fn check_answer_mode(mode: Option<&str>, selectors: &[String]) -> Done {
 
 /// Whom a company's record is about; empty for nobody.
 pub fn about_whom(about: &impl Text) -> String {
-    if about.as_text() == EVERYBODY { translate("about-everybody") } else { short_form(about) }
+    if about.as_text() == EVERYBODY {
+        translate("about-everybody")
+    } else {
+        short_form(about)
+    }
 }
 
-/// Describes selectors in words, such as `your city and your name`. One that has no label is shown as its path.
+/// Describes selectors in words, such as `your city and your name`. One that has no label is shown
+/// as its path.
 #[must_use]
 pub fn name_things(selectors: &[String]) -> String {
-    let mut things = selectors.iter().map(|selector| name_thing(&plain(selector))).collect_vec();
+    let mut things = selectors
+        .iter()
+        .map(|selector| name_thing(&plain(selector)))
+        .collect_vec();
     match (things.pop(), things.is_empty()) {
         (Some(last), false) => translate(msg!("things-and", things = things.join(", "), last)),
         (last, _) => last.unwrap_or_default(),
@@ -130,22 +151,32 @@ pub fn leaving_value(field: &FieldJson) -> String {
 }
 
 fn own_field(selector: &str) -> Option<String> {
-    let Ok(Path::Field(FieldPath { record, field })) = selector.parse() else { return None };
+    let Ok(Path::Field(FieldPath { record, field })) = selector.parse() else {
+        return None;
+    };
     let schema = Schema::of(&record.kind).filter(|_| record.to_string() == "contact/me")?;
     // A numbered field such as `phone_2` has no label of its own, so its path is shown.
     let line = schema.field(&field).filter(|line| line.name == field)?;
-    let name = if lang() == Lang::French { &line.fr } else { &line.en };
+    let name = if lang() == Lang::French {
+        &line.fr
+    } else {
+        &line.en
+    };
     let mut letters = name.chars();
     let name: String = letters.next()?.to_lowercase().chain(letters).collect();
     Some(translate(msg!("own-thing", field = name)))
 }
 
-/// Prints delivery statuses. Peers that have the change or will get it later are grouped. Each peer from which
-/// it is withheld gets its own message with advice.
+/// Prints delivery statuses. Peers that have the change or will get it later are grouped. Each peer
+/// from which it is withheld gets its own message with advice.
 pub fn say_told(told: &[ToldJson]) -> Done {
     let message = |told: &ToldJson| Progress::of_reply(told).id();
     for id in GROUPED {
-        let peers = told.iter().filter(|told| message(told) == id).map(|told| &*told.peer).collect_vec();
+        let peers = told
+            .iter()
+            .filter(|told| message(told) == id)
+            .map(|told| &*told.peer)
+            .collect_vec();
         if !peers.is_empty() {
             say(msg!(id, peers = peers.join(", "), count = peers.len()))?;
         }
@@ -163,10 +194,15 @@ pub fn say_with_try(message: impl Into<Message>) -> Done {
 
 /// Until when, or that there is no end.
 pub fn end_time(end: &impl MaybeTime) -> String {
-    if end.timestamp().is_none() { translate("no-end") } else { local_time(end) }
+    if end.timestamp().is_none() {
+        translate("no-end")
+    } else {
+        local_time(end)
+    }
 }
 
-/// The day of a time in UTC. In local time, the last second of a deadline could fall on the next day.
+/// The day of a time in UTC. In local time, the last second of a deadline could fall on the next
+/// day.
 pub fn utc_day(time: &impl MaybeTime) -> String {
     day_in(time.timestamp(), &TimeZone::UTC)
 }
@@ -174,5 +210,10 @@ pub fn utc_day(time: &impl MaybeTime) -> String {
 /// The day of a time in this zone. A missing time gives an empty text.
 pub fn day_in(time: Option<Timestamp>, zone: &TimeZone) -> String {
     let shown = time.map(|at| time_text::show(at, lang(), zone));
-    shown.as_text().split(' ').next().unwrap_or_default().to_owned()
+    shown
+        .as_text()
+        .split(' ')
+        .next()
+        .unwrap_or_default()
+        .to_owned()
 }

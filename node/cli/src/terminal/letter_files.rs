@@ -18,10 +18,18 @@ use super::{
 const NUMBERED_MAX: u32 = 100;
 
 /// Writes the files that [`places`] names and returns their paths. No file is replaced.
-pub fn save(letter: &Letter, to: Option<&Path>, stem: &str, enclosed: &[Letter]) -> Done<Vec<String>> {
+pub fn save(
+    letter: &Letter,
+    to: Option<&Path>,
+    stem: &str,
+    enclosed: &[Letter],
+) -> Done<Vec<String>> {
     let mut written = Vec::new();
     for (format, path) in places(to, stem) {
-        written.push(write_new(&path, &letter_format::file(letter, format, enclosed))?);
+        written.push(write_new(
+            &path,
+            &letter_format::file(letter, format, enclosed),
+        )?);
         let missing = letter_format::missing(letter);
         if format == "pdf" && !missing.is_empty() {
             notice(msg!("letter-font-lacks", letters = missing));
@@ -30,18 +38,23 @@ pub fn save(letter: &Letter, to: Option<&Path>, stem: &str, enclosed: &[Letter])
     Ok(written)
 }
 
-/// The formats and paths of a letter's files. If `to` has one of the [`FORMATS`] as its extension, it is the only file.
-/// Otherwise all three are named after `to`, or after `stem` if `to` is a folder or absent.
+/// The formats and paths of a letter's files. If `to` has one of the [`FORMATS`] as its extension,
+/// it is the only file. Otherwise all three are named after `to`, or after `stem` if `to` is a
+/// folder or absent.
 pub fn places(to: Option<&Path>, stem: &str) -> Vec<(&'static str, PathBuf)> {
     let base = match to {
         Some(folder) if is_folder(folder) => folder.join(stem),
         Some(file) => file.to_owned(),
         None => stem.into(),
     };
-    match FORMATS.into_iter().find(|format| base.extension().is_some_and(|ending| ending.eq_ignore_ascii_case(format)))
-    {
+    match FORMATS.into_iter().find(|format| {
+        base.extension()
+            .is_some_and(|ending| ending.eq_ignore_ascii_case(format))
+    }) {
         Some(format) => vec![(format, base)],
-        None => FORMATS.map(|format| (format, format!("{}.{format}", base.display()).into())).into(),
+        None => FORMATS
+            .map(|format| (format, format!("{}.{format}", base.display()).into()))
+            .into(),
     }
 }
 
@@ -53,7 +66,10 @@ pub fn is_folder(path: &Path) -> bool {
 pub fn free_stem(to: Option<&Path>, stem: &str) -> String {
     let is_free = |stem: &String| places(to, stem).iter().all(|(_, path)| !path.exists());
     let numbered = (2..NUMBERED_MAX).map(|number| format!("{stem}-{number}"));
-    std::iter::once(stem.to_owned()).chain(numbered).find(is_free).unwrap_or_else(|| stem.to_owned())
+    std::iter::once(stem.to_owned())
+        .chain(numbered)
+        .find(is_free)
+        .unwrap_or_else(|| stem.to_owned())
 }
 
 /// Writes a file that only its owner can read, and returns its path.

@@ -1,7 +1,8 @@
 //! Fetches paginated listings from the node, and prints them as one JSON document or as a table.
 //!
-//! Without `--limit` every page is printed as it arrives, so that a long listing costs no memory and a script that
-//! ignores `next` misses nothing. With `--limit` the answer holds that many items and the cursor of the next one.
+//! Without `--limit` every page is printed as it arrives, so that a long listing costs no memory
+//! and a script that ignores `next` misses nothing. With `--limit` the answer holds that many items
+//! and the cursor of the next one.
 
 use std::marker::PhantomData;
 
@@ -19,7 +20,8 @@ use super::{
     screen::{is_json, note_more, print, print_bytes, say, show_table, still_read},
 };
 
-/// The items in one request. This keeps requests few, and an answer to a few megabytes with values of the usual size.
+/// The items in one request. This keeps requests few, and an answer to a few megabytes with values
+/// of the usual size.
 const PAGE_ITEMS: u32 = 500;
 
 /// Pages of a listing, one request each.
@@ -27,20 +29,49 @@ pub struct Pages<'a, T>(RawPages<'a>, PhantomData<T>);
 
 impl Session {
     /// A listing that the node cuts into pages, by `limit` and `after`.
-    pub fn pages<T>(&self, request: impl Request<Answer: Listing<Item = T>>, page: &PagingArgs) -> Pages<'_, T> {
-        let (call, PagingArgs { limit: wanted, after }) = (request.to_call().untyped(), page.clone());
-        let raw = RawPages { session: self, call, comes_whole: false, wanted, after, begun: false, about: Value::Null };
+    pub fn pages<T>(
+        &self,
+        request: impl Request<Answer: Listing<Item = T>>,
+        page: &PagingArgs,
+    ) -> Pages<'_, T> {
+        let (
+            call,
+            PagingArgs {
+                limit: wanted,
+                after,
+            },
+        ) = (request.to_call().untyped(), page.clone());
+        let raw = RawPages {
+            session: self,
+            call,
+            comes_whole: false,
+            wanted,
+            after,
+            begun: false,
+            about: Value::Null,
+        };
         Pages(raw, PhantomData)
     }
 
     /// A short listing that comes whole and is cut here. Its cursor is the number of items to skip.
-    pub fn list<T>(&self, request: impl Request<Answer: Listing<Item = T>>, page: &PagingArgs) -> Pages<'_, T> {
-        Pages(RawPages { comes_whole: true, ..self.pages(request, page).0 }, PhantomData)
+    pub fn list<T>(
+        &self,
+        request: impl Request<Answer: Listing<Item = T>>,
+        page: &PagingArgs,
+    ) -> Pages<'_, T> {
+        Pages(
+            RawPages {
+                comes_whole: true,
+                ..self.pages(request, page).0
+            },
+            PhantomData,
+        )
     }
 }
 
 impl<T: Answer> Pages<'_, T> {
-    /// Prints the listing as JSON or as a table. If it has no items, a person reads the message `empty`.
+    /// Prints the listing as JSON or as a table. If it has no items, a person reads the message
+    /// `empty`.
     pub async fn show(self, empty: &str, row: impl Fn(&T) -> Row) -> Done {
         self.0.show_rows(&|item| Ok(row(&read(item)?)), empty).await
     }
@@ -57,7 +88,11 @@ impl<T: Answer> Pages<'_, T> {
     /// Like [`Self::answer`], but if there are no items, says `empty` and ends the command.
     pub async fn answer_or(&mut self, empty: &str) -> Done<Vec<T>> {
         let items = self.answer().await?;
-        if items.is_empty() { say(empty).and(Err(CliError::Finished)) } else { Ok(items) }
+        if items.is_empty() {
+            say(empty).and(Err(CliError::Finished))
+        } else {
+            Ok(items)
+        }
     }
 
     /// The items of all pages that are left.
@@ -144,7 +179,13 @@ impl RawPages<'_> {
             return self.cut().await.map(Some);
         }
         let limit = self.wanted.unwrap_or(PAGE_ITEMS).min(PAGE_ITEMS);
-        let items = self.fetch(self.call.to_call().page(limit as usize, self.after.as_deref())).await?;
+        let items = self
+            .fetch(
+                self.call
+                    .to_call()
+                    .page(limit as usize, self.after.as_deref()),
+            )
+            .await?;
         let next = self.about["next"].as_str().map(str::to_owned);
         // A node that repeats a cursor would otherwise cause an endless loop.
         self.after = next.filter(|next| Some(next) != self.after.as_ref() && !items.is_empty());
@@ -158,7 +199,10 @@ impl RawPages<'_> {
     async fn fetch(&mut self, call: Call<Value>) -> Done<Vec<Value>> {
         self.about = self.session.json(call).await?;
         self.begun = true;
-        Ok(self.about["items"].as_array_mut().map(std::mem::take).unwrap_or_default())
+        Ok(self.about["items"]
+            .as_array_mut()
+            .map(std::mem::take)
+            .unwrap_or_default())
     }
 
     /// Fetches the whole listing, and returns the requested part.
@@ -166,9 +210,13 @@ impl RawPages<'_> {
         let items = self.fetch(self.call.to_call()).await?;
         let first = match self.after.take() {
             None => 0,
-            Some(cursor) => cursor.parse().map_err(|_| CliError::usage(msg!("cli-bad-cursor", cursor)))?,
+            Some(cursor) => cursor
+                .parse()
+                .map_err(|_| CliError::usage(msg!("cli-bad-cursor", cursor)))?,
         };
-        let end = self.wanted.map_or(usize::MAX, |wanted| (wanted as usize).saturating_add(first));
+        let end = self
+            .wanted
+            .map_or(usize::MAX, |wanted| (wanted as usize).saturating_add(first));
         if end < items.len() {
             self.after = Some(end.to_string());
         }

@@ -1,6 +1,7 @@
 //! Writes a new file that only its owner can read.
 //!
-//! It gets its name only once it is complete and durable, and replaces another file only if the user asked for that.
+//! It gets its name only once it is complete and durable, and replaces another file only if the
+//! user asked for that.
 
 use std::{
     io::{self, Write},
@@ -44,14 +45,20 @@ impl NewFile {
         }
         let directory = directory_of(to);
         let file = NamedTempFile::new_in(directory).map_err(|error| match error.kind() {
-            io::ErrorKind::NotFound => {
-                CliError::failed(Code::NotFound, msg!("cli-no-such-directory", path = directory.display()))
-            }
+            io::ErrorKind::NotFound => CliError::failed(
+                Code::NotFound,
+                msg!("cli-no-such-directory", path = directory.display()),
+            ),
             _ => failed(error),
         })?;
-        // On Windows it has the rights of its folder so far. A disk without rights, such as a memory stick, may refuse.
+        // On Windows it has the rights of its folder so far. A disk without rights, such as a
+        // memory stick, may refuse.
         let _ = file::make_private(file.as_file(), file.path());
-        Ok(Self { to: to.to_owned(), existing, file })
+        Ok(Self {
+            to: to.to_owned(),
+            existing,
+            file,
+        })
     }
 
     /// Like [`Self::begin`], for a file that holds what strangers sent. It replaces none.
@@ -72,21 +79,29 @@ impl NewFile {
 
 /// The directory that a file is in, even if the path is a bare name.
 pub fn directory_of(file: &Path) -> &Path {
-    file.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or(Path::new("."))
+    file.parent()
+        .filter(|parent| !parent.as_os_str().is_empty())
+        .unwrap_or(Path::new("."))
 }
 
 /// Refuses the path of a home's keys, settings or store, however it is spelled.
 pub fn confirm_not_ours(path: &Path) -> Done {
-    let Ok(file) = file::canonical(path) else { return Ok(()) };
+    let Ok(file) = file::canonical(path) else {
+        return Ok(());
+    };
     let is_in = |home: &Path| {
-        let own = [vault_file::FILE, config::FILE, STORE].map(|name| file::canonical(&home.join(name)).ok());
+        let own = [vault_file::FILE, config::FILE, STORE]
+            .map(|name| file::canonical(&home.join(name)).ok());
         // A home on PostgreSQL has no vault.
         own[1].is_some()
             && (own[0].is_some() || own[2].is_some())
             && own.iter().flatten().any(|own| file.starts_with(own))
     };
     if file.ancestors().skip(1).any(is_in) {
-        return Err(CliError::usage(msg!("cli-file-is-ours", path = path.display())));
+        return Err(CliError::usage(msg!(
+            "cli-file-is-ours",
+            path = path.display()
+        )));
     }
     Ok(())
 }
@@ -118,7 +133,10 @@ mod tests {
         let place = tempfile::tempdir().unwrap();
         let to = place.path().join("file");
         written(&to, ExistingFile::Kept).unwrap();
-        assert_eq!(fs::metadata(&to).unwrap().permissions().mode() & 0o777, 0o600);
+        assert_eq!(
+            fs::metadata(&to).unwrap().permissions().mode() & 0o777,
+            0o600
+        );
         fs::write(&to, "former").unwrap();
         assert_eq!(written(&to, ExistingFile::Kept).unwrap_err().exit(), 1);
         assert_eq!(fs::read(&to).unwrap(), b"former");
@@ -137,10 +155,20 @@ mod tests {
         std::os::unix::fs::symlink(place.path().join("nothing"), &link).unwrap();
         for to in [place.path(), &socket, &link] {
             for existing in [ExistingFile::Kept, ExistingFile::Replaced] {
-                assert_eq!(written(to, existing).unwrap_err().exit(), 1, "{}", to.display());
+                assert_eq!(
+                    written(to, existing).unwrap_err().exit(),
+                    1,
+                    "{}",
+                    to.display()
+                );
             }
         }
-        assert_eq!(written(&place.path().join("no/file"), ExistingFile::Kept).unwrap_err().exit(), 4);
+        assert_eq!(
+            written(&place.path().join("no/file"), ExistingFile::Kept)
+                .unwrap_err()
+                .exit(),
+            4
+        );
     }
 
     #[test]
@@ -159,8 +187,15 @@ mod tests {
         for name in ["vault", "config.toml", "store/db", "ana.backup"] {
             std::fs::write(home.path().join(name), "").unwrap();
         }
-        let may_replace = |name: &str| NewFile::begin(&home.path().join(name), ExistingFile::Replaced).is_ok();
-        let names = ["vault", "store/../vault", "config.toml", "store/db", "ana.backup"];
+        let may_replace =
+            |name: &str| NewFile::begin(&home.path().join(name), ExistingFile::Replaced).is_ok();
+        let names = [
+            "vault",
+            "store/../vault",
+            "config.toml",
+            "store/db",
+            "ana.backup",
+        ];
         assert_eq!(names.map(may_replace), [false, false, false, false, true]);
     }
 }

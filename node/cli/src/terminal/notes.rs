@@ -28,12 +28,18 @@ impl Notes {
     /// For a command that prints a listing of this type.
     pub fn items<T: ToSchema>() -> Self {
         let listing: Shape = || format!(r#"{{"items":[{}],"next"?}}"#, shape_of::<T>());
-        Self { shapes: vec![("", listing)], ..Self::default() }
+        Self {
+            shapes: vec![("", listing)],
+            ..Self::default()
+        }
     }
 
     /// For a command that builds its JSON itself.
     pub fn keys(keys: &'static str) -> Self {
-        Self { shapes: vec![(keys, String::new)], ..Self::default() }
+        Self {
+            shapes: vec![(keys, String::new)],
+            ..Self::default()
+        }
     }
 
     /// With `option`, the command prints this type instead.
@@ -43,16 +49,25 @@ impl Notes {
     }
 
     pub fn example(self, example: &'static str) -> Self {
-        Self { example: Some(example), ..self }
+        Self {
+            example: Some(example),
+            ..self
+        }
     }
 
     pub fn reminding(self) -> Self {
-        Self { reminds: true, ..self }
+        Self {
+            reminds: true,
+            ..self
+        }
     }
 
     /// The keys as `--help` shows them, or an empty text if the command prints no JSON.
     pub fn json_keys(&self) -> String {
-        let mut shapes = self.shapes.iter().map(|(before, shape)| format!("{before} {}", shape()).trim().to_owned());
+        let mut shapes = self
+            .shapes
+            .iter()
+            .map(|(before, shape)| format!("{before} {}", shape()).trim().to_owned());
         shapes.join("; ")
     }
 }
@@ -62,10 +77,19 @@ fn shape_of<T: ToSchema>() -> String {
     shape(&schema, &named.into())
 }
 
-/// Summarises a JSON schema. A scalar has no shape, unless its description begins with a list of words in backticks.
+/// Summarises a JSON schema. A scalar has no shape, unless its description begins with a list of
+/// words in backticks.
 fn shape(schema: &Value, named: &Value) -> String {
-    let each = |parts: &[Value]| parts.iter().map(|part| shape(part, named)).collect::<String>();
-    if let Some((_, name)) = schema["$ref"].as_str().and_then(|path| path.rsplit_once('/')) {
+    let each = |parts: &[Value]| {
+        parts
+            .iter()
+            .map(|part| shape(part, named))
+            .collect::<String>()
+    };
+    if let Some((_, name)) = schema["$ref"]
+        .as_str()
+        .and_then(|path| path.rsplit_once('/'))
+    {
         shape(&named[name], named)
     } else if let Some(parts) = schema["allOf"].as_array().or(schema["oneOf"].as_array()) {
         each(parts).replace("}{", ",")
@@ -73,15 +97,22 @@ fn shape(schema: &Value, named: &Value) -> String {
         format!("[{}]", shape(item, named))
     } else if let Some(members) = schema["properties"].as_object() {
         let member = |(key, value): (&String, &Value)| {
-            let is_required =
-                schema["required"].as_array().is_some_and(|keys| keys.iter().any(|required| required == key));
+            let is_required = schema["required"]
+                .as_array()
+                .is_some_and(|keys| keys.iter().any(|required| required == key));
             let mark = if is_required { "" } else { "?" };
-            format!("\"{key}\"{mark}:{}", shape(value, named)).trim_end_matches(':').to_owned()
+            format!("\"{key}\"{mark}:{}", shape(value, named))
+                .trim_end_matches(':')
+                .to_owned()
         };
         format!("{{{}}}", members.iter().map(member).join(","))
     } else {
-        let words = schema["description"].as_str().and_then(|text| text.strip_prefix('`'));
-        let words = words.into_iter().flat_map(|text| text.split('`').step_by(2));
+        let words = schema["description"]
+            .as_str()
+            .and_then(|text| text.strip_prefix('`'));
+        let words = words
+            .into_iter()
+            .flat_map(|text| text.split('`').step_by(2));
         words.map(|word| format!("\"{word}\"")).join("|")
     }
 }
@@ -95,7 +126,9 @@ mod tests {
     #[test]
     fn the_keys_in_help_come_from_the_type() {
         assert_eq!(
-            Notes::items::<ToldJson>().or::<DoneJson>("--undo").json_keys(),
+            Notes::items::<ToldJson>()
+                .or::<DoneJson>("--undo")
+                .json_keys(),
             r#"{"items":[{"because"?,"peer","state":"queued"|"kept"|"delivered"}],"next"?}; --undo {"done"}"#
         );
     }

@@ -1,7 +1,7 @@
 //! Shows on stderr how much of a file has been read.
 //!
-//! After a second, a terminal gets a progress bar. Otherwise a line is printed every five seconds, which is
-//! `{"progress":…}` with `--json`.
+//! After a second, a terminal gets a progress bar. Otherwise a line is printed every five seconds,
+//! which is `{"progress":…}` with `--json`.
 
 use std::{
     io::{self, IsTerminal},
@@ -18,7 +18,11 @@ use super::{
 };
 
 /// Waits for `call` and shows meanwhile how much of the file it has read.
-pub async fn with_progress<T>(call: impl Future<Output = Done<T>>, read: &AtomicU64, size_bytes: u64) -> Done<T> {
+pub async fn with_progress<T>(
+    call: impl Future<Output = Done<T>>,
+    read: &AtomicU64,
+    size_bytes: u64,
+) -> Done<T> {
     tokio::pin!(call);
     tokio::select! {
         answer = &mut call => return answer,
@@ -26,7 +30,11 @@ pub async fn with_progress<T>(call: impl Future<Output = Done<T>>, read: &Atomic
     }
     let has_bar = !is_json() && io::stderr().is_terminal() && !is_accessible();
     let bar = has_bar.then(|| indicatif::ProgressBar::new(size_bytes));
-    let mut ticks = interval(if has_bar { Duration::from_millis(200) } else { Duration::from_secs(5) });
+    let mut ticks = interval(if has_bar {
+        Duration::from_millis(200)
+    } else {
+        Duration::from_secs(5)
+    });
     let answer = loop {
         tokio::select! {
             answer = &mut call => break answer,

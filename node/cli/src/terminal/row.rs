@@ -49,8 +49,18 @@ pub fn tabulate<T>(items: impl IntoIterator<Item = T>, row: impl Fn(T) -> Row) -
 /// Like [`tabulate`], for rows that are made already.
 pub fn table_of(mut rows: Vec<Row>) -> Table {
     rows.retain(|row| row.iter().any(|(_, cell)| !cell.is_empty()));
-    let headers = rows.first().into_iter().flatten().map(|(column, _)| translate(column)).collect();
-    Table::of(headers, rows.into_iter().map(|row| row.into_iter().map(|(_, cell)| cell).collect()).collect())
+    let headers = rows
+        .first()
+        .into_iter()
+        .flatten()
+        .map(|(column, _)| translate(column))
+        .collect();
+    Table::of(
+        headers,
+        rows.into_iter()
+            .map(|row| row.into_iter().map(|(_, cell)| cell).collect())
+            .collect(),
+    )
 }
 
 /// Prints items as a table on stdout, unless there are none.

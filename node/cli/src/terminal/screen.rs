@@ -1,12 +1,13 @@
 //! Prints a command's output, with the answer on stdout and everything else on stderr.
 //!
-//! A process has one stdout and one reader, so it has one `Screen`, which [`set_up`] makes before a command starts.
-//! It knows the form (JSON or text), the language, the terminal's width, and whether colour is allowed. It also knows
-//! whether the user asked for output that a screen reader can follow (`ALLOD_ACCESSIBLE`, `ACCESSIBLE`, `TERM=dumb`).
-//! That has no boxes and no redraws, and shows tables as `name: value` lines.
+//! A process has one stdout and one reader, so it has one `Screen`, which [`set_up`] makes before a
+//! command starts. It knows the form (JSON or text), the language, the terminal's width, and
+//! whether colour is allowed. It also knows whether the user asked for output that a screen reader
+//! can follow (`ALLOD_ACCESSIBLE`, `ACCESSIBLE`, `TERM=dumb`). That has no boxes and no redraws,
+//! and shows tables as `name: value` lines.
 //!
-//! A closed pipe does not end a command by itself, since exit code 0 must mean that the command was done. A command
-//! that only shows something, or whose output must be seen, calls [`still_read`].
+//! A closed pipe does not end a command by itself, since exit code 0 must mean that the command was
+//! done. A command that only shows something, or whose output must be seen, calls [`still_read`].
 
 use std::{
     fmt::Display,
@@ -22,7 +23,9 @@ use allod_formats::{text::plain_json, time_text};
 use allod_messages::{Facts, Lang, Message, Messages, locale::Locale, plain};
 use allod_platform::terminal;
 use allod_protocol::model::{id::abridged, purpose::Purpose};
-use comfy_table::{Attribute, Cell, ColumnConstraint, ContentArrangement, Table as Drawn, Width, presets};
+use comfy_table::{
+    Attribute, Cell, ColumnConstraint, ContentArrangement, Table as Drawn, Width, presets,
+};
 use itertools::Itertools;
 use jiff::tz::TimeZone;
 use serde::Serialize;
@@ -80,7 +83,10 @@ impl Table {
     #[must_use]
     pub fn of(headers: Vec<String>, rows: Vec<Vec<String>>) -> Self {
         let stripped = |cells: Vec<String>| cells.iter().map(|cell| plain(cell)).collect();
-        Self { headers: stripped(headers), rows: rows.into_iter().map(stripped).collect() }
+        Self {
+            headers: stripped(headers),
+            rows: rows.into_iter().map(stripped).collect(),
+        }
     }
 
     /// Whether there are no rows.
@@ -90,12 +96,21 @@ impl Table {
     }
 
     fn widest_words(&self) -> Vec<usize> {
-        self.measure_columns(|cell| cell.split(' ').map(UnicodeWidthStr::width).max().unwrap_or_default())
+        self.measure_columns(|cell| {
+            cell.split(' ')
+                .map(UnicodeWidthStr::width)
+                .max()
+                .unwrap_or_default()
+        })
     }
 
     /// For each column, the largest size of its header and its cells.
     fn measure_columns(&self, size: fn(&str) -> usize) -> Vec<usize> {
-        let largest = |column: usize| self.lines().map(|line| size(&line[column])).fold(0, usize::max);
+        let largest = |column: usize| {
+            self.lines()
+                .map(|line| size(&line[column]))
+                .fold(0, usize::max)
+        };
         (0..self.headers.len()).map(largest).collect()
     }
 
@@ -106,12 +121,17 @@ impl Table {
 
     /// The narrowest terminal in which no word is cut.
     fn width_min(&self) -> usize {
-        self.widest_words().iter().map(|width| width + usize::from(GAP)).sum::<usize>().saturating_sub(GAP.into())
+        self.widest_words()
+            .iter()
+            .map(|width| width + usize::from(GAP))
+            .sum::<usize>()
+            .saturating_sub(GAP.into())
     }
 
     fn without_empty_columns(mut self) -> Self {
-        let kept =
-            (0..self.headers.len()).map(|column| self.rows.iter().any(|row| !row[column].is_empty())).collect_vec();
+        let kept = (0..self.headers.len())
+            .map(|column| self.rows.iter().any(|row| !row[column].is_empty()))
+            .collect_vec();
         for cells in self.rows.iter_mut().chain([&mut self.headers]) {
             let mut columns = kept.iter();
             cells.retain(|_| columns.next().copied().unwrap_or(true));
@@ -133,10 +153,12 @@ fn screen() -> &'static Screen {
 impl Screen {
     /// Configures the output from the environment and the terminal.
     fn of_environment(form: Form, lang: Lang) -> Self {
-        let named = |name: &str| std::env::var_os(name).is_some_and(|value| !value.is_empty() && value != "0");
+        let named = |name: &str| {
+            std::env::var_os(name).is_some_and(|value| !value.is_empty() && value != "0")
+        };
         let dumb = std::env::var_os("TERM").is_some_and(|term| term == "dumb");
-        let columns =
-            terminal_size::terminal_size_of(io::stdout()).map(|(terminal_size::Width(columns), _)| columns.max(20));
+        let columns = terminal_size::terminal_size_of(io::stdout())
+            .map(|(terminal_size::Width(columns), _)| columns.max(20));
         Self {
             form,
             messages: Messages::of(lang),
@@ -157,7 +179,9 @@ impl Screen {
         match (self.layout, self.columns) {
             (Layout::Lines, _) => self.draw_lines(&table),
             // Where words would be cut in two, lines read better than columns.
-            (_, Some(columns)) if table.width_min() > usize::from(columns) => self.draw_lines(&table),
+            (_, Some(columns)) if table.width_min() > usize::from(columns) => {
+                self.draw_lines(&table)
+            }
             (_, Some(columns)) => self.draw_columns(table, columns),
             (_, None) => draw_unwrapped(&table),
         }
@@ -165,8 +189,14 @@ impl Screen {
 
     fn draw_lines(&self, table: &Table) -> String {
         let mut rows = table.rows.iter().map(|row| {
-            let lines = table.headers.iter().zip(row).filter(|(_, cell)| !cell.is_empty());
-            lines.map(|(header, cell)| labelled(header, cell)).join("\n")
+            let lines = table
+                .headers
+                .iter()
+                .zip(row)
+                .filter(|(_, cell)| !cell.is_empty());
+            lines
+                .map(|(header, cell)| labelled(header, cell))
+                .join("\n")
         });
         rows.join("\n\n")
     }
@@ -175,12 +205,18 @@ impl Screen {
         let widest_words = table.widest_words();
         let mut drawn = Drawn::new();
         drawn.load_style(presets::NOTHING);
-        drawn.set_width(columns).set_content_arrangement(ContentArrangement::Dynamic);
+        drawn
+            .set_width(columns)
+            .set_content_arrangement(ContentArrangement::Dynamic);
         if self.colour {
             drawn.enforce_styling();
         }
         let bold = |header: String| {
-            if self.colour { Cell::new(header).add_attribute(Attribute::Bold) } else { Cell::new(header) }
+            if self.colour {
+                Cell::new(header).add_attribute(Attribute::Bold)
+            } else {
+                Cell::new(header)
+            }
         };
         drawn.set_header(table.headers.into_iter().map(bold).collect_vec());
         drawn.add_rows(table.rows);
@@ -188,7 +224,9 @@ impl Screen {
         for (place, column) in drawn.column_iter_mut().enumerate() {
             let gap = if place + 1 == count { 0 } else { GAP };
             column.set_padding((0, gap));
-            let least = u16::try_from(widest_words[place]).unwrap_or(u16::MAX).saturating_add(gap);
+            let least = u16::try_from(widest_words[place])
+                .unwrap_or(u16::MAX)
+                .saturating_add(gap);
             column.set_constraint(ColumnConstraint::LowerBoundary(Width::Fixed(least)));
         }
         drawn.trim_fmt()
@@ -241,7 +279,11 @@ pub fn translate(message: impl Into<Message>) -> String {
 /// Formats those of the messages that apply, each with these facts.
 #[must_use]
 pub fn translate_those(messages: &[(&str, bool)], facts: &Facts) -> Vec<String> {
-    messages.iter().filter(|(_, applies)| *applies).map(|(id, _)| translate(msg!(id, ..facts))).collect()
+    messages
+        .iter()
+        .filter(|(_, applies)| *applies)
+        .map(|(id, _)| translate(msg!(id, ..facts)))
+        .collect()
 }
 
 /// What happened and what to try, in the reader's language.
@@ -269,12 +311,17 @@ pub fn has_message(id: &str) -> bool {
     screen().messages.has(id)
 }
 
-/// Translates a JSON word by the message `FAMILY-WORD`, such as `state-active`. Without one, it returns the word.
+/// Translates a JSON word by the message `FAMILY-WORD`, such as `state-active`. Without one, it
+/// returns the word.
 #[must_use]
 pub fn term(family: &str, word: &(impl Text + ?Sized)) -> String {
     let word = word.as_text();
     let id = format!("{family}-{}", word.replace('_', "-"));
-    if word.is_empty() || !has_message(&id) { plain(word) } else { screen().messages.text(&id) }
+    if word.is_empty() || !has_message(&id) {
+        plain(word)
+    } else {
+        screen().messages.text(&id)
+    }
 }
 
 /// A purpose in the reader's language; a term that this program does not know is shown as it is.
@@ -286,7 +333,10 @@ pub fn purpose_name(name: &str) -> String {
 /// Formats the time of an answer for people. A missing one gives an empty text.
 #[must_use]
 pub fn local_time(value: &impl MaybeTime) -> String {
-    value.timestamp().map(|time| time_text::show(time, lang(), zone())).unwrap_or_default()
+    value
+        .timestamp()
+        .map(|time| time_text::show(time, lang(), zone()))
+        .unwrap_or_default()
 }
 
 /// Prints one JSON document on a line of stdout, and flushes it.
@@ -298,7 +348,11 @@ pub fn print_json(answer: &impl Serialize) -> Done {
 ///
 /// A command that has work left after its output uses [`print_json`] or [`json_or_say`].
 pub fn end_if_json(answer: &impl Serialize) -> Done {
-    if is_json() { print_json(answer).and(Err(CliError::Finished)) } else { Ok(()) }
+    if is_json() {
+        print_json(answer).and(Err(CliError::Finished))
+    } else {
+        Ok(())
+    }
 }
 
 /// Like [`end_if_json`], and returns the answer in its type, to be put into words.
@@ -309,12 +363,21 @@ pub fn json_or<T: Answer>(answer: &Value) -> Done<T> {
 
 /// Prints the answer for a program, or one sentence for a person.
 pub fn json_or_say(answer: &impl Serialize, message: impl Into<Message>) -> Done {
-    if is_json() { print_json(answer) } else { say(message) }
+    if is_json() {
+        print_json(answer)
+    } else {
+        say(message)
+    }
 }
 
-/// Prints the answer for a program, or lets `show` put it into words. Either way, the command goes on.
+/// Prints the answer for a program, or lets `show` put it into words. Either way, the command goes
+/// on.
 pub fn json_or_show<T: Answer>(answer: &Value, show: impl FnOnce(T) -> Done) -> Done {
-    if is_json() { print_json(answer) } else { show(read(answer)?) }
+    if is_json() {
+        print_json(answer)
+    } else {
+        show(read(answer)?)
+    }
 }
 
 /// Prints a line on stdout, and flushes it.
@@ -330,7 +393,9 @@ pub fn print_lines(lines: impl IntoIterator<Item: AsRef<str>>) -> Done {
 pub fn print_bytes(bytes: &[u8]) -> Done {
     let mut out = io::stdout().lock();
     match out.write_all(bytes).and_then(|()| out.flush()) {
-        Err(error) if error.kind() == io::ErrorKind::BrokenPipe => screen().is_unread.store(true, Ordering::Relaxed),
+        Err(error) if error.kind() == io::ErrorKind::BrokenPipe => {
+            screen().is_unread.store(true, Ordering::Relaxed)
+        }
         written => written?,
     }
     Ok(())
@@ -338,7 +403,11 @@ pub fn print_bytes(bytes: &[u8]) -> Done {
 
 /// Fails with [`CliError::PipeClosed`] if stdout has been closed.
 pub fn still_read() -> Done {
-    if screen().is_unread.load(Ordering::Relaxed) { Err(CliError::PipeClosed) } else { Ok(()) }
+    if screen().is_unread.load(Ordering::Relaxed) {
+        Err(CliError::PipeClosed)
+    } else {
+        Ok(())
+    }
 }
 
 /// Prints a message on stdout.
@@ -359,7 +428,11 @@ pub fn draw(table: Table) -> String {
 
 /// Prints a table on stdout, unless it is empty.
 pub fn show_table(table: Table) -> Done {
-    if table.is_empty() { Ok(()) } else { print(&draw(table)) }
+    if table.is_empty() {
+        Ok(())
+    } else {
+        print(&draw(table))
+    }
 }
 
 /// Prints a line on stderr, and ignores errors.
@@ -403,19 +476,35 @@ pub fn print_properties(properties: &[(&str, String)]) -> Done {
     let shown = properties
         .iter()
         .filter(|(_, value)| !value.is_empty())
-        .map(|(id, value)| (format!("{}{}", translate(id), translate("label-colon").trim_end()), plain(value)))
+        .map(|(id, value)| {
+            (
+                format!("{}{}", translate(id), translate("label-colon").trim_end()),
+                plain(value),
+            )
+        })
         .collect_vec();
     let width = shown.iter().map(|(name, _)| name.width()).max();
     for (name, value) in shown {
-        let gap = if is_accessible() { 1 } else { width.unwrap_or_default() - name.width() + 1 };
+        let gap = if is_accessible() {
+            1
+        } else {
+            width.unwrap_or_default() - name.width() + 1
+        };
         print(&format!("{name}{}{value}", " ".repeat(gap)))?;
     }
     Ok(())
 }
 
-/// Renders a table for a pipe or a file. Nothing is wrapped, and one long cell does not widen the other rows.
+/// Renders a table for a pipe or a file. Nothing is wrapped, and one long cell does not widen the
+/// other rows.
 fn draw_unwrapped(table: &Table) -> String {
-    let widths = table.measure_columns(|cell| if cell.width() <= PADDED_MAX { cell.width() } else { 0 });
+    let widths = table.measure_columns(|cell| {
+        if cell.width() <= PADDED_MAX {
+            cell.width()
+        } else {
+            0
+        }
+    });
     let line = |row: &Vec<String>| {
         let padded = row.iter().zip(&widths).map(|(cell, width)| {
             let missing = width.saturating_sub(cell.width());
@@ -445,10 +534,23 @@ mod tests {
 
     fn table() -> Table {
         let rows = vec![
-            vec!["b\u{fc}cherei".into(), String::new(), "contact/me/city, contact/me/street".into()],
-            vec!["\u{672c}\u{5c4b}".into(), String::new(), "contact/me/email\u{1b}[2J\u{202e}".into()],
+            vec![
+                "b\u{fc}cherei".into(),
+                String::new(),
+                "contact/me/city, contact/me/street".into(),
+            ],
+            vec![
+                "\u{672c}\u{5c4b}".into(),
+                String::new(),
+                "contact/me/email\u{1b}[2J\u{202e}".into(),
+            ],
         ];
-        Table::of(["column-peer", "column-purge", "column-selectors"].map(translate).into(), rows)
+        Table::of(
+            ["column-peer", "column-purge", "column-selectors"]
+                .map(translate)
+                .into(),
+            rows,
+        )
     }
 
     #[test]
@@ -466,10 +568,19 @@ mod tests {
     fn one_long_cell_makes_no_other_line_of_a_pipe_longer() {
         let screen = screen(Layout::Columns, None);
         let rows = vec![
-            vec!["contact/a".into(), "x-label.property ".repeat(200).trim_end().into(), "today".into()],
+            vec![
+                "contact/a".into(),
+                "x-label.property ".repeat(200).trim_end().into(),
+                "today".into(),
+            ],
             vec!["contact/b".into(), "name".into(), "today".into()],
         ];
-        let table = Table::of(["column-record", "column-fields", "column-at"].map(translate).into(), rows);
+        let table = Table::of(
+            ["column-record", "column-fields", "column-at"]
+                .map(translate)
+                .into(),
+            rows,
+        );
         assert!(screen.draw(table).ends_with("\ncontact/b  name     today"));
     }
 
@@ -477,20 +588,36 @@ mod tests {
     fn words_that_no_catalogue_has_and_texts_of_answers_are_shown_plain() {
         let hostile = "a\u{1b}[2J\u{202e}b\nc";
         let plain = "a[2Jb c";
-        assert_eq!((term("peer-state", hostile), purpose_name(hostile)), (plain.into(), plain.into()));
+        assert_eq!(
+            (term("peer-state", hostile), purpose_name(hostile)),
+            (plain.into(), plain.into())
+        );
         let answer = [hostile, hostile].map(str::to_owned);
         assert_eq!(crate::terminal::forms::safe_text(&answer[0]), plain);
-        assert_eq!(crate::terminal::forms::safe_list(&answer), format!("{plain}, {plain}"));
+        assert_eq!(
+            crate::terminal::forms::safe_list(&answer),
+            format!("{plain}, {plain}")
+        );
     }
 
     #[test]
     fn a_narrow_terminal_wraps_between_words_and_a_narrower_one_gets_lines() {
         let narrow = screen(Layout::Columns, Some(30));
         let drawn = narrow.draw(table());
-        assert!(drawn.lines().all(|line| UnicodeWidthStr::width(line) <= 30), "{drawn}");
-        assert!(drawn.contains("contact/me/street") && drawn.contains("contact/me/city,"), "{drawn}");
+        assert!(
+            drawn.lines().all(|line| UnicodeWidthStr::width(line) <= 30),
+            "{drawn}"
+        );
+        assert!(
+            drawn.contains("contact/me/street") && drawn.contains("contact/me/city,"),
+            "{drawn}"
+        );
         let narrower = screen(Layout::Columns, Some(20));
-        assert!(narrower.draw(table()).starts_with("Who: b\u{fc}cherei\nDetails: contact/me/city"));
+        assert!(
+            narrower
+                .draw(table())
+                .starts_with("Who: b\u{fc}cherei\nDetails: contact/me/city")
+        );
     }
 
     #[test]

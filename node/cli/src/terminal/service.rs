@@ -38,18 +38,33 @@ pub async fn service(session: &Session, args: ActionArgs<ServiceAction>) -> Done
     let settings = Settings::load(&session.home)?;
     let unit = Autostart::of(&session.home, &settings.node);
     let mut unit = unit.ok_or_else(|| CliError::usage("cli-no-home-directory"))?;
-    // A writer that was replaced must come back as the standby, where a plain start would be refused.
+    // A writer that was replaced must come back as the standby, where a plain start would be
+    // refused.
     unit.stands_by = settings.store.postgres.is_some();
     match args.action {
-        Some(ServiceAction::Install { passphrase_file }) => install(session, &unit, passphrase_file.as_deref()).await?,
+        Some(ServiceAction::Install { passphrase_file }) => {
+            install(session, &unit, passphrase_file.as_deref()).await?
+        }
         Some(ServiceAction::Remove) => remove(session, &unit).await?,
         Some(ServiceAction::Status) | None => {}
     }
     let (installed, running) = (unit.is_installed(), is_running(session).await);
     let file = unit.file.display().to_string();
-    end_if_json(&ServiceJson { installed, running, file })?;
-    say(if installed { "service-installed" } else { "service-absent" })?;
-    say(if running { "service-runs" } else { "service-rests" })
+    end_if_json(&ServiceJson {
+        installed,
+        running,
+        file,
+    })?;
+    say(if installed {
+        "service-installed"
+    } else {
+        "service-absent"
+    })?;
+    say(if running {
+        "service-runs"
+    } else {
+        "service-rests"
+    })
 }
 
 async fn is_running(session: &Session) -> bool {
@@ -57,12 +72,22 @@ async fn is_running(session: &Session) -> bool {
 }
 
 async fn install(session: &Session, unit: &Autostart, passphrase_file: Option<&Path>) -> Done {
-    if session.client.call(ShowStatus::new().brief(true)).await.is_ok_and(|status| status.demo) {
+    if session
+        .client
+        .call(ShowStatus::new().brief(true))
+        .await
+        .is_ok_and(|status| status.demo)
+    {
         return Err(CliError::failed(Code::Declined, "node-not-in-demo"));
     }
     let file = passphrase_file.inspect(|file| asking::warn_of_open_file(file));
     let file = file.map(|file| canonical(file).at_path(file)).transpose()?;
-    let refused = |error: io::Error| CliError::failed(Code::Failed, msg!("cli-no-autostart", why = error.to_string()));
+    let refused = |error: io::Error| {
+        CliError::failed(
+            Code::Failed,
+            msg!("cli-no-autostart", why = error.to_string()),
+        )
+    };
     // An autostart entry is only read by a desktop.
     if unit.manager == Manager::Xdg && !desktop::has_display() && !is_json() {
         say("service-needs-desktop")?;
@@ -75,7 +100,11 @@ async fn install(session: &Session, unit: &Autostart, passphrase_file: Option<&P
     if becomes(session, true).await {
         return Ok(());
     }
-    let id = if unit.manager == Manager::Systemd { "cli-service-silent" } else { "cli-open-failed" };
+    let id = if unit.manager == Manager::Systemd {
+        "cli-service-silent"
+    } else {
+        "cli-open-failed"
+    };
     Err(CliError::failed(Code::Failed, msg!(id, unit = &unit.name)))
 }
 

@@ -16,11 +16,17 @@ pub async fn send_survey(
     import: Option<&str>,
     dry_run: bool,
 ) -> Result<ImportedJson, ClientError> {
-    let mut all = ImportedJson { import: import.map(str::to_owned), mails: Some(survey.mails), ..Default::default() };
+    let mut all = ImportedJson {
+        import: import.map(str::to_owned),
+        mails: Some(survey.mails),
+        ..Default::default()
+    };
     let mut senders = survey.senders.values();
     loop {
         let some = Vec::from_iter(senders.by_ref().take(SENT_AT_ONCE).cloned());
-        let request = ImportSenders::new(name, some).import(all.import.as_ref()).dry_run(dry_run);
+        let request = ImportSenders::new(name, some)
+            .import(all.import.as_ref())
+            .dry_run(dry_run);
         all.add(name, client.call(request).await?);
         if senders.len() == 0 {
             return Ok(all);

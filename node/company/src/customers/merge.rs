@@ -13,8 +13,14 @@ const DEEDS_MAX: usize = 200;
 const DUE_NAMED: usize = 20;
 
 /// How many rows of each shard lie before a page of the table, and how many on it.
-pub fn shares(orders: &[(u8, CustomerOrderJson)], skipped: usize, limit: usize) -> BTreeMap<u8, (usize, usize)> {
-    let rows = orders.iter().flat_map(|(shard, order)| order.changed.iter().map(|at| (Reverse(*at), *shard)));
+pub fn shares(
+    orders: &[(u8, CustomerOrderJson)],
+    skipped: usize,
+    limit: usize,
+) -> BTreeMap<u8, (usize, usize)> {
+    let rows = orders
+        .iter()
+        .flat_map(|(shard, order)| order.changed.iter().map(|at| (Reverse(*at), *shard)));
     let mut shares = BTreeMap::<u8, (usize, usize)>::new();
     for (place, (_, shard)) in rows.sorted_unstable().take(skipped + limit).enumerate() {
         let (before, on_it) = shares.entry(shard).or_default();
@@ -24,7 +30,10 @@ pub fn shares(orders: &[(u8, CustomerOrderJson)], skipped: usize, limit: usize) 
 }
 
 /// Adds the news of another shard.
-pub fn news(mut all: CustomerNewsJson, (shard, mut more): (u8, CustomerNewsJson)) -> CustomerNewsJson {
+pub fn news(
+    mut all: CustomerNewsJson,
+    (shard, mut more): (u8, CustomerNewsJson),
+) -> CustomerNewsJson {
     all.partial |= more.partial;
     all.connected += more.connected;
     all.lending += more.lending;
@@ -43,10 +52,24 @@ pub fn news(mut all: CustomerNewsJson, (shard, mut more): (u8, CustomerNewsJson)
         all.others += named.len().saturating_sub(NAMED);
         named.truncate(NAMED);
     }
-    all.purges = all.purges.into_iter().chain(more.purges).reduce(|one, other| {
-        let systems = one.systems.into_iter().chain(other.systems).sorted_unstable().dedup().collect();
-        HeldPurgesJson { people: one.people + other.people, since: one.since.min(other.since), systems }
-    });
+    all.purges = all
+        .purges
+        .into_iter()
+        .chain(more.purges)
+        .reduce(|one, other| {
+            let systems = one
+                .systems
+                .into_iter()
+                .chain(other.systems)
+                .sorted_unstable()
+                .dedup()
+                .collect();
+            HeldPurgesJson {
+                people: one.people + other.people,
+                since: one.since.min(other.since),
+                systems,
+            }
+        });
     all
 }
 
@@ -80,7 +103,14 @@ mod tests {
             purposes: Vec::new(),
             changed: changed.to_vec(),
         };
-        let orders = [(0, order(&[90, 50, 40, 10])), (1, order(&[80, 70, 60, 5])), (2, order(&[1]))];
-        assert_eq!(Vec::from_iter(shares(&orders, 2, 3)), [(0, (1, 1)), (1, (1, 2))]);
+        let orders = [
+            (0, order(&[90, 50, 40, 10])),
+            (1, order(&[80, 70, 60, 5])),
+            (2, order(&[1])),
+        ];
+        assert_eq!(
+            Vec::from_iter(shares(&orders, 2, 3)),
+            [(0, (1, 1)), (1, (1, 2))]
+        );
     }
 }

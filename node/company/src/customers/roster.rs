@@ -1,10 +1,12 @@
-//! What the table, the search and Today need to know of each customer. It is in memory alone, and dropped by `lock`.
+//! What the table, the search and Today need to know of each customer. It is in memory alone, and
+//! dropped by `lock`.
 //!
-//! It follows the feed, so that no screen reads all relationships. It holds no lent value: only hashes of their words,
-//! under a key that is drawn anew for each roster. The engine has the last word on whatever is shown.
+//! It follows the feed, so that no screen reads all relationships. It holds no lent value: only
+//! hashes of their words, under a key that is drawn anew for each roster. The engine has the last
+//! word on whatever is shown.
 //!
-//! A large company takes a while to read after a start. [`current`] waits for that. Screens use [`so_far`] or
-//! [`knowing`], and give no count while the roster [is partial](Roster::is_partial).
+//! A large company takes a while to read after a start. [`current`] waits for that. Screens use
+//! [`so_far`] or [`knowing`], and give no count while the roster [is partial](Roster::is_partial).
 
 use std::{
     cmp::Reverse,
@@ -51,13 +53,15 @@ use unicode_normalization::{UnicodeNormalization, char::is_combining_mark};
 
 /// People that are read in one step, which then takes a few milliseconds.
 const READ_AT_ONCE: usize = 50;
-/// So many are read even for a screen, so that a small shop never sees a partial one. That takes a third of a second.
+/// So many are read even for a screen, so that a small shop never sees a partial one. That takes a
+/// third of a second.
 const AWAITED: usize = 1_000;
-/// Most words of one customer that can be found, and most purposes. A customer alone decides how much is lent, and
-/// this keeps each below 4 KiB.
+/// Most words of one customer that can be found, and most purposes. A customer alone decides how
+/// much is lent, and this keeps each below 4 KiB.
 const WORDS_MAX: usize = 256;
 const PURPOSES_MAX: usize = 16;
-/// The pause after following the feed, so that a customer's changes in quick succession are read once.
+/// The pause after following the feed, so that a customer's changes in quick succession are read
+/// once.
 const PAUSE: Duration = Duration::from_millis(250);
 
 /// All customers of a company.
@@ -67,13 +71,16 @@ pub struct Roster {
     key: RandomState,
     /// When it first read the feed.
     began: Option<Timestamp>,
-    /// The numbers of those who have connected since then, until the records that carry them are linked.
+    /// The numbers of those who have connected since then, until the records that carry them are
+    /// linked.
     new_numbers: HashSet<String>,
     /// Whether it has been at the end of the feed.
     is_filled: bool,
-    /// They lie side by side in the order in which they were read, since each screen goes through all of them.
+    /// They lie side by side in the order in which they were read, since each screen goes through
+    /// all of them.
     pub people: IndexMap<RelationshipId, Customer>,
-    /// What the last activities were about. Most customers lend the same, and a list each would double the roster.
+    /// What the last activities were about. Most customers lend the same, and a list each would
+    /// double the roster.
     selections: HashSet<Arc<[Selector]>>,
     /// How many customers have each pair of [`Customer::purposes`].
     purposes: BTreeMap<(Option<usize>, Timestamp), usize>,
@@ -109,23 +116,44 @@ pub struct Standing {
 }
 
 /// Reads the standing and the last activity of each of these customers.
-fn standings(tx: &mut Tx<'_>, people: Vec<RelationshipId>) -> Result<Vec<(Standing, Option<Activity>)>, StepError> {
+fn standings(
+    tx: &mut Tx<'_>,
+    people: Vec<RelationshipId>,
+) -> Result<Vec<(Standing, Option<Activity>)>, StepError> {
     let mut all = Vec::new();
-    let cases = [Request::prefix(Shelf::Open), Ask::prefix(Shelf::Open), Proposal::prefix(Shelf::Open)];
+    let cases = [
+        Request::prefix(Shelf::Open),
+        Ask::prefix(Shelf::Open),
+        Proposal::prefix(Shelf::Open),
+    ];
     let tables = [Table::Listed, Table::Chosen, Table::Relationships];
-    tx.prefetch(cases.into_iter().chain(tables.map(Key::table)), people.iter().copied())?;
+    tx.prefetch(
+        cases.into_iter().chain(tables.map(Key::table)),
+        people.iter().copied(),
+    )?;
     for id in people {
         let (chosen, peer) = (Chosen::of(tx, id)?, Relationship::find(tx, id)?);
         let peer = peer.filter(|peer| peer.state != PeerState::Closed);
-        let requests = Request::open_with(tx, id)?.into_iter().filter(|request| !request.is_ours);
-        let ask = Ask::open_with(tx, id)?.into_iter().find(|ask| ask.direction == AskDirection::In);
+        let requests = Request::open_with(tx, id)?
+            .into_iter()
+            .filter(|request| !request.is_ours);
+        let ask = Ask::open_with(tx, id)?
+            .into_iter()
+            .find(|ask| ask.direction == AskDirection::In);
         let standing = Standing {
             is_named: chosen.name.is_some(),
-            is_doubted: peer
-                .as_ref()
-                .is_some_and(|peer| peer.doubts.shown(tx.wall()).any(|doubt| doubt.id != "doubt-we-are-paused")),
-            proposes: peer.is_some() && Proposal::open_with(tx, id)?.iter().any(Proposal::is_our_turn),
-            requests: requests.map(|request| (request.answer_due(), request.shown)).collect(),
+            is_doubted: peer.as_ref().is_some_and(|peer| {
+                peer.doubts
+                    .shown(tx.wall())
+                    .any(|doubt| doubt.id != "doubt-we-are-paused")
+            }),
+            proposes: peer.is_some()
+                && Proposal::open_with(tx, id)?
+                    .iter()
+                    .any(Proposal::is_our_turn),
+            requests: requests
+                .map(|request| (request.answer_due(), request.shown))
+                .collect(),
             ask: ask.filter(|_| peer.is_some()).map(|ask| ask.shown),
         };
         all.push((standing, feed::last_deed(tx, id)?));
@@ -140,7 +168,8 @@ impl Customer {
     }
 }
 
-/// A purpose's place in [`Purpose::all`]. A customer can make one up, and nothing can be read for such a one.
+/// A purpose's place in [`Purpose::all`]. A customer can make one up, and nothing can be read for
+/// such a one.
 fn place(purpose: &Purpose) -> Option<usize> {
     Purpose::all().position(|known| known == purpose.as_str())
 }
@@ -148,9 +177,11 @@ fn place(purpose: &Purpose) -> Option<usize> {
 /// What is looked for.
 pub struct CustomerFilter {
     pub words: Vec<String>,
-    /// For each customer, one bit for each word that stands in the company's own contact record about them.
+    /// For each customer, one bit for each word that stands in the company's own contact record
+    /// about them.
     pub in_contacts: HashMap<RelationshipId, u64>,
-    /// Only those who lend for it are wanted, and the words are also looked for in what they lend for it.
+    /// Only those who lend for it are wanted, and the words are also looked for in what they lend
+    /// for it.
     pub purpose: Option<Purpose>,
 }
 
@@ -160,36 +191,62 @@ impl CustomerFilter {
         // Signs alone find nobody, rather than everybody.
         words.extend((words.is_empty() && !search.trim().is_empty()).then(|| search.to_owned()));
         words.truncate(Index::SEARCH_WORDS_MAX);
-        Self { words, in_contacts: HashMap::new(), purpose }
+        Self {
+            words,
+            in_contacts: HashMap::new(),
+            purpose,
+        }
     }
 
     fn is_in_contact(&self, customer: RelationshipId, place: usize) -> bool {
-        self.in_contacts.get(&customer).is_some_and(|met| (met >> place) & 1 == 1)
+        self.in_contacts
+            .get(&customer)
+            .is_some_and(|met| (met >> place) & 1 == 1)
     }
 
     /// Whether a customer fits by what the engine has just read.
     pub fn fits(&self, view: &PersonView) -> bool {
         let searched = searched(&view.name, view.customer.as_deref());
-        let is_lent = |word: &String| view.loans.iter().flat_map(lent_words).any(|lent| lent == *word);
+        let is_lent = |word: &String| {
+            view.loans
+                .iter()
+                .flat_map(lent_words)
+                .any(|lent| lent == *word)
+        };
         (self.purpose.is_none() || !view.loans.is_empty())
             && self.words.iter().enumerate().all(|(place, word)| {
-                searched.contains(word.as_str()) || self.is_in_contact(view.id, place) || is_lent(word)
+                searched.contains(word.as_str())
+                    || self.is_in_contact(view.id, place)
+                    || is_lent(word)
             })
     }
 }
 
 /// The words of a text, in lower case and without accents.
 fn words(text: &str) -> Vec<String> {
-    let plain: String = text.nfkd().filter(|letter| !is_combining_mark(*letter)).flat_map(char::to_lowercase).collect();
-    plain.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty()).map(str::to_owned).collect()
+    let plain: String = text
+        .nfkd()
+        .filter(|letter| !is_combining_mark(*letter))
+        .flat_map(char::to_lowercase)
+        .collect();
+    plain
+        .split(|letter: char| !letter.is_alphanumeric())
+        .filter(|word| !word.is_empty())
+        .map(str::to_owned)
+        .collect()
 }
 
 fn searched(name: &str, number: Option<&str>) -> String {
-    [words(name), words(number.unwrap_or_default())].concat().join(" ")
+    [words(name), words(number.unwrap_or_default())]
+        .concat()
+        .join(" ")
 }
 
 fn lent_words(loan: &LoanView) -> impl Iterator<Item = String> {
-    loan.records.iter().flat_map(|(_, fields)| fields).flat_map(|(_, value)| words(&value.to_string()))
+    loan.records
+        .iter()
+        .flat_map(|(_, fields)| fields)
+        .flat_map(|(_, value)| words(&value.to_string()))
 }
 
 impl Roster {
@@ -208,7 +265,12 @@ impl Roster {
     pub fn last_deed(&self, person: RelationshipId) -> Option<Activity> {
         let known = self.people.get(&person)?;
         let (deed, selectors) = known.last.as_ref()?;
-        Some(Activity { person, deed: *deed, selectors: selectors.to_vec(), at: known.changed })
+        Some(Activity {
+            person,
+            deed: *deed,
+            selectors: selectors.to_vec(),
+            at: known.changed,
+        })
     }
 
     /// Whether customers may be missing, because they were not read yet.
@@ -219,31 +281,53 @@ impl Roster {
     /// The purposes that any customer lends for at this time.
     pub fn purposes(&self, now: Timestamp) -> Vec<String> {
         let is_lent_for = |place| {
-            let mut pairs = self.purposes.range((Some(place), now)..=(Some(place), Timestamp::NEVER));
+            let mut pairs = self
+                .purposes
+                .range((Some(place), now)..=(Some(place), Timestamp::NEVER));
             pairs.next_back().is_some_and(|((_, ends), _)| now < *ends)
         };
-        let lent_for = Purpose::all().enumerate().filter(|(place, _)| is_lent_for(*place));
+        let lent_for = Purpose::all()
+            .enumerate()
+            .filter(|(place, _)| is_lent_for(*place));
         lent_for.map(|(_, purpose)| purpose.to_owned()).collect()
     }
 
-    /// The customers that fit, those who did something last first. A word fits a part of a name or of a customer
-    /// number, the company's contact record, or a whole word of a value.
+    /// The customers that fit, those who did something last first. A word fits a part of a name or
+    /// of a customer number, the company's contact record, or a whole word of a value.
     pub fn find(&self, wanted: &CustomerFilter, now: Timestamp) -> Vec<RelationshipId> {
         self.find_first(wanted, now, usize::MAX).1
     }
 
     /// How many customers [`Self::find`] would return, and so many of the first.
-    pub fn find_first(&self, wanted: &CustomerFilter, now: Timestamp, count: usize) -> (usize, Vec<RelationshipId>) {
-        let hash = |word: &String| wanted.purpose.as_ref().map(|purpose| self.hash(purpose, word));
-        let words = Vec::from_iter(wanted.words.iter().map(|word| (Finder::new(word), hash(word))));
+    pub fn find_first(
+        &self,
+        wanted: &CustomerFilter,
+        now: Timestamp,
+        count: usize,
+    ) -> (usize, Vec<RelationshipId>) {
+        let hash = |word: &String| {
+            wanted
+                .purpose
+                .as_ref()
+                .map(|purpose| self.hash(purpose, word))
+        };
+        let words = Vec::from_iter(
+            wanted
+                .words
+                .iter()
+                .map(|word| (Finder::new(word), hash(word))),
+        );
         let purpose = wanted.purpose.as_ref().map(place);
         let fits = |id: RelationshipId, one: &Customer| {
-            purpose.is_none_or(|wanted| one.purposes.iter().any(|(purpose, ends)| *purpose == wanted && now < *ends))
-                && words.iter().enumerate().all(|(place, (word, hash))| {
-                    word.find(one.searched.as_bytes()).is_some()
-                        || wanted.is_in_contact(id, place)
-                        || hash.is_some_and(|hash| one.words.contains(&hash))
-                })
+            purpose.is_none_or(|wanted| {
+                one.purposes
+                    .iter()
+                    .any(|(purpose, ends)| *purpose == wanted && now < *ends)
+            }) && words.iter().enumerate().all(|(place, (word, hash))| {
+                word.find(one.searched.as_bytes()).is_some()
+                    || wanted.is_in_contact(id, place)
+                    || hash.is_some_and(|hash| one.words.contains(&hash))
+            })
         };
         let found = self.people.iter().filter(|(id, one)| fits(**id, one));
         let mut found = Vec::from_iter(found.map(|(id, one)| (Reverse(one.changed), id)));
@@ -252,7 +336,14 @@ impl Roster {
             found.select_nth_unstable(count);
             found.truncate(count);
         }
-        (all, found.into_iter().sorted_unstable().map(|(_, id)| *id).collect())
+        (
+            all,
+            found
+                .into_iter()
+                .sorted_unstable()
+                .map(|(_, id)| *id)
+                .collect(),
+        )
     }
 
     fn hash(&self, purpose: &Purpose, word: &str) -> u64 {
@@ -260,7 +351,10 @@ impl Roster {
     }
 
     fn put(&mut self, mut view: PersonView, (standing, last): (Standing, Option<Activity>)) {
-        let was_connected = self.people.get(&view.id).is_some_and(|known| known.state != PeerState::Pending);
+        let was_connected = self
+            .people
+            .get(&view.id)
+            .is_some_and(|known| known.state != PeerState::Pending);
         if !was_connected && self.began.is_some_and(|began| began <= view.since) {
             self.new_numbers.extend(view.customer.clone());
         }
@@ -273,10 +367,16 @@ impl Roster {
                 Some((_, known)) => *known = ends.max(*known),
                 None => purposes.push((place, ends)),
             }
-            words.extend(lent_words(loan).take(WORDS_MAX - words.len()).map(|word| self.hash(&loan.purpose, &word)));
+            words.extend(
+                lent_words(loan)
+                    .take(WORDS_MAX - words.len())
+                    .map(|word| self.hash(&loan.purpose, &word)),
+            );
         }
         purposes.truncate(PURPOSES_MAX);
-        purposes.iter().for_each(|pair| *self.purposes.entry(*pair).or_default() += 1);
+        purposes
+            .iter()
+            .for_each(|pair| *self.purposes.entry(*pair).or_default() += 1);
         let customer = Customer {
             searched: searched(&view.name, view.customer.as_deref()).into(),
             changed: last.as_ref().map_or(view.since, |last| last.at),
@@ -288,7 +388,9 @@ impl Roster {
             words: words.into(),
             standing,
         };
-        let Some(former) = self.people.insert(view.id, customer) else { return };
+        let Some(former) = self.people.insert(view.id, customer) else {
+            return;
+        };
         for pair in former.purposes {
             if let Entry::Occupied(mut count) = self.purposes.entry(pair) {
                 *count.get_mut() -= 1;
@@ -298,22 +400,34 @@ impl Roster {
             }
         }
         // The set holds the only other reference.
-        if let Some((_, unused)) = former.last.filter(|(_, selection)| Arc::strong_count(selection) == 2) {
+        if let Some((_, unused)) = former
+            .last
+            .filter(|(_, selection)| Arc::strong_count(selection) == 2)
+        {
             self.selections.remove(&unused);
         }
     }
 
     fn shared(&mut self, selectors: Vec<Selector>) -> Arc<[Selector]> {
-        let selection = self.selections.get(&selectors[..]).cloned().unwrap_or_else(|| selectors.into());
+        let selection = self
+            .selections
+            .get(&selectors[..])
+            .cloned()
+            .unwrap_or_else(|| selectors.into());
         self.selections.insert(Arc::clone(&selection));
         selection
     }
 
-    /// Reads a page of the feed, and returns whether that was its end. If this is cut short, the roster is still right
-    /// up to its cursor.
+    /// Reads a page of the feed, and returns whether that was its end. If this is cut short, the
+    /// roster is still right up to its cursor.
     async fn read_on(&mut self, api: &Api) -> Result<bool, Failure> {
         self.began.get_or_insert_with(|| api.now());
-        let page = api.output(ReadFeed { after: self.cursor, limit: READ_AT_ONCE }).await?;
+        let page = api
+            .output(ReadFeed {
+                after: self.cursor,
+                limit: READ_AT_ONCE,
+            })
+            .await?;
         if page.is_restarted {
             self.people.clear();
             self.selections.clear();
@@ -332,13 +446,17 @@ impl Roster {
         for some in people.chunks(READ_AT_ONCE) {
             let (views, some) = (read(api, some, None, &Usage::Indexed).await?, some.to_vec());
             let standings = api.step(|tx| standings(tx, some)).await?;
-            views.into_iter().zip(standings).for_each(|(view, standing)| self.put(view, standing));
+            views
+                .into_iter()
+                .zip(standings)
+                .for_each(|(view, standing)| self.put(view, standing));
         }
         Ok(())
     }
 }
 
-/// Reads all these people from the engine, in their order, with at most 512 KiB of the values of each.
+/// Reads all these people from the engine, in their order, with at most 512 KiB of the values of
+/// each.
 pub async fn read(
     api: &Api,
     people: &[RelationshipId],
@@ -347,8 +465,16 @@ pub async fn read(
 ) -> Result<Vec<PersonView>, Failure> {
     let mut views = Vec::new();
     while views.len() < people.len() {
-        let people = people[views.len()..].iter().take(READ_AT_ONCE).copied().collect();
-        let command = command::ReadPeople { people, purposes: purposes.clone(), usage: usage.clone() };
+        let people = people[views.len()..]
+            .iter()
+            .take(READ_AT_ONCE)
+            .copied()
+            .collect();
+        let command = command::ReadPeople {
+            people,
+            purposes: purposes.clone(),
+            usage: usage.clone(),
+        };
         views.extend(api.output(command).await?.into_iter().map(trimmed));
     }
     Ok(views)
@@ -394,7 +520,10 @@ pub async fn so_far(api: &Api) -> Result<OwnedMutexGuard<Roster>, Failure> {
 ///
 /// # Errors
 /// As [`current`].
-pub async fn knowing(api: &Api, mut people: Vec<RelationshipId>) -> Result<OwnedMutexGuard<Roster>, Failure> {
+pub async fn knowing(
+    api: &Api,
+    mut people: Vec<RelationshipId>,
+) -> Result<OwnedMutexGuard<Roster>, Failure> {
     let mut roster = so_far(api).await?;
     if roster.is_partial() && !people.is_empty() {
         people.sort_unstable();
@@ -402,7 +531,9 @@ pub async fn knowing(api: &Api, mut people: Vec<RelationshipId>) -> Result<Owned
         // The feed would never correct somebody whom it does not list.
         let listed = api.step(move |tx| {
             tx.prefetch([Table::Listed], people.iter().copied())?;
-            let listed = people.into_iter().map(|id| tx.has(&Key::listed(id)).map(|is| is.then_some(id)));
+            let listed = people
+                .into_iter()
+                .map(|id| tx.has(&Key::listed(id)).map(|is| is.then_some(id)));
             Ok(listed.flatten_ok().collect::<Result<Vec<_>, _>>()?)
         });
         let listed = listed.await?;
@@ -411,7 +542,8 @@ pub async fn knowing(api: &Api, mut people: Vec<RelationshipId>) -> Result<Owned
     Ok(roster)
 }
 
-/// Reads the feed to its end, unless the roster is partial with so many people. Others get their turn after each page.
+/// Reads the feed to its end, unless the roster is partial with so many people. Others get their
+/// turn after each page.
 async fn read_up(api: &Api, enough: usize) -> Result<OwnedMutexGuard<Roster>, Failure> {
     loop {
         let mut roster = api.kept::<Mutex<Roster>>().lock_owned().await;
@@ -426,13 +558,17 @@ pub async fn forget(api: &Api) {
     *api.kept::<Mutex<Roster>>().lock().await = Roster::default();
 }
 
-/// Brings a company's roster up to date, as after unlocking, and links the records of those who came with a number.
+/// Brings a company's roster up to date, as after unlocking, and links the records of those who
+/// came with a number.
 pub async fn prepare(api: Api) {
     if !api.is_company() {
         return;
     }
     let numbers = loop {
-        match current(&api).await.map(|mut roster| std::mem::take(&mut roster.new_numbers)) {
+        match current(&api)
+            .await
+            .map(|mut roster| std::mem::take(&mut roster.new_numbers))
+        {
             Ok(numbers) => break numbers,
             Err(failure) if failure.code == Code::Locked || *api.stopping().borrow() => return,
             // No screen would finish a partial roster.
@@ -486,8 +622,13 @@ mod tests {
             is_paused: false,
             withheld: Vec::new(),
         };
-        let standing =
-            Standing { is_named: false, is_doubted: false, requests: Vec::new(), ask: None, proposes: false };
+        let standing = Standing {
+            is_named: false,
+            is_doubted: false,
+            requests: Vec::new(),
+            ask: None,
+            proposes: false,
+        };
         roster.put(view, (standing, None));
     }
 
@@ -501,7 +642,11 @@ mod tests {
         assert_eq!(roster.purposes(at(9)), terms);
         assert_eq!(roster.purposes(at(10)), terms[..1]);
         lends(&mut roster, 1, &[]);
-        assert_eq!(roster.purposes(at(9)), terms[..1], "the other customer still lends for it");
+        assert_eq!(
+            roster.purposes(at(9)),
+            terms[..1],
+            "the other customer still lends for it"
+        );
         lends(&mut roster, 2, &[]);
         assert!(roster.purposes(at(9)).is_empty() && roster.purposes.is_empty());
     }

@@ -1,10 +1,12 @@
-//! Routes under `/v1/customers`. They are for a company, cover all its shards, and none reads all relationships.
+//! Routes under `/v1/customers`. They are for a company, cover all its shards, and none reads all
+//! relationships.
 
 use std::{cmp::Reverse, collections::HashSet};
 
 use allod_api::{
-    CustomerDeedJson, CustomerNewsJson, CustomerOrderJson, CustomerTableJson, DueRequestJson, HeldPurgesJson,
-    ListCustomers, ListedCustomerJson, OwnContactJson, ShowCustomerNews, ShowCustomerOrder, Time,
+    CustomerDeedJson, CustomerNewsJson, CustomerOrderJson, CustomerTableJson, DueRequestJson,
+    HeldPurgesJson, ListCustomers, ListedCustomerJson, OwnContactJson, ShowCustomerNews,
+    ShowCustomerOrder, Time,
 };
 use allod_app::{
     index::with_index,
@@ -40,14 +42,23 @@ use crate::customers::{merge, merge::NAMED};
 const COLUMN_LISTED: usize = 5;
 
 pub fn routes() -> Routes {
-    routes!("customers", [customer_table, customer_order, customer_news]).merge(super::downloads::routes())
+    routes!("customers", [customer_table, customer_order, customer_news])
+        .merge(super::downloads::routes())
 }
 
-async fn customer_table(api: Api, others: Others, request: ListCustomers) -> Reply<CustomerTableJson> {
+async fn customer_table(
+    api: Api,
+    others: Others,
+    request: ListCustomers,
+) -> Reply<CustomerTableJson> {
     let wanted = wanted(&api, request.search.as_deref(), request.purpose.as_deref()).await?;
     let Page { limit, after } = page(request.limit, request.after.clone())?;
     let at = Positions::read(after.as_deref().filter(|_| !others.is_empty()));
-    let skipped = if at.0.is_empty() { rows_to_skip(after.as_deref())? as usize } else { 0 };
+    let skipped = if at.0.is_empty() {
+        rows_to_skip(after.as_deref())? as usize
+    } else {
+        0
+    };
     let searched = wanted.purpose.clone().filter(|_| !wanted.words.is_empty());
     if let Some(purpose) = searched.clone() {
         api.run(audit::Searched(purpose)).await?;
@@ -58,11 +69,19 @@ async fn customer_table(api: Api, others: Others, request: ListCustomers) -> Rep
         whole_table(&api, &others, &request, &wanted, at, skipped, limit).await?
     };
     // A page beyond the last row would confirm a lent value without a use that its lender hears of.
-    Ok(if searched.is_some() && table.items.is_empty() { CustomerTableJson { found: 0, ..table } } else { table })
+    Ok(if searched.is_some() && table.items.is_empty() {
+        CustomerTableJson { found: 0, ..table }
+    } else {
+        table
+    })
 }
 
 async fn roster_for(api: &Api, so_far: bool) -> Reply<OwnedMutexGuard<Roster>> {
-    if so_far { roster::so_far(api).await } else { roster::current(api).await }
+    if so_far {
+        roster::so_far(api).await
+    } else {
+        roster::current(api).await
+    }
 }
 
 async fn own_table(
@@ -73,10 +92,19 @@ async fn own_table(
     limit: usize,
 ) -> Reply<CustomerTableJson> {
     let roster = roster_for(api, so_far).await?;
-    let ((found, first), partial) = (roster.find_first(wanted, api.now(), skipped + limit), roster.is_partial());
+    let ((found, first), partial) = (
+        roster.find_first(wanted, api.now(), skipped + limit),
+        roster.is_partial(),
+    );
     drop(roster);
     let people = Vec::from_iter(first.into_iter().skip(skipped));
-    let (unconnected, rest) = unconnected(api, wanted, skipped.saturating_sub(found), limit - people.len()).await?;
+    let (unconnected, rest) = unconnected(
+        api,
+        wanted,
+        skipped.saturating_sub(found),
+        limit - people.len(),
+    )
+    .await?;
     let shown = people.clone();
     let mut contacts = with_index(api, move |index| index.contacts_of(&shown)).await?;
     if api.login().is_some() {
@@ -86,13 +114,29 @@ async fn own_table(
         }
         api.run(audit::Viewed(viewed)).await?;
     }
-    let usage = if wanted.purpose.is_some() { Usage::Counted { reason: String::new() } } else { Usage::NoValues };
-    let views = roster::read(api, &people, wanted.purpose.clone().map(|purpose| vec![purpose]), &usage).await?;
+    let usage = if wanted.purpose.is_some() {
+        Usage::Counted {
+            reason: String::new(),
+        }
+    } else {
+        Usage::NoValues
+    };
+    let views = roster::read(
+        api,
+        &people,
+        wanted.purpose.clone().map(|purpose| vec![purpose]),
+        &usage,
+    )
+    .await?;
     let (roster, now) = (roster::knowing(api, people.clone()).await?, api.now());
     let fitting = views.iter().filter(|view| wanted.fits(view));
-    let mut items = Vec::from_iter(fitting.map(|view| ListedCustomerJson {
-        contact: contacts.remove(&view.id).map(|(record, fields)| OwnContactJson { record, fields }),
-        ..row(&roster, view, COLUMN_LISTED)
+    let mut items = Vec::from_iter(fitting.map(|view| {
+        ListedCustomerJson {
+            contact: contacts
+                .remove(&view.id)
+                .map(|(record, fields)| OwnContactJson { record, fields }),
+            ..row(&roster, view, COLUMN_LISTED)
+        }
     }));
     let (all, end) = (found + unconnected, skipped + people.len() + rest.len());
     let unfitting = people.len() - items.len();
@@ -107,7 +151,8 @@ async fn own_table(
     })
 }
 
-/// How many customers fit who are only in the company's own records, and a page of them. None lends for a purpose.
+/// How many customers fit who are only in the company's own records, and a page of them. None lends
+/// for a purpose.
 async fn unconnected(
     api: &Api,
     wanted: &CustomerFilter,
@@ -117,13 +162,17 @@ async fn unconnected(
     if wanted.purpose.is_some() {
         return Ok((0, Vec::new()));
     }
-    let (words, [skip, limit]) = (wanted.words.clone(), [skipped, limit].map(|n| u32::try_from(n).unwrap_or(u32::MAX)));
-    let (count, contacts) = with_index(api, move |index| index.unconnected(&words, skip, limit)).await?;
+    let (words, [skip, limit]) = (
+        wanted.words.clone(),
+        [skipped, limit].map(|n| u32::try_from(n).unwrap_or(u32::MAX)),
+    );
+    let (count, contacts) =
+        with_index(api, move |index| index.unconnected(&words, skip, limit)).await?;
     Ok((count, contacts.into_iter().map(unconnected_row).collect()))
 }
 
-/// A page of all shards' customers, so many rows after `at`. The order is settled before any value is read, so that
-/// only those who are shown are told of a use.
+/// A page of all shards' customers, so many rows after `at`. The order is settled before any value
+/// is read, so that only those who are shown are told of a use.
 async fn whole_table(
     api: &Api,
     others: &Others,
@@ -133,14 +182,29 @@ async fn whole_table(
     skipped: usize,
     limit: usize,
 ) -> Reply<CustomerTableJson> {
-    let start = |shard: u8| at.0.get(&shard).and_then(|at| at.parse::<u32>().ok()).unwrap_or(0) as usize;
+    let start = |shard: u8| {
+        at.0.get(&shard)
+            .and_then(|at| at.parse::<u32>().ok())
+            .unwrap_or(0) as usize
+    };
     let (own, first) = (others.own(), skipped + limit);
     let (search, purpose) = (request.search.as_deref(), request.purpose.as_deref());
     let so_far = request.so_far;
     let order_of = |shard| {
-        Some(ShowCustomerOrder::new().search(search).purpose(purpose).after(start(shard)).first(first).so_far(so_far))
+        Some(
+            ShowCustomerOrder::new()
+                .search(search)
+                .purpose(purpose)
+                .after(start(shard))
+                .first(first)
+                .so_far(so_far),
+        )
     };
-    let (order, mut orders) = join(own_order(api, wanted, so_far, start(own), first), others.get(order_of)).await;
+    let (order, mut orders) = join(
+        own_order(api, wanted, so_far, start(own), first),
+        others.get(order_of),
+    )
+    .await;
     orders.push((own, order?));
     let shares = merge::shares(&orders, skipped, limit);
     let share = |shard: u8| {
@@ -149,28 +213,58 @@ async fn whole_table(
     };
     let rows_of = |shard| {
         let (after, limit) = share(shard);
-        let rows = ListCustomers::new().search(search).purpose(purpose).so_far(so_far);
+        let rows = ListCustomers::new()
+            .search(search)
+            .purpose(purpose)
+            .so_far(so_far);
         (limit > 0).then(|| rows.after(after.to_string()).limit(limit))
     };
     let (after, count) = share(own);
-    let (table, mut tables) = join(own_table(api, wanted, so_far, after, count), others.get(rows_of)).await;
+    let (table, mut tables) = join(
+        own_table(api, wanted, so_far, after, count),
+        others.get(rows_of),
+    )
+    .await;
     tables.push((own, table?));
     let missing = others.missing();
     orders.retain(|(shard, _)| !missing.contains(shard));
-    let ends = Vec::from_iter(orders.iter().map(|(shard, order)| (*shard, share(*shard).0 + share(*shard).1, order)));
+    let ends = Vec::from_iter(
+        orders
+            .iter()
+            .map(|(shard, order)| (*shard, share(*shard).0 + share(*shard).1, order)),
+    );
     at.0.extend(ends.iter().map(|(shard, end, _)| (*shard, end.to_string())));
     let found_on = |(shard, order): &(u8, CustomerOrderJson)| {
-        tables.iter().find(|(known, _)| known == shard).map_or(order.found, |(_, table)| table.found)
+        tables
+            .iter()
+            .find(|(known, _)| known == shard)
+            .map_or(order.found, |(_, table)| table.found)
     };
     let found = orders.iter().map(found_on).sum();
     let of_shard = |(shard, table): (u8, CustomerTableJson)| {
-        table.items.into_iter().map(move |one| ListedCustomerJson { shard: Some(shard), ..one })
+        table.items.into_iter().map(move |one| ListedCustomerJson {
+            shard: Some(shard),
+            ..one
+        })
     };
     let mut items = Vec::from_iter(tables.into_iter().flat_map(of_shard));
-    items.sort_by_key(|one| (Reverse(one.last.as_ref().map(|last| last.at).or(one.since)), one.shard));
+    items.sort_by_key(|one| {
+        (
+            Reverse(one.last.as_ref().map(|last| last.at).or(one.since)),
+            one.shard,
+        )
+    });
     Ok(CustomerTableJson {
-        next: ends.iter().any(|(_, end, order)| *end < order.found).then(|| at.written()),
-        purposes: purposes(orders.iter().flat_map(|(_, order)| &order.purposes).map(String::as_str)),
+        next: ends
+            .iter()
+            .any(|(_, end, order)| *end < order.found)
+            .then(|| at.written()),
+        purposes: purposes(
+            orders
+                .iter()
+                .flat_map(|(_, order)| &order.purposes)
+                .map(String::as_str),
+        ),
         found,
         partial: orders.iter().any(|(_, order)| order.partial),
         unconnected: orders.iter().map(|(_, order)| order.unconnected).sum(),
@@ -181,12 +275,22 @@ async fn whole_table(
 /// Each of these purposes once.
 fn purposes<'p>(lent_for: impl Iterator<Item = &'p str>) -> Vec<String> {
     let lent_for: HashSet<_> = lent_for.collect();
-    Purpose::all().filter(|purpose| lent_for.contains(purpose)).map(str::to_owned).collect()
+    Purpose::all()
+        .filter(|purpose| lent_for.contains(purpose))
+        .map(str::to_owned)
+        .collect()
 }
 
 async fn customer_order(api: Api, request: ShowCustomerOrder) -> Reply<CustomerOrderJson> {
     let wanted = wanted(&api, request.search.as_deref(), request.purpose.as_deref()).await?;
-    own_order(&api, &wanted, request.so_far, request.after.unwrap_or(0), request.first.unwrap_or(0)).await
+    own_order(
+        &api,
+        &wanted,
+        request.so_far,
+        request.after.unwrap_or(0),
+        request.first.unwrap_or(0),
+    )
+    .await
 }
 
 async fn own_order(
@@ -199,13 +303,19 @@ async fn own_order(
     let (unconnected, _) = unconnected(api, wanted, 0, 0).await?;
     let (roster, now) = (roster_for(api, so_far).await?, api.now());
     let (found, people) = roster.find_first(wanted, now, skipped.saturating_add(first));
-    let changed = people.iter().map(|id| roster.people[id].changed.as_millis());
+    let changed = people
+        .iter()
+        .map(|id| roster.people[id].changed.as_millis());
     Ok(CustomerOrderJson {
         found: found + unconnected,
         unconnected,
         partial: roster.is_partial(),
         purposes: roster.purposes(now),
-        changed: changed.chain(std::iter::repeat_n(0, unconnected)).skip(skipped).take(first).collect(),
+        changed: changed
+            .chain(std::iter::repeat_n(0, unconnected))
+            .skip(skipped)
+            .take(first)
+            .collect(),
     })
 }
 
@@ -223,10 +333,18 @@ fn held_purges(tx: &mut Tx<'_>) -> Result<Option<HeldPurgesJson>, StepError> {
         }
     }
     let first = waiting.first().filter(|_| !systems.is_empty());
-    Ok(first.map(|(_, since)| HeldPurgesJson { people: waiting.len(), since: Time(*since), systems }))
+    Ok(first.map(|(_, since)| HeldPurgesJson {
+        people: waiting.len(),
+        since: Time(*since),
+        systems,
+    }))
 }
 
-async fn customer_news(api: Api, others: Others, request: ShowCustomerNews) -> Reply<CustomerNewsJson> {
+async fn customer_news(
+    api: Api,
+    others: Others,
+    request: ShowCustomerNews,
+) -> Reply<CustomerNewsJson> {
     let (own, theirs) = join(own_news(&api, request.so_far), others.repeat()).await;
     Ok(theirs.into_iter().fold(own?, merge::news))
 }
@@ -235,47 +353,76 @@ async fn customer_news(api: Api, others: Others, request: ShowCustomerNews) -> R
 fn requesting(tx: &mut Tx<'_>) -> Result<Vec<RelationshipId>, StepError> {
     const LOOKED_AT: usize = 50;
     let rows = tx.scan_raw(&Request::prefix(Shelf::Open), None, LOOKED_AT)?;
-    Ok(rows.iter().map(|(key, _)| RelationshipId::from_bytes(key.sixteen(2))).collect())
+    Ok(rows
+        .iter()
+        .map(|(key, _)| RelationshipId::from_bytes(key.sixteen(2)))
+        .collect())
 }
 
 async fn own_news(api: &Api, so_far: bool) -> Reply<CustomerNewsJson> {
     let activity = api.output(RecentActivity).await?;
     let purges = api.step(held_purges).await?;
     let mut named = Vec::from_iter(activity.iter().map(|one| one.person));
-    if roster_for(api, so_far).await.map(|roster| roster.is_partial())? {
+    if roster_for(api, so_far)
+        .await
+        .map(|roster| roster.is_partial())?
+    {
         named.extend(api.step(requesting).await?);
     }
     let (roster, now) = (roster::knowing(api, named.clone()).await?, api.now());
     // What a partial roster has read of anybody else may be out of date.
     let (partial, named, mut proposing) = (roster.is_partial(), HashSet::<_>::from_iter(named), 0);
-    let (mut connected, mut lending, mut requests, mut asks, mut doubted) = (0, 0, Vec::new(), Vec::new(), Vec::new());
-    for (id, one) in roster.people.iter().filter(|(id, _)| !partial || named.contains(*id)) {
+    let (mut connected, mut lending, mut requests, mut asks, mut doubted) =
+        (0, 0, Vec::new(), Vec::new(), Vec::new());
+    for (id, one) in roster
+        .people
+        .iter()
+        .filter(|(id, _)| !partial || named.contains(*id))
+    {
         connected += usize::from(one.state != PeerState::Closed);
         lending += usize::from(one.is_lending(now));
         proposing += usize::from(one.standing.proposes);
-        requests.extend(one.standing.requests.iter().map(|(due, request)| (*due, *request, *id)));
+        requests.extend(
+            one.standing
+                .requests
+                .iter()
+                .map(|(due, request)| (*due, *request, *id)),
+        );
         asks.extend(one.standing.ask);
         doubted.extend(one.standing.is_doubted.then_some(*id));
     }
     requests.sort_unstable();
     asks.sort_unstable();
     doubted.sort_unstable();
-    let due = requests.iter().take(NAMED).map(|(due, request, id)| DueRequestJson {
-        request: request.long(),
-        who: roster.who(*id),
-        due: Time(*due),
-        shard: None,
-    });
+    let due = requests
+        .iter()
+        .take(NAMED)
+        .map(|(due, request, id)| DueRequestJson {
+            request: request.long(),
+            who: roster.who(*id),
+            due: Time(*due),
+            shard: None,
+        });
     Ok(CustomerNewsJson {
         partial,
         connected,
         lending,
-        deeds: activity.iter().map(|one| CustomerDeedJson { who: roster.who(one.person), did: one.into() }).collect(),
+        deeds: activity
+            .iter()
+            .map(|one| CustomerDeedJson {
+                who: roster.who(one.person),
+                did: one.into(),
+            })
+            .collect(),
         requests: requests.len(),
         due: due.collect(),
         proposing,
         asks: asks.iter().take(NAMED).map(ToString::to_string).collect(),
-        doubted: doubted.iter().take(NAMED).map(RelationshipId::long).collect(),
+        doubted: doubted
+            .iter()
+            .take(NAMED)
+            .map(RelationshipId::long)
+            .collect(),
         others: asks.len().saturating_sub(NAMED) + doubted.len().saturating_sub(NAMED),
         purges,
     })

@@ -20,10 +20,17 @@ use super::roster::{CustomerFilter, Roster};
 /// The longest search, in bytes.
 const SEARCH_MAX_BYTES: usize = 256;
 
-pub async fn wanted(api: &Api, search: Option<&str>, purpose: Option<&str>) -> Reply<CustomerFilter> {
+pub async fn wanted(
+    api: &Api,
+    search: Option<&str>,
+    purpose: Option<&str>,
+) -> Reply<CustomerFilter> {
     let search = search.unwrap_or_default();
     if search.len() > SEARCH_MAX_BYTES {
-        return Err(bad_parameter("search", &format!("is longer than {SEARCH_MAX_BYTES} bytes")));
+        return Err(bad_parameter(
+            "search",
+            &format!("is longer than {SEARCH_MAX_BYTES} bytes"),
+        ));
     }
     let mut filter = CustomerFilter::new(search, purpose.map(read_purpose).transpose()?);
     if !filter.words.is_empty() {
@@ -42,17 +49,27 @@ pub fn row(roster: &Roster, view: &PersonView, column_max: usize) -> ListedCusto
         contact: None,
         shard: None,
         paused: view.is_paused,
-        lent: view.loans.iter().map(|loan| ListedLoanJson::of(loan, column_max)).collect(),
+        lent: view
+            .loans
+            .iter()
+            .map(|loan| ListedLoanJson::of(loan, column_max))
+            .collect(),
         last: roster.last_deed(view.id).as_ref().map(Into::into),
     }
 }
 
 /// The row of a customer who is only in the company's own records.
 pub fn unconnected_row((record, fields): (String, Value)) -> ListedCustomerJson {
-    let [name, customer] = [name_in(&fields), text_in(&fields, NUMBER)].map(|text| (!text.is_empty()).then_some(text));
+    let [name, customer] =
+        [name_in(&fields), text_in(&fields, NUMBER)].map(|text| (!text.is_empty()).then_some(text));
     let name = name.unwrap_or_else(|| parts(&record).1.to_owned());
     ListedCustomerJson {
-        who: CustomerNameJson { person: String::new(), name, self_named: false, customer },
+        who: CustomerNameJson {
+            person: String::new(),
+            name,
+            self_named: false,
+            customer,
+        },
         connected: false,
         state: None,
         since: None,

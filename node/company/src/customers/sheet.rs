@@ -1,4 +1,5 @@
-//! Writes customers as CSV for a spreadsheet: with commas in English, and with semicolons in French.
+//! Writes customers as CSV for a spreadsheet: with commas in English, and with semicolons in
+//! French.
 
 use std::{cmp::Reverse, collections::BTreeMap};
 
@@ -13,7 +14,8 @@ use allod_messages::{
 use allod_protocol::model::value::Type;
 use itertools::Itertools;
 
-/// Most columns of values. Customers choose what they lend, and the rarest things share one more column.
+/// Most columns of values. Customers choose what they lend, and the rarest things share one more
+/// column.
 const COLUMNS_MAX: usize = 100;
 /// Excel refuses a cell of more than 32,767 characters.
 const CELL_MAX_CHARS: usize = 32_000;
@@ -38,7 +40,10 @@ type Row = ([String; 7], Vec<(String, String)>);
 
 impl Sheet {
     pub const fn new(locale: Locale) -> Self {
-        Self { locale, rows: Vec::new() }
+        Self {
+            locale,
+            rows: Vec::new(),
+        }
     }
 
     pub const fn rows(&self) -> usize {
@@ -60,7 +65,10 @@ impl Sheet {
             word(one.who.self_named),
             one.who.customer.clone().unwrap_or_default(),
             one.who.person.clone(),
-            time(&one.since).and_then(|since| locale.local_date(since)).map(|day| day.to_string()).unwrap_or_default(),
+            time(&one.since)
+                .and_then(|since| locale.local_date(since))
+                .map(|day| day.to_string())
+                .unwrap_or_default(),
             word(one.connected),
             lends.join(" | "),
         ];
@@ -72,14 +80,21 @@ impl Sheet {
                 known.push(text);
             }
         }
-        let values = values.into_iter().map(|(selector, texts)| (selector.to_owned(), cut(&texts.join(" | "))));
+        let values = values
+            .into_iter()
+            .map(|(selector, texts)| (selector.to_owned(), cut(&texts.join(" | "))));
         self.rows.push((cells, values.collect()));
     }
 
     fn text(&self, lent: &LentValueJson) -> String {
         let text = || things::read(&self.locale, &lent.value);
         match lent.r#type.known() {
-            Some(Type::Bytes) => things::written(&self.locale, &lent.selector, lent.r#type.as_str(), &lent.value),
+            Some(Type::Bytes) => things::written(
+                &self.locale,
+                &lent.selector,
+                lent.r#type.as_str(),
+                &lent.value,
+            ),
             Some(Type::Decimal) if self.locale.lang() == Lang::French => text().replace('.', ","),
             _ => text(),
         }
@@ -88,27 +103,60 @@ impl Sheet {
     /// The whole file.
     pub fn written(&self) -> String {
         let locale = &self.locale;
-        let counts = self.rows.iter().flat_map(|(_, values)| values).counts_by(|(selector, _)| selector.as_str());
-        let mut columns =
-            counts.keys().copied().sorted_by_key(|selector| (Reverse(counts[selector]), *selector)).collect_vec();
+        let counts = self
+            .rows
+            .iter()
+            .flat_map(|(_, values)| values)
+            .counts_by(|(selector, _)| selector.as_str());
+        let mut columns = counts
+            .keys()
+            .copied()
+            .sorted_by_key(|selector| (Reverse(counts[selector]), *selector))
+            .collect_vec();
         let has_rest = columns.len() > COLUMNS_MAX;
         columns.truncate(COLUMNS_MAX);
-        columns.sort_by_cached_key(|selector| (!things::is_mine(selector), things::place(selector), *selector));
-        let delimiter = if locale.lang() == Lang::French { b';' } else { b',' };
+        columns.sort_by_cached_key(|selector| {
+            (
+                !things::is_mine(selector),
+                things::place(selector),
+                *selector,
+            )
+        });
+        let delimiter = if locale.lang() == Lang::French {
+            b';'
+        } else {
+            b','
+        };
         // Without this byte order mark, Excel reads UTF-8 as its legacy encoding.
         let start = Vec::from("\u{feff}");
-        let mut csv =
-            csv::WriterBuilder::new().delimiter(delimiter).terminator(csv::Terminator::CRLF).from_writer(start);
+        let mut csv = csv::WriterBuilder::new()
+            .delimiter(delimiter)
+            .terminator(csv::Terminator::CRLF)
+            .from_writer(start);
         let mut write = |cells: Vec<String>| {
-            csv.write_record(cells.iter().map(|cell| safe(cell))).expect("all rows are equally long, and in memory");
+            csv.write_record(cells.iter().map(|cell| safe(cell)))
+                .expect("all rows are equally long, and in memory");
         };
         let label = |selector: &str| things::selector_label(locale, selector);
-        let headings = HEADINGS.iter().map(|id| locale.text(id)).chain(columns.iter().map(|column| label(column)));
-        write(headings.chain(has_rest.then(|| locale.text("customers-column-rest"))).collect());
+        let headings = HEADINGS
+            .iter()
+            .map(|id| locale.text(id))
+            .chain(columns.iter().map(|column| label(column)));
+        write(
+            headings
+                .chain(has_rest.then(|| locale.text("customers-column-rest")))
+                .collect(),
+        );
         for (cells, values) in &self.rows {
             let value = |column: &&str| values.iter().find(|(selector, _)| selector == column);
-            let own = columns.iter().map(|column| value(column).map(|(_, text)| text.clone()).unwrap_or_default());
-            let rest = values.iter().filter(|(selector, _)| !columns.contains(&selector.as_str()));
+            let own = columns.iter().map(|column| {
+                value(column)
+                    .map(|(_, text)| text.clone())
+                    .unwrap_or_default()
+            });
+            let rest = values
+                .iter()
+                .filter(|(selector, _)| !columns.contains(&selector.as_str()));
             let mut rest = rest.map(|(selector, text)| format!("{}: {text}", label(selector)));
             let rest = has_rest.then(|| rest.join(" | "));
             write(cells.iter().cloned().chain(own).chain(rest).collect());
@@ -118,7 +166,9 @@ impl Sheet {
 }
 
 fn cut(text: &str) -> String {
-    text.char_indices().nth(CELL_MAX_CHARS).map_or_else(|| text.to_owned(), |(end, _)| format!("{}…", &text[..end]))
+    text.char_indices()
+        .nth(CELL_MAX_CHARS)
+        .map_or_else(|| text.to_owned(), |(end, _)| format!("{}…", &text[..end]))
 }
 
 /// A cell that no spreadsheet runs as a formula. An English one splits a French file at its commas.

@@ -1,7 +1,8 @@
 //! Gives each call of a program an id, logs it, and counts it for the metrics.
 //!
-//! A line and a label name the call's route as it is declared, and never its path, query or body. Calls without a valid
-//! key share one line a minute. The gateway that a program has called does all this, and no shard behind it.
+//! A line and a label name the call's route as it is declared, and never its path, query or body.
+//! Calls without a valid key share one line a minute. The gateway that a program has called does
+//! all this, and no shard behind it.
 
 use std::{
     sync::{Arc, Mutex, OnceLock},
@@ -25,7 +26,9 @@ const OTHER: &str = "other";
 /// The status of a call whose caller hung up first, as nginx writes it.
 const HUNG_UP: u16 = 499;
 /// In seconds. The last ones are for calls that wait for a customer or for the feed.
-const BUCKETS: [f64; 11] = [0.001, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 1.0, 5.0, 15.0, 65.0];
+const BUCKETS: [f64; 11] = [
+    0.001, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 1.0, 5.0, 15.0, 65.0,
+];
 
 type RouteLabels = [(&'static str, &'static str); 2];
 type StatusLabel = [(&'static str, u32); 1];
@@ -38,14 +41,25 @@ pub struct Counts {
 
 impl Default for Counts {
     fn default() -> Self {
-        Self { calls: Family::default(), seconds: Family::new_with_constructor(|| Histogram::new(BUCKETS)) }
+        Self {
+            calls: Family::default(),
+            seconds: Family::new_with_constructor(|| Histogram::new(BUCKETS)),
+        }
     }
 }
 
 impl Counts {
     pub fn add_to(&self, all: &mut Metrics) {
-        all.add("gateway_calls", "Calls of programs, with the status of their answer", self.calls.clone());
-        all.add("gateway_call_seconds", "How long they took", self.seconds.clone());
+        all.add(
+            "gateway_calls",
+            "Calls of programs, with the status of their answer",
+            self.calls.clone(),
+        );
+        all.add(
+            "gateway_call_seconds",
+            "How long they took",
+            self.seconds.clone(),
+        );
     }
 }
 
@@ -72,15 +86,40 @@ pub struct Line<'l> {
 
 impl AccessLog {
     pub fn new(routes: Vec<Route>, counts: Arc<Counts>) -> Self {
-        Self { routes, counts, strangers: Mutex::default() }
+        Self {
+            routes,
+            counts,
+            strangers: Mutex::default(),
+        }
     }
 
     pub fn begin<B>(&self, request: &mut Request<B>) -> Line<'_> {
-        let method = if request.method() == Method::HEAD { "GET" } else { request.method().as_str() };
-        let route = self.routes.iter().find(|route| route.method == method && fits(route, request.uri().path()));
-        let given = request.headers().get(REQUEST_ID).and_then(|id| id.to_str().ok()).filter(|id| is_uuid(id));
-        let (id, key) = (given.map_or_else(new_id, str::to_owned), KnownKey::default());
-        let line = Line { log: self, id, route: route.copied(), key, status: HUNG_UP, began: Instant::now() };
+        let method = if request.method() == Method::HEAD {
+            "GET"
+        } else {
+            request.method().as_str()
+        };
+        let route = self
+            .routes
+            .iter()
+            .find(|route| route.method == method && fits(route, request.uri().path()));
+        let given = request
+            .headers()
+            .get(REQUEST_ID)
+            .and_then(|id| id.to_str().ok())
+            .filter(|id| is_uuid(id));
+        let (id, key) = (
+            given.map_or_else(new_id, str::to_owned),
+            KnownKey::default(),
+        );
+        let line = Line {
+            log: self,
+            id,
+            route: route.copied(),
+            key,
+            status: HUNG_UP,
+            began: Instant::now(),
+        };
         request.extensions_mut().insert(line.key.clone());
         line
     }
@@ -96,17 +135,34 @@ pub fn note_key<B>(request: &Request<B>, key: KeyId) {
 impl Line<'_> {
     pub fn end(mut self, mut response: Response) -> Response {
         self.status = response.status().as_u16();
-        response.headers_mut().insert(REQUEST_ID, HeaderValue::from_str(&self.id).expect("it has only digits and -"));
+        response.headers_mut().insert(
+            REQUEST_ID,
+            HeaderValue::from_str(&self.id).expect("it has only digits and -"),
+        );
         response
     }
 }
 
 impl Drop for Line<'_> {
     fn drop(&mut self) {
-        let (method, route) = self.route.map_or((OTHER, OTHER), |route| (route.method, route.path));
-        let (labels, status, took) = ([("method", method), ("route", route)], self.status, self.began.elapsed());
-        self.log.counts.calls.get_or_create(&(labels, [("status", status.into())])).inc();
-        self.log.counts.seconds.get_or_create(&labels).observe(took.as_secs_f64());
+        let (method, route) = self
+            .route
+            .map_or((OTHER, OTHER), |route| (route.method, route.path));
+        let (labels, status, took) = (
+            [("method", method), ("route", route)],
+            self.status,
+            self.began.elapsed(),
+        );
+        self.log
+            .counts
+            .calls
+            .get_or_create(&(labels, [("status", status.into())]))
+            .inc();
+        self.log
+            .counts
+            .seconds
+            .get_or_create(&labels)
+            .observe(took.as_secs_f64());
         let (id, ms) = (&self.id, took.as_millis());
         if let Some(key) = self.key.0.get() {
             tracing::info!(%id, key = %key.long(), %method, %route, status, ms, "a call");
@@ -119,7 +175,9 @@ impl Drop for Line<'_> {
 fn fits(route: &Route, path: &str) -> bool {
     let (declared, given) = (route.path.split('/'), path.split('/'));
     declared.clone().count() == given.clone().count()
-        && declared.zip(given).all(|(declared, given)| declared == given || declared.starts_with('{'))
+        && declared
+            .zip(given)
+            .all(|(declared, given)| declared == given || declared.starts_with('{'))
 }
 
 /// Whether a caller's id is a UUID, with or without its hyphens. Any other text might hold a name.

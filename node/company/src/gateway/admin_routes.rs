@@ -1,8 +1,9 @@
-//! Routes of the control socket under `/v1/keys` and `/v1/systems`. No key of the gateway reaches them.
+//! Routes of the control socket under `/v1/keys` and `/v1/systems`. No key of the gateway reaches
+//! them.
 
 use allod_api::{
-    AddKey, AddSystem, AddedKeyJson, AddedSystemJson, ChangeWebhook, ChangedWebhookJson, DoneJson, Items, KeyJson,
-    ListKeys, ListSystems, RemoveKey, RemoveSystem, SystemJson, Time,
+    AddKey, AddSystem, AddedKeyJson, AddedSystemJson, ChangeWebhook, ChangedWebhookJson, DoneJson,
+    Items, KeyJson, ListKeys, ListSystems, RemoveKey, RemoveSystem, SystemJson, Time,
 };
 use allod_app::{
     server::{Api, Reply, Routes, read_optional_time},
@@ -26,12 +27,28 @@ use crate::gateway::webhook;
 const SECRET_PREFIX: &str = "allod_";
 
 pub fn routes() -> Routes {
-    routes!("gateway", [key_list, key_add, key_remove, system_list, system_add, system_webhook, system_remove])
+    routes!(
+        "gateway",
+        [
+            key_list,
+            key_add,
+            key_remove,
+            system_list,
+            system_add,
+            system_webhook,
+            system_remove
+        ]
+    )
 }
 
 async fn key_list(api: Api, others: Others, _: ListKeys) -> Reply<Items<KeyJson>> {
     let mut keys = Items::<KeyJson>::all(api.output(api_keys::ListKeys).await?);
-    for theirs in others.repeat::<Items<KeyJson>>().await.into_iter().flat_map(|(_, listed)| listed.items) {
+    for theirs in others
+        .repeat::<Items<KeyJson>>()
+        .await
+        .into_iter()
+        .flat_map(|(_, listed)| listed.items)
+    {
         if let Some(ours) = keys.items.iter_mut().find(|ours| ours.key == theirs.key) {
             ours.last_use = ours.last_use.max(theirs.last_use);
         }
@@ -40,14 +57,32 @@ async fn key_list(api: Api, others: Others, _: ListKeys) -> Reply<Items<KeyJson>
 }
 
 async fn key_add(api: Api, request: AddKey) -> Reply<AddedKeyJson> {
-    let scopes = request.scopes.iter().map(|word| word.parse()).collect::<Result<_, Refusal>>()?;
+    let scopes = request
+        .scopes
+        .iter()
+        .map(|word| word.parse())
+        .collect::<Result<_, Refusal>>()?;
     let until = read_optional_time(&request.until)?;
     let mut random = zeroize::Zeroizing::new([0; 32]);
     allod_platform::rng().fill_bytes(&mut *random);
     let secret = format!("{SECRET_PREFIX}{}", HEXLOWER.encode(&*random));
-    let (name, hash) = (request.name.trim().to_owned(), SecretHash::of(secret.as_bytes()));
-    let key = api.output(systems::AddKey { name, scopes, system: request.system, until, hash }).await?;
-    Ok(AddedKeyJson { key: key.id.long(), secret })
+    let (name, hash) = (
+        request.name.trim().to_owned(),
+        SecretHash::of(secret.as_bytes()),
+    );
+    let key = api
+        .output(systems::AddKey {
+            name,
+            scopes,
+            system: request.system,
+            until,
+            hash,
+        })
+        .await?;
+    Ok(AddedKeyJson {
+        key: key.id.long(),
+        secret,
+    })
 }
 
 async fn key_remove(api: Api, RemoveKey { id }: RemoveKey) -> Reply<KeyJson> {
@@ -55,12 +90,32 @@ async fn key_remove(api: Api, RemoveKey { id }: RemoveKey) -> Reply<KeyJson> {
 }
 
 async fn system_list(api: Api, others: Others, _: ListSystems) -> Reply<Items<SystemJson>> {
-    let (views, attempts) = (api.output(systems::ListSystems).await?, api.kept::<webhook::Attempts>());
-    let failures = Vec::from_iter(views.iter().map(|view| attempts.failure(view.system.webhook.as_ref()?)));
+    let (views, attempts) = (
+        api.output(systems::ListSystems).await?,
+        api.kept::<webhook::Attempts>(),
+    );
+    let failures = Vec::from_iter(
+        views
+            .iter()
+            .map(|view| attempts.failure(view.system.webhook.as_ref()?)),
+    );
     let mut systems = Items::<SystemJson>::all(views);
-    systems.items.iter_mut().zip(failures).for_each(|(system, failure)| system.webhook_failed = failure);
-    for theirs in others.repeat::<Items<SystemJson>>().await.into_iter().flat_map(|(_, listed)| listed.items) {
-        match systems.items.iter_mut().find(|ours| ours.system == theirs.system) {
+    systems
+        .items
+        .iter_mut()
+        .zip(failures)
+        .for_each(|(system, failure)| system.webhook_failed = failure);
+    for theirs in others
+        .repeat::<Items<SystemJson>>()
+        .await
+        .into_iter()
+        .flat_map(|(_, listed)| listed.items)
+    {
+        match systems
+            .items
+            .iter_mut()
+            .find(|ours| ours.system == theirs.system)
+        {
             Some(ours) => {
                 ours.behind = ours.behind.saturating_add(theirs.behind);
                 ours.webhook_failed = ours.webhook_failed.or(theirs.webhook_failed);
@@ -74,38 +129,70 @@ async fn system_list(api: Api, others: Others, _: ListSystems) -> Reply<Items<Sy
 
 async fn system_add(api: Api, request: AddSystem) -> Reply<AddedSystemJson> {
     let system = other_than_mirror(request.name)?;
-    let webhook = checked_url(&api, request.webhook).await?.map(|url| Webhook { url, secret: webhook::new_secret() });
+    let webhook = checked_url(&api, request.webhook)
+        .await?
+        .map(|url| Webhook {
+            url,
+            secret: webhook::new_secret(),
+        });
     let webhook_secret = webhook.as_ref().map(|webhook| webhook.secret.clone());
-    api.run(systems::AddSystem { name: system.clone(), answers_rights: request.rights, webhook }).await?;
-    Ok(AddedSystemJson { system, webhook_secret })
+    api.run(systems::AddSystem {
+        name: system.clone(),
+        answers_rights: request.rights,
+        webhook,
+    })
+    .await?;
+    Ok(AddedSystemJson {
+        system,
+        webhook_secret,
+    })
 }
 
 async fn system_webhook(api: Api, request: ChangeWebhook) -> Reply<ChangedWebhookJson> {
     if request.url.is_none() && !request.new_secret {
         return Err(NodeRefusal::BadWebhook {}.into());
     }
-    let (system, url) = (other_than_mirror(request.name)?, checked_url(&api, request.url).await?);
+    let (system, url) = (
+        other_than_mirror(request.name)?,
+        checked_url(&api, request.url).await?,
+    );
     let (secret, replaces_secret) = (webhook::new_secret(), request.new_secret);
-    let change = systems::ChangeWebhook { system: system.clone(), url, secret: secret.clone(), replaces_secret };
+    let change = systems::ChangeWebhook {
+        system: system.clone(),
+        url,
+        secret: secret.clone(),
+        replaces_secret,
+    };
     let (webhook_secret, former_secret_until) = match api.output(change).await? {
         SecretChange::Kept => (None, None),
         SecretChange::First => (Some(secret), None),
         SecretChange::Replaced(until) => (Some(secret), Some(Time(until))),
     };
     api.kept::<webhook::Changed>().0.notify_one();
-    Ok(ChangedWebhookJson { system, webhook_secret, former_secret_until })
+    Ok(ChangedWebhookJson {
+        system,
+        webhook_secret,
+        former_secret_until,
+    })
 }
 
 async fn checked_url(api: &Api, url: Option<String>) -> Reply<Option<String>> {
     let Some(url) = url else { return Ok(None) };
-    Ok(Some(webhook::checked(url, api.node().settings.gateway.private_webhooks).await?))
+    Ok(Some(
+        webhook::checked(url, api.node().settings.gateway.private_webhooks).await?,
+    ))
 }
 
 async fn system_remove(api: Api, RemoveSystem { name }: RemoveSystem) -> Reply<DoneJson> {
-    api.run(systems::RemoveSystem(other_than_mirror(name)?)).await?;
+    api.run(systems::RemoveSystem(other_than_mirror(name)?))
+        .await?;
     Ok(DoneJson::done())
 }
 
 fn other_than_mirror(name: String) -> Result<String, Refusal> {
-    if name.eq_ignore_ascii_case(MIRROR) { Err(Refusal::SystemIsMirror {}) } else { Ok(name) }
+    if name.eq_ignore_ascii_case(MIRROR) {
+        Err(Refusal::SystemIsMirror {})
+    } else {
+        Ok(name)
+    }
 }

@@ -1,6 +1,7 @@
 //! Checks the API key of a call to the gateway, and that the key has the route's scope.
 //!
-//! The engine looks the key up by the hash of its secret. A node without its shard's lease has a writer do that.
+//! The engine looks the key up by the hash of its secret. A node without its shard's lease has a
+//! writer do that.
 
 use allod_app::server::{Api, ApiError};
 use allod_core::failure::{Failure, NodeRefusal};
@@ -21,7 +22,8 @@ use super::{
 };
 use crate::shards::{HasShards, remote_key_lookup};
 
-/// Lookups for anonymous connections that may wait for the engine at once. Its queue stays free for everybody else.
+/// Lookups for anonymous connections that may wait for the engine at once. Its queue stays free for
+/// everybody else.
 const GUESSES_AT_ONCE: usize = 8;
 
 /// Authenticates the calls of one gateway.
@@ -32,14 +34,28 @@ pub struct ApiKeyCheck {
 
 impl ApiKeyCheck {
     pub fn new(api: Api) -> Self {
-        Self { api, guesses: Semaphore::new(GUESSES_AT_ONCE) }
+        Self {
+            api,
+            guesses: Semaphore::new(GUESSES_AT_ONCE),
+        }
     }
 
-    /// Checks a call's key. `slot` is `None` for a forwarded call, which the node that received it has limited.
-    pub async fn authenticate(&self, headers: &HeaderMap, slot: Option<&Slot>) -> Result<Caller, Failure> {
-        let authorization = headers.get(header::AUTHORIZATION).ok_or(Refusal::Unauthorized {})?;
+    /// Checks a call's key. `slot` is `None` for a forwarded call, which the node that received it
+    /// has limited.
+    pub async fn authenticate(
+        &self,
+        headers: &HeaderMap,
+        slot: Option<&Slot>,
+    ) -> Result<Caller, Failure> {
+        let authorization = headers
+            .get(header::AUTHORIZATION)
+            .ok_or(Refusal::Unauthorized {})?;
         let hash = secret_of(authorization).ok_or(Refusal::Unauthorized {})?;
-        let _permit = if slot.is_none_or(Slot::is_authenticated) { None } else { self.guesses.acquire().await.ok() };
+        let _permit = if slot.is_none_or(Slot::is_authenticated) {
+            None
+        } else {
+            self.guesses.acquire().await.ok()
+        };
         let lease = &self.api.node().lease;
         let key = match self.api.shards() {
             Some(shards) if slot.is_some() && lease.confirm().is_err() => {
@@ -68,10 +84,15 @@ pub async fn require_scope(
     if caller.key.scopes.iter().any(|scope| scope.word() == word) {
         return Ok(request);
     }
-    Err(NodeRefusal::LacksScope { scope: if word == "read" { "read:PURPOSE" } else { word }.to_owned() }.into())
+    Err(NodeRefusal::LacksScope {
+        scope: if word == "read" { "read:PURPOSE" } else { word }.to_owned(),
+    }
+    .into())
 }
 
 fn secret_of(authorization: &HeaderValue) -> Option<SecretHash> {
     let (scheme, secret) = authorization.to_str().ok()?.split_once(' ')?;
-    scheme.eq_ignore_ascii_case("bearer").then(|| SecretHash::of(secret.trim().as_bytes()))
+    scheme
+        .eq_ignore_ascii_case("bearer")
+        .then(|| SecretHash::of(secret.trim().as_bytes()))
 }

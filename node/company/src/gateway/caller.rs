@@ -27,7 +27,12 @@ pub struct Caller {
 impl Caller {
     /// The key as the audit names it.
     pub fn actor(&self) -> Actor {
-        Actor { kind: ActorKind::Key, id: self.key.id.into(), name: self.key.name.clone(), operation: None }
+        Actor {
+            kind: ActorKind::Key,
+            id: self.key.id.into(),
+            name: self.key.name.clone(),
+            operation: None,
+        }
     }
 
     /// The system that the key belongs to.
@@ -40,7 +45,11 @@ impl<S: Sync> FromRequestParts<S> for Caller {
     type Rejection = ApiError;
 
     async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, ApiError> {
-        Ok(parts.extensions.get::<Self>().cloned().ok_or(Refusal::Unauthorized {})?)
+        Ok(parts
+            .extensions
+            .get::<Self>()
+            .cloned()
+            .ok_or(Refusal::Unauthorized {})?)
     }
 }
 
@@ -49,7 +58,13 @@ pub async fn person(api: &Api, id: String) -> Result<RelationshipId, Failure> {
     api.output(FindPerson(id)).await
 }
 
-/// Whether one customer was told. It names them by their id, since a key may have no right to their name.
+/// Whether one customer was told. It names them by their id, since a key may have no right to their
+/// name.
 pub fn told_to(person: RelationshipId, told: Vec<DeliveryStatus>) -> Vec<ToldJson> {
-    told.into_iter().map(|told| ToldJson { peer: person.long(), ..told.into() }).collect()
+    told.into_iter()
+        .map(|told| ToldJson {
+            peer: person.long(),
+            ..told.into()
+        })
+        .collect()
 }

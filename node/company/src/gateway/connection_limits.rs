@@ -1,9 +1,10 @@
 //! Limits the gateway's open connections.
 //!
-//! A connection is anonymous until it has shown a key. Anonymous ones have slots of their own, so they take none from
-//! authenticated ones. When these are full, a new one evicts the oldest of the address that has most, so that idle
-//! connections keep nobody out. Complete requests are evicted only if they hold most of these slots, and the others
-//! only if they don't. The company's other nodes have a third pool of slots.
+//! A connection is anonymous until it has shown a key. Anonymous ones have slots of their own, so
+//! they take none from authenticated ones. When these are full, a new one evicts the oldest of the
+//! address that has most, so that idle connections keep nobody out. Complete requests are evicted
+//! only if they hold most of these slots, and the others only if they don't. The company's other
+//! nodes have a third pool of slots.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -17,8 +18,8 @@ use tokio::sync::Notify;
 
 /// Connections that have shown no key. Each may hold the 64 KiB of a request's head.
 const ANONYMOUS_MAX: usize = 128;
-/// Connections in each [`Pool`]. A program's may wait for the engine, which lets 1,024 commands wait. Another node may
-/// pass on the calls of all its own callers.
+/// Connections in each [`Pool`]. A program's may wait for the engine, which lets 1,024 commands
+/// wait. Another node may pass on the calls of all its own callers.
 const AUTHENTICATED_MAX: usize = 512;
 
 /// The slots for one kind of authenticated connections.
@@ -52,12 +53,22 @@ struct Anonymous {
 impl Pools {
     /// The number of the anonymous connection that gives way to a new one.
     fn next_to_evict(&self) -> Option<u64> {
-        let complete = self.anonymous.values().filter(|one| one.is_complete).count();
+        let complete = self
+            .anonymous
+            .values()
+            .filter(|one| one.is_complete)
+            .count();
         let are_most_complete = 2 * complete > self.anonymous.len();
-        let candidates = self.anonymous.iter().filter(|(_, one)| one.is_complete == are_most_complete);
+        let candidates = self
+            .anonymous
+            .iter()
+            .filter(|(_, one)| one.is_complete == are_most_complete);
 
         let counts = candidates.clone().counts_by(|(_, one)| one.network);
-        candidates.rev().max_by_key(|(_, one)| counts[&one.network]).map(|(number, _)| *number)
+        candidates
+            .rev()
+            .max_by_key(|(_, one)| counts[&one.network])
+            .map(|(number, _)| *number)
     }
 }
 
@@ -81,9 +92,17 @@ impl ConnectionLimits {
         }
         pools.last += 1;
         let number = pools.last;
-        let anonymous = Anonymous { network: network_of(from), is_complete: false, evicted: Arc::clone(&evicted) };
+        let anonymous = Anonymous {
+            network: network_of(from),
+            is_complete: false,
+            evicted: Arc::clone(&evicted),
+        };
         pools.anonymous.insert(number, anonymous);
-        Slot { limits: self.clone(), number, evicted }
+        Slot {
+            limits: self.clone(),
+            number,
+            evicted,
+        }
     }
 
     fn pools(&self) -> MutexGuard<'_, Pools> {
@@ -92,7 +111,8 @@ impl ConnectionLimits {
 }
 
 impl Slot {
-    /// Counts it for the caller of a new request. Behind a proxy, all connections come from one address.
+    /// Counts it for the caller of a new request. Behind a proxy, all connections come from one
+    /// address.
     pub fn begin_request(&self, caller: IpAddr) {
         if let Some(own) = self.limits.pools().anonymous.get_mut(&self.number) {
             own.network = network_of(caller);
@@ -107,10 +127,15 @@ impl Slot {
         }
     }
 
-    /// Moves it into a pool, if it is still anonymous. Returns whether it is in that pool, which may be full.
+    /// Moves it into a pool, if it is still anonymous. Returns whether it is in that pool, which
+    /// may be full.
     #[must_use]
     pub fn promote(&self, pool: Pool) -> bool {
-        let Pools { anonymous, authenticated, .. } = &mut *self.limits.pools();
+        let Pools {
+            anonymous,
+            authenticated,
+            ..
+        } = &mut *self.limits.pools();
         let pool = &mut authenticated[pool as usize];
         if pool.len() < AUTHENTICATED_MAX && anonymous.remove(&self.number).is_some() {
             pool.insert(self.number);

@@ -1,8 +1,8 @@
 //! The gateway's calls that list people, read the feed and confirm it.
 
 use allod_api::{
-    ChangedPersonJson, FeedConfirmedJson, FeedJson, GatewayDone, GatewayListPeople, GatewayReadFeed, Items,
-    ListedPersonJson, PersonState,
+    ChangedPersonJson, FeedConfirmedJson, FeedJson, GatewayDone, GatewayListPeople,
+    GatewayReadFeed, Items, ListedPersonJson, PersonState,
 };
 use allod_app::server::{Api, Parameters, Reply, bad_parameter, page};
 use allod_core::system::reached;
@@ -19,21 +19,42 @@ use tokio::time::{Instant, sleep_until};
 use super::caller::Caller;
 use crate::feed_query::FeedQuery;
 
-pub async fn list_people(api: Api, query: Parameters, request: GatewayListPeople) -> Reply<Items<ListedPersonJson>> {
-    // The operation takes an empty number for none, but a caller whose variable is empty must not get everybody.
-    let (customer, page) = (query.read("customer", "a text")?, page(request.limit, request.after)?);
-    let read =
-        |id: &str| RelationshipId::whole(id).ok_or_else(|| bad_parameter("after", "is not the `next` of a page"));
+pub async fn list_people(
+    api: Api,
+    query: Parameters,
+    request: GatewayListPeople,
+) -> Reply<Items<ListedPersonJson>> {
+    // The operation takes an empty number for none, but a caller whose variable is empty must not
+    // get everybody.
+    let (customer, page) = (
+        query.read("customer", "a text")?,
+        page(request.limit, request.after)?,
+    );
+    let read = |id: &str| {
+        RelationshipId::whole(id)
+            .ok_or_else(|| bad_parameter("after", "is not the `next` of a page"))
+    };
     let after = page.after.as_deref().map(read).transpose()?;
-    let mut people = api.output(ListPeople { customer, after, limit: page.limit + 1 }).await?;
+    let mut people = api
+        .output(ListPeople {
+            customer,
+            after,
+            limit: page.limit + 1,
+        })
+        .await?;
     let next = (people.len() > page.limit).then(|| people[page.limit - 1].0.long());
     people.truncate(page.limit);
-    let items = people.into_iter().map(|(id, customer, state, is_paused)| ListedPersonJson {
-        person: id.long(),
-        customer,
-        state: PersonState::of(state, is_paused),
-    });
-    Ok(Items { items: items.collect(), next })
+    let items = people
+        .into_iter()
+        .map(|(id, customer, state, is_paused)| ListedPersonJson {
+            person: id.long(),
+            customer,
+            state: PersonState::of(state, is_paused),
+        });
+    Ok(Items {
+        items: items.collect(),
+        next,
+    })
 }
 
 pub async fn read_feed(api: Api, caller: Caller, request: GatewayReadFeed) -> Reply<FeedJson> {
@@ -54,9 +75,20 @@ pub async fn read_feed(api: Api, caller: Caller, request: GatewayReadFeed) -> Re
                 changed = moved.changed() => changed.is_ok(),
             };
         if !has_moved {
-            let items = page.people.into_iter().map(|(id, customer)| ChangedPersonJson { person: id.long(), customer });
+            let items = page
+                .people
+                .into_iter()
+                .map(|(id, customer)| ChangedPersonJson {
+                    person: id.long(),
+                    customer,
+                });
             let cursor = page.cursor.to_string();
-            return Ok(FeedJson { items: items.collect(), cursor, restarted, missing: Vec::new() });
+            return Ok(FeedJson {
+                items: items.collect(),
+                cursor,
+                restarted,
+                missing: Vec::new(),
+            });
         }
         // The key may have ended while the call waited.
         api.run(UseKey(caller.hash)).await?;
@@ -65,7 +97,19 @@ pub async fn read_feed(api: Api, caller: Caller, request: GatewayReadFeed) -> Re
 
 pub async fn done(api: Api, caller: Caller, request: GatewayDone) -> Reply<FeedConfirmedJson> {
     let system = caller.system()?;
-    let cursor = request.cursor.parse::<Positions>()?.single().ok_or(Refusal::OldCursor {})?;
-    api.run(Done { system: system.clone(), cursor, except: Vec::new() }).await?;
-    Ok(FeedConfirmedJson { system, missing: Vec::new() })
+    let cursor = request
+        .cursor
+        .parse::<Positions>()?
+        .single()
+        .ok_or(Refusal::OldCursor {})?;
+    api.run(Done {
+        system: system.clone(),
+        cursor,
+        except: Vec::new(),
+    })
+    .await?;
+    Ok(FeedConfirmedJson {
+        system,
+        missing: Vec::new(),
+    })
 }

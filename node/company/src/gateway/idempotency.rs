@@ -1,8 +1,9 @@
 //! Carries a call with an `Idempotency-Key` out once, as the IETF's draft of that header describes.
 //!
-//! This layer stands right in front of the handlers, so it runs at the shard that makes the change. The engine writes
-//! the call's row together with that change. A call without a row has therefore changed nothing, however it ended, and
-//! may run again. Only the shard's one writer gets here, so the calls under way are known in its memory.
+//! This layer stands right in front of the handlers, so it runs at the shard that makes the change.
+//! The engine writes the call's row together with that change. A call without a row has therefore
+//! changed nothing, however it ended, and may run again. Only the shard's one writer gets here, so
+//! the calls under way are known in its memory.
 
 use std::{
     collections::BTreeSet,
@@ -32,11 +33,11 @@ use serde_json::{Map, Value};
 
 use crate::idempotency_key;
 
-/// The calls whose answers hold what a customer lends, or her account. None of it is stored: their handlers get
-/// [`Repeated`], and read again.
+/// The calls whose answers hold what a customer lends, or her account. None of it is stored: their
+/// handlers get [`Repeated`], and read again.
 const READ_AGAIN: [&str; 2] = [GatewayPassed::ROUTE.path, GatewayConfirm::ROUTE.path];
-/// The members of the other answers that an erasure would have to remove. They only repeat the request, so they are
-/// taken from that and never stored.
+/// The members of the other answers that an erasure would have to remove. They only repeat the
+/// request, so they are taken from that and never stored.
 const ECHOED: [&str; 2] = ["text", "customer"];
 /// The pause between two sweeps of the calls whose day is over.
 const SWEEP_PAUSE: Duration = Duration::from_secs(600);
@@ -68,7 +69,9 @@ impl Drop for Turn {
 
 /// Puts this layer in front of some routes.
 pub fn around(mut routes: Routes, api: &Api) -> Routes {
-    routes.router = routes.router.route_layer(middleware::from_fn_with_state(api.clone(), answer));
+    routes.router = routes
+        .router
+        .route_layer(middleware::from_fn_with_state(api.clone(), answer));
     routes
 }
 
@@ -82,7 +85,10 @@ async fn answer(
     if !idempotency_key::is_given(&head) {
         return Ok(handler.run(Request::from_parts(head, body)).await);
     }
-    let (claim, reads_again) = (idempotency_key::claim(&head)?, READ_AGAIN.contains(&route.as_str()));
+    let (claim, reads_again) = (
+        idempotency_key::claim(&head)?,
+        READ_AGAIN.contains(&route.as_str()),
+    );
     let turn = Turn::take(&api, claim.id).ok_or(NodeRefusal::CallUnderWay {})?;
     // A caller who has hung up is the one who will repeat the call, and needs its answer then.
     let work = move |api: Api| async move {
@@ -92,7 +98,13 @@ async fn answer(
     Ok(api.to_its_end(work).await?)
 }
 
-async fn once(api: &Api, claim: Claim, reads_again: bool, mut head: Parts, handler: Next) -> Reply<Response> {
+async fn once(
+    api: &Api,
+    claim: Claim,
+    reads_again: bool,
+    mut head: Parts,
+    handler: Next,
+) -> Reply<Response> {
     let run = |head| handler.run(Request::from_parts(head, axum::body::Body::empty()));
     match api.output(Find(claim)).await? {
         Found::Other => Err(NodeRefusal::CallKeyReused {}.into()),
@@ -102,8 +114,15 @@ async fn once(api: &Api, claim: Claim, reads_again: bool, mut head: Parts, handl
             Ok(run(head).await)
         }
         Found::Done { answer: None, .. } => Err(NodeRefusal::CallAnswerLost {}.into()),
-        Found::Done { answer: Some(stored), .. } => {
-            let request = head.extensions.get::<Whole>().map(Whole::as_ref).unwrap_or_default();
+        Found::Done {
+            answer: Some(stored),
+            ..
+        } => {
+            let request = head
+                .extensions
+                .get::<Whole>()
+                .map(Whole::as_ref)
+                .unwrap_or_default();
             Ok(Json(restored(&stored, request).ok_or_else(|| internal("calls"))?).into_response())
         }
         Found::New => {
@@ -114,10 +133,17 @@ async fn once(api: &Api, claim: Claim, reads_again: bool, mut head: Parts, handl
                 return Ok(response);
             }
             let (parts, body) = response.into_parts();
-            let body = axum::body::to_bytes(body, usize::MAX).await.map_err(|_| internal("calls"))?;
-            let kept = if reads_again { Some(String::new()) } else { to_store(&body) };
+            let body = axum::body::to_bytes(body, usize::MAX)
+                .await
+                .map_err(|_| internal("calls"))?;
+            let kept = if reads_again {
+                Some(String::new())
+            } else {
+                to_store(&body)
+            };
             if let Some(kept) = kept {
-                // If this fails, the caller still gets the answer, and a repetition is told that it was lost.
+                // If this fails, the caller still gets the answer, and a repetition is told that it
+                // was lost.
                 let _ = api.output(KeepAnswer(claim, kept)).await;
             }
             Ok(Response::from_parts(parts, body.into()))
@@ -139,7 +165,9 @@ fn restored(stored: &str, request: &[u8]) -> Option<Map<String, Value>> {
 }
 
 fn echoed(answer: &mut Map<String, Value>) -> impl Iterator<Item = (&String, &mut Value)> {
-    answer.iter_mut().filter(|(name, _)| ECHOED.contains(&name.as_str()))
+    answer
+        .iter_mut()
+        .filter(|(name, _)| ECHOED.contains(&name.as_str()))
 }
 
 /// Forgets the calls whose day is over. It never returns.
@@ -158,12 +186,18 @@ mod tests {
 
     #[test]
     fn a_message_and_a_customer_number_are_not_stored_and_come_back_from_the_request() {
-        for request in [json!({ "text": "Dear Ana" }), json!({ "customer": "Ana-7" })] {
+        for request in [
+            json!({ "text": "Dear Ana" }),
+            json!({ "customer": "Ana-7" }),
+        ] {
             let mut answer = request.clone();
             answer["number"] = 1.into();
             let stored = to_store(answer.to_string().as_bytes()).unwrap();
             assert!(!stored.contains("Ana"), "{stored}");
-            assert_eq!(restored(&stored, request.to_string().as_bytes()).map(Value::Object), Some(answer));
+            assert_eq!(
+                restored(&stored, request.to_string().as_bytes()).map(Value::Object),
+                Some(answer)
+            );
         }
     }
 }

@@ -1,7 +1,8 @@
 //! Answers `/health` and `/ready`, which need no key.
 //!
-//! The answer is a status without a body, so it does not say why a node is not ready. It comes from memory: a flood of
-//! probes reaches neither the engine nor the database, and has only the connections of strangers.
+//! The answer is a status without a body, so it does not say why a node is not ready. It comes from
+//! memory: a flood of probes reaches neither the engine nor the database, and has only the
+//! connections of strangers.
 
 use std::sync::atomic::Ordering;
 
@@ -17,12 +18,17 @@ use crate::shards::HasShards;
 /// The response, if the request is a probe.
 pub fn answer<B>(api: &Api, request: &Request<B>) -> Option<Response> {
     let is_well = match (request.method(), request.uri().path()) {
-        // A restart unlocks no vault and mends no database, so a node that answers at all is healthy.
+        // A restart unlocks no vault and mends no database, so a node that answers at all is
+        // healthy.
         (&Method::GET | &Method::HEAD, "/health") => true,
         (&Method::GET | &Method::HEAD, "/ready") => is_ready(api),
         _ => return None,
     };
-    let status = if is_well { StatusCode::OK } else { StatusCode::SERVICE_UNAVAILABLE };
+    let status = if is_well {
+        StatusCode::OK
+    } else {
+        StatusCode::SERVICE_UNAVAILABLE
+    };
     Some((status, [(header::CACHE_CONTROL, "no-store")]).into_response())
 }
 
@@ -30,7 +36,8 @@ pub fn answer<B>(api: &Api, request: &Request<B>) -> Option<Response> {
 fn is_ready(api: &Api) -> bool {
     let node = api.node();
     if node.lease.is_standby() {
-        node.lease.awaits_database_for().is_none() && api.shards().is_some_and(|shards| !shards.up().is_empty())
+        node.lease.awaits_database_for().is_none()
+            && api.shards().is_some_and(|shards| !shards.up().is_empty())
     } else {
         node.lease.confirm().is_ok() && node.gate.is_unlocked.load(Ordering::Relaxed)
     }

@@ -1,4 +1,5 @@
-//! The table of the gateway's routes, each under the scope that it needs, and their OpenAPI document.
+//! The table of the gateway's routes, each under the scope that it needs, and their OpenAPI
+//! document.
 
 use allod_api::Route;
 use allod_app::server::{Api, ApiError, Routes, input::enforced, shown};
@@ -6,7 +7,8 @@ use allod_core::failure::NodeRefusal;
 use axum::{Router, http::Uri, middleware, routing::get};
 
 use super::{
-    api_key_check::require_scope, connect, feed, idempotency, metrics, people, rights, schema, selling, threads,
+    api_key_check::require_scope, connect, feed, idempotency, metrics, people, rights, schema,
+    selling, threads,
 };
 use crate::{
     codes,
@@ -25,15 +27,34 @@ macro_rules! scope {
 
 fn scopes() -> [(&'static str, Routes); 11] {
     [
-        scope!("connect", [connect::invite, connect::pairing, connect::confirm, people::set_customer]),
-        scope!("connect", [codes::add_code, codes::codes, codes::remove_code]),
+        scope!(
+            "connect",
+            [
+                connect::invite,
+                connect::pairing,
+                connect::confirm,
+                people::set_customer
+            ]
+        ),
+        scope!(
+            "connect",
+            [codes::add_code, codes::codes, codes::remove_code]
+        ),
         scope!("ask", [connect::ask]),
         scope!("feed", [feed::list_people, feed::read_feed, feed::done]),
         scope!("read", [people::read_person, people::used, people::passed]),
         scope!("give", [people::give_record, people::send_invoice]),
         scope!("rights", [rights::list_rights, rights::put_part]),
         scope!("offers", [selling::list_intents, selling::make_quote]),
-        scope!("offers", [selling::list_offers, selling::publish_offer, selling::show_offer, selling::withdraw_offer]),
+        scope!(
+            "offers",
+            [
+                selling::list_offers,
+                selling::publish_offer,
+                selling::show_offer,
+                selling::withdraw_offer
+            ]
+        ),
         scope!("messages", [threads::list_messages, threads::send_message]),
         scope!("metrics", [metrics::metrics]),
     ]
@@ -41,19 +62,31 @@ fn scopes() -> [(&'static str, Routes); 11] {
 
 /// The routes of its operations.
 pub fn routes() -> Vec<Route> {
-    scopes().iter().flat_map(|(_, routes)| &routes.entries).map(|entry| entry.route).collect()
+    scopes()
+        .iter()
+        .flat_map(|(_, routes)| &routes.entries)
+        .map(|entry| entry.route)
+        .collect()
 }
 
 /// All that the gateway answers.
 pub fn router(api: Api) -> Router {
     let Routes { router, entries } = Routes::from(scopes().map(|(scope, routes)| {
-        // The layer that is added last comes first, so no shard is asked before the scope is checked.
-        let Routes { router, entries } = around(idempotency::around(routes, &api), &api, Port::Gateway);
-        Routes { router: router.route_layer(middleware::map_request_with_state(scope, require_scope)), entries }
+        // The layer that is added last comes first, so no shard is asked before the scope is
+        // checked.
+        let Routes { router, entries } =
+            around(idempotency::around(routes, &api), &api, Port::Gateway);
+        Routes {
+            router: router.route_layer(middleware::map_request_with_state(scope, require_scope)),
+            entries,
+        }
     }));
     let text = axum::body::Bytes::from(schema::of(&entries).to_string());
     enforced(router, &entries)
-        .route(DOCUMENT, get(move || async move { ([("content-type", "application/json")], text) }))
+        .route(
+            DOCUMENT,
+            get(move || async move { ([("content-type", "application/json")], text) }),
+        )
         .fallback(no_route)
         .method_not_allowed_fallback(no_method)
         .with_state(api)
@@ -82,30 +115,56 @@ mod tests {
             None => schema.clone(),
         };
         for (name, schema) in document["components"]["schemas"].as_object().unwrap() {
-            for state in ["state", "stage"].iter().filter_map(|member| schema["properties"].get(member)) {
+            for state in ["state", "stage"]
+                .iter()
+                .filter_map(|member| schema["properties"].get(member))
+            {
                 assert!(resolved(state)["enum"].is_array(), "{name}");
                 states += 1;
             }
         }
         assert!(states > 5);
         for (path, methods) in document["paths"].as_object().unwrap() {
-            for body in methods.as_object().unwrap().values().filter_map(|operation| operation.get("requestBody")) {
-                assert!(resolved(&body["content"]["application/json"]["schema"])["properties"].is_object(), "{path}");
+            for body in methods
+                .as_object()
+                .unwrap()
+                .values()
+                .filter_map(|operation| operation.get("requestBody"))
+            {
+                assert!(
+                    resolved(&body["content"]["application/json"]["schema"])["properties"]
+                        .is_object(),
+                    "{path}"
+                );
             }
         }
-        let offer = document["components"]["schemas"]["OfferFile"]["properties"].as_object().unwrap();
+        let offer = document["components"]["schemas"]["OfferFile"]["properties"]
+            .as_object()
+            .unwrap();
         assert_eq!(offer.len(), allod_formats::offer::MEMBERS.len());
-        assert!(allod_formats::offer::MEMBERS.iter().all(|member| offer.contains_key(*member)));
+        assert!(
+            allod_formats::offer::MEMBERS
+                .iter()
+                .all(|member| offer.contains_key(*member))
+        );
     }
 
     #[test]
     fn each_operation_about_a_customer_a_pairing_or_selling_names_its_shards() {
-        let routes = scopes().into_iter().map(|(_, routes)| routes).chain([crate::selling::routes::routes()]);
-        for route in routes.flat_map(|routes| routes.entries).map(|entry| entry.route) {
+        let routes = scopes()
+            .into_iter()
+            .map(|(_, routes)| routes)
+            .chain([crate::selling::routes::routes()]);
+        for route in routes
+            .flat_map(|routes| routes.entries)
+            .map(|entry| entry.route)
+        {
             let is_named = match Vec::from_iter(route.path.split('/').skip(2))[..] {
                 ["people", "{person}", ..] => matches!(route.routing, Routing::Customer),
                 ["pairings", ..] => matches!(route.routing, Routing::Pairing),
-                ["intents" | "offers" | "selling", ..] => matches!(route.routing, Routing::Selling(_)),
+                ["intents" | "offers" | "selling", ..] => {
+                    matches!(route.routing, Routing::Selling(_))
+                }
                 _ => true,
             };
             assert!(is_named, "{} {}", route.method, route.path);

@@ -1,21 +1,27 @@
-//! The gateway's OpenAPI document, with the words of its states, the limits of its requests, and its headers.
+//! The gateway's OpenAPI document, with the words of its states, the limits of its requests, and
+//! its headers.
 //!
-//! The operations' types are shared with the control API, whose answers leave their words open. What the gateway
-//! promises beyond them is added here, from the constants that enforce it.
+//! The operations' types are shared with the control API, whose answers leave their words open.
+//! What the gateway promises beyond them is added here, from the constants that enforce it.
 
 use std::sync::Arc;
 
-use allod_api::{AskDelivery, CodeReach, CodeRisk, Enforcement, OfferDelivery, OfferEnding, PairingState};
+use allod_api::{
+    AskDelivery, CodeReach, CodeRisk, Enforcement, OfferDelivery, OfferEnding, PairingState,
+};
 use allod_app::server::{
     ID_PATTERN, NAME_PATTERN,
     document::{Entry, document},
 };
-use allod_formats::invoice::{LINES_MAX, NAME_MAX_CHARS, NOTE_MAX_CHARS, NUMBER_MAX_CHARS, ORIGINAL_MAX_BYTES};
+use allod_formats::invoice::{
+    LINES_MAX, NAME_MAX_CHARS, NOTE_MAX_CHARS, NUMBER_MAX_CHARS, ORIGINAL_MAX_BYTES,
+};
 use allod_protocol::{
     exchanges::threads::MessageState,
     model::{
         limits::{
-            FIELDS_PER_RECORD_MAX, ITEMS_PER_VALUE_MAX, NAME_MAX_BYTES, OFFER_ITEMS_MAX, SELECTORS_MAX, VALUE_MAX_BYTES,
+            FIELDS_PER_RECORD_MAX, ITEMS_PER_VALUE_MAX, NAME_MAX_BYTES, OFFER_ITEMS_MAX,
+            SELECTORS_MAX, VALUE_MAX_BYTES,
         },
         market::{Category, ComputedAnswer},
         purpose::Purpose,
@@ -56,7 +62,11 @@ pub fn of(entries: &[Arc<Entry>]) -> Value {
         add(schema.expect("a test builds the document"), keywords);
     }
     for route in entries.iter().map(|entry| entry.route) {
-        complete(&mut all["paths"][route.path][route.method.to_lowercase()], route.method, route.path);
+        complete(
+            &mut all["paths"][route.path][route.method.to_lowercase()],
+            route.method,
+            route.path,
+        );
     }
     let file = json!({ "$ref": "#/components/schemas/OfferFile" });
     let quote = &mut all["components"]["schemas"]["QuoteRequest"];
@@ -66,7 +76,8 @@ pub fn of(entries: &[Arc<Entry>]) -> Value {
         .map(|(name, of)| json!({ "required": [name], "properties": { name: { "type": of } } }))
         .to_vec()
         .into();
-    all["paths"]["/v1/offers"]["post"]["requestBody"]["content"]["application/json"]["schema"] = file;
+    all["paths"]["/v1/offers"]["post"]["requestBody"]["content"]["application/json"]["schema"] =
+        file;
     all
 }
 
@@ -76,13 +87,18 @@ fn complete(operation: &mut Value, method: &str, path: &str) {
     for status in ["200", "default"] {
         operation["responses"][status]["headers"][REQUEST_ID] = id.clone();
     }
-    let Some(parameters) = operation["parameters"].as_array_mut() else { return };
+    let Some(parameters) = operation["parameters"].as_array_mut() else {
+        return;
+    };
     for parameter in parameters.iter_mut() {
         let or_empty = |words: &[&str]| {
             let words = [words, &[""]].concat();
             json!({ "enum": words })
         };
-        let keywords = match (parameter["name"].as_str().unwrap_or_default(), path.contains("/records/")) {
+        let keywords = match (
+            parameter["name"].as_str().unwrap_or_default(),
+            path.contains("/records/"),
+        ) {
             ("person", true) => pattern(&format!("{PERSON_PATTERN}|{EVERYBODY}")),
             ("person", false) => pattern(PERSON_PATTERN),
             ("kind", true) => pattern(NAME_PATTERN),
@@ -95,8 +111,11 @@ fn complete(operation: &mut Value, method: &str, path: &str) {
     }
     if idempotency_key::counts_for(method, path) {
         let (name, most) = (idempotency_key::HEADER, idempotency_key::KEY_MAX_BYTES);
-        let schema = json!({ "type": "string", "minLength": 1, "maxLength": most, "pattern": "^[ -~]+$" });
-        parameters.push(json!({ "name": name, "in": "header", "schema": schema, "description": REPEATING }));
+        let schema =
+            json!({ "type": "string", "minLength": 1, "maxLength": most, "pattern": "^[ -~]+$" });
+        parameters.push(
+            json!({ "name": name, "in": "header", "schema": schema, "description": REPEATING }),
+        );
     }
 }
 
@@ -154,13 +173,28 @@ fn limits() -> Vec<Addition> {
     });
     let path = pattern(&format!("{NAME_PATTERN}/{ID_PATTERN}/{NAME_PATTERN}"));
     let text = |most: usize| json!({ "minLength": 1, "maxLength": most });
-    let (day, amount) = (json!({ "format": "date" }), json!({ "pattern": r"^[-+]?[0-9]{0,12}(\.[0-9]*)?$" }));
+    let (day, amount) = (
+        json!({ "format": "date" }),
+        json!({ "pattern": r"^[-+]?[0-9]{0,12}(\.[0-9]*)?$" }),
+    );
     let mut all = vec![
         ("GatewayGiveRecord", "fields", fields),
         ("GatewayInvite", "customer", json!({ "pattern": r"\S" })),
-        ("GatewayUsed", "paths", json!({ "items": path, "minItems": 1, "maxItems": SELECTORS_MAX })),
-        ("PartRecordJson", "record", pattern(&format!("{NAME_PATTERN}/{ID_PATTERN}"))),
-        ("PartRecordJson", "fields", json!({ "propertyNames": pattern(NAME_PATTERN) })),
+        (
+            "GatewayUsed",
+            "paths",
+            json!({ "items": path, "minItems": 1, "maxItems": SELECTORS_MAX }),
+        ),
+        (
+            "PartRecordJson",
+            "record",
+            pattern(&format!("{NAME_PATTERN}/{ID_PATTERN}")),
+        ),
+        (
+            "PartRecordJson",
+            "fields",
+            json!({ "propertyNames": pattern(NAME_PATTERN) }),
+        ),
         ("Invoice", "number", text(NUMBER_MAX_CHARS)),
         ("Invoice", "preceding_invoice", text(NUMBER_MAX_CHARS)),
         ("Invoice", "issue_date", day.clone()),
@@ -168,11 +202,21 @@ fn limits() -> Vec<Addition> {
         ("Invoice", "currency", pattern("[A-Z]{3}")),
         ("Invoice", "lines", json!({ "maxItems": LINES_MAX })),
         ("Invoice", "note", json!({ "maxLength": NOTE_MAX_CHARS })),
-        ("Invoice", "original", json!({ "format": "byte", "maxLength": ORIGINAL_MAX_BYTES.div_ceil(3) * 4 })),
+        (
+            "Invoice",
+            "original",
+            json!({ "format": "byte", "maxLength": ORIGINAL_MAX_BYTES.div_ceil(3) * 4 }),
+        ),
         ("InvoiceLine", "name", text(NAME_MAX_CHARS)),
     ];
-    all.extend(["vat_total", "total_with_vat", "paid_amount"].map(|member| ("Invoice", member, amount.clone())));
-    all.extend(["quantity", "net_amount", "vat_rate"].map(|member| ("InvoiceLine", member, amount.clone())));
+    all.extend(
+        ["vat_total", "total_with_vat", "paid_amount"]
+            .map(|member| ("Invoice", member, amount.clone())),
+    );
+    all.extend(
+        ["quantity", "net_amount", "vat_rate"]
+            .map(|member| ("InvoiceLine", member, amount.clone())),
+    );
     all
 }
 
@@ -182,8 +226,7 @@ fn offer_file() -> Value {
         // No other member is allowed.
         json!({ "type": "object", "required": needed, "properties": members, "additionalProperties": false })
     };
-    let list =
-        |item: Value| json!({ "type": "array", "items": item, "maxItems": OFFER_ITEMS_MAX, "uniqueItems": true });
+    let list = |item: Value| json!({ "type": "array", "items": item, "maxItems": OFFER_ITEMS_MAX, "uniqueItems": true });
     let word = |words: Vec<&str>| json!({ "type": "string", "enum": words });
     let text = |meaning: &str| json!({ "type": "string", "description": meaning });
     let amount = json!({
@@ -192,9 +235,14 @@ fn offer_file() -> Value {
         "exclusiveMaximum": 1_000_000_000,
         "description": "A decimal number with taxes and up to six places, such as \"15.00\".",
     });
-    let days = list(json!({ "type": "integer", "minimum": 1, "maximum": 7, "description": "1 is Monday." }));
+    let days = list(
+        json!({ "type": "integer", "minimum": 1, "maximum": 7, "description": "1 is Monday." }),
+    );
     let (time, hours) = (text("Such as 22:00."), word(vec!["meter"]));
-    let rate = object(&["kwh"], json!({ "from": time, "to": time, "hours": hours, "days": days, "kwh": amount }));
+    let rate = object(
+        &["kwh"],
+        json!({ "from": time, "to": time, "hours": hours, "days": days, "kwh": amount }),
+    );
     let price = json!({
         "currency": pattern("[A-Za-z]{3}"),
         "once": amount,
@@ -204,10 +252,19 @@ fn offer_file() -> Value {
         "rates": list(rate),
     });
     let mut price = object(&["currency"], price);
-    price["anyOf"] = ["once", "monthly", "kwh"].iter().map(|member| json!({ "required": [member] })).collect();
-    let (bound, is) = (json!({ "type": ["string", "number"] }), json!({ "type": ["string", "number", "boolean"] }));
+    price["anyOf"] = ["once", "monthly", "kwh"]
+        .iter()
+        .map(|member| json!({ "required": [member] }))
+        .collect();
+    let (bound, is) = (
+        json!({ "type": ["string", "number"] }),
+        json!({ "type": ["string", "number", "boolean"] }),
+    );
     let answer = word(ComputedAnswer::iter().map(ComputedAnswer::as_str).collect());
-    let criterion = object(&["answer"], json!({ "answer": answer, "min": bound, "max": bound, "is": is }));
+    let criterion = object(
+        &["answer"],
+        json!({ "answer": answer, "min": bound, "max": bound, "is": is }),
+    );
     let members = json!({
         "name": { "type": "string", "minLength": 1, "maxLength": NAME_MAX_BYTES },
         "category": word(Category::iter().map(Category::as_str).collect()),

@@ -1,7 +1,7 @@
 //! Serves the gateway's port, and answers only probes and calls that carry an API key.
 //!
-//! The key is checked before a body is read, so an anonymous caller costs one connection and one lookup. The
-//! company's other nodes authenticate with a credential of their own.
+//! The key is checked before a body is read, so an anonymous caller costs one connection and one
+//! lookup. The company's other nodes authenticate with a credential of their own.
 
 use std::sync::Arc;
 
@@ -50,21 +50,52 @@ struct Server {
     pace: Pace,
 }
 
-/// Answers calls and delivers webhooks until the node stops, then gives open calls a moment to finish.
+/// Answers calls and delivers webhooks until the node stops, then gives open calls a moment to
+/// finish.
 pub async fn serve(listener: Listener, api: Api, control: Router) {
-    api.shards().inspect(|shards| shards.announce(listener.announced(), listener.certificate()));
+    api.shards()
+        .inspect(|shards| shards.announce(listener.announced(), listener.certificate()));
     // The company's other nodes trust only the certificate that was announced.
     let (shards, url) = (api.shards().cloned(), listener.announced());
-    let announce = move |hash| shards.iter().for_each(|shards| shards.announce(url.clone(), Some(hash)));
+    let announce = move |hash| {
+        shards
+            .iter()
+            .for_each(|shards| shards.announce(url.clone(), Some(hash)))
+    };
     listener.show_certificate(&api);
     let reloading = tokio::spawn(listener.keep_reloading(&api, "gateway", announce));
-    let counting = api.shards().map(|_| tokio::spawn(balancing::keep_counting(api.clone())));
-    let webhooks = tokio::spawn(webhook::keep_delivering(Arc::clone(api.node()), api.kept(), api.kept()));
-    let (router, pace) = (router::router(api.clone()), Pace { file_max_bytes: 0, ..Pace::default() });
-    let (sweeping, log) = (tokio::spawn(keep_sweeping(api.clone())), AccessLog::new(router::routes(), api.kept()));
-    let server = Arc::new(Server { keys: ApiKeyCheck::new(api.clone()), log, api, router, control, pace });
-    let (limits, mut connections, mut accept_errors) =
-        (ConnectionLimits::default(), JoinSet::new(), LogLimiter::default());
+    let counting = api
+        .shards()
+        .map(|_| tokio::spawn(balancing::keep_counting(api.clone())));
+    let webhooks = tokio::spawn(webhook::keep_delivering(
+        Arc::clone(api.node()),
+        api.kept(),
+        api.kept(),
+    ));
+    let (router, pace) = (
+        router::router(api.clone()),
+        Pace {
+            file_max_bytes: 0,
+            ..Pace::default()
+        },
+    );
+    let (sweeping, log) = (
+        tokio::spawn(keep_sweeping(api.clone())),
+        AccessLog::new(router::routes(), api.kept()),
+    );
+    let server = Arc::new(Server {
+        keys: ApiKeyCheck::new(api.clone()),
+        log,
+        api,
+        router,
+        control,
+        pace,
+    });
+    let (limits, mut connections, mut accept_errors) = (
+        ConnectionLimits::default(),
+        JoinSet::new(),
+        LogLimiter::default(),
+    );
     loop {
         tokio::select! {
             biased;
@@ -89,7 +120,10 @@ pub async fn serve(listener: Listener, api: Api, control: Router) {
     reloading.abort();
     counting.inspect(JoinHandle::abort);
     drop(listener);
-    let _ = timeout(GOODBYE, async { while connections.join_next().await.is_some() {} }).await;
+    let _ = timeout(GOODBYE, async {
+        while connections.join_next().await.is_some() {}
+    })
+    .await;
 }
 
 impl Server {
@@ -111,7 +145,8 @@ impl Server {
     }
 
     async fn answer(self: Arc<Self>, mut request: Request<Incoming>, slot: Arc<Slot>) -> Response {
-        let Some((shards, credential)) = self.api.shards().zip(request.headers().get(CREDENTIAL)) else {
+        let Some((shards, credential)) = self.api.shards().zip(request.headers().get(CREDENTIAL))
+        else {
             let line = self.log.begin(&mut request);
             return line.end(self.answer_program(request, Some(&slot)).await);
         };
@@ -126,16 +161,24 @@ impl Server {
             shard_control::answer(request, self.control.clone(), self.pace).await
         } else if request.uri().path() == remote_key_lookup::PATH {
             let caller = self.keys.authenticate(request.headers(), None).await;
-            caller.map_or_else(refusal, |caller| Json(KeyJson::from(caller.key)).into_response())
+            caller.map_or_else(refusal, |caller| {
+                Json(KeyJson::from(caller.key)).into_response()
+            })
         } else {
             self.answer_program(request, None).await
         };
-        response.headers_mut().insert(RECOGNISED, HeaderValue::from_static("true"));
+        response
+            .headers_mut()
+            .insert(RECOGNISED, HeaderValue::from_static("true"));
         response
     }
 
     /// `slot` is the program's own, or `None` if another node has passed its call on.
-    async fn answer_program(&self, mut request: Request<Incoming>, slot: Option<&Slot>) -> Response {
+    async fn answer_program(
+        &self,
+        mut request: Request<Incoming>,
+        slot: Option<&Slot>,
+    ) -> Response {
         let uri = request.uri().clone();
         let is_open = request.method() == Method::GET && uri.path() == router::DOCUMENT;
         if !is_open || !hyper::body::Body::is_end_stream(request.body()) {
@@ -146,20 +189,29 @@ impl Server {
                     request.extensions_mut().insert(caller)
                 }
                 Err(failure) => {
-                    let is_unchecked = failure.code == Code::Unreachable && uri.path() == GatewayMetrics::ROUTE.path;
-                    let metrics = is_unchecked.then(|| super::metrics::for_known_reader(&self.api, request.headers()));
+                    let is_unchecked = failure.code == Code::Unreachable
+                        && uri.path() == GatewayMetrics::ROUTE.path;
+                    let metrics = is_unchecked
+                        .then(|| super::metrics::for_known_reader(&self.api, request.headers()));
                     return closing(metrics.flatten().unwrap_or_else(|| refusal(failure)));
                 }
             };
         }
-        let mut response = rewritten(socket::answer(request, self.router.clone(), self.pace).await, &uri);
-        response.headers_mut().insert(header::CACHE_CONTROL, HeaderValue::from_static("no-store"));
+        let mut response = rewritten(
+            socket::answer(request, self.router.clone(), self.pace).await,
+            &uri,
+        );
+        response
+            .headers_mut()
+            .insert(header::CACHE_CONTROL, HeaderValue::from_static("no-store"));
         response
     }
 }
 
 /// Ends the connection after a response, since the request's body was not read.
 fn closing(mut response: Response) -> Response {
-    response.headers_mut().insert(header::CONNECTION, HeaderValue::from_static("close"));
+    response
+        .headers_mut()
+        .insert(header::CONNECTION, HeaderValue::from_static("close"));
     response
 }

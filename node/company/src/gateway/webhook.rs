@@ -1,9 +1,11 @@
-//! Tells a company's systems that the feed moved or that a wish came, following Standard Webhooks 1.0.0.
+//! Tells a company's systems that the feed moved or that a wish came, following Standard Webhooks
+//! 1.0.0.
 //!
-//! A notification names nobody and holds no value, since what lands in a log can't be taken back. So nothing is queued
-//! or stored: a system is notified when it is behind and has not been notified of the feed's present end. One
-//! notification covers all changes before it, and a start notifies every system that is behind. Wishes have their own
-//! notification, which goes to the systems that have a key with the scope `offers`.
+//! A notification names nobody and holds no value, since what lands in a log can't be taken back.
+//! So nothing is queued or stored: a system is notified when it is behind and has not been notified
+//! of the feed's present end. One notification covers all changes before it, and a start notifies
+//! every system that is behind. Wishes have their own notification, which goes to the systems that
+//! have a key with the scope `offers`.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -44,7 +46,8 @@ const ANSWER_WITHIN: Duration = Duration::from_secs(15);
 const DELIVERIES_APART: Duration = Duration::from_secs(1);
 /// The pause after the first failure. It doubles with each further one.
 const RETRY_FIRST: Duration = Duration::from_secs(2);
-/// The longest pause. It is shorter than the standard's, since people wait for their purges meanwhile.
+/// The longest pause. It is shorter than the standard's, since people wait for their purges
+/// meanwhile.
 const RETRY_MAX: Duration = Duration::from_secs(3_600);
 /// The systems are read at most this often, however fast the feed moves.
 const POLLS_APART: Duration = Duration::from_millis(100);
@@ -54,15 +57,29 @@ const WHILE_LOCKED: Duration = Duration::from_secs(2);
 /// Checks the URL of a webhook.
 ///
 /// # Errors
-/// If it is no HTTP URL. Unless `allows_private`, also if it is not HTTPS or leads into a private network now. Each
-/// delivery checks that again.
+/// If it is no HTTP URL. Unless `allows_private`, also if it is not HTTPS or leads into a private
+/// network now. Each delivery checks that again.
 pub async fn checked(url: String, allows_private: bool) -> Result<String, NodeRefusal> {
-    let is_usable = |uri: &Uri| matches!(uri.scheme_str(), Some("http" | "https")) && url.len() <= URL_MAX_BYTES;
-    let uri = url.parse::<Uri>().ok().filter(is_usable).ok_or(NodeRefusal::BadWebhook {})?;
-    let host = uri.host().filter(|host| !host.is_empty()).ok_or(NodeRefusal::BadWebhook {})?;
+    let is_usable = |uri: &Uri| {
+        matches!(uri.scheme_str(), Some("http" | "https")) && url.len() <= URL_MAX_BYTES
+    };
+    let uri = url
+        .parse::<Uri>()
+        .ok()
+        .filter(is_usable)
+        .ok_or(NodeRefusal::BadWebhook {})?;
+    let host = uri
+        .host()
+        .filter(|host| !host.is_empty())
+        .ok_or(NodeRefusal::BadWebhook {})?;
     if !allows_private {
         let found = tokio::net::lookup_host((host.trim_matches(['[', ']']), 0)).await;
-        if uri.scheme_str() != Some("https") || found.into_iter().flatten().any(|at| !http_client::is_public(at.ip())) {
+        if uri.scheme_str() != Some("https")
+            || found
+                .into_iter()
+                .flatten()
+                .any(|at| !http_client::is_public(at.ip()))
+        {
             return Err(NodeRefusal::PrivateWebhook {});
         }
     }
@@ -74,7 +91,8 @@ pub fn new_secret() -> String {
     format!("whsec_{}", BASE64.encode(&random::<32>()))
 }
 
-/// Tells the deliveries that a webhook was changed here. One that was failing is then tried at once.
+/// Tells the deliveries that a webhook was changed here. One that was failing is then tried at
+/// once.
 #[derive(Default)]
 pub struct Changed(pub Notify);
 
@@ -82,7 +100,8 @@ pub struct Changed(pub Notify);
 #[derive(Default)]
 pub struct Attempts {
     counts: [AtomicU64; 4],
-    /// The webhooks whose last attempt failed, each with the status that it got, or 0 if no answer came.
+    /// The webhooks whose last attempt failed, each with the status that it got, or 0 if no answer
+    /// came.
     failing: Mutex<BTreeMap<[u8; 32], u16>>,
 }
 
@@ -143,7 +162,12 @@ struct Delivery {
 
 impl Delivery {
     fn new() -> Self {
-        Self { delivered: None, notification: None, failures: 0, not_before: Some(Instant::now()) }
+        Self {
+            delivered: None,
+            notification: None,
+            failures: 0,
+            not_before: Some(Instant::now()),
+        }
     }
 
     fn ended(&mut self, news: News, outcome: AttemptOutcome, asked_pause: Duration) {
@@ -151,7 +175,10 @@ impl Delivery {
             (self.delivered, self.notification, self.failures) = (Some(news), None, 0);
             DELIVERIES_APART
         } else {
-            let pause = RETRY_FIRST.saturating_mul(2u32.saturating_pow(self.failures)).max(asked_pause).min(RETRY_MAX);
+            let pause = RETRY_FIRST
+                .saturating_mul(2u32.saturating_pow(self.failures))
+                .max(asked_pause)
+                .min(RETRY_MAX);
             self.failures = self.failures.saturating_add(1);
             // Up to a quarter more keeps the retries of many nodes apart.
             pause + pause * u32::from(random::<1>()[0]) / 1_024
@@ -163,8 +190,13 @@ impl Delivery {
 /// Notifies the systems of a node. It never returns.
 pub async fn keep_delivering(node: Arc<Node>, attempts: Arc<Attempts>, changed: Arc<Changed>) {
     let (mut feed, mut under_way) = (node.event_buffer.changes.feed(), JoinSet::new());
-    let reach = if node.settings.gateway.private_webhooks { Reach::Any } else { Reach::PublicOnly };
-    // The names of systems are secret while the node is locked, so each is known by a hash of its webhook.
+    let reach = if node.settings.gateway.private_webhooks {
+        Reach::Any
+    } else {
+        Reach::PublicOnly
+    };
+    // The names of systems are secret while the node is locked, so each is known by a hash of its
+    // webhook.
     let mut all = BTreeMap::<([u8; 32], &str), Delivery>::new();
     let (mut last_wish, mut shared) = (0, node.event_buffer.changes.shared());
     loop {
@@ -173,19 +205,34 @@ pub async fn keep_delivering(node: Arc<Node>, attempts: Arc<Attempts>, changed: 
         match due(&node, last_wish).await {
             Err(_) => wake = Instant::now() + WHILE_LOCKED,
             Ok(due) => {
-                let due_ids = BTreeSet::from_iter(due.iter().map(|(bell, news)| (bell.webhook.id(), news.kind())));
-                all.retain(|id, delivery| due_ids.contains(id) || delivery.not_before.is_none_or(is_ahead));
+                let due_ids = BTreeSet::from_iter(
+                    due.iter()
+                        .map(|(bell, news)| (bell.webhook.id(), news.kind())),
+                );
+                all.retain(|id, delivery| {
+                    due_ids.contains(id) || delivery.not_before.is_none_or(is_ahead)
+                });
                 for (bell, news) in due {
                     let id = bell.webhook.id();
                     let delivery = all.entry((id, news.kind())).or_insert_with(Delivery::new);
-                    match delivery.not_before.filter(|_| delivery.delivered != Some(news)) {
+                    match delivery
+                        .not_before
+                        .filter(|_| delivery.delivered != Some(news))
+                    {
                         Some(at) if is_ahead(at) => wake = wake.min(at),
                         Some(_) => {
                             delivery.not_before = None;
-                            let notification =
-                                delivery.notification.get_or_insert_with(|| new_notification(news)).clone();
+                            let notification = delivery
+                                .notification
+                                .get_or_insert_with(|| new_notification(news))
+                                .clone();
                             under_way.spawn(async move {
-                                (id, bell.system.clone(), news, attempt(bell, notification, reach).await)
+                                (
+                                    id,
+                                    bell.system.clone(),
+                                    news,
+                                    attempt(bell, notification, reach).await,
+                                )
                             });
                         }
                         None => {}
@@ -231,9 +278,19 @@ pub async fn keep_delivering(node: Arc<Node>, attempts: Arc<Attempts>, changed: 
 /// The webhooks that have news, whether or not they were notified of it already.
 async fn due(node: &Node, last_wish: u64) -> Result<Vec<(Bell, News)>, Failure> {
     let (end, behind) = node.engine.output(Bells).await?;
-    let selling = if last_wish == 0 { Vec::new() } else { node.engine.output(WishBells).await? };
+    let selling = if last_wish == 0 {
+        Vec::new()
+    } else {
+        node.engine.output(WishBells).await?
+    };
     let behind = behind.into_iter().map(|bell| (bell, News::Feed(end)));
-    Ok(behind.chain(selling.into_iter().map(|bell| (bell, News::Wishes(last_wish)))).collect())
+    Ok(behind
+        .chain(
+            selling
+                .into_iter()
+                .map(|bell| (bell, News::Wishes(last_wish))),
+        )
+        .collect())
 }
 
 fn is_ahead(at: Instant) -> bool {
@@ -242,28 +299,61 @@ fn is_ahead(at: Instant) -> bool {
 
 fn new_notification(news: News) -> (String, String) {
     let body = json!({ "type": news.kind(), "timestamp": known_time(now()), "data": {} });
-    (format!("msg_{}", HEXLOWER.encode(&random::<16>())), body.to_string())
+    (
+        format!("msg_{}", HEXLOWER.encode(&random::<16>())),
+        body.to_string(),
+    )
 }
 
-/// Sends a notification once. Returns the outcome, the status or 0, and the pause that the system asked for.
-async fn attempt(bell: Bell, (id, body): (String, String), reach: Reach) -> (AttemptOutcome, u16, Duration) {
+/// Sends a notification once. Returns the outcome, the status or 0, and the pause that the system
+/// asked for.
+async fn attempt(
+    bell: Bell,
+    (id, body): (String, String),
+    reach: Reach,
+) -> (AttemptOutcome, u16, Duration) {
     let (told, outcome) = tokio::sync::oneshot::channel();
     // A stopping runtime waits for its blocking pool, and must not wait for a silent system.
-    let _ = std::thread::Builder::new().name("webhook".into()).spawn(move || told.send(post(&bell, &id, &body, reach)));
-    outcome.await.ok().flatten().unwrap_or((AttemptOutcome::Failed, 0, Duration::ZERO))
+    let _ = std::thread::Builder::new()
+        .name("webhook".into())
+        .spawn(move || told.send(post(&bell, &id, &body, reach)));
+    outcome
+        .await
+        .ok()
+        .flatten()
+        .unwrap_or((AttemptOutcome::Failed, 0, Duration::ZERO))
 }
 
-fn post(bell: &Bell, id: &str, body: &str, reach: Reach) -> Option<(AttemptOutcome, u16, Duration)> {
+fn post(
+    bell: &Bell,
+    id: &str,
+    body: &str,
+    reach: Reach,
+) -> Option<(AttemptOutcome, u16, Duration)> {
     let seconds = i64::try_from(now().as_millis() / 1_000).ok()?;
-    let sign = |secret| standardwebhooks::Webhook::new(secret).ok()?.sign(id, seconds, body.as_bytes()).ok();
-    let signature = bell.secrets(now()).map(sign).collect::<Option<Vec<_>>>()?.join(" ");
-    let request = allod_core::computer::web::agent(ANSWER_WITHIN, reach, true).post(&bell.webhook.url).config();
-    let sent = (request.http_status_as_error(false).https_only(reach == Reach::PublicOnly).build())
-        .header("content-type", "application/json")
-        .header(HEADER_WEBHOOK_ID, id)
-        .header(HEADER_WEBHOOK_TIMESTAMP, seconds.to_string())
-        .header(HEADER_WEBHOOK_SIGNATURE, signature)
-        .send(body);
+    let sign = |secret| {
+        standardwebhooks::Webhook::new(secret)
+            .ok()?
+            .sign(id, seconds, body.as_bytes())
+            .ok()
+    };
+    let signature = bell
+        .secrets(now())
+        .map(sign)
+        .collect::<Option<Vec<_>>>()?
+        .join(" ");
+    let request = allod_core::computer::web::agent(ANSWER_WITHIN, reach, true)
+        .post(&bell.webhook.url)
+        .config();
+    let sent = (request
+        .http_status_as_error(false)
+        .https_only(reach == Reach::PublicOnly)
+        .build())
+    .header("content-type", "application/json")
+    .header(HEADER_WEBHOOK_ID, id)
+    .header(HEADER_WEBHOOK_TIMESTAMP, seconds.to_string())
+    .header(HEADER_WEBHOOK_SIGNATURE, signature)
+    .send(body);
     let answer = match sent {
         Err(ureq::Error::BadUri(_) | ureq::Error::RequireHttpsOnly(_)) => {
             return Some((AttemptOutcome::Refused, 0, Duration::ZERO));
@@ -275,8 +365,15 @@ fn post(bell: &Bell, id: &str, body: &str, reach: Reach) -> Option<(AttemptOutco
         410 => AttemptOutcome::Gone,
         _ => AttemptOutcome::Failed,
     };
-    let asked = answer.headers().get("retry-after").and_then(|seconds| seconds.to_str().ok()?.parse().ok());
-    Some((outcome, answer.status().as_u16(), asked.map_or(Duration::ZERO, Duration::from_secs)))
+    let asked = answer
+        .headers()
+        .get("retry-after")
+        .and_then(|seconds| seconds.to_str().ok()?.parse().ok());
+    Some((
+        outcome,
+        answer.status().as_u16(),
+        asked.map_or(Duration::ZERO, Duration::from_secs),
+    ))
 }
 
 fn random<const N: usize>() -> [u8; N] {

@@ -1,7 +1,8 @@
 //! Words an error for a program, which can call the gateway and can't type a command.
 //!
-//! The catalogues speak to people. An error that a program is likely to meet has its own advice here, and any other
-//! line that names a command or an option gives way to a general one. Like all of the API, this is only in English.
+//! The catalogues speak to people. An error that a program is likely to meet has its own advice
+//! here, and any other line that names a command or an option gives way to a general one. Like all
+//! of the API, this is only in English.
 
 use allod_api::ErrorBody;
 use allod_protocol::model::refusal::Code;
@@ -13,17 +14,23 @@ const LATER: &str = "call again after the seconds in Retry-After";
 /// Replaces the lines that are not for a program.
 pub fn reword(error: &mut ErrorBody) {
     let code = error.code.known().unwrap_or(Code::Failed);
-    if let Some(message) = message(&error.id).or_else(|| names_a_command(&error.message).then(|| general(code).0)) {
+    if let Some(message) =
+        message(&error.id).or_else(|| names_a_command(&error.message).then(|| general(code).0))
+    {
         error.message = message.to_owned();
     }
-    if let Some(advice) = advice(&error.id).or_else(|| names_a_command(&error.r#try).then(|| general(code).1)) {
+    if let Some(advice) =
+        advice(&error.id).or_else(|| names_a_command(&error.r#try).then(|| general(code).1))
+    {
         error.r#try = advice.to_owned();
     }
 }
 
 fn names_a_command(line: &str) -> bool {
     let words = line.split([' ', '(', ')', ',', ';']);
-    words.into_iter().any(|word| word == "allod" || word.starts_with("--") || word.starts_with("command"))
+    words
+        .into_iter()
+        .any(|word| word == "allod" || word.starts_with("--") || word.starts_with("command"))
 }
 
 fn message(id: &str) -> Option<&'static str> {
@@ -47,9 +54,13 @@ fn advice(id: &str) -> Option<&'static str> {
         }
         "node-gateway-lacks-scope" => "a key that has this scope",
         "node-gateway-needs-system" => "a key that was made for your system",
-        "rights-owes-no-part" => "the key of a system that GET /v1/rights names under \"waiting_for\"",
+        "rights-owes-no-part" => {
+            "the key of a system that GET /v1/rights names under \"waiting_for\""
+        }
         "bad-account" => "another \"account\", or none",
-        "bad-path" | "needs-field" => "a path with three parts, such as contact/me/email, whose last is in lower case",
+        "bad-path" | "needs-field" => {
+            "a path with three parts, such as contact/me/email, whose last is in lower case"
+        }
         "bad-end" => "an \"until\" in the future, or \"lasts_s\"",
         "bad-expiry" => "an \"expires_s\" within these limits",
         "unknown-purpose" => "one of these as \"purpose\"",
@@ -59,16 +70,21 @@ fn advice(id: &str) -> Option<&'static str> {
         "no-grant" | "taken-back" | "grant-expired" | "recipient-not-named" => {
             "ask for it with POST /v1/people/{person}/asks"
         }
-        "lease-over" | "lent-not-heard" | "not-arrived" | "not-heard-yet" | "peer-paused" | "peer-restored" => {
-            "call again when GET /v1/feed lists this person"
-        }
+        "lease-over" | "lent-not-heard" | "not-arrived" | "not-heard-yet" | "peer-paused"
+        | "peer-restored" => "call again when GET /v1/feed lists this person",
         "too-many-asks" => "ask again once the customer has answered",
-        "too-many-open" => "cancel one by sending {\"same\":false} to POST /v1/pairings/{id}/confirm, or let it expire",
+        "too-many-open" => {
+            "cancel one by sending {\"same\":false} to POST /v1/pairings/{id}/confirm, or let it expire"
+        }
         "peer-closed" | "no-such-pairing" => "make a new invitation with POST /v1/invitations",
         "peer-pending" | "pairing-unheard" => "follow the pairing with GET /v1/pairings/{id}",
         "code-not-found" | "code-too-many" => "list the codes with GET /v1/codes",
-        "no-such-case" | "case-is-over" => "a whole id from GET /v1/rights, GET /v1/intents or GET /v1/offers",
-        "node-offers-wish-over" | "trade-too-many-quotes" => "another quote request from GET /v1/intents",
+        "no-such-case" | "case-is-over" => {
+            "a whole id from GET /v1/rights, GET /v1/intents or GET /v1/offers"
+        }
+        "node-offers-wish-over" | "trade-too-many-quotes" => {
+            "another quote request from GET /v1/intents"
+        }
         "trade-too-many-offers" => "withdraw one with DELETE /v1/offers/{id}",
         _ => return None,
     })
@@ -76,8 +92,13 @@ fn advice(id: &str) -> Option<&'static str> {
 
 fn general(code: Code) -> (&'static str, &'static str) {
     match code {
-        Code::Usage | Code::Invalid | Code::TooLarge => ("The call isn’t one that Allod accepts.", SCHEMA),
-        Code::NotFound => ("The call names something that doesn’t exist.", "check the ids and names in the call"),
+        Code::Usage | Code::Invalid | Code::TooLarge => {
+            ("The call isn’t one that Allod accepts.", SCHEMA)
+        }
+        Code::NotFound => (
+            "The call names something that doesn’t exist.",
+            "check the ids and names in the call",
+        ),
         _ => ("Allod can’t carry out this call.", OPERATOR),
     }
 }
@@ -92,18 +113,43 @@ mod tests {
 
     #[test]
     fn no_error_that_exists_speaks_of_the_command_line_at_the_gateway() {
-        let all = Refusal::CASES.iter().zip(Refusal::CODES).chain(NodeRefusal::CASES.iter().zip(NodeRefusal::CODES));
+        let all = Refusal::CASES
+            .iter()
+            .zip(Refusal::CODES)
+            .chain(NodeRefusal::CASES.iter().zip(NodeRefusal::CODES));
         let mut reworded = 0;
         for ((id, facts), code) in all {
             // These words choose between the variants of the messages that the gateway gives most.
-            for word in ["x", "", "locked", "shard", "no-gateway", "no-answer", "certificate"] {
-                let facts = facts.iter().map(|name| (*name, Fact::Text(word.to_owned()))).collect();
-                let mut error = error_json(&Failure { id, code: *code, facts, table: None }).error;
+            for word in [
+                "x",
+                "",
+                "locked",
+                "shard",
+                "no-gateway",
+                "no-answer",
+                "certificate",
+            ] {
+                let facts = facts
+                    .iter()
+                    .map(|name| (*name, Fact::Text(word.to_owned())))
+                    .collect();
+                let mut error = error_json(&Failure {
+                    id,
+                    code: *code,
+                    facts,
+                    table: None,
+                })
+                .error;
                 let before = error.r#try.clone();
                 reword(&mut error);
                 reworded += usize::from(error.r#try != before);
                 let said = format!(" {} {} ", error.message, error.r#try);
-                assert!(!["allod ", " --", "command"].iter().any(|sign| said.contains(sign)), "{id}: {said}");
+                assert!(
+                    !["allod ", " --", "command"]
+                        .iter()
+                        .any(|sign| said.contains(sign)),
+                    "{id}: {said}"
+                );
             }
         }
         assert!(reworded > 1_000, "{reworded}");

@@ -1,11 +1,12 @@
 //! One connection to the mirror's database, and all statements that go over it.
 //!
-//! Each change of rows is one transaction that first moves the fence, this node's position in `allod.writer`. So a
-//! database with the expected position has every change. Values are always parameters. Nothing is set or prepared for
-//! longer than a transaction, so a pooler may stand in between.
+//! Each change of rows is one transaction that first moves the fence, this node's position in
+//! `allod.writer`. So a database with the expected position has every change. Values are always
+//! parameters. Nothing is set or prepared for longer than a transaction, so a pooler may stand in
+//! between.
 //!
-//! A shard's writer commits only with its lease. It holds the fence's row then, so its successor's first statement
-//! comes after that commit.
+//! A shard's writer commits only with its lease. It holds the fence's row then, so its successor's
+//! first statement comes after that commit.
 
 use std::{sync::Arc, time::Duration};
 
@@ -21,13 +22,14 @@ use tokio_postgres::{
 
 use super::{rows::Person, schema};
 
-/// The time after which a database counts as hung. The server ends a slow statement sooner, and says so.
+/// The time after which a database counts as hung. The server ends a slow statement sooner, and
+/// says so.
 const ANSWER_WITHIN: Duration = Duration::from_secs(30);
 /// People whom one statement removes when a database is emptied. That takes about a second.
 const EMPTIED_AT_ONCE: i64 = 10_000;
 
-/// The settings of each transaction. A commit must be durable, and a frozen node must not keep its locks. Before the
-/// tables have statistics, the planner would read them whole for each batch.
+/// The settings of each transaction. A commit must be durable, and a frozen node must not keep its
+/// locks. Before the tables have statistics, the planner would read them whole for each batch.
 const SETTINGS: &str = "
     SELECT set_config('synchronous_commit', 'on', true) WHERE current_setting('synchronous_commit') <> 'remote_apply';
     SET LOCAL statement_timeout = '20s';
@@ -35,10 +37,13 @@ const SETTINGS: &str = "
     SET LOCAL lock_timeout = '3s';
     SET LOCAL enable_seqscan = off;
     SET LOCAL jit = off";
-/// A locked table stops everybody, so it is waited for first. After that, a lock can only be on somebody's row.
-const BEFORE_ROWS: &str = "LOCK TABLE allod.held, allod.lent IN ROW EXCLUSIVE MODE; SET LOCAL lock_timeout = '100ms'";
+/// A locked table stops everybody, so it is waited for first. After that, a lock can only be on
+/// somebody's row.
+const BEFORE_ROWS: &str =
+    "LOCK TABLE allod.held, allod.lent IN ROW EXCLUSIVE MODE; SET LOCAL lock_timeout = '100ms'";
 
-const FENCE: &str = "UPDATE allod.writer SET position = position + 1, at = now() WHERE node = $1 AND position = $2";
+const FENCE: &str =
+    "UPDATE allod.writer SET position = position + 1, at = now() WHERE node = $1 AND position = $2";
 /// It passes the position that the former writer may have tried last.
 const ADVANCE: &str = "UPDATE allod.writer SET position = position + 2, at = now() WHERE node = $1 RETURNING position";
 const TAKE_OVER: &str = "
@@ -47,7 +52,8 @@ const TAKE_OVER: &str = "
 const HAVE_ROWS: &str = "
     SELECT EXISTS (SELECT FROM allod.held WHERE person = ANY($1))
         OR EXISTS (SELECT FROM allod.lent WHERE person = ANY($1))";
-/// `NOT IN` would take quadratic time for somebody who lends more keys than fit into the server's working memory.
+/// `NOT IN` would take quadratic time for somebody who lends more keys than fit into the server's
+/// working memory.
 const DROP_RECORDS: &str = "
     DELETE FROM allod.lent l USING (
         SELECT person, grant_id, kind, record FROM allod.lent WHERE person = ANY($1)
@@ -96,7 +102,11 @@ pub(super) struct Database {
 impl Database {
     /// Connects on behalf of the node with this name.
     pub(super) async fn connect(target: &Target, name: &str, node: &Node) -> Result<Self, Fault> {
-        Ok(Self { connection: Connection::open(target).await?, node: name.to_owned(), shard: node.shard.clone() })
+        Ok(Self {
+            connection: Connection::open(target).await?,
+            node: name.to_owned(),
+            shard: node.shard.clone(),
+        })
     }
 
     /// Returns when the connection has ended.
@@ -113,25 +123,33 @@ impl Database {
     pub(super) async fn try_out(&mut self) -> Result<(), Fault> {
         let tx = self.begin().await?;
         tx.create().await?;
-        tx.execute(TAKE_OVER, &[(&"", Type::TEXT), (&0_i64, Type::INT8)]).await?;
+        tx.execute(TAKE_OVER, &[(&"", Type::TEXT), (&0_i64, Type::INT8)])
+            .await?;
         tx.make_equal(&[]).await?;
         tx.rollback().await
     }
 
-    /// Creates what is missing of the schema. What is there stays as it is, with the rights that were granted on it.
+    /// Creates what is missing of the schema. What is there stays as it is, with the rights that
+    /// were granted on it.
     pub(super) async fn create(&mut self) -> Result<(), Fault> {
         let tx = self.begin().await?;
         tx.create().await?;
         tx.commit().await
     }
 
-    /// Creates the views that an older program did not have. Tables and indexes are left alone, since building one
-    /// would hold up purges.
+    /// Creates the views that an older program did not have. Tables and indexes are left alone,
+    /// since building one would hold up purges.
     pub(super) async fn add_views(&mut self) -> Result<(), Fault> {
         let tx = self.begin().await?;
         let found = tx.parts().await?.unwrap_or_default();
-        let is_wanted = |(name, sql): &(String, String)| sql.starts_with("CREATE VIEW") && !found.contains(name);
-        let statements = schema::parts().into_iter().filter(is_wanted).map(|(_, sql)| sql).join(";\n");
+        let is_wanted = |(name, sql): &(String, String)| {
+            sql.starts_with("CREATE VIEW") && !found.contains(name)
+        };
+        let statements = schema::parts()
+            .into_iter()
+            .filter(is_wanted)
+            .map(|(_, sql)| sql)
+            .join(";\n");
         if statements.is_empty() {
             return tx.rollback().await;
         }
@@ -144,14 +162,24 @@ impl Database {
         let tx = self.begin().await?;
         let found = tx.parts().await?.unwrap_or_default();
         let mut position = None;
-        if ["writer", "held", "lent"].iter().all(|table| found.iter().any(|name| name == table)) {
-            position = tx.query("SELECT position FROM allod.writer WHERE node = $1", &[tx.node()]).await?.pop();
+        if ["writer", "held", "lent"]
+            .iter()
+            .all(|table| found.iter().any(|name| name == table))
+        {
+            position = tx
+                .query(
+                    "SELECT position FROM allod.writer WHERE node = $1",
+                    &[tx.node()],
+                )
+                .await?
+                .pop();
         }
         tx.rollback().await?;
         Ok(position)
     }
 
-    /// Moves the fence forward to this position, which shuts out every earlier writer of this node's rows.
+    /// Moves the fence forward to this position, which shuts out every earlier writer of this
+    /// node's rows.
     pub(super) async fn take_over(&mut self, position: i64) -> Result<(), Fault> {
         let tx = self.begin().await?;
         tx.create().await?;
@@ -159,27 +187,45 @@ impl Database {
         tx.commit().await
     }
 
-    /// Shuts out a shard's former writer, wherever its last commit has left the fence. Returns the new position.
+    /// Shuts out a shard's former writer, wherever its last commit has left the fence. Returns the
+    /// new position.
     pub(super) async fn advance(&mut self) -> Result<i64, Fault> {
         let tx = self.begin().await?;
-        let position = tx.query(ADVANCE, &[tx.node()]).await?.pop().ok_or(Fault::Fenced)?;
+        let position = tx
+            .query(ADVANCE, &[tx.node()])
+            .await?
+            .pop()
+            .ok_or(Fault::Fenced)?;
         tx.commit().await.map(|()| position)
     }
 
     /// The people of this node who have rows, in the database's order.
-    pub(super) async fn people_after(&mut self, after: &str, limit: i64) -> Result<Vec<String>, Fault> {
+    pub(super) async fn people_after(
+        &mut self,
+        after: &str,
+        limit: i64,
+    ) -> Result<Vec<String>, Fault> {
         let tx = self.begin().await?;
         let people = tx.people_after(after, limit).await?;
         tx.rollback().await?;
         Ok(people)
     }
 
-    /// Moves the fence on by one from `position`, and makes these people's rows equal to what they lend.
-    pub(super) async fn write(&mut self, position: i64, people: &[Person]) -> Result<Written, Fault> {
+    /// Moves the fence on by one from `position`, and makes these people's rows equal to what they
+    /// lend.
+    pub(super) async fn write(
+        &mut self,
+        position: i64,
+        people: &[Person],
+    ) -> Result<Written, Fault> {
         let tx = self.begin().await?;
         tx.move_fence(FENCE, position).await?;
         answer(tx.inner.batch_execute(BEFORE_ROWS)).await?;
-        let written = if people.is_empty() { Ok(()) } else { tx.make_equal(people).await };
+        let written = if people.is_empty() {
+            Ok(())
+        } else {
+            tx.make_equal(people).await
+        };
         // A company's own constraint may be deferred, and then fails the commit.
         let outcome = match written {
             Ok(()) => tx.commit().await,
@@ -188,9 +234,13 @@ impl Database {
         };
         match outcome {
             Ok(()) => Ok(Written::Committed),
-            Err(fault) if fault.is_contention() || fault.is_about_rows() => Ok(Written::Refused(fault)),
+            Err(fault) if fault.is_contention() || fault.is_about_rows() => {
+                Ok(Written::Refused(fault))
+            }
             // Somebody who lends thousands of records must not make every batch run out of time.
-            Err(fault) if fault.sqlstate() == "57014" && is_large(people) => Ok(Written::Refused(fault)),
+            Err(fault) if fault.sqlstate() == "57014" && is_large(people) => {
+                Ok(Written::Refused(fault))
+            }
             Err(fault) => Err(fault),
         }
     }
@@ -202,7 +252,8 @@ impl Database {
         let has = |table: &str| found.iter().any(|name| name == table);
         if has("writer") {
             // This waits for a write that is still on its way, and shuts out later ones.
-            tx.execute("DELETE FROM allod.writer WHERE node = $1", &[tx.node()]).await?;
+            tx.execute("DELETE FROM allod.writer WHERE node = $1", &[tx.node()])
+                .await?;
         }
         if has("held") || has("lent") {
             let mut after = String::new();
@@ -210,7 +261,11 @@ impl Database {
                 let people = tx.people_after(&after, EMPTIED_AT_ONCE).await?;
                 let Some(last) = people.last() else { break };
                 for table in ["lent", "held"] {
-                    tx.execute(&format!("DELETE FROM allod.{table} WHERE person = ANY($1)"), &[texts(&people)]).await?;
+                    tx.execute(
+                        &format!("DELETE FROM allod.{table} WHERE person = ANY($1)"),
+                        &[texts(&people)],
+                    )
+                    .await?;
                 }
                 after.clone_from(last);
             }
@@ -219,10 +274,23 @@ impl Database {
     }
 
     async fn begin(&mut self) -> Result<Tx<'_>, Fault> {
-        let Connection { client, warnings, .. } = &mut self.connection;
-        let inner = answer(client.build_transaction().isolation_level(IsolationLevel::ReadCommitted).start()).await?;
+        let Connection {
+            client, warnings, ..
+        } = &mut self.connection;
+        let inner = answer(
+            client
+                .build_transaction()
+                .isolation_level(IsolationLevel::ReadCommitted)
+                .start(),
+        )
+        .await?;
         answer(inner.batch_execute(SETTINGS)).await?;
-        Ok(Tx { inner, warnings, node: &self.node, shard: self.shard.as_deref() })
+        Ok(Tx {
+            inner,
+            warnings,
+            node: &self.node,
+            shard: self.shard.as_deref(),
+        })
     }
 }
 
@@ -256,15 +324,25 @@ impl Tx<'_> {
     }
 
     /// The first column of each row.
-    async fn query<T: FromSqlOwned>(&self, statement: &str, values: &[Parameter<'_>]) -> Result<Vec<T>, Fault> {
+    async fn query<T: FromSqlOwned>(
+        &self,
+        statement: &str,
+        values: &[Parameter<'_>],
+    ) -> Result<Vec<T>, Fault> {
         let rows = answer(self.inner.query_typed(statement, values)).await?;
         Ok(rows.iter().map(|row| row.try_get(0)).try_collect()?)
     }
 
     /// Runs a statement that changes this node's position, unless another writer has moved that.
     async fn move_fence(&self, statement: &str, position: i64) -> Result<(), Fault> {
-        let moved = self.execute(statement, &[self.node(), (&position, Type::INT8)]).await?;
-        if moved == 0 { Err(Fault::Fenced) } else { Ok(()) }
+        let moved = self
+            .execute(statement, &[self.node(), (&position, Type::INT8)])
+            .await?;
+        if moved == 0 {
+            Err(Fault::Fenced)
+        } else {
+            Ok(())
+        }
     }
 
     /// The names of the tables, indexes and views in the schema, or `None` if there is no schema.
@@ -275,17 +353,32 @@ impl Tx<'_> {
 
     async fn create(&self) -> Result<(), Fault> {
         let found = self.parts().await?;
-        let mut statements = Vec::from_iter(found.is_none().then(|| "CREATE SCHEMA allod".to_owned()));
+        let mut statements =
+            Vec::from_iter(found.is_none().then(|| "CREATE SCHEMA allod".to_owned()));
         let found = found.unwrap_or_default();
-        statements.extend(schema::parts().into_iter().filter(|(name, _)| !found.contains(name)).map(|(_, sql)| sql));
-        if statements.is_empty() { Ok(()) } else { answer(self.inner.batch_execute(&statements.join(";\n"))).await }
+        statements.extend(
+            schema::parts()
+                .into_iter()
+                .filter(|(name, _)| !found.contains(name))
+                .map(|(_, sql)| sql),
+        );
+        if statements.is_empty() {
+            Ok(())
+        } else {
+            answer(self.inner.batch_execute(&statements.join(";\n"))).await
+        }
     }
 
     async fn people_after(&self, after: &str, limit: i64) -> Result<Vec<String>, Fault> {
-        self.query(PEOPLE, &[self.node(), (&after, Type::TEXT), (&limit, Type::INT8)]).await
+        self.query(
+            PEOPLE,
+            &[self.node(), (&after, Type::TEXT), (&limit, Type::INT8)],
+        )
+        .await
     }
 
-    /// Removes the rows that these people no longer lend, and writes those that are new or have changed.
+    /// Removes the rows that these people no longer lend, and writes those that are new or have
+    /// changed.
     async fn make_equal(&self, people: &[Person]) -> Result<(), Fault> {
         let ids = column(people, |person| person.id.long());
         let (mut loans, mut records) = (Vec::new(), Vec::new());
@@ -295,19 +388,35 @@ impl Tx<'_> {
                 records.extend(loan.records.iter().map(|record| (id, &loan.grant, record)));
             }
         }
-        let (lenders, grants) = (column(&loans, |row| row.0), column(&loans, |row| &row.2.grant));
+        let (lenders, grants) = (
+            column(&loans, |row| row.0),
+            column(&loans, |row| &row.2.grant),
+        );
         let (owners, under) = (column(&records, |row| row.0), column(&records, |row| row.1));
-        let (kinds, names) = (column(&records, |row| &row.2.kind), column(&records, |row| &row.2.id));
+        let (kinds, names) = (
+            column(&records, |row| &row.2.kind),
+            column(&records, |row| &row.2.id),
+        );
         let record_keys = [texts(&owners), texts(&under), texts(&kinds), texts(&names)];
         // While a database is filled, nobody has rows yet. Plain inserts then take much less time.
-        let are_new = people.len() > 1 && self.query::<bool>(HAVE_ROWS, &[texts(&ids)]).await? == [false];
+        let are_new =
+            people.len() > 1 && self.query::<bool>(HAVE_ROWS, &[texts(&ids)]).await? == [false];
         if !are_new {
-            self.execute(DROP_RECORDS, &[&[texts(&ids)], &record_keys[..]].concat()).await?;
-            self.execute(DROP_LOANS, &[texts(&ids), texts(&lenders), texts(&grants)]).await?;
+            self.execute(DROP_RECORDS, &[&[texts(&ids)], &record_keys[..]].concat())
+                .await?;
+            self.execute(DROP_LOANS, &[texts(&ids), texts(&lenders), texts(&grants)])
+                .await?;
         }
-        let put = |insert: &str, or_change: &str| [insert, if are_new { "" } else { or_change }].concat();
-        let (customers, purposes) = (column(&loans, |row| &row.1.customer), column(&loans, |row| &row.2.purpose));
-        let (ends, untils) = (column(&loans, |row| row.2.ends), column(&loans, |row| row.2.readable_until));
+        let put =
+            |insert: &str, or_change: &str| [insert, if are_new { "" } else { or_change }].concat();
+        let (customers, purposes) = (
+            column(&loans, |row| &row.1.customer),
+            column(&loans, |row| &row.2.purpose),
+        );
+        let (ends, untils) = (
+            column(&loans, |row| row.2.ends),
+            column(&loans, |row| row.2.readable_until),
+        );
         let are_cut = column(&loans, |row| row.1.is_cut);
         let held = [
             self.node(),
@@ -319,11 +428,17 @@ impl Tx<'_> {
             (&untils, Type::TIMESTAMPTZ_ARRAY),
             (&are_cut, Type::BOOL_ARRAY),
         ];
-        self.execute(&put(PUT_LOANS, OR_CHANGE_LOANS), &held).await?;
-        let (fields, dates) = (column(&records, |row| &row.2.fields), column(&records, |row| row.2.as_of));
+        self.execute(&put(PUT_LOANS, OR_CHANGE_LOANS), &held)
+            .await?;
+        let (fields, dates) = (
+            column(&records, |row| &row.2.fields),
+            column(&records, |row| row.2.as_of),
+        );
         let record_values = [texts(&fields), (&dates, Type::TIMESTAMPTZ_ARRAY)];
         let lent = [&record_keys[..], &record_values].concat();
-        self.execute(&put(PUT_RECORDS, OR_CHANGE_RECORDS), &lent).await.map(drop)
+        self.execute(&put(PUT_RECORDS, OR_CHANGE_RECORDS), &lent)
+            .await
+            .map(drop)
     }
 }
 
@@ -333,7 +448,12 @@ pub(super) fn is_same(one: &DatabaseUrl, other: &DatabaseUrl) -> bool {
 }
 
 /// Empties a database that the mirror leaves. Returns whether copies may be left in it.
-pub(super) async fn leave(url: &DatabaseUrl, name: &str, node: &Node, are_gone: bool) -> Result<bool, Fault> {
+pub(super) async fn leave(
+    url: &DatabaseUrl,
+    name: &str,
+    node: &Node,
+    are_gone: bool,
+) -> Result<bool, Fault> {
     let emptying = async {
         let target = Target::parse(url).map_err(|_| Fault::Lost)?;
         Database::connect(&target, name, node).await?.empty().await
@@ -348,11 +468,22 @@ pub(super) async fn leave(url: &DatabaseUrl, name: &str, node: &Node, are_gone: 
 
 fn is_large(people: &[Person]) -> bool {
     const RECORDS_USUAL: usize = 1_000;
-    people.iter().any(|person| person.loans.iter().map(|loan| loan.records.len()).sum::<usize>() > RECORDS_USUAL)
+    people.iter().any(|person| {
+        person
+            .loans
+            .iter()
+            .map(|loan| loan.records.len())
+            .sum::<usize>()
+            > RECORDS_USUAL
+    })
 }
 
-async fn answer<T>(call: impl Future<Output = Result<T, tokio_postgres::Error>>) -> Result<T, Fault> {
-    Ok(timeout(ANSWER_WITHIN, call).await.map_err(|_| Fault::Silent)??)
+async fn answer<T>(
+    call: impl Future<Output = Result<T, tokio_postgres::Error>>,
+) -> Result<T, Fault> {
+    Ok(timeout(ANSWER_WITHIN, call)
+        .await
+        .map_err(|_| Fault::Silent)??)
 }
 
 fn column<'a, Row, T>(rows: &'a [Row], cell: impl Fn(&'a Row) -> T) -> Vec<T> {

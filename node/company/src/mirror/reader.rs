@@ -1,7 +1,8 @@
 //! Reads the feed and its people from the engine, in batches of bounded size.
 //!
-//! The feed is in the order of changes, which is random in the store and in the mirror's indexes. So a long stretch of
-//! it is listed first, and its people are read in the order of their ids. Neighbours then share their pages.
+//! The feed is in the order of changes, which is random in the store and in the mirror's indexes.
+//! So a long stretch of it is listed first, and its people are read in the order of their ids.
+//! Neighbours then share their pages.
 
 use std::collections::VecDeque;
 
@@ -16,8 +17,8 @@ use allod_protocol::{
 /// A batch ends with the step that takes it to one of these sizes.
 const BATCH_BYTES: usize = 2 << 20;
 const BATCH_PEOPLE: usize = 1_000;
-/// The places of the feed that one step lists, and the most of one stretch, which then takes 2 MB. Nothing of a
-/// stretch is confirmed before its end.
+/// The places of the feed that one step lists, and the most of one stretch, which then takes 2 MB.
+/// Nothing of a stretch is confirmed before its end.
 const LISTED_AT_ONCE: usize = 5_000;
 const STRETCH_MAX: usize = 125_000;
 
@@ -25,7 +26,8 @@ const STRETCH_MAX: usize = 125_000;
 #[derive(Default)]
 pub(super) struct Batch {
     pub(super) people: Vec<PersonView>,
-    /// The place in the feed that is reached with them. A batch that ends within a stretch has none.
+    /// The place in the feed that is reached with them. A batch that ends within a stretch has
+    /// none.
     pub(super) cursor: Option<Cursor>,
     /// Whether that place was the end of the feed.
     pub(super) is_last: bool,
@@ -42,30 +44,52 @@ pub(super) struct Reader<'a> {
 
 impl<'a> Reader<'a> {
     pub(super) const fn after(node: &'a Node, cursor: Cursor) -> Self {
-        Self { node, cursor, unread: VecDeque::new(), is_last: false }
+        Self {
+            node,
+            cursor,
+            unread: VecDeque::new(),
+            is_last: false,
+        }
     }
 
-    /// The next people who changed, each with what they lend now. At the end of the feed the batch is empty.
+    /// The next people who changed, each with what they lend now. At the end of the feed the batch
+    /// is empty.
     pub(super) async fn next(&mut self) -> Result<Batch, Failure> {
         if self.unread.is_empty() {
             self.list_stretch().await?;
         }
         let (mut people, mut spent_bytes) = (Vec::new(), 0);
         while !self.unread.is_empty() && spent_bytes < BATCH_BYTES && people.len() < BATCH_PEOPLE {
-            // The engine is told of more people than it reads in a step, so that it can fetch their rows ahead.
-            let some = read(self.node, self.unread.iter().take(BATCH_PEOPLE).copied().collect()).await?;
+            // The engine is told of more people than it reads in a step, so that it can fetch their
+            // rows ahead.
+            let some = read(
+                self.node,
+                self.unread.iter().take(BATCH_PEOPLE).copied().collect(),
+            )
+            .await?;
             self.unread.drain(..some.len());
             spent_bytes += some.iter().map(size_bytes).sum::<usize>();
             people.extend(some);
         }
         let is_whole = self.unread.is_empty();
-        Ok(Batch { people, cursor: is_whole.then_some(self.cursor), is_last: is_whole && self.is_last })
+        Ok(Batch {
+            people,
+            cursor: is_whole.then_some(self.cursor),
+            is_last: is_whole && self.is_last,
+        })
     }
 
     async fn list_stretch(&mut self) -> Result<(), Failure> {
         let (mut people, mut after, mut is_last) = (Vec::new(), self.cursor, false);
         while !is_last && people.len() < STRETCH_MAX {
-            let (more, cursor) = self.node.engine.output(ListMoved { after, limit: LISTED_AT_ONCE }).await?;
+            let (more, cursor) = self
+                .node
+                .engine
+                .output(ListMoved {
+                    after,
+                    limit: LISTED_AT_ONCE,
+                })
+                .await?;
             (after, is_last) = (cursor, more.len() < LISTED_AT_ONCE);
             people.extend(more);
         }
@@ -77,9 +101,19 @@ impl<'a> Reader<'a> {
     }
 }
 
-/// What the first of these people lend now: at least one of them, and as many as one short step of the engine reads.
-pub(super) async fn read(node: &Node, people: Vec<RelationshipId>) -> Result<Vec<PersonView>, Failure> {
-    node.engine.output(ReadPeople { people, purposes: None, usage: Usage::Kept }).await
+/// What the first of these people lend now: at least one of them, and as many as one short step of
+/// the engine reads.
+pub(super) async fn read(
+    node: &Node,
+    people: Vec<RelationshipId>,
+) -> Result<Vec<PersonView>, Failure> {
+    node.engine
+        .output(ReadPeople {
+            people,
+            purposes: None,
+            usage: Usage::Kept,
+        })
+        .await
 }
 
 /// Roughly what a person's rows weigh.
@@ -88,6 +122,8 @@ fn size_bytes(person: &PersonView) -> usize {
     let loans = || person.loans.iter().chain(&person.withheld);
     let records = || loans().flat_map(|loan| &loan.records);
     let fields = records().flat_map(|(_, fields)| fields);
-    let fields_bytes: usize = fields.map(|(name, value)| name.as_str().len() + value.encoded_bytes()).sum();
+    let fields_bytes: usize = fields
+        .map(|(name, value)| name.as_str().len() + value.encoded_bytes())
+        .sum();
     (loans().count() + records().count()) * ROW_BYTES + fields_bytes
 }

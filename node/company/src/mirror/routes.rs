@@ -3,7 +3,8 @@
 use std::time::Duration;
 
 use allod_api::{
-    Items, ListSystems, MirrorJson, MirrorRemovedJson, MirrorState, RemoveMirror, SetMirror, ShowMirror, SystemJson,
+    Items, ListSystems, MirrorJson, MirrorRemovedJson, MirrorState, RemoveMirror, SetMirror,
+    ShowMirror, SystemJson,
 };
 use allod_app::{
     server::{Api, Reply, Routes},
@@ -16,7 +17,8 @@ use allod_protocol::{
 };
 use itertools::Itertools;
 
-/// How often, and with which pause, a removal asks the other shards whether they have emptied their rows.
+/// How often, and with which pause, a removal asks the other shards whether they have emptied their
+/// rows.
 const LEAVING_LOOKS: u32 = 10;
 const LEAVING_PAUSE: Duration = Duration::from_millis(500);
 
@@ -34,8 +36,12 @@ pub async fn examine(api: &Api) -> Option<Check> {
         Some(fault) => Check::bad("mirror", "mirror-down")
             .text("fault", fault)
             .text("sqlstate", status.sqlstate.unwrap_or_default()),
-        _ if status.state == MirrorState::Unreviewed => Check::bad("mirror", "mirror-state-unreviewed"),
-        _ if status.locked > 0 => Check::bad("mirror", "mirror-locked").number("count", status.locked),
+        _ if status.state == MirrorState::Unreviewed => {
+            Check::bad("mirror", "mirror-state-unreviewed")
+        }
+        _ if status.locked > 0 => {
+            Check::bad("mirror", "mirror-locked").number("count", status.locked)
+        }
         _ => Check::ok("mirror", "mirror-answers"),
     })
 }
@@ -43,22 +49,36 @@ pub async fn examine(api: &Api) -> Option<Check> {
 async fn checked(api: &Api, others: &Others) -> Reply<MirrorJson> {
     let ours = super::check(api).await?.ok_or(Refusal::NoMirror {})?;
     let theirs = others.get(|_| Some(ShowMirror::new())).await;
-    Ok(theirs.into_iter().map(|(_, part)| part).fold(ours, MirrorJson::and))
+    Ok(theirs
+        .into_iter()
+        .map(|(_, part)| part)
+        .fold(ours, MirrorJson::and))
 }
 
-/// Gives the other shards some seconds to leave the mirror, and returns those that are not known to have.
+/// Gives the other shards some seconds to leave the mirror, and returns those that are not known to
+/// have.
 async fn still_leaving(others: &Others) -> Vec<u8> {
     let mut leaving = Vec::new();
     for _ in 0..LEAVING_LOOKS {
         let listed = others.get(|_| Some(ListSystems::new())).await;
-        let has_it = |systems: &Items<SystemJson>| systems.items.iter().any(|one| one.system == MIRROR);
-        leaving = listed.iter().filter(|(_, systems)| has_it(systems)).map(|(shard, _)| *shard).collect();
+        let has_it =
+            |systems: &Items<SystemJson>| systems.items.iter().any(|one| one.system == MIRROR);
+        leaving = listed
+            .iter()
+            .filter(|(_, systems)| has_it(systems))
+            .map(|(shard, _)| *shard)
+            .collect();
         if leaving.is_empty() {
             break;
         }
         tokio::time::sleep(LEAVING_PAUSE).await;
     }
-    leaving.into_iter().chain(others.missing()).sorted().dedup().collect()
+    leaving
+        .into_iter()
+        .chain(others.missing())
+        .sorted()
+        .dedup()
+        .collect()
 }
 
 async fn show_mirror(api: Api, others: Others, _: ShowMirror) -> Reply<MirrorJson> {
@@ -67,11 +87,26 @@ async fn show_mirror(api: Api, others: Others, _: ShowMirror) -> Reply<MirrorJso
 
 async fn set_mirror(api: Api, others: Others, request: SetMirror) -> Reply<MirrorJson> {
     let (url, are_gone) = (DatabaseUrl(request.url), request.copies_are_gone);
-    let left = api.to_its_end(|api| async move { super::set(&api, url, are_gone).await }).await?;
-    Ok(MirrorJson { left_copies: left.then_some(true), ..checked(&api, &others).await? })
+    let left = api
+        .to_its_end(|api| async move { super::set(&api, url, are_gone).await })
+        .await?;
+    Ok(MirrorJson {
+        left_copies: left.then_some(true),
+        ..checked(&api, &others).await?
+    })
 }
 
-async fn remove_mirror(api: Api, others: Others, request: RemoveMirror) -> Reply<MirrorRemovedJson> {
-    let left_copies = api.to_its_end(|api| async move { super::remove(&api, request.copies_are_gone).await }).await?;
-    Ok(MirrorRemovedJson { removed: true, left_copies, waiting: still_leaving(&others).await })
+async fn remove_mirror(
+    api: Api,
+    others: Others,
+    request: RemoveMirror,
+) -> Reply<MirrorRemovedJson> {
+    let left_copies = api
+        .to_its_end(|api| async move { super::remove(&api, request.copies_are_gone).await })
+        .await?;
+    Ok(MirrorRemovedJson {
+        removed: true,
+        left_copies,
+        waiting: still_leaving(&others).await,
+    })
 }

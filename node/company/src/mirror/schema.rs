@@ -1,13 +1,12 @@
 //! The tables and views of the schema `allod`.
 //!
-//! Only built-in names enter these statements, and nothing that a customer chose. No view casts a value, since one
-//! customer's value of another type would then break the view for everybody.
+//! Only built-in names enter these statements, and nothing that a customer chose. No view casts a
+//! value, since one customer's value of another type would then break the view for everybody.
 
 use allod_protocol::model::{purpose::Purpose, schema::Schema, value::Type};
 use itertools::Itertools;
 
-const WARNING: &str =
-    "Lent, not owned: each row for its purpose only, until it ends or is taken back. Read it, do not copy it.";
+const WARNING: &str = "Lent, not owned: each row for its purpose only, until it ends or is taken back. Read it, do not copy it.";
 
 const TABLES: [(&str, &str); 5] = [
     ("writer", "CREATE TABLE allod.writer (node text PRIMARY KEY, position bigint NOT NULL, at timestamptz NOT NULL)"),
@@ -38,14 +37,22 @@ const READABLE: &str = "
 /// The loans whose values a restore keeps away for now. They have no rows in `lent`.
 const PAUSED: &str = "SELECT customer, purpose, ends, person, grant_id FROM allod.held WHERE readable_until = 'epoch'";
 
-/// Each table, index and view with the statements that create it, in the order in which they depend on each other.
+/// Each table, index and view with the statements that create it, in the order in which they depend
+/// on each other.
 pub(super) fn parts() -> Vec<(String, String)> {
-    let mut parts = Vec::from(TABLES.map(|(name, statement)| (name.to_owned(), statement.to_owned())));
+    let mut parts =
+        Vec::from(TABLES.map(|(name, statement)| (name.to_owned(), statement.to_owned())));
     parts.extend([view("readable", "", READABLE), view("paused", "", PAUSED)]);
-    let is_newest = |schema: &&Schema| Schema::of(&schema.kind).is_some_and(|one| one.version == schema.version);
+    let is_newest = |schema: &&Schema| {
+        Schema::of(&schema.kind).is_some_and(|one| one.version == schema.version)
+    };
     for schema in Schema::all().iter().filter(is_newest) {
         let mut columns = schema.fields.iter().map(|field| {
-            let arrow = if matches!(field.value_type, Type::List | Type::Map) { "->" } else { "->>" };
+            let arrow = if matches!(field.value_type, Type::List | Type::Map) {
+                "->"
+            } else {
+                "->>"
+            };
             format!("fields{arrow}'{0}' AS \"{0}\"", field.name)
         });
         let (columns, kind) = (columns.join(", "), schema.kind.as_str());
@@ -55,16 +62,22 @@ pub(super) fn parts() -> Vec<(String, String)> {
         );
         parts.push(view(kind, "", &query));
     }
-    // These are for roles that may see one purpose. Without the barrier, their own conditions could see other rows.
+    // These are for roles that may see one purpose. Without the barrier, their own conditions could
+    // see other rows.
     for (term, word) in Purpose::words() {
         let query = format!("SELECT * FROM allod.contact WHERE purpose = '{term}'");
-        parts.push(view(&format!("contact_{word}"), "WITH (security_barrier)", &query));
+        parts.push(view(
+            &format!("contact_{word}"),
+            "WITH (security_barrier)",
+            &query,
+        ));
     }
     parts
 }
 
 fn view(name: &str, options: &str, query: &str) -> (String, String) {
-    let statements =
-        format!("CREATE VIEW allod.\"{name}\" {options} AS {query}; COMMENT ON VIEW allod.\"{name}\" IS '{WARNING}'");
+    let statements = format!(
+        "CREATE VIEW allod.\"{name}\" {options} AS {query}; COMMENT ON VIEW allod.\"{name}\" IS '{WARNING}'"
+    );
     (name.to_owned(), statements)
 }

@@ -1,12 +1,14 @@
-//! The mirror's worker, which follows the feed into the database and confirms what was committed there.
+//! The mirror's worker, which follows the feed into the database and confirms what was committed
+//! there.
 //!
-//! Each connection begins by comparing the database's fence with the one that was last confirmed. Any difference that
-//! this run of the worker can't explain is treated as a restore: all confirmations are taken back, people whom the feed
-//! does not list are removed, and everybody else is written again. That includes a crash between a commit and its
-//! confirmation, which looks the same as a home that was replaced by an older copy.
+//! Each connection begins by comparing the database's fence with the one that was last confirmed.
+//! Any difference that this run of the worker can't explain is treated as a restore: all
+//! confirmations are taken back, people whom the feed does not list are removed, and everybody else
+//! is written again. That includes a crash between a commit and its confirmation, which looks the
+//! same as a home that was replaced by an older copy.
 //!
-//! A shard has no older copy, since its store says when it went back. So its new writer only advances the fence, which
-//! shuts the former one out, and goes on from what was last confirmed.
+//! A shard has no older copy, since its store says when it went back. So its new writer only
+//! advances the fence, which shuts the former one out, and goes on from what was last confirmed.
 
 use std::{
     collections::{HashSet, VecDeque},
@@ -23,7 +25,9 @@ use allod_daemon::Node;
 use allod_protocol::{
     model::{id::RelationshipId, refusal::Code},
     sharing::{
-        mirror::{FollowSetting, MirrorView, Mirrored, Progress, ReadMirror, RefillMirror, Unlisted},
+        mirror::{
+            FollowSetting, MirrorView, Mirrored, Progress, ReadMirror, RefillMirror, Unlisted,
+        },
         systems::EXCEPTIONS_MAX,
     },
 };
@@ -51,8 +55,8 @@ const ROUND: Duration = Duration::from_millis(250);
 /// People whom one step of a sweep looks at.
 const SWEPT_AT_ONCE: i64 = 1_000;
 
-/// More commits than a shard's writer makes between two confirmations. Whoever fills a database again moves its fence
-/// further, since that jumps to the clock in microseconds.
+/// More commits than a shard's writer makes between two confirmations. Whoever fills a database
+/// again moves its fence further, since that jumps to the clock in microseconds.
 const UNCONFIRMED_MAX: i64 = 100_000;
 
 /// What a worker shares with its owner, and with the next worker.
@@ -101,7 +105,8 @@ impl From<Fault> for Stop {
     }
 }
 
-/// Runs until the node stops, or until it finds that no mirror is set and none can come from another shard.
+/// Runs until the node stops, or until it finds that no mirror is set and none can come from
+/// another shard.
 pub(super) async fn run(node: Arc<Node>, health: Arc<Health>) {
     let following = async {
         let (mut feed, mut pause) = (node.event_buffer.changes.feed(), RETRY);
@@ -114,10 +119,20 @@ pub(super) async fn run(node: Arc<Node>, health: Arc<Health>) {
             match outcome {
                 Ok(()) if node.shard.is_none() => return,
                 Ok(()) => {}
-                Err(_) if node.shard.as_ref().is_some_and(|shard| !shard.holds_lease()) => sleep(RETRY).await,
+                Err(_)
+                    if node
+                        .shard
+                        .as_ref()
+                        .is_some_and(|shard| !shard.holds_lease()) =>
+                {
+                    sleep(RETRY).await
+                }
                 Err(Stop::Unreviewed) => sleep(RETRY).await,
-                // Unlocking wakes the feed. Until then the worker holds neither a connection nor the URL.
-                Err(Stop::Engine(failure)) if failure.code == Code::Locked => drop(feed.changed().await),
+                // Unlocking wakes the feed. Until then the worker holds neither a connection nor
+                // the URL.
+                Err(Stop::Engine(failure)) if failure.code == Code::Locked => {
+                    drop(feed.changed().await)
+                }
                 Err(Stop::Engine(failure)) => {
                     tracing::debug!(id = failure.id, "the engine did not answer the mirror");
                     sleep(RETRY).await;
@@ -125,9 +140,17 @@ pub(super) async fn run(node: Arc<Node>, health: Arc<Health>) {
                 Err(Stop::Database(fault)) => {
                     let before = health.fault.send_replace(Some(fault.clone()));
                     if before.as_ref() != Some(&fault) {
-                        tracing::warn!(fault = fault.word(), sqlstate = fault.sqlstate(), "the mirror is down");
+                        tracing::warn!(
+                            fault = fault.word(),
+                            sqlstate = fault.sqlstate(),
+                            "the mirror is down"
+                        );
                     }
-                    pause = if before.is_none() { RETRY } else { (pause * 2).min(RETRY_MAX) };
+                    pause = if before.is_none() {
+                        RETRY
+                    } else {
+                        (pause * 2).min(RETRY_MAX)
+                    };
                     tokio::select! {
                         () = sleep(pause) => {}
                         () = health.asked.notified() => {}
@@ -140,7 +163,11 @@ pub(super) async fn run(node: Arc<Node>, health: Arc<Health>) {
 }
 
 /// Follows the feed of a shard, until another shard changes the setting.
-async fn follow_company(node: &Node, health: &Health, feed: watch::Receiver<()>) -> Result<(), Stop> {
+async fn follow_company(
+    node: &Node,
+    health: &Health,
+    feed: watch::Receiver<()>,
+) -> Result<(), Stop> {
     let mut shared = node.event_buffer.changes.shared();
     // Until then neither the URL nor this shard's name in the database is certain.
     while node.shard.as_ref().is_some_and(|shard| !shard.is_current()) {
@@ -166,12 +193,14 @@ async fn follow_company(node: &Node, health: &Health, feed: watch::Receiver<()>)
     }
 }
 
-/// Follows what another shard has set, and returns the settings afterwards. Purges wait until this shard's rows have
-/// left a former database.
+/// Follows what another shard has set, and returns the settings afterwards. Purges wait until this
+/// shard's rows have left a former database.
 async fn settle(node: &Node, health: &Health) -> Result<MirrorView, Stop> {
     loop {
         let mirror = node.engine.output(ReadMirror).await?;
-        let (Some(old), Some(next)) = (&mirror.url, &mirror.next) else { return Ok(mirror) };
+        let (Some(old), Some(next)) = (&mirror.url, &mirror.next) else {
+            return Ok(mirror);
+        };
         if !next.url.as_ref().is_some_and(|new| is_same(old, new)) {
             leave(old, &mirror.node, node, next.are_gone).await?;
         }
@@ -182,8 +211,13 @@ async fn settle(node: &Node, health: &Health) -> Result<MirrorView, Stop> {
 
 /// Follows the feed over one connection. It succeeds only if there is no mirror.
 async fn follow(node: &Node, health: &Health, mut feed: watch::Receiver<()>) -> Result<(), Stop> {
-    let Some(mut writer) = Writer::connect(node, health).await? else { return Ok(()) };
-    let (mut reader, mut batch) = (Reader::after(node, writer.progress.cursor), Batch::default());
+    let Some(mut writer) = Writer::connect(node, health).await? else {
+        return Ok(());
+    };
+    let (mut reader, mut batch) = (
+        Reader::after(node, writer.progress.cursor),
+        Batch::default(),
+    );
     let (mut beat_at, mut retry_at) = (Instant::now(), Instant::now());
     loop {
         // Retries come first, so that a full list of exceptions can empty again.
@@ -195,8 +229,15 @@ async fn follow(node: &Node, health: &Health, mut feed: watch::Receiver<()>) -> 
         let is_news = !batch.people.is_empty() || batch.is_last && !writer.progress.is_filled;
         let is_due = is_news || is_asked || beat_at <= Instant::now();
         feed.mark_unchanged();
-        // The next batch is read while this one is written. Its people have moved on in the feed if it gets stale.
-        let writing = async { if is_due { writer.write(batch).await } else { Ok(()) } };
+        // The next batch is read while this one is written. Its people have moved on in the feed if
+        // it gets stale.
+        let writing = async {
+            if is_due {
+                writer.write(batch).await
+            } else {
+                Ok(())
+            }
+        };
         let (next, written) = tokio::join!(reader.next(), writing);
         written?;
         batch = next?;
@@ -229,59 +270,109 @@ impl<'a> Writer<'a> {
     /// Connects, and finds out where to go on. Returns `None` if there is no mirror.
     async fn connect(node: &'a Node, health: &'a Health) -> Result<Option<Self>, Stop> {
         let mirror = node.engine.output(ReadMirror).await?;
-        let Some(url) = &mirror.url else { return Ok(None) };
+        let Some(url) = &mirror.url else {
+            return Ok(None);
+        };
         if mirror.is_unreviewed {
             return Err(Stop::Unreviewed);
         }
-        let mut database = Database::connect(&Target::parse(url).map_err(|_| Fault::Lost)?, &mirror.node, node).await?;
-        let (mut found, mut sent) = (database.position().await?.unwrap_or(0), health.sent.load(Ordering::Relaxed));
-        // All that a former writer committed beyond the confirmed cursor is written again from there.
-        let is_former = |known: Progress| (0..UNCONFIRMED_MAX).contains(&found.saturating_sub(known.fence));
+        let mut database = Database::connect(
+            &Target::parse(url).map_err(|_| Fault::Lost)?,
+            &mirror.node,
+            node,
+        )
+        .await?;
+        let (mut found, mut sent) = (
+            database.position().await?.unwrap_or(0),
+            health.sent.load(Ordering::Relaxed),
+        );
+        // All that a former writer committed beyond the confirmed cursor is written again from
+        // there.
+        let is_former =
+            |known: Progress| (0..UNCONFIRMED_MAX).contains(&found.saturating_sub(known.fence));
         if node.shard.is_some() && sent == 0 && mirror.progress.is_some_and(is_former) {
             found = database.advance().await?;
             sent = found;
         }
-        // Two writers that took over from each other in turn would bring back what the other has removed.
+        // Two writers that took over from each other in turn would bring back what the other has
+        // removed.
         if sent != 0 && found > sent {
             return Err(Fault::Replaced.into());
         }
         let cuts = LogLimiter::default();
-        if let Some(known) = mirror.progress.filter(|known| (known.fence..=known.fence.max(sent)).contains(&found)) {
+        if let Some(known) = mirror
+            .progress
+            .filter(|known| (known.fence..=known.fence.max(sent)).contains(&found))
+        {
             health.sent.fetch_max(found, Ordering::Relaxed);
             // Revocations must reach the mirror even if its user may no longer create anything.
             if let Err(fault) = database.add_views().await {
-                tracing::warn!(sqlstate = fault.sqlstate(), "the mirror lacks a view, which could not be created");
+                tracing::warn!(
+                    sqlstate = fault.sqlstate(),
+                    "the mirror lacks a view, which could not be created"
+                );
             }
-            let progress = Progress { fence: found, ..known };
-            return Ok(Some(Self { node, health, database, progress, except: mirror.except.into(), cuts }));
+            let progress = Progress {
+                fence: found,
+                ..known
+            };
+            return Ok(Some(Self {
+                node,
+                health,
+                database,
+                progress,
+                except: mirror.except.into(),
+                cuts,
+            }));
         }
         if mirror.progress.is_some() {
-            tracing::warn!("the mirror's database is not as it was last confirmed, and is filled again");
+            tracing::warn!(
+                "the mirror's database is not as it was last confirmed, and is filled again"
+            );
         }
         let cursor = node.engine.output(RefillMirror).await?;
-        // The fence jumps to the clock in microseconds, so that no backup from before can hold a later one.
-        let clock = i64::try_from(node.clock.now().wall.as_millis().saturating_mul(1_000)).unwrap_or(0);
+        // The fence jumps to the clock in microseconds, so that no backup from before can hold a
+        // later one.
+        let clock =
+            i64::try_from(node.clock.now().wall.as_millis().saturating_mul(1_000)).unwrap_or(0);
         let fence = found.max(sent).max(clock).saturating_add(1);
         health.sent.store(fence, Ordering::Relaxed);
         database.take_over(fence).await?;
         health.works();
-        let progress = Progress { fence, cursor, is_filled: false };
-        let mut writer = Self { node, health, database, progress, except: VecDeque::new(), cuts };
+        let progress = Progress {
+            fence,
+            cursor,
+            is_filled: false,
+        };
+        let mut writer = Self {
+            node,
+            health,
+            database,
+            progress,
+            except: VecDeque::new(),
+            cuts,
+        };
         writer.sweep().await?;
         Ok(Some(writer))
     }
 
-    /// Removes the people whom the feed does not list. Nothing is confirmed before its end, so it is never half done.
+    /// Removes the people whom the feed does not list. Nothing is confirmed before its end, so it
+    /// is never half done.
     async fn sweep(&mut self) -> Result<(), Stop> {
         let mut after = String::new();
         loop {
             let mut found = self.database.people_after(&after, SWEPT_AT_ONCE).await?;
-            let ids = found.iter().filter_map(|text| <[u8; 16]>::try_from(RelationshipId::beginning(text)?).ok());
+            let ids = found
+                .iter()
+                .filter_map(|text| <[u8; 16]>::try_from(RelationshipId::beginning(text)?).ok());
             let ids = Vec::from_iter(ids.map(RelationshipId::from_bytes));
-            let Some(last) = found.pop() else { return Ok(()) };
+            let Some(last) = found.pop() else {
+                return Ok(());
+            };
             let unlisted = self.node.engine.output(Unlisted(ids)).await?;
             if !unlisted.is_empty() {
-                self.put(&Vec::from_iter(unlisted.into_iter().map(Person::absent))).await?;
+                self.put(&Vec::from_iter(unlisted.into_iter().map(Person::absent)))
+                    .await?;
             }
             after = last;
         }
@@ -297,25 +388,38 @@ impl<'a> Writer<'a> {
         Ok(())
     }
 
-    /// Tries the people again who were passed over, each with what they lend now, for as long as one round lasts.
+    /// Tries the people again who were passed over, each with what they lend now, for as long as
+    /// one round lasts.
     async fn retry(&mut self) -> Result<(), Stop> {
         let (end, fence) = (Instant::now() + ROUND, self.progress.fence);
         for person in self.except.clone() {
-            self.put(&rows_of(reader::read(self.node, vec![person]).await?)).await?;
+            self.put(&rows_of(reader::read(self.node, vec![person]).await?))
+                .await?;
             if end <= Instant::now() {
                 break;
             }
         }
-        if self.progress.fence == fence { Ok(()) } else { self.confirm().await }
+        if self.progress.fence == fence {
+            Ok(())
+        } else {
+            self.confirm().await
+        }
     }
 
     async fn confirm(&mut self) -> Result<(), Stop> {
         let except = self.except.iter().copied().collect();
-        self.node.engine.run(Mirrored { progress: self.progress, except }).await?;
+        self.node
+            .engine
+            .run(Mirrored {
+                progress: self.progress,
+                except,
+            })
+            .await?;
         Ok(())
     }
 
-    /// Writes these people. What the database refuses is halved until only those are left who are the cause.
+    /// Writes these people. What the database refuses is halved until only those are left who are
+    /// the cause.
     async fn put(&mut self, people: &[Person]) -> Result<(), Fault> {
         let mut parts = vec![people];
         while let Some(part) = parts.pop() {
@@ -332,8 +436,8 @@ impl<'a> Writer<'a> {
         Ok(())
     }
 
-    /// Keeps less of somebody whose rows the database refuses, since that must not keep old values there. Somebody
-    /// whose rows are locked or can't be removed is passed over.
+    /// Keeps less of somebody whose rows the database refuses, since that must not keep old values
+    /// there. Somebody whose rows are locked or can't be removed is passed over.
     async fn put_less(&mut self, person: &Person, mut fault: Fault) -> Result<(), Fault> {
         for less in [person.without_values(), Person::absent(person.id)] {
             if fault.is_contention() {
@@ -343,7 +447,11 @@ impl<'a> Writer<'a> {
                 Written::Refused(again) => fault = again,
                 Written::Committed => {
                     if let Some(times) = self.cuts.count() {
-                        tracing::warn!(times, sqlstate = fault.sqlstate(), "the mirror leaves out a customer's values");
+                        tracing::warn!(
+                            times,
+                            sqlstate = fault.sqlstate(),
+                            "the mirror leaves out a customer's values"
+                        );
                     }
                     return Ok(());
                 }
@@ -351,7 +459,11 @@ impl<'a> Writer<'a> {
         }
         self.except.retain(|other| *other != person.id);
         self.except.push_back(person.id);
-        if self.except.len() > EXCEPTIONS_MAX { Err(Fault::Locks) } else { Ok(()) }
+        if self.except.len() > EXCEPTIONS_MAX {
+            Err(Fault::Locks)
+        } else {
+            Ok(())
+        }
     }
 
     async fn commit(&mut self, people: &[Person]) -> Result<Written, Fault> {

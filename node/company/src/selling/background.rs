@@ -7,7 +7,8 @@ use futures::future::join_all;
 use super::{choices, intents};
 use crate::selling::{board_sync, outbox};
 
-/// Works at a company's markets until the node stops. All begins anew when they change, and rests while it is locked.
+/// Works at a company's markets until the node stops. All begins anew when they change, and rests
+/// while it is locked.
 pub async fn keep_selling(api: Api) {
     if !api.is_company() || !board_sync::works_at_markets(&api) {
         return;
@@ -34,7 +35,10 @@ async fn work(api: &Api) {
     ours.retain(|(market, _)| !market.sells.is_empty());
     api.kept::<board_sync::BoardSync>().follow(&ours);
     let at_markets = ours.iter().map(|(_, client)| async {
-        tokio::join!(board_sync::keep_following(api, client), choices::keep_taking(api, client))
+        tokio::join!(
+            board_sync::keep_following(api, client),
+            choices::keep_taking(api, client)
+        )
     });
     tokio::join!(join_all(at_markets), outbox::keep_posting(api));
 }

@@ -34,7 +34,8 @@ const PAUSE_MAX: Duration = Duration::from_secs(60);
 const RETRY: Duration = Duration::from_secs(10);
 /// How many pages of one market are read at full speed. They fill the cache twice over.
 const PAGES_AT_ONCE: u32 = 2_500;
-/// Beyond those, one more page is read in this time. That is eight times the design's million wishes a day.
+/// Beyond those, one more page is read in this time. That is eight times the design's million
+/// wishes a day.
 const PAGE_EVERY: Duration = Duration::from_secs(1);
 
 /// The cache, and how its reading goes.
@@ -62,7 +63,8 @@ struct PageRateLimit {
 
 impl PageRateLimit {
     fn is_left(&self, now: Instant) -> bool {
-        self.paid.is_none_or(|paid| paid < now + PAGE_EVERY * PAGES_AT_ONCE)
+        self.paid
+            .is_none_or(|paid| paid < now + PAGE_EVERY * PAGES_AT_ONCE)
     }
 
     fn spend(&mut self, now: Instant) {
@@ -77,30 +79,49 @@ impl BoardSync {
 
     /// Follows these markets from now on, and forgets what all others listed.
     pub fn follow(&self, ours: &[(Market, Client)]) {
-        let selling = Vec::from_iter(ours.iter().map(|(market, _)| market.clone()).filter(|one| !one.sells.is_empty()));
+        let selling = Vec::from_iter(
+            ours.iter()
+                .map(|(market, _)| market.clone())
+                .filter(|one| !one.sells.is_empty()),
+        );
         self.boards().follow(&selling);
         let mut readings = locked(&self.readings);
-        let reading = |market: Market| (market.url.clone(), readings.get(&market.url).cloned().unwrap_or_default());
+        let reading = |market: Market| {
+            (
+                market.url.clone(),
+                readings.get(&market.url).cloned().unwrap_or_default(),
+            )
+        };
         *readings = selling.into_iter().map(reading).collect();
     }
 
     /// The markets whose boards are not read to their end.
     pub fn behind(&self) -> Vec<MarketUrl> {
         let readings = locked(&self.readings);
-        readings.iter().filter(|(_, reading)| !*locked(&reading.is_current)).map(|(url, _)| url.clone()).collect()
+        readings
+            .iter()
+            .filter(|(_, reading)| !*locked(&reading.is_current))
+            .map(|(url, _)| url.clone())
+            .collect()
     }
 
-    /// Whether a wish has left the boards of its category. That is known only while all of them are read to their end.
+    /// Whether a wish has left the boards of its category. That is known only while all of them are
+    /// read to their end.
     pub fn has_lost(&self, wish: IntentId, category: Category) -> bool {
         let markets = Vec::from_iter(locked(&self.readings).keys().cloned());
         let (is_current, boards) = (self.behind().is_empty(), self.boards());
-        let is_followed = markets.iter().flat_map(|url| boards.boards_at(url)).any(|board| board.category == category);
+        let is_followed = markets
+            .iter()
+            .flat_map(|url| boards.boards_at(url))
+            .any(|board| board.category == category);
         is_current && is_followed && !boards.is_cut() && boards.whole(wish).is_none()
     }
 
     /// Reads what is new at one market. Returns whether all of it was read.
     async fn look(&self, api: &Api, client: &Client) -> bool {
-        let Some(reading) = locked(&self.readings).get(client.url()).cloned() else { return true };
+        let Some(reading) = locked(&self.readings).get(client.url()).cloned() else {
+            return true;
+        };
         let mut allowance = reading.turn.lock().await;
         let (mut unread, mut is_current) = (self.boards().boards_at(client.url()), true);
         // Each board gets one page in turn, so that a long one holds up no other.
@@ -130,9 +151,15 @@ impl BoardSync {
         if page.more {
             allowance.spend(Instant::now());
         }
-        let new = self.boards().take((client.url(), board), &after, &page, now()).ok()?;
+        let new = self
+            .boards()
+            .take((client.url(), board), &after, &page, now())
+            .ok()?;
         if !new.is_empty() {
-            let event = |id: IntentId| WatchEvent { id: Some(id.long()), ..WatchEvent::new(EVENT, now()) };
+            let event = |id: IntentId| WatchEvent {
+                id: Some(id.long()),
+                ..WatchEvent::new(EVENT, now())
+            };
             api.event_buffer().push(new.into_iter().map(event));
         }
         Some(page.more)
@@ -153,9 +180,18 @@ pub async fn keep_following(api: &Api, client: &Client) {
         following.boards().expire(now());
         let is_current = following.look(api, client).await;
         if round.is_none() || !is_current {
-            round = client.about().await.ok().map(|about| Duration::from_secs(about.round_s));
+            round = client
+                .about()
+                .await
+                .ok()
+                .map(|about| Duration::from_secs(about.round_s));
         }
-        sleep(round.filter(|_| is_current).map_or(RETRY, |round| round.clamp(PAUSE_MIN, PAUSE_MAX))).await;
+        sleep(
+            round
+                .filter(|_| is_current)
+                .map_or(RETRY, |round| round.clamp(PAUSE_MIN, PAUSE_MAX)),
+        )
+        .await;
     }
 }
 
@@ -168,7 +204,9 @@ pub async fn ask(api: &Api) -> Result<(), Failure> {
     following.follow(&ours);
     following.boards().expire(now());
     let looks = ours.iter().map(|(_, client)| async {
-        if timeout(WAIT_MAX, following.look(api, client)).await.is_err()
+        if timeout(WAIT_MAX, following.look(api, client))
+            .await
+            .is_err()
             && let Some(reading) = locked(&following.readings).get(client.url())
         {
             reading.ended(false);
@@ -178,7 +216,8 @@ pub async fn ask(api: &Api) -> Result<(), Failure> {
     Ok(())
 }
 
-/// A wish with its key, which is read again if the cache no longer has that. `None` if no market lists it now.
+/// A wish with its key, which is read again if the cache no longer has that. `None` if no market
+/// lists it now.
 pub async fn whole(api: &Api, id: IntentId) -> Result<Option<Wish>, Failure> {
     let known = api.kept::<BoardSync>().boards().whole(id);
     let (board, pages) = match known {
@@ -188,7 +227,11 @@ pub async fn whole(api: &Api, id: IntentId) -> Result<Option<Wish>, Failure> {
     };
     let mut failure = None;
     for (market, after) in pages {
-        match markets::ours::client(api, &market).await?.board(&board, Some(&after)).await {
+        match markets::ours::client(api, &market)
+            .await?
+            .board(&board, Some(&after))
+            .await
+        {
             Ok(page) => {
                 if let Some((_, wish)) = wishes_of(&page).find(|(listed, _)| *listed == id) {
                     return Ok(Some(wish));
@@ -202,7 +245,8 @@ pub async fn whole(api: &Api, id: IntentId) -> Result<Option<Wish>, Failure> {
 
 /// Whether this node reads boards, posts and takes choices. Of a company's shards only one does.
 pub fn works_at_markets(api: &Api) -> bool {
-    api.shards().is_none_or(|shards| shards.own() == SELLING_SHARD)
+    api.shards()
+        .is_none_or(|shards| shards.own() == SELLING_SHARD)
 }
 
 #[cfg(test)]
@@ -217,10 +261,16 @@ mod tests {
     #[test]
     fn a_board_that_never_ends_is_read_slowly() {
         let (mut allowance, start) = (PageRateLimit::default(), Instant::now());
-        let mut pages_at =
-            |now| std::iter::from_fn(|| allowance.is_left(now).then(|| allowance.spend(now))).take(10_000).count();
+        let mut pages_at = |now| {
+            std::iter::from_fn(|| allowance.is_left(now).then(|| allowance.spend(now)))
+                .take(10_000)
+                .count()
+        };
         assert_eq!(pages_at(start), PAGES_AT_ONCE as usize);
         assert_eq!(pages_at(start + PAGE_EVERY * 60), 60);
-        assert_eq!(pages_at(start + PAGE_EVERY * 1_000_000), PAGES_AT_ONCE as usize);
+        assert_eq!(
+            pages_at(start + PAGE_EVERY * 1_000_000),
+            PAGES_AT_ONCE as usize
+        );
     }
 }

@@ -1,11 +1,12 @@
-//! The wishes that a company has read on the boards of its markets, merged and in the order in which they came.
+//! The wishes that a company has read on the boards of its markets, merged and in the order in
+//! which they came.
 //!
-//! This is a cache in memory, which a start or an unlock fills again. No market is believed. An id is computed from the
-//! wish's own bytes, and a market takes away only what no other lists. When the cache is full, the market that fills
-//! most of it loses its oldest wishes.
+//! This is a cache in memory, which a start or an unlock fills again. No market is believed. An id
+//! is computed from the wish's own bytes, and a market takes away only what no other lists. When
+//! the cache is full, the market that fills most of it loses its oldest wishes.
 //!
-//! A wish's key is three quarters of its size and serves only a quote. So only the newest keys are kept, and for any
-//! other wish the cursor of its page, by which it can be read again.
+//! A wish's key is three quarters of its size and serves only a quote. So only the newest keys are
+//! kept, and for any other wish the cursor of its page, by which it can be read again.
 
 use std::{collections::BTreeMap, sync::Arc, time::Duration};
 
@@ -86,7 +87,11 @@ pub struct BadPage;
 
 impl Default for Boards {
     fn default() -> Self {
-        Self { markets: BTreeMap::new(), heard: Merged::default(), bytes_max: BYTES_MAX }
+        Self {
+            markets: BTreeMap::new(),
+            heard: Merged::default(),
+            bytes_max: BYTES_MAX,
+        }
     }
 }
 
@@ -95,24 +100,40 @@ impl Boards {
     pub fn follow(&mut self, ours: &[Market]) {
         let mut before = std::mem::take(&mut self.markets);
         for market in ours {
-            let mut followed = Followed { areas: market.areas.clone(), boards: BTreeMap::new() };
-            // Wishes outside our areas were passed over, so other areas need the boards from their start.
-            let mut same = before.get_mut(&market.url).filter(|known| known.areas == market.areas);
+            let mut followed = Followed {
+                areas: market.areas.clone(),
+                boards: BTreeMap::new(),
+            };
+            // Wishes outside our areas were passed over, so other areas need the boards from their
+            // start.
+            let mut same = before
+                .get_mut(&market.url)
+                .filter(|known| known.areas == market.areas);
             for category in &market.sells {
-                for board in market.areas.iter().map(|area| Board::of(BoardKind::Wishes, *category, area)) {
+                for board in market
+                    .areas
+                    .iter()
+                    .map(|area| Board::of(BoardKind::Wishes, *category, area))
+                {
                     let known = same.as_mut().and_then(|known| known.boards.remove(&board));
-                    followed.boards.entry(board).or_insert_with(|| known.unwrap_or_default());
+                    followed
+                        .boards
+                        .entry(board)
+                        .or_insert_with(|| known.unwrap_or_default());
                 }
             }
             self.markets.insert(market.url.clone(), followed);
         }
-        for mut listed in before.into_values().flat_map(|followed| followed.boards.into_values()) {
+        for mut listed in before
+            .into_values()
+            .flat_map(|followed| followed.boards.into_values())
+        {
             listed.clear(&mut self.heard);
         }
     }
 
-    /// Takes the page that followed the cursor `after`, and returns the wishes that are new. A page for a cursor or a
-    /// board that is no longer ours changes nothing.
+    /// Takes the page that followed the cursor `after`, and returns the wishes that are new. A page
+    /// for a cursor or a board that is no longer ours changes nothing.
     pub fn take(
         &mut self,
         (market, board): (&MarketUrl, &Board),
@@ -120,11 +141,17 @@ impl Boards {
         page: &BoardPage,
         now: Timestamp,
     ) -> Result<Vec<IntentId>, BadPage> {
-        if page.items.len() > PAGE_MAX || !is_cursor(&page.next) || page.more && page.next == after {
+        if page.items.len() > PAGE_MAX || !is_cursor(&page.next) || page.more && page.next == after
+        {
             return Err(BadPage);
         }
-        let Some(Followed { areas, boards }) = self.markets.get_mut(market) else { return Ok(Vec::new()) };
-        let Some(listed) = boards.get_mut(board).filter(|listed| *listed.after == *after) else {
+        let Some(Followed { areas, boards }) = self.markets.get_mut(market) else {
+            return Ok(Vec::new());
+        };
+        let Some(listed) = boards
+            .get_mut(board)
+            .filter(|listed| *listed.after == *after)
+        else {
             return Ok(Vec::new());
         };
         if page.restarted {
@@ -140,8 +167,13 @@ impl Boards {
             }
         }
         for gone in &page.gone {
-            let id = HEXLOWER.decode(gone.as_bytes()).ok().and_then(|bytes| bytes.try_into().ok());
-            if let Some(&number) = id.and_then(|id| self.heard.numbers.get(&IntentId::from_bytes(id))) {
+            let id = HEXLOWER
+                .decode(gone.as_bytes())
+                .ok()
+                .and_then(|bytes| bytes.try_into().ok());
+            if let Some(&number) =
+                id.and_then(|id| self.heard.numbers.get(&IntentId::from_bytes(id)))
+            {
                 listed.remove(&mut self.heard, number);
             }
         }
@@ -153,9 +185,17 @@ impl Boards {
 
     /// Drops the wishes whose last day is over. Markets do not announce that.
     pub fn expire(&mut self, now: Timestamp) {
-        let over = self.heard.wishes.iter().filter(|(_, heard)| heard.need.until() <= now);
+        let over = self
+            .heard
+            .wishes
+            .iter()
+            .filter(|(_, heard)| heard.need.until() <= now);
         let over = Vec::from_iter(over.map(|(number, _)| *number));
-        for listed in self.markets.values_mut().flat_map(|followed| followed.boards.values_mut()) {
+        for listed in self
+            .markets
+            .values_mut()
+            .flat_map(|followed| followed.boards.values_mut())
+        {
             for number in &over {
                 listed.remove(&mut self.heard, *number);
             }
@@ -176,12 +216,18 @@ impl Boards {
 
     /// The boards that we follow at a market.
     pub fn boards_at(&self, market: &MarketUrl) -> Vec<Board> {
-        self.markets.get(market).into_iter().flat_map(|followed| followed.boards.keys().cloned()).collect()
+        self.markets
+            .get(market)
+            .into_iter()
+            .flat_map(|followed| followed.boards.keys().cloned())
+            .collect()
     }
 
     /// The cursor from which a board is read on.
     pub fn cursor(&self, market: &MarketUrl, board: &Board) -> Option<Arc<str>> {
-        Some(Arc::clone(&self.markets.get(market)?.boards.get(board)?.after))
+        Some(Arc::clone(
+            &self.markets.get(market)?.boards.get(board)?.after,
+        ))
     }
 
     /// All wishes by their numbers.
@@ -192,11 +238,16 @@ impl Boards {
     /// The wishes whose id begins like this.
     pub fn named(&self, beginning: &str) -> impl Iterator<Item = &BoardWish> {
         let bytes = IntentId::beginning(beginning);
-        let first = std::array::from_fn(|index| bytes.iter().flatten().nth(index).copied().unwrap_or(0));
+        let first =
+            std::array::from_fn(|index| bytes.iter().flatten().nth(index).copied().unwrap_or(0));
         let near = self.heard.numbers.range(IntentId::from_bytes(first)..);
-        near.take_while(move |(id, _)| bytes.as_ref().is_some_and(|bytes| id.as_bytes().starts_with(bytes)))
-            .filter(move |(id, _)| id.long().starts_with(beginning))
-            .filter_map(|(_, number)| self.heard.wishes.get(number))
+        near.take_while(move |(id, _)| {
+            bytes
+                .as_ref()
+                .is_some_and(|bytes| id.as_bytes().starts_with(bytes))
+        })
+        .filter(move |(id, _)| id.long().starts_with(beginning))
+        .filter_map(|(_, number)| self.heard.wishes.get(number))
     }
 
     /// The whole wish, or where to read it again.
@@ -204,11 +255,17 @@ impl Boards {
         let number = self.heard.numbers.get(&id)?;
         let need = self.heard.wishes.get(number)?.need.clone();
         if let Some(inbox) = self.heard.keys.get(number) {
-            return Some(Whole::Here(Wish { need, inbox: inbox.clone() }));
+            return Some(Whole::Here(Wish {
+                need,
+                inbox: inbox.clone(),
+            }));
         }
         let board = Board::of(BoardKind::Wishes, need.category, &need.area);
         let pages = self.markets.iter().filter_map(|(url, followed)| {
-            Some((url.clone(), Arc::clone(followed.boards.get(&board)?.wishes.get(number)?)))
+            Some((
+                url.clone(),
+                Arc::clone(followed.boards.get(&board)?.wishes.get(number)?),
+            ))
         });
         let pages = pages.collect();
         Some(Whole::OnPage(board, pages))
@@ -216,13 +273,22 @@ impl Boards {
 
     /// Whether wishes that may still be open were dropped for lack of room.
     pub fn is_cut(&self) -> bool {
-        self.markets.values().flat_map(|followed| followed.boards.values()).any(|listed| listed.cut_until.is_some())
+        self.markets
+            .values()
+            .flat_map(|followed| followed.boards.values())
+            .any(|listed| listed.cut_until.is_some())
     }
 
     fn make_room(&mut self) {
         while self.markets.values().map(Followed::bytes).sum::<usize>() > self.bytes_max
-            && let Some(fullest) = self.markets.values_mut().max_by_key(|followed| followed.bytes())
-            && let Some(listed) = fullest.boards.values_mut().max_by_key(|listed| listed.bytes)
+            && let Some(fullest) = self
+                .markets
+                .values_mut()
+                .max_by_key(|followed| followed.bytes())
+            && let Some(listed) = fullest
+                .boards
+                .values_mut()
+                .max_by_key(|listed| listed.bytes)
             && let Some(&oldest) = listed.wishes.keys().next()
         {
             listed.cut_until = listed.remove(&mut self.heard, oldest).max(listed.cut_until);
@@ -243,8 +309,16 @@ impl Listed {
         let is_new = !merged.numbers.contains_key(&id);
         merged.last += u64::from(is_new);
         let number = *merged.numbers.entry(id).or_insert(merged.last);
-        let heard = merged.wishes.entry(number).or_insert(BoardWish { id, need, listed_by: 0 });
-        if self.wishes.insert(number, Arc::clone(&self.after)).is_none() {
+        let heard = merged.wishes.entry(number).or_insert(BoardWish {
+            id,
+            need,
+            listed_by: 0,
+        });
+        if self
+            .wishes
+            .insert(number, Arc::clone(&self.after))
+            .is_none()
+        {
             heard.listed_by += 1;
             self.bytes += heard.bytes();
         }
@@ -288,7 +362,9 @@ impl BoardWish {
 pub fn wishes_of(page: &BoardPage) -> impl Iterator<Item = (IntentId, Wish)> {
     page.items.iter().filter_map(|item| {
         let bytes = item.bytes()?;
-        let Ok(Post::Wish(wish)) = Post::read(&bytes) else { return None };
+        let Ok(Post::Wish(wish)) = Post::read(&bytes) else {
+            return None;
+        };
         Some((Post::id(&bytes).into(), wish))
     })
 }

@@ -1,6 +1,7 @@
 //! Reads the box in which strangers' choices arrive, and has the engine connect with each.
 //!
-//! Reading deletes nothing, and people post their choices again while those stand. So nothing is stored here.
+//! Reading deletes nothing, and people post their choices again while those stand. So nothing is
+//! stored here.
 
 use std::{collections::VecDeque, time::Duration};
 
@@ -28,7 +29,8 @@ const RETRY_MAX: Duration = Duration::from_secs(20);
 const TRIED_FOR: Duration = Duration::from_secs(3_600);
 /// The most choices of one market that wait for a connection. A further one displaces the oldest.
 const WAITING_MAX: usize = 256;
-/// Reads begin at least this far apart, and so do the openings of two choices, whatever a market sends.
+/// Reads begin at least this far apart, and so do the openings of two choices, whatever a market
+/// sends.
 const READS_APART: Duration = Duration::from_millis(250);
 const CHOICES_APART: Duration = Duration::from_millis(10);
 /// The box is renewed this often.
@@ -52,7 +54,11 @@ pub async fn keep_taking(api: &Api, client: &Client) {
             if outbox.open(api, client, &secret, renews).await.is_ok() {
                 read(client, &secret, &mut after, &found).await;
             }
-            pause = if began.elapsed() > LOOK_EVERY { RETRY_FIRST } else { (pause * 2).min(RETRY_MAX) };
+            pause = if began.elapsed() > LOOK_EVERY {
+                RETRY_FIRST
+            } else {
+                (pause * 2).min(RETRY_MAX)
+            };
             renews = true;
             sleep(pause / 2).await;
         }
@@ -65,7 +71,10 @@ async fn own_box(api: &Api, client: &Client) -> BoxSecret {
     let mut signed = api.kept::<Outbox>().signed.subscribe();
     loop {
         let boxes = api.output(ChoiceBoxes).await.unwrap_or_default();
-        if let Some((_, secret)) = boxes.into_iter().find(|(market, _)| market.url == *client.url()) {
+        if let Some((_, secret)) = boxes
+            .into_iter()
+            .find(|(market, _)| market.url == *client.url())
+        {
             return secret;
         }
         let _ = timeout(LOOK_EVERY, signed.changed()).await;
@@ -73,11 +82,22 @@ async fn own_box(api: &Api, client: &Client) -> BoxSecret {
 }
 
 /// Passes on what arrives, until the market fails, has lost the box, or it is time to renew that.
-async fn read(client: &Client, secret: &BoxSecret, after: &mut Option<String>, found: &mpsc::Sender<Vec<u8>>) {
+async fn read(
+    client: &Client,
+    secret: &BoxSecret,
+    after: &mut Option<String>,
+    found: &mpsc::Sender<Vec<u8>>,
+) {
     let renewal = Instant::now() + RENEW_EVERY;
     while Instant::now() < renewal {
         let next = Instant::now() + READS_APART;
-        let Ok(mail) = client.read(&[(secret.clone(), after.clone())], Duration::from_secs(WAIT_MAX_S)).await else {
+        let Ok(mail) = client
+            .read(
+                &[(secret.clone(), after.clone())],
+                Duration::from_secs(WAIT_MAX_S),
+            )
+            .await
+        else {
             return;
         };
         if !mail.missing.is_empty() {
@@ -85,7 +105,12 @@ async fn read(client: &Client, secret: &BoxSecret, after: &mut Option<String>, f
             return;
         }
         if let Some(page) = mail.boxes.into_iter().next() {
-            for post in page.items.iter().filter_map(|item| item.bytes()).filter(|post| post.len() == CHOICE_BYTES) {
+            for post in page
+                .items
+                .iter()
+                .filter_map(|item| item.bytes())
+                .filter(|post| post.len() == CHOICE_BYTES)
+            {
                 // The receiver lives as long as this future.
                 let _ = found.send(post).await;
             }
@@ -99,7 +124,11 @@ async fn read(client: &Client, secret: &BoxSecret, after: &mut Option<String>, f
 async fn connect(api: &Api, mut arrivals: mpsc::Receiver<Vec<u8>>) {
     let mut waiting = VecDeque::<Waiting>::new();
     loop {
-        let next = waiting.iter().enumerate().min_by_key(|(_, one)| one.due).map(|(place, one)| (place, one.due));
+        let next = waiting
+            .iter()
+            .enumerate()
+            .min_by_key(|(_, one)| one.due)
+            .map(|(place, one)| (place, one.due));
         let choice = tokio::select! {
             Some(post) = arrivals.recv() => {
                 waiting.retain(|one| one.post != post);
@@ -112,7 +141,12 @@ async fn connect(api: &Api, mut arrivals: mpsc::Receiver<Vec<u8>>) {
         };
         let Some(mut choice) = choice else { continue };
         // An engine that is busy, or a disk that is full, is no verdict.
-        let verdict = api.output(TakeChoice { post: choice.post.clone() }).await.unwrap_or(ChoiceIs::Waiting);
+        let verdict = api
+            .output(TakeChoice {
+                post: choice.post.clone(),
+            })
+            .await
+            .unwrap_or(ChoiceIs::Waiting);
         if verdict == ChoiceIs::Waiting && choice.came.elapsed() < TRIED_FOR {
             choice.due = Instant::now() + choice.came.elapsed().clamp(RETRY_FIRST, LOOK_EVERY);
             let place = waiting.partition_point(|one| one.came < choice.came);

@@ -1,7 +1,7 @@
 //! Lists the open wishes of customers and of boards as one list, in the order in which they came.
 //!
-//! Both kinds are numbered in memory. Of a customer's wish only what a filter needs is cached, so that its answers are
-//! gone when the wish ends.
+//! Both kinds are numbered in memory. Of a customer's wish only what a filter needs is cached, so
+//! that its answers are gone when the wish ends.
 
 use std::{
     collections::{BTreeMap, HashMap},
@@ -59,7 +59,11 @@ struct CustomerWishes {
 
 impl Default for CustomerWishes {
     fn default() -> Self {
-        Self { run: allod_platform::rng().next_u64(), revision: None, wishes: BTreeMap::new() }
+        Self {
+            run: allod_platform::rng().next_u64(),
+            revision: None,
+            wishes: BTreeMap::new(),
+        }
     }
 }
 
@@ -89,9 +93,15 @@ pub struct IntentFilter {
 
 impl IntentFilter {
     pub fn read(request: ListIntents) -> Result<Self, Failure> {
-        let bad = |what: &str| NodeRefusal::BadSelling { what: what.to_owned() };
-        let category = request.category.map(|word| Category::parse(&word).ok_or_else(|| bad("category")));
-        let area = request.area.map(|word| Area::parse(&word).ok_or_else(|| bad("area")));
+        let bad = |what: &str| NodeRefusal::BadSelling {
+            what: what.to_owned(),
+        };
+        let category = request
+            .category
+            .map(|word| Category::parse(&word).ok_or_else(|| bad("category")));
+        let area = request
+            .area
+            .map(|word| Area::parse(&word).ok_or_else(|| bad("area")));
         Ok(Self {
             category: category.transpose()?,
             area: area.transpose()?,
@@ -114,15 +124,24 @@ impl IntentFilter {
     fn fits(&self, source: Source, category: Category, area: &Area) -> bool {
         self.source.is_none_or(|wanted| wanted == source)
             && self.category.is_none_or(|wanted| wanted == category)
-            && self.area.as_ref().is_none_or(|wanted| wanted.overlaps(area))
+            && self
+                .area
+                .as_ref()
+                .is_none_or(|wanted| wanted.overlaps(area))
     }
 
     /// The number in the cursor, unless that is of an earlier run.
     fn after(&self, run: u64) -> Result<Option<u64>, Failure> {
-        let Some(cursor) = &self.page.after else { return Ok(None) };
-        let read = |(run, number): (&str, &str)| Some((u64::from_str_radix(run, 16).ok()?, number.parse().ok()?));
-        let (of, number) =
-            cursor.split_once('.').and_then(read).ok_or_else(|| bad_parameter("after", "is no cursor"))?;
+        let Some(cursor) = &self.page.after else {
+            return Ok(None);
+        };
+        let read = |(run, number): (&str, &str)| {
+            Some((u64::from_str_radix(run, 16).ok()?, number.parse().ok()?))
+        };
+        let (of, number) = cursor
+            .split_once('.')
+            .and_then(read)
+            .ok_or_else(|| bad_parameter("after", "is no cursor"))?;
         Ok((of == run).then_some(number))
     }
 }
@@ -137,7 +156,11 @@ pub struct OpenWish {
 
 /// Refuses on a person's node.
 pub fn only_companies(api: &Api) -> Result<(), Failure> {
-    if api.is_company() { Ok(()) } else { Err(NodeRefusal::OnlySellers {}.into()) }
+    if api.is_company() {
+        Ok(())
+    } else {
+        Err(NodeRefusal::OnlySellers {}.into())
+    }
 }
 
 /// Drops the cache. The engine must be locked already.
@@ -153,23 +176,58 @@ async fn sent(api: &Api) -> Result<OwnedMutexGuard<CustomerWishes>, Failure> {
     if sent.revision == Some(revision) {
         return Ok(sent);
     }
-    let (mut open, mut page) = (Vec::new(), Page { limit: READ_AT_ONCE, after: None });
+    let (mut open, mut page) = (
+        Vec::new(),
+        Page {
+            limit: READ_AT_ONCE,
+            after: None,
+        },
+    );
     loop {
         let listing = api.output(PeerWishes(page.clone())).await?;
-        open.extend(listing.items.into_iter().map(|PeerWishView { id, arrived, need, quotes, .. }| {
-            let (until, is_answered) = (need.until(), !quotes.is_empty());
-            (arrived, WishSummary { id, category: need.category, area: need.area, until, is_answered })
-        }));
+        open.extend(listing.items.into_iter().map(
+            |PeerWishView {
+                 id,
+                 arrived,
+                 need,
+                 quotes,
+                 ..
+             }| {
+                let (until, is_answered) = (need.until(), !quotes.is_empty());
+                (
+                    arrived,
+                    WishSummary {
+                        id,
+                        category: need.category,
+                        area: need.area,
+                        until,
+                        is_answered,
+                    },
+                )
+            },
+        ));
         page.after = listing.next;
         if page.after.is_none() {
             break;
         }
     }
     open.sort_by_key(|(arrived, _)| *arrived);
-    let numbers: HashMap<_, _> = sent.wishes.iter().map(|(number, brief)| (brief.id, *number)).collect();
+    let numbers: HashMap<_, _> = sent
+        .wishes
+        .iter()
+        .map(|(number, brief)| (brief.id, *number))
+        .collect();
     let following = api.kept::<BoardSync>();
-    let number = |id| numbers.get(&id).copied().unwrap_or_else(|| following.boards().next_number());
-    sent.wishes = open.into_iter().map(|(_, brief)| (number(brief.id), brief)).collect();
+    let number = |id| {
+        numbers
+            .get(&id)
+            .copied()
+            .unwrap_or_else(|| following.boards().next_number())
+    };
+    sent.wishes = open
+        .into_iter()
+        .map(|(_, brief)| (number(brief.id), brief))
+        .collect();
     sent.revision = Some(revision);
     Ok(sent)
 }
@@ -177,7 +235,11 @@ async fn sent(api: &Api) -> Result<OwnedMutexGuard<CustomerWishes>, Failure> {
 /// Counts the customers' wishes without a quote, and the wishes on boards.
 pub async fn counts(api: &Api) -> Result<(usize, usize), Failure> {
     let (sent, now) = (sent(api).await?, now());
-    let unanswered = sent.wishes.values().filter(|brief| !brief.is_answered && now < brief.until).count();
+    let unanswered = sent
+        .wishes
+        .values()
+        .filter(|brief| !brief.is_answered && now < brief.until)
+        .count();
     Ok((unanswered, api.kept::<BoardSync>().boards().wishes().len()))
 }
 
@@ -189,7 +251,11 @@ pub async fn list(api: &Api, wanted: &IntentFilter) -> Result<IntentsJson, Failu
     let mut open = Vec::new();
     for (id, need) in shown {
         open.extend(match need {
-            Some(need) => Some(OpenWish { id, need, of_customer: None }),
+            Some(need) => Some(OpenWish {
+                id,
+                need,
+                of_customer: None,
+            }),
             None => of_customer(api, &id.long()).await?,
         });
     }
@@ -208,18 +274,38 @@ fn select(
     let (behind, after, now) = (following.behind(), wanted.after(sent.run)?, now());
     let boards = following.boards();
     let of_customers = (sent.wishes.iter())
-        .filter(|(_, brief)| now < brief.until && wanted.fits(Source::Customers, brief.category, &brief.area))
+        .filter(|(_, brief)| {
+            now < brief.until && wanted.fits(Source::Customers, brief.category, &brief.area)
+        })
         .map(|(number, brief)| (*number, brief.id, None));
-    let of_boards = (boards.wishes().iter().map(|(number, heard)| (*number, heard.id, &heard.need)))
-        .filter(|(.., need)| now < need.until() && wanted.fits(Source::Markets, need.category, &need.area))
-        .map(|(number, id, need)| (number, id, Some(need)));
+    let of_boards = (boards
+        .wishes()
+        .iter()
+        .map(|(number, heard)| (*number, heard.id, &heard.need)))
+    .filter(|(.., need)| {
+        now < need.until() && wanted.fits(Source::Markets, need.category, &need.area)
+    })
+    .map(|(number, id, need)| (number, id, Some(need)));
     let mut fitting = Vec::from_iter(of_customers.chain(of_boards));
     let found = fitting.len();
-    let is_ahead = |number: u64, after: u64| if wanted.is_newest_first { number < after } else { number > after };
+    let is_ahead = |number: u64, after: u64| {
+        if wanted.is_newest_first {
+            number < after
+        } else {
+            number > after
+        }
+    };
     fitting.retain(|(number, ..)| after.is_none_or(|after| is_ahead(*number, after)));
-    fitting.sort_by_key(|(number, ..)| if wanted.is_newest_first { u64::MAX - number } else { *number });
+    fitting.sort_by_key(|(number, ..)| {
+        if wanted.is_newest_first {
+            u64::MAX - number
+        } else {
+            *number
+        }
+    });
     let cursor = |number: u64| format!("{:x}.{number}", sent.run);
-    let next = (fitting.len() > wanted.page.limit).then(|| cursor(fitting[wanted.page.limit - 1].0));
+    let next =
+        (fitting.len() > wanted.page.limit).then(|| cursor(fitting[wanted.page.limit - 1].0));
     fitting.truncate(wanted.page.limit);
     let listing = IntentsJson {
         items: Vec::new(),
@@ -229,11 +315,21 @@ fn select(
         behind: to_texts(&behind),
         cut: boards.is_cut(),
     };
-    Ok((listing, fitting.into_iter().map(|(_, id, need)| (id, need.cloned())).collect()))
+    Ok((
+        listing,
+        fitting
+            .into_iter()
+            .map(|(_, id, need)| (id, need.cloned()))
+            .collect(),
+    ))
 }
 
 /// Like [`list`], but waits until a wish fits or the time has come.
-pub async fn await_list(api: &Api, wanted: &IntentFilter, until: Instant) -> Result<IntentsJson, Failure> {
+pub async fn await_list(
+    api: &Api,
+    wanted: &IntentFilter,
+    until: Instant,
+) -> Result<IntentsJson, Failure> {
     let events = api.event_buffer();
     loop {
         let seen = events.newest();
@@ -274,33 +370,53 @@ pub async fn named(api: &Api, beginning: &str) -> Result<OpenWish, Failure> {
     }
     if fitting.len() > 1 {
         let fits = some_of(fitting.iter().map(|open| open.id.long()));
-        return Err(Refusal::Ambiguous { beginning: beginning.to_owned(), fits }.into());
+        return Err(Refusal::Ambiguous {
+            beginning: beginning.to_owned(),
+            fits,
+        }
+        .into());
     }
-    // Nothing is kept of a wish that has ended. A whole id was copied from a listing, so its wish was open once.
-    fitting.pop().ok_or_else(|| match IntentId::whole(beginning) {
-        Some(_) => NodeRefusal::WishNotOpen { id: beginning.to_owned() }.into(),
-        None => no_such_case(beginning, "intents"),
-    })
+    // Nothing is kept of a wish that has ended. A whole id was copied from a listing, so its wish
+    // was open once.
+    fitting
+        .pop()
+        .ok_or_else(|| match IntentId::whole(beginning) {
+            Some(_) => NodeRefusal::WishNotOpen {
+                id: beginning.to_owned(),
+            }
+            .into(),
+            None => no_such_case(beginning, "intents"),
+        })
 }
 
 /// The failure for an id that names nothing. `verb` is the command that lists what there is.
 pub fn no_such_case(id: &str, verb: &str) -> Failure {
-    Refusal::NoSuchCase { id: id.chars().take(64).collect(), verb: verb.to_owned() }.into()
+    Refusal::NoSuchCase {
+        id: id.chars().take(64).collect(),
+        verb: verb.to_owned(),
+    }
+    .into()
 }
 
 async fn of_customer(api: &Api, beginning: &str) -> Result<Option<OpenWish>, Failure> {
     let found = api.find(ShowPeerWish(beginning.to_owned())).await?;
-    Ok(found.map(|wish| OpenWish { id: wish.id, need: wish.need.clone(), of_customer: Some(wish) }))
+    Ok(found.map(|wish| OpenWish {
+        id: wish.id,
+        need: wish.need.clone(),
+        of_customer: Some(wish),
+    }))
 }
 
 impl OpenWish {
     /// The wish without its customer and our quotes.
     fn as_posted(&self) -> IntentJson {
         let need = &self.need;
-        let told = need
-            .tells
-            .iter()
-            .map(|(answer, value)| (answer.as_str().to_owned(), to_json(&Value::Scalar(value.clone()))));
+        let told = need.tells.iter().map(|(answer, value)| {
+            (
+                answer.as_str().to_owned(),
+                to_json(&Value::Scalar(value.clone())),
+            )
+        });
         IntentJson {
             intent: self.id.long(),
             category: need.category.as_str().to_owned(),
@@ -315,8 +431,13 @@ impl OpenWish {
 
 /// Wishes with their customers and our quotes.
 pub async fn described(api: &Api, open: Vec<OpenWish>) -> Result<Vec<IntentJson>, Failure> {
-    let quotes = api.output(QuotesFor(open.iter().map(|open| open.id).collect())).await?;
-    let named = Vec::from_iter(open.iter().filter_map(|open| Some(open.of_customer.as_ref()?.person)));
+    let quotes = api
+        .output(QuotesFor(open.iter().map(|open| open.id).collect()))
+        .await?;
+    let named = Vec::from_iter(
+        open.iter()
+            .filter_map(|open| Some(open.of_customer.as_ref()?.person)),
+    );
     let roster = roster::knowing(api, named).await?;
     let describe = |(open, quotes): (OpenWish, Vec<_>)| {
         let mut json = open.as_posted();
@@ -328,10 +449,17 @@ pub async fn described(api: &Api, open: Vec<OpenWish>) -> Result<Vec<IntentJson>
             (json.peer, json.accepts_terms) = (Some(wish.peer), Some(wish.accepts_terms));
             wish.quotes_left
         } else {
-            json.quotes = quotes.iter().filter(|quote| can_be_chosen(quote)).map(|one| one.id.long()).collect();
+            json.quotes = quotes
+                .iter()
+                .filter(|quote| can_be_chosen(quote))
+                .map(|one| one.id.long())
+                .collect();
             QUOTES_PER_SELLER_MAX.saturating_sub(quotes.len())
         };
-        IntentJson { quotes_left: (left < QUOTES_PER_SELLER_MAX).then_some(left), ..json }
+        IntentJson {
+            quotes_left: (left < QUOTES_PER_SELLER_MAX).then_some(left),
+            ..json
+        }
     };
     Ok(open.into_iter().zip(quotes).map(describe).collect())
 }
@@ -343,7 +471,10 @@ pub fn can_be_chosen(quote: &OwnView) -> bool {
 
 /// Whether this is a running quote that was not chosen, and whose wish is no longer open.
 pub async fn is_closed(api: &Api, quote: &OwnView) -> Result<bool, Failure> {
-    let Some(wish) = quote.wish.filter(|_| quote.ended.is_none() && quote.chosen_by.is_empty()) else {
+    let Some(wish) = quote
+        .wish
+        .filter(|_| quote.ended.is_none() && quote.chosen_by.is_empty())
+    else {
         return Ok(false);
     };
     if quote.person.is_some() {

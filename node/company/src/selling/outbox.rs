@@ -1,7 +1,8 @@
 //! Posts offers, quotes and withdrawals to markets, and tries again until each market has them.
 //!
-//! The engine stores what is still to be posted, so nothing is lost at a restart. This module remembers only what went
-//! wrong, and when to try again. A wish can name any market, so a silent one holds up no other.
+//! The engine stores what is still to be posted, so nothing is lost at a restart. This module
+//! remembers only what went wrong, and when to try again. A wish can name any market, so a silent
+//! one holds up no other.
 
 use std::{
     collections::{BTreeMap, HashMap},
@@ -89,19 +90,34 @@ impl Outbox {
 
     fn set_back(&self, key: (MarketUrl, Option<OfferId>), id: &'static str, most: Duration) {
         let (mut retries, now) = (locked(&self.retries), Instant::now());
-        let pause = retries.remove(&key).map_or(RETRY_FIRST, |last| (last.pause * 2).min(most));
+        let pause = retries
+            .remove(&key)
+            .map_or(RETRY_FIRST, |last| (last.pause * 2).min(most));
         if retries.len() >= RETRIES_MAX {
             retries.retain(|_, retry| retry.until > now);
         }
         if retries.len() < RETRIES_MAX {
-            retries.insert(key, Retry { id, pause, until: now + pause });
+            retries.insert(
+                key,
+                Retry {
+                    id,
+                    pause,
+                    until: now + pause,
+                },
+            );
         }
     }
 
     /// Opens our box for choices. `renews` calls the market even if the box was open.
     ///
     /// A market that did not have the box has lost our offers too, so they are posted again.
-    pub async fn open(&self, api: &Api, client: &Client, secret: &BoxSecret, renews: bool) -> Result<(), MarketError> {
+    pub async fn open(
+        &self,
+        api: &Api,
+        client: &Client,
+        secret: &BoxSecret,
+        renews: bool,
+    ) -> Result<(), MarketError> {
         let own = Arc::clone(locked(&self.boxes).entry(client.url().clone()).or_default());
         let mut own = own.lock().await;
         if own.is_open && !renews {
@@ -109,8 +125,14 @@ impl Outbox {
         }
         own.is_open = false;
         let is_lost = client.open(secret).await?.created;
-        if is_lost || own.posted_again.is_none_or(|last| last.elapsed() >= AGAIN_EVERY) {
-            api.run(PostAgain(client.url().clone())).await.map_err(|_| MarketError::Unreachable)?;
+        if is_lost
+            || own
+                .posted_again
+                .is_none_or(|last| last.elapsed() >= AGAIN_EVERY)
+        {
+            api.run(PostAgain(client.url().clone()))
+                .await
+                .map_err(|_| MarketError::Unreachable)?;
             own.posted_again = Some(Instant::now());
         }
         own.is_open = true;
@@ -128,23 +150,44 @@ impl Outbox {
         let boxes = api.output(ChoiceBoxes).await.ok()?;
         let mut by_market = BTreeMap::<MarketAccess, Vec<Posting>>::new();
         for posting in postings {
-            by_market.entry(posting.market.clone()).or_default().push(posting);
+            by_market
+                .entry(posting.market.clone())
+                .or_default()
+                .push(posting);
         }
         let mut calls = Vec::new();
         for (market, postings) in by_market {
-            let own_box = boxes.iter().find(|(ours, _)| *ours == market).map(|(_, secret)| secret);
-            calls.push((own_box.is_none(), self.post_at(api, api.markets().get(&market), own_box, postings)));
+            let own_box = boxes
+                .iter()
+                .find(|(ours, _)| *ours == market)
+                .map(|(_, secret)| secret);
+            calls.push((
+                own_box.is_none(),
+                self.post_at(api, api.markets().get(&market), own_box, postings),
+            ));
         }
         calls.sort_by_key(|(is_foreign, _)| *is_foreign);
         let calls = Vec::from_iter(calls.into_iter().map(|(_, call)| call));
-        let refusals: Vec<_> = stream::iter(calls).buffer_unordered(MARKETS_AT_ONCE).collect().await;
+        let refusals: Vec<_> = stream::iter(calls)
+            .buffer_unordered(MARKETS_AT_ONCE)
+            .collect()
+            .await;
         refusals.into_iter().flatten().next()
     }
 
-    async fn post_at(&self, api: &Api, client: Client, own: Option<&BoxSecret>, all: Vec<Posting>) -> Option<Failure> {
+    async fn post_at(
+        &self,
+        api: &Api,
+        client: Client,
+        own: Option<&BoxSecret>,
+        all: Vec<Posting>,
+    ) -> Option<Failure> {
         let (market, mut refusal) = (client.url(), None);
         for posting in all {
-            if self.retry(posting.offer, market).is_some_and(|retry| retry.until > Instant::now()) {
+            if self
+                .retry(posting.offer, market)
+                .is_some_and(|retry| retry.until > Instant::now())
+            {
                 continue;
             }
             // A choice must find the box that the offer names.
@@ -164,10 +207,16 @@ impl Outbox {
         refusal
     }
 
-    async fn note(&self, api: &Api, posting: Posting, outcome: Result<(), MarketError>) -> Option<Failure> {
+    async fn note(
+        &self,
+        api: &Api,
+        posting: Posting,
+        outcome: Result<(), MarketError>,
+    ) -> Option<Failure> {
         let (market, offer) = (posting.market.url.clone(), posting.offer);
         let Err(error) = outcome else {
-            locked(&self.retries).retain(|(at, of), _| *at != market || of.is_some_and(|of| of != offer));
+            locked(&self.retries)
+                .retain(|(at, of), _| *at != market || of.is_some_and(|of| of != offer));
             // If this is refused, the same bytes are posted again, which changes nothing.
             let _ = api.run(Posted::Stored(posting)).await;
             return None;
@@ -175,49 +224,87 @@ impl Outbox {
         if is_final(&posting.to, &error) {
             let _ = api.run(Posted::Refused(posting)).await;
             // A wish's box is closed with it.
-            let is_gone = matches!(error, MarketError::Refused { code: ProblemCode::NotFound, .. });
-            let over = MarketError::Refused { code: ProblemCode::Over, limit: None };
+            let is_gone = matches!(
+                error,
+                MarketError::Refused {
+                    code: ProblemCode::NotFound,
+                    ..
+                }
+            );
+            let over = MarketError::Refused {
+                code: ProblemCode::Over,
+                limit: None,
+            };
             return Some(if is_gone { over } else { error }.at(&market));
         }
         let refused = matches!(error, MarketError::Refused { .. }).then_some(offer);
         let is_ours_silent = refused.is_none() && posting.market.named_by != NamedBy::Others;
         let id = error.at(&market).id;
-        self.set_back((market, refused), id, if is_ours_silent { RETRY_OURS_MAX } else { RETRY_MAX });
+        self.set_back(
+            (market, refused),
+            id,
+            if is_ours_silent {
+                RETRY_OURS_MAX
+            } else {
+                RETRY_MAX
+            },
+        );
         None
     }
 
     /// When the next retry is due.
     fn next_try(&self, since: Instant) -> Option<Instant> {
-        locked(&self.retries).values().map(|retry| retry.until).filter(|until| *until > since).min()
+        locked(&self.retries)
+            .values()
+            .map(|retry| retry.until)
+            .filter(|until| *until > since)
+            .min()
     }
 }
 
 async fn send(client: &Client, Posting { to, post, .. }: &Posting) -> Result<(), MarketError> {
     let posted = match to {
         Target::Board(category, area) => {
-            client.pin(&Board::of(BoardKind::Offers, *category, area), post.clone(), None).await
+            client
+                .pin(
+                    &Board::of(BoardKind::Offers, *category, area),
+                    post.clone(),
+                    None,
+                )
+                .await
         }
         Target::Box(name) => client.post(*name, post.clone()).await,
     };
     posted.map(drop)
 }
 
-/// Whether trying again is of no use. A standing offer keeps waiting for its market, so that its screen can say why.
+/// Whether trying again is of no use. A standing offer keeps waiting for its market, so that its
+/// screen can say why.
 fn is_final(to: &Target, error: &MarketError) -> bool {
     match error {
-        MarketError::Refused { code: ProblemCode::Over, .. } => true,
-        MarketError::Refused { code: ProblemCode::Unproven | ProblemCode::Failed, .. }
+        MarketError::Refused {
+            code: ProblemCode::Over,
+            ..
+        } => true,
+        MarketError::Refused {
+            code: ProblemCode::Unproven | ProblemCode::Failed,
+            ..
+        }
         | MarketError::Unreachable
         | MarketError::NotAMarket => false,
         MarketError::Refused { .. } | MarketError::NotAllowed => matches!(to, Target::Box(_)),
     }
 }
 
-/// Posts one offer at once, and waits at most [`WAIT_MAX`] for that. Returns a refusal that is final, if one came.
+/// Posts one offer at once, and waits at most [`WAIT_MAX`] for that. Returns a refusal that is
+/// final, if one came.
 pub async fn post_now(api: &Api, offer: OfferId) -> Option<Failure> {
     let api = api.clone();
     let posting = tokio::spawn(async move {
-        let (outbox, postings) = (api.kept::<Outbox>(), api.output(PostingsOf(offer)).await.ok()?);
+        let (outbox, postings) = (
+            api.kept::<Outbox>(),
+            api.output(PostingsOf(offer)).await.ok()?,
+        );
         let refusal = outbox.post_all(&api, postings).await;
         outbox.woken.send_replace(());
         refusal
@@ -229,7 +316,10 @@ pub async fn post_now(api: &Api, offer: OfferId) -> Option<Failure> {
 pub async fn keep_posting(api: &Api) {
     let outbox = api.kept::<Outbox>();
     // Another shard may publish or withdraw an offer.
-    let (mut woken, mut shared) = (outbox.woken.subscribe(), api.event_buffer().changes.shared());
+    let (mut woken, mut shared) = (
+        outbox.woken.subscribe(),
+        api.event_buffer().changes.shared(),
+    );
     loop {
         woken.mark_unchanged();
         let (began, mut after) = (Instant::now(), None);

@@ -1,8 +1,8 @@
 //! Routes under `/v1/intents` and `/v1/offers`, by which a company sees wishes and makes offers.
 
 use allod_api::{
-    IntentJson, IntentsJson, Items, ListIntents, ListOwnOffers, MakeQuote, OwnOfferJson, PublishOffer, SellingJson,
-    ShowIntent, ShowOwnOffer, ShowSelling, WithdrawOffer,
+    IntentJson, IntentsJson, Items, ListIntents, ListOwnOffers, MakeQuote, OwnOfferJson,
+    PublishOffer, SellingJson, ShowIntent, ShowOwnOffer, ShowSelling, WithdrawOffer,
 };
 use allod_app::server::{Api, Reply, Routes, internal, page};
 
@@ -36,7 +36,10 @@ async fn list_intents(api: Api, request: ListIntents) -> Reply<IntentsJson> {
 
 async fn show_intent(api: Api, ShowIntent { id }: ShowIntent) -> Reply<IntentJson> {
     let open = intents::named(&api, &id).await?;
-    intents::described(&api, vec![open]).await?.pop().ok_or_else(|| internal("describing a wish"))
+    intents::described(&api, vec![open])
+        .await?
+        .pop()
+        .ok_or_else(|| internal("describing a wish"))
 }
 
 async fn make_quote(api: Api, MakeQuote { id, body: request }: MakeQuote) -> Reply<OwnOfferJson> {

@@ -1,4 +1,5 @@
-//! A request that is kept, so that it can be put to any shard in the way in which it came. Its body is never copied.
+//! A request that is kept, so that it can be put to any shard in the way in which it came. Its body
+//! is never copied.
 
 use std::{sync::Arc, time::Duration};
 
@@ -52,16 +53,23 @@ impl Refused {
     /// Reads a shard's error response.
     pub async fn read(shard: u8, response: Response, max_bytes: usize) -> Self {
         let (head, body) = response.into_parts();
-        buffered(shard, body, max_bytes).await.map_or_else(Self::from, |body| Self {
-            id: serde_json::from_slice(&body).map(|ErrorJson { error }| error.id).unwrap_or_default(),
-            response: Box::new(Response::from_parts(head, body.into())),
-        })
+        buffered(shard, body, max_bytes)
+            .await
+            .map_or_else(Self::from, |body| Self {
+                id: serde_json::from_slice(&body)
+                    .map(|ErrorJson { error }| error.id)
+                    .unwrap_or_default(),
+                response: Box::new(Response::from_parts(head, body.into())),
+            })
     }
 }
 
 impl<E: Into<Failure>> From<E> for Refused {
     fn from(error: E) -> Self {
-        Self { id: String::new(), response: Box::new(ApiError::from(error).into_response()) }
+        Self {
+            id: String::new(),
+            response: Box::new(ApiError::from(error).into_response()),
+        }
     }
 }
 
@@ -88,13 +96,21 @@ pub struct Call {
 }
 
 impl Call {
-    /// Another request by the same caller. This node's own handler can be given it only if the route is the same.
+    /// Another request by the same caller. This node's own handler can be given it only if the
+    /// route is the same.
     pub fn with(&self, request: impl allod_api::Request) -> Self {
-        let (mut call, allod_api::Call { method, url, body, .. }) = (self.clone(), request.to_call());
+        let (
+            mut call,
+            allod_api::Call {
+                method, url, body, ..
+            },
+        ) = (self.clone(), request.to_call());
         call.head.method = method.parse().expect("a route names a method of HTTP");
         call.head.uri = url.as_str().parse().expect("a `Url` is escaped");
         let body = body.map(|body| body.to_string()).unwrap_or_default();
-        call.head.extensions.insert(Whole(Arc::new(body.into_bytes().into())));
+        call.head
+            .extensions
+            .insert(Whole(Arc::new(body.into_bytes().into())));
         call
     }
 
@@ -105,27 +121,43 @@ impl Call {
 
     /// The response of this node's own handler.
     pub async fn handle(&self) -> Response {
-        self.handler.clone().run(Request::from_parts(self.head.clone(), Body::empty())).await
+        self.handler
+            .clone()
+            .run(Request::from_parts(self.head.clone(), Body::empty()))
+            .await
     }
 
-    /// The response of a shard's writer. Of the headers, it gets a program's key and `Idempotency-Key`, or else an
-    /// employee's login and those that describe the body.
+    /// The response of a shard's writer. Of the headers, it gets a program's key and
+    /// `Idempotency-Key`, or else an employee's login and those that describe the body.
     pub async fn pass_to(&self, shard: u8) -> Result<Response, Failure> {
-        let body = self.head.extensions.get::<Whole>().cloned().map(Bytes::from_owner).unwrap_or_default();
+        let body = self
+            .head
+            .extensions
+            .get::<Whole>()
+            .cloned()
+            .map(Bytes::from_owner)
+            .unwrap_or_default();
         let mut request = Request::new(Body::from(body));
-        (*request.method_mut(), *request.uri_mut()) = (self.head.method.clone(), self.head.uri.clone());
+        (*request.method_mut(), *request.uri_mut()) =
+            (self.head.method.clone(), self.head.uri.clone());
         let (given, headers) = (&self.head.headers, request.headers_mut());
         if self.is_part {
             headers.insert(ALONE, HeaderValue::from_static("true"));
         }
         if self.port == Port::Gateway {
-            headers.extend(given.get(AUTHORIZATION).map(|key| (AUTHORIZATION, key.clone())));
+            headers.extend(
+                given
+                    .get(AUTHORIZATION)
+                    .map(|key| (AUTHORIZATION, key.clone())),
+            );
             for key in given.get_all(idempotency_key::HEADER) {
                 headers.append(idempotency_key::HEADER, key.clone());
             }
             return self.shards.send(shard, request).await;
         }
-        let kept = given.iter().filter(|(name, _)| name.as_str().starts_with("content-") || *name == LOGIN_HEADER);
+        let kept = given
+            .iter()
+            .filter(|(name, _)| name.as_str().starts_with("content-") || *name == LOGIN_HEADER);
         headers.extend(kept.map(|(name, value)| (name.clone(), value.clone())));
         self.shards.control(shard, request).await
     }
@@ -146,7 +178,10 @@ impl Call {
 
     /// The same from the shard's writer, even if this node has just become that.
     pub async fn at_writer(&self, shard: u8) -> Response {
-        within(ANSWER_DEADLINE, shard, self.pass_to(shard)).await.flatten().unwrap_or_else(refusal)
+        within(ANSWER_DEADLINE, shard, self.pass_to(shard))
+            .await
+            .flatten()
+            .unwrap_or_else(refusal)
     }
 
     /// The JSON that one shard's gateway answers with success.
@@ -164,15 +199,23 @@ pub struct Gathered<T> {
     pub refusals: Vec<Refused>,
 }
 
-/// Puts a call to each of some shards, all at once. It fails if none answers, or if one finds fault with the call.
+/// Puts a call to each of some shards, all at once. It fails if none answers, or if one finds fault
+/// with the call.
 pub async fn gather<T: DeserializeOwned>(calls: Vec<(u8, Call)>) -> Outcome<Gathered<T>> {
     let fetch = |(shard, call): (u8, Call)| async move {
-        (shard, within(PATIENCE, shard, call.fetch(shard)).await.unwrap_or_else(|failure| Err(failure.into())))
+        (
+            shard,
+            within(PATIENCE, shard, call.fetch(shard))
+                .await
+                .unwrap_or_else(|failure| Err(failure.into())),
+        )
     };
     let (mut answers, mut away) = (Vec::new(), Vec::new());
     for (shard, answer) in join_all(calls.into_iter().map(fetch)).await {
         match answer {
-            Err(refused) if refused.response.status().is_server_error() => away.push((shard, refused)),
+            Err(refused) if refused.response.status().is_server_error() => {
+                away.push((shard, refused))
+            }
             answer => answers.push((shard, answer?)),
         }
     }
@@ -181,16 +224,30 @@ pub async fn gather<T: DeserializeOwned>(calls: Vec<(u8, Call)>) -> Outcome<Gath
         return Err(away.swap_remove(0).1);
     }
     let (missing, refusals) = away.into_iter().unzip();
-    Ok(Gathered { answers, missing, refusals })
+    Ok(Gathered {
+        answers,
+        missing,
+        refusals,
+    })
 }
 
 /// Waits for a shard. One that takes longer may still carry the call out.
-pub async fn within<T>(deadline: Duration, shard: u8, answer: impl Future<Output = T>) -> Result<T, Failure> {
-    timeout(deadline, answer).await.map_err(|_| Away::InDoubt.at(shard))
+pub async fn within<T>(
+    deadline: Duration,
+    shard: u8,
+    answer: impl Future<Output = T>,
+) -> Result<T, Failure> {
+    timeout(deadline, answer)
+        .await
+        .map_err(|_| Away::InDoubt.at(shard))
 }
 
 /// Reads the JSON of a shard's response, or else its refusal.
-pub async fn read<T: DeserializeOwned>(shard: u8, response: Response, max_bytes: usize) -> Outcome<T> {
+pub async fn read<T: DeserializeOwned>(
+    shard: u8,
+    response: Response,
+    max_bytes: usize,
+) -> Outcome<T> {
     if !response.status().is_success() {
         return Err(Refused::read(shard, response, max_bytes).await);
     }
@@ -200,5 +257,7 @@ pub async fn read<T: DeserializeOwned>(shard: u8, response: Response, max_bytes:
 
 /// Reads the body of a shard's response to its end.
 pub async fn buffered(shard: u8, body: Body, max_bytes: usize) -> Result<Bytes, Failure> {
-    axum::body::to_bytes(body, max_bytes).await.map_err(|_| Away::InDoubt.at(shard))
+    axum::body::to_bytes(body, max_bytes)
+        .await
+        .map_err(|_| Away::InDoubt.at(shard))
 }

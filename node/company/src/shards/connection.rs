@@ -1,4 +1,5 @@
-//! Opens a connection to another node's gateway, which must show the exact certificate that its notice names.
+//! Opens a connection to another node's gateway, which must show the exact certificate that its
+//! notice names.
 
 use std::{sync::Arc, time::Duration};
 
@@ -10,7 +11,9 @@ use hyper_util::rt::TokioIo;
 use rustls::{
     CertificateError, ClientConfig, DigitallySignedStruct, Error, SignatureScheme,
     client::danger::{HandshakeSignatureValid, ServerCertVerified, ServerCertVerifier},
-    crypto::{WebPkiSupportedAlgorithms, aws_lc_rs, verify_tls12_signature, verify_tls13_signature},
+    crypto::{
+        WebPkiSupportedAlgorithms, aws_lc_rs, verify_tls12_signature, verify_tls13_signature,
+    },
     pki_types::{CertificateDer, ServerName, UnixTime},
 };
 use tokio::{net::TcpStream, time::timeout};
@@ -32,9 +35,16 @@ pub(super) struct Endpoint {
 }
 
 /// Connects. The connection is closed when `gone` returns, whatever is on its way.
-pub(super) async fn open(endpoint: &Endpoint, gone: impl Future<Output = ()> + Send + 'static) -> Result<Sender, Away> {
-    let stream = timeout(CONNECT_DEADLINE, connect(endpoint)).await.map_err(|_| Away::NoAnswer)??;
-    let (sender, connection) = http1::handshake(TokioIo::new(stream)).await.map_err(|_| Away::NoAnswer)?;
+pub(super) async fn open(
+    endpoint: &Endpoint,
+    gone: impl Future<Output = ()> + Send + 'static,
+) -> Result<Sender, Away> {
+    let stream = timeout(CONNECT_DEADLINE, connect(endpoint))
+        .await
+        .map_err(|_| Away::NoAnswer)??;
+    let (sender, connection) = http1::handshake(TokioIo::new(stream))
+        .await
+        .map_err(|_| Away::NoAnswer)?;
     tokio::spawn(async move {
         tokio::select! {
             _ = connection => {}
@@ -46,18 +56,34 @@ pub(super) async fn open(endpoint: &Endpoint, gone: impl Future<Output = ()> + S
 
 async fn connect(endpoint: &Endpoint) -> Result<Box<dyn Stream>, Away> {
     let (_, address) = endpoint.url.split_once("://").ok_or(Away::NoAnswer)?;
-    let stream = TcpStream::connect(address).await.map_err(|_| Away::NoAnswer)?;
+    let stream = TcpStream::connect(address)
+        .await
+        .map_err(|_| Away::NoAnswer)?;
     // Without it a call is only slower.
     let _ = stream.set_nodelay(true);
     let host = stream.peer_addr().map_err(|_| Away::NoAnswer)?.ip();
     let Some(hash) = endpoint.certificate else {
-        return if host.to_canonical().is_loopback() { Ok(Box::new(stream)) } else { Err(Away::Certificate) };
+        return if host.to_canonical().is_loopback() {
+            Ok(Box::new(stream))
+        } else {
+            Err(Away::Certificate)
+        };
     };
     let provider = Arc::new(aws_lc_rs::default_provider());
-    let pinned = Arc::new(Pinned { hash, algorithms: provider.signature_verification_algorithms });
-    let config = ClientConfig::builder_with_provider(provider).with_safe_default_protocol_versions();
-    let config = config.map_err(|_| Away::NoAnswer)?.dangerous().with_custom_certificate_verifier(pinned);
-    match TlsConnector::from(Arc::new(config.with_no_client_auth())).connect(ServerName::from(host), stream).await {
+    let pinned = Arc::new(Pinned {
+        hash,
+        algorithms: provider.signature_verification_algorithms,
+    });
+    let config =
+        ClientConfig::builder_with_provider(provider).with_safe_default_protocol_versions();
+    let config = config
+        .map_err(|_| Away::NoAnswer)?
+        .dangerous()
+        .with_custom_certificate_verifier(pinned);
+    match TlsConnector::from(Arc::new(config.with_no_client_auth()))
+        .connect(ServerName::from(host), stream)
+        .await
+    {
         Ok(stream) => Ok(Box::new(stream)),
         Err(error) => match error.get_ref().and_then(|cause| cause.downcast_ref()) {
             Some(Error::InvalidCertificate(_)) => Err(Away::Certificate),
@@ -83,7 +109,9 @@ impl ServerCertVerifier for Pinned {
         _: UnixTime,
     ) -> Result<ServerCertVerified, Error> {
         let is_pinned = sha256(&[shown]) == self.hash;
-        is_pinned.then(ServerCertVerified::assertion).ok_or(CertificateError::ApplicationVerificationFailure.into())
+        is_pinned
+            .then(ServerCertVerified::assertion)
+            .ok_or(CertificateError::ApplicationVerificationFailure.into())
     }
 
     fn verify_tls12_signature(

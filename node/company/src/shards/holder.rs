@@ -22,10 +22,15 @@ pub(super) async fn id_in(call: &Call, routing: Routing) -> Option<[u8; 16]> {
     }
 }
 
-/// The answer of the shard that has this id. It is 404 only if each shard that could have it has said so.
+/// The answer of the shard that has this id. It is 404 only if each shard that could have it has
+/// said so.
 pub(super) async fn by_id(call: &Call, id: &[u8; 16]) -> Outcome {
     let members = call.shards.members();
-    let homes = if members.is_empty() { vec![call.shards.own()] } else { homes_of(id, &members) };
+    let homes = if members.is_empty() {
+        vec![call.shards.own()]
+    } else {
+        homes_of(id, &members)
+    };
     match first_that_knows(call, homes).await {
         // The shard that it names may have been added since the last look.
         Err(_) if members.iter().all(|member| member.row.shard != id[15]) => {
@@ -35,9 +40,13 @@ pub(super) async fn by_id(call: &Call, id: &[u8; 16]) -> Outcome {
     }
 }
 
-/// Asks these shards in turn. It fails if all say that they don't know the id, which changes nothing.
+/// Asks these shards in turn. It fails if all say that they don't know the id, which changes
+/// nothing.
 async fn first_that_knows(call: &Call, homes: Vec<u8>) -> Outcome {
-    let unknown_ids = [Refusal::NoPerson { id: String::new() }.id(), Refusal::NoSuchPairing {}.id()];
+    let unknown_ids = [
+        Refusal::NoPerson { id: String::new() }.id(),
+        Refusal::NoSuchPairing {}.id(),
+    ];
     let (mut away, mut unknown) = (None, None);
     for shard in homes {
         let mut response = call.at(shard).await;

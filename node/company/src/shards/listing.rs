@@ -1,6 +1,7 @@
 //! Makes one page of a listing from the pages of all shards.
 //!
-//! A listing's cursor is a place in an order that all shards share, so each of them gets the same call.
+//! A listing's cursor is a place in an order that all shards share, so each of them gets the same
+//! call.
 
 use allod_api::{Items, MergedItems};
 use allod_app::server::{Parameters, read_time};
@@ -16,27 +17,63 @@ pub(super) async fn people(call: &Call) -> Outcome {
     let mut gathered = pages(call).await?;
     let is_search = !Parameters::of(&call.head.uri)?.all("customer").is_empty();
     // A program would take an empty answer to mean that nobody has this number.
-    if is_search && !gathered.missing.is_empty() && gathered.answers.iter().all(|(_, page)| page.items.is_empty()) {
+    if is_search
+        && !gathered.missing.is_empty()
+        && gathered
+            .answers
+            .iter()
+            .all(|(_, page)| page.items.is_empty())
+    {
         return Err(gathered.refusals.swap_remove(0));
     }
-    merged(call, gathered, |person| person["person"].as_str().map(str::to_owned))
+    merged(call, gathered, |person| {
+        person["person"].as_str().map(str::to_owned)
+    })
 }
 
 /// The open requests of all shards.
 pub(super) async fn rights(call: &Call) -> Outcome {
-    let place = |open: &Value| Some(parts::place(read_time(open["due"].as_str()?).ok()?, open["request"].as_str()?));
+    let place = |open: &Value| {
+        Some(parts::place(
+            read_time(open["due"].as_str()?).ok()?,
+            open["request"].as_str()?,
+        ))
+    };
     merged(call, pages(call).await?, place)
 }
 
 async fn pages(call: &Call) -> Outcome<Gathered<Items<Value>>> {
-    gather(call.shards.numbers()?.into_iter().map(|shard| (shard, call.clone())).collect()).await
+    gather(
+        call.shards
+            .numbers()?
+            .into_iter()
+            .map(|shard| (shard, call.clone()))
+            .collect(),
+    )
+    .await
 }
 
-fn merged(call: &Call, gathered: Gathered<Items<Value>>, place: fn(&Value) -> Option<String>) -> Outcome {
+fn merged(
+    call: &Call,
+    gathered: Gathered<Items<Value>>,
+    place: fn(&Value) -> Option<String>,
+) -> Outcome {
     let limit = Parameters::of(&call.head.uri)?.page()?.limit;
     let has_more = gathered.answers.iter().any(|(_, page)| page.next.is_some());
-    let mut sorted = gathered.answers.into_iter().flat_map(|(_, page)| page.items).sorted_by_cached_key(place);
+    let mut sorted = gathered
+        .answers
+        .into_iter()
+        .flat_map(|(_, page)| page.items)
+        .sorted_by_cached_key(place);
     let items = sorted.by_ref().take(limit).collect_vec();
-    let next = items.last().filter(|_| has_more || sorted.next().is_some()).and_then(place);
-    Ok(Json(MergedItems { items, next, missing: gathered.missing }).into_response())
+    let next = items
+        .last()
+        .filter(|_| has_more || sorted.next().is_some())
+        .and_then(place);
+    Ok(Json(MergedItems {
+        items,
+        next,
+        missing: gathered.missing,
+    })
+    .into_response())
 }

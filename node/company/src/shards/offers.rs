@@ -1,4 +1,5 @@
-//! Makes one view of an offer from those of the shards. Each list has them in the order of the shards.
+//! Makes one view of an offer from those of the shards. Each list has them in the order of the
+//! shards.
 
 use std::cmp::Reverse;
 
@@ -8,16 +9,23 @@ use itertools::Itertools;
 /// The most choosers that a view names, as on one shard.
 const CHOSEN_MAX: usize = 1_000;
 
-/// Joins the views of each offer, and sorts the offers from the oldest on. `is_whole` says that no shard is missing.
+/// Joins the views of each offer, and sorts the offers from the oldest on. `is_whole` says that no
+/// shard is missing.
 pub fn merged(views: impl IntoIterator<Item = OwnOfferJson>, is_whole: bool) -> Vec<OwnOfferJson> {
     let mut all = Vec::<OwnOfferJson>::new();
-    for view in views.into_iter().sorted_by(|one, other| one.offer.cmp(&other.offer)) {
+    for view in views
+        .into_iter()
+        .sorted_by(|one, other| one.offer.cmp(&other.offer))
+    {
         match all.last_mut().filter(|known| known.offer == view.offer) {
             Some(known) => join(known, view),
             None => all.push(view),
         }
     }
-    for offer in all.iter_mut().filter(|offer| !is_whole && offer.intent.is_none() && offer.is_taken_down()) {
+    for offer in all
+        .iter_mut()
+        .filter(|offer| !is_whole && offer.intent.is_none() && offer.is_taken_down())
+    {
         // The followers of a missing shard may still hold it.
         offer.state = OfferDelivery::Queued.into();
     }
@@ -27,31 +35,51 @@ pub fn merged(views: impl IntoIterator<Item = OwnOfferJson>, is_whole: bool) -> 
 
 fn join(known: &mut OwnOfferJson, view: OwnOfferJson) {
     // An offer is sent once anybody has it, and its withdrawal once everybody has.
-    let decisive = if known.is_taken_down() { OfferDelivery::Queued } else { OfferDelivery::Sent };
+    let decisive = if known.is_taken_down() {
+        OfferDelivery::Queued
+    } else {
+        OfferDelivery::Sent
+    };
     if view.state == decisive {
         known.state = view.state;
     }
-    known.followers = known.followers.map(|count| count + view.followers.unwrap_or_default());
+    known.followers = known
+        .followers
+        .map(|count| count + view.followers.unwrap_or_default());
     known.markets.extend(view.markets);
     known.chosen_by.extend(view.chosen_by);
     known.choices.extend(view.choices);
     // A program gets no times, so for it they stay newest first within each shard.
     if known.choices.len() == known.chosen_by.len() {
         let both = known.choices.drain(..).zip(known.chosen_by.drain(..));
-        (known.choices, known.chosen_by) = both.sorted_by_key(|(choice, _)| Reverse(choice.at)).unzip();
+        (known.choices, known.chosen_by) =
+            both.sorted_by_key(|(choice, _)| Reverse(choice.at)).unzip();
     }
     known.choices.truncate(CHOSEN_MAX);
     known.chosen_by.truncate(CHOSEN_MAX);
 }
 
-/// One page from the same page of each shard. Its cursor is a time, so offers of its last millisecond all stay on it.
+/// One page from the same page of each shard. Its cursor is a time, so offers of its last
+/// millisecond all stay on it.
 pub fn page(pages: Vec<Items<OwnOfferJson>>, is_whole: bool, limit: usize) -> Items<OwnOfferJson> {
     let has_more = pages.iter().any(|page| page.next.is_some());
     let mut items = merged(pages.into_iter().flat_map(|page| page.items), is_whole);
     items.sort_by_key(|offer| Reverse(offer.issued_ms));
-    let (count, last) = (items.len(), items.iter().take(limit).next_back().and_then(|offer| offer.issued_ms));
+    let (count, last) = (
+        items.len(),
+        items
+            .iter()
+            .take(limit)
+            .next_back()
+            .and_then(|offer| offer.issued_ms),
+    );
     items.retain(|offer| offer.issued_ms >= last);
-    Items { next: last.filter(|_| has_more || items.len() < count).map(|at| at.to_string()), items }
+    Items {
+        next: last
+            .filter(|_| has_more || items.len() < count)
+            .map(|at| at.to_string()),
+        items,
+    }
 }
 
 /// How selling stands in the whole company.

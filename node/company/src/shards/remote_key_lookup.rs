@@ -30,7 +30,10 @@ pub async fn look_up(shards: &Arc<Shards>, authorization: &HeaderValue) -> Resul
         writers.push(shards.own());
     }
     for shard in writers {
-        match timeout(PATIENCE, ask(shards, shard, authorization)).await.unwrap_or(Err(Away::NoAnswer.at(shard))) {
+        match timeout(PATIENCE, ask(shards, shard, authorization))
+            .await
+            .unwrap_or(Err(Away::NoAnswer.at(shard)))
+        {
             Ok(key) => return Ok(key.ok_or(Refusal::Unauthorized {})?),
             Err(failure) => away = away.or(Some(failure)),
         }
@@ -38,21 +41,59 @@ pub async fn look_up(shards: &Arc<Shards>, authorization: &HeaderValue) -> Resul
     Err(away.unwrap_or_else(|| shards.unknown()))
 }
 
-async fn ask(shards: &Arc<Shards>, shard: u8, authorization: &HeaderValue) -> Result<Option<ApiKey>, Failure> {
+async fn ask(
+    shards: &Arc<Shards>,
+    shard: u8,
+    authorization: &HeaderValue,
+) -> Result<Option<ApiKey>, Failure> {
     let mut request = Request::new(Body::empty());
     *request.uri_mut() = Uri::from_static(PATH);
-    request.headers_mut().insert(AUTHORIZATION, authorization.clone());
+    request
+        .headers_mut()
+        .insert(AUTHORIZATION, authorization.clone());
     // Only the key was sent, so the call itself is in no doubt.
-    let certain = |failure| if failure == Away::InDoubt.at(shard) { Away::NoAnswer.at(shard) } else { failure };
-    let (head, body) = shards.send(shard, request).await.map_err(certain)?.into_parts();
+    let certain = |failure| {
+        if failure == Away::InDoubt.at(shard) {
+            Away::NoAnswer.at(shard)
+        } else {
+            failure
+        }
+    };
+    let (head, body) = shards
+        .send(shard, request)
+        .await
+        .map_err(certain)?
+        .into_parts();
     // A refusal is read too, which keeps the connection for the next guess.
-    let json = buffered(shard, body, READ_MAX_BYTES).await.map_err(certain)?;
+    let json = buffered(shard, body, READ_MAX_BYTES)
+        .await
+        .map_err(certain)?;
     if head.status == StatusCode::UNAUTHORIZED {
         return Ok(None);
     }
-    let known = |KeyJson { key, name, scopes, system, .. }| {
-        let scopes = scopes.iter().filter_map(|scope| scope.parse().ok()).collect();
-        Some(ApiKey { id: KeyId::whole(&key)?, name, scopes, system, until: None, last_use: None })
+    let known = |KeyJson {
+                     key,
+                     name,
+                     scopes,
+                     system,
+                     ..
+                 }| {
+        let scopes = scopes
+            .iter()
+            .filter_map(|scope| scope.parse().ok())
+            .collect();
+        Some(ApiKey {
+            id: KeyId::whole(&key)?,
+            name,
+            scopes,
+            system,
+            until: None,
+            last_use: None,
+        })
     };
-    serde_json::from_slice(&json).ok().and_then(known).map(Some).ok_or_else(|| Away::Down.at(shard))
+    serde_json::from_slice(&json)
+        .ok()
+        .and_then(known)
+        .map(Some)
+        .ok_or_else(|| Away::Down.at(shard))
 }

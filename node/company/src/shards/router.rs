@@ -1,11 +1,12 @@
-//! Takes each request to the shards that its operation names in its [`Routing`], for the control API and the gateway.
+//! Takes each request to the shards that its operation names in its [`Routing`], for the control
+//! API and the gateway.
 //!
-//! The handlers know only their own shard, except for those of the control API that take `Others`. There, a request
-//! with the header `allod-shard` is passed to that shard, and its handler gets no others. An answer that leaves a shard
-//! out names it in its member `missing`.
+//! The handlers know only their own shard, except for those of the control API that take `Others`.
+//! There, a request with the header `allod-shard` is passed to that shard, and its handler gets no
+//! others. An answer that leaves a shard out names it in its member `missing`.
 //!
-//! Any gateway answers for any customer. It passes a call on with the caller's key, after it has checked the scope. A
-//! call that another node has passed on is answered here or refused.
+//! Any gateway answers for any customer. It passes a call on with the caller's key, after it has
+//! checked the scope. A call that another node has passed on is answered here or refused.
 
 use std::sync::Arc;
 
@@ -50,8 +51,15 @@ struct ShardRouter {
 pub fn around(mut routes: Routes, api: &Api, port: Port) -> Routes {
     if let Some(shards) = api.shards().cloned() {
         let declared = routes.entries.iter().map(|entry| entry.route).collect();
-        let router = Arc::new(ShardRouter { api: api.clone(), shards, port, routes: declared });
-        routes.router = routes.router.route_layer(middleware::from_fn_with_state(router, dispatch));
+        let router = Arc::new(ShardRouter {
+            api: api.clone(),
+            shards,
+            port,
+            routes: declared,
+        });
+        routes.router = routes
+            .router
+            .route_layer(middleware::from_fn_with_state(router, dispatch));
     }
     routes
 }
@@ -63,19 +71,42 @@ async fn dispatch(
     handler: Next,
 ) -> Outcome {
     // The answers of the shards are read, so they need their bodies.
-    let method = if request.method() == Method::HEAD { Method::GET } else { request.method().clone() };
-    let route = router.routes.iter().find(|route| route.is(method.as_str(), path.as_str()));
-    let (port, routing) = (router.port, route.map_or(Routing::Own, |route| route.routing));
+    let method = if request.method() == Method::HEAD {
+        Method::GET
+    } else {
+        request.method().clone()
+    };
+    let route = router
+        .routes
+        .iter()
+        .find(|route| route.is(method.as_str(), path.as_str()));
+    let (port, routing) = (
+        router.port,
+        route.map_or(Routing::Own, |route| route.routing),
+    );
     let missing = Missing::default();
     let other = router.named_shard(&mut request, &missing)?;
-    if other.is_none() && matches!((port, routing), (_, Routing::Node) | (Port::Control, Routing::Own)) {
+    if other.is_none()
+        && matches!(
+            (port, routing),
+            (_, Routing::Node) | (Port::Control, Routing::Own)
+        )
+    {
         // The request is not kept, so that the handler can free a large body.
         return with_missing(handler.run(request).await, missing).await;
     }
     let (mut head, _) = request.into_parts();
     head.method = method;
     let (api, shards) = (router.api.clone(), Arc::clone(&router.shards));
-    let call = Call { api, shards, port, head, handler, is_part: false, missing };
+    let call = Call {
+        api,
+        shards,
+        port,
+        head,
+        handler,
+        is_part: false,
+        missing,
+    };
     let response = match other {
         Some(shard) => call.pass_to(shard).await?,
         None if port == Port::Gateway => at_gateway(&call, routing).await?,
@@ -85,13 +116,17 @@ async fn dispatch(
 }
 
 impl ShardRouter {
-    /// The other shard that a caller of the control API names. If it names none at all, the handler may ask the others.
+    /// The other shard that a caller of the control API names. If it names none at all, the handler
+    /// may ask the others.
     fn named_shard(&self, request: &mut Request, missing: &Missing) -> Result<Option<u8>, Failure> {
         if self.port == Port::Gateway || request.extensions().get::<FromShard>().is_some() {
             return Ok(None);
         }
         let Some(named) = request.headers().get(SHARD) else {
-            request.extensions_mut().insert(CompanyWide { missing: missing.clone(), clients });
+            request.extensions_mut().insert(CompanyWide {
+                missing: missing.clone(),
+                clients,
+            });
             return Ok(None);
         };
         let shard = named.to_str().ok().and_then(|text| text.parse().ok());
@@ -101,12 +136,20 @@ impl ShardRouter {
 }
 
 async fn at_gateway(call: &Call, routing: Routing) -> Outcome {
-    let (own, is_passed_on) = (call.shards.own(), call.head.extensions.get::<FromShard>().is_some());
+    let (own, is_passed_on) = (
+        call.shards.own(),
+        call.head.extensions.get::<FromShard>().is_some(),
+    );
     // Any shard could make these changes, so all repetitions of one have to meet at the first.
-    let is_for_any = matches!(routing, Routing::Emptiest | Routing::Own | Routing::Selling(NewOffer | Offer));
+    let is_for_any = matches!(
+        routing,
+        Routing::Emptiest | Routing::Own | Routing::Selling(NewOffer | Offer)
+    );
     let is_for_first = is_for_any && idempotency_key::is_given(&call.head);
     match routing {
-        _ if is_for_first && !is_passed_on && !call.shards.is_here(0) => return Ok(call.at_writer(0).await),
+        _ if is_for_first && !is_passed_on && !call.shards.is_here(0) => {
+            return Ok(call.at_writer(0).await);
+        }
         Routing::Emptiest if is_for_first && own == 0 && !call.head.headers.contains_key(ALONE) => {
             return balancing::invite_once(call).await;
         }
@@ -124,18 +167,31 @@ async fn at_gateway(call: &Call, routing: Routing) -> Outcome {
         Routing::Own | Routing::Node | Routing::Selling(_) => {}
     }
     // The rest is the same on all shards, or the shard that gets it asks the others.
-    Ok(if is_passed_on || is_for_first || call.shards.is_here(own) {
-        call.under_lease(here(call, routing)).await
-    } else {
-        call.at_writer(call.shards.up().first().copied().unwrap_or(own)).await
-    })
+    Ok(
+        if is_passed_on || is_for_first || call.shards.is_here(own) {
+            call.under_lease(here(call, routing)).await
+        } else {
+            call.at_writer(call.shards.up().first().copied().unwrap_or(own))
+                .await
+        },
+    )
 }
 
 /// This node's answer, for which it asks the other shards if it is about selling.
 async fn here(call: &Call, routing: Routing) -> Response {
     match routing {
-        Routing::Selling(subject) if !call.head.headers.contains_key(ALONE) && call.shards.members().len() != 1 => {
-            selling::answer(&Call { is_part: true, ..call.clone() }, subject).await.into_response()
+        Routing::Selling(subject)
+            if !call.head.headers.contains_key(ALONE) && call.shards.members().len() != 1 =>
+        {
+            selling::answer(
+                &Call {
+                    is_part: true,
+                    ..call.clone()
+                },
+                subject,
+            )
+            .await
+            .into_response()
         }
         _ => call.handle().await,
     }
@@ -148,10 +204,16 @@ async fn with_missing(response: Response, missing: Missing) -> Outcome {
         return Ok(response);
     }
     let (mut parts, body) = response.into_parts();
-    let bytes = axum::body::to_bytes(body, usize::MAX).await.unwrap_or_default();
-    let mut answer: Map<String, Value> = serde_json::from_slice(&bytes).map_err(|_| internal("shards"))?;
+    let bytes = axum::body::to_bytes(body, usize::MAX)
+        .await
+        .unwrap_or_default();
+    let mut answer: Map<String, Value> =
+        serde_json::from_slice(&bytes).map_err(|_| internal("shards"))?;
     parts.headers.remove(CONTENT_LENGTH);
-    parts.headers.insert(MISSING, HeaderValue::try_from(listed(&missing)).map_err(|_| internal("shards"))?);
+    parts.headers.insert(
+        MISSING,
+        HeaderValue::try_from(listed(&missing)).map_err(|_| internal("shards"))?,
+    );
     answer.insert("missing".to_owned(), missing.into());
     Ok((parts, Json(answer)).into_response())
 }
@@ -166,9 +228,19 @@ impl Transport for ToShard {
 }
 
 fn clients(api: &Api) -> Result<ShardClients, Failure> {
-    let Some(shards) = api.shards() else { return Ok(Vec::new()) };
-    let others = shards.numbers()?.into_iter().filter(|shard| *shard != shards.own());
+    let Some(shards) = api.shards() else {
+        return Ok(Vec::new());
+    };
+    let others = shards
+        .numbers()?
+        .into_iter()
+        .filter(|shard| *shard != shards.own());
     Ok(others
-        .map(|shard| (shard, Client::over(COMPUTER, ToShard(Arc::clone(shards), shard)).acting_for(api.login())))
+        .map(|shard| {
+            (
+                shard,
+                Client::over(COMPUTER, ToShard(Arc::clone(shards), shard)).acting_for(api.login()),
+            )
+        })
         .collect())
 }

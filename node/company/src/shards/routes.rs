@@ -1,4 +1,5 @@
-//! Routes under `/v1/shards`, which name a company's shards and find the one that has a customer's id.
+//! Routes under `/v1/shards`, which name a company's shards and find the one that has a customer's
+//! id.
 
 use allod_api::{FindShard, ListShards, ShardsJson, WhereJson};
 use allod_app::{
@@ -30,8 +31,16 @@ pub fn routes() -> Routes {
 }
 
 async fn list_shards(api: Api, _: ListShards) -> Reply<ShardsJson> {
-    let Some(known) = api.shards() else { return Ok(ShardsJson { shard: 0, shards: vec![0] }) };
-    Ok(ShardsJson { shard: known.own(), shards: known.numbers()? })
+    let Some(known) = api.shards() else {
+        return Ok(ShardsJson {
+            shard: 0,
+            shards: vec![0],
+        });
+    };
+    Ok(ShardsJson {
+        shard: known.own(),
+        shards: known.numbers()?,
+    })
 }
 
 /// Refuses unless this shard has an id that begins so.
@@ -59,13 +68,23 @@ async fn find_shard(api: Api, mut others: Others, FindShard { id }: FindShard) -
         others.retain(|shard| homes.contains(&shard));
     }
     if found.is_empty() || !is_whole {
-        found.extend(others.repeat::<WhereJson>().await.into_iter().filter_map(|(_, answer)| answer.shard));
+        found.extend(
+            others
+                .repeat::<WhereJson>()
+                .await
+                .into_iter()
+                .filter_map(|(_, answer)| answer.shard),
+        );
     }
     match (&found[..], others.missing().first()) {
         ([], Some(shard)) => Err(away(*shard)),
-        ([_, _, ..], _) if !is_whole => {
-            Err(Refusal::Ambiguous { beginning: id, fits: format!("shards {}", listed(&found)) }.into())
+        ([_, _, ..], _) if !is_whole => Err(Refusal::Ambiguous {
+            beginning: id,
+            fits: format!("shards {}", listed(&found)),
         }
-        _ => Ok(WhereJson { shard: found.first().copied() }),
+        .into()),
+        _ => Ok(WhereJson {
+            shard: found.first().copied(),
+        }),
     }
 }

@@ -1,14 +1,15 @@
-//! Makes one answer about wishes and offers from those of all shards, on the control socket and at the gateway.
+//! Makes one answer about wishes and offers from those of all shards, on the control socket and at
+//! the gateway.
 //!
-//! Each shard has every standing offer, with its own followers and choosers. A wish and its quotes are on one shard:
-//! the customer's, or for a board's wish the one that works at markets. Only this node's own shard can refuse a
-//! listing. Any other that gives no part is noted as missing.
+//! Each shard has every standing offer, with its own followers and choosers. A wish and its quotes
+//! are on one shard: the customer's, or for a board's wish the one that works at markets. Only this
+//! node's own shard can refuse a listing. Any other that gives no part is noted as missing.
 
 use std::{collections::BTreeMap, time::Duration};
 
 use allod_api::{
-    GatewayListIntents, IntentsJson, ListIntents, ListOwnOffers, OfferDelivery, OwnOfferJson, Request, SellingSubject,
-    ShowOwnOffer,
+    GatewayListIntents, IntentsJson, ListIntents, ListOwnOffers, OfferDelivery, OwnOfferJson,
+    Request, SellingSubject, ShowOwnOffer,
 };
 use allod_app::{server::page, shards::Positions};
 use allod_core::{failure::NodeRefusal, system::reached};
@@ -49,11 +50,18 @@ pub(super) async fn answer(call: &Call, subject: SellingSubject) -> Outcome {
         SellingSubject::Wish => json(at_holder::<Value>(call, others).await?.1),
         SellingSubject::Offers => {
             let limit = page(call.operation::<ListOwnOffers>()?.limit, None)?.limit;
-            json(offers::page(all_parts(call, others).await?, is_whole(call), limit))
+            json(offers::page(
+                all_parts(call, others).await?,
+                is_whole(call),
+                limit,
+            ))
         }
         SellingSubject::NewOffer => whole_offer(call, others, (own, ask(call, own).await?)).await,
         SellingSubject::Offer => whole_offer(call, others, at_holder(call, others).await?).await,
-        SellingSubject::Overview => json(offers::selling(all_parts(call, others).await?, is_whole(call))),
+        SellingSubject::Overview => json(offers::selling(
+            all_parts(call, others).await?,
+            is_whole(call),
+        )),
     })
 }
 
@@ -65,18 +73,25 @@ fn is_whole(call: &Call) -> bool {
     call.missing.all().is_empty()
 }
 
-/// Adds to one shard's view of a standing offer those of the others. After a change it waits a little for its markets.
+/// Adds to one shard's view of a standing offer those of the others. After a change it waits a
+/// little for its markets.
 async fn whole_offer(call: &Call, others: &[u8], (holder, first): (u8, OwnOfferJson)) -> Response {
     if first.intent.is_some() {
         return json(first);
     }
-    let mut looks = 1..if call.head.method.is_safe() { 1 } else { POSTING_LOOKS };
+    let mut looks = 1..if call.head.method.is_safe() {
+        1
+    } else {
+        POSTING_LOOKS
+    };
     let show = call.with(ShowOwnOffer::new(&first.offer));
     let asked = Vec::from_iter(others.iter().copied().filter(|shard| *shard != holder));
     loop {
         let mut views = parts_of::<OwnOfferJson>(&show, &asked).await;
         let mut places = views.values().flat_map(|view| &view.markets);
-        if places.all(|at| at.state == OfferDelivery::Sent || at.problem.is_some()) || looks.next().is_none() {
+        if places.all(|at| at.state == OfferDelivery::Sent || at.problem.is_some())
+            || looks.next().is_none()
+        {
             views.insert(holder, first);
             return json(offers::merged(views.into_values(), is_whole(call)).pop());
         }
@@ -93,7 +108,10 @@ async fn wishes(call: &Call, all: &[u8]) -> Outcome<IntentsJson> {
     }
     let mut filter: ListIntents = call.operation()?;
     let page = page(filter.limit.take(), filter.after.take())?;
-    let (until, mut at) = (Instant::now() + Duration::from_secs(wait), Positions::read(page.after.as_deref()));
+    let (until, mut at) = (
+        Instant::now() + Duration::from_secs(wait),
+        Positions::read(page.after.as_deref()),
+    );
     loop {
         let listing = page_of_wishes(call, all, &filter, page.limit, &mut at).await?;
         if !listing.items.is_empty() || listing.next.is_some() || Instant::now() >= until {
@@ -118,8 +136,14 @@ async fn page_of_wishes(
     for &shard in shards {
         // A shard for which the page has no room is still asked how many it has.
         let room = limit.saturating_sub(all.items.len());
-        let asked = call.with(filter.to_call().page(room.max(1), at.0.get(&shard).map(String::as_str)));
-        let Some(page) = part::<IntentsJson>(&asked, shard).await? else { continue };
+        let asked = call.with(
+            filter
+                .to_call()
+                .page(room.max(1), at.0.get(&shard).map(String::as_str)),
+        );
+        let Some(page) = part::<IntentsJson>(&asked, shard).await? else {
+            continue;
+        };
         (all.found, all.cut) = (all.found + page.found, all.cut || page.cut);
         all.behind.extend(page.behind);
         if room == 0 {
@@ -128,18 +152,31 @@ async fn page_of_wishes(
         }
         has_more |= page.next.is_some();
         let is_through = filter.newest && page.next.is_none();
-        at.0.insert(shard, if is_through { before_all(&page.cursor) } else { page.cursor });
+        at.0.insert(
+            shard,
+            if is_through {
+                before_all(&page.cursor)
+            } else {
+                page.cursor
+            },
+        );
         all.items.extend(page.items);
     }
-    Ok(IntentsJson { next: has_more.then(|| at.written()), cursor: at.written(), ..all })
+    Ok(IntentsJson {
+        next: has_more.then(|| at.written()),
+        cursor: at.written(),
+        ..all
+    })
 }
 
-/// The cursor at which a shard's listing from the newest on has nothing left. A cursor is `run.number`.
+/// The cursor at which a shard's listing from the newest on has nothing left. A cursor is
+/// `run.number`.
 fn before_all(cursor: &str) -> String {
     format!("{}.0", cursor.split_once('.').unwrap_or_default().0)
 }
 
-/// The answer of the first shard that has what the path names. It is unknown only if all of them have said so.
+/// The answer of the first shard that has what the path names. It is unknown only if all of them
+/// have said so.
 async fn at_holder<T: DeserializeOwned>(call: &Call, others: &[u8]) -> Outcome<(u8, T)> {
     let own = call.shards.own();
     let mut refusal = match ask(call, own).await {
@@ -166,8 +203,15 @@ async fn all_parts<T: DeserializeOwned>(call: &Call, others: &[u8]) -> Outcome<V
 
 /// The parts of some other shards, which are asked all at once.
 async fn parts_of<T: DeserializeOwned>(call: &Call, others: &[u8]) -> BTreeMap<u8, T> {
-    let parts = join_all(Vec::from_iter(others.iter().map(|shard| part(call, *shard)))).await;
-    others.iter().zip(parts).filter_map(|(shard, part)| Some((*shard, part.ok()??))).collect()
+    let parts = join_all(Vec::from_iter(
+        others.iter().map(|shard| part(call, *shard)),
+    ))
+    .await;
+    others
+        .iter()
+        .zip(parts)
+        .filter_map(|(shard, part)| Some((*shard, part.ok()??)))
+        .collect()
 }
 
 /// One shard's part of an answer, if it has one. Only our own shard's refusal ends the request.
@@ -181,12 +225,22 @@ async fn part<T: DeserializeOwned>(call: &Call, shard: u8) -> Outcome<Option<T>>
 }
 
 async fn ask<T: DeserializeOwned>(call: &Call, shard: u8) -> Outcome<T> {
-    let sent = async { if shard == call.shards.own() { Ok(call.handle().await) } else { call.pass_to(shard).await } };
+    let sent = async {
+        if shard == call.shards.own() {
+            Ok(call.handle().await)
+        } else {
+            call.pass_to(shard).await
+        }
+    };
     read(shard, within(PATIENCE, shard, sent).await??, READ_MAX_BYTES).await
 }
 
 /// Whether a shard does not have this wish or offer, and has changed nothing.
 fn is_unknown(refused: &Refused) -> bool {
-    let no_case = Refusal::NoSuchCase { id: String::new(), verb: String::new() }.id();
+    let no_case = Refusal::NoSuchCase {
+        id: String::new(),
+        verb: String::new(),
+    }
+    .id();
     [no_case, NodeRefusal::WishNotOpen { id: String::new() }.id()].contains(&refused.id.as_str())
 }

@@ -1,7 +1,8 @@
 //! Makes the certificate of the page for employees.
 //!
-//! A tablet can be told to trust an authority, and not a single site. So an authority is made that signs the page's
-//! certificate, and its key is then dropped. Whoever trusts it can't be shown a false certificate of another site.
+//! A tablet can be told to trust an authority, and not a single site. So an authority is made that
+//! signs the page's certificate, and its key is then dropped. Whoever trusts it can't be shown a
+//! false certificate of another site.
 
 use std::{path::Path, time::Duration};
 
@@ -13,8 +14,8 @@ use allod_platform::home::replace_file;
 use allod_protocol::model::time::Timestamp;
 use data_encoding::HEXUPPER;
 use rcgen::{
-    BasicConstraints, Certificate, CertificateParams, DnType, ExtendedKeyUsagePurpose, IsCa, KeyPair, KeyUsagePurpose,
-    date_time_ymd,
+    BasicConstraints, Certificate, CertificateParams, DnType, ExtendedKeyUsagePurpose, IsCa,
+    KeyPair, KeyUsagePurpose, date_time_ymd,
 };
 use zeroize::Zeroizing;
 
@@ -32,12 +33,20 @@ pub fn make(home: &Path, host: &str, now: Timestamp) -> Result<StaffCertificateJ
     let path = home.join(FILE);
     replace_file(&path, own.as_bytes()).map_err(|error| Failure::io(&path, &error))?;
     let fingerprint = HEXUPPER.encode(&sha256(&[authority.der()]));
-    Ok(StaffCertificateJson { pem: authority.pem(), fingerprint, until: Time(until) })
+    Ok(StaffCertificateJson {
+        pem: authority.pem(),
+        fingerprint,
+        until: Time(until),
+    })
 }
 
 /// The authority, and the PEM of the host's certificate and key.
-fn signed(host: &str, validity: [Timestamp; 2]) -> Result<(Certificate, Zeroizing<String>), rcgen::Error> {
-    let [from, until] = validity.map(|at| date_time_ymd(1970, 1, 1) + Duration::from_secs(at.as_millis() / 1_000));
+fn signed(
+    host: &str,
+    validity: [Timestamp; 2],
+) -> Result<(Certificate, Zeroizing<String>), rcgen::Error> {
+    let [from, until] =
+        validity.map(|at| date_time_ymd(1970, 1, 1) + Duration::from_secs(at.as_millis() / 1_000));
     let params = |hosts: Vec<String>, name: String| {
         let mut params = CertificateParams::new(hosts)?;
         params.distinguished_name.push(DnType::CommonName, name);
@@ -54,5 +63,8 @@ fn signed(host: &str, validity: [Timestamp; 2]) -> Result<(Certificate, Zeroizin
     own.key_usages = vec![KeyUsagePurpose::DigitalSignature];
     own.extended_key_usages = vec![ExtendedKeyUsagePurpose::ServerAuth];
     let own = own.signed_by(&key, &authority, &authority_key)?;
-    Ok((authority, Zeroizing::new(own.pem() + &Zeroizing::new(key.serialize_pem()))))
+    Ok((
+        authority,
+        Zeroizing::new(own.pem() + &Zeroizing::new(key.serialize_pem())),
+    ))
 }

@@ -1,7 +1,8 @@
-//! Opens and serves the port at which employees reach the page. It has the gateway's listener and its limits.
+//! Opens and serves the port at which employees reach the page. It has the gateway's listener and
+//! its limits.
 //!
-//! The address belongs to one computer, so it is kept in a file of the home. No backup has that file, and the port also
-//! answers while the vault is locked, to say so.
+//! The address belongs to one computer, so it is kept in a file of the home. No backup has that
+//! file, and the port also answers while the vault is locked, to say so.
 
 use std::{
     fs,
@@ -11,7 +12,9 @@ use std::{
     time::Duration,
 };
 
-use allod_api::{CloseStaffPage, OpenStaffPage, ShowStaffPage, StaffCertificateJson, StaffPageJson};
+use allod_api::{
+    CloseStaffPage, OpenStaffPage, ShowStaffPage, StaffCertificateJson, StaffPageJson,
+};
 use allod_app::server::{Api, Reply, Routes};
 use allod_client::staff::{CallerAddress, Progress, Stage};
 use allod_core::{
@@ -54,7 +57,8 @@ const RENEWED_WITHIN: Duration = Duration::from_secs(60 * 86_400);
 /// Makes the screens for employees, with nobody signed in.
 pub type Screens = Box<dyn Fn() -> Router + Send + Sync>;
 
-/// What the owner chose. It stays when the page is closed, so that tablets keep trusting it if it is opened again.
+/// What the owner chose. It stays when the page is closed, so that tablets keep trusting it if it
+/// is opened again.
 #[derive(Clone, Default, Serialize, Deserialize)]
 struct Choice {
     is_open: bool,
@@ -84,14 +88,24 @@ impl Choice {
     }
 
     async fn bind(&self, home: &Path) -> Reply<Listener> {
-        let (address, file) = (format!("{}:{}", self.host, self.port), self.certificate.as_ref());
+        let (address, file) = (
+            format!("{}:{}", self.host, self.port),
+            self.certificate.as_ref(),
+        );
         let file = file.map(|_| certificate::FILE.into());
-        let settings =
-            GatewaySettings { address: Some(address.clone()), tls_cert: file.clone(), tls_key: file, ..<_>::default() };
+        let settings = GatewaySettings {
+            address: Some(address.clone()),
+            tls_cert: file.clone(),
+            tls_key: file,
+            ..<_>::default()
+        };
         Err(match Listener::bind(&settings, home).await {
             Ok(Some(listener)) => return Ok(listener),
-            Err(NodeRefusal::GatewayPort { address, why }) => NodeRefusal::StaffPort { address, why },
-            Ok(None) | Err(NodeRefusal::GatewayAddress { .. } | NodeRefusal::GatewayNeedsTls { .. }) => {
+            Err(NodeRefusal::GatewayPort { address, why }) => {
+                NodeRefusal::StaffPort { address, why }
+            }
+            Ok(None)
+            | Err(NodeRefusal::GatewayAddress { .. } | NodeRefusal::GatewayNeedsTls { .. }) => {
                 NodeRefusal::StaffAddress { address }
             }
             Err(other) => other,
@@ -102,8 +116,13 @@ impl Choice {
 
 impl State {
     fn start(&mut self, api: &Api, listener: Listener) {
-        let Some(screens) = api.kept::<Port>().screens.get().map(|make| make()) else { return };
-        self.serving = Some(tokio::spawn(until_reached(api.stopping(), serve(listener, screens, api.clone()))));
+        let Some(screens) = api.kept::<Port>().screens.get().map(|make| make()) else {
+            return;
+        };
+        self.serving = Some(tokio::spawn(until_reached(
+            api.stopping(),
+            serve(listener, screens, api.clone()),
+        )));
     }
 
     /// Closes the port and all its connections.
@@ -115,27 +134,62 @@ impl State {
     }
 
     fn shown(&self) -> StaffPageJson {
-        let Choice { is_open: true, host, port, single_sign_on, certificate } = self.choice.clone() else {
+        let Choice {
+            is_open: true,
+            host,
+            port,
+            single_sign_on,
+            certificate,
+        } = self.choice.clone()
+        else {
             return StaffPageJson::default();
         };
-        let url = format!("{}://{host}:{port}", if certificate.is_some() { "https" } else { "http" });
+        let url = format!(
+            "{}://{host}:{port}",
+            if certificate.is_some() {
+                "https"
+            } else {
+                "http"
+            }
+        );
         let failing = self.serving.is_none();
-        StaffPageJson { url: Some(url), failing, single_sign_on, certificate, proxy_secret: None }
+        StaffPageJson {
+            url: Some(url),
+            failing,
+            single_sign_on,
+            certificate,
+            proxy_secret: None,
+        }
     }
 
     /// Changes the choice. After a failure the earlier one holds, and its port is opened again.
     async fn open(&mut self, api: &Api, request: OpenStaffPage) -> Reply<Option<String>> {
-        let OpenStaffPage { address, behind_proxy, single_sign_on } = request;
+        let OpenStaffPage {
+            address,
+            behind_proxy,
+            single_sign_on,
+        } = request;
         let address = address.unwrap_or_else(|| {
-            let host =
-                if behind_proxy { Ipv4Addr::LOCALHOST.into() } else { own_address(Ipv4Addr::UNSPECIFIED.into()) };
+            let host = if behind_proxy {
+                Ipv4Addr::LOCALHOST.into()
+            } else {
+                own_address(Ipv4Addr::UNSPECIFIED.into())
+            };
             format!("{host}:{USUAL_PORT}")
         });
-        let bad = || NodeRefusal::StaffAddress { address: address.chars().take(128).collect() };
+        let bad = || NodeRefusal::StaffAddress {
+            address: address.chars().take(128).collect(),
+        };
         let (host, port) = address.rsplit_once(':').ok_or_else(bad)?;
-        let (port, name) = (port.parse().map_err(|_| bad())?, host.trim_matches(['[', ']']));
+        let (port, name) = (
+            port.parse().map_err(|_| bad())?,
+            host.trim_matches(['[', ']']),
+        );
         // A certificate is for the one name that a browser is given.
-        if name.is_empty() || !name.is_ascii() || name.parse().is_ok_and(|ip: IpAddr| ip.is_unspecified()) {
+        if name.is_empty()
+            || !name.is_ascii()
+            || name.parse().is_ok_and(|ip: IpAddr| ip.is_unspecified())
+        {
             return Err(bad().into());
         }
         let secret = single_sign_on.then(|| {
@@ -147,18 +201,40 @@ impl State {
         let (home, is_same) = (api.home(), self.choice.host == host);
         // The address is tried first, so that a mistake in it costs no tablet its trust.
         if let Err(error) = tokio::net::TcpListener::bind(&address).await {
-            return Err(NodeRefusal::StaffPort { address, why: error.to_string() }.into());
+            return Err(NodeRefusal::StaffPort {
+                address,
+                why: error.to_string(),
+            }
+            .into());
         }
-        let lasts = |known: &StaffCertificateJson| is_same && known.until.0 > api.now().after(RENEWED_WITHIN);
+        let lasts = |known: &StaffCertificateJson| {
+            is_same && known.until.0 > api.now().after(RENEWED_WITHIN)
+        };
         let certificate = match self.choice.certificate.clone().filter(lasts) {
             _ if behind_proxy => None,
             Some(known) if home.join(certificate::FILE).exists() => Some(known),
             _ => Some(certificate::make(home, name, api.now())?),
         };
-        let mut choice = Choice { is_open: true, host: host.to_owned(), port, single_sign_on, certificate };
+        let mut choice = Choice {
+            is_open: true,
+            host: host.to_owned(),
+            port,
+            single_sign_on,
+            certificate,
+        };
         let listener = choice.bind(home).await?;
-        choice.port = listener.url().rsplit(':').next().and_then(|port| port.parse().ok()).unwrap_or(port);
-        api.run(SetProxySecret(secret.as_ref().map(|secret| ProxySecret::of(secret.as_bytes())))).await?;
+        choice.port = listener
+            .url()
+            .rsplit(':')
+            .next()
+            .and_then(|port| port.parse().ok())
+            .unwrap_or(port);
+        api.run(SetProxySecret(
+            secret
+                .as_ref()
+                .map(|secret| ProxySecret::of(secret.as_bytes())),
+        ))
+        .await?;
         choice.save(home)?;
         self.choice = choice;
         self.start(api, listener);
@@ -183,7 +259,9 @@ pub fn keep_open(api: Api, screens: Screens) {
     }
     let port = api.kept::<Port>();
     port.screens.get_or_init(|| screens);
-    let saved = fs::read(api.home().join(FILE)).ok().and_then(|bytes| serde_json::from_slice(&bytes).ok());
+    let saved = fs::read(api.home().join(FILE))
+        .ok()
+        .and_then(|bytes| serde_json::from_slice(&bytes).ok());
     if let Ok(mut state) = port.state.try_lock() {
         state.choice = saved.unwrap_or_default();
     }
@@ -196,7 +274,10 @@ pub fn keep_open(api: Api, screens: Screens) {
 }
 
 pub(super) fn routes() -> Routes {
-    routes!("staff", [show_staff_page, open_staff_page, close_staff_page])
+    routes!(
+        "staff",
+        [show_staff_page, open_staff_page, close_staff_page]
+    )
 }
 
 async fn show_staff_page(api: Api, _: ShowStaffPage) -> Reply<StaffPageJson> {
@@ -214,7 +295,10 @@ async fn open_staff_page(api: Api, request: OpenStaffPage) -> Reply<StaffPageJso
         let mut state = port.state.lock().await;
         let opened = state.open(&api, request).await;
         state.resume(&api).await;
-        Ok(StaffPageJson { proxy_secret: opened?, ..state.shown() })
+        Ok(StaffPageJson {
+            proxy_secret: opened?,
+            ..state.shown()
+        })
     })
     .await
 }
@@ -238,7 +322,12 @@ async fn serve(listener: Listener, screens: Router, api: Api) {
     loop {
         match listener.accept().await {
             Ok(accepted) if is_nearby(accepted.from) => {
-                connections.spawn(connection(accepted, limits.clone(), screens.clone(), api.clone()));
+                connections.spawn(connection(
+                    accepted,
+                    limits.clone(),
+                    screens.clone(),
+                    api.clone(),
+                ));
             }
             Ok(_) => {}
             Err(_) => sleep(ACCEPT_PAUSE).await,
@@ -252,7 +341,11 @@ async fn connection(accepted: Accepted, limits: ConnectionLimits, screens: Route
     let is_proxied = accepted.is_plain();
     let slot = &Arc::new(limits.take(from));
     let answer = |mut request: Request<Incoming>| {
-        let caller = if is_proxied { subscriber_of(proxy::caller(from, request.headers())) } else { from };
+        let caller = if is_proxied {
+            subscriber_of(proxy::caller(from, request.headers()))
+        } else {
+            from
+        };
         slot.begin_request(caller);
         if request.body().is_end_stream() {
             slot.complete_request();
@@ -277,7 +370,8 @@ async fn connection(accepted: Accepted, limits: ConnectionLimits, screens: Route
     }
 }
 
-/// Protects a slot as its request advances. A request that outlives its connection does not keep the slot.
+/// Protects a slot as its request advances. A request that outlives its connection does not keep
+/// the slot.
 fn progress_of(slot: &Arc<Slot>) -> Progress {
     let slot = Arc::downgrade(slot);
     Progress(Arc::new(move |stage: Stage| {
@@ -296,12 +390,15 @@ fn progress_of(slot: &Arc<Slot>) -> Progress {
 fn subscriber_of(address: IpAddr) -> IpAddr {
     const HOST_BITS: u32 = 128 - 56;
     match address.to_canonical() {
-        IpAddr::V6(six) if !is_nearby(address) => Ipv6Addr::from_bits(six.to_bits() >> HOST_BITS << HOST_BITS).into(),
+        IpAddr::V6(six) if !is_nearby(address) => {
+            Ipv6Addr::from_bits(six.to_bits() >> HOST_BITS << HOST_BITS).into()
+        }
         other => other,
     }
 }
 
-/// Whether a caller is in a private network. A router that forwards the port by mistake then lets nobody in.
+/// Whether a caller is in a private network. A router that forwards the port by mistake then lets
+/// nobody in.
 fn is_nearby(address: IpAddr) -> bool {
     match address.to_canonical() {
         IpAddr::V4(four) => {
@@ -309,7 +406,9 @@ fn is_nearby(address: IpAddr) -> bool {
             let is_shared = matches!(four.octets(), [100, 64..128, ..]);
             four.is_private() || four.is_loopback() || four.is_link_local() || is_shared
         }
-        IpAddr::V6(six) => six.is_loopback() || six.is_unique_local() || six.is_unicast_link_local(),
+        IpAddr::V6(six) => {
+            six.is_loopback() || six.is_unique_local() || six.is_unicast_link_local()
+        }
     }
 }
 
@@ -328,7 +427,21 @@ mod tests {
     #[test]
     fn nobody_from_the_internet_is_answered() {
         let is = |address: &str| is_nearby(address.parse().unwrap());
-        assert!(["192.168.1.7", "10.0.0.2", "::ffff:172.16.0.1", "100.100.1.1", "fd00::1"].into_iter().all(is));
-        assert!(!["8.8.8.8", "100.128.0.1", "::ffff:8.8.8.8", "2001:db8::1"].into_iter().any(is));
+        assert!(
+            [
+                "192.168.1.7",
+                "10.0.0.2",
+                "::ffff:172.16.0.1",
+                "100.100.1.1",
+                "fd00::1"
+            ]
+            .into_iter()
+            .all(is)
+        );
+        assert!(
+            !["8.8.8.8", "100.128.0.1", "::ffff:8.8.8.8", "2001:db8::1"]
+                .into_iter()
+                .any(is)
+        );
     }
 }

@@ -6,9 +6,9 @@ use http::HeaderMap;
 
 /// The address of a request's caller, given that of its connection.
 ///
-/// `X-Forwarded-For` counts only on a connection from loopback, and only its last entry, which the proxy on this
-/// machine wrote. Call this only for a connection without TLS: a container's runtime may forward strangers from
-/// loopback, and over TLS they write all headers themselves.
+/// `X-Forwarded-For` counts only on a connection from loopback, and only its last entry, which the
+/// proxy on this machine wrote. Call this only for a connection without TLS: a container's runtime
+/// may forward strangers from loopback, and over TLS they write all headers themselves.
 #[must_use]
 pub fn caller(connection: IpAddr, headers: &HeaderMap) -> IpAddr {
     if !connection.is_loopback() {
@@ -34,7 +34,10 @@ mod tests {
         let ip = |text: &str| text.parse::<IpAddr>().unwrap();
         let mut headers = HeaderMap::new();
         headers.append("x-forwarded-for", HeaderValue::from_static("192.0.2.1"));
-        headers.append("x-forwarded-for", HeaderValue::from_static("192.0.2.2, 192.0.2.3"));
+        headers.append(
+            "x-forwarded-for",
+            HeaderValue::from_static("192.0.2.2, 192.0.2.3"),
+        );
         assert_eq!(caller(ip("127.0.0.1"), &headers), ip("192.0.2.3"));
         assert_eq!(caller(ip("198.51.100.1"), &headers), ip("198.51.100.1"));
     }

@@ -48,19 +48,28 @@ struct Loaded {
 }
 
 impl Certificate {
-    /// Reads the two files, which may be one. An expired certificate is taken, since its server has other work too.
+    /// Reads the two files, which may be one. An expired certificate is taken, since its server has
+    /// other work too.
     ///
     /// # Errors
     /// If a file can't be read or lacks its part, or if the key is not the certificate's.
     pub fn load(chain_file: PathBuf, key_file: PathBuf) -> Result<Arc<Self>, NodeRefusal> {
         let in_use = Mutex::new(Loaded::from_files(&chain_file, &key_file)?);
-        Ok(Arc::new(Self { chain_file, key_file, in_use, is_renewal_refused: AtomicBool::new(false) }))
+        Ok(Arc::new(Self {
+            chain_file,
+            key_file,
+            in_use,
+            is_renewal_refused: AtomicBool::new(false),
+        }))
     }
 
-    /// Reads the files again, and logs the outcome under the name of the port. Unusable files change nothing.
+    /// Reads the files again, and logs the outcome under the name of the port. Unusable files
+    /// change nothing.
     pub async fn reload(self: &Arc<Self>, port: &'static str) {
         let this = Arc::clone(self);
-        let read = tokio::task::spawn_blocking(move || Loaded::from_files(&this.chain_file, &this.key_file));
+        let read = tokio::task::spawn_blocking(move || {
+            Loaded::from_files(&this.chain_file, &this.key_file)
+        });
         let why = match read.await {
             Ok(Ok(new)) if new.expires_within(Duration::ZERO) => "it has expired",
             Ok(Ok(new)) => {
@@ -77,7 +86,11 @@ impl Certificate {
             Ok(Err(_)) | Err(_) => "its file or its key's file can't be read",
         };
         self.is_renewal_refused.store(true, Ordering::Relaxed);
-        tracing::error!(port, why, "the new certificate is refused, and the old one stays in use");
+        tracing::error!(
+            port,
+            why,
+            "the new certificate is refused, and the old one stays in use"
+        );
     }
 
     /// Whether the last reload found unusable files.
@@ -99,11 +112,15 @@ impl Certificate {
     }
 }
 
-/// Makes a server's side of the TLS handshake, if the port has a certificate. The caller limits its time.
+/// Makes a server's side of the TLS handshake, if the port has a certificate. The caller limits its
+/// time.
 ///
 /// # Errors
 /// If the handshake fails.
-pub async fn accept(certificate: Option<&Certificate>, stream: impl Stream + 'static) -> io::Result<Box<dyn Stream>> {
+pub async fn accept(
+    certificate: Option<&Certificate>,
+    stream: impl Stream + 'static,
+) -> io::Result<Box<dyn Stream>> {
     let config = certificate.map(|certificate| Arc::clone(&locked(&certificate.in_use).config));
     Ok(match config {
         Some(config) => Box::new(TlsAcceptor::from(config).accept(stream).await?),
@@ -114,28 +131,47 @@ pub async fn accept(certificate: Option<&Certificate>, stream: impl Stream + 'st
 impl Loaded {
     fn from_files(chain: &Path, key: &Path) -> Result<Self, NodeRefusal> {
         let read = |path: &Path| {
-            let failed = |error: io::Error| NodeRefusal::HomeIo { path: shown(path), detail: error.to_string() };
+            let failed = |error: io::Error| NodeRefusal::HomeIo {
+                path: shown(path),
+                detail: error.to_string(),
+            };
             std::fs::read(path).map(Zeroizing::new).map_err(failed)
         };
-        let unusable = |path: &Path, fault: &str| NodeRefusal::GatewayTls { path: shown(path), fault: fault.into() };
-        let all = CertificateDer::pem_slice_iter(&read(chain)?).collect::<Result<Vec<_>, _>>().unwrap_or_default();
-        let own = all.first().cloned().ok_or_else(|| unusable(chain, "certificate"))?;
-        let secret = PrivateKeyDer::from_pem_slice(&read(key)?).map_err(|_| unusable(key, "key"))?;
+        let unusable = |path: &Path, fault: &str| NodeRefusal::GatewayTls {
+            path: shown(path),
+            fault: fault.into(),
+        };
+        let all = CertificateDer::pem_slice_iter(&read(chain)?)
+            .collect::<Result<Vec<_>, _>>()
+            .unwrap_or_default();
+        let own = all
+            .first()
+            .cloned()
+            .ok_or_else(|| unusable(chain, "certificate"))?;
+        let secret =
+            PrivateKeyDer::from_pem_slice(&read(key)?).map_err(|_| unusable(key, "key"))?;
         let config = ServerConfig::builder_with_provider(Arc::new(aws_lc_rs::default_provider()))
             .with_safe_default_protocol_versions()
             .and_then(|config| config.with_no_client_auth().with_single_cert(all, secret))
             .map_err(|_| unusable(key, "other"))?;
-        Ok(Self { config: Arc::new(config), own })
+        Ok(Self {
+            config: Arc::new(config),
+            own,
+        })
     }
 
     /// A verifier looks at the dates before it looks for the issuer, so it needs no roots for this.
     fn expires_within(&self, time: Duration) -> bool {
-        let then = UnixTime::since_unix_epoch(Duration::from_secs(UnixTime::now().as_secs()) + time);
-        let verified = ParsedCertificate::try_from(&self.own)
-            .and_then(|own| verify_server_cert_signed_by_trust_anchor(&own, &RootCertStore::empty(), &[], then, &[]));
+        let then =
+            UnixTime::since_unix_epoch(Duration::from_secs(UnixTime::now().as_secs()) + time);
+        let verified = ParsedCertificate::try_from(&self.own).and_then(|own| {
+            verify_server_cert_signed_by_trust_anchor(&own, &RootCertStore::empty(), &[], then, &[])
+        });
         matches!(
             verified,
-            Err(rustls::Error::InvalidCertificate(CertificateError::Expired | CertificateError::ExpiredContext { .. }))
+            Err(rustls::Error::InvalidCertificate(
+                CertificateError::Expired | CertificateError::ExpiredContext { .. }
+            ))
         )
     }
 }

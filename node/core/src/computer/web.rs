@@ -29,11 +29,17 @@ impl From<ureq::Error> for WebError {
 }
 
 /// Fetches the body at `url`. `max_bytes` counts the bytes after decompression.
-pub async fn get(url: &str, max_bytes: u64, within: Duration, reach: Reach) -> Result<Vec<u8>, WebError> {
+pub async fn get(
+    url: &str,
+    max_bytes: u64,
+    within: Duration,
+    reach: Reach,
+) -> Result<Vec<u8>, WebError> {
     get_via(url, &[], max_bytes, within, reach).await
 }
 
-/// As [`get`], but also follows a redirect to one of the origins in `via`, such as `https://files.example`.
+/// As [`get`], but also follows a redirect to one of the origins in `via`, such as
+/// `https://files.example`.
 pub(super) async fn get_via(
     url: &str,
     via: &[&str],
@@ -44,10 +50,20 @@ pub(super) async fn get_via(
     let via: Vec<String> = via.iter().map(|origin| (*origin).to_owned()).collect();
     let uri: Uri = url.parse().map_err(|_| WebError::NotAllowed)?;
     let fetched = tokio::task::spawn_blocking(move || fetch(uri, &via, max_bytes, within, reach));
-    tokio::time::timeout(within, fetched).await.ok().and_then(Result::ok).unwrap_or(Err(WebError::Unreachable))
+    tokio::time::timeout(within, fetched)
+        .await
+        .ok()
+        .and_then(Result::ok)
+        .unwrap_or(Err(WebError::Unreachable))
 }
 
-fn fetch(mut uri: Uri, via: &[String], max_bytes: u64, within: Duration, reach: Reach) -> Result<Vec<u8>, WebError> {
+fn fetch(
+    mut uri: Uri,
+    via: &[String],
+    max_bytes: u64,
+    within: Duration,
+    reach: Reach,
+) -> Result<Vec<u8>, WebError> {
     let is_local = matches!(uri.host(), Some("localhost" | "127.0.0.1" | "[::1]"));
     let mut origin = match (uri.scheme_str(), uri.authority()) {
         (Some("https"), Some(host)) => format!("https://{host}"),
@@ -58,39 +74,68 @@ fn fetch(mut uri: Uri, via: &[String], max_bytes: u64, within: Duration, reach: 
     for _ in 0..=REDIRECTS_MAX {
         let response = agent.get(&uri).call()?;
         if !response.status().is_redirection() {
-            let (mut body, mut bytes) = (response.into_body().into_reader().take(max_bytes + 1), Vec::new());
-            body.read_to_end(&mut bytes).map_err(|_| WebError::Unreachable)?;
-            return if bytes.len() as u64 > max_bytes { Err(WebError::TooLarge) } else { Ok(bytes) };
+            let (mut body, mut bytes) = (
+                response.into_body().into_reader().take(max_bytes + 1),
+                Vec::new(),
+            );
+            body.read_to_end(&mut bytes)
+                .map_err(|_| WebError::Unreachable)?;
+            return if bytes.len() as u64 > max_bytes {
+                Err(WebError::TooLarge)
+            } else {
+                Ok(bytes)
+            };
         }
-        let to = response.headers().get("location").and_then(|to| to.to_str().ok()).unwrap_or_default();
-        if let Some(other) = via.iter().find(|other| to.starts_with(&format!("{other}/"))) {
+        let to = response
+            .headers()
+            .get("location")
+            .and_then(|to| to.to_str().ok())
+            .unwrap_or_default();
+        if let Some(other) = via
+            .iter()
+            .find(|other| to.starts_with(&format!("{other}/")))
+        {
             origin.clone_from(other);
         }
         let path = to.strip_prefix(&origin).unwrap_or(to);
         if !path.starts_with('/') || path.starts_with("//") {
             break;
         }
-        uri = format!("{origin}{path}").parse().map_err(|_| WebError::Redirected)?;
+        uri = format!("{origin}{path}")
+            .parse()
+            .map_err(|_| WebError::Redirected)?;
     }
     Err(WebError::Redirected)
 }
 
-/// Unsubscribes at `url` as RFC 8058 says: one POST with a fixed body, and no redirect. A stranger chose the address,
-/// so it must be within [`Reach::PublicOnly`].
+/// Unsubscribes at `url` as RFC 8058 says: one POST with a fixed body, and no redirect. A stranger
+/// chose the address, so it must be within [`Reach::PublicOnly`].
 pub async fn post_one_click(url: &str, within: Duration) -> Result<(), WebError> {
-    let uri = url.parse().ok().filter(|uri: &Uri| uri.scheme_str() == Some("https")).ok_or(WebError::NotAllowed)?;
+    let uri = url
+        .parse()
+        .ok()
+        .filter(|uri: &Uri| uri.scheme_str() == Some("https"))
+        .ok_or(WebError::NotAllowed)?;
     let posted = tokio::task::spawn_blocking(move || {
         let request = agent(within, Reach::PublicOnly, true).post(uri);
-        match request.send_form([("List-Unsubscribe", "One-Click")])?.status().is_redirection() {
+        match request
+            .send_form([("List-Unsubscribe", "One-Click")])?
+            .status()
+            .is_redirection()
+        {
             true => Err(WebError::Redirected),
             false => Ok(()),
         }
     });
-    tokio::time::timeout(within, posted).await.ok().and_then(Result::ok).unwrap_or(Err(WebError::Unreachable))
+    tokio::time::timeout(within, posted)
+        .await
+        .ok()
+        .and_then(Result::ok)
+        .unwrap_or(Err(WebError::Unreachable))
 }
 
-/// A blocking client that follows no redirect. With [`Reach::PublicOnly`] it refuses private addresses as a bad URI.
-/// If `is_direct`, it ignores the system's proxy.
+/// A blocking client that follows no redirect. With [`Reach::PublicOnly`] it refuses private
+/// addresses as a bad URI. If `is_direct`, it ignores the system's proxy.
 #[must_use]
 pub fn agent(within: Duration, reach: Reach, is_direct: bool) -> Agent {
     let mut config = config(within);
@@ -101,24 +146,40 @@ pub fn agent(within: Duration, reach: Reach, is_direct: bool) -> Agent {
     Agent::with_parts(config.build(), DefaultConnector::default(), reach)
 }
 
-/// Like [`agent`], but every request goes through this proxy, which also resolves the names. `None` if its URL is
-/// unusable.
+/// Like [`agent`], but every request goes through this proxy, which also resolves the names. `None`
+/// if its URL is unusable.
 pub(super) fn agent_through(within: Duration, proxy: &str) -> Option<Agent> {
     // With plain `socks5`, our own name server would learn which host is asked.
     let proxy = ureq::Proxy::new(&proxy.replacen("socks5://", "socks5h://", 1)).ok()?;
-    Some(Agent::with_parts(config(within).proxy(Some(proxy)).build(), DefaultConnector::default(), Reach::Any))
+    Some(Agent::with_parts(
+        config(within).proxy(Some(proxy)).build(),
+        DefaultConnector::default(),
+        Reach::Any,
+    ))
 }
 
 fn config(within: Duration) -> ConfigBuilder<AgentScope> {
     let tls = TlsConfig::builder()
         .root_certs(RootCerts::PlatformVerifier)
-        .unversioned_rustls_crypto_provider(Arc::new(rustls::crypto::aws_lc_rs::default_provider()));
-    Config::builder().tls_config(tls.build()).timeout_global(Some(within)).max_redirects(0).user_agent("allod")
+        .unversioned_rustls_crypto_provider(
+            Arc::new(rustls::crypto::aws_lc_rs::default_provider()),
+        );
+    Config::builder()
+        .tls_config(tls.build())
+        .timeout_global(Some(within))
+        .max_redirects(0)
+        .user_agent("allod")
 }
 
-/// The addresses that are checked are the ones that are dialled, so a second DNS answer changes nothing.
+/// The addresses that are checked are the ones that are dialled, so a second DNS answer changes
+/// nothing.
 impl Resolver for Reach {
-    fn resolve(&self, uri: &Uri, config: &Config, timeout: NextTimeout) -> Result<ResolvedSocketAddrs, ureq::Error> {
+    fn resolve(
+        &self,
+        uri: &Uri,
+        config: &Config,
+        timeout: NextTimeout,
+    ) -> Result<ResolvedSocketAddrs, ureq::Error> {
         let addresses = DefaultResolver::default().resolve(uri, config, timeout)?;
         if *self == Self::PublicOnly && !addresses.iter().all(|address| is_public(address.ip())) {
             return Err(ureq::Error::BadUri("the address is not public".to_owned()));
@@ -152,7 +213,9 @@ mod tests {
                     "/away" => format!("302 Found\r\nlocation: http://localhost:{port}/file"),
                     _ => "404 Not Found".to_owned(),
                 };
-                let answer = format!("HTTP/1.1 {status}\r\nconnection: close\r\ncontent-length: 5\r\n\r\nhello");
+                let answer = format!(
+                    "HTTP/1.1 {status}\r\nconnection: close\r\ncontent-length: 5\r\n\r\nhello"
+                );
                 stream.write_all(answer.as_bytes()).unwrap();
             }
         });
@@ -162,22 +225,64 @@ mod tests {
             ("away", 5, Err(WebError::Redirected)),
             ("gone", 5, Err(WebError::Status(404))),
         ] {
-            assert_eq!(get(&format!("http://127.0.0.1:{port}/{path}"), cap, PATIENCE, Reach::Any).await, expected);
+            assert_eq!(
+                get(
+                    &format!("http://127.0.0.1:{port}/{path}"),
+                    cap,
+                    PATIENCE,
+                    Reach::Any
+                )
+                .await,
+                expected
+            );
         }
-        let (away, named) = (format!("http://127.0.0.1:{port}/away"), format!("http://localhost:{port}"));
-        assert_eq!(get_via(&away, &[&named], 5, PATIENCE, Reach::Any).await, Ok(b"hello".to_vec()));
-        assert_eq!(get_via(&away, &["http://localhost"], 5, PATIENCE, Reach::Any).await, Err(WebError::Redirected));
+        let (away, named) = (
+            format!("http://127.0.0.1:{port}/away"),
+            format!("http://localhost:{port}"),
+        );
+        assert_eq!(
+            get_via(&away, &[&named], 5, PATIENCE, Reach::Any).await,
+            Ok(b"hello".to_vec())
+        );
+        assert_eq!(
+            get_via(&away, &["http://localhost"], 5, PATIENCE, Reach::Any).await,
+            Err(WebError::Redirected)
+        );
     }
 
     #[tokio::test]
     async fn a_strangers_address_never_leads_into_the_local_network() {
-        for url in ["https://localhost:1/", "https://127.0.0.2:1/", "http://127.0.0.1:1/", "/etc/passwd"] {
-            assert_eq!(get(url, 1, PATIENCE, Reach::PublicOnly).await, Err(WebError::NotAllowed), "{url}");
-            assert_eq!(post_one_click(url, PATIENCE).await, Err(WebError::NotAllowed), "{url}");
+        for url in [
+            "https://localhost:1/",
+            "https://127.0.0.2:1/",
+            "http://127.0.0.1:1/",
+            "/etc/passwd",
+        ] {
+            assert_eq!(
+                get(url, 1, PATIENCE, Reach::PublicOnly).await,
+                Err(WebError::NotAllowed),
+                "{url}"
+            );
+            assert_eq!(
+                post_one_click(url, PATIENCE).await,
+                Err(WebError::NotAllowed),
+                "{url}"
+            );
         }
-        for local in ["10.1.1.1", "169.254.169.254", "100.64.0.1", "::ffff:192.168.1.1", "fd00::1", "64:ff9b::a00:1"] {
+        for local in [
+            "10.1.1.1",
+            "169.254.169.254",
+            "100.64.0.1",
+            "::ffff:192.168.1.1",
+            "fd00::1",
+            "64:ff9b::a00:1",
+        ] {
             assert!(!is_public(local.parse().unwrap()), "{local}");
         }
-        assert!(["93.184.216.34", "2a01:e0c::1"].iter().all(|public| is_public(public.parse().unwrap())));
+        assert!(
+            ["93.184.216.34", "2a01:e0c::1"]
+                .iter()
+                .all(|public| is_public(public.parse().unwrap()))
+        );
     }
 }

@@ -1,7 +1,7 @@
 //! Detects contracts from payments that recur at a steady interval and price.
 //!
-//! A payee's payments are split into series (see `series`), so one insurer may have three policies, and a shop a
-//! subscription among its purchases. A series whose next payment is overdue has ended.
+//! A payee's payments are split into series (see `series`), so one insurer may have three policies,
+//! and a shop a subscription among its purchases. A series whose next payment is overdue has ended.
 
 mod rhythm;
 mod series;
@@ -16,7 +16,8 @@ pub use self::rhythm::Rhythm;
 use self::series::Series;
 use super::{Payment, days_between};
 
-/// A contract has ended if the statements continue for more than this many days after a missed payment.
+/// A contract has ended if the statements continue for more than this many days after a missed
+/// payment.
 const MISSED_DAYS: i64 = 10;
 /// Only the payments of this many days are read. They show a yearly contract three times.
 const READ_DAYS: i64 = 3 * 366 + 30;
@@ -52,16 +53,26 @@ impl Contract {
     }
 }
 
-/// Finds the running contracts among payments that are sorted by day. The next to renew comes first.
+/// Finds the running contracts among payments that are sorted by day. The next to renew comes
+/// first.
 ///
 /// `said` gives, for the key of a payee, whether the person said that it is a contract.
 pub(super) fn find(payments: &[Payment], said: impl Fn(&str) -> Option<bool>) -> Vec<Contract> {
-    let Some(newest) = payments.last() else { return Vec::new() };
+    let Some(newest) = payments.last() else {
+        return Vec::new();
+    };
     // A company's rows do not show that the person's statements continue.
-    let own = payments.iter().rfind(|payment| !payment.is_foreign).unwrap_or(newest);
+    let own = payments
+        .iter()
+        .rfind(|payment| !payment.is_foreign)
+        .unwrap_or(newest);
     let first = payments.partition_point(|payment| days_between(payment.day, own.day) > READ_DAYS);
-    let named = (first..payments.len())
-        .filter_map(|at| Some(((&payments[at].payee.as_ref()?.key, &payments[at].currency), at)));
+    let named = (first..payments.len()).filter_map(|at| {
+        Some((
+            (&payments[at].payee.as_ref()?.key, &payments[at].currency),
+            at,
+        ))
+    });
     let mut found = Vec::new();
     for ((key, _), all) in named.into_group_map() {
         let (said, latest) = (said(key), &all[all.len().saturating_sub(PAYMENTS_MAX)..]);
@@ -69,12 +80,22 @@ pub(super) fn find(payments: &[Payment], said: impl Fn(&str) -> Option<bool>) ->
             continue;
         }
         for series in series::find(payments, latest, said.is_some()) {
-            let known_until = if series.last().is_foreign { newest.day } else { own.day };
+            let known_until = if series.last().is_foreign {
+                newest.day
+            } else {
+                own.day
+            };
             let late = days_between(series.next(), known_until);
-            found.extend((late <= MISSED_DAYS.max(series.rhythm.slack())).then(|| contract(&series)).flatten());
+            found.extend(
+                (late <= MISSED_DAYS.max(series.rhythm.slack()))
+                    .then(|| contract(&series))
+                    .flatten(),
+            );
         }
     }
-    found.sort_by(|one, other| (one.next, &one.key, &one.payments).cmp(&(other.next, &other.key, &other.payments)));
+    found.sort_by(|one, other| {
+        (one.next, &one.key, &one.payments).cmp(&(other.next, &other.key, &other.payments))
+    });
     found
 }
 

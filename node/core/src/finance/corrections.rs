@@ -1,8 +1,9 @@
 //! The user's corrections of payees and companies, which override every guess.
 //!
-//! Each correction is one record of the kind `company`, which no gift and no stranger's file can write. They are
-//! replayed in the order in which they were made, so that removing any one record undoes that correction alone. A
-//! company is named by its keys ([`key`]), and a peer by its `c-` id.
+//! Each correction is one record of the kind `company`, which no gift and no stranger's file can
+//! write. They are replayed in the order in which they were made, so that removing any one record
+//! undoes that correction alone. A company is named by its keys ([`key`]), and a peer by its `c-`
+//! id.
 
 mod apply;
 mod record;
@@ -24,7 +25,8 @@ pub use self::record::{Change, Correction, MARKS, Written, category_named};
 /// The sum of the corrections of one company.
 #[derive(Clone, Default)]
 pub struct Said {
-    /// The name that Allod gave it. It is empty unless the company was renamed or merged, and for peers alone.
+    /// The name that Allod gave it. It is empty unless the company was renamed or merged, and for
+    /// peers alone.
     pub name: String,
     pub renamed: Option<String>,
     /// In both lists, the target of the merges comes first.
@@ -71,13 +73,21 @@ impl Said {
         self.made_by.push(at);
         match &correction.change {
             Change::Merge(parts) => {
-                let new: Vec<String> = parts.iter().filter(|part| !self.parts.contains(part)).cloned().collect();
+                let new: Vec<String> = parts
+                    .iter()
+                    .filter(|part| !self.parts.contains(part))
+                    .cloned()
+                    .collect();
                 self.parts.extend(new);
                 (self.name, self.is_removed) = (correction.name.clone(), false);
             }
-            Change::Rename(name) => (self.name, self.renamed) = (correction.name.clone(), Some(name.clone())),
+            Change::Rename(name) => {
+                (self.name, self.renamed) = (correction.name.clone(), Some(name.clone()))
+            }
             Change::Category(category) => self.category = Some(category),
-            Change::Contract(is_contract) => (self.is_contract, self.no_contracts) = (Some(*is_contract), Vec::new()),
+            Change::Contract(is_contract) => {
+                (self.is_contract, self.no_contracts) = (Some(*is_contract), Vec::new())
+            }
             Change::NoContractAt(price) => self.no_contracts.push(*price),
             Change::NoCompany => self.is_removed = true,
             Change::Leave => self.is_left = true,
@@ -111,7 +121,9 @@ impl Corrections {
                 places.iter().for_each(|other| this.join(places[0], *other));
                 places.truncate(1);
             }
-            places.into_iter().for_each(|place| this.companies[place].note(at, correction));
+            places
+                .into_iter()
+                .for_each(|place| this.companies[place].note(at, correction));
         }
         (0..this.companies.len()).for_each(|place| this.add_shown_name(place));
         Self { all, ..this }
@@ -120,7 +132,12 @@ impl Corrections {
     fn place(&mut self, id: &str, is_peer: bool) -> usize {
         *self.places.entry(id.to_owned()).or_insert_with(|| {
             let mut said = Said::default();
-            if is_peer { &mut said.peers } else { &mut said.keys }.push(id.to_owned());
+            if is_peer {
+                &mut said.peers
+            } else {
+                &mut said.keys
+            }
+            .push(id.to_owned());
             self.companies.push(said);
             self.companies.len() - 1
         })
@@ -129,18 +146,30 @@ impl Corrections {
     fn join(&mut self, into: usize, other: usize) {
         if into != other {
             let other = std::mem::take(&mut self.companies[other]);
-            self.places.extend(other.keys.iter().chain(&other.peers).map(|id| (id.clone(), into)));
+            self.places.extend(
+                other
+                    .keys
+                    .iter()
+                    .chain(&other.peers)
+                    .map(|id| (id.clone(), into)),
+            );
             self.companies[into].absorb(other);
         }
     }
 
-    /// Lets a company's present name lead to it. Its former names do not, so they are free for others.
+    /// Lets a company's present name lead to it. Its former names do not, so they are free for
+    /// others.
     fn add_shown_name(&mut self, place: usize) {
-        let Some(key) = self.companies[place].shown().map(key) else { return };
+        let Some(key) = self.companies[place].shown().map(key) else {
+            return;
+        };
         match self.places.get(&key).copied() {
             Some(known) if known == place => {}
-            // Undoing a rename can bring back a name that another company got meanwhile. That must not merge the two.
-            Some(known) if self.companies[known].is_joined() => self.companies[place].renamed = None,
+            // Undoing a rename can bring back a name that another company got meanwhile. That must
+            // not merge the two.
+            Some(known) if self.companies[known].is_joined() => {
+                self.companies[place].renamed = None
+            }
             Some(known) => self.join(place, known),
             None => {
                 self.companies[place].keys.push(key.clone());
@@ -163,7 +192,10 @@ impl Corrections {
     /// What was said about the company with this key or `c-` id.
     #[must_use]
     pub fn about(&self, id: &str) -> Option<&Said> {
-        self.places.get(id).or_else(|| self.adopted.get(id)).map(|place| &self.companies[*place])
+        self.places
+            .get(id)
+            .or_else(|| self.adopted.get(id))
+            .map(|place| &self.companies[*place])
     }
 
     /// What was said about a payee, also if its name has gained a word such as "SAS" or "Europe".
@@ -177,13 +209,22 @@ impl Corrections {
             return None;
         }
         let keys = [key(&payee.name), key(&payee.key), short_key(&payee.name)];
-        keys.iter().find_map(|key| self.places.get(key)).or_else(|| self.adopted.get(&keys[0])).copied()
+        keys.iter()
+            .find_map(|key| self.places.get(key))
+            .or_else(|| self.adopted.get(&keys[0]))
+            .copied()
     }
 
     /// The corrections of the companies with these keys and `c-` ids, the newest first.
     pub fn made_about<'i>(&self, ids: impl Iterator<Item = &'i str>) -> Vec<Correction> {
-        let made = ids.filter_map(|id| self.about(id)).flat_map(|said| &said.made_by);
-        made.sorted().rev().dedup().map(|at| self.all[*at].clone()).collect()
+        let made = ids
+            .filter_map(|id| self.about(id))
+            .flat_map(|said| &said.made_by);
+        made.sorted()
+            .rev()
+            .dedup()
+            .map(|at| self.all[*at].clone())
+            .collect()
     }
 
     /// The name that the person gave to the company with this name, or else the name itself.

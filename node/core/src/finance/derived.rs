@@ -13,10 +13,13 @@ use crate::system::locked;
 pub(super) struct Derived(Mutex<Vec<Arc<dyn Any + Send + Sync>>>);
 
 impl Books {
-    /// Returns the value of this type that was derived from these books, and calls `derive` if there is none yet.
+    /// Returns the value of this type that was derived from these books, and calls `derive` if
+    /// there is none yet.
     pub fn derived<T: Any + Send + Sync>(&self, derive: impl FnOnce(&Self) -> T) -> Arc<T> {
         let all = || locked(&self.derived.0);
-        let known = all().iter().find_map(|value| Arc::clone(value).downcast().ok());
+        let known = all()
+            .iter()
+            .find_map(|value| Arc::clone(value).downcast().ok());
         known.unwrap_or_else(|| {
             // The lock is free meanwhile, so that one value can be derived from another.
             let value = Arc::new(derive(self));

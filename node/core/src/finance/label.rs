@@ -45,8 +45,9 @@ struct Lists {
     banks: Set,
 }
 
-static LISTS: LazyLock<Lists> =
-    LazyLock::new(|| toml::from_str(include_str!("words.toml")).expect("the table is built in, and a test reads it"));
+static LISTS: LazyLock<Lists> = LazyLock::new(|| {
+    toml::from_str(include_str!("words.toml")).expect("the table is built in, and a test reads it")
+});
 
 const PHRASE_WORDS: usize = 3;
 
@@ -102,37 +103,65 @@ impl Word {
 
     fn is_code(&self) -> bool {
         let is_masked = self.text.len() > 1 && self.text.bytes().all(|letter| letter == b'x');
-        is_masked || (self.text.bytes().any(|letter| letter.is_ascii_digit()) && !self.is_in(&LISTS.banks))
+        is_masked
+            || (self.text.bytes().any(|letter| letter.is_ascii_digit())
+                && !self.is_in(&LISTS.banks))
     }
 
     fn names_nobody(&self) -> bool {
-        let Lists { filler, titles, and, card, transfer, debit, .. } = &*LISTS;
-        self.is_code() || [filler, titles, and, card, transfer, debit].iter().any(|set| self.is_in(set))
+        let Lists {
+            filler,
+            titles,
+            and,
+            card,
+            transfer,
+            debit,
+            ..
+        } = &*LISTS;
+        self.is_code()
+            || [filler, titles, and, card, transfer, debit]
+                .iter()
+                .any(|set| self.is_in(set))
     }
 }
 
 fn words(text: &str) -> Vec<Word> {
     let (mut words, mut rest, mut before) = (Vec::new(), text, "");
-    let is_letter = |letter: char| letter.is_alphanumeric() || unicode_normalization::char::is_combining_mark(letter);
+    let is_letter = |letter: char| {
+        letter.is_alphanumeric() || unicode_normalization::char::is_combining_mark(letter)
+    };
     while !rest.is_empty() {
-        let (word, after) = rest.split_at(rest.find(|letter| !is_letter(letter)).unwrap_or(rest.len()));
+        let (word, after) =
+            rest.split_at(rest.find(|letter| !is_letter(letter)).unwrap_or(rest.len()));
         let (gap, next) = after.split_at(after.find(is_letter).unwrap_or(after.len()));
         if !word.is_empty() {
-            let text = if word.is_ascii() { word.to_ascii_lowercase() } else { key(word) };
+            let text = if word.is_ascii() {
+                word.to_ascii_lowercase()
+            } else {
+                key(word)
+            };
             let is_tag = before.ends_with('/') || gap.trim_start().starts_with(':');
-            words.push(Word { text, is_tag, is_joined: before == "-" });
+            words.push(Word {
+                text,
+                is_tag,
+                is_joined: before == "-",
+            });
         }
         (rest, before) = (next, gap);
     }
     words
 }
 
-/// Returns each word of a text and each run of words that may be a phrase, ordered by where they begin.
+/// Returns each word of a text and each run of words that may be a phrase, ordered by where they
+/// begin.
 fn phrases(text: &str) -> Vec<&str> {
     let starts = std::iter::once(0).chain(text.match_indices(' ').map(|(at, _)| at + 1));
     let runs = starts.flat_map(|start| {
         let rest = &text[start..];
-        let ends = rest.match_indices(' ').map(|(at, _)| at).chain([rest.len()]);
+        let ends = rest
+            .match_indices(' ')
+            .map(|(at, _)| at)
+            .chain([rest.len()]);
         ends.take(PHRASE_WORDS).map(move |end| &rest[..end])
     });
     runs.collect()
@@ -154,8 +183,15 @@ pub(super) fn is_savings(category: &str) -> bool {
 pub(super) fn is_card_account(name: &str) -> bool {
     let name = key(name);
     let said = phrases(&name);
-    let is_brand = LISTS.brands.iter().flatten().any(|brand| said.contains(&brand.as_str()));
-    is_brand || [&LISTS.card, &LISTS.issuers, &LISTS.repayment_alone].iter().any(|set| has(&said, set))
+    let is_brand = LISTS
+        .brands
+        .iter()
+        .flatten()
+        .any(|brand| said.contains(&brand.as_str()));
+    is_brand
+        || [&LISTS.card, &LISTS.issuers, &LISTS.repayment_alone]
+            .iter()
+            .any(|set| has(&said, set))
 }
 
 /// Whether the name of an account says that money which goes there is not saved, as a loan's does.
@@ -170,12 +206,18 @@ pub(super) fn is_marketplace(key: &str) -> bool {
 
 /// How money moved: as the bank's words `told`, or else as the first phrase anywhere says.
 fn means_of(told: Option<Means>, said: &[&str]) -> Means {
-    let kinds = [(&LISTS.transfer, Means::Transfer), (&LISTS.debit, Means::DirectDebit), (&LISTS.card, Means::Card)];
+    let kinds = [
+        (&LISTS.transfer, Means::Transfer),
+        (&LISTS.debit, Means::DirectDebit),
+        (&LISTS.card, Means::Card),
+    ];
     match told {
         Some(means @ (Means::Card | Means::DirectDebit)) => means,
         Some(_) => Means::Transfer,
         None => {
-            let found = said.iter().find_map(|phrase| kinds.iter().find(|(set, _)| set.contains(*phrase)));
+            let found = said
+                .iter()
+                .find_map(|phrase| kinds.iter().find(|(set, _)| set.contains(*phrase)));
             found.map_or(Means::Unknown, |(_, means)| *means)
         }
     }
@@ -183,8 +225,18 @@ fn means_of(told: Option<Means>, said: &[&str]) -> Means {
 
 /// Finds what identifies a card in a text: its brand, and the last four digits of each number.
 pub(super) fn card_marks(text: &str) -> BTreeSet<String> {
-    let brand = |word: Word| Some(LISTS.brands.iter().find(|names| names.contains(&word.text))?[0].clone());
-    let numbers = text.split(|letter: char| !letter.is_ascii_digit()).filter(|digits| digits.len() >= 4);
+    let brand = |word: Word| {
+        Some(
+            LISTS
+                .brands
+                .iter()
+                .find(|names| names.contains(&word.text))?[0]
+                .clone(),
+        )
+    };
+    let numbers = text
+        .split(|letter: char| !letter.is_ascii_digit())
+        .filter(|digits| digits.len() >= 4);
     // Many labels and file names contain a year.
     let numbers = numbers.filter(|digits| digits.len() > 4 || !digits.starts_with("20"));
     numbers
@@ -197,7 +249,12 @@ impl Label {
     /// Reads a movement's counterparty, description and type.
     pub(super) fn read(texts: &Texts<'_>, told: Option<Means>, owner: &Owner) -> Self {
         let (lists, is_credit) = (&*LISTS, texts.is_credit);
-        let typed = texts.types.iter().copied().find(|text| !text.is_empty()).unwrap_or_default();
+        let typed = texts
+            .types
+            .iter()
+            .copied()
+            .find(|text| !text.is_empty())
+            .unwrap_or_default();
         let texts = [texts.counterparty, texts.description, typed];
         let [counterparty, description, booking] = texts.map(words);
         let all = || booking.iter().chain(&counterparty).chain(&description);
@@ -211,14 +268,22 @@ impl Label {
         let says = |set| has(&said, set);
         let means = means_of(told, &said);
         let tags = if is_credit { &lists.from } else { &lists.to };
-        let is_french = said.iter().any(|phrase| matches!(*phrase, "vir" | "virt" | "virement"));
-        let side = Side::of(&counterparty, tags, true).or_else(|| Side::of(&description, tags, false));
-        let party = side.as_ref().map_or(Party::Nobody, |side| side.party(owner, is_french));
+        let is_french = said
+            .iter()
+            .any(|phrase| matches!(*phrase, "vir" | "virt" | "virement"));
+        let side =
+            Side::of(&counterparty, tags, true).or_else(|| Side::of(&description, tags, false));
+        let party = side
+            .as_ref()
+            .map_or(Party::Nobody, |side| side.party(owner, is_french));
         let is_issuer = side.is_some_and(|side| {
             let name = joined(side.name());
-            phrases(&name).iter().any(|phrase| name.starts_with(phrase) && lists.issuers.contains(*phrase))
+            phrases(&name)
+                .iter()
+                .any(|phrase| name.starts_with(phrase) && lists.issuers.contains(*phrase))
         });
-        let is_relative = names_relative(&counterparty, owner) || names_relative(&description, owner);
+        let is_relative =
+            names_relative(&counterparty, owner) || names_relative(&description, owner);
         let is_theirs = match &party {
             Party::Owner => true,
             _ if says(&lists.always_own) => true,
@@ -227,24 +292,37 @@ impl Label {
             Party::Unsure => means != Means::Unknown,
             Party::Other(_) => means != Means::DirectDebit && !owner.has_name(),
         };
-        let is_alone = || all().all(|word| word.names_nobody() || word.is_in(&lists.banks) || word.is_in(&lists.ends));
+        let is_alone = || {
+            all().all(|word| {
+                word.names_nobody() || word.is_in(&lists.banks) || word.is_in(&lists.ends)
+            })
+        };
         let is_repayment = is_issuer
             || says(&lists.repayment)
             || (is_credit && says(&lists.received))
-            || (says(&lists.repayment_alone) && (party == Party::Owner && means != Means::Card || is_alone()));
+            || (says(&lists.repayment_alone)
+                && (party == Party::Owner && means != Means::Card || is_alone()));
         let is_saved = says(&lists.savings) || says(&lists.always_own);
         Self {
             means,
             party,
             is_savings: is_theirs && is_saved && !says(&lists.not_savings),
             is_relative,
-            is_wallet: if is_credit { says(&lists.funding) } else { said.contains(&"paypal") },
+            is_wallet: if is_credit {
+                says(&lists.funding)
+            } else {
+                said.contains(&"paypal")
+            },
             is_refund: says(&lists.refund),
             is_income: says(&lists.income),
             is_borrowed: says(&lists.borrowed),
             is_repayment,
             is_issuer,
-            marks: if is_repayment { card_marks(&texts.join(" ")) } else { BTreeSet::new() },
+            marks: if is_repayment {
+                card_marks(&texts.join(" "))
+            } else {
+                BTreeSet::new()
+            },
         }
     }
 }
@@ -263,11 +341,19 @@ impl<'w> Side<'w> {
         let tag = all.iter().position(|word| word.is_tag && word.is_in(tags));
         let words = &all[tag.map_or(0, |tag| tag + 1)..];
         let start = words.iter().position(|word| !word.names_nobody())?;
-        let is_end =
-            |word: &Word| word.is_tag || word.is_code() || word.is_in(&LISTS.ends) || word.is_in(&LISTS.savings);
-        let end = words[start..].iter().position(is_end).map_or(words.len(), |end| start + end);
+        let is_end = |word: &Word| {
+            word.is_tag || word.is_code() || word.is_in(&LISTS.ends) || word.is_in(&LISTS.savings)
+        };
+        let end = words[start..]
+            .iter()
+            .position(is_end)
+            .map_or(words.len(), |end| start + end);
         let is_bare = words[..start].iter().all(|word| word.is_in(&LISTS.titles));
-        Some(Self { words: &words[..end], start, is_exact: tag.is_some() || (is_counterparty && is_bare) })
+        Some(Self {
+            words: &words[..end],
+            start,
+            is_exact: tag.is_some() || (is_counterparty && is_bare),
+        })
     }
 
     fn name(&self) -> &'w [Word] {
@@ -287,7 +373,11 @@ impl<'w> Side<'w> {
             };
             !is_monsieur && owner.named_by(&texts[from..]).is_some_and(ends_well)
         });
-        let name: Vec<&Word> = self.name().iter().filter(|word| !word.names_nobody()).collect();
+        let name: Vec<&Word> = self
+            .name()
+            .iter()
+            .filter(|word| !word.names_nobody())
+            .collect();
         match name[..] {
             _ if is_owner => Party::Owner,
             [] => Party::Nobody,
@@ -302,8 +392,11 @@ impl<'w> Side<'w> {
 fn names_relative(words: &[Word], owner: &Owner) -> bool {
     let texts: Vec<&str> = words.iter().map(|word| word.text.as_str()).collect();
     let is_name = |at: usize| {
-        let is_plain = |word: &Word| !word.is_tag && !word.is_in(&LISTS.savings) && !word.is_in(&LISTS.ends);
-        words.get(at).is_some_and(|word| is_plain(word) && !word.names_nobody() && !word.is_in(&LISTS.banks))
+        let is_plain =
+            |word: &Word| !word.is_tag && !word.is_in(&LISTS.savings) && !word.is_in(&LISTS.ends);
+        words
+            .get(at)
+            .is_some_and(|word| is_plain(word) && !word.names_nobody() && !word.is_in(&LISTS.banks))
     };
     let is_beside = |at: usize| is_name(at + 1) || at.checked_sub(1).is_some_and(is_name);
     (0..texts.len()).any(|at| owner.is_family(texts[at]) && is_beside(at))

@@ -1,4 +1,5 @@
-//! Reads each distinct label once, since most payments repeat an earlier one's with another date or reference.
+//! Reads each distinct label once, since most payments repeat an earlier one's with another date or
+//! reference.
 
 use std::{collections::HashMap, sync::Arc};
 
@@ -9,7 +10,8 @@ use super::{
     owner::Owner,
 };
 
-/// The most labels that are remembered, and the most bytes of each. Others are read again each time.
+/// The most labels that are remembered, and the most bytes of each. Others are read again each
+/// time.
 const REMEMBERED_MAX: usize = 30_000;
 const PATTERN_MAX_BYTES: usize = 400;
 
@@ -39,7 +41,12 @@ impl Labels {
         if let Some(known) = self.readings.get(&self.pattern[..]) {
             return known.clone();
         }
-        let Guess { payee, category, means, told } = Guess::of(texts);
+        let Guess {
+            payee,
+            category,
+            means,
+            told,
+        } = Guess::of(texts);
         let reading = Reading {
             label: Label::read(texts, told, owner).into(),
             payee: payee.map(|payee| self.shared(payee)),
@@ -52,13 +59,17 @@ impl Labels {
             && self.readings.len() < REMEMBERED_MAX
             && self.pattern.len() <= PATTERN_MAX_BYTES
         {
-            self.readings.insert(self.pattern[..].into(), reading.clone());
+            self.readings
+                .insert(self.pattern[..].into(), reading.clone());
         }
         reading
     }
 
     fn shared(&mut self, payee: Payee) -> Arc<Payee> {
-        let known = self.payees.entry(payee.key.clone()).or_insert_with(|| payee.clone().into());
+        let known = self
+            .payees
+            .entry(payee.key.clone())
+            .or_insert_with(|| payee.clone().into());
         if payee.is_company() && !known.is_company() {
             *known = payee.into();
         }

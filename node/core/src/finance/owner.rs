@@ -29,10 +29,23 @@ struct Name {
 
 /// Gives Müller, Muller and Mueller the same spelling.
 fn spelled(word: &str) -> String {
-    let pairs = [("ß", "ss"), ("œ", "o"), ("æ", "a"), ("ø", "o"), ("ł", "l"), ("ue", "u"), ("oe", "o"), ("ae", "a")];
-    pairs
-        .iter()
-        .fold(word.to_owned(), |word, (from, to)| if word.contains(from) { word.replace(from, to) } else { word })
+    let pairs = [
+        ("ß", "ss"),
+        ("œ", "o"),
+        ("æ", "a"),
+        ("ø", "o"),
+        ("ł", "l"),
+        ("ue", "u"),
+        ("oe", "o"),
+        ("ae", "a"),
+    ];
+    pairs.iter().fold(word.to_owned(), |word, (from, to)| {
+        if word.contains(from) {
+            word.replace(from, to)
+        } else {
+            word
+        }
+    })
 }
 
 fn parts(text: &str) -> Vec<String> {
@@ -43,17 +56,28 @@ impl Owner {
     /// Adds a full name, given name first. A single word is ignored, since it identifies nobody.
     pub(super) fn add_name(&mut self, name: &str) {
         let mut words: Vec<&str> = label(name).split_whitespace().collect();
-        let is_title = |word: &&str| matches!(key(word).as_str(), "m" | "mr" | "mme" | "mrs" | "ms" | "dr" | "prof");
+        let is_title = |word: &&str| {
+            matches!(
+                key(word).as_str(),
+                "m" | "mr" | "mme" | "mrs" | "ms" | "dr" | "prof"
+            )
+        };
         words.drain(..words.iter().take_while(|word| is_title(word)).count());
         if let [given, middle @ .., family] = &words[..] {
-            let name = Name { given: parts(given), middle: parts(&middle.join(" ")), family: parts(family) };
-            self.names.extend((!name.given.is_empty() && !name.family.is_empty()).then_some(name));
+            let name = Name {
+                given: parts(given),
+                middle: parts(&middle.join(" ")),
+                family: parts(family),
+            };
+            self.names
+                .extend((!name.given.is_empty() && !name.family.is_empty()).then_some(name));
         }
     }
 
     pub(super) fn add_account(&mut self, account: &str) {
         let account = compact(label(account));
-        let is_new = account.bytes().any(|letter| letter.is_ascii_digit()) && self.accounts.insert(account.clone());
+        let is_new = account.bytes().any(|letter| letter.is_ascii_digit())
+            && self.accounts.insert(account.clone());
         if is_new && account.len() >= IBAN_MIN && self.ibans.len() < SEARCHED_MAX {
             self.ibans.push(account);
         }
@@ -63,10 +87,11 @@ impl Owner {
         self.country = match key(country).as_str() {
             "fr" | "france" | "frankreich" => Some(Country::France),
             "de" | "germany" | "deutschland" | "allemagne" => Some(Country::Germany),
-            "us" | "usa" | "united states" | "united states of america" | "etats unis" => Some(Country::UnitedStates),
-            "gb" | "uk" | "united kingdom" | "great britain" | "england" | "scotland" | "wales" | "royaume uni" => {
-                Some(Country::Britain)
+            "us" | "usa" | "united states" | "united states of america" | "etats unis" => {
+                Some(Country::UnitedStates)
             }
+            "gb" | "uk" | "united kingdom" | "great britain" | "england" | "scotland" | "wales"
+            | "royaume uni" => Some(Country::Britain),
             _ => None,
         };
     }
@@ -81,7 +106,9 @@ impl Owner {
 
     /// Whether a label, written as a [`number`], holds an IBAN of the owner's other than this one.
     pub(super) fn has_iban_in(&self, label: &str, except: &str) -> bool {
-        self.ibans.iter().any(|iban| iban != except && label.contains(iban))
+        self.ibans
+            .iter()
+            .any(|iban| iban != except && label.contains(iban))
     }
 
     pub(super) fn is_family(&self, word: &str) -> bool {
@@ -91,23 +118,41 @@ impl Owner {
         }
     }
 
-    /// Returns how many of the leading words name the owner. They must include the family name, and the given name or
-    /// its initial, in any order.
+    /// Returns how many of the leading words name the owner. They must include the family name, and
+    /// the given name or its initial, in any order.
     pub(super) fn named_by(&self, words: &[&str]) -> Option<usize> {
-        self.names.iter().filter_map(|name| name.begins(words)).max()
+        self.names
+            .iter()
+            .filter_map(|name| name.begins(words))
+            .max()
     }
 }
 
 impl Name {
     fn begins(&self, words: &[&str]) -> Option<usize> {
-        let initials: String = self.given.iter().chain(&self.middle).filter_map(|word| word.chars().next()).collect();
-        let is_initial = |word: &str| word.chars().count() == 1 || (word.len() <= 3 && initials.starts_with(word));
-        let is_part = |word: &String| [&self.given, &self.middle, &self.family].iter().any(|part| part.contains(word));
-        let run: Vec<String> =
-            words.iter().map(|word| spelled(word)).take_while(|word| is_part(word) || is_initial(word)).collect();
+        let initials: String = self
+            .given
+            .iter()
+            .chain(&self.middle)
+            .filter_map(|word| word.chars().next())
+            .collect();
+        let is_initial = |word: &str| {
+            word.chars().count() == 1 || (word.len() <= 3 && initials.starts_with(word))
+        };
+        let is_part = |word: &String| {
+            [&self.given, &self.middle, &self.family]
+                .iter()
+                .any(|part| part.contains(word))
+        };
+        let run: Vec<String> = words
+            .iter()
+            .map(|word| spelled(word))
+            .take_while(|word| is_part(word) || is_initial(word))
+            .collect();
         let has_all = |part: &[String]| part.iter().all(|word| run.contains(word));
         let first_initial = run.iter().find(|word| !is_part(word));
-        let has_given = has_all(&self.given) || first_initial.is_some_and(|word| initials.starts_with(word.as_str()));
+        let has_given = has_all(&self.given)
+            || first_initial.is_some_and(|word| initials.starts_with(word.as_str()));
         (has_all(&self.family) && has_given).then_some(run.len())
     }
 }

@@ -1,6 +1,7 @@
 //! Sums meter readings by day, and keeps those of electricity with their times.
 //!
-//! The same energy is often reported several times: by half hour, by day and on a bill. It is counted once.
+//! The same energy is often reported several times: by half hour, by day and on a bill. It is
+//! counted once.
 
 mod timed;
 
@@ -18,7 +19,8 @@ use super::{DAY_SECONDS, amount, day, row::Row, shifted};
 const SHORT_DAY_SECONDS: i64 = 23 * 3_600;
 /// A reading over more days than this is left out.
 const DAYS_MAX: i64 = 800;
-/// The most daily shares into which long readings are split. That is ten years of ten meters, in about 10 MB.
+/// The most daily shares into which long readings are split. That is ten years of ten meters, in
+/// about 10 MB.
 const SHARES_MAX: i64 = 36_500;
 /// The most pairs of group and unit, since each gets its own sums and chart.
 const SERIES_MAX: usize = 32;
@@ -31,7 +33,8 @@ pub struct Usage {
     pub days: BTreeMap<Date, Decimal>,
     /// The first and the last day of each source.
     pub sources: BTreeMap<String, (Date, Date)>,
-    /// For electricity in kWh, the finest readings that there are, oldest first. It is empty for other quantities.
+    /// For electricity in kWh, the finest readings that there are, oldest first. It is empty for
+    /// other quantities.
     pub readings: Vec<Reading>,
 }
 
@@ -76,8 +79,16 @@ impl Day {
         let most = |sums: Vec<(Name, Decimal)>| sums.into_iter().map(|(_, sum)| sum).max();
         let has_gaps = covered < SHORT_DAY_SECONDS;
         let whole = most(self.whole).or(most(self.shares).filter(|_| has_gaps));
-        let intervals = if whole.is_some() && has_gaps { Vec::new() } else { self.intervals };
-        Counted { meter, total: whole.unwrap_or(sum), intervals }
+        let intervals = if whole.is_some() && has_gaps {
+            Vec::new()
+        } else {
+            self.intervals
+        };
+        Counted {
+            meter,
+            total: whole.unwrap_or(sum),
+            intervals,
+        }
     }
 }
 
@@ -100,7 +111,8 @@ pub(super) struct Meters {
     today: Date,
     series: BTreeMap<(String, String), Series>,
     names: HashMap<String, Name>,
-    /// One budget for own records and one for given records, so that no gift crowds out the person's own.
+    /// One budget for own records and one for given records, so that no gift crowds out the
+    /// person's own.
     made: [Made; 2],
     /// Records that were left out because their budget was used up.
     pub(super) skipped: u64,
@@ -110,16 +122,27 @@ impl Meters {
     /// Readings that begin after this day are left out.
     pub(super) fn until(today: Date) -> Self {
         let names = HashMap::from([(String::new(), UNNAMED)]);
-        Self { today, series: BTreeMap::new(), names, made: Default::default(), skipped: 0 }
+        Self {
+            today,
+            series: BTreeMap::new(),
+            names,
+            made: Default::default(),
+            skipped: 0,
+        }
     }
 
     fn name(&mut self, text: &str) -> Name {
         let next = self.names.len();
-        self.names.get(text).copied().unwrap_or_else(|| *self.names.entry(text.to_owned()).or_insert(next))
+        self.names
+            .get(text)
+            .copied()
+            .unwrap_or_else(|| *self.names.entry(text.to_owned()).or_insert(next))
     }
 
     pub(super) fn add(&mut self, row: &Row, zone: &TimeZone) {
-        let Some(amount) = amount(row.label("amount")) else { return };
+        let Some(amount) = amount(row.label("amount")) else {
+            return;
+        };
         let (unit, amount) = match row.label("unit").to_lowercase().as_str() {
             "kwh" => ("kWh", amount),
             "wh" => ("kWh", amount / Decimal::ONE_THOUSAND),
@@ -148,23 +171,40 @@ impl Meters {
     }
 
     pub(super) fn add_steps(&mut self, row: &Row, zone: &TimeZone) {
-        if let Some(steps) = ["steps", "count", "amount"].iter().find_map(|field| amount(row.label(field))) {
+        if let Some(steps) = ["steps", "count", "amount"]
+            .iter()
+            .find_map(|field| amount(row.label(field)))
+        {
             self.count(row, zone, ["steps", "steps"], steps);
         }
     }
 
     fn count(&mut self, row: &Row, zone: &TimeZone, [group, unit]: [&str; 2], amount: Decimal) {
         let second = |field| row.parse::<Timestamp>(field).map(|at| at.as_second());
-        let span = second("from").map(|start| (start, second("to").unwrap_or(start).max(start + 1)));
-        let days = span.map_or(1, |(start, end)| (end - start + DAY_SECONDS / 2) / DAY_SECONDS);
+        let span =
+            second("from").map(|start| (start, second("to").unwrap_or(start).max(start + 1)));
+        let days = span.map_or(1, |(start, end)| {
+            (end - start + DAY_SECONDS / 2) / DAY_SECONDS
+        });
         // The date of a longer reading may be the day on which it was billed.
         let dated = day(row.label("date"), zone).filter(|_| days <= 1);
-        let Some(first) = dated.or_else(|| day(row.label("from"), zone)).filter(|_| days <= DAYS_MAX) else { return };
+        let Some(first) = dated
+            .or_else(|| day(row.label("from"), zone))
+            .filter(|_| days <= DAYS_MAX)
+        else {
+            return;
+        };
         if first > self.today {
             return;
         }
-        let (of, shares) = ((group.to_owned(), unit.to_owned()), if days > 1 { days } else { 0 });
-        let (made, is_new) = (&mut self.made[usize::from(row.is_given())], !self.series.contains_key(&of));
+        let (of, shares) = (
+            (group.to_owned(), unit.to_owned()),
+            if days > 1 { days } else { 0 },
+        );
+        let (made, is_new) = (
+            &mut self.made[usize::from(row.is_given())],
+            !self.series.contains_key(&of),
+        );
         if made.shares + shares > SHARES_MAX || (is_new && made.series == SERIES_MAX) {
             self.skipped += 1;
             return;
@@ -174,15 +214,31 @@ impl Meters {
         let series = self.series.entry(of).or_default();
         let on = |day: i64| shifted(first, day);
         let last = on(days.max(1) - 1).min(self.today);
-        let (from, to) = series.sources.entry(row.source.clone()).or_insert((first, last));
+        let (from, to) = series
+            .sources
+            .entry(row.source.clone())
+            .or_insert((first, last));
         (*from, *to) = (first.min(*from), last.max(*to));
         if let Some((start, end)) = span.filter(|(start, end)| end - start < SHORT_DAY_SECONDS) {
-            series.days.entry((first, meter)).or_default().intervals.push((start, end, amount));
+            series
+                .days
+                .entry((first, meter))
+                .or_default()
+                .intervals
+                .push((start, end, amount));
         } else if days == 1 {
-            add_to(&mut series.days.entry((first, meter)).or_default().whole, source, amount);
+            add_to(
+                &mut series.days.entry((first, meter)).or_default().whole,
+                source,
+                amount,
+            );
         } else {
             let up_to = |day: i64| {
-                if day == days { amount } else { (amount * Decimal::from(day) / Decimal::from(days)).round_dp(3) }
+                if day == days {
+                    amount
+                } else {
+                    (amount * Decimal::from(day) / Decimal::from(days)).round_dp(3)
+                }
             };
             for day in (0..days).take_while(|day| on(*day) <= last) {
                 add_to(
@@ -196,14 +252,27 @@ impl Meters {
 
     pub(super) fn usage(self, zone: &TimeZone) -> Vec<Usage> {
         let usage = |((group, unit), Series { days, sources }): ((String, String), Series)| {
-            // A supplier's file often names no meter. It is then taken to count the same energy as those that do.
+            // A supplier's file often names no meter. It is then taken to count the same energy as
+            // those that do.
             let mut counted: BTreeMap<Date, [Vec<Counted>; 2]> = BTreeMap::new();
             for ((day, meter), readings) in days {
-                counted.entry(day).or_default()[usize::from(meter == UNNAMED)].push(readings.counted(meter));
+                counted.entry(day).or_default()[usize::from(meter == UNNAMED)]
+                    .push(readings.counted(meter));
             }
-            let total = |sides: &[Vec<Counted>; 2]| sides.iter().filter_map(|side| timed::total(side)).max();
-            let days = counted.iter().map(|(day, sides)| (*day, total(sides).unwrap_or_default())).collect();
-            let mut usage = Usage { group, unit, days, sources, readings: Vec::new() };
+            let total = |sides: &[Vec<Counted>; 2]| {
+                sides.iter().filter_map(|side| timed::total(side)).max()
+            };
+            let days = counted
+                .iter()
+                .map(|(day, sides)| (*day, total(sides).unwrap_or_default()))
+                .collect();
+            let mut usage = Usage {
+                group,
+                unit,
+                days,
+                sources,
+                readings: Vec::new(),
+            };
             if usage.is_electricity() {
                 usage.readings = timed::readings(counted, zone);
             }
@@ -221,11 +290,26 @@ mod tests {
     const TODAY: Date = jiff::civil::date(2026, 12, 25);
 
     fn add(meters: &mut Meters, id: &str, source: usize, reading: &str) {
-        let pairs = reading.split(',').filter_map(|pair| pair.split_once('=')).chain([("unit", "kWh")]);
+        let pairs = reading
+            .split(',')
+            .filter_map(|pair| pair.split_once('='))
+            .chain([("unit", "kWh")]);
         let cells = pairs
-            .map(|(field, text)| Cell { field: field.into(), of: None, text: text.into(), is_typed: false })
+            .map(|(field, text)| Cell {
+                field: field.into(),
+                of: None,
+                text: text.into(),
+                is_typed: false,
+            })
             .collect();
-        meters.add(&Row { id: id.to_owned(), source: source.to_string(), cells }, &TimeZone::UTC);
+        meters.add(
+            &Row {
+                id: id.to_owned(),
+                source: source.to_string(),
+                cells,
+            },
+            &TimeZone::UTC,
+        );
     }
 
     #[test]
@@ -234,13 +318,31 @@ mod tests {
         let given = format!("{}a", allod_protocol::sharing::gift::ID_PREFIX);
         let bill = "from=2024-01-01T00:00:00Z,to=2026-03-01T00:00:00Z,amount=790";
         for number in 0..100 {
-            add(&mut meters, &given, 0, &format!("meter={number}{long},{bill}"));
-            add(&mut meters, &given, 0, &format!("commodity=c{number},date=2026-03-01,amount=1"));
+            add(
+                &mut meters,
+                &given,
+                0,
+                &format!("meter={number}{long},{bill}"),
+            );
+            add(
+                &mut meters,
+                &given,
+                0,
+                &format!("commodity=c{number},date=2026-03-01,amount=1"),
+            );
         }
         add(&mut meters, "own", 1, &format!("commodity=gas,{bill}"));
-        assert_eq!((meters.skipped, meters.series.len()), (54 + 69, SERIES_MAX + 1));
+        assert_eq!(
+            (meters.skipped, meters.series.len()),
+            (54 + 69, SERIES_MAX + 1)
+        );
         assert!(meters.names.keys().all(|name| name.len() <= 256));
-        assert!(meters.usage(&TimeZone::UTC).iter().any(|usage| usage.group == "gas" && usage.days.len() == 790));
+        assert!(
+            meters
+                .usage(&TimeZone::UTC)
+                .iter()
+                .any(|usage| usage.group == "gas" && usage.days.len() == 790)
+        );
     }
 
     /// Returns the daily totals, with each reading from a different source.
@@ -249,8 +351,13 @@ mod tests {
         for (source, reading) in readings.iter().enumerate() {
             add(&mut meters, "", source, reading);
         }
-        let days = meters.usage(&TimeZone::UTC).into_iter().flat_map(|usage| usage.days.into_values());
-        days.map(|total| total.normalize().to_string()).collect::<Vec<_>>().join(" ")
+        let days = meters
+            .usage(&TimeZone::UTC)
+            .into_iter()
+            .flat_map(|usage| usage.days.into_values());
+        days.map(|total| total.normalize().to_string())
+            .collect::<Vec<_>>()
+            .join(" ")
     }
 
     #[test]
@@ -266,22 +373,37 @@ mod tests {
         assert_eq!(totals(&[day, "date=2026-03-01,amount=10000,unit=Wh"]), "10");
         assert_eq!(totals(&[bill, first]), "10.333 10.334 10.333");
         assert_eq!(totals(&[day, "meter=2,date=2026-03-01,amount=5"]), "15");
-        assert_eq!(totals(&[day, "meter=1,date=2026-03-01,amount=4,direction=fed in"]), "10 4");
+        assert_eq!(
+            totals(&[day, "meter=1,date=2026-03-01,amount=4,direction=fed in"]),
+            "10 4"
+        );
         assert_eq!(totals(&["date=2026-03-01,amount=6,unit=kVA"]), "");
         assert_eq!(totals(&["date=2199-03-01,amount=6"]), "");
     }
 
-    /// Returns the timed readings as `START+MINUTES=KWH`, with the start in hours from the first of March.
+    /// Returns the timed readings as `START+MINUTES=KWH`, with the start in hours from the first of
+    /// March.
     fn timed(readings: &[String]) -> String {
         let mut meters = Meters::until(TODAY);
         for (source, reading) in readings.iter().enumerate() {
             add(&mut meters, "", source, reading);
         }
-        let march = "2026-03-01T00:00:00Z".parse::<Timestamp>().unwrap().as_second();
+        let march = "2026-03-01T00:00:00Z"
+            .parse::<Timestamp>()
+            .unwrap()
+            .as_second();
         let shown = |one: Reading| {
-            format!("{}+{}={}", (one.start_s - march) / 3_600, (one.end_s - one.start_s) / 60, one.kwh.normalize())
+            format!(
+                "{}+{}={}",
+                (one.start_s - march) / 3_600,
+                (one.end_s - one.start_s) / 60,
+                one.kwh.normalize()
+            )
         };
-        let readings = meters.usage(&TimeZone::UTC).into_iter().flat_map(|usage| usage.readings);
+        let readings = meters
+            .usage(&TimeZone::UTC)
+            .into_iter()
+            .flat_map(|usage| usage.readings);
         readings.map(shown).collect::<Vec<_>>().join(" ")
     }
 
@@ -290,11 +412,23 @@ mod tests {
         let early = "from=2026-03-01T00:00:00Z,to=2026-03-01T12:00:00Z,amount=4".to_owned();
         let late = "from=2026-03-01T12:00:00Z,to=2026-03-02T00:00:00Z,amount=6".to_owned();
         let day = |more: &str| format!("date=2026-03-01,amount=10.1,{more}");
-        assert_eq!(timed(&[early.clone(), late.clone(), early.clone(), day("")]), "0+720=4 12+720=6");
-        assert_eq!(timed(&[early.clone(), late.clone(), day("meter=1")]), "0+720=4 12+720=6");
+        assert_eq!(
+            timed(&[early.clone(), late.clone(), early.clone(), day("")]),
+            "0+720=4 12+720=6"
+        );
+        assert_eq!(
+            timed(&[early.clone(), late.clone(), day("meter=1")]),
+            "0+720=4 12+720=6"
+        );
         assert_eq!(timed(&[early.clone(), day("")]), "0+1440=10.1");
-        assert_eq!(timed(&[early.clone(), late, day("meter=1"), day("meter=2")]), "0+1440=10.1 0+1440=10.1");
-        assert_eq!(timed(&[early.clone(), format!("date=2026-02-28,{early}")]), "0+720=4");
+        assert_eq!(
+            timed(&[early.clone(), late, day("meter=1"), day("meter=2")]),
+            "0+1440=10.1 0+1440=10.1"
+        );
+        assert_eq!(
+            timed(&[early.clone(), format!("date=2026-02-28,{early}")]),
+            "0+720=4"
+        );
         assert_eq!(timed(&[day("commodity=gas"), day("direction=fed in")]), "");
         let without_end = [1, 2, 9].map(|hour| format!("from=2026-03-01T0{hour}:00:00Z,amount=1"));
         assert_eq!(timed(&without_end), "1+60=1 2+60=1 9+60=1");

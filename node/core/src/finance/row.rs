@@ -31,7 +31,10 @@ impl Row {
     /// A field's value, or an empty text if the field is missing.
     #[must_use]
     pub fn text(&self, field: &str) -> &str {
-        self.cells.iter().find(|cell| cell.field == field).map_or("", |cell| &cell.text)
+        self.cells
+            .iter()
+            .find(|cell| cell.field == field)
+            .map_or("", |cell| &cell.text)
     }
 
     /// A field's value, shortened by the function [`label()`].
@@ -53,7 +56,9 @@ impl Row {
 
     /// Whether the user typed this field.
     pub fn is_typed(&self, field: &str) -> bool {
-        self.cells.iter().any(|cell| cell.is_typed && cell.field == field)
+        self.cells
+            .iter()
+            .any(|cell| cell.is_typed && cell.field == field)
     }
 }
 
@@ -65,7 +70,11 @@ impl From<&ImportItem> for Row {
             text: value.to_string(),
             is_typed: false,
         });
-        Self { id: item.record.id.to_string(), source: String::new(), cells: cells.collect() }
+        Self {
+            id: item.record.id.to_string(),
+            source: String::new(),
+            cells: cells.collect(),
+        }
     }
 }
 
@@ -74,7 +83,8 @@ pub(crate) fn folder(source: &str) -> Option<&str> {
     Some(source.strip_prefix("import:")?.split_once('/')?.0)
 }
 
-/// The first [`LABEL_MAX_BYTES`] of a text. Labels are copied, so this bounds the memory for each record.
+/// The first [`LABEL_MAX_BYTES`] of a text. Labels are copied, so this bounds the memory for each
+/// record.
 #[must_use]
 pub fn label(text: &str) -> &str {
     &text[..text.floor_char_boundary(LABEL_MAX_BYTES)]
@@ -82,5 +92,8 @@ pub fn label(text: &str) -> &str {
 
 /// The letters and digits of an account's number or of a reference, in capitals.
 pub fn compact(text: &str) -> String {
-    text.chars().filter(char::is_ascii_alphanumeric).map(|letter| letter.to_ascii_uppercase()).collect()
+    text.chars()
+        .filter(char::is_ascii_alphanumeric)
+        .map(|letter| letter.to_ascii_uppercase())
+        .collect()
 }

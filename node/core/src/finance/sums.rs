@@ -1,7 +1,8 @@
 //! Adds up payments, and lists the payments behind each sum.
 //!
-//! One [`Filter`] serves both, so a list always adds up to its figure. Each month's sums are made once, with the
-//! books. Only a request that cuts a month, or that names payees, reads single payments.
+//! One [`Filter`] serves both, so a list always adds up to its figure. Each month's sums are made
+//! once, with the books. Only a request that cuts a month, or that names payees, reads single
+//! payments.
 
 #[cfg(test)]
 mod tests;
@@ -22,14 +23,18 @@ use super::{Books, FUTURE, OWN, Payment, REPAID};
 
 /// The category of all income.
 pub const INCOME: &str = "income";
-/// The category of refunds where they are listed by themselves. In spending, each has the category of its purchase.
+/// The category of refunds where they are listed by themselves. In spending, each has the category
+/// of its purchase.
 pub const REFUNDS: &str = "refunds";
 /// The categories that are no spending.
 pub const NOT_SPENT: [&str; 5] = [INCOME, REFUNDS, OWN, REPAID, FUTURE];
 
 /// Every category that can be asked for, those of spending first.
 pub fn categories() -> impl Iterator<Item = &'static str> {
-    category::ALL.into_iter().chain([category::TRANSFERS, category::CARD, category::OTHER]).chain(NOT_SPENT)
+    category::ALL
+        .into_iter()
+        .chain([category::TRANSFERS, category::CARD, category::OTHER])
+        .chain(NOT_SPENT)
 }
 
 /// What is added up.
@@ -72,7 +77,8 @@ pub struct Filter {
     pub payees: Option<BTreeSet<String>>,
     /// An empty one means the payments whose file names no currency.
     pub currency: Option<String>,
-    /// Only these places in [`Books::payments`], oldest first, as a contract has them. They win over `payees`.
+    /// Only these places in [`Books::payments`], oldest first, as a contract has them. They win
+    /// over `payees`.
     pub only: Option<Vec<usize>>,
 }
 
@@ -80,12 +86,24 @@ impl Filter {
     /// All of a flow on these days.
     #[must_use]
     pub const fn of(flow: Flow, days: RangeInclusive<Date>) -> Self {
-        Self { flow, days, category: None, payees: None, currency: None, only: None }
+        Self {
+            flow,
+            days,
+            category: None,
+            payees: None,
+            currency: None,
+            only: None,
+        }
     }
 
     fn admits(&self, line: &Line<'_>) -> bool {
-        self.category.as_ref().is_none_or(|category| category == line.category)
-            && self.currency.as_ref().is_none_or(|currency| **currency == *line.payment.currency)
+        self.category
+            .as_ref()
+            .is_none_or(|category| category == line.category)
+            && self
+                .currency
+                .as_ref()
+                .is_none_or(|currency| **currency == *line.payment.currency)
     }
 }
 
@@ -155,8 +173,20 @@ impl Total<'_> {
 pub struct Totals<'b>(BTreeMap<((Date, Date), &'b str, &'b str), Total<'b>>);
 
 impl<'b> Totals<'b> {
-    pub fn of(&mut self, period: (Date, Date), currency: &'b str, group: &'b str) -> &mut Total<'b> {
-        let zero = Total { period, currency, group, amount: Decimal::ZERO, count: 0, refunds: 0 };
+    pub fn of(
+        &mut self,
+        period: (Date, Date),
+        currency: &'b str,
+        group: &'b str,
+    ) -> &mut Total<'b> {
+        let zero = Total {
+            period,
+            currency,
+            group,
+            amount: Decimal::ZERO,
+            count: 0,
+            refunds: 0,
+        };
         self.0.entry((period, currency, group)).or_insert(zero)
     }
 
@@ -190,11 +220,16 @@ impl List {
             (Self::Income, _) => (INCOME, amount),
             _ => (payment.category, amount),
         };
-        Line { payment, category, amount }
+        Line {
+            payment,
+            category,
+            amount,
+        }
     }
 }
 
-/// The sum of alike payments in one month. The first of them tells the month and what they have in common.
+/// The sum of alike payments in one month. The first of them tells the month and what they have in
+/// common.
 #[derive(Clone, Copy)]
 struct Sum {
     first: u32,
@@ -218,27 +253,51 @@ pub(super) struct Sums([Monthly; List::VARIANTS.len()]);
 
 impl Sums {
     pub(super) fn of(books: &Books) -> Self {
-        Self(std::array::from_fn(|place| Monthly::of(List::VARIANTS[place].of(books))))
+        Self(std::array::from_fn(|place| {
+            Monthly::of(List::VARIANTS[place].of(books))
+        }))
     }
 }
 
 impl Monthly {
     fn of(payments: &[Payment]) -> Self {
-        let by_payee = summed(payments, (0..payments.len()).map(|place| alone(payments, place)), Payment::payee_name);
+        let by_payee = summed(
+            payments,
+            (0..payments.len()).map(|place| alone(payments, place)),
+            Payment::payee_name,
+        );
         let by_category = summed(payments, by_payee.iter().copied(), |_| "");
-        let named =
-            payments.iter().zip(0..).filter_map(|(payment, place)| Some((&payment.payee.as_ref()?.name, place)));
-        let places = named.into_group_map().into_iter().map(|(name, places)| (name.clone(), places)).collect();
-        Self { by_category, by_payee, places }
+        let named = payments
+            .iter()
+            .zip(0..)
+            .filter_map(|(payment, place)| Some((&payment.payee.as_ref()?.name, place)));
+        let places = named
+            .into_group_map()
+            .into_iter()
+            .map(|(name, places)| (name.clone(), places))
+            .collect();
+        Self {
+            by_category,
+            by_payee,
+            places,
+        }
     }
 }
 
 fn alone(payments: &[Payment], place: usize) -> Sum {
-    Sum { first: place as u32, count: 1, amount: payments[place].amount }
+    Sum {
+        first: place as u32,
+        count: 1,
+        amount: payments[place].amount,
+    }
 }
 
 /// Joins the parts that share their month, currency, category and `group`. They come oldest first.
-fn summed(payments: &[Payment], parts: impl Iterator<Item = Sum>, group: fn(&Payment) -> &str) -> Vec<Sum> {
+fn summed(
+    payments: &[Payment],
+    parts: impl Iterator<Item = Sum>,
+    group: fn(&Payment) -> &str,
+) -> Vec<Sum> {
     let (mut sums, mut known, mut month) = (Vec::new(), HashMap::new(), Date::MIN);
     for part in parts {
         let payment = &payments[part.first as usize];
@@ -246,9 +305,13 @@ fn summed(payments: &[Payment], parts: impl Iterator<Item = Sum>, group: fn(&Pay
             month = payment.day.last_of_month();
             known.clear();
         }
-        let place = *known.entry((&payment.currency, payment.category, group(payment))).or_insert(sums.len());
+        let place = *known
+            .entry((&payment.currency, payment.category, group(payment)))
+            .or_insert(sums.len());
         match sums.get_mut(place) {
-            Some(Sum { count, amount, .. }) => (*count, *amount) = (*count + part.count, *amount + part.amount),
+            Some(Sum { count, amount, .. }) => {
+                (*count, *amount) = (*count + part.count, *amount + part.amount)
+            }
             None => sums.push(part),
         }
     }
@@ -259,7 +322,10 @@ fn summed(payments: &[Payment], parts: impl Iterator<Item = Sum>, group: fn(&Pay
 /// The places of the items on these days, in a list that is sorted by day.
 fn within<T>(items: &[T], days: &RangeInclusive<Date>, day: impl Fn(&T) -> Date) -> Range<usize> {
     let start = items.partition_point(|item| day(item) < *days.start());
-    start..items.partition_point(|item| day(item) <= *days.end()).max(start)
+    start
+        ..items
+            .partition_point(|item| day(item) <= *days.end())
+            .max(start)
 }
 
 impl Books {
@@ -268,7 +334,8 @@ impl Books {
     pub fn totals(&self, filter: &Filter, step: Step, group: Group) -> Vec<Total<'_>> {
         let (since, until) = (*filter.days.start(), *filter.days.end());
         let is_everybody = filter.payees.is_none() && filter.only.is_none();
-        let is_monthly = step != Step::Day && is_everybody && since.day() == 1 && until == until.last_of_month();
+        let is_monthly =
+            step != Step::Day && is_everybody && since.day() == 1 && until == until.last_of_month();
         let mut totals = Totals::default();
         for &list in filter.flow.lists() {
             let (payments, monthly) = (list.of(self), &self.sums.0[list as usize]);
@@ -280,17 +347,30 @@ impl Books {
                         Group::Category => line.category,
                         Group::Payee => line.payment.payee_name(),
                     };
-                    let total = totals.of(step.around(line.payment.day), &line.payment.currency, group);
+                    let total =
+                        totals.of(step.around(line.payment.day), &line.payment.currency, group);
                     total.amount += line.amount;
-                    let count = if line.amount.is_sign_negative() { &mut total.refunds } else { &mut total.count };
+                    let count = if line.amount.is_sign_negative() {
+                        &mut total.refunds
+                    } else {
+                        &mut total.count
+                    };
                     *count += u64::from(sum.count);
                 }
             };
             if is_monthly {
-                let made = if group == Group::Payee { &monthly.by_payee } else { &monthly.by_category };
-                made[within(made, &filter.days, |sum| payments[sum.first as usize].day)].iter().copied().for_each(add);
+                let made = if group == Group::Payee {
+                    &monthly.by_payee
+                } else {
+                    &monthly.by_category
+                };
+                made[within(made, &filter.days, |sum| payments[sum.first as usize].day)]
+                    .iter()
+                    .copied()
+                    .for_each(add);
             } else {
-                self.places(list, filter).for_each(|place| add(alone(payments, place)));
+                self.places(list, filter)
+                    .for_each(|place| add(alone(payments, place)));
             }
         }
         totals.into_vec()
@@ -302,15 +382,20 @@ impl Books {
         let mut lines = Vec::new();
         for &list in filter.flow.lists() {
             let payments = list.of(self);
-            let line = |place: usize| list.line(filter.flow, &payments[place], payments[place].amount);
-            let passed = self.places(list, filter).map(line).filter(|line| filter.admits(line));
+            let line =
+                |place: usize| list.line(filter.flow, &payments[place], payments[place].amount);
+            let passed = self
+                .places(list, filter)
+                .map(line)
+                .filter(|line| filter.admits(line));
             lines.extend(passed.take(skip.saturating_add(limit)));
         }
         lines.sort_by_key(|line| Reverse(line.payment.day));
         lines.into_iter().skip(skip).take(limit).collect()
     }
 
-    /// The lines of these records on these days, whatever their flow. A refund is given as it counts in spending.
+    /// The lines of these records on these days, whatever their flow. A refund is given as it
+    /// counts in spending.
     #[must_use]
     pub fn lines_of(&self, records: &HashSet<&str>, days: &RangeInclusive<Date>) -> Vec<Line<'_>> {
         let mut lines = Vec::new();
@@ -328,30 +413,54 @@ impl Books {
     fn places(&self, list: List, filter: &Filter) -> Box<dyn Iterator<Item = usize>> {
         let range = within(list.of(self), &filter.days, |payment| payment.day);
         if let Some(only) = &filter.only {
-            let is_listed = move |place: &usize| matches!(list, List::Payments) && range.contains(place);
+            let is_listed =
+                move |place: &usize| matches!(list, List::Payments) && range.contains(place);
             return Box::new(only.clone().into_iter().filter(is_listed).rev());
         }
-        let Some(payees) = &filter.payees else { return Box::new(range.rev()) };
-        let known = payees.iter().filter_map(|name| self.sums.0[list as usize].places.get(name));
-        let places = known.flatten().map(|place| *place as usize).filter(|place| range.contains(place));
+        let Some(payees) = &filter.payees else {
+            return Box::new(range.rev());
+        };
+        let known = payees
+            .iter()
+            .filter_map(|name| self.sums.0[list as usize].places.get(name));
+        let places = known
+            .flatten()
+            .map(|place| *place as usize)
+            .filter(|place| range.contains(place));
         Box::new(places.sorted_unstable().rev())
     }
 
     /// The names of all who were paid or who paid. A name may be repeated.
     pub fn payees(&self) -> impl Iterator<Item = &str> {
-        self.sums.0.iter().flat_map(|monthly| monthly.places.keys()).map(String::as_str)
+        self.sums
+            .0
+            .iter()
+            .flat_map(|monthly| monthly.places.keys())
+            .map(String::as_str)
     }
 
-    /// Returns the payee with exactly this name, or else in any spelling, or else all whose names contain these words.
+    /// Returns the payee with exactly this name, or else in any spelling, or else all whose names
+    /// contain these words.
     #[must_use]
     pub fn payees_named(&self, name: &str) -> BTreeSet<String> {
-        if self.sums.0.iter().any(|monthly| monthly.places.contains_key(name)) {
+        if self
+            .sums
+            .0
+            .iter()
+            .any(|monthly| monthly.places.contains_key(name))
+        {
             return BTreeSet::from([name.to_owned()]);
         }
         let words = format!(" {} ", payee::key(self.corrections.name(name)));
-        let keyed = self.payees().map(|name| (format!(" {} ", payee::key(name)), name));
+        let keyed = self
+            .payees()
+            .map(|name| (format!(" {} ", payee::key(name)), name));
         let found: Vec<_> = keyed.filter(|(key, _)| key.contains(&words)).collect();
         let is_exact = found.iter().any(|(key, _)| *key == words);
-        found.into_iter().filter(|(key, _)| !is_exact || *key == words).map(|(_, name)| name.to_owned()).collect()
+        found
+            .into_iter()
+            .filter(|(key, _)| !is_exact || *key == words)
+            .map(|(_, name)| name.to_owned())
+            .collect()
     }
 }

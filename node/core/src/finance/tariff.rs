@@ -1,7 +1,9 @@
-//! Evaluates an offer locally: what it would cost for the user's own readings, and whether they meet its criteria.
+//! Evaluates an offer locally: what it would cost for the user's own readings, and whether they
+//! meet its criteria.
 //!
-//! The price is the first year's: `once`, twelve times `monthly`, and the energy of the newest 365 days of readings.
-//! It is computed in integers and rounded once. A route calls [`super::Books::cost`], which caches the year.
+//! The price is the first year's: `once`, twelve times `monthly`, and the energy of the newest 365
+//! days of readings. It is computed in integers and rounded once. A route calls
+//! [`super::Books::cost`], which caches the year.
 
 mod criteria;
 #[cfg(test)]
@@ -24,7 +26,8 @@ pub use self::{
 
 /// Prices are in millionths.
 const MILLIONTHS_A_CENT: i128 = 10_000;
-/// The cost of energy is in millionths, times billionths of a kWh, times the minutes over which a day is spread.
+/// The cost of energy is in millionths, times billionths of a kWh, times the minutes over which a
+/// day is spread.
 const ENERGY_UNITS: i128 = 1_000_000_000 * DAY_MINUTES as i128;
 
 /// The first year's cost with taxes.
@@ -41,8 +44,8 @@ pub struct Cost {
     pub is_spread: bool,
     /// Whether a rate begins or ends in the middle of readings.
     pub has_cut_readings: bool,
-    /// What each of [`Year::months`] would have cost: its own readings, and the fee for the time that they cover.
-    /// Nothing is scaled up here, and `once` is left out.
+    /// What each of [`Year::months`] would have cost: its own readings, and the fee for the time
+    /// that they cover. Nothing is scaled up here, and `once` is left out.
     pub months_cents: Vec<i128>,
 }
 
@@ -76,7 +79,8 @@ impl Unpriced {
     }
 }
 
-/// What a price would cost for this year of readings. `off_peak` is empty if the meter's hours are unknown.
+/// What a price would cost for this year of readings. `off_peak` is empty if the meter's hours are
+/// unknown.
 pub fn cost(price: &Price, year: &Year, off_peak: &[HourRange]) -> Result<Cost, Unpriced> {
     let Some(kwh) = price.kwh else {
         return add_up(price, year, &vec![0; year.months().len()]).ok_or(Unpriced::OutOfRange);
@@ -94,12 +98,18 @@ pub fn cost(price: &Price, year: &Year, off_peak: &[HourRange]) -> Result<Cost, 
     if zone.is_some() && has_meter_hours {
         return Err(Unpriced::TwoClocks);
     }
-    let cost = buckets.costs(&bands).and_then(|energy| add_up(price, year, &energy)).ok_or(Unpriced::OutOfRange)?;
-    Ok(Cost { has_cut_readings: buckets.has_cut_readings(&bands), ..cost })
+    let cost = buckets
+        .costs(&bands)
+        .and_then(|energy| add_up(price, year, &energy))
+        .ok_or(Unpriced::OutOfRange)?;
+    Ok(Cost {
+        has_cut_readings: buckets.has_cut_readings(&bands),
+        ..cost
+    })
 }
 
-/// The zone of a price's hours, unless its clock is the user's. The meter's hours always follow the user's clock, or a
-/// seller could move them into the daytime.
+/// The zone of a price's hours, unless its clock is the user's. The meter's hours always follow the
+/// user's clock, or a seller could move them into the daytime.
 #[must_use]
 pub fn other_zone<'p>(price: &'p Price, year: &Year) -> Option<&'p str> {
     let has_hours = price.rates.iter().any(|rate| rate.hours != Hours::Meter);
@@ -109,21 +119,47 @@ pub fn other_zone<'p>(price: &'p Price, year: &Year) -> Option<&'p str> {
 /// Cuts the week into bands with one price each.
 fn bands(price: &Price, kwh: Decimal, off_peak: &[HourRange]) -> Option<Vec<Band>> {
     let ranges = |hours| match hours {
-        Hours::Between { from_minute, to_minute } => vec![HourRange { from_minute, to_minute }],
+        Hours::Between {
+            from_minute,
+            to_minute,
+        } => vec![HourRange {
+            from_minute,
+            to_minute,
+        }],
         Hours::Meter => off_peak.to_vec(),
     };
-    let rates: Vec<_> = price.rates.iter().map(|rate| (rate, ranges(rate.hours))).collect();
-    let ends = rates.iter().flat_map(|(_, ranges)| ranges).flat_map(|range| [range.from_minute, range.to_minute]);
-    let cuts = ends.filter(|minute| *minute < DAY_MINUTES).chain([0, DAY_MINUTES]).sorted().dedup();
+    let rates: Vec<_> = price
+        .rates
+        .iter()
+        .map(|rate| (rate, ranges(rate.hours)))
+        .collect();
+    let ends = rates
+        .iter()
+        .flat_map(|(_, ranges)| ranges)
+        .flat_map(|range| [range.from_minute, range.to_minute]);
+    let cuts = ends
+        .filter(|minute| *minute < DAY_MINUTES)
+        .chain([0, DAY_MINUTES])
+        .sorted()
+        .dedup();
     let band = |(weekday, (from, to)): (usize, (u16, u16))| {
         let applies = |days: u8, ranges: &[HourRange]| {
             days & (1 << weekday) != 0 && ranges.iter().any(|range| range.covers(from))
         };
-        let first = rates.iter().find(|(rate, ranges)| applies(rate.days, ranges));
+        let first = rates
+            .iter()
+            .find(|(rate, ranges)| applies(rate.days, ranges));
         let millionths = first.map_or(kwh, |(rate, _)| rate.kwh).millionths()?;
-        Some(Band { weekday, minutes: from..to, millionths })
+        Some(Band {
+            weekday,
+            minutes: from..to,
+            millionths,
+        })
     };
-    (0..7).cartesian_product(cuts.tuple_windows()).map(band).collect()
+    (0..7)
+        .cartesian_product(cuts.tuple_windows())
+        .map(band)
+        .collect()
 }
 
 /// Adds the fixed amounts to the energy of each month. Returns `None` on overflow.
@@ -133,25 +169,57 @@ fn add_up(price: &Price, year: &Year, energy: &[i128]) -> Option<Cost> {
     // The fixed amounts and the energy, of which the fraction `times / over` is taken, in cents.
     let cents = |fixed: i128, energy: i128, times: i64, over: i64| {
         let unit = ENERGY_UNITS * i128::from(over);
-        rounded(fixed.checked_mul(unit)?.checked_add(energy.checked_mul(times.into())?)?, unit * MILLIONTHS_A_CENT)
+        rounded(
+            fixed
+                .checked_mul(unit)?
+                .checked_add(energy.checked_mul(times.into())?)?,
+            unit * MILLIONTHS_A_CENT,
+        )
     };
     let month = |(month, energy): (&Month, &i128)| {
-        cents(monthly.checked_mul(month.covered_s.into())? / i128::from(month.length_s), *energy, 1, 1)
+        cents(
+            monthly.checked_mul(month.covered_s.into())? / i128::from(month.length_s),
+            *energy,
+            1,
+            1,
+        )
     };
     let is_by_kwh = price.kwh.is_some();
     let is_scaled = is_by_kwh && year.covered_s() < YEAR_SECONDS;
-    let (times, over) = if is_scaled { (YEAR_SECONDS, year.covered_s()) } else { (1, 1) };
-    let total = cents(fixed, energy.iter().try_fold(0_i128, |sum, month| sum.checked_add(*month))?, times, over)?;
-    let (once_cents, fixed_cents) = (rounded(once, MILLIONTHS_A_CENT)?, rounded(fixed, MILLIONTHS_A_CENT)?);
+    let (times, over) = if is_scaled {
+        (YEAR_SECONDS, year.covered_s())
+    } else {
+        (1, 1)
+    };
+    let total = cents(
+        fixed,
+        energy
+            .iter()
+            .try_fold(0_i128, |sum, month| sum.checked_add(*month))?,
+        times,
+        over,
+    )?;
+    let (once_cents, fixed_cents) = (
+        rounded(once, MILLIONTHS_A_CENT)?,
+        rounded(fixed, MILLIONTHS_A_CENT)?,
+    );
     Some(Cost {
-        total: Amount { cents: total, currency: price.currency.clone() },
+        total: Amount {
+            cents: total,
+            currency: price.currency.clone(),
+        },
         once_cents,
         fees_cents: fixed_cents - once_cents,
         energy_cents: total - fixed_cents,
         scaled_from_days: is_scaled.then(|| year.days()),
         is_spread: is_by_kwh && year.has_daily_readings(),
         has_cut_readings: false,
-        months_cents: year.months().iter().zip(energy).map(month).collect::<Option<_>>()?,
+        months_cents: year
+            .months()
+            .iter()
+            .zip(energy)
+            .map(month)
+            .collect::<Option<_>>()?,
     })
 }
 

@@ -2,8 +2,8 @@
 
 use super::{row::Cell, *};
 
-/// Reads the books of Camille Roussel on 25 December 2026. A line is `MM-DD;AMOUNT;DESCRIPTION`, with `;FIELD=TEXT` for
-/// more.
+/// Reads the books of Camille Roussel on 25 December 2026. A line is `MM-DD;AMOUNT;DESCRIPTION`,
+/// with `;FIELD=TEXT` for more.
 fn books(lines: &str) -> Books {
     books_of("Camille Roussel", lines)
 }
@@ -12,12 +12,22 @@ fn books_of(name: &str, lines: &str) -> Books {
     let row = |line: &str| {
         let mut parts = line.trim().split(';');
         let day = parts.next().unwrap();
-        let day = if day.len() == 5 { format!("2026-{day}") } else { day.to_owned() };
-        let mut pairs =
-            vec![("date", day.as_str()), ("amount", parts.next().unwrap()), ("description", parts.next().unwrap())];
+        let day = if day.len() == 5 {
+            format!("2026-{day}")
+        } else {
+            day.to_owned()
+        };
+        let mut pairs = vec![
+            ("date", day.as_str()),
+            ("amount", parts.next().unwrap()),
+            ("description", parts.next().unwrap()),
+        ];
         pairs.extend(parts.filter_map(|pair| pair.split_once('=')));
-        let source =
-            pairs.iter().find(|(field, _)| *field == "source").map_or("import:bank.csv", |pair| pair.1).to_owned();
+        let source = pairs
+            .iter()
+            .find(|(field, _)| *field == "source")
+            .map_or("import:bank.csv", |pair| pair.1)
+            .to_owned();
         let id = if source.starts_with("given:") {
             format!("{}a", allod_protocol::sharing::gift::ID_PREFIX)
         } else {
@@ -29,7 +39,11 @@ fn books_of(name: &str, lines: &str) -> Books {
             text: (*text).into(),
             is_typed: false,
         });
-        Row { id, source, cells: cells.collect() }
+        Row {
+            id,
+            source,
+            cells: cells.collect(),
+        }
     };
     let each = |kind: &str, visit: &mut dyn FnMut(&Row)| {
         lines
@@ -41,11 +55,20 @@ fn books_of(name: &str, lines: &str) -> Books {
 }
 
 fn spent(books: &Books) -> String {
-    books.spending().map(|(_, amount)| amount).sum::<Decimal>().normalize().to_string()
+    books
+        .spending()
+        .map(|(_, amount)| amount)
+        .sum::<Decimal>()
+        .normalize()
+        .to_string()
 }
 
 fn left_out(books: &Books) -> Vec<String> {
-    books.left_out.iter().map(|paid| format!("{} {}", paid.category, paid.amount)).collect()
+    books
+        .left_out
+        .iter()
+        .map(|paid| format!("{} {}", paid.category, paid.amount))
+        .collect()
 }
 
 #[test]
@@ -66,7 +89,11 @@ fn a_returned_purchase_and_two_transfers_to_savings_add_nothing() {
 
 #[test]
 fn a_transfer_to_oneself_is_known_in_any_spelling_and_a_relative_is_somebody_else() {
-    let is_own = |name, label: &str| books_of(name, &format!("11-05;-50;{label}")).payments.is_empty();
+    let is_own = |name, label: &str| {
+        books_of(name, &format!("11-05;-50;{label}"))
+            .payments
+            .is_empty()
+    };
     for label in [
         "VIR SEPA ROUSSEL CAMILLE",
         "VIR INST MME CAMILLE ROUSSEL VACANCES",
@@ -125,7 +152,11 @@ fn a_transfer_to_oneself_is_known_in_any_spelling_and_a_relative_is_somebody_els
 
 #[test]
 fn a_transfer_that_its_file_marks_is_no_spending_unless_it_repays_a_debt() {
-    for (account, expected) in [("Holiday jar", "0"), ("Blue Card", "80"), ("Mortgage", "80")] {
+    for (account, expected) in [
+        ("Holiday jar", "0"),
+        ("Blue Card", "80"),
+        ("Mortgage", "80"),
+    ] {
         let line = format!("11-03;-80;;category=[{account}];counterparty_account={account}");
         assert_eq!(spent(&books(&line)), expected, "{account}");
     }
@@ -135,7 +166,11 @@ fn a_transfer_that_its_file_marks_is_no_spending_unless_it_repays_a_debt() {
 fn a_transfer_is_known_by_an_own_account_or_by_its_other_end() {
     let other = "account=FR76 1111 2222 3333 4444 5555 666";
     for (debit, credit, expected) in [
-        ("VIR PROJET;counterparty_account=FR7611112222333344445555666", "1;INTERETS", "0"),
+        (
+            "VIR PROJET;counterparty_account=FR7611112222333344445555666",
+            "1;INTERETS",
+            "0",
+        ),
         ("VIR FR76 1111 2222 3333 4444 5555 666", "1;INTERETS", "0"),
         ("VIR SEPA 88123", "80;VIR RECU 88123", "0"),
         ("VIR VACANCES", "80;VIR DE CAMILLE ROUSSEL", "0"),
@@ -147,23 +182,47 @@ fn a_transfer_is_known_by_an_own_account_or_by_its_other_end() {
         ("CB CINELUNE", "80;VIR RECU 88123", "80"),
     ] {
         assert_eq!(
-            spent(&books(&format!("11-05;-80;{debit};account=1\n11-06;{credit};{other}"))),
+            spent(&books(&format!(
+                "11-05;-80;{debit};account=1\n11-06;{credit};{other}"
+            ))),
             expected,
             "{debit}, {credit}"
         );
     }
-    assert_eq!(spent(&books("11-05;-80;VIR SEPA 88123\n11-06;80;VIR RECU 88123")), "80", "one account");
-    assert_eq!(spent(&books("11-05;-80;VIR SEPA 88123\n11-16;80;VIR RECU 88123;account=2")), "80", "too late");
+    assert_eq!(
+        spent(&books("11-05;-80;VIR SEPA 88123\n11-06;80;VIR RECU 88123")),
+        "80",
+        "one account"
+    );
+    assert_eq!(
+        spent(&books(
+            "11-05;-80;VIR SEPA 88123\n11-16;80;VIR RECU 88123;account=2"
+        )),
+        "80",
+        "too late"
+    );
 }
 
 #[test]
 fn a_refund_comes_off_in_its_own_month_under_the_purchases_company_and_category() {
-    let books = books("10-20;-120;CB ATELIER NORD LYON;category=Vêtements\n11-03;45;AVOIR CB ATELIER NORD");
+    let books =
+        books("10-20;-120;CB ATELIER NORD LYON;category=Vêtements\n11-03;45;AVOIR CB ATELIER NORD");
     let line = |(paid, amount): (&Payment, Decimal)| {
-        format!("{} {amount} {} {}", paid.day.month(), paid.category, paid.payee.as_ref().unwrap().name)
+        format!(
+            "{} {amount} {} {}",
+            paid.day.month(),
+            paid.category,
+            paid.payee.as_ref().unwrap().name
+        )
     };
     let lines: Vec<String> = books.spending().map(line).collect();
-    assert_eq!(lines, ["10 120 shopping Atelier Nord", "11 -45 shopping Atelier Nord"]);
+    assert_eq!(
+        lines,
+        [
+            "10 120 shopping Atelier Nord",
+            "11 -45 shopping Atelier Nord"
+        ]
+    );
 }
 
 #[test]
@@ -185,9 +244,18 @@ fn income_is_no_refund_even_from_a_shop_that_was_paid() {
         ("30;REMISE CB 123", "100"),
         ("30;AVOIR CB CINELUNE;source=given:Ondelle", "100"),
     ] {
-        assert_eq!(spent(&books(&format!("11-05;-100;CB CINELUNE\n11-20;{credit}"))), expected, "{credit}");
+        assert_eq!(
+            spent(&books(&format!("11-05;-100;CB CINELUNE\n11-20;{credit}"))),
+            expected,
+            "{credit}"
+        );
     }
-    assert_eq!(spent(&books("11-05;-100;CB CINELUNE\n11-20;100;CINELUNE\n11-21;100;CINELUNE")), "0");
+    assert_eq!(
+        spent(&books(
+            "11-05;-100;CB CINELUNE\n11-20;100;CINELUNE\n11-21;100;CINELUNE"
+        )),
+        "0"
+    );
 }
 
 #[test]
@@ -196,22 +264,38 @@ fn what_comes_back_to_a_card_is_a_refund_however_late() {
         ("CB CINELUNE", "CB CINELUNE", "70"),
         ("CB CINELUNE", "VIR CINELUNE REMBOURSEMENT", "70"),
         ("CINELUNE", "CINELUNE;source=import:amex.csv", "70"),
-        ("CINELUNE", "CINELUNE;account=2\n11-21;9;PAYMENT RECEIVED - THANK YOU;account=2", "70"),
+        (
+            "CINELUNE",
+            "CINELUNE;account=2\n11-21;9;PAYMENT RECEIVED - THANK YOU;account=2",
+            "70",
+        ),
         ("CINELUNE", "CB DARTY", "70"),
         ("CINELUNE", "CINELUNE", "100"),
         ("CINELUNE", "CB ZORVAL", "100"),
         ("CINELUNE", "CINELUNE PAYROLL;source=import:amex.csv", "100"),
-        ("PRLV CINELUNE;source=import:chase.csv", "CINELUNE;source=import:chase.csv", "100"),
+        (
+            "PRLV CINELUNE;source=import:chase.csv",
+            "CINELUNE;source=import:chase.csv",
+            "100",
+        ),
         ("CB VINTED", "CB VINTED", "100"),
         ("PRLV MACIF", "VIR MACIF REMBOURSEMENT SINISTRE", "100"),
     ] {
-        assert_eq!(spent(&books(&format!("2024-03-05;-100;{paid}\n11-20;30;{credit}"))), expected, "{paid}, {credit}");
+        assert_eq!(
+            spent(&books(&format!(
+                "2024-03-05;-100;{paid}\n11-20;30;{credit}"
+            ))),
+            expected,
+            "{paid}, {credit}"
+        );
     }
 }
 
 #[test]
 fn the_payout_of_a_loan_is_no_income() {
-    let books = books("11-05;4000;VIR RECU /DE PRETALIS /MOTIF DEBLOCAGE PRET\n11-06;50;VIR RECU /DE PAUL MARTIN");
+    let books = books(
+        "11-05;4000;VIR RECU /DE PRETALIS /MOTIF DEBLOCAGE PRET\n11-06;50;VIR RECU /DE PAUL MARTIN",
+    );
     assert_eq!((books.income.len(), books.refunds.len()), (1, 0));
 }
 
@@ -233,18 +317,36 @@ fn a_card_repayment_is_left_out_only_where_the_cards_own_payments_are_here() {
         "Incasso;counterparty=International Card Services",
     ] {
         let alone = books(&format!("11-05;-300;{label}"));
-        assert_eq!((spent(&alone), alone.payments[0].category), ("300".into(), CARD), "{label}");
+        assert_eq!(
+            (spent(&alone), alone.payments[0].category),
+            ("300".into(), CARD),
+            "{label}"
+        );
         let both = books(&format!("{card}11-05;-300;{label}\n12-05;-70;{label}"));
-        assert_eq!((spent(&both), left_out(&both)), ("370".into(), vec!["repaid 300".into()]), "{label}");
+        assert_eq!(
+            (spent(&both), left_out(&both)),
+            ("370".into(), vec!["repaid 300".into()]),
+            "{label}"
+        );
     }
     for (more, expected) in [
-        // These repay another card, a part of this card's debt, and a period that began before the card's file.
+        // These repay another card, a part of this card's debt, and a period that began before the
+        // card's file.
         ("11-05;-250;PRLV AMERICAN EXPRESS", "550"),
         ("11-05;-250;RELEVE CARTE X1234", "300"),
-        ("11-05;-250;VIR 99\n11-06;250;PAYMENT RECEIVED - THANK YOU;account=4970 1234", "300"),
-        ("08-30;-1;CB LIDL\n10-05;-80;RELEVE CARTE X1234\n10-05;80;PAYMENT RECEIVED;account=4970 1234", "381"),
+        (
+            "11-05;-250;VIR 99\n11-06;250;PAYMENT RECEIVED - THANK YOU;account=4970 1234",
+            "300",
+        ),
+        (
+            "08-30;-1;CB LIDL\n10-05;-80;RELEVE CARTE X1234\n10-05;80;PAYMENT RECEIVED;account=4970 1234",
+            "381",
+        ),
         // This period began before the bank's file too, so it is in no month that is shown.
-        ("09-30;-1;CB LIDL\n10-05;-80;RELEVE CARTE X1234\n10-05;80;PAYMENT RECEIVED;account=4970 1234", "301"),
+        (
+            "09-30;-1;CB LIDL\n10-05;-80;RELEVE CARTE X1234\n10-05;80;PAYMENT RECEIVED;account=4970 1234",
+            "301",
+        ),
         ("11-05;-900;RELEVE CARTE X1234", "1200"),
         ("11-05;-300;RELEVE CARTE\n11-06;-300;PRLV AMEX", "600"),
         ("11-05;-300;CREDIT CARD PURCHASE BELVOIR", "600"),
@@ -252,7 +354,9 @@ fn a_card_repayment_is_left_out_only_where_the_cards_own_payments_are_here() {
         assert_eq!(spent(&books(&format!("{card}{more}"))), expected, "{more}");
     }
     assert_eq!(
-        spent(&books("10-03;-100;CB MONOPRIX\n10-20;-200;CB SNCF\n10-21;-9;PRLV ONDELLE\n10-31;-300;RELEVE CB")),
+        spent(&books(
+            "10-03;-100;CB MONOPRIX\n10-20;-200;CB SNCF\n10-21;-9;PRLV ONDELLE\n10-31;-300;RELEVE CB"
+        )),
         "309"
     );
 }
@@ -287,9 +391,20 @@ fn one_payment_shows_that_a_payee_is_a_company_and_a_written_category_wins() {
         "11-02;-9;VIR ONDELLE\n11-03;-9;PRLV ONDELLE
         11-04;-9;CB LIDL 0311;category=Restaurants\n11-05;-9;CB LIDL 0411",
     );
-    let read: Vec<_> =
-        books.payments.iter().map(|paid| (paid.payee.as_ref().unwrap().is_company(), paid.category)).collect();
-    assert_eq!(read, [(true, "transfers"), (true, "other"), (true, "restaurants"), (true, "groceries")]);
+    let read: Vec<_> = books
+        .payments
+        .iter()
+        .map(|paid| (paid.payee.as_ref().unwrap().is_company(), paid.category))
+        .collect();
+    assert_eq!(
+        read,
+        [
+            (true, "transfers"),
+            (true, "other"),
+            (true, "restaurants"),
+            (true, "groceries")
+        ]
+    );
 }
 
 #[test]
@@ -300,24 +415,41 @@ fn neither_savings_nor_a_card_is_a_contract_and_no_foreign_or_future_row_ends_on
         )
     };
     let lines = ["07", "08", "09"].map(monthly).concat();
-    for more in ["", "2199-01-01;-0.01;Planted", "12-26;-1;CB MONOPRIX", "12-24;-1;Planted;source=given:Shop"] {
+    for more in [
+        "",
+        "2199-01-01;-0.01;Planted",
+        "12-26;-1;CB MONOPRIX",
+        "12-24;-1;Planted;source=given:Shop",
+    ] {
         let books = books(&format!("{lines}{more}"));
-        assert_eq!(books.contracts.iter().map(|contract| &contract.name).collect::<Vec<_>>(), ["Ondelle"], "{more}");
+        assert_eq!(
+            books
+                .contracts
+                .iter()
+                .map(|contract| &contract.name)
+                .collect::<Vec<_>>(),
+            ["Ondelle"],
+            "{more}"
+        );
     }
     let books = books("12-25;-5;CB MONOPRIX\n12-26;-7;CB MONOPRIX");
-    assert_eq!((spent(&books), left_out(&books)), ("5".into(), vec!["future 7".into()]));
+    assert_eq!(
+        (spent(&books), left_out(&books)),
+        ("5".into(), vec!["future 7".into()])
+    );
 }
 
 #[test]
 fn what_a_company_gives_and_the_bank_shows_too_counts_once() {
-    let lines =
-        "11-05;-20;PRLV ONDELLE\n11-03;-20;Forfait;source=given:Ondelle\n10-03;-20;Forfait;source=given:Ondelle";
+    let lines = "11-05;-20;PRLV ONDELLE\n11-03;-20;Forfait;source=given:Ondelle\n10-03;-20;Forfait;source=given:Ondelle";
     assert_eq!(spent(&books(lines)), "40");
 }
 
 #[test]
 fn a_giver_makes_only_so_many_currencies_and_never_crowds_out_ones_own() {
-    let given: String = (0..200).map(|number| format!("11-05;-1;X;currency=C{number};source=given:Shop\n")).collect();
+    let given: String = (0..200)
+        .map(|number| format!("11-05;-1;X;currency=C{number};source=given:Shop\n"))
+        .collect();
     let books = books(&format!("{given}11-05;-9;CB MONOPRIX;currency=EUR"));
     assert_eq!((books.payments.len(), books.skipped), (49, 152));
     assert!(books.payments.iter().any(|paid| &*paid.currency == "EUR"));

@@ -1,6 +1,7 @@
 //! Keeps the [`Books`] of the index, and drops them only for a change that they would show.
 //!
-//! They take about a second for 200,000 payments. So they are made from a snapshot, while the index goes on answering.
+//! They take about a second for 200,000 payments. So they are made from a snapshot, while the index
+//! goes on answering.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -48,34 +49,63 @@ impl LazyBooks {
             return books;
         }
         let each = |kind: &str, visit: &mut dyn FnMut(&Row)| {
-            snapshot.get(kind).into_iter().for_each(|pages| pages.each(visit));
+            snapshot
+                .get(kind)
+                .into_iter()
+                .for_each(|pages| pages.each(visit));
         };
         let books = Arc::new(Books::read(&self.owner, self.today, each));
-        let payments = snapshot.get("transaction").into_iter().flat_map(Pages::records);
-        let sources = payments.filter_map(|payment| Some(as_str(payment.own_fields().next()?.source)));
+        let payments = snapshot
+            .get("transaction")
+            .into_iter()
+            .flat_map(Pages::records);
+        let sources =
+            payments.filter_map(|payment| Some(as_str(payment.own_fields().next()?.source)));
         let answering: BTreeSet<&str> = sources.filter_map(finance::row::folder).collect();
         let answering = answering.into_iter().map(str::to_owned).collect();
         snapshot.clear();
-        Arc::clone(&self.made.get_or_init(|| CachedBooks { books, answering }).books)
+        Arc::clone(
+            &self
+                .made
+                .get_or_init(|| CachedBooks { books, answering })
+                .books,
+        )
     }
 
     /// Whether they would be different if a record were replaced by another.
-    pub(super) fn depend_on(&self, kind: &str, old: Option<Record<'_>>, new: Option<Record<'_>>) -> bool {
+    pub(super) fn depend_on(
+        &self,
+        kind: &str,
+        old: Option<Record<'_>>,
+        new: Option<Record<'_>>,
+    ) -> bool {
         finance::KINDS.contains(&kind) && self.read(kind, old) != self.read(kind, new)
     }
 
-    /// The name, text and source of each field that [`Books::read`] makes use of, in a record of its kinds.
+    /// The name, text and source of each field that [`Books::read`] makes use of, in a record of
+    /// its kinds.
     fn read<'a>(&self, kind: &str, record: Option<Record<'a>>) -> Vec<[&'a [u8]; 3]> {
-        let Some(record) = record else { return Vec::new() };
-        let is_correction = || record.own_fields().any(|field| MARKS.contains(&as_str(field.name)));
-        let has_answered = |who| self.made.get().is_none_or(|made| made.answering.contains(as_str(who)));
+        let Some(record) = record else {
+            return Vec::new();
+        };
+        let is_correction = || {
+            record
+                .own_fields()
+                .any(|field| MARKS.contains(&as_str(field.name)))
+        };
+        let has_answered = |who| {
+            self.made
+                .get()
+                .is_none_or(|made| made.answering.contains(as_str(who)))
+        };
         let read = record.own_fields().filter(|field| match kind {
             "contact" => record.id() == b"me",
             "company" => is_correction(),
             "request" => field.name == b"who" && has_answered(field.text),
             _ => true,
         });
-        read.map(|field| [field.name, field.text, field.source]).collect()
+        read.map(|field| [field.name, field.text, field.source])
+            .collect()
     }
 }
 
@@ -83,11 +113,21 @@ impl Index {
     /// The books as of now, which can be made without holding the index.
     pub fn lazy_books(&mut self) -> Arc<LazyBooks> {
         let today = jiff::ZonedDateTime::now().date();
-        let known = self.books.take().filter(|books| books.today == today && !self.are_books_stale);
+        let known = self
+            .books
+            .take()
+            .filter(|books| books.today == today && !self.are_books_stale);
         let books = known.unwrap_or_else(|| {
-            let snapshot = finance::KINDS.iter().filter_map(|kind| Some((*kind, self.pages(kind)?.clone())));
+            let snapshot = finance::KINDS
+                .iter()
+                .filter_map(|kind| Some((*kind, self.pages(kind)?.clone())));
             let snapshot = Mutex::new(snapshot.collect());
-            Arc::new(LazyBooks { owner: self.owner.clone(), today, snapshot, made: OnceLock::new() })
+            Arc::new(LazyBooks {
+                owner: self.owner.clone(),
+                today,
+                snapshot,
+                made: OnceLock::new(),
+            })
         });
         self.are_books_stale = false;
         Arc::clone(self.books.insert(books))

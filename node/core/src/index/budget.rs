@@ -1,7 +1,8 @@
-//! What others may make the index hold: values that were given, and the text of files that came by mail.
+//! What others may make the index hold: values that were given, and the text of files that came by
+//! mail.
 //!
-//! A record beyond its budget is indexed without these. It stays whole in the store, and is indexed whole again once
-//! there is room.
+//! A record beyond its budget is indexed without these. It stays whole in the store, and is indexed
+//! whole again once there is room.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -17,7 +18,8 @@ const FIELD_BYTES: usize = 20;
 pub(super) enum Class {
     /// Given values that await acceptance.
     Waiting,
-    /// The long values of accepted gifts and of answers to requests. Payments and readings have none.
+    /// The long values of accepted gifts and of answers to requests. Payments and readings have
+    /// none.
     Given,
     /// The text of a mail's files, at about 3 KB a bill.
     Mail,
@@ -34,7 +36,8 @@ impl Class {
     }
 }
 
-/// A class with a giver's id or a confirmed sender. All unconfirmed senders are one party, and so are all answers.
+/// A class with a giver's id or a confirmed sender. All unconfirmed senders are one party, and so
+/// are all answers.
 type Party = (Class, Vec<u8>);
 
 #[derive(Default)]
@@ -48,7 +51,9 @@ pub(super) struct Budgets {
 impl Budgets {
     /// Counts a record if its party has room, and returns whether it had.
     pub(super) fn admit(&mut self, record: Record<'_>) -> bool {
-        let Some((party, _)) = charge_of(record) else { return true };
+        let Some((party, _)) = charge_of(record) else {
+            return true;
+        };
         let has_room = self.has_room(&party, 1);
         if has_room {
             self.add(record);
@@ -73,8 +78,8 @@ impl Budgets {
         }
     }
 
-    /// Whether values were left out for which there is room now. Half of it must be free, so that nobody can force a
-    /// refill with each small change.
+    /// Whether values were left out for which there is room now. Half of it must be free, so that
+    /// nobody can force a refill with each small change.
     pub(super) fn is_worth_refilling(&self) -> bool {
         self.cut.iter().any(|party| self.has_room(party, 2))
     }
@@ -99,14 +104,29 @@ impl Budgets {
 fn charge_of(record: Record<'_>) -> Option<(Party, usize)> {
     let field = |name: &str| record.fields().find(|field| field.name == name.as_bytes());
     if record.id().starts_with(ID_PREFIX.as_bytes()) || record.giver().is_some() {
-        let class = if record.fields().any(|field| field.waits) { Class::Waiting } else { Class::Given };
-        let charged = record.fields().filter(|field| field.waits || field.text.len() > LABEL_MAX_BYTES);
-        let bytes =
-            charged.map(|one| FIELD_BYTES + one.name.len() + one.source.len() + one.text.len() + one.searched.len());
-        let giver = record.giver().map(|giver| giver.as_bytes().to_vec()).unwrap_or_default();
+        let class = if record.fields().any(|field| field.waits) {
+            Class::Waiting
+        } else {
+            Class::Given
+        };
+        let charged = record
+            .fields()
+            .filter(|field| field.waits || field.text.len() > LABEL_MAX_BYTES);
+        let bytes = charged.map(|one| {
+            FIELD_BYTES + one.name.len() + one.source.len() + one.text.len() + one.searched.len()
+        });
+        let giver = record
+            .giver()
+            .map(|giver| giver.as_bytes().to_vec())
+            .unwrap_or_default();
         return Some(((class, giver), bytes.sum())).filter(|(_, bytes)| *bytes > 0);
     }
     let [text, _] = [field(MAIL_FIELDS[0])?, field(MAIL_FIELDS[1])?];
-    let sender = field("sender").map(|sender| sender.text.to_vec()).unwrap_or_default();
-    Some(((Class::Mail, sender), FIELD_BYTES + text.text.len() + text.searched.len()))
+    let sender = field("sender")
+        .map(|sender| sender.text.to_vec())
+        .unwrap_or_default();
+    Some((
+        (Class::Mail, sender),
+        FIELD_BYTES + text.text.len() + text.searched.len(),
+    ))
 }

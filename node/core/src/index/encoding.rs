@@ -1,11 +1,13 @@
-//! The bytes in which the index holds a record. They never leave memory, so they may change with any release.
+//! The bytes in which the index holds a record. They never leave memory, so they may change with
+//! any release.
 //!
 //! ```text
 //! record: length u32, day u64, offset of the naming field u32, flags u8, [giver], [customer], id, fields
 //! field:  flags and type u8, name, [time u64, source], text, [searched text]
 //! ```
 //!
-//! A text has its length in front, as a varint. Time and source are left out where they are those of the field before.
+//! A text has its length in front, as a varint. Time and source are left out where they are those
+//! of the field before.
 
 use std::{borrow::Cow, cmp::Ordering, fmt::Write};
 
@@ -31,8 +33,17 @@ pub(super) const TEXT_MAX_BYTES: usize = 4_096;
 pub(super) const MAIL_FIELDS: [&str; 2] = ["text", "received_at"];
 
 /// Fields by which a person would name a record, best first.
-const NAMES: [&str; 7] = ["name", "label", "title", "counterparty", "description", "given_name", "organisation"];
-/// The fields of the kinds that have most records. Each is written as one byte, counted from [`FIRST_COMMON`].
+const NAMES: [&str; 7] = [
+    "name",
+    "label",
+    "title",
+    "counterparty",
+    "description",
+    "given_name",
+    "organisation",
+];
+/// The fields of the kinds that have most records. Each is written as one byte, counted from
+/// [`FIRST_COMMON`].
 const COMMON: [&str; 12] = [
     "date",
     "amount",
@@ -63,8 +74,8 @@ const WAITS: u8 = 16;
 const HAS_ORIGIN: u8 = 32;
 const HAS_SEARCHED: u8 = 64;
 
-/// Appends a record without its files. Without room it also lacks the values that wait, long values that were given,
-/// and the text of a mail's file.
+/// Appends a record without its files. Without room it also lacks the values that wait, long values
+/// that were given, and the text of a mail's file.
 pub(super) fn encode(record: &Scanned<'_>, has_room: bool, into: &mut Vec<u8>) {
     let start = into.len();
     into.extend([0; FLAGS_AT]);
@@ -72,11 +83,21 @@ pub(super) fn encode(record: &Scanned<'_>, has_room: bool, into: &mut Vec<u8>) {
     let customer = record.customer.filter(|_| record.kind == "contact");
     let ids = flag(record.giver.is_some(), HAS_GIVER) | flag(customer.is_some(), HAS_CUSTOMER);
     into.push(flag(record.is_linked, IS_LINKED) | ids);
-    into.extend(record.giver.iter().chain(&customer).flat_map(RelationshipId::as_bytes));
+    into.extend(
+        record
+            .giver
+            .iter()
+            .chain(&customer)
+            .flat_map(RelationshipId::as_bytes),
+    );
     put_text(record.id, into);
     let (mut origin, mut best_name, mut written) = (None, NAMES.len(), String::new());
     let (is_given, mut has_start) = (record.id.starts_with(ID_PREFIX), false);
-    for field in record.fields.iter().filter(|field| field.value.kind_of() != Type::Bytes) {
+    for field in record
+        .fields
+        .iter()
+        .filter(|field| field.value.kind_of() != Type::Bytes)
+    {
         let text = match &*field.value {
             Value::Scalar(Scalar::Text(text)) => text,
             other => {
@@ -85,8 +106,12 @@ pub(super) fn encode(record: &Scanned<'_>, has_room: bool, into: &mut Vec<u8>) {
                 &written
             }
         };
-        let is_charged =
-            field.waits || if is_given { text.len() > LABEL_MAX_BYTES } else { field.name == MAIL_FIELDS[0] };
+        let is_charged = field.waits
+            || if is_given {
+                text.len() > LABEL_MAX_BYTES
+            } else {
+                field.name == MAIL_FIELDS[0]
+            };
         if is_charged && !has_room {
             continue;
         }
@@ -95,11 +120,15 @@ pub(super) fn encode(record: &Scanned<'_>, has_room: bool, into: &mut Vec<u8>) {
         if is_start || field.name == "date" && !has_start {
             into[start + DAY_AT..][..8].copy_from_slice(&day_of(text).to_le_bytes());
         }
-        if let Some(better) = NAMES[..best_name].iter().position(|name| *name == field.name) {
+        if let Some(better) = NAMES[..best_name]
+            .iter()
+            .position(|name| *name == field.name)
+        {
             best_name = better;
             note_length(into, start, NAME_AT);
         }
-        let is_new_origin = origin.replace((field.at, field.source)) != Some((field.at, field.source));
+        let is_new_origin =
+            origin.replace((field.at, field.source)) != Some((field.at, field.source));
         put_field(field, text, is_new_origin, into);
     }
     note_length(into, start, 0);
@@ -112,11 +141,19 @@ fn put_field(field: &ScannedField<'_>, written: &str, has_origin: bool, into: &m
         of @ (Type::List | Type::Map) => (of, json::to_json(&field.value).to_string().into()),
         of => (of, written.into()),
     };
-    let searched = (matches!(of, Type::List | Type::Map) || !cut.is_ascii()).then(|| words::fold(cut));
+    let searched =
+        (matches!(of, Type::List | Type::Map) || !cut.is_ascii()).then(|| words::fold(cut));
     into.push(
-        of as u8 | flag(field.waits, WAITS) | flag(has_origin, HAS_ORIGIN) | flag(searched.is_some(), HAS_SEARCHED),
+        of as u8
+            | flag(field.waits, WAITS)
+            | flag(has_origin, HAS_ORIGIN)
+            | flag(searched.is_some(), HAS_SEARCHED),
     );
-    match COMMON.iter().zip(FIRST_COMMON..).find(|(name, _)| **name == field.name) {
+    match COMMON
+        .iter()
+        .zip(FIRST_COMMON..)
+        .find(|(name, _)| **name == field.name)
+    {
         Some((_, code)) => into.push(code),
         None => put_text(field.name, into),
     }
@@ -146,14 +183,21 @@ fn put_text(text: &str, into: &mut Vec<u8>) {
 
 /// Writes into a record's head how long the record is so far.
 fn note_length(bytes: &mut [u8], start: usize, at: usize) {
-    let length = u32::try_from(bytes.len() - start).expect("512 values of 256 KiB are far less, also as JSON");
+    let length = u32::try_from(bytes.len() - start)
+        .expect("512 values of 256 KiB are far less, also as JSON");
     bytes[start + at..][..4].copy_from_slice(&length.to_le_bytes());
 }
 
-/// The digits of a date or an instant as the number `YYYYMMDDhhmmss`, and 0 for a text without digits.
+/// The digits of a date or an instant as the number `YYYYMMDDhhmmss`, and 0 for a text without
+/// digits.
 fn day_of(text: &str) -> u64 {
-    let digits = text.bytes().filter(u8::is_ascii_digit).chain(std::iter::repeat(b'0'));
-    digits.take(14).fold(0, |number, digit| number * 10 + u64::from(digit - b'0'))
+    let digits = text
+        .bytes()
+        .filter(u8::is_ascii_digit)
+        .chain(std::iter::repeat(b'0'));
+    digits
+        .take(14)
+        .fold(0, |number, digit| number * 10 + u64::from(digit - b'0'))
 }
 
 /// An encoded record.
@@ -163,7 +207,9 @@ pub(super) struct Record<'a>(&'a [u8]);
 impl<'a> Record<'a> {
     /// The record at the beginning of these bytes, unless they are empty.
     pub(super) fn first(bytes: &'a [u8]) -> Option<Self> {
-        bytes.get(..u32::from_le_bytes(*bytes.first_chunk()?) as usize).map(Self)
+        bytes
+            .get(..u32::from_le_bytes(*bytes.first_chunk()?) as usize)
+            .map(Self)
     }
 
     pub(super) const fn bytes(self) -> &'a [u8] {
@@ -172,7 +218,9 @@ impl<'a> Record<'a> {
 
     /// A number that grows with the time in `from`, or else with `date`. It is 0 without either.
     pub(super) fn day(self) -> u64 {
-        self.0[DAY_AT..].first_chunk().map_or(0, |day| u64::from_le_bytes(*day))
+        self.0[DAY_AT..]
+            .first_chunk()
+            .map_or(0, |day| u64::from_le_bytes(*day))
     }
 
     pub(super) fn is_linked(self) -> bool {
@@ -180,13 +228,18 @@ impl<'a> Record<'a> {
     }
 
     pub(super) fn giver(self) -> Option<RelationshipId> {
-        let giver = self.0[FLAGS_AT + 1..].first_chunk().filter(|_| self.0[FLAGS_AT] & HAS_GIVER != 0);
+        let giver = self.0[FLAGS_AT + 1..]
+            .first_chunk()
+            .filter(|_| self.0[FLAGS_AT] & HAS_GIVER != 0);
         giver.copied().map(RelationshipId::from_bytes)
     }
 
     /// The customer whom a contact is about.
     pub(super) fn customer(self) -> Option<RelationshipId> {
-        let customer = self.after_giver().first_chunk().filter(|_| self.0[FLAGS_AT] & HAS_CUSTOMER != 0);
+        let customer = self
+            .after_giver()
+            .first_chunk()
+            .filter(|_| self.0[FLAGS_AT] & HAS_CUSTOMER != 0);
         customer.copied().map(RelationshipId::from_bytes)
     }
 
@@ -201,7 +254,11 @@ impl<'a> Record<'a> {
     pub(super) fn fields(self) -> Fields<'a> {
         let mut rest = self.after_head();
         take_text(&mut rest);
-        Fields { rest, at: 0, source: &[] }
+        Fields {
+            rest,
+            at: 0,
+            source: &[],
+        }
     }
 
     /// The fields that do not await acceptance.
@@ -212,7 +269,12 @@ impl<'a> Record<'a> {
     /// The field that names it. Its time and source may be missing.
     pub(super) fn name(self) -> Option<Field<'a>> {
         let at = u32::from_le_bytes(*self.0[NAME_AT..].first_chunk()?) as usize;
-        Fields { rest: self.0.get(at..).filter(|_| at > 0)?, at: 0, source: &[] }.next()
+        Fields {
+            rest: self.0.get(at..).filter(|_| at > 0)?,
+            at: 0,
+            source: &[],
+        }
+        .next()
     }
 
     /// The order of lists by name. The id decides between equal names, so that pages never overlap.
@@ -223,17 +285,29 @@ impl<'a> Record<'a> {
 
     /// The order of lists: newest first, and then by name.
     pub(super) fn by_day(&self, other: &Self) -> Ordering {
-        other.day().cmp(&self.day()).then_with(|| self.by_name(other))
+        other
+            .day()
+            .cmp(&self.day())
+            .then_with(|| self.by_name(other))
     }
 
     /// Maps the names of the wanted fields to `{"value","type"}`.
     pub(super) fn json(self, is_wanted: impl Fn(&str) -> bool) -> Json {
         let wanted = self.fields().filter(|field| is_wanted(as_str(field.name)));
-        wanted.map(|field| (as_str(field.name), json!({ "value": field.value(), "type": field.of.as_str() }))).collect()
+        wanted
+            .map(|field| {
+                (
+                    as_str(field.name),
+                    json!({ "value": field.value(), "type": field.of.as_str() }),
+                )
+            })
+            .collect()
     }
 
     fn after_head(self) -> &'a [u8] {
-        &self.after_giver()[self.customer().map_or(0, |customer| customer.as_bytes().len())..]
+        &self.after_giver()[self
+            .customer()
+            .map_or(0, |customer| customer.as_bytes().len())..]
     }
 
     fn after_giver(self) -> &'a [u8] {
@@ -241,7 +315,8 @@ impl<'a> Record<'a> {
     }
 }
 
-/// One field of a [`Record`]. Its texts are UTF-8, which is checked only where they are shown ([`as_str`]).
+/// One field of a [`Record`]. Its texts are UTF-8, which is checked only where they are shown
+/// ([`as_str`]).
 #[derive(Clone, Copy)]
 pub(super) struct Field<'a> {
     pub name: &'a [u8],
@@ -260,7 +335,9 @@ impl Field<'_> {
         let text = as_str(self.text);
         match self.of {
             Type::List | Type::Map => serde_json::from_str(text).unwrap_or_default(),
-            of => Scalar::parse(of, text).map_or(Json::Null, |scalar| json::scalar_to_json(&scalar)),
+            of => {
+                Scalar::parse(of, text).map_or(Json::Null, |scalar| json::scalar_to_json(&scalar))
+            }
         }
     }
 }
@@ -279,7 +356,11 @@ impl<'a> Iterator for Fields<'a> {
     fn next(&mut self) -> Option<Field<'a>> {
         let flags = *self.rest.split_off_first()?;
         let name = match self.rest.first()?.checked_sub(FIRST_COMMON) {
-            Some(common) => self.rest.split_off_first().and(COMMON.get(usize::from(common)))?.as_bytes(),
+            Some(common) => self
+                .rest
+                .split_off_first()
+                .and(COMMON.get(usize::from(common)))?
+                .as_bytes(),
             None => take_text(&mut self.rest)?,
         };
         if flags & HAS_ORIGIN != 0 {
@@ -294,7 +375,15 @@ impl<'a> Iterator for Fields<'a> {
         };
         let of = *Type::VARIANTS.get(usize::from(flags & TYPE_BITS))?;
         let at = Timestamp::from_millis(self.at);
-        Some(Field { name, of, waits: flags & WAITS != 0, at, source: self.source, text, searched })
+        Some(Field {
+            name,
+            of,
+            waits: flags & WAITS != 0,
+            at,
+            source: self.source,
+            text,
+            searched,
+        })
     }
 }
 

@@ -1,4 +1,5 @@
-//! Finds a company's records by whether they are linked, which means about one customer or about everybody.
+//! Finds a company's records by whether they are linked, which means about one customer or about
+//! everybody.
 
 use super::{
     Index,
@@ -7,7 +8,8 @@ use super::{
     words::{self, Fit, Words},
 };
 
-/// Phone numbers are compared by this many last digits, so that a country's prefix makes no difference.
+/// Phone numbers are compared by this many last digits, so that a country's prefix makes no
+/// difference.
 const PHONE_DIGITS: usize = 9;
 /// Part of the name of each field that holds a phone number.
 pub(super) const PHONE: &str = "phone";
@@ -33,7 +35,10 @@ pub enum Lookup<'t> {
 #[must_use]
 pub fn phone_key(text: &str) -> Option<String> {
     let digits: String = text.chars().filter(char::is_ascii_digit).collect();
-    digits.len().checked_sub(PHONE_DIGITS).map(|start| digits[start..].to_owned())
+    digits
+        .len()
+        .checked_sub(PHONE_DIGITS)
+        .map(|start| digits[start..].to_owned())
 }
 
 impl Index {
@@ -43,8 +48,11 @@ impl Index {
         let each_word = |text, least: Fit| {
             let words = Words::of(text, WORDS_MAX)?;
             Some(self.unlinked_with(words.longest(), |record| {
-                let has =
-                    |word| record.fields().any(|one| words::fit(word, one.searched).is_some_and(|fit| fit <= least));
+                let has = |word| {
+                    record
+                        .fields()
+                        .any(|one| words::fit(word, one.searched).is_some_and(|fit| fit <= least))
+                };
                 words.iter().all(has)
             }))
         };
@@ -58,7 +66,9 @@ impl Index {
             }),
             Lookup::Phone(text) => phone_key(text).map(|key| {
                 self.unlinked_with(PHONE.as_bytes(), |record| {
-                    let mut phones = record.fields().filter(|field| as_str(field.name).contains(PHONE));
+                    let mut phones = record
+                        .fields()
+                        .filter(|field| as_str(field.name).contains(PHONE));
                     phones.any(|phone| phone_key(as_str(phone.searched)).as_ref() == Some(&key))
                 })
             }),
@@ -66,13 +76,21 @@ impl Index {
         found.unwrap_or_default()
     }
 
-    /// The first records about nobody that fit. Each of them has these bytes in a text or in the name of a field.
+    /// The first records about nobody that fit. Each of them has these bytes in a text or in the
+    /// name of a field.
     fn unlinked_with(&self, folded: &[u8], fits: impl Fn(Record<'_>) -> bool) -> Vec<String> {
         let mut paths = Vec::new();
         for (kind, table) in &self.tables {
             let mut found = Vec::new();
-            table.pages.scan(folded, |record| found.extend((!record.is_linked() && fits(record)).then_some(record)));
-            let first = page(found, |one, other| one.id().cmp(other.id()), 0, (FOUND_MAX - paths.len()) as u32);
+            table.pages.scan(folded, |record| {
+                found.extend((!record.is_linked() && fits(record)).then_some(record))
+            });
+            let first = page(
+                found,
+                |one, other| one.id().cmp(other.id()),
+                0,
+                (FOUND_MAX - paths.len()) as u32,
+            );
             paths.extend(first.map(|record| record.path(kind)));
         }
         paths

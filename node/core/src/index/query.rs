@@ -1,7 +1,8 @@
-//! Runs read-only SQL over the node's own records, with a table for each kind and a column for each field.
+//! Runs read-only SQL over the node's own records, with a table for each kind and a column for each
+//! field.
 //!
-//! Each query gets its own in-memory database, with a copy of the kinds that it names. So it can neither see nor block
-//! the index.
+//! Each query gets its own in-memory database, with a copy of the kinds that it names. So it can
+//! neither see nor block the index.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -34,8 +35,8 @@ const VALUE_MAX_BYTES: i32 = 1 << 20;
 /// An answer is cut off, with a cursor, after about this size.
 const ANSWER_MAX_BYTES: usize = 8 << 20;
 const MEMORY_MAX_BYTES: u64 = 1 << 30;
-/// Steps of SQLite's virtual machine between two checks of the deadline. Few, since one step on a long text can be
-/// slow.
+/// Steps of SQLite's virtual machine between two checks of the deadline. Few, since one step on a
+/// long text can be slow.
 const STEPS_PER_LOOK: i32 = 20;
 /// Checking the memory reads a file, so it is done less often.
 const MEMORY_LOOK_EVERY: Duration = Duration::from_millis(10);
@@ -54,15 +55,27 @@ impl Index {
         let tables = Connection::open_in_memory()?;
         tables.execute_batch("PRAGMA temp_store = MEMORY; BEGIN")?;
         let tokens = tokens(sql);
-        let names: Vec<String> =
-            tokens.iter().map(|token| token.trim_matches(['"', '`', '[', ']']).to_lowercase()).collect();
+        let names: Vec<String> = tokens
+            .iter()
+            .map(|token| token.trim_matches(['"', '`', '[', ']']).to_lowercase())
+            .collect();
         let wants_all = names.iter().any(|name| name.starts_with("sqlite_"));
         let mut kinds: BTreeSet<&String> = self.tables.keys().collect();
-        let has_own = |kind: &str| self.of_kind(kind).flat_map(Record::own_fields).next().is_some();
-        // A kind that has only unaccepted records becomes an empty table, and only if the query names it.
+        let has_own = |kind: &str| {
+            self.of_kind(kind)
+                .flat_map(Record::own_fields)
+                .next()
+                .is_some()
+        };
+        // A kind that has only unaccepted records becomes an empty table, and only if the query
+        // names it.
         kinds.retain(|kind| names.contains(kind) || (wants_all && has_own(kind)));
         kinds.retain(|kind| !kind.starts_with("sqlite_"));
-        kinds.extend(names.iter().filter(|name| !wants_all && schema(name).is_some()));
+        kinds.extend(
+            names
+                .iter()
+                .filter(|name| !wants_all && schema(name).is_some()),
+        );
         for kind in kinds {
             self.copy(kind, &names, &tables)?;
         }
@@ -71,7 +84,10 @@ impl Index {
         if !names.iter().any(|name| name == "over") {
             tables.create_aggregate_function("sum", 1, FunctionFlags::SQLITE_UTF8, ExactSum)?;
         }
-        Ok(Query { tables, sql: with_kinds_quoted(&tokens) })
+        Ok(Query {
+            tables,
+            sql: with_kinds_quoted(&tokens),
+        })
     }
 
     fn copy(&self, kind: &str, named: &[String], into: &Connection) -> rusqlite::Result<()> {
@@ -90,17 +106,30 @@ impl Index {
             }
         }
         // A query may name a field of the schema that no record has yet.
-        let known = schema(kind).into_iter().flat_map(|schema| &schema.fields).map(|field| field.name.to_string());
+        let known = schema(kind)
+            .into_iter()
+            .flat_map(|schema| &schema.fields)
+            .map(|field| field.name.to_string());
         for field in known.filter(|field| named.contains(field)) {
             is_text.entry(field).or_default();
         }
-        let named_first = is_text.keys().sorted_by_key(|column| !named.contains(column));
+        let named_first = is_text
+            .keys()
+            .sorted_by_key(|column| !named.contains(column));
         let columns: Vec<&String> = named_first.take(COLUMNS_MAX).sorted().collect();
         // Names of kinds and fields hold no quotation marks.
-        let declare = |column: &&String| format!(", \"{column}\"{}", if is_text[*column] { " TEXT" } else { "" });
+        let declare = |column: &&String| {
+            format!(
+                ", \"{column}\"{}",
+                if is_text[*column] { " TEXT" } else { "" }
+            )
+        };
         let declared: String = columns.iter().map(declare).collect();
         into.execute_batch(&format!("CREATE TABLE \"{kind}\" (id TEXT{declared})"))?;
-        let mut insert = into.prepare(&format!("INSERT INTO \"{kind}\" VALUES (?{})", ", ?".repeat(columns.len())))?;
+        let mut insert = into.prepare(&format!(
+            "INSERT INTO \"{kind}\" VALUES (?{})",
+            ", ?".repeat(columns.len())
+        ))?;
         let mut outcome = Ok(());
         self.each(kind, &mut |row| {
             let mut values = vec![Value::Null; columns.len() + 1];
@@ -119,10 +148,12 @@ impl Index {
 }
 
 impl Query {
-    /// Runs the query. Returns up to `limit` rows after `skip`, each as a JSON object, and whether more follow.
+    /// Runs the query. Returns up to `limit` rows after `skip`, each as a JSON object, and whether
+    /// more follow.
     ///
     /// # Errors
-    /// The query is not valid SQL, does more than read, or takes too much time or memory, or `must_end` returns true.
+    /// The query is not valid SQL, does more than read, or takes too much time or memory, or
+    /// `must_end` returns true.
     pub fn run(
         mut self,
         skip: usize,
@@ -131,15 +162,21 @@ impl Query {
         must_end: impl Fn() -> bool + Send + 'static,
     ) -> rusqlite::Result<(Vec<Json>, bool)> {
         self.tables.set_limit(Limit::SQLITE_LIMIT_ATTACHED, 0)?;
-        self.tables.set_limit(Limit::SQLITE_LIMIT_LENGTH, VALUE_MAX_BYTES)?;
-        self.tables.set_limit(Limit::SQLITE_LIMIT_LIKE_PATTERN_LENGTH, PATTERN_MAX_BYTES)?;
-        self.tables.authorizer(Some(|context: AuthContext<'_>| match context.action {
-            AuthAction::Function { function_name: "load_extension" | "fts3_tokenizer" } => Authorization::Deny,
-            AuthAction::Select | AuthAction::Read { .. } | AuthAction::Function { .. } | AuthAction::Recursive => {
-                Authorization::Allow
-            }
-            _ => Authorization::Deny,
-        }))?;
+        self.tables
+            .set_limit(Limit::SQLITE_LIMIT_LENGTH, VALUE_MAX_BYTES)?;
+        self.tables
+            .set_limit(Limit::SQLITE_LIMIT_LIKE_PATTERN_LENGTH, PATTERN_MAX_BYTES)?;
+        self.tables
+            .authorizer(Some(|context: AuthContext<'_>| match context.action {
+                AuthAction::Function {
+                    function_name: "load_extension" | "fts3_tokenizer",
+                } => Authorization::Deny,
+                AuthAction::Select
+                | AuthAction::Read { .. }
+                | AuthAction::Function { .. }
+                | AuthAction::Recursive => Authorization::Allow,
+                _ => Authorization::Deny,
+            }))?;
         let (began, most) = (Instant::now(), resident_bytes() + MEMORY_MAX_BYTES);
         let mut next_look = Duration::ZERO;
         let is_too_much = move || {
@@ -150,7 +187,8 @@ impl Query {
             }
             spent >= within || (looks && (must_end() || resident_bytes() > most))
         };
-        self.tables.progress_handler(STEPS_PER_LOOK, Some(is_too_much))?;
+        self.tables
+            .progress_handler(STEPS_PER_LOOK, Some(is_too_much))?;
         let mut statement = self.tables.prepare(&self.sql)?;
         if statement.column_count() == 0 {
             return Err(rusqlite::Error::InvalidQuery);
@@ -158,7 +196,11 @@ impl Query {
         let mut columns: Vec<String> = Vec::new();
         for (name, place) in statement.column_names().zip(1..) {
             let is_taken = columns.iter().any(|known| known == name);
-            columns.push(if is_taken { format!("{name}:{place}") } else { name.to_owned() });
+            columns.push(if is_taken {
+                format!("{name}:{place}")
+            } else {
+                name.to_owned()
+            });
         }
         let (mut rows, mut items, mut seen, mut bytes) = (statement.query([])?, Vec::new(), 0, 0);
         while let Some(row) = rows.next()? {
@@ -187,11 +229,20 @@ fn schema(kind: &str) -> Option<&'static Schema> {
 
 /// Cuts SQL into words, quoted texts, comments and single other characters.
 fn tokens(mut sql: &str) -> Vec<&str> {
-    const PAIRS: [(&str, &str); 6] = [("'", "'"), ("\"", "\""), ("`", "`"), ("[", "]"), ("--", "\n"), ("/*", "*/")];
+    const PAIRS: [(&str, &str); 6] = [
+        ("'", "'"),
+        ("\"", "\""),
+        ("`", "`"),
+        ("[", "]"),
+        ("--", "\n"),
+        ("/*", "*/"),
+    ];
     let mut tokens = Vec::new();
     while let Some(first) = sql.chars().next() {
         let end = match PAIRS.iter().find(|(open, _)| sql.starts_with(open)) {
-            Some((open, close)) => sql[open.len()..].find(close).map(|at| open.len() + at + close.len()),
+            Some((open, close)) => sql[open.len()..]
+                .find(close)
+                .map(|at| open.len() + at + close.len()),
             None => sql.find(|letter: char| !letter.is_alphanumeric() && letter != '_'),
         };
         let (token, rest) = sql.split_at(end.unwrap_or(sql.len()).max(first.len_utf8()));
@@ -204,11 +255,19 @@ fn tokens(mut sql: &str) -> Vec<&str> {
 /// Two built-in kinds are keywords of SQL. Quoting them here lets `FROM transaction` work as typed.
 fn with_kinds_quoted(tokens: &[&str]) -> String {
     let quoted = |(place, token): (usize, &&str)| {
-        let mut following = tokens[place + 1..].iter().filter(|next| !next.trim().is_empty());
+        let mut following = tokens[place + 1..]
+            .iter()
+            .filter(|next| !next.trim().is_empty());
         let is_kind = token.eq_ignore_ascii_case("transaction")
             || (token.eq_ignore_ascii_case("order")
-                && !following.next().is_some_and(|next| next.eq_ignore_ascii_case("by")));
-        if is_kind { format!("\"{token}\"") } else { (*token).to_owned() }
+                && !following
+                    .next()
+                    .is_some_and(|next| next.eq_ignore_ascii_case("by")));
+        if is_kind {
+            format!("\"{token}\"")
+        } else {
+            (*token).to_owned()
+        }
     };
     tokens.iter().enumerate().map(quoted).collect()
 }
@@ -216,7 +275,10 @@ fn with_kinds_quoted(tokens: &[&str]) -> String {
 fn stored(cell: &Cell) -> Value {
     match cell.of {
         Some(Type::Decimal) => decimal(cell.text.clone()),
-        Some(Type::Integer) => cell.text.parse().map_or_else(|_| Value::Text(cell.text.clone()), Value::Integer),
+        Some(Type::Integer) => cell
+            .text
+            .parse()
+            .map_or_else(|_| Value::Text(cell.text.clone()), Value::Integer),
         Some(Type::Boolean) => Value::Integer((cell.text == "true").into()),
         _ => Value::Text(cell.text.clone()),
     }
@@ -224,7 +286,10 @@ fn stored(cell: &Cell) -> Value {
 
 /// A decimal as a number that SQL can compare, or as text if that would lose a digit.
 fn decimal(text: String) -> Value {
-    text.parse().ok().filter(|real| digits(*real) == text).map_or(Value::Text(text), Value::Real)
+    text.parse()
+        .ok()
+        .filter(|real| digits(*real) == text)
+        .map_or(Value::Text(text), Value::Real)
 }
 
 /// Formats a float with 15 significant digits, so that any decimal of that length is unchanged.
@@ -267,15 +332,26 @@ impl Aggregate<Sum, Value> for ExactSum {
             }
         };
         let total = term.and_then(|term| sum.total.unwrap_or_default().checked_add(term));
-        let failed = || rusqlite::Error::UserFunctionError("sum() takes numbers of up to 28 digits".into());
+        let failed =
+            || rusqlite::Error::UserFunctionError("sum() takes numbers of up to 28 digits".into());
         sum.total = Some(total.ok_or_else(failed)?);
         Ok(())
     }
 
     fn finalize(&self, _: &mut Context<'_>, sum: Option<Sum>) -> rusqlite::Result<Value> {
-        let Some(Sum { total: Some(total), has_decimals }) = sum else { return Ok(Value::Null) };
+        let Some(Sum {
+            total: Some(total),
+            has_decimals,
+        }) = sum
+        else {
+            return Ok(Value::Null);
+        };
         let text = total.normalize().to_string();
-        Ok(text.parse().ok().filter(|_| !has_decimals).map_or_else(|| decimal(text), Value::Integer))
+        Ok(text
+            .parse()
+            .ok()
+            .filter(|_| !has_decimals)
+            .map_or_else(|| decimal(text), Value::Integer))
     }
 }
 
@@ -285,30 +361,60 @@ mod tests {
 
     #[test]
     fn a_query_without_an_end_is_stopped() {
-        let sql = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n) SELECT max(i) FROM n";
-        let error = Index::new("").query(sql).unwrap().run(0, 1, Duration::ZERO, || false).unwrap_err();
-        assert_eq!(error.sqlite_error_code(), Some(rusqlite::ErrorCode::OperationInterrupted));
+        let sql =
+            "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n) SELECT max(i) FROM n";
+        let error = Index::new("")
+            .query(sql)
+            .unwrap()
+            .run(0, 1, Duration::ZERO, || false)
+            .unwrap_err();
+        assert_eq!(
+            error.sqlite_error_code(),
+            Some(rusqlite::ErrorCode::OperationInterrupted)
+        );
     }
 
     #[test]
     fn a_query_ends_with_the_node() {
         let sql = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n LIMIT 1000) SELECT max(i) FROM n";
-        let error = Index::new("").query(sql).unwrap().run(0, 1, Duration::MAX, || true).unwrap_err();
-        assert_eq!(error.sqlite_error_code(), Some(rusqlite::ErrorCode::OperationInterrupted));
+        let error = Index::new("")
+            .query(sql)
+            .unwrap()
+            .run(0, 1, Duration::MAX, || true)
+            .unwrap_err();
+        assert_eq!(
+            error.sqlite_error_code(),
+            Some(rusqlite::ErrorCode::OperationInterrupted)
+        );
     }
 
     #[test]
     fn a_query_of_few_slow_steps_is_stopped_too() {
-        let error = |sql: &str, within| Index::new("").query(sql).unwrap().run(0, 1, within, || false).unwrap_err();
+        let error = |sql: &str, within| {
+            Index::new("")
+                .query(sql)
+                .unwrap()
+                .run(0, 1, within, || false)
+                .unwrap_err()
+        };
         let few = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n LIMIT 20) SELECT max(i) FROM n";
-        assert_eq!(error(few, Duration::ZERO).sqlite_error_code(), Some(rusqlite::ErrorCode::OperationInterrupted));
-        assert!(error("SELECT 'a' LIKE hex(zeroblob(200))", Duration::MAX).to_string().contains("too complex"));
+        assert_eq!(
+            error(few, Duration::ZERO).sqlite_error_code(),
+            Some(rusqlite::ErrorCode::OperationInterrupted)
+        );
+        assert!(
+            error("SELECT 'a' LIKE hex(zeroblob(200))", Duration::MAX)
+                .to_string()
+                .contains("too complex")
+        );
     }
 
     #[test]
     fn kinds_that_are_keywords_are_quoted_outside_texts() {
         assert_eq!(
-            with_kinds_quoted(&tokens("select 'l''order é' from order, Transaction order  by 1 -- order")),
+            with_kinds_quoted(&tokens(
+                "select 'l''order é' from order, Transaction order  by 1 -- order"
+            )),
             "select 'l''order é' from \"order\", \"Transaction\" order  by 1 -- order"
         );
     }

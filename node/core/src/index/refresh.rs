@@ -1,7 +1,7 @@
 //! Fills the index from the store, and brings it up to date with the commits since.
 //!
-//! The index travels to the engine's thread inside a task, so that no record is copied on its way. Each task is one
-//! short step, and other commands run in between.
+//! The index travels to the engine's thread inside a task, so that no record is copied on its way.
+//! Each task is one short step, and other commands run in between.
 
 use allod_protocol::{
     model::path::RecordPath,
@@ -20,12 +20,14 @@ use crate::{
     system::{System, typed},
 };
 
-/// Records that one step reads in the store's order, and by their paths. Either takes a few milliseconds.
+/// Records that one step reads in the store's order, and by their paths. Either takes a few
+/// milliseconds.
 const SCANNED_PER_STEP: usize = 1_000;
 const LOOKED_UP_PER_STEP: usize = 250;
 
 impl Index {
-    /// Returns this index, or a new one, with all that was committed so far. After a failure there is no index.
+    /// Returns this index, or a new one, with all that was committed so far. After a failure there
+    /// is no index.
     pub async fn refreshed(
         index: Option<Self>,
         system: &dyn System,
@@ -46,7 +48,11 @@ impl Index {
             }
         }
         while !stale.is_empty() {
-            (ReadAgain { index, stale }, _) = typed(system.read_erased(ReadAgain { index, stale }.erase()).await?)?;
+            (ReadAgain { index, stale }, _) = typed(
+                system
+                    .read_erased(ReadAgain { index, stale }.erase())
+                    .await?,
+            )?;
         }
         if index.budgets.is_worth_refilling() {
             drop(index);
@@ -58,7 +64,10 @@ impl Index {
     }
 
     async fn filled(system: &dyn System, owner: &str) -> Result<Self, Failure> {
-        let mut fill = Fill { index: Self::new(owner), after: None };
+        let mut fill = Fill {
+            index: Self::new(owner),
+            after: None,
+        };
         loop {
             (fill, _) = typed(system.read_erased(fill.erase()).await?)?;
             if fill.after.is_none() {
@@ -79,7 +88,9 @@ impl Task for Fill {
     type Output = Self;
 
     fn run(mut self, tx: &mut Tx<'_>) -> Result<Self, StepError> {
-        self.after = scan::page(tx, self.after.as_ref(), SCANNED_PER_STEP, &mut |record| self.index.put(record))?;
+        self.after = scan::page(tx, self.after.as_ref(), SCANNED_PER_STEP, &mut |record| {
+            self.index.put(record)
+        })?;
         Ok(self)
     }
 }
@@ -96,7 +107,9 @@ impl Task for ReadAgain {
 
     fn run(mut self, tx: &mut Tx<'_>) -> Result<Self, StepError> {
         let start = self.stale.len().saturating_sub(LOOKED_UP_PER_STEP);
-        let read = scan::these(tx, &self.stale[start..], &mut |record| self.index.put(record))?;
+        let read = scan::these(tx, &self.stale[start..], &mut |record| {
+            self.index.put(record)
+        })?;
         self.stale.drain(start..start + read);
         Ok(self)
     }

@@ -1,7 +1,7 @@
 //! The encoded records of one kind, one after the other in pages.
 //!
-//! A page never grows, since growing would leave a copy of its text behind. Removing a record closes the gap and zeroes
-//! what became free, and a page is wiped when it is dropped.
+//! A page never grows, since growing would leave a copy of its text behind. Removing a record
+//! closes the gap and zeroes what became free, and a page is wiped when it is dropped.
 
 use std::{
     collections::{BTreeMap, btree_map::Entry},
@@ -16,7 +16,8 @@ use zeroize::{Zeroize, Zeroizing};
 use super::encoding::{Record, as_str};
 use crate::finance::row::{Cell, Row};
 
-/// A record is found by walking its page, and removed by moving the rest of it. Both take about a microsecond.
+/// A record is found by walking its page, and removed by moving the rest of it. Both take about a
+/// microsecond.
 const PAGE_BYTES: usize = 16 << 10;
 /// Half a megabyte of visited records.
 const SHRINK_EVERY: usize = 1 << 14;
@@ -48,20 +49,28 @@ impl Clone for RecordPage {
     }
 }
 
-/// The pages of a [`Table`]. A clone is a snapshot, which shares each page until the table changes it.
+/// The pages of a [`Table`]. A clone is a snapshot, which shares each page until the table changes
+/// it.
 #[derive(Clone, Default)]
 pub(super) struct Pages(Vec<Arc<RecordPage>>);
 
 impl Pages {
     /// All records, in no particular order.
     pub(super) fn records(&self) -> impl Iterator<Item = Record<'_>> {
-        self.0.iter().flat_map(|page| page.records().map(|(_, record)| record))
+        self.0
+            .iter()
+            .flat_map(|page| page.records().map(|(_, record)| record))
     }
 
     /// Visits at least those records whose searched texts contain these folded bytes.
     pub(super) fn scan<'a>(&'a self, folded: &[u8], mut visit: impl FnMut(Record<'a>)) {
         let finder = Finder::new(folded);
-        let longest = self.0.iter().map(|page| page.0.len()).max().unwrap_or_default();
+        let longest = self
+            .0
+            .iter()
+            .map(|page| page.0.len())
+            .max()
+            .unwrap_or_default();
         let mut buffer = Zeroizing::new(vec![0; longest]);
         for page in &self.0 {
             let lower = &mut buffer[..page.0.len()];
@@ -69,7 +78,8 @@ impl Pages {
             lower.make_ascii_lowercase();
             let (mut records, mut from) = (page.records(), 0);
             while let Some(hit) = finder.find(&lower[from..]).map(|at| from + at)
-                && let Some((start, record)) = records.find(|(start, record)| hit < start + record.bytes().len())
+                && let Some((start, record)) =
+                    records.find(|(start, record)| hit < start + record.bytes().len())
             {
                 visit(record);
                 from = start + record.bytes().len();
@@ -80,10 +90,19 @@ impl Pages {
     /// Visits each record by the order of ids, without the given values that are not accepted.
     pub(super) fn each(&self, visit: &mut dyn FnMut(&Row)) {
         // Most ids differ in their first bytes, and those are compared without a look at the pages.
-        let beginning = |id: &[u8]| u128::from_be_bytes(std::array::from_fn(|at| id.get(at).copied().unwrap_or(0)));
+        let beginning = |id: &[u8]| {
+            u128::from_be_bytes(std::array::from_fn(|at| id.get(at).copied().unwrap_or(0)))
+        };
         let mut records = Vec::with_capacity(self.records().count());
-        records.extend(self.records().map(|record| (beginning(record.id()), record)));
-        records.sort_unstable_by(|other, one| one.0.cmp(&other.0).then_with(|| one.1.id().cmp(other.1.id())));
+        records.extend(
+            self.records()
+                .map(|record| (beginning(record.id()), record)),
+        );
+        records.sort_unstable_by(|other, one| {
+            one.0
+                .cmp(&other.0)
+                .then_with(|| one.1.id().cmp(other.1.id()))
+        });
         // One row is filled again and again, so that no cell costs an allocation.
         let (mut row, mut spare) = (Row::default(), Vec::new());
         let fill = |text: &mut String, bytes| {
@@ -104,7 +123,11 @@ impl Pages {
                 let mut cell: Cell = spare.pop().unwrap_or_default();
                 fill(&mut cell.field, field.name);
                 fill(&mut cell.text, field.text);
-                row.cells.push(Cell { of: Some(field.of), is_typed: field.source == SOURCE_TYPED.as_bytes(), ..cell });
+                row.cells.push(Cell {
+                    of: Some(field.of),
+                    is_typed: field.source == SOURCE_TYPED.as_bytes(),
+                    ..cell
+                });
             }
             if !row.cells.is_empty() {
                 visit(&row);
@@ -123,7 +146,8 @@ pub(super) struct Table {
     open: usize,
     /// Other pages that have become empty.
     empty: Vec<usize>,
-    /// How many records with this hash of their id lie in this page. The hash is keyed, since givers choose ids.
+    /// How many records with this hash of their id lie in this page. The hash is keyed, since
+    /// givers choose ids.
     places: BTreeMap<(u32, u32), u32>,
     hasher: RandomState,
     pub(super) records: u64,
@@ -141,13 +165,15 @@ impl Table {
             }
             // A small kind gets a small page, since a giver can invent many kinds.
             Some(page) if page.0.len() + bytes.len() <= PAGE_BYTES => {
-                let mut larger = RecordPage::of(&page.0, PAGE_BYTES.min(2 * (page.0.len() + bytes.len())));
+                let mut larger =
+                    RecordPage::of(&page.0, PAGE_BYTES.min(2 * (page.0.len() + bytes.len())));
                 larger.0.extend_from_slice(bytes);
                 *page = Arc::new(larger);
             }
             full => {
                 let page = Arc::new(RecordPage::of(bytes, full.map_or(0, |_| PAGE_BYTES)));
-                let former = std::mem::replace(&mut self.open, self.empty.pop().unwrap_or(pages.len()));
+                let former =
+                    std::mem::replace(&mut self.open, self.empty.pop().unwrap_or(pages.len()));
                 match pages.get_mut(self.open) {
                     Some(empty) => *empty = page,
                     None => pages.push(page),
@@ -155,7 +181,10 @@ impl Table {
                 self.shrink(former);
             }
         }
-        *self.places.entry((self.hash(record.id()), self.open as u32)).or_default() += 1;
+        *self
+            .places
+            .entry((self.hash(record.id()), self.open as u32))
+            .or_default() += 1;
         self.records += 1;
         if let Some(giver) = record.giver() {
             *self.givers.entry(giver).or_default() += 1;
@@ -164,7 +193,9 @@ impl Table {
 
     /// Removes a record, if it is there, and zeroes its bytes.
     pub(super) fn remove(&mut self, id: &str) {
-        let Some((number, start, record)) = self.find(id) else { return };
+        let Some((number, start, record)) = self.find(id) else {
+            return;
+        };
         let (length, giver) = (record.bytes().len(), record.giver());
         let page = &mut Arc::make_mut(&mut self.pages.0[number]).0;
         let end = page.len() - length;
@@ -196,17 +227,25 @@ impl Table {
     /// About the memory that it takes.
     pub(super) fn bytes(&self) -> usize {
         let places = self.places.len() * 2 * size_of::<((u32, u32), u32)>();
-        self.pages.0.iter().map(|page| page.0.capacity()).sum::<usize>() + places
+        self.pages
+            .0
+            .iter()
+            .map(|page| page.0.capacity())
+            .sum::<usize>()
+            + places
     }
 
     /// A record with its page and its offset there.
     fn find(&self, id: &str) -> Option<(usize, usize, Record<'_>)> {
         let hash = self.hash(id.as_bytes());
-        self.places.range((hash, 0)..).take_while(|((its, _), _)| *its == hash).find_map(|((_, number), _)| {
-            let mut records = self.pages.0[*number as usize].records();
-            let (start, record) = records.find(|(_, record)| record.id() == id.as_bytes())?;
-            Some((*number as usize, start, record))
-        })
+        self.places
+            .range((hash, 0)..)
+            .take_while(|((its, _), _)| *its == hash)
+            .find_map(|((_, number), _)| {
+                let mut records = self.pages.0[*number as usize].records();
+                let (start, record) = records.find(|(_, record)| record.id() == id.as_bytes())?;
+                Some((*number as usize, start, record))
+            })
     }
 
     fn hash(&self, id: &[u8]) -> u32 {

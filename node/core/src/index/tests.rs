@@ -18,24 +18,43 @@ const GIVER: RelationshipId = RelationshipId::from_bytes([1; 16]);
 #[test]
 fn words_are_found_by_their_beginning_without_accents_and_only_as_they_are_now() {
     let mut index = index_of(&[
-        ("contact/1", &[("name", "Chloé Besson"), ("city", "Lyon"), ("note", "l’ÉTÉ à ΑΘΗΝΑΣ")]),
+        (
+            "contact/1",
+            &[
+                ("name", "Chloé Besson"),
+                ("city", "Lyon"),
+                ("note", "l’ÉTÉ à ΑΘΗΝΑΣ"),
+            ],
+        ),
         ("contact/2", &[("city", "Paris")]),
     ]);
     for typed in ["chlo", "CHLOE", "bes chloe\u{301}", "\"chloé*"] {
         assert_eq!(paths(&index, typed), ["contact/1/name"], "{typed}");
     }
-    assert_eq!([paths(&index, "ete"), paths(&index, "αθήνας")], [["contact/1/note"]; 2]);
+    assert_eq!(
+        [paths(&index, "ete"), paths(&index, "αθήνας")],
+        [["contact/1/note"]; 2]
+    );
     for typed in ["hloe", "chloe lyon", "city", "typed", "", "*"] {
         assert!(paths(&index, typed).is_empty(), "{typed}");
     }
-    assert_eq!(index.search("LYON", None, 1)[0].record.as_deref(), Some("Chloé Besson"));
+    assert_eq!(
+        index.search("LYON", None, 1)[0].record.as_deref(),
+        Some("Chloé Besson")
+    );
     assert!(index.search("lyon", Some("note"), 1).is_empty());
     index.put(&record("contact/1", &[("city", "Lille")]));
-    assert_eq!((paths(&index, "lyon").len(), paths(&index, "lille").len()), (0, 1));
+    assert_eq!(
+        (paths(&index, "lyon").len(), paths(&index, "lille").len()),
+        (0, 1)
+    );
     let revision = index.revision("contact");
     index.put(&record("contact/1", &[]));
     assert_ne!(index.revision("contact"), revision);
-    assert_eq!((paths(&index, "lille").len(), index.kinds()), (0, vec![("contact".to_owned(), 1)]));
+    assert_eq!(
+        (paths(&index, "lille").len(), index.kinds()),
+        (0, vec![("contact".to_owned(), 1)])
+    );
     index.put(&record("contact/2", &[]));
     assert_eq!((index.kinds().len(), index.bytes()), (0, 0));
 }
@@ -53,16 +72,43 @@ fn a_word_is_found_wherever_it_lies_in_its_page_and_similar_bytes_are_not() {
 #[test]
 fn whole_words_come_first_then_short_texts_and_dated_records_newest_first() {
     let index = index_of(&[
-        ("note/long", &[("text", "Ask at the desk of Grandval whether the lamp can be returned")]),
-        ("transaction/old", &[("date", "2024-03-01"), ("description", "GRANDVAL")]),
-        ("transaction/begun", &[("date", "2026-12-01"), ("description", "GRANDVALLEE")]),
-        ("transaction/new", &[("date", "2026-11-02"), ("description", "CB GRANDVAL MARKET LYON 01/11")]),
+        (
+            "note/long",
+            &[(
+                "text",
+                "Ask at the desk of Grandval whether the lamp can be returned",
+            )],
+        ),
+        (
+            "transaction/old",
+            &[("date", "2024-03-01"), ("description", "GRANDVAL")],
+        ),
+        (
+            "transaction/begun",
+            &[("date", "2026-12-01"), ("description", "GRANDVALLEE")],
+        ),
+        (
+            "transaction/new",
+            &[
+                ("date", "2026-11-02"),
+                ("description", "CB GRANDVAL MARKET LYON 01/11"),
+            ],
+        ),
         ("company/it", &[("name", "Grandval SA")]),
     ]);
-    let best = ["company/it", "transaction/new", "transaction/old", "note/long", "transaction/begun"];
+    let best = [
+        "company/it",
+        "transaction/new",
+        "transaction/old",
+        "note/long",
+        "transaction/begun",
+    ];
     for limit in 0..=best.len() {
         let found = index.search("grandval", None, limit);
-        assert_eq!(Vec::from_iter(found.iter().map(|one| one.path.rsplit_once('/').unwrap().0)), best[..limit]);
+        assert_eq!(
+            Vec::from_iter(found.iter().map(|one| one.path.rsplit_once('/').unwrap().0)),
+            best[..limit]
+        );
     }
 }
 
@@ -71,8 +117,14 @@ fn many_changes_leave_each_record_once_in_its_place_and_no_room_behind() {
     let (mut index, mut model) = (Index::new(""), BTreeMap::new());
     for step in 0..6_000_usize {
         let number = step.wrapping_mul(2_654_435_761) % 1_009;
-        let (path, day) = (format!("note/{number}"), format!("{}-01-01", 1_000 + number));
-        let text = format!("word{step} {}", "x".repeat(if step % 499 == 0 { 40_000 } else { step % 300 }));
+        let (path, day) = (
+            format!("note/{number}"),
+            format!("{}-01-01", 1_000 + number),
+        );
+        let text = format!(
+            "word{step} {}",
+            "x".repeat(if step % 499 == 0 { 40_000 } else { step % 300 })
+        );
         if step % 7 == 0 {
             index.put(&record(&path, &[]));
             model.remove(&number);
@@ -82,14 +134,31 @@ fn many_changes_leave_each_record_once_in_its_place_and_no_room_behind() {
         }
     }
     let newest_first = Vec::from_iter(model.keys().rev().map(|number| format!("note/{number}")));
-    let listed = (0..11).flat_map(|page| index.records("note", page * 100, 100)).map(|(path, _)| path);
+    let listed = (0..11)
+        .flat_map(|page| index.records("note", page * 100, 100))
+        .map(|(path, _)| path);
     assert_eq!(Vec::from_iter(listed), newest_first);
-    assert_eq!(paths(&index, "word")[9], format!("{}/text", newest_first[9]));
+    assert_eq!(
+        paths(&index, "word")[9],
+        format!("{}/text", newest_first[9])
+    );
     let mut visited = Vec::new();
-    index.each("note", &mut |row| visited.push((row.id.clone(), row.text("text").to_owned())));
-    let by_id = BTreeMap::from_iter(model.iter().map(|(number, text)| (number.to_string(), text.clone())));
+    index.each("note", &mut |row| {
+        visited.push((row.id.clone(), row.text("text").to_owned()))
+    });
+    let by_id = BTreeMap::from_iter(
+        model
+            .iter()
+            .map(|(number, text)| (number.to_string(), text.clone())),
+    );
     assert_eq!(visited, Vec::from_iter(by_id));
-    assert!(index.bytes() < 3 * model.values().map(|text| text.len() as u64 + 60).sum::<u64>());
+    assert!(
+        index.bytes()
+            < 3 * model
+                .values()
+                .map(|text| text.len() as u64 + 60)
+                .sum::<u64>()
+    );
 }
 
 #[test]
@@ -100,11 +169,17 @@ fn each_type_comes_back_as_it_went_in_and_files_are_left_out() {
         ("count", parsed(Type::Integer, "3")),
         ("file", Value::Scalar(Scalar::Bytes(vec![1]))),
         ("is", parsed(Type::Boolean, "true")),
-        ("tags", Value::List(vec![Scalar::Text("a\nb".into()), Scalar::Integer(2)])),
+        (
+            "tags",
+            Value::List(vec![Scalar::Text("a\nb".into()), Scalar::Integer(2)]),
+        ),
     ];
     let mut all = record("note/1", &[]);
     for (name, value) in values {
-        all.fields.push(ScannedField { source: name, ..field(name, value) });
+        all.fields.push(ScannedField {
+            source: name,
+            ..field(name, value)
+        });
     }
     let mut index = Index::new("");
     index.put(&all);
@@ -112,50 +187,137 @@ fn each_type_comes_back_as_it_went_in_and_files_are_left_out() {
     let expected = json!({ "amount": typed("decimal", json!("-12.5")), "count": typed("integer", json!(3)),
         "is": typed("boolean", json!(true)), "tags": typed("list", json!(["a\nb", 2])) });
     assert_eq!(index.fields("note/1"), expected);
-    assert_eq!(index.search("b 2", None, 9).pop().map(|found| found.source).as_deref(), Some("tags"));
+    assert_eq!(
+        index
+            .search("b 2", None, 9)
+            .pop()
+            .map(|found| found.source)
+            .as_deref(),
+        Some("tags")
+    );
 }
 
 #[test]
 fn unlinked_records_are_looked_up_by_phrase_words_and_phone() {
     let mut index = index_of(&[
-        ("contact/a", &[("name", "Émile Roux"), ("postcode", "69003"), ("phone", "06 12 34 56 78")]),
-        ("contact/b", &[("name", "roux, emile"), ("customer_number", "17"), ("note", "0612345678")]),
+        (
+            "contact/a",
+            &[
+                ("name", "Émile Roux"),
+                ("postcode", "69003"),
+                ("phone", "06 12 34 56 78"),
+            ],
+        ),
+        (
+            "contact/b",
+            &[
+                ("name", "roux, emile"),
+                ("customer_number", "17"),
+                ("note", "0612345678"),
+            ],
+        ),
         ("contact/me", &[("name", "Shop")]),
     ]);
-    index.put(&Scanned { is_linked: true, ..record("contact/c", &[("name", "Emile Roux"), ("customer_number", "9")]) });
-    for lookup in [Lookup::Phrase("emile roux"), Lookup::Words("69003 Roux"), Lookup::Phone("+33612345678")] {
+    index.put(&Scanned {
+        is_linked: true,
+        ..record(
+            "contact/c",
+            &[("name", "Emile Roux"), ("customer_number", "9")],
+        )
+    });
+    for lookup in [
+        Lookup::Phrase("emile roux"),
+        Lookup::Words("69003 Roux"),
+        Lookup::Phone("+33612345678"),
+    ] {
         assert_eq!(index.unlinked(lookup), ["contact/a"]);
     }
-    assert_eq!([Lookup::Words("emi rou"), Lookup::Beginnings("emi rou")].map(|one| index.unlinked(one).len()), [0, 2]);
+    assert_eq!(
+        [Lookup::Words("emi rou"), Lookup::Beginnings("emi rou")]
+            .map(|one| index.unlinked(one).len()),
+        [0, 2]
+    );
 }
 
 #[test]
 fn the_table_finds_own_contacts_and_nothing_that_a_stranger_gave() {
     let mut index = index_of(&[
-        ("contact/a", &[("given_name", "Émile"), ("family_name", "Bernard"), ("phone", "06 12 34 56 78")]),
-        ("contact/b", &[("name", "Anne Bernard"), ("customer_number", "17"), ("city", "Lyon")]),
-        ("contact/given-1", &[("name", "Eve Bernard"), ("customer_number", "17")]),
+        (
+            "contact/a",
+            &[
+                ("given_name", "Émile"),
+                ("family_name", "Bernard"),
+                ("phone", "06 12 34 56 78"),
+            ],
+        ),
+        (
+            "contact/b",
+            &[
+                ("name", "Anne Bernard"),
+                ("customer_number", "17"),
+                ("city", "Lyon"),
+            ],
+        ),
+        (
+            "contact/given-1",
+            &[("name", "Eve Bernard"), ("customer_number", "17")],
+        ),
         ("contact/me", &[("name", "Cave Bernard")]),
     ]);
-    let (zoe, hers) = (RelationshipId::from_bytes([7; 16]), [("name", "Zoé Bernard"), ("customer_number", "17")]);
-    index.put(&Scanned { is_linked: true, customer: Some(zoe), ..record("contact/z", &hers) });
-    index.put(&Scanned { is_linked: true, customer: Some(zoe), ..record("contact/y", &[("name", "Her son")]) });
+    let (zoe, hers) = (
+        RelationshipId::from_bytes([7; 16]),
+        [("name", "Zoé Bernard"), ("customer_number", "17")],
+    );
+    index.put(&Scanned {
+        is_linked: true,
+        customer: Some(zoe),
+        ..record("contact/z", &hers)
+    });
+    index.put(&Scanned {
+        is_linked: true,
+        customer: Some(zoe),
+        ..record("contact/y", &[("name", "Her son")])
+    });
     let words = |text: &str| Vec::from_iter(text.split_whitespace().map(str::to_owned));
-    let found = |text| Vec::from_iter(index.unconnected(&words(text), 0, 9).1.into_iter().map(|(record, _)| record));
-    assert_eq!([found(""), found("ernard")], [["contact/b", "contact/a"]; 2]);
+    let found = |text| {
+        Vec::from_iter(
+            index
+                .unconnected(&words(text), 0, 9)
+                .1
+                .into_iter()
+                .map(|(record, _)| record),
+        )
+    };
+    assert_eq!(
+        [found(""), found("ernard")],
+        [["contact/b", "contact/a"]; 2]
+    );
     assert_eq!(found("bernard ly"), ["contact/b"]);
     assert_eq!([found("emile"), found("33612345678")], [["contact/a"]; 2]);
     assert!(found("yon").is_empty() && found("@").is_empty());
-    assert_eq!(Vec::from_iter(index.customers_with(&words("lyon zoe"))), [(zoe, 0b10)]);
+    assert_eq!(
+        Vec::from_iter(index.customers_with(&words("lyon zoe"))),
+        [(zoe, 0b10)]
+    );
     assert_eq!(index.contacts_of(&[zoe])[&zoe].0, "contact/z");
-    assert_eq!(index.unlinked_with_numbers(&["17".to_owned()].into()), ["contact/b"]);
+    assert_eq!(
+        index.unlinked_with_numbers(&["17".to_owned()].into()),
+        ["contact/b"]
+    );
 }
 
 #[test]
 fn the_books_are_made_again_only_for_a_change_that_they_show() {
-    let paid = [("date", "2026-01-05"), ("amount", "-3"), ("description", "CB GRANDVAL")];
+    let paid = [
+        ("date", "2026-01-05"),
+        ("amount", "-3"),
+        ("description", "CB GRANDVAL"),
+    ];
     let mut answer = record("transaction/1", &paid);
-    answer.fields.iter_mut().for_each(|field| field.source = "import:Grandval/orders.csv");
+    answer
+        .fields
+        .iter_mut()
+        .for_each(|field| field.source = "import:Grandval/orders.csv");
     let mut index = Index::new("");
     index.put(&answer);
     let mut are_kept = |change: Scanned<'_>| {
@@ -163,14 +325,23 @@ fn the_books_are_made_again_only_for_a_change_that_they_show() {
         index.put(&change);
         Arc::ptr_eq(&before, &index.books())
     };
-    assert!(are_kept(record("request/1", &[("who", "Ondelle"), ("state", "draft")])));
+    assert!(are_kept(record(
+        "request/1",
+        &[("who", "Ondelle"), ("state", "draft")]
+    )));
     assert!(are_kept(record("contact/friend", &[("name", "Bo")])));
     assert!(are_kept(record("company/ondelle", &[("name", "Ondelle")])));
-    assert!(!are_kept(record("company/ondelle_removed", &[("removed", "[]")])));
+    assert!(!are_kept(record(
+        "company/ondelle_removed",
+        &[("removed", "[]")]
+    )));
     assert!(are_kept(waiting(record("transaction/given-1", &paid))));
     assert!(!are_kept(record("transaction/given-1", &paid)));
     assert!(!are_kept(record("request/2", &[("who", "Grandval")])));
-    assert!(are_kept(record("request/2", &[("who", "Grandval"), ("state", "sent")])));
+    assert!(are_kept(record(
+        "request/2",
+        &[("who", "Grandval"), ("state", "sent")]
+    )));
     assert!(!are_kept(record("contact/me", &[("name", "Ana")])));
     assert!(!are_kept(record("transaction/1", &[])));
 }
@@ -179,8 +350,14 @@ fn the_books_are_made_again_only_for_a_change_that_they_show() {
 fn books_that_are_being_made_keep_their_snapshot_while_the_index_changes() {
     let mut index = index_of(&[("transaction/1", &[("date", "2026-01-05"), ("amount", "-3")])]);
     let earlier = index.lazy_books();
-    index.put(&record("transaction/2", &[("date", "2026-01-06"), ("amount", "-4")]));
-    assert_eq!([earlier.get(), index.books()].map(|books| books.payments.len()), [1, 2]);
+    index.put(&record(
+        "transaction/2",
+        &[("date", "2026-01-06"), ("amount", "-4")],
+    ));
+    assert_eq!(
+        [earlier.get(), index.books()].map(|books| books.payments.len()),
+        [1, 2]
+    );
 }
 
 #[test]
@@ -198,10 +375,15 @@ fn a_little_free_room_does_not_make_a_refill_worth_it() {
     let mut paths = Vec::new();
     while !index.is_over_budget() {
         paths.push(format!("note/given-{}", paths.len()));
-        index.put(&waiting(record(&paths[paths.len() - 1], &[("text", &long)])));
+        index.put(&waiting(record(
+            &paths[paths.len() - 1],
+            &[("text", &long)],
+        )));
     }
     for (removed, is_worth_it) in [(10, false), (paths.len() / 2 + 10, true)] {
-        paths[..removed].iter().for_each(|path| index.put(&record(path, &[])));
+        paths[..removed]
+            .iter()
+            .for_each(|path| index.put(&record(path, &[])));
         assert_eq!(index.budgets.is_worth_refilling(), is_worth_it);
     }
 }
@@ -210,13 +392,22 @@ fn a_little_free_room_does_not_make_a_refill_worth_it() {
 fn what_waits_for_a_yes_is_found_but_never_visited_and_takes_bounded_room() {
     let (mut index, long) = (Index::new(""), "\u{1}".repeat(TEXT_MAX_BYTES * 2));
     for number in 0..5_000 {
-        index.put(&waiting(record(&format!("note/given-{number}"), &[("a", "lamp"), ("b", &long)])));
+        index.put(&waiting(record(
+            &format!("note/given-{number}"),
+            &[("a", "lamp"), ("b", &long)],
+        )));
     }
     index.put(&record("note/own", &[("a", "chair")]));
     let mut visited = Vec::new();
     index.each("note", &mut |row| visited.push(row.id.clone()));
-    assert_eq!((visited, paths(&index, "lamp").len()), (vec!["own".to_owned()], 10));
-    assert_eq!((index.gifts(), index.text("note/given-0", "a")), (vec![(GIVER, "note".to_owned(), 5_000)], None));
+    assert_eq!(
+        (visited, paths(&index, "lamp").len()),
+        (vec!["own".to_owned()], 10)
+    );
+    assert_eq!(
+        (index.gifts(), index.text("note/given-0", "a")),
+        (vec![(GIVER, "note".to_owned(), 5_000)], None)
+    );
     assert!(index.bytes() < 2 * budget::Class::Waiting.max_bytes()[0] as u64);
 }
 
@@ -225,11 +416,23 @@ fn junk_mail_takes_its_own_room_and_the_next_senders_bill_is_still_found() {
     let (mut index, long) = (Index::new(""), "junk ".repeat(13_000));
     let junk = |number: usize| format!("document/{number}");
     for number in 0..500 {
-        index.put(&record(&junk(number), &[("title", "offer"), ("text", &long), ("received_at", "2027")]));
+        index.put(&record(
+            &junk(number),
+            &[("title", "offer"), ("text", &long), ("received_at", "2027")],
+        ));
     }
-    assert!(index.is_over_budget() && index.bytes() < 2 * budget::Class::Mail.max_bytes()[0] as u64);
+    assert!(
+        index.is_over_budget() && index.bytes() < 2 * budget::Class::Mail.max_bytes()[0] as u64
+    );
     assert_eq!(index.text(&junk(499), "title").as_deref(), Some("offer"));
-    index.put(&record("document/bill", &[("text", "meter"), ("received_at", "2027"), ("sender", "ondelle.fr")]));
+    index.put(&record(
+        "document/bill",
+        &[
+            ("text", "meter"),
+            ("received_at", "2027"),
+            ("sender", "ondelle.fr"),
+        ],
+    ));
     assert_eq!(paths(&index, "meter"), ["document/bill/text"]);
     assert!(!index.budgets.is_worth_refilling());
     (0..450).for_each(|number| index.put(&record(&junk(number), &[])));
@@ -240,33 +443,67 @@ fn junk_mail_takes_its_own_room_and_the_next_senders_bill_is_still_found() {
 fn a_huge_answer_takes_bounded_room_and_its_short_values_still_count() {
     let (mut index, long) = (Index::new(""), "a".repeat(250_000));
     for number in 0..300 {
-        index.put(&record(&format!("note/given-{number}"), &[("amount", "12"), ("body", &long)]));
+        index.put(&record(
+            &format!("note/given-{number}"),
+            &[("amount", "12"), ("body", &long)],
+        ));
     }
     assert!(index.bytes() < budget::Class::Given.max_bytes()[1] as u64);
-    assert_eq!(index.text("note/given-299", "amount").as_deref(), Some("12"));
+    assert_eq!(
+        index.text("note/given-299", "amount").as_deref(),
+        Some("12")
+    );
 }
 
 fn field(name: &str, value: Value) -> ScannedField<'_> {
-    ScannedField { name, value: Cow::Owned(value), at: Timestamp::from_millis(0), source: "typed", waits: false }
+    ScannedField {
+        name,
+        value: Cow::Owned(value),
+        at: Timestamp::from_millis(0),
+        source: "typed",
+        waits: false,
+    }
 }
 
 fn record<'a>(path: &'a str, fields: &[(&'a str, &str)]) -> Scanned<'a> {
     let (kind, id) = path.split_once('/').unwrap();
-    let fields = fields.iter().map(|(name, text)| field(name, Value::text(*text))).collect();
-    Scanned { kind, id, fields, is_linked: false, customer: None, giver: None }
+    let fields = fields
+        .iter()
+        .map(|(name, text)| field(name, Value::text(*text)))
+        .collect();
+    Scanned {
+        kind,
+        id,
+        fields,
+        is_linked: false,
+        customer: None,
+        giver: None,
+    }
 }
 
 fn waiting(mut record: Scanned<'_>) -> Scanned<'_> {
-    record.fields.iter_mut().for_each(|field| field.waits = true);
-    Scanned { giver: Some(GIVER), ..record }
+    record
+        .fields
+        .iter_mut()
+        .for_each(|field| field.waits = true);
+    Scanned {
+        giver: Some(GIVER),
+        ..record
+    }
 }
 
 fn index_of(records: &[(&str, &[(&str, &str)])]) -> Index {
     let mut index = Index::new("");
-    records.iter().for_each(|(path, fields)| index.put(&record(path, fields)));
+    records
+        .iter()
+        .for_each(|(path, fields)| index.put(&record(path, fields)));
     index
 }
 
 fn paths(index: &Index, text: &str) -> Vec<String> {
-    index.search(text, None, 10).into_iter().map(|found| found.path).collect()
+    index
+        .search(text, None, 10)
+        .into_iter()
+        .map(|found| found.path)
+        .collect()
 }

@@ -1,26 +1,33 @@
 //! Compares texts word by word, without regard to case and accents.
 //!
-//! A *searched* text is ASCII in any case, or else the result of [`fold`]. So most texts need no second copy, and all
-//! can be compared as bytes.
+//! A *searched* text is ASCII in any case, or else the result of [`fold`]. So most texts need no
+//! second copy, and all can be compared as bytes.
 
 use std::cmp::Ordering;
 
 use unicode_normalization::{UnicodeNormalization, char::is_combining_mark};
 
-/// The text in lowercase and without accents. Signs beyond ASCII become spaces, so that any other byte beyond ASCII
-/// belongs to a word.
+/// The text in lowercase and without accents. Signs beyond ASCII become spaces, so that any other
+/// byte beyond ASCII belongs to a word.
 pub(super) fn fold(text: &str) -> String {
     let plain = |letter: char| match letter {
         'ς' => 'σ',
         _ if letter.is_ascii() || letter.is_alphanumeric() => letter,
         _ => ' ',
     };
-    text.chars().flat_map(char::to_lowercase).nfd().filter(|letter| !is_combining_mark(*letter)).map(plain).collect()
+    text.chars()
+        .flat_map(char::to_lowercase)
+        .nfd()
+        .filter(|letter| !is_combining_mark(*letter))
+        .map(plain)
+        .collect()
 }
 
 /// The alphabetical order of two searched texts.
 pub(super) fn compare(one: &[u8], other: &[u8]) -> Ordering {
-    one.iter().map(u8::to_ascii_lowercase).cmp(other.iter().map(u8::to_ascii_lowercase))
+    one.iter()
+        .map(u8::to_ascii_lowercase)
+        .cmp(other.iter().map(u8::to_ascii_lowercase))
 }
 
 /// How well a word matches a text, best first.
@@ -36,7 +43,10 @@ pub(super) struct Words(Vec<Vec<u8>>);
 impl Words {
     /// Up to `most` words of a text, or `None` if it has none.
     pub(super) fn of(text: &str, most: usize) -> Option<Self> {
-        let words: Vec<Vec<u8>> = split(fold(text).as_bytes()).take(most).map(<[u8]>::to_vec).collect();
+        let words: Vec<Vec<u8>> = split(fold(text).as_bytes())
+            .take(most)
+            .map(<[u8]>::to_vec)
+            .collect();
         (!words.is_empty()).then_some(Self(words))
     }
 
@@ -46,18 +56,28 @@ impl Words {
 
     /// The word that is likely to be the rarest.
     pub(super) fn longest(&self) -> &[u8] {
-        self.iter().max_by_key(|word| word.len()).unwrap_or_default()
+        self.iter()
+            .max_by_key(|word| word.len())
+            .unwrap_or_default()
     }
 
     /// The worst fit of any of the words in a searched text, or `None` if one is missing.
     pub(super) fn fit(&self, text: &[u8]) -> Option<Fit> {
-        self.iter().try_fold(Fit::Whole, |worst, word| Some(worst.max(fit(word, text)?)))
+        self.iter()
+            .try_fold(Fit::Whole, |worst, word| Some(worst.max(fit(word, text)?)))
     }
 
     /// Whether a searched text has the words one after the other.
     pub(super) fn are_phrase_in(&self, text: &[u8]) -> bool {
-        let is_phrase = |run: &[&[u8]]| run.iter().zip(self.iter()).all(|(one, word)| one.eq_ignore_ascii_case(word));
-        self.fit(text) == Some(Fit::Whole) && Vec::from_iter(split(text)).windows(self.0.len()).any(is_phrase)
+        let is_phrase = |run: &[&[u8]]| {
+            run.iter()
+                .zip(self.iter())
+                .all(|(one, word)| one.eq_ignore_ascii_case(word))
+        };
+        self.fit(text) == Some(Fit::Whole)
+            && Vec::from_iter(split(text))
+                .windows(self.0.len())
+                .any(is_phrase)
     }
 }
 
@@ -67,7 +87,9 @@ pub(super) fn fit(word: &[u8], text: &[u8]) -> Option<Fit> {
     let mut best = None;
     for start in memchr::memchr2_iter(first, first.to_ascii_uppercase(), &text[..=last_start]) {
         let end = start + word.len();
-        if (start == 0 || !is_in_word(text[start - 1])) && text[start..end].eq_ignore_ascii_case(word) {
+        if (start == 0 || !is_in_word(text[start - 1]))
+            && text[start..end].eq_ignore_ascii_case(word)
+        {
             if !text.get(end).copied().is_some_and(is_in_word) {
                 return Some(Fit::Whole);
             }
@@ -78,7 +100,8 @@ pub(super) fn fit(word: &[u8], text: &[u8]) -> Option<Fit> {
 }
 
 fn split(text: &[u8]) -> impl Iterator<Item = &[u8]> {
-    text.split(|byte| !is_in_word(*byte)).filter(|word| !word.is_empty())
+    text.split(|byte| !is_in_word(*byte))
+        .filter(|word| !word.is_empty())
 }
 
 const fn is_in_word(byte: u8) -> bool {

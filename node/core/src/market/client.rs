@@ -12,8 +12,8 @@ use serde::de::{DeserializeOwned, IgnoredAny};
 use tokio::sync::Semaphore;
 
 use super::json::{
-    About, Backup, BackupVersion, BoardPage, Item, Mail, Opened, Posted, ProblemCode, Read, ReadBox, Refused,
-    StoredVersion, WAIT_MAX_S, is_cursor,
+    About, Backup, BackupVersion, BoardPage, Item, Mail, Opened, Posted, ProblemCode, Read,
+    ReadBox, Refused, StoredVersion, WAIT_MAX_S, is_cursor,
 };
 use crate::{
     failure::{Failure, NodeRefusal},
@@ -22,7 +22,8 @@ use crate::{
     system::{Environment, Instant, locked},
 };
 
-/// How long a call may take, beside the wait of a read. A market may have to fetch a domain's file first.
+/// How long a call may take, beside the wait of a read. A market may have to fetch a domain's file
+/// first.
 const ANSWER_WITHIN: Duration = Duration::from_secs(15);
 /// Twice what an honest market sends at most.
 const ANSWER_MAX_BYTES: u64 = 8 << 20;
@@ -34,7 +35,13 @@ const BACKUP_WAIT_S: u64 = 70;
 const BYTES_PER_MILLISECOND: u64 = 32;
 
 /// The limits at which a market stops taking our posts or boxes, whoever they are for.
-const SILENCING: [&str; 5] = ["frame_bytes_a_day", "bytes_a_day", "network_bytes_a_day", "boxes_a_day", "size_bytes"];
+const SILENCING: [&str; 5] = [
+    "frame_bytes_a_day",
+    "bytes_a_day",
+    "network_bytes_a_day",
+    "boxes_a_day",
+    "size_bytes",
+];
 
 /// Why a call failed.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -100,17 +107,37 @@ impl Client {
         Self::under(environment, access, Lease::default())
     }
 
-    /// A client whose calls wait for this lease. A node that was replaced must neither post nor empty the boxes.
-    pub(super) fn under(environment: &'static dyn Environment, access: &MarketAccess, lease: Lease) -> Self {
-        let (last, limit, posts) = (Mutex::default(), Mutex::default(), Semaphore::new(POSTS_AT_ONCE));
+    /// A client whose calls wait for this lease. A node that was replaced must neither post nor
+    /// empty the boxes.
+    pub(super) fn under(
+        environment: &'static dyn Environment,
+        access: &MarketAccess,
+        lease: Lease,
+    ) -> Self {
+        let (last, limit, posts) = (
+            Mutex::default(),
+            Mutex::default(),
+            Semaphore::new(POSTS_AT_ONCE),
+        );
         let connection = route(access, environment).and_then(|route| environment.connect(route));
-        Self(Arc::new(Shared { access: access.clone(), connection, environment, posts, last, limit, lease }))
+        Self(Arc::new(Shared {
+            access: access.clone(),
+            connection,
+            environment,
+            posts,
+            last,
+            limit,
+            lease,
+        }))
     }
 
     /// Cuts its connections. Every later call of it and its clones fails.
     pub(super) fn shut_down(&self) {
         self.0.posts.close();
-        self.0.connection.iter().for_each(|connection| connection.shut_down());
+        self.0
+            .connection
+            .iter()
+            .for_each(|connection| connection.shut_down());
     }
 
     #[must_use]
@@ -122,10 +149,12 @@ impl Client {
     #[must_use]
     pub fn answered_within(&self, time: Duration) -> Option<bool> {
         let last = *locked(&self.0.last);
-        last.filter(|(at, _)| at.elapsed() <= time).map(|(_, answered)| answered)
+        last.filter(|(at, _)| at.elapsed() <= time)
+            .map(|(_, answered)| answered)
     }
 
-    /// Whether the market refused a call within this time, for a limit that stops all our posts or boxes.
+    /// Whether the market refused a call within this time, for a limit that stops all our posts or
+    /// boxes.
     #[must_use]
     pub fn was_limited_within(&self, time: Duration) -> bool {
         locked(&self.0.limit).is_some_and(|at| at.elapsed() <= time)
@@ -138,49 +167,104 @@ impl Client {
     }
 
     pub async fn about(&self) -> Result<About, MarketError> {
-        let about: About = self.call(Method::GET, "market".to_owned(), None, Vec::new(), 0).await?;
-        if about.format == 1 { Ok(about) } else { Err(MarketError::NotAMarket) }
+        let about: About = self
+            .call(Method::GET, "market".to_owned(), None, Vec::new(), 0)
+            .await?;
+        if about.format == 1 {
+            Ok(about)
+        } else {
+            Err(MarketError::NotAMarket)
+        }
     }
 
     /// Opens a box, or renews it.
     pub async fn open(&self, secret: &BoxSecret) -> Result<Opened, MarketError> {
-        self.call(Method::PUT, box_path(secret.name()), Some(secret), Vec::new(), 0).await
+        self.call(
+            Method::PUT,
+            box_path(secret.name()),
+            Some(secret),
+            Vec::new(),
+            0,
+        )
+        .await
     }
 
     /// Closes a box, with its wish. One that is not there counts as closed.
     pub async fn close(&self, secret: &BoxSecret) -> Result<(), MarketError> {
-        self.call::<IgnoredAny>(Method::DELETE, box_path(secret.name()), Some(secret), Vec::new(), 0).await.map(drop)
+        self.call::<IgnoredAny>(
+            Method::DELETE,
+            box_path(secret.name()),
+            Some(secret),
+            Vec::new(),
+            0,
+        )
+        .await
+        .map(drop)
     }
 
-    /// Posts to somebody's box. Posting the same bytes again changes nothing, unless they are a frame.
+    /// Posts to somebody's box. Posting the same bytes again changes nothing, unless they are a
+    /// frame.
     pub async fn post(&self, to: BoxName, post: Vec<u8>) -> Result<Posted, MarketError> {
-        let turn = self.0.environment.timeout(ANSWER_WITHIN, self.0.posts.acquire()).await;
+        let turn = self
+            .0
+            .environment
+            .timeout(ANSWER_WITHIN, self.0.posts.acquire())
+            .await;
         let _turn = turn.and_then(Result::ok).ok_or(MarketError::Unreachable)?;
         self.call(Method::POST, box_path(to), None, post, 0).await
     }
 
     /// Posts to a board. A wish needs the secret of its open box at this market.
-    pub async fn pin(&self, board: &Board, post: Vec<u8>, secret: Option<&BoxSecret>) -> Result<Posted, MarketError> {
-        self.call(Method::POST, format!("boards/{board}"), secret, post, 0).await
+    pub async fn pin(
+        &self,
+        board: &Board,
+        post: Vec<u8>,
+        secret: Option<&BoxSecret>,
+    ) -> Result<Posted, MarketError> {
+        self.call(Method::POST, format!("boards/{board}"), secret, post, 0)
+            .await
     }
 
-    /// Reads our boxes after their cursors, and waits this long if they have nothing new. Dropping the future
-    /// ends the wait at the market too. A crowded market answers at once, so a caller must pace its reads.
-    pub async fn read(&self, boxes: &[(BoxSecret, Option<String>)], wait: Duration) -> Result<Mail, MarketError> {
+    /// Reads our boxes after their cursors, and waits this long if they have nothing new. Dropping
+    /// the future ends the wait at the market too. A crowded market answers at once, so a caller
+    /// must pace its reads.
+    pub async fn read(
+        &self,
+        boxes: &[(BoxSecret, Option<String>)],
+        wait: Duration,
+    ) -> Result<Mail, MarketError> {
         let one = |(secret, after): &(BoxSecret, Option<String>)| ReadBox {
             secret: HEXLOWER.encode(secret.expose()),
             after: after.clone(),
         };
-        let read = Read { boxes: boxes.iter().map(one).collect(), wait_s: wait.as_secs().min(WAIT_MAX_S) };
+        let read = Read {
+            boxes: boxes.iter().map(one).collect(),
+            wait_s: wait.as_secs().min(WAIT_MAX_S),
+        };
         let body = serde_json::to_vec(&read).map_err(|_| MarketError::NotAllowed)?;
-        self.call(Method::POST, "read".to_owned(), None, body, read.wait_s).await
+        self.call(Method::POST, "read".to_owned(), None, body, read.wait_s)
+            .await
     }
 
     /// The version of the backup that this secret has. A market of an earlier program knows none.
     pub async fn backup_version(&self, secret: &BoxSecret) -> Result<BackupVersion, MarketError> {
-        match self.call(Method::GET, backup_path(secret) + "/version", Some(secret), Vec::new(), 0).await {
-            Ok(StoredVersion { version }) => BackupVersion::parse(&version).ok_or(MarketError::NotAMarket),
-            Err(MarketError::Refused { code: ProblemCode::NotFound, .. }) => Ok(BackupVersion::NONE),
+        match self
+            .call(
+                Method::GET,
+                backup_path(secret) + "/version",
+                Some(secret),
+                Vec::new(),
+                0,
+            )
+            .await
+        {
+            Ok(StoredVersion { version }) => {
+                BackupVersion::parse(&version).ok_or(MarketError::NotAMarket)
+            }
+            Err(MarketError::Refused {
+                code: ProblemCode::NotFound,
+                ..
+            }) => Ok(BackupVersion::NONE),
             Err(error) => Err(error),
         }
     }
@@ -196,15 +280,35 @@ impl Client {
         version: BackupVersion,
         backup: Vec<u8>,
     ) -> Result<(), MarketError> {
-        let path = format!("{}?expected={expected}&version={version}", backup_path(secret));
-        self.call::<IgnoredAny>(Method::PUT, path, Some(secret), backup, 0).await.map(drop)
+        let path = format!(
+            "{}?expected={expected}&version={version}",
+            backup_path(secret)
+        );
+        self.call::<IgnoredAny>(Method::PUT, path, Some(secret), backup, 0)
+            .await
+            .map(drop)
     }
 
     /// Fetches a backup, if there is one.
     pub async fn backup(&self, secret: &BoxSecret) -> Result<Option<Vec<u8>>, MarketError> {
-        match self.call(Method::GET, backup_path(secret), Some(secret), Vec::new(), BACKUP_WAIT_S).await {
-            Ok(Backup { body }) => BASE64.decode(body.as_bytes()).map(Some).map_err(|_| MarketError::NotAMarket),
-            Err(MarketError::Refused { code: ProblemCode::NotFound, .. }) => Ok(None),
+        match self
+            .call(
+                Method::GET,
+                backup_path(secret),
+                Some(secret),
+                Vec::new(),
+                BACKUP_WAIT_S,
+            )
+            .await
+        {
+            Ok(Backup { body }) => BASE64
+                .decode(body.as_bytes())
+                .map(Some)
+                .map_err(|_| MarketError::NotAMarket),
+            Err(MarketError::Refused {
+                code: ProblemCode::NotFound,
+                ..
+            }) => Ok(None),
             Err(error) => Err(error),
         }
     }
@@ -213,18 +317,35 @@ impl Client {
     ///
     /// # Errors
     /// [`ProblemCode::Over`] if the market has another version.
-    pub async fn delete_backup(&self, secret: &BoxSecret, expected: BackupVersion) -> Result<(), MarketError> {
+    pub async fn delete_backup(
+        &self,
+        secret: &BoxSecret,
+        expected: BackupVersion,
+    ) -> Result<(), MarketError> {
         let path = format!("{}?expected={expected}", backup_path(secret));
-        self.call::<IgnoredAny>(Method::DELETE, path, Some(secret), Vec::new(), 0).await.map(drop)
+        self.call::<IgnoredAny>(Method::DELETE, path, Some(secret), Vec::new(), 0)
+            .await
+            .map(drop)
     }
 
     /// Reads one page of a board.
-    pub async fn board(&self, board: &Board, after: Option<&str>) -> Result<BoardPage, MarketError> {
+    pub async fn board(
+        &self,
+        board: &Board,
+        after: Option<&str>,
+    ) -> Result<BoardPage, MarketError> {
         let after = after.unwrap_or_default();
         if !is_cursor(after) {
             return Err(MarketError::NotAMarket);
         }
-        self.call(Method::GET, format!("boards/{board}?after={after}"), None, Vec::new(), 0).await
+        self.call(
+            Method::GET,
+            format!("boards/{board}?after={after}"),
+            None,
+            Vec::new(),
+            0,
+        )
+        .await
     }
 
     async fn call<T: DeserializeOwned>(
@@ -239,18 +360,34 @@ impl Client {
             return Err(MarketError::Unreachable);
         }
         let connection = self.0.connection.as_ref().ok_or(MarketError::NotAllowed)?;
-        let content = if path == "read" { "application/json" } else { "application/octet-stream" };
-        let mut request = Request::builder().method(&method).uri(format!("{}/v1/{path}", self.url()));
+        let content = if path == "read" {
+            "application/json"
+        } else {
+            "application/octet-stream"
+        };
+        let mut request = Request::builder()
+            .method(&method)
+            .uri(format!("{}/v1/{path}", self.url()));
         if let Some(secret) = secret {
-            request = request.header("authorization", format!("Bearer {}", HEXLOWER.encode(secret.expose())));
+            request = request.header(
+                "authorization",
+                format!("Bearer {}", HEXLOWER.encode(secret.expose())),
+            );
         }
         let within = ANSWER_WITHIN + Duration::from_secs(wait_s) + time_to_carry(body.len());
         let request = match method {
             Method::GET | Method::DELETE => request.body(None),
             _ => request.header("content-type", content).body(Some(body)),
         };
-        let Ok(request) = request else { return self.noted(Err(MarketError::NotAllowed)) };
-        let call = HttpCall { request, within, answer_max_bytes: ANSWER_MAX_BYTES, is_long_poll: wait_s > 0 };
+        let Ok(request) = request else {
+            return self.noted(Err(MarketError::NotAllowed));
+        };
+        let call = HttpCall {
+            request,
+            within,
+            answer_max_bytes: ANSWER_MAX_BYTES,
+            is_long_poll: wait_s > 0,
+        };
         let answer = connection.send(call).await.map_err(|error| match error {
             WebError::NotAllowed => MarketError::NotAllowed,
             _ => MarketError::Unreachable,
@@ -261,7 +398,10 @@ impl Client {
     fn noted<T>(&self, outcome: Result<T, MarketError>) -> Result<T, MarketError> {
         let answered = matches!(outcome, Ok(_) | Err(MarketError::Refused { .. }));
         *locked(&self.0.last) = Some((Instant::now(), answered));
-        if let Err(MarketError::Refused { code: ProblemCode::Limit, limit: Some(name) }) = &outcome
+        if let Err(MarketError::Refused {
+            code: ProblemCode::Limit,
+            limit: Some(name),
+        }) = &outcome
             && SILENCING.contains(&name.as_str())
         {
             *locked(&self.0.limit) = Some(Instant::now());
@@ -278,7 +418,9 @@ pub(super) fn time_to_carry(bytes: usize) -> Duration {
 fn route(access: &MarketAccess, environment: &dyn Environment) -> Option<Route> {
     let is_plain = access.url.as_str().starts_with("http:");
     match &access.named_by {
-        NamedBy::Others if is_plain => environment.is_local_trial().then_some(Route::Direct(Reach::Any)),
+        NamedBy::Others if is_plain => environment
+            .is_local_trial()
+            .then_some(Route::Direct(Reach::Any)),
         NamedBy::Others => Some(Route::Direct(Reach::PublicOnly)),
         NamedBy::Us { proxy: None } if is_plain => Some(Route::Direct(Reach::Any)),
         NamedBy::Us { proxy: None } => Some(Route::Default),
@@ -291,8 +433,14 @@ fn parse_answer<T: DeserializeOwned>(status: u16, bytes: &[u8]) -> Result<T, Mar
         return serde_json::from_slice(bytes).map_err(|_| MarketError::NotAMarket);
     }
     Err(match serde_json::from_slice(bytes) {
-        Ok(Refused { error }) => MarketError::Refused { code: error.code, limit: error.limit },
-        Err(_) if status == 413 => MarketError::Refused { code: ProblemCode::TooLarge, limit: None },
+        Ok(Refused { error }) => MarketError::Refused {
+            code: error.code,
+            limit: error.limit,
+        },
+        Err(_) if status == 413 => MarketError::Refused {
+            code: ProblemCode::TooLarge,
+            limit: None,
+        },
         Err(_) if status >= 500 || status == 429 => MarketError::Unreachable,
         Err(_) => MarketError::NotAMarket,
     })

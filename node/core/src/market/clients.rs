@@ -1,4 +1,5 @@
-//! The clients that a running node shares, so that connections to a market are reused and all learn when it is away.
+//! The clients that a running node shares, so that connections to a market are reused and all learn
+//! when it is away.
 
 use std::{
     collections::HashMap,
@@ -31,7 +32,12 @@ impl Clients {
     /// Clients whose calls wait for this lease.
     #[must_use]
     pub fn new(environment: &'static dyn Environment, lease: Lease) -> Self {
-        Self { cached: Arc::default(), changed: watch::Sender::default(), lease, environment }
+        Self {
+            cached: Arc::default(),
+            changed: watch::Sender::default(),
+            lease,
+            environment,
+        }
     }
 
     /// The client for this market. It contacts nobody yet.
@@ -51,10 +57,13 @@ impl Clients {
     #[must_use]
     pub fn is_silent(&self, market: &MarketUrl, within: Duration) -> bool {
         let cached = locked(&self.cached);
-        cached.values().any(|client| client.url() == market && client.answered_within(within) == Some(false))
+        cached
+            .values()
+            .any(|client| client.url() == market && client.answered_within(within) == Some(false))
     }
 
-    /// Drops the clients that `stays` turns down, with their connections and proxy passwords, and wakes the watchers.
+    /// Drops the clients that `stays` turns down, with their connections and proxy passwords, and
+    /// wakes the watchers.
     pub fn retain(&self, stays: impl Fn(&MarketAccess) -> bool) {
         locked(&self.cached).retain(|access, _| stays(access));
         self.changed.send_replace(());
@@ -62,11 +71,14 @@ impl Clients {
 
     /// Ends all contact: drops every client, and cuts the calls of those who still hold one.
     pub fn shut_down(&self) {
-        locked(&self.cached).drain().for_each(|(_, client)| client.shut_down());
+        locked(&self.cached)
+            .drain()
+            .for_each(|(_, client)| client.shut_down());
         self.changed.send_replace(());
     }
 
-    /// Wakes its holder when a market is added, changed or removed, and when the node is locked or unlocked.
+    /// Wakes its holder when a market is added, changed or removed, and when the node is locked or
+    /// unlocked.
     #[must_use]
     pub fn changes(&self) -> watch::Receiver<()> {
         self.changed.subscribe()

@@ -1,12 +1,13 @@
-//! Runs the engine's errands at markets, and turns frames in boxes into ordinary links (`docs/PROTOCOL.md` §28).
+//! Runs the engine's errands at markets, and turns frames in boxes into ordinary links
+//! (`docs/PROTOCOL.md` §28).
 //!
 //! ```text
 //! engine ── orders ──▶ Office ── calls ────▶ market
 //!        ◀─ events ──         ◀─ outcomes ──
 //! ```
 //!
-//! The office decides everything, without a clock or a network, and [`serve`] drives it. Nothing here logs a market, a
-//! box or a payload.
+//! The office decides everything, without a clock or a network, and [`serve`] drives it. Nothing
+//! here logs a market, a box or a payload.
 
 mod dials;
 mod limits;

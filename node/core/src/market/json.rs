@@ -1,6 +1,7 @@
 //! The JSON of a market's routes, which its server writes and its clients read.
 //!
-//! Names, secrets and ids are lower-case hexadecimal, and bodies are standard Base64. A cursor is opaque.
+//! Names, secrets and ids are lower-case hexadecimal, and bodies are standard Base64. A cursor is
+//! opaque.
 
 use data_encoding::HEXLOWER;
 use serde::{Deserialize, Serialize};
@@ -14,7 +15,8 @@ pub const PAGE_MAX: usize = 100;
 /// A market adds no further item to an answer whose bodies have this many bytes.
 pub const ANSWER_BODIES_BYTES: usize = 2 << 20;
 
-/// The largest backup that a market keeps, and the name of that limit. A market that does not list it keeps none.
+/// The largest backup that a market keeps, and the name of that limit. A market that does not list
+/// it keeps none.
 pub const BACKUP_MAX_BYTES: usize = 4 << 20;
 pub const BACKUP_LIMIT: &str = "backup_bytes";
 /// The limits at which a market refuses a backup that has grown, and would take a smaller one.
@@ -26,7 +28,10 @@ pub const CURSOR_MAX_BYTES: usize = 128;
 /// Whether a market's cursor can be put into a URL as it is.
 #[must_use]
 pub fn is_cursor(text: &str) -> bool {
-    text.len() <= CURSOR_MAX_BYTES && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-._".contains(&byte))
+    text.len() <= CURSOR_MAX_BYTES
+        && text
+            .bytes()
+            .all(|byte| byte.is_ascii_alphanumeric() || b"-._".contains(&byte))
 }
 
 /// Reads a name, a secret or an id.
@@ -71,7 +76,8 @@ pub struct Backup {
     pub body: String,
 }
 
-/// What its writer calls one upload of a backup. A market only compares it. It is written as 32 hexadecimal digits.
+/// What its writer calls one upload of a backup. A market only compares it. It is written as 32
+/// hexadecimal digits.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct BackupVersion(pub u128);
 
@@ -103,7 +109,8 @@ pub struct Posted {
     pub id: String,
 }
 
-/// The body of `POST /v1/read`. It is answered when a box has items or is missing, or after `wait_s`.
+/// The body of `POST /v1/read`. It is answered when a box has items or is missing, or after
+/// `wait_s`.
 #[derive(Clone, Serialize, Deserialize)]
 pub struct Read {
     pub boxes: Vec<ReadBox>,
@@ -115,7 +122,8 @@ pub struct Read {
 #[derive(Clone, Serialize, Deserialize)]
 pub struct ReadBox {
     pub secret: String,
-    /// The `next` of the last answer for this box. Without it, or if it is unknown, the box is read from its start.
+    /// The `next` of the last answer for this box. Without it, or if it is unknown, the box is read
+    /// from its start.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub after: Option<String>,
 }
@@ -142,14 +150,15 @@ pub struct BoxPage {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct BoardPage {
     pub items: Vec<Item>,
-    /// The ids of items that were closed, withdrawn, replaced or banned after the cursor. Readers drop expired items
-    /// by themselves.
+    /// The ids of items that were closed, withdrawn, replaced or banned after the cursor. Readers
+    /// drop expired items by themselves.
     pub gone: Vec<String>,
     pub next: String,
     /// Whether another page follows now.
     #[serde(default)]
     pub more: bool,
-    /// The cursor was unknown, so this is the first page again, and the reader drops what it had of this board.
+    /// The cursor was unknown, so this is the first page again, and the reader drops what it had of
+    /// this board.
     #[serde(default)]
     pub restarted: bool,
 }
@@ -192,7 +201,8 @@ pub enum ProblemCode {
     Banned,
     /// 404: no such box or route, or a board that this market does not carry.
     NotFound,
-    /// 409: the wish is closed, or the offer was replaced or withdrawn, or the backup has another version.
+    /// 409: the wish is closed, or the offer was replaced or withdrawn, or the backup has another
+    /// version.
     Over,
     /// 413.
     TooLarge,

@@ -16,5 +16,6 @@ pub trait Preferences: Send + Sync {
 
 /// The preferences that the program has put among the API's extensions.
 pub fn of(api: &Api) -> &Arc<dyn Preferences> {
-    api.extension().expect("`control::router` makes the API with them")
+    api.extension()
+        .expect("`control::router` makes the API with them")
 }

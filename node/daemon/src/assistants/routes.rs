@@ -1,7 +1,8 @@
 //! Routes under `/v1/agents`, which connect, list and remove assistants.
 
 use allod_api::{
-    AddAgent, AgentAskJson, AgentJson, AskDetailJson, DoneJson, Items, ListAgents, RUNS_HERE, RemoveAgent, Time,
+    AddAgent, AgentAskJson, AgentJson, AskDetailJson, DoneJson, Items, ListAgents, RUNS_HERE,
+    RemoveAgent, Time,
 };
 use allod_app::server::{Api, Proved, Reply, Routes};
 use allod_core::{assistant_folders::socket_path, failure::NodeRefusal, system::locked};
@@ -24,8 +25,15 @@ use super::{
 use crate::HasNode;
 
 /// Words that people may type for [`RUNS_HERE`].
-const WORDS_FOR_HERE: [&str; 7] =
-    [RUNS_HERE, "this computer", "here", "local", "cet ordinateur", "cette machine", "ici"];
+const WORDS_FOR_HERE: [&str; 7] = [
+    RUNS_HERE,
+    "this computer",
+    "here",
+    "local",
+    "cet ordinateur",
+    "cette machine",
+    "ici",
+];
 
 pub fn routes() -> Routes {
     routes!("agents", [agent_list, agent_add, agent_remove])
@@ -36,26 +44,49 @@ async fn all(api: &Api) -> Reply<Vec<AgentJson>> {
         return Ok(Vec::new());
     }
     let (home, seen) = (api.home(), api.kept::<Seen>());
-    let command = std::env::current_exe().map_or_else(|_| "allod".to_owned(), |path| path.display().to_string());
+    let command = std::env::current_exe()
+        .map_or_else(|_| "allod".to_owned(), |path| path.display().to_string());
     let json = |(agent, peer, since): (agent::Agent, String, _)| AgentJson {
         agent: peer,
         id: agent.relationship.long(),
         runs_at: agent.company.unwrap_or_else(|| RUNS_HERE.to_owned()),
         since: Time(since),
         seen: locked(&seen.0).contains(&AgentId::of(&agent.name)),
-        cut_off: check_passphrase_is_typed(api).err().map(|failure| failure.id.to_owned()),
+        cut_off: check_passphrase_is_typed(api)
+            .err()
+            .map(|failure| failure.id.to_owned()),
         // Linux adds this word after an update has replaced the program.
         command: command.trim_end_matches(" (deleted)").to_owned(),
-        socket: socket_path(home, AgentId::of(&agent.name)).display().to_string(),
+        socket: socket_path(home, AgentId::of(&agent.name))
+            .display()
+            .to_string(),
         // Clients start their servers with few environment variables, so the home is always named.
-        args: vec!["mcp".into(), agent.name, "--home".into(), home.display().to_string()],
+        args: vec![
+            "mcp".into(),
+            agent.name,
+            "--home".into(),
+            home.display().to_string(),
+        ],
     };
-    Ok(api.output(agent::List).await?.into_iter().map(json).collect())
+    Ok(api
+        .output(agent::List)
+        .await?
+        .into_iter()
+        .map(json)
+        .collect())
 }
 
 async fn named(api: &Api, name: &str) -> Reply<AgentJson> {
-    let found = all(api).await?.into_iter().find(|agent| agent.agent == name || agent.id == name);
-    found.ok_or_else(|| Refusal::NoAgent { name: name.to_owned() }.into())
+    let found = all(api)
+        .await?
+        .into_iter()
+        .find(|agent| agent.agent == name || agent.id == name);
+    found.ok_or_else(|| {
+        Refusal::NoAgent {
+            name: name.to_owned(),
+        }
+        .into()
+    })
 }
 
 /// Returns the assistant's details if an assistant made this ask.
@@ -65,7 +96,10 @@ async fn asking(api: &Api, ask: &AskView) -> Reply<Option<AgentAskJson>> {
         .await?
         .into_iter()
         .find(|agent| agent.agent == ask.peer)
-        .map(|agent| AgentAskJson { runs_at: agent.runs_at, minutes }))
+        .map(|agent| AgentAskJson {
+            runs_at: agent.runs_at,
+            minutes,
+        }))
 }
 
 /// Names the assistant that made this ask, if one did, and shows the values as it would get them.
@@ -73,7 +107,10 @@ pub async fn describe_ask(api: &Api, ask: &AskView, detail: &mut AskDetailJson) 
     detail.agent = asking(api, ask).await?;
     if detail.agent.is_some() {
         // A computed answer holds no text to clean, and keeps its type so that it can be formatted.
-        let stored = detail.values.iter_mut().filter(|field| field.source != SOURCE_COMPUTED);
+        let stored = detail
+            .values
+            .iter_mut()
+            .filter(|field| field.source != SOURCE_COMPUTED);
         stored.for_each(|field| field.value = handed(&field.value).into());
     }
     Ok(())
@@ -82,7 +119,11 @@ pub async fn describe_ask(api: &Api, ask: &AskView, detail: &mut AskDetailJson) 
 /// Refuses to grant an assistant's ask without the passphrase, even from a signed-in page.
 pub async fn check_unproved_answer(api: &Api, ask: &str) -> Reply<()> {
     if api.node().gate.is_closed()
-        && let (ask, _) = api.output(view::AskDetail { ask: ask.to_owned() }).await?
+        && let (ask, _) = api
+            .output(view::AskDetail {
+                ask: ask.to_owned(),
+            })
+            .await?
         && asking(api, &ask).await?.is_some()
     {
         return Err(NodeRefusal::AgentGate {}.into());
@@ -94,7 +135,11 @@ async fn agent_list(api: Api, _: ListAgents) -> Reply<Items<AgentJson>> {
     Ok(Items::all(all(&api).await?))
 }
 
-async fn agent_add(api: Api, proved: Option<Extension<Proved>>, request: AddAgent) -> Reply<AgentJson> {
+async fn agent_add(
+    api: Api,
+    proved: Option<Extension<Proved>>,
+    request: AddAgent,
+) -> Reply<AgentJson> {
     let (node, name) = (api.node(), request.name.trim().nfc().collect::<String>());
     if node.vault_file.read()?.protection() == ProtectionKind::None {
         return Err(NodeRefusal::AgentUnprotected {}.into());
@@ -102,21 +147,32 @@ async fn agent_add(api: Api, proved: Option<Extension<Proved>>, request: AddAgen
     check_passphrase_is_typed(&api)?;
     let runs_at = plain(&request.runs_at).trim().to_owned();
     if !(1..=PETNAME_MAX_BYTES).contains(&runs_at.chars().count()) {
-        return Err(NodeRefusal::AgentWhere { most: PETNAME_MAX_BYTES as u64 }.into());
+        return Err(NodeRefusal::AgentWhere {
+            most: PETNAME_MAX_BYTES as u64,
+        }
+        .into());
     }
     confirm_socket_path(&socket_path(&node.home, AgentId::of(&name)))?;
     if proved.is_none() {
         return Err(NodeRefusal::AgentGate {}.into());
     }
-    let company = Some(runs_at).filter(|place| !WORDS_FOR_HERE.contains(&place.to_lowercase().as_str()));
-    api.run(command::AddAgent { name: name.clone(), company }).await?;
+    let company =
+        Some(runs_at).filter(|place| !WORDS_FOR_HERE.contains(&place.to_lowercase().as_str()));
+    api.run(command::AddAgent {
+        name: name.clone(),
+        company,
+    })
+    .await?;
     locked(&api.kept::<Seen>().0).remove(&AgentId::of(&name));
     sockets::update(&api)?;
     named(&api, &name).await
 }
 
 async fn agent_remove(api: Api, RemoveAgent { name }: RemoveAgent) -> Reply<DoneJson> {
-    api.run(command::Forget { peer: named(&api, &name).await?.id }).await?;
+    api.run(command::Forget {
+        peer: named(&api, &name).await?.id,
+    })
+    .await?;
     sockets::update(&api)?;
     super::summary::sweep(api).await;
     Ok(DoneJson::done())

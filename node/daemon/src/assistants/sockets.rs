@@ -1,7 +1,7 @@
 //! The assistants' sockets, one for each.
 //!
-//! A socket identifies its caller, and serves only the four tools. Each has its own folder, which remains while the
-//! node is stopped, so a sandbox can mount that folder once.
+//! A socket identifies its caller, and serves only the four tools. Each has its own folder, which
+//! remains while the node is stopped, so a sandbox can mount that folder once.
 
 use std::{collections::BTreeMap, fs, sync::Mutex};
 
@@ -20,7 +20,8 @@ use crate::{
     server::socket::{Pace, Socket, serve},
 };
 
-/// Concurrent calls of one assistant. Further calls wait, so that it can't crowd out the person's own commands.
+/// Concurrent calls of one assistant. Further calls wait, so that it can't crowd out the person's
+/// own commands.
 const CONNECTIONS_MAX: usize = 8;
 
 #[derive(Default)]
@@ -51,19 +52,32 @@ pub fn update(api: &Api) -> Result<(), Failure> {
     let mut served = locked(&served.0);
     let agents = api.node().gate.agents.borrow().clone();
     served
-        .extract_if(.., |id, _| !agents.contains(id) || !socket_path(home, *id).exists())
+        .extract_if(.., |id, _| {
+            !agents.contains(id) || !socket_path(home, *id).exists()
+        })
         .for_each(|(_, task)| task.abort());
-    for folder in folders(home).filter(|folder| agents.iter().all(|id| !folder.ends_with(id.short()))) {
+    for folder in
+        folders(home).filter(|folder| agents.iter().all(|id| !folder.ends_with(id.short())))
+    {
         let _ = fs::remove_file(folder.join(SOCKET));
         let _ = fs::remove_dir(folder);
     }
     for id in Vec::from_iter(agents.into_iter().filter(|id| !served.contains_key(id))) {
         let folder = home.join(id.short());
         create_directory(&folder).map_err(|error| Failure::io(&folder, &error))?;
-        let (socket, tools) =
-            (Socket::bind(&socket_path(home, id))?, crate::assistants::tools::router(api.clone(), id));
-        let pace = Pace { connections_max: CONNECTIONS_MAX, file_max_bytes: 0, ..Pace::default() };
-        served.insert(id, tokio::spawn(serve(socket, own_user(), tools, pace, api.stopping())).abort_handle());
+        let (socket, tools) = (
+            Socket::bind(&socket_path(home, id))?,
+            crate::assistants::tools::router(api.clone(), id),
+        );
+        let pace = Pace {
+            connections_max: CONNECTIONS_MAX,
+            file_max_bytes: 0,
+            ..Pace::default()
+        };
+        served.insert(
+            id,
+            tokio::spawn(serve(socket, own_user(), tools, pace, api.stopping())).abort_handle(),
+        );
     }
     Ok(())
 }

@@ -1,4 +1,5 @@
-//! Writes the summaries of payments that an assistant asks for; see [`allod_protocol::sharing::summary`].
+//! Writes the summaries of payments that an assistant asks for; see
+//! [`allod_protocol::sharing::summary`].
 //!
 //! They are written in the user's language, since the user reads them first.
 
@@ -32,19 +33,27 @@ const NAME_MAX_CHARS: usize = 40;
 /// The room that is kept for "and 12 more".
 const MORE_MAX_CHARS: usize = 40;
 
-/// Held from writing a summary until the ask that covers it exists, so that it is not removed in between.
+/// Held from writing a summary until the ask that covers it exists, so that it is not removed in
+/// between.
 #[derive(Default)]
 pub struct SweepLock(pub tokio::sync::Mutex<()>);
 
-/// Returns the text of each summary among these paths. There is one even without payments, so that nothing about an
-/// ask depends on them.
+/// Returns the text of each summary among these paths. There is one even without payments, so that
+/// nothing about an ask depends on them.
 pub async fn texts(api: &Api, paths: &[FieldPath]) -> Result<Vec<(FieldPath, Value)>, Failure> {
-    let wanted = Vec::from_iter(paths.iter().filter_map(|path| Some((path.clone(), Summary::at(path)?))));
+    let wanted = Vec::from_iter(
+        paths
+            .iter()
+            .filter_map(|path| Some((path.clone(), Summary::at(path)?))),
+    );
     if wanted.is_empty() {
         return Ok(Vec::new());
     }
     let (books, locale) = (books::books(api).await?, preferences::of(api).locale());
-    Ok(wanted.into_iter().map(|(path, summary)| (path, Value::text(text(&locale, &books, summary)))).collect())
+    Ok(wanted
+        .into_iter()
+        .map(|(path, summary)| (path, Value::text(text(&locale, &books, summary))))
+        .collect())
 }
 
 /// Removes the summaries that are neither asked for nor lent.
@@ -62,7 +71,11 @@ fn text(locale: &Locale, books: &Books, summary: Summary) -> String {
         Summary::Months => ("agent-summary-months", months(locale, books, today), today),
         Summary::Month { year, month } => {
             let first = Date::new(year, month, 1).unwrap_or_default();
-            ("agent-summary-month", categories(locale, books, first), first)
+            (
+                "agent-summary-month",
+                categories(locale, books, first),
+                first,
+            )
         }
     };
     let lead = locale.text(msg!(id, day = today.to_string(), month = month_text(month)));
@@ -73,7 +86,8 @@ fn text(locale: &Locale, books: &Books, summary: Summary) -> String {
     for (place, item) in items.iter().map(|item| visible(item)).enumerate() {
         line.push_str(if place == 0 { " " } else { "; " });
         if line.chars().count() + item.chars().count() + MORE_MAX_CHARS > VALUE_MAX_CHARS {
-            return line + &visible(&locale.text(msg!("agent-summary-more", count = items.len() - place)));
+            return line
+                + &visible(&locale.text(msg!("agent-summary-more", count = items.len() - place)));
         }
         line.push_str(&item);
     }
@@ -93,7 +107,9 @@ fn regular(locale: &Locale, books: &Books) -> Vec<String> {
     let item = |contract: &Contract| {
         let (id, every) = match contract.rhythm {
             Rhythm::Weeks(weeks) => ("agent-summary-weekly", weeks),
-            Rhythm::Months(1) if contract.per_year < 12 => ("agent-summary-paused", contract.per_year),
+            Rhythm::Months(1) if contract.per_year < 12 => {
+                ("agent-summary-paused", contract.per_year)
+            }
             Rhythm::Months(months) => ("agent-summary-monthly", months),
         };
         let mut name = contract.name.replace([';', '"', '“', '”', '«', '»'], " ");
@@ -101,22 +117,47 @@ fn regular(locale: &Locale, books: &Books) -> Vec<String> {
             name.replace_range(end.., "…");
         }
         let amount = locale.money(contract.price, &contract.currency);
-        locale.text(msg!(id, name, amount, every, day = contract.next.to_string()))
+        locale.text(msg!(
+            id,
+            name,
+            amount,
+            every,
+            day = contract.next.to_string()
+        ))
     };
-    books.contracts.iter().sorted_by_cached_key(|contract| Reverse(contract.yearly())).map(item).collect()
+    books
+        .contracts
+        .iter()
+        .sorted_by_cached_key(|contract| Reverse(contract.yearly()))
+        .map(item)
+        .collect()
 }
 
 /// The months that have payments, newest first.
 fn months(locale: &Locale, books: &Books, today: Date) -> Vec<String> {
     let item = |back: i64| {
-        let first = today.first_of_month().saturating_sub(Span::new().months(back));
+        let first = today
+            .first_of_month()
+            .saturating_sub(Span::new().months(back));
         let [spent, earned] = [Flow::Spending, Flow::Income].map(|flow| {
-            let totals = books.totals(&Filter::of(flow, first..=first.last_of_month()), Step::Whole, Group::Nothing);
+            let totals = books.totals(
+                &Filter::of(flow, first..=first.last_of_month()),
+                Step::Whole,
+                Group::Nothing,
+            );
             totals.iter().map(|total| money(locale, total)).join(" + ")
         });
         let has_payments = !spent.is_empty() || !earned.is_empty();
-        let [spent, earned] = [spent, earned].map(|sum| if sum.is_empty() { "0".to_owned() } else { sum });
-        has_payments.then(|| locale.text(msg!("agent-summary-sums", month = month_text(first), spent, earned)))
+        let [spent, earned] =
+            [spent, earned].map(|sum| if sum.is_empty() { "0".to_owned() } else { sum });
+        has_payments.then(|| {
+            locale.text(msg!(
+                "agent-summary-sums",
+                month = month_text(first),
+                spent,
+                earned
+            ))
+        })
     };
     (0..MONTHS).filter_map(item).collect()
 }
@@ -127,5 +168,8 @@ fn categories(locale: &Locale, books: &Books, first: Date) -> Vec<String> {
     let mut totals = books.totals(&filter, Step::Whole, Group::Category);
     totals.sort_by_key(|total| Reverse(total.amount));
     let name = |total: &Total<'_>| locale.text(format!("insights-group-{}", total.group));
-    totals.iter().map(|total| format!("{} {}", name(total), money(locale, total))).collect()
+    totals
+        .iter()
+        .map(|total| format!("{} {}", name(total), money(locale, total)))
+        .collect()
 }

@@ -1,8 +1,9 @@
 //! The daemon's handlers for the four tools at an assistant's socket.
 //!
-//! All limits are checked here, since `allod mcp` can be bypassed. A model reads these answers, so text from the
-//! person's records appears only under `value`, and every sentence is a constant. The node's usual errors would name
-//! the person, suggest similar paths, or tell the model which command to run.
+//! All limits are checked here, since `allod mcp` can be bypassed. A model reads these answers, so
+//! text from the person's records appears only under `value`, and every sentence is a constant. The
+//! node's usual errors would name the person, suggest similar paths, or tell the model which
+//! command to run.
 
 use std::{
     collections::BTreeSet,
@@ -76,10 +77,20 @@ struct GiveBack {
 #[derive(Serialize)]
 #[serde(untagged)]
 enum ToolAnswer {
-    Asked { ask: String, next: &'static str },
-    Lent { asks: Vec<ListedAsk>, fields: Vec<LentField> },
-    Read { values: Vec<ReadValue> },
-    GivenBack { given_back: BTreeSet<String> },
+    Asked {
+        ask: String,
+        next: &'static str,
+    },
+    Lent {
+        asks: Vec<ListedAsk>,
+        fields: Vec<LentField>,
+    },
+    Read {
+        values: Vec<ReadValue>,
+    },
+    GivenBack {
+        given_back: BTreeSet<String>,
+    },
 }
 
 #[derive(Serialize)]
@@ -111,7 +122,9 @@ struct Caller {
 
 /// `POST /ask`, `/lent`, `/read` and `/give_back`, for one assistant.
 pub fn router(api: Api, id: AgentId) -> Router {
-    Router::new().fallback(post(call)).with_state(Caller { api, id })
+    Router::new()
+        .fallback(post(call))
+        .with_state(Caller { api, id })
 }
 
 async fn call(
@@ -127,7 +140,11 @@ async fn call(
         "/lent" => caller.lent().await,
         "/read" => caller.read(serde_json::from_slice(&body)?).await,
         "/give_back" => caller.give_back(serde_json::from_slice(&body)?).await,
-        _ => Err(Denied(Code::NotFound, "There is no such tool.", "Call ask, lent, read or give_back.")),
+        _ => Err(Denied(
+            Code::NotFound,
+            "There is no such tool.",
+            "Call ask, lent, read or give_back.",
+        )),
     };
     answer.map(Json)
 }
@@ -139,29 +156,46 @@ impl Caller {
 
     async fn ask(&self, ask: Ask) -> Result<ToolAnswer, Denied> {
         let (now, reason) = (self.api.now(), visible(&ask.reason).trim().to_owned());
-        let span = ask.minutes.map_or(AGENT_LOAN, |minutes| Duration::from_secs(60) * minutes);
-        if span.is_zero() || span > AGENT_LOAN_MAX || !(1..=REASON_MAX_CHARS).contains(&reason.chars().count()) {
+        let span = ask
+            .minutes
+            .map_or(AGENT_LOAN, |minutes| Duration::from_secs(60) * minutes);
+        if span.is_zero()
+            || span > AGENT_LOAN_MAX
+            || !(1..=REASON_MAX_CHARS).contains(&reason.chars().count())
+        {
             return Err(BAD_ARGUMENTS);
         }
         let paths = paths(&ask.fields)?;
         let lending = Lending {
             peer: PERSON.to_owned(),
             selectors: paths.iter().cloned().map(Selector::Field).collect(),
-            purpose: Purpose::parse(ask.purpose.as_deref().unwrap_or("service")).map_err(|_| BAD_ARGUMENTS)?,
+            purpose: Purpose::parse(ask.purpose.as_deref().unwrap_or("service"))
+                .map_err(|_| BAD_ARGUMENTS)?,
             until: Some(now.after(span)),
             mode: Mode::Reference,
             terms: None,
         };
         let (asks, _) = self.run(Borrowed).await?;
-        if asks.get(ASKS_PER_HOUR - 1).is_some_and(|ask| now.since(ask.at) < Duration::from_secs(3_600)) {
+        if asks
+            .get(ASKS_PER_HOUR - 1)
+            .is_some_and(|ask| now.since(ask.at) < Duration::from_secs(3_600))
+        {
             return Err(TOO_MANY);
         }
-        let (summaries, turn) = (summary::texts(&self.api, &paths).await?, self.api.kept::<summary::SweepLock>());
+        let (summaries, turn) = (
+            summary::texts(&self.api, &paths).await?,
+            self.api.kept::<summary::SweepLock>(),
+        );
         let _turn = turn.0.lock().await;
         if !summaries.is_empty() {
             self.api.run(Renew(summaries)).await?;
         }
-        let command = command::Ask { lending, optional: Vec::new(), reason: Some(reason), benefit: None };
+        let command = command::Ask {
+            lending,
+            optional: Vec::new(),
+            reason: Some(reason),
+            benefit: None,
+        };
         let ask = self.run(command).await?;
         let next = "Tell the person that a question waits in Allod. They answer there, not in this chat. \
                     Then call lent.";
@@ -170,44 +204,74 @@ impl Caller {
 
     async fn lent(&self) -> Result<ToolAnswer, Denied> {
         let (asks, loans) = self.run(Borrowed).await?;
-        let asks = asks.iter().enumerate().filter(|(place, ask)| *place < ASKS_LISTED || is_running(ask, &loans));
-        let asks = asks.map(|(_, ask)| ListedAsk { ask: ask.ask.clone(), state: ask.state.as_str() });
+        let asks = asks
+            .iter()
+            .enumerate()
+            .filter(|(place, ask)| *place < ASKS_LISTED || is_running(ask, &loans));
+        let asks = asks.map(|(_, ask)| ListedAsk {
+            ask: ask.ask.clone(),
+            state: ask.state.as_str(),
+        });
         let fields = loans.iter().map(|loan| LentField {
             field: loan.field.clone(),
             purpose: loan.purpose.as_str().to_owned(),
             until: loan.until.map(known_time),
         });
-        Ok(ToolAnswer::Lent { asks: asks.collect(), fields: fields.collect() })
+        Ok(ToolAnswer::Lent {
+            asks: asks.collect(),
+            fields: fields.collect(),
+        })
     }
 
     async fn read(&self, read: Read) -> Result<ToolAnswer, Denied> {
         let (mut paths, (asks, loans)) = (paths(&read.fields)?, self.run(Borrowed).await?);
         let loan = |path: &FieldPath| loans.iter().find(|loan| loan.field == path.text());
-        // Fields that are not lent go first, so the engine refuses them before any other field counts as read.
+        // Fields that are not lent go first, so the engine refuses them before any other field
+        // counts as read.
         paths.sort_by_cached_key(|path| loan(path).is_some());
         let mut values = Vec::new();
         for path in paths {
             let why = loan(&path).map_or_else(Why::default, |loan| {
-                let ask = asks.iter().find(|ask| ask.grant.as_ref() == Some(&loan.grant));
-                let reason = ask.and_then(|ask| ask.reason.as_deref()).unwrap_or_default();
+                let ask = asks
+                    .iter()
+                    .find(|ask| ask.grant.as_ref() == Some(&loan.grant));
+                let reason = ask
+                    .and_then(|ask| ask.reason.as_deref())
+                    .unwrap_or_default();
                 let reason = reason[..reason.floor_char_boundary(SHORT_TEXT_MAX_BYTES)].to_owned();
-                Why { purpose: Some(loan.purpose.clone()), reason }
+                Why {
+                    purpose: Some(loan.purpose.clone()),
+                    reason,
+                }
             });
             let is_computed = path.record.kind.is_computed();
             let paths = vec![Path::Field(path)];
-            let get = command::Get { paths: paths.clone(), from: Some(PERSON.to_owned()), why };
+            let get = command::Get {
+                paths: paths.clone(),
+                from: Some(PERSON.to_owned()),
+                why,
+            };
             let fields = self.run(get).await?;
-            // The source is not passed on, because it names a file or a company, which was not lent.
+            // The source is not passed on, because it names a file or a company, which was not
+            // lent.
             let source = if is_computed {
                 SOURCE_COMPUTED
             } else {
                 let own = self.api.output(command::Get::new(paths, None)).await?;
                 let is_of_all = |source: &&str| own.iter().all(|field| field.source == *source);
-                [SOURCE_TYPED, SOURCE_COMPUTED].into_iter().find(is_of_all).unwrap_or("imported")
+                [SOURCE_TYPED, SOURCE_COMPUTED]
+                    .into_iter()
+                    .find(is_of_all)
+                    .unwrap_or("imported")
             };
             values.extend(fields.into_iter().map(|field| {
                 let value = handed(&allod_formats::json::to_json(&field.value));
-                ReadValue { field: field.path, value, at: known_time(field.at), source }
+                ReadValue {
+                    field: field.path,
+                    value,
+                    at: known_time(field.at),
+                    source,
+                }
             }));
         }
         Ok(ToolAnswer::Read { values })
@@ -218,15 +282,26 @@ impl Caller {
         if let Some(id) = give_back.ask.filter(|id| !id.is_empty()) {
             asks.retain(|ask| ask.ask.starts_with(&id));
             if asks.len() > 1 {
-                return Err(Denied(Code::Usage, "Several of your asks begin so.", "Give the whole id."));
+                return Err(Denied(
+                    Code::Usage,
+                    "Several of your asks begin so.",
+                    "Give the whole id.",
+                ));
             } else if asks.is_empty() {
-                return Err(Denied(Code::NotFound, "You made no such ask.", "Call lent to see your asks."));
+                return Err(Denied(
+                    Code::NotFound,
+                    "You made no such ask.",
+                    "Call lent to see your asks.",
+                ));
             }
         }
         let mut fields = BTreeSet::new();
         for ask in asks.into_iter().filter(|ask| is_running(ask, &loans)) {
             fields.extend(
-                loans.iter().filter(|loan| ask.grant.as_ref() == Some(&loan.grant)).map(|loan| loan.field.clone()),
+                loans
+                    .iter()
+                    .filter(|loan| ask.grant.as_ref() == Some(&loan.grant))
+                    .map(|loan| loan.field.clone()),
             );
             match ask.grant {
                 Some(grant) => self.run(command::GiveBack { grant }).await?,
@@ -239,7 +314,10 @@ impl Caller {
 }
 
 fn is_running(ask: &AskView, loans: &[Loan]) -> bool {
-    ask.state == AskState::Open || loans.iter().any(|loan| ask.grant.as_ref() == Some(&loan.grant))
+    ask.state == AskState::Open
+        || loans
+            .iter()
+            .any(|loan| ask.grant.as_ref() == Some(&loan.grant))
 }
 
 fn paths(fields: &[String]) -> Result<Vec<FieldPath>, Denied> {
@@ -260,7 +338,9 @@ pub fn check_passphrase_is_typed(api: &Api) -> Result<(), Failure> {
         return Err(NodeRefusal::AgentKeyring {}.into());
     }
     let service = Autostart::of(&node.home, &node.settings.node).and_then(|entry| entry.text());
-    if node.gate.from_file.load(Ordering::Relaxed) || service.is_some_and(|text| text.contains("--passphrase-file")) {
+    if node.gate.from_file.load(Ordering::Relaxed)
+        || service.is_some_and(|text| text.contains("--passphrase-file"))
+    {
         return Err(NodeRefusal::AgentFile {}.into());
     }
     Ok(())

@@ -1,7 +1,8 @@
 //! The task that carries shared items between the engine and the table `company`.
 //!
-//! It reads rows only when the sum of their versions differs from the sum that it knows. A row is written only in place
-//! of the version that this shard agreed on, so of two changes one wins, and a writer that was replaced does no harm.
+//! It reads rows only when the sum of their versions differs from the sum that it knows. A row is
+//! written only in place of the version that this shard agreed on, so of two changes one wins, and
+//! a writer that was replaced does no harm.
 
 use std::{collections::BTreeMap, sync::Arc, time::Duration};
 
@@ -13,13 +14,16 @@ use allod_protocol::{
     model::refusal::Code,
     operations::shared::{self, Item, Join, Published, Unpublished, Versions},
 };
-use allod_store::postgres::{COMPANY_PAGE, CURRENT_FOR, CompanyRow, Database, DatabaseError, Look, Shard};
+use allod_store::postgres::{
+    COMPANY_PAGE, CURRENT_FOR, CompanyRow, Database, DatabaseError, Look, Shard,
+};
 use tokio::time::sleep;
 
 use super::{Company, PAUSE, look};
 use crate::node::Node;
 
-/// The row that shard 0 writes after all that its home had. Until then the table does not show the company.
+/// The row that shard 0 writes after all that its home had. Until then the table does not show the
+/// company.
 const FOUNDED: &str = "founded";
 /// The pause after a round that failed.
 const RETRY: Duration = Duration::from_millis(500);
@@ -38,14 +42,23 @@ struct Rounds<'a> {
 
 /// It never returns.
 pub(super) async fn run(company: &Company, node: &Node, shard: &Arc<Shard>) {
-    let (mut asked, mut changed) = (company.asked.subscribe(), node.event_buffer.changes.shared());
+    let (mut asked, mut changed) = (
+        company.asked.subscribe(),
+        node.event_buffer.changes.shared(),
+    );
     let known = loop {
         match join(node, shard.number()).await {
             Ok(known) => break known,
             Err(_) => sleep(RETRY).await,
         }
     };
-    let mut rounds = Rounds { company, node, shard, version: known.values().sum(), known };
+    let mut rounds = Rounds {
+        company,
+        node,
+        shard,
+        version: known.values().sum(),
+        known,
+    };
     let mut has_marks = true;
     loop {
         let turn = *asked.borrow_and_update();
@@ -54,15 +67,25 @@ pub(super) async fn run(company: &Company, node: &Node, shard: &Arc<Shard>) {
         match rounds.one(is_asked, has_marks).await {
             Ok(Some(version)) => {
                 has_marks = false;
-                company.progress.send_modify(|progress| (progress.answered, progress.damage) = ((turn, version), None));
+                company.progress.send_modify(|progress| {
+                    (progress.answered, progress.damage) = ((turn, version), None)
+                });
             }
             Ok(None) => {}
             Err(failure) => {
-                tracing::debug!(id = failure.id, "the company's shared rows were not exchanged");
+                tracing::debug!(
+                    id = failure.id,
+                    "the company's shared rows were not exchanged"
+                );
                 let is_known = company.progress.borrow().damage.is_some();
                 if failure.code == Code::Damaged && !is_known {
-                    tracing::error!(id = failure.id, "the company's rows are damaged, so this shard serves nobody");
-                    company.progress.send_modify(|progress| progress.damage = Some(failure));
+                    tracing::error!(
+                        id = failure.id,
+                        "the company's rows are damaged, so this shard serves nobody"
+                    );
+                    company
+                        .progress
+                        .send_modify(|progress| progress.damage = Some(failure));
                 }
                 sleep(RETRY).await;
             }
@@ -80,15 +103,22 @@ async fn join(node: &Node, shard: u8) -> Result<Known, Failure> {
     let (mut known, mut after) = (Known::new(), None);
     loop {
         let page = node.engine.output(Versions(after)).await?;
-        let Some((last, _)) = page.last() else { return Ok(known) };
+        let Some((last, _)) = page.last() else {
+            return Ok(known);
+        };
         after = Some(last.clone());
         known.extend(page);
     }
 }
 
 impl Rounds<'_> {
-    /// Adopts and publishes all that is due. Returns the company's version, or `None` if it waits for shard 0.
-    async fn one(&mut self, mut wants_look: bool, mut has_marks: bool) -> Result<Option<i64>, Failure> {
+    /// Adopts and publishes all that is due. Returns the company's version, or `None` if it waits
+    /// for shard 0.
+    async fn one(
+        &mut self,
+        mut wants_look: bool,
+        mut has_marks: bool,
+    ) -> Result<Option<i64>, Failure> {
         loop {
             let look = self.look(wants_look).await?;
             if look.version != self.version {
@@ -96,7 +126,9 @@ impl Rounds<'_> {
             }
             let is_founded = self.known.contains_key(FOUNDED);
             let waits = !is_founded && self.shard.number() != 0;
-            self.company.progress.send_modify(|progress| progress.awaits_first_shard = waits);
+            self.company
+                .progress
+                .send_modify(|progress| progress.awaits_first_shard = waits);
             if waits {
                 return Ok(None);
             }
@@ -119,19 +151,27 @@ impl Rounds<'_> {
 
     /// The shard's last look, or a new one if that is too old to go by.
     async fn look(&self, is_wanted: bool) -> Result<Look, Failure> {
-        let is_good = |last: &Look| !is_wanted && last.version >= self.version && last.age() < CURRENT_FOR * 2 / 3;
+        let is_good = |last: &Look| {
+            !is_wanted && last.version >= self.version && last.age() < CURRENT_FOR * 2 / 3
+        };
         if !self.shard.last_look().as_ref().is_some_and(is_good) {
             look(self.shard).await?;
         }
-        Ok(self.shard.last_look().ok_or(NodeRefusal::CompanyUnread {})?)
+        Ok(self
+            .shard
+            .last_look()
+            .ok_or(NodeRefusal::CompanyUnread {})?)
     }
 
-    /// Hands the rows that we don't know to the engine. If the table went back, it compares all of them.
+    /// Hands the rows that we don't know to the engine. If the table went back, it compares all of
+    /// them.
     async fn adopt(&mut self, went_back: bool) -> Result<(), Failure> {
         let (database, known) = (Arc::clone(self.shard.database()), self.known.clone());
         let (known, items) = blocking(move || Ok(read(&database, known, went_back)?)).await?;
         if went_back {
-            tracing::warn!("the company's shared rows are older than this shard's, and are published again");
+            tracing::warn!(
+                "the company's shared rows are older than this shard's, and are published again"
+            );
         }
         let mut skipped = 0;
         for step in shared::in_steps(items) {
@@ -145,7 +185,10 @@ impl Rounds<'_> {
             });
         }
         if skipped > 0 {
-            tracing::warn!(skipped, "shared rows need a newer program, or clash with a record of this shard");
+            tracing::warn!(
+                skipped,
+                "shared rows need a newer program, or clash with a record of this shard"
+            );
         }
         (self.version, self.known) = (known.values().sum(), known);
         Ok(())
@@ -155,7 +198,11 @@ impl Rounds<'_> {
     async fn publish(&mut self, items: Vec<Item>) -> Result<bool, Failure> {
         let database = Arc::clone(self.shard.database());
         let (items, are_written) = blocking(move || {
-            let rows = Vec::from_iter(items.iter().map(|item| (&*item.name, item.version, item.value.as_slice())));
+            let rows = Vec::from_iter(
+                items
+                    .iter()
+                    .map(|item| (&*item.name, item.version, item.value.as_slice())),
+            );
             let are_written = database.put_company_rows(&rows)?;
             Ok((items, are_written))
         })
@@ -173,15 +220,28 @@ impl Rounds<'_> {
     }
 }
 
-/// The rows that differ from the known ones, as they were at one moment, and what is known with them. With `are_all`, a
-/// known row that is gone comes as version 0.
-fn read(database: &Database, mut known: Known, are_all: bool) -> Result<(Known, Vec<Item>), DatabaseError> {
-    let gone = if are_all { std::mem::take(&mut known) } else { Known::new() };
+/// The rows that differ from the known ones, as they were at one moment, and what is known with
+/// them. With `are_all`, a known row that is gone comes as version 0.
+fn read(
+    database: &Database,
+    mut known: Known,
+    are_all: bool,
+) -> Result<(Known, Vec<Item>), DatabaseError> {
+    let gone = if are_all {
+        std::mem::take(&mut known)
+    } else {
+        Known::new()
+    };
     let mut rows = BTreeMap::from_iter(gone.into_keys().map(|name| (name, (0, Vec::new().into()))));
     loop {
         let page = database.company_rows(&known)?;
         let is_last = page.len() < COMPANY_PAGE;
-        for CompanyRow { name, version, value } in page {
+        for CompanyRow {
+            name,
+            version,
+            value,
+        } in page
+        {
             known.insert(name.clone(), version);
             rows.insert(name, (version, value));
         }
@@ -189,7 +249,13 @@ fn read(database: &Database, mut known: Known, are_all: bool) -> Result<(Known, 
             rows.remove(FOUNDED);
             return Ok((
                 known,
-                rows.into_iter().map(|(name, (version, value))| Item { name, version, value }).collect(),
+                rows.into_iter()
+                    .map(|(name, (version, value))| Item {
+                        name,
+                        version,
+                        value,
+                    })
+                    .collect(),
             ));
         }
     }

@@ -1,7 +1,8 @@
 //! The backup files in the chosen folder.
 //!
-//! A file is ours only if its name has this home's mark, so nothing else in the folder is ever touched. The name also
-//! holds the backup's time, so there is no list that could disagree with the folder.
+//! A file is ours only if its name has this home's mark, so nothing else in the folder is ever
+//! touched. The name also holds the backup's time, so there is no list that could disagree with the
+//! folder.
 
 use std::{
     fs, io,
@@ -40,14 +41,26 @@ impl Folder {
     pub fn saved(&self) -> io::Result<Vec<SavedBackup>> {
         let ending = format!("-{:08x}.backup", self.mark);
         let time = |name: &str| {
-            let time =
-                jiff::civil::DateTime::strptime(TIME, name.strip_prefix("allod-")?.strip_suffix(&ending)?).ok()?;
+            let time = jiff::civil::DateTime::strptime(
+                TIME,
+                name.strip_prefix("allod-")?.strip_suffix(&ending)?,
+            )
+            .ok()?;
             from_jiff(jiff::tz::TimeZone::UTC.to_timestamp(time).ok()?)
         };
         let mut all = Vec::new();
         for entry in fs::read_dir(&self.path)? {
             let entry = entry?;
-            all.extend(entry.file_name().to_str().and_then(time).map(|at| SavedBackup { file: entry.path(), at }));
+            all.extend(
+                entry
+                    .file_name()
+                    .to_str()
+                    .and_then(time)
+                    .map(|at| SavedBackup {
+                        file: entry.path(),
+                        at,
+                    }),
+            );
         }
         all.sort_by_key(|saved| std::cmp::Reverse(saved.at));
         Ok(all)
@@ -70,7 +83,8 @@ impl Folder {
             .prefix(part.file_name().unwrap_or_default())
             .rand_bytes(0)
             .tempfile_in(&self.path)?;
-        // A disk without rights, such as a memory stick, may refuse this. The backup is encrypted all the same.
+        // A disk without rights, such as a memory stick, may refuse this. The backup is encrypted
+        // all the same.
         let _ = allod_platform::file::make_private(file.as_file(), &part);
         io::copy(&mut made.file, &mut file)?;
         allod_platform::home::persist(file, &self.file(made.about.at)?, true)
@@ -78,11 +92,13 @@ impl Folder {
 
     fn file(&self, at: Timestamp) -> io::Result<PathBuf> {
         let time = to_jiff(at).ok_or(io::ErrorKind::Other)?.strftime(TIME);
-        Ok(self.path.join(format!("allod-{time}-{:08x}.backup", self.mark)))
+        Ok(self
+            .path
+            .join(format!("allod-{time}-{:08x}.backup", self.mark)))
     }
 
-    /// Removes the backups that are too old or too many. The newest always stays, and so does the newest that is not
-    /// dated in the future.
+    /// Removes the backups that are too old or too many. The newest always stays, and so does the
+    /// newest that is not dated in the future.
     pub fn prune(&self, now: Timestamp) -> io::Result<()> {
         let all = self.saved()?;
         let newest = all.iter().position(|saved| saved.at <= now).unwrap_or(0);
@@ -96,12 +112,21 @@ impl Folder {
 
     /// Whether no backup was made in the last day.
     pub fn is_due(&self, now: Timestamp) -> io::Result<bool> {
-        Ok(!self.saved()?.iter().any(|saved| saved.at <= now && now.since(saved.at) < DAY))
+        Ok(!self
+            .saved()?
+            .iter()
+            .any(|saved| saved.at <= now && now.since(saved.at) < DAY))
     }
 }
 
 fn remove(file: &Path) -> io::Result<()> {
-    fs::remove_file(file).or_else(|error| if error.kind() == io::ErrorKind::NotFound { Ok(()) } else { Err(error) })
+    fs::remove_file(file).or_else(|error| {
+        if error.kind() == io::ErrorKind::NotFound {
+            Ok(())
+        } else {
+            Err(error)
+        }
+    })
 }
 
 #[cfg(test)]
@@ -113,14 +138,24 @@ mod tests {
     }
 
     fn with_backups(place: &Path, mark: u32, days: impl IntoIterator<Item = u32>) -> Folder {
-        let folder = Folder { path: place.to_owned(), keep_days: 3, mark };
-        days.into_iter().for_each(|number| fs::write(folder.file(day(number)).unwrap(), "").unwrap());
+        let folder = Folder {
+            path: place.to_owned(),
+            keep_days: 3,
+            mark,
+        };
+        days.into_iter()
+            .for_each(|number| fs::write(folder.file(day(number)).unwrap(), "").unwrap());
         folder
     }
 
     fn days_after_pruning(folder: &Folder, today: u32) -> Vec<u64> {
         folder.prune(day(today)).unwrap();
-        folder.saved().unwrap().iter().map(|saved| saved.at.day() - day(0).day()).collect()
+        folder
+            .saved()
+            .unwrap()
+            .iter()
+            .map(|saved| saved.at.day() - day(0).day())
+            .collect()
     }
 
     #[test]
@@ -136,8 +171,12 @@ mod tests {
     #[test]
     fn no_other_file_is_touched() {
         let place = tempfile::tempdir().unwrap();
-        let (ours, theirs) = (with_backups(place.path(), 1, [0, 9]), with_backups(place.path(), 2, [0, 1]));
-        let own = ["allod-2020-01-01.backup", "allod-keep-00000001.backup"].map(|name| place.path().join(name));
+        let (ours, theirs) = (
+            with_backups(place.path(), 1, [0, 9]),
+            with_backups(place.path(), 2, [0, 1]),
+        );
+        let own = ["allod-2020-01-01.backup", "allod-keep-00000001.backup"]
+            .map(|name| place.path().join(name));
         own.iter().for_each(|file| fs::write(file, "").unwrap());
         assert_eq!(days_after_pruning(&ours, 9), [9]);
         assert!(theirs.saved().unwrap().len() == 2 && own.iter().all(|file| file.exists()));

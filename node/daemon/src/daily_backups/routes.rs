@@ -3,8 +3,9 @@
 use std::path::Path;
 
 use allod_api::{
-    BACKUP_KEEP_DAYS, BACKUP_KEEP_DAYS_MAX, BACKUP_RECENT_DAYS, BackupFileJson, BackupsJson, MarketBackupJson,
-    MarketBackupState, ScheduleBackups, ShowBackups, ShowMarketBackup, StopBackups, Time,
+    BACKUP_KEEP_DAYS, BACKUP_KEEP_DAYS_MAX, BACKUP_RECENT_DAYS, BackupFileJson, BackupsJson,
+    MarketBackupJson, MarketBackupState, ScheduleBackups, ShowBackups, ShowMarketBackup,
+    StopBackups, Time,
 };
 use allod_app::{
     market_backup::market_backup,
@@ -35,10 +36,18 @@ async fn backups_show(api: Api, _: ShowBackups) -> Reply<BackupsJson> {
     let holds_lent = api.is_company();
     let market = market_backup(api.clone(), ShowMarketBackup::new()).await?;
     let market = Some(market).filter(|kept| kept.market.is_some() || !kept.deleting.is_empty());
-    let mut shown = BackupsJson { last: schedule.last.map(Time), holds_lent, market, ..BackupsJson::default() };
+    let mut shown = BackupsJson {
+        last: schedule.last.map(Time),
+        holds_lent,
+        market,
+        ..BackupsJson::default()
+    };
     let Some(folder) = schedule.folder(&api).cloned() else {
         let before = schedule.chosen.filter(|_| schedule.last_saved.is_some());
-        return Ok(BackupsJson { before_restore: before.map(|one| one.path.display().to_string()), ..shown });
+        return Ok(BackupsJson {
+            before_restore: before.map(|one| one.path.display().to_string()),
+            ..shown
+        });
     };
     shown.holds_until = schedule::holds_until(&api).await.map(Time);
     shown.problem = locked(&api.kept::<Work>().failure).clone();
@@ -53,33 +62,58 @@ async fn backups_show(api: Api, _: ShowBackups) -> Reply<BackupsJson> {
             Ok(all) => shown.files = all.into_iter().map(file).collect(),
             Err(_) => shown.problem = shown.problem.or_else(|| Some("missing".to_owned())),
         }
-        (shown.folder, shown.keep) = (Some(folder.path.display().to_string()), Some(folder.keep_days));
+        (shown.folder, shown.keep) = (
+            Some(folder.path.display().to_string()),
+            Some(folder.keep_days),
+        );
         shown.same_disk = disk::is_same(&folder.path, &home);
         Ok(shown)
     };
     blocking(look).await
 }
 
-/// Checks that there is a recent backup. A home that was set up today has none yet, which is said but passes.
+/// Checks that there is a recent backup. A home that was set up today has none yet, which is said
+/// but passes.
 pub async fn examine(api: &Api) -> Option<Check> {
-    let last = api.row::<Schedule>().await.ok().filter(|_| api.node().shard.is_none())?.last;
+    let last = api
+        .row::<Schedule>()
+        .await
+        .ok()
+        .filter(|_| api.node().shard.is_none())?
+        .last;
     let shown = backups_show(api.clone(), ShowBackups::new()).await.ok()?;
     if let Some((folder, why)) = shown.folder.zip(shown.problem) {
-        return Some(Check::bad("backup", "node-backup-folder").text("folder", folder).text("why", why));
+        return Some(
+            Check::bad("backup", "node-backup-folder")
+                .text("folder", folder)
+                .text("why", why),
+        );
     }
     if let Some(kept) = shown.market.filter(MarketBackupJson::is_kept_up) {
-        let id =
-            if kept.state == MarketBackupState::Current { "doctor-backup-market" } else { "doctor-backup-pending" };
+        let id = if kept.state == MarketBackupState::Current {
+            "doctor-backup-market"
+        } else {
+            "doctor-backup-pending"
+        };
         return Some(Check::ok("backup", id).text("market", kept.market.unwrap_or_default()));
     }
-    let settings = api.home().join(allod_home::config::FILE).metadata().and_then(|file| file.modified());
+    let settings = api
+        .home()
+        .join(allod_home::config::FILE)
+        .metadata()
+        .and_then(|file| file.modified());
     let is_new = settings.is_ok_and(|at| at.elapsed().is_ok_and(|age| age < DAY));
     let (ok, id) = match last {
         None => (is_new, "doctor-backup-none"),
         Some(at) if api.now().since(at) > DAY * BACKUP_RECENT_DAYS => (false, "doctor-backup-old"),
         Some(_) => (true, "doctor-backup-recent"),
     };
-    Some(Check { name: "backup", ok, id, facts: Vec::from_iter(last.map(|at| ("at", Fact::Time(at)))) })
+    Some(Check {
+        name: "backup",
+        ok,
+        id,
+        facts: Vec::from_iter(last.map(|at| ("at", Fact::Time(at)))),
+    })
 }
 
 async fn backups_set(api: Api, request: ScheduleBackups) -> Reply<BackupsJson> {
@@ -90,13 +124,20 @@ async fn backups_set(api: Api, request: ScheduleBackups) -> Reply<BackupsJson> {
     if request.folder.trim().is_empty() {
         return Err(bad_parameter("folder", "is empty"));
     }
-    // Naming a wrong folder is the caller's mistake, unlike a folder that fails when it is written to.
+    // Naming a wrong folder is the caller's mistake, unlike a folder that fails when it is written
+    // to.
     let refused = |why: &str| Failure {
         code: Code::Usage,
-        ..NodeRefusal::BackupFolder { folder: request.folder.clone(), why: why.to_owned() }.into()
+        ..NodeRefusal::BackupFolder {
+            folder: request.folder.clone(),
+            why: why.to_owned(),
+        }
+        .into()
     };
     let path = Some(Path::new(&request.folder)).filter(|path| path.is_absolute() && path.is_dir());
-    let path = path.and_then(|path| canonical(path).ok()).ok_or_else(|| refused("missing"))?;
+    let path = path
+        .and_then(|path| canonical(path).ok())
+        .ok_or_else(|| refused("missing"))?;
     if canonical(api.home()).is_ok_and(|home| path.starts_with(home)) {
         return Err(refused("inside"));
     }
@@ -106,11 +147,22 @@ async fn backups_set(api: Api, request: ScheduleBackups) -> Reply<BackupsJson> {
         let former = api.row::<Schedule>().await?;
         // The mark stays, so that a folder that is chosen again is pruned of its older backups.
         let mark = former.chosen_here(api).map(|folder| folder.mark);
-        let folder = Folder { path, keep_days, mark: mark.unwrap_or_else(|| allod_platform::rng().next_u32()) };
-        let at = schedule::save(api, &folder).await.inspect_err(|_| schedule::remember(api, None))?;
+        let folder = Folder {
+            path,
+            keep_days,
+            mark: mark.unwrap_or_else(|| allod_platform::rng().next_u32()),
+        };
+        let at = schedule::save(api, &folder)
+            .await
+            .inspect_err(|_| schedule::remember(api, None))?;
         let (file, mark) = (schedule::mark_file(api), folder.mark.to_be_bytes());
-        blocking(move || replace_file(&file, &mark).map_err(|error| Failure::io(&file, &error))).await?;
-        let chosen = Schedule { chosen: Some(folder.clone()), last: Some(at), last_saved: Some(at) };
+        blocking(move || replace_file(&file, &mark).map_err(|error| Failure::io(&file, &error)))
+            .await?;
+        let chosen = Schedule {
+            chosen: Some(folder.clone()),
+            last: Some(at),
+            last_saved: Some(at),
+        };
         api.change_row(move |row| *row = chosen).await?;
         schedule::wake(api);
         schedule::in_folder(api, &folder, move |folder| folder.prune(at)).await
@@ -123,6 +175,7 @@ async fn backups_stop(api: Api, _: StopBackups) -> Reply<BackupsJson> {
     let work = api.kept::<Work>();
     let _turn = work.turn.lock().await;
     // The folder's mark is kept, or its backups would never be pruned if it were chosen again.
-    api.change_row(|row: &mut Schedule| row.last_saved = None).await?;
+    api.change_row(|row: &mut Schedule| row.last_saved = None)
+        .await?;
     backups_show(api, ShowBackups::new()).await
 }

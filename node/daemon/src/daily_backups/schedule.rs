@@ -30,7 +30,8 @@ pub struct Schedule {
     pub chosen: Option<Folder>,
     /// The time of the last backup that was handed out whole, to the folder or to the person.
     pub last: Option<Timestamp>,
-    /// The time of the last one that may have gone to the chosen folder. It is `None` once they are stopped.
+    /// The time of the last one that may have gone to the chosen folder. It is `None` once they are
+    /// stopped.
     pub last_saved: Option<Timestamp>,
 }
 
@@ -45,12 +46,16 @@ impl Schedule {
         self.chosen_here(api).filter(|_| self.last_saved.is_some())
     }
 
-    /// The folder, unless this home was restored since it was chosen. A restored home must leave the folder alone: the
-    /// person may still need another of its backups, and the first home may still use it. The homes of a shard are
-    /// one, since only its writer saves.
+    /// The folder, unless this home was restored since it was chosen. A restored home must leave
+    /// the folder alone: the person may still need another of its backups, and the first home may
+    /// still use it. The homes of a shard are one, since only its writer saves.
     pub fn chosen_here(&self, api: &Api) -> Option<&Folder> {
-        let is_marked = |folder: &Folder| fs::read(mark_file(api)).is_ok_and(|mark| mark == folder.mark.to_be_bytes());
-        self.chosen.as_ref().filter(|folder| api.node().shard.is_some() || is_marked(folder))
+        let is_marked = |folder: &Folder| {
+            fs::read(mark_file(api)).is_ok_and(|mark| mark == folder.mark.to_be_bytes())
+        };
+        self.chosen
+            .as_ref()
+            .filter(|folder| api.node().shard.is_some() || is_marked(folder))
     }
 }
 
@@ -79,19 +84,28 @@ impl Default for Permits {
 
 /// Allows one more backup, which counts as under way until the permit is dropped.
 pub(crate) fn permit(api: &Api) -> Result<OwnedSemaphorePermit, NodeRefusal> {
-    Arc::clone(&api.kept::<Permits>().0).try_acquire_owned().map_err(|_| NodeRefusal::BackupUnderWay {})
+    Arc::clone(&api.kept::<Permits>().0)
+        .try_acquire_owned()
+        .map_err(|_| NodeRefusal::BackupUnderWay {})
 }
 
 /// Notes that the person has received a whole backup.
 pub async fn note(api: &Api, at: Timestamp) -> Result<(), Failure> {
-    api.change_row(move |schedule: &mut Schedule| schedule.last = Some(at)).await.map(drop)
+    api.change_row(move |schedule: &mut Schedule| schedule.last = Some(at))
+        .await
+        .map(drop)
 }
 
 /// The time until which a backup in the folder may hold what is removed now.
 pub async fn holds_until(api: &Api) -> Option<Timestamp> {
     let schedule: Schedule = api.row().await.ok()?;
     let days = u32::from(schedule.folder(api)?.keep_days);
-    Some(schedule.last_saved?.after(super::folder::DAY * days).max(api.now()))
+    Some(
+        schedule
+            .last_saved?
+            .after(super::folder::DAY * days)
+            .max(api.now()),
+    )
 }
 
 /// Runs until the node stops.
@@ -127,9 +141,14 @@ async fn visit(api: &Api, folder: &Folder) -> Result<(), Failure> {
         // Expired backups go even if no new one can be saved, and they may be what fills the disk.
         let _ = in_folder(api, folder, move |folder| folder.prune(at)).await;
         // A removal during the saving, or after a kill in it, has to count this backup already.
-        let _ = api.change_row(move |row: &mut Schedule| row.last_saved = Some(at)).await;
+        let _ = api
+            .change_row(move |row: &mut Schedule| row.last_saved = Some(at))
+            .await;
         let saved = save(api, folder).await?;
-        api.change_row(move |row: &mut Schedule| (row.last, row.last_saved) = (Some(saved), Some(saved))).await?;
+        api.change_row(move |row: &mut Schedule| {
+            (row.last, row.last_saved) = (Some(saved), Some(saved))
+        })
+        .await?;
     }
     let at = api.now();
     in_folder(api, folder, move |folder| folder.prune(at)).await
@@ -141,7 +160,10 @@ pub async fn save(api: &Api, folder: &Folder) -> Result<Timestamp, Failure> {
     let (made, home) = (api.node().backup().await, api.home().to_owned());
     let made = made.inspect_err(|_| remember(api, Some("failed")))?;
     let at = made.about.at;
-    in_folder(api, folder, move |folder| folder.save(made, &home).map(|()| at)).await
+    in_folder(api, folder, move |folder| {
+        folder.save(made, &home).map(|()| at)
+    })
+    .await
 }
 
 /// Runs work on the folder's files, and remembers how it ended.
@@ -154,12 +176,17 @@ pub async fn in_folder<T: Send + 'static>(
     let done = blocking(move || Ok(work(&own))).await?;
     let why = done.as_ref().err().map(|error| match error.kind() {
         io::ErrorKind::NotFound | io::ErrorKind::NotADirectory => "missing",
-        io::ErrorKind::StorageFull | io::ErrorKind::QuotaExceeded | io::ErrorKind::FileTooLarge => "full",
+        io::ErrorKind::StorageFull | io::ErrorKind::QuotaExceeded | io::ErrorKind::FileTooLarge => {
+            "full"
+        }
         io::ErrorKind::PermissionDenied | io::ErrorKind::ReadOnlyFilesystem => "forbidden",
         _ => "failed",
     });
     remember(api, why);
-    let (folder, why) = (folder.path.display().to_string(), why.unwrap_or_default().to_owned());
+    let (folder, why) = (
+        folder.path.display().to_string(),
+        why.unwrap_or_default().to_owned(),
+    );
     done.map_err(|_| NodeRefusal::BackupFolder { folder, why }.into())
 }
 

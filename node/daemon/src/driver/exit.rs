@@ -27,11 +27,18 @@ impl ThreadExit {
     /// The failure for a command that the engine has handled, whose commit may have happened.
     pub(super) fn after_handling(&self) -> Failure {
         match self {
-            Self::Store(StoreFault::Full) => NodeRefusal::OutcomeUnknown { cause: "full".to_owned() }.into(),
-            Self::Store(StoreFault::Io { .. }) | Self::Vault(_) => {
-                NodeRefusal::OutcomeUnknown { cause: "other".to_owned() }.into()
+            Self::Store(StoreFault::Full) => NodeRefusal::OutcomeUnknown {
+                cause: "full".to_owned(),
             }
-            Self::Shard(_) => NodeRefusal::OutcomeUnknown { cause: "shard".to_owned() }.into(),
+            .into(),
+            Self::Store(StoreFault::Io { .. }) | Self::Vault(_) => NodeRefusal::OutcomeUnknown {
+                cause: "other".to_owned(),
+            }
+            .into(),
+            Self::Shard(_) => NodeRefusal::OutcomeUnknown {
+                cause: "shard".to_owned(),
+            }
+            .into(),
             _ => self.last_word(),
         }
     }
@@ -45,7 +52,10 @@ impl ThreadExit {
             Self::Store(StoreFault::Older) => NodeRefusal::HomeOlder {}.into(),
             Self::Vault(failure) => failure.clone(),
             Self::Shard(ended) => ended.clone().into(),
-            Self::Engine(detail) => NodeRefusal::EngineFault { detail: detail.clone() }.into(),
+            Self::Engine(detail) => NodeRefusal::EngineFault {
+                detail: detail.clone(),
+            }
+            .into(),
             Self::Stopped | Self::Network => NodeRefusal::Stopping {}.into(),
         }
     }

@@ -1,4 +1,5 @@
-//! Chooses the thread's next input from orders, the network and the courier, and sleeps while there is none.
+//! Chooses the thread's next input from orders, the network and the courier, and sleeps while there
+//! is none.
 
 use std::time::Duration;
 
@@ -16,8 +17,8 @@ const SLEEP_MAX: Duration = Duration::from_secs(30);
 const COURIER_WAITING_BYTES: usize = 32 << 20;
 /// How often a shard that is behind its company looks whether it has caught up.
 const BEHIND_PAUSE: Duration = Duration::from_millis(50);
-/// After these idle times, freed memory is returned to the system. The second comes after the network's caches expire,
-/// which takes a minute.
+/// After these idle times, freed memory is returned to the system. The second comes after the
+/// network's caches expire, which takes a minute.
 const RESTS_AFTER: [Duration; 2] = [Duration::from_secs(1), Duration::from_secs(75)];
 
 pub(super) enum Input {
@@ -61,7 +62,8 @@ impl Running {
         while self.courier_turns.has_room(COURIER_WAITING_BYTES)
             && let Some(event) = self.driver.bridge.waiting_from_courier()
         {
-            self.courier_turns.push(self.driver.bridge.courier_arrival(&event), event);
+            self.courier_turns
+                .push(self.driver.bridge.courier_arrival(&event), event);
         }
         self.courier_turns.pop()
     }
@@ -70,23 +72,34 @@ impl Running {
         self.machine.is_some() && !self.driver.lease.is_current()
     }
 
-    /// Waits for an input. A shard that is behind could confirm a purge without a system that was added meanwhile.
+    /// Waits for an input. A shard that is behind could confirm a purge without a system that was
+    /// added meanwhile.
     pub(super) fn next_allowed(&mut self) -> Input {
         if !self.is_behind() {
-            let input = self.deferred.take().map_or_else(|| self.wait(), |input| *input);
+            let input = self
+                .deferred
+                .take()
+                .map_or_else(|| self.wait(), |input| *input);
             if matches!(input, Input::Order(_)) || !self.is_behind() {
                 return input;
             }
             self.deferred = Some(Box::new(input));
         }
-        let order = self.runtime.block_on(async { tokio::time::timeout(BEHIND_PAUSE, self.orders.recv()).await });
-        order.map_or(Input::Idle, |order| order.map_or(Input::NobodyLeft, Input::Order))
+        let order = self
+            .runtime
+            .block_on(async { tokio::time::timeout(BEHIND_PAUSE, self.orders.recv()).await });
+        order.map_or(Input::Idle, |order| {
+            order.map_or(Input::NobodyLeft, Input::Order)
+        })
     }
 
     fn wait(&mut self) -> Input {
         loop {
             // This comes first, so that due work advances by one step in each batch under any load.
-            let wake_in = self.machine.as_ref().and_then(|machine| machine.wake_in(self.driver.clock.now()));
+            let wake_in = self
+                .machine
+                .as_ref()
+                .and_then(|machine| machine.wake_in(self.driver.clock.now()));
             if wake_in == Some(Duration::ZERO) {
                 return Input::Tick;
             }
@@ -97,9 +110,18 @@ impl Running {
             if self.counted == Counted::SoFar || !self.snapshots.is_empty() {
                 return Input::Idle;
             }
-            let look_in = if self.driver.room.is_short() { ROOM_LOOKED_AT } else { SLEEP_MAX };
+            let look_in = if self.driver.room.is_short() {
+                ROOM_LOOKED_AT
+            } else {
+                SLEEP_MAX
+            };
             let sleep = sleep_for(wake_in, self.rest_in(), look_in);
-            let Self { orders, driver, runtime, .. } = self;
+            let Self {
+                orders,
+                driver,
+                runtime,
+                ..
+            } = self;
             let input = runtime.block_on(async {
                 tokio::select! {
                     order = orders.recv() => Some(order.map_or(Input::NobodyLeft, Input::Order)),
@@ -123,9 +145,12 @@ impl Running {
         self.rests = 0;
     }
 
-    /// Returns freed memory to the system if the node has been idle long enough, and says when to check again.
+    /// Returns freed memory to the system if the node has been idle long enough, and says when to
+    /// check again.
     fn rest_in(&mut self) -> Duration {
-        let Some(after) = RESTS_AFTER.get(self.rests) else { return SLEEP_MAX };
+        let Some(after) = RESTS_AFTER.get(self.rests) else {
+            return SLEEP_MAX;
+        };
         let quiet = self.driver.clock.now().running.saturating_sub(self.stirred);
         if quiet < *after {
             return *after - quiet;
@@ -136,9 +161,14 @@ impl Running {
     }
 }
 
-/// The time until the earliest deadline. It is capped, because a change of the clock does not wake the thread.
+/// The time until the earliest deadline. It is capped, because a change of the clock does not wake
+/// the thread.
 fn sleep_for(wake_in: Option<Duration>, rest_in: Duration, look_in: Duration) -> Duration {
-    wake_in.unwrap_or(SLEEP_MAX).min(rest_in).min(look_in).min(SLEEP_MAX)
+    wake_in
+        .unwrap_or(SLEEP_MAX)
+        .min(rest_in)
+        .min(look_in)
+        .min(SLEEP_MAX)
 }
 
 #[cfg(test)]
@@ -148,7 +178,11 @@ mod tests {
     #[test]
     fn an_idle_node_looks_at_its_clocks_twice_a_minute() {
         let (hour, second) = (Duration::from_secs(3_600), Duration::from_secs(1));
-        for (wake_in, sleep) in [(None, 30 * second), (Some(hour), 30 * second), (Some(second), second)] {
+        for (wake_in, sleep) in [
+            (None, 30 * second),
+            (Some(hour), 30 * second),
+            (Some(second), second),
+        ] {
             assert_eq!(sleep_for(wake_in, hour, hour), sleep, "{wake_in:?}");
         }
     }

@@ -1,5 +1,5 @@
-//! Begins a backup between two steps, so that its rows, vault and counts are from the same moment, and writes a part of
-//! it after each batch.
+//! Begins a backup between two steps, so that its rows, vault and counts are from the same moment,
+//! and writes a part of it after each batch.
 
 use std::{fs::File, time::Duration};
 
@@ -24,8 +24,8 @@ use tokio::sync::oneshot;
 use super::{BATCH_WITHIN, Running, ThreadExit, tell};
 use crate::handle::Reply;
 
-/// A backup is given up as busy once so much of what it has yet to copy was changed. Otherwise it would have to fill
-/// the memory, or to keep revocations waiting.
+/// A backup is given up as busy once so much of what it has yet to copy was changed. Otherwise it
+/// would have to fill the memory, or to keep revocations waiting.
 const ASIDE_MAX_BYTES: usize = 64 << 20;
 
 /// A backup that is under way, and who waits for it.
@@ -50,7 +50,8 @@ impl Running {
         Ok(())
     }
 
-    /// Goes on with the backups for as long as the batch before has taken, so that they also end under load.
+    /// Goes on with the backups for as long as the batch before has taken, so that they also end
+    /// under load.
     pub(super) fn back_up_on(&mut self, batch_began: Duration) -> Result<(), ThreadExit> {
         let now = self.driver.clock.now().running;
         let until = now + (now - batch_began).min(BATCH_WITHIN);
@@ -72,30 +73,53 @@ impl Running {
                 Err(WriteError::File(error)) => Err(error),
                 Err(WriteError::Store(fault)) => return tell(told, Err(ThreadExit::Store(fault))),
             };
-            let _ = told.send(made.map_err(|error| backup::no_file(self.driver.vault_file.home(), &error)));
+            let _ = told
+                .send(made.map_err(|error| backup::no_file(self.driver.vault_file.home(), &error)));
         }
         Ok(())
     }
 
-    fn begin_backup(&mut self, file: File, settings: &Settings) -> Result<Result<Making, Failure>, ThreadExit> {
+    fn begin_backup(
+        &mut self,
+        file: File,
+        settings: &Settings,
+    ) -> Result<Result<Making, Failure>, ThreadExit> {
         let (told, mut answer) = oneshot::channel();
         if let Some(event) = self.ticketed(command::Status {}.erase(), told) {
             self.step_alone(event)?;
-            // The caller has waited for the first count, but the node may have been unlocked anew since.
+            // The caller has waited for the first count, but the node may have been unlocked anew
+            // since.
             while answer.is_empty() {
                 self.step_alone(Event::Tick)?;
             }
         }
-        let counts = match answer.try_recv().map(|answer| answer.map(downcast::<StatusView>)) {
+        let counts = match answer
+            .try_recv()
+            .map(|answer| answer.map(downcast::<StatusView>))
+        {
             Ok(Ok(Some((counts, _)))) => counts,
             Ok(Err(failure)) => return Ok(Err(failure)),
             Ok(Ok(None)) | Err(_) => {
-                return Ok(Err(NodeRefusal::Internal { what: "nothing was counted".into() }.into()));
+                return Ok(Err(NodeRefusal::Internal {
+                    what: "nothing was counted".into(),
+                }
+                .into()));
             }
         };
-        let Some(machine) = &mut self.machine else { return Ok(Err(Refusal::Locked {}.into())) };
-        let (at, records, peers) = (self.driver.clock.now().wall, counts.records, counts.peers_paired);
-        let about = About { at, records, peers, ..backup::about(settings) };
+        let Some(machine) = &mut self.machine else {
+            return Ok(Err(Refusal::Locked {}.into()));
+        };
+        let (at, records, peers) = (
+            self.driver.clock.now().wall,
+            counts.records,
+            counts.peers_paired,
+        );
+        let about = About {
+            at,
+            records,
+            peers,
+            ..backup::about(settings)
+        };
         let begun = Making::begin(file, about, machine.vault());
         Ok(begun.map_err(|error| backup::no_file(self.driver.vault_file.home(), &error)))
     }

@@ -54,7 +54,8 @@ struct Watched {
 const LEFT: u8 = 0xa7;
 const LEFT_BYTES: usize = 128 * 1024;
 
-/// Writes a pattern on this thread's stack, deeper than the driver reaches between two steps, and returns its address.
+/// Writes a pattern on this thread's stack, deeper than the driver reaches between two steps, and
+/// returns its address.
 #[inline(never)]
 fn leave_on_stack() -> usize {
     let mut deep = [LEFT; LEFT_BYTES];
@@ -67,8 +68,16 @@ impl View for Watched {
         self.inner.lock().unwrap().get(key)
     }
 
-    fn scan(&self, prefix: &[u8], after: Option<&[u8]>, limit: usize) -> Result<Vec<Row>, StoreFault> {
-        self.scans.lock().unwrap().push(self.commits.load(Ordering::SeqCst));
+    fn scan(
+        &self,
+        prefix: &[u8],
+        after: Option<&[u8]>,
+        limit: usize,
+    ) -> Result<Vec<Row>, StoreFault> {
+        self.scans
+            .lock()
+            .unwrap()
+            .push(self.commits.load(Ordering::SeqCst));
         self.inner.lock().unwrap().scan(prefix, after, limit)
     }
 }
@@ -89,7 +98,11 @@ impl Store for Watched {
     }
 
     fn count_on(&mut self) -> Result<Counted, StoreFault> {
-        self.pieces.lock().unwrap().pop_front().unwrap_or(Ok(Counted::All))
+        self.pieces
+            .lock()
+            .unwrap()
+            .pop_front()
+            .unwrap_or(Ok(Counted::All))
     }
 
     fn size_bytes(&self) -> u64 {
@@ -123,14 +136,22 @@ impl Rig {
     /// Starts a locked node over a store whose verification steps give these results.
     fn counting(pieces: impl IntoIterator<Item = Result<Counted, StoreFault>>) -> Self {
         let outside = tempfile::tempdir().unwrap();
-        let store = Watched { pieces: Arc::new(Mutex::new(pieces.into_iter().collect())), ..Watched::default() };
+        let store = Watched {
+            pieces: Arc::new(Mutex::new(pieces.into_iter().collect())),
+            ..Watched::default()
+        };
         let (events, network) = mpsc::channel(1_024);
         let (commands_in, commands) = mpsc::channel(1_024);
         let event_buffer = Arc::new(EventBuffer::new("run".to_owned()));
         let vault_file = Arc::new(VaultFile::of(outside.path()));
         let free_bytes = Arc::new(AtomicU64::new(1 << 39));
         let free = Arc::clone(&free_bytes);
-        let look = move || Some(Space { free_bytes: free.load(Ordering::SeqCst), whole_bytes: 1 << 40 });
+        let look = move || {
+            Some(Space {
+                free_bytes: free.load(Ordering::SeqCst),
+                whole_bytes: 1 << 40,
+            })
+        };
         let driver = Driver {
             gate: Arc::default(),
             lease: Lease::default(),
@@ -138,7 +159,10 @@ impl Rig {
             bridge: Bridge::new(
                 commands_in,
                 Listening::default(),
-                Couriers::new(Handle::current(), Clients::new(allod_core::computer::COMPUTER, Default::default())),
+                Couriers::new(
+                    Handle::current(),
+                    Clients::new(allod_core::computer::COMPUTER, Default::default()),
+                ),
             ),
             network,
             event_buffer: Arc::clone(&event_buffer),
@@ -173,7 +197,9 @@ impl Rig {
     async fn command(&mut self) -> String {
         match self.commands.recv().await.unwrap() {
             NetworkCommand::Dial { outbound_id, .. } => format!("dial {}", outbound_id.0 & 0xffff),
-            NetworkCommand::Answer { exchange, bytes } => format!("answer {} with {} bytes", exchange.0, bytes.len()),
+            NetworkCommand::Answer { exchange, bytes } => {
+                format!("answer {} with {} bytes", exchange.0, bytes.len())
+            }
             NetworkCommand::Refuse { exchange } => format!("refuse {}", exchange.0),
             NetworkCommand::Close { link } => format!("close {}", link.0),
             NetworkCommand::Subscribe { topics } => format!("subscribe {topics:?}"),
@@ -191,7 +217,10 @@ fn set() -> command::Set {
         schema: None,
         input: allod_protocol::step::command::Input::Typed(Value::text("Lyon")),
     };
-    command::Set { items: vec![item], about: Vec::new() }
+    command::Set {
+        items: vec![item],
+        about: Vec::new(),
+    }
 }
 
 fn request(link: u64, exchange: u64, bytes: &[u8]) -> NetworkEvent {
@@ -211,7 +240,13 @@ async fn many_commands_that_wait_share_one_commit() {
     let mut asked: VecDeque<_> = (0..100)
         .map(|_| {
             let (told, answer) = oneshot::channel();
-            rig.engine.orders.try_send(Order::Command { command: set().erase(), told }).unwrap();
+            rig.engine
+                .orders
+                .try_send(Order::Command {
+                    command: set().erase(),
+                    told,
+                })
+                .unwrap();
             answer
         })
         .collect();
@@ -230,7 +265,10 @@ async fn search_knows_of_a_changed_record_by_the_time_of_the_answer_and_forgets_
     let changes = &rig.event_buffer.changes;
     changes.take_records();
     rig.engine.run(set()).await.unwrap();
-    assert_eq!(changes.take_records(), Some([RecordChange::Record("contact/me".parse().unwrap())].into()));
+    assert_eq!(
+        changes.take_records(),
+        Some([RecordChange::Record("contact/me".parse().unwrap())].into())
+    );
     rig.engine.run(set()).await.unwrap();
     rig.engine.lock().await.unwrap();
     assert_eq!(changes.take_records(), None);
@@ -243,8 +281,16 @@ async fn callers_and_peers_that_both_have_much_to_say_take_turns() {
     let held = rig.script.events.lock().unwrap();
     for link in 0..20 {
         let (told, _) = oneshot::channel();
-        rig.engine.orders.try_send(Order::Command { command: command::Status {}.erase(), told }).unwrap();
-        rig.events.try_send(NetworkEvent::LinkDown { link: Link(link) }).unwrap();
+        rig.engine
+            .orders
+            .try_send(Order::Command {
+                command: command::Status {}.erase(),
+                told,
+            })
+            .unwrap();
+        rig.events
+            .try_send(NetworkEvent::LinkDown { link: Link(link) })
+            .unwrap();
     }
     drop(held);
     for _ in 0..2 {
@@ -263,7 +309,13 @@ async fn a_commit_is_never_larger_than_a_step_may_be() {
     let asked: Vec<_> = (0..20)
         .map(|_| {
             let (told, answer) = oneshot::channel();
-            rig.engine.orders.try_send(Order::Command { command: set().erase(), told }).unwrap();
+            rig.engine
+                .orders
+                .try_send(Order::Command {
+                    command: set().erase(),
+                    told,
+                })
+                .unwrap();
             answer
         })
         .collect();
@@ -272,7 +324,10 @@ async fn a_commit_is_never_larger_than_a_step_may_be() {
         answer.await.unwrap().unwrap();
     }
     let sizes = rig.store.sizes.lock().unwrap().clone();
-    assert!(sizes.iter().all(|size| *size <= BATCH_MAX_BYTES), "{sizes:?}");
+    assert!(
+        sizes.iter().all(|size| *size <= BATCH_MAX_BYTES),
+        "{sizes:?}"
+    );
     assert!(sizes.len() < 20, "{sizes:?}");
 }
 
@@ -284,7 +339,13 @@ async fn of_steps_that_take_two_commits_the_later_word_stays() {
     let asked: Vec<_> = (0..3)
         .map(|_| {
             let (told, answer) = oneshot::channel();
-            rig.engine.orders.try_send(Order::Command { command: set().erase(), told }).unwrap();
+            rig.engine
+                .orders
+                .try_send(Order::Command {
+                    command: set().erase(),
+                    told,
+                })
+                .unwrap();
             answer
         })
         .collect();
@@ -301,7 +362,13 @@ async fn each_of_several_orders_is_carried_out() {
     let rig = Rig::open().await;
     let held = rig.script.events.lock().unwrap();
     let (told, first) = oneshot::channel();
-    rig.engine.orders.try_send(Order::Command { command: command::Status {}.erase(), told }).unwrap();
+    rig.engine
+        .orders
+        .try_send(Order::Command {
+            command: command::Status {}.erase(),
+            told,
+        })
+        .unwrap();
     let (done, locked) = oneshot::channel();
     rig.engine.orders.try_send(Order::Lock { done }).unwrap();
     let (told, state) = oneshot::channel();
@@ -319,7 +386,9 @@ async fn work_that_is_due_goes_on_however_much_comes_in() {
     // Hold a lock that the first step needs, so that all events queue up behind it.
     let held = rig.script.events.lock().unwrap();
     for link in 0..MANY as u64 {
-        rig.events.try_send(NetworkEvent::LinkDown { link: Link(link) }).unwrap();
+        rig.events
+            .try_send(NetworkEvent::LinkDown { link: Link(link) })
+            .unwrap();
     }
     *rig.script.wake_at.lock().unwrap() = Some(Clock::start().now().wall);
     drop(held);
@@ -328,8 +397,15 @@ async fn work_that_is_due_goes_on_however_much_comes_in() {
             tokio::task::yield_now().await;
         }
     };
-    tokio::time::timeout(HUNG, taken_in).await.expect("all of it is taken in");
-    let before = rig.script.seen().iter().position(|seen| seen == "Tick").unwrap();
+    tokio::time::timeout(HUNG, taken_in)
+        .await
+        .expect("all of it is taken in");
+    let before = rig
+        .script
+        .seen()
+        .iter()
+        .position(|seen| seen == "Tick")
+        .unwrap();
     assert!(before <= BATCH_EVENTS_MAX, "{before} others went first");
 }
 
@@ -340,10 +416,18 @@ async fn the_network_does_what_the_engine_wants_of_it() {
     let wanted = vec![
         Effect::Protect { link: Link(1) },
         Effect::Close { link: Link(2) },
-        Effect::Refuse { exchange: Exchange(3) },
+        Effect::Refuse {
+            exchange: Exchange(3),
+        },
         // This message's row does not exist, so there is nothing to send.
-        Effect::Answer { exchange: Exchange(4), message: Message::Bytes(row_key(9)) },
-        Effect::Publish { topic: 5, bytes: vec![0; 8] },
+        Effect::Answer {
+            exchange: Exchange(4),
+            message: Message::Bytes(row_key(9)),
+        },
+        Effect::Publish {
+            topic: 5,
+            bytes: vec![0; 8],
+        },
         Effect::Subscribe { topics: vec![6] },
     ];
     let open: Opener = Box::new(move |view, now, rng| {
@@ -352,7 +436,14 @@ async fn the_network_does_what_the_engine_wants_of_it() {
         Ok((machine, first))
     });
     rig.engine.unlock(open).await.unwrap();
-    for told in ["protect 1", "close 2", "refuse 3", "refuse 4", "publish in 5", "subscribe [6]"] {
+    for told in [
+        "protect 1",
+        "close 2",
+        "refuse 3",
+        "refuse 4",
+        "publish in 5",
+        "subscribe [6]",
+    ] {
         assert_eq!(rig.command().await, told);
     }
 }
@@ -361,7 +452,9 @@ async fn the_network_does_what_the_engine_wants_of_it() {
 async fn a_node_whose_network_is_gone_ends() {
     let rig = Rig::open().await;
     drop(rig.events);
-    let ended = tokio::time::timeout(HUNG, rig.end).await.expect("it does not go on where nobody can reach it");
+    let ended = tokio::time::timeout(HUNG, rig.end)
+        .await
+        .expect("it does not go on where nobody can reach it");
     assert_eq!(ended.unwrap(), ThreadExit::Network);
 }
 
@@ -369,44 +462,107 @@ async fn a_node_whose_network_is_gone_ends() {
 async fn a_failed_commit_drops_its_effects_tells_all_who_wait_and_ends_the_thread() {
     let mut rig = Rig::open().await;
     let (told, waiting) = oneshot::channel();
-    let long = command::AwaitPairing { id: InvitationId::from_bytes([0; 16]), seen: PairingStage::Open };
-    rig.engine.orders.try_send(Order::Command { command: long.erase(), told }).unwrap();
+    let long = command::AwaitPairing {
+        id: InvitationId::from_bytes([0; 16]),
+        seen: PairingStage::Open,
+    };
+    rig.engine
+        .orders
+        .try_send(Order::Command {
+            command: long.erase(),
+            told,
+        })
+        .unwrap();
     *rig.store.fault.lock().unwrap() = Some(StoreFault::Full);
     rig.events.send(request(1, 9, b"ask")).await.unwrap();
-    assert_eq!((&mut rig.end).await.unwrap(), ThreadExit::Store(StoreFault::Full));
-    assert_eq!(waiting.await.unwrap().unwrap_err().id, "node-outcome-unknown");
-    assert!(rig.commands.recv().await.is_none(), "an effect left without its commit");
-    assert_eq!(rig.engine.run(command::Status {}).await.unwrap_err().id, "node-stopping");
+    assert_eq!(
+        (&mut rig.end).await.unwrap(),
+        ThreadExit::Store(StoreFault::Full)
+    );
+    assert_eq!(
+        waiting.await.unwrap().unwrap_err().id,
+        "node-outcome-unknown"
+    );
+    assert!(
+        rig.commands.recv().await.is_none(),
+        "an effect left without its commit"
+    );
+    assert_eq!(
+        rig.engine.run(command::Status {}).await.unwrap_err().id,
+        "node-stopping"
+    );
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_failed_commit_of_a_command_is_what_its_caller_is_told() {
     for (fault, id) in [
         (StoreFault::Full, "node-outcome-unknown"),
-        (StoreFault::Damaged { detail: String::new() }, "damaged"),
-        (StoreFault::Io { detail: String::new() }, "node-outcome-unknown"),
+        (
+            StoreFault::Damaged {
+                detail: String::new(),
+            },
+            "damaged",
+        ),
+        (
+            StoreFault::Io {
+                detail: String::new(),
+            },
+            "node-outcome-unknown",
+        ),
     ] {
         let rig = Rig::open().await;
         *rig.store.fault.lock().unwrap() = Some(fault);
         assert_eq!(rig.engine.run(set()).await.unwrap_err().id, id);
-        assert_eq!(rig.event_buffer.newest(), 0, "a watcher heard of what was not kept");
+        assert_eq!(
+            rig.event_buffer.newest(),
+            0,
+            "a watcher heard of what was not kept"
+        );
         assert!(rig.store.get(&row_key(1)).unwrap().is_none());
     }
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_command_that_waited_behind_a_failed_commit_is_known_not_to_be_saved() {
-    for (fault, id) in [(StoreFault::Full, "disk-full"), (StoreFault::Io { detail: String::new() }, "store-failed")] {
+    for (fault, id) in [
+        (StoreFault::Full, "disk-full"),
+        (
+            StoreFault::Io {
+                detail: String::new(),
+            },
+            "store-failed",
+        ),
+    ] {
         let rig = Rig::open().await;
         *rig.store.fault.lock().unwrap() = Some(fault);
         // The first step waits for this lock, and an order that is no command ends its batch.
         let held = rig.script.write_bytes.lock().unwrap();
         let ((first, handled), (second, behind)) = (oneshot::channel(), oneshot::channel());
-        rig.engine.orders.try_send(Order::Command { command: set().erase(), told: first }).unwrap();
-        rig.engine.orders.try_send(Order::Store { told: oneshot::channel().0 }).unwrap();
-        rig.engine.orders.try_send(Order::Command { command: set().erase(), told: second }).unwrap();
+        rig.engine
+            .orders
+            .try_send(Order::Command {
+                command: set().erase(),
+                told: first,
+            })
+            .unwrap();
+        rig.engine
+            .orders
+            .try_send(Order::Store {
+                told: oneshot::channel().0,
+            })
+            .unwrap();
+        rig.engine
+            .orders
+            .try_send(Order::Command {
+                command: set().erase(),
+                told: second,
+            })
+            .unwrap();
         drop(held);
-        assert_eq!(handled.await.unwrap().unwrap_err().id, "node-outcome-unknown");
+        assert_eq!(
+            handled.await.unwrap().unwrap_err().id,
+            "node-outcome-unknown"
+        );
         assert_eq!(behind.await.unwrap().unwrap_err().id, id);
     }
 }
@@ -422,7 +578,14 @@ async fn a_message_is_put_together_from_what_is_committed() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_step_that_panics_ends_the_thread_and_nobody_waits_for_ever() {
     let rig = Rig::open().await;
-    assert_eq!(rig.engine.run(command::CancelInvitations {}).await.unwrap_err().id, "node-engine-fault");
+    assert_eq!(
+        rig.engine
+            .run(command::CancelInvitations {})
+            .await
+            .unwrap_err()
+            .id,
+        "node-engine-fault"
+    );
     assert!(matches!(rig.end.await.unwrap(), ThreadExit::Engine(_)));
 }
 
@@ -433,22 +596,32 @@ async fn a_store_is_counted_to_its_end_while_the_engine_works_and_while_nobody_a
     rig.engine.unlock(opener(&rig.script)).await.unwrap();
     assert!(rig.engine.run(set()).await.is_ok());
     let left = || rig.store.pieces.lock().unwrap().len();
-    assert!((1..endless).contains(&left()), "{} pieces are left when the first command is answered", left());
+    assert!(
+        (1..endless).contains(&left()),
+        "{} pieces are left when the first command is answered",
+        left()
+    );
     rig.store.pieces.lock().unwrap().truncate(1_000);
     let counted = async {
         while left() > 0 {
             tokio::task::yield_now().await;
         }
     };
-    tokio::time::timeout(HUNG, counted).await.expect("the count goes on");
+    tokio::time::timeout(HUNG, counted)
+        .await
+        .expect("the count goes on");
     assert!(rig.engine.run(set()).await.is_ok());
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_count_that_finds_damage_ends_the_thread() {
-    let fault = StoreFault::Damaged { detail: "rows are missing".to_owned() };
+    let fault = StoreFault::Damaged {
+        detail: "rows are missing".to_owned(),
+    };
     let rig = Rig::counting([Ok(Counted::SoFar), Err(fault.clone())]);
-    let ended = tokio::time::timeout(HUNG, rig.end).await.expect("the count goes on");
+    let ended = tokio::time::timeout(HUNG, rig.end)
+        .await
+        .expect("the count goes on");
     assert_eq!(ended.unwrap(), ThreadExit::Store(fault));
 }
 
@@ -464,13 +637,21 @@ async fn the_engine_knows_before_anything_else_that_the_disk_is_nearly_full_and_
     rig.engine.lock().await.unwrap();
     rig.engine.unlock(opener(&rig.script)).await.unwrap();
     rig.engine.run(command::Status {}).await.unwrap();
-    assert!(rig.script.seen().contains(&"Room { is_short: true }".to_owned()), "the next engine was not told");
+    assert!(
+        rig.script
+            .seen()
+            .contains(&"Room { is_short: true }".to_owned()),
+        "the next engine was not told"
+    );
 
     // No more input arrives.
     rig.free_bytes.store(1 << 39, Ordering::SeqCst);
     let deadline = tokio::time::Instant::now() + HUNG;
     while rig.script.events.lock().unwrap().is_empty() {
-        assert!(tokio::time::Instant::now() < deadline, "the engine was not told that there is room");
+        assert!(
+            tokio::time::Instant::now() < deadline,
+            "the engine was not told that there is room"
+        );
         tokio::time::sleep(Duration::from_millis(20)).await;
     }
     assert_eq!(rig.script.seen(), ["Room { is_short: false }"]);
@@ -484,7 +665,14 @@ async fn the_engine_is_woken_when_it_wants_to_be() {
     // Any input makes the thread read the clock again.
     rig.engine.run(command::Status {}).await.unwrap();
     let deadline = tokio::time::Instant::now() + Duration::from_secs(10);
-    while !rig.script.events.lock().unwrap().iter().any(|seen| seen == "Tick") {
+    while !rig
+        .script
+        .events
+        .lock()
+        .unwrap()
+        .iter()
+        .any(|seen| seen == "Tick")
+    {
         assert!(tokio::time::Instant::now() < deadline, "it was not woken");
         tokio::task::yield_now().await;
     }
@@ -494,10 +682,20 @@ async fn the_engine_is_woken_when_it_wants_to_be() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn callers_that_hung_up_make_room_for_others() {
     let rig = Rig::open().await;
-    let long = || command::AwaitPairing { id: InvitationId::from_bytes([0; 16]), seen: PairingStage::Open };
+    let long = || command::AwaitPairing {
+        id: InvitationId::from_bytes([0; 16]),
+        seen: PairingStage::Open,
+    };
     for _ in 0..TICKETS_MAX {
         let (told, _) = oneshot::channel();
-        rig.engine.orders.send(Order::Command { command: long().erase(), told }).await.unwrap();
+        rig.engine
+            .orders
+            .send(Order::Command {
+                command: long().erase(),
+                told,
+            })
+            .await
+            .unwrap();
     }
     // This order waits for space in the queue, where a command would be refused as busy.
     rig.engine.store().await.unwrap();
@@ -505,11 +703,21 @@ async fn callers_that_hung_up_make_room_for_others() {
     let mut kept = Vec::new();
     for _ in 0..TICKETS_MAX {
         let (told, answer) = oneshot::channel();
-        rig.engine.orders.send(Order::Command { command: long().erase(), told }).await.unwrap();
+        rig.engine
+            .orders
+            .send(Order::Command {
+                command: long().erase(),
+                told,
+            })
+            .await
+            .unwrap();
         kept.push(answer);
     }
     rig.engine.store().await.unwrap();
-    assert_eq!(rig.engine.run(command::Status {}).await.unwrap_err().id, "busy");
+    assert_eq!(
+        rig.engine.run(command::Status {}).await.unwrap_err().id,
+        "busy"
+    );
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -520,7 +728,15 @@ async fn a_thread_that_is_far_behind_says_that_it_is_busy() {
     let mut kept = Vec::new();
     for _ in 0..ORDERS_MAX + BATCH_EVENTS_MAX + 2 {
         let (told, answer) = oneshot::channel();
-        refused += usize::from(rig.engine.orders.try_send(Order::Command { command: set().erase(), told }).is_err());
+        refused += usize::from(
+            rig.engine
+                .orders
+                .try_send(Order::Command {
+                    command: set().erase(),
+                    told,
+                })
+                .is_err(),
+        );
         kept.push(answer);
     }
     drop(held);
@@ -533,11 +749,25 @@ async fn a_thread_that_is_far_behind_says_that_it_is_busy() {
 async fn a_link_that_ended_is_forgotten() {
     let mut rig = Rig::open().await;
     for link in 0..3 {
-        rig.events.send(NetworkEvent::LinkUp { link: Link(link), dialled: None, origin: None }).await.unwrap();
-        rig.events.send(NetworkEvent::LinkDown { link: Link(link) }).await.unwrap();
+        rig.events
+            .send(NetworkEvent::LinkUp {
+                link: Link(link),
+                dialled: None,
+                origin: None,
+            })
+            .await
+            .unwrap();
+        rig.events
+            .send(NetworkEvent::LinkDown { link: Link(link) })
+            .await
+            .unwrap();
     }
     rig.events.send(request(9, 1, b"x")).await.unwrap();
     assert_eq!(rig.command().await, "answer 1 with 1 bytes");
     rig.engine.lock().await.unwrap();
-    assert_eq!(rig.command().await, "subscribe []", "it is closed once more");
+    assert_eq!(
+        rig.command().await,
+        "subscribe []",
+        "it is closed once more"
+    );
 }

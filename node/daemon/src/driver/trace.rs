@@ -11,16 +11,29 @@ impl fmt::Display for Event<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         use event::Event;
         match self.0 {
-            Event::Command { ticket, command } => write!(f, "command {} {}", ticket.0, name(command)),
+            Event::Command { ticket, command } => {
+                write!(f, "command {} {}", ticket.0, name(command))
+            }
             Event::Tick => f.write_str("tick"),
-            Event::Listening { addresses } => write!(f, "listening at {} addresses", addresses.len()),
+            Event::Listening { addresses } => {
+                write!(f, "listening at {} addresses", addresses.len())
+            }
             Event::NetworkChanged => f.write_str("network changed"),
             Event::LinkUp { link, outbound_id } => write!(f, "link {link} up {outbound_id:?}"),
             Event::Called { link, .. } => write!(f, "link {link} up, called"),
             Event::LinkDown { link } => write!(f, "link {link} down"),
             Event::DialFailed { outbound_id } => write!(f, "outbound {outbound_id}: dial failed"),
-            Event::Request { link, exchange, channel, bytes } => {
-                write!(f, "link {link} exchange {exchange}: {channel:?} request of {} bytes", bytes.len())
+            Event::Request {
+                link,
+                exchange,
+                channel,
+                bytes,
+            } => {
+                write!(
+                    f,
+                    "link {link} exchange {exchange}: {channel:?} request of {} bytes",
+                    bytes.len()
+                )
             }
             Event::Answered { outbound_id, bytes } => {
                 write!(f, "outbound {outbound_id}: answer of {} bytes", bytes.len())
@@ -49,15 +62,33 @@ impl fmt::Display for Effect<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         use effect::Effect;
         match self.0 {
-            Effect::Reply { ticket, outcome: Ok(_) } => write!(f, "reply {}", ticket.0),
-            Effect::Reply { ticket, outcome: Err(refusal) } => write!(f, "reply {}: {}", ticket.0, refusal.id()),
+            Effect::Reply {
+                ticket,
+                outcome: Ok(_),
+            } => write!(f, "reply {}", ticket.0),
+            Effect::Reply {
+                ticket,
+                outcome: Err(refusal),
+            } => write!(f, "reply {}: {}", ticket.0, refusal.id()),
             Effect::Happened(happening) => write!(f, "happened {}", happening.event),
-            Effect::Dial { outbound_id, addresses } => {
-                write!(f, "outbound {outbound_id}: dial {} addresses", addresses.len())
+            Effect::Dial {
+                outbound_id,
+                addresses,
+            } => {
+                write!(
+                    f,
+                    "outbound {outbound_id}: dial {} addresses",
+                    addresses.len()
+                )
             }
             Effect::Close { link } => write!(f, "link {link}: close"),
             Effect::Protect { link } => write!(f, "link {link}: protect"),
-            Effect::Send { outbound_id, link, channel, .. } => {
+            Effect::Send {
+                outbound_id,
+                link,
+                channel,
+                ..
+            } => {
                 write!(f, "outbound {outbound_id} link {link}: {channel:?} request")
             }
             Effect::Answer { exchange, .. } => write!(f, "exchange {exchange}: answer"),
@@ -73,5 +104,10 @@ impl fmt::Display for Effect<'_> {
 /// The name of a command or a task, without its fields.
 fn name(command: &AnyCommand) -> String {
     let shown = format!("{:?}", command.bare());
-    shown.trim_start_matches("Task(").split(|c: char| !c.is_alphanumeric()).next().unwrap_or_default().to_owned()
+    shown
+        .trim_start_matches("Task(")
+        .split(|c: char| !c.is_alphanumeric())
+        .next()
+        .unwrap_or_default()
+        .to_owned()
 }

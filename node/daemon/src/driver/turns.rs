@@ -1,8 +1,9 @@
-//! Orders a carrier's events, so that a peer whose requests are costly waits behind those whose requests are not.
+//! Orders a carrier's events, so that a peer whose requests are costly waits behind those whose
+//! requests are not.
 //!
-//! This is start-time fair queueing between addresses, and round robin between the links of one address. A market hides
-//! addresses, so there all large messages share one turn. While no step is slow, events are handled in the order in
-//! which they came. The events of one link always are.
+//! This is start-time fair queueing between addresses, and round robin between the links of one
+//! address. A market hides addresses, so there all large messages share one turn. While no step is
+//! slow, events are handled in the order in which they came. The events of one link always are.
 
 use std::{
     collections::{BTreeMap, VecDeque},
@@ -52,7 +53,15 @@ enum Party {
 impl<E> Turns<E> {
     pub(super) fn new() -> Self {
         let (queues, origins, served_until) = (BTreeMap::new(), BTreeMap::new(), BTreeMap::new());
-        Self { queues, origins, served_until, virtual_now: Duration::ZERO, arrivals: 0, waiting: 0, waiting_bytes: 0 }
+        Self {
+            queues,
+            origins,
+            served_until,
+            virtual_now: Duration::ZERO,
+            arrivals: 0,
+            waiting: 0,
+            waiting_bytes: 0,
+        }
     }
 
     pub(super) const fn has_room(&self, max_bytes: usize) -> bool {
@@ -62,18 +71,36 @@ impl<E> Turns<E> {
     pub(super) fn push(&mut self, arrival: Arrival, event: E) {
         (self.arrivals, self.waiting) = (self.arrivals + 1, self.waiting + 1);
         self.waiting_bytes += arrival.size_bytes;
-        let queue = self.queues.entry(arrival.lane).or_insert(Queue { events: VecDeque::new(), not_before: 0 });
+        let queue = self.queues.entry(arrival.lane).or_insert(Queue {
+            events: VecDeque::new(),
+            not_before: 0,
+        });
         queue.events.push_back((self.arrivals, arrival, event));
     }
 
     pub(super) fn pop(&mut self) -> Option<E> {
-        let posts = self.queues.iter().filter(|(lane, _)| matches!(lane, Lane::Posts(_)));
-        let oldest_post = posts.map(|(_, queue)| queue.events[0].0).min().unwrap_or(u64::MAX);
+        let posts = self
+            .queues
+            .iter()
+            .filter(|(lane, _)| matches!(lane, Lane::Posts(_)));
+        let oldest_post = posts
+            .map(|(_, queue)| queue.events[0].0)
+            .min()
+            .unwrap_or(u64::MAX);
         let heads = self.queues.iter().filter_map(|(lane, queue)| {
             let (number, arrival, _) = queue.events[0];
-            let debts = self.parties(arrival).into_iter().filter_map(|party| self.served_until.get(&party?).copied());
+            let debts = self
+                .parties(arrival)
+                .into_iter()
+                .filter_map(|party| self.served_until.get(&party?).copied());
             let may_go = *lane != Lane::AfterPosts || number < oldest_post;
-            may_go.then(|| (debts.fold(self.virtual_now, Duration::max), number.max(queue.not_before), *lane))
+            may_go.then(|| {
+                (
+                    debts.fold(self.virtual_now, Duration::max),
+                    number.max(queue.not_before),
+                    *lane,
+                )
+            })
         });
         let (start, _, lane) = heads.min()?;
         let queue = self.queues.get_mut(&lane)?;
@@ -86,10 +113,15 @@ impl<E> Turns<E> {
         Some(event)
     }
 
-    /// Learns where links come from. It must see each event that is handled, whether or not that has waited here.
+    /// Learns where links come from. It must see each event that is handled, whether or not that
+    /// has waited here.
     pub(super) fn follow(&mut self, event: &NetworkEvent) {
         match event {
-            NetworkEvent::LinkUp { link, origin: Some(origin), .. } => self.origins.insert(*link, *origin),
+            NetworkEvent::LinkUp {
+                link,
+                origin: Some(origin),
+                ..
+            } => self.origins.insert(*link, *origin),
             NetworkEvent::LinkDown { link } => self.origins.remove(link),
             _ => None,
         };
@@ -102,18 +134,28 @@ impl<E> Turns<E> {
             self.virtual_now += time;
             return;
         }
-        self.served_until.retain(|_, until| *until > self.virtual_now);
+        self.served_until
+            .retain(|_, until| *until > self.virtual_now);
         for party in self.parties(arrival).into_iter().flatten() {
             self.served_until.insert(party, self.virtual_now + time);
         }
         self.arrivals += 1;
-        self.queues.entry(arrival.lane).and_modify(|queue| queue.not_before = self.arrivals);
+        self.queues
+            .entry(arrival.lane)
+            .and_modify(|queue| queue.not_before = self.arrivals);
     }
 
     fn parties(&self, Arrival { lane, size_bytes }: Arrival) -> [Option<Party>; 2] {
-        let origin = if let Lane::Link(link) = lane { self.origins.get(&link).copied() } else { None };
+        let origin = if let Lane::Link(link) = lane {
+            self.origins.get(&link).copied()
+        } else {
+            None
+        };
         let is_large = origin.is_none() && size_bytes > SMALL_MAX_BYTES;
-        [Some(origin.map_or(Party::Lane(lane), Party::Address)), is_large.then_some(Party::LargeMessages)]
+        [
+            Some(origin.map_or(Party::Lane(lane), Party::Address)),
+            is_large.then_some(Party::LargeMessages),
+        ]
     }
 }
 
@@ -127,23 +169,38 @@ mod tests {
 
     #[test]
     fn a_peer_whose_requests_are_slow_waits_behind_the_others() {
-        assert_eq!(served(&[11, 11, 11, 20, 20], direct, Duration::from_millis(1)), [11, 11, 11, 20, 20]);
-        assert_eq!(served(&[11, 11, 11, 20, 20], direct, SLOW), [11, 20, 20, 11, 11]);
+        assert_eq!(
+            served(&[11, 11, 11, 20, 20], direct, Duration::from_millis(1)),
+            [11, 11, 11, 20, 20]
+        );
+        assert_eq!(
+            served(&[11, 11, 11, 20, 20], direct, SLOW),
+            [11, 20, 20, 11, 11]
+        );
     }
 
     #[test]
     fn many_links_from_one_address_share_one_turn() {
-        assert_eq!(served(&[11, 12, 13, 14, 20], direct, SLOW), [11, 20, 12, 13, 14]);
+        assert_eq!(
+            served(&[11, 12, 13, 14, 20], direct, SLOW),
+            [11, 20, 12, 13, 14]
+        );
     }
 
     #[test]
     fn a_neighbour_at_the_same_address_waits_for_one_step_of_each_link() {
-        assert_eq!(served(&[11, 11, 11, 12, 12, 10], direct, SLOW), [11, 12, 10, 11, 12, 11]);
+        assert_eq!(
+            served(&[11, 11, 11, 12, 12, 10], direct, SLOW),
+            [11, 12, 10, 11, 12, 11]
+        );
     }
 
     #[test]
     fn an_event_without_a_link_keeps_nobody_behind_a_flood() {
-        assert_eq!(served(&[11, 11, 11, 0, 20], direct, SLOW), [11, 0, 20, 11, 11]);
+        assert_eq!(
+            served(&[11, 11, 11, 0, 20], direct, SLOW),
+            [11, 0, 20, 11, 11]
+        );
     }
 
     #[test]
@@ -158,26 +215,52 @@ mod tests {
 
     /// A link's tens are its address, and 0 is no link.
     fn direct(link: u8) -> Arrival {
-        Arrival { lane: if link == 0 { Lane::Other } else { Lane::Link(Link(link.into())) }, size_bytes: 0 }
+        Arrival {
+            lane: if link == 0 {
+                Lane::Other
+            } else {
+                Lane::Link(Link(link.into()))
+            },
+            size_bytes: 0,
+        }
     }
 
     /// The posts of peers 1 to 9 are large, and 0 is a failed dial.
     fn posted(peer: u8) -> Arrival {
-        let lane = if peer == 0 { Lane::AfterPosts } else { Lane::Posts(RelationshipId::from_bytes([peer; 16])) };
-        Arrival { lane, size_bytes: SMALL_MAX_BYTES + usize::from(peer % 10) }
+        let lane = if peer == 0 {
+            Lane::AfterPosts
+        } else {
+            Lane::Posts(RelationshipId::from_bytes([peer; 16]))
+        };
+        Arrival {
+            lane,
+            size_bytes: SMALL_MAX_BYTES + usize::from(peer % 10),
+        }
     }
 
-    /// The order in which these events are served. A step takes no time for a multiple of ten, and `step` for others.
+    /// The order in which these events are served. A step takes no time for a multiple of ten, and
+    /// `step` for others.
     fn served(events: &[u8], arrival: fn(u8) -> Arrival, step: Duration) -> Vec<u8> {
         let mut turns = Turns::new();
         for &event in events {
             let link = Link(event.into());
-            turns.follow(&NetworkEvent::LinkUp { link, dialled: None, origin: Some(Origin(link.0 / 10)) });
+            turns.follow(&NetworkEvent::LinkUp {
+                link,
+                dialled: None,
+                origin: Some(Origin(link.0 / 10)),
+            });
             turns.push(arrival(event), event);
         }
         let next = || {
             let event = turns.pop()?;
-            turns.took(arrival(event), if event.is_multiple_of(10) { Duration::ZERO } else { step });
+            turns.took(
+                arrival(event),
+                if event.is_multiple_of(10) {
+                    Duration::ZERO
+                } else {
+                    step
+                },
+            );
             Some(event)
         };
         let order = std::iter::from_fn(next).collect();

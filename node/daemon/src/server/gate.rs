@@ -1,13 +1,13 @@
 //! Requires the passphrase on each request to the control socket while an assistant is connected.
 //!
-//! Nothing is remembered between requests. The check wraps the whole router and lists its exceptions, so a new route is
-//! protected by default.
+//! Nothing is remembered between requests. The check wraps the whole router and lists its
+//! exceptions, so a new route is protected by default.
 
 use std::sync::{Arc, atomic::Ordering};
 
 use allod_api::{
-    ChangePassphrase, DeclineAsk, Lock, OpenPage, Operation, PASSPHRASE_FILE_HEADER, PASSPHRASE_HEADER, RevokeGrant,
-    RevokePeer, Route, ShowStatus, Stop, Unlock,
+    ChangePassphrase, DeclineAsk, Lock, OpenPage, Operation, PASSPHRASE_FILE_HEADER,
+    PASSPHRASE_HEADER, RevokeGrant, RevokePeer, Route, ShowStatus, Stop, Unlock,
 };
 use allod_app::server::{ApiError, Proved};
 use allod_core::failure::{Failure, NodeRefusal};
@@ -35,11 +35,13 @@ const OPEN: [Route; 9] = [
     // These two check the passphrase, or the 24 words, in their body.
     Unlock::ROUTE,
     ChangePassphrase::ROUTE,
-    // The link leads to the screen that asks for it. A person who starts Allod from a menu has no terminal.
+    // The link leads to the screen that asks for it. A person who starts Allod from a menu has no
+    // terminal.
     OpenPage::ROUTE,
 ];
 
-/// Marks a request from inside the daemon. The page asks for the passphrase itself, in its module `auth`.
+/// Marks a request from inside the daemon. The page asks for the passphrase itself, in its module
+/// `auth`.
 #[derive(Clone, Copy)]
 pub struct Inside;
 
@@ -48,19 +50,36 @@ pub fn around(router: Router, node: Arc<Node>) -> Router {
     router.layer(middleware::from_fn_with_state(node, check))
 }
 
-async fn check(State(node): State<Arc<Node>>, mut request: Request, next: Next) -> Result<Response, ApiError> {
-    let route = request.extensions().get::<MatchedPath>().map_or("", MatchedPath::as_str);
-    if OPEN.iter().any(|open| open.is(request.method().as_str(), route)) {
+async fn check(
+    State(node): State<Arc<Node>>,
+    mut request: Request,
+    next: Next,
+) -> Result<Response, ApiError> {
+    let route = request
+        .extensions()
+        .get::<MatchedPath>()
+        .map_or("", MatchedPath::as_str);
+    if OPEN
+        .iter()
+        .any(|open| open.is(request.method().as_str(), route))
+    {
         let has_passphrase = [Unlock::ROUTE.path, ChangePassphrase::ROUTE.path].contains(&route);
         let from_file = has_passphrase && request.headers().contains_key(PASSPHRASE_FILE_HEADER);
         let response = next.run(request).await;
-        node.gate.from_file.fetch_or(from_file && response.status().is_success(), Ordering::Relaxed);
+        node.gate.from_file.fetch_or(
+            from_file && response.status().is_success(),
+            Ordering::Relaxed,
+        );
         return Ok(response);
     }
     if let Some(header) = request.headers_mut().remove(PASSPHRASE_HEADER) {
-        let typed = BASE64.decode(header.as_bytes()).ok().and_then(|bytes| String::from_utf8(bytes).ok());
+        let typed = BASE64
+            .decode(header.as_bytes())
+            .ok()
+            .and_then(|bytes| String::from_utf8(bytes).ok());
         let typed = Zeroizing::new(typed.ok_or(NodeRefusal::WrongPassphrase {})?);
-        node.to_its_end(|node| async move { node.check_passphrase(typed).await }).await?;
+        node.to_its_end(|node| async move { node.check_passphrase(typed).await })
+            .await?;
         request.extensions_mut().insert(Proved);
         return Ok(next.run(request).await);
     }
@@ -81,8 +100,8 @@ async fn check(State(node): State<Arc<Node>>, mut request: Request, next: Next) 
 }
 
 async fn refusal(node: &Node) -> Failure {
-    // The command line prompts only if it sees an assistant's folder. This has the folder recreated if somebody deleted
-    // it.
+    // The command line prompts only if it sees an assistant's folder. This has the folder recreated
+    // if somebody deleted it.
     node.gate.agents.send_modify(|_| ());
     match node.engine.store().await {
         Some(store) if store.locked => Refusal::Locked {}.into(),

@@ -1,8 +1,9 @@
 //! Lets an answer leave only while the node holds its shard's lease.
 //!
-//! The check wraps a whole router and lists its exceptions, so it also covers what never reaches the engine, such as
-//! the search index. A read is cut off when the lease lapses. Any other request may have changed something, so its
-//! answer waits until the database is back, and says that the outcome is unknown if another node has taken over.
+//! The check wraps a whole router and lists its exceptions, so it also covers what never reaches
+//! the engine, such as the search index. A read is cut off when the lease lapses. Any other request
+//! may have changed something, so its answer waits until the database is back, and says that the
+//! outcome is unknown if another node has taken over.
 
 use allod_api::{OpenPage, Operation, Route, RunDoctor, ShowOpenApi, ShowStatus, Stop};
 use allod_app::server::ApiError;
@@ -16,14 +17,28 @@ use axum::{
 };
 
 /// The routes that need no lease. They read no row without it.
-const OPEN: [Route; 5] = [ShowStatus::ROUTE, Stop::ROUTE, OpenPage::ROUTE, RunDoctor::ROUTE, ShowOpenApi::ROUTE];
+const OPEN: [Route; 5] = [
+    ShowStatus::ROUTE,
+    Stop::ROUTE,
+    OpenPage::ROUTE,
+    RunDoctor::ROUTE,
+    ShowOpenApi::ROUTE,
+];
 
 /// Puts the check in front of all routes, if the store is in PostgreSQL.
 pub fn around(router: Router, lease: Lease) -> Router {
-    if lease.is_of_shard() { router.layer(middleware::from_fn_with_state(lease, check)) } else { router }
+    if lease.is_of_shard() {
+        router.layer(middleware::from_fn_with_state(lease, check))
+    } else {
+        router
+    }
 }
 
-async fn check(State(lease): State<Lease>, request: Request, next: Next) -> Result<Response, ApiError> {
+async fn check(
+    State(lease): State<Lease>,
+    request: Request,
+    next: Next,
+) -> Result<Response, ApiError> {
     if OPEN.iter().any(|open| open.path == request.uri().path()) {
         return Ok(next.run(request).await);
     }

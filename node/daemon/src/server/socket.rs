@@ -1,7 +1,7 @@
 //! Serves the control socket, and limits its connections and the size and duration of requests.
 //!
-//! Only the node's own user is answered. That user's programs could also stop the node, so the limits here guard
-//! against mistakes, not attacks.
+//! Only the node's own user is answered. That user's programs could also stop the node, so the
+//! limits here guard against mistakes, not attacks.
 
 use std::{
     convert::Infallible,
@@ -47,7 +47,11 @@ pub struct Pace {
 
 impl Default for Pace {
     fn default() -> Self {
-        Self { deadline: CALLER_DEADLINE, connections_max: CONNECTIONS_MAX, file_max_bytes: IMPORT_MAX_BYTES }
+        Self {
+            deadline: CALLER_DEADLINE,
+            connections_max: CONNECTIONS_MAX,
+            file_max_bytes: IMPORT_MAX_BYTES,
+        }
     }
 }
 
@@ -66,13 +70,16 @@ pub struct Socket {
 }
 
 impl Socket {
-    /// Binds the socket for its owner alone. A socket that a crash left is replaced, which is safe because the caller
-    /// holds the home's lock.
+    /// Binds the socket for its owner alone. A socket that a crash left is replaced, which is safe
+    /// because the caller holds the home's lock.
     pub fn bind(path: &Path) -> Result<Self, Failure> {
         allod_home::init::confirm_socket_path(path)?;
 
         let listener = Listener::bind(path).map_err(|error| Failure::io(path, &error))?;
-        Ok(Self { listener, gone: Arc::default() })
+        Ok(Self {
+            listener,
+            gone: Arc::default(),
+        })
     }
 
     /// Returns the signal that makes the server bind the socket again after its file was deleted.
@@ -100,7 +107,13 @@ impl Socket {
 }
 
 /// Answers the user `owner` until `stopping` says so, then gives open requests a moment to finish.
-pub async fn serve(mut socket: Socket, owner: User, router: Router, pace: Pace, mut stopping: watch::Receiver<bool>) {
+pub async fn serve(
+    mut socket: Socket,
+    owner: User,
+    router: Router,
+    pace: Pace,
+    mut stopping: watch::Receiver<bool>,
+) {
     let mut connections = JoinSet::new();
     let (mut kept_out, mut foreign) = (LogLimiter::default(), LogLimiter::default());
     loop {
@@ -135,7 +148,10 @@ pub async fn serve(mut socket: Socket, owner: User, router: Router, pace: Pace, 
         }
     }
     drop(socket);
-    let _ = tokio::time::timeout(GOODBYE, async { while connections.join_next().await.is_some() {} }).await;
+    let _ = tokio::time::timeout(GOODBYE, async {
+        while connections.join_next().await.is_some() {}
+    })
+    .await;
 }
 
 /// The transport by which the daemon's own page calls the router.
@@ -143,7 +159,13 @@ pub fn inside(router: Router, stopping: watch::Receiver<bool>) -> Direct {
     Direct::new(COMPUTER, stopping, move |mut request| {
         request.extensions_mut().insert(super::gate::Inside);
         // The page's bodies are already in memory, so they can't be slow.
-        body::answer(request, router.clone(), IMPORT_MAX_BYTES, std::future::pending).boxed()
+        body::answer(
+            request,
+            router.clone(),
+            IMPORT_MAX_BYTES,
+            std::future::pending,
+        )
+        .boxed()
     })
 }
 
@@ -164,11 +186,15 @@ pub async fn converse<F: Future<Output = Response>>(
 ) {
     let served = http1::Builder::new()
         .timer(TokioTimer::new())
-        // Nobody needs the `Date` header, and it can't be written if the clock jumps to before 1970.
+        // Nobody needs the `Date` header, and it can't be written if the clock jumps to
+        // before 1970.
         .auto_date_header(false)
         .header_read_timeout(pace.deadline)
         .max_buf_size(HEAD_MAX_BYTES)
-        .serve_connection(TokioIo::new(stream), service_fn(move |request| answer(request).map(Ok::<_, Infallible>)));
+        .serve_connection(
+            TokioIo::new(stream),
+            service_fn(move |request| answer(request).map(Ok::<_, Infallible>)),
+        );
     let mut served = pin!(served);
     tokio::select! {
         // An error means that the client hung up or was too slow.
@@ -180,8 +206,21 @@ pub async fn converse<F: Future<Output = Response>>(
 
 /// Reads the body of a request, and passes both to the router.
 pub async fn answer(request: Request<Incoming>, router: Router, pace: Pace) -> Response {
-    let too_slow = || sleep(pace.deadline).map(|()| NodeRefusal::TooSlow { seconds: pace.deadline.as_secs() }.into());
-    body::answer(request.map(Body::new), router, pace.file_max_bytes, too_slow).await
+    let too_slow = || {
+        sleep(pace.deadline).map(|()| {
+            NodeRefusal::TooSlow {
+                seconds: pace.deadline.as_secs(),
+            }
+            .into()
+        })
+    };
+    body::answer(
+        request.map(Body::new),
+        router,
+        pace.file_max_bytes,
+        too_slow,
+    )
+    .await
 }
 
 #[cfg(test)]
@@ -193,11 +232,17 @@ mod tests {
     #[test]
     fn a_socket_is_its_owners_alone_and_its_path_fits_a_sockets_name() {
         let outside = tempfile::tempdir().unwrap();
-        let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
+        let runtime = tokio::runtime::Builder::new_current_thread()
+            .enable_all()
+            .build()
+            .unwrap();
         let _inside = runtime.enter();
         let path = outside.path().join("control.sock");
         let socket = Socket::bind(&path).unwrap();
-        assert_eq!(fs::metadata(socket.path()).unwrap().permissions().mode() & 0o777, 0o600);
+        assert_eq!(
+            fs::metadata(socket.path()).unwrap().permissions().mode() & 0o777,
+            0o600
+        );
         let room = local_socket::PATH_MAX_BYTES - outside.path().as_os_str().len() - 1;
         assert!(Socket::bind(&outside.path().join("s".repeat(room))).is_ok());
         let failure = Socket::bind(&outside.path().join("s".repeat(room + 1))).unwrap_err();

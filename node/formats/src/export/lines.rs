@@ -1,7 +1,7 @@
 //! Writes contacts as vCard 3.0 (RFC 2426) and events as iCalendar (RFC 5545).
 //!
-//! Both consist of the same content lines. Each field goes back into the property that the importer took it from. A
-//! field without a property becomes `X-NAME`.
+//! Both consist of the same content lines. Each field goes back into the property that the importer
+//! took it from. A field without a property becomes `X-NAME`.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -15,9 +15,22 @@ use super::texts;
 /// A longer line is folded.
 const LINE_MAX_BYTES: usize = 75;
 
-/// Each vCard property, with the field name that carries its label and the fields that are its parts.
+/// Each vCard property, with the field name that carries its label and the fields that are its
+/// parts.
 const CARD: [(&str, &str, &[&str]); 19] = [
-    ("ADR", "address", &["post_office_box", "address_extra", "street", "city", "region", "postcode", "country"]),
+    (
+        "ADR",
+        "address",
+        &[
+            "post_office_box",
+            "address_extra",
+            "street",
+            "city",
+            "region",
+            "postcode",
+            "country",
+        ],
+    ),
     ("ORG", "organisation", &["organisation", "department"]),
     ("EMAIL", "email", &["email"]),
     ("TEL", "phone", &["phone"]),
@@ -37,9 +50,17 @@ const CARD: [(&str, &str, &[&str]); 19] = [
     ("PHOTO;VALUE=uri", "photo", &["photo_url"]),
     ("UID", "uid", &["uid"]),
 ];
-const NAME_PARTS: [&str; 5] = ["family_name", "given_name", "additional_names", "name_prefix", "name_suffix"];
+const NAME_PARTS: [&str; 5] = [
+    "family_name",
+    "given_name",
+    "additional_names",
+    "name_prefix",
+    "name_suffix",
+];
 /// Labels that vCard has as types. Any other is written as address books write it, in `X-ABLabel`.
-const TYPES: [&str; 10] = ["home", "work", "cell", "fax", "pager", "pref", "text", "video", "postal", "parcel"];
+const TYPES: [&str; 10] = [
+    "home", "work", "cell", "fax", "pager", "pref", "text", "video", "postal", "parcel",
+];
 
 /// One record while it is written.
 struct Component {
@@ -51,47 +72,88 @@ struct Component {
 pub(super) fn card(record: &Json) -> String {
     let mut card = Component::begin("VCARD", record);
     card.line("VERSION", "3.0");
-    card.left.retain(|name, _| !matches!(name.as_str(), "vcard_version" | "prodid"));
+    card.left
+        .retain(|name, _| !matches!(name.as_str(), "vcard_version" | "prodid"));
     let parts = NAME_PARTS.map(|part| card.escaped(part));
     let name = [card.escaped("name"), format!("{} {}", parts[1], parts[0])];
-    card.line("FN", name.iter().map(|name| name.trim()).find(|name| !name.is_empty()).unwrap_or_default());
+    card.line(
+        "FN",
+        name.iter()
+            .map(|name| name.trim())
+            .find(|name| !name.is_empty())
+            .unwrap_or_default(),
+    );
     card.line("N", &parts.join(";"));
     let mut groups = 0;
     for (property, labelled, parts) in CARD {
         for number in card.numbers(parts) {
-            let values: Vec<String> = parts.iter().map(|part| card.escaped(&format!("{part}{number}"))).collect();
+            let values: Vec<String> = parts
+                .iter()
+                .map(|part| card.escaped(&format!("{part}{number}")))
+                .collect();
             let label = card.take(&format!("{labelled}{number}.label"));
-            let (types, words): (Vec<&str>, Vec<&str>) =
-                label.split_terminator(", ").partition(|word| TYPES.contains(word));
-            let mut head =
-                if types.is_empty() { property.into() } else { format!("{property};TYPE={}", types.join(",")) };
+            let (types, words): (Vec<&str>, Vec<&str>) = label
+                .split_terminator(", ")
+                .partition(|word| TYPES.contains(word));
+            let mut head = if types.is_empty() {
+                property.into()
+            } else {
+                format!("{property};TYPE={}", types.join(","))
+            };
             if !words.is_empty() {
                 groups += 1;
                 head = format!("item{groups}.{head}");
-                card.line(&format!("item{groups}.X-ABLabel"), &escape(&words.join(", ")));
+                card.line(
+                    &format!("item{groups}.X-ABLabel"),
+                    &escape(&words.join(", ")),
+                );
             }
             card.line(&head, &values.join(";"));
         }
     }
     if record["fields"]["photo"]["type"] == "bytes" {
         let (photo, media_type) = (card.take("photo"), card.take("photo.media_type"));
-        let format = media_type.strip_prefix("image/").map(|format| format!(";TYPE={}", token(format)));
-        card.line(&format!("PHOTO;ENCODING=b{}", format.unwrap_or_default()), &photo);
+        let format = media_type
+            .strip_prefix("image/")
+            .map(|format| format!(";TYPE={}", token(format)));
+        card.line(
+            &format!("PHOTO;ENCODING=b{}", format.unwrap_or_default()),
+            &photo,
+        );
     }
     card.end("VCARD")
 }
 
-/// Writes an event, or returns `None` for one without a day, which a calendar can't hold. `exported` is RFC 3339.
+/// Writes an event, or returns `None` for one without a day, which a calendar can't hold.
+/// `exported` is RFC 3339.
 pub(super) fn event(record: &Json, exported: &str) -> Option<String> {
     let mut event = Component::begin("VEVENT", record);
     let uid = Some(event.escaped("uid")).filter(|uid| !uid.is_empty());
-    event.line("UID", &uid.unwrap_or_else(|| escape(record["record"].as_str().unwrap_or_default())));
-    event.line("DTSTAMP", &exported.parse::<Timestamp>().ok()?.strftime("%Y%m%dT%H%M%SZ").to_string());
+    event.line(
+        "UID",
+        &uid.unwrap_or_else(|| escape(record["record"].as_str().unwrap_or_default())),
+    );
+    event.line(
+        "DTSTAMP",
+        &exported
+            .parse::<Timestamp>()
+            .ok()?
+            .strftime("%Y%m%dT%H%M%SZ")
+            .to_string(),
+    );
     // A series keeps its local hour across daylight saving changes only if it names its zone.
-    let name = event.take("from.zone").parse::<Tz>().ok().and_then(|zone| zone.name());
+    let name = event
+        .take("from.zone")
+        .parse::<Tz>()
+        .ok()
+        .and_then(|zone| zone.name());
     let zone = name.and_then(|name| Some((TimeZone::get(&name).ok()?, format!(";TZID={name}"))));
     let mut time = |moment: &str, day: &str| {
-        let (at, floating, day) = (event.take(moment), event.take(&format!("{moment}_text")), event.take(day));
+        let (at, floating, day) = (
+            event.take(moment),
+            event.take(&format!("{moment}_text")),
+            event.take(day),
+        );
         match (at.parse::<Timestamp>(), &zone) {
             (Ok(at), Some((zone, _))) => zone.to_datetime(at).strftime("%Y%m%dT%H%M%S").to_string(),
             (Ok(at), None) => at.strftime("%Y%m%dT%H%M%SZ").to_string(),
@@ -101,8 +163,17 @@ pub(super) fn event(record: &Json, exported: &str) -> Option<String> {
     };
     let start = Some(time("from", "date")).filter(|start| !start.is_empty())?;
     let mut times = vec![("DTSTART", start), ("DTEND", time("to", "ends_before"))];
-    for (property, field) in [("RECURRENCE-ID", "recurrence_id"), ("EXDATE", "exdate"), ("RDATE", "rdate")] {
-        times.extend(event.take_all(field).into_iter().map(|time| (property, time)));
+    for (property, field) in [
+        ("RECURRENCE-ID", "recurrence_id"),
+        ("EXDATE", "exdate"),
+        ("RDATE", "rdate"),
+    ] {
+        times.extend(
+            event
+                .take_all(field)
+                .into_iter()
+                .map(|time| (property, time)),
+        );
     }
     for (property, time) in times.iter().filter(|(_, time)| !time.is_empty()) {
         let parameter = match &zone {
@@ -112,20 +183,42 @@ pub(super) fn event(record: &Json, exported: &str) -> Option<String> {
         };
         event.line(&format!("{property}{parameter}"), time);
     }
-    for (property, field) in [("SUMMARY", "title"), ("LOCATION", "place"), ("DESCRIPTION", "description")] {
-        event.take_all(field).iter().for_each(|text| event.line(property, &escape(text)));
+    for (property, field) in [
+        ("SUMMARY", "title"),
+        ("LOCATION", "place"),
+        ("DESCRIPTION", "description"),
+    ] {
+        event
+            .take_all(field)
+            .iter()
+            .for_each(|text| event.line(property, &escape(text)));
     }
-    let unescaped =
-        "repeats duration status class transp sequence created last_modified url categories organizer attendee";
+    let unescaped = "repeats duration status class transp sequence created last_modified url categories organizer attendee";
     for field in unescaped.split(' ') {
-        let property = if field == "repeats" { "RRULE".to_owned() } else { token(field) };
-        event.take_all(field).iter().for_each(|text| event.line(&property, text));
+        let property = if field == "repeats" {
+            "RRULE".to_owned()
+        } else {
+            token(field)
+        };
+        event
+            .take_all(field)
+            .iter()
+            .for_each(|text| event.line(&property, text));
     }
     let reminders = event.take_all("reminder");
     event.rest();
     for trigger in reminders {
-        event.written.push_str("BEGIN:VALARM\r\nACTION:DISPLAY\r\nDESCRIPTION:\r\n");
-        event.line(if trigger.contains('P') { "TRIGGER" } else { "TRIGGER;VALUE=DATE-TIME" }, &trigger);
+        event
+            .written
+            .push_str("BEGIN:VALARM\r\nACTION:DISPLAY\r\nDESCRIPTION:\r\n");
+        event.line(
+            if trigger.contains('P') {
+                "TRIGGER"
+            } else {
+                "TRIGGER;VALUE=DATE-TIME"
+            },
+            &trigger,
+        );
         event.line("END", "VALARM");
     }
     Some(event.end("VEVENT"))
@@ -134,8 +227,13 @@ pub(super) fn event(record: &Json, exported: &str) -> Option<String> {
 impl Component {
     fn begin(name: &str, record: &Json) -> Self {
         let fields = record["fields"].as_object().into_iter().flatten();
-        let left = fields.map(|(name, field)| (name.clone(), texts(field))).collect();
-        Self { left, written: format!("BEGIN:{name}\r\n") }
+        let left = fields
+            .map(|(name, field)| (name.clone(), texts(field)))
+            .collect();
+        Self {
+            left,
+            written: format!("BEGIN:{name}\r\n"),
+        }
     }
 
     fn take(&mut self, field: &str) -> String {
@@ -143,26 +241,54 @@ impl Component {
     }
 
     fn escaped(&mut self, field: &str) -> String {
-        self.left.remove(field).iter().flatten().map(|text| escape(text)).join(",")
+        self.left
+            .remove(field)
+            .iter()
+            .flatten()
+            .map(|text| escape(text))
+            .join(",")
     }
 
     /// The values of `field`, `field_2` and so on.
     fn take_all(&mut self, field: &str) -> Vec<String> {
-        self.numbers(&[field]).iter().map(|number| self.take(&format!("{field}{number}"))).collect()
+        self.numbers(&[field])
+            .iter()
+            .map(|number| self.take(&format!("{field}{number}")))
+            .collect()
     }
 
     /// The suffixes with which these fields occur, in order: none, `_2`, `_3`.
     fn numbers(&self, fields: &[&str]) -> Vec<String> {
-        let endings = self.left.keys().flat_map(|name| fields.iter().filter_map(|field| name.strip_prefix(field)));
-        let number = |ending: &str| if ending.is_empty() { Some(1) } else { ending.strip_prefix('_')?.parse().ok() };
-        let found: BTreeSet<(u32, &str)> = endings.filter_map(|ending| Some((number(ending)?, ending))).collect();
-        found.into_iter().map(|(_, ending)| ending.to_owned()).collect()
+        let endings = self
+            .left
+            .keys()
+            .flat_map(|name| fields.iter().filter_map(|field| name.strip_prefix(field)));
+        let number = |ending: &str| {
+            if ending.is_empty() {
+                Some(1)
+            } else {
+                ending.strip_prefix('_')?.parse().ok()
+            }
+        };
+        let found: BTreeSet<(u32, &str)> = endings
+            .filter_map(|ending| Some((number(ending)?, ending)))
+            .collect();
+        found
+            .into_iter()
+            .map(|(_, ending)| ending.to_owned())
+            .collect()
     }
 
-    /// Writes one folded line. Control characters are dropped, so no value can begin a property of its own.
+    /// Writes one folded line. Control characters are dropped, so no value can begin a property of
+    /// its own.
     fn line(&mut self, head: &str, value: &str) {
         let mut length = 0;
-        for letter in head.chars().chain([':']).chain(value.chars()).filter(|c| *c == '\t' || !c.is_ascii_control()) {
+        for letter in head
+            .chars()
+            .chain([':'])
+            .chain(value.chars())
+            .filter(|c| *c == '\t' || !c.is_ascii_control())
+        {
             if length + letter.len_utf8() > LINE_MAX_BYTES {
                 self.written.push_str("\r\n ");
                 length = 1;
@@ -176,7 +302,10 @@ impl Component {
     fn rest(&mut self) {
         for (name, texts) in std::mem::take(&mut self.left) {
             if !name.ends_with(".property") && !name.ends_with(".zone") {
-                self.line(&format!("X-{}", token(&name).trim_start_matches("X-")), &escape(&texts.join(", ")));
+                self.line(
+                    &format!("X-{}", token(&name).trim_start_matches("X-")),
+                    &escape(&texts.join(", ")),
+                );
             }
         }
     }
@@ -189,9 +318,13 @@ impl Component {
 }
 
 fn escape(text: &str) -> String {
-    text.replace('\\', "\\\\").replace(';', "\\;").replace(',', "\\,").replace('\n', "\\n")
+    text.replace('\\', "\\\\")
+        .replace(';', "\\;")
+        .replace(',', "\\,")
+        .replace('\n', "\\n")
 }
 
 fn token(name: &str) -> String {
-    name.to_ascii_uppercase().replace(|letter: char| !letter.is_ascii_alphanumeric(), "-")
+    name.to_ascii_uppercase()
+        .replace(|letter: char| !letter.is_ascii_alphanumeric(), "-")
 }

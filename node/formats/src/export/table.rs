@@ -1,4 +1,5 @@
-//! Writes records of one kind as CSV (RFC 4180), with a row for each record and a column for `id` and each field.
+//! Writes records of one kind as CSV (RFC 4180), with a row for each record and a column for `id`
+//! and each field.
 
 use std::{
     collections::HashMap,
@@ -21,7 +22,10 @@ pub(super) struct Table {
 
 impl Table {
     pub(super) fn add(&mut self, record: &Json) {
-        let (kind, id) = record["record"].as_str().and_then(|path| path.split_once('/')).unwrap_or_default();
+        let (kind, id) = record["record"]
+            .as_str()
+            .and_then(|path| path.split_once('/'))
+            .unwrap_or_default();
         self.schema = Kind::parse(kind).ok().as_ref().and_then(Schema::of);
         let mut row = Vec::new();
         for (name, field) in record["fields"].as_object().into_iter().flatten() {
@@ -36,31 +40,53 @@ impl Table {
     pub(super) fn write(&self, out: &mut impl Write) -> io::Result<()> {
         // Without this byte order mark, Excel reads UTF-8 as its legacy encoding.
         out.write_all("\u{feff}".as_bytes())?;
-        let rank = |name: &str| self.schema?.fields.iter().position(|field| field.name.as_str() == name);
-        let mut columns: Vec<(&str, usize)> = self.columns.iter().map(|(name, place)| (&**name, *place)).collect();
+        let rank = |name: &str| {
+            self.schema?
+                .fields
+                .iter()
+                .position(|field| field.name.as_str() == name)
+        };
+        let mut columns: Vec<(&str, usize)> = self
+            .columns
+            .iter()
+            .map(|(name, place)| (&**name, *place))
+            .collect();
         columns.sort_by_cached_key(|(name, _)| (rank(name).unwrap_or(usize::MAX), *name));
-        let mut csv = csv::WriterBuilder::new().terminator(csv::Terminator::CRLF).from_writer(out);
-        csv.write_record(["id"].into_iter().chain(columns.iter().map(|(name, _)| *name)))?;
+        let mut csv = csv::WriterBuilder::new()
+            .terminator(csv::Terminator::CRLF)
+            .from_writer(out);
+        csv.write_record(
+            ["id"]
+                .into_iter()
+                .chain(columns.iter().map(|(name, _)| *name)),
+        )?;
         for (id, row) in &self.rows {
-            let cells = columns.iter().map(|(_, place)| row.get(*place).map_or("", String::as_str));
+            let cells = columns
+                .iter()
+                .map(|(_, place)| row.get(*place).map_or("", String::as_str));
             csv.write_record([id.as_str()].into_iter().chain(cells))?;
         }
         csv.flush()
     }
 }
 
-/// The characters at which a spreadsheet may begin a new cell or row. French ones split at semicolons and ignore our
-/// quotes.
+/// The characters at which a spreadsheet may begin a new cell or row. French ones split at
+/// semicolons and ignore our quotes.
 const SEPARATORS: [char; 4] = [';', '\t', '\n', '\r'];
 
-/// Puts `'` before each part that a spreadsheet could run as a formula, but leaves amounts and phone numbers alone.
-/// Anybody who pays a cent can choose a text in a bank statement.
+/// Puts `'` before each part that a spreadsheet could run as a formula, but leaves amounts and
+/// phone numbers alone. Anybody who pays a cent can choose a text in a bank statement.
 pub fn no_formula(cell: &str) -> String {
     let mut safe = String::with_capacity(cell.len());
     for part in cell.split_inclusive(SEPARATORS) {
-        let may_run = match part.trim_start_matches(|c: char| c.is_whitespace() || c == '"').chars().next() {
+        let may_run = match part
+            .trim_start_matches(|c: char| c.is_whitespace() || c == '"')
+            .chars()
+            .next()
+        {
             Some('=' | '@' | '＝' | '＠') => true,
-            // Right behind a separator, even a plain number would run on into the next cells of the line.
+            // Right behind a separator, even a plain number would run on into the next cells of the
+            // line.
             Some('+' | '-' | '＋' | '－') => {
                 part.chars().any(|c| c.is_alphabetic() || "\"&".contains(c))
                     || !(safe.is_empty() || part.starts_with(' '))

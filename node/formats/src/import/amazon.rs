@@ -17,8 +17,16 @@ use super::{
 };
 
 pub(super) fn recognises(text: &str) -> bool {
-    let titles: Vec<_> = text.lines().next().unwrap_or_default().split(',').map(field_name).collect();
-    ["order_id", "order_date", "asin"].iter().all(|wanted| titles.iter().any(|title| title == wanted))
+    let titles: Vec<_> = text
+        .lines()
+        .next()
+        .unwrap_or_default()
+        .split(',')
+        .map(field_name)
+        .collect();
+    ["order_id", "order_date", "asin"]
+        .iter()
+        .all(|wanted| titles.iter().any(|title| title == wanted))
 }
 
 pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> {
@@ -27,17 +35,23 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
     for (line, cells) in rows {
         let mut entry = Entry::on(line);
         entry.text("seller", "Amazon");
-        for (title, cell) in
-            titles.iter().zip(&cells).filter(|(_, cell)| !matches!(*cell, "Not Available" | "Not Applicable"))
+        for (title, cell) in titles
+            .iter()
+            .zip(&cells)
+            .filter(|(_, cell)| !matches!(*cell, "Not Available" | "Not Applicable"))
         {
-            let number = Numbers::with_point('.').amount(cell.trim_matches('\'')).map(|amount| amount.signed());
+            let number = Numbers::with_point('.')
+                .amount(cell.trim_matches('\''))
+                .map(|amount| amount.signed());
             let day = cell.get(..10).and_then(Date::parse);
             match title.as_str() {
                 "order_id" => entry.text("number", cell),
                 "order_date" if day.is_some() => entry.day("date", day).moment("at", instant(cell)),
                 "product_name" => entry.text("title", cell),
                 "order_status" => entry.text("status", cell),
-                "quantity" | "original_quantity" if number.is_some() => entry.number("quantity", number),
+                "quantity" | "original_quantity" if number.is_some() => {
+                    entry.number("quantity", number)
+                }
                 "total_amount" | "total_owed" if number.is_some() => entry.number("amount", number),
                 other => entry.text(other, cell),
             };

@@ -29,8 +29,8 @@ pub struct Archive<R> {
     room: UnpackBudget,
 }
 
-/// How many more bytes may be unpacked from an archive. Mail and health exports are streamed, so only the compression
-/// ratio limits them.
+/// How many more bytes may be unpacked from an archive. Mail and health exports are streamed, so
+/// only the compression ratio limits them.
 pub struct UnpackBudget {
     kept: u64,
     all: u64,
@@ -40,7 +40,10 @@ impl UnpackBudget {
     /// The budget for an archive of this size.
     #[must_use]
     pub const fn of(size_bytes: u64) -> Self {
-        Self { kept: ARCHIVE_MAX_BYTES, all: size_bytes.saturating_mul(RATIO_MAX) }
+        Self {
+            kept: ARCHIVE_MAX_BYTES,
+            all: size_bytes.saturating_mul(RATIO_MAX),
+        }
     }
 
     /// Whether this many bytes may still be unpacked.
@@ -50,10 +53,12 @@ impl UnpackBudget {
         size_bytes <= self.all
     }
 
-    /// Reads a member, unless its format is unsupported or it exceeds the budget. The `claimed` size is not trusted.
+    /// Reads a member, unless its format is unsupported or it exceeds the budget. The `claimed`
+    /// size is not trusted.
     pub fn unpack(&mut self, file: &mut dyn Read, name: String, claimed: u64) -> Member {
         let most = self.all.min(self.kept).min(FILE_MAX_BYTES as u64);
-        let (mut file, mut bytes, mut mail) = (file.take(self.all.saturating_add(1)), Vec::new(), None);
+        let (mut file, mut bytes, mut mail) =
+            (file.take(self.all.saturating_add(1)), Vec::new(), None);
         let left_out = match unreadable(&mut file, &name, &mut bytes) {
             Some(LooksLike::Mail) => Some(match Survey::read(&mut bytes.chain(&mut file)) {
                 Ok(_) if file.limit() == 0 => LooksLike::TooLarge,
@@ -67,10 +72,13 @@ impl UnpackBudget {
             None if detect::is_health_export(&bytes, &name) => {
                 let condensed = health::condense(&mut bytes.chain(&mut file));
                 // The checksum is compared at the member's end.
-                match condensed.and_then(|condensed| io::copy(&mut file, &mut io::sink()).map(|_| condensed)) {
+                match condensed
+                    .and_then(|condensed| io::copy(&mut file, &mut io::sink()).map(|_| condensed))
+                {
                     Ok(condensed) => {
                         bytes = condensed;
-                        (file.limit() == 0 || bytes.len() as u64 > most).then_some(LooksLike::TooLarge)
+                        (file.limit() == 0 || bytes.len() as u64 > most)
+                            .then_some(LooksLike::TooLarge)
                     }
                     Err(_) => Some(LooksLike::Damaged),
                 }
@@ -84,7 +92,11 @@ impl UnpackBudget {
         };
         self.all = file.limit().saturating_sub(1);
         self.kept = self.kept.saturating_sub(bytes.len() as u64);
-        Member { name, content: left_out.map_or(Ok(bytes), Err), mail }
+        Member {
+            name,
+            content: left_out.map_or(Ok(bytes), Err),
+            mail,
+        }
     }
 }
 
@@ -100,7 +112,11 @@ impl Member {
     /// A member that is skipped.
     #[must_use]
     pub const fn left_out(name: String, why: LooksLike) -> Self {
-        Self { name, content: Err(why), mail: None }
+        Self {
+            name,
+            content: Err(why),
+            mail: None,
+        }
     }
 }
 
@@ -108,10 +124,15 @@ impl<R: Read + Seek> Archive<R> {
     /// Opens `file`, which has `size_bytes`, if it is an archive.
     pub fn open(mut file: R, size_bytes: u64) -> Option<Self> {
         let mut magic = [0; 4];
-        file.read_exact(&mut magic).ok().filter(|()| magic == ZIP_ENTRY)?;
+        file.read_exact(&mut magic)
+            .ok()
+            .filter(|()| magic == ZIP_ENTRY)?;
         let zip = ZipArchive::new(file).ok()?;
         let room = UnpackBudget::of(size_bytes);
-        OFFICE.iter().all(|part| zip.index_for_name(part).is_none()).then_some(Self { zip, next: 0, room })
+        OFFICE
+            .iter()
+            .all(|part| zip.index_for_name(part).is_none())
+            .then_some(Self { zip, next: 0, room })
     }
 }
 
@@ -120,7 +141,11 @@ impl<R: Read + Seek> Iterator for Archive<R> {
 
     fn next(&mut self) -> Option<Member> {
         loop {
-            let name = self.zip.name_for_index(self.next)?.unwrap_or_default().into_owned();
+            let name = self
+                .zip
+                .name_for_index(self.next)?
+                .unwrap_or_default()
+                .into_owned();
             self.next += 1;
             if name.ends_with('/') || name.starts_with("__MACOSX/") {
                 continue;
@@ -134,13 +159,16 @@ impl<R: Read + Seek> Iterator for Archive<R> {
     }
 }
 
-/// Reads the beginning of a file into `bytes`, and says what the file is if no reader would take it.
+/// Reads the beginning of a file into `bytes`, and says what the file is if no reader would take
+/// it.
 pub fn unreadable(file: impl Read, name: &str, bytes: &mut Vec<u8>) -> Option<LooksLike> {
     match file.take(SNIFF_MAX_BYTES as u64 + 1).read_to_end(bytes) {
         // An original goes back to its record as it is, whatever it holds.
         Ok(_) if crate::export::is_original(name) => None,
         // Whether a ZIP file is a workbook shows only at its end.
-        Ok(_) => detect::format(bytes, name).err().filter(|what| *what != LooksLike::Zip),
+        Ok(_) => detect::format(bytes, name)
+            .err()
+            .filter(|what| *what != LooksLike::Zip),
         Err(_) => Some(LooksLike::Damaged),
     }
 }

@@ -1,7 +1,7 @@
 //! Limits how much data an import may produce from a file.
 //!
-//! The readers count while they work, and the node counts again what they send. The unit is roughly a byte of a decoded
-//! record, so that a million empty fields count like one long text.
+//! The readers count while they work, and the node counts again what they send. The unit is roughly
+//! a byte of a decoded record, so that a million empty fields count like one long text.
 
 use allod_platform::sandbox::Stopped;
 use allod_protocol::model::{
@@ -19,7 +19,10 @@ const RECORD_BYTES: usize = 192;
 const PART_BYTES: usize = 32;
 
 /// The error for a file that exceeds its budget.
-pub(super) const TOO_MUCH: ImportError = ImportError::Stopped { file: String::new(), why: Stopped::Output };
+pub(super) const TOO_MUCH: ImportError = ImportError::Stopped {
+    file: String::new(),
+    why: Stopped::Output,
+};
 
 /// How much more a file may produce.
 pub struct Budget {
@@ -31,27 +34,36 @@ pub struct Budget {
 
 impl Budget {
     pub(super) fn of(file_bytes: usize) -> Self {
-        Self { left_bytes: Some(PRODUCED_BYTES.of(file_bytes as u64)), originals_bytes: u64::MAX }
+        Self {
+            left_bytes: Some(PRODUCED_BYTES.of(file_bytes as u64)),
+            originals_bytes: u64::MAX,
+        }
     }
 
-    /// The budget that all members of a collected file share. Nobody chose to import it, so it is less than their
-    /// separate budgets.
+    /// The budget that all members of a collected file share. Nobody chose to import it, so it is
+    /// less than their separate budgets.
     #[must_use]
     pub fn of_collected(file_bytes: u64) -> Self {
         let bytes = file_bytes.saturating_mul(COLLECTED_RATIO_MAX);
-        Self { left_bytes: Some(PRODUCED_BYTES.of(bytes)), originals_bytes: bytes.max(COLLECTED_ORIGINALS_BYTES) }
+        Self {
+            left_bytes: Some(PRODUCED_BYTES.of(bytes)),
+            originals_bytes: bytes.max(COLLECTED_ORIGINALS_BYTES),
+        }
     }
 
     /// Counts a paper that would be kept as it is, and returns whether there is room for it.
     pub fn takes_original(&mut self, bytes: usize) -> bool {
-        self.originals_bytes.checked_sub(bytes as u64).map(|left| self.originals_bytes = left).is_some()
+        self.originals_bytes
+            .checked_sub(bytes as u64)
+            .map(|left| self.originals_bytes = left)
+            .is_some()
     }
 
     /// Counts whole records, and returns whether the budget still holds.
     pub fn takes_all(&mut self, items: &Records) -> bool {
-        items
-            .iter()
-            .all(|item| self.takes_record(&item) && item.fields.iter().all(|(_, value)| self.takes_value(value)))
+        items.iter().all(|item| {
+            self.takes_record(&item) && item.fields.iter().all(|(_, value)| self.takes_value(value))
+        })
     }
 
     /// Counts a value, and returns whether the budget still holds.
@@ -64,28 +76,46 @@ impl Budget {
         self.takes(match value {
             Value::Scalar(one) => scalar(one),
             Value::List(items) => PART_BYTES + items.iter().map(scalar).sum::<usize>(),
-            Value::Map(pairs) => pairs.iter().map(|(name, one)| PART_BYTES + name.len() + scalar(one)).sum(),
+            Value::Map(pairs) => pairs
+                .iter()
+                .map(|(name, one)| PART_BYTES + name.len() + scalar(one))
+                .sum(),
         })
     }
 
     /// Counts a record without its values, and returns whether the budget still holds.
     pub(super) fn takes_record(&mut self, item: &ImportItem) -> bool {
-        let names = item.fields.iter().map(|(name, _): &(FieldName, Value)| name.as_str());
-        let others = item.identity.given.iter().chain(&item.identity.likely).chain(&item.about).map(String::as_str);
+        let names = item
+            .fields
+            .iter()
+            .map(|(name, _): &(FieldName, Value)| name.as_str());
+        let others = item
+            .identity
+            .given
+            .iter()
+            .chain(&item.identity.likely)
+            .chain(&item.about)
+            .map(String::as_str);
         let texts = names.chain(others).chain([item.record.id.as_str()]);
         self.takes(RECORD_BYTES + texts.map(|text| PART_BYTES + text.len()).sum::<usize>())
     }
 
     fn takes(&mut self, bytes: usize) -> bool {
-        self.left_bytes = self.left_bytes.and_then(|left| left.checked_sub(bytes as u64));
+        self.left_bytes = self
+            .left_bytes
+            .and_then(|left| left.checked_sub(bytes as u64));
         self.left_bytes.is_some()
     }
 }
 
-/// Shortens a text that each record of a file repeats, such as an account. A shortened one ends in `…`.
+/// Shortens a text that each record of a file repeats, such as an account. A shortened one ends in
+/// `…`.
 pub(super) fn label(text: &str) -> String {
     if text.len() <= LABEL_MAX_BYTES {
         return text.to_owned();
     }
-    format!("{}…", &text[..text.floor_char_boundary(LABEL_MAX_BYTES - '…'.len_utf8())])
+    format!(
+        "{}…",
+        &text[..text.floor_char_boundary(LABEL_MAX_BYTES - '…'.len_utf8())]
+    )
 }

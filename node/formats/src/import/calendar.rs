@@ -1,9 +1,10 @@
 //! Reads iCalendar files (RFC 5545), and makes an event of each `VEVENT`.
 //!
-//! A series is one record with its rule, and each exception is one more. Events with the same `UID` and `RECURRENCE-ID`
-//! are versions of one event, and only the newest is taken.
+//! A series is one record with its rule, and each exception is one more. Events with the same `UID`
+//! and `RECURRENCE-ID` are versions of one event, and only the newest is taken.
 //!
-//! calcard's parser is not used here, because it gives no line numbers for the parts that are skipped.
+//! calcard's parser is not used here, because it gives no line numbers for the parts that are
+//! skipped.
 
 mod zones;
 
@@ -42,7 +43,8 @@ struct Event {
 }
 
 pub(super) fn recognises(text: &str) -> bool {
-    text.get(..15).is_some_and(|start| start.eq_ignore_ascii_case("BEGIN:VCALENDAR"))
+    text.get(..15)
+        .is_some_and(|start| start.eq_ignore_ascii_case("BEGIN:VCALENDAR"))
 }
 
 pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> {
@@ -56,18 +58,33 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
             entries.skip(line, Reason::NoColon {});
             continue;
         };
-        match (property.name.as_str(), property.value.trim().to_uppercase().as_str(), &mut open) {
+        match (
+            property.name.as_str(),
+            property.value.trim().to_uppercase().as_str(),
+            &mut open,
+        ) {
             ("BEGIN", "VEVENT", _) => {
-                let event =
-                    Event { entry: Entry::on(line), stamp: String::new(), occurrence: None, has_own_zone: false };
+                let event = Event {
+                    entry: Entry::on(line),
+                    stamp: String::new(),
+                    occurrence: None,
+                    has_own_zone: false,
+                };
                 if let Some((unended, _)) = open.replace((event, 0)) {
                     entries.skip(unended.entry.line(), Reason::CutOff {});
                 }
             }
-            ("END", "VEVENT", _) if events.len() == RECORDS_MAX => return Err(ImportError::TooManyRecords),
+            ("END", "VEVENT", _) if events.len() == RECORDS_MAX => {
+                return Err(ImportError::TooManyRecords);
+            }
             ("END", "VEVENT", _) => events.extend(open.take().map(|(event, _)| event)),
             ("BEGIN", what @ ("VTODO" | "VJOURNAL" | "VFREEBUSY"), None) => {
-                entries.skip(line, Reason::OtherThing { what: what.to_owned() });
+                entries.skip(
+                    line,
+                    Reason::OtherThing {
+                        what: what.to_owned(),
+                    },
+                );
             }
             ("BEGIN", _, Some((_, depth))) => *depth += 1,
             ("END", _, Some((_, depth))) => *depth = depth.saturating_sub(1),
@@ -97,30 +114,63 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
 /// Adds the newest version of each event, and lists the others as skipped.
 fn push_newest(mut events: Vec<Event>, entries: &mut Entries) -> Result<(), ImportError> {
     let mut versions = HashMap::<_, Vec<usize>>::new();
-    for (at, event) in events.iter().enumerate().filter(|(_, event)| !event.entry.get("uid").is_empty()) {
-        let occurrence = event.occurrence.ok_or_else(|| event.entry.get("recurrence_id"));
-        versions.entry((event.entry.get("uid"), occurrence)).or_default().push(at);
+    for (at, event) in events
+        .iter()
+        .enumerate()
+        .filter(|(_, event)| !event.entry.get("uid").is_empty())
+    {
+        let occurrence = event
+            .occurrence
+            .ok_or_else(|| event.entry.get("recurrence_id"));
+        versions
+            .entry((event.entry.get("uid"), occurrence))
+            .or_default()
+            .push(at);
     }
     let mut replaced_by = HashMap::new();
     for ((uid, _), same) in versions {
-        let Some(newest) = same.iter().copied().max_by_key(|at| events[*at].revision()) else { continue };
-        // Some programs give all events the same UID. So among equally new versions, each title is a separate event.
+        let Some(newest) = same.iter().copied().max_by_key(|at| events[*at].revision()) else {
+            continue;
+        };
+        // Some programs give all events the same UID. So among equally new versions, each title is
+        // a separate event.
         let revision = events[newest].revision();
-        let tied = same.iter().copied().filter(|at| events[*at].revision() == revision);
-        let taken: HashMap<String, usize> = tied.map(|at| (events[at].entry.get("title"), at)).collect();
+        let tied = same
+            .iter()
+            .copied()
+            .filter(|at| events[*at].revision() == revision);
+        let taken: HashMap<String, usize> =
+            tied.map(|at| (events[at].entry.get("title"), at)).collect();
         for at in same {
-            let later = taken.get(&events[at].entry.get("title")).copied().unwrap_or(newest);
+            let later = taken
+                .get(&events[at].entry.get("title"))
+                .copied()
+                .unwrap_or(newest);
             replaced_by.extend((later != at).then(|| (at, events[later].entry.line())));
         }
-        let Event { entry, occurrence, .. } = &mut events[newest];
+        let Event {
+            entry, occurrence, ..
+        } = &mut events[newest];
         // Two exports may name the same occurrence in different zones.
         entry.given = (taken.len() == 1).then(|| match occurrence {
             Some(moment) => ("occurrence".to_owned(), format!("{uid} {moment}")),
-            None => ("uid".to_owned(), format!("{uid} {}", entry.get("recurrence_id"))),
+            None => (
+                "uid".to_owned(),
+                format!("{uid} {}", entry.get("recurrence_id")),
+            ),
         });
     }
-    for (at, Event { mut entry, has_own_zone, .. }) in events.into_iter().enumerate() {
-        // Its moment depends on how well that zone is understood, so only its day and its title identify it.
+    for (
+        at,
+        Event {
+            mut entry,
+            has_own_zone,
+            ..
+        },
+    ) in events.into_iter().enumerate()
+    {
+        // Its moment depends on how well that zone is understood, so only its day and its title
+        // identify it.
         entry.told_by = has_own_zone.then(|| entry.get("title"));
         match replaced_by.remove(&at) {
             Some(later_line) => entries.skip(entry.line(), Reason::OlderVersion { later_line }),
@@ -135,14 +185,23 @@ impl Event {
     fn revision(&self) -> (u64, String, String) {
         let modified = Some(self.entry.get("last_modified")).filter(|time| !time.is_empty());
         let sequence = self.entry.get("sequence").parse().unwrap_or(0);
-        (sequence, modified.unwrap_or_else(|| self.stamp.clone()), self.stamp.clone())
+        (
+            sequence,
+            modified.unwrap_or_else(|| self.stamp.clone()),
+            self.stamp.clone(),
+        )
     }
 }
 
-/// The numbered lines. They are unfolded before decoding, since a fold may split a multi-byte character.
+/// The numbered lines. They are unfolded before decoding, since a fold may split a multi-byte
+/// character.
 fn unfolded(bytes: &[u8]) -> Vec<(u64, String)> {
     let (text, encoding) = decode(bytes);
-    let bytes = if encoding.is_ascii_compatible() { bytes } else { text.as_bytes() };
+    let bytes = if encoding.is_ascii_compatible() {
+        bytes
+    } else {
+        text.as_bytes()
+    };
     let mut lines: Vec<(u64, Vec<u8>)> = Vec::new();
     for (number, line) in (1..).zip(bytes.split(|byte| *byte == b'\n')) {
         match (line.strip_suffix(b"\r").unwrap_or(line), lines.last_mut()) {
@@ -151,8 +210,13 @@ fn unfolded(bytes: &[u8]) -> Vec<(u64, String)> {
             (line, _) => lines.push((number, line.to_vec())),
         }
     }
-    let letters = |line| String::from_utf8(line).unwrap_or_else(|old| encoding.decode(old.as_bytes()).0.into_owned());
-    lines.into_iter().map(|(number, line)| (number, letters(line))).collect()
+    let letters = |line| {
+        String::from_utf8(line).unwrap_or_else(|old| encoding.decode(old.as_bytes()).0.into_owned())
+    };
+    lines
+        .into_iter()
+        .map(|(number, line)| (number, letters(line)))
+        .collect()
 }
 
 impl<'l> Property<'l> {
@@ -163,10 +227,15 @@ impl<'l> Property<'l> {
             letter == ':' && !is_quoted
         })?;
         let (name, parameters) = head.split_once(';').unwrap_or((head, ""));
-        Some(Self { name: name.trim().to_uppercase(), parameters, value })
+        Some(Self {
+            name: name.trim().to_uppercase(),
+            parameters,
+            value,
+        })
     }
 
-    /// Adds the property to an event. A time with an unknown zone is kept as text, and reported as an error.
+    /// Adds the property to an event. A time with an unknown zone is kept as text, and reported as
+    /// an error.
     fn add_to(&self, entry: &mut Entry, zones: &Zones) -> Result<(), Reason> {
         let (day, is_whole_day) = (compact_day(self.value), !self.value.contains('T'));
         if self.name == "DTSTART" {
@@ -181,7 +250,9 @@ impl<'l> Property<'l> {
                     entry.text(&format!("{field}_text"), self.value);
                     return Err(Reason::NoZone {});
                 };
-                entry.moment(field, Some(moment)).text(&format!("{field}.zone"), self.zone().unwrap_or_default())
+                entry
+                    .moment(field, Some(moment))
+                    .text(&format!("{field}.zone"), self.zone().unwrap_or_default())
             }
             "SUMMARY" => entry.text("title", &self.text()),
             "LOCATION" => entry.text("place", &self.text()),
@@ -199,32 +270,57 @@ impl<'l> Property<'l> {
             letter == ';' && !is_quoted
         });
         let mut named = parameters.filter_map(|one| one.split_once('='));
-        named.find(|(name, _)| name.eq_ignore_ascii_case("TZID")).map(|(_, zone)| zone.trim_matches('"').trim())
+        named
+            .find(|(name, _)| name.eq_ignore_ascii_case("TZID"))
+            .map(|(_, zone)| zone.trim_matches('"').trim())
     }
 
-    /// The zone of its time, if the name alone identifies it. calcard knows the zone names of Outlook and others.
+    /// The zone of its time, if the name alone identifies it. calcard knows the zone names of
+    /// Outlook and others.
     fn known_zone(&self) -> Option<TimeZone> {
         if self.value.trim().ends_with('Z') {
             return Some(TimeZone::UTC);
         }
         // Our own database also knows a name in other capitals.
         let name = self.zone()?;
-        crate::time_text::zone(&name.parse::<Tz>().ok().and_then(|zone| zone.name()).unwrap_or(name.into()))
+        crate::time_text::zone(
+            &name
+                .parse::<Tz>()
+                .ok()
+                .and_then(|zone| zone.name())
+                .unwrap_or(name.into()),
+        )
     }
 
     fn moment(&self, zones: &Zones) -> Option<Moment> {
         let value = self.value.trim();
         let time = value.trim_end_matches('Z').parse::<DateTime>().ok()?;
-        let name = self.zone().filter(|_| !value.ends_with('Z')).unwrap_or_default();
+        let name = self
+            .zone()
+            .filter(|_| !value.ends_with('Z'))
+            .unwrap_or_default();
         let by_name = || self.known_zone()?.to_timestamp(time).ok();
         let by_file = || zones.moment(name, time);
         // For a name such as `(UTC+01:00) Our office`, calcard only guesses a zone from the offset.
-        let moment = if name.starts_with('(') { by_file().or_else(by_name) } else { by_name().or_else(by_file) };
+        let moment = if name.starts_with('(') {
+            by_file().or_else(by_name)
+        } else {
+            by_name().or_else(by_file)
+        };
         Moment::from_micros(moment?.as_microsecond())
     }
 
     fn text(&self) -> String {
-        let plain = |part: &str| part.replace("\\n", "\n").replace("\\N", "\n").replace("\\,", ",").replace("\\;", ";");
-        self.value.split("\\\\").map(plain).collect::<Vec<_>>().join("\\")
+        let plain = |part: &str| {
+            part.replace("\\n", "\n")
+                .replace("\\N", "\n")
+                .replace("\\,", ",")
+                .replace("\\;", ";")
+        };
+        self.value
+            .split("\\\\")
+            .map(plain)
+            .collect::<Vec<_>>()
+            .join("\\")
     }
 }

@@ -1,8 +1,9 @@
 //! Parses the numbers and dates in tables, but only if they are unambiguous.
 //!
-//! `1.234` may be about one or about a thousand, and `03/04/2026` may be in March or April. Unambiguous cells of the
-//! same column or file, such as `12,50` and `13/04/2026`, decide. Without any, the cell is not parsed. The text of a
-//! parsed number is not kept: its digits are exact, and a copy would outlive the field's removal.
+//! `1.234` may be about one or about a thousand, and `03/04/2026` may be in March or April.
+//! Unambiguous cells of the same column or file, such as `12,50` and `13/04/2026`, decide. Without
+//! any, the cell is not parsed. The text of a parsed number is not kept: its digits are exact, and
+//! a copy would outlive the field's removal.
 
 #[cfg(test)]
 mod tests;
@@ -44,7 +45,11 @@ pub(super) struct Amount {
 impl Amount {
     /// The number with the sign that it was written with.
     pub(super) fn signed(self) -> Decimal {
-        if self.is_negative || self.way == Some(Way::Out) { self.size.negated() } else { self.size }
+        if self.is_negative || self.way == Some(Way::Out) {
+            self.size.negated()
+        } else {
+            self.size
+        }
     }
 }
 
@@ -82,7 +87,8 @@ fn is_blank_or_apostrophe(letter: char) -> bool {
 }
 
 impl Beside {
-    /// Parses signs, parentheses, a currency and a direction. Anything else means that the cell is text.
+    /// Parses signs, parentheses, a currency and a direction. Anything else means that the cell is
+    /// text.
     fn read(&mut self, text: &str) -> Option<()> {
         let mut rest = text.trim_start();
         while let Some(letter) = rest.chars().next() {
@@ -101,8 +107,10 @@ impl Beside {
                     1
                 }
                 _ => {
-                    let ends =
-                        |letter: char| letter.is_whitespace() || matches!(letter, '-' | '−' | '–' | '+' | '(' | ')');
+                    let ends = |letter: char| {
+                        letter.is_whitespace()
+                            || matches!(letter, '-' | '−' | '–' | '+' | '(' | ')')
+                    };
                     let end = rest.find(ends).unwrap_or(rest.len());
                     self.word(&rest[..end])?;
                     end
@@ -123,10 +131,15 @@ impl Beside {
     }
 }
 
-/// Strips whitespace, bidirectional marks, and the quoting that keeps a spreadsheet from reformatting a cell.
+/// Strips whitespace, bidirectional marks, and the quoting that keeps a spreadsheet from
+/// reformatting a cell.
 fn unwrapped(text: &str) -> &str {
-    let text = text.trim_matches(|letter: char| letter.is_whitespace() || matches!(letter, '\u{200e}' | '\u{200f}'));
-    text.strip_prefix("=\"").and_then(|text| text.strip_suffix('"')).unwrap_or(text.trim_matches('\''))
+    let text = text.trim_matches(|letter: char| {
+        letter.is_whitespace() || matches!(letter, '\u{200e}' | '\u{200f}')
+    });
+    text.strip_prefix("=\"")
+        .and_then(|text| text.strip_suffix('"'))
+        .unwrap_or(text.trim_matches('\''))
 }
 
 fn shape(text: &str) -> Option<Shape<'_>> {
@@ -137,9 +150,13 @@ fn shape(text: &str) -> Option<Shape<'_>> {
     let first = text.find(|letter: char| letter.is_ascii_digit())?;
     let end = text.rfind(|letter: char| letter.is_ascii_digit())? + 1;
     // Accept `.5`, but not `Fr.5`.
-    let before = text[..first].strip_suffix(['.', ',']).filter(|before| !before.ends_with(char::is_alphabetic));
+    let before = text[..first]
+        .strip_suffix(['.', ','])
+        .filter(|before| !before.ends_with(char::is_alphabetic));
     let body = &text[before.map_or(first, str::len)..end];
-    let fits = |letter: char| letter.is_ascii_digit() || matches!(letter, '.' | ',') || is_blank_or_apostrophe(letter);
+    let fits = |letter: char| {
+        letter.is_ascii_digit() || matches!(letter, '.' | ',') || is_blank_or_apostrophe(letter)
+    };
     if text.len() - body.len() > BESIDE_MAX_BYTES || !body.chars().all(fits) {
         return None;
     }
@@ -151,7 +168,12 @@ fn shape(text: &str) -> Option<Shape<'_>> {
     }
     // Some countries write zero cents as a dash.
     let behind = &text[end..];
-    beside.read([".-", ".–", ".—", ",-", ",–"].iter().find_map(|dash| behind.strip_prefix(dash)).unwrap_or(behind))?;
+    beside.read(
+        [".-", ".–", ".—", ",-", ",–"]
+            .iter()
+            .find_map(|dash| behind.strip_prefix(dash))
+            .unwrap_or(behind),
+    )?;
     if beside.signs > 1 || beside.opened != beside.closed {
         return None;
     }
@@ -168,15 +190,19 @@ fn shape(text: &str) -> Option<Shape<'_>> {
     Some(Shape { body, says, beside })
 }
 
-/// Classifies a single point or comma. It may separate thousands only if three digits follow and one to three precede
-/// it, without a leading 0.
+/// Classifies a single point or comma. It may separate thousands only if three digits follow and
+/// one to three precede it, without a leading 0.
 fn one_mark(body: &str, mark: char) -> Says {
     let (before, behind) = body.split_once(mark).expect("the mark was counted");
     let thousands = behind.len() == 3
         && (1..=3).contains(&before.len())
         && !before.starts_with('0')
         && before.bytes().all(|byte| byte.is_ascii_digit());
-    if thousands { Says::Either(mark) } else { Says::Point(mark) }
+    if thousands {
+        Says::Either(mark)
+    } else {
+        Says::Point(mark)
+    }
 }
 
 /// Parses digits with this decimal separator. Returns `None` if they are wrongly grouped.
@@ -189,7 +215,10 @@ fn size(body: &str, point: char) -> Option<Decimal> {
         // India groups by two, except for the last three digits.
         (Some(first), Some(last)) => {
             let are_of = |digits: usize| middle.clone().all(|group| group.len() == digits);
-            let is_indian = point == '.' && first.len() < 3 && are_of(2) && !whole.contains(is_blank_or_apostrophe);
+            let is_indian = point == '.'
+                && first.len() < 3
+                && are_of(2)
+                && !whole.contains(is_blank_or_apostrophe);
             (1..=3).contains(&first.len()) && last.len() == 3 && (are_of(3) || is_indian)
         }
         _ => true,
@@ -198,9 +227,19 @@ fn size(body: &str, point: char) -> Option<Decimal> {
         return None;
     }
     let fraction = fraction.trim_end_matches('0');
-    let mut all = whole.bytes().filter(u8::is_ascii_digit).chain(fraction.bytes());
-    let coefficient = all.try_fold(0_i128, |sum, digit| sum.checked_mul(10)?.checked_add((digit - b'0').into()))?;
-    Some(Decimal::new(coefficient, u8::try_from(fraction.len()).ok().filter(|scale| *scale <= Decimal::SCALE_MAX)?))
+    let mut all = whole
+        .bytes()
+        .filter(u8::is_ascii_digit)
+        .chain(fraction.bytes());
+    let coefficient = all.try_fold(0_i128, |sum, digit| {
+        sum.checked_mul(10)?.checked_add((digit - b'0').into())
+    })?;
+    Some(Decimal::new(
+        coefficient,
+        u8::try_from(fraction.len())
+            .ok()
+            .filter(|scale| *scale <= Decimal::SCALE_MAX)?,
+    ))
 }
 
 fn other(point: char) -> char {
@@ -210,7 +249,10 @@ fn other(point: char) -> char {
 impl Numbers {
     /// The format with a known decimal separator.
     pub(super) const fn with_point(point: char) -> Self {
-        Self { dot: point == '.', comma: point == ',' }
+        Self {
+            dot: point == '.',
+            comma: point == ',',
+        }
     }
 
     /// The decimal separator, if the cells have shown one and no other.
@@ -220,7 +262,9 @@ impl Numbers {
 
     /// Takes a cell into account, and says whether it is a number.
     pub(super) fn observe(&mut self, text: &str) -> bool {
-        let Some(Shape { body, says, .. }) = shape(text) else { return false };
+        let Some(Shape { body, says, .. }) = shape(text) else {
+            return false;
+        };
         let point = match says {
             Says::Whole => '.',
             Says::Either(_) => return true,
@@ -239,12 +283,16 @@ impl Numbers {
 
     /// Combines the evidence of both.
     pub(super) fn and(self, other: Self) -> Self {
-        Self { dot: self.dot || other.dot, comma: self.comma || other.comma }
+        Self {
+            dot: self.dot || other.dot,
+            comma: self.comma || other.comma,
+        }
     }
 
     /// Whether this number is still ambiguous.
     pub(super) fn is_unclear(self, text: &str) -> bool {
-        self.dot == self.comma && shape(text).is_some_and(|shape| matches!(shape.says, Says::Either(_)))
+        self.dot == self.comma
+            && shape(text).is_some_and(|shape| matches!(shape.says, Says::Either(_)))
     }
 
     /// The number, if it can be read in one way only.
@@ -257,8 +305,19 @@ impl Numbers {
             Says::Either(_) if self.dot => '.',
             Says::Either(_) => ',',
         };
-        let Beside { is_negative, opened, way, measure, .. } = beside;
-        Some(Amount { size: size(body, point)?, is_negative: is_negative || opened, way, measure })
+        let Beside {
+            is_negative,
+            opened,
+            way,
+            measure,
+            ..
+        } = beside;
+        Some(Amount {
+            size: size(body, point)?,
+            is_negative: is_negative || opened,
+            way,
+            measure,
+        })
     }
 }
 
@@ -273,21 +332,32 @@ pub(super) struct Days {
     is_said: bool,
 }
 
-/// Three numbers and the mark between them, as in `14.03.26`, `2026. 03. 14.`, `03/14'26` or `2026年3月14日`. A time
-/// without a colon may follow.
+/// Three numbers and the mark between them, as in `14.03.26`, `2026. 03. 14.`, `03/14'26` or
+/// `2026年3月14日`. A time without a colon may follow.
 fn three(text: &str) -> Option<(char, [&str; 3])> {
     fn digits(text: &str) -> Option<(&str, &str)> {
-        let end = text.find(|letter: char| !letter.is_ascii_digit()).unwrap_or(text.len());
+        let end = text
+            .find(|letter: char| !letter.is_ascii_digit())
+            .unwrap_or(text.len());
         (1..=4).contains(&end).then(|| text.split_at(end))
     }
     let (first, rest) = digits(text)?;
-    let mark = rest.chars().next().filter(|mark| matches!(mark, '.' | '/' | '-' | '年' | '년'))?;
+    let mark = rest
+        .chars()
+        .next()
+        .filter(|mark| matches!(mark, '.' | '/' | '-' | '年' | '년'))?;
     let (second, rest) = digits(rest[mark.len_utf8()..].trim_start())?;
     let (third, rest) = digits(rest.strip_prefix([mark, '\'', '月', '월'])?.trim_start())?;
     let is_time = rest.strip_prefix([' ', 'T', '-']).is_some_and(|time| {
-        time.len() >= 4 && time.bytes().all(|byte| byte.is_ascii_digit() || matches!(byte, b'.' | b'h' | b'Z'))
+        time.len() >= 4
+            && time
+                .bytes()
+                .all(|byte| byte.is_ascii_digit() || matches!(byte, b'.' | b'h' | b'Z'))
     });
-    let is_end = matches!(rest.trim().trim_end_matches('.'), "" | "日" | "일" | "г" | "r" | "Z");
+    let is_end = matches!(
+        rest.trim().trim_end_matches('.'),
+        "" | "日" | "일" | "г" | "r" | "Z"
+    );
     (is_time || is_end).then_some((mark, [first, second, third]))
 }
 
@@ -301,7 +371,9 @@ fn named(text: &str) -> Option<(&str, u8, &str)> {
     if text.len() > WRITTEN_MAX_BYTES || !(3..=6).contains(&digits) {
         return None;
     }
-    let separates = |letter: char| letter.is_whitespace() || matches!(letter, '.' | ',' | '-' | '/' | '\'' | '’' | 'º');
+    let separates = |letter: char| {
+        letter.is_whitespace() || matches!(letter, '.' | ',' | '-' | '/' | '\'' | '’' | 'º')
+    };
     let (mut month_named, mut numbers) = (None, [""; 2]);
     let mut rest = text.trim_matches(separates);
     while let Some(letter) = rest.chars().next() {
@@ -319,7 +391,11 @@ fn named(text: &str) -> Option<(&str, u8, &str)> {
     }
     let [first, second] = numbers;
     let month = month_named.filter(|_| !second.is_empty())?;
-    Some(if first.len() == 4 { (second, month, first) } else { (first, month, second) })
+    Some(if first.len() == 4 {
+        (second, month, first)
+    } else {
+        (first, month, second)
+    })
 }
 
 fn date(year: &str, month: &str, day: &str, century: Option<u8>) -> Option<Date> {
@@ -338,17 +414,29 @@ fn is_over_12(number: &str) -> bool {
 impl Days {
     /// The format with a known order.
     pub(super) const fn in_order(day_first: bool) -> Self {
-        Self { day_first, month_first: !day_first, year_first: false, is_said: true }
+        Self {
+            day_first,
+            month_first: !day_first,
+            year_first: false,
+            is_said: true,
+        }
     }
 
     /// The format in which `26-03-14` is in 2026.
     pub(super) const fn year_first() -> Self {
-        Self { day_first: false, month_first: false, year_first: true, is_said: true }
+        Self {
+            day_first: false,
+            month_first: false,
+            year_first: true,
+            is_said: true,
+        }
     }
 
     /// Takes a cell into account.
     pub(super) fn observe(&mut self, text: &str) {
-        let Some((mark, [first, second, _])) = three(unwrapped(text)) else { return };
+        let Some((mark, [first, second, _])) = three(unwrapped(text)) else {
+            return;
+        };
         if first.len() > 2 {
             return;
         }
@@ -371,35 +459,51 @@ impl Days {
         }
     }
 
-    /// Uses the user's answer only if the cells prove nothing, since the answer may have been about another file.
+    /// Uses the user's answer only if the cells prove nothing, since the answer may have been about
+    /// another file.
     pub(super) fn or_said(self, said: Option<Self>) -> Self {
         match said {
             Some(said) if said.year_first || self.day_first == self.month_first => said,
-            _ => Self { is_said: said.is_some(), ..self },
+            _ => Self {
+                is_said: said.is_some(),
+                ..self
+            },
         }
     }
 
     /// Whether this date is still ambiguous.
     pub(super) fn is_unclear(self, text: &str) -> bool {
-        let orders = [Self::in_order(true), Self::in_order(false), Self::year_first()];
+        let orders = [
+            Self::in_order(true),
+            Self::in_order(false),
+            Self::year_first(),
+        ];
         let orders = &orders[..if are_digits(text, &[6]) { 3 } else { 2 }];
-        self.date(text, Some(20)).is_none() && orders.iter().any(|order| order.date(text, Some(20)).is_some())
+        self.date(text, Some(20)).is_none()
+            && orders
+                .iter()
+                .any(|order| order.date(text, Some(20)).is_some())
     }
 
-    /// Parses a date if it is unambiguous. It is if the month is named, the year comes first, points separate the
-    /// parts, one part exceeds 12, or other cells show the order. A two-digit year needs `century`.
+    /// Parses a date if it is unambiguous. It is if the month is named, the year comes first,
+    /// points separate the parts, one part exceeds 12, or other cells show the order. A two-digit
+    /// year needs `century`.
     pub(super) fn date(self, text: &str, century: Option<u8>) -> Option<Date> {
         let text = unwrapped(text);
         // OFX writes the zone in brackets, and some banks copy that into their tables.
-        let timed = text.split_once([' ', 'T']).filter(|(_, time)| are_digits(time, &[4, 6]));
-        let compact = timed.or_else(|| text.split_once('[')).map_or(text, |(day, _)| day);
+        let timed = text
+            .split_once([' ', 'T'])
+            .filter(|(_, time)| are_digits(time, &[4, 6]));
+        let compact = timed
+            .or_else(|| text.split_once('['))
+            .map_or(text, |(day, _)| day);
         if are_digits(compact, &[8, 12, 14])
             && let Some(day) = date(&compact[..4], &compact[4..6], &compact[6..8], None)
         {
             return Some(day);
         }
-        let is_compact =
-            are_digits(text, &[8]) && matches!(&text[4..6], "19" | "20") || self.is_said && are_digits(text, &[6]);
+        let is_compact = are_digits(text, &[8]) && matches!(&text[4..6], "19" | "20")
+            || self.is_said && are_digits(text, &[6]);
         let compact = is_compact.then(|| ('/', [&text[..2], &text[2..4], &text[4..]]));
         let Some((mark, [first, second, third])) = compact.or_else(|| three(text)) else {
             let (day, month, year) = named(text)?;
@@ -412,15 +516,23 @@ impl Days {
             return date(first, second, third, century);
         }
         let day_first = match (self.day_first, self.month_first) {
-            _ if is_over_12(first) || first.trim_start_matches('0') == second.trim_start_matches('0') => true,
+            _ if is_over_12(first)
+                || first.trim_start_matches('0') == second.trim_start_matches('0') =>
+            {
+                true
+            }
             _ if is_over_12(second) => false,
-            // Points mean that the day is first, unless other cells prove the opposite. The user's answer may be about
-            // slashes.
+            // Points mean that the day is first, unless other cells prove the opposite. The user's
+            // answer may be about slashes.
             (_, month_first) if mark == '.' => !month_first || self.is_said,
             (day_first, month_first) if day_first != month_first => day_first,
             _ => return None,
         };
-        let (day, month) = if day_first { (first, second) } else { (second, first) };
+        let (day, month) = if day_first {
+            (first, second)
+        } else {
+            (second, first)
+        };
         date(third, month, day, century)
     }
 }
@@ -434,22 +546,32 @@ pub(super) fn is_day(text: &str) -> bool {
     {
         return false;
     }
-    [true, false].iter().any(|day_first| Days::in_order(*day_first).date(text, Some(20)).is_some())
+    [true, false]
+        .iter()
+        .any(|day_first| Days::in_order(*day_first).date(text, Some(20)).is_some())
 }
 
-/// Whether these are digits that may be a day, but are as likely a number: `260314`, `20260314120000`.
+/// Whether these are digits that may be a day, but are as likely a number: `260314`,
+/// `20260314120000`.
 pub(super) fn is_compact_day(text: &str) -> bool {
     are_digits(text, &[6, 12, 14])
         && (Days::default().date(text, Some(20)).is_some() || Days::default().is_unclear(text))
 }
 
-/// Whether dates such as `26-03-14` look as if the year came first: the last number changes more than the first.
+/// Whether dates such as `26-03-14` look as if the year came first: the last number changes more
+/// than the first.
 pub(super) fn may_begin_with_year<'c>(cells: impl Iterator<Item = &'c str>) -> bool {
     let (mut firsts, mut lasts, mut is_later) = (BTreeSet::new(), BTreeSet::new(), true);
     for cell in cells {
         let compact = are_digits(cell, &[6]).then(|| ('-', [&cell[..2], &cell[2..4], &cell[4..]]));
-        let Some((mark, [first, _, last])) = compact.or_else(|| three(cell)) else { continue };
-        if first.len() != 2 || last.len() != 2 || first < "10" || Days::year_first().date(cell, Some(20)).is_none() {
+        let Some((mark, [first, _, last])) = compact.or_else(|| three(cell)) else {
+            continue;
+        };
+        if first.len() != 2
+            || last.len() != 2
+            || first < "10"
+            || Days::year_first().date(cell, Some(20)).is_none()
+        {
             return false;
         }
         is_later &= mark == '-' && first > last;
@@ -462,9 +584,19 @@ pub(super) fn may_begin_with_year<'c>(cells: impl Iterator<Item = &'c str>) -> b
 /// The day with which a cell begins, by a pattern of `strptime`.
 pub(super) fn by_format(format: &str, text: &str) -> Option<Date> {
     let (parts, _) = BrokenDownTime::parse_prefix(format, unwrapped(text)).ok()?;
-    let day =
-        parts.to_date().or_else(|_| parts.to_timestamp().map(|time| TimeZone::UTC.to_datetime(time).date())).ok()?;
-    Date::new(day.year(), day.month().unsigned_abs(), day.day().unsigned_abs())
+    let day = parts
+        .to_date()
+        .or_else(|_| {
+            parts
+                .to_timestamp()
+                .map(|time| TimeZone::UTC.to_datetime(time).date())
+        })
+        .ok()?;
+    Date::new(
+        day.year(),
+        day.month().unsigned_abs(),
+        day.day().unsigned_abs(),
+    )
 }
 
 /// Parses a day between 2000 and 2060 from a spreadsheet's serial number or from Unix time in UTC.
@@ -476,24 +608,39 @@ pub(super) fn counted_day(text: &str) -> Option<Date> {
         millis @ 946_684_800_000..2_840_140_800_000 => millis / 1_000,
         _ => return None,
     };
-    Date::parse(Moment::from_micros(seconds * 1_000_000)?.to_string().get(..10)?)
+    Date::parse(
+        Moment::from_micros(seconds * 1_000_000)?
+            .to_string()
+            .get(..10)?,
+    )
 }
 
 /// Strips the time from a text such as `2024-03-05 12:30`, and returns whether it had one.
 pub(super) fn without_hour(text: &str) -> (&str, bool) {
     let text = text.trim();
-    let Some(colon) = text.find(':') else { return (text, false) };
+    let Some(colon) = text.find(':') else {
+        return (text, false);
+    };
     let day = text[..colon].trim_end_matches(|letter: char| letter.is_ascii_digit());
-    (day.trim_end_matches(|letter: char| letter == 'T' || letter == ',' || letter.is_whitespace()), true)
+    (
+        day.trim_end_matches(|letter: char| {
+            letter == 'T' || letter == ',' || letter.is_whitespace()
+        }),
+        true,
+    )
 }
 
-/// Parses a time with a zone, in RFC 3339 or as `2018-02-25 12:34:56 +0000` or `2018-02-25 12:34:56 UTC`.
+/// Parses a time with a zone, in RFC 3339 or as `2018-02-25 12:34:56 +0000` or
+/// `2018-02-25 12:34:56 UTC`.
 pub(super) fn instant(text: &str) -> Option<Moment> {
     let text = text.trim();
     if let Some(moment) = Moment::parse(text) {
         return Some(moment);
     }
-    let zone_at = text.get(19..)?.find(|letter: char| !letter.is_ascii_digit() && letter != '.')? + 19;
+    let zone_at = text
+        .get(19..)?
+        .find(|letter: char| !letter.is_ascii_digit() && letter != '.')?
+        + 19;
     let (clock, zone) = (text.get(..zone_at)?, text.get(zone_at..)?.trim());
     let zone = match zone.as_bytes() {
         b"UTC" | b"GMT" => "Z".to_owned(),
@@ -507,7 +654,12 @@ pub(super) fn instant(text: &str) -> Option<Moment> {
 
 /// The day with which `20261231` or `20261231T1800` begins.
 pub(super) fn compact_day(text: &str) -> Option<Date> {
-    Date::parse(&format!("{}-{}-{}", text.get(..4)?, text.get(4..6)?, text.get(6..8)?))
+    Date::parse(&format!(
+        "{}-{}-{}",
+        text.get(..4)?,
+        text.get(4..6)?,
+        text.get(6..8)?
+    ))
 }
 
 /// Parses a number without thousands separators, such as `-6.60`, `107,` or `+.5`.
@@ -515,7 +667,11 @@ pub(super) fn plain_number(text: &str) -> Option<Decimal> {
     let text = text.trim();
     let digits = text.strip_prefix(['+', '-']).unwrap_or(text);
     let (whole, fraction) = digits.split_once(['.', ',']).unwrap_or((digits, ""));
-    let size =
-        Decimal::parse(&format!("0{whole}.{fraction}0")).filter(|_| !(whole.is_empty() && fraction.is_empty()))?;
-    Some(if text.starts_with('-') { size.negated() } else { size })
+    let size = Decimal::parse(&format!("0{whole}.{fraction}0"))
+        .filter(|_| !(whole.is_empty() && fraction.is_empty()))?;
+    Some(if text.starts_with('-') {
+        size.negated()
+    } else {
+        size
+    })
 }

@@ -1,7 +1,8 @@
 //! Runs [`read`](super::read) in the sandbox, which is the only way in which the node calls it.
 //!
-//! The child sends the outcome as JSON, without the records. Then their shared words follow as one frame, and each
-//! encoded record as another. Nothing is returned before the stream has ended, so a failed file imports nothing.
+//! The child sends the outcome as JSON, without the records. Then their shared words follow as one
+//! frame, and each encoded record as another. Nothing is returned before the stream has ended, so a
+//! failed file imports nothing.
 
 use std::io::{self, Cursor, Read, Seek};
 
@@ -15,7 +16,9 @@ use serde::Deserialize;
 use super::{
     Encoded, Format, Hints, ImportError, Records, TableMap, TableMaps,
     budget::Budget,
-    limits::{FILE_MAX_BYTES, LABEL_MAX_BYTES, OUTCOME_MAX_BYTES, READING, WORD_MAX_BYTES, WORDS_MAX},
+    limits::{
+        FILE_MAX_BYTES, LABEL_MAX_BYTES, OUTCOME_MAX_BYTES, READING, WORD_MAX_BYTES, WORDS_MAX,
+    },
     paper,
 };
 
@@ -25,22 +28,38 @@ const RECORD_MAX_BYTES: usize = FILE_MAX_BYTES;
 /// The sandbox job that reads a file into records.
 pub static RECORDS: Job = Job::new("records", READING, work);
 
-/// Reads a file in a child of its own. This blocks. The bytes are dropped as soon as the child has them.
+/// Reads a file in a child of its own. This blocks. The bytes are dropped as soon as the child has
+/// them.
 pub fn read(bytes: impl AsRef<[u8]>, hints: Hints<'_>) -> Result<Encoded, ImportError> {
     let size_bytes = bytes.as_ref().len();
     if size_bytes > FILE_MAX_BYTES {
         return Err(ImportError::TooLarge { bytes: size_bytes });
     }
     // A PDF gets the narrower limits of its own job, and is kept even if it kills that child.
-    if hints.about.is_none() && hints.format.is_none_or(Format::is_paper) && paper::is_pdf(bytes.as_ref()) {
+    if hints.about.is_none()
+        && hints.format.is_none_or(Format::is_paper)
+        && paper::is_pdf(bytes.as_ref())
+    {
         return paper::import_confined(bytes.as_ref(), &hints);
     }
     // The child can't look up the system's zone.
     let zone = jiff::tz::TimeZone::system();
-    let hints = Hints { zone: hints.zone.or(zone.iana_name()), ..hints };
-    let stream = RECORDS.run(&hints, ReadOnce(Some(Cursor::new(bytes))), Some(size_bytes as u64));
+    let hints = Hints {
+        zone: hints.zone.or(zone.iana_name()),
+        ..hints
+    };
+    let stream = RECORDS.run(
+        &hints,
+        ReadOnce(Some(Cursor::new(bytes))),
+        Some(size_bytes as u64),
+    );
     let outcome = stream.and_then(|stream| receive(stream, size_bytes));
-    outcome.unwrap_or_else(|why| Err(ImportError::Stopped { file: hints.name.to_owned(), why }))
+    outcome.unwrap_or_else(|why| {
+        Err(ImportError::Stopped {
+            file: hints.name.to_owned(),
+            why,
+        })
+    })
 }
 
 /// Bytes that are dropped when their end has been read. From then on they read as empty.
@@ -49,7 +68,9 @@ struct ReadOnce<B>(Option<Cursor<B>>);
 impl<B: AsRef<[u8]>> Read for ReadOnce<B> {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
         let count = self.0.as_mut().map_or(Ok(0), |bytes| bytes.read(buffer))?;
-        self.0.take_if(|bytes| count > 0 && bytes.position() >= bytes.get_ref().as_ref().len() as u64);
+        self.0.take_if(|bytes| {
+            count > 0 && bytes.position() >= bytes.get_ref().as_ref().len() as u64
+        });
         Ok(count)
     }
 }
@@ -97,7 +118,10 @@ fn work(parent: &Parent) -> io::Result<()> {
 }
 
 /// Turns an outcome into frames.
-pub fn send(outcome: Result<Encoded, ImportError>, frame: &mut dyn FnMut(&[u8]) -> io::Result<()>) -> io::Result<()> {
+pub fn send(
+    outcome: Result<Encoded, ImportError>,
+    frame: &mut dyn FnMut(&[u8]) -> io::Result<()>,
+) -> io::Result<()> {
     frame(&serde_json::to_vec(&outcome)?)?;
     outcome.map_or(Ok(()), |read| read.records.frames(frame))
 }
@@ -109,7 +133,8 @@ pub fn receive(
 ) -> Result<Result<Encoded, ImportError>, Stopped> {
     let mut imported = match stream.json::<Result<Encoded, ImportError>>(OUTCOME_MAX_BYTES)? {
         Ok(imported) => imported,
-        // A reader can only exceed its budget. Accepting another cause would let it choose whether the file is retried.
+        // A reader can only exceed its budget. Accepting another cause would let it choose whether
+        // the file is retried.
         Err(ImportError::Stopped { .. }) => return Err(Stopped::Output),
         Err(error) => return stream.end().map(|()| Err(error)),
     };
@@ -119,8 +144,16 @@ pub fn receive(
         imported.records.push_checked(&record, &mut budget)?;
     }
     // The shape is written to a file of the home.
-    let is_sound = !imported.records.is_empty() && imported.shape.iter().all(|shape| shape.len() <= LABEL_MAX_BYTES);
-    if is_sound { Ok(Ok(imported)) } else { Err(Stopped::Crashed) }
+    let is_sound = !imported.records.is_empty()
+        && imported
+            .shape
+            .iter()
+            .all(|shape| shape.len() <= LABEL_MAX_BYTES);
+    if is_sound {
+        Ok(Ok(imported))
+    } else {
+        Err(Stopped::Crashed)
+    }
 }
 
 #[cfg(test)]
@@ -134,7 +167,8 @@ mod tests {
     use super::*;
     use crate::import::{self, ImportItem, limits::NATURAL_KEYS_MAX};
 
-    const TABLE: &[u8] = b"Date;Label;Amount\n2024-01-15;Rent;-26,99\n2024-01-16;Bread;-2,10\nTotal;;-29,09\n";
+    const TABLE: &[u8] =
+        b"Date;Label;Amount\n2024-01-15;Rent;-26,99\n2024-01-16;Bread;-2,10\nTotal;;-29,09\n";
     const EVENT: &[u8] = b"BEGIN:VCALENDAR\nBEGIN:VEVENT\nSUMMARY:Tea\n\
                            DTSTART;TZID=Europe/Paris:20240715T100000\nEND:VEVENT\nEND:VCALENDAR\n";
 
@@ -151,7 +185,9 @@ mod tests {
 
     /// The frame of the words, and that of a record with these values.
     fn frames(values: Vec<Value>, likely: usize) -> [Vec<u8>; 2] {
-        let fields = values.into_iter().map(|value| (FieldName::parse("text").unwrap(), value));
+        let fields = values
+            .into_iter()
+            .map(|value| (FieldName::parse("text").unwrap(), value));
         let mut item = ImportItem::new("note/a".parse().unwrap(), fields.collect());
         item.identity.likely = vec![String::new(); likely];
         let mut frames = Vec::new();
@@ -167,11 +203,21 @@ mod tests {
     fn a_child_reads_what_the_reader_itself_reads() {
         const NAME: &str = "import::confined::tests::a_child_reads_what_the_reader_itself_reads";
         allod_platform::sandbox::start_children_as_test(NAME, &[&RECORDS, &paper::PAPER]);
-        for bytes in [TABLE, EVENT, b"%PDF", b"[{\"a\":", b"Date;Label;Amount\n03/04/2024;Rent;-1,50\n"] {
+        for bytes in [
+            TABLE,
+            EVENT,
+            b"%PDF",
+            b"[{\"a\":",
+            b"Date;Label;Amount\n03/04/2024;Rent;-1,50\n",
+        ] {
             assert_eq!(read(bytes, hints()), import::read_encoded(bytes, hints()));
         }
         let event = read(EVENT, hints()).unwrap();
-        assert!(import::text_of(&event.records.get(0).fields, "from").unwrap().starts_with("2024-07-15T08:00"));
+        assert!(
+            import::text_of(&event.records.get(0).fields, "from")
+                .unwrap()
+                .starts_with("2024-07-15T08:00")
+        );
     }
 
     #[test]
@@ -180,7 +226,9 @@ mod tests {
         let [words, one] = frames(vec![x()], 0);
         assert_eq!(received(&[&words, &one]), Ok(1));
         let record = |values, likely| frames(values, likely)[1].clone();
-        let unsorted = ["b", "a"].map(|name| (name.to_owned(), Scalar::Boolean(true))).to_vec();
+        let unsorted = ["b", "a"]
+            .map(|name| (name.to_owned(), Scalar::Boolean(true)))
+            .to_vec();
         let lies: [&[&[u8]]; 12] = [
             &[],
             &[&words],
@@ -209,7 +257,10 @@ mod tests {
 
     #[test]
     fn a_child_cannot_have_its_file_tried_again() {
-        let lie = Err::<Encoded, _>(ImportError::Stopped { file: String::new(), why: Stopped::NotStarted });
+        let lie = Err::<Encoded, _>(ImportError::Stopped {
+            file: String::new(),
+            why: Stopped::NotStarted,
+        });
         let stream = RECORDS.replay(&sent(&[&serde_json::to_vec(&lie).unwrap()]), TABLE);
         assert_eq!(receive(stream, TABLE.len()), Err(Stopped::Output));
     }

@@ -28,13 +28,22 @@ pub(super) fn format(bytes: &[u8], name: &str) -> Result<Format, LooksLike> {
     }
     let sample = sample(bytes);
     let first = sample.trim_start();
-    match (Format::ALL.iter().find(|format| format.recognises(first)), prefix(first)) {
+    match (
+        Format::ALL.iter().find(|format| format.recognises(first)),
+        prefix(first),
+    ) {
         // A web page may hold a table.
-        (_, Some(known @ LooksLike::Mail)) | (None | Some(Format::Csv), Some(known)) => return Err(known),
+        (_, Some(known @ LooksLike::Mail)) | (None | Some(Format::Csv), Some(known)) => {
+            return Err(known);
+        }
         (Some(format), _) => return Ok(*format),
         (None, None) => {}
     }
-    let extension = Path::new(name).extension().and_then(|e| e.to_str()).unwrap_or_default().to_ascii_lowercase();
+    let extension = Path::new(name)
+        .extension()
+        .and_then(|e| e.to_str())
+        .unwrap_or_default()
+        .to_ascii_lowercase();
     match extension.as_str() {
         "vcf" | "vcard" => Ok(Format::VCard),
         "json" | "jsonl" | "ndjson" => Ok(Format::Json),
@@ -57,39 +66,58 @@ pub(super) fn empty_handed(bytes: &[u8], format: Format) -> LooksLike {
     }
 }
 
-/// The beginning of the text, up to the end of a line. XML may be one long line after its declaration.
+/// The beginning of the text, up to the end of a line. XML may be one long line after its
+/// declaration.
 fn sample(bytes: &[u8]) -> String {
     let mut head = &bytes[..bytes.len().min(SNIFF_MAX_BYTES)];
     let (encoding, _) = text::encoding(bytes);
     if head.len() < bytes.len()
         && encoding.is_ascii_compatible()
-        && !head.strip_prefix(b"\xEF\xBB\xBF").unwrap_or(head).starts_with(b"<")
+        && !head
+            .strip_prefix(b"\xEF\xBB\xBF")
+            .unwrap_or(head)
+            .starts_with(b"<")
         && let Some(end) = head.iter().rposition(|byte| *byte == b'\n')
     {
         head = &head[..end];
     }
-    let mark = if bytes.starts_with(b"\xEF\xBB\xBF") { 3 } else { 0 };
-    let text = encoding.decode_without_bom_handling(&head[mark.min(head.len())..]).0;
+    let mark = if bytes.starts_with(b"\xEF\xBB\xBF") {
+        3
+    } else {
+        0
+    };
+    let text = encoding
+        .decode_without_bom_handling(&head[mark.min(head.len())..])
+        .0;
     text.trim_start_matches('\u{feff}').to_owned()
 }
 
 fn prefix(text: &str) -> Option<LooksLike> {
-    const KNOWN: [(&str, LooksLike); 2] = [("ALLOD:", LooksLike::Invitation), ("<", LooksLike::Markup)];
+    const KNOWN: [(&str, LooksLike); 2] =
+        [("ALLOD:", LooksLike::Invitation), ("<", LooksLike::Markup)];
     if text.starts_with("From ") && text.contains("\nFrom:") {
         return Some(LooksLike::Mail);
     }
-    let starts = |prefix: &str| text.get(..prefix.len()).is_some_and(|head| head.eq_ignore_ascii_case(prefix));
-    KNOWN.iter().find(|(prefix, _)| starts(prefix)).map(|(_, what)| *what)
+    let starts = |prefix: &str| {
+        text.get(..prefix.len())
+            .is_some_and(|head| head.eq_ignore_ascii_case(prefix))
+    };
+    KNOWN
+        .iter()
+        .find(|(prefix, _)| starts(prefix))
+        .map(|(_, what)| *what)
 }
 
 pub(super) fn is_workbook(bytes: &[u8]) -> bool {
-    ZipArchive::new(Cursor::new(bytes)).is_ok_and(|archive| archive.index_for_name(WORKBOOK).is_some())
+    ZipArchive::new(Cursor::new(bytes))
+        .is_ok_and(|archive| archive.index_for_name(WORKBOOK).is_some())
 }
 
 /// Whether a file that begins like this is the XML of an export of Apple Health.
 pub(super) fn is_health_export(beginning: &[u8], name: &str) -> bool {
     let beginning = &beginning[..beginning.len().min(SNIFF_MAX_BYTES)];
-    super::health::may_be_export(beginning, name) && format(beginning, "") == Ok(Format::AppleHealth)
+    super::health::may_be_export(beginning, name)
+        && format(beginning, "") == Ok(Format::AppleHealth)
 }
 
 #[cfg(test)]
@@ -98,11 +126,20 @@ mod tests {
 
     #[test]
     fn content_comes_before_the_name() {
-        assert_eq!(format(b"BEGIN:VCARD\r\nEND:VCARD\r\n", "contacts.csv"), Ok(Format::VCard));
+        assert_eq!(
+            format(b"BEGIN:VCARD\r\nEND:VCARD\r\n", "contacts.csv"),
+            Ok(Format::VCard)
+        );
         assert_eq!(format(b"\n begin : vcard\n", "x"), Ok(Format::VCard));
-        assert_eq!(format(b"\xEF\xBB\xBF[{\"a\":1}]", "x.txt"), Ok(Format::Json));
+        assert_eq!(
+            format(b"\xEF\xBB\xBF[{\"a\":1}]", "x.txt"),
+            Ok(Format::Json)
+        );
         assert_eq!(format(b"a;b\n1;2\n", "x.txt"), Ok(Format::Csv));
-        assert_eq!(format(b"b\0e\0g\0i\0n\0:\0v\0c\0a\0r\0d\0\n\0", ""), Ok(Format::VCard));
+        assert_eq!(
+            format(b"b\0e\0g\0i\0n\0:\0v\0c\0a\0r\0d\0\n\0", ""),
+            Ok(Format::VCard)
+        );
     }
 
     #[test]
@@ -120,7 +157,10 @@ mod tests {
             (b"\x00\x01\x02\x03\x00", LooksLike::Binary),
             (b"From a@b Mon\nFrom: a@b\n\nBEGIN:VCARD\n", LooksLike::Mail),
             (b"<?xml version='1.0'?>", LooksLike::Markup),
-            (b"Dear Ana,\nit was good to see you.\n", LooksLike::PlainText),
+            (
+                b"Dear Ana,\nit was good to see you.\n",
+                LooksLike::PlainText,
+            ),
         ] {
             assert_eq!(format(bytes, "file"), Err(what));
         }

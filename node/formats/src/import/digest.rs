@@ -7,7 +7,8 @@ use sha2::{Digest as _, Sha256};
 
 use crate::json::Members;
 
-/// A digest in progress. Each part is prefixed with its length, so that the boundaries between cells count.
+/// A digest in progress. Each part is prefixed with its length, so that the boundaries between
+/// cells count.
 #[derive(Default)]
 pub(super) struct Content(Sha256);
 
@@ -49,7 +50,9 @@ pub(super) struct Digest(#[serde(with = "serde_bytes")] [u8; 32]);
 impl Digest {
     pub(super) fn of(parts: impl IntoIterator<Item: AsRef<[u8]>>) -> Self {
         let mut content = Content::default();
-        parts.into_iter().for_each(|part| content.part(part.as_ref()));
+        parts
+            .into_iter()
+            .for_each(|part| content.part(part.as_ref()));
         content.finish()
     }
 
@@ -69,8 +72,8 @@ impl Digest {
 pub(super) struct Half([u8; 16]);
 
 impl Half {
-    /// The first twelve hex digits. With a million records of one day, one file in 560 has a collision, and the second
-    /// record then gets a number.
+    /// The first twelve hex digits. With a million records of one day, one file in 560 has a
+    /// collision, and the second record then gets a number.
     pub(super) fn short(&self) -> Short {
         Short(*self.0.first_chunk().expect("half a digest has six bytes"))
     }

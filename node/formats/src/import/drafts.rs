@@ -1,7 +1,7 @@
 //! Records of a file that have no id yet.
 //!
-//! Ids are assigned after the whole file is read, in the order of the records' identities. So the order in the file
-//! does not decide which Jan Novak becomes `jan-novak` and which `jan-novak-2`.
+//! Ids are assigned after the whole file is read, in the order of the records' identities. So the
+//! order in the file does not decide which Jan Novak becomes `jan-novak` and which `jan-novak-2`.
 
 use std::collections::{HashMap, HashSet};
 
@@ -22,12 +22,21 @@ use super::{
 };
 
 /// The fields that distinguish people with the same name, best first.
-const TELLING: [&str; 6] = ["email", "phone", "birthday", "birthday_text", "street", "organisation"];
-/// The number of final digits of a phone number that are the same with and without the country code.
+const TELLING: [&str; 6] = [
+    "email",
+    "phone",
+    "birthday",
+    "birthday_text",
+    "street",
+    "organisation",
+];
+/// The number of final digits of a phone number that are the same with and without the country
+/// code.
 pub(super) const PHONE_DIGITS: usize = 7;
 /// Metadata of the exporting program, which changes even if the record does not.
 const WRITERS_OWN: [&str; 3] = ["vcard_version", "prodid", "revised"];
-/// The most names among the versions of one card. An identifier with more names belongs to several people.
+/// The most names among the versions of one card. An identifier with more names belongs to several
+/// people.
 const NAMES_OF_ONE_MAX: usize = 3;
 const UUID_BYTES: usize = 36;
 
@@ -42,20 +51,38 @@ pub(super) struct Draft {
 }
 
 impl Draft {
-    /// The digits of the day or moment of its last revision, which sort by time. Empty if it names none.
+    /// The digits of the day or moment of its last revision, which sort by time. Empty if it names
+    /// none.
     fn revised(&self) -> String {
-        let written = text_of(&self.fields, "revised").or_else(|| text_of(&self.fields, "revised_text"));
-        written.unwrap_or_default().chars().filter(char::is_ascii_digit).collect()
+        let written =
+            text_of(&self.fields, "revised").or_else(|| text_of(&self.fields, "revised_text"));
+        written
+            .unwrap_or_default()
+            .chars()
+            .filter(char::is_ascii_digit)
+            .collect()
     }
 
-    /// Whether two cards with one identifier are about one person. Some programs give all cards the same one.
+    /// Whether two cards with one identifier are about one person. Some programs give all cards the
+    /// same one.
     ///
-    /// Under another name, a card must have been revised earlier and have something else in common with the newer one.
+    /// Under another name, a card must have been revised earlier and have something else in common
+    /// with the newer one.
     fn is_version_of(&self, newest: &Self) -> bool {
         let (name, new_name) = (name_of(&self.fields), name_of(&newest.fields));
-        let is_uuid = self.given.as_ref().is_some_and(|given| given.len() >= UUID_BYTES);
-        let shares_word = || name.split(' ').any(|word| new_name.split(' ').any(|other| other == word));
-        let shares_detail = || people(&self.fields, "").iter().any(|one| people(&newest.fields, "").contains(one));
+        let is_uuid = self
+            .given
+            .as_ref()
+            .is_some_and(|given| given.len() >= UUID_BYTES);
+        let shares_word = || {
+            name.split(' ')
+                .any(|word| new_name.split(' ').any(|other| other == word))
+        };
+        let shares_detail = || {
+            people(&self.fields, "")
+                .iter()
+                .any(|one| people(&newest.fields, "").contains(one))
+        };
         let is_earlier = || self.revised() < newest.revised();
         (name == new_name && !name.is_empty())
             || self.place == newest.place
@@ -71,7 +98,11 @@ pub(super) struct Drafts<'k> {
 
 impl<'k> Drafts<'k> {
     pub(super) fn of(kind: &'k Kind) -> Self {
-        Self { kind, schema: Schema::of(kind), all: Vec::new() }
+        Self {
+            kind,
+            schema: Schema::of(kind),
+            all: Vec::new(),
+        }
     }
 
     pub(super) fn push(&mut self, draft: Draft) -> Result<(), ImportError> {
@@ -82,35 +113,52 @@ impl<'k> Drafts<'k> {
         Ok(())
     }
 
-    /// Keeps the last revised version of each card, or else the last in the file, and lists the others as skipped.
+    /// Keeps the last revised version of each card, or else the last in the file, and lists the
+    /// others as skipped.
     pub(super) fn keep_newest(&mut self, collected: &mut Collected) {
         let mut bearers: HashMap<&str, Vec<(usize, &Draft)>> = HashMap::new();
         for (at, draft) in self.all.iter().enumerate() {
-            draft.given.iter().for_each(|given| bearers.entry(given).or_default().push((at, draft)));
+            draft
+                .given
+                .iter()
+                .for_each(|given| bearers.entry(given).or_default().push((at, draft)));
         }
         let mut replaced_by = HashMap::new();
         for same in bearers.values().filter(|same| same.len() > 1) {
-            let Some((_, newest)) = same.iter().max_by_key(|(_, draft)| draft.revised()) else { continue };
-            let names: HashSet<String> = same.iter().map(|(_, draft)| name_of(&draft.fields)).collect();
+            let Some((_, newest)) = same.iter().max_by_key(|(_, draft)| draft.revised()) else {
+                continue;
+            };
+            let names: HashSet<String> = same
+                .iter()
+                .map(|(_, draft)| name_of(&draft.fields))
+                .collect();
             if let Position::Line(line) = newest.place
                 && names.len() <= NAMES_OF_ONE_MAX
                 && same.iter().all(|(_, draft)| draft.is_version_of(newest))
             {
                 // Exact duplicates are reported later, when the ids are assigned.
-                let older = same.iter().filter(|(_, draft)| draft.content != newest.content);
+                let older = same
+                    .iter()
+                    .filter(|(_, draft)| draft.content != newest.content);
                 replaced_by.extend(older.map(|(at, _)| (*at, line)));
             }
         }
         for (at, draft) in std::mem::take(&mut self.all).into_iter().enumerate() {
             match replaced_by.remove(&at) {
-                Some(later_line) => collected.skip(draft.place, Reason::OlderVersion { later_line }),
+                Some(later_line) => {
+                    collected.skip(draft.place, Reason::OlderVersion { later_line })
+                }
                 None => self.all.push(draft),
             }
         }
     }
 
     /// Assigns the ids. Duplicates are skipped with the reason `repeated`.
-    pub(super) fn settle(self, repeated: &Reason, collected: &mut Collected) -> Result<(), ImportError> {
+    pub(super) fn settle(
+        self,
+        repeated: &Reason,
+        collected: &mut Collected,
+    ) -> Result<(), ImportError> {
         let shared = shared_identifiers(&self.all);
         let mut counts: HashMap<Digest, usize> = HashMap::new();
         let identities: Vec<Identity> = self
@@ -120,7 +168,10 @@ impl<'k> Drafts<'k> {
                 let count = counts.entry(draft.content).or_insert(0);
                 *count += 1;
                 let given = draft.given.clone().filter(|given| !shared.contains(given));
-                Identity { given, likely: self.likely(draft, *count) }
+                Identity {
+                    given,
+                    likely: self.likely(draft, *count),
+                }
             })
             .collect();
         let mut order: Vec<usize> = (0..self.all.len()).collect();
@@ -131,7 +182,9 @@ impl<'k> Drafts<'k> {
         let mut ids = Ids::default();
         let mut given_ids = vec![None; self.all.len()];
         for at in order {
-            let Draft { fields, content, .. } = &self.all[at];
+            let Draft {
+                fields, content, ..
+            } = &self.all[at];
             given_ids[at] = match self.plain_title(fields) {
                 Some(title) => Some(ids.numbered(title)),
                 None => ids.give(self.schema, fields, first_day(fields), *content),
@@ -142,22 +195,46 @@ impl<'k> Drafts<'k> {
                 collected.skip(draft.place, repeated.clone());
                 continue;
             };
-            let record = RecordPath { kind: self.kind.clone(), id };
-            collected.take(ImportItem { record, fields: draft.fields, identity, about: None }, draft.place)?;
+            let record = RecordPath {
+                kind: self.kind.clone(),
+                id,
+            };
+            collected.take(
+                ImportItem {
+                    record,
+                    fields: draft.fields,
+                    identity,
+                    about: None,
+                },
+                draft.place,
+            )?;
         }
         Ok(())
     }
 
     /// The slug of a record's name or title, for kinds without a schema.
     fn plain_title(&self, fields: &[(FieldName, Value)]) -> Option<String> {
-        slug(&self.schema.is_none().then(|| text_of(fields, "name").or_else(|| text_of(fields, "title")))??)
+        slug(
+            &self
+                .schema
+                .is_none()
+                .then(|| text_of(fields, "name").or_else(|| text_of(fields, "title")))??,
+        )
     }
 
-    /// The identities by which a record can be recognised without an identifier. A name alone is never enough.
+    /// The identities by which a record can be recognised without an identifier. A name alone is
+    /// never enough.
     fn likely(&self, draft: &Draft, count: usize) -> Vec<String> {
         let name = name_of(&draft.fields);
-        let mut likely: Vec<String> = draft.number.iter().map(|number| format!("{number}:{name}")).collect();
-        if self.schema.is_some_and(|schema| schema.kind.as_str() == "contact") {
+        let mut likely: Vec<String> = draft
+            .number
+            .iter()
+            .map(|number| format!("{number}:{name}"))
+            .collect();
+        if self
+            .schema
+            .is_some_and(|schema| schema.kind.as_str() == "contact")
+        {
             likely.extend(people(&draft.fields, &name));
         }
         if likely.is_empty() {
@@ -167,7 +244,8 @@ impl<'k> Drafts<'k> {
     }
 }
 
-/// Finds identifiers that several different records carry. Some programs give all records the same one.
+/// Finds identifiers that several different records carry. Some programs give all records the same
+/// one.
 fn shared_identifiers(drafts: &[Draft]) -> HashSet<String> {
     let mut bearers: HashMap<&str, String> = HashMap::new();
     let mut shared = HashSet::new();
@@ -182,7 +260,8 @@ fn shared_identifiers(drafts: &[Draft]) -> HashSet<String> {
     shared
 }
 
-/// One identity for each combination of the name with an email address, a phone number or another distinguishing field.
+/// One identity for each combination of the name with an email address, a phone number or another
+/// distinguishing field.
 fn people(fields: &[(FieldName, Value)], name: &str) -> Vec<String> {
     let mut people = Vec::new();
     for telling in TELLING {
@@ -190,9 +269,16 @@ fn people(fields: &[(FieldName, Value)], name: &str) -> Vec<String> {
         if !people.is_empty() && !matches!(telling, "email" | "phone") {
             break;
         }
-        for (_, value) in fields.iter().filter(|(field, _)| base(field.as_str()) == telling) {
+        for (_, value) in fields
+            .iter()
+            .filter(|(field, _)| base(field.as_str()) == telling)
+        {
             let value = value.to_string();
-            let value = if telling == "phone" { digits(&value) } else { value.trim().to_lowercase() };
+            let value = if telling == "phone" {
+                digits(&value)
+            } else {
+                value.trim().to_lowercase()
+            };
             if !value.is_empty() {
                 people.push(format!("{telling}:{value}:{name}"));
             }
@@ -203,32 +289,58 @@ fn people(fields: &[(FieldName, Value)], name: &str) -> Vec<String> {
 
 /// The given name and the family name, as far as a record has them.
 pub(super) fn joined_name(fields: &[(FieldName, Value)]) -> String {
-    ["given_name", "family_name"].iter().filter_map(|part| text_of(fields, part)).collect::<Vec<_>>().join(" ")
+    ["given_name", "family_name"]
+        .iter()
+        .filter_map(|part| text_of(fields, part))
+        .collect::<Vec<_>>()
+        .join(" ")
 }
 
 /// The words of a name in alphabetical order, so that `Novák, Jan` equals `Jan Novak`.
 pub(super) fn name_of(fields: &[(FieldName, Value)]) -> String {
-    let name = text_of(fields, "name").unwrap_or_else(|| joined_name(fields)).to_lowercase();
-    let plain: String = name.nfkd().filter(|letter| !is_combining_mark(*letter)).collect();
-    let mut words: Vec<&str> =
-        plain.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty()).collect();
+    let name = text_of(fields, "name")
+        .unwrap_or_else(|| joined_name(fields))
+        .to_lowercase();
+    let plain: String = name
+        .nfkd()
+        .filter(|letter| !is_combining_mark(*letter))
+        .collect();
+    let mut words: Vec<&str> = plain
+        .split(|letter: char| !letter.is_alphanumeric())
+        .filter(|word| !word.is_empty())
+        .collect();
     words.sort_unstable();
     words.join(" ")
 }
 
-/// The last digits of a phone number without its extension, or an empty text if it has fewer than three.
+/// The last digits of a phone number without its extension, or an empty text if it has fewer than
+/// three.
 fn digits(number: &str) -> String {
     let number = number.split([';', 'x', 'e']).next().unwrap_or_default();
-    let digits: String = number.chars().filter(char::is_ascii_digit).skip_while(|digit| *digit == '0').collect();
+    let digits: String = number
+        .chars()
+        .filter(char::is_ascii_digit)
+        .skip_while(|digit| *digit == '0')
+        .collect();
     let digits = &digits[digits.len().saturating_sub(PHONE_DIGITS)..];
-    if digits.len() > 2 { digits.to_owned() } else { String::new() }
+    if digits.len() > 2 {
+        digits.to_owned()
+    } else {
+        String::new()
+    }
 }
 
 /// Removes the number from a field name, so that `phone_2.label` becomes `phone.label`.
 fn base(name: &str) -> String {
-    let (field, about) = name.split_once('.').map_or((name, None), |(field, about)| (field, Some(about)));
+    let (field, about) = name
+        .split_once('.')
+        .map_or((name, None), |(field, about)| (field, Some(about)));
     let field = match field.rsplit_once('_') {
-        Some((field, number)) if !number.is_empty() && number.bytes().all(|byte| byte.is_ascii_digit()) => field,
+        Some((field, number))
+            if !number.is_empty() && number.bytes().all(|byte| byte.is_ascii_digit()) =>
+        {
+            field
+        }
         _ => field,
     };
     about.map_or_else(|| field.to_owned(), |about| format!("{field}.{about}"))
@@ -238,15 +350,34 @@ fn base(name: &str) -> String {
 pub(super) fn content_of(fields: &[(FieldName, Value)]) -> Digest {
     let own = |name: &FieldName| WRITERS_OWN.contains(&name.as_str());
     let fields = fields.iter().filter(|(name, _)| !own(name));
-    let mut parts: Vec<_> = fields.map(|(name, value)| (base(name.as_str()), value.encode())).collect();
+    let mut parts: Vec<_> = fields
+        .map(|(name, value)| (base(name.as_str()), value.encode()))
+        .collect();
     parts.sort_unstable();
-    Digest::of(parts.iter().flat_map(|(name, value)| [name.as_bytes(), value]))
+    Digest::of(
+        parts
+            .iter()
+            .flat_map(|(name, value)| [name.as_bytes(), value]),
+    )
 }
 
 /// Normalises a UID. The prefix `urn:uuid:` and the case of a UUID are ignored.
 pub(super) fn uid(text: &str) -> String {
     let text = text.trim();
-    let bare = text.get(..9).filter(|urn| urn.eq_ignore_ascii_case("urn:uuid:")).map_or(text, |urn| &text[urn.len()..]);
-    let is_uuid = bare.len() == UUID_BYTES && bare.bytes().all(|byte| byte.is_ascii_hexdigit() || byte == b'-');
-    format!("uid:{}", if is_uuid { bare.to_ascii_lowercase() } else { bare.to_owned() })
+    let bare = text
+        .get(..9)
+        .filter(|urn| urn.eq_ignore_ascii_case("urn:uuid:"))
+        .map_or(text, |urn| &text[urn.len()..]);
+    let is_uuid = bare.len() == UUID_BYTES
+        && bare
+            .bytes()
+            .all(|byte| byte.is_ascii_hexdigit() || byte == b'-');
+    format!(
+        "uid:{}",
+        if is_uuid {
+            bare.to_ascii_lowercase()
+        } else {
+            bare.to_owned()
+        }
+    )
 }

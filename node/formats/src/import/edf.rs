@@ -1,8 +1,8 @@
 //! Reads the half-hourly readings of the French electricity supplier EDF.
 //!
-//! The file is newest first. A line with the day is followed by the end of each half hour with its mean power in watts.
-//! Some meters report at other intervals, and a row between two regular ones is skipped. EDF's file of whole days is an
-//! ordinary table.
+//! The file is newest first. A line with the day is followed by the end of each half hour with its
+//! mean power in watts. Some meters report at other intervals, and a row between two regular ones
+//! is skipped. EDF's file of whole days is an ordinary table.
 //!
 //! The test files follow descriptions of this format. No real export has been tried.
 
@@ -29,12 +29,24 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
     let rows = csv::sound_rows(bytes, ';', &mut entries);
     let rows: Vec<_> = rows
         .iter()
-        .map(|(line, cells)| (*line, [0, 1, 2].map(|at| cells.get(at).unwrap_or_default().trim())))
+        .map(|(line, cells)| {
+            (
+                *line,
+                [0, 1, 2].map(|at| cells.get(at).unwrap_or_default().trim()),
+            )
+        })
         .collect();
     for of_day in rows.chunk_by(|_, (_, [first, ..])| local_time(first).is_none()) {
-        let [(_, [day, ..]), readings @ ..] = of_day else { continue };
-        let Some(day) = local_time(day).map(|day| day.date()) else { continue };
-        let times: Vec<Time> = readings.iter().filter_map(|(_, [time, ..])| time.parse().ok()).collect();
+        let [(_, [day, ..]), readings @ ..] = of_day else {
+            continue;
+        };
+        let Some(day) = local_time(day).map(|day| day.date()) else {
+            continue;
+        };
+        let times: Vec<Time> = readings
+            .iter()
+            .filter_map(|(_, [time, ..])| time.parse().ok())
+            .collect();
         let (minutes, mut is_first) = (step(&times), true);
         for (line, [time, power, quality]) in readings {
             let Ok(time) = time.parse::<Time>() else {
@@ -47,9 +59,15 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
             }
             // Midnight at the top of a day is that day's end.
             is_first &= time == Time::midnight();
-            let day = if is_first { day.tomorrow().unwrap_or(day) } else { day };
+            let day = if is_first {
+                day.tomorrow().unwrap_or(day)
+            } else {
+                day
+            };
             let end = clock.next(day.to_datetime(time), SortOrder::NewestFirst);
-            let Some(start) = end.and_then(|end| end.checked_sub(SignedDuration::from_mins(minutes)).ok()) else {
+            let Some(start) =
+                end.and_then(|end| end.checked_sub(SignedDuration::from_mins(minutes)).ok())
+            else {
                 entries.skip(*line, Reason::SameRow {});
                 continue;
             };
@@ -64,9 +82,18 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
 /// The most frequent interval in minutes between the times of one day.
 fn step(times: &[Time]) -> i64 {
     let seen = |minutes: i64| {
-        let count =
-            times.windows(2).filter(|pair| pair[0].duration_since(pair[1]).as_secs().abs() == minutes * 60).count();
-        if minutes == 30 || count >= STEP_SEEN_MIN { count } else { 0 }
+        let count = times
+            .windows(2)
+            .filter(|pair| pair[0].duration_since(pair[1]).as_secs().abs() == minutes * 60)
+            .count();
+        if minutes == 30 || count >= STEP_SEEN_MIN {
+            count
+        } else {
+            0
+        }
     };
-    STEPS.into_iter().max_by_key(|minutes| seen(*minutes)).unwrap_or(30)
+    STEPS
+        .into_iter()
+        .max_by_key(|minutes| seen(*minutes))
+        .unwrap_or(30)
 }

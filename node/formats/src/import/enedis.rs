@@ -1,6 +1,7 @@
 //! Reads the meter readings of the French grid operator Enedis.
 //!
-//! Its workbook has sheets by day in kWh and by interval in mean kW. Its older table has mean watts.
+//! Its workbook has sheets by day in kWh and by interval in mean kW. Its older table has mean
+//! watts.
 //!
 //! The test files follow descriptions of this format. No real export has been tried.
 
@@ -29,13 +30,32 @@ pub(super) fn recognises(text: &str) -> bool {
 pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportError> {
     let mut entries = Entries::of_readings(bytes);
     let rows = csv::sound_rows(bytes, ';', &mut entries);
-    let rows =
-        rows.iter().map(|(line, cells)| (*line, cells.iter().map(str::trim).filter(|cell| !cell.is_empty()).collect()));
+    let rows = rows.iter().map(|(line, cells)| {
+        (
+            *line,
+            cells
+                .iter()
+                .map(str::trim)
+                .filter(|cell| !cell.is_empty())
+                .collect(),
+        )
+    });
     let rows: Vec<(u64, Vec<&str>)> = rows.collect();
-    let is_header = |cells: &[&str]| [&DAYS[..], &INTERVALS, &OLD].iter().any(|titles| cells.starts_with(titles));
-    let Some(at) = rows.iter().position(|(_, cells)| is_header(cells)) else { return entries.finish(Format::Enedis) };
-    let above = || rows[..at].iter().flat_map(|(_, cells)| cells.iter().copied());
-    let meter = above().find(|cell| cell.len() == METER_DIGITS && cell.bytes().all(|byte| byte.is_ascii_digit()));
+    let is_header = |cells: &[&str]| {
+        [&DAYS[..], &INTERVALS, &OLD]
+            .iter()
+            .any(|titles| cells.starts_with(titles))
+    };
+    let Some(at) = rows.iter().position(|(_, cells)| is_header(cells)) else {
+        return entries.finish(Format::Enedis);
+    };
+    let above = || {
+        rows[..at]
+            .iter()
+            .flat_map(|(_, cells)| cells.iter().copied())
+    };
+    let meter = above()
+        .find(|cell| cell.len() == METER_DIGITS && cell.bytes().all(|byte| byte.is_ascii_digit()));
     let mut words = above().chain([hints.name]).map(str::to_lowercase);
     let is_fed_in = words.any(|text| text.contains("production") && !text.contains("consommation"));
     let (header, rows) = (&rows[at].1, &rows[at + 1..]);
@@ -43,14 +63,19 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
     for (at, (line, cells)) in rows.iter().enumerate() {
         let cell = |at: usize| cells.get(at).copied().unwrap_or_default();
         let mut entry = if header.starts_with(&DAYS) {
-            let mut entry =
-                electricity(*line, local_time(cell(0)).and_then(|time| Date::parse(&time.date().to_string())));
+            let mut entry = electricity(
+                *line,
+                local_time(cell(0)).and_then(|time| Date::parse(&time.date().to_string())),
+            );
             entry.number("amount", plain_number(cell(1)));
             entry
-        } else if let Some((start, minutes)) = ending_at(rows, at).filter(|_| header.starts_with(&OLD)) {
+        } else if let Some((start, minutes)) =
+            ending_at(rows, at).filter(|_| header.starts_with(&OLD))
+        {
             clock.reading(*line, start, minutes, plain_number(cell(1)), 1)
         } else if let Some((start, end)) = local_time(cell(0)).zip(local_time(cell(1))) {
-            // An interval is at most an hour long, so any further hours come from a daylight saving change.
+            // An interval is at most an hour long, so any further hours come from a daylight saving
+            // change.
             let minutes = (end.duration_since(start).as_mins() - 1).rem_euclid(60) + 1;
             let Some(start) = clock.next(start, SortOrder::OldestFirst) else {
                 entries.skip(*line, Reason::SameRow {});
@@ -61,18 +86,28 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
             entries.skip(*line, Reason::NoDay {});
             continue;
         };
-        entry.text("meter", meter.unwrap_or_default()).text("direction", if is_fed_in { "fed in" } else { "drawn" });
+        entry
+            .text("meter", meter.unwrap_or_default())
+            .text("direction", if is_fed_in { "fed in" } else { "drawn" });
         entries.push(entry)?;
     }
     entries.finish(Format::Enedis)
 }
 
-/// Start and minutes of the interval that ends with this row. It is as long as the step from the row before, or else to
-/// the next one.
+/// Start and minutes of the interval that ends with this row. It is as long as the step from the
+/// row before, or else to the next one.
 fn ending_at(rows: &[(u64, Vec<&str>)], at: usize) -> Option<(Timestamp, i64)> {
     let end = |at: usize| rows.get(at)?.1.first()?.parse::<Timestamp>().ok();
     let step = |to: usize| Some(end(to)?.duration_since(end(to.checked_sub(1)?)?).as_mins());
-    let minutes =
-        [step(at), step(at + 1)].into_iter().flatten().find(|minutes| (1..=60).contains(minutes)).unwrap_or(30);
-    Some((end(at)?.checked_sub(SignedDuration::from_mins(minutes)).ok()?, minutes))
+    let minutes = [step(at), step(at + 1)]
+        .into_iter()
+        .flatten()
+        .find(|minutes| (1..=60).contains(minutes))
+        .unwrap_or(30);
+    Some((
+        end(at)?
+            .checked_sub(SignedDuration::from_mins(minutes))
+            .ok()?,
+        minutes,
+    ))
 }

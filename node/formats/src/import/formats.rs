@@ -7,8 +7,8 @@ use std::fmt;
 use serde::{Deserialize, Serialize};
 
 use super::{
-    Encoded, Hints, ImportError, amazon, calendar, camt, csv, edf, enedis, google_contacts, green_button, health, json,
-    mt940, ofx, paper, qif, vcard, xlsx,
+    Encoded, Hints, ImportError, amazon, calendar, camt, csv, edf, enedis, google_contacts,
+    green_button, health, json, mt940, ofx, paper, qif, vcard, xlsx,
 };
 
 /// Each line is `Variant = name, detector, reader, export instructions;`.
@@ -83,7 +83,9 @@ formats! {
 }
 
 /// The exports for which the catalogues have instructions, under `import-how-NAME`.
-pub const EXPORTS: [&str; 7] = ["bank", "contacts", "energy", "calendar", "orders", "health", "mail"];
+pub const EXPORTS: [&str; 7] = [
+    "bank", "contacts", "energy", "calendar", "orders", "health", "mail",
+];
 
 const fn never(_: &str) -> bool {
     false
@@ -105,7 +107,10 @@ impl Format {
     /// Returns the format with this name.
     #[must_use]
     pub fn parse(word: &str) -> Option<Self> {
-        Self::ALL.iter().copied().find(|format| format.as_str() == word)
+        Self::ALL
+            .iter()
+            .copied()
+            .find(|format| format.as_str() == word)
     }
 }
 

@@ -21,7 +21,11 @@ use super::{
 
 const BETWEEN: &str = " ::: ";
 /// The prefix of each numbered group of columns, with its field.
-const LISTS: [(&str, &str); 3] = [("e_mail_", "email"), ("phone_", "phone"), ("website_", "url")];
+const LISTS: [(&str, &str); 3] = [
+    ("e_mail_", "email"),
+    ("phone_", "phone"),
+    ("website_", "url"),
+];
 
 pub(super) fn recognises(text: &str) -> bool {
     let first = text.lines().next().unwrap_or_default();
@@ -31,37 +35,59 @@ pub(super) fn recognises(text: &str) -> bool {
 pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> {
     let mut entries = Entries::of(bytes, "contact", &[]);
     let (titles, rows) = csv::titled_rows(bytes, &mut entries);
-    let fields = Naming::new(Kind::parse("contact").ok().and_then(|kind| Schema::of(&kind))).assign(&titles);
+    let fields = Naming::new(
+        Kind::parse("contact")
+            .ok()
+            .and_then(|kind| Schema::of(&kind)),
+    )
+    .assign(&titles);
     for (line, cells) in rows {
         let mut entry = Entry::on(line);
-        let titled = |wanted: String| titles.iter().position(|title| *title == wanted).and_then(|at| cells.get(at));
-        for ((title, (field, _)), cell) in
-            titles.iter().zip(&fields).zip(&cells).filter(|(_, cell)| !cell.trim().is_empty())
+        let titled = |wanted: String| {
+            titles
+                .iter()
+                .position(|title| *title == wanted)
+                .and_then(|at| cells.get(at))
+        };
+        for ((title, (field, _)), cell) in titles
+            .iter()
+            .zip(&fields)
+            .zip(&cells)
+            .filter(|(_, cell)| !cell.trim().is_empty())
         {
             let list = LISTS.iter().find(|(start, _)| title.starts_with(start));
             match (list, title.rsplit_once('_'), title.as_str()) {
                 (Some((_, field)), Some((column, "value")), _) => {
-                    let label = titled(format!("{column}_label")).or_else(|| titled(format!("{column}_type")));
+                    let label = titled(format!("{column}_label"))
+                        .or_else(|| titled(format!("{column}_type")));
                     let label = unstarred(label.unwrap_or_default()).to_lowercase();
                     for value in cell.split(BETWEEN) {
                         let name = entry.free_name(field);
-                        entry.text(field, value).text(&format!("{name}.label"), &label);
+                        entry
+                            .text(field, value)
+                            .text(&format!("{name}.label"), &label);
                     }
                     continue;
                 }
                 (Some(_), Some((_, "label" | "type")), _) => continue,
                 (_, _, "labels" | "group_membership") => {
-                    let labels = cell.split(BETWEEN).map(|label| Scalar::Text(unstarred(label).to_owned()));
+                    let labels = cell
+                        .split(BETWEEN)
+                        .map(|label| Scalar::Text(unstarred(label).to_owned()));
                     entry.add("categories", Some(Value::List(labels.collect())))
                 }
-                (_, _, "birthday") if Date::parse(cell).is_some() => entry.day("birthday", Date::parse(cell)),
+                (_, _, "birthday") if Date::parse(cell).is_some() => {
+                    entry.day("birthday", Date::parse(cell))
+                }
                 (_, _, "birthday") => entry.text("birthday_text", cell),
                 (_, _, "photo") => entry.text("photo_url", cell),
                 _ => entry.text(field.as_str(), cell),
             };
         }
         if entry.get("name").is_empty() {
-            let parts = ["given_name", "additional_names", "family_name"].map(|part| entry.get(part)).join(" ");
+            let parts = ["given_name", "additional_names", "family_name"]
+                .map(|part| entry.get(part))
+                .join(" ");
             entry.text("name", &parts.replace("  ", " "));
         }
         entries.push(entry)?;

@@ -14,8 +14,14 @@ use super::{
 };
 
 /// ESPI's code of a unit, our unit, and the power of ten from one to the other.
-const UNITS: [(&str, &str, i32); 6] =
-    [("72", "kWh", -3), ("38", "kW", -3), ("42", "m³", 0), ("119", "ft³", 0), ("128", "gal", 0), ("169", "therm", 0)];
+const UNITS: [(&str, &str, i32); 6] = [
+    ("72", "kWh", -3),
+    ("38", "kW", -3),
+    ("42", "m³", 0),
+    ("119", "ft³", 0),
+    ("128", "gal", 0),
+    ("169", "therm", 0),
+];
 const COMMODITIES: [(&str, &str); 3] = [("0", "electricity"), ("1", "gas"), ("2", "water")];
 const DIRECTIONS: [(&str, &str); 3] = [("1", "drawn"), ("4", "net"), ("19", "fed in")];
 const CURRENCIES: [(&str, &str); 3] = [("840", "USD"), ("124", "CAD"), ("978", "EUR")];
@@ -33,30 +39,75 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
     let series = Linked::of(&feed, "MeterReading", "related");
     let types = Linked::of(&feed, "ReadingType", "self");
     let mut entries = Entries::of_readings(bytes);
-    for block in feed.iter().copied().filter(|entry| holds(*entry, "IntervalReading")) {
+    for block in feed
+        .iter()
+        .copied()
+        .filter(|entry| holds(*entry, "IntervalReading"))
+    {
         let series = series.follow(block, "up");
         let (meter, reading_type) = (meters.follow(series, "up"), types.follow(series, "related"));
-        let Some((_, unit, power)) = UNITS.iter().find(|(code, ..)| *code == reading_type.text("uom")) else {
-            entries.skip(block.line(), Reason::Unreadable { property: "uom".to_owned() });
+        let Some((_, unit, power)) = UNITS
+            .iter()
+            .find(|(code, ..)| *code == reading_type.text("uom"))
+        else {
+            entries.skip(
+                block.line(),
+                Reason::Unreadable {
+                    property: "uom".to_owned(),
+                },
+            );
             continue;
         };
-        let power = power + reading_type.text("powerOfTenMultiplier").parse::<i16>().map_or(0, i32::from);
+        let power = power
+            + reading_type
+                .text("powerOfTenMultiplier")
+                .parse::<i16>()
+                .map_or(0, i32::from);
         // These are the codes of `cumulative` and `summation`, whose values are those of a counter.
         if ["3", "9"].contains(&reading_type.text("accumulationBehaviour")) {
-            entries.skip(block.line(), Reason::Unreadable { property: "accumulationBehaviour".to_owned() });
+            entries.skip(
+                block.line(),
+                Reason::Unreadable {
+                    property: "accumulationBehaviour".to_owned(),
+                },
+            );
             continue;
         }
         let is_gas = ["7", "8"].contains(&reading_type.text("commodity"));
         let shared = [
             ("unit", *unit),
-            ("commodity", if is_gas { "gas" } else { word(&COMMODITIES, meter.text("ServiceCategory/kind")) }),
-            ("direction", word(&DIRECTIONS, reading_type.text("flowDirection"))),
+            (
+                "commodity",
+                if is_gas {
+                    "gas"
+                } else {
+                    word(&COMMODITIES, meter.text("ServiceCategory/kind"))
+                },
+            ),
+            (
+                "direction",
+                word(&DIRECTIONS, reading_type.text("flowDirection")),
+            ),
             ("currency", word(&CURRENCIES, reading_type.text("currency"))),
-            ("meter", links(meter, "self").next().and_then(|link| link.rsplit('/').next()).unwrap_or_default()),
+            (
+                "meter",
+                links(meter, "self")
+                    .next()
+                    .and_then(|link| link.rsplit('/').next())
+                    .unwrap_or_default(),
+            ),
         ];
         for reading in block.all(&["IntervalReading"]) {
-            let micros = |path| reading.text(path).parse::<u32>().ok().map(|seconds| i64::from(seconds) * 1_000_000);
-            let end = micros("start").zip(micros("duration")).map(|(start, duration)| start + duration);
+            let micros = |path| {
+                reading
+                    .text(path)
+                    .parse::<u32>()
+                    .ok()
+                    .map(|seconds| i64::from(seconds) * 1_000_000)
+            };
+            let end = micros("start")
+                .zip(micros("duration"))
+                .map(|(start, duration)| start + duration);
             let mut entry = Entry::on(reading.line());
             entry
                 .moment("from", micros("start").and_then(Moment::from_micros))
@@ -84,13 +135,26 @@ struct Linked<'d> {
 
 impl<'d> Linked<'d> {
     fn of(feed: &[Tree<'d>], sort: &str, relation: &'static str) -> Self {
-        let all: Vec<_> = feed.iter().copied().filter(|entry| holds(*entry, sort)).collect();
-        let by_link = all.iter().flat_map(|entry| links(*entry, relation).map(|link| (link, *entry))).collect();
-        Self { by_link, only: all.first().copied().filter(|_| all.len() == 1) }
+        let all: Vec<_> = feed
+            .iter()
+            .copied()
+            .filter(|entry| holds(*entry, sort))
+            .collect();
+        let by_link = all
+            .iter()
+            .flat_map(|entry| links(*entry, relation).map(|link| (link, *entry)))
+            .collect();
+        Self {
+            by_link,
+            only: all.first().copied().filter(|_| all.len() == 1),
+        }
     }
 
     fn follow(&self, from: Tree<'d>, relation: &'static str) -> Tree<'d> {
-        links(from, relation).find_map(|link| self.by_link.get(link).copied()).or(self.only).unwrap_or_default()
+        links(from, relation)
+            .find_map(|link| self.by_link.get(link).copied())
+            .or(self.only)
+            .unwrap_or_default()
     }
 }
 
@@ -108,10 +172,21 @@ fn links<'d>(entry: Tree<'d>, relation: &'static str) -> impl Iterator<Item = &'
 
 /// Our word for a code, or else the code.
 fn word<'c>(words: &[(&str, &'static str)], code: &'c str) -> &'c str {
-    words.iter().find(|(known, _)| *known == code).map_or(code, |(_, word)| word)
+    words
+        .iter()
+        .find(|(known, _)| *known == code)
+        .map_or(code, |(_, word)| word)
 }
 
 fn scaled(text: &str, power: i32) -> Option<Decimal> {
-    let whole = text.parse::<i128>().ok()?.checked_mul(10_i128.checked_pow(power.max(0).unsigned_abs())?)?;
-    Some(Decimal::new(whole, u8::try_from(-power.min(0)).ok().filter(|scale| *scale < 20)?))
+    let whole = text
+        .parse::<i128>()
+        .ok()?
+        .checked_mul(10_i128.checked_pow(power.max(0).unsigned_abs())?)?;
+    Some(Decimal::new(
+        whole,
+        u8::try_from(-power.min(0))
+            .ok()
+            .filter(|scale| *scale < 20)?,
+    ))
 }

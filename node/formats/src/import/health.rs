@@ -3,7 +3,8 @@
 //! An export's XML may have gigabytes, so it takes three steps:
 //!
 //! 1. The child that opens files streams it, and [`condense`]s it to about a hundredth.
-//! 2. The result is imported like any file. Its reader makes a `health` record for each day, measure and source.
+//! 2. The result is imported like any file. Its reader makes a `health` record for each day,
+//!    measure and source.
 //! 3. The node [`merge`]s these with the stored ones, and adds each day's `steps` and `sleep`.
 
 mod export;
@@ -26,9 +27,12 @@ pub use self::{
     merge::merge,
     series::{Device, KIND, Series},
 };
-use super::{Collected, Encoded, Format, Hints, ImportError, Notes, Position, Reason, budget::label};
+use super::{
+    Collected, Encoded, Format, Hints, ImportError, Notes, Position, Reason, budget::label,
+};
 
-/// How a condensed export begins. It passes only between processes of one program, and is never stored.
+/// How a condensed export begins. It passes only between processes of one program, and is never
+/// stored.
 const CONDENSED: &[u8] = b"\0Allod: condensed health 1\0";
 
 /// What is kept of an export.
@@ -40,7 +44,8 @@ struct Condensed<'c> {
     others: u64,
     /// The number of samples whose time, value or unit is unreadable, by the name of their list.
     unreadable: Vec<(&'c str, u64)>,
-    /// The item at which the reading ended too early, and whether that is because the export holds too much.
+    /// The item at which the reading ended too early, and whether that is because the export holds
+    /// too much.
     stopped_at: Option<(u64, bool)>,
 }
 
@@ -64,22 +69,33 @@ pub(super) fn is_condensed(bytes: &[u8]) -> bool {
     bytes.starts_with(CONDENSED)
 }
 
-/// Whether a file that begins like this may be the XML of an export. A document's original is never taken for one.
+/// Whether a file that begins like this may be the XML of an export. A document's original is never
+/// taken for one.
 pub(super) fn may_be_export(beginning: &[u8], name: &str) -> bool {
-    !is_condensed(beginning) && !crate::export::is_original(name) && export::root(beginning).is_some()
+    !is_condensed(beginning)
+        && !crate::export::is_original(name)
+        && export::root(beginning).is_some()
 }
 
-/// Whether a member of an archive is an electrocardiogram or a clinic's record, which look like any table or JSON.
+/// Whether a member of an archive is an electrocardiogram or a clinic's record, which look like any
+/// table or JSON.
 pub(super) fn is_medical_record(name: &str) -> bool {
-    let inside = name.strip_prefix("apple_health_export/").unwrap_or_default();
+    let inside = name
+        .strip_prefix("apple_health_export/")
+        .unwrap_or_default();
     inside.starts_with("electrocardiograms/") || inside.starts_with("clinical-records/")
 }
 
-/// Streams the XML of an export, and returns a small file with the same records. It fails only if reading does.
+/// Streams the XML of an export, and returns a small file with the same records. It fails only if
+/// reading does.
 pub(super) fn condense(file: &mut dyn Read) -> io::Result<Vec<u8>> {
     let (export, mut bytes) = (Export::read(file)?, CONDENSED.to_vec());
-    bincode::serde::encode_into_std_write(export.condensed(), &mut bytes, bincode::config::standard())
-        .map_err(io::Error::other)?;
+    bincode::serde::encode_into_std_write(
+        export.condensed(),
+        &mut bytes,
+        bincode::config::standard(),
+    )
+    .map_err(io::Error::other)?;
     // This child stays for the next file, while three other processes hold the samples.
     drop(export);
     #[cfg(not(target_arch = "wasm32"))]
@@ -89,26 +105,51 @@ pub(super) fn condense(file: &mut dyn Read) -> io::Result<Vec<u8>> {
 
 /// Reads the XML of an export, or what [`condense`] made of it.
 pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> {
-    let cut_off = || Condensed { stopped_at: Some((1, false)), ..Condensed::default() };
+    let cut_off = || Condensed {
+        stopped_at: Some((1, false)),
+        ..Condensed::default()
+    };
     let export;
     let condensed = match bytes.strip_prefix(CONDENSED) {
         Some(rest) => bincode::serde::borrow_decode_from_slice(rest, bincode::config::standard())
             .map_or_else(|_| cut_off(), |(condensed, _)| condensed),
         None => {
             export = Export::read(&mut &*bytes);
-            export.as_ref().map_or_else(|_| cut_off(), Export::condensed)
+            export
+                .as_ref()
+                .map_or_else(|_| cut_off(), Export::condensed)
         }
     };
     let mut collected = Collected::of(bytes);
     if let Some((item, is_full)) = condensed.stopped_at {
-        collected.skip(Position::Item(item), if is_full { Reason::ExportFull {} } else { Reason::CutOff {} });
+        collected.skip(
+            Position::Item(item),
+            if is_full {
+                Reason::ExportFull {}
+            } else {
+                Reason::CutOff {}
+            },
+        );
     }
     for (list, count) in condensed.unreadable {
-        collected.skip(Position::List(label(list)), Reason::UnreadableSamples { count });
+        collected.skip(
+            Position::List(label(list)),
+            Reason::UnreadableSamples { count },
+        );
     }
-    for Day { measure, day, source, device, offset_minutes, samples } in condensed.days {
+    for Day {
+        measure,
+        day,
+        source,
+        device,
+        offset_minutes,
+        samples,
+    } in condensed.days
+    {
         let series = Series::new(measure, day, label(source), device, offset_minutes);
-        let item = series.zip(Sample::decode_all(samples)).map(|(series, samples)| series.item(samples));
+        let item = series
+            .zip(Sample::decode_all(samples))
+            .map(|(series, samples)| series.item(samples));
         match item {
             Some(Ok(item)) => collected.take(item, Position::FurtherOn)?,
             Some(Err(skipped)) => collected.skip(skipped.place, skipped.reason),
@@ -116,7 +157,12 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
         }
     }
     if condensed.others > 0 {
-        collected.skip(Position::OtherLists, Reason::OtherMeasure { count: condensed.others });
+        collected.skip(
+            Position::OtherLists,
+            Reason::OtherMeasure {
+                count: condensed.others,
+            },
+        );
     }
     Ok(collected.finish(Format::AppleHealth, Notes::default()))
 }

@@ -1,15 +1,16 @@
 //! Reads records from JSON.
 //!
-//! The file may be an object, an array of objects, one object on each line, an object that wraps the list, or our own
-//! export.
+//! The file may be an object, an array of objects, one object on each line, an object that wraps
+//! the list, or our own export.
 //!
-//! Only one record at a time is parsed into a JSON tree. Nested objects become dotted names (`venue.location.city`),
-//! arrays of scalars become lists, and anything deeper stays JSON text. A number that neither an integer nor a decimal
-//! holds exactly (`1e400`) stays text. `null` is omitted. A duplicate member name gets a number, like a duplicate
-//! column title.
+//! Only one record at a time is parsed into a JSON tree. Nested objects become dotted names
+//! (`venue.location.city`), arrays of scalars become lists, and anything deeper stays JSON text. A
+//! number that neither an integer nor a decimal holds exactly (`1e400`) stays text. `null` is
+//! omitted. A duplicate member name gets a number, like a duplicate column title.
 //!
-//! `{"version":3,"items":[…]}` and `{"data":{"items":[…]}}` are wrappers, and their items are the records. An object
-//! with an id, a name or fields of the schema is itself a record that contains a list.
+//! `{"version":3,"items":[…]}` and `{"data":{"items":[…]}}` are wrappers, and their items are the
+//! records. An object with an id, a name or fields of the schema is itself a record that contains a
+//! list.
 
 use std::{collections::HashMap, fmt};
 
@@ -47,7 +48,8 @@ const DEPTHS: [usize; 3] = [usize::MAX, 2, 1];
 const LEVELS_MAX: usize = 128;
 /// The most levels of wrapper objects around a list.
 const WRAPPINGS_MAX: usize = 6;
-/// Common names of identifiers, most reliable first. `id_str` keeps the digits that floating point would lose.
+/// Common names of identifiers, most reliable first. `id_str` keeps the digits that floating point
+/// would lose.
 const IDENTIFIERS: [&str; 6] = ["uid", "uuid", "guid", "id_str", "id", "_id"];
 /// An identifier of this length is unlikely to collide with another service's.
 const IDENTIFIER_MIN_BYTES: usize = 8;
@@ -74,12 +76,27 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
     for document in documents {
         reader.document(document.map_err(|broken| reader.broken(&broken))?)?;
     }
-    let Reader { drafts, mut collected, is_export, .. } = reader;
+    let Reader {
+        drafts,
+        mut collected,
+        is_export,
+        ..
+    } = reader;
     if let Some(drafts) = drafts {
         drafts.settle(&Reason::SameItem {}, &mut collected)?;
     }
-    let format = if is_export { Format::Allod } else { Format::Json };
-    Ok(collected.finish(format, Notes { encoding: encoding.name(), ..Notes::default() }))
+    let format = if is_export {
+        Format::Allod
+    } else {
+        Format::Json
+    };
+    Ok(collected.finish(
+        format,
+        Notes {
+            encoding: encoding.name(),
+            ..Notes::default()
+        },
+    ))
 }
 
 struct Reader<'t, 'k> {
@@ -133,13 +150,17 @@ impl<'t> Reader<'t, '_> {
                 self.item(item)?;
                 continue;
             }
-            // Lists with the same last name count as one, such as the `items` of a password manager's several vaults.
+            // Lists with the same last name count as one, such as the `items` of a password
+            // manager's several vaults.
             let taken = best.name.clone();
             for list in lists {
                 if last_word(&list.name) == last_word(&taken) {
                     self.items(list.items, false)?;
                 } else {
-                    let reason = Reason::OtherList { count: list.items.len() as u64, taken: taken.clone() };
+                    let reason = Reason::OtherList {
+                        count: list.items.len() as u64,
+                        taken: taken.clone(),
+                    };
                     self.collected.skip(Position::List(list.name), reason);
                 }
             }
@@ -147,8 +168,9 @@ impl<'t> Reader<'t, '_> {
         Ok(())
     }
 
-    /// Collects the lists of objects inside an object, and returns whether the object is only a wrapper. Unless `all`
-    /// is set, the search stops as soon as the object turns out to be a record.
+    /// Collects the lists of objects inside an object, and returns whether the object is only a
+    /// wrapper. Unless `all` is set, the search stops as soon as the object turns out to be a
+    /// record.
     fn lists(
         &self,
         json: &'t RawValue,
@@ -162,14 +184,25 @@ impl<'t> Reader<'t, '_> {
         let mut is_wrapping = true;
         for (name, member) in self.pairs(json)? {
             let plain = plain_name(&name, "").unwrap_or_default();
-            let path = if above.is_empty() { name } else { format!("{above}.{name}") };
+            let path = if above.is_empty() {
+                name
+            } else {
+                format!("{above}.{name}")
+            };
             match begins(member) {
                 b'[' if begins_with_object(member) => {
                     let items = self.elements(member)?;
                     let fits = self.fits(items[0])?;
-                    lists.push(List { name: path, fits, bytes: member.get().len(), items });
+                    lists.push(List {
+                        name: path,
+                        fits,
+                        bytes: member.get().len(),
+                        items,
+                    });
                 }
-                b'{' if member.get().len() > 2 => is_wrapping &= self.lists(member, &path, all, lists)?,
+                b'{' if member.get().len() > 2 => {
+                    is_wrapping &= self.lists(member, &path, all, lists)?
+                }
                 b'[' | b'{' | b'n' => {}
                 _ => is_wrapping &= !self.is_telling(&plain),
             }
@@ -180,14 +213,21 @@ impl<'t> Reader<'t, '_> {
         Ok(is_wrapping)
     }
 
-    /// Whether this list is the real content of the file, although the enclosing object looks like a record.
+    /// Whether this list is the real content of the file, although the enclosing object looks like
+    /// a record.
     fn is_meant(&self, object: &'t RawValue, list: &List<'t>) -> Result<bool, ImportError> {
         let word = last_word(&list.name).to_lowercase();
-        let is_of_kind = self.kind.is_some_and(|kind| word.trim_end_matches('s') == kind.as_str());
+        let is_of_kind = self
+            .kind
+            .is_some_and(|kind| word.trim_end_matches('s') == kind.as_str());
         let is_bare = || -> Result<bool, ImportError> {
             let members = self.pairs(object)?;
-            let single = members.iter().filter(|(_, member)| !matches!(begins(member), b'[' | b'{' | b'n'));
-            Ok(!single.filter_map(|(name, _)| plain_name(name, "")).any(|name| self.is_telling(&name)))
+            let single = members
+                .iter()
+                .filter(|(_, member)| !matches!(begins(member), b'[' | b'{' | b'n'));
+            Ok(!single
+                .filter_map(|(name, _)| plain_name(name, ""))
+                .any(|name| self.is_telling(&name)))
         };
         Ok(is_of_kind
             || list.bytes > VALUE_MAX_BYTES
@@ -195,14 +235,20 @@ impl<'t> Reader<'t, '_> {
     }
 
     fn fits(&self, json: &'t RawValue) -> Result<usize, ImportError> {
-        let members = if begins(json) == b'{' { self.pairs(json)? } else { Vec::new() };
+        let members = if begins(json) == b'{' {
+            self.pairs(json)?
+        } else {
+            Vec::new()
+        };
         let plain = members.iter().filter_map(|(name, _)| plain_name(name, ""));
         Ok(plain.filter(|name| self.naming.knows(name)).count())
     }
 
     /// Whether a member with this name marks its object as a record.
     fn is_telling(&self, plain: &str) -> bool {
-        IDENTIFIERS.contains(&plain) || matches!(plain, "name" | "title") || self.naming.knows(plain)
+        IDENTIFIERS.contains(&plain)
+            || matches!(plain, "name" | "title")
+            || self.naming.knows(plain)
     }
 
     fn pairs(&self, json: &'t RawValue) -> Result<Vec<(String, &'t RawValue)>, ImportError> {
@@ -217,16 +263,30 @@ impl<'t> Reader<'t, '_> {
     /// Converts the parser's syntax error.
     fn broken(&self, broken: &serde_json::Error) -> ImportError {
         let (line, column) = (broken.line(), broken.column());
-        let before: usize = self.text.split_inclusive('\n').take(line.saturating_sub(1)).map(str::len).sum();
-        let before = self.text.get(..before + column.saturating_sub(1)).unwrap_or_default();
+        let before: usize = self
+            .text
+            .split_inclusive('\n')
+            .take(line.saturating_sub(1))
+            .map(str::len)
+            .sum();
+        let before = self
+            .text
+            .get(..before + column.saturating_sub(1))
+            .unwrap_or_default();
         let fault = match broken.classify() {
             Category::Eof => JsonFault::Cut,
-            _ if before.trim_end().ends_with(',') && self.text[before.len()..].starts_with([']', '}']) => {
+            _ if before.trim_end().ends_with(',')
+                && self.text[before.len()..].starts_with([']', '}']) =>
+            {
                 JsonFault::TrailingComma
             }
             _ => JsonFault::of(&broken.to_string()),
         };
-        ImportError::Broken { line, column, fault }
+        ImportError::Broken {
+            line,
+            column,
+            fault,
+        }
     }
 
     /// The error for a part that passed the syntax check but cannot be parsed.
@@ -241,8 +301,17 @@ impl<'t> Reader<'t, '_> {
         let offset = (part.get().as_ptr() as usize).saturating_sub(self.text.as_ptr() as usize);
         let before = &self.text.as_bytes()[..offset.min(self.text.len())];
         let line = before.iter().filter(|byte| **byte == b'\n').count() + 1;
-        let column = before.iter().rev().take_while(|byte| **byte != b'\n').count() + 1;
-        ImportError::Broken { line, column, fault }
+        let column = before
+            .iter()
+            .rev()
+            .take_while(|byte| **byte != b'\n')
+            .count()
+            + 1;
+        ImportError::Broken {
+            line,
+            column,
+            fault,
+        }
     }
 
     /// Imports one item, which should be an object.
@@ -254,10 +323,19 @@ impl<'t> Reader<'t, '_> {
         let place = Position::Item(self.items);
         let json = whole(raw, LEVELS_MAX).map_err(|fault| self.fault_at(raw, fault))?;
         let Json::Object(members) = &json else {
-            self.collected.skip(place, Reason::NoObject { noun: noun(&json).to_owned() });
+            self.collected.skip(
+                place,
+                Reason::NoObject {
+                    noun: noun(&json).to_owned(),
+                },
+            );
             return Ok(());
         };
-        let Some(drafts) = &mut self.drafts else { return Err(ImportError::NeedsKind { format: Format::Json }) };
+        let Some(drafts) = &mut self.drafts else {
+            return Err(ImportError::NeedsKind {
+                format: Format::Json,
+            });
+        };
         let flat = flatten(members);
         if flat.len() > FIELDS_PER_RECORD_MAX {
             self.collected.skip(place, too_many_fields(flat.len()));
@@ -267,7 +345,10 @@ impl<'t> Reader<'t, '_> {
         let mut fields = Vec::with_capacity(values.len());
         for ((name, field), json) in self.naming.assign(&names).into_iter().zip(values) {
             let field = field.or_else(|| self.schema.and_then(|schema| schema.field(&name)));
-            if let Some(value) = self.collected.checked(value(field, json), &place, name.as_str()) {
+            if let Some(value) = self
+                .collected
+                .checked(value(field, json), &place, name.as_str())
+            {
                 fields.push((name, value));
             }
         }
@@ -278,20 +359,33 @@ impl<'t> Reader<'t, '_> {
         let mut content = Content::default();
         content.members(members);
         let (given, number) = identifier(members);
-        drafts.push(Draft { fields, given, number, content: content.finish(), place })
+        drafts.push(Draft {
+            fields,
+            given,
+            number,
+            content: content.finish(),
+            place,
+        })
     }
 
-    fn export(&mut self, version: &RawValue, members: &[(String, &'t RawValue)]) -> Result<(), ImportError> {
+    fn export(
+        &mut self,
+        version: &RawValue,
+        members: &[(String, &'t RawValue)],
+    ) -> Result<(), ImportError> {
         self.is_export = true;
         if version.get() != VERSION.to_string() {
-            return Err(ImportError::NewerExport { version: version.get().chars().take(64).collect() });
+            return Err(ImportError::NewerExport {
+                version: version.get().chars().take(64).collect(),
+            });
         }
         for (_, records) in members.iter().filter(|(name, _)| name == RECORDS) {
             if begins(records) != b'[' {
                 return Err(self.fault_at(records, JsonFault::Records));
             }
             for record in self.elements(records)? {
-                let json = serde_json::from_str(record.get()).map_err(|error| self.unreadable(record, &error))?;
+                let json = serde_json::from_str(record.get())
+                    .map_err(|error| self.unreadable(record, &error))?;
                 self.exported(&json)?;
             }
         }
@@ -302,29 +396,43 @@ impl<'t> Reader<'t, '_> {
         self.items += 1;
         let item = self.items;
         let place = Position::Record(item);
-        let path = json["record"].as_str().and_then(|text| text.parse::<RecordPath>().ok());
+        let path = json["record"]
+            .as_str()
+            .and_then(|text| text.parse::<RecordPath>().ok());
         let (Some(record), Some(members)) = (path, json["fields"].as_object()) else {
             self.collected.skip(place, Reason::NoRecord {});
             return Ok(());
         };
         if let Some(kind) = self.kind.filter(|kind| **kind != record.kind) {
             let (kind, wanted) = (record.kind.to_string(), kind.to_string());
-            self.collected.skip(place, Reason::OtherKind { kind, wanted });
+            self.collected
+                .skip(place, Reason::OtherKind { kind, wanted });
             return Ok(());
         }
         let mut fields = Vec::with_capacity(members.len());
         let mut left_out = None;
         for (name, member) in members {
-            // Older exports don't say whether a gift was accepted. The user accepts such gifts by naming their kind.
-            let is_given = member["source"].as_str().is_some_and(|source| source.starts_with(SOURCE_PREFIX));
+            // Older exports don't say whether a gift was accepted. The user accepts such gifts by
+            // naming their kind.
+            let is_given = member["source"]
+                .as_str()
+                .is_some_and(|source| source.starts_with(SOURCE_PREFIX));
             match member[ACCEPTED].as_bool() {
                 Some(false) => left_out = Some(Reason::WaitingGift {}),
                 None if is_given && self.kind.is_none() => {
-                    left_out = Some(Reason::OlderGift { kind: record.kind.to_string() });
+                    left_out = Some(Reason::OlderGift {
+                        kind: record.kind.to_string(),
+                    });
                 }
                 _ => match exported_field(name, member) {
                     Ok(field) => fields.push(field),
-                    Err(why) => self.collected.skip(Position::RecordField { item, field: name.clone() }, why),
+                    Err(why) => self.collected.skip(
+                        Position::RecordField {
+                            item,
+                            field: name.clone(),
+                        },
+                        why,
+                    ),
                 },
             }
         }
@@ -335,23 +443,44 @@ impl<'t> Reader<'t, '_> {
             }
         }
         let about = json["about"].as_str().map(str::to_owned);
-        self.collected.take(ImportItem { about, ..ImportItem::new(record, fields) }, place)
+        self.collected.take(
+            ImportItem {
+                about,
+                ..ImportItem::new(record, fields)
+            },
+            place,
+        )
     }
 }
 
-/// An item's identifier. It is returned first if it is unique by itself, and second if it needs the name too.
+/// An item's identifier. It is returned first if it is unique by itself, and second if it needs the
+/// name too.
 fn identifier(members: &Members) -> (Option<String>, Option<String>) {
-    let member = |wanted: &str| members.iter().find(|(name, _)| name.eq_ignore_ascii_case(wanted));
+    let member = |wanted: &str| {
+        members
+            .iter()
+            .find(|(name, _)| name.eq_ignore_ascii_case(wanted))
+    };
     let written = |json: &Json| match json {
-        Json::String(text) => Some(text.trim().to_owned()).filter(|text| (1..=256).contains(&text.len())),
+        Json::String(text) => {
+            Some(text.trim().to_owned()).filter(|text| (1..=256).contains(&text.len()))
+        }
         Json::Number(number) => Some(number.to_string()),
         _ => None,
     };
-    let Some(text) = IDENTIFIERS.iter().find_map(|wanted| member(wanted).and_then(|(_, json)| written(json))) else {
+    let Some(text) = IDENTIFIERS
+        .iter()
+        .find_map(|wanted| member(wanted).and_then(|(_, json)| written(json)))
+    else {
         return (None, None);
     };
-    let stands_alone = text.len() >= IDENTIFIER_MIN_BYTES && text.bytes().any(|byte| byte.is_ascii_digit());
-    if stands_alone { (Some(uid(&text)), None) } else { (None, Some(format!("id:{text}"))) }
+    let stands_alone =
+        text.len() >= IDENTIFIER_MIN_BYTES && text.bytes().any(|byte| byte.is_ascii_digit());
+    if stands_alone {
+        (Some(uid(&text)), None)
+    } else {
+        (None, Some(format!("id:{text}")))
+    }
 }
 
 fn last_word(path: &str) -> &str {
@@ -400,16 +529,25 @@ fn whole(raw: &RawValue, levels: usize) -> Result<Json, JsonFault> {
 }
 
 fn exported_field(name: &str, member: &Json) -> Result<(FieldName, Value), Reason> {
-    let field = FieldName::parse(name).map_err(|_| Reason::NoName { text: name.to_owned() })?;
+    let field = FieldName::parse(name).map_err(|_| Reason::NoName {
+        text: name.to_owned(),
+    })?;
     if name == ID_FIELD {
         return Err(Reason::OwnId {});
     }
     let word = member["type"].as_str().unwrap_or_default();
-    let value_type = Type::parse(word).ok_or_else(|| Reason::NoType { word: word.to_owned() })?;
+    let value_type = Type::parse(word).ok_or_else(|| Reason::NoType {
+        word: word.to_owned(),
+    })?;
     let value = from_json(value_type, &member["value"]).map_err(|refused| match refused {
-        ValueError::NotA { expected, text } => Reason::NotOfType { text, expected: expected.to_string() },
+        ValueError::NotA { expected, text } => Reason::NotOfType {
+            text,
+            expected: expected.to_string(),
+        },
         ValueError::TooLarge { .. } => too_large(name),
-        ValueError::Shape => Reason::BadShape { most: ITEMS_PER_VALUE_MAX as u64 },
+        ValueError::Shape => Reason::BadShape {
+            most: ITEMS_PER_VALUE_MAX as u64,
+        },
     })?;
     Ok((field, value))
 }
@@ -439,14 +577,25 @@ fn flatten(members: &Members) -> Vec<(String, &Json)> {
     flat
 }
 
-fn flatten_into<'j>(flat: &mut Vec<(String, &'j Json)>, above: &str, members: &'j Members, depth: usize) {
+fn flatten_into<'j>(
+    flat: &mut Vec<(String, &'j Json)>,
+    above: &str,
+    members: &'j Members,
+    depth: usize,
+) {
     for (name, json) in members {
         // A name without Latin letters is replaced by its digest, since its position may change.
         let plain = plain_name(name, "").unwrap_or_else(|| format!("member_{}", digits_of(name)));
-        let path = if above.is_empty() { plain } else { format!("{above}.{plain}") };
+        let path = if above.is_empty() {
+            plain
+        } else {
+            format!("{above}.{plain}")
+        };
         match json {
             Json::Null => {}
-            Json::Object(inner) if !inner.is_empty() && depth > 1 => flatten_into(flat, &path, inner, depth - 1),
+            Json::Object(inner) if !inner.is_empty() && depth > 1 => {
+                flatten_into(flat, &path, inner, depth - 1)
+            }
             _ => flat.push((fitting(path.clone(), &path), json)),
         }
     }
@@ -470,7 +619,10 @@ fn value(field: Option<&Field>, json: &Json) -> Value {
     }
     if let Json::Array(items) = json
         && items.len() <= ITEMS_PER_VALUE_MAX
-        && let Some(scalars) = items.iter().map(untyped_scalar).collect::<Option<Vec<Scalar>>>()
+        && let Some(scalars) = items
+            .iter()
+            .map(untyped_scalar)
+            .collect::<Option<Vec<Scalar>>>()
     {
         return Value::List(scalars);
     }
@@ -494,8 +646,14 @@ fn pairs_of(json: &RawValue) -> serde_json::Result<Vec<(String, &RawValue)>> {
 
 /// Collects up to [`RECORDS_MAX`] items.
 fn bounded<T, E: Error>(mut next: impl FnMut() -> Result<Option<T>, E>) -> Result<Vec<T>, E> {
-    let all: Vec<T> = std::iter::from_fn(|| next().transpose()).take(RECORDS_MAX + 1).collect::<Result<_, E>>()?;
-    if all.len() > RECORDS_MAX { Err(E::custom(TOO_MANY)) } else { Ok(all) }
+    let all: Vec<T> = std::iter::from_fn(|| next().transpose())
+        .take(RECORDS_MAX + 1)
+        .collect::<Result<_, E>>()?;
+    if all.len() > RECORDS_MAX {
+        Err(E::custom(TOO_MANY))
+    } else {
+        Ok(all)
+    }
 }
 
 struct Elements;

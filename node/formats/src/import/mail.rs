@@ -1,8 +1,9 @@
 //! Summarises mail archives by who wrote, how often and when.
 //!
-//! Only headers are read, and neither subjects nor bodies are kept. An mbox can have gigabytes, so it is not sent to
-//! the node like other files. A child process streams it through [`Survey::read`], and the node gets one [`Sender`] for
-//! each company. A connected mailbox is read mail by mail instead, as a [`Head`] for each.
+//! Only headers are read, and neither subjects nor bodies are kept. An mbox can have gigabytes, so
+//! it is not sent to the node like other files. A child process streams it through
+//! [`Survey::read`], and the node gets one [`Sender`] for each company. A connected mailbox is read
+//! mail by mail instead, as a [`Head`] for each.
 
 mod alias;
 mod fields;
@@ -35,10 +36,11 @@ use super::limits::{MAIL_BLOCK_BYTES, MAIL_HEAD_MAX_BYTES, SENDERS_MAX};
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(default, deny_unknown_fields)]
 pub struct Sender {
-    /// Its registrable domain, its whole address if it writes from a mail provider, or `NAME via @DOMAIN` if it
-    /// writes through a mailing service.
+    /// Its registrable domain, its whole address if it writes from a mail provider, or
+    /// `NAME via @DOMAIN` if it writes through a mailing service.
     pub sender: String,
-    /// The whole host of one mail's address, where that is below the domain. A brand may relay its users' mail there.
+    /// The whole host of one mail's address, where that is below the domain. A brand may relay its
+    /// users' mail there.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub host: String,
     pub name: String,
@@ -59,23 +61,32 @@ pub struct Sender {
     pub to: String,
     /// An address of the company that seems to take replies.
     pub reply: String,
-    /// Where one click unsubscribes (RFC 8058), if a signature that the provider confirmed covers that offer.
+    /// Where one click unsubscribes (RFC 8058), if a signature that the provider confirmed covers
+    /// that offer.
     pub unsubscribe: String,
     /// When its last newsletter arrived, in RFC 3339; empty if none did.
     pub last_ad: String,
 }
 
 impl Sender {
-    /// Merges the result of another survey. If the periods overlap, both may have seen the same mails, so the larger
-    /// count is kept.
+    /// Merges the result of another survey. If the periods overlap, both may have seen the same
+    /// mails, so the larger count is kept.
     pub fn merge(&mut self, other: Self) {
         let before = |one: &Self, next: &Self| !one.last.is_empty() && one.last < next.first;
         let are_apart = before(self, &other) || before(&other, self);
-        self.join(other, if are_apart { u32::saturating_add } else { u32::max });
+        self.join(
+            other,
+            if are_apart {
+                u32::saturating_add
+            } else {
+                u32::max
+            },
+        );
     }
 
     fn join(&mut self, mut other: Self, count: fn(u32, u32) -> u32) {
-        // Anybody can write an unconfirmed mail in a company's name, so it adds nothing to confirmed ones.
+        // Anybody can write an unconfirmed mail in a company's name, so it adds nothing to
+        // confirmed ones.
         if self.proven != other.proven {
             if other.proven {
                 *self = other;
@@ -96,9 +107,11 @@ impl Sender {
         self.purchases = count(self.purchases, other.purchases);
         self.ads = count(self.ads, other.ads);
         self.last_ad = other.last_ad.max(std::mem::take(&mut self.last_ad));
-        for (newer, older) in
-            [(&mut self.to, other.to), (&mut self.reply, other.reply), (&mut self.unsubscribe, other.unsubscribe)]
-        {
+        for (newer, older) in [
+            (&mut self.to, other.to),
+            (&mut self.reply, other.reply),
+            (&mut self.unsubscribe, other.unsubscribe),
+        ] {
             if newer.is_empty() {
                 *newer = older;
             }
@@ -133,15 +146,22 @@ impl Survey {
         const SEPARATOR: &[u8] = b"\nFrom ";
         let (mut survey, separator) = (Self::default(), Finder::new(SEPARATOR));
         let mut block = vec![b'\n'];
-        file.take(MAIL_HEAD_MAX_BYTES as u64).read_to_end(&mut block)?;
+        file.take(MAIL_HEAD_MAX_BYTES as u64)
+            .read_to_end(&mut block)?;
         if !block.trim_ascii_start().starts_with(b"From ") {
             survey.count(&block[1..]);
             return Ok(survey);
         }
         loop {
-            let is_last = file.take(MAIL_BLOCK_BYTES as u64).read_to_end(&mut block)? < MAIL_BLOCK_BYTES;
-            // A mail that begins near the end of the block waits for the next one, which has the rest of its headers.
-            let end = if is_last { block.len() } else { block.len() - MAIL_HEAD_MAX_BYTES };
+            let is_last =
+                file.take(MAIL_BLOCK_BYTES as u64).read_to_end(&mut block)? < MAIL_BLOCK_BYTES;
+            // A mail that begins near the end of the block waits for the next one, which has the
+            // rest of its headers.
+            let end = if is_last {
+                block.len()
+            } else {
+                block.len() - MAIL_HEAD_MAX_BYTES
+            };
             for at in separator.find_iter(&block).take_while(|at| *at < end) {
                 let mail = &block[at + 1..block.len().min(at + MAIL_HEAD_MAX_BYTES)];
                 survey.count(after_postmark(mail).unwrap_or_default());
@@ -153,26 +173,45 @@ impl Survey {
         }
     }
 
-    /// Adds another file. Two mailboxes may hold the same mails, while the files of a Maildir hold one each.
+    /// Adds another file. Two mailboxes may hold the same mails, while the files of a Maildir hold
+    /// one each.
     pub fn add(&mut self, other: Self) {
         self.mails += other.mails;
-        other.senders.into_values().for_each(|sender| self.add_sender(sender, other.mails == 1));
-        self.people.extend(other.people.into_iter().take(SENDERS_MAX.saturating_sub(self.people.len())));
+        other
+            .senders
+            .into_values()
+            .for_each(|sender| self.add_sender(sender, other.mails == 1));
+        self.people.extend(
+            other
+                .people
+                .into_iter()
+                .take(SENDERS_MAX.saturating_sub(self.people.len())),
+        );
     }
 
     fn count(&mut self, mail: &[u8]) {
-        let Some(author) = headers::author(mail) else { return };
+        let Some(author) = headers::author(mail) else {
+            return;
+        };
         self.mails += 1;
         match author {
             Author::Company(sender) => self.add_sender(sender, true),
-            Author::Person(name) if self.people.len() < SENDERS_MAX => drop(self.people.insert(name)),
+            Author::Person(name) if self.people.len() < SENDERS_MAX => {
+                drop(self.people.insert(name))
+            }
             Author::Person(_) | Author::Ignored => {}
         }
     }
 
     fn add_sender(&mut self, sender: Sender, is_one_mail: bool) {
-        // Unconfirmed senders may fill only half of the list, so that years of spam cannot crowd out a real company.
-        let has_room = self.senders.len() < if sender.proven { SENDERS_MAX } else { SENDERS_MAX / 2 };
+        // Unconfirmed senders may fill only half of the list, so that years of spam cannot crowd
+        // out a real company.
+        let has_room = self.senders.len()
+            < if sender.proven {
+                SENDERS_MAX
+            } else {
+                SENDERS_MAX / 2
+            };
         match self.senders.get_mut(&sender.sender) {
             Some(known) if is_one_mail => known.join(sender, u32::saturating_add),
             Some(known) => known.merge(sender),

@@ -40,18 +40,32 @@ impl Document {
         let (mut elements, mut open) = (Vec::<Element>::new(), Vec::<usize>::new());
         let (mut line, mut counted, mut takes_text) = (1, 0, false);
         loop {
-            let at = usize::try_from(reader.buffer_position()).unwrap_or(usize::MAX).clamp(counted, text.len());
-            line += text.as_bytes()[counted..at].iter().filter(|byte| **byte == b'\n').count() as u64;
+            let at = usize::try_from(reader.buffer_position())
+                .unwrap_or(usize::MAX)
+                .clamp(counted, text.len());
+            line += text.as_bytes()[counted..at]
+                .iter()
+                .filter(|byte| **byte == b'\n')
+                .count() as u64;
             counted = at;
             let more = match reader.read_event() {
-                Ok(Event::Start(_)) if elements.len() == ELEMENTS_MAX => return Err(ImportError::TooManyRecords),
+                Ok(Event::Start(_)) if elements.len() == ELEMENTS_MAX => {
+                    return Err(ImportError::TooManyRecords);
+                }
                 Ok(Event::Start(start)) => {
                     let attributes = start.attributes().map_while(Result::ok);
-                    let attributes =
-                        attributes.map(|one| (one.key.as_ref().to_owned(), one.value.into_owned())).collect();
+                    let attributes = attributes
+                        .map(|one| (one.key.as_ref().to_owned(), one.value.into_owned()))
+                        .collect();
                     let name = start.local_name().as_ref().to_owned();
                     open.push(elements.len());
-                    elements.push(Element { name, text: String::new(), line, attributes, inside: None });
+                    elements.push(Element {
+                        name,
+                        text: String::new(),
+                        line,
+                        attributes,
+                        inside: None,
+                    });
                     takes_text = true;
                     continue;
                 }
@@ -66,13 +80,25 @@ impl Document {
                 }
                 Ok(Event::Text(text)) => text.into_inner(),
                 Ok(Event::CData(text)) => text.into_inner(),
-                Ok(Event::GeneralRef(name)) => match (name.resolve_char_ref(), resolve_predefined_entity(&name)) {
-                    (Ok(Some(letter)), _) => letter.to_string().into(),
-                    (_, Some(letter)) => letter.into(),
-                    _ => format!("&{};", &*name).into(),
-                },
-                Ok(Event::Eof) if open.is_empty() => return Ok(Self { elements, broken_at: None }),
-                Ok(Event::Eof) | Err(_) => return Ok(Self { elements, broken_at: Some(line) }),
+                Ok(Event::GeneralRef(name)) => {
+                    match (name.resolve_char_ref(), resolve_predefined_entity(&name)) {
+                        (Ok(Some(letter)), _) => letter.to_string().into(),
+                        (_, Some(letter)) => letter.into(),
+                        _ => format!("&{};", &*name).into(),
+                    }
+                }
+                Ok(Event::Eof) if open.is_empty() => {
+                    return Ok(Self {
+                        elements,
+                        broken_at: None,
+                    });
+                }
+                Ok(Event::Eof) | Err(_) => {
+                    return Ok(Self {
+                        elements,
+                        broken_at: Some(line),
+                    });
+                }
                 Ok(_) => continue,
             };
             if let Some(last) = elements.last_mut().filter(|_| takes_text) {
@@ -87,10 +113,14 @@ impl Document {
 }
 
 impl<'d> Tree<'d> {
-    /// The outermost elements with one of these names, at any depth. One that is never closed has no descendants.
+    /// The outermost elements with one of these names, at any depth. One that is never closed has
+    /// no descendants.
     pub(super) fn all(self, names: &[&str]) -> Vec<Self> {
         let (mut rest, mut found) = (self.0.get(1..).unwrap_or_default(), Vec::new());
-        while let Some(at) = rest.iter().position(|element| names.contains(&element.name.as_str())) {
+        while let Some(at) = rest
+            .iter()
+            .position(|element| names.contains(&element.name.as_str()))
+        {
             let (one, behind) = rest[at..].split_at(1 + rest[at].inside.unwrap_or_default());
             found.push(Self(one));
             rest = behind;
@@ -98,13 +128,18 @@ impl<'d> Tree<'d> {
         found
     }
 
-    /// The first element on a path such as `Acct/IBAN`. Other elements may lie between the named ones.
+    /// The first element on a path such as `Acct/IBAN`. Other elements may lie between the named
+    /// ones.
     pub(super) fn first(self, path: &str) -> Self {
-        path.split('/').fold(self, |tree, name| tree.all(&[name]).first().copied().unwrap_or_default())
+        path.split('/').fold(self, |tree, name| {
+            tree.all(&[name]).first().copied().unwrap_or_default()
+        })
     }
 
     pub(super) fn child(self, name: &str) -> Self {
-        self.children().find(|child| child.name() == name).unwrap_or_default()
+        self.children()
+            .find(|child| child.name() == name)
+            .unwrap_or_default()
     }
 
     pub(super) fn children(self) -> impl Iterator<Item = Self> {
@@ -122,16 +157,24 @@ impl<'d> Tree<'d> {
 
     /// The first text that is in the element on this path, or below it.
     pub(super) fn text(self, path: &str) -> &'d str {
-        self.first(path).leaves().next().map_or("", |leaf| leaf.text.trim())
+        self.first(path)
+            .leaves()
+            .next()
+            .map_or("", |leaf| leaf.text.trim())
     }
 
     /// The elements that hold a text, itself included.
     pub(super) fn leaves(self) -> impl Iterator<Item = &'d Element> {
-        self.0.iter().filter(|element| !element.text.trim().is_empty())
+        self.0
+            .iter()
+            .filter(|element| !element.text.trim().is_empty())
     }
 
     pub(super) fn attribute(self, name: &str) -> &'d str {
-        let found = self.0.first().and_then(|element| element.attributes.iter().find(|(key, _)| key == name));
+        let found = self
+            .0
+            .first()
+            .and_then(|element| element.attributes.iter().find(|(key, _)| key == name));
         found.map_or("", |(_, value)| value)
     }
 

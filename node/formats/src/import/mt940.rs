@@ -1,7 +1,7 @@
 //! Reads SWIFT MT940 statements.
 //!
-//! Each `:61:` becomes a transaction, with the following `:86:` as its text. The closing balances are checked against
-//! the payments.
+//! Each `:61:` becomes a transaction, with the following `:86:` as its text. The closing balances
+//! are checked against the payments.
 //!
 //! The `mt940` crate is too strict for real files, which often break the format's rules.
 
@@ -18,7 +18,9 @@ use super::{
 };
 
 pub(super) fn recognises(text: &str) -> bool {
-    [":25:", ":60"].iter().all(|tag| text.lines().any(|line| line.starts_with(tag)))
+    [":25:", ":60"]
+        .iter()
+        .all(|tag| text.lines().any(|line| line.starts_with(tag)))
 }
 
 pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> {
@@ -40,28 +42,40 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
                 let mut entry = Entry::on(line);
                 let amount = movement(lines[0], &mut entry);
                 sum = sum.and_then(|sum: Decimal| sum.plus(amount?));
-                entry.number("amount", amount).text("account", account).text("currency", currency);
+                entry
+                    .number("amount", amount)
+                    .text("account", account)
+                    .text("currency", currency);
                 entry.text("note", &lines[1..].join(" "));
                 let texts = std::iter::from_fn(|| tags.next_if(|(_, tag, _)| *tag == "86"));
                 let texts: Vec<_> = texts.flat_map(|(_, _, lines)| lines).collect();
-                entry.text("type_code", &type_code(lines[0], texts.first().unwrap_or(&"")));
+                entry.text(
+                    "type_code",
+                    &type_code(lines[0], texts.first().unwrap_or(&"")),
+                );
                 details::describe(&texts, amount.is_some_and(Decimal::is_negative), &mut entry);
                 // Some banks give the other account a line of its own.
-                if let Some(iban) =
-                    lines.get(1).filter(|text| is_iban(text.trim()) && entry.get("counterparty_account").is_empty())
-                {
+                if let Some(iban) = lines.get(1).filter(|text| {
+                    is_iban(text.trim()) && entry.get("counterparty_account").is_empty()
+                }) {
                     entry.text("counterparty_account", iban);
                 }
-                // In a truncated file, the last payment may lack part of the text that identifies it.
+                // In a truncated file, the last payment may lack part of the text that identifies
+                // it.
                 if tags.peek().is_none() {
                     entries.skip(line, Reason::CutOff {});
-                } else if overlaps.is_repeated([account, number, opening.1, lines[0], &texts.concat()], opening.0) {
+                } else if overlaps.is_repeated(
+                    [account, number, opening.1, lines[0], &texts.concat()],
+                    opening.0,
+                ) {
                     entries.skip(line, Reason::SameRow {});
                 } else {
                     entries.push(entry)?;
                 }
             }
-            "62" if sum.is_some() && sum != balance(lines[0]) => entries.skip(line, Reason::BalancesUnrelated {}),
+            "62" if sum.is_some() && sum != balance(lines[0]) => {
+                entries.skip(line, Reason::BalancesUnrelated {})
+            }
             _ => {}
         }
     }
@@ -71,17 +85,24 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
 }
 
 fn is_iban(text: &str) -> bool {
-    let begins = matches!(text.as_bytes(), [b'A'..=b'Z', b'A'..=b'Z', b'0'..=b'9', b'0'..=b'9', ..]);
-    begins && (15..=34).contains(&text.len()) && text.bytes().all(|byte| byte.is_ascii_alphanumeric())
+    let begins = matches!(
+        text.as_bytes(),
+        [b'A'..=b'Z', b'A'..=b'Z', b'0'..=b'9', b'0'..=b'9', ..]
+    );
+    begins
+        && (15..=34).contains(&text.len())
+        && text.bytes().all(|byte| byte.is_ascii_alphanumeric())
 }
 
 /// Each tag with its line number and its lines.
 fn tags(text: &str) -> Vec<(u64, &str, Vec<&str>)> {
     let mut tags: Vec<(u64, &str, Vec<&str>)> = Vec::new();
     for (number, line) in (1..).zip(text.lines()) {
-        let is_tag =
-            |tag: &str| matches!(tag.as_bytes(), [b'1' | b'2' | b'6' | b'8', b'0'..=b'9', rest @ ..] if rest.len() < 2);
-        match (line.strip_prefix(':').and_then(|line| line.split_once(':')), tags.last_mut()) {
+        let is_tag = |tag: &str| matches!(tag.as_bytes(), [b'1' | b'2' | b'6' | b'8', b'0'..=b'9', rest @ ..] if rest.len() < 2);
+        match (
+            line.strip_prefix(':').and_then(|line| line.split_once(':')),
+            tags.last_mut(),
+        ) {
             (Some((tag, rest)), _) if is_tag(tag) => tags.push((number, tag, vec![rest])),
             (_, Some((_, _, lines))) => lines.push(line),
             _ => {}
@@ -92,21 +113,41 @@ fn tags(text: &str) -> Vec<(u64, &str, Vec<&str>)> {
 
 /// Parses a balance such as `C260608EUR820,15`.
 fn balance(text: &str) -> Option<Decimal> {
-    plain_number(text.get(10..)?).map(|size| if text.starts_with('D') { size.negated() } else { size })
+    plain_number(text.get(10..)?).map(|size| {
+        if text.starts_with('D') {
+            size.negated()
+        } else {
+            size
+        }
+    })
 }
 
-/// Reads `2606060609D7,40NTRFNONREF` (value date, booking day, direction, amount, type, references), and returns the
-/// amount.
+/// Reads `2606060609D7,40NTRFNONREF` (value date, booking day, direction, amount, type,
+/// references), and returns the amount.
 fn movement(text: &str, entry: &mut Entry) -> Option<Decimal> {
     let (days, rest) = text.split_at(text.find(|letter: char| !letter.is_ascii_digit())?);
     let value_date = compact_day(&format!("{}{}", century(days), days.get(..6)?));
-    entry.day("date", booking_day(days).or(value_date)).day("value_date", value_date);
+    entry
+        .day("date", booking_day(days).or(value_date))
+        .day("value_date", value_date);
     let (direction, rest) = rest.split_at(rest.find(|letter: char| letter.is_ascii_digit())?);
-    let (size, rest) = rest.split_at(rest.find(|letter: char| letter.is_ascii_alphabetic()).unwrap_or(rest.len()));
+    let (size, rest) = rest.split_at(
+        rest.find(|letter: char| letter.is_ascii_alphabetic())
+            .unwrap_or(rest.len()),
+    );
     let references = rest.get(4..).unwrap_or_default();
     let (own, banks) = references.split_once("//").unwrap_or((references, ""));
-    entry.text("reference", own.trim_start_matches("NONREF")).text("bank_reference", banks);
-    entry.text("reversal", if direction.trim().starts_with('R') { "yes" } else { "" });
+    entry
+        .text("reference", own.trim_start_matches("NONREF"))
+        .text("bank_reference", banks);
+    entry.text(
+        "reversal",
+        if direction.trim().starts_with('R') {
+            "yes"
+        } else {
+            ""
+        },
+    );
     // A leading R marks a reversal. A trailing letter is the third letter of the currency.
     match direction.trim().as_bytes() {
         [b'D', ..] | [b'R', b'C', ..] => plain_number(size).map(Decimal::negated),
@@ -115,12 +156,23 @@ fn movement(text: &str, entry: &mut Entry) -> Option<Decimal> {
     }
 }
 
-/// Returns SWIFT's type after the amount, such as `NDDT`, and the German business code before the text, as `GVC105`.
+/// Returns SWIFT's type after the amount, such as `NDDT`, and the German business code before the
+/// text, as `GVC105`.
 fn type_code(movement: &str, text: &str) -> String {
-    let behind = movement.split_once(',').map(|(_, rest)| rest.trim_start_matches(|one: char| one.is_ascii_digit()));
-    let german = text.trim_start().split_once('?').filter(|(code, _)| code.len() == 3);
-    let german = german.map(|(code, _)| format!("GVC{code}")).unwrap_or_default();
-    format!("{} {german}", behind.and_then(|rest| rest.get(..4)).unwrap_or_default())
+    let behind = movement
+        .split_once(',')
+        .map(|(_, rest)| rest.trim_start_matches(|one: char| one.is_ascii_digit()));
+    let german = text
+        .trim_start()
+        .split_once('?')
+        .filter(|(code, _)| code.len() == 3);
+    let german = german
+        .map(|(code, _)| format!("GVC{code}"))
+        .unwrap_or_default();
+    format!(
+        "{} {german}",
+        behind.and_then(|rest| rest.get(..4)).unwrap_or_default()
+    )
 }
 
 /// The format was made in the 1970s, and writes years with two digits.
@@ -132,5 +184,9 @@ fn century(day: &str) -> i16 {
 fn booking_day(days: &str) -> Option<Date> {
     let part = |at: usize| days.get(at..at + 2)?.parse::<u8>().ok();
     let years = (i16::from(part(2)?) - i16::from(part(6)?)) / 7;
-    Date::new(century(days) * 100 + i16::from(part(0)?) + years, part(6)?, part(8)?)
+    Date::new(
+        century(days) * 100 + i16::from(part(0)?) + years,
+        part(6)?,
+        part(8)?,
+    )
 }

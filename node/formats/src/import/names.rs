@@ -21,16 +21,21 @@ use super::{
 /// The field that holds a file's own `id`, since that name is reserved for the record's id.
 pub(super) const SOURCE_ID: &str = "source_id";
 
-/// Normalises a foreign name: `Číslo účtu` gives `cislo_uctu`, and `createdAt` gives `created_at`. Characters in `keep`
-/// are preserved. A long name is truncated and gets a digest. Returns `None` if no letter or digit remains.
+/// Normalises a foreign name: `Číslo účtu` gives `cislo_uctu`, and `createdAt` gives `created_at`.
+/// Characters in `keep` are preserved. A long name is truncated and gets a digest. Returns `None`
+/// if no letter or digit remains.
 pub(super) fn plain_name(foreign: &str, keep: &str) -> Option<String> {
     let mut plain = String::with_capacity(foreign.len());
     // Most cells of a table come here, and ASCII needs no decomposing.
     let bare: Cow<'_, str> = match foreign.is_ascii() {
         true => foreign.into(),
-        false => foreign.nfkd().filter(|letter| !is_combining_mark(*letter)).collect(),
+        false => foreign
+            .nfkd()
+            .filter(|letter| !is_combining_mark(*letter))
+            .collect(),
     };
-    // A capital after a small letter begins a word (`createdAt`), unless only one letter precedes it (`kWh`, `eMail`).
+    // A capital after a small letter begins a word (`createdAt`), unless only one letter precedes
+    // it (`kWh`, `eMail`).
     let (mut after_small, mut word) = (false, 0);
     for letter in bare.chars() {
         if letter.is_ascii_uppercase() && after_small && word > 1 {
@@ -38,7 +43,11 @@ pub(super) fn plain_name(foreign: &str, keep: &str) -> Option<String> {
             word = 0;
         }
         after_small = letter.is_ascii_lowercase() || letter.is_ascii_digit();
-        word = if letter.is_ascii_alphanumeric() { word + 1 } else { 0 };
+        word = if letter.is_ascii_alphanumeric() {
+            word + 1
+        } else {
+            0
+        };
         match letter.to_ascii_lowercase() {
             small @ ('a'..='z' | '0'..='9') => plain.push(small),
             'ß' => plain.push_str("ss"),
@@ -54,7 +63,11 @@ pub(super) fn plain_name(foreign: &str, keep: &str) -> Option<String> {
     }
     let plain = plain.trim_matches(['_', '.', '-']);
     let first = plain.chars().next()?;
-    let plain = if first.is_ascii_digit() { format!("n_{plain}") } else { plain.to_owned() };
+    let plain = if first.is_ascii_digit() {
+        format!("n_{plain}")
+    } else {
+        plain.to_owned()
+    };
     Some(fitting(plain, foreign))
 }
 
@@ -64,7 +77,10 @@ pub(super) fn fitting(plain: String, made_from: &str) -> String {
         return plain;
     }
     let digits = digits_of(made_from);
-    format!("{}_{digits}", &plain[..FOREIGN_NAME_MAX_BYTES - digits.len() - 1])
+    format!(
+        "{}_{digits}",
+        &plain[..FOREIGN_NAME_MAX_BYTES - digits.len() - 1]
+    )
 }
 
 pub(super) fn digits_of(name: &str) -> String {
@@ -75,7 +91,11 @@ pub(super) fn digits_of(name: &str) -> String {
 pub(super) fn slug(name: &str) -> Option<String> {
     let mut slug = String::new();
     for letter in name.chars().flat_map(char::to_lowercase).nfc() {
-        let next = if letter.is_alphanumeric() || is_combining_mark(letter) { letter } else { '-' };
+        let next = if letter.is_alphanumeric() || is_combining_mark(letter) {
+            letter
+        } else {
+            '-'
+        };
         if slug.len() + next.len_utf8() > SLUG_MAX_BYTES {
             break;
         }
@@ -98,7 +118,9 @@ impl<'s> Naming<'s> {
         let fields = || schema.into_iter().flat_map(|schema| &schema.fields);
         Self {
             by_name: fields().map(|field| (field.name.as_str(), field)).collect(),
-            by_other: fields().flat_map(|field| field.also.iter().map(move |other| (other.as_str(), field))).collect(),
+            by_other: fields()
+                .flat_map(|field| field.also.iter().map(move |other| (other.as_str(), field)))
+                .collect(),
         }
     }
 
@@ -106,8 +128,8 @@ impl<'s> Naming<'s> {
         self.by_name.contains_key(plain) || self.by_other.contains_key(plain)
     }
 
-    /// Assigns a distinct field to each name. A field's own name wins over an alias, and the second of two equal names
-    /// gets a number.
+    /// Assigns a distinct field to each name. A field's own name wins over an alias, and the second
+    /// of two equal names gets a number.
     pub(super) fn assign(&self, plain: &[String]) -> Vec<(FieldName, Option<&'s Field>)> {
         let mut taken: HashSet<String> = HashSet::new();
         let mut assigned: Vec<Option<(String, Option<&'s Field>)>> = vec![None; plain.len()];
@@ -125,7 +147,11 @@ impl<'s> Naming<'s> {
         let mut fields = Vec::with_capacity(plain.len());
         for (name, slot) in plain.iter().zip(assigned) {
             let (text, field) = slot.unwrap_or_else(|| {
-                let base = if name == ID_FIELD { SOURCE_ID } else { name.as_str() };
+                let base = if name == ID_FIELD {
+                    SOURCE_ID
+                } else {
+                    name.as_str()
+                };
                 let number = last_number.entry(base).or_insert(0);
                 loop {
                     *number += 1;
@@ -135,7 +161,10 @@ impl<'s> Naming<'s> {
                     }
                 }
             });
-            fields.push((FieldName::parse(&text).expect("plain names are field names"), field));
+            fields.push((
+                FieldName::parse(&text).expect("plain names are field names"),
+                field,
+            ));
         }
         fields
     }
@@ -146,7 +175,11 @@ const OWN_CARD: &str = "me";
 
 /// `base` for the first, `base_2` for the second.
 pub(super) fn numbered(base: &str, number: usize) -> String {
-    if number == 1 { base.to_owned() } else { format!("{base}_{number}") }
+    if number == 1 {
+        base.to_owned()
+    } else {
+        format!("{base}_{number}")
+    }
 }
 
 /// Assigns unique ids within one file. Collisions are numbered in the order of the calls.
@@ -158,7 +191,8 @@ pub(super) struct Ids {
 }
 
 impl Ids {
-    /// The id of a record, or `None` for a duplicate of a named record. An unnamed record gets its `day` and a digest.
+    /// The id of a record, or `None` for a duplicate of a named record. An unnamed record gets its
+    /// `day` and a digest.
     pub(super) fn give(
         &mut self,
         schema: Option<&Schema>,
@@ -184,13 +218,22 @@ impl Ids {
     /// `base` for the first that asks for it, `base-2` for the second.
     pub(super) fn numbered(&mut self, base: String) -> RecordId {
         // A cell that should hold a day may hold any text.
-        let base = if RecordId::parse(&base).is_ok() { base } else { super::record_name(&base) };
+        let base = if RecordId::parse(&base).is_ok() {
+            base
+        } else {
+            super::record_name(&base)
+        };
         let number = self.last_number.entry(base.clone()).or_insert(0);
         loop {
             *number += 1;
-            let id = if *number == 1 { base.clone() } else { format!("{base}-{number}") };
+            let id = if *number == 1 {
+                base.clone()
+            } else {
+                format!("{base}-{number}")
+            };
             if id != OWN_CARD && self.given.insert(id.clone()) {
-                return RecordId::parse(&id).expect("slugs, days and digests are ids, and their numbers fit behind");
+                return RecordId::parse(&id)
+                    .expect("slugs, days and digests are ids, and their numbers fit behind");
             }
         }
     }
@@ -198,7 +241,10 @@ impl Ids {
 
 fn named_by(schema: &Schema, fields: &[(FieldName, Value)]) -> Option<String> {
     schema.key.iter().find_map(|key| {
-        let parts: Option<Vec<String>> = key.iter().map(|part| text_of(fields, part.as_str())).collect();
+        let parts: Option<Vec<String>> = key
+            .iter()
+            .map(|part| text_of(fields, part.as_str()))
+            .collect();
         slug(&parts?.join(" "))
     })
 }
@@ -230,7 +276,11 @@ mod tests {
     fn names(kind: &str, plain: &[&str]) -> Vec<String> {
         let schema = Schema::of(&Kind::parse(kind).unwrap());
         let plain: Vec<_> = plain.iter().map(|name| (*name).to_owned()).collect();
-        Naming::new(schema).assign(&plain).into_iter().map(|(name, _)| name.as_str().to_owned()).collect()
+        Naming::new(schema)
+            .assign(&plain)
+            .into_iter()
+            .map(|(name, _)| name.as_str().to_owned())
+            .collect()
     }
 
     #[test]
@@ -240,7 +290,10 @@ mod tests {
             ("createdAt", "created_at"),
             ("speakToAs", "speak_to_as"),
             ("iPhoneSE", "iphone_se"),
-            ("Beguenstigter/Zahlungspflichtiger", "beguenstigter_zahlungspflichtiger"),
+            (
+                "Beguenstigter/Zahlungspflichtiger",
+                "beguenstigter_zahlungspflichtiger",
+            ),
             ("Straße", "strasse"),
             ("  E-Mail 1 - Value ", "e_mail_1_value"),
             ("URL", "url"),
@@ -251,24 +304,45 @@ mod tests {
             assert_eq!(plain_name(foreign, "").as_deref(), Some(plain), "{foreign}");
         }
         assert_eq!(plain_name("金額", ""), None);
-        assert_eq!(plain_name("x-phonetic-first-name", "-").as_deref(), Some("x-phonetic-first-name"));
+        assert_eq!(
+            plain_name("x-phonetic-first-name", "-").as_deref(),
+            Some("x-phonetic-first-name")
+        );
     }
 
     #[test]
     fn long_names_stay_distinct() {
         let long = "a".repeat(60);
-        let (one, two) = (plain_name(&long, "").unwrap(), plain_name(&format!("{long}b"), "").unwrap());
+        let (one, two) = (
+            plain_name(&long, "").unwrap(),
+            plain_name(&format!("{long}b"), "").unwrap(),
+        );
         assert_eq!(one.len(), FOREIGN_NAME_MAX_BYTES);
         assert_ne!(one, two);
     }
 
     #[test]
     fn a_field_goes_to_the_column_that_has_its_own_name() {
-        assert_eq!(names("transaction", &["betrag", "amount"]), ["betrag", "amount"]);
-        assert_eq!(names("transaction", &["betrag", "bedrag"]), ["amount", "bedrag"]);
-        assert_eq!(names("transaction", &["betrag", "betrag", "betrag"]), ["amount", "betrag", "betrag_2"]);
-        assert_eq!(names("transaction", &["amount", "amount"]), ["amount", "amount_2"]);
-        assert_eq!(names("stamp", &["id", "id", "source_id"]), ["source_id", "source_id_2", "source_id_3"]);
+        assert_eq!(
+            names("transaction", &["betrag", "amount"]),
+            ["betrag", "amount"]
+        );
+        assert_eq!(
+            names("transaction", &["betrag", "bedrag"]),
+            ["amount", "bedrag"]
+        );
+        assert_eq!(
+            names("transaction", &["betrag", "betrag", "betrag"]),
+            ["amount", "betrag", "betrag_2"]
+        );
+        assert_eq!(
+            names("transaction", &["amount", "amount"]),
+            ["amount", "amount_2"]
+        );
+        assert_eq!(
+            names("stamp", &["id", "id", "source_id"]),
+            ["source_id", "source_id_2", "source_id_3"]
+        );
     }
 
     #[test]

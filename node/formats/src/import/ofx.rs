@@ -1,6 +1,7 @@
 //! Reads OFX and QFX statements.
 //!
-//! Each `STMTTRN` becomes a transaction. The amount's sign gives the direction, unless no debit has a minus.
+//! Each `STMTTRN` becomes a transaction. The amount's sign gives the direction, unless no debit has
+//! a minus.
 
 use std::collections::{HashMap, HashSet};
 
@@ -16,10 +17,21 @@ use super::{
     text_of,
 };
 
-/// The shortest `FITID` that is trusted. A shorter one is a counter, which the next download may restart.
+/// The shortest `FITID` that is trusted. A shorter one is a counter, which the next download may
+/// restart.
 const IDENTIFIER_MIN: usize = 8;
 /// The values of `TRNTYPE` that mean money out where amounts have no sign.
-const DEBITS: [&str; 9] = ["DEBIT", "DIRECTDEBIT", "POS", "ATM", "CASH", "CHECK", "FEE", "SRVCHG", "REPEATPMT"];
+const DEBITS: [&str; 9] = [
+    "DEBIT",
+    "DIRECTDEBIT",
+    "POS",
+    "ATM",
+    "CASH",
+    "CHECK",
+    "FEE",
+    "SRVCHG",
+    "REPEATPMT",
+];
 
 pub(super) fn recognises(text: &str) -> bool {
     text.starts_with("OFXHEADER") || (text.starts_with('<') && text.contains("<OFX>"))
@@ -29,36 +41,52 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
     let document = Document::parse(&decode(bytes).0)?;
     let (mut entries, mut payments) = (Entries::of_payments(bytes), Vec::new());
     let (mut account, mut currency) = ("", "");
-    for part in document.root().all(&["CURDEF", "ACCTID", "STMTTRN", "STMTTRNP", "INVTRAN"]) {
+    for part in document
+        .root()
+        .all(&["CURDEF", "ACCTID", "STMTTRN", "STMTTRNP", "INVTRAN"])
+    {
         let text = part.leaves().next().map_or("", |leaf| &leaf.text);
         match part.name() {
             "CURDEF" => currency = text,
             "ACCTID" => account = text,
             "STMTTRN" => payments.push(payment(part, account, currency)),
             "STMTTRNP" => entries.skip(part.line(), Reason::Pending {}),
-            _ => entries.skip(part.line(), Reason::OtherThing { what: part.name().to_owned() }),
+            _ => entries.skip(
+                part.line(),
+                Reason::OtherThing {
+                    what: part.name().to_owned(),
+                },
+            ),
         }
     }
     let payments = corrected(payments, &mut entries);
     let unsigned = first_unsigned_debit(&payments);
-    let marks = |entry: &Entry| [entry.get("fitid"), format!("{} {}", entry.get("date"), entry.get("amount"))];
+    let marks = |entry: &Entry| {
+        [
+            entry.get("fitid"),
+            format!("{} {}", entry.get("date"), entry.get("amount")),
+        ]
+    };
     let mut counts = HashMap::<String, usize>::new();
     for mark in payments.iter().flat_map(marks) {
         *counts.entry(mark).or_default() += 1;
     }
     for mut entry in payments {
-        // Some banks renew every FITID at each download. So each FITID is its own identifier type. An equal one then
-        // matches the payment, and a different one does not rule it out. Equal payments of one day are numbered
-        // instead.
+        // Some banks renew every FITID at each download. So each FITID is its own identifier type.
+        // An equal one then matches the payment, and a different one does not rule it out. Equal
+        // payments of one day are numbered instead.
         let id = entry.get("fitid");
-        let stands_alone = id.len() >= IDENTIFIER_MIN && marks(&entry).iter().all(|mark| counts[mark] == 1);
+        let stands_alone =
+            id.len() >= IDENTIFIER_MIN && marks(&entry).iter().all(|mark| counts[mark] == 1);
         entry.given = stands_alone.then(|| (format!("fitid {}", id.replace(':', " ")), id));
         entries.push(entry)?;
     }
     if let Some(line) = document.broken_at {
         entries.skip(line, Reason::CutOff {});
     }
-    let Some(line) = unsigned else { return entries.finish(Format::Ofx) };
+    let Some(line) = unsigned else {
+        return entries.finish(Format::Ofx);
+    };
     entries.skip(line, Reason::UnsignedDebits {});
     // The signs are set last, so that a payment is identified by what its file says.
     let mut imported = entries.finish(Format::Ofx)?;
@@ -72,14 +100,22 @@ fn corrected(mut payments: Vec<Entry>, entries: &mut Entries) -> Vec<Entry> {
     let is_correction = |entry: &Entry| !entry.get("correctfitid").is_empty();
     let here: HashSet<_> = payments.iter().map(|entry| key(entry, "fitid")).collect();
     let corrections = payments.iter().filter(|entry| is_correction(entry));
-    let wrong: HashMap<_, _> = corrections.map(|entry| (key(entry, "correctfitid"), entry.get("fitid"))).collect();
+    let wrong: HashMap<_, _> = corrections
+        .map(|entry| (key(entry, "correctfitid"), entry.get("fitid")))
+        .collect();
     payments.retain(|entry| {
         let is_elsewhere = is_correction(entry) && !here.contains(&key(entry, "correctfitid"));
-        let is_replaced =
-            wrong.get(&key(entry, "fitid")).is_some_and(|by| *by != entry.get("fitid") || !is_correction(entry));
+        let is_replaced = wrong
+            .get(&key(entry, "fitid"))
+            .is_some_and(|by| *by != entry.get("fitid") || !is_correction(entry));
         let is_undone = is_replaced || entry.get("correctaction") == "DELETE";
         if is_elsewhere {
-            entries.skip(entry.line(), Reason::Corrects { identifier: entry.get("correctfitid") });
+            entries.skip(
+                entry.line(),
+                Reason::Corrects {
+                    identifier: entry.get("correctfitid"),
+                },
+            );
         } else if is_undone {
             entries.skip(entry.line(), Reason::Undone {});
         }
@@ -90,13 +126,22 @@ fn corrected(mut payments: Vec<Entry>, entries: &mut Entries) -> Vec<Entry> {
 
 /// The line of the first non-zero debit, if only credits in this file have a minus.
 fn first_unsigned_debit(payments: &[Entry]) -> Option<u64> {
-    let has_minus = |entry: &Entry| entry.get("amount").starts_with('-') && entry.get("booking_text") != "CREDIT";
-    let is_debit = |entry: &&Entry| entry.get("booking_text") == "DEBIT" && !matches!(&*entry.get("amount"), "" | "0");
-    payments.iter().find(is_debit).filter(|_| !payments.iter().any(has_minus)).map(Entry::line)
+    let has_minus = |entry: &Entry| {
+        entry.get("amount").starts_with('-') && entry.get("booking_text") != "CREDIT"
+    };
+    let is_debit = |entry: &&Entry| {
+        entry.get("booking_text") == "DEBIT" && !matches!(&*entry.get("amount"), "" | "0")
+    };
+    payments
+        .iter()
+        .find(is_debit)
+        .filter(|_| !payments.iter().any(has_minus))
+        .map(Entry::line)
 }
 
 fn sign_by_type(payment: &mut ImportItem) {
-    let is_out = text_of(&payment.fields, "booking_text").is_some_and(|sort| DEBITS.contains(&sort.as_str()));
+    let is_out = text_of(&payment.fields, "booking_text")
+        .is_some_and(|sort| DEBITS.contains(&sort.as_str()));
     for (name, value) in &mut payment.fields {
         if let ("amount", Value::Scalar(Scalar::Decimal(amount))) = (name.as_str(), value)
             && amount.is_negative() != is_out
@@ -109,7 +154,9 @@ fn sign_by_type(payment: &mut ImportItem) {
 fn payment(part: Tree<'_>, account: &str, currency: &str) -> Entry {
     let mut entry = Entry::on(part.line());
     let own = part.text("CURRENCY/CURSYM");
-    entry.text("account", account).text("currency", if own.is_empty() { currency } else { own });
+    entry
+        .text("account", account)
+        .text("currency", if own.is_empty() { currency } else { own });
     for leaf in part.leaves() {
         let text = leaf.text.trim();
         match leaf.name.as_str() {

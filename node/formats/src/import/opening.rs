@@ -1,8 +1,10 @@
-//! Opens a file in the sandbox to unpack it if it is an archive, summarise it if it is mail, or else detect its type.
+//! Opens a file in the sandbox to unpack it if it is an archive, summarise it if it is mail, or
+//! else detect its type.
 //!
-//! The child sends a [`Look`]. For mail, a count follows, and then one frame for each sender and person. For an
-//! archive, an [`Entry`] follows for each member, and then that member's bytes or mail. A health export is
-//! streamed too, and its condensed bytes take the place of its own, whether it is a member or not.
+//! The child sends a [`Look`]. For mail, a count follows, and then one frame for each sender and
+//! person. For an archive, an [`Entry`] follows for each member, and then that member's bytes or
+//! mail. A health export is streamed too, and its condensed bytes take the place of its own,
+//! whether it is a member or not.
 
 use std::io::{self, Read, Seek, SeekFrom};
 
@@ -13,7 +15,10 @@ use super::{
     Archive, LooksLike, Member,
     archive::{arriving, unreadable},
     detect, health,
-    limits::{FILE_MAX_BYTES, MEMBER_NAME_MAX_BYTES, OPENING, SENDER_MAX_BYTES, SENDERS_MAX, SNIFF_MAX_BYTES},
+    limits::{
+        FILE_MAX_BYTES, MEMBER_NAME_MAX_BYTES, OPENING, SENDER_MAX_BYTES, SENDERS_MAX,
+        SNIFF_MAX_BYTES,
+    },
     mail::{self, Sender, Survey},
 };
 
@@ -67,8 +72,8 @@ impl Default for Opener {
 impl Opener {
     /// Opens a file. This blocks.
     ///
-    /// Of a plain file without `size_bytes`, at most the first 128 KiB are read. In an mbox, the first `known_bytes`
-    /// are skipped.
+    /// Of a plain file without `size_bytes`, at most the first 128 KiB are read. In an mbox, the
+    /// first `known_bytes` are skipped.
     pub fn open<F: Read + Seek>(
         &self,
         name: &str,
@@ -76,11 +81,19 @@ impl Opener {
         size_bytes: Option<u64>,
         known_bytes: u64,
     ) -> Result<Inside<F>, Stopped> {
-        receive(self.0.run(&Order { name: name.to_owned(), known_bytes }, file, size_bytes)?)
+        receive(self.0.run(
+            &Order {
+                name: name.to_owned(),
+                known_bytes,
+            },
+            file,
+            size_bytes,
+        )?)
     }
 }
 
-/// The members of an archive. The child unpacks each when the one before was taken. Nothing follows an error.
+/// The members of an archive. The child unpacks each when the one before was taken. Nothing follows
+/// an error.
 pub struct Members<F>(Option<Stream<F>>);
 
 impl<F: Read + Seek> Iterator for Members<F> {
@@ -108,11 +121,23 @@ pub fn receive<F: Read + Seek>(mut stream: Stream<F>) -> Result<Inside<F>, Stopp
 fn receive_member(stream: &mut Stream<impl Read + Seek>) -> Result<Option<Member>, Stopped> {
     let member = match stream.next_json(NOTE_MAX_BYTES)? {
         None => return Ok(None),
-        Some(Entry::File(name)) => Member { name, content: Ok(stream.bytes(FILE_MAX_BYTES)?), mail: None },
-        Some(Entry::Mail(name)) => Member { name, content: Err(LooksLike::Mail), mail: Some(receive_survey(stream)?) },
+        Some(Entry::File(name)) => Member {
+            name,
+            content: Ok(stream.bytes(FILE_MAX_BYTES)?),
+            mail: None,
+        },
+        Some(Entry::Mail(name)) => Member {
+            name,
+            content: Err(LooksLike::Mail),
+            mail: Some(receive_survey(stream)?),
+        },
         Some(Entry::LeftOut(name, why)) => Member::left_out(name, why),
     };
-    if member.name.len() > MEMBER_NAME_MAX_BYTES { Err(Stopped::Crashed) } else { Ok(Some(member)) }
+    if member.name.len() > MEMBER_NAME_MAX_BYTES {
+        Err(Stopped::Crashed)
+    } else {
+        Ok(Some(member))
+    }
 }
 
 fn receive_survey(stream: &mut Stream<impl Read + Seek>) -> Result<Survey, Stopped> {
@@ -121,7 +146,10 @@ fn receive_survey(stream: &mut Stream<impl Read + Seek>) -> Result<Survey, Stopp
     if senders.max(people) > SENDERS_MAX {
         return Err(Stopped::Output);
     }
-    let mut survey = Survey { mails: mails.into(), ..Survey::default() };
+    let mut survey = Survey {
+        mails: mails.into(),
+        ..Survey::default()
+    };
     for _ in 0..senders {
         let sender: Sender = stream.json(SENDER_MAX_BYTES)?;
         survey.senders.insert(sender.sender.clone(), sender);
@@ -146,13 +174,17 @@ fn work(parent: &Parent) -> io::Result<()> {
         let Ok(survey) = Survey::read(&mut beginning.chain(file)) else {
             return parent.send_json(&Look::Plain(Some(LooksLike::Damaged)));
         };
-        return parent.send_json(&Look::Mail).and_then(|()| send_survey(parent, &survey));
+        return parent
+            .send_json(&Look::Mail)
+            .and_then(|()| send_survey(parent, &survey));
     }
     if what.is_none() && detect::is_health_export(&beginning, &name) {
         let Ok(bytes) = health::condense(&mut beginning.chain(file)) else {
             return parent.send_json(&Look::Plain(Some(LooksLike::Damaged)));
         };
-        return parent.send_json(&Look::Condensed).and_then(|()| parent.send(&bytes));
+        return parent
+            .send_json(&Look::Condensed)
+            .and_then(|()| parent.send(&bytes));
     }
     match parent.size_bytes() {
         _ if crate::export::is_original(&name) => {}
@@ -165,27 +197,50 @@ fn work(parent: &Parent) -> io::Result<()> {
         }
         None if arriving::recognises(&beginning) => {
             parent.send_json(&Look::Archive)?;
-            let read = arriving::read(beginning.chain(file), &mut |member| send_member(parent, member));
-            return read.or_else(|_| send_member(parent, Member::left_out(name, LooksLike::Damaged)));
+            let read = arriving::read(beginning.chain(file), &mut |member| {
+                send_member(parent, member)
+            });
+            return read
+                .or_else(|_| send_member(parent, Member::left_out(name, LooksLike::Damaged)));
         }
         None => {}
     }
     parent.send_json(&Look::Plain(what))
 }
 
-fn send_member(parent: &Parent, Member { mut name, content, mail }: Member) -> io::Result<()> {
+fn send_member(
+    parent: &Parent,
+    Member {
+        mut name,
+        content,
+        mail,
+    }: Member,
+) -> io::Result<()> {
     // Shorten a long name from the front, since its end says more than its folders.
     name.drain(..name.ceil_char_boundary(name.len().saturating_sub(MEMBER_NAME_MAX_BYTES)));
     match (mail, content) {
-        (Some(survey), _) => parent.send_json(&Entry::Mail(name)).and_then(|()| send_survey(parent, &survey)),
-        (None, Ok(bytes)) => parent.send_json(&Entry::File(name)).and_then(|()| parent.send(&bytes)),
+        (Some(survey), _) => parent
+            .send_json(&Entry::Mail(name))
+            .and_then(|()| send_survey(parent, &survey)),
+        (None, Ok(bytes)) => parent
+            .send_json(&Entry::File(name))
+            .and_then(|()| parent.send(&bytes)),
         (None, Err(why)) => parent.send_json(&Entry::LeftOut(name, why)),
     }
 }
 
-fn send_survey(parent: &Parent, Survey { mails, senders, people }: &Survey) -> io::Result<()> {
+fn send_survey(
+    parent: &Parent,
+    Survey {
+        mails,
+        senders,
+        people,
+    }: &Survey,
+) -> io::Result<()> {
     parent.send_json(&(mails, senders.len(), people.len()))?;
-    senders.values().try_for_each(|sender| parent.send_json(sender))?;
+    senders
+        .values()
+        .try_for_each(|sender| parent.send_json(sender))?;
     people.iter().try_for_each(|name| parent.send_json(name))
 }
 
@@ -197,21 +252,36 @@ mod tests {
 
     fn members(frames: &[&[u8]]) -> Result<Vec<String>, Stopped> {
         let bytes = sent(&[&[&b"\"Archive\""[..]], frames].concat());
-        let Inside::Archive(members) = receive(OPEN.replay(&bytes, b"PK"))? else { panic!("no archive") };
+        let Inside::Archive(members) = receive(OPEN.replay(&bytes, b"PK"))? else {
+            panic!("no archive")
+        };
         members.map(|member| Ok(member?.name)).collect()
     }
 
     #[test]
     fn members_and_mail_beyond_their_limits_are_refused() {
         let (file, mail) = (br#"{"File":"a"}"#, br#"{"Mail":"b"}"#);
-        assert_eq!(members(&[file, b"x", mail, b"[1,1,0]", b"{}"]).unwrap(), ["a", "b"]);
+        assert_eq!(
+            members(&[file, b"x", mail, b"[1,1,0]", b"{}"]).unwrap(),
+            ["a", "b"]
+        );
         assert_eq!(members(&[file]), Err(Stopped::Crashed));
-        assert_eq!(members(&[mail, b"[18446744073709551615,0,0]"]), Err(Stopped::Crashed));
+        assert_eq!(
+            members(&[mail, b"[18446744073709551615,0,0]"]),
+            Err(Stopped::Crashed)
+        );
         assert_eq!(members(&[mail, b"[1,20001,0]"]), Err(Stopped::Output));
         let person = format!("{:?}", "x".repeat(SENDER_MAX_BYTES));
-        assert_eq!(members(&[mail, b"[1,0,1]", person.as_bytes()]), Err(Stopped::Output));
+        assert_eq!(
+            members(&[mail, b"[1,0,1]", person.as_bytes()]),
+            Err(Stopped::Output)
+        );
         let long = format!(r#"{{"File":"{}"}}"#, "x".repeat(2_000));
         assert_eq!(members(&[long.as_bytes(), b"x"]), Err(Stopped::Crashed));
-        assert_eq!(members(&[file, &vec![0; 17 << 20]]), Err(Stopped::Output), "no file of two bytes holds that");
+        assert_eq!(
+            members(&[file, &vec![0; 17 << 20]]),
+            Err(Stopped::Output),
+            "no file of two bytes holds that"
+        );
     }
 }

@@ -1,7 +1,7 @@
 //! Reads a bill or another paper into a `document` record.
 //!
-//! An invoice in XML is exact, alone or inside a PDF. All that is taken from the text of a PDF is a guess, and the
-//! record lists it as one. A PDF of which nothing can be read is still a paper.
+//! An invoice in XML is exact, alone or inside a PDF. All that is taken from the text of a PDF is a
+//! guess, and the record lists it as one. A PDF of which nothing can be read is still a paper.
 
 #[cfg(not(target_arch = "wasm32"))]
 mod confined;
@@ -71,7 +71,8 @@ pub struct Reading {
     /// The price before a notice.
     pub former_amount: Option<Decimal>,
     pub currency: Option<String>,
-    /// The accounts that it names, in capitals and with commas between them. One may be the customer's own.
+    /// The accounts that it names, in capitals and with commas between them. One may be the
+    /// customer's own.
     pub iban: Option<String>,
     /// Whether the seller collects the money.
     pub direct_debit: bool,
@@ -134,10 +135,13 @@ pub fn fingerprint(bytes: &[u8]) -> String {
 /// If that is not a fingerprint.
 #[must_use]
 pub fn record_of(fingerprint: &str) -> RecordPath {
-    format!("document/{}", &fingerprint[..ID_DIGITS]).parse().expect("hex digits are an id")
+    format!("document/{}", &fingerprint[..ID_DIGITS])
+        .parse()
+        .expect("hex digits are an id")
 }
 
-/// Guesses what a text says whose columns are separated by tabs. The rules are tested and fuzzed through this.
+/// Guesses what a text says whose columns are separated by tabs. The rules are tested and fuzzed
+/// through this.
 #[must_use]
 pub fn guess(text: &str) -> Reading {
     guess::reading(&rows::of_text(text)).checked()
@@ -146,12 +150,21 @@ pub fn guess(text: &str) -> Reading {
 impl Paper {
     fn of(bytes: &[u8], name: &str, last: Option<(Format, Reading)>) -> Option<Self> {
         let (format, reading) = if is_pdf(bytes) {
-            (Format::Pdf, last.map(|(_, reading)| reading).unwrap_or_default())
+            (
+                Format::Pdf,
+                last.map(|(_, reading)| reading).unwrap_or_default(),
+            )
         } else {
             last.filter(|(format, _)| matches!(format, Format::Cii | Format::Ubl))?
         };
         let file_name = label(&plain(name.rsplit(['/', '\\']).next().unwrap_or_default()));
-        Some(Self { original: fingerprint(bytes), bytes: bytes.len() as u64, file_name, format, reading })
+        Some(Self {
+            original: fingerprint(bytes),
+            bytes: bytes.len() as u64,
+            file_name,
+            format,
+            reading,
+        })
     }
 
     #[must_use]
@@ -168,14 +181,25 @@ impl Paper {
     /// The fields of its record.
     #[must_use]
     pub fn fields(&self) -> Vec<(FieldName, Value)> {
-        let media_type = if self.format == Format::Pdf { "application/pdf" } else { "application/xml" };
+        let media_type = if self.format == Format::Pdf {
+            "application/pdf"
+        } else {
+            "application/xml"
+        };
         let of_file = [
             ("media_type", text(media_type)),
             ("file_name", text(&self.file_name)),
-            ("bytes", Some(Value::Scalar(Scalar::Integer(self.bytes.into())))),
+            (
+                "bytes",
+                Some(Value::Scalar(Scalar::Integer(self.bytes.into()))),
+            ),
             ("original", text(&self.original)),
         ];
-        self.reading.fields(&self.title()).into_iter().chain(named(of_file)).collect()
+        self.reading
+            .fields(&self.title())
+            .into_iter()
+            .chain(named(of_file))
+            .collect()
     }
 
     /// Its record, as an import brings it.
@@ -187,9 +211,19 @@ impl Paper {
     }
 
     fn title(&self) -> String {
-        let named: Vec<_> = [&self.reading.author, &self.reading.reference].into_iter().flatten().cloned().collect();
-        let stem = Path::new(&self.file_name).file_stem().and_then(|stem| stem.to_str());
-        if named.is_empty() { stem.unwrap_or(&self.original[..ID_DIGITS]).to_owned() } else { plain(&named.join(" ")) }
+        let named: Vec<_> = [&self.reading.author, &self.reading.reference]
+            .into_iter()
+            .flatten()
+            .cloned()
+            .collect();
+        let stem = Path::new(&self.file_name)
+            .file_stem()
+            .and_then(|stem| stem.to_str());
+        if named.is_empty() {
+            stem.unwrap_or(&self.original[..ID_DIGITS]).to_owned()
+        } else {
+            plain(&named.join(" "))
+        }
     }
 }
 
@@ -199,8 +233,12 @@ impl Reading {
     pub fn fields(&self, title: &str) -> Vec<(FieldName, Value)> {
         let word = |word: &Option<String>| text(word.as_deref()?);
         let day = |day: Option<Date>| day.map(|day| Value::Scalar(Scalar::Date(day)));
-        let money = |amount: Option<Decimal>| amount.map(|amount| Value::Scalar(Scalar::Decimal(amount)));
-        let discounts = self.discounts.iter().map(|(until, amount)| (until.to_string(), Scalar::Decimal(*amount)));
+        let money =
+            |amount: Option<Decimal>| amount.map(|amount| Value::Scalar(Scalar::Decimal(amount)));
+        let discounts = self
+            .discounts
+            .iter()
+            .map(|(until, amount)| (until.to_string(), Scalar::Decimal(*amount)));
         let said = [
             ("category", text(self.category.as_str())),
             ("author", word(&self.author)),
@@ -213,18 +251,34 @@ impl Reading {
             ("former_amount", money(self.former_amount)),
             ("currency", word(&self.currency)),
             ("iban", word(&self.iban)),
-            ("direct_debit", self.direct_debit.then_some(Value::Scalar(Scalar::Boolean(true)))),
+            (
+                "direct_debit",
+                self.direct_debit
+                    .then_some(Value::Scalar(Scalar::Boolean(true))),
+            ),
         ];
-        let is_guessed = |name| !self.is_exact || (self.is_sign_guessed && matches!(name, "amount" | "payable"));
+        let is_guessed =
+            |name| !self.is_exact || (self.is_sign_guessed && matches!(name, "amount" | "payable"));
         let has_values = self.category != Category::Other || self.amount.is_some();
-        let guessed = said.iter().filter(|(name, value)| has_values && value.is_some() && is_guessed(*name));
+        let guessed = said
+            .iter()
+            .filter(|(name, value)| has_values && value.is_some() && is_guessed(*name));
         let guessed = Vec::from_iter(guessed.map(|(name, _)| Scalar::Text((*name).to_owned())));
         let others = [
-            ("subtype", self.subtype.and_then(|subtype| text(subtype.as_str()))),
-            ("discounts", (!self.discounts.is_empty()).then(|| Value::Map(discounts.collect()))),
+            (
+                "subtype",
+                self.subtype.and_then(|subtype| text(subtype.as_str())),
+            ),
+            (
+                "discounts",
+                (!self.discounts.is_empty()).then(|| Value::Map(discounts.collect())),
+            ),
             ("title", text(title)),
             ("text", text(&self.text)),
-            ("guessed", (!guessed.is_empty()).then_some(Value::List(guessed))),
+            (
+                "guessed",
+                (!guessed.is_empty()).then_some(Value::List(guessed)),
+            ),
         ];
         named(said).chain(named(others)).collect()
     }
@@ -232,30 +286,51 @@ impl Reading {
     /// Notes a discount of so many per cent of `base`, for a payment until this day.
     fn add_discount(&mut self, percent: Decimal, base: Decimal, until: Date) -> Option<()> {
         const UNITS_A_CENT: i128 = 1_000_000 * 1_000_000;
-        let cents =
-            percent.millionths()?.checked_mul(base.millionths()?)?.checked_add(UNITS_A_CENT / 2)? / UNITS_A_CENT;
-        self.discounts.extend((cents > 0).then(|| (until, Decimal::new(cents, 2))));
+        let cents = percent
+            .millionths()?
+            .checked_mul(base.millionths()?)?
+            .checked_add(UNITS_A_CENT / 2)?
+            / UNITS_A_CENT;
+        self.discounts
+            .extend((cents > 0).then(|| (until, Decimal::new(cents, 2))));
         Some(())
     }
 
     /// The day that is so many days after its date.
     fn days_later(&self, days: &str) -> Option<Date> {
         let date: jiff::civil::Date = self.date?.to_string().parse().ok()?;
-        Date::parse(&date.checked_add(jiff::Span::new().days(days.trim().parse::<u8>().ok()?)).ok()?.to_string())
+        Date::parse(
+            &date
+                .checked_add(jiff::Span::new().days(days.trim().parse::<u8>().ok()?))
+                .ok()?
+                .to_string(),
+        )
     }
 
     /// This reading without the values that are out of bounds or malformed.
     fn checked(mut self) -> Self {
         let text = plain_lines(&self.text);
-        let text = text[..text.floor_char_boundary(PAPER_TEXT_MAX_BYTES)].trim().to_owned();
+        let text = text[..text.floor_char_boundary(PAPER_TEXT_MAX_BYTES)]
+            .trim()
+            .to_owned();
         if self.category == Category::Other && self.subtype != Some(Subtype::PriceNotice) {
-            return Self { text, subtype: self.subtype.filter(|it| *it == Subtype::Unread), ..Self::default() };
+            return Self {
+                text,
+                subtype: self.subtype.filter(|it| *it == Subtype::Unread),
+                ..Self::default()
+            };
         }
-        let short = |text: String| Some(label(plain_lines(&text).trim())).filter(|text| !text.is_empty());
+        let short =
+            |text: String| Some(label(plain_lines(&text).trim())).filter(|text| !text.is_empty());
         let day = |day: &Date| Value::Scalar(Scalar::Date(*day)).checked().is_ok();
         // No sum of amounts below 10^15 overflows.
-        let money = |amount: &Decimal| amount.millionths().is_some_and(|size| size.unsigned_abs() < 10_u128.pow(21));
-        self.discounts.retain(|(until, amount)| day(until) && money(amount));
+        let money = |amount: &Decimal| {
+            amount
+                .millionths()
+                .is_some_and(|size| size.unsigned_abs() < 10_u128.pow(21))
+        };
+        self.discounts
+            .retain(|(until, amount)| day(until) && money(amount));
         self.discounts.sort_by_key(|(until, _)| *until);
         self.discounts.dedup_by_key(|(until, _)| *until);
         self.discounts.truncate(DISCOUNTS_MAX);
@@ -269,7 +344,10 @@ impl Reading {
             amount: self.amount.filter(money),
             payable: self.payable.filter(money),
             currency: self.currency.filter(|currency| is_code(currency)),
-            iban: self.iban.as_deref().and_then(|all| iban::list(all.split(','))),
+            iban: self
+                .iban
+                .as_deref()
+                .and_then(|all| iban::list(all.split(','))),
             text,
             ..self
         }
@@ -280,9 +358,13 @@ fn text(text: &str) -> Option<Value> {
     (!text.is_empty()).then(|| Value::text(text))
 }
 
-fn named<const N: usize>(fields: [(&str, Option<Value>); N]) -> impl Iterator<Item = (FieldName, Value)> {
+fn named<const N: usize>(
+    fields: [(&str, Option<Value>); N],
+) -> impl Iterator<Item = (FieldName, Value)> {
     let name = |name| FieldName::parse(name).expect("the schema has this name");
-    fields.into_iter().filter_map(move |(field, value)| Some((name(field), value?)))
+    fields
+        .into_iter()
+        .filter_map(move |(field, value)| Some((name(field), value?)))
 }
 
 impl Category {
@@ -305,15 +387,21 @@ pub fn is_pdf(bytes: &[u8]) -> bool {
 
 /// A file from its PDF header on. Some web servers put a byte order mark or an empty line in front.
 ///
-/// Viewers allow any bytes there, up to 1,024. Such a file must also end as a PDF, so that an archive or a mail that
-/// holds one is not taken for it.
+/// Viewers allow any bytes there, up to 1,024. Such a file must also end as a PDF, so that an
+/// archive or a mail that holds one is not taken for it.
 fn pdf_within(bytes: &[u8]) -> Option<&[u8]> {
-    let trimmed = bytes.strip_prefix(b"\xEF\xBB\xBF").unwrap_or(bytes).trim_ascii_start();
+    let trimmed = bytes
+        .strip_prefix(b"\xEF\xBB\xBF")
+        .unwrap_or(bytes)
+        .trim_ascii_start();
     if trimmed.starts_with(b"%PDF") {
         return Some(trimmed);
     }
     let start = memchr::memmem::find(&bytes[..bytes.len().min(1_024)], b"%PDF-")?;
-    bytes.trim_ascii_end().ends_with(b"%%EOF").then(|| &bytes[start..])
+    bytes
+        .trim_ascii_end()
+        .ends_with(b"%%EOF")
+        .then(|| &bytes[start..])
 }
 
 /// Imports a paper in this process.
@@ -331,10 +419,19 @@ fn imported(bytes: &[u8], paper: Option<Paper>) -> Result<Encoded, ImportError> 
     }
     let Some(paper) = paper else {
         let looks_like = signature(bytes).unwrap_or(LooksLike::NoInvoice);
-        return Err(ImportError::NothingFound { looks_like, skipped: Vec::new() });
+        return Err(ImportError::NothingFound {
+            looks_like,
+            skipped: Vec::new(),
+        });
     };
     let records = [paper.item()].into_iter().collect();
-    Ok(Imported { format: paper.format, records, skipped: Vec::new(), notes: Notes::default(), shape: None })
+    Ok(Imported {
+        format: paper.format,
+        records,
+        skipped: Vec::new(),
+        notes: Notes::default(),
+        shape: None,
+    })
 }
 
 /// Calls `found` each time that more of the file is known.

@@ -1,5 +1,5 @@
-//! Shared code for French electricity files, which give local times without an offset, and mean power instead of
-//! energy.
+//! Shared code for French electricity files, which give local times without an offset, and mean
+//! power instead of energy.
 
 use std::collections::HashSet;
 
@@ -21,11 +21,14 @@ pub(super) enum SortOrder {
 
 impl FrenchClock {
     pub(super) fn new() -> Self {
-        Self { zone: TimeZone::posix("CET-1CEST,M3.5.0,M10.5.0/3").expect("this is a rule"), seen: HashSet::new() }
+        Self {
+            zone: TimeZone::posix("CET-1CEST,M3.5.0,M10.5.0/3").expect("this is a rule"),
+            seen: HashSet::new(),
+        }
     }
 
-    /// Converts a local time, or returns `None` if the file has already used it. At the end of October one hour comes
-    /// twice.
+    /// Converts a local time, or returns `None` if the file has already used it. At the end of
+    /// October one hour comes twice.
     pub(super) fn next(&mut self, time: DateTime, order: SortOrder) -> Option<Timestamp> {
         let moments = self.zone.to_ambiguous_timestamp(time);
         let mut both = [moments.compatible().ok()?, moments.later().ok()?];
@@ -45,11 +48,23 @@ impl FrenchClock {
         watts: i64,
     ) -> Entry {
         let moment = |at: Timestamp| Moment::from_micros(at.as_microsecond());
-        let mut entry = electricity(line, Date::parse(&self.zone.to_datetime(start).date().to_string()));
+        let mut entry = electricity(
+            line,
+            Date::parse(&self.zone.to_datetime(start).date().to_string()),
+        );
         entry
             .moment("from", moment(start))
-            .moment("to", start.checked_add(SignedDuration::from_mins(minutes)).ok().and_then(moment))
-            .number("amount", power.and_then(|power| kilowatt_hours(power, watts * minutes)));
+            .moment(
+                "to",
+                start
+                    .checked_add(SignedDuration::from_mins(minutes))
+                    .ok()
+                    .and_then(moment),
+            )
+            .number(
+                "amount",
+                power.and_then(|power| kilowatt_hours(power, watts * minutes)),
+            );
         entry
     }
 }
@@ -57,20 +72,37 @@ impl FrenchClock {
 /// A reading in kWh that still lacks its amount.
 pub(super) fn electricity(line: u64, day: Option<Date>) -> Entry {
     let mut entry = Entry::on(line);
-    entry.day("date", day).text("commodity", "electricity").text("unit", "kWh");
+    entry
+        .day("date", day)
+        .text("commodity", "electricity")
+        .text("unit", "kWh");
     entry
 }
 
-/// Converts power to energy. It is exact for quarter and half hours, and is cut after six more places for ten minutes.
+/// Converts power to energy. It is exact for quarter and half hours, and is cut after six more
+/// places for ten minutes.
 fn kilowatt_hours(power: Decimal, watt_minutes: i64) -> Option<Decimal> {
     let text = power.to_string();
-    let places = text.split_once('.').map_or(0, |(_, fraction)| fraction.len());
-    let millionths = text.replace('.', "").parse::<i128>().ok()?.checked_mul(i128::from(watt_minutes) * 1_000)? / 60;
-    Some(Decimal::new(millionths, u8::try_from(places + 6).ok().filter(|scale| *scale < 30)?))
+    let places = text
+        .split_once('.')
+        .map_or(0, |(_, fraction)| fraction.len());
+    let millionths = text
+        .replace('.', "")
+        .parse::<i128>()
+        .ok()?
+        .checked_mul(i128::from(watt_minutes) * 1_000)?
+        / 60;
+    Some(Decimal::new(
+        millionths,
+        u8::try_from(places + 6).ok().filter(|scale| *scale < 30)?,
+    ))
 }
 
 /// Parses `25/10/2026 02:30:00`, or the same time as a spreadsheet's date.
 pub(super) fn local_time(text: &str) -> Option<DateTime> {
     let forms = ["%d/%m/%Y %H:%M:%S", "%d/%m/%Y %H:%M", "%d/%m/%Y"];
-    forms.iter().find_map(|form| DateTime::strptime(form, text).ok()).or_else(|| text.parse().ok())
+    forms
+        .iter()
+        .find_map(|form| DateTime::strptime(form, text).ok())
+        .or_else(|| text.parse().ok())
 }

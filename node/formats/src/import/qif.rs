@@ -10,7 +10,13 @@ use super::{
 };
 
 /// The sections that hold payments.
-const PAYMENTS: [&str; 5] = ["type:bank", "type:cash", "type:ccard", "type:oth a", "type:oth l"];
+const PAYMENTS: [&str; 5] = [
+    "type:bank",
+    "type:cash",
+    "type:ccard",
+    "type:oth a",
+    "type:oth l",
+];
 /// The lowercase names that programs give an account's opening balance.
 const OPENINGS: [&str; 9] = [
     "opening balance",
@@ -32,7 +38,10 @@ struct Payment<'t> {
 }
 
 pub(super) fn recognises(text: &str) -> bool {
-    text.lines().any(|line| line.get(..6).is_some_and(|start| start.eq_ignore_ascii_case("!type:")))
+    text.lines().any(|line| {
+        line.get(..6)
+            .is_some_and(|start| start.eq_ignore_ascii_case("!type:"))
+    })
 }
 
 pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportError> {
@@ -64,8 +73,13 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
             && !payment.part("D").is_some_and(|day| day.contains('\''));
         let mut entry = Entry::on(payment.line);
         entry.day("date", days.date(&day, Some(if is_old { 19 } else { 20 })));
-        entry.number("amount", number(amount)).text("account", payment.account);
-        entry.text("counterparty_account", payment.other_account().unwrap_or_default());
+        entry
+            .number("amount", number(amount))
+            .text("account", payment.account);
+        entry.text(
+            "counterparty_account",
+            payment.other_account().unwrap_or_default(),
+        );
         let (mut split, mut of_split) = (0, Vec::new());
         for (letter, text) in payment.parts {
             // A split without a category has no `S`, so it begins where a letter repeats.
@@ -103,13 +117,22 @@ fn payments<'t>(text: &'t str, entries: &mut Entries) -> Vec<Payment<'t>> {
                 payments.extend(open.take());
                 section = name.to_lowercase();
                 if section.starts_with("type:") && !PAYMENTS.contains(&section.as_str()) {
-                    entries.skip(line, Reason::OtherThing { what: name.to_owned() });
+                    entries.skip(
+                        line,
+                        Reason::OtherThing {
+                            what: name.to_owned(),
+                        },
+                    );
                 }
             }
             Some(("^", _)) => payments.extend(open.take()),
             Some(("N", name)) if section == "account" => account = name,
             Some(part) if PAYMENTS.contains(&section.as_str()) => {
-                let payment = open.get_or_insert_with(|| Payment { line, account, parts: Vec::new() });
+                let payment = open.get_or_insert_with(|| Payment {
+                    line,
+                    account,
+                    parts: Vec::new(),
+                });
                 if part.0 == "T" && payment.part("T").is_some() {
                     payments.push(payment.end_early(line));
                 }
@@ -126,38 +149,65 @@ fn payments<'t>(text: &'t str, entries: &mut Entries) -> Vec<Payment<'t>> {
 
 impl<'t> Payment<'t> {
     fn part(&self, wanted: &str) -> Option<&'t str> {
-        self.parts.iter().find(|(letter, _)| *letter == wanted).map(|(_, text)| text.trim())
+        self.parts
+            .iter()
+            .find(|(letter, _)| *letter == wanted)
+            .map(|(_, text)| text.trim())
     }
 
     /// The date in normal form, so that `1/ 1' 5` becomes `1/01/05`.
     fn day(&self) -> String {
         let day = self.part("D").unwrap_or_default();
         let separator = day.matches(['/', '.', '-']).next().unwrap_or("/");
-        day.replace('\'', separator).replace(&format!("{separator} "), &format!("{separator}0"))
+        day.replace('\'', separator)
+            .replace(&format!("{separator} "), &format!("{separator}0"))
     }
 
-    /// Splits two payments between which the `^` is missing. Returns the first, and becomes the second.
+    /// Splits two payments between which the `^` is missing. Returns the first, and becomes the
+    /// second.
     fn end_early(&mut self, line: u64) -> Self {
-        let mut days = self.parts.iter().enumerate().filter(|(_, (letter, _))| *letter == "D");
+        let mut days = self
+            .parts
+            .iter()
+            .enumerate()
+            .filter(|(_, (letter, _))| *letter == "D");
         let second = days.nth(1).map_or(self.parts.len(), |(at, _)| at);
-        let next = Self { line, account: self.account, parts: self.parts.split_off(second) };
+        let next = Self {
+            line,
+            account: self.account,
+            parts: self.parts.split_off(second),
+        };
         std::mem::replace(self, next)
     }
 
-    /// The other account of a transfer, which stands in place of the category: `[Savings]`, or `[Savings]/Class`.
+    /// The other account of a transfer, which stands in place of the category: `[Savings]`, or
+    /// `[Savings]/Class`.
     fn other_account(&self) -> Option<&'t str> {
         let (name, _) = self.part("L")?.strip_prefix('[')?.split_once(']')?;
         // The `L` of a split payment only repeats its first part.
-        (self.parts.iter().filter(|(letter, _)| *letter == "$").count() < 2).then_some(name)
+        (self
+            .parts
+            .iter()
+            .filter(|(letter, _)| *letter == "$")
+            .count()
+            < 2)
+        .then_some(name)
     }
 
     /// Whether it is named as an opening balance, or is a transfer from the account to itself.
     fn is_opening_balance(&self) -> bool {
-        let is_called_so = self.part("P").is_some_and(|payee| OPENINGS.contains(&payee.to_lowercase().as_str()));
-        is_called_so || self.other_account().is_some_and(|other| other == self.account.trim())
+        let is_called_so = self
+            .part("P")
+            .is_some_and(|payee| OPENINGS.contains(&payee.to_lowercase().as_str()));
+        is_called_so
+            || self
+                .other_account()
+                .is_some_and(|other| other == self.account.trim())
     }
 
     fn amount(&self) -> &'t str {
-        self.part("T").or_else(|| self.part("U")).unwrap_or_default()
+        self.part("T")
+            .or_else(|| self.part("U"))
+            .unwrap_or_default()
     }
 }

@@ -41,7 +41,9 @@ impl Position {
             Self::Line(line) => ("line", Some(("line", *line)), None),
             Self::Item(item) => ("item", Some(("item", *item)), None),
             Self::Record(item) => ("record", Some(("item", *item)), None),
-            Self::RecordField { item, field } => ("record-field", Some(("item", *item)), Some(field.clone())),
+            Self::RecordField { item, field } => {
+                ("record-field", Some(("item", *item)), Some(field.clone()))
+            }
             Self::About { name } => ("about", None, Some(name.clone())),
             Self::RowOf(record) => ("row-of", None, Some(record.clone())),
             Self::List(name) => ("list", None, Some(name.clone())),
@@ -89,7 +91,8 @@ allod_protocol::refusals! {
     BrokenLetter { } = "import-skip-broken-letter";
     /// A payment before this one is missing, or its balance is wrong.
     BalanceGap { } = "import-skip-balance-gap";
-    /// An amount with the other sign than the rest of its column. It is imported as going the other way.
+    /// An amount with the other sign than the rest of its column. It is imported as going the other
+    /// way.
     Reversal { } = "import-skip-reversal";
     /// The first or last row of a table without titles, if it is much shorter than the others.
     ShortEnd { } = "import-skip-short-end";
@@ -149,7 +152,8 @@ allod_protocol::refusals! {
     RecordFull { property: Text, most: Number } = "import-skip-record-full";
     /// Records about somebody who is not a peer.
     NoPeer { records: Number } = "import-skip-no-peer";
-    /// Rows about a name that the company is not known to have chosen itself. The peer `id` has that name.
+    /// Rows about a name that the company is not known to have chosen itself. The peer `id` has
+    /// that name.
     NotChosen { records: Number, id: Text } = "import-skip-not-chosen";
     /// Rows about a name that matches several relationships.
     SeveralPeers { records: Number, fits: Text } = "import-skip-several-peers";
@@ -306,6 +310,9 @@ impl JsonFault {
             ("recursion limit", JsonFault::TooDeep),
             ("invalid type", JsonFault::Records),
         ];
-        BEGINNINGS.iter().find(|(begins, _)| sentence.starts_with(begins)).map_or(Self::Other, |(_, fault)| *fault)
+        BEGINNINGS
+            .iter()
+            .find(|(begins, _)| sentence.starts_with(begins))
+            .map_or(Self::Other, |(_, fault)| *fault)
     }
 }

@@ -1,7 +1,8 @@
 //! The records of one file, encoded side by side.
 //!
-//! A bank's row takes about 100 bytes here, and 1,000 as an [`ImportItem`]. So the readers encode each record as soon
-//! as it is complete, the node keeps the bytes that it has checked, and a record is decoded only while it is used.
+//! A bank's row takes about 100 bytes here, and 1,000 as an [`ImportItem`]. So the readers encode
+//! each record as soon as it is complete, the node keeps the bytes that it has checked, and a
+//! record is decoded only while it is used.
 
 mod blocks;
 mod encoding;
@@ -61,27 +62,40 @@ impl Records {
 
     /// Keeps the records for whose kind and subject `keep` holds.
     pub fn retain(&mut self, keep: impl Fn(&str, Option<&str>) -> bool) {
-        let kept: Vec<bool> = self.labels().map(|label| keep(&label.kind, label.about.as_deref())).collect();
+        let kept: Vec<bool> = self
+            .labels()
+            .map(|label| keep(&label.kind, label.about.as_deref()))
+            .collect();
         self.retain_where(&kept);
     }
 
-    /// Keeps the records for which `keep` holds. It decodes each, so it is slower than [`Self::retain`].
+    /// Keeps the records for which `keep` holds. It decodes each, so it is slower than
+    /// [`Self::retain`].
     pub fn retain_items(&mut self, keep: impl Fn(&ImportItem) -> bool) {
-        let kept: Vec<bool> = (0..self.len()).map(|index| keep(&self.get(index))).collect();
+        let kept: Vec<bool> = (0..self.len())
+            .map(|index| keep(&self.get(index)))
+            .collect();
         self.retain_where(&kept);
     }
 
-    /// Keeps only the last of the records with the same kind, subject and identifier. For example, a payment may appear
-    /// first as pending and again as booked.
+    /// Keeps only the last of the records with the same kind, subject and identifier. For example,
+    /// a payment may appear first as pending and again as booked.
     pub fn keep_newest(&mut self) {
         let hasher = RandomState::new();
-        let identified = self.labels().enumerate().filter(|(_, label)| label.given.is_some());
-        let mut hashed: Vec<_> = identified.map(|(index, label)| (hasher.hash_one(label), index)).collect();
+        let identified = self
+            .labels()
+            .enumerate()
+            .filter(|(_, label)| label.given.is_some());
+        let mut hashed: Vec<_> = identified
+            .map(|(index, label)| (hasher.hash_one(label), index))
+            .collect();
         hashed.sort_unstable();
         let mut kept = vec![true; self.len()];
         for alike in hashed.chunk_by(|one, other| one.0 == other.0) {
             for (place, (_, index)) in alike.iter().enumerate() {
-                kept[*index] = alike[place + 1..].iter().all(|(_, later)| self.label(*later) != self.label(*index));
+                kept[*index] = alike[place + 1..]
+                    .iter()
+                    .all(|(_, later)| self.label(*later) != self.label(*index));
             }
         }
         self.retain_where(&kept);
@@ -106,16 +120,26 @@ impl Records {
     pub fn get(&self, index: usize) -> ImportItem {
         let mut bytes = self.rows.get(index);
         let head = self.words.take_head(&mut bytes).expect(SOUND);
-        ImportItem { fields: self.words.take_fields(&mut bytes, Some).expect(SOUND), ..head }
+        ImportItem {
+            fields: self.words.take_fields(&mut bytes, Some).expect(SOUND),
+            ..head
+        }
     }
 
-    /// What identifies some records. That includes the fields only of one that is about somebody, who may have a number
-    /// there.
+    /// What identifies some records. That includes the fields only of one that is about somebody,
+    /// who may have a number there.
     #[must_use]
     pub fn heads(&self, indexes: Range<usize>) -> Vec<ImportItem> {
         let head = |index| {
-            let head = self.words.take_head(&mut self.rows.get(index)).expect(SOUND);
-            if head.about.is_some() { self.get(index) } else { head }
+            let head = self
+                .words
+                .take_head(&mut self.rows.get(index))
+                .expect(SOUND);
+            if head.about.is_some() {
+                self.get(index)
+            } else {
+                head
+            }
         };
         indexes.map(head).collect()
     }
@@ -134,7 +158,10 @@ impl Records {
     pub fn kinds(&self) -> BTreeSet<Kind> {
         let mut kinds = BTreeSet::new();
         kinds.extend(self.labels().map(|label| label.kind));
-        kinds.iter().map(|kind| Kind::parse(kind).expect(SOUND)).collect()
+        kinds
+            .iter()
+            .map(|kind| Kind::parse(kind).expect(SOUND))
+            .collect()
     }
 
     /// Whom the records are about, each with the number of its records.
@@ -148,7 +175,9 @@ impl Records {
     }
 
     fn label(&self, index: usize) -> Label<'_> {
-        self.words.take_label(&mut self.rows.get(index)).expect(SOUND)
+        self.words
+            .take_label(&mut self.rows.get(index))
+            .expect(SOUND)
     }
 
     fn labels(&self) -> impl Iterator<Item = Label<'_>> {

@@ -1,7 +1,8 @@
 //! Identifies camt and MT940 payments by the bank's reference.
 //!
-//! The reference matches a payment in a later file that has more details. Banks reuse references, and some write the
-//! same one everywhere. A booked payment keeps its day and its amount, so a reference counts only together with both.
+//! The reference matches a payment in a later file that has more details. Banks reuse references,
+//! and some write the same one everywhere. A booked payment keeps its day and its amount, so a
+//! reference counts only together with both.
 
 use std::collections::{BTreeSet, HashMap};
 
@@ -21,7 +22,8 @@ pub(super) fn is_reference(text: &str) -> bool {
     text.contains(|letter| matches!(letter, '1'..='9'))
 }
 
-/// Adds the `bank_reference` to each payment's identity, unless it would match another payment of the file too.
+/// Adds the `bank_reference` to each payment's identity, unless it would match another payment of
+/// the file too.
 pub(super) fn identify(payments: &mut Records, differing: Differing) {
     let marks: Vec<_> = payments.iter().map(|payment| marks_of(&payment)).collect();
     let mut counts = HashMap::<&str, usize>::new();
@@ -29,7 +31,11 @@ pub(super) fn identify(payments: &mut Records, differing: Differing) {
         *counts.entry(mark).or_default() += 1;
     }
     payments.edit(|index, payment| {
-        let own: Vec<String> = marks[index].iter().filter(|mark| counts[mark.as_str()] == 1).cloned().collect();
+        let own: Vec<String> = marks[index]
+            .iter()
+            .filter(|mark| counts[mark.as_str()] == 1)
+            .cloned()
+            .collect();
         if differing == Differing::TwoPayments {
             payment.identity.given = own.first().map(|mark| format!("notice:{mark}"));
         }
@@ -37,13 +43,20 @@ pub(super) fn identify(payments: &mut Records, differing: Differing) {
     });
 }
 
-/// One mark for the booking day and one for the value date, since a notice may have only the second.
+/// One mark for the booking day and one for the value date, since a notice may have only the
+/// second.
 fn marks_of(payment: &ImportItem) -> BTreeSet<String> {
     let text = |name| text_of(&payment.fields, name);
-    let Some(reference) = text("bank_reference").filter(|text| is_reference(text)) else { return BTreeSet::new() };
-    let (account, amount) = (text("account").unwrap_or_default(), text("amount").unwrap_or_default());
+    let Some(reference) = text("bank_reference").filter(|text| is_reference(text)) else {
+        return BTreeSet::new();
+    };
+    let (account, amount) = (
+        text("account").unwrap_or_default(),
+        text("amount").unwrap_or_default(),
+    );
     let days = ["date", "value_date"].into_iter().filter_map(text);
-    days.map(|day| format!("reference:{account}:{reference}:{amount}:{day}")).collect()
+    days.map(|day| format!("reference:{account}:{reference}:{amount}:{day}"))
+        .collect()
 }
 
 /// Finds the payments that come twice in one file because its statements overlap.
@@ -51,7 +64,8 @@ fn marks_of(payment: &ImportItem) -> BTreeSet<String> {
 pub(super) struct Overlaps(HashMap<Digest, u64>);
 
 impl Overlaps {
-    /// Whether another statement had this payment. Equal payments within one statement are not repeats.
+    /// Whether another statement had this payment. Equal payments within one statement are not
+    /// repeats.
     pub(super) fn is_repeated(&mut self, payment: [&str; 5], statement: u64) -> bool {
         *self.0.entry(Digest::of(payment)).or_insert(statement) != statement
     }

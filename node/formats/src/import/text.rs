@@ -1,8 +1,8 @@
 //! Detects a file's character encoding, and decodes it.
 //!
-//! A byte order mark decides. Otherwise the file is UTF-8 if it is mostly valid as that. If not, the encoding is
-//! guessed, since banks and phones still write Latin-1, Windows-125x and Shift JIS. The encoding is reported, to
-//! explain any wrong letters.
+//! A byte order mark decides. Otherwise the file is UTF-8 if it is mostly valid as that. If not,
+//! the encoding is guessed, since banks and phones still write Latin-1, Windows-125x and Shift JIS.
+//! The encoding is reported, to explain any wrong letters.
 
 use std::borrow::Cow;
 
@@ -12,9 +12,11 @@ use serde::{Deserialize, Deserializer};
 
 use super::limits::ENCODING_SAMPLE_MAX_BYTES;
 
-/// `€ ‘ ’ “ ” – —`, the no-break space and `£ § °` in Windows-1252. The detector goes by language, so it can't judge
-/// these alone.
-const SIGNS: [u8; 11] = [0x80, 0x91, 0x92, 0x93, 0x94, 0x96, 0x97, 0xA0, 0xA3, 0xA7, 0xB0];
+/// `€ ‘ ’ “ ” – —`, the no-break space and `£ § °` in Windows-1252. The detector goes by language,
+/// so it can't judge these alone.
+const SIGNS: [u8; 11] = [
+    0x80, 0x91, 0x92, 0x93, 0x94, 0x96, 0x97, 0xA0, 0xA3, 0xA7, 0xB0,
+];
 
 /// The name of an encoding in the WHATWG standard, or empty.
 pub type EncodingName = &'static str;
@@ -34,10 +36,15 @@ pub(super) fn encoding(bytes: &[u8]) -> (&'static Encoding, usize) {
         [0, low, 0, next, ..] if *low != 0 && *next != 0 => return (UTF_16BE, 0),
         _ => {}
     }
-    if is_utf_8(bytes) { (UTF_8, 0) } else { (guess(bytes), 0) }
+    if is_utf_8(bytes) {
+        (UTF_8, 0)
+    } else {
+        (guess(bytes), 0)
+    }
 }
 
-/// Whether this is UTF-8, apart from a few invalid bytes. Other encodings rarely contain a valid sequence by chance.
+/// Whether this is UTF-8, apart from a few invalid bytes. Other encodings rarely contain a valid
+/// sequence by chance.
 fn is_utf_8(bytes: &[u8]) -> bool {
     let (mut letters, mut broken) = (0_usize, 0_usize);
     for chunk in bytes.utf8_chunks() {
@@ -49,11 +56,18 @@ fn is_utf_8(bytes: &[u8]) -> bool {
 
 pub(super) fn decode(bytes: &[u8]) -> (Cow<'_, str>, &'static Encoding) {
     let (encoding, mark) = encoding(bytes);
-    (encoding.decode_without_bom_handling(&bytes[mark..]).0, encoding)
+    (
+        encoding.decode_without_bom_handling(&bytes[mark..]).0,
+        encoding,
+    )
 }
 
 fn guess(bytes: &[u8]) -> &'static Encoding {
-    if bytes.iter().filter(|byte| !byte.is_ascii()).all(|byte| SIGNS.contains(byte)) {
+    if bytes
+        .iter()
+        .filter(|byte| !byte.is_ascii())
+        .all(|byte| SIGNS.contains(byte))
+    {
         return WINDOWS_1252;
     }
     let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
@@ -81,15 +95,25 @@ mod tests {
 
     #[test]
     fn one_broken_byte_does_not_spoil_the_other_letters() {
-        let (text, encoding) = decode(b"B\xC3\xA4cker \xC3\x9Cbel, G\xC3\xA4rtner Gr\xC3; K\xC3\xA4se");
-        assert_eq!((&*text, encoding), ("Bäcker Übel, Gärtner Gr\u{fffd}; Käse", UTF_8));
+        let (text, encoding) =
+            decode(b"B\xC3\xA4cker \xC3\x9Cbel, G\xC3\xA4rtner Gr\xC3; K\xC3\xA4se");
+        assert_eq!(
+            (&*text, encoding),
+            ("Bäcker Übel, Gärtner Gr\u{fffd}; Käse", UTF_8)
+        );
     }
 
     #[test]
     fn utf_8_comes_before_any_guess() {
         assert_eq!(decode("Größe".as_bytes()).1, UTF_8);
         let (text, encoding) = decode(b"Umsatz f\xFCr M\xE4rz, Gr\xF6\xDFe und Stra\xDFe");
-        assert_eq!((&*text, encoding.name()), ("Umsatz für März, Größe und Straße", "windows-1252"));
-        assert_eq!(decode(b"Tea,\xA32.40\nBus,\xA31.75\n").0, "Tea,£2.40\nBus,£1.75\n");
+        assert_eq!(
+            (&*text, encoding.name()),
+            ("Umsatz für März, Größe und Straße", "windows-1252")
+        );
+        assert_eq!(
+            decode(b"Tea,\xA32.40\nBus,\xA31.75\n").0,
+            "Tea,£2.40\nBus,£1.75\n"
+        );
     }
 }

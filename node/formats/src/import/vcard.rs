@@ -1,7 +1,8 @@
 //! Reads vCards of versions 2.1, 3.0 and 4.0.
 //!
-//! [`cards`] splits the file into cards and properties, so that every skip has its line and a truncated card is
-//! noticed. [`property`] then decodes one property at a time, with the help of calcard.
+//! [`cards`] splits the file into cards and properties, so that every skip has its line and a
+//! truncated card is noticed. [`property`] then decodes one property at a time, with the help of
+//! calcard.
 //!
 //! | property | fields |
 //! |---|---|
@@ -17,9 +18,10 @@
 //! | VERSION | `vcard_version` |
 //! | any other | its lowercase name, after `vcard-` if the schema means something else by it |
 //!
-//! A second email address is `email_2`. Its types and its group's label go into `email_2.label` (`work, fax`, `Boat`),
-//! other parameters into `email_2.property` (`EMAIL;LANGUAGE=fr`), and a media type into `photo.media_type`. The value
-//! itself is stored only once, so removing a field leaves no copy.
+//! A second email address is `email_2`. Its types and its group's label go into `email_2.label`
+//! (`work, fax`, `Boat`), other parameters into `email_2.property` (`EMAIL;LANGUAGE=fr`), and a
+//! media type into `photo.media_type`. The value itself is stored only once, so removing a field
+//! leaves no copy.
 
 mod cards;
 mod property;
@@ -47,9 +49,22 @@ use super::{
     text, text_of,
 };
 
-const NAME_PARTS: [&str; 5] = ["family_name", "given_name", "additional_names", "name_prefix", "name_suffix"];
-const ADDRESS_PARTS: [&str; 7] =
-    ["post_office_box", "address_extra", "street", "city", "region", "postcode", "country"];
+const NAME_PARTS: [&str; 5] = [
+    "family_name",
+    "given_name",
+    "additional_names",
+    "name_prefix",
+    "name_suffix",
+];
+const ADDRESS_PARTS: [&str; 7] = [
+    "post_office_box",
+    "address_extra",
+    "street",
+    "city",
+    "region",
+    "postcode",
+    "country",
+];
 
 pub(super) fn recognises(text: &str) -> bool {
     text.lines().any(begins_card)
@@ -70,10 +85,15 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
     let body = if body.contains(&b'\n') || !body.contains(&b'\r') {
         body
     } else {
-        with_feeds = body.iter().map(|byte| if *byte == b'\r' { b'\n' } else { *byte }).collect::<Vec<_>>();
+        with_feeds = body
+            .iter()
+            .map(|byte| if *byte == b'\r' { b'\n' } else { *byte })
+            .collect::<Vec<_>>();
         &with_feeds
     };
-    let kind = kind.cloned().unwrap_or_else(|| Kind::parse("contact").expect("a name"));
+    let kind = kind
+        .cloned()
+        .unwrap_or_else(|| Kind::parse("contact").expect("a name"));
     let mut collected = Collected::of(bytes);
     let mut drafts = Drafts::of(&kind);
     for piece in Cards::new(body) {
@@ -87,7 +107,13 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
     }
     drafts.keep_newest(&mut collected);
     drafts.settle(&Reason::SameCard {}, &mut collected)?;
-    Ok(collected.finish(Format::VCard, Notes { encoding: encoding.name(), ..Notes::default() }))
+    Ok(collected.finish(
+        Format::VCard,
+        Notes {
+            encoding: encoding.name(),
+            ..Notes::default()
+        },
+    ))
 }
 
 /// Converts a card. Returns `None` if it is empty.
@@ -111,12 +137,25 @@ fn record(
             collected.skip(place, Reason::NoColon {});
         }
     }
-    let version = properties.iter().find(|(_, property)| property.name == "VERSION").map(|(_, version)| version.text());
+    let version = properties
+        .iter()
+        .find(|(_, property)| property.name == "VERSION")
+        .map(|(_, version)| version.text());
     let version = version.filter(|version| matches!(version.as_str(), "2.1" | "3.0" | "4.0"));
-    let mut reading = Reading { schema, fields: Vec::new(), labels: labels(&mut properties), ..Reading::default() };
+    let mut reading = Reading {
+        schema,
+        fields: Vec::new(),
+        labels: labels(&mut properties),
+        ..Reading::default()
+    };
     for (place, property) in properties {
         let Some(held) = property.content(version.as_deref()) else {
-            collected.skip(place, Reason::Unreadable { property: property.name });
+            collected.skip(
+                place,
+                Reason::Unreadable {
+                    property: property.name,
+                },
+            );
             continue;
         };
         for (name, value) in reading.fields_of(&property, held) {
@@ -134,24 +173,43 @@ fn record(
     }
     reading.name_from_parts();
     let fields = reading.fields;
-    if fields.iter().all(|(name, _)| name.as_str() == "vcard_version") {
+    if fields
+        .iter()
+        .all(|(name, _)| name.as_str() == "vcard_version")
+    {
         return None;
     }
     let given = text_of(&fields, "uid").map(|text| uid(&text));
-    Some(Draft { given, number: None, content: content_of(&fields), place: Position::Line(card.line), fields })
+    Some(Draft {
+        given,
+        number: None,
+        content: content_of(&fields),
+        place: Position::Line(card.line),
+        fields,
+    })
 }
 
 /// Extracts the group labels: `item1.X-ABLabel` labels `item1.TEL`.
 fn labels(properties: &mut Vec<(Position, Property)>) -> HashMap<String, String> {
     let is_label = |property: &Property| property.name == "X-ABLABEL";
-    let labelled = properties.iter().filter(|(_, property)| !is_label(property));
-    let groups: HashSet<String> = labelled.filter_map(|(_, property)| property.group.clone()).collect();
+    let labelled = properties
+        .iter()
+        .filter(|(_, property)| !is_label(property));
+    let groups: HashSet<String> = labelled
+        .filter_map(|(_, property)| property.group.clone())
+        .collect();
     let mut labels = HashMap::new();
     properties.retain(|(_, property)| match &property.group {
         Some(group) if is_label(property) && groups.contains(group) => {
-            let Some(Held::Text(text)) = property.content(None) else { return true };
+            let Some(Held::Text(text)) = property.content(None) else {
+                return true;
+            };
             // Apple wraps its built-in labels, as in `_$!<Anniversary>!$_`.
-            let text = text.trim().trim_start_matches("_$!<").trim_end_matches(">!$_").to_owned();
+            let text = text
+                .trim()
+                .trim_start_matches("_$!<")
+                .trim_end_matches(">!$_")
+                .to_owned();
             if !text.is_empty() {
                 labels.insert(group.clone(), text);
             }
@@ -185,50 +243,89 @@ impl Reading {
         }
         let mut label = property.types();
         if is_bytes && fields.len() == 1 && !label.is_empty() {
-            fields.push((format!("{base}.media_type"), Value::text(media_type(&property.name, &label.remove(0)))));
+            fields.push((
+                format!("{base}.media_type"),
+                Value::text(media_type(&property.name, &label.remove(0))),
+            ));
         }
         // `pref` means nothing for a property that occurs only once.
-        if !matches!(&*property.name, "ADR" | "EMAIL" | "IMPP" | "ORG" | "TEL" | "URL" | "LANG") {
+        if !matches!(
+            &*property.name,
+            "ADR" | "EMAIL" | "IMPP" | "ORG" | "TEL" | "URL" | "LANG"
+        ) {
             label.retain(|word| word != "pref");
         }
-        label.extend(property.group.as_ref().and_then(|group| self.labels.get(group)).cloned());
+        label.extend(
+            property
+                .group
+                .as_ref()
+                .and_then(|group| self.labels.get(group))
+                .cloned(),
+        );
         if !label.is_empty() {
             fields.push((format!("{base}.label"), Value::text(label.join(", "))));
         }
         if let Some(whole) = property.parameter("LABEL") {
-            let whole = whole.replace("^n", "\n").replace("\\n", "\n").replace("^'", "\"").replace("^^", "^");
+            let whole = whole
+                .replace("^n", "\n")
+                .replace("\\n", "\n")
+                .replace("^'", "\"")
+                .replace("^^", "^");
             fields.push(("label".to_owned(), Value::text(whole)));
         }
         let rest = property.rest();
-        if rest != property.name || (known.is_none() && property.name.to_ascii_lowercase() != base) {
+        if rest != property.name || (known.is_none() && property.name.to_ascii_lowercase() != base)
+        {
             fields.push((format!("{base}.property"), Value::text(rest)));
         }
         let number = self.numbers.entry(base).or_insert(0);
         loop {
             *number += 1;
-            let names: Vec<_> = fields.iter().map(|(name, _)| number_within(name, *number)).collect();
+            let names: Vec<_> = fields
+                .iter()
+                .map(|(name, _)| number_within(name, *number))
+                .collect();
             // A property may itself be called `EMAIL_2` or `PHOTO_URL`, so the name may be taken.
             if names.iter().all(|name| !self.taken.contains(name)) {
                 self.taken.extend(names.iter().cloned());
-                let name = |name: String| FieldName::parse(&name).expect("made of plain names, and short");
-                return names.into_iter().map(name).zip(fields.into_iter().map(|(_, value)| value)).collect();
+                let name =
+                    |name: String| FieldName::parse(&name).expect("made of plain names, and short");
+                return names
+                    .into_iter()
+                    .map(name)
+                    .zip(fields.into_iter().map(|(_, value)| value))
+                    .collect();
             }
         }
     }
 
     /// The field of a property that we have no name for.
     fn own_name(&self, name: &str) -> String {
-        let plain = plain_name(&name.to_ascii_lowercase(), "-").unwrap_or_else(|| "unnamed".to_owned());
+        let plain =
+            plain_name(&name.to_ascii_lowercase(), "-").unwrap_or_else(|| "unnamed".to_owned());
         let field = FieldName::parse(&plain).expect("plain names are field names");
-        let means_another = field.is_id() || self.schema.is_some_and(|schema| schema.field(&field).is_some());
-        if means_another { fitting(format!("vcard-{plain}"), name) } else { plain }
+        let means_another = field.is_id()
+            || self
+                .schema
+                .is_some_and(|schema| schema.field(&field).is_some());
+        if means_another {
+            fitting(format!("vcard-{plain}"), name)
+        } else {
+            plain
+        }
     }
 
     /// Builds the name from its parts if the card has no FN, which version 2.1 allows.
     fn name_from_parts(&mut self) {
         let name = joined_name(&self.fields);
-        if !name.is_empty() && text_of(&self.fields, "name").is_none() && self.fields.len() < FIELDS_PER_RECORD_MAX {
-            self.fields.insert(0, (FieldName::parse("name").expect("a name"), Value::text(name)));
+        if !name.is_empty()
+            && text_of(&self.fields, "name").is_none()
+            && self.fields.len() < FIELDS_PER_RECORD_MAX
+        {
+            self.fields.insert(
+                0,
+                (FieldName::parse("name").expect("a name"), Value::text(name)),
+            );
         }
     }
 }
@@ -236,10 +333,12 @@ impl Reading {
 /// Rewrites a date with a placeholder year (`1604-02-29`) in the standard form (`--02-29`).
 fn without_omitted_year(property: &Property, held: Held) -> Held {
     match (property.parameter(OMITTED_YEAR), held) {
-        (Some(year), Held::Text(text)) => match text.trim().strip_prefix(year).filter(|_| !year.is_empty()) {
-            Some(day) => Held::Text(format!("--{}", day.trim_start_matches('-'))),
-            None => Held::Text(text),
-        },
+        (Some(year), Held::Text(text)) => {
+            match text.trim().strip_prefix(year).filter(|_| !year.is_empty()) {
+                Some(day) => Held::Text(format!("--{}", day.trim_start_matches('-'))),
+                None => Held::Text(text),
+            }
+        }
         (_, held) => held,
     }
 }
@@ -296,7 +395,10 @@ fn values(property: &str, base: &str, held: Held) -> Vec<(String, Value)> {
     match held {
         Held::Bytes { bytes, media_type } => {
             let mut fields = one(base, Value::Scalar(Scalar::Bytes(bytes)));
-            fields.extend(media_type.map(|media_type| (format!("{base}.media_type"), Value::text(media_type))));
+            fields.extend(
+                media_type
+                    .map(|media_type| (format!("{base}.media_type"), Value::text(media_type))),
+            );
             fields
         }
         Held::Parts(parts) => match property {
@@ -305,12 +407,23 @@ fn values(property: &str, base: &str, held: Held) -> Vec<(String, Value)> {
             "ORG" => {
                 let mut parts = parts.into_iter();
                 let first = parts.next().unwrap_or_default();
-                let rest = parts.filter(|part| !part.is_empty()).collect::<Vec<_>>().join("; ");
+                let rest = parts
+                    .filter(|part| !part.is_empty())
+                    .collect::<Vec<_>>()
+                    .join("; ");
                 named_parts(&["organisation", "department"], vec![first, rest])
             }
             "CATEGORIES" => {
-                let items: Vec<_> = parts.into_iter().filter(|part| !part.is_empty()).map(Scalar::Text).collect();
-                if items.is_empty() { Vec::new() } else { one(base, Value::List(items)) }
+                let items: Vec<_> = parts
+                    .into_iter()
+                    .filter(|part| !part.is_empty())
+                    .map(Scalar::Text)
+                    .collect();
+                if items.is_empty() {
+                    Vec::new()
+                } else {
+                    one(base, Value::List(items))
+                }
             }
             _ => named_parts(&[base], vec![parts.join(", ")]),
         },
@@ -326,7 +439,10 @@ fn values(property: &str, base: &str, held: Held) -> Vec<(String, Value)> {
             },
             "PHOTO" | "LOGO" | "SOUND" => one(&format!("{base}_url"), Value::text(text)),
             "TEL" => {
-                let number = text.get(..4).filter(|scheme| scheme.eq_ignore_ascii_case("tel:")).map(|_| &text[4..]);
+                let number = text
+                    .get(..4)
+                    .filter(|scheme| scheme.eq_ignore_ascii_case("tel:"))
+                    .map(|_| &text[4..]);
                 one(base, Value::text(number.unwrap_or(&text)))
             }
             _ => one(base, Value::text(text)),
@@ -335,15 +451,26 @@ fn values(property: &str, base: &str, held: Held) -> Vec<(String, Value)> {
 }
 
 fn named_parts(names: &[&str], parts: Vec<String>) -> Vec<(String, Value)> {
-    let filled = names.iter().zip(parts).filter(|(_, part)| !part.trim().is_empty());
-    filled.map(|(name, part)| ((*name).to_owned(), Value::text(part))).collect()
+    let filled = names
+        .iter()
+        .zip(parts)
+        .filter(|(_, part)| !part.trim().is_empty());
+    filled
+        .map(|(name, part)| ((*name).to_owned(), Value::text(part)))
+        .collect()
 }
 
 /// Parses a complete date such as `1977-11-09` or `19771109`, which a time of midnight may follow.
 fn date_of(text: &str) -> Option<allod_protocol::model::value::Date> {
     let (day, clock) = text.trim().split_once('T').unwrap_or((text.trim(), ""));
-    let midnight = clock.chars().all(|letter| matches!(letter, '0' | ':' | 'Z'));
-    if midnight { Days::default().date(day, None) } else { None }
+    let midnight = clock
+        .chars()
+        .all(|letter| matches!(letter, '0' | ':' | 'Z'));
+    if midnight {
+        Days::default().date(day, None)
+    } else {
+        None
+    }
 }
 
 /// A moment, also in the short form `20260203T101500Z`.
@@ -356,5 +483,12 @@ fn moment_of(text: &str) -> Option<Moment> {
     let date = Days::default().date(day, None)?;
     let (digits, zone) = (clock.get(..6)?, clock.get(6..)?);
     let plain = digits.bytes().all(|byte| byte.is_ascii_digit());
-    plain.then(|| Moment::parse(&format!("{date}T{}:{}:{}{zone}", &digits[..2], &digits[2..4], &digits[4..])))?
+    plain.then(|| {
+        Moment::parse(&format!(
+            "{date}T{}:{}:{}{zone}",
+            &digits[..2],
+            &digits[2..4],
+            &digits[4..]
+        ))
+    })?
 }

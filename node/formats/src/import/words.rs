@@ -14,13 +14,19 @@ const WORD_MAX_BYTES: usize = 24;
 const NOTHING_MAX_BYTES: usize = 8;
 const BALANCE_MAX_BYTES: usize = 32;
 
-pub(super) static WORDS: LazyLock<Words> =
-    LazyLock::new(|| toml::from_str(include_str!("words.toml")).expect("the tests of this file read it"));
+pub(super) static WORDS: LazyLock<Words> = LazyLock::new(|| {
+    toml::from_str(include_str!("words.toml")).expect("the tests of this file read it")
+});
 static MEASURES: LazyLock<HashMap<&str, &str>> = LazyLock::new(|| WORDS.measures.by_sign());
 static PLAIN_MEASURES: LazyLock<HashMap<String, &str>> = LazyLock::new(|| {
     // `R$` without its sign is not a currency. The order makes the result the same in every run.
-    let all: BTreeMap<_, _> = MEASURES.iter().filter(|(sign, _)| !sign.contains('$')).collect();
-    all.into_iter().filter_map(|(sign, measure)| Some((plain_name(sign, "")?, *measure))).collect()
+    let all: BTreeMap<_, _> = MEASURES
+        .iter()
+        .filter(|(sign, _)| !sign.contains('$'))
+        .collect();
+    all.into_iter()
+        .filter_map(|(sign, measure)| Some((plain_name(sign, "")?, *measure)))
+        .collect()
 });
 
 #[derive(Debug, Deserialize)]
@@ -147,7 +153,11 @@ impl Way {
         Self::of(cell).or_else(|| {
             let plain = plain_name(cell, "").unwrap_or_else(|| cell.trim().to_lowercase());
             let is_out = WORDS.cells.out_types.contains(&plain);
-            if is_out { Some(Self::Out) } else { WORDS.cells.into_types.contains(&plain).then_some(Self::In) }
+            if is_out {
+                Some(Self::Out)
+            } else {
+                WORDS.cells.into_types.contains(&plain).then_some(Self::In)
+            }
         })
     }
 }
@@ -160,7 +170,11 @@ impl Words {
     /// Whether this is the currency itself, or a sign that it shares with others.
     pub(super) fn may_stand_for(&self, written: &str, code: &str) -> bool {
         written == code
-            || self.measures.shared.get(written).is_some_and(|codes| codes.split(' ').any(|one| one == code))
+            || self
+                .measures
+                .shared
+                .get(written)
+                .is_some_and(|codes| codes.split(' ').any(|one| one == code))
     }
 }
 
@@ -174,10 +188,12 @@ impl Cells {
 
     /// Whether the whole cell names a balance, such as `Solde précédent`.
     pub(super) fn is_balance(&self, cell: &str) -> bool {
-        cell.len() <= BALANCE_MAX_BYTES && plain_name(cell, "").is_some_and(|plain| self.balance.contains(&plain))
+        cell.len() <= BALANCE_MAX_BYTES
+            && plain_name(cell, "").is_some_and(|plain| self.balance.contains(&plain))
     }
 
-    /// Whether it is the state of a payment that never took place, such as `DECLINED` or `storniert`.
+    /// Whether it is the state of a payment that never took place, such as `DECLINED` or
+    /// `storniert`.
     pub(super) fn is_undone(&self, cell: &str) -> bool {
         plain_name(cell, "").is_some_and(|plain| self.undone.contains(&plain))
     }
@@ -195,8 +211,12 @@ impl Cells {
     /// Whether a text, reduced to lowercase letters, is how a card issuer labels a repayment.
     pub(super) fn is_repayment(&self, letters: &str) -> bool {
         // This runs for each row. On short texts `contains` calls `memcmp` at each place.
-        let has =
-            |words: &[u8]| letters.as_bytes().windows(words.len()).any(|part| part[0] == words[0] && part == words);
+        let has = |words: &[u8]| {
+            letters
+                .as_bytes()
+                .windows(words.len())
+                .any(|part| part[0] == words[0] && part == words)
+        };
         self.repayment.iter().any(|words| has(words.as_bytes()))
     }
 
@@ -216,8 +236,15 @@ impl Cells {
 impl Measures {
     fn by_sign(&self) -> HashMap<&str, &str> {
         let codes = self.codes.split(' ').map(|code| (code, code));
-        let signs = self.signs.iter().map(|(sign, code)| (sign.as_str(), code.as_str()));
-        let as_written = self.shared.keys().chain(&self.units).map(|sign| (sign.as_str(), sign.as_str()));
+        let signs = self
+            .signs
+            .iter()
+            .map(|(sign, code)| (sign.as_str(), code.as_str()));
+        let as_written = self
+            .shared
+            .keys()
+            .chain(&self.units)
+            .map(|sign| (sign.as_str(), sign.as_str()));
         codes.chain(signs).chain(as_written).collect()
     }
 }
@@ -230,37 +257,62 @@ fn has_digit(text: &str) -> bool {
 pub(super) fn measure(written: &str) -> Option<&'static str> {
     let of = |written: &str| MEASURES.get(written).copied();
     // `CAD$` names its dollar, and `kr.` is `kr`.
-    let with_dollar = || of(written.strip_suffix('$').or(written.strip_prefix('$'))?).filter(|code| is_code(code));
-    of(written).or_else(with_dollar).or_else(|| of(written.strip_suffix('.')?))
+    let with_dollar = || {
+        of(written.strip_suffix('$').or(written.strip_prefix('$'))?).filter(|code| is_code(code))
+    };
+    of(written)
+        .or_else(with_dollar)
+        .or_else(|| of(written.strip_suffix('.')?))
 }
 
 pub(super) fn is_code(measure: &str) -> bool {
     measure.len() == 3 && measure.bytes().all(|byte| byte.is_ascii_uppercase())
 }
 
-/// Splits a title such as `Betrag (€)` or `EUR Amount` into its plain name without the currency, and its currency or
-/// unit.
+/// Splits a title such as `Betrag (€)` or `EUR Amount` into its plain name without the currency,
+/// and its currency or unit.
 pub(super) fn titled_measure(title: &str, plain: &str) -> (String, Option<&'static str>) {
     let words = title.split(|letter: char| letter.is_whitespace() || "()[]{},:_/".contains(letter));
     let found = words.rev().find_map(|word| {
         // A sign may follow its word without a blank. A single letter is too often something else.
         let sign = word.trim_start_matches(char::is_alphabetic);
-        let parts = [word, sign].into_iter().filter(|part| part.len() > 1 || *part == "$");
-        parts.filter_map(|part| Some((part, measure(part)?))).find(|(_, measure)| is_currency(measure))
+        let parts = [word, sign]
+            .into_iter()
+            .filter(|part| part.len() > 1 || *part == "$");
+        parts
+            .filter_map(|part| Some((part, measure(part)?)))
+            .find(|(_, measure)| is_currency(measure))
     });
-    let Some((sign, currency)) = found else { return (plain.to_owned(), measured(plain).1) };
+    let Some((sign, currency)) = found else {
+        return (plain.to_owned(), measured(plain).1);
+    };
     let (before, behind) = title.rsplit_once(sign).unwrap_or((title, ""));
     let lower = before.to_lowercase();
-    let joins = [" in ", " en ", " em ", " i ", " w ", "(in ", "(en "].iter().find(|word| lower.ends_with(**word));
-    let before = joins.and_then(|word| before.get(..before.len().checked_sub(word.len())?)).unwrap_or(before);
-    (plain_name(&format!("{before} {behind}"), "").unwrap_or_else(|| plain.to_owned()), Some(currency))
+    let joins = [" in ", " en ", " em ", " i ", " w ", "(in ", "(en "]
+        .iter()
+        .find(|word| lower.ends_with(**word));
+    let before = joins
+        .and_then(|word| before.get(..before.len().checked_sub(word.len())?))
+        .unwrap_or(before);
+    (
+        plain_name(&format!("{before} {behind}"), "").unwrap_or_else(|| plain.to_owned()),
+        Some(currency),
+    )
 }
 
-/// Splits a plain name such as `amount_eur` or `solde_en_euros` into the name and its currency or unit.
+/// Splits a plain name such as `amount_eur` or `solde_en_euros` into the name and its currency or
+/// unit.
 pub(super) fn measured(plain: &str) -> (&str, Option<&'static str>) {
-    let Some((name, last)) = plain.rsplit_once('_') else { return (plain, None) };
+    let Some((name, last)) = plain.rsplit_once('_') else {
+        return (plain, None);
+    };
     match PLAIN_MEASURES.get(last) {
-        Some(measure) => (name.strip_suffix("_en").or_else(|| name.strip_suffix("_in")).unwrap_or(name), Some(measure)),
+        Some(measure) => (
+            name.strip_suffix("_en")
+                .or_else(|| name.strip_suffix("_in"))
+                .unwrap_or(name),
+            Some(measure),
+        ),
         None => (plain, None),
     }
 }
@@ -272,12 +324,16 @@ pub(super) fn is_currency(measure: &str) -> bool {
 /// The month of a name, or of its beginning.
 pub(super) fn month(word: &str) -> Option<u8> {
     let plain = plain_name(word, "").filter(|plain| plain.len() >= 3)?;
-    let exact = (1..).zip(&WORDS.dates.months).find(|(_, names)| names.contains(&plain));
+    let exact = (1..)
+        .zip(&WORDS.dates.months)
+        .find(|(_, names)| names.contains(&plain));
     if let Some((month, _)) = exact {
         return Some(month);
     }
     let begins = |names: &Vec<String>| names.iter().any(|name| name.starts_with(&plain));
-    let mut found = (1..).zip(&WORDS.dates.months).filter(|(_, names)| begins(names));
+    let mut found = (1..)
+        .zip(&WORDS.dates.months)
+        .filter(|(_, names)| begins(names));
     let (month, _) = found.next()?;
     found.next().is_none().then_some(month)
 }
@@ -306,14 +362,26 @@ mod tests {
             &cells.undone,
         ];
         let months = WORDS.dates.months.iter().flatten();
-        for word in lists.into_iter().flatten().chain(sets.into_iter().flatten()).chain(months) {
+        for word in lists
+            .into_iter()
+            .flatten()
+            .chain(sets.into_iter().flatten())
+            .chain(months)
+        {
             assert_eq!(plain_name(word, "").as_ref(), Some(word));
         }
     }
 
     #[test]
     fn a_month_is_known_by_its_beginning_unless_two_begin_so() {
-        for (word, number) in [("MAR", 3), ("März", 3), ("juil.", 7), ("Dez", 12), ("août", 8), ("ene", 1)] {
+        for (word, number) in [
+            ("MAR", 3),
+            ("März", 3),
+            ("juil.", 7),
+            ("Dez", 12),
+            ("août", 8),
+            ("ene", 1),
+        ] {
             assert_eq!(month(word), Some(number), "{word}");
         }
         for word in ["jui", "ma", "Bahn", ""] {
@@ -325,7 +393,10 @@ mod tests {
     fn every_currency_sign_of_unicode_is_known() {
         let blocks = ('\u{20a0}'..='\u{20c1}').chain("$¢£¤¥֏؋߾߿৲৳৻૱௹฿៛꠸﷼﹩＄￠￡￥￦".chars());
         for sign in blocks {
-            assert!(measure(&sign.to_string()).is_some_and(is_currency), "{sign}");
+            assert!(
+                measure(&sign.to_string()).is_some_and(is_currency),
+                "{sign}"
+            );
         }
     }
 

@@ -2,7 +2,8 @@
 //!
 //! Each sheet is converted to CSV and read like a table, so a row's number is its line.
 //!
-//! XLS and ODS are not read: calamine loads them only as a whole grid, which a small file can make huge.
+//! XLS and ODS are not read: calamine loads them only as a whole grid, which a small file can make
+//! huge.
 
 use std::io::{self, Cursor, Read};
 
@@ -14,7 +15,9 @@ use super::{
     limits::{COLUMNS_MAX, FILE_MAX_BYTES, RECORDS_MAX},
 };
 
-const DAMAGED: ImportError = ImportError::UnknownFormat { looks_like: LooksLike::Damaged };
+const DAMAGED: ImportError = ImportError::UnknownFormat {
+    looks_like: LooksLike::Damaged,
+};
 
 pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportError> {
     refuse_bombs(bytes)?;
@@ -28,8 +31,17 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
             continue;
         }
         let format = detect::format(table.as_bytes(), "").unwrap_or(Format::Csv);
-        let read =
-            |map| super::read_encoded(table.as_bytes(), Hints { name: &name, format: Some(format), map, ..*hints });
+        let read = |map| {
+            super::read_encoded(
+                table.as_bytes(),
+                Hints {
+                    name: &name,
+                    format: Some(format),
+                    map,
+                    ..*hints
+                },
+            )
+        };
         let mut sheet = read(hints.map);
         let is_mapped = hints.map.is_some() && sheet.is_ok();
         if hints.map.is_some() && matches!(sheet, Err(ImportError::NoColumn { .. })) {
@@ -38,7 +50,12 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
         }
         any_mapped |= is_mapped;
         match (sheet, &mut all) {
-            (Ok(sheet), None) => all = Some(Encoded { format: Format::Xlsx, ..sheet }),
+            (Ok(sheet), None) => {
+                all = Some(Encoded {
+                    format: Format::Xlsx,
+                    ..sheet
+                })
+            }
             (Ok(sheet), Some(all)) => {
                 all.records.extend(sheet.records.iter());
                 all.skipped.extend(sheet.skipped);
@@ -56,21 +73,31 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
         ImportError::NoColumn { .. } => hints.map.is_some(),
         _ => false,
     };
-    let waiting = left_out.iter().filter(|(_, _, error)| !any_mapped && waits(error));
-    if let Some((_, _, error)) = waiting.max_by_key(|(size, _, error)| (matches!(error, ImportError::Unsure(_)), *size))
+    let waiting = left_out
+        .iter()
+        .filter(|(_, _, error)| !any_mapped && waits(error));
+    if let Some((_, _, error)) =
+        waiting.max_by_key(|(size, _, error)| (matches!(error, ImportError::Unsure(_)), *size))
     {
         return Err(error.clone());
     }
     let Some(mut all) = all else {
         let largest = left_out.into_iter().max_by_key(|(size, ..)| *size);
-        return Err(largest.map_or(ImportError::UnknownFormat { looks_like: LooksLike::Empty }, |(_, _, error)| error));
+        return Err(largest.map_or(
+            ImportError::UnknownFormat {
+                looks_like: LooksLike::Empty,
+            },
+            |(_, _, error)| error,
+        ));
     };
     if all.records.len() > RECORDS_MAX {
         return Err(ImportError::TooManyRecords);
     }
-    all.skipped.extend(
-        left_out.into_iter().map(|(_, name, _)| Skipped { place: Position::Sheet(name), reason: Reason::NoTable {} }),
-    );
+    all.skipped
+        .extend(left_out.into_iter().map(|(_, name, _)| Skipped {
+            place: Position::Sheet(name),
+            reason: Reason::NoTable {},
+        }));
     Ok(all)
 }
 
@@ -81,16 +108,24 @@ fn refuse_bombs(bytes: &[u8]) -> Result<(), ImportError> {
     for at in 0..archive.len() {
         let part = archive.by_index(at).map_err(|_| DAMAGED)?;
         let size = io::copy(&mut part.take(room + 1), &mut io::sink()).map_err(|_| DAMAGED)?;
-        room = room.checked_sub(size).ok_or(ImportError::UnknownFormat { looks_like: LooksLike::TooLarge })?;
+        room = room.checked_sub(size).ok_or(ImportError::UnknownFormat {
+            looks_like: LooksLike::TooLarge,
+        })?;
     }
     Ok(())
 }
 
-/// Converts a sheet to text of at most `room` bytes, with `;` between cells. It is read cell by cell, so that two
-/// distant cells can't fill the memory.
-fn table(workbook: &mut Xlsx<Cursor<&[u8]>>, name: &str, room: usize) -> Result<String, ImportError> {
+/// Converts a sheet to text of at most `room` bytes, with `;` between cells. It is read cell by
+/// cell, so that two distant cells can't fill the memory.
+fn table(
+    workbook: &mut Xlsx<Cursor<&[u8]>>,
+    name: &str,
+    room: usize,
+) -> Result<String, ImportError> {
     // A chart is a sheet without cells.
-    let Ok(mut cells) = workbook.worksheet_cells_reader(name) else { return Ok(String::new()) };
+    let Ok(mut cells) = workbook.worksheet_cells_reader(name) else {
+        return Ok(String::new());
+    };
     let (mut text, mut row, mut column, mut width) = (String::new(), 0, 0, 0);
     while let Some(cell) = cells.next_cell().map_err(|_| DAMAGED)? {
         let (written, (next_row, next_column)) = (written(cell.get_value()), cell.get_position());
@@ -99,13 +134,17 @@ fn table(workbook: &mut Xlsx<Cursor<&[u8]>>, name: &str, room: usize) -> Result<
             continue;
         }
         if next_column >= COLUMNS_MAX {
-            return Err(ImportError::TooManyColumns { columns: next_column + 1 });
+            return Err(ImportError::TooManyColumns {
+                columns: next_column + 1,
+            });
         }
         if (next_row, next_column) < (row, column) {
             return Err(DAMAGED);
         }
         if text.len() + (next_row - row) + 3 * COLUMNS_MAX + written.len() > room {
-            return Err(ImportError::UnknownFormat { looks_like: LooksLike::TooLarge });
+            return Err(ImportError::UnknownFormat {
+                looks_like: LooksLike::TooLarge,
+            });
         }
         if next_row > row {
             text.extend([";".repeat(width - column), "\n".repeat(next_row - row)]);
@@ -120,20 +159,36 @@ fn table(workbook: &mut Xlsx<Cursor<&[u8]>>, name: &str, room: usize) -> Result<
 fn written(cell: &DataRef<'_>) -> String {
     let quoted = |text: &str| {
         let text = text.trim().replace(['\r', '\n'], " ");
-        if text.contains([';', '"']) { format!("\"{}\"", text.replace('"', "\"\"")) } else { text }
+        if text.contains([';', '"']) {
+            format!("\"{}\"", text.replace('"', "\"\""))
+        } else {
+            text
+        }
     };
     match cell {
         DataRef::Empty => String::new(),
         DataRef::SharedString(text) => quoted(text),
-        DataRef::String(text) | DataRef::DateTimeIso(text) | DataRef::DurationIso(text) => quoted(text),
+        DataRef::String(text) | DataRef::DateTimeIso(text) | DataRef::DurationIso(text) => {
+            quoted(text)
+        }
         DataRef::Bool(truth) => truth.to_string(),
         DataRef::Int(number) => number.to_string(),
         DataRef::Error(error) => error.to_string(),
         DataRef::Float(number) => {
             // A spreadsheet shows 15 digits. Further ones are floating-point noise.
-            let text = format!("{number:.14e}").parse().unwrap_or(*number).to_string();
+            let text = format!("{number:.14e}")
+                .parse()
+                .unwrap_or(*number)
+                .to_string();
             // 1.234 could be thousands, and 1.2340 cannot.
-            if text.split_once('.').is_some_and(|(_, fraction)| fraction.len() == 3) { text + "0" } else { text }
+            if text
+                .split_once('.')
+                .is_some_and(|(_, fraction)| fraction.len() == 3)
+            {
+                text + "0"
+            } else {
+                text
+            }
         }
         DataRef::DateTime(time) => match time.to_ymd_hms_milli() {
             (year, month, day, 0, 0, 0, _) => format!("{year:04}-{month:02}-{day:02}"),

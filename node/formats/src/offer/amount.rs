@@ -13,19 +13,28 @@ pub struct Amount {
 }
 
 impl Amount {
-    /// Reads a number with two decimals at most, a space, and a currency. It is below 10⁹ and not negative.
+    /// Reads a number with two decimals at most, a space, and a currency. It is below 10⁹ and not
+    /// negative.
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
         let (number, code) = text.trim().split_once(' ')?;
-        let millionths = Decimal::parse(number).filter(|number| is_amount(*number))?.millionths()?;
+        let millionths = Decimal::parse(number)
+            .filter(|number| is_amount(*number))?
+            .millionths()?;
         let currency = currency(code.trim_start())?;
-        (millionths % 10_000 == 0).then_some(Self { cents: millionths / 10_000, currency })
+        (millionths % 10_000 == 0).then_some(Self {
+            cents: millionths / 10_000,
+            currency,
+        })
     }
 
     /// Its number with two decimals, such as `620.00`.
     #[must_use]
     pub fn number(&self) -> String {
-        let (sign, cents) = (if self.cents < 0 { "-" } else { "" }, self.cents.unsigned_abs());
+        let (sign, cents) = (
+            if self.cents < 0 { "-" } else { "" },
+            self.cents.unsigned_abs(),
+        );
         format!("{sign}{}.{:02}", cents / 100, cents % 100)
     }
 
@@ -37,8 +46,14 @@ impl Amount {
     /// The difference, or `None` between two currencies.
     #[must_use]
     pub fn minus(&self, other: &Self) -> Option<Self> {
-        let cents = self.cents.checked_sub(other.cents).filter(|_| self.currency == other.currency)?;
-        Some(Self { cents, currency: self.currency.clone() })
+        let cents = self
+            .cents
+            .checked_sub(other.cents)
+            .filter(|_| self.currency == other.currency)?;
+        Some(Self {
+            cents,
+            currency: self.currency.clone(),
+        })
     }
 }
 
@@ -50,5 +65,6 @@ impl fmt::Display for Amount {
 
 /// Reads a currency's code in either case.
 pub(super) fn currency(code: &str) -> Option<String> {
-    (code.len() == 3 && code.bytes().all(|byte| byte.is_ascii_alphabetic())).then(|| code.to_ascii_uppercase())
+    (code.len() == 3 && code.bytes().all(|byte| byte.is_ascii_alphabetic()))
+        .then(|| code.to_ascii_uppercase())
 }

@@ -9,14 +9,18 @@ pub struct OfferError {
     /// Such as `price.rates[0].from`. It is empty for the whole file.
     pub member: String,
     pub fault: Fault,
-    /// The line for [`Fault::Json`], the limit for [`Fault::Text`] and [`Fault::List`], and what may be written for
-    /// [`Fault::Unknown`] and [`Fault::Word`].
+    /// The line for [`Fault::Json`], the limit for [`Fault::Text`] and [`Fault::List`], and what
+    /// may be written for [`Fault::Unknown`] and [`Fault::Word`].
     pub detail: String,
 }
 
 impl OfferError {
     pub(super) fn of_file(fault: Fault, detail: String) -> Self {
-        Self { member: String::new(), fault, detail }
+        Self {
+            member: String::new(),
+            fault,
+            detail,
+        }
     }
 }
 

@@ -6,7 +6,8 @@ const DAY_MINUTES: u16 = 24 * 60;
 /// More ranges than any grid sets.
 const RANGES_MAX: usize = 8;
 
-/// From one minute of the day up to another, across midnight if that is lower. The same twice is the whole day.
+/// From one minute of the day up to another, across midnight if that is lower. The same twice is
+/// the whole day.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct HourRange {
     pub from_minute: u16,
@@ -14,37 +15,68 @@ pub struct HourRange {
 }
 
 impl HourRange {
-    /// Reads `22:00-06:00`, or up to eight such as `1h30-7h30, 12h30-14h30`. Nothing is read if one is wrong.
+    /// Reads `22:00-06:00`, or up to eight such as `1h30-7h30, 12h30-14h30`. Nothing is read if one
+    /// is wrong.
     #[must_use]
     pub fn parse_all(text: &str) -> Option<Vec<Self>> {
         let range = |text: &str| {
             let (from, to) = text.split_once(['-', '–'])?;
-            Some(Self { from_minute: minute_of(from)?, to_minute: minute_of(to)? })
+            Some(Self {
+                from_minute: minute_of(from)?,
+                to_minute: minute_of(to)?,
+            })
         };
-        let ranges: Vec<Self> = text.split([',', ';']).take(RANGES_MAX + 1).map(range).collect::<Option<_>>()?;
+        let ranges: Vec<Self> = text
+            .split([',', ';'])
+            .take(RANGES_MAX + 1)
+            .map(range)
+            .collect::<Option<_>>()?;
         (ranges.len() <= RANGES_MAX).then_some(ranges)
     }
 
     #[must_use]
     pub fn covers(self, minute: u16) -> bool {
         let (has_begun, has_ended) = (minute >= self.from_minute, minute >= self.to_minute);
-        if self.from_minute < self.to_minute { has_begun && !has_ended } else { has_begun || !has_ended }
+        if self.from_minute < self.to_minute {
+            has_begun && !has_ended
+        } else {
+            has_begun || !has_ended
+        }
     }
 }
 
 impl fmt::Display for HourRange {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}-{}", time_of(self.from_minute), time_of(self.to_minute))
+        write!(
+            f,
+            "{}-{}",
+            time_of(self.from_minute),
+            time_of(self.to_minute)
+        )
     }
 }
 
 /// Reads `06:30`, `6h30` or `6h`. `24:00` is midnight.
 pub(super) fn minute_of(text: &str) -> Option<u16> {
     let (hour, minute) = text.trim().split_once([':', 'h', 'H'])?;
-    let minute = if text.trim().ends_with(['h', 'H']) && minute.is_empty() { "00" } else { minute };
-    let number = |text: &str| text.parse::<u8>().ok().filter(|_| !text.starts_with('+')).map(u16::from);
-    let (hour, minute) = (number(hour)?, number(minute).filter(|number| *number < 60 && minute.len() == 2)?);
-    Some(hour * 60 + minute).filter(|minute| *minute <= DAY_MINUTES).map(|minute| minute % DAY_MINUTES)
+    let minute = if text.trim().ends_with(['h', 'H']) && minute.is_empty() {
+        "00"
+    } else {
+        minute
+    };
+    let number = |text: &str| {
+        text.parse::<u8>()
+            .ok()
+            .filter(|_| !text.starts_with('+'))
+            .map(u16::from)
+    };
+    let (hour, minute) = (
+        number(hour)?,
+        number(minute).filter(|number| *number < 60 && minute.len() == 2)?,
+    );
+    Some(hour * 60 + minute)
+        .filter(|minute| *minute <= DAY_MINUTES)
+        .map(|minute| minute % DAY_MINUTES)
 }
 
 pub(super) fn time_of(minute: u16) -> String {

@@ -17,7 +17,10 @@ pub(super) struct Member<'j> {
 
 impl<'j> Member<'j> {
     pub(super) fn root(json: &'j Json) -> Self {
-        Self { place: String::new(), json }
+        Self {
+            place: String::new(),
+            json,
+        }
     }
 
     pub(super) fn error(&self, fault: Fault) -> OfferError {
@@ -25,20 +28,36 @@ impl<'j> Member<'j> {
     }
 
     fn error_with(&self, fault: Fault, detail: String) -> OfferError {
-        OfferError { member: self.place.clone(), fault, detail }
+        OfferError {
+            member: self.place.clone(),
+            fault,
+            detail,
+        }
     }
 
     fn child(&self, name: &str) -> Self {
         let shown: String = plain(name).chars().take(NAME_MAX_BYTES).collect();
-        let place = if self.place.is_empty() { shown } else { format!("{}.{shown}", self.place) };
-        Self { place, json: &self.json[name] }
+        let place = if self.place.is_empty() {
+            shown
+        } else {
+            format!("{}.{shown}", self.place)
+        };
+        Self {
+            place,
+            json: &self.json[name],
+        }
     }
 
     /// Checks that it is an object with no other members than these.
     pub(super) fn object(self, known: &[&str]) -> Result<Self, OfferError> {
-        let members = self.json.as_object().ok_or_else(|| self.error(Fault::Object))?;
+        let members = self
+            .json
+            .as_object()
+            .ok_or_else(|| self.error(Fault::Object))?;
         match members.keys().find(|name| !known.contains(&name.as_str())) {
-            Some(name) => Err(self.child(name).error_with(Fault::Unknown, known.join(", "))),
+            Some(name) => Err(self
+                .child(name)
+                .error_with(Fault::Unknown, known.join(", "))),
             None => Ok(self),
         }
     }
@@ -48,7 +67,8 @@ impl<'j> Member<'j> {
     }
 
     pub(super) fn required(&self, name: &str) -> Result<Self, OfferError> {
-        self.get(name).ok_or_else(|| self.child(name).error(Fault::Missing))
+        self.get(name)
+            .ok_or_else(|| self.child(name).error(Fault::Missing))
     }
 
     /// Reads the list of this name, in which nothing may stand twice.
@@ -57,12 +77,21 @@ impl<'j> Member<'j> {
         name: &str,
         read: impl Fn(Self) -> Result<T, OfferError>,
     ) -> Result<Option<Vec<T>>, OfferError> {
-        let Some(list) = self.get(name) else { return Ok(None) };
-        let items = list.json.as_array().filter(|items| items.len() <= OFFER_ITEMS_MAX);
-        let items = items.ok_or_else(|| list.error_with(Fault::List, OFFER_ITEMS_MAX.to_string()))?;
+        let Some(list) = self.get(name) else {
+            return Ok(None);
+        };
+        let items = list
+            .json
+            .as_array()
+            .filter(|items| items.len() <= OFFER_ITEMS_MAX);
+        let items =
+            items.ok_or_else(|| list.error_with(Fault::List, OFFER_ITEMS_MAX.to_string()))?;
         let mut all = Vec::new();
         for (index, json) in items.iter().enumerate() {
-            let item = || Self { place: format!("{}[{index}]", list.place), json };
+            let item = || Self {
+                place: format!("{}[{index}]", list.place),
+                json,
+            };
             let one = read(item())?;
             if all.contains(&one) {
                 return Err(item().error(Fault::Repeated));
@@ -72,8 +101,15 @@ impl<'j> Member<'j> {
         Ok(Some(all))
     }
 
-    pub(super) fn parsed<T>(&self, fault: Fault, parse: impl FnOnce(&str) -> Option<T>) -> Result<T, OfferError> {
-        self.json.as_str().and_then(parse).ok_or_else(|| self.error(fault))
+    pub(super) fn parsed<T>(
+        &self,
+        fault: Fault,
+        parse: impl FnOnce(&str) -> Option<T>,
+    ) -> Result<T, OfferError> {
+        self.json
+            .as_str()
+            .and_then(parse)
+            .ok_or_else(|| self.error(fault))
     }
 
     /// Reads one of a few words.
@@ -94,15 +130,19 @@ impl<'j> Member<'j> {
     pub(super) fn line(&self, max_bytes: usize) -> Result<String, OfferError> {
         let fits = |text: &&str| (1..=max_bytes).contains(&text.len()) && plain(text) == *text;
         let text = self.json.as_str().map(str::trim).filter(fits);
-        text.map(str::to_owned).ok_or_else(|| self.error_with(Fault::Text, max_bytes.to_string()))
+        text.map(str::to_owned)
+            .ok_or_else(|| self.error_with(Fault::Text, max_bytes.to_string()))
     }
 
-    /// Reads a number or its text by the digits. It is below 10⁹, not negative, and has six decimals at most.
+    /// Reads a number or its text by the digits. It is below 10⁹, not negative, and has six
+    /// decimals at most.
     pub(super) fn number(&self) -> Result<Decimal, OfferError> {
         let number = match self.json {
             Json::Number(number) => Decimal::parse(&number.to_string()),
             other => other.as_str().and_then(Decimal::parse),
         };
-        number.filter(|number| allod_protocol::wire::offer::is_amount(*number)).ok_or_else(|| self.error(Fault::Number))
+        number
+            .filter(|number| allod_protocol::wire::offer::is_amount(*number))
+            .ok_or_else(|| self.error(Fault::Number))
     }
 }

@@ -16,12 +16,18 @@ use crate::time_text;
 
 pub(super) fn read(price: Member<'_>) -> Result<Price, OfferError> {
     let price = price.object(&["currency", "once", "monthly", "kwh", "zone", "rates"])?;
-    let currency = price.required("currency")?.parsed(Fault::Currency, currency)?;
-    let [once, monthly, kwh] = ["once", "monthly", "kwh"].map(|name| price.get(name).map(|n| n.number()).transpose());
+    let currency = price
+        .required("currency")?
+        .parsed(Fault::Currency, currency)?;
+    let [once, monthly, kwh] =
+        ["once", "monthly", "kwh"].map(|name| price.get(name).map(|n| n.number()).transpose());
     let (once, monthly, kwh) = (once?, monthly?, kwh?);
     let rates = price.list("rates", rate)?.unwrap_or_default();
     let zone_name = |name: &str| Some(time_text::zone(name)?.iana_name()?.to_owned());
-    let zone = price.get("zone").map(|zone| zone.parsed(Fault::Zone, zone_name)).transpose()?;
+    let zone = price
+        .get("zone")
+        .map(|zone| zone.parsed(Fault::Zone, zone_name))
+        .transpose()?;
     if !rates.is_empty() {
         price.required("kwh")?;
         price.required("zone")?;
@@ -30,7 +36,14 @@ pub(super) fn read(price: Member<'_>) -> Result<Price, OfferError> {
         return Err(price.error(Fault::NoAmount));
     }
     let [once, monthly] = [once, monthly].map(|amount| amount.unwrap_or(Decimal::new(0, 0)));
-    Ok(Price { currency, once, monthly, kwh, zone: zone.filter(|_| !rates.is_empty()).unwrap_or_default(), rates })
+    Ok(Price {
+        currency,
+        once,
+        monthly,
+        kwh,
+        zone: zone.filter(|_| !rates.is_empty()).unwrap_or_default(),
+        rates,
+    })
 }
 
 fn rate(rate: Member<'_>) -> Result<Rate, OfferError> {
@@ -40,35 +53,53 @@ fn rate(rate: Member<'_>) -> Result<Rate, OfferError> {
         Some(number @ 1..=7) => Ok(1_u8 << (number - 1)),
         _ => Err(day.error(Fault::Days)),
     };
-    let days = rate.list("days", day)?.map(|days| days.into_iter().sum::<u8>());
+    let days = rate
+        .list("days", day)?
+        .map(|days| days.into_iter().sum::<u8>());
     if days == Some(0) {
         return Err(rate.required("days")?.error(Fault::Days));
     }
     let hours = match (rate.get("hours"), rate.get("from").or(rate.get("to"))) {
         (Some(_), Some(_)) => return Err(rate.error(Fault::Hours)),
-        (Some(hours), None) => hours.word(["meter"], |word| (word == "meter").then_some(Hours::Meter))?,
-        (None, None) if days.is_some() => Hours::Between { from_minute: 0, to_minute: 0 },
-        (None, _) => Hours::Between { from_minute: minute("from")?, to_minute: minute("to")? },
+        (Some(hours), None) => {
+            hours.word(["meter"], |word| (word == "meter").then_some(Hours::Meter))?
+        }
+        (None, None) if days.is_some() => Hours::Between {
+            from_minute: 0,
+            to_minute: 0,
+        },
+        (None, _) => Hours::Between {
+            from_minute: minute("from")?,
+            to_minute: minute("to")?,
+        },
     };
-    Ok(Rate { hours, days: days.unwrap_or(Rate::EVERY_DAY), kwh: rate.required("kwh")?.number()? })
+    Ok(Rate {
+        hours,
+        days: days.unwrap_or(Rate::EVERY_DAY),
+        kwh: rate.required("kwh")?.number()?,
+    })
 }
 
 pub(super) fn write(price: &Price) -> Json {
     let rate = |rate: &Rate| {
         let mut written = match rate.hours {
-            Hours::Between { from_minute, to_minute } => {
+            Hours::Between {
+                from_minute,
+                to_minute,
+            } => {
                 json!({ "from": time_of(from_minute), "to": time_of(to_minute) })
             }
             Hours::Meter => json!({ "hours": "meter" }),
         };
         if rate.days != Rate::EVERY_DAY {
-            written["days"] = (1..=7_u8).filter(|day| rate.days & (1 << (day - 1)) != 0).collect();
+            written["days"] = (1..=7_u8)
+                .filter(|day| rate.days & (1 << (day - 1)) != 0)
+                .collect();
         }
         written["kwh"] = rate.kwh.to_string().into();
         written
     };
-    let mut written =
-        json!({ "currency": price.currency, "once": price.once.to_string(), "monthly": price.monthly.to_string() });
+    let mut written = json!({ "currency": price.currency, "once": price.once.to_string(), "monthly": price.monthly.to_string() });
     if let Some(kwh) = price.kwh {
         written["kwh"] = kwh.to_string().into();
     }

@@ -1,8 +1,9 @@
 //! Recognises a known company at the beginning of a name, or by its web domain.
 //!
-//! `brands/own.txt` is written by hand and is asked first. `brands/open.txt` is made from OpenStreetMap's list of
-//! brands. A name that is also a word, a person or a town is weak: it counts only if nothing follows but a branch, a
-//! town or a legal form. So `ORANGE SA` is Orange, and `ORANGE PRESSEE` is not.
+//! `brands/own.txt` is written by hand and is asked first. `brands/open.txt` is made from
+//! OpenStreetMap's list of brands. A name that is also a word, a person or a town is weak: it
+//! counts only if nothing follows but a branch, a town or a legal form. So `ORANGE SA` is Orange,
+//! and `ORANGE PRESSEE` is not.
 
 mod list;
 #[cfg(test)]
@@ -15,12 +16,15 @@ use super::{spelling, trades};
 
 /// A name of up to this many letters is likely to mean something else in another country.
 const SHORT_LETTERS: usize = 4;
-/// A strong name of at least this many letters begins no other long word, so `DELIVEROOLUIGIS` is Deliveroo.
+/// A strong name of at least this many letters begins no other long word, so `DELIVEROOLUIGIS` is
+/// Deliveroo.
 const LONG_LETTERS: usize = 7;
 /// What may follow a brand's name, and what the departments of a large shop sell.
 static TAILS: LazyLock<HashMap<String, &str>> = LazyLock::new(|| {
     let entries = spelling::entries(include_str!("brands/tails.txt"));
-    entries.map(|(title, entry)| (spelling::words(entry).concat(), title)).collect()
+    entries
+        .map(|(title, entry)| (spelling::words(entry).concat(), title))
+        .collect()
 });
 static LISTS: LazyLock<Lists> = LazyLock::new(Lists::read);
 
@@ -55,10 +59,13 @@ pub fn find(name: &str, country: Option<Country>) -> Option<Brand> {
         .or_else(|| after_trade(words, country))
 }
 
-/// The company that owns a host's registered domain. Domains at which anybody can have a mailbox have none.
+/// The company that owns a host's registered domain. Domains at which anybody can have a mailbox
+/// have none.
 #[must_use]
 pub fn by_domain(host: &str) -> Option<Brand> {
-    *LISTS.domains.get(crate::text::registered_domain(&host.to_ascii_lowercase())?)?
+    *LISTS
+        .domains
+        .get(crate::text::registered_domain(&host.to_ascii_lowercase())?)?
 }
 
 /// Whether a text is the name of one of the larger towns in the four countries.
@@ -75,42 +82,80 @@ fn leading<'w>(
     country: Option<Country>,
 ) -> Option<(&'static Alias, &'w [String])> {
     let letters = words.concat();
-    let ends: Vec<usize> = (1..=words.len()).map(|count| words[..count].iter().map(String::len).sum()).collect();
+    let ends: Vec<usize> = (1..=words.len())
+        .map(|count| words[..count].iter().map(String::len).sum())
+        .collect();
     // No name shares more letters with the text than its neighbours in the list do.
     let place = list.partition_point(|alias| alias.key < letters);
-    let shared = |alias: &Alias| alias.key.bytes().zip(letters.bytes()).take_while(|(one, other)| one == other).count();
-    (1..=list[place.saturating_sub(1)..].iter().take(2).map(shared).max()?).rev().find_map(|end| {
-        let (head, last) = (letters.get(..end)?, ends.partition_point(|word_end| *word_end < end));
-        let (glued, tail) = (&letters[end..ends[last]], &words[last + 1..]);
-        let from = &list[list.partition_point(|alias| alias.key.as_str() < head)..];
-        let named = || from.iter().take_while(|alias| alias.key == head);
-        // A name that is weak in one country is weak if the country is unknown.
-        let is_doubted = country.is_none() && named().any(|alias| alias.strength == Strength::Weak);
-        let fits =
-            |alias: &Alias, at_most: Strength| match strength(alias, last + 1, country).map(|own| own.min(at_most)) {
+    let shared = |alias: &Alias| {
+        alias
+            .key
+            .bytes()
+            .zip(letters.bytes())
+            .take_while(|(one, other)| one == other)
+            .count()
+    };
+    (1..=list[place.saturating_sub(1)..]
+        .iter()
+        .take(2)
+        .map(shared)
+        .max()?)
+        .rev()
+        .find_map(|end| {
+            let (head, last) = (
+                letters.get(..end)?,
+                ends.partition_point(|word_end| *word_end < end),
+            );
+            let (glued, tail) = (&letters[end..ends[last]], &words[last + 1..]);
+            let from = &list[list.partition_point(|alias| alias.key.as_str() < head)..];
+            let named = || from.iter().take_while(|alias| alias.key == head);
+            // A name that is weak in one country is weak if the country is unknown.
+            let is_doubted =
+                country.is_none() && named().any(|alias| alias.strength == Strength::Weak);
+            let fits = |alias: &Alias, at_most: Strength| match strength(alias, last + 1, country)
+                .map(|own| own.min(at_most))
+            {
                 None => false,
                 Some(Strength::Weak) => glued.is_empty() && is_branch(alias, words, tail),
-                Some(Strength::Strong) if last == 0 && end >= LONG_LETTERS && glued.len() > SHORT_LETTERS => true,
+                Some(Strength::Strong)
+                    if last == 0 && end >= LONG_LETTERS && glued.len() > SHORT_LETTERS =>
+                {
+                    true
+                }
                 Some(_) if !glued.is_empty() && !may_be_glued(head, glued) => false,
                 Some(Strength::Fair) => !is_other_trade(alias, tail),
                 Some(Strength::Strong) => true,
             };
-        let exact = named().filter(|alias| fits(alias, if is_doubted { Strength::Weak } else { Strength::Strong }));
-        let cut = from.iter().take_while(|alias| glued.is_empty() && head.len() >= 8 && alias.key.starts_with(head));
-        let cut = cut.filter(|alias| alias.may_be_cut_to(end) && fits(alias, Strength::Fair));
-        // `BOULANGERIE LOUIS` is not the chain Boulangerie Louise.
-        let cut = cut.filter(|_| last == 0 || trades::leading(words).is_none());
-        Some((agreed(exact).or_else(|| agreed(cut))?, tail))
-    })
+            let exact = named().filter(|alias| {
+                fits(
+                    alias,
+                    if is_doubted {
+                        Strength::Weak
+                    } else {
+                        Strength::Strong
+                    },
+                )
+            });
+            let cut = from.iter().take_while(|alias| {
+                glued.is_empty() && head.len() >= 8 && alias.key.starts_with(head)
+            });
+            let cut = cut.filter(|alias| alias.may_be_cut_to(end) && fits(alias, Strength::Fair));
+            // `BOULANGERIE LOUIS` is not the chain Boulangerie Louise.
+            let cut = cut.filter(|_| last == 0 || trades::leading(words).is_none());
+            Some((agreed(exact).or_else(|| agreed(cut))?, tail))
+        })
 }
 
 /// The first of some names, unless another one that fits as well sells something else.
 fn agreed(mut aliases: impl Iterator<Item = &'static Alias>) -> Option<&'static Alias> {
     let first = aliases.next()?;
-    aliases.all(|other| other.brand.category == first.brand.category).then_some(first)
+    aliases
+        .all(|other| other.brand.category == first.brand.category)
+        .then_some(first)
 }
 
-/// The strength of a name that a label spells in so many words, or none if it cannot be meant in that country.
+/// The strength of a name that a label spells in so many words, or none if it cannot be meant in
+/// that country.
 fn strength(alias: &Alias, words: usize, country: Option<Country>) -> Option<Strength> {
     let is_short = alias.key.len() <= SHORT_LETTERS;
     let is_abroad = country.is_some_and(|country| !alias.is_in(country));
@@ -126,13 +171,17 @@ fn strength(alias: &Alias, words: usize, country: Option<Country>) -> Option<Str
 
 /// Whether the rest of a word leaves a name what it is: `TESCOSTORES`, but not `AMAZONIA`.
 fn may_be_glued(name: &str, rest: &str) -> bool {
-    let is_known = || TAILS.contains_key(rest) || spelling::town_length(&[rest.to_owned()]).is_some();
+    let is_known =
+        || TAILS.contains_key(rest) || spelling::town_length(&[rest.to_owned()]).is_some();
     // After a short name, two letters are more often the end of another word.
     name.len() >= SHORT_LETTERS && rest.len() >= 2 && name.len() + rest.len() >= 9 && is_known()
 }
 
 fn is_other_trade(alias: &Alias, words: &[String]) -> bool {
-    alias.brand.category.is_some_and(|own| trades::of_words(words).is_some_and(|trade| trade != own))
+    alias
+        .brand
+        .category
+        .is_some_and(|own| trades::of_words(words).is_some_and(|trade| trade != own))
 }
 
 /// Whether the `tail` of a name says no more than which of a company's branches it is.
@@ -142,17 +191,22 @@ fn is_branch(alias: &Alias, name: &[String], mut tail: &[String]) -> bool {
     }
     while let Some(word) = tail.first() {
         let title = TAILS.get(word).copied();
-        let own_trade = trades::leading(tail).filter(|(trade, _)| Some(*trade) == alias.brand.category);
+        let own_trade =
+            trades::leading(tail).filter(|(trade, _)| Some(*trade) == alias.brand.category);
         // One letter before a number belongs to it, as in `TARGET T-1234`.
         let is_number = |word: &String| word.starts_with(char::is_numeric);
-        if is_number(word) || (word.len() == 1 && tail.get(1).is_some_and(is_number)) || title == Some("last") {
+        if is_number(word)
+            || (word.len() == 1 && tail.get(1).is_some_and(is_number))
+            || title == Some("last")
+        {
             return true;
         } else if let Some(length) = spelling::town_length(tail) {
             return !is_other_trade(alias, &tail[length..]);
         }
         tail = match own_trade {
             _ if title == Some("branch") => &tail[1..],
-            // `Bäckerei Schmidt` is any baker of that name, so the open list gains nothing from a trade.
+            // `Bäckerei Schmidt` is any baker of that name, so the open list gains nothing from a
+            // trade.
             Some((_, length)) if alias.origin == Origin::Own => &tail[length..],
             _ => return false,
         };
@@ -162,21 +216,33 @@ fn is_branch(alias: &Alias, name: &[String], mut tail: &[String]) -> bool {
 
 /// A supermarket's petrol station or pharmacy is the same company in another category.
 fn with_department(brand: Brand, tail: &[String]) -> Brand {
-    let department = || tail.iter().take(3).find_map(|word| super::category::named(TAILS.get(word)?));
+    let department = || {
+        tail.iter()
+            .take(3)
+            .find_map(|word| super::category::named(TAILS.get(word)?))
+    };
     if brand.category == Some("groceries") {
-        Brand { category: department().or(brand.category), ..brand }
+        Brand {
+            category: department().or(brand.category),
+            ..brand
+        }
     } else {
         brand
     }
 }
 
-/// A well-known company after the word for its trade or its department, as in `HOTEL IBIS` or `STATION AUCHAN`.
+/// A well-known company after the word for its trade or its department, as in `HOTEL IBIS` or
+/// `STATION AUCHAN`.
 fn after_trade(words: &[String], country: Option<Country>) -> Option<Brand> {
     let (trade, length) = trades::leading(words)?;
-    let (alias, _) =
-        leading(&LISTS.own, &words[length..], country).filter(|(alias, _)| alias.strength != Strength::Weak)?;
+    let (alias, _) = leading(&LISTS.own, &words[length..], country)
+        .filter(|(alias, _)| alias.strength != Strength::Weak)?;
     // The pharmacy in a supermarket's gallery is a business of its own, unlike its pumps.
     let is_fuel = trade == "transport" && TAILS.get(&words[0]) == Some(&trade);
-    let is_its_own = alias.brand.category == Some(trade) || (is_fuel && alias.brand.category == Some("groceries"));
-    is_its_own.then_some(Brand { category: Some(trade), ..alias.brand })
+    let is_its_own = alias.brand.category == Some(trade)
+        || (is_fuel && alias.brand.category == Some("groceries"));
+    is_its_own.then_some(Brand {
+        category: Some(trade),
+        ..alias.brand
+    })
 }

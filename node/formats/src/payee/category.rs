@@ -32,18 +32,41 @@ pub const OTHER: &str = "other";
 /// The category with exactly this id: one of [`ALL`], [`TRANSFERS`], [`CARD`] or [`OTHER`].
 #[must_use]
 pub fn named(id: &str) -> Option<&'static str> {
-    ALL.into_iter().chain([TRANSFERS, CARD, OTHER]).find(|category| *category == id)
+    ALL.into_iter()
+        .chain([TRANSFERS, CARD, OTHER])
+        .find(|category| *category == id)
 }
 
-/// The category for a merchant category code of ISO 18245. Codes for transfers and for "anything else" have none.
+/// The category for a merchant category code of ISO 18245. Codes for transfers and for "anything
+/// else" have none.
 #[must_use]
 pub fn of_code(code: u16) -> Option<&'static str> {
     Some(match code {
         742 | 4119 | 5047 | 5122 | 5912 | 5975 | 5976 | 8011..=8099 => "health",
-        780 | 1520..=1799 | 4214 | 4225 | 5200..=5261 | 5712..=5719 | 6513 | 7342 | 7349 | 7641 => "home",
-        3000..=3350 | 3501..=3999 | 4411 | 4511 | 4582 | 4722 | 4723 | 7011 | 7012 | 7033 => "travel",
-        3351..=3500 | 4011..=4112 | 4121 | 4131 | 4784 | 4789 | 5511..=5552 | 5571 | 7511..=7549 => "transport",
-        4215 | 4816 | 5734 | 5817 | 7210..=7221 | 7251..=7261 | 7276 | 7311..=7339 | 7361..=7395 => "services",
+        780 | 1520..=1799 | 4214 | 4225 | 5200..=5261 | 5712..=5719 | 6513 | 7342 | 7349 | 7641 => {
+            "home"
+        }
+        3000..=3350 | 3501..=3999 | 4411 | 4511 | 4582 | 4722 | 4723 | 7011 | 7012 | 7033 => {
+            "travel"
+        }
+        3351..=3500
+        | 4011..=4112
+        | 4121
+        | 4131
+        | 4784
+        | 4789
+        | 5511..=5552
+        | 5571
+        | 7511..=7549 => "transport",
+        4215
+        | 4816
+        | 5734
+        | 5817
+        | 7210..=7221
+        | 7251..=7261
+        | 7276
+        | 7311..=7339
+        | 7361..=7395 => "services",
         7622..=7631 | 7699 | 8111 | 8911 | 8931 | 9402 => "services",
         4812..=4815 | 4821 => "phone",
         4900 | 5983 => "energy",
@@ -51,7 +74,14 @@ pub fn of_code(code: u16) -> Option<&'static str> {
         5811..=5814 => "restaurants",
         5977 | 7230 | 7297 | 7298 => "care",
         4899 | 5735 | 5815 | 5816 | 5818 | 5994 | 7032 | 7800..=7802 | 7829..=7999 => "leisure",
-        5309..=5399 | 5611..=5699 | 5722..=5733 | 5931..=5950 | 5964 | 5965 | 5970..=5973 | 5992..=5995 => "shopping",
+        5309..=5399
+        | 5611..=5699
+        | 5722..=5733
+        | 5931..=5950
+        | 5964
+        | 5965
+        | 5970..=5973
+        | 5992..=5995 => "shopping",
         5960 | 6300 | 6381 | 6399 => "insurance",
         6010 | 6011 => "cash",
         8211..=8299 | 8351 => "education",
@@ -68,7 +98,11 @@ mod tests {
 
     #[test]
     fn codes_and_headings_lead_to_known_categories() {
-        assert!((0..10_000).filter_map(of_code).all(|category| ALL.contains(&category)));
+        assert!(
+            (0..10_000)
+                .filter_map(of_code)
+                .all(|category| ALL.contains(&category))
+        );
         for (heading, category) in [
             ("5411", Some("groceries")),
             ("0742", Some("health")),

@@ -1,7 +1,7 @@
 //! Tells when a name was not cut cleanly.
 //!
-//! No table has every bank's words, and those that it lacks are taken for a name. A doubtful name is still shown as the
-//! payee, but it is not listed as a company.
+//! No table has every bank's words, and those that it lacks are taken for a name. A doubtful name
+//! is still shown as the payee, but it is not listed as a company.
 
 use super::{
     brands::{self, Country},
@@ -14,30 +14,55 @@ const CODE_MAX: usize = 3;
 /// So many words from the name's first on are searched for a better name.
 const REACH: usize = 8;
 
-/// Whether the label names its payee after the name that was cut, which is the first `length` of the `words`.
+/// Whether the label names its payee after the name that was cut, which is the first `length` of
+/// the `words`.
 ///
 /// The words end before the shop's address.
 pub(super) fn is_named_later(words: &[Word<'_>], length: usize, country: Option<Country>) -> bool {
     let words = &words[..words.len().min(REACH)];
     let (name, after) = words.split_at(length.min(words.len()));
     let [first, ..] = name else { return false };
-    let is_name = |word: &Word<'_>| word.key.len() > CODE_MAX && !word.is_code() && !word.is_banks();
+    let is_name =
+        |word: &Word<'_>| word.key.len() > CODE_MAX && !word.is_code() && !word.is_banks();
     let is_short = name.len() == 1 && first.key.len() <= CODE_MAX;
-    let is_code = is_short && after.first().is_some_and(|next| next.digits > 0) && after.iter().any(is_name);
-    let has_processor = words.windows(2).skip(1).any(|two| two[0].is(Class::Processor) && two[1].gap == Gap::Star);
-    // A brand further on may be a street or a shopping centre, so it counts only behind a single word.
-    let second = words.iter().skip(1).find(|word| !word.is_code()).filter(|word| !brands::is_town(word.text));
-    let has_brand = second.and_then(|word| brands::find(word.rest, country)).is_some_and(|one| one.category.is_some());
+    let is_code =
+        is_short && after.first().is_some_and(|next| next.digits > 0) && after.iter().any(is_name);
+    let has_processor = words
+        .windows(2)
+        .skip(1)
+        .any(|two| two[0].is(Class::Processor) && two[1].gap == Gap::Star);
+    // A brand further on may be a street or a shopping centre, so it counts only behind a single
+    // word.
+    let second = words
+        .iter()
+        .skip(1)
+        .find(|word| !word.is_code())
+        .filter(|word| !brands::is_town(word.text));
+    let has_brand = second
+        .and_then(|word| brands::find(word.rest, country))
+        .is_some_and(|one| one.category.is_some());
     is_code || has_processor || (has_brand && trades::of_name(first.text).is_none())
 }
 
-/// Whether a name may be a bank's notice or product. This matters if nothing shows a card payment or a direct debit.
+/// Whether a name may be a bank's notice or product. This matters if nothing shows a card payment
+/// or a direct debit.
 pub(super) fn may_be_notice(name: &[Word<'_>], after: &[Word<'_>]) -> bool {
     use Class::{Card, Cash, Charge, Cheque, Debit, Fee, Lead, Transfer};
-    let Some(first) = name.first() else { return false };
+    let Some(first) = name.first() else {
+        return false;
+    };
     let next = after.iter().find(|word| !word.is(Class::Small));
-    let is_product = matches!(trades::of_purpose(first.text), Some("bank" | "loans" | "insurance" | "taxes" | "card"));
+    let is_product = matches!(
+        trades::of_purpose(first.text),
+        Some("bank" | "loans" | "insurance" | "taxes" | "card")
+    );
     let goes_on = next.is_some_and(|next| next.gap == Gap::Space && next.is_banks());
     let has_branch = next.is_some_and(|next| next.text.starts_with('#'));
-    !has_branch && (is_product || goes_on || has(name, [Lead, Card, Debit, Transfer, Cash, Cheque, Charge, Fee]))
+    !has_branch
+        && (is_product
+            || goes_on
+            || has(
+                name,
+                [Lead, Card, Debit, Transfer, Cash, Cheque, Charge, Fee],
+            ))
 }

@@ -11,17 +11,47 @@ use super::{
     words::{Class, Word, begins, has, split},
 };
 
-/// The fields in which a file names the type of a payment. The first may hold the whole label instead.
-const TYPE_FIELDS: [&str; 7] =
-    ["booking_text", "type_code", "type", "mutatiesoort", "vorgang", "payment_method", "posting_text"];
+/// The fields in which a file names the type of a payment. The first may hold the whole label
+/// instead.
+const TYPE_FIELDS: [&str; 7] = [
+    "booking_text",
+    "type_code",
+    "type",
+    "mutatiesoort",
+    "vorgang",
+    "payment_method",
+    "posting_text",
+];
 /// The fields that only a direct debit has, and those that only a card's statement has.
-const MANDATE_FIELDS: [&str; 6] =
-    ["mandate", "creditor_id", "mandatsreferenz", "glaeubiger_id", "machtigingskenmerk", "incassant_id"];
-const CARD_FIELDS: [&str; 5] = ["card_no", "card_number", "card_member", "cardholder", "member_name"];
+const MANDATE_FIELDS: [&str; 6] = [
+    "mandate",
+    "creditor_id",
+    "mandatsreferenz",
+    "glaeubiger_id",
+    "machtigingskenmerk",
+    "incassant_id",
+];
+const CARD_FIELDS: [&str; 5] = [
+    "card_no",
+    "card_number",
+    "card_member",
+    "cardholder",
+    "member_name",
+];
 /// The fields for a merchant category code. OFX calls it SIC.
-const CODE_FIELDS: [&str; 5] = ["mcc", "mcc_code", "merchant_category_code", "sic", "mcc_sic_code"];
+const CODE_FIELDS: [&str; 5] = [
+    "mcc",
+    "mcc_code",
+    "merchant_category_code",
+    "sic",
+    "mcc_sic_code",
+];
 /// The fields for the shop behind an acquirer.
-const ULTIMATE_FIELDS: [&str; 3] = ["ultimate_counterparty", "abweichender_empfanger", "ultimate_receiver_name"];
+const ULTIMATE_FIELDS: [&str; 3] = [
+    "ultimate_counterparty",
+    "abweichender_empfanger",
+    "ultimate_receiver_name",
+];
 /// A longer type is a sentence, whose words may be about anything.
 const TYPE_WORDS_MAX: usize = 4;
 /// A name of at least this many bytes may have been cut short. OFX allows 32, and some banks fewer.
@@ -50,43 +80,62 @@ pub struct Texts<'t> {
 }
 
 impl<'t> Texts<'t> {
-    /// Collects the texts of a transaction, whose fields `field` gives. `home` is the person's country.
+    /// Collects the texts of a transaction, whose fields `field` gives. `home` is the person's
+    /// country.
     pub fn of(field: impl Fn(&str) -> &'t str, is_credit: bool, home: Option<Country>) -> Self {
-        let first =
-            |names: &[&str]| names.iter().map(|name| field(name)).find(|text| !matches!(*text, "" | "NOTPROVIDED"));
-        let code = first(&CODE_FIELDS).and_then(|code| code.parse().ok()).filter(|code| *code > 0);
+        let first = |names: &[&str]| {
+            names
+                .iter()
+                .map(|name| field(name))
+                .find(|text| !matches!(*text, "" | "NOTPROVIDED"))
+        };
+        let code = first(&CODE_FIELDS)
+            .and_then(|code| code.parse().ok())
+            .filter(|code| *code > 0);
         let card = first(&CARD_FIELDS).map(|_| Means::Card);
         Self {
             counterparty: field("counterparty"),
             ultimate: first(&ULTIMATE_FIELDS).unwrap_or_default(),
-            description: first(&["description", "vwz1", "reason", "payment_reference"]).unwrap_or_default(),
+            description: first(&["description", "vwz1", "reason", "payment_reference"])
+                .unwrap_or_default(),
             types: TYPE_FIELDS.map(&field).into(),
             heading: field("category"),
             code,
-            shown: first(&MANDATE_FIELDS).map(|_| Means::DirectDebit).or(card).or(code.map(|_| Means::Card)),
+            shown: first(&MANDATE_FIELDS)
+                .map(|_| Means::DirectDebit)
+                .or(card)
+                .or(code.map(|_| Means::Card)),
             has_account: !field("counterparty_account").is_empty(),
             is_credit,
             country: match field("currency") {
                 "GBP" | "£" => Some(Country::Britain),
                 "USD" => Some(Country::UnitedStates),
-                "EUR" | "€" => home.filter(|home| matches!(home, Country::France | Country::Germany)),
+                "EUR" | "€" => {
+                    home.filter(|home| matches!(home, Country::France | Country::Germany))
+                }
                 _ => home,
             },
         }
     }
 
-    /// Writes a text that is the same for payments that get the same guess, although their dates and references differ.
+    /// Writes a text that is the same for payments that get the same guess, although their dates
+    /// and references differ.
     pub fn write_pattern(&self, pattern: &mut Vec<u8>) {
         let texts = [self.counterparty, self.ultimate, self.description];
         for text in texts.iter().chain(&self.types[..self.types.len().min(1)]) {
-            text.as_bytes().split_inclusive(|byte| *byte == b' ').for_each(|word| write_masked(word, pattern));
+            text.as_bytes()
+                .split_inclusive(|byte| *byte == b' ')
+                .for_each(|word| write_masked(word, pattern));
             pattern.push(u8::MAX);
         }
         for text in self.types.iter().skip(1).chain([&self.heading]) {
             pattern.extend(text.bytes().chain([u8::MAX]));
         }
         pattern.extend(self.code.unwrap_or(0).to_le_bytes());
-        let (shown, country) = (self.shown.map(|means| means as u8), self.country.map(|country| country as u8));
+        let (shown, country) = (
+            self.shown.map(|means| means as u8),
+            self.country.map(|country| country as u8),
+        );
         pattern.extend([
             shown.unwrap_or(u8::MAX),
             country.unwrap_or(u8::MAX),
@@ -96,17 +145,26 @@ impl<'t> Texts<'t> {
     }
 }
 
-/// Writes a word with zeros for a long number, and for a reference in which letters and digits alternate.
+/// Writes a word with zeros for a long number, and for a reference in which letters and digits
+/// alternate.
 fn write_masked(word: &[u8], pattern: &mut Vec<u8>) {
     // A few digits may be part of a name, and `GVC105` is a type.
     let is_number = word.iter().filter(|byte| byte.is_ascii_digit()).count() >= 4;
     for run in word.split_inclusive(|byte| !byte.is_ascii_alphanumeric()) {
-        let numbers = || run.split(|byte| !byte.is_ascii_digit()).filter(|number| !number.is_empty()).count();
+        let numbers = || {
+            run.split(|byte| !byte.is_ascii_digit())
+                .filter(|number| !number.is_empty())
+                .count()
+        };
         let letters = run.iter().take_while(|byte| !byte.is_ascii_digit()).count();
         let is_reference = run.len() > 6 && letters < 3 && numbers() > 1;
-        let is_masked =
-            |byte: u8| (is_number && byte.is_ascii_digit()) || (is_reference && byte.is_ascii_alphanumeric());
-        pattern.extend(run.iter().map(|byte| if is_masked(*byte) { b'0' } else { *byte }));
+        let is_masked = |byte: u8| {
+            (is_number && byte.is_ascii_digit()) || (is_reference && byte.is_ascii_alphanumeric())
+        };
+        pattern.extend(
+            run.iter()
+                .map(|byte| if is_masked(*byte) { b'0' } else { *byte }),
+        );
     }
 }
 
@@ -119,7 +177,8 @@ pub struct Guess {
     pub category: &'static str,
     /// How the payee was paid. Money in has a means only if it is a salary.
     pub means: Option<Means>,
-    /// The means that the bank's own words tell, also for money in. [`Means::Rent`] stands for any standing order.
+    /// The means that the bank's own words tell, also for money in. [`Means::Rent`] stands for any
+    /// standing order.
     pub told: Option<Means>,
 }
 
@@ -133,47 +192,87 @@ impl Guess {
         let types = types.join(" ");
         let type_words = split(&types);
         let contactless = types.contains(")))").then_some(Means::Card);
-        let typed = combined(contactless.or_else(|| Means::typed(&type_words)), texts.shown);
+        let typed = combined(
+            contactless.or_else(|| Means::typed(&type_words)),
+            texts.shown,
+        );
         let (mut first, second) = both(texts.counterparty, description, typed, texts.country);
         let told = combined(combined(typed, first.means), second.means);
         let ultimate = Cut::of(texts.ultimate, told, texts.country, true);
-        if is_shop_behind(&first, &ultimate) || (ultimate.sort == Sort::Name && first.sort == Sort::Processor) {
+        if is_shop_behind(&first, &ultimate)
+            || (ultimate.sort == Sort::Name && first.sort == Sort::Processor)
+        {
             first = ultimate;
         }
         // The terminal's name for a shop may tell the trade that the name of its account lacks.
-        let at_terminal = second.is_shop.then(|| trades::of_name(&second.name)).flatten();
+        let at_terminal = second
+            .is_shop
+            .then(|| trades::of_name(&second.name))
+            .flatten();
         let (mut cut, is_field) = chosen(first, second);
         cut.sort = sort_by_type(&cut, &type_words);
         let is_transfer = matches!(told, Some(Means::Transfer | Means::Rent));
         let whole = [&types, texts.counterparty, description].join(" ");
         // American Express writes a number and the shop's trade as the memo.
-        let trade = description.split_once("  ").filter(|(number, _)| is_field && number.parse::<u64>().is_ok());
+        let trade = description
+            .split_once("  ")
+            .filter(|(number, _)| is_field && number.parse::<u64>().is_ok());
         let guessed = by_evidence(&cut, told, texts.code)
             .or_else(|| by_words(&cut, told, &whole))
             .or_else(|| trades::of_name(trade?.1))
             .or(at_terminal.filter(|_| cut.sort == Sort::Name && told == Some(Means::Card)));
         let is_sent = is_transfer || cut.sort == Sort::Person;
-        let fallback = if is_sent && !cut.is_firm { category::TRANSFERS } else { category::OTHER };
-        let category = trades::of_heading(texts.heading).or(guessed).unwrap_or(fallback);
+        let fallback = if is_sent && !cut.is_firm {
+            category::TRANSFERS
+        } else {
+            category::OTHER
+        };
+        let category = trades::of_heading(texts.heading)
+            .or(guessed)
+            .unwrap_or(fallback);
         let payee = kind(&cut, told, is_field, texts.has_account)
             .filter(|_| !cut.name.is_empty() || cut.brand.is_some())
             .map(|kind| {
-                let name = cut.brand.filter(|_| kind == Kind::Company).map_or(cut.name, |brand| brand.name.to_owned());
+                let name = cut
+                    .brand
+                    .filter(|_| kind == Kind::Company)
+                    .map_or(cut.name, |brand| brand.name.to_owned());
                 // A stranger may have chosen the name, which goes into links and titles.
                 let name = crate::text::plain(&name);
-                Payee { key: key(&name), name, is_transfer, kind }
+                Payee {
+                    key: key(&name),
+                    name,
+                    is_transfer,
+                    kind,
+                }
             })
             .filter(|payee| !payee.name.is_empty());
-        let means = payee.as_ref().and_then(|payee| Means::refined(told, texts, payee));
-        Self { payee, category, means, told }
+        let means = payee
+            .as_ref()
+            .and_then(|payee| Means::refined(told, texts, payee));
+        Self {
+            payee,
+            category,
+            means,
+            told,
+        }
     }
 }
 
 /// Cuts the counterparty and the description, each with the means that the other tells.
-fn both(counterparty: &str, description: &str, typed: Option<Means>, country: Option<Country>) -> (Cut, Cut) {
+fn both(
+    counterparty: &str,
+    description: &str,
+    typed: Option<Means>,
+    country: Option<Country>,
+) -> (Cut, Cut) {
     // OFX cuts the name short, and the memo may have all of it.
     let is_cut_short = counterparty.len() >= CUT_SHORT_MIN && description.starts_with(counterparty);
-    let counterparty = if is_cut_short { description } else { counterparty };
+    let counterparty = if is_cut_short {
+        description
+    } else {
+        counterparty
+    };
     let first = Cut::of(counterparty, typed, country, true);
     let second = Cut::of(description, combined(typed, first.means), country, false);
     let means = combined(typed, second.means);
@@ -192,7 +291,10 @@ fn is_shop_behind(first: &Cut, second: &Cut) -> bool {
     match first.sort {
         Sort::Processor => is_named && (second.is_shop || is_known(second) || second.is_firm),
         Sort::Name => {
-            let is_bank = first.brand.is_some() || key(&first.name).split(' ').any(|word| word.ends_with("bank"));
+            let is_bank = first.brand.is_some()
+                || key(&first.name)
+                    .split(' ')
+                    .any(|word| word.ends_with("bank"));
             is_named && is_bank && !is_known(first) && second.is_shop
         }
         _ => false,
@@ -204,19 +306,28 @@ fn chosen(first: Cut, second: Cut) -> (Cut, bool) {
     let is_known = first.category().is_some();
     let is_second = match (first.sort, second.sort) {
         (Sort::Nothing, _) => true,
-        (Sort::Charge, Sort::Name) => second.is_shop || second.brand.is_some() || first.means == Some(Means::Card),
+        (Sort::Charge, Sort::Name) => {
+            second.is_shop || second.brand.is_some() || first.means == Some(Means::Card)
+        }
         // The counterparty of a withdrawal is the machine's bank, and that of a fee is one's own.
-        (Sort::Name | Sort::Charge, Sort::Cash) => !is_known && !matches!(first.means, Some(Means::Transfer)),
+        (Sort::Name | Sort::Charge, Sort::Cash) => {
+            !is_known && !matches!(first.means, Some(Means::Transfer))
+        }
         _ => is_shop_behind(&first, &second),
     };
-    if is_second { (second, false) } else { (first, true) }
+    if is_second {
+        (second, false)
+    } else {
+        (first, true)
+    }
 }
 
 /// What the text names, given that a column for the type may say "fee", "cash" or "cheque".
 fn sort_by_type(cut: &Cut, types: &[Word<'_>]) -> Sort {
     let is_type = |classes: &[Class]| types.len() <= TYPE_WORDS_MAX && has(types, classes);
     // Some banks give a direct debit the type `CASH`.
-    let is_paid = is_type(&[Class::CardCode]) || (cut.sort == Sort::Name && cut.means == Some(Means::DirectDebit));
+    let is_paid = is_type(&[Class::CardCode])
+        || (cut.sort == Sort::Name && cut.means == Some(Means::DirectDebit));
     match cut.sort {
         _ if is_type(&[Class::FeeCode]) && cut.category().is_none() => Sort::Fee,
         Sort::Fee => Sort::Fee,
@@ -232,7 +343,9 @@ fn by_evidence(cut: &Cut, told: Option<Means>, code: Option<u16>) -> Option<&'st
         (Sort::Cash, _) => Some("cash"),
         (Sort::Fee, _) => Some("bank"),
         // An oil company takes a card for fuel, and a direct debit for gas and electricity.
-        (_, Some("transport")) if told == Some(Means::DirectDebit) && key(&cut.name).contains("energie") => {
+        (_, Some("transport"))
+            if told == Some(Means::DirectDebit) && key(&cut.name).contains("energie") =>
+        {
             Some("energy")
         }
         (_, known) => known.or_else(|| code.and_then(category::of_code)),
@@ -247,9 +360,12 @@ fn by_words(cut: &Cut, told: Option<Means>, whole: &str) -> Option<&'static str>
     match cut.sort {
         Sort::Name if cut.brand.is_some() => purpose().filter(|_| told != Some(Means::Card)),
         Sort::Name if cut.is_shop || told == Some(Means::Card) => trades::of_name(&cut.name),
-        Sort::Name => trades::of_name(&cut.name).filter(|category| *category != "bank").or_else(for_payee),
+        Sort::Name => trades::of_name(&cut.name)
+            .filter(|category| *category != "bank")
+            .or_else(for_payee),
         Sort::Person | Sort::Processor => for_payee(),
-        Sort::Charge => purpose().or_else(|| trades::of_name(&cut.name).filter(|_| told != Some(Means::Transfer))),
+        Sort::Charge => purpose()
+            .or_else(|| trades::of_name(&cut.name).filter(|_| told != Some(Means::Transfer))),
         Sort::Nothing => purpose(),
         Sort::Cash | Sort::Cheque | Sort::Fee => None,
     }

@@ -1,4 +1,5 @@
-//! Reads the bank's words in front of a name: the means of payment, dates, card numbers and payment processors.
+//! Reads the bank's words in front of a name: the means of payment, dates, card numbers and payment
+//! processors.
 
 use std::ops::Range;
 
@@ -16,8 +17,15 @@ const MEANS: [(Class, Means); 4] = [
     (Class::Debit, Means::DirectDebit),
     (Class::Transfer, Means::Transfer),
 ];
-const SKIPPED: [Class; 7] =
-    [Class::Card, Class::Debit, Class::Transfer, Class::Standing, Class::Lead, Class::Cash, Class::Cheque];
+const SKIPPED: [Class; 7] = [
+    Class::Card,
+    Class::Debit,
+    Class::Transfer,
+    Class::Standing,
+    Class::Lead,
+    Class::Cash,
+    Class::Cheque,
+];
 
 /// What the words in front of a name said.
 #[derive(Default)]
@@ -43,7 +51,11 @@ pub(super) struct Lead {
 impl Lead {
     /// `country` is where the payment was probably made, unless the words tell another.
     pub(super) fn read(words: &[Word<'_>], known: Option<Means>, country: Option<Country>) -> Self {
-        let mut lead = Self { country, is_known_card: known == Some(Means::Card), ..Self::default() };
+        let mut lead = Self {
+            country,
+            is_known_card: known == Some(Means::Card),
+            ..Self::default()
+        };
         while lead.length < words.len() {
             let skipped = lead.step(words);
             if skipped == 0 {
@@ -51,7 +63,10 @@ impl Lead {
             }
             lead.length += skipped;
         }
-        lead.has_french_card = words.iter().take(lead.length).any(|word| matches!(word.key.as_str(), "cb" | "carte"));
+        lead.has_french_card = words
+            .iter()
+            .take(lead.length)
+            .any(|word| matches!(word.key.as_str(), "cb" | "carte"));
         lead
     }
 
@@ -78,13 +93,23 @@ impl Lead {
             return 1;
         }
         // Some files have a space where the star was.
-        let star = if word.key.len() == 2 && word.is(Class::StarProcessor) { Gap::Wide } else { Gap::Star };
+        let star = if word.key.len() == 2 && word.is(Class::StarProcessor) {
+            Gap::Wide
+        } else {
+            Gap::Star
+        };
         let has_star = next.is_some_and(|next| next.gap == Gap::Star || next.gap == star);
         // Many small processors put two or three letters and a star before the shop.
-        let is_short = || word.key.len() <= 3 && next.is_some_and(|next| !next.is_code()) && !self.is_brand(word);
-        if let Some(length) = processor.or((has_star && (word.is(Class::StarProcessor) || is_short())).then_some(1)) {
-            (self.processor, self.is_wallet) =
-                (Some(self.length..self.length + length), matches!(word.key.as_str(), "paypal" | "venmo" | "cash"));
+        let is_short = || {
+            word.key.len() <= 3 && next.is_some_and(|next| !next.is_code()) && !self.is_brand(word)
+        };
+        if let Some(length) =
+            processor.or((has_star && (word.is(Class::StarProcessor) || is_short())).then_some(1))
+        {
+            (self.processor, self.is_wallet) = (
+                Some(self.length..self.length + length),
+                matches!(word.key.as_str(), "paypal" | "venmo" | "cash"),
+            );
             return length;
         }
         let Some(last) = before.last() else {
@@ -97,8 +122,9 @@ impl Lead {
         let is_chez = word.key == "chez" && next.is_some_and(|next| !self.is_brand(next));
         let may_begin = is_chez || (word.key.len() <= 2 && self.country == Some(Country::France));
         let is_french_card = self.means == Some(Means::Card) && may_begin;
-        let is_link =
-            word.is(Class::Link) && !is_french_card && (word.key != "a" || self.country == Some(Country::France));
+        let is_link = word.is(Class::Link)
+            && !is_french_card
+            && (word.key != "a" || self.country == Some(Country::France));
         let is_of_date = (word.is(Class::BeforeDate) && next.is_some_and(|next| next.digits > 2))
             || (last.is_code() && word.is(Class::Month));
         // NatWest writes `C`, `D` or `CD` between the date and the name.
@@ -106,15 +132,21 @@ impl Lead {
             && word.key.len() <= 2
             && next.is_some_and(|next| next.text != "&" && next.gap == Gap::Wide)
             && matches!(word.key.as_str(), "c" | "d" | "cd");
-        usize::from(is_link || is_of_date || is_letter || word.key.is_empty() || word.is(Class::FirstForm))
+        usize::from(
+            is_link || is_of_date || is_letter || word.key.is_empty() || word.is(Class::FirstForm),
+        )
     }
 
     fn code(&mut self, word: &Word<'_>) -> usize {
         if word.digits <= 4 && self.begins_brand(word) {
             return 0;
         }
-        // The letters that are glued to a number are the bank's (`POS31AUG`), or else a name (`FOURNIL75`).
-        match word.before_digits().map(|letters| (phrase(std::slice::from_ref(&letters), SKIPPED), letters)) {
+        // The letters that are glued to a number are the bank's (`POS31AUG`), or else a name
+        // (`FOURNIL75`).
+        match word
+            .before_digits()
+            .map(|letters| (phrase(std::slice::from_ref(&letters), SKIPPED), letters))
+        {
             Some((Some((_, entry)), _)) => self.note(entry, 1),
             Some((None, letters)) => {
                 let has_vowel = letters.key.contains(['a', 'e', 'i', 'o', 'u']);
@@ -125,7 +157,10 @@ impl Lead {
     }
 
     fn note(&mut self, entry: Entry, length: usize) -> usize {
-        let means = MEANS.iter().find(|(class, _)| entry.is(class)).map(|(_, means)| *means);
+        let means = MEANS
+            .iter()
+            .find(|(class, _)| entry.is(class))
+            .map(|(_, means)| *means);
         if self.processor.is_none() && (self.means.is_none() || means == Some(Means::Rent)) {
             self.means = means;
         }
@@ -137,23 +172,35 @@ impl Lead {
 
     /// Whether a word that banks use too begins a shop's name here, as in `CB CASH PISCINES`.
     fn is_word_of_shop(&self, entry: Entry, words: &[Word<'_>], length: usize) -> bool {
-        let goes_on = words.get(length).is_some_and(|next| next.gap == Gap::Space && !next.is_code())
+        let goes_on = words
+            .get(length)
+            .is_some_and(|next| next.gap == Gap::Space && !next.is_code())
             && !begins(&words[length..], SKIPPED);
-        let is_common = matches!(words[0].key.as_str(), "cash" | "check" | "online" | "pin" | "tip" | "giro" | "ben");
-        let is_after_card = self.is_known_card || self.means == Some(Means::Card) || self.processor.is_some();
+        let is_common = matches!(
+            words[0].key.as_str(),
+            "cash" | "check" | "online" | "pin" | "tip" | "giro" | "ben"
+        );
+        let is_after_card =
+            self.is_known_card || self.means == Some(Means::Card) || self.processor.is_some();
         length == 1 && goes_on && ((is_common && is_after_card) || entry.is(Class::Given))
     }
 
     /// Whether a few letters before a number are a code of the bank's that the table lacks.
     ///
-    /// They are if a brand follows the number, or if the number is a card's last two digits and a comma ends it.
+    /// They are if a brand follows the number, or if the number is a card's last two digits and a
+    /// comma ends it.
     fn is_unknown_code(&self, words: &[Word<'_>]) -> bool {
-        let [word, number, rest @ ..] = words else { return false };
+        let [word, number, rest @ ..] = words else {
+            return false;
+        };
         if word.key.len() != 3 || !word.is_in_capitals() || !number.is_code() {
             return false;
         }
         let is_card = number.digits == 2 && number.rest.get(2..4) == Some(", ");
-        let name = rest.iter().find(|word| !word.is_code()).filter(|name| !brands::is_town(name.text));
+        let name = rest
+            .iter()
+            .find(|word| !word.is_code())
+            .filter(|name| !brands::is_town(name.text));
         name.is_some_and(|name| is_card || self.is_brand(name)) && !self.is_brand(word)
     }
 
@@ -165,7 +212,8 @@ impl Lead {
     fn begins_brand(&self, word: &Word<'_>) -> bool {
         brands::find(word.rest, self.country).is_some_and(|brand| {
             let name = key(brand.name).replace(' ', "");
-            name.starts_with(&word.key) && (name != word.key || (word.digits > 0 && word.digits < word.text.len()))
+            name.starts_with(&word.key)
+                && (name != word.key || (word.digits > 0 && word.digits < word.text.len()))
         })
     }
 }
@@ -173,7 +221,9 @@ impl Lead {
 /// Santander's cards write `PURCHASE - DOMESTIC, TOWN, NAME`. Gives the number of the town's words.
 fn town_between_commas(before: &[Word<'_>], words: &[Word<'_>]) -> Option<usize> {
     let (town, rest) = words.split_first()?;
-    before.last().filter(|last| last.key == "domestic" && town.gap == Gap::Wide)?;
+    before
+        .last()
+        .filter(|last| last.key == "domestic" && town.gap == Gap::Wide)?;
     Some(1 + rest.iter().position(|word| word.gap == Gap::Wide)?)
 }
 

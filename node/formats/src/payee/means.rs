@@ -1,6 +1,7 @@
 //! Detects the means of a payment, which decides what it proves.
 //!
-//! A direct debit or a salary needs the person's bank account. A card or a wallet such as PayPal hides it.
+//! A direct debit or a salary needs the person's bank account. A card or a wallet such as PayPal
+//! hides it.
 
 use std::{collections::BTreeMap, sync::LazyLock};
 
@@ -23,8 +24,9 @@ struct Phrases {
     firms: Vec<String>,
 }
 
-static PHRASES: LazyLock<Phrases> =
-    LazyLock::new(|| toml::from_str(include_str!("means.toml")).expect("the table is built in, and a test reads it"));
+static PHRASES: LazyLock<Phrases> = LazyLock::new(|| {
+    toml::from_str(include_str!("means.toml")).expect("the table is built in, and a test reads it")
+});
 
 /// A way of paying.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
@@ -53,21 +55,31 @@ impl Means {
             ([Class::Standing, Class::StandingCode], Self::Rent),
             ([Class::Transfer, Class::TransferCode], Self::Transfer),
         ];
-        all.iter().find(|(classes, _)| words::has(words, classes)).map(|(_, means)| *means)
+        all.iter()
+            .find(|(classes, _)| words::has(words, classes))
+            .map(|(_, means)| *means)
     }
 
-    /// Refines the means that the bank's words `told` by the rest of the payment. Money in has a means only if it is a
-    /// salary.
+    /// Refines the means that the bank's words `told` by the rest of the payment. Money in has a
+    /// means only if it is a salary.
     pub(super) fn refined(told: Option<Self>, texts: &Texts<'_>, payee: &Payee) -> Option<Self> {
-        let whole = key(&[texts.types.join(" ").as_str(), texts.counterparty, texts.description].join(" "));
+        let whole = key(&[
+            texts.types.join(" ").as_str(),
+            texts.counterparty,
+            texts.description,
+        ]
+        .join(" "));
         if texts.is_credit {
-            return (told != Some(Self::Card) && has(&whole, &PHRASES.salary)).then_some(Self::Salary);
+            return (told != Some(Self::Card) && has(&whole, &PHRASES.salary))
+                .then_some(Self::Salary);
         }
         // The wallet knows the account, but the shop behind it does not.
         let is_behind_wallet = has(&whole, &PHRASES.wallets) && !has(&payee.key, &PHRASES.wallets);
         Some(match told {
             _ if is_behind_wallet => Self::Online,
-            Some(Self::Card) if has(&whole, &PHRASES.online) || has(&whole, &PHRASES.wallets) => Self::Online,
+            Some(Self::Card) if has(&whole, &PHRASES.online) || has(&whole, &PHRASES.wallets) => {
+                Self::Online
+            }
             Some(Self::Transfer | Self::Rent) if has(&whole, &PHRASES.rent) => Self::Rent,
             Some(Self::Rent) if !has(&whole, &PHRASES.firms) => Self::Transfer,
             told => told.unwrap_or(Self::Unknown),
@@ -83,7 +95,10 @@ impl Means {
 
 /// Whether a text contains one of the phrases as whole words. Both must be normalised by [`key`].
 fn has(text: &str, phrases: &[String]) -> bool {
-    phrases.iter().any(|phrase| text.match_indices(phrase).any(|(at, _)| is_whole(text, at, phrase)))
+    phrases.iter().any(|phrase| {
+        text.match_indices(phrase)
+            .any(|(at, _)| is_whole(text, at, phrase))
+    })
 }
 
 fn is_whole(text: &str, at: usize, phrase: &str) -> bool {
@@ -91,11 +106,12 @@ fn is_whole(text: &str, at: usize, phrase: &str) -> bool {
     (before.is_empty() || before.ends_with(' ')) && (after.is_empty() || after.starts_with(' '))
 }
 
-/// The means that two fields tell together. The first decides, but a debit may be a card's and a transfer a standing
-/// order.
+/// The means that two fields tell together. The first decides, but a debit may be a card's and a
+/// transfer a standing order.
 pub(super) fn combined(first: Option<Means>, second: Option<Means>) -> Option<Means> {
     match (first, second) {
-        (Some(Means::DirectDebit), Some(Means::Card)) | (Some(Means::Transfer), Some(Means::Rent)) => second,
+        (Some(Means::DirectDebit), Some(Means::Card))
+        | (Some(Means::Transfer), Some(Means::Rent)) => second,
         _ => first.or(second),
     }
 }
@@ -114,9 +130,20 @@ pub struct Dealings(pub BTreeMap<String, (Payee, BTreeMap<Means, Run>)>);
 
 impl Dealings {
     pub fn add(&mut self, payee: &Payee, means: Means, day: Date) {
-        let (_, runs) = self.0.entry(payee.key.clone()).or_insert_with(|| (payee.clone(), BTreeMap::new()));
-        let run = runs.entry(means).or_insert(Run { payments: 0, first: day, last: day });
-        *run = Run { payments: run.payments + 1, first: run.first.min(day), last: run.last.max(day) };
+        let (_, runs) = self
+            .0
+            .entry(payee.key.clone())
+            .or_insert_with(|| (payee.clone(), BTreeMap::new()));
+        let run = runs.entry(means).or_insert(Run {
+            payments: 0,
+            first: day,
+            last: day,
+        });
+        *run = Run {
+            payments: run.payments + 1,
+            first: run.first.min(day),
+            last: run.last.max(day),
+        };
     }
 }
 
@@ -128,7 +155,13 @@ mod tests {
     fn read(payment: &str) -> (String, Option<Means>) {
         let parts: Vec<&str> = payment.trim_start_matches('+').split('|').collect();
         let (types, is_credit) = (vec![parts[0]], payment.starts_with('+'));
-        let texts = Texts { types, counterparty: parts[1], description: parts[2], is_credit, ..Texts::default() };
+        let texts = Texts {
+            types,
+            counterparty: parts[1],
+            description: parts[2],
+            is_credit,
+            ..Texts::default()
+        };
         let guess = crate::payee::Guess::of(&texts);
         (guess.payee.unwrap().name, guess.means)
     }
@@ -136,33 +169,77 @@ mod tests {
     #[test]
     fn only_a_direct_debit_or_a_salary_proves_the_account() {
         for (payment, name, means) in [
-            ("||PRLV SEPA ONDELLE ECH/010227 CARTE FIDELITE", "Ondelle", Some(DirectDebit)),
+            (
+                "||PRLV SEPA ONDELLE ECH/010227 CARTE FIDELITE",
+                "Ondelle",
+                Some(DirectDebit),
+            ),
             ("||DIRECT DEBIT O2 REF 77", "O2", Some(DirectDebit)),
-            ("FOLGELASTSCHRIFT|Stadtwerke Au|Abschlag", "Stadtwerke Au", Some(DirectDebit)),
-            ("||SEPA Incasso algemeen doorlopend Naam: Kabelnet Machtiging: 7", "Kabelnet", Some(DirectDebit)),
+            (
+                "FOLGELASTSCHRIFT|Stadtwerke Au|Abschlag",
+                "Stadtwerke Au",
+                Some(DirectDebit),
+            ),
+            (
+                "||SEPA Incasso algemeen doorlopend Naam: Kabelnet Machtiging: 7",
+                "Kabelnet",
+                Some(DirectDebit),
+            ),
             ("DIRECTDEBIT|Clairval|", "Clairval", Some(DirectDebit)),
             ("RDDT ESDD|Clairval|", "Clairval", Some(DirectDebit)),
             ("||PRLV SEPA PAYPAL EUROPE", "PayPal", Some(DirectDebit)),
             ("||PRLV SEPA PAYPAL *SONORA", "Sonora", Some(Online)),
             ("||CB LIVRES.COM 12/01", "Livres.com", Some(Online)),
             ("||CB AU FOURNIL 12/01", "Au Fournil", Some(Card)),
-            ("||DEBIT CARD PURCHASE CORNER SHOP", "Corner Shop", Some(Card)),
+            (
+                "||DEBIT CARD PURCHASE CORNER SHOP",
+                "Corner Shop",
+                Some(Card),
+            ),
             ("Lastschrift|VISA BACKHAUS|", "Backhaus", Some(Card)),
             ("SEPA-ELV-LASTSCHRIFT|Backhaus|", "Backhaus", Some(Card)),
             ("Betaalautomaat|Bakker Jan|", "Bakker Jan", Some(Card)),
             ("POS|Corner Shop|", "Corner Shop", Some(Card)),
             ("DEBIT|Corner Shop|", "Corner Shop", Some(Unknown)),
-            ("||VIR SEPA CHLOE BESSON /MOTIF prelevement", "Chloe Besson", Some(Transfer)),
+            (
+                "||VIR SEPA CHLOE BESSON /MOTIF prelevement",
+                "Chloe Besson",
+                Some(Transfer),
+            ),
             ("||VIR PERMANENT LEO ROUSSEL", "Leo Roussel", Some(Transfer)),
-            ("||VIR PERMANENT SCI LES TILLEULS LOYER", "Sci Les Tilleuls", Some(Rent)),
-            ("||VIR PERMANENT LOYER SCI LES TILLEULS", "Sci Les Tilleuls", Some(Rent)),
-            ("Dauerauftrag|Hausverwaltung Au|Whg 4", "Hausverwaltung Au", Some(Rent)),
+            (
+                "||VIR PERMANENT SCI LES TILLEULS LOYER",
+                "Sci Les Tilleuls",
+                Some(Rent),
+            ),
+            (
+                "||VIR PERMANENT LOYER SCI LES TILLEULS",
+                "Sci Les Tilleuls",
+                Some(Rent),
+            ),
+            (
+                "Dauerauftrag|Hausverwaltung Au|Whg 4",
+                "Hausverwaltung Au",
+                Some(Rent),
+            ),
             ("||STANDING ORDER J MILLER RENT", "J Miller", Some(Rent)),
-            ("+||VIR SEPA RECU /DE ATELIER MOREL SAS /MOTIF SALAIRE", "Atelier Morel", Some(Salary)),
-            ("+||VIR SALAIRE ATELIER MOREL", "Atelier Morel", Some(Salary)),
+            (
+                "+||VIR SEPA RECU /DE ATELIER MOREL SAS /MOTIF SALAIRE",
+                "Atelier Morel",
+                Some(Salary),
+            ),
+            (
+                "+||VIR SALAIRE ATELIER MOREL",
+                "Atelier Morel",
+                Some(Salary),
+            ),
             ("+Lohn/Gehalt|Werk Au GmbH|", "Werk Au", Some(Salary)),
             ("+|Molen BV|Salaris mei", "Molen", Some(Salary)),
-            ("+||VIR CHLOE BESSON je te paie le resto", "Chloe Besson", None),
+            (
+                "+||VIR CHLOE BESSON je te paie le resto",
+                "Chloe Besson",
+                None,
+            ),
             ("+||AVOIR CB DARTY", "Darty", None),
         ] {
             assert_eq!(read(payment), (name.to_owned(), means), "{payment}");

@@ -21,27 +21,47 @@ pub(super) fn is_town(words: &[Word<'_>]) -> bool {
 
 /// How many of the last words are a known town. The first word never is.
 pub(super) fn known_at_end(words: &[Word<'_>]) -> Option<usize> {
-    let is_cut = |end: &[Word<'_>]| phrase(end, Class::CutTown).is_some_and(|(length, _)| length == end.len());
-    let mut ends = (1..words.len().min(TOWN_WORDS_MAX + 1)).rev().map(|length| &words[words.len() - length..]);
+    let is_cut = |end: &[Word<'_>]| {
+        phrase(end, Class::CutTown).is_some_and(|(length, _)| length == end.len())
+    };
+    let mut ends = (1..words.len().min(TOWN_WORDS_MAX + 1))
+        .rev()
+        .map(|length| &words[words.len() - length..]);
     ends.find(|end| is_town(end) || is_cut(end)).map(<[_]>::len)
 }
 
 /// How many of the last words are the town, where the label's shape says that it ends with one.
 fn any_at_end(words: &[Word<'_>]) -> usize {
-    let is = |from_end: usize, class| words.len() > from_end && words[words.len() - from_end].is(class);
-    let length = known_at_end(words).unwrap_or(if words.len() > 2 && is(1, Class::TownEnd) { 2 } else { 1 });
+    let is =
+        |from_end: usize, class| words.len() > from_end && words[words.len() - from_end].is(class);
+    let length = known_at_end(words).unwrap_or(if words.len() > 2 && is(1, Class::TownEnd) {
+        2
+    } else {
+        1
+    });
     length + usize::from(is(length + 1, Class::TownStart))
 }
 
-/// Cuts off a town or a country that touches the name, in labels that give the name a column of fixed width.
+/// Cuts off a town or a country that touches the name, in labels that give the name a column of
+/// fixed width.
 pub(super) fn before_column(label: &str) -> &str {
-    // Banque Populaire gives it 15 letters. A payment abroad goes on with a country's code and ends with a rate.
-    let card = label.find("CB*").and_then(|card| Some(card + label[card..].find(' ')? + 1)).unwrap_or(0);
+    // Banque Populaire gives it 15 letters. A payment abroad goes on with a country's code and ends
+    // with a rate.
+    let card = label
+        .find("CB*")
+        .and_then(|card| Some(card + label[card..].find(' ')? + 1))
+        .unwrap_or(0);
     let is_code = |rest: &str| matches!(rest.as_bytes(), [b'A'..=b'Z', b'A'..=b'Z', b' ', ..]);
     // American Express gives it 20.
-    let is_glued = |(name, town): &(&str, &str)| !name.ends_with(' ') && town.len() >= 6 && brands::is_town(town);
-    let abroad = label.split_at_checked(card + 15).filter(|(_, rest)| is_code(rest) && rest.contains("1 EURO ="));
-    abroad.or_else(|| label.split_at_checked(20).filter(is_glued)).map_or(label, |(name, _)| name)
+    let is_glued = |(name, town): &(&str, &str)| {
+        !name.ends_with(' ') && town.len() >= 6 && brands::is_town(town)
+    };
+    let abroad = label
+        .split_at_checked(card + 15)
+        .filter(|(_, rest)| is_code(rest) && rest.contains("1 EURO ="));
+    abroad
+        .or_else(|| label.split_at_checked(20).filter(is_glued))
+        .map_or(label, |(name, _)| name)
 }
 
 /// The end of a label that has the shape `NAME TOWN STATE` or `NAME TOWN COUNTRY`.
@@ -56,7 +76,9 @@ impl Address {
         let may_be_american = matches!(country, None | Some(Country::UnitedStates));
         (1..words.len()).find_map(|at| {
             let (before, word, after) = (&words[..at], &words[at], &words[at + 1..]);
-            let is_last = after.first().is_none_or(|next| next.is_code() || next.gap >= Gap::Wide)
+            let is_last = after
+                .first()
+                .is_none_or(|next| next.is_code() || next.gap >= Gap::Wide)
                 || begins(after, [Class::End, Class::Country]);
             if !is_last || word.text.contains('.') {
                 return None;
@@ -66,18 +88,30 @@ impl Address {
             }
             let is_known = known_at_end(before).is_some();
             // These are also a word, or the end of a name that was cut short.
-            let is_ambiguous = matches!(word.key.as_str(), "co" | "de" | "in" | "or" | "me" | "la" | "id");
-            let is_state = word.is(Class::State) && may_be_american && (word.key != "de" || !is_known);
+            let is_ambiguous = matches!(
+                word.key.as_str(),
+                "co" | "de" | "in" | "or" | "me" | "la" | "id"
+            );
+            let is_state =
+                word.is(Class::State) && may_be_american && (word.key != "de" || !is_known);
             let is_plain = word.is_in_capitals() || country == Some(Country::UnitedStates);
-            let is_sure = is_plain && at >= if is_ambiguous { 3 } else { 2 } && after.first().is_none_or(is_no_value);
-            let has_town = is_known || (is_sure && (is_state || (word.is(Class::Country) && !is_ambiguous)));
-            has_town.then(|| Self { start: at.saturating_sub(any_at_end(before)).max(1), is_american: is_state })
+            let is_sure = is_plain
+                && at >= if is_ambiguous { 3 } else { 2 }
+                && after.first().is_none_or(is_no_value);
+            let has_town =
+                is_known || (is_sure && (is_state || (word.is(Class::Country) && !is_ambiguous)));
+            has_town.then(|| Self {
+                start: at.saturating_sub(any_at_end(before)).max(1),
+                is_american: is_state,
+            })
         })
     }
 
     /// A town that fills its column touches the state: `SAN FRANCISCOCA`.
     fn glued(before: &[Word<'_>], word: &Word<'_>) -> Option<Self> {
-        let (end, state) = word.text.split_at_checked(word.text.len().checked_sub(2).filter(|at| *at >= 4)?)?;
+        let (end, state) = word
+            .text
+            .split_at_checked(word.text.len().checked_sub(2).filter(|at| *at >= 4)?)?;
         if !word.is_in_capitals() || !Word::new(state, state, Gap::Space).is(Class::State) {
             return None;
         }
@@ -86,7 +120,10 @@ impl Address {
             let town = format!("{} {end}", joined(&before[*at..]));
             town.trim().len() >= 10 && brands::is_town(town.trim())
         })?;
-        Some(Self { start, is_american: true })
+        Some(Self {
+            start,
+            is_american: true,
+        })
     }
 }
 
@@ -97,19 +134,38 @@ fn is_no_value(next: &Word<'_>) -> bool {
 
 /// How many of the first words are the town, in a label that puts it before the name.
 pub(super) fn at_start(words: &[Word<'_>]) -> usize {
-    let known = (1..=words.len().min(TOWN_WORDS_MAX)).rev().find(|length| is_town(&words[..*length]));
-    let known = phrase(words, Class::CutTown).map(|(length, _)| length).or(known);
-    let is_brand_at =
-        |at: &usize| words.get(*at).is_some_and(|word| brands::find(word.rest, Some(Country::France)).is_some());
+    let known = (1..=words.len().min(TOWN_WORDS_MAX))
+        .rev()
+        .find(|length| is_town(&words[..*length]));
+    let known = phrase(words, Class::CutTown)
+        .map(|(length, _)| length)
+        .or(known);
+    let is_brand_at = |at: &usize| {
+        words
+            .get(*at)
+            .is_some_and(|word| brands::find(word.rest, Some(Country::France)).is_some())
+    };
     let is = |at: usize, class| words.get(at).is_some_and(|word| word.is(class));
-    let fits = |length: usize| words.get(..length).is_some_and(|town| joined(town).len() <= TOWN_LETTERS_MAX);
+    let fits = |length: usize| {
+        words
+            .get(..length)
+            .is_some_and(|town| joined(town).len() <= TOWN_LETTERS_MAX)
+    };
     let mut length = known.unwrap_or(1 + usize::from(is(0, Class::TownStart)));
     // After a known town, an article begins the shop's name.
-    if fits(length + 1) && (is(length, Class::TownLink) || (known.is_none() && is(length, Class::TownArticle))) {
-        length += if fits(length + 2) { 2 } else { usize::from(!is(length, Class::TownStart)) };
+    if fits(length + 1)
+        && (is(length, Class::TownLink) || (known.is_none() && is(length, Class::TownArticle)))
+    {
+        length += if fits(length + 2) {
+            2
+        } else {
+            usize::from(!is(length, Class::TownStart))
+        };
     }
     let first = known.unwrap_or(1);
-    let before_brand = (first..=TOWN_WORDS_MAX).take_while(|at| *at == first || fits(*at)).find(is_brand_at);
+    let before_brand = (first..=TOWN_WORDS_MAX)
+        .take_while(|at| *at == first || fits(*at))
+        .find(is_brand_at);
     let has_name = words.get(length).is_some() && !begins(&words[length..], Class::End);
     before_brand.unwrap_or(if has_name { length } else { 0 })
 }

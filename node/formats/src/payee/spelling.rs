@@ -1,12 +1,14 @@
 //! Spells names alike however a bank prints them, and reads the lists of names that are built in.
 //!
-//! A list has sections, each under a `[title]`. Empty lines and lines that begin with `#` are skipped.
+//! A list has sections, each under a `[title]`. Empty lines and lines that begin with `#` are
+//! skipped.
 
 use std::{collections::HashSet, sync::LazyLock};
 
 use unicode_normalization::{UnicodeNormalization, char::is_combining_mark};
 
-/// Only this many characters of a text are read. A transfer's purpose has 140, and banks add their own words.
+/// Only this many characters of a text are read. A transfer's purpose has 140, and banks add their
+/// own words.
 const CHARACTERS_MAX: usize = 400;
 const TOWN_WORDS_MAX: usize = 5;
 /// The word that stands for `&` and for "and" in each language.
@@ -14,17 +16,21 @@ pub(super) const AND: &str = "&";
 
 static TOWNS: LazyLock<HashSet<String>> = LazyLock::new(|| {
     let towns = entries(include_str!("brands/towns.txt"));
-    towns.map(|(_, town)| words(town).iter().map(|word| shortened(word)).collect()).collect()
+    towns
+        .map(|(_, town)| words(town).iter().map(|word| shortened(word)).collect())
+        .collect()
 });
 
-/// Splits a text into words of small letters, and numbers. `Müller`, `MUELLER` and `MULLER` become the same word.
+/// Splits a text into words of small letters, and numbers. `Müller`, `MUELLER` and `MULLER` become
+/// the same word.
 pub(super) fn words(text: &str) -> Vec<String> {
     let (mut words, mut last) = (Vec::<String>::new(), ' ');
     let mut add = |letter: char| {
         let goes_on = last.is_alphanumeric() && last.is_numeric() == letter.is_numeric();
         match words.last_mut() {
             _ if letter == '&' => words.push(AND.to_owned()),
-            _ if !letter.is_alphanumeric() || (letter == 'e' && matches!(last, 'a' | 'o' | 'u')) => {}
+            _ if !letter.is_alphanumeric()
+                || (letter == 'e' && matches!(last, 'a' | 'o' | 'u')) => {}
             Some(word) if goes_on => word.push(letter),
             _ => words.push(letter.into()),
         }
@@ -35,10 +41,17 @@ pub(super) fn words(text: &str) -> Vec<String> {
             _ if letter.is_ascii() => add(letter.to_ascii_lowercase()),
             'ß' => "ss".chars().for_each(&mut add),
             'œ' | 'Œ' => add('o'),
-            _ => letter.to_lowercase().nfd().filter(|part| !is_combining_mark(*part)).for_each(&mut add),
+            _ => letter
+                .to_lowercase()
+                .nfd()
+                .filter(|part| !is_combining_mark(*part))
+                .for_each(&mut add),
         }
     }
-    for word in words.iter_mut().filter(|word| matches!(word.as_str(), "and" | "et" | "und")) {
+    for word in words
+        .iter_mut()
+        .filter(|word| matches!(word.as_str(), "and" | "et" | "und"))
+    {
         AND.clone_into(word);
     }
     words
@@ -66,11 +79,15 @@ fn shortened(word: &str) -> &str {
 /// The lines of a list, each with the title of its section.
 pub(super) fn lines(list: &'static str) -> impl Iterator<Item = (&'static str, &'static str)> {
     let mut title = "";
-    list.lines().filter(|line| !line.is_empty() && !line.starts_with('#')).filter_map(move |line| {
-        let new = line.strip_prefix('[').and_then(|line| line.strip_suffix(']'));
-        title = new.unwrap_or(title);
-        new.is_none().then_some((title, line))
-    })
+    list.lines()
+        .filter(|line| !line.is_empty() && !line.starts_with('#'))
+        .filter_map(move |line| {
+            let new = line
+                .strip_prefix('[')
+                .and_then(|line| line.strip_suffix(']'));
+            title = new.unwrap_or(title);
+            new.is_none().then_some((title, line))
+        })
 }
 
 /// The entries of a list that separates them by commas, each with the title of its section.

@@ -2,17 +2,32 @@
 
 use super::*;
 
-/// Each line is `[[TYPE|]COUNTERPARTY|]DESCRIPTION => NAME[, CATEGORY]`. `?` marks a name that is no company's, and `-`
-/// stands for no payee.
+/// Each line is `[[TYPE|]COUNTERPARTY|]DESCRIPTION => NAME[,
+/// CATEGORY]`. `?` marks a name that is no company's, and `-` stands for no payee.
 fn check(lines: &str) {
     let wrong = lines.lines().filter_map(|line| {
         let (label, expected) = line.trim().split_once(" => ")?;
         let mut parts = label.rsplit('|');
         let [description, counterparty, typed] = [(); 3].map(|()| parts.next().unwrap_or_default());
-        let guess = Guess::of(&Texts { counterparty, description, types: vec![typed], ..Texts::default() });
-        let name = |payee: Payee| format!("{}{}", if payee.is_company() { "" } else { "?" }, payee.name);
+        let guess = Guess::of(&Texts {
+            counterparty,
+            description,
+            types: vec![typed],
+            ..Texts::default()
+        });
+        let name = |payee: Payee| {
+            format!(
+                "{}{}",
+                if payee.is_company() { "" } else { "?" },
+                payee.name
+            )
+        };
         let name = guess.payee.map_or("-".to_owned(), name);
-        let found = if expected.contains(", ") { format!("{name}, {}", guess.category) } else { name };
+        let found = if expected.contains(", ") {
+            format!("{name}, {}", guess.category)
+        } else {
+            name
+        };
         (found != expected).then(|| format!("{label} => {found}, and not {expected}\n"))
     });
     let wrong: String = wrong.collect();
@@ -222,7 +237,11 @@ fn a_shop_is_told_from_the_brand_that_it_resembles() {
 fn payments_with_the_same_pattern_differ_only_in_numbers_and_references() {
     let pattern = |description| {
         let mut pattern = Vec::new();
-        Texts { description, ..Texts::default() }.write_pattern(&mut pattern);
+        Texts {
+            description,
+            ..Texts::default()
+        }
+        .write_pattern(&mut pattern);
         pattern
     };
     assert_eq!(pattern("CB LIDL1234 12/03"), pattern("CB LIDL5678 14/04"));

@@ -1,8 +1,9 @@
 //! Guesses a category from the words of a name (`BOULANGERIE`) or of a purpose (`Miete`).
 //!
-//! The words are in `trades/`. A section's title is its category, and `[none]` has what only looks like a trade. An
-//! entry is up to four words. `boulang*` stands for the beginning of a word, and `*apotheke` for its end. `?hotel` is
-//! weak: other businesses are named after it, so any other entry wins. Otherwise the first in the text wins.
+//! The words are in `trades/`. A section's title is its category, and `[none]` has what only looks
+//! like a trade. An entry is up to four words. `boulang*` stands for the beginning of a word, and
+//! `*apotheke` for its end. `?hotel` is weak: other businesses are named after it, so any other
+//! entry wins. Otherwise the first in the text wins.
 
 use std::{collections::HashMap, sync::LazyLock};
 
@@ -12,17 +13,25 @@ const PHRASE_WORDS_MAX: usize = 4;
 /// The shortest and the longest beginning or end of a word that an entry can name. Bytes.
 const AFFIX_BYTES: std::ops::RangeInclusive<usize> = 4..=24;
 /// What follows one of these says where a business is, as in `Café du Théâtre`.
-const PREPOSITIONS: [&str; 11] = ["de", "du", "des", "am", "an", "im", "beim", "zum", "zur", "at", "of"];
+const PREPOSITIONS: [&str; 11] = [
+    "de", "du", "des", "am", "an", "im", "beim", "zum", "zur", "at", "of",
+];
 /// The word after one of these is the name of a street.
 const STREET_BEFORE: [&str; 7] = ["rue", "ru", "avenu", "av", "bd", "boulevard", "quai"];
 /// The word before one of these is the name of a street.
-const STREET_AFTER: [&str; 9] = ["street", "road", "rd", "lane", "ave", "blvd", "strasse", "str", "platz"];
+const STREET_AFTER: [&str; 9] = [
+    "street", "road", "rd", "lane", "ave", "blvd", "strasse", "str", "platz",
+];
 
-static TRADES: LazyLock<Keywords> = LazyLock::new(|| Keywords::read(include_str!("trades/trades.txt")));
-static PURPOSES: LazyLock<Keywords> = LazyLock::new(|| Keywords::read(include_str!("trades/purposes.txt")));
-static HEADINGS: LazyLock<Keywords> = LazyLock::new(|| Keywords::read(include_str!("trades/headings.txt")));
+static TRADES: LazyLock<Keywords> =
+    LazyLock::new(|| Keywords::read(include_str!("trades/trades.txt")));
+static PURPOSES: LazyLock<Keywords> =
+    LazyLock::new(|| Keywords::read(include_str!("trades/purposes.txt")));
+static HEADINGS: LazyLock<Keywords> =
+    LazyLock::new(|| Keywords::read(include_str!("trades/headings.txt")));
 
-/// The category for a bank's or a person's own heading, such as `Lebensmittel`, or for a merchant category code.
+/// The category for a bank's or a person's own heading, such as `Lebensmittel`, or for a merchant
+/// category code.
 #[must_use]
 pub fn of_heading(text: &str) -> Option<&'static str> {
     match text.trim() {
@@ -31,11 +40,14 @@ pub fn of_heading(text: &str) -> Option<&'static str> {
             category::of_code(code.parse().ok()?)
         }
         id if category::ALL.contains(&id) => category::named(id),
-        text => HEADINGS.find(text).map_or_else(|| of_purpose(text), |found| found.category),
+        text => HEADINGS
+            .find(text)
+            .map_or_else(|| of_purpose(text), |found| found.category),
     }
 }
 
-/// The category of the trade that a name mentions. Streets and the towns that are known are passed over.
+/// The category of the trade that a name mentions. Streets and the towns that are known are passed
+/// over.
 #[must_use]
 pub fn of_name(name: &str) -> Option<&'static str> {
     TRADES.find(name)?.category
@@ -46,7 +58,11 @@ pub fn of_name(name: &str) -> Option<&'static str> {
 pub fn of_purpose(text: &str) -> Option<&'static str> {
     let found = PURPOSES.find(text)?;
     // "Fees" are the bank's, unless they follow the name of a school.
-    if found.is_weak && found.at > 0 { of_name(text).or(found.category) } else { found.category }
+    if found.is_weak && found.at > 0 {
+        of_name(text).or(found.category)
+    } else {
+        found.category
+    }
 }
 
 pub(super) fn of_words(words: &[String]) -> Option<&'static str> {
@@ -55,7 +71,9 @@ pub(super) fn of_words(words: &[String]) -> Option<&'static str> {
 
 /// The category and the number of words of the trade with which these words begin.
 pub(super) fn leading(words: &[String]) -> Option<(&'static str, usize)> {
-    TRADES.leading(words).and_then(|(found, length)| Some((found.category?, length)))
+    TRADES
+        .leading(words)
+        .and_then(|(found, length)| Some((found.category?, length)))
 }
 
 /// A list of words with their categories.
@@ -83,7 +101,11 @@ impl Keywords {
                 _ if entry.contains('*') => &mut all.endings,
                 _ => &mut all.phrases,
             };
-            let found = KeywordMatch { category: category::named(title), is_weak: entry.starts_with('?'), at: 0 };
+            let found = KeywordMatch {
+                category: category::named(title),
+                is_weak: entry.starts_with('?'),
+                at: 0,
+            };
             table.insert(without_and(spelling::words(entry)).join(" "), found);
         }
         all
@@ -95,19 +117,29 @@ impl Keywords {
 
     fn find_in(&self, words: Vec<String>) -> Option<KeywordMatch> {
         let words = without_and(words);
-        let is_in = |list: &[&str], at: usize| words.get(at).is_some_and(|word| list.contains(&word.as_str()));
+        let is_in = |list: &[&str], at: usize| {
+            words
+                .get(at)
+                .is_some_and(|word| list.contains(&word.as_str()))
+        };
         let (mut at, mut weak) = (0, None::<KeywordMatch>);
         while at < words.len() {
             let town = spelling::town_length(&words[at..]).unwrap_or(0);
-            let Some((found, length)) = self.leading(&words[at..]).filter(|(_, length)| *length > town) else {
+            let Some((found, length)) = self
+                .leading(&words[at..])
+                .filter(|(_, length)| *length > town)
+            else {
                 at += town.max(1);
                 continue;
             };
             // An article may stand between, as in `rue de la Poste`.
-            let follows = |list: &[&str], reach: usize| (at.saturating_sub(reach)..at).any(|at| is_in(list, at));
+            let follows = |list: &[&str], reach: usize| {
+                (at.saturating_sub(reach)..at).any(|at| is_in(list, at))
+            };
             let is_place = follows(&STREET_BEFORE, 3)
                 || is_in(&STREET_AFTER, at + length)
-                || (follows(&PREPOSITIONS, 2) && weak.is_some_and(|weak| weak.category != Some("bank")));
+                || (follows(&PREPOSITIONS, 2)
+                    && weak.is_some_and(|weak| weak.category != Some("bank")));
             match found.is_weak {
                 _ if is_place => {}
                 false if found.category.is_some() => return Some(KeywordMatch { at, ..found }),
@@ -124,7 +156,11 @@ impl Keywords {
         let (mut key, mut phrase) = (String::with_capacity(64), None);
         for (word, length) in words.iter().zip(1..=PHRASE_WORDS_MAX) {
             key.push_str(word);
-            phrase = self.phrases.get(&key).map(|found| (*found, length)).or(phrase);
+            phrase = self
+                .phrases
+                .get(&key)
+                .map(|found| (*found, length))
+                .or(phrase);
             key.push(' ');
         }
         phrase.or_else(|| {
@@ -132,7 +168,11 @@ impl Keywords {
             let sizes = || AFFIX_BYTES.rev().filter(|size| *size <= word.len());
             // The end of a German compound says what it is, so it comes first.
             let ending = sizes().find_map(|size| self.endings.get(word.get(word.len() - size..)?));
-            Some((*ending.or_else(|| sizes().find_map(|size| self.beginnings.get(word.get(..size)?)))?, 1))
+            Some((
+                *ending
+                    .or_else(|| sizes().find_map(|size| self.beginnings.get(word.get(..size)?)))?,
+                1,
+            ))
         })
     }
 }
@@ -162,7 +202,9 @@ mod tests {
                     words => !entry.contains('*') && (1..=PHRASE_WORDS_MAX).contains(&words.len()),
                 };
                 let is_known = title == "none" || category::ALL.contains(&title);
-                let first = *seen.entry((words, entry.contains('*'), entry.ends_with('*'))).or_insert(title);
+                let first = *seen
+                    .entry((words, entry.contains('*'), entry.ends_with('*')))
+                    .or_insert(title);
                 if !fits || !is_known || first != title {
                     wrong.push((title, entry));
                 }

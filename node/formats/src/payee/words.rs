@@ -12,13 +12,16 @@ use super::{brands::Country, key};
 /// The most words that are read of one label, and the most in an entry of the table.
 const WORDS_MAX: usize = 48;
 const PHRASE_WORDS_MAX: usize = 4;
-const DOMAIN_ENDINGS: [&str; 13] = ["com", "fr", "de", "co", "uk", "net", "org", "eu", "io", "gov", "gouv", "tv", "ai"];
+const DOMAIN_ENDINGS: [&str; 13] = [
+    "com", "fr", "de", "co", "uk", "net", "org", "eu", "io", "gov", "gouv", "tv", "ai",
+];
 
 /// What a word or a phrase does in a label. It may have several classes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(super) enum Class {
-    /// These four stand in front of the name, or in a column for the type, and tell the means of payment.
+    /// These four stand in front of the name, or in a column for the type, and tell the means of
+    /// payment.
     Card,
     Debit,
     Transfer,
@@ -63,7 +66,8 @@ pub(super) enum Class {
     CardMark,
     DebitMark,
     TransferMark,
-    /// These count in a column for the type: the codes of OFX, ISO 20022, SWIFT and of single banks.
+    /// These count in a column for the type: the codes of OFX, ISO 20022, SWIFT and of single
+    /// banks.
     CardCode,
     DebitCode,
     TransferCode,
@@ -100,13 +104,17 @@ pub(super) struct Entry {
 
 impl Entry {
     pub(super) fn is(self, classes: impl AsRef<[Class]>) -> bool {
-        classes.as_ref().iter().any(|class| self.classes & (1 << *class as u8) != 0)
+        classes
+            .as_ref()
+            .iter()
+            .any(|class| self.classes & (1 << *class as u8) != 0)
     }
 }
 
 static TABLE: LazyLock<HashMap<String, Entry>> = LazyLock::new(|| {
     let languages: BTreeMap<String, BTreeMap<Class, String>> =
-        toml::from_str(include_str!("words.toml")).expect("the table is built in, and a test reads it");
+        toml::from_str(include_str!("words.toml"))
+            .expect("the table is built in, and a test reads it");
     let mut table: HashMap<String, Entry> = HashMap::new();
     for (language, lists) in &languages {
         let country = match language.as_str() {
@@ -157,15 +165,36 @@ impl<'t> Word<'t> {
         let mut entry = TABLE.get(&key).copied().unwrap_or_default();
         if entry.classes == 0 && text.contains('-') {
             // `Online-Überweisung` counts as its parts do, and `Jean-Luc` as a given name.
-            let parts: Vec<Entry> =
-                text.split('-').map(|part| TABLE.get(&compact(part)).copied().unwrap_or_default()).collect();
-            let banks = [Class::Lead, Class::Card, Class::Debit, Class::Transfer, Class::Standing, Class::Generic];
-            if parts.iter().all(|part| part.is(banks)) || parts.iter().all(|part| part.is(Class::Given)) {
+            let parts: Vec<Entry> = text
+                .split('-')
+                .map(|part| TABLE.get(&compact(part)).copied().unwrap_or_default())
+                .collect();
+            let banks = [
+                Class::Lead,
+                Class::Card,
+                Class::Debit,
+                Class::Transfer,
+                Class::Standing,
+                Class::Generic,
+            ];
+            if parts.iter().all(|part| part.is(banks))
+                || parts.iter().all(|part| part.is(Class::Given))
+            {
                 let classes = parts.iter().fold(0, |all, part| all | part.classes);
-                entry = Entry { classes, ..parts.last().copied().unwrap_or_default() };
+                entry = Entry {
+                    classes,
+                    ..parts.last().copied().unwrap_or_default()
+                };
             }
         }
-        Self { text, rest, gap, digits: key.bytes().filter(u8::is_ascii_digit).count(), key, entry }
+        Self {
+            text,
+            rest,
+            gap,
+            digits: key.bytes().filter(u8::is_ascii_digit).count(),
+            key,
+            entry,
+        }
     }
 
     pub(super) fn is(&self, classes: impl AsRef<[Class]>) -> bool {
@@ -175,25 +204,36 @@ impl<'t> Word<'t> {
     /// Whether banks use it in their own part of a label.
     pub(super) fn is_banks(&self) -> bool {
         use Class::{Card, Charge, Debit, End, Fee, Generic, Lead, Month, Purpose, Transfer};
-        self.is([Generic, Lead, Card, Debit, Transfer, Charge, Fee, End, Purpose, Month])
+        self.is([
+            Generic, Lead, Card, Debit, Transfer, Charge, Fee, End, Purpose, Month,
+        ])
     }
 
     /// Whether it is a number, a date, a reference or a masked card number.
     pub(super) fn is_code(&self) -> bool {
         let is_masked = self.key.len() > 2 && self.key.bytes().all(|letter| letter == b'x');
-        self.digits > 1 || (self.digits == 1 && self.key.len() == 1) || is_masked || self.text.starts_with('#')
+        self.digits > 1
+            || (self.digits == 1 && self.key.len() == 1)
+            || is_masked
+            || self.text.starts_with('#')
     }
 
     /// The letters in front of a number that is glued to them, as in `FOURNIL75PARIS`.
     pub(super) fn before_digits(&self) -> Option<Self> {
-        let (letters, rest) = self.text.split_at(self.text.find(|letter: char| letter.is_ascii_digit())?);
-        let is_one_number = !rest.trim_start_matches(|letter: char| !letter.is_alphabetic()).contains(char::is_numeric);
+        let (letters, rest) = self
+            .text
+            .split_at(self.text.find(|letter: char| letter.is_ascii_digit())?);
+        let is_one_number = !rest
+            .trim_start_matches(|letter: char| !letter.is_alphabetic())
+            .contains(char::is_numeric);
         let letters = letters.trim_end_matches(|letter: char| !letter.is_alphabetic());
         (is_one_number && letters.len() >= 3).then(|| Self::new(letters, self.rest, self.gap))
     }
 
     pub(super) fn is_domain(&self) -> bool {
-        self.text.rsplit_once('.').is_some_and(|(name, ending)| name.len() > 1 && is_domain_ending(ending))
+        self.text
+            .rsplit_once('.')
+            .is_some_and(|(name, ending)| name.len() > 1 && is_domain_ending(ending))
     }
 
     pub(super) fn is_in_capitals(&self) -> bool {
@@ -208,7 +248,9 @@ fn compact(text: &str) -> String {
 }
 
 fn is_domain_ending(text: &str) -> bool {
-    DOMAIN_ENDINGS.iter().any(|ending| ending.eq_ignore_ascii_case(text))
+    DOMAIN_ENDINGS
+        .iter()
+        .any(|ending| ending.eq_ignore_ascii_case(text))
 }
 
 /// The gap that a character makes, given the word so far and the text after it.
@@ -218,8 +260,16 @@ fn gap(letter: char, word: &str, after: &str) -> Option<Gap> {
         ',' | ':' | '/' if word.ends_with(is_digit) && after.starts_with(is_digit) => None,
         '/' if word.len() == 1 && after.starts_with(char::is_alphabetic) => None,
         '.' => {
-            let next = after.split(|letter: char| !letter.is_alphabetic()).next().unwrap_or_default();
-            let follows_word = word.chars().rev().take_while(|letter| letter.is_alphabetic()).count() >= 3;
+            let next = after
+                .split(|letter: char| !letter.is_alphabetic())
+                .next()
+                .unwrap_or_default();
+            let follows_word = word
+                .chars()
+                .rev()
+                .take_while(|letter| letter.is_alphabetic())
+                .count()
+                >= 3;
             let is_space = follows_word && next.len() >= 2 && !is_domain_ending(next);
             (is_space || word.eq_ignore_ascii_case("www")).then_some(Gap::Space)
         }
@@ -238,9 +288,16 @@ pub(super) fn split(label: &str) -> Vec<Word<'_>> {
         let (text, next) = (&label[start..at], at + letter.len_utf8());
         let found = gap(letter, text, label.get(next..).unwrap_or_default());
         // A number sign begins a word of its own.
-        let Some(found) = found.or((letter == '#' && !text.is_empty()).then_some(Gap::Space)) else { continue };
+        let Some(found) = found.or((letter == '#' && !text.is_empty()).then_some(Gap::Space))
+        else {
+            continue;
+        };
         if text.contains(char::is_alphanumeric) || matches!(text, "&" | "+") {
-            words.push(Word::new(text, &label[start..], before.unwrap_or(Gap::Space)));
+            words.push(Word::new(
+                text,
+                &label[start..],
+                before.unwrap_or(Gap::Space),
+            ));
             before = Some(found);
         } else {
             before = before.max(Some(found)).max(Some(Gap::Wide));
@@ -253,15 +310,23 @@ pub(super) fn split(label: &str) -> Vec<Word<'_>> {
     words
 }
 
-/// The longest entry of one of these classes with which the words begin, and the number of its words.
-pub(super) fn phrase(words: &[Word<'_>], classes: impl AsRef<[Class]> + Copy) -> Option<(usize, Entry)> {
+/// The longest entry of one of these classes with which the words begin, and the number of its
+/// words.
+pub(super) fn phrase(
+    words: &[Word<'_>],
+    classes: impl AsRef<[Class]> + Copy,
+) -> Option<(usize, Entry)> {
     let first = words.first()?;
     let mut found = first.is(classes).then_some((1, first.entry));
     if first.entry.begins_phrase {
         let mut text = first.key.clone();
         for (length, word) in (2..=PHRASE_WORDS_MAX).zip(&words[1..]) {
             text.extend([" ", word.key.as_str()]);
-            found = TABLE.get(&text).filter(|entry| entry.is(classes)).map(|entry| (length, *entry)).or(found);
+            found = TABLE
+                .get(&text)
+                .filter(|entry| entry.is(classes))
+                .map(|entry| (length, *entry))
+                .or(found);
         }
     }
     found
@@ -283,7 +348,10 @@ mod tests {
     #[test]
     fn each_entry_is_written_as_a_label_is_read() {
         for entry in TABLE.keys() {
-            assert!(*entry == key(entry) && (1..=PHRASE_WORDS_MAX).contains(&split(entry).len()), "{entry:?}");
+            assert!(
+                *entry == key(entry) && (1..=PHRASE_WORDS_MAX).contains(&split(entry).len()),
+                "{entry:?}"
+            );
         }
     }
 }

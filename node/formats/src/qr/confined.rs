@@ -9,7 +9,8 @@ use allod_qr::ReadError;
 /// The largest code holds 7,089 digits, and JSON may write six bytes for one character.
 const ANSWER_MAX_BYTES: usize = 64 * 1024;
 
-/// A small file can hold the largest picture, so these don't grow with it. That picture takes about 800 MiB.
+/// A small file can hold the largest picture, so these don't grow with it. That picture takes about
+/// 800 MiB.
 const LIMITS: Limits = Limits {
     memory_bytes: Allowance::fixed(2_048 * MIB),
     processor_seconds: Allowance::fixed(120),
@@ -22,7 +23,9 @@ pub static PICTURE: Job = Job::new("picture", LIMITS, work);
 
 /// Returns the text of the QR code in a picture file. This blocks.
 pub fn scan(file: &[u8]) -> Result<Result<String, ReadError>, Stopped> {
-    PICTURE.run(&(), Cursor::new(file), Some(file.len() as u64))?.json(ANSWER_MAX_BYTES)
+    PICTURE
+        .run(&(), Cursor::new(file), Some(file.len() as u64))?
+        .json(ANSWER_MAX_BYTES)
 }
 
 fn work(parent: &Parent) -> io::Result<()> {

@@ -1,7 +1,7 @@
 //! Tells whether a mail is a mail server's report about another mail, and what it reports.
 //!
-//! A standard report (RFC 3464) says so in its `Action` lines. Many servers write only prose, which counts if its
-//! sender or its subject is that of a report.
+//! A standard report (RFC 3464) says so in its `Action` lines. Many servers write only prose, which
+//! counts if its sender or its subject is that of a report.
 
 use itertools::Itertools;
 use mail_parser::Message;
@@ -23,7 +23,8 @@ pub enum Delivery {
 
 /// How much of a report's prose is searched. The returned mail follows it.
 const PROSE_BYTES: usize = 2_000;
-const DAEMONS: &str = "mailer-daemon|mailer_daemon|mailerdaemon|postmaster|post_master|mail delivery|<>";
+const DAEMONS: &str =
+    "mailer-daemon|mailer_daemon|mailerdaemon|postmaster|post_master|mail delivery|<>";
 const FAILURE_SUBJECTS: &str = "undeliver|returned mail|returned to sender|failure notice|delivery fail|\
     mail failure|delivery status notification|could not be delivered|non remis|non distribu|unzustellbar";
 const DELAY_SUBJECTS: &str = "delay|warning|still being retried|retardé|différé|verzögert";
@@ -40,26 +41,45 @@ fn has(text: &str, phrases: &str) -> bool {
 
 /// What a mail reports. `raw` is its undecoded body, and `text` is what a person would read.
 pub(super) fn reported(mail: &Message<'_>, raw: &str, text: &str) -> Option<Delivery> {
-    let header = |name: &'static str| mail.header_raw(name).unwrap_or_default().trim().to_lowercase();
-    let (media, subject) = (header("content-type"), mail.subject().unwrap_or_default().to_lowercase());
+    let header = |name: &'static str| {
+        mail.header_raw(name)
+            .unwrap_or_default()
+            .trim()
+            .to_lowercase()
+    };
+    let (media, subject) = (
+        header("content-type"),
+        mail.subject().unwrap_or_default().to_lowercase(),
+    );
     let is_report = media.starts_with("multipart/report");
     if is_report && has(&media, "disposition-notification|feedback-report") {
         return Some(Delivery::Other);
     }
     let names_failed = !header("x-failed-recipients").is_empty();
-    let (is_daemon, has_subject) = (has(&header("from"), DAEMONS), has(&subject, FAILURE_SUBJECTS));
-    // A clerk may forward a bounce, or write about one. A notice of absence has no return path either.
+    let (is_daemon, has_subject) = (
+        has(&header("from"), DAEMONS),
+        has(&subject, FAILURE_SUBJECTS),
+    );
+    // A clerk may forward a bounce, or write about one. A notice of absence has no return path
+    // either.
     let says_so = has_subject || text.contains("Could not be delivered to");
     if !(is_report || names_failed || is_daemon || (says_so && header("return-path") == "<>")) {
         return None;
     }
-    let status = mail.parts.iter().find(|part| mime::media_type(part).ends_with("delivery-status"));
-    let status = status.and_then(|part| mime::content(mail, part)).unwrap_or_default();
+    let status = mail
+        .parts
+        .iter()
+        .find(|part| mime::media_type(part).ends_with("delivery-status"));
+    let status = status
+        .and_then(|part| mime::content(mail, part))
+        .unwrap_or_default();
     if let Some(delivery) = action(&String::from_utf8_lossy(&status)).or_else(|| action(raw)) {
         return Some(delivery);
     }
     let prose = if text.trim().is_empty() { raw } else { text };
-    let prose = prose[..prose.floor_char_boundary(PROSE_BYTES)].split_whitespace().join(" ");
+    let prose = prose[..prose.floor_char_boundary(PROSE_BYTES)]
+        .split_whitespace()
+        .join(" ");
     let prose = prose.to_lowercase();
     if has(&subject, DELAY_SUBJECTS) || has(&prose, DELAYS) {
         Some(Delivery::Delayed)
@@ -72,9 +92,17 @@ pub(super) fn reported(mail: &Message<'_>, raw: &str, text: &str) -> Option<Deli
 /// The worst of a report's `Action` lines.
 fn action(status: &str) -> Option<Delivery> {
     let lower = status.to_ascii_lowercase();
-    let actions: Vec<&str> = lower.lines().filter_map(|line| Some(line.strip_prefix("action:")?.trim())).collect();
-    let outcomes =
-        [("fail", Delivery::Failed), ("delayed", Delivery::Delayed), ("deliver|relayed|expanded", Delivery::Other)];
-    let worst = outcomes.into_iter().find(|(words, _)| actions.iter().any(|action| has(action, words)));
+    let actions: Vec<&str> = lower
+        .lines()
+        .filter_map(|line| Some(line.strip_prefix("action:")?.trim()))
+        .collect();
+    let outcomes = [
+        ("fail", Delivery::Failed),
+        ("delayed", Delivery::Delayed),
+        ("deliver|relayed|expanded", Delivery::Other),
+    ];
+    let worst = outcomes
+        .into_iter()
+        .find(|(words, _)| actions.iter().any(|action| has(action, words)));
     worst.map(|(_, delivery)| delivery)
 }

@@ -1,8 +1,8 @@
 //! Tests of the importers on files that other programs wrote.
 //!
-//! These files belong to other projects, and some name real people. So they are outside the repository, in
-//! `../shared/samples`, and nothing here quotes them but counts, days and amounts. Their `expected.json` says what an
-//! independent reader found in them.
+//! These files belong to other projects, and some name real people. So they are outside the
+//! repository, in `../shared/samples`, and nothing here quotes them but counts, days and amounts.
+//! Their `expected.json` says what an independent reader found in them.
 
 use std::{
     fs,
@@ -100,10 +100,17 @@ impl Samples {
     /// Reads a file without being told its format. Only tables and JSON are told a kind.
     fn read(&self, name: &str) -> Result<Imported, ImportError> {
         let is_statement = STATEMENTS.iter().any(|(statement, ..)| *statement == name);
-        let other = if name.contains("contact") { "contact" } else { "sample" };
+        let other = if name.contains("contact") {
+            "contact"
+        } else {
+            "sample"
+        };
         let kind = kind(if is_statement { "transaction" } else { other });
         let is_told = name.starts_with("csv/") || name.starts_with("json/");
-        crate::read_as_written(&self.bytes(name), Hints::of(name, None, is_told.then_some(&kind)))
+        crate::read_as_written(
+            &self.bytes(name),
+            Hints::of(name, None, is_told.then_some(&kind)),
+        )
     }
 }
 
@@ -114,33 +121,60 @@ fn shared_samples_hold_what_an_independent_reader_found() {
     let expected: Json = serde_json::from_slice(&samples.bytes("expected.json")).unwrap();
     let (mut wrong, mut compared) = (Vec::new(), 0);
     for (name, found) in expected["files"].as_object().unwrap() {
-        let counted = FOLDERS.iter().find(|(folder, _)| name.split('/').next() == Some(folder));
-        let Some(count) = counted.and_then(|(_, word)| found[word].as_u64()) else { continue };
+        let counted = FOLDERS
+            .iter()
+            .find(|(folder, _)| name.split('/').next() == Some(folder));
+        let Some(count) = counted.and_then(|(_, word)| found[word].as_u64()) else {
+            continue;
+        };
         let read = samples.read(name);
-        // The other reader also counts payments that are not booked yet, and opening balances in QIF.
+        // The other reader also counts payments that are not booked yet, and opening balances in
+        // QIF.
         let is_counted = |reason: &Reason| {
-            matches!(reason, Reason::Pending {}) || (name.starts_with("qif/") && matches!(reason, Reason::Balance {}))
+            matches!(reason, Reason::Pending {})
+                || (name.starts_with("qif/") && matches!(reason, Reason::Balance {}))
         };
         let left_out = read.iter().flat_map(reasons).filter(is_counted).count();
-        if read.as_ref().map_or(0, |imported| (imported.records.len() + left_out) as u64) != count {
-            wrong.push(format!("{name}: not {count} records: {:?}", read.map(|imported| imported.skipped)));
+        if read
+            .as_ref()
+            .map_or(0, |imported| (imported.records.len() + left_out) as u64)
+            != count
+        {
+            wrong.push(format!(
+                "{name}: not {count} records: {:?}",
+                read.map(|imported| imported.skipped)
+            ));
             continue;
         }
-        let (Ok(imported), 0) = (read, left_out) else { continue };
+        let (Ok(imported), 0) = (read, left_out) else {
+            continue;
+        };
         for pair in found["values"].as_array().into_iter().flatten() {
             let key = pair[0].as_str().unwrap();
-            let numbered = key.split_once('.').and_then(|(at, what)| Some((at.parse().ok()?, what)));
+            let numbered = key
+                .split_once('.')
+                .and_then(|(at, what)| Some((at.parse().ok()?, what)));
             let (at, what): (usize, _) = numbered.unwrap_or((0, key));
-            let field = FIELDS.iter().find(|(theirs, _)| *theirs == what).map(|(_, field)| *field);
-            let (Some(field), Some(theirs)) = (field, pair[1].as_str()) else { continue };
+            let field = FIELDS
+                .iter()
+                .find(|(theirs, _)| *theirs == what)
+                .map(|(_, field)| *field);
+            let (Some(field), Some(theirs)) = (field, pair[1].as_str()) else {
+                continue;
+            };
             let ours = rows(&imported, field).swap_remove(at);
             compared += 1;
-            if ours.trim() != theirs.trim() && (field != "amount" || Decimal::parse(&ours) != Decimal::parse(theirs)) {
+            if ours.trim() != theirs.trim()
+                && (field != "amount" || Decimal::parse(&ours) != Decimal::parse(theirs))
+            {
                 wrong.push(format!("{name}: {key}"));
             }
         }
     }
-    assert!(wrong.is_empty() && compared > 50, "{compared} values were compared: {wrong:#?}");
+    assert!(
+        wrong.is_empty() && compared > 50,
+        "{compared} values were compared: {wrong:#?}"
+    );
 }
 
 #[test]
@@ -149,8 +183,14 @@ fn shared_samples_of_statements_add_up_and_begin_on_their_day() {
     let samples = Samples::found();
     for (name, count, sum) in STATEMENTS {
         let amounts = rows(&samples.read(name).expect(name), "amount");
-        let found = amounts.iter().try_fold(Decimal::new(0, 0), |sum, amount| sum.plus(Decimal::parse(amount)?));
-        assert_eq!((amounts.len(), found), (count, Decimal::parse(sum)), "{name}");
+        let found = amounts.iter().try_fold(Decimal::new(0, 0), |sum, amount| {
+            sum.plus(Decimal::parse(amount)?)
+        });
+        assert_eq!(
+            (amounts.len(), found),
+            (count, Decimal::parse(sum)),
+            "{name}"
+        );
     }
     for (name, first) in [
         ("camt053/camt053.v8.xml", "2014-12-31|EUR"),
@@ -170,11 +210,21 @@ fn shared_samples_of_statements_add_up_and_begin_on_their_day() {
         ("qif/splits-short-year.qif", "2000-01-01|"),
         ("qif/uk-dmy.qif", "2017-12-22|"),
     ] {
-        assert_eq!(rows(&samples.read(name).expect(name), "date currency")[0], first, "{name}");
+        assert_eq!(
+            rows(&samples.read(name).expect(name), "date currency")[0],
+            first,
+            "{name}"
+        );
     }
     let readings = samples.read("espi/test_usage_data_01.xml").unwrap();
-    assert_eq!(rows(&readings, "to amount unit cost")[0], "2012-03-01T05:15:00Z|0.282|kWh|0.00974");
-    assert_eq!(rows(&samples.read("ical/radicale-0827.ics").unwrap(), "from")[0], "2017-10-09T18:30:00Z");
+    assert_eq!(
+        rows(&readings, "to amount unit cost")[0],
+        "2012-03-01T05:15:00Z|0.282|kWh|0.00974"
+    );
+    assert_eq!(
+        rows(&samples.read("ical/radicale-0827.ics").unwrap(), "from")[0],
+        "2017-10-09T18:30:00Z"
+    );
 }
 
 #[test]
@@ -194,7 +244,11 @@ fn shared_samples_without_an_expectation_lose_nothing() {
         ("vcard/v40-ical4j.vcf", 1),
     ] {
         let imported = samples.read(name).expect(name);
-        assert_eq!((imported.records.len(), &imported.skipped[..]), (count, &[][..]), "{name}");
+        assert_eq!(
+            (imported.records.len(), &imported.skipped[..]),
+            (count, &[][..]),
+            "{name}"
+        );
     }
 }
 
@@ -203,15 +257,37 @@ fn shared_samples_without_an_expectation_lose_nothing() {
 fn shared_samples_that_are_damaged_are_named_by_line() {
     let samples = Samples::found();
     let skipped = samples.read("csv/broken-malformed.tsv").unwrap().skipped;
-    assert!([3, 6].iter().all(|line| skipped.iter().any(|skip| skip.place == Position::Line(*line))), "{skipped:?}");
+    assert!(
+        [3, 6].iter().all(|line| skipped
+            .iter()
+            .any(|skip| skip.place == Position::Line(*line))),
+        "{skipped:?}"
+    );
     let remarks = samples.read("csv/quotes-csv85.csv").unwrap();
-    assert_eq!(remarks.records.len() + remarks.skipped.len(), 7, "{:?}", remarks.skipped);
+    assert_eq!(
+        remarks.records.len() + remarks.skipped.len(),
+        7,
+        "{:?}",
+        remarks.skipped
+    );
     for name in ["csv/latin1-tab.csv", "csv/broken-quotes-141.csv"] {
-        assert!(matches!(samples.read(name), Err(ImportError::NoHeader { line: 1, .. })), "{name}");
+        assert!(
+            matches!(
+                samples.read(name),
+                Err(ImportError::NoHeader { line: 1, .. })
+            ),
+            "{name}"
+        );
     }
-    for (name, count) in [("ofx/broken-date-missing.ofx", 3), ("camt053/broken-camt053.v2.wrong.xml", 0)] {
+    for (name, count) in [
+        ("ofx/broken-date-missing.ofx", 3),
+        ("camt053/broken-camt053.v2.wrong.xml", 0),
+    ] {
         let refused = samples.read(name);
-        assert!(matches!(refused, Err(ImportError::NothingFound { skipped, .. }) if skipped.len() == count), "{name}");
+        assert!(
+            matches!(refused, Err(ImportError::NothingFound { skipped, .. }) if skipped.len() == count),
+            "{name}"
+        );
     }
 }
 
@@ -220,12 +296,20 @@ fn shared_samples_that_are_damaged_are_named_by_line() {
 fn shared_samples_of_statements_may_be_rewritten_or_cut_off() {
     let samples = Samples::found();
     // This table is in windows-1250, which the rewriting does not support.
-    for (name, ..) in STATEMENTS.into_iter().filter(|(name, ..)| *name != "csv/latin1-semicolon.csv") {
+    for (name, ..) in STATEMENTS
+        .into_iter()
+        .filter(|(name, ..)| *name != "csv/latin1-semicolon.csv")
+    {
         if name.starts_with("csv/") {
             is_the_same_when_rewritten(name, &samples.bytes(name), "transaction");
         }
     }
-    for name in ["ofx/bank_medium.ofx", "qif/uk-dmy.qif", "mt940/abnamro.sta", "camt053/camt053.v8.xml"] {
+    for name in [
+        "ofx/bank_medium.ofx",
+        "qif/uk-dmy.qif",
+        "mt940/abnamro.sta",
+        "camt053/camt053.v8.xml",
+    ] {
         invents_nothing_when_cut_off(name, &samples.bytes(name));
     }
 }

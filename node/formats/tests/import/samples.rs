@@ -8,7 +8,9 @@ use allod_protocol::model::value::Type;
 use crate::{holds, kind, lacks, paths};
 
 fn sample(name: &str) -> Vec<u8> {
-    let path = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../../tests/samples").join(name);
+    let path = PathBuf::from(env!("CARGO_MANIFEST_DIR"))
+        .join("../../tests/samples")
+        .join(name);
     fs::read(&path).unwrap_or_else(|missing| panic!("{}: {missing}", path.display()))
 }
 
@@ -50,17 +52,29 @@ fn nothing_of_a_sample_is_skipped_and_a_second_reading_is_the_same() {
         .collect();
     assert_eq!(counts, [1, 1, 1, 1, 2, 1, 1, 3, 1, 1, 1, 3, 2, 1, 1]);
     let files = ["vcard", "json"].map(|folder| {
-        let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../../tests/samples").join(folder);
+        let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR"))
+            .join("../../tests/samples")
+            .join(folder);
         fs::read_dir(folder).unwrap().count()
     });
-    let tested = SAMPLES.iter().filter(|(name, _)| !name.starts_with("csv/")).count();
-    assert_eq!(files.iter().sum::<usize>(), tested, "a sample without a test");
+    let tested = SAMPLES
+        .iter()
+        .filter(|(name, _)| !name.starts_with("csv/"))
+        .count();
+    assert_eq!(
+        files.iter().sum::<usize>(),
+        tested,
+        "a sample without a test"
+    );
 }
 
 #[test]
 fn version_2_1_has_quoted_printable_bare_types_and_old_encodings() {
     let imported = read("vcard/v21-office.vcf", "contact");
-    assert_eq!((imported.format, imported.notes.encoding), (Format::VCard, "UTF-8"));
+    assert_eq!(
+        (imported.format, imported.notes.encoding),
+        (Format::VCard, "UTF-8")
+    );
     assert_eq!(paths(&imported), ["contact/maëlle-quillon"]);
     holds(
         &imported.records[0],
@@ -68,11 +82,19 @@ fn version_2_1_has_quoted_printable_bare_types_and_old_encodings() {
             ("name", Text, "Maëlle Quillon"),
             ("organisation", Text, "Fenwick, Oar & Daughters"),
             ("department", Text, "Sails"),
-            ("note", Text, "Met at the regatta.\nOwes me a rope.\n\nCall before noon.\n"),
+            (
+                "note",
+                Text,
+                "Met at the regatta.\nOwes me a rope.\n\nCall before noon.\n",
+            ),
             ("phone_2", Text, "ask at the desk"),
             ("phone_2.label", Text, "work, fax"),
             ("city", Text, "Douarnenez"),
-            ("label", Text, "Shed 4\n9 quai des Mouettes\n29100 Douarnenez"),
+            (
+                "label",
+                Text,
+                "Shed 4\n9 quai des Mouettes\n29100 Douarnenez",
+            ),
             ("birthday", Date, "1977-11-09"),
             ("key", Bytes, "(120 bytes)"),
             ("key.media_type", Text, "x509"),
@@ -82,7 +104,13 @@ fn version_2_1_has_quoted_printable_bare_types_and_old_encodings() {
     );
     let old = read("vcard/v21-windows-1252.vcf", "contact");
     assert_eq!(old.notes.encoding, "windows-1252");
-    holds(&old.records[0], &[("name", Text, "Jürgen Größl"), ("street", Text, "Am Mühlenfließ 2")]);
+    holds(
+        &old.records[0],
+        &[
+            ("name", Text, "Jürgen Größl"),
+            ("street", Text, "Am Mühlenfließ 2"),
+        ],
+    );
 }
 
 #[test]
@@ -102,7 +130,11 @@ fn a_group_gives_a_property_its_label() {
             ("street_2", Text, "The Old Maltings"),
             ("birthday", Date, "1931-04-30"),
             ("url", Text, "https://wrenfield.example"),
-            ("note", Text, "Sings bass.\nKeeps bees, and sells the honey."),
+            (
+                "note",
+                Text,
+                "Sings bass.\nKeeps bees, and sells the honey.",
+            ),
         ],
     );
     assert!(lacks(card, "phone.label"), "a bare TEL says nothing more");
@@ -112,11 +144,23 @@ fn a_group_gives_a_property_its_label() {
 fn odd_types_impossible_days_and_values_that_are_addresses_are_kept() {
     let messenger = read("vcard/v30-messenger.vcf", "contact");
     assert_eq!(paths(&messenger), ["contact/fontanero-iker-24h"]);
-    holds(&messenger.records[0], &[("phone_2.label", Text, "signal"), ("note", Text, "Calderas\nbaños")]);
+    holds(
+        &messenger.records[0],
+        &[
+            ("phone_2.label", Text, "signal"),
+            ("note", Text, "Calderas\nbaños"),
+        ],
+    );
 
     let two = read("vcard/v40-two-cards.vcf", "contact");
-    assert_eq!(paths(&two), ["contact/öztürk-selin", "contact/prof-lutz-ähnlich-chor"]);
-    holds(&two.records[0], &[("uid", Text, "0b7d52e6-31c4-4a0f-9d18-6e2f7a3c5b90")]);
+    assert_eq!(
+        paths(&two),
+        ["contact/öztürk-selin", "contact/prof-lutz-ähnlich-chor"]
+    );
+    holds(
+        &two.records[0],
+        &[("uid", Text, "0b7d52e6-31c4-4a0f-9d18-6e2f7a3c5b90")],
+    );
     holds(
         &two.records[1],
         &[
@@ -159,7 +203,11 @@ fn a_program_may_have_properties_of_its_own() {
             ("department_2", Text, "Stairs"),
             ("birthday", Date, "2001-09-05"),
             ("birthday_2.property", Text, "BDAY;ALTID=1"),
-            ("photo_url", Text, "https://example.org/members/ilse/portraits/summer/the-one-with-the-oars.jpg"),
+            (
+                "photo_url",
+                Text,
+                "https://example.org/members/ilse/portraits/summer/the-one-with-the-oars.jpg",
+            ),
             ("x-seat", Text, "bow"),
             ("impp_2", Text, "pigeon:loft-9"),
             ("categories", List, "Rowing"),
@@ -167,20 +215,43 @@ fn a_program_may_have_properties_of_its_own() {
         ],
     );
     let north = "X-CLUBENCODED-6D656D626572736869703A726F77696E672D73656374696F6E2D6E6F727468";
-    let named = card.fields.iter().find(|(_, value)| value.to_string() == north).expect("the long name is kept");
+    let named = card
+        .fields
+        .iter()
+        .find(|(_, value)| value.to_string() == north)
+        .expect("the long name is kept");
     let base = named.0.as_str().strip_suffix(".property").unwrap();
     holds(card, &[(base, Text, "Captain")]);
-    assert_eq!(card.fields.iter().filter(|(name, _)| name.as_str().starts_with("x-clubencoded-")).count(), 4);
+    assert_eq!(
+        card.fields
+            .iter()
+            .filter(|(name, _)| name.as_str().starts_with("x-clubencoded-"))
+            .count(),
+        4
+    );
 }
 
 #[test]
 fn bank_tables_become_transactions() {
     let dutch = read("csv/quoted-decimal-comma.csv", "transaction");
-    assert_eq!((dutch.format, dutch.notes.separator, dutch.notes.encoding), (Format::Csv, Some(','), "UTF-8"));
-    assert_eq!(paths(&dutch)[..2], ["transaction/2026-02-11-e900a218bb46", "transaction/2026-02-12-ea04bcb49b20"]);
+    assert_eq!(
+        (dutch.format, dutch.notes.separator, dutch.notes.encoding),
+        (Format::Csv, Some(','), "UTF-8")
+    );
+    assert_eq!(
+        paths(&dutch)[..2],
+        [
+            "transaction/2026-02-11-e900a218bb46",
+            "transaction/2026-02-12-ea04bcb49b20"
+        ]
+    );
     holds(
         &dutch.records[0],
-        &[("date", Date, "2026-02-11"), ("amount", Decimal, "-4.62"), ("counterparty", Text, "LANTERN HOSTING")],
+        &[
+            ("date", Date, "2026-02-11"),
+            ("amount", Decimal, "-4.62"),
+            ("counterparty", Text, "LANTERN HOSTING"),
+        ],
     );
 
     let german = read("csv/german-quoted.csv", "transaction");
@@ -197,7 +268,10 @@ fn bank_tables_become_transactions() {
     );
 
     let czech = read("csv/czech-1250.csv", "transaction");
-    assert_eq!((czech.notes.separator, czech.notes.encoding), (Some(';'), "windows-1250"));
+    assert_eq!(
+        (czech.notes.separator, czech.notes.encoding),
+        (Some(';'), "windows-1250")
+    );
     assert_eq!(paths(&czech), ["transaction/2026-06-19-9b22ecc8ba67"]);
     assert_eq!(czech.notes.columns[4].0, "Typ transakce");
     holds(
@@ -259,7 +333,11 @@ fn json_is_flattened_and_keeps_what_is_deeper() {
         &card.records[0],
         &[
             ("name", Text, "Hana Morikawa"),
-            ("localizations.ja.name_components_0_phonetic", Text, "もりかわ"),
+            (
+                "localizations.ja.name_components_0_phonetic",
+                Text,
+                "もりかわ",
+            ),
             ("preferred_languages.l1.pref", Integer, "1"),
         ],
     );
@@ -270,7 +348,11 @@ fn json_is_flattened_and_keeps_what_is_deeper() {
         &visit.records[0],
         &[
             ("place.position.lat", Decimal, "48.093"),
-            ("place.position.address_lines", List, "1 jetée Nord, Douarnenez"),
+            (
+                "place.position.address_lines",
+                List,
+                "1 jetée Nord, Douarnenez",
+            ),
             ("with", Text, r#"[{"id":"31","seats":[4,5]}]"#),
             ("badge.picture.sizes", List, "32, 64"),
         ],
@@ -279,10 +361,24 @@ fn json_is_flattened_and_keeps_what_is_deeper() {
 
 #[test]
 fn ids_are_never_made_from_what_somebody_assigned() {
-    let assigned = ["0b7d52e6", "c81f0a37", "NL00TEST", "5550003334", "7700441902", "pay_7Hq2", "48100273", "6f20c9d1"];
+    let assigned = [
+        "0b7d52e6",
+        "c81f0a37",
+        "NL00TEST",
+        "5550003334",
+        "7700441902",
+        "pay_7Hq2",
+        "48100273",
+        "6f20c9d1",
+    ];
     for (name, word) in SAMPLES {
         for path in paths(&read(name, word)) {
-            assert!(assigned.iter().all(|id| !path.to_lowercase().contains(&id.to_lowercase())), "{path}");
+            assert!(
+                assigned
+                    .iter()
+                    .all(|id| !path.to_lowercase().contains(&id.to_lowercase())),
+                "{path}"
+            );
         }
     }
 }

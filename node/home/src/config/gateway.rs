@@ -1,6 +1,7 @@
 //! Carries the table `[gateway]` of the settings through a backup.
 //!
-//! The certificate and its key are not in the backup, since a thief of it could then pose as the gateway.
+//! The certificate and its key are not in the backup, since a thief of it could then pose as the
+//! gateway.
 
 use std::path::Path;
 
@@ -14,21 +15,40 @@ impl GatewaySettings {
     #[must_use]
     pub fn to_text(&self) -> String {
         // Only a path that is not UTF-8 can't be written, and no settings file holds one.
-        if *self == Self::default() { String::new() } else { toml::to_string(self).unwrap_or_default() }
+        if *self == Self::default() {
+            String::new()
+        } else {
+            toml::to_string(self).unwrap_or_default()
+        }
     }
 
-    /// Adds a backup's lines to the settings of a new home. If the certificate or its key is not on this machine, the
-    /// address becomes a comment, since the node would not start and so would hear no revocation.
+    /// Adds a backup's lines to the settings of a new home. If the certificate or its key is not on
+    /// this machine, the address becomes a comment, since the node would not start and so would
+    /// hear no revocation.
     pub fn restore(home: &Path, lines: &str) -> Result<(), Failure> {
-        let found = toml::from_str::<Self>(lines).ok().filter(|found| *found != Self::default());
-        let Some(mut gateway) = found else { return Ok(()) };
-        let lacks_a_file = gateway.tls_cert.iter().chain(&gateway.tls_key).any(|file| !home.join(file).exists());
+        let found = toml::from_str::<Self>(lines)
+            .ok()
+            .filter(|found| *found != Self::default());
+        let Some(mut gateway) = found else {
+            return Ok(());
+        };
+        let lacks_a_file = gateway
+            .tls_cert
+            .iter()
+            .chain(&gateway.tls_key)
+            .any(|file| !home.join(file).exists());
         let off = gateway.address.take_if(|_| lacks_a_file);
         // A line break would end the comment.
         let off = off.filter(|address| !address.contains(char::is_control));
-        let off = off.map(|address| format!("# address = {}\n", super::quoted(&address))).unwrap_or_default();
+        let off = off
+            .map(|address| format!("# address = {}\n", super::quoted(&address)))
+            .unwrap_or_default();
         edit(home, |text, _: IgnoredAny| {
-            *text = format!("{}\n[gateway]\n{off}{}", text.replace(GATEWAY_EXAMPLE, ""), gateway.to_text());
+            *text = format!(
+                "{}\n[gateway]\n{off}{}",
+                text.replace(GATEWAY_EXAMPLE, ""),
+                gateway.to_text()
+            );
         })
     }
 }
@@ -45,9 +65,19 @@ mod tests {
     #[test]
     fn an_address_with_line_breaks_writes_no_settings() {
         let home = tempfile::tempdir().unwrap();
-        Settings::new("n".to_owned(), "shop".to_owned(), KindWord::Vendor, 1).write(home.path()).unwrap();
-        GatewaySettings::restore(home.path(), "address = \"a\\nprivate_webhooks = true\\n#\"\ntls_cert = 'a'").unwrap();
-        assert!(!fs::read_to_string(home.path().join(FILE)).unwrap().contains("\nprivate_webhooks = true"));
+        Settings::new("n".to_owned(), "shop".to_owned(), KindWord::Vendor, 1)
+            .write(home.path())
+            .unwrap();
+        GatewaySettings::restore(
+            home.path(),
+            "address = \"a\\nprivate_webhooks = true\\n#\"\ntls_cert = 'a'",
+        )
+        .unwrap();
+        assert!(
+            !fs::read_to_string(home.path().join(FILE))
+                .unwrap()
+                .contains("\nprivate_webhooks = true")
+        );
     }
 
     #[test]
@@ -58,12 +88,17 @@ mod tests {
         for has_files in [true, false] {
             let home = tempfile::tempdir().unwrap();
             let home = home.path();
-            Settings::new("n".to_owned(), "shop".to_owned(), KindWord::Vendor, 1).write(home).unwrap();
+            Settings::new("n".to_owned(), "shop".to_owned(), KindWord::Vendor, 1)
+                .write(home)
+                .unwrap();
             for file in ["a.crt", "a.key"].iter().filter(|_| has_files) {
                 fs::write(home.join(file), "").unwrap();
             }
             GatewaySettings::restore(home, &before.to_text()).unwrap();
-            assert_eq!(Settings::load(home).unwrap().gateway.address.is_some(), has_files);
+            assert_eq!(
+                Settings::load(home).unwrap().gateway.address.is_some(),
+                has_files
+            );
             let text = fs::read_to_string(home.join(FILE)).unwrap();
             fs::write(home.join(FILE), text.replace("# address", "address")).unwrap();
             assert_eq!(Settings::load(home).unwrap().gateway, before);

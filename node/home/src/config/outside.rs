@@ -1,4 +1,5 @@
-//! The file `outside.toml`, in which a company's node remembers its router's port and when customers reached it.
+//! The file `outside.toml`, in which a company's node remembers its router's port and when
+//! customers reached it.
 //!
 //! Both are true only of this machine and its network, so no backup holds the file.
 
@@ -16,7 +17,8 @@ const OUTSIDE_FILE: &str = "outside.toml";
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct OutsideFile {
-    /// The outer addresses that the router last forwarded. The router is asked only while there are some.
+    /// The outer addresses that the router last forwarded. The router is asked only while there are
+    /// some.
     pub forwarded: Vec<String>,
     /// When a customer last called directly from outside.
     pub reached_ms: Option<u64>,
@@ -32,7 +34,8 @@ impl OutsideFile {
     pub fn load(home: &Path) -> Self {
         let text = read_small(&home.join(OUTSIDE_FILE)).unwrap_or_default();
         let file = toml::from_str::<Self>(&text).ok();
-        file.filter(|file| super::announced(&file.forwarded).is_ok()).unwrap_or_default()
+        file.filter(|file| super::announced(&file.forwarded).is_ok())
+            .unwrap_or_default()
     }
 
     /// Saves the file, durably.

@@ -15,7 +15,8 @@ use super::read_small;
 
 const PORTS_FILE: &str = "ports.toml";
 
-/// The port that the system chose for each address with port 0. It is reused, so that peers find the node again.
+/// The port that the system chose for each address with port 0. It is reused, so that peers find
+/// the node again.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct Ports(BTreeMap<String, u16>);
@@ -34,28 +35,42 @@ impl Ports {
         toml::from_str(&text).unwrap_or_default()
     }
 
-    /// Replaces port 0 by the remembered port if that is free, or else by a new one. Other addresses are returned
-    /// unchanged.
+    /// Replaces port 0 by the remembered port if that is free, or else by a new one. Other
+    /// addresses are returned unchanged.
     pub fn choose(&mut self, address: &str) -> String {
-        let remembered = self.0.get(address).and_then(|port| try_port(address, *port));
-        let Some((port, chosen)) = remembered.or_else(|| try_port(address, 0)) else { return address.to_owned() };
+        let remembered = self
+            .0
+            .get(address)
+            .and_then(|port| try_port(address, *port));
+        let Some((port, chosen)) = remembered.or_else(|| try_port(address, 0)) else {
+            return address.to_owned();
+        };
         self.0.insert(address.to_owned(), port);
         chosen
     }
 
-    /// Replaces port 0 by the remembered port, even if that is taken, because a company's customers dial it. A new
-    /// address gets the port of the other addresses, or else `first`.
+    /// Replaces port 0 by the remembered port, even if that is taken, because a company's customers
+    /// dial it. A new address gets the port of the other addresses, or else `first`.
     pub fn keep(&mut self, address: &str, first: u16) -> String {
         let ends = [("/tcp/0", "tcp", ""), ("/udp/0/quic-v1", "udp", "/quic-v1")];
-        let Some((end, transport, suffix)) = ends.into_iter().find(|(end, ..)| address.ends_with(end)) else {
+        let Some((end, transport, suffix)) =
+            ends.into_iter().find(|(end, ..)| address.ends_with(end))
+        else {
             return address.to_owned();
         };
         let host = &address[..address.len() - end.len()];
         if !host.starts_with("/ip") || dial_address(&format!("{host}/tcp/{first}")).is_none() {
             return address.to_owned();
         }
-        let of_others = self.0.iter().find(|(other, _)| other.ends_with(end)).map(|(_, port)| *port);
-        let port = self.0.entry(address.to_owned()).or_insert(of_others.unwrap_or(first));
+        let of_others = self
+            .0
+            .iter()
+            .find(|(other, _)| other.ends_with(end))
+            .map(|(_, port)| *port);
+        let port = self
+            .0
+            .entry(address.to_owned())
+            .or_insert(of_others.unwrap_or(first));
         format!("{host}/{transport}/{port}{suffix}")
     }
 
@@ -71,13 +86,23 @@ impl Ports {
     }
 }
 
-/// Binds `port` for a moment in place of an address's port 0. Returns the port that was bound, and the address with it.
+/// Binds `port` for a moment in place of an address's port 0. Returns the port that was bound, and
+/// the address with it.
 fn try_port(address: &str, port: u16) -> Option<(u16, String)> {
-    let ["", family, ip, ref rest @ ..] = address.split('/').collect::<Vec<_>>()[..] else { return None };
-    let ip = ip.parse::<IpAddr>().ok().filter(|ip| family == if ip.is_ipv4() { "ip4" } else { "ip6" })?;
+    let ["", family, ip, ref rest @ ..] = address.split('/').collect::<Vec<_>>()[..] else {
+        return None;
+    };
+    let ip = ip
+        .parse::<IpAddr>()
+        .ok()
+        .filter(|ip| family == if ip.is_ipv4() { "ip4" } else { "ip6" })?;
     let (bound, transport, suffix) = match rest {
         ["tcp", "0"] => (TcpListener::bind((ip, port)).ok()?.local_addr(), "tcp", ""),
-        ["udp", "0", "quic-v1"] => (UdpSocket::bind((ip, port)).ok()?.local_addr(), "udp", "/quic-v1"),
+        ["udp", "0", "quic-v1"] => (
+            UdpSocket::bind((ip, port)).ok()?.local_addr(),
+            "udp",
+            "/quic-v1",
+        ),
         _ => return None,
     };
     let port = bound.ok()?.port();
@@ -108,11 +133,25 @@ mod tests {
     #[test]
     fn a_company_keeps_its_port_also_at_another_address() {
         let mut ports = Ports::default();
-        assert_eq!(ports.keep("/ip4/127.0.0.1/tcp/0", 12_345), "/ip4/127.0.0.1/tcp/12345");
-        assert_eq!(ports.keep("/ip4/127.0.0.1/tcp/0", 23_456), "/ip4/127.0.0.1/tcp/12345");
+        assert_eq!(
+            ports.keep("/ip4/127.0.0.1/tcp/0", 12_345),
+            "/ip4/127.0.0.1/tcp/12345"
+        );
+        assert_eq!(
+            ports.keep("/ip4/127.0.0.1/tcp/0", 23_456),
+            "/ip4/127.0.0.1/tcp/12345"
+        );
         assert_eq!(ports.keep("/ip6/::/tcp/0", 23_456), "/ip6/::/tcp/12345");
-        assert_eq!(ports.keep("/ip6/::/udp/0/quic-v1", 23_456), "/ip6/::/udp/23456/quic-v1");
-        for other in ["/ip4/127.0.0.1/tcp/4001", "/dns/x/tcp/0", "junk", "/ip4/::1/tcp/0"] {
+        assert_eq!(
+            ports.keep("/ip6/::/udp/0/quic-v1", 23_456),
+            "/ip6/::/udp/23456/quic-v1"
+        );
+        for other in [
+            "/ip4/127.0.0.1/tcp/4001",
+            "/dns/x/tcp/0",
+            "junk",
+            "/ip4/::1/tcp/0",
+        ] {
             assert_eq!(ports.keep(other, 23_456), other);
         }
     }
@@ -120,11 +159,19 @@ mod tests {
     #[test]
     fn an_address_with_a_port_stays_as_it_is() {
         let mut ports = Ports::default();
-        for address in
-            ["/ip4/127.0.0.1/tcp/4001", "/ip4/127.0.0.1/udp/4001/quic-v1", "/dns/x/tcp/0", "junk", "/ip4/::1/tcp/0"]
-        {
+        for address in [
+            "/ip4/127.0.0.1/tcp/4001",
+            "/ip4/127.0.0.1/udp/4001/quic-v1",
+            "/dns/x/tcp/0",
+            "junk",
+            "/ip4/::1/tcp/0",
+        ] {
             assert_eq!(ports.choose(address), address);
         }
-        assert!(ports.choose("/ip4/127.0.0.1/udp/0/quic-v1").ends_with("/quic-v1"));
+        assert!(
+            ports
+                .choose("/ip4/127.0.0.1/udp/0/quic-v1")
+                .ends_with("/quic-v1")
+        );
     }
 }

@@ -45,7 +45,12 @@ impl PostgresSettings {
 
 impl Settings {
     pub(super) fn with_paths_from(mut self, home: &Path) -> Self {
-        if let Some(PostgresSettings { url_file, secret_file, .. }) = &mut self.store.postgres {
+        if let Some(PostgresSettings {
+            url_file,
+            secret_file,
+            ..
+        }) = &mut self.store.postgres
+        {
             (*url_file, *secret_file) = (home.join(&url_file), home.join(&secret_file));
         }
         self

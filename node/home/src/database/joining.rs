@@ -1,7 +1,8 @@
 //! Makes a home that holds only settings, for a shard that exists or for a new one.
 //!
-//! The home is marked as unfinished, as in `init`, and names a new shard before the database has it. So repeating an
-//! interrupted join finishes the same shard. Joining it by its number does that too.
+//! The home is marked as unfinished, as in `init`, and names a new shard before the database has
+//! it. So repeating an interrupted join finishes the same shard. Joining it by its number does that
+//! too.
 
 use std::{path::Path, sync::Arc};
 
@@ -24,16 +25,29 @@ use crate::{
     init::Unfinished,
 };
 
-/// Makes the home, and returns its shard's number and the company's name. Without `wanted` it adds a shard.
-pub fn join(dir: &Path, files: &PostgresSettings, wanted: Option<u8>) -> Result<(u8, String), Failure> {
+/// Makes the home, and returns its shard's number and the company's name. Without `wanted` it adds
+/// a shard.
+pub fn join(
+    dir: &Path,
+    files: &PostgresSettings,
+    wanted: Option<u8>,
+) -> Result<(u8, String), Failure> {
     init::confirm_free(dir)?;
     let database = open(files)?;
     if seizing::row(&database, 0)?.is_none_or(|first| first.state == State::Filling) {
         return Err(NodeRefusal::ShardFilling { shard: 0 }.into());
     }
-    let wanted = if wanted.is_some() { wanted } else { begun_in(dir, &database)? };
+    let wanted = if wanted.is_some() {
+        wanted
+    } else {
+        begun_in(dir, &database)?
+    };
     let ShardSettings { node, name, carry } = ShardSettings::read(&database, wanted.unwrap_or(0))?;
-    let node = if wanted.is_some() { node } else { allod_core::own_name::node_id(&mut rng()) };
+    let node = if wanted.is_some() {
+        node
+    } else {
+        allod_core::own_name::node_id(&mut rng())
+    };
     let mut settings = Settings::new(node, name, KindWord::Vendor, ports::free(&mut rng()));
     settings.carry = carry;
 
@@ -41,7 +55,10 @@ pub fn join(dir: &Path, files: &PostgresSettings, wanted: Option<u8>) -> Result<
     home::remove(&dir.join(MARKS_FILE)).with_path(dir)?;
     let shared = ShardSettings::bytes_of(&settings);
     let mut name_in_settings = |shard| {
-        settings.store.postgres = Some(PostgresSettings { shard, ..files.clone() });
+        settings.store.postgres = Some(PostgresSettings {
+            shard,
+            ..files.clone()
+        });
         Ok(settings.write(dir).with_path(dir)?)
     };
     let number = match wanted {
@@ -55,15 +72,28 @@ pub fn join(dir: &Path, files: &PostgresSettings, wanted: Option<u8>) -> Result<
 
 /// The shard that an interrupted join in this directory has added.
 fn begun_in(dir: &Path, database: &Database) -> Result<Option<u8>, Failure> {
-    let Ok(Settings { node, store, .. }) = Settings::load(dir) else { return Ok(None) };
-    let Some(PostgresSettings { shard, .. }) = store.postgres else { return Ok(None) };
+    let Ok(Settings { node, store, .. }) = Settings::load(dir) else {
+        return Ok(None);
+    };
+    let Some(PostgresSettings { shard, .. }) = store.postgres else {
+        return Ok(None);
+    };
     // A shard that has had a writer is no new one, even if this directory was about to join it.
-    let is_left = seizing::row(database, shard)?.is_some_and(|row| row.notice == Default::default());
-    Ok((shard != 0 && is_left && ShardSettings::read(database, shard)?.node == node).then_some(shard))
+    let is_left =
+        seizing::row(database, shard)?.is_some_and(|row| row.notice == Default::default());
+    Ok(
+        (shard != 0 && is_left && ShardSettings::read(database, shard)?.node == node)
+            .then_some(shard),
+    )
 }
 
-/// Adds a shard under the first free number. `before` is called with each number before it is tried.
-fn add(database: &Database, shared: &[u8], mut before: impl FnMut(u8) -> Result<(), Failure>) -> Result<u8, Failure> {
+/// Adds a shard under the first free number. `before` is called with each number before it is
+/// tried.
+fn add(
+    database: &Database,
+    shared: &[u8],
+    mut before: impl FnMut(u8) -> Result<(), Failure>,
+) -> Result<u8, Failure> {
     let (vault, taken) = (new_vault(database)?, database.shards()?);
     for number in (1..=u8::MAX).filter(|number| taken.iter().all(|row| row.shard != *number)) {
         before(number)?;
@@ -74,13 +104,15 @@ fn add(database: &Database, shared: &[u8], mut before: impl FnMut(u8) -> Result<
     Err(NodeRefusal::TooManyShards {}.into())
 }
 
-/// The vault of shard 0 with new keys in all buckets. The 24 words and the blinded names stay the same, and no shard
-/// keeps a key that another one shreds.
+/// The vault of shard 0 with new keys in all buckets. The 24 words and the blinded names stay the
+/// same, and no shard keeps a key that another one shreds.
 fn new_vault(database: &Database) -> Result<Zeroizing<Vec<u8>>, DatabaseError> {
     let (mut vault, rng) = (open_vault(&database.vault(0)?)?, &mut rng());
     for bucket in 0..=u8::MAX {
         vault.finish_rotation(bucket, rng);
-        vault.begin_rotation(bucket, rng).expect("its last rotation has just ended");
+        vault
+            .begin_rotation(bucket, rng)
+            .expect("its last rotation has just ended");
         vault.finish_rotation(bucket, rng);
     }
     Ok(vault.to_bytes(rng))
@@ -91,5 +123,9 @@ fn complete(database: &Arc<Database>, number: u8, dir: &Path) -> Result<(), Fail
     if seizing::row(database, number)?.is_some_and(|row| row.state != State::Filling) {
         return Ok(());
     }
-    seizing::prepare(&seizing::hold(database, number, dir)?, |row| row.state == State::Filling, |_| Ok(()))
+    seizing::prepare(
+        &seizing::hold(database, number, dir)?,
+        |row| row.state == State::Filling,
+        |_| Ok(()),
+    )
 }

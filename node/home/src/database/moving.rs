@@ -9,8 +9,8 @@
 //! remove the home's own copy      the shard
 //! ```
 //!
-//! So there are never two copies that can be served. A shard that is still filling is always copied again, since the
-//! home may have run in between.
+//! So there are never two copies that can be served. A shard that is still filling is always copied
+//! again, since the home may have run in between.
 
 use std::{
     path::{Path, PathBuf},
@@ -71,10 +71,23 @@ impl Move {
             opened => Some(opened?),
         };
         let (home, settings) = (Home::open(dir)?, Settings::load(dir)?);
-        let row = database.as_ref().map(|database| seizing::row(database, 0)).transpose()?.flatten();
-        // A home that names a database may have been served from it, so its own copy goes nowhere else.
-        if settings.store.postgres.as_ref().is_some_and(|named| *named != to || row.is_none()) {
-            return Err(NodeRefusal::MovedElsewhere { path: shown(&dir.join(config::FILE)) }.into());
+        let row = database
+            .as_ref()
+            .map(|database| seizing::row(database, 0))
+            .transpose()?
+            .flatten();
+        // A home that names a database may have been served from it, so its own copy goes nowhere
+        // else.
+        if settings
+            .store
+            .postgres
+            .as_ref()
+            .is_some_and(|named| *named != to || row.is_none())
+        {
+            return Err(NodeRefusal::MovedElsewhere {
+                path: shown(&dir.join(config::FILE)),
+            }
+            .into());
         }
         if let (Some(database), Some(_)) = (&database, &row) {
             confirm_own(database, 0, &settings.node)?;
@@ -85,12 +98,19 @@ impl Move {
             (None, Some(_)) => return Err(NodeRefusal::MovedFromCopy {}.into()),
             (None, None) => Some(to.appended_to(dir)?),
         };
-        Ok(Self { home, settings, to, switch, filled })
+        Ok(Self {
+            home,
+            settings,
+            to,
+            switch,
+            filled,
+        })
     }
 
     /// Whether the vault is still to be moved, and has a passphrase.
     pub fn needs_passphrase(&self) -> Result<bool, Failure> {
-        Ok(self.filled.is_none() && VaultFile::of(self.home.dir()).read()?.protection() == ProtectionKind::Passphrase)
+        Ok(self.filled.is_none()
+            && VaultFile::of(self.home.dir()).read()?.protection() == ProtectionKind::Passphrase)
     }
 
     /// Does what is left of the move, and returns how many rows the shard has.
@@ -102,8 +122,16 @@ impl Move {
         let dir = self.home.dir();
         // The vault goes first, since the rows are useless without it.
         let vault = dir.join(vault_file::FILE);
-        let own: [PathBuf; 4] = [home::unfinished(&vault), vault, dir.join(STORE), dir.join(disk_reserve::FILE)];
-        let removed = own.iter().try_for_each(|path| home::remove(path)).and_then(|()| home::sync_directory(dir));
+        let own: [PathBuf; 4] = [
+            home::unfinished(&vault),
+            vault,
+            dir.join(STORE),
+            dir.join(disk_reserve::FILE),
+        ];
+        let removed = own
+            .iter()
+            .try_for_each(|path| home::remove(path))
+            .and_then(|()| home::sync_directory(dir));
         removed.with_path(dir)?;
         Ok(rows)
     }
@@ -130,9 +158,13 @@ impl Move {
             database.replace_settings(0, &shared)?;
             shard.replace_vault(&vault)?;
             let former = remote();
-            write(&mut remote(), rows_of(&former), |batch, (key, _)| batch.delete(key))?;
+            write(&mut remote(), rows_of(&former), |batch, (key, _)| {
+                batch.delete(key)
+            })?;
             drop(former);
-            write(&mut remote(), rows_of(&*local), |batch, (key, value)| batch.put(key, value))?;
+            write(&mut remote(), rows_of(&*local), |batch, (key, value)| {
+                batch.put(key, value)
+            })?;
             let rows = compare(&*local, &remote())?;
             if *database.vault(0)? != *vault {
                 return Err(NodeRefusal::MoveDiffers {}.into());

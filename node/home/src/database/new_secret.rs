@@ -1,7 +1,7 @@
 //! Replaces the secret of a company's store while no node serves it.
 //!
-//! Whoever has the old secret and a copy of the database also has the keys of the rows. So each shard is first told to
-//! reseal all its rows under new keys, which it does when it runs again.
+//! Whoever has the old secret and a copy of the database also has the keys of the rows. So each
+//! shard is first told to reseal all its rows under new keys, which it does when it runs again.
 
 use std::{path::Path, sync::Arc, thread};
 
@@ -13,7 +13,8 @@ use allod_store::postgres::{Database, DatabaseError, Pace, PostgresStore, Shard,
 use super::{confirm_own, open_vault, read, seizing};
 use crate::{clock::Clock, config::Settings};
 
-/// Seals the store of this home under the secret in another file. After an interruption it can be repeated.
+/// Seals the store of this home under the secret in another file. After an interruption it can be
+/// repeated.
 ///
 /// Returns the path of the home's secret file, which still holds the old secret.
 ///
@@ -21,11 +22,17 @@ use crate::{clock::Clock, config::Settings};
 /// `DatabaseInUse` while any node of the company runs, and `DatabaseSameSecret`.
 pub fn replace(dir: &Path, new_file: &Path) -> Result<String, Failure> {
     let settings = Settings::load(dir)?;
-    let postgres = settings.store.postgres.as_ref().ok_or(NodeRefusal::NotMoved {})?;
+    let postgres = settings
+        .store
+        .postgres
+        .as_ref()
+        .ok_or(NodeRefusal::NotMoved {})?;
     let old_file = postgres.secret_file.display().to_string();
     let _home = Home::open(dir)?;
 
-    let open_with = |file| read(&postgres.url_file, file).map(|(target, secret)| Database::open(target, secret));
+    let open_with = |file| {
+        read(&postgres.url_file, file).map(|(target, secret)| Database::open(target, secret))
+    };
     let database = match (open_with(&postgres.secret_file)?, open_with(new_file)?) {
         (Ok(_), Ok(_)) => return Err(NodeRefusal::DatabaseSameSecret {}.into()),
         // The answer to an earlier attempt was lost.
@@ -42,17 +49,27 @@ pub fn replace(dir: &Path, new_file: &Path) -> Result<String, Failure> {
     }
 
     let (_, new) = read(&postgres.url_file, new_file)?;
-    if database.replace_secret(&new)? { Ok(old_file) } else { Err(NodeRefusal::DatabaseInUse {}.into()) }
+    if database.replace_secret(&new)? {
+        Ok(old_file)
+    } else {
+        Err(NodeRefusal::DatabaseInUse {}.into())
+    }
 }
 
-/// Takes over a shard that nobody serves, and gives it the jobs. It waits out a writer that was killed.
+/// Takes over a shard that nobody serves, and gives it the jobs. It waits out a writer that was
+/// killed.
 fn plan_resealing(shard: &Arc<Shard>) -> Result<(), Failure> {
     let vault = loop {
         match shard.watch()? {
             Watched::TakenOver(vault) => break open_vault(&vault)?,
             Watched::Still => thread::sleep(Pace::default().heartbeat / 2),
             Watched::Written => return Err(NodeRefusal::DatabaseInUse {}.into()),
-            Watched::Filling => return Err(NodeRefusal::ShardFilling { shard: shard.number().into() }.into()),
+            Watched::Filling => {
+                return Err(NodeRefusal::ShardFilling {
+                    shard: shard.number().into(),
+                }
+                .into());
+            }
             Watched::Unknown(error) => return Err(error.into()),
         }
     };

@@ -1,7 +1,8 @@
 //! Accepts a shard whose database went back in time, by the rules of a restore from a backup.
 //!
-//! Nobody serves the shard until the rules have been applied to all its customers. After an interruption they are
-//! applied to all again. That ends logs which nobody has seen, as restoring a backup of a restored home does.
+//! Nobody serves the shard until the rules have been applied to all its customers. After an
+//! interruption they are applied to all again. That ends logs which nobody has seen, as restoring a
+//! backup of a restored home does.
 
 use std::{path::Path, sync::Arc, thread, time::Instant};
 
@@ -31,25 +32,40 @@ pub struct Unserved {
 }
 
 impl Unserved {
-    /// Locks the home, and compares the database with what the home has seen. If the shard seems healthy, this takes
-    /// up to ten seconds to make sure that it has no writer.
+    /// Locks the home, and compares the database with what the home has seen. If the shard seems
+    /// healthy, this takes up to ten seconds to make sure that it has no writer.
     pub fn find(dir: &Path) -> Result<Self, Failure> {
         clock::confirm()?;
         let settings = Settings::load(dir)?;
-        let postgres = settings.store.postgres.as_ref().ok_or(NodeRefusal::NotMoved {})?;
+        let postgres = settings
+            .store
+            .postgres
+            .as_ref()
+            .ok_or(NodeRefusal::NotMoved {})?;
         let (database, number) = (open(postgres)?, postgres.shard);
         // This comes before the look, which would stop another company's shards.
         confirm_own(&database, number, &settings.node)?;
         let home = Home::open(dir)?;
         let shard = seizing::hold(&database, number, dir)?;
         shard.look()?;
-        let row = seizing::row(&database, number)?.ok_or(NodeRefusal::ShardLost { shard: number.into() })?;
+        let row = seizing::row(&database, number)?.ok_or(NodeRefusal::ShardLost {
+            shard: number.into(),
+        })?;
         match row.state {
-            State::Filling => return Err(NodeRefusal::ShardFilling { shard: number.into() }.into()),
+            State::Filling => {
+                return Err(NodeRefusal::ShardFilling {
+                    shard: number.into(),
+                }
+                .into());
+            }
             State::Ready => confirm_still(&database, &row)?,
             State::WentBack | State::Restoring => {}
         }
-        Ok(Self { shard, row, _home: home })
+        Ok(Self {
+            shard,
+            row,
+            _home: home,
+        })
     }
 
     /// The shard's number.
@@ -64,7 +80,8 @@ impl Unserved {
         self.row.state != State::Ready
     }
 
-    /// Applies the rules. Returns the other shards that wait for the same, or may: all, if nobody had noticed.
+    /// Applies the rules. Returns the other shards that wait for the same, or may: all, if nobody
+    /// had noticed.
     pub fn restore(self) -> Result<Vec<u8>, Failure> {
         let (shard, database) = (&self.shard, self.shard.database());
         let is_back = |row: &ShardRow| matches!(row.state, State::WentBack | State::Restoring);
@@ -72,9 +89,13 @@ impl Unserved {
             database.declare_went_back(&self.row)?;
         }
         let rows = database.shards()?;
-        let (own, others): (Vec<_>, Vec<_>) = rows.iter().partition(|row| row.shard == self.number());
+        let (own, others): (Vec<_>, Vec<_>) =
+            rows.iter().partition(|row| row.shard == self.number());
         if !own.into_iter().all(is_back) {
-            return Err(NodeRefusal::ShardServed { shard: self.number().into() }.into());
+            return Err(NodeRefusal::ShardServed {
+                shard: self.number().into(),
+            }
+            .into());
         }
         seizing::prepare(shard, is_back, |vault| {
             let (vault, now, rng) = (open_vault(vault)?, Clock::start().now(), &mut rng());
@@ -82,8 +103,8 @@ impl Unserved {
             step_by_step(&mut store, |view, after| {
                 incarnation::begin(view, &vault, NodeKind::Vendor, now, rng, after)
             })?;
-            // The mirror may have gone back with this database, and must drop what was taken back without a review.
-            // The approval is refused if there is no mirror.
+            // The mirror may have gone back with this database, and must drop what was taken back
+            // without a review. The approval is refused if there is no mirror.
             let mut tx = Tx::new(&store, &vault, rng, now);
             if let Err(StepError::Fault(fault)) = Approve(MIRROR.to_owned()).run(&mut tx) {
                 return Err(fault.into());
@@ -92,7 +113,11 @@ impl Unserved {
             store.commit(&writes)?;
             Ok(())
         })?;
-        Ok(others.into_iter().filter(|row| is_back(row) || !self.is_noticed()).map(|row| row.shard).collect())
+        Ok(others
+            .into_iter()
+            .filter(|row| is_back(row) || !self.is_noticed())
+            .map(|row| row.shard)
+            .collect())
     }
 }
 
@@ -102,7 +127,10 @@ fn confirm_still(database: &Database, row: &ShardRow) -> Result<(), Failure> {
     while row.writer.is_some() && began.elapsed() < pace.takeover {
         thread::sleep(pace.heartbeat / 2);
         if seizing::row(database, row.shard)?.is_none_or(|now| now.position != row.position) {
-            return Err(NodeRefusal::ShardServed { shard: row.shard.into() }.into());
+            return Err(NodeRefusal::ShardServed {
+                shard: row.shard.into(),
+            }
+            .into());
         }
     }
     Ok(())

@@ -12,8 +12,13 @@ use allod_store::postgres::{Database, Pace, Shard, ShardRow};
 /// The last commit of a command that was killed may still arrive, and make a takeover miss.
 const TRIES: usize = 3;
 
-/// A hold on a shard for a command. Unlike a node, a command does not wait for a database that is away.
-pub(super) fn hold(database: &Arc<Database>, shard: u8, home: &Path) -> Result<Arc<Shard>, Failure> {
+/// A hold on a shard for a command. Unlike a node, a command does not wait for a database that is
+/// away.
+pub(super) fn hold(
+    database: &Arc<Database>,
+    shard: u8,
+    home: &Path,
+) -> Result<Arc<Shard>, Failure> {
     let shard = Shard::new(Arc::clone(database), shard, home, Pace::default()).with_path(home)?;
     shard.give_up();
     Ok(shard)
@@ -21,10 +26,14 @@ pub(super) fn hold(database: &Arc<Database>, shard: u8, home: &Path) -> Result<A
 
 /// A shard's row as it is now, if there is one.
 pub(super) fn row(database: &Database, shard: u8) -> Result<Option<ShardRow>, Failure> {
-    Ok(database.shards()?.into_iter().find(|row| row.shard == shard))
+    Ok(database
+        .shards()?
+        .into_iter()
+        .find(|row| row.shard == shard))
 }
 
-/// Takes over a shard that `is_wanted`, does the work with its vault's bytes, and leaves it ready for a node.
+/// Takes over a shard that `is_wanted`, does the work with its vault's bytes, and leaves it ready
+/// for a node.
 pub(super) fn prepare<T>(
     shard: &Arc<Shard>,
     is_wanted: impl Fn(&ShardRow) -> bool,
@@ -32,7 +41,9 @@ pub(super) fn prepare<T>(
 ) -> Result<T, Failure> {
     let prepared = || {
         for _ in 0..TRIES {
-            let Some(row) = row(shard.database(), shard.number())?.filter(&is_wanted) else { break };
+            let Some(row) = row(shard.database(), shard.number())?.filter(&is_wanted) else {
+                break;
+            };
             if let Some(vault) = shard.seize(&row)? {
                 let done = work(&vault)?;
                 shard.declare_ready()?;

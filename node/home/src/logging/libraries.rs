@@ -1,11 +1,12 @@
 //! The warnings and errors of libraries, without their values.
 //!
-//! Libraries put peers, addresses, paths and whole messages into their warnings. So a line is made only of what was
-//! compiled into the program: the module, the line number, and the text if it is a constant. `tracing` does not tell
-//! whether a text is constant, so its events show only their place.
+//! Libraries put peers, addresses, paths and whole messages into their warnings. So a line is made
+//! only of what was compiled into the program: the module, the line number, and the text if it is a
+//! constant. `tracing` does not tell whether a text is constant, so its events show only their
+//! place.
 //!
-//! A stranger can provoke some warnings at will. Each place is therefore logged only when its count doubles, so a
-//! billion warnings take 30 lines.
+//! A stranger can provoke some warnings at will. Each place is therefore logged only when its count
+//! doubles, so a billion warnings take 30 lines.
 
 use std::{
     collections::BTreeMap,
@@ -30,19 +31,27 @@ use super::OURS;
 /// Writes what libraries report through `tracing` or `log`.
 pub(super) struct LibraryLog<W> {
     writer: W,
-    /// The occurrences by module and line. It is bounded by the number of log statements in the program.
+    /// The occurrences by module and line. It is bounded by the number of log statements in the
+    /// program.
     counts: Mutex<BTreeMap<(&'static str, u32), u64>>,
 }
 
 impl<W: for<'a> MakeWriter<'a> + Send + Sync + 'static> LibraryLog<W> {
     pub(super) fn new(writer: W) -> Self {
-        Self { writer, counts: Mutex::default() }
+        Self {
+            writer,
+            counts: Mutex::default(),
+        }
     }
 
     /// Receives the events of `tracing`.
     pub(super) fn into_layer(self, level: LevelFilter) -> impl Layer<Registry> {
         let level = level.min(LevelFilter::WARN);
-        self.with_filter(Targets::new().with_default(level).with_target(OURS, LevelFilter::OFF))
+        self.with_filter(
+            Targets::new()
+                .with_default(level)
+                .with_target(OURS, LevelFilter::OFF),
+        )
     }
 
     /// Receives the records of `log`. Its bridge to `tracing` would hide which texts are constant.
@@ -57,7 +66,13 @@ impl<W: for<'a> MakeWriter<'a> + Send + Sync + 'static> LibraryLog<W> {
     }
 
     /// Takes only static strings, so that no value can be passed.
-    fn report(&self, level: &'static str, module: Option<&'static str>, line: Option<u32>, text: Option<&'static str>) {
+    fn report(
+        &self,
+        level: &'static str,
+        module: Option<&'static str>,
+        line: Option<u32>,
+        text: Option<&'static str>,
+    ) {
         let module = module.unwrap_or("library");
         let line = line.unwrap_or_default();
         let times = self.count(module, line);
@@ -84,7 +99,12 @@ impl<W: for<'a> MakeWriter<'a> + Send + Sync + 'static> LibraryLog<W> {
 impl<W: for<'a> MakeWriter<'a> + Send + Sync + 'static> Layer<Registry> for LibraryLog<W> {
     fn on_event(&self, event: &Event<'_>, _: Context<'_, Registry>) {
         let metadata = event.metadata();
-        self.report(metadata.level().as_str(), metadata.module_path(), metadata.line(), None);
+        self.report(
+            metadata.level().as_str(),
+            metadata.module_path(),
+            metadata.line(),
+            None,
+        );
     }
 }
 
@@ -95,7 +115,12 @@ impl<W: for<'a> MakeWriter<'a> + Send + Sync + 'static> log::Log for LibraryLog<
 
     fn log(&self, record: &log::Record<'_>) {
         if log::Log::enabled(self, record.metadata()) {
-            self.report(record.level().as_str(), record.module_path_static(), record.line(), record.args().as_str());
+            self.report(
+                record.level().as_str(),
+                record.module_path_static(),
+                record.line(),
+                record.args().as_str(),
+            );
         }
     }
 

@@ -31,7 +31,10 @@ pub struct Connection<S> {
 
 impl<S: AsyncRead + AsyncWrite + Unpin> Connection<S> {
     pub fn new(stream: S) -> Self {
-        let (stream, most) = (BufReader::with_capacity(64 << 10, stream), RESPONSE_MAX_BYTES);
+        let (stream, most) = (
+            BufReader::with_capacity(64 << 10, stream),
+            RESPONSE_MAX_BYTES,
+        );
         Self {
             stream,
             tag: 0,
@@ -71,14 +74,24 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Connection<S> {
         }
     }
 
-    /// Runs a command, and shows `note` each untagged response of up to `max_bytes`, without its `* `.
-    pub async fn ask(&mut self, command: &str, max_bytes: usize, note: impl FnMut(&[u8])) -> Result<(), Error> {
+    /// Runs a command, and shows `note` each untagged response of up to `max_bytes`, without its
+    /// `* `.
+    pub async fn ask(
+        &mut self,
+        command: &str,
+        max_bytes: usize,
+        note: impl FnMut(&[u8]),
+    ) -> Result<(), Error> {
         timeout(COMMAND_WITHIN, self.run(command, None, max_bytes, note)).await?
     }
 
     /// Runs a command whose last argument is sent once the server asks for it.
     pub async fn hand_over(&mut self, command: &str, argument: &[u8]) -> Result<(), Error> {
-        timeout(COMMAND_WITHIN, self.run(command, Some(argument), RESPONSE_MAX_BYTES, |_| {})).await?
+        timeout(
+            COMMAND_WITHIN,
+            self.run(command, Some(argument), RESPONSE_MAX_BYTES, |_| {}),
+        )
+        .await?
     }
 
     async fn run(
@@ -95,7 +108,8 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Connection<S> {
         if std::mem::replace(&mut self.is_spent, true) {
             return Err(Error::Unreachable);
         }
-        (self.tag, self.left_bytes, self.has_skipped) = (self.tag.wrapping_add(1), self.command_max_bytes, false);
+        (self.tag, self.left_bytes, self.has_skipped) =
+            (self.tag.wrapping_add(1), self.command_max_bytes, false);
         let tag = format!("a{} ", self.tag);
         self.write(format!("{tag}{command}\r\n").as_bytes()).await?;
         loop {
@@ -107,10 +121,16 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Connection<S> {
                 note(untagged);
             } else if let Some(status) = after(&line, &tag) {
                 self.is_spent = false;
-                let said = status.splitn(2, |byte| *byte == b' ').nth(1).unwrap_or_default();
-                return after(status, "OK").map(drop).ok_or_else(|| Error::rejected(said));
+                let said = status
+                    .splitn(2, |byte| *byte == b' ')
+                    .nth(1)
+                    .unwrap_or_default();
+                return after(status, "OK")
+                    .map(drop)
+                    .ok_or_else(|| Error::rejected(said));
             } else if line.starts_with(b"+") {
-                self.write(argument.take().ok_or(Error::Misbehaved)?).await?;
+                self.write(argument.take().ok_or(Error::Misbehaved)?)
+                    .await?;
                 self.write(b"\r\n").await?;
             } else if !line.is_empty() {
                 return Err(Error::Misbehaved);
@@ -123,19 +143,33 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Connection<S> {
         Ok(self.stream.flush().await?)
     }
 
-    /// One response with its literals, without the last line end. `None` if it was longer than `max_bytes`.
+    /// One response with its literals, without the last line end. `None` if it was longer than
+    /// `max_bytes`.
     async fn response(&mut self, max_bytes: usize) -> Result<Option<Vec<u8>>, Error> {
         let (mut kept, mut tail, mut literal_bytes) = (Some(Vec::new()), Vec::new(), 0);
         loop {
             let arrived = timeout(SILENCE_MAX, self.stream.fill_buf()).await??;
-            let line_bytes = || arrived.iter().position(|byte| *byte == b'\n').map_or(arrived.len(), |at| at + 1);
-            let count = if literal_bytes > 0 { arrived.len().min(literal_bytes) } else { line_bytes() };
+            let line_bytes = || {
+                arrived
+                    .iter()
+                    .position(|byte| *byte == b'\n')
+                    .map_or(arrived.len(), |at| at + 1)
+            };
+            let count = if literal_bytes > 0 {
+                arrived.len().min(literal_bytes)
+            } else {
+                line_bytes()
+            };
             if count == 0 {
                 return Err(Error::Unreachable);
             }
-            self.left_bytes = self.left_bytes.checked_sub(count).ok_or(Error::Misbehaved)?;
+            self.left_bytes = self
+                .left_bytes
+                .checked_sub(count)
+                .ok_or(Error::Misbehaved)?;
             kept.take_if(|kept| kept.len() + count > max_bytes);
-            kept.iter_mut().for_each(|kept| kept.extend_from_slice(&arrived[..count]));
+            kept.iter_mut()
+                .for_each(|kept| kept.extend_from_slice(&arrived[..count]));
             if literal_bytes > 0 {
                 literal_bytes -= count;
             } else {
@@ -145,10 +179,13 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Connection<S> {
             self.stream.consume(count);
             if tail.ends_with(b"\n") {
                 let Some(announced) = literal(&std::mem::take(&mut tail)) else {
-                    kept.iter_mut().for_each(|kept| kept.truncate(kept.trim_ascii_end().len()));
+                    kept.iter_mut()
+                        .for_each(|kept| kept.truncate(kept.trim_ascii_end().len()));
                     return Ok(kept);
                 };
-                literal_bytes = Some(announced).filter(|bytes| *bytes <= self.left_bytes).ok_or(Error::Misbehaved)?;
+                literal_bytes = Some(announced)
+                    .filter(|bytes| *bytes <= self.left_bytes)
+                    .ok_or(Error::Misbehaved)?;
             }
         }
     }

@@ -26,7 +26,8 @@ pub enum Role {
     Other,
 }
 
-/// The attributes of RFC 6154 and RFC 8457, each with the usual names at servers that have no such attribute.
+/// The attributes of RFC 6154 and RFC 8457, each with the usual names at servers that have no such
+/// attribute.
 const ROLES: [(Role, &str, &str); 7] = [
     (
         Role::Sent,
@@ -57,9 +58,20 @@ impl Role {
     /// The role that a folder of this name usually has.
     #[must_use]
     pub fn usual_for(name: &str) -> Self {
-        let name = Folder { name: name.to_owned(), role: Self::Other }.shown().to_lowercase().replace(['-', '_'], " ");
-        let name = ["inbox.", "inbox/"].iter().find_map(|parent| name.strip_prefix(parent)).unwrap_or(&name);
-        let found = ROLES.iter().find(|(_, _, names)| names.split_terminator('|').any(|usual| usual == name));
+        let name = Folder {
+            name: name.to_owned(),
+            role: Self::Other,
+        }
+        .shown()
+        .to_lowercase()
+        .replace(['-', '_'], " ");
+        let name = ["inbox.", "inbox/"]
+            .iter()
+            .find_map(|parent| name.strip_prefix(parent))
+            .unwrap_or(&name);
+        let found = ROLES
+            .iter()
+            .find(|(_, _, names)| names.split_terminator('|').any(|usual| usual == name));
         found.map_or(Self::Other, |(role, ..)| *role)
     }
 }
@@ -70,13 +82,29 @@ impl Folder {
     pub fn shown(&self) -> String {
         let decoded = |piece: &str| {
             let (encoded, plain) = piece.split_once('-')?;
-            let bytes = BASE64_NOPAD.decode(encoded.replace(',', "/").as_bytes()).ok()?;
-            let units: Vec<u16> = bytes.as_chunks().0.iter().copied().map(u16::from_be_bytes).collect();
-            Some(if encoded.is_empty() { "&".to_owned() } else { String::from_utf16_lossy(&units) } + plain)
+            let bytes = BASE64_NOPAD
+                .decode(encoded.replace(',', "/").as_bytes())
+                .ok()?;
+            let units: Vec<u16> = bytes
+                .as_chunks()
+                .0
+                .iter()
+                .copied()
+                .map(u16::from_be_bytes)
+                .collect();
+            Some(
+                if encoded.is_empty() {
+                    "&".to_owned()
+                } else {
+                    String::from_utf16_lossy(&units)
+                } + plain,
+            )
         };
         let mut pieces = self.name.split('&');
         let first = pieces.next().unwrap_or_default().to_owned();
-        let name = pieces.fold(first, |name, piece| name + &decoded(piece).unwrap_or_else(|| format!("&{piece}")));
+        let name = pieces.fold(first, |name, piece| {
+            name + &decoded(piece).unwrap_or_else(|| format!("&{piece}"))
+        });
         name.replace(char::is_control, " ")
     }
 }
@@ -84,20 +112,34 @@ impl Folder {
 /// The folder of a `LIST` response, if it can hold mail.
 pub fn listed(response: &[u8]) -> Option<Folder> {
     let values = Value::read_all(response)?;
-    let [word, Value::List(attributes), _, name, ..] = &values[..] else { return None };
+    let [word, Value::List(attributes), _, name, ..] = &values[..] else {
+        return None;
+    };
     let has = |attribute| attributes.iter().any(|one| one.is(attribute));
     let name = str::from_utf8(name.bytes()?).ok()?;
     let is_usable = name.len() <= NAME_MAX_BYTES && !name.contains(char::is_control);
-    let role = ROLES.iter().find(|(_, attribute, _)| has(attribute)).map_or(Role::Other, |(role, ..)| *role);
-    let role = if name.eq_ignore_ascii_case("INBOX") { Role::Inbox } else { role };
-    (word.is("LIST") && is_usable && !has("\\Noselect") && !has("\\NonExistent"))
-        .then(|| Folder { name: name.to_owned(), role })
+    let role = ROLES
+        .iter()
+        .find(|(_, attribute, _)| has(attribute))
+        .map_or(Role::Other, |(role, ..)| *role);
+    let role = if name.eq_ignore_ascii_case("INBOX") {
+        Role::Inbox
+    } else {
+        role
+    };
+    (word.is("LIST") && is_usable && !has("\\Noselect") && !has("\\NonExistent")).then(|| Folder {
+        name: name.to_owned(),
+        role,
+    })
 }
 
 /// Goes by the name for each role that no attribute gave, and puts the inbox first.
 pub fn with_roles(mut folders: Vec<Folder>) -> Vec<Folder> {
     let given = Vec::from_iter(folders.iter().map(|folder| folder.role));
-    for folder in folders.iter_mut().filter(|folder| folder.role == Role::Other) {
+    for folder in folders
+        .iter_mut()
+        .filter(|folder| folder.role == Role::Other)
+    {
         let usual = Role::usual_for(&folder.name);
         if !given.contains(&usual) {
             folder.role = usual;
@@ -122,16 +164,41 @@ mod tests {
             r#"LIST () "/" "R&-D \"x\"""#,
             r#"LIST () "/" inbox"#,
         ];
-        let folders = with_roles(lines.iter().filter_map(|line| listed(line.as_bytes())).collect());
-        let found: Vec<_> = folders.iter().map(|folder| format!("{} {:?}", folder.shown(), folder.role)).collect();
-        assert_eq!(found, ["inbox Inbox", "Envoyés Sent", "Sent Other", "INBOX.Indésirables Junk", "R&D \"x\" Other"]);
+        let folders = with_roles(
+            lines
+                .iter()
+                .filter_map(|line| listed(line.as_bytes()))
+                .collect(),
+        );
+        let found: Vec<_> = folders
+            .iter()
+            .map(|folder| format!("{} {:?}", folder.shown(), folder.role))
+            .collect();
+        assert_eq!(
+            found,
+            [
+                "inbox Inbox",
+                "Envoyés Sent",
+                "Sent Other",
+                "INBOX.Indésirables Junk",
+                "R&D \"x\" Other"
+            ]
+        );
     }
 
     #[test]
     fn junk_and_trash_are_known_in_the_usual_languages_and_spellings() {
-        for name in ["Junk-E-Mail", "INBOX/Junk E-mail", "Correo_no_deseado", "&V4NXPpCuTvY-"] {
+        for name in [
+            "Junk-E-Mail",
+            "INBOX/Junk E-mail",
+            "Correo_no_deseado",
+            "&V4NXPpCuTvY-",
+        ] {
             assert_eq!(Role::usual_for(name), Role::Junk, "{name}");
         }
-        assert_eq!(["Gel&APY-schte Elemente", "Junk shop"].map(Role::usual_for), [Role::Trash, Role::Other]);
+        assert_eq!(
+            ["Gel&APY-schte Elemente", "Junk shop"].map(Role::usual_for),
+            [Role::Trash, Role::Other]
+        );
     }
 }

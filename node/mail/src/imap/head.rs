@@ -21,25 +21,42 @@ impl Head {
     pub fn read(response: &[u8]) -> Option<Self> {
         let fetched = Fetched::read(response)?;
         let header = fetched.body()?;
-        let time = |text: &[u8]| jiff::Timestamp::strptime("%d-%b-%Y %H:%M:%S %z", text.trim_ascii()).ok();
+        let time =
+            |text: &[u8]| jiff::Timestamp::strptime("%d-%b-%Y %H:%M:%S %z", text.trim_ascii()).ok();
         Some(Self {
             uid: fetched.number("UID")?,
-            arrived: fetched.item("INTERNALDATE").and_then(Value::bytes).and_then(time).map(|at| at.as_second()),
+            arrived: fetched
+                .item("INTERNALDATE")
+                .and_then(Value::bytes)
+                .and_then(time)
+                .map(|at| at.as_second()),
             size: fetched.number("RFC822.SIZE").unwrap_or_default(),
             header: header[..header.len().min(HEADER_MAX_BYTES)].to_vec(),
-            may_have_files: fetched.item("BODYSTRUCTURE").and_then(Value::list).is_none_or(may_have_files),
+            may_have_files: fetched
+                .item("BODYSTRUCTURE")
+                .and_then(Value::list)
+                .is_none_or(may_have_files),
         })
     }
 }
 
 /// A multipart begins with its children. The depth is bounded by that of the values.
 fn may_have_files(body: &[Value<'_>]) -> bool {
-    let is_name = |key: &Value<'_>| key.bytes().is_some_and(|key| key.to_ascii_lowercase().starts_with(b"name"));
+    let is_name = |key: &Value<'_>| {
+        key.bytes()
+            .is_some_and(|key| key.to_ascii_lowercase().starts_with(b"name"))
+    };
     match body {
         [Value::List(_), ..] => body.iter().map_while(Value::list).any(may_have_files),
-        [kind, subtype, rest @ ..] if kind.is("text") && ["plain", "html"].iter().any(|it| subtype.is(it)) => {
+        [kind, subtype, rest @ ..]
+            if kind.is("text") && ["plain", "html"].iter().any(|it| subtype.is(it)) =>
+        {
             let mut lists = rest.iter().filter_map(Value::list);
-            lists.any(|list| list.iter().step_by(2).any(|key| is_name(key) || key.is("attachment")))
+            lists.any(|list| {
+                list.iter()
+                    .step_by(2)
+                    .any(|key| is_name(key) || key.is("attachment"))
+            })
         }
         [kind, ..] => !["image", "audio", "video"].iter().any(|it| kind.is(it)),
         [] => true,
@@ -54,20 +71,40 @@ mod tests {
     fn only_a_mail_of_text_and_pictures_is_known_to_have_no_files() {
         let read = |structure: &str| {
             let items = r#"UID 9 INTERNALDATE " 2-Feb-2026 01:00:00 +0100" RFC822.SIZE 900"#;
-            Head::read(format!("7 FETCH ({items} {structure}BODY[HEADER]<0> {{6}}\r\nA: )\r\n)").as_bytes()).unwrap()
+            Head::read(
+                format!("7 FETCH ({items} {structure}BODY[HEADER]<0> {{6}}\r\nA: )\r\n)")
+                    .as_bytes(),
+            )
+            .unwrap()
         };
         let head = read("");
-        assert_eq!((head.uid, head.arrived, head.size, &*head.header), (9, Some(1_769_990_400), 900, &b"A: )\r\n"[..]));
+        assert_eq!(
+            (head.uid, head.arrived, head.size, &*head.header),
+            (9, Some(1_769_990_400), 900, &b"A: )\r\n"[..])
+        );
         assert!(head.may_have_files);
         for (part, expected) in [
-            (r#"("image" "png" ("name" "logo") NIL NIL "base64" 8)"#, false),
-            (r#"("text" "html" ("charset" "name") NIL NIL NIL 6 1)"#, false),
+            (
+                r#"("image" "png" ("name" "logo") NIL NIL "base64" 8)"#,
+                false,
+            ),
+            (
+                r#"("text" "html" ("charset" "name") NIL NIL NIL 6 1)"#,
+                false,
+            ),
             (r#"("text" "plain" ("NAME" "a.pdf") NIL NIL NIL 6 1)"#, true),
             (r#"("text" "xml" NIL NIL NIL NIL 6 1)"#, true),
-            (r#"(("application" "zip" NIL NIL NIL "base64" 8) "mixed")"#, true),
-            (r#"("MESSAGE" "RFC822" NIL NIL NIL NIL 90 (NIL NIL) ("text" "plain") 9)"#, true),
+            (
+                r#"(("application" "zip" NIL NIL NIL "base64" 8) "mixed")"#,
+                true,
+            ),
+            (
+                r#"("MESSAGE" "RFC822" NIL NIL NIL NIL 90 (NIL NIL) ("text" "plain") 9)"#,
+                true,
+            ),
         ] {
-            let structure = format!(r#"BODYSTRUCTURE (("TEXT" "PLAIN" NIL NIL NIL NIL 5 1){part} "mixed") "#);
+            let structure =
+                format!(r#"BODYSTRUCTURE (("TEXT" "PLAIN" NIL NIL NIL NIL 5 1){part} "mixed") "#);
             assert_eq!(read(&structure).may_have_files, expected, "{part}");
         }
     }

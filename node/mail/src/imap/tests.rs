@@ -9,7 +9,8 @@ use tokio::{
 use super::*;
 use crate::{Password, Server, Smtp};
 
-/// Greets, and answers each line with the next answer, in which `TAG` is the last tag. Returns the lines that it heard.
+/// Greets, and answers each line with the next answer, in which `TAG` is the last tag. Returns the
+/// lines that it heard.
 async fn serve(stream: impl Stream, greeting: &str, answers: Vec<String>) -> Vec<String> {
     let (mut stream, mut heard, mut tag) = (BufReader::new(stream), Vec::new(), String::new());
     stream.write_all(greeting.as_bytes()).await.unwrap();
@@ -20,21 +21,43 @@ async fn serve(stream: impl Stream, greeting: &str, answers: Vec<String>) -> Vec
         }
         tag = line.split_once(' ').map_or(tag, |(tag, _)| tag.to_owned());
         heard.push(line.trim_end().to_owned());
-        let _ = stream.write_all(answer.replace("TAG", &tag).as_bytes()).await;
+        let _ = stream
+            .write_all(answer.replace("TAG", &tag).as_bytes())
+            .await;
     }
     heard
 }
 
 fn scripted(answers: &[&str]) -> (Imap, JoinHandle<Vec<String>>) {
     let (ours, theirs) = tokio::io::duplex(1 << 16);
-    let answers = answers.iter().map(|answer| format!("{answer}\r\n")).collect();
-    (Imap(Connection::new(Box::new(ours))), tokio::spawn(serve(theirs, "", answers)))
+    let answers = answers
+        .iter()
+        .map(|answer| format!("{answer}\r\n"))
+        .collect();
+    (
+        Imap(Connection::new(Box::new(ours))),
+        tokio::spawn(serve(theirs, "", answers)),
+    )
 }
 
 fn account(port: u16) -> Account {
-    let server = Server { host: "127.0.0.1".into(), port, security: Security::StartTls };
-    let (address, password) = ("ana@post.example".to_owned(), Password::new("zibeline").unwrap());
-    Account { user: "a\"na".into(), address, password, imap: server.clone(), smtp: Some(server), ca: None }
+    let server = Server {
+        host: "127.0.0.1".into(),
+        port,
+        security: Security::StartTls,
+    };
+    let (address, password) = (
+        "ana@post.example".to_owned(),
+        Password::new("zibeline").unwrap(),
+    );
+    Account {
+        user: "a\"na".into(),
+        address,
+        password,
+        imap: server.clone(),
+        smtp: Some(server),
+        ca: None,
+    }
 }
 
 fn fetched(uid: u32, structure: &str) -> String {
@@ -47,18 +70,38 @@ async fn no_password_goes_to_a_server_that_does_without_tls() {
     for (greeting, answer, expected) in [
         ("* OK hello\r\n", "TAG NO not today\r\n", Error::NoTls),
         ("* PREAUTH no need\r\n", "TAG OK\r\n", Error::Misbehaved),
-        ("220 hello\r\n", "250-hello\r\n250 AUTH PLAIN LOGIN\r\n", Error::NoTls),
+        (
+            "220 hello\r\n",
+            "250-hello\r\n250 AUTH PLAIN LOGIN\r\n",
+            Error::NoTls,
+        ),
     ] {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let account = account(listener.local_addr().unwrap().port());
-        let server = async { serve(listener.accept().await.unwrap().0, greeting, vec![answer.to_owned(); 4]).await };
+        let server = async {
+            serve(
+                listener.accept().await.unwrap().0,
+                greeting,
+                vec![answer.to_owned(); 4],
+            )
+            .await
+        };
         let client = async {
             let is_imap = greeting.starts_with('*');
-            if is_imap { Imap::connect(&account).await.err() } else { Smtp::connect(&account).await.err() }
+            if is_imap {
+                Imap::connect(&account).await.err()
+            } else {
+                Smtp::connect(&account).await.err()
+            }
         };
         let (heard, error) = tokio::join!(server, client);
         assert_eq!(error, Some(expected));
-        assert!(heard.iter().all(|line| line == "a1 STARTTLS" || line == "EHLO [127.0.0.1]"), "{heard:?}");
+        assert!(
+            heard
+                .iter()
+                .all(|line| line == "a1 STARTTLS" || line == "EHLO [127.0.0.1]"),
+            "{heard:?}"
+        );
     }
     assert_eq!(format!("{:?}", account(1)), "Account(..)");
 }
@@ -67,10 +110,21 @@ async fn no_password_goes_to_a_server_that_does_without_tls() {
 async fn a_refused_login_is_told_from_a_busy_server_and_from_oauth() {
     let (mut imap, server) = scripted(&["* CAPABILITY IMAP4rev1\r\nTAG OK", "+ go on", "TAG OK"]);
     assert_eq!(imap.log_in(&account(1)).await, Ok(()));
-    assert_eq!(server.await.unwrap()[1..], [r#"a2 LOGIN "a\"na" {8}"#, "zibeline"]);
+    assert_eq!(
+        server.await.unwrap()[1..],
+        [r#"a2 LOGIN "a\"na" {8}"#, "zibeline"]
+    );
     for (offers, answer, expected) in [
-        ("AUTH=PLAIN", "TAG NO zibeline is wrong", Error::LoginRefused),
-        ("AUTH=PLAIN", "TAG NO [UNAVAILABLE] later", Error::Unreachable),
+        (
+            "AUTH=PLAIN",
+            "TAG NO zibeline is wrong",
+            Error::LoginRefused,
+        ),
+        (
+            "AUTH=PLAIN",
+            "TAG NO [UNAVAILABLE] later",
+            Error::Unreachable,
+        ),
         ("AUTH=PLAIN", "+ once more", Error::Misbehaved),
         ("LOGINDISABLED AUTH=XOAUTH2", "TAG OK", Error::NeedsOauth),
     ] {
@@ -82,18 +136,38 @@ async fn a_refused_login_is_told_from_a_busy_server_and_from_oauth() {
 #[tokio::test]
 async fn a_mail_with_a_monstrous_structure_comes_without_parts_and_hides_no_other() {
     let leaf = r#"("application" "pdf" NIL NIL NIL "base64" 4)"#;
-    let deep = format!("BODYSTRUCTURE {}{leaf}{}", "(".repeat(100_000), ")".repeat(100_000));
-    let long = format!("BODYSTRUCTURE {}", leaf.replace("pdf", &"x".repeat(RESPONSE_MAX_BYTES)));
+    let deep = format!(
+        "BODYSTRUCTURE {}{leaf}{}",
+        "(".repeat(100_000),
+        ")".repeat(100_000)
+    );
+    let long = format!(
+        "BODYSTRUCTURE {}",
+        leaf.replace("pdf", &"x".repeat(RESPONSE_MAX_BYTES))
+    );
     let many = format!("BODYSTRUCTURE ({} \"mixed\")", leaf.repeat(150));
-    let first = [fetched(1, &deep), fetched(2, &long), fetched(3, &many), fetched(99, ""), "TAG OK".into()].concat();
-    let (mut imap, server) = scripted(&[&first, &[fetched(1, ""), fetched(2, ""), "TAG OK".into()].concat()]);
+    let first = [
+        fetched(1, &deep),
+        fetched(2, &long),
+        fetched(3, &many),
+        fetched(99, ""),
+        "TAG OK".into(),
+    ]
+    .concat();
+    let (mut imap, server) = scripted(&[
+        &first,
+        &[fetched(1, ""), fetched(2, ""), "TAG OK".into()].concat(),
+    ]);
     imap.0.allow_large_answers();
     let heads = imap.heads(&[1, 2, 3, 5]).await.unwrap();
     assert_eq!(
         Vec::from_iter(heads.iter().map(|head| (head.uid, head.may_have_files))),
         [(1, true), (2, true), (3, true)]
     );
-    assert!(server.await.unwrap()[1].starts_with("a2 UID FETCH 1:2,5 (UID INTERNALDATE RFC822.SIZE BODY.PEEK["));
+    assert!(
+        server.await.unwrap()[1]
+            .starts_with("a2 UID FETCH 1:2,5 (UID INTERNALDATE RFC822.SIZE BODY.PEEK[")
+    );
 }
 
 #[tokio::test]
@@ -103,31 +177,58 @@ async fn a_flood_or_a_false_length_ends_the_connection() {
         ("* 1 FETCH (BODY[] {400000000}", Error::Misbehaved),
         (&flood, Error::Misbehaved),
         ("HTTP/1.1 400 Bad Request", Error::Misbehaved),
-        ("* 1 FETCH (UID 1 BODY[] {99}\r\ncut off", Error::Unreachable),
+        (
+            "* 1 FETCH (UID 1 BODY[] {99}\r\ncut off",
+            Error::Unreachable,
+        ),
     ] {
         assert_eq!(scripted(&[answer]).0.mail(1, 100).await, Err(expected));
     }
     let (mut imap, _) = scripted(&["what?", "* SEARCH 1\r\nTAG OK"]);
-    assert_eq!((imap.uids_after(0).await, imap.uids_after(0).await), (Err(Error::Misbehaved), Err(Error::Unreachable)));
+    assert_eq!(
+        (imap.uids_after(0).await, imap.uids_after(0).await),
+        (Err(Error::Misbehaved), Err(Error::Unreachable))
+    );
 }
 
 #[tokio::test]
 async fn only_what_was_asked_for_comes_back_and_a_name_adds_no_command() {
     let long = "* 1 FETCH (UID 7 BODY[1] \"123456\")\r\nTAG OK";
     let (mut imap, server) = scripted(&["* SEARCH 7\r\nTAG OK", long, long, "TAG NO \x1b[2Jgone"]);
-    assert!(matches!(imap.examine("x\"\r\na9 DELETE INBOX").await, Err(Error::Rejected(_))));
+    assert!(matches!(
+        imap.examine("x\"\r\na9 DELETE INBOX").await,
+        Err(Error::Rejected(_))
+    ));
     assert_eq!(imap.uids_after(7).await, Ok(Vec::new()));
-    assert_eq!((imap.mail(7, 4).await, imap.mail(8, 9).await), (Ok(Some(b"1234".to_vec())), Ok(None)));
-    assert_eq!(imap.examine("x").await, Err(Error::Rejected("[2Jgone".into())));
+    assert_eq!(
+        (imap.mail(7, 4).await, imap.mail(8, 9).await),
+        (Ok(Some(b"1234".to_vec())), Ok(None))
+    );
+    assert_eq!(
+        imap.examine("x").await,
+        Err(Error::Rejected("[2Jgone".into()))
+    );
     assert_eq!(server.await.unwrap()[0], "a1 UID SEARCH UID 8:*");
 }
 
 #[tokio::test]
 async fn a_server_that_opens_no_folder_for_a_nameless_client_is_told_the_name_once() {
-    let (login, no) = (["* CAPABILITY IMAP4rev1 ID\r\nTAG OK", "+ go on", "TAG OK"], "TAG NO Unsafe Login");
-    let (mut imap, server) = scripted(&[&login[..], &[no, "TAG OK", "* OK [UIDVALIDITY 7] x\r\nTAG OK", no]].concat());
+    let (login, no) = (
+        ["* CAPABILITY IMAP4rev1 ID\r\nTAG OK", "+ go on", "TAG OK"],
+        "TAG NO Unsafe Login",
+    );
+    let (mut imap, server) = scripted(
+        &[
+            &login[..],
+            &[no, "TAG OK", "* OK [UIDVALIDITY 7] x\r\nTAG OK", no],
+        ]
+        .concat(),
+    );
     imap.log_in(&account(1)).await.unwrap();
     assert_eq!(imap.examine("INBOX").await.unwrap().uid_validity, 7);
-    assert_eq!(imap.examine("Gone").await, Err(Error::Rejected("Unsafe Login".to_owned())));
+    assert_eq!(
+        imap.examine("Gone").await,
+        Err(Error::Rejected("Unsafe Login".to_owned()))
+    );
     assert_eq!(server.await.unwrap()[4], r#"a4 ID ("name" "Allod")"#);
 }

@@ -15,7 +15,11 @@ pub enum Value<'a> {
 impl<'a> Value<'a> {
     /// `None` if the response is malformed, nests too deeply, or has too many values.
     pub fn read_all(response: &'a [u8]) -> Option<Vec<Self>> {
-        Reader { rest: response, values_left: VALUES_MAX }.list(0)
+        Reader {
+            rest: response,
+            values_left: VALUES_MAX,
+        }
+        .list(0)
     }
 
     /// The bytes of a string or an atom. `NIL` has none.
@@ -28,11 +32,16 @@ impl<'a> Value<'a> {
     }
 
     pub fn list(&self) -> Option<&[Self]> {
-        if let Self::List(values) = self { Some(values) } else { None }
+        if let Self::List(values) = self {
+            Some(values)
+        } else {
+            None
+        }
     }
 
     pub fn is(&self, word: &str) -> bool {
-        self.bytes().is_some_and(|bytes| bytes.eq_ignore_ascii_case(word.as_bytes()))
+        self.bytes()
+            .is_some_and(|bytes| bytes.eq_ignore_ascii_case(word.as_bytes()))
     }
 }
 
@@ -66,7 +75,12 @@ impl<'a> Reader<'a> {
     }
 
     fn take_until(&mut self, ends: &[u8]) -> Option<&'a [u8]> {
-        self.take(self.rest.iter().position(|byte| ends.contains(byte)).unwrap_or(self.rest.len()))
+        self.take(
+            self.rest
+                .iter()
+                .position(|byte| ends.contains(byte))
+                .unwrap_or(self.rest.len()),
+        )
     }
 
     fn quoted(&mut self) -> Option<Vec<u8>> {
@@ -101,8 +115,16 @@ impl<'a> Fetched<'a> {
 
     /// The value of the first item whose name begins so.
     pub fn item(&self, beginning: &str) -> Option<&Value<'a>> {
-        let is_it = |name: &Value<'_>| name.bytes().and_then(|name| after(name, beginning)).is_some();
-        self.0.as_chunks().0.iter().find_map(|[name, value]| is_it(name).then_some(value))
+        let is_it = |name: &Value<'_>| {
+            name.bytes()
+                .and_then(|name| after(name, beginning))
+                .is_some()
+        };
+        self.0
+            .as_chunks()
+            .0
+            .iter()
+            .find_map(|[name, value]| is_it(name).then_some(value))
     }
 
     pub fn number(&self, name: &str) -> Option<u32> {
@@ -118,7 +140,9 @@ impl<'a> Fetched<'a> {
 /// What follows this beginning, in any case.
 pub fn after<'a>(line: &'a [u8], beginning: &str) -> Option<&'a [u8]> {
     let (first, rest) = line.split_at_checked(beginning.len())?;
-    first.eq_ignore_ascii_case(beginning.as_bytes()).then_some(rest)
+    first
+        .eq_ignore_ascii_case(beginning.as_bytes())
+        .then_some(rest)
 }
 
 pub fn number(digits: &[u8]) -> Option<u32> {

@@ -1,4 +1,5 @@
-//! Opens the TLS connection on which lettre speaks SMTP. lettre's own TLS takes no verifier, and IMAP's must apply.
+//! Opens the TLS connection on which lettre speaks SMTP. lettre's own TLS takes no verifier, and
+//! IMAP's must apply.
 
 use std::{
     io,
@@ -9,7 +10,10 @@ use std::{
 
 use lettre::transport::smtp::client::AsyncTokioStream;
 use tokio::{
-    io::{AsyncBufReadExt, AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt, BufReader, Chain, ReadBuf},
+    io::{
+        AsyncBufReadExt, AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt, BufReader, Chain,
+        ReadBuf,
+    },
     net::TcpStream,
 };
 use tokio_rustls::client::TlsStream;
@@ -17,17 +21,23 @@ use tokio_rustls::client::TlsStream;
 use super::HELLO;
 use crate::{Error, Security, Server, limits::RESPONSE_MAX_BYTES, tls};
 
-/// An encrypted connection. It begins with a greeting even after STARTTLS, since lettre waits for one.
+/// An encrypted connection. It begins with a greeting even after STARTTLS, since lettre waits for
+/// one.
 #[derive(Debug)]
 pub struct Transport(Chain<&'static [u8], TlsStream<TcpStream>>);
 
 pub async fn open(server: &Server, ca: Option<&str>) -> Result<Transport, Error> {
-    let (mut stream, mut greeting) = (TcpStream::connect((&*server.host, server.port)).await?, &b""[..]);
+    let (mut stream, mut greeting) = (
+        TcpStream::connect((&*server.host, server.port)).await?,
+        &b""[..],
+    );
     if server.security == Security::StartTls {
         start_tls(&mut stream).await?;
         greeting = b"220 ready\r\n";
     }
-    Ok(Transport(greeting.chain(tls::handshake(stream, &server.host, ca).await?)))
+    Ok(Transport(
+        greeting.chain(tls::handshake(stream, &server.host, ca).await?),
+    ))
 }
 
 /// Asks for TLS (RFC 3207). Whatever else came in the clear is dropped with the buffer.
@@ -35,12 +45,18 @@ async fn start_tls(stream: &mut TcpStream) -> Result<(), Error> {
     let (reading, mut writing) = stream.split();
     let mut lines = BufReader::new(reading.take(RESPONSE_MAX_BYTES as u64)).split(b'\n');
     let hello = format!("EHLO {HELLO}\r\n");
-    for (command, refusal) in [("", Error::Unreachable), (&hello, Error::NoTls), ("STARTTLS\r\n", Error::NoTls)] {
+    for (command, refusal) in [
+        ("", Error::Unreachable),
+        (&hello, Error::NoTls),
+        ("STARTTLS\r\n", Error::NoTls),
+    ] {
         writing.write_all(command.as_bytes()).await?;
         let mut offers_tls = false;
         loop {
             let line = lines.next_segment().await?.ok_or(Error::Unreachable)?;
-            offers_tls |= line.get(4..).is_some_and(|offer| offer.trim_ascii().eq_ignore_ascii_case(b"STARTTLS"));
+            offers_tls |= line
+                .get(4..)
+                .is_some_and(|offer| offer.trim_ascii().eq_ignore_ascii_case(b"STARTTLS"));
             match line[..] {
                 [b'2', _, _, b'-', ..] => {}
                 [b'2', _, _, ..] if command != hello || offers_tls => break,
@@ -65,13 +81,21 @@ impl AsyncTokioStream for Transport {
 }
 
 impl AsyncRead for Transport {
-    fn poll_read(self: Pin<&mut Self>, context: &mut Context<'_>, into: &mut ReadBuf<'_>) -> Poll<io::Result<()>> {
+    fn poll_read(
+        self: Pin<&mut Self>,
+        context: &mut Context<'_>,
+        into: &mut ReadBuf<'_>,
+    ) -> Poll<io::Result<()>> {
         Pin::new(&mut self.get_mut().0).poll_read(context, into)
     }
 }
 
 impl AsyncWrite for Transport {
-    fn poll_write(self: Pin<&mut Self>, context: &mut Context<'_>, bytes: &[u8]) -> Poll<io::Result<usize>> {
+    fn poll_write(
+        self: Pin<&mut Self>,
+        context: &mut Context<'_>,
+        bytes: &[u8],
+    ) -> Poll<io::Result<usize>> {
         self.stream().poll_write(context, bytes)
     }
 

@@ -1,4 +1,5 @@
-//! Runs the swarm, and connects it with the links' tasks. It never waits for the database or for a link.
+//! Runs the swarm, and connects it with the links' tasks. It never waits for the database or for a
+//! link.
 
 use std::{
     collections::{HashMap, HashSet},
@@ -89,7 +90,15 @@ pub(super) struct Driver {
 impl Driver {
     pub(super) fn new(swarm: Swarm<Behaviour>, topics: Topics, context: Arc<Context>) -> Self {
         let gossiped = Quota::new(GOSSIP_FLOOD, Duration::from_secs(10));
-        Self { swarm, topics, context, seats: HashMap::new(), asked: HashMap::new(), pages: JoinSet::new(), gossiped }
+        Self {
+            swarm,
+            topics,
+            context,
+            seats: HashMap::new(),
+            asked: HashMap::new(),
+            pages: JoinSet::new(),
+            gossiped,
+        }
     }
 
     pub(super) async fn run(mut self, mut commands: mpsc::Receiver<Command>) {
@@ -114,10 +123,22 @@ impl Driver {
                 self.admit();
             }
             Command::Ask(peer, addresses, request, reply) => {
-                // From our listening port, two markets that dial at once would meet as two callers, and fail. The dial
-                // is refused if we are connected, and any other failure reaches the request.
-                let _ = self.swarm.dial(DialOpts::peer_id(peer).allocate_new_port().addresses(addresses).build());
-                self.asked.insert(self.swarm.behaviour_mut().catch_up.send_request(&peer, request.encode()), reply);
+                // From our listening port, two markets that dial at once would meet as two callers,
+                // and fail. The dial is refused if we are connected, and any other failure reaches
+                // the request.
+                let _ = self.swarm.dial(
+                    DialOpts::peer_id(peer)
+                        .allocate_new_port()
+                        .addresses(addresses)
+                        .build(),
+                );
+                self.asked.insert(
+                    self.swarm
+                        .behaviour_mut()
+                        .catch_up
+                        .send_request(&peer, request.encode()),
+                    reply,
+                );
             }
             Command::Judge(id, from, verdict) => self.judge(&id, &from, verdict),
             Command::Share(board, notice) => {
@@ -132,7 +153,10 @@ impl Driver {
             }
             Command::News => {
                 for peer in self.swarm.connected_peers().copied().collect::<Vec<_>>() {
-                    self.swarm.behaviour_mut().catch_up.send_request(&peer, Request::News.encode());
+                    self.swarm
+                        .behaviour_mut()
+                        .catch_up
+                        .send_request(&peer, Request::News.encode());
                 }
             }
         }
@@ -154,16 +178,31 @@ impl Driver {
 
     fn handle(&mut self, event: SwarmEvent<BehaviourEvent>) {
         match event {
-            SwarmEvent::ConnectionEstablished { peer_id, endpoint, .. } => {
+            SwarmEvent::ConnectionEstablished {
+                peer_id, endpoint, ..
+            } => {
                 // An explicit peer gets every message, whatever the mesh is.
-                self.swarm.behaviour_mut().gossip.add_explicit_peer(&peer_id);
+                self.swarm
+                    .behaviour_mut()
+                    .gossip
+                    .add_explicit_peer(&peer_id);
                 if endpoint.is_listener() {
                     self.wake(peer_id);
                 }
             }
-            SwarmEvent::ConnectionClosed { peer_id, num_established: 0, .. } => {
-                self.swarm.behaviour_mut().gossip.remove_explicit_peer(&peer_id);
-                if self.seat(peer_id).is_some_and(|(_, seat)| seat.is_confirmed) {
+            SwarmEvent::ConnectionClosed {
+                peer_id,
+                num_established: 0,
+                ..
+            } => {
+                self.swarm
+                    .behaviour_mut()
+                    .gossip
+                    .remove_explicit_peer(&peer_id);
+                if self
+                    .seat(peer_id)
+                    .is_some_and(|(_, seat)| seat.is_confirmed)
+                {
                     self.wake(peer_id);
                 }
             }
@@ -171,9 +210,12 @@ impl Driver {
                 propagation_source,
                 message_id,
                 message,
-            })) => {
-                self.hear(Heard { id: message_id, from: propagation_source, topic: message.topic, bytes: message.data })
-            }
+            })) => self.hear(Heard {
+                id: message_id,
+                from: propagation_source,
+                topic: message.topic,
+                bytes: message.data,
+            }),
             SwarmEvent::Behaviour(BehaviourEvent::CatchUp(event)) => self.exchange(event),
             _ => {}
         }
@@ -181,7 +223,10 @@ impl Driver {
 
     fn hear(&mut self, heard: Heard) {
         let (id, from) = (heard.id.clone(), heard.from);
-        let is_flood = self.gossiped.charge(from, 1, self.context.outside.now()).is_err();
+        let is_flood = self
+            .gossiped
+            .charge(from, 1, self.context.outside.now())
+            .is_err();
         let is_queued = self.seat(from).is_some_and(|(_, seat)| {
             if is_flood {
                 seat.signals.flood.notify_one();
@@ -195,13 +240,27 @@ impl Driver {
 
     fn exchange(&mut self, event: request_response::Event<Vec<u8>, Vec<u8>>) {
         let (id, outcome) = match event {
-            request_response::Event::Message { peer, message: Message::Request { request, channel, .. }, .. } => {
+            request_response::Event::Message {
+                peer,
+                message:
+                    Message::Request {
+                        request, channel, ..
+                    },
+                ..
+            } => {
                 return self.answer(peer, &request, channel);
             }
-            request_response::Event::Message { message: Message::Response { request_id, response }, .. } => {
-                (request_id, Ok(response))
-            }
-            request_response::Event::OutboundFailure { request_id, error, .. } => (request_id, Err(error)),
+            request_response::Event::Message {
+                message:
+                    Message::Response {
+                        request_id,
+                        response,
+                    },
+                ..
+            } => (request_id, Ok(response)),
+            request_response::Event::OutboundFailure {
+                request_id, error, ..
+            } => (request_id, Err(error)),
             _ => return,
         };
         if let Some(reply) = self.asked.remove(&id) {
@@ -214,17 +273,38 @@ impl Driver {
         match Request::decode(request) {
             Ok(Request::News) => {
                 self.wake(peer);
-                let _ = self.swarm.behaviour_mut().catch_up.send_response(channel, Vec::new());
+                let _ = self
+                    .swarm
+                    .behaviour_mut()
+                    .catch_up
+                    .send_response(channel, Vec::new());
             }
-            Ok(Request::Read { after, origin, countries, categories }) => {
-                let Some((asker, seat)) = self.seat(peer) else { return };
-                let Ok(turn) = Arc::clone(&seat.signals.serving).try_acquire_owned() else { return };
-                let (asker, store, carried) =
-                    (asker.clone(), self.context.store.clone(), Carried { countries, categories });
+            Ok(Request::Read {
+                after,
+                origin,
+                countries,
+                categories,
+            }) => {
+                let Some((asker, seat)) = self.seat(peer) else {
+                    return;
+                };
+                let Ok(turn) = Arc::clone(&seat.signals.serving).try_acquire_owned() else {
+                    return;
+                };
+                let (asker, store, carried) = (
+                    asker.clone(),
+                    self.context.store.clone(),
+                    Carried {
+                        countries,
+                        categories,
+                    },
+                );
                 self.pages.spawn(async move {
                     let _turn = turn;
                     sleep(PAGE_PACE).await;
-                    let page = store.look(move |ledger| ledger.page(&after, origin.as_ref(), &carried, &asker)).await;
+                    let page = store
+                        .look(move |ledger| ledger.page(&after, origin.as_ref(), &carried, &asker))
+                        .await;
                     Some((channel, page.ok()?.encode()))
                 });
             }
@@ -233,15 +313,24 @@ impl Driver {
     }
 
     fn judge(&mut self, id: &MessageId, from: &PeerId, verdict: MessageAcceptance) {
-        self.swarm.behaviour_mut().gossip.report_message_validation_result(id, from, verdict);
+        self.swarm
+            .behaviour_mut()
+            .gossip
+            .report_message_validation_result(id, from, verdict);
     }
 
     fn wake(&self, peer: PeerId) {
-        self.seats.values().filter(|seat| seat.peer == peer).for_each(|seat| seat.signals.wake.notify_one());
+        self.seats
+            .values()
+            .filter(|seat| seat.peer == peer)
+            .for_each(|seat| seat.signals.wake.notify_one());
     }
 
     /// If two links name one key, it belongs to the one under whose address it answers.
     fn seat(&self, peer: PeerId) -> Option<(&MarketUrl, &Seat)> {
-        self.seats.iter().filter(|(_, seat)| seat.peer == peer).max_by_key(|(_, seat)| seat.is_confirmed)
+        self.seats
+            .iter()
+            .filter(|(_, seat)| seat.peer == peer)
+            .max_by_key(|(_, seat)| seat.is_confirmed)
     }
 }

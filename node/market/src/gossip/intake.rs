@@ -1,7 +1,8 @@
 //! Checks what one linked market brings, and stores what holds.
 //!
-//! A notice counts if its signature verifies, its origin's own `GET /v1/market` names that key, its content is valid,
-//! and its seller's domain names the seller's key. The linked market's word counts for none of these.
+//! A notice counts if its signature verifies, its origin's own `GET /v1/market` names that key, its
+//! content is valid, and its seller's domain names the seller's key. The linked market's word
+//! counts for none of these.
 
 use std::{
     collections::{HashMap, HashSet},
@@ -28,7 +29,8 @@ use crate::{
     refusal::{Answer, Refusal},
 };
 
-/// The hashes of notices that are stored, which spares checking each again for every link that brings it.
+/// The hashes of notices that are stored, which spares checking each again for every link that
+/// brings it.
 #[derive(Default)]
 pub(super) struct Seen(Mutex<HashSet<[u8; 32]>>);
 
@@ -55,7 +57,8 @@ pub(super) enum Verdict {
     /// It is over, banned, not carried here, or of a later version. An honest market may send such.
     Dropped,
     Invalid,
-    /// It may hold later. `is_all` if that goes for everything of this origin, so that reading on is useless.
+    /// It may hold later. `is_all` if that goes for everything of this origin, so that reading on
+    /// is useless.
     PutOff {
         origin: MarketUrl,
         is_all: bool,
@@ -76,7 +79,13 @@ pub(super) struct Intake {
 
 impl Intake {
     pub(super) fn new(context: Arc<Context>, via: MarketUrl, seen: Arc<Seen>) -> Self {
-        Self { context, via, seen, proofs: Proofs::new(LINK_CHECKS_A_DAY), keys: Lookups::new(LINK_CHECKS_A_DAY) }
+        Self {
+            context,
+            via,
+            seen,
+            proofs: Proofs::new(LINK_CHECKS_A_DAY),
+            keys: Lookups::new(LINK_CHECKS_A_DAY),
+        }
     }
 
     /// Returns a verdict for each, once those that hold are durable.
@@ -93,15 +102,21 @@ impl Intake {
         }
         let vouched = self.of_their_origins(checked, &mut verdicts).await?;
         let unproven = self.store(vouched, &mut verdicts).await?;
-        let claims = unproven.iter().filter_map(|(.., entry)| entry.seller.as_ref());
-        let fetches: Vec<_> = claims.filter_map(|claim| self.context.prove(&self.proofs, claim, ()).ok()).collect();
+        let claims = unproven
+            .iter()
+            .filter_map(|(.., entry)| entry.seller.as_ref());
+        let fetches: Vec<_> = claims
+            .filter_map(|claim| self.context.prove(&self.proofs, claim, ()).ok())
+            .collect();
         if !fetches.is_empty() {
             // The task goes on after the wait, so that a slow site's yes is there for the next try.
             let _ = timeout(LINK_CHECK_WAIT, tokio::spawn(join_all(fetches))).await;
         }
         self.store(unproven, &mut verdicts).await?;
-        let stored =
-            hashes.iter().zip(&verdicts).filter(|(_, verdict)| matches!(verdict, Verdict::Stored | Verdict::Known));
+        let stored = hashes
+            .iter()
+            .zip(&verdicts)
+            .filter(|(_, verdict)| matches!(verdict, Verdict::Stored | Verdict::Known));
         stored.for_each(|(hash, _)| self.seen.add(*hash));
         Ok(verdicts)
     }
@@ -111,23 +126,38 @@ impl Intake {
             DecodeError::Newer(_) => Verdict::Dropped,
             _ => Verdict::Invalid,
         })?;
-        let (entry, config) = (notice.checked().ok_or(Verdict::Invalid)?, &self.context.config);
+        let (entry, config) = (
+            notice.checked().ok_or(Verdict::Invalid)?,
+            &self.context.config,
+        );
         // Nobody can tell us what was posted here.
         let is_wanted = notice.statement.origin != config.url && config.carried.has(&entry.board);
-        if is_wanted { Ok((notice, entry)) } else { Err(Verdict::Dropped) }
+        if is_wanted {
+            Ok((notice, entry))
+        } else {
+            Err(Verdict::Dropped)
+        }
     }
 
     /// Keeps the notices whose keys are those of their origins.
-    async fn of_their_origins(&self, mut checked: Vec<Checked>, verdicts: &mut [Verdict]) -> Answer<Vec<Checked>> {
-        let named: HashSet<_> = checked.iter().map(|(_, it, _)| (&it.statement.origin, &it.statement.key)).collect();
-        let judged = join_all(
-            named
-                .into_iter()
-                .map(|(origin, key)| async move { Ok(((origin.clone(), *key), self.doubt(origin, key).await?)) }),
-        );
+    async fn of_their_origins(
+        &self,
+        mut checked: Vec<Checked>,
+        verdicts: &mut [Verdict],
+    ) -> Answer<Vec<Checked>> {
+        let named: HashSet<_> = checked
+            .iter()
+            .map(|(_, it, _)| (&it.statement.origin, &it.statement.key))
+            .collect();
+        let judged = join_all(named.into_iter().map(|(origin, key)| async move {
+            Ok(((origin.clone(), *key), self.doubt(origin, key).await?))
+        }));
         let doubts: HashMap<_, _> = judged.await.into_iter().collect::<Answer<_>>()?;
         checked.retain(|(index, notice, _)| {
-            let doubt = doubts.get(&(notice.statement.origin.clone(), notice.statement.key)).cloned().flatten();
+            let doubt = doubts
+                .get(&(notice.statement.origin.clone(), notice.statement.key))
+                .cloned()
+                .flatten();
             doubt.map(|verdict| verdicts[*index] = verdict).is_none()
         });
         Ok(checked)
@@ -137,7 +167,9 @@ impl Intake {
     async fn doubt(&self, origin: &MarketUrl, key: &[u8; 32]) -> Answer<Option<Verdict>> {
         let look = || {
             let origin = origin.clone();
-            self.context.store.look(move |ledger| ledger.origin(&origin))
+            self.context
+                .store
+                .look(move |ledger| ledger.origin(&origin))
         };
         let key = peer_of(key).map(PeerId::to_bytes);
         let mut known = match look().await {
@@ -145,13 +177,25 @@ impl Intake {
             known => known?,
         };
         if known.key != key || !known.is_fresh {
-            let named_by = if known.is_linked { NamedBy::Us { proxy: None } } else { NamedBy::Others };
+            let named_by = if known.is_linked {
+                NamedBy::Us { proxy: None }
+            } else {
+                NamedBy::Others
+            };
             let (context, via) = (Arc::clone(&self.context), self.via.clone());
-            let access = MarketAccess { url: origin.clone(), named_by };
+            let access = MarketAccess {
+                url: origin.clone(),
+                named_by,
+            };
             let fetch = async move {
                 introduce(&context, access, via).await;
             };
-            let fetch = self.keys.start((origin.clone(), origin.host()), (), self.context.outside.now(), fetch);
+            let fetch = self.keys.start(
+                (origin.clone(), origin.host()),
+                (),
+                self.context.outside.now(),
+                fetch,
+            );
             if let (Ok(fetch), true) = (fetch, known.key != key) {
                 let _ = timeout(LINK_CHECK_WAIT, fetch).await;
                 known = look().await?;
@@ -159,7 +203,10 @@ impl Intake {
         }
         // Another key is no proof of a lie, since a market that lost its disk has a new one.
         let is_all = known.key.is_none();
-        Ok((is_all || known.key != key).then(|| Verdict::PutOff { origin: origin.clone(), is_all }))
+        Ok((is_all || known.key != key).then(|| Verdict::PutOff {
+            origin: origin.clone(),
+            is_all,
+        }))
     }
 
     /// Returns those that lack only their seller's proof.
@@ -169,7 +216,12 @@ impl Intake {
         }
         let via = self.via.clone();
         let outcomes = self.context.store.change(move |ledger| {
-            let take = |it: Checked| (ledger.attempt(|ledger| ledger.take(&it.1, &it.2, Some(&via))), it);
+            let take = |it: Checked| {
+                (
+                    ledger.attempt(|ledger| ledger.take(&it.1, &it.2, Some(&via))),
+                    it,
+                )
+            };
             Ok(batch.into_iter().map(take).collect::<Vec<_>>())
         });
         let mut unproven = Vec::new();
@@ -178,9 +230,10 @@ impl Intake {
                 Ok(true) => Verdict::Stored,
                 Ok(false) => Verdict::Known,
                 Err(Refusal::Over | Refusal::Banned) => Verdict::Dropped,
-                Err(why) => {
-                    Verdict::PutOff { origin: checked.1.statement.origin.clone(), is_all: *why == Refusal::FULL }
-                }
+                Err(why) => Verdict::PutOff {
+                    origin: checked.1.statement.origin.clone(),
+                    is_all: *why == Refusal::FULL,
+                },
             };
             if matches!(outcome, Err(Refusal::Unproven(_))) {
                 unproven.push(checked);
@@ -190,11 +243,25 @@ impl Intake {
     }
 }
 
-/// Asks a market for its key, and notes it. Returns the key, and the address at which the market listens.
-pub(super) async fn introduce(context: &Context, access: MarketAccess, via: MarketUrl) -> Option<(PeerId, String)> {
+/// Asks a market for its key, and notes it. Returns the key, and the address at which the market
+/// listens.
+pub(super) async fn introduce(
+    context: &Context,
+    access: MarketAccess,
+    via: MarketUrl,
+) -> Option<(PeerId, String)> {
     let url = access.url.clone();
-    let About { gossip, .. } = context.outside.about(access).await.filter(|about| about.url == url.as_str())?;
-    let (peer, address) = gossip.and_then(|gossip| Some((gossip.key.parse::<PeerId>().ok()?, gossip.address)))?;
-    context.store.change(move |ledger| ledger.note_origin(&url, &via, &peer.to_bytes())).await.ok()?;
+    let About { gossip, .. } = context
+        .outside
+        .about(access)
+        .await
+        .filter(|about| about.url == url.as_str())?;
+    let (peer, address) =
+        gossip.and_then(|gossip| Some((gossip.key.parse::<PeerId>().ok()?, gossip.address)))?;
+    context
+        .store
+        .change(move |ledger| ledger.note_origin(&url, &via, &peer.to_bytes()))
+        .await
+        .ok()?;
     Some((peer, address))
 }

@@ -1,4 +1,5 @@
-//! Builds the swarm: TCP with Noise and yamux, under the market's lasting key, for linked markets alone.
+//! Builds the swarm: TCP with Noise and yamux, under the market's lasting key, for linked markets
+//! alone.
 
 use std::{
     collections::HashSet,
@@ -17,8 +18,8 @@ use libp2p::{
     allow_block_list::{self, AllowedPeers},
     connection_limits::{self, ConnectionLimits},
     gossipsub::{
-        self, CallbackSubscriptionFilter, DataTransform, IdentTopic, MaxCountSubscriptionFilter, Message,
-        MessageAuthenticity, MessageId, RawMessage, TopicHash, ValidationMode,
+        self, CallbackSubscriptionFilter, DataTransform, IdentTopic, MaxCountSubscriptionFilter,
+        Message, MessageAuthenticity, MessageId, RawMessage, TopicHash, ValidationMode,
     },
     identity::{Keypair, PublicKey, ed25519},
     multiaddr::Protocol,
@@ -36,7 +37,8 @@ use crate::{
 
 /// The time for a connection's handshake, and for a request.
 const ANSWER_WITHIN: Duration = Duration::from_secs(20);
-/// The handshakes that strangers may have open. They can't keep a link down, since both of its sides dial.
+/// The handshakes that strangers may have open. They can't keep a link down, since both of its
+/// sides dial.
 const HANDSHAKES_MAX: u32 = 64;
 /// Both sides may dial at once, and a restarted market's old connection may linger.
 const CONNECTIONS_A_LINK: u32 = 4;
@@ -56,7 +58,10 @@ pub(super) struct Behaviour {
     pub(super) catch_up: request_response::Behaviour<Whole>,
 }
 
-pub(super) fn swarm(key: &SigningIdentity, topics: Topics) -> Result<Swarm<Behaviour>, Box<dyn std::error::Error>> {
+pub(super) fn swarm(
+    key: &SigningIdentity,
+    topics: Topics,
+) -> Result<Swarm<Behaviour>, Box<dyn std::error::Error>> {
     let limits = ConnectionLimits::default()
         .with_max_pending_incoming(Some(HANDSHAKES_MAX))
         .with_max_established_per_peer(Some(CONNECTIONS_A_LINK));
@@ -67,29 +72,39 @@ pub(super) fn swarm(key: &SigningIdentity, topics: Topics) -> Result<Swarm<Behav
         linked: allow_block_list::Behaviour::default(),
         limits: connection_limits::Behaviour::new(limits),
         gossip: gossip(topics)?,
-        catch_up: request_response::Behaviour::new([(StreamProtocol::new(CATCH_UP), ProtocolSupport::Full)], requests),
+        catch_up: request_response::Behaviour::new(
+            [(StreamProtocol::new(CATCH_UP), ProtocolSupport::Full)],
+            requests,
+        ),
     };
     let muxer = || {
         let mut muxer = yamux::Config::default();
         muxer.set_max_num_streams(2 * STREAMS_MAX);
         muxer
     };
-    Ok(SwarmBuilder::with_existing_identity(Keypair::ed25519_from_bytes(key.to_bytes())?)
-        .with_tokio()
-        .with_tcp(tcp::Config::default(), noise::Config::new, muxer)?
-        .with_behaviour(|_| behaviour)?
-        .with_swarm_config(|swarm| swarm.with_idle_connection_timeout(2 * CATCH_UP_EVERY))
-        .with_connection_timeout(ANSWER_WITHIN)
-        .build())
+    Ok(
+        SwarmBuilder::with_existing_identity(Keypair::ed25519_from_bytes(key.to_bytes())?)
+            .with_tokio()
+            .with_tcp(tcp::Config::default(), noise::Config::new, muxer)?
+            .with_behaviour(|_| behaviour)?
+            .with_swarm_config(|swarm| swarm.with_idle_connection_timeout(2 * CATCH_UP_EVERY))
+            .with_connection_timeout(ANSWER_WITHIN)
+            .build(),
+    )
 }
 
-/// gossipsub signs nothing, since each notice bears its origin's signature, and forwards only what we have accepted.
-fn gossip(topics: Topics) -> Result<gossipsub::Behaviour<Topics, TopicFilter>, Box<dyn std::error::Error>> {
+/// gossipsub signs nothing, since each notice bears its origin's signature, and forwards only what
+/// we have accepted.
+fn gossip(
+    topics: Topics,
+) -> Result<gossipsub::Behaviour<Topics, TopicFilter>, Box<dyn std::error::Error>> {
     let config = gossipsub::ConfigBuilder::default()
         .protocol_id_prefix(GOSSIP)
         .validation_mode(ValidationMode::Anonymous)
         .validate_messages()
-        .message_id_fn(|message| MessageId::new(&sha256(&[message.topic.as_str().as_bytes(), &message.data])))
+        .message_id_fn(|message| {
+            MessageId::new(&sha256(&[message.topic.as_str().as_bytes(), &message.data]))
+        })
         .duplicate_cache_time(Duration::from_secs(10))
         .max_control_message_size(TOPICS_MAX * 2 * TOPIC_MAX_BYTES)
         .connection_handler_queue_len(SENDING_MAX)
@@ -102,14 +117,19 @@ fn gossip(topics: Topics) -> Result<gossipsub::Behaviour<Topics, TopicFilter>, B
         max_subscriptions_per_request: TOPICS_MAX,
     };
     let nobody = MessageAuthenticity::Anonymous;
-    Ok(gossipsub::Behaviour::new_with_subscription_filter_and_transform(nobody, config, filter, topics)?)
+    Ok(
+        gossipsub::Behaviour::new_with_subscription_filter_and_transform(
+            nobody, config, filter, topics,
+        )?,
+    )
 }
 
 pub(super) fn topic(board: &str) -> IdentTopic {
     IdentTopic::new(format!("{GOSSIP}/{board}"))
 }
 
-/// The topics that we subscribe to. Messages to others are dropped here, or they would fill gossipsub's caches unseen.
+/// The topics that we subscribe to. Messages to others are dropped here, or they would fill
+/// gossipsub's caches unseen.
 #[derive(Clone, Default)]
 pub(super) struct Topics(Arc<Mutex<HashSet<TopicHash>>>);
 
@@ -126,7 +146,12 @@ impl DataTransform for Topics {
         if raw.data.len() > Notice::MAX_BYTES || !locked(&self.0).contains(&raw.topic) {
             return Err(io::ErrorKind::InvalidData.into());
         }
-        Ok(Message { source: None, data: raw.data, sequence_number: None, topic: raw.topic })
+        Ok(Message {
+            source: None,
+            data: raw.data,
+            sequence_number: None,
+            topic: raw.topic,
+        })
     }
 
     fn outbound_transform(&self, _: &TopicHash, data: Vec<u8>) -> io::Result<Vec<u8>> {
@@ -134,13 +159,16 @@ impl DataTransform for Topics {
     }
 }
 
-/// Reads a stream to its end, up to one byte more than its message may have, which decoding then refuses.
+/// Reads a stream to its end, up to one byte more than its message may have, which decoding then
+/// refuses.
 #[derive(Clone, Default)]
 pub(super) struct Whole;
 
 async fn read(io: impl AsyncRead + Unpin, most_bytes: usize) -> io::Result<Vec<u8>> {
     let mut bytes = Vec::new();
-    io.take(most_bytes as u64 + 1).read_to_end(&mut bytes).await?;
+    io.take(most_bytes as u64 + 1)
+        .read_to_end(&mut bytes)
+        .await?;
     Ok(bytes)
 }
 
@@ -165,14 +193,24 @@ impl request_response::Codec for Whole {
         read(io, NoticePage::MAX_BYTES).await
     }
 
-    async fn write_request<T>(&mut self, _: &StreamProtocol, io: &mut T, bytes: Vec<u8>) -> io::Result<()>
+    async fn write_request<T>(
+        &mut self,
+        _: &StreamProtocol,
+        io: &mut T,
+        bytes: Vec<u8>,
+    ) -> io::Result<()>
     where
         T: AsyncWrite + Unpin + Send,
     {
         io.write_all(&bytes).await
     }
 
-    async fn write_response<T>(&mut self, _: &StreamProtocol, io: &mut T, bytes: Vec<u8>) -> io::Result<()>
+    async fn write_response<T>(
+        &mut self,
+        _: &StreamProtocol,
+        io: &mut T,
+        bytes: Vec<u8>,
+    ) -> io::Result<()>
     where
         T: AsyncWrite + Unpin + Send,
     {

@@ -48,17 +48,41 @@ struct Evil {
 
 impl Evil {
     async fn linked_with(world: &World, victim: &Stall) -> Self {
-        let (topics, log, heard) = (Topics::default(), Arc::<Mutex<Vec<Vec<u8>>>>::default(), Arc::default());
-        let (mut swarm, (orders, mut ordered)) =
-            (swarm(&key("evil"), topics.clone()).unwrap(), mpsc::unbounded_channel());
-        let peer = locked(&world.markets)[&victim.config.url].gossip.as_ref().unwrap().key.parse().unwrap();
+        let (topics, log, heard) = (
+            Topics::default(),
+            Arc::<Mutex<Vec<Vec<u8>>>>::default(),
+            Arc::default(),
+        );
+        let (mut swarm, (orders, mut ordered)) = (
+            swarm(&key("evil"), topics.clone()).unwrap(),
+            mpsc::unbounded_channel(),
+        );
+        let peer = locked(&world.markets)[&victim.config.url]
+            .gossip
+            .as_ref()
+            .unwrap()
+            .key
+            .parse()
+            .unwrap();
         topics.add(topic(WISHES).hash());
-        swarm.behaviour_mut().gossip.subscribe(&topic(WISHES)).unwrap();
+        swarm
+            .behaviour_mut()
+            .gossip
+            .subscribe(&topic(WISHES))
+            .unwrap();
         swarm.behaviour_mut().linked.allow_peer(peer);
-        swarm.listen_on("/ip4/127.0.0.1/tcp/0".parse().unwrap()).unwrap();
-        let SwarmEvent::NewListenAddr { address, .. } = swarm.select_next_some().await else { panic!("no port") };
+        swarm
+            .listen_on("/ip4/127.0.0.1/tcp/0".parse().unwrap())
+            .unwrap();
+        let SwarmEvent::NewListenAddr { address, .. } = swarm.select_next_some().await else {
+            panic!("no port")
+        };
         register(world, "evil", &address.to_string());
-        let evil = Self { log: Arc::clone(&log), heard: Arc::clone(&heard), orders };
+        let evil = Self {
+            log: Arc::clone(&log),
+            heard: Arc::clone(&heard),
+            orders,
+        };
         tokio::spawn(async move {
             loop {
                 tokio::select! {
@@ -93,29 +117,55 @@ impl Evil {
     }
 
     fn has_heard(&self, post: &[u8]) -> bool {
-        locked(&self.heard).iter().any(|notice| notice.statement.content == Content::Post(post.to_vec()))
+        locked(&self.heard)
+            .iter()
+            .any(|notice| notice.statement.content == Content::Post(post.to_vec()))
     }
 }
 
 fn page(log: &[Vec<u8>], request: &[u8]) -> Vec<u8> {
-    let Ok(Request::Read { after, .. }) = Request::decode(request) else { return Vec::new() };
+    let Ok(Request::Read { after, .. }) = Request::decode(request) else {
+        return Vec::new();
+    };
     let from = after.parse().unwrap_or(0);
     let to = log.len().min(from + NOTICES_A_PAGE);
     let notices = log[from..to].iter().cloned().map(Into::into).collect();
-    NoticePage { market: url("evil"), notices, next: to.to_string(), more: to < log.len() }.encode()
+    NoticePage {
+        market: url("evil"),
+        notices,
+        next: to.to_string(),
+        more: to < log.len(),
+    }
+    .encode()
 }
 
 /// Makes a market's routes name the key of its name.
 fn register(world: &World, name: &str, address: &str) {
     let key = peer_of(key(name).public().as_bytes()).unwrap().to_string();
-    let gossip = Some(json::Gossip { address: address.to_owned(), key });
-    let about = About { format: 1, url: url(name).to_string(), round_s: 1, limits: BTreeMap::new(), gossip };
+    let gossip = Some(json::Gossip {
+        address: address.to_owned(),
+        key,
+    });
+    let about = About {
+        format: 1,
+        url: url(name).to_string(),
+        round_s: 1,
+        limits: BTreeMap::new(),
+        gossip,
+    };
     locked(&world.markets).insert(url(name), about);
 }
 
 fn notice(origin: &str, signer: &str, board: &str, content: Content) -> Vec<u8> {
     let (origin, signer) = (url(origin), key(signer));
-    Statement { origin, key: signer.public().to_bytes(), board: board.to_owned(), content }.signed(&signer).encode()
+    Statement {
+        origin,
+        key: signer.public().to_bytes(),
+        board: board.to_owned(),
+        content,
+    }
+    .signed(&signer)
+    .encode()
 }
 
 fn posted(origin: &str, board: &str, post: &[u8]) -> Vec<u8> {
@@ -123,7 +173,10 @@ fn posted(origin: &str, board: &str, post: &[u8]) -> Vec<u8> {
 }
 
 fn closing(post: &[u8]) -> Content {
-    Content::Closing { wish: Post::id(post), until: START.after(7 * DAY) }
+    Content::Closing {
+        wish: Post::id(post),
+        until: START.after(7 * DAY),
+    }
 }
 
 #[tokio::test]
@@ -135,14 +188,22 @@ async fn gossip_alone_carries_a_notice_out_in_and_onward() {
     one.wish(&secret(1), &ours, HOME).await.unwrap();
     world.pass(ROUND);
     until("our own wish", async || evil.has_heard(&ours)).await;
-    evil.orders.send(Some(posted("evil", WISHES, &theirs))).unwrap();
+    evil.orders
+        .send(Some(posted("evil", WISHES, &theirs)))
+        .unwrap();
     two.shows(WISHES, &[&ours, &theirs]).await;
     // Catching up may be quicker for one wish, which is then not forwarded.
     let mut onward = Vec::new();
     let is_forwarded = async || {
         let number = 3 + onward.len();
         onward.push(wish(number, &["two"]));
-        two.wish(&secret(number), &onward[number - 3], &format!("2001:db8:{number}::")).await.unwrap();
+        two.wish(
+            &secret(number),
+            &onward[number - 3],
+            &format!("2001:db8:{number}::"),
+        )
+        .await
+        .unwrap();
         world.pass(ROUND);
         onward.iter().any(|post| evil.has_heard(post))
     };
@@ -153,12 +214,25 @@ async fn gossip_alone_carries_a_notice_out_in_and_onward() {
 async fn only_the_first_copy_of_a_notice_counts_as_stored() {
     let (world, home) = (Arc::<World>::default(), tempfile::tempdir().unwrap());
     let config = world.market("one").await.config.clone();
-    let ledger = Ledger::open(home.path(), Some(&config.url), Arc::<World>::clone(&world)).unwrap().unwrap();
+    let ledger = Ledger::open(home.path(), Some(&config.url), Arc::<World>::clone(&world))
+        .unwrap()
+        .unwrap();
     register(&world, "evil", "");
     let store = Store::start(ledger).unwrap().0;
-    let intake = Intake::new(Arc::new(Context { config, outside: world, store }), url("evil"), Arc::default());
+    let intake = Intake::new(
+        Arc::new(Context {
+            config,
+            outside: world,
+            store,
+        }),
+        url("evil"),
+        Arc::default(),
+    );
     let bytes = posted("evil", WISHES, &wish(1, &["evil"]));
-    assert_eq!(intake.take(&[&bytes, &bytes]).await.unwrap(), [Verdict::Stored, Verdict::Known]);
+    assert_eq!(
+        intake.take(&[&bytes, &bytes]).await.unwrap(),
+        [Verdict::Stored, Verdict::Known]
+    );
     assert_eq!(intake.take(&[&bytes]).await.unwrap(), [Verdict::Known]);
 }
 
@@ -171,7 +245,13 @@ async fn gossip_under_another_boards_topic_is_invalid() {
     world.pass(ROUND);
     until("our own wish", async || evil.has_heard(&ours)).await;
     for number in 0..INVALID_MAX {
-        evil.orders.send(Some(posted("evil", OFFERS, &offer("volt.example", &number.to_string(), 0)))).unwrap();
+        evil.orders
+            .send(Some(posted(
+                "evil",
+                OFFERS,
+                &offer("volt.example", &number.to_string(), 0),
+            )))
+            .unwrap();
     }
     one.awaits_link(&url("evil"), LinkState::Unreachable).await;
     assert!(one.board(OFFERS).await.is_empty());
@@ -191,7 +271,10 @@ async fn no_lie_of_a_linked_market_reaches_a_board_or_takes_anything_off_it() {
     locked(&world.sites).insert("fake.example".to_owned(), Found::NotNamed);
     let mut altered = posted("evil", WISHES, &wish(3, &["evil"]));
     *altered.last_mut().unwrap() ^= 1;
-    let (post, last) = (|markets: &[&str]| Content::Post(wish(4, markets)), wish(9, &["evil"]));
+    let (post, last) = (
+        |markets: &[&str]| Content::Post(wish(4, markets)),
+        wish(9, &["evil"]),
+    );
     evil.says([
         altered,
         notice("two", "evil", WISHES, post(&["two"])),
@@ -200,17 +283,36 @@ async fn no_lie_of_a_linked_market_reaches_a_board_or_takes_anything_off_it() {
         notice("two", "evil", WISHES, closing(&honest)),
         notice("evil", "evil", WISHES, closing(&honest)),
         notice("evil", "evil", WISHES, closing(&shared)),
-        notice("evil", "evil", WISHES, Content::Closing { wish: [0; 16], until: Timestamp::NEVER }),
+        notice(
+            "evil",
+            "evil",
+            WISHES,
+            Content::Closing {
+                wish: [0; 16],
+                until: Timestamp::NEVER,
+            },
+        ),
         posted("evil", WISHES, &wish(5, &["two"])),
         posted("evil", "wishes/bank/FR", &wish(6, &["evil"])),
-        posted("evil", WISHES, &wish_with(7, &["evil"], |need| need.last_day = 20_000)),
-        posted("evil", WISHES, &wish_with(8, &["evil"], |need| need.last_day = u16::MAX)),
+        posted(
+            "evil",
+            WISHES,
+            &wish_with(7, &["evil"], |need| need.last_day = 20_000),
+        ),
+        posted(
+            "evil",
+            WISHES,
+            &wish_with(8, &["evil"], |need| need.last_day = u16::MAX),
+        ),
         posted("evil", OFFERS, &offer("fake.example", "Night", 0)),
         posted("evil", WISHES, &last),
     ]);
     for market in [&one, &two] {
         market.shows(WISHES, &[&honest, &shared, &last]).await;
-        assert!(market.board(OFFERS).await.is_empty() && market.board("wishes/bank/FR").await.is_empty());
+        assert!(
+            market.board(OFFERS).await.is_empty()
+                && market.board("wishes/bank/FR").await.is_empty()
+        );
     }
 }
 
@@ -220,14 +322,28 @@ async fn a_replay_revives_nothing_in_whichever_order_it_comes() {
     let mut one = world.market("one").await;
     let evil = Evil::linked_with(&world, &one).await;
     let [first, second, last] = [1, 2, 3].map(|number| wish(number, &["evil"]));
-    let [old, new, withdrawn] = [("A", 0), ("A", 1), ("B", 0)].map(|(name, at)| offer("volt.example", name, at));
+    let [old, new, withdrawn] =
+        [("A", 0), ("A", 1), ("B", 0)].map(|(name, at)| offer("volt.example", name, at));
     let close = |post| notice("evil", "evil", WISHES, closing(post));
-    evil.says([posted("evil", WISHES, &first), close(&first), close(&second), posted("evil", OFFERS, &new)]);
-    one.offer(&withdrawal("volt.example", "B", 0)).await.unwrap();
+    evil.says([
+        posted("evil", WISHES, &first),
+        close(&first),
+        close(&second),
+        posted("evil", OFFERS, &new),
+    ]);
+    one.offer(&withdrawal("volt.example", "B", 0))
+        .await
+        .unwrap();
     one.shows(OFFERS, &[&new]).await;
     one.stop().await;
     one.start().await;
-    let replayed = [(OFFERS, &old), (OFFERS, &withdrawn), (WISHES, &first), (WISHES, &second), (WISHES, &last)];
+    let replayed = [
+        (OFFERS, &old),
+        (OFFERS, &withdrawn),
+        (WISHES, &first),
+        (WISHES, &second),
+        (WISHES, &last),
+    ];
     evil.says(replayed.map(|(board, post)| posted("evil", board, post)));
     one.shows(WISHES, &[&last]).await;
     assert_eq!(one.board(OFFERS).await, [new]);
@@ -237,14 +353,29 @@ async fn a_replay_revives_nothing_in_whichever_order_it_comes() {
 async fn a_flood_fills_only_the_shares_of_its_origins_and_its_link() {
     let world = Arc::<World>::default();
     // Each of two links gets 256 KiB, and an origin a quarter of that: 24 wishes.
-    let one = world.market_with("one", |config| config.size_max_bytes = 1 << 20).await;
+    let one = world
+        .market_with("one", |config| config.size_max_bytes = 1 << 20)
+        .await;
     let two = world.market("two").await;
     let (evil, ()) = tokio::join!(Evil::linked_with(&world, &one), link(&one, &two));
-    let flood =
-        |origin: &str| (0..30).map(|number| posted(origin, WISHES, &wish(number, &[origin]))).collect::<Vec<_>>();
+    let flood = |origin: &str| {
+        (0..30)
+            .map(|number| posted(origin, WISHES, &wish(number, &[origin])))
+            .collect::<Vec<_>>()
+    };
     let marked = async |name: &str| {
-        evil.says([notice("evil", "evil", WISHES, closing(&wish(name.len(), &["evil"])))]);
-        until("the closing", async || !one.board(WISHES).await.contains(&wish(name.len(), &["evil"]))).await;
+        evil.says([notice(
+            "evil",
+            "evil",
+            WISHES,
+            closing(&wish(name.len(), &["evil"])),
+        )]);
+        until("the closing", async || {
+            !one.board(WISHES)
+                .await
+                .contains(&wish(name.len(), &["evil"]))
+        })
+        .await;
         one.board(WISHES).await.len()
     };
     evil.says(flood("evil"));
@@ -259,7 +390,14 @@ async fn a_flood_fills_only_the_shares_of_its_origins_and_its_link() {
     two.wish(&secret(1), &near, HOME).await.unwrap();
     one.wish(&secret(2), &own, HOME).await.unwrap();
     world.pass(ROUND);
-    let has_both = async || one.board(WISHES).await.iter().filter(|body| [&near, &own].contains(body)).count() == 2;
+    let has_both = async || {
+        one.board(WISHES)
+            .await
+            .iter()
+            .filter(|body| [&near, &own].contains(body))
+            .count()
+            == 2
+    };
     until("the honest wishes", has_both).await;
 }
 
@@ -282,7 +420,10 @@ async fn a_market_that_names_anothers_key_is_not_linked() {
     let world = Arc::<World>::default();
     let (one, two) = (world.market("one").await, world.market("two").await);
     link(&one, &two).await;
-    let stolen = About { url: url("thief").to_string(), ..locked(&world.markets)[&url("two")].clone() };
+    let stolen = About {
+        url: url("thief").to_string(),
+        ..locked(&world.markets)[&url("two")].clone()
+    };
     locked(&world.markets).insert(url("thief"), stolen);
     one.operator().link(&url("thief")).unwrap();
     one.awaits_link(&url("thief"), LinkState::Unreachable).await;

@@ -1,6 +1,7 @@
 //! Counts what a market does, and serves that as OpenMetrics on a port of its own.
 //!
-//! No metric names an address, a box or a domain. The port asks for no key, so it belongs in a private network.
+//! No metric names an address, a box or a domain. The port asks for no key, so it belongs in a
+//! private network.
 
 use std::{
     collections::BTreeMap,
@@ -28,7 +29,9 @@ use tokio::{
 
 use super::{ACCEPT_PAUSE, Server};
 use crate::{
-    limits::{BACKUPS_SIZE_BYTES, CLIENT_DEADLINE, HEAD_MAX_BYTES, LISTED, SCRAPES_AT_ONCE, SIZE_BYTES},
+    limits::{
+        BACKUPS_SIZE_BYTES, CLIENT_DEADLINE, HEAD_MAX_BYTES, LISTED, SCRAPES_AT_ONCE, SIZE_BYTES,
+    },
     refusal::Refusal,
 };
 
@@ -51,7 +54,11 @@ impl Counters {
     }
 
     pub(super) fn refused(&self, refusal: &Refusal) {
-        let counter = if matches!(refusal, Refusal::Fault(_)) { &self.failed } else { &self.refused };
+        let counter = if matches!(refusal, Refusal::Fault(_)) {
+            &self.failed
+        } else {
+            &self.refused
+        };
         counter.fetch_add(1, Ordering::Relaxed);
         if let Refusal::Limit(name) = refusal {
             *locked(&self.limits_reached).entry(name).or_default() += 1;
@@ -59,19 +66,40 @@ impl Counters {
     }
 
     fn add_to(&self, metrics: &mut Metrics) {
-        let outcomes = [("served", &self.served), ("refused", &self.refused), ("failed", &self.failed)];
+        let outcomes = [
+            ("served", &self.served),
+            ("refused", &self.refused),
+            ("failed", &self.failed),
+        ];
         let outcomes = outcomes.map(|(word, counter)| (word, counter.load(Ordering::Relaxed)));
-        metrics.totals("market_requests", "Requests by their outcome", "outcome", &outcomes);
+        metrics.totals(
+            "market_requests",
+            "Requests by their outcome",
+            "outcome",
+            &outcomes,
+        );
 
         // A series that begins at zero lets an alert see the first refusal.
-        let names = LISTED.iter().map(|limit| limit.name).chain([SIZE_BYTES, BACKUPS_SIZE_BYTES]);
+        let names = LISTED
+            .iter()
+            .map(|limit| limit.name)
+            .chain([SIZE_BYTES, BACKUPS_SIZE_BYTES]);
         let mut reached = BTreeMap::from_iter(names.map(|name| (name, 0)));
         reached.extend(locked(&self.limits_reached).iter());
         let reached = Vec::from_iter(reached);
-        metrics.totals("market_limits_reached", "Refusals by the limit that caused them", "limit", &reached);
+        metrics.totals(
+            "market_limits_reached",
+            "Refusals by the limit that caused them",
+            "limit",
+            &reached,
+        );
 
         let cut_short = self.waits_cut_short.load(Ordering::Relaxed);
-        metrics.total("market_waits_cut_short", "Reads that could not wait, since the market was crowded", cut_short);
+        metrics.total(
+            "market_waits_cut_short",
+            "Reads that could not wait, since the market was crowded",
+            cut_short,
+        );
     }
 }
 
@@ -90,18 +118,29 @@ pub(crate) async fn serve(server: Arc<Server>, listener: TcpListener) {
 }
 
 async fn converse(server: Arc<Server>, stream: TcpStream) {
-    let service = service_fn(|request| Box::pin(async { Ok::<_, Infallible>(answer(&server, request).await) }));
+    let service = service_fn(|request| {
+        Box::pin(async { Ok::<_, Infallible>(answer(&server, request).await) })
+    });
     let mut builder = http1::Builder::new();
-    builder.keep_alive(false).auto_date_header(false).max_buf_size(HEAD_MAX_BYTES);
+    builder
+        .keep_alive(false)
+        .auto_date_header(false)
+        .max_buf_size(HEAD_MAX_BYTES);
     // A scraper that fails tries again by itself.
-    let _ = timeout(CLIENT_DEADLINE, builder.serve_connection(TokioIo::new(stream), service)).await;
+    let _ = timeout(
+        CLIENT_DEADLINE,
+        builder.serve_connection(TokioIo::new(stream), service),
+    )
+    .await;
 }
 
 async fn answer(server: &Server, request: Request<Incoming>) -> Response<Body> {
     let mut response = Response::default();
     if request.method() == Method::GET && request.uri().path() == "/metrics" {
         *response.body_mut() = measure(server).await.text().into();
-        response.headers_mut().insert(header::CONTENT_TYPE, HeaderValue::from_static(CONTENT_TYPE));
+        response
+            .headers_mut()
+            .insert(header::CONTENT_TYPE, HeaderValue::from_static(CONTENT_TYPE));
     } else {
         *response.status_mut() = StatusCode::NOT_FOUND;
     }
@@ -109,26 +148,76 @@ async fn answer(server: &Server, request: Request<Incoming>) -> Response<Body> {
 }
 
 async fn measure(server: &Server) -> Metrics {
-    let stock = timeout(STORE_WAIT, server.context.store.look(|ledger| ledger.stock())).await;
+    let stock = timeout(
+        STORE_WAIT,
+        server.context.store.look(|ledger| ledger.stock()),
+    )
+    .await;
 
     let mut metrics = Metrics::default();
-    metrics.gauge("market_ready", "Whether /ready gives 200", u64::from(server.is_ready()));
+    metrics.gauge(
+        "market_ready",
+        "Whether /ready gives 200",
+        u64::from(server.is_ready()),
+    );
     server.counters.add_to(&mut metrics);
-    let in_use = server.pools().map(|pool| (pool.limit().name, pool.in_use()));
-    metrics.gauges("market_in_use", "What all callers hold now of a limit that they share", "limit", &in_use);
-    let capacity = server.pools().map(|pool| (pool.limit().name, pool.limit().most));
-    metrics.gauges("market_capacity", "The size of each of these limits", "limit", &capacity);
+    let in_use = server
+        .pools()
+        .map(|pool| (pool.limit().name, pool.in_use()));
+    metrics.gauges(
+        "market_in_use",
+        "What all callers hold now of a limit that they share",
+        "limit",
+        &in_use,
+    );
+    let capacity = server
+        .pools()
+        .map(|pool| (pool.limit().name, pool.limit().most));
+    metrics.gauges(
+        "market_capacity",
+        "The size of each of these limits",
+        "limit",
+        &capacity,
+    );
 
     if let Ok(Ok(stock)) = stock {
-        metrics.gauge("market_full", "Whether the market takes nothing new", u64::from(stock.is_full));
+        metrics.gauge(
+            "market_full",
+            "Whether the market takes nothing new",
+            u64::from(stock.is_full),
+        );
         metrics.gauge("market_boxes", "Open boxes", stock.boxes);
-        metrics.gauge("market_messages", "Stored messages in boxes", stock.messages);
+        metrics.gauge(
+            "market_messages",
+            "Stored messages in boxes",
+            stock.messages,
+        );
         metrics.gauge("market_backups", "People's backups", stock.backups);
-        let stored = [(SIZE_BYTES, stock.used_bytes), (BACKUPS_SIZE_BYTES, stock.backups_bytes)];
-        metrics.gauges("market_stored_bytes", "What is stored or reserved under a size limit", "limit", &stored);
-        let most = [(SIZE_BYTES, stock.size_max_bytes), (BACKUPS_SIZE_BYTES, stock.backups_max_bytes)];
-        metrics.gauges("market_stored_max_bytes", "These size limits", "limit", &most);
-        metrics.gauge("market_disk_free_bytes", "Free space on the market's disk", stock.free_bytes);
+        let stored = [
+            (SIZE_BYTES, stock.used_bytes),
+            (BACKUPS_SIZE_BYTES, stock.backups_bytes),
+        ];
+        metrics.gauges(
+            "market_stored_bytes",
+            "What is stored or reserved under a size limit",
+            "limit",
+            &stored,
+        );
+        let most = [
+            (SIZE_BYTES, stock.size_max_bytes),
+            (BACKUPS_SIZE_BYTES, stock.backups_max_bytes),
+        ];
+        metrics.gauges(
+            "market_stored_max_bytes",
+            "These size limits",
+            "limit",
+            &most,
+        );
+        metrics.gauge(
+            "market_disk_free_bytes",
+            "Free space on the market's disk",
+            stock.free_bytes,
+        );
     }
     metrics
 }

@@ -7,8 +7,8 @@ use std::{
 };
 
 use allod_core::market::json::{
-    BACKUP_MAX_BYTES, BOXES_PER_READ_MAX, Backup, BackupVersion, Mail, Opened, Posted, Read, StoredVersion, WAIT_MAX_S,
-    from_hex,
+    BACKUP_MAX_BYTES, BOXES_PER_READ_MAX, Backup, BackupVersion, Mail, Opened, Posted, Read,
+    StoredVersion, WAIT_MAX_S, from_hex,
 };
 use allod_protocol::{
     model::{
@@ -33,29 +33,62 @@ use crate::{
     store::Ledger,
 };
 
-const NO_ROUTE: Refusal = Refusal::NotFound("There is no such route. GET /v1/market describes this market.");
+const NO_ROUTE: Refusal =
+    Refusal::NotFound("There is no such route. GET /v1/market describes this market.");
 
 impl Server {
     /// `share` is the request's part of those that are answered at once.
-    pub(super) async fn route(&self, request: Request<Incoming>, from: Address, share: Share) -> Answer<Held> {
+    pub(super) async fn route(
+        &self,
+        request: Request<Incoming>,
+        from: Address,
+        share: Share,
+    ) -> Answer<Held> {
         let (head, body) = request.into_parts();
         let path = head.uri.path().strip_prefix("/v1/").ok_or(NO_ROUTE)?;
         let (store, owned) = (&self.context.store, owned(&head.headers));
-        let own = |name| Some(box_name(name)?).filter(|name| owned == Some(*name)).ok_or(Refusal::Forbidden);
+        let own = |name| {
+            Some(box_name(name)?)
+                .filter(|name| owned == Some(*name))
+                .ok_or(Refusal::Forbidden)
+        };
         match (&head.method, path.split_once('/').unwrap_or((path, ""))) {
             (&Method::OPTIONS, _) => Ok(Held::default()),
             (&Method::GET, ("market", "")) => self.json(&self.about, from),
             (method, ("boxes", rest)) if let Some(name) = rest.strip_suffix("/backup") => {
-                self.backup(method, own(name)?, head.uri.query().unwrap_or_default(), body, from).await
+                self.backup(
+                    method,
+                    own(name)?,
+                    head.uri.query().unwrap_or_default(),
+                    body,
+                    from,
+                )
+                .await
             }
-            (&Method::GET, ("boxes", rest)) if let Some(name) = rest.strip_suffix("/backup/version") => {
+            (&Method::GET, ("boxes", rest))
+                if let Some(name) = rest.strip_suffix("/backup/version") =>
+            {
                 let name = own(name)?;
-                let version = self.look(from, move |ledger| ledger.backup_version(name)).await?;
-                self.json(&StoredVersion { version: version.to_string() }, from)
+                let version = self
+                    .look(from, move |ledger| ledger.backup_version(name))
+                    .await?;
+                self.json(
+                    &StoredVersion {
+                        version: version.to_string(),
+                    },
+                    from,
+                )
             }
             (&Method::PUT, ("boxes", name)) => {
                 let name = own(name)?;
-                self.json(&Opened { created: store.change(move |ledger| ledger.open_box(name, from)).await? }, from)
+                self.json(
+                    &Opened {
+                        created: store
+                            .change(move |ledger| ledger.open_box(name, from))
+                            .await?,
+                    },
+                    from,
+                )
             }
             (&Method::DELETE, ("boxes", name)) => {
                 let name = own(name)?;
@@ -68,37 +101,65 @@ impl Server {
             }
             (&Method::POST, ("boards", board)) => {
                 let body = self.receive(body, OFFER_MAX_BYTES, from).await?;
-                self.pin(self.carried(board)?, body.bytes, owned, from).await
+                self.pin(self.carried(board)?, body.bytes, owned, from)
+                    .await
             }
             (&Method::GET, ("boards", board)) => {
-                let after = parameter(head.uri.query().unwrap_or_default(), "after").unwrap_or_default().to_owned();
+                let after = parameter(head.uri.query().unwrap_or_default(), "after")
+                    .unwrap_or_default()
+                    .to_owned();
                 let (board, bodies) = (self.carried(board)?, self.bodies.clone());
-                self.look(from, move |ledger| Held::json(&ledger.board(&board, &after, from)?, &bodies, from)).await
+                self.look(from, move |ledger| {
+                    Held::json(&ledger.board(&board, &after, from)?, &bodies, from)
+                })
+                .await
             }
             (&Method::POST, ("read", "")) => {
-                let (boxes, wait) = parse_read(&self.receive(body, READ_MAX_BYTES, from).await?.bytes)?;
+                let (boxes, wait) =
+                    parse_read(&self.receive(body, READ_MAX_BYTES, from).await?.bytes)?;
                 self.read(boxes, wait, from, share).await
             }
             _ => Err(NO_ROUTE),
         }
     }
 
-    async fn backup(&self, method: &Method, name: BoxName, query: &str, body: Incoming, from: Address) -> Answer<Held> {
+    async fn backup(
+        &self,
+        method: &Method,
+        name: BoxName,
+        query: &str,
+        body: Incoming,
+        from: Address,
+    ) -> Answer<Held> {
         let expected = version_in(query, "expected")?;
         let (store, bodies) = (&self.context.store, self.backup_bodies.clone());
         match *method {
             Method::GET => {
                 let answer = move |ledger: &mut Ledger| {
-                    Held::json(&Backup { body: BASE64.encode(&ledger.backup(name, from)?) }, &bodies, from)
+                    Held::json(
+                        &Backup {
+                            body: BASE64.encode(&ledger.backup(name, from)?),
+                        },
+                        &bodies,
+                        from,
+                    )
                 };
                 return self.look(from, answer).await;
             }
             Method::PUT => {
                 let version = version_in(query, "version")?;
                 let body = Self::receive_in(&bodies, body, BACKUP_MAX_BYTES, from).await?;
-                store.change(move |ledger| ledger.put_backup(name, from, expected, version, body.as_ref())).await?;
+                store
+                    .change(move |ledger| {
+                        ledger.put_backup(name, from, expected, version, body.as_ref())
+                    })
+                    .await?;
             }
-            Method::DELETE => store.change(move |ledger| ledger.delete_backup(name, expected)).await?,
+            Method::DELETE => {
+                store
+                    .change(move |ledger| ledger.delete_backup(name, expected))
+                    .await?
+            }
             _ => return Err(NO_ROUTE),
         }
         self.json(&json!({}), from)
@@ -111,32 +172,63 @@ impl Server {
             Post::Frame(frame) => {
                 let part = Frame::read(&frame).ok().map(|frame| frame.part);
                 drop(frame);
-                let Held { bytes, shares: _shares } = body;
-                self.context.store.look(move |ledger| ledger.post_frame(to, from, part, (id, bytes))).await?;
+                let Held {
+                    bytes,
+                    shares: _shares,
+                } = body;
+                self.context
+                    .store
+                    .look(move |ledger| ledger.post_frame(to, from, part, (id, bytes)))
+                    .await?;
             }
             mut post => {
                 if let Post::Kept { sealed, .. } = &mut post {
                     *sealed = Vec::new();
                 }
-                self.proving(from, move |ledger| ledger.post(to, from, &post, body.as_ref())).await?;
+                self.proving(from, move |ledger| {
+                    ledger.post(to, from, &post, body.as_ref())
+                })
+                .await?;
             }
         }
-        self.json(&Posted { id: HEXLOWER.encode(&id) }, from)
+        self.json(
+            &Posted {
+                id: HEXLOWER.encode(&id),
+            },
+            from,
+        )
     }
 
-    async fn pin(&self, board: Board, body: Vec<u8>, owned: Option<BoxName>, from: Address) -> Answer<Held> {
-        let (post, id, now) = (notice::read(&body)?, Post::id(&body), self.context.outside.now());
+    async fn pin(
+        &self,
+        board: Board,
+        body: Vec<u8>,
+        owned: Option<BoxName>,
+        from: Address,
+    ) -> Answer<Held> {
+        let (post, id, now) = (
+            notice::read(&body)?,
+            Post::id(&body),
+            self.context.outside.now(),
+        );
         let entry = Entry::of(&post, id, board, &self.context.config.url)?;
         entry.check_not_ahead(now)?;
         if entry.is_open() && entry.until <= now {
             return Err(Refusal::Malformed("It has expired."));
         }
         let work = move |ledger: &mut Ledger| match &post {
-            Post::Wish(wish) => ledger.post_wish(wish, &entry, &body, owned.ok_or(Refusal::Forbidden)?, from),
+            Post::Wish(wish) => {
+                ledger.post_wish(wish, &entry, &body, owned.ok_or(Refusal::Forbidden)?, from)
+            }
             _ => ledger.post_offer(&entry, &body, from),
         };
         self.proving(from, work).await?;
-        self.json(&Posted { id: HEXLOWER.encode(&id) }, from)
+        self.json(
+            &Posted {
+                id: HEXLOWER.encode(&id),
+            },
+            from,
+        )
     }
 
     /// Makes a change. If only a seller's proof is missing, it asks the domain and tries once more.
@@ -148,16 +240,18 @@ impl Server {
         let work = Arc::new(work);
         let again = Arc::clone(&work);
         match self.context.store.change(move |ledger| work(ledger)).await {
-            Err(Refusal::Unproven(claim)) => match self.context.prove(&self.proofs, &claim, from.site())?.await {
-                Found::Named => self.context.store.change(move |ledger| again(ledger)).await,
-                _ => Err(Refusal::Unproven(claim)),
-            },
+            Err(Refusal::Unproven(claim)) => {
+                match self.context.prove(&self.proofs, &claim, from.site())?.await {
+                    Found::Named => self.context.store.change(move |ledger| again(ledger)).await,
+                    _ => Err(Refusal::Unproven(claim)),
+                }
+            }
             outcome => outcome,
         }
     }
 
-    /// Reads boxes. A read that may wait gives back its `request` share, so waiting ones crowd out no other request.
-    /// One that finds no room to wait is answered at once.
+    /// Reads boxes. A read that may wait gives back its `request` share, so waiting ones crowd out
+    /// no other request. One that finds no room to wait is answered at once.
     async fn read(
         &self,
         boxes: Arc<[(BoxName, String)]>,
@@ -166,12 +260,19 @@ impl Server {
         request: Share,
     ) -> Answer<Held> {
         let until = Instant::now() + wait;
-        let room = if wait.is_zero() { None } else { self.room_to_wait(boxes.len(), from) };
+        let room = if wait.is_zero() {
+            None
+        } else {
+            self.room_to_wait(boxes.len(), from)
+        };
         let mut watch = None;
         if room.is_some() {
             drop(request);
             // The watching begins before the first look, so that no post falls between them.
-            watch = Some(self.watchers.watch(boxes.iter().map(|(name, _)| *name).collect()));
+            watch = Some(
+                self.watchers
+                    .watch(boxes.iter().map(|(name, _)| *name).collect()),
+            );
         }
 
         loop {
@@ -181,7 +282,9 @@ impl Server {
                 Ok((mail == Mail::default(), Held::json(&mail, &bodies, from)?))
             });
             let (is_empty, answer) = look.await?;
-            let Some(watch) = &watch else { return Ok(answer) };
+            let Some(watch) = &watch else {
+                return Ok(answer);
+            };
             if !is_empty || timeout_at(until, watch.woken.notified()).await.is_err() {
                 return Ok(answer);
             }
@@ -189,14 +292,20 @@ impl Server {
     }
 
     fn room_to_wait(&self, boxes: usize, from: Address) -> Option<[Share; 2]> {
-        let (Ok(read), Ok(watched)) = (self.waiting.take(Some(from), 1), self.watched.take(Some(from), boxes)) else {
-            self.counters.waits_cut_short.fetch_add(1, Ordering::Relaxed);
+        let (Ok(read), Ok(watched)) = (
+            self.waiting.take(Some(from), 1),
+            self.watched.take(Some(from), boxes),
+        ) else {
+            self.counters
+                .waits_cut_short
+                .fetch_add(1, Ordering::Relaxed);
             return None;
         };
         Some([read, watched])
     }
 
-    /// Reads in an address's turn. The turn goes with the work, so that hanging up does not end it early.
+    /// Reads in an address's turn. The turn goes with the work, so that hanging up does not end it
+    /// early.
     async fn look<T: Send + 'static>(
         &self,
         from: Address,
@@ -212,7 +321,9 @@ impl Server {
 
     fn carried(&self, board: &str) -> Answer<Board> {
         let board = Board::parse(board).filter(|board| self.context.config.carried.has(board));
-        board.ok_or(Refusal::NotFound("This market carries no board of this name."))
+        board.ok_or(Refusal::NotFound(
+            "This market carries no board of this name.",
+        ))
     }
 }
 
@@ -222,33 +333,54 @@ type Asked = (Arc<[(BoxName, String)]>, Duration);
 fn parse_read(body: &[u8]) -> Answer<Asked> {
     /// Longer than any cursor of ours. A longer one is cut, and stays unknown.
     const CURSOR_MAX_LETTERS: usize = 64;
-    let read: Read = serde_json::from_slice(body).map_err(|_| Refusal::Malformed("The body is not a read's JSON."))?;
+    let read: Read = serde_json::from_slice(body)
+        .map_err(|_| Refusal::Malformed("The body is not a read's JSON."))?;
     if read.boxes.len() > BOXES_PER_READ_MAX {
         return Err(Refusal::TooLarge);
     }
     let (mut boxes, mut named) = (Vec::with_capacity(read.boxes.len()), HashSet::new());
     for asked in read.boxes {
-        let name = name_of(&asked.secret).ok_or(Refusal::Malformed("A secret is 64 hexadecimal digits."))?;
+        let name = name_of(&asked.secret)
+            .ok_or(Refusal::Malformed("A secret is 64 hexadecimal digits."))?;
         if named.insert(name) {
-            boxes.push((name, asked.after.unwrap_or_default().chars().take(CURSOR_MAX_LETTERS).collect()));
+            boxes.push((
+                name,
+                asked
+                    .after
+                    .unwrap_or_default()
+                    .chars()
+                    .take(CURSOR_MAX_LETTERS)
+                    .collect(),
+            ));
         }
     }
-    Ok((boxes.into(), Duration::from_secs(read.wait_s.min(WAIT_MAX_S))))
+    Ok((
+        boxes.into(),
+        Duration::from_secs(read.wait_s.min(WAIT_MAX_S)),
+    ))
 }
 
 fn parameter<'q>(query: &'q str, name: &str) -> Option<&'q str> {
-    query.split('&').find_map(|pair| pair.strip_prefix(name)?.strip_prefix('='))
+    query
+        .split('&')
+        .find_map(|pair| pair.strip_prefix(name)?.strip_prefix('='))
 }
 
 /// An earlier program names no version.
 fn version_in(query: &str, name: &str) -> Answer<BackupVersion> {
-    let Some(text) = parameter(query, name) else { return Ok(BackupVersion::NONE) };
+    let Some(text) = parameter(query, name) else {
+        return Ok(BackupVersion::NONE);
+    };
     BackupVersion::parse(text).ok_or(Refusal::Malformed("A version is 32 hexadecimal digits."))
 }
 
 /// The box whose secret the request bears.
 fn owned(headers: &HeaderMap) -> Option<BoxName> {
-    let (scheme, secret) = headers.get("authorization")?.to_str().ok()?.split_once(' ')?;
+    let (scheme, secret) = headers
+        .get("authorization")?
+        .to_str()
+        .ok()?
+        .split_once(' ')?;
     name_of(secret).filter(|_| scheme.eq_ignore_ascii_case("bearer"))
 }
 
@@ -257,5 +389,7 @@ fn name_of(secret: &str) -> Option<BoxName> {
 }
 
 fn box_name(text: &str) -> Answer<BoxName> {
-    from_hex(text).map(BoxName).ok_or(Refusal::Malformed("A box's name is 32 hexadecimal digits."))
+    from_hex(text)
+        .map(BoxName)
+        .ok_or(Refusal::Malformed("A box's name is 32 hexadecimal digits."))
 }

@@ -35,10 +35,8 @@ impl Ledger {
     pub(crate) fn ban(&self, ban: &Ban) -> Answer<usize> {
         self.run("INSERT OR IGNORE INTO bans VALUES (?)", [ban.to_string()])?;
         match ban {
-            Ban::Domain(domain) => {
-                Ok(self.remove(UNDER, [domain])?
-                    + self.run(&format!("DELETE FROM messages WHERE {UNDER}"), [domain])?)
-            }
+            Ban::Domain(domain) => Ok(self.remove(UNDER, [domain])?
+                + self.run(&format!("DELETE FROM messages WHERE {UNDER}"), [domain])?),
             Ban::Wish(id) => {
                 self.close_wish(*id.as_bytes())?;
                 self.remove("domain IS NULL AND id = ?", [id.as_bytes()])
@@ -47,10 +45,14 @@ impl Ledger {
         }
     }
 
-    /// Returns whether there was such a ban. The linked markets are read again, since they still have what it removed.
+    /// Returns whether there was such a ban. The linked markets are read again, since they still
+    /// have what it removed.
     pub(crate) fn lift(&self, ban: &Ban) -> Answer<bool> {
         let was_banned = self.run("DELETE FROM bans WHERE name = ?", [ban.to_string()])? > 0;
-        self.run("UPDATE links SET cursor = '', state = NULL WHERE ?", [was_banned])?;
+        self.run(
+            "UPDATE links SET cursor = '', state = NULL WHERE ?",
+            [was_banned],
+        )?;
         Ok(was_banned)
     }
 
@@ -60,9 +62,14 @@ impl Ledger {
 
     /// The known wishes whose written ids begin with this text.
     pub(crate) fn wishes_beginning(&self, text: &str) -> Answer<Vec<IntentId>> {
-        let Some(bytes) = IntentId::beginning(text) else { return Ok(Vec::new()) };
+        let Some(bytes) = IntentId::beginning(text) else {
+            return Ok(Vec::new());
+        };
         let ids = "SELECT DISTINCT id FROM notices WHERE domain IS NULL AND substr(id, 1, length(?1)) = ?1";
-        let ids = self.column::<[u8; 16]>(ids, [bytes])?.into_iter().map(IntentId::from);
+        let ids = self
+            .column::<[u8; 16]>(ids, [bytes])?
+            .into_iter()
+            .map(IntentId::from);
         Ok(ids.filter(|id| id.long().starts_with(text)).collect())
     }
 

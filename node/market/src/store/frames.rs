@@ -35,7 +35,11 @@ pub(super) struct Frame {
 
 impl Default for Frames {
     fn default() -> Self {
-        Self { boxes: HashMap::new(), room: Pool::new(FRAME_BYTES), last_seq: 0 }
+        Self {
+            boxes: HashMap::new(),
+            room: Pool::new(FRAME_BYTES),
+            last_seq: 0,
+        }
     }
 }
 
@@ -51,7 +55,11 @@ impl Frames {
     ) -> Answer<()> {
         let held: u64 = self.of(to, now).map(|frame| weight(&frame.body)).sum();
         BOX_BYTES.allows(held + weight(&body))?;
-        let own = || self.of(to, now).filter(|frame| frame.from.site() == from.site()).map(|frame| weight(&frame.body));
+        let own = || {
+            self.of(to, now)
+                .filter(|frame| frame.from.site() == from.site())
+                .map(|frame| weight(&frame.body))
+        };
         SENDER_FRAMES.allows(own().count() as u64 + 1)?;
         SENDER_FRAME_BYTES.allows(own().sum::<u64>() + weight(&body))?;
         let share = self.room.take(Some(from), weight(&body) as usize)?;
@@ -71,7 +79,8 @@ impl Frames {
         Ok(())
     }
 
-    /// Drops the frames up to the one at this position. A position of an earlier run names none, and drops none.
+    /// Drops the frames up to the one at this position. A position of an earlier run names none,
+    /// and drops none.
     pub(super) fn acknowledge(&mut self, name: BoxName, seq: i64) {
         if let Some(frames) = self.boxes.get_mut(&name)
             && let Some(index) = frames.iter().position(|frame| frame.seq == seq)
@@ -93,10 +102,16 @@ impl Frames {
 
     /// A box's frames, oldest first.
     pub(super) fn of(&self, name: BoxName, now: Timestamp) -> impl Iterator<Item = &Frame> {
-        self.boxes.get(&name).into_iter().flatten().filter(move |frame| frame.until > now)
+        self.boxes
+            .get(&name)
+            .into_iter()
+            .flatten()
+            .filter(move |frame| frame.until > now)
     }
 }
 
 pub(super) fn micros(time: Timestamp) -> i64 {
-    i64::try_from(time.as_millis()).unwrap_or(i64::MAX).saturating_mul(1_000)
+    i64::try_from(time.as_millis())
+        .unwrap_or(i64::MAX)
+        .saturating_mul(1_000)
 }

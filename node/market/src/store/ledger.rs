@@ -25,7 +25,10 @@ use super::{
     watchers::Watchers,
 };
 use crate::{
-    limits::{self, BOX_UNREAD_DAYS, DAY, DISK_RESERVE_BYTES, PROOF_STALE, SWEEP_ROWS, WEIGHT_MIN_BYTES, weight},
+    limits::{
+        self, BOX_UNREAD_DAYS, DAY, DISK_RESERVE_BYTES, PROOF_STALE, SWEEP_ROWS, WEIGHT_MIN_BYTES,
+        weight,
+    },
     outside::Outside,
     quota::{Address, AddressQuota, Quota},
     refusal::{Answer, Refusal},
@@ -36,8 +39,10 @@ pub(crate) const FILE: &str = "market.sqlite";
 const FORMAT: i64 = 1;
 /// How long the market and an operator's command wait for each other.
 const BUSY_WAIT: Duration = Duration::from_secs(20);
-/// `secure_delete` overwrites what is removed, so that the file does not keep closed wishes and old messages.
-const SETTINGS: &str = "PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA foreign_keys = ON;
+/// `secure_delete` overwrites what is removed, so that the file does not keep closed wishes and old
+/// messages.
+const SETTINGS: &str =
+    "PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA foreign_keys = ON;
     PRAGMA secure_delete = ON; PRAGMA cache_size = -16384; PRAGMA journal_size_limit = 16777216;
     PRAGMA temp_store = MEMORY; PRAGMA fullfsync = ON;";
 
@@ -123,13 +128,15 @@ pub(crate) struct Stock {
 }
 
 impl Ledger {
-    /// Opens a home's database, and makes it for `url` if it is new. `None` if a later version wrote it.
+    /// Opens a home's database, and makes it for `url` if it is new. `None` if a later version
+    /// wrote it.
     pub(crate) fn open(
         home: &Path,
         url: Option<&MarketUrl>,
         outside: Arc<dyn Outside>,
     ) -> rusqlite::Result<Option<Self>> {
-        // SQLite would make the file, which holds the market's key, readable for all. It reports a failure itself.
+        // SQLite would make the file, which holds the market's key, readable for all. It reports a
+        // failure itself.
         if !home.join(FILE).exists() {
             let _ = file::private().open(home.join(FILE));
         }
@@ -137,19 +144,26 @@ impl Ledger {
         db.busy_timeout(BUSY_WAIT)?;
         db.set_prepared_statement_cache_capacity(128);
         db.execute_batch(SETTINGS)?;
-        match (db.pragma_query_value(None, "user_version", |row| row.get(0))?, url) {
+        match (
+            db.pragma_query_value(None, "user_version", |row| row.get(0))?,
+            url,
+        ) {
             (0, Some(url)) => create(&db, url)?,
             (0 | FORMAT, _) => {}
             _ => return Ok(None),
         }
         let (url, seed, disk): (String, [u8; 32], i64) =
-            db.query_row("SELECT url, seed, disk FROM market", [], |row| row.try_into())?;
+            db.query_row("SELECT url, seed, disk FROM market", [], |row| {
+                row.try_into()
+            })?;
         db.execute_batch(include_str!("additions.sql"))?;
         Ok(Some(Self {
             db,
             home: home.to_owned(),
             outside,
-            url: url.try_into().map_err(|why: &str| rusqlite::Error::ToSqlConversionFailure(why.into()))?,
+            url: url
+                .try_into()
+                .map_err(|why: &str| rusqlite::Error::ToSqlConversionFailure(why.into()))?,
             key: SigningIdentity::from_bytes(&seed),
             disk: disk.cast_unsigned(),
             size_max_bytes: u64::MAX,
@@ -170,7 +184,10 @@ impl Ledger {
     /// Applies the operator's scale. It forgets what was counted, so it is called at the start.
     pub(crate) fn scale(&mut self, scale: u32) {
         self.daily = Daily::new(scale);
-        self.reads = AddressQuota::new(limits::READ_BYTES_A_MINUTE.scaled(scale), Duration::from_secs(60));
+        self.reads = AddressQuota::new(
+            limits::READ_BYTES_A_MINUTE.scaled(scale),
+            Duration::from_secs(60),
+        );
     }
 
     pub(crate) fn begin(&mut self) -> Answer<()> {
@@ -180,8 +197,11 @@ impl Ledger {
         let spare_bytes = pragma("PRAGMA freelist_count") * page_bytes;
         let used_bytes = (pragma("PRAGMA page_count") * page_bytes).saturating_sub(spare_bytes);
         self.used_bytes = used_bytes.saturating_sub(self.backups_bytes().unwrap_or_default());
-        self.free_bytes = disk::free_and_whole_bytes(&self.home).map_or(u64::MAX, |(free, _)| free).max(spare_bytes);
-        self.is_full = self.used_bytes >= self.size_max_bytes || self.free_bytes < DISK_RESERVE_BYTES;
+        self.free_bytes = disk::free_and_whole_bytes(&self.home)
+            .map_or(u64::MAX, |(free, _)| free)
+            .max(spare_bytes);
+        self.is_full =
+            self.used_bytes >= self.size_max_bytes || self.free_bytes < DISK_RESERVE_BYTES;
         Ok(())
     }
 
@@ -201,7 +221,9 @@ impl Ledger {
     }
 
     pub(crate) fn commit(&mut self) -> Answer<()> {
-        self.run("COMMIT", []).map(drop).inspect_err(|_| drop(self.run("ROLLBACK", [])))
+        self.run("COMMIT", [])
+            .map(drop)
+            .inspect_err(|_| drop(self.run("ROLLBACK", [])))
     }
 
     /// Removes some of what has expired. Returns whether more may be left.
@@ -209,7 +231,10 @@ impl Ledger {
         let (now, today) = (millis(self.now()), self.today());
         self.frames.expire(self.now());
         for name in std::mem::take(&mut self.touched) {
-            self.run("UPDATE boxes SET read_day = max(read_day, ?) WHERE name = ?", params![today, name.0])?;
+            self.run(
+                "UPDATE boxes SET read_day = max(read_day, ?) WHERE name = ?",
+                params![today, name.0],
+            )?;
         }
         let mut is_more = false;
         for (table, key, column, bound) in [
@@ -217,12 +242,21 @@ impl Ledger {
             ("wishes", "id", "until", now),
             ("notices", "seq", "kept_until", now),
             ("listings", "seq", "until", now),
-            ("origins", "url", "checked", millis(self.now().before(PROOF_STALE))),
+            (
+                "origins",
+                "url",
+                "checked",
+                millis(self.now().before(PROOF_STALE)),
+            ),
             ("backups", "name", "until", now),
             ("boxes", "name", "read_day", today - BOX_UNREAD_DAYS - 1),
         ] {
-            let expired = format!("SELECT {key} FROM {table} WHERE {column} <= ? LIMIT {SWEEP_ROWS}");
-            is_more |= self.run(&format!("DELETE FROM {table} WHERE {key} IN ({expired})"), [bound])? == SWEEP_ROWS;
+            let expired =
+                format!("SELECT {key} FROM {table} WHERE {column} <= ? LIMIT {SWEEP_ROWS}");
+            is_more |= self.run(
+                &format!("DELETE FROM {table} WHERE {key} IN ({expired})"),
+                [bound],
+            )? == SWEEP_ROWS;
         }
         Ok(is_more)
     }
@@ -250,38 +284,65 @@ impl Ledger {
     }
 
     pub(super) fn check_room(&self) -> Answer<()> {
-        if self.is_full { Err(Refusal::FULL) } else { Ok(()) }
+        if self.is_full {
+            Err(Refusal::FULL)
+        } else {
+            Ok(())
+        }
     }
 
-    /// Counts what an address has read. Only its next read is refused, since this one's work is done.
-    pub(super) fn count_read<'a>(&mut self, by: Address, items: impl Iterator<Item = &'a Item>, gone: usize) {
-        let bytes = items.map(|item| weight(item.body.as_bytes())).sum::<u64>() + (gone * WEIGHT_MIN_BYTES) as u64;
+    /// Counts what an address has read. Only its next read is refused, since this one's work is
+    /// done.
+    pub(super) fn count_read<'a>(
+        &mut self,
+        by: Address,
+        items: impl Iterator<Item = &'a Item>,
+        gone: usize,
+    ) {
+        let bytes = items.map(|item| weight(item.body.as_bytes())).sum::<u64>()
+            + (gone * WEIGHT_MIN_BYTES) as u64;
         if bytes > 0 {
             self.reads.add(by, bytes, self.now());
         }
     }
 
-    /// The next position. It follows the clock, so that a cursor does not tell how much others have posted.
+    /// The next position. It follows the clock, so that a cursor does not tell how much others have
+    /// posted.
     pub(super) fn next_seq(&self) -> Answer<i64> {
-        self.run("UPDATE market SET seq = max(seq + 1, ?)", [micros(self.now())])?;
+        self.run(
+            "UPDATE market SET seq = max(seq + 1, ?)",
+            [micros(self.now())],
+        )?;
         self.last_seq()
     }
 
     pub(super) fn last_seq(&self) -> Answer<i64> {
-        self.value("SELECT seq FROM market", [])?.ok_or(Refusal::Fault(None))
+        self.value("SELECT seq FROM market", [])?
+            .ok_or(Refusal::Fault(None))
     }
 
     /// Writes positions as a cursor of this disk.
     pub(super) fn cursor(&self, positions: &[i64]) -> String {
-        positions.iter().fold(format!("{:x}", self.disk), |cursor, position| format!("{cursor}.{position:x}"))
+        positions
+            .iter()
+            .fold(format!("{:x}", self.disk), |cursor, position| {
+                format!("{cursor}.{position:x}")
+            })
     }
 
     /// Reads a cursor. `None` if it is of another disk, or ahead of this one.
     pub(super) fn positions<const N: usize>(&self, cursor: &str) -> Answer<Option<[i64; N]>> {
-        let Some(rest) = cursor.strip_prefix(&format!("{:x}.", self.disk)) else { return Ok(None) };
-        let numbers: Option<Vec<i64>> = rest.split('.').map(|part| i64::from_str_radix(part, 16).ok()).collect();
+        let Some(rest) = cursor.strip_prefix(&format!("{:x}.", self.disk)) else {
+            return Ok(None);
+        };
+        let numbers: Option<Vec<i64>> = rest
+            .split('.')
+            .map(|part| i64::from_str_radix(part, 16).ok())
+            .collect();
         let last = self.last_seq()?;
-        Ok(numbers.and_then(|numbers| <[i64; N]>::try_from(numbers).ok()).filter(|positions| positions[0] <= last))
+        Ok(numbers
+            .and_then(|numbers| <[i64; N]>::try_from(numbers).ok())
+            .filter(|positions| positions[0] <= last))
     }
 
     /// Runs a statement, and returns how many rows it changed.
@@ -291,17 +352,29 @@ impl Ledger {
 
     /// The first column of the first row.
     pub(super) fn value<T: FromSql>(&self, sql: &str, values: impl Params) -> Answer<Option<T>> {
-        Ok(self.db.prepare_cached(sql)?.query_row(values, |row| row.get(0)).optional()?)
+        Ok(self
+            .db
+            .prepare_cached(sql)?
+            .query_row(values, |row| row.get(0))
+            .optional()?)
     }
 
     /// A count or a sum, where no row means 0.
     pub(super) fn number(&self, sql: &str, values: impl Params) -> Answer<u64> {
-        Ok(self.value::<Option<i64>>(sql, values)?.flatten().unwrap_or_default().cast_unsigned())
+        Ok(self
+            .value::<Option<i64>>(sql, values)?
+            .flatten()
+            .unwrap_or_default()
+            .cast_unsigned())
     }
 
     /// The first column of all rows.
     pub(super) fn column<T: FromSql>(&self, sql: &str, values: impl Params) -> Answer<Vec<T>> {
-        Ok(self.rows::<(T,)>(sql, values)?.into_iter().map(|row| row.0).collect())
+        Ok(self
+            .rows::<(T,)>(sql, values)?
+            .into_iter()
+            .map(|row| row.0)
+            .collect())
     }
 
     /// All rows, as tuples.
@@ -316,9 +389,15 @@ impl Ledger {
 }
 
 fn create(db: &Connection, url: &MarketUrl) -> rusqlite::Result<()> {
-    let (seed, disk) = (SigningIdentity::random(&mut rng()).to_bytes(), rng().next_u64().cast_signed());
+    let (seed, disk) = (
+        SigningIdentity::random(&mut rng()).to_bytes(),
+        rng().next_u64().cast_signed(),
+    );
     db.execute_batch(concat!("BEGIN IMMEDIATE;", include_str!("schema.sql")))?;
-    db.execute("INSERT INTO market VALUES (?, ?, ?, 0, '')", params![url.as_str(), *seed, disk])?;
+    db.execute(
+        "INSERT INTO market VALUES (?, ?, ?, 0, '')",
+        params![url.as_str(), *seed, disk],
+    )?;
     db.execute_batch(&format!("PRAGMA user_version = {FORMAT}; COMMIT"))
 }
 

@@ -1,8 +1,9 @@
-//! Notices that the database is an older copy, which may lack revocations, and tells the owners of its boxes.
+//! Notices that the database is an older copy, which may lack revocations, and tells the owners of
+//! its boxes.
 //!
-//! Such a box reads as missing until its owner opens it again, so the owner acts as after a lost disk. It keeps its
-//! messages and takes new ones. A copy of a stopped market looks the same whether it is restored or moved, so it counts
-//! as restored unless the operator says otherwise.
+//! Such a box reads as missing until its owner opens it again, so the owner acts as after a lost
+//! disk. It keeps its messages and takes new ones. A copy of a stopped market looks the same
+//! whether it is restored or moved, so it counts as restored unless the operator says otherwise.
 
 use std::{fs, io, path::PathBuf, time::UNIX_EPOCH};
 
@@ -12,8 +13,8 @@ use allod_protocol::model::market::BoxName;
 use super::ledger::{FILE, Ledger};
 use crate::refusal::Answer;
 
-/// Begins the name of an empty file, which ends with the position at the last stop. Since the position is in the name,
-/// the file outlasts a copy that is written over the folder.
+/// Begins the name of an empty file, which ends with the position at the last stop. Since the
+/// position is in the name, the file outlasts a copy that is written over the folder.
 const STOP_MARK: &str = "stopped-at-";
 
 impl Ledger {
@@ -23,7 +24,10 @@ impl Ledger {
         let is_behind = self.stop_marks().iter().any(|(_, seq)| *seq > last);
         if is_behind || self.is_in_another_file()? {
             let boxes = self.note_restore()?;
-            tracing::warn!(boxes, "the database is a copy, so the owners of its boxes are told of a possible loss");
+            tracing::warn!(
+                boxes,
+                "the database is a copy, so the owners of its boxes are told of a possible loss"
+            );
         }
         self.adopt_file()
     }
@@ -38,10 +42,15 @@ impl Ledger {
 
     /// Records the present file as the database's own.
     pub(crate) fn adopt_file(&mut self) -> Answer<()> {
-        self.run("INSERT OR REPLACE INTO own_file VALUES (0, ?, ?)", self.file_identity()).map(drop)
+        self.run(
+            "INSERT OR REPLACE INTO own_file VALUES (0, ?, ?)",
+            self.file_identity(),
+        )
+        .map(drop)
     }
 
-    /// Removes the marks of earlier stops. What [`Ledger::detect_restore`] found must be committed first.
+    /// Removes the marks of earlier stops. What [`Ledger::detect_restore`] found must be committed
+    /// first.
     pub(crate) fn remove_stop_marks(&self) {
         for (path, _) in self.stop_marks() {
             if let Err(error) = fs::remove_file(path) {
@@ -51,12 +60,19 @@ impl Ledger {
     }
 
     pub(super) fn leave_stop_mark(&self) -> io::Result<()> {
-        let seq = self.last_seq().map_err(|_| io::Error::other("the database can't be read"))?;
-        file::private().open(self.home.join(format!("{STOP_MARK}{seq}"))).map(drop)
+        let seq = self
+            .last_seq()
+            .map_err(|_| io::Error::other("the database can't be read"))?;
+        file::private()
+            .open(self.home.join(format!("{STOP_MARK}{seq}")))
+            .map(drop)
     }
 
     pub(super) fn is_restored(&self, name: BoxName) -> Answer<bool> {
-        Ok(self.number("SELECT count(*) FROM restored_boxes WHERE name = ?", [name.0])? > 0)
+        Ok(self.number(
+            "SELECT count(*) FROM restored_boxes WHERE name = ?",
+            [name.0],
+        )? > 0)
     }
 
     /// Ends a box's mark, and returns whether it had one.
@@ -65,28 +81,51 @@ impl Ledger {
     }
 
     fn is_in_another_file(&self) -> Answer<bool> {
-        let stored: Option<(Option<i64>, Option<i64>)> = self.rows("SELECT inode, created FROM own_file", [])?.pop();
-        let Some((own_inode, own_created)) = stored else { return Ok(false) };
+        let stored: Option<(Option<i64>, Option<i64>)> =
+            self.rows("SELECT inode, created FROM own_file", [])?.pop();
+        let Some((own_inode, own_created)) = stored else {
+            return Ok(false);
+        };
 
         let (inode, created) = self.file_identity();
-        let differs = |own: Option<i64>, found: Option<i64>| own.zip(found).is_some_and(|(own, found)| own != found);
+        let differs = |own: Option<i64>, found: Option<i64>| {
+            own.zip(found).is_some_and(|(own, found)| own != found)
+        };
         Ok(differs(own_inode, inode) || differs(own_created, created))
     }
 
     /// The file's inode, and its time of creation in nanoseconds, since an inode may be used again.
     fn file_identity(&self) -> (Option<i64>, Option<i64>) {
-        let Ok(metadata) = fs::metadata(self.home.join(FILE)) else { return (None, None) };
+        let Ok(metadata) = fs::metadata(self.home.join(FILE)) else {
+            return (None, None);
+        };
 
         let inode = file::inode(&metadata).map(u64::cast_signed);
-        let created = metadata.created().ok().and_then(|time| time.duration_since(UNIX_EPOCH).ok());
-        (inode, created.and_then(|since| i64::try_from(since.as_nanos()).ok()))
+        let created = metadata
+            .created()
+            .ok()
+            .and_then(|time| time.duration_since(UNIX_EPOCH).ok());
+        (
+            inode,
+            created.and_then(|since| i64::try_from(since.as_nanos()).ok()),
+        )
     }
 
     fn stop_marks(&self) -> Vec<(PathBuf, i64)> {
         let mark = |entry: fs::DirEntry| {
-            let seq: i64 = entry.file_name().to_str()?.strip_prefix(STOP_MARK)?.parse().ok()?;
+            let seq: i64 = entry
+                .file_name()
+                .to_str()?
+                .strip_prefix(STOP_MARK)?
+                .parse()
+                .ok()?;
             Some((entry.path(), seq))
         };
-        fs::read_dir(&self.home).into_iter().flatten().flatten().filter_map(mark).collect()
+        fs::read_dir(&self.home)
+            .into_iter()
+            .flatten()
+            .flatten()
+            .filter_map(mark)
+            .collect()
     }
 }

@@ -1,8 +1,10 @@
-//! Decides which kept messages a box takes, so that nobody who knows its name can keep a revocation out of it.
+//! Decides which kept messages a box takes, so that nobody who knows its name can keep a revocation
+//! out of it.
 //!
-//! A small kept message may be a revocation. It needs only a slot, whatever bytes others have left in the box. If no
-//! slot is free, it gets that of a message which the box's owner has read, or else one of the sender who holds the
-//! most. So filling a box takes as many addresses as half its slots, and an owner who is away.
+//! A small kept message may be a revocation. It needs only a slot, whatever bytes others have left
+//! in the box. If no slot is free, it gets that of a message which the box's owner has read, or
+//! else one of the sender who holds the most. So filling a box takes as many addresses as half its
+//! slots, and an owner who is away.
 
 use std::{
     collections::HashMap,
@@ -33,7 +35,9 @@ pub(super) struct Slots {
 
 impl Slots {
     pub(super) fn note_read(&mut self, name: BoxName, seq: i64) {
-        self.read_through.entry(name).and_modify(|through| *through = seq);
+        self.read_through
+            .entry(name)
+            .and_modify(|through| *through = seq);
     }
 
     fn follow(&mut self, name: BoxName) {
@@ -65,23 +69,39 @@ impl Ledger {
         }
         let Err(refusal) = room else { return Ok(()) };
 
-        // In a full market a small message must give way, or the number of small ones would grow beyond the reserve.
-        let weight_max = if refusal == Refusal::FULL { KEPT_GRACE_BYTES as i64 } else { i64::MAX };
+        // In a full market a small message must give way, or the number of small ones would grow
+        // beyond the reserve.
+        let weight_max = if refusal == Refusal::FULL {
+            KEPT_GRACE_BYTES as i64
+        } else {
+            i64::MAX
+        };
         let seq = self.evictable(name, from, weight_max)?.ok_or(refusal)?;
-        self.run("DELETE FROM messages WHERE seq = ?", [seq]).map(drop)
+        self.run("DELETE FROM messages WHERE seq = ?", [seq])
+            .map(drop)
     }
 
     /// Notes where the kept message at this position came from.
     pub(super) fn note_sender(&self, name: BoxName, seq: i64, from: Address) -> Answer<()> {
-        self.run("INSERT INTO senders VALUES (?, ?)", [seq, self.slots.tag(name, from)]).map(drop)
+        self.run(
+            "INSERT INTO senders VALUES (?, ?)",
+            [seq, self.slots.tag(name, from)],
+        )
+        .map(drop)
     }
 
     /// The position of the kept message that gives way to one from this address.
     fn evictable(&self, name: BoxName, from: Address, weight_max: i64) -> Answer<Option<i64>> {
         let kept = "SELECT seq, tag FROM messages LEFT JOIN senders USING (seq)
             WHERE box = ? AND kind = ? AND until > ? AND weight <= ? ORDER BY seq";
-        let kept: Vec<(i64, Option<i64>)> = self.rows(kept, params![name.0, KEPT, millis(self.now()), weight_max])?;
-        let read_through = self.slots.read_through.get(&name).copied().unwrap_or_default();
+        let kept: Vec<(i64, Option<i64>)> =
+            self.rows(kept, params![name.0, KEPT, millis(self.now()), weight_max])?;
+        let read_through = self
+            .slots
+            .read_through
+            .get(&name)
+            .copied()
+            .unwrap_or_default();
         if let Some((oldest, _)) = kept.first()
             && *oldest <= read_through
         {
@@ -94,8 +114,12 @@ impl Ledger {
                 by_sender.entry(tag).or_default().push(seq);
             }
         }
-        let own = by_sender.get(&self.slots.tag(name, from)).map_or(0, Vec::len) as u64;
-        let Some(most) = by_sender.values().max_by_key(|held| held.len()) else { return Ok(None) };
+        let own = by_sender
+            .get(&self.slots.tag(name, from))
+            .map_or(0, Vec::len) as u64;
+        let Some(most) = by_sender.values().max_by_key(|held| held.len()) else {
+            return Ok(None);
+        };
         if most.len() as u64 <= SENDER_SAFE_SLOTS.max(own + 1) {
             return Ok(None);
         }

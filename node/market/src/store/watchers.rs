@@ -23,13 +23,24 @@ pub(crate) struct Watch {
 impl Watchers {
     pub(crate) fn watch(&self, names: Vec<BoxName>) -> Watch {
         let (woken, mut all) = (Arc::<Notify>::default(), locked(&self.0));
-        names.iter().for_each(|name| all.entry(*name).or_default().push(Arc::clone(&woken)));
-        Watch { watchers: self.clone(), names, woken }
+        names
+            .iter()
+            .for_each(|name| all.entry(*name).or_default().push(Arc::clone(&woken)));
+        Watch {
+            watchers: self.clone(),
+            names,
+            woken,
+        }
     }
 
-    /// This may come before the commit, since the reads that it causes run on the same thread afterwards.
+    /// This may come before the commit, since the reads that it causes run on the same thread
+    /// afterwards.
     pub(super) fn wake(&self, name: BoxName) {
-        locked(&self.0).get(&name).into_iter().flatten().for_each(|woken| woken.notify_one());
+        locked(&self.0)
+            .get(&name)
+            .into_iter()
+            .flatten()
+            .for_each(|woken| woken.notify_one());
     }
 }
 
@@ -37,7 +48,9 @@ impl Drop for Watch {
     fn drop(&mut self) {
         let mut all = locked(&self.watchers.0);
         for name in &self.names {
-            let Some(waiting) = all.get_mut(name) else { continue };
+            let Some(waiting) = all.get_mut(name) else {
+                continue;
+            };
             waiting.retain(|other| !Arc::ptr_eq(other, &self.woken));
             if waiting.is_empty() {
                 all.remove(name);

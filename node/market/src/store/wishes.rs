@@ -1,7 +1,8 @@
 //! The wishes that are posted here, from their arrival to their closing.
 //!
-//! `waiting -> released -> closing -> closed`, and a round makes the first and the last step. A wish that is closed
-//! while it waits never appears. A closed wish is remembered until its last day, so that a replay revives nothing.
+//! `waiting -> released -> closing -> closed`, and a round makes the first and the last step. A
+//! wish that is closed while it waits never appears. A closed wish is remembered until its last
+//! day, so that a replay revives nothing.
 
 use allod_platform::rng;
 use allod_protocol::{
@@ -25,7 +26,8 @@ use crate::{
 };
 
 /// Ends the wishes that a following condition selects.
-const CLOSE: &str = "UPDATE wishes SET body = NULL, state = iif(state = 'waiting', 'closed', 'closing')
+const CLOSE: &str =
+    "UPDATE wishes SET body = NULL, state = iif(state = 'waiting', 'closed', 'closing')
     WHERE state IN ('waiting', 'released') AND";
 
 impl Ledger {
@@ -38,11 +40,19 @@ impl Ledger {
         owned: BoxName,
         from: Address,
     ) -> Answer<()> {
-        if !wish.inbox.boxes.iter().any(|address| address.market == self.url && address.name == owned) {
+        if !wish
+            .inbox
+            .boxes
+            .iter()
+            .any(|address| address.market == self.url && address.name == owned)
+        {
             return Err(Refusal::Forbidden);
         }
         self.check_not_banned(&IntentId::from(entry.id).long())?;
-        match self.value::<String>("SELECT state FROM wishes WHERE id = ?", [entry.id])?.as_deref() {
+        match self
+            .value::<String>("SELECT state FROM wishes WHERE id = ?", [entry.id])?
+            .as_deref()
+        {
             Some("waiting" | "released") => return Ok(()),
             Some(_) => return Err(Refusal::Over),
             None => self.check_box(owned)?,
@@ -52,9 +62,18 @@ impl Ledger {
         }
         self.check_room()?;
         self.daily.wishes.charge(from, 1, self.now())?;
-        self.daily.bytes.charge(from, body.len() as u64, self.now())?;
-        let row = params![entry.id, owned.0, entry.board.to_string(), millis(entry.until), body];
-        self.run("INSERT INTO wishes VALUES (?, ?, ?, ?, 'waiting', ?)", row).map(drop)
+        self.daily
+            .bytes
+            .charge(from, body.len() as u64, self.now())?;
+        let row = params![
+            entry.id,
+            owned.0,
+            entry.board.to_string(),
+            millis(entry.until),
+            body
+        ];
+        self.run("INSERT INTO wishes VALUES (?, ?, ?, ?, 'waiting', ?)", row)
+            .map(drop)
     }
 
     /// Puts the new wishes and closings on their boards, in a random order.
@@ -64,11 +83,24 @@ impl Ledger {
         let (mut due, mut rng): (Vec<([u8; 16], String, i64)>, _) = (self.rows(due, [])?, rng());
         due.sort_by_cached_key(|_| rng.next_u64());
         for (id, board, until) in due {
-            let body: Option<Vec<u8>> = self.value("SELECT body FROM wishes WHERE id = ?", [id])?.flatten();
+            let body: Option<Vec<u8>> = self
+                .value("SELECT body FROM wishes WHERE id = ?", [id])?
+                .flatten();
             let state = if body.is_some() { "released" } else { "closed" };
-            self.run("UPDATE wishes SET state = ?, body = NULL WHERE id = ?", params![state, id])?;
-            let notice =
-                self.sign(board, body.map_or(Content::Closing { wish: id, until: timestamp(until) }, Content::Post));
+            self.run(
+                "UPDATE wishes SET state = ?, body = NULL WHERE id = ?",
+                params![state, id],
+            )?;
+            let notice = self.sign(
+                board,
+                body.map_or(
+                    Content::Closing {
+                        wish: id,
+                        until: timestamp(until),
+                    },
+                    Content::Post,
+                ),
+            );
             match self.attempt(|ledger| ledger.take(&notice, &notice.statement.entry()?, None)) {
                 Ok(_) | Err(Refusal::Over | Refusal::Banned | Refusal::Malformed(_)) => {}
                 Err(fault) => return Err(fault),
@@ -88,10 +120,15 @@ impl Ledger {
     /// The end of the wish that has this box and this hash, unless a round has told of its closing.
     pub(super) fn open_until(&self, name: BoxName, hash: &[u8; 32]) -> Answer<Timestamp> {
         let wish = "SELECT until, state != 'closed' FROM wishes WHERE id = ? AND box = ?";
-        match self.rows::<(i64, bool)>(wish, params![&hash[..16], name.0])?.pop() {
+        match self
+            .rows::<(i64, bool)>(wish, params![&hash[..16], name.0])?
+            .pop()
+        {
             Some((until, true)) if timestamp(until) > self.now() => Ok(timestamp(until)),
             Some(_) => Err(Refusal::Over),
-            None => self.check_box(name).and(Err(Refusal::Malformed("This box is not that wish's."))),
+            None => self
+                .check_box(name)
+                .and(Err(Refusal::Malformed("This box is not that wish's."))),
         }
     }
 }

@@ -10,7 +10,13 @@ use super::{
 use crate::limits::{BACKUP_GROWTH_A_DAY, BACKUP_LIFE, BACKUPS_A_DAY, DAY};
 
 async fn backup(market: &Stall, method: &str, owner: &BoxSecret, body: &[u8], from: &str) -> Said {
-    market.call(&format!("{method} boxes/{}/backup", name(owner)), &headers(Some(owner), from), body).await
+    market
+        .call(
+            &format!("{method} boxes/{}/backup", name(owner)),
+            &headers(Some(owner), from),
+            body,
+        )
+        .await
 }
 
 fn holding(body: &[u8]) -> Said {
@@ -20,83 +26,173 @@ fn holding(body: &[u8]) -> Said {
 #[tokio::test]
 async fn only_the_secret_stores_fetches_and_deletes_a_backup_and_a_replaced_one_leaves_the_disk() {
     let (mut market, mine) = (Arc::<World>::default().market("one").await, secret(0));
-    assert_eq!(backup(&market, "GET", &mine, b"", HOME).await, refused("not_found"));
+    assert_eq!(
+        backup(&market, "GET", &mine, b"", HOME).await,
+        refused("not_found")
+    );
     for body in [b"the older one".repeat(1_000), b"the newer one".to_vec()] {
         backup(&market, "PUT", &mine, &body, HOME).await.unwrap();
     }
     for method in ["GET", "PUT", "DELETE"] {
         for other in [None, Some(&secret(1))] {
-            let said = market.call(&format!("{method} boxes/{}/backup", name(&mine)), &headers(other, HOME), b"").await;
+            let said = market
+                .call(
+                    &format!("{method} boxes/{}/backup", name(&mine)),
+                    &headers(other, HOME),
+                    b"",
+                )
+                .await;
             assert_eq!(said, refused("forbidden"));
         }
     }
     market.stop().await;
     for file in std::fs::read_dir(&market.config.home).unwrap() {
-        assert!(!String::from_utf8_lossy(&std::fs::read(file.unwrap().path()).unwrap()).contains("the older one"));
+        assert!(
+            !String::from_utf8_lossy(&std::fs::read(file.unwrap().path()).unwrap())
+                .contains("the older one")
+        );
     }
     market.start().await;
-    assert_eq!(backup(&market, "GET", &mine, b"", HOME).await, holding(b"the newer one"));
+    assert_eq!(
+        backup(&market, "GET", &mine, b"", HOME).await,
+        holding(b"the newer one")
+    );
     backup(&market, "DELETE", &mine, b"", HOME).await.unwrap();
-    assert_eq!(backup(&market, "GET", &mine, b"", HOME).await, refused("not_found"));
+    assert_eq!(
+        backup(&market, "GET", &mine, b"", HOME).await,
+        refused("not_found")
+    );
 }
 
 #[tokio::test]
 async fn a_backup_lasts_396_days() {
     let world = Arc::<World>::default();
     let market = world.market("one").await;
-    backup(&market, "PUT", &secret(0), b"sealed", HOME).await.unwrap();
+    backup(&market, "PUT", &secret(0), b"sealed", HOME)
+        .await
+        .unwrap();
     world.pass(BACKUP_LIFE - DAY);
-    assert_eq!(backup(&market, "GET", &secret(0), b"", HOME).await, holding(b"sealed"));
+    assert_eq!(
+        backup(&market, "GET", &secret(0), b"", HOME).await,
+        holding(b"sealed")
+    );
     world.pass(2 * DAY);
-    assert_eq!(backup(&market, "GET", &secret(0), b"", HOME).await, refused("not_found"));
+    assert_eq!(
+        backup(&market, "GET", &secret(0), b"", HOME).await,
+        refused("not_found")
+    );
 }
 
 #[tokio::test]
 async fn one_address_stores_a_limited_number_and_size_of_backups_each_day() {
     let market = Arc::<World>::default().market("one").await;
     for number in 0..=BACKUPS_A_DAY.most {
-        let said = backup(&market, "PUT", &secret(number.try_into().unwrap()), b"x", HOME).await;
-        assert_eq!(said.err(), (number == BACKUPS_A_DAY.most).then(|| BACKUPS_A_DAY.name.to_owned()));
+        let said = backup(
+            &market,
+            "PUT",
+            &secret(number.try_into().unwrap()),
+            b"x",
+            HOME,
+        )
+        .await;
+        assert_eq!(
+            said.err(),
+            (number == BACKUPS_A_DAY.most).then(|| BACKUPS_A_DAY.name.to_owned())
+        );
     }
     let largest = vec![7; BACKUP_MAX_BYTES];
     for number in 0..3 {
-        backup(&market, "PUT", &secret(number), &largest, HOME).await.unwrap();
+        backup(&market, "PUT", &secret(number), &largest, HOME)
+            .await
+            .unwrap();
     }
-    assert_eq!(backup(&market, "PUT", &secret(3), &largest, HOME).await, refused(BACKUP_GROWTH_A_DAY.name));
-    let head = format!("PUT /v1/boxes/{}/backup HTTP/1.1\r\n{}", name(&secret(0)), headers(Some(&secret(0)), HOME));
-    let too_large = format!("{head}connection: close\r\ncontent-length: {}\r\n\r\n", BACKUP_MAX_BYTES + 1);
-    assert!(market.raw(too_large.as_bytes()).await.starts_with("HTTP/1.1 413"));
+    assert_eq!(
+        backup(&market, "PUT", &secret(3), &largest, HOME).await,
+        refused(BACKUP_GROWTH_A_DAY.name)
+    );
+    let head = format!(
+        "PUT /v1/boxes/{}/backup HTTP/1.1\r\n{}",
+        name(&secret(0)),
+        headers(Some(&secret(0)), HOME)
+    );
+    let too_large = format!(
+        "{head}connection: close\r\ncontent-length: {}\r\n\r\n",
+        BACKUP_MAX_BYTES + 1
+    );
+    assert!(
+        market
+            .raw(too_large.as_bytes())
+            .await
+            .starts_with("HTTP/1.1 413")
+    );
 }
 
 #[tokio::test]
 async fn a_flood_of_backups_stops_neither_a_revocation_nor_the_renewal_of_a_backup() {
     let world = Arc::<World>::default();
-    let (market, mine) = (world.market_with("one", |config| config.size_max_bytes = 4 << 20).await, secret(0));
-    backup(&market, "PUT", &mine, &[1; 30_000], HOME).await.unwrap();
+    let (market, mine) = (
+        world
+            .market_with("one", |config| config.size_max_bytes = 4 << 20)
+            .await,
+        secret(0),
+    );
+    backup(&market, "PUT", &mine, &[1; 30_000], HOME)
+        .await
+        .unwrap();
     let mut said = Ok(Value::Null);
     for number in 1..100 {
-        said = backup(&market, "PUT", &secret(number), &[2; 20_000], &format!("198.51.100.{number}")).await;
+        said = backup(
+            &market,
+            "PUT",
+            &secret(number),
+            &[2; 20_000],
+            &format!("198.51.100.{number}"),
+        )
+        .await;
     }
     assert_eq!(said, refused("backups_size_bytes"));
-    backup(&market, "PUT", &mine, &[3; 40_000], HOME).await.unwrap();
+    backup(&market, "PUT", &mine, &[3; 40_000], HOME)
+        .await
+        .unwrap();
     market.open(&mine, HOME).await.unwrap();
-    market.post(&mine, &kept(1, b"taken back"), HOME).await.unwrap();
+    market
+        .post(&mine, &kept(1, b"taken back"), HOME)
+        .await
+        .unwrap();
 }
 
 #[tokio::test]
 async fn whoever_fills_a_market_by_growing_his_backup_leaves_hers_room_to_grow() {
-    let market = Arc::<World>::default().market_with("one", |config| config.size_max_bytes = 4 << 20).await;
-    backup(&market, "PUT", &secret(0), &[1; 100_000], HOME).await.unwrap();
+    let market = Arc::<World>::default()
+        .market_with("one", |config| config.size_max_bytes = 4 << 20)
+        .await;
+    backup(&market, "PUT", &secret(0), &[1; 100_000], HOME)
+        .await
+        .unwrap();
     let mut size = 1;
     for step in [100_000, 10_000, 1_000, 100] {
-        while backup(&market, "PUT", &secret(1), &vec![2; size + step], "192.0.2.66").await.is_ok() {
+        while backup(
+            &market,
+            "PUT",
+            &secret(1),
+            &vec![2; size + step],
+            "192.0.2.66",
+        )
+        .await
+        .is_ok()
+        {
             size += step;
         }
     }
     for size in [100_001, 130_000, 157_000] {
-        backup(&market, "PUT", &secret(0), &vec![3; size], HOME).await.unwrap();
+        backup(&market, "PUT", &secret(0), &vec![3; size], HOME)
+            .await
+            .unwrap();
     }
-    assert_eq!(backup(&market, "PUT", &secret(0), &vec![3; 400_000], HOME).await, refused("backups_size_bytes"));
+    assert_eq!(
+        backup(&market, "PUT", &secret(0), &vec![3; 400_000], HOME).await,
+        refused("backups_size_bytes")
+    );
 }
 
 #[tokio::test]
@@ -105,16 +201,27 @@ async fn a_backup_is_replaced_and_deleted_only_by_whoever_names_its_version() {
     let mine = secret(0);
     let call = async |market: &Stall, method: &str, rest: &str, body: &[u8]| {
         let request = format!("{method} boxes/{}/backup{rest}", name(&mine));
-        market.call(&request, &headers(Some(&mine), HOME), body).await
+        market
+            .call(&request, &headers(Some(&mine), HOME), body)
+            .await
     };
-    let query = |expected, version| format!("?expected={}&version={}", BackupVersion(expected), BackupVersion(version));
+    let query = |expected, version| {
+        format!(
+            "?expected={}&version={}",
+            BackupVersion(expected),
+            BackupVersion(version)
+        )
+    };
     let is_at = |version| Ok(json!({ "version": BackupVersion(version).to_string() }));
 
     // The database and its backup are those of an earlier program.
     call(&market, "PUT", "", b"unversioned").await.unwrap();
     market.stop().await;
     let earlier = "DROP TABLE backup_terms; DROP TABLE backup_spare; DROP TABLE senders";
-    rusqlite::Connection::open(market.config.home.join("market.sqlite")).unwrap().execute_batch(earlier).unwrap();
+    rusqlite::Connection::open(market.config.home.join("market.sqlite"))
+        .unwrap()
+        .execute_batch(earlier)
+        .unwrap();
     market.start().await;
     assert_eq!(call(&market, "GET", "/version", b"").await, is_at(0));
 
@@ -122,12 +229,21 @@ async fn a_backup_is_replaced_and_deleted_only_by_whoever_names_its_version() {
     call(&market, "PUT", &query(1, 2), b"second").await.unwrap();
     for method in ["PUT", "DELETE"] {
         for stale in [query(1, 3), String::new()] {
-            assert_eq!(call(&market, method, &stale, b"older").await, refused("over"));
+            assert_eq!(
+                call(&market, method, &stale, b"older").await,
+                refused("over")
+            );
         }
     }
     assert_eq!(call(&market, "GET", "", b"").await, holding(b"second"));
     assert_eq!(call(&market, "GET", "/version", b"").await, is_at(2));
-    let unsigned = market.call(&format!("GET boxes/{}/backup/version", name(&mine)), "", b"").await;
+    let unsigned = market
+        .call(
+            &format!("GET boxes/{}/backup/version", name(&mine)),
+            "",
+            b"",
+        )
+        .await;
     assert_eq!(unsigned, refused("forbidden"));
 
     call(&market, "DELETE", &query(2, 0), b"").await.unwrap();

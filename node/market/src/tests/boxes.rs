@@ -11,7 +11,10 @@ const SECOND: Duration = Duration::from_secs(1);
 async fn with_a_box() -> (Arc<World>, Stall, BoxSecret) {
     let world = Arc::<World>::default();
     let market = world.market("one").await;
-    assert_eq!(market.open(&secret(0), HOME).await.unwrap()["created"], true);
+    assert_eq!(
+        market.open(&secret(0), HOME).await.unwrap()["created"],
+        true
+    );
     (world, market, secret(0))
 }
 
@@ -20,15 +23,34 @@ async fn a_name_lets_anybody_post_and_only_the_secret_opens_reads_and_closes() {
     let (_, market, mine) = with_a_box().await;
     assert_eq!(market.open(&mine, HOME).await.unwrap()["created"], false);
     market.post(&mine, &choice(1), HOME).await.unwrap();
-    for (method, other) in [("PUT", None), ("DELETE", None), ("DELETE", Some(&secret(1)))] {
-        let said = market.call(&format!("{method} boxes/{}", name(&mine)), &headers(other, HOME), b"").await;
+    for (method, other) in [
+        ("PUT", None),
+        ("DELETE", None),
+        ("DELETE", Some(&secret(1))),
+    ] {
+        let said = market
+            .call(
+                &format!("{method} boxes/{}", name(&mine)),
+                &headers(other, HOME),
+                b"",
+            )
+            .await;
         assert_eq!(said, refused("forbidden"));
     }
-    assert_eq!(market.mail(&secret(1), "", 25).await.missing, [name(&secret(1))]);
+    assert_eq!(
+        market.mail(&secret(1), "", 25).await.missing,
+        [name(&secret(1))]
+    );
     assert_eq!(market.read(&mine, "").await.0, [choice(1)]);
     market.close(&mine).await;
-    assert_eq!(market.post(&mine, &choice(2), HOME).await, refused("not_found"));
-    assert_eq!(market.post(&mine, &frame(b"x"), HOME).await, refused("not_found"));
+    assert_eq!(
+        market.post(&mine, &choice(2), HOME).await,
+        refused("not_found")
+    );
+    assert_eq!(
+        market.post(&mine, &frame(b"x"), HOME).await,
+        refused("not_found")
+    );
     market.open(&mine, HOME).await.unwrap();
     assert!(market.read(&mine, "").await.0.is_empty());
 }
@@ -36,17 +58,26 @@ async fn a_name_lets_anybody_post_and_only_the_secret_opens_reads_and_closes() {
 #[tokio::test]
 async fn frames_and_stored_messages_share_a_cursor_and_only_the_stored_outlive_a_restart() {
     let (_, mut market, mine) = with_a_box().await;
-    let posts = [frame(b"first frame"), kept(1, b"a"), frame(b"second frame"), choice(1)];
+    let posts = [
+        frame(b"first frame"),
+        kept(1, b"a"),
+        frame(b"second frame"),
+        choice(1),
+    ];
     for post in &posts {
         market.post(&mine, post, HOME).await.unwrap();
     }
     let (all, cursor) = market.read(&mine, "").await;
     assert_eq!(all, posts);
-    market.post(&mine, &frame(b"third frame"), HOME).await.unwrap();
+    market
+        .post(&mine, &frame(b"third frame"), HOME)
+        .await
+        .unwrap();
     assert_eq!(market.read(&mine, &cursor).await.0, [frame(b"third frame")]);
     market.stop().await;
     for file in std::fs::read_dir(&market.config.home).unwrap() {
-        let bytes = String::from_utf8_lossy(&std::fs::read(file.unwrap().path()).unwrap()).into_owned();
+        let bytes =
+            String::from_utf8_lossy(&std::fs::read(file.unwrap().path()).unwrap()).into_owned();
         assert!(!bytes.contains("first frame") && !bytes.contains(HOME));
     }
     market.start().await;
@@ -59,7 +90,10 @@ async fn frames_and_stored_messages_share_a_cursor_and_only_the_stored_outlive_a
 async fn a_cursor_of_a_lost_disk_starts_over() {
     let (_, mut market, mine) = with_a_box().await;
     market.post(&mine, &choice(1), HOME).await.unwrap();
-    let (cursor, board) = (market.read(&mine, "").await.1, market.page(WISHES, "").await);
+    let (cursor, board) = (
+        market.read(&mine, "").await.1,
+        market.page(WISHES, "").await,
+    );
     assert!(!board.restarted && !market.page(WISHES, &board.next).await.restarted);
     market.stop().await;
     std::fs::remove_dir_all(&market.config.home).unwrap();
@@ -74,10 +108,15 @@ async fn a_cursor_of_a_lost_disk_starts_over() {
 async fn a_waiting_read_ends_with_a_post_or_a_closing() {
     let (_, market, mine) = with_a_box().await;
     let pause = || tokio::time::sleep(Duration::from_millis(100));
-    let (mail, _) =
-        tokio::join!(market.mail(&mine, "", 25), pause().then(|()| market.post(&mine, b"\x01\0\x05", HOME)));
+    let (mail, _) = tokio::join!(
+        market.mail(&mine, "", 25),
+        pause().then(|()| market.post(&mine, b"\x01\0\x05", HOME))
+    );
     let cursor = &mail.boxes[0].next;
-    let (mail, ()) = tokio::join!(market.mail(&mine, cursor, 25), pause().then(|()| market.close(&mine)));
+    let (mail, ()) = tokio::join!(
+        market.mail(&mine, cursor, 25),
+        pause().then(|()| market.close(&mine))
+    );
     assert_eq!(mail.missing, [name(&mine)]);
 }
 
@@ -109,7 +148,10 @@ async fn each_kind_lives_its_time_and_an_unread_box_ninety_days() {
     world.pass(30 * DAY);
     assert!(market.read(&mine, "").await.0.is_empty());
     world.pass(61 * DAY);
-    until("the box's end", async || market.post(&secret(1), &frame(b"x"), HOME).await == refused("not_found")).await;
+    until("the box's end", async || {
+        market.post(&secret(1), &frame(b"x"), HOME).await == refused("not_found")
+    })
+    .await;
     market.post(&mine, &frame(b"x"), HOME).await.unwrap();
 }
 
@@ -117,11 +159,16 @@ async fn each_kind_lives_its_time_and_an_unread_box_ninety_days() {
 async fn a_scaled_market_gives_an_address_more_boxes_and_no_more_choices() {
     use crate::limits::{BOXES_A_DAY, CHOICES_A_DAY};
 
-    let market = Arc::<World>::default().market_with("one", |config| config.scale = 2).await;
+    let market = Arc::<World>::default()
+        .market_with("one", |config| config.scale = 2)
+        .await;
     for number in 1..=1_000 {
         market.open(&secret(number), HOME).await.unwrap();
     }
-    assert_eq!(market.open(&secret(1_001), HOME).await, refused(BOXES_A_DAY.name));
+    assert_eq!(
+        market.open(&secret(1_001), HOME).await,
+        refused(BOXES_A_DAY.name)
+    );
     assert_eq!(CHOICES_A_DAY.scaled(2), CHOICES_A_DAY);
 }
 
@@ -129,15 +176,30 @@ async fn a_scaled_market_gives_an_address_more_boxes_and_no_more_choices() {
 async fn an_address_has_its_boxes_and_choices_a_day_and_a_56_is_one_address() {
     let (world, market, mine) = with_a_box().await;
     for number in 1..=500 {
-        market.open(&secret(number), &format!("2001:db8:0:{:x}::1", number % 256)).await.unwrap();
+        market
+            .open(
+                &secret(number),
+                &format!("2001:db8:0:{:x}::1", number % 256),
+            )
+            .await
+            .unwrap();
     }
-    assert_eq!(market.open(&secret(501), "2001:db8:0:ff::2").await, refused("boxes_a_day"));
+    assert_eq!(
+        market.open(&secret(501), "2001:db8:0:ff::2").await,
+        refused("boxes_a_day")
+    );
     market.open(&secret(1), "2001:db8::1").await.unwrap();
-    market.open(&secret(501), "2001:db8:0:100::1").await.unwrap();
+    market
+        .open(&secret(501), "2001:db8:0:100::1")
+        .await
+        .unwrap();
     for number in (0..100).chain([0]) {
         market.post(&mine, &choice(number), HOME).await.unwrap();
     }
-    assert_eq!(market.post(&mine, &choice(100), HOME).await, refused("choices_a_day"));
+    assert_eq!(
+        market.post(&mine, &choice(100), HOME).await,
+        refused("choices_a_day")
+    );
     world.pass(DAY);
     market.post(&mine, &choice(100), HOME).await.unwrap();
 }
@@ -149,25 +211,56 @@ async fn a_box_holds_four_mebibytes_of_a_kind_and_read_frames_make_room() {
     market.open(&secret(1), HOME).await.unwrap();
     for slot in 0..4 {
         market.post(&mine, &kept(slot, &large), HOME).await.unwrap();
-        market.post(&secret(1), &frame(&large), if slot < 2 { HOME } else { "192.0.2.3" }).await.unwrap();
+        market
+            .post(
+                &secret(1),
+                &frame(&large),
+                if slot < 2 { HOME } else { "192.0.2.3" },
+            )
+            .await
+            .unwrap();
     }
-    assert_eq!(market.post(&mine, &kept(4, &large), HOME).await, refused("box_bytes"));
-    assert_eq!(market.post(&secret(1), &frame(&large), HOME).await, refused("box_bytes"));
+    assert_eq!(
+        market.post(&mine, &kept(4, &large), HOME).await,
+        refused("box_bytes")
+    );
+    assert_eq!(
+        market.post(&secret(1), &frame(&large), HOME).await,
+        refused("box_bytes")
+    );
     market.post(&mine, &choice(1), HOME).await.unwrap();
     for _ in 0..2 {
         market.post(&mine, &frame(&large), HOME).await.unwrap();
     }
-    assert_eq!(market.post(&mine, &frame(&large), HOME).await, refused("sender_frame_bytes"));
-    market.post(&mine, &frame(&large), "192.0.2.2").await.unwrap();
+    assert_eq!(
+        market.post(&mine, &frame(&large), HOME).await,
+        refused("sender_frame_bytes")
+    );
+    market
+        .post(&mine, &frame(&large), "192.0.2.2")
+        .await
+        .unwrap();
     for (number, said) in [(2, None), (3, None), (4, Some("frame_bytes".to_owned()))] {
         market.open(&secret(number), HOME).await.unwrap();
-        assert_eq!(market.post(&secret(number), &frame(&large), HOME).await.err(), said);
+        assert_eq!(
+            market
+                .post(&secret(number), &frame(&large), HOME)
+                .await
+                .err(),
+            said
+        );
     }
     for bytes in [30_000, 60_000] {
-        market.post(&mine, &kept(5, &vec![0; bytes]), HOME).await.unwrap();
+        market
+            .post(&mine, &kept(5, &vec![0; bytes]), HOME)
+            .await
+            .unwrap();
     }
     let (first, cursor) = market.read(&secret(1), "").await;
-    assert_eq!((first.len(), market.read(&secret(1), &cursor).await.0.len()), (3, 1));
+    assert_eq!(
+        (first.len(), market.read(&secret(1), &cursor).await.0.len()),
+        (3, 1)
+    );
     market.post(&secret(1), &frame(&large), HOME).await.unwrap();
 }
 
@@ -176,30 +269,62 @@ async fn an_address_posts_256_mebibytes_a_day() {
     let (_, market, mine) = with_a_box().await;
     let large = frame(&vec![0; (1 << 20) - 3]);
     for _ in 0..192 {
-        assert_ne!(market.post(&mine, &large, HOME).await, refused("frame_bytes_a_day"));
+        assert_ne!(
+            market.post(&mine, &large, HOME).await,
+            refused("frame_bytes_a_day")
+        );
     }
-    assert_eq!(market.post(&mine, &frame(b"a"), HOME).await, refused("frame_bytes_a_day"));
+    assert_eq!(
+        market.post(&mine, &frame(b"a"), HOME).await,
+        refused("frame_bytes_a_day")
+    );
     for number in 0..64 {
-        market.post(&mine, &kept(1, &vec![number; (1 << 20) - 19]), HOME).await.unwrap();
+        market
+            .post(&mine, &kept(1, &vec![number; (1 << 20) - 19]), HOME)
+            .await
+            .unwrap();
     }
-    assert_eq!(market.post(&mine, &kept(1, b"a"), HOME).await, refused("bytes_a_day"));
-    market.post(&mine, &kept(1, b"a"), "192.0.2.2").await.unwrap();
+    assert_eq!(
+        market.post(&mine, &kept(1, b"a"), HOME).await,
+        refused("bytes_a_day")
+    );
+    market
+        .post(&mine, &kept(1, b"a"), "192.0.2.2")
+        .await
+        .unwrap();
 }
 
 #[tokio::test]
 async fn a_full_market_keeps_what_it_has_and_still_takes_what_ends_something() {
     let (world, mut market, mine) = with_a_box().await;
     market.post(&mine, &kept(1, b"lent"), HOME).await.unwrap();
-    market.wish(&secret(1), &wish(1, &["one"]), HOME).await.unwrap();
+    market
+        .wish(&secret(1), &wish(1, &["one"]), HOME)
+        .await
+        .unwrap();
     market.stop().await;
     market.config.size_max_bytes = 1;
     market.start().await;
     assert_eq!(market.open(&secret(2), HOME).await, refused("size_bytes"));
-    assert_eq!(market.post(&mine, &kept(2, &vec![0; 40_000]), HOME).await, refused("size_bytes"));
-    assert_eq!(market.offer(&posts::offer("volt.example", "Night", 0)).await, refused("size_bytes"));
+    assert_eq!(
+        market.post(&mine, &kept(2, &vec![0; 40_000]), HOME).await,
+        refused("size_bytes")
+    );
+    assert_eq!(
+        market
+            .offer(&posts::offer("volt.example", "Night", 0))
+            .await,
+        refused("size_bytes")
+    );
     assert_eq!(market.read(&mine, "").await.0, [kept(1, b"lent")]);
-    market.post(&mine, &kept(1, &vec![0; 30_000]), HOME).await.unwrap();
-    assert_eq!(market.post(&mine, &kept(1, &vec![0; 60_000]), HOME).await, refused("size_bytes"));
+    market
+        .post(&mine, &kept(1, &vec![0; 30_000]), HOME)
+        .await
+        .unwrap();
+    assert_eq!(
+        market.post(&mine, &kept(1, &vec![0; 60_000]), HOME).await,
+        refused("size_bytes")
+    );
     world.pass(ROUND);
     market.shows(WISHES, &[&wish(1, &["one"])]).await;
     market.close(&secret(1)).await;
@@ -208,24 +333,40 @@ async fn a_full_market_keeps_what_it_has_and_still_takes_what_ends_something() {
 }
 
 #[tokio::test]
-async fn a_full_market_takes_four_small_kept_messages_for_each_box_and_one_sender_cannot_hold_them_all() {
+async fn a_full_market_takes_four_small_kept_messages_for_each_box_and_one_sender_cannot_hold_them_all()
+ {
     let (_, mut market, mine) = with_a_box().await;
-    market.post(&mine, &kept(0, &vec![0; 40_000]), HOME).await.unwrap();
+    market
+        .post(&mine, &kept(0, &vec![0; 40_000]), HOME)
+        .await
+        .unwrap();
     market.stop().await;
     market.config.size_max_bytes = 1;
     market.start().await;
-    assert_eq!(market.post(&mine, &kept(1, &vec![0; 40_000]), HOME).await, refused("size_bytes"));
+    assert_eq!(
+        market.post(&mine, &kept(1, &vec![0; 40_000]), HOME).await,
+        refused("size_bytes")
+    );
     for slot in 1..=4 {
-        market.post(&mine, &kept(slot, b"a thief's"), HOME).await.unwrap();
+        market
+            .post(&mine, &kept(slot, b"a thief's"), HOME)
+            .await
+            .unwrap();
     }
-    assert_eq!(market.post(&mine, &kept(5, b"more"), HOME).await, refused("size_bytes"));
+    assert_eq!(
+        market.post(&mine, &kept(5, b"more"), HOME).await,
+        refused("size_bytes")
+    );
 
     let hers = [kept(6, b"taken back"), kept(7, b"a recall")];
     for post in &hers {
         market.post(&mine, post, "192.0.2.2").await.unwrap();
     }
     for from in [HOME, "192.0.2.3"] {
-        assert_eq!(market.post(&mine, &kept(8, b"more"), from).await, refused("size_bytes"));
+        assert_eq!(
+            market.post(&mine, &kept(8, b"more"), from).await,
+            refused("size_bytes")
+        );
     }
     assert_eq!(market.read(&mine, "").await.0[3..], hers);
 }
@@ -238,17 +379,33 @@ async fn one_address_calls_and_pairs_at_a_box_only_so_often_and_others_still_can
 
     let (world, market, counter) = with_a_box().await;
     let (to, from, reply) = (LinkEnd([1; 16]), LinkEnd([2; 16]), secret(1).name());
-    let [ping, fetch] = [Part::Ping, Part::PairRequest(1)]
-        .map(|part| frame(&Frame { to, from, reply, part, body: Vec::new() }.encode()));
+    let [ping, fetch] = [Part::Ping, Part::PairRequest(1)].map(|part| {
+        frame(
+            &Frame {
+                to,
+                from,
+                reply,
+                part,
+                body: Vec::new(),
+            }
+            .encode(),
+        )
+    });
     for _ in 0..SHORT_FRAMES_A_MINUTE.most {
         market.post(&counter, &ping, HOME).await.unwrap();
     }
-    assert_eq!(market.post(&counter, &ping, HOME).await, refused("short_frames_a_minute"));
+    assert_eq!(
+        market.post(&counter, &ping, HOME).await,
+        refused("short_frames_a_minute")
+    );
     for _ in 0..PAIRING_FRAMES_A_DAY.most {
         world.pass(Duration::from_secs(60));
         market.post(&counter, &fetch, HOME).await.unwrap();
     }
-    assert_eq!(market.post(&counter, &fetch, HOME).await, refused("pairing_frames_a_day"));
+    assert_eq!(
+        market.post(&counter, &fetch, HOME).await,
+        refused("pairing_frames_a_day")
+    );
     market.post(&counter, &ping, HOME).await.unwrap();
     market.post(&counter, &fetch, "192.0.2.2").await.unwrap();
 }
@@ -258,24 +415,75 @@ async fn a_quote_goes_only_to_the_box_of_its_open_wish_within_the_limits() {
     let (world, market, other) = with_a_box().await;
     let (mine, wished) = (secret(1), wish(1, &["one"]));
     market.wish(&mine, &wished, HOME).await.unwrap();
-    assert_eq!(market.post(&other, &quote("volt.example", &wished, 0), HOME).await, refused("malformed"));
-    assert_eq!(market.post(&mine, &quote("volt.example", b"another", 0), HOME).await, refused("malformed"));
+    assert_eq!(
+        market
+            .post(&other, &quote("volt.example", &wished, 0), HOME)
+            .await,
+        refused("malformed")
+    );
+    assert_eq!(
+        market
+            .post(&mine, &quote("volt.example", b"another", 0), HOME)
+            .await,
+        refused("malformed")
+    );
     assert!(locked(&world.fetches).is_empty());
     locked(&world.sites).insert("fake.example".to_owned(), Found::NotNamed);
-    assert_eq!(market.post(&mine, &quote("fake.example", &wished, 0), HOME).await, refused("unproven"));
+    assert_eq!(
+        market
+            .post(&mine, &quote("fake.example", &wished, 0), HOME)
+            .await,
+        refused("unproven")
+    );
     for number in [0, 1, 2, 2] {
-        market.post(&mine, &quote("volt.example", &wished, number), HOME).await.unwrap();
+        market
+            .post(&mine, &quote("volt.example", &wished, number), HOME)
+            .await
+            .unwrap();
     }
-    assert_eq!(market.post(&mine, &quote("www.volt.example", &wished, 3), HOME).await, refused("quotes_a_wish"));
+    assert_eq!(
+        market
+            .post(&mine, &quote("www.volt.example", &wished, 3), HOME)
+            .await,
+        refused("quotes_a_wish")
+    );
     for number in 3..100 {
-        market.post(&mine, &quote(&format!("s{}.example", number / 3), &wished, number), HOME).await.unwrap();
+        market
+            .post(
+                &mine,
+                &quote(&format!("s{}.example", number / 3), &wished, number),
+                HOME,
+            )
+            .await
+            .unwrap();
     }
-    assert_eq!(market.post(&mine, &quote("last.example", &wished, 0), HOME).await, refused("quotes_a_box"));
-    assert_eq!(market.operator().ban(&crate::Ban::Domain("volt.example".to_owned())).unwrap(), 3);
-    assert_eq!(market.post(&mine, &quote("volt.example", &wished, 0), HOME).await, refused("banned"));
+    assert_eq!(
+        market
+            .post(&mine, &quote("last.example", &wished, 0), HOME)
+            .await,
+        refused("quotes_a_box")
+    );
+    assert_eq!(
+        market
+            .operator()
+            .ban(&crate::Ban::Domain("volt.example".to_owned()))
+            .unwrap(),
+        3
+    );
+    assert_eq!(
+        market
+            .post(&mine, &quote("volt.example", &wished, 0), HOME)
+            .await,
+        refused("banned")
+    );
     assert_eq!(market.read(&mine, "").await.0.len(), 97);
     market.close(&mine).await;
-    assert_eq!(market.post(&mine, &quote("last.example", &wished, 0), HOME).await, refused("over"));
+    assert_eq!(
+        market
+            .post(&mine, &quote("last.example", &wished, 0), HOME)
+            .await,
+        refused("over")
+    );
 }
 
 #[tokio::test]
@@ -286,57 +494,146 @@ async fn a_wishs_box_answers_strangers_the_same_until_the_round_tells_of_the_clo
     world.pass(ROUND);
     market.shows(WISHES, &[&wished]).await;
     for number in 0..3 {
-        market.post(&mine, &quote("volt.example", &wished, number), HOME).await.unwrap();
+        market
+            .post(&mine, &quote("volt.example", &wished, number), HOME)
+            .await
+            .unwrap();
     }
     let probe = async |number| {
         for post in [frame(b"x"), kept(1, b"a"), choice(1)] {
             assert_eq!(market.post(&mine, &post, HOME).await, refused("malformed"));
         }
-        assert_eq!(market.post(&mine, &quote("volt.example", &wished, 3), HOME).await, refused("quotes_a_wish"));
-        market.post(&mine, &quote("watt.example", &wished, number), HOME).await.unwrap();
+        assert_eq!(
+            market
+                .post(&mine, &quote("volt.example", &wished, 3), HOME)
+                .await,
+            refused("quotes_a_wish")
+        );
+        market
+            .post(&mine, &quote("watt.example", &wished, number), HOME)
+            .await
+            .unwrap();
     };
     probe(0).await;
     market.close(&mine).await;
     probe(1).await;
-    assert_eq!(market.mail(&mine, "", 0).await, Mail { boxes: Vec::new(), missing: vec![name(&mine)] });
+    assert_eq!(
+        market.mail(&mine, "", 0).await,
+        Mail {
+            boxes: Vec::new(),
+            missing: vec![name(&mine)]
+        }
+    );
     world.pass(ROUND);
     market.shows(WISHES, &[]).await;
-    assert_eq!(market.post(&mine, &quote("watt.example", &wished, 2), HOME).await, refused("over"));
-    assert_eq!(market.operator().ban(&crate::Ban::Domain("volt.example".to_owned())).unwrap(), 0);
+    assert_eq!(
+        market
+            .post(&mine, &quote("watt.example", &wished, 2), HOME)
+            .await,
+        refused("over")
+    );
+    assert_eq!(
+        market
+            .operator()
+            .ban(&crate::Ban::Domain("volt.example".to_owned()))
+            .unwrap(),
+        0
+    );
 }
 
 #[tokio::test]
 async fn the_port_answers_browsers_and_refuses_what_is_too_large_unread() {
     let (_, market, mine) = with_a_box().await;
-    let asked = market.raw(b"OPTIONS /v1/read HTTP/1.1\r\nconnection: close\r\n\r\n").await;
-    assert!(asked.starts_with("HTTP/1.1 200") && asked.contains("allow-headers: authorization, content-type"));
-    let huge =
-        format!("POST /v1/boxes/{} HTTP/1.1\r\nconnection: close\r\ncontent-length: 2000000\r\n\r\n", name(&mine));
+    let asked = market
+        .raw(b"OPTIONS /v1/read HTTP/1.1\r\nconnection: close\r\n\r\n")
+        .await;
+    assert!(
+        asked.starts_with("HTTP/1.1 200")
+            && asked.contains("allow-headers: authorization, content-type")
+    );
+    let huge = format!(
+        "POST /v1/boxes/{} HTTP/1.1\r\nconnection: close\r\ncontent-length: 2000000\r\n\r\n",
+        name(&mine)
+    );
     let huge = market.raw(huge.as_bytes()).await;
     assert!(huge.starts_with("HTTP/1.1 413") && huge.contains("access-control-allow-origin: *"));
-    let chunks = format!("transfer-encoding: chunked\r\n\r\n2000\r\n{}\r\n0\r\n\r\n", "x".repeat(0x2000));
+    let chunks = format!(
+        "transfer-encoding: chunked\r\n\r\n2000\r\n{}\r\n0\r\n\r\n",
+        "x".repeat(0x2000)
+    );
     let chunked = format!("POST /v1/boards/{OFFERS} HTTP/1.1\r\nconnection: close\r\n{chunks}");
-    assert!(market.raw(chunked.as_bytes()).await.starts_with("HTTP/1.1 413"));
-    assert_eq!(market.post(&mine, b"junk", HOME).await, refused("malformed"));
-    assert_eq!(market.post(&mine, &wish(0, &["one"]), HOME).await, refused("malformed"));
-    assert_eq!(market.call("GET nothing", "", b"").await, refused("not_found"));
+    assert!(
+        market
+            .raw(chunked.as_bytes())
+            .await
+            .starts_with("HTTP/1.1 413")
+    );
+    assert_eq!(
+        market.post(&mine, b"junk", HOME).await,
+        refused("malformed")
+    );
+    assert_eq!(
+        market.post(&mine, &wish(0, &["one"]), HOME).await,
+        refused("malformed")
+    );
+    assert_eq!(
+        market.call("GET nothing", "", b"").await,
+        refused("not_found")
+    );
 }
 
 #[tokio::test]
 async fn a_home_serves_one_market_of_one_address_and_is_not_a_persons() {
     let (world, mut market, _) = with_a_box().await;
     let (config, port) = (market.config.clone(), market.address);
-    let start = async |config| Market::start(config, Arc::<World>::clone(&world)).await.err().unwrap();
+    let start = async |config| {
+        Market::start(config, Arc::<World>::clone(&world))
+            .await
+            .err()
+            .unwrap()
+    };
     let home = config.home.with_file_name("other");
     assert!(matches!(start(config.clone()).await, MarketError::Home(_)));
-    let taken = Config { home: home.clone(), listen: port, ..config.clone() };
+    let taken = Config {
+        home: home.clone(),
+        listen: port,
+        ..config.clone()
+    };
     assert!(matches!(start(taken).await, MarketError::Listen { .. }));
-    let gossip = Some(locked(&world.markets)[&config.url].gossip.clone().unwrap().address);
-    assert!(matches!(start(Config { home: home.clone(), gossip, ..config.clone() }).await, MarketError::Listen { .. }));
+    let gossip = Some(
+        locked(&world.markets)[&config.url]
+            .gossip
+            .clone()
+            .unwrap()
+            .address,
+    );
+    assert!(matches!(
+        start(Config {
+            home: home.clone(),
+            gossip,
+            ..config.clone()
+        })
+        .await,
+        MarketError::Listen { .. }
+    ));
     std::fs::write(home.join("vault"), b"").unwrap();
-    assert!(matches!(start(Config { home, ..config.clone() }).await, MarketError::NodesHome));
+    assert!(matches!(
+        start(Config {
+            home,
+            ..config.clone()
+        })
+        .await,
+        MarketError::NodesHome
+    ));
     assert!(Operator::is_gossiping(&config.home));
     market.stop().await;
     assert!(!Operator::is_gossiping(&config.home));
-    assert!(matches!(start(Config { url: url("two"), ..config }).await, MarketError::OtherUrl(_)));
+    assert!(matches!(
+        start(Config {
+            url: url("two"),
+            ..config
+        })
+        .await,
+        MarketError::OtherUrl(_)
+    ));
 }

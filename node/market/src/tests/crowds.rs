@@ -7,29 +7,54 @@ use super::{
 use crate::limits::{NETWORK_SHARES, WATCHED_BOXES};
 
 async fn measured() -> Stall {
-    Arc::<World>::default().market_with("one", |config| config.metrics = Some(config.listen)).await
+    Arc::<World>::default()
+        .market_with("one", |config| config.metrics = Some(config.listen))
+        .await
 }
 
 /// The value of one series.
 async fn metric(market: &Stall, series: &str) -> u64 {
-    let mut stream = TcpStream::connect(market.market.as_ref().unwrap().metrics_address().unwrap()).await.unwrap();
-    stream.write_all(b"GET /metrics HTTP/1.1\r\n\r\n").await.unwrap();
+    let mut stream = TcpStream::connect(market.market.as_ref().unwrap().metrics_address().unwrap())
+        .await
+        .unwrap();
+    stream
+        .write_all(b"GET /metrics HTTP/1.1\r\n\r\n")
+        .await
+        .unwrap();
     let mut answer = String::new();
     stream.read_to_string(&mut answer).await.unwrap();
-    assert!(answer.contains("application/openmetrics-text") && answer.ends_with("# EOF\n"), "{answer}");
-    let value = answer.lines().find_map(|line| line.strip_prefix(&format!("allod_market_{series} ")));
-    value.unwrap_or_else(|| panic!("no {series} in {answer}")).parse().unwrap()
+    assert!(
+        answer.contains("application/openmetrics-text") && answer.ends_with("# EOF\n"),
+        "{answer}"
+    );
+    let value = answer
+        .lines()
+        .find_map(|line| line.strip_prefix(&format!("allod_market_{series} ")));
+    value
+        .unwrap_or_else(|| panic!("no {series} in {answer}"))
+        .parse()
+        .unwrap()
 }
 
 async fn probe(market: &Stall, path: &str) -> String {
-    market.raw(format!("GET {path} HTTP/1.1\r\n\r\n").as_bytes()).await[9..12].to_owned()
+    market
+        .raw(format!("GET {path} HTTP/1.1\r\n\r\n").as_bytes())
+        .await[9..12]
+        .to_owned()
 }
 
 /// Sends a read that would wait, and leaves its connection open.
 async fn begin_read(market: &Stall, body: &str, from: &str) -> TcpStream {
-    let head = format!("POST /v1/read HTTP/1.1\r\ncontent-length: {}\r\n{}\r\n", body.len(), headers(None, from));
+    let head = format!(
+        "POST /v1/read HTTP/1.1\r\ncontent-length: {}\r\n{}\r\n",
+        body.len(),
+        headers(None, from)
+    );
     let mut stream = TcpStream::connect(market.address).await.unwrap();
-    stream.write_all([&head, body].concat().as_bytes()).await.unwrap();
+    stream
+        .write_all([&head, body].concat().as_bytes())
+        .await
+        .unwrap();
     stream
 }
 
@@ -53,15 +78,27 @@ async fn a_stranger_with_a_whole_48_stops_nobodys_posts_or_reads() {
 
     // Those beyond his part are answered at once, and not refused.
     let most = WATCHED_BOXES.most / NETWORK_SHARES / u64::from(BOXES);
-    until("his reads", async || metric(&market, "waits_cut_short_total").await >= READS - most).await;
+    until("his reads", async || {
+        metric(&market, "waits_cut_short_total").await >= READS - most
+    })
+    .await;
     assert!(metric(&market, "in_use{limit=\"waiting_reads\"}").await <= most);
-    until("his answers", async || metric(&market, "in_use{limit=\"requests\"}").await == 0).await;
-    assert_eq!(metric(&market, "requests_total{outcome=\"refused\"}").await, 0);
+    until("his answers", async || {
+        metric(&market, "in_use{limit=\"requests\"}").await == 0
+    })
+    .await;
+    assert_eq!(
+        metric(&market, "requests_total{outcome=\"refused\"}").await,
+        0
+    );
 
     let shop = secret(0);
     let revocation = kept(1, b"taken back");
     market.open(&shop, HOME).await.unwrap();
-    let (mail, posted) = tokio::join!(market.mail(&shop, "", 25), market.post(&shop, &revocation, HOME));
+    let (mail, posted) = tokio::join!(
+        market.mail(&shop, "", 25),
+        market.post(&shop, &revocation, HOME)
+    );
     assert!(posted.is_ok() && mail.boxes.len() == 1);
     assert_eq!(market.read(&shop, "").await.0, [revocation]);
     assert_eq!(probe(&market, "/ready").await, "200");
@@ -71,13 +108,26 @@ async fn a_stranger_with_a_whole_48_stops_nobodys_posts_or_reads() {
 async fn a_market_whose_database_fails_is_not_ready_until_it_works_again() {
     let market = measured().await;
     let database = rusqlite::Connection::open(market.config.home.join("market.sqlite")).unwrap();
-    database.execute_batch("ALTER TABLE boxes RENAME TO lost").unwrap();
+    database
+        .execute_batch("ALTER TABLE boxes RENAME TO lost")
+        .unwrap();
     assert_eq!(market.open(&secret(0), HOME).await, refused("failed"));
-    assert_eq!([probe(&market, "/health").await, probe(&market, "/ready").await], ["200", "503"]);
+    assert_eq!(
+        [
+            probe(&market, "/health").await,
+            probe(&market, "/ready").await
+        ],
+        ["200", "503"]
+    );
     assert_eq!(metric(&market, "ready").await, 0);
-    assert_eq!(metric(&market, "requests_total{outcome=\"failed\"}").await, 1);
+    assert_eq!(
+        metric(&market, "requests_total{outcome=\"failed\"}").await,
+        1
+    );
 
-    database.execute_batch("ALTER TABLE lost RENAME TO boxes").unwrap();
+    database
+        .execute_batch("ALTER TABLE lost RENAME TO boxes")
+        .unwrap();
     market.open(&secret(0), HOME).await.unwrap();
     assert_eq!(probe(&market, "/ready").await, "200");
 }
@@ -89,8 +139,24 @@ async fn the_metrics_count_what_is_stored_and_which_limit_refused() {
     for slot in 0..17 {
         let _ = market.post(&secret(0), &kept(slot, b"a"), HOME).await;
     }
-    assert_eq!([metric(&market, "boxes").await, metric(&market, "messages").await], [1, 16]);
-    assert_eq!(metric(&market, "limits_reached_total{limit=\"slots_a_day\"}").await, 1);
-    assert_eq!(metric(&market, "stored_max_bytes{limit=\"size_bytes\"}").await, 1 << 30);
-    assert_eq!(probe(&market, "/metrics").await, "404", "the public port has none");
+    assert_eq!(
+        [
+            metric(&market, "boxes").await,
+            metric(&market, "messages").await
+        ],
+        [1, 16]
+    );
+    assert_eq!(
+        metric(&market, "limits_reached_total{limit=\"slots_a_day\"}").await,
+        1
+    );
+    assert_eq!(
+        metric(&market, "stored_max_bytes{limit=\"size_bytes\"}").await,
+        1 << 30
+    );
+    assert_eq!(
+        probe(&market, "/metrics").await,
+        "404",
+        "the public port has none"
+    );
 }

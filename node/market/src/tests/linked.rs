@@ -15,11 +15,17 @@ async fn a_link_carries_nothing_until_both_have_named_each_other_and_its_state_i
     let [ours, theirs] = ["ours.example", "theirs.example"].map(|domain| offer(domain, "Night", 0));
     one.offer(&ours).await.unwrap();
     two.offer(&theirs).await.unwrap();
-    for (name, state) in [("two", LinkState::OneSided), ("nowhere", LinkState::Unreachable)] {
+    for (name, state) in [
+        ("two", LinkState::OneSided),
+        ("nowhere", LinkState::Unreachable),
+    ] {
         one.operator().link(&url(name)).unwrap();
         one.awaits_link(&url(name), state).await;
     }
-    assert_eq!((one.board(OFFERS).await.len(), two.board(OFFERS).await.len()), (1, 1));
+    assert_eq!(
+        (one.board(OFFERS).await.len(), two.board(OFFERS).await.len()),
+        (1, 1)
+    );
     two.operator().link(&url("one")).unwrap();
     one.awaits_link(&url("two"), LinkState::Linked).await;
     one.shows(OFFERS, &[&ours, &theirs]).await;
@@ -33,20 +39,37 @@ async fn a_link_carries_nothing_until_both_have_named_each_other_and_its_state_i
 #[tokio::test]
 async fn all_travels_over_two_links_also_what_came_while_the_middle_was_away() {
     let world = Arc::<World>::default();
-    let (one, mut two, three) = (world.market("one").await, world.market("two").await, world.market("three").await);
+    let (one, mut two, three) = (
+        world.market("one").await,
+        world.market("two").await,
+        world.market("three").await,
+    );
     tokio::join!(link(&one, &two), link(&two, &three));
-    let (first, second, night) = (wish(1, &["one"]), wish(2, &["one"]), offer("volt.example", "Night", 0));
+    let (first, second, night) = (
+        wish(1, &["one"]),
+        wish(2, &["one"]),
+        offer("volt.example", "Night", 0),
+    );
     one.wish(&secret(1), &first, HOME).await.unwrap();
     three.offer(&night).await.unwrap();
     world.pass(ROUND);
     three.shows(WISHES, &[&first]).await;
     one.shows(OFFERS, &[&night]).await;
-    assert_eq!(*locked(&world.strangers), HashSet::from([url("one").to_string(), url("three").to_string()]));
-    assert_eq!(locked(&world.fetches).len(), 3, "each market asks the seller's site itself");
+    assert_eq!(
+        *locked(&world.strangers),
+        HashSet::from([url("one").to_string(), url("three").to_string()])
+    );
+    assert_eq!(
+        locked(&world.fetches).len(),
+        3,
+        "each market asks the seller's site itself"
+    );
     two.stop().await;
     one.close(&secret(1)).await;
     one.wish(&secret(2), &second, HOME).await.unwrap();
-    one.offer(&withdrawal("volt.example", "Night", 1)).await.unwrap();
+    one.offer(&withdrawal("volt.example", "Night", 1))
+        .await
+        .unwrap();
     world.pass(ROUND);
     one.shows(WISHES, &[&second]).await;
     two.start().await;
@@ -59,7 +82,11 @@ async fn a_wish_of_two_origins_is_listed_once_and_until_both_have_closed_it() {
     let world = Arc::<World>::default();
     let (one, two) = (world.market("one").await, world.market("two").await);
     link(&one, &two).await;
-    let (both, later, last) = (wish(1, &["one", "two"]), wish(2, &["one"]), wish(3, &["two"]));
+    let (both, later, last) = (
+        wish(1, &["one", "two"]),
+        wish(2, &["one"]),
+        wish(3, &["two"]),
+    );
     for market in [&one, &two] {
         market.wish(&secret(1), &both, HOME).await.unwrap();
     }
@@ -79,9 +106,14 @@ async fn a_wish_of_two_origins_is_listed_once_and_until_both_have_closed_it() {
 #[tokio::test]
 async fn what_could_not_be_checked_holds_up_nothing_and_comes_later() {
     let world = Arc::<World>::default();
-    let (mut one, two, three) = (world.market("one").await, world.market("two").await, world.market("three").await);
+    let (mut one, two, three) = (
+        world.market("one").await,
+        world.market("two").await,
+        world.market("three").await,
+    );
     link(&one, &two).await;
-    let [far, silent, near] = ["far", "silent", "near"].map(|name| offer(&format!("{name}.example"), "Night", 0));
+    let [far, silent, near] =
+        ["far", "silent", "near"].map(|name| offer(&format!("{name}.example"), "Night", 0));
     one.offer(&far).await.unwrap();
     two.shows(OFFERS, &[&far]).await;
     for post in [&silent, &near] {
@@ -104,12 +136,19 @@ async fn what_could_not_be_checked_holds_up_nothing_and_comes_later() {
 async fn a_market_carries_only_its_boards_and_nothing_of_a_banned_origin() {
     let world = Arc::<World>::default();
     let one = world.market("one").await;
-    let mut two = world.market_with("two", |config| config.carried.categories = vec![Category::Bank]).await;
+    let mut two = world
+        .market_with("two", |config| {
+            config.carried.categories = vec![Category::Bank]
+        })
+        .await;
     let [night, own] = ["volt.example", "own.example"].map(|domain| offer(domain, "Night", 0));
     one.offer(&night).await.unwrap();
     link(&one, &two).await;
     assert_eq!(two.offer(&own).await, refused("not_found"));
-    assert_eq!(two.call(&format!("GET boards/{OFFERS}"), "", b"").await, refused("not_found"));
+    assert_eq!(
+        two.call(&format!("GET boards/{OFFERS}"), "", b"").await,
+        refused("not_found")
+    );
     assert_eq!(locked(&world.fetches).len(), 1);
     two.stop().await;
     two.config.carried = Carried::default();

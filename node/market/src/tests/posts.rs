@@ -38,11 +38,28 @@ pub(crate) fn wish(number: usize, markets: &[&str]) -> Vec<u8> {
     wish_with(number, markets, |_| ())
 }
 
-pub(crate) fn wish_with(number: usize, markets: &[&str], change: impl FnOnce(&mut Need)) -> Vec<u8> {
-    let (area, says) = (Area::parse("FR-69").unwrap(), format!("wish number {number}"));
-    let mut need = Need { category: Category::Energy, area, last_day: 20_806, tells: Vec::new(), says };
+pub(crate) fn wish_with(
+    number: usize,
+    markets: &[&str],
+    change: impl FnOnce(&mut Need),
+) -> Vec<u8> {
+    let (area, says) = (
+        Area::parse("FR-69").unwrap(),
+        format!("wish number {number}"),
+    );
+    let mut need = Need {
+        category: Category::Energy,
+        area,
+        last_day: 20_806,
+        tells: Vec::new(),
+        says,
+    };
     change(&mut need);
-    Post::Wish(Wish { need, inbox: inbox(number, markets) }).encode()
+    Post::Wish(Wish {
+        need,
+        inbox: inbox(number, markets),
+    })
+    .encode()
 }
 
 /// An offer that was issued this many seconds after the start.
@@ -51,7 +68,10 @@ pub(crate) fn offer(domain: &str, name: &str, issued_s: u64) -> Vec<u8> {
 }
 
 pub(crate) fn offer_for(valid: Duration, domain: &str, name: &str, issued_s: u64) -> Vec<u8> {
-    let (issued, amount) = (START.after(Duration::from_secs(issued_s)), Decimal::new(9, 0));
+    let (issued, amount) = (
+        START.after(Duration::from_secs(issued_s)),
+        Decimal::new(9, 0),
+    );
     let (currency, zone) = ("EUR".to_owned(), String::new());
     let offer = Offer {
         name: name.to_owned(),
@@ -59,7 +79,14 @@ pub(crate) fn offer_for(valid: Duration, domain: &str, name: &str, issued_s: u64
         areas: vec![Area::parse("FR").unwrap()],
         issued,
         until: issued.after(valid),
-        price: Price { currency, once: amount, monthly: amount, kwh: None, zone, rates: Vec::new() },
+        price: Price {
+            currency,
+            once: amount,
+            monthly: amount,
+            kwh: None,
+            zone,
+            rates: Vec::new(),
+        },
         requires: Vec::new(),
         facts: Vec::new(),
         asks: Vec::new(),
@@ -69,29 +96,66 @@ pub(crate) fn offer_for(valid: Duration, domain: &str, name: &str, issued_s: u64
     };
     let (inbox, wish) = (inbox(0, &["one"]), None);
     let seller = seller(domain, SignedOffer::SIGNED_AS, &(&offer, &inbox, &wish));
-    Post::Offer(Box::new(SignedOffer { offer, inbox, wish, seller })).encode()
+    Post::Offer(Box::new(SignedOffer {
+        offer,
+        inbox,
+        wish,
+        seller,
+    }))
+    .encode()
 }
 
 pub(crate) fn withdrawal(domain: &str, name: &str, at_s: u64) -> Vec<u8> {
-    let (name, category, countries) = (name.to_owned(), Category::Energy, vec![Area::parse("FR").unwrap()]);
-    let (at, until) = (START.after(Duration::from_secs(at_s)), START.after(31 * DAY));
-    let seller = seller(domain, Withdrawal::SIGNED_AS, &(&name, category, &countries, at, until));
-    Post::Withdrawal(Withdrawal { name, category, countries, at, until, seller }).encode()
+    let (name, category, countries) = (
+        name.to_owned(),
+        Category::Energy,
+        vec![Area::parse("FR").unwrap()],
+    );
+    let (at, until) = (
+        START.after(Duration::from_secs(at_s)),
+        START.after(31 * DAY),
+    );
+    let seller = seller(
+        domain,
+        Withdrawal::SIGNED_AS,
+        &(&name, category, &countries, at, until),
+    );
+    Post::Withdrawal(Withdrawal {
+        name,
+        category,
+        countries,
+        at,
+        until,
+        seller,
+    })
+    .encode()
 }
 
 pub(crate) fn quote(domain: &str, wish: &[u8], number: usize) -> Vec<u8> {
     let (wish, envelope) = (Post::hash(wish), envelope(number));
     let seller = seller(domain, Quote::SIGNED_AS, &(&wish, &envelope));
-    Post::Quote(Quote { wish, envelope, seller }).encode()
+    Post::Quote(Quote {
+        wish,
+        envelope,
+        seller,
+    })
+    .encode()
 }
 
 /// A withdrawal in a domain's name, under a key that is not the domain's.
 pub(crate) fn forgery(domain: &str, number: usize) -> Vec<u8> {
-    let Ok(Post::Withdrawal(mut it)) = Post::read(&withdrawal(domain, "Night", 0)) else { panic!("no withdrawal") };
-    let statement = Seller::statement(domain, &(&it.name, it.category, &it.countries, it.at, it.until));
+    let Ok(Post::Withdrawal(mut it)) = Post::read(&withdrawal(domain, "Night", 0)) else {
+        panic!("no withdrawal")
+    };
+    let statement = Seller::statement(
+        domain,
+        &(&it.name, it.category, &it.countries, it.at, it.until),
+    );
     let key = key(&number.to_string());
-    (it.seller.key, it.seller.signature) =
-        (key.public().to_bytes(), key.sign(Withdrawal::SIGNED_AS, &statement).to_vec());
+    (it.seller.key, it.seller.signature) = (
+        key.public().to_bytes(),
+        key.sign(Withdrawal::SIGNED_AS, &statement).to_vec(),
+    );
     Post::Withdrawal(it).encode()
 }
 
@@ -100,7 +164,11 @@ pub(crate) fn choice(number: usize) -> Vec<u8> {
 }
 
 pub(crate) fn kept(slot: u8, sealed: &[u8]) -> Vec<u8> {
-    Post::Kept { slot: [slot; 16], sealed: sealed.to_vec() }.encode()
+    Post::Kept {
+        slot: [slot; 16],
+        sealed: sealed.to_vec(),
+    }
+    .encode()
 }
 
 pub(crate) fn frame(bytes: &[u8]) -> Vec<u8> {
@@ -108,15 +176,30 @@ pub(crate) fn frame(bytes: &[u8]) -> Vec<u8> {
 }
 
 fn inbox(number: usize, markets: &[&str]) -> Inbox {
-    let boxes = markets.iter().map(|market| BoxAddress { market: url(market), name: secret(number).name() });
-    Inbox { receiver: vec![7; xwing::PUBLIC_BYTES], boxes: boxes.collect() }
+    let boxes = markets.iter().map(|market| BoxAddress {
+        market: url(market),
+        name: secret(number).name(),
+    });
+    Inbox {
+        receiver: vec![7; xwing::PUBLIC_BYTES],
+        boxes: boxes.collect(),
+    }
 }
 
 fn envelope(number: usize) -> Envelope {
-    Envelope { ciphertext: Vec::new(), sealed: number.to_le_bytes().to_vec() }
+    Envelope {
+        ciphertext: Vec::new(),
+        sealed: number.to_le_bytes().to_vec(),
+    }
 }
 
 fn seller(domain: &str, signed_as: &'static str, parts: &impl serde::Serialize) -> Seller {
-    let signature = key(domain).sign(signed_as, &Seller::statement(domain, parts)).to_vec();
-    Seller { domain: domain.to_owned(), key: key(domain).public().to_bytes(), signature }
+    let signature = key(domain)
+        .sign(signed_as, &Seller::statement(domain, parts))
+        .to_vec();
+    Seller {
+        domain: domain.to_owned(),
+        key: key(domain).public().to_bytes(),
+        signature,
+    }
 }

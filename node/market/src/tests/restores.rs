@@ -36,10 +36,16 @@ async fn a_box_of_a_restored_copy_is_missing_until_it_is_opened_and_keeps_its_me
     market.start().await;
     assert!(is_missing(&market).await);
 
-    assert_eq!(market.open(&secret(0), HOME).await.unwrap()["created"], true);
+    assert_eq!(
+        market.open(&secret(0), HOME).await.unwrap()["created"],
+        true
+    );
     market.stop().await;
     market.start().await;
-    assert_eq!(market.read(&secret(0), "").await.0, [kept(0, b"a"), kept(1, b"b")]);
+    assert_eq!(
+        market.read(&secret(0), "").await.0,
+        [kept(0, b"a"), kept(1, b"b")]
+    );
 }
 
 #[tokio::test]
@@ -47,7 +53,10 @@ async fn an_older_copy_that_is_written_into_the_same_file_is_noticed() {
     let (mut market, copy) = copied().await;
     market.start().await;
     assert!(!is_missing(&market).await);
-    market.post(&secret(0), &kept(0, b"taken back"), HOME).await.unwrap();
+    market
+        .post(&secret(0), &kept(0, b"taken back"), HOME)
+        .await
+        .unwrap();
     market.stop().await;
 
     fs::write(market.config.home.join(FILE), fs::read(copy).unwrap()).unwrap();

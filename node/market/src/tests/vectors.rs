@@ -17,19 +17,43 @@ use crate::{
 fn notices() -> Vec<(&'static str, Vec<u8>, bool)> {
     let signed = |origin: &str, board: &str, content: &Content| {
         let (board, content) = (board.to_owned(), content.clone());
-        Statement { origin: url(origin), key: key("one").public().to_bytes(), board, content }.signed(&key("one"))
+        Statement {
+            origin: url(origin),
+            key: key("one").public().to_bytes(),
+            board,
+            content,
+        }
+        .signed(&key("one"))
     };
     let body = posts::wish(1, &["one"]);
-    let (closing, wish) = (Content::Closing { wish: Post::id(&body), until: START }, Content::Post(body));
+    let (closing, wish) = (
+        Content::Closing {
+            wish: Post::id(&body),
+            until: START,
+        },
+        Content::Post(body),
+    );
     let mut moved = signed("one", WISHES, &closing);
     moved.statement.origin = url("two");
     vec![
         ("a wish", signed("one", WISHES, &wish).encode(), true),
         ("a closing", signed("one", WISHES, &closing).encode(), true),
         ("another origin than was signed", moved.encode(), false),
-        ("a closing on a board of offers", signed("one", OFFERS, &closing).encode(), false),
-        ("a board of a part of a country", signed("one", "wishes/energy/FR-69", &closing).encode(), false),
-        ("a byte too many", [signed("one", WISHES, &closing).encode(), vec![0]].concat(), false),
+        (
+            "a closing on a board of offers",
+            signed("one", OFFERS, &closing).encode(),
+            false,
+        ),
+        (
+            "a board of a part of a country",
+            signed("one", "wishes/energy/FR-69", &closing).encode(),
+            false,
+        ),
+        (
+            "a byte too many",
+            [signed("one", WISHES, &closing).encode(), vec![0]].concat(),
+            false,
+        ),
     ]
 }
 
@@ -37,11 +61,24 @@ fn notices() -> Vec<(&'static str, Vec<u8>, bool)> {
 fn the_vectors_are_what_the_program_writes_and_reads() {
     let (hex, notices) = (|bytes: &[u8]| HEXLOWER.encode(bytes), notices());
     let (countries, categories) = (vec![Area::parse("FR").unwrap()], vec![Category::Phone]);
-    let read = Request::Read { after: "5.2a".to_owned(), origin: Some(url("two")), countries, categories };
-    let page =
-        NoticePage { market: url("one"), notices: vec![notices[1].1.clone().into()], next: "5.2b".into(), more: true };
+    let read = Request::Read {
+        after: "5.2a".to_owned(),
+        origin: Some(url("two")),
+        countries,
+        categories,
+    };
+    let page = NoticePage {
+        market: url("one"),
+        notices: vec![notices[1].1.clone().into()],
+        next: "5.2b".into(),
+        more: true,
+    };
     let listed = notices.iter().map(|(name, bytes, is_valid)| {
-        assert_eq!(Notice::decode(bytes).is_ok_and(|notice| notice.is_valid()), *is_valid, "{name}");
+        assert_eq!(
+            Notice::decode(bytes).is_ok_and(|notice| notice.is_valid()),
+            *is_valid,
+            "{name}"
+        );
         json!({ "name": name, "bytes": hex(bytes), "is_valid": is_valid })
     });
     let made = json!({
@@ -52,7 +89,10 @@ fn the_vectors_are_what_the_program_writes_and_reads() {
         "news": hex(&Request::News.encode()),
         "page": hex(&page.encode()),
     });
-    let (path, made) = (concat!(env!("CARGO_MANIFEST_DIR"), "/vectors/gossip.json"), format!("{made:#}\n"));
+    let (path, made) = (
+        concat!(env!("CARGO_MANIFEST_DIR"), "/vectors/gossip.json"),
+        format!("{made:#}\n"),
+    );
     if std::env::var_os("ALLOD_WRITE_VECTORS").is_some() {
         std::fs::write(path, &made).unwrap();
     }

@@ -19,17 +19,27 @@ pub const NOT_RUNNING: Denied = Denied(
     "Allod is not running, or this assistant is no longer connected.",
     "Tell the person to open Allod.",
 );
-const FAILED: Denied = Denied(Code::Failed, "Allod could not do this.", "Tell the person to look at Allod.");
-pub const BAD_ARGUMENTS: Denied =
-    Denied(Code::Usage, "These arguments do not fit this tool.", "Follow the tool's input schema, with its limits.");
+const FAILED: Denied = Denied(
+    Code::Failed,
+    "Allod could not do this.",
+    "Tell the person to look at Allod.",
+);
+pub const BAD_ARGUMENTS: Denied = Denied(
+    Code::Usage,
+    "These arguments do not fit this tool.",
+    "Follow the tool's input schema, with its limits.",
+);
 pub const BAD_FIELDS: Denied = Denied(
     Code::Usage,
     "Name 1 to 20 fields, each by its exact path. There are no wildcards.",
     "Write kind/id/field, such as contact/me/city. For payments, ask for summary/payments/regular, \
     summary/payments/months or summary/payments/month_YYYY_MM.",
 );
-pub const TOO_MANY: Denied =
-    Denied(Code::Conflict, "You have asked or read too often.", "Use what you have, or try again in an hour.");
+pub const TOO_MANY: Denied = Denied(
+    Code::Conflict,
+    "You have asked or read too often.",
+    "Use what you have, or try again in an hour.",
+);
 
 impl Denied {
     pub fn json(self) -> Value {
@@ -41,22 +51,40 @@ impl From<Failure> for Denied {
     fn from(Failure { id, code, .. }: Failure) -> Self {
         match (id, code) {
             ("too-many-reads" | "too-many-asks", _) => TOO_MANY,
-            ("answers-unknown", _) => {
-                Self(code, "There is no such answer.", "Use one of the answers that the description of ask names.")
-            }
+            ("answers-unknown", _) => Self(
+                code,
+                "There is no such answer.",
+                "Use one of the answers that the description of ask names.",
+            ),
             ("agent-unknown", _) => NOT_RUNNING,
             ("node-agent-file" | "node-agent-keyring", _) => Self(
                 Code::Locked,
                 "Assistants are cut off by a setting of Allod.",
                 "Tell the person to look at this assistant in Allod.",
             ),
-            (_, Code::Locked) => {
-                Self(code, "Allod is locked.", "Tell the person to unlock Allod. Never ask for their passphrase.")
+            (_, Code::Locked) => Self(
+                code,
+                "Allod is locked.",
+                "Tell the person to unlock Allod. Never ask for their passphrase.",
+            ),
+            (_, Code::NoGrant) => Self(
+                code,
+                "One of these fields is not lent to you.",
+                "Call lent to see what is.",
+            ),
+            (_, Code::Revoked) => Self(
+                code,
+                "One of these fields was taken back or given back.",
+                ASK_AGAIN,
+            ),
+            (_, Code::Expired) => {
+                Self(code, "The time for one of these fields is over.", ASK_AGAIN)
             }
-            (_, Code::NoGrant) => Self(code, "One of these fields is not lent to you.", "Call lent to see what is."),
-            (_, Code::Revoked) => Self(code, "One of these fields was taken back or given back.", ASK_AGAIN),
-            (_, Code::Expired) => Self(code, "The time for one of these fields is over.", ASK_AGAIN),
-            (_, Code::NotFound) => Self(code, "One of these fields no longer has a value.", "Go on without it."),
+            (_, Code::NotFound) => Self(
+                code,
+                "One of these fields no longer has a value.",
+                "Go on without it.",
+            ),
             (_, Code::Usage | Code::Invalid) => BAD_ARGUMENTS,
             _ => FAILED,
         }

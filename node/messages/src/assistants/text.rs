@@ -12,7 +12,8 @@ pub const VALUE_MAX_CHARS: usize = 2_000;
 
 /// Returns the text on one line, without characters that a model reads but a person cannot see.
 pub fn visible(text: &str) -> String {
-    let is_hidden = |c| allod_protocol::peer::petname::is_unseen(c) || matches!(c, '\u{fe00}'..='\u{fe0f}');
+    let is_hidden =
+        |c| allod_protocol::peer::petname::is_unseen(c) || matches!(c, '\u{fe00}'..='\u{fe0f}');
     plain(text).replace(is_hidden, "")
 }
 
@@ -20,7 +21,11 @@ pub fn visible(text: &str) -> String {
 pub fn handed(value: &Value) -> String {
     let text = visible(&allod_api::value_text(value));
     match text.char_indices().nth(VALUE_MAX_CHARS) {
-        Some(_) => text.chars().take(VALUE_MAX_CHARS - 1).chain(['…']).collect(),
+        Some(_) => text
+            .chars()
+            .take(VALUE_MAX_CHARS - 1)
+            .chain(['…'])
+            .collect(),
         None => text,
     }
 }

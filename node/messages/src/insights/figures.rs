@@ -20,7 +20,9 @@ pub fn number(text: &str) -> Decimal {
 
 /// Reads a day's figure, unless it is negative or too large.
 pub fn plausible(text: &str) -> Option<Decimal> {
-    text.parse().ok().filter(|value| (Decimal::ZERO..FIGURE_MAX.into()).contains(value))
+    text.parse()
+        .ok()
+        .filter(|value| (Decimal::ZERO..FIGURE_MAX.into()).contains(value))
 }
 
 pub fn day(text: &str) -> Date {
@@ -33,31 +35,51 @@ pub fn months_before(day: Date, months: i64) -> Date {
 
 /// Scales `part` so that `whole` equals `steps`.
 pub fn share(part: Decimal, whole: Decimal, steps: usize) -> usize {
-    (part * Decimal::from(steps)).checked_div(whole).and_then(|share| share.round().to_usize()).unwrap_or(0)
+    (part * Decimal::from(steps))
+        .checked_div(whole)
+        .and_then(|share| share.round().to_usize())
+        .unwrap_or(0)
 }
 
-/// Formats a quantity, such as `212 kWh`. Below 100 it keeps one decimal, as in `7.4 kWh`. Hours are written with
-/// their minutes.
+/// Formats a quantity, such as `212 kWh`. Below 100 it keeps one decimal, as in `7.4 kWh`. Hours
+/// are written with their minutes.
 pub fn measure(locale: &Locale, amount: Decimal, unit: &str) -> String {
     if unit == "h" && amount >= Decimal::ZERO {
         let minutes = share(amount, Decimal::ONE, 60);
         return format!("{}\u{a0}h\u{a0}{:02}\u{a0}min", minutes / 60, minutes % 60);
     }
-    let rounded = amount.round_dp_with_strategy((amount.abs() < Decimal::ONE_HUNDRED).into(), MidpointAwayFromZero);
-    let unit = if unit == "steps" { locale.text("insights-unit-steps") } else { plain(unit) };
-    format!("{}\u{a0}{unit}", locale.amount(&rounded.normalize().to_string())).trim_end().to_owned()
+    let rounded = amount.round_dp_with_strategy(
+        (amount.abs() < Decimal::ONE_HUNDRED).into(),
+        MidpointAwayFromZero,
+    );
+    let unit = if unit == "steps" {
+        locale.text("insights-unit-steps")
+    } else {
+        plain(unit)
+    };
+    format!(
+        "{}\u{a0}{unit}",
+        locale.amount(&rounded.normalize().to_string())
+    )
+    .trim_end()
+    .to_owned()
 }
 
 /// Joins the two texts that a bank gives a payment.
 pub fn label([counterparty, description]: [String; 2]) -> String {
-    let joined =
-        if description.contains(&counterparty) { description } else { format!("{counterparty} {description}") };
+    let joined = if description.contains(&counterparty) {
+        description
+    } else {
+        format!("{counterparty} {description}")
+    };
     row::label(joined.trim()).to_owned()
 }
 
 /// The name of a category, or of what a meter counts.
 pub fn group_name(locale: &Locale, group: &str) -> String {
-    locale.find(&format!("insights-group-{}", group.replace('_', "-"))).unwrap_or_else(|| plain(group))
+    locale
+        .find(&format!("insights-group-{}", group.replace('_', "-")))
+        .unwrap_or_else(|| plain(group))
 }
 
 /// A month's name from one of the catalogue's lists.
@@ -91,9 +113,14 @@ impl<'s> Series<'s> {
     }
 
     fn split(sums: &'s [SumJson], group: fn(&SumJson) -> &str) -> Vec<Self> {
-        let parts = sums.iter().into_group_map_by(|sum| (sum.unit.as_str(), group(sum)));
-        let all = parts.into_iter().map(|((unit, group), sums)| Self { unit, group, sums });
-        all.sorted_by_cached_key(|series| (Reverse(series.count()), series.unit, series.group)).collect()
+        let parts = sums
+            .iter()
+            .into_group_map_by(|sum| (sum.unit.as_str(), group(sum)));
+        let all = parts
+            .into_iter()
+            .map(|((unit, group), sums)| Self { unit, group, sums });
+        all.sorted_by_cached_key(|series| (Reverse(series.count()), series.unit, series.group))
+            .collect()
     }
 
     pub fn count(&self) -> u64 {
@@ -106,7 +133,10 @@ impl<'s> Series<'s> {
 
     /// The first day of the last period.
     pub fn last(&self) -> Date {
-        self.sums.last().map(|sum| day(&sum.from)).unwrap_or_default()
+        self.sums
+            .last()
+            .map(|sum| day(&sum.from))
+            .unwrap_or_default()
     }
 
     /// The total of each period, by its first day.
@@ -121,15 +151,26 @@ impl<'s> Series<'s> {
     /// The total of each group from a day on, the largest first.
     pub fn groups(&self, since: Date) -> Vec<(&'s str, Decimal)> {
         let later = self.sums.iter().filter(|sum| day(&sum.from) >= since);
-        let totals = later.map(|sum| (sum.group.as_str(), number(&sum.value))).into_grouping_map().sum();
-        totals.into_iter().sorted_by_key(|&(group, total)| (Reverse(total), group)).collect()
+        let totals = later
+            .map(|sum| (sum.group.as_str(), number(&sum.value)))
+            .into_grouping_map()
+            .sum();
+        totals
+            .into_iter()
+            .sorted_by_key(|&(group, total)| (Reverse(total), group))
+            .collect()
     }
 }
 
-/// The day of a contract's next payment. A day that has passed is named as such, since the statements may be old.
+/// The day of a contract's next payment. A day that has passed is named as such, since the
+/// statements may be old.
 pub fn expected(locale: &Locale, contract: &ContractJson) -> String {
     let text = locale.date_text(day(&contract.to));
-    if day(&contract.to) < locale.day_ahead(0) { locale.text(msg!("insights-was-expected", day = text)) } else { text }
+    if day(&contract.to) < locale.day_ahead(0) {
+        locale.text(msg!("insights-was-expected", day = text))
+    } else {
+        text
+    }
 }
 
 /// The screen of a contract's payments.
@@ -137,10 +178,19 @@ pub fn payments_url(contract: &ContractJson) -> Url {
     Url::new("/payments").with("contract", &contract.record)
 }
 
-/// What tells a contract from the payee's others: its name, or else its price. An only contract needs neither.
+/// What tells a contract from the payee's others: its name, or else its price. An only contract
+/// needs neither.
 pub fn own_name(locale: &Locale, contract: &ContractJson) -> Option<String> {
-    let by_price = || msg!("contracts-by-price", amount = locale.money(number(&contract.value), &contract.unit));
-    contract.name.clone().or_else(|| contract.label.is_some().then(|| locale.text(by_price())))
+    let by_price = || {
+        msg!(
+            "contracts-by-price",
+            amount = locale.money(number(&contract.value), &contract.unit)
+        )
+    };
+    contract
+        .name
+        .clone()
+        .or_else(|| contract.label.is_some().then(|| locale.text(by_price())))
 }
 
 /// The payee's name with the contract's own, such as `Macif (Car)`.
@@ -156,7 +206,9 @@ pub fn price(locale: &Locale, contract: &ContractJson) -> String {
     let amount = locale.money(number(&contract.value), &contract.unit);
     locale.text(match contract.months {
         0 => msg!("insights-price-weeks", amount, weeks = contract.weeks),
-        1 if contract.per_year < 12 => msg!("insights-price-paused", amount, count = contract.per_year),
+        1 if contract.per_year < 12 => {
+            msg!("insights-price-paused", amount, count = contract.per_year)
+        }
         months => msg!("insights-price", amount, months),
     })
 }
@@ -169,13 +221,21 @@ pub fn renews_within(locale: &Locale, contract: &ContractJson, days: i64) -> boo
 }
 
 pub fn rose_within(locale: &Locale, contract: &ContractJson, days: i64) -> bool {
-    contract.is_running() && contract.since.as_ref().is_some_and(|since| day(since) >= locale.day_ahead(-days))
+    contract.is_running()
+        && contract
+            .since
+            .as_ref()
+            .is_some_and(|since| day(since) >= locale.day_ahead(-days))
 }
 
-/// Returns a title such as "You used 8% less electricity than in 2025", and the figures behind it. Returns `None`
-/// without an earlier year.
+/// Returns a title such as "You used 8% less electricity than in 2025", and the figures behind it.
+/// Returns `None` without an earlier year.
 pub fn comparison(locale: &Locale, meter: &MeterJson) -> Option<(String, String)> {
-    let (value, before, year) = (number(&meter.value), number(&meter.before), day(&meter.last).year());
+    let (value, before, year) = (
+        number(&meter.value),
+        number(&meter.before),
+        day(&meter.last).year(),
+    );
     if before <= Decimal::ZERO {
         return None;
     }
@@ -210,18 +270,31 @@ pub fn rise(locale: &Locale, contract: &ContractJson) -> Option<String> {
 /// Says that a payment followed, if one did.
 pub fn warning(locale: &Locale, cancelled: &CancelledJson) -> Option<String> {
     let debit = cancelled.debit.as_ref()?;
-    let id = if cancelled.last_day.is_some() { "insights-debit-late" } else { "insights-debit-since" };
+    let id = if cancelled.last_day.is_some() {
+        "insights-debit-late"
+    } else {
+        "insights-debit-since"
+    };
     let amount = locale.money(number(&debit.amount), &debit.currency);
-    Some(locale.text(msg!(id, name = &cancelled.company, amount, day = locale.date_text(day(&debit.date)))))
+    Some(locale.text(msg!(
+        id,
+        name = &cancelled.company,
+        amount,
+        day = locale.date_text(day(&debit.date))
+    )))
 }
 
 /// Returns a text such as "12 payments and one refund".
 pub fn counted(locale: &Locale, total: &PaymentsTotalJson) -> String {
-    locale.text(msg!("payments-counted", count = total.count, refunds = total.refunds))
+    locale.text(msg!(
+        "payments-counted",
+        count = total.count,
+        refunds = total.refunds
+    ))
 }
 
-/// What to call a record of one day's figure, such as `26 December · 10,879 steps`. `text` gives a field as it is
-/// stored. Returns `None` for any other record.
+/// What to call a record of one day's figure, such as `26 December · 10,879 steps`. `text` gives a
+/// field as it is stored. Returns `None` for any other record.
 pub fn day_title(locale: &Locale, kind: &str, text: impl Fn(&str) -> String) -> Option<String> {
     let (group, field, unit) = match (kind, text("measure").as_str()) {
         ("steps", _) => ("steps", "count", "steps"),
@@ -238,7 +311,10 @@ pub fn day_title(locale: &Locale, kind: &str, text: impl Fn(&str) -> String) -> 
     if kind == KIND && text("unit") != unit {
         return None;
     }
-    let (day, amount) = (locale.date_text(text("date").parse().ok()?), measure(locale, value, unit));
+    let (day, amount) = (
+        locale.date_text(text("date").parse().ok()?),
+        measure(locale, value, unit),
+    );
     Some(locale.text(msg!("insights-day-title", day, group, amount)))
 }
 
@@ -259,16 +335,40 @@ mod tests {
     fn a_day_is_called_by_its_figure() {
         let title = |kind: &str, fields: &[(&str, &str)]| {
             let text = |name: &str| {
-                let found = fields.iter().chain(&[("date", "2020-03-02")]).find(|(known, _)| *known == name);
-                found.map(|(_, value)| (*value).to_owned()).unwrap_or_default()
+                let found = fields
+                    .iter()
+                    .chain(&[("date", "2020-03-02")])
+                    .find(|(known, _)| *known == name);
+                found
+                    .map(|(_, value)| (*value).to_owned())
+                    .unwrap_or_default()
             };
-            day_title(&Locale::new(Lang::French), kind, text).map(|title| title.replace(['\u{a0}', '\u{202f}'], " "))
+            day_title(&Locale::new(Lang::French), kind, text)
+                .map(|title| title.replace(['\u{a0}', '\u{202f}'], " "))
         };
-        assert_eq!(title("steps", &[("count", "10879")]).unwrap(), "2 mars 2020 · 10 879 pas");
-        assert_eq!(title("sleep", &[("hours_asleep", "7.5")]).unwrap(), "2 mars 2020 · 7 h 30 min de sommeil");
+        assert_eq!(
+            title("steps", &[("count", "10879")]).unwrap(),
+            "2 mars 2020 · 10 879 pas"
+        );
+        assert_eq!(
+            title("sleep", &[("hours_asleep", "7.5")]).unwrap(),
+            "2 mars 2020 · 7 h 30 min de sommeil"
+        );
         let in_bed = [("measure", IN_BED), ("unit", "h"), ("sum", "8")];
-        assert_eq!(title(KIND, &in_bed).unwrap(), "2 mars 2020 · 8 h 00 min au lit");
-        assert_eq!(title(KIND, &[("measure", "weight"), ("unit", "lb"), ("mean", "154")]), None);
-        assert_eq!(title("sleep", &[("hours_asleep", &Decimal::MAX.to_string())]), None);
+        assert_eq!(
+            title(KIND, &in_bed).unwrap(),
+            "2 mars 2020 · 8 h 00 min au lit"
+        );
+        assert_eq!(
+            title(
+                KIND,
+                &[("measure", "weight"), ("unit", "lb"), ("mean", "154")]
+            ),
+            None
+        );
+        assert_eq!(
+            title("sleep", &[("hours_asleep", &Decimal::MAX.to_string())]),
+            None
+        );
     }
 }

@@ -1,4 +1,5 @@
-//! Summarises an imported statement: its contracts, what they cost a month, and which prices went up.
+//! Summarises an imported statement: its contracts, what they cost a month, and which prices went
+//! up.
 
 use std::cmp::Reverse;
 
@@ -23,35 +24,61 @@ pub struct Found<'c> {
 
 impl<'c> Found<'c> {
     pub fn of(locale: &'c Locale, contracts: &'c [ContractJson]) -> Option<Self> {
-        let mut contracts: Vec<_> = contracts.iter().filter(|contract| contract.is_running()).collect();
-        contracts.sort_by_cached_key(|contract| (&contract.unit, Reverse(contract.yearly(&contract.value))));
+        let mut contracts: Vec<_> = contracts
+            .iter()
+            .filter(|contract| contract.is_running())
+            .collect();
+        contracts.sort_by_cached_key(|contract| {
+            (&contract.unit, Reverse(contract.yearly(&contract.value)))
+        });
         (!contracts.is_empty()).then_some(Self { locale, contracts })
     }
 
     /// What they cost a month, in each currency.
     pub fn monthly(&self) -> String {
         let total = |same: &[&ContractJson]| {
-            let yearly: Decimal = same.iter().map(|contract| contract.yearly(&contract.value)).sum();
-            self.locale.money((yearly / Decimal::from(12)).round_dp(2), &same[0].unit)
+            let yearly: Decimal = same
+                .iter()
+                .map(|contract| contract.yearly(&contract.value))
+                .sum();
+            self.locale
+                .money((yearly / Decimal::from(12)).round_dp(2), &same[0].unit)
         };
-        let mut totals = self.contracts.chunk_by(|one, other| one.unit == other.unit).map(total);
+        let mut totals = self
+            .contracts
+            .chunk_by(|one, other| one.unit == other.unit)
+            .map(total);
         totals.join(&format!(" {} ", self.locale.text("page-and")))
     }
 
     /// Returns a title such as "Allod found 17 regular payments, about €1,234.00 a month".
     pub fn title(&self) -> String {
-        self.locale.text(msg!("insights-found", count = self.contracts.len(), amount = self.monthly()))
+        self.locale.text(msg!(
+            "insights-found",
+            count = self.contracts.len(),
+            amount = self.monthly()
+        ))
     }
 
     /// Those whose price rose, the latest first, each with the sentence that says so.
     pub fn risen(&self) -> Vec<(&'c ContractJson, String)> {
-        let risen = self.contracts.iter().filter(|contract| rose_within(self.locale, contract, RISE_DAYS));
+        let risen = self
+            .contracts
+            .iter()
+            .filter(|contract| rose_within(self.locale, contract, RISE_DAYS));
         let latest = risen.sorted_by_key(|contract| Reverse(&contract.since));
-        latest.filter_map(|contract| Some((*contract, rise(self.locale, contract)?))).take(NAMED).collect()
+        latest
+            .filter_map(|contract| Some((*contract, rise(self.locale, contract)?)))
+            .take(NAMED)
+            .collect()
     }
 
     pub fn others(&self) -> Option<String> {
-        let count = self.contracts.len().checked_sub(NAMED).filter(|count| *count > 0)?;
+        let count = self
+            .contracts
+            .len()
+            .checked_sub(NAMED)
+            .filter(|count| *count > 0)?;
         Some(self.locale.text(msg!("insights-found-others", count)))
     }
 }

@@ -16,7 +16,10 @@ pub struct Period {
 
 impl Period {
     pub const fn between(since: Date, until: Date) -> Self {
-        Self { since: Some(since), until: Some(until) }
+        Self {
+            since: Some(since),
+            until: Some(until),
+        }
     }
 
     pub fn month(day: Date) -> Self {
@@ -39,7 +42,9 @@ impl Period {
     pub fn earlier(self, steps: i64) -> Option<Self> {
         match self.since? {
             first if self == Self::month(first) => Some(Self::month(months_before(first, steps))),
-            first if self == Self::year(first) => Some(Self::year(months_before(first, steps * 12))),
+            first if self == Self::year(first) => {
+                Some(Self::year(months_before(first, steps * 12)))
+            }
             _ => None,
         }
     }
@@ -58,10 +63,14 @@ impl Period {
         let on = |day| long_date(day, locale.lang());
         match (self.name(locale), self.since, self.until) {
             (Some(name), ..) => locale.text(msg!("insights-when-in", name)),
-            (_, Some(since), Some(until)) if since == until => locale.text(msg!("insights-when-on", day = on(since))),
-            (_, Some(since), Some(until)) => {
-                locale.text(msg!("insights-when-between", since = on(since), until = on(until)))
+            (_, Some(since), Some(until)) if since == until => {
+                locale.text(msg!("insights-when-on", day = on(since)))
             }
+            (_, Some(since), Some(until)) => locale.text(msg!(
+                "insights-when-between",
+                since = on(since),
+                until = on(until)
+            )),
             (_, Some(since), None) => locale.text(msg!("insights-when-since", day = on(since))),
             (_, None, Some(until)) => locale.text(msg!("insights-when-until", day = on(until))),
             (_, None, None) => locale.text("insights-when-ever"),
@@ -73,10 +82,12 @@ impl Period {
         self.name(locale).is_some() && self.contains(locale.day_ahead(0))
     }
 
-    /// Returns a title such as "You have walked 900 steps so far in December 2026", if it is still running.
+    /// Returns a title such as "You have walked 900 steps so far in December 2026", if it is still
+    /// running.
     pub fn so_far(self, locale: &Locale, group: &str, amount: &str) -> Option<String> {
         let (what, when) = (group_name(locale, group), self.words(locale));
-        self.is_running(locale).then(|| locale.text(msg!("insights-used-so-far", group, what, amount, when)))
+        self.is_running(locale)
+            .then(|| locale.text(msg!("insights-used-so-far", group, what, amount, when)))
     }
 
     /// Returns a title such as "You spent €12.00 in December 2026". `figure` has no sign.
@@ -108,14 +119,17 @@ impl Period {
     /// Adds its ends to an address.
     pub fn on(self, url: Url) -> Url {
         let [since, until] = self.ends();
-        url.with_some("since", since.as_deref()).with_some("until", until.as_deref())
+        url.with_some("since", since.as_deref())
+            .with_some("until", until.as_deref())
     }
 
     /// Insights of this month or year, or else of the newest month.
     pub fn insights(self) -> Url {
         let url = Url::new("/insights");
         match self.since {
-            Some(day) if self == Self::month(day) => url.with("month", &format!("{}-{:02}", day.year(), day.month())),
+            Some(day) if self == Self::month(day) => {
+                url.with("month", &format!("{}-{:02}", day.year(), day.month()))
+            }
             Some(day) if self == Self::year(day) => url.with("year", &day.year().to_string()),
             _ => url,
         }
@@ -123,7 +137,14 @@ impl Period {
 
     /// The screen of its spending in one currency. `category` or `payee` may be added.
     pub fn payments(self, currency: &str) -> Url {
-        self.on(Url::new("/payments")).with("currency", if currency.is_empty() { NO_CURRENCY } else { currency })
+        self.on(Url::new("/payments")).with(
+            "currency",
+            if currency.is_empty() {
+                NO_CURRENCY
+            } else {
+                currency
+            },
+        )
     }
 }
 

@@ -1,4 +1,5 @@
-//! Lays letters out on A4 and writes them as a PDF with an embedded font. All lengths are in points.
+//! Lays letters out on A4 and writes them as a PDF with an embedded font. All lengths are in
+//! points.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -21,25 +22,34 @@ use crate::plain;
 static FACE: LazyLock<Face<'static>> =
     LazyLock::new(|| Face::parse(dejavu::sans::regular(), 0).expect("the font is built in"));
 const FONT_NAME: Name<'static> = Name(b"ALLODA+DejaVuSans");
-const IDENTITY: SystemInfo<'static> = SystemInfo { registry: Str(b"Adobe"), ordering: Str(b"Identity"), supplement: 0 };
+const IDENTITY: SystemInfo<'static> = SystemInfo {
+    registry: Str(b"Adobe"),
+    ordering: Str(b"Identity"),
+    supplement: 0,
+};
 
 const WIDTH: f32 = 595.0;
 const HEIGHT: f32 = 842.0;
 const MARGIN: f32 = 62.0;
 const SIZE: f32 = 9.5;
 const LINE: f32 = 13.0;
-/// The recipient shows through an envelope's right-hand window, 110 mm from the left and 52 mm from the top.
+/// The recipient shows through an envelope's right-hand window, 110 mm from the left and 52 mm from
+/// the top.
 const WINDOW: (f32, f32) = (312.0, HEIGHT - 148.0);
 
-/// The glyph of a character. Right-to-left scripts get none, since this layout would print their words backwards.
+/// The glyph of a character. Right-to-left scripts get none, since this layout would print their
+/// words backwards.
 fn glyph(letter: char) -> Option<GlyphId> {
-    let is_right_to_left = matches!(letter, '\u{590}'..='\u{8ff}' | '\u{fb1d}'..='\u{fdff}' | '\u{fe70}'..='\u{fefe}');
+    let is_right_to_left =
+        matches!(letter, '\u{590}'..='\u{8ff}' | '\u{fb1d}'..='\u{fdff}' | '\u{fe70}'..='\u{fefe}');
     FACE.glyph_index(letter).filter(|_| !is_right_to_left)
 }
 
 /// The characters of a text that can't be printed.
 pub fn missing(text: &str) -> String {
-    let lacked = text.nfc().filter(|letter| !letter.is_whitespace() && glyph(*letter).is_none());
+    let lacked = text
+        .nfc()
+        .filter(|letter| !letter.is_whitespace() && glyph(*letter).is_none());
     lacked.collect::<BTreeSet<_>>().into_iter().collect()
 }
 
@@ -58,10 +68,15 @@ fn scaled(units: impl Into<f32>) -> f32 {
 }
 
 fn advance(letter: char) -> f32 {
-    scaled(glyph(letter).and_then(|glyph| FACE.glyph_hor_advance(glyph)).unwrap_or_default())
+    scaled(
+        glyph(letter)
+            .and_then(|glyph| FACE.glyph_hor_advance(glyph))
+            .unwrap_or_default(),
+    )
 }
 
-/// Splits off what fits into one line. It breaks at a space, or inside a word that is longer than the line.
+/// Splits off what fits into one line. It breaks at a space, or inside a word that is longer than
+/// the line.
 fn first_line(text: &str, room: f32) -> (&str, &str) {
     let mut width = 0.0;
     for (place, letter) in text.char_indices() {
@@ -89,9 +104,15 @@ impl Sheets {
     fn letter(&mut self, letter: &Letter) {
         let regular = TextRenderingMode::Fill;
         self.turn();
-        letter.from.iter().for_each(|line| self.paragraph(line, MARGIN, regular));
+        letter
+            .from
+            .iter()
+            .for_each(|line| self.paragraph(line, MARGIN, regular));
         self.y = self.y.min(WINDOW.1);
-        letter.to.iter().for_each(|line| self.paragraph(line, WINDOW.0, regular));
+        letter
+            .to
+            .iter()
+            .for_each(|line| self.paragraph(line, WINDOW.0, regular));
         self.y -= 2.0 * LINE;
         self.paragraph(&letter.dated, WINDOW.0, regular);
         self.y -= LINE;
@@ -104,7 +125,9 @@ impl Sheets {
             if paragraphs.peek().is_none() && self.y < MARGIN + 3.0 * LINE {
                 self.turn();
             }
-            lines.iter().for_each(|line| self.paragraph(line, MARGIN, regular));
+            lines
+                .iter()
+                .for_each(|line| self.paragraph(line, MARGIN, regular));
         }
         self.y -= 2.0 * LINE;
         self.paragraph(&letter.name, MARGIN, regular);
@@ -117,7 +140,11 @@ impl Sheets {
 
     fn paragraph(&mut self, text: &str, left: f32, mode: TextRenderingMode) {
         let text = printable(text);
-        let indent = if text.starts_with("– ") { (advance('–') + advance(' ')) * SIZE / 1000.0 } else { 0.0 };
+        let indent = if text.starts_with("– ") {
+            (advance('–') + advance(' ')) * SIZE / 1000.0
+        } else {
+            0.0
+        };
         let (mut rest, mut x) = (text.as_str(), left);
         while !rest.is_empty() {
             if self.y < MARGIN {
@@ -131,7 +158,10 @@ impl Sheets {
                 codes.extend(code.to_be_bytes());
             }
             let page = self.pages.last_mut().expect("a letter begins with a page");
-            page.set_line_width(0.35).begin_text().set_font(Name(b"F"), SIZE).set_text_rendering_mode(mode);
+            page.set_line_width(0.35)
+                .begin_text()
+                .set_font(Name(b"F"), SIZE)
+                .set_text_rendering_mode(mode);
             page.next_line(x, self.y).show(Str(&codes)).end_text();
             (rest, x, self.y) = (after, left + indent, self.y - LINE);
         }
@@ -144,15 +174,21 @@ pub fn write(letters: &[Letter]) -> Vec<u8> {
     letters.iter().for_each(|letter| sheets.letter(letter));
     let (mut pdf, mut next) = (Pdf::new(), Ref::new(1));
     let (tree, font) = (next.bump(), embed_font(&mut pdf, &mut next, &sheets));
-    let (lang, title) = letters.first().map(|first| (first.lang.as_str(), first.subject.as_str())).unwrap_or_default();
+    let (lang, title) = letters
+        .first()
+        .map(|first| (first.lang.as_str(), first.subject.as_str()))
+        .unwrap_or_default();
     pdf.catalog(next.bump()).pages(tree).lang(TextStr(lang));
     pdf.document_info(next.bump()).title(TextStr(title));
     let mut pages = Vec::new();
     for content in sheets.pages {
         let (id, stream) = (next.bump(), next.bump());
-        pdf.stream(stream, &deflated(&content.finish())).filter(Filter::FlateDecode);
+        pdf.stream(stream, &deflated(&content.finish()))
+            .filter(Filter::FlateDecode);
         let mut page = pdf.page(id);
-        page.parent(tree).media_box(Rect::new(0.0, 0.0, WIDTH, HEIGHT)).contents(stream);
+        page.parent(tree)
+            .media_box(Rect::new(0.0, 0.0, WIDTH, HEIGHT))
+            .contents(stream);
         page.resources().fonts().pair(Name(b"F"), font);
         pages.push(id);
     }
@@ -160,7 +196,8 @@ pub fn write(letters: &[Letter]) -> Vec<u8> {
     pdf.finish()
 }
 
-/// Embeds the used glyphs, with a table back to characters so that a reader can copy and search the text.
+/// Embeds the used glyphs, with a table back to characters so that a reader can copy and search the
+/// text.
 fn embed_font(pdf: &mut Pdf, next: &mut Ref, sheets: &Sheets) -> Ref {
     let [font, descendant, descriptor, file, table] = [(); 5].map(|()| next.bump());
     pdf.type0_font(font)
@@ -171,8 +208,14 @@ fn embed_font(pdf: &mut Pdf, next: &mut Ref, sheets: &Sheets) -> Ref {
     let mut characters = UnicodeCmap::new(Name(b"Custom"), IDENTITY);
     {
         let mut descendant = pdf.cid_font(descendant);
-        descendant.subtype(CidFontType::Type2).base_font(FONT_NAME).system_info(IDENTITY).font_descriptor(descriptor);
-        let mut widths = descendant.cid_to_gid_map_predefined(Name(b"Identity")).widths();
+        descendant
+            .subtype(CidFontType::Type2)
+            .base_font(FONT_NAME)
+            .system_info(IDENTITY)
+            .font_descriptor(descriptor);
+        let mut widths = descendant
+            .cid_to_gid_map_predefined(Name(b"Identity"))
+            .widths();
         for (glyph, letter) in &sheets.glyphs {
             widths.consecutive(*glyph, [advance(*letter)]);
             characters.pair(*glyph, *letter);
@@ -183,19 +226,30 @@ fn embed_font(pdf: &mut Pdf, next: &mut Ref, sheets: &Sheets) -> Ref {
     pdf.font_descriptor(descriptor)
         .name(FONT_NAME)
         .flags(FontFlags::SYMBOLIC)
-        .bbox(Rect::new(scaled(bounds.x_min), scaled(bounds.y_min), scaled(bounds.x_max), scaled(bounds.y_max)))
+        .bbox(Rect::new(
+            scaled(bounds.x_min),
+            scaled(bounds.y_min),
+            scaled(bounds.x_max),
+            scaled(bounds.y_max),
+        ))
         .italic_angle(0.0)
         .ascent(scaled(FACE.ascender()))
         .descent(scaled(FACE.descender()))
         .cap_height(scaled(FACE.capital_height().unwrap_or(FACE.ascender())))
         .stem_v(80.0)
         .font_file2(file);
-    let used = subsetter::subset(dejavu::sans::regular(), 0, &sheets.subset).expect("the glyphs are this font's own");
-    pdf.stream(file, &deflated(&used)).filter(Filter::FlateDecode).pair(Name(b"Length1"), used.len() as i32);
+    let used = subsetter::subset(dejavu::sans::regular(), 0, &sheets.subset)
+        .expect("the glyphs are this font's own");
+    pdf.stream(file, &deflated(&used))
+        .filter(Filter::FlateDecode)
+        .pair(Name(b"Length1"), used.len() as i32);
     font
 }
 
 fn deflated(bytes: &[u8]) -> Vec<u8> {
     let mut encoder = ZlibEncoder::new(Vec::new(), Compression::default());
-    encoder.write_all(bytes).and_then(|()| encoder.finish()).expect("writing to memory does not fail")
+    encoder
+        .write_all(bytes)
+        .and_then(|()| encoder.finish())
+        .expect("writing to memory does not fail")
 }

@@ -29,7 +29,9 @@ impl Period {
     /// Returns the period's last day, if it begins after `start` and is paused for `paused_days`.
     pub fn end(self, holidays: &Holidays, start: Day, paused_days: i64) -> Day {
         let end = match self {
-            Self::WorkingDays(days) => (0..days).fold(start, |day, _| holidays.working_day_from(day.plus(1))),
+            Self::WorkingDays(days) => {
+                (0..days).fold(start, |day, _| holidays.working_day_from(day.plus(1)))
+            }
             _ => self.after(start),
         };
         holidays.working_day_from(end.plus(paused_days))
@@ -54,22 +56,33 @@ enum Substitute {
 
 impl Holidays {
     fn working_day_from(&self, day: Day) -> Day {
-        first_weekday(day, &[self.of_year(day.0.year()), self.of_year(day.0.year() + 1)].concat())
+        first_weekday(
+            day,
+            &[self.of_year(day.0.year()), self.of_year(day.0.year() + 1)].concat(),
+        )
     }
 
     fn of_year(&self, year: i16) -> Vec<Day> {
-        let mut days: Vec<Day> =
-            self.fixed.iter().flat_map(|&[month, day]| Date::new(year, month, day)).map(Day).collect();
+        let mut days: Vec<Day> = self
+            .fixed
+            .iter()
+            .flat_map(|&[month, day]| Date::new(year, month, day))
+            .map(Day)
+            .collect();
         for day in days.clone().into_iter().filter(|day| day.is_weekend()) {
             match self.substitute {
-                Some(Substitute::Nearest) if day.0.weekday() == Weekday::Saturday => days.push(day.plus(-1)),
+                Some(Substitute::Nearest) if day.0.weekday() == Weekday::Saturday => {
+                    days.push(day.plus(-1))
+                }
                 Some(_) => days.push(first_weekday(day, &days)),
                 None => {}
             }
         }
         days.extend(self.easter.iter().map(|offset| easter(year).plus(*offset)));
         days.extend(self.weekdays.iter().flat_map(|&[month, nth, weekday]| {
-            Date::new(year, month, 1)?.nth_weekday_of_month(nth, Weekday::from_monday_one_offset(weekday)?).map(Day)
+            Date::new(year, month, 1)?
+                .nth_weekday_of_month(nth, Weekday::from_monday_one_offset(weekday)?)
+                .map(Day)
         }));
         days
     }

@@ -9,7 +9,8 @@ use serde::Deserialize;
 use super::calendar::Period;
 use crate::{Lang, Messages, letter_format::long_date, typeset};
 
-/// A letter for a German tenancy that arrives by this day of a month is in time, whichever days are working days.
+/// A letter for a German tenancy that arrives by this day of a month is in time, whichever days are
+/// working days.
 const IN_TIME_FOR_THE_MONTH: i8 = 3;
 
 /// One rule of `contracts.toml`, which explains its keys.
@@ -46,20 +47,30 @@ static RULES: LazyLock<Rules> = data!("contracts.toml");
 
 impl Rule {
     pub fn text(&self, lang: Lang, key: &str) -> Option<String> {
-        Some(typeset(lang, lang.pick(&self.en, &self.fr).get(key)?.as_str()?))
+        Some(typeset(
+            lang,
+            lang.pick(&self.en, &self.fr).get(key)?.as_str()?,
+        ))
     }
 }
 
 /// The rule for this kind and country, if it was checked at a source.
 pub fn rule(notice: &ContractNotice) -> Option<&'static Rule> {
-    RULES.rules.iter().find(|rule| rule.country == notice.country && rule.kinds.contains(&notice.kind))
+    RULES
+        .rules
+        .iter()
+        .find(|rule| rule.country == notice.country && rule.kinds.contains(&notice.kind))
 }
 
-/// The only valid ways to send the letter, if it must be on paper. Where the law is not known, a tenancy must too.
+/// The only valid ways to send the letter, if it must be on paper. Where the law is not known, a
+/// tenancy must too.
 pub fn paper_ways(notice: &ContractNotice) -> Option<&'static [Medium]> {
     match rule(notice) {
         Some(rule) => rule.ways.as_deref(),
-        None => notice.kind.is_tenancy().then_some(&[Medium::Post, Medium::Hand][..]),
+        None => notice
+            .kind
+            .is_tenancy()
+            .then_some(&[Medium::Post, Medium::Hand][..]),
     }
 }
 
@@ -69,7 +80,10 @@ pub fn instead(notice: &ContractNotice) -> &'static [Medium] {
 }
 
 pub fn allows(notice: &ContractNotice, by: Medium) -> bool {
-    paper_ways(notice).map_or(by != Medium::Insurer || instead(notice).contains(&by), |ways| ways.contains(&by))
+    paper_ways(notice).map_or(
+        by != Medium::Insurer || instead(notice).contains(&by),
+        |ways| ways.contains(&by),
+    )
 }
 
 /// The likely last day of the contract. These periods do not move for a weekend or a holiday.
@@ -80,14 +94,23 @@ pub fn last_day(notice: &ContractNotice, arrival: Day, by: Option<Medium>) -> Op
         return Some(Period::Months(1).after(arrival.plus(1)));
     }
     Some(match rule.ends? {
-        Ending::After(period) => rule.shorter.filter(|_| !notice.reason.is_empty()).unwrap_or(period).after(arrival),
+        Ending::After(period) => rule
+            .shorter
+            .filter(|_| !notice.reason.is_empty())
+            .unwrap_or(period)
+            .after(arrival),
         Ending::MonthAfterNext => {
-            let months = if arrival.date().day() <= IN_TIME_FOR_THE_MONTH { 2 } else { 3 };
+            let months = if arrival.date().day() <= IN_TIME_FOR_THE_MONTH {
+                2
+            } else {
+                3
+            };
             Period::Months(months).after(arrival).end_of_month()
         }
         Ending::Yearly(months) => {
             let earliest = Period::Months(months).after(arrival);
-            let mut dates = std::iter::successors(notice.renews, |day| Some(Period::Months(12).after(*day)));
+            let mut dates =
+                std::iter::successors(notice.renews, |day| Some(Period::Months(12).after(*day)));
             dates.find(|day| *day >= earliest)?.plus(-1).max(arrival)
         }
     })
@@ -95,16 +118,25 @@ pub fn last_day(notice: &ContractNotice, arrival: Day, by: Option<Medium>) -> Op
 
 /// The rule in plain words, or that Allod has not checked it.
 pub fn rule_note(notice: &ContractNotice, lang: Lang) -> String {
-    rule(notice).and_then(|rule| rule.text(lang, "rule")).unwrap_or_else(|| {
-        let id = if notice.kind.is_tenancy() { "letter-unchecked-tenancy" } else { "letter-unchecked" };
-        Messages::of(lang).text(id)
-    })
+    rule(notice)
+        .and_then(|rule| rule.text(lang, "rule"))
+        .unwrap_or_else(|| {
+            let id = if notice.kind.is_tenancy() {
+                "letter-unchecked-tenancy"
+            } else {
+                "letter-unchecked"
+            };
+            Messages::of(lang).text(id)
+        })
 }
 
 /// Which law was read, and in which version.
 pub fn source_note(notice: &ContractNotice, lang: Lang) -> String {
-    let Some(rule) = rule(notice) else { return Messages::of(lang).text("letter-cites-nothing") };
-    let version = Day::parse(&rule.version).map_or_else(|| rule.version.clone(), |day| long_date(day.0, lang));
+    let Some(rule) = rule(notice) else {
+        return Messages::of(lang).text("letter-cites-nothing");
+    };
+    let version = Day::parse(&rule.version)
+        .map_or_else(|| rule.version.clone(), |day| long_date(day.0, lang));
     let cite = rule.text(lang, "cite").unwrap_or_default();
     Messages::of(lang).text(msg!("letter-rule-source", cite, version))
 }
@@ -131,20 +163,76 @@ mod tests {
     fn the_last_day_follows_the_rule_of_the_kind_and_the_country() {
         for (country, kind, arrival, by, reason, expected) in [
             ("fr", Tenancy, "2026-11-30", Medium::Post, "", "2027-02-28"),
-            ("fr", Tenancy, "2026-11-30", Medium::Hand, "zone tendue", "2026-12-30"),
-            ("fr", Furnished, "2026-12-01", Medium::Post, "", "2027-01-01"),
-            ("fr", Phone, "2026-12-01", Medium::Email, "no reason counts here", "2026-12-11"),
-            ("fr", Insurance, "2026-12-01", Medium::Email, "", "2027-01-31"),
-            ("fr", Insurance, "2026-12-02", Medium::Email, "", "2028-01-31"),
-            ("fr", Insurance, "2026-12-02", Medium::Insurer, "", "2027-01-03"),
+            (
+                "fr",
+                Tenancy,
+                "2026-11-30",
+                Medium::Hand,
+                "zone tendue",
+                "2026-12-30",
+            ),
+            (
+                "fr",
+                Furnished,
+                "2026-12-01",
+                Medium::Post,
+                "",
+                "2027-01-01",
+            ),
+            (
+                "fr",
+                Phone,
+                "2026-12-01",
+                Medium::Email,
+                "no reason counts here",
+                "2026-12-11",
+            ),
+            (
+                "fr",
+                Insurance,
+                "2026-12-01",
+                Medium::Email,
+                "",
+                "2027-01-31",
+            ),
+            (
+                "fr",
+                Insurance,
+                "2026-12-02",
+                Medium::Email,
+                "",
+                "2028-01-31",
+            ),
+            (
+                "fr",
+                Insurance,
+                "2026-12-02",
+                Medium::Insurer,
+                "",
+                "2027-01-03",
+            ),
             ("de", Tenancy, "2026-12-03", Medium::Post, "", "2027-02-28"),
             ("de", Tenancy, "2026-12-07", Medium::Post, "", "2027-03-31"),
             ("gb", Tenancy, "2026-12-01", Medium::Post, "", ""),
             ("fr", Other, "2026-12-01", Medium::Email, "", ""),
         ] {
-            let (country, reason, renews) = (country.to_owned(), reason.to_owned(), Day::parse("2027-02-01"));
-            let notice = ContractNotice { kind, country, reason, renews, ..ContractNotice::default() };
-            assert_eq!(last_day(&notice, Day::parse(arrival).unwrap(), Some(by)), Day::parse(expected), "{notice:?}");
+            let (country, reason, renews) = (
+                country.to_owned(),
+                reason.to_owned(),
+                Day::parse("2027-02-01"),
+            );
+            let notice = ContractNotice {
+                kind,
+                country,
+                reason,
+                renews,
+                ..ContractNotice::default()
+            };
+            assert_eq!(
+                last_day(&notice, Day::parse(arrival).unwrap(), Some(by)),
+                Day::parse(expected),
+                "{notice:?}"
+            );
             assert_eq!(allows(&notice, Medium::Email), !kind.is_tenancy());
         }
     }

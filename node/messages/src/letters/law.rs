@@ -43,7 +43,8 @@ pub struct Clock {
     pub courtesy: bool,
 }
 
-/// The authority that hears a complaint. If it has no name, the letter describes it, and `web` helps to find it.
+/// The authority that hears a complaint. If it has no name, the letter describes it, and `web`
+/// helps to find it.
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct Authority {
@@ -79,7 +80,10 @@ static FRENCH: LazyLock<toml::Table> = data!("fr.toml");
 
 fn country(name: &str) -> Option<&'static Country> {
     let name = name.trim().to_lowercase();
-    COUNTRIES.countries.iter().find(|country| country.names.contains(&name))
+    COUNTRIES
+        .countries
+        .iter()
+        .find(|country| country.names.contains(&name))
 }
 
 /// The law to propose. The person sees it and can choose another.
@@ -91,8 +95,11 @@ pub fn proposed(country_name: &str, postcode: &str, lang: Lang) -> Law {
 
 /// The law of a place, if Allod has its texts.
 pub fn known(country_name: &str, postcode: &str) -> Option<Law> {
-    let is_inside = |[first, last]: &[String; 2]| (first.as_str()..=last.as_str()).contains(&postcode);
-    country(country_name).filter(|country| country.postcodes.as_ref().is_none_or(is_inside)).map(|country| country.law)
+    let is_inside =
+        |[first, last]: &[String; 2]| (first.as_str()..=last.as_str()).contains(&postcode);
+    country(country_name)
+        .filter(|country| country.postcodes.as_ref().is_none_or(is_inside))
+        .map(|country| country.law)
 }
 
 fn rules(law: Law) -> &'static Rules {
@@ -123,17 +130,31 @@ pub fn questions(law: Law, right: RightWord) -> &'static [String] {
 }
 
 pub fn authority(law: Law, right: RightWord, country_name: &str) -> &'static Authority {
-    let national = country(country_name).filter(|country| country.law == law && !right.is_about_contract());
-    national.and_then(|country| country.authority.as_ref()).unwrap_or(&rules(law).authorities[right.family()])
+    let national =
+        country(country_name).filter(|country| country.law == law && !right.is_about_contract());
+    national
+        .and_then(|country| country.authority.as_ref())
+        .unwrap_or(&rules(law).authorities[right.family()])
 }
 
-/// A text from the first of these tables that has it. A law's own texts come before those that it shares.
+/// A text from the first of these tables that has it. A law's own texts come before those that it
+/// shares.
 pub fn text(law: Law, lang: Lang, tables: &[&str], key: &str) -> Option<String> {
     let file = lang.pick(&ENGLISH, &FRENCH);
-    let laws = [Some(law.word()), rules(law).like.map(Law::word), Some("any")];
-    let text = laws.into_iter().flatten().filter_map(|law| file.get(law)).find_map(|law| {
-        let tables = tables.iter().filter_map(|table| law.get(*table));
-        tables.chain([law]).find_map(|table| table.get(key)?.as_str())
-    })?;
+    let laws = [
+        Some(law.word()),
+        rules(law).like.map(Law::word),
+        Some("any"),
+    ];
+    let text = laws
+        .into_iter()
+        .flatten()
+        .filter_map(|law| file.get(law))
+        .find_map(|law| {
+            let tables = tables.iter().filter_map(|table| law.get(*table));
+            tables
+                .chain([law])
+                .find_map(|table| table.get(key)?.as_str())
+        })?;
     Some(typeset(lang, text))
 }

@@ -18,17 +18,29 @@ static BODIES: LazyLock<BTreeMap<String, Vec<Body>>> = data!("moving.toml");
 
 /// The public bodies of a country, each with what it needs.
 pub fn public_bodies(lives_in: &str, lang: Lang) -> Vec<[String; 2]> {
-    let bodies = country::code(lives_in).and_then(|code| BODIES.get(code)).unwrap_or(&BODIES["any"]);
-    bodies.iter().map(|body| lang.pick(&body.en, &body.fr).each_ref().map(|text| typeset(lang, text))).collect()
+    let bodies = country::code(lives_in)
+        .and_then(|code| BODIES.get(code))
+        .unwrap_or(&BODIES["any"]);
+    bodies
+        .iter()
+        .map(|body| {
+            lang.pick(&body.en, &body.fr)
+                .each_ref()
+                .map(|text| typeset(lang, text))
+        })
+        .collect()
 }
 
 /// The title of a role, and what those in it need.
 pub fn role_texts(role: MoveRole, lang: Lang) -> [String; 2] {
-    ["role", "needs"].map(|part| Messages::of(lang).text(format!("letter-move-{part}-{}", role.word())))
+    ["role", "needs"]
+        .map(|part| Messages::of(lang).text(format!("letter-move-{part}-{}", role.word())))
 }
 
 fn day(view: &MoveJson, lang: Lang) -> String {
-    view.day.map(|day| long_date(day.0, lang)).unwrap_or_default()
+    view.day
+        .map(|day| long_date(day.0, lang))
+        .unwrap_or_default()
 }
 
 /// Where the move stands, in a few words.
@@ -57,7 +69,11 @@ pub fn status(view: &MoveJson) -> Message {
 /// When the new address takes effect.
 pub fn effect(view: &MoveJson, lang: Lang) -> Message {
     let date = day(view, lang);
-    if view.is_due() { msg!("moving-effect-now", date) } else { msg!("moving-effect", date) }
+    if view.is_due() {
+        msg!("moving-effect-now", date)
+    } else {
+        msg!("moving-effect", date)
+    }
 }
 
 /// Where a line of the checklist stands.

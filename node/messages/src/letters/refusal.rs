@@ -6,8 +6,9 @@ allod_protocol::refusals! {
 
     NoName { } = "letter-no-name", Usage;
     NoAddress { } = "letter-no-address", Usage;
-    /// `sort` is `guess`, `claims` or `none`, and `found` has the addresses. `who` is what to type for the company.
-    /// `about` is `data`, `contract`, or `paper` for a notice that needs a postal address.
+    /// `sort` is `guess`, `claims` or `none`, and `found` has the addresses. `who` is what to type
+    /// for the company. `about` is `data`, `contract`, or `paper` for a notice that needs a postal
+    /// address.
     Unconfirmed { peer: Text, who: Text, sort: Text, found: Text, about: Text } = "letter-unconfirmed", Usage;
     NeedsText { right: Text } = "letter-needs-text", Usage;
     NeedsNumber { } = "letter-needs-number", Usage;
@@ -59,6 +60,11 @@ allod_protocol::refusals! {
 
 impl From<LetterRefusal> for allod_core::failure::Failure {
     fn from(refusal: LetterRefusal) -> Self {
-        Self { id: refusal.id(), code: refusal.code(), facts: refusal.facts(), table: None }
+        Self {
+            id: refusal.id(),
+            code: refusal.code(),
+            facts: refusal.facts(),
+            table: None,
+        }
     }
 }

@@ -1,8 +1,8 @@
 //! Puts the state and deadlines of a request by letter into sentences and calendar events.
 
 use allod_api::{
-    AnswerFile, Day, Law, LetterJson, LetterReply, LetterStep, MailingOutcome, Medium, NextStep, OwnReply, ReplyKind,
-    ReplyMatch, RequestState, RightWord, StepKind, is_privacy_mailbox,
+    AnswerFile, Day, Law, LetterJson, LetterReply, LetterStep, MailingOutcome, Medium, NextStep,
+    OwnReply, ReplyKind, ReplyMatch, RequestState, RightWord, StepKind, is_privacy_mailbox,
 };
 use allod_protocol::model::{
     path::{FieldPath, Path},
@@ -77,8 +77,18 @@ pub fn ending(view: &LetterJson, lang: Lang) -> Option<String> {
 
 /// What the person can do next, and from when.
 pub fn advice(view: &LetterJson, lang: Lang) -> Option<String> {
-    let (next, now) = (&view.standing.next, if view.is_time() { "-now" } else { "" });
-    (*next != NextStep::Nothing).then(|| say(view, lang, &format!("letter-next-{next}{now}"), view.standing.next_on))
+    let (next, now) = (
+        &view.standing.next,
+        if view.is_time() { "-now" } else { "" },
+    );
+    (*next != NextStep::Nothing).then(|| {
+        say(
+            view,
+            lang,
+            &format!("letter-next-{next}{now}"),
+            view.standing.next_on,
+        )
+    })
 }
 
 /// How the deadline is counted, while the clock runs.
@@ -90,29 +100,62 @@ pub fn clock_notes(view: &LetterJson, lang: Lang) -> Vec<String> {
     let counted = format!("letter-counted-{}", standing.counted_from);
     let notes = [
         (counted.as_str(), Some(standing.start)),
-        ("letter-confirm-by", standing.confirm_by.filter(|day| *day >= standing.today)),
-        ("letter-extendable", standing.extendable_to.filter(|_| !view.is_time())),
+        (
+            "letter-confirm-by",
+            standing.confirm_by.filter(|day| *day >= standing.today),
+        ),
+        (
+            "letter-extendable",
+            standing.extendable_to.filter(|_| !view.is_time()),
+        ),
     ];
-    let notes = notes.into_iter().filter(|_| standing.next == NextStep::Remind);
-    notes.filter_map(|(id, day)| Some(say(view, lang, id, day?))).collect()
+    let notes = notes
+        .into_iter()
+        .filter(|_| standing.next == NextStep::Remind);
+    notes
+        .filter_map(|(id, day)| Some(say(view, lang, id, day?)))
+        .collect()
 }
 
-/// Returns the steps in the order in which they were noted, each as a day, a sentence and the step's index.
+/// Returns the steps in the order in which they were noted, each as a day, a sentence and the
+/// step's index.
 pub fn history(view: &LetterJson, lang: Lang) -> Vec<(Day, String, Option<usize>)> {
     let (mut lines, posted) = (Vec::new(), view.proceeding.posted());
     for (place, step) in view.proceeding.steps.iter().enumerate() {
         let id = format!("letter-step-{}", step.what.word());
-        if let Some(sent) = posted.iter().find(|posted| posted.place == place).map(|posted| posted.sent) {
+        if let Some(sent) = posted
+            .iter()
+            .find(|posted| posted.place == place)
+            .map(|posted| posted.sent)
+        {
             let by = sent.by.map_or("", Medium::word);
-            let id = sent.by.filter(|by| by.needs_no_letter()).map_or(id, |by| format!("letter-step-by-{}", by.word()));
-            lines.push((sent.on, Messages::of(lang).text(msg!(id, by, ..facts(view, lang, sent.on))), Some(place)));
-            lines.extend(sent.received.map(|day| (day, say(view, lang, "letter-step-arrived", day), None)));
-        } else if !step.what.is_letter() && !matches!(step.what, StepKind::Sent | StepKind::Checked | StepKind::Bounced)
+            let id = sent
+                .by
+                .filter(|by| by.needs_no_letter())
+                .map_or(id, |by| format!("letter-step-by-{}", by.word()));
+            lines.push((
+                sent.on,
+                Messages::of(lang).text(msg!(id, by, ..facts(view, lang, sent.on))),
+                Some(place),
+            ));
+            lines.extend(
+                sent.received
+                    .map(|day| (day, say(view, lang, "letter-step-arrived", day), None)),
+            );
+        } else if !step.what.is_letter()
+            && !matches!(
+                step.what,
+                StepKind::Sent | StepKind::Checked | StepKind::Bounced
+            )
         {
             lines.push((step.on, say(view, lang, &id, step.on), Some(place)));
         }
-        let replies = view.proceeding.written_back().filter(|own| own.after == place as u64 + 1);
-        lines.extend(replies.map(|own| (own.mailing.day(), own_reply_title(view, lang, own), None)));
+        let replies = view
+            .proceeding
+            .written_back()
+            .filter(|own| own.after == place as u64 + 1);
+        lines
+            .extend(replies.map(|own| (own.mailing.day(), own_reply_title(view, lang, own), None)));
     }
     lines
 }
@@ -124,25 +167,38 @@ pub fn own_reply_title(view: &LetterJson, lang: Lang, own: &OwnReply) -> String 
         MailingOutcome::Bounced => "letter-own-is-bounced",
         MailingOutcome::Unknown | MailingOutcome::Refused => "letter-own-is-in-doubt",
     };
-    let to = if own.mailing.to.is_empty() { &view.proceeding.who } else { &own.mailing.to };
+    let to = if own.mailing.to.is_empty() {
+        &view.proceeding.who
+    } else {
+        &own.mailing.to
+    };
     Messages::of(lang).text(msg!(id, to))
 }
 
 /// What the person must know before a letter goes out.
 pub fn warnings(view: &LetterJson, lang: Lang, step: &LetterStep) -> Vec<String> {
     let (messages, proceeding) = (Messages::of(lang), &view.proceeding);
-    let is_unreachable = step.address.is_empty() && step.letter.iter().all(|letter| letter.email.is_empty());
-    let is_misplaced =
-        proceeding.is_about_contract() && step.letter.iter().any(|letter| is_privacy_mailbox(&letter.email));
+    let is_unreachable =
+        step.address.is_empty() && step.letter.iter().all(|letter| letter.email.is_empty());
+    let is_misplaced = proceeding.is_about_contract()
+        && step
+            .letter
+            .iter()
+            .any(|letter| is_privacy_mailbox(&letter.email));
     let consequence = match proceeding.move_notice() {
         Some(moving) => format!("letter-warn-move-{}", moving.role.word()),
-        None if proceeding.notice.as_ref().is_some_and(|notice| notice.kind.is_tenancy()) => {
+        None if proceeding
+            .notice
+            .as_ref()
+            .is_some_and(|notice| notice.kind.is_tenancy()) =>
+        {
             "letter-warn-tenancy".to_owned()
         }
         None => format!("letter-warn-{}", proceeding.topic()),
     };
     let ids = [
-        (step.what == StepKind::Request && messages.has(&consequence)).then_some(consequence.as_str()),
+        (step.what == StepKind::Request && messages.has(&consequence))
+            .then_some(consequence.as_str()),
         (step.what == StepKind::Escalation).then_some("letter-company-first"),
         step.foreign.then_some("letter-foreign"),
         step.guessed.then_some("letter-guessed"),
@@ -166,8 +222,16 @@ pub fn warnings(view: &LetterJson, lang: Lang, step: &LetterStep) -> Vec<String>
 /// Why a letter that Allod tried to send still waits.
 pub fn mishap_note(view: &LetterJson, lang: Lang) -> Option<String> {
     let mailing = view.proceeding.mishap()?;
-    let id = if mailing.outcome == MailingOutcome::Unknown { "letter-mail-unknown" } else { "letter-mail-bounced" };
-    Some(Messages::of(lang).text(msg!(id, address = &mailing.to, ..facts(view, lang, mailing.day()))))
+    let id = if mailing.outcome == MailingOutcome::Unknown {
+        "letter-mail-unknown"
+    } else {
+        "letter-mail-bounced"
+    };
+    Some(Messages::of(lang).text(msg!(
+        id,
+        address = &mailing.to,
+        ..facts(view, lang, mailing.day())
+    )))
 }
 
 /// What a reply is, and the address that it gives as its sender.
@@ -178,12 +242,19 @@ pub fn reply_title(lang: Lang, reply: &LetterReply) -> String {
         ReplyKind::Automatic => "letter-reply-is-automatic",
         ReplyKind::Reply => "letter-reply-is-reply",
     };
-    Messages::of(lang).text(msg!(id, from = &reply.from, address = &reply.undelivered_to))
+    Messages::of(lang).text(msg!(
+        id,
+        from = &reply.from,
+        address = &reply.undelivered_to
+    ))
 }
 
 /// How far a reply can be trusted, and what became of it.
 pub fn reply_notes(view: &LetterJson, lang: Lang, reply: &LetterReply) -> Vec<String> {
-    let (is_filed, is_unsure) = (view.proceeding.has_filed(reply), !reply.sure && reply.may_answer());
+    let (is_filed, is_unsure) = (
+        view.proceeding.has_filed(reply),
+        !reply.sure && reply.may_answer(),
+    );
     let notes = [
         (reply.sure && reply.may_answer()).then_some("letter-reply-sure"),
         is_unsure.then_some(match reply.matched_by {
@@ -191,12 +262,25 @@ pub fn reply_notes(view: &LetterJson, lang: Lang, reply: &LetterReply) -> Vec<St
             ReplyMatch::Reference => "letter-reply-unsure-reference",
         }),
         reply.cut.then_some("letter-reply-cut"),
-        if is_filed { Some("letter-reply-filed") } else { reply.aside.then_some("letter-reply-aside") },
+        if is_filed {
+            Some("letter-reply-filed")
+        } else {
+            reply.aside.then_some("letter-reply-aside")
+        },
     ];
     let resent = view.proceeding.resent(reply).map(|mailing| {
-        Messages::of(lang).text(msg!("letter-reply-resent", address = &mailing.to, ..facts(view, lang, mailing.day())))
+        Messages::of(lang).text(msg!(
+            "letter-reply-resent",
+            address = &mailing.to,
+            ..facts(view, lang, mailing.day())
+        ))
     });
-    notes.into_iter().flatten().map(|id| say(view, lang, id, reply.day())).chain(resent).collect()
+    notes
+        .into_iter()
+        .flatten()
+        .map(|id| say(view, lang, id, reply.day()))
+        .chain(resent)
+        .collect()
 }
 
 /// Which law the letters follow, and how old Allod's knowledge of it is.
@@ -207,21 +291,40 @@ pub fn law_note(view: &LetterJson, lang: Lang) -> String {
         return Messages::of(lang).text("letter-cites-nothing");
     }
     let law = Messages::of(lang).text(format!("letter-law-{}", view.proceeding.law.word()));
-    Messages::of(lang).text(msg!("letter-law-note", law, ..facts(view, lang, LAWS.as_of)))
+    Messages::of(lang).text(msg!(
+        "letter-law-note",
+        law,
+        ..facts(view, lang, LAWS.as_of)
+    ))
 }
 
 /// The next deadline as an iCalendar event with an alarm. A later one replaces it in the calendar.
 pub fn ics(view: &LetterJson, lang: Lang) -> Option<Vec<u8>> {
-    if matches!(view.standing.next.known(), Some(NextStep::Nothing | NextStep::Send | NextStep::Resume)) {
+    if matches!(
+        view.standing.next.known(),
+        Some(NextStep::Nothing | NextStep::Send | NextStep::Resume)
+    ) {
         return None;
     }
     let day = view.standing.next_on;
     let compact = |day: Day| String::from(day).replace('-', "");
-    let summary = say(view, lang, "letter-event", day).replace('\\', "\\\\").replace(';', "\\;").replace(',', "\\,");
+    let summary = say(view, lang, "letter-event", day)
+        .replace('\\', "\\\\")
+        .replace(';', "\\;")
+        .replace(',', "\\,");
     // Fifteen characters always fit into the 75 bytes of a line.
-    let summary = summary.chars().chunks(15).into_iter().map(String::from_iter).join("\n ");
+    let summary = summary
+        .chars()
+        .chunks(15)
+        .into_iter()
+        .map(String::from_iter)
+        .join("\n ");
     let (uid, sequence) = (&view.proceeding.request, view.proceeding.steps.len());
-    let (stamp, start, end) = (compact(view.standing.today), compact(day), compact(day.plus(1)));
+    let (stamp, start, end) = (
+        compact(view.standing.today),
+        compact(day),
+        compact(day.plus(1)),
+    );
     let event = format!(
         "BEGIN:VCALENDAR\nVERSION:2.0\nPRODID:-//Allod//Requests//EN\nBEGIN:VEVENT\nUID:{uid}\n\
          SEQUENCE:{sequence}\n\
@@ -234,12 +337,19 @@ pub fn ics(view: &LetterJson, lang: Lang) -> Option<Vec<u8>> {
 
 /// One of a request's questions, or a path that it names, in the reader's words.
 pub fn question(lang: Lang, asked: &str) -> String {
-    Messages::of(lang).find(&format!("letter-question-{asked}")).unwrap_or_else(|| label(asked, lang))
+    Messages::of(lang)
+        .find(&format!("letter-question-{asked}"))
+        .unwrap_or_else(|| label(asked, lang))
 }
 
 /// What happened to a file of an answer.
 pub fn filed(file: &AnswerFile) -> Message {
-    msg!("letter-file", name = &file.name, kept = &file.kept, count = file.records)
+    msg!(
+        "letter-file",
+        name = &file.name,
+        kept = &file.kept,
+        count = file.records
+    )
 }
 
 /// A path in words that a company understands: `City` for `contact/me/city`.
@@ -249,5 +359,7 @@ pub fn label(path: &str, lang: Lang) -> String {
     {
         return lang.pick(&line.en, &line.fr).clone();
     }
-    path.split(['/', '_']).filter(|part| !["*", "me"].contains(part)).join(" ")
+    path.split(['/', '_'])
+        .filter(|part| !["*", "me"].contains(part))
+        .join(" ")
 }

@@ -1,4 +1,5 @@
-//! The locale of the request that a task is answering, so that a screen need not pass it to each of its parts.
+//! The locale of the request that a task is answering, so that a screen need not pass it to each of
+//! its parts.
 
 use std::{cell::RefCell, sync::Arc};
 
@@ -13,7 +14,8 @@ tokio::task_local! {
 }
 
 impl Locale {
-    /// Makes this the current locale during the work. A task or thread that the work starts does not inherit it.
+    /// Makes this the current locale during the work. A task or thread that the work starts does
+    /// not inherit it.
     pub fn scope<F: Future>(self, work: F) -> impl Future<Output = F::Output> {
         CURRENT.scope(RefCell::new(self), work)
     }
@@ -25,7 +27,9 @@ impl Locale {
 
     /// Uses these labels for the rest of the current scope.
     pub fn add_labels(labels: Vec<LabelJson>) {
-        let labels = labels.into_iter().map(|one| ((one.kind, one.field), one.label));
+        let labels = labels
+            .into_iter()
+            .map(|one| ((one.kind, one.field), one.label));
         CURRENT.with(|locale| Arc::make_mut(&mut locale.borrow_mut().labels).extend(labels));
     }
 

@@ -1,8 +1,8 @@
 //! Reacts to a change of this machine's network.
 //!
-//! The engine is told, so that it dials without its backoff, and open attempts restart. Links are only marked as
-//! doubted, since most changes leave them alive. But a dead link would delay a revocation until the request times out,
-//! so a doubted link gets little time for its next answer.
+//! The engine is told, so that it dials without its backoff, and open attempts restart. Links are
+//! only marked as doubted, since most changes leave them alive. But a dead link would delay a
+//! revocation until the request times out, so a doubted link gets little time for its next answer.
 
 use std::time::Instant;
 
@@ -15,7 +15,8 @@ use crate::{Channel, NetworkEvent, limits};
 impl SwarmLoop {
     /// When to check for a change, if anything waits for the network.
     pub(super) fn look_at(&self) -> Option<Instant> {
-        self.watch.next_at(!self.requests.is_empty() || self.dialling.is_busy())
+        self.watch
+            .next_at(!self.requests.is_empty() || self.dialling.is_busy())
     }
 
     /// Acts on a change, if there is one. Call [`Self::dial_due`] afterwards.
@@ -31,7 +32,9 @@ impl SwarmLoop {
         self.links.doubt_all();
         for ((channel, _), (_, link)) in &self.requests {
             if *channel == Channel::Session {
-                self.on_trial.entry(*link).or_insert(now + limits::DOUBTED_ANSWER);
+                self.on_trial
+                    .entry(*link)
+                    .or_insert(now + limits::DOUBTED_ANSWER);
             }
         }
     }
@@ -44,8 +47,8 @@ impl SwarmLoop {
         }
     }
 
-    /// Ends the doubted links that did not answer in time. The engine is told at once, since closing a dead connection
-    /// takes seconds.
+    /// Ends the doubted links that did not answer in time. The engine is told at once, since
+    /// closing a dead connection takes seconds.
     pub(super) fn give_up_silent_links(&mut self, now: Instant) {
         let silent: Vec<_> = self.on_trial.extract_if(|_, until| *until <= now).collect();
         for (link, _) in silent {
@@ -68,12 +71,20 @@ mod tests {
     #[tokio::test]
     async fn after_a_change_a_link_that_does_not_answer_is_given_up_and_others_stay() {
         let (sender, mut events) = mpsc::channel(8);
-        let mut driver = SwarmLoop::new(NetworkConfig::default(), Seats::default(), sender).unwrap();
+        let mut driver =
+            SwarmLoop::new(NetworkConfig::default(), Seats::default(), sender).unwrap();
         let start = Instant::now();
         let peers = [(); 5].map(|()| PeerId::random());
-        let [silent, answering, pairing, asked_later, _idle] = peers.map(|peer| driver.links.add(peer, true, start));
-        for (link, channel) in [(silent, Channel::Session), (answering, Channel::Session), (pairing, Channel::Pair)] {
-            driver.request(OutboundId(link.0), link, channel, vec![1]).unwrap();
+        let [silent, answering, pairing, asked_later, _idle] =
+            peers.map(|peer| driver.links.add(peer, true, start));
+        for (link, channel) in [
+            (silent, Channel::Session),
+            (answering, Channel::Session),
+            (pairing, Channel::Pair),
+        ] {
+            driver
+                .request(OutboundId(link.0), link, channel, vec![1])
+                .unwrap();
         }
         driver.watch = Watch::of_another_network(start);
         let now = start + limits::WATCH_INTERVAL;
@@ -83,12 +94,20 @@ mod tests {
         driver.give_up_silent_links(now);
         assert!(events.try_recv().is_err());
         driver.give_up_silent_links(now + limits::DOUBTED_ANSWER);
-        assert_eq!(events.try_recv(), Ok(NetworkEvent::LinkDown { link: silent }));
+        assert_eq!(
+            events.try_recv(),
+            Ok(NetworkEvent::LinkDown { link: silent })
+        );
         for link in [answering, asked_later] {
-            driver.request(OutboundId(link.0 + 10), link, Channel::Session, vec![1]).unwrap();
+            driver
+                .request(OutboundId(link.0 + 10), link, Channel::Session, vec![1])
+                .unwrap();
         }
         driver.give_up_silent_links(Instant::now() + limits::DOUBTED_ANSWER);
-        assert_eq!(events.try_recv(), Ok(NetworkEvent::LinkDown { link: asked_later }));
+        assert_eq!(
+            events.try_recv(),
+            Ok(NetworkEvent::LinkDown { link: asked_later })
+        );
         assert!(events.try_recv().is_err());
     }
 }

@@ -29,15 +29,26 @@ impl SwarmLoop {
     pub(super) fn on_swarm(&mut self, event: Event) {
         self.note_flushed(&event);
         match event {
-            SwarmEvent::Behaviour(BehaviourEvent::Pair(event)) => self.on_exchange(Channel::Pair, event),
-            SwarmEvent::Behaviour(BehaviourEvent::Session(event)) => self.on_exchange(Channel::Session, event),
+            SwarmEvent::Behaviour(BehaviourEvent::Pair(event)) => {
+                self.on_exchange(Channel::Pair, event)
+            }
+            SwarmEvent::Behaviour(BehaviourEvent::Session(event)) => {
+                self.on_exchange(Channel::Session, event)
+            }
             SwarmEvent::Behaviour(BehaviourEvent::Gossip(event)) => self.on_gossip(event),
             SwarmEvent::Behaviour(BehaviourEvent::Ping(ping)) if ping.result.is_err() => {
-                // libp2p only reports a failed ping. The link must be closed so that the engine redials.
+                // libp2p only reports a failed ping. The link must be closed so that the engine
+                // redials.
                 self.swarm.close_connection(ping.connection);
             }
-            SwarmEvent::ConnectionEstablished { peer_id, connection_id, endpoint, .. } => {
-                let origin = addresses::origin(endpoint.get_remote_address()).filter(|_| endpoint.is_listener());
+            SwarmEvent::ConnectionEstablished {
+                peer_id,
+                connection_id,
+                endpoint,
+                ..
+            } => {
+                let origin = addresses::origin(endpoint.get_remote_address())
+                    .filter(|_| endpoint.is_listener());
                 self.on_established(peer_id, connection_id, origin);
                 if endpoint.is_listener()
                     && let Some(state) = self.links.of_peer(&peer_id)
@@ -45,20 +56,36 @@ impl SwarmLoop {
                     state.called_from = crate::reach::public_ip(endpoint.get_remote_address());
                 }
             }
-            SwarmEvent::ConnectionClosed { peer_id, num_established: 0, .. } => self.on_closed(peer_id),
-            SwarmEvent::OutgoingConnectionError { connection_id, error, .. } => {
+            SwarmEvent::ConnectionClosed {
+                peer_id,
+                num_established: 0,
+                ..
+            } => self.on_closed(peer_id),
+            SwarmEvent::OutgoingConnectionError {
+                connection_id,
+                error,
+                ..
+            } => {
                 self.on_dial_error(connection_id, &error, Instant::now());
             }
-            SwarmEvent::NewListenAddr { listener_id, address } => {
+            SwarmEvent::NewListenAddr {
+                listener_id,
+                address,
+            } => {
                 self.listening.push((listener_id, address));
                 self.tell_listening();
             }
-            SwarmEvent::ExpiredListenAddr { listener_id, address } if !self.is_hidden => {
-                self.listening.retain(|known| *known != (listener_id, address.clone()));
+            SwarmEvent::ExpiredListenAddr {
+                listener_id,
+                address,
+            } if !self.is_hidden => {
+                self.listening
+                    .retain(|known| *known != (listener_id, address.clone()));
                 self.tell_listening();
             }
             SwarmEvent::ListenerClosed { listener_id, .. } if !self.is_hidden => {
-                self.listening.retain(|(listener, _)| *listener != listener_id);
+                self.listening
+                    .retain(|(listener, _)| *listener != listener_id);
                 self.tell_listening();
             }
             _ => {}
@@ -72,18 +99,25 @@ impl SwarmLoop {
             SwarmEvent::Behaviour(BehaviourEvent::Session(event)) => (Channel::Session, event),
             _ => return,
         };
-        if let rr::Event::ResponseSent { request_id, .. } | rr::Event::InboundFailure { request_id, .. } = event {
+        if let rr::Event::ResponseSent { request_id, .. }
+        | rr::Event::InboundFailure { request_id, .. } = event
+        {
             self.flushing.remove(&(channel, *request_id));
         }
     }
 
     fn tell_listening(&mut self) {
         self.routes = Routes::now();
-        let addresses = self.routes.best_first(self.listening.iter().map(|(_, address)| without_key(address)));
+        let addresses = self.routes.best_first(
+            self.listening
+                .iter()
+                .map(|(_, address)| without_key(address)),
+        );
         self.outbox.must(NetworkEvent::Listening { addresses });
     }
 
-    /// Polls the default routes. We are notified only of new addresses, and the routes change after those.
+    /// Polls the default routes. We are notified only of new addresses, and the routes change after
+    /// those.
     pub(super) fn poll_routes(&mut self) {
         let former = std::mem::replace(&mut self.routes, Routes::now());
         if former != self.routes && !self.listening.is_empty() {
@@ -106,53 +140,91 @@ impl SwarmLoop {
         let announced = dialled.is_some() || !self.outbox.is_overfull();
         let link = self.links.add(peer, announced, Instant::now());
         if announced {
-            self.outbox.must(NetworkEvent::LinkUp { link, dialled, origin });
+            self.outbox.must(NetworkEvent::LinkUp {
+                link,
+                dialled,
+                origin,
+            });
         } else {
             let _ = self.swarm.disconnect_peer_id(peer);
         }
     }
 
     pub(super) fn on_closed(&mut self, peer: PeerId) {
-        let Some(state) = self.links.remove(&peer) else { return };
+        let Some(state) = self.links.remove(&peer) else {
+            return;
+        };
         for (_, open) in self.open.extract_if(|_, open| open.link == state.link) {
             self.by_request.remove(&(open.channel, open.request));
         }
         if state.announced {
-            self.outbox.must(NetworkEvent::LinkDown { link: state.link });
+            self.outbox
+                .must(NetworkEvent::LinkDown { link: state.link });
         }
     }
 
     fn on_exchange(&mut self, channel: Channel, event: ExchangesEvent) {
         match event {
             rr::Event::Message {
-                peer, message: rr::Message::Request { request_id, request, channel: reply }, ..
+                peer,
+                message:
+                    rr::Message::Request {
+                        request_id,
+                        request,
+                        channel: reply,
+                    },
+                ..
             } => {
                 self.heard_from(&peer);
                 self.on_request(peer, channel, request_id, request, reply);
             }
-            rr::Event::Message { peer, message: rr::Message::Response { request_id, response }, .. } => {
+            rr::Event::Message {
+                peer,
+                message:
+                    rr::Message::Response {
+                        request_id,
+                        response,
+                    },
+                ..
+            } => {
                 self.heard_from(&peer);
                 if matches!(response, Frame::Refused) {
                     self.watch.failed(Instant::now());
                 }
-                let Some(outbound_id) = self.settle(channel, request_id) else { return };
-                let failed = |reason| NetworkEvent::Failed { outbound_id, reason };
+                let Some(outbound_id) = self.settle(channel, request_id) else {
+                    return;
+                };
+                let failed = |reason| NetworkEvent::Failed {
+                    outbound_id,
+                    reason,
+                };
                 self.outbox.must(match response {
                     Frame::Whole(bytes) => NetworkEvent::Answered { outbound_id, bytes },
-                    Frame::TooLarge { announced_bytes } => failed(RequestFailure::AnswerTooLarge { announced_bytes }),
+                    Frame::TooLarge { announced_bytes } => {
+                        failed(RequestFailure::AnswerTooLarge { announced_bytes })
+                    }
                     Frame::Refused => failed(RequestFailure::Refused),
                 });
             }
-            rr::Event::OutboundFailure { request_id, error, .. } => {
-                let Some(outbound_id) = self.settle(channel, request_id) else { return };
+            rr::Event::OutboundFailure {
+                request_id, error, ..
+            } => {
+                let Some(outbound_id) = self.settle(channel, request_id) else {
+                    return;
+                };
                 self.watch.failed(Instant::now());
                 let reason = match error {
                     OutboundFailure::DialFailure => RequestFailure::Gone,
                     OutboundFailure::Timeout => RequestFailure::Timeout,
                     OutboundFailure::UnsupportedProtocols => RequestFailure::Unsupported,
-                    OutboundFailure::ConnectionClosed | OutboundFailure::Io(_) => RequestFailure::Broken,
+                    OutboundFailure::ConnectionClosed | OutboundFailure::Io(_) => {
+                        RequestFailure::Broken
+                    }
                 };
-                self.outbox.must(NetworkEvent::Failed { outbound_id, reason });
+                self.outbox.must(NetworkEvent::Failed {
+                    outbound_id,
+                    reason,
+                });
             }
             rr::Event::InboundFailure { request_id, .. } => {
                 if let Some(&exchange) = self.by_request.get(&(channel, request_id)) {
@@ -164,7 +236,11 @@ impl SwarmLoop {
     }
 
     /// Removes a finished request of ours and frees its slot in the window.
-    fn settle(&mut self, channel: Channel, request: OutboundRequestId) -> Option<super::OutboundId> {
+    fn settle(
+        &mut self,
+        channel: Channel,
+        request: OutboundRequestId,
+    ) -> Option<super::OutboundId> {
         let (outbound_id, link) = self.requests.remove(&(channel, request))?;
         if let Some((_, state)) = self.links.of_link(link) {
             state.requests -= 1;
@@ -183,7 +259,9 @@ impl SwarmLoop {
         reply: ResponseChannel<Frame>,
     ) {
         let now = Instant::now();
-        let Some(state) = self.links.of_peer(&peer).filter(|state| state.announced) else { return };
+        let Some(state) = self.links.of_peer(&peer).filter(|state| state.announced) else {
+            return;
+        };
         let link = state.link;
         state.used = now;
         if !state.protected && !state.asks.take(now) {
@@ -193,8 +271,15 @@ impl SwarmLoop {
         let bytes = match frame {
             Frame::Whole(bytes) => bytes,
             Frame::TooLarge { announced_bytes } => {
-                debug!(link = link.0, announced_bytes, "refused: a message over the cap");
-                self.outbox.may(NetworkEvent::TooLarge { link, channel, announced_bytes });
+                debug!(
+                    link = link.0,
+                    announced_bytes, "refused: a message over the cap"
+                );
+                self.outbox.may(NetworkEvent::TooLarge {
+                    link,
+                    channel,
+                    announced_bytes,
+                });
                 return;
             }
             Frame::Refused => return,
@@ -205,41 +290,80 @@ impl SwarmLoop {
         }
         let exchange = Exchange(self.last_exchange + 1);
         let room = bytes.room.clone();
-        if !self.outbox.may(NetworkEvent::Request { link, exchange, channel, bytes }) {
+        if !self.outbox.may(NetworkEvent::Request {
+            link,
+            exchange,
+            channel,
+            bytes,
+        }) {
             debug!(link = link.0, "refused: the engine is behind");
             return;
         }
         state.exchanges += 1;
         self.last_exchange = exchange.0;
         self.by_request.insert((channel, request), exchange);
-        self.open.insert(exchange, Open { link, channel, request, reply, _room: room });
+        self.open.insert(
+            exchange,
+            Open {
+                link,
+                channel,
+                request,
+                reply,
+                _room: room,
+            },
+        );
     }
 
     fn on_gossip(&mut self, event: gossipsub::Event) {
-        let gossipsub::Event::Message { propagation_source, message_id, message } = event else { return };
+        let gossipsub::Event::Message {
+            propagation_source,
+            message_id,
+            message,
+        } = event
+        else {
+            return;
+        };
         let verdict = self.judge_hint(&propagation_source, message);
         let gossip = &mut self.swarm.behaviour_mut().gossip;
-        // This returns false if gossipsub has already dropped the message, which is then not forwarded.
+        // This returns false if gossipsub has already dropped the message, which is then not
+        // forwarded.
         let _ = gossip.report_message_validation_result(&message_id, &propagation_source, verdict);
     }
 
     fn judge_hint(&mut self, peer: &PeerId, message: gossipsub::Message) -> MessageAcceptance {
         let now = Instant::now();
         let too_many = !self.hints.take(now);
-        let Some(state) = self.links.of_peer(peer) else { return MessageAcceptance::Ignore };
+        let Some(state) = self.links.of_peer(peer) else {
+            return MessageAcceptance::Ignore;
+        };
         let heavy = !state.protected && state.hints.lacks(now) >= f64::from(limits::HINTS_HEAVY);
         if too_many && heavy && state.silent_until.is_none() {
-            debug!(link = state.link.0, "too many hints, and many of this stranger's");
+            debug!(
+                link = state.link.0,
+                "too many hints, and many of this stranger's"
+            );
             state.silent_until = Some(now + self.pacing.flood_silence);
-            self.swarm.behaviour_mut().gossip.set_application_score(peer, FLOOD_SCORE);
+            self.swarm
+                .behaviour_mut()
+                .gossip
+                .set_application_score(peer, FLOOD_SCORE);
             return MessageAcceptance::Ignore;
         }
         if !state.hints.take(now) {
-            if state.hints.overdrawn() >= limits::HINTS_OVERDRAWN_MAX && state.silent_until.is_none() {
-                debug!(link = state.link.0, protected = state.protected, "a flood of hints");
+            if state.hints.overdrawn() >= limits::HINTS_OVERDRAWN_MAX
+                && state.silent_until.is_none()
+            {
+                debug!(
+                    link = state.link.0,
+                    protected = state.protected,
+                    "a flood of hints"
+                );
                 state.silent_until = Some(now + self.pacing.flood_silence);
                 if state.protected {
-                    self.swarm.behaviour_mut().gossip.set_application_score(peer, FLOOD_SCORE);
+                    self.swarm
+                        .behaviour_mut()
+                        .gossip
+                        .set_application_score(peer, FLOOD_SCORE);
                 } else {
                     self.swarm.behaviour().admission.fine(peer);
                     let _ = self.swarm.disconnect_peer_id(*peer);
@@ -250,7 +374,11 @@ impl SwarmLoop {
         match topic_number(&message.topic) {
             Some(topic) if message.data.len() == limits::HINT_BYTES => {
                 self.outbox.hint(topic, message.data);
-                if self.carries { MessageAcceptance::Accept } else { MessageAcceptance::Ignore }
+                if self.carries {
+                    MessageAcceptance::Accept
+                } else {
+                    MessageAcceptance::Ignore
+                }
             }
             _ => MessageAcceptance::Reject,
         }
@@ -268,12 +396,20 @@ mod tests {
     #[tokio::test]
     async fn an_address_that_the_machine_lost_is_told_no_more() {
         let (sender, mut events) = mpsc::channel(8);
-        let mut driver = SwarmLoop::new(NetworkConfig::default(), Seats::default(), sender).unwrap();
+        let mut driver =
+            SwarmLoop::new(NetworkConfig::default(), Seats::default(), sender).unwrap();
         let listener_id = ListenerId::next();
-        let [home, train] = ["/ip4/192.168.1.20/tcp/1", "/ip4/192.168.7.7/tcp/1"].map(|one| one.parse().unwrap());
-        let came = |address: &Multiaddr| SwarmEvent::NewListenAddr { listener_id, address: address.clone() };
+        let [home, train] =
+            ["/ip4/192.168.1.20/tcp/1", "/ip4/192.168.7.7/tcp/1"].map(|one| one.parse().unwrap());
+        let came = |address: &Multiaddr| SwarmEvent::NewListenAddr {
+            listener_id,
+            address: address.clone(),
+        };
         driver.on_swarm(came(&home));
-        driver.on_swarm(SwarmEvent::ExpiredListenAddr { listener_id, address: home.clone() });
+        driver.on_swarm(SwarmEvent::ExpiredListenAddr {
+            listener_id,
+            address: home.clone(),
+        });
         driver.on_swarm(came(&train));
         for told in [vec![home.to_string()], vec![], vec![train.to_string()]] {
             assert!(events.try_recv() == Ok(NetworkEvent::Listening { addresses: told }));
@@ -282,27 +418,52 @@ mod tests {
 
     #[tokio::test]
     async fn a_new_address_is_told_in_the_order_of_the_ways_that_the_machine_has_with_it() {
-        assert!(!Routes::now().lead_nowhere(), "this test needs a default route");
+        assert!(
+            !Routes::now().lead_nowhere(),
+            "this test needs a default route"
+        );
         let (sender, _events) = mpsc::channel(8);
-        let mut driver = SwarmLoop::new(NetworkConfig::default(), Seats::default(), sender).unwrap();
+        let mut driver =
+            SwarmLoop::new(NetworkConfig::default(), Seats::default(), sender).unwrap();
         // Simulate the state between two networks.
         driver.routes = Routes::default();
         let address = "/ip4/192.168.7.7/tcp/1".parse().unwrap();
-        driver.on_swarm(SwarmEvent::NewListenAddr { listener_id: ListenerId::next(), address });
-        assert!(!driver.routes.lead_nowhere(), "the address that others reach is told behind those of containers");
+        driver.on_swarm(SwarmEvent::NewListenAddr {
+            listener_id: ListenerId::next(),
+            address,
+        });
+        assert!(
+            !driver.routes.lead_nowhere(),
+            "the address that others reach is told behind those of containers"
+        );
     }
 
     #[tokio::test]
     async fn a_way_out_that_came_after_the_addresses_is_noticed_before_a_peer_sends_us_anywhere() {
-        assert!(!Routes::now().lead_nowhere(), "this test needs a default route");
+        assert!(
+            !Routes::now().lead_nowhere(),
+            "this test needs a default route"
+        );
         let (sender, mut events) = mpsc::channel(8);
-        let config = NetworkConfig { listen: vec!["/ip4/0.0.0.0/tcp/0".to_owned()], ..NetworkConfig::default() };
+        let config = NetworkConfig {
+            listen: vec!["/ip4/0.0.0.0/tcp/0".to_owned()],
+            ..NetworkConfig::default()
+        };
         let mut driver = SwarmLoop::new(config, Seats::default(), sender).unwrap();
         // Simulate a machine that has just got its address and has no route yet.
         driver.routes = Routes::default();
         let outbound_id = OutboundId(1);
-        driver.on_command(NetworkCommand::Dial { outbound_id, addresses: vec!["/ip4/127.0.0.1/tcp/1".to_owned()] });
+        driver.on_command(NetworkCommand::Dial {
+            outbound_id,
+            addresses: vec!["/ip4/127.0.0.1/tcp/1".to_owned()],
+        });
         let reason = DialFailure::BadAddress;
-        assert!(events.try_recv() == Ok(NetworkEvent::DialFailed { outbound_id, reason }));
+        assert!(
+            events.try_recv()
+                == Ok(NetworkEvent::DialFailed {
+                    outbound_id,
+                    reason
+                })
+        );
     }
 }

@@ -6,7 +6,11 @@ use super::*;
 async fn a_pairing_and_a_session_request_are_answered_over_tcp_and_over_quic() {
     for transport in [TCP, QUIC] {
         let (mut alice, out, mut shop, back) = linked(transport).await;
-        for (channel, size) in [(Channel::Pair, 4000), (Channel::Session, 100_000), (Channel::Session, 0)] {
+        for (channel, size) in [
+            (Channel::Pair, 4000),
+            (Channel::Session, 100_000),
+            (Channel::Session, 0),
+        ] {
             shop.protect(back).await;
             let outbound_id = alice.request(out, channel, vec![1; size]).await;
             let (link, exchange, came_over, bytes) = shop.asked().await;
@@ -17,7 +21,11 @@ async fn a_pairing_and_a_session_request_are_answered_over_tcp_and_over_quic() {
         let outbound_id = shop.request(back, Channel::Session, vec![3]).await;
         let (_, exchange, _, bytes) = alice.asked().await;
         alice.answer(exchange, bytes).await;
-        assert_eq!(shop.result(outbound_id).await, Ok(vec![3]), "and in the other direction over the same link");
+        assert_eq!(
+            shop.result(outbound_id).await,
+            Ok(vec![3]),
+            "and in the other direction over the same link"
+        );
     }
 }
 

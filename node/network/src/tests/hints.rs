@@ -16,13 +16,16 @@ impl Node {
 
     async fn all_hints(&mut self) -> Vec<(u8, u16)> {
         let mut hints = Vec::new();
-        while let Ok(hint) = tokio::time::timeout(Duration::from_millis(500), self.next_hint()).await {
+        while let Ok(hint) =
+            tokio::time::timeout(Duration::from_millis(500), self.next_hint()).await
+        {
             hints.push(hint);
         }
         hints
     }
 
-    /// Waits for so many hints, however slow the machine is. Returns them in order, with any that follow soon.
+    /// Waits for so many hints, however slow the machine is. Returns them in order, with any that
+    /// follow soon.
     async fn at_least_hints(&mut self, count: usize) -> Vec<(u8, u16)> {
         let mut hints = Vec::new();
         for _ in 0..count {
@@ -34,11 +37,14 @@ impl Node {
     }
 }
 
-/// Publishes until a hint arrives. A subscription takes a moment to spread, and no event reports it.
+/// Publishes until a hint arrives. A subscription takes a moment to spread, and no event reports
+/// it.
 async fn hint_arrives(from: &mut Node, to: &mut Node, topic: u8) {
     for mark in 0..100 {
         from.publish(topic, 10_000 + mark).await;
-        if let Ok((came_in, _)) = tokio::time::timeout(Duration::from_millis(100), to.next_hint()).await {
+        if let Ok((came_in, _)) =
+            tokio::time::timeout(Duration::from_millis(100), to.next_hint()).await
+        {
             assert_eq!(came_in, topic);
             return;
         }
@@ -71,7 +77,9 @@ async fn two_persons_who_only_know_the_same_carrier_get_each_others_hints() {
     let mut carrier = Node::carrier(QUIC).await;
     let (mut alice, mut bob) = (Node::listening(&[]).await, Node::listening(&[]).await);
     for (node, topic) in [(&mut alice, 3), (&mut bob, 61)] {
-        node.dial(&carrier.addresses.clone()).await.expect("connects");
+        node.dial(&carrier.addresses.clone())
+            .await
+            .expect("connects");
         node.subscribe(&[topic]).await;
         carrier.link_up().await;
     }
@@ -136,13 +144,22 @@ async fn a_carrier_listens_to_all_topics_at_once() {
         raw.publish(&format!("/allod/mail/{number:02}"), hint(u16::from(number)));
     }
     let hints = node.at_least_hints(limits::MAIL_TOPICS.into()).await;
-    assert_eq!(hints, (0..limits::MAIL_TOPICS).map(|number| (number, u16::from(number))).collect::<Vec<_>>());
+    assert_eq!(
+        hints,
+        (0..limits::MAIL_TOPICS)
+            .map(|number| (number, u16::from(number)))
+            .collect::<Vec<_>>()
+    );
 }
 
 #[tokio::test]
 async fn three_junk_hints_and_a_neighbour_is_not_heard_any_more() {
     let topic = "/allod/mail/01";
-    let sizes = [limits::HINT_BYTES - 1, limits::HINT_BYTES + 1, limits::HINT_ENCODED_MAX_BYTES + 1];
+    let sizes = [
+        limits::HINT_BYTES - 1,
+        limits::HINT_BYTES + 1,
+        limits::HINT_ENCODED_MAX_BYTES + 1,
+    ];
     let (mut node, _, raw) = carrier_and_raw().await;
     raw.publish(topic, hint(1));
     assert_eq!(node.next_hint().await, (1, 1));
@@ -150,7 +167,11 @@ async fn three_junk_hints_and_a_neighbour_is_not_heard_any_more() {
         raw.publish(topic, vec![7; size]);
     }
     raw.publish(topic, hint(2));
-    assert_eq!(node.all_hints().await, [], "the good one is no longer believed");
+    assert_eq!(
+        node.all_hints().await,
+        [],
+        "the good one is no longer believed"
+    );
     let mut other = Raw::connected(&node.addresses[0]).await;
     other.subscribed(topic).await;
     other.publish(topic, hint(3));
@@ -192,7 +213,8 @@ async fn hints_over_a_neighbours_rate_are_ignored_and_others_are_heard() {
     }
     let heard = node.all_hints().await.len();
     let refilled = (started.elapsed().as_secs() as usize + 1) * limits::HINTS_PER_SECOND as usize;
-    // Half of the event channel is reserved for other events, so a flood also loses some hints within the rate.
+    // Half of the event channel is reserved for other events, so a flood also loses some hints
+    // within the rate.
     assert!(heard <= burst as usize + refilled, "{heard} heard");
     let mut other = Raw::connected(&node.addresses[0]).await;
     other.subscribed("/allod/mail/02").await;
@@ -209,8 +231,14 @@ async fn hints_over_a_neighbours_rate_are_not_passed_on() {
     far.subscribe(topic.to_owned());
     // Repeat until the carrier knows of the subscriber.
     let mut tries = 0..100;
-    while tokio::time::timeout(Duration::from_millis(100), far.hint()).await.is_err() {
-        loud.publish(topic, hint(10_000 + tries.next().expect("passed on within ten seconds")));
+    while tokio::time::timeout(Duration::from_millis(100), far.hint())
+        .await
+        .is_err()
+    {
+        loud.publish(
+            topic,
+            hint(10_000 + tries.next().expect("passed on within ten seconds")),
+        );
     }
     let burst = limits::HINTS_BURST as usize;
     for mark in 0..burst as u16 * 2 {
@@ -219,18 +247,33 @@ async fn hints_over_a_neighbours_rate_are_not_passed_on() {
     node.all_hints().await;
     let refilled = (started.elapsed().as_secs() as usize + 1) * limits::HINTS_PER_SECOND as usize;
     let mut passed_on = 0;
-    while tokio::time::timeout(Duration::from_millis(500), far.hint()).await.is_ok() {
+    while tokio::time::timeout(Duration::from_millis(500), far.hint())
+        .await
+        .is_ok()
+    {
         passed_on += 1;
     }
-    assert!(0 < passed_on && passed_on <= burst + refilled, "{passed_on} passed on");
+    assert!(
+        0 < passed_on && passed_on <= burst + refilled,
+        "{passed_on} passed on"
+    );
 }
 
 #[tokio::test]
 async fn a_proven_peer_that_flooded_is_heard_again_after_a_while() {
-    let pacing = Pacing { flood_silence: Duration::from_millis(100), stranger_idle: DEADLINE, ..Pacing::default() };
+    let pacing = Pacing {
+        flood_silence: Duration::from_millis(100),
+        stranger_idle: DEADLINE,
+        ..Pacing::default()
+    };
     let listen = vec![TCP.to_owned()];
-    let mut node =
-        Node::start(NetworkConfig { listen, carry_for_others: true, pacing, ..NetworkConfig::default() }).await;
+    let mut node = Node::start(NetworkConfig {
+        listen,
+        carry_for_others: true,
+        pacing,
+        ..NetworkConfig::default()
+    })
+    .await;
     let mut raw = Raw::connected(&node.addresses[0]).await;
     let link = node.link_up().await;
     node.protect(link).await;
@@ -241,8 +284,14 @@ async fn a_proven_peer_that_flooded_is_heard_again_after_a_while() {
     node.all_hints().await;
     let mut tries = 0..100;
     let again = async {
-        while tokio::time::timeout(Duration::from_millis(100), node.next_hint()).await.is_err() {
-            raw.publish("/allod/mail/02", hint(tries.next().expect("heard within ten seconds")));
+        while tokio::time::timeout(Duration::from_millis(100), node.next_hint())
+            .await
+            .is_err()
+        {
+            raw.publish(
+                "/allod/mail/02",
+                hint(tries.next().expect("heard within ten seconds")),
+            );
         }
     };
     again.await;
@@ -267,21 +316,38 @@ async fn a_stranger_that_floods_is_cut_and_a_proven_peer_is_silenced() {
         }
         node.all_hints().await;
         raw.publish("/allod/mail/02", hint(1));
-        assert!(node.all_hints().await.is_empty(), "silent for a while, even within the rate");
+        assert!(
+            node.all_hints().await.is_empty(),
+            "silent for a while, even within the rate"
+        );
         let request = raw.request(Channel::Session, vec![1]).await;
         let (over, exchange, _, _) = node.asked().await;
         assert_eq!(over, link);
         node.answer(exchange, vec![2]).await;
-        assert_eq!(raw.answer(request).await, Ok(Some(vec![2])), "and yet served");
+        assert_eq!(
+            raw.answer(request).await,
+            Ok(Some(vec![2])),
+            "and yet served"
+        );
     }
 }
 
 #[tokio::test]
 async fn when_too_many_hints_come_strangers_with_many_are_silenced_and_those_with_few_are_heard() {
     let listen = vec![TCP.to_owned()];
-    let config = NetworkConfig { listen, carry_for_others: true, ..NetworkConfig::default() };
+    let config = NetworkConfig {
+        listen,
+        carry_for_others: true,
+        ..NetworkConfig::default()
+    };
     let many = limits::HINTS_HEAVY * 2;
-    let seats = Seats { hints: Pace { burst: many * 2, per_second: 0 }, ..Seats::default() };
+    let seats = Seats {
+        hints: Pace {
+            burst: many * 2,
+            per_second: 0,
+        },
+        ..Seats::default()
+    };
     let mut node = Node::seated(config, seats).await;
     let mut peers = Vec::new();
     // These are a quiet stranger, a loud stranger and an equally loud proven peer.
@@ -294,16 +360,22 @@ async fn when_too_many_hints_come_strangers_with_many_are_silenced_and_those_wit
         raw.subscribed("/allod/mail/02").await;
         peers.push(raw);
     }
-    let [few, heavy, proven] = &peers[..] else { unreachable!("three were made") };
+    let [few, heavy, proven] = &peers[..] else {
+        unreachable!("three were made")
+    };
     for (number, raw) in [heavy, proven].into_iter().enumerate() {
         for mark in 0..many as u16 {
             raw.publish("/allod/mail/01", hint(mark + number as u16 * 1_000));
-            // Receive them one by one, since half of the event channel is reserved for other events.
-            node.until("hint", |event| matches!(event, NetworkEvent::Hint { .. }).then_some(())).await;
+            // Receive them one by one, since half of the event channel is reserved for other
+            // events.
+            node.until("hint", |event| {
+                matches!(event, NetworkEvent::Hint { .. }).then_some(())
+            })
+            .await;
         }
     }
-    // From here on there are too many. A neighbour's own tokens come back with time, so on a slow machine the stranger
-    // no longer counts as loud. It sends the rest of its burst at once.
+    // From here on there are too many. A neighbour's own tokens come back with time, so on a slow
+    // machine the stranger no longer counts as loud. It sends the rest of its burst at once.
     for mark in many..limits::HINTS_BURST {
         heavy.publish("/allod/mail/01", hint(mark as u16));
     }
@@ -313,7 +385,12 @@ async fn when_too_many_hints_come_strangers_with_many_are_silenced_and_those_wit
     proven.publish("/allod/mail/02", hint(2));
     let mut heard = Vec::new();
     while heard.len() < 2 {
-        heard.extend(node.at_least_hints(1).await.into_iter().filter(|(topic, _)| *topic == 2));
+        heard.extend(
+            node.at_least_hints(1)
+                .await
+                .into_iter()
+                .filter(|(topic, _)| *topic == 2),
+        );
     }
     heard.sort_unstable();
     assert_eq!(heard, [(2, 1), (2, 2)]);
@@ -325,7 +402,9 @@ async fn a_neighbour_that_reads_nothing_delays_no_other() {
     quick.subscribe(&[2]).await;
     let wire = Wire::to(&slow.addresses[0]).await;
     let mut node = Node::listening(&[]).await;
-    node.dial(std::slice::from_ref(&wire.address)).await.unwrap();
+    node.dial(std::slice::from_ref(&wire.address))
+        .await
+        .unwrap();
     hint_arrives(&mut node, &mut slow, 1).await;
     node.dial(&quick.addresses).await.unwrap();
     wire.freeze();

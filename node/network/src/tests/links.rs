@@ -19,23 +19,36 @@ async fn a_dial_that_cannot_succeed_says_why() {
     let mut node = Node::listening(&[TCP]).await;
     let own = node.addresses.clone();
     assert_eq!(node.dial(&[]).await, Err(DialFailure::NoAddress));
-    for nobodys in
-        ["/dns4/example.org/tcp/0", "/ip4/0.0.0.0/tcp/1", "/ip4/127.0.0.1/tcp/0", "/ip4/224.0.0.1/udp/1/quic-v1"]
-    {
-        assert_eq!(node.dial(&[nobodys.to_owned()]).await, Err(DialFailure::BadAddress), "{nobodys}");
+    for nobodys in [
+        "/dns4/example.org/tcp/0",
+        "/ip4/0.0.0.0/tcp/1",
+        "/ip4/127.0.0.1/tcp/0",
+        "/ip4/224.0.0.1/udp/1/quic-v1",
+    ] {
+        assert_eq!(
+            node.dial(&[nobodys.to_owned()]).await,
+            Err(DialFailure::BadAddress),
+            "{nobodys}"
+        );
     }
     assert_eq!(node.dial(&own).await, Err(DialFailure::Ourselves));
     let held = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
     let port = held.local_addr().unwrap().port();
     drop(held);
-    assert_eq!(node.dial(&[format!("/ip4/127.0.0.1/tcp/{port}")]).await, Err(DialFailure::Unreachable));
+    assert_eq!(
+        node.dial(&[format!("/ip4/127.0.0.1/tcp/{port}")]).await,
+        Err(DialFailure::Unreachable)
+    );
 }
 
 #[tokio::test]
 async fn a_name_is_looked_up_and_dialled() {
     let mut shop = Node::listening(&[TCP]).await;
     let mut alice = Node::listening(&[]).await;
-    let link = alice.dial(&[shop.addresses[0].replace("/ip4/127.0.0.1", "/dns/localhost")]).await.unwrap();
+    let link = alice
+        .dial(&[shop.addresses[0].replace("/ip4/127.0.0.1", "/dns/localhost")])
+        .await
+        .unwrap();
     shop.link_up().await;
     speak(&mut alice, link, &mut shop).await;
 }
@@ -49,7 +62,14 @@ async fn a_dial_passes_a_node_that_admits_nobody_and_one_that_is_frozen() {
         let frozen = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
         let frozen = format!("/ip4/127.0.0.1/tcp/{}", frozen.local_addr().unwrap().port());
         let mut serving = Node::listening(&[TCP]).await;
-        let link = alice.dial(&[former.addresses[0].clone(), frozen, serving.addresses[0].clone()]).await.unwrap();
+        let link = alice
+            .dial(&[
+                former.addresses[0].clone(),
+                frozen,
+                serving.addresses[0].clone(),
+            ])
+            .await
+            .unwrap();
         serving.link_up().await;
         speak(&mut alice, link, &mut serving).await;
     }
@@ -63,7 +83,10 @@ async fn dials_that_failed_leave_their_places_to_others() {
     mute.bind("127.0.0.1:0".parse().unwrap()).unwrap();
     let gone = format!("/ip4/127.0.0.1/tcp/{}", mute.local_addr().unwrap().port());
     for _ in 0..=limits::PENDING_OUT {
-        assert_eq!(node.dial(std::slice::from_ref(&gone)).await, Err(DialFailure::Unreachable));
+        assert_eq!(
+            node.dial(std::slice::from_ref(&gone)).await,
+            Err(DialFailure::Unreachable)
+        );
     }
 }
 
@@ -71,8 +94,15 @@ async fn dials_that_failed_leave_their_places_to_others() {
 async fn a_peer_that_accepts_and_never_speaks_is_unreachable_after_the_deadline() {
     let mute = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
     let address = format!("/ip4/127.0.0.1/tcp/{}", mute.local_addr().unwrap().port());
-    let pacing = Pacing { connect_timeout: Duration::from_millis(300), ..Pacing::default() };
-    let mut node = Node::start(NetworkConfig { pacing, ..NetworkConfig::default() }).await;
+    let pacing = Pacing {
+        connect_timeout: Duration::from_millis(300),
+        ..Pacing::default()
+    };
+    let mut node = Node::start(NetworkConfig {
+        pacing,
+        ..NetworkConfig::default()
+    })
+    .await;
     assert_eq!(node.dial(&[address]).await, Err(DialFailure::Unreachable));
 }
 
@@ -80,32 +110,60 @@ async fn a_peer_that_accepts_and_never_speaks_is_unreachable_after_the_deadline(
 async fn only_the_first_dial_of_typed_addresses_is_repeated_and_only_if_it_stalls() {
     let mute = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
     mute.set_nonblocking(true).unwrap();
-    let addresses = vec![format!("/ip4/127.0.0.1/tcp/{}", mute.local_addr().unwrap().port())];
+    let addresses = vec![format!(
+        "/ip4/127.0.0.1/tcp/{}",
+        mute.local_addr().unwrap().port()
+    )];
     let connections = || std::iter::from_fn(|| mute.accept().ok()).count();
-    let pacing = Pacing { connect_timeout: Duration::from_secs(1), ..Pacing::default() };
-    let mut node = Node::start(NetworkConfig { pacing, ..NetworkConfig::default() }).await;
-    node.send(NetworkCommand::Expect { addresses: addresses.clone() }).await;
+    let pacing = Pacing {
+        connect_timeout: Duration::from_secs(1),
+        ..Pacing::default()
+    };
+    let mut node = Node::start(NetworkConfig {
+        pacing,
+        ..NetworkConfig::default()
+    })
+    .await;
+    node.send(NetworkCommand::Expect {
+        addresses: addresses.clone(),
+    })
+    .await;
     assert_eq!(node.dial(&addresses).await, Err(DialFailure::Unreachable));
     assert_eq!(connections(), limits::STALLED_DIAL_ROUNDS as usize);
     assert_eq!(node.dial(&addresses).await, Err(DialFailure::Unreachable));
     assert_eq!(connections(), 1, "the engine repeats later dials by itself");
 
     let rude = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
-    let addresses = vec![format!("/ip4/127.0.0.1/tcp/{}", rude.local_addr().unwrap().port())];
+    let addresses = vec![format!(
+        "/ip4/127.0.0.1/tcp/{}",
+        rude.local_addr().unwrap().port()
+    )];
     let mut node = Node::listening(&[]).await;
-    node.send(NetworkCommand::Expect { addresses: addresses.clone() }).await;
+    node.send(NetworkCommand::Expect {
+        addresses: addresses.clone(),
+    })
+    .await;
     let (outcome, ()) = tokio::join!(node.dial(&addresses), async { drop(rude.accept().await) });
     assert_eq!(outcome, Err(DialFailure::Unreachable));
-    assert!(futures::FutureExt::now_or_never(rude.accept()).is_none(), "whoever hangs up is not dialled again");
+    assert!(
+        futures::FutureExt::now_or_never(rude.accept()).is_none(),
+        "whoever hangs up is not dialled again"
+    );
 }
 
 #[tokio::test]
 async fn a_dead_address_before_a_live_one_is_no_obstacle() {
     let mute = std::net::UdpSocket::bind("127.0.0.1:0").unwrap();
-    let dead = format!("/ip4/127.0.0.1/udp/{}/quic-v1", mute.local_addr().unwrap().port());
+    let dead = format!(
+        "/ip4/127.0.0.1/udp/{}/quic-v1",
+        mute.local_addr().unwrap().port()
+    );
     let mut shop = Node::listening(&[TCP]).await;
     let mut alice = Node::listening(&[]).await;
-    let link = alice.dial(&[dead, shop.addresses[0].clone()]).await.expect("by TCP, beside the dead QUIC");
+    let link = alice
+        .dial(&[dead, shop.addresses[0].clone()])
+        .await
+        .expect("by TCP, beside the dead QUIC");
     shop.link_up().await;
     speak(&mut alice, link, &mut shop).await;
 }
@@ -118,7 +176,10 @@ async fn a_slower_address_of_a_dial_takes_no_request_with_it() {
         let mut alice = Node::listening(&[]).await;
         let [tcp, quic] = [0, 1].map(|at| shop.addresses[at].clone());
         let slow = Wire::held_quic(&quic).await;
-        let link = alice.dial(&[slow.address.clone(), tcp]).await.expect("by the second");
+        let link = alice
+            .dial(&[slow.address.clone(), tcp])
+            .await
+            .expect("by the second");
         alice.protect(link).await;
         let back = shop.link_up().await;
         shop.protect(back).await;
@@ -128,12 +189,17 @@ async fn a_slower_address_of_a_dial_takes_no_request_with_it() {
                 shop.answer(exchange, bytes).await;
             }
         });
-        // Keep requests queued, so that some are pending when the slower connection arrives. Those over the window fail
-        // locally.
+        // Keep requests queued, so that some are pending when the slower connection arrives. Those
+        // over the window fail locally.
         let commands = alice.commands.clone();
         let flood = tokio::spawn(async move {
             for outbound_id in (1_000..).map(OutboundId) {
-                let request = NetworkCommand::Request { outbound_id, link, channel: Channel::Session, bytes: vec![1] };
+                let request = NetworkCommand::Request {
+                    outbound_id,
+                    link,
+                    channel: Channel::Session,
+                    bytes: vec![1],
+                };
                 if commands.send(request).await.is_err() {
                     return;
                 }
@@ -144,7 +210,9 @@ async fn a_slower_address_of_a_dial_takes_no_request_with_it() {
             let broken = alice
                 .until("an answer", |event| match event {
                     NetworkEvent::Answered { .. } => Some(None),
-                    NetworkEvent::Failed { reason, .. } if *reason != RequestFailure::Busy => Some(Some(*reason)),
+                    NetworkEvent::Failed { reason, .. } if *reason != RequestFailure::Busy => {
+                        Some(Some(*reason))
+                    }
                     _ => None,
                 })
                 .await;
@@ -160,7 +228,10 @@ async fn a_slower_address_of_a_dial_takes_no_request_with_it() {
 async fn two_nodes_that_dial_each_other_at_once_end_up_with_a_link_each() {
     for round in 0..20 {
         let transport = if round % 2 == 0 { TCP } else { QUIC };
-        let (mut a, mut b) = (Node::listening(&[transport]).await, Node::listening(&[transport]).await);
+        let (mut a, mut b) = (
+            Node::listening(&[transport]).await,
+            Node::listening(&[transport]).await,
+        );
         let (to_a, to_b) = (a.addresses.clone(), b.addresses.clone());
         let (from_a, from_b) = tokio::join!(a.dial(&to_b), b.dial(&to_a));
         let (from_a, from_b) = (from_a.expect("connects"), from_b.expect("connects"));
@@ -175,7 +246,12 @@ async fn each_dial_is_a_link_of_its_own_on_both_sides() {
         let (mut alice, out, mut shop, back) = linked(transport).await;
         let second = alice.dial(&shop.addresses).await.unwrap();
         let second_back = shop.link_up().await;
-        for (ours, theirs) in [(out, back), (out, back), (second, second_back), (second, second_back)] {
+        for (ours, theirs) in [
+            (out, back),
+            (out, back),
+            (second, second_back),
+            (second, second_back),
+        ] {
             alice.request(ours, Channel::Session, vec![1]).await;
             assert_eq!(shop.asked().await.0, theirs, "over {transport}");
         }
@@ -186,7 +262,8 @@ async fn each_dial_is_a_link_of_its_own_on_both_sides() {
 async fn two_companies_never_see_one_key_of_a_customer() {
     for transport in [TCP, QUIC] {
         let mut alice = Node::listening(&[transport]).await;
-        let mut keys = std::collections::HashSet::from([Raw::connected(&alice.addresses[0]).await.node]);
+        let mut keys =
+            std::collections::HashSet::from([Raw::connected(&alice.addresses[0]).await.node]);
         for _ in 0..2 {
             let mut company = Raw::dialled_by(&mut alice, transport).await;
             assert!(keys.insert(company.node), "over {transport}");
@@ -194,19 +271,32 @@ async fn two_companies_never_see_one_key_of_a_customer() {
                 Noticed::Identify { is_spoken } => Some(*is_spoken),
                 _ => None,
             };
-            assert!(!company.until(identified).await, "identify would tell the key with which the person listens");
+            assert!(
+                !company.until(identified).await,
+                "identify would tell the key with which the person listens"
+            );
         }
     }
 }
 
-/// Starts a node at an address that another node has just left. QUIC releases its socket a moment after shutdown.
+/// Starts a node at an address that another node has just left. QUIC releases its socket a moment
+/// after shutdown.
 async fn restarted(listen: &[String]) -> Node {
-    let config = NetworkConfig { listen: listen.to_vec(), ..NetworkConfig::default() };
+    let config = NetworkConfig {
+        listen: listen.to_vec(),
+        ..NetworkConfig::default()
+    };
     tokio::time::timeout(DEADLINE, async {
         loop {
             let (sender, events) = mpsc::channel(256);
             if let Ok(commands) = driver::start(config.clone(), Seats::default(), sender) {
-                return Node { commands, events, unread: VecDeque::new(), addresses: listen.to_vec(), outbound_ids: 0 };
+                return Node {
+                    commands,
+                    events,
+                    unread: VecDeque::new(),
+                    addresses: listen.to_vec(),
+                    outbound_ids: 0,
+                };
             }
             tokio::task::yield_now().await;
         }
@@ -225,7 +315,10 @@ async fn a_peer_that_restarts_under_a_new_key_is_a_new_link_at_the_old_address()
         let gone = alice.request(out, Channel::Session, vec![1]).await;
         assert_eq!(alice.result(gone).await, Err(RequestFailure::Gone));
         let mut shop = restarted(&address).await;
-        let again = alice.dial(&address).await.expect("the port is free again, and its new owner answers");
+        let again = alice
+            .dial(&address)
+            .await
+            .expect("the port is free again, and its new owner answers");
         assert_ne!(again, out);
         shop.link_up().await;
         speak(&mut alice, again, &mut shop).await;
@@ -243,9 +336,19 @@ async fn a_shutdown_flushes_the_last_answer_and_declines_the_rest() {
         shop.asked().await;
         shop.answer(exchange, vec![3; 1 << 20]).await;
         shop.shut_down().await;
-        assert_eq!(alice.result(answered).await.map(|bytes| bytes.len()), Ok(1 << 20), "over {transport}");
+        assert_eq!(
+            alice.result(answered).await.map(|bytes| bytes.len()),
+            Ok(1 << 20),
+            "over {transport}"
+        );
         let declined = alice.result(open).await;
-        assert!(matches!(declined, Err(RequestFailure::Refused | RequestFailure::Broken)), "{declined:?}");
+        assert!(
+            matches!(
+                declined,
+                Err(RequestFailure::Refused | RequestFailure::Broken)
+            ),
+            "{declined:?}"
+        );
         alice.link_down(out).await;
     }
 }
@@ -255,7 +358,10 @@ async fn a_shutdown_does_not_wait_for_a_peer_that_reads_nothing() {
     let mut shop = Node::listening(&[TCP]).await;
     let wire = Wire::to(&shop.addresses[0]).await;
     let mut alice = Node::listening(&[]).await;
-    let out = alice.dial(std::slice::from_ref(&wire.address)).await.unwrap();
+    let out = alice
+        .dial(std::slice::from_ref(&wire.address))
+        .await
+        .unwrap();
     let back = shop.link_up().await;
     shop.protect(back).await;
     alice.request(out, Channel::Session, vec![1]).await;
@@ -264,7 +370,11 @@ async fn a_shutdown_does_not_wait_for_a_peer_that_reads_nothing() {
     shop.answer(exchange, vec![0; 1 << 20]).await;
     let started = std::time::Instant::now();
     shop.shut_down().await;
-    assert!(started.elapsed() < limits::SHUTDOWN_GRACE * 3, "{:?}", started.elapsed());
+    assert!(
+        started.elapsed() < limits::SHUTDOWN_GRACE * 3,
+        "{:?}",
+        started.elapsed()
+    );
 }
 
 #[tokio::test]
@@ -283,8 +393,15 @@ async fn a_link_that_answers_no_ping_ends() {
         ping_timeout: Duration::from_millis(200),
         ..Pacing::default()
     };
-    let mut alice = Node::start(NetworkConfig { pacing, ..NetworkConfig::default() }).await;
-    let link = alice.dial(std::slice::from_ref(&wire.address)).await.unwrap();
+    let mut alice = Node::start(NetworkConfig {
+        pacing,
+        ..NetworkConfig::default()
+    })
+    .await;
+    let link = alice
+        .dial(std::slice::from_ref(&wire.address))
+        .await
+        .unwrap();
     shop.link_up().await;
     speak(&mut alice, link, &mut shop).await;
     wire.freeze();
@@ -303,33 +420,57 @@ async fn a_close_ends_the_link_on_both_sides() {
 async fn an_address_that_cannot_be_listened_on_is_named() {
     let taken = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
     let address = format!("/ip4/127.0.0.1/tcp/{}", taken.local_addr().unwrap().port());
-    for (asked, named) in
-        [(address.as_str(), "cannot listen"), ("/dns4/a.example/tcp/1", "not an address"), ("x", "not an address")]
-    {
+    for (asked, named) in [
+        (address.as_str(), "cannot listen"),
+        ("/dns4/a.example/tcp/1", "not an address"),
+        ("x", "not an address"),
+    ] {
         let (sender, _events) = mpsc::channel(8);
         let listen = vec![asked.to_owned()];
-        let error = start(NetworkConfig { listen, ..NetworkConfig::default() }, sender).unwrap_err();
-        assert!(error.to_string().contains(named) && error.to_string().contains(asked), "{error}");
+        let error = start(
+            NetworkConfig {
+                listen,
+                ..NetworkConfig::default()
+            },
+            sender,
+        )
+        .unwrap_err();
+        assert!(
+            error.to_string().contains(named) && error.to_string().contains(asked),
+            "{error}"
+        );
     }
 }
 
-/// QUIC would write the secrets of each connection to the file that the variable names. The test runs in a child
-/// process, since it needs its own environment.
+/// QUIC would write the secrets of each connection to the file that the variable names. The test
+/// runs in a child process, since it needs its own environment.
 #[tokio::test]
 async fn a_node_does_not_start_while_sslkeylogfile_is_set() {
     const NAME: &str = "tests::links::a_node_does_not_start_while_sslkeylogfile_is_set";
     if allod_platform::isolation::is_alone() {
         let (sender, _events) = mpsc::channel(8);
         let listen = vec![QUIC.to_owned()];
-        let result = start(NetworkConfig { listen, ..NetworkConfig::default() }, sender);
+        let result = start(
+            NetworkConfig {
+                listen,
+                ..NetworkConfig::default()
+            },
+            sender,
+        );
         return assert_eq!(result.map(drop), Err(StartError::SecretsWouldBeLogged));
     }
 
     let directory = tempfile::tempdir().unwrap();
     let file = directory.path().join("keys");
-    let status = allod_platform::isolation::again(NAME).env("SSLKEYLOGFILE", &file).output().unwrap();
+    let status = allod_platform::isolation::again(NAME)
+        .env("SSLKEYLOGFILE", &file)
+        .output()
+        .unwrap();
     let said = String::from_utf8_lossy(&status.stdout);
-    assert!(status.status.success() && said.contains("1 passed"), "{said}");
+    assert!(
+        status.status.success() && said.contains("1 passed"),
+        "{said}"
+    );
     assert!(!file.exists());
 }
 
@@ -352,8 +493,11 @@ impl std::io::Write for Log {
 async fn our_log_at_every_level_names_no_address_no_peer_and_no_payload() {
     let log = Log::default();
     let kept = log.clone();
-    let ours = tracing_subscriber::filter::Targets::new().with_target("allod_network", tracing::Level::TRACE);
-    let lines = tracing_subscriber::fmt().with_max_level(tracing::Level::TRACE).with_writer(move || kept.clone());
+    let ours = tracing_subscriber::filter::Targets::new()
+        .with_target("allod_network", tracing::Level::TRACE);
+    let lines = tracing_subscriber::fmt()
+        .with_max_level(tracing::Level::TRACE)
+        .with_writer(move || kept.clone());
     let subscriber = tracing_subscriber::layer::SubscriberExt::with(lines.finish(), ours);
     let _guard = tracing::subscriber::set_default(subscriber);
     let mut node = Node::carrier(TCP).await;
@@ -368,7 +512,11 @@ async fn our_log_at_every_level_names_no_address_no_peer_and_no_payload() {
         node.answer(exchange, marked.clone()).await;
         assert_eq!(raw.answer(request).await, Ok(Some(marked.clone())));
     }
-    node.send(NetworkCommand::Publish { topic: 1, bytes: marked.clone() }).await;
+    node.send(NetworkCommand::Publish {
+        topic: 1,
+        bytes: marked.clone(),
+    })
+    .await;
     for _ in 0..limits::STRANGER_REQUESTS_BURST * 2 {
         raw.announce(Channel::Session, u32::MAX).await;
     }
@@ -377,10 +525,20 @@ async fn our_log_at_every_level_names_no_address_no_peer_and_no_payload() {
     let address = node.addresses[0].clone();
     node.shut_down().await;
     let text = String::from_utf8(log.0.lock().unwrap().clone()).unwrap();
-    assert!(text.contains("over the cap"), "something was logged: {text}");
+    assert!(
+        text.contains("over the cap"),
+        "something was logged: {text}"
+    );
     let peer = raw.node.to_string();
     let port = address.rsplit('/').next().unwrap().to_owned();
-    for never in [peer.as_str(), "12D3Koo", "/ip4/", "127.0.0.1", &port, "SECRETMARK"] {
+    for never in [
+        peer.as_str(),
+        "12D3Koo",
+        "/ip4/",
+        "127.0.0.1",
+        &port,
+        "SECRETMARK",
+    ] {
         assert!(!text.contains(never), "{never} in {text}");
     }
 }

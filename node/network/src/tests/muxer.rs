@@ -32,7 +32,10 @@ async fn silent_streams(address: &str, count: usize) -> Vec<Stream> {
         .authenticate(noise::Config::new(&key).unwrap())
         .multiplex(yamux);
     let address: Multiaddr = address.parse().unwrap();
-    let options = DialOpts { role: Endpoint::Dialer, port_use: PortUse::New };
+    let options = DialOpts {
+        role: Endpoint::Dialer,
+        port_use: PortUse::New,
+    };
     let (_, mut muxer) = transport.dial(address, options).unwrap().await.unwrap();
     let mut streams = Vec::new();
     for _ in 0..count {
@@ -86,17 +89,27 @@ async fn streams_that_never_agree_on_a_protocol_hide_no_other() {
     // libp2p would drop the earlier streams after ten seconds.
     let mut heard = [0; HELLO.len()];
     let read = tokio::time::timeout(Duration::from_secs(5), last.read_exact(&mut heard)).await;
-    read.expect("the last is looked at beside all others").unwrap();
+    read.expect("the last is looked at beside all others")
+        .unwrap();
     assert_eq!(heard, HELLO);
 }
 
 #[tokio::test]
 async fn a_peer_leaves_no_more_than_a_window_unread_over_quic() {
     let node = Node::listening(&[QUIC]).await;
-    let mut transport = quic::tokio::Transport::new(quic::Config::new(&Keypair::generate_ed25519()));
-    let options = DialOpts { role: Endpoint::Dialer, port_use: PortUse::New };
-    let (_, mut muxer) = transport.dial(node.addresses[0].parse().unwrap(), options).unwrap().await.unwrap();
-    // Nothing here awaits, so the node reads nothing meanwhile. This measures how much a peer may send at once.
+    let mut transport =
+        quic::tokio::Transport::new(quic::Config::new(&Keypair::generate_ed25519()));
+    let options = DialOpts {
+        role: Endpoint::Dialer,
+        port_use: PortUse::New,
+    };
+    let (_, mut muxer) = transport
+        .dial(node.addresses[0].parse().unwrap(), options)
+        .unwrap()
+        .await
+        .unwrap();
+    // Nothing here awaits, so the node reads nothing meanwhile. This measures how much a peer may
+    // send at once.
     let mut streams = Vec::new();
     while let Some(stream) = poll_fn(|cx| muxer.poll_outbound_unpin(cx)).now_or_never() {
         streams.push(stream.unwrap());
@@ -111,7 +124,10 @@ async fn a_peer_leaves_no_more_than_a_window_unread_over_quic() {
         written.push(bytes);
     }
     assert_eq!(written[0], limits::QUIC_STREAM_WINDOW_BYTES as usize);
-    assert_eq!(written.iter().sum::<usize>(), limits::QUIC_CONNECTION_WINDOW_BYTES as usize);
+    assert_eq!(
+        written.iter().sum::<usize>(),
+        limits::QUIC_CONNECTION_WINDOW_BYTES as usize
+    );
 }
 
 #[tokio::test]
@@ -119,12 +135,34 @@ async fn a_stranger_with_too_many_streams_is_cut_and_its_address_waits() {
     for (transport, other_way) in [(TCP, QUIC), (QUIC, TCP)] {
         let listen = vec![transport.to_owned(), other_way.to_owned()];
         // The buckets don't refill, so only the streams change them.
-        let address = Pace { per_second: 0, ..Seats::default().address };
-        let streams = Pace { per_second: 0, ..Seats::default().streams };
-        let seats = Seats { address, streams, ..Seats::default() };
-        let mut node = Node::seated(NetworkConfig { listen, ..NetworkConfig::default() }, seats).await;
+        let address = Pace {
+            per_second: 0,
+            ..Seats::default().address
+        };
+        let streams = Pace {
+            per_second: 0,
+            ..Seats::default().streams
+        };
+        let seats = Seats {
+            address,
+            streams,
+            ..Seats::default()
+        };
+        let mut node = Node::seated(
+            NetworkConfig {
+                listen,
+                ..NetworkConfig::default()
+            },
+            seats,
+        )
+        .await;
         let is_tcp = |address: &&String| address.contains("/tcp/");
-        let here = node.addresses.iter().find(|one| is_tcp(one) == (transport == TCP)).unwrap().clone();
+        let here = node
+            .addresses
+            .iter()
+            .find(|one| is_tcp(one) == (transport == TCP))
+            .unwrap()
+            .clone();
         let mut peer = Raw::connected(&here).await;
         let proven = node.link_up().await;
         node.protect(proven).await;
@@ -137,7 +175,12 @@ async fn a_stranger_with_too_many_streams_is_cut_and_its_address_waits() {
             stranger.hold(Channel::Session, 1).await;
         }
         node.link_down(link).await;
-        assert_eq!(stranger.until(|noticed| matches!(noticed, Noticed::Down(_)).then_some(())).await, ());
+        assert_eq!(
+            stranger
+                .until(|noticed| matches!(noticed, Noticed::Down(_)).then_some(()))
+                .await,
+            ()
+        );
         let mut next = Node::listening(&[]).await;
         assert_eq!(
             next.dial(&node.addresses.clone()).await,
@@ -146,7 +189,10 @@ async fn a_stranger_with_too_many_streams_is_cut_and_its_address_waits() {
         );
         let request = peer.request(Channel::Pair, vec![1]).await;
         let (over, exchange, _, _) = node.asked().await;
-        assert_eq!(over, proven, "{transport}: a proven peer opens as many as it likes");
+        assert_eq!(
+            over, proven,
+            "{transport}: a proven peer opens as many as it likes"
+        );
         node.answer(exchange, vec![2]).await;
         assert_eq!(peer.answer(request).await, Ok(Some(vec![2])));
     }

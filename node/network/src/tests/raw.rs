@@ -56,7 +56,11 @@ impl rr::Codec for RawCodec {
     ) -> io::Result<()> {
         io.write_all(&written.bytes).await?;
         io.flush().await?;
-        if written.hold { std::future::pending().await } else { Ok(()) }
+        if written.hold {
+            std::future::pending().await
+        } else {
+            Ok(())
+        }
     }
 
     async fn write_response<T: AsyncWrite + Unpin + Send>(
@@ -84,11 +88,20 @@ fn behaviour(key: &libp2p::identity::Keypair) -> RawBehaviour {
         .validation_mode(ValidationMode::Anonymous)
         .max_transmit_size(1 << 20)
         .connection_handler_queue_len(100_000)
-        .message_id_fn(|message| MessageId::from([message.topic.as_str().as_bytes(), &message.data].concat()));
-    let gossip = gossipsub::Behaviour::new(MessageAuthenticity::Anonymous, config.build().unwrap()).unwrap();
+        .message_id_fn(|message| {
+            MessageId::from([message.topic.as_str().as_bytes(), &message.data].concat())
+        });
+    let gossip =
+        gossipsub::Behaviour::new(MessageAuthenticity::Anonymous, config.build().unwrap()).unwrap();
     let exchanges = |name| {
-        let config = rr::Config::default().with_max_concurrent_streams(10_000).with_request_timeout(DEADLINE);
-        rr::Behaviour::with_codec(RawCodec, [(StreamProtocol::new(name), rr::ProtocolSupport::Full)], config)
+        let config = rr::Config::default()
+            .with_max_concurrent_streams(10_000)
+            .with_request_timeout(DEADLINE);
+        rr::Behaviour::with_codec(
+            RawCodec,
+            [(StreamProtocol::new(name), rr::ProtocolSupport::Full)],
+            config,
+        )
     };
     let identify = identify::Config::new("/raw".into(), key.public());
     RawBehaviour {
@@ -175,7 +188,12 @@ impl Raw {
                 }
             }
         });
-        Self { orders, noticed, unread: VecDeque::new(), node: PeerId::random() }
+        Self {
+            orders,
+            noticed,
+            unread: VecDeque::new(),
+            node: PeerId::random(),
+        }
     }
 
     async fn up(mut self) -> Self {
@@ -190,16 +208,26 @@ impl Raw {
 
     pub(super) fn dial(&self, address: &str) {
         let address: Multiaddr = address.parse().unwrap();
-        self.order(|swarm| swarm.dial(DialOpts::unknown_peer_id().address(address).build()).unwrap());
+        self.order(|swarm| {
+            swarm
+                .dial(DialOpts::unknown_peer_id().address(address).build())
+                .unwrap()
+        });
     }
 
     fn order(&self, order: impl FnOnce(&mut Swarm<RawBehaviour>) + Send + 'static) {
-        assert!(self.orders.send(Box::new(order)).is_ok(), "the raw peer runs");
+        assert!(
+            self.orders.send(Box::new(order)).is_ok(),
+            "the raw peer runs"
+        );
     }
 
     pub(super) async fn until<T>(&mut self, mut pick: impl FnMut(&Noticed) -> Option<T>) -> T {
-        if let Some((at, found)) =
-            self.unread.iter().enumerate().find_map(|(at, one)| pick(one).map(|found| (at, found)))
+        if let Some((at, found)) = self
+            .unread
+            .iter()
+            .enumerate()
+            .find_map(|(at, one)| pick(one).map(|found| (at, found)))
         {
             self.unread.remove(at);
             return found;
@@ -213,7 +241,9 @@ impl Raw {
                 self.unread.push_back(noticed);
             }
         });
-        waited.await.unwrap_or_else(|_| panic!("not noticed; instead {:?}", self.unread))
+        waited
+            .await
+            .unwrap_or_else(|_| panic!("not noticed; instead {:?}", self.unread))
     }
 
     async fn write(&self, channel: Channel, bytes: Vec<u8>, hold: bool) -> OutboundRequestId {
@@ -238,18 +268,22 @@ impl Raw {
 
     /// Announces a length and sends no body.
     pub(super) async fn announce(&self, channel: Channel, length: u32) -> OutboundRequestId {
-        self.write(channel, length.to_be_bytes().to_vec(), false).await
+        self.write(channel, length.to_be_bytes().to_vec(), false)
+            .await
     }
 
     /// Announces a length, sends no body, and leaves the stream open.
     pub(super) async fn hold(&self, channel: Channel, length: u32) -> OutboundRequestId {
-        self.write(channel, length.to_be_bytes().to_vec(), true).await
+        self.write(channel, length.to_be_bytes().to_vec(), true)
+            .await
     }
 
     /// Returns the answer's body, `None` if the node declined, or an error if the stream broke.
     pub(super) async fn answer(&mut self, ours: OutboundRequestId) -> Result<Option<Vec<u8>>, ()> {
         self.until(|noticed| match noticed {
-            Noticed::Answer(id, bytes) if *id == ours => Some(Ok(bytes.get(4..).map(<[u8]>::to_vec))),
+            Noticed::Answer(id, bytes) if *id == ours => {
+                Some(Ok(bytes.get(4..).map(<[u8]>::to_vec)))
+            }
             Noticed::Failed(id) if *id == ours => Some(Err(())),
             _ => None,
         })
@@ -258,7 +292,10 @@ impl Raw {
 
     /// Waits until the node is known to listen to this topic.
     pub(super) async fn subscribed(&mut self, topic: &str) {
-        self.until(|noticed| matches!(noticed, Noticed::Subscribed(name) if name == topic).then_some(())).await;
+        self.until(|noticed| {
+            matches!(noticed, Noticed::Subscribed(name) if name == topic).then_some(())
+        })
+        .await;
     }
 
     pub(super) async fn hint(&mut self) -> Vec<u8> {
@@ -271,7 +308,11 @@ impl Raw {
 
     pub(super) fn subscribe(&self, topic: String) {
         self.order(move |swarm| {
-            swarm.behaviour_mut().gossip.subscribe(&gossipsub::IdentTopic::new(topic)).unwrap();
+            swarm
+                .behaviour_mut()
+                .gossip
+                .subscribe(&gossipsub::IdentTopic::new(topic))
+                .unwrap();
         });
     }
 
@@ -286,25 +327,44 @@ impl Raw {
 fn notice(event: SwarmEvent<RawBehaviourEvent>) -> Option<Noticed> {
     match event {
         SwarmEvent::ConnectionEstablished { peer_id, .. } => Some(Noticed::Up(peer_id)),
-        SwarmEvent::ConnectionClosed { num_established, .. } => Some(Noticed::Down(num_established)),
-        SwarmEvent::Behaviour(RawBehaviourEvent::Pair(event) | RawBehaviourEvent::Session(event)) => match event {
-            rr::Event::Message { message: rr::Message::Response { request_id, response }, .. } => {
-                Some(Noticed::Answer(request_id, response))
-            }
+        SwarmEvent::ConnectionClosed {
+            num_established, ..
+        } => Some(Noticed::Down(num_established)),
+        SwarmEvent::Behaviour(
+            RawBehaviourEvent::Pair(event) | RawBehaviourEvent::Session(event),
+        ) => match event {
+            rr::Event::Message {
+                message:
+                    rr::Message::Response {
+                        request_id,
+                        response,
+                    },
+                ..
+            } => Some(Noticed::Answer(request_id, response)),
             rr::Event::OutboundFailure { request_id, .. } => Some(Noticed::Failed(request_id)),
             _ => None,
         },
-        SwarmEvent::Behaviour(RawBehaviourEvent::Gossip(gossipsub::Event::Subscribed { topic, .. })) => {
-            Some(Noticed::Subscribed(topic.into_string()))
-        }
+        SwarmEvent::Behaviour(RawBehaviourEvent::Gossip(gossipsub::Event::Subscribed {
+            topic,
+            ..
+        })) => Some(Noticed::Subscribed(topic.into_string())),
         SwarmEvent::NewListenAddr { address, .. } => Some(Noticed::Listening(address.to_string())),
         SwarmEvent::Behaviour(RawBehaviourEvent::Identify(event)) => {
-            let refused = matches!(event, identify::Event::Error { error: StreamUpgradeError::NegotiationFailed, .. });
-            Some(Noticed::Identify { is_spoken: !refused })
+            let refused = matches!(
+                event,
+                identify::Event::Error {
+                    error: StreamUpgradeError::NegotiationFailed,
+                    ..
+                }
+            );
+            Some(Noticed::Identify {
+                is_spoken: !refused,
+            })
         }
-        SwarmEvent::Behaviour(RawBehaviourEvent::Gossip(gossipsub::Event::Message { message, .. })) => {
-            Some(Noticed::Hint(message.data))
-        }
+        SwarmEvent::Behaviour(RawBehaviourEvent::Gossip(gossipsub::Event::Message {
+            message,
+            ..
+        })) => Some(Noticed::Hint(message.data)),
         _ => None,
     }
 }

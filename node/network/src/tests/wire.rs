@@ -32,21 +32,29 @@ impl Wire {
                 if gone.wait_for(|open| *open).await.is_err() {
                     return;
                 }
-                let Ok(far) = TcpStream::connect(("127.0.0.1", port)).await else { return };
+                let Ok(far) = TcpStream::connect(("127.0.0.1", port)).await else {
+                    return;
+                };
                 let (near_in, near_out) = near.into_split();
                 let (far_in, far_out) = far.into_split();
                 tokio::spawn(carry(near_in, far_out, flag.clone()));
                 tokio::spawn(carry(far_in, near_out, flag.clone()));
             }
         });
-        Self { address: format!("/ip4/127.0.0.1/tcp/{own}"), open, frozen }
+        Self {
+            address: format!("/ip4/127.0.0.1/tcp/{own}"),
+            open,
+            frozen,
+        }
     }
 
     /// Like [`Self::held`], for one caller's datagrams to `/ip4/127.0.0.1/udp/PORT/quic-v1`.
     pub(super) async fn held_quic(address: &str) -> Self {
         let port: u16 = address.rsplit('/').nth(1).unwrap().parse().unwrap();
-        let (near, far) =
-            (UdpSocket::bind("127.0.0.1:0").await.unwrap(), UdpSocket::bind("127.0.0.1:0").await.unwrap());
+        let (near, far) = (
+            UdpSocket::bind("127.0.0.1:0").await.unwrap(),
+            UdpSocket::bind("127.0.0.1:0").await.unwrap(),
+        );
         far.connect(("127.0.0.1", port)).await.unwrap();
         let own = near.local_addr().unwrap().port();
         let (open, mut gone) = watch::channel(false);
@@ -71,7 +79,11 @@ impl Wire {
                 }
             }
         });
-        Self { address: format!("/ip4/127.0.0.1/udp/{own}/quic-v1"), open, frozen }
+        Self {
+            address: format!("/ip4/127.0.0.1/udp/{own}/quic-v1"),
+            open,
+            frozen,
+        }
     }
 
     pub(super) fn let_go(&self) {

@@ -1,4 +1,5 @@
-//! The screen of the person's computed answers: each value, what it comes from, who has it, and what is missing.
+//! The screen of the person's computed answers: each value, what it comes from, who has it, and
+//! what is missing.
 
 use allod_api::{ComputedAnswerJson, ListComputedAnswers, Text, Time};
 use allod_messages::{answers, insights::figures::month, letter_format::long_date, things::ME};
@@ -9,8 +10,8 @@ use maud::{Markup, html};
 use crate::{
     computer::places::data_places,
     framework::{
-        Lent, PageContext, PageResult, Routes, Tab, company, indexed, marked, mention_own, parts::*, record_path,
-        take_back_path,
+        Lent, PageContext, PageResult, Routes, Tab, company, indexed, marked, mention_own,
+        parts::*, record_path, take_back_path,
     },
 };
 
@@ -21,7 +22,10 @@ pub fn routes() -> Routes {
 async fn all(context: PageContext) -> PageResult {
     let items = indexed(&context, ListComputedAnswers::new()).await?.items;
     let lent = Lent::all(&context).await?;
-    let first: Date = items.first().and_then(|item| item.as_of.parse().ok()).unwrap_or_default();
+    let first: Date = items
+        .first()
+        .and_then(|item| item.as_of.parse().ok())
+        .unwrap_or_default();
     context.screen(Tab::Data, "answers-page-title").show(html! {
         div.top {
             h1 { (say("answers-page-title")) }
@@ -38,8 +42,17 @@ async fn all(context: PageContext) -> PageResult {
 }
 
 fn one(answer: ComputedAnswer, item: &ComputedAnswerJson, lent: &Lent, first: Date) -> Markup {
-    let loans = Vec::from_iter(lent.grants.iter().filter(|grant| grant.selectors.contains(&item.path)));
-    let lent_in = |from: Time| locale().local_date(from.0).unwrap_or(first).first_of_month();
+    let loans = Vec::from_iter(
+        lent.grants
+            .iter()
+            .filter(|grant| grant.selectors.contains(&item.path)),
+    );
+    let lent_in = |from: Time| {
+        locale()
+            .local_date(from.0)
+            .unwrap_or(first)
+            .first_of_month()
+    };
     let is_held = item.fixed && loans.iter().any(|grant| lent_in(grant.from) == first);
     html! {
         li {
@@ -81,7 +94,8 @@ fn lack(missing: &str) -> Markup {
     }
 }
 
-/// Says which of the computed answers that were asked for lack their inputs. They can't be typed in.
+/// Says which of the computed answers that were asked for lack their inputs. They can't be typed
+/// in.
 pub fn not_computed(answers: &[&str]) -> Markup {
     html! {
         @if !answers.is_empty() {

@@ -6,8 +6,8 @@ pub(crate) mod shown;
 use std::{cmp::Reverse, collections::BTreeSet, time::Duration};
 
 use allod_api::{
-    AddAgent, AgentJson, AskJson, AskWay, ListAgents, ListAsks, ListGrants, ListUses, RUNS_HERE, RemoveAgent,
-    RevokePeer, Text, UsedJson,
+    AddAgent, AgentJson, AskJson, AskWay, ListAgents, ListAsks, ListGrants, ListUses, RUNS_HERE,
+    RemoveAgent, RevokePeer, Text, UsedJson,
 };
 use allod_formats::time_text;
 use allod_messages::{assistants::setup::snippets, things::selector_label};
@@ -23,8 +23,8 @@ use self::shown::{goes_to, may_keep, passphrase, path, when, wrong};
 use crate::{
     computer::places::back_to_companies,
     framework::{
-        Choice, Field, FormData, PageContext, PageError, PageResult, Routes, Tab, bdi, company_path, go, marked,
-        mention_own, parts::*, texts, time,
+        Choice, Field, FormData, PageContext, PageError, PageResult, Routes, Tab, bdi,
+        company_path, go, marked, mention_own, parts::*, texts, time,
     },
     server::auth::ASSISTANTS,
 };
@@ -43,7 +43,11 @@ pub fn routes() -> Routes {
 
 /// Finds an assistant by name. If it was removed, redirects to its history under Companies.
 async fn named(context: &PageContext, name: &str) -> Result<AgentJson, PageError> {
-    let found = context.items(ListAgents::new()).await?.into_iter().find(|agent| agent.agent == name);
+    let found = context
+        .items(ListAgents::new())
+        .await?
+        .into_iter()
+        .find(|agent| agent.agent == name);
     found.ok_or_else(|| go(company_path(name)).into())
 }
 
@@ -57,15 +61,35 @@ struct Week {
 
 impl Week {
     async fn of(context: &PageContext, agent: &AgentJson) -> Result<Self, PageError> {
-        let reads = context.all(ListUses::new().peer(&agent.id).since(time_text::now().before(WEEK))).await?;
+        let reads = context
+            .all(
+                ListUses::new()
+                    .peer(&agent.id)
+                    .since(time_text::now().before(WEEK)),
+            )
+            .await?;
         let mut grants = context.all(ListGrants::new().peer(&agent.id)).await?;
         grants.retain(|grant| grant.state == GrantState::Active);
-        let has = grants.iter().flat_map(|grant| &grant.selectors).sorted().dedup().cloned().collect();
-        Ok(Self { has, until: grants.iter().filter_map(|grant| time(&grant.until)).max(), reads })
+        let has = grants
+            .iter()
+            .flat_map(|grant| &grant.selectors)
+            .sorted()
+            .dedup()
+            .cloned()
+            .collect();
+        Ok(Self {
+            has,
+            until: grants.iter().filter_map(|grant| time(&grant.until)).max(),
+            reads,
+        })
     }
 
     fn title(&self, peer: &str) -> Markup {
-        say(msg!("agent-read", peer, count = self.reads.iter().unique_by(|read| &read.path).count()))
+        say(msg!(
+            "agent-read",
+            peer,
+            count = self.reads.iter().unique_by(|read| &read.path).count()
+        ))
     }
 
     fn holding(&self) -> Markup {
@@ -73,25 +97,43 @@ impl Week {
         say(msg!("agent-has", count = self.has.len(), until))
     }
 
-    /// Returns a line for each ask under which the assistant read and for each declined ask, newest first.
+    /// Returns a line for each ask under which the assistant read and for each declined ask, newest
+    /// first.
     fn days(&self, asks: &[AskJson]) -> Vec<(Timestamp, Markup)> {
-        let by_grant = self.reads.iter().into_group_map_by(|read| read.grant.as_str());
+        let by_grant = self
+            .reads
+            .iter()
+            .into_group_map_by(|read| read.grant.as_str());
         let line = |ask: &AskJson| {
-            let (id, at, count, paths): (_, _, _, BTreeSet<&String>) = match by_grant.get(ask.grant.as_text()) {
-                Some(reads) => {
-                    ("agent-did-read", &reads.last()?.at, reads.len(), reads.iter().map(|read| &read.path).collect())
-                }
-                None if ask.state == AskState::Declined => {
-                    ("agent-was-refused", &ask.at, 0, ask.selectors.iter().map(|one| &one.selector).collect())
-                }
-                None => return None,
-            };
-            let said = msg!(id, things = all_of(paths.into_iter().map(|path| mention_own(&[path]))), count);
+            let (id, at, count, paths): (_, _, _, BTreeSet<&String>) =
+                match by_grant.get(ask.grant.as_text()) {
+                    Some(reads) => (
+                        "agent-did-read",
+                        &reads.last()?.at,
+                        reads.len(),
+                        reads.iter().map(|read| &read.path).collect(),
+                    ),
+                    None if ask.state == AskState::Declined => (
+                        "agent-was-refused",
+                        &ask.at,
+                        0,
+                        ask.selectors.iter().map(|one| &one.selector).collect(),
+                    ),
+                    None => return None,
+                };
+            let said = msg!(
+                id,
+                things = all_of(paths.into_iter().map(|path| mention_own(&[path]))),
+                count
+            );
             let reason = msg!("agent-quoted", reason = ask.reason.as_text());
             let at = time(at).filter(|at| at.after(WEEK) >= time_text::now())?;
             Some((at, html! { (said) " " (soft(reason)) }))
         };
-        asks.iter().filter_map(line).sorted_by_key(|(at, _)| Reverse(*at)).collect()
+        asks.iter()
+            .filter_map(line)
+            .sorted_by_key(|(at, _)| Reverse(*at))
+            .collect()
     }
 }
 
@@ -125,20 +167,27 @@ pub fn setting() -> Markup {
 
 async fn new(context: PageContext) -> PageResult {
     let name = say_text("agent-my");
-    // Without the passphrase this request connects nothing. Its error shows whether this home can have an assistant.
+    // Without the passphrase this request connects nothing. Its error shows whether this home can
+    // have an assistant.
     let tried = context.try_call(AddAgent::new(&name, RUNS_HERE)).await;
     let Some(error) = tried.err().filter(|error| !error.wants_passphrase()) else {
         return form(&context, &FormData::of(&[("name", &name)]), None);
     };
-    context.question(Tab::Companies, "agent-connect").show(html! {
-        (back_to_companies())
-        (heading("agent-not-yet", wrong(&context, &error)?))
-        (action_to("/settings", "page-place-settings"))
-    })
+    context
+        .question(Tab::Companies, "agent-connect")
+        .show(html! {
+            (back_to_companies())
+            (heading("agent-not-yet", wrong(&context, &error)?))
+            (action_to("/settings", "page-place-settings"))
+        })
 }
 
 fn form(context: &PageContext, sent: &FormData, mistake: Option<Markup>) -> PageResult {
-    let place = |place| Choice::radio("where", place, place).required(true).checked(sent.one("where") == place);
+    let place = |place| {
+        Choice::radio("where", place, place)
+            .required(true)
+            .checked(sent.one("where") == place)
+    };
     context.question(Tab::Companies, "agent-connect").show(html! {
         (back_to_companies())
         form.stack data-still method="post" action=(context.to(ASSISTANTS)) {
@@ -165,8 +214,15 @@ fn form(context: &PageContext, sent: &FormData, mistake: Option<Markup>) -> Page
 }
 
 async fn add(context: PageContext, sent: FormData) -> PageResult {
-    let runs_at = if sent.one("where") == "here" { RUNS_HERE } else { sent.one("whose") };
-    match context.call_proved(AddAgent::new(sent.one("name"), runs_at), sent.exact("pass")).await {
+    let runs_at = if sent.one("where") == "here" {
+        RUNS_HERE
+    } else {
+        sent.one("whose")
+    };
+    match context
+        .call_proved(AddAgent::new(sent.one("name"), runs_at), sent.exact("pass"))
+        .await
+    {
         Ok(added) => {
             context.wake();
             Ok(go(path(&added.agent, "/lines")))
@@ -177,7 +233,8 @@ async fn add(context: PageContext, sent: FormData) -> PageResult {
 
 async fn lines(context: PageContext, name: String) -> PageResult {
     let agent = named(&context, &name).await?;
-    let [file, code, claude, codex] = snippets(&agent).map(|lines| html! { pre.code tabindex="0" { (lines) } });
+    let [file, code, claude, codex] =
+        snippets(&agent).map(|lines| html! { pre.code tabindex="0" { (lines) } });
     context.question(Tab::Companies, "agent-lines").show(html! {
         (back(path(&name, ""), bdi(&name)))
         (heading("agent-lines", "agent-lines-lead"))
@@ -222,7 +279,11 @@ async fn one(context: PageContext, name: String) -> PageResult {
     let mut asks = context.all(ListAsks::new().direction(AskWay::In)).await?;
     asks.retain(|ask| ask.peer == name);
     let has = texts(&week.has);
-    let values = if has.is_empty() { Vec::new() } else { context.preview(&agent.id, &has).await? };
+    let values = if has.is_empty() {
+        Vec::new()
+    } else {
+        context.preview(&agent.id, &has).await?
+    };
     let days = week.days(&asks);
     context.screen(Tab::Companies, &name).show(html! {
         (back_to_companies())

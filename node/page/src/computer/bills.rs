@@ -4,9 +4,9 @@ mod debt;
 pub(crate) mod news;
 
 use allod_api::{
-    AcceptDocuments, BillState, BillWarning, ConfirmDocument, CorrectDocument, DOCUMENT_CATEGORIES, DOCUMENT_FIELDS,
-    DOCUMENT_KIND, DocumentJson, INVOICE_KIND, ListDocuments, PayDocument, ShowDocument, Subtype, Url,
-    WAITING_DOCUMENT_KIND,
+    AcceptDocuments, BillState, BillWarning, ConfirmDocument, CorrectDocument, DOCUMENT_CATEGORIES,
+    DOCUMENT_FIELDS, DOCUMENT_KIND, DocumentJson, INVOICE_KIND, ListDocuments, PayDocument,
+    ShowDocument, Subtype, Url, WAITING_DOCUMENT_KIND,
 };
 use allod_messages::{
     bills::{Worded, as_taken, id_of},
@@ -17,8 +17,8 @@ use maud::{Markup, Render, html};
 use crate::{
     computer::files,
     framework::{
-        Field, FormData, Lent, PageContext, PageError, PageResult, Routes, Select, Tab, about_peers, bdi, company_path,
-        indexed, late, parts::*, record_path, search_form,
+        Field, FormData, Lent, PageContext, PageError, PageResult, Routes, Select, Tab,
+        about_peers, bdi, company_path, indexed, late, parts::*, record_path, search_form,
     },
 };
 
@@ -37,7 +37,9 @@ pub fn routes() -> Routes {
 
 async fn list(context: PageContext, wanted: FormData) -> PageResult {
     let is_due = wanted.has("due");
-    let request = ListDocuments::new().q(wanted.some("q")).company(wanted.some("company"));
+    let request = ListDocuments::new()
+        .q(wanted.some("q"))
+        .company(wanted.some("company"));
     let mut all = indexed(&context, request).await?.items;
     let due = all.iter().filter(|one| one.state == BillState::Due).count();
     let waiting = all.iter().filter(|one| one.waiting).count();
@@ -54,7 +56,11 @@ async fn list(context: PageContext, wanted: FormData) -> PageResult {
         None if is_due => msg!("documents-title-due", count),
         None => msg!("documents-title", count),
     };
-    let consent = if is_waiting { consent(&context, context.paged(&all)).await? } else { Markup::default() };
+    let consent = if is_waiting {
+        consent(&context, context.paged(&all)).await?
+    } else {
+        Markup::default()
+    };
     context.screen(Tab::Bills, "documents-place").show(html! {
         div.top {
             h1 { (title) }
@@ -88,8 +94,12 @@ async fn list(context: PageContext, wanted: FormData) -> PageResult {
 
 /// Whether only the document itself says that it is from its company.
 fn is_only_claimed(one: &DocumentJson) -> bool {
-    let is_doubt =
-        |warning: &BillWarning| !matches!(warning, BillWarning::AccountChanged | BillWarning::UnknownAccount);
+    let is_doubt = |warning: &BillWarning| {
+        !matches!(
+            warning,
+            BillWarning::AccountChanged | BillWarning::UnknownAccount
+        )
+    };
     // A paper that asks for no money gets no warning, whoever sent it.
     let is_unjudged = !one.is_bill_or_credit()
         && (one.amount.is_none() || one.subtype == Some(Subtype::PriceNotice))
@@ -107,10 +117,18 @@ fn document_list(documents: &[DocumentJson]) -> Markup {
     let locale = locale();
     ledger(documents, |one| {
         let one = Worded::new(one, &locale);
-        let day = one.shown("date").or_else(|| Some(locale.day(one.received.as_ref()?)));
+        let day = one
+            .shown("date")
+            .or_else(|| Some(locale.day(one.received.as_ref()?)));
         let company = company_link(&one);
-        let from = one.sent_from().or(one.company.as_ref().filter(|_| !one.is_bill_or_credit() && company.is_none()));
-        let facts = [day.as_ref(), one.reference.as_ref(), from].into_iter().flatten().map(|fact| bdi(fact));
+        let from = one.sent_from().or(one
+            .company
+            .as_ref()
+            .filter(|_| !one.is_bill_or_credit() && company.is_none()));
+        let facts = [day.as_ref(), one.reference.as_ref(), from]
+            .into_iter()
+            .flatten()
+            .map(|fact| bdi(fact));
         html! {
             div.row {
                 span.name { (link_to(one.path(), one.heading())) }
@@ -131,9 +149,15 @@ fn document_list(documents: &[DocumentJson]) -> Markup {
 async fn consent(context: &PageContext, waiting: &[DocumentJson]) -> Result<Markup, PageError> {
     let lent = Lent::all(context).await?;
     let holders = lent.having(|selector| matches!(parts(selector), (DOCUMENT_KIND, "*", _)));
-    let holders: Vec<&str> = holders.iter().map(|holding| holding.peer.as_str()).collect();
-    let ids: Vec<(&str, &str)> =
-        waiting.iter().flat_map(DocumentJson::waiting_ids).map(|id| ("document", id)).collect();
+    let holders: Vec<&str> = holders
+        .iter()
+        .map(|holding| holding.peer.as_str())
+        .collect();
+    let ids: Vec<(&str, &str)> = waiting
+        .iter()
+        .flat_map(DocumentJson::waiting_ids)
+        .map(|id| ("document", id))
+        .collect();
     Ok(html! {
         section.part {
             p {
@@ -146,7 +170,10 @@ async fn consent(context: &PageContext, waiting: &[DocumentJson]) -> Result<Mark
 }
 
 async fn accept(context: PageContext, sent: FormData) -> PageResult {
-    let count = context.call(AcceptDocuments::new(sent.all("document"))).await?.accepted;
+    let count = context
+        .call(AcceptDocuments::new(sent.all("document")))
+        .await?
+        .accepted;
     Ok(context.done("/documents", msg!("documents-accepted", count)))
 }
 
@@ -156,7 +183,11 @@ async fn one(context: PageContext, id: String) -> PageResult {
 }
 
 /// `refused` is a correction that was sent, with the reason why it was not taken.
-fn screen(context: &PageContext, one: &DocumentJson, refused: Option<(&FormData, String)>) -> PageResult {
+fn screen(
+    context: &PageContext,
+    one: &DocumentJson,
+    refused: Option<(&FormData, String)>,
+) -> PageResult {
     let locale = locale();
     let one = Worded::new(one, &locale);
     let is_shown = |name: &&str| match *name {
@@ -264,8 +295,15 @@ fn payment(context: &PageContext, one: Worded<'_>) -> Markup {
 }
 
 /// Renders the form with all that was read. It is open while any of that is a guess.
-fn correction(context: &PageContext, one: Worded<'_>, refused: Option<(&FormData, String)>) -> Markup {
-    let has_guesses = one.guessed.iter().any(|name| !["paid_by", "left"].contains(&name.as_str()));
+fn correction(
+    context: &PageContext,
+    one: Worded<'_>,
+    refused: Option<(&FormData, String)>,
+) -> Markup {
+    let has_guesses = one
+        .guessed
+        .iter()
+        .any(|name| !["paid_by", "left"].contains(&name.as_str()));
     let is_offered = |name: &&str| match *name {
         "category" | "iban" | "direct_debit" => false,
         "payable" => one.payable.is_some(),
@@ -278,8 +316,12 @@ fn correction(context: &PageContext, one: Worded<'_>, refused: Option<(&FormData
         (None, value) => value.unwrap_or_default().to_owned(),
     };
     let choice = |name, options: &[&str]| {
-        let options = options.iter().map(|one| (one, say(format!("documents-{name}-{one}"))));
-        Select::new(name, label(name)).options(options).selected(value(name))
+        let options = options
+            .iter()
+            .map(|one| (one, say(format!("documents-{name}-{one}"))));
+        Select::new(name, label(name))
+            .options(options)
+            .selected(value(name))
     };
     html! {
         details #correct open[has_guesses || refused.is_some()] {
@@ -306,12 +348,32 @@ fn correction(context: &PageContext, one: Worded<'_>, refused: Option<(&FormData
 
 async fn correct(context: PageContext, id: String, sent: FormData) -> PageResult {
     let one = context.call(ShowDocument::new(id_of(&id))).await?;
-    let names = DOCUMENT_FIELDS.map(|(name, _)| name).into_iter().filter(|name| !sent.all(name).is_empty());
-    let Some(taken) = names.map(|name| as_taken(name, sent.one(name), lang())).collect::<Option<Vec<_>>>() else {
-        return screen(&context, &one, Some((&sent, say_text("documents-bad-amount"))));
+    let names = DOCUMENT_FIELDS
+        .map(|(name, _)| name)
+        .into_iter()
+        .filter(|name| !sent.all(name).is_empty());
+    let Some(taken) = names
+        .map(|name| as_taken(name, sent.one(name), lang()))
+        .collect::<Option<Vec<_>>>()
+    else {
+        return screen(
+            &context,
+            &one,
+            Some((&sent, say_text("documents-bad-amount"))),
+        );
     };
-    let values = taken.into_iter().filter(|(name, value)| value != one.value(name).unwrap_or_default()).collect();
-    match context.try_call(CorrectDocument { id: id_of(&id).to_owned(), values, rest_is_right: true }).await {
+    let values = taken
+        .into_iter()
+        .filter(|(name, value)| value != one.value(name).unwrap_or_default())
+        .collect();
+    match context
+        .try_call(CorrectDocument {
+            id: id_of(&id).to_owned(),
+            values,
+            rest_is_right: true,
+        })
+        .await
+    {
         Ok(_) => Ok(context.done(Worded::new(&one, &locale()).path(), "documents-corrected")),
         Err(error) => screen(&context, &one, Some((&sent, context.refusal(&error)?))),
     }
@@ -319,10 +381,20 @@ async fn correct(context: PageContext, id: String, sent: FormData) -> PageResult
 
 async fn paid(context: PageContext, id: String, sent: FormData) -> PageResult {
     let undo = sent.has("undo");
-    let one = context.call(PayDocument::new(id_of(&id)).payment(sent.some("payment")).undo(undo)).await?;
+    let one = context
+        .call(
+            PayDocument::new(id_of(&id))
+                .payment(sent.some("payment"))
+                .undo(undo),
+        )
+        .await?;
     let locale = locale();
     let one = Worded::new(&one, &locale);
-    let said = one.say(if undo { "documents-noted-unpaid" } else { "documents-noted-paid" });
+    let said = one.say(if undo {
+        "documents-noted-unpaid"
+    } else {
+        "documents-noted-paid"
+    });
     if !sent.has("then") {
         return Ok(context.done(one.path(), said));
     }
@@ -341,17 +413,25 @@ async fn paid(context: PageContext, id: String, sent: FormData) -> PageResult {
 
 async fn confirm(context: PageContext, id: String, sent: FormData) -> PageResult {
     let undo = sent.has("undo");
-    let one = context.call(ConfirmDocument::new(id_of(&id)).undo(undo)).await?;
+    let one = context
+        .call(ConfirmDocument::new(id_of(&id)).undo(undo))
+        .await?;
     let locale = locale();
     let one = Worded::new(&one, &locale);
-    let said = one.say(if undo { "documents-unconfirmed" } else { "documents-confirmed" });
+    let said = one.say(if undo {
+        "documents-unconfirmed"
+    } else {
+        "documents-confirmed"
+    });
     Ok(context.done(one.path(), said))
 }
 
-/// Renders the due and the newest documents of the company with this id. Those that only use its name stand apart, so
-/// that a stranger can neither pass for it nor push its bills out of sight.
+/// Renders the due and the newest documents of the company with this id. Those that only use its
+/// name stand apart, so that a stranger can neither pass for it nor push its bills out of sight.
 pub async fn of_company(context: &PageContext, id: &str) -> Result<Markup, PageError> {
-    let mut all = context.items_if_any(ListDocuments::new().company(id)).await?;
+    let mut all = context
+        .items_if_any(ListDocuments::new().company(id))
+        .await?;
     all.sort_by_cached_key(|one| (is_only_claimed(one), one.state != BillState::Due));
     let (own, claimed) = all.split_at(all.partition_point(|one| !is_only_claimed(one)));
     let first = |part: &[DocumentJson]| document_list(&part[..part.len().min(OF_COMPANY_SHOWN)]);
@@ -377,11 +457,16 @@ pub async fn of_company(context: &PageContext, id: &str) -> Result<Markup, PageE
 
 /// Renders a document's warnings and the link to its screen, for the screen of its record.
 pub async fn of_record(context: &PageContext, record: &str) -> Result<Markup, PageError> {
-    if context.is_company() || ![DOCUMENT_KIND, WAITING_DOCUMENT_KIND, INVOICE_KIND].contains(&parts(record).0) {
+    if context.is_company()
+        || ![DOCUMENT_KIND, WAITING_DOCUMENT_KIND, INVOICE_KIND].contains(&parts(record).0)
+    {
         return Ok(Markup::default());
     }
-    let one = context.call_if_any(ShowDocument::new(id_of(record))).await?;
-    let one = one.filter(|one| one.original.is_some() || one.received.is_some() || !one.warnings.is_empty());
+    let one = context
+        .call_if_any(ShowDocument::new(id_of(record)))
+        .await?;
+    let one = one
+        .filter(|one| one.original.is_some() || one.received.is_some() || !one.warnings.is_empty());
     Ok(html! {
         @if let Some(one) = one {
             @let locale = locale();

@@ -14,7 +14,9 @@ mod tariff;
 mod usage;
 mod visits;
 
-use allod_api::{CancelChoice, CloseWish, ListWishes, SetFields, SetItemJson, ShowWish, YEARLY_KWH};
+use allod_api::{
+    CancelChoice, CloseWish, ListWishes, SetFields, SetItemJson, ShowWish, YEARLY_KWH,
+};
 use maud::html;
 
 use self::parts::{category_and_end, path, standing};
@@ -65,7 +67,12 @@ async fn keep_usage(mut context: PageContext, id: String, sent: FormData) -> Pag
         context.said = Some(failed("wishes-page-yearly-wrong"));
         return comparison::show(context, id, Some(sent.one("kwh"))).await;
     };
-    context.call(SetFields::new(vec![SetItemJson::new(YEARLY_KWH, kwh.to_string())])).await?;
+    context
+        .call(SetFields::new(vec![SetItemJson::new(
+            YEARLY_KWH,
+            kwh.to_string(),
+        )]))
+        .await?;
     Ok(context.done(path(&id), "page-saved"))
 }
 

@@ -5,7 +5,9 @@ use allod_messages::{Facts, Message};
 use maud::{Markup, html};
 
 use super::daily_backups;
-use crate::framework::{Item, PageContext, PageError, PageResult, Rank, Routes, Tab, customer_path, parts::*};
+use crate::framework::{
+    Item, PageContext, PageError, PageResult, Rank, Routes, Tab, customer_path, parts::*,
+};
 
 const LOST: &str = "/settings/markets/lost";
 
@@ -13,8 +15,8 @@ pub fn routes() -> Routes {
     Routes::new().get(LOST, lost)
 }
 
-/// The items for the checks that fail, and the note about the backup. Only an owner can act on them, and a demo needs
-/// neither a second market nor a backup.
+/// The items for the checks that fail, and the note about the backup. Only an owner can act on
+/// them, and a demo needs neither a second market nor a backup.
 pub async fn on_today(context: &PageContext) -> Result<(Vec<Item>, Markup), PageError> {
     if !context.is_owner() || context.page.host().is_demo() {
         return Ok((Vec::new(), Markup::default()));
@@ -22,14 +24,20 @@ pub async fn on_today(context: &PageContext) -> Result<(Vec<Item>, Markup), Page
 
     let checks = context.items(ListChecks::new()).await?;
     let failing = Vec::from_iter(checks.iter().filter(|check| check.needs_action()));
-    let backup = failing.iter().find_map(|check| backup_note(check)).unwrap_or_default();
+    let backup = failing
+        .iter()
+        .find_map(|check| backup_note(check))
+        .unwrap_or_default();
     Ok((failing.into_iter().filter_map(item).collect(), backup))
 }
 
 fn backup_note(check: &CheckJson) -> Option<Markup> {
     let said = match check.id.as_str() {
         "doctor-backup-none" => say("backups-today-none"),
-        "doctor-backup-old" => say(msg!("backups-today-old", day = locale().day(check.facts.get("at")?.as_str()?))),
+        "doctor-backup-old" => say(msg!(
+            "backups-today-old",
+            day = locale().day(check.facts.get("at")?.as_str()?)
+        )),
         _ => return None,
     };
     Some(daily_backups::reminder_note(said))
@@ -48,7 +56,11 @@ fn item(check: &CheckJson) -> Option<Item> {
 
     let line = locale().terminal(Message::new(&check.id, Facts::of_map(&check.facts)))?;
     let item = Item::new(rank, title, link, html! { (line) }).cause(&check.detail);
-    Some(if check.name == "redundancy" { item.done_as("page-today-ignore") } else { item.lasting() })
+    Some(if check.name == "redundancy" {
+        item.done_as("page-today-ignore")
+    } else {
+        item.lasting()
+    })
 }
 
 async fn lost(context: PageContext) -> PageResult {

@@ -1,8 +1,8 @@
 //! A company's screens for its counter codes.
 
 use allod_api::{
-    AddCode, CodeJson, CodeReach, CodeRisk, ListCodes, PlannedAskJson, RemoveCode, ReplaceCodes, ShowDomain,
-    ShowStatus, Url,
+    AddCode, CodeJson, CodeReach, CodeRisk, ListCodes, PlannedAskJson, RemoveCode, ReplaceCodes,
+    ShowDomain, ShowStatus, Url,
 };
 use allod_messages::customers::labels;
 use maud::{Markup, html};
@@ -31,7 +31,11 @@ pub fn routes() -> Routes {
 }
 
 async fn one(context: &PageContext, id: &str) -> Result<Option<CodeJson>, PageError> {
-    Ok(context.items(ListCodes::new()).await?.into_iter().find(|code| code.id == id))
+    Ok(context
+        .items(ListCodes::new())
+        .await?
+        .into_iter()
+        .find(|code| code.id == id))
 }
 
 fn path(code: &CodeJson) -> Url {
@@ -95,7 +99,9 @@ fn warning(code: &CodeJson) -> Markup {
 
 /// Says what the code asks for.
 fn request(code: &CodeJson) -> Markup {
-    let Some(ask) = &code.ask else { return paragraph("page-code-asks-nothing") };
+    let Some(ask) = &code.ask else {
+        return paragraph("page-code-asks-nothing");
+    };
     let named = |selectors| all_names(labels(&locale(), selectors));
     let purpose = format!("purpose-{}", ask.purpose);
     let lasts = match (ask.lasts_s, time(&ask.until)) {
@@ -138,13 +144,29 @@ fn form(context: &PageContext, sent: &FormData, wrong: Option<Markup>) -> PageRe
 }
 
 async fn add(context: PageContext, sent: FormData) -> PageResult {
-    let Wish { selectors, optional, purpose, reason, days } = match Wish::read(&sent) {
+    let Wish {
+        selectors,
+        optional,
+        purpose,
+        reason,
+        days,
+    } = match Wish::read(&sent) {
         Ok(wish) => wish,
         Err(id) => return form(&context, &sent, Some(say(id))),
     };
     let lasts_s = days.map(|days| u64::from(days) * DAY_S);
-    let ask = PlannedAskJson { selectors, optional, purpose, reason, lasts_s, ..PlannedAskJson::default() };
-    match context.try_call(AddCode::new().ask(ask).app(sent.some("app"))).await {
+    let ask = PlannedAskJson {
+        selectors,
+        optional,
+        purpose,
+        reason,
+        lasts_s,
+        ..PlannedAskJson::default()
+    };
+    match context
+        .try_call(AddCode::new().ask(ask).app(sent.some("app")))
+        .await
+    {
         Ok(_) => Ok(context.done("/code", "page-code-added")),
         Err(error) => form(&context, &sent, Some(bdi(&context.refusal(&error)?))),
     }
@@ -152,7 +174,9 @@ async fn add(context: PageContext, sent: FormData) -> PageResult {
 
 /// The sheet for the counter or a letter. Only the sheet is printed.
 async fn sheet(context: PageContext, id: String) -> PageResult {
-    let Some(code) = one(&context, &id).await? else { return Ok(nothing_there(context).await) };
+    let Some(code) = one(&context, &id).await? else {
+        return Ok(nothing_there(context).await);
+    };
     let status = context.call(ShowStatus::new().brief(true)).await?;
     context.question(Tab::Customers, "page-place-code").show(html! {
         (back("/code", "page-place-code"))
@@ -177,7 +201,9 @@ async fn sheet(context: PageContext, id: String) -> PageResult {
 }
 
 async fn ask_to_withdraw(context: PageContext, id: String) -> PageResult {
-    let Some(code) = one(&context, &id).await? else { return Ok(nothing_there(context).await) };
+    let Some(code) = one(&context, &id).await? else {
+        return Ok(nothing_there(context).await);
+    };
     context.question(Tab::Customers, "page-code-withdraw-title").show(html! {
         (back("/code", "page-place-code"))
         (heading("page-code-withdraw-title", "page-code-withdraw-how"))
@@ -204,6 +230,16 @@ async fn ask_to_replace(context: PageContext) -> PageResult {
 async fn replace(context: PageContext) -> PageResult {
     context.call(ReplaceCodes::new()).await?;
     // The published file names the counter's boxes, which have changed.
-    let has_domain = context.try_call(ShowDomain::new().unchecked(true)).await.is_ok();
-    Ok(context.done("/code", if has_domain { "page-code-replaced-publish" } else { "page-code-replaced" }))
+    let has_domain = context
+        .try_call(ShowDomain::new().unchecked(true))
+        .await
+        .is_ok();
+    Ok(context.done(
+        "/code",
+        if has_domain {
+            "page-code-replaced-publish"
+        } else {
+            "page-code-replaced"
+        },
+    ))
 }

@@ -2,22 +2,29 @@
 
 use std::path::{MAIN_SEPARATOR_STR, PathBuf, is_separator};
 
-use allod_api::{AddFolder, CollectWaitingJson, CollectedJson, ListFolders, RemoveFolder, RetryFile};
+use allod_api::{
+    AddFolder, CollectWaitingJson, CollectedJson, ListFolders, RemoveFolder, RetryFile,
+};
 use allod_client::{ClientError, Typed};
 use allod_platform::{file::canonical, shell::typed_path};
 use maud::{Markup, html};
 
 use crate::framework::{
-    Field, FormData, Item, PageContext, PageError, PageResult, Rank, Reader, Routes, bdi, go, parts::*,
+    Field, FormData, Item, PageContext, PageError, PageResult, Rank, Reader, Routes, bdi, go,
+    parts::*,
 };
 
-/// A browser cannot tell a page the path of a folder, so the usual ones are offered where they exist.
+/// A browser cannot tell a page the path of a folder, so the usual ones are offered where they
+/// exist.
 const USUAL: [(&str, &str); 9] = [
     ("Downloads", "page-collect-downloads"),
     ("Téléchargements", "page-collect-downloads"),
     (".thunderbird", "page-collect-mail"),
     ("snap/thunderbird/common/.thunderbird", "page-collect-mail"),
-    (".var/app/org.mozilla.Thunderbird/.thunderbird", "page-collect-mail"),
+    (
+        ".var/app/org.mozilla.Thunderbird/.thunderbird",
+        "page-collect-mail",
+    ),
     ("AppData/Roaming/Thunderbird/Profiles", "page-collect-mail"),
     ("Library/Thunderbird/Profiles", "page-collect-mail"),
     (".local/share/evolution/mail", "page-collect-mail"),
@@ -25,7 +32,10 @@ const USUAL: [(&str, &str); 9] = [
 ];
 
 pub fn routes() -> Routes {
-    Routes::new().post("/collect", add).post("/collect/remove", remove).post("/collect/retry", retry)
+    Routes::new()
+        .post("/collect", add)
+        .post("/collect/remove", remove)
+        .post("/collect/retry", retry)
 }
 
 fn last_part(path: &str) -> &str {
@@ -44,8 +54,14 @@ fn why(waiting: &CollectWaitingJson) -> Markup {
 
 pub async fn section(context: &PageContext) -> Result<Markup, PageError> {
     let folders = context.items(ListFolders::new()).await?;
-    let is_new = |path: PathBuf| folders.iter().all(|known| Some(known.folder.as_str()) != path.to_str());
-    let offered = USUAL.iter().filter(|(path, _)| canonical(&typed_path(path)).is_ok_and(is_new));
+    let is_new = |path: PathBuf| {
+        folders
+            .iter()
+            .all(|known| Some(known.folder.as_str()) != path.to_str())
+    };
+    let offered = USUAL
+        .iter()
+        .filter(|(path, _)| canonical(&typed_path(path)).is_ok_and(is_new));
     Ok(html! {
         section.part #folders {
             (subheading("page-collect-title"))
@@ -93,23 +109,46 @@ fn row(context: &PageContext, folder: &CollectedJson) -> Markup {
 }
 
 async fn add(context: PageContext, sent: FormData) -> PageResult {
-    change(&context, &sent, |folder| AddFolder { folder }, "collect-added").await
+    change(
+        &context,
+        &sent,
+        |folder| AddFolder { folder },
+        "collect-added",
+    )
+    .await
 }
 
 async fn remove(context: PageContext, sent: FormData) -> PageResult {
-    change(&context, &sent, |folder| RemoveFolder { folder }, "collect-removed").await
+    change(
+        &context,
+        &sent,
+        |folder| RemoveFolder { folder },
+        "collect-removed",
+    )
+    .await
 }
 
 async fn retry(context: PageContext, sent: FormData) -> PageResult {
     let file = sent.exact("file");
-    context.call_or_back(RetryFile::new(file), "/import").await?;
+    context
+        .call_or_back(RetryFile::new(file), "/import")
+        .await?;
     Ok(context.tell("/import", msg!("collect-retried", file = last_part(file))))
 }
 
-async fn change<R: Typed>(context: &PageContext, sent: &FormData, request: fn(String) -> R, done: &str) -> PageResult {
-    let Some(typed) = sent.some("folder") else { return Ok(go("/import")) };
+async fn change<R: Typed>(
+    context: &PageContext,
+    sent: &FormData,
+    request: fn(String) -> R,
+    done: &str,
+) -> PageResult {
+    let Some(typed) = sent.some("folder") else {
+        return Ok(go("/import"));
+    };
     let folder = typed_path(typed).display().to_string();
-    context.call_or_back(request(folder.clone()), "/import").await?;
+    context
+        .call_or_back(request(folder.clone()), "/import")
+        .await?;
     Ok(context.done("/import", msg!(done, folder)))
 }
 

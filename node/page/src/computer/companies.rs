@@ -1,4 +1,5 @@
-//! Screens for companies without Allod: their list, what one of them holds, and who holds a given detail.
+//! Screens for companies without Allod: their list, what one of them holds, and who holds a given
+//! detail.
 
 pub(crate) mod choices;
 pub(crate) mod correct;
@@ -15,8 +16,8 @@ mod unknown;
 use std::{cmp::Reverse, collections::HashSet, time::Duration};
 
 use allod_api::{
-    CompanyJson, KnownBy, ListCompanies, ListRights, NoteCompany, RemoveCompany, RequestDirection, RequestJson,
-    RequestState, ShowCompany, Url, Who,
+    CompanyJson, KnownBy, ListCompanies, ListRights, NoteCompany, RemoveCompany, RequestDirection,
+    RequestJson, RequestState, ShowCompany, Url, Who,
     things::{answers, is_path, known, thing},
 };
 use allod_client::ClientError;
@@ -29,12 +30,13 @@ use self::{suggestions::suggestions, told::Told};
 use crate::{
     computer::places::back_to_companies,
     framework::{
-        FormData, Item, Lent, PageContext, PageError, PageResult, Rank, Reader, Routes, Tab, bdi, company,
-        company_path, go, marked, parts::*, time,
+        FormData, Item, Lent, PageContext, PageError, PageResult, Rank, Reader, Routes, Tab, bdi,
+        company, company_path, go, marked, parts::*, time,
     },
 };
 
-/// A company counts as new for this long after its first mail or payment: a week, plus a bank's booking delay.
+/// A company counts as new for this long after its first mail or payment: a week, plus a bank's
+/// booking delay.
 const NEW_FOR: Duration = Duration::from_secs(9 * 86_400);
 
 pub fn routes() -> Routes {
@@ -53,10 +55,17 @@ pub fn routes() -> Routes {
 
 /// The companies that are not connected: contracts first and shops last.
 pub async fn without_allod(context: &PageContext) -> Result<Vec<CompanyJson>, PageError> {
-    if context.is_company() { Ok(Vec::new()) } else { listed(context, ListCompanies::new().brief(true)).await }
+    if context.is_company() {
+        Ok(Vec::new())
+    } else {
+        listed(context, ListCompanies::new().brief(true)).await
+    }
 }
 
-async fn listed(context: &PageContext, request: ListCompanies) -> Result<Vec<CompanyJson>, PageError> {
+async fn listed(
+    context: &PageContext,
+    request: ListCompanies,
+) -> Result<Vec<CompanyJson>, PageError> {
     let (mut all, told) = (context.items(request).await?, Told::read(context).await?);
     for one in &mut all {
         told.update(one);
@@ -75,7 +84,11 @@ fn went_to(request: &RequestJson, one: &CompanyJson) -> bool {
 /// Returns a company's name for a list of choices. A peer is labelled as one.
 pub fn told_apart(company: &Who) -> String {
     let name = &company.company;
-    if company.id.starts_with("c-") { say_text(msg!("page-register-peer", name)) } else { name.to_owned() }
+    if company.id.starts_with("c-") {
+        say_text(msg!("page-register-peer", name))
+    } else {
+        name.to_owned()
+    }
 }
 
 /// How many of the user's details a company has for certain.
@@ -90,7 +103,11 @@ fn link(one: &CompanyJson) -> Markup {
 fn due(request: &RequestJson) -> Markup {
     // The deadline is a date. Using noon keeps it the same date in the reader's time zone.
     let noon = format!("{:.10}T12:00:00Z", request.due.to_string());
-    let id = if request.state == RequestState::Overdue { "page-register-late" } else { "page-register-due" };
+    let id = if request.state == RequestState::Overdue {
+        "page-register-late"
+    } else {
+        "page-register-due"
+    };
     say(msg!(id, day = locale().day(&noon)))
 }
 
@@ -112,12 +129,19 @@ fn label(what: &str) -> String {
     }
 }
 
-/// Renders a summary such as "58 mails and 61 payments. It has your email. It may have your address."
+/// Renders a summary such as "58 mails and 61 payments. It has your email. It may have your
+/// address."
 pub fn summary(one: &CompanyJson) -> Markup {
     let counts = one.counts();
     let sentence = |id: &str, sure| {
-        let names = one.holds.iter().filter(|hold| hold.sure == sure).map(|hold| bdi(&in_sentence(&hold.what)));
-        let names: Vec<_> = names.map(|name| if sure { marked(name) } else { name }).collect();
+        let names = one
+            .holds
+            .iter()
+            .filter(|hold| hold.sure == sure)
+            .map(|hold| bdi(&in_sentence(&hold.what)));
+        let names: Vec<_> = names
+            .map(|name| if sure { marked(name) } else { name })
+            .collect();
         html! { @if !names.is_empty() { (msg!(id, things = some_of(&names))) " " } }
     };
     html! {
@@ -146,7 +170,12 @@ pub fn company_list(list: &[CompanyJson], requests: &[RequestJson]) -> Markup {
 }
 
 /// Renders the section of Companies that follows the connected ones.
-pub fn section(context: &PageContext, list: &[CompanyJson], requests: &[RequestJson], searched: &str) -> Markup {
+pub fn section(
+    context: &PageContext,
+    list: &[CompanyJson],
+    requests: &[RequestJson],
+    searched: &str,
+) -> Markup {
     let is_contract = |one: &CompanyJson| one.bank.as_ref().is_some_and(|paid| paid.contract);
     let shown = context.paged(list);
     let (contracts, rest) = shown.split_at(shown.partition_point(is_contract));
@@ -197,7 +226,10 @@ pub async fn having(context: &PageContext, what: &str) -> PageResult {
     all.sort_by_cached_key(|one| sure_count(one) == 0);
     // People and assistants borrow too, and are not in the register.
     let lent = Lent::all(context).await?;
-    let (mut others, recipients) = (lent.having(|it| answers(it, what)), lent.recipients(|it| answers(it, what)));
+    let (mut others, recipients) = (
+        lent.having(|it| answers(it, what)),
+        lent.recipients(|it| answers(it, what)),
+    );
     let listed: HashSet<_> = all.iter().flat_map(|one| &one.peers).collect();
     others.retain(|other| !listed.contains(&other.peer));
     let names = all_of(others.iter().map(|other| company(&other.peer)));
@@ -206,7 +238,11 @@ pub async fn having(context: &PageContext, what: &str) -> PageResult {
     let (sure, maybe) = shown.split_at(shown.partition_point(is_sure));
     let name = in_sentence(if is_path(what) { what } else { thing(what) });
     let possible = all.len() + recipients.len();
-    let (id, count) = if count == 0 { ("page-having-maybe-title", possible) } else { ("page-having-title", count) };
+    let (id, count) = if count == 0 {
+        ("page-having-maybe-title", possible)
+    } else {
+        ("page-having-title", count)
+    };
     let title = say_text(msg!(id, count, thing = name));
     context.screen(Tab::Companies, &title).show(html! {
         (back_to_companies())
@@ -239,8 +275,12 @@ pub async fn read(context: &PageContext, name: &str) -> Result<CompanyJson, Page
 }
 
 async fn add_note(context: PageContext, name: String, sent: FormData) -> PageResult {
-    let Some(what) = sent.some("what") else { return Ok(go(company_path(&name))) };
-    let note = NoteCompany::new(&name, [what]).not(sent.one("not") == "true").since(sent.some("since"));
+    let Some(what) = sent.some("what") else {
+        return Ok(go(company_path(&name)));
+    };
+    let note = NoteCompany::new(&name, [what])
+        .not(sent.one("not") == "true")
+        .since(sent.some("since"));
     let noted = context.call(note).await?.who;
     let said = msg!("companies-noted", name = &noted.company);
     Ok(context.done(company_path(&noted.peer.unwrap_or(name)), said))
@@ -248,18 +288,30 @@ async fn add_note(context: PageContext, name: String, sent: FormData) -> PageRes
 
 async fn remove(context: PageContext, name: String) -> PageResult {
     let removed = context.call(RemoveCompany::new(name)).await?;
-    Ok(correct::done_for(&context, "/companies", "companies-removed", &removed))
+    Ok(correct::done_for(
+        &context,
+        "/companies",
+        "companies-removed",
+        &removed,
+    ))
 }
 
 /// Returns a news item for the companies whose first mail or payment is recent.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
-    let (mut all, now) = (reader.items(ListCompanies::new().brief(true)).await?, time_text::now());
+    let (mut all, now) = (
+        reader.items(ListCompanies::new().brief(true)).await?,
+        time_text::now(),
+    );
     all.retain(|one| one.known_by != [KnownBy::Typed] && !one.shop);
     let is_recent = |first: Timestamp| now.since(first) < NEW_FOR && first.since(now) < NEW_FOR;
-    let mut new: Vec<_> = all.iter().filter(|one| time(&one.first).is_some_and(is_recent)).collect();
+    let mut new: Vec<_> = all
+        .iter()
+        .filter(|one| time(&one.first).is_some_and(is_recent))
+        .collect();
     new.sort_by_key(|one| Reverse(&one.first));
     let several = msg!("page-register-news", count = new.len());
-    // The notification names no company. Others may see it, and a clinic's name would reveal too much.
+    // The notification names no company. Others may see it, and a clinic's name would reveal too
+    // much.
     let notice = say_text(several.clone()) + ".";
     let cause = Vec::from_iter(new.iter().map(|one| one.who.handle.as_str())).join(" ");
     let item = match new[..] {
@@ -268,20 +320,34 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
         _ if new.is_empty() || new.len() == all.len() => {
             let title = msg!("page-found-companies", count = all.len());
             let line = html! { (some_of(all.iter().map(link))) "." };
-            return Ok(vec![Item::new(Rank::Figure, title, "/companies/found", line).cause(all.len())]);
+            return Ok(vec![
+                Item::new(Rank::Figure, title, "/companies/found", line).cause(all.len()),
+            ]);
         }
         [one] => {
             let title = msg!("page-register-new", name = &one.who.company);
-            Item::new(Rank::NewCompany, title, company_path(&one.who.handle), summary(one))
+            Item::new(
+                Rank::NewCompany,
+                title,
+                company_path(&one.who.handle),
+                summary(one),
+            )
         }
-        _ => Item::new(Rank::NewCompany, several, "/companies", html! { (some_of(new.into_iter().map(link))) "." }),
+        _ => Item::new(
+            Rank::NewCompany,
+            several,
+            "/companies",
+            html! { (some_of(new.into_iter().map(link))) "." },
+        ),
     };
     Ok(vec![item.cause(cause).notice("insights-notice", notice)])
 }
 
 /// The user's requests that no company has answered yet.
 pub async fn open_requests(context: &PageContext) -> Result<Vec<RequestJson>, PageError> {
-    let mut all = context.all(ListRights::new().direction(RequestDirection::Out)).await?;
+    let mut all = context
+        .all(ListRights::new().direction(RequestDirection::Out))
+        .await?;
     all.retain(is_open);
     Ok(all)
 }

@@ -13,7 +13,9 @@ use allod_messages::{Message, corrections::category_name};
 use maud::{Markup, html};
 
 use super::places::payee_link;
-use crate::framework::{Item, PageContext, PageError, Rank, Reader, bdi, company_path, parts::*, payee_page};
+use crate::framework::{
+    Item, PageContext, PageError, Rank, Reader, bdi, company_path, parts::*, payee_page,
+};
 
 /// The screen that asks about the largest unknown payees.
 pub const UNKNOWN_PATH: &str = "/correct/unknown";
@@ -61,7 +63,10 @@ pub fn same_path(id: &str) -> String {
 
 /// Renders "Correct" as a link to the corrections of a payee.
 pub fn correct_link(payee: &str) -> Markup {
-    link_to(correct_path(payee), with_unseen("corrections-link", bdi(payee)))
+    link_to(
+        correct_path(payee),
+        with_unseen("corrections-link", bdi(payee)),
+    )
 }
 
 /// Renders a form that corrects a payee with `controls`, and then returns to `back`.
@@ -91,10 +96,14 @@ fn option(category: &str) -> Markup {
     html! { option value=(category) { (category_name(&locale(), category)) } }
 }
 
-/// Renders a list that begins with the present category, and says whether that is a guess. Saving a guess as it is
-/// confirms it.
+/// Renders a list that begins with the present category, and says whether that is a guess. Saving a
+/// guess as it is confirms it.
 fn select(label: String, is_guessed: bool, [value, name]: [&str; 2], others: Markup) -> Markup {
-    let label = if is_guessed { say_text(msg!("corrections-guess", category = label)) } else { label };
+    let label = if is_guessed {
+        say_text(msg!("corrections-guess", category = label))
+    } else {
+        label
+    };
     html! {
         select name="category" aria-label=(label) { option value=(value) { (name) } (others) }
         @if is_guessed { span.guess.soft.small aria-hidden="true" { (say("corrections-guess-mark")) } }
@@ -105,7 +114,12 @@ fn select(label: String, is_guessed: bool, [value, name]: [&str; 2], others: Mar
 pub fn category_select(label: impl Title, category: &str, is_guessed: bool) -> Markup {
     let is_topic = category == OWN || ALL.contains(&category);
     let value = if is_topic { category } else { "" };
-    select(label.text(), is_guessed && is_topic, [value, &category_name(&locale(), category)], category_options())
+    select(
+        label.text(),
+        is_guessed && is_topic,
+        [value, &category_name(&locale(), category)],
+        category_options(),
+    )
 }
 
 /// Renders the controls of a [`form`] that changes the category of all payments to a payee.
@@ -116,14 +130,21 @@ pub fn category_controls(name: &str, category: &str, is_guessed: bool) -> Markup
     }
 }
 
-/// Renders the controls of a [`form`] that says what the credit with this id is: income, the user's own money, or a
-/// refund of some category.
+/// Renders the controls of a [`form`] that says what the credit with this id is: income, the user's
+/// own money, or a refund of some category.
 pub fn credit_controls(id: &str, category: &str, is_guessed: bool) -> Markup {
     let name = match category {
         INCOME | REFUNDS => category_name(&locale(), category),
-        _ => say_text(msg!("corrections-refund", category = category_name(&locale(), category))),
+        _ => say_text(msg!(
+            "corrections-refund",
+            category = category_name(&locale(), category)
+        )),
     };
-    let value = if category == INCOME || ALL.contains(&category) { category } else { "" };
+    let value = if category == INCOME || ALL.contains(&category) {
+        category
+    } else {
+        ""
+    };
     let others = html! {
         @if category != INCOME { (option(INCOME)) }
         option value=(OWN) { (say_text("corrections-from-own")) }
@@ -165,9 +186,14 @@ pub async fn unknown_payees(context: &PageContext) -> Result<Markup, PageError> 
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let unknown = reader.call(ListUnknownPayees::new()).await?;
     let item = || {
-        Item::new(Rank::Figure, unknown_title(&unknown), UNKNOWN_PATH, unknown_line(&unknown))
-            .action(UNKNOWN_PATH, "corrections-unknown-do")
-            .cause(unknown.share / WORTH_ASKING)
+        Item::new(
+            Rank::Figure,
+            unknown_title(&unknown),
+            UNKNOWN_PATH,
+            unknown_line(&unknown),
+        )
+        .action(UNKNOWN_PATH, "corrections-unknown-do")
+        .cause(unknown.share / WORTH_ASKING)
     };
     Ok(Vec::from_iter((unknown.share >= WORTH_ASKING).then(item)))
 }

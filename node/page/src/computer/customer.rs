@@ -1,7 +1,7 @@
 //! A company's screen of one customer: who this is, what they lend, and what was asked and given.
 //!
-//! It shows no lent value, so opening it does not count as a use. Values are shown only after a form names a purpose.
-//! The screens on which the company acts are in the folder beside it.
+//! It shows no lent value, so opening it does not count as a use. Values are shown only after a
+//! form names a purpose. The screens on which the company acts are in the folder beside it.
 
 mod age;
 mod asking;
@@ -19,8 +19,8 @@ use std::{
 };
 
 use allod_api::{
-    AskJson, AskWay, DealingsJson, FieldJson, GrantDirection, GrantJson, ListGrants, OptionalWord, PeerJson, ReadLent,
-    ReadLentJson, RequestState, ShowDealings, ShowPeer, Url,
+    AskJson, AskWay, DealingsJson, FieldJson, GrantDirection, GrantJson, ListGrants, OptionalWord,
+    PeerJson, ReadLent, ReadLentJson, RequestState, ShowDealings, ShowPeer, Url,
 };
 use allod_formats::time_text::now;
 use allod_messages::{
@@ -41,9 +41,9 @@ use crate::{
     computer::{places::for_a_company, selling},
     domain::identity,
     framework::{
-        Choice, FormData, LINES, Locale, PageContext, PageError, PageResult, Routes, Tab, bdi, company_path, concerns,
-        covers, customer_path, go, lent::is_running, lent_row, marked, mention_theirs, parts::*, record_path,
-        take_back_path, time,
+        Choice, FormData, LINES, Locale, PageContext, PageError, PageResult, Routes, Tab, bdi,
+        company_path, concerns, covers, customer_path, go, lent::is_running, lent_row, marked,
+        mention_theirs, parts::*, record_path, take_back_path, time,
     },
     markets, peers,
     rights::queue,
@@ -55,26 +55,35 @@ const VALUES_SHOWN: usize = 200;
 const RECORD_VALUES_SHOWN: usize = 5;
 
 pub fn routes() -> Routes {
-    Routes::new().get("/customers/{id}", one).get_post("/customers/{id}/values", refresh_values, show_values).merge([
-        age::routes,
-        asking::routes,
-        domain::routes,
-        invoice::routes,
-        labels::routes,
-        leak::routes,
-        recipients::routes,
-        record::routes,
-        terms::routes,
-    ])
+    Routes::new()
+        .get("/customers/{id}", one)
+        .get_post("/customers/{id}/values", refresh_values, show_values)
+        .merge([
+            age::routes,
+            asking::routes,
+            domain::routes,
+            invoice::routes,
+            labels::routes,
+            leak::routes,
+            recipients::routes,
+            record::routes,
+            terms::routes,
+        ])
 }
 
-/// On a company's page, redirects from `/companies/NAME` to that customer. Another company keeps its screen.
-pub async fn instead_of_company(context: &PageContext, name: &str) -> Result<Option<Response>, PageError> {
+/// On a company's page, redirects from `/companies/NAME` to that customer. Another company keeps
+/// its screen.
+pub async fn instead_of_company(
+    context: &PageContext,
+    name: &str,
+) -> Result<Option<Response>, PageError> {
     if !context.is_company() {
         return Ok(None);
     }
     let peer = context.call_or_none(ShowPeer::new(name)).await?;
-    Ok(peer.filter(|peer| peer.kind.is(NodeKind::Person)).map(|peer| context.forward(customer_path(&peer.id))))
+    Ok(peer
+        .filter(|peer| peer.kind.is(NodeKind::Person))
+        .map(|peer| context.forward(customer_path(&peer.id))))
 }
 
 /// The button that sent a form which reaches many customers.
@@ -139,10 +148,12 @@ fn purpose(purpose: &str) -> Markup {
 
 /// Whether a running gift to the customer covers one of these fields.
 fn is_given(grants: &[GrantJson], fields: &[FieldJson]) -> bool {
-    let gifts = grants
-        .iter()
-        .filter(|grant| grant.direction == GrantDirection::Given && grant.mode == Mode::Give && is_running(grant));
-    gifts.flat_map(|gift| &gift.selectors).any(|selector| fields.iter().any(|field| covers(selector, &field.path)))
+    let gifts = grants.iter().filter(|grant| {
+        grant.direction == GrantDirection::Given && grant.mode == Mode::Give && is_running(grant)
+    });
+    gifts
+        .flat_map(|gift| &gift.selectors)
+        .any(|selector| fields.iter().any(|field| covers(selector, &field.path)))
 }
 
 async fn to_customer(_: PageContext, id: String) -> Response {
@@ -152,12 +163,21 @@ async fn to_customer(_: PageContext, id: String) -> Response {
 async fn one(context: PageContext, id: String) -> PageResult {
     let peer = open(&context, &id).await?;
     let dealings = context.call(ShowDealings::new(&peer.id)).await?;
-    let (mut grants, name) = (context.all(ListGrants::new().peer(&peer.id)).await?, &peer.peer);
+    let (mut grants, name) = (
+        context.all(ListGrants::new().peer(&peer.id)).await?,
+        &peer.peer,
+    );
     // The newest come first.
     grants.reverse();
-    let held =
-        grants.iter().filter(|grant| grant.direction == GrantDirection::Held && grant.mode != Mode::Give).collect_vec();
-    let loans = held.iter().copied().filter(|grant| is_running(grant)).collect_vec();
+    let held = grants
+        .iter()
+        .filter(|grant| grant.direction == GrantDirection::Held && grant.mode != Mode::Give)
+        .collect_vec();
+    let loans = held
+        .iter()
+        .copied()
+        .filter(|grant| is_running(grant))
+        .collect_vec();
     let lent = loans.iter().flat_map(|loan| &loan.selectors).collect_vec();
     let count = things::of_selectors(&locale(), &lent).len();
     let heard = locale().when(&peer.last_seen.unwrap_or(peer.since));
@@ -282,11 +302,17 @@ fn lends(context: &PageContext, peer: &PeerJson, loans: &[&GrantJson]) -> Markup
     }
 }
 
-/// A digest of the customer's running loans for this purpose, which changes when their values do. It is `None` if there
-/// is no such loan.
-async fn loans_digest(context: &PageContext, peer: &PeerJson, purpose: &str) -> Result<Option<String>, PageError> {
+/// A digest of the customer's running loans for this purpose, which changes when their values do.
+/// It is `None` if there is no such loan.
+async fn loans_digest(
+    context: &PageContext,
+    peer: &PeerJson,
+    purpose: &str,
+) -> Result<Option<String>, PageError> {
     let mut loans = context.all(ListGrants::new().peer(&peer.id)).await?;
-    loans.retain(|loan| loan.direction == GrantDirection::Held && loan.purpose == purpose && is_running(loan));
+    loans.retain(|loan| {
+        loan.direction == GrantDirection::Held && loan.purpose == purpose && is_running(loan)
+    });
     if loans.is_empty() {
         return Ok(None);
     }
@@ -298,8 +324,8 @@ async fn loans_digest(context: &PageContext, peer: &PeerJson, purpose: &str) -> 
     Ok(Some(format!("{:x}", digest.finish())))
 }
 
-/// Keeps an open screen of values true. They are read again only after a change, since each reading counts as a use.
-/// Once nothing is lent any more, the customer's screen takes its place.
+/// Keeps an open screen of values true. They are read again only after a change, since each reading
+/// counts as a use. Once nothing is lent any more, the customer's screen takes its place.
 async fn refresh_values(context: PageContext, id: String, shown: FormData) -> PageResult {
     if !context.is_refresh() {
         return Ok(go(customer_path(&id)));
@@ -326,15 +352,28 @@ async fn show_values(context: PageContext, id: String, sent: FormData) -> PageRe
         .with("reason", sent.one("reason"))
         .with_some("shown", digest.as_deref());
     let contact = context.call(ShowDealings::new(&peer.id)).await?.contact;
-    let ReadLentJson { values, live, is_cut } =
-        context.call_or_back(ReadLent::new(&peer.id, wanted).reason(sent.one("reason")), &here).await?;
+    let ReadLentJson {
+        values,
+        live,
+        is_cut,
+    } = context
+        .call_or_back(
+            ReadLent::new(&peer.id, wanted).reason(sent.one("reason")),
+            &here,
+        )
+        .await?;
     let is_cut = is_cut || values.len() > VALUES_SHOWN;
     let (mut fields, mut lent_once) = (Vec::new(), BTreeMap::<_, Vec<String>>::new());
     for one in values.into_iter().take(VALUES_SHOWN) {
         if let Some(at) = time(&one.as_of) {
             lent_once.entry(at).or_default().push(one.path.clone());
         }
-        fields.push(FieldJson { path: one.path, r#type: one.r#type, value: one.value, ..FieldJson::default() });
+        fields.push(FieldJson {
+            path: one.path,
+            r#type: one.r#type,
+            value: one.value,
+            ..FieldJson::default()
+        });
     }
     let things = of_fields(&locale(), &things::in_order(&fields));
     context.question(Tab::Customers, &peer.peer).show(html! {
@@ -364,10 +403,19 @@ async fn show_values(context: PageContext, id: String, sent: FormData) -> PageRe
     })
 }
 
-/// What was taken back or has run out, and whether the customer was told that the copies are dropped.
+/// What was taken back or has run out, and whether the customer was told that the copies are
+/// dropped.
 fn ended(name: &str, held: &[&GrantJson], waits_for: &[String]) -> Markup {
-    let ended = Vec::from_iter(held.iter().filter(|grant| !is_running(grant) || !grant.taken_back.is_empty()));
-    let waiting = msg!("page-serve-waits", peer = name, systems = all_names(waits_for), count = waits_for.len());
+    let ended = Vec::from_iter(
+        held.iter()
+            .filter(|grant| !is_running(grant) || !grant.taken_back.is_empty()),
+    );
+    let waiting = msg!(
+        "page-serve-waits",
+        peer = name,
+        systems = all_names(waits_for),
+        count = waits_for.len()
+    );
     html! {
         @if !ended.is_empty() || !waits_for.is_empty() {
             section.part #ended {
@@ -400,7 +448,10 @@ fn ended(name: &str, held: &[&GrantJson], waits_for: &[String]) -> Markup {
 
 /// What the company asked for, and what the customer asks of it.
 fn asked(context: &PageContext, peer: &PeerJson, asks: &[AskJson]) -> Markup {
-    let (ours, mut theirs): (Vec<_>, Vec<_>) = asks.iter().cloned().partition(|ask| ask.direction == AskWay::Out);
+    let (ours, mut theirs): (Vec<_>, Vec<_>) = asks
+        .iter()
+        .cloned()
+        .partition(|ask| ask.direction == AskWay::Out);
     theirs.retain(|ask| ask.state == AskState::Open);
     html! {
         @if !theirs.is_empty() { (needs(&theirs)) }
@@ -431,9 +482,16 @@ fn asked(context: &PageContext, peer: &PeerJson, asks: &[AskJson]) -> Markup {
 /// The company's records about the customer, besides its contact record and its checks.
 fn records(dealings: &DealingsJson, grants: &[GrantJson]) -> Markup {
     let is_shown_above = |first: &FieldJson| {
-        parts(&first.path).0 == allod_api::CHECK_KIND || dealings.contact.iter().any(|field| field.path == first.path)
+        parts(&first.path).0 == allod_api::CHECK_KIND
+            || dealings
+                .contact
+                .iter()
+                .any(|field| field.path == first.path)
     };
-    let others = dealings.records.iter().filter(|fields| fields.first().is_some_and(|first| !is_shown_above(first)));
+    let others = dealings
+        .records
+        .iter()
+        .filter(|fields| fields.first().is_some_and(|first| !is_shown_above(first)));
     html! {
         @if others.clone().next().is_some() || dealings.record_count > dealings.records.len() as u64 {
             section.part #records {
@@ -458,10 +516,16 @@ fn records(dealings: &DealingsJson, grants: &[GrantJson]) -> Markup {
     }
 }
 
-/// What the company lends or gives, while changes go to the customer or where the customer refused it.
+/// What the company lends or gives, while changes go to the customer or where the customer refused
+/// it.
 fn given(peer: &PeerJson, grants: &[GrantJson]) -> Markup {
-    let ours = grants.iter().filter(|grant| grant.direction == GrantDirection::Given);
-    let shown = Vec::from_iter(ours.filter(|grant| is_running(grant) || grant.given_back).take(LINES));
+    let ours = grants
+        .iter()
+        .filter(|grant| grant.direction == GrantDirection::Given);
+    let shown = Vec::from_iter(
+        ours.filter(|grant| is_running(grant) || grant.given_back)
+            .take(LINES),
+    );
     html! {
         @if !shown.is_empty() {
             section.part #given {

@@ -1,6 +1,8 @@
 //! Screens that link one of a company's records to a customer, or unlink it.
 
-use allod_api::{LinkRecord, RecordLinkJson, RecordLinkState, SetFields, SetItemJson, ShowPeer, ShowRecordLink};
+use allod_api::{
+    LinkRecord, RecordLinkJson, RecordLinkState, SetFields, SetItemJson, ShowPeer, ShowRecordLink,
+};
 use allod_messages::things;
 use allod_protocol::operations::customer_list::NUMBER;
 use itertools::Itertools;
@@ -9,22 +11,28 @@ use maud::{Markup, html};
 use crate::{
     domain::identity,
     framework::{
-        Field, FormData, Locale, PageContext, PageError, PageResult, Routes, Tab, bdi, customer_path, parts::*,
-        record_path,
+        Field, FormData, Locale, PageContext, PageError, PageResult, Routes, Tab, bdi,
+        customer_path, parts::*, record_path,
     },
 };
 
 const LINK: &str = "/customer-list/link";
 
 pub fn routes() -> Routes {
-    Routes::new().get_post(LINK, confirm, link).post("/customer-list/unlink", unlink)
+    Routes::new()
+        .get_post(LINK, confirm, link)
+        .post("/customer-list/unlink", unlink)
 }
 
 /// One sentence about how a record stands, with a link to its customer.
 fn standing(link: &RecordLinkJson) -> Markup {
     let customer = link.person.as_ref().zip(link.who.as_ref());
-    let customer = html! { @if let Some((id, name)) = customer { (name_link(customer_path(id), name)) } };
-    say(msg!(format!("customer-list-is-{}", link.state), peer = customer))
+    let customer =
+        html! { @if let Some((id, name)) = customer { (name_link(customer_path(id), name)) } };
+    say(msg!(
+        format!("customer-list-is-{}", link.state),
+        peer = customer
+    ))
 }
 
 /// The button that links a record to the customer whose number it carries.
@@ -40,7 +48,11 @@ fn offer(context: &PageContext, record: &str, title: &str, link: &RecordLinkJson
 }
 
 /// The part of a company's record that says whom it is linked to, and changes that.
-pub async fn section(context: &PageContext, record: &str, title: &str) -> Result<Markup, PageError> {
+pub async fn section(
+    context: &PageContext,
+    record: &str,
+    title: &str,
+) -> Result<Markup, PageError> {
     let link = context.call(ShowRecordLink::new(record)).await?;
     Ok(html! {
         section.part #link {
@@ -85,40 +97,54 @@ async fn confirm(context: PageContext, asked: FormData) -> PageResult {
         return Ok(context.tell(&up, "customer-list-type-who"));
     }
     let peer = context.call_or_back(ShowPeer::new(who), &up).await?;
-    let values = things::in_order(&fields).iter().map(|field| things::value(&locale(), field)).join(" · ");
-    context.question(Tab::Data, "customer-list-choose").show(html! {
-        (back(&up, "customer-list-back"))
-        div.top {
-            h1 { (say_about("customer-list-confirm", &peer.peer)) }
-            p.lead.yours { (bdi(&things::shortened(&values))) }
-            p {
-                (msg!("customer-list-since", day = locale().day(&peer.since))) " "
-                (identity(&peer))
+    let values = things::in_order(&fields)
+        .iter()
+        .map(|field| things::value(&locale(), field))
+        .join(" · ");
+    context
+        .question(Tab::Data, "customer-list-choose")
+        .show(html! {
+            (back(&up, "customer-list-back"))
+            div.top {
+                h1 { (say_about("customer-list-confirm", &peer.peer)) }
+                p.lead.yours { (bdi(&things::shortened(&values))) }
+                p {
+                    (msg!("customer-list-since", day = locale().day(&peer.since))) " "
+                    (identity(&peer))
+                }
             }
-        }
-        section.note {
-            @if peer.self_named && who == peer.peer { (bold_line("customer-list-own-name")) }
-            (paragraph("customer-list-link-what"))
-        }
-        (context.confirm(
-            LINK,
-            &[("record", record), ("customer", &peer.id)],
-            "customer-list-link",
-            &up,
-            "page-not-now",
-        ))
-    })
+            section.note {
+                @if peer.self_named && who == peer.peer { (bold_line("customer-list-own-name")) }
+                (paragraph("customer-list-link-what"))
+            }
+            (context.confirm(
+                LINK,
+                &[("record", record), ("customer", &peer.id)],
+                "customer-list-link",
+                &up,
+                "page-not-now",
+            ))
+        })
 }
 
 async fn link(context: PageContext, sent: FormData) -> PageResult {
     let then = record_path(sent.one("record"));
-    context.call_or_back(LinkRecord::new(sent.one("record"), sent.one("customer")), &then).await?;
+    context
+        .call_or_back(
+            LinkRecord::new(sent.one("record"), sent.one("customer")),
+            &then,
+        )
+        .await?;
     Ok(context.done(&then, "customer-list-linked-one"))
 }
 
 async fn unlink(context: PageContext, sent: FormData) -> PageResult {
     let record = sent.one("record");
-    let item = SetItemJson { path: record.to_owned(), about: Some("nobody".to_owned()), ..SetItemJson::default() };
+    let item = SetItemJson {
+        path: record.to_owned(),
+        about: Some("nobody".to_owned()),
+        ..SetItemJson::default()
+    };
     context.call(SetFields::new(vec![item])).await?;
     Ok(context.done(record_path(record), "customer-list-unlinked-one"))
 }

@@ -1,10 +1,12 @@
-//! A company's screens of its customers: the table with its search, what they did, and the downloads.
+//! A company's screens of its customers: the table with its search, what they did, and the
+//! downloads.
 
 pub(crate) mod news;
 
 use allod_api::{
-    CustomerFileJson, CustomerNameJson, CustomerTableJson, DownloadCustomers, DownloadRequest, ForgetDownload,
-    ListCustomers, ListDownloads, ListedCustomerJson, ListedLoanJson, OptionalWord, ShowCustomerNews, Url,
+    CustomerFileJson, CustomerNameJson, CustomerTableJson, DownloadCustomers, DownloadRequest,
+    ForgetDownload, ListCustomers, ListDownloads, ListedCustomerJson, ListedLoanJson, OptionalWord,
+    ShowCustomerNews, Url,
 };
 use allod_messages::{
     customers::{deed, labels, name, purpose_name, recorded_name},
@@ -21,8 +23,8 @@ use self::news::{deeds, gone_button, still_reading, why_to_delete};
 use crate::{
     computer::places::for_a_company,
     framework::{
-        FormData, LINES, PageContext, PageResult, Routes, Select, Tab, bdi, company_places, customer_path, go, marked,
-        on_shard, parts::*, time,
+        FormData, LINES, PageContext, PageResult, Routes, Select, Tab, bdi, company_places,
+        customer_path, go, marked, on_shard, parts::*, time,
     },
 };
 
@@ -44,9 +46,14 @@ async fn table(context: PageContext, asked: FormData) -> PageResult {
     if purpose.is_some() && context.is_refresh() {
         return refresh_values(&context, &asked).await;
     }
-    let request =
-        ListCustomers::new().search(search).purpose(purpose).limit(LINES).after(context.skipped().to_string());
-    let table = context.call_or_back(request.so_far(true), "/customers").await?;
+    let request = ListCustomers::new()
+        .search(search)
+        .purpose(purpose)
+        .limit(LINES)
+        .after(context.skipped().to_string());
+    let table = context
+        .call_or_back(request.so_far(true), "/customers")
+        .await?;
     let count = table.found;
     let title = match (search, purpose) {
         (Some(words), _) => msg!("customers-found", count, words),
@@ -54,7 +61,11 @@ async fn table(context: PageContext, asked: FormData) -> PageResult {
         (None, None) => msg!("customers-title", count),
     };
     let title = context.counted(count, title);
-    let is_empty = count == 0 && search.is_none() && purpose.is_none() && context.is_complete() && !table.partial;
+    let is_empty = count == 0
+        && search.is_none()
+        && purpose.is_none()
+        && context.is_complete()
+        && !table.partial;
     let refresh = purpose.map(|purpose| refresh_url(purpose, &table.items));
     context.screen(Tab::Customers, "page-place-customers").show(html! {
         div.top data-refresh=[refresh.as_ref().map(Url::as_str)] {
@@ -95,15 +106,23 @@ async fn table(context: PageContext, asked: FormData) -> PageResult {
 /// The address at which the script asks whether the values in these rows are out of date.
 fn refresh_url(purpose: &str, rows: &[ListedCustomerJson]) -> Url {
     let url = Url::new("/customers").with("purpose", purpose);
-    rows.iter().fold(url, |url, row| url.with(&row.who.person, &last_activity(row)))
+    rows.iter().fold(url, |url, row| {
+        url.with(&row.who.person, &last_activity(row))
+    })
 }
 
-/// Leaves a table of values for the one without them, once a customer in it has changed or taken back something.
-/// Reading the values again would count as a use of everybody's.
+/// Leaves a table of values for the one without them, once a customer in it has changed or taken
+/// back something. Reading the values again would count as a use of everybody's.
 async fn refresh_values(context: &PageContext, shown: &FormData) -> PageResult {
     // Those who did something last are listed first.
-    let latest = context.call(ListCustomers::new().limit(LINES).so_far(true)).await?;
-    let is_outdated = |row: &ListedCustomerJson| shown.some(&row.who.person).is_some_and(|at| at != last_activity(row));
+    let latest = context
+        .call(ListCustomers::new().limit(LINES).so_far(true))
+        .await?;
+    let is_outdated = |row: &ListedCustomerJson| {
+        shown
+            .some(&row.who.person)
+            .is_some_and(|at| at != last_activity(row))
+    };
     if latest.items.iter().any(is_outdated) {
         return Ok(go("/customers"));
     }
@@ -112,7 +131,10 @@ async fn refresh_values(context: &PageContext, shown: &FormData) -> PageResult {
 
 /// When a customer last did something, in milliseconds.
 fn last_activity(row: &ListedCustomerJson) -> String {
-    row.last.as_ref().map_or(0, |deed| deed.at.0.as_millis()).to_string()
+    row.last
+        .as_ref()
+        .map_or(0, |deed| deed.at.0.as_millis())
+        .to_string()
 }
 
 fn search_form(purposes: &[String], search: Option<&str>, chosen: Option<&str>) -> Markup {
@@ -170,7 +192,8 @@ fn row(one: &ListedCustomerJson) -> Markup {
     }
 }
 
-/// A customer's name as a link to their screen. The company's own record comes before what they call themselves.
+/// A customer's name as a link to their screen. The company's own record comes before what they
+/// call themselves.
 fn named(one: &ListedCustomerJson) -> Markup {
     let (who, recorded) = (&one.who, recorded_name(one));
     html! {
@@ -189,24 +212,46 @@ fn named(one: &ListedCustomerJson) -> Markup {
 
 /// How to reach a customer, by the company's own record.
 fn own_values(fields: &serde_json::Value) -> Markup {
-    let line = |names: &[&str]| names.iter().map(|name| text_in(fields, name)).filter(|one| !one.is_empty()).join(" ");
-    let lines = [line(&["street"]), line(&["postcode", "city"]), line(&["email"]), line(&["phone"])];
+    let line = |names: &[&str]| {
+        names
+            .iter()
+            .map(|name| text_in(fields, name))
+            .filter(|one| !one.is_empty())
+            .join(" ")
+    };
+    let lines = [
+        line(&["street"]),
+        line(&["postcode", "city"]),
+        line(&["email"]),
+        line(&["phone"]),
+    ];
     html! { @for line in lines.iter().filter(|line| !line.is_empty()) { p.small { (bdi(&things::shortened(line))) } } }
 }
 
 fn lent(loan: &ListedLoanJson) -> Markup {
-    let written = loan
-        .values
-        .iter()
-        .map(|one| (&one.selector, things::written(&locale(), &one.selector, one.r#type.as_str(), &one.value)));
+    let written = loan.values.iter().map(|one| {
+        (
+            &one.selector,
+            things::written(&locale(), &one.selector, one.r#type.as_str(), &one.value),
+        )
+    });
     let values = written.into_group_map();
     let field = |selector: &String| {
-        let rest = if things::is_column(selector) { "…" } else { "" };
-        values.get(selector).map(|texts| things::text_field(texts.join(", ") + rest))
+        let rest = if things::is_column(selector) {
+            "…"
+        } else {
+            ""
+        };
+        values
+            .get(selector)
+            .map(|texts| things::text_field(texts.join(", ") + rest))
     };
     let fields: Vec<_> = loan.selectors.iter().map(field).collect();
     let selectors = loan.selectors.iter().map(String::as_str);
-    let things = things::gather(&locale(), selectors.zip(fields.iter().map(Option::as_ref)).collect());
+    let things = things::gather(
+        &locale(),
+        selectors.zip(fields.iter().map(Option::as_ref)).collect(),
+    );
     html! {
         @if values.is_empty() {
             p { (some_names(labels(&locale(), &loan.selectors))) }
@@ -252,14 +297,24 @@ fn download_form(
 
 async fn download(context: PageContext, sent: FormData) -> PageResult {
     let [search, purpose] = ["q", "purpose"].map(|name| sent.some(name).map(str::to_owned));
-    let body = DownloadRequest { search, purpose, file: None, lang: Some(lang().as_str().to_owned()) };
-    let CustomerFileJson { recorded, csv } = context.call_or_back(DownloadCustomers { body }, "/downloads").await?;
+    let body = DownloadRequest {
+        search,
+        purpose,
+        file: None,
+        lang: Some(lang().as_str().to_owned()),
+    };
+    let CustomerFileJson { recorded, csv } = context
+        .call_or_back(DownloadCustomers { body }, "/downloads")
+        .await?;
     Ok(attachment(&recorded.file, "text/csv; charset=utf-8", csv))
 }
 
 async fn downloads(context: PageContext) -> PageResult {
     let all = context.items(ListDownloads::new()).await?;
-    let due = all.iter().filter(|download| !download.delete_for.is_empty()).count();
+    let due = all
+        .iter()
+        .filter(|download| !download.delete_for.is_empty())
+        .count();
     let title = msg!("downloads-title", due, count = all.len());
     context.screen(Tab::Customers, "page-place-downloads").show(html! {
         div.top {
@@ -292,7 +347,11 @@ async fn downloads(context: PageContext) -> PageResult {
 
 async fn gone(context: PageContext, id: String) -> PageResult {
     context.call(ForgetDownload::new(&id)).await?;
-    let said = if context.is_complete() { "downloads-forgotten" } else { "downloads-forgotten-partly" };
+    let said = if context.is_complete() {
+        "downloads-forgotten"
+    } else {
+        "downloads-forgotten-partly"
+    };
     Ok(context.done(context.query.then(), said))
 }
 

@@ -2,7 +2,10 @@
 
 use std::time::Duration;
 
-use allod_api::{BACKUP_KEEP_DAYS, BACKUP_RECENT_DAYS, BackupsJson, ScheduleBackups, ShowBackups, StopBackups, Text};
+use allod_api::{
+    BACKUP_KEEP_DAYS, BACKUP_RECENT_DAYS, BackupsJson, ScheduleBackups, ShowBackups, StopBackups,
+    Text,
+};
 use allod_client::ClientError;
 use allod_formats::time_text;
 use allod_messages::Message;
@@ -10,14 +13,18 @@ use allod_platform::shell::typed_path;
 use allod_protocol::model::time::Timestamp;
 use maud::{Markup, Render, html};
 
-use crate::framework::{Field, FormData, Item, PageContext, PageResult, Rank, Reader, Routes, go, parts::*, time};
+use crate::framework::{
+    Field, FormData, Item, PageContext, PageResult, Rank, Reader, Routes, go, parts::*, time,
+};
 
 const HERE: &str = "/settings#copies";
 /// A disk that is only sometimes plugged in is no news for this many days.
 const QUIET_DAYS: u32 = 3;
 
 pub fn routes() -> Routes {
-    Routes::new().post("/settings/copies", set).post("/settings/copies/stop", stop)
+    Routes::new()
+        .post("/settings/copies", set)
+        .post("/settings/copies/stop", stop)
 }
 
 fn problem(backups: &BackupsJson) -> Option<Message> {
@@ -26,7 +33,10 @@ fn problem(backups: &BackupsJson) -> Option<Message> {
 }
 
 fn restored(backups: &BackupsJson) -> Option<Message> {
-    Some(msg!("backups-restored", folder = backups.before_restore.as_ref()?))
+    Some(msg!(
+        "backups-restored",
+        folder = backups.before_restore.as_ref()?
+    ))
 }
 
 pub fn setting(context: &PageContext, backups: &BackupsJson) -> Markup {
@@ -51,17 +61,26 @@ pub fn setting(context: &PageContext, backups: &BackupsJson) -> Markup {
 }
 
 async fn set(context: PageContext, sent: FormData) -> PageResult {
-    let Some(typed) = sent.some("folder") else { return Ok(go(HERE)) };
+    let Some(typed) = sent.some("folder") else {
+        return Ok(go(HERE));
+    };
     let folder = typed_path(typed).display().to_string();
     let keep = context.call(ShowBackups::new()).await?.keep;
-    context.call_or_back(ScheduleBackups { folder, keep }, "/settings").await?;
+    context
+        .call_or_back(ScheduleBackups { folder, keep }, "/settings")
+        .await?;
     Ok(context.done("/settings", "backups-page-saved"))
 }
 
 /// Takes the folder that was typed during setup, if one was, and says what became of it.
 pub async fn begin(context: &PageContext, typed: Option<&str>) -> Markup {
-    let Some(folder) = typed.map(typed_path) else { return Markup::default() };
-    match context.try_call(ScheduleBackups::new(folder.display().to_string())).await {
+    let Some(folder) = typed.map(typed_path) else {
+        return Markup::default();
+    };
+    match context
+        .try_call(ScheduleBackups::new(folder.display().to_string()))
+        .await
+    {
         Ok(backups) => html! {
             " " (say("backups-page-saved"))
             @if backups.same_disk { " " (say("backups-same-disk")) }
@@ -72,19 +91,27 @@ pub async fn begin(context: &PageContext, typed: Option<&str>) -> Markup {
     }
 }
 
-/// Today's note that there is no recent backup. A company's database has backups of its own, and a demo needs none.
+/// Today's note that there is no recent backup. A company's database has backups of its own, and a
+/// demo needs none.
 pub async fn reminder(context: &PageContext) -> Markup {
     if context.page.host().is_demo() {
         return Markup::default();
     }
     let backups = context.try_call(ShowBackups::new()).await.ok();
-    let is_at_market = |backups: &BackupsJson| backups.market.as_ref().is_some_and(|kept| kept.is_kept_up());
+    let is_at_market = |backups: &BackupsJson| {
+        backups
+            .market
+            .as_ref()
+            .is_some_and(|kept| kept.is_kept_up())
+    };
     let last = backups
         .filter(|backups| !context.page.host().is_of_shard() && !is_at_market(backups))
         .map(|backups| time(&backups.last));
     let said = match last {
         Some(None) => say("backups-today-none"),
-        Some(Some(at)) if is_older(at, BACKUP_RECENT_DAYS) => say(msg!("backups-today-old", day = at)),
+        Some(Some(at)) if is_older(at, BACKUP_RECENT_DAYS) => {
+            say(msg!("backups-today-old", day = at))
+        }
         _ => return Markup::default(),
     };
     reminder_note(said)
@@ -102,7 +129,10 @@ async fn stop(context: PageContext) -> PageResult {
 /// Says until when the daily backups may hold what is removed now.
 pub async fn holding(context: &PageContext) -> Option<Markup> {
     let backups = context.try_call(ShowBackups::new()).await.ok()?;
-    Some(term_item(msg!("backups-hold", day = time(&backups.holds_until)?)))
+    Some(term_item(msg!(
+        "backups-hold",
+        day = time(&backups.holds_until)?
+    )))
 }
 
 /// Returns a news item if the daily backups have failed for some days, or were ended by a restore.
@@ -110,7 +140,12 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let backups = reader.call(ShowBackups::new()).await?;
     let is_old = time(&backups.last).is_none_or(|at| is_older(at, QUIET_DAYS));
     let item = |why| Item::new(Rank::Waits, "backups-page-failing", HERE, why).lasting();
-    Ok(Vec::from_iter(problem(&backups).filter(|_| is_old).or_else(|| restored(&backups)).map(item)))
+    Ok(Vec::from_iter(
+        problem(&backups)
+            .filter(|_| is_old)
+            .or_else(|| restored(&backups))
+            .map(item),
+    ))
 }
 
 fn is_older(at: Timestamp, days: u32) -> bool {

@@ -20,10 +20,16 @@ pub fn link(fingerprint: &str) -> String {
 
 /// A stranger wrote the file, so the browser must never show it as one of our screens.
 pub async fn download(context: PageContext, fingerprint: String) -> PageResult {
-    let download = context.client.download(DownloadFile::new(fingerprint)).await;
+    let download = context
+        .client
+        .download(DownloadFile::new(fingerprint))
+        .await;
     let download = download.map_err(|error| context.trouble(&error))?;
     let headers = [CONTENT_TYPE, CONTENT_LENGTH, CONTENT_DISPOSITION].map(|name| {
-        let value = download.header(name.as_str()).unwrap_or_default().to_owned();
+        let value = download
+            .header(name.as_str())
+            .unwrap_or_default()
+            .to_owned();
         (name, value)
     });
     Ok((headers, download.into_body()).into_response())

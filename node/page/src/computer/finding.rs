@@ -1,10 +1,11 @@
-//! Screens that add companies to the register from mail and payments, from the public list, or by hand.
+//! Screens that add companies to the register from mail and payments, from the public list, or by
+//! hand.
 
 use std::cmp::Reverse;
 
 use allod_api::{
-    AddCompany, CNIL, CompanyJson, KnownBy, ListKinds, NoteCompany, RemoveCompany, SearchDirectory, ShowDirectoryLists,
-    Text, UpdateDirectory, Url,
+    AddCompany, CNIL, CompanyJson, KnownBy, ListKinds, NoteCompany, RemoveCompany, SearchDirectory,
+    ShowDirectoryLists, Text, UpdateDirectory, Url,
 };
 use allod_client::{ClientError, imports::survey::send_survey};
 use allod_core::country;
@@ -17,8 +18,8 @@ use super::importing::LastUpload;
 use crate::{
     computer::{companies, places::back_to_companies, search::hits},
     framework::{
-        Choice, Field, FormData, PageContext, PageResult, Routes, Tab, TextArea, bdi, company_path, get, go, late,
-        locked, own_detail, own_details, parts::*, set_own_detail,
+        Choice, Field, FormData, PageContext, PageResult, Routes, Tab, TextArea, bdi, company_path,
+        get, go, late, locked, own_detail, own_details, parts::*, set_own_detail,
     },
     server::Upload,
 };
@@ -28,7 +29,10 @@ const PAID_SHOWN: usize = 8;
 
 pub fn routes() -> Routes {
     Routes::new()
-        .route("/companies/find", get(find).post(read_mail).layer(DefaultBodyLimit::disable()))
+        .route(
+            "/companies/find",
+            get(find).post(read_mail).layer(DefaultBodyLimit::disable()),
+        )
         .get_post("/companies/found", found, keep)
         .get_post("/companies/search", search, update)
         .get_post("/companies/add", ask_to_add, add)
@@ -36,7 +40,10 @@ pub fn routes() -> Routes {
 
 async fn find(context: PageContext) -> PageResult {
     let kinds = context.items(ListKinds::new()).await?;
-    let payments = kinds.iter().find(|kind| kind.kind == "transaction").map_or(0, |kind| kind.records);
+    let payments = kinds
+        .iter()
+        .find(|kind| kind.kind == "transaction")
+        .map_or(0, |kind| kind.records);
     context.question(Tab::Companies, "page-find-title").show(html! {
         (back_to_companies())
         form.stack method="post" enctype="multipart/form-data" action=(context.to("/companies/find")) {
@@ -63,7 +70,12 @@ async fn find(context: PageContext) -> PageResult {
 }
 
 async fn read_mail(context: PageContext, form: Request) -> PageResult {
-    let Upload { files, mail, stopped, .. } = Upload::read(form).await;
+    let Upload {
+        files,
+        mail,
+        stopped,
+        ..
+    } = Upload::read(form).await;
     if let Some((name, survey)) = mail {
         send_survey(context.page.client(), &name, &survey, None, false)
             .await
@@ -80,7 +92,10 @@ async fn read_mail(context: PageContext, form: Request) -> PageResult {
 }
 
 async fn found(context: PageContext) -> PageResult {
-    let known = companies::without_allod(&context).await?.into_iter().filter(|one| !one.shop);
+    let known = companies::without_allod(&context)
+        .await?
+        .into_iter()
+        .filter(|one| !one.shop);
     let (paid, mut writing): (Vec<_>, Vec<_>) = known.partition(|one| one.bank.is_some());
     writing.retain(|one| !one.mail.is_empty());
     let count = paid.len() + writing.len();
@@ -143,19 +158,34 @@ async fn found(context: PageContext) -> PageResult {
 }
 
 async fn keep(context: PageContext, sent: FormData) -> PageResult {
-    let kept = if sent.has("none") { Vec::new() } else { sent.all("kept") };
-    for name in sent.all("shown").into_iter().filter(|name| !kept.contains(name)) {
+    let kept = if sent.has("none") {
+        Vec::new()
+    } else {
+        sent.all("kept")
+    };
+    for name in sent
+        .all("shown")
+        .into_iter()
+        .filter(|name| !kept.contains(name))
+    {
         context.call(RemoveCompany::new(name)).await?;
     }
     context.say_next(succeeded(msg!("page-found-kept", count = kept.len())));
-    let Ok(skipped) = sent.one("skipped").parse::<u32>() else { return Ok(go("/companies")) };
-    Ok(go(format!("/companies/found?skip={}", skipped as usize + kept.len())))
+    let Ok(skipped) = sent.one("skipped").parse::<u32>() else {
+        return Ok(go("/companies"));
+    };
+    Ok(go(format!(
+        "/companies/found?skip={}",
+        skipped as usize + kept.len()
+    )))
 }
 
-/// Passes on `q`, which is searched in the public list, and `name`, the company of the register whose address is looked
-/// for.
+/// Passes on `q`, which is searched in the public list, and `name`, the company of the register
+/// whose address is looked for.
 fn with_search(context: &PageContext, path: &str) -> Url {
-    Url::new(path).with("q", context.query.exact("q")).with("name", context.query.exact("name"))
+    Url::new(path)
+        .with("q", context.query.exact("q"))
+        .with("name", context.query.exact("name"))
 }
 
 async fn search(context: PageContext, wanted: FormData) -> PageResult {
@@ -166,7 +196,10 @@ async fn search(context: PageContext, wanted: FormData) -> PageResult {
         true => say_text("page-directory-search"),
         false => say_text(msg!("page-companies-found", count = list.found, words)),
     };
-    let (day, lists) = (locale().day(&list.date), context.call(ShowDirectoryLists::new()).await?);
+    let (day, lists) = (
+        locale().day(&list.date),
+        context.call(ShowDirectoryLists::new()).await?,
+    );
     let card = own_details(&context).await?;
     let country = own_detail(&card, "country");
     let may_be_french = country.is_empty() || country::code(country) == Some("fr");
@@ -234,7 +267,9 @@ async fn update(context: PageContext, sent: FormData) -> PageResult {
     }
     let from = sent.some("from").filter(|from| *from == CNIL);
     let back = with_search(&context, "/companies/search");
-    context.call_or_back(UpdateDirectory::new().from(from), &back).await?;
+    context
+        .call_or_back(UpdateDirectory::new().from(from), &back)
+        .await?;
     Ok(go(back))
 }
 
@@ -242,8 +277,15 @@ async fn ask_to_add(context: PageContext, wanted: FormData) -> PageResult {
     let (words, name) = (wanted.exact("q"), wanted.exact("name"));
     let (company, [email, address, web]) = match wanted.one("pick").parse() {
         Ok(place) => {
-            let picked = context.call(SearchDirectory::new().q(words)).await?.items.into_iter().nth(place);
-            picked.map(|one| (one.company, [one.email, one.address, one.web])).unwrap_or_default()
+            let picked = context
+                .call(SearchDirectory::new().q(words))
+                .await?
+                .items
+                .into_iter()
+                .nth(place);
+            picked
+                .map(|one| (one.company, [one.email, one.address, one.web]))
+                .unwrap_or_default()
         }
         _ if name.is_empty() => (words.to_owned(), Default::default()),
         _ => {
@@ -251,7 +293,11 @@ async fn ask_to_add(context: PageContext, wanted: FormData) -> PageResult {
             (who.company, [who.email, who.address, who.web])
         }
     };
-    let shown = if name.is_empty() { company } else { companies::read(&context, name).await?.who.company };
+    let shown = if name.is_empty() {
+        company
+    } else {
+        companies::read(&context, name).await?.who.company
+    };
     let filled = FormData::of(&[
         ("known", name),
         ("name", &shown),
@@ -265,11 +311,20 @@ async fn ask_to_add(context: PageContext, wanted: FormData) -> PageResult {
 /// The form for a new company, or for the address of the one in `known`.
 fn add_form(context: &PageContext, sent: &FormData, wrong: &str) -> PageResult {
     let known = sent.one("known");
-    let field = |name, id, kind| Field { kind, ..Field::text(name, id, sent.one(name)) }.checked(name == wrong);
+    let field = |name, id, kind| {
+        Field {
+            kind,
+            ..Field::text(name, id, sent.one(name))
+        }
+        .checked(name == wrong)
+    };
     let shown = sent.one_or("name", known);
     let (title, up) = match known {
         "" => (say_text("page-register-add-title"), "/companies".to_owned()),
-        name => (say_text(msg!("page-register-write", name = shown)), company_path(name)),
+        name => (
+            say_text(msg!("page-register-write", name = shown)),
+            company_path(name),
+        ),
     };
     context.question(Tab::Companies, &title).show(html! {
         (back(&up, if known.is_empty() { say("page-place-companies") } else { bdi(shown) }))
@@ -302,19 +357,32 @@ fn add_form(context: &PageContext, sent: &FormData, wrong: &str) -> PageResult {
 async fn add(mut context: PageContext, sent: FormData) -> PageResult {
     let is_new = sent.one("known").is_empty();
     let name = sent.one(if is_new { "name" } else { "known" });
-    // The form for a new company did not show what may be known under that name, so it clears nothing.
-    let [email, address, web] =
-        ["email", "address", "web"].map(|way| Some(sent.one(way)).filter(|text| !is_new || !text.is_empty()));
-    let mut added = context.try_call(AddCompany::new(name).email(email).address(address).web(web)).await;
-    let has: Vec<&str> = sent.one("has").lines().filter(|line| !line.trim().is_empty()).collect();
+    // The form for a new company did not show what may be known under that name, so it clears
+    // nothing.
+    let [email, address, web] = ["email", "address", "web"]
+        .map(|way| Some(sent.one(way)).filter(|text| !is_new || !text.is_empty()));
+    let mut added = context
+        .try_call(AddCompany::new(name).email(email).address(address).web(web))
+        .await;
+    let has: Vec<&str> = sent
+        .one("has")
+        .lines()
+        .filter(|line| !line.trim().is_empty())
+        .collect();
     if let Ok(company) = &added
         && !has.is_empty()
     {
-        added = context.try_call(NoteCompany::new(&company.who.id, has)).await;
+        added = context
+            .try_call(NoteCompany::new(&company.who.id, has))
+            .await;
     }
     match added {
         Ok(CompanyJson { who, .. }) => {
-            let id = if is_new { "companies-added" } else { "companies-noted" };
+            let id = if is_new {
+                "companies-added"
+            } else {
+                "companies-noted"
+            };
             Ok(context.done(company_path(&who.handle), msg!(id, name = &who.company)))
         }
         Err(ClientError::Answered(error)) if error.code == Code::Usage => {

@@ -1,8 +1,8 @@
 //! Screens of the first visit, which create a home with a passphrase and a recovery phrase.
 //!
-//! No node runs yet, so these screens make the home themselves, as `init` does. The home stays marked as unfinished
-//! until three of the 24 words are typed back, and the words are in memory only until then. The node then starts in the
-//! same process, with the chosen passphrase.
+//! No node runs yet, so these screens make the home themselves, as `init` does. The home stays
+//! marked as unfinished until three of the 24 words are typed back, and the words are in memory
+//! only until then. The node then starts in the same process, with the chosen passphrase.
 
 mod trial;
 
@@ -30,7 +30,10 @@ use zeroize::Zeroizing;
 
 use crate::{
     computer::{daily_backups, importing::import_trial, restart},
-    framework::{Field, FormData, Locale, Page, PageContext, PageResult, Routes, document::bare, get, go, parts::*},
+    framework::{
+        Field, FormData, Locale, Page, PageContext, PageResult, Routes, document::bare, get, go,
+        parts::*,
+    },
     recovery::{self, three_of_24, why_failed},
     screens::today::address_fields,
     server::first_visit::Stage,
@@ -44,13 +47,23 @@ pub fn routes() -> Routes {
         .get_post("/first", language, speak)
         .get_post("/first/who", who, answered)
         .get_post("/first/name", name, named)
-        .route("/first/try", get(trial::show).post(trial::read).layer(DefaultBodyLimit::disable()))
+        .route(
+            "/first/try",
+            get(trial::show)
+                .post(trial::read)
+                .layer(DefaultBodyLimit::disable()),
+        )
         .post("/first/try/drop", trial::drop_file)
         .get_post("/first/passphrase", passphrase, chosen)
         .get("/first/words", words)
         .get_post("/first/check", check, checked)
         .get("/first/details", details)
-        .route("/first/restore", get(ask_to_restore).post(restore).layer(DefaultBodyLimit::max(BACKUP_MAX_BYTES)))
+        .route(
+            "/first/restore",
+            get(ask_to_restore)
+                .post(restore)
+                .layer(DefaultBodyLimit::max(BACKUP_MAX_BYTES)),
+        )
 }
 
 fn screen(title: impl Title, content: &Markup) -> Response {
@@ -74,7 +87,9 @@ async fn language(context: PageContext) -> Response {
     if !is_asking(&context) {
         return go("/first/words");
     }
-    let locales: Vec<_> = Lang::iter().map(|lang| (lang.as_str(), Locale::new(lang))).collect();
+    let locales: Vec<_> = Lang::iter()
+        .map(|lang| (lang.as_str(), Locale::new(lang)))
+        .collect();
     let content = html! {
         div.top { h1 { "Hello. " span lang="fr" { "Bonjour." } } }
         form.sides.even method="post" action=(context.to("/first")) {
@@ -106,7 +121,11 @@ async fn language(context: PageContext) -> Response {
 
 async fn speak(context: PageContext, sent: FormData) -> Response {
     context.page.host().speak(sent.lang());
-    go(if sent.has("restore") { "/first/restore" } else { "/first/who" })
+    go(if sent.has("restore") {
+        "/first/restore"
+    } else {
+        "/first/who"
+    })
 }
 
 async fn who(context: PageContext) -> Response {
@@ -179,7 +198,11 @@ async fn named(context: PageContext, sent: FormData) -> Response {
         (Stage::Asking { .. }, None) => return context.tell("/first/name", "page-first-name-none"),
         _ => {}
     }
-    go(if sent.has("try") { "/first/try" } else { "/first/passphrase" })
+    go(if sent.has("try") {
+        "/first/try"
+    } else {
+        "/first/passphrase"
+    })
 }
 
 async fn passphrase(context: PageContext) -> Response {
@@ -221,12 +244,31 @@ async fn chosen(context: PageContext, sent: FormData) -> Response {
 /// Creates the home, still marked as unfinished. Sending the form twice creates only one.
 fn make(page: &Page, passphrase: Zeroizing<String>, keyring: bool) -> Result<(), Failure> {
     let mut stage = page.first().stage();
-    let Stage::Asking { name, .. } = &*stage else { return Ok(()) };
+    let Stage::Asking { name, .. } = &*stage else {
+        return Ok(());
+    };
     let (home, name) = (page.home().to_owned(), name.clone());
-    let kind = if page.is_company() { NodeKind::Vendor } else { NodeKind::Person };
-    let (home, shown) = init::begin(InitOptions { home, name, kind, passphrase: Some(passphrase.clone()) })?;
+    let kind = if page.is_company() {
+        NodeKind::Vendor
+    } else {
+        NodeKind::Person
+    };
+    let (home, shown) = init::begin(InitOptions {
+        home,
+        name,
+        kind,
+        passphrase: Some(passphrase.clone()),
+    })?;
     if let Stage::Asking { made, .. } = mem::take(&mut *stage) {
-        *stage = Stage::Words { asked: three_of_24(), keyring, folder: String::new(), home, shown, passphrase, made };
+        *stage = Stage::Words {
+            asked: three_of_24(),
+            keyring,
+            folder: String::new(),
+            home,
+            shown,
+            passphrase,
+            made,
+        };
     }
     Ok(())
 }
@@ -274,11 +316,26 @@ async fn check(context: PageContext) -> Response {
 async fn checked(context: PageContext, sent: FormData) -> Response {
     let passed = {
         let mut stage = context.page.first().stage();
-        let Stage::Words { asked, shown, folder, .. } = &mut *stage else { return go("/") };
+        let Stage::Words {
+            asked,
+            shown,
+            folder,
+            ..
+        } = &mut *stage
+        else {
+            return go("/");
+        };
         sent.one("folder").clone_into(folder);
         recovery::are_right(&shown.phrase, *asked, &sent).then(|| mem::take(&mut *stage))
     };
-    let Some(Stage::Words { home, passphrase, made, keyring, .. }) = passed else {
+    let Some(Stage::Words {
+        home,
+        passphrase,
+        made,
+        keyring,
+        ..
+    }) = passed
+    else {
         return context.tell("/first/check", "page-first-check-wrong");
     };
     if let Err(failure) = home.finish() {
@@ -306,7 +363,11 @@ async fn checked(context: PageContext, sent: FormData) -> Response {
 }
 
 /// Hands the passphrase to the process that waits for it, and waits for the node.
-async fn start(context: &PageContext, made: oneshot::Sender<Option<Zeroizing<String>>>, passphrase: Zeroizing<String>) {
+async fn start(
+    context: &PageContext,
+    made: oneshot::Sender<Option<Zeroizing<String>>>,
+    passphrase: Zeroizing<String>,
+) {
     context.page.settle();
     context.page.start_at_login().await;
     let _ = made.send(Some(passphrase));
@@ -318,7 +379,13 @@ async fn start(context: &PageContext, made: oneshot::Sender<Option<Zeroizing<Str
 
 async fn details(context: PageContext) -> PageResult {
     let name = context.call(ShowStatus::new()).await?.name;
-    let field = |name, id, kind, complete, value| Field { name, label: say(id), kind, complete, value };
+    let field = |name, id, kind, complete, value| Field {
+        name,
+        label: say(id),
+        kind,
+        complete,
+        value,
+    };
     let content = html! {
         (context.said_first())
         (context.form("/me", html! {
@@ -341,7 +408,10 @@ async fn ask_to_restore(context: PageContext) -> Response {
     if !context.page.first().is_under_way() {
         return go("/");
     }
-    recovery::restore_screen(&context, Field::new_passphrase("page-restore-passphrase", false))
+    recovery::restore_screen(
+        &context,
+        Field::new_passphrase("page-restore-passphrase", false),
+    )
 }
 
 async fn restore(context: PageContext, form: Multipart) -> Response {
@@ -357,7 +427,16 @@ async fn restore(context: PageContext, form: Multipart) -> Response {
     let (home, passphrase) = (context.page.home().to_owned(), Some(typed.clone()));
     let work = move || {
         let phrase = Zeroizing::new(sent.exact("words").to_owned());
-        allod_home::restore(backup, RestoreOptions { home, engine: EngineName::default(), path, phrase, passphrase })
+        allod_home::restore(
+            backup,
+            RestoreOptions {
+                home,
+                engine: EngineName::default(),
+                path,
+                phrase,
+                passphrase,
+            },
+        )
     };
     match spawn_blocking(work).await {
         Ok(Ok((about, _))) => {

@@ -8,8 +8,8 @@ mod undo;
 use std::{collections::BTreeSet, sync::Mutex};
 
 use allod_api::{
-    BroughtState, HeldBackJson, IMPORT_CONTRADICTS, ImportFile, ImportJson, ImportedJson, ListImports, RemovePath,
-    SetFields, SetItemJson, SkippedJson,
+    BroughtState, HeldBackJson, IMPORT_CONTRADICTS, ImportFile, ImportJson, ImportedJson,
+    ListImports, RemovePath, SetFields, SetItemJson, SkippedJson,
 };
 use allod_client::{Body, ClientError, imports::survey::send_survey};
 use allod_formats::import::{EXPORTS, Format, Member, Understood};
@@ -26,8 +26,8 @@ use serde_json::Value;
 use crate::{
     computer::{collect, mailboxes, places::data_places},
     framework::{
-        Choice, FormData, PageContext, PageResult, Routes, Select, Tab, about_peers, bdi, get, go, is_refusal, locked,
-        marked, parts::*,
+        Choice, FormData, PageContext, PageResult, Routes, Select, Tab, about_peers, bdi, get, go,
+        is_refusal, locked, marked, parts::*,
     },
     server::Upload,
 };
@@ -39,11 +39,20 @@ const FILES_SHOWN: usize = 200;
 /// The largest table that is kept in memory after its import, so that its reading can be corrected.
 const CORRECTED_MAX_BYTES: usize = 16 * 1024 * 1024;
 /// The kinds that are offered for a file that Allod does not recognise.
-const KINDS: [&str; 5] = ["transaction", "contact", "consumption", "measurement", "document"];
+const KINDS: [&str; 5] = [
+    "transaction",
+    "contact",
+    "consumption",
+    "measurement",
+    "document",
+];
 
 pub fn routes() -> Routes {
     Routes::new()
-        .route("/import", get(choose).post(read).layer(DefaultBodyLimit::disable()))
+        .route(
+            "/import",
+            get(choose).post(read).layer(DefaultBodyLimit::disable()),
+        )
         .get("/import/done", done)
         .post("/import/list/{place}", list::answer)
         .get_post("/import/table/{place}", table::ask, table::answer)
@@ -69,9 +78,11 @@ struct Outcome {
     read: Result<ImportedJson, String>,
     /// Whether it came inside an archive, where files that cannot be read are to be expected.
     is_packed: bool,
-    /// The file, if it is a table that waits for answers, or one whose reading can still be corrected.
+    /// The file, if it is a table that waits for answers, or one whose reading can still be
+    /// corrected.
     table: Option<Table>,
-    /// The file and the request that imports it, if it is a company's list that waits for its column of numbers.
+    /// The file and the request that imports it, if it is a company's list that waits for its
+    /// column of numbers.
     list: Option<(Bytes, ImportFile)>,
     /// The same, if it contradicts known values and waits for a yes.
     contradicting: Option<(Bytes, ImportFile)>,
@@ -86,7 +97,14 @@ struct Table {
 
 impl Outcome {
     const fn new(name: String, read: Result<ImportedJson, String>) -> Self {
-        Self { name, read, is_packed: false, table: None, list: None, contradicting: None }
+        Self {
+            name,
+            read,
+            is_packed: false,
+            table: None,
+            list: None,
+            contradicting: None,
+        }
     }
 
     /// Whether it is imported only after the person has answered.
@@ -148,7 +166,10 @@ async fn how(context: PageContext, export: String) -> PageResult {
     if !EXPORTS.contains(&export.as_str()) {
         return Ok(go("/import"));
     }
-    let (title, steps) = (say_text(format!("import-from-{export}")), say_text(format!("import-how-{export}")));
+    let (title, steps) = (
+        say_text(format!("import-from-{export}")),
+        say_text(format!("import-how-{export}")),
+    );
     context.question(Tab::Data, &title).show(html! {
         (back("/import", "page-import-title"))
         div.top { h1 { (title) } }
@@ -164,7 +185,9 @@ async fn how(context: PageContext, export: String) -> PageResult {
 
 fn file_form(context: &PageContext) -> Markup {
     let kinds = KINDS.map(|kind| (kind, things::kind_label(&locale(), kind).render()));
-    let kind = Select::new("kind", "page-import-kind-what").option("", "page-import-kind-self").options(kinds);
+    let kind = Select::new("kind", "page-import-kind-what")
+        .option("", "page-import-kind-self")
+        .options(kinds);
     html! {
         form.part method="post" enctype="multipart/form-data" action=(context.to("/import")) {
             div.field {
@@ -178,20 +201,27 @@ fn file_form(context: &PageContext) -> Markup {
 }
 
 async fn read(context: PageContext, form: Request) -> PageResult {
-    let outcomes = import_all(&context, Upload::read(form).await).await.map_err(|error| context.trouble(&error))?;
+    let outcomes = import_all(&context, Upload::read(form).await)
+        .await
+        .map_err(|error| context.trouble(&error))?;
     if outcomes.is_empty() {
         return Ok(go("/import"));
     }
     let is_question = matches!(&outcomes[..], [only] if only.waits());
     *locked(&context.page.kept::<LastUpload>().outcomes) = outcomes;
-    Ok(go(if is_question { "/import/table/0" } else { "/import/done" }))
+    Ok(go(if is_question {
+        "/import/table/0"
+    } else {
+        "/import/done"
+    }))
 }
 
-/// Imports what was tried during the first visit, and returns whether all of it came in. If not, `/import/done` says
-/// why.
+/// Imports what was tried during the first visit, and returns whether all of it came in. If not,
+/// `/import/done` says why.
 pub(super) async fn import_trial(context: &PageContext, upload: Upload) -> bool {
     let outcomes = import_all(context, upload).await.unwrap_or_default();
-    let is_done = |outcome: &Outcome| outcome.read.is_ok() || (outcome.is_packed && !outcome.waits());
+    let is_done =
+        |outcome: &Outcome| outcome.read.is_ok() || (outcome.is_packed && !outcome.waits());
     let is_whole = !outcomes.is_empty() && outcomes.iter().all(is_done);
     *locked(&context.page.kept::<LastUpload>().outcomes) = outcomes;
     is_whole
@@ -199,7 +229,9 @@ pub(super) async fn import_trial(context: &PageContext, upload: Upload) -> bool 
 
 /// The files of one form are one import, and are undone together.
 fn import_of(outcomes: &[Outcome]) -> Option<&str> {
-    outcomes.iter().find_map(|outcome| outcome.read.as_ref().ok()?.import.as_deref())
+    outcomes
+        .iter()
+        .find_map(|outcome| outcome.read.as_ref().ok()?.import.as_deref())
 }
 
 /// Returns the request that adds a file to the same import.
@@ -216,16 +248,31 @@ async fn import_all(context: &PageContext, upload: Upload) -> Result<Vec<Outcome
     let kind = Some(&upload.kind).filter(|kind| !kind.is_empty());
     for (Member { name, content, .. }, is_packed) in upload.files {
         let outcome = match content {
-            Ok(bytes) => import_file(context, next_of(&outcomes).kind(kind), name, bytes.into()).await?,
+            Ok(bytes) => {
+                import_file(context, next_of(&outcomes).kind(kind), name, bytes.into()).await?
+            }
             Err(looks_like) => {
-                let why = say_text(msg!("node-import-unknown", looks_like = looks_like.as_str()));
+                let why = say_text(msg!(
+                    "node-import-unknown",
+                    looks_like = looks_like.as_str()
+                ));
                 Outcome::new(name, Err(why))
             }
         };
-        outcomes.push(Outcome { is_packed, ..outcome });
+        outcomes.push(Outcome {
+            is_packed,
+            ..outcome
+        });
     }
     if let Some((name, survey)) = upload.mail {
-        let read = Ok(send_survey(context.page.client(), &name, &survey, import_of(&outcomes), false).await?);
+        let read = Ok(send_survey(
+            context.page.client(),
+            &name,
+            &survey,
+            import_of(&outcomes),
+            false,
+        )
+        .await?);
         outcomes.push(Outcome::new(name, read));
         *locked(&context.page.kept::<LastUpload>().people) = survey.people;
     }
@@ -239,34 +286,88 @@ async fn import_file(
     bytes: Bytes,
 ) -> Result<Outcome, ClientError> {
     let request = request.name(&name);
-    let outcome = send(context, request.clone().ask_number(context.is_company()), name, bytes.clone()).await?;
-    let is_list = outcome.read.as_ref().is_ok_and(|answer| !answer.columns.is_empty());
-    Ok(Outcome { list: is_list.then_some((bytes, request)), ..outcome })
+    let outcome = send(
+        context,
+        request.clone().ask_number(context.is_company()),
+        name,
+        bytes.clone(),
+    )
+    .await?;
+    let is_list = outcome
+        .read
+        .as_ref()
+        .is_ok_and(|answer| !answer.columns.is_empty());
+    Ok(Outcome {
+        list: is_list.then_some((bytes, request)),
+        ..outcome
+    })
 }
 
-async fn send(context: &PageContext, request: ImportFile, name: String, bytes: Bytes) -> Result<Outcome, ClientError> {
-    let body = Body::Raw(Full::from(bytes.clone()).map_err(|never| match never {}).boxed_unsync());
+async fn send(
+    context: &PageContext,
+    request: ImportFile,
+    name: String,
+    bytes: Bytes,
+) -> Result<Outcome, ClientError> {
+    let body = Body::Raw(
+        Full::from(bytes.clone())
+            .map_err(|never| match never {})
+            .boxed_unsync(),
+    );
     let answer = context.client.upload(request.clone(), body).await;
-    let contradicts = matches!(&answer, Err(ClientError::Answered(error)) if error.id == IMPORT_CONTRADICTS);
+    let contradicts =
+        matches!(&answer, Err(ClientError::Answered(error)) if error.id == IMPORT_CONTRADICTS);
     let contradicting = contradicts.then(|| (bytes.clone(), request));
     let (understood, read) = match answer {
-        Ok(answer) => (answer.table.clone().filter(|_| bytes.len() <= CORRECTED_MAX_BYTES), Ok(answer)),
-        Err(ClientError::Answered(error)) if is_refusal(&error) => {
-            (error.table.clone().map(|table| allod_client::read(*table)).transpose()?, Err(context.reason(&error)))
-        }
+        Ok(answer) => (
+            answer
+                .table
+                .clone()
+                .filter(|_| bytes.len() <= CORRECTED_MAX_BYTES),
+            Ok(answer),
+        ),
+        Err(ClientError::Answered(error)) if is_refusal(&error) => (
+            error
+                .table
+                .clone()
+                .map(|table| allod_client::read(*table))
+                .transpose()?,
+            Err(context.reason(&error)),
+        ),
         Err(error) => return Err(error),
     };
     let table = understood.map(|understood| Table { bytes, understood });
-    Ok(Outcome { table, contradicting, ..Outcome::new(name, read) })
+    Ok(Outcome {
+        table,
+        contradicting,
+        ..Outcome::new(name, read)
+    })
 }
 
-/// Imports a file although it contradicts known values. The form names it, since another tab may have uploaded others.
+/// Imports a file although it contradicts known values. The form names it, since another tab may
+/// have uploaded others.
 async fn replace(context: PageContext, place: String, sent: FormData) -> PageResult {
     let (outcomes, place) = (last_outcomes(&context), place.parse().unwrap_or(usize::MAX));
-    let outcome = outcomes.get(place).filter(|outcome| outcome.name.trim() == sent.one("file"));
-    if let Some(Outcome { name, contradicting: Some((bytes, request)), .. }) = outcome.cloned() {
-        let sending = send(&context, request.replace(true).import(import_of(&outcomes)), name, bytes);
-        table::keep(&context, place, sending.await.map_err(|error| context.trouble(&error))?);
+    let outcome = outcomes
+        .get(place)
+        .filter(|outcome| outcome.name.trim() == sent.one("file"));
+    if let Some(Outcome {
+        name,
+        contradicting: Some((bytes, request)),
+        ..
+    }) = outcome.cloned()
+    {
+        let sending = send(
+            &context,
+            request.replace(true).import(import_of(&outcomes)),
+            name,
+            bytes,
+        );
+        table::keep(
+            &context,
+            place,
+            sending.await.map_err(|error| context.trouble(&error))?,
+        );
     }
     Ok(go("/import/done"))
 }
@@ -275,9 +376,11 @@ async fn replace(context: PageContext, place: String, sent: FormData) -> PageRes
 fn files_of(import: &ImportJson) -> String {
     match &import.files[..] {
         [] => say_text("page-import-unnamed"),
-        [first, others @ ..] if others.len() > 2 => {
-            say_text(msg!("import-names-more", names = first, count = others.len()))
-        }
+        [first, others @ ..] if others.len() > 2 => say_text(msg!(
+            "import-names-more",
+            names = first,
+            count = others.len()
+        )),
         files => files.join(", "),
     }
 }
@@ -291,7 +394,8 @@ struct Held<'v> {
     file: &'v str,
 }
 
-/// Returns the held-back values that a confirmation would change. Records about another customer are excluded.
+/// Returns the held-back values that a confirmation would change. Records about another customer
+/// are excluded.
 fn unconfirmed(answer: &ImportedJson) -> impl Iterator<Item = &HeldBackJson> {
     answer.held_back.iter().filter(|held| !held.about_other)
 }
@@ -305,7 +409,13 @@ fn waiting(outcomes: &[Outcome]) -> Vec<Held<'_>> {
             match all.iter_mut().find(|known| known.path == path) {
                 Some(known) if known.peers.contains(&peer) => {}
                 Some(known) => known.peers.push(peer),
-                None => all.push(Held { path, now: &one.now, then: &one.then, peers: vec![peer], file: &outcome.name }),
+                None => all.push(Held {
+                    path,
+                    now: &one.now,
+                    then: &one.then,
+                    peers: vec![peer],
+                    file: &outcome.name,
+                }),
             }
         }
     }
@@ -319,8 +429,16 @@ fn last_outcomes(context: &PageContext) -> Vec<Outcome> {
 async fn held(context: PageContext) -> PageResult {
     let outcomes = last_outcomes(&context);
     let all = waiting(&outcomes);
-    let Some(first) = all.first() else { return Ok(go("/import")) };
-    let peers = all.iter().flat_map(|held| &held.peers).copied().sorted().dedup().collect_vec();
+    let Some(first) = all.first() else {
+        return Ok(go("/import"));
+    };
+    let peers = all
+        .iter()
+        .flat_map(|held| &held.peers)
+        .copied()
+        .sorted()
+        .dedup()
+        .collect_vec();
     context.question(Tab::Data, "page-import-title").show(html! {
         (back("/import/done", "page-import-title"))
         (heading(about_peers("page-held-title", &peers), msg!("page-held-lead", file = first.file)))
@@ -364,13 +482,19 @@ async fn choose_values(context: PageContext, sent: FormData) -> PageResult {
     chosen.retain(|held| sent.one(held.path) == "then");
     let (gone, new): (Vec<_>, Vec<_>) = chosen.iter().partition(|held| held.then.is_null());
     if !new.is_empty() {
-        let items = new.iter().map(|held| SetItemJson::new(held.path, held.then.clone())).collect_vec();
+        let items = new
+            .iter()
+            .map(|held| SetItemJson::new(held.path, held.then.clone()))
+            .collect_vec();
         context.call(SetFields::new(items)).await?;
     }
     for held in gone {
         context.call(RemovePath::new(held.path)).await?;
     }
-    for answer in locked(&context.page.kept::<LastUpload>().outcomes).iter_mut().flat_map(|outcome| &mut outcome.read) {
+    for answer in locked(&context.page.kept::<LastUpload>().outcomes)
+        .iter_mut()
+        .flat_map(|outcome| &mut outcome.read)
+    {
         answer.held_back.clear();
     }
     Ok(context.tell("/import/done", msg!("page-held-kept", count = chosen.len())))
@@ -381,22 +505,39 @@ async fn done(context: PageContext) -> PageResult {
     if outcomes.is_empty() {
         return Ok(go("/import"));
     }
-    if let Some((place, waiting)) = outcomes.iter().find_position(|outcome| outcome.list.is_some()) {
+    if let Some((place, waiting)) = outcomes
+        .iter()
+        .find_position(|outcome| outcome.list.is_some())
+    {
         return list::ask(&context, place, waiting);
     }
     let answers = || outcomes.iter().flat_map(|outcome| &outcome.read);
-    let (read, new) = (answers().count(), answers().map(|answer| answer.new).sum::<u64>());
-    let (passed_over, shown): (Vec<_>, Vec<_>) =
-        outcomes.iter().enumerate().partition(|(_, one)| one.is_packed && one.read.is_err() && !one.waits());
-    let (originals, shown): (Vec<_>, Vec<_>) =
-        shown.into_iter().partition(|(_, one)| one.read.as_ref().is_ok_and(|answer| answer.originals.is_some()));
+    let (read, new) = (
+        answers().count(),
+        answers().map(|answer| answer.new).sum::<u64>(),
+    );
+    let (passed_over, shown): (Vec<_>, Vec<_>) = outcomes
+        .iter()
+        .enumerate()
+        .partition(|(_, one)| one.is_packed && one.read.is_err() && !one.waits());
+    let (originals, shown): (Vec<_>, Vec<_>) = shown.into_iter().partition(|(_, one)| {
+        one.read
+            .as_ref()
+            .is_ok_and(|answer| answer.originals.is_some())
+    });
     let title = match &outcomes[..] {
         [only] if only.waits() => msg!("page-table-waits", file = &only.name),
-        [Outcome { name, read: Err(_), .. }] => msg!("page-import-nothing", file = name),
+        [
+            Outcome {
+                name, read: Err(_), ..
+            },
+        ] => msg!("page-import-nothing", file = name),
         [_] => msg!("page-import-new", count = new),
         several => msg!("page-import-files", read, count = several.len()),
     };
-    let papers = answers().filter(|answer| Format::parse(&answer.format).is_some_and(Format::is_paper)).count();
+    let papers = answers()
+        .filter(|answer| Format::parse(&answer.format).is_some_and(Format::is_paper))
+        .count();
     let top = if answers().any(ImportedJson::has_payments) && !context.is_company() {
         contracts::top(&context, title).await
     } else if read > 0 {
@@ -503,14 +644,28 @@ fn file(answer: &ImportedJson) -> Markup {
 }
 
 /// Renders how many records are in one state, and names the first of them.
-fn count_line(answer: &ImportedJson, title: impl Phrase, state: Option<BroughtState>, count: u64) -> Markup {
-    let brought = answer.brought.iter().filter(|record| state.is_some_and(|state| record.state == state));
-    let mut names: Vec<_> =
-        brought.filter_map(|record| record.name.as_deref()).take(if count > 4 { 3 } else { 4 }).map(bdi).collect();
+fn count_line(
+    answer: &ImportedJson,
+    title: impl Phrase,
+    state: Option<BroughtState>,
+    count: u64,
+) -> Markup {
+    let brought = answer
+        .brought
+        .iter()
+        .filter(|record| state.is_some_and(|state| record.state == state));
+    let mut names: Vec<_> = brought
+        .filter_map(|record| record.name.as_deref())
+        .take(if count > 4 { 3 } else { 4 })
+        .map(bdi)
+        .collect();
     if count > 4 && !names.is_empty() {
         names.push(say(msg!("page-others", count = count - names.len() as u64)));
     }
-    let first = answer.brought.first().filter(|_| state == Some(BroughtState::New));
+    let first = answer
+        .brought
+        .first()
+        .filter(|_| state == Some(BroughtState::New));
     html! {
         @if count > 0 {
             li {

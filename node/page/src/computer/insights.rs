@@ -41,7 +41,9 @@ async fn year(context: PageContext) -> PageResult {
     let mut measured = context.items(ListSums::new().of("energy")).await?;
     measured.extend(context.items(ListSums::new().of("steps")).await?);
     let kinds = context.items(ListKinds::new()).await?;
-    let has_health = kinds.iter().any(|known| [KIND, "steps", "sleep"].contains(&known.kind.as_str()));
+    let has_health = kinds
+        .iter()
+        .any(|known| [KIND, "steps", "sleep"].contains(&known.kind.as_str()));
     let unknown = unknown_payees(&context).await?;
     context.screen(Tab::Data, "insights-place").show(html! {
         div.top {
@@ -76,9 +78,14 @@ fn usage(series: &Series<'_>) -> Markup {
     let is_steps = series.group == "steps";
     let written = |amount| measure(&locale(), amount, series.unit);
     let chart = Chart {
-        caption: say_text(msg!("insights-used-by-month", what = group_name(&locale(), series.group))),
+        caption: say_text(msg!(
+            "insights-used-by-month",
+            what = group_name(&locale(), series.group)
+        )),
         titles: titles(&["month", "amount"]),
-        columns: twelve_months(last, &periods).map(|first| Column::month(first, &periods)).collect(),
+        columns: twelve_months(last, &periods)
+            .map(|first| Column::month(first, &periods))
+            .collect(),
         average: None,
         note: None,
         written: &written,
@@ -94,9 +101,13 @@ fn usage(series: &Series<'_>) -> Markup {
 }
 
 async fn energy(context: PageContext) -> PageResult {
-    let InsightsJson { meters, skipped, .. } = indexed(&context, ShowInsights::new()).await?;
+    let InsightsJson {
+        meters, skipped, ..
+    } = indexed(&context, ShowInsights::new()).await?;
     let measured = context.items(ListSums::new().of("energy")).await?;
-    let days = context.items(ListSums::new().of("energy").by(SumPeriod::Day)).await?;
+    let days = context
+        .items(ListSums::new().of("energy").by(SumPeriod::Day))
+        .await?;
     let days = Series::by_group(&days);
     context.screen(Tab::Data, "page-kind-consumption").show(html! {
         (back("/insights", "insights-place"))
@@ -120,24 +131,46 @@ async fn energy(context: PageContext) -> PageResult {
 }
 
 fn two_years(series: &Series<'_>, meter: &MeterJson) -> Markup {
-    let (periods, december) = (series.periods(), series.last().last_of_year().first_of_month());
+    let (periods, december) = (
+        series.periods(),
+        series.last().last_of_year().first_of_month(),
+    );
     let [before, year] = [december.year() - 1, december.year()].map(|year| year.to_string());
     let column = |first| Column {
         short: short_month(first),
         long: month_name(&locale(), "page-months", first),
-        values: [months_before(first, 12), first].map(|first| periods.get(&first).copied()).into(),
+        values: [months_before(first, 12), first]
+            .map(|first| periods.get(&first).copied())
+            .into(),
     };
     let written = |amount| measure(&locale(), amount, series.unit);
     let chart = Chart {
-        caption: say_text(msg!("insights-used-by-month", what = group_name(&locale(), series.group))),
-        note: Some(say_text(msg!("insights-pairs", before = &before, year = &year))),
+        caption: say_text(msg!(
+            "insights-used-by-month",
+            what = group_name(&locale(), series.group)
+        )),
+        note: Some(say_text(msg!(
+            "insights-pairs",
+            before = &before,
+            year = &year
+        ))),
         titles: vec![say_text("insights-column-month"), before, year],
-        columns: (0..12).rev().map(|ago| column(months_before(december, ago))).collect(),
+        columns: (0..12)
+            .rev()
+            .map(|ago| column(months_before(december, ago)))
+            .collect(),
         average: None,
         written: &written,
     };
-    let has_pairs = chart.columns.iter().any(|column| column.values.iter().all(Option::is_some));
-    let chart = if has_pairs { chart.draw() } else { readings::chart(series, SumPeriod::Month) };
+    let has_pairs = chart
+        .columns
+        .iter()
+        .any(|column| column.values.iter().all(Option::is_some));
+    let chart = if has_pairs {
+        chart.draw()
+    } else {
+        readings::chart(series, SumPeriod::Month)
+    };
     html! {
         section.part { (subheading("insights-health-by-month")) (chart) }
         section.part {

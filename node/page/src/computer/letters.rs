@@ -10,8 +10,8 @@ mod terms;
 mod writing;
 
 use allod_api::{
-    ANSWER_FILE_KIND, AddLetterStep, AnswerContents, LetterJson, LetterStep, Medium, NextStep, RequestState, ShowRight,
-    StepKind, Url, to_texts,
+    ANSWER_FILE_KIND, AddLetterStep, AnswerContents, LetterJson, LetterStep, Medium, NextStep,
+    RequestState, ShowRight, StepKind, Url, to_texts,
 };
 use allod_client::letters;
 use allod_messages::{
@@ -32,8 +32,8 @@ use maud::{Markup, Render, html};
 
 use crate::{
     framework::{
-        Choice, Field, FormData, PageContext, PageError, PageResult, Routes, Tab, bdi, chosen, go, marked,
-        nothing_there, parts::*,
+        Choice, Field, FormData, PageContext, PageError, PageResult, Routes, Tab, bdi, chosen, go,
+        marked, nothing_there, parts::*,
     },
     rights::new::request_path,
 };
@@ -59,7 +59,10 @@ pub fn routes() -> Routes {
         )
         .post("/requests/{id}/reply/send", replying::send)
         .post("/requests/{id}/step", step)
-        .route("/requests/{id}/answer", routing::post(file_answer).layer(DefaultBodyLimit::max(FILES_MAX_BYTES)))
+        .route(
+            "/requests/{id}/answer",
+            routing::post(file_answer).layer(DefaultBodyLimit::max(FILES_MAX_BYTES)),
+        )
         .get("/requests/{id}/calendar", calendar)
         .get("/requests/file/{id}", kept_file)
 }
@@ -73,7 +76,10 @@ async fn load(context: &PageContext, id: &str) -> Result<LetterJson, PageError> 
 fn step_of(id: &str, sent: &FormData) -> AddLetterStep {
     AddLetterStep::new(id, chosen::<StepKind>(sent.one("what")).unwrap_or_default())
         .by(chosen::<Medium>(sent.one("by")).ok())
-        .found(AnswerContents { covers: to_texts(sent.all("covers")), ..AnswerContents::default() })
+        .found(AnswerContents {
+            covers: to_texts(sent.all("covers")),
+            ..AnswerContents::default()
+        })
         .named(sent.has("named"))
         .lang(lang().as_str())
         .on(sent.one("on"))
@@ -94,26 +100,45 @@ fn letter_path(view: &LetterJson, place: usize) -> String {
 }
 
 /// Renders an unfolded form that adds the step `what`.
-fn step_form(context: &PageContext, view: &LetterJson, what: StepKind, button: impl Phrase, fields: Markup) -> Markup {
+fn step_form(
+    context: &PageContext,
+    view: &LetterJson,
+    what: StepKind,
+    button: impl Phrase,
+    fields: Markup,
+) -> Markup {
     let button = value_button("what", &what.word(), button);
-    context.opened_form(below(view, "step"), html! { (fields) div.actions { (button) } })
+    context.opened_form(
+        below(view, "step"),
+        html! { (fields) div.actions { (button) } },
+    )
 }
 
 /// Renders the link to a file that came with an answer.
 fn file_link(id: &str, name: &str) -> Markup {
-    link_to(Url::new("/requests/file").part(id), with_unseen("letter-open-file", name))
+    link_to(
+        Url::new("/requests/file").part(id),
+        with_unseen("letter-open-file", name),
+    )
 }
 
 async fn step(context: PageContext, id: String, sent: FormData) -> PageResult {
     let (step, home) = (step_of(&id, &sent), path(&id));
     let sending = Url::new(&home).word("sent").with("by", sent.one("by"));
-    let before = if step.what == StepKind::Sent { sending.as_str() } else { &home };
+    let before = if step.what == StepKind::Sent {
+        sending.as_str()
+    } else {
+        &home
+    };
     context.call_or_back(&step, before).await?;
     if !step.what.is_letter() {
         return Ok(go(&home));
     }
     let view = load(&context, &id).await?;
-    let is_mailed = step.by == Some(Medium::Email) && view.outgoing.is_some_and(|outgoing| !outgoing.from.is_empty());
+    let is_mailed = step.by == Some(Medium::Email)
+        && view
+            .outgoing
+            .is_some_and(|outgoing| !outgoing.from.is_empty());
     let letter = format!("{home}/letter/{}", view.proceeding.newest());
     Ok(go(if is_mailed { &letter } else { sending.as_str() }))
 }
@@ -134,11 +159,18 @@ async fn file_answer(context: PageContext, Path(id): Path<String>, form: Multipa
 
 async fn calendar(context: PageContext, id: String) -> PageResult {
     let view = load(&context, &id).await?;
-    let Some(event) = wording::ics(&view, lang()) else { return Ok(nothing_there(context).await) };
-    Ok(attachment(&format!("{}.ics", view.proceeding.reference()), "text/calendar; charset=utf-8", event))
+    let Some(event) = wording::ics(&view, lang()) else {
+        return Ok(nothing_there(context).await);
+    };
+    Ok(attachment(
+        &format!("{}.ics", view.proceeding.reference()),
+        "text/calendar; charset=utf-8",
+        event,
+    ))
 }
 
-/// Sends a kept file as a download. A company wrote it, so the browser must never show it as one of our screens.
+/// Sends a kept file as a download. A company wrote it, so the browser must never show it as one of
+/// our screens.
 async fn kept_file(context: PageContext, id: String) -> PageResult {
     let kept = letters::kept(context.page.client(), &format!("{ANSWER_FILE_KIND}/{id}")).await;
     let (name, bytes) = kept.map_err(|error| context.trouble(&error))?;
@@ -164,14 +196,29 @@ pub fn follow_ups(id: &str, letter: Option<&LetterJson>) -> Markup {
 
 /// The screen of one request. For a draft, that is its letter.
 pub fn one(context: &PageContext, view: &LetterJson) -> Response {
-    let (LetterJson { proceeding, standing, .. }, lang) = (view, lang());
+    let (
+        LetterJson {
+            proceeding,
+            standing,
+            ..
+        },
+        lang,
+    ) = (view, lang());
     let state = standing.state.clone();
     if state == RequestState::Draft {
         return writing::stored(context, view, 0);
     }
-    let (asked, worded) = (standing::asked(proceeding), |id| wording::say(view, lang, id, standing.due).render());
-    let is_compared = matches!(state.known(), Some(RequestState::Answered | RequestState::Partly)) && !asked.is_empty();
-    let has_reply = proceeding.replies.iter().any(|reply| proceeding.is_open(reply));
+    let (asked, worded) = (standing::asked(proceeding), |id| {
+        wording::say(view, lang, id, standing.due).render()
+    });
+    let is_compared = matches!(
+        state.known(),
+        Some(RequestState::Answered | RequestState::Partly)
+    ) && !asked.is_empty();
+    let has_reply = proceeding
+        .replies
+        .iter()
+        .any(|reply| proceeding.is_open(reply));
     let today = match (has_reply, proceeding.has_unfiled_reply()) {
         (true, _) => "letter-reply-today",
         (false, true) => "letter-replied-today",
@@ -180,7 +227,12 @@ pub fn one(context: &PageContext, view: &LetterJson) -> Response {
     let clock = wording::clock_notes(view, lang).join(" ");
     let found = asked.len() - standing.missing.len();
     let title = if is_compared && found > 0 && asked.len() > 1 {
-        say_text(msg!("letter-compared", peer = &proceeding.who, found, count = asked.len()))
+        say_text(msg!(
+            "letter-compared",
+            peer = &proceeding.who,
+            found,
+            count = asked.len()
+        ))
     } else {
         wording::title(view, lang)
     };
@@ -253,8 +305,12 @@ pub fn one(context: &PageContext, view: &LetterJson) -> Response {
 /// The last day of a cancelled contract, with the forms that correct it.
 fn ending(context: &PageContext, view: &LetterJson) -> Markup {
     let proceeding = &view.proceeding;
-    let Some(ending) = wording::ending(view, lang()) else { return html! {} };
-    let day = standing::last_day(proceeding, view.standing.today).map(String::from).unwrap_or_default();
+    let Some(ending) = wording::ending(view, lang()) else {
+        return html! {};
+    };
+    let day = standing::last_day(proceeding, view.standing.today)
+        .map(String::from)
+        .unwrap_or_default();
     html! {
         section.part {
             p { b { (ending) } " " (say("letter-ends-watched")) }
@@ -274,7 +330,14 @@ fn ending(context: &PageContext, view: &LetterJson) -> Markup {
 
 /// The letter of a step, or the company's words and files.
 fn details(view: &LetterJson, place: usize) -> Markup {
-    let LetterStep { letter, ground, text, told, found, .. } = &view.proceeding.steps[place];
+    let LetterStep {
+        letter,
+        ground,
+        text,
+        told,
+        found,
+        ..
+    } = &view.proceeding.steps[place];
     html! {
         @if letter.is_some() {
             (link_line(letter_path(view, place), "letter-read"))
@@ -296,7 +359,12 @@ fn details(view: &LetterJson, place: usize) -> Markup {
 fn compared(context: &PageContext, view: &LetterJson) -> Markup {
     let (proceeding, missing) = (&view.proceeding, &view.standing.missing);
     let asked = standing::asked(proceeding);
-    let things: Vec<&str> = proceeding.steps.iter().flat_map(|step| &step.found.things).map(String::as_str).collect();
+    let things: Vec<&str> = proceeding
+        .steps
+        .iter()
+        .flat_map(|step| &step.found.things)
+        .map(String::as_str)
+        .collect();
     html! {
         (ledger(&asked, |one| html! {
             div.row {
@@ -347,10 +415,20 @@ fn compared(context: &PageContext, view: &LetterJson) -> Markup {
 
 /// The form that files an answer, whether it is one of the mails or came another way.
 fn answer_form(context: &PageContext, view: &LetterJson) -> Markup {
-    let (proceeding, extended) = (&view.proceeding, view.standing.extendable_to.map(|_| "extended"));
-    let mails = Vec::from_iter(proceeding.arrived().into_iter().filter(|mail| proceeding.offers(mail)));
+    let (proceeding, extended) = (
+        &view.proceeding,
+        view.standing.extendable_to.map(|_| "extended"),
+    );
+    let mails = Vec::from_iter(
+        proceeding
+            .arrived()
+            .into_iter()
+            .filter(|mail| proceeding.offers(mail)),
+    );
     // A mail that a stranger may have written is never chosen for the user.
-    let likely = mails.iter().rposition(|mail| mail.sure && proceeding.is_open(mail));
+    let likely = mails
+        .iter()
+        .rposition(|mail| mail.sure && proceeding.is_open(mail));
     let by_hand = html! {
         div.field {
             label for="file" { (hinted_label("letter-answer-file")) }
@@ -390,7 +468,11 @@ fn answer_form(context: &PageContext, view: &LetterJson) -> Markup {
 fn drawer(context: &PageContext, view: &LetterJson, what: StepKind) -> Markup {
     let (word, today) = (what.word(), view.standing.today);
     let worded = |id: &str| wording::say(view, lang(), id, today).render();
-    let button = worded(if what == StepKind::Withdrawn { "letter-close" } else { "letter-note-it" });
+    let button = worded(if what == StepKind::Withdrawn {
+        "letter-close"
+    } else {
+        "letter-note-it"
+    });
     let fields = html! {
         p { (worded(&format!("letter-if-{word}-hint"))) }
         @if what != StepKind::Withdrawn {
@@ -412,5 +494,9 @@ fn hinted_label(id: &'static str) -> Markup {
 
 /// The link back from a request. A letter about a move belongs to its checklist.
 fn way_back(view: &LetterJson) -> Markup {
-    if view.proceeding.moving.is_some() { back("/move", "moving-title") } else { back("/requests", "page-requests") }
+    if view.proceeding.moving.is_some() {
+        back("/move", "moving-title")
+    } else {
+        back("/requests", "page-requests")
+    }
 }

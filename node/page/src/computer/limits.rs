@@ -8,10 +8,22 @@ use crate::framework::{Item, Rank, Reader, parts::*};
 
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let item = |one: LimitJson| {
-        let line = locale().terminal(msg!(one.message(), name = &one.name)).unwrap_or_default();
-        Item::new(Rank::Waits, "limits-title", "/settings/check", html! { (line) })
-            .cause(format!("{} {:?}", one.message(), one.name))
-            .lasting()
+        let line = locale()
+            .terminal(msg!(one.message(), name = &one.name))
+            .unwrap_or_default();
+        Item::new(
+            Rank::Waits,
+            "limits-title",
+            "/settings/check",
+            html! { (line) },
+        )
+        .cause(format!("{} {:?}", one.message(), one.name))
+        .lasting()
     };
-    Ok(reader.items(ListLimits::new()).await?.into_iter().map(item).collect())
+    Ok(reader
+        .items(ListLimits::new())
+        .await?
+        .into_iter()
+        .map(item)
+        .collect())
 }

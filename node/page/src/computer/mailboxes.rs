@@ -1,13 +1,13 @@
 //! The screens that list, connect and read mailboxes, and the news of one that fails.
 //!
-//! The address is asked first, so that the screen with the password can name the server that will get it. No screen
-//! ever holds a password, not even the one that was just typed.
+//! The address is asked first, so that the screen with the password can name the server that will
+//! get it. No screen ever holds a password, not even the one that was just typed.
 
 use std::time::Duration;
 
 use allod_api::{
-    AddMailbox, FindMailServers, ListMailboxes, MailNewJson, MailServersJson, MailSyncedJson, MailboxJson,
-    MailboxState, RemoveMailbox, Secret, SyncMail, Text, Url,
+    AddMailbox, FindMailServers, ListMailboxes, MailNewJson, MailServersJson, MailSyncedJson,
+    MailboxJson, MailboxState, RemoveMailbox, Secret, SyncMail, Text, Url,
 };
 use allod_client::{ClientError, IMPORT_DEADLINE};
 use allod_mail::{Server, Service};
@@ -17,12 +17,13 @@ use itertools::Itertools;
 use maud::{Markup, html};
 
 use crate::framework::{
-    Field, FormData, Item, PageContext, PageError, PageResult, Rank, Reader, Routes, Tab, TextArea, bdi, go, late,
-    parts::*, time,
+    Field, FormData, Item, PageContext, PageError, PageResult, Rank, Reader, Routes, Tab, TextArea,
+    bdi, go, late, parts::*, time,
 };
 
 const HERE: &str = "/mail";
-/// How long the page waits for a reading. A longer one goes on, and a later screen says what it brought.
+/// How long the page waits for a reading. A longer one goes on, and a later screen says what it
+/// brought.
 const AWAITED: Duration = Duration::from_secs(5);
 
 pub fn routes() -> Routes {
@@ -57,7 +58,11 @@ async fn list(context: PageContext, asked: FormData) -> PageResult {
 /// The list, with the form for an address. `wrong` says why the one that was typed is refused.
 async fn listed(context: &PageContext, typed: &str, wrong: Option<Markup>) -> PageResult {
     let mailboxes = context.items(ListMailboxes::new()).await?;
-    let address = Field { kind: "email", complete: "email", ..Field::text("mailbox", "page-mailbox-address", typed) };
+    let address = Field {
+        kind: "email",
+        complete: "email",
+        ..Field::text("mailbox", "page-mailbox-address", typed)
+    };
     let (lead, add) = if mailboxes.is_empty() {
         ("page-mailbox-lead", "page-mailbox-add")
     } else {
@@ -79,7 +84,12 @@ async fn listed(context: &PageContext, typed: &str, wrong: Option<Markup>) -> Pa
 
 fn row(context: &PageContext, one: &MailboxJson) -> Markup {
     let address = &one.mailbox;
-    let button = |to, label| context.actions_form(to, value_button("mailbox", address, with_unseen(label, address)));
+    let button = |to, label| {
+        context.actions_form(
+            to,
+            value_button("mailbox", address, with_unseen(label, address)),
+        )
+    };
     html! {
         div.row {
             h2.name.yours { (bdi(address)) }
@@ -99,11 +109,18 @@ fn row(context: &PageContext, one: &MailboxJson) -> Markup {
 }
 
 fn when(at: Timestamp) -> String {
-    say_text(msg!("page-mailbox-when", day = at, time = locale().clock(at)))
+    say_text(msg!(
+        "page-mailbox-when",
+        day = at,
+        time = locale().clock(at)
+    ))
 }
 
 fn why(one: &MailboxJson) -> Markup {
-    say(msg!(format!("{}-why", one.state.message()), mailbox = &one.mailbox))
+    say(msg!(
+        format!("{}-why", one.state.message()),
+        mailbox = &one.mailbox
+    ))
 }
 
 /// Why the node refused, and what can be done about it on the page.
@@ -124,22 +141,56 @@ fn refusal(context: &PageContext, error: &ClientError) -> Result<Markup, PageErr
 
 async fn look_up(context: PageContext, sent: FormData) -> PageResult {
     let mailbox = sent.one("mailbox");
-    match context.try_call_or_none(FindMailServers::new(mailbox)).await {
+    match context
+        .try_call_or_none(FindMailServers::new(mailbox))
+        .await
+    {
         Ok(servers) => {
-            let unknown = MailServersJson { mailbox: mailbox.into(), user: mailbox.into(), ..Default::default() };
-            Ok(ask_password(&context, &servers.unwrap_or(unknown), "", None))
+            let unknown = MailServersJson {
+                mailbox: mailbox.into(),
+                user: mailbox.into(),
+                ..Default::default()
+            };
+            Ok(ask_password(
+                &context,
+                &servers.unwrap_or(unknown),
+                "",
+                None,
+            ))
         }
         Err(error) => listed(&context, mailbox, Some(refusal(&context, &error)?)).await,
     }
 }
 
-fn ask_password(context: &PageContext, servers: &MailServersJson, ca: &str, wrong: Option<Markup>) -> Response {
+fn ask_password(
+    context: &PageContext,
+    servers: &MailServersJson,
+    ca: &str,
+    wrong: Option<Markup>,
+) -> Response {
     let smtp = servers.smtp.as_text();
-    let named = [Server::parse(&servers.imap, Service::Imap), Server::parse(smtp, Service::Smtp)];
+    let named = [
+        Server::parse(&servers.imap, Service::Imap),
+        Server::parse(smtp, Service::Smtp),
+    ];
     let is_known = named[0].is_some();
-    let hosts = all_of(named.iter().flatten().map(|server| &server.host).dedup().map(|host| bold(bdi(host))));
-    let label = if servers.app_password { "page-mailbox-app-password" } else { "page-mailbox-password" };
-    let password = Field { kind: "password", ..Field::text("password", label, "") };
+    let hosts = all_of(
+        named
+            .iter()
+            .flatten()
+            .map(|server| &server.host)
+            .dedup()
+            .map(|host| bold(bdi(host))),
+    );
+    let label = if servers.app_password {
+        "page-mailbox-app-password"
+    } else {
+        "page-mailbox-password"
+    };
+    let password = Field {
+        kind: "password",
+        ..Field::text("password", label, "")
+    };
     let settings = html! {
         (Field::text("imap", "page-mailbox-imap", &servers.imap))
         (Field::text("smtp", "page-mailbox-smtp", smtp))
@@ -184,7 +235,11 @@ async fn connect(context: PageContext, sent: FormData) -> PageResult {
         .ca(sent.some("ca"));
     let refused = match context.try_call(request).await {
         Ok(saved) => {
-            let id = if saved.last.is_some() { "mailbox-added-again" } else { "mailbox-added" };
+            let id = if saved.last.is_some() {
+                "mailbox-added-again"
+            } else {
+                "mailbox-added"
+            };
             return Ok(context.done(HERE, msg!(id, mailbox)));
         }
         Err(error) => refusal(&context, &error)?,
@@ -197,14 +252,23 @@ async fn connect(context: PageContext, sent: FormData) -> PageResult {
         app_password: sent.has("app"),
         connected,
     };
-    Ok(ask_password(&context, &typed, sent.one("ca"), Some(refused)))
+    Ok(ask_password(
+        &context,
+        &typed,
+        sent.one("ca"),
+        Some(refused),
+    ))
 }
 
 /// Reads a mailbox at once.
 async fn check(context: PageContext, sent: FormData) -> Response {
     let mailbox = sent.one("mailbox").to_owned();
     context.say_next(msg!("page-mailbox-checking", mailbox = &mailbox));
-    let _ = tokio::time::timeout(AWAITED, tokio::spawn(locale().scope(read_and_tell(context, mailbox)))).await;
+    let _ = tokio::time::timeout(
+        AWAITED,
+        tokio::spawn(locale().scope(read_and_tell(context, mailbox))),
+    )
+    .await;
     go(HERE)
 }
 
@@ -224,11 +288,14 @@ async fn read_and_tell(context: PageContext, mailbox: String) {
 
 async fn remove(context: PageContext, sent: FormData) -> PageResult {
     let mailbox = sent.one("mailbox");
-    context.call_or_back(RemoveMailbox::new(mailbox), HERE).await?;
+    context
+        .call_or_back(RemoveMailbox::new(mailbox), HERE)
+        .await?;
     Ok(context.done(HERE, msg!("mailbox-removed", mailbox)))
 }
 
-/// One item for each mailbox that fails. A server that can't be reached is usually back soon, so it is not notified.
+/// One item for each mailbox that fails. A server that can't be reached is usually back soon, so it
+/// is not notified.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let mailboxes = reader.items(ListMailboxes::new()).await?;
     let item = |one: &MailboxJson| {
@@ -243,5 +310,9 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
         }
         item.notice("page-mailbox-notice", "page-mailbox-notice-line")
     };
-    Ok(mailboxes.iter().filter(|one| one.state.is_failing()).map(item).collect())
+    Ok(mailboxes
+        .iter()
+        .filter(|one| one.state.is_failing())
+        .map(item)
+        .collect())
 }

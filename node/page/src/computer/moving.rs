@@ -1,9 +1,11 @@
-//! The one screen for moving house, which is a form until the move is planned and then its checklist.
+//! The one screen for moving house, which is a form until the move is planned and then its
+//! checklist.
 
 use allod_api::{
-    ADDRESS_PATH, AddCompany, AddressLines, CancelMove, ChoiceState, ContractJson, FURTHER_LINES, ListContracts,
-    ListWishes, MAIN_LINES, MoveJson, MoveRole, MoveStage, MoveTaskJson, MoveTaskState as State, MoveTick, NoteCompany,
-    PeerJson, PlanMove, ShowMove, SwitchStage, Text, TickMove, address_line, addressee,
+    ADDRESS_PATH, AddCompany, AddressLines, CancelMove, ChoiceState, ContractJson, FURTHER_LINES,
+    ListContracts, ListWishes, MAIN_LINES, MoveJson, MoveRole, MoveStage, MoveTaskJson,
+    MoveTaskState as State, MoveTick, NoteCompany, PeerJson, PlanMove, ShowMove, SwitchStage, Text,
+    TickMove, address_line, addressee,
 };
 use allod_client::ClientError;
 use allod_formats::payee::key;
@@ -17,8 +19,8 @@ use maud::{Markup, html};
 
 use crate::{
     framework::{
-        Field, FormData, Item, LINES, PageContext, PageError, PageResult, Rank, Reader, Routes, Tab, bdi, chosen,
-        company, company_path, go, late, parts::*, take_back_path, time,
+        Field, FormData, Item, LINES, PageContext, PageError, PageResult, Rank, Reader, Routes,
+        Tab, bdi, chosen, company, company_path, go, late, parts::*, take_back_path, time,
     },
     rights::new::request_path,
     screens::today::address_fields,
@@ -32,7 +34,10 @@ pub fn routes() -> Routes {
 
 /// The item that stays on Today until the move is done.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
-    if matches!(reader.call(ShowMove::new().brief(true)).await?.stage, MoveStage::Unplanned | MoveStage::Done) {
+    if matches!(
+        reader.call(ShowMove::new().brief(true)).await?.stage,
+        MoveStage::Unplanned | MoveStage::Done
+    ) {
         return Ok(Vec::new());
     }
     let view = reader.call(ShowMove::new()).await?;
@@ -41,19 +46,38 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     }
     let (title, status) = (moving::title(&view, lang()), moving::status(&view));
     let only_waits = view.stage == MoveStage::Waiting && view.open().next().is_none();
-    let mut item = Item::new(if only_waits { Rank::Ends } else { Rank::Waits }, title.clone(), PATH, status.clone())
-        .action(PATH, if view.stage.is_on_hold() { "moving-review" } else { "moving-open" })
-        .cause(format!("{:?}", view.stage))
-        .lasting();
+    let mut item = Item::new(
+        if only_waits { Rank::Ends } else { Rank::Waits },
+        title.clone(),
+        PATH,
+        status.clone(),
+    )
+    .action(
+        PATH,
+        if view.stage.is_on_hold() {
+            "moving-review"
+        } else {
+            "moving-open"
+        },
+    )
+    .cause(format!("{:?}", view.stage))
+    .lasting();
     // What is left after moving day has no deadline, and must not stand above a bill that has one.
-    if let Some(day) = view.day.filter(|day| !view.stage.has_moved() || *day == view.today) {
+    if let Some(day) = view
+        .day
+        .filter(|day| !view.stage.has_moved() || *day == view.today)
+    {
         item = item.deadline(day.0);
         if view.stage != MoveStage::Waiting && !view.stage.has_moved() {
             item = item.end(msg!("moving-planned-for", date = locale().date_text(day.0)));
         }
     }
     let is_news = view.stage.is_on_hold() || view.stage.has_moved();
-    Ok(vec![if is_news { item.notice(title, status) } else { item }])
+    Ok(vec![if is_news {
+        item.notice(title, status)
+    } else {
+        item
+    }])
 }
 
 /// What stands below the person's own details, where the address can also be edited by hand.
@@ -62,7 +86,11 @@ pub async fn below_details(context: &PageContext) -> Result<Markup, PageError> {
     if !view.stage.is_pending() {
         return Ok(link_line(PATH, "page-move-link"));
     }
-    let line = if view.stage.is_on_hold() { say(moving::status(&view)) } else { say("moving-by-hand") };
+    let line = if view.stage.is_on_hold() {
+        say(moving::status(&view))
+    } else {
+        say("moving-by-hand")
+    };
     Ok(note(link_to(PATH, moving::title(&view, lang())), line))
 }
 
@@ -93,13 +121,22 @@ async fn change(context: &PageContext, sent: &FormData) -> Result<MoveJson, Clie
         "cancel" => context.try_call(CancelMove::new()).await,
         "confirm" => context.try_call(PlanMove::new()).await,
         "add" => {
-            let id = context.try_call(AddCompany::new(sent.one("company"))).await?.who.id;
-            context.try_call(NoteCompany::new(&id, [ADDRESS_PATH])).await?;
+            let id = context
+                .try_call(AddCompany::new(sent.one("company")))
+                .await?
+                .who
+                .id;
+            context
+                .try_call(NoteCompany::new(&id, [ADDRESS_PATH]))
+                .await?;
             context.try_call(TickMove::new(id)).await
         }
         _ => {
-            let lines = chain(MAIN_LINES, FURTHER_LINES).map(|name| (name.to_owned(), sent.one(name).to_owned()));
-            let plan = PlanMove::new().address(AddressLines::from_iter(lines)).on(sent.one("on"));
+            let lines = chain(MAIN_LINES, FURTHER_LINES)
+                .map(|name| (name.to_owned(), sent.one(name).to_owned()));
+            let plan = PlanMove::new()
+                .address(AddressLines::from_iter(lines))
+                .on(sent.one("on"));
             context.try_call(plan.lang(lang().as_str())).await
         }
     }
@@ -110,7 +147,10 @@ async fn screen(context: &PageContext, sent: &FormData) -> PageResult {
     let view = context.call(ShowMove::new().lang(lang().as_str())).await?;
     let (stage, followers) = (view.stage, followers(context, &view).await?);
     let contracts = context.items_if_any(ListContracts::new()).await?;
-    let (current, new_suppliers) = (address_line(&view.current), new_suppliers(context, &view).await?);
+    let (current, new_suppliers) = (
+        address_line(&view.current),
+        new_suppliers(context, &view).await?,
+    );
     context.screen(Tab::Today, "moving-title").show(html! {
         div.top {
             h1 { (moving::title(&view, lang())) }
@@ -160,14 +200,27 @@ fn is_back(sent: &FormData) -> bool {
     chain(MAIN_LINES, ["on"]).any(|name| sent.has(name))
 }
 
-/// The fields for the new address and the day. A further line is asked for if either address has it.
+/// The fields for the new address and the day. A further line is asked for if either address has
+/// it.
 fn fields(view: &MoveJson, sent: &FormData) -> Markup {
     let mut planned = view.pending.clone();
-    planned.extend(view.day.filter(|_| view.stage.is_pending()).map(|day| ("on".to_owned(), day.into())));
+    planned.extend(
+        view.day
+            .filter(|_| view.stage.is_pending())
+            .map(|day| ("on".to_owned(), day.into())),
+    );
     if let Some(country) = view.current.get("country") {
-        planned.entry("country".to_owned()).or_insert_with(|| country.clone());
+        planned
+            .entry("country".to_owned())
+            .or_insert_with(|| country.clone());
     }
-    let value = |name: &str| if is_back(sent) { sent.one(name) } else { planned.get(name).map_or("", String::as_str) };
+    let value = |name: &str| {
+        if is_back(sent) {
+            sent.one(name)
+        } else {
+            planned.get(name).map_or("", String::as_str)
+        }
+    };
     html! {
         (address_fields(MAIN_LINES.map(value)))
         @for name in FURTHER_LINES {
@@ -213,16 +266,31 @@ fn changes(context: &PageContext, view: &MoveJson, sent: &FormData) -> Markup {
 
 /// Lists those whose loan follows the address, and after the move whether each has received it.
 async fn followers(context: &PageContext, view: &MoveJson) -> Result<Markup, PageError> {
-    let all = Vec::from_iter(view.items.iter().filter(|task| task.follows).map(|task| task.peer.as_text()));
+    let all = Vec::from_iter(
+        view.items
+            .iter()
+            .filter(|task| task.follows)
+            .map(|task| task.peer.as_text()),
+    );
     if all.is_empty() || view.stage == MoveStage::Cancelled {
         return Ok(html! {});
     }
     let (names, has_moved) = (context.paged(&all), view.stage.has_moved());
-    let peers = if has_moved { crate::peers::views(context, names).await? } else { Vec::new() };
+    let peers = if has_moved {
+        crate::peers::views(context, names).await?
+    } else {
+        Vec::new()
+    };
     let has_it = |peer: &PeerJson| peer.due == 0 && peer.queued == 0;
     // No event reports that a company has received a value.
-    let is_on_its_way = peers.iter().any(|peer| !has_it(peer) && peer.is_within_reach());
-    let take_back = if let [peer] = all[..] { take_back_path(peer, &view.paths) } else { "/companies".to_owned() };
+    let is_on_its_way = peers
+        .iter()
+        .any(|peer| !has_it(peer) && peer.is_within_reach());
+    let take_back = if let [peer] = all[..] {
+        take_back_path(peer, &view.paths)
+    } else {
+        "/companies".to_owned()
+    };
     Ok(html! {
         section.part {
             (subheading(if has_moved { "moving-followed" } else { "moving-followers" }))
@@ -253,11 +321,20 @@ async fn new_suppliers(context: &PageContext, view: &MoveJson) -> Result<Markup,
     let mut wishes = context.items(ListWishes::new()).await?;
     wishes.retain(|wish| {
         let is_confirmed = |stage| matches!(stage, SwitchStage::Confirmed | SwitchStage::Done);
-        wish.switch.as_ref().is_some_and(|one| one.replaces.is_some() && one.stage.known().is_some_and(is_confirmed))
+        wish.switch.as_ref().is_some_and(|one| {
+            one.replaces.is_some() && one.stage.known().is_some_and(is_confirmed)
+        })
     });
     // A seller that runs Allod is connected, and is on the list if it has the address.
-    let typed = wishes.iter().filter_map(|wish| wish.chosen()).filter(|choice| choice.state == ChoiceState::Noted);
-    let is_listed = |name: &str| view.items.iter().any(|task| key(&task.company) == key(name));
+    let typed = wishes
+        .iter()
+        .filter_map(|wish| wish.chosen())
+        .filter(|choice| choice.state == ChoiceState::Noted);
+    let is_listed = |name: &str| {
+        view.items
+            .iter()
+            .any(|task| key(&task.company) == key(name))
+    };
     Ok(html! {
         @for choice in typed.filter(|choice| !is_listed(&choice.from)) {
             (context.part_form(PATH, html! {
@@ -270,14 +347,28 @@ async fn new_suppliers(context: &PageContext, view: &MoveJson) -> Result<Markup,
     })
 }
 
-fn checklist(context: &PageContext, view: &MoveJson, contracts: &[ContractJson], sent: &FormData) -> Markup {
+fn checklist(
+    context: &PageContext,
+    view: &MoveJson,
+    contracts: &[ContractJson],
+    sent: &FormData,
+) -> Markup {
     let is_cancelled = view.stage == MoveStage::Cancelled;
     // Further lines move up as these are dealt with.
     let open = Vec::from_iter(view.open().take(LINES));
-    let (optional, done) =
-        (view.in_state(&[State::Optional]), view.in_state(&[State::Sent, State::Told, State::Skipped]));
+    let (optional, done) = (
+        view.in_state(&[State::Optional]),
+        view.in_state(&[State::Sent, State::Told, State::Skipped]),
+    );
     let rows = |tasks: &[&MoveTaskJson]| {
-        ledger(tasks, |task| row(context, view, task, !is_cancelled && has_left(task, contracts)))
+        ledger(tasks, |task| {
+            row(
+                context,
+                view,
+                task,
+                !is_cancelled && has_left(task, contracts),
+            )
+        })
     };
     html! {
         div.stack #todo {
@@ -321,8 +412,11 @@ fn has_left(task: &MoveTaskJson, contracts: &[ContractJson]) -> bool {
 fn row(context: &PageContext, view: &MoveJson, task: &MoveTaskJson, is_former: bool) -> Markup {
     // A peer may have taken the name of another company.
     let is_namesake = task.id.starts_with("c-") && task.who.as_ref() == Some(&task.id);
-    let name =
-        &if is_namesake { say_text(msg!("page-register-peer", name = &task.company)) } else { task.company.clone() };
+    let name = &if is_namesake {
+        say_text(msg!("page-register-peer", name = &task.company))
+    } else {
+        task.company.clone()
+    };
     let tick = |value: &str, text: &'static str| {
         html! { button.plain name="tick" value=(value) { (with_unseen(text, name)) } }
     };
@@ -359,17 +453,25 @@ fn action(view: &MoveJson, task: &MoveTaskJson) -> Option<(String, &'static str)
     match (task.state, task.peer.as_deref()) {
         (State::Told | State::Skipped, _) => None,
         (State::Draft, _) => request("moving-send-letter"),
-        (state, _) if state == State::Sent || view.stage == MoveStage::Cancelled => request("moving-see"),
+        (state, _) if state == State::Sent || view.stage == MoveStage::Cancelled => {
+            request("moving-see")
+        }
         (State::Paused, Some(peer)) => Some((company_path(peer), "moving-resume")),
         _ if task.who.is_none() => None,
         (_, Some(peer)) if view.stage.has_moved() => Some((correct_path(peer, ME), "moving-send")),
         (State::Fixed, _) if !is_notice => None,
         (state, _) => {
             let form = request_path(&task.id, "rectify").with("path", ADDRESS_PATH);
-            let form = form.with("on", &String::from(view.day?)).with_some("notice", is_notice.then_some("yes"));
+            let form = form
+                .with("on", &String::from(view.day?))
+                .with_some("notice", is_notice.then_some("yes"));
             Some((
                 form.as_str().to_owned(),
-                if state == State::Unaddressed { "moving-address" } else { "moving-write" },
+                if state == State::Unaddressed {
+                    "moving-address"
+                } else {
+                    "moving-write"
+                },
             ))
         }
     }

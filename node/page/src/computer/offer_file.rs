@@ -1,4 +1,5 @@
-//! An offer's file, as the forms for buying and selling fill it in. Figures stay text, since the node checks them.
+//! An offer's file, as the forms for buying and selling fill it in. Figures stay text, since the
+//! node checks them.
 
 use allod_api::{OwnOfferJson, TariffRateJson};
 use allod_formats::offer::HourRange;
@@ -58,15 +59,37 @@ pub struct Rate {
 }
 
 impl Rate {
-    /// One price for the typed hours, or for those of the meter. Returns `None` if the hours can't be read.
+    /// One price for the typed hours, or for those of the meter. Returns `None` if the hours can't
+    /// be read.
     pub fn off_peak(hours: Option<&str>, kwh: Option<String>) -> Option<Vec<Self>> {
-        let rate = Self { kwh, ..Self::default() };
-        let Some(hours) = hours else { return Some(vec![Self { hours: Some(TariffRateJson::METER.into()), ..rate }]) };
-        let during = |range: HourRange| {
-            let (from, to) = range.to_string().split_once('-').map(|(from, to)| (from.into(), to.into())).unzip();
-            Self { from, to, ..rate.clone() }
+        let rate = Self {
+            kwh,
+            ..Self::default()
         };
-        Some(HourRange::parse_all(hours)?.into_iter().map(during).collect())
+        let Some(hours) = hours else {
+            return Some(vec![Self {
+                hours: Some(TariffRateJson::METER.into()),
+                ..rate
+            }]);
+        };
+        let during = |range: HourRange| {
+            let (from, to) = range
+                .to_string()
+                .split_once('-')
+                .map(|(from, to)| (from.into(), to.into()))
+                .unzip();
+            Self {
+                from,
+                to,
+                ..rate.clone()
+            }
+        };
+        Some(
+            HourRange::parse_all(hours)?
+                .into_iter()
+                .map(during)
+                .collect(),
+        )
     }
 }
 
@@ -81,6 +104,8 @@ pub struct Criterion {
 impl Criterion {
     /// The bounds that it has, with their names.
     pub fn bounds(&self) -> impl Iterator<Item = (&str, &str)> {
-        [("min", &self.min), ("max", &self.max)].into_iter().filter_map(|(name, bound)| Some((name, bound.as_deref()?)))
+        [("min", &self.min), ("max", &self.max)]
+            .into_iter()
+            .filter_map(|(name, bound)| Some((name, bound.as_deref()?)))
     }
 }

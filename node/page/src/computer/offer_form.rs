@@ -1,4 +1,5 @@
-//! What the forms for buying and selling share: a mistake in a form, a list to choose from, and prices.
+//! What the forms for buying and selling share: a mistake in a form, a list to choose from, and
+//! prices.
 
 use allod_client::ClientError;
 use allod_messages::typed;
@@ -16,7 +17,10 @@ pub struct Mistake {
 
 impl Mistake {
     pub fn at(control: &str, said: impl Phrase) -> Self {
-        Self { control: control.to_owned(), said: said.markup() }
+        Self {
+            control: control.to_owned(),
+            said: said.markup(),
+        }
     }
 
     /// Why the node refused the form. Any other error gets a screen of its own.
@@ -25,8 +29,15 @@ impl Mistake {
     }
 }
 
-/// Renders a list of values with their labels. The value that was `typed` is selected, even if it is empty.
-pub fn select(typed: &FormData, name: &str, label: Markup, options: &[(&str, String)], is_wrong: bool) -> Markup {
+/// Renders a list of values with their labels. The value that was `typed` is selected, even if it
+/// is empty.
+pub fn select(
+    typed: &FormData,
+    name: &str,
+    label: Markup,
+    options: &[(&str, String)],
+    is_wrong: bool,
+) -> Markup {
     html! {
         div.field {
             label for=(name) { (label) }
@@ -41,16 +52,20 @@ pub fn select(typed: &FormData, name: &str, label: Markup, options: &[(&str, Str
     }
 }
 
-/// Reads a price that was typed with a comma or a point. `1,200` is never read with three decimals where two are the
-/// most, and `0,201` never as thousands.
+/// Reads a price that was typed with a comma or a point. `1,200` is never read with three decimals
+/// where two are the most, and `0,201` never as thousands.
 pub fn typed_price(text: &str, decimals_max: usize) -> Option<String> {
     let text = text.trim_matches(|sign: char| sign.is_whitespace() || "€£$".contains(sign));
     let fits = |digits: &String| {
         Decimal::parse(digits).is_some_and(allod_protocol::wire::offer::is_amount)
-            && digits.split_once('.').is_none_or(|(_, decimals)| decimals.len() <= decimals_max)
+            && digits
+                .split_once('.')
+                .is_none_or(|(_, decimals)| decimals.len() <= decimals_max)
     };
     let grouped = || typed::written(Type::Decimal, text, lang());
-    Some(text.replace(',', ".")).filter(fits).or_else(|| grouped().filter(fits))
+    Some(text.replace(',', "."))
+        .filter(fits)
+        .or_else(|| grouped().filter(fits))
 }
 
 #[cfg(test)]

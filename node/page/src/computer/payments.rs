@@ -4,7 +4,9 @@ pub(crate) mod table;
 
 use std::time::Duration;
 
-use allod_api::{ListPayments, PaymentJson, PaymentsJson, PaymentsTotalJson, SortedRecordJson, Url};
+use allod_api::{
+    ListPayments, PaymentJson, PaymentsJson, PaymentsTotalJson, SortedRecordJson, Url,
+};
 use allod_core::finance::sums::{Flow, INCOME, categories};
 use allod_messages::{
     insights::{
@@ -24,7 +26,9 @@ use crate::{
         insights::amounts::unsigned_list,
         places::{payee_link, payee_path},
     },
-    framework::{Field, PageContext, PageError, PageResult, Routes, Select, Tab, indexed, late, parts::*},
+    framework::{
+        Field, PageContext, PageError, PageResult, Routes, Select, Tab, indexed, late, parts::*,
+    },
 };
 
 /// The parts of the address that choose payments, besides the days.
@@ -37,16 +41,34 @@ pub fn routes() -> Routes {
 async fn payments(context: PageContext) -> PageResult {
     let query = &context.query;
     let end = |name| query.one(name).parse().ok();
-    let period = Period { since: end("since"), until: end("until") };
+    let period = Period {
+        since: end("since"),
+        until: end("until"),
+    };
     // After unlocking, this shows the waiting screen until the books are made.
     indexed(&context, ListPayments::new().limit(1)).await?;
-    let [company, payee, contract, category, currency] = CHOICES.map(|name| query.some(name).map(str::to_owned));
-    let request = ListPayments { company, payee, contract, category, currency, ..period.list_payments() };
-    let (found, refusal) = match context.try_call(request.after(context.skipped()).limit(ROWS)).await {
+    let [company, payee, contract, category, currency] =
+        CHOICES.map(|name| query.some(name).map(str::to_owned));
+    let request = ListPayments {
+        company,
+        payee,
+        contract,
+        category,
+        currency,
+        ..period.list_payments()
+    };
+    let (found, refusal) = match context
+        .try_call(request.after(context.skipped()).limit(ROWS))
+        .await
+    {
         Ok(found) => (found, None),
         Err(error) => (PaymentsJson::default(), Some(context.refusal(&error)?)),
     };
-    let lines = found.totals.iter().map(|total| total.count + total.refunds).sum::<u64>();
+    let lines = found
+        .totals
+        .iter()
+        .map(|total| total.count + total.refunds)
+        .sum::<u64>();
     let category = query.some("category").filter(|_| refusal.is_none());
     let (flow, payees) = (category.map_or(Flow::Spending, Flow::of), &found.payees);
     let explanation = match flow {
@@ -84,7 +106,8 @@ async fn payments(context: PageContext) -> PageResult {
 }
 
 fn title(totals: &[PaymentsTotalJson], flow: Flow, period: Period) -> Markup {
-    let (amount, is_negative) = unsigned_list(totals.iter().map(|total| (&total.amount, &total.currency)));
+    let (amount, is_negative) =
+        unsigned_list(totals.iter().map(|total| (&total.amount, &total.currency)));
     let when = period.words(&locale());
     match flow {
         _ if totals.is_empty() => say("payments-title-none"),
@@ -98,8 +121,11 @@ fn title(totals: &[PaymentsTotalJson], flow: Flow, period: Period) -> Markup {
 fn neighbours(context: &PageContext, period: Period) -> Markup {
     let today = locale().day_ahead(0);
     let has_begun = |other: &Period| other.since.is_some_and(|first| first <= today);
-    let near: Vec<Period> =
-        [1, 0, -1].into_iter().filter_map(|steps| period.earlier(steps)).filter(has_begun).collect();
+    let near: Vec<Period> = [1, 0, -1]
+        .into_iter()
+        .filter_map(|steps| period.earlier(steps))
+        .filter(has_begun)
+        .collect();
     let chosen = |url: Url, name| url.with_some(name, context.query.some(name));
     html! {
         @if near.len() > 1 {
@@ -135,7 +161,11 @@ fn choice(context: &PageContext, is_open: bool) -> Markup {
         .option("", "payments-all-spending")
         .options(categories().map(|category| (category, group_name(&locale(), category).render())))
         .selected(query.one("category"));
-    let who = if query.has("company") { "company" } else { "payee" };
+    let who = if query.has("company") {
+        "company"
+    } else {
+        "payee"
+    };
     html! {
         details open[is_open] {
             (summary_line("payments-choose"))
@@ -151,30 +181,50 @@ fn choice(context: &PageContext, is_open: bool) -> Markup {
     }
 }
 
-/// Renders these `transaction` records with their payees and categories. Amounts have the bank's own sign.
-pub async fn of_records(context: &PageContext, records: &[SortedRecordJson]) -> Result<Markup, PageError> {
-    let days: Vec<Date> =
-        records.iter().map(|one| text_in(&one.fields, "date").parse()).try_collect().unwrap_or_default();
+/// Renders these `transaction` records with their payees and categories. Amounts have the bank's
+/// own sign.
+pub async fn of_records(
+    context: &PageContext,
+    records: &[SortedRecordJson],
+) -> Result<Markup, PageError> {
+    let days: Vec<Date> = records
+        .iter()
+        .map(|one| text_in(&one.fields, "date").parse())
+        .try_collect()
+        .unwrap_or_default();
     // A time may fall on another day here than where it was written.
     let since = days.iter().min().and_then(|day| day.yesterday().ok());
-    let period = Period { since, until: days.iter().max().and_then(|day| day.tomorrow().ok()) };
+    let period = Period {
+        since,
+        until: days.iter().max().and_then(|day| day.tomorrow().ok()),
+    };
     let paths: Vec<_> = records.iter().map(|one| &one.record).collect();
     let known = indexed(context, period.list_payments().record(paths)).await?;
     let row = |SortedRecordJson { record, fields }: &SortedRecordJson| {
-        let (known, text) = (known.items.iter().find(|known| known.record == *record), |name| text_in(fields, name));
+        let (known, text) = (
+            known.items.iter().find(|known| known.record == *record),
+            |name| text_in(fields, name),
+        );
         PaymentJson {
             record: record.clone(),
             date: known.map_or_else(|| text("date"), |known| known.date.clone()),
             amount: text("amount"),
             currency: allod_core::finance::row::label(&text("currency")).to_owned(),
             payee: known.and_then(|known| known.payee.clone()),
-            category: known.map(|known| known.category.clone()).unwrap_or_default(),
+            category: known
+                .map(|known| known.category.clone())
+                .unwrap_or_default(),
             guessed: known.is_some_and(|known| known.guessed),
             credit: known.is_some_and(|known| known.credit),
             label: label(["counterparty", "description"].map(text)),
         }
     };
-    Ok(table(context, "payments-caption-all", &records.iter().map(row).collect_vec(), &[]))
+    Ok(table(
+        context,
+        "payments-caption-all",
+        &records.iter().map(row).collect_vec(),
+        &[],
+    ))
 }
 
 /// Renders a link to the payments to those whom a search names, if there are any.
@@ -182,7 +232,10 @@ pub async fn of_search(context: &PageContext, words: &str) -> Markup {
     // A search does not wait for books that are still being made.
     const AWAITED: Duration = Duration::from_millis(300);
     let request = ListPayments::new().payee(words).limit(1);
-    let found = context.within(AWAITED, context.try_call(request)).await.and_then(Result::ok);
+    let found = context
+        .within(AWAITED, context.try_call(request))
+        .await
+        .and_then(Result::ok);
     html! {
         @if let Some(found) = found.filter(|found| !found.items.is_empty()) {
             (link_line(payee_path(words), msg!("payments-of-search", name = some_names(found.payees))))

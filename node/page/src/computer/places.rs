@@ -3,7 +3,9 @@
 use allod_api::Url;
 use maud::Markup;
 
-use crate::framework::{PageContext, PageError, Tab, frame::TabLink, go, local, parts::*, payee_page};
+use crate::framework::{
+    PageContext, PageError, Tab, frame::TabLink, go, local, parts::*, payee_page,
+};
 
 pub const OF_A_PERSON: &[TabLink] = &[
     Tab::TODAY,
@@ -36,12 +38,24 @@ const DATA_PLACES: [(&str, &str); 4] = [
 pub fn data_places(here: &str) -> Markup {
     let [records, .., import] = DATA_PLACES;
     let of_a_company = [records, import];
-    local("page-place-data", here, if locale().for_company { &of_a_company } else { &DATA_PLACES })
+    local(
+        "page-place-data",
+        here,
+        if locale().for_company {
+            &of_a_company
+        } else {
+            &DATA_PLACES
+        },
+    )
 }
 
 /// Sends a person to `instead` from a screen that is only for a company.
 pub fn for_a_company(context: &PageContext, instead: &str) -> Result<(), PageError> {
-    if context.is_company() { Ok(()) } else { Err(go(instead).into()) }
+    if context.is_company() {
+        Ok(())
+    } else {
+        Err(go(instead).into())
+    }
 }
 
 pub fn back_to_companies() -> Markup {

@@ -1,18 +1,25 @@
-//! The three ways in which customers reach a company, as the last step of its setup and under Settings.
+//! The three ways in which customers reach a company, as the last step of its setup and under
+//! Settings.
 
-use allod_api::{AddMarket, ListMarkets, MarketJson, NodeReach, RouterState, SetReach, ShowStatus, StatusJson};
+use allod_api::{
+    AddMarket, ListMarkets, MarketJson, NodeReach, RouterState, SetReach, ShowStatus, StatusJson,
+};
 use allod_messages::{markets, reach::place};
 use allod_protocol::model::market::MarketUrl;
 use axum::http::StatusCode;
 use maud::{Markup, html};
 
-use crate::framework::{Field, FormData, PageContext, PageResult, Routes, Tab, document::bare, late, parts::*};
+use crate::framework::{
+    Field, FormData, PageContext, PageResult, Routes, Tab, document::bare, late, parts::*,
+};
 
 pub const IN_SETUP: &str = "/first/reach";
 const IN_SETTINGS: &str = "/settings/reach";
 
 pub fn routes() -> Routes {
-    Routes::new().get_post(IN_SETUP, show_in_setup, choose_in_setup).get_post(IN_SETTINGS, show, choose)
+    Routes::new()
+        .get_post(IN_SETUP, show_in_setup, choose_in_setup)
+        .get_post(IN_SETTINGS, show, choose)
 }
 
 /// What Today says: that customers can't reach the company, or whether one has.
@@ -38,7 +45,11 @@ pub fn on_today(context: &PageContext, status: &StatusJson) -> Markup {
 }
 
 fn known(status: &StatusJson) -> Markup {
-    match status.outside.as_ref().filter(|_| status.reach != NodeReach::None) {
+    match status
+        .outside
+        .as_ref()
+        .filter(|_| status.reach != NodeReach::None)
+    {
         Some(outside) => say(msg!(outside.message(), at = outside.reached)),
         None => say("page-markets-needed"),
     }
@@ -68,9 +79,17 @@ async fn choose(context: PageContext, sent: FormData) -> PageResult {
 /// `typed` is what a refused form held.
 async fn screen(context: &PageContext, here: &str, typed: &FormData) -> PageResult {
     let status = context.call(ShowStatus::new().brief(true)).await?;
-    let Some(outside) = &status.outside else { return Ok(crate::framework::go("/settings")) };
+    let Some(outside) = &status.outside else {
+        return Ok(crate::framework::go("/settings"));
+    };
     let ours = context.items(ListMarkets::new()).await?;
-    let (address, port) = (place(&status.announce), outside.port.map(|port| port.to_string()).unwrap_or_default());
+    let (address, port) = (
+        place(&status.announce),
+        outside
+            .port
+            .map(|port| port.to_string())
+            .unwrap_or_default(),
+    );
     let is_by_router = outside.router != RouterState::Off;
     let ways = html! {
         (market(context, here, &ours, typed))
@@ -162,10 +181,15 @@ async fn apply(mut context: PageContext, here: &str, sent: &FormData) -> PageRes
                 @if answer.left_open { " " (failed("reach-left-open")) }
             }
         }),
-        None => context.try_call(AddMarket::new(sent.one("market"))).await.map(|_| {
-            let market = MarketUrl::parse(sent.one("market")).map(|url| url.to_string()).unwrap_or_default();
-            succeeded(msg!("markets-added", market = &market))
-        }),
+        None => context
+            .try_call(AddMarket::new(sent.one("market")))
+            .await
+            .map(|_| {
+                let market = MarketUrl::parse(sent.one("market"))
+                    .map(|url| url.to_string())
+                    .unwrap_or_default();
+                succeeded(msg!("markets-added", market = &market))
+            }),
     };
     match outcome {
         Ok(said) => Ok(context.tell(if here == IN_SETUP { "/" } else { here }, said)),

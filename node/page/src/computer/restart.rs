@@ -17,15 +17,26 @@ pub fn routes() -> Routes {
 /// Renders the checkbox with its explanation.
 pub fn choice(ticked: bool) -> Markup {
     let hint = html! { (say("page-keyring-means")) " " (say("agent-keyring-means")) };
-    Choice::checkbox("auto", "auto", "yes").checked(ticked).titled("page-keyring", hint)
+    Choice::checkbox("auto", "auto", "yes")
+        .checked(ticked)
+        .titled("page-keyring", hint)
 }
 
 /// Renders its entry in Settings.
 pub fn setting(context: &PageContext) -> Markup {
     let chosen = context.page.uses_keyring();
-    let fields = html! { (choice(chosen)) @if !chosen { (Field::passphrase("pass", "page-passphrase")) } };
+    let fields =
+        html! { (choice(chosen)) @if !chosen { (Field::passphrase("pass", "page-passphrase")) } };
     let form = context.folded_form("page-change-it", "/settings/restart", "page-save", fields);
-    settings::setting("page-restart-title", if chosen { "page-keyring-opens" } else { "page-restart-what" }, form)
+    settings::setting(
+        "page-restart-title",
+        if chosen {
+            "page-keyring-opens"
+        } else {
+            "page-restart-what"
+        },
+        form,
+    )
 }
 
 async fn change(context: PageContext, sent: FormData) -> PageResult {
@@ -33,8 +44,15 @@ async fn change(context: PageContext, sent: FormData) -> PageResult {
     let wrong = if wanted == page.uses_keyring() {
         None
     } else if wanted {
-        match context.try_call(Unlock::new().passphrase(Secret::new(pass))).await {
-            Ok(_) if page.set_keyring(Some(Zeroizing::new(pass.to_owned()))).await => {
+        match context
+            .try_call(Unlock::new().passphrase(Secret::new(pass)))
+            .await
+        {
+            Ok(_)
+                if page
+                    .set_keyring(Some(Zeroizing::new(pass.to_owned())))
+                    .await =>
+            {
                 page.start_at_login().await;
                 None
             }

@@ -1,7 +1,8 @@
 //! The screen of the review after a restore, and its news.
 
 use allod_api::{
-    ApproveReview, CustomersBackJson, RemoveCode, RemoveKey, RemoveLogin, Request, ShowDomain, ShowReview,
+    ApproveReview, CustomersBackJson, RemoveCode, RemoveKey, RemoveLogin, Request, ShowDomain,
+    ShowReview,
 };
 use allod_client::ClientError;
 use allod_messages::Message;
@@ -11,7 +12,9 @@ use allod_protocol::{
 };
 use maud::{Markup, html};
 
-use crate::framework::{FormData, Item, PageContext, PageResult, Rank, Reader, Routes, Tab, parts::*};
+use crate::framework::{
+    FormData, Item, PageContext, PageResult, Rank, Reader, Routes, Tab, parts::*,
+};
 
 const HERE: &str = "/review";
 const SITE: &str = "/shop/domain";
@@ -26,10 +29,13 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     if !waiting.is_empty() {
         items.push(Item::new(Rank::Overdue, "review-title", HERE, "review-why").lasting());
     }
-    let Some(customers) = waiting.customers.filter(|customers| customers.away > 0) else { return Ok(items) };
+    let Some(customers) = waiting.customers.filter(|customers| customers.away > 0) else {
+        return Ok(items);
+    };
     let key = NewKey::of(reader).await?;
     if key == NewKey::Unpublished {
-        items.push(Item::new(Rank::Overdue, "review-publish", SITE, "review-publish-why").lasting());
+        items
+            .push(Item::new(Rank::Overdue, "review-publish", SITE, "review-publish-why").lasting());
     }
     // Some customers never come back, so the owner can hide this until the next restore.
     let count = Item::new(Rank::Waits, count_of(&customers), HERE, key.outlook());
@@ -52,17 +58,31 @@ impl NewKey {
             Err(ClientError::Answered(error)) if error.id == "domain-none" => None,
             other => other?.restore,
         };
-        Ok(key.map_or(Self::Absent, |key| if key.is_published { Self::Published } else { Self::Unpublished }))
+        Ok(key.map_or(Self::Absent, |key| {
+            if key.is_published {
+                Self::Published
+            } else {
+                Self::Unpublished
+            }
+        }))
     }
 
     /// When the other customers will be back.
     fn outlook(self) -> &'static str {
-        if self == Self::Published { "review-back-soon" } else { "review-back-later" }
+        if self == Self::Published {
+            "review-back-soon"
+        } else {
+            "review-back-later"
+        }
     }
 }
 
 fn count_of(customers: &CustomersBackJson) -> Message {
-    msg!("review-page-back", back = customers.back, count = customers.back + customers.away)
+    msg!(
+        "review-page-back",
+        back = customers.back,
+        count = customers.back + customers.away
+    )
 }
 
 /// How many customers are back, and what brings back the others.
@@ -82,7 +102,9 @@ fn progress(customers: &CustomersBackJson, key: NewKey) -> Markup {
 
 async fn show(context: PageContext) -> PageResult {
     let waiting = context.call(ShowReview::new()).await?;
-    let key = NewKey::of(&Reader::of(&context)).await.map_err(|error| context.trouble(&error))?;
+    let key = NewKey::of(&Reader::of(&context))
+        .await
+        .map_err(|error| context.trouble(&error))?;
     let row = |title: Message, line: Message, id: &str| {
         html! {
             li { div.part {
@@ -98,7 +120,11 @@ async fn show(context: PageContext) -> PageResult {
             } }
         }
     };
-    let title = if waiting.is_empty() { "review-done" } else { "review-title" };
+    let title = if waiting.is_empty() {
+        "review-done"
+    } else {
+        "review-title"
+    };
     context.screen(Tab::Today, title).show(html! {
         @if waiting.is_empty() {
             (headline(title))
@@ -143,16 +169,31 @@ async fn show(context: PageContext) -> PageResult {
 
 /// Says on the screen of the counter codes that some are off.
 pub async fn codes_off(context: &PageContext) -> Markup {
-    let waiting = context.try_call(ShowReview::new()).await.unwrap_or_default();
+    let waiting = context
+        .try_call(ShowReview::new())
+        .await
+        .unwrap_or_default();
     html! { @if !waiting.codes.is_empty() { p.note { (say("review-page-codes-off")) } } }
 }
 
 async fn approve(context: PageContext, sent: FormData) -> PageResult {
     let (request, done) = match sent.some("remove") {
-        Some(key) if key.starts_with(KeyId::PREFIX) => (RemoveKey::new(key).to_call().untyped(), "review-page-removed"),
-        Some(code) => (RemoveCode::new(code).to_call().untyped(), "review-page-removed"),
-        None if sent.has("login") => (RemoveLogin::new(sent.one("login")).to_call().untyped(), "review-page-removed"),
-        None => (ApproveReview::new(sent.one("id")).to_call().untyped(), "review-page-approved"),
+        Some(key) if key.starts_with(KeyId::PREFIX) => (
+            RemoveKey::new(key).to_call().untyped(),
+            "review-page-removed",
+        ),
+        Some(code) => (
+            RemoveCode::new(code).to_call().untyped(),
+            "review-page-removed",
+        ),
+        None if sent.has("login") => (
+            RemoveLogin::new(sent.one("login")).to_call().untyped(),
+            "review-page-removed",
+        ),
+        None => (
+            ApproveReview::new(sent.one("id")).to_call().untyped(),
+            "review-page-approved",
+        ),
     };
     context.call_or_back(request, HERE).await?;
     Ok(context.done(HERE, done))

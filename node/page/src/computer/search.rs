@@ -13,8 +13,8 @@ use crate::{
         payments::{self, table::ROWS},
     },
     framework::{
-        LINES, Lent, PageContext, PageResult, Tab, bdi, beside, indexed, marked, own_details, parts::*, record_path,
-        search_form,
+        LINES, Lent, PageContext, PageResult, Tab, bdi, beside, indexed, marked, own_details,
+        parts::*, record_path, search_form,
     },
     screens::{data::own_screen, holders::holders_among},
 };
@@ -26,13 +26,29 @@ pub fn search_box(value: &str) -> Markup {
 pub async fn found(context: &PageContext, words: &str) -> PageResult {
     let answer = indexed(context, Search::new(words).limit(LINES)).await?;
     let lent = Lent::all(context).await?;
-    let (mine, others) = (own_details(context).await?, companies::without_allod(context).await?);
-    let elsewhere =
-        |path: &str| mine.iter().find(|own| own.path == path).map_or(0, |own| holders_among(&others, own).sure);
-    let (screens, found): (BTreeSet<_>, Vec<_>) =
-        answer.items.iter().map(|field| own_screen(&field.path).ok_or(field)).partition_result();
-    let has_payments = !context.is_company() && found.iter().any(|field| parts(&field.path).0 == "transaction");
-    let paid = if has_payments { payments::of_search(context, words).await } else { Markup::default() };
+    let (mine, others) = (
+        own_details(context).await?,
+        companies::without_allod(context).await?,
+    );
+    let elsewhere = |path: &str| {
+        mine.iter()
+            .find(|own| own.path == path)
+            .map_or(0, |own| holders_among(&others, own).sure)
+    };
+    let (screens, found): (BTreeSet<_>, Vec<_>) = answer
+        .items
+        .iter()
+        .map(|field| own_screen(&field.path).ok_or(field))
+        .partition_result();
+    let has_payments = !context.is_company()
+        && found
+            .iter()
+            .any(|field| parts(&field.path).0 == "transaction");
+    let paid = if has_payments {
+        payments::of_search(context, words).await
+    } else {
+        Markup::default()
+    };
     let (count, is_all) = (screens.len() + found.len(), answer.items.len() < LINES);
     context.screen(Tab::Data, words.to_owned()).show(html! {
         (back("/data", "page-place-data"))
@@ -79,10 +95,19 @@ pub async fn found(context: &PageContext, words: &str) -> PageResult {
 pub fn hits(value: &str, words: &str) -> Markup {
     let shown = things::shortened(value);
     let lower = shown.to_lowercase();
-    let first = words.split_whitespace().next().unwrap_or_default().to_lowercase();
+    let first = words
+        .split_whitespace()
+        .next()
+        .unwrap_or_default()
+        .to_lowercase();
     // The offsets only fit the original if lowercasing kept its length.
-    match lower.find(&first).filter(|_| lower.len() == shown.len() && !first.is_empty()) {
-        Some(start) if shown.is_char_boundary(start) && shown.is_char_boundary(start + first.len()) => {
+    match lower
+        .find(&first)
+        .filter(|_| lower.len() == shown.len() && !first.is_empty())
+    {
+        Some(start)
+            if shown.is_char_boundary(start) && shown.is_char_boundary(start + first.len()) =>
+        {
             let end = start + first.len();
             html! { (&shown[..start]) b { (&shown[start..end]) } (&shown[end..]) }
         }

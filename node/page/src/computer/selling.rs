@@ -6,8 +6,8 @@ pub(crate) mod news;
 mod wishes;
 
 use allod_api::{
-    ChosenOfferJson, ListOwnOffers, OfferDelivery, OwnOfferJson, PublishOffer, SellingJson, ShowOwnOffer, ShowSelling,
-    Text, Url, WithdrawOffer,
+    ChosenOfferJson, ListOwnOffers, OfferDelivery, OwnOfferJson, PublishOffer, SellingJson,
+    ShowOwnOffer, ShowSelling, Text, Url, WithdrawOffer,
 };
 use allod_formats::offer::facts;
 use allod_messages::{
@@ -27,8 +27,8 @@ use crate::{
         offer_form::Mistake,
     },
     framework::{
-        Choice, FormData, LINES, PageContext, PageError, PageResult, Routes, Tab, bdi, go, local, nothing_there,
-        parts::*, time,
+        Choice, FormData, LINES, PageContext, PageError, PageResult, Routes, Tab, bdi, go, local,
+        nothing_there, parts::*, time,
     },
 };
 
@@ -50,7 +50,11 @@ pub fn routes() -> Routes {
 }
 
 fn places(here: &str) -> Markup {
-    let all = [(OFFERS, "offers-place-standing"), (WISHES, "offers-place-wishes"), (ALL, "offers-place-all")];
+    let all = [
+        (OFFERS, "offers-place-standing"),
+        (WISHES, "offers-place-wishes"),
+        (ALL, "offers-place-all"),
+    ];
     local("offers-place", here, &all)
 }
 
@@ -59,7 +63,11 @@ fn path(offer: &str) -> Url {
 }
 
 async fn selling(context: &PageContext) -> Result<SellingJson, PageError> {
-    if context.is_company() { context.call(ShowSelling::new()).await } else { Err(go("/").into()) }
+    if context.is_company() {
+        context.call(ShowSelling::new()).await
+    } else {
+        Err(go("/").into())
+    }
 }
 
 async fn fetch(context: &PageContext, id: &str) -> Result<OwnOfferJson, PageError> {
@@ -67,7 +75,10 @@ async fn fetch(context: &PageContext, id: &str) -> Result<OwnOfferJson, PageErro
 }
 
 fn category_of(offer: &OwnOfferJson) -> Category {
-    offer.file["category"].as_str().and_then(Category::parse).unwrap_or(Category::Other)
+    offer.file["category"]
+        .as_str()
+        .and_then(Category::parse)
+        .unwrap_or(Category::Other)
 }
 
 async fn standing(context: PageContext) -> PageResult {
@@ -141,7 +152,9 @@ pub fn chosen_by_customer(chosen: &[ChosenOfferJson]) -> Markup {
 }
 
 async fn all(context: PageContext, asked: FormData) -> PageResult {
-    let page = context.call(ListOwnOffers::new().limit(LINES).after(asked.some("after"))).await?;
+    let page = context
+        .call(ListOwnOffers::new().limit(LINES).after(asked.some("after")))
+        .await?;
     context.screen(Tab::Offers, "offers-place-all").show(html! {
         div.top {
             h1 { (say(if page.items.is_empty() { "offers-all-none" } else { "offers-all-title" })) }
@@ -165,14 +178,18 @@ fn more(list: Url, next: Option<String>) -> Markup {
 async fn one(context: PageContext, id: String) -> PageResult {
     let offer = fetch(&context, &id).await?;
     let (here, is_standing) = (|| path(&offer.offer), offer.followers.is_some());
-    let is_untried = offer.markets.iter().any(|place| place.state == OfferDelivery::Queued && place.problem.is_none());
+    let is_untried = offer
+        .markets
+        .iter()
+        .any(|place| place.state == OfferDelivery::Queued && place.problem.is_none());
     context.screen(Tab::Offers, &offer.name).show(html! {
         @if is_standing { (back(OFFERS, "offers-place-standing")) }
         @else { (back(ALL, "offers-place-all")) }
         div.top {
             h1 { (bdi(&offer.name)) }
             p.lead.sentence { (selling::state(lang(), &offer)) }
-            // No event says that a market has taken it, so the screen looks again by itself meanwhile.
+            // No event says that a market has taken it, so the screen looks again by itself
+            // meanwhile.
             div.tight data-wait[is_untried] { @for line in selling::places(lang(), &offer) { p { (line) } } }
         }
         @if !offer.choices.is_empty() {
@@ -201,7 +218,10 @@ async fn one(context: PageContext, id: String) -> PageResult {
 fn content(offer: &OwnOfferJson) -> Markup {
     let file = OfferFile::of(offer);
     let asks = labels(&locale(), &file.asks);
-    let (purpose, span) = (purpose_name(&locale(), file.purpose.as_text()), form::span(file.keeps.as_text()));
+    let (purpose, span) = (
+        purpose_name(&locale(), file.purpose.as_text()),
+        form::span(file.keeps.as_text()),
+    );
     html! {
         dl.record {
             (detail("offers-column-price", selling::price(lang(), &offer.file)))
@@ -231,7 +251,9 @@ fn content(offer: &OwnOfferJson) -> Markup {
 }
 
 fn criterion(one: &Criterion) -> Markup {
-    let Some(answer) = ComputedAnswer::parse(&one.answer) else { return Markup::default() };
+    let Some(answer) = ComputedAnswer::parse(&one.answer) else {
+        return Markup::default();
+    };
     let bounds = one
         .bounds()
         .map(|(bound, number)| (bound, things::money(&locale(), &number.into())))
@@ -274,7 +296,13 @@ fn writing(
     sent: &FormData,
     wrong: Option<&Mistake>,
 ) -> PageResult {
-    let form = Form { category, sent, rest: &rest_of(former), wrong, is_quote: false };
+    let form = Form {
+        category,
+        sent,
+        rest: &rest_of(former),
+        wrong,
+        is_quote: false,
+    };
     let (title, action) = match former {
         Some(former) => ("offers-change", path(&former.offer).word("change")),
         None => ("offers-write", path("new")),
@@ -295,11 +323,15 @@ fn writing(
 }
 
 fn rest_of(former: Option<&OwnOfferJson>) -> Rest {
-    former.map(|former| draft::filled(category_of(former), OfferFile::of(former)).1).unwrap_or_default()
+    former
+        .map(|former| draft::filled(category_of(former), OfferFile::of(former)).1)
+        .unwrap_or_default()
 }
 
 async fn add(context: PageContext, sent: FormData) -> PageResult {
-    let Some(category) = Category::parse(sent.one("category")) else { return Ok(nothing_there(context).await) };
+    let Some(category) = Category::parse(sent.one("category")) else {
+        return Ok(nothing_there(context).await);
+    };
     publish(&context, None, category, &sent).await
 }
 
@@ -324,10 +356,18 @@ async fn publish(
     let again = |wrong| writing(context, former, category, sent, Some(&wrong));
     // The same name would replace another offer, which nobody expects of this form.
     let is_renamed = former.is_none_or(|former| former.name != name);
-    if is_renamed && selling(context).await?.standing.iter().any(|other| other.name == name) {
+    if is_renamed
+        && selling(context)
+            .await?
+            .standing
+            .iter()
+            .any(|other| other.name == name)
+    {
         return again(Mistake::at("name", "offers-wrong-taken"));
     }
-    let Some(file) = draft::file(category, sent, rest_of(former)) else { return again(form::mistake("hours", "")) };
+    let Some(file) = draft::file(category, sent, rest_of(former)) else {
+        return again(form::mistake("hours", ""));
+    };
     if file.areas.is_none() {
         return again(form::mistake("areas", ""));
     }
@@ -345,7 +385,11 @@ async fn ask_to_withdraw(context: PageContext, id: String) -> PageResult {
     let offer = fetch(&context, &id).await?;
     let here = path(&offer.offer);
     let is_strangers = offer.intent.is_some() && offer.peer.is_none();
-    let how = if is_strangers { "offers-withdraw-quote-how" } else { "offers-withdraw-how" };
+    let how = if is_strangers {
+        "offers-withdraw-quote-how"
+    } else {
+        "offers-withdraw-how"
+    };
     context.question(Tab::Offers, "offers-withdraw").show(html! {
         (back(&here, bdi(&offer.name)))
         (heading(msg!("offers-withdraw-title", name = &offer.name), how))

@@ -36,11 +36,16 @@ pub fn sections(context: &PageContext) -> Markup {
 }
 
 pub fn export_link() -> Markup {
-    link_line(format!("/settings/everything?format={ZIP_FORMAT}"), "page-leaving-do")
+    link_line(
+        format!("/settings/everything?format={ZIP_FORMAT}"),
+        "page-leaving-do",
+    )
 }
 
 pub async fn with_originals(context: &PageContext) -> PageResult {
-    let archive = Archive::begin(&context.client, None).await.map_err(|error| context.trouble(&error))?;
+    let archive = Archive::begin(&context.client, None)
+        .await
+        .map_err(|error| context.trouble(&error))?;
     let pieces = stream::try_unfold(archive, |mut archive| async move {
         match archive.next().await {
             Ok(Piece::Bytes(bytes)) => Ok(Some((bytes, archive))),
@@ -48,5 +53,9 @@ pub async fn with_originals(context: &PageContext) -> PageResult {
             Err(_) => Err(io::Error::from(io::ErrorKind::UnexpectedEof)),
         }
     });
-    Ok(attached(ZIP_FORMAT, "application/zip", Body::from_stream(pieces)))
+    Ok(attached(
+        ZIP_FORMAT,
+        "application/zip",
+        Body::from_stream(pieces),
+    ))
 }

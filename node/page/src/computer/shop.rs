@@ -7,7 +7,10 @@ use maud::html;
 use crate::{
     asks::ask_items,
     computer::{checks, collect, customers::news, daily_backups, limits, review, selling},
-    framework::{PageContext, PageError, PageResult, Reader, Tab, agenda::Agenda, bdi, parts::*, shards::leading_to},
+    framework::{
+        PageContext, PageError, PageResult, Reader, Tab, agenda::Agenda, bdi, parts::*,
+        shards::leading_to,
+    },
     peers,
     screens::today::way,
 };
@@ -38,8 +41,23 @@ pub async fn today(context: &PageContext) -> PageResult {
         doubted.push(from_its_shard(context, id, ShowPeer::new(id)).await?);
     }
     doubted.retain(|(_, peer)| !peer.doubts.is_empty());
-    items.extend([of_folders, of_review, of_limits, of_backups, ask_items(&asks)].into_iter().flatten().chain(wishes));
-    items.extend(crate::threads::news(&reader).await.map_err(|error| context.trouble(&error))?);
+    items.extend(
+        [
+            of_folders,
+            of_review,
+            of_limits,
+            of_backups,
+            ask_items(&asks),
+        ]
+        .into_iter()
+        .flatten()
+        .chain(wishes),
+    );
+    items.extend(
+        crate::threads::news(&reader)
+            .await
+            .map_err(|error| context.trouble(&error))?,
+    );
     let agenda = Agenda::of(&reader, items).await;
     let count = agenda.open.len() + doubted.len() + known.others + known.requests - known.due.len();
     let is_new = known.connected == 0 && known.deeds.is_empty() && count == 0 && selling.is_none();
@@ -105,5 +123,11 @@ async fn from_its_shard<R: Typed>(
 ) -> Result<(Option<u8>, R::Answer), PageError> {
     let (shard, client) = (context.shard_of(id).await?, context.client.afresh());
     shard.into_iter().for_each(|shard| client.keep_to(shard));
-    Ok((shard, client.call(request).await.map_err(|error| context.trouble(&error))?))
+    Ok((
+        shard,
+        client
+            .call(request)
+            .await
+            .map_err(|error| context.trouble(&error))?,
+    ))
 }

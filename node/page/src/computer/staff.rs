@@ -1,8 +1,9 @@
-//! The owner's screens for the logins of employees, for opening the page to them, and for who looked.
+//! The owner's screens for the logins of employees, for opening the page to them, and for who
+//! looked.
 
 use allod_api::{
-    AddLogin, AuditJson, CloseStaffPage, ListAudit, ListCustomers, ListStaff, OpenStaffPage, RemoveLogin,
-    ShowStaffPage, StaffPageJson, Url,
+    AddLogin, AuditJson, CloseStaffPage, ListAudit, ListCustomers, ListStaff, OpenStaffPage,
+    RemoveLogin, ShowStaffPage, StaffPageJson, Url,
 };
 use allod_formats::import::paper::iban;
 use allod_messages::customers::purpose_name;
@@ -19,8 +20,8 @@ use strum::IntoEnumIterator;
 use crate::{
     computer::places::for_a_company,
     framework::{
-        Choice, Field, FormData, LINES, Page, PageContext, PageError, PageResult, Routes, Tab, bdi, customer_path,
-        mention_theirs, own_detail, own_details, parts::*, set_own_detail,
+        Choice, Field, FormData, LINES, Page, PageContext, PageError, PageResult, Routes, Tab, bdi,
+        customer_path, mention_theirs, own_detail, own_details, parts::*, set_own_detail,
     },
     pairing::drawn,
 };
@@ -43,7 +44,10 @@ pub fn routes() -> Routes {
 
 async fn show(context: PageContext) -> PageResult {
     for_a_company(&context, "/settings")?;
-    let (logins, page) = (context.items(ListStaff::new()).await?, context.call(ShowStaffPage::new()).await?);
+    let (logins, page) = (
+        context.items(ListStaff::new()).await?,
+        context.call(ShowStaffPage::new()).await?,
+    );
     let own = own_details(&context).await?;
     context.screen(Tab::Settings, "staff-title").show(html! {
         (back("/settings", "page-place-settings"))
@@ -138,18 +142,28 @@ fn once(context: &PageContext, lead: impl Phrase, secret: &str) -> PageResult {
 }
 
 async fn add(context: PageContext, sent: FormData) -> PageResult {
-    let added = context.call_or_back(AddLogin::new(sent.one("name"), sent.one("role")), HERE).await?;
-    once(&context, msg!("staff-added", name = &added.name), &added.password)
+    let added = context
+        .call_or_back(AddLogin::new(sent.one("name"), sent.one("role")), HERE)
+        .await?;
+    once(
+        &context,
+        msg!("staff-added", name = &added.name),
+        &added.password,
+    )
 }
 
 async fn remove(context: PageContext, sent: FormData) -> PageResult {
-    let removed = context.call_or_back(RemoveLogin::new(sent.one("name")), HERE).await?;
+    let removed = context
+        .call_or_back(RemoveLogin::new(sent.one("name")), HERE)
+        .await?;
     Ok(context.done(HERE, msg!("staff-removed", name = &removed.name)))
 }
 
 async fn open(context: PageContext, sent: FormData) -> PageResult {
     let request = OpenStaffPage::new().address(sent.some("address"));
-    let request = request.behind_proxy(sent.has("proxy")).single_sign_on(sent.has("sso"));
+    let request = request
+        .behind_proxy(sent.has("proxy"))
+        .single_sign_on(sent.has("sso"));
     match context.call_or_back(request, HERE).await?.proxy_secret {
         Some(secret) => once(&context, "staff-proxy-secret", &secret),
         None => Ok(context.done(HERE, "staff-page-opened")),
@@ -161,10 +175,21 @@ async fn close(context: PageContext) -> PageResult {
     Ok(context.done(HERE, "staff-closed"))
 }
 
-/// The certificate that a tablet has to trust. It is no secret, and is needed before anybody signs in.
+/// The certificate that a tablet has to trust. It is no secret, and is needed before anybody signs
+/// in.
 async fn certificate(State(page): State<Page>) -> Response {
-    match page.client().call(ShowStaffPage::new()).await.ok().and_then(|page| page.certificate) {
-        Some(certificate) => ([(CONTENT_TYPE, "application/x-x509-ca-cert")], certificate.pem).into_response(),
+    match page
+        .client()
+        .call(ShowStaffPage::new())
+        .await
+        .ok()
+        .and_then(|page| page.certificate)
+    {
+        Some(certificate) => (
+            [(CONTENT_TYPE, "application/x-x509-ca-cert")],
+            certificate.pem,
+        )
+            .into_response(),
         None => StatusCode::NOT_FOUND.into_response(),
     }
 }
@@ -173,10 +198,18 @@ async fn audit(context: PageContext, asked: FormData) -> PageResult {
     for_a_company(&context, "/settings")?;
     let (customer, by) = (asked.some("customer"), asked.some("by"));
     let meant = match customer {
-        Some(words) => Some(only_match(&context, words).await?.unwrap_or_else(|| words.to_owned())),
+        Some(words) => Some(
+            only_match(&context, words)
+                .await?
+                .unwrap_or_else(|| words.to_owned()),
+        ),
         None => None,
     };
-    let request = ListAudit::new().customer(meant.as_deref()).by(by).limit(LINES).after(asked.some("after"));
+    let request = ListAudit::new()
+        .customer(meant.as_deref())
+        .by(by)
+        .limit(LINES)
+        .after(asked.some("after"));
     let lines = context.call_or_back(request, AUDIT).await?;
     context.screen(Tab::Settings, "audit-title").show(html! {
         (back("/settings", "page-place-settings"))
@@ -197,9 +230,15 @@ async fn audit(context: PageContext, asked: FormData) -> PageResult {
 
 /// The id of the one connected customer whom the table's search finds by these words.
 async fn only_match(context: &PageContext, words: &str) -> Result<Option<String>, PageError> {
-    let table = context.call(ListCustomers::new().search(words).limit(1)).await?;
+    let table = context
+        .call(ListCustomers::new().search(words).limit(1))
+        .await?;
     let is_only = table.found == table.unconnected + 1;
-    Ok(table.items.into_iter().find(|one| is_only && one.state.is_some()).map(|one| one.who.person))
+    Ok(table
+        .items
+        .into_iter()
+        .find(|one| is_only && one.state.is_some())
+        .map(|one| one.who.person))
 }
 
 fn line(one: &AuditJson) -> Markup {

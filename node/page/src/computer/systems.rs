@@ -57,7 +57,11 @@ fn section(context: &PageContext, one: &SystemJson) -> Markup {
 async fn change(context: PageContext, sent: FormData) -> PageResult {
     let name = sent.one("name");
     let url = sent.some(&format!("url-{name}")).map(str::to_owned);
-    let request = ChangeWebhook { name: name.to_owned(), url, new_secret: sent.has("new_secret") };
+    let request = ChangeWebhook {
+        name: name.to_owned(),
+        url,
+        new_secret: sent.has("new_secret"),
+    };
     let changed = context.call_or_back(request, HERE).await?;
     let Some(secret) = changed.webhook_secret else {
         return Ok(context.done(HERE, msg!("systems-webhook-moved", name = &changed.system)));

@@ -1,6 +1,7 @@
 //! Today's list, for a person and for a company, with the buttons "Done" and "Later".
 //!
-//! Both only hide an item. They change no bill, request or loan, so no other screen says anything else afterwards.
+//! Both only hide an item. They change no bill, request or loan, so no other screen says anything
+//! else afterwards.
 
 use std::collections::HashMap;
 
@@ -17,7 +18,8 @@ use super::{
     parts::*,
 };
 
-/// How many items of one sort are shown before the rest is folded, unless a deadline or money keeps them in sight.
+/// How many items of one sort are shown before the rest is folded, unless a deadline or money keeps
+/// them in sight.
 const ALIKE_SHOWN: usize = 3;
 
 pub fn routes() -> Routes {
@@ -37,9 +39,14 @@ pub struct Agenda {
 impl Agenda {
     pub async fn of(reader: &Reader, mut items: Vec<Item>) -> Self {
         // If the marks can't be read, showing too much is the safe mistake.
-        let marks = reader.items(ListHiddenItems::new()).await.unwrap_or_default();
-        let marks: HashMap<String, Option<Date>> =
-            marks.into_iter().map(|mark| (mark.item, mark.until.and_then(|day| day.parse().ok()))).collect();
+        let marks = reader
+            .items(ListHiddenItems::new())
+            .await
+            .unwrap_or_default();
+        let marks: HashMap<String, Option<Date>> = marks
+            .into_iter()
+            .map(|mark| (mark.item, mark.until.and_then(|day| day.parse().ok())))
+            .collect();
         let (mut agenda, today) = (Self::default(), locale().day_ahead(0));
         order(&mut items, today);
         for item in items {
@@ -66,12 +73,18 @@ impl Agenda {
     /// How many items need the person's attention.
     pub fn needs(&self) -> usize {
         let today = locale().day_ahead(0);
-        self.open.iter().filter(|item| item.rank.is_pressing() || item.urgency(today) == Urgency::Soon).count()
+        self.open
+            .iter()
+            .filter(|item| item.rank.is_pressing() || item.urgency(today) == Urgency::Soon)
+            .count()
     }
 
     pub fn render(&self, context: &PageContext) -> Markup {
         let today = locale().day_ahead(0);
-        let (tasks, news) = self.open.split_at(self.open.partition_point(|item| item.urgency(today) < Urgency::News));
+        let (tasks, news) = self.open.split_at(
+            self.open
+                .partition_point(|item| item.urgency(today) < Urgency::News),
+        );
         let (mut shown, more) = fold(tasks, today);
         let (news, more_news) = news.split_at(news.len().min(ALIKE_SHOWN));
         let mut news = Vec::from_iter(news);
@@ -114,7 +127,8 @@ impl Agenda {
     }
 }
 
-/// Splits items into those in sight and those that are folded. A flood of one sort folds only that sort.
+/// Splits items into those in sight and those that are folded. A flood of one sort folds only that
+/// sort.
 fn fold(items: &[Item], today: Date) -> (Vec<&Item>, Vec<&Item>) {
     let mut counts = HashMap::new();
     items.iter().partition(|&item| {
@@ -122,7 +136,9 @@ fn fold(items: &[Item], today: Date) -> (Vec<&Item>, Vec<&Item>) {
             return true;
         }
         let feature = item.link.split('/').nth(1);
-        let count = counts.entry((item.urgency(today) as u8, item.rank as u8, feature)).or_insert(0);
+        let count = counts
+            .entry((item.urgency(today) as u8, item.rank as u8, feature))
+            .or_insert(0);
         *count += 1;
         *count <= ALIKE_SHOWN
     })
@@ -164,15 +180,26 @@ fn undo_button(context: &PageContext, item: &str, text: impl Phrase) -> Markup {
 }
 
 async fn hide(context: PageContext, item: String, sent: FormData) -> PageResult {
-    context.call(HideItem::new(&item).until(sent.some("until")).undo(sent.has("undo"))).await?;
+    context
+        .call(
+            HideItem::new(&item)
+                .until(sent.some("until"))
+                .undo(sent.has("undo")),
+        )
+        .await?;
     if sent.has("undo") {
         return Ok(context.done("/", "page-today-is-back"));
     }
     let said = match sent.one("until").parse::<Date>() {
         // The screen was left open until the day had come.
-        Ok(day) if day <= locale().day_ahead(0) => return Ok(context.tell("/", "page-today-outdated")),
+        Ok(day) if day <= locale().day_ahead(0) => {
+            return Ok(context.tell("/", "page-today-outdated"));
+        }
         Ok(day) => say(msg!("page-today-is-put-off", day = locale().date_text(day))),
         Err(_) => say("page-today-is-done"),
     };
-    Ok(context.tell("/", html! { (succeeded(said)) (undo_button(&context, &item, "page-undo")) }))
+    Ok(context.tell(
+        "/",
+        html! { (succeeded(said)) (undo_button(&context, &item, "page-undo")) },
+    ))
 }

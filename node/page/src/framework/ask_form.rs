@@ -1,4 +1,5 @@
-//! The form in which a company says what it asks its customers for: which things, what for, why, and for how long.
+//! The form in which a company says what it asks its customers for: which things, what for, why,
+//! and for how long.
 //!
 //! A screen puts [`fields`] into its own `form`, and gives what comes back to [`Wish::read`].
 
@@ -21,7 +22,8 @@ use super::{
     parts::*,
 };
 
-/// The things that are offered, each with its name in the form and its fields of the person's own details.
+/// The things that are offered, each with its name in the form and its fields of the person's own
+/// details.
 const THINGS: [(&str, &[&str]); 6] = [
     ("name", &["name"]),
     ("address", &["street", "postcode", "city"]),
@@ -31,14 +33,20 @@ const THINGS: [(&str, &[&str]); 6] = [
     ("organisation", &["organisation"]),
 ];
 
-/// Everything that can be asked for, each with its name in the form and its selectors. Computed answers come last.
+/// Everything that can be asked for, each with its name in the form and its selectors. Computed
+/// answers come last.
 pub fn offered() -> Vec<(String, Vec<String>)> {
     let selectors = |fields: &[&str]| fields.iter().map(|field| format!("{ME}/{field}")).collect();
-    let things = THINGS.into_iter().map(|(name, fields)| (name.to_owned(), selectors(fields)));
-    things.chain(ComputedAnswer::iter().map(|one| (answers::key(one), vec![one.as_str().to_owned()]))).collect()
+    let things = THINGS
+        .into_iter()
+        .map(|(name, fields)| (name.to_owned(), selectors(fields)));
+    things
+        .chain(ComputedAnswer::iter().map(|one| (answers::key(one), vec![one.as_str().to_owned()])))
+        .collect()
 }
 
-/// The inputs in which a company names details of its own, each with the input that says whether it is required.
+/// The inputs in which a company names details of its own, each with the input that says whether it
+/// is required.
 const OWN: [(&str, &str); 2] = [("own1", "own1_is"), ("own2", "own2_is")];
 /// Details of a company's own that are suggested. Each customer reads these in their own language.
 pub const SUGGESTED: [&str; 3] = ["door_code", "floor", "delivery_instructions"];
@@ -46,7 +54,9 @@ pub const SUGGESTED: [&str; 3] = ["door_code", "floor", "delivery_instructions"]
 /// The selector of a detail that a company names in these words.
 fn own_selector(words: &str) -> Result<String, &'static str> {
     let name = field_name(words);
-    let suggested = SUGGESTED.into_iter().find(|one| field_name(&field_label(&locale(), ONLY_FOR, one)) == name);
+    let suggested = SUGGESTED
+        .into_iter()
+        .find(|one| field_name(&field_label(&locale(), ONLY_FOR, one)) == name);
     if name == ID_FIELD || !words.contains(|letter: char| letter.is_ascii_alphabetic()) {
         return Err("page-asking-own-unnamed");
     }
@@ -95,22 +105,43 @@ impl Wish {
     /// The id of the sentence that says what is missing.
     pub fn read(sent: &FormData) -> Result<Self, &'static str> {
         let chosen = |answer: &str| -> Vec<String> {
-            offered().into_iter().filter(|(name, _)| sent.one(name) == answer).flat_map(|thing| thing.1).collect()
+            offered()
+                .into_iter()
+                .filter(|(name, _)| sent.one(name) == answer)
+                .flat_map(|thing| thing.1)
+                .collect()
         };
         let (mut selectors, mut optional) = (chosen("needed"), chosen("optional"));
         for (name, need) in OWN.into_iter().filter(|(name, _)| sent.has(name)) {
             let own = own_selector(sent.one(name))?;
             if !selectors.contains(&own) && !optional.contains(&own) {
-                if sent.one(need) == "needed" { &mut selectors } else { &mut optional }.push(own);
+                if sent.one(need) == "needed" {
+                    &mut selectors
+                } else {
+                    &mut optional
+                }
+                .push(own);
             }
         }
         if selectors.is_empty() && optional.is_empty() {
             return Err("page-asking-no-thing");
         }
-        let purpose = sent.some("purpose").ok_or("page-asking-no-purpose")?.to_owned();
-        let days = DAYS.into_iter().find(|days| days.to_string() == sent.one("days")).ok_or("page-asking-no-days")?;
+        let purpose = sent
+            .some("purpose")
+            .ok_or("page-asking-no-purpose")?
+            .to_owned();
+        let days = DAYS
+            .into_iter()
+            .find(|days| days.to_string() == sent.one("days"))
+            .ok_or("page-asking-no-days")?;
         let reason = sent.some("reason").map(str::to_owned);
-        Ok(Self { selectors, optional, purpose, reason, days: (days > 0).then_some(days) })
+        Ok(Self {
+            selectors,
+            optional,
+            purpose,
+            reason,
+            days: (days > 0).then_some(days),
+        })
     }
 
     /// The end of a loan that is asked for today.
@@ -203,7 +234,10 @@ fn thing(sent: &FormData, name: &str, selectors: &[String]) -> Markup {
 #[must_use]
 pub fn hidden(sent: &FormData) -> Markup {
     let offered = offered();
-    let names = offered.iter().map(|(name, _)| name.as_str()).chain(["purpose", "reason", "days"]);
+    let names = offered
+        .iter()
+        .map(|(name, _)| name.as_str())
+        .chain(["purpose", "reason", "days"]);
     let names = names.chain(OWN.into_iter().flat_map(|(name, need)| [name, need]));
     html! { @for name in names { (hidden_field(name, sent.one(name))) } }
 }

@@ -1,9 +1,9 @@
-//! A screen's calls to the control API. An error becomes the screen that explains it, but the `try_` calls and
-//! `call_proved` return it.
+//! A screen's calls to the control API. An error becomes the screen that explains it, but the
+//! `try_` calls and `call_proved` return it.
 
 use allod_api::{
-    FieldJson, GrantDirection, GrantJson, Items, ListGrants, OptionalWord, PeerJson, PreviewGrant, ReadFields, Request,
-    ShowPeer,
+    FieldJson, GrantDirection, GrantJson, Items, ListGrants, OptionalWord, PeerJson, PreviewGrant,
+    ReadFields, Request, ShowPeer,
 };
 use allod_client::{Client, ClientError, Pending, Typed, read};
 use allod_protocol::{model::refusal::Code, step::command::NodeKind};
@@ -17,15 +17,26 @@ impl PageContext {
     }
 
     pub async fn call<R: Typed>(&self, request: R) -> Result<R::Answer, PageError> {
-        self.try_call(request).await.map_err(|error| self.trouble(&error))
+        self.try_call(request)
+            .await
+            .map_err(|error| self.trouble(&error))
     }
 
     /// If the node refuses, the screen at `back` says why.
-    pub async fn call_or_back<R: Typed>(&self, request: R, back: impl AsRef<str>) -> Result<R::Answer, PageError> {
-        self.try_call(request).await.map_err(|error| self.refused(back, &error))
+    pub async fn call_or_back<R: Typed>(
+        &self,
+        request: R,
+        back: impl AsRef<str>,
+    ) -> Result<R::Answer, PageError> {
+        self.try_call(request)
+            .await
+            .map_err(|error| self.refused(back, &error))
     }
 
-    pub async fn try_call_or_none<R: Typed>(&self, request: R) -> Result<Option<R::Answer>, ClientError> {
+    pub async fn try_call_or_none<R: Typed>(
+        &self,
+        request: R,
+    ) -> Result<Option<R::Answer>, ClientError> {
         match self.try_call(request).await {
             Err(ClientError::Answered(error)) if error.code == Code::NotFound => Ok(None),
             other => other.map(Some),
@@ -34,10 +45,13 @@ impl PageContext {
 
     /// Returns `None` for "not found".
     pub async fn call_or_none<R: Typed>(&self, request: R) -> Result<Option<R::Answer>, PageError> {
-        self.try_call_or_none(request).await.map_err(|error| self.trouble(&error))
+        self.try_call_or_none(request)
+            .await
+            .map_err(|error| self.trouble(&error))
     }
 
-    /// Asks for something that the screen can do without. Only an answer that does not fit is an error.
+    /// Asks for something that the screen can do without. Only an answer that does not fit is an
+    /// error.
     pub async fn call_if_any<R: Typed>(&self, request: R) -> Result<Option<R::Answer>, PageError> {
         self.try_call(request.to_call().untyped())
             .await
@@ -48,7 +62,11 @@ impl PageContext {
     }
 
     /// Sends a request that requires the passphrase each time.
-    pub fn call_proved<R: Typed>(&self, request: R, passphrase: &str) -> Pending<'static, R::Answer> {
+    pub fn call_proved<R: Typed>(
+        &self,
+        request: R,
+        passphrase: &str,
+    ) -> Pending<'static, R::Answer> {
         let client = self.client.clone();
         client.prove(passphrase);
         send(client, request.to_call())
@@ -67,7 +85,11 @@ impl PageContext {
         &self,
         request: impl Request<Answer = Items<T>>,
     ) -> Result<Vec<T>, PageError> {
-        Ok(self.call_if_any(request).await?.map(|page| page.items).unwrap_or_default())
+        Ok(self
+            .call_if_any(request)
+            .await?
+            .map(|page| page.items)
+            .unwrap_or_default())
     }
 
     /// The items of all pages of a listing.
@@ -84,7 +106,9 @@ impl PageContext {
         count: usize,
         request: impl Request<Answer = Items<T>>,
     ) -> Result<Vec<T>, PageError> {
-        all(&self.client, request.to_call(), count).await.map_err(|error| self.trouble(&error))
+        all(&self.client, request.to_call(), count)
+            .await
+            .map_err(|error| self.trouble(&error))
     }
 
     pub async fn peer(&self, name: &str) -> Result<PeerJson, PageError> {
@@ -93,12 +117,21 @@ impl PageContext {
 
     /// The grants that were given to this peer, or to all, in any state.
     pub async fn given(&self, peer: Option<&str>) -> Result<Vec<GrantJson>, PageError> {
-        self.all(ListGrants::new().direction(GrantDirection::Given).peer(peer)).await
+        self.all(
+            ListGrants::new()
+                .direction(GrantDirection::Given)
+                .peer(peer),
+        )
+        .await
     }
 
     /// Adapts the context to a screen about this peer, so that a person is not called "it".
     pub async fn about(self, peer: &str) -> Self {
-        Locale::set_of_person(self.peer(peer).await.is_ok_and(|peer| peer.kind.is(NodeKind::Person)));
+        Locale::set_of_person(
+            self.peer(peer)
+                .await
+                .is_ok_and(|peer| peer.kind.is(NodeKind::Person)),
+        );
         self
     }
 
@@ -109,8 +142,18 @@ impl PageContext {
     }
 
     /// The values that a peer gets under these selectors.
-    pub async fn preview(&self, peer: &str, selectors: &[&str]) -> Result<Vec<FieldJson>, PageError> {
-        self.items(PreviewGrant::new(selectors).peer(peer).skip_missing(true).as_lent(true)).await
+    pub async fn preview(
+        &self,
+        peer: &str,
+        selectors: &[&str],
+    ) -> Result<Vec<FieldJson>, PageError> {
+        self.items(
+            PreviewGrant::new(selectors)
+                .peer(peer)
+                .skip_missing(true)
+                .as_lent(true),
+        )
+        .await
     }
 }
 
@@ -122,7 +165,9 @@ pub async fn all<T: DeserializeOwned + 'static>(
 ) -> Result<Vec<T>, ClientError> {
     let (mut found, mut after) = (Vec::new(), None::<String>);
     loop {
-        let page = client.call(call.to_call().page(1_000, after.as_deref())).await?;
+        let page = client
+            .call(call.to_call().page(1_000, after.as_deref()))
+            .await?;
         found.extend(page.items);
         after = page.next;
         if after.is_none() || found.len() >= most {
@@ -131,6 +176,9 @@ pub async fn all<T: DeserializeOwned + 'static>(
     }
 }
 
-fn send<A: DeserializeOwned + 'static>(client: Client, call: allod_api::Call<A>) -> Pending<'static, A> {
+fn send<A: DeserializeOwned + 'static>(
+    client: Client,
+    call: allod_api::Call<A>,
+) -> Pending<'static, A> {
     Box::pin(async move { client.call(call).await })
 }

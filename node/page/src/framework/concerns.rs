@@ -9,24 +9,28 @@ use super::parts::*;
 
 /// Renders a company's problems that do not stop the relationship.
 pub fn about(peer: &PeerJson) -> Option<Markup> {
-    let mut sentences = peer
-        .concerns
-        .iter()
-        .filter_map(|concern| locale().terminal(msg!(concern.id, count = concern.count, peer = &peer.peer)));
+    let mut sentences = peer.concerns.iter().filter_map(|concern| {
+        locale().terminal(msg!(concern.id, count = concern.count, peer = &peer.peer))
+    });
     (!peer.concerns.is_empty()).then(|| sentences.join(" ").render())
 }
 
-/// Explains why the company has not confirmed a purge of one of these grants, unless it simply was not reached.
+/// Explains why the company has not confirmed a purge of one of these grants, unless it simply was
+/// not reached.
 pub fn unconfirmed(grants: &[GrantJson]) -> Option<Markup> {
-    let (id, grant) = grants.iter().find_map(|grant| match grant.unconfirmed.as_ref()?.known()? {
-        Unconfirmed::Heard => Some(("purge-unconfirmed-heard", grant)),
-        Unconfirmed::Lost => Some(("purge-unconfirmed-lost", grant)),
-        Unconfirmed::Untold => None,
-    })?;
+    let (id, grant) =
+        grants
+            .iter()
+            .find_map(|grant| match grant.unconfirmed.as_ref()?.known()? {
+                Unconfirmed::Heard => Some(("purge-unconfirmed-heard", grant)),
+                Unconfirmed::Lost => Some(("purge-unconfirmed-lost", grant)),
+                Unconfirmed::Untold => None,
+            })?;
     Some(locale().terminal(msg!(id, peer = &grant.peer))?.render())
 }
 
-/// Describes a relationship that is frozen, paused, ended or not yet confirmed. Of any other, it says `otherwise`.
+/// Describes a relationship that is frozen, paused, ended or not yet confirmed. Of any other, it
+/// says `otherwise`.
 pub fn standing(peer: &PeerJson, otherwise: Option<Markup>) -> Option<Markup> {
     let id = match peer.state.known() {
         Some(PeerState::Frozen) if !peer.doubts.is_empty() => return None,

@@ -49,21 +49,49 @@ pub struct PageContext {
 impl PageContext {
     fn find(page: &Page, parts: &Parts) -> Option<(Self, bool)> {
         let headers = &parts.headers;
-        let (employee, is_refresh) =
-            (parts.extensions.get::<Arc<Employee>>().cloned(), headers.contains_key(BY_ITSELF));
-        let Visit { token, said, is_asleep } = match &employee {
-            Some(one) => {
-                Visit { token: one.token.clone(), said: locked(&one.said).take_if(|_| !is_refresh), is_asleep: false }
-            }
+        let (employee, is_refresh) = (
+            parts.extensions.get::<Arc<Employee>>().cloned(),
+            headers.contains_key(BY_ITSELF),
+        );
+        let Visit {
+            token,
+            said,
+            is_asleep,
+        } = match &employee {
+            Some(one) => Visit {
+                token: one.token.clone(),
+                said: locked(&one.said).take_if(|_| !is_refresh),
+                is_asleep: false,
+            },
             None => page.host().visit(headers, is_refresh)?,
         };
-        let here = if parts.method == Method::GET { parts.uri.clone() } else { Uri::default() };
+        let here = if parts.method == Method::GET {
+            parts.uri.clone()
+        } else {
+            Uri::default()
+        };
         let query = FormData::of_query(&parts.uri);
-        let (shard, client) = (parts.extensions.get().map(|OnShard(shard)| *shard), page.client().afresh());
+        let (shard, client) = (
+            parts.extensions.get().map(|OnShard(shard)| *shard),
+            page.client().afresh(),
+        );
         let client = client.acting_for(employee.as_ref().map(|one| one.login.clone()));
         shard.into_iter().for_each(|shard| client.keep_to(shard));
         let (page, headers) = (page.clone(), headers.clone());
-        Some((Self { page, query, token, said, headers, here, shard, client, employee }, is_asleep))
+        Some((
+            Self {
+                page,
+                query,
+                token,
+                said,
+                headers,
+                here,
+                shard,
+                client,
+                employee,
+            },
+            is_asleep,
+        ))
     }
 
     /// Whether this is a company's page.
@@ -73,12 +101,17 @@ impl PageContext {
 
     /// Whether this is anybody but an employee who only looks.
     pub fn may_serve(&self) -> bool {
-        self.employee.as_ref().is_none_or(|employee| employee.role != Role::View)
+        self.employee
+            .as_ref()
+            .is_none_or(|employee| employee.role != Role::View)
     }
 
-    /// Whether settings may be changed. A form that also does something else asks this before it changes one.
+    /// Whether settings may be changed. A form that also does something else asks this before it
+    /// changes one.
     pub fn is_owner(&self) -> bool {
-        self.employee.as_ref().is_none_or(|employee| employee.role == Role::Owner)
+        self.employee
+            .as_ref()
+            .is_none_or(|employee| employee.role == Role::Owner)
     }
 
     pub fn is_phone(&self) -> bool {
@@ -87,22 +120,30 @@ impl PageContext {
 
     /// The phone's app, for the screens that only it routes.
     pub fn phone(&self) -> &dyn PhoneHost {
-        self.page.host().phone().expect("only a phone's app routes these screens")
+        self.page
+            .host()
+            .phone()
+            .expect("only a phone's app routes these screens")
     }
 
-    /// Whether locking would protect anything. A shard has no vault of its own, and a phone may have no passphrase.
+    /// Whether locking would protect anything. A shard has no vault of its own, and a phone may
+    /// have no passphrase.
     pub fn can_lock(&self) -> bool {
         !self.page.host().is_of_shard() && (!self.is_phone() || self.page.host().is_protected())
     }
 
-    /// Whether the script asks, to refresh a screen that is open. Such a request must not count as a use.
+    /// Whether the script asks, to refresh a screen that is open. Such a request must not count as
+    /// a use.
     pub fn is_refresh(&self) -> bool {
         self.headers.contains_key(BY_ITSELF)
     }
 
     /// Returns the path of the screen that asks for the passphrase and then comes back here.
     pub fn opening(&self) -> String {
-        Url::new("/open").with("then", &on_shard(self.shard, &self.here.to_string())).as_str().to_owned()
+        Url::new("/open")
+            .with("then", &on_shard(self.shard, &self.here.to_string()))
+            .as_str()
+            .to_owned()
     }
 
     /// Returns `None` if the work takes longer than a person should wait.
@@ -136,13 +177,16 @@ impl FromRequestParts<Page> for PageContext {
     }
 }
 
-/// Request context of a session that may need the passphrase. Only the screen that asks for it uses this.
+/// Request context of a session that may need the passphrase. Only the screen that asks for it uses
+/// this.
 pub struct Sleeper(pub PageContext);
 
 impl FromRequestParts<Page> for Sleeper {
     type Rejection = Response;
 
     async fn from_request_parts(parts: &mut Parts, page: &Page) -> Result<Self, Response> {
-        PageContext::find(page, parts).map(|(context, _)| Self(context)).ok_or_else(come_in_first)
+        PageContext::find(page, parts)
+            .map(|(context, _)| Self(context))
+            .ok_or_else(come_in_first)
     }
 }

@@ -15,7 +15,12 @@ pub const LOGO: &str = concat!(
 );
 
 /// Wraps `body` in a complete HTML document.
-pub fn document(status: StatusCode, title: impl Title, body_class: &str, body: &Markup) -> Response {
+pub fn document(
+    status: StatusCode,
+    title: impl Title,
+    body_class: &str,
+    body: &Markup,
+) -> Response {
     let title = title.text();
     let page = html! {
         (DOCTYPE)
@@ -36,10 +41,16 @@ pub fn document(status: StatusCode, title: impl Title, body_class: &str, body: &
             }
         }
     };
-    (status, [(CONTENT_TYPE, "text/html; charset=utf-8")], page.into_string()).into_response()
+    (
+        status,
+        [(CONTENT_TYPE, "text/html; charset=utf-8")],
+        page.into_string(),
+    )
+        .into_response()
 }
 
-/// Renders a screen without navigation, for the first visit, a locked node, or a visitor without a session.
+/// Renders a screen without navigation, for the first visit, a locked node, or a visitor without a
+/// session.
 pub fn bare(status: StatusCode, title: impl Title, content: &Markup) -> Response {
     let body = html! {
         header.rail { span.brand { (PreEscaped(LOGO)) "Allod" } }

@@ -41,11 +41,19 @@ pub trait Features: Sync {
         nothing()
     }
 
-    fn other_companies<'c>(&self, _: &'c PageContext, _searched: &'c str) -> Added<'c, OtherCompanies> {
+    fn other_companies<'c>(
+        &self,
+        _: &'c PageContext,
+        _searched: &'c str,
+    ) -> Added<'c, OtherCompanies> {
         nothing()
     }
 
-    fn company_sections<'c>(&self, _: &'c PageContext, _: &'c PeerJson) -> Added<'c, CompanySections> {
+    fn company_sections<'c>(
+        &self,
+        _: &'c PageContext,
+        _: &'c PeerJson,
+    ) -> Added<'c, CompanySections> {
         nothing()
     }
 
@@ -99,7 +107,8 @@ pub enum Handover<'c> {
     /// The records with these words.
     Found(&'c str),
     Kind(&'c str, &'c [SortedRecordJson]),
-    /// A screen that relies on the 24 words, such as that of a backup. The address leads back to it.
+    /// A screen that relies on the 24 words, such as that of a backup. The address leads back to
+    /// it.
     NeedsWords(&'c str),
     /// The export in this format.
     Export(&'c str),

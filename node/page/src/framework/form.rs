@@ -29,24 +29,45 @@ pub struct Field<'f> {
 impl<'f> Field<'f> {
     /// A line of text that the browser does not complete.
     pub fn text(name: &'f str, label: impl Phrase, value: &'f str) -> Self {
-        Self { name, label: label.markup(), kind: "text", complete: "off", value }
+        Self {
+            name,
+            label: label.markup(),
+            kind: "text",
+            complete: "off",
+            value,
+        }
     }
 
     pub fn date(name: &'f str, label: impl Phrase, value: &'f str) -> Self {
-        Self { kind: "date", ..Self::text(name, label, value) }
+        Self {
+            kind: "date",
+            ..Self::text(name, label, value)
+        }
     }
 
-    /// An empty field for the user's birthday. It is typed, since a calendar would begin decades away.
+    /// An empty field for the user's birthday. It is typed, since a calendar would begin decades
+    /// away.
     pub fn birthday(name: &'f str) -> Self {
-        Self { complete: "bday", ..Self::text(name, hinted("page-label-contact-birthday", "page-date-example"), "") }
+        Self {
+            complete: "bday",
+            ..Self::text(
+                name,
+                hinted("page-label-contact-birthday", "page-date-example"),
+                "",
+            )
+        }
     }
 
     /// An empty field for the user's country.
     pub fn country(label: impl Phrase) -> Self {
-        Self { complete: "country-name", ..Self::text("country", label, "") }
+        Self {
+            complete: "country-name",
+            ..Self::text("country", label, "")
+        }
     }
 
-    /// A field for the value at `path`. The browser may complete it if it is one of the user's own details.
+    /// A field for the value at `path`. The browser may complete it if it is one of the user's own
+    /// details.
     pub fn for_path(path: &'f str, label: impl Phrase, value: &'f str) -> Self {
         let (kind, complete) = match path.strip_prefix("contact/me/").unwrap_or_default() {
             "name" => ("text", "name"),
@@ -61,20 +82,37 @@ impl<'f> Field<'f> {
             "country" => ("text", "country-name"),
             "email" => ("email", "email"),
             "phone" => ("tel", "tel"),
-            "birthday" => return Self { value, ..Self::birthday(path) },
+            "birthday" => {
+                return Self {
+                    value,
+                    ..Self::birthday(path)
+                };
+            }
             _ => ("text", "off"),
         };
-        Self { kind, complete, ..Self::text(path, label, value) }
+        Self {
+            kind,
+            complete,
+            ..Self::text(path, label, value)
+        }
     }
 
     /// A field for the current passphrase.
     pub fn passphrase(name: &'f str, label: impl Phrase) -> Self {
-        Self { kind: "password", complete: "current-password", ..Self::text(name, label, "") }
+        Self {
+            kind: "password",
+            complete: "current-password",
+            ..Self::text(name, label, "")
+        }
     }
 
-    /// Renders the fields `p1` and `p2`, which [`FormData::new_passphrase`](super::FormData::new_passphrase) reads.
+    /// Renders the fields `p1` and `p2`, which
+    /// [`FormData::new_passphrase`](super::FormData::new_passphrase) reads.
     pub fn new_passphrase(label: impl Phrase, is_wrong: bool) -> Markup {
-        let field = |name, label| Field { complete: "new-password", ..Field::passphrase(name, label) };
+        let field = |name, label| Field {
+            complete: "new-password",
+            ..Field::passphrase(name, label)
+        };
         let words = allod_core::passphrase::suggestion();
         html! {
             (field("p1", label.markup()).checked(is_wrong)) (field("p2", say("page-passphrase-again")))
@@ -82,7 +120,8 @@ impl<'f> Field<'f> {
         }
     }
 
-    /// Renders the field. If it is wrong, it gets the focus and refers to the error message `#said`.
+    /// Renders the field. If it is wrong, it gets the focus and refers to the error message
+    /// `#said`.
     pub fn checked(&self, is_wrong: bool) -> Markup {
         html! {
             div.field {
@@ -110,21 +149,33 @@ pub struct TextArea<'t> {
 
 impl<'t> TextArea<'t> {
     pub fn new(name: &'t str, label: impl Phrase, value: &'t str) -> Self {
-        Self { field: Field::text(name, label, value), rows: None, max_length: None }
+        Self {
+            field: Field::text(name, label, value),
+            rows: None,
+            max_length: None,
+        }
     }
 
     pub fn max_length(self, letters: u16) -> Self {
-        Self { max_length: Some(letters), ..self }
+        Self {
+            max_length: Some(letters),
+            ..self
+        }
     }
 
     pub fn rows(self, rows: u8) -> Self {
-        Self { rows: Some(rows), ..self }
+        Self {
+            rows: Some(rows),
+            ..self
+        }
     }
 }
 
 impl Render for TextArea<'_> {
     fn render(&self) -> Markup {
-        let Field { name, label, value, .. } = &self.field;
+        let Field {
+            name, label, value, ..
+        } = &self.field;
         let area = html! { textarea id=(name) name=(name) rows=[self.rows] maxlength=[self.max_length] { (value) } };
         labelled(name, label, area)
     }
@@ -141,7 +192,13 @@ pub struct Select<'s> {
 
 impl<'s> Select<'s> {
     pub fn new(name: &'s str, label: impl Phrase) -> Self {
-        Self { name, label: label.markup(), options: Vec::new(), selected: None, is_required: false }
+        Self {
+            name,
+            label: label.markup(),
+            options: Vec::new(),
+            selected: None,
+            is_required: false,
+        }
     }
 
     pub fn option(mut self, value: impl ToString, text: impl Phrase) -> Self {
@@ -150,16 +207,25 @@ impl<'s> Select<'s> {
     }
 
     pub fn options(self, options: impl IntoIterator<Item = (impl ToString, impl Phrase)>) -> Self {
-        options.into_iter().fold(self, |select, (value, text)| select.option(value, text))
+        options
+            .into_iter()
+            .fold(self, |select, (value, text)| select.option(value, text))
     }
 
-    /// Marks the option with this value. An empty value marks none, so that the browser shows the first.
+    /// Marks the option with this value. An empty value marks none, so that the browser shows the
+    /// first.
     pub fn selected(self, value: impl ToString) -> Self {
-        Self { selected: Some(value.to_string()).filter(|value| !value.is_empty()), ..self }
+        Self {
+            selected: Some(value.to_string()).filter(|value| !value.is_empty()),
+            ..self
+        }
     }
 
     pub fn required(self) -> Self {
-        Self { is_required: true, ..self }
+        Self {
+            is_required: true,
+            ..self
+        }
     }
 }
 
@@ -192,7 +258,14 @@ pub struct Choice<'c> {
 
 impl<'c> Choice<'c> {
     pub fn new(kind: &'c str, name: &'c str, id: &'c str, value: &'c str) -> Self {
-        Self { kind, name, id, value, is_checked: false, is_required: false }
+        Self {
+            kind,
+            name,
+            id,
+            value,
+            is_checked: false,
+            is_required: false,
+        }
     }
 
     pub fn radio(name: &'c str, id: &'c str, value: &'c str) -> Self {
@@ -208,7 +281,10 @@ impl<'c> Choice<'c> {
     }
 
     pub fn required(self, is_required: bool) -> Self {
-        Self { is_required, ..self }
+        Self {
+            is_required,
+            ..self
+        }
     }
 
     pub fn label(self, label: impl Phrase) -> Markup {
@@ -220,7 +296,8 @@ impl<'c> Choice<'c> {
         self.with_class("item", label)
     }
 
-    /// Renders it as a thing that can be lent: its name, its value, and what is said while it is not ticked.
+    /// Renders it as a thing that can be lent: its name, its value, and what is said while it is
+    /// not ticked.
     pub fn thing(self, name: impl Render, value: Markup, unticked: impl Phrase) -> Markup {
         self.item(html! { span.what { (name) } " " span.value { (value) } " " span.stays { (unticked.markup()) } })
     }
@@ -273,12 +350,20 @@ impl PageContext {
         action: impl AsRef<str>,
         text: impl Phrase,
     ) -> Markup {
-        let [form, button] = [form_class, button_class].map(|class| (!class.is_empty()).then_some(class));
+        let [form, button] =
+            [form_class, button_class].map(|class| (!class.is_empty()).then_some(class));
         html! { form class=[form] method="post" action=(self.to(action)) { button class=[button] { (text.markup()) } } }
     }
 
-    /// Renders the button at the end of a row that removes it. A screen reader also says which `value` it sends.
-    pub fn remove_button(&self, action: &str, name: &str, value: &str, text: impl Phrase) -> Markup {
+    /// Renders the button at the end of a row that removes it. A screen reader also says which
+    /// `value` it sends.
+    pub fn remove_button(
+        &self,
+        action: &str,
+        name: &str,
+        value: &str,
+        text: impl Phrase,
+    ) -> Markup {
         html! {
             form.end method="post" action=(self.to(action)) {
                 button.plain name=(name) value=(value) { (with_unseen(text, value)) }
@@ -287,7 +372,13 @@ impl PageContext {
     }
 
     /// Renders a button that unfolds a form.
-    pub fn drawer(&self, summary: impl Phrase, action: impl AsRef<str>, button: impl Phrase, fields: Markup) -> Markup {
+    pub fn drawer(
+        &self,
+        summary: impl Phrase,
+        action: impl AsRef<str>,
+        button: impl Phrase,
+        fields: Markup,
+    ) -> Markup {
         html! {
             details {
                 summary.button.second { (summary.markup()) }

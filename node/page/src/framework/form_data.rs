@@ -18,14 +18,21 @@ pub struct FormData(Vec<(String, String)>);
 
 impl Drop for FormData {
     fn drop(&mut self) {
-        self.0.iter_mut().for_each(|(_, value)| zeroize::Zeroize::zeroize(value));
+        self.0
+            .iter_mut()
+            .for_each(|(_, value)| zeroize::Zeroize::zeroize(value));
     }
 }
 
 impl FormData {
     /// A form as if it had been filled in like this.
     pub fn of(pairs: &[(&str, &str)]) -> Self {
-        Self(pairs.iter().map(|&(name, value)| (name.into(), value.into())).collect())
+        Self(
+            pairs
+                .iter()
+                .map(|&(name, value)| (name.into(), value.into()))
+                .collect(),
+        )
     }
 
     pub fn push(&mut self, name: impl Into<String>, value: impl Into<String>) {
@@ -33,19 +40,31 @@ impl FormData {
     }
 
     pub fn of_query(uri: &Uri) -> Self {
-        Query::try_from_uri(uri).map(|query| Self(query.0)).unwrap_or_default()
+        Query::try_from_uri(uri)
+            .map(|query| Self(query.0))
+            .unwrap_or_default()
     }
 
     /// The text fields of a form with files, and the name and content of each file that was chosen.
-    pub async fn with_files(mut form: Multipart) -> Result<(Self, Vec<(String, Bytes)>), MultipartError> {
+    pub async fn with_files(
+        mut form: Multipart,
+    ) -> Result<(Self, Vec<(String, Bytes)>), MultipartError> {
         let (mut sent, mut files) = (Self::default(), Vec::new());
         while let Some(field) = form.next_field().await? {
-            match field.file_name().filter(|file| !file.is_empty()).map(str::to_owned) {
+            match field
+                .file_name()
+                .filter(|file| !file.is_empty())
+                .map(str::to_owned)
+            {
                 Some(file) => files.push((file, field.bytes().await?)),
                 None => {
-                    // Our pages send UTF-8. `text` would add the tables of all other encodings to a phone's download.
+                    // Our pages send UTF-8. `text` would add the tables of all other encodings to a
+                    // phone's download.
                     let name = field.name().unwrap_or_default().to_owned();
-                    sent.0.push((name, String::from_utf8_lossy(&field.bytes().await?).into_owned()));
+                    sent.0.push((
+                        name,
+                        String::from_utf8_lossy(&field.bytes().await?).into_owned(),
+                    ));
                 }
             }
         }
@@ -76,12 +95,17 @@ impl FormData {
     /// The value without trimming, since spaces are part of a passphrase.
     #[must_use]
     pub fn exact(&self, name: &str) -> &str {
-        self.0.iter().find(|(known, _)| known == name).map_or("", |(_, value)| value)
+        self.0
+            .iter()
+            .find(|(known, _)| known == name)
+            .map_or("", |(_, value)| value)
     }
 
     /// A passphrase as it was typed, unless its field is empty.
     pub fn secret(&self, name: &str) -> Option<Secret> {
-        Some(self.exact(name)).filter(|typed| !typed.is_empty()).map(Secret::new)
+        Some(self.exact(name))
+            .filter(|typed| !typed.is_empty())
+            .map(Secret::new)
     }
 
     /// The new passphrase that was typed twice.
@@ -99,42 +123,65 @@ impl FormData {
 
     /// The language that was chosen.
     pub fn lang(&self) -> Lang {
-        if self.one("lang") == Lang::French.as_str() { Lang::French } else { Lang::English }
+        if self.one("lang") == Lang::French.as_str() {
+            Lang::French
+        } else {
+            Lang::English
+        }
     }
 
     /// All values of a name, such as the ticked checkboxes.
     #[must_use]
     pub fn all(&self, name: &str) -> Vec<&str> {
-        self.0.iter().filter(|(known, _)| known == name).map(|(_, value)| value.as_str()).collect()
+        self.0
+            .iter()
+            .filter(|(known, _)| known == name)
+            .map(|(_, value)| value.as_str())
+            .collect()
     }
 
     /// All values of a name, split at spaces, since one checkbox may stand for several selectors.
     pub fn words(&self, name: &str) -> Vec<&str> {
-        self.all(name).into_iter().flat_map(|value| value.split(' ')).collect()
+        self.all(name)
+            .into_iter()
+            .flat_map(|value| value.split(' '))
+            .collect()
     }
 
     /// The fields that were filled in, with `prefix` before each name.
     pub fn filled(&self, prefix: &str) -> Vec<(String, &str)> {
-        let fields = self.0.iter().map(|(name, value)| (format!("{prefix}{name}"), value.trim()));
+        let fields = self
+            .0
+            .iter()
+            .map(|(name, value)| (format!("{prefix}{name}"), value.trim()));
         fields.filter(|(_, value)| !value.is_empty()).collect()
     }
 
-    /// Returns where to redirect afterwards: to the pairing screen with a company's `link`, or to `then`. It is never
-    /// another site.
+    /// Returns where to redirect afterwards: to the pairing screen with a company's `link`, or to
+    /// `then`. It is never another site.
     pub fn then(&self) -> String {
         if let Some(link) = self.some("link") {
             return Url::new("/connect").with("text", link).as_str().to_owned();
         }
         let then = self.exact("then");
-        let is_plain = then.bytes().all(|byte| byte.is_ascii_graphic() && byte != b'\\');
-        if is_plain && then.starts_with('/') && !then.starts_with("//") { then } else { "/" }.to_owned()
+        let is_plain = then
+            .bytes()
+            .all(|byte| byte.is_ascii_graphic() && byte != b'\\');
+        if is_plain && then.starts_with('/') && !then.starts_with("//") {
+            then
+        } else {
+            "/"
+        }
+        .to_owned()
     }
 }
 
 /// Reads a form's choice. A word that the form does not offer gets the node's own refusal.
 pub fn chosen<T: DeserializeOwned>(word: &str) -> Result<T, ClientError> {
     serde_json::from_value(word.into()).map_err(|error| {
-        let refusal = NodeRefusal::BadBody { why: error.to_string() };
+        let refusal = NodeRefusal::BadBody {
+            why: error.to_string(),
+        };
         ClientError::Answered(Box::new(error_json(&refusal.into()).error))
     })
 }
@@ -146,6 +193,9 @@ impl<S: Send + Sync> FromRequest<S> for FormData {
         if request.method() != Method::POST {
             return Ok(Self::of_query(request.uri()));
         }
-        Form::from_request(request, &()).await.map(|form| Self(form.0)).map_err(IntoResponse::into_response)
+        Form::from_request(request, &())
+            .await
+            .map(|form| Self(form.0))
+            .map_err(IntoResponse::into_response)
     }
 }

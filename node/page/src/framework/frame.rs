@@ -72,10 +72,13 @@ pub type PageResult = Result<Response, PageError>;
 
 /// Renders the "not found" screen.
 pub async fn nothing_there(context: PageContext) -> Response {
-    context.screen(Tab::Today, "page-nothing-there").status(StatusCode::NOT_FOUND).response(html! {
-        (headline("page-nothing-there"))
-        (action_to("/", "page-back-today"))
-    })
+    context
+        .screen(Tab::Today, "page-nothing-there")
+        .status(StatusCode::NOT_FOUND)
+        .response(html! {
+            (headline("page-nothing-there"))
+            (action_to("/", "page-back-today"))
+        })
 }
 
 /// A screen with its tab and title, which still needs its content.
@@ -95,7 +98,11 @@ impl Screen<'_> {
 
     /// Gives a form's screen the status 400 if it shows a mistake.
     pub fn bad_request_if(self, is_wrong: bool) -> Self {
-        if is_wrong { self.status(StatusCode::BAD_REQUEST) } else { self }
+        if is_wrong {
+            self.status(StatusCode::BAD_REQUEST)
+        } else {
+            self
+        }
     }
 
     /// Renders the screen as the result of its function.
@@ -111,7 +118,11 @@ impl Screen<'_> {
             Tab::Companies => Tab::Customers,
             tab => tab,
         };
-        let stopped = if locale().in_demo { "page-demo-ended" } else { "page-stopped" };
+        let stopped = if locale().in_demo {
+            "page-demo-ended"
+        } else {
+            "page-stopped"
+        };
         let tabs = context.page.features().tabs(context.is_company());
         let body = html! {
             header.rail {
@@ -140,34 +151,52 @@ impl Screen<'_> {
             }
             script src="/page.js" {}
         };
-        // This makes the browser leave the screen when the session times out, even with scripts off.
+        // This makes the browser leave the screen when the session times out, even with scripts
+        // off.
         let closes = format!("{}; url={}", IDLE_MAX.as_secs() + 5, context.opening());
-        ([(REFRESH, closes)], document(self.status, self.title, self.class, &body)).into_response()
+        (
+            [(REFRESH, closes)],
+            document(self.status, self.title, self.class, &body),
+        )
+            .into_response()
     }
 }
 
 impl PageContext {
     /// Begins a screen with the main navigation.
     pub fn screen(&self, tab: Tab, title: impl Title) -> Screen<'_> {
-        Screen { context: self, tab, title: title.text(), class: "frame", status: StatusCode::OK }
+        Screen {
+            context: self,
+            tab,
+            title: title.text(),
+            class: "frame",
+            status: StatusCode::OK,
+        }
     }
 
     /// Begins a screen that asks one thing. On a phone, the navigation is hidden.
     pub fn question(&self, tab: Tab, title: impl Title) -> Screen<'_> {
-        Screen { class: "frame asking", ..self.screen(tab, title) }
+        Screen {
+            class: "frame asking",
+            ..self.screen(tab, title)
+        }
     }
 
     /// Returns a form's action, with the session's token that every change requires.
     #[must_use]
     pub fn to(&self, path: impl AsRef<str>) -> String {
         let path = path.as_ref();
-        format!("{path}{}token={}", if path.contains('?') { '&' } else { '?' }, self.token)
+        format!(
+            "{path}{}token={}",
+            if path.contains('?') { '&' } else { '?' },
+            self.token
+        )
     }
 
     /// Redirects to a screen that begins with this sentence.
     ///
-    /// A refresh only has the script load its screen again. That screen may have been left meanwhile, and the sentence
-    /// would then wait for one that it is not about.
+    /// A refresh only has the script load its screen again. That screen may have been left
+    /// meanwhile, and the sentence would then wait for one that it is not about.
     pub fn tell(&self, path: impl AsRef<str>, said: impl Phrase) -> Response {
         if self.is_refresh() {
             return StatusCode::RESET_CONTENT.into_response();
@@ -176,9 +205,12 @@ impl PageContext {
         go(path)
     }
 
-    /// Redirects to the same screen under another address, and takes along what this one would have begun with.
+    /// Redirects to the same screen under another address, and takes along what this one would have
+    /// begun with.
     pub fn forward(&self, path: impl AsRef<str>) -> Response {
-        self.said.iter().for_each(|said| self.say_next(said.clone()));
+        self.said
+            .iter()
+            .for_each(|said| self.say_next(said.clone()));
         go(path)
     }
 
@@ -190,7 +222,9 @@ impl PageContext {
     /// Renders an error screen that says what went wrong, what is safe, and what to do.
     pub fn trouble(&self, error: &ClientError) -> PageError {
         let (id, status, why) = match error {
-            ClientError::Answered(error) if error.code == Code::Locked => return go(self.opening()).into(),
+            ClientError::Answered(error) if error.code == Code::Locked => {
+                return go(self.opening()).into();
+            }
             ClientError::Answered(error) if error.id == AWAY => return self.shard_away(error),
             ClientError::Answered(error) => {
                 let code = error.code.known().unwrap_or(Code::Failed);
@@ -202,14 +236,23 @@ impl PageContext {
                     Code::Damaged | Code::Forked => "page-trouble-damaged",
                     _ => "page-trouble-refused",
                 };
-                // The title is enough for something that is gone. The terminal's sentence would only add ids.
-                (id, allod_messages::failure::status(code), (code != Code::NotFound).then(|| self.reason(error)))
+                // The title is enough for something that is gone. The terminal's sentence would
+                // only add ids.
+                (
+                    id,
+                    allod_messages::failure::status(code),
+                    (code != Code::NotFound).then(|| self.reason(error)),
+                )
             }
-            ClientError::NotRunning if self.page.host().is_first_visit() => return go("/first").into(),
+            ClientError::NotRunning if self.page.host().is_first_visit() => {
+                return go("/first").into();
+            }
             ClientError::NotRunning | ClientError::Refused(_) => {
                 ("page-trouble-stopped", StatusCode::BAD_GATEWAY, None)
             }
-            ClientError::Silent(_) | ClientError::Broken(_) => ("page-trouble-silent", StatusCode::BAD_GATEWAY, None),
+            ClientError::Silent(_) | ClientError::Broken(_) => {
+                ("page-trouble-silent", StatusCode::BAD_GATEWAY, None)
+            }
         };
         let outcome = match error {
             ClientError::Answered(error) if error.id == "node-import-cut-short" => None,
@@ -225,7 +268,10 @@ impl PageContext {
             }
             (action_to("/", "page-back-today"))
         };
-        self.screen(Tab::Today, id).status(status).response(content).into()
+        self.screen(Tab::Today, id)
+            .status(status)
+            .response(content)
+            .into()
     }
 
     /// Renders the screen of a customer whose shard does not answer. It looks again by itself.
@@ -241,7 +287,10 @@ impl PageContext {
             }
             (action_to("/customers", "customers-see"))
         };
-        self.screen(Tab::Customers, "page-shards-away").status(StatusCode::SERVICE_UNAVAILABLE).response(content).into()
+        self.screen(Tab::Customers, "page-shards-away")
+            .status(StatusCode::SERVICE_UNAVAILABLE)
+            .response(content)
+            .into()
     }
 
     /// Returns the first of the terminal's two error lines, which says what happened.
@@ -251,7 +300,8 @@ impl PageContext {
         known.unwrap_or_else(|| error.message.clone())
     }
 
-    /// Why the node refused a form, to be shown beside it. Any other error gets a screen of its own.
+    /// Why the node refused a form, to be shown beside it. Any other error gets a screen of its
+    /// own.
     pub fn refusal(&self, error: &ClientError) -> Result<String, PageError> {
         match error {
             ClientError::Answered(error) if is_refusal(error) => Ok(self.reason(error)),
@@ -261,7 +311,8 @@ impl PageContext {
 
     /// Redirects to a screen that begins by saying why the node refused.
     pub fn refused(&self, path: impl AsRef<str>, error: &ClientError) -> PageError {
-        self.refusal(error).map_or_else(|trouble| trouble, |why| self.tell(path, late(why)).into())
+        self.refusal(error)
+            .map_or_else(|trouble| trouble, |why| self.tell(path, late(why)).into())
     }
 }
 
@@ -274,7 +325,11 @@ pub fn is_refusal(error: &ErrorBody) -> bool {
 fn may_have_changed(error: &ErrorBody) -> bool {
     matches!(
         error.id.as_str(),
-        "node-outcome-unknown" | "node-import-cut-short" | "node-engine-fault" | "node-stopping" | "damaged"
+        "node-outcome-unknown"
+            | "node-import-cut-short"
+            | "node-engine-fault"
+            | "node-stopping"
+            | "damaged"
     )
 }
 
@@ -298,14 +353,23 @@ pub fn company(peer: &str) -> Markup {
     name_link(company_path(peer), peer)
 }
 
-/// A peer's name within a sentence. It is a link only for a person, since a name does not tell a customer's shard.
+/// A peer's name within a sentence. It is a link only for a person, since a name does not tell a
+/// customer's shard.
 pub fn mentioned(peer: &str) -> Markup {
-    if locale().for_company { bdi(peer) } else { company(peer) }
+    if locale().for_company {
+        bdi(peer)
+    } else {
+        company(peer)
+    }
 }
 
 /// A sentence that mentions several peers.
 pub fn about_peers(id: &str, peers: &[&str]) -> Markup {
-    say(msg!(id, peers = some_of(peers.iter().map(|peer| mentioned(peer))), count = peers.len()))
+    say(msg!(
+        id,
+        peers = some_of(peers.iter().map(|peer| mentioned(peer))),
+        count = peers.len()
+    ))
 }
 
 /// The link back to a company's page.

@@ -47,19 +47,31 @@ struct Use {
 
 impl Use {
     fn add(&mut self, older: &Self, at: Time) {
-        for (own, more) in [(&mut self.selectors, &older.selectors), (&mut self.kept, &older.kept)] {
-            *own = own.iter().chain(more).unique().take(LINES).cloned().collect();
+        for (own, more) in [
+            (&mut self.selectors, &older.selectors),
+            (&mut self.kept, &older.kept),
+        ] {
+            *own = own
+                .iter()
+                .chain(more)
+                .unique()
+                .take(LINES)
+                .cloned()
+                .collect();
         }
         self.since = Some(at);
     }
 
-    /// Tells several reports as one. It gives no count, since one look can cause a report for each loan.
+    /// Tells several reports as one. It gives no count, since one look can cause a report for each
+    /// loan.
     fn tell(&self, since: Time, last: Time) -> Markup {
         let (peer, things) = (&self.peer, mention(&self.selectors));
         let id = match self.is_download {
             true => "page-happened-downloaded",
             false if self.selectors.is_empty() => "page-happened-used-unknown",
-            false if locale().local_date(since.0) == locale().local_date(last.0) => "page-happened-used",
+            false if locale().local_date(since.0) == locale().local_date(last.0) => {
+                "page-happened-used"
+            }
             false => "page-happened-used-since",
         };
         html! {
@@ -72,14 +84,29 @@ impl Use {
 /// How many reports of one company are told as one line. Older ones are passed over.
 const REPORTS_JOINED_MAX: usize = 32;
 
-/// The newest things that happened, newest first. All uses by one company are one line, and so are its downloads.
-pub async fn of_late(context: &PageContext, peer: Option<&str>, most: usize) -> Result<Vec<Event>, PageError> {
+/// The newest things that happened, newest first. All uses by one company are one line, and so are
+/// its downloads.
+pub async fn of_late(
+    context: &PageContext,
+    peer: Option<&str>,
+    most: usize,
+) -> Result<Vec<Event>, PageError> {
     let entries = match peer {
         Some(_) => context.recent(peer, LINES).await?,
         None => {
             let overview = context.overview().await?;
-            let is_of_device = |entry: &EntryJson| overview.companies.get(&entry.peer).is_some_and(|it| it.is_device);
-            overview.latest.iter().filter(|entry| !is_of_device(entry)).cloned().collect()
+            let is_of_device = |entry: &EntryJson| {
+                overview
+                    .companies
+                    .get(&entry.peer)
+                    .is_some_and(|it| it.is_device)
+            };
+            overview
+                .latest
+                .iter()
+                .filter(|entry| !is_of_device(entry))
+                .cloned()
+                .collect()
         }
     };
     let mut shown = Vec::<Event>::new();
@@ -99,7 +126,8 @@ pub async fn of_late(context: &PageContext, peer: Option<&str>, most: usize) -> 
         }
         let mut newer = shown.iter_mut().filter_map(|event| event.used.as_mut());
         if let Some(used) = &event.used
-            && let Some(newer) = newer.find(|newer| newer.peer == used.peer && newer.is_download == used.is_download)
+            && let Some(newer) =
+                newer.find(|newer| newer.peer == used.peer && newer.is_download == used.is_download)
         {
             newer.add(used, event.at);
         } else if shown.len() < most {
@@ -109,14 +137,19 @@ pub async fn of_late(context: &PageContext, peer: Option<&str>, most: usize) -> 
     // A company's own page already shows unusual use beside its chart.
     let mut judged = Vec::from_iter(peer.map(str::to_owned));
     for event in &mut shown {
-        let Some(used) = event.used.take() else { continue };
+        let Some(used) = event.used.take() else {
+            continue;
+        };
         if let Some(since) = used.since {
             event.said = used.tell(since, event.at);
         }
         if judged.contains(&used.peer) {
             continue;
         }
-        let usual = context.call(ShowUseTotals::new(&used.peer)).await?.exceeded();
+        let usual = context
+            .call(ShowUseTotals::new(&used.peer))
+            .await?
+            .exceeded();
         if usual.is_some() || used.since.is_some() {
             event.said = html! {
                 (event.said) br;
@@ -170,16 +203,29 @@ fn tell(entry: &EntryJson) -> Option<Event> {
         ("log-paired", false) => "page-happened-connected",
         ("log-closed", true) => "page-happened-ended",
         ("log-closed", false) => "page-happened-ended-there",
-        ("log-right-done" | "log-right-partly" | "log-right-refused", false) => "page-happened-answered",
+        ("log-right-done" | "log-right-partly" | "log-right-refused", false) => {
+            "page-happened-answered"
+        }
         (_, true) if entry.kind == "RightRequested" => "page-happened-you-requested",
         (_, false) if entry.kind == "RightRequested" => "page-happened-requested",
         _ => return None,
     };
     let listed = |name| Vec::from_iter(fact(name).split(", ").filter(|text| !text.is_empty()));
-    let selectors = if entry.selectors.is_empty() { listed("selectors") } else { texts(&entry.selectors) };
+    let selectors = if entry.selectors.is_empty() {
+        listed("selectors")
+    } else {
+        texts(&entry.selectors)
+    };
     // An older copy of a home hears of uses under loans that it does not know.
-    let is_use = matches!(id, "page-happened-used" | "page-happened-read" | "page-happened-kept");
-    let id = if is_use && selectors.is_empty() { "page-happened-used-unknown" } else { id };
+    let is_use = matches!(
+        id,
+        "page-happened-used" | "page-happened-read" | "page-happened-kept"
+    );
+    let id = if is_use && selectors.is_empty() {
+        "page-happened-used-unknown"
+    } else {
+        id
+    };
     let is_held = is_use || matches!(id, "page-happened-lent" | "page-happened-rule-lent");
     let things = if selectors.is_empty() {
         say("log-unlisted")
@@ -187,30 +233,63 @@ fn tell(entry: &EntryJson) -> Option<Event> {
         mention(&selectors)
     } else if id == "page-happened-took-back" {
         list_things(&selectors, |thing| {
-            if is_own(thing) { bdi(&things::theirs(&locale(), &thing.label)) } else { bdi(&thing.label) }
+            if is_own(thing) {
+                bdi(&things::theirs(&locale(), &thing.label))
+            } else {
+                bdi(&thing.label)
+            }
         })
     } else if matches!(id, "page-happened-lent-you" | "page-happened-you-gave-back") {
         mention_theirs(&selectors)
-    } else if id == "page-happened-gift" && selectors.iter().all(|selector| things::parts(selector).1 == "*") {
+    } else if id == "page-happened-gift"
+        && selectors
+            .iter()
+            .all(|selector| things::parts(selector).1 == "*")
+    {
         // A standing gift names each column of a kind.
         let kinds = BTreeSet::from_iter(selectors.iter().map(|selector| things::parts(selector).0));
-        some_of(kinds.into_iter().map(|kind| bdi(&things::kind_label(&locale(), kind))))
+        some_of(
+            kinds
+                .into_iter()
+                .map(|kind| bdi(&things::kind_label(&locale(), kind))),
+        )
     } else {
         mention_own(&selectors)
     };
     let purpose = format!("page-for-{}", fact("purpose"));
-    let purpose = if locale().has(&purpose) { say_text(&purpose) } else { String::new() };
+    let purpose = if locale().has(&purpose) {
+        say_text(&purpose)
+    } else {
+        String::new()
+    };
     // A report counts each field, but reading a whole address is one use.
-    let count = (facts.get("count").and_then(serde_json::Value::as_u64).unwrap_or_default()
+    let count = (facts
+        .get("count")
+        .and_then(serde_json::Value::as_u64)
+        .unwrap_or_default()
         / selectors.len().max(1) as u64)
         .max(1);
     let (peer, kept) = (&entry.peer, listed("kept"));
     let downloaded = listed("downloaded");
     if !downloaded.is_empty() {
-        let said = say(msg!("page-happened-downloaded", peer = mentioned(peer), things = mention(&downloaded)));
+        let said = say(msg!(
+            "page-happened-downloaded",
+            peer = mentioned(peer),
+            things = mention(&downloaded)
+        ));
         let selectors = to_texts(downloaded);
-        let used = Use { peer: peer.clone(), selectors, kept: to_texts(kept), is_download: true, since: None };
-        return Some(Event { at: entry.at, said, used: Some(used) });
+        let used = Use {
+            peer: peer.clone(),
+            selectors,
+            kept: to_texts(kept),
+            is_download: true,
+            since: None,
+        };
+        return Some(Event {
+            at: entry.at,
+            said,
+            used: Some(used),
+        });
     }
     let said = html! {
         (msg!(id, peer = mentioned(peer), things, purpose, count, names, text = fact("text")))
@@ -225,7 +304,11 @@ fn tell(entry: &EntryJson) -> Option<Event> {
         is_download: false,
         since: None,
     });
-    Some(Event { at: entry.at, said, used })
+    Some(Event {
+        at: entry.at,
+        said,
+        used,
+    })
 }
 
 /// Names things that a company has, highlighted, such as "your address and your name".
@@ -251,12 +334,22 @@ fn list_things(selectors: &[impl AsRef<str>], name: fn(&Thing) -> Markup) -> Mar
 }
 
 fn is_own(thing: &Thing) -> bool {
-    thing.selectors.iter().all(|selector| things::is_mine(selector) || things::is_only_for(selector))
+    thing
+        .selectors
+        .iter()
+        .all(|selector| things::is_mine(selector) || things::is_only_for(selector))
 }
 
 fn own_name(thing: &Thing) -> Markup {
-    match thing.selectors.first().and_then(|path| ComputedAnswer::parse(path)) {
-        Some(answer) => say(msg!("answers-mention", label = allod_messages::answers::label(lang(), answer))),
+    match thing
+        .selectors
+        .first()
+        .and_then(|path| ComputedAnswer::parse(path))
+    {
+        Some(answer) => say(msg!(
+            "answers-mention",
+            label = allod_messages::answers::label(lang(), answer)
+        )),
         None if is_own(thing) => things::yours(&locale(), &thing.label).render(),
         None => bdi(&thing.label),
     }
@@ -278,13 +371,19 @@ async fn all(context: PageContext, asked: FormData) -> PageResult {
     let words = asked.one("q").to_lowercase();
     let (shown, lines): (Vec<Event>, usize) = if !words.is_empty() {
         let escaped = words.render().0;
-        let found =
-            Vec::from_iter(events(&overview.latest).filter(|event| without_tags(&event.said).contains(&escaped)));
+        let found = Vec::from_iter(
+            events(&overview.latest).filter(|event| without_tags(&event.said).contains(&escaped)),
+        );
         let lines = found.len();
         (found.into_iter().skip(skipped).take(LINES).collect(), lines)
     } else {
-        let entries = context.items(ReadLatest::new().peer(peer).skip(skipped).limit(LINES + 1)).await?;
-        (entries.iter().take(LINES).filter_map(tell).collect(), skipped + entries.len())
+        let entries = context
+            .items(ReadLatest::new().peer(peer).skip(skipped).limit(LINES + 1))
+            .await?;
+        (
+            entries.iter().take(LINES).filter_map(tell).collect(),
+            skipped + entries.len(),
+        )
     };
     let month = |event: &Event| locale().month(event.at.0);
     context.screen(Tab::Today, "page-happened-title").show(html! {
@@ -306,5 +405,10 @@ async fn all(context: PageContext, asked: FormData) -> PageResult {
 
 /// Returns the text of a sentence in lowercase, still escaped.
 fn without_tags(sentence: &Markup) -> String {
-    sentence.0.split(['<', '>']).step_by(2).collect::<String>().to_lowercase()
+    sentence
+        .0
+        .split(['<', '>'])
+        .step_by(2)
+        .collect::<String>()
+        .to_lowercase()
 }

@@ -12,17 +12,20 @@ use maud::Markup;
 use serde::Deserialize;
 use zeroize::Zeroizing;
 
-/// The program that serves the page. It keeps the language and the sessions, which it finds by a request's headers.
+/// The program that serves the page. It keeps the language and the sessions, which it finds by a
+/// request's headers.
 pub trait Host: Any + Send + Sync {
     fn lang(&self) -> Lang;
 
     /// Changes the language, and saves it.
     fn speak(&self, lang: Lang);
 
-    /// Finds a request's session. Unless it is a refresh, the request counts as a click and takes the status message.
+    /// Finds a request's session. Unless it is a refresh, the request counts as a click and takes
+    /// the status message.
     fn visit(&self, headers: &HeaderMap, is_refresh: bool) -> Option<Visit>;
 
-    /// Whether these headers carry a session that needs no passphrase now. This does not count as a click.
+    /// Whether these headers carry a session that needs no passphrase now. This does not count as a
+    /// click.
     fn is_known(&self, headers: &HeaderMap) -> bool;
 
     /// Stores a status message for the session's next screen.
@@ -37,7 +40,8 @@ pub trait Host: Any + Send + Sync {
     /// Whether there is no home yet.
     fn is_first_visit(&self) -> bool;
 
-    /// Whether the home has a passphrase. This only chooses what a form shows: the node checks what is sent.
+    /// Whether the home has a passphrase. This only chooses what a form shows: the node checks what
+    /// is sent.
     fn is_protected(&self) -> bool;
 
     /// Whether each session must give the passphrase, because an assistant is connected.
@@ -89,7 +93,8 @@ pub struct Browser {
     pub host: String,
     /// Whether it has promised not to clear the app's storage by itself.
     pub is_lasting: bool,
-    /// Whether this is a tab on an iPhone, whose storage is cleared after seven days without a visit.
+    /// Whether this is a tab on an iPhone, whose storage is cleared after seven days without a
+    /// visit.
     pub is_iphone_tab: bool,
 }
 

@@ -32,43 +32,68 @@ pub struct Holding {
 }
 
 impl Lent {
-    /// All that a person lends. For a company this is empty, since it would read all customers. Its screens must
-    /// therefore never conclude from it that something is not lent.
+    /// All that a person lends. For a company this is empty, since it would read all customers. Its
+    /// screens must therefore never conclude from it that something is not lent.
     pub async fn all(context: &PageContext) -> Result<Self, PageError> {
         if context.is_company() {
-            return Ok(Self { grants: Vec::new(), overview: None });
+            return Ok(Self {
+                grants: Vec::new(),
+                overview: None,
+            });
         }
         let overview = context.overview().await?;
-        let grants = overview.companies.values().flat_map(|company| &company.grants);
+        let grants = overview
+            .companies
+            .values()
+            .flat_map(|company| &company.grants);
         let grants = grants.filter(|grant| is_running(grant)).cloned().collect();
-        Ok(Self { grants, overview: Some(overview) })
+        Ok(Self {
+            grants,
+            overview: Some(overview),
+        })
     }
 
     /// All that is lent to one company.
     pub async fn to(context: &PageContext, peer: &str) -> Result<Self, PageError> {
         if context.is_company() {
             let grants = context.given(Some(peer)).await?.into_iter();
-            return Ok(Self { grants: grants.filter(is_running).map(Arc::new).collect(), overview: None });
+            return Ok(Self {
+                grants: grants.filter(is_running).map(Arc::new).collect(),
+                overview: None,
+            });
         }
         let mut lent = Self::all(context).await?;
         lent.grants.retain(|grant| grant.peer == peer);
         Ok(lent)
     }
 
-    /// Returns the grants that are kept up to date. Their companies get a new value, and the others keep the old one.
+    /// Returns the grants that are kept up to date. Their companies get a new value, and the others
+    /// keep the old one.
     #[must_use]
     pub fn following(&self) -> Self {
         let follows = |grant: &&Arc<GrantJson>| {
-            grant.state == GrantState::Active && matches!(grant.mode.known(), Some(Mode::Follow | Mode::Reference))
+            grant.state == GrantState::Active
+                && matches!(grant.mode.known(), Some(Mode::Follow | Mode::Reference))
         };
-        Self { grants: self.grants.iter().filter(follows).cloned().collect(), overview: self.overview.clone() }
+        Self {
+            grants: self.grants.iter().filter(follows).cloned().collect(),
+            overview: self.overview.clone(),
+        }
     }
 
-    /// The company for which the record at this path was filled in, if it is one for a single company.
+    /// The company for which the record at this path was filled in, if it is one for a single
+    /// company.
     #[must_use]
     pub fn filled_in_for(&self, path: &str) -> Option<&str> {
-        let mut companies = self.overview.as_ref().filter(|_| is_only_for(path))?.companies.iter();
-        companies.find(|(_, company)| company.id == parts(path).1).map(|(name, _)| name.as_str())
+        let mut companies = self
+            .overview
+            .as_ref()
+            .filter(|_| is_only_for(path))?
+            .companies
+            .iter();
+        companies
+            .find(|(_, company)| company.id == parts(path).1)
+            .map(|(name, _)| name.as_str())
     }
 
     /// Whether a `*` of this company can cover the record at this path.
@@ -89,36 +114,67 @@ impl Lent {
     pub fn by_company(&self) -> Vec<Holding> {
         let holding = |grants: &[Arc<GrantJson>]| Holding {
             peer: grants[0].peer.clone(),
-            selectors: grants.iter().flat_map(|grant| &grant.selectors).unique().cloned().collect(),
+            selectors: grants
+                .iter()
+                .flat_map(|grant| &grant.selectors)
+                .unique()
+                .cloned()
+                .collect(),
             until: last_end(grants),
         };
-        self.grants.chunk_by(|one, next| one.peer == next.peer).map(holding).collect()
+        self.grants
+            .chunk_by(|one, next| one.peer == next.peer)
+            .map(holding)
+            .collect()
     }
 
-    /// The names of those to whom any loan, also one that has ended, let a company pass on a wanted selector.
+    /// The names of those to whom any loan, also one that has ended, let a company pass on a wanted
+    /// selector.
     pub fn recipients(&self, is_wanted: impl Fn(&str) -> bool) -> Vec<&String> {
-        let companies = self.overview.iter().flat_map(|overview| overview.companies.values());
-        let all = companies.flat_map(|company| &company.grants).flat_map(|grant| &grant.recipients);
-        all.filter(|one| one.selectors.iter().any(|it| is_wanted(it))).map(|one| &one.name).unique().collect()
+        let companies = self
+            .overview
+            .iter()
+            .flat_map(|overview| overview.companies.values());
+        let all = companies
+            .flat_map(|company| &company.grants)
+            .flat_map(|grant| &grant.recipients);
+        all.filter(|one| one.selectors.iter().any(|it| is_wanted(it)))
+            .map(|one| &one.name)
+            .unique()
+            .collect()
     }
 
     /// Who has this field, and until when.
     #[must_use]
     pub fn holders(&self, path: &str) -> Vec<(&str, Option<Timestamp>)> {
-        let covering = self.grants.iter().filter(|grant| grant.selectors.iter().any(|one| covers(one, path)));
-        let by_peer = covering.filter(|grant| self.may_reach(&grant.peer, path)).chunk_by(|grant| grant.peer.as_str());
-        by_peer.into_iter().map(|(peer, grants)| (peer, last_end(grants))).collect()
+        let covering = self
+            .grants
+            .iter()
+            .filter(|grant| grant.selectors.iter().any(|one| covers(one, path)));
+        let by_peer = covering
+            .filter(|grant| self.may_reach(&grant.peer, path))
+            .chunk_by(|grant| grant.peer.as_str());
+        by_peer
+            .into_iter()
+            .map(|(peer, grants)| (peer, last_end(grants)))
+            .collect()
     }
 }
 
 /// The latest end of these grants, or `None` if one has no end.
 fn last_end<'g>(grants: impl IntoIterator<Item = &'g Arc<GrantJson>>) -> Option<Timestamp> {
-    grants.into_iter().map(|grant| time(&grant.until)).max_by_key(|end| (end.is_none(), *end))?
+    grants
+        .into_iter()
+        .map(|grant| time(&grant.until))
+        .max_by_key(|end| (end.is_none(), *end))?
 }
 
 /// Whether a grant has not ended.
 pub fn is_running(grant: &GrantJson) -> bool {
-    matches!(grant.state.known(), Some(GrantState::Active | GrantState::Suspended))
+    matches!(
+        grant.state.known(),
+        Some(GrantState::Active | GrantState::Suspended)
+    )
 }
 
 /// Whether a selector covers a field.

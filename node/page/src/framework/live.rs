@@ -25,7 +25,11 @@ pub fn routes() -> Routes {
     Routes::new().route("/live", get(live))
 }
 
-async fn live(State(page): State<Page>, employee: Option<Extension<Arc<Employee>>>, headers: HeaderMap) -> Response {
+async fn live(
+    State(page): State<Page>,
+    employee: Option<Extension<Arc<Employee>>>,
+    headers: HeaderMap,
+) -> Response {
     // The port for employees checks the login itself, before each event.
     let is_employee = employee.is_some();
     if !is_employee && !page.host().is_known(&headers) {
@@ -40,16 +44,22 @@ async fn live(State(page): State<Page>, employee: Option<Extension<Arc<Employee>
         events.forget_ready();
         Some((news(), events))
     });
-    let told = stream::select(told.map(Some).chain(stream::once(ready(None))), ticks(page.clone()).map(Some));
+    let told = stream::select(
+        told.map(Some).chain(stream::once(ready(None))),
+        ticks(page.clone()).map(Some),
+    );
     let told = stream::select(told, keep_alives(page.clone()).map(Some));
     let told = stream::select(told, locks(&page).map(Some));
-    let told = told.take_while(|event| ready(event.is_some())).filter_map(ready);
+    let told = told
+        .take_while(|event| ready(event.is_some()))
+        .filter_map(ready);
     let told = told.take_while(move |_| ready(is_employee || page.host().is_known(&headers)));
     // Without this header, nginx holds the events back until its buffer is full.
     ([("x-accel-buffering", "no")], Sse::new(told)).into_response()
 }
 
-/// Asks for a refresh each time that the node is locked, so that no screen goes on showing what it holds.
+/// Asks for a refresh each time that the node is locked, so that no screen goes on showing what it
+/// holds.
 fn locks(page: &Page) -> impl Stream<Item = Result<Event, Infallible>> + use<> {
     stream::unfold(page.0.locks.subscribe(), |mut locks| async move {
         locks.changed().await.ok()?;
@@ -65,7 +75,8 @@ fn keep_alives(page: Page) -> impl Stream<Item = Result<Event, Infallible>> {
     })
 }
 
-/// Asks for a refresh now and then while the company has other shards. Without PostgreSQL it ends at once.
+/// Asks for a refresh now and then while the company has other shards. Without PostgreSQL it ends
+/// at once.
 fn ticks(page: Page) -> impl Stream<Item = Result<Event, Infallible>> {
     stream::unfold(page, |page| async move {
         while page.host().is_of_shard() {

@@ -1,8 +1,9 @@
 //! The items behind Today and the notifications, and the one function that orders them.
 //!
-//! A feature adds items with a function `async fn(&Reader) -> Result<Vec<Item>, ClientError>` and one line in
-//! `screens/news.rs`, or in `computer.rs` if a phone does not run it. A source derives its items from the current
-//! state each time, so an item goes when its cause does.
+//! A feature adds items with a function `async fn(&Reader) -> Result<Vec<Item>,
+//! ClientError>` and one line in `screens/news.rs`, or in `computer.rs` if a phone does not run it.
+//! A source derives its items from the current state each time, so an item goes when its cause
+//! does.
 
 use std::{cmp::Reverse, collections::HashMap, fmt::Display, time::Duration};
 
@@ -54,7 +55,8 @@ pub enum Rank {
 }
 
 impl Rank {
-    /// Whether somebody is waiting. Such news is notified within the hour. Of the rest, one item is notified each week.
+    /// Whether somebody is waiting. Such news is notified within the hour. Of the rest, one item is
+    /// notified each week.
     pub fn is_pressing(self) -> bool {
         self <= Self::Waits
     }
@@ -80,16 +82,35 @@ pub(super) enum Urgency {
 pub(super) fn order(items: &mut [Item], today: Date) {
     items.sort_by_cached_key(|item| {
         let (deadline, cents) = item.stakes();
-        (item.urgency(today), deadline.unwrap_or(Date::MAX), Reverse(cents), item.rank)
+        (
+            item.urgency(today),
+            deadline.unwrap_or(Date::MAX),
+            Reverse(cents),
+            item.rank,
+        )
     });
 }
 
-/// Puts each sender's first before anybody's second, so that whoever sends many pushes nobody else out of sight.
-pub fn in_turns<'t, T>(all: impl IntoIterator<Item = &'t T>, sender: impl Fn(&T) -> &str) -> Vec<&'t T> {
+/// Puts each sender's first before anybody's second, so that whoever sends many pushes nobody else
+/// out of sight.
+pub fn in_turns<'t, T>(
+    all: impl IntoIterator<Item = &'t T>,
+    sender: impl Fn(&T) -> &str,
+) -> Vec<&'t T> {
     let mut turns = HashMap::<&str, usize>::new();
-    let numbered =
-        all.into_iter().map(|one| (*turns.entry(sender(one)).and_modify(|turn| *turn += 1).or_default(), one));
-    numbered.sorted_by_key(|(turn, _)| *turn).map(|(_, one)| one).collect()
+    let numbered = all.into_iter().map(|one| {
+        (
+            *turns
+                .entry(sender(one))
+                .and_modify(|turn| *turn += 1)
+                .or_default(),
+            one,
+        )
+    });
+    numbered
+        .sorted_by_key(|(turn, _)| *turn)
+        .map(|(_, one)| one)
+        .collect()
 }
 
 /// One item of Today.
@@ -113,7 +134,8 @@ pub struct Item {
 }
 
 impl Item {
-    /// A title that links to a screen, and a line below it. Unless it gets an action, Today offers to view that screen.
+    /// A title that links to a screen, and a line below it. Unless it gets an action, Today offers
+    /// to view that screen.
     pub fn new(rank: Rank, title: impl Phrase, link: impl AsRef<str>, line: impl Phrase) -> Self {
         Self {
             rank,
@@ -135,18 +157,29 @@ impl Item {
 
     /// Sets the day that orders the item and limits "Later". The item's own words have to name it.
     pub fn deadline(self, day: impl Into<Option<Date>>) -> Self {
-        Self { deadline: day.into(), ..self }
+        Self {
+            deadline: day.into(),
+            ..self
+        }
     }
 
-    /// Sets the money at stake, as a decimal such as `561.80`. It only orders items, so its currency is ignored.
+    /// Sets the money at stake, as a decimal such as `561.80`. It only orders items, so its
+    /// currency is ignored.
     pub fn money(self, amount: impl Display) -> Self {
         let amount = amount.to_string().parse::<f64>().unwrap_or_default().abs();
-        Self { cents: format!("{:.0}", amount * 100.0).parse().unwrap_or(u64::MAX), ..self }
+        Self {
+            cents: format!("{:.0}", amount * 100.0).parse().unwrap_or(u64::MAX),
+            ..self
+        }
     }
 
-    /// Says that a stranger may have chosen the deadline and the money, so that neither moves the item up.
+    /// Says that a stranger may have chosen the deadline and the money, so that neither moves the
+    /// item up.
     pub fn doubtful(self) -> Self {
-        Self { is_doubtful: true, ..self }
+        Self {
+            is_doubtful: true,
+            ..self
+        }
     }
 
     /// Sets the one main action, which opens a screen.
@@ -156,56 +189,87 @@ impl Item {
 
     /// Sets the one main action to a finished control, such as [`Reader::button`].
     pub fn action_form(self, control: Markup) -> Self {
-        Self { action: Some(control), ..self }
+        Self {
+            action: Some(control),
+            ..self
+        }
     }
 
-    /// Names the state that the item is about, in no language. An item that is done or put off comes back when its
-    /// cause, rank, link, deadline or money changes. Without this, the title stands for the cause.
+    /// Names the state that the item is about, in no language. An item that is done or put off
+    /// comes back when its cause, rank, link, deadline or money changes. Without this, the title
+    /// stands for the cause.
     pub fn cause(self, cause: impl Display) -> Self {
-        Self { cause: Some(cause.to_string()), ..self }
+        Self {
+            cause: Some(cause.to_string()),
+            ..self
+        }
     }
 
-    /// Leaves out "Done", because only one of the item's own actions can finish it. It can still be put off.
+    /// Leaves out "Done", because only one of the item's own actions can finish it. It can still be
+    /// put off.
     pub fn lasting(self) -> Self {
         Self { done: None, ..self }
     }
 
     /// Gives "Done" a more exact name.
     pub fn done_as(self, id: &'static str) -> Self {
-        Self { done: Some(id), ..self }
+        Self {
+            done: Some(id),
+            ..self
+        }
     }
 
     /// Adds a sentence that Today says only on the first item that has it.
     pub fn caveat(self, id: &'static str) -> Self {
-        Self { caveat: Some(id), ..self }
+        Self {
+            caveat: Some(id),
+            ..self
+        }
     }
 
     /// Sets the text at the end of the title's row, such as a day or an amount.
     pub fn end(self, end: impl Phrase) -> Self {
-        Self { end: Some(end.markup()), ..self }
+        Self {
+            end: Some(end.markup()),
+            ..self
+        }
     }
 
     /// Sets the links or plain buttons after the main action, such as the correction of a guess.
     pub fn actions(self, actions: Markup) -> Self {
-        Self { actions: Some(actions), ..self }
+        Self {
+            actions: Some(actions),
+            ..self
+        }
     }
 
-    /// Sets the item's notification. Others may see the screen, so it must hold no value and name nothing sensitive.
+    /// Sets the item's notification. Others may see the screen, so it must hold no value and name
+    /// nothing sensitive.
     pub fn notice(self, title: impl Title, line: impl Title) -> Self {
-        Self { notice: Some((title.text(), line.text())), ..self }
+        Self {
+            notice: Some((title.text(), line.text())),
+            ..self
+        }
     }
 
     /// A digest of the cause, under which "Done" and "Later" are stored.
     pub(super) fn id(&self) -> String {
         let cause = self.cause.as_ref().unwrap_or(&self.title.0);
         let deadline = self.deadline.map(|day| day.to_string()).unwrap_or_default();
-        let all = format!("{:?} {} {deadline} {} {cause}", self.rank, self.link, self.cents);
+        let all = format!(
+            "{:?} {} {deadline} {} {cause}",
+            self.rank, self.link, self.cents
+        );
         data_encoding::HEXLOWER.encode(&allod_crypto::sha256(&[all.as_bytes()])[..8])
     }
 
     /// The deadline and the cents, as far as they can be believed.
     pub(super) const fn stakes(&self) -> (Option<Date>, u64) {
-        if self.is_doubtful { (None, 0) } else { (self.deadline, self.cents) }
+        if self.is_doubtful {
+            (None, 0)
+        } else {
+            (self.deadline, self.cents)
+        }
     }
 
     pub(super) fn urgency(&self, today: Date) -> Urgency {
@@ -220,7 +284,8 @@ impl Item {
         }
     }
 
-    /// The day on which it comes back if it is put off today. `None` if that could not be before its deadline.
+    /// The day on which it comes back if it is put off today. `None` if that could not be before
+    /// its deadline.
     pub(super) fn back_on(&self, today: Date) -> Option<Date> {
         let days = match self.deadline.map(|day| days_between(today, day)) {
             Some(0 | 1) => return None,
@@ -267,7 +332,8 @@ pub fn list(items: &[Item]) -> Markup {
     html! { ul.needs { @for item in items { (item) } } }
 }
 
-/// Context of a news source. Notifications are made without a browser, so it has less than a [`PageContext`].
+/// Context of a news source. Notifications are made without a browser, so it has less than a
+/// [`PageContext`].
 pub struct Reader {
     page: Page,
     client: Client,
@@ -277,11 +343,19 @@ pub struct Reader {
 impl Reader {
     pub fn of(context: &PageContext) -> Self {
         let (page, client) = (context.page.clone(), context.client.clone());
-        Self { page, client, token: context.token.clone() }
+        Self {
+            page,
+            client,
+            token: context.token.clone(),
+        }
     }
 
     pub fn unattended(page: &Page) -> Self {
-        Self { page: page.clone(), client: page.client().afresh(), token: String::new() }
+        Self {
+            page: page.clone(),
+            client: page.client().afresh(),
+            token: String::new(),
+        }
     }
 
     pub const fn page(&self) -> &Page {
@@ -316,7 +390,10 @@ impl Reader {
 
     /// Where a form is sent, with its token.
     pub fn to(&self, path: impl AsRef<str>) -> String {
-        Url::new(path.as_ref()).with("token", &self.token).as_str().to_owned()
+        Url::new(path.as_ref())
+            .with("token", &self.token)
+            .as_str()
+            .to_owned()
     }
 }
 
@@ -325,7 +402,10 @@ mod tests {
     use super::*;
 
     fn day(days: i64) -> Date {
-        "2031-01-06".parse::<Date>().unwrap().saturating_add(Span::new().days(days))
+        "2031-01-06"
+            .parse::<Date>()
+            .unwrap()
+            .saturating_add(Span::new().days(days))
     }
 
     fn item(rank: Rank, link: &str) -> Item {
@@ -339,7 +419,10 @@ mod tests {
             item(Rank::Renews, "large").deadline(day(6)).money("561.80"),
             item(Rank::Due, "small").deadline(day(6)).money(60),
             item(Rank::Asks, "ask"),
-            item(Rank::Waits, "forged").deadline(day(-9)).money(99_999).doubtful(),
+            item(Rank::Waits, "forged")
+                .deadline(day(-9))
+                .money(99_999)
+                .doubtful(),
             item(Rank::Renews, "far").deadline(day(40)).money(9),
             item(Rank::Dearer, "rise").money(180),
             item(Rank::Ends, "awaited").deadline(day(5)),
@@ -356,7 +439,10 @@ mod tests {
         for left in 0..60 {
             let back = item(Rank::Due, "").deadline(day(left)).back_on(day(0));
             assert_eq!(back.is_some(), left > 1);
-            assert!(back.is_none_or(|back| day(0) < back && back < day(left)), "{left}");
+            assert!(
+                back.is_none_or(|back| day(0) < back && back < day(left)),
+                "{left}"
+            );
         }
     }
 }

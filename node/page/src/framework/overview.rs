@@ -1,11 +1,14 @@
-//! In-memory cache of the grants, open asks and latest log entries of all companies. It holds no values.
+//! In-memory cache of the grants, open asks and latest log entries of all companies. It holds no
+//! values.
 //!
-//! Before each use, the API is asked which relationships have changed, and those are read again. So a screen is never
-//! out of date, and it does not read a thousand relationships to show five lines.
+//! Before each use, the API is asked which relationships have changed, and those are read again. So
+//! a screen is never out of date, and it does not read a thousand relationships to show five lines.
 
 use std::{collections::BTreeMap, sync::Arc};
 
-use allod_api::{AskJson, AskWay, EntryJson, GrantJson, ListAsks, ListChanges, ListPeers, PeerJson, ReadRecent};
+use allod_api::{
+    AskJson, AskWay, EntryJson, GrantJson, ListAsks, ListChanges, ListPeers, PeerJson, ReadRecent,
+};
 use allod_messages::things::texts;
 use allod_protocol::step::command::{AskState, PeerState};
 use tokio::sync::Mutex;
@@ -64,7 +67,11 @@ impl PageContext {
     pub async fn overview(&self) -> Result<Arc<Overview>, PageError> {
         let (mut own, mut of_a_shard) = (self.page.0.overview.lock().await, None);
         // Another shard counts its revisions anew at each start, which this node would not notice.
-        let cached = if self.shard.is_some() { &mut of_a_shard } else { &mut *own };
+        let cached = if self.shard.is_some() {
+            &mut of_a_shard
+        } else {
+            &mut *own
+        };
         let after = cached.as_ref().map(|known| known.revision);
         let changes = self.call(ListChanges::new().after(after)).await?;
         let changed = texts(changes.peers.as_deref().unwrap_or_default());
@@ -85,9 +92,19 @@ impl PageContext {
             overview.asks_revision = Some(changes.asks);
         }
         // Nothing can be lent in a relationship that has ended.
-        let is_over = |ask: &AskJson| overview.companies.get(&ask.peer).is_some_and(|company| company.is_closed);
+        let is_over = |ask: &AskJson| {
+            overview
+                .companies
+                .get(&ask.peer)
+                .is_some_and(|company| company.is_closed)
+        };
         if overview.asks.iter().any(is_over) {
-            overview.asks = overview.asks.iter().filter(|ask| !is_over(ask)).cloned().collect();
+            overview.asks = overview
+                .asks
+                .iter()
+                .filter(|ask| !is_over(ask))
+                .cloned()
+                .collect();
         }
         overview.revision = changes.revision;
         Ok(Arc::clone(cached.insert(Arc::new(overview))))
@@ -95,17 +112,33 @@ impl PageContext {
 
     /// The asks that wait for an answer. A company has too many relationships for an overview.
     pub async fn open_asks(&self) -> Result<Arc<[AskJson]>, PageError> {
-        if self.is_company() { self.read_open_asks().await } else { Ok(Arc::clone(&self.overview().await?.asks)) }
+        if self.is_company() {
+            self.read_open_asks().await
+        } else {
+            Ok(Arc::clone(&self.overview().await?.asks))
+        }
     }
 
     async fn read_open_asks(&self) -> Result<Arc<[AskJson]>, PageError> {
-        let asks = self.all(ListAsks::new().direction(AskWay::In).open(true)).await?;
-        Ok(asks.into_iter().filter(|ask| ask.state == AskState::Open).collect())
+        let asks = self
+            .all(ListAsks::new().direction(AskWay::In).open(true))
+            .await?;
+        Ok(asks
+            .into_iter()
+            .filter(|ask| ask.state == AskState::Open)
+            .collect())
     }
 
-    /// The newest entries of all logs, or of one company's. Those behind a flood of entries are left out.
-    pub async fn recent(&self, peer: Option<&str>, limit: usize) -> Result<Vec<Arc<EntryJson>>, PageError> {
-        let entries = self.items(ReadRecent::new().peer(peer).limit(limit)).await?;
+    /// The newest entries of all logs, or of one company's. Those behind a flood of entries are
+    /// left out.
+    pub async fn recent(
+        &self,
+        peer: Option<&str>,
+        limit: usize,
+    ) -> Result<Vec<Arc<EntryJson>>, PageError> {
+        let entries = self
+            .items(ReadRecent::new().peer(peer).limit(limit))
+            .await?;
         Ok(entries.into_iter().map(Arc::new).collect())
     }
 }
@@ -113,16 +146,22 @@ impl PageContext {
 impl Overview {
     async fn read(context: &PageContext) -> Result<Self, PageError> {
         let peers = context.items(ListPeers::new()).await?;
-        let mut overview = Self { companies: peers.iter().map(Company::of).collect(), ..Self::default() };
+        let mut overview = Self {
+            companies: peers.iter().map(Company::of).collect(),
+            ..Self::default()
+        };
         overview.add(context, None).await?;
         Ok(overview)
     }
 
     async fn updated(mut self, context: &PageContext, changed: &[&str]) -> Result<Self, PageError> {
-        self.companies.retain(|_, company| !changed.contains(&company.id.as_str()));
-        self.latest.retain(|entry| self.companies.contains_key(&entry.peer));
+        self.companies
+            .retain(|_, company| !changed.contains(&company.id.as_str()));
+        self.latest
+            .retain(|entry| self.companies.contains_key(&entry.peer));
         for id in changed {
-            self.companies.extend([Company::of(&context.peer(id).await?)]);
+            self.companies
+                .extend([Company::of(&context.peer(id).await?)]);
             self.add(context, Some(id)).await?;
         }
         // The sort is stable, so entries of one company with the same time keep their order.
@@ -143,8 +182,11 @@ impl Overview {
     }
 }
 
-/// Whether a company's doubts belong on the first screen. After our own restore every company pauses, which is no news.
+/// Whether a company's doubts belong on the first screen. After our own restore every company
+/// pauses, which is no news.
 pub fn is_news(peer: &PeerJson) -> bool {
-    peer.doubts.iter().any(|doubt| doubt.id != "doubt-we-are-paused")
+    peer.doubts
+        .iter()
+        .any(|doubt| doubt.id != "doubt-we-are-paused")
         || peer.unrecognised.is_some() && peer.state != PeerState::Closed
 }

@@ -27,8 +27,15 @@ impl PageContext {
     /// The same for pages of `each` lines.
     pub fn pager_by(&self, lines: usize, each: usize) -> Markup {
         let skipped = self.skipped();
-        let pairs = self.here.query().into_iter().flat_map(|query| query.split('&'));
-        let others: String = pairs.filter(|pair| !pair.starts_with("skip=")).flat_map(|pair| [pair, "&"]).collect();
+        let pairs = self
+            .here
+            .query()
+            .into_iter()
+            .flat_map(|query| query.split('&'));
+        let others: String = pairs
+            .filter(|pair| !pair.starts_with("skip="))
+            .flat_map(|pair| [pair, "&"])
+            .collect();
         html! {
             @if skipped > 0 || lines > each {
                 p.actions {

@@ -1,4 +1,5 @@
-//! The small parts that screens are made of, in the [`locale`] of the request. Each screen imports all of them.
+//! The small parts that screens are made of, in the [`locale`] of the request. Each screen imports
+//! all of them.
 //!
 //! A `msg!` renders itself. A part takes a [`Phrase`] wherever it shows a sentence.
 
@@ -197,7 +198,11 @@ pub fn choice_group(question: impl Phrase, choices: Markup) -> Markup {
 
 /// A value that a company has or would get, or the words for a missing one.
 pub fn marked_value(value: &str) -> Markup {
-    if value.is_empty() { soft("page-value-none") } else { marked(value) }
+    if value.is_empty() {
+        soft("page-value-none")
+    } else {
+        marked(value)
+    }
 }
 
 /// A row of a `dl.record`.
@@ -332,5 +337,9 @@ pub fn late_line(text: impl Phrase) -> Markup {
 /// The message `id` as a field's label. Its hint is the message `id-ending`, if there is one.
 pub fn label_with_hint(id: &str, ending: &str) -> Markup {
     let hint = format!("{id}-{ending}");
-    if locale().has(&hint) { hinted(say(id), say(hint)) } else { say(id) }
+    if locale().has(&hint) {
+        hinted(say(id), say(hint))
+    } else {
+        say(id)
+    }
 }

@@ -24,7 +24,8 @@ const CUSTOMER_PLACES: &[(&str, &str)] = &[
     ("/downloads", "page-place-downloads"),
 ];
 
-/// Renders the navigation within Companies, or within Customers on a company's page. Its Requests have none.
+/// Renders the navigation within Companies, or within Customers on a company's page. Its Requests
+/// have none.
 #[must_use]
 pub fn company_places(here: &str) -> Markup {
     match here {
@@ -42,7 +43,8 @@ pub fn instead_for_a_company(path: &str) -> Option<&'static str> {
         ["requests", "new" | "correct"] => "/requests",
         ["import", "how", _] | ["mail", ..] => "/import",
         [
-            "buy" | "correct" | "corrections" | "insights" | "payments" | "answers" | "move" | "rules" | "happened",
+            "buy" | "correct" | "corrections" | "insights" | "payments" | "answers" | "move"
+            | "rules" | "happened",
             ..,
         ]
         | ["documents" | "contracts" | "devices", ..]
@@ -62,7 +64,11 @@ pub fn customer_path(id: &str) -> String {
 #[must_use]
 pub fn take_back_path(peer: &str, selectors: &[String]) -> String {
     let url = Url::new("/take-back").with("from", peer);
-    selectors.iter().fold(url, |url, selector| url.with("what", selector)).as_str().to_owned()
+    selectors
+        .iter()
+        .fold(url, |url, selector| url.with("what", selector))
+        .as_str()
+        .to_owned()
 }
 
 /// The page of a record.
@@ -74,15 +80,23 @@ pub fn record_path(record: &str) -> String {
 
 /// The page of a company, by a peer's name or by an id or handle of the register.
 ///
-/// A browser treats `.` and `..` as path steps, and a few names are screens. These get a leading space, which no name
-/// has and which `route` removes again.
+/// A browser treats `.` and `..` as path steps, and a few names are screens. These get a leading
+/// space, which no name has and which `route` removes again.
 #[must_use]
 pub fn company_path(peer: &str) -> String {
-    let space = if matches!(peer, "." | ".." | "find" | "found" | "search" | "add") { " " } else { "" };
-    Url::new("/companies").part(&format!("{space}{peer}")).as_str().to_owned()
+    let space = if matches!(peer, "." | ".." | "find" | "found" | "search" | "add") {
+        " "
+    } else {
+        ""
+    };
+    Url::new("/companies")
+        .part(&format!("{space}{peer}"))
+        .as_str()
+        .to_owned()
 }
 
-/// The page of the company that a bank statement names. It goes by the id, so a peer with that name is never meant.
+/// The page of the company that a bank statement names. It goes by the id, so a peer with that name
+/// is never meant.
 #[must_use]
 pub fn payee_page(payee: &str) -> String {
     company_path(&addressee("", payee))

@@ -1,7 +1,8 @@
 //! Routes addresses to the functions of screens.
 //!
-//! All screens share one axum handler, because axum compiles a tower of services for each. The function takes a
-//! [`PageContext`], then optionally a `String` with the path's parameters joined by `/`, then optionally [`FormData`].
+//! All screens share one axum handler, because axum compiles a tower of services for each. The
+//! function takes a [`PageContext`], then optionally a `String` with the path's parameters joined
+//! by `/`, then optionally [`FormData`].
 
 use std::{sync::Arc, time::Duration};
 
@@ -14,12 +15,16 @@ use axum::{
 };
 use futures::{FutureExt, future::BoxFuture};
 
-use super::{Locale, Page, context::PageContext, form_data::FormData, frame::go, places::instead_for_a_company};
+use super::{
+    Locale, Page, context::PageContext, form_data::FormData, frame::go,
+    places::instead_for_a_company,
+};
 
 /// A screen does without the labels if the node is too busy to give them.
 const LABELS_AWAITED: Duration = Duration::from_secs(1);
 
-type Erased = Arc<dyn Fn(PageContext, String, FormData) -> BoxFuture<'static, Response> + Send + Sync>;
+type Erased =
+    Arc<dyn Fn(PageContext, String, FormData) -> BoxFuture<'static, Response> + Send + Sync>;
 
 pub trait Handler<Arguments> {
     fn erase(self) -> Erased;
@@ -40,7 +45,9 @@ macro_rules! screen {
 }
 
 /// It takes a boxed future, so that it is compiled for each type of answer and not for each screen.
-fn respond<A: IntoResponse + 'static>(answer: BoxFuture<'static, A>) -> BoxFuture<'static, Response> {
+fn respond<A: IntoResponse + 'static>(
+    answer: BoxFuture<'static, A>,
+) -> BoxFuture<'static, Response> {
     answer.map(IntoResponse::into_response).boxed()
 }
 
@@ -78,20 +85,29 @@ impl Routes {
     /// Adds handlers that need axum's own extractors or layers.
     pub fn route(mut self, path: &str, handlers: MethodRouter<Page>) -> Self {
         self.paths.push(path.to_owned());
-        Self { router: self.router.route(path, handlers), ..self }
+        Self {
+            router: self.router.route(path, handlers),
+            ..self
+        }
     }
 
     /// Adds the routes of other modules.
     pub fn merge<const N: usize>(self, others: [fn() -> Self; N]) -> Self {
-        others.iter().map(|routes| routes()).fold(self, |all, other| Self {
-            router: all.router.merge(other.router),
-            paths: [all.paths, other.paths].concat(),
-        })
+        others
+            .iter()
+            .map(|routes| routes())
+            .fold(self, |all, other| Self {
+                router: all.router.merge(other.router),
+                paths: [all.paths, other.paths].concat(),
+            })
     }
 
     /// Sets the largest body that the routes added so far accept.
     pub fn body_limit(self, bytes: usize) -> Self {
-        Self { router: self.router.layer(DefaultBodyLimit::max(bytes)), ..self }
+        Self {
+            router: self.router.layer(DefaultBodyLimit::max(bytes)),
+            ..self
+        }
     }
 
     /// The paths as they were declared. One may be listed more than once.
@@ -106,18 +122,31 @@ pub fn get<A>(screen: impl Handler<A>) -> MethodRouter<Page> {
 }
 
 fn route(method: MethodFilter, screen: Erased) -> MethodRouter<Page> {
-    on(method, move |context: PageContext, path: RawPathParams, sent: FormData| {
-        if let Some(other) = instead_for_a_company(context.here.path()).filter(|_| context.is_company()) {
-            return futures::future::ready(go(other)).boxed();
-        }
-        // `company_path` puts a space before some names.
-        let named: Vec<&str> = path.iter().map(|(_, part)| part.trim_start()).collect();
-        with_labels(Arc::clone(&screen), context, named.join("/"), sent).boxed()
-    })
+    on(
+        method,
+        move |context: PageContext, path: RawPathParams, sent: FormData| {
+            if let Some(other) =
+                instead_for_a_company(context.here.path()).filter(|_| context.is_company())
+            {
+                return futures::future::ready(go(other)).boxed();
+            }
+            // `company_path` puts a space before some names.
+            let named: Vec<&str> = path.iter().map(|(_, part)| part.trim_start()).collect();
+            with_labels(Arc::clone(&screen), context, named.join("/"), sent).boxed()
+        },
+    )
 }
 
-async fn with_labels(screen: Erased, context: PageContext, named: String, sent: FormData) -> Response {
-    if let Some(Ok(labels)) = context.within(LABELS_AWAITED, context.try_call(ListLabels::new())).await {
+async fn with_labels(
+    screen: Erased,
+    context: PageContext,
+    named: String,
+    sent: FormData,
+) -> Response {
+    if let Some(Ok(labels)) = context
+        .within(LABELS_AWAITED, context.try_call(ListLabels::new()))
+        .await
+    {
         Locale::add_labels(labels.items);
     }
     screen(context, named, sent).await

@@ -18,16 +18,31 @@ use super::{
 impl PageContext {
     /// The shard that has this id, if it is another than this node's.
     pub async fn shard_of(&self, id: &str) -> Result<Option<u8>, PageError> {
-        let Some((own, _)) = self.page.host().several_shards() else { return Ok(None) };
+        let Some((own, _)) = self.page.host().several_shards() else {
+            return Ok(None);
+        };
         let found = self.page.client().afresh().call(FindShard::new(id)).await;
-        Ok(found.map_err(|error| self.trouble(&error))?.shard.filter(|shard| *shard != own))
+        Ok(found
+            .map_err(|error| self.trouble(&error))?
+            .shard
+            .filter(|shard| *shard != own))
     }
 
     /// Sends a request whose address holds an id on to the shard that has it.
     pub(super) async fn settled(self, address: &Uri) -> Result<Self, Response> {
-        let Some(id) = id_in(address.path()).filter(|_| self.shard.is_none()) else { return Ok(self) };
-        let Some(shard) = self.shard_of(id).await.map_err(IntoResponse::into_response)? else { return Ok(self) };
-        self.said.iter().for_each(|said| self.say_next(said.clone()));
+        let Some(id) = id_in(address.path()).filter(|_| self.shard.is_none()) else {
+            return Ok(self);
+        };
+        let Some(shard) = self
+            .shard_of(id)
+            .await
+            .map_err(IntoResponse::into_response)?
+        else {
+            return Ok(self);
+        };
+        self.said
+            .iter()
+            .for_each(|said| self.say_next(said.clone()));
         Err(Redirect::temporary(&on_shard(Some(shard), &address.to_string())).into_response())
     }
 
@@ -38,7 +53,11 @@ impl PageContext {
 
     /// The title that gives a count. That there is nothing is not said while a shard is missing.
     pub fn counted(&self, count: usize, title: impl Phrase) -> Markup {
-        if count > 0 || self.is_complete() { title.markup() } else { say("page-shards-incomplete") }
+        if count > 0 || self.is_complete() {
+            title.markup()
+        } else {
+            say("page-shards-incomplete")
+        }
     }
 
     /// Says that customers are left out, if a shard is missing.
@@ -55,7 +74,11 @@ impl PageContext {
 
     /// The sentence that names these shards for whoever can bring them back.
     pub fn tell_operator(&self, shards: &[u8]) -> Markup {
-        say(msg!("page-shards-operator", count = shards.len(), shards = listed(shards)))
+        say(msg!(
+            "page-shards-operator",
+            count = shards.len(),
+            shards = listed(shards)
+        ))
     }
 
     /// Says with this message that a screen covers one shard only, if there are others.
@@ -69,7 +92,9 @@ impl PageContext {
 
     /// The same for a screen that every shard has, with a link to each one's.
     pub fn shard_places(&self, id: &str, path: &str) -> Markup {
-        let Some((own, all)) = self.page.host().several_shards() else { return Markup::default() };
+        let Some((own, all)) = self.page.host().several_shards() else {
+            return Markup::default();
+        };
         let current = self.shard.unwrap_or(own);
         html! {
             div.tight {

@@ -1,8 +1,9 @@
 //! The page of a company with several shards, which it calls groups.
 //!
-//! Lists cover the company, since the control API merges them. A screen about one customer, or about what a shard keeps
-//! of them, is served whole from that shard, below `/shard/N`. Screens know nothing of this: the prefix is taken off a
-//! request before it is routed, and put on the links and redirects that lead to another such screen.
+//! Lists cover the company, since the control API merges them. A screen about one customer, or
+//! about what a shard keeps of them, is served whole from that shard, below `/shard/N`. Screens
+//! know nothing of this: the prefix is taken off a request before it is routed, and put on the
+//! links and redirects that lead to another such screen.
 
 use maud::{Markup, PreEscaped};
 
@@ -17,15 +18,23 @@ const ADDRESS_ATTRIBUTES: [&str; 4] = [" href=", " action=", " formaction=", " d
 pub struct OnShard(pub u8);
 
 fn segments(address: &str) -> Vec<&str> {
-    address.split(['?', '#']).next().unwrap_or_default().split('/').skip(1).collect()
+    address
+        .split(['?', '#'])
+        .next()
+        .unwrap_or_default()
+        .split('/')
+        .skip(1)
+        .collect()
 }
 
 /// The id by which the shard of a screen is found, if its address holds one.
 pub(super) fn id_in(address: &str) -> Option<&str> {
     match segments(address)[..] {
-        ["customers" | "requests" | "asks" | "terms" | "receipts" | "give-back" | "messages", id, ..] => {
-            Some(id).filter(|id| id.get(1..2) == Some("-"))
-        }
+        [
+            "customers" | "requests" | "asks" | "terms" | "receipts" | "give-back" | "messages",
+            id,
+            ..,
+        ] => Some(id).filter(|id| id.get(1..2) == Some("-")),
         _ => None,
     }
 }
@@ -36,11 +45,22 @@ pub fn is_of_a_shard(address: &str) -> bool {
         || matches!(
             segments(address)[..],
             ["companies" | "gifts", _, ..]
-                | ["take-back" | "taken-back" | "customer-list" | "data" | "add" | "set" | "remove" | "me", ..]
+                | [
+                    "take-back"
+                        | "taken-back"
+                        | "customer-list"
+                        | "data"
+                        | "add"
+                        | "set"
+                        | "remove"
+                        | "me",
+                    ..
+                ]
         )
 }
 
-/// The address of a screen on this shard. Without one, or for a screen of the whole company, it stays as it is.
+/// The address of a screen on this shard. Without one, or for a screen of the whole company, it
+/// stays as it is.
 #[must_use]
 pub fn on_shard(shard: Option<u8>, address: &str) -> String {
     match shard {
@@ -49,8 +69,8 @@ pub fn on_shard(shard: Option<u8>, address: &str) -> String {
     }
 }
 
-/// Makes the links and forms of this markup lead to a shard. Quotation marks in a text are escaped, so that only our
-/// own attributes are found.
+/// Makes the links and forms of this markup lead to a shard. Quotation marks in a text are escaped,
+/// so that only our own attributes are found.
 #[must_use]
 pub fn leading_to(shard: Option<u8>, markup: &Markup) -> Markup {
     if shard.is_none() {
@@ -58,8 +78,14 @@ pub fn leading_to(shard: Option<u8>, markup: &Markup) -> Markup {
     }
     let (mut rewritten, mut is_address) = (Vec::new(), false);
     for piece in markup.0.split('"') {
-        rewritten.push(if is_address && piece.starts_with('/') { on_shard(shard, piece) } else { piece.to_owned() });
-        is_address = ADDRESS_ATTRIBUTES.iter().any(|attribute| piece.ends_with(attribute));
+        rewritten.push(if is_address && piece.starts_with('/') {
+            on_shard(shard, piece)
+        } else {
+            piece.to_owned()
+        });
+        is_address = ADDRESS_ATTRIBUTES
+            .iter()
+            .any(|attribute| piece.ends_with(attribute));
     }
     PreEscaped(rewritten.join("\""))
 }

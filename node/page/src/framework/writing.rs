@@ -19,7 +19,11 @@ use super::{
 };
 
 /// Writes fields. If a value is refused, the person gets the form back.
-pub async fn write(context: &PageContext, fields: &[(String, &str)], then: &str) -> Result<WrittenJson, PageError> {
+pub async fn write(
+    context: &PageContext,
+    fields: &[(String, &str)],
+    then: &str,
+) -> Result<WrittenJson, PageError> {
     write_labelled(context, fields, None, then).await
 }
 
@@ -32,16 +36,29 @@ pub async fn write_labelled(
 ) -> Result<WrittenJson, PageError> {
     let mut items = Vec::new();
     for (path, text) in fields {
-        let value = understood(path, text).map_err(|why| not_kept(context, fields, path, &say_text(why), then))?;
-        items.push(SetItemJson { label: label.map(str::to_owned), ..SetItemJson::new(path, value) });
+        let value = understood(path, text)
+            .map_err(|why| not_kept(context, fields, path, &say_text(why), then))?;
+        items.push(SetItemJson {
+            label: label.map(str::to_owned),
+            ..SetItemJson::new(path, value)
+        });
     }
-    context.try_call(SetFields::new(items)).await.map_err(|error| match error {
-        ClientError::Answered(error) if is_refusal(&error) => {
-            let example = locale().find(&format!("page-write-{}", error.fact("expected")));
-            not_kept(context, fields, error.fact("path"), &example.unwrap_or_else(|| context.reason(&error)), then)
-        }
-        error => context.trouble(&error),
-    })
+    context
+        .try_call(SetFields::new(items))
+        .await
+        .map_err(|error| match error {
+            ClientError::Answered(error) if is_refusal(&error) => {
+                let example = locale().find(&format!("page-write-{}", error.fact("expected")));
+                not_kept(
+                    context,
+                    fields,
+                    error.fact("path"),
+                    &example.unwrap_or_else(|| context.reason(&error)),
+                    then,
+                )
+            }
+            error => context.trouble(&error),
+        })
 }
 
 /// What was typed, as the API takes it.
@@ -52,9 +69,12 @@ fn understood(path: &str, text: &str) -> Result<String, &'static str> {
     Ok(match things::type_at(path) {
         Some(Type::Date) => typed::day_first(text).unwrap_or_else(|| text.to_owned()),
         Some(Type::Decimal) => typed::amount(text, lang()).ok_or("page-write-decimal")?,
-        Some(Type::List) if !text.starts_with('[') => {
-            serde_json::Value::from_iter(text.split(',').map(str::trim).filter(|item| !item.is_empty())).to_string()
-        }
+        Some(Type::List) if !text.starts_with('[') => serde_json::Value::from_iter(
+            text.split(',')
+                .map(str::trim)
+                .filter(|item| !item.is_empty()),
+        )
+        .to_string(),
         _ => text.to_owned(),
     })
 }
@@ -62,17 +82,34 @@ fn understood(path: &str, text: &str) -> Result<String, &'static str> {
 /// Says how each date was read whose day could be taken for its month.
 pub fn dates_read(fields: &[(String, &str)]) -> Markup {
     let read = fields.iter().filter_map(|(path, text)| {
-        let is_open = things::type_at(path) == Some(Type::Date) && typed::written(Type::Date, text, lang()).is_none();
+        let is_open = things::type_at(path) == Some(Type::Date)
+            && typed::written(Type::Date, text, lang()).is_none();
         let day = typed::day_first(text).filter(|_| is_open)?.parse().ok()?;
-        Some((path, msg!("page-date-read", typed = *text, day = long_date(day, lang()))))
+        Some((
+            path,
+            msg!(
+                "page-date-read",
+                typed = *text,
+                day = long_date(day, lang())
+            ),
+        ))
     });
     html! { @for (path, said) in read { " " (said) " " (link_to(record_path(path), "page-change")) } }
 }
 
 /// The form again, with the values that were typed.
-fn not_kept(context: &PageContext, fields: &[(String, &str)], refused: &str, why: &str, then: &str) -> PageError {
+fn not_kept(
+    context: &PageContext,
+    fields: &[(String, &str)],
+    refused: &str,
+    why: &str,
+    then: &str,
+) -> PageError {
     let label = |path: &str| field_label(&locale(), parts(path).0, parts(path).2);
-    let wrong = fields.iter().position(|(path, _)| refused == path).unwrap_or(0);
+    let wrong = fields
+        .iter()
+        .position(|(path, _)| refused == path)
+        .unwrap_or(0);
     let title = say_text(msg!("page-not-kept", thing = label(&fields[wrong].0)));
     PageError::from(context.question(Tab::Data, &title).response(html! {
         (back("/data", "page-place-data"))

@@ -1,4 +1,5 @@
-//! Screens that show what a company gives or lends to the person, and let them refuse it or give it back.
+//! Screens that show what a company gives or lends to the person, and let them refuse it or give it
+//! back.
 
 use std::collections::BTreeSet;
 
@@ -8,7 +9,8 @@ use allod_protocol::step::command::GrantState;
 use maud::{Markup, html};
 
 use crate::framework::{
-    FormData, PageContext, PageResult, Routes, Tab, back_to_company, company_path, go, mention_theirs, parts::*,
+    FormData, PageContext, PageResult, Routes, Tab, back_to_company, company_path, go,
+    mention_theirs, parts::*,
 };
 
 pub fn routes() -> Routes {
@@ -17,7 +19,11 @@ pub fn routes() -> Routes {
 
 /// The part of a company's page that lists its gifts and its running loans.
 pub fn held(grants: &[GrantJson]) -> Markup {
-    let shown = Vec::from_iter(grants.iter().filter(|grant| grant.is_gift() || is_active(grant)));
+    let shown = Vec::from_iter(
+        grants
+            .iter()
+            .filter(|grant| grant.is_gift() || is_active(grant)),
+    );
     html! { @if !shown.is_empty() { section.part { (subheading("page-gifts-title")) (ledger(shown, row)) } } }
 }
 
@@ -73,7 +79,9 @@ async fn confirm(context: PageContext, id: String) -> PageResult {
 }
 
 async fn give_back(context: PageContext, id: String, sent: FormData) -> PageResult {
-    context.call(GiveBack::new(&id).remove(sent.one("remove") == "yes")).await?;
+    context
+        .call(GiveBack::new(&id).remove(sent.one("remove") == "yes"))
+        .await?;
     let grant = context.call(ShowGrant::new(id).brief(true)).await?.grant;
     Ok(go(company_path(&grant.peer)))
 }

@@ -1,6 +1,8 @@
 //! Offers to keep trying a counter code whose company did not respond, and tells how that ended.
 
-use allod_api::{AskWay, ListAsks, ListRetries, RetryCode, RetryJson, RetryState, ShowPeer, StopRetry, Time, Url};
+use allod_api::{
+    AskWay, ListAsks, ListRetries, RetryCode, RetryJson, RetryState, ShowPeer, StopRetry, Time, Url,
+};
 use allod_client::ClientError;
 use allod_protocol::{
     model::refusal::Code,
@@ -10,30 +12,46 @@ use maud::{Markup, html};
 
 use crate::{
     domain::identity,
-    framework::{FormData, Item, PageContext, PageError, PageResult, Rank, Reader, Tab, bdi, company_path, parts::*},
+    framework::{
+        FormData, Item, PageContext, PageError, PageResult, Rank, Reader, Tab, bdi, company_path,
+        parts::*,
+    },
 };
 
-/// Takes the place of "Connect with …?". A code must not get round that question by staying silent at first.
-pub fn question(context: &PageContext, typed: &str, markets: &[&str], why: impl Phrase) -> PageResult {
-    context.question(Tab::Companies, "page-connect-title").show(html! {
-        (back("/connect", "page-connect-title"))
-        (heading("page-retry-title", why))
-        (paragraph("page-retry-how"))
-        div.note { (paragraph("page-by-code-sticker")) (paragraph("page-retry-shows")) }
-        (context.actions_form("/connect/retries", html! {
-            (hidden_field("text", typed))
-            @for market in markets { (hidden_field("market", market)) }
-            (main_button("page-retry-do"))
-            (second_button_to("/connect", "page-retry-no"))
-        }))
-    })
+/// Takes the place of "Connect with …?". A code must not get round that question by staying silent
+/// at first.
+pub fn question(
+    context: &PageContext,
+    typed: &str,
+    markets: &[&str],
+    why: impl Phrase,
+) -> PageResult {
+    context
+        .question(Tab::Companies, "page-connect-title")
+        .show(html! {
+            (back("/connect", "page-connect-title"))
+            (heading("page-retry-title", why))
+            (paragraph("page-retry-how"))
+            div.note { (paragraph("page-by-code-sticker")) (paragraph("page-retry-shows")) }
+            (context.actions_form("/connect/retries", html! {
+                (hidden_field("text", typed))
+                @for market in markets { (hidden_field("market", market)) }
+                (main_button("page-retry-do"))
+                (second_button_to("/connect", "page-retry-no"))
+            }))
+        })
 }
 
 pub async fn begin(context: PageContext, sent: FormData) -> PageResult {
     let (typed, markets) = (sent.one("text"), sent.all("market"));
-    let why = match context.try_call(RetryCode::new(typed).markets(&markets[..])).await {
+    let why = match context
+        .try_call(RetryCode::new(typed).markets(&markets[..]))
+        .await
+    {
         Ok(_) => return Ok(context.done("/", "page-retry-begun")),
-        Err(ClientError::Answered(error)) if error.code == Code::Conflict => say("page-retry-too-many"),
+        Err(ClientError::Answered(error)) if error.code == Code::Conflict => {
+            say("page-retry-too-many")
+        }
         Err(error) => bdi(&context.refusal(&error)?),
     };
     Ok(context.tell(Url::new("/connect").with("text", typed), failed(why)))
@@ -67,7 +85,9 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
         let item = match (retry.state.known(), &retry.peer) {
             (_, Some(peer)) => reached(reader, &retry, peer).await?,
             (Some(RetryState::Trying), _) => Some(trying(reader, &retry)),
-            (Some(RetryState::Unanswered), _) => Some(not_connected(&retry, "page-retry-unanswered")),
+            (Some(RetryState::Unanswered), _) => {
+                Some(not_connected(&retry, "page-retry-unanswered"))
+            }
             (Some(RetryState::Withdrawn), _) => Some(not_connected(&retry, "page-retry-withdrawn")),
             (Some(RetryState::Restored), _) => Some(not_connected(&retry, "page-retry-restored")),
             _ => Some(not_connected(&retry, "page-retry-failed")),
@@ -78,26 +98,51 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
 }
 
 fn trying(reader: &Reader, retry: &RetryJson) -> Item {
-    Item::new(Rank::Ends, "page-retry-trying", "/connect", line(retry, at("page-retry-until", &retry.until)))
-        .action_form(reader.button(stop_path(retry), "page-retry-stop"))
-        .lasting()
+    Item::new(
+        Rank::Ends,
+        "page-retry-trying",
+        "/connect",
+        line(retry, at("page-retry-until", &retry.until)),
+    )
+    .action_form(reader.button(stop_path(retry), "page-retry-stop"))
+    .lasting()
 }
 
 fn not_connected(retry: &RetryJson, why: &'static str) -> Item {
-    Item::new(Rank::Waits, "page-retry-ended", "/connect", line(retry, why))
-        .action("/connect", "page-by-code-again")
-        .notice("page-retry-ended", why)
+    Item::new(
+        Rank::Waits,
+        "page-retry-ended",
+        "/connect",
+        line(retry, why),
+    )
+    .action("/connect", "page-by-code-again")
+    .notice("page-retry-ended", why)
 }
 
 /// The connection is no longer news once she has answered a request of that company.
-async fn reached(reader: &Reader, retry: &RetryJson, peer: &str) -> Result<Option<Item>, ClientError> {
+async fn reached(
+    reader: &Reader,
+    retry: &RetryJson,
+    peer: &str,
+) -> Result<Option<Item>, ClientError> {
     let asks = reader.all(ListAsks::new().direction(AskWay::In)).await?;
-    if asks.iter().any(|ask| ask.peer == peer && ask.state != AskState::Open && ask.state != AskState::Withdrawn) {
+    if asks.iter().any(|ask| {
+        ask.peer == peer && ask.state != AskState::Open && ask.state != AskState::Withdrawn
+    }) {
         return Ok(None);
     }
     let company = reader.call(ShowPeer::new(peer)).await?;
-    let title = if company.state == PeerState::Pending { "page-retry-pending" } else { "page-retry-connected" };
-    Ok(Some(Item::new(Rank::NewCompany, msg!(title, peer), company_path(peer), line(retry, identity(&company)))))
+    let title = if company.state == PeerState::Pending {
+        "page-retry-pending"
+    } else {
+        "page-retry-connected"
+    };
+    Ok(Some(Item::new(
+        Rank::NewCompany,
+        msg!(title, peer),
+        company_path(peer),
+        line(retry, identity(&company)),
+    )))
 }
 
 /// A code holds no name, so it is known by the time of its scan.
@@ -106,7 +151,11 @@ fn line(retry: &RetryJson, rest: impl Phrase) -> Markup {
 }
 
 fn at(id: &str, moment: &Time) -> Markup {
-    say(msg!(id, day = locale().date(moment.0), time = locale().clock(moment.0)))
+    say(msg!(
+        id,
+        day = locale().date(moment.0),
+        time = locale().clock(moment.0)
+    ))
 }
 
 fn stop_path(retry: &RetryJson) -> String {

@@ -13,9 +13,12 @@ pub fn short(view: &PeerJson) -> Option<Markup> {
     is_shown.then(|| bold(say_about("unrecognised-title", &view.peer)))
 }
 
-/// Renders the note, with what the person can do about her loans and her request. It is empty for other companies.
+/// Renders the note, with what the person can do about her loans and her request. It is empty for
+/// other companies.
 pub fn note(view: &PeerJson) -> Markup {
-    let (peer, Some(notice)) = (&view.peer, &view.unrecognised) else { return Markup::default() };
+    let (peer, Some(notice)) = (&view.peer, &view.unrecognised) else {
+        return Markup::default();
+    };
     html! {
         div.note {
             (bold_line(say_about("unrecognised-title", peer)))

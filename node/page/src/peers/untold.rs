@@ -9,7 +9,9 @@ use allod_messages::delivery::Progress;
 use allod_protocol::step::command::Hindrance;
 use maud::{Markup, html};
 
-use crate::framework::{Item, LINES, Rank, Reader, company_path, mention, mention_own, parts::*, time};
+use crate::framework::{
+    Item, LINES, Rank, Reader, company_path, mention, mention_own, parts::*, time,
+};
 
 /// How long Today keeps showing it after the peer's time to read has run out.
 const SHOWN_AFTER: Duration = Duration::from_secs(30 * 86_400);
@@ -42,12 +44,21 @@ fn line(view: &PeerJson, untold: &UntoldJson) -> Markup {
 
     let progress = Progress::of_untold(untold).with(view);
     let status = if progress.is_unreached() {
-        msg!("page-untold-away", peer, since = locale().since(untold.since.0))
+        msg!(
+            "page-untold-away",
+            peer,
+            since = locale().since(untold.since.0)
+        )
     } else {
         progress.of_end(peer, &view.markets)
     };
     let until = locale().until(time(&untold.readable_until));
-    say(msg!("page-untold-line", status = say(status), until, reading = access(untold).as_str().to_owned()))
+    say(msg!(
+        "page-untold-line",
+        status = say(status),
+        until,
+        reading = access(untold).as_str().to_owned()
+    ))
 }
 
 /// The screen that looks for a peer at the addresses of a new code.
@@ -86,17 +97,28 @@ pub fn note(peer: &PeerJson) -> Option<Markup> {
 /// Returns a news item for each peer that a revocation has not reached.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let (all, now) = (reader.items(ListUntold::new()).await?, time_text::now());
-    let is_news = |one: &UntoldPeerJson| one.untold.readable_until.is_none_or(|until| now < until.0.after(SHOWN_AFTER));
+    let is_news = |one: &UntoldPeerJson| {
+        one.untold
+            .readable_until
+            .is_none_or(|until| now < until.0.after(SHOWN_AFTER))
+    };
     let mut items = Vec::new();
     for UntoldPeerJson { peer, untold } in all.into_iter().filter(is_news).take(LINES) {
         let view = reader.call(ShowPeer::new(&peer)).await?;
-        let rank = if access(&untold) == CopyAccess::Over { Rank::Ends } else { Rank::Overdue };
+        let rank = if access(&untold) == CopyAccess::Over {
+            Rank::Ends
+        } else {
+            Rank::Overdue
+        };
         let path = company_path(&peer);
         let item = Item::new(rank, title(&peer, &untold), &path, line(&view, &untold))
             .action(path + "#untold", "page-untold-what")
             .cause(format!("{} {:?}", untold.since, untold.selectors))
             .done_as("page-today-ignore")
-            .notice(msg!("page-untold-notice", peer = &peer), "page-untold-notice-then");
+            .notice(
+                msg!("page-untold-notice", peer = &peer),
+                "page-untold-notice-then",
+            );
         items.push(item);
     }
     Ok(items)

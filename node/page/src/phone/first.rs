@@ -1,7 +1,7 @@
 //! The screens on which a phone's app opens: its first visit, and a code that came as a link.
 //!
-//! The first visit is one screen, since its reader may be standing at a counter. The 24 words come later.
-//! Anybody can make a link, so opening one contacts nobody and changes nothing.
+//! The first visit is one screen, since its reader may be standing at a counter. The 24 words come
+//! later. Anybody can make a link, so opening one contacts nobody and changes nothing.
 
 use allod_api::{Url, invitation_markets};
 use allod_core::{failure::NodeRefusal, own_name::node_name, restore::Opened};
@@ -13,7 +13,8 @@ use maud::{Markup, html};
 use super::notes;
 use crate::{
     framework::{
-        Field, FormData, Locale, PageContext, PageResult, Routes, document::bare, get, go, parts::*, set_own_detail,
+        Field, FormData, Locale, PageContext, PageResult, Routes, document::bare, get, go,
+        parts::*, set_own_detail,
     },
     pairing::{self, Aim},
     recovery::{self, why_failed},
@@ -35,7 +36,11 @@ pub fn routes() -> Routes {
 fn markets_of(code: &str) -> Result<Vec<String>, String> {
     let scanned = read_invitation(code).map_err(|_| say_text("page-connect-not-a-code"))?;
     let markets = invitation_markets(&scanned, Platform::Phone);
-    if markets.is_empty() { Err(say_text((NodeRefusal::CodeNotForPhones {}).id())) } else { Ok(markets) }
+    if markets.is_empty() {
+        Err(say_text((NodeRefusal::CodeNotForPhones {}).id()))
+    } else {
+        Ok(markets)
+    }
 }
 
 async fn scanned(context: PageContext, given: FormData) -> PageResult {
@@ -46,7 +51,9 @@ async fn scanned(context: PageContext, given: FormData) -> PageResult {
     // A locked app asks for the passphrase now, and then comes back here with the code.
     context.overview().await?;
     match markets_of(code) {
-        Ok(markets) => pairing::markets_question(&context, code, Aim::Company, &texts(&markets)).await,
+        Ok(markets) => {
+            pairing::markets_question(&context, code, Aim::Company, &texts(&markets)).await
+        }
         Err(why) => pairing::refuse(&context, "", Aim::Company, why).await,
     }
 }
@@ -99,7 +106,9 @@ async fn create(mut context: PageContext, sent: FormData) -> PageResult {
         context.said = Some(why);
         return welcome(context, sent).await;
     }
-    context.call(set_own_detail("name", sent.one("name"))).await?;
+    context
+        .call(set_own_detail("name", sent.one("name")))
+        .await?;
     match sent.some("text") {
         Some(code) => pairing::accept(&context, code, Aim::Company, &sent.all("market")).await,
         None => Ok(go("/")),
@@ -107,7 +116,11 @@ async fn create(mut context: PageContext, sent: FormData) -> PageResult {
 }
 
 async fn ask_to_restore(context: PageContext) -> Response {
-    if context.page.host().is_first_visit() { recovery::restore_screen(&context, Markup::default()) } else { go("/") }
+    if context.page.host().is_first_visit() {
+        recovery::restore_screen(&context, Markup::default())
+    } else {
+        go("/")
+    }
 }
 
 async fn restore(context: PageContext, form: Multipart) -> Response {
@@ -116,10 +129,18 @@ async fn restore(context: PageContext, form: Multipart) -> Response {
         let (backup, path) = recovery::sent_backup(&context, &sent, files).await?;
         let opened = Opened::new(backup, path, sent.exact("words")).map_err(why_failed)?;
         let at = opened.about.at;
-        context.phone().restore(opened).await.map(|()| at).map_err(why_failed)
+        context
+            .phone()
+            .restore(opened)
+            .await
+            .map(|()| at)
+            .map_err(why_failed)
     };
     match restoring.await {
-        Ok(at) => context.tell("/companies", html! { (recovery::restored(at)) " " (say("phone-restored-open")) }),
+        Ok(at) => context.tell(
+            "/companies",
+            html! { (recovery::restored(at)) " " (say("phone-restored-open")) },
+        ),
         Err::<_, Markup>(why) => context.tell("/first/restore", why),
     }
 }

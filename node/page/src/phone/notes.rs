@@ -1,4 +1,5 @@
-//! What a person must know because Allod runs in her phone's browser: whom she trusts, and what can be lost.
+//! What a person must know because Allod runs in her phone's browser: whom she trusts, and what can
+//! be lost.
 
 use allod_api::{GrantJson, MarketBackupState, PeerJson, ShowMarketBackup};
 use allod_core::http_client::host_of;
@@ -30,37 +31,66 @@ pub fn shared_domain(context: &PageContext, others: &[String]) -> Markup {
 
 fn is_same_domain(host: &str, other: &str) -> bool {
     // An address is written as in `/dns/shop.example/tcp/7001`.
-    let other = other.strip_prefix('/').map_or_else(|| host_of(other), |rest| rest.split('/').nth(1).map(Into::into));
+    let other = other.strip_prefix('/').map_or_else(
+        || host_of(other),
+        |rest| rest.split('/').nth(1).map(Into::into),
+    );
     let domain = |host: &str| {
-        let host = host.trim_matches(['[', ']']).trim_end_matches('.').to_lowercase();
+        let host = host
+            .trim_matches(['[', ']'])
+            .trim_end_matches('.')
+            .to_lowercase();
         let is_name = host.parse::<std::net::IpAddr>().is_err();
-        registered_domain(&host).filter(|_| is_name).unwrap_or(&host).to_owned()
+        registered_domain(&host)
+            .filter(|_| is_name)
+            .unwrap_or(&host)
+            .to_owned()
     };
     other.is_some_and(|other| domain(&other) == domain(host))
 }
 
 pub async fn before_lending(context: &PageContext, peer: &PeerJson) -> Result<Markup, PageError> {
     let domain = peer.domain.iter().map(|domain| &domain.name);
-    let hosts = Vec::from_iter(peer.addresses.iter().chain(&peer.markets).chain(domain).cloned());
-    let is_safe = context.phone().browser().is_lasting || context.call(ShowMarketBackup::new()).await?.is_kept_up();
+    let hosts = Vec::from_iter(
+        peer.addresses
+            .iter()
+            .chain(&peer.markets)
+            .chain(domain)
+            .cloned(),
+    );
+    let is_safe = context.phone().browser().is_lasting
+        || context.call(ShowMarketBackup::new()).await?.is_kept_up();
     Ok(html! { (shared_domain(context, &hosts)) @if !is_safe { (remark("phone-not-lasting")) } })
 }
 
-/// Says which loans are not sent yet and by when the app must be opened again, and offers a backup once there
-/// is something to lose.
+/// Says which loans are not sent yet and by when the app must be opened again, and offers a backup
+/// once there is something to lose.
 pub async fn on_today(context: &PageContext) -> Result<Markup, PageError> {
     let mut loans = context.given(None).await?;
     loans.retain(|loan| loan.state == GrantState::Active);
     let lapses = loans.iter().filter_map(|loan| {
-        let is_cut_short = |at: &_| *at > time_text::now() && time(&loan.until).is_none_or(|end| *at < end);
+        let is_cut_short =
+            |at: &_| *at > time_text::now() && time(&loan.until).is_none_or(|end| *at < end);
         time(&loan.lease_until).filter(is_cut_short)
     });
     let has_none = context.call(ShowMarketBackup::new()).await?.state == MarketBackupState::Off;
-    let is_unsent = |loan: &&GrantJson| Progress::of_loans([*loan]).is_some_and(|it| it.delivery == Delivery::Queued);
-    let mut unsent = loans.iter().filter(is_unsent).map(|loan| loan.peer.as_str()).unique().collect_vec();
+    let is_unsent = |loan: &&GrantJson| {
+        Progress::of_loans([*loan]).is_some_and(|it| it.delivery == Delivery::Queued)
+    };
+    let mut unsent = loans
+        .iter()
+        .filter(is_unsent)
+        .map(|loan| loan.peer.as_str())
+        .unique()
+        .collect_vec();
     // Keeping the app open ends no doubt, and Today has a note about each.
     let overview = context.overview().await?;
-    unsent.retain(|name| overview.companies.get(*name).is_some_and(|company| !company.is_doubted));
+    unsent.retain(|name| {
+        overview
+            .companies
+            .get(*name)
+            .is_some_and(|company| !company.is_doubted)
+    });
 
     Ok(html! {
         @if !unsent.is_empty() { div.note #undelivered { p { (locale().about_all("told-offline", &unsent)) } } }
@@ -77,13 +107,19 @@ mod tests {
 
     #[test]
     fn a_shop_or_a_market_below_the_apps_registered_domain_is_noticed() {
-        for other in ["https://market.shop.example", "/dns/SHOP.example./tcp/7001", "shop.example"] {
+        for other in [
+            "https://market.shop.example",
+            "/dns/SHOP.example./tcp/7001",
+            "shop.example",
+        ] {
             assert!(is_same_domain("app.shop.example", other), "{other}");
         }
         assert!(is_same_domain("192.0.2.1", "/ip4/192.0.2.1/tcp/1"));
-        for (host, other) in
-            [("ana.github.io", "shop.github.io"), ("10.1.0.1", "/ip4/127.0.0.1/tcp/1"), ("a.co.uk", "b.co.uk")]
-        {
+        for (host, other) in [
+            ("ana.github.io", "shop.github.io"),
+            ("10.1.0.1", "/ip4/127.0.0.1/tcp/1"),
+            ("a.co.uk", "b.co.uk"),
+        ] {
             assert!(!is_same_domain(host, other), "{other}");
         }
     }

@@ -15,11 +15,17 @@ use crate::{
 static ASKED: LazyLock<[usize; 3]> = LazyLock::new(three_of_24);
 
 pub fn routes() -> Routes {
-    Routes::new().get("/words", show).get_post("/words/check", ask, check)
+    Routes::new()
+        .get("/words", show)
+        .get_post("/words/check", ask, check)
 }
 
 pub async fn unconfirmed(context: &PageContext) -> Result<Option<Zeroizing<String>>, PageError> {
-    context.phone().unconfirmed_words().await.map_err(|failure| context.trouble(&failure.into()))
+    context
+        .phone()
+        .unconfirmed_words()
+        .await
+        .map_err(|failure| context.trouble(&failure.into()))
 }
 
 fn path(screen: &str, context: &PageContext) -> Url {
@@ -27,31 +33,44 @@ fn path(screen: &str, context: &PageContext) -> Url {
 }
 
 async fn show(context: PageContext) -> PageResult {
-    let Some(words) = unconfirmed(&context).await? else { return Ok(go(context.query.then())) };
-    context.question(Tab::Settings, "page-first-words").show(html! {
-        (back("/", "page-place-today"))
-        (heading("page-first-words", "phone-words-why"))
-        (recovery::words_list(&words))
-        (action_to(path("/words/check", &context), "page-first-words-done"))
-    })
+    let Some(words) = unconfirmed(&context).await? else {
+        return Ok(go(context.query.then()));
+    };
+    context
+        .question(Tab::Settings, "page-first-words")
+        .show(html! {
+            (back("/", "page-place-today"))
+            (heading("page-first-words", "phone-words-why"))
+            (recovery::words_list(&words))
+            (action_to(path("/words/check", &context), "page-first-words-done"))
+        })
 }
 
 async fn ask(context: PageContext) -> PageResult {
     let [one, two, three] = *ASKED;
-    context.question(Tab::Settings, "page-words-word").show(html! {
-        (back(path("/words", &context), "page-first-words-again"))
-        (context.part_form(path("/words/check", &context), html! {
-            (heading(msg!("page-first-check", one, two, three), "page-first-check-why"))
-            (recovery::word_fields(&context, *ASKED))
-            (submit("page-check"))
-        }))
-    })
+    context
+        .question(Tab::Settings, "page-words-word")
+        .show(html! {
+            (back(path("/words", &context), "page-first-words-again"))
+            (context.part_form(path("/words/check", &context), html! {
+                (heading(msg!("page-first-check", one, two, three), "page-first-check-why"))
+                (recovery::word_fields(&context, *ASKED))
+                (submit("page-check"))
+            }))
+        })
 }
 
 async fn check(context: PageContext, sent: FormData) -> PageResult {
-    if unconfirmed(&context).await?.is_some_and(|words| !recovery::are_right(&words, *ASKED, &sent)) {
+    if unconfirmed(&context)
+        .await?
+        .is_some_and(|words| !recovery::are_right(&words, *ASKED, &sent))
+    {
         return Ok(context.tell(path("/words/check", &context), "page-first-check-wrong"));
     }
-    context.phone().confirm_words().await.map_err(|failure| context.trouble(&failure.into()))?;
+    context
+        .phone()
+        .confirm_words()
+        .await
+        .map_err(|failure| context.trouble(&failure.into()))?;
     Ok(context.tell(context.query.then(), "page-first-check-right"))
 }

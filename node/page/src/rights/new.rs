@@ -12,25 +12,29 @@ use crate::{
 
 /// The screen that begins a request for this right.
 pub fn request_path(who: &str, right: &str) -> Url {
-    Url::new("/requests/new").with("who", who).with("right", right)
+    Url::new("/requests/new")
+        .with("who", who)
+        .with("right", right)
 }
 
 pub async fn choose_company(context: &PageContext) -> PageResult {
     let companies = context.page.features().addressees(context).await?;
-    context.question(Tab::Companies, "page-request-new").show(html! {
-        (back("/requests", "page-requests"))
-        (headline("page-request-who"))
-        form.part action="/requests/new" {
-            (Field::text("who", hinted("letter-company", "letter-company-hint"), ""))
-            (submit("page-go-on"))
-        }
-        ul.ledger {
-            @for (handle, name) in context.paged(&companies) {
-                li { (name_link(Url::new("/requests/new").with("who", handle), name)) }
+    context
+        .question(Tab::Companies, "page-request-new")
+        .show(html! {
+            (back("/requests", "page-requests"))
+            (headline("page-request-who"))
+            form.part action="/requests/new" {
+                (Field::text("who", hinted("letter-company", "letter-company-hint"), ""))
+                (submit("page-go-on"))
             }
-        }
-        (context.pager(companies.len()))
-    })
+            ul.ledger {
+                @for (handle, name) in context.paged(&companies) {
+                    li { (name_link(Url::new("/requests/new").with("who", handle), name)) }
+                }
+            }
+            (context.pager(companies.len()))
+        })
 }
 
 /// The request goes to `peer`. Without one, `otherwise` has the fields of another way to send it.

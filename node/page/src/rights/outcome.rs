@@ -1,10 +1,12 @@
-//! Screens that show an answer's outcome, lend its records to another company, and send corrections.
+//! Screens that show an answer's outcome, lend its records to another company, and send
+//! corrections.
 
 use std::collections::BTreeMap;
 
 use allod_api::{
-    FieldJson, Lend, ListPeers, OptionalWord, ReadFields, ReadRightValues, RequestJson, RequestRight, RightTallyJson,
-    RightWord, ShowRight, SystemPartJson, Text, Url, WriteLetter, is_annex, lendable,
+    FieldJson, Lend, ListPeers, OptionalWord, ReadFields, ReadRightValues, RequestJson,
+    RequestRight, RightTallyJson, RightWord, ShowRight, SystemPartJson, Text, Url, WriteLetter,
+    is_annex, lendable,
 };
 use allod_client::ClientError;
 use allod_messages::{
@@ -25,24 +27,26 @@ use super::new::request_path;
 use crate::{
     domain::identity,
     framework::{
-        Choice, FormData, PageContext, PageError, PageResult, Routes, Tab, bdi, company_path, go, marked, parts::*,
-        record_path,
+        Choice, FormData, PageContext, PageError, PageResult, Routes, Tab, bdi, company_path, go,
+        marked, parts::*, record_path,
     },
 };
 
 /// The purposes offered when an answer's records are lent to another company.
-const PURPOSES: [&str; 3] = ["VendorSelectionAssessment", "RequestedServiceProvision", "ServicePersonalisation"];
+const PURPOSES: [&str; 3] = [
+    "VendorSelectionAssessment",
+    "RequestedServiceProvision",
+    "ServicePersonalisation",
+];
 /// Values of one column that are shown before it is lent.
 const SAMPLES: usize = 8;
 /// How long such a loan lasts unless the person chooses another day.
 const LENT_DAYS: i64 = 90;
 
 pub fn routes() -> Routes {
-    Routes::new().get_post("/requests/correct", choose_corrections, correct).get_post(
-        "/requests/{id}/lend",
-        choose_loan,
-        lend,
-    )
+    Routes::new()
+        .get_post("/requests/correct", choose_corrections, correct)
+        .get_post("/requests/{id}/lend", choose_loan, lend)
 }
 
 /// A list of what was given, erased, corrected or kept.
@@ -55,9 +59,19 @@ pub fn tallies(heading: &str, tallies: &[RightTallyJson]) -> Markup {
     }
 }
 
-fn tally_row(RightTallyJson { kind, fields, lent, records, .. }: &RightTallyJson) -> Markup {
+fn tally_row(
+    RightTallyJson {
+        kind,
+        fields,
+        lent,
+        records,
+        ..
+    }: &RightTallyJson,
+) -> Markup {
     let fields = fields.iter().filter(|field| !field.ends_with(CONCLUDED));
-    let labels = fields.map(|field| field_label(&locale(), kind, field)).join(", ");
+    let labels = fields
+        .map(|field| field_label(&locale(), kind, field))
+        .join(", ");
     html! {
         div.row {
             b { (bdi(&kind_label(&locale(), kind))) @if *lent { " " (say("page-answer-lent")) } }
@@ -101,7 +115,11 @@ pub fn systems(systems: &[SystemPartJson], waiting_for: &[String]) -> Markup {
 pub async fn outcome(context: &PageContext, request: &RequestJson) -> Result<Markup, PageError> {
     let (outcome, is_ours) = (&request.outcome, request.is_ours());
     let peer = &request.who;
-    let values = if is_ours && outcome.given.is_some() { values(context, &request.request).await? } else { Vec::new() };
+    let values = if is_ours && outcome.given.is_some() {
+        values(context, &request.request).await?
+    } else {
+        Vec::new()
+    };
     let mut lists = outcome.lists();
     // The values themselves say more than their count.
     lists.retain(|(heading, _)| values.is_empty() || *heading != "rights-list-given");
@@ -158,8 +176,10 @@ fn kind_of(fields: &[FieldJson]) -> &str {
 fn received(context: &PageContext, request: &RequestJson, values: &[FieldJson]) -> Markup {
     let peer = &request.who;
     let by_path = BTreeMap::from_iter(values.iter().map(|one| (one.path.as_str(), one)));
-    let concluded =
-        values.iter().filter_map(|why| Some((*by_path.get(why.path.strip_suffix(CONCLUDED)?)?, why))).collect_vec();
+    let concluded = values
+        .iter()
+        .filter_map(|why| Some((*by_path.get(why.path.strip_suffix(CONCLUDED)?)?, why)))
+        .collect_vec();
     let (annexes, mut records): (Vec<_>, Vec<_>) = values
         .chunk_by(|one, next| record_of(one) == record_of(next))
         .partition(|fields| is_annex(kind_of(fields)) && kind_of(fields) != LENT_COPY);
@@ -225,16 +245,31 @@ fn column_of(field: &FieldJson) -> String {
 /// Renders the checkbox for one thing that can be sent.
 fn tick(value: &str, label: &str, shown: &str, is_ticked: bool) -> Markup {
     let id = value.replace(' ', "+");
-    Choice::checkbox("what", &id, value).checked(is_ticked).thing(bdi(label), marked(bdi(shown)), "page-ask-stays")
+    Choice::checkbox("what", &id, value)
+        .checked(is_ticked)
+        .thing(bdi(label), marked(bdi(shown)), "page-ask-stays")
 }
 
 /// Renders the checkbox for a column, with its first values. A sensitive one is not ticked.
 fn tick_column(column: &str, fields: &[FieldJson]) -> Markup {
     let (kind, _, name) = parts(column);
-    let more = (fields.len() > SAMPLES).then(|| say_text(msg!("page-answer-more", count = fields.len() - SAMPLES)));
-    let shown = fields.iter().take(SAMPLES).map(written).chain(more).join(" · ");
-    let is_delicate = fields.iter().flat_map(|one| one.path.parse::<Selector>()).any(|one| one.is_delicate());
-    let label = format!("{} ({})", field_label(&locale(), kind, name), kind_label(&locale(), kind));
+    let more = (fields.len() > SAMPLES)
+        .then(|| say_text(msg!("page-answer-more", count = fields.len() - SAMPLES)));
+    let shown = fields
+        .iter()
+        .take(SAMPLES)
+        .map(written)
+        .chain(more)
+        .join(" · ");
+    let is_delicate = fields
+        .iter()
+        .flat_map(|one| one.path.parse::<Selector>())
+        .any(|one| one.is_delicate());
+    let label = format!(
+        "{} ({})",
+        field_label(&locale(), kind, name),
+        kind_label(&locale(), kind)
+    );
     tick(column, &label, &shown, !is_delicate)
 }
 
@@ -242,8 +277,16 @@ async fn choose_loan(context: PageContext, id: String) -> PageResult {
     let request = context.call(ShowRight::new(&id)).await?;
     let mut others = context.items(ListPeers::new()).await?;
     let here = Url::new("/requests").part(&id);
-    others.retain(|peer| peer.kind.is(NodeKind::Vendor) && peer.state == PeerState::Paired && peer.peer != request.who);
-    let columns = BTreeMap::from_iter(lendable(values(&context, &id).await?).into_iter().into_group_map_by(column_of));
+    others.retain(|peer| {
+        peer.kind.is(NodeKind::Vendor)
+            && peer.state == PeerState::Paired
+            && peer.peer != request.who
+    });
+    let columns = BTreeMap::from_iter(
+        lendable(values(&context, &id).await?)
+            .into_iter()
+            .into_group_map_by(column_of),
+    );
     context.question(Tab::Companies, "page-answer-lend").show(html! {
         (back(&here, "page-answer-back"))
         (headline(say_about("page-answer-lend-title", &request.who)))
@@ -286,16 +329,40 @@ async fn choose_loan(context: PageContext, id: String) -> PageResult {
 }
 
 async fn lend(mut context: PageContext, id: String, sent: FormData) -> PageResult {
-    let (all, ticked, peer) = (lendable(values(&context, &id).await?), sent.all("what"), sent.one("peer"));
-    let paths = all.iter().filter(|one| ticked.contains(&column_of(one).as_str())).map(|one| &one.path).collect_vec();
-    let Some(until) = locale().end_of_day(sent.one("day")).filter(|_| !paths.is_empty()) else {
-        context.said = Some(say(if paths.is_empty() { "page-answer-tick-one" } else { "page-ask-no-day" }));
+    let (all, ticked, peer) = (
+        lendable(values(&context, &id).await?),
+        sent.all("what"),
+        sent.one("peer"),
+    );
+    let paths = all
+        .iter()
+        .filter(|one| ticked.contains(&column_of(one).as_str()))
+        .map(|one| &one.path)
+        .collect_vec();
+    let Some(until) = locale()
+        .end_of_day(sent.one("day"))
+        .filter(|_| !paths.is_empty())
+    else {
+        context.said = Some(say(if paths.is_empty() {
+            "page-answer-tick-one"
+        } else {
+            "page-ask-no-day"
+        }));
         return choose_loan(context, id).await;
     };
     for selectors in paths.chunks(SELECTORS_MAX) {
-        context.call(Lend::new(peer, selectors, sent.one("purpose")).until(&until).mode("once")).await?;
+        context
+            .call(
+                Lend::new(peer, selectors, sent.one("purpose"))
+                    .until(&until)
+                    .mode("once"),
+            )
+            .await?;
     }
-    Ok(context.tell(company_path(peer), msg!("page-answer-lend-done", peer, count = paths.len())))
+    Ok(context.tell(
+        company_path(peer),
+        msg!("page-answer-lend-done", peer, count = paths.len()),
+    ))
 }
 
 async fn choose_corrections(context: PageContext, sent: FormData) -> PageResult {
@@ -303,7 +370,11 @@ async fn choose_corrections(context: PageContext, sent: FormData) -> PageResult 
     let peer = context.peer(who).await?;
     let mut fields = things::in_order(&context.items(ReadFields::new([record])).await?);
     things::use_their_labels(&fields);
-    fields.retain(|field| !["/their_id", THEIR_LABELS, CONCLUDED].iter().any(|end| field.path.ends_with(end)));
+    fields.retain(|field| {
+        !["/their_id", THEIR_LABELS, CONCLUDED]
+            .iter()
+            .any(|end| field.path.ends_with(end))
+    });
     let all = of_fields(&locale(), &fields);
     context.question(Tab::Companies, "right-rectify").show(html! {
         (back("/requests", "page-requests"))
@@ -335,14 +406,21 @@ async fn choose_corrections(context: PageContext, sent: FormData) -> PageResult 
 async fn correct(context: PageContext, sent: FormData) -> PageResult {
     let paths = sent.words("what");
     if paths.is_empty() && !sent.has("text") {
-        return Ok(context.tell(correct_path(sent.one("who"), sent.one("record")), "page-answer-tick-one"));
+        return Ok(context.tell(
+            correct_path(sent.one("who"), sent.one("record")),
+            "page-answer-tick-one",
+        ));
     }
     let who = context.peer(sent.one("who")).await?.id;
-    let new = RequestRight::new(who, RightWord::Rectify).paths(paths).text(sent.one("text"));
+    let new = RequestRight::new(who, RightWord::Rectify)
+        .paths(paths)
+        .text(sent.one("text"));
     let answer = match context.try_call(&new).await {
         Err(ClientError::Answered(error)) if error.id == "peer-too-old" => {
             context.say_next(say_about("letter-too-old", sent.one("who")));
-            let letter = WriteLetter::new(new.who, new.right).paths(new.paths).text(new.text);
+            let letter = WriteLetter::new(new.who, new.right)
+                .paths(new.paths)
+                .text(new.text);
             context.call(letter.lang(lang().as_str())).await?
         }
         other => other.map_err(|error| context.trouble(&error))?,

@@ -9,7 +9,11 @@ use crate::framework::{Choice, FormData, bdi, parts::*, record_path};
 /// Nothing is ticked, unless the company ticked it in the form that it `sent`.
 pub fn fieldset(right: RightWord, guesses: &GuessesJson, sent: &FormData) -> Markup {
     let (ticked, words) = (sent.all("include"), sent.one("q"));
-    let GuessesJson { probable, more, found } = guesses;
+    let GuessesJson {
+        probable,
+        more,
+        found,
+    } = guesses;
     let list = |name: &str, records: &[UnlinkedJson]| {
         html! {
             ul.ledger id=(name) {

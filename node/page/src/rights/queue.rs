@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use allod_api::{
-    AnswerRight, ListRights, OutcomeWord, PreviewRight, RequestDirection, RequestJson, RequestState, RightPreviewJson,
-    RightWord, ShowRight, is_annex,
+    AnswerRight, ListRights, OutcomeWord, PreviewRight, RequestDirection, RequestJson,
+    RequestState, RightPreviewJson, RightWord, ShowRight, is_annex,
 };
 use allod_client::ClientError;
 use allod_formats::time_text;
@@ -20,8 +20,8 @@ use super::{
     probable,
 };
 use crate::framework::{
-    Choice, Field, FormData, Item, NEAR, PageContext, PageError, PageResult, Rank, Reader, Routes, Tab, bdi, chosen,
-    customer_path, go, indexed, mention_theirs, on_shard, parts::*,
+    Choice, Field, FormData, Item, NEAR, PageContext, PageError, PageResult, Rank, Reader, Routes,
+    Tab, bdi, chosen, customer_path, go, indexed, mention_theirs, on_shard, parts::*,
 };
 
 const QUEUE: &str = "/requests/received";
@@ -30,21 +30,40 @@ const EARLIER: &str = "/requests/earlier";
 const LISTED_MAX: usize = 10_000;
 
 pub fn routes() -> Routes {
-    Routes::new().get(QUEUE, queue).get(EARLIER, earlier).post("/requests/{id}/reply", reply)
+    Routes::new()
+        .get(QUEUE, queue)
+        .get(EARLIER, earlier)
+        .post("/requests/{id}/reply", reply)
 }
 
 fn title(requests: &[RequestJson]) -> Markup {
-    say(msg!("page-queue-title", count = requests.iter().filter(|one| one.next.is_some()).count()))
+    say(msg!(
+        "page-queue-title",
+        count = requests.iter().filter(|one| one.next.is_some()).count()
+    ))
 }
 
-/// Returns news items for the most urgent incoming request, and for the answers received in the last days.
+/// Returns news items for the most urgent incoming request, and for the answers received in the
+/// last days.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
-    let listed = reader.all(ListRights::new().waiting(locale().for_company)).await?;
+    let listed = reader
+        .all(ListRights::new().waiting(locale().for_company))
+        .await?;
     let (ours, theirs): (Vec<_>, Vec<_>) = listed.into_iter().partition(RequestJson::is_ours);
-    let urgent = theirs.iter().filter(|one| one.next.is_some()).min_by_key(|one| one.due).map(|one| {
-        let rank = if one.state == RequestState::Overdue { Rank::Overdue } else { Rank::Due };
-        Item::new(rank, title(&theirs), QUEUE, standing(one)).deadline(locale().local_date(one.due.0)).lasting()
-    });
+    let urgent = theirs
+        .iter()
+        .filter(|one| one.next.is_some())
+        .min_by_key(|one| one.due)
+        .map(|one| {
+            let rank = if one.state == RequestState::Overdue {
+                Rank::Overdue
+            } else {
+                Rank::Due
+            };
+            Item::new(rank, title(&theirs), QUEUE, standing(one))
+                .deadline(locale().local_date(one.due.0))
+                .lasting()
+        });
     let is_new = |one: &&RequestJson| {
         let at = one.answer.as_ref().and_then(|answer| answer.at.known());
         // Only an answer over Allod has a date for its proof. One by post was filed by the person.
@@ -53,8 +72,10 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
             && at.is_some_and(|at| time_text::now().since(at) < NEAR)
     };
     let answers = ours.iter().filter(is_new).map(|one| {
-        let (title, right) =
-            (msg!(format!("page-request-is-{}", one.state), peer = &one.who), one.right.message("right"));
+        let (title, right) = (
+            msg!(format!("page-request-is-{}", one.state), peer = &one.who),
+            one.right.message("right"),
+        );
         Item::new(Rank::Waits, title.clone(), path(&one.request), say(&right))
             .cause(&one.state)
             .notice(title, say_text(right))
@@ -64,13 +85,23 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
 
 /// The state of a customer's request in one line.
 pub fn standing(request: &RequestJson) -> Markup {
-    let state = if request.state == RequestState::Extended { "waiting" } else { request.state.as_str() };
-    say(msg!(format!("page-queue-is-{state}"), peer = &request.who, day = last_day(&locale(), request)))
+    let state = if request.state == RequestState::Extended {
+        "waiting"
+    } else {
+        request.state.as_str()
+    };
+    say(msg!(
+        format!("page-queue-is-{state}"),
+        peer = &request.who,
+        day = last_day(&locale(), request)
+    ))
 }
 
 /// Lists the requests that wait for the company's answer, the most urgent first.
 pub async fn queue(context: PageContext) -> PageResult {
-    let requests = context.at_least(LISTED_MAX, ListRights::new().waiting(true)).await?;
+    let requests = context
+        .at_least(LISTED_MAX, ListRights::new().waiting(true))
+        .await?;
     context.screen(Tab::Requests, "page-queue").show(html! {
         (heading(context.counted(requests.len(), title(&requests)), "page-queue-lead"))
         @if !context.is_owner() { (remark("page-queue-owners")) }
@@ -80,15 +111,26 @@ pub async fn queue(context: PageContext) -> PageResult {
 }
 
 async fn earlier(context: PageContext) -> PageResult {
-    let mut requests = context.at_least(LISTED_MAX, ListRights::new().direction(RequestDirection::In)).await?;
+    let mut requests = context
+        .at_least(
+            LISTED_MAX,
+            ListRights::new().direction(RequestDirection::In),
+        )
+        .await?;
     requests.retain(|request| request.next.is_none());
     requests.reverse();
-    let title = if requests.is_empty() { "page-queue-no-earlier" } else { "page-queue-earlier" };
-    context.screen(Tab::Requests, "page-queue-earlier").show(html! {
-        (back(QUEUE, "page-queue"))
-        (headline(context.counted(requests.len(), title)))
-        (listed(&context, &requests))
-    })
+    let title = if requests.is_empty() {
+        "page-queue-no-earlier"
+    } else {
+        "page-queue-earlier"
+    };
+    context
+        .screen(Tab::Requests, "page-queue-earlier")
+        .show(html! {
+            (back(QUEUE, "page-queue"))
+            (headline(context.counted(requests.len(), title)))
+            (listed(&context, &requests))
+        })
 }
 
 fn listed(context: &PageContext, requests: &[RequestJson]) -> Markup {
@@ -110,13 +152,29 @@ fn listed(context: &PageContext, requests: &[RequestJson]) -> Markup {
 }
 
 /// What the answer would do, with the unlinked records that the form searched for or ticked.
-async fn preview(context: &PageContext, id: &str, typed: Option<&FormData>) -> Result<RightPreviewJson, PageError> {
-    let Some(sent) = typed else { return indexed(context, PreviewRight::new(id)).await };
-    context.call(PreviewRight::new(id).record(sent.all("include")).q(sent.some("q"))).await
+async fn preview(
+    context: &PageContext,
+    id: &str,
+    typed: Option<&FormData>,
+) -> Result<RightPreviewJson, PageError> {
+    let Some(sent) = typed else {
+        return indexed(context, PreviewRight::new(id)).await;
+    };
+    context
+        .call(
+            PreviewRight::new(id)
+                .record(sent.all("include"))
+                .q(sent.some("q")),
+        )
+        .await
 }
 
 /// Shows one incoming request. `typed` is a rejected answer, which refills the form.
-pub async fn one(context: &PageContext, request: &RequestJson, typed: Option<&FormData>) -> PageResult {
+pub async fn one(
+    context: &PageContext,
+    request: &RequestJson,
+    typed: Option<&FormData>,
+) -> PageResult {
     let is_open = request.next.is_some();
     let preview = preview(context, &request.request, typed).await?;
     let value = |value: &Value| bdi(&things::shortened(&things::read(&locale(), value)));
@@ -188,16 +246,33 @@ pub async fn one(context: &PageContext, request: &RequestJson, typed: Option<&Fo
     })
 }
 
-fn form(context: &PageContext, request: &RequestJson, preview: &RightPreviewJson, sent: &FormData) -> Markup {
-    let field = |name, kind| Field { kind, ..Field::text(name, say(format!("page-queue-{name}")), sent.one(name)) };
+fn form(
+    context: &PageContext,
+    request: &RequestJson,
+    preview: &RightPreviewJson,
+    sent: &FormData,
+) -> Markup {
+    let field = |name, kind| Field {
+        kind,
+        ..Field::text(name, say(format!("page-queue-{name}")), sent.one(name))
+    };
     let choice = |kind: &str, name: &str, value: &str, label: Markup| {
         let (id, is_checked) = (format!("{name}-{value}"), sent.all(name).contains(&value));
-        Choice::new(kind, name, &id, value).required(kind == "radio").checked(is_checked).label(label)
+        Choice::new(kind, name, &id, value)
+            .required(kind == "radio")
+            .checked(is_checked)
+            .label(label)
     };
-    let can_extend =
-        request.state == RequestState::Waiting && !matches!(request.right, RightWord::Cancel | RightWord::Undo);
-    let outcomes = ["done", "partly", "refuse"].into_iter().chain(can_extend.then_some("extend"));
-    let kinds = preview.touches.iter().flatten().map(|tally| tally.kind.as_str());
+    let can_extend = request.state == RequestState::Waiting
+        && !matches!(request.right, RightWord::Cancel | RightWord::Undo);
+    let outcomes = ["done", "partly", "refuse"]
+        .into_iter()
+        .chain(can_extend.then_some("extend"));
+    let kinds = preview
+        .touches
+        .iter()
+        .flatten()
+        .map(|tally| tally.kind.as_str());
     let kinds: BTreeSet<&str> = kinds.filter(|kind| !is_annex(kind)).collect();
     context.form(
         format!("/requests/{}/reply", request.request),
@@ -248,20 +323,46 @@ async fn reply(mut context: PageContext, id: String, sent: FormData) -> PageResu
 }
 
 /// Sends the answer. Returns how many probable records it left out, or why it was not sent.
-async fn sign(context: &PageContext, id: &str, sent: &FormData) -> Result<Result<u64, Markup>, PageError> {
+async fn sign(
+    context: &PageContext,
+    id: &str,
+    sent: &FormData,
+) -> Result<Result<u64, Markup>, PageError> {
     let outcome = match chosen(sent.one("outcome")) {
         Ok(outcome) => outcome,
         Err(error) => return Ok(Err(context.refusal(&error)?.render())),
     };
-    let (is_yes, by_hand) = (matches!(outcome, OutcomeWord::Done | OutcomeWord::Partly), sent.one("by_hand") == "yes");
+    let (is_yes, by_hand) = (
+        matches!(outcome, OutcomeWord::Done | OutcomeWord::Partly),
+        sent.one("by_hand") == "yes",
+    );
     if is_yes {
-        let (guesses, seen) = (preview(context, id, Some(sent)).await?.unlinked.unwrap_or_default(), sent.all("seen"));
-        if guesses.probable.iter().any(|one| !seen.contains(&one.record.as_str())) {
+        let (guesses, seen) = (
+            preview(context, id, Some(sent))
+                .await?
+                .unlinked
+                .unwrap_or_default(),
+            sent.all("seen"),
+        );
+        if guesses
+            .probable
+            .iter()
+            .any(|one| !seen.contains(&one.record.as_str()))
+        {
             return Ok(Err(say("page-probable-new")));
         }
     }
-    let told = Vec::from_iter(sent.one("told").split(',').map(str::trim).filter(|name| !name.is_empty()));
-    let include = if is_yes && !by_hand { sent.all("include") } else { Vec::new() };
+    let told = Vec::from_iter(
+        sent.one("told")
+            .split(',')
+            .map(str::trim)
+            .filter(|name| !name.is_empty()),
+    );
+    let include = if is_yes && !by_hand {
+        sent.all("include")
+    } else {
+        Vec::new()
+    };
     let answer = AnswerRight::new(id, outcome)
         .ground(sent.one("ground"))
         .text(sent.one("text"))
@@ -271,7 +372,9 @@ async fn sign(context: &PageContext, id: &str, sent: &FormData) -> Result<Result
         .by_hand(by_hand)
         .include(include);
     match context.try_call(answer).await {
-        Ok(answered) => Ok(Ok(answered.left_out.len() as u64 + answered.left_out_more.unwrap_or(0))),
+        Ok(answered) => Ok(Ok(
+            answered.left_out.len() as u64 + answered.left_out_more.unwrap_or(0)
+        )),
         Err(ClientError::Answered(error)) => Ok(Err(context.reason(&error).render())),
         Err(error) => Err(context.trouble(&error)),
     }

@@ -3,8 +3,8 @@
 use std::{collections::BTreeMap, sync::Arc};
 
 use allod_api::{
-    FieldJson, ForgetPeer, GrantDirection, GrantJson, ListGrants, OptionalWord, PeerJson, ReadFields, RenamePeer,
-    ResumePeer, ShowPeer, ShowUseTotals, Time, Url, UseTotalsJson,
+    FieldJson, ForgetPeer, GrantDirection, GrantJson, ListGrants, OptionalWord, PeerJson,
+    ReadFields, RenamePeer, ResumePeer, ShowPeer, ShowUseTotals, Time, Url, UseTotalsJson,
 };
 use allod_messages::{
     delivery::Progress,
@@ -17,9 +17,10 @@ use maud::{Markup, html};
 use crate::{
     asks::{needs, things as asked_things},
     framework::{
-        FormData, Handover, Holding, LINES, Lent, PageContext, PageError, PageResult, Routes, Tab, back_to_company,
-        bdi, company, company_path, company_places, concerns, covers, go, happened, lent::is_running, mention_own,
-        nothing_there, parts::*, search_form, take_back_path, tally, texts, time,
+        FormData, Handover, Holding, LINES, Lent, PageContext, PageError, PageResult, Routes, Tab,
+        back_to_company, bdi, company, company_path, company_places, concerns, covers, go,
+        happened, lent::is_running, mention_own, nothing_there, parts::*, search_form,
+        take_back_path, tally, texts, time,
     },
     grants::values,
     peers::{untold, views},
@@ -50,25 +51,49 @@ pub fn things_until(holding: &Holding) -> Markup {
     }
 }
 
-/// Lists the companies. `q` filters by name, and `has` by a thing that they hold, such as `address` or a path.
+/// Lists the companies. `q` filters by name, and `has` by a thing that they hold, such as `address`
+/// or a path.
 async fn all(context: PageContext, wanted: FormData) -> PageResult {
     if let Some(what) = wanted.some("has") {
         context.hand_over(Handover::Having(what)).await?;
     }
     let (overview, lent) = (context.overview().await?, Lent::all(&context).await?);
     let (asks, words) = (&overview.asks, wanted.one("q").to_lowercase());
-    let holdings = BTreeMap::from_iter(lent.by_company().into_iter().map(|holding| (holding.peer.clone(), holding)));
-    let open = overview.companies.iter().filter(|(_, company)| !company.is_closed && !company.is_device);
+    let holdings = BTreeMap::from_iter(
+        lent.by_company()
+            .into_iter()
+            .map(|holding| (holding.peer.clone(), holding)),
+    );
+    let open = overview
+        .companies
+        .iter()
+        .filter(|(_, company)| !company.is_closed && !company.is_device);
     let mut names = open.map(|(name, _)| name.as_str()).collect_vec();
-    let others = context.page.features().other_companies(&context, wanted.one("q")).await?;
+    let others = context
+        .page
+        .features()
+        .other_companies(&context, wanted.one("q"))
+        .await?;
     names.retain(|name| others.peers.iter().all(|peer| peer != name));
-    let lent_to = holdings.len() - others.peers.iter().filter(|peer| holdings.contains_key(*peer)).count();
+    let lent_to = holdings.len()
+        - others
+            .peers
+            .iter()
+            .filter(|peer| holdings.contains_key(*peer))
+            .count();
     let known = names.len() + others.known;
     names.retain(|name| name.to_lowercase().contains(&words));
     names.sort_by_cached_key(|name| (!holdings.contains_key(*name), name.to_lowercase()));
     let peers = views(&context, context.paged(&names)).await?;
-    let last_use =
-        |name: &str| overview.companies.get(name)?.grants.iter().filter_map(|grant| time(&grant.last_use)).max();
+    let last_use = |name: &str| {
+        overview
+            .companies
+            .get(name)?
+            .grants
+            .iter()
+            .filter_map(|grant| time(&grant.last_use))
+            .max()
+    };
     let elsewhere = crate::devices::loans_elsewhere(&context).await?;
     let title = if !words.is_empty() {
         let count = names.len() + others.found;
@@ -132,7 +157,10 @@ fn standing(peer: &PeerJson) -> Option<Markup> {
     let otherwise = if peer.is_within_reach() {
         concerns::about(peer)
     } else {
-        Some(say(msg!("page-company-away", since = locale().since(peer.last_seen.unwrap_or(peer.since).0))))
+        Some(say(msg!(
+            "page-company-away",
+            since = locale().since(peer.last_seen.unwrap_or(peer.since).0)
+        )))
     };
     concerns::standing(peer, otherwise)
 }
@@ -150,13 +178,25 @@ async fn one(context: PageContext, name: String) -> PageResult {
     if peer.peer != name {
         return Ok(context.forward(company_path(&peer.peer)));
     }
-    let added = context.page.features().company_sections(&context, &peer).await?;
+    let added = context
+        .page
+        .features()
+        .company_sections(&context, &peer)
+        .await?;
     let is_company = peer.kind.is(NodeKind::Vendor);
     let lent = Lent::to(&context, &name).await?;
     let events = happened::of_late(&context, Some(&name), 8).await?;
     let overview = context.overview().await?;
-    let given = overview.companies.get(&name).map_or(&[][..], |company| &company.grants);
-    let asks = overview.asks.iter().filter(|ask| ask.peer == name).cloned().collect_vec();
+    let given = overview
+        .companies
+        .get(&name)
+        .map_or(&[][..], |company| &company.grants);
+    let asks = overview
+        .asks
+        .iter()
+        .filter(|ask| ask.peer == name)
+        .cloned()
+        .collect_vec();
     let totals = context.call(ShowUseTotals::new(&name)).await?;
     let may_ask = is_company && !context.is_company();
     let requests = if may_ask {
@@ -164,19 +204,31 @@ async fn one(context: PageContext, name: String) -> PageResult {
     } else {
         html! {}
     };
-    let held = context.at_least(1_000, ListGrants::new().direction(GrantDirection::Held).peer(&name)).await?;
+    let held = context
+        .at_least(
+            1_000,
+            ListGrants::new()
+                .direction(GrantDirection::Held)
+                .peer(&name),
+        )
+        .await?;
     let told = told_us(&context, &name, &held).await?;
     // The overview is not read again when only a status changes.
     let present = context.given(Some(&name)).await?;
     let recipients = crate::recipients::reached(&context, &name, &present, &[]);
-    let undelivered = if peer.state == PeerState::Paired { Progress::of_loans(&present) } else { None };
+    let undelivered = if peer.state == PeerState::Paired {
+        Progress::of_loans(&present)
+    } else {
+        None
+    };
     let holding = lent.by_company().pop();
     let values = values(&context, &lent).await?;
     let values = apart_by_age(&lent, &values);
     let (count, here) = (values.len(), company_path(&name));
     let heard = locale().when(&peer.last_seen);
-    let state = standing(&peer)
-        .filter(|_| peer.state != PeerState::Paired || peer.untold.is_none() && peer.unrecognised.is_none());
+    let state = standing(&peer).filter(|_| {
+        peer.state != PeerState::Paired || peer.untold.is_none() && peer.unrecognised.is_none()
+    });
     context.screen(Tab::Companies, &name).show(html! {
         (back("/companies", "page-place-companies"))
         div.top {
@@ -237,7 +289,8 @@ async fn one(context: PageContext, name: String) -> PageResult {
         (uses(&name, &totals))
         (crate::breaches::why_form(&context, &name, &totals))
         @if !told.is_empty() {
-            // Each read of these values is counted and reported, so the page does not refresh by itself.
+            // Each read of these values is counted and reported, so the page does not refresh by
+            // itself.
             section.part data-still {
                 (subheading("page-company-told"))
                 (ledger(told.iter().take(LINES), |thing| html! {
@@ -268,35 +321,71 @@ async fn one(context: PageContext, name: String) -> PageResult {
 /// Reports the loans that a clock running ahead has ended, unless they were renewed.
 fn ended_early(peer: &str, given: &[Arc<GrantJson>], holding: Option<&Holding>) -> Option<Markup> {
     let is_renewed = |selector| holding.is_some_and(|holding| holding.selectors.contains(selector));
-    let selectors = given.iter().filter(|grant| grant.ended_early).flat_map(|grant| &grant.selectors);
-    let ended = selectors.filter(|selector| !is_renewed(*selector)).collect_vec();
+    let selectors = given
+        .iter()
+        .filter(|grant| grant.ended_early)
+        .flat_map(|grant| &grant.selectors);
+    let ended = selectors
+        .filter(|selector| !is_renewed(*selector))
+        .collect_vec();
     (!ended.is_empty()).then(|| say(msg!("page-ended-early", peer, things = mention_own(&ended))))
 }
 
-/// Says what the company knows to be taken back, while it has not confirmed that its copies are dropped.
+/// Says what the company knows to be taken back, while it has not confirmed that its copies are
+/// dropped.
 fn unconfirmed(peer: &str, given: &[Arc<GrantJson>]) -> Option<Markup> {
-    let heard = given.iter().filter(|grant| grant.purge == Purge::Awaited && grant.unconfirmed.is(Unconfirmed::Heard));
-    let taken = heard.flat_map(|grant| grant.selectors.iter().filter(|_| !is_running(grant)).chain(&grant.taken_back));
+    let heard = given
+        .iter()
+        .filter(|grant| grant.purge == Purge::Awaited && grant.unconfirmed.is(Unconfirmed::Heard));
+    let taken = heard.flat_map(|grant| {
+        grant
+            .selectors
+            .iter()
+            .filter(|_| !is_running(grant))
+            .chain(&grant.taken_back)
+    });
     let taken = taken.unique().collect_vec();
-    (!taken.is_empty()).then(|| say(msg!("page-company-unconfirmed", peer, things = mention_own(&taken))))
+    (!taken.is_empty()).then(|| {
+        say(msg!(
+            "page-company-unconfirmed",
+            peer,
+            things = mention_own(&taken)
+        ))
+    })
 }
 
 /// Renders until when and for what purposes the company has its loans.
 fn why(lent: &Lent, holding: &Holding) -> Markup {
-    let purposes = lent.grants.iter().map(|grant| things::purpose(&locale(), &grant.purpose));
+    let purposes = lent
+        .grants
+        .iter()
+        .map(|grant| things::purpose(&locale(), &grant.purpose));
     let purposes = all_of(purposes.unique_by(|purpose| purpose.0.clone()));
-    say(msg!("page-company-why", until = locale().until(holding.until), purposes))
+    say(msg!(
+        "page-company-why",
+        until = locale().until(holding.until),
+        purposes
+    ))
 }
 
-/// Gathers the values, but never joins the current part of an address with a part that was lent once.
+/// Gathers the values, but never joins the current part of an address with a part that was lent
+/// once.
 fn apart_by_age(lent: &Lent, values: &[(String, Option<FieldJson>)]) -> Vec<Thing> {
     let (following, mut groups) = (lent.following(), BTreeMap::<_, Vec<_>>::new());
     for (selector, value) in values {
         let is_fixed = things::is_of_address(selector) && following.holders(selector).is_empty();
-        let loans = lent.grants.iter().filter(|grant| is_fixed && grant.selectors.contains(selector));
-        let latest = loans.max_by_key(|grant| grant.from).filter(|grant| grant.mode == Mode::Once);
+        let loans = lent
+            .grants
+            .iter()
+            .filter(|grant| is_fixed && grant.selectors.contains(selector));
+        let latest = loans
+            .max_by_key(|grant| grant.from)
+            .filter(|grant| grant.mode == Mode::Once);
         let lent_at = latest.map(|grant| grant.from);
-        groups.entry(lent_at).or_default().push((selector.as_str(), value.as_ref()));
+        groups
+            .entry(lent_at)
+            .or_default()
+            .push((selector.as_str(), value.as_ref()));
     }
     let of_group = |(lent_at, fields): (Option<_>, _)| {
         let label = lent_at.map(|_| say_text("page-address-as-lent"));
@@ -311,7 +400,10 @@ fn apart_by_age(lent: &Lent, values: &[(String, Option<FieldJson>)]) -> Vec<Thin
 
 fn values_list(peer: &str, things: &[Thing], totals: &UseTotalsJson) -> Markup {
     let now = Time(allod_formats::time_text::now()).to_string();
-    let is_current = totals.months.last().is_some_and(|newest| now.starts_with(&newest.month));
+    let is_current = totals
+        .months
+        .last()
+        .is_some_and(|newest| now.starts_with(&newest.month));
     let of_month = if is_current { &totals.tallies[..] } else { &[] };
     html! {
         dl.record {
@@ -343,8 +435,16 @@ fn values_list(peer: &str, things: &[Thing], totals: &UseTotalsJson) -> Markup {
 
 /// Renders the company's uses by month, and the latest month's uses in a table.
 fn uses(peer: &str, totals: &UseTotalsJson) -> Markup {
-    let first_day = |month: &str| format!("{month}-01").parse::<jiff::civil::Date>().unwrap_or_default();
-    let months = totals.months.iter().map(|one| (first_day(&one.month), one.count)).collect_vec();
+    let first_day = |month: &str| {
+        format!("{month}-01")
+            .parse::<jiff::civil::Date>()
+            .unwrap_or_default()
+    };
+    let months = totals
+        .months
+        .iter()
+        .map(|one| (first_day(&one.month), one.count))
+        .collect_vec();
     let Some(&(newest, times)) = months.last() else {
         return html! {};
     };
@@ -409,23 +509,33 @@ fn uses(peer: &str, totals: &UseTotalsJson) -> Markup {
 }
 
 /// What the company lends us.
-async fn told_us(context: &PageContext, peer: &str, held: &[GrantJson]) -> Result<Vec<Thing>, PageError> {
+async fn told_us(
+    context: &PageContext,
+    peer: &str,
+    held: &[GrantJson],
+) -> Result<Vec<Thing>, PageError> {
     let active = held.iter().filter(|grant| {
-        grant.state == GrantState::Active && matches!(grant.mode.known(), Some(Mode::Follow | Mode::Once))
+        grant.state == GrantState::Active
+            && matches!(grant.mode.known(), Some(Mode::Follow | Mode::Once))
     });
-    let records = active.flat_map(|grant| texts(&grant.selectors)).filter(|selector| !selector.contains("/*/"));
+    let records = active
+        .flat_map(|grant| texts(&grant.selectors))
+        .filter(|selector| !selector.contains("/*/"));
     let paths = records.take(50).collect_vec();
     let mut told = Vec::new();
     for path in paths {
         // A value that has not arrived yet is left out.
-        let fields = context.items_if_any(ReadFields::new([path]).from(peer)).await?;
+        let fields = context
+            .items_if_any(ReadFields::new([path]).from(peer))
+            .await?;
         told.extend(of_fields(&locale(), &fields));
     }
     Ok(told)
 }
 
 async fn rename(context: PageContext, name: String, sent: FormData) -> PageResult {
-    // The field `chosen` starts empty, so even the present name in it was typed. The field `name` starts filled in.
+    // The field `chosen` starts empty, so even the present name in it was typed. The field `name`
+    // starts filled in.
     let to = sent.some("chosen").unwrap_or_else(|| sent.one("name"));
     if to.is_empty() || sent.one("name") == name {
         return Ok(go(company_path(&name)));
@@ -448,18 +558,20 @@ async fn end_first(context: PageContext, name: String) -> PageResult {
     let count = lent.by_company().first().map_or(0, count_things);
     let company = company_path(&name);
     let yes = html! { span { (say_about("page-end-do", &name)) } };
-    context.question(Tab::Companies, msg!("page-end-title", peer = &name)).show(html! {
-        (back_to_company(&name))
-        (headline(say_about("page-end-title", &name)))
-        ul.terms {
-            (term_item(msg!("page-end-takes", peer = &name, count)))
-            (term_item(say_about("page-end-silence", &name)))
-            (term_item(say_about("page-end-lent-you", &name)))
-            (term_item("page-may-remember"))
-        }
-        (crate::recipients::reached(&context, &name, &context.given(Some(&name)).await?, &[]))
-        (context.confirm(format!("{company}/end"), &[], yes, &company, "page-end-not"))
-    })
+    context
+        .question(Tab::Companies, msg!("page-end-title", peer = &name))
+        .show(html! {
+            (back_to_company(&name))
+            (headline(say_about("page-end-title", &name)))
+            ul.terms {
+                (term_item(msg!("page-end-takes", peer = &name, count)))
+                (term_item(say_about("page-end-silence", &name)))
+                (term_item(say_about("page-end-lent-you", &name)))
+                (term_item("page-may-remember"))
+            }
+            (crate::recipients::reached(&context, &name, &context.given(Some(&name)).await?, &[]))
+            (context.confirm(format!("{company}/end"), &[], yes, &company, "page-end-not"))
+        })
 }
 
 async fn end(context: PageContext, name: String) -> PageResult {

@@ -1,6 +1,9 @@
 //! The "My data" screens: the list of kinds, and each record with its holders and sources.
 
-use allod_api::{FieldJson, ListKinds, ListOfKind, ReadFields, ReadHistory, SortedRecordJson, Text, Url, YEARLY_KWH};
+use allod_api::{
+    FieldJson, ListKinds, ListOfKind, ReadFields, ReadHistory, SortedRecordJson, Text, Url,
+    YEARLY_KWH,
+};
 use allod_messages::{
     insights::figures::day_title,
     letter_format::long_date,
@@ -14,21 +17,44 @@ use maud::{Markup, Render, html};
 
 use crate::{
     framework::{
-        Field, FormData, Handover, LINES, Lent, PageContext, PageError, PageResult, Routes, Section, Select, Tab, bdi,
-        beside, company, covers, go, indexed, marked, own_details, parts::*, record_path, take_back_path, tally, time,
+        Field, FormData, Handover, LINES, Lent, PageContext, PageError, PageResult, Routes,
+        Section, Select, Tab, bdi, beside, company, covers, go, indexed, marked, own_details,
+        parts::*, record_path, take_back_path, tally, time,
     },
     screens::holders::{Holders, holders_among},
 };
 
 /// Companies that are named under one value.
 const HOLDERS_SHOWN: usize = 5;
-/// The kinds that a person can add by hand, each with the fields of its form. Others can be added to the record later.
+/// The kinds that a person can add by hand, each with the fields of its form. Others can be added
+/// to the record later.
 pub const ADDED: [(&str, &[&str]); 5] = [
-    ("address", &["label", "street", "postcode", "city", "country"]),
-    ("contact", &["name", "phone", "email", "street", "postcode", "city", "birthday"]),
-    ("identity", &["document_type", "document_number", "given_names", "family_name", "issued", "expires"]),
+    (
+        "address",
+        &["label", "street", "postcode", "city", "country"],
+    ),
+    (
+        "contact",
+        &[
+            "name", "phone", "email", "street", "postcode", "city", "birthday",
+        ],
+    ),
+    (
+        "identity",
+        &[
+            "document_type",
+            "document_number",
+            "given_names",
+            "family_name",
+            "issued",
+            "expires",
+        ],
+    ),
     ("preference", &["name", "value", "note"]),
-    ("document", &["title", "category", "date", "expires", "amount", "currency"]),
+    (
+        "document",
+        &["title", "category", "date", "expires", "amount", "currency"],
+    ),
 ];
 /// Kinds that Allod keeps itself, each with the screen that shows them and that screen's name.
 const OWN_SCREENS: [(&str, &str, &str); 4] = [
@@ -39,12 +65,18 @@ const OWN_SCREENS: [(&str, &str, &str); 4] = [
 ];
 
 pub fn routes() -> Routes {
-    Routes::new().get("/data", all).get("/data/{kind}", of_kind).get("/data/{kind}/{id}", record)
+    Routes::new()
+        .get("/data", all)
+        .get("/data/{kind}", of_kind)
+        .get("/data/{kind}/{id}", record)
 }
 
 /// Returns the path and title of the screen that replaces the raw records of this kind or path.
 pub fn own_screen(path: &str) -> Option<(&'static str, &'static str)> {
-    OWN_SCREENS.into_iter().find(|(kind, ..)| *kind == parts(path).0).map(|(_, screen, name)| (screen, name))
+    OWN_SCREENS
+        .into_iter()
+        .find(|(kind, ..)| *kind == parts(path).0)
+        .map(|(_, screen, name)| (screen, name))
 }
 
 async fn all(context: PageContext, asked: FormData) -> PageResult {
@@ -55,13 +87,17 @@ async fn all(context: PageContext, asked: FormData) -> PageResult {
     let mine = own_details(&context).await?;
     let lent = Lent::all(&context).await?;
     let others = context.page.features().other_holders(&context).await?;
-    let holders = others.chunks(1).filter(|one| mine.iter().any(|field| holders_among(one, field).sure > 0)).count();
+    let holders = others
+        .chunks(1)
+        .filter(|one| mine.iter().any(|field| holders_among(one, field).sure > 0))
+        .count();
     let is_marked = |path: &String| {
         let mut fields = mine.iter().filter(|field| field.path == *path);
         !lent.holders(path).is_empty() || fields.any(|field| holders_among(&others, field).sure > 0)
     };
-    let addable =
-        ADDED.into_iter().filter(|(kind, _)| !context.is_company() || !matches!(*kind, "identity" | "preference"));
+    let addable = ADDED
+        .into_iter()
+        .filter(|(kind, _)| !context.is_company() || !matches!(*kind, "identity" | "preference"));
     let addable = Vec::from_iter(addable.map(|(kind, _)| (kind, say(format!("page-add-{kind}")))));
     context.screen(Tab::Data, "page-place-data").show(html! {
         div.top { h1 { (say("page-place-data")) } (context.section(Section::DataPlaces).await?) }
@@ -121,9 +157,19 @@ async fn of_kind(context: PageContext, kind: String) -> PageResult {
     if let Some((screen, _)) = own_screen(&kind) {
         return Ok(go(screen));
     }
-    let records = indexed(&context, ListOfKind::new(&kind).skip(context.skipped()).limit(LINES + 1)).await?.items;
+    let records = indexed(
+        &context,
+        ListOfKind::new(&kind)
+            .skip(context.skipped())
+            .limit(LINES + 1),
+    )
+    .await?
+    .items;
     if records.is_empty() {
-        context.said.iter().for_each(|said| context.say_next(said.clone()));
+        context
+            .said
+            .iter()
+            .for_each(|said| context.say_next(said.clone()));
         return Ok(go("/data"));
     }
     context.hand_over(Handover::Kind(&kind, &records)).await?;
@@ -158,8 +204,16 @@ fn row_of(SortedRecordJson { record, fields }: &SortedRecordJson) -> (String, St
         Some(title) => (title, things::shortened(&value("source"))),
         None => {
             let (name, more) = (name_of(record, value), beside(&locale(), fields));
-            let (date, is_dated) = (value("date"), ["from", "date"].into_iter().any(|field| value(field) == name));
-            let more = more.split(", ").filter(|part| !is_dated || *part != date).join(", ");
+            let (date, is_dated) = (
+                value("date"),
+                ["from", "date"]
+                    .into_iter()
+                    .any(|field| value(field) == name),
+            );
+            let more = more
+                .split(", ")
+                .filter(|part| !is_dated || *part != date)
+                .join(", ");
             (name, more)
         }
     }
@@ -167,19 +221,53 @@ fn row_of(SortedRecordJson { record, fields }: &SortedRecordJson) -> (String, St
 
 /// What a person would call a record.
 fn name_of(record: &str, value_of: impl Fn(&str) -> String) -> String {
-    const NAMES: [&str; 6] = ["name", "label", "title", "counterparty", "description", "document_type"];
+    const NAMES: [&str; 6] = [
+        "name",
+        "label",
+        "title",
+        "counterparty",
+        "description",
+        "document_type",
+    ];
     const LESSER: [&str; 2] = ["organisation", "item"];
     /// These name a record only where its id can't.
-    const LAST: [&str; 8] = ["number", "file_name", "of", "copy_of", "value", "from", "date", "at"];
-    if YEARLY_KWH.rsplit_once('/').is_some_and(|(energy, _)| energy == record) {
+    const LAST: [&str; 8] = [
+        "number",
+        "file_name",
+        "of",
+        "copy_of",
+        "value",
+        "from",
+        "date",
+        "at",
+    ];
+    if YEARLY_KWH
+        .rsplit_once('/')
+        .is_some_and(|(energy, _)| energy == record)
+    {
         return kind_label(&locale(), "consumption");
     }
     let (kind, id, _) = parts(record);
-    let first = |names: &[&str]| names.iter().map(|name| value_of(name)).find(|name| !name.is_empty());
-    let person = format!("{} {}", value_of("given_name"), value_of("family_name")).trim().to_owned();
-    let name = first(&NAMES).or(Some(person).filter(|name| !name.is_empty())).or_else(|| first(&LESSER));
+    let first = |names: &[&str]| {
+        names
+            .iter()
+            .map(|name| value_of(name))
+            .find(|name| !name.is_empty())
+    };
+    let person = format!("{} {}", value_of("given_name"), value_of("family_name"))
+        .trim()
+        .to_owned();
+    let name = first(&NAMES)
+        .or(Some(person).filter(|name| !name.is_empty()))
+        .or_else(|| first(&LESSER));
     let is_readable = !things::is_generated(id) && kind != "consumption";
-    let name = name.or_else(|| if is_readable { Some(id.to_owned()) } else { first(&LAST) });
+    let name = name.or_else(|| {
+        if is_readable {
+            Some(id.to_owned())
+        } else {
+            first(&LAST)
+        }
+    });
     things::shortened(&name.unwrap_or_else(|| kind_label(&locale(), kind)))
 }
 
@@ -194,13 +282,26 @@ async fn record(context: PageContext, path: String) -> PageResult {
         things::in_order(&context.items(ReadFields::new([&path])).await?)
     };
     things::use_their_labels(&fields);
-    let lacks_birthday =
-        path == ME && !context.is_company() && fields.iter().all(|one| parts(&one.path).2 != "birthday");
+    let lacks_birthday = path == ME
+        && !context.is_company()
+        && fields.iter().all(|one| parts(&one.path).2 != "birthday");
     let lent = Lent::all(&context).await?;
     let following = lent.following();
-    let others = if path == ME { context.page.features().other_holders(&context).await? } else { Vec::new() };
-    let histories = try_join_all(context.paged(&fields).iter().map(|field| history(&context, field))).await?;
-    let title = lent.filled_in_for(&path).map_or_else(|| title_of(&path, &fields), str::to_owned);
+    let others = if path == ME {
+        context.page.features().other_holders(&context).await?
+    } else {
+        Vec::new()
+    };
+    let histories = try_join_all(
+        context
+            .paged(&fields)
+            .iter()
+            .map(|field| history(&context, field)),
+    )
+    .await?;
+    let title = lent
+        .filled_in_for(&path)
+        .map_or_else(|| title_of(&path, &fields), str::to_owned);
     let (up, up_name) = if path == ME || fields.is_empty() {
         ("/data".to_owned(), say_text("page-place-data"))
     } else {
@@ -212,8 +313,19 @@ async fn record(context: PageContext, path: String) -> PageResult {
         let is_lent = !lent.holders(&field.path).is_empty();
         is_marked |= is_lent || holders.sure > 0;
         let is_folded = is_technical(&field.path) && !is_lent;
-        let rows = if is_folded { &mut technical } else { &mut shown };
-        rows.push(one_field(&context, [&lent, &following], holders, place, field, versions));
+        let rows = if is_folded {
+            &mut technical
+        } else {
+            &mut shown
+        };
+        rows.push(one_field(
+            &context,
+            [&lent, &following],
+            holders,
+            place,
+            field,
+            versions,
+        ));
     }
     context.screen(Tab::Data, &title).show(html! {
         (back(up, up_name.render()))
@@ -259,8 +371,15 @@ pub fn title_of(record: &str, fields: &[FieldJson]) -> String {
         return say_text("page-about-me");
     }
     let field = |name: &str| fields.iter().rfind(|field| parts(&field.path).2 == name);
-    day_title(&locale(), parts(record).0, |name| field(name).map(stored).unwrap_or_default()).unwrap_or_else(|| {
-        name_of(record, |name| field(name).map(|field| things::value(&locale(), field)).unwrap_or_default())
+    day_title(&locale(), parts(record).0, |name| {
+        field(name).map(stored).unwrap_or_default()
+    })
+    .unwrap_or_else(|| {
+        name_of(record, |name| {
+            field(name)
+                .map(|field| things::value(&locale(), field))
+                .unwrap_or_default()
+        })
     })
 }
 
@@ -284,21 +403,37 @@ fn is_technical(path: &str) -> bool {
 /// A value as the reader would type it.
 fn editable(field: &FieldJson) -> String {
     let locale = locale();
-    let is_word = |item: &serde_json::Value| item.as_str().is_some_and(|text| !text.contains([',', '[']));
+    let is_word =
+        |item: &serde_json::Value| item.as_str().is_some_and(|text| !text.contains([',', '[']));
     let is_of_words = things::type_at(&field.path) == Some(Type::List)
-        && field.value.as_array().is_some_and(|items| items.iter().all(is_word));
-    if is_of_words || [Type::Date, Type::Decimal, Type::Boolean].into_iter().any(|of| field.r#type == of) {
+        && field
+            .value
+            .as_array()
+            .is_some_and(|items| items.iter().all(is_word));
+    if is_of_words
+        || [Type::Date, Type::Decimal, Type::Boolean]
+            .into_iter()
+            .any(|of| field.r#type == of)
+    {
         return things::value(&locale, field);
     }
     let moment = time(&field.value).filter(|_| field.r#type == Type::Instant);
-    let typed =
-        moment.and_then(|at| Some(format!("{}, {}", long_date(locale.local_date(at)?, lang()), locale.clock(at))));
+    let typed = moment.and_then(|at| {
+        Some(format!(
+            "{}, {}",
+            long_date(locale.local_date(at)?, lang()),
+            locale.clock(at)
+        ))
+    });
     typed.unwrap_or_else(|| stored(field))
 }
 
 /// A value as it is stored, and not as the reader would write it.
 fn stored(field: &FieldJson) -> String {
-    field.value.as_str().map_or_else(|| field.value.to_string(), str::to_owned)
+    field
+        .value
+        .as_str()
+        .map_or_else(|| field.value.to_string(), str::to_owned)
 }
 
 async fn history(context: &PageContext, field: &FieldJson) -> Result<Vec<FieldJson>, PageError> {
@@ -306,32 +441,50 @@ async fn history(context: &PageContext, field: &FieldJson) -> Result<Vec<FieldJs
         return Ok(vec![field.clone()]);
     }
     // If the history can't be read, the record is still shown.
-    let versions = context.call_if_any(ReadHistory::new(&field.path).limit(50)).await?;
+    let versions = context
+        .call_if_any(ReadHistory::new(&field.path).limit(50))
+        .await?;
     Ok(versions.map_or_else(|| vec![field.clone()], |versions| versions.items))
 }
 
-/// The field with the number of its own values as its version. Versions count a whole record's changes, so a first
-/// value may have a high one.
+/// The field with the number of its own values as its version. Versions count a whole record's
+/// changes, so a first value may have a high one.
 fn as_changed(field: &FieldJson, versions: &[FieldJson]) -> FieldJson {
-    FieldJson { version: versions.len() as u64, ..field.clone() }
+    FieldJson {
+        version: versions.len() as u64,
+        ..field.clone()
+    }
 }
 
 fn one_field(
     context: &PageContext,
     [lent, following]: [&Lent; 2],
-    Holders { sure, maybe, earlier }: Holders,
+    Holders {
+        sure,
+        maybe,
+        earlier,
+    }: Holders,
     place: usize,
     field: &FieldJson,
     versions: &[FieldJson],
 ) -> Markup {
     let path = &field.path;
     let (kind, _, name) = parts(path);
-    let (label, value) = (field_label(&locale(), kind, name), things::value(&locale(), field));
-    let (holders, told) = (lent.holders(path), Vec::from_iter(following.holders(path).iter().map(|(peer, _)| *peer)));
+    let (label, value) = (
+        field_label(&locale(), kind, name),
+        things::value(&locale(), field),
+    );
+    let (holders, told) = (
+        lent.holders(path),
+        Vec::from_iter(following.holders(path).iter().map(|(peer, _)| *peer)),
+    );
     let (group, input) = (format!("field{place}"), format!("value{place}"));
     let is_long = value.len() > 80 || field.value.as_text().contains('\n');
     let written = editable(field);
-    let (count, recipients) = (holders.len() + sure, lent.recipients(|selector| covers(selector, path)));
+    let (count, recipients) = (
+        holders.len() + sure,
+        lent.recipients(|selector| covers(selector, path)),
+    );
     let all_holders = Url::new("/companies").with("has", path);
     let having = html! {
         details name=(group) {
@@ -424,7 +577,10 @@ fn one_field(
 fn source(field: &FieldJson) -> Markup {
     match field.source.as_str() {
         "typed" => say("page-source-typed"),
-        source => say(msg!("page-source-file", file = source.split_once(':').map_or(source, |(_, name)| name))),
+        source => say(msg!(
+            "page-source-file",
+            file = source.split_once(':').map_or(source, |(_, name)| name)
+        )),
     }
 }
 
@@ -434,7 +590,10 @@ mod tests {
 
     #[test]
     fn what_allod_keeps_itself_leads_to_its_own_screen() {
-        assert_eq!(own_screen("request/r-1/steps.0.letter.to"), Some(("/requests", "page-requests")));
+        assert_eq!(
+            own_screen("request/r-1/steps.0.letter.to"),
+            Some(("/requests", "page-requests"))
+        );
         assert_eq!(own_screen("rule"), Some(("/rules", "page-rules")));
         assert_eq!(own_screen("company_log/1"), None);
     }

@@ -8,7 +8,8 @@ use maud::{Markup, Render, html};
 
 use super::data::{ADDED, title_of};
 use crate::framework::{
-    Field, FormData, Lent, PageContext, PageError, PageResult, Routes, Section, Tab, about_peers, covers, go,
+    Field, FormData, Lent, PageContext, PageError, PageResult, Routes, Section, Tab, about_peers,
+    covers, go,
     parts::*,
     record_path,
     writing::{dates_read, write, write_labelled},
@@ -30,11 +31,17 @@ pub fn routes() -> Routes {
 #[must_use]
 fn saved(answer: &WrittenJson, fields: &[(String, &str)]) -> Markup {
     let sentence = |id, shown| {
-        let told = answer.told.iter().filter(|told| Progress::of_reply(told).id() == id);
+        let told = answer
+            .told
+            .iter()
+            .filter(|told| Progress::of_reply(told).id() == id);
         let peers = Vec::from_iter(told.map(|told| told.peer.as_str()));
         html! { @if !peers.is_empty() { " " (about_peers(shown, &peers)) } }
     };
-    let withheld = answer.told.iter().filter(|told| !GROUPED.contains(&Progress::of_reply(told).id()));
+    let withheld = answer
+        .told
+        .iter()
+        .filter(|told| !GROUPED.contains(&Progress::of_reply(told).id()));
     html! {
         (succeeded("page-saved"))
         @for id in GROUPED { (sentence(id, if id == "told-delivered" { "page-saved-have" } else { id })) }
@@ -55,7 +62,13 @@ async fn set(context: PageContext, sent: FormData) -> PageResult {
     let record = sent.one("record");
     let (path, value) = match sent.some("path") {
         Some(path) => (path.to_owned(), sent.one("value")),
-        None => (format!("{record}/{}", field_named(parts(record).0, sent.one("what"))), sent.one("is")),
+        None => (
+            format!(
+                "{record}/{}",
+                field_named(parts(record).0, sent.one("what"))
+            ),
+            sent.one("is"),
+        ),
     };
     let (then, fields) = (record_path(&path), [(path, value)]);
     let answer = write_labelled(&context, &fields, sent.some("what"), &then).await?;
@@ -64,26 +77,49 @@ async fn set(context: PageContext, sent: FormData) -> PageResult {
 
 async fn set_again(context: PageContext, sent: FormData) -> PageResult {
     let (fields, then) = (sent.filled(""), context.query.then());
-    if fields.is_empty() { Ok(go(then)) } else { save(&context, &fields, &then).await }
+    if fields.is_empty() {
+        Ok(go(then))
+    } else {
+        save(&context, &fields, &then).await
+    }
 }
 
 /// Returns the schema's field with this label, or else a field name made from the words.
 fn field_named(kind: &str, words: &str) -> String {
-    let (wanted, plain) = (words.to_lowercase(), allod_formats::import::field_name(words));
+    let (wanted, plain) = (
+        words.to_lowercase(),
+        allod_formats::import::field_name(words),
+    );
     let known = things::schema(kind).and_then(|schema| {
         let is_it = |name: &str| field_label(&locale(), kind, name).to_lowercase() == wanted;
-        let labelled = schema.fields.iter().find(|field| is_it(field.name.as_str()));
-        labelled.or_else(|| schema.fields.iter().find(|field| field.also.contains(&plain)))
+        let labelled = schema
+            .fields
+            .iter()
+            .find(|field| is_it(field.name.as_str()));
+        labelled.or_else(|| {
+            schema
+                .fields
+                .iter()
+                .find(|field| field.also.contains(&plain))
+        })
     });
     known.map_or(plain, |field| field.name.as_str().to_owned())
 }
 
 async fn add(context: PageContext, sent: FormData) -> PageResult {
-    let Some((kind, asked)) = ADDED.into_iter().find(|(kind, _)| *kind == sent.one("kind")) else {
+    let Some((kind, asked)) = ADDED
+        .into_iter()
+        .find(|(kind, _)| *kind == sent.one("kind"))
+    else {
         return Ok(go("/data"));
     };
     let schema = things::schema(kind);
-    let fields = asked.iter().filter_map(|name| schema?.fields.iter().find(|field| field.name.as_str() == *name));
+    let fields = asked.iter().filter_map(|name| {
+        schema?
+            .fields
+            .iter()
+            .find(|field| field.name.as_str() == *name)
+    });
     let title = say_text(format!("page-add-{kind}"));
     context.question(Tab::Data, &title).show(html! {
         (back("/data", "page-place-data"))
@@ -111,7 +147,11 @@ async fn added(context: PageContext, sent: FormData) -> PageResult {
         return Ok(context.tell(format!("/add?kind={kind}"), "page-add-nothing"));
     };
     let record = format!("{kind}/{}", free_id(&context, kind, first).await?);
-    let fields = Vec::from_iter(typed.iter().map(|(name, value)| (format!("{record}/{name}"), *value)));
+    let fields = Vec::from_iter(
+        typed
+            .iter()
+            .map(|(name, value)| (format!("{record}/{name}"), *value)),
+    );
     save(&context, &fields, &record_path(&record)).await
 }
 
@@ -119,9 +159,18 @@ async fn added(context: PageContext, sent: FormData) -> PageResult {
 async fn free_id(context: &PageContext, kind: &str, like: &str) -> Result<String, PageError> {
     let base = allod_formats::import::record_name(like);
     for number in 1..1_000 {
-        let id = if number == 1 { base.clone() } else { format!("{base}-{number}") };
+        let id = if number == 1 {
+            base.clone()
+        } else {
+            format!("{base}-{number}")
+        };
         let record = format!("{kind}/{id}");
-        if record != ME && context.call_or_none(ReadFields::new([&record])).await?.is_none() {
+        if record != ME
+            && context
+                .call_or_none(ReadFields::new([&record]))
+                .await?
+                .is_none()
+        {
             return Ok(id);
         }
     }
@@ -129,7 +178,9 @@ async fn free_id(context: &PageContext, kind: &str, like: &str) -> Result<String
 }
 
 async fn remove_first(context: PageContext, sent: FormData) -> PageResult {
-    let Some(path) = sent.some("path") else { return Ok(go("/data")) };
+    let Some(path) = sent.some("path") else {
+        return Ok(go("/data"));
+    };
     let lent = Lent::all(&context).await?;
     let (kind, id, name) = parts(path);
     let what = if name.is_empty() {
@@ -138,7 +189,9 @@ async fn remove_first(context: PageContext, sent: FormData) -> PageResult {
         field_label(&locale(), kind, name)
     };
     let record = format!("{kind}/{id}/");
-    let holders = lent.having(|selector| covers(selector, path) || (name.is_empty() && selector.starts_with(&record)));
+    let holders = lent.having(|selector| {
+        covers(selector, path) || (name.is_empty() && selector.starts_with(&record))
+    });
     let holders = holders.iter().map(|holding| holding.peer.as_str());
     let holders = Vec::from_iter(holders.filter(|peer| lent.may_reach(peer, path)));
     context.question(Tab::Data, &what).show(html! {
@@ -162,8 +215,15 @@ async fn remove(context: PageContext, sent: FormData) -> PageResult {
     context.call(RemovePath::new(path)).await?;
     context.say_next(succeeded("page-removed"));
     let (kind, id, name) = parts(path);
-    let is_gone = context.try_call(ReadFields::new([&format!("{kind}/{id}")])).await.is_err();
-    Ok(go(if name.is_empty() || is_gone { format!("/data/{kind}") } else { record_path(path) }))
+    let is_gone = context
+        .try_call(ReadFields::new([&format!("{kind}/{id}")]))
+        .await
+        .is_err();
+    Ok(go(if name.is_empty() || is_gone {
+        format!("/data/{kind}")
+    } else {
+        record_path(path)
+    }))
 }
 
 /// Saves the person's own details from any form that asks for them.
@@ -174,7 +234,10 @@ async fn me(context: PageContext, sent: FormData) -> PageResult {
     }
     let answer = write(&context, &fields, &then).await?;
     Ok(match answer.told[..] {
-        [] => context.tell(&then, html! { (succeeded("page-details-kept")) (dates_read(&fields)) }),
+        [] => context.tell(
+            &then,
+            html! { (succeeded("page-details-kept")) (dates_read(&fields)) },
+        ),
         _ => context.tell(&then, saved(&answer, &fields)),
     })
 }

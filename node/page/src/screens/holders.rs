@@ -15,11 +15,22 @@ pub struct Holders {
 
 /// Counts the companies in `list` that hold one of the person's fields.
 pub fn holders_among(list: &[CompanyJson], field: &FieldJson) -> Holders {
-    let (mut count, changed) = (Holders::default(), time(&field.at).filter(|_| field.version > 1));
+    let (mut count, changed) = (
+        Holders::default(),
+        time(&field.at).filter(|_| field.version > 1),
+    );
     for one in list {
-        let Some(hold) = one.holds.iter().find(|hold| answers(&hold.what, &field.path)) else { continue };
+        let Some(hold) = one
+            .holds
+            .iter()
+            .find(|hold| answers(&hold.what, &field.path))
+        else {
+            continue;
+        };
         let is_earlier = if hold.by == KnownBy::Mail && hold.what == "email" {
-            one.mail.iter().all(|mail| !mail.to.is_empty() && !mail.to.eq_ignore_ascii_case(field.value.as_text()))
+            one.mail.iter().all(|mail| {
+                !mail.to.is_empty() && !mail.to.eq_ignore_ascii_case(field.value.as_text())
+            })
         } else {
             changed > hold.since.as_deref().and_then(parse_rfc3339)
         };

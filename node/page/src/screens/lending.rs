@@ -1,6 +1,7 @@
 //! Screens on which a person lends to a company that did not ask, and sees their requests to it.
 //!
-//! The purpose is chosen first, because the terms depend on it and the user must see them before lending.
+//! The purpose is chosen first, because the terms depend on it and the user must see them before
+//! lending.
 
 use allod_api::{Lend, PeerJson, RequestJson, ShowDealings, ShowLoanTerms, TermsState, Url};
 use allod_messages::delivery::Progress;
@@ -15,8 +16,9 @@ use crate::{
     asks::follow_choice,
     domain::{checked, identity},
     framework::{
-        Choice, FormData, PageContext, PageError, PageResult, Routes, Section, Tab, ask_form::PURPOSES,
-        back_to_company, bdi, company_path, late, marked, mention_own, own_details, parts::*, record_path,
+        Choice, FormData, PageContext, PageError, PageResult, Routes, Section, Tab,
+        ask_form::PURPOSES, back_to_company, bdi, company_path, late, marked, mention_own,
+        own_details, parts::*, record_path,
     },
     rights::new::request_path,
     terms,
@@ -31,11 +33,20 @@ pub fn routes() -> Routes {
 
 /// The screen that lends to the company with this id.
 pub fn path(id: &str) -> String {
-    Url::new("/companies").part(id).word("lend").as_str().to_owned()
+    Url::new("/companies")
+        .part(id)
+        .word("lend")
+        .as_str()
+        .to_owned()
 }
 
-/// The part of a company's screen with the person's requests to it, and links to the usual new ones.
-pub async fn requests(context: &PageContext, peer: &PeerJson, mut all: Vec<RequestJson>) -> Result<Markup, PageError> {
+/// The part of a company's screen with the person's requests to it, and links to the usual new
+/// ones.
+pub async fn requests(
+    context: &PageContext,
+    peer: &PeerJson,
+    mut all: Vec<RequestJson>,
+) -> Result<Markup, PageError> {
     // A phone has no register, and knows only the requests to this peer.
     if all.is_empty() {
         all = context.call(ShowDealings::new(&peer.id)).await?.requests;
@@ -79,17 +90,31 @@ async fn choose(context: PageContext, id: String, wanted: FormData) -> PageResul
 }
 
 /// The person's own details that the company does not have for this purpose, and those that it has.
-async fn offered(context: &PageContext, peer: &PeerJson, purpose: &str) -> Result<(Vec<Thing>, Vec<Thing>), PageError> {
+async fn offered(
+    context: &PageContext,
+    peer: &PeerJson,
+    purpose: &str,
+) -> Result<(Vec<Thing>, Vec<Thing>), PageError> {
     let mut loans = context.given(Some(&peer.id)).await?;
-    loans.retain(|loan| loan.state == GrantState::Active && loan.mode == Mode::Follow && loan.purpose == purpose);
+    loans.retain(|loan| {
+        loan.state == GrantState::Active && loan.mode == Mode::Follow && loan.purpose == purpose
+    });
     let details = own_details(context).await?;
-    let (lent, new): (Vec<_>, Vec<_>) =
-        details.iter().partition(|field| loans.iter().any(|loan| loan.selectors.contains(&field.path)));
+    let (lent, new): (Vec<_>, Vec<_>) = details.iter().partition(|field| {
+        loans
+            .iter()
+            .any(|loan| loan.selectors.contains(&field.path))
+    });
     Ok((of_fields(&locale(), new), of_fields(&locale(), lent)))
 }
 
 /// `ticked` comes only from the person's own form, so that no link can tick anything.
-async fn form(context: &PageContext, peer: &PeerJson, sent: &FormData, ticked: &[&str]) -> PageResult {
+async fn form(
+    context: &PageContext,
+    peer: &PeerJson,
+    sent: &FormData,
+    ticked: &[&str],
+) -> PageResult {
     let (name, wanted) = (&peer.peer, sent.one("purpose"));
     let (things, lent) = offered(context, peer, wanted).await?;
     let under = context.call(ShowLoanTerms::new(&peer.id, wanted)).await?;
@@ -135,7 +160,11 @@ fn item(place: usize, thing: &Thing, ticked: &[&str]) -> Markup {
     let (id, value) = (format!("thing{place}"), thing.selectors.join(" "));
     let unticked = html! { (say("page-ask-stays")) @if thing.is_delicate() { " " (say("page-ask-delicate")) } };
     let choice = Choice::checkbox("lend", &id, &value).checked(ticked.contains(&value.as_str()));
-    choice.thing(bdi(&thing.label), marked(bdi(&shortened(&thing.value))), unticked)
+    choice.thing(
+        bdi(&thing.label),
+        marked(bdi(&shortened(&thing.value))),
+        unticked,
+    )
 }
 
 fn until(name: &str, sent: &FormData) -> Markup {
@@ -179,8 +208,14 @@ async fn lend(mut context: PageContext, id: String, sent: FormData) -> PageResul
     } else if until.is_none() && day != "never" {
         failed("page-ask-no-day")
     } else {
-        let mode = if sent.has("follow") { Mode::Follow } else { Mode::Once };
-        let loan = Lend::new(&peer.id, selectors, sent.one("purpose")).until(until).mode(mode.as_str());
+        let mode = if sent.has("follow") {
+            Mode::Follow
+        } else {
+            Mode::Once
+        };
+        let loan = Lend::new(&peer.id, selectors, sent.one("purpose"))
+            .until(until)
+            .mode(mode.as_str());
         match context.try_call(loan.terms(sent.some("terms"))).await {
             Err(error) => late(context.refusal(&error)?),
             Ok(lent) => {

@@ -1,8 +1,8 @@
 //! The Settings screens (status, passphrase, language, backup and export) and the unlock screen.
 
 use allod_api::{
-    ChangePassphrase, CheckJson, DownloadBackup, ExportPageJson, ExportRecords, ListDevices, Lock, NodeReach,
-    RunDoctor, Secret, ShowMarketBackup, ShowStatus, Unlock, Url, VaultState,
+    ChangePassphrase, CheckJson, DownloadBackup, ExportPageJson, ExportRecords, ListDevices, Lock,
+    NodeReach, RunDoctor, Secret, ShowMarketBackup, ShowStatus, Unlock, Url, VaultState,
 };
 use allod_client::ClientError;
 use allod_formats::{
@@ -22,8 +22,8 @@ use serde_json::json;
 
 use crate::{
     framework::{
-        Field, FormData, Handover, PageContext, PageResult, Routes, Section, Tab, chosen, context::Sleeper,
-        document::bare, go, late, parts::*, time,
+        Field, FormData, Handover, PageContext, PageResult, Routes, Section, Tab, chosen,
+        context::Sleeper, document::bare, go, late, parts::*, time,
     },
     market_backup,
     recovery::words_field,
@@ -43,15 +43,21 @@ pub fn routes() -> Routes {
 }
 
 async fn settings(context: PageContext) -> PageResult {
-    let status = context.call(ShowStatus::new().brief(context.is_company())).await?;
+    let status = context
+        .call(ShowStatus::new().brief(context.is_company()))
+        .await?;
     let (copied, automatic_backups) = context.page.features().backups(&context).await?;
     let kept = context.call(ShowMarketBackup::new()).await?;
     let copied = copied.max(time(&kept.last));
-    let days = copied.map(|at| time_text::now().as_millis().saturating_sub(at.as_millis()) / 86_400_000);
-    let is_old = !kept.is_kept_up() && days.is_none_or(|days| days >= allod_api::BACKUP_RECENT_DAYS.into());
+    let days =
+        copied.map(|at| time_text::now().as_millis().saturating_sub(at.as_millis()) / 86_400_000);
+    let is_old =
+        !kept.is_kept_up() && days.is_none_or(|days| days >= allod_api::BACKUP_RECENT_DAYS.into());
     let began = time_text::now().before(std::time::Duration::from_secs(status.uptime_s));
     let is_out_of_reach = context.is_company() && status.reach == NodeReach::None;
-    let (online, paired) = status.peers.map_or((0, 0), |peers| (peers.online, peers.paired));
+    let (online, paired) = status
+        .peers
+        .map_or((0, 0), |peers| (peers.online, peers.paired));
     let problem = status
         .last_problem
         // A problem with a peer is shown under Companies instead.
@@ -64,7 +70,11 @@ async fn settings(context: PageContext) -> PageResult {
         None => say("page-settings-not-reached"),
     };
     let has_devices = !context.is_company() && !context.items(ListDevices::new()).await?.is_empty();
-    let reached = if has_devices { "devices-page-reached" } else { "page-settings-companies" };
+    let reached = if has_devices {
+        "devices-page-reached"
+    } else {
+        "page-settings-companies"
+    };
     let copied = copied.map_or_else(|| say("page-never"), |at| locale().moment(at).render());
     context.screen(Tab::Settings, "page-place-settings").show(html! {
         div.top {
@@ -187,50 +197,86 @@ fn passphrase_form(context: &PageContext) -> Markup {
         @if is_protected { (Field::passphrase("old", "page-passphrase-now")) }
         (Field::new_passphrase("page-passphrase-new", false))
     };
-    let action = if is_protected { "page-change-it" } else { "page-passphrase-set" };
+    let action = if is_protected {
+        "page-change-it"
+    } else {
+        "page-passphrase-set"
+    };
     context.folded_form(action, "/settings/passphrase", action, fields)
 }
 
 /// A phone can't set a passphrase, but may have one from an earlier version.
 fn removal_form(context: &PageContext) -> Markup {
     let field = html! { (Field::passphrase("old", "page-passphrase-now")) };
-    context.folded_form("phone-passphrase-remove", "/settings/passphrase", "phone-passphrase-remove", field)
+    context.folded_form(
+        "phone-passphrase-remove",
+        "/settings/passphrase",
+        "phone-passphrase-remove",
+        field,
+    )
 }
 
 async fn words_form(context: &PageContext) -> Markup {
-    if context.hand_over(Handover::NeedsWords("/settings")).await.is_err() {
-        return link_line(Url::new("/words").with("then", "/settings"), "phone-words-show");
+    if context
+        .hand_over(Handover::NeedsWords("/settings"))
+        .await
+        .is_err()
+    {
+        return link_line(
+            Url::new("/words").with("then", "/settings"),
+            "phone-words-show",
+        );
     }
-    context.folded_form("page-words-check", "/settings/words", "page-check", words_field("", false))
+    context.folded_form(
+        "page-words-check",
+        "/settings/words",
+        "page-check",
+        words_field("", false),
+    )
 }
 
 async fn passphrase(context: PageContext, sent: FormData) -> PageResult {
     let mut request = ChangePassphrase::new().old(sent.secret("old"));
     let mut done = "phone-passphrase-removed";
     if !context.is_phone() {
-        let new = sent.new_passphrase().map_err(|wrong| context.tell("/settings", late(say(wrong))))?;
+        let new = sent
+            .new_passphrase()
+            .map_err(|wrong| context.tell("/settings", late(say(wrong))))?;
         request = request.next(Secret::new(new));
-        done = if context.page.host().is_protected() { "page-passphrase-changed" } else { "page-passphrase-is-set" };
+        done = if context.page.host().is_protected() {
+            "page-passphrase-changed"
+        } else {
+            "page-passphrase-is-set"
+        };
     }
     match context.try_call(request).await {
         Ok(_) => Ok(context.done("/settings", done)),
-        Err(ClientError::Answered(error)) => Ok(context.tell("/settings", late(context.reason(&error)))),
+        Err(ClientError::Answered(error)) => {
+            Ok(context.tell("/settings", late(context.reason(&error))))
+        }
         Err(error) => Err(context.trouble(&error)),
     }
 }
 
 /// Checks the 24 words. The node does not keep them, so it can't say which one is wrong.
 async fn words(context: PageContext, sent: FormData) -> PageResult {
-    match context.try_call(Unlock::new().phrase(Secret::new(sent.one("words")))).await {
+    match context
+        .try_call(Unlock::new().phrase(Secret::new(sent.one("words"))))
+        .await
+    {
         Ok(_) => Ok(context.done("/settings", "page-words-right")),
-        Err(ClientError::Answered(_)) => Ok(context.tell("/settings", failed("page-locked-wrong-words"))),
+        Err(ClientError::Answered(_)) => {
+            Ok(context.tell("/settings", failed("page-locked-wrong-words")))
+        }
         Err(error) => Err(context.trouble(&error)),
     }
 }
 
 async fn language(context: PageContext, sent: FormData) -> PageResult {
     if context.is_company() {
-        context.call(allod_api::AuditAttempt::new("set_language")).await?;
+        context
+            .call(allod_api::AuditAttempt::new("set_language"))
+            .await?;
     }
     context.page.host().speak(sent.lang());
     Ok(go("/settings"))
@@ -242,7 +288,9 @@ async fn check(context: PageContext) -> PageResult {
     let bad = checks.iter().filter(|check| check.needs_action()).count();
     let gaps = Vec::from_iter(checks.iter().filter(|check| check.is_gap()));
     let said = |check: &CheckJson| {
-        locale().terminal(msg!(check.id, ..Facts::of_map(&check.facts))).unwrap_or_else(|| check.detail.clone())
+        locale()
+            .terminal(msg!(check.id, ..Facts::of_map(&check.facts)))
+            .unwrap_or_else(|| check.detail.clone())
     };
     let title = match bad {
         // A phone checks only its logs.
@@ -279,22 +327,41 @@ pub fn attached(name: &str, kind: &'static str, body: Body) -> Response {
 
 /// A backup, which the 24 words open.
 async fn copy(context: PageContext) -> PageResult {
-    context.hand_over(Handover::NeedsWords("/settings#copies")).await?;
-    let download = context.client.download(DownloadBackup::new()).await.map_err(|error| context.trouble(&error))?;
+    context
+        .hand_over(Handover::NeedsWords("/settings#copies"))
+        .await?;
+    let download = context
+        .client
+        .download(DownloadBackup::new())
+        .await
+        .map_err(|error| context.trouble(&error))?;
     // With the length, the browser shows the progress and notices a download that was cut short.
-    let length = download.header(CONTENT_LENGTH.as_str()).map(|length| [(CONTENT_LENGTH, length.to_owned())]);
-    Ok((length, attached("backup", "application/octet-stream", download.into_body())).into_response())
+    let length = download
+        .header(CONTENT_LENGTH.as_str())
+        .map(|length| [(CONTENT_LENGTH, length.to_owned())]);
+    Ok((
+        length,
+        attached("backup", "application/octet-stream", download.into_body()),
+    )
+        .into_response())
 }
 
 /// All records, or those of one kind, as one document for other programs.
 async fn everything(context: PageContext, wanted: FormData) -> PageResult {
-    context.hand_over(Handover::Export(wanted.one("format"))).await?;
-    let format: ExportFormat =
-        chosen(wanted.one_or("format", "json")).map_err(|_| StatusCode::BAD_REQUEST.into_response())?;
-    let request = || ExportRecords::new().limit(500).kind(wanted.some("kind").or(format.kind()));
+    context
+        .hand_over(Handover::Export(wanted.one("format")))
+        .await?;
+    let format: ExportFormat = chosen(wanted.one_or("format", "json"))
+        .map_err(|_| StatusCode::BAD_REQUEST.into_response())?;
+    let request = || {
+        ExportRecords::new()
+            .limit(500)
+            .kind(wanted.some("kind").or(format.kind()))
+    };
     let ExportPageJson { exported, mut page } = context.call(request()).await?;
     let broken = |_| context.trouble(&ClientError::Broken(String::new()));
-    let mut document = Document::begin(Vec::new(), format, &exported.to_string()).map_err(broken)?;
+    let mut document =
+        Document::begin(Vec::new(), format, &exported.to_string()).map_err(broken)?;
     loop {
         for record in &page.items {
             document.add(&json!(record)).map_err(broken)?;
@@ -319,7 +386,8 @@ async fn ask_first(Sleeper(context): Sleeper) -> PageResult {
     Ok(ask(&context, "", None).await)
 }
 
-/// Asks for the passphrase or the 24 words. The title says whether the node is locked or only the session.
+/// Asks for the passphrase or the 24 words. The title says whether the node is locked or only the
+/// session.
 async fn ask(context: &PageContext, words: &str, wrong: Option<&str>) -> Response {
     let status = context.try_call(ShowStatus::new().brief(true)).await;
     let sealed = !status.is_ok_and(|status| status.vault == VaultState::Open);
@@ -328,7 +396,10 @@ async fn ask(context: &PageContext, words: &str, wrong: Option<&str>) -> Respons
         (false, true) => ("agent-door", "agent-door-why"),
         (false, false) => ("page-closed-title", "page-closed-lead"),
     };
-    let (action, by_words) = (context.to(Url::new("/open").with("then", &context.query.then())), !words.is_empty());
+    let (action, by_words) = (
+        context.to(Url::new("/open").with("then", &context.query.then())),
+        !words.is_empty(),
+    );
     let wrong_pass = wrong.filter(|_| !by_words);
     let is_protected = context.page.host().is_protected();
     let content = html! {
@@ -362,14 +433,23 @@ async fn ask(context: &PageContext, words: &str, wrong: Option<&str>) -> Respons
 async fn open(Sleeper(context): Sleeper, sent: FormData) -> PageResult {
     let words = sent.one("words");
     let (unlock, wrong) = match sent.new_passphrase() {
-        _ if words.is_empty() => (Unlock::new().passphrase(sent.secret("pass")), "page-locked-wrong"),
+        _ if words.is_empty() => (
+            Unlock::new().passphrase(sent.secret("pass")),
+            "page-locked-wrong",
+        ),
         Err(wrong) if !context.is_phone() => return Ok(ask(&context, words, Some(wrong)).await),
-        _ => (Unlock::new().phrase(Secret::new(words)), "page-locked-wrong-words"),
+        _ => (
+            Unlock::new().phrase(Secret::new(words)),
+            "page-locked-wrong-words",
+        ),
     };
     match context.try_call(unlock).await {
         Ok(_) => context.wake(),
         Err(ClientError::Answered(error))
-            if matches!(error.code.known(), Some(Code::Locked | Code::Invalid | Code::Usage)) =>
+            if matches!(
+                error.code.known(),
+                Some(Code::Locked | Code::Invalid | Code::Usage)
+            ) =>
         {
             return Ok(ask(&context, words, Some(wrong)).await);
         }
@@ -381,7 +461,9 @@ async fn open(Sleeper(context): Sleeper, sent: FormData) -> PageResult {
             context.call(request).await?;
             context.say_next(succeeded("phone-passphrase-removed"));
         } else {
-            context.call(request.next(Secret::new(sent.exact("p1")))).await?;
+            context
+                .call(request.next(Secret::new(sent.exact("p1"))))
+                .await?;
             context.say_next(succeeded("page-passphrase-changed"));
         }
     }

@@ -10,12 +10,13 @@ use super::companies::things_until;
 use crate::{
     asks::{ITEMS_MAX, all_asks, ask_items},
     framework::{
-        Field, Handover, Item, Lent, PageContext, PageError, PageResult, Reader, Routes, Section, Tab, agenda::Agenda,
-        bdi, company, frame, happened, own_details, parts::*,
+        Field, Handover, Item, Lent, PageContext, PageError, PageResult, Reader, Routes, Section,
+        Tab, agenda::Agenda, bdi, company, frame, happened, own_details, parts::*,
     },
 };
 
-/// How long Today waits for a source of news. After unlocking, the search index may take a minute to fill.
+/// How long Today waits for a source of news. After unlocking, the search index may take a minute
+/// to fill.
 const NEWS_AWAITED: std::time::Duration = std::time::Duration::from_secs(2);
 const HAPPENED_SHOWN: usize = 5;
 const HOLDERS_SHOWN: usize = 8;
@@ -31,9 +32,19 @@ pub fn routes() -> Routes {
 async fn today(context: PageContext) -> PageResult {
     context.hand_over(Handover::Today).await?;
     let mine = own_details(&context).await?;
-    let find = |name: &str| mine.iter().find(|field| field.path == format!("{ME}/{name}"));
-    let name = find("given_name").or_else(|| find("name")).map(|field| field.value.as_text()).unwrap_or_default();
-    let status = if name.is_empty() { Some(context.call(ShowStatus::new()).await?) } else { None };
+    let find = |name: &str| {
+        mine.iter()
+            .find(|field| field.path == format!("{ME}/{name}"))
+    };
+    let name = find("given_name")
+        .or_else(|| find("name"))
+        .map(|field| field.value.as_text())
+        .unwrap_or_default();
+    let status = if name.is_empty() {
+        Some(context.call(ShowStatus::new()).await?)
+    } else {
+        None
+    };
     let name = status.as_ref().map_or(name, |status| &status.name);
     let first_name = name.split_whitespace().next().unwrap_or_default();
     let asks = context.overview().await?.asks.clone();
@@ -45,16 +56,24 @@ async fn today(context: PageContext) -> PageResult {
     news.extend(ask_items(&asks));
     news.extend(crate::markets::offers(&context).await?);
     let agenda = Agenda::of(&Reader::of(&context), news).await;
-    let pressing = usize::from(!doubts.0.is_empty()) + agenda.needs() + asks.len().saturating_sub(ITEMS_MAX);
+    let pressing =
+        usize::from(!doubts.0.is_empty()) + agenda.needs() + asks.len().saturating_sub(ITEMS_MAX);
     let is_alone = lent.grants.is_empty() && events.is_empty();
-    let ways = if is_alone { ways(&context).await? } else { Markup::default() };
+    let ways = if is_alone {
+        ways(&context).await?
+    } else {
+        Markup::default()
+    };
     let notes = context.section(Section::BelowNews).await?;
     let is_moving = agenda.open.iter().any(|item| item.link == "/move");
-    let moving =
-        html! { @if has_address && !is_moving && !context.is_phone() { p.small.soft { (say("page-moving")) } } };
+    let moving = html! { @if has_address && !is_moving && !context.is_phone() { p.small.soft { (say("page-moving")) } } };
     if is_alone && doubts.0.is_empty() && agenda.is_empty() && is_complete {
         let ways = html! { (ways) (notes) (moving) };
-        let content = if has_address { what_now(first_name, &ways) } else { begin(&context, first_name, &ways) };
+        let content = if has_address {
+            what_now(first_name, &ways)
+        } else {
+            begin(&context, first_name, &ways)
+        };
         return context.screen(Tab::Today, "page-place-today").show(content);
     }
     let greeting = msg!(
@@ -66,7 +85,8 @@ async fn today(context: PageContext) -> PageResult {
         news = agenda.open.len()
     );
     let holdings = lent.by_company();
-    let is_lending_elsewhere = holdings.is_empty() && crate::devices::is_lending_elsewhere(&context).await?;
+    let is_lending_elsewhere =
+        holdings.is_empty() && crate::devices::is_lending_elsewhere(&context).await?;
     let first = html! {
         (doubts)
         (agenda.render(&context))
@@ -123,7 +143,10 @@ async fn gather(context: &PageContext) -> (Vec<Item>, bool) {
     }
     let answers = join_all(awaited).await;
     let is_complete = answers.iter().all(|answer| matches!(answer, Some(Ok(_))));
-    (answers.into_iter().flatten().flatten().flatten().collect(), is_complete)
+    (
+        answers.into_iter().flatten().flatten().flatten().collect(),
+        is_complete,
+    )
 }
 
 /// Renders Today for a new user. It asks for an address, which companies want most often.
@@ -148,7 +171,14 @@ pub fn address_fields([street, postcode, city]: [&str; 3]) -> Markup {
     // Values are only given when a form comes back with something left out.
     let is_back = [street, postcode, city] != [""; 3];
     let field = |name, id, complete, value| {
-        Field { name, label: say(id), kind: "text", complete, value }.checked(is_back && value.is_empty())
+        Field {
+            name,
+            label: say(id),
+            kind: "text",
+            complete,
+            value,
+        }
+        .checked(is_back && value.is_empty())
     };
     html! {
         (field("street", "page-field-street", "address-line1", street))

@@ -22,7 +22,10 @@ pub enum Stage {
     #[default]
     Over,
     /// No home yet.
-    Asking { name: String, made: oneshot::Sender<Option<Zeroizing<String>>> },
+    Asking {
+        name: String,
+        made: oneshot::Sender<Option<Zeroizing<String>>>,
+    },
     /// The home exists, but is still marked as unfinished.
     Words {
         /// The numbers of the words to type back, from 1.
@@ -42,14 +45,21 @@ impl FirstVisit {
     #[must_use]
     pub fn begin() -> (Self, Made) {
         let (made, told) = oneshot::channel();
-        (Self(Arc::new(Mutex::new(Stage::Asking { name: String::new(), made }))), told)
+        (
+            Self(Arc::new(Mutex::new(Stage::Asking {
+                name: String::new(),
+                made,
+            }))),
+            told,
+        )
     }
 
     pub(crate) fn stage(&self) -> MutexGuard<'_, Stage> {
         locked(&self.0)
     }
 
-    /// Serves new links while the visit lasts, so that a person who closed the browser can continue.
+    /// Serves new links while the visit lasts, so that a person who closed the browser can
+    /// continue.
     pub fn hand_out_links(page: Page) -> tokio::task::JoinHandle<()> {
         let listener = Listener::bind_named(&socket(page.home()));
         tokio::spawn(async move {

@@ -21,21 +21,34 @@ pub trait Shards: Send + Sync {
 
 /// Serves these screens below each shard's prefix too.
 pub(super) fn around(screens: Router, page: Page) -> Router {
-    Router::new().fallback_service(screens).layer(middleware::from_fn_with_state(page, unprefixed))
+    Router::new()
+        .fallback_service(screens)
+        .layer(middleware::from_fn_with_state(page, unprefixed))
 }
 
 async fn unprefixed(State(page): State<Page>, mut request: Request, next: Next) -> Response {
     let named = request.uri().path_and_query().and_then(|address| {
         let rest = address.as_str().strip_prefix(PREFIX)?;
         let (shard, address) = rest.split_at(rest.find('/')?);
-        Some((shard.parse::<u8>().ok()?, address.parse::<Uri>().ok().filter(|_| is_of_a_shard(address))?))
+        Some((
+            shard.parse::<u8>().ok()?,
+            address
+                .parse::<Uri>()
+                .ok()
+                .filter(|_| is_of_a_shard(address))?,
+        ))
     });
     let numbers = || page.server().shards.get()?.numbers();
-    let Some((shard, address)) = named.filter(|_| numbers().is_some()) else { return next.run(request).await };
+    let Some((shard, address)) = named.filter(|_| numbers().is_some()) else {
+        return next.run(request).await;
+    };
     *request.uri_mut() = address;
     request.extensions_mut().insert(OnShard(shard));
     let mut response = next.run(request).await;
-    let onward = response.headers().get(LOCATION).and_then(|address| address.to_str().ok());
+    let onward = response
+        .headers()
+        .get(LOCATION)
+        .and_then(|address| address.to_str().ok());
     if let Some(Ok(onward)) = onward.map(|address| on_shard(Some(shard), address).parse()) {
         response.headers_mut().insert(LOCATION, onward);
     }

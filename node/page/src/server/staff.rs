@@ -1,10 +1,11 @@
 //! Serves a company's page to its employees, on a port of their own.
 //!
-//! A request passes [`guard`], which finds its session and has the node confirm the login, and then [`by_role`]. The
-//! sessions of the computer's own page count for nothing here, and these count for nothing there.
+//! A request passes [`guard`], which finds its session and has the node confirm the login, and then
+//! [`by_role`]. The sessions of the computer's own page count for nothing here, and these count for
+//! nothing there.
 //!
-//! `/open` is where the screens send somebody who has to prove who they are. Here it is the form for signing in, so the
-//! screen that unlocks the vault is never reached.
+//! `/open` is where the screens send somebody who has to prove who they are. Here it is the form
+//! for signing in, so the screen that unlocks the vault is never reached.
 
 mod guesses;
 mod offered;
@@ -29,7 +30,8 @@ use axum::{
     http::{
         Extensions, HeaderMap, HeaderValue, StatusCode,
         header::{
-            CONTENT_DISPOSITION, CONTENT_LENGTH, CONTENT_TYPE, HOST, ORIGIN, REFERRER_POLICY, REFRESH, SET_COOKIE,
+            CONTENT_DISPOSITION, CONTENT_LENGTH, CONTENT_TYPE, HOST, ORIGIN, REFERRER_POLICY,
+            REFRESH, SET_COOKIE,
         },
     },
     middleware::{self, Next},
@@ -76,7 +78,8 @@ struct Session {
     clicked: Moment,
 }
 
-/// A time on both clocks. The monotonic one stops while a computer sleeps, and the wall clock can be set back.
+/// A time on both clocks. The monotonic one stops while a computer sleeps, and the wall clock can
+/// be set back.
 #[derive(Clone, Copy)]
 struct Moment(Instant, SystemTime);
 
@@ -94,22 +97,37 @@ impl Sessions {
     /// Begins a session, and returns its cookie. A role that this program does not know gets none.
     fn begin(&self, login: LoginJson, is_of_proxy: bool) -> Option<String> {
         let (role, id, now) = (login.role.known()?, letters(), Moment::now());
-        let employee =
-            Employee { login: login.login, name: login.name, role, token: letters(), said: Mutex::default() };
+        let employee = Employee {
+            login: login.login,
+            name: login.name,
+            role,
+            token: letters(),
+            said: Mutex::default(),
+        };
         let mut sessions = locked(&self.0);
-        let own = Vec::from_iter((0..sessions.len()).filter(|at| sessions[*at].employee.login == employee.login));
+        let own = Vec::from_iter(
+            (0..sessions.len()).filter(|at| sessions[*at].employee.login == employee.login),
+        );
         if own.len() >= SESSIONS_MAX {
             sessions.remove(own[0]);
         }
         let cookie = format!("{COOKIE_NAME}={id}; Path=/; Secure; HttpOnly; SameSite=Strict");
-        sessions.push(Session { id, employee: Arc::new(employee), is_of_proxy, began: now, clicked: now });
+        sessions.push(Session {
+            id,
+            employee: Arc::new(employee),
+            is_of_proxy,
+            began: now,
+            clicked: now,
+        });
         Some(cookie)
     }
 
     /// The employee of a request's cookie, and whether the proxy began that session.
     fn find(&self, headers: &HeaderMap, is_click: bool) -> Option<(Arc<Employee>, bool)> {
         let (id, mut sessions) = (cookie(headers, COOKIE_NAME)?, locked(&self.0));
-        sessions.retain(|session| session.clicked.elapsed() < IDLE_MAX && session.began.elapsed() < SESSION_MAX);
+        sessions.retain(|session| {
+            session.clicked.elapsed() < IDLE_MAX && session.began.elapsed() < SESSION_MAX
+        });
         let session = sessions.iter_mut().find(|session| same(&session.id, id))?;
         if is_click {
             session.clicked = Moment::now();
@@ -136,15 +154,32 @@ impl Page {
     pub fn for_staff(&self) -> Router {
         locked(&self.kept::<Sessions>().0).clear();
         let routes = self.features().routes();
-        let door = Arc::new(Door { page: self.clone(), guesses: Guesses::default(), routes: routes.paths().to_vec() });
-        let screens = self.router_of(routes.router.route_layer(middleware::from_fn_with_state(self.clone(), by_role)));
+        let door = Arc::new(Door {
+            page: self.clone(),
+            guesses: Guesses::default(),
+            routes: routes.paths().to_vec(),
+        });
+        let screens = self.router_of(
+            routes
+                .router
+                .route_layer(middleware::from_fn_with_state(self.clone(), by_role)),
+        );
         let screens = screens.layer(middleware::from_fn_with_state(door, guard));
-        if self.server().shards.get().is_some() { super::shards::around(screens, self.clone()) } else { screens }
+        if self.server().shards.get().is_some() {
+            super::shards::around(screens, self.clone())
+        } else {
+            screens
+        }
     }
 }
 
 /// Refuses a route that the employee's role does not allow, and records the attempt.
-async fn by_role(State(page): State<Page>, route: MatchedPath, request: Request, next: Next) -> Response {
+async fn by_role(
+    State(page): State<Page>,
+    route: MatchedPath,
+    request: Request,
+    next: Next,
+) -> Response {
     let employee = request.extensions().get::<Arc<Employee>>();
     let is_allowed = match employee {
         Some(employee) => roles::allows(employee.role, request.method(), route.as_str()),
@@ -154,8 +189,12 @@ async fn by_role(State(page): State<Page>, route: MatchedPath, request: Request,
         return next.run(request).await;
     }
     if let Some(employee) = employee {
-        let attempt = AuditAttempt::new(format!("{} {}", request.method(), route.as_str())).refused(true);
-        let client = page.client().afresh().acting_for(Some(employee.login.clone()));
+        let attempt =
+            AuditAttempt::new(format!("{} {}", request.method(), route.as_str())).refused(true);
+        let client = page
+            .client()
+            .afresh()
+            .acting_for(Some(employee.login.clone()));
         // The answer is the same if the attempt can't be recorded.
         let _ = client.call(attempt).await;
     }
@@ -163,25 +202,36 @@ async fn by_role(State(page): State<Page>, route: MatchedPath, request: Request,
 }
 
 async fn guard(State(door): State<Arc<Door>>, request: Request, next: Next) -> Response {
-    let (method, lease) = (request.method().clone(), door.page.auth().lease.get().filter(|it| it.is_of_shard()));
+    let (method, lease) = (
+        request.method().clone(),
+        door.page.auth().lease.get().filter(|it| it.is_of_shard()),
+    );
     let answer = door.page.locale().scope(async {
         if method.is_safe() && roles::PUBLIC.contains(&request.uri().path()) {
             return next.run(request).await;
         }
-        let Some(lease) = lease else { return door.answer(request, next).await };
+        let Some(lease) = lease else {
+            return door.answer(request, next).await;
+        };
         let answer = allod_client::lease::under(lease, &method, door.answer(request, next)).await;
         answer.unwrap_or_else(|failure| not_serving(&failure, &method))
     });
     let mut response = with_policy(answer.await);
-    // Older tablets say where a form comes from only in `Origin`, which a stricter policy would hide.
-    response.headers_mut().insert(REFERRER_POLICY, HeaderValue::from_static("same-origin"));
+    // Older tablets say where a form comes from only in `Origin`, which a stricter policy would
+    // hide.
+    response
+        .headers_mut()
+        .insert(REFERRER_POLICY, HeaderValue::from_static("same-origin"));
     response
 }
 
 impl Door {
     async fn answer(&self, request: Request, next: Next) -> Response {
         let (headers, is_safe) = (request.headers().clone(), request.method().is_safe());
-        let (path, sessions) = (request.uri().path().to_owned(), self.page.kept::<Sessions>());
+        let (path, sessions) = (
+            request.uri().path().to_owned(),
+            self.page.kept::<Sessions>(),
+        );
         if !is_safe && !is_from_our_page(&headers) {
             return notice(StatusCode::FORBIDDEN, "staff-foreign");
         }
@@ -191,15 +241,24 @@ impl Door {
         };
         if path == SIGN_IN && named.is_none() {
             let then = FormData::of_query(request.uri()).then();
-            return if is_safe { form(StatusCode::OK, &then, None) } else { self.sign_in(request, &then).await };
+            return if is_safe {
+                form(StatusCode::OK, &then, None)
+            } else {
+                self.sign_in(request, &then).await
+            };
         }
         let is_click = !headers.contains_key(BY_ITSELF) && path != "/live" && path != SIGN_IN;
-        let session = sessions.find(&headers, is_click).filter(|(employee, is_of_proxy)| match &named {
-            Some(login) => login.login == employee.login,
-            None => !is_of_proxy,
-        });
+        let session = sessions
+            .find(&headers, is_click)
+            .filter(|(employee, is_of_proxy)| match &named {
+                Some(login) => login.login == employee.login,
+                None => !is_of_proxy,
+            });
         let Some((employee, _)) = session.filter(|_| path != SIGN_IN) else {
-            return match named.filter(|_| is_safe).and_then(|login| sessions.begin(login, true)) {
+            return match named
+                .filter(|_| is_safe)
+                .and_then(|login| sessions.begin(login, true))
+            {
                 Some(cookie) => welcome(cookie),
                 None if is_safe => form(StatusCode::FORBIDDEN, &request.uri().to_string(), None),
                 None => form(StatusCode::FORBIDDEN, "/", None),
@@ -219,7 +278,8 @@ impl Door {
         self.screen(request, next, employee).await
     }
 
-    /// The answer of a screen, without the controls that the role can't use. A stream ends with its login.
+    /// The answer of a screen, without the controls that the role can't use. A stream ends with its
+    /// login.
     async fn screen(&self, mut request: Request, next: Next, employee: Arc<Employee>) -> Response {
         request.extensions_mut().insert(Arc::clone(&employee));
         let (mut head, body) = next.run(request).await.into_parts();
@@ -228,19 +288,28 @@ impl Door {
             let pieces = body.into_data_stream().then(move |piece| {
                 let (page, employee) = (page.clone(), Arc::clone(&employee));
                 async move {
-                    confirm(&page, &employee).await.map_err(|_| io::Error::from(io::ErrorKind::PermissionDenied))?;
+                    confirm(&page, &employee)
+                        .await
+                        .map_err(|_| io::Error::from(io::ErrorKind::PermissionDenied))?;
                     piece.map_err(io::Error::other)
                 }
             });
             return Response::from_parts(head, Body::from_stream(pieces));
         }
-        let is_html = head.headers.get(CONTENT_TYPE).is_some_and(|kind| kind.as_bytes().starts_with(b"text/html"));
+        let is_html = head
+            .headers
+            .get(CONTENT_TYPE)
+            .is_some_and(|kind| kind.as_bytes().starts_with(b"text/html"));
         if !is_html || head.headers.contains_key(CONTENT_DISPOSITION) {
             return Response::from_parts(head, body);
         }
         let whole = to_bytes(body, usize::MAX).await.unwrap_or_default();
         head.headers.remove(CONTENT_LENGTH);
-        let offered = offered::only_for(employee.role, &self.routes, &String::from_utf8_lossy(&whole));
+        let offered = offered::only_for(
+            employee.role,
+            &self.routes,
+            &String::from_utf8_lossy(&whole),
+        );
         Response::from_parts(head, offered.into())
     }
 
@@ -252,24 +321,41 @@ impl Door {
             [value] => Some(String::from_utf8_lossy(value.as_bytes())),
             _ => Some("".into()),
         };
-        let Some((name, secret)) = only(PROXY_USER).zip(only(PROXY_SECRET)) else { return Ok(None) };
-        self.page.client().call(CheckLogin::new(&*name).proxy_secret(Secret::new(&secret))).await.map(Some)
+        let Some((name, secret)) = only(PROXY_USER).zip(only(PROXY_SECRET)) else {
+            return Ok(None);
+        };
+        self.page
+            .client()
+            .call(CheckLogin::new(&*name).proxy_secret(Secret::new(&secret)))
+            .await
+            .map(Some)
     }
 
     async fn sign_in(&self, request: Request, then: &str) -> Response {
         let (head, body) = request.into_parts();
-        let (from, headers) = (head.extensions.get::<CallerAddress>().copied(), head.headers.clone());
+        let (from, headers) = (
+            head.extensions.get::<CallerAddress>().copied(),
+            head.headers.clone(),
+        );
         let body = tokio::time::timeout(FORM_WITHIN, to_bytes(body, FORM_MAX_BYTES)).await;
-        let (Some(CallerAddress(from)), Ok(Ok(body))) = (from, body) else { return go(SIGN_IN) };
+        let (Some(CallerAddress(from)), Ok(Ok(body))) = (from, body) else {
+            return go(SIGN_IN);
+        };
         report(&head.extensions, Stage::Complete);
-        let Ok(sent) = FormData::from_request(Request::from_parts(head, body.into()), &()).await else {
+        let Ok(sent) = FormData::from_request(Request::from_parts(head, body.into()), &()).await
+        else {
             return go(SIGN_IN);
         };
         let name = sent.one("name");
         let Some(_under_way) = self.guesses.attempt(from, name, Instant::now()) else {
             return form(StatusCode::TOO_MANY_REQUESTS, then, Some("staff-wait"));
         };
-        let login = match self.page.client().call(CheckLogin::new(name).password(sent.secret("password"))).await {
+        let login = match self
+            .page
+            .client()
+            .call(CheckLogin::new(name).password(sent.secret("password")))
+            .await
+        {
             Ok(login) => login,
             Err(error) => return refused(then, &error, "staff-wrong"),
         };
@@ -292,25 +378,37 @@ fn report(request: &Extensions, stage: Stage) {
 
 /// Fails unless the login still works. The engine checks that before any command of an employee.
 async fn confirm(page: &Page, employee: &Employee) -> Result<(), ClientError> {
-    page.client().afresh().acting_for(Some(employee.login.clone())).call(ListStaff::new()).await.map(drop)
+    page.client()
+        .afresh()
+        .acting_for(Some(employee.login.clone()))
+        .call(ListStaff::new())
+        .await
+        .map(drop)
 }
 
-/// Whether the browser says that a form is one of ours. A proxy may change `Host`, so the newer header decides.
+/// Whether the browser says that a form is one of ours. A proxy may change `Host`, so the newer
+/// header decides.
 fn is_from_our_page(headers: &HeaderMap) -> bool {
     let text = |name| headers.get(name).and_then(|value| value.to_str().ok());
-    match (text(SEC_FETCH_SITE), text(ORIGIN).and_then(|origin| origin.split_once("://"))) {
+    match (
+        text(SEC_FETCH_SITE),
+        text(ORIGIN).and_then(|origin| origin.split_once("://")),
+    ) {
         (Some(site), _) => site == "same-origin",
         (None, origin) => origin.is_some_and(|(_, host)| Some(host) == text(HOST)),
     }
 }
 
-/// The screen for a login that the node did not confirm. `wrong` is said if the login itself is the reason.
+/// The screen for a login that the node did not confirm. `wrong` is said if the login itself is the
+/// reason.
 fn refused(then: &str, error: &ClientError, wrong: &'static str) -> Response {
     match error {
         ClientError::Answered(error) if error.code == Code::Unauthorized => {
             form(StatusCode::FORBIDDEN, then, Some(wrong))
         }
-        ClientError::Answered(error) if error.code == Code::Locked => notice(StatusCode::LOCKED, "staff-locked"),
+        ClientError::Answered(error) if error.code == Code::Locked => {
+            notice(StatusCode::LOCKED, "staff-locked")
+        }
         _ => notice(StatusCode::SERVICE_UNAVAILABLE, "staff-away"),
     }
 }
@@ -329,14 +427,21 @@ fn form(status: StatusCode, then: &str, wrong: Option<&'static str>) -> Response
     bare(status, "staff-sign-in", &content)
 }
 
-/// The first screen of somebody whom the proxy names. It leads to Today, so that a link on another site reads nothing
-/// in their name.
+/// The first screen of somebody whom the proxy names. It leads to Today, so that a link on another
+/// site reads nothing in their name.
 fn welcome(cookie: String) -> Response {
     let content = html! { h1 { "Allod" } (link_line("/", "page-go-on")) };
-    ([(SET_COOKIE, cookie), (REFRESH, "0; url=/".to_owned())], bare(StatusCode::OK, "Allod".to_owned(), &content))
+    (
+        [(SET_COOKIE, cookie), (REFRESH, "0; url=/".to_owned())],
+        bare(StatusCode::OK, "Allod".to_owned(), &content),
+    )
         .into_response()
 }
 
 fn notice(status: StatusCode, id: &'static str) -> Response {
-    bare(status, id, &html! { (heading(id, say(format!("{id}-lead")))) (action_to("/", "page-back-today")) })
+    bare(
+        status,
+        id,
+        &html! { (heading(id, say(format!("{id}-lead")))) (action_to("/", "page-back-today")) },
+    )
 }

@@ -1,14 +1,17 @@
-//! Imports the files of companies' mail as documents, and the mails that are a bill or a notice themselves.
+//! Imports the files of companies' mail as documents, and the mails that are a bill or a notice
+//! themselves.
 //!
-//! The file is stored first, then its record, then the note that it was seen. A crash between any two leaves what the
-//! next call completes.
+//! The file is stored first, then its record, then the note that it was seen. A crash between any
+//! two leaves what the next call completes.
 
 use std::{
     collections::BTreeSet,
     sync::atomic::{AtomicU64, Ordering},
 };
 
-use allod_api::{AcceptDocuments, AcceptedDocumentsJson, DOCUMENT_KIND, WAITING_DOCUMENT_KIND, safe_name};
+use allod_api::{
+    AcceptDocuments, AcceptedDocumentsJson, DOCUMENT_KIND, WAITING_DOCUMENT_KIND, safe_name,
+};
 use allod_app::{
     files,
     imports::{
@@ -49,7 +52,8 @@ use crate::companies::{mail_senders::is_removed, register::Sources};
 
 /// The source of the values that came by mail.
 const SOURCE: &str = "mail";
-/// How many files are remembered. They fit in one row, and an older one is still known while its record exists.
+/// How many files are remembered. They fit in one row, and an older one is still known while its
+/// record exists.
 const SEEN_MAX: usize = 20_000;
 
 pub fn routes() -> Routes {
@@ -81,7 +85,8 @@ impl Row for SeenFiles {
     const NAME: &'static str = "documents.seen";
 }
 
-/// Serializes imports. It holds the last time of arrival that was stored, and the quota once it is counted.
+/// Serializes imports. It holds the last time of arrival that was stored, and the quota once it is
+/// counted.
 #[derive(Default)]
 struct ImportLock(Mutex<(u64, Option<Quota>)>);
 
@@ -91,7 +96,9 @@ struct LastRefused(AtomicU64);
 
 /// When a mail's file last exceeded the quota.
 pub fn last_refused(api: &Api) -> Option<Timestamp> {
-    Some(api.kept::<LastRefused>().0.load(Ordering::Relaxed)).filter(|at| *at > 0).map(Timestamp::from_millis)
+    Some(api.kept::<LastRefused>().0.load(Ordering::Relaxed))
+        .filter(|at| *at > 0)
+        .map(Timestamp::from_millis)
 }
 
 /// The mail that brings a document.
@@ -137,60 +144,109 @@ impl Content {
 
     /// A mail that may hold a bill which could not be read.
     pub fn unread(text: String) -> Self {
-        Self::Words(Reading { subtype: Some(Subtype::Unread), text, ..Reading::default() })
+        Self::Words(Reading {
+            subtype: Some(Subtype::Unread),
+            text,
+            ..Reading::default()
+        })
     }
 }
 
-/// Imports a document, unless it is known. While documents are lent, it waits for the user's approval.
+/// Imports a document, unless it is known. While documents are lent, it waits for the user's
+/// approval.
 pub async fn import(api: &Api, content: Content, mail: &Envelope<'_>) -> Reply<ImportOutcome> {
-    let &Envelope { sender, arrived, digest, subject } = mail;
+    let &Envelope {
+        sender,
+        arrived,
+        digest,
+        subject,
+    } = mail;
     let turn = api.kept::<ImportLock>();
     let mut held = turn.0.lock().await;
     let (last, quota) = &mut *held;
     let (mut original, mut item, size) = match &content {
         Content::File(paper, _) => (paper.original.clone(), paper.item(), paper.bytes),
         Content::Words(reading) => {
-            let own = paper::fingerprint(format!("mail {} {digest} {}", sender.sender, reading.text).as_bytes());
-            let title = if subject.is_empty() { &sender.name } else { subject };
+            let own = paper::fingerprint(
+                format!("mail {} {digest} {}", sender.sender, reading.text).as_bytes(),
+            );
+            let title = if subject.is_empty() {
+                &sender.name
+            } else {
+                subject
+            };
             let mut item = ImportItem::new(paper::record_of(&own), reading.fields(title));
             item.identity.given = Some(format!("sha256:{own}"));
             (own, item, reading.text.len() as u64)
         }
     };
-    // Whoever sends a company's file first must not make it theirs, so another confirmed sender's copy is kept too.
+    // Whoever sends a company's file first must not make it theirs, so another confirmed sender's
+    // copy is kept too.
     if sender.proven && came_from_another(api, &item.record, &sender.sender).await? {
         original = paper::fingerprint(format!("{original} {}", sender.sender).as_bytes());
-        (item.record, item.identity.given) = (paper::record_of(&original), Some(format!("sha256:{original}")));
+        (item.record, item.identity.given) = (
+            paper::record_of(&original),
+            Some(format!("sha256:{original}")),
+        );
     }
-    let (mark, record) = (fingerprint(original.as_bytes()), paper::record_of(&original));
+    let (mark, record) = (
+        fingerprint(original.as_bytes()),
+        paper::record_of(&original),
+    );
     if api.row::<SeenFiles>().await?.files.contains(&mark) {
         return Ok(ImportOutcome::Known);
     }
-    let waiting = RecordPath { kind: read_kind(WAITING_DOCUMENT_KIND)?, id: record.id.clone() };
+    let waiting = RecordPath {
+        kind: read_kind(WAITING_DOCUMENT_KIND)?,
+        id: record.id.clone(),
+    };
     if exists(api, &record).await? || exists(api, &waiting).await? {
-        return note(api, Some(mark), None).await.map(|()| ImportOutcome::Known);
+        return note(api, Some(mark), None)
+            .await
+            .map(|()| ImportOutcome::Known);
     }
-    let Some(company) = company(api, sender).await? else { return Ok(ImportOutcome::NoDocument) };
+    let Some(company) = company(api, sender).await? else {
+        return Ok(ImportOutcome::NoDocument);
+    };
     let from = sender.proven.then_some(sender.sender.as_str());
     // Counting reads every document, so it is done again only before a file is rejected.
     if !quota.as_ref().is_some_and(|quota| quota.fits(from, size)) {
         let debts = listing::read(api, "").await?.into_iter();
-        let all =
-            Vec::from_iter(debts.flat_map(|one| one.papers.into_iter().map(move |paper| (paper, one.is_trusted))));
+        let all = Vec::from_iter(debts.flat_map(|one| {
+            one.papers
+                .into_iter()
+                .map(move |paper| (paper, one.is_trusted))
+        }));
         if !quota.insert(Quota::of(&all)).fits(from, size) {
-            api.kept::<LastRefused>().0.store(api.now().as_millis(), Ordering::Relaxed);
+            api.kept::<LastRefused>()
+                .0
+                .store(api.now().as_millis(), Ordering::Relaxed);
             return Ok(ImportOutcome::NoRoom);
         }
     }
 
     // A provider gives whole seconds, and the warnings need to know which of two bills came first.
     let millis = arrived.as_millis().min(api.now().as_millis());
-    *last = if millis / 1_000 == *last / 1_000 { millis.max(*last + 1) } else { millis };
-    let received = i64::try_from(*last).ok().and_then(|millis| Moment::from_micros(millis.checked_mul(1_000)?));
-    let mut add = |name, value| item.fields.push((FieldName::parse(name).expect("these names are plain words"), value));
+    *last = if millis / 1_000 == *last / 1_000 {
+        millis.max(*last + 1)
+    } else {
+        millis
+    };
+    let received = i64::try_from(*last)
+        .ok()
+        .and_then(|millis| Moment::from_micros(millis.checked_mul(1_000)?));
+    let mut add = |name, value| {
+        item.fields.push((
+            FieldName::parse(name).expect("these names are plain words"),
+            value,
+        ))
+    };
     add("company", Value::text(company));
     add("mail_digest", Value::text(format!("{digest:016x}")));
-    add("received_at", Value::Scalar(Scalar::Instant(received.ok_or_else(|| internal("clock"))?)));
+    add(
+        "received_at",
+        Value::Scalar(Scalar::Instant(received.ok_or_else(|| internal("clock"))?)),
+    );
     if sender.proven {
         add("sender", Value::text(&sender.sender));
         if !sender.host.is_empty() {
@@ -208,26 +264,44 @@ pub async fn import(api: &Api, content: Content, mail: &Envelope<'_>) -> Reply<I
         Content::File(paper, bytes) => Some(files::put(api, &paper.file_name, bytes).await?),
         Content::Words(_) => None,
     };
-    Ok(if write(api, item, Some(mark)).await? { ImportOutcome::New } else { ImportOutcome::Known })
+    Ok(if write(api, item, Some(mark)).await? {
+        ImportOutcome::New
+    } else {
+        ImportOutcome::Known
+    })
 }
 
-/// Turns the waiting documents into documents, which those who borrow documents then get. Returns how many.
+/// Turns the waiting documents into documents, which those who borrow documents then get. Returns
+/// how many.
 async fn accept_documents(api: Api, request: AcceptDocuments) -> Reply<AcceptedDocumentsJson> {
     let (turn, mut accepted) = (api.kept::<ImportLock>(), 0);
     let _turn = turn.0.lock().await;
     for id in request.documents {
-        let (waiting, record) =
-            (record_path(&format!("{WAITING_DOCUMENT_KIND}/{id}"))?, record_path(&format!("{DOCUMENT_KIND}/{id}"))?);
+        let (waiting, record) = (
+            record_path(&format!("{WAITING_DOCUMENT_KIND}/{id}"))?,
+            record_path(&format!("{DOCUMENT_KIND}/{id}"))?,
+        );
         if !exists(&api, &waiting).await? {
             continue;
         }
-        let fields = api.output(command::Get::new(vec![Path::Record(waiting.clone())], None)).await?;
-        let named = |field: FieldView| Some((FieldName::parse(sender::name(&field)).ok()?, field.value));
+        let fields = api
+            .output(command::Get::new(vec![Path::Record(waiting.clone())], None))
+            .await?;
+        let named =
+            |field: FieldView| Some((FieldName::parse(sender::name(&field)).ok()?, field.value));
         // The person may have imported the same file meanwhile, and corrected it.
         if !exists(&api, &record).await? {
-            write(&api, ImportItem::new(record, fields.into_iter().filter_map(named).collect()), None).await?;
+            write(
+                &api,
+                ImportItem::new(record, fields.into_iter().filter_map(named).collect()),
+                None,
+            )
+            .await?;
         }
-        api.run(command::Remove { path: Path::Record(waiting) }).await?;
+        api.run(command::Remove {
+            path: Path::Record(waiting),
+        })
+        .await?;
         accepted += 1;
     }
     Ok(AcceptedDocumentsJson { accepted })
@@ -236,7 +310,9 @@ async fn accept_documents(api: Api, request: AcceptDocuments) -> Reply<AcceptedD
 async fn exists(api: &Api, record: &RecordPath) -> Reply<bool> {
     let record = record.to_string();
     with_index(api, move |index| {
-        [files::ORIGINAL, "mail_digest"].iter().any(|field| index.text(&record, field).is_some())
+        [files::ORIGINAL, "mail_digest"]
+            .iter()
+            .any(|field| index.text(&record, field).is_some())
     })
     .await
 }
@@ -245,9 +321,13 @@ async fn exists(api: &Api, record: &RecordPath) -> Reply<bool> {
 async fn came_from_another(api: &Api, record: &RecordPath, sender: &str) -> Reply<bool> {
     let (id, sender) = (record.id.to_string(), sender.to_owned());
     with_index(api, move |index| {
-        let mut records = [DOCUMENT_KIND, WAITING_DOCUMENT_KIND].into_iter().map(|kind| format!("{kind}/{id}"));
-        records
-            .any(|it| index.text(&it, "received_at").is_some() && index.text(&it, "sender").as_ref() != Some(&sender))
+        let mut records = [DOCUMENT_KIND, WAITING_DOCUMENT_KIND]
+            .into_iter()
+            .map(|kind| format!("{kind}/{id}"));
+        records.any(|it| {
+            index.text(&it, "received_at").is_some()
+                && index.text(&it, "sender").as_ref() != Some(&sender)
+        })
     })
     .await
 }
@@ -258,14 +338,32 @@ async fn company(api: &Api, sender: &Sender) -> Reply<Option<String>> {
     if is_removed(&sources.books, sender) {
         return Ok(None);
     }
-    Ok(Some(sources.join().sender(&sender.sender).map_or(&sender.name, |entry| &entry.name).clone()))
+    Ok(Some(
+        sources
+            .join()
+            .sender(&sender.sender)
+            .map_or(&sender.name, |entry| &entry.name)
+            .clone(),
+    ))
 }
 
 /// Writes a record as a part of the mail's import, and returns whether it is new.
 async fn write(api: &Api, item: ImportItem, mark: Option<u64>) -> Reply<bool> {
-    let import = api.row::<SeenFiles>().await?.import.map(whole_id).transpose()?;
-    let writing = Writing { name: SOURCE.to_owned(), import, dry_run: false, yes: false };
-    let imported = writing.write(api, SOURCE, None, [item].into_iter().collect()).await?;
+    let import = api
+        .row::<SeenFiles>()
+        .await?
+        .import
+        .map(whole_id)
+        .transpose()?;
+    let writing = Writing {
+        name: SOURCE.to_owned(),
+        import,
+        dry_run: false,
+        yes: false,
+    };
+    let imported = writing
+        .write(api, SOURCE, None, [item].into_iter().collect())
+        .await?;
     mailed::note(api, imported.import.clone(), mailed::BILLS).await?;
     note(api, mark, imported.import).await?;
     Ok(imported.new > 0)
@@ -274,7 +372,8 @@ async fn write(api: &Api, item: ImportItem, mark: Option<u64>) -> Reply<bool> {
 async fn note(api: &Api, mark: Option<u64>, import: Option<String>) -> Reply<()> {
     let change = move |seen: &mut SeenFiles| {
         seen.files.extend(mark);
-        seen.files.drain(..seen.files.len().saturating_sub(SEEN_MAX));
+        seen.files
+            .drain(..seen.files.len().saturating_sub(SEEN_MAX));
         seen.import = import.or(seen.import.take());
     };
     api.change_row(change).await.map(drop)

@@ -1,6 +1,8 @@
 //! Says where a debt stands, and turns it and its papers into answers.
 
-use allod_api::{BillState, BillWarning, DiscountJson, DocumentJson, PaperJson, SettlingPaymentJson};
+use allod_api::{
+    BillState, BillWarning, DiscountJson, DocumentJson, PaperJson, SettlingPaymentJson,
+};
 use allod_core::finance::days_between;
 use allod_formats::{invoice::with_cents, time_text};
 use jiff::civil::Date;
@@ -14,9 +16,11 @@ use super::{
 };
 use crate::non_empty;
 
-/// A bill whose due day is longer ago is no longer called due. Most were paid from a statement that Allod never saw.
+/// A bill whose due day is longer ago is no longer called due. Most were paid from a statement that
+/// Allod never saw.
 const DUE_FOR_DAYS: i64 = 60;
-/// The same for a bill that the statements show as unpaid or partly paid, and for money that is due back.
+/// The same for a bill that the statements show as unpaid or partly paid, and for money that is due
+/// back.
 const UNPAID_FOR_DAYS: i64 = 400;
 /// A reminder that is dated this soon after the payment crossed with it.
 const CROSSED_DAYS: i64 = 10;
@@ -28,42 +32,80 @@ pub struct Circumstances<'c> {
     pub today: Date,
 }
 
-pub fn debt(debt: &Debt, Verdict { account, warnings, .. }: &Verdict<'_>, around: &Circumstances<'_>) -> DocumentJson {
+pub fn debt(
+    debt: &Debt,
+    Verdict {
+        account, warnings, ..
+    }: &Verdict<'_>,
+    around: &Circumstances<'_>,
+) -> DocumentJson {
     let (bill, left) = (&debt.bill, account.left(debt));
     let confirmed = around.confirmations.knows(&bill.issuer());
-    let due = bill.due.filter(|_| bill.origin != Origin::Unconfirmed || bill.is_due_typed || confirmed);
+    let due = bill
+        .due
+        .filter(|_| bill.origin != Origin::Unconfirmed || bill.is_due_typed || confirmed);
     let state = state(debt, account, due, warnings, around);
-    let last = account.payments.iter().map(|(by, _)| by).rfind(|by| by.debit.amount > Decimal::ZERO);
+    let last = account
+        .payments
+        .iter()
+        .map(|(by, _)| by)
+        .rfind(|by| by.debit.amount > Decimal::ZERO);
     let shown = account.guess.as_ref().or(last);
     let mut guessed = bill.guessed.clone();
     guessed.retain(|name| name != "amount" || last.map(|by| by.debit.amount) != bill.amount);
-    let has_guessed_credit =
-        debt.papers.iter().any(|paper| paper.category == CREDIT_NOTE && paper.is_guessed("amount"));
-    let stated_by = if bill.payable.is_some() { "payable" } else { "amount" };
-    let is_left_guessed = has_guessed_credit || guessed.iter().any(|name| name == stated_by) || !debt.fee().is_zero();
-    guessed.extend((is_left_guessed && left.is_some_and(|left| !left.is_zero())).then(|| "left".to_owned()));
+    let has_guessed_credit = debt
+        .papers
+        .iter()
+        .any(|paper| paper.category == CREDIT_NOTE && paper.is_guessed("amount"));
+    let stated_by = if bill.payable.is_some() {
+        "payable"
+    } else {
+        "amount"
+    };
+    let is_left_guessed =
+        has_guessed_credit || guessed.iter().any(|name| name == stated_by) || !debt.fee().is_zero();
+    guessed.extend(
+        (is_left_guessed && left.is_some_and(|left| !left.is_zero())).then(|| "left".to_owned()),
+    );
     guessed.extend(account.guess.map(|_| "paid_by".to_owned()));
-    let discounts = bill.discounts.iter().filter(|(until, _)| *until >= around.today && state == BillState::Due);
+    let discounts = bill
+        .discounts
+        .iter()
+        .filter(|(until, _)| *until >= around.today && state == BillState::Due);
     let discount = discounts.max_by_key(|(_, discount)| *discount).zip(left);
     // A reminder that she marked as paid is one that she has seen.
-    let paid_on = last.map(|by| by.debit.day).or_else(|| debt.papers.iter().rfind(|it| !it.paid_by.is_empty())?.day());
-    let is_seen = debt.papers.last().is_some_and(|newest| !newest.paid_by.is_empty());
+    let paid_on = last
+        .map(|by| by.debit.day)
+        .or_else(|| debt.papers.iter().rfind(|it| !it.paid_by.is_empty())?.day());
+    let is_seen = debt
+        .papers
+        .last()
+        .is_some_and(|newest| !newest.paid_by.is_empty());
     let is_after = |day: &Date| paid_on.is_some_and(|paid| days_between(paid, *day) > CROSSED_DAYS);
-    let reminded =
-        debt.reminder.map(|(day, _)| day).filter(|day| state == BillState::Paid && !is_seen && is_after(day));
+    let reminded = debt
+        .reminder
+        .map(|(day, _)| day)
+        .filter(|day| state == BillState::Paid && !is_seen && is_after(day));
     DocumentJson {
         due: due.map(|due| due.to_string()),
         due_withheld: due != bill.due,
         left: left.filter(|_| state != BillState::None).map(with_cents),
-        discount: discount
-            .map(|((until, off), left)| DiscountJson { until: until.to_string(), amount: with_cents(left - off) }),
+        discount: discount.map(|((until, off), left)| DiscountJson {
+            until: until.to_string(),
+            amount: with_cents(left - off),
+        }),
         warnings: warnings.clone(),
         guessed,
         state,
         paid_by: shown.map(|by| by.debit.record.clone()),
         payment: shown.map(payment),
         payments: account.payments.iter().map(|(by, _)| payment(by)).collect(),
-        papers: debt.papers.iter().filter(|_| debt.papers.len() > 1).map(paper).collect(),
+        papers: debt
+            .papers
+            .iter()
+            .filter(|_| debt.papers.len() > 1)
+            .map(paper)
+            .collect(),
         reminded: reminded.map(|day| day.to_string()),
         marked_paid: debt.marked.is_some(),
         confirmed,
@@ -80,22 +122,36 @@ fn state(
     around: &Circumstances<'_>,
 ) -> BillState {
     let (bill, age) = (&debt.bill, |day| days_between(day, around.today));
-    let is_watched = around.statements.is_some_and(|(first, last)| Some(first) <= debt.since && Some(last) > due);
+    let is_watched = around
+        .statements
+        .is_some_and(|(first, last)| Some(first) <= debt.since && Some(last) > due);
     let late_days_max = match () {
         () if bill.is_debited && debt.reminder.is_none() => 0,
-        () if is_watched && account.guess.is_none() || !account.payments.is_empty() => UNPAID_FOR_DAYS,
+        () if is_watched && account.guess.is_none() || !account.payments.is_empty() => {
+            UNPAID_FOR_DAYS
+        }
         () => DUE_FOR_DAYS,
     };
     // The promise of a refund is a common bait.
-    let is_bait = bill.category == CREDIT_NOTE && warnings.iter().any(|warning| *warning != BillWarning::NeverPaid);
-    let is_recent = debt.papers.iter().filter_map(Document::day).max().is_none_or(|day| age(day) <= UNPAID_FOR_DAYS);
+    let is_bait = bill.category == CREDIT_NOTE
+        && warnings
+            .iter()
+            .any(|warning| *warning != BillWarning::NeverPaid);
+    let is_recent = debt
+        .papers
+        .iter()
+        .filter_map(Document::day)
+        .max()
+        .is_none_or(|day| age(day) <= UNPAID_FOR_DAYS);
     match account.left(debt) {
         _ if ![BILL, CREDIT_NOTE].contains(&bill.category.as_str()) => BillState::None,
         None if debt.marked.is_some() => BillState::Paid,
         Some(left) if left.is_zero() => BillState::Paid,
         Some(left) if left < Decimal::ZERO && is_recent && !is_bait => BillState::Credit,
         _ if bill.category == CREDIT_NOTE => BillState::None,
-        Some(left) if left > Decimal::ZERO && due.is_some_and(|due| age(due) <= late_days_max) => BillState::Due,
+        Some(left) if left > Decimal::ZERO && due.is_some_and(|due| age(due) <= late_days_max) => {
+            BillState::Due
+        }
         _ => BillState::Open,
     }
 }
@@ -112,7 +168,10 @@ pub fn alone(paper: &Document) -> DocumentJson {
         author: non_empty(&paper.author),
         sender_host: non_empty(&paper.host),
         sender: paper.sender().map(str::to_owned),
-        received: paper.received.and_then(time_text::from_jiff).map(time_text::rfc3339),
+        received: paper
+            .received
+            .and_then(time_text::from_jiff)
+            .map(time_text::rfc3339),
         date: paper.date.map(|date| date.to_string()),
         due: paper.due.map(|due| due.to_string()),
         amount: paper.amount.map(with_cents),

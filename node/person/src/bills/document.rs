@@ -3,7 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use allod_api::{
-    ACCOUNT_SEPARATOR, DOCUMENT_KIND, ID_PREFIX, INVOICE_KIND, Subtype, WAITING_DOCUMENT_KIND, is_shared_sender,
+    ACCOUNT_SEPARATOR, DOCUMENT_KIND, ID_PREFIX, INVOICE_KIND, Subtype, WAITING_DOCUMENT_KIND,
+    is_shared_sender,
 };
 use allod_app::server::rows::Row;
 use allod_core::finance::row::{Row as Record, compact, label};
@@ -58,7 +59,8 @@ pub struct Document {
     /// The company's name, and whether the person typed it.
     pub company: String,
     pub is_company_typed: bool,
-    /// The register's id of the company. Names alone join a company, so this proves nothing about a sender.
+    /// The register's id of the company. Names alone join a company, so this proves nothing about a
+    /// sender.
     pub company_id: String,
     /// Whether the register lists that company.
     pub is_company_listed: bool,
@@ -90,28 +92,48 @@ impl Document {
     pub fn of(record: &Record, is_waiting: bool) -> Self {
         let text = |name: &str| record.label(name).to_owned();
 
-        let mut guessed: Vec<String> = serde_json::from_str(record.text("guessed")).unwrap_or_default();
+        let mut guessed: Vec<String> =
+            serde_json::from_str(record.text("guessed")).unwrap_or_default();
         guessed.retain(|name| !record.is_typed(name) && !record.text(name).is_empty());
-        // A giver writes each field of its gift, so these say nothing about a mail or about the person's word.
-        let own = |name: &str| if record.is_given() && !record.is_typed(name) { String::new() } else { text(name) };
+        // A giver writes each field of its gift, so these say nothing about a mail or about the
+        // person's word.
+        let own = |name: &str| {
+            if record.is_given() && !record.is_typed(name) {
+                String::new()
+            } else {
+                text(name)
+            }
+        };
         let discounts: BTreeMap<String, serde_json::Value> =
             serde_json::from_str(record.label("discounts")).unwrap_or_default();
         let discount = |(until, amount): (String, serde_json::Value)| {
-            Some((until.parse().ok()?, money(amount.to_string().trim_matches('"'))?))
+            Some((
+                until.parse().ok()?,
+                money(amount.to_string().trim_matches('"'))?,
+            ))
         };
         let is_other = ["", OTHER].contains(&record.label("category"));
         let subtype = Subtype::parse(record.label("subtype"));
-        let (received, sender, original) = (own("received_at").parse().ok(), own("sender"), own("original"));
-        let is_by_hand =
-            record.cells.iter().any(|cell| cell.is_typed) && (record.is_typed("iban") || text("iban").is_empty());
+        let (received, sender, original) = (
+            own("received_at").parse().ok(),
+            own("sender"),
+            own("original"),
+        );
+        let is_by_hand = record.cells.iter().any(|cell| cell.is_typed)
+            && (record.is_typed("iban") || text("iban").is_empty());
         let origin = match received {
             Some(_) if sender.is_empty() => Origin::Unconfirmed,
             Some(_) => Origin::Mail(sender),
             None if original.is_empty() && !record.is_given() && is_by_hand => Origin::Typed,
             None => Origin::File,
         };
-        let or = |name: &str, other: &str| non_empty(record.label(name)).unwrap_or(other.to_owned());
-        let accounts = record.text("iban").split(',').take(ACCOUNTS_MAX).map(|account| compact(label(account)));
+        let or =
+            |name: &str, other: &str| non_empty(record.label(name)).unwrap_or(other.to_owned());
+        let accounts = record
+            .text("iban")
+            .split(',')
+            .take(ACCOUNTS_MAX)
+            .map(|account| compact(label(account)));
         Self {
             id: record.id.clone(),
             is_waiting,
@@ -122,7 +144,9 @@ impl Document {
             title: or("title", &record.id),
             file_name: text("file_name"),
             // She may have corrected its category since.
-            subtype: subtype.filter(|subtype| is_other == matches!(subtype, Subtype::Unread | Subtype::PriceNotice)),
+            subtype: subtype.filter(|subtype| {
+                is_other == matches!(subtype, Subtype::Unread | Subtype::PriceNotice)
+            }),
             category: or("category", OTHER),
             company: text("company"),
             is_company_typed: record.is_typed("company"),
@@ -137,7 +161,9 @@ impl Document {
             refers_to: text("refers_to"),
             currency: text("currency"),
             reference: text("reference"),
-            account: accounts.filter(|account| !account.is_empty()).join(ACCOUNT_SEPARATOR),
+            account: accounts
+                .filter(|account| !account.is_empty())
+                .join(ACCOUNT_SEPARATOR),
             is_debited: record.text("direct_debit") == "true",
             guessed,
             paid_by: own("paid_by"),
@@ -147,29 +173,54 @@ impl Document {
         }
     }
 
-    /// An invoice that a shop gave. The shop names itself nowhere in it, so it can't pass for another.
-    pub fn of_invoice(record: &Record, shop: String, name: &str, received: Option<jiff::Timestamp>) -> Self {
+    /// An invoice that a shop gave. The shop names itself nowhere in it, so it can't pass for
+    /// another.
+    pub fn of_invoice(
+        record: &Record,
+        shop: String,
+        name: &str,
+        received: Option<jiff::Timestamp>,
+    ) -> Self {
         let plain = Self::of(record, false);
         // Her corrections have the names of a document's fields.
         let or = |own: &str, given: &str| {
-            record.label(if record.is_typed(own) || record.label(given).is_empty() { own } else { given })
+            record.label(if record.is_typed(own) || record.label(given).is_empty() {
+                own
+            } else {
+                given
+            })
         };
-        let (amount, reference) = (money(or("amount", "total")), or("reference", "number").to_owned());
+        let (amount, reference) = (
+            money(or("amount", "total")),
+            or("reference", "number").to_owned(),
+        );
         let is_credit = amount.is_some_and(|amount| amount < Decimal::ZERO);
         let category = if is_credit { CREDIT_NOTE } else { BILL }.to_owned();
         Self {
             origin: Origin::Shop(shop),
             received,
             title: format!("{name} {reference}"),
-            category: if record.is_typed("category") { plain.category.clone() } else { category },
+            category: if record.is_typed("category") {
+                plain.category.clone()
+            } else {
+                category
+            },
             subtype: (!is_credit && !plain.refers_to.is_empty()).then_some(Subtype::Correction),
-            company: if plain.is_company_typed { plain.company.clone() } else { name.to_owned() },
+            company: if plain.is_company_typed {
+                plain.company.clone()
+            } else {
+                name.to_owned()
+            },
             author: String::new(),
             amount,
             vat: money(record.label("vat")),
             reference,
             guessed: Vec::new(),
-            original: if plain.file_name.is_empty() { String::new() } else { record.id.clone() },
+            original: if plain.file_name.is_empty() {
+                String::new()
+            } else {
+                record.id.clone()
+            },
             ..plain
         }
     }
@@ -185,24 +236,49 @@ impl Document {
 
     /// The sender that the provider confirmed.
     pub fn sender(&self) -> Option<&str> {
-        if let Origin::Mail(sender) = &self.origin { Some(sender) } else { None }
+        if let Origin::Mail(sender) = &self.origin {
+            Some(sender)
+        } else {
+            None
+        }
     }
 
     pub fn record(&self) -> String {
-        let kind = if self.is_waiting { WAITING_DOCUMENT_KIND } else { DOCUMENT_KIND };
-        format!("{}/{}", if matches!(self.origin, Origin::Shop(_)) { INVOICE_KIND } else { kind }, self.id)
+        let kind = if self.is_waiting {
+            WAITING_DOCUMENT_KIND
+        } else {
+            DOCUMENT_KIND
+        };
+        format!(
+            "{}/{}",
+            if matches!(self.origin, Origin::Shop(_)) {
+                INVOICE_KIND
+            } else {
+                kind
+            },
+            self.id
+        )
     }
 
     pub fn accounts(&self) -> impl Iterator<Item = &str> {
-        self.account.split(ACCOUNT_SEPARATOR).filter(|account| !account.is_empty())
+        self.account
+            .split(ACCOUNT_SEPARATOR)
+            .filter(|account| !account.is_empty())
     }
 
-    /// The ids that the companies would have with whose name its company, its seller or its sender begins.
+    /// The ids that the companies would have with whose name its company, its seller or its sender
+    /// begins.
     pub fn namesakes(&self) -> Vec<String> {
         let mut ids = vec![self.company_id.clone()];
-        for name in [&self.company, &self.author, self.sender().unwrap_or_default()] {
+        for name in [
+            &self.company,
+            &self.author,
+            self.sender().unwrap_or_default(),
+        ] {
             let mut id = ID_PREFIX.to_owned();
-            let words = name.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty());
+            let words = name
+                .split(|letter: char| !letter.is_alphanumeric())
+                .filter(|word| !word.is_empty());
             for word in words.take(NAME_WORDS_MAX) {
                 id.push_str(&key(word));
                 ids.push(id.clone());
@@ -213,11 +289,13 @@ impl Document {
 
     /// What a bill asks the person to pay, if anything.
     pub fn owed(&self) -> Option<Decimal> {
-        self.balance().filter(|owed| self.category == BILL && *owed > Decimal::ZERO)
+        self.balance()
+            .filter(|owed| self.category == BILL && *owed > Decimal::ZERO)
     }
 
     pub fn received_on(&self) -> Option<Date> {
-        self.received.map(|at| TimeZone::system().to_datetime(at).date())
+        self.received
+            .map(|at| TimeZone::system().to_datetime(at).date())
     }
 
     /// Its own date, or else the day on which it came.
@@ -225,11 +303,14 @@ impl Document {
         self.date.or_else(|| self.received_on())
     }
 
-    /// Whom the person vouches for by confirming this document. Nobody else can send a mail that has the same issuer.
+    /// Whom the person vouches for by confirming this document. Nobody else can send a mail that
+    /// has the same issuer.
     pub fn issuer(&self) -> String {
         match &self.origin {
             Origin::Mail(sender) if !is_shared_sender(sender) => format!("mail {sender}"),
-            Origin::Mail(sender) if !self.account.is_empty() => format!("mail {sender} {}", self.account),
+            Origin::Mail(sender) if !self.account.is_empty() => {
+                format!("mail {sender} {}", self.account)
+            }
             Origin::Shop(shop) => format!("shop {shop}"),
             Origin::File if !self.company_id.is_empty() => format!("file {}", self.company_id),
             _ => format!("document {}", self.id),
@@ -239,13 +320,16 @@ impl Document {
 
 /// An amount that no sum can overflow with.
 fn money(text: &str) -> Option<Decimal> {
-    text.parse::<Decimal>().ok().filter(|amount| amount.abs() < 1_000_000_000_000_000_i64.into())
+    text.parse::<Decimal>()
+        .ok()
+        .filter(|amount| amount.abs() < 1_000_000_000_000_000_i64.into())
 }
 
 /// What the person confirmed and denied. It is not a record, so no file and no gift can add to it.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Confirmations {
-    /// Each [`Document::issuer`] with the accounts of a document. They are empty where the document named none.
+    /// Each [`Document::issuer`] with the accounts of a document. They are empty where the document
+    /// named none.
     pub confirmed: BTreeSet<(String, String)>,
     /// Ids of documents, each with a `transaction` record that did not pay it.
     pub not_paid_by: BTreeSet<(String, String)>,
@@ -264,6 +348,7 @@ impl Confirmations {
 
     pub fn accounts<'s>(&'s self, issuer: &'s str) -> impl Iterator<Item = &'s str> {
         let from = self.confirmed.range((issuer.to_owned(), String::new())..);
-        from.take_while(move |(known, _)| known == issuer).flat_map(|(_, accounts)| accounts.split(ACCOUNT_SEPARATOR))
+        from.take_while(move |(known, _)| known == issuer)
+            .flat_map(|(_, accounts)| accounts.split(ACCOUNT_SEPARATOR))
     }
 }

@@ -23,7 +23,8 @@ use crate::companies::register::Register;
 
 /// A prepayment lies at most this long before its bill.
 const PREPAID_DAYS: i64 = 365;
-/// A quoted number has at least this many characters, in at most this many runs of letters or of digits.
+/// A quoted number has at least this many characters, in at most this many runs of letters or of
+/// digits.
 const QUOTED_MIN: usize = 3;
 const PARTS_MAX: usize = 6;
 
@@ -46,7 +47,8 @@ fn compact_text(index: &Index, record: &str, field: &str) -> String {
     compact(&index.text(record, field).unwrap_or_default())
 }
 
-/// Each payee's name with the accounts at which it was paid, and the first day of each. It is cached with the books.
+/// Each payee's name with the accounts at which it was paid, and the first day of each. It is
+/// cached with the books.
 struct Payees(HashMap<String, HashMap<String, Date>>);
 
 fn own(books: &Books) -> impl Iterator<Item = &Payment> {
@@ -73,20 +75,35 @@ struct PaidFrom(HashSet<String>);
 pub fn own_accounts(books: &Books, index: &Index) -> HashSet<String> {
     let account = |payment: &Payment| index.text(&payment.path(), "account");
     let paid_from = books.derived(|books| PaidFrom(own(books).filter_map(account).collect()));
-    paid_from.0.iter().chain(&index.text("contact/me", "iban")).map(|account| compact(account)).collect()
+    paid_from
+        .0
+        .iter()
+        .chain(&index.text("contact/me", "iban"))
+        .map(|account| compact(account))
+        .collect()
 }
 
 pub fn read(debts: &[Debt], books: &Books, register: &Register, index: &Index) -> PaymentHistory {
-    let company = |name: &str| register.payee(&key(name)).filter(|_| !name.is_empty()).map(|entry| entry.id());
+    let company = |name: &str| {
+        register
+            .payee(&key(name))
+            .filter(|_| !name.is_empty())
+            .map(|entry| entry.id())
+    };
     let mut paid = PaymentHistory::default();
     for (name, accounts) in &books.derived(|books| Payees::of(books, index)).0 {
         if let Some(id) = company(name) {
             // A number that is not an IBAN can't be compared with the one on a bill.
-            let ibans = accounts.keys().filter(|account| account.starts_with(char::is_alphabetic));
+            let ibans = accounts
+                .keys()
+                .filter(|account| account.starts_with(char::is_alphabetic));
             paid.companies.entry(id).or_default().extend(ibans.cloned());
         }
         for (account, day) in accounts {
-            paid.accounts.entry(account.clone()).and_modify(|first| *first = *day.min(first)).or_insert(*day);
+            paid.accounts
+                .entry(account.clone())
+                .and_modify(|first| *first = *day.min(first))
+                .or_insert(*day);
         }
     }
     for document in debts.iter().map(|debt| &debt.bill) {
@@ -100,44 +117,88 @@ pub fn read(debts: &[Debt], books: &Books, register: &Register, index: &Index) -
     }
     let papers = || debts.iter().flat_map(|debt| &debt.papers);
     let amounts: HashSet<Decimal> = debts.iter().flat_map(Debt::amounts).collect();
-    let named: HashSet<&str> = papers().filter_map(|one| one.paid_by.strip_prefix(PAYMENT_PREFIX)).collect();
-    let numbers: HashSet<String> = debts.iter().flat_map(Debt::references).map(|(number, _)| number).collect();
-    let billing: HashSet<&str> =
-        debts.iter().filter(|debt| debt.owed.is_some()).map(|debt| &*debt.bill.company_id).collect();
-    let (since, texts) =
-        (debts.iter().filter_map(|debt| debt.since).min(), books.derived(|books| Texts::of(books, index)));
+    let named: HashSet<&str> = papers()
+        .filter_map(|one| one.paid_by.strip_prefix(PAYMENT_PREFIX))
+        .collect();
+    let numbers: HashSet<String> = debts
+        .iter()
+        .flat_map(Debt::references)
+        .map(|(number, _)| number)
+        .collect();
+    let billing: HashSet<&str> = debts
+        .iter()
+        .filter(|debt| debt.owed.is_some())
+        .map(|debt| &*debt.bill.company_id)
+        .collect();
+    let (since, texts) = (
+        debts.iter().filter_map(|debt| debt.since).min(),
+        books.derived(|books| Texts::of(books, index)),
+    );
     let mut ids = HashMap::new();
-    let credits = books.refunds.iter().chain(&books.income).filter(|credit| !credit.is_foreign);
-    for (payment, sign) in
-        own(books).map(|payment| (payment, Decimal::ONE)).chain(credits.map(|one| (one, -Decimal::ONE)))
+    let credits = books
+        .refunds
+        .iter()
+        .chain(&books.income)
+        .filter(|credit| !credit.is_foreign);
+    for (payment, sign) in own(books)
+        .map(|payment| (payment, Decimal::ONE))
+        .chain(credits.map(|one| (one, -Decimal::ONE)))
     {
         let is_named = named.contains(&*payment.record);
         if !is_named && since.is_none_or(|since| days_between(payment.day, since) > PREPAID_DAYS) {
             continue;
         }
-        let company_id =
-            ids.entry(payment.payee_name()).or_insert_with(|| company(payment.payee_name()).unwrap_or_default());
-        let quotes = texts.0.get(&payment.record).map(|text| quoted(text, &numbers)).unwrap_or_default();
+        let company_id = ids
+            .entry(payment.payee_name())
+            .or_insert_with(|| company(payment.payee_name()).unwrap_or_default());
+        let quotes = texts
+            .0
+            .get(&payment.record)
+            .map(|text| quoted(text, &numbers))
+            .unwrap_or_default();
         let is_to_one = !company_id.is_empty() && billing.contains(company_id.as_str());
         if is_named || is_to_one || !quotes.is_empty() || amounts.contains(&payment.amount) {
-            paid.debits.push(Debit { quotes, company_id: company_id.clone(), ..debit(payment, sign, index) });
+            paid.debits.push(Debit {
+                quotes,
+                company_id: company_id.clone(),
+                ..debit(payment, sign, index)
+            });
         }
     }
-    paid.statements = own(books).next().map(|first| first.day).zip(own(books).last().map(|last| last.day));
+    paid.statements = own(books)
+        .next()
+        .map(|first| first.day)
+        .zip(own(books).last().map(|last| last.day));
     paid
 }
 
 fn debit(payment: &Payment, sign: Decimal, index: &Index) -> Debit {
     let record = payment.path();
-    let texts = ["counterparty", "counterparty_account", "description", "reference"];
+    let texts = [
+        "counterparty",
+        "counterparty_account",
+        "description",
+        "reference",
+    ];
     let account = compact_text(index, &record, "counterparty_account");
-    let is_comparable = account.starts_with(char::is_alphabetic) && payment.means != Some(Means::DirectDebit);
-    let local = index.text(&record, "local_amount").and_then(|amount| amount.parse::<Decimal>().ok());
+    let is_comparable =
+        account.starts_with(char::is_alphabetic) && payment.means != Some(Means::DirectDebit);
+    let local = index
+        .text(&record, "local_amount")
+        .and_then(|amount| amount.parse::<Decimal>().ok());
     Debit {
-        account: if is_comparable { account } else { String::new() },
+        account: if is_comparable {
+            account
+        } else {
+            String::new()
+        },
         is_at_till: payment.means == Some(Means::Card),
-        label: texts.map(|name| compact_text(index, &record, name)).join(" "),
-        local: local.map(|amount| amount.abs() * sign).zip(index.text(&record, "local_currency")),
+        label: texts
+            .map(|name| compact_text(index, &record, name))
+            .join(" "),
+        local: local
+            .map(|amount| amount.abs() * sign)
+            .zip(index.text(&record, "local_currency")),
         record,
         is_transfer: payment.means == Some(Means::Transfer),
         day: payment.day,
@@ -148,15 +209,26 @@ fn debit(payment: &Payment, sign: Decimal, index: &Index) -> Debit {
     }
 }
 
-/// The texts of the payments that were not made by card, by their records. They are cached with the books.
+/// The texts of the payments that were not made by card, by their records. They are cached with the
+/// books.
 struct Texts(HashMap<Box<str>, String>);
 
 impl Texts {
     fn of(books: &Books, index: &Index) -> Self {
-        let all = own(books).chain(&books.refunds).chain(&books.income).filter(|one| one.means != Some(Means::Card));
+        let all = own(books)
+            .chain(&books.refunds)
+            .chain(&books.income)
+            .filter(|one| one.means != Some(Means::Card));
         let text = |payment: &Payment| {
-            let texts = ["description", "reference"].into_iter().filter_map(|field| index.text(&payment.path(), field));
-            (payment.record.clone(), texts.map(|text| label(&text).to_ascii_uppercase()).join(" "))
+            let texts = ["description", "reference"]
+                .into_iter()
+                .filter_map(|field| index.text(&payment.path(), field));
+            (
+                payment.record.clone(),
+                texts
+                    .map(|text| label(&text).to_ascii_uppercase())
+                    .join(" "),
+            )
         };
         Self(all.map(text).collect())
     }
@@ -165,8 +237,10 @@ impl Texts {
 /// Those of these numbers that a text in capitals quotes whole, with any signs between their parts.
 fn quoted(text: &str, numbers: &HashSet<String>) -> Vec<String> {
     let words = text.split(|letter: char| !letter.is_ascii_alphanumeric());
-    let parts =
-        words.flat_map(|word| word.as_bytes().chunk_by(|one, next| one.is_ascii_digit() == next.is_ascii_digit()));
+    let parts = words.flat_map(|word| {
+        word.as_bytes()
+            .chunk_by(|one, next| one.is_ascii_digit() == next.is_ascii_digit())
+    });
     let (parts, mut found, mut joined) = (parts.collect_vec(), Vec::new(), String::new());
     for start in 0..parts.len() {
         joined.clear();
@@ -187,7 +261,10 @@ mod tests {
     #[test]
     fn a_number_is_quoted_only_whole() {
         let numbers = ["20260042", "R52004", "42"].map(str::to_owned).into();
-        assert_eq!(quoted("VIR SEPA FACT2026/0042 ET R-52004 42", &numbers), ["20260042", "R52004"]);
+        assert_eq!(
+            quoted("VIR SEPA FACT2026/0042 ET R-52004 42", &numbers),
+            ["20260042", "R52004"]
+        );
         assert!(quoted("REF 1202600421 R-520041", &numbers).is_empty());
     }
 }

@@ -1,7 +1,7 @@
 //! Matches each debt with its payments and refunds.
 //!
-//! A payment goes to the debt with the best evidence, and to several only if it quotes their numbers. One of another
-//! amount counts only if it quotes the number, or is exactly what is left.
+//! A payment goes to the debt with the best evidence, and to several only if it quotes their
+//! numbers. One of another amount counts only if it quotes the number, or is exactly what is left.
 
 use std::collections::{HashMap, HashSet};
 
@@ -18,15 +18,26 @@ use super::{
 
 /// A card is often charged a few days before the bill is written.
 const EARLY_DAYS: i64 = 5;
-/// How long after its due day, or after its date if it has none, a payment to its company may settle a bill.
+/// How long after its due day, or after its date if it has none, a payment to its company may
+/// settle a bill.
 const LATE_DAYS: i64 = 60;
 /// The same for a payment of which only the amount fits.
 const LATE_GUESS_DAYS: i64 = 15;
-/// A payment to a payee of another name is offered for a new company's bill if it lies this close to the due day.
+/// A payment to a payee of another name is offered for a new company's bill if it lies this close
+/// to the due day.
 const NEAR_DAYS: i64 = 7;
 /// What a bank writes, made compact, when a payment comes back.
-const RETURNS: [&str; 9] =
-    ["RETOUR", "REJET", "IMPAYE", "RETURNED", "UNPAID", "REVERSAL", "RUECKLAST", "RCKLAST", "STORN"];
+const RETURNS: [&str; 9] = [
+    "RETOUR",
+    "REJET",
+    "IMPAYE",
+    "RETURNED",
+    "UNPAID",
+    "REVERSAL",
+    "RUECKLAST",
+    "RCKLAST",
+    "STORN",
+];
 /// How long a transfer may take to be booked.
 const BOOKING_DAYS: i64 = 3;
 /// A shorter reference stands in many labels by chance.
@@ -50,7 +61,8 @@ pub struct Debit {
     pub label: String,
     /// The person ordered it, and so chose its text and its account.
     pub is_transfer: bool,
-    /// The IBAN that it went to, if the statement says so. That of a direct debit is left out, as no bill names it.
+    /// The IBAN that it went to, if the statement says so. That of a direct debit is left out, as
+    /// no bill names it.
     pub account: String,
     pub is_at_till: bool,
 }
@@ -62,9 +74,15 @@ impl Debit {
 
     /// Its amount in a bill's currency, if the statement has that.
     fn amount_for(&self, bill: &Document) -> Option<Decimal> {
-        let is_same = bill.currency.is_empty() || self.currency.is_empty() || bill.currency == self.currency;
-        let local = self.local.as_ref().filter(|(_, currency)| *currency == bill.currency);
-        is_same.then_some(self.amount).or(local.map(|(amount, _)| *amount))
+        let is_same =
+            bill.currency.is_empty() || self.currency.is_empty() || bill.currency == self.currency;
+        let local = self
+            .local
+            .as_ref()
+            .filter(|(_, currency)| *currency == bill.currency);
+        is_same
+            .then_some(self.amount)
+            .or(local.map(|(amount, _)| *amount))
     }
 
     /// Anybody can copy a bill's number and its company's name.
@@ -113,12 +131,18 @@ impl<'d> Account<'d> {
     /// What is still owed. It is negative if money is due back.
     pub fn left(&self, debt: &Debt) -> Option<Decimal> {
         let paid_by = |day: Date| {
-            let early = self.payments.iter().filter(|(by, _)| days_between(day, by.debit.day) <= BOOKING_DAYS);
+            let early = self
+                .payments
+                .iter()
+                .filter(|(by, _)| days_between(day, by.debit.day) <= BOOKING_DAYS);
             early.map(|(_, counted)| counted).sum::<Decimal>()
         };
         let (owed, paid) = (debt.owed?, paid_by(Date::MAX));
         // A reminder may cross with the payment.
-        let fee = debt.reminder.filter(|(day, _)| debt.marked.is_none() && paid_by(*day) < owed).map(|(_, fee)| fee);
+        let fee = debt
+            .reminder
+            .filter(|(day, _)| debt.marked.is_none() && paid_by(*day) < owed)
+            .map(|(_, fee)| fee);
         Some(owed + fee.unwrap_or_default() - debt.marked.unwrap_or_default() - paid)
     }
 
@@ -127,16 +151,38 @@ impl<'d> Account<'d> {
     }
 
     /// Takes a sure payment, of which `rest` is not spoken for. Returns how much of it that uses.
-    fn take(&mut self, debt: &Debt, by: Settlement<'d>, rest: Decimal, is_shared: bool) -> Option<Decimal> {
+    fn take(
+        &mut self,
+        debt: &Debt,
+        by: Settlement<'d>,
+        rest: Decimal,
+        is_shared: bool,
+    ) -> Option<Decimal> {
         let (bill, is_untouched) = (&debt.bill, rest == by.debit.amount);
-        let (amount, left) = (by.debit.amount_for(bill).unwrap_or(rest), self.left(debt).unwrap_or_default());
-        let prepaid = bill.amount.zip(bill.payable).map(|(total, payable)| total - payable).unwrap_or_default();
+        let (amount, left) = (
+            by.debit.amount_for(bill).unwrap_or(rest),
+            self.left(debt).unwrap_or_default(),
+        );
+        let prepaid = bill
+            .amount
+            .zip(bill.payable)
+            .map(|(total, payable)| total - payable)
+            .unwrap_or_default();
         let is_discounted = |(until, discount): &(Date, Decimal)| {
             amount == left - discount && days_between(*until, by.debit.day) <= BOOKING_DAYS
         };
         let (used, counted) = match () {
-            () if self.payments.iter().any(|(known, _)| known.debit.record == by.debit.record) => return None,
-            () if by.is_whole && (!is_untouched || self.payments.iter().any(|(_, counted)| !counted.is_zero())) => {
+            () if self
+                .payments
+                .iter()
+                .any(|(known, _)| known.debit.record == by.debit.record) =>
+            {
+                return None;
+            }
+            () if by.is_whole
+                && (!is_untouched
+                    || self.payments.iter().any(|(_, counted)| !counted.is_zero())) =>
+            {
                 return None;
             }
             () if by.is_whole
@@ -146,17 +192,32 @@ impl<'d> Account<'d> {
                 return None;
             }
             () if by.evidence == Evidence::Person
-                || debt.marked.is_some() && (by.is_whole && amount != left || left <= Decimal::ZERO) =>
+                || debt.marked.is_some()
+                    && (by.is_whole && amount != left || left <= Decimal::ZERO) =>
             {
                 (rest, Decimal::ZERO)
             }
             () if bill.discounts.iter().any(is_discounted) => (rest, left),
             () if by.is_whole => (rest, amount),
-            () if amount == prepaid || Some(by.debit.day) < debt.since && amount < prepaid => (rest, Decimal::ZERO),
-            () if debt.since.is_some_and(|since| days_between(by.debit.day, since) > EARLY_DAYS) => return None,
-            () if left > Decimal::ZERO && (is_shared || !is_untouched) => (rest.min(left), rest.min(left)),
-            // Paying twice needs a number that is certain, since a guessed one may be the customer's.
-            () if left > Decimal::ZERO || is_untouched && !is_shared && !bill.is_guessed("reference") => (rest, amount),
+            () if amount == prepaid || Some(by.debit.day) < debt.since && amount < prepaid => {
+                (rest, Decimal::ZERO)
+            }
+            () if debt
+                .since
+                .is_some_and(|since| days_between(by.debit.day, since) > EARLY_DAYS) =>
+            {
+                return None;
+            }
+            () if left > Decimal::ZERO && (is_shared || !is_untouched) => {
+                (rest.min(left), rest.min(left))
+            }
+            // Paying twice needs a number that is certain, since a guessed one may be the
+            // customer's.
+            () if left > Decimal::ZERO
+                || is_untouched && !is_shared && !bill.is_guessed("reference") =>
+            {
+                (rest, amount)
+            }
             () => return None,
         };
         self.payments.push((by, counted));
@@ -181,10 +242,17 @@ pub fn match_payments<'d>(
     confirmations: &Confirmations,
 ) -> Vec<Account<'d>> {
     let candidates = Candidates::of(debts, paid);
-    let met =
-        debts.iter().filter_map(|debt| Some((debt.bill.issuer(), debt.papers[0].received?))).into_grouping_map().min();
+    let met = debts
+        .iter()
+        .filter_map(|debt| Some((debt.bill.issuer(), debt.papers[0].received?)))
+        .into_grouping_map()
+        .min();
     let is_denied = |debt: &Debt, debit: &Debit| {
-        debt.papers.iter().any(|paper| confirmations.not_paid_by.contains(&(paper.id.clone(), debit.record.clone())))
+        debt.papers.iter().any(|paper| {
+            confirmations
+                .not_paid_by
+                .contains(&(paper.id.clone(), debit.record.clone()))
+        })
     };
     let mut claims = Vec::new();
     for (place, (debt, standing)) in debts.iter().zip(standings).enumerate() {
@@ -192,75 +260,133 @@ pub fn match_payments<'d>(
         for (mut by, distance) in candidates.claims(debt) {
             let is_found = by.evidence != Evidence::Person;
             by.is_guess |= is_found && *standing == Standing::Rival;
-            // A copy chooses its due day but not when it arrives, so the distance decides only within one issuer.
+            // A copy chooses its due day but not when it arrives, so the distance decides only
+            // within one issuer.
             let arrival = match by.evidence {
                 Evidence::Reference => received,
                 Evidence::Nothing => None,
                 _ => met.get(&debt.bill.issuer()).copied(),
             };
             let arrival = arrival.unwrap_or(jiff::Timestamp::MAX);
-            let rank = (is_found, by.is_guess, *standing, by.evidence, !by.is_whole, arrival, distance, received);
-            claims.extend((!is_found || !is_denied(debt, by.debit)).then_some(((rank, by.debit.day, place), by)));
+            let rank = (
+                is_found,
+                by.is_guess,
+                *standing,
+                by.evidence,
+                !by.is_whole,
+                arrival,
+                distance,
+                received,
+            );
+            claims.extend(
+                (!is_found || !is_denied(debt, by.debit))
+                    .then_some(((rank, by.debit.day, place), by)),
+            );
         }
     }
     claims.sort_by_key(|(rank, _)| *rank);
-    let (mut guesses, sure): (Vec<_>, Vec<_>) =
-        claims.into_iter().map(|((.., place), by)| (place, by)).partition(|(_, by)| by.is_guess);
-    let (mut accounts, mut used) = (vec![Account::default(); debts.len()], HashMap::<&str, Decimal>::new());
+    let (mut guesses, sure): (Vec<_>, Vec<_>) = claims
+        .into_iter()
+        .map(|((.., place), by)| (place, by))
+        .partition(|(_, by)| by.is_guess);
+    let (mut accounts, mut used) = (
+        vec![Account::default(); debts.len()],
+        HashMap::<&str, Decimal>::new(),
+    );
     let mut takers = HashMap::<&str, &Document>::new();
     for (place, by) in sure {
-        let rest = by.debit.amount - used.get(by.debit.record.as_str()).copied().unwrap_or_default();
+        let rest = by.debit.amount
+            - used
+                .get(by.debit.record.as_str())
+                .copied()
+                .unwrap_or_default();
         let own = Vec::from_iter(debts[place].references().map(|(reference, _)| reference));
         let is_shared = by.debit.quotes.iter().any(|quoted| !own.contains(quoted));
-        if let Some(more) =
-            (rest > Decimal::ZERO).then(|| accounts[place].take(&debts[place], by, rest, is_shared)).flatten()
+        if let Some(more) = (rest > Decimal::ZERO)
+            .then(|| accounts[place].take(&debts[place], by, rest, is_shared))
+            .flatten()
         {
             *used.entry(&by.debit.record).or_default() += more;
             takers.insert(&by.debit.record, &debts[place].bill);
         } else {
             guesses.extend(
-                (by.evidence == Evidence::Reference && by.is_whole)
-                    .then_some((place, Settlement { is_guess: true, ..by })),
+                (by.evidence == Evidence::Reference && by.is_whole).then_some((
+                    place,
+                    Settlement {
+                        is_guess: true,
+                        ..by
+                    },
+                )),
             );
         }
     }
     for (debt, account) in debts.iter().zip(&mut accounts) {
-        for (by, counted) in account.payments.clone().into_iter().filter(|(_, counted)| !counted.is_zero()) {
-            let is_return =
-                |back: &&Debit| back.day >= by.debit.day && RETURNS.iter().any(|word| back.label.contains(word));
-            let mut returns =
-                candidates.rests(debt, -by.debit.amount).filter(is_return).filter(|back| !is_denied(debt, back));
+        for (by, counted) in account
+            .payments
+            .clone()
+            .into_iter()
+            .filter(|(_, counted)| !counted.is_zero())
+        {
+            let is_return = |back: &&Debit| {
+                back.day >= by.debit.day && RETURNS.iter().any(|word| back.label.contains(word))
+            };
+            let mut returns = candidates
+                .rests(debt, -by.debit.amount)
+                .filter(is_return)
+                .filter(|back| !is_denied(debt, back));
             if let Some(debit) = returns.find(|back| !used.contains_key(back.record.as_str())) {
                 used.insert(&debit.record, debit.amount);
-                account.payments.push((Settlement { debit, is_whole: false, ..by }, -counted));
+                account.payments.push((
+                    Settlement {
+                        debit,
+                        is_whole: false,
+                        ..by
+                    },
+                    -counted,
+                ));
             }
         }
     }
-    for place in
-        (0..debts.len()).filter(|place| standings[*place] != Standing::Rival).sorted_by_key(|place| standings[*place])
+    for place in (0..debts.len())
+        .filter(|place| standings[*place] != Standing::Rival)
+        .sorted_by_key(|place| standings[*place])
     {
         let (debt, account) = (&debts[place], &mut accounts[place]);
         let is_begun = debt.marked.is_some() || !account.payments.is_empty();
-        let Some(left) = account.left(debt).filter(|left| *left < Decimal::ZERO || *left > Decimal::ZERO && is_begun)
+        let Some(left) = account
+            .left(debt)
+            .filter(|left| *left < Decimal::ZERO || *left > Decimal::ZERO && is_begun)
         else {
             continue;
         };
-        let mut rests = candidates.rests(debt, left).filter(|debit| !is_denied(debt, debit));
+        let mut rests = candidates
+            .rests(debt, left)
+            .filter(|debit| !is_denied(debt, debit));
         if let Some(debit) = rests.find(|debit| !used.contains_key(debit.record.as_str())) {
             used.insert(&debit.record, debit.amount);
-            account
-                .payments
-                .push((Settlement { debit, evidence: Evidence::Company, is_guess: false, is_whole: false }, left));
+            account.payments.push((
+                Settlement {
+                    debit,
+                    evidence: Evidence::Company,
+                    is_guess: false,
+                    is_whole: false,
+                },
+                left,
+            ));
         }
     }
     for (place, by) in guesses {
         let (account, bill) = (&mut accounts[place], &debts[place].bill);
         // The bill that took a payment may be a stranger's copy that came first.
         let may_be_copied = |taker: &&Document| {
-            by.evidence == Evidence::Reference && taker.issuer() != bill.issuer() && taker.account == bill.account
+            by.evidence == Evidence::Reference
+                && taker.issuer() != bill.issuer()
+                && taker.account == bill.account
         };
         let is_free = !used.contains_key(by.debit.record.as_str())
-            || takers.get(by.debit.record.as_str()).is_some_and(may_be_copied);
+            || takers
+                .get(by.debit.record.as_str())
+                .is_some_and(may_be_copied);
         let is_open = account.guess.is_none()
             && !account.is_covered(&debts[place])
             && (account.payments.is_empty() || !by.is_whole);
@@ -269,7 +395,9 @@ pub fn match_payments<'d>(
             account.guess = Some(by);
         }
     }
-    accounts.iter_mut().for_each(|account| account.payments.sort_by_key(|(by, _)| by.debit.day));
+    accounts
+        .iter_mut()
+        .for_each(|account| account.payments.sort_by_key(|(by, _)| by.debit.day));
     accounts
 }
 
@@ -288,16 +416,31 @@ impl<'d> Candidates<'d> {
     fn of(debts: &[Debt], paid: &'d PaymentHistory) -> Self {
         let all = || paid.debits.iter();
         let amounts = |debit: &'d Debit| {
-            [debit.amount].into_iter().chain(debit.local.as_ref().map(|(amount, _)| *amount)).dedup()
+            [debit.amount]
+                .into_iter()
+                .chain(debit.local.as_ref().map(|(amount, _)| *amount))
+                .dedup()
         };
-        let numbers =
-            |debt: &Debt| Vec::from_iter(debt.references().map(|(number, _)| (debt.bill.issuer(), number)).unique());
+        let numbers = |debt: &Debt| {
+            Vec::from_iter(
+                debt.references()
+                    .map(|(number, _)| (debt.bill.issuer(), number))
+                    .unique(),
+            )
+        };
         Self {
             paid,
-            by_amount: all().flat_map(|debit| amounts(debit).map(move |amount| (amount, debit))).into_group_map(),
+            by_amount: all()
+                .flat_map(|debit| amounts(debit).map(move |amount| (amount, debit)))
+                .into_group_map(),
             by_record: all().map(|debit| (debit.record.as_str(), debit)).collect(),
             by_quote: all()
-                .flat_map(|debit| debit.quotes.iter().map(move |quote| (quote.as_str(), debit)))
+                .flat_map(|debit| {
+                    debit
+                        .quotes
+                        .iter()
+                        .map(move |quote| (quote.as_str(), debit))
+                })
                 .into_group_map(),
             by_company: all().into_group_map_by(|debit| debit.company_id.as_str()),
             repeated: debts.iter().flat_map(numbers).duplicates().collect(),
@@ -307,32 +450,76 @@ impl<'d> Candidates<'d> {
     /// The payments that may be a debt's, each with the days by which it misses the time to pay.
     fn claims(&self, debt: &Debt) -> Vec<(Settlement<'d>, i64)> {
         let bill = &debt.bill;
-        let named = debt.papers.iter().filter_map(|paper| self.by_record.get(paper.paid_by.as_str()).copied());
-        let by_word = |debit| (Settlement { debit, evidence: Evidence::Person, is_guess: false, is_whole: false }, 0);
+        let named = debt
+            .papers
+            .iter()
+            .filter_map(|paper| self.by_record.get(paper.paid_by.as_str()).copied());
+        let by_word = |debit| {
+            (
+                Settlement {
+                    debit,
+                    evidence: Evidence::Person,
+                    is_guess: false,
+                    is_whole: false,
+                },
+                0,
+            )
+        };
         let mut claims = named.map(by_word).collect_vec();
         let is_new = !self.paid.companies.contains_key(&bill.company_id);
-        for amount in debt.amounts().into_iter().filter(|_| claims.is_empty()).collect_vec() {
+        for amount in debt
+            .amounts()
+            .into_iter()
+            .filter(|_| claims.is_empty())
+            .collect_vec()
+        {
             let alike = self.by_amount.get(&amount).map_or(&[][..], Vec::as_slice);
-            let reference = debt.references().map(|(reference, _)| reference).find(|it| singles_out(it, alike));
-            let fitting = alike.iter().filter(|debit| debit.amount_for(bill) == Some(amount));
-            claims.extend(fitting.filter_map(|debit| fit(debt, reference.as_deref(), debit, is_new)));
+            let reference = debt
+                .references()
+                .map(|(reference, _)| reference)
+                .find(|it| singles_out(it, alike));
+            let fitting = alike
+                .iter()
+                .filter(|debit| debit.amount_for(bill) == Some(amount));
+            claims
+                .extend(fitting.filter_map(|debit| fit(debt, reference.as_deref(), debit, is_new)));
         }
-        for (reference, is_certain) in debt.references().unique().filter(|_| bill.category == BILL) {
+        for (reference, is_certain) in debt.references().unique().filter(|_| bill.category == BILL)
+        {
             let quoting = self
                 .by_quote
                 .get(reference.as_str())
                 .filter(|_| !self.repeated.contains(&(bill.issuer(), reference.clone())));
-            for debit in quoting.into_iter().flatten().copied().filter(|debit| debit.amount > Decimal::ZERO) {
+            for debit in quoting
+                .into_iter()
+                .flatten()
+                .copied()
+                .filter(|debit| debit.amount > Decimal::ZERO)
+            {
                 let is_to_it = debit.went_to(bill) || debit.is_to_company_of(bill);
-                let is_guess =
-                    debit.went_elsewhere(bill) || debit.amount_for(bill).is_none() || !is_certain && !debit.is_transfer;
-                let is_near = debt.since.is_none_or(|since| days_between(debit.day, since) <= EARLY_DAYS);
-                if is_to_it && !is_guess || is_near && (is_to_it || reference.len() >= REFERENCE_MIN) {
-                    claims.push((Settlement { debit, evidence: Evidence::Reference, is_guess, is_whole: false }, 0));
+                let is_guess = debit.went_elsewhere(bill)
+                    || debit.amount_for(bill).is_none()
+                    || !is_certain && !debit.is_transfer;
+                let is_near = debt
+                    .since
+                    .is_none_or(|since| days_between(debit.day, since) <= EARLY_DAYS);
+                if is_to_it && !is_guess
+                    || is_near && (is_to_it || reference.len() >= REFERENCE_MIN)
+                {
+                    claims.push((
+                        Settlement {
+                            debit,
+                            evidence: Evidence::Reference,
+                            is_guess,
+                            is_whole: false,
+                        },
+                        0,
+                    ));
                 }
             }
         }
-        // Without the amount before the bank converted it, a payment in another currency can only be offered.
+        // Without the amount before the bank converted it, a payment in another currency can only
+        // be offered.
         let of_company = self
             .by_company
             .get(bill.company_id.as_str())
@@ -341,43 +528,94 @@ impl<'d> Candidates<'d> {
             .into_iter()
             .flatten()
             .filter(|debit| debit.amount > Decimal::ZERO && debit.amount_for(bill).is_none());
-        let converted =
-            converted.filter_map(|debit| fit(debt, None, debit, false)).filter(|(_, distance)| *distance <= NEAR_DAYS);
-        claims.extend(converted.map(|(by, distance)| (Settlement { is_guess: true, ..by }, distance)));
+        let converted = converted
+            .filter_map(|debit| fit(debt, None, debit, false))
+            .filter(|(_, distance)| *distance <= NEAR_DAYS);
+        claims.extend(converted.map(|(by, distance)| {
+            (
+                Settlement {
+                    is_guess: true,
+                    ..by
+                },
+                distance,
+            )
+        }));
         claims
     }
 
     /// The payments or refunds of exactly what is left of a debt, which its company got or made.
     fn rests(&self, debt: &Debt, left: Decimal) -> impl Iterator<Item = &'d Debit> {
-        let (bill, last) = (&debt.bill, debt.papers.iter().filter_map(Document::day).chain(debt.bill.due).max());
-        self.by_amount.get(&left).into_iter().flatten().copied().filter(move |debit| {
-            let quotes = debt.references().any(|(reference, _)| debit.quotes.contains(&reference));
-            let is_in_time = debt.since.zip(last).is_some_and(|(first, last)| {
-                days_between(debit.day, first) <= EARLY_DAYS && (quotes || days_between(last, debit.day) <= LATE_DAYS)
-            });
-            is_in_time
-                && debit.amount_for(bill) == Some(left)
-                && (quotes && left < Decimal::ZERO || debit.went_to(bill) || debit.is_to_company_of(bill))
-        })
+        let (bill, last) = (
+            &debt.bill,
+            debt.papers
+                .iter()
+                .filter_map(Document::day)
+                .chain(debt.bill.due)
+                .max(),
+        );
+        self.by_amount
+            .get(&left)
+            .into_iter()
+            .flatten()
+            .copied()
+            .filter(move |debit| {
+                let quotes = debt
+                    .references()
+                    .any(|(reference, _)| debit.quotes.contains(&reference));
+                let is_in_time = debt.since.zip(last).is_some_and(|(first, last)| {
+                    days_between(debit.day, first) <= EARLY_DAYS
+                        && (quotes || days_between(last, debit.day) <= LATE_DAYS)
+                });
+                is_in_time
+                    && debit.amount_for(bill) == Some(left)
+                    && (quotes && left < Decimal::ZERO
+                        || debit.went_to(bill)
+                        || debit.is_to_company_of(bill))
+            })
     }
 }
 
-/// Whether a bill's number singles out one payment. A customer number stands in the label of every month.
+/// Whether a bill's number singles out one payment. A customer number stands in the label of every
+/// month.
 fn singles_out(reference: &str, alike: &[&Debit]) -> bool {
-    reference.len() >= REFERENCE_MIN && alike.iter().filter(|debit| debit.label.contains(reference)).count() == 1
+    reference.len() >= REFERENCE_MIN
+        && alike
+            .iter()
+            .filter(|debit| debit.label.contains(reference))
+            .count()
+            == 1
 }
 
-/// Whether a payment of a debt's amount may have settled it, and by how many days it misses the time to pay.
+/// Whether a payment of a debt's amount may have settled it, and by how many days it misses the
+/// time to pay.
 ///
-/// `is_new` means that the person has paid no company of its name, so the bank may know it by another.
-fn fit<'d>(debt: &Debt, reference: Option<&str>, debit: &'d Debit, is_new: bool) -> Option<(Settlement<'d>, i64)> {
+/// `is_new` means that the person has paid no company of its name, so the bank may know it by
+/// another.
+fn fit<'d>(
+    debt: &Debt,
+    reference: Option<&str>,
+    debit: &'d Debit,
+    is_new: bool,
+) -> Option<(Settlement<'d>, i64)> {
     let (bill, first) = (&debt.bill, debt.since?);
-    let last = debt.papers.iter().filter_map(Document::day).chain(bill.due).max().unwrap_or(first);
-    let (early, late) = (days_between(debit.day, first), days_between(last, debit.day));
-    let is_offered = || is_new && late.abs() <= NEAR_DAYS || bill.namesakes().contains(&debit.company_id);
+    let last = debt
+        .papers
+        .iter()
+        .filter_map(Document::day)
+        .chain(bill.due)
+        .max()
+        .unwrap_or(first);
+    let (early, late) = (
+        days_between(debit.day, first),
+        days_between(last, debit.day),
+    );
+    let is_offered =
+        || is_new && late.abs() <= NEAR_DAYS || bill.namesakes().contains(&debit.company_id);
     let evidence = match () {
         () if early > EARLY_DAYS => return None,
-        () if reference.is_some_and(|reference| debit.label.contains(reference)) => Evidence::Reference,
+        () if reference.is_some_and(|reference| debit.label.contains(reference)) => {
+            Evidence::Reference
+        }
         () if late > LATE_DAYS => return None,
         () if debit.went_to(bill) => Evidence::Account,
         () if debit.is_to_company_of(bill) => Evidence::Company,
@@ -386,7 +624,16 @@ fn fit<'d>(debt: &Debt, reference: Option<&str>, debit: &'d Debit, is_new: bool)
         () => Evidence::Nothing,
     };
     // A payment from before the bill may be that of the month before.
-    let is_guess =
-        evidence == Evidence::Nothing || debit.went_elsewhere(bill) || early > 0 && evidence != Evidence::Reference;
-    Some((Settlement { debit, evidence, is_guess, is_whole: true }, early.max(late).max(0)))
+    let is_guess = evidence == Evidence::Nothing
+        || debit.went_elsewhere(bill)
+        || early > 0 && evidence != Evidence::Reference;
+    Some((
+        Settlement {
+            debit,
+            evidence,
+            is_guess,
+            is_whole: true,
+        },
+        early.max(late).max(0),
+    ))
 }

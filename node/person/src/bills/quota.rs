@@ -1,16 +1,22 @@
 //! Limits what mail can store, so that nobody can fill the disk by writing to the person.
 //!
-//! What is used is counted from the documents themselves. So removing some makes room, and so does confirming or paying
-//! a sender.
+//! What is used is counted from the documents themselves. So removing some makes room, and so does
+//! confirming or paying a sender.
 
 use std::collections::{HashMap, HashSet};
 
 use super::document::{Document, Origin};
 
 /// For each confirmed sender, and for all unconfirmed ones together.
-const SENDER_MAX: Usage = Usage { bytes: 512 << 20, files: 2_000 };
+const SENDER_MAX: Usage = Usage {
+    bytes: 512 << 20,
+    files: 2_000,
+};
 /// For all senders together that are not trusted.
-const STRANGERS_MAX: Usage = Usage { bytes: 2 << 30, files: 10_000 };
+const STRANGERS_MAX: Usage = Usage {
+    bytes: 2 << 30,
+    files: 10_000,
+};
 
 #[derive(Clone, Copy, Default)]
 struct Usage {
@@ -20,7 +26,10 @@ struct Usage {
 
 impl Usage {
     fn with(self, bytes: u64) -> Self {
-        Self { bytes: self.bytes.saturating_add(bytes), files: self.files + 1 }
+        Self {
+            bytes: self.bytes.saturating_add(bytes),
+            files: self.files + 1,
+        }
     }
 
     fn is_within(self, max: Self) -> bool {
@@ -39,8 +48,14 @@ pub struct Quota {
 impl Quota {
     /// Counts these documents, each with whether it is trusted.
     pub fn of(documents: &[(Document, bool)]) -> Self {
-        let trusted = documents.iter().filter(|(_, is_trusted)| *is_trusted).filter_map(|(one, _)| one.sender());
-        let mut quota = Self { trusted: trusted.map(str::to_owned).collect(), ..Self::default() };
+        let trusted = documents
+            .iter()
+            .filter(|(_, is_trusted)| *is_trusted)
+            .filter_map(|(one, _)| one.sender());
+        let mut quota = Self {
+            trusted: trusted.map(str::to_owned).collect(),
+            ..Self::default()
+        };
         for (document, _) in documents {
             match &document.origin {
                 Origin::Mail(sender) => quota.add(Some(sender), document.bytes),
@@ -52,13 +67,20 @@ impl Quota {
     }
 
     pub fn fits(&self, sender: Option<&str>, bytes: u64) -> bool {
-        let used = self.senders.get(sender.unwrap_or_default()).copied().unwrap_or_default();
+        let used = self
+            .senders
+            .get(sender.unwrap_or_default())
+            .copied()
+            .unwrap_or_default();
         used.with(bytes).is_within(SENDER_MAX)
             && (self.is_trusted(sender) || self.strangers.with(bytes).is_within(STRANGERS_MAX))
     }
 
     pub fn add(&mut self, sender: Option<&str>, bytes: u64) {
-        let used = self.senders.entry(sender.unwrap_or_default().to_owned()).or_default();
+        let used = self
+            .senders
+            .entry(sender.unwrap_or_default().to_owned())
+            .or_default();
         *used = used.with(bytes);
         if !self.is_trusted(sender) {
             self.strangers = self.strangers.with(bytes);

@@ -1,8 +1,8 @@
 //! Routes under `/v1/documents`, which list, correct and confirm documents.
 
 use allod_api::{
-    BillState, ConfirmDocument, CorrectDocument, DOCUMENT_NEW_DAYS, Day, DocumentJson, ID_PREFIX, Items, JoinDocument,
-    ListDocuments, PayDocument, ShowDocument, Subtype,
+    BillState, ConfirmDocument, CorrectDocument, DOCUMENT_NEW_DAYS, Day, DocumentJson, ID_PREFIX,
+    Items, JoinDocument, ListDocuments, PayDocument, ShowDocument, Subtype,
 };
 use allod_app::{
     index::with_index,
@@ -15,13 +15,21 @@ use allod_protocol::model::refusal::Code;
 use super::{corrections, describing, document::Origin, listing, listing::ListedDocument};
 use crate::companies::register::Register;
 
-/// A notice of a higher price is current for this many days, since most come a month before the change.
+/// A notice of a higher price is current for this many days, since most come a month before the
+/// change.
 const NOTICE_DAYS: i64 = 31;
 
 pub fn routes() -> Routes {
     routes!(
         "documents",
-        [list_documents, one_document, correct_document, pay_document, confirm_document, join_document]
+        [
+            list_documents,
+            one_document,
+            correct_document,
+            pay_document,
+            confirm_document,
+            join_document
+        ]
     )
 }
 
@@ -34,8 +42,16 @@ async fn list_documents(api: Api, request: ListDocuments) -> Reply<Items<Documen
         all.retain(|one| ids.contains(&one.document.company_id) || is_its(one));
     }
     all.retain(|ListedDocument { papers, json, .. }| {
-        let days = if json.subtype == Some(Subtype::PriceNotice) { NOTICE_DAYS } else { DOCUMENT_NEW_DAYS };
-        let is_new = papers.iter().any(|paper| paper.received_on().is_some_and(|day| days_between(day, today) <= days));
+        let days = if json.subtype == Some(Subtype::PriceNotice) {
+            NOTICE_DAYS
+        } else {
+            DOCUMENT_NEW_DAYS
+        };
+        let is_new = papers.iter().any(|paper| {
+            paper
+                .received_on()
+                .is_some_and(|day| days_between(day, today) <= days)
+        });
         let is_open = json.waiting || json.state == BillState::Credit;
         json.state == BillState::Due || !is_due && (!is_current || is_new || is_open)
     });
@@ -47,7 +63,10 @@ async fn company_ids(api: &Api, who: &str, all: &[ListedDocument]) -> Reply<Vec<
     match Register::find(api, who).await {
         Ok(entry) => Ok(entry.ids().collect()),
         Err(failure)
-            if failure.code == Code::NotFound && all.iter().any(|one| sellers.contains(&one.document.company_id)) =>
+            if failure.code == Code::NotFound
+                && all
+                    .iter()
+                    .any(|one| sellers.contains(&one.document.company_id)) =>
         {
             Ok(sellers.into())
         }
@@ -64,14 +83,27 @@ async fn shown(api: &Api, id: &str) -> Reply<DocumentJson> {
     let (ListedDocument { document, json, .. }, paper) = listing::one(api, id).await?;
     let record = paper.record();
     let text = with_index(api, move |index| {
-        let lines = index.text(&record, "lines").and_then(|lines| serde_json::from_str::<Vec<String>>(&lines).ok());
-        Vec::from_iter(lines.into_iter().flatten().chain(index.text(&record, "text"))).join("\n")
+        let lines = index
+            .text(&record, "lines")
+            .and_then(|lines| serde_json::from_str::<Vec<String>>(&lines).ok());
+        Vec::from_iter(
+            lines
+                .into_iter()
+                .flatten()
+                .chain(index.text(&record, "text")),
+        )
+        .join("\n")
     });
     let text = crate::non_empty(&allod_formats::text::plain_lines(&text.await?));
     if paper.id == document.id {
         return Ok(DocumentJson { text, ..json });
     }
-    Ok(DocumentJson { text, part_of: Some(json.document), warnings: json.warnings, ..describing::alone(&paper) })
+    Ok(DocumentJson {
+        text,
+        part_of: Some(json.document),
+        warnings: json.warnings,
+        ..describing::alone(&paper)
+    })
 }
 
 async fn correct_document(api: Api, request: CorrectDocument) -> Reply<DocumentJson> {
@@ -92,15 +124,27 @@ async fn pay_document(api: Api, request: PayDocument) -> Reply<DocumentJson> {
 async fn confirm_document(api: Api, request: ConfirmDocument) -> Reply<DocumentJson> {
     let (bill, paper) = listing::one(&api, &request.id).await?;
     // She confirms the accounts that she saw, which for a debt are those of all its papers.
-    corrections::confirm(&api, if paper.id == bill.document.id { &bill.document } else { &paper }, request.undo)
-        .await?;
+    corrections::confirm(
+        &api,
+        if paper.id == bill.document.id {
+            &bill.document
+        } else {
+            &paper
+        },
+        request.undo,
+    )
+    .await?;
     shown(&api, &paper.id).await
 }
 
 async fn join_document(api: Api, request: JoinDocument) -> Reply<DocumentJson> {
     let (_, paper) = listing::one(&api, &request.id).await?;
     let other = match &request.to {
-        Some(other) => Some(listing::one(&api, other.rsplit('/').next().unwrap_or_default()).await?.1),
+        Some(other) => Some(
+            listing::one(&api, other.rsplit('/').next().unwrap_or_default())
+                .await?
+                .1,
+        ),
         None => None,
     };
     corrections::join(&api, &paper, other.as_ref()).await?;

@@ -42,90 +42,219 @@ fn bill(sender: &str, on: i64, account: &str) -> Document {
 }
 
 fn debit(on: i64, company: &str, label: &str) -> Debit {
-    let (record, company_id, label) = (format!("transaction/{on}"), company.to_owned(), label.to_owned());
-    Debit { record, day: day(on), amount: 20.into(), company_id, label, is_transfer: true, ..Debit::default() }
+    let (record, company_id, label) = (
+        format!("transaction/{on}"),
+        company.to_owned(),
+        label.to_owned(),
+    );
+    Debit {
+        record,
+        day: day(on),
+        amount: 20.into(),
+        company_id,
+        label,
+        is_transfer: true,
+        ..Debit::default()
+    }
 }
 
 fn paying(debits: Vec<Debit>) -> PaymentHistory {
-    PaymentHistory { companies: [(COMPANY.to_owned(), BTreeSet::new())].into(), debits, ..PaymentHistory::default() }
+    PaymentHistory {
+        companies: [(COMPANY.to_owned(), BTreeSet::new())].into(),
+        debits,
+        ..PaymentHistory::default()
+    }
 }
 
 fn confirming(bill: &Document) -> Confirmations {
-    Confirmations { confirmed: [(bill.issuer(), bill.account.clone())].into(), ..Confirmations::default() }
+    Confirmations {
+        confirmed: [(bill.issuer(), bill.account.clone())].into(),
+        ..Confirmations::default()
+    }
 }
 
-fn warnings(bills: &[Document], paid: &PaymentHistory, confirmations: &Confirmations) -> Vec<Vec<BillWarning>> {
-    judge(&group(bills.to_vec(), &Joins::default()), paid, confirmations)
-        .into_iter()
-        .map(|verdict| verdict.warnings)
-        .collect()
+fn warnings(
+    bills: &[Document],
+    paid: &PaymentHistory,
+    confirmations: &Confirmations,
+) -> Vec<Vec<BillWarning>> {
+    judge(
+        &group(bills.to_vec(), &Joins::default()),
+        paid,
+        confirmations,
+    )
+    .into_iter()
+    .map(|verdict| verdict.warnings)
+    .collect()
 }
 
 /// The day of each bill's payment, with `?` if it is a guess.
 fn settled(bills: &[Document], debits: Vec<Debit>, confirmations: &Confirmations) -> Vec<String> {
     let paid = paying(debits);
-    let all = judge(&group(bills.to_vec(), &Joins::default()), &paid, confirmations).into_iter();
-    let all = all.map(|verdict| verdict.account.guess.or(verdict.account.payments.first().map(|(by, _)| *by)));
-    let shown =
-        all.map(|by| by.map(|by| by.debit.record.replace("transaction/", "") + ["", "?"][usize::from(by.is_guess)]));
+    let all = judge(
+        &group(bills.to_vec(), &Joins::default()),
+        &paid,
+        confirmations,
+    )
+    .into_iter();
+    let all = all.map(|verdict| {
+        verdict
+            .account
+            .guess
+            .or(verdict.account.payments.first().map(|(by, _)| *by))
+    });
+    let shown = all.map(|by| {
+        by.map(|by| {
+            by.debit.record.replace("transaction/", "") + ["", "?"][usize::from(by.is_guess)]
+        })
+    });
     shown.map(Option::unwrap_or_default).collect()
 }
 
 #[test]
 fn a_look_alike_inherits_nothing_from_a_name_a_copied_bill_or_a_foreseen_amount() {
     let (real, copy) = (bill("ondelle.fr", 0, OURS), bill("ondelle.xyz", 1, OURS));
-    let copy = Document { reference: real.reference.clone(), ..copy };
-    let bills = [real.clone(), copy, bill("ondelle.xyz", 30, ""), bill("ondelle.xyz", 31, HIS)];
+    let copy = Document {
+        reference: real.reference.clone(),
+        ..copy
+    };
+    let bills = [
+        real.clone(),
+        copy,
+        bill("ondelle.xyz", 30, ""),
+        bill("ondelle.xyz", 31, HIS),
+    ];
     let paid = paying(vec![debit(5, COMPANY, "F2027000"), debit(35, COMPANY, "")]);
-    let expected = [vec![], vec![UnknownSender], vec![UnknownSender], vec![UnknownSender, AccountChanged]];
+    let expected = [
+        vec![],
+        vec![UnknownSender],
+        vec![UnknownSender],
+        vec![UnknownSender, AccountChanged],
+    ];
     assert_eq!(warnings(&bills, &paid, &confirming(&real)), expected);
     // Nothing shows which of the two the person answered, so neither gains by it.
-    assert_eq!(warnings(&bills, &paid, &Confirmations::default())[..2], [[UnknownSender], [UnknownSender]]);
-    assert_eq!(warnings(&bills[..1], &paid, &Confirmations::default()), [[]]);
-    assert_eq!(settled(&bills, paid.debits, &Confirmations::default()), ["5", "5?", "", "35?"]);
+    assert_eq!(
+        warnings(&bills, &paid, &Confirmations::default())[..2],
+        [[UnknownSender], [UnknownSender]]
+    );
+    assert_eq!(
+        warnings(&bills[..1], &paid, &Confirmations::default()),
+        [[]]
+    );
+    assert_eq!(
+        settled(&bills, paid.debits, &Confirmations::default()),
+        ["5", "5?", "", "35?"]
+    );
 
     // He is no better off where the real company never writes.
-    let mut paid = paying(vec![debit(35, COMPANY, &format!("KUNDE123456 {OURS}")), debit(65, COMPANY, "KUNDE123456")]);
+    let mut paid = paying(vec![
+        debit(35, COMPANY, &format!("KUNDE123456 {OURS}")),
+        debit(65, COMPANY, "KUNDE123456"),
+    ]);
     paid.accounts.insert(OURS.to_owned(), day(5));
-    let alone = Document { reference: "Kunde 123456".to_owned(), ..bill("ondelle.xyz", 30, OURS) };
-    assert_eq!(warnings(&[alone], &paid, &Confirmations::default()), [[UnknownSender]]);
-    let foreseen = Document { reference: "ECH/050227".to_owned(), ..bill("ondelle.xyz", 30, "") };
-    let debited = Debit { is_transfer: false, ..debit(35, COMPANY, "PRLVONDELLEECH050227") };
-    assert_eq!(warnings(&[foreseen], &paying(vec![debited]), &Confirmations::default()), [[UnknownSender]]);
-    let late_copy = Document { received: bills[2].received, ..bill("ondelle.xyz", 0, "") };
+    let alone = Document {
+        reference: "Kunde 123456".to_owned(),
+        ..bill("ondelle.xyz", 30, OURS)
+    };
     assert_eq!(
-        warnings(&[late_copy], &paying(vec![debit(5, COMPANY, "F2027000")]), &Confirmations::default()),
+        warnings(&[alone], &paid, &Confirmations::default()),
+        [[UnknownSender]]
+    );
+    let foreseen = Document {
+        reference: "ECH/050227".to_owned(),
+        ..bill("ondelle.xyz", 30, "")
+    };
+    let debited = Debit {
+        is_transfer: false,
+        ..debit(35, COMPANY, "PRLVONDELLEECH050227")
+    };
+    assert_eq!(
+        warnings(
+            &[foreseen],
+            &paying(vec![debited]),
+            &Confirmations::default()
+        ),
+        [[UnknownSender]]
+    );
+    let late_copy = Document {
+        received: bills[2].received,
+        ..bill("ondelle.xyz", 0, "")
+    };
+    assert_eq!(
+        warnings(
+            &[late_copy],
+            &paying(vec![debit(5, COMPANY, "F2027000")]),
+            &Confirmations::default()
+        ),
         [[UnknownSender]]
     );
 }
 
 #[test]
 fn a_new_account_stays_marked_however_often_it_is_repeated_or_backdated() {
-    let backdated = Document { date: Some(day(-400)), ..bill("ondelle.fr", 31, HIS) };
-    let bills = [backdated, bill("ondelle.fr", 30, HIS), bill("ondelle.fr", 0, OURS), bill("ondelle.fr", 60, OURS)];
+    let backdated = Document {
+        date: Some(day(-400)),
+        ..bill("ondelle.fr", 31, HIS)
+    };
+    let bills = [
+        backdated,
+        bill("ondelle.fr", 30, HIS),
+        bill("ondelle.fr", 0, OURS),
+        bill("ondelle.fr", 60, OURS),
+    ];
     let (paid, mut confirmations) = (PaymentHistory::default(), confirming(&bills[2]));
-    assert_eq!(warnings(&bills, &paid, &confirmations), [vec![AccountChanged], vec![AccountChanged], vec![], vec![]]);
-    confirmations.confirmed.insert((bills[0].issuer(), HIS.to_owned()));
+    assert_eq!(
+        warnings(&bills, &paid, &confirmations),
+        [vec![AccountChanged], vec![AccountChanged], vec![], vec![]]
+    );
+    confirmations
+        .confirmed
+        .insert((bills[0].issuer(), HIS.to_owned()));
     assert!(warnings(&bills, &paid, &confirmations).concat().is_empty());
 
     let debited = [bill("ondelle.fr", 0, ""), bill("ondelle.fr", 30, HIS)];
-    assert_eq!(warnings(&debited, &paid, &confirming(&debited[0])), [vec![], vec![AccountChanged]]);
+    assert_eq!(
+        warnings(&debited, &paid, &confirming(&debited[0])),
+        [vec![], vec![AccountChanged]]
+    );
     let mut paid = paying(Vec::new());
     paid.brands.insert("ondelle.fr".to_owned());
-    paid.companies.insert(COMPANY.to_owned(), [OURS.to_owned()].into());
-    assert_eq!(warnings(&debited[1..], &paid, &Confirmations::default()), [[AccountChanged]]);
-    let files =
-        [OURS, HIS].map(|account| Document { origin: Origin::File, received: None, ..bill(account, 0, account) });
-    assert_eq!(warnings(&files, &paying(Vec::new()), &Confirmations::default()), [[AccountChanged], [AccountChanged]]);
+    paid.companies
+        .insert(COMPANY.to_owned(), [OURS.to_owned()].into());
+    assert_eq!(
+        warnings(&debited[1..], &paid, &Confirmations::default()),
+        [[AccountChanged]]
+    );
+    let files = [OURS, HIS].map(|account| Document {
+        origin: Origin::File,
+        received: None,
+        ..bill(account, 0, account)
+    });
+    assert_eq!(
+        warnings(&files, &paying(Vec::new()), &Confirmations::default()),
+        [[AccountChanged], [AccountChanged]]
+    );
 }
 
 #[test]
 fn confirming_a_bill_vouches_for_nobody_who_can_borrow_its_sender() {
-    let unconfirmed = |on| Document { origin: Origin::Unconfirmed, ..bill("", on, OURS) };
+    let unconfirmed = |on| Document {
+        origin: Origin::Unconfirmed,
+        ..bill("", on, OURS)
+    };
     let (bills, paid) = ([unconfirmed(0), unconfirmed(1)], PaymentHistory::default());
-    assert_eq!(warnings(&bills, &paid, &confirming(&bills[0])), [vec![], vec![UnconfirmedSender]]);
-    let bills = [(0, OURS), (30, OURS), (31, ""), (32, HIS)].map(|(on, to)| bill("ondelle via @sendgrid.net", on, to));
-    let expected = [vec![], vec![], vec![NeverPaid], vec![NeverPaid, AccountChanged]];
+    assert_eq!(
+        warnings(&bills, &paid, &confirming(&bills[0])),
+        [vec![], vec![UnconfirmedSender]]
+    );
+    let bills = [(0, OURS), (30, OURS), (31, ""), (32, HIS)]
+        .map(|(on, to)| bill("ondelle via @sendgrid.net", on, to));
+    let expected = [
+        vec![],
+        vec![],
+        vec![NeverPaid],
+        vec![NeverPaid, AccountChanged],
+    ];
     assert_eq!(warnings(&bills, &paid, &confirming(&bills[0])), expected);
 }
 
@@ -133,26 +262,73 @@ fn confirming_a_bill_vouches_for_nobody_who_can_borrow_its_sender() {
 fn paying_a_new_account_after_its_bill_came_vouches_for_that_account_alone() {
     let mut paid = paying(vec![debit(5, COMPANY, OURS)]);
     paid.accounts.insert(OURS.to_owned(), day(5));
-    let bills = [bill("ondelle.fr", 0, OURS), bill("ondelle.fr", 30, OURS), bill("ondelle.fr", 60, "")];
-    assert_eq!(warnings(&bills, &paid, &Confirmations::default()), [vec![], vec![], vec![UnknownSender]]);
+    let bills = [
+        bill("ondelle.fr", 0, OURS),
+        bill("ondelle.fr", 30, OURS),
+        bill("ondelle.fr", 60, ""),
+    ];
+    assert_eq!(
+        warnings(&bills, &paid, &Confirmations::default()),
+        [vec![], vec![], vec![UnknownSender]]
+    );
 }
 
 #[test]
 fn a_payment_settles_one_bill_and_an_amount_alone_is_a_guess() {
-    let (mut bills, mut confirmations) = ([0, 30, 60].map(|on| bill("ondelle.fr", on, "")), Confirmations::default());
-    assert_eq!(settled(&bills, vec![debit(33, COMPANY, "")], &confirmations), ["", "33", ""]);
-    assert_eq!(settled(&bills, vec![debit(33, "", "F2027000")], &confirmations), ["33", "", ""]);
-    assert_eq!(settled(&bills, vec![debit(28, COMPANY, ""), debit(62, "", "")], &confirmations), ["28", "", "62?"]);
-    assert_eq!(settled(&bills[1..], vec![debit(28, COMPANY, "")], &confirmations), ["28?", ""]);
-    let in_dollars = Debit { currency: "USD".to_owned(), ..debit(33, COMPANY, "") };
-    assert_eq!(settled(&bills, vec![in_dollars, debit(200, COMPANY, "")], &confirmations), ["", "33?", ""]);
+    let (mut bills, mut confirmations) = (
+        [0, 30, 60].map(|on| bill("ondelle.fr", on, "")),
+        Confirmations::default(),
+    );
+    assert_eq!(
+        settled(&bills, vec![debit(33, COMPANY, "")], &confirmations),
+        ["", "33", ""]
+    );
+    assert_eq!(
+        settled(&bills, vec![debit(33, "", "F2027000")], &confirmations),
+        ["33", "", ""]
+    );
+    assert_eq!(
+        settled(
+            &bills,
+            vec![debit(28, COMPANY, ""), debit(62, "", "")],
+            &confirmations
+        ),
+        ["28", "", "62?"]
+    );
+    assert_eq!(
+        settled(&bills[1..], vec![debit(28, COMPANY, "")], &confirmations),
+        ["28?", ""]
+    );
+    let in_dollars = Debit {
+        currency: "USD".to_owned(),
+        ..debit(33, COMPANY, "")
+    };
+    assert_eq!(
+        settled(
+            &bills,
+            vec![in_dollars, debit(200, COMPANY, "")],
+            &confirmations
+        ),
+        ["", "33?", ""]
+    );
 
     bills[1].paid_by = BY_HAND.to_owned();
-    assert_eq!(settled(&bills, vec![debit(33, COMPANY, "")], &confirmations), ["", "33", ""]);
-    confirmations.not_paid_by.insert((bills[1].id.clone(), "transaction/33".to_owned()));
-    assert_eq!(settled(&bills, vec![debit(33, COMPANY, "")], &confirmations), ["33", "", ""]);
+    assert_eq!(
+        settled(&bills, vec![debit(33, COMPANY, "")], &confirmations),
+        ["", "33", ""]
+    );
+    confirmations
+        .not_paid_by
+        .insert((bills[1].id.clone(), "transaction/33".to_owned()));
+    assert_eq!(
+        settled(&bills, vec![debit(33, COMPANY, "")], &confirmations),
+        ["33", "", ""]
+    );
     bills[2].paid_by = "transaction/33".to_owned();
-    assert_eq!(settled(&bills, vec![debit(33, COMPANY, "")], &confirmations), ["", "", "33"]);
+    assert_eq!(
+        settled(&bills, vec![debit(33, COMPANY, "")], &confirmations),
+        ["", "", "33"]
+    );
 }
 
 #[test]
@@ -164,34 +340,76 @@ fn paying_the_real_bill_neither_settles_its_copy_nor_vouches_for_it() {
         due: Some(day(30)),
         ..bill("ondelle-factures.xyz", 4, accounts)
     };
-    let to_ours = Debit { account: OURS.to_owned(), ..debit(14, "", &format!("{OURS} F2027000")) };
+    let to_ours = Debit {
+        account: OURS.to_owned(),
+        ..debit(14, "", &format!("{OURS} F2027000"))
+    };
     let paid = paying(vec![to_ours.clone()]);
     for accounts in [HIS.to_owned(), format!("{OURS}, {HIS}")] {
         let bills = [copy(&accounts), real.clone()];
-        assert_eq!(settled(&bills, vec![to_ours.clone()], &confirmations), ["", "14"]);
-        assert_eq!(settled(&bills, vec![debit(14, "", "F2027000")], &confirmations), ["", "14"]);
+        assert_eq!(
+            settled(&bills, vec![to_ours.clone()], &confirmations),
+            ["", "14"]
+        );
+        assert_eq!(
+            settled(&bills, vec![debit(14, "", "F2027000")], &confirmations),
+            ["", "14"]
+        );
         assert_eq!(warnings(&bills[..1], &paid, &confirmations), [[LookAlike]]);
     }
-    assert_eq!(warnings(&[copy(HIS), real.clone()], &paid, &confirmations), [vec![LookAlike], vec![]]);
-    assert_eq!(settled(&[copy(HIS)], vec![to_ours], &confirmations), ["14?"]);
-    assert_eq!(settled(&[copy(HIS)], vec![debit(14, COMPANY, "F2027000")], &confirmations), ["14?"]);
-    assert_eq!(warnings(&[copy(HIS)], &paying(vec![debit(14, "", "F2027000")]), &confirmations), [[LookAlike]]);
+    assert_eq!(
+        warnings(&[copy(HIS), real.clone()], &paid, &confirmations),
+        [vec![LookAlike], vec![]]
+    );
+    assert_eq!(
+        settled(&[copy(HIS)], vec![to_ours], &confirmations),
+        ["14?"]
+    );
+    assert_eq!(
+        settled(
+            &[copy(HIS)],
+            vec![debit(14, COMPANY, "F2027000")],
+            &confirmations
+        ),
+        ["14?"]
+    );
+    assert_eq!(
+        warnings(
+            &[copy(HIS)],
+            &paying(vec![debit(14, "", "F2027000")]),
+            &confirmations
+        ),
+        [[LookAlike]]
+    );
 }
 
 #[test]
 fn a_second_account_a_missing_one_and_that_of_a_file_are_marked() {
     let both = format!("{OURS}, {HIS}");
-    let mut bills =
-        [(0, OURS), (1, both.as_str()), (2, HIS), (3, ""), (4, "")].map(|(on, to)| bill("ondelle.fr", on, to));
+    let mut bills = [(0, OURS), (1, both.as_str()), (2, HIS), (3, ""), (4, "")]
+        .map(|(on, to)| bill("ondelle.fr", on, to));
     (bills[2].is_debited, bills[4].is_debited) = (true, true);
     let (paid, mut confirmations) = (paying(Vec::new()), confirming(&bills[0]));
     let marked = vec![AccountChanged];
-    assert_eq!(warnings(&bills, &paid, &confirmations), [vec![], marked.clone(), marked.clone(), marked, vec![]]);
-    confirmations.confirmed.extend([(bills[0].issuer(), both), (bills[0].issuer(), String::new())]);
+    assert_eq!(
+        warnings(&bills, &paid, &confirmations),
+        [vec![], marked.clone(), marked.clone(), marked, vec![]]
+    );
+    confirmations.confirmed.extend([
+        (bills[0].issuer(), both),
+        (bills[0].issuer(), String::new()),
+    ]);
     assert!(warnings(&bills, &paid, &confirmations).concat().is_empty());
 
-    let file = [Document { origin: Origin::File, received: None, ..bill("", 0, HIS) }];
-    assert_eq!(warnings(&file, &paid, &Confirmations::default()), [[UnknownAccount]]);
+    let file = [Document {
+        origin: Origin::File,
+        received: None,
+        ..bill("", 0, HIS)
+    }];
+    assert_eq!(
+        warnings(&file, &paid, &Confirmations::default()),
+        [[UnknownAccount]]
+    );
     assert_eq!(warnings(&file, &paid, &confirming(&file[0])), [[]]);
 }
 
@@ -202,29 +420,64 @@ fn a_name_that_begins_like_an_earlier_sender_is_marked_and_a_new_name_is_not() {
         author: author.to_owned(),
         ..bill(sender, on, "")
     };
-    let bills = [bill("ondelle.fr", 0, ""), named(1, "compta.xyz", "Ondelle SAS"), named(2, "roux.fr", "Roux")];
+    let bills = [
+        bill("ondelle.fr", 0, ""),
+        named(1, "compta.xyz", "Ondelle SAS"),
+        named(2, "roux.fr", "Roux"),
+    ];
     assert_eq!(
-        warnings(&bills, &PaymentHistory::default(), &Confirmations::default()),
+        warnings(
+            &bills,
+            &PaymentHistory::default(),
+            &Confirmations::default()
+        ),
         [[NeverPaid], [LookAlike], [NeverPaid]]
     );
 }
 
 #[test]
 fn a_payment_to_another_company_or_at_a_till_is_not_even_a_guess() {
-    let debits = vec![debit(1, "company/carrefour", ""), Debit { is_at_till: true, ..debit(2, "", "") }];
-    assert_eq!(settled(&[bill("ondelle.fr", 0, "")], debits, &Confirmations::default()), [""]);
+    let debits = vec![
+        debit(1, "company/carrefour", ""),
+        Debit {
+            is_at_till: true,
+            ..debit(2, "", "")
+        },
+    ];
+    assert_eq!(
+        settled(
+            &[bill("ondelle.fr", 0, "")],
+            debits,
+            &Confirmations::default()
+        ),
+        [""]
+    );
 }
 
 #[test]
 fn one_sender_has_a_limit_and_strangers_share_one() {
-    let sent = |sender: &str, mebibytes: u64| Document { bytes: mebibytes << 20, ..bill(sender, 0, "") };
+    let sent = |sender: &str, mebibytes: u64| Document {
+        bytes: mebibytes << 20,
+        ..bill(sender, 0, "")
+    };
     let mut all = vec![(sent("ondelle.fr", 1), true), (sent("a.xyz", 512), false)];
     let fits = |all: &[(Document, bool)]| {
-        [Some("ondelle.fr"), Some("a.xyz"), Some("new.fr"), None].map(|sender| Quota::of(all).fits(sender, 1))
+        [Some("ondelle.fr"), Some("a.xyz"), Some("new.fr"), None]
+            .map(|sender| Quota::of(all).fits(sender, 1))
     };
     assert_eq!(fits(&all), [true, false, true, true]);
-    all.push((Document { origin: Origin::Unconfirmed, ..sent("", 512) }, false));
-    assert_eq!(fits(&all), [true, false, true, false], "unconfirmed mail fills only its own share");
+    all.push((
+        Document {
+            origin: Origin::Unconfirmed,
+            ..sent("", 512)
+        },
+        false,
+    ));
+    assert_eq!(
+        fits(&all),
+        [true, false, true, false],
+        "unconfirmed mail fills only its own share"
+    );
     all.extend([(sent("b.xyz", 512), false), (sent("c.xyz", 512), false)]);
     assert_eq!(fits(&all), [true, false, false, false]);
     all[1].1 = true;
@@ -237,6 +490,9 @@ fn one_sender_has_a_limit_and_strangers_share_one() {
 fn a_known_sender_vouches_for_no_account() {
     let (bills, mut paid) = ([bill("ondelle.fr", 0, HIS)], paying(Vec::new()));
     paid.brands.insert("ondelle.fr".to_owned());
-    assert_eq!(warnings(&bills, &paid, &Confirmations::default()), [[UnknownAccount]]);
+    assert_eq!(
+        warnings(&bills, &paid, &Confirmations::default()),
+        [[UnknownAccount]]
+    );
     assert_eq!(warnings(&bills, &paid, &confirming(&bills[0])), [[]]);
 }

@@ -1,7 +1,7 @@
 //! Reads the boards of standing offers, and caches them in memory with their cursors.
 //!
-//! A market may lie or never end. So each offer is verified, a read stops at its deadline and goes on next time, and a
-//! board that is too large is cut off.
+//! A market may lie or never end. So each offer is verified, a read stops at its deadline and goes
+//! on next time, and a board that is too large is cut off.
 
 use std::{
     collections::{BTreeMap, VecDeque},
@@ -65,7 +65,11 @@ impl Boards {
                 Ok(Ok(page)) => page,
                 Ok(Err(error)) => {
                     // The cursor may be what the client refused, and would be refused forever.
-                    shared.lock().await.cursor.take_if(|_| error == MarketError::NotAMarket);
+                    shared
+                        .lock()
+                        .await
+                        .cursor
+                        .take_if(|_| error == MarketError::NotAMarket);
                     return Err(error);
                 }
                 Err(_) if number == 0 => return Err(MarketError::Unreachable),
@@ -92,14 +96,27 @@ impl Boards {
             .iter()
             .find(|entry| (&entry.0, &entry.1) == (market, board))
             .map(|entry| Arc::clone(&entry.2));
-        let Some(shared) = found else { return Vec::new() };
-        shared.lock().await.offers.values().map(|(offer, _)| Arc::clone(offer)).collect()
+        let Some(shared) = found else {
+            return Vec::new();
+        };
+        shared
+            .lock()
+            .await
+            .offers
+            .values()
+            .map(|(offer, _)| Arc::clone(offer))
+            .collect()
     }
 
     fn entry(&self, market: &MarketUrl, board: &Board) -> Shared {
         let mut all = locked(&self.0);
-        let place = all.iter().position(|entry| (&entry.0, &entry.1) == (market, board));
-        let shared = place.and_then(|place| all.remove(place)).map(|entry| entry.2).unwrap_or_default();
+        let place = all
+            .iter()
+            .position(|entry| (&entry.0, &entry.1) == (market, board));
+        let shared = place
+            .and_then(|place| all.remove(place))
+            .map(|entry| entry.2)
+            .unwrap_or_default();
         all.push_front((market.clone(), board.clone(), Arc::clone(&shared)));
         all.truncate(BOARDS_MAX);
         shared
@@ -114,7 +131,8 @@ struct Cached {
 }
 
 impl Cached {
-    /// Applies one page. If it does not fit, the next read starts over, so that it sees what has ended meanwhile.
+    /// Applies one page. If it does not fit, the next read starts over, so that it sees what has
+    /// ended meanwhile.
     fn take(&mut self, page: BoardPage, board: &Board, now: Timestamp) -> Extent {
         if page.restarted || self.cursor.is_none() {
             self.offers.clear();
@@ -122,12 +140,22 @@ impl Cached {
         for id in &page.gone {
             self.offers.remove(id);
         }
-        self.offers.retain(|_, (signed, _)| signed.offer.until > now);
-        let mut room = BOARD_MAX_BYTES.saturating_sub(self.offers.values().map(|(_, bytes)| bytes).sum());
-        for bytes in page.items.iter().take(PAGE_MAX).filter_map(|item| item.bytes()) {
-            let Ok(Post::Offer(signed)) = Post::read(&bytes) else { continue };
+        self.offers
+            .retain(|_, (signed, _)| signed.offer.until > now);
+        let mut room =
+            BOARD_MAX_BYTES.saturating_sub(self.offers.values().map(|(_, bytes)| bytes).sum());
+        for bytes in page
+            .items
+            .iter()
+            .take(PAGE_MAX)
+            .filter_map(|item| item.bytes())
+        {
+            let Ok(Post::Offer(signed)) = Post::read(&bytes) else {
+                continue;
+            };
             let offer = &signed.offer;
-            let belongs = offer.category == board.category && offer.areas.iter().any(|at| at.overlaps(&board.country));
+            let belongs = offer.category == board.category
+                && offer.areas.iter().any(|at| at.overlaps(&board.country));
             if !belongs || offer.until <= now || offer.is_postdated(now) {
                 continue;
             }
@@ -135,7 +163,14 @@ impl Cached {
                 self.cursor = None;
                 return Extent::Part;
             };
-            if self.offers.insert(HEXLOWER.encode(&Post::id(&bytes)), (signed.into(), bytes.len())).is_none() {
+            if self
+                .offers
+                .insert(
+                    HEXLOWER.encode(&Post::id(&bytes)),
+                    (signed.into(), bytes.len()),
+                )
+                .is_none()
+            {
                 room = left;
             }
         }

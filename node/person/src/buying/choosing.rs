@@ -3,7 +3,8 @@
 use std::{collections::BTreeSet, time::Duration};
 
 use allod_api::{
-    ChoiceJson, ChoicePreviewJson, ChoiceRequest, ChoiceState, FieldJson, MarketUseJson, Time, convert_all, to_texts,
+    ChoiceJson, ChoicePreviewJson, ChoiceRequest, ChoiceState, FieldJson, MarketUseJson, Time,
+    convert_all, to_texts,
 };
 use allod_app::{
     computed,
@@ -58,9 +59,12 @@ fn can_choose(wish: &WishView) -> bool {
     !matches!(wish.state, WishState::Chosen | WishState::Closed)
 }
 
-/// The offer whose id begins like this, and its wish. Markets are asked only if it is not here, as after a restart.
+/// The offer whose id begins like this, and its wish. Markets are asked only if it is not here, as
+/// after a restart.
 async fn find(api: &Api, beginning: &str, wish: Option<String>) -> Reply<(WishView, FoundOffer)> {
-    let missing = || Refusal::NoSuchOffer { id: excerpt(beginning) };
+    let missing = || Refusal::NoSuchOffer {
+        id: excerpt(beginning),
+    };
     OfferId::beginning(beginning).ok_or_else(missing)?;
     let wishes = match wish {
         Some(id) => vec![api.output(Show(id)).await?],
@@ -69,32 +73,63 @@ async fn find(api: &Api, beginning: &str, wish: Option<String>) -> Reply<(WishVi
     let fits = |found: &FoundOffer| found.view.id.long().starts_with(beginning);
     let mut fitting = Vec::new();
     for wish in &wishes {
-        let chosen = wish.deal.iter().map(|deal| FoundOffer { view: deal.offer.clone(), signed: None });
+        let chosen = wish.deal.iter().map(|deal| FoundOffer {
+            view: deal.offer.clone(),
+            signed: None,
+        });
         let mut offers = fetch_offers(api, wish, Contact::Nobody).await?.offers;
         offers.extend(chosen.filter(|_| !can_choose(wish)));
-        fitting.extend(offers.into_iter().filter(fits).map(|found| (wish.clone(), found)));
+        fitting.extend(
+            offers
+                .into_iter()
+                .filter(fits)
+                .map(|found| (wish.clone(), found)),
+        );
     }
     if fitting.is_empty() {
-        // Reading a board tells the market its category, so a mistyped id must not reveal all the user's wishes.
+        // Reading a board tells the market its category, so a mistyped id must not reveal all the
+        // user's wishes.
         let mut asked = wishes.iter().filter(|wish| can_choose(wish)).collect_vec();
         if asked.len() > 1 {
             asked.retain(|wish| wish.published.is_some());
         }
-        let fetched = try_join_all(asked.iter().map(|wish| fetch_offers(api, wish, Contact::Markets))).await?;
+        let fetched = try_join_all(
+            asked
+                .iter()
+                .map(|wish| fetch_offers(api, wish, Contact::Markets)),
+        )
+        .await?;
         for (wish, fetched) in asked.into_iter().zip(fetched) {
-            fitting.extend(fetched.offers.into_iter().filter(fits).map(|found| (wish.clone(), found)));
+            fitting.extend(
+                fetched
+                    .offers
+                    .into_iter()
+                    .filter(fits)
+                    .map(|found| (wish.clone(), found)),
+            );
         }
     }
     if fitting.iter().any(|(wish, _)| can_choose(wish)) {
         fitting.retain(|(wish, _)| can_choose(wish));
     }
     let (wish, found) = fitting.first().cloned().ok_or_else(missing)?;
-    if fitting.iter().any(|(_, other)| other.view.id != found.view.id) {
+    if fitting
+        .iter()
+        .any(|(_, other)| other.view.id != found.view.id)
+    {
         let fits = some_of(fitting.iter().map(|(_, found)| found.view.id.long()));
-        return Err(Refusal::Ambiguous { beginning: beginning.to_owned(), fits }.into());
+        return Err(Refusal::Ambiguous {
+            beginning: beginning.to_owned(),
+            fits,
+        }
+        .into());
     }
     if can_choose(&wish) && fitting.len() > 1 {
-        return Err(NodeRefusal::OfferFitsSeveral { id: found.view.id.long(), wish: wish.id.long() }.into());
+        return Err(NodeRefusal::OfferFitsSeveral {
+            id: found.view.id.long(),
+            wish: wish.id.long(),
+        }
+        .into());
     }
     Ok((wish, found))
 }
@@ -111,16 +146,30 @@ fn to_choose(
     shunned: Vec<MarketUrl>,
 ) -> Reply<ChooseOffer> {
     let board = |signed: &SignedOffer| Picked::Board(Box::new(signed.clone()));
-    let offer = found.signed.as_deref().map_or(Picked::Held(found.view.id), board);
-    let paths = request.only.as_ref().map(|only| only.iter().map(|path| field_path(path)).try_collect());
+    let offer = found
+        .signed
+        .as_deref()
+        .map_or(Picked::Held(found.view.id), board);
+    let paths = request
+        .only
+        .as_ref()
+        .map(|only| only.iter().map(|path| field_path(path)).try_collect());
     let mut only: Option<Vec<FieldPath>> = paths.transpose()?;
     if let Some(only) = &mut only {
-        // The user names a sensitive criterion to allow it, and the engine takes only what the offer asks for.
+        // The user names a sensitive criterion to allow it, and the engine takes only what the
+        // offer asks for.
         let (asks, requires) = (&found.view.offer.asks, &found.view.offer.requires);
-        let is_revealed = |path: &str| is_delicate(path) && requires.iter().any(|one| one.answer == path);
+        let is_revealed =
+            |path: &str| is_delicate(path) && requires.iter().any(|one| one.answer == path);
         only.retain(|path| asks.contains(path) || !is_revealed(&path.to_string()));
     }
-    Ok(ChooseOffer { wish, offer, only, terms: request.terms.clone(), shunned })
+    Ok(ChooseOffer {
+        wish,
+        offer,
+        only,
+        terms: request.terms.clone(),
+        shunned,
+    })
 }
 
 async fn values(api: &Api, lends: &[FieldPath]) -> Reply<Vec<FieldJson>> {
@@ -128,29 +177,49 @@ async fn values(api: &Api, lends: &[FieldPath]) -> Reply<Vec<FieldJson>> {
         return Ok(Vec::new());
     }
     let selectors = Vec::from_iter(lends.iter().cloned().map(Selector::Field));
-    let preview = view::Preview { peer: None, selectors: selectors.clone(), missing: Missing::Skipped };
+    let preview = view::Preview {
+        peer: None,
+        selectors: selectors.clone(),
+        missing: Missing::Skipped,
+    };
     let mut views = api.output(preview).await?;
     computed::preview(api, &selectors, Missing::Skipped, &mut views).await?;
     Ok(convert_all(views))
 }
 
-/// The claim that has to be confirmed. A connected company's offer has none, unless its own web site has denied it.
+/// The claim that has to be confirmed. A connected company's offer has none, unless its own web
+/// site has denied it.
 fn claim(origin: &Origin) -> Option<Claim> {
     match origin {
         Origin::Market { seller, .. } => Some(seller.clone()),
-        Origin::Peer { domain: Some(claim), .. } if matches!(claim.state, State::Denied | State::Gone) => {
-            Some(Claim { domain: claim.domain.clone(), key: claim.key })
-        }
+        Origin::Peer {
+            domain: Some(claim),
+            ..
+        } if matches!(claim.state, State::Denied | State::Gone) => Some(Claim {
+            domain: claim.domain.clone(),
+            key: claim.key,
+        }),
         Origin::Peer { .. } | Origin::Typed { .. } => None,
     }
 }
 
 /// The markets of the user and of the seller that are run by another connected company.
 async fn shunned(api: &Api, origin: &Origin) -> Reply<Vec<(MarketUrl, MarketUseJson)>> {
-    let Origin::Market { seller, markets } = origin else { return Ok(Vec::new()) };
-    let (ours, peers) = (api.output(Markets::List).await?, api.output(command::Peers {}).await?);
-    let all = BTreeSet::from_iter(ours.into_iter().map(|market| market.url).chain(markets.iter().cloned()));
-    let others = all.iter().filter(|url| registered_domain(url.host()) != registered_domain(&seller.domain));
+    let Origin::Market { seller, markets } = origin else {
+        return Ok(Vec::new());
+    };
+    let (ours, peers) = (
+        api.output(Markets::List).await?,
+        api.output(command::Peers {}).await?,
+    );
+    let all = BTreeSet::from_iter(
+        ours.into_iter()
+            .map(|market| market.url)
+            .chain(markets.iter().cloned()),
+    );
+    let others = all
+        .iter()
+        .filter(|url| registered_domain(url.host()) != registered_domain(&seller.domain));
     let each = others.map(|url| (url.clone(), views::market_use(&peers, url)));
     Ok(each.filter(|(_, usage)| usage.peer.is_some()).collect())
 }
@@ -160,38 +229,80 @@ pub async fn preview(api: &Api, id: &str, request: &ChoiceRequest) -> Reply<Choi
     let (wish, found) = find(api, id, request.wish.clone()).await?;
     let (view, id) = (&found.view, found.view.id.long());
     let mut watched = shunned(api, &view.origin).await?;
-    let choice = || to_choose(wish.id, &found, request, watched.iter().map(|(url, _)| url.clone()).collect());
+    let choice = || {
+        to_choose(
+            wish.id,
+            &found,
+            request,
+            watched.iter().map(|(url, _)| url.clone()).collect(),
+        )
+    };
     let (planned, choice) = (wishes::Preview(choice()?), choice()?);
     let (lends, terms, takes_terms, route) = match view.origin {
         // The company of a typed offer is told nothing, so there is nothing to plan.
-        Origin::Typed { is_current: false, .. } if can_choose(&wish) => (Vec::new(), None, None, Route::default()),
+        Origin::Typed {
+            is_current: false, ..
+        } if can_choose(&wish) => (Vec::new(), None, None, Route::default()),
         _ => {
-            let Plan { lends, terms, takes_terms, route } = api.output(planned).await?;
+            let Plan {
+                lends,
+                terms,
+                takes_terms,
+                route,
+            } = api.output(planned).await?;
             let terms = (!lends.is_empty()).then_some(terms);
             (lends, terms, Some(takes_terms), route)
         }
     };
     let others = fetch_offers(api, &wish, Contact::Nobody).await?.offers;
-    let is_metered = is_metered(others.iter().filter(|other| !other.has_ended()).map(|other| &other.view));
+    let is_metered = is_metered(
+        others
+            .iter()
+            .filter(|other| !other.has_ended())
+            .map(|other| &other.view),
+    );
     let (mut offer, _) = Ranker::of(api, &wish).await?.judge(view, is_metered);
     if let Some(failed) = offer.requires.iter().find(|one| !one.met) {
-        return Err(NodeRefusal::NotEligible { answer: failed.answer.clone(), wish: wish.id.long() }.into());
+        return Err(NodeRefusal::NotEligible {
+            answer: failed.answer.clone(),
+            wish: wish.id.long(),
+        }
+        .into());
     }
     offer.takes_terms = takes_terms;
     watched.retain(|(url, _)| route.ours.contains(url) || route.theirs.contains(url));
     let (values, claim) = (values(api, &lends).await?, claim(&view.origin));
     let markets = to_texts(&route.theirs);
-    let those = |is: &dyn Fn(&FieldPath) -> bool| lends.iter().filter(|path| is(path)).map(FieldPath::text).collect();
+    let those = |is: &dyn Fn(&FieldPath) -> bool| {
+        lends
+            .iter()
+            .filter(|path| is(path))
+            .map(FieldPath::text)
+            .collect()
+    };
     let mut json = ChoicePreviewJson {
         wish: wish.id.long(),
-        reveals: offer.requires.iter().filter(|one| !offer.is_typed() && is_delicate(&one.answer)).cloned().collect(),
+        reveals: offer
+            .requires
+            .iter()
+            .filter(|one| !offer.is_typed() && is_delicate(&one.answer))
+            .cloned()
+            .collect(),
         offer,
-        introduced_as: if markets.is_empty() { None } else { Some(api.output(command::Status {}).await?.name) },
+        introduced_as: if markets.is_empty() {
+            None
+        } else {
+            Some(api.output(command::Status {}).await?.name)
+        },
         missing: those(&|path| values.iter().all(|field| field.path != path.text())),
         delicate: those(&|path| Selector::Field(path.clone()).is_delicate()),
         values,
         until: Time(now().after(Duration::from_secs(view.offer.keeps_s))),
-        clauses: terms.iter().flat_map(|terms| &terms.clauses).map(Into::into).collect(),
+        clauses: terms
+            .iter()
+            .flat_map(|terms| &terms.clauses)
+            .map(Into::into)
+            .collect(),
         terms: terms.map(|terms| terms.name),
         site: claim.as_ref().map(|claim| claim.domain.clone()),
         markets,
@@ -199,20 +310,48 @@ pub async fn preview(api: &Api, id: &str, request: &ChoiceRequest) -> Reply<Choi
         digest: String::new(),
     };
     let values = Vec::from_iter(json.values.iter().map(|field| (&field.path, &field.value)));
-    let shown = (id, values, &json.introduced_as, &json.clauses, &json.site, &json.markets, &json.watched);
+    let shown = (
+        id,
+        values,
+        &json.introduced_as,
+        &json.clauses,
+        &json.site,
+        &json.markets,
+        &json.watched,
+    );
     json.digest = views::digest(&shown);
-    Ok(ChoicePreview { wish, found, choice, lends, claim, json })
+    Ok(ChoicePreview {
+        wish,
+        found,
+        choice,
+        lends,
+        claim,
+        json,
+    })
 }
 
 /// Refuses unless the user has seen and allowed everything that would be sent.
 fn check_consent(preview: &ChoicePreviewJson, request: &ChoiceRequest) -> Reply<()> {
     views::check_digest(request.digest.as_deref(), &preview.digest)?;
     if let Some(path) = preview.missing.first() {
-        let how = if path.starts_with("answer/") { "computed" } else { "typed" }.to_owned();
-        return Err(NodeRefusal::OfferAsksMissing { path: path.clone(), how }.into());
+        let how = if path.starts_with("answer/") {
+            "computed"
+        } else {
+            "typed"
+        }
+        .to_owned();
+        return Err(NodeRefusal::OfferAsksMissing {
+            path: path.clone(),
+            how,
+        }
+        .into());
     }
     match preview.delicate.first().filter(|_| request.only.is_none()) {
-        Some(path) => Err(Refusal::OfferAsksDelicate { id: preview.offer.offer.clone(), path: path.clone() }.into()),
+        Some(path) => Err(Refusal::OfferAsksDelicate {
+            id: preview.offer.offer.clone(),
+            path: path.clone(),
+        }
+        .into()),
         None => Ok(()),
     }
 }
@@ -221,35 +360,74 @@ fn check_consent(preview: &ChoicePreviewJson, request: &ChoiceRequest) -> Reply<
 pub async fn accept(api: &Api, id: &str, request: &ChoiceRequest) -> Reply<ChoiceJson> {
     let seen = preview(api, id, request).await?;
     check_consent(&seen.json, request)?;
-    let ChoicePreview { wish, found, claim, json, .. } = seen;
+    let ChoicePreview {
+        wish,
+        found,
+        claim,
+        json,
+        ..
+    } = seen;
     if json.offer.is_typed() {
         switches::begin(api, &wish, Some(found.view.id)).await?;
         market_sync::run_now(api, wish.id, Instant::now() + WAIT_MAX).await?;
-        return views::wish(api, wish).await?.choice.ok_or_else(|| internal("choice"));
+        return views::wish(api, wish)
+            .await?
+            .choice
+            .ok_or_else(|| internal("choice"));
     }
     if found.signed.is_some() {
         let there = fetch_offers(api, &wish, Contact::Markets).await?.offers;
         if there.iter().all(|other| other.view.id != found.view.id) {
-            return Err(NodeRefusal::OfferGone { wish: wish.id.long() }.into());
+            return Err(NodeRefusal::OfferGone {
+                wish: wish.id.long(),
+            }
+            .into());
         }
     }
     if let Some(claim) = claim {
-        match domain_file::fetch(api.system().environment(), &claim).await.0 {
+        match domain_file::fetch(api.system().environment(), &claim)
+            .await
+            .0
+        {
             domain::Found::Named => {}
-            domain::Found::NotNamed => return Err(NodeRefusal::SellerDenied { domain: claim.domain }.into()),
-            domain::Found::NoAnswer => return Err(NodeRefusal::SellerSilent { domain: claim.domain }.into()),
+            domain::Found::NotNamed => {
+                return Err(NodeRefusal::SellerDenied {
+                    domain: claim.domain,
+                }
+                .into());
+            }
+            domain::Found::NoAnswer => {
+                return Err(NodeRefusal::SellerSilent {
+                    domain: claim.domain,
+                }
+                .into());
+            }
         }
     }
     switches::begin(api, &wish, None).await?;
     // Those calls took time, in which a value or the user's terms may have changed.
-    let again = ChoiceRequest { wish: Some(json.wish), digest: Some(json.digest), ..request.clone() };
-    let ChoicePreview { choice, lends, json, .. } = preview(api, &json.offer.offer, &again).await?;
+    let again = ChoiceRequest {
+        wish: Some(json.wish),
+        digest: Some(json.digest),
+        ..request.clone()
+    };
+    let ChoicePreview {
+        choice,
+        lends,
+        json,
+        ..
+    } = preview(api, &json.offer.offer, &again).await?;
     check_consent(&json, &again)?;
-    let answers = computed::leaving(api, &Vec::from_iter(lends.into_iter().map(Selector::Field))).await?;
+    let answers =
+        computed::leaving(api, &Vec::from_iter(lends.into_iter().map(Selector::Field))).await?;
     let end = Instant::now() + WAIT_MAX;
     let (_, peers) = api.run(WithAnswers(answers, choice)).await?;
     let mut choice = outcome(api, wish.id, end).await?;
-    if choice.state == ChoiceState::Lent && peers.iter().any(|peer| peer.because == Some(Hindrance::Offline)) {
+    if choice.state == ChoiceState::Lent
+        && peers
+            .iter()
+            .any(|peer| peer.because == Some(Hindrance::Offline))
+    {
         (choice.state, choice.because) = (ChoiceState::Queued.into(), Some("away".to_owned()));
     }
     Ok(choice)
@@ -264,9 +442,16 @@ async fn outcome(api: &Api, id: IntentId, end: Instant) -> Reply<ChoiceJson> {
             sleep(LOOK_EVERY).await;
             continue;
         }
-        let choice = views::wish(api, wish).await?.choice.ok_or_else(|| internal("choice"))?;
+        let choice = views::wish(api, wish)
+            .await?
+            .choice
+            .ok_or_else(|| internal("choice"))?;
         return match (state, choice.because.clone()) {
-            (Some(DealState::Failed(_)), Some(why)) => Err(NodeRefusal::ChoiceFailed { from: choice.from, why }.into()),
+            (Some(DealState::Failed(_)), Some(why)) => Err(NodeRefusal::ChoiceFailed {
+                from: choice.from,
+                why,
+            }
+            .into()),
             _ => Ok(choice),
         };
     }

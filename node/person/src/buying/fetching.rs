@@ -49,12 +49,15 @@ impl FoundOffer {
         !matches!(self.view.origin, Origin::Typed { .. }) && self.view.offer.until <= now()
     }
 
-    /// What makes two standing offers versions of one. The key is part of it, so that a forgery hides no real offer.
+    /// What makes two standing offers versions of one. The key is part of it, so that a forgery
+    /// hides no real offer.
     fn identity(&self) -> Option<(String, [u8; 32], String)> {
         let (domain, key) = match &self.view.origin {
             _ if self.view.is_quote => return None,
             Origin::Typed { .. } => return None,
-            Origin::Peer { domain, .. } => domain.as_ref().map(|claim| (&claim.domain, claim.key))?,
+            Origin::Peer { domain, .. } => {
+                domain.as_ref().map(|claim| (&claim.domain, claim.key))?
+            }
             Origin::Market { seller, .. } => (&seller.domain, seller.key),
         };
         Some((domain.clone(), key, self.view.offer.name.clone()))
@@ -75,7 +78,11 @@ pub fn is_open(wish: &WishView) -> bool {
 
 /// Waits for markets for at most [`WAIT_MAX`]. None is contacted for a wish that has ended.
 pub async fn fetch_offers(api: &Api, wish: &WishView, contact: Contact) -> Reply<FetchedOffers> {
-    let board = wish.area.as_ref().filter(|_| is_open(wish)).map(|at| Board::of(BoardKind::Offers, wish.category, at));
+    let board = wish
+        .area
+        .as_ref()
+        .filter(|_| is_open(wish))
+        .map(|at| Board::of(BoardKind::Offers, wish.category, at));
     let (mut markets, mut signed) = (Vec::new(), Vec::new());
     if let Some(board) = board {
         let mut ours = views::markets(api).await?;
@@ -90,13 +97,24 @@ pub async fn fetch_offers(api: &Api, wish: &WishView, contact: Contact) -> Reply
         }
     }
     let held = api.output(Offers(wish.id.long())).await?;
-    let mut offers = Vec::from_iter(held.into_iter().map(|view| FoundOffer { view, signed: None }));
+    let mut offers = Vec::from_iter(
+        held.into_iter()
+            .map(|view| FoundOffer { view, signed: None }),
+    );
     offers.extend(viewed(api, wish, signed).await?);
     let mut offers = choosable(api, newest(offers)).await?;
 
     let (blocked, before) = (api.output(Blocked::List).await?, offers.len());
-    offers.retain(|one| one.signed.as_ref().is_none_or(|signed| !Blocked::covers(&blocked, &signed.seller.domain)));
-    Ok(FetchedOffers { blocked: (before - offers.len()) as u64, offers, markets })
+    offers.retain(|one| {
+        one.signed
+            .as_ref()
+            .is_none_or(|signed| !Blocked::covers(&blocked, &signed.seller.domain))
+    });
+    Ok(FetchedOffers {
+        blocked: (before - offers.len()) as u64,
+        offers,
+        markets,
+    })
 }
 
 /// Whether a seller can ask for this: it can be lent, and it reads as what it is.
@@ -105,14 +123,20 @@ fn can_be_asked(path: &FieldPath) -> bool {
     !path.record.kind.is_reserved() && quotable(&written) == written
 }
 
-/// Whether a choice can be left at this market. Plain `http` is local, so it must be one of the user's markets.
+/// Whether a choice can be left at this market. Plain `http` is local, so it must be one of the
+/// user's markets.
 fn can_be_called(market: &MarketUrl, ours: &[String]) -> bool {
     market.as_str().starts_with("https://") || ours.iter().any(|url| url == market.as_str())
 }
 
 /// Leaves out the offers of others that could never be chosen.
 async fn choosable(api: &Api, mut offers: Vec<FoundOffer>) -> Reply<Vec<FoundOffer>> {
-    let ours = Vec::from_iter(views::markets(api).await?.into_iter().map(|(usage, _)| usage.market));
+    let ours = Vec::from_iter(
+        views::markets(api)
+            .await?
+            .into_iter()
+            .map(|(usage, _)| usage.market),
+    );
     let peers = api.output(command::Peers {}).await?;
     let connected = Vec::from_iter(peers.into_iter().filter_map(|peer| Some(peer.domain?.key)));
     offers.retain(|one| {
@@ -130,14 +154,27 @@ async fn choosable(api: &Api, mut offers: Vec<FoundOffer>) -> Reply<Vec<FoundOff
 }
 
 /// Reads the board and the wish's box at each market, and notes what went wrong.
-async fn ask(api: &Api, wish: &WishView, board: &Board, ours: &mut [(MarketUseJson, Option<Client>)]) -> Reply<()> {
+async fn ask(
+    api: &Api,
+    wish: &WishView,
+    board: &Board,
+    ours: &mut [(MarketUseJson, Option<Client>)],
+) -> Reply<()> {
     let (boards, end) = (api.kept::<Boards>(), Instant::now() + WAIT_MAX);
-    let mut asked = Vec::from_iter(ours.iter_mut().filter_map(|(usage, client)| Some((usage, client.as_ref()?))));
-    let reads = join_all(asked.iter().map(|(_, client)| boards.read(client, board, now(), end)));
+    let mut asked = Vec::from_iter(
+        ours.iter_mut()
+            .filter_map(|(usage, client)| Some((usage, client.as_ref()?))),
+    );
+    let reads = join_all(
+        asked
+            .iter()
+            .map(|(_, client)| boards.read(client, board, now(), end)),
+    );
     let (reads, slow) = tokio::join!(reads, market_sync::run_now(api, wish.id, end));
     let (slow, schedule) = (slow?, api.kept::<Schedule>());
     for ((usage, client), read) in asked.iter_mut().zip(reads) {
-        let lacks_quotes = slow.contains(client.url()) || schedule.error(wish.id, client.url(), Work::Read).is_some();
+        let lacks_quotes = slow.contains(client.url())
+            || schedule.error(wish.id, client.url(), Work::Read).is_some();
         let problem = match read {
             Err(error) => Some(problem(&error)),
             Ok(extent) => (extent == Extent::Part || lacks_quotes).then_some("partly"),
@@ -147,30 +184,51 @@ async fn ask(api: &Api, wish: &WishView, board: &Board, ours: &mut [(MarketUseJs
     Ok(())
 }
 
-/// The offers of boards that can be had in the wish's area. None takes terms that the user has removed.
-async fn viewed(api: &Api, wish: &WishView, signed: Vec<Arc<SignedOffer>>) -> Reply<Vec<FoundOffer>> {
+/// The offers of boards that can be had in the wish's area. None takes terms that the user has
+/// removed.
+async fn viewed(
+    api: &Api,
+    wish: &WishView,
+    signed: Vec<Arc<SignedOffer>>,
+) -> Reply<Vec<FoundOffer>> {
     let (mut found, mut terms) = (Vec::new(), BTreeMap::new());
     for signed in signed {
-        if !signed.offer.areas.iter().any(|there| wish.area.as_ref().is_some_and(|here| here.overlaps(there))) {
+        if !signed
+            .offer
+            .areas
+            .iter()
+            .any(|there| wish.area.as_ref().is_some_and(|here| here.overlaps(there)))
+        {
             continue;
         }
         // A stranger can invent purposes, and all unknown ones have the same terms.
         let purpose = &signed.offer.purpose;
         let name = Some(purpose.as_str().to_owned()).filter(|_| purpose.is_known());
         if !terms.contains_key(&name) {
-            let set = api.find(TermsFor { named: wish.terms.clone(), purpose: purpose.clone() }).await?;
+            let set = api
+                .find(TermsFor {
+                    named: wish.terms.clone(),
+                    purpose: purpose.clone(),
+                })
+                .await?;
             terms.insert(name.clone(), set);
         }
-        found.push(FoundOffer { view: OfferView::of_board(&signed, terms[&name].as_ref()), signed: Some(signed) });
+        found.push(FoundOffer {
+            view: OfferView::of_board(&signed, terms[&name].as_ref()),
+            signed: Some(signed),
+        });
     }
     Ok(found)
 }
 
-/// Keeps the newest version of each standing offer. Of two that are equally new the first stays, which is a peer's.
+/// Keeps the newest version of each standing offer. Of two that are equally new the first stays,
+/// which is a peer's.
 fn newest(offers: Vec<FoundOffer>) -> Vec<FoundOffer> {
     let (mut kept, mut places) = (Vec::<FoundOffer>::new(), BTreeMap::new());
     for one in offers {
-        let place = one.identity().map_or(kept.len(), |identity| *places.entry(identity).or_insert(kept.len()));
+        let place = one.identity().map_or(kept.len(), |identity| {
+            *places.entry(identity).or_insert(kept.len())
+        });
         match kept.get_mut(place) {
             Some(known) if known.view.offer.issued < one.view.offer.issued => *known = one,
             Some(_) => {}
@@ -186,7 +244,10 @@ mod tests {
 
     #[test]
     fn a_reserved_or_disguised_path_can_not_be_asked_for() {
-        let can = |text: &str| text.parse::<FieldPath>().is_ok_and(|path| can_be_asked(&path));
+        let can = |text: &str| {
+            text.parse::<FieldPath>()
+                .is_ok_and(|path| can_be_asked(&path))
+        };
         assert!(can("contact/me/name"));
         assert!(!can("intent/i-abc/text"));
         assert!(!can("contact/me\u{202e}/name"));

@@ -12,11 +12,17 @@ use crate::letters::terms::addressed;
 /// Composes the letter, with the clauses of the user's terms if it has any.
 pub async fn write(api: &Api, company: Who, wish: &WishPreviewJson, lang: Lang) -> Reply<Letter> {
     let messages = Messages::of(lang);
-    let day = wish.last_day.parse::<Date>().map(|day| long_date(day, lang)).unwrap_or_default();
+    let day = wish
+        .last_day
+        .parse::<Date>()
+        .map(|day| long_date(day, lang))
+        .unwrap_or_default();
     let category = buying::category(lang, &wish.category);
     let facts = facts!(category = &category, day);
     let word = |part: &str| messages.text(msg!(format!("wishes-letter-{part}"), ..facts));
-    let item = |(name, value): (String, String)| format!("– {name}{}{value}", messages.text("label-colon"));
+    let item = |(name, value): (String, String)| {
+        format!("– {name}{}{value}", messages.text("label-colon"))
+    };
 
     let mut body = vec![
         messages.text("terms-letter-greeting"),
@@ -24,15 +30,27 @@ pub async fn write(api: &Api, company: Who, wish: &WishPreviewJson, lang: Lang) 
         item((messages.text("wishes-column-category"), category)),
         item((word("area"), wish.area.clone())),
     ];
-    body.extend(wish.tells.iter().map(|(path, value)| item(buying::answer(lang, path, value))));
+    body.extend(
+        wish.tells
+            .iter()
+            .map(|(path, value)| item(buying::answer(lang, path, value))),
+    );
     body.extend(wish.says.clone());
     body.push(word("wanted"));
     if !wish.clauses.is_empty() {
         body.push(word("terms"));
-        body.extend(wish.clauses.iter().map(|clause| format!("– {}", clause.said(lang))));
+        body.extend(
+            wish.clauses
+                .iter()
+                .map(|clause| format!("– {}", clause.said(lang))),
+        );
     }
     body.extend([word("only"), messages.text("terms-letter-closing")]);
 
     // A mailbox for privacy requests makes no offers.
-    Ok(Letter { subject: word("subject"), body, ..addressed(api, company.for_a_contract(), lang).await? })
+    Ok(Letter {
+        subject: word("subject"),
+        body,
+        ..addressed(api, company.for_a_contract(), lang).await?
+    })
 }

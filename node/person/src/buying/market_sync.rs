@@ -1,7 +1,9 @@
-//! Runs the engine's pending work at markets: posting wishes and choices, reading quotes, and closing boxes.
+//! Runs the engine's pending work at markets: posting wishes and choices, reading quotes, and
+//! closing boxes.
 //!
-//! What is left to do is durable in the engine, so it goes on after a restart. Memory holds only when each job is
-//! due and why it failed last. One visit at a time goes to a market, so that no box is opened after it was closed.
+//! What is left to do is durable in the engine, so it goes on after a restart. Memory holds only
+//! when each job is due and why it failed last. One visit at a time goes to a market, so that no
+//! box is opened after it was closed.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -52,7 +54,12 @@ const BUSY_PAUSE: Duration = Duration::from_secs(10);
 /// A box holds one page of quotes. A market that sends more is not read to its end.
 const READS_MAX: usize = 4;
 /// The events after which the engine may have new jobs.
-const EVENTS: [&str; 4] = ["intent_changed", "choice_due", "choice_lent", "choice_failed"];
+const EVENTS: [&str; 4] = [
+    "intent_changed",
+    "choice_due",
+    "choice_lent",
+    "choice_failed",
+];
 
 /// One piece of work at a market.
 enum Job {
@@ -74,7 +81,11 @@ type Key = (IntentId, MarketUrl, Work);
 impl Job {
     async fn all(api: &Api) -> Reply<Vec<Self>> {
         let (boxes, choices) = api.output(Errands).await?;
-        Ok(choices.into_iter().map(Self::Choice).chain(boxes.into_iter().map(Self::Box)).collect())
+        Ok(choices
+            .into_iter()
+            .map(Self::Choice)
+            .chain(boxes.into_iter().map(Self::Box))
+            .collect())
     }
 
     fn market(&self) -> &MarketAccess {
@@ -85,9 +96,21 @@ impl Job {
     fn key(&self) -> Key {
         let (wish, work) = match self {
             Self::Choice(choice) => (choice.wish, Work::Choose(Post::id(&choice.post))),
-            Self::Box(WishBox { wish, state: BoxState::ToPost, .. }) => (*wish, Work::Post),
-            Self::Box(WishBox { wish, state: BoxState::ToRead, .. }) => (*wish, Work::Read),
-            Self::Box(WishBox { wish, state: BoxState::ToClose, .. }) => (*wish, Work::Close),
+            Self::Box(WishBox {
+                wish,
+                state: BoxState::ToPost,
+                ..
+            }) => (*wish, Work::Post),
+            Self::Box(WishBox {
+                wish,
+                state: BoxState::ToRead,
+                ..
+            }) => (*wish, Work::Read),
+            Self::Box(WishBox {
+                wish,
+                state: BoxState::ToClose,
+                ..
+            }) => (*wish, Work::Close),
         };
         (wish, self.market().url.clone(), work)
     }
@@ -111,26 +134,45 @@ pub struct Schedule {
 impl Schedule {
     /// Why a job failed when it was last tried.
     pub fn error(&self, wish: IntentId, market: &MarketUrl, work: Work) -> Option<MarketError> {
-        locked(&self.tried).get(&(wish, market.clone(), work))?.error.clone()
+        locked(&self.tried)
+            .get(&(wish, market.clone(), work))?
+            .error
+            .clone()
     }
 
     /// The time until a job is due. One that seems to have been tried in the future is due now.
     fn wait(&self, job: &Job) -> Duration {
         let (tried, now) = (locked(&self.tried), now());
         let last = tried.get(&job.key()).filter(|last| last.at <= now);
-        last.map_or(Duration::ZERO, |last| last.pause.saturating_sub(now.since(last.at)))
+        last.map_or(Duration::ZERO, |last| {
+            last.pause.saturating_sub(now.since(last.at))
+        })
     }
 
     fn note(&self, key: Key, error: Option<MarketError>) {
         let mut tried = locked(&self.tried);
-        let before = tried.get(&key).filter(|last| last.error.is_some()).map_or(Duration::ZERO, |last| last.pause);
+        let before = tried
+            .get(&key)
+            .filter(|last| last.error.is_some())
+            .map_or(Duration::ZERO, |last| last.pause);
         let pause = error.as_ref().map_or(READ_EVERY, |error| {
-            let (first, longest) = if is_refusal(error) { REFUSED_PAUSES } else { SILENT_PAUSES };
+            let (first, longest) = if is_refusal(error) {
+                REFUSED_PAUSES
+            } else {
+                SILENT_PAUSES
+            };
             (before * 2).clamp(first, longest)
         });
         // Only reading is repeated after it has succeeded.
         if error.is_some() || key.2 == Work::Read {
-            tried.insert(key, Attempt { at: now(), pause, error });
+            tried.insert(
+                key,
+                Attempt {
+                    at: now(),
+                    pause,
+                    error,
+                },
+            );
         } else {
             tried.remove(&key);
         }
@@ -161,7 +203,10 @@ pub fn is_refusal(error: &MarketError) -> bool {
 /// The word of [`allod_api::MarketUseJson::problem`].
 pub fn problem(error: &MarketError) -> &'static str {
     match error {
-        MarketError::Refused { code: ProblemCode::Limit, .. } => "limit",
+        MarketError::Refused {
+            code: ProblemCode::Limit,
+            ..
+        } => "limit",
         _ if is_refusal(error) => "refused",
         _ => "unreachable",
     }
@@ -205,14 +250,20 @@ async fn run_due(api: &Api) -> Reply<Duration> {
     let due = jobs.iter().filter(|job| schedule.wait(job).is_zero());
     let markets: BTreeSet<MarketUrl> = due.map(|job| job.market().url.clone()).collect();
     if markets.is_empty() {
-        return Ok(jobs.iter().map(|job| schedule.wait(job)).fold(WAIT_MAX, Duration::min));
+        return Ok(jobs
+            .iter()
+            .map(|job| schedule.wait(job))
+            .fold(WAIT_MAX, Duration::min));
     }
-    let visits = markets.iter().map(|market| async { visit(api, market, None, schedule.turn(market).await).await });
+    let visits = markets
+        .iter()
+        .map(|market| async { visit(api, market, None, schedule.turn(market).await).await });
     join_all(visits).await.into_iter().collect::<Reply<()>>()?;
     Ok(Duration::ZERO)
 }
 
-/// Runs the jobs of one wish now, and waits for them until `end`. Returns the markets that took longer.
+/// Runs the jobs of one wish now, and waits for them until `end`. Returns the markets that took
+/// longer.
 pub async fn run_now(api: &Api, wish: IntentId, end: Instant) -> Reply<Vec<MarketUrl>> {
     let keys = Job::all(api).await?.into_iter().map(|job| job.key());
     let markets: BTreeSet<MarketUrl> = keys.filter(|key| key.0 == wish).map(|key| key.1).collect();
@@ -224,7 +275,8 @@ pub async fn run_now(api: &Api, wish: IntentId, end: Instant) -> Reply<Vec<Marke
     Ok(join_all(visits).await.into_iter().flatten().collect())
 }
 
-/// Runs the jobs of one wish at a market, if its turn comes before `end`. Returns whether they ran to their end.
+/// Runs the jobs of one wish at a market, if its turn comes before `end`. Returns whether they ran
+/// to their end.
 async fn visit_now(api: Api, market: MarketUrl, wish: IntentId, end: Instant) -> bool {
     let (schedule, mut changes) = (api.kept::<Schedule>(), markets::ours::changes(&api));
     let visited = match timeout_at(end, schedule.turn(&market)).await {
@@ -238,12 +290,20 @@ async fn visit_now(api: Api, market: MarketUrl, wish: IntentId, end: Instant) ->
     visited
 }
 
-/// Takes back a wish that every market refused, so that it is not posted after its failure was reported.
+/// Takes back a wish that every market refused, so that it is not posted after its failure was
+/// reported.
 pub async fn unpublish(api: &Api, wish: IntentId, end: Instant) -> Reply<()> {
     let schedule = api.kept::<Schedule>();
-    for one in api.output(Errands).await?.0.into_iter().filter(|one| one.wish == wish) {
+    for one in api
+        .output(Errands)
+        .await?
+        .0
+        .into_iter()
+        .filter(|one| one.wish == wish)
+    {
         let _turn = schedule.turn(&one.market.url).await;
-        api.run(Report::Closed(wish, one.market.url.clone())).await?;
+        api.run(Report::Closed(wish, one.market.url.clone()))
+            .await?;
         // An empty box that stays open harms nobody, and ends by itself.
         let _ = timeout_at(end, api.markets().get(&one.market).close(&one.secret)).await;
     }
@@ -251,14 +311,25 @@ pub async fn unpublish(api: &Api, wish: IntentId, end: Instant) -> Reply<()> {
 }
 
 /// Runs all jobs of one wish at a market, or else those that are due there.
-async fn visit(api: &Api, market: &MarketUrl, wish: Option<IntentId>, _: OwnedMutexGuard<()>) -> Reply<()> {
+async fn visit(
+    api: &Api,
+    market: &MarketUrl,
+    wish: Option<IntentId>,
+    _: OwnedMutexGuard<()>,
+) -> Reply<()> {
     let (schedule, mut is_silent) = (api.kept::<Schedule>(), false);
     for job in Job::all(api).await? {
         let key = job.key();
-        if key.1 != *market || !wish.map_or_else(|| schedule.wait(&job).is_zero(), |wish| wish == key.0) {
+        if key.1 != *market
+            || !wish.map_or_else(|| schedule.wait(&job).is_zero(), |wish| wish == key.0)
+        {
             continue;
         }
-        let outcome = if is_silent { Err(MarketError::Unreachable) } else { run(api, &job).await? };
+        let outcome = if is_silent {
+            Err(MarketError::Unreachable)
+        } else {
+            run(api, &job).await?
+        };
         is_silent = outcome == Err(MarketError::Unreachable);
         schedule.note(key, outcome.err());
     }
@@ -273,16 +344,27 @@ async fn run(api: &Api, job: &Job) -> Outcome {
     match job {
         Job::Choice(ChoicePost { to, post, .. }) => {
             let posted = client.post(*to, post.clone()).await.map(drop);
-            report(api, posted, Report::ChoicePosted(wish, market, Post::id(post))).await
+            report(
+                api,
+                posted,
+                Report::ChoicePosted(wish, market, Post::id(post)),
+            )
+            .await
         }
         Job::Box(one) => match one.state {
             BoxState::ToPost => post(api, &client, one).await,
             BoxState::ToRead => read(api, &client, one).await,
             BoxState::ToClose => {
-                // After its last day a wish ends by itself, so a market that has gone is not tried forever.
+                // After its last day a wish ends by itself, so a market that has gone is not tried
+                // forever.
                 let is_over = matches!(Post::read(&one.post), Ok(Post::Wish(wish)) if wish.need.until() <= now());
                 let closed = client.close(&one.secret).await;
-                report(api, if is_over { Ok(()) } else { closed }, Report::Closed(wish, market)).await
+                report(
+                    api,
+                    if is_over { Ok(()) } else { closed },
+                    Report::Closed(wish, market),
+                )
+                .await
             }
         },
     }
@@ -298,16 +380,27 @@ async fn report(api: &Api, outcome: Result<(), MarketError>, success: Report) ->
 async fn post(api: &Api, client: &Client, one: &WishBox) -> Outcome {
     let posting = async {
         client.open(&one.secret).await?;
-        client.pin(&one.board, one.post.clone(), Some(&one.secret)).await.map(drop)
+        client
+            .pin(&one.board, one.post.clone(), Some(&one.secret))
+            .await
+            .map(drop)
     };
-    report(api, posting.await, Report::Posted(one.wish, one.market.url.clone())).await
+    report(
+        api,
+        posting.await,
+        Report::Posted(one.wish, one.market.url.clone()),
+    )
+    .await
 }
 
 async fn read(api: &Api, client: &Client, one: &WishBox) -> Outcome {
     let (name, market) = (HEXLOWER.encode(&one.secret.name().0), &one.market.url);
     let mut cursor = one.cursor.clone();
     for _ in 0..READS_MAX {
-        let mail = match client.read(&[(one.secret.clone(), cursor)], Duration::ZERO).await {
+        let mail = match client
+            .read(&[(one.secret.clone(), cursor)], Duration::ZERO)
+            .await
+        {
             Ok(mail) => mail,
             Err(error) => return Ok(Err(error)),
         };
@@ -315,10 +408,23 @@ async fn read(api: &Api, client: &Client, one: &WishBox) -> Outcome {
             api.run(Report::Lost(one.wish, market.clone())).await?;
             return post(api, client, one).await;
         }
-        let Some(page) = mail.boxes.into_iter().find(|page| page.name == name) else { break };
-        let posts = page.items.iter().take(PAGE_MAX).filter_map(Item::bytes).collect();
+        let Some(page) = mail.boxes.into_iter().find(|page| page.name == name) else {
+            break;
+        };
+        let posts = page
+            .items
+            .iter()
+            .take(PAGE_MAX)
+            .filter_map(Item::bytes)
+            .collect();
         cursor = Some(page.next).filter(|next| is_cursor(next));
-        api.run(TakeQuotes { wish: one.wish, market: market.clone(), posts, cursor: cursor.clone() }).await?;
+        api.run(TakeQuotes {
+            wish: one.wish,
+            market: market.clone(),
+            posts,
+            cursor: cursor.clone(),
+        })
+        .await?;
     }
     Ok(Ok(()))
 }

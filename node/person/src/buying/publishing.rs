@@ -1,9 +1,11 @@
-//! Sends a wish to markets, to a connected company, or as a letter. Each way begins with its preview.
+//! Sends a wish to markets, to a connected company, or as a letter. Each way begins with its
+//! preview.
 
 use std::time::Duration;
 
 use allod_api::{
-    MarketUseJson, SendWish, TellRequest, WishChannel, WishJson, WishPreviewJson, WishSentJson, needs_letter, told,
+    MarketUseJson, SendWish, TellRequest, WishChannel, WishJson, WishPreviewJson, WishSentJson,
+    needs_letter, told,
 };
 use allod_app::{
     computed,
@@ -51,9 +53,17 @@ async fn tells(api: &Api, paths: &[String]) -> Reply<MonthlyAnswers> {
     let mut selectors = Vec::new();
     for path in paths {
         match ComputedAnswer::parse(path) {
-            None => return Err(Refusal::NoSuchAnswer { path: excerpt(path) }.into()),
+            None => {
+                return Err(Refusal::NoSuchAnswer {
+                    path: excerpt(path),
+                }
+                .into());
+            }
             Some(answer) if answer.is_delicate() => {
-                return Err(Refusal::BadTells { most: WISH_ANSWERS_MAX as u64 }.into());
+                return Err(Refusal::BadTells {
+                    most: WISH_ANSWERS_MAX as u64,
+                }
+                .into());
             }
             Some(answer) => selectors.push(answer.selector()),
         }
@@ -64,8 +74,16 @@ async fn tells(api: &Api, paths: &[String]) -> Reply<MonthlyAnswers> {
 /// Runs all local checks. Nothing is sent or stored.
 pub async fn preview(api: &Api, id: String, request: &TellRequest) -> Reply<WishPreview> {
     let wish = api.output(Show(id)).await?;
-    let (answers, says) = (tells(api, &request.tell).await?, request.say.clone().unwrap_or_default());
-    let draft = |peer| Draft { wish: wish.id.long(), peer, tells: answers.values.clone(), says: says.clone() };
+    let (answers, says) = (
+        tells(api, &request.tell).await?,
+        request.say.clone().unwrap_or_default(),
+    );
+    let draft = |peer| Draft {
+        wish: wish.id.long(),
+        peer,
+        tells: answers.values.clone(),
+        says: says.clone(),
+    };
     let company = match &request.who {
         Some(name) => Some(lookup::one(api, name).await?.who),
         None => None,
@@ -86,19 +104,45 @@ pub async fn preview(api: &Api, id: String, request: &TellRequest) -> Reply<Wish
         via: WishChannel::Market.into(),
         category: need.category.as_str().to_owned(),
         area: need.area.to_string(),
-        last_day: known_time(need.until().before(Duration::from_secs(1))).chars().take(10).collect(),
-        tells: need.tells.iter().map(|(answer, value)| (answer.as_str().to_owned(), scalar_to_json(value))).collect(),
+        last_day: known_time(need.until().before(Duration::from_secs(1)))
+            .chars()
+            .take(10)
+            .collect(),
+        tells: need
+            .tells
+            .iter()
+            .map(|(answer, value)| (answer.as_str().to_owned(), scalar_to_json(value)))
+            .collect(),
         says: non_empty(&need.says),
         ..WishPreviewJson::default()
     };
     if let Some(company) = company {
         let purpose = Purpose::parse("CustomerCare").expect("it is in the list of purposes");
-        let set = api.output(TermsFor { named: wish.terms.clone(), purpose }).await?;
+        let set = api
+            .output(TermsFor {
+                named: wish.terms.clone(),
+                purpose,
+            })
+            .await?;
         // The built-in terms describe what Allod does, and mean nothing to a company without it.
-        json.clauses = set.clauses.iter().filter(|_| peer.is_some() || set.name != BUILT_IN).map(Into::into).collect();
-        json.published_at = wish.markets.iter().map(|(market, _)| market.to_string()).collect();
+        json.clauses = set
+            .clauses
+            .iter()
+            .filter(|_| peer.is_some() || set.name != BUILT_IN)
+            .map(Into::into)
+            .collect();
+        json.published_at = wish
+            .markets
+            .iter()
+            .map(|(market, _)| market.to_string())
+            .collect();
         json.to = Some(peer.clone().unwrap_or_else(|| company.company.clone()));
-        json.via = if peer.is_some() { WishChannel::Allod } else { WishChannel::Letter }.into();
+        json.via = if peer.is_some() {
+            WishChannel::Allod
+        } else {
+            WishChannel::Letter
+        }
+        .into();
         if peer.is_none() {
             let lang = Lang::of_locale(request.lang.as_deref().unwrap_or_default());
             json.letter = Some(letter::write(api, company, &json, lang).await?);
@@ -107,20 +151,46 @@ pub async fn preview(api: &Api, id: String, request: &TellRequest) -> Reply<Wish
         json.markets = markets_for(api, &wish).await?;
     }
     json.digest = views::digest(&json);
-    Ok(WishPreview { wish, need, answers, peer, json })
+    Ok(WishPreview {
+        wish,
+        need,
+        answers,
+        peer,
+        json,
+    })
 }
 
-/// The markets that a wish would go to. One that is out already names its markets in its bytes, and keeps them.
+/// The markets that a wish would go to. One that is out already names its markets in its bytes, and
+/// keeps them.
 async fn markets_for(api: &Api, wish: &WishView) -> Reply<Vec<MarketUseJson>> {
     if !wish.markets.is_empty() {
-        return Ok(wish.markets.iter().map(|(market, _)| MarketUseJson::new(market, None)).collect());
+        return Ok(wish
+            .markets
+            .iter()
+            .map(|(market, _)| MarketUseJson::new(market, None))
+            .collect());
     }
-    let markets = Vec::from_iter(views::markets(api).await?.into_iter().map(|(usage, _)| usage));
-    match markets.iter().find(|one| one.problem.is_none()).or(markets.first()) {
+    let markets = Vec::from_iter(
+        views::markets(api)
+            .await?
+            .into_iter()
+            .map(|(usage, _)| usage),
+    );
+    match markets
+        .iter()
+        .find(|one| one.problem.is_none())
+        .or(markets.first())
+    {
         None => Err(Refusal::NoMarketToUse {}.into()),
-        Some(MarketUseJson { market, peer: Some(peer), .. }) => {
-            Err(NodeRefusal::MarketOfPeer { market: market.clone(), peer: peer.clone() }.into())
+        Some(MarketUseJson {
+            market,
+            peer: Some(peer),
+            ..
+        }) => Err(NodeRefusal::MarketOfPeer {
+            market: market.clone(),
+            peer: peer.clone(),
         }
+        .into()),
         Some(_) => Ok(markets),
     }
 }
@@ -132,22 +202,51 @@ async fn as_seen(api: &Api, id: String, request: &TellRequest) -> Reply<WishPrev
     Ok(previewed)
 }
 
-/// Posts a wish at once. If no market answers it stays queued, and if all refuse it stays unpublished.
+/// Posts a wish at once. If no market answers it stays queued, and if all refuse it stays
+/// unpublished.
 pub async fn publish(api: &Api, id: String, request: &TellRequest) -> Reply<WishJson> {
     if request.who.is_some() {
-        return Err(bad_parameter("who", "goes with sending, not with publishing"));
+        return Err(bad_parameter(
+            "who",
+            "goes with sending, not with publishing",
+        ));
     }
-    let WishPreview { wish, need: Need { tells, says, .. }, answers, json, .. } = as_seen(api, id, request).await?;
+    let WishPreview {
+        wish,
+        need: Need { tells, says, .. },
+        answers,
+        json,
+        ..
+    } = as_seen(api, id, request).await?;
     let usable = json.markets.iter().filter(|one| one.problem.is_none());
-    let markets = usable.filter_map(|one| MarketUrl::parse(&one.market)).collect();
-    api.run(WithAnswers(answers, Publish { wish: wish.id.long(), tells, says, markets })).await?;
+    let markets = usable
+        .filter_map(|one| MarketUrl::parse(&one.market))
+        .collect();
+    api.run(WithAnswers(
+        answers,
+        Publish {
+            wish: wish.id.long(),
+            tells,
+            says,
+            markets,
+        },
+    ))
+    .await?;
 
     let end = Instant::now() + WAIT_MAX;
     market_sync::run_now(api, wish.id, end).await?;
-    let (wish, schedule) = (api.output(Show(wish.id.long())).await?, api.kept::<Schedule>());
+    let (wish, schedule) = (
+        api.output(Show(wish.id.long())).await?,
+        api.kept::<Schedule>(),
+    );
     let refusal = |(market, has): &(MarketUrl, bool)| {
-        let error = schedule.error(wish.id, market, Work::Post).filter(|error| !has && is_refusal(error))?;
-        Some(NodeRefusal::WishRefused { market: market.to_string(), problem: market_sync::problem(&error).to_owned() })
+        let error = schedule
+            .error(wish.id, market, Work::Post)
+            .filter(|error| !has && is_refusal(error))?;
+        Some(NodeRefusal::WishRefused {
+            market: market.to_string(),
+            problem: market_sync::problem(&error).to_owned(),
+        })
     };
     let refusals: Option<Vec<_>> = wish.markets.iter().map(refusal).collect();
     if let Some(first) = refusals.into_iter().flatten().next() {
@@ -162,10 +261,33 @@ pub async fn send_wish(api: Api, SendWish { id, body: request }: SendWish) -> Re
     if request.who.is_none() {
         return Err(bad_parameter("who", "is missing"));
     }
-    let WishPreview { wish, need: Need { tells, says, .. }, answers, peer, json } = as_seen(&api, id, &request).await?;
+    let WishPreview {
+        wish,
+        need: Need { tells, says, .. },
+        answers,
+        peer,
+        json,
+    } = as_seen(&api, id, &request).await?;
     let peers = match peer {
-        Some(peer) => api.run(WithAnswers(answers, SendTo { wish: wish.id.long(), peer, tells, says })).await?.1,
+        Some(peer) => {
+            api.run(WithAnswers(
+                answers,
+                SendTo {
+                    wish: wish.id.long(),
+                    peer,
+                    tells,
+                    says,
+                },
+            ))
+            .await?
+            .1
+        }
         None => api.run(Fix(answers)).await?.1,
     };
-    Ok(WishSentJson { via: json.via, files: Vec::new(), told: told(peers), letter: json.letter })
+    Ok(WishSentJson {
+        via: json.via,
+        files: Vec::new(),
+        told: told(peers),
+        letter: json.letter,
+    })
 }

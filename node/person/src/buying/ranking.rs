@@ -3,8 +3,8 @@
 use std::{cmp::Reverse, collections::BTreeMap, sync::Arc};
 
 use allod_api::{
-    CheckedBy, ComparedJson, MonthCostJson, OfferNumber, OfferSource, READING_DAYS_ENOUGH, RequirementJson, TariffJson,
-    TariffRateJson, Time, UsageJson, to_texts,
+    CheckedBy, ComparedJson, MonthCostJson, OfferNumber, OfferSource, READING_DAYS_ENOUGH,
+    RequirementJson, TariffJson, TariffRateJson, Time, UsageJson, to_texts,
 };
 use allod_app::{
     books::books,
@@ -39,7 +39,8 @@ use super::{views, views::is_proven};
 /// The user's data by which offers are priced and ranked.
 pub struct Ranker {
     books: Arc<Books>,
-    /// The yearly kWh that the user typed and the year made of it, while there are too few readings.
+    /// The yearly kWh that the user typed and the year made of it, while there are too few
+    /// readings.
     typed: Option<(u32, Year)>,
     answers: Vec<(ComputedAnswer, Option<Scalar>)>,
     /// The domains and keys that this node has checked.
@@ -59,71 +60,145 @@ pub struct Ranking {
 impl Ranker {
     pub async fn of(api: &Api, wish: &WishView) -> Reply<Self> {
         let peers = api.output(command::Peers {}).await?;
-        let (books, kwh) = (books(api).await?, with_index(api, |index| computed::typed_kwh(index)).await?);
+        let (books, kwh) = (
+            books(api).await?,
+            with_index(api, |index| computed::typed_kwh(index)).await?,
+        );
         let kwh = kwh.filter(|_| books.year().days() < READING_DAYS_ENOUGH);
         Ok(Self {
             books,
             typed: kwh.map(|kwh| (kwh, even_year(api, kwh))),
             answers: computed::current(api).await?,
-            proven: peers.into_iter().filter_map(|peer| peer.domain).filter(is_proven).collect(),
+            proven: peers
+                .into_iter()
+                .filter_map(|peer| peer.domain)
+                .filter(is_proven)
+                .collect(),
             highest: views::highest_price(wish),
             is_for_energy: wish.category == Category::Energy,
         })
     }
 
-    /// Ranks offers against each other. A thousand tariffs take most of a second, so call it where blocking is allowed.
+    /// Ranks offers against each other. A thousand tariffs take most of a second, so call it where
+    /// blocking is allowed.
     pub fn rank(&self, offers: &[OfferView]) -> Ranking {
         let current = offers.iter().find(|view| is_current(view));
         let currency = current.map(|view| &view.offer.price.currency);
-        let currency = currency.or(self.highest.as_ref().map(|most| &most.currency)).or_else(|| commonest(offers));
-        let present = current.and_then(|view| self.cost(&view.offer.price).ok()).map(|cost| cost.total);
+        let currency = currency
+            .or(self.highest.as_ref().map(|most| &most.currency))
+            .or_else(|| commonest(offers));
+        let present = current
+            .and_then(|view| self.cost(&view.offer.price).ok())
+            .map(|cost| cost.total);
         let is_metered = is_metered(offers);
         let judged = offers.iter().zip(twins(offers)).map(|(view, twin)| {
             let (mut json, total) = self.judge(view, is_metered);
             json.same_as = twin.map(|twin| twin.id.long());
             json.other_currency = currency != Some(&view.offer.price.currency);
-            let saves = present.as_ref().zip(total.as_ref()).and_then(|(present, total)| present.minus(total));
-            json.saves = saves.filter(|_| !json.current && !json.omits_kwh).map(Into::into);
+            let saves = present
+                .as_ref()
+                .zip(total.as_ref())
+                .and_then(|(present, total)| present.minus(total));
+            json.saves = saves
+                .filter(|_| !json.current && !json.omits_kwh)
+                .map(Into::into);
             (json, total)
         });
         let ranked = judged.sorted_by_cached_key(|(json, total)| {
-            let price = total.as_ref().map(|total| (total.currency.clone(), total.cents));
-            (!json.eligible, total.is_none(), json.other_currency, price, json.from.clone(), json.offer.clone())
+            let price = total
+                .as_ref()
+                .map(|total| (total.currency.clone(), total.cents));
+            (
+                !json.eligible,
+                total.is_none(),
+                json.other_currency,
+                price,
+                json.from.clone(),
+                json.offer.clone(),
+            )
         });
         let usage = self.usage().filter(|_| is_metered && self.typed.is_none());
-        let typed_kwh = self.typed.as_ref().filter(|_| is_metered).map(|(kwh, _)| u64::from(*kwh));
-        Ranking { items: ranked.map(|(json, _)| json).collect(), currency: currency.cloned(), usage, typed_kwh }
+        let typed_kwh = self
+            .typed
+            .as_ref()
+            .filter(|_| is_metered)
+            .map(|(kwh, _)| u64::from(*kwh));
+        Ranking {
+            items: ranked.map(|(json, _)| json).collect(),
+            currency: currency.cloned(),
+            usage,
+            typed_kwh,
+        }
     }
 
     fn cost(&self, price: &Price) -> Result<Cost, Unpriced> {
-        let Some((_, year)) = &self.typed else { return self.books.cost(price) };
+        let Some((_, year)) = &self.typed else {
+            return self.books.cost(price);
+        };
         // One figure for the year says nothing about its months.
-        tariff::cost(price, year, &self.books.off_peak).map(|cost| Cost { months_cents: Vec::new(), ..cost })
+        tariff::cost(price, year, &self.books.off_peak).map(|cost| Cost {
+            months_cents: Vec::new(),
+            ..cost
+        })
     }
 
     fn usage(&self) -> Option<UsageJson> {
         let year = self.books.year();
         let (from, to) = (month(year.months().first()?), month(year.months().last()?));
-        Some(UsageJson { from, to, days: year.days().into(), kwh: OfferNumber(year.kwh()) })
+        Some(UsageJson {
+            from,
+            to,
+            days: year.days().into(),
+            kwh: OfferNumber(year.kwh()),
+        })
     }
 
-    /// One offer by itself, and its price. `is_metered` is what [`is_metered`] says of the offers beside it.
+    /// One offer by itself, and its price. `is_metered` is what [`is_metered`] says of the offers
+    /// beside it.
     pub fn judge(&self, view: &OfferView, is_metered: bool) -> (ComparedJson, Option<Amount>) {
         let (offer, cost) = (&view.offer, self.cost(&view.offer.price));
-        let (unpriced, cost) = (cost.as_ref().err().map(|why| why.as_str().to_owned()), cost.ok());
+        let (unpriced, cost) = (
+            cost.as_ref().err().map(|why| why.as_str().to_owned()),
+            cost.ok(),
+        );
         let total = cost.as_ref().map(|cost| cost.total.clone());
         let (via, peer, checked_by) = match &view.origin {
             Origin::Typed { .. } => (OfferSource::Typed, None, None),
-            Origin::Peer { peer, domain } => {
-                (OfferSource::Peer, Some(peer), domain.as_ref().is_some_and(is_proven).then_some(CheckedBy::Me))
-            }
+            Origin::Peer { peer, domain } => (
+                OfferSource::Peer,
+                Some(peer),
+                domain
+                    .as_ref()
+                    .is_some_and(is_proven)
+                    .then_some(CheckedBy::Me),
+            ),
             Origin::Market { seller, .. } => {
-                let is_known = self.proven.iter().any(|one| (&one.domain, one.key) == (&seller.domain, seller.key));
-                (OfferSource::Market, None, Some(if is_known { CheckedBy::Me } else { CheckedBy::Market }))
+                let is_known = self
+                    .proven
+                    .iter()
+                    .any(|one| (&one.domain, one.key) == (&seller.domain, seller.key));
+                (
+                    OfferSource::Market,
+                    None,
+                    Some(if is_known {
+                        CheckedBy::Me
+                    } else {
+                        CheckedBy::Market
+                    }),
+                )
             }
         };
-        let requires = Vec::from_iter(offer.requires.iter().map(|one| self.requirement(one, &offer.price.currency)));
-        let spread = if self.typed.is_some() { "typed_usage" } else { "coarse_readings" };
+        let requires = Vec::from_iter(
+            offer
+                .requires
+                .iter()
+                .map(|one| self.requirement(one, &offer.price.currency)),
+        );
+        let spread = if self.typed.is_some() {
+            "typed_usage"
+        } else {
+            "coarse_readings"
+        };
         let reasons = cost.iter().flat_map(|cost| {
             [
                 cost.scaled_from_days.map(|_| "few_days"),
@@ -131,7 +206,11 @@ impl Ranker {
                 cost.has_cut_readings.then_some("cut_readings"),
             ]
         });
-        let room = self.highest.as_ref().zip(total.as_ref()).and_then(|(most, total)| most.minus(total));
+        let room = self
+            .highest
+            .as_ref()
+            .zip(total.as_ref())
+            .and_then(|(most, total)| most.minus(total));
         let is_typed = via == OfferSource::Typed;
         let current = is_current(view);
         let mut json = ComparedJson {
@@ -148,8 +227,15 @@ impl Ranker {
             saves: None,
             estimated: cost.as_ref().is_some_and(Cost::is_estimated),
             estimated_because: to_texts(reasons.flatten()),
-            tariff: stated(&offer.price, tariff::other_zone(&offer.price, self.books.year())),
-            months: cost.iter().filter(|_| offer.price.kwh.is_some()).flat_map(|cost| self.months(cost)).collect(),
+            tariff: stated(
+                &offer.price,
+                tariff::other_zone(&offer.price, self.books.year()),
+            ),
+            months: cost
+                .iter()
+                .filter(|_| offer.price.kwh.is_some())
+                .flat_map(|cost| self.months(cost))
+                .collect(),
             other_currency: false,
             // What the user pays now may be a monthly sum that covers their consumption.
             omits_kwh: self.is_for_energy && is_metered && offer.price.kwh.is_none() && !current,
@@ -157,10 +243,17 @@ impl Ranker {
             over_max: room.is_some_and(|room| room.cents < 0),
             eligible: requires.iter().all(|one| one.met),
             requires,
-            facts: offer.facts.iter().map(|(name, value)| (name.clone(), scalar_to_json(value))).collect(),
+            facts: offer
+                .facts
+                .iter()
+                .map(|(name, value)| (name.clone(), scalar_to_json(value)))
+                .collect(),
             asks: to_texts(&offer.asks),
             purpose: offer.purpose.as_str().to_owned(),
-            keeps: offer::write(offer)["keeps"].as_str().unwrap_or_default().to_owned(),
+            keeps: offer::write(offer)["keeps"]
+                .as_str()
+                .unwrap_or_default()
+                .to_owned(),
             takes_terms: (!is_typed).then_some(view.takes_terms),
             terms: offer.terms.clone(),
             valid: (!is_typed).then_some(Time(offer.until)),
@@ -172,23 +265,33 @@ impl Ranker {
     }
 
     fn months(&self, cost: &Cost) -> impl Iterator<Item = MonthCostJson> {
-        self.books.year().months().iter().zip(&cost.months_cents).map(|(one, cents)| MonthCostJson {
-            month: month(one),
-            cost: OfferNumber::of_cents(*cents),
-            partial: one.is_partial(),
-        })
+        self.books
+            .year()
+            .months()
+            .iter()
+            .zip(&cost.months_cents)
+            .map(|(one, cents)| MonthCostJson {
+                month: month(one),
+                cost: OfferNumber::of_cents(*cents),
+                partial: one.is_partial(),
+            })
     }
 
     fn requirement(&self, criterion: &Criterion, currency: &str) -> RequirementJson {
         let verdict = tariff::judge(criterion, currency, &self.answers);
-        let own = self.answers.iter().find(|(answer, _)| answer.as_str() == criterion.answer);
+        let own = self
+            .answers
+            .iter()
+            .find(|(answer, _)| answer.as_str() == criterion.answer);
         RequirementJson {
             answer: criterion.answer.clone(),
             met: verdict == Verdict::Met,
             min: criterion.min.map(Into::into),
             max: criterion.max.map(Into::into),
             is: criterion.is.as_ref().map(scalar_to_json),
-            value: own.and_then(|(_, value)| value.as_ref()).map(scalar_to_json),
+            value: own
+                .and_then(|(_, value)| value.as_ref())
+                .map(scalar_to_json),
             because: (verdict != Verdict::Met).then(|| verdict.as_str().to_owned()),
         }
     }
@@ -196,21 +299,42 @@ impl Ranker {
 
 /// The 365 days before this month, each with the same share of a yearly figure.
 fn even_year(api: &Api, kwh: u32) -> Year {
-    let (as_of, kwh) = (computed::as_of(api), Decimal::from(kwh) / Decimal::from(365));
-    let midnight =
-        |back: i32| as_of.start_of(as_of.first.saturating_sub(back.days())).as_millis().cast_signed() / 1_000;
-    let days = (0..=365).rev().map(midnight).tuple_windows().map(|(start_s, end_s)| Reading { start_s, end_s, kwh });
+    let (as_of, kwh) = (
+        computed::as_of(api),
+        Decimal::from(kwh) / Decimal::from(365),
+    );
+    let midnight = |back: i32| {
+        as_of
+            .start_of(as_of.first.saturating_sub(back.days()))
+            .as_millis()
+            .cast_signed()
+            / 1_000
+    };
+    let days = (0..=365)
+        .rev()
+        .map(midnight)
+        .tuple_windows()
+        .map(|(start_s, end_s)| Reading {
+            start_s,
+            end_s,
+            kwh,
+        });
     Year::of(&days.collect_vec(), &api.system().zone())
 }
 
-/// Makes each text that the seller chose [`quotable`], once for the terminal, the page and programs.
+/// Makes each text that the seller chose [`quotable`], once for the terminal, the page and
+/// programs.
 fn clean(json: &mut ComparedJson) {
     let cleaned = |value: &serde_json::Value| match value.as_str() {
         Some(text) => serde_json::Value::String(quotable(text)),
         None => value.clone(),
     };
     json.name = quotable(&json.name);
-    json.facts = json.facts.iter().map(|(name, value)| (quotable(name), cleaned(value))).collect();
+    json.facts = json
+        .facts
+        .iter()
+        .map(|(name, value)| (quotable(name), cleaned(value)))
+        .collect();
     json.terms = json.terms.iter().map(|code| quotable(code)).collect();
     json.tariff.zone = json.tariff.zone.as_deref().map(quotable);
     for one in &mut json.requires {
@@ -221,19 +345,34 @@ fn clean(json: &mut ComparedJson) {
 
 /// Whether this is what the user has now.
 fn is_current(view: &OfferView) -> bool {
-    matches!(view.origin, Origin::Typed { is_current: true, .. })
+    matches!(
+        view.origin,
+        Origin::Typed {
+            is_current: true,
+            ..
+        }
+    )
 }
 
 /// Whether any of these offers has a price per kWh.
 pub fn is_metered<'v>(offers: impl IntoIterator<Item = &'v OfferView>) -> bool {
-    offers.into_iter().any(|view| view.offer.price.kwh.is_some())
+    offers
+        .into_iter()
+        .any(|view| view.offer.price.kwh.is_some())
 }
 
-/// For each offer, the first one before it that says the same. A seller includes its key, so a forgery has no twin.
+/// For each offer, the first one before it that says the same. A seller includes its key, so a
+/// forgery has no twin.
 fn twins(offers: &[OfferView]) -> Vec<Option<&OfferView>> {
     let is_same = |one: &Offer, other: &Offer| {
         (&one.price, &one.facts, &one.asks, &one.purpose, one.keeps_s)
-            == (&other.price, &other.facts, &other.asks, &other.purpose, other.keeps_s)
+            == (
+                &other.price,
+                &other.facts,
+                &other.asks,
+                &other.purpose,
+                other.keeps_s,
+            )
     };
     let mut earlier = BTreeMap::<_, Vec<&OfferView>>::new();
     Vec::from_iter(offers.iter().map(|view| {
@@ -242,8 +381,13 @@ fn twins(offers: &[OfferView]) -> Vec<Option<&OfferView>> {
             Origin::Peer { domain, .. } => domain.as_ref().map(|claim| claim.key),
             Origin::Market { seller, .. } => Some(seller.key),
         };
-        let named = earlier.entry((views::seller(&view.origin), key, &view.offer.name)).or_default();
-        let twin = named.iter().copied().find(|other| is_same(&other.offer, &view.offer));
+        let named = earlier
+            .entry((views::seller(&view.origin), key, &view.offer.name))
+            .or_default();
+        let twin = named
+            .iter()
+            .copied()
+            .find(|other| is_same(&other.offer, &view.offer));
         named.push(view);
         twin
     }))
@@ -255,17 +399,25 @@ fn month(month: &tariff::Month) -> String {
 
 fn commonest(offers: &[OfferView]) -> Option<&String> {
     let counts = offers.iter().counts_by(|view| &view.offer.price.currency);
-    counts.into_iter().max_by_key(|&(currency, count)| (count, Reverse(currency))).map(|(currency, _)| currency)
+    counts
+        .into_iter()
+        .max_by_key(|&(currency, count)| (count, Reverse(currency)))
+        .map(|(currency, _)| currency)
 }
 
 fn stated(price: &Price, zone: Option<&str>) -> TariffJson {
     let time = |minute: u16| format!("{:02}:{:02}", minute / 60, minute % 60);
     let rate = |rate: &Rate| TariffRateJson {
         hours: match rate.hours {
-            Hours::Between { from_minute, to_minute } => format!("{}-{}", time(from_minute), time(to_minute)),
+            Hours::Between {
+                from_minute,
+                to_minute,
+            } => format!("{}-{}", time(from_minute), time(to_minute)),
             Hours::Meter => TariffRateJson::METER.to_owned(),
         },
-        days: (1..=7).filter(|day| rate.days != Rate::EVERY_DAY && rate.days & (1 << (day - 1)) != 0).collect(),
+        days: (1..=7)
+            .filter(|day| rate.days != Rate::EVERY_DAY && rate.days & (1 << (day - 1)) != 0)
+            .collect(),
         kwh: rate.kwh.into(),
     };
     TariffJson {

@@ -1,10 +1,11 @@
 //! The routes for buying.
 
 use allod_api::{
-    AddWish, BlockDomain, BlockedJson, CancelChoice, ChoiceJson, ChoicePreviewJson, ChooseOffer, CloseWish,
-    CompareOffers, ComparisonJson, FollowOffers, FollowedJson, Items, ListBlocked, ListFollowed, ListWishes,
-    NoteSwitch, OfferIdJson, PreviewChoice, PreviewWish, PublishWish, RemoveTypedOffer, ShowWish, TypeOffer,
-    UnblockDomain, UnfollowOffers, WishJson, WishPreviewJson, told,
+    AddWish, BlockDomain, BlockedJson, CancelChoice, ChoiceJson, ChoicePreviewJson, ChooseOffer,
+    CloseWish, CompareOffers, ComparisonJson, FollowOffers, FollowedJson, Items, ListBlocked,
+    ListFollowed, ListWishes, NoteSwitch, OfferIdJson, PreviewChoice, PreviewWish, PublishWish,
+    RemoveTypedOffer, ShowWish, TypeOffer, UnblockDomain, UnfollowOffers, WishJson,
+    WishPreviewJson, told,
 };
 use allod_app::{
     markets::ours::WAIT_MAX,
@@ -84,7 +85,9 @@ const COUNTRIES: &str = "\
     TN TO TR TT TV TW TZ UA UG UM US UY UZ VA VC VE VG VI VN VU WF WS XK YE YT ZA ZM ZW";
 
 fn exists(area: &Area) -> bool {
-    COUNTRIES.split(' ').any(|code| area.as_str().starts_with(code))
+    COUNTRIES
+        .split(' ')
+        .any(|code| area.as_str().starts_with(code))
 }
 
 fn category(word: &str) -> Result<Category, NodeRefusal> {
@@ -92,17 +95,24 @@ fn category(word: &str) -> Result<Category, NodeRefusal> {
 }
 
 fn amount(text: &str) -> Result<Amount, NodeRefusal> {
-    Amount::parse(text).ok_or_else(|| NodeRefusal::BadAmount { text: excerpt(text) })
+    Amount::parse(text).ok_or_else(|| NodeRefusal::BadAmount {
+        text: excerpt(text),
+    })
 }
 
 async fn list_wishes(api: Api, _: ListWishes) -> Reply<Items<WishJson>> {
-    Ok(Items::all(views::wishes(&api, api.output(wishes::List).await?).await?))
+    Ok(Items::all(
+        views::wishes(&api, api.output(wishes::List).await?).await?,
+    ))
 }
 
 async fn add_wish(api: Api, new: AddWish) -> Reply<WishJson> {
     let (category, until) = (category(&new.category)?, read_optional_time(&new.until)?);
     let most = new.max.as_deref().map(amount).transpose()?;
-    let most = most.map(|most| wishes::Amount { value: most.decimal(), currency: most.currency });
+    let most = most.map(|most| wishes::Amount {
+        value: most.decimal(),
+        currency: most.currency,
+    });
     let area = match new.area {
         Some(area) => Area::parse(area.trim()),
         None => {
@@ -111,7 +121,16 @@ async fn add_wish(api: Api, new: AddWish) -> Reply<WishJson> {
         }
     };
     let area = Some(area.filter(exists).ok_or(NodeRefusal::BadArea {})?);
-    let wish = api.output(wishes::Add { text: new.text, category, area, most, until, terms: new.terms }).await?;
+    let wish = api
+        .output(wishes::Add {
+            text: new.text,
+            category,
+            area,
+            most,
+            until,
+            terms: new.terms,
+        })
+        .await?;
     views::wish(&api, wish).await
 }
 
@@ -134,18 +153,35 @@ async fn note_switch(api: Api, request: NoteSwitch) -> Reply<WishJson> {
 }
 
 async fn preview_wish(api: Api, request: PreviewWish) -> Reply<WishPreviewJson> {
-    Ok(publishing::preview(&api, request.id, &request.body).await?.json)
+    Ok(publishing::preview(&api, request.id, &request.body)
+        .await?
+        .json)
 }
 
 async fn publish_wish(api: Api, request: PublishWish) -> Reply<WishJson> {
-    api.to_its_end(|api| async move { publishing::publish(&api, request.id, &request.body).await }).await
+    api.to_its_end(|api| async move { publishing::publish(&api, request.id, &request.body).await })
+        .await
 }
 
-async fn compare_offers(api: Api, CompareOffers { id, offline }: CompareOffers) -> Reply<ComparisonJson> {
-    let contact = if offline { Contact::Nobody } else { Contact::Markets };
+async fn compare_offers(
+    api: Api,
+    CompareOffers { id, offline }: CompareOffers,
+) -> Reply<ComparisonJson> {
+    let contact = if offline {
+        Contact::Nobody
+    } else {
+        Contact::Markets
+    };
     let wish = api.output(Show(id)).await?;
-    let (fetched, ranker) = tokio::try_join!(fetch_offers(&api, &wish, contact), Ranker::of(&api, &wish))?;
-    let mut offers = Vec::from_iter(fetched.offers.into_iter().filter(|one| !one.has_ended()).map(|one| one.view));
+    let (fetched, ranker) =
+        tokio::try_join!(fetch_offers(&api, &wish, contact), Ranker::of(&api, &wish))?;
+    let mut offers = Vec::from_iter(
+        fetched
+            .offers
+            .into_iter()
+            .filter(|one| !one.has_ended())
+            .map(|one| one.view),
+    );
     // The chosen offer stays listed after its seller withdraws it.
     if let Some(deal) = wish.deal
         && !matches!(deal.state, DealState::Failed(_))
@@ -154,34 +190,72 @@ async fn compare_offers(api: Api, CompareOffers { id, offline }: CompareOffers) 
         offers.push(deal.offer);
     }
     let ranking = tokio::task::spawn_blocking(move || ranker.rank(&offers)).await;
-    let Ranking { items, currency, usage, typed_kwh } = ranking.map_err(|_| internal("comparison"))?;
+    let Ranking {
+        items,
+        currency,
+        usage,
+        typed_kwh,
+    } = ranking.map_err(|_| internal("comparison"))?;
     let wish = views::wish(&api, api.output(Show(wish.id.long())).await?).await?;
-    Ok(ComparisonJson { items, wish, currency, usage, typed_kwh, markets: fetched.markets, blocked: fetched.blocked })
+    Ok(ComparisonJson {
+        items,
+        wish,
+        currency,
+        usage,
+        typed_kwh,
+        markets: fetched.markets,
+        blocked: fetched.blocked,
+    })
 }
 
 async fn type_offer(api: Api, new: TypeOffer) -> Reply<OfferIdJson> {
     let (wish, from) = (api.output(Show(new.id)).await?, new.from.trim().to_owned());
-    let defaults = Defaults { category: Some(wish.category), ..Defaults::default() };
+    let defaults = Defaults {
+        category: Some(wish.category),
+        ..Defaults::default()
+    };
     let offer = match (new.price, new.file) {
         _ if from.is_empty() => {
-            return Err(views::misuse("wishes-from-missing", bad_parameter("from", "is missing")));
+            return Err(views::misuse(
+                "wishes-from-missing",
+                bad_parameter("from", "is missing"),
+            ));
         }
-        (Some(price), None) => offer::from_value(&offer::plain(&from, &amount(&price)?), now(), &defaults)?,
+        (Some(price), None) => {
+            offer::from_value(&offer::plain(&from, &amount(&price)?), now(), &defaults)?
+        }
         (None, Some(file)) => offer::read(file.as_bytes(), now(), &defaults)?,
-        _ => return Err(bad_parameter("price", "is needed, or else file, but not both")),
+        _ => {
+            return Err(bad_parameter(
+                "price",
+                "is needed, or else file, but not both",
+            ));
+        }
     };
-    let id = api.output(AddOffer { wish: wish.id.long(), from, offer, is_current: new.current }).await?;
+    let id = api
+        .output(AddOffer {
+            wish: wish.id.long(),
+            from,
+            offer,
+            is_current: new.current,
+        })
+        .await?;
     Ok(OfferIdJson { offer: id.long() })
 }
 
 async fn remove_typed_offer(api: Api, request: RemoveTypedOffer) -> Reply<OfferIdJson> {
     let (_, offer) = api.output(RemoveOffer(request.offer)).await?;
-    api.change_row(move |all: &mut Switches| all.forget_choice_of(offer)).await?;
-    Ok(OfferIdJson { offer: offer.long() })
+    api.change_row(move |all: &mut Switches| all.forget_choice_of(offer))
+        .await?;
+    Ok(OfferIdJson {
+        offer: offer.long(),
+    })
 }
 
 async fn preview_choice(api: Api, request: PreviewChoice) -> Reply<ChoicePreviewJson> {
-    Ok(choosing::preview(&api, &request.offer, &request.body).await?.json)
+    Ok(choosing::preview(&api, &request.offer, &request.body)
+        .await?
+        .json)
 }
 
 async fn choose_offer(api: Api, request: ChooseOffer) -> Reply<ChoiceJson> {
@@ -190,18 +264,31 @@ async fn choose_offer(api: Api, request: ChooseOffer) -> Reply<ChoiceJson> {
 
 async fn list_blocked(api: Api, _: ListBlocked) -> Reply<Items<BlockedJson>> {
     let domains = api.output(Blocked::List).await?;
-    Ok(domains.into_iter().map(|domain| BlockedJson { domain }).collect())
+    Ok(domains
+        .into_iter()
+        .map(|domain| BlockedJson { domain })
+        .collect())
 }
 
 fn written(name: &str) -> Reply<String> {
-    let bad = || views::misuse("wishes-bad-site", Refusal::BadDomain { name: name.chars().take(253).collect() });
+    let bad = || {
+        views::misuse(
+            "wishes-bad-site",
+            Refusal::BadDomain {
+                name: name.chars().take(253).collect(),
+            },
+        )
+    };
     read_domain(name).ok_or_else(bad)
 }
 
 async fn block_domain(api: Api, request: BlockDomain) -> Reply<BlockedJson> {
     let domain = written(&request.domain)?;
     if registered_domain(&domain).is_none() {
-        return Err(views::misuse("wishes-shared-ending", Refusal::BadDomain { name: domain }));
+        return Err(views::misuse(
+            "wishes-shared-ending",
+            Refusal::BadDomain { name: domain },
+        ));
     }
     api.run(Blocked::Add(domain.clone())).await?;
     Ok(BlockedJson { domain })
@@ -221,16 +308,50 @@ async fn list_followed(api: Api, _: ListFollowed) -> Reply<Items<FollowedJson>> 
 }
 
 async fn follow(api: &Api, name: String, categories: Vec<Category>) -> Reply<FollowedJson> {
-    let peer = api.output(command::Peer { name: lookup::peer(api, name).await? }).await?.peer;
-    let ((), peers) = api.run(Follow { peer: peer.clone(), categories }).await?;
-    let now = api.output(Follows).await?.into_iter().find(|one| one.peer == peer);
-    let now = now.unwrap_or(FollowView { peer, categories: Vec::new(), offers: Vec::new() });
-    Ok(FollowedJson { told: told(peers), ..now.into() })
+    let peer = api
+        .output(command::Peer {
+            name: lookup::peer(api, name).await?,
+        })
+        .await?
+        .peer;
+    let ((), peers) = api
+        .run(Follow {
+            peer: peer.clone(),
+            categories,
+        })
+        .await?;
+    let now = api
+        .output(Follows)
+        .await?
+        .into_iter()
+        .find(|one| one.peer == peer);
+    let now = now.unwrap_or(FollowView {
+        peer,
+        categories: Vec::new(),
+        offers: Vec::new(),
+    });
+    Ok(FollowedJson {
+        told: told(peers),
+        ..now.into()
+    })
 }
 
 async fn follow_offers(api: Api, new: FollowOffers) -> Reply<FollowedJson> {
-    let named: Vec<Category> = new.categories.iter().map(|word| category(word)).try_collect()?;
-    follow(&api, new.name, if named.is_empty() { Category::iter().collect() } else { named }).await
+    let named: Vec<Category> = new
+        .categories
+        .iter()
+        .map(|word| category(word))
+        .try_collect()?;
+    follow(
+        &api,
+        new.name,
+        if named.is_empty() {
+            Category::iter().collect()
+        } else {
+            named
+        },
+    )
+    .await
 }
 
 async fn unfollow_offers(api: Api, UnfollowOffers { name }: UnfollowOffers) -> Reply<FollowedJson> {

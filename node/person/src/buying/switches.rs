@@ -1,12 +1,15 @@
-//! What follows a choice: which contract it replaces, and how far the user has come with the switch.
+//! What follows a choice: which contract it replaces, and how far the user has come with the
+//! switch.
 //!
-//! The engine keeps a choice that a seller is told of. The choice of a typed offer is kept here, since it only closes
-//! the wish. The row holds ids and no names, so it keeps nothing of a company or a payment that is removed.
+//! The engine keeps a choice that a seller is told of. The choice of a typed offer is kept here,
+//! since it only closes the wish. The row holds ids and no names, so it keeps nothing of a company
+//! or a payment that is removed.
 
 use std::collections::BTreeMap;
 
 use allod_api::{
-    ChoiceJson, ChoiceState, ContractJson, Day, NoteSwitch, OldContractJson, SwitchJson, SwitchStage, addressee,
+    ChoiceJson, ChoiceState, ContractJson, Day, NoteSwitch, OldContractJson, SwitchJson,
+    SwitchStage, addressee,
 };
 use allod_app::{
     books::books,
@@ -30,8 +33,14 @@ use serde::{Deserialize, Serialize};
 
 use crate::{companies::lookup, letters::cancellations::Cancellation};
 
-/// In these categories an offer usually replaces a contract. In the others it is more often a purchase.
-const REPLACING: [Category; 4] = [Category::Energy, Category::Phone, Category::Insurance, Category::Bank];
+/// In these categories an offer usually replaces a contract. In the others it is more often a
+/// purchase.
+const REPLACING: [Category; 4] = [
+    Category::Energy,
+    Category::Phone,
+    Category::Insurance,
+    Category::Bank,
+];
 /// An old contract that is paid more than this many days after the choice has not ended.
 const FINAL_BILL_DAYS: i64 = 45;
 
@@ -57,7 +66,8 @@ struct Switch {
 
 #[derive(Clone, Copy, PartialEq, Serialize, Deserialize)]
 enum Old {
-    /// The contract that has the payment with this fingerprint. That outlasts a new name and a new price.
+    /// The contract that has the payment with this fingerprint. That outlasts a new name and a new
+    /// price.
     Paid(u64),
     /// The offer that was typed in as the current one.
     Current,
@@ -69,7 +79,10 @@ impl Old {
     }
 
     fn contract(self, books: &Books) -> Option<&Contract> {
-        books.contracts.iter().find(|contract| records(books, contract).any(|record| Self::of(record) == self))
+        books
+            .contracts
+            .iter()
+            .find(|contract| records(books, contract).any(|record| Self::of(record) == self))
     }
 }
 
@@ -93,74 +106,119 @@ impl Switches {
 
     /// The choice for this wish, if it is of a typed offer.
     pub async fn typed_choice(&self, api: &Api, wish: &WishView) -> Reply<Option<ChoiceJson>> {
-        let Some(id) = self.of(wish).and_then(|switch| switch.typed) else { return Ok(None) };
-        Ok(api.output(Offers(wish.id.long())).await?.into_iter().find_map(|view| match view.origin {
-            Origin::Typed { from, .. } if view.id == id => Some(ChoiceJson {
-                offer: id.long(),
-                state: ChoiceState::Noted.into(),
-                name: view.offer.name,
-                from,
-                peer: None,
-                grant: None,
-                because: None,
-            }),
-            _ => None,
-        }))
+        let Some(id) = self.of(wish).and_then(|switch| switch.typed) else {
+            return Ok(None);
+        };
+        Ok(api
+            .output(Offers(wish.id.long()))
+            .await?
+            .into_iter()
+            .find_map(|view| match view.origin {
+                Origin::Typed { from, .. } if view.id == id => Some(ChoiceJson {
+                    offer: id.long(),
+                    state: ChoiceState::Noted.into(),
+                    name: view.offer.name,
+                    from,
+                    peer: None,
+                    grant: None,
+                    because: None,
+                }),
+                _ => None,
+            }))
     }
 
     /// Describes the switch of a wish, if it has one.
     pub async fn describe(&self, api: &Api, wish: &WishView) -> Reply<Option<SwitchJson>> {
-        let Some(switch) = self.of(wish) else { return Ok(None) };
+        let Some(switch) = self.of(wish) else {
+            return Ok(None);
+        };
         let (old, cancelled) = old_contract(api, wish, &switch).await?.unzip();
         let stage = match (switch.stage(), cancelled.flatten()) {
             (SwitchStage::Confirmed, sent) if sent.is_some() || old.is_none() => SwitchStage::Done,
             // Whoever cancelled before choosing still needs the new contract.
-            (SwitchStage::Chosen, Some(sent)) if wish.ended.is_some_and(|at| Day::of(at) <= sent) => SwitchStage::Done,
+            (SwitchStage::Chosen, Some(sent))
+                if wish.ended.is_some_and(|at| Day::of(at) <= sent) =>
+            {
+                SwitchStage::Done
+            }
             (stage, _) => stage,
         };
-        Ok(Some(SwitchJson { stage: stage.into(), replaces: old }))
+        Ok(Some(SwitchJson {
+            stage: stage.into(),
+            replaces: old,
+        }))
     }
 }
 
 /// The ids of a contract's payments, newest first.
 fn records<'b>(books: &'b Books, contract: &'b Contract) -> impl Iterator<Item = &'b str> {
-    contract.payments.iter().rev().filter_map(|place| Some(&*books.payments.get(*place)?.record))
+    contract
+        .payments
+        .iter()
+        .rev()
+        .filter_map(|place| Some(&*books.payments.get(*place)?.record))
 }
 
 /// The name of the company that the user typed in as the current one, and its ids.
 async fn current_company(api: &Api, wish: &WishView) -> Reply<Option<(String, Vec<String>)>> {
     for view in api.output(Offers(wish.id.long())).await? {
-        if let Origin::Typed { from, is_current: true } = view.origin {
-            let ids = lookup::names(api, &from).await.map_or_else(|_| vec![addressee("", &from)], |(_, ids)| ids);
+        if let Origin::Typed {
+            from,
+            is_current: true,
+        } = view.origin
+        {
+            let ids = lookup::names(api, &from)
+                .await
+                .map_or_else(|_| vec![addressee("", &from)], |(_, ids)| ids);
             return Ok(Some((from, ids)));
         }
     }
     Ok(None)
 }
 
-/// The contract that is replaced, with the day on which it was cancelled. There is none once its payments have stopped.
-async fn old_contract(api: &Api, wish: &WishView, switch: &Switch) -> Reply<Option<(OldContractJson, Option<Day>)>> {
-    let Some(old) = switch.old else { return Ok(None) };
+/// The contract that is replaced, with the day on which it was cancelled. There is none once its
+/// payments have stopped.
+async fn old_contract(
+    api: &Api,
+    wish: &WishView,
+    switch: &Switch,
+) -> Reply<Option<(OldContractJson, Option<Day>)>> {
+    let Some(old) = switch.old else {
+        return Ok(None);
+    };
     let books = books(api).await?;
     let cancellations = Cancellation::all(api, &books).await?;
-    let mut json = OldContractJson { guessed: switch.is_guessed, ..OldContractJson::default() };
+    let mut json = OldContractJson {
+        guessed: switch.is_guessed,
+        ..OldContractJson::default()
+    };
     let cancellation = if old == Old::Current {
-        let Some((company, ids)) = current_company(api, wish).await? else { return Ok(None) };
+        let Some((company, ids)) = current_company(api, wish).await? else {
+            return Ok(None);
+        };
         json.company = company;
         // An earlier cancellation was of another contract, since the user called this one current.
-        cancellations.iter().find(|one| one.went_to(&ids) && Day::of(wish.added) <= one.sent)
+        cancellations
+            .iter()
+            .find(|one| one.went_to(&ids) && Day::of(wish.added) <= one.sent)
     } else {
-        let Some(contract) = old.contract(&books) else { return Ok(None) };
+        let Some(contract) = old.contract(&books) else {
+            return Ok(None);
+        };
         json.company.clone_from(&contract.name);
         json.record = records(&books, contract).next().map(str::to_owned);
-        (json.price, json.currency) = (Some(written(contract.price)), Some(contract.currency.clone()));
+        (json.price, json.currency) = (
+            Some(written(contract.price)),
+            Some(contract.currency.clone()),
+        );
         cancellations.iter().find(|one| one.ends(contract))
     };
     json.cancellation = cancellation.map(|one| one.request.clone());
     Ok(Some((json, cancellation.map(|one| one.sent))))
 }
 
-/// Picks the old contract among those with the current company, or else among those of the wish's category.
+/// Picks the old contract among those with the current company, or else among those of the wish's
+/// category.
 async fn guess(api: &Api, wish: &WishView) -> Reply<Option<Old>> {
     let (books, current) = (books(api).await?, current_company(api, wish).await?);
     let is_alike = |contract: &Contract| contract.category == wish.category.as_str();
@@ -168,25 +226,48 @@ async fn guess(api: &Api, wish: &WishView) -> Reply<Option<Old>> {
         Some((_, ids)) => ids.contains(&addressee("", &contract.name)),
         None => REPLACING.contains(&wish.category) && is_alike(contract),
     });
-    let likeliest = fitting.max_by_key(|one| (is_alike(one), one.rise.map(|(_, since)| since), one.yearly()));
-    let paid = likeliest.and_then(|contract| records(&books, contract).next()).map(Old::of);
+    let likeliest = fitting.max_by_key(|one| {
+        (
+            is_alike(one),
+            one.rise.map(|(_, since)| since),
+            one.yearly(),
+        )
+    });
+    let paid = likeliest
+        .and_then(|contract| records(&books, contract).next())
+        .map(Old::of);
     Ok(paid.or(current.map(|_| Old::Current)))
 }
 
-/// Begins the switch for a choice that is being made. A `typed` offer is chosen by this, which closes the wish.
+/// Begins the switch for a choice that is being made. A `typed` offer is chosen by this, which
+/// closes the wish.
 pub async fn begin(api: &Api, wish: &WishView, typed: Option<OfferId>) -> Reply<()> {
     let (id, old) = (wish.id, guess(api, wish).await?);
     api.step(move |tx| {
         let (kept, key) = (wishes::List.run(tx)?, Key::meta(Switches::NAME));
-        if kept.iter().any(|wish| wish.id == id && matches!(wish.state, WishState::Chosen | WishState::Closed)) {
-            return Err(Refusal::CaseIsOver { id: id.to_string(), verb: "intent".to_owned() }.into());
+        if kept.iter().any(|wish| {
+            wish.id == id && matches!(wish.state, WishState::Chosen | WishState::Closed)
+        }) {
+            return Err(Refusal::CaseIsOver {
+                id: id.to_string(),
+                verb: "intent".to_owned(),
+            }
+            .into());
         }
         if typed.is_some() {
             wishes::Close(id.long()).run(tx)?;
         }
         let mut all: Switches = tx.get(&key)?.unwrap_or_default();
         all.0.retain(|id, _| kept.iter().any(|wish| wish.id == *id));
-        all.0.insert(id, Switch { typed, old, is_guessed: matches!(old, Some(Old::Paid(_))), stage: String::new() });
+        all.0.insert(
+            id,
+            Switch {
+                typed,
+                old,
+                is_guessed: matches!(old, Some(Old::Paid(_))),
+                stage: String::new(),
+            },
+        );
         tx.put(&key, &all);
         Ok(())
     })
@@ -194,18 +275,36 @@ pub async fn begin(api: &Api, wish: &WishView, typed: Option<OfferId>) -> Reply<
 }
 
 /// Stores what the user says of a switch, and returns its wish.
-pub async fn note(api: &Api, NoteSwitch { id, stage, replaces }: NoteSwitch) -> Reply<WishView> {
+pub async fn note(
+    api: &Api,
+    NoteSwitch {
+        id,
+        stage,
+        replaces,
+    }: NoteSwitch,
+) -> Reply<WishView> {
     let wish = api.output(Show(id)).await?;
     if api.row::<Switches>().await?.of(&wish).is_none() {
-        return Err(bad_parameter("id", "names a quote request without a chosen offer"));
+        return Err(bad_parameter(
+            "id",
+            "names a quote request without a chosen offer",
+        ));
     }
-    if stage.as_deref().is_some_and(|word| SwitchStage::parse(word).is_none()) {
-        return Err(bad_parameter("stage", "is not chosen, confirmed, done or dropped"));
+    if stage
+        .as_deref()
+        .is_some_and(|word| SwitchStage::parse(word).is_none())
+    {
+        return Err(bad_parameter(
+            "stage",
+            "is not chosen, confirmed, done or dropped",
+        ));
     }
     let old = match replaces.as_deref() {
         None | Some(OldContractJson::NONE) => None,
         Some(OldContractJson::CURRENT) => Some(Old::Current),
-        Some(record) if Old::of(record).contract(&*books(api).await?).is_some() => Some(Old::of(record)),
+        Some(record) if Old::of(record).contract(&*books(api).await?).is_some() => {
+            Some(Old::of(record))
+        }
         Some(_) => return Err(bad_parameter("replaces", "names no contract")),
     };
     let id = wish.id;
@@ -223,16 +322,32 @@ pub async fn note(api: &Api, NoteSwitch { id, stage, replaces }: NoteSwitch) -> 
 }
 
 /// Marks the contracts that chosen offers replace.
-pub async fn mark_replaced(api: &Api, books: &Books, mut described: Vec<ContractJson>) -> Reply<Vec<ContractJson>> {
+pub async fn mark_replaced(
+    api: &Api,
+    books: &Books,
+    mut described: Vec<ContractJson>,
+) -> Reply<Vec<ContractJson>> {
     let all = api.row::<Switches>().await?;
     if all.0.is_empty() {
         return Ok(described);
     }
     for wish in api.output(wishes::List).await?.iter().rev() {
-        let Some(switch) = all.of(wish).filter(|switch| switch.stage() != SwitchStage::Dropped) else { continue };
-        let Some(contract) = switch.old.and_then(|old| old.contract(books)) else { continue };
+        let Some(switch) = all
+            .of(wish)
+            .filter(|switch| switch.stage() != SwitchStage::Dropped)
+        else {
+            continue;
+        };
+        let Some(contract) = switch.old.and_then(|old| old.contract(books)) else {
+            continue;
+        };
         let last = records(books, contract).next();
-        let Some(json) = described.iter_mut().find(|json| Some(json.record.as_str()) == last) else { continue };
+        let Some(json) = described
+            .iter_mut()
+            .find(|json| Some(json.record.as_str()) == last)
+        else {
+            continue;
+        };
         // A payment for a quarter or longer is a renewal, and never a final bill.
         let allowed = if json.months >= 3 { 0 } else { FINAL_BILL_DAYS };
         let paid_after_days = Day(contract.last).since(Day::of(wish.ended.unwrap_or(wish.added)));

@@ -27,7 +27,8 @@ use super::{
     switches::Switches,
 };
 
-/// Whether a market is under a peer's registered domain. A mere claim does not count, or any peer could shut one out.
+/// Whether a market is under a peer's registered domain. A mere claim does not count, or any peer
+/// could shut one out.
 fn runs(domain: &Standing, market: &MarketUrl) -> bool {
     let site = registered_domain(market.host());
     domain.checked.is_some() && site.is_some() && registered_domain(&domain.domain) == site
@@ -35,13 +36,24 @@ fn runs(domain: &Standing, market: &MarketUrl) -> bool {
 
 /// A market, with the problem `of_peer` if one of these peers runs it.
 pub fn market_use(peers: &[PeerView], market: &MarketUrl) -> MarketUseJson {
-    let peer = peers.iter().find(|peer| peer.domain.as_ref().is_some_and(|domain| runs(domain, market)));
-    MarketUseJson { peer: peer.map(|peer| peer.peer.clone()), ..MarketUseJson::new(market, peer.map(|_| "of_peer")) }
+    let peer = peers.iter().find(|peer| {
+        peer.domain
+            .as_ref()
+            .is_some_and(|domain| runs(domain, market))
+    });
+    MarketUseJson {
+        peer: peer.map(|peer| peer.peer.clone()),
+        ..MarketUseJson::new(market, peer.map(|_| "of_peer"))
+    }
 }
 
-/// The user's markets. One that a peer runs gets no client, since that peer could link an address to the user.
+/// The user's markets. One that a peer runs gets no client, since that peer could link an address
+/// to the user.
 pub async fn markets(api: &Api) -> Reply<Vec<(MarketUseJson, Option<Client>)>> {
-    let (ours, peers) = (markets::ours::clients(api).await?, api.output(command::Peers {}).await?);
+    let (ours, peers) = (
+        markets::ours::clients(api).await?,
+        api.output(command::Peers {}).await?,
+    );
     let each = ours.into_iter().map(|(market, client)| {
         let usage = market_use(&peers, &market.url);
         let client = usage.peer.is_none().then_some(client);
@@ -52,17 +64,28 @@ pub async fn markets(api: &Api) -> Reply<Vec<(MarketUseJson, Option<Client>)>> {
 
 /// Turns a failure into wrong usage with this message, which gets the same facts.
 pub fn misuse(id: &'static str, failure: impl Into<Failure>) -> Failure {
-    Failure { id, code: Code::Usage, ..failure.into() }
+    Failure {
+        id,
+        code: Code::Usage,
+        ..failure.into()
+    }
 }
 
 /// A short name for what a preview shows.
 pub fn digest(shown: &impl Serialize) -> String {
-    format!("{:016x}", fingerprint(&serde_json::to_vec(shown).expect("it is plain data")))
+    format!(
+        "{:016x}",
+        fingerprint(&serde_json::to_vec(shown).expect("it is plain data"))
+    )
 }
 
 /// Refuses if the user saw another preview than this one.
 pub fn check_digest(seen: Option<&str>, digest: &str) -> Reply<()> {
-    if seen.is_some_and(|seen| seen != digest) { Err(NodeRefusal::PreviewChanged {}.into()) } else { Ok(()) }
+    if seen.is_some_and(|seen| seen != digest) {
+        Err(NodeRefusal::PreviewChanged {}.into())
+    } else {
+        Ok(())
+    }
 }
 
 /// Whether our own node has seen the domain name this key, and has heard nothing else since.
@@ -74,7 +97,10 @@ pub fn is_proven(domain: &Standing) -> bool {
 pub fn seller(origin: &Origin) -> &str {
     match origin {
         Origin::Typed { from, .. } => from,
-        Origin::Peer { domain: Some(domain), .. } if is_proven(domain) => &domain.domain,
+        Origin::Peer {
+            domain: Some(domain),
+            ..
+        } if is_proven(domain) => &domain.domain,
         Origin::Peer { peer, .. } => peer,
         Origin::Market { seller, .. } => &seller.domain,
     }
@@ -82,7 +108,10 @@ pub fn seller(origin: &Origin) -> &str {
 
 pub fn highest_price(wish: &WishView) -> Option<Amount> {
     let most = wish.most.as_ref()?;
-    Some(Amount { cents: most.value.millionths()? / 10_000, currency: most.currency.clone() })
+    Some(Amount {
+        cents: most.value.millionths()? / 10_000,
+        currency: most.currency.clone(),
+    })
 }
 
 pub async fn wish(api: &Api, wish: WishView) -> Reply<WishJson> {
@@ -92,19 +121,40 @@ pub async fn wish(api: &Api, wish: WishView) -> Reply<WishJson> {
 pub async fn wishes(api: &Api, wishes: Vec<WishView>) -> Reply<Vec<WishJson>> {
     let (schedule, (boxes, choices)) = (api.kept::<Schedule>(), api.output(Errands).await?);
     let one = |wish: WishView| {
-        let waits =
-            |market| MarketUseJson::new(market, schedule.error(wish.id, market, Work::Post).as_ref().map(problem));
-        let having = boxes.iter().filter(|one| one.wish == wish.id && one.state != BoxState::ToPost);
-        let unposted = choices.iter().filter(|choice| choice.wish == wish.id).count();
+        let waits = |market| {
+            MarketUseJson::new(
+                market,
+                schedule
+                    .error(wish.id, market, Work::Post)
+                    .as_ref()
+                    .map(problem),
+            )
+        };
+        let having = boxes
+            .iter()
+            .filter(|one| one.wish == wish.id && one.state != BoxState::ToPost);
+        let unposted = choices
+            .iter()
+            .filter(|choice| choice.wish == wish.id)
+            .count();
         WishJson {
             intent: wish.id.long(),
             category: wish.category.into(),
-            area: wish.area.as_ref().map(ToString::to_string).unwrap_or_default(),
+            area: wish
+                .area
+                .as_ref()
+                .map(ToString::to_string)
+                .unwrap_or_default(),
             until: Time(wish.until),
             state: wish.state.into(),
             max: highest_price(&wish).map(Into::into),
             markets: having.map(|one| one.market.url.to_string()).collect(),
-            waits_for: wish.markets.iter().filter(|(_, has)| !has).map(|(market, _)| waits(market)).collect(),
+            waits_for: wish
+                .markets
+                .iter()
+                .filter(|(_, has)| !has)
+                .map(|(market, _)| waits(market))
+                .collect(),
             sent_to: wish.sent.iter().map(|sent| sent.peer.clone()).collect(),
             choice: wish.deal.as_ref().map(|deal| choice(deal, unposted)),
             switch: None,
@@ -114,8 +164,14 @@ pub async fn wishes(api: &Api, wishes: Vec<WishView>) -> Reply<Vec<WishJson>> {
     };
     let (switches, mut all) = (api.row::<Switches>().await?, Vec::new());
     for wish in wishes {
-        let (typed, switch) = (switches.typed_choice(api, &wish).await?, switches.describe(api, &wish).await?);
-        let mut json = WishJson { switch, ..one(wish) };
+        let (typed, switch) = (
+            switches.typed_choice(api, &wish).await?,
+            switches.describe(api, &wish).await?,
+        );
+        let mut json = WishJson {
+            switch,
+            ..one(wish)
+        };
         if typed.is_some() {
             (json.state, json.choice) = (WishState::Chosen.into(), typed);
         }
@@ -152,7 +208,11 @@ fn choice(deal: &DealView, unposted: usize) -> ChoiceJson {
         name: quotable(&deal.offer.offer.name),
         from: seller(&deal.offer.origin).to_owned(),
         peer: deal.peer.clone(),
-        grant: if let DealState::Lent(grants) = &deal.state { grants.first().map(|id| id.long()) } else { None },
+        grant: if let DealState::Lent(grants) = &deal.state {
+            grants.first().map(|id| id.long())
+        } else {
+            None
+        },
         because: because.map(str::to_owned),
     }
 }
@@ -167,8 +227,21 @@ mod tests {
     fn only_a_domain_that_was_proven_shuts_a_market_out() {
         let market = MarketUrl::parse("https://www.market.example").unwrap();
         let domain = "nope.market.example".to_owned();
-        let claimed = Standing { domain, key: [0; 32], state: State::Unchecked, checked: None, moved: None };
+        let claimed = Standing {
+            domain,
+            key: [0; 32],
+            state: State::Unchecked,
+            checked: None,
+            moved: None,
+        };
         assert!(!runs(&claimed, &market));
-        assert!(runs(&Standing { state: State::Gone, checked: Some(now()), ..claimed }, &market));
+        assert!(runs(
+            &Standing {
+                state: State::Gone,
+                checked: Some(now()),
+                ..claimed
+            },
+            &market
+        ));
     }
 }

@@ -13,8 +13,8 @@ use serde::{Deserialize, Serialize};
 
 /// With the two caps below, this many folders fit in one row.
 pub const FOLDERS_MAX: usize = 10;
-/// How many files of a folder are remembered as read. Others are read again after a restart, which creates no
-/// duplicates.
+/// How many files of a folder are remembered as read. Others are read again after a restart, which
+/// creates no duplicates.
 pub const MARKS_MAX: usize = 500;
 /// How many files of a folder are listed as waiting. The newest are kept.
 pub const WAITING_MAX: usize = 20;
@@ -33,7 +33,8 @@ pub struct Folder {
     /// When a file last added or changed a record.
     pub last: Option<Timestamp>,
     pub records: u64,
-    /// The one import for all mail in this folder. Otherwise each new mail would add a line to the list of imports.
+    /// The one import for all mail in this folder. Otherwise each new mail would add a line to the
+    /// list of imports.
     pub mail_import: Option<String>,
     /// The files that were read, by the fingerprint of their name.
     pub marks: BTreeMap<u64, Mark>,
@@ -48,8 +49,8 @@ pub struct Mark {
     pub size_bytes: u64,
     /// The fingerprint of its last bytes, which stay in place if the file only grows.
     pub tail: u64,
-    /// Its import, if the file ended in the middle of a line. If the file grows, that line was incomplete, and the
-    /// import is undone.
+    /// Its import, if the file ended in the middle of a line. If the file grows, that line was
+    /// incomplete, and the import is undone.
     pub open_ended: Option<String>,
 }
 

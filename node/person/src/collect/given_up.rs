@@ -1,7 +1,8 @@
 //! Notes on collected files that are not read again until they change or the person asks for it.
 //!
-//! A file is noted here before its content reaches the node, and the note is removed once it was read. So a note that
-//! an earlier run left behind names the file that the node was reading when it stopped.
+//! A file is noted here before its content reaches the node, and the note is removed once it was
+//! read. So a note that an earlier run left behind names the file that the node was reading when it
+//! stopped.
 
 use std::{
     hash::{BuildHasher, RandomState},
@@ -15,8 +16,8 @@ use serde::{Deserialize, Serialize};
 
 use super::folders::Waiting;
 
-/// This many notes fit in one row, even with the longest paths. A file whose note was dropped is read again after a
-/// restart.
+/// This many notes fit in one row, even with the longest paths. A file whose note was dropped is
+/// read again after a restart.
 const NOTES_MAX: usize = 200;
 
 /// The notes, newest first.
@@ -54,7 +55,8 @@ impl Note {
 }
 
 impl GivenUp {
-    /// The notes, without those of files that this run is reading, or was reading when it was locked.
+    /// The notes, without those of files that this run is reading, or was reading when it was
+    /// locked.
     pub async fn all(api: &Api) -> Reply<Vec<Note>> {
         let (Self(mut notes), run) = (api.row().await?, api.kept::<Run>().0);
         notes.retain(|note| note.waiting.why != CollectWhy::Interrupted || note.run != run);
@@ -63,9 +65,16 @@ impl GivenUp {
 
     /// Stores a note about a file durably, replacing any earlier one.
     pub async fn note(api: &Api, folder: &str, stamp: u64, waiting: Waiting) -> Reply<()> {
-        let new = Note { folder: folder.to_owned(), stamp, waiting, run: api.kept::<Run>().0 };
+        let new = Note {
+            folder: folder.to_owned(),
+            stamp,
+            waiting,
+            run: api.kept::<Run>().0,
+        };
         let change = move |Self(notes): &mut Self| {
-            notes.retain(|note| (&note.folder, &note.waiting.file) != (&new.folder, &new.waiting.file));
+            notes.retain(|note| {
+                (&note.folder, &note.waiting.file) != (&new.folder, &new.waiting.file)
+            });
             notes.truncate(NOTES_MAX - 1);
             notes.insert(0, new);
         };
@@ -73,7 +82,12 @@ impl GivenUp {
     }
 
     /// Removes these notes, so that their files count as new.
-    pub async fn forget(api: &Api, is_it: impl Fn(&Note) -> bool + Send + Sync + 'static) -> Reply<()> {
-        api.change_row(move |Self(notes): &mut Self| notes.retain(|note| !is_it(note))).await.map(drop)
+    pub async fn forget(
+        api: &Api,
+        is_it: impl Fn(&Note) -> bool + Send + Sync + 'static,
+    ) -> Reply<()> {
+        api.change_row(move |Self(notes): &mut Self| notes.retain(|note| !is_it(note)))
+            .await
+            .map(drop)
     }
 }

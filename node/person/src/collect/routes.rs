@@ -3,7 +3,8 @@
 use std::{fs, path::Path};
 
 use allod_api::{
-    AddFolder, CollectWaitingJson, CollectWhy, CollectedJson, Items, ListFolders, RemoveFolder, RetryFile, Time,
+    AddFolder, CollectWaitingJson, CollectWhy, CollectedJson, Items, ListFolders, RemoveFolder,
+    RetryFile, Time,
 };
 use allod_app::server::{Api, Reply, Routes};
 use allod_core::{computer::blocking, failure::NodeRefusal, limits::PAGE_MAX};
@@ -16,25 +17,43 @@ use super::{
 };
 
 pub fn routes() -> Routes {
-    routes!("records", [collect_list, collect_add, collect_remove, collect_retry])
+    routes!(
+        "records",
+        [collect_list, collect_add, collect_remove, collect_retry]
+    )
 }
 
 async fn collect_list(api: Api, _: ListFolders) -> Reply<Items<CollectedJson>> {
     let Folders(mut folders) = api.row().await?;
     for note in GivenUp::all(&api).await?.into_iter().rev() {
-        folders.entry(note.folder).and_modify(|folder| folder.waiting.insert(0, note.waiting));
+        folders
+            .entry(note.folder)
+            .and_modify(|folder| folder.waiting.insert(0, note.waiting));
     }
     if folders.values().any(|folder| !folder.waiting.is_empty()) {
-        let page = Page { limit: PAGE_MAX, after: None };
+        let page = Page {
+            limit: PAGE_MAX,
+            after: None,
+        };
         let imports = api.output(Imports { page }).await?;
         let is_imported = |waiting: &Waiting| {
-            let mut later =
-                imports.items.iter().filter(|import| import.at > waiting.at).flat_map(|import| &import.sources);
-            later.any(|source| source.strip_suffix(&waiting.name).is_some_and(|rest| rest.ends_with([':', '/'])))
+            let mut later = imports
+                .items
+                .iter()
+                .filter(|import| import.at > waiting.at)
+                .flat_map(|import| &import.sources);
+            later.any(|source| {
+                source
+                    .strip_suffix(&waiting.name)
+                    .is_some_and(|rest| rest.ends_with([':', '/']))
+            })
         };
         // An interrupted file may have been imported only in part, so it still waits.
-        let waits = |waiting: &Waiting| waiting.why == CollectWhy::Interrupted || !is_imported(waiting);
-        folders.values_mut().for_each(|folder| folder.waiting.retain(waits));
+        let waits =
+            |waiting: &Waiting| waiting.why == CollectWhy::Interrupted || !is_imported(waiting);
+        folders
+            .values_mut()
+            .for_each(|folder| folder.waiting.retain(waits));
     }
     blocking(move || Ok(folders.into_iter().map(folder_json).collect())).await
 }
@@ -43,7 +62,11 @@ fn folder_json((path, folder): (String, Folder)) -> CollectedJson {
     let still_there = |waiting: Waiting| {
         let file = Path::new(&path).join(waiting.file);
         let inside = Some(waiting.name).filter(|name| !file.ends_with(name));
-        file.exists().then(|| CollectWaitingJson { file: file.display().to_string(), why: waiting.why, inside })
+        file.exists().then(|| CollectWaitingJson {
+            file: file.display().to_string(),
+            why: waiting.why,
+            inside,
+        })
     };
     CollectedJson {
         last: folder.last.map(Time),
@@ -56,12 +79,19 @@ fn folder_json((path, folder): (String, Folder)) -> CollectedJson {
 
 /// Returns the canonical path of a readable folder.
 fn canonical(folder: &str) -> Option<String> {
-    let path = Some(Path::new(folder)).filter(|path| path.is_absolute() && fs::read_dir(path).is_ok())?;
-    allod_platform::file::canonical(path).ok()?.into_os_string().into_string().ok()
+    let path =
+        Some(Path::new(folder)).filter(|path| path.is_absolute() && fs::read_dir(path).is_ok())?;
+    allod_platform::file::canonical(path)
+        .ok()?
+        .into_os_string()
+        .into_string()
+        .ok()
 }
 
 async fn collect_add(api: Api, request: AddFolder) -> Reply<Items<CollectedJson>> {
-    let folder = canonical(&request.folder).ok_or(NodeRefusal::NoFolder { folder: request.folder })?;
+    let folder = canonical(&request.folder).ok_or(NodeRefusal::NoFolder {
+        folder: request.folder,
+    })?;
     let added = folder.clone();
     let add = |Folders(all): &mut Folders| {
         if all.len() < FOLDERS_MAX {
@@ -70,19 +100,30 @@ async fn collect_add(api: Api, request: AddFolder) -> Reply<Items<CollectedJson>
     };
     let Folders(before) = api.change_row(add).await?;
     if before.len() >= FOLDERS_MAX && !before.contains_key(&folder) {
-        return Err(NodeRefusal::TooManyFolders { most: FOLDERS_MAX as u64 }.into());
+        return Err(NodeRefusal::TooManyFolders {
+            most: FOLDERS_MAX as u64,
+        }
+        .into());
     }
     watcher::wake(&api);
     collect_list(api, ListFolders::new()).await
 }
 
 async fn collect_remove(api: Api, request: RemoveFolder) -> Reply<Items<CollectedJson>> {
-    let names = [canonical(&request.folder).unwrap_or_default(), request.folder.clone()];
+    let names = [
+        canonical(&request.folder).unwrap_or_default(),
+        request.folder.clone(),
+    ];
     let is_it = move |known: &String| names.iter().any(|name| Path::new(name) == Path::new(known));
     let is_removed = is_it.clone();
-    let Folders(before) = api.change_row(move |Folders(all)| all.retain(|known, _| !is_removed(known))).await?;
+    let Folders(before) = api
+        .change_row(move |Folders(all)| all.retain(|known, _| !is_removed(known)))
+        .await?;
     if !before.keys().any(&is_it) {
-        return Err(NodeRefusal::NotCollected { folder: request.folder }.into());
+        return Err(NodeRefusal::NotCollected {
+            folder: request.folder,
+        }
+        .into());
     }
     GivenUp::forget(&api, move |note| is_it(&note.folder)).await?;
     collect_list(api, ListFolders::new()).await

@@ -8,10 +8,19 @@ use allod_platform::file::{Positioned, canonical, modified};
 
 use super::folders::Mark;
 
-/// The depth of the scan, which is enough for `.thunderbird/PROFILE/ImapMail/SERVER/Archives.sbd/2024/cur`.
+/// The depth of the scan, which is enough for
+/// `.thunderbird/PROFILE/ImapMail/SERVER/Archives.sbd/2024/cur`.
 const LEVELS_MAX: usize = 6;
 /// How browsers and download tools name a file until it is complete.
-const UNFINISHED: [&str; 7] = [".part", ".partial", ".crdownload", ".opdownload", ".download", ".tmp", "~"];
+const UNFINISHED: [&str; 7] = [
+    ".part",
+    ".partial",
+    ".crdownload",
+    ".opdownload",
+    ".download",
+    ".tmp",
+    "~",
+];
 const TAIL_BYTES: u64 = 4_096;
 
 /// A file as one scan found it.
@@ -26,16 +35,24 @@ pub struct ScannedFile {
 pub fn files(folder: &Path, home: &Path) -> impl Iterator<Item = ScannedFile> {
     let home = canonical(home).unwrap_or_else(|_| home.to_owned());
     Unopened::within(folder, LEVELS_MAX)
-        .filter(move |file| !file.path.starts_with(&home) && !UNFINISHED.iter().any(|end| file.name.ends_with(end)))
+        .filter(move |file| {
+            !file.path.starts_with(&home) && !UNFINISHED.iter().any(|end| file.name.ends_with(end))
+        })
         .filter_map(ScannedFile::of)
 }
 
 impl ScannedFile {
     fn of(file: Unopened) -> Option<Self> {
-        let about = fs::symlink_metadata(&file.path).ok().filter(|about| about.is_file() && about.len() > 0)?;
+        let about = fs::symlink_metadata(&file.path)
+            .ok()
+            .filter(|about| about.is_file() && about.len() > 0)?;
         let (seconds, nanoseconds) = modified(&about);
         let stamp = format!("{} {seconds} {nanoseconds} {}", about.len(), file.name);
-        Some(Self { file, stamp: fingerprint(stamp.as_bytes()), size_bytes: about.len() })
+        Some(Self {
+            file,
+            stamp: fingerprint(stamp.as_bytes()),
+            size_bytes: about.len(),
+        })
     }
 
     pub fn id(&self) -> u64 {
@@ -48,16 +65,25 @@ impl ScannedFile {
 
     fn bytes_before(&self, end: u64, most: u64) -> Option<Vec<u8>> {
         let mut bytes = vec![0; usize::try_from(end.min(most)).ok()?];
-        File::open(&self.file.path).ok()?.read_exact_at(&mut bytes, end.saturating_sub(most)).ok()?;
+        File::open(&self.file.path)
+            .ok()?
+            .read_exact_at(&mut bytes, end.saturating_sub(most))
+            .ok()?;
         Some(bytes)
     }
 
     fn tail(&self, end: u64) -> u64 {
-        self.bytes_before(end, TAIL_BYTES).map_or(0, |bytes| fingerprint(&bytes))
+        self.bytes_before(end, TAIL_BYTES)
+            .map_or(0, |bytes| fingerprint(&bytes))
     }
 
     pub fn mark(&self) -> Mark {
-        Mark { stamp: self.stamp, size_bytes: self.size_bytes, tail: self.tail(self.size_bytes), open_ended: None }
+        Mark {
+            stamp: self.stamp,
+            size_bytes: self.size_bytes,
+            tail: self.tail(self.size_bytes),
+            open_ended: None,
+        }
     }
 
     /// Whether this is the file that `mark` describes, possibly with bytes appended.

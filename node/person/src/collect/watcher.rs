@@ -1,11 +1,12 @@
 //! The daemon's task that scans the collected folders while the node is unlocked.
 //!
-//! Anybody can get a file into a downloads folder, so such a file may do less than one that the person names. It never
-//! changes what is lent, adds nothing to a column that is lent, and is never taken as an export of Allod, which could
-//! write any record.
+//! Anybody can get a file into a downloads folder, so such a file may do less than one that the
+//! person names. It never changes what is lent, adds nothing to a column that is lent, and is never
+//! taken as an export of Allod, which could write any record.
 //!
-//! A file is noted as given up before it is read, and marked as read after its records are durable. If the node stops
-//! in between, the file waits for the person, so no file can stop the node at every start.
+//! A file is noted as given up before it is read, and marked as read after its records are durable.
+//! If the node stops in between, the file waits for the person, so no file can stop the node at
+//! every start.
 
 use std::{
     collections::{HashMap, HashSet},
@@ -19,7 +20,9 @@ use allod_api::{CollectWhy, ImportSenders, ImportedJson};
 use allod_app::{
     imports::{
         health,
-        routes::{Writing, contradiction, is_no_bill, strip_origins, undo_all, whole_id, would_leave},
+        routes::{
+            Writing, contradiction, is_no_bill, strip_origins, undo_all, whole_id, would_leave,
+        },
     },
     server::{Api, Reply, rows::fingerprint},
 };
@@ -28,7 +31,9 @@ use allod_core::{computer::blocking, limits::IMPORT_MAX_BYTES};
 use allod_formats::{
     export::is_original,
     import,
-    import::{Budget, Format, Hints, ImportError, Imported, TableMaps, mail::Survey, opening::Opener},
+    import::{
+        Budget, Format, Hints, ImportError, Imported, TableMaps, mail::Survey, opening::Opener,
+    },
 };
 use allod_platform::file::being_written;
 use allod_protocol::{
@@ -45,11 +50,13 @@ use super::{
 };
 use crate::companies::mail_senders::companies_senders;
 
-/// The records that one folder brings by itself: thirty years of meter readings. Further files wait for the person.
+/// The records that one folder brings by itself: thirty years of meter readings. Further files wait
+/// for the person.
 const FOLDER_RECORDS_MAX: u64 = 1_000_000;
 /// The pause between two scans. A file is read once two scans in a row find it unchanged.
 const PAUSE: Duration = Duration::from_secs(1);
-/// A large folder is scanned less often. The pause is this many times the scan's duration, up to a minute.
+/// A large folder is scanned less often. The pause is this many times the scan's duration, up to a
+/// minute.
 const PAUSE_FACTOR: u32 = 200;
 const PAUSE_MAX: Duration = Duration::from_secs(60);
 
@@ -71,7 +78,8 @@ struct Stamps {
     pause: Duration,
 }
 
-/// Runs until the node stops. Without a folder, and while the node is locked, it only waits for [`wake`].
+/// Runs until the node stops. Without a folder, and while the node is locked, it only waits for
+/// [`wake`].
 pub async fn watch(api: Api) {
     let (bell, mut known) = (api.kept::<ScanSignal>(), HashMap::new());
     let watching = async {
@@ -80,13 +88,23 @@ pub async fn watch(api: Api) {
             for (path, folder) in api.row::<Folders>().await.unwrap_or_default().0 {
                 let id = fingerprint(path.as_bytes());
                 let visit = FolderScan::of(&api, path, folder);
-                let stamps = visit.run(before.remove(&id).unwrap_or_default()).await.unwrap_or_else(|failure| {
-                    tracing::debug!(id = failure.id, "a collected folder is read again later");
-                    Stamps { pause: PAUSE_MAX, ..Stamps::default() }
-                });
+                let stamps = visit
+                    .run(before.remove(&id).unwrap_or_default())
+                    .await
+                    .unwrap_or_else(|failure| {
+                        tracing::debug!(id = failure.id, "a collected folder is read again later");
+                        Stamps {
+                            pause: PAUSE_MAX,
+                            ..Stamps::default()
+                        }
+                    });
                 known.insert(id, stamps);
             }
-            let pause = known.values().map(|stamps| stamps.pause).sum::<Duration>().clamp(PAUSE, PAUSE_MAX);
+            let pause = known
+                .values()
+                .map(|stamps| stamps.pause)
+                .sum::<Duration>()
+                .clamp(PAUSE, PAUSE_MAX);
             tokio::select! {
                 () = bell.0.notified() => known.clear(),
                 () = tokio::time::sleep(pause), if !known.is_empty() => {}
@@ -102,7 +120,8 @@ struct FolderScan<'v> {
     path: String,
     folder: Folder,
     saved: Folder,
-    /// The mail from files that hold one message each. These are too many to mark, and are written together.
+    /// The mail from files that hold one message each. These are too many to mark, and are written
+    /// together.
     mails: Survey,
     opener: Opener,
     /// The files of which [`GivenUp`] has a note.
@@ -112,12 +131,26 @@ struct FolderScan<'v> {
 impl<'v> FolderScan<'v> {
     fn of(api: &'v Api, path: String, folder: Folder) -> Self {
         let (mails, opener, noted) = Default::default();
-        Self { api, path, saved: folder.clone(), folder, mails, opener, noted }
+        Self {
+            api,
+            path,
+            saved: folder.clone(),
+            folder,
+            mails,
+            opener,
+            noted,
+        }
     }
 
     async fn run(mut self, mut before: Stamps) -> Reply<Stamps> {
-        before.done.extend(self.folder.marks.values().map(|mark| mark.stamp));
-        for note in GivenUp::all(self.api).await?.into_iter().filter(|note| note.folder == self.path) {
+        before
+            .done
+            .extend(self.folder.marks.values().map(|mark| mark.stamp));
+        for note in GivenUp::all(self.api)
+            .await?
+            .into_iter()
+            .filter(|note| note.folder == self.path)
+        {
             before.done.insert(note.stamp);
             self.noted.insert(note.waiting.file);
         }
@@ -129,7 +162,9 @@ impl<'v> FolderScan<'v> {
                 gone.remove(&seen.id());
                 if before.done.contains(&seen.stamp) {
                     stamps.done.insert(seen.stamp);
-                } else if stamps.settling.insert(seen.stamp) && before.settling.contains(&seen.stamp) {
+                } else if stamps.settling.insert(seen.stamp)
+                    && before.settling.contains(&seen.stamp)
+                {
                     ready.push(seen);
                 }
             }
@@ -166,39 +201,74 @@ impl<'v> FolderScan<'v> {
         }
         self.saved = self.folder.clone();
         let (path, folder) = (self.path.clone(), self.folder.clone());
-        let change = move |all: &mut Folders| drop(all.0.entry(path).and_modify(|known| *known = folder));
-        Ok(self.api.change_row(change).await?.0.contains_key(&self.path))
+        let change =
+            move |all: &mut Folders| drop(all.0.entry(path).and_modify(|known| *known = folder));
+        Ok(self
+            .api
+            .change_row(change)
+            .await?
+            .0
+            .contains_key(&self.path))
     }
 
     async fn read(&mut self, seen: &ScannedFile) -> Reply<()> {
-        let (own, opener, before) = (seen.clone(), self.opener.clone(), self.folder.marks.get(&seen.id()).cloned());
+        let (own, opener, before) = (
+            seen.clone(),
+            self.opener.clone(),
+            self.folder.marks.get(&seen.id()).cloned(),
+        );
         let (mark, before, looked) = blocking(move || {
             let before = before.filter(|before| own.continues(before));
             let new = before.as_ref().map_or(0, |before| before.size_bytes)..own.size_bytes;
-            Ok((own.mark(), before, own.file.inspect(&opener, &Arc::default(), Some(new))))
+            Ok((
+                own.mark(),
+                before,
+                own.file.inspect(&opener, &Arc::default(), Some(new)),
+            ))
         })
         .await?;
-        let file = seen.file.path.strip_prefix(&self.path).unwrap_or(&seen.file.path).display().to_string();
+        let file = seen
+            .file
+            .path
+            .strip_prefix(&self.path)
+            .unwrap_or(&seen.file.path)
+            .display()
+            .to_string();
         self.folder.waiting.retain(|waiting| waiting.file != file);
-        // So far the node holds only a few checked words about the file. Most files end here, and cost no write.
+        // So far the node holds only a few checked words about the file. Most files end here, and
+        // cost no write.
         let files = match looked {
-            Inspected::One(InputFile { content: Content::Mail(mail), .. }) if mail.mails == 1 && before.is_none() => {
+            Inspected::One(InputFile {
+                content: Content::Mail(mail),
+                ..
+            }) if mail.mails == 1 && before.is_none() => {
                 self.mails.add(mail);
                 return self.clear(&file).await;
             }
-            Inspected::One(InputFile { content: Content::LeftOut(_), .. }) => return self.clear(&file).await,
+            Inspected::One(InputFile {
+                content: Content::LeftOut(_),
+                ..
+            }) => return self.clear(&file).await,
             looked => looked.into_files(),
         };
-        self.note(seen, self.waiting(&file, &seen.file.name, CollectWhy::Interrupted)).await?;
-        let cut = before.and_then(|before| before.open_ended.filter(|_| before.size_bytes < seen.size_bytes));
+        self.note(
+            seen,
+            self.waiting(&file, &seen.file.name, CollectWhy::Interrupted),
+        )
+        .await?;
+        let cut = before.and_then(|before| {
+            before
+                .open_ended
+                .filter(|_| before.size_bytes < seen.size_bytes)
+        });
         match self.import_all(seen, &file, files, mark, cut).await? {
             Some(given_up) => self.note(seen, given_up).await,
             None => self.clear(&file).await,
         }
     }
 
-    /// Imports a file, or the files in an archive, and marks it as read. If a file was given up, returns it and sets no
-    /// mark.
+    /// Imports a file, or the files in an archive, and marks it as read. If a file was given up,
+    /// returns it and sets no mark.
     async fn import_all(
         &mut self,
         seen: &ScannedFile,
@@ -209,7 +279,9 @@ impl<'v> FolderScan<'v> {
     ) -> Reply<Option<Waiting>> {
         let (mut import, mut waits, mut given_up) = (None, None, None);
         let mut budget = Budget::of_collected(seen.size_bytes);
-        while let (Some(InputFile { name, content, .. }), rest) = blocking(move || Ok((files.next(), files))).await? {
+        while let (Some(InputFile { name, content, .. }), rest) =
+            blocking(move || Ok((files.next(), files))).await?
+        {
             files = rest;
             // These belong to an export, which is never collected.
             if is_original(&name) {
@@ -228,21 +300,33 @@ impl<'v> FolderScan<'v> {
                 Content::Unpacked(bytes) => bytes,
                 Content::OnDisk(path) if seen.size_bytes <= IMPORT_MAX_BYTES as u64 => {
                     let seen = seen.clone();
-                    let read = blocking(move || Ok(fs::read(path).ok().filter(|_| seen.is_unchanged())));
-                    let Some(bytes) = read.await? else { return Ok(None) };
+                    let read =
+                        blocking(move || Ok(fs::read(path).ok().filter(|_| seen.is_unchanged())));
+                    let Some(bytes) = read.await? else {
+                        return Ok(None);
+                    };
                     bytes
                 }
                 _ if is_whole_file => return Ok(None),
                 _ => continue,
             };
             let is_open_ended = is_whole_file && !bytes.ends_with(b"\n");
-            let why = match self.import(&name, bytes, &mut budget, &mut import, cut.take()).await {
+            let why = match self
+                .import(&name, bytes, &mut budget, &mut import, cut.take())
+                .await
+            {
                 // One file that the engine refuses must not keep the others waiting.
-                Err(failure) if !matches!(failure.code, Code::Locked | Code::Failed) => Some(CollectWhy::Question),
+                Err(failure) if !matches!(failure.code, Code::Locked | Code::Failed) => {
+                    Some(CollectWhy::Question)
+                }
                 outcome => outcome?,
             };
             if let Some(why) = why {
-                *if why.is_given_up() { &mut given_up } else { &mut waits } = Some(self.waiting(file, &name, why));
+                *if why.is_given_up() {
+                    &mut given_up
+                } else {
+                    &mut waits
+                } = Some(self.waiting(file, &name, why));
             }
             mark.open_ended = import.clone().filter(|_| is_open_ended);
         }
@@ -250,17 +334,24 @@ impl<'v> FolderScan<'v> {
             self.folder.waiting.insert(0, waiting);
             self.folder.waiting.truncate(WAITING_MAX);
         }
-        let has_room = self.folder.marks.len() < MARKS_MAX || self.folder.marks.contains_key(&seen.id());
+        let has_room =
+            self.folder.marks.len() < MARKS_MAX || self.folder.marks.contains_key(&seen.id());
         if given_up.is_none() && has_room {
             self.folder.marks.insert(seen.id(), mark);
         }
         Ok(given_up)
     }
 
-    /// `file` is the path within the folder, and `name` is that of the file itself or of one inside it.
+    /// `file` is the path within the folder, and `name` is that of the file itself or of one inside
+    /// it.
     fn waiting(&self, file: &str, name: &str, why: CollectWhy) -> Waiting {
         let name = last_part(Path::new(name)).chars().take(255).collect();
-        Waiting { file: file.to_owned(), name, why, at: self.api.now() }
+        Waiting {
+            file: file.to_owned(),
+            name,
+            why,
+            at: self.api.now(),
+        }
     }
 
     async fn note(&mut self, seen: &ScannedFile, waiting: Waiting) -> Reply<()> {
@@ -270,13 +361,18 @@ impl<'v> FolderScan<'v> {
 
     /// Removes the note of a file, if it has one.
     async fn clear(&mut self, file: &str) -> Reply<()> {
-        let Some(file) = self.noted.take(file) else { return Ok(()) };
+        let Some(file) = self.noted.take(file) else {
+            return Ok(());
+        };
         let folder = self.path.clone();
-        GivenUp::forget(self.api, move |note| note.folder == folder && note.waiting.file == file).await
+        GivenUp::forget(self.api, move |note| {
+            note.folder == folder && note.waiting.file == file
+        })
+        .await
     }
 
-    /// Imports what needs no confirmation, and returns why the file waits if it does. `cut` is the import of an
-    /// earlier, incomplete version of the file.
+    /// Imports what needs no confirmation, and returns why the file waits if it does. `cut` is the
+    /// import of an earlier, incomplete version of the file.
     async fn import(
         &mut self,
         name: &str,
@@ -288,21 +384,36 @@ impl<'v> FolderScan<'v> {
         let (home, own_name) = (self.api.home().to_owned(), name.to_owned());
         let read = blocking(move || {
             let maps = TableMaps::load(&home);
-            let read = import::confined::read(&bytes, Hints { maps: Some(&maps), ..Hints::of(&own_name, None, None) });
+            let read = import::confined::read(
+                &bytes,
+                Hints {
+                    maps: Some(&maps),
+                    ..Hints::of(&own_name, None, None)
+                },
+            );
             Ok(read.map(|read| (read.format.is_paper().then_some(bytes), read)))
         });
         let (original, mut read) = match read.await {
             Ok(Ok(read)) => read,
             Ok(Err(ImportError::Unsure(_))) => return Ok(Some(CollectWhy::Question)),
-            Ok(Err(ImportError::Stopped { file, why })) => return why_given_up(why, &file).map(Some),
+            Ok(Err(ImportError::Stopped { file, why })) => {
+                return why_given_up(why, &file).map(Some);
+            }
             Ok(Err(ImportError::TooManyRecords)) => return Ok(Some(CollectWhy::Output)),
             _ => return Ok(None),
         };
         let _turn = health::merge(self.api, name, &mut read).await?;
-        let Imported { format, mut records, .. } = read;
+        let Imported {
+            format,
+            mut records,
+            ..
+        } = read;
         strip_origins(&mut records);
         let kinds = records.kinds();
-        if format == Format::Allod || kinds.iter().any(Kind::is_reserved) || !records.subjects().is_empty() {
+        if format == Format::Allod
+            || kinds.iter().any(Kind::is_reserved)
+            || !records.subjects().is_empty()
+        {
             return Ok(None);
         }
         // A downloads folder is full of manuals and tickets.
@@ -310,7 +421,10 @@ impl<'v> FolderScan<'v> {
             return Ok(None);
         }
         let is_full = self.folder.records.saturating_add(records.len() as u64) > FOLDER_RECORDS_MAX;
-        if is_full || !budget.takes_all(&records) || !budget.takes_original(original.as_ref().map_or(0, Vec::len)) {
+        if is_full
+            || !budget.takes_all(&records)
+            || !budget.takes_original(original.as_ref().map_or(0, Vec::len))
+        {
             return Ok(Some(CollectWhy::Output));
         }
         if contradiction(self.api, format, &records).await?.is_some() {
@@ -318,27 +432,51 @@ impl<'v> FolderScan<'v> {
         }
         let dry_run = would_leave(self.api, &kinds).await?;
         if let Some(cut) = cut.filter(|_| !dry_run) {
-            self.folder.records =
-                self.folder.records.saturating_sub(undo_all(self.api, cut, Consent::Missing).await?.removed);
+            self.folder.records = self
+                .folder
+                .records
+                .saturating_sub(undo_all(self.api, cut, Consent::Missing).await?.removed);
         }
-        let writing =
-            Writing { name: name.to_owned(), import: import.clone().map(whole_id).transpose()?, dry_run, yes: false };
+        let writing = Writing {
+            name: name.to_owned(),
+            import: import.clone().map(whole_id).transpose()?,
+            dry_run,
+            yes: false,
+        };
         let imported = match original {
-            Some(original) => writing.write_paper(self.api, format, records, &original).await?,
-            None => writing.write(self.api, format.as_str(), None, records).await?,
+            Some(original) => {
+                writing
+                    .write_paper(self.api, format, records, &original)
+                    .await?
+            }
+            None => {
+                writing
+                    .write(self.api, format.as_str(), None, records)
+                    .await?
+            }
         };
         if !dry_run {
             self.count(&imported);
             import.clone_from(&imported.import);
         }
-        Ok((!imported.held_back.is_empty() || dry_run && imported.new + imported.changed > 0)
-            .then_some(CollectWhy::Lent))
+        Ok(
+            (!imported.held_back.is_empty() || dry_run && imported.new + imported.changed > 0)
+                .then_some(CollectWhy::Lent),
+        )
     }
 
     async fn write_mail(&mut self, survey: Survey) -> Reply<()> {
         if !survey.senders.is_empty() {
-            let (name, senders) = (last_part(Path::new(&self.path)), survey.senders.into_values().collect());
-            let request = ImportSenders { name, senders, import: self.folder.mail_import.clone(), dry_run: false };
+            let (name, senders) = (
+                last_part(Path::new(&self.path)),
+                survey.senders.into_values().collect(),
+            );
+            let request = ImportSenders {
+                name,
+                senders,
+                import: self.folder.mail_import.clone(),
+                dry_run: false,
+            };
             let imported = companies_senders(self.api.clone(), request).await?;
             self.count(&imported);
             self.folder.mail_import = imported.import;

@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use allod_api::{
-    CorrectionJson, CorrectionKind, Items, ListCorrections, OWN, PaymentGuessJson, SetPaymentCategory,
-    ShowPaymentCategory, Time, UndoCorrection,
+    CorrectionJson, CorrectionKind, Items, ListCorrections, OWN, PaymentGuessJson,
+    SetPaymentCategory, ShowPaymentCategory, Time, UndoCorrection,
 };
 use allod_app::{
     books::books,
@@ -34,7 +34,10 @@ pub fn correction_json(correction: &Correction) -> CorrectionJson {
     let (what, value) = match &correction.change {
         Change::Merge(parts) => {
             company = parts.first().unwrap_or(company);
-            (CorrectionKind::Merge, parts.get(1..).map(|others| others.join(", ")))
+            (
+                CorrectionKind::Merge,
+                parts.get(1..).map(|others| others.join(", ")),
+            )
         }
         Change::Rename(name) => (CorrectionKind::Rename, Some(name.clone())),
         Change::Category(OWN) => (CorrectionKind::Own, None),
@@ -56,10 +59,14 @@ pub fn correction_json(correction: &Correction) -> CorrectionJson {
     }
 }
 
-/// Describes a correction of a company that was paid in these currencies. A price is stored without one.
+/// Describes a correction of a company that was paid in these currencies. A price is stored without
+/// one.
 pub fn paid_in(correction: &Correction, currencies: &BTreeSet<String>) -> CorrectionJson {
     let is_known = matches!(correction.change, Change::NoContractAt(_)) && currencies.len() == 1;
-    CorrectionJson { currency: currencies.first().filter(|_| is_known).cloned(), ..correction_json(correction) }
+    CorrectionJson {
+        currency: currencies.first().filter(|_| is_known).cloned(),
+        ..correction_json(correction)
+    }
 }
 
 /// The same with the currencies that the books show.
@@ -68,7 +75,9 @@ fn with_currency(correction: &Correction, books: &Books) -> CorrectionJson {
     if matches!(correction.change, Change::NoContractAt(_)) {
         for payment in &books.payments {
             let payee = payment.payee.as_ref();
-            if payee.is_some_and(|payee| payee.name == correction.called || correction.keys.contains(&payee.key)) {
+            if payee.is_some_and(|payee| {
+                payee.name == correction.called || correction.keys.contains(&payee.key)
+            }) {
                 currencies.insert(payment.currency.to_string());
             }
         }
@@ -83,23 +92,44 @@ fn with_currency(correction: &Correction, books: &Books) -> CorrectionJson {
 pub fn category(id: &str) -> Reply<&'static str> {
     category_named(&id.to_lowercase()).ok_or_else(|| {
         let known = [&ALL[..], &[TRANSFERS, OTHER, OWN]].concat().join(", ");
-        NodeRefusal::NoCategory { name: id.to_owned(), known }.into()
+        NodeRefusal::NoCategory {
+            name: id.to_owned(),
+            known,
+        }
+        .into()
     })
 }
 
 /// The time of the next correction. It is after the last one even if the clock was set back.
 pub fn next_time(api: &Api, before: &Corrections) -> Timestamp {
-    let last = before.all().last().and_then(|last| last.at).map_or(0, |at| at.as_millis().saturating_add(1));
+    let last = before
+        .all()
+        .last()
+        .and_then(|last| last.at)
+        .map_or(0, |at| at.as_millis().saturating_add(1));
     Timestamp::from_millis(last).max(api.now())
 }
 
 /// Stores corrections after those that exist. The caller holds the [`lock`].
-pub async fn store(api: &Api, before: &Corrections, new: Vec<Correction>) -> Reply<Vec<CorrectionJson>> {
+pub async fn store(
+    api: &Api,
+    before: &Corrections,
+    new: Vec<Correction>,
+) -> Reply<Vec<CorrectionJson>> {
     let (first, mut stored) = (next_time(api, before).as_millis(), Vec::new());
     for (correction, millis) in new.into_iter().zip(first..) {
         let id = format!("{}_{millis}", record_name(&correction.called));
-        let correction = Correction { id, at: Some(Timestamp::from_millis(millis)), ..correction };
-        set(api, &format!("company/{}", correction.id), correction.written()).await?;
+        let correction = Correction {
+            id,
+            at: Some(Timestamp::from_millis(millis)),
+            ..correction
+        };
+        set(
+            api,
+            &format!("company/{}", correction.id),
+            correction.written(),
+        )
+        .await?;
         stored.push(correction_json(&correction));
     }
     Ok(stored)
@@ -107,13 +137,26 @@ pub async fn store(api: &Api, before: &Corrections, new: Vec<Correction>) -> Rep
 
 pub async fn corrections_list(api: Api, _: ListCorrections) -> Reply<Items<CorrectionJson>> {
     let books = books(&api).await?;
-    Ok(books.corrections.all().iter().rev().map(|one| with_currency(one, &books)).collect())
+    Ok(books
+        .corrections
+        .all()
+        .iter()
+        .rev()
+        .map(|one| with_currency(one, &books))
+        .collect())
 }
 
-pub async fn corrections_undo(api: Api, UndoCorrection { id }: UndoCorrection) -> Reply<CorrectionJson> {
+pub async fn corrections_undo(
+    api: Api,
+    UndoCorrection { id }: UndoCorrection,
+) -> Reply<CorrectionJson> {
     let _lock = lock(&api).await;
     let books = books(&api).await?;
-    let correction = books.corrections.all().iter().find(|correction| correction.id == id);
+    let correction = books
+        .corrections
+        .all()
+        .iter()
+        .find(|correction| correction.id == id);
     let correction = correction.ok_or(NodeRefusal::NoCorrection { id })?;
     undo(&api, correction).await?;
     Ok(with_currency(correction, &books))
@@ -136,16 +179,32 @@ fn guess_of(books: &Books, id: &str) -> Reply<PaymentGuessJson> {
     Ok(found.ok_or(NodeRefusal::NoPayment { id: id.to_owned() })?)
 }
 
-pub async fn payment_guess(api: Api, ShowPaymentCategory { id }: ShowPaymentCategory) -> Reply<PaymentGuessJson> {
+pub async fn payment_guess(
+    api: Api,
+    ShowPaymentCategory { id }: ShowPaymentCategory,
+) -> Reply<PaymentGuessJson> {
     guess_of(&*books(&api).await?, &id)
 }
 
 pub async fn payment_category(api: Api, request: SetPaymentCategory) -> Reply<CorrectionJson> {
     let _lock = lock(&api).await;
     let sources = Sources::without_peers(&api).await?;
-    let (guess, register, nobody) = (guess_of(&sources.books, &request.id)?, sources.join(), Entry::default());
-    let category = if guess.credit && request.category == INCOME { INCOME } else { category(&request.category)? };
-    let entry = guess.payee.and_then(|payee| register.payee(&payee)).unwrap_or(&nobody);
+    let (guess, register, nobody) = (
+        guess_of(&sources.books, &request.id)?,
+        sources.join(),
+        Entry::default(),
+    );
+    let category = if guess.credit && request.category == INCOME {
+        INCOME
+    } else {
+        category(&request.category)?
+    };
+    let entry = guess
+        .payee
+        .and_then(|payee| register.payee(&payee))
+        .unwrap_or(&nobody);
     let correction = entry.correction(Change::Payment(request.id, category));
-    Ok(store(&api, &sources.books.corrections, vec![correction]).await?.remove(0))
+    Ok(store(&api, &sources.books.corrections, vec![correction])
+        .await?
+        .remove(0))
 }

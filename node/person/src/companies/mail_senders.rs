@@ -30,31 +30,58 @@ use serde_json::json;
 
 use super::stored_record::{StoredRecord, lock};
 
-/// The most senders that mail adds to the register, all of which are held in memory. Further ones are left out.
+/// The most senders that mail adds to the register, all of which are held in memory. Further ones
+/// are left out.
 const SENDERS_MAX: usize = 40_000;
-/// The members of a [`Sender`] that its record has, in the order in which they are written. Empty texts are left out.
-const FIELDS: [&str; 12] =
-    ["name", "sender", "first", "last", "to", "reply", "unsubscribe", "last_ad", "mails", "purchases", "ads", "proven"];
+/// The members of a [`Sender`] that its record has, in the order in which they are written. Empty
+/// texts are left out.
+const FIELDS: [&str; 12] = [
+    "name",
+    "sender",
+    "first",
+    "last",
+    "to",
+    "reply",
+    "unsubscribe",
+    "last_ad",
+    "mails",
+    "purchases",
+    "ads",
+    "proven",
+];
 
 /// Whether the user took this sender off the list.
 pub fn is_removed(books: &Books, sender: &Sender) -> bool {
-    [&sender.name, label(&sender.sender)].iter().any(|name| books.corrections.is_removed(&key(name)))
+    [&sender.name, label(&sender.sender)]
+        .iter()
+        .any(|name| books.corrections.is_removed(&key(name)))
 }
 
 pub async fn companies_senders(api: Api, request: ImportSenders) -> Reply<ImportedJson> {
     let _lock = lock(&api).await;
     let stored = StoredRecord::all(&api, "company").await?;
     let books = books(&api).await?;
-    let known: HashMap<_, _> =
-        stored.iter().filter_map(StoredRecord::sender).map(|known| (known.sender.clone(), known)).collect();
-    let own = match api.output(command::Get::new(vec![path("contact/me/email")?], None)).await {
-        Ok(fields) => fields.first().map(|field| field.value.to_string().to_lowercase()),
+    let known: HashMap<_, _> = stored
+        .iter()
+        .filter_map(StoredRecord::sender)
+        .map(|known| (known.sender.clone(), known))
+        .collect();
+    let own = match api
+        .output(command::Get::new(vec![path("contact/me/email")?], None))
+        .await
+    {
+        Ok(fields) => fields
+            .first()
+            .map(|field| field.value.to_string().to_lowercase()),
         _ => None,
     };
     let (mut items, mut unchanged) = (Vec::new(), 0);
     for mut sender in request.senders {
         // Copies of sent mail are not authenticated, unlike mail from the provider of that domain.
-        let is_own = !sender.proven && own.as_ref().is_some_and(|own| own.ends_with(&format!("@{}", sender.sender)));
+        let is_own = !sender.proven
+            && own
+                .as_ref()
+                .is_some_and(|own| own.ends_with(&format!("@{}", sender.sender)));
         if is_own || is_removed(&books, &sender) {
             continue;
         }
@@ -77,21 +104,37 @@ pub async fn companies_senders(api: Api, request: ImportSenders) -> Reply<Import
         }
     }
     let import = request.import.map(whole_id).transpose()?;
-    let writing = Writing { name: request.name, import, dry_run: request.dry_run, yes: false };
-    let mut imported = writing.write(&api, "mail", None, items.into_iter().collect()).await?;
+    let writing = Writing {
+        name: request.name,
+        import,
+        dry_run: request.dry_run,
+        yes: false,
+    };
+    let mut imported = writing
+        .write(&api, "mail", None, items.into_iter().collect())
+        .await?;
     imported.records += unchanged;
     imported.unchanged += unchanged;
     Ok(imported)
 }
 
 fn item(sender: Sender) -> Reply<ImportItem> {
-    let id = RecordId::escape(&sender.sender).ok().filter(|_| sender.sender.contains('.'));
-    let record =
-        RecordPath { kind: read_kind("company")?, id: id.ok_or_else(|| bad_parameter("sender", "is no domain"))? };
+    let id = RecordId::escape(&sender.sender)
+        .ok()
+        .filter(|_| sender.sender.contains('.'));
+    let record = RecordPath {
+        kind: read_kind("company")?,
+        id: id.ok_or_else(|| bad_parameter("sender", "is no domain"))?,
+    };
     let members = json!(sender);
     let fields = FIELDS
         .into_iter()
         .filter(|name| members[name] != "")
-        .filter_map(|name| Some((FieldName::parse(name).ok()?, Value::Scalar(untyped_scalar(&members[name])?))));
+        .filter_map(|name| {
+            Some((
+                FieldName::parse(name).ok()?,
+                Value::Scalar(untyped_scalar(&members[name])?),
+            ))
+        });
     Ok(ImportItem::new(record, fields.collect()))
 }

@@ -40,8 +40,8 @@ struct PayeeCounts<'b> {
 }
 
 impl PayeeSummary {
-    /// Returns all names in the books. Companies come first, and among them shorter names, so that "Orange" is in the
-    /// register when "Orange Mobile" is looked up.
+    /// Returns all names in the books. Companies come first, and among them shorter names, so that
+    /// "Orange" is in the register when "Orange Mobile" is looked up.
     pub fn all(books: &Books) -> Vec<Self> {
         let mut all: HashMap<&str, PayeeCounts<'_>> = HashMap::new();
         let lists = [
@@ -51,7 +51,15 @@ impl PayeeSummary {
             (&books.refunds, false, false),
         ];
         for (list, is_spent, is_debit) in lists {
-            for Payment { payee, day, category, is_guessed, currency, .. } in list {
+            for Payment {
+                payee,
+                day,
+                category,
+                is_guessed,
+                currency,
+                ..
+            } in list
+            {
                 let Some(payee) = payee else { continue };
                 let one = all.entry(&payee.key).or_insert(PayeeCounts {
                     payee,
@@ -61,7 +69,9 @@ impl PayeeSummary {
                 });
                 if is_spent {
                     one.currencies.insert(currency);
-                    one.spent = Some(one.spent.map_or((1, *day, *day), |(count, first, _)| (count + 1, first, *day)));
+                    one.spent = Some(one.spent.map_or((1, *day, *day), |(count, first, _)| {
+                        (count + 1, first, *day)
+                    }));
                 }
                 if is_debit {
                     *one.categories.entry((category, *is_guessed)).or_default() += 1;
@@ -69,12 +79,25 @@ impl PayeeSummary {
             }
         }
         let prices = books.contracts.iter().map(|one| {
-            (payee::key(&one.name), ContractPriceJson { amount: one.price.to_string(), currency: one.currency.clone() })
+            (
+                payee::key(&one.name),
+                ContractPriceJson {
+                    amount: one.price.to_string(),
+                    currency: one.currency.clone(),
+                },
+            )
         });
         let mut prices = prices.into_group_map();
-        let all = all.into_iter().map(|(key, one)| Self::of(books, &one, prices.remove(key).unwrap_or_default()));
+        let all = all
+            .into_iter()
+            .map(|(key, one)| Self::of(books, &one, prices.remove(key).unwrap_or_default()));
         all.sorted_by_cached_key(|one| {
-            (one.paid.is_none(), !one.is_company, one.payee.name.len(), one.payee.key.clone())
+            (
+                one.paid.is_none(),
+                !one.is_company,
+                one.payee.name.len(),
+                one.payee.key.clone(),
+            )
         })
         .collect()
     }
@@ -94,9 +117,21 @@ impl PayeeSummary {
                 paid.widen(noon(run.first), noon(run.last));
             }
             if let Some(paid) = &mut paid {
-                let has_till = counted.categories.keys().any(|(category, _)| AT_A_TILL.contains(category));
+                let has_till = counted
+                    .categories
+                    .keys()
+                    .any(|(category, _)| AT_A_TILL.contains(category));
                 let at_a_till = |means: &Means| *means == Means::Unknown && has_till;
-                paid.means = runs.keys().map(|means| if at_a_till(means) { Means::Card } else { *means }).collect();
+                paid.means = runs
+                    .keys()
+                    .map(|means| {
+                        if at_a_till(means) {
+                            Means::Card
+                        } else {
+                            *means
+                        }
+                    })
+                    .collect();
                 let proofs = runs.iter().filter(|(means, _)| means.proves_account());
                 paid.account_since = proofs.map(|(_, run)| noon(run.first)).min();
                 is_bound = paid.account_since.is_some() || runs.contains_key(&Means::Rent);
@@ -104,16 +139,33 @@ impl PayeeSummary {
             }
         }
         if let Some(paid) = &mut paid {
-            let said = books.corrections.about_payee(payee).and_then(|said| said.is_contract);
+            let said = books
+                .corrections
+                .about_payee(payee)
+                .and_then(|said| said.is_contract);
             paid.contract = said.unwrap_or(is_bound || !contracts.is_empty());
         }
-        let commonest = counted.categories.iter().max_by_key(|(_, count)| **count).map(|(category, _)| *category);
+        let commonest = counted
+            .categories
+            .iter()
+            .max_by_key(|(_, count)| **count)
+            .map(|(category, _)| *category);
         let category = commonest.map(|(category, _)| category.to_owned());
         let currencies = counted.currencies.iter().map(ToString::to_string).collect();
-        let guess =
-            PayeeGuessJson { category, category_guessed: commonest.is_some_and(|one| one.1), contracts, currencies };
+        let guess = PayeeGuessJson {
+            category,
+            category_guessed: commonest.is_some_and(|one| one.1),
+            contracts,
+            currencies,
+        };
         let keys = [key(&payee.name), short_key(&payee.name)];
-        Self { payee: Arc::clone(payee), keys, paid, is_company, guess }
+        Self {
+            payee: Arc::clone(payee),
+            keys,
+            paid,
+            is_company,
+            guess,
+        }
     }
 }
 

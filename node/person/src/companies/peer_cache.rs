@@ -1,7 +1,9 @@
-//! Caches the relationships and their loans for the register, and reloads only those that a commit has touched.
+//! Caches the relationships and their loans for the register, and reloads only those that a commit
+//! has touched.
 //!
-//! Reading a thousand takes longer than a screen may. It is kept with the books, so `lock` drops it. What is stored
-//! is always current, but a peer's `online`, `via`, `due` and the like may be old, and the register must not show them.
+//! Reading a thousand takes longer than a screen may. It is kept with the books, so `lock` drops
+//! it. What is stored is always current, but a peer's `online`, `via`, `due` and the like may be
+//! old, and the register must not show them.
 
 use std::collections::{BTreeMap, HashMap};
 
@@ -34,7 +36,12 @@ pub async fn peers(api: &Api, books: &Books) -> Reply<Vec<PeerView>> {
     let shared = books.derived(|_| Mutex::<Cache>::default());
     let mut cache = shared.lock().await;
     cache.refresh(api).await?;
-    Ok(cache.peers.values().sorted_by_key(|peer| &peer.peer).cloned().collect())
+    Ok(cache
+        .peers
+        .values()
+        .sorted_by_key(|peer| &peer.peer)
+        .cloned()
+        .collect())
 }
 
 /// All grants that the person gave, in any state.
@@ -44,11 +51,24 @@ pub async fn loans(api: &Api, books: &Books) -> Reply<Vec<GrantView>> {
     cache.refresh(api).await?;
     if cache.loans.is_none() {
         // A peer that is renamed just now is missed here, and read again next time.
-        let ids: HashMap<_, _> = cache.peers.values().map(|peer| (&peer.peer, peer.id)).collect();
-        let loans = peers::loans(api, None).await?.into_iter().filter_map(|loan| Some((*ids.get(&loan.peer)?, loan)));
+        let ids: HashMap<_, _> = cache
+            .peers
+            .values()
+            .map(|peer| (&peer.peer, peer.id))
+            .collect();
+        let loans = peers::loans(api, None)
+            .await?
+            .into_iter()
+            .filter_map(|loan| Some((*ids.get(&loan.peer)?, loan)));
         cache.loans = Some(loans.into_group_map());
     }
-    Ok(cache.loans.iter().flat_map(HashMap::values).flatten().cloned().collect())
+    Ok(cache
+        .loans
+        .iter()
+        .flat_map(HashMap::values)
+        .flatten()
+        .cloned()
+        .collect())
 }
 
 impl Cache {
@@ -63,7 +83,10 @@ impl Cache {
             }
             None => {
                 let peers = api.output(command::Peers {}).await?;
-                (self.peers, self.loans) = (peers.into_iter().map(|peer| (peer.id, peer)).collect(), None);
+                (self.peers, self.loans) = (
+                    peers.into_iter().map(|peer| (peer.id, peer)).collect(),
+                    None,
+                );
             }
         }
         self.revision = Some(revision);
@@ -73,7 +96,9 @@ impl Cache {
     async fn read_again(&mut self, api: &Api, id: RelationshipId) -> Reply<()> {
         let peer = api.find(command::Peer { name: id.long() }).await?;
         match (&mut self.loans, &peer) {
-            (Some(loans), Some(_)) => drop(loans.insert(id, peers::loans(api, Some(id.long())).await?)),
+            (Some(loans), Some(_)) => {
+                drop(loans.insert(id, peers::loans(api, Some(id.long())).await?))
+            }
             (Some(loans), None) => drop(loans.remove(&id)),
             (None, _) => {}
         }

@@ -9,7 +9,12 @@ use crate::non_empty;
 pub fn recipient(entry: &Entry, found: Match<'_>) -> Who {
     let typed = |name| entry.addressed().and_then(|typed| typed.text(name));
     let written_to = entry.addressed().or(entry.noted());
-    let noted = |name| written_to.into_iter().chain(&entry.typed).find_map(|typed| typed.text(name));
+    let noted = |name| {
+        written_to
+            .into_iter()
+            .chain(&entry.typed)
+            .find_map(|typed| typed.text(name))
+    };
     let mut who = Who {
         company: entry.name.clone(),
         id: entry.id(),
@@ -32,10 +37,15 @@ pub fn recipient(entry: &Entry, found: Match<'_>) -> Who {
             // The order must not depend on who sends most.
             let claims = entry.senders.iter().sorted_by_key(|one| &one.sender);
             who.claims = claims
-                .map(|one| SenderClaimJson { sender: one.sender.clone(), email: non_empty(&one.reply) })
+                .map(|one| SenderClaimJson {
+                    sender: one.sender.clone(),
+                    email: non_empty(&one.reply),
+                })
                 .collect();
         }
-        (_, Some(listed)) => (who.email, who.address, who.web) = (listed.email, listed.address, listed.web),
+        (_, Some(listed)) => {
+            (who.email, who.address, who.web) = (listed.email, listed.address, listed.web)
+        }
         (senders, None) => {
             who.email = senders.first().and_then(|only| non_empty(&only.reply));
             who.needs_country = found.needs_country;
@@ -44,7 +54,12 @@ pub fn recipient(entry: &Entry, found: Match<'_>) -> Who {
     who.guessed = who.is_reachable() && entry.addressed().is_none();
     let is_same = |ours: &Option<String>, listed: &Option<String>| ours.is_some() && ours == listed;
     let is_meant = who.guessed
-        || found.listed.is_some_and(|one| is_same(&who.email, &one.email) || is_same(&who.address, &one.address));
-    who.legal_name = found.listed.filter(|_| is_meant).map(|listed| listed.company.clone());
+        || found.listed.is_some_and(|one| {
+            is_same(&who.email, &one.email) || is_same(&who.address, &one.address)
+        });
+    who.legal_name = found
+        .listed
+        .filter(|_| is_meant)
+        .map(|listed| listed.company.clone());
     who
 }

@@ -1,8 +1,8 @@
 //! Joins what is known about companies, and finds the one that a name stands for.
 //!
-//! Notes, mail and payments are joined by name. A peer chose its own name, so it joins a company only if the person
-//! merged the two. Payments and relationships are not copied into records. They are joined on each read, so the
-//! register follows every import and every undo.
+//! Notes, mail and payments are joined by name. A peer chose its own name, so it joins a company
+//! only if the person merged the two. Payments and relationships are not copied into records. They
+//! are joined on each read, so the register follows every import and every undo.
 
 mod entry;
 
@@ -54,11 +54,26 @@ struct CachedSources {
 
 impl CachedSources {
     async fn read(api: &Api, books: &Books, revision: u64) -> Reply<Arc<Self>> {
-        let records = StoredRecord::all(api, "company").await?.into_iter().filter(|record| !record.is_correction());
-        let (mut senders, typed): (Vec<Sender>, _) =
-            records.map(|record| record.sender().ok_or(record)).partition_result();
-        senders.sort_by_key(|sender| (sender.sender.contains('@'), !sender.proven, Reverse(sender.mails)));
-        Ok(Arc::new(Self { revision, typed, senders, payees: books.derived(PayeeSummary::all) }))
+        let records = StoredRecord::all(api, "company")
+            .await?
+            .into_iter()
+            .filter(|record| !record.is_correction());
+        let (mut senders, typed): (Vec<Sender>, _) = records
+            .map(|record| record.sender().ok_or(record))
+            .partition_result();
+        senders.sort_by_key(|sender| {
+            (
+                sender.sender.contains('@'),
+                !sender.proven,
+                Reverse(sender.mails),
+            )
+        });
+        Ok(Arc::new(Self {
+            revision,
+            typed,
+            senders,
+            payees: books.derived(PayeeSummary::all),
+        }))
     }
 }
 
@@ -77,11 +92,18 @@ impl Sources {
             None => CachedSources::read(api, &books, revision).await?,
         };
         *cached = Some(Arc::clone(&known));
-        Ok(Self { books, known, peers: Vec::new() })
+        Ok(Self {
+            books,
+            known,
+            peers: Vec::new(),
+        })
     }
 
     pub async fn with_peers(self, api: &Api) -> Reply<Self> {
-        Ok(Self { peers: peer_cache::peers(api, &self.books).await?, ..self })
+        Ok(Self {
+            peers: peer_cache::peers(api, &self.books).await?,
+            ..self
+        })
     }
 
     /// A number that changes with the `company` records, as long as the books are the same.
@@ -89,10 +111,19 @@ impl Sources {
         self.known.revision
     }
 
-    /// Whether there is nothing to join the relationships with. Then they need not be read, and there may be thousands.
+    /// Whether there is nothing to join the relationships with. Then they need not be read, and
+    /// there may be thousands.
     pub fn is_empty(&self) -> bool {
-        let CachedSources { typed, senders, payees, .. } = &*self.known;
-        typed.is_empty() && senders.is_empty() && payees.is_empty() && self.books.corrections.all().is_empty()
+        let CachedSources {
+            typed,
+            senders,
+            payees,
+            ..
+        } = &*self.known;
+        typed.is_empty()
+            && senders.is_empty()
+            && payees.is_empty()
+            && self.books.corrections.all().is_empty()
     }
 
     pub fn join(&self) -> Register {
@@ -114,7 +145,8 @@ pub struct Register {
     finds_all: bool,
 }
 
-/// The index of an entry that matches a text, and the `c-` id of the peer that the text names, if any.
+/// The index of an entry that matches a text, and the `c-` id of the peer that the text names, if
+/// any.
 type Fit = (usize, Option<String>);
 
 impl Register {
@@ -126,9 +158,18 @@ impl Register {
     pub async fn find(api: &Api, who: &str) -> Reply<Entry> {
         let sources = Sources::without_peers(api).await?;
         if sources.is_empty()
-            && let Ok(peer) = api.output(command::Peer { name: who.to_owned() }).await
+            && let Ok(peer) = api
+                .output(command::Peer {
+                    name: who.to_owned(),
+                })
+                .await
         {
-            return Sources { peers: vec![peer], ..sources }.join().take(who);
+            return Sources {
+                peers: vec![peer],
+                ..sources
+            }
+            .join()
+            .take(who);
         }
         sources.with_peers(api).await?.join().take(who)
     }
@@ -138,36 +179,63 @@ impl Register {
         Self::read(api).await?.take_any(who)
     }
 
-    /// Joins the sources under these corrections, which differ from those of the books for a preview.
+    /// Joins the sources under these corrections, which differ from those of the books for a
+    /// preview.
     pub fn join(Sources { known, peers, .. }: &Sources, corrections: &Corrections) -> Self {
         let mut register = Self::default();
-        corrections.joined().for_each(|said| register.add_joined(said));
-        peers.iter().for_each(|peer| register.add_peer(peer.clone(), corrections));
-        known.typed.iter().for_each(|record| register.add_typed(record.clone()));
-        known.senders.iter().for_each(|sender| register.add_sender(sender.clone()));
+        corrections
+            .joined()
+            .for_each(|said| register.add_joined(said));
+        peers
+            .iter()
+            .for_each(|peer| register.add_peer(peer.clone(), corrections));
+        known
+            .typed
+            .iter()
+            .for_each(|record| register.add_typed(record.clone()));
+        known
+            .senders
+            .iter()
+            .for_each(|sender| register.add_sender(sender.clone()));
         for tally in known.payees.iter() {
             let known = register.place(&tally.keys);
-            // A transfer may go to a friend and a fee names nobody, so neither makes an entry listed.
+            // A transfer may go to a friend and a fee names nobody, so neither makes an entry
+            // listed.
             let place = register.entry(known, &tally.payee.name, &tally.keys[..1]);
             let entry = &mut register.entries[place];
-            let is_removed = || corrections.about_payee(&tally.payee).is_some_and(|said| said.is_removed);
+            let is_removed = || {
+                corrections
+                    .about_payee(&tally.payee)
+                    .is_some_and(|said| said.is_removed)
+            };
             entry.is_aside |= known.is_none() && (tally.paid.is_none() || is_removed());
             entry.add_payments(tally);
         }
         // A correction must be found by its name also when nothing else shows that name.
-        for correction in corrections.all().iter().filter(|correction| !correction.keys.is_empty()) {
+        for correction in corrections
+            .all()
+            .iter()
+            .filter(|correction| !correction.keys.is_empty())
+        {
             if register.place(&correction.keys).is_none() {
                 let place = register.entry(None, &correction.name, &correction.keys);
                 register.entries[place].is_aside = true;
             }
         }
-        register.entries.iter_mut().for_each(|entry| entry.take_corrections(corrections));
+        register
+            .entries
+            .iter_mut()
+            .for_each(|entry| entry.take_corrections(corrections));
         for place in 0..register.entries.len() {
             let entry = &register.entries[place];
             if register.petnames.is_empty() && entry.senders.is_empty() {
                 continue;
             }
-            let mut peers = register.petnames.get(&key(&entry.name)).into_iter().flatten();
+            let mut peers = register
+                .petnames
+                .get(&key(&entry.name))
+                .into_iter()
+                .flatten();
             let is_shared = !entry.keys.is_empty() && peers.any(|(other, _)| *other != place);
             let namesakes = register.namesakes(place);
             register.entries[place].is_name_shared = is_shared || !namesakes.is_empty();
@@ -178,9 +246,13 @@ impl Register {
 
     fn add_joined(&mut self, said: &Said) {
         let place = self.entry(None, &said.name, &said.keys);
-        self.relationships.extend(said.peers.iter().map(|id| (id.clone(), place)));
+        self.relationships
+            .extend(said.peers.iter().map(|id| (id.clone(), place)));
         let entry = &mut self.entries[place];
-        (entry.name, entry.joined) = (said.shown().unwrap_or_default().to_owned(), Some(said.clone()));
+        (entry.name, entry.joined) = (
+            said.shown().unwrap_or_default().to_owned(),
+            Some(said.clone()),
+        );
     }
 
     fn add_peer(&mut self, peer: PeerView, corrections: &Corrections) {
@@ -195,11 +267,18 @@ impl Register {
                 // Older homes took a peer off the list by its name.
                 let name = key(&peer.peer);
                 !corrections.is_removed(&id)
-                    && !corrections.all().iter().filter(was_removed).any(|one| one.keys.contains(&name))
+                    && !corrections
+                        .all()
+                        .iter()
+                        .filter(was_removed)
+                        .any(|one| one.keys.contains(&name))
             }
             _ => true,
         };
-        self.petnames.entry(key(&peer.peer)).or_default().push((place, id));
+        self.petnames
+            .entry(key(&peer.peer))
+            .or_default()
+            .push((place, id));
         let entry = &mut self.entries[place];
         entry.is_listed |= is_shown && peer.kind == Some(NodeKind::Vendor);
         entry.is_in_sight |= is_shown;
@@ -211,7 +290,9 @@ impl Register {
             // An export may come from a home with other relationships.
             Some(id) => self.relationships.get(&id).copied(),
             None => {
-                let name = record.text("name").unwrap_or_else(|| record.path.trim_start_matches("company/").to_owned());
+                let name = record
+                    .text("name")
+                    .unwrap_or_else(|| record.path.trim_start_matches("company/").to_owned());
                 let keys = [key(&name)];
                 Some(self.entry(self.place(&keys), &name, &keys))
             }
@@ -225,12 +306,18 @@ impl Register {
     fn add_sender(&mut self, sender: Sender) {
         // A sender can choose any name, but only a brand can write from the brand's own domain.
         let is_mailbox = sender.sender.contains('@');
-        let brand = if is_mailbox { None } else { brands::by_domain(&sender.sender) }.map(|brand| brand.name);
+        let brand = if is_mailbox {
+            None
+        } else {
+            brands::by_domain(&sender.sender)
+        }
+        .map(|brand| brand.name);
         let mut name = brand.unwrap_or(&sender.name).to_owned();
         let mut place = self.place(&[key(brand.unwrap_or(label(&sender.sender)))]);
         if place.is_none() {
             place = self.place(&[key(&name)]);
-            // Anybody can open a mailbox under the name of a company that writes from its own domain.
+            // Anybody can open a mailbox under the name of a company that writes from its own
+            // domain.
             let has_domain = || place.is_some_and(|place| !self.entries[place].senders.is_empty());
             if is_mailbox && (has_domain() || brands::find(&name, None).is_some()) {
                 (name, place) = (format!("{name} ({})", sender.sender), None);
@@ -239,10 +326,16 @@ impl Register {
         let mut keys = vec![key(&name), key(label(&sender.sender)), key(&sender.sender)];
         keys.extend(brand.map(|_| key(&sender.name)));
         let place = place.or_else(|| self.place(&keys));
-        // A company that gets letters could send mail under another's name, and so receive that one's letters too.
-        if let Some(entry) = place.map(|place| &self.entries[place]).filter(|entry| entry.is_vouched_for()) {
+        // A company that gets letters could send mail under another's name, and so receive that
+        // one's letters too.
+        if let Some(entry) = place
+            .map(|place| &self.entries[place])
+            .filter(|entry| entry.is_vouched_for())
+        {
             let own = key(&entry.first_name);
-            keys.retain(|key| own.contains(key) || *key == self::key(&sender.sender) && key.starts_with(&own));
+            keys.retain(|key| {
+                own.contains(key) || *key == self::key(&sender.sender) && key.starts_with(&own)
+            });
         }
         let place = self.entry(place, &name, &keys);
         self.domains.insert(sender.sender.clone(), place);
@@ -276,16 +369,23 @@ impl Register {
         self.entries
     }
 
-    /// Works like [`Register::take`], but also finds every payee, and the companies that were taken off the list.
+    /// Works like [`Register::take`], but also finds every payee, and the companies that were taken
+    /// off the list.
     pub fn take_any(self, who: &str) -> Reply<Entry> {
-        Self { finds_all: true, ..self }.take(who)
+        Self {
+            finds_all: true,
+            ..self
+        }
+        .take(who)
     }
 
-    /// The entry that has this id or else this name, whatever peers call themselves. It is for what is said about
-    /// payments, which never reaches a peer.
+    /// The entry that has this id or else this name, whatever peers call themselves. It is for what
+    /// is said about payments, which never reaches a peer.
     pub fn payee(&self, who: &str) -> Option<&Entry> {
         let place = self.place(&[key(who.strip_prefix(ID_PREFIX).unwrap_or(who))]);
-        place.map(|place| &self.entries[place]).or_else(|| self.sender(&who.to_lowercase()))
+        place
+            .map(|place| &self.entries[place])
+            .or_else(|| self.sender(&who.to_lowercase()))
     }
 
     /// The entry under which this sender's mail is counted.
@@ -293,8 +393,8 @@ impl Register {
         self.domains.get(sender).map(|place| &self.entries[*place])
     }
 
-    /// The company with this id, name or domain. A part of a name is not enough, since a letter must not go to a
-    /// similar company.
+    /// The company with this id, name or domain. A part of a name is not enough, since a letter
+    /// must not go to a similar company.
     ///
     /// # Errors
     /// `node-no-company`, or `node-several-companies` if a peer has the name too.
@@ -303,10 +403,14 @@ impl Register {
         self.only(who, fits)
     }
 
-    /// Works like [`Register::take`], but never matches a peer by its name alone. An unknown name gives a new entry.
+    /// Works like [`Register::take`], but never matches a peer by its name alone. An unknown name
+    /// gives a new entry.
     pub fn take_or_add(mut self, name: &str) -> Reply<Entry> {
         self.finds_all = true;
-        match self.by_id(name).or_else(|| Some(vec![(self.named(name)?, None)])) {
+        match self
+            .by_id(name)
+            .or_else(|| Some(vec![(self.named(name)?, None)]))
+        {
             Some(fits) => self.only(name, fits),
             None => Ok(Entry::named(name)),
         }
@@ -315,10 +419,16 @@ impl Register {
     fn only(mut self, who: &str, fits: Vec<Fit>) -> Reply<Entry> {
         let typed = |(place, peer): &Fit| peer.clone().unwrap_or_else(|| self.entries[*place].id());
         match fits.as_slice() {
-            [] => Err(NodeRefusal::NoCompany { name: who.to_owned() }.into()),
+            [] => Err(NodeRefusal::NoCompany {
+                name: who.to_owned(),
+            }
+            .into()),
             [(place, peer)] => {
                 let entry = self.entries.swap_remove(*place);
-                Ok(Entry { chosen: peer.clone(), ..entry })
+                Ok(Entry {
+                    chosen: peer.clone(),
+                    ..entry
+                })
             }
             [first, .., last] => Err(NodeRefusal::SeveralCompanies {
                 name: who.to_owned(),
@@ -334,20 +444,37 @@ impl Register {
     /// Returns `None` if the text is not an id. No petname looks like either kind of id.
     fn by_id(&self, who: &str) -> Option<Vec<Fit>> {
         if let Some(name) = who.strip_prefix(ID_PREFIX) {
-            return Some(self.found(&key(name)).map(|place| (place, None)).into_iter().collect());
+            return Some(
+                self.found(&key(name))
+                    .map(|place| (place, None))
+                    .into_iter()
+                    .collect(),
+            );
         }
         let is_meant = |(_, id): &&(usize, String)| who.len() > "c-".len() && id.starts_with(who);
         let peers = self.petnames.values().flatten().filter(is_meant);
-        Some(peers.map(|(place, id)| (*place, Some(id.clone()))).collect_vec()).filter(|fits| !fits.is_empty())
+        Some(
+            peers
+                .map(|(place, id)| (*place, Some(id.clone())))
+                .collect_vec(),
+        )
+        .filter(|fits| !fits.is_empty())
     }
 
     fn named(&self, name: &str) -> Option<usize> {
-        let by_domain = self.domains.get(&name.to_lowercase()).copied().filter(|place| self.is_found(*place));
+        let by_domain = self
+            .domains
+            .get(&name.to_lowercase())
+            .copied()
+            .filter(|place| self.is_found(*place));
         by_domain.or_else(|| self.found(&key(name)))
     }
 
     fn found(&self, key: &str) -> Option<usize> {
-        self.places.get(key).copied().filter(|place| self.is_found(*place))
+        self.places
+            .get(key)
+            .copied()
+            .filter(|place| self.is_found(*place))
     }
 
     fn is_found(&self, place: usize) -> bool {
@@ -360,31 +487,48 @@ impl Register {
         // A peer that was taken off the list is found only by its id.
         peers.retain(|(place, _)| {
             let entry = &self.entries[*place];
-            entry.is_in_sight || entry.peers.iter().any(|peer| peer.state == PeerState::Pending)
+            entry.is_in_sight
+                || entry
+                    .peers
+                    .iter()
+                    .any(|peer| peer.state == PeerState::Pending)
         });
         let is_exact = |(place, id): &(usize, String)| {
-            self.entries[*place].peers.iter().any(|peer| peer.peer == who && peer.id.long() == *id)
+            self.entries[*place]
+                .peers
+                .iter()
+                .any(|peer| peer.peer == who && peer.id.long() == *id)
         };
         if peers.iter().any(is_exact) {
             peers.retain(is_exact);
         }
         // A peer called "Ondelle SAS" could otherwise pass for the company Ondelle.
-        let mut named = self.named(who).or_else(|| self.found(&short_key(who)).filter(|_| !peers.is_empty()));
+        let mut named = self
+            .named(who)
+            .or_else(|| self.found(&short_key(who)).filter(|_| !peers.is_empty()));
         if let Some(company) = named {
             peers.retain(|(place, _)| *place != company && self.entries[*place].is_in_sight);
             // A friend or customer who was paid by transfer does not count as a second company.
             let is_person = |(place, _): &(usize, String)| !self.entries[*place].is_listed;
-            if !self.entries[company].is_listed && !peers.is_empty() && peers.iter().all(is_person) {
+            if !self.entries[company].is_listed && !peers.is_empty() && peers.iter().all(is_person)
+            {
                 named = None;
             }
         }
         let peers = peers.into_iter().map(|(place, id)| (place, Some(id)));
-        named.map(|place| (place, None)).into_iter().chain(peers).collect()
+        named
+            .map(|place| (place, None))
+            .into_iter()
+            .chain(peers)
+            .collect()
     }
 
     /// The ids of the other entries that go by the name of this one.
     fn namesakes(&self, place: usize) -> Vec<String> {
-        let others = self.by_name(&self.entries[place].name).into_iter().filter(|(other, _)| *other != place);
+        let others = self
+            .by_name(&self.entries[place].name)
+            .into_iter()
+            .filter(|(other, _)| *other != place);
         others.map(|(other, _)| self.entries[other].id()).collect()
     }
 }

@@ -2,7 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use allod_api::{AddCompany, CompanyJson, DiscoverCompanies, Items, ListCompanies, NoteCompany, ShowCompany, things};
+use allod_api::{
+    AddCompany, CompanyJson, DiscoverCompanies, Items, ListCompanies, NoteCompany, ShowCompany,
+    things,
+};
 use allod_app::server::{
     Api, Reply, Routes, read_optional_time,
     rows::{Row, fingerprint},
@@ -18,7 +21,10 @@ use serde::{Deserialize, Serialize};
 use super::{
     corrections::{corrections_list, corrections_undo, payment_category, payment_guess},
     directory,
-    edits::{companies_merge, companies_payee, companies_remove, companies_rename, companies_reset, companies_set},
+    edits::{
+        companies_merge, companies_payee, companies_remove, companies_rename, companies_reset,
+        companies_set,
+    },
     lookup,
     register::Register,
     stored_record::{StoredRecord, bad_detail, lock, now, words},
@@ -61,7 +67,11 @@ async fn companies_list(api: Api, request: ListCompanies) -> Reply<Items<Company
 }
 
 async fn companies_show(api: Api, ShowCompany { who, all }: ShowCompany) -> Reply<CompanyJson> {
-    if all { lookup::shown(&api, &Register::find_any(&api, &who).await?).await } else { lookup::one(&api, &who).await }
+    if all {
+        lookup::shown(&api, &Register::find_any(&api, &who).await?).await
+    } else {
+        lookup::one(&api, &who).await
+    }
 }
 
 async fn companies_add(api: Api, request: AddCompany) -> Reply<CompanyJson> {
@@ -82,11 +92,16 @@ async fn companies_add(api: Api, request: AddCompany) -> Reply<CompanyJson> {
             "web" if !text.is_empty() => directory::web_address(&text),
             _ => Some(text),
         };
-        fields.push((what, Value::text(checked.ok_or_else(|| bad_detail(what.trim_start_matches("contract_")))?)));
+        fields.push((
+            what,
+            Value::text(checked.ok_or_else(|| bad_detail(what.trim_start_matches("contract_")))?),
+        ));
     }
     let _lock = lock(&api).await;
     let entry = Register::read(&api).await?.take_or_add(&name)?;
-    entry.write(&api, entry.addressed().or(entry.noted()), fields).await?;
+    entry
+        .write(&api, entry.addressed().or(entry.noted()), fields)
+        .await?;
     lookup::one(&api, &entry.id()).await
 }
 
@@ -97,16 +112,31 @@ async fn companies_note(api: Api, request: NoteCompany) -> Reply<CompanyJson> {
     let mut notes = entry.noted().map(StoredRecord::notes).unwrap_or_default();
     for what in &request.what {
         let what = words(what, "thing")?;
-        let what = if things::is_path(&what) { &what } else { things::thing(&what) };
+        let what = if things::is_path(&what) {
+            &what
+        } else {
+            things::thing(&what)
+        };
         if request.not {
             notes.retain(|noted, _| !things::answers(noted, what));
             notes.insert(what.to_owned(), None);
         } else {
-            notes.entry(what.to_owned()).or_default().get_or_insert_with(|| since.clone());
+            notes
+                .entry(what.to_owned())
+                .or_default()
+                .get_or_insert_with(|| since.clone());
         }
     }
-    let notes = notes.into_iter().map(|(what, since)| (what, since.map_or(Scalar::Boolean(false), Scalar::Text)));
-    entry.write(&api, entry.noted(), vec![("has", Value::Map(notes.collect()))]).await?;
+    let notes = notes
+        .into_iter()
+        .map(|(what, since)| (what, since.map_or(Scalar::Boolean(false), Scalar::Text)));
+    entry
+        .write(
+            &api,
+            entry.noted(),
+            vec![("has", Value::Map(notes.collect()))],
+        )
+        .await?;
     lookup::one(&api, &entry.id()).await
 }
 
@@ -124,10 +154,21 @@ async fn companies_discover(api: Api, _: DiscoverCompanies) -> Reply<Items<Compa
     let mut entries = Register::read(&api).await?.listed();
     entries.retain(|entry| entry.paid.is_some() || !entry.senders.is_empty());
     let mut companies = lookup::described(&api, &entries).await?;
-    let listed = entries.iter().map(|entry| fingerprint(key(&entry.name).as_bytes())).take(DISCOVERED_MAX).collect();
+    let listed = entries
+        .iter()
+        .map(|entry| fingerprint(key(&entry.name).as_bytes()))
+        .take(DISCOVERED_MAX)
+        .collect();
     let before = api.change_row(move |row| *row = Discovered(listed)).await?;
-    entries.retain(|entry| !entry.keys.iter().any(|key| before.0.contains(&fingerprint(key.as_bytes()))));
+    entries.retain(|entry| {
+        !entry
+            .keys
+            .iter()
+            .any(|key| before.0.contains(&fingerprint(key.as_bytes())))
+    });
     let new: BTreeSet<&String> = entries.iter().map(|entry| &entry.name).collect();
-    companies.iter_mut().for_each(|company| company.new = Some(new.contains(&company.who.company)));
+    companies
+        .iter_mut()
+        .for_each(|company| company.new = Some(new.contains(&company.who.company)));
     Ok(Items::all(companies))
 }

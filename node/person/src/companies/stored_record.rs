@@ -1,4 +1,5 @@
-//! The records behind the register. All have the kind `company`, which no gift and no stranger's file can write.
+//! The records behind the register. All have the kind `company`, which no gift and no stranger's
+//! file can write.
 //!
 //! | id | holds |
 //! |---|---|
@@ -48,27 +49,51 @@ pub struct StoredRecord {
 impl StoredRecord {
     pub async fn all(api: &Api, kind: &str) -> Reply<Vec<Self>> {
         let kind = read_kind(kind)?;
-        let records = api.list_all(|page| view::Export { kind: Some(kind.clone()), page }).await?;
+        let records = api
+            .list_all(|page| view::Export {
+                kind: Some(kind.clone()),
+                page,
+            })
+            .await?;
         let all = records.into_iter().map(|record| Self {
             path: record.record.to_string(),
-            fields: record.fields.iter().map(|(name, field)| (name.to_string(), json::to_json(&field.value))).collect(),
+            fields: record
+                .fields
+                .iter()
+                .map(|(name, field)| (name.to_string(), json::to_json(&field.value)))
+                .collect(),
         });
-        Ok(all.sorted_by(|one, other| one.path.cmp(&other.path)).collect())
+        Ok(all
+            .sorted_by(|one, other| one.path.cmp(&other.path))
+            .collect())
     }
 
     pub fn text(&self, name: &str) -> Option<String> {
         non_empty(self.fields.get(name)?.as_str()?)
     }
 
-    /// Returns the noted things, each with the time since which the company has it, or `None` if the person denied it.
+    /// Returns the noted things, each with the time since which the company has it, or `None` if
+    /// the person denied it.
     pub fn notes(&self) -> BTreeMap<String, Option<String>> {
-        let notes = self.fields.get("has").and_then(Json::as_object).into_iter().flatten();
-        notes.map(|(what, since)| (what.clone(), since.as_str().map(str::to_owned))).collect()
+        let notes = self
+            .fields
+            .get("has")
+            .and_then(Json::as_object)
+            .into_iter()
+            .flatten();
+        notes
+            .map(|(what, since)| (what.clone(), since.as_str().map(str::to_owned)))
+            .collect()
     }
 
     pub fn sender(&self) -> Option<Sender> {
         let text = |name| self.text(name).unwrap_or_default();
-        let count = |name: &str| self.fields.get(name).and_then(|count| count.as_u64()?.try_into().ok()).unwrap_or(0);
+        let count = |name: &str| {
+            self.fields
+                .get(name)
+                .and_then(|count| count.as_u64()?.try_into().ok())
+                .unwrap_or(0)
+        };
         Some(Sender {
             host: String::new(),
             sender: self.text("sender")?,
@@ -99,13 +124,20 @@ impl StoredRecord {
 
 /// The refusal of a detail that the user typed.
 pub fn bad_detail(what: &str) -> Failure {
-    NodeRefusal::BadCompanyDetail { what: what.to_owned() }.into()
+    NodeRefusal::BadCompanyDetail {
+        what: what.to_owned(),
+    }
+    .into()
 }
 
 /// Validates a name or a note.
 pub fn words(text: &str, what: &str) -> Reply<String> {
     let text = plain(text).trim().to_owned();
-    if key(&text).is_empty() || text.chars().count() > WORDS_MAX { Err(bad_detail(what)) } else { Ok(text) }
+    if key(&text).is_empty() || text.chars().count() > WORDS_MAX {
+        Err(bad_detail(what))
+    } else {
+        Ok(text)
+    }
 }
 
 pub fn now(api: &Api) -> String {
@@ -117,10 +149,19 @@ pub async fn set(api: &Api, record: &str, fields: Vec<(&str, Value)>) -> Reply<(
     let mut items = Vec::new();
     for (name, value) in fields {
         let path = field_path(&format!("{record}/{name}"))?;
-        items.push(SetItem { path, explicit: Some(value.kind_of()), schema: None, input: Input::Typed(value) });
+        items.push(SetItem {
+            path,
+            explicit: Some(value.kind_of()),
+            schema: None,
+            input: Input::Typed(value),
+        });
     }
     if !items.is_empty() {
-        api.run(command::Set { items, about: Vec::new() }).await?;
+        api.run(command::Set {
+            items,
+            about: Vec::new(),
+        })
+        .await?;
     }
     Ok(())
 }

@@ -3,8 +3,8 @@
 use std::{cmp::Reverse, collections::HashMap};
 
 use allod_api::{
-    AnswerUnknownPayees, CorrectionJson, Items, LEAVE, ListUnknownPayees, UnknownAnswer, UnknownPayeeJson,
-    UnknownPayeesJson,
+    AnswerUnknownPayees, CorrectionJson, Items, LEAVE, ListUnknownPayees, UnknownAnswer,
+    UnknownPayeeJson, UnknownPayeesJson,
 };
 use allod_app::{
     books::books,
@@ -46,18 +46,35 @@ fn largest(books: &Books) -> UnknownPayeesJson {
         let (count, sum) = spent.entry(&payment.currency).or_default();
         (*count, *sum) = (*count + u64::from(!payment.is_foreign), *sum + amount);
         let is_unknown = payment.is_guessed && [OTHER, TRANSFERS].contains(&payment.category);
-        let Some(payee) = payment.payee.as_deref().filter(|_| is_unknown) else { continue };
-        let first = UncategorizedPayee { payee, payments: 0, amount: Decimal::ZERO, last: payment.day };
-        let one = unknown.entry((&payee.key, &payment.currency)).or_insert(first);
+        let Some(payee) = payment.payee.as_deref().filter(|_| is_unknown) else {
+            continue;
+        };
+        let first = UncategorizedPayee {
+            payee,
+            payments: 0,
+            amount: Decimal::ZERO,
+            last: payment.day,
+        };
+        let one = unknown
+            .entry((&payee.key, &payment.currency))
+            .or_insert(first);
         one.amount += amount;
         if amount > Decimal::ZERO {
             (one.payments, one.last) = (one.payments + 1, payment.day);
         }
     }
-    let Some((main, (_, total))) = spent.into_iter().max_by_key(|(currency, (count, _))| (*count, *currency)) else {
+    let Some((main, (_, total))) = spent
+        .into_iter()
+        .max_by_key(|(currency, (count, _))| (*count, *currency))
+    else {
         return UnknownPayeesJson::default();
     };
-    let is_left = |payee| books.corrections.about_payee(payee).is_some_and(|said| said.is_left);
+    let is_left = |payee| {
+        books
+            .corrections
+            .about_payee(payee)
+            .is_some_and(|said| said.is_left)
+    };
     let asked = unknown
         .into_iter()
         .filter(|(_, one)| one.amount > Decimal::ZERO && !is_left(one.payee))
@@ -77,24 +94,47 @@ fn largest(books: &Books) -> UnknownPayeesJson {
             last: one.last.to_string(),
         });
     }
-    let share = (sum * Decimal::ONE_HUNDRED).checked_div(total).and_then(|share| share.round().to_u64());
-    UnknownPayeesJson { items, share: share.unwrap_or(0).min(100) }
+    let share = (sum * Decimal::ONE_HUNDRED)
+        .checked_div(total)
+        .and_then(|share| share.round().to_u64());
+    UnknownPayeesJson {
+        items,
+        share: share.unwrap_or(0).min(100),
+    }
 }
 
 pub async fn unknown_payees(api: Api, _: ListUnknownPayees) -> Reply<UnknownPayeesJson> {
-    Ok(UnknownPayeesJson::clone(&books(&api).await?.derived(largest)))
+    Ok(UnknownPayeesJson::clone(
+        &books(&api).await?.derived(largest),
+    ))
 }
 
-pub async fn unknown_payees_answer(api: Api, request: AnswerUnknownPayees) -> Reply<Items<CorrectionJson>> {
+pub async fn unknown_payees_answer(
+    api: Api,
+    request: AnswerUnknownPayees,
+) -> Reply<Items<CorrectionJson>> {
     let _lock = lock(&api).await;
     let sources = Sources::without_peers(&api).await?;
     let register = sources.join();
     let correction = |answer: &UnknownAnswer| {
-        let change =
-            if answer.category == LEAVE { Change::Leave } else { Change::Category(category(&answer.category)?) };
-        let entry = register.payee(&answer.payee).ok_or(NodeRefusal::NoCompany { name: answer.payee.clone() })?;
+        let change = if answer.category == LEAVE {
+            Change::Leave
+        } else {
+            Change::Category(category(&answer.category)?)
+        };
+        let entry = register
+            .payee(&answer.payee)
+            .ok_or(NodeRefusal::NoCompany {
+                name: answer.payee.clone(),
+            })?;
         Ok(entry.correction(change))
     };
-    let corrections = request.answers.iter().map(correction).collect::<Reply<_>>()?;
-    Ok(Items::all(store(&api, &sources.books.corrections, corrections).await?))
+    let corrections = request
+        .answers
+        .iter()
+        .map(correction)
+        .collect::<Reply<_>>()?;
+    Ok(Items::all(
+        store(&api, &sources.books.corrections, corrections).await?,
+    ))
 }

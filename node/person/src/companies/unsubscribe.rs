@@ -3,8 +3,8 @@
 use std::{collections::BTreeMap, time::Duration};
 
 use allod_api::{
-    Items, ListUnsubscribed, MailingListJson, RightWord, Time, Unsubscribe, UnsubscribeJson, UnsubscribeState,
-    UnsubscribedJson,
+    Items, ListUnsubscribed, MailingListJson, RightWord, Time, Unsubscribe, UnsubscribeJson,
+    UnsubscribeState, UnsubscribedJson,
 };
 use allod_app::server::{
     Api, Reply,
@@ -28,7 +28,8 @@ const GRACE: Duration = Duration::from_secs(2 * 86_400);
 /// How many senders are remembered. The oldest makes room.
 const SENDERS_MAX: usize = 5_000;
 
-/// When the person last unsubscribed from each sender's newsletters, by the fingerprint of the sender.
+/// When the person last unsubscribed from each sender's newsletters, by the fingerprint of the
+/// sender.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
 struct Unsubscribed(BTreeMap<u64, Timestamp>);
 
@@ -51,9 +52,17 @@ impl Unsubscribed {
 
 pub async fn companies_unsubscribe(api: Api, request: Unsubscribe) -> Reply<UnsubscribeJson> {
     let entry = Register::find(&api, &request.who).await?;
-    let mut offers: Vec<_> = entry.senders.iter().filter_map(|one| Some((one, offered_by(one)?))).collect();
+    let mut offers: Vec<_> = entry
+        .senders
+        .iter()
+        .filter_map(|one| Some((one, offered_by(one)?)))
+        .collect();
     let is_agreed = |list: &MailingListJson| !request.dry_run && request.hosts.contains(&list.host);
-    let mut state = if offers.is_empty() { UnsubscribeState::NotOffered } else { UnsubscribeState::Offered };
+    let mut state = if offers.is_empty() {
+        UnsubscribeState::NotOffered
+    } else {
+        UnsubscribeState::Offered
+    };
     if offers.iter().any(|(_, list)| is_agreed(list)) {
         offers.retain(|(_, list)| is_agreed(list));
         let mut outcome = Ok(());
@@ -64,7 +73,12 @@ pub async fn companies_unsubscribe(api: Api, request: Unsubscribe) -> Reply<Unsu
         state = UnsubscribeState::Unsubscribed;
     }
     let lists = offers.into_iter().map(|(_, list)| list).collect();
-    Ok(UnsubscribeJson { id: entry.id(), company: entry.name.clone(), state, lists })
+    Ok(UnsubscribeJson {
+        id: entry.id(),
+        company: entry.name.clone(),
+        state,
+        lists,
+    })
 }
 
 async fn leave(api: &Api, entry: &Entry, sender: &Sender, host: &str) -> Reply<()> {
@@ -73,22 +87,35 @@ async fn leave(api: &Api, entry: &Entry, sender: &Sender, host: &str) -> Reply<(
         host: host.to_owned(),
         fault: error.as_str().to_owned(),
     };
-    post_one_click(&sender.unsubscribe, ANSWER_WITHIN).await.map_err(refusal)?;
+    post_one_click(&sender.unsubscribe, ANSWER_WITHIN)
+        .await
+        .map_err(refusal)?;
     let (sender, now) = (fingerprint(sender.sender.as_bytes()), api.now());
-    api.change_row(move |row: &mut Unsubscribed| row.add(sender, now)).await.map(drop)
+    api.change_row(move |row: &mut Unsubscribed| row.add(sender, now))
+        .await
+        .map(drop)
 }
 
-pub async fn companies_unsubscribed(api: Api, _: ListUnsubscribed) -> Reply<Items<UnsubscribedJson>> {
+pub async fn companies_unsubscribed(
+    api: Api,
+    _: ListUnsubscribed,
+) -> Reply<Items<UnsubscribedJson>> {
     let (Unsubscribed(left), mut all) = (api.row().await?, Vec::new());
     if left.is_empty() {
         return Ok(Items::all(all));
     }
     let mut objections = StoredRecord::all(&api, "request").await?;
-    objections.retain(|letter| letter.text("right").is_some_and(|right| right == RightWord::Object.word()));
+    objections.retain(|letter| {
+        letter
+            .text("right")
+            .is_some_and(|right| right == RightWord::Object.word())
+    });
     let objected_to = Vec::from_iter(objections.iter().map(StoredRecord::addressee));
     for entry in Sources::without_peers(&api).await?.join().listed() {
         for sender in &entry.senders {
-            let Some(at) = left.get(&fingerprint(sender.sender.as_bytes())) else { continue };
+            let Some(at) = left.get(&fingerprint(sender.sender.as_bytes())) else {
+                continue;
+            };
             let is_late = |ad: &Timestamp| ad.since(*at) > GRACE;
             all.push(UnsubscribedJson {
                 company: entry.name.clone(),

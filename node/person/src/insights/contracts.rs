@@ -17,7 +17,8 @@ use itertools::Itertools;
 use super::names;
 use crate::letters::cancellations::Cancellation;
 
-/// Returns the contracts, each with its cancellation, and all cancellations. Some end a contract that has stopped.
+/// Returns the contracts, each with its cancellation, and all cancellations. Some end a contract
+/// that has stopped.
 pub async fn read(api: &Api, books: &Books) -> Reply<(Vec<ContractJson>, Vec<CancelledJson>)> {
     let (mut labels, mut given) = (labels(api, books).await?, names::given(api, books).await?);
     let mut guessed = guessed_names(books, &labels);
@@ -36,7 +37,10 @@ pub async fn read(api: &Api, books: &Books) -> Reply<(Vec<ContractJson>, Vec<Can
     };
     let marked = |(place, contract): (usize, &Contract)| ContractJson {
         record: last_record(books, contract).to_owned(),
-        label: labels.remove(&place).map(|[last, _]| last).filter(|label| !label.is_empty()),
+        label: labels
+            .remove(&place)
+            .map(|[last, _]| last)
+            .filter(|label| !label.is_empty()),
         name: given.remove(&place).or_else(|| guessed.remove(&place)),
         cancelled: all.iter().find(|one| one.ends(contract)).map(described),
         ..contract_json(contract)
@@ -48,10 +52,15 @@ pub async fn read(api: &Api, books: &Books) -> Reply<(Vec<ContractJson>, Vec<Can
 
 /// The id of a contract's last payment.
 fn last_record<'b>(books: &'b Books, contract: &Contract) -> &'b str {
-    contract.payments.last().and_then(|place| books.payments.get(*place)).map_or("", |payment| &*payment.record)
+    contract
+        .payments
+        .last()
+        .and_then(|place| books.payments.get(*place))
+        .map_or("", |payment| &*payment.record)
 }
 
-/// The bank's texts of a contract's last payment and of the one before, by the contract's place in the books.
+/// The bank's texts of a contract's last payment and of the one before, by the contract's place in
+/// the books.
 type Labels = HashMap<usize, [String; 2]>;
 
 /// The labels of the contracts whose payee has several.
@@ -69,16 +78,33 @@ async fn labels(api: &Api, books: &Books) -> Reply<Labels> {
         return Ok(HashMap::new());
     }
     with_index(api, move |index| {
-        records.iter().map(|(place, pair)| (*place, pair.each_ref().map(|record| label_of(index, record)))).collect()
+        records
+            .iter()
+            .map(|(place, pair)| {
+                (
+                    *place,
+                    pair.each_ref().map(|record| label_of(index, record)),
+                )
+            })
+            .collect()
     })
     .await
 }
 
-/// Names each of those contracts by the words that neither its payee's name nor the payee's other contracts have.
+/// Names each of those contracts by the words that neither its payee's name nor the payee's other
+/// contracts have.
 fn guessed_names(books: &Books, labels: &Labels) -> HashMap<usize, String> {
     let mut guessed = HashMap::new();
-    for (payee, all) in labels.iter().into_group_map_by(|(place, _)| &books.contracts[**place].name) {
-        let counts = all.iter().map(|(_, [last, _])| last).chain([payee]).flat_map(|text| names::words(text)).counts();
+    for (payee, all) in labels
+        .iter()
+        .into_group_map_by(|(place, _)| &books.contracts[**place].name)
+    {
+        let counts = all
+            .iter()
+            .map(|(_, [last, _])| last)
+            .chain([payee])
+            .flat_map(|text| names::words(text))
+            .counts();
         for (place, pair) in all {
             guessed.extend(names::guess(pair, |word| counts[word] == 1).map(|name| (*place, name)));
         }
@@ -88,5 +114,7 @@ fn guessed_names(books: &Books, labels: &Labels) -> HashMap<usize, String> {
 
 /// The bank's label of the payment in this record.
 pub fn label_of(index: &Index, record: &str) -> String {
-    label(["counterparty", "description"].map(|field| index.text(record, field).unwrap_or_default()))
+    label(
+        ["counterparty", "description"].map(|field| index.text(record, field).unwrap_or_default()),
+    )
 }

@@ -1,4 +1,5 @@
-//! The figures of sleep, weight and pulse, which are means over days. Steps add up, and come from the books.
+//! The figures of sleep, weight and pulse, which are means over days. Steps add up, and come from
+//! the books.
 
 use std::{collections::BTreeMap, ops::RangeInclusive};
 
@@ -16,11 +17,17 @@ use allod_messages::insights::figures::plausible;
 use jiff::civil::Date;
 use rust_decimal::Decimal;
 
-/// The lowest counts: whether it is only time in bed, the sort of its source, and that source's name.
+/// The lowest counts: whether it is only time in bed, the sort of its source, and that source's
+/// name.
 type Rank = (bool, Device, String);
 
 /// The means of one of [`allod_api::AVERAGED`], oldest first.
-pub async fn means(api: &Api, of: &str, days: RangeInclusive<Date>, step: Step) -> Reply<Vec<Total<'static>>> {
+pub async fn means(
+    api: &Api,
+    of: &str,
+    days: RangeInclusive<Date>,
+    step: Step,
+) -> Reply<Vec<Total<'static>>> {
     let (kind, measure, unit) = match of {
         "sleep" => ("sleep", "sleep", "h"),
         "weight" => (KIND, "weight", "kg"),
@@ -30,9 +37,19 @@ pub async fn means(api: &Api, of: &str, days: RangeInclusive<Date>, step: Step) 
         // Of several records of a day, the best source counts alone.
         let mut best: BTreeMap<Date, (Rank, &str, Decimal)> = BTreeMap::new();
         index.each(kind, &mut |row| {
-            let day = row.text("date").parse::<Date>().ok().filter(|day| days.contains(day));
-            let Some((day, (group, value))) = day.zip(figure(row, measure, unit)) else { return };
-            let ranked = (group == IN_BED, Device::named(row.label("device")), row.label("source").to_owned());
+            let day = row
+                .text("date")
+                .parse::<Date>()
+                .ok()
+                .filter(|day| days.contains(day));
+            let Some((day, (group, value))) = day.zip(figure(row, measure, unit)) else {
+                return;
+            };
+            let ranked = (
+                group == IN_BED,
+                Device::named(row.label("device")),
+                row.label("source").to_owned(),
+            );
             if best.get(&day).is_none_or(|(known, ..)| ranked < *known) {
                 best.insert(day, (ranked, group, value));
             }
@@ -43,7 +60,10 @@ pub async fn means(api: &Api, of: &str, days: RangeInclusive<Date>, step: Step) 
     for (day, (_, group, value)) in figures.await? {
         totals.of(step.around(day), unit, group).add(value);
     }
-    let mean = |sum: Total<'static>| Total { amount: (sum.amount / Decimal::from(sum.count)).round_dp(2), ..sum };
+    let mean = |sum: Total<'static>| Total {
+        amount: (sum.amount / Decimal::from(sum.count)).round_dp(2),
+        ..sum
+    };
     Ok(totals.into_vec().into_iter().map(mean).collect())
 }
 
@@ -52,6 +72,7 @@ fn figure(row: &Row, measure: &'static str, unit: &str) -> Option<(&'static str,
     let of = |group, field| Some((group, plausible(row.label(field))?));
     match measure {
         "sleep" => of(measure, "hours_asleep").or_else(|| of(IN_BED, "hours_in_bed")),
-        _ => of(measure, "mean").filter(|_| row.text("measure") == measure && row.text("unit") == unit),
+        _ => of(measure, "mean")
+            .filter(|_| row.text("measure") == measure && row.text("unit") == unit),
     }
 }

@@ -1,7 +1,7 @@
 //! The names of contracts.
 //!
-//! Contracts are found anew after each import and have no id. So the record of a name lists some of the contract's
-//! payments, and the name belongs to whichever contract has the newest of them.
+//! Contracts are found anew after each import and have no id. So the record of a name lists some of
+//! the contract's payments, and the name belongs to whichever contract has the newest of them.
 
 use std::collections::HashMap;
 
@@ -27,7 +27,8 @@ use crate::{
 const KIND: &str = "renewal";
 /// How many payments a name lists. With several, it survives when the last import is undone.
 const PAYMENTS_LISTED: usize = 24;
-/// A contract shows only three years of payments, so a list that is this many days behind is written again.
+/// A contract shows only three years of payments, so a list that is this many days behind is
+/// written again.
 const BEHIND_DAYS: i64 = 366;
 /// The most words of a guessed name.
 const WORDS_MAX: usize = 3;
@@ -51,7 +52,11 @@ async fn stored(api: &Api, books: &Books) -> Reply<Vec<Given>> {
         let mut rows = Vec::new();
         index.each(KIND, &mut |row| {
             if !row.is_given() && !row.text("title").is_empty() {
-                rows.push((row.id.clone(), plain(row.label("title")), row.text("payments").to_owned()));
+                rows.push((
+                    row.id.clone(),
+                    plain(row.label("title")),
+                    row.text("payments").to_owned(),
+                ));
             }
         });
         rows
@@ -63,50 +68,98 @@ async fn stored(api: &Api, books: &Books) -> Reply<Vec<Given>> {
     let mut places = HashMap::new();
     for (place, contract) in books.contracts.iter().enumerate() {
         for payment in contract.payments.iter().map(|at| &books.payments[*at]) {
-            places.insert(&*payment.record, (place, days_between(payment.day, contract.last)));
+            places.insert(
+                &*payment.record,
+                (place, days_between(payment.day, contract.last)),
+            );
         }
     }
     let found = rows.into_iter().filter_map(|(id, name, payments)| {
-        let (contract, behind_days) = *payments.split(' ').find_map(|payment| places.get(payment))?;
-        Some(Given { record: format!("{KIND}/{id}"), name, contract, behind_days })
+        let (contract, behind_days) = *payments
+            .split(' ')
+            .find_map(|payment| places.get(payment))?;
+        Some(Given {
+            record: format!("{KIND}/{id}"),
+            name,
+            contract,
+            behind_days,
+        })
     });
     Ok(found.sorted_by_key(|given| -given.behind_days).collect())
 }
 
 /// The names that the person gave, by each contract's place in the books.
 pub async fn given(api: &Api, books: &Books) -> Reply<HashMap<usize, String>> {
-    let newest: HashMap<_, _> = stored(api, books).await?.into_iter().map(|one| (one.contract, one)).collect();
+    let newest: HashMap<_, _> = stored(api, books)
+        .await?
+        .into_iter()
+        .map(|one| (one.contract, one))
+        .collect();
     for one in newest.values() {
         if one.behind_days > BEHIND_DAYS {
-            // The old list serves for two more years, so a failed write must not hide the contracts.
-            set(api, &one.record, vec![payments(books, &books.contracts[one.contract])]).await.ok();
+            // The old list serves for two more years, so a failed write must not hide the
+            // contracts.
+            set(
+                api,
+                &one.record,
+                vec![payments(books, &books.contracts[one.contract])],
+            )
+            .await
+            .ok();
         }
     }
-    Ok(newest.into_iter().map(|(place, one)| (place, one.name)).collect())
+    Ok(newest
+        .into_iter()
+        .map(|(place, one)| (place, one.name))
+        .collect())
 }
 
 /// The field that lists a contract's payments, the newest first.
 fn payments(books: &Books, contract: &Contract) -> (&'static str, Value) {
-    let mut ids = contract.payments.iter().rev().take(PAYMENTS_LISTED).map(|at| &books.payments[*at].record);
+    let mut ids = contract
+        .payments
+        .iter()
+        .rev()
+        .take(PAYMENTS_LISTED)
+        .map(|at| &books.payments[*at].record);
     ("payments", Value::text(ids.join(" ")))
 }
 
-/// Names the contract that has this payment, and returns its place in the books. An empty name removes the given one.
+/// Names the contract that has this payment, and returns its place in the books. An empty name
+/// removes the given one.
 pub async fn give(api: &Api, books: &Books, payment: &str, name: &str) -> Reply<usize> {
     let name = plain(name).trim().to_owned();
     if name.chars().count() > CONTRACT_NAME_MAX {
         return Err(bad_detail("contract"));
     }
-    let has_it = |contract: &Contract| contract.payments.iter().any(|at| &*books.payments[*at].record == payment);
-    let place =
-        books.contracts.iter().position(has_it).ok_or_else(|| NodeRefusal::NoPayment { id: excerpt(payment) })?;
+    let has_it = |contract: &Contract| {
+        contract
+            .payments
+            .iter()
+            .any(|at| &*books.payments[*at].record == payment)
+    };
+    let place = books
+        .contracts
+        .iter()
+        .position(has_it)
+        .ok_or_else(|| NodeRefusal::NoPayment {
+            id: excerpt(payment),
+        })?;
     let _lock = lock(api).await;
     let mut former = stored(api, books).await?;
     former.retain(|one| one.contract == place);
     if !name.is_empty() {
         let new = || format!("{KIND}/name-{:x}", fingerprint(payment.as_bytes()));
         let record = former.pop().map_or_else(new, |one| one.record);
-        set(api, &record, vec![("title", Value::text(name)), payments(books, &books.contracts[place])]).await?;
+        set(
+            api,
+            &record,
+            vec![
+                ("title", Value::text(name)),
+                payments(books, &books.contracts[place]),
+            ],
+        )
+        .await?;
     }
     for one in former {
         remove(api, &one.record).await?;
@@ -124,7 +177,10 @@ pub async fn after_removal(api: &Api, kind: Option<&Kind>) -> Reply<()> {
         let mut names = Vec::new();
         index.each(KIND, &mut |row| {
             if !row.is_given() && !row.text("payments").is_empty() {
-                names.push((format!("{KIND}/{}", row.id), row.text("payments").to_owned()));
+                names.push((
+                    format!("{KIND}/{}", row.id),
+                    row.text("payments").to_owned(),
+                ));
             }
         });
         let is_gone = |id: &str| index.text(&format!("transaction/{id}"), "amount").is_none();
@@ -140,14 +196,30 @@ pub async fn after_removal(api: &Api, kind: Option<&Kind>) -> Reply<()> {
 /// The words of a bank's text, in small letters and without its references.
 pub fn words(label: &str) -> Vec<String> {
     let is_word = |word: &&str| word.chars().count() > 2 && word.chars().all(char::is_alphabetic);
-    let all = label.split([' ', '/', ',', ':', '*']).filter(is_word).map(str::to_lowercase);
-    all.filter(|word| BANK_WORDS.split(' ').all(|known| known != word)).unique().collect()
+    let all = label
+        .split([' ', '/', ',', ':', '*'])
+        .filter(is_word)
+        .map(str::to_lowercase);
+    all.filter(|word| BANK_WORDS.split(' ').all(|known| known != word))
+        .unique()
+        .collect()
 }
 
 /// Makes a name of the words that a contract's last two payments share, and that are its own.
 pub fn guess([last, before]: &[String; 2], is_own: impl Fn(&str) -> bool) -> Option<String> {
     let before = words(before);
-    let name = words(last).iter().filter(|word| before.contains(word) && is_own(word)).take(WORDS_MAX).join(" ");
+    let name = words(last)
+        .iter()
+        .filter(|word| before.contains(word) && is_own(word))
+        .take(WORDS_MAX)
+        .join(" ");
     let mut letters = name.chars();
-    Some(letters.next()?.to_uppercase().chain(letters).take(CONTRACT_NAME_MAX).collect())
+    Some(
+        letters
+            .next()?
+            .to_uppercase()
+            .chain(letters)
+            .take(CONTRACT_NAME_MAX)
+            .collect(),
+    )
 }

@@ -3,8 +3,8 @@
 use std::{cmp::Reverse, ops::RangeInclusive};
 
 use allod_api::{
-    AVERAGED, ContractJson, InsightsJson, Items, LEFT_OUT, ListContracts, ListSums, MeterJson, MeterSourceJson,
-    NameContract, ShowInsights, SumGroup, SumJson, SumPeriod,
+    AVERAGED, ContractJson, InsightsJson, Items, LEFT_OUT, ListContracts, ListSums, MeterJson,
+    MeterSourceJson, NameContract, ShowInsights, SumGroup, SumJson, SumPeriod,
 };
 use allod_app::{
     books::books,
@@ -26,7 +26,15 @@ use rust_decimal::Decimal;
 use super::{contracts, health, names};
 
 pub fn routes() -> Routes {
-    routes!("insights", [insights_sums, insights_contracts, insights_name, insights_overview])
+    routes!(
+        "insights",
+        [
+            insights_sums,
+            insights_contracts,
+            insights_name,
+            insights_overview
+        ]
+    )
 }
 
 /// A sum of payments, with its period cut to the days that were asked for.
@@ -44,7 +52,8 @@ fn sum_json(total: &Total<'_>, days: &RangeInclusive<Date>) -> SumJson {
 /// Reads `since` and `until`. Without them, the days are all that a payment can have.
 pub fn days(since: Option<String>, until: Option<String>) -> Reply<RangeInclusive<Date>> {
     let day = |name, text: Option<String>, open| {
-        text.map_or(Ok(open), |text| text.parse()).map_err(|_| bad_parameter(name, "is not a date"))
+        text.map_or(Ok(open), |text| text.parse())
+            .map_err(|_| bad_parameter(name, "is not a date"))
     };
     Ok(day("since", since, Date::ZERO)?..=day("until", until, Date::MAX)?)
 }
@@ -73,13 +82,30 @@ async fn insights_sums(api: Api, request: ListSums) -> Reply<Items<SumJson>> {
     }
     let (books, all) = (books(&api).await?, |flow| Filter::of(flow, days.clone()));
     let mut totals = match (is_name, of.as_str()) {
-        (false, "spend") => books.totals(&all(Flow::Spending), step, group.unwrap_or(Group::Category)),
+        (false, "spend") => {
+            books.totals(&all(Flow::Spending), step, group.unwrap_or(Group::Category))
+        }
         (false, INCOME) => books.totals(&all(Flow::Income), step, group.unwrap_or(Group::Payee)),
-        (false, LEFT_OUT) => books.totals(&all(Flow::LeftOut), step, group.unwrap_or(Group::Category)),
+        (false, LEFT_OUT) => {
+            books.totals(&all(Flow::LeftOut), step, group.unwrap_or(Group::Category))
+        }
         (false, "energy" | "steps") => measured(&books, of == "steps", &days, step),
         (_, name) => {
-            let filter = Filter { payees: Some(books.payees_named(name)), ..all(Flow::Spending) };
-            if books.lines(&Filter { days: Date::MIN..=Date::MAX, ..filter.clone() }, 0, 1).is_empty() {
+            let filter = Filter {
+                payees: Some(books.payees_named(name)),
+                ..all(Flow::Spending)
+            };
+            if books
+                .lines(
+                    &Filter {
+                        days: Date::MIN..=Date::MAX,
+                        ..filter.clone()
+                    },
+                    0,
+                    1,
+                )
+                .is_empty()
+            {
                 return Err(NodeRefusal::NeverPaid { name: of }.into());
             }
             books.totals(&filter, step, group.unwrap_or(Group::Payee))
@@ -88,24 +114,38 @@ async fn insights_sums(api: Api, request: ListSums) -> Reply<Items<SumJson>> {
     if largest.is_some() {
         totals.sort_by_key(|total| (total.period, total.currency, Reverse(total.amount)));
     }
-    let alike = totals.chunk_by(|one, other| (one.period, one.currency) == (other.period, other.currency));
+    let alike =
+        totals.chunk_by(|one, other| (one.period, one.currency) == (other.period, other.currency));
     let items = alike.flat_map(|alike| alike.iter().take(largest.unwrap_or(usize::MAX)));
     Ok(items.map(|total| sum_json(total, &days)).collect())
 }
 
 /// The sums of steps, or else of all meters. Their unit stands in place of a currency.
-fn measured<'b>(books: &'b Books, of_steps: bool, days: &RangeInclusive<Date>, step: Step) -> Vec<Total<'b>> {
+fn measured<'b>(
+    books: &'b Books,
+    of_steps: bool,
+    days: &RangeInclusive<Date>,
+    step: Step,
+) -> Vec<Total<'b>> {
     let mut totals = Totals::default();
-    for usage in books.usage.iter().filter(|usage| (usage.group == "steps") == of_steps) {
+    for usage in books
+        .usage
+        .iter()
+        .filter(|usage| (usage.group == "steps") == of_steps)
+    {
         for (day, amount) in usage.days.iter().filter(|(day, _)| days.contains(day)) {
-            totals.of(step.around(*day), &usage.unit, &usage.group).add(*amount);
+            totals
+                .of(step.around(*day), &usage.unit, &usage.group)
+                .add(*amount);
         }
     }
     totals.into_vec()
 }
 
 async fn insights_contracts(api: Api, _: ListContracts) -> Reply<Items<ContractJson>> {
-    Ok(Items::all(contracts::read(&api, &*books(&api).await?).await?.0))
+    Ok(Items::all(
+        contracts::read(&api, &*books(&api).await?).await?.0,
+    ))
 }
 
 async fn insights_name(api: Api, NameContract { id, name }: NameContract) -> Reply<ContractJson> {
@@ -118,17 +158,21 @@ fn compared(usage: &Usage) -> Option<MeterJson> {
     let last = *usage.days.last_key_value()?.0;
     let (mut days, mut value, mut before) = (0, Decimal::ZERO, Decimal::ZERO);
     for (day, amount) in usage.days.range(last.first_of_year()..) {
-        if let Some(earlier) =
-            Date::new(day.year() - 1, day.month(), day.day()).ok().and_then(|day| usage.days.get(&day))
+        if let Some(earlier) = Date::new(day.year() - 1, day.month(), day.day())
+            .ok()
+            .and_then(|day| usage.days.get(&day))
         {
             (days, value, before) = (days + 1, value + amount, before + earlier);
         }
     }
-    let sources = usage.sources.iter().map(|(source, (from, to))| MeterSourceJson {
-        source: source.clone(),
-        from: from.to_string(),
-        to: to.to_string(),
-    });
+    let sources = usage
+        .sources
+        .iter()
+        .map(|(source, (from, to))| MeterSourceJson {
+            source: source.clone(),
+            from: from.to_string(),
+            to: to.to_string(),
+        });
     Some(MeterJson {
         group: usage.group.clone(),
         unit: usage.unit.clone(),
@@ -142,18 +186,34 @@ fn compared(usage: &Usage) -> Option<MeterJson> {
 
 /// Sums the seven days up to the last payment: all spending, and then only the refunds.
 fn last_week(books: &Books) -> [Vec<SumJson>; 2] {
-    let newest = [&books.payments, &books.refunds].into_iter().filter_map(|list| Some(list.last()?.day)).max();
-    let Some(last) = newest else { return Default::default() };
+    let newest = [&books.payments, &books.refunds]
+        .into_iter()
+        .filter_map(|list| Some(list.last()?.day))
+        .max();
+    let Some(last) = newest else {
+        return Default::default();
+    };
     let days = shifted(last, -6)..=last;
-    let refunds = Filter { category: Some(REFUNDS.to_owned()), ..Filter::of(Flow::LeftOut, days.clone()) };
+    let refunds = Filter {
+        category: Some(REFUNDS.to_owned()),
+        ..Filter::of(Flow::LeftOut, days.clone())
+    };
     [Filter::of(Flow::Spending, days.clone()), refunds].map(|filter| {
         let payees = books.totals(&filter, Step::Whole, Group::Payee);
         let sum = |total: Total<'_>| {
-            let paid = payees.iter().filter(|payee| payee.currency == total.currency && payee.amount > Decimal::ZERO);
-            let group = paid.max_by_key(|payee| payee.amount).map_or("", |payee| payee.group);
+            let paid = payees
+                .iter()
+                .filter(|payee| payee.currency == total.currency && payee.amount > Decimal::ZERO);
+            let group = paid
+                .max_by_key(|payee| payee.amount)
+                .map_or("", |payee| payee.group);
             sum_json(&Total { group, ..total }, &days)
         };
-        books.totals(&filter, Step::Whole, Group::Nothing).into_iter().map(sum).collect()
+        books
+            .totals(&filter, Step::Whole, Group::Nothing)
+            .into_iter()
+            .map(sum)
+            .collect()
     })
 }
 

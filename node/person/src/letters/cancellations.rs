@@ -3,8 +3,8 @@
 use std::{cmp::Reverse, collections::HashMap};
 
 use allod_api::{
-    CancellingJson, CompanyJson, ContractKind, ContractNotice, Day, NoticeRequest, RightWord, RunningJson,
-    ShowCancelling, StepKind, addressee,
+    CancellingJson, CompanyJson, ContractKind, ContractNotice, Day, NoticeRequest, RightWord,
+    RunningJson, ShowCancelling, StepKind, addressee,
 };
 use allod_app::{
     books::books,
@@ -32,7 +32,10 @@ use crate::companies::lookup;
 /// A contract whose payments are at least this many days apart is paid once a year.
 const YEARLY_DAYS: i64 = 350;
 
-pub async fn letter_contracts(api: Api, ShowCancelling { who }: ShowCancelling) -> Reply<CancellingJson> {
+pub async fn letter_contracts(
+    api: Api,
+    ShowCancelling { who }: ShowCancelling,
+) -> Reply<CancellingJson> {
     let (company, books) = (lookup::one(&api, &who).await?, books(&api).await?);
     let running = |contract: &Contract| RunningJson {
         price: written(contract.price),
@@ -40,9 +43,18 @@ pub async fn letter_contracts(api: Api, ShowCancelling { who }: ShowCancelling) 
         renews: renews(contract),
     };
     Ok(CancellingJson {
-        guess: company.guess.category.as_deref().and_then(ContractKind::of_category),
-        country: country::code(&sender(&api).await?.country).unwrap_or_default().to_owned(),
-        contracts: contracts_of(&company.ids, &books).into_iter().map(running).collect(),
+        guess: company
+            .guess
+            .category
+            .as_deref()
+            .and_then(ContractKind::of_category),
+        country: country::code(&sender(&api).await?.country)
+            .unwrap_or_default()
+            .to_owned(),
+        contracts: contracts_of(&company.ids, &books)
+            .into_iter()
+            .map(running)
+            .collect(),
         company: company.who.for_a_contract(),
         today: today(&api),
     })
@@ -61,18 +73,40 @@ fn renews(contract: &Contract) -> Option<Day> {
 ///
 /// # Errors
 /// `letter-which-contract` if it has several, and the price names none of them.
-pub async fn notice(asked: &NoticeRequest, api: &Api, company: &CompanyJson, country: String) -> Reply<ContractNotice> {
+pub async fn notice(
+    asked: &NoticeRequest,
+    api: &Api,
+    company: &CompanyJson,
+    country: String,
+) -> Reply<ContractNotice> {
     let books = books(api).await?;
-    let (all, price) = (contracts_of(&company.ids, &books), asked.price.replace(',', ".").parse::<Decimal>().ok());
-    let contract = match (all.iter().find(|contract| Some(contract.price) == price), all.as_slice()) {
+    let (all, price) = (
+        contracts_of(&company.ids, &books),
+        asked.price.replace(',', ".").parse::<Decimal>().ok(),
+    );
+    let contract = match (
+        all.iter().find(|contract| Some(contract.price) == price),
+        all.as_slice(),
+    ) {
         (None, []) => None,
         (Some(contract), _) | (None, [contract]) => Some(*contract),
         (None, _) => {
-            let prices = all.iter().map(|contract| written(contract.price)).join(", ");
-            return Err(LetterRefusal::WhichContract { peer: company.who.company.clone(), prices }.into());
+            let prices = all
+                .iter()
+                .map(|contract| written(contract.price))
+                .join(", ");
+            return Err(LetterRefusal::WhichContract {
+                peer: company.who.company.clone(),
+                prices,
+            }
+            .into());
         }
     };
-    let mut notice = ContractNotice { kind: asked.kind, country, ..ContractNotice::default() };
+    let mut notice = ContractNotice {
+        kind: asked.kind,
+        country,
+        ..ContractNotice::default()
+    };
     if contracts::rule(&notice).is_some_and(|rule| rule.shorter.is_some()) {
         asked.reason.trim().clone_into(&mut notice.reason);
     }
@@ -87,10 +121,21 @@ pub async fn notice(asked: &NoticeRequest, api: &Api, company: &CompanyJson, cou
 
 /// Whether its payee was paid more often in a year than the contract explains.
 fn has_purchases(contract: &Contract, books: &Books) -> bool {
-    let recent = books.payments.iter().rev().take_while(|paid| days_between(paid.day, contract.last) < YEARLY_DAYS);
-    let count = recent.filter(|paid| paid.payee.as_ref().is_some_and(|payee| payee.name == contract.name)).count();
+    let recent = books
+        .payments
+        .iter()
+        .rev()
+        .take_while(|paid| days_between(paid.day, contract.last) < YEARLY_DAYS);
+    let count = recent
+        .filter(|paid| {
+            paid.payee
+                .as_ref()
+                .is_some_and(|payee| payee.name == contract.name)
+        })
+        .count();
     // A short month must not look like a purchase, so two more are allowed.
-    i64::try_from(count).unwrap_or(i64::MAX) > 366 / days_between(contract.last, contract.next).max(1) + 2
+    i64::try_from(count).unwrap_or(i64::MAX)
+        > 366 / days_between(contract.last, contract.next).max(1) + 2
 }
 
 /// A cancellation that went out, and that was neither refused nor taken back.
@@ -112,16 +157,38 @@ impl Cancellation {
     pub async fn all(api: &Api, books: &Books) -> Reply<Vec<Self>> {
         let (mut all, today) = (Vec::new(), today(api));
 
-        for letter in store::all(api, "").await?.into_iter().filter(|letter| letter.right == RightWord::Cancel) {
-            let Some(posted) = letter.last_posted(StepKind::Request) else { continue };
+        for letter in store::all(api, "")
+            .await?
+            .into_iter()
+            .filter(|letter| letter.right == RightWord::Cancel)
+        {
+            let Some(posted) = letter.last_posted(StepKind::Request) else {
+                continue;
+            };
             if !standing::on(&letter, today).state.is_void() {
-                let price = letter.notice.as_ref().and_then(|notice| notice.price.parse().ok());
-                let (sent, last_day, is_sure) =
-                    (posted.sent.on, standing::last_day(&letter, today), letter.said_end().is_some());
+                let price = letter
+                    .notice
+                    .as_ref()
+                    .and_then(|notice| notice.price.parse().ok());
+                let (sent, last_day, is_sure) = (
+                    posted.sent.on,
+                    standing::last_day(&letter, today),
+                    letter.said_end().is_some(),
+                );
                 // A company that was taken off the list is still known by its id.
                 let id = letter.addressee();
-                let (who, ids) = lookup::names(api, &id).await.unwrap_or((letter.who, vec![id]));
-                all.push(Self { request: letter.request, who, sent, last_day, is_sure, ids, price });
+                let (who, ids) = lookup::names(api, &id)
+                    .await
+                    .unwrap_or((letter.who, vec![id]));
+                all.push(Self {
+                    request: letter.request,
+                    who,
+                    sent,
+                    last_day,
+                    is_sure,
+                    ids,
+                    price,
+                });
             }
         }
         for one in over_allod(api, Some(true)).await? {
@@ -129,8 +196,17 @@ impl Cancellation {
                 continue;
             }
             // A peer chose its own name, so only a merge ties it to payments.
-            let Ok(peer) = api.output(command::Peer { name: one.who.clone() }).await else { continue };
-            let Ok((who, ids)) = lookup::names(api, &peer.id.long()).await else { continue };
+            let Ok(peer) = api
+                .output(command::Peer {
+                    name: one.who.clone(),
+                })
+                .await
+            else {
+                continue;
+            };
+            let Ok((who, ids)) = lookup::names(api, &peer.id.long()).await else {
+                continue;
+            };
             let sent = Day::of(one.asked.0);
             let price = match contracts_of(&ids, books)[..] {
                 [] => None,
@@ -138,7 +214,15 @@ impl Cancellation {
                 // Its words do not tell Allod which of them it ends.
                 _ => continue,
             };
-            all.push(Self { request: one.request, who, sent, last_day: None, is_sure: false, ids, price });
+            all.push(Self {
+                request: one.request,
+                who,
+                sent,
+                last_day: None,
+                is_sure: false,
+                ids,
+                price,
+            });
         }
         all.sort_by_key(|one| Reverse(one.sent));
         Ok(all)
@@ -154,19 +238,29 @@ impl Cancellation {
     }
 
     pub fn ends(&self, contract: &Contract) -> bool {
-        let mut prices = std::iter::once(contract.price).chain(contract.rise.map(|(before, _)| before));
+        let mut prices =
+            std::iter::once(contract.price).chain(contract.rise.map(|(before, _)| before));
         prices.any(|price| self.is_of(&contract.name, price))
     }
 
-    /// The newest payment after the last day. If that day is not known, the newest after the cancellation.
+    /// The newest payment after the last day. If that day is not known, the newest after the
+    /// cancellation.
     pub fn debit<'b>(&self, books: &'b Books) -> Option<&'b Payment> {
         let after = self.last_day.unwrap_or(self.sent).date();
-        let later = books.payments.iter().rev().take_while(|paid| paid.day > after);
+        let later = books
+            .payments
+            .iter()
+            .rev()
+            .take_while(|paid| paid.day > after);
         let mut priced = later.filter(|paid| self.price.is_none_or(|price| price == paid.amount));
         let mut is_its = HashMap::new();
         priced.find(|paid| {
-            let Some(payee) = &paid.payee else { return false };
-            *is_its.entry(&payee.key).or_insert_with(|| self.is_of(&payee.name, paid.amount))
+            let Some(payee) = &paid.payee else {
+                return false;
+            };
+            *is_its
+                .entry(&payee.key)
+                .or_insert_with(|| self.is_of(&payee.name, paid.amount))
         })
     }
 }

@@ -1,8 +1,8 @@
 //! Describes the requests by letter, and lists them together with those over Allod.
 
 use allod_api::{
-    Day, ExplanationJson, Items, LetterJson, LetterStep, MailingOutcome, NextStep, NextStepJson, Proceeding,
-    RequestDirection, RequestJson, RightOutcomeJson, StepKind, Time,
+    Day, ExplanationJson, Items, LetterJson, LetterStep, MailingOutcome, NextStep, NextStepJson,
+    Proceeding, RequestDirection, RequestJson, RightOutcomeJson, StepKind, Time,
 };
 use allod_app::server::{Api, Reply};
 use allod_formats::time_text::parse_rfc3339;
@@ -17,15 +17,23 @@ pub(super) fn today(api: &Api) -> Day {
 
 pub(super) fn described(mut proceeding: Proceeding, today: Day, over_allod: bool) -> RequestJson {
     unaddress_draft(&mut proceeding);
-    let (standing, sent) =
-        (standing::on(&proceeding, today), proceeding.last_posted(StepKind::Request).map(|first| first.sent));
+    let (standing, sent) = (
+        standing::on(&proceeding, today),
+        proceeding
+            .last_posted(StepKind::Request)
+            .map(|first| first.sent),
+    );
     let explained = |step: &LetterStep| ExplanationJson {
         at: step.on.noon(),
         ground: step.ground.clone(),
         text: step.text.clone(),
         passed_to: step.told.clone(),
     };
-    let next = NextStepJson { what: standing.next.clone(), to: standing.next_to.clone(), on: standing.next_on.end() };
+    let next = NextStepJson {
+        what: standing.next.clone(),
+        to: standing.next_to.clone(),
+        on: standing.next_on.end(),
+    };
     RequestJson {
         request: proceeding.request.clone(),
         who: proceeding.who.clone(),
@@ -36,7 +44,10 @@ pub(super) fn described(mut proceeding: Proceeding, today: Day, over_allod: bool
         paths: proceeding.paths.clone(),
         text: proceeding.text.clone(),
         state: standing.state.clone(),
-        asked: sent.map_or_else(|| Time(parse_rfc3339(&proceeding.written).unwrap_or_default()), |sent| sent.on.noon()),
+        asked: sent.map_or_else(
+            || Time(parse_rfc3339(&proceeding.written).unwrap_or_default()),
+            |sent| sent.on.noon(),
+        ),
         received: sent.and_then(|sent| sent.received).map(Day::noon),
         due: standing.due.end(),
         next: Some(next).filter(|next| next.what != NextStep::Nothing),
@@ -47,16 +58,30 @@ pub(super) fn described(mut proceeding: Proceeding, today: Day, over_allod: bool
             records: proceeding.answer().map(|answer| answer.found.records),
             ..Default::default()
         },
-        sent: proceeding.mailings.iter().rfind(|mailing| mailing.outcome == MailingOutcome::Sent).cloned(),
+        sent: proceeding
+            .mailings
+            .iter()
+            .rfind(|mailing| mailing.outcome == MailingOutcome::Sent)
+            .cloned(),
         replies: Some(proceeding.arrived().into_iter().cloned().collect()),
-        letter: Some(LetterJson { proceeding, standing, over_allod, outgoing: None }),
+        letter: Some(LetterJson {
+            proceeding,
+            standing,
+            over_allod,
+            outgoing: None,
+        }),
     }
 }
 
-/// Removes a guessed recipient from an unsent letter with values. Older versions of Allod wrote such letters.
+/// Removes a guessed recipient from an unsent letter with values. Older versions of Allod wrote
+/// such letters.
 fn unaddress_draft(proceeding: &mut Proceeding) {
     let has_values = proceeding.has_values();
-    if let Some(step) = proceeding.steps.last_mut().filter(|step| step.guessed && has_values) {
+    if let Some(step) = proceeding
+        .steps
+        .last_mut()
+        .filter(|step| step.guessed && has_values)
+    {
         (step.address, step.web, step.guessed) = (String::new(), String::new(), false);
         if let Some(letter) = &mut step.letter {
             letter.email.clear();
@@ -67,21 +92,40 @@ fn unaddress_draft(proceeding: &mut Proceeding) {
 
 /// All requests that went over Allod: ours, theirs, or both.
 pub(super) async fn over_allod(api: &Api, ours: Option<bool>) -> Reply<Vec<RequestJson>> {
-    let page = Page { limit: usize::MAX, after: None };
+    let page = Page {
+        limit: usize::MAX,
+        after: None,
+    };
     Ok(Items::of(api.output(rights::List { ours, page }).await?).items)
 }
 
 /// One page of all requests, by letter and over Allod, oldest first.
-pub async fn list(api: &Api, rights::List { ours, page }: rights::List) -> Reply<Items<RequestJson>> {
-    let letters = if ours == Some(false) { Vec::new() } else { store::all(api, "").await? };
+pub async fn list(
+    api: &Api,
+    rights::List { ours, page }: rights::List,
+) -> Reply<Items<RequestJson>> {
+    let letters = if ours == Some(false) {
+        Vec::new()
+    } else {
+        store::all(api, "").await?
+    };
     if letters.is_empty() {
         return Ok(Items::of(api.output(rights::List { ours, page }).await?));
     }
     let mut all = over_allod(api, ours).await?;
     for mut proceeding in letters {
-        proceeding.steps.iter_mut().for_each(|step| step.letter = None);
-        proceeding.replies.iter_mut().for_each(|reply| reply.text.clear());
-        proceeding.own_replies.iter_mut().for_each(|own| own.text.clear());
+        proceeding
+            .steps
+            .iter_mut()
+            .for_each(|step| step.letter = None);
+        proceeding
+            .replies
+            .iter_mut()
+            .for_each(|reply| reply.text.clear());
+        proceeding
+            .own_replies
+            .iter_mut()
+            .for_each(|own| own.text.clear());
         all.push(described(proceeding, today(api), false));
     }
     all.sort_by_key(|request| request.asked);
@@ -90,13 +134,22 @@ pub async fn list(api: &Api, rights::List { ours, page }: rights::List) -> Reply
 
 /// The request whose id begins like this, by letter or over Allod.
 pub async fn find(api: &Api, beginning: &str) -> Reply<RequestJson> {
-    let other = api.output(rights::Show(beginning.to_owned())).await.map(RequestJson::from);
+    let other = api
+        .output(rights::Show(beginning.to_owned()))
+        .await
+        .map(RequestJson::from);
     match (store::named(api, beginning).await?, other) {
         (Some(letter), Ok(other)) => {
             let fits = format!("{}, {}", letter.request, other.request);
-            Err(Refusal::Ambiguous { beginning: beginning.to_owned(), fits }.into())
+            Err(Refusal::Ambiguous {
+                beginning: beginning.to_owned(),
+                fits,
+            }
+            .into())
         }
-        (Some(letter), Err(failure)) if failure.id != "ambiguous-id" => Ok(described(letter, today(api), false)),
+        (Some(letter), Err(failure)) if failure.id != "ambiguous-id" => {
+            Ok(described(letter, today(api), false))
+        }
         (_, other) => other,
     }
 }

@@ -1,8 +1,8 @@
 //! The stored move, and the change of address on its day.
 //!
-//! The new address waits in a sealed row. That is not a record, so no loan, rule, assistant or computed answer can read
-//! it. On the day, one step writes all of its lines and a second notes that. After a crash between the two, the address
-//! is found to be the new one already.
+//! The new address waits in a sealed row. That is not a record, so no loan, rule, assistant or
+//! computed answer can read it. On the day, one step writes all of its lines and a second notes
+//! that. After a crash between the two, the address is found to be the new one already.
 
 use std::{collections::BTreeMap, sync::Arc, time::Duration};
 
@@ -31,7 +31,8 @@ use super::{composer::Correction, listing::today};
 
 /// The record that moves with the person while it holds the same address.
 const HOME: &str = "address/home";
-/// The pause between two looks at the date. One long timer would not count the hours in which the computer sleeps.
+/// The pause between two looks at the date. One long timer would not count the hours in which the
+/// computer sleeps.
 const PAUSE: Duration = Duration::from_secs(60);
 
 /// One move.
@@ -46,7 +47,8 @@ pub struct Plan {
     pub began: Timestamp,
     /// When it was last changed or cancelled. What somebody was told before then is out of date.
     pub revised: Timestamp,
-    /// The ticks by the fingerprint of their line's id, so that no name of a forgotten company stays here.
+    /// The ticks by the fingerprint of their line's id, so that no name of a forgotten company
+    /// stays here.
     pub ticks: BTreeMap<u64, (MoveTick, Timestamp)>,
 }
 
@@ -79,7 +81,9 @@ impl Row for Agreed {
 
 impl Plan {
     pub async fn load(api: &Api) -> Reply<Option<Self>> {
-        let Some(mut plan) = api.row::<Stored>().await?.0 else { return Ok(None) };
+        let Some(mut plan) = api.row::<Stored>().await?.0 else {
+            return Ok(None);
+        };
         // A letter asks for the country if it is missing. Giving it changes neither address.
         if plan.progress != Progress::Cancelled
             && !plan.new.contains_key("country")
@@ -99,13 +103,16 @@ impl Plan {
 
     pub async fn save(&self, api: &Api) -> Reply<()> {
         let stored = Stored(Some(self.clone()));
-        api.change_row(move |row: &mut Stored| *row = stored).await.map(drop)
+        api.change_row(move |row: &mut Stored| *row = stored)
+            .await
+            .map(drop)
     }
 
     /// Stores it after some of an address was taken out.
     pub async fn save_and_shred(&self, api: &Api) -> Reply<()> {
         let stored = Stored(Some(self.clone()));
-        api.shred_in_row(move |row: &mut Stored| *row = stored).await
+        api.shred_in_row(move |row: &mut Stored| *row = stored)
+            .await
     }
 
     /// Stores it together with the person's yes.
@@ -145,7 +152,8 @@ impl Plan {
         }))
     }
 
-    /// What a letter says. `earlier` is the former address of somebody who typed the new one before planning the move.
+    /// What a letter says. `earlier` is the former address of somebody who typed the new one before
+    /// planning the move.
     pub fn correction(&self, earlier: Option<String>) -> Correction {
         let (mut new, mut former) = (self.new.clone(), self.former.clone());
         former.retain(|_, text| !text.is_empty());
@@ -153,8 +161,15 @@ impl Plan {
             new.remove("country");
             former.remove("country");
         }
-        let old = if new == former { earlier } else { former.contains_key("street").then(|| address_line(&former)) };
-        Correction::Moved { new: address_line(&new), old }
+        let old = if new == former {
+            earlier
+        } else {
+            former.contains_key("street").then(|| address_line(&former))
+        };
+        Correction::Moved {
+            new: address_line(&new),
+            old,
+        }
     }
 }
 
@@ -171,41 +186,68 @@ impl Current {
     pub async fn read(api: &Api) -> Reply<Self> {
         let own = fields(api, ME).await?;
         let (lines, mut home) = (lines_of(&own), lines_of(&fields(api, HOME).await?));
-        if MAIN_LINES.iter().any(|line| home.contains_key(*line) && home.get(*line) != lines.get(*line)) {
+        if MAIN_LINES
+            .iter()
+            .any(|line| home.contains_key(*line) && home.get(*line) != lines.get(*line))
+        {
             home.clear();
         }
-        let since = own.iter().filter(|field| MAIN_LINES.contains(&name(field))).map(|field| field.at).max();
-        Ok(Self { lines, since: since.unwrap_or_default(), home })
+        let since = own
+            .iter()
+            .filter(|field| MAIN_LINES.contains(&name(field)))
+            .map(|field| field.at)
+            .max();
+        Ok(Self {
+            lines,
+            since: since.unwrap_or_default(),
+            home,
+        })
     }
 
     /// The paths of the street, postcode and city in each record that moves.
     pub fn paths(&self) -> Vec<String> {
         let records = chain([ME], (!self.home.is_empty()).then_some(HOME));
-        records.flat_map(|record| MAIN_LINES.map(|line| format!("{record}/{line}"))).collect()
+        records
+            .flat_map(|record| MAIN_LINES.map(|line| format!("{record}/{line}")))
+            .collect()
     }
 
-    /// Writes the new address in one step. A line that it lacks is emptied, since the old flat's number would otherwise
-    /// stand beside the new street.
+    /// Writes the new address in one step. A line that it lacks is emptied, since the old flat's
+    /// number would otherwise stand beside the new street.
     async fn replace(&self, api: &Api, new: &AddressLines) -> Reply<()> {
         let mut items = Vec::new();
         for (record, old) in [(ME, &self.lines), (HOME, &self.home)] {
             for line in chain(MAIN_LINES, FURTHER_LINES) {
                 let value = new.get(line);
-                let is_kept = (line == "country" && value == self.lines.get(line)) || value == old.get(line);
+                let is_kept =
+                    (line == "country" && value == self.lines.get(line)) || value == old.get(line);
                 if !is_kept && (record == ME || !old.is_empty()) {
                     let path = field_path(&format!("{record}/{line}"))?;
                     let input = Input::Typed(Value::text(value.map_or("", String::as_str)));
-                    items.push(SetItem { path, explicit: None, schema: None, input });
+                    items.push(SetItem {
+                        path,
+                        explicit: None,
+                        schema: None,
+                        input,
+                    });
                 }
             }
         }
-        api.run(command::Set { items, about: Vec::new() }).await.map(drop)
+        api.run(command::Set {
+            items,
+            about: Vec::new(),
+        })
+        .await
+        .map(drop)
     }
 }
 
 fn lines_of(record: &[FieldView]) -> AddressLines {
     let lines = record.iter().filter(|field| is_of_address(&field.path));
-    lines.map(|field| (name(field).to_owned(), written(field))).filter(|(_, value)| !value.is_empty()).collect()
+    lines
+        .map(|field| (name(field).to_owned(), written(field)))
+        .filter(|(_, value)| !value.is_empty())
+        .collect()
 }
 
 #[derive(Default)]
@@ -214,15 +256,19 @@ struct Work {
     turn: Arc<Mutex<()>>,
 }
 
-/// The lock that is held from reading the move to storing it, so that a cancelled move can't take effect.
+/// The lock that is held from reading the move to storing it, so that a cancelled move can't take
+/// effect.
 pub async fn lock(api: &Api) -> OwnedMutexGuard<()> {
     Arc::clone(&api.kept::<Work>().turn).lock_owned().await
 }
 
-/// Empties the move's copies of the lines that the person removed from their own details, and returns the move. A
-/// pending one is then on hold, as after any other change. The caller holds the [`lock`].
+/// Empties the move's copies of the lines that the person removed from their own details, and
+/// returns the move. A pending one is then on hold, as after any other change. The caller holds the
+/// [`lock`].
 async fn forget_removed(api: &Api) -> Reply<Option<Plan>> {
-    let Some(before) = Plan::load(api).await? else { return Ok(None) };
+    let Some(before) = Plan::load(api).await? else {
+        return Ok(None);
+    };
     let (mut plan, own) = (before.clone(), fields(api, ME).await?);
     let new = (plan.progress != Progress::Pending).then_some(&mut plan.new);
     for (line, text) in chain(&mut plan.former, new.into_iter().flatten()) {
@@ -248,7 +294,12 @@ pub async fn after_removal(api: &Api, kind: Option<&Kind>) -> Reply<()> {
 /// Changes the address if its day has come, and returns the move. The caller holds the [`lock`].
 pub async fn settle(api: &Api) -> Reply<Option<Plan>> {
     let mut stored = forget_removed(api).await?;
-    let Some(plan) = stored.as_mut().filter(|plan| plan.progress == Progress::Pending) else { return Ok(stored) };
+    let Some(plan) = stored
+        .as_mut()
+        .filter(|plan| plan.progress == Progress::Pending)
+    else {
+        return Ok(stored);
+    };
     let current = Current::read(api).await?;
     if current.lines != plan.new {
         if plan.day > today(api) || plan.stage(api, &current).await? != MoveStage::Waiting {
@@ -261,7 +312,8 @@ pub async fn settle(api: &Api) -> Reply<Option<Plan>> {
     Ok(stored)
 }
 
-/// Runs until the node stops. Without a pending move, and while the node is locked, it only waits to be woken.
+/// Runs until the node stops. Without a pending move, and while the node is locked, it only waits
+/// to be woken.
 pub async fn keep_watching(api: Api) {
     let work = api.kept::<Work>();
     let watching = async {

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use allod_api::{
-    AddressLines, CancelMove, FURTHER_LINES, LetterStep, MAIN_LINES, MoveJson, MoveStage, PlanMove, Proceeding,
-    ShowMove, StepKind, TickMove,
+    AddressLines, CancelMove, FURTHER_LINES, LetterStep, MAIN_LINES, MoveJson, MoveStage, PlanMove,
+    Proceeding, ShowMove, StepKind, TickMove,
 };
 use allod_app::server::{Api, Reply, Routes, bad_parameter, rows::fingerprint};
 use allod_messages::{Lang, letters::refusal::LetterRefusal, plain};
@@ -46,21 +46,30 @@ async fn summary(api: &Api, plan: Option<&Plan>, current: &Current) -> Reply<Mov
         day: plan.map(|plan| plan.day),
         today: today(api),
         current: current.lines.clone(),
-        pending: plan.filter(|_| stage.is_pending()).map(|plan| plan.new.clone()).unwrap_or_default(),
+        pending: plan
+            .filter(|_| stage.is_pending())
+            .map(|plan| plan.new.clone())
+            .unwrap_or_default(),
         superseded: stage.has_moved() && plan.is_some_and(|plan| plan.new != current.lines),
         paths: current.paths(),
         items: Vec::new(),
     })
 }
 
-/// The move with its checklist. If nothing is left to do, that is stored, so that a later import does not reopen it.
+/// The move with its checklist. If nothing is left to do, that is stored, so that a later import
+/// does not reopen it.
 async fn shown(api: &Api, lang: &str) -> Reply<MoveJson> {
     let (plan, current) = (settle(api).await?, Current::read(api).await?);
     let mut view = summary(api, plan.as_ref(), &current).await?;
     view.items = tasks(api, plan.as_ref(), &current, Lang::of_locale(lang)).await?;
     match plan.filter(|_| view.open().next().is_none()) {
         Some(plan) if plan.progress == Progress::Moved => {
-            Plan { progress: Progress::Done, ..plan }.save(api).await?;
+            Plan {
+                progress: Progress::Done,
+                ..plan
+            }
+            .save(api)
+            .await?;
             view.stage = MoveStage::Done;
         }
         Some(plan) if plan.progress == Progress::Cancelled => {
@@ -83,7 +92,12 @@ async fn plan_move(api: Api, request: PlanMove) -> Reply<MoveJson> {
     if request.dry_run {
         let items = tasks(&api, Some(&plan), &current, Lang::of_locale(&request.lang)).await?;
         let view = summary(&api, Some(&plan), &current).await?;
-        return Ok(MoveJson { stage: MoveStage::Waiting, pending: plan.new, items, ..view });
+        return Ok(MoveJson {
+            stage: MoveStage::Waiting,
+            pending: plan.new,
+            items,
+            ..view
+        });
     }
     if let Some(before) = before.filter(|before| before.revised != plan.revised) {
         withdraw(&api, &before, |letter| !may_have_left(letter)).await?;
@@ -101,24 +115,48 @@ fn planned(api: &Api, request: &PlanMove, before: Option<&Plan>, current: &Curre
         return Err(LetterRefusal::NoMove {}.into());
     }
     let new = match before.filter(|plan| plan.progress != Progress::Cancelled) {
-        Some(plan) if request.address.is_empty() => if is_pending { &plan.new } else { &former }.clone(),
+        Some(plan) if request.address.is_empty() => {
+            if is_pending { &plan.new } else { &former }.clone()
+        }
         _ => checked(&request.address, &former)?,
     };
     let day = typed_day(&request.on, Lang::of_locale(&request.lang))?;
-    let day = day.or(before.filter(|_| is_pending).map(|plan| plan.day)).ok_or(LetterRefusal::MoveNeedsDay {})?;
+    let day = day
+        .or(before.filter(|_| is_pending).map(|plan| plan.day))
+        .ok_or(LetterRefusal::MoveNeedsDay {})?;
     // Nothing is left to hold back, and the person must not believe otherwise.
     if new == former && day > today(api) {
         return Err(LetterRefusal::MovedAlready {}.into());
     }
-    let fresh =
-        Plan { progress: Progress::Pending, day, new, former, began: now, revised: now, ticks: BTreeMap::new() };
-    let Some(before) = before else { return Ok(fresh) };
-    let revised = if (before.day, &before.new) == (day, &fresh.new) { before.revised } else { now };
+    let fresh = Plan {
+        progress: Progress::Pending,
+        day,
+        new,
+        former,
+        began: now,
+        revised: now,
+        ticks: BTreeMap::new(),
+    };
+    let Some(before) = before else {
+        return Ok(fresh);
+    };
+    let revised = if (before.day, &before.new) == (day, &fresh.new) {
+        before.revised
+    } else {
+        now
+    };
     Ok(match before.progress {
-        Progress::Pending | Progress::Cancelled => {
-            Plan { began: before.began, revised, ticks: before.ticks.clone(), ..fresh }
-        }
-        _ if before.new == fresh.new && fresh.new == fresh.former => Plan { day, revised, ..before.clone() },
+        Progress::Pending | Progress::Cancelled => Plan {
+            began: before.began,
+            revised,
+            ticks: before.ticks.clone(),
+            ..fresh
+        },
+        _ if before.new == fresh.new && fresh.new == fresh.former => Plan {
+            day,
+            revised,
+            ..before.clone()
+        },
         Progress::Moved | Progress::Done => fresh,
     })
 }
@@ -131,7 +169,10 @@ fn checked(typed: &AddressLines, former: &AddressLines) -> Reply<AddressLines> {
             return Err(bad_parameter("address", "has an unknown line"));
         }
         if text.chars().count() > LINE_MAX {
-            return Err(LetterRefusal::LongLine { most: LINE_MAX as u64 }.into());
+            return Err(LetterRefusal::LongLine {
+                most: LINE_MAX as u64,
+            }
+            .into());
         }
         new.extend(crate::non_empty(plain(text).trim()).map(|text| (name.clone(), text)));
     }
@@ -146,19 +187,39 @@ fn checked(typed: &AddressLines, former: &AddressLines) -> Reply<AddressLines> {
 async fn tick_move(api: Api, TickMove { who, tick, lang }: TickMove) -> Reply<MoveJson> {
     let _turn = move_plan::lock(&api).await;
     let mut plan = settle(&api).await?.ok_or(LetterRefusal::NoMove {})?;
-    let all = tasks(&api, Some(&plan), &Current::read(&api).await?, Lang::of_locale(&lang)).await?;
+    let all = tasks(
+        &api,
+        Some(&plan),
+        &Current::read(&api).await?,
+        Lang::of_locale(&lang),
+    )
+    .await?;
     let is_company = !all.iter().any(|task| task.id == who && task.who.is_none());
-    let ids = if is_company { lookup::names(&api, &who).await?.1 } else { vec![who.clone()] };
+    let ids = if is_company {
+        lookup::names(&api, &who).await?.1
+    } else {
+        vec![who.clone()]
+    };
     let task = all.iter().find(|task| ids.contains(&task.id));
-    let task = task.ok_or_else(|| LetterRefusal::NotOnChecklist { who: crate::excerpt(&who) })?;
+    let task = task.ok_or_else(|| LetterRefusal::NotOnChecklist {
+        who: crate::excerpt(&who),
+    })?;
     for id in &ids {
         plan.ticks.remove(&fingerprint(id.as_bytes()));
     }
     match tick {
-        Some(_) if plan.ticks.len() >= TICKS_MAX => return Err(bad_parameter("tick", "is one too many")),
+        Some(_) if plan.ticks.len() >= TICKS_MAX => {
+            return Err(bad_parameter("tick", "is one too many"));
+        }
         Some(tick) => {
-            withdraw(&api, &plan, |letter| ids.contains(&letter.addressee()) && !may_have_left(letter)).await?;
-            plan.ticks.insert(fingerprint(task.id.as_bytes()), (tick, api.now().max(plan.revised)));
+            withdraw(&api, &plan, |letter| {
+                ids.contains(&letter.addressee()) && !may_have_left(letter)
+            })
+            .await?;
+            plan.ticks.insert(
+                fingerprint(task.id.as_bytes()),
+                (tick, api.now().max(plan.revised)),
+            );
         }
         None if plan.progress == Progress::Done => plan.progress = Progress::Moved,
         None => {}
@@ -169,13 +230,20 @@ async fn tick_move(api: Api, TickMove { who, tick, lang }: TickMove) -> Reply<Mo
 
 async fn cancel_move(api: Api, request: CancelMove) -> Reply<MoveJson> {
     let _turn = move_plan::lock(&api).await;
-    let plan = Plan::load(&api).await?.filter(|plan| plan.progress != Progress::Cancelled);
+    let plan = Plan::load(&api)
+        .await?
+        .filter(|plan| plan.progress != Progress::Cancelled);
     let plan = plan.ok_or(LetterRefusal::NoMove {})?;
     if plan.progress != Progress::Pending || Current::read(&api).await?.lines == plan.new {
         return Err(LetterRefusal::MovedAlready {}.into());
     }
     withdraw(&api, &plan, |letter| !may_have_left(letter)).await?;
-    let cancelled = Plan { progress: Progress::Cancelled, new: AddressLines::new(), revised: api.now(), ..plan };
+    let cancelled = Plan {
+        progress: Progress::Cancelled,
+        new: AddressLines::new(),
+        revised: api.now(),
+        ..plan
+    };
     cancelled.save_and_shred(&api).await?;
     shown(&api, &request.lang).await
 }
@@ -184,8 +252,15 @@ async fn cancel_move(api: Api, request: CancelMove) -> Reply<MoveJson> {
 async fn withdraw(api: &Api, plan: &Plan, is_meant: impl Fn(&Proceeding) -> bool) -> Reply<()> {
     let _turn = store::lock(api).await;
     for mut letter in letters(api, plan).await? {
-        if is_meant(&letter) && letter.last(StepKind::Withdrawn).is_none() && letter.answer().is_none() {
-            letter.steps.push(LetterStep { what: StepKind::Withdrawn, on: today(api), ..LetterStep::default() });
+        if is_meant(&letter)
+            && letter.last(StepKind::Withdrawn).is_none()
+            && letter.answer().is_none()
+        {
+            letter.steps.push(LetterStep {
+                what: StepKind::Withdrawn,
+                on: today(api),
+                ..LetterStep::default()
+            });
             store::write(api, &letter, &[("steps", letter.steps.len() - 1)]).await?;
         }
     }

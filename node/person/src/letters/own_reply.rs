@@ -1,15 +1,16 @@
 //! Previews and sends the person's reply to a company's reply.
 //!
-//! It goes to the letter's recipient, or to a sender whom the person's provider confirmed at that recipient's domain.
-//! Nothing is taken from any other mail: no address, no subject and no thread, since each of them could lead a document
-//! to a stranger. As with a letter, the caller returns the fingerprint of what it showed, which is good for one mail.
+//! It goes to the letter's recipient, or to a sender whom the person's provider confirmed at that
+//! recipient's domain. Nothing is taken from any other mail: no address, no subject and no thread,
+//! since each of them could lead a document to a stranger. As with a letter, the caller returns the
+//! fingerprint of what it showed, which is good for one mail.
 
 use std::collections::VecDeque;
 
 use allod_api::{
-    ATTACHMENTS_MAX, ATTACHMENTS_MAX_BYTES, AttachmentJson, Letter, LetterReply, LetterStep, MailedRequestJson,
-    Mailing, MailingOutcome, OWN_REPLIES_MAX, OwnReply, PreviewReply, Proceeding, ReplyDraft, ReplyPreviewJson,
-    SendReply, StepKind, UploadAttachment,
+    ATTACHMENTS_MAX, ATTACHMENTS_MAX_BYTES, AttachmentJson, Letter, LetterReply, LetterStep,
+    MailedRequestJson, Mailing, MailingOutcome, OWN_REPLIES_MAX, OwnReply, PreviewReply,
+    Proceeding, ReplyDraft, ReplyPreviewJson, SendReply, StepKind, UploadAttachment,
 };
 use allod_app::{
     files::{self, StoredFile},
@@ -36,7 +37,8 @@ use super::{
 };
 use crate::{companies::lookup, mailboxes, mailboxes::Service};
 
-/// The files of replies that are not sent yet, the oldest first. No record names them, so only this keeps them.
+/// The files of replies that are not sent yet, the oldest first. No record names them, so only this
+/// keeps them.
 #[derive(Default)]
 struct Held(Mutex<VecDeque<StoredFile>>);
 
@@ -46,16 +48,28 @@ const UNREAD: [&str; 3] = ["noreply", "donotreply", "nepasrepondre"];
 const HELD_MAX: usize = 3 * ATTACHMENTS_MAX;
 
 fn too_large() -> LetterRefusal {
-    LetterRefusal::TooManyFiles { most: ATTACHMENTS_MAX as u64, megabytes: ATTACHMENTS_MAX_BYTES as u64 / 1_000_000 }
+    LetterRefusal::TooManyFiles {
+        most: ATTACHMENTS_MAX as u64,
+        megabytes: ATTACHMENTS_MAX_BYTES as u64 / 1_000_000,
+    }
 }
 
-pub async fn hold_attachment(api: Api, file: Whole, asked: UploadAttachment) -> Reply<AttachmentJson> {
+pub async fn hold_attachment(
+    api: Api,
+    file: Whole,
+    asked: UploadAttachment,
+) -> Reply<AttachmentJson> {
     let bytes: &[u8] = file.as_ref();
     if bytes.len() > ATTACHMENTS_MAX_BYTES {
         return Err(too_large().into());
     }
-    let (stored, held) = (files::put(&api, &asked.name, bytes).await?, api.kept::<Held>());
-    let file = files::find(&api, &stored.fingerprint).await?.ok_or(NodeRefusal::NoFile {})?;
+    let (stored, held) = (
+        files::put(&api, &asked.name, bytes).await?,
+        api.kept::<Held>(),
+    );
+    let file = files::find(&api, &stored.fingerprint)
+        .await?
+        .ok_or(NodeRefusal::NoFile {})?;
     // The original of a document must still go when that document is removed.
     if !files::is_named(&api, &file.fingerprint).await? {
         let mut held = held.0.lock().await;
@@ -64,7 +78,10 @@ pub async fn hold_attachment(api: Api, file: Whole, asked: UploadAttachment) -> 
         }
         held.push_back(stored);
     }
-    Ok(AttachmentJson { fingerprint: file.fingerprint, name: file.name })
+    Ok(AttachmentJson {
+        fingerprint: file.fingerprint,
+        name: file.name,
+    })
 }
 
 /// Lets go of the files that were never sent. They are removed after the next unlocking.
@@ -75,12 +92,17 @@ pub async fn forget_attachments(api: &Api) {
 async fn attachments(api: &Api, fingerprints: &[String]) -> Reply<Vec<AttachmentJson>> {
     let (mut all, mut size_bytes) = (Vec::new(), 0);
     for fingerprint in fingerprints.iter().unique() {
-        let file = files::find(api, fingerprint).await?.ok_or(LetterRefusal::FileGone {})?;
+        let file = files::find(api, fingerprint)
+            .await?
+            .ok_or(LetterRefusal::FileGone {})?;
         size_bytes += file.size_bytes;
         if all.len() == ATTACHMENTS_MAX || size_bytes > ATTACHMENTS_MAX_BYTES as u64 {
             return Err(too_large().into());
         }
-        all.push(AttachmentJson { fingerprint: file.fingerprint, name: file.name });
+        all.push(AttachmentJson {
+            fingerprint: file.fingerprint,
+            name: file.name,
+        });
     }
     Ok(all)
 }
@@ -94,12 +116,19 @@ struct Origin<'p> {
 }
 
 impl<'p> Origin<'p> {
-    /// The last letter to the sender of a confirmed mail or to a colleague, or else the last one to the company.
+    /// The last letter to the sender of a confirmed mail or to a colleague, or else the last one to
+    /// the company.
     fn of(proceeding: &'p Proceeding, confirmed: Option<&LetterReply>) -> Option<Self> {
         proceeding.posted().into_iter().rev().find_map(|posted| {
-            let is_its = |one: &&Mailing| one.letter == posted.place as u64 && one.outcome != MailingOutcome::Refused;
+            let is_its = |one: &&Mailing| {
+                one.letter == posted.place as u64 && one.outcome != MailingOutcome::Refused
+            };
             let mailing = proceeding.mailings.iter().rfind(is_its);
-            let origin = Self { place: posted.place, letter: posted.written.letter.as_ref()?, mailing };
+            let origin = Self {
+                place: posted.place,
+                letter: posted.written.letter.as_ref()?,
+                mailing,
+            };
             let fits = match confirmed {
                 Some(mail) => {
                     let own = Vec::from_iter(mailing.map(|mailing| mailing.from.clone()));
@@ -112,44 +141,83 @@ impl<'p> Origin<'p> {
     }
 
     fn address(&self) -> String {
-        self.mailing.map_or(&self.letter.email, |mailing| &mailing.to).to_lowercase()
+        self.mailing
+            .map_or(&self.letter.email, |mailing| &mailing.to)
+            .to_lowercase()
     }
 
-    /// Refuses a recipient that Allod guessed and the person has not confirmed since. A mail from there confirms
-    /// nothing, because the owner of a wrong address can write one too.
+    /// Refuses a recipient that Allod guessed and the person has not confirmed since. A mail from
+    /// there confirms nothing, because the owner of a wrong address can write one too.
     async fn check_confirmed(&self, api: &Api, proceeding: &Proceeding) -> Reply<()> {
         let (step, email) = (&proceeding.steps[self.place], self.address());
         if !step.guessed || !email.eq_ignore_ascii_case(&self.letter.email) {
             return Ok(());
         }
-        let company = recipient(lookup::one(api, &proceeding.addressee()).await?.who, proceeding, self.place);
-        let (used, known) = if email.is_empty() { (&step.address, &company.address) } else { (&email, &company.email) };
-        if !company.guessed && known.as_ref().is_some_and(|known| known.eq_ignore_ascii_case(used)) {
+        let company = recipient(
+            lookup::one(api, &proceeding.addressee()).await?.who,
+            proceeding,
+            self.place,
+        );
+        let (used, known) = if email.is_empty() {
+            (&step.address, &company.address)
+        } else {
+            (&email, &company.email)
+        };
+        if !company.guessed
+            && known
+                .as_ref()
+                .is_some_and(|known| known.eq_ignore_ascii_case(used))
+        {
             return Ok(());
         }
         let (peer, who) = (proceeding.who.clone(), proceeding.addressee());
-        Err(LetterRefusal::GuessedRecipient { peer, who, to: used.replace('\n', ", ") }.into())
+        Err(LetterRefusal::GuessedRecipient {
+            peer,
+            who,
+            to: used.replace('\n', ", "),
+        }
+        .into())
     }
 
     /// Where a reply may go. An address that bounced, or that nobody reads, comes last.
     fn recipients(&self, proceeding: &Proceeding, confirmed: Option<&LetterReply>) -> Vec<String> {
         let is_dead = |to: &String| {
-            let name = to.split('@').next().unwrap_or_default().replace(['-', '_', '.'], "");
-            let last = proceeding.all_mailings().rfind(|mailing| mailing.to.eq_ignore_ascii_case(to));
+            let name = to
+                .split('@')
+                .next()
+                .unwrap_or_default()
+                .replace(['-', '_', '.'], "");
+            let last = proceeding
+                .all_mailings()
+                .rfind(|mailing| mailing.to.eq_ignore_ascii_case(to));
             UNREAD.iter().any(|word| name.contains(word))
                 || last.is_some_and(|last| last.outcome == MailingOutcome::Bounced)
         };
         let all = chain(confirmed.map(|mail| mail.from.clone()), [self.address()]);
-        all.filter(|to| allod_mail::is_address(to)).unique().sorted_by_cached_key(is_dead).collect()
+        all.filter(|to| allod_mail::is_address(to))
+            .unique()
+            .sorted_by_cached_key(is_dead)
+            .collect()
     }
 }
 
-/// The subject keeps a help desk's ticket number, and has the reference by which the next answer is recognised.
+/// The subject keeps a help desk's ticket number, and has the reference by which the next answer is
+/// recognised.
 fn subject(answered: &str, reference: &str) -> String {
     let lower = answered.to_lowercase();
-    let subject =
-        format!("{}{answered}", if lower.starts_with("re:") || lower.starts_with("re :") { "" } else { "Re: " });
-    if lower.contains(reference) { subject } else { format!("{subject} ({reference})") }
+    let subject = format!(
+        "{}{answered}",
+        if lower.starts_with("re:") || lower.starts_with("re :") {
+            ""
+        } else {
+            "Re: "
+        }
+    );
+    if lower.contains(reference) {
+        subject
+    } else {
+        format!("{subject} ({reference})")
+    }
 }
 
 /// A hash of all that leaves, and of the number of earlier replies.
@@ -158,17 +226,36 @@ fn fingerprint(shown: &ReplyPreviewJson, earlier: usize) -> String {
     files::fingerprint(&serde_json::to_vec(&all).expect("it is plain data"))
 }
 
-async fn compose(api: &Api, id: String, draft: &ReplyDraft) -> Reply<(Proceeding, ReplyPreviewJson)> {
+async fn compose(
+    api: &Api,
+    id: String,
+    draft: &ReplyDraft,
+) -> Reply<(Proceeding, ReplyPreviewJson)> {
     within_limits([&draft.text].into_iter())?;
-    let proceeding = find(api, &id).await?.letter.ok_or(LetterRefusal::OverAllod { id })?.proceeding;
-    let (id, answered) = (proceeding.reference(), proceeding.reply(&draft.reply).filter(|mail| mail.may_answer()));
+    let proceeding = find(api, &id)
+        .await?
+        .letter
+        .ok_or(LetterRefusal::OverAllod { id })?
+        .proceeding;
+    let (id, answered) = (
+        proceeding.reference(),
+        proceeding
+            .reply(&draft.reply)
+            .filter(|mail| mail.may_answer()),
+    );
     if proceeding.last(StepKind::Withdrawn).is_some() {
-        return Err(Refusal::CaseIsOver { id, verb: "rights".to_owned() }.into());
+        return Err(Refusal::CaseIsOver {
+            id,
+            verb: "rights".to_owned(),
+        }
+        .into());
     } else if answered.is_none() && !draft.reply.is_empty() {
         return Err(LetterRefusal::NoReply { id }.into());
     }
-    let confirmed = answered.filter(|mail| mail.sure && Origin::of(&proceeding, Some(mail)).is_some());
-    let origin = Origin::of(&proceeding, confirmed).ok_or_else(|| LetterRefusal::NotSent { id: id.clone() })?;
+    let confirmed =
+        answered.filter(|mail| mail.sure && Origin::of(&proceeding, Some(mail)).is_some());
+    let origin = Origin::of(&proceeding, confirmed)
+        .ok_or_else(|| LetterRefusal::NotSent { id: id.clone() })?;
     origin.check_confirmed(api, &proceeding).await?;
     let recipients = origin.recipients(&proceeding, confirmed);
     let email = match draft.to.as_str() {
@@ -176,20 +263,41 @@ async fn compose(api: &Api, id: String, draft: &ReplyDraft) -> Reply<(Proceeding
         _ if recipients.contains(&draft.to) => draft.to.clone(),
         _ => return Err(LetterRefusal::WrongRecipient { id }.into()),
     };
-    let mut from = if email.is_empty() { Vec::new() } else { sending_mailboxes(api).await? };
-    from.sort_by_key(|mailbox| origin.mailing.is_none_or(|mailing| mailing.from != *mailbox));
+    let mut from = if email.is_empty() {
+        Vec::new()
+    } else {
+        sending_mailboxes(api).await?
+    };
+    from.sort_by_key(|mailbox| {
+        origin
+            .mailing
+            .is_none_or(|mailing| mailing.from != *mailbox)
+    });
     let letter = Letter {
         from: vec![origin.letter.name.clone()],
         email,
         dated: long_date(today(api).0, Lang::of_locale(&origin.letter.lang)),
-        subject: subject(confirmed.map_or(&origin.letter.subject, |mail| &mail.subject), &id),
+        subject: subject(
+            confirmed.map_or(&origin.letter.subject, |mail| &mail.subject),
+            &id,
+        ),
         body: paragraphs(&draft.text).collect(),
         ..origin.letter.clone()
     };
     let files = attachments(api, &draft.files).await?;
-    let thread = chain(origin.mailing.map(|mailing| &mailing.message_id), confirmed.map(|mail| &mail.message_id));
+    let thread = chain(
+        origin.mailing.map(|mailing| &mailing.message_id),
+        confirmed.map(|mail| &mail.message_id),
+    );
     let thread = thread.filter(|id| !id.is_empty()).cloned().collect();
-    let mut shown = ReplyPreviewJson { letter, files, thread, recipients, from, fingerprint: String::new() };
+    let mut shown = ReplyPreviewJson {
+        letter,
+        files,
+        thread,
+        recipients,
+        from,
+        fingerprint: String::new(),
+    };
     shown.fingerprint = fingerprint(&shown, proceeding.written_back().count());
     Ok((proceeding, shown))
 }
@@ -197,10 +305,17 @@ async fn compose(api: &Api, id: String, draft: &ReplyDraft) -> Reply<(Proceeding
 /// The index of the next reply. It replaces one that never left.
 fn free_place(proceeding: &Proceeding) -> Result<usize, LetterRefusal> {
     let place = proceeding.written_back().count();
-    if place < OWN_REPLIES_MAX { Ok(place) } else { Err(LetterRefusal::TooManyReplies {}) }
+    if place < OWN_REPLIES_MAX {
+        Ok(place)
+    } else {
+        Err(LetterRefusal::TooManyReplies {})
+    }
 }
 
-pub async fn preview_reply(api: Api, PreviewReply { id, draft }: PreviewReply) -> Reply<ReplyPreviewJson> {
+pub async fn preview_reply(
+    api: Api,
+    PreviewReply { id, draft }: PreviewReply,
+) -> Reply<ReplyPreviewJson> {
     let (proceeding, shown) = compose(&api, id, &draft).await?;
     free_place(&proceeding)?;
     Ok(shown)
@@ -208,7 +323,8 @@ pub async fn preview_reply(api: Api, PreviewReply { id, draft }: PreviewReply) -
 
 pub async fn send_reply(api: Api, asked: SendReply) -> Reply<MailedRequestJson> {
     // A caller that hangs up must not leave the outcome unknown.
-    api.to_its_end(|api| async move { send(&api, asked).await }).await
+    api.to_its_end(|api| async move { send(&api, asked).await })
+        .await
 }
 
 async fn send(api: &Api, asked: SendReply) -> Reply<MailedRequestJson> {
@@ -216,7 +332,9 @@ async fn send(api: &Api, asked: SendReply) -> Reply<MailedRequestJson> {
     let turn = store::lock(api).await;
     let (mut proceeding, shown) = compose(api, asked.id, &asked.draft).await?;
     let id = proceeding.reference();
-    if (0..proceeding.written_back().count()).any(|earlier| fingerprint(&shown, earlier) == asked.fingerprint) {
+    if (0..proceeding.written_back().count())
+        .any(|earlier| fingerprint(&shown, earlier) == asked.fingerprint)
+    {
         return Err(LetterRefusal::NothingToSend { id }.into());
     } else if asked.fingerprint != shown.fingerprint {
         return Err(LetterRefusal::ReplyChanged {}.into());
@@ -228,10 +346,17 @@ async fn send(api: &Api, asked: SendReply) -> Reply<MailedRequestJson> {
     let (place, to, at) = (free_place(&proceeding)?, &shown.letter.email, api.now());
     let mut attached = Vec::new();
     for file in &shown.files {
-        attached.push((file.name.clone(), files::read(api, &file.fingerprint).await?));
+        attached.push((
+            file.name.clone(),
+            files::read(api, &file.fingerprint).await?,
+        ));
     }
     let mut own = OwnReply {
-        mailing: Mailing { to: to.clone(), at: known_time(at), ..Mailing::default() },
+        mailing: Mailing {
+            to: to.clone(),
+            at: known_time(at),
+            ..Mailing::default()
+        },
         after: proceeding.steps.len() as u64,
         reply: asked.draft.reply,
         subject: shown.letter.subject.clone(),
@@ -241,13 +366,24 @@ async fn send(api: &Api, asked: SendReply) -> Reply<MailedRequestJson> {
     if asked.by_hand {
         begin(api, &mut proceeding, place, own, &attached).await?;
         finish(api, &mut proceeding, place).await?;
-        return Ok(MailedRequestJson { request: described(proceeding, today(api), false), in_sent_folder: false });
+        return Ok(MailedRequestJson {
+            request: described(proceeding, today(api), false),
+            in_sent_folder: false,
+        });
     }
 
     let account = mailboxes::sender(api, asked.from.as_deref()).await?;
     let (from, message_id) = (&account.address, new_message_id(&account)?);
     (own.mailing.from, own.mailing.message_id) = (from.clone(), message_id.clone());
-    let mail = letter_format::reply(&shown, &attached, Some(Sending { from, message_id: &message_id, at }));
+    let mail = letter_format::reply(
+        &shown,
+        &attached,
+        Some(Sending {
+            from,
+            message_id: &message_id,
+            at,
+        }),
+    );
     let failure = |error| mailboxes::failure(&account, Service::Smtp, error);
     let server = Smtp::connect(&account).await.map_err(failure)?;
     // Durable before sent: after a crash the person is told, and an answer still finds its request.
@@ -261,8 +397,13 @@ async fn send(api: &Api, asked: SendReply) -> Reply<MailedRequestJson> {
     }
     finish(api, &mut proceeding, place).await?;
     drop(turn);
-    let in_sent_folder = keep_copy(&account, &message_id, &mail).await.unwrap_or(false);
-    Ok(MailedRequestJson { request: described(proceeding, today(api), false), in_sent_folder })
+    let in_sent_folder = keep_copy(&account, &message_id, &mail)
+        .await
+        .unwrap_or(false);
+    Ok(MailedRequestJson {
+        request: described(proceeding, today(api), false),
+        in_sent_folder,
+    })
 }
 
 /// Stores a reply whose outcome is not known yet, with its files.
@@ -278,7 +419,11 @@ async fn begin(
         own.files.push(name.clone());
         // From here on, deleting its record deletes the file.
         let named = files::fingerprint(bytes);
-        api.kept::<Held>().0.lock().await.retain(|held| held.fingerprint != named);
+        api.kept::<Held>()
+            .0
+            .lock()
+            .await
+            .retain(|held| held.fingerprint != named);
     }
     store::clear(api, proceeding, ("own_replies", place), "mailing.outcome").await?;
     proceeding.own_replies.truncate(place);
@@ -290,7 +435,11 @@ async fn begin(
 async fn finish(api: &Api, proceeding: &mut Proceeding, place: usize) -> Reply<()> {
     proceeding.own_replies[place].mailing.outcome = MailingOutcome::Sent;
     let mut changed = vec![("own_replies", place)];
-    let resumed = LetterStep { what: StepKind::Resumed, on: today(api), ..LetterStep::default() };
+    let resumed = LetterStep {
+        what: StepKind::Resumed,
+        on: today(api),
+        ..LetterStep::default()
+    };
     if standing::allows(proceeding, &resumed, resumed.on).is_ok() {
         changed.push(("steps", proceeding.steps.len()));
         proceeding.steps.push(resumed);
@@ -307,14 +456,21 @@ mod tests {
 
     #[test]
     fn a_guessed_recipient_gains_nothing_from_a_later_letter_to_its_neighbour() {
-        for addresses in [["thief@gmail.com", "shop@gmail.com"], ["a@thief.desk.example", "a@shop.desk.example"]] {
+        for addresses in [
+            ["thief@gmail.com", "shop@gmail.com"],
+            ["a@thief.desk.example", "a@shop.desk.example"],
+        ] {
             let mut request = sent(Law::Fr, RightWord::Access, "2027-01-04");
             request.steps.extend_from_within(..);
             for (place, to) in [0, 2].into_iter().zip(addresses) {
                 request.steps[place].letter.get_or_insert_default().email = to.to_owned();
             }
             for from in addresses {
-                let mail = LetterReply { from: from.to_owned(), sure: true, ..LetterReply::default() };
+                let mail = LetterReply {
+                    from: from.to_owned(),
+                    sure: true,
+                    ..LetterReply::default()
+                };
                 assert_eq!(Origin::of(&request, Some(&mail)).unwrap().address(), from);
             }
         }

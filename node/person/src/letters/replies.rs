@@ -1,13 +1,14 @@
 //! Finds the request that a mail answers, and keeps the mail with it.
 //!
-//! A mail matches by the Message-ID of a letter or by the request's reference, and never by its sender alone. Keeping
-//! it imports nothing and leaves the clock running. Only a bounce that quotes a Message-ID changes the request.
+//! A mail matches by the Message-ID of a letter or by the request's reference, and never by its
+//! sender alone. Keeping it imports nothing and leaves the clock running. Only a bounce that quotes
+//! a Message-ID changes the request.
 
 use std::time::Duration;
 
 use allod_api::{
-    LetterReply, LetterStep, Mailing, MailingOutcome, Proceeding, ReplyKind, ReplyMatch, RequestJson, SetReplyAside,
-    StepKind,
+    LetterReply, LetterStep, Mailing, MailingOutcome, Proceeding, ReplyKind, ReplyMatch,
+    RequestJson, SetReplyAside, StepKind,
 };
 use allod_app::{
     files,
@@ -41,8 +42,14 @@ const REPORTS_WITHIN: Duration = Duration::from_secs(30 * 86_400);
 const DOUBTFUL_MAX_BYTES: usize = 4 * 1024 * 1024;
 
 /// How the subjects of automatic replies begin. Not all of them have a header that says so.
-const AUTOMATIC: [&str; 6] =
-    ["automatic reply", "auto reply", "autoreply", "out of office", "réponse automatique", "automatische antwort"];
+const AUTOMATIC: [&str; 6] = [
+    "automatic reply",
+    "auto reply",
+    "autoreply",
+    "out of office",
+    "réponse automatique",
+    "automatische antwort",
+];
 
 /// The requests that may get a reply.
 pub struct OpenRequests {
@@ -61,13 +68,17 @@ pub enum FilingOutcome {
     NoReply,
 }
 
-/// Reads the requests that may get a reply. Call it after fetching the mails to test, so that it knows every letter
-/// that they can answer.
+/// Reads the requests that may get a reply. Call it after fetching the mails to test, so that it
+/// knows every letter that they can answer.
 pub async fn awaited(api: &Api) -> Reply<OpenRequests> {
     let (mut requests, mut own) = (store::all(api, "").await?, Vec::new());
     requests.retain(|request| request.last(StepKind::Withdrawn).is_none());
     if !requests.is_empty() {
-        own.extend(mailboxes::accounts(api).await?.map(|account| account.address));
+        own.extend(
+            mailboxes::accounts(api)
+                .await?
+                .map(|account| account.address),
+        );
         own.push(sender(api).await?.email.to_lowercase());
         own.retain(|address| !address.is_empty());
     }
@@ -82,37 +93,59 @@ impl OpenRequests {
     /// Whether the whole mail is needed: its headers name a letter, or its text may.
     pub fn wants(&self, head: &Head, arrived: Timestamp) -> bool {
         let is_after = |at: &str| parse_rfc3339(at).filter(|at| *at <= arrived.after(CLOCK_SLACK));
-        let is_recent = |mailing: &Mailing| is_after(&mailing.at).is_some_and(|at| arrived <= at.after(REPORTS_WITHIN));
-        let (subject, is_ad) = (head.subject.to_lowercase(), head.company.iter().any(|company| company.ads > 0));
+        let is_recent = |mailing: &Mailing| {
+            is_after(&mailing.at).is_some_and(|at| arrived <= at.after(REPORTS_WITHIN))
+        };
+        let (subject, is_ad) = (
+            head.subject.to_lowercase(),
+            head.company.iter().any(|company| company.ads > 0),
+        );
         // Some mail servers give no sender, or a garbled one.
-        let is_report = head.is_report || head.from.is_empty() || head.from.starts_with("post_master@");
+        let is_report =
+            head.is_report || head.from.is_empty() || head.from.starts_with("post_master@");
         let is_wanted = |request: &Proceeding| {
-            let is_running = request.last(StepKind::Answered).is_none() && is_after(&request.written).is_some();
+            let is_running =
+                request.last(StepKind::Answered).is_none() && is_after(&request.written).is_some();
             (is_report && request.all_mailings().any(is_recent))
-                || request.all_mailings().any(|mailing| is_in_thread(mailing, head))
+                || request
+                    .all_mailings()
+                    .any(|mailing| is_in_thread(mailing, head))
                 || subject.contains(&request.reference())
                 || (is_running && !is_ad && is_recipient(request, &head.from, &self.own))
         };
         // A real bounce often fails the provider's checks. It proves itself by the Message-ID.
-        (is_report || !head.has_failed) && !self.own.contains(&head.from) && self.requests.iter().any(is_wanted)
+        (is_report || !head.has_failed)
+            && !self.own.contains(&head.from)
+            && self.requests.iter().any(is_wanted)
     }
 
     /// The words by which a mail's text can name a letter.
     fn sought(&self) -> Vec<String> {
-        let ids = self.requests.iter().flat_map(Proceeding::all_mailings).map(|mailing| secret(mailing).to_owned());
-        ids.chain(self.requests.iter().map(Proceeding::reference)).collect()
+        let ids = self
+            .requests
+            .iter()
+            .flat_map(Proceeding::all_mailings)
+            .map(|mailing| secret(mailing).to_owned());
+        ids.chain(self.requests.iter().map(Proceeding::reference))
+            .collect()
     }
 
     /// The request that a mail is about, with the last mailing that it names.
     fn matched(&self, head: &Head, contents: &Contents) -> Option<(&Proceeding, Option<&Mailing>)> {
         let quotes = |word: &str| contents.quotes.iter().any(|quote| quote == word);
         let by_id = |is_named: &dyn Fn(&Mailing) -> bool| {
-            self.requests
-                .iter()
-                .find_map(|request| Some((request, Some(request.all_mailings().rfind(|one| is_named(one))?))))
+            self.requests.iter().find_map(|request| {
+                Some((
+                    request,
+                    Some(request.all_mailings().rfind(|one| is_named(one))?),
+                ))
+            })
         };
         let by_reference = |is_named: &dyn Fn(&str) -> bool| {
-            self.requests.iter().find(|request| is_named(&request.reference())).map(|request| (request, None))
+            self.requests
+                .iter()
+                .find(|request| is_named(&request.reference()))
+                .map(|request| (request, None))
         };
         if contents.delivery.is_some() {
             // The report about a reply also names the letter, which did arrive.
@@ -121,33 +154,50 @@ impl OpenRequests {
         let in_thread = by_id(&|mailing| is_in_thread(mailing, head));
         let subject = head.subject.to_lowercase();
         let found = in_thread.or_else(|| by_reference(&|word| subject.contains(word)));
-        found.or_else(|| by_reference(&quotes)).filter(|_| !head.has_failed)
+        found
+            .or_else(|| by_reference(&quotes))
+            .filter(|_| !head.has_failed)
     }
 }
 
 /// The random part of a Message-ID. Reports wrap and escape the rest.
 fn secret(mailing: &Mailing) -> &str {
-    mailing.message_id.trim_start_matches('<').split('@').next().unwrap_or_default()
+    mailing
+        .message_id
+        .trim_start_matches('<')
+        .split('@')
+        .next()
+        .unwrap_or_default()
 }
 
 fn is_in_thread(mailing: &Mailing, head: &Head) -> bool {
-    head.thread.iter().any(|id| id.eq_ignore_ascii_case(&mailing.message_id))
+    head.thread
+        .iter()
+        .any(|id| id.eq_ignore_ascii_case(&mailing.message_id))
 }
 
 fn is_automatic(head: &Head) -> bool {
     let subject = head.subject.to_lowercase();
-    head.is_automatic || head.is_report || AUTOMATIC.iter().any(|beginning| subject.starts_with(beginning))
+    head.is_automatic
+        || head.is_report
+        || AUTOMATIC
+            .iter()
+            .any(|beginning| subject.starts_with(beginning))
 }
 
 fn domain_of(address: &str) -> Option<&str> {
     registered_domain(address.rsplit_once('@')?.1)
 }
 
-/// Whether `from` is at the domain of the recipient `to`. Where strangers have addresses too, such as at a help
-/// desk service or beside the person's `own`, it must be the very address.
+/// Whether `from` is at the domain of the recipient `to`. Where strangers have addresses too, such
+/// as at a help desk service or beside the person's `own`, it must be the very address.
 pub(super) fn speaks_for(from: &str, to: &str, own: &[String]) -> bool {
-    let Some(domain) = domain_of(from) else { return false };
-    let is_shared = is_provider(domain) || is_mailer(domain) || own.iter().any(|own| domain_of(own) == Some(domain));
+    let Some(domain) = domain_of(from) else {
+        return false;
+    };
+    let is_shared = is_provider(domain)
+        || is_mailer(domain)
+        || own.iter().any(|own| domain_of(own) == Some(domain));
     // Two hosts side by side may be two customers of a service that Allod does not know.
     let host = |address: &str| format!(".{}", address.rsplit('@').next().unwrap_or_default());
     let is_nested = host(to).ends_with(&host(from)) || host(from).ends_with(&host(to));
@@ -156,36 +206,63 @@ pub(super) fn speaks_for(from: &str, to: &str, own: &[String]) -> bool {
 
 /// Whether an address [`speaks_for`] the recipient of one of the request's letters.
 pub(super) fn is_recipient(request: &Proceeding, from: &str, own: &[String]) -> bool {
-    let written = request.steps.iter().filter_map(|step| Some(&step.letter.as_ref()?.email));
-    // An address that was corrected before sending, or that bounced, may be a stranger's.
-    let mailed = request
-        .mailings
+    let written = request
+        .steps
         .iter()
-        .filter(|mailing| matches!(mailing.outcome, MailingOutcome::Sent | MailingOutcome::Unknown));
-    let addresses = mailed.map(|mailing| &mailing.to).chain(written.filter(|_| request.mailings.is_empty()));
+        .filter_map(|step| Some(&step.letter.as_ref()?.email));
+    // An address that was corrected before sending, or that bounced, may be a stranger's.
+    let mailed = request.mailings.iter().filter(|mailing| {
+        matches!(
+            mailing.outcome,
+            MailingOutcome::Sent | MailingOutcome::Unknown
+        )
+    });
+    let addresses = mailed
+        .map(|mailing| &mailing.to)
+        .chain(written.filter(|_| request.mailings.is_empty()));
     let mut addresses = addresses.map(|to| to.to_lowercase());
     addresses.any(|to| speaks_for(from, &to, own))
 }
 
-/// Keeps a mail with the request that it answers. This is durable, and a second call with the same mail adds nothing.
+/// Keeps a mail with the request that it answers. This is durable, and a second call with the same
+/// mail adds nothing.
 ///
 /// # Errors
 /// Only if the store or the sandbox fails. A mail that can't be parsed is kept by its headers.
-pub async fn file(api: &Api, head: &Head, arrived: Timestamp, mail: Vec<u8>, is_whole: bool) -> Reply<FilingOutcome> {
+pub async fn file(
+    api: &Api,
+    head: &Head,
+    arrived: Timestamp,
+    mail: Vec<u8>,
+    is_whole: bool,
+) -> Reply<FilingOutcome> {
     let (id, before) = (format!("{:010x}", head.digest >> 24), awaited(api).await?);
-    if before.requests.iter().any(|request| request.reply(&id).is_some()) {
+    if before
+        .requests
+        .iter()
+        .any(|request| request.reply(&id).is_some())
+    {
         return Ok(FilingOutcome::Known);
     }
     let sought = before.sought();
     let contents = match tokio::task::spawn_blocking(move || reply::read(&mail, &sought)).await {
         Ok(Ok(contents)) => contents,
-        Ok(Err(Stopped::NotStarted)) => return Err(Failure::stopped(Stopped::NotStarted, &head.from)),
-        _ => Contents { is_cut: true, ..Contents::default() },
+        Ok(Err(Stopped::NotStarted)) => {
+            return Err(Failure::stopped(Stopped::NotStarted, &head.from));
+        }
+        _ => Contents {
+            is_cut: true,
+            ..Contents::default()
+        },
     };
-    let Some((request, mailing)) = before.matched(head, &contents) else { return Ok(FilingOutcome::NoReply) };
+    let Some((request, mailing)) = before.matched(head, &contents) else {
+        return Ok(FilingOutcome::NoReply);
+    };
 
     let _turn = store::lock(api).await;
-    let Some(mut request) = store::named(api, &request.request).await? else { return Ok(FilingOutcome::NoReply) };
+    let Some(mut request) = store::named(api, &request.request).await? else {
+        return Ok(FilingOutcome::NoReply);
+    };
     let mut reply = LetterReply {
         reply: id,
         at: known_time(arrived),
@@ -195,8 +272,13 @@ pub async fn file(api: &Api, head: &Head, arrived: Timestamp, mail: Vec<u8>, is_
             None if !is_automatic(head) => ReplyKind::Reply,
             _ => ReplyKind::Automatic,
         },
-        matched_by: if mailing.is_some() { ReplyMatch::Thread } else { ReplyMatch::Reference },
-        sure: domain_of(&head.from) == Some(&head.confirmed) && is_recipient(&request, &head.from, &before.own),
+        matched_by: if mailing.is_some() {
+            ReplyMatch::Thread
+        } else {
+            ReplyMatch::Reference
+        },
+        sure: domain_of(&head.from) == Some(&head.confirmed)
+            && is_recipient(&request, &head.from, &before.own),
         delayed: contents.delivery == Some(Delivery::Delayed),
         subject: head.subject.clone(),
         text: contents.text,
@@ -208,34 +290,55 @@ pub async fn file(api: &Api, head: &Head, arrived: Timestamp, mail: Vec<u8>, is_
     }
     let bounced = mailing.filter(|_| reply.kind == ReplyKind::Bounce);
     let comes_back = |one: &Mailing| {
-        one.outcome != MailingOutcome::Bounced && bounced.is_some_and(|bounced| bounced.message_id == one.message_id)
+        one.outcome != MailingOutcome::Bounced
+            && bounced.is_some_and(|bounced| bounced.message_id == one.message_id)
     };
-    if request.reply(&reply.reply).is_some() || (bounced.is_some() && !request.all_mailings().any(comes_back)) {
+    if request.reply(&reply.reply).is_some()
+        || (bounced.is_some() && !request.all_mailings().any(comes_back))
+    {
         return Ok(FilingOutcome::Known);
     } else if !request.has_room_for(&reply) {
         return Ok(FilingOutcome::TooMany);
     }
     // The files of a report are the person's own letter, and the last file of a cut mail is broken.
-    let mut room = if reply.is_doubtful() { DOUBTFUL_MAX_BYTES } else { MAIL_MAX_BYTES };
-    for file in contents.files.into_iter().filter(|_| contents.delivery.is_none() && is_whole) {
+    let mut room = if reply.is_doubtful() {
+        DOUBTFUL_MAX_BYTES
+    } else {
+        MAIL_MAX_BYTES
+    };
+    for file in contents
+        .files
+        .into_iter()
+        .filter(|_| contents.delivery.is_none() && is_whole)
+    {
         if file.bytes.len() > room {
             reply.cut = true;
             continue;
         }
         room -= file.bytes.len();
-        reply.kept.push(files::put_answer(api, &file.name, &file.bytes).await?);
+        reply
+            .kept
+            .push(files::put_answer(api, &file.name, &file.bytes).await?);
         reply.files.push(file.name);
     }
     let mut changed = vec![("replies", request.replies.len())];
     if let Some(place) = request.mailings.iter().position(comes_back) {
         if request.is_undone_by(&request.mailings[place], reply.day()) {
             changed.push(("steps", request.steps.len()));
-            request.steps.push(LetterStep { what: StepKind::Bounced, on: reply.day(), ..LetterStep::default() });
+            request.steps.push(LetterStep {
+                what: StepKind::Bounced,
+                on: reply.day(),
+                ..LetterStep::default()
+            });
         }
         request.mailings[place].outcome = MailingOutcome::Bounced;
         reply.undelivered_to.clone_from(&request.mailings[place].to);
         changed.push(("mailings", place));
-    } else if let Some(place) = request.own_replies.iter().position(|own| comes_back(&own.mailing)) {
+    } else if let Some(place) = request
+        .own_replies
+        .iter()
+        .position(|own| comes_back(&own.mailing))
+    {
         let mailing = &mut request.own_replies[place].mailing;
         mailing.outcome = MailingOutcome::Bounced;
         reply.undelivered_to.clone_from(&mailing.to);
@@ -246,11 +349,20 @@ pub async fn file(api: &Api, head: &Head, arrived: Timestamp, mail: Vec<u8>, is_
     Ok(FilingOutcome::New)
 }
 
-pub async fn set_reply_aside(api: Api, SetReplyAside { id, reply }: SetReplyAside) -> Reply<RequestJson> {
+pub async fn set_reply_aside(
+    api: Api,
+    SetReplyAside { id, reply }: SetReplyAside,
+) -> Reply<RequestJson> {
     let _turn = store::lock(&api).await;
-    let mut request = find(&api, &id).await?.letter.ok_or(LetterRefusal::OverAllod { id })?.proceeding;
+    let mut request = find(&api, &id)
+        .await?
+        .letter
+        .ok_or(LetterRefusal::OverAllod { id })?
+        .proceeding;
     let place = request.replies.iter().position(|one| one.reply == reply);
-    let place = place.ok_or_else(|| LetterRefusal::NoReply { id: request.reference() })?;
+    let place = place.ok_or_else(|| LetterRefusal::NoReply {
+        id: request.reference(),
+    })?;
     request.replies[place].aside = true;
     store::write(&api, &request, &[("replies", place)]).await?;
     Ok(described(request, today(&api), false))

@@ -3,9 +3,9 @@
 //! `/v1/rights` lists and shows these requests too.
 
 use allod_api::{
-    ADDRESS_PATH, AddLetterStep, AnswerContents, CompanyJson, ContractNotice, Day, ExplanationJson, LetterMove,
-    LetterReply, LetterStep, Medium, MoveRole, Proceeding, RequestJson, RightWord, SentRequestJson, StepKind, Time,
-    Who, WriteLetter,
+    ADDRESS_PATH, AddLetterStep, AnswerContents, CompanyJson, ContractNotice, Day, ExplanationJson,
+    LetterMove, LetterReply, LetterStep, Medium, MoveRole, Proceeding, RequestJson, RightWord,
+    SentRequestJson, StepKind, Time, Who, WriteLetter,
 };
 use allod_app::{
     records::{sender, sender::Sender},
@@ -52,7 +52,8 @@ fn reply(request: RequestJson) -> Reply<SentRequestJson> {
     Ok(SentRequestJson::new(request, "letter", Vec::new()))
 }
 
-/// Returns the sender, the recipient, and whether that company is known to have the current postal address.
+/// Returns the sender, the recipient, and whether that company is known to have the current postal
+/// address.
 async fn parties(api: &Api, name: &str) -> Reply<(Sender, CompanyJson, bool)> {
     let (company, mut sender) = (lookup::one(api, name).await?, sender::sender(api).await?);
     if sender.name.is_empty() {
@@ -61,22 +62,32 @@ async fn parties(api: &Api, name: &str) -> Reply<(Sender, CompanyJson, bool)> {
     if sender.email.is_empty() {
         sender.email = mailbox_for(api, &company).await?;
     }
-    // After a move the register can't tell which address a company has, and a letter must not give the new one away.
-    let has_address = company.holds.iter().any(|hold| hold.sure && hold.what == ADDRESS_PATH)
+    // After a move the register can't tell which address a company has, and a letter must not give
+    // the new one away.
+    let has_address = company
+        .holds
+        .iter()
+        .any(|hold| hold.sure && hold.what == ADDRESS_PATH)
         && store::former_address(api).await?.is_none();
     Ok((sender, company, has_address))
 }
 
-/// The address of the connected mailbox to which a company writes, or else of the first that can send, or of any.
+/// The address of the connected mailbox to which a company writes, or else of the first that can
+/// send, or of any.
 async fn mailbox_for(api: &Api, company: &CompanyJson) -> Reply<String> {
-    let is_known = |address: &str| company.mail.iter().any(|mail| mail.proven && mail.to.eq_ignore_ascii_case(address));
+    let is_known = |address: &str| {
+        company
+            .mail
+            .iter()
+            .any(|mail| mail.proven && mail.to.eq_ignore_ascii_case(address))
+    };
     let accounts = mailboxes::accounts(api).await?;
     let best = accounts.min_by_key(|account| (!is_known(&account.address), account.smtp.is_none()));
     Ok(best.map(|account| account.address).unwrap_or_default())
 }
 
-/// Checks that the person confirmed the recipient, as a letter with values requires. Approving the letter does not
-/// confirm a guess.
+/// Checks that the person confirmed the recipient, as a letter with values requires. Approving the
+/// letter does not confirm a guess.
 fn confirmed(company: &Who, about: &str) -> Result<(), LetterRefusal> {
     let (sort, found) = match company.destination() {
         Some(_) if !company.guessed => return Ok(()),
@@ -85,20 +96,51 @@ fn confirmed(company: &Who, about: &str) -> Result<(), LetterRefusal> {
         None => ("claims", company.claimed_by()),
     };
     let (peer, who) = (company.company.clone(), company.letter_handle().to_owned());
-    Err(LetterRefusal::Unconfirmed { peer, who, sort: sort.to_owned(), found, about: about.to_owned() })
+    Err(LetterRefusal::Unconfirmed {
+        peer,
+        who,
+        sort: sort.to_owned(),
+        found,
+        about: about.to_owned(),
+    })
 }
 
 async fn write_letter(api: Api, new: WriteLetter) -> Reply<SentRequestJson> {
     let reason = new.contract.as_ref().map(|contract| &contract.reason);
-    within_limits(new.paths.iter().chain([&new.text, &new.number]).chain(reason))?;
+    within_limits(
+        new.paths
+            .iter()
+            .chain([&new.text, &new.number])
+            .chain(reason),
+    )?;
     let (sender, company, has_address) = parties(&api, &new.who).await?;
     let (lang, today) = (Lang::of_locale(&new.lang), today(&api));
-    let (on, by) = (typed_day(&new.on, lang)?, new.contract.as_ref().and_then(|contract| contract.by));
+    let (on, by) = (
+        typed_day(&new.on, lang)?,
+        new.contract.as_ref().and_then(|contract| contract.by),
+    );
     let is_move = new.right == RightWord::Rectify && new.paths == [ADDRESS_PATH];
-    let plan = if is_move { Plan::to_announce(&api).await? } else { None };
-    let moving = if is_move { moving(&new, &company, on.or(plan.as_ref().map(|plan| plan.day)))? } else { None };
+    let plan = if is_move {
+        Plan::to_announce(&api).await?
+    } else {
+        None
+    };
+    let moving = if is_move {
+        moving(&new, &company, on.or(plan.as_ref().map(|plan| plan.day)))?
+    } else {
+        None
+    };
     let notice = notice(&new, &api, &sender, &company).await?;
-    let WriteLetter { right, paths, text, law, dry_run, request, return_address, .. } = new;
+    let WriteLetter {
+        right,
+        paths,
+        text,
+        law,
+        dry_run,
+        request,
+        return_address,
+        ..
+    } = new;
     let law = law.unwrap_or_else(|| law::proposed(&sender.country, &sender.postcode, lang));
     let corrections = match plan {
         Some(plan) => vec![plan.correction(store::former_address(&api).await?)],
@@ -106,7 +148,10 @@ async fn write_letter(api: Api, new: WriteLetter) -> Reply<SentRequestJson> {
         None => Vec::new(),
     };
     if law::needs_text(law, right) && text.trim().is_empty() && corrections.is_empty() {
-        return Err(LetterRefusal::NeedsText { right: right.word().to_owned() }.into());
+        return Err(LetterRefusal::NeedsText {
+            right: right.word().to_owned(),
+        }
+        .into());
     }
     if return_address && sender.address.is_empty() {
         return Err(LetterRefusal::NoAddress {}.into());
@@ -133,11 +178,16 @@ async fn write_letter(api: Api, new: WriteLetter) -> Reply<SentRequestJson> {
     };
     let company = recipient(company.who, &proceeding, 0);
     if by.is_none() && (proceeding.has_values() || return_address) {
-        confirmed(&company, standing::paper_ways(&proceeding, 0).map_or(proceeding.family(), |_| "paper"))?;
+        confirmed(
+            &company,
+            standing::paper_ways(&proceeding, 0).map_or(proceeding.family(), |_| "paper"),
+        )?;
     }
     let composer = Composer::new(&proceeding, &sender, &company, today);
-    (proceeding.authority, proceeding.steps) =
-        (composer.authority(), vec![composer.request(&corrections, has_address || return_address)]);
+    (proceeding.authority, proceeding.steps) = (
+        composer.authority(),
+        vec![composer.request(&corrections, has_address || return_address)],
+    );
     if let Some(by) = by {
         without_a_letter(&mut proceeding, by, on.unwrap_or(today), today)?;
     }
@@ -149,10 +199,18 @@ async fn write_letter(api: Api, new: WriteLetter) -> Reply<SentRequestJson> {
 
 fn number_at(new: &WriteLetter, company: &CompanyJson) -> String {
     let typed = Some(new.number.trim()).filter(|number| !number.is_empty());
-    typed.or(company.who.number.as_deref()).unwrap_or_default().to_owned()
+    typed
+        .or(company.who.number.as_deref())
+        .unwrap_or_default()
+        .to_owned()
 }
 
-async fn notice(new: &WriteLetter, api: &Api, sender: &Sender, company: &CompanyJson) -> Reply<Option<ContractNotice>> {
+async fn notice(
+    new: &WriteLetter,
+    api: &Api,
+    sender: &Sender,
+    company: &CompanyJson,
+) -> Reply<Option<ContractNotice>> {
     let asked = match (new.right, new.contract.clone()) {
         (RightWord::Cancel, asked) => asked.unwrap_or_default(),
         (_, None) => return Ok(None),
@@ -160,7 +218,11 @@ async fn notice(new: &WriteLetter, api: &Api, sender: &Sender, company: &Company
     };
     // The remembered number may be that of another contract with this company.
     let must_be_typed = asked.kind.is_tenancy() || company.guess.contracts.len() > 1;
-    let number = if must_be_typed { new.number.trim().to_owned() } else { number_at(new, company) };
+    let number = if must_be_typed {
+        new.number.trim().to_owned()
+    } else {
+        number_at(new, company)
+    };
     if number.is_empty() && new.text.trim().is_empty() && asked.by.is_none() {
         return Err(LetterRefusal::NeedsNumber {}.into());
     }
@@ -171,11 +233,17 @@ async fn notice(new: &WriteLetter, api: &Api, sender: &Sender, company: &Company
 }
 
 /// A company with a contract gets a notice, which must name the day.
-fn moving(new: &WriteLetter, company: &CompanyJson, day: Option<Day>) -> Result<Option<LetterMove>, LetterRefusal> {
+fn moving(
+    new: &WriteLetter,
+    company: &CompanyJson,
+    day: Option<Day>,
+) -> Result<Option<LetterMove>, LetterRefusal> {
     let number = number_at(new, company);
     match (MoveRole::of(company), day) {
         (MoveRole::Other, None) => Ok(None),
-        (_, None) => Err(LetterRefusal::NeedsDay { peer: company.who.company.clone() }),
+        (_, None) => Err(LetterRefusal::NeedsDay {
+            peer: company.who.company.clone(),
+        }),
         (role, Some(day)) => Ok(Some(LetterMove { day, role, number })),
     }
 }
@@ -185,8 +253,16 @@ fn without_a_letter(proceeding: &mut Proceeding, by: Medium, on: Day, today: Day
     if !by.needs_no_letter() {
         return Err(bad_parameter("by", "is not button or insurer"));
     }
-    proceeding.steps = vec![LetterStep { on, ..LetterStep::default() }];
-    let sent = LetterStep { what: StepKind::Sent, on, by: Some(by), ..LetterStep::default() };
+    proceeding.steps = vec![LetterStep {
+        on,
+        ..LetterStep::default()
+    }];
+    let sent = LetterStep {
+        what: StepKind::Sent,
+        on,
+        by: Some(by),
+        ..LetterStep::default()
+    };
     standing::allows(proceeding, &sent, today)?;
     proceeding.steps.push(sent);
     Ok(())
@@ -195,7 +271,9 @@ fn without_a_letter(proceeding: &mut Proceeding, by: Medium, on: Day, today: Day
 async fn new_id(api: &Api, wanted: Option<String>) -> Reply<String> {
     let mut random = [0; 16];
     getrandom::fill(&mut random).map_err(|_| internal("random"))?;
-    let bytes = wanted.map_or(Some(random), |id| RequestId::beginning(&id)?.try_into().ok());
+    let bytes = wanted.map_or(Some(random), |id| {
+        RequestId::beginning(&id)?.try_into().ok()
+    });
     match bytes.map(|bytes| RequestId::from_bytes(bytes).long()) {
         Some(id) if find(api, &id).await.is_err() => Ok(id),
         _ => Err(bad_parameter("request", "is not a whole, unused id")),
@@ -208,49 +286,95 @@ async fn corrections(api: &Api, sender: &Sender, paths: &[String]) -> Reply<Vec<
         if path == ADDRESS_PATH && sender.address.is_empty() {
             return Err(LetterRefusal::NoAddress {}.into());
         } else if path == ADDRESS_PATH {
-            all.push(Correction::Moved { new: sender.address.join(", "), old: store::former_address(api).await? });
+            all.push(Correction::Moved {
+                new: sender.address.join(", "),
+                old: store::former_address(api).await?,
+            });
         } else if path.contains('/') {
-            let fields = sender::fields(api, path).await?.into_iter().filter(|field| !field.path.ends_with("/id"));
-            all.extend(fields.map(|field| Correction::Value { value: sender::written(&field), path: field.path }));
+            let fields = sender::fields(api, path)
+                .await?
+                .into_iter()
+                .filter(|field| !field.path.ends_with("/id"));
+            all.extend(fields.map(|field| Correction::Value {
+                value: sender::written(&field),
+                path: field.path,
+            }));
         }
     }
     Ok(all)
 }
 
 async fn add_letter_step(api: Api, new: AddLetterStep) -> Reply<SentRequestJson> {
-    let AddLetterStep { id, what, mut by, ground, text, told, mut found, reply: filed, .. } = new;
+    let AddLetterStep {
+        id,
+        what,
+        mut by,
+        ground,
+        text,
+        told,
+        mut found,
+        reply: filed,
+        ..
+    } = new;
     within_limits(told.iter().chain([&ground, &text]))?;
-    if matches!(what, StepKind::Request | StepKind::Escalation | StepKind::Bounced) {
+    if matches!(
+        what,
+        StepKind::Request | StepKind::Escalation | StepKind::Bounced
+    ) {
         return Err(bad_parameter("what", "is not a step that can be added"));
     }
     let (lang, today) = (Lang::of_locale(&new.lang), today(&api));
     let (mut on, mut received) = (typed_day(&new.on, lang)?, typed_day(&new.received, lang)?);
     let _turn = store::lock(&api).await;
     let (mut proceeding, over_allod) = match find(&api, &id).await? {
-        RequestJson { letter: Some(letter), .. } => (letter.proceeding, false),
-        request if request.is_ours() && what.is_letter() => (adopted(&api, request, lang).await?, true),
+        RequestJson {
+            letter: Some(letter),
+            ..
+        } => (letter.proceeding, false),
+        request if request.is_ours() && what.is_letter() => {
+            (adopted(&api, request, lang).await?, true)
+        }
         _ => return Err(LetterRefusal::OverAllod { id }.into()),
     };
     // A proof of delivery arrives days later, and is merged with the details noted before.
     if what == StepKind::Sent
         && let Some(noted) = proceeding.sent(proceeding.newest())
     {
-        (on, received, by) = (on.or(Some(noted.on)), received.or(noted.received), by.or(noted.by));
+        (on, received, by) = (
+            on.or(Some(noted.on)),
+            received.or(noted.received),
+            by.or(noted.by),
+        );
     }
     if !filed.is_empty() {
         let reply = reply_to_file(&proceeding, &filed, what)?;
         // The provider's clock and the day that the person noted may both be a little off.
         let sent_on = proceeding.posted().first().map(|first| first.sent.on);
         on = on.or(Some(reply.day().min(today)).max(sent_on));
-        found.covers.extend(covered(&proceeding, &reply.text).into_iter().filter(|_| what.is_answer()));
+        found.covers.extend(
+            covered(&proceeding, &reply.text)
+                .into_iter()
+                .filter(|_| what.is_answer()),
+        );
     }
     if what.is_answer() {
         found.covers.extend(covered(&proceeding, &text));
     }
     let on = on.or(received).unwrap_or(today);
     let ends = typed_day(&new.ends, lang)?;
-    let mut step =
-        LetterStep { what, on, received, ends, by, ground, text, told, found, reply: filed, ..LetterStep::default() };
+    let mut step = LetterStep {
+        what,
+        on,
+        received,
+        ends,
+        by,
+        ground,
+        text,
+        told,
+        found,
+        reply: filed,
+        ..LetterStep::default()
+    };
     match standing::allows(&proceeding, &step, today) {
         // A reminder about a request over Allod is not stored, so it can't be required.
         Err(refusal) if over_allod && refusal.id == "letter-remind-first" => {}
@@ -264,15 +388,27 @@ async fn add_letter_step(api: Api, new: AddLetterStep) -> Reply<SentRequestJson>
         };
         let company = recipient(company.who, &proceeding, proceeding.steps.len());
         // A return address that the first letter gave is no news to the company.
-        let first = proceeding.steps[0].letter.as_ref().zip(sender.address.first());
-        let has_address = has_address || first.is_some_and(|(letter, street)| letter.from.contains(street));
-        let what =
-            if what == StepKind::Complaint && standing::escalates(&proceeding) { StepKind::Escalation } else { what };
+        let first = proceeding.steps[0]
+            .letter
+            .as_ref()
+            .zip(sender.address.first());
+        let has_address =
+            has_address || first.is_some_and(|(letter, street)| letter.from.contains(street));
+        let what = if what == StepKind::Complaint && standing::escalates(&proceeding) {
+            StepKind::Escalation
+        } else {
+            what
+        };
         // A complaint goes to the authority, whose address is not a guess.
         if what != StepKind::Complaint && (proceeding.has_values() || !step.text.is_empty()) {
             confirmed(&company, proceeding.family())?;
         }
-        step = Composer::new(&proceeding, &sender, &company, today).follow_up(what, &step.text, new.named, has_address);
+        step = Composer::new(&proceeding, &sender, &company, today).follow_up(
+            what,
+            &step.text,
+            new.named,
+            has_address,
+        );
     }
     proceeding.steps.push(step);
     if !new.dry_run && !over_allod {
@@ -292,7 +428,12 @@ fn reply_to_file<'p>(
         Some(reply) if !reply.may_answer() || !(what.is_answer() || what == StepKind::Extended) => {
             Err(LetterRefusal::NoAnswer { id })
         }
-        Some(_) if proceeding.steps.last().is_some_and(|last| last.reply == reply && last.what == what) => {
+        Some(_)
+            if proceeding
+                .steps
+                .last()
+                .is_some_and(|last| last.reply == reply && last.what == what) =>
+        {
             Err(LetterRefusal::FiledAlready { id })
         }
         Some(reply) => Ok(reply),
@@ -302,28 +443,59 @@ fn reply_to_file<'p>(
 pub(super) fn typed_day(text: &str, lang: Lang) -> Result<Option<Day>, LetterRefusal> {
     let written = typed::written(Type::Date, text, lang);
     match Day::parse(written.as_deref().unwrap_or(text)) {
-        None if !text.is_empty() => Err(LetterRefusal::BadDay { text: excerpt(text) }),
+        None if !text.is_empty() => Err(LetterRefusal::BadDay {
+            text: excerpt(text),
+        }),
         day => Ok(day),
     }
 }
 
-/// Converts a request that went over Allod into steps, so that a reminder or a complaint can be written about it.
+/// Converts a request that went over Allod into steps, so that a reminder or a complaint can be
+/// written about it.
 async fn adopted(api: &Api, request: RequestJson, lang: Lang) -> Reply<Proceeding> {
-    let RequestJson { request, who, right, paths, text, asked, received, state, extension, answer, .. } = request;
+    let RequestJson {
+        request,
+        who,
+        right,
+        paths,
+        text,
+        asked,
+        received,
+        state,
+        extension,
+        answer,
+        ..
+    } = request;
     let peer = api.output(command::Peer { name: who.clone() }).await?;
     let (sender, company, _) = parties(api, &peer.id.long()).await?;
     let day = |at: Time| Day::of(at.0);
-    let step = |what, at| LetterStep { what, on: day(at), ..LetterStep::default() };
-    let sent = LetterStep { received: received.map(day), ..step(StepKind::Sent, asked) };
+    let step = |what, at| LetterStep {
+        what,
+        on: day(at),
+        ..LetterStep::default()
+    };
+    let sent = LetterStep {
+        received: received.map(day),
+        ..step(StepKind::Sent, asked)
+    };
     let mut steps = vec![step(StepKind::Request, asked), sent];
     steps.extend(extension.map(|extension| step(StepKind::Extended, extension.at)));
     let law = law::proposed(&sender.country, &sender.postcode, lang);
     if let Some(ExplanationJson { at, ground, .. }) = answer {
-        let what = [StepKind::Refused, StepKind::Withdrawn].into_iter().find(|what| what.word() == state.as_str());
-        // The answer was not compared with the questions, so the letter must not call any of them open.
-        let found =
-            AnswerContents { covers: [law::questions(law, right), &paths].concat(), ..AnswerContents::default() };
-        steps.push(LetterStep { ground, found, ..step(what.unwrap_or(StepKind::Partly), at) });
+        let what = [StepKind::Refused, StepKind::Withdrawn]
+            .into_iter()
+            .find(|what| what.word() == state.as_str());
+        // The answer was not compared with the questions, so the letter must not call any of them
+        // open.
+        let found = AnswerContents {
+            covers: [law::questions(law, right), &paths].concat(),
+            ..AnswerContents::default()
+        };
+        steps.push(LetterStep {
+            ground,
+            found,
+            ..step(what.unwrap_or(StepKind::Partly), at)
+        });
     }
     let mut proceeding = Proceeding {
         request,
@@ -343,6 +515,7 @@ async fn adopted(api: &Api, request: RequestJson, lang: Lang) -> Reply<Proceedin
         replies: Vec::new(),
         own_replies: Vec::new(),
     };
-    proceeding.authority = Composer::new(&proceeding, &sender, &company.who, today(api)).authority();
+    proceeding.authority =
+        Composer::new(&proceeding, &sender, &company.who, today(api)).authority();
     Ok(proceeding)
 }

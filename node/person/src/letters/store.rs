@@ -1,7 +1,7 @@
 //! Keeps each request by letter as one of the person's own records, `request/ID`.
 //!
-//! Each member is a field of its own, such as `steps.0.letter.subject`, so that `get`, `search` and `export` show
-//! readable values.
+//! Each member is a field of its own, such as `steps.0.letter.subject`, so that `get`, `search` and
+//! `export` show readable values.
 
 use std::sync::Arc;
 
@@ -27,7 +27,8 @@ use itertools::Itertools;
 use serde_json::{Value as Json, json};
 use tokio::sync::{Mutex, OwnedMutexGuard};
 
-/// Lock held from reading a request to storing what is new, so that two steps or replies can't get the same index.
+/// Lock held from reading a request to storing what is new, so that two steps or replies can't get
+/// the same index.
 #[derive(Default)]
 struct WriteLock(Arc<Mutex<()>>);
 
@@ -39,28 +40,48 @@ pub async fn lock(api: &Api) -> OwnedMutexGuard<()> {
 pub async fn former_address(api: &Api) -> Reply<Option<String>> {
     let (mut parts, mut halfway) = (Vec::new(), None);
     for field in ["street", "postcode", "city"] {
-        let (path, page) = (field_path(&format!("contact/me/{field}"))?, Page { limit: PAGE_MAX, after: None });
-        let Ok(listing) = api.output(view::History { path, page }).await else { return Ok(None) };
+        let (path, page) = (
+            field_path(&format!("contact/me/{field}"))?,
+            Page {
+                limit: PAGE_MAX,
+                after: None,
+            },
+        );
+        let Ok(listing) = api.output(view::History { path, page }).await else {
+            return Ok(None);
+        };
         let mut versions = listing.items;
         versions.sort_by_key(|version| version.version);
         versions.dedup_by_key(|version| written(version));
         // The postcode and the city may have been typed a little before or after their street.
         let at = match (halfway, versions.as_slice()) {
             (Some(at), _) => at,
-            (None, [.., old, new]) => *halfway.insert(old.at.as_millis().midpoint(new.at.as_millis())),
+            (None, [.., old, new]) => {
+                *halfway.insert(old.at.as_millis().midpoint(new.at.as_millis()))
+            }
             (None, _) => return Ok(None),
         };
-        let then = versions.iter().rfind(|version| version.at.as_millis() <= at).or(versions.first());
+        let then = versions
+            .iter()
+            .rfind(|version| version.at.as_millis() <= at)
+            .or(versions.first());
         parts.push(then.map(written).unwrap_or_default());
     }
     Ok(Some(format!("{}, {} {}", parts[0], parts[1], parts[2])))
 }
 
-/// Returns the requests whose ids start with `beginning`. A record that was edited and does not parse is skipped.
+/// Returns the requests whose ids start with `beginning`. A record that was edited and does not
+/// parse is skipped.
 pub async fn all(api: &Api, beginning: &str) -> Reply<Vec<Proceeding>> {
     let (mut found, kind) = (Vec::new(), read_kind("request")?);
-    for record in
-        api.list_all(|page| command::List { kind: Some(kind.clone()), record: None, from: None, page }).await?
+    for record in api
+        .list_all(|page| command::List {
+            kind: Some(kind.clone()),
+            record: None,
+            from: None,
+            page,
+        })
+        .await?
     {
         let id = record.id.trim_start_matches("request/");
         if id.starts_with("r-") && id.starts_with(beginning) {
@@ -76,7 +97,11 @@ pub async fn named(api: &Api, beginning: &str) -> Reply<Option<Proceeding>> {
     let mut found = all(api, beginning).await?;
     if found.len() > 1 {
         let fits = found.iter().map(|one| &one.request).join(", ");
-        return Err(Refusal::Ambiguous { beginning: beginning.to_owned(), fits }.into());
+        return Err(Refusal::Ambiguous {
+            beginning: beginning.to_owned(),
+            fits,
+        }
+        .into());
     }
     Ok(found.pop())
 }
@@ -92,19 +117,31 @@ pub async fn add(api: &Api, proceeding: &Proceeding) -> Reply<()> {
 pub async fn write(api: &Api, proceeding: &Proceeding, items: &[(&str, usize)]) -> Reply<()> {
     let (whole, mut leaves) = (json!(proceeding), Vec::new());
     for (list, place) in items {
-        flatten(&format!("{list}.{place}."), &whole[list][place], &mut leaves);
+        flatten(
+            &format!("{list}.{place}."),
+            &whole[list][place],
+            &mut leaves,
+        );
     }
     set(api, proceeding, leaves).await
 }
 
-/// Removes the members of a list's item except for one, before the item is replaced. [`write`] leaves empty members
-/// out, so their former values would stay.
-pub async fn clear(api: &Api, proceeding: &Proceeding, (list, place): (&str, usize), except: &str) -> Reply<()> {
+/// Removes the members of a list's item except for one, before the item is replaced. [`write`]
+/// leaves empty members out, so their former values would stay.
+pub async fn clear(
+    api: &Api,
+    proceeding: &Proceeding,
+    (list, place): (&str, usize),
+    except: &str,
+) -> Reply<()> {
     let mut leaves = Vec::new();
     flatten("", &json!(proceeding)[list][place], &mut leaves);
     for (name, _) in leaves {
         if name != except {
-            let path = path(&format!("request/{}/{list}.{place}.{name}", proceeding.request))?;
+            let path = path(&format!(
+                "request/{}/{list}.{place}.{name}",
+                proceeding.request
+            ))?;
             api.run(command::Remove { path }).await?;
         }
     }
@@ -115,23 +152,37 @@ async fn set(api: &Api, proceeding: &Proceeding, leaves: Vec<(String, Json)>) ->
     let (record, mut items) = (format!("request/{}", proceeding.request), Vec::new());
     for (name, leaf) in leaves {
         let at = format!("{record}/{name}");
-        let value = json::untyped_scalar(&leaf)
-            .map_or_else(|| json::from_json(Type::List, &leaf), |one| Ok(Value::Scalar(one)));
+        let value = json::untyped_scalar(&leaf).map_or_else(
+            || json::from_json(Type::List, &leaf),
+            |one| Ok(Value::Scalar(one)),
+        );
         let input = Input::Typed(value.map_err(|error| Refusal::bad_value(&at, &error))?);
-        items.push(SetItem { path: field_path(&at)?, explicit: None, schema: None, input });
+        items.push(SetItem {
+            path: field_path(&at)?,
+            explicit: None,
+            schema: None,
+            input,
+        });
     }
-    api.run(command::Set { items, about: Vec::new() }).await?;
+    api.run(command::Set {
+        items,
+        about: Vec::new(),
+    })
+    .await?;
     Ok(())
 }
 
 /// Empty members are left out, and read back as their defaults.
 fn flatten(prefix: &str, json: &Json, leaves: &mut Vec<(String, Json)>) {
     match json {
-        Json::Object(members) => {
-            members.iter().for_each(|(name, one)| flatten(&format!("{prefix}{name}."), one, leaves))
-        }
+        Json::Object(members) => members
+            .iter()
+            .for_each(|(name, one)| flatten(&format!("{prefix}{name}."), one, leaves)),
         Json::Array(items) if items.iter().all(Json::is_object) => {
-            items.iter().enumerate().for_each(|(place, one)| flatten(&format!("{prefix}{place}."), one, leaves));
+            items
+                .iter()
+                .enumerate()
+                .for_each(|(place, one)| flatten(&format!("{prefix}{place}."), one, leaves));
         }
         Json::Null | Json::Bool(false) => {}
         _ if *json == "" || *json == 0 => {}
@@ -146,7 +197,11 @@ fn read(fields: &[FieldView]) -> Option<Proceeding> {
         for part in name(field).split('.') {
             let place = part.parse::<u8>().ok().map(usize::from);
             if slot.is_null() {
-                *slot = if place.is_some() { json!([]) } else { json!({}) };
+                *slot = if place.is_some() {
+                    json!([])
+                } else {
+                    json!({})
+                };
             }
             slot = match place {
                 Some(place) => {

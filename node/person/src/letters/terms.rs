@@ -22,20 +22,40 @@ async fn terms_letter(api: Api, request: WriteTermsLetter) -> Reply<Letter> {
     let company = lookup::one(&api, &request.who).await?.who;
     let word = |part: &str| Messages::of(lang).text(format!("terms-letter-{part}"));
     let mut body = vec![word("greeting"), word("opening")];
-    body.extend(set.clauses.iter().zip(1..).map(|(clause, number)| format!("{number}. {}", clause.said(lang))));
+    body.extend(
+        set.clauses
+            .iter()
+            .zip(1..)
+            .map(|(clause, number)| format!("{number}. {}", clause.said(lang))),
+    );
     body.extend(["answer", "rights", "closing"].map(word));
-    Ok(Letter { subject: word("subject"), body, ..addressed(&api, company, lang).await? })
+    Ok(Letter {
+        subject: word("subject"),
+        body,
+        ..addressed(&api, company, lang).await?
+    })
 }
 
-/// A letter without subject and body, which gives the company the person's name and one way to answer.
+/// A letter without subject and body, which gives the company the person's name and one way to
+/// answer.
 pub async fn addressed(api: &Api, company: Who, lang: Lang) -> Reply<Letter> {
     let sender = sender::sender(api).await?;
     let is_by_post = company.answers_by_post() && !sender.address.is_empty();
-    let mut from = if is_by_post { sender.address } else { vec![sender.email] };
+    let mut from = if is_by_post {
+        sender.address
+    } else {
+        vec![sender.email]
+    };
     from.insert(0, sender.name.clone());
     from.retain(|line| !line.is_empty());
     let mut to = vec![company.legal_name.unwrap_or(company.company)];
-    to.extend(company.address.unwrap_or_default().lines().map(str::to_owned));
+    to.extend(
+        company
+            .address
+            .unwrap_or_default()
+            .lines()
+            .map(str::to_owned),
+    );
     Ok(Letter {
         lang: lang.as_str().to_owned(),
         from,

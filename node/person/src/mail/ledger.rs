@@ -1,8 +1,9 @@
-//! The stored progress of reading mail: a cursor for each folder, a digest of each mail, and a tally for each company.
+//! The stored progress of reading mail: a cursor for each folder, a digest of each mail, and a
+//! tally for each company.
 //!
-//! One commit moves a cursor, notes the digests and adds to the tallies. A mail whose digest is known adds nothing,
-//! in whatever folder and under whatever number it appears. The register then gets whole tallies, never increments, so
-//! that writing them again after a crash changes nothing.
+//! One commit moves a cursor, notes the digests and adds to the tallies. A mail whose digest is
+//! known adds nothing, in whatever folder and under whatever number it appears. The register then
+//! gets whole tallies, never increments, so that writing them again after a crash changes nothing.
 
 use std::collections::{BTreeMap, BTreeSet, btree_map::Entry};
 
@@ -21,23 +22,27 @@ use allod_protocol::{
 };
 use serde::{Deserialize, Serialize};
 
-/// The digests of a bucket, which makes half a million in all. The oldest are forgotten, but stay behind their cursors.
+/// The digests of a bucket, which makes half a million in all. The oldest are forgotten, but stay
+/// behind their cursors.
 const DIGESTS_MAX: usize = 2_048;
-/// The tallies of a bucket, which makes 20,000 in all. With this many of the largest, it still fits a row.
+/// The tallies of a bucket, which makes 20,000 in all. With this many of the largest, it still fits
+/// a row.
 const TALLIES_MAX: usize = 80;
 /// How many companies go to the register at once, at least.
 const WAITING_PAGE: usize = 2_000;
 /// How many skipped mails are remembered until the person asks. The newest are kept.
 const SKIPPED_MAX: usize = 20;
 
-/// The state of all mailboxes. That of a removed one stays, so that it goes on if it is added again.
+/// The state of all mailboxes. That of a removed one stays, so that it goes on if it is added
+/// again.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Ledger {
     /// By the fingerprint of the address.
     mailboxes: BTreeMap<u64, Progress>,
     /// Whether a tally has yet to reach the register.
     pub has_waiting: bool,
-    /// The one import of all companies. Otherwise each new mail would add a line to the list of imports.
+    /// The one import of all companies. Otherwise each new mail would add a line to the list of
+    /// imports.
     pub import: Option<String>,
 }
 
@@ -49,7 +54,9 @@ impl Row for Ledger {
 
 impl Ledger {
     pub fn of(&mut self, address: &str) -> &mut Progress {
-        self.mailboxes.entry(fingerprint(address.as_bytes())).or_default()
+        self.mailboxes
+            .entry(fingerprint(address.as_bytes()))
+            .or_default()
     }
 }
 
@@ -91,7 +98,8 @@ struct Bucket {
 
 impl Coded for Bucket {}
 
-/// All mail of one company, either confirmed or unconfirmed. It names the company only until the register has it.
+/// All mail of one company, either confirmed or unconfirmed. It names the company only until the
+/// register has it.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
 struct SenderTotals {
     first: String,
@@ -114,8 +122,20 @@ impl SenderTotals {
             earlier.merge(mail);
             mail = earlier;
         }
-        let Self { mails, purchases, ads, .. } = *self;
-        self.waiting = serde_json::to_string(&Sender { first: self.first.clone(), mails, purchases, ads, ..mail }).ok();
+        let Self {
+            mails,
+            purchases,
+            ads,
+            ..
+        } = *self;
+        self.waiting = serde_json::to_string(&Sender {
+            first: self.first.clone(),
+            mails,
+            purchases,
+            ads,
+            ..mail
+        })
+        .ok();
     }
 
     fn sender(&self) -> Option<Sender> {
@@ -158,9 +178,17 @@ impl Buckets {
     fn count(&mut self, tx: &Tx<'_>, mail: Sender) -> Result<(), StepError> {
         let id = fingerprint(format!("{} {}", mail.proven, mail.sender).as_bytes());
         let tallies = &mut self.of(tx, id)?.tallies;
-        // Senders that cost nothing to invent may fill only half, so that spam cannot crowd out a real company.
+        // Senders that cost nothing to invent may fill only half, so that spam cannot crowd out a
+        // real company.
         let has_domain = mail.proven && !mail.sender.contains('@');
-        if tallies.contains_key(&id) || tallies.len() < if has_domain { TALLIES_MAX } else { TALLIES_MAX / 2 } {
+        if tallies.contains_key(&id)
+            || tallies.len()
+                < if has_domain {
+                    TALLIES_MAX
+                } else {
+                    TALLIES_MAX / 2
+                }
+        {
             tallies.entry(id).or_default().add(mail);
         }
         Ok(())
@@ -181,8 +209,15 @@ pub async fn known(api: &Api, digests: Vec<u64>) -> Reply<BTreeSet<u64>> {
     .await
 }
 
-/// Stores a batch together with its folder's cursor. Returns how many mails of this mailbox were counted so far.
-pub async fn commit(api: &Api, address: String, folder: u64, cursor: Cursor, batch: Batch) -> Reply<u64> {
+/// Stores a batch together with its folder's cursor. Returns how many mails of this mailbox were
+/// counted so far.
+pub async fn commit(
+    api: &Api,
+    address: String,
+    folder: u64,
+    cursor: Cursor,
+    batch: Batch,
+) -> Reply<u64> {
     api.step(move |tx| {
         let mut ledger: Ledger = tx.get(&Key::meta(Ledger::NAME))?.unwrap_or_default();
         let (mut buckets, mut mails) = (Buckets::default(), 0);
@@ -205,7 +240,9 @@ pub async fn commit(api: &Api, address: String, folder: u64, cursor: Cursor, bat
         progress.new.documents += batch.documents;
         progress.new.replies += batch.replies;
         progress.skipped.extend(batch.skipped);
-        progress.skipped.drain(..progress.skipped.len().saturating_sub(SKIPPED_MAX));
+        progress
+            .skipped
+            .drain(..progress.skipped.len().saturating_sub(SKIPPED_MAX));
         let total = progress.mails;
         tx.put(&Key::meta(Ledger::NAME), &ledger);
         Ok(total)
@@ -213,12 +250,18 @@ pub async fn commit(api: &Api, address: String, folder: u64, cursor: Cursor, bat
     .await
 }
 
-/// Returns companies that wait for the register from this bucket on, and the last bucket that they are from.
+/// Returns companies that wait for the register from this bucket on, and the last bucket that they
+/// are from.
 pub async fn waiting(api: &Api, first: u8) -> Reply<(Vec<Sender>, u8)> {
     api.step(move |tx| {
         let mut senders = Vec::new();
         for number in first..=u8::MAX {
-            senders.extend(Buckets::read(tx, number)?.tallies.values().filter_map(SenderTotals::sender));
+            senders.extend(
+                Buckets::read(tx, number)?
+                    .tallies
+                    .values()
+                    .filter_map(SenderTotals::sender),
+            );
             if senders.len() >= WAITING_PAGE {
                 return Ok((senders, number));
             }
@@ -233,7 +276,13 @@ pub async fn written(api: &Api, first: u8, last: u8) -> Reply<()> {
     api.step(move |tx| {
         for number in first..=last {
             let mut bucket = Buckets::read(tx, number)?;
-            if bucket.tallies.values_mut().filter_map(|tally| tally.waiting.take()).count() > 0 {
+            if bucket
+                .tallies
+                .values_mut()
+                .filter_map(|tally| tally.waiting.take())
+                .count()
+                > 0
+            {
                 tx.put(&Buckets::key(number), &bucket);
             }
         }

@@ -21,12 +21,14 @@ struct ReadingLock(Mutex<()>);
 /// Who wants a reading.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Cause {
-    /// The interval is over. A refused password is not sent again, since providers lock an account for that.
+    /// The interval is over. A refused password is not sent again, since providers lock an account
+    /// for that.
     Interval,
     Person,
 }
 
-/// Runs until the node stops. Without a mailbox, and while the node is locked, it only waits for a change.
+/// Runs until the node stops. Without a mailbox, and while the node is locked, it only waits for a
+/// change.
 pub async fn keep_reading(api: Api) {
     let mut changes = mailboxes::changes(&api);
     let polling = async {
@@ -52,7 +54,9 @@ pub async fn keep_reading(api: Api) {
 
 async fn poll(api: &Api, due: &mut HashMap<(String, u64), Instant>) -> Reply<()> {
     let all = mailboxes::all(api).await?.into_iter();
-    let all: Vec<_> = all.map(|one| ((one.account.address.clone(), one.revision), one.every)).collect();
+    let all: Vec<_> = all
+        .map(|one| ((one.account.address.clone(), one.revision), one.every))
+        .collect();
     due.retain(|known, _| all.iter().any(|(key, _)| key == known));
     for (key, every) in all {
         if due.get(&key).is_none_or(|at| *at <= Instant::now()) {
@@ -65,8 +69,8 @@ async fn poll(api: &Api, due: &mut HashMap<(String, u64), Instant>) -> Reply<()>
     Ok(())
 }
 
-/// Reads a mailbox when its turn comes, and returns what is left. It ends at once if the node is locked or the mailbox
-/// is removed, and starts again if the mailbox gets other settings.
+/// Reads a mailbox when its turn comes, and returns what is left. It ends at once if the node is
+/// locked or the mailbox is removed, and starts again if the mailbox gets other settings.
 pub async fn read(api: &Api, address: &str, cause: Cause) -> Reply<Vec<MailSkippedJson>> {
     let turn = api.kept::<ReadingLock>();
     let _turn = turn.0.lock().await;
@@ -77,7 +81,9 @@ pub async fn read(api: &Api, address: &str, cause: Cause) -> Reply<Vec<MailSkipp
             return Ok(Vec::new());
         }
         let replaced = async {
-            while changes.changed().await.is_ok() && mailboxes::get(api, address).await?.revision == mailbox.revision {}
+            while changes.changed().await.is_ok()
+                && mailboxes::get(api, address).await?.revision == mailbox.revision
+            {}
             Ok::<_, Failure>(())
         };
         tokio::select! {

@@ -1,10 +1,11 @@
 //! Reads the new mail of one mailbox, and adds its senders to the register.
 //!
-//! Replies and documents are stored before the cursor passes their mail, and storing them again changes nothing. So a
-//! reading may be dropped at any moment.
+//! Replies and documents are stored before the cursor passes their mail, and storing them again
+//! changes nothing. So a reading may be dropped at any moment.
 //!
-//! No mail can keep the others waiting. A batch that fails is halved until the mail that is to blame stands alone. If
-//! the server's answer about it can't be read, it is skipped. If no answer came, the next readings try it again.
+//! No mail can keep the others waiting. A batch that fails is halved until the mail that is to
+//! blame stands alone. If the server's answer about it can't be read, it is skipped. If no answer
+//! came, the next readings try it again.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -45,9 +46,11 @@ use crate::{
     mailboxes::{Mailbox, Service},
 };
 
-/// A mail without files is read for its words only if it is younger than this. Each costs a download.
+/// A mail without files is read for its words only if it is younger than this. Each costs a
+/// download.
 const WORDS_WITHIN: Duration = Duration::from_secs(400 * 86_400);
-/// Of a folder's newest mails, this many are read for their words whatever their subject, if they are this small.
+/// Of a folder's newest mails, this many are read for their words whatever their subject, if they
+/// are this small.
 const NEWEST_READ: usize = 200;
 const WORDS_MAX_BYTES: u32 = 256 << 10;
 /// How much of a mail's subject says which one was not read.
@@ -56,7 +59,8 @@ const SUBJECT_SHOWN: usize = 60;
 const TRIES_MAX: u8 = 10;
 /// With this many such mails in a folder, the server is to blame, and the reading ends.
 const AGAIN_MAX: usize = 20;
-/// In a long reading, the register is written after this many batches, so that the person sees it grow.
+/// In a long reading, the register is written after this many batches, so that the person sees it
+/// grow.
 const BATCHES_PER_WRITE: usize = 20;
 
 /// Why a reading, or that of one folder or mail, ended early.
@@ -99,14 +103,21 @@ impl Connection<'_> {
 
     async fn examine(&mut self, name: &str) -> Result<Examined, Stop> {
         self.folder = None;
-        let examined = self.imap().await?.examine(name).await.map_err(Stop::Server)?;
+        let examined = self
+            .imap()
+            .await?
+            .examine(name)
+            .await
+            .map_err(Stop::Server)?;
         self.folder = Some((name.to_owned(), examined.uid_validity));
         Ok(examined)
     }
 
-    /// Passes on the outcome of a fetch. A failure closes the connection, unless the server only refused.
+    /// Passes on the outcome of a fetch. A failure closes the connection, unless the server only
+    /// refused.
     fn fetched<T>(&mut self, outcome: Result<T, Error>) -> Result<T, Stop> {
-        self.imap.take_if(|_| !matches!(outcome, Ok(_) | Err(Error::Rejected(_))));
+        self.imap
+            .take_if(|_| !matches!(outcome, Ok(_) | Err(Error::Rejected(_))));
         outcome.map_err(Stop::Fetch)
     }
 }
@@ -124,7 +135,10 @@ struct OpenFolder {
 
 impl OpenFolder {
     fn skip(&mut self, mail: &str, why: MailWhy) {
-        self.batch.skipped.push(MailSkippedJson { place: format!("{}, {mail}", self.name), why });
+        self.batch.skipped.push(MailSkippedJson {
+            place: format!("{}, {mail}", self.name),
+            why,
+        });
     }
 
     /// Moves the cursor past a mail at which the server failed.
@@ -160,10 +174,21 @@ struct Reading<'r> {
 pub async fn read(api: &Api, mailbox: &Mailbox) -> Reply<Vec<MailSkippedJson>> {
     let account = &mailbox.account;
     let (line, heads) = (
-        Connection { account, imap: None, folder: None },
+        Connection {
+            account,
+            imap: None,
+            folder: None,
+        },
         Heads::of(Provider::of(&account.address, &account.imap.host)),
     );
-    let mut reading = Reading { api, mailbox, line, heads, batches: 0, left: Vec::new() };
+    let mut reading = Reading {
+        api,
+        mailbox,
+        line,
+        heads,
+        batches: 0,
+        left: Vec::new(),
+    };
     let error = match reading.folders().await {
         Ok(()) | Err(Stop::Moved) => None,
         Err(Stop::Server(error) | Stop::Fetch(error)) => Some(error),
@@ -185,17 +210,27 @@ pub async fn read(api: &Api, mailbox: &Mailbox) -> Reply<Vec<MailSkippedJson>> {
     Ok(reading.left)
 }
 
-/// The folders that are read. Gmail shows each mail in all its labels, and once in `\All`. Elsewhere `\All` may hold
-/// Junk.
+/// The folders that are read. Gmail shows each mail in all its labels, and once in `\All`.
+/// Elsewhere `\All` may hold Junk.
 fn chosen(mut folders: Vec<Folder>) -> Vec<Folder> {
     let is_gmails = |folder: &Folder| {
-        folder.role == Role::All && ["[Gmail]/", "[Google Mail]/"].iter().any(|top| folder.name.starts_with(top))
+        folder.role == Role::All
+            && ["[Gmail]/", "[Google Mail]/"]
+                .iter()
+                .any(|top| folder.name.starts_with(top))
     };
     let is_gmail = folders.iter().any(is_gmails);
     let is_aside = |role| matches!(role, Role::Junk | Role::Trash | Role::Sent | Role::Drafts);
-    let aside = folders.iter().filter(|one| is_aside(one.role)).map(|one| one.name.clone()).collect_vec();
+    let aside = folders
+        .iter()
+        .filter(|one| is_aside(one.role))
+        .map(|one| one.name.clone())
+        .collect_vec();
     let is_below_aside = |name: &str| {
-        aside.iter().any(|top| name.strip_prefix(top.as_str()).is_some_and(|rest| rest.starts_with(['/', '.'])))
+        aside.iter().any(|top| {
+            name.strip_prefix(top.as_str())
+                .is_some_and(|rest| rest.starts_with(['/', '.']))
+        })
     };
     folders.retain(|folder| match folder.role {
         Role::Junk => true,
@@ -209,17 +244,45 @@ fn chosen(mut folders: Vec<Folder>) -> Vec<Folder> {
 impl Reading<'_> {
     async fn folders(&mut self) -> Result<(), Stop> {
         let account = &self.mailbox.account;
-        let folders = chosen(self.line.imap().await?.folders().await.map_err(Stop::Server)?);
-        let id =
-            |folder: &Folder| fingerprint(format!("{} {} {}", account.imap.host, account.user, folder.name).as_bytes());
-        let (address, ids) = (account.address.clone(), folders.iter().map(id).collect::<BTreeSet<_>>());
-        let forget_others = move |ledger: &mut Ledger| ledger.of(&address).cursors.retain(|id, _| ids.contains(id));
-        let mut cursors = std::mem::take(&mut self.api.change_row(forget_others).await?.of(&account.address).cursors);
+        let folders = chosen(
+            self.line
+                .imap()
+                .await?
+                .folders()
+                .await
+                .map_err(Stop::Server)?,
+        );
+        let id = |folder: &Folder| {
+            fingerprint(
+                format!("{} {} {}", account.imap.host, account.user, folder.name).as_bytes(),
+            )
+        };
+        let (address, ids) = (
+            account.address.clone(),
+            folders.iter().map(id).collect::<BTreeSet<_>>(),
+        );
+        let forget_others =
+            move |ledger: &mut Ledger| ledger.of(&address).cursors.retain(|id, _| ids.contains(id));
+        let mut cursors = std::mem::take(
+            &mut self
+                .api
+                .change_row(forget_others)
+                .await?
+                .of(&account.address)
+                .cursors,
+        );
         for folder in folders {
             let name = plain(&folder.shown()).chars().take(100).collect();
             let (id, is_junk) = (id(&folder), folder.role == Role::Junk);
             let cursor = cursors.remove(&id).unwrap_or_default();
-            let mut place = OpenFolder { id, name, is_junk, newest_from: 0, cursor, batch: Batch::default() };
+            let mut place = OpenFolder {
+                id,
+                name,
+                is_junk,
+                newest_from: 0,
+                cursor,
+                batch: Batch::default(),
+            };
             let why = match self.folder(&folder.name, &mut place).await {
                 Ok(()) => (!place.cursor.again.is_empty()).then_some(MailWhy::Later),
                 Err(Stop::Server(Error::Rejected(_))) if folder.role == Role::Other || is_junk => {
@@ -227,27 +290,55 @@ impl Reading<'_> {
                 }
                 Err(stop) => return Err(stop),
             };
-            self.left.extend(why.map(|why| MailSkippedJson { place: place.name, why }));
+            self.left.extend(why.map(|why| MailSkippedJson {
+                place: place.name,
+                why,
+            }));
         }
         Ok(())
     }
 
     async fn folder(&mut self, name: &str, place: &mut OpenFolder) -> Result<(), Stop> {
-        let Examined { uid_validity, uid_next, .. } = self.line.examine(name).await?;
-        let (before, newest) = (place.cursor.clone(), uid_next.map(|next| next.saturating_sub(1)));
-        if uid_validity != before.uid_validity || newest.is_some_and(|newest| newest < before.last) {
-            place.cursor = Cursor { uid_validity, ..Cursor::default() };
+        let Examined {
+            uid_validity,
+            uid_next,
+            ..
+        } = self.line.examine(name).await?;
+        let (before, newest) = (
+            place.cursor.clone(),
+            uid_next.map(|next| next.saturating_sub(1)),
+        );
+        if uid_validity != before.uid_validity || newest.is_some_and(|newest| newest < before.last)
+        {
+            place.cursor = Cursor {
+                uid_validity,
+                ..Cursor::default()
+            };
         }
         // A letter that goes out after this look gets its reply under a later number.
-        let is_of_use =
-            !place.is_junk || newest == Some(place.cursor.last) || !replies::awaited(self.api).await?.is_empty();
+        let is_of_use = !place.is_junk
+            || newest == Some(place.cursor.last)
+            || !replies::awaited(self.api).await?.is_empty();
         let mut uids = Vec::new();
         if newest.is_none() || newest != Some(place.cursor.last) && is_of_use {
-            uids = self.line.imap().await?.uids_after(place.cursor.last).await.map_err(Stop::Server)?;
+            uids = self
+                .line
+                .imap()
+                .await?
+                .uids_after(place.cursor.last)
+                .await
+                .map_err(Stop::Server)?;
         }
-        place.newest_from = uids.get(uids.len().saturating_sub(NEWEST_READ)).copied().unwrap_or_default();
+        place.newest_from = uids
+            .get(uids.len().saturating_sub(NEWEST_READ))
+            .copied()
+            .unwrap_or_default();
         let again = place.cursor.again.keys().copied().collect_vec();
-        let mut rest = again.chunks(1).chain(uids.chunks(BATCH_MAX)).rev().collect_vec();
+        let mut rest = again
+            .chunks(1)
+            .chain(uids.chunks(BATCH_MAX))
+            .rev()
+            .collect_vec();
         let mut stored = before;
         while let Some(some) = rest.pop() {
             if some[0] > place.cursor.last && place.cursor.again.len() >= AGAIN_MAX {
@@ -269,7 +360,8 @@ impl Reading<'_> {
             let mails = self.commit(place).await?;
             stored = place.cursor.clone();
             if uids.len() > BATCH_MAX {
-                mailboxes::report(self.api, self.mailbox, MailboxState::Reading, Some(mails)).await?;
+                mailboxes::report(self.api, self.mailbox, MailboxState::Reading, Some(mails))
+                    .await?;
             }
             self.batches += 1;
             if self.batches.is_multiple_of(BATCHES_PER_WRITE) {
@@ -284,7 +376,10 @@ impl Reading<'_> {
     }
 
     async fn commit(&self, place: &mut OpenFolder) -> Reply<u64> {
-        let (address, batch) = (self.mailbox.account.address.clone(), std::mem::take(&mut place.batch));
+        let (address, batch) = (
+            self.mailbox.account.address.clone(),
+            std::mem::take(&mut place.batch),
+        );
         ledger::commit(self.api, address, place.id, place.cursor.clone(), batch).await
     }
 
@@ -295,11 +390,27 @@ impl Reading<'_> {
         mut mails: Vec<allod_mail::Head>,
         place: &mut OpenFolder,
     ) -> Result<usize, Stop> {
-        let heads = self.parse(mails.iter_mut().map(|mail| std::mem::take(&mut mail.header)).collect()).await?;
-        let digests = heads.iter().flatten().filter(|head| head.company.is_some()).map(|head| head.digest).collect();
+        let heads = self
+            .parse(
+                mails
+                    .iter_mut()
+                    .map(|mail| std::mem::take(&mut mail.header))
+                    .collect(),
+            )
+            .await?;
+        let digests = heads
+            .iter()
+            .flatten()
+            .filter(|head| head.company.is_some())
+            .map(|head| head.digest)
+            .collect();
         let known = ledger::known(self.api, digests).await?;
         let awaited = replies::awaited(self.api).await?;
-        let mut mails: BTreeMap<_, _> = mails.into_iter().zip(heads).map(|one| (one.0.uid, one)).collect();
+        let mut mails: BTreeMap<_, _> = mails
+            .into_iter()
+            .zip(heads)
+            .map(|one| (one.0.uid, one))
+            .collect();
         for (done, uid) in uids.iter().enumerate() {
             let outcome = match mails.remove(uid) {
                 Some((mail, Some(head))) => self.mail(mail, head, &awaited, &known, place).await,
@@ -324,7 +435,11 @@ impl Reading<'_> {
         let (heads, address) = (self.heads.clone(), self.mailbox.account.address.clone());
         blocking(move || {
             let read = heads.read(&headers.iter().map(Vec::as_slice).collect_vec());
-            Ok(read.map_err(|why| Failure::stopped(why, &address))?.into_iter().map(Result::ok).collect())
+            Ok(read
+                .map_err(|why| Failure::stopped(why, &address))?
+                .into_iter()
+                .map(Result::ok)
+                .collect())
         })
         .await
     }
@@ -339,13 +454,20 @@ impl Reading<'_> {
         place: &mut OpenFolder,
     ) -> Result<(), Stop> {
         let now = self.api.now();
-        let millis = mail.arrived.and_then(|seconds| u64::try_from(seconds).ok()?.checked_mul(1_000));
+        let millis = mail
+            .arrived
+            .and_then(|seconds| u64::try_from(seconds).ok()?.checked_mul(1_000));
         let arrived = millis.map_or(now, Timestamp::from_millis).min(now);
         let at = known_time(arrived);
         let day = at.split('T').next().unwrap_or_default();
         let mut filed = FilingOutcome::NoReply;
         if awaited.wants(&head, arrived) {
-            let whole = self.line.imap().await?.mail(mail.uid, replies::MAIL_MAX_BYTES).await;
+            let whole = self
+                .line
+                .imap()
+                .await?
+                .mail(mail.uid, replies::MAIL_MAX_BYTES)
+                .await;
             let whole = self.line.fetched(whole)?.ok_or(Stop::Moved)?;
             let is_whole = whole.len() < replies::MAIL_MAX_BYTES;
             filed = replies::file(self.api, &head, arrived, whole, is_whole).await?;
@@ -365,7 +487,11 @@ impl Reading<'_> {
                 company.last.clone_from(&at);
             }
             company.first.clone_from(&company.last);
-            company.last_ad = if company.ads > 0 { at.clone() } else { String::new() };
+            company.last_ad = if company.ads > 0 {
+                at.clone()
+            } else {
+                String::new()
+            };
         }
         let is_new_and_small = mail.uid >= place.newest_from && mail.size <= WORDS_MAX_BYTES;
         let is_proven = head.company.as_ref().is_some_and(|company| company.proven);
@@ -375,17 +501,28 @@ impl Reading<'_> {
             && !known.contains(&head.digest)
             && (mail.may_have_files || has_words_to_read && arrived.after(WORDS_WITHIN) > now)
         {
-            let envelope = Envelope { sender: company, arrived, digest: head.digest, subject: &head.subject };
+            let envelope = Envelope {
+                sender: company,
+                arrived,
+                digest: head.digest,
+                subject: &head.subject,
+            };
             let (kept, left) = match mail.size as usize > MAIL_MAX_BYTES {
                 true => papers::too_large(self.api, &envelope, head.is_about_money).await?,
                 false => {
                     let whole = self.line.imap().await?.mail(mail.uid, MAIL_MAX_BYTES).await;
-                    papers::import(self.api, self.line.fetched(whole)?.ok_or(Stop::Moved)?, &envelope).await?
+                    papers::import(
+                        self.api,
+                        self.line.fetched(whole)?.ok_or(Stop::Moved)?,
+                        &envelope,
+                    )
+                    .await?
                 }
             };
             place.batch.documents += kept;
             let subject: String = head.subject.chars().take(SUBJECT_SHOWN).collect();
-            left.into_iter().for_each(|why| place.skip(&format!("{day}, {}: {subject}", company.sender), why));
+            left.into_iter()
+                .for_each(|why| place.skip(&format!("{day}, {}: {subject}", company.sender), why));
         }
         place.batch.mails.push((head.digest, head.company));
         Ok(())
@@ -394,7 +531,11 @@ impl Reading<'_> {
     /// Writes the tallies to the register. Nobody can borrow it, so nothing leaves by this.
     async fn write_companies(&self) -> Reply<()> {
         let (api, address) = (self.api, &self.mailbox.account.address);
-        let Ledger { has_waiting, mut import, .. } = api.row().await?;
+        let Ledger {
+            has_waiting,
+            mut import,
+            ..
+        } = api.row().await?;
         let mut next = has_waiting.then_some(0);
         while let Some(first) = next {
             let (waiting, last) = ledger::waiting(api, first).await?;
@@ -402,7 +543,10 @@ impl Reading<'_> {
             // A company has one tally of its confirmed mail, and one of the rest.
             let mut senders = BTreeMap::<String, Sender>::new();
             for sender in waiting {
-                senders.entry(sender.sender.clone()).and_modify(|known| known.merge(sender.clone())).or_insert(sender);
+                senders
+                    .entry(sender.sender.clone())
+                    .and_modify(|known| known.merge(sender.clone()))
+                    .or_insert(sender);
             }
             let request = ImportSenders {
                 name: address.clone(),
@@ -432,8 +576,17 @@ mod tests {
     #[test]
     fn gmail_is_read_once_and_nothing_below_the_trash() {
         let names = |all: &[(&str, Role)]| {
-            let folders = all.iter().map(|(name, role)| Folder { name: (*name).to_owned(), role: *role }).collect();
-            chosen(folders).into_iter().map(|folder| folder.name).collect::<Vec<_>>()
+            let folders = all
+                .iter()
+                .map(|(name, role)| Folder {
+                    name: (*name).to_owned(),
+                    role: *role,
+                })
+                .collect();
+            chosen(folders)
+                .into_iter()
+                .map(|folder| folder.name)
+                .collect::<Vec<_>>()
         };
         let usual = [
             ("INBOX", Role::Inbox),
@@ -444,7 +597,13 @@ mod tests {
             ("Starred", Role::Virtual),
             ("Sent", Role::Sent),
         ];
-        assert_eq!(names(&[&usual[..], &[("Virtual/All", Role::All)]].concat()), ["INBOX", "Bingo", "Spam"]);
-        assert_eq!(names(&[&usual[..], &[("[Gmail]/Tous", Role::All)]].concat()), ["Spam", "[Gmail]/Tous"]);
+        assert_eq!(
+            names(&[&usual[..], &[("Virtual/All", Role::All)]].concat()),
+            ["INBOX", "Bingo", "Spam"]
+        );
+        assert_eq!(
+            names(&[&usual[..], &[("[Gmail]/Tous", Role::All)]].concat()),
+            ["Spam", "[Gmail]/Tous"]
+        );
     }
 }

@@ -29,7 +29,11 @@ async fn mail_sync(api: Api, request: SyncMail) -> Reply<Items<MailSyncedJson>> 
     let mut ledger = api.change_row(forget).await?;
     let synced = addresses.into_iter().zip(left).map(|(mailbox, left)| {
         let progress = ledger.of(&mailbox);
-        MailSyncedJson { new: progress.new, skipped: [progress.skipped.clone(), left].concat(), mailbox }
+        MailSyncedJson {
+            new: progress.new,
+            skipped: [progress.skipped.clone(), left].concat(),
+            mailbox,
+        }
     });
     Ok(synced.collect())
 }

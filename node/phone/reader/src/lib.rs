@@ -1,5 +1,5 @@
-//! The QR reader of the phone's app. A stranger may have made the picture, so this is a program of its own, which runs
-//! in a worker and has no keys.
+//! The QR reader of the phone's app. A stranger may have made the picture, so this is a program of
+//! its own, which runs in a worker and has no keys.
 
 #![cfg(target_arch = "wasm32")]
 
@@ -9,5 +9,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 #[wasm_bindgen]
 #[must_use]
 pub fn read(picture: &[u8]) -> Option<String> {
-    allod_qr::read(picture).ok().map(|text| text.as_str().to_owned())
+    allod_qr::read(picture)
+        .ok()
+        .map(|text| text.as_str().to_owned())
 }

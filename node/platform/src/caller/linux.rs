@@ -5,5 +5,6 @@ use std::net::SocketAddr;
 use crate::home::own_user;
 
 pub fn is_owner(theirs: SocketAddr, ours: SocketAddr) -> bool {
-    super::table::owner("/proc/net/", theirs, ours).is_some_and(|user| user == 0 || user.to_string() == own_user().0)
+    super::table::owner("/proc/net/", theirs, ours)
+        .is_some_and(|user| user == 0 || user.to_string() == own_user().0)
 }

@@ -7,16 +7,24 @@ use std::{
 };
 
 const TABLES: [&str; 2] = ["tcp", "tcp6"];
-/// The state of an open connection. A socket that was closed is listed as root's, so no other state counts.
+/// The state of an open connection. A socket that was closed is listed as root's, so no other state
+/// counts.
 const ESTABLISHED: &str = "01";
 /// The kernel can skip a line while other sockets come and go.
 const TRIES: usize = 3;
 
-/// The user id of the socket that is connected from `from` to `to`. The tables' paths begin with `folder`.
+/// The user id of the socket that is connected from `from` to `to`. The tables' paths begin with
+/// `folder`.
 pub fn owner(folder: &str, from: SocketAddr, to: SocketAddr) -> Option<u32> {
-    let mut tables = TABLES.iter().skip(usize::from(from.is_ipv6())).cycle().take(TRIES * TABLES.len());
+    let mut tables = TABLES
+        .iter()
+        .skip(usize::from(from.is_ipv6()))
+        .cycle()
+        .take(TRIES * TABLES.len());
     tables.find_map(|table| {
-        let mut lines = BufReader::new(File::open(format!("{folder}{table}")).ok()?).lines().map_while(Result::ok);
+        let mut lines = BufReader::new(File::open(format!("{folder}{table}")).ok()?)
+            .lines()
+            .map_while(Result::ok);
         lines.find_map(|line| user_of(&line, from, to))
     })
 }
@@ -24,7 +32,9 @@ pub fn owner(folder: &str, from: SocketAddr, to: SocketAddr) -> Option<u32> {
 /// The owner of the socket in this line, if it is connected from `from` to `to`.
 fn user_of(line: &str, from: SocketAddr, to: SocketAddr) -> Option<u32> {
     let mut columns = line.split_whitespace().skip(1);
-    let is_it = address(columns.next()?)? == from && address(columns.next()?)? == to && columns.next()? == ESTABLISHED;
+    let is_it = address(columns.next()?)? == from
+        && address(columns.next()?)? == to
+        && columns.next()? == ESTABLISHED;
     columns.nth(3).filter(|_| is_it)?.parse().ok()
 }
 
@@ -33,7 +43,11 @@ fn address(text: &str) -> Option<SocketAddr> {
     let (words, port) = text.split_once(':')?;
     let mut bytes = Vec::new();
     for start in (0..words.len()).step_by(8) {
-        bytes.extend(u32::from_str_radix(words.get(start..start + 8)?, 16).ok()?.to_ne_bytes());
+        bytes.extend(
+            u32::from_str_radix(words.get(start..start + 8)?, 16)
+                .ok()?
+                .to_ne_bytes(),
+        );
     }
     let ip = match <[u8; 4]>::try_from(bytes) {
         Ok(four) => IpAddr::from(four),
@@ -48,12 +62,22 @@ mod tests {
 
     #[test]
     fn only_the_callers_own_open_socket_names_its_user() {
-        let (from, to) = ("127.0.0.1:4096".parse().unwrap(), "127.0.0.1:80".parse().unwrap());
+        let (from, to) = (
+            "127.0.0.1:4096".parse().unwrap(),
+            "127.0.0.1:80".parse().unwrap(),
+        );
         let user = |ends: &str| user_of(&format!("3: {ends} 0:0 00:0 0 1000 0 188"), from, to);
         assert_eq!(user("0100007F:1000 0100007F:0050 01"), Some(1000));
-        assert_eq!(user("0000000000000000FFFF00000100007F:1000 0000000000000000FFFF00000100007F:0050 01"), Some(1000));
+        assert_eq!(
+            user("0000000000000000FFFF00000100007F:1000 0000000000000000FFFF00000100007F:0050 01"),
+            Some(1000)
+        );
         assert_eq!(user("0100007F:0050 0100007F:1000 01"), None, "our own end");
-        assert_eq!(user("0200007F:1000 0100007F:0050 01"), None, "the same port at another address");
+        assert_eq!(
+            user("0200007F:1000 0100007F:0050 01"),
+            None,
+            "the same port at another address"
+        );
         assert_eq!(user("0100007F:1000 0100007F:0050 05"), None, "closed");
     }
 }

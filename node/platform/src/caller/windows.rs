@@ -1,6 +1,9 @@
 //! The caller on Windows: the table of connections names its process, and that has a user.
 
-#![allow(unsafe_code, reason = "calls of Windows that have no safe form in the standard library")]
+#![allow(
+    unsafe_code,
+    reason = "calls of Windows that have no safe form in the standard library"
+)]
 
 use std::{
     net::{IpAddr, SocketAddr},
@@ -11,7 +14,8 @@ use std::{
 use windows_sys::Win32::{
     Foundation::ERROR_INSUFFICIENT_BUFFER,
     NetworkManagement::IpHelper::{
-        GetExtendedTcpTable, MIB_TCP_STATE_ESTAB, MIB_TCP6ROW_OWNER_PID, MIB_TCPROW_OWNER_PID, TCP_TABLE_OWNER_PID_ALL,
+        GetExtendedTcpTable, MIB_TCP_STATE_ESTAB, MIB_TCP6ROW_OWNER_PID, MIB_TCPROW_OWNER_PID,
+        TCP_TABLE_OWNER_PID_ALL,
     },
     Networking::WinSock::{AF_INET, AF_INET6},
     System::{
@@ -28,7 +32,8 @@ const UNDER_WINE: &str = r"\\?\unix\proc\net\";
 
 pub fn is_owner(theirs: SocketAddr, ours: SocketAddr) -> bool {
     if is_wine() {
-        // The browser is a program of Linux, for which Wine has no process. Both ends must be one user's there.
+        // The browser is a program of Linux, for which Wine has no process. Both ends must be one
+        // user's there.
         let caller = table::owner(UNDER_WINE, theirs, ours);
         return caller.is_some() && caller == table::owner(UNDER_WINE, ours, theirs);
     }
@@ -36,27 +41,51 @@ pub fn is_owner(theirs: SocketAddr, ours: SocketAddr) -> bool {
 }
 
 fn is_own_process(theirs: SocketAddr, ours: SocketAddr) -> bool {
-    let Some(id) = process_of(theirs, ours) else { return false };
+    let Some(id) = process_of(theirs, ours) else {
+        return false;
+    };
     // SAFETY: the call takes no pointer, and the new handle is ours.
     let process = unsafe { win32::owned(OpenProcess(PROCESS_QUERY_LIMITED_INFORMATION, 0, id)) };
-    process.and_then(|process| win32::user_of(process.as_raw_handle())).is_ok_and(|user| user == win32::own_sid())
+    process
+        .and_then(|process| win32::user_of(process.as_raw_handle()))
+        .is_ok_and(|user| user == win32::own_sid())
 }
 
 /// The process whose socket is connected from `from` to `to`.
 fn process_of(from: SocketAddr, to: SocketAddr) -> Option<u32> {
     let end = |ip: IpAddr, port: u32| SocketAddr::new(ip.to_canonical(), u16::from_be(port as u16));
     // SAFETY: these are the types of the rows in those tables.
-    let (four, six) = unsafe { (rows::<MIB_TCPROW_OWNER_PID>(AF_INET), rows::<MIB_TCP6ROW_OWNER_PID>(AF_INET6)) };
+    let (four, six) = unsafe {
+        (
+            rows::<MIB_TCPROW_OWNER_PID>(AF_INET),
+            rows::<MIB_TCP6ROW_OWNER_PID>(AF_INET6),
+        )
+    };
     let four = four.iter().map(|row| {
-        let (local, remote) = (row.dwLocalAddr.to_ne_bytes().into(), row.dwRemoteAddr.to_ne_bytes().into());
-        (end(local, row.dwLocalPort), end(remote, row.dwRemotePort), row.dwState, row.dwOwningPid)
+        let (local, remote) = (
+            row.dwLocalAddr.to_ne_bytes().into(),
+            row.dwRemoteAddr.to_ne_bytes().into(),
+        );
+        (
+            end(local, row.dwLocalPort),
+            end(remote, row.dwRemotePort),
+            row.dwState,
+            row.dwOwningPid,
+        )
     });
     let six = six.iter().map(|row| {
         let (local, remote) = (row.ucLocalAddr.into(), row.ucRemoteAddr.into());
-        (end(local, row.dwLocalPort), end(remote, row.dwRemotePort), row.dwState, row.dwOwningPid)
+        (
+            end(local, row.dwLocalPort),
+            end(remote, row.dwRemotePort),
+            row.dwState,
+            row.dwOwningPid,
+        )
     });
     let wanted = (from, to, MIB_TCP_STATE_ESTAB.cast_unsigned());
-    four.chain(six).find(|(local, remote, state, _)| (*local, *remote, *state) == wanted).map(|(.., process)| process)
+    four.chain(six)
+        .find(|(local, remote, state, _)| (*local, *remote, *state) == wanted)
+        .map(|(.., process)| process)
 }
 
 /// The rows of a family's table, or none if it can't be read.
@@ -70,7 +99,8 @@ unsafe fn rows<Row: Copy>(family: u16) -> Vec<Row> {
         let mut buffer = vec![0_u32; size_bytes as usize / 2];
         size_bytes = size_of_val(&buffer[..]) as u32;
         let (at, class) = (buffer.as_mut_ptr(), TCP_TABLE_OWNER_PID_ALL);
-        // SAFETY: the buffer has this size. After a success it holds a count and so many rows, all aligned as `u32`.
+        // SAFETY: the buffer has this size. After a success it holds a count and so many rows, all
+        // aligned as `u32`.
         unsafe {
             match GetExtendedTcpTable(at.cast(), &raw mut size_bytes, 0, family.into(), class, 0) {
                 0 => return slice::from_raw_parts(at.add(1).cast::<Row>(), *at as usize).to_vec(),
@@ -85,7 +115,13 @@ unsafe fn rows<Row: Copy>(family: u16) -> Vec<Row> {
 fn is_wine() -> bool {
     let system = win32::wide("ntdll.dll");
     // SAFETY: both names have a final zero, and that library is loaded in every process.
-    unsafe { GetProcAddress(GetModuleHandleW(system.as_ptr()), c"wine_get_version".as_ptr().cast()).is_some() }
+    unsafe {
+        GetProcAddress(
+            GetModuleHandleW(system.as_ptr()),
+            c"wine_get_version".as_ptr().cast(),
+        )
+        .is_some()
+    }
 }
 
 #[cfg(test)]
@@ -101,6 +137,9 @@ mod tests {
         let (from, to) = (call.local_addr().unwrap(), call.peer_addr().unwrap());
         assert_eq!(process_of(from, to), Some(std::process::id()));
         assert!(is_own_process(from, to));
-        assert!(!is_own_process(SocketAddr::new([127, 0, 0, 2].into(), from.port()), to));
+        assert!(!is_own_process(
+            SocketAddr::new([127, 0, 0, 2].into(), from.port()),
+            to
+        ));
     }
 }

@@ -1,6 +1,8 @@
-//! Starts a node at login, through a systemd user unit, an XDG autostart entry, a launchd agent or Windows' registry.
+//! Starts a node at login, through a systemd user unit, an XDG autostart entry, a launchd agent or
+//! Windows' registry.
 //!
-//! Unless a file holds the passphrase, the node starts with `--locked`, since nobody can type it then.
+//! Unless a file holds the passphrase, the node starts with `--locked`, since nobody can type it
+//! then.
 
 #[cfg_attr(unix, path = "autostart/unix.rs")]
 #[cfg_attr(windows, path = "autostart/windows.rs")]
@@ -38,26 +40,39 @@ pub struct Autostart {
     pub name: String,
     /// Where it is: a file, or a value in the registry.
     pub file: PathBuf,
-    /// Whether the node is started as a standby, which serves its shard only when no other node does.
+    /// Whether the node is started as a standby, which serves its shard only when no other node
+    /// does.
     pub stands_by: bool,
     home: PathBuf,
 }
 
 impl Autostart {
-    /// The entry that this home has, or would get. Homes other than the default one are distinguished by their `node`
-    /// id.
+    /// The entry that this home has, or would get. Homes other than the default one are
+    /// distinguished by their `node` id.
     #[must_use]
     pub fn of(home: &Path, node: &str) -> Option<Self> {
-        let name = if is_usual(home) { "allod".to_owned() } else { format!("allod-{node}") };
+        let name = if is_usual(home) {
+            "allod".to_owned()
+        } else {
+            format!("allod-{node}")
+        };
         let (manager, file) = system::place(&name)?;
-        Some(Self { manager, file, name, stands_by: false, home: std::path::absolute(home).ok()? })
+        Some(Self {
+            manager,
+            file,
+            name,
+            stands_by: false,
+            home: std::path::absolute(home).ok()?,
+        })
     }
 
-    /// The entry that the page installs unasked. There is one only for the default home on a desktop, if none exists
-    /// yet.
+    /// The entry that the page installs unasked. There is one only for the default home on a
+    /// desktop, if none exists yet.
     #[must_use]
     pub fn on_desktop(home: &Path) -> Option<Self> {
-        (is_usual(home) && super::has_display()).then(|| Self::of(home, ""))?.filter(|entry| !entry.is_installed())
+        (is_usual(home) && super::has_display())
+            .then(|| Self::of(home, ""))?
+            .filter(|entry| !entry.is_installed())
     }
 
     /// Whether the entry exists.
@@ -85,7 +100,11 @@ impl Autostart {
         }
         let words = self.command(passphrase_file)?;
         let mut command = crate::process::detached(&words[0]);
-        command.args(&words[1..]).stdin(Stdio::null()).stdout(Stdio::null()).stderr(Stdio::null());
+        command
+            .args(&words[1..])
+            .stdin(Stdio::null())
+            .stdout(Stdio::null())
+            .stderr(Stdio::null());
         command.spawn().map(drop)
     }
 
@@ -95,7 +114,12 @@ impl Autostart {
     }
 
     fn command(&self, passphrase_file: Option<&Path>) -> io::Result<Vec<String>> {
-        let mut words = vec![shown(&std::env::current_exe()?), "--home".into(), shown(&self.home), "run".into()];
+        let mut words = vec![
+            shown(&std::env::current_exe()?),
+            "--home".into(),
+            shown(&self.home),
+            "run".into(),
+        ];
         match passphrase_file {
             _ if self.stands_by => words.push("--standby".into()),
             Some(file) => words.extend(["--passphrase-file".into(), shown(file)]),

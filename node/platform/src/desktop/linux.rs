@@ -1,7 +1,8 @@
 //! The desktop on Linux, whose keyring and notifications are on the session's message bus.
 //!
-//! The `keyring` crate would bring a second D-Bus stack, or wait a year for a dialog. `notify-rust` would accept a
-//! click from any sender on the bus, and wait for it without a limit. So neither is used.
+//! The `keyring` crate would bring a second D-Bus stack, or wait a year for a dialog. `notify-rust`
+//! would accept a click from any sender on the bus, and wait for it without a limit. So neither is
+//! used.
 
 use std::{
     collections::HashMap,
@@ -19,14 +20,26 @@ const ANSWER_WITHIN: Duration = Duration::from_secs(10);
 /// Without this check the D-Bus library would try to start a bus.
 pub fn has_services() -> bool {
     std::env::var_os("DBUS_SESSION_BUS_ADDRESS").is_some()
-        || std::env::var_os("XDG_RUNTIME_DIR").is_some_and(|folder| std::path::Path::new(&folder).join("bus").exists())
+        || std::env::var_os("XDG_RUNTIME_DIR")
+            .is_some_and(|folder| std::path::Path::new(&folder).join("bus").exists())
 }
 
 pub fn browse(link: &str) -> bool {
     if std::env::var_os("NOTIFY_SOCKET").is_some() {
         // A child of the service would inherit its hardening, under which no browser runs.
-        let order = ["--user", "--quiet", "--collect", "--property=KillMode=process", "xdg-open", link];
-        if std::process::Command::new("systemd-run").args(order).status().is_ok_and(|status| status.success()) {
+        let order = [
+            "--user",
+            "--quiet",
+            "--collect",
+            "--property=KillMode=process",
+            "xdg-open",
+            link,
+        ];
+        if std::process::Command::new("systemd-run")
+            .args(order)
+            .status()
+            .is_ok_and(|status| status.success())
+        {
             return true;
         }
     }
@@ -34,7 +47,8 @@ pub fn browse(link: &str) -> bool {
 }
 
 fn keyring() -> Result<SecretService, KeyringError> {
-    // Only the person's own programs can listen on this bus, and they could ask the keyring themselves.
+    // Only the person's own programs can listen on this bus, and they could ask the keyring
+    // themselves.
     SecretService::connect_with_max_prompt_timeout(EncryptionType::Plain, DIALOG_SECONDS)
 }
 
@@ -46,19 +60,29 @@ pub fn remember(node: &str, secret: &[u8]) -> Result<(), KeyringError> {
     let keyring = keyring()?;
     let collection = keyring.get_default_collection()?;
     collection.ensure_unlocked()?;
-    collection.create_item("Allod", attributes(node), secret, true, "text/plain").map(drop)
+    collection
+        .create_item("Allod", attributes(node), secret, true, "text/plain")
+        .map(drop)
 }
 
 pub fn forget(node: &str) -> Result<(), KeyringError> {
     let keyring = keyring()?;
     let found = keyring.search_items(attributes(node))?;
-    found.unlocked.iter().chain(&found.locked).try_for_each(|item| item.ensure_unlocked().and_then(|()| item.delete()))
+    found
+        .unlocked
+        .iter()
+        .chain(&found.locked)
+        .try_for_each(|item| item.ensure_unlocked().and_then(|()| item.delete()))
 }
 
 pub fn recall(node: &str) -> Result<Vec<u8>, KeyringError> {
     let keyring = keyring()?;
     let found = keyring.search_items(attributes(node))?;
-    let item = found.unlocked.first().or(found.locked.first()).ok_or(KeyringError::NoResult)?;
+    let item = found
+        .unlocked
+        .first()
+        .or(found.locked.first())
+        .ok_or(KeyringError::NoResult)?;
     item.ensure_unlocked()?;
     item.get_secret()
 }
@@ -71,11 +95,26 @@ pub struct Popup {
 impl Popup {
     pub fn new(title: &str, line: &str, action: Option<&str>) -> Option<Self> {
         let bus = Connection::new_session().ok()?;
-        bus.add_match_no_cb(&format!("type='signal',sender='{SERVICE}',interface='{SERVICE}'")).ok()?;
+        bus.add_match_no_cb(&format!(
+            "type='signal',sender='{SERVICE}',interface='{SERVICE}'"
+        ))
+        .ok()?;
         // The title is plain text, and the line is markup.
         let line = super::escaped(line);
-        let actions: Vec<&str> = action.into_iter().flat_map(|label| ["default", label]).collect();
-        let arguments = ("Allod", 0_u32, "allod", title, line, actions, PropMap::new(), -1_i32);
+        let actions: Vec<&str> = action
+            .into_iter()
+            .flat_map(|label| ["default", label])
+            .collect();
+        let arguments = (
+            "Allod",
+            0_u32,
+            "allod",
+            title,
+            line,
+            actions,
+            PropMap::new(),
+            -1_i32,
+        );
         let (id,) = bus
             .with_proxy(SERVICE, "/org/freedesktop/Notifications", ANSWER_WITHIN)
             .method_call(SERVICE, "Notify", arguments)

@@ -10,11 +10,13 @@ const CLICK_WITHIN: Duration = Duration::from_secs(24 * 3_600);
 pub struct Notification(system::Popup);
 
 impl Notification {
-    /// Shows a notification, which can be clicked if it has an `action`. Returns `None` if the desktop does not accept
-    /// it.
+    /// Shows a notification, which can be clicked if it has an `action`. Returns `None` if the
+    /// desktop does not accept it.
     #[must_use]
     pub fn show(title: &str, line: &str, action: Option<&str>) -> Option<Self> {
-        super::has_services().then(|| system::Popup::new(title, line, action))?.map(Self)
+        super::has_services()
+            .then(|| system::Popup::new(title, line, action))?
+            .map(Self)
     }
 
     /// Blocks until the notification is clicked or closed, for a day at most. macOS tells no click.

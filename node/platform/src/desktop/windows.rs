@@ -24,12 +24,23 @@ pub fn browse(link: &str) -> bool {
 #[expect(unsafe_code, reason = "the standard library shows no dialog")]
 pub fn show_failure(text: &str) {
     // SAFETY: both texts have a final zero, and outlive the call.
-    unsafe { MessageBoxW(std::ptr::null_mut(), wide(text).as_ptr(), wide(NAME).as_ptr(), MB_ICONERROR) };
+    unsafe {
+        MessageBoxW(
+            std::ptr::null_mut(),
+            wide(text).as_ptr(),
+            wide(NAME).as_ptr(),
+            MB_ICONERROR,
+        )
+    };
 }
 
 /// By default a credential is copied to the user's other computers, which the home is not.
 fn entry(node: &str) -> Result<Entry, KeyringError> {
-    windows_native_keyring_store::Store::new()?.build(NAME, node, Some(&HashMap::from([("persistence", "Local")])))
+    windows_native_keyring_store::Store::new()?.build(
+        NAME,
+        node,
+        Some(&HashMap::from([("persistence", "Local")])),
+    )
 }
 
 pub fn remember(node: &str, secret: &[u8]) -> Result<(), KeyringError> {
@@ -53,14 +64,19 @@ pub struct Popup(mpsc::Receiver<bool>);
 impl Popup {
     pub fn new(title: &str, line: &str, _action: Option<&str>) -> Option<Self> {
         // Windows drops the toasts of a program that has not told it a name.
-        let key = windows_registry::CURRENT_USER.create(format!(r"Software\Classes\AppUserModelId\{NAME}")).ok()?;
+        let key = windows_registry::CURRENT_USER
+            .create(format!(r"Software\Classes\AppUserModelId\{NAME}"))
+            .ok()?;
         key.set_string("DisplayName", NAME).ok()?;
         let (clicked, outcome) = mpsc::channel();
         let closed = clicked.clone();
-        let toast = Toast::new(NAME).title(title).text1(line).on_activated(move |_| {
-            let _ = clicked.send(true);
-            Ok(())
-        });
+        let toast = Toast::new(NAME)
+            .title(title)
+            .text1(line)
+            .on_activated(move |_| {
+                let _ = clicked.send(true);
+                Ok(())
+            });
         let toast = toast.on_dismissed(move |why| {
             // One that only timed out can still be clicked in the notification centre.
             if why != Some(ToastDismissalReason::TimedOut) {

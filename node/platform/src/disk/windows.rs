@@ -14,12 +14,18 @@ use windows_sys::Win32::Storage::FileSystem::{
 
 use crate::win32;
 
-#[expect(unsafe_code, reason = "the standard library does not tell the free space")]
+#[expect(
+    unsafe_code,
+    reason = "the standard library does not tell the free space"
+)]
 pub fn free_and_whole_bytes(dir: &Path) -> Option<(u64, u64)> {
     // A network share needs the final backslash.
     let (name, mut free, mut whole) = (win32::wide(dir.join("")), 0, 0);
     // SAFETY: the name has a final zero, and all three outlive the call.
-    win32::check(unsafe { GetDiskFreeSpaceExW(name.as_ptr(), &raw mut free, &raw mut whole, null_mut()) }).ok()?;
+    win32::check(unsafe {
+        GetDiskFreeSpaceExW(name.as_ptr(), &raw mut free, &raw mut whole, null_mut())
+    })
+    .ok()?;
     Some((free, whole))
 }
 

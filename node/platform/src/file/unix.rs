@@ -42,11 +42,13 @@ pub fn command_to_hide(quoted: &str, _is_directory: bool) -> String {
     format!("chmod go-rwx {quoted}")
 }
 
-/// On macOS the standard library uses `F_FULLFSYNC`, since `fsync` leaves the data in the drive's cache there. Network
-/// disks know only `fsync`.
+/// On macOS the standard library uses `F_FULLFSYNC`, since `fsync` leaves the data in the drive's
+/// cache there. Network disks know only `fsync`.
 pub fn sync(file: &File) -> io::Result<()> {
     file.sync_all().or_else(|error| match error.raw_os_error() {
-        Some(libc::ENOTSUP | libc::ENOTTY | libc::EINVAL) if cfg!(target_os = "macos") => Ok(rustix::fs::fsync(file)?),
+        Some(libc::ENOTSUP | libc::ENOTTY | libc::EINVAL) if cfg!(target_os = "macos") => {
+            Ok(rustix::fs::fsync(file)?)
+        }
         _ => Err(error),
     })
 }
@@ -57,7 +59,8 @@ pub fn writers() -> impl Fn(&Path) -> bool {
     let entries = |path: std::path::PathBuf| fs::read_dir(path).into_iter().flatten().flatten();
     let open = entries("/proc".into()).flat_map(|process| entries(process.path().join("fd")));
     let written = open.filter(|open| open.metadata().is_ok_and(|about| about.mode() & 0o200 != 0));
-    let written = HashSet::<_>::from_iter(written.filter_map(|open| fs::read_link(open.path()).ok()));
+    let written =
+        HashSet::<_>::from_iter(written.filter_map(|open| fs::read_link(open.path()).ok()));
     move |file| written.contains(file)
 }
 
@@ -65,5 +68,8 @@ pub fn writers() -> impl Fn(&Path) -> bool {
 #[cfg(target_os = "macos")]
 pub fn writers() -> impl Fn(&Path) -> bool {
     let written: HashSet<_> = crate::lsof::written_files();
-    move |file| file.metadata().is_ok_and(|about| written.contains(&(about.dev(), about.ino())))
+    move |file| {
+        file.metadata()
+            .is_ok_and(|about| written.contains(&(about.dev(), about.ino())))
+    }
 }

@@ -1,4 +1,5 @@
-//! The home on Linux and macOS. It has mode 0700, and its directory is locked as well as its lock file.
+//! The home on Linux and macOS. It has mode 0700, and its directory is locked as well as its lock
+//! file.
 
 use std::{
     fs::{self, DirBuilder, File, OpenOptions, TryLockError},
@@ -34,12 +35,15 @@ impl OpenFile {
     }
 
     pub fn is_at(&self, path: &Path) -> io::Result<bool> {
-        let (found, at_path) = (self.0.metadata().map_err(io::Error::other)?, fs::metadata(path)?);
+        let (found, at_path) = (
+            self.0.metadata().map_err(io::Error::other)?,
+            fs::metadata(path)?,
+        );
         Ok((at_path.dev(), at_path.ino()) == (found.dev(), found.ino()))
     }
 
-    /// Returns false if another process has locked it. Some file systems, such as NFS, can't lock directories. The lock
-    /// file must suffice there.
+    /// Returns false if another process has locked it. Some file systems, such as NFS, can't lock
+    /// directories. The lock file must suffice there.
     pub fn lock(&self) -> bool {
         !matches!(self.0.try_lock(), Err(TryLockError::WouldBlock))
     }
@@ -57,7 +61,11 @@ pub fn lock(path: &Path) -> io::Result<Option<File>> {
 
 /// `~/.local/share`, or `~/Library/Application Support` on macOS.
 pub fn data_folder() -> Option<PathBuf> {
-    Some(etcetera::base_strategy::choose_native_strategy().ok()?.data_dir())
+    Some(
+        etcetera::base_strategy::choose_native_strategy()
+            .ok()?
+            .data_dir(),
+    )
 }
 
 pub fn other_owner(dir: &Path) -> io::Result<Option<User>> {
@@ -74,7 +82,10 @@ pub fn sync_directory(dir: &Path) -> io::Result<()> {
 
 /// Opens for reading. A FIFO would block without the flag.
 pub fn open_nonblocking(path: &Path) -> io::Result<File> {
-    OpenOptions::new().read(true).custom_flags(libc::O_NONBLOCK).open(path)
+    OpenOptions::new()
+        .read(true)
+        .custom_flags(libc::O_NONBLOCK)
+        .open(path)
 }
 
 pub use std::fs::rename;
@@ -116,8 +127,20 @@ mod tests {
         let dir = outside.path().join("allod");
         drop(create(&dir).unwrap());
         fs::set_permissions(&dir, fs::Permissions::from_mode(0o710)).unwrap();
-        assert_eq!(Home::open(&dir).unwrap_err(), HomeError::OpenToOthers { path: dir.clone(), access: "710".into() });
-        assert_eq!(create(&dir).unwrap_err(), HomeError::OpenToOthers { path: dir, access: "710".into() });
+        assert_eq!(
+            Home::open(&dir).unwrap_err(),
+            HomeError::OpenToOthers {
+                path: dir.clone(),
+                access: "710".into()
+            }
+        );
+        assert_eq!(
+            create(&dir).unwrap_err(),
+            HomeError::OpenToOthers {
+                path: dir,
+                access: "710".into()
+            }
+        );
     }
 
     #[test]
@@ -126,10 +149,14 @@ mod tests {
         let dir = outside.path().join("allod");
         create_directory(&dir).unwrap();
         let owner = 54_321;
-        std::os::unix::fs::chown(&dir, Some(owner), None).expect("only root can give a directory away");
+        std::os::unix::fs::chown(&dir, Some(owner), None)
+            .expect("only root can give a directory away");
         assert_eq!(
             Home::open(&dir).unwrap_err(),
-            HomeError::OfAnother { dir: dir.clone(), owner: User(owner.to_string()) }
+            HomeError::OfAnother {
+                dir: dir.clone(),
+                owner: User(owner.to_string())
+            }
         );
         assert_eq!(fs::read_dir(&dir).unwrap().count(), 0);
     }
@@ -139,16 +166,33 @@ mod tests {
         let outside = tempfile::tempdir().unwrap();
         let dir = outside.path().join("allod");
         let first = create(&dir).unwrap();
-        assert_eq!(Home::open(&dir).unwrap_err(), HomeError::InUse { process: Some(std::process::id()) });
+        assert_eq!(
+            Home::open(&dir).unwrap_err(),
+            HomeError::InUse {
+                process: Some(std::process::id())
+            }
+        );
         fs::write(dir.join(LOCK_FILE), "no number").unwrap();
-        assert_eq!(Home::open(&dir).unwrap_err(), HomeError::InUse { process: None });
+        assert_eq!(
+            Home::open(&dir).unwrap_err(),
+            HomeError::InUse { process: None }
+        );
         // Somebody removes the lock file because it looks stale.
         fs::remove_file(dir.join(LOCK_FILE)).unwrap();
-        assert_eq!(Home::open(&dir).unwrap_err(), HomeError::InUse { process: None });
+        assert_eq!(
+            Home::open(&dir).unwrap_err(),
+            HomeError::InUse { process: None }
+        );
         drop(first);
         // Another test's child process may hold the lock between fork and exec.
-        std::iter::repeat_with(|| Home::open(&dir)).take(100_000).find_map(Result::ok).unwrap();
-        assert_eq!(fs::read_to_string(dir.join(LOCK_FILE)).unwrap(), format!("{}\n", std::process::id()));
+        std::iter::repeat_with(|| Home::open(&dir))
+            .take(100_000)
+            .find_map(Result::ok)
+            .unwrap();
+        assert_eq!(
+            fs::read_to_string(dir.join(LOCK_FILE)).unwrap(),
+            format!("{}\n", std::process::id())
+        );
     }
 
     #[test]
@@ -171,13 +215,19 @@ mod tests {
     #[test]
     #[cfg(target_os = "linux")]
     fn a_disk_in_the_place_of_another_is_known_though_their_top_directories_have_the_same_number() {
-        let number = |dir: &Path| fs::metadata(dir).map(|found| (found.ino(), found.dev())).ok();
+        let number = |dir: &Path| {
+            fs::metadata(dir)
+                .map(|found| (found.ino(), found.dev()))
+                .ok()
+        };
         let disks = ["/proc", "/sys", "/dev", "/dev/shm"].map(Path::new);
         let alike = |one: &Path, other: &Path| match (number(one), number(other)) {
             (Some(one), Some(other)) => one.0 == other.0 && one.1 != other.1,
             _ => false,
         };
-        let pairs = disks.iter().flat_map(|one| disks.iter().map(move |other| (one, other)));
+        let pairs = disks
+            .iter()
+            .flat_map(|one| disks.iter().map(move |other| (one, other)));
         let (one, other) = pairs
             .into_iter()
             .find(|(one, other)| alike(one, other))
@@ -196,7 +246,13 @@ mod tests {
     fn a_pipe_or_a_device_is_refused_and_not_waited_for() {
         let outside = tempfile::tempdir().unwrap();
         let pipe = outside.path().join("pipe");
-        assert!(std::process::Command::new("mkfifo").arg(&pipe).status().unwrap().success());
+        assert!(
+            std::process::Command::new("mkfifo")
+                .arg(&pipe)
+                .status()
+                .unwrap()
+                .success()
+        );
         for path in [pipe.as_path(), Path::new("/dev/zero"), outside.path()] {
             assert!(open_file(path).is_err(), "{}", path.display());
         }

@@ -1,7 +1,8 @@
-//! The home on Windows. Its access control list names the owner alone, and all that is made inside inherits it.
+//! The home on Windows. Its access control list names the owner alone, and all that is made inside
+//! inherits it.
 //!
-//! Windows replaces no file that is open, so nothing here stays open but the lock file. That also keeps the home from
-//! being moved.
+//! Windows replaces no file that is open, so nothing here stays open but the lock file. That also
+//! keeps the home from being moved.
 
 use std::{
     fs::{self, File, OpenOptions},
@@ -47,18 +48,30 @@ impl std::fmt::Debug for OpenFile {
 
 impl OpenFile {
     pub fn at(path: &Path) -> io::Result<Self> {
-        Ok(Self { identity: win32::identity(path)?, content: None })
+        Ok(Self {
+            identity: win32::identity(path)?,
+            content: None,
+        })
     }
 
     pub fn with_content(path: &Path) -> io::Result<Self> {
         let (found, mut file) = (Self::at(path)?, File::open(path)?);
-        let mut content = Zeroizing::new(vec![0; file.metadata()?.len().min(CONTENT_MAX_BYTES) as usize]);
+        let mut content = Zeroizing::new(vec![
+            0;
+            file.metadata()?.len().min(CONTENT_MAX_BYTES)
+                as usize
+        ]);
         file.read_exact(&mut content)?;
-        Ok(Self { content: Some(content), ..found })
+        Ok(Self {
+            content: Some(content),
+            ..found
+        })
     }
 
     pub fn content(&self) -> io::Result<Zeroizing<Vec<u8>>> {
-        self.content.clone().ok_or_else(|| io::ErrorKind::Unsupported.into())
+        self.content
+            .clone()
+            .ok_or_else(|| io::ErrorKind::Unsupported.into())
     }
 
     pub fn is_at(&self, path: &Path) -> io::Result<bool> {
@@ -71,7 +84,8 @@ impl OpenFile {
     }
 }
 
-/// Returns `None` if another process holds the file. Others may still read it, which a lock on its bytes would forbid.
+/// Returns `None` if another process holds the file. Others may still read it, which a lock on its
+/// bytes would forbid.
 pub fn lock(path: &Path) -> io::Result<Option<File>> {
     match file::private().share_mode(FILE_SHARE_READ).open(path) {
         Err(error) if win32::is_one_of(&error, &[ERROR_SHARING_VIOLATION]) => Ok(None),
@@ -79,26 +93,33 @@ pub fn lock(path: &Path) -> io::Result<Option<File>> {
     }
 }
 
-/// `%LOCALAPPDATA%`. `%APPDATA%` is copied to a user's other computers, where the home would fork its logs.
+/// `%LOCALAPPDATA%`. `%APPDATA%` is copied to a user's other computers, where the home would fork
+/// its logs.
 pub fn data_folder() -> Option<PathBuf> {
     Some(etcetera::base_strategy::Windows::new().ok()?.cache_dir())
 }
 
-/// What an administrator makes with raised rights belongs to all administrators. The list then says whose it is.
+/// What an administrator makes with raised rights belongs to all administrators. The list then says
+/// whose it is.
 pub fn other_owner(dir: &Path) -> io::Result<Option<User>> {
     let owner = Descriptor::of(&win32::open(dir, READ_CONTROL)?)?.owner()?;
-    Ok(Some(owner).filter(|owner| owner != win32::own_sid() && owner != ADMINISTRATORS).map(User))
+    Ok(Some(owner)
+        .filter(|owner| owner != win32::own_sid() && owner != ADMINISTRATORS)
+        .map(User))
 }
 
-#[expect(unsafe_code, reason = "the standard library gives a new directory the rights of its parent")]
+#[expect(
+    unsafe_code,
+    reason = "the standard library gives a new directory the rights of its parent"
+)]
 pub fn create_directory(dir: &Path) -> io::Result<()> {
     let (name, private) = (win32::wide(dir), Descriptor::private(true)?);
     // SAFETY: the name has a final zero, and both it and the descriptor outlive the call.
     win32::check(unsafe { CreateDirectoryW(name.as_ptr(), &private.attributes()) })
 }
 
-/// NTFS flushes a directory that is open for writing. Other file systems, and directories that may only be added to,
-/// refuse that. They offer nothing better, and [`rename`] does not depend on it.
+/// NTFS flushes a directory that is open for writing. Other file systems, and directories that may
+/// only be added to, refuse that. They offer nothing better, and [`rename`] does not depend on it.
 pub fn sync_directory(dir: &Path) -> io::Result<()> {
     const REFUSALS: [u32; 5] = [
         ERROR_ACCESS_DENIED,
@@ -117,7 +138,8 @@ pub fn open_nonblocking(path: &Path) -> io::Result<File> {
     win32::open(path, GENERIC_READ)
 }
 
-/// Renames, and flushes the file under its new name. That writes the file system's journal as far as the rename.
+/// Renames, and flushes the file under its new name. That writes the file system's journal as far
+/// as the rename.
 pub fn rename(from: &Path, to: &Path) -> io::Result<()> {
     let file = when_closed(|| OpenOptions::new().write(true).open(from))?;
     if to.is_dir() {
@@ -130,7 +152,9 @@ pub fn rename(from: &Path, to: &Path) -> io::Result<()> {
 /// Repeats a call while it fails because somebody has the file open.
 pub fn when_closed<T>(mut call: impl FnMut() -> io::Result<T>) -> io::Result<T> {
     let began = Instant::now();
-    let is_open = |error: &io::Error| win32::is_one_of(error, &[ERROR_ACCESS_DENIED, ERROR_SHARING_VIOLATION]);
+    let is_open = |error: &io::Error| {
+        win32::is_one_of(error, &[ERROR_ACCESS_DENIED, ERROR_SHARING_VIOLATION])
+    };
     loop {
         match call() {
             Err(error) if is_open(&error) && began.elapsed() < READERS_AWAITED => {
@@ -155,9 +179,18 @@ mod tests {
         let outside = tempfile::tempdir().unwrap();
         let dir = outside.path().join("allod");
         create_directory(&dir).unwrap();
-        let open = Descriptor::parse(&format!("D:P(A;;FA;;;{})(A;;FR;;;WD)", win32::own_sid())).unwrap();
-        open.apply(win32::open(&dir, READ_CONTROL | WRITE_DAC).unwrap().as_raw_handle()).unwrap();
-        let refusal = HomeError::OpenToOthers { path: dir.clone(), access: "Everyone".to_owned() };
+        let open =
+            Descriptor::parse(&format!("D:P(A;;FA;;;{})(A;;FR;;;WD)", win32::own_sid())).unwrap();
+        open.apply(
+            win32::open(&dir, READ_CONTROL | WRITE_DAC)
+                .unwrap()
+                .as_raw_handle(),
+        )
+        .unwrap();
+        let refusal = HomeError::OpenToOthers {
+            path: dir.clone(),
+            access: "Everyone".to_owned(),
+        };
         assert_eq!(Home::open(&dir).unwrap_err(), refusal);
         file::make_directory_private(&dir).unwrap();
         let _home = Home::open(&dir).unwrap();

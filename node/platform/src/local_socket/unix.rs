@@ -10,7 +10,8 @@ use tokio::net::{UnixListener, UnixStream};
 
 use crate::home::{User, if_found};
 
-/// The longest path of a socket, which is the size of the kernel's `sun_path` without the final zero.
+/// The longest path of a socket, which is the size of the kernel's `sun_path` without the final
+/// zero.
 pub const PATH_MAX_BYTES: usize = if cfg!(target_os = "macos") { 103 } else { 107 };
 
 /// One end of a connection.
@@ -52,11 +53,14 @@ pub fn is_listening(path: &Path) -> bool {
 }
 
 pub fn peer_user(stream: &Stream) -> Option<User> {
-    stream.peer_cred().ok().map(|peer| User(peer.uid().to_string()))
+    stream
+        .peer_cred()
+        .ok()
+        .map(|peer| User(peer.uid().to_string()))
 }
 
-/// An address in Linux's abstract namespace. macOS has none, but a folder for each user's temporary files, whose path
-/// takes half of the room.
+/// An address in Linux's abstract namespace. macOS has none, but a folder for each user's temporary
+/// files, whose path takes half of the room.
 pub fn named(name: &str) -> PathBuf {
     match cfg!(target_os = "macos") {
         true => std::env::temp_dir().join(String::from_iter(name.chars().take(38))),
@@ -66,5 +70,7 @@ pub fn named(name: &str) -> PathBuf {
 
 /// It follows no link.
 pub fn file_at(path: &Path) -> Option<Identity> {
-    fs::symlink_metadata(path).ok().map(|metadata| (metadata.dev(), metadata.ino()))
+    fs::symlink_metadata(path)
+        .ok()
+        .map(|metadata| (metadata.dev(), metadata.ino()))
 }

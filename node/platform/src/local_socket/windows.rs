@@ -1,7 +1,8 @@
 //! Named pipes that belong to this user and let nobody else in, also not from the network.
 //!
-//! All users share the names of pipes. So a socket's pipe gets a random one, which nobody can take first. Once a node
-//! has ended, somebody else may use its name, so a client checks the pipe's owner before it sends anything.
+//! All users share the names of pipes. So a socket's pipe gets a random one, which nobody can take
+//! first. Once a node has ended, somebody else may use its name, so a client checks the pipe's
+//! owner before it sends anything.
 
 use std::{
     io::{self, Read},
@@ -49,13 +50,20 @@ pub struct Listener {
 
 impl Listener {
     pub fn bind(path: &Path) -> io::Result<Self> {
-        let listener = Self::bind_named(Path::new(&format!("{}{}", unused_name().display(), ending(path)?)))?;
+        let listener = Self::bind_named(Path::new(&format!(
+            "{}{}",
+            unused_name().display(),
+            ending(path)?
+        )))?;
         replace_file(path, listener.name.as_os_str().as_encoded_bytes())?;
         Ok(listener)
     }
 
     pub fn bind_named(name: &Path) -> io::Result<Self> {
-        Ok(Self { waiting: instance(name, true)?.into(), name: name.to_owned() })
+        Ok(Self {
+            waiting: instance(name, true)?.into(),
+            name: name.to_owned(),
+        })
     }
 
     pub async fn accept(&self) -> io::Result<Stream> {
@@ -66,11 +74,16 @@ impl Listener {
     }
 }
 
-#[expect(unsafe_code, reason = "tokio takes a security descriptor only as a pointer")]
+#[expect(
+    unsafe_code,
+    reason = "tokio takes a security descriptor only as a pointer"
+)]
 fn instance(name: &Path, is_first: bool) -> io::Result<NamedPipeServer> {
     let (private, mut options) = (Descriptor::private(false)?, ServerOptions::new());
     let mut attributes = private.attributes();
-    options.first_pipe_instance(is_first).reject_remote_clients(true);
+    options
+        .first_pipe_instance(is_first)
+        .reject_remote_clients(true);
     // SAFETY: the attributes and their descriptor outlive the call.
     unsafe { options.create_with_security_attributes_raw(name, (&raw mut attributes).cast()) }
 }
@@ -95,28 +108,45 @@ pub async fn connect_named(name: &Path) -> io::Result<Stream> {
 fn open(name: &Path) -> io::Result<Stream> {
     match ClientOptions::new().open(name) {
         Ok(pipe) => of_user(Box::new(pipe), &own_user()),
-        Err(error) if win32::is_one_of(&error, &[ERROR_PIPE_BUSY]) => Err(io::ErrorKind::WouldBlock.into()),
+        Err(error) if win32::is_one_of(&error, &[ERROR_PIPE_BUSY]) => {
+            Err(io::ErrorKind::WouldBlock.into())
+        }
         Err(error) => Err(error),
     }
 }
 
 /// Another user's pipe counts as none: the node that had its name has ended.
 fn of_user(pipe: Stream, user: &User) -> io::Result<Stream> {
-    if peer_user(&pipe).as_ref() == Some(user) { Ok(pipe) } else { Err(io::ErrorKind::ConnectionRefused.into()) }
+    if peer_user(&pipe).as_ref() == Some(user) {
+        Ok(pipe)
+    } else {
+        Err(io::ErrorKind::ConnectionRefused.into())
+    }
 }
 
-#[expect(unsafe_code, reason = "the standard library can't ask for a pipe without connecting")]
+#[expect(
+    unsafe_code,
+    reason = "the standard library can't ask for a pipe without connecting"
+)]
 pub fn is_listening(path: &Path) -> bool {
-    let Ok(name) = name_in(path).map(win32::wide) else { return false };
+    let Ok(name) = name_in(path).map(win32::wide) else {
+        return false;
+    };
     // SAFETY: the name has a final zero, and outlives the call.
     let waited = win32::check(unsafe { WaitNamedPipeW(name.as_ptr(), 1) });
-    waited.map_or_else(|error| win32::is_one_of(&error, &[ERROR_SEM_TIMEOUT]), |()| true)
+    waited.map_or_else(
+        |error| win32::is_one_of(&error, &[ERROR_SEM_TIMEOUT]),
+        |()| true,
+    )
 }
 
-/// The pipe's owner. For a client that is the server's user. Our pipes let in only their owner, so for a server it is
-/// the client's user too.
+/// The pipe's owner. For a client that is the server's user. Our pipes let in only their owner, so
+/// for a server it is the client's user too.
 pub fn peer_user(stream: &Stream) -> Option<User> {
-    Descriptor::of(&**stream).and_then(|found| found.owner()).ok().map(User)
+    Descriptor::of(&**stream)
+        .and_then(|found| found.owner())
+        .ok()
+        .map(User)
 }
 
 pub fn named(name: &str) -> PathBuf {
@@ -126,15 +156,19 @@ pub fn named(name: &str) -> PathBuf {
 /// A name for a pipe that nobody can guess.
 pub fn unused_name() -> PathBuf {
     let mut rng = crate::rng();
-    named(&format!("allod-{:016x}{:016x}", rng.next_u64(), rng.next_u64()))
+    named(&format!(
+        "allod-{:016x}{:016x}",
+        rng.next_u64(),
+        rng.next_u64()
+    ))
 }
 
 pub fn file_at(path: &Path) -> Option<Identity> {
     name_in(path).ok()
 }
 
-/// How the pipe of a socket at this path ends. It names the directory, since a copy of a home has the file too, and its
-/// commands must not reach the original.
+/// How the pipe of a socket at this path ends. It names the directory, since a copy of a home has
+/// the file too, and its commands must not reach the original.
 fn ending(path: &Path) -> io::Result<String> {
     let (volume, number) = win32::identity(&path.with_file_name("."))?;
     Ok(format!("-{volume:x}-{number:x}"))
@@ -142,10 +176,19 @@ fn ending(path: &Path) -> io::Result<String> {
 
 /// Anything but the name of this directory's pipe on this computer is refused.
 fn name_in(path: &Path) -> io::Result<PathBuf> {
-    let (text, ending) = (io::read_to_string(open_file(path)?.take(256)).unwrap_or_default(), ending(path)?);
-    let is_plain = |name: &str| name.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
-    let name = text.strip_prefix(PIPES).filter(|name| is_plain(name) && name.ends_with(&ending));
-    name.map(named).ok_or_else(|| io::ErrorKind::ConnectionRefused.into())
+    let (text, ending) = (
+        io::read_to_string(open_file(path)?.take(256)).unwrap_or_default(),
+        ending(path)?,
+    );
+    let is_plain = |name: &str| {
+        name.bytes()
+            .all(|byte| byte.is_ascii_alphanumeric() || byte == b'-')
+    };
+    let name = text
+        .strip_prefix(PIPES)
+        .filter(|name| is_plain(name) && name.ends_with(&ending));
+    name.map(named)
+        .ok_or_else(|| io::ErrorKind::ConnectionRefused.into())
 }
 
 #[cfg(test)]
@@ -156,15 +199,23 @@ mod tests {
     async fn a_pipe_lets_in_its_owner_alone_and_a_client_talks_to_no_other_users() {
         let name = unused_name();
         let listener = Listener::bind_named(&name).unwrap();
-        let allowed = Descriptor::of(&*listener.waiting.lock().await).unwrap().allowed().unwrap();
-        assert_eq!(Vec::from_iter(allowed.into_iter().map(|(user, _)| User(user))), [own_user()]);
+        let allowed = Descriptor::of(&*listener.waiting.lock().await)
+            .unwrap()
+            .allowed()
+            .unwrap();
+        assert_eq!(
+            Vec::from_iter(allowed.into_iter().map(|(user, _)| User(user))),
+            [own_user()]
+        );
         assert!(of_user(open(&name).unwrap(), &User(win32::LOCAL_SYSTEM.to_owned())).is_err());
     }
 
     #[tokio::test]
     async fn a_copy_of_a_home_does_not_lead_to_the_original() {
         let homes = [(); 2].map(|()| tempfile::tempdir().unwrap());
-        let [original, copy] = homes.each_ref().map(|home| home.path().join("control.sock"));
+        let [original, copy] = homes
+            .each_ref()
+            .map(|home| home.path().join("control.sock"));
         let _listener = Listener::bind(&original).unwrap();
         std::fs::copy(&original, &copy).unwrap();
         assert!(connect(&copy).await.is_err() && connect(&original).await.is_ok());
@@ -173,9 +224,18 @@ mod tests {
     #[test]
     fn a_sockets_file_leads_to_no_other_computer_and_no_other_file() {
         let file = tempfile::NamedTempFile::new().unwrap();
-        for text in [r"\\elsewhere\pipe\allod", r"\\.\pipe\..\C:\notes", r"C:\notes", ""] {
+        for text in [
+            r"\\elsewhere\pipe\allod",
+            r"\\.\pipe\..\C:\notes",
+            r"C:\notes",
+            "",
+        ] {
             std::fs::write(&file, format!("{text}{}", ending(file.path()).unwrap())).unwrap();
-            assert_eq!(name_in(file.path()).unwrap_err().kind(), io::ErrorKind::ConnectionRefused, "{text}");
+            assert_eq!(
+                name_in(file.path()).unwrap_err().kind(),
+                io::ErrorKind::ConnectionRefused,
+                "{text}"
+            );
         }
     }
 }

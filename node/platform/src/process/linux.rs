@@ -18,8 +18,8 @@ pub fn lock_memory() {
 
 pub fn lower_priority() {
     const NICER_BY: libc::c_int = 5;
-    // SAFETY: changes only how the kernel schedules the calling thread. On Linux, `0` means the thread and not the
-    // process.
+    // SAFETY: changes only how the kernel schedules the calling thread. On Linux, `0` means the
+    // thread and not the process.
     let _ = unsafe { libc::setpriority(libc::PRIO_PROCESS, 0, niceness() + NICER_BY) };
 }
 
@@ -45,13 +45,18 @@ pub fn give_back_memory() {
 pub fn status_kib(process: &str, name: &str) -> u64 {
     let status = fs::read_to_string(format!("/proc/{process}/status")).unwrap_or_default();
     let line = status.lines().find_map(|line| line.strip_prefix(name));
-    line.and_then(|rest| rest.split_whitespace().next()?.parse().ok()).unwrap_or(0)
+    line.and_then(|rest| rest.split_whitespace().next()?.parse().ok())
+        .unwrap_or(0)
 }
 
-/// The path of qemu, if it emulates this process. It answers for `/proc/self/exe` itself, but not for a thread's link.
+/// The path of qemu, if it emulates this process. It answers for `/proc/self/exe` itself, but not
+/// for a thread's link.
 pub fn emulator() -> Option<PathBuf> {
     let running = fs::read_link("/proc/thread-self/exe").ok()?;
-    let is_qemu = running.file_name()?.as_encoded_bytes().starts_with(b"qemu-");
+    let is_qemu = running
+        .file_name()?
+        .as_encoded_bytes()
+        .starts_with(b"qemu-");
     (is_qemu && std::env::current_exe().is_ok_and(|program| program != running)).then_some(running)
 }
 
@@ -66,14 +71,28 @@ mod tests {
     #[test]
     fn a_hardened_process_writes_no_core_and_is_not_dumpable() {
         keep_out_others().unwrap();
-        let mut limit = libc::rlimit { rlim_cur: 1, rlim_max: 1 };
-        // SAFETY: the first reads a flag of this process, the second writes to `limit`, which outlives the call.
-        let (dumpable, known) = unsafe {
-            (libc::prctl(libc::PR_GET_DUMPABLE, 0, 0, 0, 0), libc::getrlimit(libc::RLIMIT_CORE, &raw mut limit))
+        let mut limit = libc::rlimit {
+            rlim_cur: 1,
+            rlim_max: 1,
         };
-        assert_eq!((dumpable, known, limit.rlim_cur, limit.rlim_max), (0, 0, 0, 0));
+        // SAFETY: the first reads a flag of this process, the second writes to `limit`, which
+        // outlives the call.
+        let (dumpable, known) = unsafe {
+            (
+                libc::prctl(libc::PR_GET_DUMPABLE, 0, 0, 0, 0),
+                libc::getrlimit(libc::RLIMIT_CORE, &raw mut limit),
+            )
+        };
+        assert_eq!(
+            (dumpable, known, limit.rlim_cur, limit.rlim_max),
+            (0, 0, 0, 0)
+        );
         // SAFETY: it takes a number and cannot fail; the answer is the mask that was set.
-        assert_eq!(unsafe { libc::umask(0o077) }, 0o077, "files of libraries are the owner's alone too");
+        assert_eq!(
+            unsafe { libc::umask(0o077) },
+            0o077,
+            "files of libraries are the owner's alone too"
+        );
     }
 
     /// This runs in a process of its own, since other tests would allocate between the pieces.
@@ -81,7 +100,10 @@ mod tests {
     #[cfg(target_env = "gnu")]
     fn memory_that_was_freed_in_small_pieces_is_given_back() {
         if !is_alone() {
-            passes_alone(":", "process::system::kernel::tests::memory_that_was_freed_in_small_pieces_is_given_back");
+            passes_alone(
+                ":",
+                "process::system::kernel::tests::memory_that_was_freed_in_small_pieces_is_given_back",
+            );
             return;
         }
         // Free 51 MB that lie below one allocation which stays.

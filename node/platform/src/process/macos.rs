@@ -26,21 +26,30 @@ pub fn resident_bytes() -> u64 {
 }
 
 pub fn give_back_memory() {
-    // SAFETY: null means all zones and 0 as much as possible. The allocator touches nothing that is in use.
+    // SAFETY: null means all zones and 0 as much as possible. The allocator touches nothing that is
+    // in use.
     unsafe { malloc_zone_pressure_relief(null_mut(), 0) };
 }
 
 /// The processor time of a process, and its memory with the pages that the system has compressed.
 pub fn usage_of(process: u32) -> Option<(Duration, u64)> {
     let (mut usage, mut ratio) = (MaybeUninit::<libc::rusage_info_v0>::zeroed(), [1; 2]);
-    // SAFETY: each call writes the structure that it is given, which outlives it. All-zero is a valid value.
+    // SAFETY: each call writes the structure that it is given, which outlives it. All-zero is a
+    // valid value.
     let usage = unsafe {
-        check(libc::proc_pid_rusage(process.try_into().ok()?, libc::RUSAGE_INFO_V0, usage.as_mut_ptr().cast())).ok()?;
+        check(libc::proc_pid_rusage(
+            process.try_into().ok()?,
+            libc::RUSAGE_INFO_V0,
+            usage.as_mut_ptr().cast(),
+        ))
+        .ok()?;
         check(mach_timebase_info(&raw mut ratio)).ok()?;
         usage.assume_init()
     };
     // The times are in ticks, which are nanoseconds only on Intel's processors.
     let ticks = usage.ri_user_time.saturating_add(usage.ri_system_time);
-    let nanoseconds = ticks.saturating_mul(ratio[0].into()).checked_div(ratio[1].into())?;
+    let nanoseconds = ticks
+        .saturating_mul(ratio[0].into())
+        .checked_div(ratio[1].into())?;
     Some((Duration::from_nanos(nanoseconds), usage.ri_phys_footprint))
 }

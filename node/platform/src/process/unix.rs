@@ -1,6 +1,9 @@
 //! This process on Linux and macOS.
 
-#![allow(unsafe_code, reason = "calls of the C library that have no safe form in the standard library")]
+#![allow(
+    unsafe_code,
+    reason = "calls of the C library that have no safe form in the standard library"
+)]
 
 #[cfg_attr(target_os = "linux", path = "linux.rs")]
 #[cfg_attr(target_os = "macos", path = "macos.rs")]
@@ -20,18 +23,33 @@ pub const OUT_OF_FILES: [i32; 2] = [libc::EMFILE, libc::ENFILE];
 
 /// Turns what a call of the C library returned into a result.
 pub fn check(returned: libc::c_int) -> io::Result<()> {
-    if returned == 0 { Ok(()) } else { Err(io::Error::last_os_error()) }
+    if returned == 0 {
+        Ok(())
+    } else {
+        Err(io::Error::last_os_error())
+    }
 }
 
 fn limit(resource: Resource) -> io::Result<libc::rlimit> {
-    let mut limit = libc::rlimit { rlim_cur: 0, rlim_max: 0 };
+    let mut limit = libc::rlimit {
+        rlim_cur: 0,
+        rlim_max: 0,
+    };
     // SAFETY: writes to `limit`, which outlives the call.
     check(unsafe { libc::getrlimit(resource, &raw mut limit) }).map(|()| limit)
 }
 
 fn set_limit(resource: Resource, soft: u64, hard: u64) -> io::Result<()> {
     // SAFETY: reads a limit that outlives the call, and changes only this process's own setting.
-    check(unsafe { libc::setrlimit(resource, &libc::rlimit { rlim_cur: soft, rlim_max: hard }) })
+    check(unsafe {
+        libc::setrlimit(
+            resource,
+            &libc::rlimit {
+                rlim_cur: soft,
+                rlim_max: hard,
+            },
+        )
+    })
 }
 
 /// Lowers a limit for good, unless it is lower already.
@@ -43,8 +61,8 @@ pub fn lower_limit(resource: Resource, most: u64) -> io::Result<()> {
 pub fn prepare() {
     // SAFETY: no handler of ours is replaced, and an ignored signal runs none.
     unsafe { libc::signal(libc::SIGXFSZ, libc::SIG_IGN) };
-    // glibc reserves 64 MiB for each thread's arena. Under `ulimit -v` an idle node would use up 1 GiB, and abort at
-    // the next import.
+    // glibc reserves 64 MiB for each thread's arena. Under `ulimit -v` an idle node would use up 1
+    // GiB, and abort at the next import.
     #[cfg(all(target_os = "linux", target_env = "gnu"))]
     if limit(libc::RLIMIT_AS).is_ok_and(|limit| limit.rlim_cur != libc::RLIM_INFINITY) {
         // SAFETY: sets a limit of the allocator, and changes nothing that Rust sees.
@@ -59,11 +77,19 @@ pub fn keep_out_others() -> io::Result<()> {
 }
 
 pub fn allow_files(wanted: u64) -> Option<u64> {
-    /// macOS reports no hard limit, but refuses more than `kern.maxfilesperproc`, which is at least this.
+    /// macOS reports no hard limit, but refuses more than `kern.maxfilesperproc`, which is at least
+    /// this.
     const OPEN_MAX: u64 = 10_240;
-    let libc::rlimit { rlim_cur: soft, rlim_max: hard } = limit(libc::RLIMIT_NOFILE).ok()?;
+    let libc::rlimit {
+        rlim_cur: soft,
+        rlim_max: hard,
+    } = limit(libc::RLIMIT_NOFILE).ok()?;
     let raise = |to: u64| soft >= to || set_limit(libc::RLIMIT_NOFILE, hard.min(to), hard).is_ok();
-    Some(if !raise(wanted) && raise(OPEN_MAX) { hard.min(OPEN_MAX).max(soft) } else { hard })
+    Some(if !raise(wanted) && raise(OPEN_MAX) {
+        hard.min(OPEN_MAX).max(soft)
+    } else {
+        hard
+    })
 }
 
 pub fn detach(command: &mut Command) {

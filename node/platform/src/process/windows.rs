@@ -1,6 +1,9 @@
 //! This process on Windows.
 
-#![allow(unsafe_code, reason = "calls of Windows that have no safe form in the standard library")]
+#![allow(
+    unsafe_code,
+    reason = "calls of Windows that have no safe form in the standard library"
+)]
 
 use std::{
     io,
@@ -18,8 +21,9 @@ use windows_sys::Win32::{
         ErrorReporting::{WER_FAULT_REPORTING_FLAG_NOHEAP, WerSetFlags},
         ProcessStatus::{GetProcessMemoryInfo, PROCESS_MEMORY_COUNTERS},
         Threading::{
-            CREATE_NEW_PROCESS_GROUP, CREATE_NO_WINDOW, GetCurrentThread, PROCESS_QUERY_LIMITED_INFORMATION,
-            PROCESS_TERMINATE, SetThreadPriority, THREAD_PRIORITY_BELOW_NORMAL,
+            CREATE_NEW_PROCESS_GROUP, CREATE_NO_WINDOW, GetCurrentThread,
+            PROCESS_QUERY_LIMITED_INFORMATION, PROCESS_TERMINATE, SetThreadPriority,
+            THREAD_PRIORITY_BELOW_NORMAL,
         },
     },
 };
@@ -29,12 +33,17 @@ use crate::win32::{self, Descriptor};
 pub const OUT_OF_FILES: [i32; 2] = [ERROR_TOO_MANY_OPEN_FILES.cast_signed(), WSAEMFILE];
 
 pub fn prepare() {
-    let streams = [io::stdin().as_raw_handle(), io::stdout().as_raw_handle(), io::stderr().as_raw_handle()];
+    let streams = [
+        io::stdin().as_raw_handle(),
+        io::stdout().as_raw_handle(),
+        io::stderr().as_raw_handle(),
+    ];
     for (number, stream) in streams.into_iter().enumerate() {
         let mut mode = 0;
         // SAFETY: a missing stream makes the calls fail, and `mode` outlives them.
         unsafe {
-            // A node that `open` starts would keep this pipe open, and its reader would wait for ever.
+            // A node that `open` starts would keep this pipe open, and its reader would wait for
+            // ever.
             SetHandleInformation(stream, HANDLE_FLAG_INHERIT, 0);
             if number > 0 && GetConsoleMode(stream, &raw mut mode) != 0 {
                 SetConsoleMode(stream, mode | ENABLE_VIRTUAL_TERMINAL_PROCESSING);
@@ -49,9 +58,15 @@ pub fn keep_out_others() -> io::Result<()> {
         SetErrorMode(SEM_NOGPFAULTERRORBOX | SEM_FAILCRITICALERRORS);
         WerSetFlags(WER_FAULT_REPORTING_FLAG_NOHEAP);
     }
-    // The user may still see, await and end the process. The entry for `OW` removes their right to change this list.
-    let (me, rights) = (win32::own_sid(), PROCESS_QUERY_LIMITED_INFORMATION | PROCESS_TERMINATE | SYNCHRONIZE);
-    let list = Descriptor::parse(&format!("D:P(A;;{rights:#x};;;{me})(A;;RC;;;S-1-3-4)(A;;GA;;;SY)"))?;
+    // The user may still see, await and end the process. The entry for `OW` removes their right to
+    // change this list.
+    let (me, rights) = (
+        win32::own_sid(),
+        PROCESS_QUERY_LIMITED_INFORMATION | PROCESS_TERMINATE | SYNCHRONIZE,
+    );
+    let list = Descriptor::parse(&format!(
+        "D:P(A;;{rights:#x};;;{me})(A;;RC;;;S-1-3-4)(A;;GA;;;SY)"
+    ))?;
     list.apply(win32::this_process())
 }
 
@@ -76,7 +91,8 @@ pub fn resident_bytes() -> u64 {
 /// The working set of a process, or 0 if it is unknown.
 pub fn resident_bytes_of(process: HANDLE) -> u64 {
     let mut counters = PROCESS_MEMORY_COUNTERS::default();
-    // SAFETY: a wrong handle makes the call fail. The structure has this size, and outlives the call.
+    // SAFETY: a wrong handle makes the call fail. The structure has this size, and outlives the
+    // call.
     unsafe { GetProcessMemoryInfo(process, &raw mut counters, size_of_val(&counters) as u32) };
     counters.WorkingSetSize as u64
 }

@@ -1,4 +1,5 @@
-//! What a job may use, and why it was stopped. This is the only part of the sandbox that WebAssembly has.
+//! What a job may use, and why it was stopped. This is the only part of the sandbox that
+//! WebAssembly has.
 
 use serde::{Deserialize, Serialize};
 
@@ -7,14 +8,15 @@ pub const MIB: u64 = 1024 * 1024;
 /// The resources that a job may use for one file.
 #[derive(Clone, Copy, Debug)]
 pub struct Limits {
-    /// The child's memory. On Linux that is its address space, of which the program itself takes up to 200 MiB.
+    /// The child's memory. On Linux that is its address space, of which the program itself takes up
+    /// to 200 MiB.
     pub memory_bytes: Allowance,
     /// The processor time. It must suffice for an unoptimised build on a slow machine.
     pub processor_seconds: Allowance,
     /// The total size of all frames.
     pub output_bytes: Allowance,
-    /// The most simultaneous children. Further files wait. Each job counts its own, so one may run while another is
-    /// open.
+    /// The most simultaneous children. Further files wait. Each job counts its own, so one may run
+    /// while another is open.
     pub children: usize,
 }
 
@@ -31,14 +33,20 @@ impl Allowance {
     /// The same amount for every file.
     #[must_use]
     pub const fn fixed(amount: u64) -> Self {
-        Self { base: amount, per_mib: 0, most: amount }
+        Self {
+            base: amount,
+            per_mib: 0,
+            most: amount,
+        }
     }
 
     /// The amount for a file of this size.
     #[must_use]
     pub fn of(self, size_bytes: u64) -> u64 {
         let more = u128::from(self.per_mib) * u128::from(size_bytes) / u128::from(MIB);
-        self.base.saturating_add(u64::try_from(more).unwrap_or(u64::MAX)).min(self.most)
+        self.base
+            .saturating_add(u64::try_from(more).unwrap_or(u64::MAX))
+            .min(self.most)
     }
 }
 

@@ -1,6 +1,7 @@
 //! The child's side of the sandbox, which confines itself and then runs its job on each file.
 //!
-//! The node first sends the memory limit in eight bytes. The child answers with one byte, and frames follow.
+//! The node first sends the memory limit in eight bytes. The child answers with one byte, and
+//! frames follow.
 
 use std::{
     cell::RefCell,
@@ -29,15 +30,19 @@ pub(super) const OUT_OF_MEMORY: &str = "memory allocation of";
 
 /// The size of a file's first block, which is enough to detect its format.
 const FIRST_BLOCK_BYTES: u32 = 128 * 1024;
-/// The size of the first block after a seek, as between the entries of an archive. Each following block is twice as
-/// long.
+/// The size of the first block after a seek, as between the entries of an archive. Each following
+/// block is twice as long.
 const JUMP_BLOCK_BYTES: u32 = 16 * 1024;
 
 /// Runs this process as the child of the named job, until the node disconnects.
 pub fn serve(jobs: &[&Job], name: &str) -> ! {
     // The message of a panic may hold a value.
     std::panic::set_hook(Box::new(|_| ()));
-    let job = jobs.iter().copied().chain([&PROBE]).find(|job| job.name == name);
+    let job = jobs
+        .iter()
+        .copied()
+        .chain([&PROBE])
+        .find(|job| job.name == name);
     let outcome = job.map(|job| std::panic::catch_unwind(|| work(job)));
     if matches!(outcome, Some(Ok(Err(error))) if error.kind() == io::ErrorKind::OutOfMemory) {
         let _ = writeln!(io::stderr(), "{OUT_OF_MEMORY} a buffer failed");
@@ -49,10 +54,18 @@ fn work(job: &Job) -> io::Result<()> {
     let (mut socket, mut memory_bytes) = (system::connection()?, [0; 8]);
     socket.read_exact(&mut memory_bytes)?;
     let confined = system::confine(u64::from_le_bytes(memory_bytes));
-    socket.write_all(&[if confined.is_ok() { CONFINED } else { UNCONFINED }])?;
+    socket.write_all(&[if confined.is_ok() {
+        CONFINED
+    } else {
+        UNCONFINED
+    }])?;
     confined?;
     let socket = RefCell::new(BufWriter::with_capacity(64 * 1024, socket));
-    let mut parent = Parent { socket, order: Vec::new(), size_bytes: None };
+    let mut parent = Parent {
+        socket,
+        order: Vec::new(),
+        size_bytes: None,
+    };
     loop {
         parent.order = parent.receive()?;
         (parent.size_bytes, IgnoredAny) = serde_json::from_slice(&parent.order)?;
@@ -75,8 +88,8 @@ impl Parent {
         Ok(order)
     }
 
-    /// The size of the file. It is `None` for a file that is still arriving, which can only be read once, from front to
-    /// back.
+    /// The size of the file. It is `None` for a file that is still arriving, which can only be read
+    /// once, from front to back.
     #[must_use]
     pub const fn size_bytes(&self) -> Option<u64> {
         self.size_bytes
@@ -84,7 +97,13 @@ impl Parent {
 
     /// The file. It is buffered.
     pub fn file(&self) -> impl Read + Seek {
-        Remote { parent: self, position: 0, block: Vec::new(), block_at: 0, block_bytes: FIRST_BLOCK_BYTES / 2 }
+        Remote {
+            parent: self,
+            position: 0,
+            block: Vec::new(),
+            block_at: 0,
+            block_bytes: FIRST_BLOCK_BYTES / 2,
+        }
     }
 
     /// All bytes of the file.
@@ -111,7 +130,9 @@ impl Parent {
     fn receive(&self) -> io::Result<Vec<u8>> {
         let mut socket = self.socket.borrow_mut();
         socket.flush()?;
-        let (DATA, length) = read_head(socket.get_mut())? else { return Err(io::ErrorKind::InvalidInput.into()) };
+        let (DATA, length) = read_head(socket.get_mut())? else {
+            return Err(io::ErrorKind::InvalidInput.into());
+        };
         let mut bytes = vec![0; length];
         socket.get_mut().read_exact(&mut bytes).map(|()| bytes)
     }
@@ -129,14 +150,27 @@ struct Remote<'p> {
 
 impl Read for Remote<'_> {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
-        if buffer.is_empty() || self.parent.size_bytes.is_some_and(|size| self.position >= size) {
+        if buffer.is_empty()
+            || self
+                .parent
+                .size_bytes
+                .is_some_and(|size| self.position >= size)
+        {
             return Ok(0);
         }
         let end = self.block_at + self.block.len() as u64;
         if !(self.block_at..end).contains(&self.position) {
             let longer = (2 * self.block_bytes).min(BLOCK_MAX_BYTES);
-            self.block_bytes = if self.position == end { longer } else { JUMP_BLOCK_BYTES };
-            let want = [&self.position.to_le_bytes()[..], &self.block_bytes.to_le_bytes()].concat();
+            self.block_bytes = if self.position == end {
+                longer
+            } else {
+                JUMP_BLOCK_BYTES
+            };
+            let want = [
+                &self.position.to_le_bytes()[..],
+                &self.block_bytes.to_le_bytes(),
+            ]
+            .concat();
             write_frame(&mut *self.parent.socket.borrow_mut(), WANT, &want)?;
             (self.block, self.block_at) = (self.parent.receive()?, self.position);
         }
@@ -151,7 +185,10 @@ impl Seek for Remote<'_> {
         let position = match to {
             SeekFrom::Start(position) => Some(position),
             SeekFrom::Current(by) => self.position.checked_add_signed(by),
-            SeekFrom::End(by) => self.parent.size_bytes.and_then(|size| size.checked_add_signed(by)),
+            SeekFrom::End(by) => self
+                .parent
+                .size_bytes
+                .and_then(|size| size.checked_add_signed(by)),
         };
         self.position = position.ok_or(io::ErrorKind::InvalidInput)?;
         Ok(self.position)

@@ -19,8 +19,14 @@ pub(super) const WANT: u8 = b'W';
 pub(super) const END: u8 = b'E';
 const HEAD_BYTES: usize = 5;
 
-pub(super) fn write_frame(to: &mut (impl Write + ?Sized), kind: u8, bytes: &[u8]) -> io::Result<()> {
-    let [a, b, c, d] = u32::try_from(bytes.len()).map_err(io::Error::other)?.to_le_bytes();
+pub(super) fn write_frame(
+    to: &mut (impl Write + ?Sized),
+    kind: u8,
+    bytes: &[u8],
+) -> io::Result<()> {
+    let [a, b, c, d] = u32::try_from(bytes.len())
+        .map_err(io::Error::other)?
+        .to_le_bytes();
     to.write_all(&[kind, a, b, c, d])?;
     to.write_all(bytes)
 }
@@ -66,7 +72,8 @@ impl Write for Recorded {
     }
 }
 
-/// The frames that a child sends about one file. Reading them also serves the child's requests for parts of the file.
+/// The frames that a child sends about one file. Reading them also serves the child's requests for
+/// parts of the file.
 ///
 /// Dropping it before its end kills the child.
 pub struct Stream<F> {
@@ -82,12 +89,26 @@ pub struct Stream<F> {
 }
 
 impl<F: Read + Seek> Stream<F> {
-    pub(super) fn new(channel: Box<dyn Channel>, budget: Allowance, file: F, size_bytes: Option<u64>) -> Self {
+    pub(super) fn new(
+        channel: Box<dyn Channel>,
+        budget: Allowance,
+        file: F,
+        size_bytes: Option<u64>,
+    ) -> Self {
         let (is_size_known, size_bytes) = (size_bytes.is_some(), size_bytes.unwrap_or_default());
-        Self { channel, file, position: Some(0), size_bytes, is_size_known, budget, received_bytes: 0 }
+        Self {
+            channel,
+            file,
+            position: Some(0),
+            size_bytes,
+            is_size_known,
+            budget,
+            received_bytes: 0,
+        }
     }
 
-    /// Reads the next frame, or `None` at the end. A frame over `most_bytes` fails before anything is allocated.
+    /// Reads the next frame, or `None` at the end. A frame over `most_bytes` fails before anything
+    /// is allocated.
     pub fn frame(&mut self, most_bytes: usize) -> Result<Option<Vec<u8>>, Stopped> {
         loop {
             match read_head(&mut self.channel).map_err(|_| self.channel.why_broken())? {
@@ -97,14 +118,25 @@ impl<F: Read + Seek> Stream<F> {
                     return Ok(None);
                 }
                 (DATA, length) => {
-                    self.received_bytes = self.received_bytes.saturating_add(length as u64 + HEAD_BYTES as u64);
-                    if length > most_bytes || self.received_bytes > self.budget.of(self.size_bytes) {
+                    self.received_bytes = self
+                        .received_bytes
+                        .saturating_add(length as u64 + HEAD_BYTES as u64);
+                    if length > most_bytes || self.received_bytes > self.budget.of(self.size_bytes)
+                    {
                         return Err(Stopped::Output);
                     }
                     let mut bytes = Vec::new();
-                    bytes.try_reserve_exact(length).map_err(|_| Stopped::Memory)?;
-                    let read = (&mut self.channel).take(length as u64).read_to_end(&mut bytes);
-                    return if read.ok() == Some(length) { Ok(Some(bytes)) } else { Err(self.channel.why_broken()) };
+                    bytes
+                        .try_reserve_exact(length)
+                        .map_err(|_| Stopped::Memory)?;
+                    let read = (&mut self.channel)
+                        .take(length as u64)
+                        .read_to_end(&mut bytes);
+                    return if read.ok() == Some(length) {
+                        Ok(Some(bytes))
+                    } else {
+                        Err(self.channel.why_broken())
+                    };
                 }
                 _ => return Err(Stopped::Crashed),
             }
@@ -116,9 +148,15 @@ impl<F: Read + Seek> Stream<F> {
         self.frame(most_bytes)?.ok_or(Stopped::Crashed)
     }
 
-    /// The next frame as JSON, or `None` at the end. In memory it may take thirty times `most_bytes`.
-    pub fn next_json<T: DeserializeOwned>(&mut self, most_bytes: usize) -> Result<Option<T>, Stopped> {
-        self.frame(most_bytes)?.map(|bytes| serde_json::from_slice(&bytes).map_err(|_| Stopped::Crashed)).transpose()
+    /// The next frame as JSON, or `None` at the end. In memory it may take thirty times
+    /// `most_bytes`.
+    pub fn next_json<T: DeserializeOwned>(
+        &mut self,
+        most_bytes: usize,
+    ) -> Result<Option<T>, Stopped> {
+        self.frame(most_bytes)?
+            .map(|bytes| serde_json::from_slice(&bytes).map_err(|_| Stopped::Crashed))
+            .transpose()
     }
 
     /// Reads the next frame as JSON, and fails if the result has ended.
@@ -137,7 +175,9 @@ impl<F: Read + Seek> Stream<F> {
 
     fn hand_over(&mut self) -> Result<(), Stopped> {
         let mut want = [0; 12];
-        self.channel.read_exact(&mut want).map_err(|_| self.channel.why_broken())?;
+        self.channel
+            .read_exact(&mut want)
+            .map_err(|_| self.channel.why_broken())?;
         let [offset @ .., a, b, c, d] = want;
         match (u64::from_le_bytes(offset), u32::from_le_bytes([a, b, c, d])) {
             (offset, length @ 1..=BLOCK_MAX_BYTES) => match self.block(offset, length.into()) {
@@ -181,12 +221,17 @@ impl<R> Seek for Forward<R> {
     }
 }
 
-/// Returns the bytes of a child that sends these frames and ends. Tests pass them to [`super::Job::replay`].
+/// Returns the bytes of a child that sends these frames and ends. Tests pass them to
+/// [`super::Job::replay`].
 #[doc(hidden)]
 #[must_use]
 pub fn sent(frames: &[&[u8]]) -> Vec<u8> {
     let mut bytes = Vec::new();
-    for (sort, frame) in frames.iter().map(|frame| (DATA, *frame)).chain([(END, &[][..])]) {
+    for (sort, frame) in frames
+        .iter()
+        .map(|frame| (DATA, *frame))
+        .chain([(END, &[][..])])
+    {
         write_frame(&mut bytes, sort, frame).expect("writing to memory does not fail");
     }
     bytes

@@ -4,7 +4,8 @@ use std::time::Duration;
 
 /// How often the node checks a silent child.
 pub(super) const TICK: Duration = Duration::from_millis(250);
-/// A child never waits for anything but the node. One that gets no processor time for this long is stuck.
+/// A child never waits for anything but the node. One that gets no processor time for this long is
+/// stuck.
 pub(super) const STANDSTILL_MAX: Duration = Duration::from_secs(15);
 /// The node waits this many times a child's limit of processor time, since the machine may be busy.
 pub(super) const WALL_FACTOR: u32 = 10;

@@ -1,9 +1,12 @@
 //! Starts and confines a sandbox child on macOS.
 //!
-//! macOS limits no process's memory, so only the node's watch does. A child that outlives the node ends at its next
-//! read or write, or with its processor time.
+//! macOS limits no process's memory, so only the node's watch does. A child that outlives the node
+//! ends at its next read or write, or with its processor time.
 
-#![allow(unsafe_code, reason = "the standard library has no form of Apple's sandbox")]
+#![allow(
+    unsafe_code,
+    reason = "the standard library has no form of Apple's sandbox"
+)]
 
 use std::{
     ffi::{CStr, c_char},
@@ -23,7 +26,8 @@ unsafe extern "C" {
     fn sandbox_init(profile: *const c_char, flags: u64, error: *mut *mut c_char) -> libc::c_int;
 }
 
-/// It is spelled out, since Apple's SDK 27 ends a process that names one of the system's own profiles.
+/// It is spelled out, since Apple's SDK 27 ends a process that names one of the system's own
+/// profiles.
 const PROFILE: &CStr = c"(version 1)(deny default)(allow sysctl-read (sysctl-name-prefix \"hw.\"))";
 
 pub(super) fn spawn(arguments: &[&str], _memory_bytes: u64) -> io::Result<(Child, Socket)> {
@@ -47,7 +51,12 @@ pub(super) fn connection() -> io::Result<File> {
 pub(super) fn confine(_memory_bytes: u64) -> io::Result<()> {
     unix::limit()?;
     let mut error = null_mut();
-    // SAFETY: the profile has a final zero, and `error` outlives the call. After a failure the process ends.
+    // SAFETY: the profile has a final zero, and `error` outlives the call. After a failure the
+    // process ends.
     let refused = unsafe { sandbox_init(PROFILE.as_ptr(), 0, &raw mut error) } != 0;
-    if refused { Err(io::ErrorKind::Unsupported.into()) } else { Ok(()) }
+    if refused {
+        Err(io::ErrorKind::Unsupported.into())
+    } else {
+        Ok(())
+    }
 }

@@ -25,8 +25,8 @@ pub(super) static PROBE: Job = Job::new(
     try_all,
 );
 
-/// Whether a child can read a file of this user's, change one, use the network, start a program, and take more memory
-/// than its limit. It blocks.
+/// Whether a child can read a file of this user's, change one, use the network, start a program,
+/// and take more memory than its limit. It blocks.
 pub(crate) fn escapes() -> Result<[bool; 5], Stopped> {
     let file = tempfile::NamedTempFile::new().map_err(|_| Stopped::NotStarted)?;
     PROBE.run(&file.path(), io::empty(), Some(0))?.json(100)
@@ -35,13 +35,17 @@ pub(crate) fn escapes() -> Result<[bool; 5], Stopped> {
 fn try_all(parent: &Parent) -> io::Result<()> {
     let (file, [program, arguments @ ..]): (PathBuf, _) = (parent.order()?, ANY_PROGRAM);
     // The standard library panics if Windows won't start its sockets.
-    let sends = catch_unwind(|| UdpSocket::bind((Ipv4Addr::LOCALHOST, 0))?.send_to(&[], (Ipv4Addr::LOCALHOST, 9)));
+    let sends = catch_unwind(|| {
+        UdpSocket::bind((Ipv4Addr::LOCALHOST, 0))?.send_to(&[], (Ipv4Addr::LOCALHOST, 9))
+    });
     parent.send_json(&[
         File::open(&file).is_ok(),
         File::options().append(true).open(&file).is_ok(),
         // Nothing there forbids it, also if the library of sockets does not start.
         cfg!(windows) || matches!(sends, Ok(Ok(_))),
         Command::new(program).args(arguments).status().is_ok(),
-        black_box(&mut Vec::<u8>::new()).try_reserve(MEMORY_BYTES as usize).is_ok(),
+        black_box(&mut Vec::<u8>::new())
+            .try_reserve(MEMORY_BYTES as usize)
+            .is_ok(),
     ])
 }

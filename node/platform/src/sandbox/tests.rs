@@ -18,11 +18,22 @@ use crate::defences::{Gap, gaps};
 const LIMITS: Limits = Limits {
     memory_bytes: Allowance::fixed(1_024 * MIB),
     processor_seconds: Allowance::fixed(5),
-    output_bytes: Allowance { base: 1_000, per_mib: 2 * MIB, most: u64::MAX },
+    output_bytes: Allowance {
+        base: 1_000,
+        per_mib: 2 * MIB,
+        most: u64::MAX,
+    },
     children: 2,
 };
 static OBEDIENT: Job = Job::new("obedient", LIMITS, obey);
-static SINGLE: Job = Job::new("single", Limits { children: 1, ..LIMITS }, obey);
+static SINGLE: Job = Job::new(
+    "single",
+    Limits {
+        children: 1,
+        ..LIMITS
+    },
+    obey,
+);
 
 fn obey(parent: &Parent) -> io::Result<()> {
     static FILES: AtomicUsize = AtomicUsize::new(0);
@@ -31,7 +42,9 @@ fn obey(parent: &Parent) -> io::Result<()> {
         "echo" => parent.send(&parent.whole_file()?),
         "tail" => {
             let (mut file, mut tail) = (parent.file(), Vec::new());
-            let read = file.seek(SeekFrom::Start(700_000)).and_then(|_| file.read_to_end(&mut tail));
+            let read = file
+                .seek(SeekFrom::Start(700_000))
+                .and_then(|_| file.read_to_end(&mut tail));
             parent.send_json(&read.ok())
         }
         "allocate" => {
@@ -48,15 +61,26 @@ fn obey(parent: &Parent) -> io::Result<()> {
             parent.send(&[])?;
         },
         "recurse" => parent.send(&[recurse(0)]),
-        "variables" => parent.send_json(&std::env::var_os("CARGO_MANIFEST_DIR").or(std::env::var_os("HOME")).is_some()),
+        "variables" => parent.send_json(
+            &std::env::var_os("CARGO_MANIFEST_DIR")
+                .or(std::env::var_os("HOME"))
+                .is_some(),
+        ),
         #[cfg(target_os = "linux")]
-        "escape" => parent.send_json(&[std::fs::read_dir("/").is_ok(), std::os::unix::net::UnixStream::pair().is_ok()]),
+        "escape" => parent.send_json(&[
+            std::fs::read_dir("/").is_ok(),
+            std::os::unix::net::UnixStream::pair().is_ok(),
+        ]),
         _ => panic!("as ordered"),
     }
 }
 
 fn recurse(depth: u64) -> u8 {
-    if black_box(depth) == u64::MAX { 0 } else { black_box([recurse(depth + 1); 64])[0] }
+    if black_box(depth) == u64::MAX {
+        0
+    } else {
+        black_box([recurse(depth + 1); 64])[0]
+    }
 }
 
 fn answer(sandbox: &Sandbox, order: &str) -> Result<String, Stopped> {
@@ -73,7 +97,10 @@ fn is_wine() -> bool {
 
 /// Each test that starts a child calls this first.
 fn serving() {
-    start_children_as_test("sandbox::tests::a_child_reaches_no_file_socket_program_or_variable", &[&OBEDIENT, &SINGLE]);
+    start_children_as_test(
+        "sandbox::tests::a_child_reaches_no_file_socket_program_or_variable",
+        &[&OBEDIENT, &SINGLE],
+    );
 }
 
 #[test]
@@ -85,10 +112,25 @@ fn a_child_reaches_no_file_socket_program_or_variable() {
         "linux" => &[],
         "macos" => &[Gap::ReaderGrows],
         _ if !is_wine() => &[Gap::ReaderReads, Gap::ReaderConnects],
-        _ => &[Gap::ReaderReads, Gap::ReaderWrites, Gap::ReaderConnects, Gap::ReaderStarts, Gap::ReaderGrows],
+        _ => &[
+            Gap::ReaderReads,
+            Gap::ReaderWrites,
+            Gap::ReaderConnects,
+            Gap::ReaderStarts,
+            Gap::ReaderGrows,
+        ],
     };
-    assert!(found.iter().all(|gap| expected.contains(gap) || cfg!(windows) && *gap == Gap::MemoryOpen), "{found:?}");
-    assert_eq!(found.contains(&Gap::ReaderReads), cfg!(windows), "a gap is seen where there is one");
+    assert!(
+        found
+            .iter()
+            .all(|gap| expected.contains(gap) || cfg!(windows) && *gap == Gap::MemoryOpen),
+        "{found:?}"
+    );
+    assert_eq!(
+        found.contains(&Gap::ReaderReads),
+        cfg!(windows),
+        "a gap is seen where there is one"
+    );
     assert_eq!(answer(&sandbox, "variables").unwrap(), "false");
     if cfg!(target_os = "linux") {
         assert_eq!(answer(&sandbox, "escape").unwrap(), "[false,false]");
@@ -108,11 +150,19 @@ fn each_limit_stops_a_child_and_the_next_file_gets_a_new_one() {
         ("recurse", Stopped::Crashed),
     ] {
         // Under Wine a thread without stack hangs, and is ended for standing still.
-        let is_other = order == "recurse" && is_wine() || order == "reserve" && gaps().contains(&Gap::ReaderGrows);
+        let is_other = order == "recurse" && is_wine()
+            || order == "reserve" && gaps().contains(&Gap::ReaderGrows);
         if is_other {
             continue;
         }
-        assert_eq!([answer(&sandbox, "count").unwrap(), answer(&sandbox, "count").unwrap()], ["0", "1"], "{order}");
+        assert_eq!(
+            [
+                answer(&sandbox, "count").unwrap(),
+                answer(&sandbox, "count").unwrap()
+            ],
+            ["0", "1"],
+            "{order}"
+        );
         assert_eq!(answer(&sandbox, order), Err(why), "{order}");
     }
 }
@@ -120,12 +170,40 @@ fn each_limit_stops_a_child_and_the_next_file_gets_a_new_one() {
 #[test]
 fn a_child_gets_the_parts_that_it_asks_for_and_its_budget_grows_with_what_arrives() {
     serving();
-    let file: Vec<u8> = (0..1_000_000_u32).map(|number| (number % 251) as u8).collect();
+    let file: Vec<u8> = (0..1_000_000_u32)
+        .map(|number| (number % 251) as u8)
+        .collect();
     let size = Some(file.len() as u64);
-    assert!(OBEDIENT.run(&"echo", Cursor::new(&file), size).unwrap().bytes(usize::MAX).unwrap() == file);
-    assert!(OBEDIENT.run(&"echo", Forward(&file[..]), None).unwrap().bytes(usize::MAX).unwrap() == file);
-    assert_eq!(OBEDIENT.run(&"tail", Cursor::new(&file), size).unwrap().json(100), Ok(Some(300_000)));
-    assert_eq!(OBEDIENT.run(&"tail", Forward(&file[..]), None).unwrap().json(100), Ok(None::<u64>));
+    assert!(
+        OBEDIENT
+            .run(&"echo", Cursor::new(&file), size)
+            .unwrap()
+            .bytes(usize::MAX)
+            .unwrap()
+            == file
+    );
+    assert!(
+        OBEDIENT
+            .run(&"echo", Forward(&file[..]), None)
+            .unwrap()
+            .bytes(usize::MAX)
+            .unwrap()
+            == file
+    );
+    assert_eq!(
+        OBEDIENT
+            .run(&"tail", Cursor::new(&file), size)
+            .unwrap()
+            .json(100),
+        Ok(Some(300_000))
+    );
+    assert_eq!(
+        OBEDIENT
+            .run(&"tail", Forward(&file[..]), None)
+            .unwrap()
+            .json(100),
+        Ok(None::<u64>)
+    );
 }
 
 #[test]
@@ -151,17 +229,30 @@ fn a_child_that_stands_still_or_crawls_is_given_up_and_a_suspended_node_blames_n
     let most = Duration::from_secs(30);
     let ticks = |step: Duration| {
         let mut watch = Watch::default();
-        (1..).find(|tick| !watch.allows(TICK, Some(step * *tick), most)).unwrap()
+        (1..)
+            .find(|tick| !watch.allows(TICK, Some(step * *tick), most))
+            .unwrap()
     };
     assert_eq!(TICK * (ticks(Duration::ZERO) - 2), STANDSTILL_MAX);
-    assert_eq!(TICK * (ticks(Duration::from_micros(1)) - 1), most * WALL_FACTOR);
+    assert_eq!(
+        TICK * (ticks(Duration::from_micros(1)) - 1),
+        most * WALL_FACTOR
+    );
     assert_eq!(TICK * (ticks(TICK) - 1), most);
     assert!(Watch::default().allows(Duration::from_secs(86_400), Some(Duration::ZERO), most));
 }
 
 #[test]
 fn frames_that_lie_are_refused() {
-    let want = |length: u32| [&[WANT, 12, 0, 0, 0][..], &[0; 8], &length.to_le_bytes(), &sent(&[b"x"])].concat();
+    let want = |length: u32| {
+        [
+            &[WANT, 12, 0, 0, 0][..],
+            &[0; 8],
+            &length.to_le_bytes(),
+            &sent(&[b"x"]),
+        ]
+        .concat()
+    };
     for (bytes, expected) in [
         (want(1), Ok(Some(b"x".to_vec()))),
         (want(0), Err(Stopped::Crashed)),
@@ -173,6 +264,10 @@ fn frames_that_lie_are_refused() {
         (b"D\xff\xff\xff\xff".to_vec(), Err(Stopped::Output)),
         (sent(&[&[0; 11]]), Err(Stopped::Output)),
     ] {
-        assert_eq!(OBEDIENT.replay(&bytes, b"file").frame(10), expected, "{bytes:?}");
+        assert_eq!(
+            OBEDIENT.replay(&bytes, b"file").frame(10),
+            expected,
+            "{bytes:?}"
+        );
     }
 }

@@ -24,9 +24,14 @@ pub fn spawn(command: &mut Command) -> io::Result<(Child, Socket)> {
     let (ours, theirs) = UnixStream::pair()?;
     ours.set_read_timeout(Some(TICK))?;
     ours.set_write_timeout(Some(TICK))?;
-    // The child gets its own process group, so that Ctrl-C in the node's terminal does not look like a crash.
+    // The child gets its own process group, so that Ctrl-C in the node's terminal does not look
+    // like a crash.
     command.arg0("allod").current_dir("/").process_group(0);
-    let child = command.stdin(OwnedFd::from(theirs)).stdout(Stdio::null()).stderr(Stdio::piped()).spawn()?;
+    let child = command
+        .stdin(OwnedFd::from(theirs))
+        .stdout(Stdio::null())
+        .stderr(Stdio::piped())
+        .spawn()?;
     Ok((child, ours))
 }
 
@@ -49,8 +54,8 @@ pub fn close_inherited() {
 /// Limits the child's processor time, and forbids core dumps.
 #[expect(unsafe_code, reason = "the standard library can't ignore a signal")]
 pub fn limit() -> io::Result<()> {
-    // A service manager sends this to the child too, which would look like a crash. The child ends with the node.
-    // SAFETY: an ignored signal runs no handler.
+    // A service manager sends this to the child too, which would look like a crash. The child ends
+    // with the node. SAFETY: an ignored signal runs no handler.
     unsafe { libc::signal(libc::SIGTERM, libc::SIG_IGN) };
     lower_limit(libc::RLIMIT_CPU, PROCESSOR_MAX_SECONDS).and(lower_limit(libc::RLIMIT_CORE, 0))
 }

@@ -1,13 +1,16 @@
 //! Starts and confines a sandbox child on Windows.
 //!
-//! A job object limits its memory and time, forbids further processes, and ends it with the node. The child then lowers
-//! its integrity level to "untrusted", at which it can change no file and open none of the user's processes or pipes.
-//! It can still read the user's files.
+//! A job object limits its memory and time, forbids further processes, and ends it with the node.
+//! The child then lowers its integrity level to "untrusted", at which it can change no file and
+//! open none of the user's processes or pipes. It can still read the user's files.
 //!
-//! Only an `AppContainer` or a restricted token would forbid that. Wine has neither, so they could not be tested, and a
-//! mistake in them would stop all imports.
+//! Only an `AppContainer` or a restricted token would forbid that. Wine has neither, so they could
+//! not be tested, and a mistake in them would stop all imports.
 
-#![allow(unsafe_code, reason = "calls of Windows that have no safe form in the standard library")]
+#![allow(
+    unsafe_code,
+    reason = "calls of Windows that have no safe form in the standard library"
+)]
 
 use std::{
     fs::File,
@@ -22,13 +25,17 @@ use std::{
 };
 
 use windows_sys::Win32::{
-    Foundation::{ERROR_BROKEN_PIPE, ERROR_IO_PENDING, ERROR_OPERATION_ABORTED, FILETIME, HANDLE, WAIT_OBJECT_0},
+    Foundation::{
+        ERROR_BROKEN_PIPE, ERROR_IO_PENDING, ERROR_OPERATION_ABORTED, FILETIME, HANDLE,
+        WAIT_OBJECT_0,
+    },
     Security::{
-        SECURITY_MANDATORY_LABEL_AUTHORITY, SID, SID_AND_ATTRIBUTES, SetTokenInformation, TOKEN_ADJUST_DEFAULT,
-        TOKEN_MANDATORY_LABEL, TokenIntegrityLevel,
+        SECURITY_MANDATORY_LABEL_AUTHORITY, SID, SID_AND_ATTRIBUTES, SetTokenInformation,
+        TOKEN_ADJUST_DEFAULT, TOKEN_MANDATORY_LABEL, TokenIntegrityLevel,
     },
     Storage::FileSystem::{
-        FILE_FLAG_FIRST_PIPE_INSTANCE, FILE_FLAG_OVERLAPPED, PIPE_ACCESS_DUPLEX, ReadFile, WriteFile,
+        FILE_FLAG_FIRST_PIPE_INSTANCE, FILE_FLAG_OVERLAPPED, PIPE_ACCESS_DUPLEX, ReadFile,
+        WriteFile,
     },
     System::{
         Diagnostics::Debug::{SEM_FAILCRITICALERRORS, SEM_NOGPFAULTERRORBOX, SetErrorMode},
@@ -36,8 +43,9 @@ use windows_sys::Win32::{
         JobObjects::{
             AssignProcessToJobObject, CreateJobObjectW, JOB_OBJECT_LIMIT_ACTIVE_PROCESS,
             JOB_OBJECT_LIMIT_DIE_ON_UNHANDLED_EXCEPTION, JOB_OBJECT_LIMIT_KILL_ON_JOB_CLOSE,
-            JOB_OBJECT_LIMIT_PROCESS_MEMORY, JOB_OBJECT_LIMIT_PROCESS_TIME, JOBOBJECT_EXTENDED_LIMIT_INFORMATION,
-            JobObjectExtendedLimitInformation, SetInformationJobObject,
+            JOB_OBJECT_LIMIT_PROCESS_MEMORY, JOB_OBJECT_LIMIT_PROCESS_TIME,
+            JOBOBJECT_EXTENDED_LIMIT_INFORMATION, JobObjectExtendedLimitInformation,
+            SetInformationJobObject,
         },
         Pipes::{CreateNamedPipeW, PIPE_REJECT_REMOTE_CLIENTS},
         SystemServices::{SE_GROUP_INTEGRITY, SECURITY_MANDATORY_UNTRUSTED_RID},
@@ -56,16 +64,19 @@ use crate::{
 pub(super) const ANY_PROGRAM: [&str; 3] = ["cmd.exe", "/c", "exit"];
 /// The variables by which Windows finds its libraries.
 const KEPT: [&str; 2] = ["SystemRoot", "PATH"];
-/// The size of the pipe's buffers, and of one write. So a write is done as soon as the child has read the one before.
+/// The size of the pipe's buffers, and of one write. So a write is done as soon as the child has
+/// read the one before.
 const BUFFER_BYTES: u32 = 64 * 1024;
 /// Windows counts time in units of 100 ns.
 const UNITS_PER_SECOND: u64 = 10_000_000;
 
-/// The node's end of the connection. Its reads give up after [`TICK`], and so do writes that have to wait.
+/// The node's end of the connection. Its reads give up after [`TICK`], and so do writes that have
+/// to wait.
 pub(super) struct Socket {
     pipe: OwnedHandle,
     event: OwnedHandle,
-    /// A write that is under way. It is never cancelled, since Windows would not say how much of it was done.
+    /// A write that is under way. It is never cancelled, since Windows would not say how much of it
+    /// was done.
     writing: Option<Box<(OVERLAPPED, Vec<u8>)>>,
     /// Closing it ends the child, also if the node is killed.
     _job: OwnedHandle,
@@ -76,15 +87,22 @@ unsafe impl Send for Socket {}
 
 impl Socket {
     fn operation(&self) -> OVERLAPPED {
-        OVERLAPPED { hEvent: self.event.as_raw_handle(), ..OVERLAPPED::default() }
+        OVERLAPPED {
+            hEvent: self.event.as_raw_handle(),
+            ..OVERLAPPED::default()
+        }
     }
 
     fn ends_in_time(&self) -> bool {
         // SAFETY: the event is open.
-        unsafe { WaitForSingleObject(self.event.as_raw_handle(), TICK.as_millis() as u32) == WAIT_OBJECT_0 }
+        unsafe {
+            WaitForSingleObject(self.event.as_raw_handle(), TICK.as_millis() as u32)
+                == WAIT_OBJECT_0
+        }
     }
 
-    /// Waits until Windows is done with an operation and its buffer, and returns how many bytes it moved.
+    /// Waits until Windows is done with an operation and its buffer, and returns how many bytes it
+    /// moved.
     fn outcome(&self, operation: *const OVERLAPPED, is_cancelled: bool) -> io::Result<usize> {
         let (pipe, mut count) = (self.pipe.as_raw_handle(), 0);
         // SAFETY: the operation was begun on this pipe, and stays in place until this returns.
@@ -99,18 +117,30 @@ impl Socket {
 
 /// An operation that is still under way has begun too.
 fn begun(returned: i32) -> io::Result<()> {
-    check(returned).or_else(|error| if win32::is_one_of(&error, &[ERROR_IO_PENDING]) { Ok(()) } else { Err(error) })
+    check(returned).or_else(|error| {
+        if win32::is_one_of(&error, &[ERROR_IO_PENDING]) {
+            Ok(())
+        } else {
+            Err(error)
+        }
+    })
 }
 
 impl Read for Socket {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
         self.flush()?;
-        let (mut operation, length) = (self.operation(), buffer.len().min(BUFFER_BYTES as usize) as u32);
+        let (mut operation, length) = (
+            self.operation(),
+            buffer.len().min(BUFFER_BYTES as usize) as u32,
+        );
         let (pipe, operation) = (self.pipe.as_raw_handle(), &raw mut operation);
         // SAFETY: the buffer has this length, and `outcome` waits for the read to end.
-        let read = begun(unsafe { ReadFile(pipe, buffer.as_mut_ptr(), length, null_mut(), operation) });
+        let read =
+            begun(unsafe { ReadFile(pipe, buffer.as_mut_ptr(), length, null_mut(), operation) });
         match read.and_then(|()| self.outcome(operation, !self.ends_in_time())) {
-            Err(error) if win32::is_one_of(&error, &[ERROR_OPERATION_ABORTED]) => Err(io::ErrorKind::TimedOut.into()),
+            Err(error) if win32::is_one_of(&error, &[ERROR_OPERATION_ABORTED]) => {
+                Err(io::ErrorKind::TimedOut.into())
+            }
             Err(error) if win32::is_one_of(&error, &[ERROR_BROKEN_PIPE]) => Ok(0),
             read => read,
         }
@@ -120,16 +150,26 @@ impl Read for Socket {
 impl Write for Socket {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         self.flush()?;
-        let (pipe, length) = (self.pipe.as_raw_handle(), bytes.len().min(BUFFER_BYTES as usize));
+        let (pipe, length) = (
+            self.pipe.as_raw_handle(),
+            bytes.len().min(BUFFER_BYTES as usize),
+        );
         let operation = self.operation();
-        let (operation, copy) = &mut **self.writing.insert(Box::new((operation, bytes[..length].to_vec())));
+        let (operation, copy) = &mut **self
+            .writing
+            .insert(Box::new((operation, bytes[..length].to_vec())));
         // SAFETY: both stay in their box until `flush` or `drop` has waited for the write to end.
-        let written = begun(unsafe { WriteFile(pipe, copy.as_ptr(), length as u32, null_mut(), operation) });
-        written.map(|()| length).inspect_err(|_| self.writing = None)
+        let written =
+            begun(unsafe { WriteFile(pipe, copy.as_ptr(), length as u32, null_mut(), operation) });
+        written
+            .map(|()| length)
+            .inspect_err(|_| self.writing = None)
     }
 
     fn flush(&mut self) -> io::Result<()> {
-        let Some(writing) = &self.writing else { return Ok(()) };
+        let Some(writing) = &self.writing else {
+            return Ok(());
+        };
         if !self.ends_in_time() {
             return Err(io::ErrorKind::TimedOut.into());
         }
@@ -147,27 +187,60 @@ impl Drop for Socket {
     }
 }
 
-/// Starts this program again within a job, with a pipe as its standard input. It sees no file before this returns.
+/// Starts this program again within a job, with a pipe as its standard input. It sees no file
+/// before this returns.
 pub(super) fn spawn(arguments: &[&str], memory_bytes: u64) -> io::Result<(Child, Socket)> {
-    let (name, private, job) = (unused_name(), Descriptor::private(false)?, job(memory_bytes)?);
+    let (name, private, job) = (
+        unused_name(),
+        Descriptor::private(false)?,
+        job(memory_bytes)?,
+    );
     let (wide, attributes) = (win32::wide(&name), private.attributes());
     let mode = PIPE_ACCESS_DUPLEX | FILE_FLAG_OVERLAPPED | FILE_FLAG_FIRST_PIPE_INSTANCE;
-    // SAFETY: the name has a final zero, and it and the descriptor outlive the call. Both new handles are ours.
+    // SAFETY: the name has a final zero, and it and the descriptor outlive the call. Both new
+    // handles are ours.
     let (pipe, event) = unsafe {
         let (local, size) = (PIPE_REJECT_REMOTE_CLIENTS, BUFFER_BYTES);
-        let pipe = win32::owned(CreateNamedPipeW(wide.as_ptr(), mode, local, 1, size, size, 0, &raw const attributes))?;
+        let pipe = win32::owned(CreateNamedPipeW(
+            wide.as_ptr(),
+            mode,
+            local,
+            1,
+            size,
+            size,
+            0,
+            &raw const attributes,
+        ))?;
         (pipe, win32::owned(CreateEventW(null(), 1, 0, null()))?)
     };
     let theirs = File::options().read(true).write(true).open(name)?;
-    let kept = KEPT.into_iter().filter_map(|name| Some((name, std::env::var_os(name)?)));
+    let kept = KEPT
+        .into_iter()
+        .filter_map(|name| Some((name, std::env::var_os(name)?)));
     let mut command = this_program()?;
     // Without a console, Ctrl-C in the node's terminal does not look like a crash.
-    command.args(arguments).env_clear().envs(kept).creation_flags(DETACHED_PROCESS);
-    let mut child = command.stdin(theirs).stdout(Stdio::null()).stderr(Stdio::piped()).spawn()?;
+    command
+        .args(arguments)
+        .env_clear()
+        .envs(kept)
+        .creation_flags(DETACHED_PROCESS);
+    let mut child = command
+        .stdin(theirs)
+        .stdout(Stdio::null())
+        .stderr(Stdio::piped())
+        .spawn()?;
     // SAFETY: both handles are open.
     check(unsafe { AssignProcessToJobObject(job.as_raw_handle(), child.as_raw_handle()) })
         .inspect_err(|_| drop(child.kill()))?;
-    Ok((child, Socket { pipe, event, writing: None, _job: job }))
+    Ok((
+        child,
+        Socket {
+            pipe,
+            event,
+            writing: None,
+            _job: job,
+        },
+    ))
 }
 
 fn job(memory_bytes: u64) -> io::Result<OwnedHandle> {
@@ -176,17 +249,27 @@ fn job(memory_bytes: u64) -> io::Result<OwnedHandle> {
         ..Default::default()
     };
     limits.BasicLimitInformation.ActiveProcessLimit = 1;
-    limits.BasicLimitInformation.PerProcessUserTimeLimit = (PROCESSOR_MAX_SECONDS * UNITS_PER_SECOND).cast_signed();
+    limits.BasicLimitInformation.PerProcessUserTimeLimit =
+        (PROCESSOR_MAX_SECONDS * UNITS_PER_SECOND).cast_signed();
     limits.BasicLimitInformation.LimitFlags = JOB_OBJECT_LIMIT_PROCESS_MEMORY
         | JOB_OBJECT_LIMIT_ACTIVE_PROCESS
         | JOB_OBJECT_LIMIT_PROCESS_TIME
         | JOB_OBJECT_LIMIT_KILL_ON_JOB_CLOSE
         | JOB_OBJECT_LIMIT_DIE_ON_UNHANDLED_EXCEPTION;
-    let (class, size) = (JobObjectExtendedLimitInformation, size_of_val(&limits) as u32);
+    let (class, size) = (
+        JobObjectExtendedLimitInformation,
+        size_of_val(&limits) as u32,
+    );
     // SAFETY: the new handle is ours. The limits have this size, and outlive the call.
     unsafe {
         let job = win32::owned(CreateJobObjectW(null(), null()))?;
-        check(SetInformationJobObject(job.as_raw_handle(), class, (&raw const limits).cast(), size)).map(|()| job)
+        check(SetInformationJobObject(
+            job.as_raw_handle(),
+            class,
+            (&raw const limits).cast(),
+            size,
+        ))
+        .map(|()| job)
     }
 }
 
@@ -195,8 +278,13 @@ pub(super) fn processor_time(child: &Child) -> Option<Duration> {
     let [began, ended, kernel, user] = &mut times;
     // SAFETY: the handle is open, and the four times outlive the call.
     check(unsafe { GetProcessTimes(process, began, ended, kernel, user) }).ok()?;
-    let units = |time: &FILETIME| u64::from(time.dwHighDateTime) << 32 | u64::from(time.dwLowDateTime);
-    Some(Duration::from_nanos(units(kernel).saturating_add(units(user)).saturating_mul(100)))
+    let units =
+        |time: &FILETIME| u64::from(time.dwHighDateTime) << 32 | u64::from(time.dwLowDateTime);
+    Some(Duration::from_nanos(
+        units(kernel)
+            .saturating_add(units(user))
+            .saturating_mul(100),
+    ))
 }
 
 pub(super) fn resident_bytes(child: &Child) -> u64 {
@@ -215,13 +303,24 @@ pub(super) fn confine(_memory_bytes: u64) -> io::Result<()> {
         IdentifierAuthority: SECURITY_MANDATORY_LABEL_AUTHORITY,
         SubAuthority: [SECURITY_MANDATORY_UNTRUSTED_RID.cast_unsigned()],
     };
-    let level = SID_AND_ATTRIBUTES { Sid: (&raw mut untrusted).cast(), Attributes: SE_GROUP_INTEGRITY.cast_unsigned() };
-    let (label, token) =
-        (TOKEN_MANDATORY_LABEL { Label: level }, win32::token(win32::this_process(), TOKEN_ADJUST_DEFAULT)?);
+    let level = SID_AND_ATTRIBUTES {
+        Sid: (&raw mut untrusted).cast(),
+        Attributes: SE_GROUP_INTEGRITY.cast_unsigned(),
+    };
+    let (label, token) = (
+        TOKEN_MANDATORY_LABEL { Label: level },
+        win32::token(win32::this_process(), TOKEN_ADJUST_DEFAULT)?,
+    );
     let size = size_of_val(&label) as u32;
-    // SAFETY: the label has this size, and it and its SID outlive the call. A crash then shows no dialog.
+    // SAFETY: the label has this size, and it and its SID outlive the call. A crash then shows no
+    // dialog.
     unsafe {
         SetErrorMode(SEM_NOGPFAULTERRORBOX | SEM_FAILCRITICALERRORS);
-        check(SetTokenInformation(token.as_raw_handle(), TokenIntegrityLevel, (&raw const label).cast(), size))
+        check(SetTokenInformation(
+            token.as_raw_handle(),
+            TokenIntegrityLevel,
+            (&raw const label).cast(),
+            size,
+        ))
     }
 }

@@ -3,21 +3,34 @@
 /// Quotes a name or a path for the system's shell, if it needs that. On Windows that is PowerShell.
 #[must_use]
 pub fn quoted(text: &str) -> String {
-    if cfg!(windows) { for_powershell(text) } else { for_sh(text) }
+    if cfg!(windows) {
+        for_powershell(text)
+    } else {
+        for_sh(text)
+    }
 }
 
 fn is_plain(text: &str, signs: &str) -> bool {
-    !text.is_empty() && text.chars().all(|character| character.is_alphanumeric() || signs.contains(character))
+    !text.is_empty()
+        && text
+            .chars()
+            .all(|character| character.is_alphanumeric() || signs.contains(character))
 }
 
 fn for_sh(text: &str) -> String {
-    if is_plain(text, "_./@:+,%=-") { text.to_owned() } else { format!("'{}'", text.replace('\'', "'\\''")) }
+    if is_plain(text, "_./@:+,%=-") {
+        text.to_owned()
+    } else {
+        format!("'{}'", text.replace('\'', "'\\''"))
+    }
 }
 
-/// Double quotes are preferred, since cmd.exe understands them too. PowerShell takes typographic quotes for plain ones.
+/// Double quotes are preferred, since cmd.exe understands them too. PowerShell takes typographic
+/// quotes for plain ones.
 ///
-/// Its version 5 passes on a plain double quote or a final backslash so that the argument ends there, and its version 7
-/// does not. No form suits both, so they are left out: such a command finds no name, and does nothing else.
+/// Its version 5 passes on a plain double quote or a final backslash so that the argument ends
+/// there, and its version 7 does not. No form suits both, so they are left out: such a command
+/// finds no name, and does nothing else.
 fn for_powershell(text: &str) -> String {
     if is_plain(text, "_./\\:+=-") {
         return text.to_owned();
@@ -26,7 +39,16 @@ fn for_powershell(text: &str) -> String {
     if !text.contains(['$', '`', '“', '”', '„', '%']) {
         format!("\"{text}\"")
     } else {
-        let doubled = |character| std::iter::repeat_n(character, if "'‘’‚‛".contains(character) { 2 } else { 1 });
+        let doubled = |character| {
+            std::iter::repeat_n(
+                character,
+                if "'‘’‚‛".contains(character) {
+                    2
+                } else {
+                    1
+                },
+            )
+        };
         format!("'{}'", String::from_iter(text.chars().flat_map(doubled)))
     }
 }

@@ -16,7 +16,11 @@ impl Signals {
     pub fn listen() -> io::Result<Self> {
         Ok(Self {
             terminate: signal(SignalKind::terminate())?,
-            hang_up: if outlives_its_terminal() { None } else { Some(signal(SignalKind::hangup())?) },
+            hang_up: if outlives_its_terminal() {
+                None
+            } else {
+                Some(signal(SignalKind::hangup())?)
+            },
             interrupt: signal(SignalKind::interrupt())?,
         })
     }
@@ -46,11 +50,16 @@ impl Signals {
 }
 
 /// Whether SIGHUP is ignored, as under `nohup`.
-#[expect(unsafe_code, reason = "the standard library does not tell how a signal is handled")]
+#[expect(
+    unsafe_code,
+    reason = "the standard library does not tell how a signal is handled"
+)]
 fn outlives_its_terminal() -> bool {
-    // SAFETY: an all-zero `sigaction` is a valid one; the call writes to it, sets nothing, and it outlives the call.
+    // SAFETY: an all-zero `sigaction` is a valid one; the call writes to it, sets nothing, and it
+    // outlives the call.
     unsafe {
         let mut action: libc::sigaction = std::mem::zeroed();
-        libc::sigaction(libc::SIGHUP, std::ptr::null(), &raw mut action) == 0 && action.sa_sigaction == libc::SIG_IGN
+        libc::sigaction(libc::SIGHUP, std::ptr::null(), &raw mut action) == 0
+            && action.sa_sigaction == libc::SIG_IGN
     }
 }

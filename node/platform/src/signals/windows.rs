@@ -1,4 +1,5 @@
-//! The console's control events on Windows. A node without a window gets none at logoff, and is ended as by a kill.
+//! The console's control events on Windows. A node without a window gets none at logoff, and is
+//! ended as by a kill.
 
 use std::io;
 
@@ -12,7 +13,12 @@ pub struct Signals(CtrlC, CtrlClose, CtrlBreak, CtrlShutdown);
 
 impl Signals {
     pub fn listen() -> io::Result<Self> {
-        Ok(Self(ctrl_c()?, ctrl_close()?, ctrl_break()?, ctrl_shutdown()?))
+        Ok(Self(
+            ctrl_c()?,
+            ctrl_close()?,
+            ctrl_break()?,
+            ctrl_shutdown()?,
+        ))
     }
 
     /// A closed console is never ignored.

@@ -1,6 +1,9 @@
 //! The terminal on Linux and macOS.
 
-#![allow(unsafe_code, reason = "calls of the C library that have no safe form in the standard library")]
+#![allow(
+    unsafe_code,
+    reason = "calls of the C library that have no safe form in the standard library"
+)]
 
 use std::{
     fs::File,
@@ -17,19 +20,26 @@ pub fn open() -> io::Result<File> {
 }
 
 pub fn write(text: &str) -> io::Result<()> {
-    File::options().write(true).open("/dev/tty")?.write_all(text.as_bytes())
+    File::options()
+        .write(true)
+        .open("/dev/tty")?
+        .write_all(text.as_bytes())
 }
 
 static WITHOUT_STDOUT: AtomicBool = AtomicBool::new(false);
 
-/// The loader calls this before the standard library puts `/dev/null` in the place of a closed stdout.
+/// The loader calls this before the standard library puts `/dev/null` in the place of a closed
+/// stdout.
 #[used]
 #[cfg_attr(target_os = "linux", unsafe(link_section = ".init_array"))]
 #[cfg_attr(target_os = "macos", unsafe(link_section = "__DATA,__mod_init_func"))]
 static LOOK_AT_STDOUT: extern "C" fn() = {
     extern "C" fn look() {
         // SAFETY: it only asks for a descriptor's flags, and takes no pointer.
-        WITHOUT_STDOUT.store(unsafe { libc::fcntl(libc::STDOUT_FILENO, libc::F_GETFD) } == -1, Ordering::Relaxed);
+        WITHOUT_STDOUT.store(
+            unsafe { libc::fcntl(libc::STDOUT_FILENO, libc::F_GETFD) } == -1,
+            Ordering::Relaxed,
+        );
     }
     look
 };
@@ -58,10 +68,11 @@ extern "C" fn restore_terminal_and_die(signal: libc::c_int) {
     unsafe { libc::raise(signal) };
 }
 
-/// Makes SIGTERM restore the terminal before it ends the process, unless the signal is already handled or ignored.
+/// Makes SIGTERM restore the terminal before it ends the process, unless the signal is already
+/// handled or ignored.
 fn restore_terminal_on_sigterm() {
-    // SAFETY: all-zero is a valid value, and it outlives the calls that read and write it. The handler calls only
-    // async-signal-safe functions.
+    // SAFETY: all-zero is a valid value, and it outlives the calls that read and write it. The
+    // handler calls only async-signal-safe functions.
     unsafe {
         let mut action: libc::sigaction = std::mem::zeroed();
         let known = libc::sigaction(libc::SIGTERM, std::ptr::null(), &raw mut action) == 0;
@@ -75,13 +86,17 @@ fn restore_terminal_on_sigterm() {
 
 pub fn interrupted_after<T>(ask: impl FnOnce() -> io::Result<T>) -> io::Result<T> {
     restore_terminal_on_sigterm();
-    // SAFETY: no handler of ours is replaced, an ignored signal runs none, and the former disposition is restored.
+    // SAFETY: no handler of ours is replaced, an ignored signal runs none, and the former
+    // disposition is restored.
     let former = unsafe { libc::signal(libc::SIGINT, libc::SIG_IGN) };
     let answer = ask();
     // SAFETY: as above; raising a signal touches no memory.
     unsafe {
         libc::signal(libc::SIGINT, former);
-        if answer.as_ref().is_err_and(|error| error.kind() == io::ErrorKind::Interrupted) {
+        if answer
+            .as_ref()
+            .is_err_and(|error| error.kind() == io::ErrorKind::Interrupted)
+        {
             libc::raise(libc::SIGINT);
         }
     }

@@ -1,10 +1,15 @@
 //! The console on Windows.
 
-#![allow(unsafe_code, reason = "calls of Windows that have no safe form in the standard library")]
+#![allow(
+    unsafe_code,
+    reason = "calls of Windows that have no safe form in the standard library"
+)]
 
 use std::{fs::File, io, os::windows::io::AsRawHandle, ptr::null};
 
-use windows_sys::Win32::System::Console::{GetConsoleMode, SetConsoleCtrlHandler, SetConsoleMode, WriteConsoleW};
+use windows_sys::Win32::System::Console::{
+    GetConsoleMode, SetConsoleCtrlHandler, SetConsoleMode, WriteConsoleW,
+};
 
 pub type Settings = u32;
 
@@ -15,10 +20,22 @@ pub fn open() -> io::Result<File> {
 
 /// Bytes would be shown in the console's code page, which is rarely UTF-8.
 pub fn write(text: &str) -> io::Result<()> {
-    let (console, units) = (File::options().write(true).open("CONOUT$")?, Vec::from_iter(text.encode_utf16()));
+    let (console, units) = (
+        File::options().write(true).open("CONOUT$")?,
+        Vec::from_iter(text.encode_utf16()),
+    );
     let (handle, mut written) = (console.as_raw_handle(), 0);
-    // SAFETY: the handle is open, the text has this length, and both it and `written` outlive the call.
-    crate::win32::check(unsafe { WriteConsoleW(handle, units.as_ptr(), units.len() as u32, &raw mut written, null()) })
+    // SAFETY: the handle is open, the text has this length, and both it and `written` outlive the
+    // call.
+    crate::win32::check(unsafe {
+        WriteConsoleW(
+            handle,
+            units.as_ptr(),
+            units.len() as u32,
+            &raw mut written,
+            null(),
+        )
+    })
 }
 
 pub fn began_without_stdout() -> bool {

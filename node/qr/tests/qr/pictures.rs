@@ -18,8 +18,16 @@ fn pictures_named(wanted: impl Fn(&str) -> bool) -> Vec<(String, Vec<u8>)> {
     let mut found: Vec<_> = fs::read_dir(pictures())
         .expect("the pictures are beside the crates")
         .map(|entry| entry.unwrap().path())
-        .filter(|path| path.extension().is_some_and(|end| end == "png" || end == "jpg"))
-        .map(|path| (path.file_name().unwrap().to_string_lossy().into_owned(), path))
+        .filter(|path| {
+            path.extension()
+                .is_some_and(|end| end == "png" || end == "jpg")
+        })
+        .map(|path| {
+            (
+                path.file_name().unwrap().to_string_lossy().into_owned(),
+                path,
+            )
+        })
         .filter(|(name, _)| wanted(name))
         .map(|(name, path)| (name, fs::read(path).unwrap()))
         .collect();
@@ -66,21 +74,43 @@ fn every_picture_made_by_other_programs_is_read() {
             Err(why) => Some(format!("{name}: {why}")),
         })
         .collect();
-    assert!(missed.is_empty(), "{} of {}: {missed:#?}", missed.len(), pictures.len());
+    assert!(
+        missed.is_empty(),
+        "{} of {}: {missed:#?}",
+        missed.len(),
+        pictures.len()
+    );
 }
 
 #[test]
 fn a_code_that_is_no_invitation_gives_its_text() {
     let pictures = pictures_named(|name| name.starts_with("other-"));
     assert_eq!(pictures.len(), 1);
-    assert_eq!(*read(&pictures[0].1).unwrap(), "https://example.org/menu?table=12");
+    assert_eq!(
+        *read(&pictures[0].1).unwrap(),
+        "https://example.org/menu?table=12"
+    );
 }
 
 #[test]
 fn a_picture_without_a_code_gives_its_size() {
-    let sizes: Vec<_> =
-        pictures_named(|name| name.starts_with("none-")).iter().map(|(_, file)| read(file).unwrap_err()).collect();
-    assert_eq!(sizes, [ReadError::NoCode { width: 640, height: 480 }, ReadError::NoCode { width: 640, height: 51 },]);
+    let sizes: Vec<_> = pictures_named(|name| name.starts_with("none-"))
+        .iter()
+        .map(|(_, file)| read(file).unwrap_err())
+        .collect();
+    assert_eq!(
+        sizes,
+        [
+            ReadError::NoCode {
+                width: 640,
+                height: 480
+            },
+            ReadError::NoCode {
+                width: 640,
+                height: 51
+            },
+        ]
+    );
 }
 
 #[test]
@@ -122,9 +152,13 @@ fn a_small_file_that_claims_a_huge_picture_is_refused_by_its_header() {
         file.extend(crc32(b"IDAT").to_be_bytes());
         file
     };
-    // The last is within the pixel limit but over the memory limit, since each pixel takes eight bytes.
+    // The last is within the pixel limit but over the memory limit, since each pixel takes eight
+    // bytes.
     for (width, height) in [(65_000, 65_000), (8_001, 6_250), (8_000, 6_250)] {
-        assert_eq!(read(&claim(width, height)), Err(ReadError::TooLarge { width, height }));
+        assert_eq!(
+            read(&claim(width, height)),
+            Err(ReadError::TooLarge { width, height })
+        );
     }
 }
 
@@ -133,8 +167,13 @@ fn a_jpeg_that_claims_a_huge_picture_is_refused_by_its_header() {
     let mut file = Vec::new();
     let encoder = image::codecs::jpeg::JpegEncoder::new(&mut file);
     let small = GrayImage::from_pixel(64, 64, Luma([255]));
-    encoder.write_image(&small, 64, 64, ExtendedColorType::L8).unwrap();
-    let frame = file.windows(2).position(|marker| marker == [0xff, 0xc0]).unwrap();
+    encoder
+        .write_image(&small, 64, 64, ExtendedColorType::L8)
+        .unwrap();
+    let frame = file
+        .windows(2)
+        .position(|marker| marker == [0xff, 0xc0])
+        .unwrap();
     let claimed = 65_000_u16.to_be_bytes();
     file[frame + 5..frame + 7].copy_from_slice(&claimed);
     file[frame + 7..frame + 9].copy_from_slice(&claimed);
@@ -143,9 +182,11 @@ fn a_jpeg_that_claims_a_huge_picture_is_refused_by_its_header() {
 }
 
 fn crc32(bytes: &[u8]) -> u32 {
-    !bytes
-        .iter()
-        .fold(!0_u32, |sum, byte| (0..8).fold(sum ^ u32::from(*byte), |sum, _| (sum >> 1) ^ (0xEDB8_8320 * (sum & 1))))
+    !bytes.iter().fold(!0_u32, |sum, byte| {
+        (0..8).fold(sum ^ u32::from(*byte), |sum, _| {
+            (sum >> 1) ^ (0xEDB8_8320 * (sum & 1))
+        })
+    })
 }
 
 #[test]
@@ -161,13 +202,17 @@ fn the_largest_picture_is_read_and_its_search_ends() {
 
 #[test]
 fn a_picture_of_one_pixel_holds_nothing() {
-    let none = Err(ReadError::NoCode { width: 1, height: 1 });
+    let none = Err(ReadError::NoCode {
+        width: 1,
+        height: 1,
+    });
     assert_eq!(read(&png(&GrayImage::new(1, 1))), none);
 }
 
 #[test]
 fn cut_off_files_give_the_right_text_or_an_error() {
-    for (name, file) in pictures_named(|name| ["angle-15-120.png", "blur-160.jpg"].contains(&name)) {
+    for (name, file) in pictures_named(|name| ["angle-15-120.png", "blur-160.jpg"].contains(&name))
+    {
         for end in (0..file.len()).step_by(97) {
             if let Ok(text) = read(&file[..end]) {
                 assert_eq!(*text, expected(&name), "{name} cut at {end}");
@@ -208,10 +253,13 @@ fn random_bytes_never_panic() {
 
 #[test]
 fn codes_with_random_damage_give_the_right_text_or_none() {
-    // Whole modules are turned over, so that the decoder goes past its finder patterns and into its error correction.
+    // Whole modules are turned over, so that the decoder goes past its finder patterns and into its
+    // error correction.
     let mut number = numbers(0x0a11_0d03);
     let text = expected("invitation-160.png");
-    let drawn = image::load_from_memory(&Code::of(&text).unwrap().png()).unwrap().into_luma8();
+    let drawn = image::load_from_memory(&Code::of(&text).unwrap().png())
+        .unwrap()
+        .into_luma8();
     let side = drawn.width() / 8;
     let mut read_well = 0;
     for round in 0..120 {
@@ -243,7 +291,9 @@ fn colour_of_every_depth_is_read() {
         (code.to_luma_alpha8().into_raw(), ExtendedColorType::La8),
     ] {
         let mut file = Vec::new();
-        image::codecs::png::PngEncoder::new(&mut file).write_image(&bytes, width, height, colour).unwrap();
+        image::codecs::png::PngEncoder::new(&mut file)
+            .write_image(&bytes, width, height, colour)
+            .unwrap();
         assert_eq!(*read(&file).unwrap(), "ALLOD:A", "{colour:?}");
     }
 }

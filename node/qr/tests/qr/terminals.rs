@@ -22,10 +22,26 @@ struct Font {
 }
 
 const FONTS: [Font; 4] = [
-    Font { width: 8, height: 16, line_gap: 0 },
-    Font { width: 9, height: 19, line_gap: 0 },
-    Font { width: 7, height: 15, line_gap: 1 },
-    Font { width: 10, height: 21, line_gap: 2 },
+    Font {
+        width: 8,
+        height: 16,
+        line_gap: 0,
+    },
+    Font {
+        width: 9,
+        height: 19,
+        line_gap: 0,
+    },
+    Font {
+        width: 7,
+        height: 15,
+        line_gap: 1,
+    },
+    Font {
+        width: 10,
+        height: 21,
+        line_gap: 2,
+    },
 ];
 
 /// The terminal's own background.
@@ -35,14 +51,18 @@ enum Ground {
     Light,
 }
 
-/// Draws what a terminal of 90 columns would show, as a PNG file. Knows half blocks, the 256 colours used here, and
-/// no other sequence.
+/// Draws what a terminal of 90 columns would show, as a PNG file. Knows half blocks, the 256
+/// colours used here, and no other sequence.
 fn screenshot(text: &str, ground: Ground, font: Font) -> Vec<u8> {
     let (own_paper, own_ink) = match ground {
         Ground::Dark => (30, 220),
         Ground::Light => (245, 20),
     };
-    let lines: Vec<&str> = ["$ allod invite", ""].into_iter().chain(text.lines()).chain([""]).collect();
+    let lines: Vec<&str> = ["$ allod invite", ""]
+        .into_iter()
+        .chain(text.lines())
+        .chain([""])
+        .collect();
     let line_height = font.height + font.line_gap;
     let height = line_height * u32::try_from(lines.len()).unwrap();
     let mut screen = GrayImage::from_pixel(90 * font.width, height, Luma([own_paper]));
@@ -86,7 +106,11 @@ fn read_from_the_terminal(paint: Paint, ground: Ground) {
             let drawn = Code::of(&text).unwrap().terminal(margin, paint);
             for font in FONTS {
                 let seen = read(&screenshot(&drawn, ground, font));
-                assert_eq!(seen.as_deref(), Ok(&text), "{paint:?} on {ground:?} with {font:?}, {margin:?}");
+                assert_eq!(
+                    seen.as_deref(),
+                    Ok(&text),
+                    "{paint:?} on {ground:?} with {font:?}, {margin:?}"
+                );
             }
         }
     }

@@ -1,7 +1,8 @@
 //! A bounded cache of rows, which also knows the ranges of keys in which it has every row.
 //!
-//! Only the shard's one writer has it, and all writes go through it, so it is never stale. It has two generations. When
-//! the young one is full, the old one is dropped. What is used of the old one moves to the young one.
+//! Only the shard's one writer has it, and all writes go through it, so it is never stale. It has
+//! two generations. When the young one is full, the old one is dropped. What is used of the old one
+//! moves to the young one.
 
 use std::{collections::BTreeMap, ops::Bound};
 
@@ -31,7 +32,11 @@ pub(super) fn successor(key: &[u8]) -> Vec<u8> {
 
 impl Cache {
     pub(super) fn new(max_bytes: usize) -> Self {
-        Self { young: Generation::default(), old: Generation::default(), generation_max_bytes: max_bytes / 2 }
+        Self {
+            young: Generation::default(),
+            old: Generation::default(),
+            generation_max_bytes: max_bytes / 2,
+        }
     }
 
     /// Up to `limit` rows from `start` to before `end`, if it knows them.
@@ -40,7 +45,11 @@ impl Cache {
             let rows = self.old.read(start, end, limit)?;
             // The gaps on either side move too, so that an empty table stays known as a whole.
             let (from, to) = self.old.range_of(start)?;
-            let before = self.old.rows.range::<[u8], _>((Bound::Included(from), Bound::Excluded(start))).next_back();
+            let before = self
+                .old
+                .rows
+                .range::<[u8], _>((Bound::Included(from), Bound::Excluded(start)))
+                .next_back();
             let after = self.old.within(start, to).nth(rows.len());
             let from = before.map_or_else(|| from.to_vec(), |(key, _)| successor(key));
             let to = after.map_or(to, |(key, _)| key).to_vec();
@@ -49,13 +58,17 @@ impl Cache {
         })
     }
 
-    /// Notes that these are all rows from `start` to before `end`. A long listing is not kept, since it would push out
-    /// all that is used often.
+    /// Notes that these are all rows from `start` to before `end`. A long listing is not kept,
+    /// since it would push out all that is used often.
     pub(super) fn learn(&mut self, start: &[u8], end: &[u8], rows: &[Row]) {
-        let size_bytes: usize = rows.iter().map(|(key, value)| key.len() + value.len() + ENTRY_BYTES).sum();
+        let size_bytes: usize = rows
+            .iter()
+            .map(|(key, value)| key.len() + value.len() + ENTRY_BYTES)
+            .sum();
         if size_bytes <= self.generation_max_bytes / 8 {
             self.make_room();
-            rows.iter().for_each(|(key, value)| self.young.set(key, Some(value)));
+            rows.iter()
+                .for_each(|(key, value)| self.young.set(key, Some(value)));
             self.young.cover(start, end);
         }
     }
@@ -72,7 +85,9 @@ impl Cache {
 
     fn make_room(&mut self) {
         // Writes make the old generation grow too.
-        if self.young.size_bytes + self.old.size_bytes.max(self.generation_max_bytes) >= 2 * self.generation_max_bytes {
+        if self.young.size_bytes + self.old.size_bytes.max(self.generation_max_bytes)
+            >= 2 * self.generation_max_bytes
+        {
             self.old = std::mem::take(&mut self.young);
         }
     }
@@ -87,13 +102,17 @@ impl Generation {
     }
 
     fn within(&self, start: &[u8], end: &[u8]) -> impl Iterator<Item = (&[u8], &[u8])> {
-        let rows = self.rows.range::<[u8], _>((Bound::Included(start), Bound::Excluded(end)));
+        let rows = self
+            .rows
+            .range::<[u8], _>((Bound::Included(start), Bound::Excluded(end)));
         rows.map(|(key, value)| (&**key, &**value))
     }
 
     /// The last range that starts at this key or before it.
     fn range_before(&self, key: &[u8]) -> Option<(&[u8], &[u8])> {
-        let mut before = self.ranges.range::<[u8], _>((Bound::Unbounded, Bound::Included(key)));
+        let mut before = self
+            .ranges
+            .range::<[u8], _>((Bound::Unbounded, Bound::Included(key)));
         before.next_back().map(|(start, end)| (&**start, &**end))
     }
 
@@ -107,7 +126,8 @@ impl Generation {
             Some(value) => self.rows.insert(key.into(), value.into()),
             None => self.rows.remove(key),
         };
-        self.size_bytes = self.size_bytes + value.map_or(0, size_bytes) - former.as_deref().map_or(0, size_bytes);
+        self.size_bytes =
+            self.size_bytes + value.map_or(0, size_bytes) - former.as_deref().map_or(0, size_bytes);
     }
 
     /// Adds a range, and joins it with those that it touches.
@@ -139,10 +159,17 @@ mod tests {
                 1..2_000 => cache.write(&key, Some(&[0; 200])),
                 _ => cache.learn(&key, &successor(&key), &[(key.to_vec(), vec![0; 200])]),
             }
-            let entries = [&cache.young, &cache.old].into_iter().flat_map(|one| one.rows.iter().chain(&one.ranges));
-            let held: usize = entries.map(|(key, value)| key.len() + value.len() + ENTRY_BYTES).sum();
+            let entries = [&cache.young, &cache.old]
+                .into_iter()
+                .flat_map(|one| one.rows.iter().chain(&one.ranges));
+            let held: usize = entries
+                .map(|(key, value)| key.len() + value.len() + ENTRY_BYTES)
+                .sum();
             // The last row may go beyond it.
-            assert!(held <= MAX_BYTES + 1_000, "{held} bytes after {number} rows");
+            assert!(
+                held <= MAX_BYTES + 1_000,
+                "{held} bytes after {number} rows"
+            );
             assert!(cache.read(&key, &successor(&key), 1).is_some());
         }
     }

@@ -36,34 +36,50 @@ pub struct Connection {
     open: watch::Receiver<()>,
 }
 
-/// Whether the server has warned. A commit that is cancelled while it waits for its replica succeeds, with only that.
+/// Whether the server has warned. A commit that is cancelled while it waits for its replica
+/// succeeds, with only that.
 #[derive(Clone, Default)]
 pub struct Warnings(Arc<AtomicBool>);
 
 impl Warnings {
     /// Fails if a warning came since the last call.
     pub fn confirm_none(&self) -> Result<(), Fault> {
-        if self.0.swap(false, Ordering::SeqCst) { Err(Fault::Unreplicated) } else { Ok(()) }
+        if self.0.swap(false, Ordering::SeqCst) {
+            Err(Fault::Unreplicated)
+        } else {
+            Ok(())
+        }
     }
 }
 
 impl Connection {
     /// Connects to the first host that lets us in. The current runtime drives the connection.
     pub async fn open(target: &Target) -> Result<Self, Fault> {
-        let (tls, within) = (MakeRustlsConnect::new(target.tls()?), target.connect_within());
-        let (mut hosts, mut tries, mut fault) = (target.hosts().into_iter(), JoinSet::new(), Fault::Lost);
+        let (tls, within) = (
+            MakeRustlsConnect::new(target.tls()?),
+            target.connect_within(),
+        );
+        let (mut hosts, mut tries, mut fault) =
+            (target.hosts().into_iter(), JoinSet::new(), Fault::Lost);
         let has_others = hosts.len() > 1;
         let ((client, mut connection), host) = loop {
             if let Some(host) = hosts.next() {
                 let tls = tls.clone();
                 tries.spawn(async move {
-                    Ok((timeout(within, host.connect(tls)).await.map_err(|_| Fault::Silent)??, host))
+                    Ok((
+                        timeout(within, host.connect(tls))
+                            .await
+                            .map_err(|_| Fault::Silent)??,
+                        host,
+                    ))
                 });
             }
             match timeout(HEAD_START, tries.join_next()).await {
                 Ok(Some(Ok(Ok(connected)))) => break connected,
                 // A wrong password says more than a host that is down.
-                Ok(Some(Ok(Err(why)))) if matches!(fault, Fault::Lost | Fault::Silent) => fault = why,
+                Ok(Some(Ok(Err(why)))) if matches!(fault, Fault::Lost | Fault::Silent) => {
+                    fault = why
+                }
                 Ok(None) => return Err(fault),
                 Ok(Some(_)) | Err(_) => {}
             }
@@ -75,21 +91,33 @@ impl Connection {
         let warned = warnings.clone();
         let task = tokio::spawn(async move {
             let _is_open = is_open;
-            while let Some(Ok(message)) = poll_fn(|context| connection.poll_message(context)).await {
-                // Other warnings, such as those of a wraparound, come with every commit and say nothing about it.
-                if matches!(message, AsyncMessage::Notice(notice) if notice.routine() == Some("SyncRepWaitForLSN")) {
+            while let Some(Ok(message)) = poll_fn(|context| connection.poll_message(context)).await
+            {
+                // Other warnings, such as those of a wraparound, come with every commit and say
+                // nothing about it.
+                if matches!(message, AsyncMessage::Notice(notice) if notice.routine() == Some("SyncRepWaitForLSN"))
+                {
                     warned.0.store(true, Ordering::SeqCst);
                 }
             }
         });
-        Ok(Self { client, warnings, again: has_others.then_some((host, tls, within)), task, open })
+        Ok(Self {
+            client,
+            warnings,
+            again: has_others.then_some((host, tls, within)),
+            task,
+            open,
+        })
     }
 
-    /// Returns once this host hangs, if there are others to turn to. Await it beside a statement that may be slow.
+    /// Returns once this host hangs, if there are others to turn to. Await it beside a statement
+    /// that may be slow.
     pub fn hung(&self) -> impl Future<Output = ()> + use<> {
         let again = self.again.clone();
         async move {
-            let Some((host, tls, within)) = again else { return std::future::pending().await };
+            let Some((host, tls, within)) = again else {
+                return std::future::pending().await;
+            };
             loop {
                 tokio::time::sleep(DOUBT_AFTER).await;
                 if timeout(within, host.connect(tls.clone())).await.is_err() {

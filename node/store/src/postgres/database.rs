@@ -50,7 +50,8 @@ impl From<tokio_postgres::Error> for DatabaseError {
     }
 }
 
-/// Whether a shard may be served. Another case needs another version of the schema, since nodes refuse an unknown one.
+/// Whether a shard may be served. Another case needs another version of the schema, since nodes
+/// refuse an unknown one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum State {
     /// Its first rows are being written.
@@ -140,21 +141,42 @@ pub struct Database {
 impl Database {
     /// Connects, and checks the schema's version and the secret. It changes nothing.
     pub fn open(target: Target, secret: Secret) -> Result<Arc<Self>, DatabaseError> {
-        let database = Self { session: Mutex::new(Session::new(&target)), target, secret };
+        let database = Self {
+            session: Mutex::new(Session::new(&target)),
+            target,
+            secret,
+        };
         database.confirm().map(|()| Arc::new(database))
     }
 
-    /// Like [`Database::open`], but makes the tables if there are none. An empty schema may have been made before.
+    /// Like [`Database::open`], but makes the tables if there are none. An empty schema may have
+    /// been made before.
     pub fn create(target: Target, secret: Secret) -> Result<Arc<Self>, DatabaseError> {
-        let database = Self { session: Mutex::new(Session::new(&target)), target, secret };
+        let database = Self {
+            session: Mutex::new(Session::new(&target)),
+            target,
+            secret,
+        };
         let parts = database.one(schema::PARTS, &[])?;
         if !parts.try_get::<_, bool>(1)? {
-            let create = if parts.try_get(0)? { "" } else { "CREATE SCHEMA allod_store;" };
-            let proof: String =
-                database.secret.seal("proof", "", &[]).iter().map(|byte| format!("{byte:02x}")).collect();
-            let format =
-                format!("INSERT INTO allod_store.format VALUES ({}, decode('{proof}', 'hex'))", schema::VERSION);
-            database.session().execute(&format!("{create}{}; {format}", schema::TABLES))?;
+            let create = if parts.try_get(0)? {
+                ""
+            } else {
+                "CREATE SCHEMA allod_store;"
+            };
+            let proof: String = database
+                .secret
+                .seal("proof", "", &[])
+                .iter()
+                .map(|byte| format!("{byte:02x}"))
+                .collect();
+            let format = format!(
+                "INSERT INTO allod_store.format VALUES ({}, decode('{proof}', 'hex'))",
+                schema::VERSION
+            );
+            database
+                .session()
+                .execute(&format!("{create}{}; {format}", schema::TABLES))?;
         }
         database.confirm().map(|()| Arc::new(database))
     }
@@ -176,68 +198,136 @@ impl Database {
         self.shards_through(&mut self.session())
     }
 
-    /// Adds a shard without rows, which is [`State::Filling`]. Returns `false` if that number is taken.
+    /// Adds a shard without rows, which is [`State::Filling`]. Returns `false` if that number is
+    /// taken.
     ///
     /// `settings` are the caller's own, and are kept for the homes that join it.
-    pub fn add_shard(&self, shard: u8, vault: &[u8], settings: &[u8]) -> Result<bool, DatabaseError> {
+    pub fn add_shard(
+        &self,
+        shard: u8,
+        vault: &[u8],
+        settings: &[u8],
+    ) -> Result<bool, DatabaseError> {
         let row = shard.to_string();
-        let (vault, settings) = (self.secret.seal("vault", &row, vault), self.secret.seal("settings", &row, settings));
-        // A number may have been in use before the database went back. Shard 0 may be moved in from an old copy.
-        let position = if shard == 0 { 0 } else { beyond_all_positions() };
-        Ok(!self.session().query(schema::ADD_SHARD, &[&i32::from(shard), &position, &vault, &settings])?.is_empty())
+        let (vault, settings) = (
+            self.secret.seal("vault", &row, vault),
+            self.secret.seal("settings", &row, settings),
+        );
+        // A number may have been in use before the database went back. Shard 0 may be moved in from
+        // an old copy.
+        let position = if shard == 0 {
+            0
+        } else {
+            beyond_all_positions()
+        };
+        Ok(!self
+            .session()
+            .query(
+                schema::ADD_SHARD,
+                &[&i32::from(shard), &position, &vault, &settings],
+            )?
+            .is_empty())
     }
 
     /// Replaces the settings of a shard that is still [`State::Filling`].
     pub fn replace_settings(&self, shard: u8, settings: &[u8]) -> Result<(), DatabaseError> {
         let sealed = self.secret.seal("settings", &shard.to_string(), settings);
-        Ok(self.session().query(schema::REPLACE_SETTINGS, &[&i32::from(shard), &sealed]).map(drop)?)
+        Ok(self
+            .session()
+            .query(schema::REPLACE_SETTINGS, &[&i32::from(shard), &sealed])
+            .map(drop)?)
     }
 
     /// Makes a shard [`State::WentBack`], unless somebody has committed since `row` was read.
     pub fn declare_went_back(&self, row: &ShardRow) -> Result<(), DatabaseError> {
-        Ok(self.session().query(schema::WENT_BACK, &[&i32::from(row.shard), &(row.position + 1)]).map(drop)?)
+        Ok(self
+            .session()
+            .query(
+                schema::WENT_BACK,
+                &[&i32::from(row.shard), &(row.position + 1)],
+            )
+            .map(drop)?)
     }
 
     /// How many rows a shard has. It counts them.
     pub fn rows(&self, shard: u8) -> Result<u64, DatabaseError> {
-        Ok(self.one(schema::COUNT, &[&i32::from(shard)])?.try_get::<_, i64>(0)?.unsigned_abs())
+        Ok(self
+            .one(schema::COUNT, &[&i32::from(shard)])?
+            .try_get::<_, i64>(0)?
+            .unsigned_abs())
     }
 
     /// The settings that a shard was added with.
     pub fn settings(&self, shard: u8) -> Result<Zeroizing<Vec<u8>>, DatabaseError> {
-        self.opened("settings", shard, &self.one(schema::SETTINGS, &[&i32::from(shard)])?)
+        self.opened(
+            "settings",
+            shard,
+            &self.one(schema::SETTINGS, &[&i32::from(shard)])?,
+        )
     }
 
     /// A shard's vault, as it is now.
     pub fn vault(&self, shard: u8) -> Result<Zeroizing<Vec<u8>>, DatabaseError> {
-        self.opened("vault", shard, &self.one(schema::VAULT, &[&i32::from(shard)])?)
+        self.opened(
+            "vault",
+            shard,
+            &self.one(schema::VAULT, &[&i32::from(shard)])?,
+        )
     }
 
     /// Up to 500 of the shared rows that are not `known` with their present version.
-    pub fn company_rows(&self, known: &BTreeMap<String, i64>) -> Result<Vec<CompanyRow>, DatabaseError> {
-        let (names, versions): (Vec<_>, Vec<i64>) =
-            known.iter().map(|(name, at)| (self.secret.blind(name), at)).unzip();
-        let rows = self.session().query(schema::COMPANY, &[&names, &versions, &(COMPANY_PAGE as i64)])?;
+    pub fn company_rows(
+        &self,
+        known: &BTreeMap<String, i64>,
+    ) -> Result<Vec<CompanyRow>, DatabaseError> {
+        let (names, versions): (Vec<_>, Vec<i64>) = known
+            .iter()
+            .map(|(name, at)| (self.secret.blind(name), at))
+            .unzip();
+        let rows = self.session().query(
+            schema::COMPANY,
+            &[&names, &versions, &(COMPANY_PAGE as i64)],
+        )?;
         let opened = |row: &Row| {
             let (blinded, version): (&str, i64) = (row.try_get(0)?, row.try_get(1)?);
             let damaged = || DatabaseError::Damaged("company");
-            let plain = self.secret.open("company", &format!("{blinded}/{version}"), row.try_get(2)?);
+            let plain =
+                self.secret
+                    .open("company", &format!("{blinded}/{version}"), row.try_get(2)?);
             let plain = plain.map_err(|_| damaged())?;
-            let (name, value) = plain.split_at(plain.iter().position(|byte| *byte == 0).ok_or_else(damaged)?);
+            let (name, value) = plain.split_at(
+                plain
+                    .iter()
+                    .position(|byte| *byte == 0)
+                    .ok_or_else(damaged)?,
+            );
             let name = String::from_utf8(name.to_vec()).map_err(|_| damaged())?;
-            Ok(CompanyRow { name, version, value: Zeroizing::new(value[1..].to_vec()) })
+            Ok(CompanyRow {
+                name,
+                version,
+                value: Zeroizing::new(value[1..].to_vec()),
+            })
         };
         rows.iter().map(opened).collect()
     }
 
-    /// Writes the next version of a shared row, whose name holds no NUL. `former` is 0 for a new one. Returns `false`
-    /// if the row has another version than that.
-    pub fn put_company_row(&self, name: &str, former: i64, value: &[u8]) -> Result<bool, DatabaseError> {
+    /// Writes the next version of a shared row, whose name holds no NUL. `former` is 0 for a new
+    /// one. Returns `false` if the row has another version than that.
+    pub fn put_company_row(
+        &self,
+        name: &str,
+        former: i64,
+        value: &[u8],
+    ) -> Result<bool, DatabaseError> {
         Ok(self.put_company_rows(&[(name, former, value)])? == [true])
     }
 
-    /// Like [`Database::put_company_row`] for each of these rows, whose names differ, in one statement.
-    pub fn put_company_rows(&self, rows: &[(&str, i64, &[u8])]) -> Result<Vec<bool>, DatabaseError> {
+    /// Like [`Database::put_company_row`] for each of these rows, whose names differ, in one
+    /// statement.
+    pub fn put_company_rows(
+        &self,
+        rows: &[(&str, i64, &[u8])],
+    ) -> Result<Vec<bool>, DatabaseError> {
         let (mut names, mut versions, mut values) = (Vec::new(), Vec::new(), Vec::new());
         for (name, former, value) in rows {
             let version = former + 1;
@@ -246,13 +336,22 @@ impl Database {
             names.push(blinded);
             versions.push(version);
         }
-        let written = self.session().query(schema::PUT_COMPANY, &[&names, &versions, &values])?;
-        let written = written.iter().map(|row| row.try_get(0)).collect::<Result<BTreeSet<&str>, _>>()?;
-        Ok(names.iter().map(|name| written.contains(name.as_str())).collect())
+        let written = self
+            .session()
+            .query(schema::PUT_COMPANY, &[&names, &versions, &values])?;
+        let written = written
+            .iter()
+            .map(|row| row.try_get(0))
+            .collect::<Result<BTreeSet<&str>, _>>()?;
+        Ok(names
+            .iter()
+            .map(|name| written.contains(name.as_str()))
+            .collect())
     }
 
-    /// Seals the vaults, the settings and the shared rows under another secret, all at once. Afterwards this value
-    /// opens nothing. Returns `false`, and changes nothing, if a shard has a writer or gets one meanwhile.
+    /// Seals the vaults, the settings and the shared rows under another secret, all at once.
+    /// Afterwards this value opens nothing. Returns `false`, and changes nothing, if a shard has a
+    /// writer or gets one meanwhile.
     pub fn replace_secret(&self, new: &Secret) -> Result<bool, DatabaseError> {
         let shards = self.shards()?;
         if shards.iter().any(|row| row.writer.is_some()) {
@@ -264,7 +363,11 @@ impl Database {
         let mut settings = Vec::new();
         for row in &shards {
             vaults.push(new.seal("vault", &row.shard.to_string(), &self.vault(row.shard)?));
-            settings.push(new.seal("settings", &row.shard.to_string(), &self.settings(row.shard)?));
+            settings.push(new.seal(
+                "settings",
+                &row.shard.to_string(),
+                &self.settings(row.shard)?,
+            ));
         }
 
         let mut known = BTreeMap::new();
@@ -289,46 +392,101 @@ impl Database {
 
         let version: i64 = known.values().sum();
         let proof = new.seal("proof", "", &[]);
-        let parameters: Parameters<'_> =
-            &[&numbers, &positions, &vaults, &settings, &version, &former_names, &names, &values, &proof];
-        Ok(!self.session().query(schema::REPLACE_SECRET, parameters)?.is_empty())
+        let parameters: Parameters<'_> = &[
+            &numbers,
+            &positions,
+            &vaults,
+            &settings,
+            &version,
+            &former_names,
+            &names,
+            &values,
+            &proof,
+        ];
+        Ok(!self
+            .session()
+            .query(schema::REPLACE_SECRET, parameters)?
+            .is_empty())
     }
 
     /// How the leader replicates.
     pub fn replicas(&self) -> Result<Replicas, DatabaseError> {
         let row = self.one(schema::REPLICAS, &[])?;
         let synchronous = (row.try_get::<_, i64>(2)? == 0).then_some(row.try_get(1)?);
-        let (following, is_waited_for, is_synced) = (row.try_get(0)?, row.try_get(3)?, row.try_get(4)?);
-        Ok(Replicas { following, synchronous, is_waited_for, is_synced })
+        let (following, is_waited_for, is_synced) =
+            (row.try_get(0)?, row.try_get(3)?, row.try_get(4)?);
+        Ok(Replicas {
+            following,
+            synchronous,
+            is_waited_for,
+            is_synced,
+        })
     }
 
     /// The bytes that the rows of all shards take, with their index.
     pub fn size_bytes(&self) -> Result<u64, DatabaseError> {
-        Ok(self.one(schema::SIZE, &[])?.try_get::<_, i64>(0)?.unsigned_abs())
+        Ok(self
+            .one(schema::SIZE, &[])?
+            .try_get::<_, i64>(0)?
+            .unsigned_abs())
     }
 
-    pub(super) fn shards_through(&self, session: &mut Session) -> Result<Vec<ShardRow>, DatabaseError> {
+    pub(super) fn shards_through(
+        &self,
+        session: &mut Session,
+    ) -> Result<Vec<ShardRow>, DatabaseError> {
         let read = |row: &Row| {
-            let shard = u8::try_from(row.try_get::<_, i32>(0)?).map_err(|_| DatabaseError::Damaged("shard"))?;
+            let shard = u8::try_from(row.try_get::<_, i32>(0)?)
+                .map_err(|_| DatabaseError::Damaged("shard"))?;
             let word: &str = row.try_get(1)?;
-            let states = [State::Filling, State::Ready, State::WentBack, State::Restoring];
-            let state = states.into_iter().find(|one| one.as_str() == word).ok_or(DatabaseError::Damaged("state"))?;
+            let states = [
+                State::Filling,
+                State::Ready,
+                State::WentBack,
+                State::Restoring,
+            ];
+            let state = states
+                .into_iter()
+                .find(|one| one.as_str() == word)
+                .ok_or(DatabaseError::Damaged("state"))?;
             let notice = row.try_get::<_, Option<&[u8]>>(4)?;
-            let notice = notice.and_then(|sealed| self.secret.open("notice", &shard.to_string(), sealed).ok());
-            let notice = notice.and_then(|plain| serde_json::from_slice(&plain).ok()).unwrap_or_default();
-            let (writer, position, company_version) = (row.try_get(2)?, row.try_get(3)?, row.try_get(5)?);
+            let notice = notice
+                .and_then(|sealed| self.secret.open("notice", &shard.to_string(), sealed).ok());
+            let notice = notice
+                .and_then(|plain| serde_json::from_slice(&plain).ok())
+                .unwrap_or_default();
+            let (writer, position, company_version) =
+                (row.try_get(2)?, row.try_get(3)?, row.try_get(5)?);
             // No shard gets this far. Noted as a mark, such a number would stop its home for good.
             if !(0..i64::MAX / 2).contains(&position) {
                 return Err(DatabaseError::Damaged("position"));
             }
-            Ok(ShardRow { shard, state, writer, position, notice, company_version })
+            Ok(ShardRow {
+                shard,
+                state,
+                writer,
+                position,
+                notice,
+                company_version,
+            })
         };
-        session.query(schema::SHARDS, &[])?.iter().map(read).collect()
+        session
+            .query(schema::SHARDS, &[])?
+            .iter()
+            .map(read)
+            .collect()
     }
 
     /// Opens a row's first column.
-    pub(super) fn opened(&self, name: &'static str, shard: u8, row: &Row) -> Result<Zeroizing<Vec<u8>>, DatabaseError> {
-        self.secret.open(name, &shard.to_string(), row.try_get(0)?).map_err(|_| DatabaseError::Damaged(name))
+    pub(super) fn opened(
+        &self,
+        name: &'static str,
+        shard: u8,
+        row: &Row,
+    ) -> Result<Zeroizing<Vec<u8>>, DatabaseError> {
+        self.secret
+            .open(name, &shard.to_string(), row.try_get(0)?)
+            .map_err(|_| DatabaseError::Damaged(name))
     }
 
     fn confirm(&self) -> Result<(), DatabaseError> {
@@ -338,19 +496,27 @@ impl Database {
         let versions = self.session().query(schema::VERSIONS, &[])?;
         let found = versions.first().ok_or(DatabaseError::NoStore)?.try_get(0)?;
         if found != schema::VERSION {
-            return Err(DatabaseError::Version { found, wanted: schema::VERSION });
+            return Err(DatabaseError::Version {
+                found,
+                wanted: schema::VERSION,
+            });
         }
         let proof = self.one(schema::PROOF, &[])?;
-        self.secret.open("proof", "", proof.try_get(0)?).map(drop).map_err(|_| DatabaseError::WrongSecret)
+        self.secret
+            .open("proof", "", proof.try_get(0)?)
+            .map(drop)
+            .map_err(|_| DatabaseError::WrongSecret)
     }
 
     fn one(&self, sql: &'static str, parameters: Parameters<'_>) -> Result<Row, DatabaseError> {
         let mut session = self.session();
         // The connection may have broken while it was idle, and these statements change nothing.
-        let rows = session.query(sql, parameters).or_else(|fault| match fault.word() {
-            "lost" => session.query(sql, parameters),
-            _ => Err(fault),
-        });
+        let rows = session
+            .query(sql, parameters)
+            .or_else(|fault| match fault.word() {
+                "lost" => session.query(sql, parameters),
+                _ => Err(fault),
+            });
         rows?.into_iter().next().ok_or(DatabaseError::NoShard)
     }
 
@@ -367,7 +533,10 @@ fn seal_company_row(secret: &Secret, name: &str, version: i64, value: &[u8]) -> 
     (blinded, sealed)
 }
 
-/// A position that no shard has reached: the microseconds since 1970. No shard commits a million times a second.
+/// A position that no shard has reached: the microseconds since 1970. No shard commits a million
+/// times a second.
 pub(super) fn beyond_all_positions() -> i64 {
-    SystemTime::now().duration_since(UNIX_EPOCH).map_or(0, |since| i64::try_from(since.as_micros()).unwrap_or(0))
+    SystemTime::now()
+        .duration_since(UNIX_EPOCH)
+        .map_or(0, |since| i64::try_from(since.as_micros()).unwrap_or(0))
 }

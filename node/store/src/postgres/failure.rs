@@ -1,4 +1,5 @@
-//! Turns the database's errors into the failures that reach users. None holds anything of the URL or the secret.
+//! Turns the database's errors into the failures that reach users. None holds anything of the URL
+//! or the secret.
 
 use allod_core::failure::{Failure, NodeRefusal};
 
@@ -6,29 +7,40 @@ use super::{BadUrl, DatabaseError, Fault};
 
 impl From<Fault> for Failure {
     fn from(fault: Fault) -> Self {
-        NodeRefusal::MirrorFailed { fault: fault.word().to_owned(), sqlstate: fault.sqlstate().to_owned() }.into()
+        NodeRefusal::MirrorFailed {
+            fault: fault.word().to_owned(),
+            sqlstate: fault.sqlstate().to_owned(),
+        }
+        .into()
     }
 }
 
 impl From<BadUrl> for Failure {
     fn from(BadUrl(fault): BadUrl) -> Self {
-        NodeRefusal::DatabaseBadUrl { fault: fault.to_owned() }.into()
+        NodeRefusal::DatabaseBadUrl {
+            fault: fault.to_owned(),
+        }
+        .into()
     }
 }
 
 impl From<DatabaseError> for Failure {
     fn from(error: DatabaseError) -> Self {
         match error {
-            DatabaseError::Fault(fault) => {
-                NodeRefusal::DatabaseFailed { fault: fault.word().to_owned(), sqlstate: fault.sqlstate().to_owned() }
-            }
+            DatabaseError::Fault(fault) => NodeRefusal::DatabaseFailed {
+                fault: fault.word().to_owned(),
+                sqlstate: fault.sqlstate().to_owned(),
+            },
             DatabaseError::NoStore => NodeRefusal::DatabaseEmpty {},
-            DatabaseError::Version { found, wanted } => {
-                NodeRefusal::DatabaseVersion { found: found.to_string(), wanted: wanted.to_string() }
-            }
+            DatabaseError::Version { found, wanted } => NodeRefusal::DatabaseVersion {
+                found: found.to_string(),
+                wanted: wanted.to_string(),
+            },
             DatabaseError::WrongSecret => NodeRefusal::DatabaseWrongSecret {},
             DatabaseError::NoShard => NodeRefusal::NoShard {},
-            DatabaseError::Damaged(column) => NodeRefusal::DatabaseDamaged { column: column.to_owned() },
+            DatabaseError::Damaged(column) => NodeRefusal::DatabaseDamaged {
+                column: column.to_owned(),
+            },
         }
         .into()
     }

@@ -1,6 +1,7 @@
 //! Why a database could not be read or written to.
 //!
-//! A fault keeps nothing of the server's own message, which can quote a lent value or a part of the URL.
+//! A fault keeps nothing of the server's own message, which can quote a lent value or a part of the
+//! URL.
 
 use std::{error::Error as _, io};
 
@@ -66,16 +67,22 @@ impl Fault {
     /// The server's five-letter error code, or an empty text.
     #[must_use]
     pub fn sqlstate(&self) -> &str {
-        if let Self::Refused(sqlstate) = self { sqlstate } else { "" }
+        if let Self::Refused(sqlstate) = self {
+            sqlstate
+        } else {
+            ""
+        }
     }
 
-    /// Whether somebody else's transaction was in the way, so that the same statement may work later.
+    /// Whether somebody else's transaction was in the way, so that the same statement may work
+    /// later.
     #[must_use]
     pub fn is_contention(&self) -> bool {
         matches!(self.sqlstate(), "55P03" | "40P01" | "40001")
     }
 
-    /// Whether it is about certain rows: their values, a limit, or a company's own constraint or trigger.
+    /// Whether it is about certain rows: their values, a limit, or a company's own constraint or
+    /// trigger.
     #[must_use]
     pub fn is_about_rows(&self) -> bool {
         ["09", "21", "22", "23", "27", "2F", "38", "39", "54", "P0"]
@@ -87,10 +94,21 @@ impl Fault {
 impl From<tokio_postgres::Error> for Fault {
     fn from(error: tokio_postgres::Error) -> Self {
         if let Some(code) = error.code() {
-            return Self::Refused(code.code().chars().filter(char::is_ascii_alphanumeric).take(5).collect());
+            return Self::Refused(
+                code.code()
+                    .chars()
+                    .filter(char::is_ascii_alphanumeric)
+                    .take(5)
+                    .collect(),
+            );
         }
-        let io = error.source().and_then(|source| source.downcast_ref::<io::Error>());
-        match io.and_then(io::Error::get_ref).and_then(|inner| inner.downcast_ref::<rustls::Error>()) {
+        let io = error
+            .source()
+            .and_then(|source| source.downcast_ref::<io::Error>());
+        match io
+            .and_then(io::Error::get_ref)
+            .and_then(|inner| inner.downcast_ref::<rustls::Error>())
+        {
             Some(rustls::Error::InvalidCertificate(_)) => return Self::Certificate,
             Some(_) => return Self::Unencrypted,
             None => {}

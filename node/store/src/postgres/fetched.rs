@@ -1,7 +1,8 @@
 //! The rows that were last fetched for many people at once.
 //!
-//! Work for all customers reads each row once. In the cache such rows would cost more to file than to read, and would
-//! push out all that is used often. So they stay here as they came, until the next few fetches replace them.
+//! Work for all customers reads each row once. In the cache such rows would cost more to file than
+//! to read, and would push out all that is used often. So they stay here as they came, until the
+//! next few fetches replace them.
 
 use std::{collections::VecDeque, ops::Range};
 
@@ -9,15 +10,18 @@ use allod_protocol::step::store::Row;
 
 use super::rows::end_of;
 
-/// The fetches that are kept, which is more than one step makes, and the bytes of all but the newest.
+/// The fetches that are kept, which is more than one step makes, and the bytes of all but the
+/// newest.
 const FETCHES_MAX: usize = 6;
 const OLDER_MAX_BYTES: usize = 4 << 20;
 
-/// Prefixes of one table are read as one range if there are this many, and the ids in them lie as close together as
-/// neighbours among [`CROWD_MIN`] random ones. That saves the database a search of its index for each.
+/// Prefixes of one table are read as one range if there are this many, and the ids in them lie as
+/// close together as neighbours among [`CROWD_MIN`] random ones. That saves the database a search
+/// of its index for each.
 const NEIGHBOURS_MIN: usize = 32;
 const CROWD_MIN: u64 = 2_000;
-/// The rows that such a range may have for each of its prefixes. With more, too many of them are probably not wanted.
+/// The rows that such a range may have for each of its prefixes. With more, too many of them are
+/// probably not wanted.
 const NEIGHBOUR_ROWS_MAX: usize = 3;
 
 /// Ranges of keys, each from its start to before its end. They are in order, and don't overlap.
@@ -30,17 +34,22 @@ pub(super) struct Ranges {
 }
 
 impl Ranges {
-    /// The ranges that cover these prefixes. Neighbours share one in the tables for which `may_join` says so.
+    /// The ranges that cover these prefixes. Neighbours share one in the tables for which
+    /// `may_join` says so.
     pub(super) fn of(mut prefixes: Vec<Vec<u8>>, mut may_join: impl FnMut(u8) -> bool) -> Self {
         prefixes.sort_unstable();
         prefixes.dedup_by(|longer, start| longer.starts_with(start));
         let mut ranges = Self::default();
         for table in prefixes.chunk_by(|one, other| one.first() == other.first()) {
             match table {
-                [first, .., last] if are_neighbours(first, last, table.len()) && may_join(first[0]) => {
+                [first, .., last]
+                    if are_neighbours(first, last, table.len()) && may_join(first[0]) =>
+                {
                     ranges.add(first, last, table.len() * NEIGHBOUR_ROWS_MAX);
                 }
-                _ => table.iter().for_each(|prefix| ranges.add(prefix, prefix, Fetch::ROWS_MAX)),
+                _ => table
+                    .iter()
+                    .for_each(|prefix| ranges.add(prefix, prefix, Fetch::ROWS_MAX)),
             }
         }
         ranges
@@ -54,13 +63,20 @@ impl Ranges {
 }
 
 fn are_neighbours(first: &[u8], last: &[u8], count: usize) -> bool {
-    let place = |prefix: &[u8]| Some(u64::from(u16::from_be_bytes(*prefix.get(1..)?.first_chunk()?)));
-    let width = place(last).zip(place(first)).map(|(last, first)| last - first);
-    count >= NEIGHBOURS_MIN && width.is_some_and(|width| width * CROWD_MIN <= (count as u64) << u16::BITS)
+    let place = |prefix: &[u8]| {
+        Some(u64::from(u16::from_be_bytes(
+            *prefix.get(1..)?.first_chunk()?,
+        )))
+    };
+    let width = place(last)
+        .zip(place(first))
+        .map(|(last, first)| last - first);
+    count >= NEIGHBOURS_MIN
+        && width.is_some_and(|width| width * CROWD_MIN <= (count as u64) << u16::BITS)
 }
 
-/// What one statement found in some [`Ranges`]. Its bytes share one buffer, since allocating each key and value would
-/// cost more than decrypting it.
+/// What one statement found in some [`Ranges`]. Its bytes share one buffer, since allocating each
+/// key and value would cost more than decrypting it.
 #[derive(Default)]
 pub(super) struct Fetch {
     bytes: Vec<u8>,
@@ -78,26 +94,35 @@ struct Span {
 }
 
 impl Fetch {
-    /// Most rows that are fetched of one prefix, and the largest. A stranger decides how much lies there.
+    /// Most rows that are fetched of one prefix, and the largest. A stranger decides how much lies
+    /// there.
     pub(super) const ROWS_MAX: usize = 16;
     pub(super) const VALUE_MAX_BYTES: u16 = 2_048;
 
     /// Reads the answer to [`super::schema::READ_RANGES`].
-    pub(super) fn new(ranges: &Ranges, answer: &tokio_postgres::Row) -> Result<Self, tokio_postgres::Error> {
+    pub(super) fn new(
+        ranges: &Ranges,
+        answer: &tokio_postgres::Row,
+    ) -> Result<Self, tokio_postgres::Error> {
         let keys: Option<Vec<&[u8]>> = answer.try_get(0)?;
         let values: Option<Vec<Option<&[u8]>>> = answer.try_get(1)?;
-        let mut found = Vec::from_iter(keys.into_iter().flatten().zip(values.into_iter().flatten()));
+        let mut found =
+            Vec::from_iter(keys.into_iter().flatten().zip(values.into_iter().flatten()));
         // SQL promises no order within an aggregate.
         found.sort_unstable_by_key(|(key, _)| *key);
         let bounds_bytes: usize = ranges.starts.iter().chain(&ranges.ends).map(Vec::len).sum();
-        let mut fetch = Self { bytes: Vec::with_capacity(bounds_bytes + answer.raw_size_bytes()), ..Self::default() };
+        let mut fetch = Self {
+            bytes: Vec::with_capacity(bounds_bytes + answer.raw_size_bytes()),
+            ..Self::default()
+        };
         // The starts lie side by side, since each read searches them.
         let starts = Vec::from_iter(ranges.starts.iter().map(|start| fetch.keep(start)));
         let mut found = found.into_iter().peekable();
         for ((start, end), limit) in starts.into_iter().zip(&ranges.ends).zip(&ranges.limits) {
             let (first, mut first_unknown) = (fetch.rows.len(), None);
             while let Some((key, value)) = found.next_if(|(key, _)| *key < end.as_slice()) {
-                match value.filter(|_| first_unknown.is_none() && fetch.rows.len() - first < *limit) {
+                match value.filter(|_| first_unknown.is_none() && fetch.rows.len() - first < *limit)
+                {
                     Some(value) => {
                         let row = (fetch.keep(key), fetch.keep(value));
                         fetch.rows.push(row);
@@ -106,14 +131,24 @@ impl Fetch {
                 }
             }
             let end = fetch.keep(first_unknown.unwrap_or(end));
-            fetch.spans.push(Span { start, end, rows: first..fetch.rows.len() });
+            fetch.spans.push(Span {
+                start,
+                end,
+                rows: first..fetch.rows.len(),
+            });
         }
         Ok(fetch)
     }
 
     /// Each range of which it has all rows, with those.
     pub(super) fn spans(&self) -> impl Iterator<Item = (&[u8], &[u8], Vec<Row>)> {
-        let spans = self.spans.iter().map(|span| (self.at(&span.start), self.at(&span.end), self.copy(&span.rows)));
+        let spans = self.spans.iter().map(|span| {
+            (
+                self.at(&span.start),
+                self.at(&span.end),
+                self.copy(&span.rows),
+            )
+        });
         spans.filter(|(start, end, _)| start < end)
     }
 
@@ -127,12 +162,18 @@ impl Fetch {
     }
 
     fn copy(&self, rows: &Range<usize>) -> Vec<Row> {
-        self.rows[rows.clone()].iter().map(|(key, value)| (self.at(key).to_vec(), self.at(value).to_vec())).collect()
+        self.rows[rows.clone()]
+            .iter()
+            .map(|(key, value)| (self.at(key).to_vec(), self.at(value).to_vec()))
+            .collect()
     }
 
     /// The index of the span that has this key.
     fn span_of(&self, key: &[u8]) -> Option<usize> {
-        let index = self.spans.partition_point(|span| self.at(&span.start) <= key).checked_sub(1)?;
+        let index = self
+            .spans
+            .partition_point(|span| self.at(&span.start) <= key)
+            .checked_sub(1)?;
         (key < self.at(&self.spans[index].end)).then_some(index)
     }
 }
@@ -143,7 +184,9 @@ pub(super) struct Fetched(VecDeque<Fetch>);
 
 impl Fetched {
     pub(super) fn add(&mut self, fetch: Fetch) {
-        let is_too_much = |older: &Self| older.0.iter().map(|one| one.bytes.len()).sum::<usize>() > OLDER_MAX_BYTES;
+        let is_too_much = |older: &Self| {
+            older.0.iter().map(|one| one.bytes.len()).sum::<usize>() > OLDER_MAX_BYTES
+        };
         while self.0.len() >= FETCHES_MAX || is_too_much(self) {
             self.0.pop_back();
         }
@@ -161,7 +204,8 @@ impl Fetched {
 
     /// Up to `limit` rows from `start` to before `end`, if it knows them.
     pub(super) fn read(&self, start: &[u8], end: &[u8], limit: usize) -> Option<Vec<Row>> {
-        self.find(start, end, limit).map(|(fetch, rows)| fetch.copy(&rows))
+        self.find(start, end, limit)
+            .map(|(fetch, rows)| fetch.copy(&rows))
     }
 
     /// Those of these prefixes whose first few rows it does not know.
@@ -172,21 +216,32 @@ impl Fetched {
             if last.contains(&prefix.as_slice()) && !last.end.starts_with(prefix) {
                 return false;
             }
-            let Some((fetch, span)) = self.span_of(prefix) else { return true };
+            let Some((fetch, span)) = self.span_of(prefix) else {
+                return true;
+            };
             last = fetch.at(&span.start)..fetch.at(&span.end);
-            last.end.starts_with(prefix) && self.find(prefix, &end_of(prefix), Fetch::ROWS_MAX).is_none()
+            last.end.starts_with(prefix)
+                && self
+                    .find(prefix, &end_of(prefix), Fetch::ROWS_MAX)
+                    .is_none()
         })
     }
 
     fn span_of(&self, key: &[u8]) -> Option<(&Fetch, &Span)> {
-        self.0.iter().find_map(|fetch| Some((fetch, &fetch.spans[fetch.span_of(key)?])))
+        self.0
+            .iter()
+            .find_map(|fetch| Some((fetch, &fetch.spans[fetch.span_of(key)?])))
     }
 
     fn find(&self, start: &[u8], end: &[u8], limit: usize) -> Option<(&Fetch, Range<usize>)> {
         let (fetch, span) = self.span_of(start)?;
         let rows = &fetch.rows[span.rows.clone()];
-        let [first, beyond] = [start, end].map(|bound| rows.partition_point(|(key, _)| fetch.at(key) < bound));
-        let (first, count) = (span.rows.start + first, beyond.saturating_sub(first).min(limit));
+        let [first, beyond] =
+            [start, end].map(|bound| rows.partition_point(|(key, _)| fetch.at(key) < bound));
+        let (first, count) = (
+            span.rows.start + first,
+            beyond.saturating_sub(first).min(limit),
+        );
         (count == limit || end <= fetch.at(&span.end)).then_some((fetch, first..first + count))
     }
 }

@@ -1,7 +1,8 @@
 //! The highest position that a home has seen of each shard, and the id under which it last wrote.
 //!
-//! The file is a row of little-endian numbers of eight bytes, one for each shard, and then the id's 36 letters. A mark
-//! is written after each commit, so it outlives the process. It is synced about once a second.
+//! The file is a row of little-endian numbers of eight bytes, one for each shard, and then the id's
+//! 36 letters. A mark is written after each commit, so it outlives the process. It is synced about
+//! once a second.
 
 use std::{fs::File, io, path::Path};
 
@@ -22,7 +23,13 @@ pub fn marks_of(home: &Path) -> io::Result<Vec<i64>> {
         io::Read::read_to_end(&mut io::Read::take(file, WRITER_AT as u64), &mut bytes)?;
     }
     bytes.resize(WRITER_AT, 0);
-    Ok(bytes.as_chunks().0.iter().copied().map(i64::from_le_bytes).collect())
+    Ok(bytes
+        .as_chunks()
+        .0
+        .iter()
+        .copied()
+        .map(i64::from_le_bytes)
+        .collect())
 }
 
 pub(super) struct Marks {
@@ -31,19 +38,27 @@ pub(super) struct Marks {
 }
 
 impl Marks {
-    /// Opens the file, or makes it. It gets all its space at once, so that a full disk loses no mark.
+    /// Opens the file, or makes it. It gets all its space at once, so that a full disk loses no
+    /// mark.
     pub(super) fn open(home: &Path) -> io::Result<Self> {
-        let (file, mut bytes) = (file::private().read(true).open(home.join(MARKS_FILE))?, Vec::new());
+        let (file, mut bytes) = (
+            file::private().read(true).open(home.join(MARKS_FILE))?,
+            Vec::new(),
+        );
         io::Read::read_to_end(&mut io::Read::take(&file, FILE_BYTES as u64), &mut bytes)?;
         if bytes.len() < FILE_BYTES {
             bytes.resize(FILE_BYTES, 0);
-            file.write_all_at(&bytes, 0).and_then(|()| file.sync_all()).and_then(|()| home::sync_directory(home))?;
+            file.write_all_at(&bytes, 0)
+                .and_then(|()| file.sync_all())
+                .and_then(|()| home::sync_directory(home))?;
         }
         Ok(Self { file, bytes })
     }
 
     pub(super) fn position(&self, shard: u8) -> i64 {
-        self.bytes[usize::from(shard) * 8..].first_chunk().map_or(0, |bytes| i64::from_le_bytes(*bytes))
+        self.bytes[usize::from(shard) * 8..]
+            .first_chunk()
+            .map_or(0, |bytes| i64::from_le_bytes(*bytes))
     }
 
     /// Notes a position that the database must never fall below.

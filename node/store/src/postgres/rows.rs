@@ -16,21 +16,24 @@ use super::{
 
 /// The most memory that the cache takes.
 const CACHE_MAX_BYTES: usize = 48 * 1024 * 1024;
-/// Most rows that one statement reads. A row can have a megabyte, and an answer must stay below a gigabyte.
+/// Most rows that one statement reads. A row can have a megabyte, and an answer must stay below a
+/// gigabyte.
 const PAGE_ROWS: usize = 512;
 /// The longest wait for rows that are fetched ahead. A revocation may be waiting too.
 const AHEAD_WITHIN: Duration = Duration::from_millis(250);
 /// A prefetch of more prefixes than this is for many people, and its rows stay out of the cache.
 const CACHED_PREFIXES_MAX: usize = 32;
-/// After a table's rows were missing from what came ahead, its prefixes are fetched one by one for this many rounds.
+/// After a table's rows were missing from what came ahead, its prefixes are fetched one by one for
+/// this many rounds.
 const ROUNDS_APART: u8 = 16;
 /// It is greater than every key.
 const END: [u8; KEY_MAX_BYTES + 1] = [u8::MAX; KEY_MAX_BYTES + 1];
 
 /// The rows of a shard. It must not be used before its [`Shard`] has taken over.
 ///
-/// A read from the cache does not check the lease. The caller does that, with [`Shard::confirm_lease`], before it lets
-/// anything leave. After a fault, [`Shard::ended`] says why.
+/// A read from the cache does not check the lease. The caller does that, with
+/// [`Shard::confirm_lease`], before it lets anything leave. After a fault, [`Shard::ended`] says
+/// why.
 pub struct PostgresStore {
     shard: Arc<Shard>,
     cache: RefCell<Cache>,
@@ -53,7 +56,13 @@ impl PostgresStore {
 
     pub(crate) fn with_cache(shard: Arc<Shard>, max_bytes: usize) -> Self {
         let (cache, rounds_apart) = (RefCell::new(Cache::new(max_bytes)), RefCell::new([0; 256]));
-        Self { shard, cache, fetched: RefCell::default(), ahead: Cell::new(None), rounds_apart }
+        Self {
+            shard,
+            cache,
+            fetched: RefCell::default(),
+            ahead: Cell::new(None),
+            rounds_apart,
+        }
     }
 
     fn page(&self, start: &[u8], end: &[u8], limit: usize) -> Result<Vec<Row>, StoreFault> {
@@ -65,17 +74,32 @@ impl PostgresStore {
         if let Some(rows) = cache.read(start, end, limit) {
             return Ok(rows);
         }
-        let Found { rows, before, after } = self.shard.read(start, end, limit)?;
+        let Found {
+            rows,
+            before,
+            after,
+        } = self.shard.read(start, end, limit)?;
         // More rows may follow a full page, unless it reaches the end of the range.
-        let cut = rows.get(limit - 1).map(|(last, _)| successor(last)).filter(|cut| **cut < *end);
+        let cut = rows
+            .get(limit - 1)
+            .map(|(last, _)| successor(last))
+            .filter(|cut| **cut < *end);
         let known_end = cut.or(after).unwrap_or_else(|| END.to_vec());
-        cache.learn(&before.as_deref().map(successor).unwrap_or_default(), &known_end, &rows);
+        cache.learn(
+            &before.as_deref().map(successor).unwrap_or_default(),
+            &known_end,
+            &rows,
+        );
         Ok(rows)
     }
 
     /// Receives what is being fetched ahead, or gives it up.
     fn receive_ahead(&self) {
-        if let Some(fetch) = self.ahead.take().and_then(|ahead| ahead.recv_timeout(AHEAD_WITHIN).ok()) {
+        if let Some(fetch) = self
+            .ahead
+            .take()
+            .and_then(|ahead| ahead.recv_timeout(AHEAD_WITHIN).ok())
+        {
             self.fetched.borrow_mut().add(fetch);
         }
     }
@@ -83,28 +107,49 @@ impl PostgresStore {
 
 impl View for PostgresStore {
     fn get(&self, key: &[u8]) -> Result<Option<Vec<u8>>, StoreFault> {
-        Ok(self.page(key, &successor(key), 1)?.pop().map(|(_, value)| value))
+        Ok(self
+            .page(key, &successor(key), 1)?
+            .pop()
+            .map(|(_, value)| value))
     }
 
-    fn scan(&self, prefix: &[u8], after: Option<&[u8]>, limit: usize) -> Result<Vec<Row>, StoreFault> {
-        let (mut start, end, mut rows) = (crate::scan_start(prefix, after), end_of(prefix), Vec::new());
+    fn scan(
+        &self,
+        prefix: &[u8],
+        after: Option<&[u8]>,
+        limit: usize,
+    ) -> Result<Vec<Row>, StoreFault> {
+        let (mut start, end, mut rows) =
+            (crate::scan_start(prefix, after), end_of(prefix), Vec::new());
         while rows.len() < limit && start < end {
             let wanted = PAGE_ROWS.min(limit - rows.len());
-            // A walk through all tables, as for a backup, would push everything else out of the cache.
+            // A walk through all tables, as for a backup, would push everything else out of the
+            // cache.
             let page = match prefix {
                 [] => self.shard.read(&start, &end, wanted)?.rows,
                 _ => self.page(&start, &end, wanted)?,
             };
-            start = page.get(wanted - 1).map_or_else(|| end.clone(), |(last, _)| successor(last));
+            start = page
+                .get(wanted - 1)
+                .map_or_else(|| end.clone(), |(last, _)| successor(last));
             rows.extend(page);
         }
         Ok(rows)
     }
 
-    fn count(&self, prefix: &[u8], after: Option<&[u8]>, limit: usize) -> Result<usize, StoreFault> {
+    fn count(
+        &self,
+        prefix: &[u8],
+        after: Option<&[u8]>,
+        limit: usize,
+    ) -> Result<usize, StoreFault> {
         // The cache can answer for a few rows.
         match self.scan(prefix, after, limit.min(PAGE_ROWS))?.len() {
-            PAGE_ROWS => Ok(self.shard.count(&crate::scan_start(prefix, after), &end_of(prefix), limit)?),
+            PAGE_ROWS => {
+                Ok(self
+                    .shard
+                    .count(&crate::scan_start(prefix, after), &end_of(prefix), limit)?)
+            }
             count => Ok(count),
         }
     }
@@ -116,8 +161,16 @@ impl View for PostgresStore {
     fn prefetch(&self, prefixes: &[Vec<u8>]) -> Result<(), StoreFault> {
         self.receive_ahead();
         let (mut cache, mut fetched) = (self.cache.borrow_mut(), self.fetched.borrow_mut());
-        let is_not_cached = |start: &&Vec<u8>| cache.read(start, &end_of(start), Fetch::ROWS_MAX).is_none();
-        let ranges = Ranges::of(fetched.unknown(prefixes).filter(is_not_cached).cloned().collect(), |_| false);
+        let is_not_cached =
+            |start: &&Vec<u8>| cache.read(start, &end_of(start), Fetch::ROWS_MAX).is_none();
+        let ranges = Ranges::of(
+            fetched
+                .unknown(prefixes)
+                .filter(is_not_cached)
+                .cloned()
+                .collect(),
+            |_| false,
+        );
         if ranges.starts.is_empty() {
             return Ok(());
         }
@@ -128,7 +181,9 @@ impl View for PostgresStore {
             }
             fetched.add(fetch);
         } else {
-            fetch.spans().for_each(|(start, end, rows)| cache.learn(start, end, &rows));
+            fetch
+                .spans()
+                .for_each(|(start, end, rows)| cache.learn(start, end, &rows));
         }
         Ok(())
     }

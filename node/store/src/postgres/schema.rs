@@ -1,12 +1,13 @@
 //! The schema `allod_store`, and every statement about it.
 //!
-//! A shard's `position` grows with each commit. A takeover and a commit both change the shard's row, so PostgreSQL puts
-//! them in one order. Each statement about `sealed` names one shard.
+//! A shard's `position` grows with each commit. A takeover and a commit both change the shard's
+//! row, so PostgreSQL puts them in one order. Each statement about `sealed` names one shard.
 
 /// The version of the schema that this program writes and reads.
 pub(super) const VERSION: i32 = 1;
 
-/// The shard's row changes with each commit, so its page is left mostly empty and the vault lies outside it.
+/// The shard's row changes with each commit, so its page is left mostly empty and the vault lies
+/// outside it.
 pub(super) const TABLES: &str = "
     CREATE TABLE allod_store.format (version int NOT NULL, proof bytea NOT NULL);
     CREATE TABLE allod_store.shard (
@@ -42,11 +43,12 @@ pub(super) const TAKE_OVER: &str = "
     UPDATE allod_store.shard SET writer = $2::text::uuid, position = $4, state = $6, notice = NULL
     WHERE shard = $1 AND (position = $3 AND state = $5 OR position = $4 AND writer = $2::text::uuid) RETURNING vault";
 
-/// `$3` is the next position. It may be sent again, and returns no row to a writer that is fenced. Each deleted key is
-/// looked up by itself, since without statistics the planner would read the whole shard for `key = ANY(…)`.
+/// `$3` is the next position. It may be sent again, and returns no row to a writer that is fenced.
+/// Each deleted key is looked up by itself, since without statistics the planner would read the
+/// whole shard for `key = ANY(…)`.
 ///
-/// An equal value is not written again. A lost attempt may arrive just before the next commit, which would miss a row
-/// that it deletes if that row had moved.
+/// An equal value is not written again. A lost attempt may arrive just before the next commit,
+/// which would miss a row that it deletes if that row had moved.
 pub const COMMIT: &str = "
     WITH fence AS (
         UPDATE allod_store.shard SET position = $3, vault = coalesce($7, vault), notice = coalesce($8, notice),
@@ -65,7 +67,8 @@ pub const COMMIT: &str = "
 pub(super) const RELEASE: &str =
     "UPDATE allod_store.shard SET writer = NULL WHERE shard = $1 AND writer = $2::text::uuid";
 
-/// Up to `$6` rows from `$4` to before `$5`, and the keys on either side. It returns no row to a writer that is fenced.
+/// Up to `$6` rows from `$4` to before `$5`, and the keys on either side. It returns no row to a
+/// writer that is fenced.
 pub(super) const READ: &str = "
     SELECT r.keys, r.values,
         (SELECT key FROM allod_store.sealed WHERE shard = $1 AND key < $4 ORDER BY key DESC LIMIT 1),
@@ -76,8 +79,9 @@ pub(super) const READ: &str = "
             ORDER BY key LIMIT $6) x) r
     WHERE shard = $1 AND writer = $2::text::uuid AND position = $3";
 
-/// The rows of each range from `$4` to before `$5`, up to its limit in `$6`. A value of more than `$7` bytes is left
-/// out. It returns no row to a writer that is fenced, or unless the position is from `$3` to `$8`.
+/// The rows of each range from `$4` to before `$5`, up to its limit in `$6`. A value of more than
+/// `$7` bytes is left out. It returns no row to a writer that is fenced, or unless the position is
+/// from `$3` to `$8`.
 pub(super) const READ_RANGES: &str = "
     SELECT r.keys, r.values FROM allod_store.shard, (
         SELECT array_agg(key) AS keys, array_agg(CASE WHEN octet_length(value) <= $7 THEN value END) AS values
@@ -92,8 +96,8 @@ pub(super) const COUNT_RANGE: &str = "
         SELECT FROM allod_store.sealed WHERE shard = $1 AND key >= $4 AND key < $5 LIMIT $6) x)
     FROM allod_store.shard WHERE shard = $1 AND writer = $2::text::uuid AND position = $3";
 
-/// Stops a shard that is behind the position `$2`, for every node. It may be sent again. A shard that is being filled
-/// stays so, since a restore would make a part of its rows ready.
+/// Stops a shard that is behind the position `$2`, for every node. It may be sent again. A shard
+/// that is being filled stays so, since a restore would make a part of its rows ready.
 pub(super) const WENT_BACK: &str = "
     UPDATE allod_store.shard SET state = 'went_back', writer = NULL
     WHERE shard = $1 AND position < $2 AND state <> 'filling'";
@@ -112,8 +116,9 @@ pub(super) const PUT_COMPANY: &str = "
         WHERE c.name = x.name AND c.version = x.version - 1 RETURNING c.name)
     SELECT name FROM added UNION ALL SELECT name FROM changed";
 
-/// Replaces all that the secret seals, unless a shard has moved on from the positions `$2` or the shared rows from the
-/// version `$5`. The positions grow, so that a takeover which has begun misses.
+/// Replaces all that the secret seals, unless a shard has moved on from the positions `$2` or the
+/// shared rows from the version `$5`. The positions grow, so that a takeover which has begun
+/// misses.
 pub(super) const REPLACE_SECRET: &str = "
     WITH locked AS (SELECT shard, position FROM allod_store.shard FOR UPDATE),
     idle AS (

@@ -1,6 +1,8 @@
 //! The company's secret, which seals the vaults and the shared rows. It never enters the database.
 
-use allod_crypto::{Aad, Domain, OpenError, Padding, SecretKey, Zeroizing, hkdf, hmac16, open, seal};
+use allod_crypto::{
+    Aad, Domain, OpenError, Padding, SecretKey, Zeroizing, hkdf, hmac16, open, seal,
+};
 use allod_platform::rng;
 
 /// The shortest secret. It must be random, since nothing slows down guessing.
@@ -10,13 +12,20 @@ pub const SECRET_MIN_BYTES: usize = 32;
 pub struct Secret(SecretKey);
 
 impl Secret {
-    /// Derives it from a file's content. Line ends at its end do not count, since editors add and drop them.
-    /// `None` if it is too short.
+    /// Derives it from a file's content. Line ends at its end do not count, since editors add and
+    /// drop them. `None` if it is too short.
     #[must_use]
     pub fn of(content: &[u8]) -> Option<Self> {
-        let length = content.iter().rposition(|byte| !b"\r\n".contains(byte)).map_or(0, |last| last + 1);
+        let length = content
+            .iter()
+            .rposition(|byte| !b"\r\n".contains(byte))
+            .map_or(0, |last| last + 1);
         // A file of exactly 32 random bytes may end with such a byte by chance.
-        let length = if content.len() == SECRET_MIN_BYTES { SECRET_MIN_BYTES } else { length };
+        let length = if content.len() == SECRET_MIN_BYTES {
+            SECRET_MIN_BYTES
+        } else {
+            length
+        };
         (length >= SECRET_MIN_BYTES).then(|| {
             let mut key = Zeroizing::new([0; 32]);
             hkdf(b"allod/store/1", &[&content[..length]], &[], &mut *key);
@@ -27,24 +36,49 @@ impl Secret {
     /// A key for another use, such as calls between shards.
     #[must_use]
     pub fn derive(&self, purpose: &str) -> SecretKey {
-        self.0.derive_parts(&[b"allod/store/for/", purpose.as_bytes()])
+        self.0
+            .derive_parts(&[b"allod/store/for/", purpose.as_bytes()])
     }
 
     /// Hides the name of a shared row.
     pub(super) fn blind(&self, name: &str) -> String {
-        format!("{:032x}", u128::from_be_bytes(hmac16(&self.derive("names"), &[name.as_bytes()])))
+        format!(
+            "{:032x}",
+            u128::from_be_bytes(hmac16(&self.derive("names"), &[name.as_bytes()]))
+        )
     }
 
     /// Seals a column's value, so that it opens in no other column or row.
     pub(super) fn seal(&self, column: &str, row: &str, plain: &[u8]) -> Vec<u8> {
-        seal(&self.derive("seal"), Domain::Row, &aad(column, row), plain, Padding::Padme, &mut rng())
+        seal(
+            &self.derive("seal"),
+            Domain::Row,
+            &aad(column, row),
+            plain,
+            Padding::Padme,
+            &mut rng(),
+        )
     }
 
-    pub(super) fn open(&self, column: &str, row: &str, sealed: &[u8]) -> Result<Zeroizing<Vec<u8>>, OpenError> {
-        open(&self.derive("seal"), Domain::Row, &aad(column, row), sealed, Padding::Padme)
+    pub(super) fn open(
+        &self,
+        column: &str,
+        row: &str,
+        sealed: &[u8],
+    ) -> Result<Zeroizing<Vec<u8>>, OpenError> {
+        open(
+            &self.derive("seal"),
+            Domain::Row,
+            &aad(column, row),
+            sealed,
+            Padding::Padme,
+        )
     }
 }
 
 fn aad(column: &str, row: &str) -> Vec<u8> {
-    Aad::new(b"column").bytes(column.as_bytes()).bytes(row.as_bytes()).finish()
+    Aad::new(b"column")
+        .bytes(column.as_bytes())
+        .bytes(row.as_bytes())
+        .finish()
 }

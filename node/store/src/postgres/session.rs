@@ -12,12 +12,14 @@ use tokio_postgres::{Row, Statement, config::TargetSessionAttrs, types::ToSql};
 
 use super::{connection::Connection, fault::Fault, target::Target};
 
-/// The time after which a database counts as hung. It doubles while that repeats, so that a slow statement gets done.
+/// The time after which a database counts as hung. It doubles while that repeats, so that a slow
+/// statement gets done.
 const ANSWER_WITHIN: Duration = Duration::from_secs(8);
 const ANSWER_WITHIN_MAX: Duration = Duration::from_secs(256);
 
-/// A commit must be durable, and its warning must be sent. Commits that are sent again must not pile up behind one that
-/// waits for a replica. Before the tables have statistics, the planner would read them whole.
+/// A commit must be durable, and its warning must be sent. Commits that are sent again must not
+/// pile up behind one that waits for a replica. Before the tables have statistics, the planner
+/// would read them whole.
 const SETTINGS: &str = "
     SELECT set_config('synchronous_commit', 'on', false) WHERE current_setting('synchronous_commit') <> 'remote_apply';
     SET client_min_messages = warning;
@@ -48,18 +50,34 @@ impl Session {
     pub(super) fn new(target: &Target) -> Self {
         let mut target = target.clone();
         // A replica's rows may be stale, also where the URL names a single host.
-        target.config.target_session_attrs(TargetSessionAttrs::ReadWrite);
-        Self { target, open: None, answer_within: ANSWER_WITHIN, runtime: None }
+        target
+            .config
+            .target_session_attrs(TargetSessionAttrs::ReadWrite);
+        Self {
+            target,
+            open: None,
+            answer_within: ANSWER_WITHIN,
+            runtime: None,
+        }
     }
 
     /// Runs a statement once. After a fault it may have been committed or not.
-    pub(super) fn query(&mut self, sql: &'static str, parameters: Parameters<'_>) -> Result<Vec<Row>, Fault> {
-        self.run(async |Open { connection, prepared }| {
-            if !prepared.contains_key(sql) {
-                prepared.insert(sql, connection.client.prepare(sql).await?);
-            }
-            Ok(connection.client.query(&prepared[sql], parameters).await?)
-        })
+    pub(super) fn query(
+        &mut self,
+        sql: &'static str,
+        parameters: Parameters<'_>,
+    ) -> Result<Vec<Row>, Fault> {
+        self.run(
+            async |Open {
+                       connection,
+                       prepared,
+                   }| {
+                if !prepared.contains_key(sql) {
+                    prepared.insert(sql, connection.client.prepare(sql).await?);
+                }
+                Ok(connection.client.query(&prepared[sql], parameters).await?)
+            },
+        )
     }
 
     /// Runs several statements as one transaction.
@@ -72,15 +90,29 @@ impl Session {
         self.open = None;
     }
 
-    fn run<T>(&mut self, work: impl AsyncFnOnce(&mut Open) -> Result<T, Fault>) -> Result<T, Fault> {
+    fn run<T>(
+        &mut self,
+        work: impl AsyncFnOnce(&mut Open) -> Result<T, Fault>,
+    ) -> Result<T, Fault> {
         let runtime = match &mut self.runtime {
             Some(runtime) => runtime,
-            none => none.insert(Builder::new_current_thread().enable_all().build().map_err(|_| Fault::Lost)?),
+            none => none.insert(
+                Builder::new_current_thread()
+                    .enable_all()
+                    .build()
+                    .map_err(|_| Fault::Lost)?,
+            ),
         };
         let outcome = runtime.block_on(async {
             let (mut open, is_new) = match self.open.take() {
                 Some(open) => (open, false),
-                None => (Open { connection: Connection::open(&self.target).await?, prepared: HashMap::new() }, true),
+                None => (
+                    Open {
+                        connection: Connection::open(&self.target).await?,
+                        prepared: HashMap::new(),
+                    },
+                    true,
+                ),
             };
             let answered = async {
                 if is_new {

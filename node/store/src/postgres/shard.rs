@@ -1,8 +1,9 @@
 //! One node's hold on one shard: watching it, taking it over, and the lease.
 //!
-//! The writer commits every second. A standby takes over when it has read the same position for ten seconds. The writer
-//! serves only for five seconds from the beginning of its last confirmed commit, so the two never serve at once. Even
-//! where clocks fail, the fence in each statement keeps the former writer from committing.
+//! The writer commits every second. A standby takes over when it has read the same position for ten
+//! seconds. The writer serves only for five seconds from the beginning of its last confirmed
+//! commit, so the two never serve at once. Even where clocks fail, the fence in each statement
+//! keeps the former writer from committing.
 
 mod company;
 mod writing;
@@ -47,7 +48,11 @@ pub struct Pace {
 
 impl Default for Pace {
     fn default() -> Self {
-        Self { heartbeat: Duration::from_secs(1), lease: Duration::from_secs(5), takeover: Duration::from_secs(10) }
+        Self {
+            heartbeat: Duration::from_secs(1),
+            lease: Duration::from_secs(5),
+            takeover: Duration::from_secs(10),
+        }
     }
 }
 
@@ -91,7 +96,8 @@ pub struct Shard {
     pace: Pace,
     /// Held for the whole of a statement, and while the database is away.
     writer: Mutex<Writer>,
-    /// A connection of its own, so that looking at the shards and reading ahead never delay a commit.
+    /// A connection of its own, so that looking at the shards and reading ahead never delay a
+    /// commit.
     looking: Mutex<Session>,
     /// Never held during a statement.
     known: Mutex<Known>,
@@ -101,7 +107,8 @@ pub struct Shard {
 
 struct Known {
     marks: Marks,
-    /// When the last confirmed commit began. The monotonic clock may stand still while a machine sleeps.
+    /// When the last confirmed commit began. The monotonic clock may stand still while a machine
+    /// sleeps.
     renewed: Option<(Instant, SystemTime)>,
     ended: Option<Ended>,
     /// Each shard, and since when its position was read without a change or a fault.
@@ -115,14 +122,22 @@ struct Known {
 
 impl Known {
     fn member(&self, shard: u8) -> Option<(ShardRow, Instant)> {
-        self.members.iter().find(|(row, _)| row.shard == shard).cloned()
+        self.members
+            .iter()
+            .find(|(row, _)| row.shard == shard)
+            .cloned()
     }
 }
 
 impl Shard {
-    /// Prepares to watch a shard. The caller holds the lock of `home`, where [`super::MARKS_FILE`] is kept.
-    /// It does not wait for the database.
-    pub fn new(database: Arc<Database>, number: u8, home: &Path, pace: Pace) -> io::Result<Arc<Self>> {
+    /// Prepares to watch a shard. The caller holds the lock of `home`, where [`super::MARKS_FILE`]
+    /// is kept. It does not wait for the database.
+    pub fn new(
+        database: Arc<Database>,
+        number: u8,
+        home: &Path,
+        pace: Pace,
+    ) -> io::Result<Arc<Self>> {
         let (marks, notice) = (Marks::open(home)?, Notice::default());
         let synced = marks.file()?;
         let known = Known {
@@ -145,28 +160,47 @@ impl Shard {
             number,
             pace,
         });
-        every("heartbeat", Arc::downgrade(&shard), pace.heartbeat / 4, Self::beat)?;
-        every("shards", Arc::downgrade(&shard), pace.heartbeat, move |shard| {
-            if shard.is_writer() {
-                let _ = shard.look();
-            }
-            let _ = synced.sync_data();
-        })?;
+        every(
+            "heartbeat",
+            Arc::downgrade(&shard),
+            pace.heartbeat / 4,
+            Self::beat,
+        )?;
+        every(
+            "shards",
+            Arc::downgrade(&shard),
+            pace.heartbeat,
+            move |shard| {
+                if shard.is_writer() {
+                    let _ = shard.look();
+                }
+                let _ = synced.sync_data();
+            },
+        )?;
         Ok(shard)
     }
 
-    /// Looks at the shard once, and takes it over if nobody writes it. Call it about twice a second.
+    /// Looks at the shard once, and takes it over if nobody writes it. Call it about twice a
+    /// second.
     ///
-    /// A writer that stopped in order, or that was an earlier process of this home, is not waited for.
+    /// A writer that stopped in order, or that was an earlier process of this home, is not waited
+    /// for.
     pub fn watch(&self) -> Result<Watched, Ended> {
-        let before = self.known().member(self.number).map(|(row, _)| row.position);
+        let before = self
+            .known()
+            .member(self.number)
+            .map(|(row, _)| row.position);
         let own = match self.look_at_own() {
             Ok(own) => own,
             Err(error) => return Ok(Watched::Unknown(error)),
         };
         let Some((row, since)) = own else {
             let is_gone = self.known().marks.position(self.number) > 0;
-            return if is_gone { Err(self.end(Ended::WentBack)) } else { Ok(Watched::Unknown(DatabaseError::NoShard)) };
+            return if is_gone {
+                Err(self.end(Ended::WentBack))
+            } else {
+                Ok(Watched::Unknown(DatabaseError::NoShard))
+            };
         };
         let is_own = |writer: &String| {
             let marks = &self.known().marks;
@@ -176,11 +210,19 @@ impl Shard {
         match row.state {
             State::WentBack | State::Restoring => Err(self.end(Ended::WentBack)),
             State::Filling => Ok(Watched::Filling),
-            State::Ready if row.writer.as_ref().is_none_or(is_own) || since.elapsed() >= self.pace.takeover => {
-                // What got in between may be the last commit of this home's killed process. The next look shows that.
-                Ok(self.take_over(&row, row.position + 1, State::Ready)?.map_or(Watched::Still, Watched::TakenOver))
+            State::Ready
+                if row.writer.as_ref().is_none_or(is_own)
+                    || since.elapsed() >= self.pace.takeover =>
+            {
+                // What got in between may be the last commit of this home's killed process. The
+                // next look shows that.
+                Ok(self
+                    .take_over(&row, row.position + 1, State::Ready)?
+                    .map_or(Watched::Still, Watched::TakenOver))
             }
-            State::Ready if before.is_some_and(|before| before != row.position) => Ok(Watched::Written),
+            State::Ready if before.is_some_and(|before| before != row.position) => {
+                Ok(Watched::Written)
+            }
             State::Ready => Ok(Watched::Still),
         }
     }
@@ -190,7 +232,8 @@ impl Shard {
         self.look_at_own().map(drop)
     }
 
-    /// Returns the own shard from this very look. Another thread's look may fail next, and leave no members.
+    /// Returns the own shard from this very look. Another thread's look may fail next, and leave no
+    /// members.
     fn look_at_own(&self) -> Result<Option<(ShardRow, Instant)>, DatabaseError> {
         let mut session = lock(&self.looking);
         // The marks are taken first, since a commit may raise one while the rows are on their way.
@@ -201,32 +244,56 @@ impl Shard {
         let began = (Instant::now(), SystemTime::now());
         let rows = self.database.shards_through(&mut session).and_then(|rows| {
             let is_behind = |row: &&ShardRow| row.position < marks[usize::from(row.shard)];
-            let behind = Vec::from_iter(rows.iter().filter(is_behind).filter(|row| row.state != State::WentBack));
+            let behind = Vec::from_iter(
+                rows.iter()
+                    .filter(is_behind)
+                    .filter(|row| row.state != State::WentBack),
+            );
             for row in &behind {
-                // A former leader that is cut off can't confirm this, so its stale rows raise no alarm.
-                session.query(schema::WENT_BACK, &[&i32::from(row.shard), &marks[usize::from(row.shard)]])?;
+                // A former leader that is cut off can't confirm this, so its stale rows raise no
+                // alarm.
+                session.query(
+                    schema::WENT_BACK,
+                    &[&i32::from(row.shard), &marks[usize::from(row.shard)]],
+                )?;
             }
-            if behind.is_empty() { Ok(rows) } else { self.database.shards_through(&mut session) }
+            if behind.is_empty() {
+                Ok(rows)
+            } else {
+                self.database.shards_through(&mut session)
+            }
         });
         let (mut known, now) = (self.known(), Instant::now());
         // The writers could not commit either, and get their time again once the database is back.
         let before = std::mem::take(&mut known.members);
         for row in rows? {
-            known.last_look = Some(Look { version: row.company_version, began });
+            known.last_look = Some(Look {
+                version: row.company_version,
+                began,
+            });
             known.marks.raise(row.shard, row.position - IN_DOUBT_MAX);
-            let same = before.iter().find(|(old, _)| (old.shard, old.position) == (row.shard, row.position));
-            known.members.push((row, same.map_or(now, |(_, since)| *since)));
+            let same = before
+                .iter()
+                .find(|(old, _)| (old.shard, old.position) == (row.shard, row.position));
+            known
+                .members
+                .push((row, same.map_or(now, |(_, since)| *since)));
         }
         Ok(known.member(self.number))
     }
 
-    /// All shards at the last look, which a writer takes every second. It is empty while the database is away.
-    /// It does not wait.
+    /// All shards at the last look, which a writer takes every second. It is empty while the
+    /// database is away. It does not wait.
     #[must_use]
     pub fn members(&self) -> Vec<Member> {
         let member = |(row, since): &(ShardRow, Instant)| {
-            let is_up = row.state == State::Ready && row.writer.is_some() && since.elapsed() < self.pace.lease;
-            Member { row: row.clone(), is_up }
+            let is_up = row.state == State::Ready
+                && row.writer.is_some()
+                && since.elapsed() < self.pace.lease;
+            Member {
+                row: row.clone(),
+                is_up,
+            }
         };
         self.known().members.iter().map(member).collect()
     }
@@ -242,10 +309,12 @@ impl Shard {
     /// Whether this node may answer a read or send anything now. It does not wait.
     #[must_use]
     pub fn holds_lease(&self) -> bool {
-        self.unconfirmed_for().is_some_and(|age| age < self.pace.lease)
+        self.unconfirmed_for()
+            .is_some_and(|age| age < self.pace.lease)
     }
 
-    /// The time since the last confirmed commit began. `None` unless this node is the writer. It does not wait.
+    /// The time since the last confirmed commit began. `None` unless this node is the writer. It
+    /// does not wait.
     #[must_use]
     pub fn unconfirmed_for(&self) -> Option<Duration> {
         let known = self.known();
@@ -265,7 +334,8 @@ impl Shard {
         self.known().ended.clone()
     }
 
-    /// Makes calls fail instead of waiting for the database, so that the node can stop. It does not wait.
+    /// Makes calls fail instead of waiting for the database, so that the node can stop. It does not
+    /// wait.
     pub fn give_up(&self) {
         self.is_given_up.store(true, Ordering::SeqCst);
     }
@@ -303,7 +373,12 @@ fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
 }
 
 /// Repeats work on a thread of its own, until the shard has ended or is dropped.
-fn every(name: &str, shard: Weak<Shard>, pause: Duration, work: impl Fn(&Shard) + Send + 'static) -> io::Result<()> {
+fn every(
+    name: &str,
+    shard: Weak<Shard>,
+    pause: Duration,
+    work: impl Fn(&Shard) + Send + 'static,
+) -> io::Result<()> {
     let repeat = move || {
         loop {
             thread::sleep(pause);
@@ -313,5 +388,8 @@ fn every(name: &str, shard: Weak<Shard>, pause: Duration, work: impl Fn(&Shard) 
             }
         }
     };
-    thread::Builder::new().name(name.to_owned()).spawn(repeat).map(drop)
+    thread::Builder::new()
+        .name(name.to_owned())
+        .spawn(repeat)
+        .map(drop)
 }

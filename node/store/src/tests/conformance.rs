@@ -12,11 +12,19 @@ const LENGTHS_BYTES: [usize; 10] = [0, 1, 200, 4094, 4095, 4096, 8192, 8193, 65_
 const NONE: [&[u8]; 0] = [];
 
 fn value(seed: u8, length: usize) -> Vec<u8> {
-    (0..length).map(|at| seed.wrapping_add((at % 253) as u8)).collect()
+    (0..length)
+        .map(|at| seed.wrapping_add((at % 253) as u8))
+        .collect()
 }
 
 fn keys(subject: &mut Subject, prefix: &[u8], after: Option<&[u8]>, limit: usize) -> Vec<Vec<u8>> {
-    subject.store().scan(prefix, after, limit).unwrap().into_iter().map(|(key, _)| key).collect()
+    subject
+        .store()
+        .scan(prefix, after, limit)
+        .unwrap()
+        .into_iter()
+        .map(|(key, _)| key)
+        .collect()
 }
 
 #[test]
@@ -50,7 +58,13 @@ fn a_batch_puts_and_deletes_together_and_its_last_word_counts() {
         subject.commit(&Batch::new());
         for _ in 0..2 {
             let rows = subject.store().scan(b"", None, 10).unwrap();
-            assert_eq!(rows, [(b"back".to_vec(), b"4".to_vec()), (b"new".to_vec(), b"2".to_vec())]);
+            assert_eq!(
+                rows,
+                [
+                    (b"back".to_vec(), b"4".to_vec()),
+                    (b"new".to_vec(), b"2".to_vec())
+                ]
+            );
             subject.reopen();
         }
     });
@@ -100,9 +114,18 @@ fn a_scan_goes_on_strictly_after_a_key_and_ends_at_its_limit() {
         }
         subject.commit(&batch);
         assert_eq!(keys(subject, &[2], None, 2), [vec![2, 1], vec![2, 1, 0]]);
-        assert_eq!(keys(subject, &[2], Some(&[2, 1]), 2), [vec![2, 1, 0], vec![2, 3]]);
-        assert_eq!(keys(subject, &[2], Some(&[2, 1, 0]), 9), [vec![2, 3], vec![2, 0xFF]]);
-        assert_eq!(keys(subject, &[2], Some(&[2, 2]), 9), [vec![2, 3], vec![2, 0xFF]]);
+        assert_eq!(
+            keys(subject, &[2], Some(&[2, 1]), 2),
+            [vec![2, 1, 0], vec![2, 3]]
+        );
+        assert_eq!(
+            keys(subject, &[2], Some(&[2, 1, 0]), 9),
+            [vec![2, 3], vec![2, 0xFF]]
+        );
+        assert_eq!(
+            keys(subject, &[2], Some(&[2, 2]), 9),
+            [vec![2, 3], vec![2, 0xFF]]
+        );
         assert_eq!(keys(subject, &[2], Some(&[2, 0xFF]), 9), NONE);
         assert_eq!(keys(subject, &[2], Some(&[3]), 9), NONE);
         assert_eq!(keys(subject, &[2], Some(&[1]), 1), [[2, 1]]);
@@ -121,7 +144,10 @@ fn values_of_every_length_come_back() {
             assert_eq!(rows.len(), LENGTHS_BYTES.len());
             for (at, length) in LENGTHS_BYTES.into_iter().enumerate() {
                 assert_eq!(rows[at], (vec![5, at as u8], value(at as u8, length)));
-                assert_eq!(subject.store().get(&[5, at as u8]).unwrap().as_ref(), Some(&rows[at].1));
+                assert_eq!(
+                    subject.store().get(&[5, at as u8]).unwrap().as_ref(),
+                    Some(&rows[at].1)
+                );
             }
             subject.store().check().unwrap();
             subject.reopen();
@@ -133,10 +159,17 @@ fn values_of_every_length_come_back() {
 fn a_value_that_changes_length_leaves_nothing_behind() {
     each_engine(|subject| {
         let key = vec![7; KEY_MAX_BYTES];
-        for (from, to) in LENGTHS_BYTES.into_iter().flat_map(|from| LENGTHS_BYTES.map(|to| (from, to))) {
+        for (from, to) in LENGTHS_BYTES
+            .into_iter()
+            .flat_map(|from| LENGTHS_BYTES.map(|to| (from, to)))
+        {
             subject.commit(&put(&key, &value(1, from)));
             subject.commit(&put(&key, &value(2, to)));
-            assert_eq!(subject.store().get(&key).unwrap(), Some(value(2, to)), "{from} to {to}");
+            assert_eq!(
+                subject.store().get(&key).unwrap(),
+                Some(value(2, to)),
+                "{from} to {to}"
+            );
         }
         subject.store().check().unwrap();
         let mut batch = Batch::new();
@@ -153,13 +186,19 @@ fn a_full_step_of_long_rows_is_one_commit() {
         for round in 0..8 {
             let mut batch = Batch::new();
             for row in 0..64u8 {
-                batch.put(vec![round % 2, row, row], value(round.wrapping_add(row), 4095));
+                batch.put(
+                    vec![round % 2, row, row],
+                    value(round.wrapping_add(row), 4095),
+                );
             }
             subject.commit(&batch);
         }
         subject.reopen();
         for row in 0..64u8 {
-            assert_eq!(subject.store().get(&[1, row, row]).unwrap(), Some(value(7 + row, 4095)));
+            assert_eq!(
+                subject.store().get(&[1, row, row]).unwrap(),
+                Some(value(7 + row, 4095))
+            );
         }
         subject.store().check().unwrap();
     });
@@ -172,7 +211,10 @@ fn ten_thousand_rows_are_counted_in_pages() {
             let mut batch = Batch::new();
             for row in 0..1000 {
                 let number = (chunk * 1000 + row).wrapping_mul(7919) % 10_000;
-                batch.put([&[3], number.to_be_bytes().as_slice()].concat(), value(number as u8, 200));
+                batch.put(
+                    [&[3], number.to_be_bytes().as_slice()].concat(),
+                    value(number as u8, 200),
+                );
             }
             subject.commit(&batch);
         }
@@ -188,7 +230,9 @@ fn ten_thousand_rows_are_counted_in_pages() {
                 assert_eq!(stored, &value(count as u8, 200));
                 count += 1;
             }
-            let Some((last, _)) = page.into_iter().next_back() else { break };
+            let Some((last, _)) = page.into_iter().next_back() else {
+                break;
+            };
             after = Some(last);
         }
         assert_eq!(count, 10_000);
@@ -203,7 +247,9 @@ fn any_history_reads_like_a_sorted_map() {
         for step in 0..400 {
             let mut batch = Batch::new();
             for _ in 0..=rng.below(12) {
-                let key: Vec<u8> = (0..=rng.below(3)).map(|_| [0, 1, 0xFD, 0xFF][rng.below(4)]).collect();
+                let key: Vec<u8> = (0..=rng.below(3))
+                    .map(|_| [0, 1, 0xFD, 0xFF][rng.below(4)])
+                    .collect();
                 if rng.below(3) == 0 {
                     model.remove(&key);
                     batch.delete(key);
@@ -219,12 +265,22 @@ fn any_history_reads_like_a_sorted_map() {
                 subject.reopen();
                 subject.store().check().unwrap();
             }
-            let prefix: Vec<u8> = (0..rng.below(2)).map(|_| [0, 1, 0xFD, 0xFF][rng.below(4)]).collect();
-            let after: Vec<u8> = (0..rng.below(4)).map(|_| [0, 1, 0xFD, 0xFF][rng.below(4)]).collect();
+            let prefix: Vec<u8> = (0..rng.below(2))
+                .map(|_| [0, 1, 0xFD, 0xFF][rng.below(4)])
+                .collect();
+            let after: Vec<u8> = (0..rng.below(4))
+                .map(|_| [0, 1, 0xFD, 0xFF][rng.below(4)])
+                .collect();
             let limit = rng.below(30);
             let rows = subject.store().scan(&prefix, Some(&after), limit).unwrap();
-            let expected = model.iter().filter(|(key, _)| key.starts_with(&prefix) && **key > after).take(limit);
-            assert!(rows.iter().map(|(key, value)| (key, value)).eq(expected), "step {step}");
+            let expected = model
+                .iter()
+                .filter(|(key, _)| key.starts_with(&prefix) && **key > after)
+                .take(limit);
+            assert!(
+                rows.iter().map(|(key, value)| (key, value)).eq(expected),
+                "step {step}"
+            );
         }
         let rows = subject.store().scan(&[], None, usize::MAX).unwrap();
         assert!(rows.into_iter().eq(model));

@@ -1,8 +1,9 @@
-//! Tests with damaged files. A store may refuse them or miss rows, but must never invent a row or crash the process.
+//! Tests with damaged files. A store may refuse them or miss rows, but must never invent a row or
+//! crash the process.
 //!
-//! Each trial damages a copy, opens it and reads every row. All trials of an engine run in one child process, since
-//! sled also panics on its own threads. The test fails if a panic escapes or is printed on stderr, or if the child
-//! aborts or hangs.
+//! Each trial damages a copy, opens it and reads every row. All trials of an engine run in one
+//! child process, since sled also panics on its own threads. The test fails if a panic escapes or
+//! is printed on stderr, or if the child aborts or hangs.
 
 use std::{
     fs,
@@ -27,8 +28,16 @@ fn key(number: u32) -> Vec<u8> {
 fn value(number: u32) -> Vec<u8> {
     // Each of several hundred trials compares all of them.
     static VALUES: LazyLock<Vec<Vec<u8>>> = LazyLock::new(|| {
-        let length = |number: u32| if number.is_multiple_of(100) { 10_000 } else { 200 };
-        (0..ROWS).map(|number| repeated(&Sha256::digest(number.to_be_bytes()), length(number))).collect()
+        let length = |number: u32| {
+            if number.is_multiple_of(100) {
+                10_000
+            } else {
+                200
+            }
+        };
+        (0..ROWS)
+            .map(|number| repeated(&Sha256::digest(number.to_be_bytes()), length(number)))
+            .collect()
     });
     VALUES[number as usize].clone()
 }
@@ -59,7 +68,11 @@ pub(super) enum Damage {
 
 impl Damage {
     pub(super) fn apply(self, path: &Path) {
-        let mut file = fs::File::options().read(true).write(true).open(path).unwrap();
+        let mut file = fs::File::options()
+            .read(true)
+            .write(true)
+            .open(path)
+            .unwrap();
         match self {
             Self::Flip { at, bit } => {
                 let mut byte = [0];
@@ -78,12 +91,31 @@ impl Damage {
 
     /// Returns damage that is spread over the whole file, and is dense at its beginning.
     fn all(length: u64) -> Vec<Self> {
-        let flips = (0..60).map(|n| Self::Flip { at: length * n / 60 + n * 37 % 1000, bit: (n % 8) as u8 });
-        let early = (0..24).map(|n| Self::Flip { at: n * 13, bit: (n % 8) as u8 });
-        let zeroes = (0..20).map(|n| Self::Zeroes { at: length * n / 20 / PAGE_BYTES * PAGE_BYTES });
-        let cuts = [0, 1, 100, 4096, length / 2, length - length / 100, length - 4096.min(length), length - 1];
+        let flips = (0..60).map(|n| Self::Flip {
+            at: length * n / 60 + n * 37 % 1000,
+            bit: (n % 8) as u8,
+        });
+        let early = (0..24).map(|n| Self::Flip {
+            at: n * 13,
+            bit: (n % 8) as u8,
+        });
+        let zeroes = (0..20).map(|n| Self::Zeroes {
+            at: length * n / 20 / PAGE_BYTES * PAGE_BYTES,
+        });
+        let cuts = [
+            0,
+            1,
+            100,
+            4096,
+            length / 2,
+            length - length / 100,
+            length - 4096.min(length),
+            length - 1,
+        ];
         let cuts = cuts.into_iter().map(|length| Self::Cut { length });
-        let flips = flips.chain(early).filter(|flip| matches!(flip, Self::Flip { at, .. } if *at < length));
+        let flips = flips
+            .chain(early)
+            .filter(|flip| matches!(flip, Self::Flip { at, .. } if *at < length));
         flips.chain(zeroes).chain(cuts).collect()
     }
 }
@@ -110,7 +142,10 @@ impl Outcomes {
                 }
             }
             let found = store.scan(&[], None, usize::MAX)?;
-            wrong += found.iter().filter(|(key, _)| key.len() != 5 || key[0] != 6).count();
+            wrong += found
+                .iter()
+                .filter(|(key, _)| key.len() != 5 || key[0] != 6)
+                .count();
             store.check()?;
             Ok((missing.max(ROWS as usize - found.len()), wrong))
         };
@@ -138,20 +173,33 @@ pub(super) fn copy(from: &Path, to: &Path) {
     }
 }
 
-/// Runs all trials in the child. They use files that were closed once, files that the engine rewrote when it reopened
-/// them, and files that were never closed.
+/// Runs all trials in the child. They use files that were closed once, files that the engine
+/// rewrote when it reopened them, and files that were never closed.
 fn try_all(engine: EngineName, dir: &Path) -> Outcomes {
     let mut outcomes = Outcomes::default();
     let (sound, killed) = (dir.join("sound"), dir.join("killed"));
     fill(engine, &sound, &killed, ROWS);
-    for (life, sound) in [("closed", &sound), ("opened again", &sound), ("killed", &killed)] {
-        for file in fs::read_dir(sound).unwrap().map(|entry| entry.unwrap()).filter(|entry| entry.path().is_file()) {
+    for (life, sound) in [
+        ("closed", &sound),
+        ("opened again", &sound),
+        ("killed", &killed),
+    ] {
+        for file in fs::read_dir(sound)
+            .unwrap()
+            .map(|entry| entry.unwrap())
+            .filter(|entry| entry.path().is_file())
+        {
             for damage in Damage::all(file.metadata().unwrap().len()) {
-                // A store that has failed keeps its file open, so Windows may not let its folder be used again.
+                // A store that has failed keeps its file open, so Windows may not let its folder be
+                // used again.
                 let damaged = tempfile::tempdir_in(dir).unwrap();
                 copy(sound, damaged.path());
                 damage.apply(&damaged.path().join(file.file_name()));
-                println!("{life}, {:?}, {damage:?}: {:?}", file.file_name(), outcomes.read(engine, damaged.path()));
+                println!(
+                    "{life}, {:?}, {damage:?}: {:?}",
+                    file.file_name(),
+                    outcomes.read(engine, damaged.path())
+                );
             }
         }
         drop(open(engine, sound, true).unwrap());
@@ -163,7 +211,10 @@ fn try_all(engine: EngineName, dir: &Path) -> Outcomes {
 fn in_a_child(test: &str, engine: EngineName) {
     let dir = tempfile::tempdir().unwrap();
     let output = finish(&mut child(&[], test, engine, dir.path()));
-    let (said, complained) = (String::from_utf8_lossy(&output.stdout), String::from_utf8_lossy(&output.stderr));
+    let (said, complained) = (
+        String::from_utf8_lossy(&output.stdout),
+        String::from_utf8_lossy(&output.stderr),
+    );
     println!("{said}\n{complained}");
     assert!(output.status.success(), "{:?}", output.status);
     assert!(said.contains("1 passed"));

@@ -28,9 +28,16 @@ use crate::postgres::{Database, Pace, PostgresStore, Secret, Shard, Target, Watc
 
 const LONG: Duration = Duration::from_secs(3_600);
 /// It never takes over from a writer.
-const PATIENT: Pace = Pace { heartbeat: LONG, lease: LONG, takeover: LONG };
+const PATIENT: Pace = Pace {
+    heartbeat: LONG,
+    lease: LONG,
+    takeover: LONG,
+};
 /// It takes over at its first look.
-const EAGER: Pace = Pace { takeover: Duration::ZERO, ..PATIENT };
+const EAGER: Pace = Pace {
+    takeover: Duration::ZERO,
+    ..PATIENT
+};
 const SECRET: [u8; 32] = [7; 32];
 const VAULT: &[u8] = b"the vault";
 
@@ -52,16 +59,28 @@ impl Site {
     fn on(server: &Server) -> Self {
         let (port, name) = (server.port, server.new_database());
         let database = Database::create(target(port, &name), secret()).unwrap();
-        let site =
-            Self { sql: Sql::to(&target(port, &name)), port, name, homes: tempfile::tempdir().unwrap(), database };
+        let site = Self {
+            sql: Sql::to(&target(port, &name)),
+            port,
+            name,
+            homes: tempfile::tempdir().unwrap(),
+            database,
+        };
         site.add_shard(0);
         site
     }
 
     fn add_shard(&self, number: u8) {
-        assert!(self.database.add_shard(number, VAULT, b"the settings").unwrap());
+        assert!(
+            self.database
+                .add_shard(number, VAULT, b"the settings")
+                .unwrap()
+        );
         let filler = Shard::new(self.database.clone(), number, &self.home(), PATIENT).unwrap();
-        filler.seize(self.database.shards().unwrap().last().unwrap()).unwrap().unwrap();
+        filler
+            .seize(self.database.shards().unwrap().last().unwrap())
+            .unwrap()
+            .unwrap();
         filler.declare_ready().unwrap();
         filler.release();
     }
@@ -69,7 +88,10 @@ impl Site {
     /// A new, empty home.
     fn home(&self) -> PathBuf {
         static NEXT: AtomicU32 = AtomicU32::new(0);
-        let home = self.homes.path().join(NEXT.fetch_add(1, Ordering::Relaxed).to_string());
+        let home = self
+            .homes
+            .path()
+            .join(NEXT.fetch_add(1, Ordering::Relaxed).to_string());
         std::fs::create_dir(&home).unwrap();
         home
     }
@@ -85,7 +107,13 @@ impl Site {
 
     /// A new home that reaches the database at another port.
     fn node_through(&self, port: u16, pace: Pace) -> Arc<Shard> {
-        Shard::new(Database::open(target(port, &self.name), secret()).unwrap(), 0, &self.home(), pace).unwrap()
+        Shard::new(
+            Database::open(target(port, &self.name), secret()).unwrap(),
+            0,
+            &self.home(),
+            pace,
+        )
+        .unwrap()
     }
 
     /// A new home that has taken shard 0 over.
@@ -97,7 +125,12 @@ impl Site {
 
     fn waiting_for_locks(&self) -> usize {
         let waiting = "datname = current_database() AND wait_event_type = 'Lock'";
-        self.sql.run(&format!("SELECT count(*) FROM pg_stat_activity WHERE {waiting}")).parse().unwrap()
+        self.sql
+            .run(&format!(
+                "SELECT count(*) FROM pg_stat_activity WHERE {waiting}"
+            ))
+            .parse()
+            .unwrap()
     }
 
     fn position(&self) -> i64 {
@@ -106,7 +139,10 @@ impl Site {
 }
 
 fn target(port: u16, name: &str) -> Target {
-    Target::parse(&DatabaseUrl(format!("postgresql://postgres@127.0.0.1:{port}/{name}"))).unwrap()
+    Target::parse(&DatabaseUrl(format!(
+        "postgresql://postgres@127.0.0.1:{port}/{name}"
+    )))
+    .unwrap()
 }
 
 fn secret() -> Secret {
@@ -115,7 +151,9 @@ fn secret() -> Secret {
 
 /// Watches until the node writes, and returns its store.
 fn takes_over(shard: &Arc<Shard>) -> PostgresStore {
-    until("the takeover", || matches!(shard.watch().unwrap(), Watched::TakenOver(_)));
+    until("the takeover", || {
+        matches!(shard.watch().unwrap(), Watched::TakenOver(_))
+    });
     PostgresStore::new(shard.clone())
 }
 
@@ -132,9 +170,24 @@ fn until(what: &str, mut holds: impl FnMut() -> bool) {
 fn a_host_that_accepts_and_then_hangs_keeps_nobody_from_the_next() {
     let site = Site::new();
     let hanging = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
-    let hosts = format!("127.0.0.1:{},127.0.0.1:{}", hanging.local_addr().unwrap().port(), site.port);
-    let target = Target::parse(&DatabaseUrl(format!("postgresql://postgres@{hosts}/{}", site.name))).unwrap();
-    assert_eq!(Database::open(target, secret()).unwrap().shards().unwrap().len(), 1);
+    let hosts = format!(
+        "127.0.0.1:{},127.0.0.1:{}",
+        hanging.local_addr().unwrap().port(),
+        site.port
+    );
+    let target = Target::parse(&DatabaseUrl(format!(
+        "postgresql://postgres@{hosts}/{}",
+        site.name
+    )))
+    .unwrap();
+    assert_eq!(
+        Database::open(target, secret())
+            .unwrap()
+            .shards()
+            .unwrap()
+            .len(),
+        1
+    );
 }
 
 #[test]
@@ -143,18 +196,32 @@ fn a_connection_tells_when_its_host_lets_nobody_else_in() {
 
     let site = Site::new();
     let (front, port) = (TcpListener::bind("127.0.0.1:0").unwrap(), site.port);
-    let hosts = format!("127.0.0.1:{},127.0.0.1:1", front.local_addr().unwrap().port());
+    let hosts = format!(
+        "127.0.0.1:{},127.0.0.1:1",
+        front.local_addr().unwrap().port()
+    );
     let serving = front.try_clone().unwrap();
     thread::spawn(move || {
-        let ends = [serving.accept().unwrap().0, TcpStream::connect(("127.0.0.1", port)).unwrap()];
+        let ends = [
+            serving.accept().unwrap().0,
+            TcpStream::connect(("127.0.0.1", port)).unwrap(),
+        ];
         for from in 0..2 {
             let [mut from, mut to] = [from, 1 - from].map(|end| ends[end].try_clone().unwrap());
             thread::spawn(move || std::io::copy(&mut from, &mut to));
         }
     });
     let url = DatabaseUrl(format!("postgresql://postgres@{hosts}/{}", site.name));
-    tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap().block_on(async {
-        let connection = crate::postgres::Connection::open(&Target::parse(&url).unwrap()).await.unwrap();
-        tokio::time::timeout(Duration::from_secs(120), connection.hung()).await.unwrap();
-    });
+    tokio::runtime::Builder::new_current_thread()
+        .enable_all()
+        .build()
+        .unwrap()
+        .block_on(async {
+            let connection = crate::postgres::Connection::open(&Target::parse(&url).unwrap())
+                .await
+                .unwrap();
+            tokio::time::timeout(Duration::from_secs(120), connection.hung())
+                .await
+                .unwrap();
+        });
 }

@@ -1,7 +1,8 @@
 //! Tests of unclean shutdowns, with files that a kill left behind and that were then damaged.
 //!
-//! Damage at the end of sled's log looks like an earlier state. A store that lost the end of its log must be refused,
-//! and so must one of any size that lost a part of the middle. A refused store must be left as it was found.
+//! Damage at the end of sled's log looks like an earlier state. A store that lost the end of its
+//! log must be refused, and so must one of any size that lost a part of the middle. A refused store
+//! must be left as it was found.
 
 use std::{
     fs,
@@ -24,13 +25,15 @@ fn late(number: u8) -> Vec<u8> {
     vec![b'l', number]
 }
 
-/// Makes a store as a kill leaves it, with rows from before and after its last open. Also returns the running store.
+/// Makes a store as a kill leaves it, with rows from before and after its last open. Also returns
+/// the running store.
 fn killed(engine: EngineName, dir: &Path, rows: u32) -> (PathBuf, Box<dyn Store>) {
     let (live, killed) = (dir.join("live"), dir.join("killed"));
     let mut store = open(engine, &live, false).unwrap();
     for from in (0..rows).step_by(500) {
         let mut batch = Batch::new();
-        (from..from + 500).for_each(|number| batch.put(number.to_be_bytes().to_vec(), vec![7; 200]));
+        (from..from + 500)
+            .for_each(|number| batch.put(number.to_be_bytes().to_vec(), vec![7; 200]));
         store.commit(&batch).unwrap();
     }
     drop(store);
@@ -53,7 +56,12 @@ fn files(dir: &Path) -> Vec<(String, Vec<u8>)> {
         .unwrap()
         .map(|entry| entry.unwrap().path())
         .filter(|path| path.is_file())
-        .map(|path| (path.file_name().unwrap().to_string_lossy().into_owned(), fs::read(path).unwrap()))
+        .map(|path| {
+            (
+                path.file_name().unwrap().to_string_lossy().into_owned(),
+                fs::read(path).unwrap(),
+            )
+        })
         .collect();
     files.sort();
     files
@@ -64,7 +72,9 @@ fn loss(engine: EngineName, dir: &Path) -> Option<StoreFault> {
     let read = || -> Result<bool, StoreFault> {
         let store = open(engine, dir, true)?;
         store.check()?;
-        (0..LATE).try_fold(true, |all, number| Ok(all && store.get(&late(number))? == Some(vec![number; 300])))
+        (0..LATE).try_fold(true, |all, number| {
+            Ok(all && store.get(&late(number))? == Some(vec![number; 300]))
+        })
     };
     match read() {
         Ok(all) => {
@@ -89,7 +99,10 @@ fn what_a_kill_leaves_is_whole() {
 fn a_snapshot_that_a_kill_cut_off_is_no_damage() {
     let dir = tempfile::tempdir().unwrap();
     let (killed, _live) = killed(EngineName::Sled, dir.path(), 500);
-    let (_, snapshot) = files(&killed).into_iter().find(|(name, _)| name.starts_with("snap.")).unwrap();
+    let (_, snapshot) = files(&killed)
+        .into_iter()
+        .find(|(name, _)| name.starts_with("snap."))
+        .unwrap();
     for length in [0, 7, 16, snapshot.len() / 2, snapshot.len() - 1] {
         let left = dir.path().join("left");
         copy(&killed, &left);
@@ -102,13 +115,25 @@ fn a_snapshot_that_a_kill_cut_off_is_no_damage() {
 }
 
 fn snapshot_of(dir: &Path) -> PathBuf {
-    let mut paths = fs::read_dir(dir).unwrap().map(|entry| entry.unwrap().path());
-    paths.find(|path| path.file_name().unwrap().to_string_lossy().starts_with("snap.")).unwrap()
+    let mut paths = fs::read_dir(dir)
+        .unwrap()
+        .map(|entry| entry.unwrap().path());
+    paths
+        .find(|path| {
+            path.file_name()
+                .unwrap()
+                .to_string_lossy()
+                .starts_with("snap.")
+        })
+        .unwrap()
 }
 
 /// Makes the files too large to be kept in memory, and to be verified at each open.
 fn enlarge(dir: &Path) {
-    fs::File::create(dir.join("ballast")).unwrap().set_len(KEPT_MAX_BYTES).unwrap();
+    fs::File::create(dir.join("ballast"))
+        .unwrap()
+        .set_len(KEPT_MAX_BYTES)
+        .unwrap();
 }
 
 #[test]
@@ -122,7 +147,12 @@ fn an_unreadable_snapshot_is_dropped_where_nothing_is_lost() {
     for sound in [killed, ended] {
         let whole = fs::read(snapshot_of(&sound)).unwrap();
         let flipped = [&[!whole[0]], &whole[1..]].concat();
-        for (left, is_large) in [(&[][..], false), (&[0; 12], false), (&flipped, false), (&[], true)] {
+        for (left, is_large) in [
+            (&[][..], false),
+            (&[0; 12], false),
+            (&flipped, false),
+            (&[], true),
+        ] {
             let damaged = dir.path().join("damaged");
             copy(&sound, &damaged);
             fs::write(snapshot_of(&damaged), left).unwrap();
@@ -130,7 +160,12 @@ fn an_unreadable_snapshot_is_dropped_where_nothing_is_lost() {
                 enlarge(&damaged);
             }
             for _ in 0..2 {
-                assert_eq!(loss(EngineName::Sled, &damaged), None, "{} bytes, large: {is_large}", left.len());
+                assert_eq!(
+                    loss(EngineName::Sled, &damaged),
+                    None,
+                    "{} bytes, large: {is_large}",
+                    left.len()
+                );
             }
             assert!(!damaged.join("trial").exists());
             fs::remove_dir_all(&damaged).unwrap();
@@ -142,11 +177,21 @@ fn an_unreadable_snapshot_is_dropped_where_nothing_is_lost() {
 fn an_unreadable_snapshot_stays_where_something_is_lost_or_nothing_can_be_proved() {
     let dir = tempfile::tempdir().unwrap();
     let (killed, _live) = killed(EngineName::Sled, dir.path(), 500);
-    let cut: fn(&Path) = |dir| Damage::Cut { length: written(&dir.join("db")) - 2_000 }.apply(&dir.join("db"));
+    let cut: fn(&Path) = |dir| {
+        Damage::Cut {
+            length: written(&dir.join("db")) - 2_000,
+        }
+        .apply(&dir.join("db"))
+    };
     let uncounted: fn(&Path) = |dir| fs::write(dir.join("commits"), [7; 32]).unwrap();
     // The commit count is right, so only the checksum reveals the loss.
     let row_gone: fn(&Path) = |dir| {
-        let db = ::sled::Config::new().path(dir).mode(::sled::Mode::LowSpace).flush_every_ms(None).open().unwrap();
+        let db = ::sled::Config::new()
+            .path(dir)
+            .mode(::sled::Mode::LowSpace)
+            .flush_every_ms(None)
+            .open()
+            .unwrap();
         db.remove(7_u32.to_be_bytes()).unwrap().unwrap();
         db.flush().unwrap();
     };
@@ -161,8 +206,16 @@ fn an_unreadable_snapshot_stays_where_something_is_lost_or_nothing_can_be_proved
             }
             let before = files(&damaged);
             let fault = open(EngineName::Sled, &damaged, true).err();
-            assert!(matches!(fault, Some(StoreFault::Damaged { .. })), "{}: {fault:?}", damaged.display());
-            assert!(files(&damaged) == before && !damaged.join("trial").exists(), "{}", damaged.display());
+            assert!(
+                matches!(fault, Some(StoreFault::Damaged { .. })),
+                "{}: {fault:?}",
+                damaged.display()
+            );
+            assert!(
+                files(&damaged) == before && !damaged.join("trial").exists(),
+                "{}",
+                damaged.display()
+            );
         }
     }
 }
@@ -178,7 +231,10 @@ fn a_log_whose_segments_were_used_again_needs_no_snapshot() {
             store.commit(&batch).unwrap();
         }
     }
-    assert!(fs::metadata(dir.path().join("db")).unwrap().len() < 300 * 60_000, "no segment was used again");
+    assert!(
+        fs::metadata(dir.path().join("db")).unwrap().len() < 300 * 60_000,
+        "no segment was used again"
+    );
     fs::write(snapshot_of(dir.path()), "").unwrap();
     assert_eq!(loss(EngineName::Sled, dir.path()), None);
 }
@@ -188,17 +244,28 @@ fn a_log_that_lost_its_end_after_a_kill_is_damaged_and_stays_as_it_was() {
     let dir = tempfile::tempdir().unwrap();
     let (killed, _live) = killed(EngineName::Sled, dir.path(), 500);
     let length = written(&killed.join("db"));
-    let flips = (1..30).map(|back| Damage::Flip { at: length - back * 150, bit: (back % 8) as u8 });
-    let cuts = (1..10).map(|back| Damage::Cut { length: length - back * 400 });
+    let flips = (1..30).map(|back| Damage::Flip {
+        at: length - back * 150,
+        bit: (back % 8) as u8,
+    });
+    let cuts = (1..10).map(|back| Damage::Cut {
+        length: length - back * 400,
+    });
     for damage in flips.chain(cuts) {
         let damaged = dir.path().join("damaged");
         copy(&killed, &damaged);
         damage.apply(&damaged.join("db"));
         let before = files(&damaged);
         let fault = loss(EngineName::Sled, &damaged);
-        assert!(matches!(fault, Some(StoreFault::Damaged { .. })), "{damage:?}: {fault:?}");
+        assert!(
+            matches!(fault, Some(StoreFault::Damaged { .. })),
+            "{damage:?}: {fault:?}"
+        );
         let after = files(&damaged);
-        assert!(before.iter().all(|file| after.contains(file)), "{damage:?} changed what was refused");
+        assert!(
+            before.iter().all(|file| after.contains(file)),
+            "{damage:?} changed what was refused"
+        );
         fs::remove_dir_all(&damaged).unwrap();
     }
 }
@@ -213,9 +280,16 @@ fn a_store_that_is_behind_its_count_is_damaged_and_one_ahead_is_not() {
         let ahead = dir.path().join("ahead");
         copy(&dir.path().join("live"), &ahead);
         fs::copy(&older, ahead.join("commits")).unwrap();
-        assert_eq!(loss(engine, &ahead), None, "{engine}: a power cut leaves the count behind");
+        assert_eq!(
+            loss(engine, &ahead),
+            None,
+            "{engine}: a power cut leaves the count behind"
+        );
         fs::copy(&newer, &older).unwrap();
-        assert!(matches!(loss(engine, &killed), Some(StoreFault::Damaged { .. })), "{engine}");
+        assert!(
+            matches!(loss(engine, &killed), Some(StoreFault::Damaged { .. })),
+            "{engine}"
+        );
     }
 }
 
@@ -230,7 +304,8 @@ fn a_second_process_that_finds_the_store_in_use_changes_nothing_of_it() {
             let dir = dir.clone();
             std::thread::spawn(move || open(engine, &dir, true).err())
         };
-        // A snapshot that the first process may still be writing must stay. This is sled's name for one.
+        // A snapshot that the first process may still be writing must stay. This is sled's name for
+        // one.
         let unfinished = dir.join("snap.0FFFFFFFFFFFFFFF.generating");
         fs::write(&unfinished, "half").unwrap();
         // By then the second process has read the files, and waits for the engine's lock.
@@ -238,15 +313,30 @@ fn a_second_process_that_finds_the_store_in_use_changes_nothing_of_it() {
         for number in 0..LATE {
             store.commit(&put(&late(number), &[number; 300])).unwrap();
         }
-        assert!(second.join().unwrap().is_some(), "{engine:?}: two have it open");
+        assert!(
+            second.join().unwrap().is_some(),
+            "{engine:?}: two have it open"
+        );
         store.commit(&put(b"last", b"2")).unwrap();
-        assert!(unfinished.exists(), "{engine:?}: it was taken away from under another");
+        assert!(
+            unfinished.exists(),
+            "{engine:?}: it was taken away from under another"
+        );
         drop(store);
-        let store = open(engine, &dir, true).unwrap_or_else(|fault| panic!("{engine:?}: {fault:?}"));
+        let store =
+            open(engine, &dir, true).unwrap_or_else(|fault| panic!("{engine:?}: {fault:?}"));
         for number in 0..LATE {
-            assert_eq!(store.get(&late(number)).unwrap().as_deref(), Some(&[number; 300][..]), "{engine:?}");
+            assert_eq!(
+                store.get(&late(number)).unwrap().as_deref(),
+                Some(&[number; 300][..]),
+                "{engine:?}"
+            );
         }
-        assert_eq!(store.get(b"last").unwrap().as_deref(), Some(&b"2"[..]), "{engine:?}");
+        assert_eq!(
+            store.get(b"last").unwrap().as_deref(),
+            Some(&b"2"[..]),
+            "{engine:?}"
+        );
     }
 }
 
@@ -291,13 +381,25 @@ fn a_row_that_is_not_the_latest_is_damage() {
         let mut store = open(EngineName::Sled, dir.path(), false).unwrap();
         store.commit(&put(b"granted", &vec![1; length])).unwrap();
         drop(store);
-        let below = || ::sled::Config::new().path(dir.path()).mode(::sled::Mode::LowSpace).open().unwrap();
-        let older: Vec<_> = below().iter().map(Result::unwrap).filter(|(key, _)| key.len() > 1).collect();
+        let below = || {
+            ::sled::Config::new()
+                .path(dir.path())
+                .mode(::sled::Mode::LowSpace)
+                .open()
+                .unwrap()
+        };
+        let older: Vec<_> = below()
+            .iter()
+            .map(Result::unwrap)
+            .filter(|(key, _)| key.len() > 1)
+            .collect();
         let mut store = open(EngineName::Sled, dir.path(), true).unwrap();
         store.commit(&put(b"granted", &vec![2; length])).unwrap();
         drop(store);
         let db = below();
-        older.into_iter().for_each(|(key, stored)| drop(db.insert(key, stored).unwrap()));
+        older
+            .into_iter()
+            .for_each(|(key, stored)| drop(db.insert(key, stored).unwrap()));
         drop(db);
         let fault = open(EngineName::Sled, dir.path(), true).err();
         let detail = "rows are missing, or are not the latest".to_owned();

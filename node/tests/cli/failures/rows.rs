@@ -33,11 +33,22 @@ fn row(
     what: &'static str,
     attempt: &'static str,
 ) -> Row {
-    Row { run, stdin: Vec::new(), setting, exit, code, what, attempt }
+    Row {
+        run,
+        stdin: Vec::new(),
+        setting,
+        exit,
+        code,
+        what,
+        attempt,
+    }
 }
 
 fn with_stdin(stdin: &[u8], row: Row) -> Row {
-    Row { stdin: stdin.to_vec(), ..row }
+    Row {
+        stdin: stdin.to_vec(),
+        ..row
+    }
 }
 
 fn engine(refusal: Refusal) -> Failure {
@@ -53,10 +64,38 @@ const MORNING: u64 = 1_795_511_400_000;
 
 pub fn usage_rows() -> Vec<Row> {
     vec![
-        row("frobnicate", Alone, 2, "usage", "There’s no \"frobnicate\" command.", "allod --help"),
-        row("stauts", Alone, 2, "usage", "There’s no \"stauts\" command. Did you mean status?", "allod --help"),
-        row("get", Alone, 2, "usage", "allod get needs a path.", "allod get contact/me/phone"),
-        row("access", Alone, 2, "usage", "allod access needs a path or a name.", "allod access contact/me/phone"),
+        row(
+            "frobnicate",
+            Alone,
+            2,
+            "usage",
+            "There’s no \"frobnicate\" command.",
+            "allod --help",
+        ),
+        row(
+            "stauts",
+            Alone,
+            2,
+            "usage",
+            "There’s no \"stauts\" command. Did you mean status?",
+            "allod --help",
+        ),
+        row(
+            "get",
+            Alone,
+            2,
+            "usage",
+            "allod get needs a path.",
+            "allod get contact/me/phone",
+        ),
+        row(
+            "access",
+            Alone,
+            2,
+            "usage",
+            "allod access needs a path or a name.",
+            "allod access contact/me/phone",
+        ),
         row(
             "grant '' contact/me/city --purpose delivery --yes",
             Alone,
@@ -73,9 +112,30 @@ pub fn usage_rows() -> Vec<Row> {
             "\"--fromm\" isn’t expected here. Did you mean --from?",
             "allod get --help",
         ),
-        row("status extra", Alone, 2, "usage", "\"extra\" isn’t expected here.", "allod status --help"),
-        row("list --limit 0", Alone, 2, "usage", "\"0\" can’t be used with --limit <N>.", "allod list --help"),
-        row("list --limit", Alone, 2, "usage", "--limit <N> needs a value.", "allod list --help"),
+        row(
+            "status extra",
+            Alone,
+            2,
+            "usage",
+            "\"extra\" isn’t expected here.",
+            "allod status --help",
+        ),
+        row(
+            "list --limit 0",
+            Alone,
+            2,
+            "usage",
+            "\"0\" can’t be used with --limit <N>.",
+            "allod list --help",
+        ),
+        row(
+            "list --limit",
+            Alone,
+            2,
+            "usage",
+            "--limit <N> needs a value.",
+            "allod list --help",
+        ),
         row(
             "status --lang de",
             Alone,
@@ -221,7 +281,11 @@ pub fn usage_rows() -> Vec<Row> {
             Alone,
             2,
             "usage",
-            format!("\"nothing\" isn’t an event. The events are: {}.", allod_messages::events().join(", ")).leak(),
+            format!(
+                "\"nothing\" isn’t an event. The events are: {}.",
+                allod_messages::events().join(", ")
+            )
+            .leak(),
             "--until with one of these",
         ),
         row(
@@ -248,18 +312,67 @@ pub fn usage_rows() -> Vec<Row> {
             "\"tcsh\" can’t be used with <SHELL>. Choose from: bash, elvish, fish, powershell, zsh.",
             "allod completions --help",
         ),
-        row("man frobnicate", Alone, 2, "usage", "There’s no \"frobnicate\" command.", "allod --help"),
+        row(
+            "man frobnicate",
+            Alone,
+            2,
+            "usage",
+            "There’s no \"frobnicate\" command.",
+            "allod --help",
+        ),
     ]
 }
 
 pub fn lonely_rows() -> Vec<Row> {
     vec![
-        row("status", Alone, 3, "not_running", "Allod isn’t running for HOME.", "allod start"),
-        row("get contact/me/email", Alone, 3, "not_running", "Allod isn’t running for HOME.", "allod start"),
-        row("log --follow", Alone, 3, "not_running", "Allod isn’t running for HOME.", "allod start"),
-        row("watch", Alone, 3, "not_running", "Allod isn’t running for HOME.", "allod start"),
-        row("stop", Alone, 3, "not_running", "Allod isn’t running for HOME.", "allod start"),
-        row("export --to out.json", Alone, 3, "not_running", "Allod isn’t running for HOME.", "allod start"),
+        row(
+            "status",
+            Alone,
+            3,
+            "not_running",
+            "Allod isn’t running for HOME.",
+            "allod start",
+        ),
+        row(
+            "get contact/me/email",
+            Alone,
+            3,
+            "not_running",
+            "Allod isn’t running for HOME.",
+            "allod start",
+        ),
+        row(
+            "log --follow",
+            Alone,
+            3,
+            "not_running",
+            "Allod isn’t running for HOME.",
+            "allod start",
+        ),
+        row(
+            "watch",
+            Alone,
+            3,
+            "not_running",
+            "Allod isn’t running for HOME.",
+            "allod start",
+        ),
+        row(
+            "stop",
+            Alone,
+            3,
+            "not_running",
+            "Allod isn’t running for HOME.",
+            "allod start",
+        ),
+        row(
+            "export --to out.json",
+            Alone,
+            3,
+            "not_running",
+            "Allod isn’t running for HOME.",
+            "allod start",
+        ),
         row(
             "export --format zip",
             Alone,
@@ -268,10 +381,38 @@ pub fn lonely_rows() -> Vec<Row> {
             "A ZIP file can’t be shown on screen.",
             "allod export --to all.zip",
         ),
-        row("revoke g-1", Alone, 3, "not_running", "Allod isn’t running for HOME.", "allod start"),
-        row("revoke acme", Alone, 3, "not_running", "Allod isn’t running for HOME.", "allod start"),
-        row("forget acme", Alone, 3, "not_running", "Allod isn’t running for HOME.", "allod start"),
-        row("invite", Alone, 3, "not_running", "Allod isn’t running for HOME.", "allod start"),
+        row(
+            "revoke g-1",
+            Alone,
+            3,
+            "not_running",
+            "Allod isn’t running for HOME.",
+            "allod start",
+        ),
+        row(
+            "revoke acme",
+            Alone,
+            3,
+            "not_running",
+            "Allod isn’t running for HOME.",
+            "allod start",
+        ),
+        row(
+            "forget acme",
+            Alone,
+            3,
+            "not_running",
+            "Allod isn’t running for HOME.",
+            "allod start",
+        ),
+        row(
+            "invite",
+            Alone,
+            3,
+            "not_running",
+            "Allod isn’t running for HOME.",
+            "allod start",
+        ),
         row(
             "accept ALLOD:AAAA",
             Alone,
@@ -336,7 +477,14 @@ pub fn lonely_rows() -> Vec<Row> {
             "The file missing.jpg doesn’t exist.",
             "another path",
         ),
-        row("import missing.vcf", Alone, 4, "not_found", "The file missing.vcf doesn’t exist.", "another path"),
+        row(
+            "import missing.vcf",
+            Alone,
+            4,
+            "not_found",
+            "The file missing.vcf doesn’t exist.",
+            "another path",
+        ),
         row(
             "set contact/me/note=@.",
             Alone,
@@ -392,7 +540,12 @@ pub fn lonely_rows() -> Vec<Row> {
 }
 
 pub fn refused_rows() -> Vec<Row> {
-    let no_peer = || engine(Refusal::NoPeer { name: "acme".into(), nearest: String::new() });
+    let no_peer = || {
+        engine(Refusal::NoPeer {
+            name: "acme".into(),
+            nearest: String::new(),
+        })
+    };
     let get = "/v1/fields?path=contact%2Fme%2Femail&from=ana";
     let read = "get contact/me/email --from ana";
     let path = || "contact/me/email".to_owned();
@@ -419,7 +572,9 @@ pub fn refused_rows() -> Vec<Row> {
             Fresh(
                 "GET",
                 "/v1/fields?path=contact%2Fme%2Femail",
-                engine(Refusal::NoRecord { record: "contact/me".into() }),
+                engine(Refusal::NoRecord {
+                    record: "contact/me".into(),
+                }),
             ),
             4,
             "not_found",
@@ -444,7 +599,14 @@ pub fn refused_rows() -> Vec<Row> {
         ),
         row(
             "grant a contact/me/city --purpose delivery",
-            Refused("GET", "/v1/peers/a", engine(Refusal::NoPeer { name: "a".into(), nearest: "A".into() })),
+            Refused(
+                "GET",
+                "/v1/peers/a",
+                engine(Refusal::NoPeer {
+                    name: "a".into(),
+                    nearest: "A".into(),
+                }),
+            ),
             4,
             "not_found",
             "You’re not connected with anyone called \"a\". Did you mean A?",
@@ -484,7 +646,11 @@ pub fn refused_rows() -> Vec<Row> {
         ),
         row(
             "grants show g-1",
-            Fresh("GET", "/v1/grants/g-1", engine(Refusal::NoSuchGrant { id: "g-1".into() })),
+            Fresh(
+                "GET",
+                "/v1/grants/g-1",
+                engine(Refusal::NoSuchGrant { id: "g-1".into() }),
+            ),
             4,
             "not_found",
             "There’s no loan with the id g-1.",
@@ -492,7 +658,11 @@ pub fn refused_rows() -> Vec<Row> {
         ),
         row(
             "revoke g-1",
-            Fresh("POST", "/v1/grants/g-1/revoke", engine(Refusal::NoSuchGrant { id: "g-1".into() })),
+            Fresh(
+                "POST",
+                "/v1/grants/g-1/revoke",
+                engine(Refusal::NoSuchGrant { id: "g-1".into() }),
+            ),
             4,
             "not_found",
             "There’s no loan with the id g-1.",
@@ -500,7 +670,11 @@ pub fn refused_rows() -> Vec<Row> {
         ),
         row(
             "decline a-1",
-            Fresh("POST", "/v1/asks/a-1/decline", engine(Refusal::NoSuchAsk { id: "a-1".into() })),
+            Fresh(
+                "POST",
+                "/v1/asks/a-1/decline",
+                engine(Refusal::NoSuchAsk { id: "a-1".into() }),
+            ),
             4,
             "not_found",
             "There’s no request for details with the id a-1.",
@@ -511,7 +685,10 @@ pub fn refused_rows() -> Vec<Row> {
             Refused(
                 "POST",
                 "/v1/grants/g-7/revoke",
-                engine(Refusal::Ambiguous { beginning: "g-7".into(), fits: "g-7f1, g-7a0".into() }),
+                engine(Refusal::Ambiguous {
+                    beginning: "g-7".into(),
+                    fits: "g-7f1, g-7a0".into(),
+                }),
             ),
             2,
             "usage",
@@ -520,7 +697,14 @@ pub fn refused_rows() -> Vec<Row> {
         ),
         row(
             read,
-            Refused("GET", get, engine(Refusal::NoGrantFrom { peer: ana(), path: path() })),
+            Refused(
+                "GET",
+                get,
+                engine(Refusal::NoGrantFrom {
+                    peer: ana(),
+                    path: path(),
+                }),
+            ),
             5,
             "no_grant",
             "ana isn’t lending you contact/me/email.",
@@ -528,7 +712,15 @@ pub fn refused_rows() -> Vec<Row> {
         ),
         row(
             read,
-            Refused("GET", get, engine(Refusal::TakenBack { peer: ana(), path: path(), at: at(MORNING) })),
+            Refused(
+                "GET",
+                get,
+                engine(Refusal::TakenBack {
+                    peer: ana(),
+                    path: path(),
+                    at: at(MORNING),
+                }),
+            ),
             5,
             "revoked",
             "ana took back contact/me/email on 2026-11-24 09:10 UTC.",
@@ -536,7 +728,15 @@ pub fn refused_rows() -> Vec<Row> {
         ),
         row(
             read,
-            Refused("GET", get, engine(Refusal::GrantExpired { peer: ana(), path: path(), at: at(MORNING) })),
+            Refused(
+                "GET",
+                get,
+                engine(Refusal::GrantExpired {
+                    peer: ana(),
+                    path: path(),
+                    at: at(MORNING),
+                }),
+            ),
             5,
             "expired",
             "ana lent you contact/me/email until 2026-11-24 09:10 UTC. That loan has ended.",
@@ -547,7 +747,11 @@ pub fn refused_rows() -> Vec<Row> {
             Refused(
                 "GET",
                 get,
-                engine(Refusal::LeaseOver { peer: ana(), heard: at(MORNING), ended: at(MORNING + 3_600_000) }),
+                engine(Refusal::LeaseOver {
+                    peer: ana(),
+                    heard: at(MORNING),
+                    ended: at(MORNING + 3_600_000),
+                }),
             ),
             5,
             "lease_over",
@@ -556,7 +760,14 @@ pub fn refused_rows() -> Vec<Row> {
         ),
         row(
             read,
-            Refused("GET", get, engine(Refusal::NotArrived { peer: ana(), path: path() })),
+            Refused(
+                "GET",
+                get,
+                engine(Refusal::NotArrived {
+                    peer: ana(),
+                    path: path(),
+                }),
+            ),
             4,
             "not_found",
             "No value for contact/me/email has arrived from ana yet.",
@@ -572,7 +783,15 @@ pub fn refused_rows() -> Vec<Row> {
         ),
         row(
             read,
-            Refused("GET", get, engine(Refusal::TooManyReads { peer: ana(), path: path(), most: 60 })),
+            Refused(
+                "GET",
+                get,
+                engine(Refusal::TooManyReads {
+                    peer: ana(),
+                    path: path(),
+                    most: 60,
+                }),
+            ),
             5,
             "declined",
             "You’ve read contact/me/email from ana 60 times in an hour. That’s the limit.",
@@ -612,7 +831,14 @@ pub fn refused_rows() -> Vec<Row> {
         ),
         row(
             "set contact/me/city=Paris",
-            Refused("POST", "/v1/set", NodeRefusal::OutcomeUnknown { cause: "full".to_owned() }.into()),
+            Refused(
+                "POST",
+                "/v1/set",
+                NodeRefusal::OutcomeUnknown {
+                    cause: "full".to_owned(),
+                }
+                .into(),
+            ),
             1,
             "failed",
             "The disk is full, and Allod is stopping. It doesn’t know whether this change was saved.",
@@ -623,7 +849,10 @@ pub fn refused_rows() -> Vec<Row> {
             Fresh(
                 "POST",
                 "/v1/set",
-                engine(Refusal::BadValue { path: "contact/me/age".into(), expected: "integer".into() }),
+                engine(Refusal::BadValue {
+                    path: "contact/me/age".into(),
+                    expected: "integer".into(),
+                }),
             ),
             1,
             "invalid",
@@ -632,7 +861,13 @@ pub fn refused_rows() -> Vec<Row> {
         ),
         row(
             "accept https:example --yes",
-            Fresh("POST", "/v1/accept", engine(Refusal::NotAnInvitation { begins: "https:exampl".into() })),
+            Fresh(
+                "POST",
+                "/v1/accept",
+                engine(Refusal::NotAnInvitation {
+                    begins: "https:exampl".into(),
+                }),
+            ),
             1,
             "invalid",
             "This isn’t an invitation. It starts with \"https:exampl\", but invitations start with \"ALLOD:\".",
@@ -648,7 +883,11 @@ pub fn refused_rows() -> Vec<Row> {
         ),
         row(
             "accept ALLOD:AAAA --yes",
-            Refused("POST", "/v1/accept", engine(Refusal::ConnectedAlready { peer: "ana".into() })),
+            Refused(
+                "POST",
+                "/v1/accept",
+                engine(Refusal::ConnectedAlready { peer: "ana".into() }),
+            ),
             1,
             "already_exists",
             "You’re already connected with ana.",
@@ -664,7 +903,11 @@ pub fn refused_rows() -> Vec<Row> {
         ),
         row(
             "accept ALLOD:AAAA --yes",
-            Refused("POST", "/v1/accept", engine(Refusal::InvitationExpired { seconds: 40 })),
+            Refused(
+                "POST",
+                "/v1/accept",
+                engine(Refusal::InvitationExpired { seconds: 40 }),
+            ),
             5,
             "expired",
             "This invitation expired 40 seconds ago.",
@@ -680,7 +923,11 @@ pub fn refused_rows() -> Vec<Row> {
         ),
         row(
             "peers rename acme ana",
-            Refused("POST", "/v1/peers/acme/rename", engine(Refusal::PetnameTaken { name: "ana".into() })),
+            Refused(
+                "POST",
+                "/v1/peers/acme/rename",
+                engine(Refusal::PetnameTaken { name: "ana".into() }),
+            ),
             1,
             "already_exists",
             "You’re already using the name \"ana\" for someone else.",
@@ -696,7 +943,14 @@ pub fn refused_rows() -> Vec<Row> {
         ),
         row(
             "mail add ana@hotmail.fr --yes",
-            Fresh("POST", "/v1/mail/servers", NodeRefusal::MailNeedsOauth { mailbox: "ana@hotmail.fr".into() }.into()),
+            Fresh(
+                "POST",
+                "/v1/mail/servers",
+                NodeRefusal::MailNeedsOauth {
+                    mailbox: "ana@hotmail.fr".into(),
+                }
+                .into(),
+            ),
             5,
             "needs_oauth",
             "The provider for ana@hotmail.fr doesn’t accept passwords from apps, only its own sign-in (OAuth), which \
@@ -706,7 +960,14 @@ pub fn refused_rows() -> Vec<Row> {
         ),
         row(
             "mail remove ana@post.example",
-            Fresh("POST", "/v1/mail/remove", NodeRefusal::NoMailbox { mailbox: "ana@post.example".into() }.into()),
+            Fresh(
+                "POST",
+                "/v1/mail/remove",
+                NodeRefusal::NoMailbox {
+                    mailbox: "ana@post.example".into(),
+                }
+                .into(),
+            ),
             4,
             "not_found",
             "Allod isn’t reading the mailbox ana@post.example.",

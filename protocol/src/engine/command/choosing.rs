@@ -28,25 +28,38 @@ impl Means for Live {
         self.pairings.invite_seller(tx, awaited, at)
     }
 
-    fn lend_to(&mut self, tx: &mut Tx<'_>, peer: &Relationship, terms: Terms) -> StepResult<GrantId> {
+    fn lend_to(
+        &mut self,
+        tx: &mut Tx<'_>,
+        peer: &Relationship,
+        terms: Terms,
+    ) -> StepResult<GrantId> {
         Ok(self.lend(tx, peer, terms)?.0.shown)
     }
 }
 
 impl Live {
-    pub(super) fn choose(&mut self, tx: &mut Tx<'_>, ticket: Ticket, choice: ChooseOffer) -> StepResult<()> {
+    pub(super) fn choose(
+        &mut self,
+        tx: &mut Tx<'_>,
+        ticket: Ticket,
+        choice: ChooseOffer,
+    ) -> StepResult<()> {
         let (seller, is_lent) = wishes::choose(tx, self, choice)?;
         let mut telling = Vec::new();
         if let Some(id) = seller {
             let peer = Relationship::load(tx, id)?;
             telling.push(self.telling_newest(tx, &peer)?);
         }
-        self.waits.tell(tx, ticket, ChooseOffer::output(is_lent), telling);
+        self.waits
+            .tell(tx, ticket, ChooseOffer::output(is_lent), telling);
         Ok(())
     }
 
     pub(super) fn take_choice(&mut self, tx: &mut Tx<'_>, post: &[u8]) -> StepResult<ChoiceIs> {
-        let Some(invitation) = offers::open_choice(tx, post)? else { return Ok(ChoiceIs::Refused) };
+        let Some(invitation) = offers::open_choice(tx, post)? else {
+            return Ok(ChoiceIs::Refused);
+        };
         let (id, scanned) = match self.pairings.accept_choice(tx, &invitation)? {
             Ok(begun) => begun,
             Err(verdict) => return Ok(verdict),
@@ -58,7 +71,11 @@ impl Live {
     }
 
     /// Opens a session with a person who chose us, in which they confirm. No person of ours will.
-    pub(in crate::engine) fn greet_chooser(&mut self, tx: &mut Tx<'_>, id: InvitationId) -> StepResult<()> {
+    pub(in crate::engine) fn greet_chooser(
+        &mut self,
+        tx: &mut Tx<'_>,
+        id: InvitationId,
+    ) -> StepResult<()> {
         if let Some((peer, link)) = self.pairings.chooser(id) {
             self.hello(tx, &Relationship::load(tx, peer)?, link)?;
         }
@@ -66,9 +83,15 @@ impl Live {
     }
 
     /// Cancels the invitation of a choice, and a pairing that it began and that is not finished.
-    pub(in crate::engine) fn uninvite(&mut self, tx: &mut Tx<'_>, id: InvitationId) -> StepResult<()> {
+    pub(in crate::engine) fn uninvite(
+        &mut self,
+        tx: &mut Tx<'_>,
+        id: InvitationId,
+    ) -> StepResult<()> {
         match self.pairings.differs(tx, id) {
-            Ok(Some((link, request))) if self.links.contains(&link) => self.decline_pairing(tx, link, &request),
+            Ok(Some((link, request))) if self.links.contains(&link) => {
+                self.decline_pairing(tx, link, &request)
+            }
             Ok(_) | Err(StepError::Refused(_)) => {}
             Err(stop) => return Err(stop),
         }

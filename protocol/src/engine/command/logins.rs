@@ -1,7 +1,8 @@
 //! The one way by which an employee's command enters the engine.
 //!
-//! The page decides which routes a role may use. This decides by what a command does, so a new route or command needs
-//! no code of its own: only an owner changes a customer's labels, and every change by a login is audited.
+//! The page decides which routes a role may use. This decides by what a command does, so a new
+//! route or command needs no code of its own: only an owner changes a customer's labels, and every
+//! change by a login is audited.
 
 use std::collections::BTreeSet;
 
@@ -27,8 +28,9 @@ impl Live {
     /// Runs the command of a login that has this role.
     ///
     /// # Errors
-    /// [`Refusal::OwnerLabels`] if anybody but an owner would change a customer's name, account or number. Records and
-    /// programs find a customer by these, so whoever sets one can pass a friend off as somebody else.
+    /// [`Refusal::OwnerLabels`] if anybody but an owner would change a customer's name, account or
+    /// number. Records and programs find a customer by these, so whoever sets one can pass a friend
+    /// off as somebody else.
     pub(super) fn command_of_login(
         &mut self,
         tx: &mut Tx<'_>,
@@ -39,11 +41,15 @@ impl Live {
         if role != Role::Owner && promises_label(&command) {
             return Err(Refusal::OwnerLabels {}.into());
         }
-        if let AnyCommand::Get { paths, from: None, .. } = &command {
+        if let AnyCommand::Get {
+            paths, from: None, ..
+        } = &command
+        {
             note_own_records(tx, paths)?;
         }
         // Saying that the words differ removes a pairing together with its labels.
-        let may_change_labels = role == Role::Owner || matches!(command, AnyCommand::Confirm { .. });
+        let may_change_labels =
+            role == Role::Owner || matches!(command, AnyCommand::Confirm { .. });
         let deed = deed_of(&command);
         let subject = subject_of(tx, &command);
         let written_before = tx.written();
@@ -64,14 +70,17 @@ impl Live {
 /// Whether the command names a label that a customer gets later, in a step that no login gives.
 fn promises_label(command: &AnyCommand) -> bool {
     match command {
-        AnyCommand::Invite { account, customer, .. } => account.is_some() || customer.is_some(),
+        AnyCommand::Invite {
+            account, customer, ..
+        } => account.is_some() || customer.is_some(),
         AnyCommand::Accept { petname, .. } => petname.is_some(),
         _ => false,
     }
 }
 
 fn has_changed_labels(tx: &Tx<'_>) -> bool {
-    tx.written_keys().any(|(key, _)| Table::of(key.as_bytes()) == Some(Table::Chosen))
+    tx.written_keys()
+        .any(|(key, _)| Table::of(key.as_bytes()) == Some(Table::Chosen))
 }
 
 /// What the audit calls the changes of this command, unless the command notes a deed of its own.
@@ -82,27 +91,34 @@ fn deed_of(command: &AnyCommand) -> Option<Deed> {
         AnyCommand::Give { .. } => Some(Deed::Gave),
         AnyCommand::Rename { .. } => Some(Deed::Renamed),
         AnyCommand::Ask { .. } => Some(Deed::Asked),
-        AnyCommand::Invite { .. } | AnyCommand::Accept { .. } | AnyCommand::Confirm { .. } => Some(Deed::Connected),
+        AnyCommand::Invite { .. } | AnyCommand::Accept { .. } | AnyCommand::Confirm { .. } => {
+            Some(Deed::Connected)
+        }
         AnyCommand::Forget { .. } => Some(Deed::Disconnected),
         _ => Some(Deed::Changed),
     }
 }
 
-/// What the line of this command's changes names: the record that it gives, such as `invoice/2027-14`, or its
-/// operation.
+/// What the line of this command's changes names: the record that it gives, such as
+/// `invoice/2027-14`, or its operation.
 fn subject_of(tx: &Tx<'_>, command: &AnyCommand) -> Option<String> {
     match command {
         AnyCommand::Give { items, .. } => items.first().map(|item| item.path.record.to_string()),
-        _ if deed_of(command) == Some(Deed::Changed) => tx.audit.actor.as_ref()?.operation.map(str::to_owned),
+        _ if deed_of(command) == Some(Deed::Changed) => {
+            tx.audit.actor.as_ref()?.operation.map(str::to_owned)
+        }
         _ => None,
     }
 }
 
-/// Notes a change for each customer whose rows or records the step wrote, or else as one that concerns nobody.
+/// Notes a change for each customer whose rows or records the step wrote, or else as one that
+/// concerns nobody.
 fn note_change(tx: &mut Tx<'_>, deed: Deed, subject: Option<&String>) -> StoreResult<()> {
     // The keys of a customer's rows begin with the id of the relationship.
-    let beginnings: BTreeSet<_> =
-        tx.written_keys().map(|(key, _)| RelationshipId::from_bytes(key.sixteen(0))).collect();
+    let beginnings: BTreeSet<_> = tx
+        .written_keys()
+        .map(|(key, _)| RelationshipId::from_bytes(key.sixteen(0)))
+        .collect();
     let mut customers = BTreeSet::new();
     for id in beginnings {
         if Relationship::find(tx, id)?.is_some() {
@@ -124,7 +140,8 @@ fn note_change(tx: &mut Tx<'_>, deed: Deed, subject: Option<&String>) -> StoreRe
     Ok(())
 }
 
-/// Notes that the company's own records at these paths are shown. Its own details concern no customer.
+/// Notes that the company's own records at these paths are shown. Its own details concern no
+/// customer.
 fn note_own_records(tx: &mut Tx<'_>, paths: &[Path]) -> StoreResult<()> {
     for path in paths {
         let record = match path {

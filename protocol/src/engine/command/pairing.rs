@@ -19,7 +19,8 @@ use crate::{
     sharing::ask,
     step::{
         command::{
-            self, AnyOutput, Asking, CodeAt, CodeView, Command, Invite, PairingStage, PeerState, Ticket, WordsAre,
+            self, AnyOutput, Asking, CodeAt, CodeView, Command, Invite, PairingStage, PeerState,
+            Ticket, WordsAre,
         },
         tx::{StepResult, Tx},
     },
@@ -27,13 +28,33 @@ use crate::{
 
 impl Live {
     pub(super) fn invite(&mut self, tx: &mut Tx<'_>, invite: Invite) -> StepResult<AnyOutput> {
-        let Invite { lifetime, account, customer, ask } = invite;
+        let Invite {
+            lifetime,
+            account,
+            customer,
+            ask,
+        } = invite;
         if lifetime.is_zero() || lifetime > INVITATION_LIFETIME_MAX {
-            return Err(Refusal::BadExpiry { most_s: INVITATION_LIFETIME_MAX.as_secs() }.into());
+            return Err(Refusal::BadExpiry {
+                most_s: INVITATION_LIFETIME_MAX.as_secs(),
+            }
+            .into());
         }
-        let ask = ask.map(|asking| ask::plan(tx, *asking, tx.wall().after(lifetime))).transpose()?.map(Box::new);
-        let invitee = Invitee { account, customer, ask };
-        Ok(Invite::output(self.pairings.invite(tx, &self.reachable(), lifetime, invitee)?))
+        let ask = ask
+            .map(|asking| ask::plan(tx, *asking, tx.wall().after(lifetime)))
+            .transpose()?
+            .map(Box::new);
+        let invitee = Invitee {
+            account,
+            customer,
+            ask,
+        };
+        Ok(Invite::output(self.pairings.invite(
+            tx,
+            &self.reachable(),
+            lifetime,
+            invitee,
+        )?))
     }
 
     pub(super) fn add_code(
@@ -43,21 +64,32 @@ impl Live {
         at: CodeAt,
         app: Option<String>,
     ) -> StepResult<CodeView> {
-        let ask = ask.map(|asking| ask::plan(tx, *asking, tx.wall())).transpose()?.map(Box::new);
+        let ask = ask
+            .map(|asking| ask::plan(tx, *asking, tx.wall()))
+            .transpose()?
+            .map(Box::new);
         let row = CodeRow::add(tx, &self.reachable(), at, ask, app)?;
         self.code_view(tx, row)
     }
 
     pub(super) fn codes(&self, tx: &Tx<'_>) -> StepResult<Vec<CodeView>> {
-        CodeRow::in_use(tx)?.into_iter().map(|row| self.code_view(tx, row)).collect()
+        CodeRow::in_use(tx)?
+            .into_iter()
+            .map(|row| self.code_view(tx, row))
+            .collect()
     }
 
     fn code_view(&self, tx: &Tx<'_>, row: CodeRow) -> StepResult<CodeView> {
         let code = row.code()?;
-        let ours: Vec<_> = self.listening.iter().filter_map(|address| dial_address(address)).collect();
+        let ours: Vec<_> = self
+            .listening
+            .iter()
+            .filter_map(|address| dial_address(address))
+            .collect();
         let still = markets::ours(tx)?;
         let named = Scanned::Code(code.clone()).named_markets().into_iter();
-        let (markets, lost_markets) = named.partition(|url| still.iter().any(|market| market.url == *url));
+        let (markets, lost_markets) =
+            named.partition(|url| still.iter().any(|market| market.url == *url));
         Ok(CodeView {
             markets,
             lost_markets,
@@ -67,7 +99,12 @@ impl Live {
             is_front: row.is_front,
             app: row.app,
             addresses: code.addresses().iter().map(multiaddr).collect(),
-            still_ours: code.addresses().iter().filter(|address| ours.contains(address)).map(multiaddr).collect(),
+            still_ours: code
+                .addresses()
+                .iter()
+                .filter(|address| ours.contains(address))
+                .map(multiaddr)
+                .collect(),
             ask: row.ask.map(|planned| ask::shown(*planned)),
         })
     }
@@ -79,20 +116,30 @@ impl Live {
         text: &str,
         petname: Option<String>,
     ) -> StepResult<()> {
-        if let Some(name) = petname.as_ref().filter(|name| !crate::peer::petname::is_petname(name)) {
+        if let Some(name) = petname
+            .as_ref()
+            .filter(|name| !crate::peer::petname::is_petname(name))
+        {
             return Err(Refusal::BadPetname { name: name.clone() }.into());
         }
         let sessions = &self.sessions;
         let connected_at = |tx: &Tx<'_>, addresses: &[String]| {
-            // Nodes in different homes share private addresses, so only a direct connection tells who is at one.
-            let is_direct = |id: &_| sessions.of(*id).is_some_and(|session| !session.link.is_through_market());
+            // Nodes in different homes share private addresses, so only a direct connection tells
+            // who is at one.
+            let is_direct = |id: &_| {
+                sessions
+                    .of(*id)
+                    .is_some_and(|session| !session.link.is_through_market())
+            };
             for id in sessions.relationships().into_iter().filter(is_direct) {
                 let known = Relationship::load(tx, id)?;
-                // The connected peer must have signed every address. Otherwise a stranger could add one and learn whom
-                // we know.
+                // The connected peer must have signed every address. Otherwise a stranger could add
+                // one and learn whom we know.
                 if known.state == PeerState::Paired
                     && !addresses.is_empty()
-                    && addresses.iter().all(|address| known.their_profile.addresses.contains(address))
+                    && addresses
+                        .iter()
+                        .all(|address| known.their_profile.addresses.contains(address))
                 {
                     return Ok(Some(known.petname));
                 }
@@ -133,7 +180,10 @@ impl Live {
                 }
             }
         }
-        tx.reply(ticket, Ok(command::Confirm::output(self.pairings.view(id)?)));
+        tx.reply(
+            ticket,
+            Ok(command::Confirm::output(self.pairings.view(id)?)),
+        );
         Ok(())
     }
 }

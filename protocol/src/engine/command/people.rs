@@ -49,12 +49,23 @@ impl Live {
             if place % loans::PREFETCHED == 0 {
                 loans::prefetch(tx, &people[place..], usage)?;
             }
-            // Each person has a whole budget, so that what is left out does not depend on who came before.
-            let mut budget = Budget { is_small: *usage == Usage::Indexed, ..Budget::default() };
+            // Each person has a whole budget, so that what is left out does not depend on who came
+            // before.
+            let mut budget = Budget {
+                is_small: *usage == Usage::Indexed,
+                ..Budget::default()
+            };
             views.push(self.read_person(tx, *id, purposes, usage, &mut budget)?);
-            let selectors =
-                views.last().into_iter().flat_map(|view: &PersonView| &view.loans).flat_map(|loan| &loan.selectors);
-            spent_bytes += budget.spent_bytes + selectors.flat_map(Selector::pieces).map(str::len).sum::<usize>();
+            let selectors = views
+                .last()
+                .into_iter()
+                .flat_map(|view: &PersonView| &view.loans)
+                .flat_map(|loan| &loan.selectors);
+            spent_bytes += budget.spent_bytes
+                + selectors
+                    .flat_map(Selector::pieces)
+                    .map(str::len)
+                    .sum::<usize>();
             if spent_bytes > Budget::MAX_BYTES / 8 {
                 break;
             }
@@ -72,14 +83,21 @@ impl Live {
     ) -> StepResult<Telling> {
         Refusal::check_length("reason", reason, SHORT_TEXT_MAX_BYTES)?;
         if !(1..=SELECTORS_MAX).contains(&paths.len()) {
-            return Err(Refusal::BadSelection { most: SELECTORS_MAX as u64 }.into());
+            return Err(Refusal::BadSelection {
+                most: SELECTORS_MAX as u64,
+            }
+            .into());
         }
         let (peer, mut uses) = (Relationship::named(tx, peer)?, Uses::default());
         let heard = self.sessions.time_at_least(peer.id, tx.now.running);
         for path in paths {
             let (grant, place) = match reading::read(tx, &peer, path, Some(purpose), heard) {
-                Ok(ReadOutcome::Value { grant, selector, .. }) => (grant, selector),
-                Ok(ReadOutcome::Live { grant, selector, .. }) => (grant.id, selector),
+                Ok(ReadOutcome::Value {
+                    grant, selector, ..
+                }) => (grant, selector),
+                Ok(ReadOutcome::Live {
+                    grant, selector, ..
+                }) => (grant.id, selector),
                 // The caller may have no right to know what else the field is lent for.
                 Err(StepError::Refused(Refusal::OtherPurpose { peer, path, .. })) => {
                     return Err(Refusal::NoGrantFrom { peer, path }.into());
@@ -96,7 +114,10 @@ impl Live {
         }
         let mut telling = self.telling_newest(tx, &peer)?;
         telling.sequence.take_if(|_| !goes_now);
-        Ok(Telling { posting: Posting::No, ..telling })
+        Ok(Telling {
+            posting: Posting::No,
+            ..telling
+        })
     }
 
     fn read_person(
@@ -110,8 +131,20 @@ impl Live {
         let (customer, since) = (Chosen::of(tx, id)?.number(), tx.wall());
         let (name, state, loans) = (String::new(), PeerState::Closed, Vec::new());
         let (is_paused, withheld) = (false, Vec::new());
-        let mut view = PersonView { id, name, customer, state, since, loans, is_cut: false, is_paused, withheld };
-        let Some(peer) = Relationship::find(tx, id)? else { return Ok(view) };
+        let mut view = PersonView {
+            id,
+            name,
+            customer,
+            state,
+            since,
+            loans,
+            is_cut: false,
+            is_paused,
+            withheld,
+        };
+        let Some(peer) = Relationship::find(tx, id)? else {
+            return Ok(view);
+        };
         view.is_paused = incarnation::is_paused(tx, &peer)?;
         if view.is_paused && matches!(usage, Usage::Kept | Usage::Counted { .. }) {
             view.withheld = loans::withheld(tx, &peer, purposes)?;
@@ -126,11 +159,19 @@ impl Live {
             if *usage != Usage::NoValues {
                 let places = loans::fill(tx, &peer, (&grant, current), &mut loan, budget)?;
                 if let Some(deed) = deed_of(tx, usage).filter(|_| !places.is_empty()) {
-                    audit::note(tx, id, deed, Some(&grant.purpose), places.iter().map(|at| grant.selector(*at)));
+                    audit::note(
+                        tx,
+                        id,
+                        deed,
+                        Some(&grant.purpose),
+                        places.iter().map(|at| grant.selector(*at)),
+                    );
                 }
                 match usage {
                     Usage::Counted { reason } => {
-                        places.into_iter().for_each(|place| self.uses.count(id, grant.id, place, reason, tx.now));
+                        places
+                            .into_iter()
+                            .for_each(|place| self.uses.count(id, grant.id, place, reason, tx.now));
                     }
                     Usage::Kept if !places.is_empty() && grant.kept == Kept::No => {
                         usage::note_kept(tx, &grant)?;
@@ -153,29 +194,52 @@ impl Live {
         if let Usage::Passed { to, .. } | Usage::PassedAgain { to } = usage
             && view.loans.iter().all(|loan| loan.records.is_empty())
         {
-            return Err(Refusal::RecipientNotNamed { name: to.chars().take(NAME_MAX_BYTES).collect() }.into());
+            return Err(Refusal::RecipientNotNamed {
+                name: to.chars().take(NAME_MAX_BYTES).collect(),
+            }
+            .into());
         }
-        // The report of a download is never held back, or a confirmation of a purge could overtake it.
+        // The report of a download is never held back, or a confirmation of a purge could overtake
+        // it.
         let is_urgent = !downloaded.is_empty() && self.sessions.is_live(id);
         if let Usage::Downloaded(download) = usage {
             let lent = view.loans.iter().filter(|loan| !loan.records.is_empty());
             let purpose = lent.clone().next().map(|loan| &loan.purpose);
-            audit::note(tx, id, Deed::Downloaded, purpose, lent.flat_map(|loan| &loan.selectors));
+            audit::note(
+                tx,
+                id,
+                Deed::Downloaded,
+                purpose,
+                lent.flat_map(|loan| &loan.selectors),
+            );
             downloads::add(tx, *download, id, downloaded, ends.into_iter().min())?;
         }
-        if peer.state == PeerState::Paired && (is_urgent || is_untold && self.sessions.takes_report(id)) {
+        if peer.state == PeerState::Paired
+            && (is_urgent || is_untold && self.sessions.takes_report(id))
+        {
             usage::report(tx, &peer)?;
         }
-        Ok(PersonView { name: peer.petname, state: peer.state, since: peer.since, is_cut: budget.is_cut, ..view })
+        Ok(PersonView {
+            name: peer.petname,
+            state: peer.state,
+            since: peer.since,
+            is_cut: budget.is_cut,
+            ..view
+        })
     }
 }
 
-/// What the audit calls the reading of a loan. The node's own search and mirror hand nothing to anybody, and a download
-/// has one line for all loans.
+/// What the audit calls the reading of a loan. The node's own search and mirror hand nothing to
+/// anybody, and a download has one line for all loans.
 fn deed_of(tx: &Tx<'_>, usage: &Usage) -> Option<Deed> {
     match usage {
         Usage::NoValues | Usage::Indexed | Usage::Downloaded(_) => None,
-        Usage::Kept => tx.audit.actor.as_ref().filter(|actor| actor.kind != ActorKind::Computer).map(|_| Deed::Read),
+        Usage::Kept => tx
+            .audit
+            .actor
+            .as_ref()
+            .filter(|actor| actor.kind != ActorKind::Computer)
+            .map(|_| Deed::Read),
         Usage::Counted { .. } | Usage::PassedAgain { .. } => Some(Deed::Read),
         Usage::Passed { .. } => Some(Deed::Passed),
     }

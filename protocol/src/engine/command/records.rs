@@ -18,8 +18,8 @@ use crate::{
     sharing::{delivery, flight, grant::Grant, reassign},
     step::{
         command::{
-            self, Command, Consent, Direction, Gone, Hindrance, ImportPage, ImportedView, PeerState, Removed, SetItem,
-            Ticket, UndoneView, WatchEvent, Whose, Written,
+            self, Command, Consent, Direction, Gone, Hindrance, ImportPage, ImportedView,
+            PeerState, Removed, SetItem, Ticket, UndoneView, WatchEvent, Whose, Written,
         },
         job::{Job, Round},
         tx::{StepResult, Tx},
@@ -34,22 +34,37 @@ impl Live {
         items: &[SetItem],
         about: Vec<(RecordPath, String)>,
     ) -> StepResult<()> {
-        let about = about.into_iter().map(|(record, name)| Ok((record, about::read(tx, &name, about::Origin::Typed)?)));
+        let about = about
+            .into_iter()
+            .map(|(record, name)| Ok((record, about::read(tx, &name, about::Origin::Typed)?)));
         let about = about.collect::<StepResult<Vec<_>>>()?;
         let written = record::set(tx, items)?;
         let telling = self.tell_changes(tx, &written, &about)?;
-        self.waits.tell(tx, ticket, command::Set::output(written), telling);
+        self.waits
+            .tell(tx, ticket, command::Set::output(written), telling);
         Ok(())
     }
 
-    pub(super) fn import(&mut self, tx: &mut Tx<'_>, mut page: ImportPage) -> StepResult<ImportedView> {
-        let (items, mut settled) = (std::mem::take(&mut page.items), std::mem::take(&mut page.settled).into_iter());
+    pub(super) fn import(
+        &mut self,
+        tx: &mut Tx<'_>,
+        mut page: ImportPage,
+    ) -> StepResult<ImportedView> {
+        let (items, mut settled) = (
+            std::mem::take(&mut page.items),
+            std::mem::take(&mut page.settled).into_iter(),
+        );
         let mut import = import::Import::begin(tx, page)?;
         for item in items {
             let taken = import.take(tx, item, settled.next())?;
             import.count(taken);
         }
-        let import::Imported { view, written, gone, about } = import.finish(tx)?;
+        let import::Imported {
+            view,
+            written,
+            gone,
+            about,
+        } = import.finish(tx)?;
         self.tell_changes(tx, &written, &about)?;
         self.tell_gone(tx, &gone)?;
         Ok(view)
@@ -62,7 +77,11 @@ impl Live {
         consent: Consent,
         after: Option<u32>,
     ) -> StepResult<UndoneView> {
-        let import::Undone { view, written, gone } = import::undo(tx, import, consent, after)?;
+        let import::Undone {
+            view,
+            written,
+            gone,
+        } = import::undo(tx, import, consent, after)?;
         self.tell_changes(tx, &written, &[])?;
         self.withdraw(tx, gone)?;
         Ok(view)
@@ -81,7 +100,8 @@ impl Live {
         Ok(())
     }
 
-    /// Marks changed fields and reassigned records as due, and cuts cells at once for connected followers.
+    /// Marks changed fields and reassigned records as due, and cuts cells at once for connected
+    /// followers.
     pub(in crate::engine) fn tell_changes(
         &mut self,
         tx: &mut Tx<'_>,
@@ -97,20 +117,34 @@ impl Live {
             marked.extend(followers.mark(tx, &one.path, None, whose, has_it)?);
             // A record's id can be lent too, and it exists as soon as the record has a field.
             if one.made_record {
-                marked.extend(followers.mark(tx, &one.path.record.field(FieldName::id()), None, whose, has_it)?);
+                marked.extend(followers.mark(
+                    tx,
+                    &one.path.record.field(FieldName::id()),
+                    None,
+                    whose,
+                    has_it,
+                )?);
             }
-            tx.happened(WatchEvent { path: Some(one.path.text()), ..WatchEvent::new("field_changed", tx.wall()) });
+            tx.happened(WatchEvent {
+                path: Some(one.path.text()),
+                ..WatchEvent::new("field_changed", tx.wall())
+            });
         }
         self.cut_marked(tx, marked)
     }
 
-    /// Keeps dialling these peers and replaces their posts, since their updates may take something back.
+    /// Keeps dialling these peers and replaces their posts, since their updates may take something
+    /// back.
     pub(super) fn wait_for_all(
         &mut self,
         tx: &mut Tx<'_>,
         marked: &BTreeSet<(RelationshipId, GrantId)>,
     ) -> StepResult<()> {
-        for peer in marked.iter().map(|(peer, _)| *peer).collect::<BTreeSet<_>>() {
+        for peer in marked
+            .iter()
+            .map(|(peer, _)| *peer)
+            .collect::<BTreeSet<_>>()
+        {
             self.press_end(tx, &Relationship::load(tx, peer)?)?;
         }
         Ok(())
@@ -137,8 +171,14 @@ impl Live {
             let because = self.withheld(&relationship);
             self.plan_post(tx, &relationship);
             let posting = Self::posting(&relationship, because);
-            let new =
-                Telling { relationship: id, peer: relationship.petname, sequence, because, posting, recall: None };
+            let new = Telling {
+                relationship: id,
+                peer: relationship.petname,
+                sequence,
+                because,
+                posting,
+                recall: None,
+            };
             let entry = telling.entry(id).or_insert(new);
             entry.sequence = match (entry.sequence, sequence) {
                 (Some(one), Some(other)) => Some(one.max(other)),
@@ -153,7 +193,9 @@ impl Live {
         match (relationship.state, relationship.frozen) {
             (_, Some(Freeze::WeAreOlder)) => Hindrance::OlderCopy,
             (_, Some(Freeze::Forked)) => Hindrance::Forked,
-            (_, Some(Freeze::Contested | Freeze::ContestedWhileRestored | Freeze::Replaced)) => Hindrance::Contested,
+            (_, Some(Freeze::Contested | Freeze::ContestedWhileRestored | Freeze::Replaced)) => {
+                Hindrance::Contested
+            }
             _ if relationship.is_contested_there() => Hindrance::Contested,
             (PeerState::Restored, None) => Hindrance::Suspended,
             _ if relationship.doubts.paused_until.is_some() => Hindrance::Paused,
@@ -162,7 +204,12 @@ impl Live {
         }
     }
 
-    pub(super) fn remove(&mut self, tx: &mut Tx<'_>, ticket: Ticket, path: &Path) -> StepResult<()> {
+    pub(super) fn remove(
+        &mut self,
+        tx: &mut Tx<'_>,
+        ticket: Ticket,
+        path: &Path,
+    ) -> StepResult<()> {
         let (record, field) = match path {
             Path::Record(record) => (record, None),
             Path::Field(path) => (&path.record, Some(&path.field)),
@@ -170,13 +217,26 @@ impl Live {
         let whose = about::audience(tx, record)?;
         let removed = record::remove(tx, record, field)?;
         let count = u64::try_from(removed.len()).unwrap_or(u64::MAX);
-        let telling = self.withdraw(tx, vec![Gone { record: record.clone(), whose, fields: removed }])?;
-        self.waits.tell(tx, ticket, command::Remove::output(count), telling);
+        let telling = self.withdraw(
+            tx,
+            vec![Gone {
+                record: record.clone(),
+                whose,
+                fields: removed,
+            }],
+        )?;
+        self.waits
+            .tell(tx, ticket, command::Remove::output(count), telling);
         Ok(())
     }
 
-    /// Stops delivering removed fields, tells their holders, and makes the store's old bytes of them unreadable.
-    pub(super) fn withdraw(&mut self, tx: &mut Tx<'_>, removed: Vec<Gone>) -> StepResult<Vec<Telling>> {
+    /// Stops delivering removed fields, tells their holders, and makes the store's old bytes of
+    /// them unreadable.
+    pub(super) fn withdraw(
+        &mut self,
+        tx: &mut Tx<'_>,
+        removed: Vec<Gone>,
+    ) -> StepResult<Vec<Telling>> {
         if removed.is_empty() {
             return Ok(Vec::new());
         }
@@ -184,13 +244,23 @@ impl Live {
         let mut followers = delivery::Followers::of(tx)?;
         let mut marked = BTreeSet::new();
         let (mut paths, mut columns) = (BTreeSet::new(), BTreeSet::new());
-        for Gone { record, whose, mut fields } in removed {
+        for Gone {
+            record,
+            whose,
+            mut fields,
+        } in removed
+        {
             let had_it = |peer, selector: &Selector| whose.goes_to(peer, selector);
             let id = record.field(FieldName::id());
             if record::present(tx, &id)?.is_none() {
-                fields.push(Removed { path: id, version: record::ID_VERSION });
+                fields.push(Removed {
+                    path: id,
+                    version: record::ID_VERSION,
+                });
             }
-            marked.extend(delivery::withdraw_removed(tx, &mut given, &record, &fields, had_it)?);
+            marked.extend(delivery::withdraw_removed(
+                tx, &mut given, &record, &fields, had_it,
+            )?);
             for one in fields {
                 marked.extend(followers.mark(tx, &one.path, Some(one.version), whose, had_it)?);
                 columns.insert((record.kind.clone(), one.path.field.clone()));
@@ -201,8 +271,9 @@ impl Live {
         }
         self.wait_for_all(tx, &marked)?;
         let telling = self.cut_marked(tx, marked)?;
-        // Delivered payloads must become unreadable too: old bytes of the log's rows hold the chain values that open
-        // them. A large company has too many grants to look for those, so its round reseals every bucket.
+        // Delivered payloads must become unreadable too: old bytes of the log's rows hold the chain
+        // values that open them. A large company has too many grants to look for those, so its
+        // round reseals every bucket.
         if Round::takes(tx, 0..=u8::MAX)? {
             return Ok(telling);
         }
@@ -211,7 +282,9 @@ impl Live {
             Selector::Column { kind, field } => columns.contains(&(kind.clone(), field.clone())),
         };
         for grant in Grant::all(tx)? {
-            if grant.direction == Direction::Given && grant.selectors.iter().any(|lent| is_gone(&lent.selector)) {
+            if grant.direction == Direction::Given
+                && grant.selectors.iter().any(|lent| is_gone(&lent.selector))
+            {
                 Job::reseal(tx, grant.relationship.as_bytes()[0])?;
                 // The grant's due marks named the record.
                 Job::reseal(tx, grant.id.as_bytes()[0])?;

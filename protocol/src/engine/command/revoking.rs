@@ -26,33 +26,57 @@ use crate::{
 };
 
 impl Live {
-    pub(super) fn give_back(&mut self, tx: &mut Tx<'_>, ticket: Ticket, id: &str) -> StepResult<()> {
+    pub(super) fn give_back(
+        &mut self,
+        tx: &mut Tx<'_>,
+        ticket: Ticket,
+        id: &str,
+    ) -> StepResult<()> {
         let grant = give_back::held(tx, id)?;
         if grant.ended.is_some() {
-            let state = if grant.given_back { "given_back" } else { grant.state(tx.wall()).as_str() };
-            return Err(Refusal::GrantIsOver { id: grant.shown.to_string(), state: state.to_owned() }.into());
+            let state = if grant.given_back {
+                "given_back"
+            } else {
+                grant.state(tx.wall()).as_str()
+            };
+            return Err(Refusal::GrantIsOver {
+                id: grant.shown.to_string(),
+                state: state.to_owned(),
+            }
+            .into());
         }
         let relationship = Relationship::load(tx, grant.relationship)?;
         if relationship.state == PeerState::Paired {
-            // Uses must be logged before the end. Reporting them changes the grant's row, so it is read again below.
+            // Uses must be logged before the end. Reporting them changes the grant's row, so it is
+            // read again below.
             self.write_uses(tx)?;
             usage::report(tx, &relationship)?;
         }
         let sequence = give_back::end(tx, &relationship, &mut give_back::held(tx, id)?)?;
         self.wait_for(tx, &relationship)?;
         let telling = vec![self.telling(&relationship, sequence)];
-        self.waits.tell(tx, ticket, command::GiveBack::output(()), telling);
+        self.waits
+            .tell(tx, ticket, command::GiveBack::output(()), telling);
         Ok(())
     }
 
-    pub(super) fn revoke_grant(&mut self, tx: &mut Tx<'_>, ticket: Ticket, mut grant: Grant) -> StepResult<()> {
+    pub(super) fn revoke_grant(
+        &mut self,
+        tx: &mut Tx<'_>,
+        ticket: Ticket,
+        mut grant: Grant,
+    ) -> StepResult<()> {
         if let Some(revoked) = suspended::end(tx, &grant, |_| true)? {
             let relationship = Relationship::load(tx, grant.relationship)?;
             return self.revoked(tx, ticket, &relationship, vec![(grant, revoked)]);
         }
         if !grant.can_be_taken_back() {
             let state = grant.state(tx.wall()).as_str().to_owned();
-            return Err(Refusal::GrantIsOver { id: grant.shown.to_string(), state }.into());
+            return Err(Refusal::GrantIsOver {
+                id: grant.shown.to_string(),
+                state,
+            }
+            .into());
         }
         let relationship = Relationship::load(tx, grant.relationship)?;
         let places = grant.live_selectors();
@@ -68,7 +92,10 @@ impl Live {
         selectors: &[Selector],
     ) -> StepResult<()> {
         if selectors.len() > SELECTORS_MAX {
-            return Err(Refusal::BadSelection { most: SELECTORS_MAX as u64 }.into());
+            return Err(Refusal::BadSelection {
+                most: SELECTORS_MAX as u64,
+            }
+            .into());
         }
         let relationship = Relationship::named(tx, peer)?;
         let is_swept = selectors.is_empty() && sweep(tx, &relationship)?;
@@ -76,7 +103,9 @@ impl Live {
         let mut revoked = Vec::new();
         let mut missed: Vec<&Selector> = selectors.iter().collect();
         for mut grant in Grant::with(tx, relationship.id)? {
-            if let Some(one) = suspended::end(tx, &grant, |lent| selectors.is_empty() || selectors.contains(lent))? {
+            if let Some(one) = suspended::end(tx, &grant, |lent| {
+                selectors.is_empty() || selectors.contains(lent)
+            })? {
                 missed.retain(|selector| !one.selectors.contains(selector));
                 revoked.push((grant, one));
                 continue;
@@ -101,15 +130,27 @@ impl Live {
         let may_lack_loans = recalls::may_lack_loans(tx, &relationship)?;
         if let Some(selector) = missed.first() {
             if may_lack_loans {
-                return Err(Refusal::LoansUnlisted { peer: peer.to_owned() }.into());
+                return Err(Refusal::LoansUnlisted {
+                    peer: peer.to_owned(),
+                }
+                .into());
             }
-            return Err(Refusal::NothingLent { peer: peer.to_owned(), selector: selector.to_string() }.into());
+            return Err(Refusal::NothingLent {
+                peer: peer.to_owned(),
+                selector: selector.to_string(),
+            }
+            .into());
         }
 
-        // A copy of a home learns that it is old only from the peer. Without a session, the sweep has to go out.
+        // A copy of a home learns that it is old only from the peer. Without a session, the sweep
+        // has to go out.
         let lists_all = !may_lack_loans && self.sessions.is_live(relationship.id);
         if revoked.is_empty() && (lists_all || !is_swept) {
-            return Err(Refusal::NothingLent { peer: peer.to_owned(), selector: String::new() }.into());
+            return Err(Refusal::NothingLent {
+                peer: peer.to_owned(),
+                selector: String::new(),
+            }
+            .into());
         }
         self.revoked(tx, ticket, &relationship, revoked)
     }
@@ -121,15 +162,29 @@ impl Live {
         relationship: &Relationship,
         mut revoked: Vec<(Grant, crate::step::command::RevokedGrant)>,
     ) -> StepResult<()> {
-        let selectors: Vec<Selector> = revoked.iter().flat_map(|(_, one)| one.selectors.clone()).collect();
+        let selectors: Vec<Selector> = revoked
+            .iter()
+            .flat_map(|(_, one)| one.selectors.clone())
+            .collect();
         let still = still_lent(tx, relationship.id, &selectors)?;
         let their = log::theirs(tx, relationship)?;
-        let seen = self.sessions.is_live(relationship.id).then(|| tx.wall()).max(their.last_contact());
+        let seen = self
+            .sessions
+            .is_live(relationship.id)
+            .then(|| tx.wall())
+            .max(their.last_contact());
         let heard = seen.map(|at| (at, Timestamp::NEVER));
-        let lease_until = revoked.iter().filter_map(|(grant, _)| grant.readable_until(heard)).max();
+        let lease_until = revoked
+            .iter()
+            .filter_map(|(grant, _)| grant.readable_until(heard))
+            .max();
         // Another copy of this home may have lent for longer, or may renew the lease.
         let may_hold_unlisted = recalls::may_lack_loans(tx, relationship)?;
-        let lease_until = if may_hold_unlisted { None } else { lease_until.filter(|end| *end != Timestamp::NEVER) };
+        let lease_until = if may_hold_unlisted {
+            None
+        } else {
+            lease_until.filter(|end| *end != Timestamp::NEVER)
+        };
         let mut downloaded = false;
         for (grant, one) in &revoked {
             // A grant names each selector once.
@@ -137,8 +192,20 @@ impl Live {
             for (place, _) in (0..).zip(&grant.selectors).filter(|(_, lent)| taken(lent)) {
                 downloaded |= crate::sharing::downloads::was_heard(tx, grant, place)?;
             }
-            let places = grant.selectors.iter().enumerate().filter(|(_, lent)| taken(lent)).map(|(place, _)| place);
-            grant_history::of_selectors(tx, relationship, "revoked", grant, &places.collect(), tx.wall());
+            let places = grant
+                .selectors
+                .iter()
+                .enumerate()
+                .filter(|(_, lent)| taken(lent))
+                .map(|(place, _)| place);
+            grant_history::of_selectors(
+                tx,
+                relationship,
+                "revoked",
+                grant,
+                &places.collect(),
+                tx.wall(),
+            );
         }
         // Cells of other selectors that shared a withdrawn payload are resent.
         if self.sessions.is_live(relationship.id) {
@@ -150,7 +217,9 @@ impl Live {
         }
         self.plan_renewal(tx, relationship)?;
         self.press_end(tx, relationship)?;
-        let named = revoked.iter().flat_map(|(grant, one)| recipients::of_selectors(&grant.recipients, &one.selectors));
+        let named = revoked
+            .iter()
+            .flat_map(|(grant, one)| recipients::of_selectors(&grant.recipients, &one.selectors));
         let answer = command::RevokeGrant::output(RevokedView {
             recipients: named.collect(),
             revoked: revoked.into_iter().map(|(_, one)| one).collect(),
@@ -173,15 +242,24 @@ impl Live {
         }
 
         if recalls::may_lack_loans(tx, peer)? {
-            // The log can't speak for the loans of another copy, and its newest entry may be acknowledged already.
+            // The log can't speak for the loans of another copy, and its newest entry may be
+            // acknowledged already.
             telling.sequence = None;
             telling.posting = Posting::No;
         }
-        let is_away = matches!(telling.because, Hindrance::Offline | Hindrance::Unrecognised | Hindrance::Market);
+        let is_away = matches!(
+            telling.because,
+            Hindrance::Offline | Hindrance::Unrecognised | Hindrance::Market
+        );
         let has_market = telling.sequence.is_none() && !peer.recall_boxes(tx)?.is_empty();
         telling.recall = Some(Recalling {
-            posting: if has_market { Posting::Awaited } else { Posting::No },
-            awaits_receipt: telling.sequence.is_none() && (!is_away || peer.doubts.objection.is_some()),
+            posting: if has_market {
+                Posting::Awaited
+            } else {
+                Posting::No
+            },
+            awaits_receipt: telling.sequence.is_none()
+                && (!is_away || peer.doubts.objection.is_some()),
         });
         Ok(telling)
     }
@@ -194,11 +272,15 @@ impl Live {
                 self.decline_pairing(tx, link, &request);
             }
             relationship.erase(tx)?;
-            self.waits.tell(tx, ticket, command::Forget::output(Vec::new()), Vec::new());
+            self.waits
+                .tell(tx, ticket, command::Forget::output(Vec::new()), Vec::new());
             return Ok(());
         }
         if relationship.state == PeerState::Closed {
-            return Err(Refusal::PeerClosed { peer: peer.to_owned() }.into());
+            return Err(Refusal::PeerClosed {
+                peer: peer.to_owned(),
+            }
+            .into());
         }
         if relationship.state == PeerState::Paired {
             // This is the last chance to report pending uses.
@@ -219,7 +301,13 @@ impl Live {
                     revoked.push(grant.shown.to_string());
                 }
                 Direction::Held => {
-                    drop_all(tx, &relationship, &mut grant, Ended::Revoked { at }, Announce::Tell)?;
+                    drop_all(
+                        tx,
+                        &relationship,
+                        &mut grant,
+                        Ended::Revoked { at },
+                        Announce::Tell,
+                    )?;
                 }
             }
         }
@@ -233,7 +321,8 @@ impl Live {
         crate::exchanges::wishes::closed(tx, &relationship)?;
         crate::exchanges::devices::blocked_here(tx, &relationship)?;
         let telling = vec![self.telling_of_end(tx, &relationship)?];
-        self.waits.tell(tx, ticket, command::Forget::output(revoked), telling);
+        self.waits
+            .tell(tx, ticket, command::Forget::output(revoked), telling);
         Ok(())
     }
 }

@@ -1,4 +1,5 @@
-//! Tests against peers that sign false receipts, claim entries that we never wrote, or skip their duties.
+//! Tests against peers that sign false receipts, claim entries that we never wrote, or skip their
+//! duties.
 
 use super::*;
 use crate::{
@@ -11,7 +12,10 @@ use crate::{
 fn standing(ours: &mut Ours, peer: &Peer) -> (PeerState, Vec<Concern>) {
     ours.sees(|tx| {
         let relationship = Relationship::load(tx, peer.ours).unwrap();
-        (relationship.state, concern::about(tx, &relationship).unwrap())
+        (
+            relationship.state,
+            concern::about(tx, &relationship).unwrap(),
+        )
     })
 }
 
@@ -24,7 +28,11 @@ fn fetches(ours: &mut Ours, peer: &mut Peer) {
 }
 
 fn shown(ours: &mut Ours, peer: &Peer, grant: GrantId) -> GrantView {
-    ours.sees(|tx| view::grant(tx, &Grant::find(tx, peer.ours, grant).unwrap().unwrap()).unwrap().unwrap())
+    ours.sees(|tx| {
+        view::grant(tx, &Grant::find(tx, peer.ours, grant).unwrap().unwrap())
+            .unwrap()
+            .unwrap()
+    })
 }
 
 #[test]
@@ -34,13 +42,16 @@ fn an_entry_with_a_false_receipt_is_refused() {
         ("none", |_| {}),
         ("a made-up hash", |ours| ours.last = [9; 32]),
         ("an entry that we never wrote", |ours| ours.next = 99),
-        ("less than the entry before", |ours| (ours.next, ours.last) = (1, [0; 32])),
+        ("less than the entry before", |ours| {
+            (ours.next, ours.last) = (1, [0; 32])
+        }),
         ("another log", |ours| ours.log = LogId::from_bytes([9; 16])),
     ];
     for (name, lie) in lies {
         let (mut ours, mut peer) = one(PeerState::Paired);
         fetches(&mut ours, &mut peer);
-        peer.claims(&mut ours, &asked(AskId::from_bytes([1; 16]), ""), None).unwrap();
+        peer.claims(&mut ours, &asked(AskId::from_bytes([1; 16]), ""), None)
+            .unwrap();
         let mut message = peer.message(Vec::new());
         peer.step(|tx, relationship| {
             let mut row = log::theirs(tx, &relationship).unwrap();
@@ -49,7 +60,11 @@ fn an_entry_with_a_false_receipt_is_refused() {
         });
         let sequence = peer.writes(&asked(AskId::from_bytes([2; 16]), ""), None);
         message.entries = peer.entries(sequence..=sequence);
-        assert_eq!(peer.says(&mut ours, &message).is_some(), name == "none", "{name}");
+        assert_eq!(
+            peer.says(&mut ours, &message).is_some(),
+            name == "none",
+            "{name}"
+        );
     }
 }
 
@@ -60,14 +75,41 @@ fn a_revocation_is_heard_by_a_have_and_confirmed_only_by_an_entry_which_cannot_b
     let grant = lends(&mut ours, &peer, CITY);
     // The peer goes on dating its entries a day earlier.
     ours.late = Duration::from_secs(86_400);
-    ours.does(command::RevokeGrant { grant: grant.long() }).unwrap();
+    ours.does(command::RevokeGrant {
+        grant: grant.long(),
+    })
+    .unwrap();
     let purge = |view: GrantView| (view.purge, view.unconfirmed);
-    assert_eq!(purge(shown(&mut ours, &peer, grant)), (Purge::Awaited, Some(Unconfirmed::Untold)));
+    assert_eq!(
+        purge(shown(&mut ours, &peer, grant)),
+        (Purge::Awaited, Some(Unconfirmed::Untold))
+    );
     fetches(&mut ours, &mut peer);
-    assert_eq!(purge(shown(&mut ours, &peer, grant)), (Purge::Awaited, Some(Unconfirmed::Heard)));
-    peer.claims(&mut ours, &Body::Purged(Purged::Selectors { grant, selectors: vec![0] }), None).unwrap();
-    assert_eq!(purge(shown(&mut ours, &peer, grant)), (Purge::Confirmed, None));
-    let query = view::Log { peer: None, since: None, page: Page { limit: 100, after: None } };
+    assert_eq!(
+        purge(shown(&mut ours, &peer, grant)),
+        (Purge::Awaited, Some(Unconfirmed::Heard))
+    );
+    peer.claims(
+        &mut ours,
+        &Body::Purged(Purged::Selectors {
+            grant,
+            selectors: vec![0],
+        }),
+        None,
+    )
+    .unwrap();
+    assert_eq!(
+        purge(shown(&mut ours, &peer, grant)),
+        (Purge::Confirmed, None)
+    );
+    let query = view::Log {
+        peer: None,
+        since: None,
+        page: Page {
+            limit: 100,
+            after: None,
+        },
+    };
     let entries = ours.sees(|tx| view::entries(tx, &query).unwrap().items);
     assert_eq!(entries.last().unwrap().summary.0, "log-purged");
 }
@@ -82,18 +124,31 @@ fn a_claim_that_our_home_is_older_freezes_only_with_our_own_signature() {
     for proof in [Vec::new(), forged, of_another_entry] {
         let mut message = proven.clone();
         message.proof = proof;
-        peer.says(&mut ours, &message).expect("what we have to say still reaches it");
-        assert_eq!(standing(&mut ours, &peer), (PeerState::Paired, vec![Concern::FalseClaim]));
+        peer.says(&mut ours, &message)
+            .expect("what we have to say still reaches it");
+        assert_eq!(
+            standing(&mut ours, &peer),
+            (PeerState::Paired, vec![Concern::FalseClaim])
+        );
     }
     peer.says(&mut ours, &proven).unwrap();
     let refused = ours.sees(|tx| Relationship::paired(tx, "one").unwrap_err());
-    assert_eq!(refused, Refusal::OlderCopy { peer: "one".to_owned() }.into());
+    assert_eq!(
+        refused,
+        Refusal::OlderCopy {
+            peer: "one".to_owned()
+        }
+        .into()
+    );
 }
 
 #[test]
 fn keys_that_a_peer_never_changes_are_reported() {
     let (mut ours, peer) = one(PeerState::Paired);
-    for (late, concerns) in [(KEYS_OLD_AFTER, vec![]), (3 * REKEY_EVERY, vec![Concern::OldKeys { days: 90 }])] {
+    for (late, concerns) in [
+        (KEYS_OLD_AFTER, vec![]),
+        (3 * REKEY_EVERY, vec![Concern::OldKeys { days: 90 }]),
+    ] {
         ours.late = late;
         ours.takes(Event::Tick);
         assert_eq!(standing(&mut ours, &peer).1, concerns);
@@ -102,15 +157,37 @@ fn keys_that_a_peer_never_changes_are_reported() {
 
 #[test]
 fn a_peer_that_fills_the_disk_does_not_keep_out_the_revocation_of_another() {
-    let (mut ours, mut peers) = Ours::with(Side::Inviter, &["flooder", "lender"], PeerState::Paired);
+    let (mut ours, mut peers) =
+        Ours::with(Side::Inviter, &["flooder", "lender"], PeerState::Paired);
     let (body, payload) = granted(id());
     peers[1].claims(&mut ours, &body, Some(&payload)).unwrap();
     ours.takes(Event::Room { is_short: true });
     for _ in 0..10 {
-        peers[0].claims(&mut ours, &Body::Unknown { kind: 999, bytes: vec![1; 8_000] }, None).unwrap();
+        peers[0]
+            .claims(
+                &mut ours,
+                &Body::Unknown {
+                    kind: 999,
+                    bytes: vec![1; 8_000],
+                },
+                None,
+            )
+            .unwrap();
     }
-    assert_eq!(standing(&mut ours, &peers[0]).1, [Concern::OverQuota, Concern::Newer]);
-    peers[1].claims(&mut ours, &Body::Revoked(Revoked { grant: id(), selectors: vec![0] }), None).unwrap();
+    assert_eq!(
+        standing(&mut ours, &peers[0]).1,
+        [Concern::OverQuota, Concern::Newer]
+    );
+    peers[1]
+        .claims(
+            &mut ours,
+            &Body::Revoked(Revoked {
+                grant: id(),
+                selectors: vec![0],
+            }),
+            None,
+        )
+        .unwrap();
     assert_eq!(reads(&mut ours, &peers[1]), Err(Code::Revoked));
     assert_eq!(standing(&mut ours, &peers[1]).1, []);
 }

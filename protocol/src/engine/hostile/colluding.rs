@@ -45,10 +45,23 @@ fn grants_of_two_peers_with_one_id_are_held_and_purged_apart() {
         peer.claims(&mut ours, &body, Some(&payload)).unwrap();
         assert_eq!(reads(&mut ours, peer), Ok(format!("version {version}")));
     }
-    peers[1].claims(&mut ours, &Body::Revoked(Revoked { grant: id(), selectors: vec![0] }), None).unwrap();
+    peers[1]
+        .claims(
+            &mut ours,
+            &Body::Revoked(Revoked {
+                grant: id(),
+                selectors: vec![0],
+            }),
+            None,
+        )
+        .unwrap();
     ours.works();
     let purged = ours.sees(|tx| Grant::find(tx, peers[1].ours, id()).unwrap().unwrap().purge);
-    assert_eq!(purged, Purge::Confirmed, "silence would tell that the id was known");
+    assert_eq!(
+        purged,
+        Purge::Confirmed,
+        "silence would tell that the id was known"
+    );
     assert_eq!(reads(&mut ours, &peers[0]), Ok("version 2".to_owned()));
     assert_eq!(reads(&mut ours, &peers[1]), Err(Code::Revoked));
 }
@@ -61,9 +74,16 @@ fn a_grant_under_the_id_of_one_that_we_gave_to_another_peer_leaves_ours_alone() 
     let (body, payload) = granted(grant);
     peers[1].claims(&mut ours, &body, Some(&payload)).unwrap();
     sets(&mut ours, CITY, "Lyon");
-    ours.does(command::RevokeGrant { grant: grant.to_string() }).unwrap();
-    let found = ours.sees(|tx| [0, 1].map(|peer| Grant::find(tx, peers[peer].ours, grant).unwrap().unwrap()));
-    assert_eq!(found.each_ref().map(|grant| grant.ended.is_some()), [true, false]);
+    ours.does(command::RevokeGrant {
+        grant: grant.to_string(),
+    })
+    .unwrap();
+    let found = ours
+        .sees(|tx| [0, 1].map(|peer| Grant::find(tx, peers[peer].ours, grant).unwrap().unwrap()));
+    assert_eq!(
+        found.each_ref().map(|grant| grant.ended.is_some()),
+        [true, false]
+    );
     assert!(ours.sees(|tx| tx.has(&Key::field_key(found[1].scoped(), 0, 0)).unwrap()));
 }
 
@@ -73,20 +93,51 @@ fn asks_of_two_peers_with_one_id_are_both_shown_and_answered_apart() {
     sets(&mut ours, CITY, "Paris");
     let agreed = AskId::from_bytes([9; 16]);
     for peer in &mut peers {
-        peer.claims(&mut ours, &asked(agreed, "to deliver"), None).unwrap();
+        peer.claims(&mut ours, &asked(agreed, "to deliver"), None)
+            .unwrap();
     }
     let of = |ours: &mut Ours, peer: &str| {
-        let page = Page { limit: 100, after: None };
-        let Ok(Some(asks)) = ours.does(view::Asks { direction: None, only_open: false, page }) else { panic!("asks") };
-        asks.items.into_iter().find(|ask| ask.peer == peer).expect("it is shown")
+        let page = Page {
+            limit: 100,
+            after: None,
+        };
+        let Ok(Some(asks)) = ours.does(view::Asks {
+            direction: None,
+            only_open: false,
+            page,
+        }) else {
+            panic!("asks")
+        };
+        asks.items
+            .into_iter()
+            .find(|ask| ask.peer == peer)
+            .expect("it is shown")
     };
     assert_eq!(of(&mut ours, "one").ask, agreed.to_string());
     let ask = of(&mut ours, "other").ask;
-    assert_ne!(ask, agreed.to_string(), "the person can name each of the two");
-    ours.does(command::AnswerAsk { ask, only: Vec::new(), until: None, mode: None, terms: None }).unwrap();
-    assert_eq!(["one", "other"].map(|peer| of(&mut ours, peer).state), [AskState::Open, AskState::Granted]);
+    assert_ne!(
+        ask,
+        agreed.to_string(),
+        "the person can name each of the two"
+    );
+    ours.does(command::AnswerAsk {
+        ask,
+        only: Vec::new(),
+        until: None,
+        mode: None,
+        terms: None,
+    })
+    .unwrap();
+    assert_eq!(
+        ["one", "other"].map(|peer| of(&mut ours, peer).state),
+        [AskState::Open, AskState::Granted]
+    );
     let given = ours.sees(|tx| Grant::with(tx, peers[1].ours).unwrap());
-    assert_eq!(given[0].said().ask, Some(agreed), "the peer hears the id that it chose");
+    assert_eq!(
+        given[0].said().ask,
+        Some(agreed),
+        "the peer hears the id that it chose"
+    );
 }
 
 #[test]
@@ -95,7 +146,20 @@ fn the_nonce_of_a_read_from_another_peer_is_passed_over_like_any_unknown_one() {
     let nonce = reads_live(&mut ours, &mut peers[0], CITY, CITY);
     let (body, payload) = granted(id());
     peers[1].claims(&mut ours, &body, Some(&payload)).unwrap();
-    let served = Served { grant: id(), selector: 0, record: None, nonce, outcome: ServedOutcome::Nothing };
-    assert!(peers[1].claims(&mut ours, &Body::Served(served), None).is_some());
-    assert!(ours.replies.is_empty(), "the read still waits for its own peer");
+    let served = Served {
+        grant: id(),
+        selector: 0,
+        record: None,
+        nonce,
+        outcome: ServedOutcome::Nothing,
+    };
+    assert!(
+        peers[1]
+            .claims(&mut ours, &Body::Served(served), None)
+            .is_some()
+    );
+    assert!(
+        ours.replies.is_empty(),
+        "the read still waits for its own peer"
+    );
 }

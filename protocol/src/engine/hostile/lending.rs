@@ -1,6 +1,7 @@
 //! Tests against hostile lenders and holders.
 //!
-//! They orphan cells from their keys, cause endless work, imitate our ids, or never fetch their answers.
+//! They orphan cells from their keys, cause endless work, imitate our ids, or never fetch their
+//! answers.
 
 use super::*;
 use crate::{
@@ -30,9 +31,15 @@ fn record(number: u32) -> Pseudonym {
 
 /// The peer lends a selector under an id, with a key of ones.
 fn is_lent(ours: &mut Ours, peer: &mut Peer, id: GrantId, selector: &str) {
-    let (Body::Granted(granted), payload) = granted(id) else { panic!("a grant") };
-    let granted = Granted { selectors: vec![selector.parse().unwrap()], ..granted };
-    peer.claims(ours, &Body::Granted(granted), Some(&payload)).unwrap();
+    let (Body::Granted(granted), payload) = granted(id) else {
+        panic!("a grant")
+    };
+    let granted = Granted {
+        selectors: vec![selector.parse().unwrap()],
+        ..granted
+    };
+    peer.claims(ours, &Body::Granted(granted), Some(&payload))
+        .unwrap();
 }
 
 fn gets(ours: &mut Ours, peer: &Peer, path: &str) -> Result<String, Code> {
@@ -45,7 +52,11 @@ fn gets(ours: &mut Ours, peer: &Peer, path: &str) -> Result<String, Code> {
 }
 
 fn is_at_work(ours: &mut Ours) -> bool {
-    ours.sees(|tx| !tx.scan_raw(&Key::table(Table::Jobs), None, 1).unwrap().is_empty())
+    ours.sees(|tx| {
+        !tx.scan_raw(&Key::table(Table::Jobs), None, 1)
+            .unwrap()
+            .is_empty()
+    })
 }
 
 #[test]
@@ -53,7 +64,9 @@ fn no_cell_comes_behind_the_work_that_takes_its_key_away() {
     let (mut ours, mut peer) = one(PeerState::Paired);
     is_lent(&mut ours, &mut peer, id(), AMOUNT);
     for numbers in [1..=900, 901..=1_000] {
-        let all = numbers.map(|number| cell_of(&mut peer, id(), (AMOUNT, Some(record(number))), (1, 0, 1))).collect();
+        let all = numbers
+            .map(|number| cell_of(&mut peer, id(), (AMOUNT, Some(record(number))), (1, 0, 1)))
+            .collect();
         let (body, payload) = cells(all);
         peer.claims(&mut ours, &body, Some(&payload)).unwrap();
     }
@@ -61,7 +74,8 @@ fn no_cell_comes_behind_the_work_that_takes_its_key_away() {
     let held = format!("transaction/{}/amount", record(7).long());
     assert_eq!(gets(&mut ours, &peer, &held), Ok("version 1".to_owned()));
 
-    // The peer was restored and lists the grant as open, so a job drops all held cells over several steps.
+    // The peer was restored and lists the grant as open, so a job drops all held cells over several
+    // steps.
     let with = peer.ours;
     ours.begins_again_with(|tx| {
         let relationship = Relationship::load(tx, with).unwrap();
@@ -71,13 +85,23 @@ fn no_cell_comes_behind_the_work_that_takes_its_key_away() {
     });
     ours.greeted_by(&mut peer);
     let scoped = peer.ours.scope(id());
-    let cells_held =
-        |ours: &mut Ours| ours.sees(|tx| tx.scan_raw(&Key::cells_of(scoped, 0), None, 9_999).unwrap().len());
+    let cells_held = |ours: &mut Ours| {
+        ours.sees(|tx| {
+            tx.scan_raw(&Key::cells_of(scoped, 0), None, 9_999)
+                .unwrap()
+                .len()
+        })
+    };
     while cells_held(&mut ours) == 1_000 {
         ours.works();
     }
     assert_eq!(cells_held(&mut ours), 100, "the work is half done");
-    let (body, payload) = cells(vec![cell_of(&mut peer, id(), (AMOUNT, Some(record(0))), (1, 0, 2))]);
+    let (body, payload) = cells(vec![cell_of(
+        &mut peer,
+        id(),
+        (AMOUNT, Some(record(0))),
+        (1, 0, 2),
+    )]);
     peer.claims(&mut ours, &body, Some(&payload)).unwrap();
     while is_at_work(&mut ours) {
         ours.works();
@@ -85,9 +109,27 @@ fn no_cell_comes_behind_the_work_that_takes_its_key_away() {
     assert_eq!(gets(&mut ours, &peer, &first), Err(Code::NotFound));
 
     // The cell is accepted under a later key, which is how an honest lender sends it.
-    let body = Body::Keys(KeysChanged { grant: id(), keys: vec![(0, 1)] });
-    peer.claims(&mut ours, &body, Some(&KeysPayload { keys: vec![[2; 32]] }.encode())).unwrap();
-    let (body, payload) = cells(vec![cell_of(&mut peer, id(), (AMOUNT, Some(record(0))), (2, 1, 1))]);
+    let body = Body::Keys(KeysChanged {
+        grant: id(),
+        keys: vec![(0, 1)],
+    });
+    peer.claims(
+        &mut ours,
+        &body,
+        Some(
+            &KeysPayload {
+                keys: vec![[2; 32]],
+            }
+            .encode(),
+        ),
+    )
+    .unwrap();
+    let (body, payload) = cells(vec![cell_of(
+        &mut peer,
+        id(),
+        (AMOUNT, Some(record(0))),
+        (2, 1, 1),
+    )]);
     peer.claims(&mut ours, &body, Some(&payload)).unwrap();
     assert_eq!(gets(&mut ours, &peer, &first), Ok("version 1".to_owned()));
 }
@@ -100,28 +142,72 @@ fn whoever_makes_work_without_end_keeps_nobody_elses_from_being_done() {
     let lowest = GrantId::from_bytes([0; 16]);
     is_lent(&mut ours, &mut busy, lowest, CITY);
     is_lent(&mut ours, &mut other, id(), AMOUNT);
-    let (body, payload) = cells(vec![cell_of(&mut other, id(), (AMOUNT, Some(record(1))), (1, 0, 1))]);
+    let (body, payload) = cells(vec![cell_of(
+        &mut other,
+        id(),
+        (AMOUNT, Some(record(1))),
+        (1, 0, 1),
+    )]);
     other.claims(&mut ours, &body, Some(&payload)).unwrap();
     // Sending a value and its removal forces a reseal. A new key then prepares the next round.
     let mut epoch = 0;
     let mut makes_work = |ours: &mut Ours| {
         let (held, sealed) = cell_of(&mut busy, lowest, (CITY, None), (1, epoch, 1));
-        let gone = CellRef { gone: true, ..held.clone() };
-        let payload = CellsPayload { cells: vec![sealed.into()] }.encode();
-        busy.claims(ours, &Body::Cells(Cells { grant: lowest, cells: vec![held, gone] }), Some(&payload)).unwrap();
+        let gone = CellRef {
+            gone: true,
+            ..held.clone()
+        };
+        let payload = CellsPayload {
+            cells: vec![sealed.into()],
+        }
+        .encode();
+        busy.claims(
+            ours,
+            &Body::Cells(Cells {
+                grant: lowest,
+                cells: vec![held, gone],
+            }),
+            Some(&payload),
+        )
+        .unwrap();
         epoch += 1;
-        let body = Body::Keys(KeysChanged { grant: lowest, keys: vec![(0, epoch)] });
-        busy.claims(ours, &body, Some(&KeysPayload { keys: vec![[1; 32]] }.encode())).unwrap();
+        let body = Body::Keys(KeysChanged {
+            grant: lowest,
+            keys: vec![(0, epoch)],
+        });
+        busy.claims(
+            ours,
+            &body,
+            Some(
+                &KeysPayload {
+                    keys: vec![[1; 32]],
+                }
+                .encode(),
+            ),
+        )
+        .unwrap();
     };
     makes_work(&mut ours);
-    other.claims(&mut ours, &Body::Revoked(Revoked { grant: id(), selectors: vec![0] }), None).unwrap();
+    other
+        .claims(
+            &mut ours,
+            &Body::Revoked(Revoked {
+                grant: id(),
+                selectors: vec![0],
+            }),
+            None,
+        )
+        .unwrap();
     let with = other.ours;
     for _ in 0..300 {
         makes_work(&mut ours);
         ours.works();
     }
     let grant = ours.sees(|tx| Grant::find(tx, with, id()).unwrap().unwrap());
-    assert_eq!((grant.state(grant.not_before), grant.purge), (GrantState::Revoked, Purge::Confirmed));
+    assert_eq!(
+        (grant.state(grant.not_before), grant.purge),
+        (GrantState::Revoked, Purge::Confirmed)
+    );
 }
 
 #[test]
@@ -129,11 +215,23 @@ fn work_whose_end_one_entry_cannot_tell_comes_to_its_end() {
     let (mut ours, mut peer) = one(PeerState::Paired);
     is_lent(&mut ours, &mut peer, id(), CITY);
     let with = peer.ours;
-    let said = |ours: &mut Ours| ours.sees(|tx| log::own(tx, &Relationship::load(tx, with).unwrap()).unwrap().next);
+    let said = |ours: &mut Ours| {
+        ours.sees(|tx| {
+            log::own(tx, &Relationship::load(tx, with).unwrap())
+                .unwrap()
+                .next
+        })
+    };
     let before = said(&mut ours);
     ours.begins_again_with(|tx| {
         let selectors = (0..).take(SELECTORS_MAX + 1).collect();
-        Job::Purge { relationship: with, grant: id(), selectors, announce: Announce::Tell }.start(tx);
+        Job::Purge {
+            relationship: with,
+            grant: id(),
+            selectors,
+            announce: Announce::Tell,
+        }
+        .start(tx);
     });
     for _ in 0..100 {
         ours.works();
@@ -154,7 +252,10 @@ fn what_is_gone_and_was_never_held_makes_no_work_and_no_entry() {
         ours.sees(|tx| {
             let relationship = Relationship::load(tx, with).unwrap();
             let last = log::own(tx, &relationship).unwrap().next - 1;
-            kinds::kept_body(tx, &relationship, relationship.my_log, last).unwrap().unwrap().1
+            kinds::kept_body(tx, &relationship, relationship.my_log, last)
+                .unwrap()
+                .unwrap()
+                .1
         })
     };
     let (body, _) = cells(vec![gone(1)]);
@@ -179,19 +280,37 @@ fn a_grant_is_taken_back_by_its_id_whatever_ids_others_choose() {
     let short = mine.short();
     assert_eq!(short, theirs.short());
 
-    let shown = ours.sees(|tx| Grant::find(tx, peer.ours, theirs).unwrap().unwrap().shown.to_string());
+    let shown = ours.sees(|tx| {
+        Grant::find(tx, peer.ours, theirs)
+            .unwrap()
+            .unwrap()
+            .shown
+            .to_string()
+    });
     for (typed, meant) in [(&short, mine), (&shown, theirs)] {
         assert_eq!(ours.sees(|tx| Grant::named(tx, typed).unwrap().id), meant);
     }
-    let both = ours.does(view::GrantDetail { grant: "g-".to_owned() });
-    assert!(matches!(both, Err(Refusal::Ambiguous { fits, .. }) if fits.contains(&short) && fits.contains(&shown)));
+    let both = ours.does(view::GrantDetail {
+        grant: "g-".to_owned(),
+    });
+    assert!(
+        matches!(both, Err(Refusal::Ambiguous { fits, .. }) if fits.contains(&short) && fits.contains(&shown))
+    );
 
     ours.does(command::RevokeGrant { grant: short }).unwrap();
     let with = peer.ours;
     let state = |ours: &mut Ours, id| {
-        ours.sees(|tx| Grant::find(tx, with, id).unwrap().unwrap().state(Timestamp::from_millis(0)))
+        ours.sees(|tx| {
+            Grant::find(tx, with, id)
+                .unwrap()
+                .unwrap()
+                .state(Timestamp::from_millis(0))
+        })
     };
-    assert_eq!((state(&mut ours, mine), state(&mut ours, theirs)), (GrantState::Revoked, GrantState::Active));
+    assert_eq!(
+        (state(&mut ours, mine), state(&mut ours, theirs)),
+        (GrantState::Revoked, GrantState::Active)
+    );
 }
 
 #[test]
@@ -201,19 +320,34 @@ fn a_listing_ends_whatever_ids_others_choose() {
         let mut bytes = [7; 16];
         bytes[15] = last;
         is_lent(&mut ours, &mut peer, GrantId::from_bytes(bytes), CITY);
-        peer.claims(&mut ours, &asked(AskId::from_bytes(bytes), ""), None).unwrap();
+        peer.claims(&mut ours, &asked(AskId::from_bytes(bytes), ""), None)
+            .unwrap();
     }
     let (mut grants, mut asks) = (0, 0);
     let (mut after, mut after_ask) = (None, None);
     for _ in 0..4 {
         let page = Page { limit: 1, after };
-        let listed = ours.does(view::Grants { direction: None, peer: None, page });
-        let Ok(Some(listed)) = listed else { panic!("{listed:?}") };
+        let listed = ours.does(view::Grants {
+            direction: None,
+            peer: None,
+            page,
+        });
+        let Ok(Some(listed)) = listed else {
+            panic!("{listed:?}")
+        };
         grants += listed.items.len();
         after = listed.next;
-        let listed =
-            ours.does(view::Asks { direction: None, only_open: false, page: Page { limit: 1, after: after_ask } });
-        let Ok(Some(listed)) = listed else { panic!("{listed:?}") };
+        let listed = ours.does(view::Asks {
+            direction: None,
+            only_open: false,
+            page: Page {
+                limit: 1,
+                after: after_ask,
+            },
+        });
+        let Ok(Some(listed)) = listed else {
+            panic!("{listed:?}")
+        };
         asks += listed.items.len();
         after_ask = listed.next;
     }
@@ -225,12 +359,24 @@ fn a_reader_that_fetches_nothing_fills_neither_the_disk_nor_the_grants_row() {
     let (mut ours, mut peer) = one(PeerState::Paired);
     sets(&mut ours, CITY, "Paris");
     let grant = lends_as(&mut ours, &peer, CITY, Mode::Reference);
-    let read = |nonce| Body::Read(Read { grant, selector: 0, record: None, nonce: [nonce; 16] });
+    let read = |nonce| {
+        Body::Read(Read {
+            grant,
+            selector: 0,
+            record: None,
+            nonce: [nonce; 16],
+        })
+    };
     for hour in 0..4 {
         ours.late = Duration::from_secs(3_600 * hour);
         for nonce in 0..60 {
-            let answer = peer.claims(&mut ours, &read(nonce), None).expect("an answer");
-            assert!(!answer.entries.last().unwrap().payload.is_empty(), "each is answered with the value");
+            let answer = peer
+                .claims(&mut ours, &read(nonce), None)
+                .expect("an answer");
+            assert!(
+                !answer.entries.last().unwrap().payload.is_empty(),
+                "each is answered with the value"
+            );
         }
     }
     let with = peer.ours;
@@ -238,10 +384,22 @@ fn a_reader_that_fetches_nothing_fills_neither_the_disk_nor_the_grants_row() {
         let relationship = Relationship::load(tx, with).unwrap();
         let next = log::own(tx, &relationship).unwrap().next;
         let has = |sequence: &u64| {
-            tx.has(&Key::entry(relationship.id.scope(relationship.my_log), *sequence, EntryPart::Payload)).unwrap()
+            tx.has(&Key::entry(
+                relationship.id.scope(relationship.my_log),
+                *sequence,
+                EntryPart::Payload,
+            ))
+            .unwrap()
         };
-        let noted = Grant::find(tx, with, grant).unwrap().unwrap().unacknowledged.len();
-        let flights = tx.scan_raw(&Key::flights_of(relationship.my_log), None, 9_999).unwrap().len();
+        let noted = Grant::find(tx, with, grant)
+            .unwrap()
+            .unwrap()
+            .unacknowledged
+            .len();
+        let flights = tx
+            .scan_raw(&Key::flights_of(relationship.my_log), None, 9_999)
+            .unwrap()
+            .len();
         ((1..next).filter(has).count(), noted, flights)
     });
     assert_eq!([payloads, noted, flights], [UNFETCHED_ANSWERS_MAX; 3]);
@@ -254,7 +412,10 @@ fn a_head_goes_on_being_renewed_when_the_newer_of_two_lines_breaks() {
     let (older, older_keys) = (peer.link, peer.keys.take());
     ours.greeted_by(&mut peer);
     let message = peer.message(Vec::new());
-    assert!(matches!(peer.says(&mut ours, &message), Some(SessionAnswer::Sealed { .. })));
+    assert!(matches!(
+        peer.says(&mut ours, &message),
+        Some(SessionAnswer::Sealed { .. })
+    ));
     let lending = Lending {
         peer: peer.name().to_owned(),
         selectors: vec![CITY.parse().unwrap()],
@@ -263,19 +424,36 @@ fn a_head_goes_on_being_renewed_when_the_newer_of_two_lines_breaks() {
         mode: Mode::Follow,
         terms: None,
     };
-    ours.does(command::Grant { lending, lease: Some(Duration::from_secs(20)) }).unwrap();
+    ours.does(command::Grant {
+        lending,
+        lease: Some(Duration::from_secs(20)),
+    })
+    .unwrap();
     let broken = ours.takes(Event::LinkDown { link: peer.link });
     peer.keys = older_keys;
-    assert_eq!(peer.answers(&mut ours, broken), [older], "what the broken line carried is resent at once");
+    assert_eq!(
+        peer.answers(&mut ours, broken),
+        [older],
+        "what the broken line carried is resent at once"
+    );
     let mut renewed = Vec::new();
     for seconds in 1..=12 {
         ours.late = Duration::from_secs(seconds);
-        renewed.extend(ours.works().effects.into_iter().filter_map(|effect| match effect {
-            Effect::Send { link, .. } => Some(link),
-            _ => None,
-        }));
+        renewed.extend(
+            ours.works()
+                .effects
+                .into_iter()
+                .filter_map(|effect| match effect {
+                    Effect::Send { link, .. } => Some(link),
+                    _ => None,
+                }),
+        );
     }
-    assert_eq!(renewed, [older], "or the lease runs out while both are there");
+    assert_eq!(
+        renewed,
+        [older],
+        "or the lease runs out while both are there"
+    );
 }
 
 #[test]
@@ -285,25 +463,44 @@ fn what_is_not_handed_out_is_not_reported_as_used() {
     let (body, payload) = cells(vec![cell(&mut peer, 1, 0, 1)]);
     peer.claims(&mut ours, &body, Some(&payload)).unwrap();
     let live = GrantId::from_bytes([8; 16]);
-    let (Body::Granted(granted), _) = granted(live) else { panic!("a grant") };
+    let (Body::Granted(granted), _) = granted(live) else {
+        panic!("a grant")
+    };
     let street = "contact/me/street";
     let selectors = vec![street.parse().unwrap()];
-    let body = Body::Granted(Granted { selectors, mode: Mode::Reference, reads_per_hour: 60, ..granted });
+    let body = Body::Granted(Granted {
+        selectors,
+        mode: Mode::Reference,
+        reads_per_hour: 60,
+        ..granted
+    });
     peer.claims(&mut ours, &body, None).unwrap();
     let (with, mut used) = (peer.ours, Vec::new());
     for outcome in [ServedOutcome::Nothing, ServedOutcome::Value { version: 1 }] {
-        let paths = [CITY, street].map(|path| Path::Field(path.parse().unwrap())).to_vec();
-        ours.does(command::Get::new(paths, Some(peer.name().to_owned()))).unwrap();
+        let paths = [CITY, street]
+            .map(|path| Path::Field(path.parse().unwrap()))
+            .to_vec();
+        ours.does(command::Get::new(paths, Some(peer.name().to_owned())))
+            .unwrap();
         let nonce = last_read(&mut ours, &peer);
         let (_, cell) = cell_of(&mut peer, live, (street, None), (1, u32::MAX, 1));
         let payload = ServedPayload { key: [1; 32], cell }.encode();
         let payload = matches!(outcome, ServedOutcome::Value { .. }).then_some(payload.as_slice());
-        let served = Body::Served(Served { grant: live, selector: 0, record: None, nonce, outcome });
+        let served = Body::Served(Served {
+            grant: live,
+            selector: 0,
+            record: None,
+            nonce,
+            outcome,
+        });
         peer.claims(&mut ours, &served, payload).unwrap();
         let read = matches!(ours.reply::<command::Get>(), Ok(Some(_)));
         ours.late += Duration::from_secs(5);
         ours.works();
-        used.push((read, ours.sees(|tx| Grant::find(tx, with, id()).unwrap().unwrap().uses)));
+        used.push((
+            read,
+            ours.sees(|tx| Grant::find(tx, with, id()).unwrap().unwrap().uses),
+        ));
     }
     assert_eq!(used, [(false, 0), (true, 1)]);
 }
@@ -318,9 +515,15 @@ fn a_field_that_is_read_without_end_does_not_fill_the_logs_and_all_of_its_use_is
     let told = |ours: &mut Ours| {
         ours.sees(|tx| {
             let relationship = Relationship::load(tx, with).unwrap();
-            let (log, next) = (relationship.my_log, log::own(tx, &relationship).unwrap().next);
-            let bodies = (1..next).filter_map(|sequence| kinds::kept_body(tx, &relationship, log, sequence).unwrap());
-            let reports = bodies.filter(|(_, body)| matches!(body, Body::Used(_))).count();
+            let (log, next) = (
+                relationship.my_log,
+                log::own(tx, &relationship).unwrap().next,
+            );
+            let bodies = (1..next)
+                .filter_map(|sequence| kinds::kept_body(tx, &relationship, log, sequence).unwrap());
+            let reports = bodies
+                .filter(|(_, body)| matches!(body, Body::Used(_)))
+                .count();
             (reports, Grant::find(tx, with, id()).unwrap().unwrap().uses)
         })
     };
@@ -333,7 +536,11 @@ fn a_field_that_is_read_without_end_does_not_fill_the_logs_and_all_of_its_use_is
         }
         ours.late = Duration::from_secs(3_600 * (hour + 1));
         ours.works();
-        assert_eq!(told(&mut ours), (at_once + 1 + hour as usize, 360 * (hour + 1)), "hour {hour}");
+        assert_eq!(
+            told(&mut ours),
+            (at_once + 1 + hour as usize, 360 * (hour + 1)),
+            "hour {hour}"
+        );
     }
     // After an hour without reads, the next one is reported at once.
     ours.late = Duration::from_secs(3_600 * 4);
@@ -360,7 +567,10 @@ fn use_that_was_held_back_is_told_before_its_lender_is_forgotten() {
     let with = peer.ours;
     let told = |ours: &mut Ours| ours.sees(|tx| Grant::find(tx, with, id()).unwrap().unwrap().uses);
     assert!(told(&mut ours) < times);
-    ours.does(command::Forget { peer: peer.name().to_owned() }).unwrap();
+    ours.does(command::Forget {
+        peer: peer.name().to_owned(),
+    })
+    .unwrap();
     assert_eq!(told(&mut ours), times);
 }
 
@@ -376,12 +586,20 @@ fn a_value_that_is_not_fetched_in_time_does_not_leave_although_nobody_looked_at_
         mode: Mode::Follow,
         terms: None,
     };
-    ours.does(command::Grant { lending, lease: None }).unwrap();
+    ours.does(command::Grant {
+        lending,
+        lease: None,
+    })
+    .unwrap();
     let mut fetched = |late| {
         ours.late = Duration::from_secs(late);
         ours.greeted_by(&mut peer);
         let answer = peer.tells(&mut ours, Vec::new()).expect("an answer");
-        answer.entries.iter().filter(|entry| !entry.payload.is_empty()).count()
+        answer
+            .entries
+            .iter()
+            .filter(|entry| !entry.payload.is_empty())
+            .count()
     };
     assert_eq!(fetched(3_599), 2, "keys and value");
     assert_eq!(fetched(3_600), 0, "its end has come");
@@ -407,7 +625,11 @@ fn lends_for_a_minute(ours: &mut Ours, peer: &Peer) -> GrantId {
         mode: Mode::Follow,
         terms: None,
     };
-    ours.does(command::Grant { lending, lease: None }).unwrap();
+    ours.does(command::Grant {
+        lending,
+        lease: None,
+    })
+    .unwrap();
     let id = peer.ours;
     ours.sees(|tx| Grant::open_with(tx, id).unwrap()[0].id)
 }
@@ -436,7 +658,15 @@ fn a_holder_that_drops_what_ended_before_we_looked_at_the_clock_is_heard() {
     let grant = lends_for_a_minute(&mut ours, &peer);
     ours.late = Duration::from_secs(61);
     ours.greeted_by(&mut peer);
-    peer.claims(&mut ours, &Body::Purged(Purged::Selectors { grant, selectors: vec![0] }), None).unwrap();
+    peer.claims(
+        &mut ours,
+        &Body::Purged(Purged::Selectors {
+            grant,
+            selectors: vec![0],
+        }),
+        None,
+    )
+    .unwrap();
     ours.works();
     let id = peer.ours;
     let purge = ours.sees(|tx| Grant::find(tx, id, grant).unwrap().unwrap().purge);
@@ -453,42 +683,73 @@ fn each_record_of_a_long_column_is_read_live_until_it_is_removed() {
             vec![(FieldName::parse("amount").unwrap(), Value::text("1"))],
         )
     };
-    ours.does(command::Import::new((0..600).map(item).collect(), "test")).unwrap();
+    ours.does(command::Import::new((0..600).map(item).collect(), "test"))
+        .unwrap();
     let grant = lends_as(&mut ours, &peer, AMOUNT, Mode::Reference);
     let with = peer.ours;
     // These are the first and the last record in the store's order.
     let records = ours.sees(|tx| {
         let relationship = Relationship::load(tx, with).unwrap();
-        let rows = crate::record::chunk(tx, &Kind::parse("transaction").unwrap(), None, 600).unwrap();
+        let rows =
+            crate::record::chunk(tx, &Kind::parse("transaction").unwrap(), None, 600).unwrap();
         [&rows[0], &rows[599]].map(|row| {
             let path = row.path();
             (relationship.pseudonym(&path), path)
         })
     });
-    let read = |record| Body::Read(Read { grant, selector: 0, record: Some(record), nonce: [3; 16] });
+    let read = |record| {
+        Body::Read(Read {
+            grant,
+            selector: 0,
+            record: Some(record),
+            nonce: [3; 16],
+        })
+    };
     let answered = [0, 1].map(|place| {
-        let answer = peer.claims(&mut ours, &read(records[place].0), None).expect("an answer");
+        let answer = peer
+            .claims(&mut ours, &read(records[place].0), None)
+            .expect("an answer");
         !answer.entries.last().unwrap().payload.is_empty()
     });
-    ours.does(command::Remove { path: Path::Record(records[0].1.clone()) }).unwrap();
+    ours.does(command::Remove {
+        path: Path::Record(records[0].1.clone()),
+    })
+    .unwrap();
     let ready = ours.sees(|tx| {
         let relationship = Relationship::load(tx, with).unwrap();
-        let (log, next) = (relationship.my_log, log::own(tx, &relationship).unwrap().next);
-        let here = (1..next)
-            .filter(|sequence| tx.has(&Key::entry(peer.ours.scope(log), *sequence, EntryPart::Payload)).unwrap());
-        let served = here.filter_map(|sequence| match kinds::kept_body(tx, &relationship, log, sequence).unwrap() {
-            Some((_, Body::Served(served))) => served.record,
-            _ => None,
+        let (log, next) = (
+            relationship.my_log,
+            log::own(tx, &relationship).unwrap().next,
+        );
+        let here = (1..next).filter(|sequence| {
+            tx.has(&Key::entry(
+                peer.ours.scope(log),
+                *sequence,
+                EntryPart::Payload,
+            ))
+            .unwrap()
+        });
+        let served = here.filter_map(|sequence| {
+            match kinds::kept_body(tx, &relationship, log, sequence).unwrap() {
+                Some((_, Body::Served(served))) => served.record,
+                _ => None,
+            }
         });
         served.collect::<Vec<_>>()
     });
-    assert_eq!((answered, ready), ([true; 2], vec![records[1].0]), "what was removed before it left does not leave");
+    assert_eq!(
+        (answered, ready),
+        ([true; 2], vec![records[1].0]),
+        "what was removed before it left does not leave"
+    );
 }
 
 /// A purpose that users cannot enter, as a modified node would send it.
 fn unheard_of(word: &str) -> Purpose {
     let bytes = [&[u8::try_from(word.len()).unwrap()], word.as_bytes()].concat();
-    bincode::serde::decode_from_slice(&bytes, bincode::config::standard()).unwrap().0
+    bincode::serde::decode_from_slice(&bytes, bincode::config::standard())
+        .unwrap()
+        .0
 }
 
 #[test]
@@ -496,12 +757,30 @@ fn nobody_lends_for_a_purpose_that_is_none() {
     let (mut ours, mut peer) = one(PeerState::Paired);
     sets(&mut ours, CITY, "Paris");
     let ask = AskId::from_bytes([1; 16]);
-    let Body::Asked(asked) = asked(ask, "") else { panic!("an ask") };
-    peer.claims(&mut ours, &Body::Asked(Asked { purpose: unheard_of("Anything"), ..asked }), None).unwrap();
-    let answer =
-        |ask: AskId| command::AnswerAsk { ask: ask.long(), only: Vec::new(), until: None, mode: None, terms: None };
+    let Body::Asked(asked) = asked(ask, "") else {
+        panic!("an ask")
+    };
+    peer.claims(
+        &mut ours,
+        &Body::Asked(Asked {
+            purpose: unheard_of("Anything"),
+            ..asked
+        }),
+        None,
+    )
+    .unwrap();
+    let answer = |ask: AskId| command::AnswerAsk {
+        ask: ask.long(),
+        only: Vec::new(),
+        until: None,
+        mode: None,
+        terms: None,
+    };
     let refused = ours.does(answer(ask)).map(|_| ());
-    assert!(matches!(&refused, Err(Refusal::UnknownPurpose { word, .. }) if word == "Anything"), "{refused:?}");
+    assert!(
+        matches!(&refused, Err(Refusal::UnknownPurpose { word, .. }) if word == "Anything"),
+        "{refused:?}"
+    );
 }
 
 #[test]

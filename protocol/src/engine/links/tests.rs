@@ -33,16 +33,25 @@ fn says_a_word(ours: &mut Ours, peer: &mut Peer) {
 
 fn dials(ours: &mut Ours) -> usize {
     let step = ours.takes(Event::Tick);
-    step.effects.iter().filter(|effect| matches!(effect, Effect::Dial { .. })).count()
+    step.effects
+        .iter()
+        .filter(|effect| matches!(effect, Effect::Dial { .. }))
+        .count()
 }
 
 #[test]
 fn a_peer_is_no_stranger_to_the_network_once_it_proved_itself() {
     let (mut ours, mut peers) = Ours::with(Side::Inviter, &["one"], PeerState::Paired);
     ours.greeted_by(&mut peers[0]);
-    assert_eq!(ours.lines.values().copied().collect::<Vec<_>>(), [true, false]);
+    assert_eq!(
+        ours.lines.values().copied().collect::<Vec<_>>(),
+        [true, false]
+    );
     says_a_word(&mut ours, &mut peers[0]);
-    assert_eq!(ours.lines.values().copied().collect::<Vec<_>>(), [true, true]);
+    assert_eq!(
+        ours.lines.values().copied().collect::<Vec<_>>(),
+        [true, true]
+    );
 }
 
 #[test]
@@ -50,7 +59,11 @@ fn a_peer_that_comes_over_new_links_without_end_keeps_no_more_of_them_than_sessi
     let (mut ours, mut peers) = Ours::with(Side::Inviter, &["one"], PeerState::Paired);
     let last = (0..40).map(|_| comes(&mut ours, &mut peers[0])).last();
     assert_eq!(ours.lines.len(), 8);
-    assert_eq!(ours.lines.last_key_value().map(|(link, _)| *link), last, "the newest is not among those that went");
+    assert_eq!(
+        ours.lines.last_key_value().map(|(link, _)| *link),
+        last,
+        "the newest is not among those that went"
+    );
 }
 
 /// A node with the maximum number of connected peers.
@@ -79,8 +92,13 @@ fn hellos_that_nobody_proves_take_the_place_of_one_peer_at_most() {
 fn a_peer_whose_session_made_room_for_another_counts_as_gone_and_is_called_again() {
     let (mut ours, mut peers) = full();
     let profile = peers[0].step(|_, relationship| relationship.their_profile);
-    let found = Profile { addresses: vec!["/ip4/192.0.2.1/tcp/4001".to_owned()], ..profile };
-    peers[0].claims(&mut ours, &Body::Profile(found), None).unwrap();
+    let found = Profile {
+        addresses: vec!["/ip4/192.0.2.1/tcp/4001".to_owned()],
+        ..profile
+    };
+    peers[0]
+        .claims(&mut ours, &Body::Profile(found), None)
+        .unwrap();
     // The peer disconnects and is dialled, but reconnects by itself.
     ours.takes(Event::LinkDown { link: Link(1) });
     ours.lines.remove(&Link(1));
@@ -89,7 +107,9 @@ fn a_peer_whose_session_made_room_for_another_counts_as_gone_and_is_called_again
     ours.late = Duration::from_secs(600);
     assert_eq!(dials(&mut ours), 0);
 
-    peers[1..].iter_mut().for_each(|peer| says_a_word(&mut ours, peer));
+    peers[1..]
+        .iter_mut()
+        .for_each(|peer| says_a_word(&mut ours, peer));
     ours.happened.clear();
     ours.greeted_by(&mut peers[1]);
     assert_eq!(ours.happened, [("peer_offline", "peer 0".to_owned())]);
@@ -105,7 +125,9 @@ fn a_company_whose_sessions_are_all_busy_still_hears_the_next_customer() {
     ours.greeted_by(customer);
     others.iter_mut().for_each(|other| ours.greeted_by(other));
     let first = customer.entries(1..=1);
-    customer.tells(&mut ours, first).expect("later hellos did not evict the customer");
+    customer
+        .tells(&mut ours, first)
+        .expect("later hellos did not evict the customer");
     assert!(ours.lines.len() <= SESSIONS_MAX);
 }
 
@@ -120,7 +142,10 @@ fn whoever_came_to_a_persons_full_node_keeps_its_place_for_a_while() {
     ours.greeted_by(newcomer);
     let first = newcomer.entries(1..=1);
     newcomer.tells(&mut ours, first).unwrap();
-    assert!(!ours.is_welcome(&mut peers[0]), "who made room for it would call again at once, and so on");
+    assert!(
+        !ours.is_welcome(&mut peers[0]),
+        "who made room for it would call again at once, and so on"
+    );
     ours.late = Duration::from_secs(300);
     assert!(ours.is_welcome(&mut peers[0]));
 }
@@ -128,16 +153,23 @@ fn whoever_came_to_a_persons_full_node_keeps_its_place_for_a_while() {
 #[test]
 fn a_request_that_was_lost_with_a_connection_does_not_cut_off_the_peer_that_is_back_over_another() {
     let (mut ours, mut peers) = Ours::with(Side::Inviter, &["one"], PeerState::Paired);
-    let step = ours.takes(Event::Command { ticket: Ticket(2), command: command::Sync { peer: None }.erase() });
+    let step = ours.takes(Event::Command {
+        ticket: Ticket(2),
+        command: command::Sync { peer: None }.erase(),
+    });
     let lost = ours.sends(step);
     assert_eq!(lost.len(), 1);
     ours.greeted_again_by(&mut peers[0]);
     says_a_word(&mut ours, &mut peers[0]);
-    let step = ours.takes(Event::Failed { outbound_id: lost[0] });
+    let step = ours.takes(Event::Failed {
+        outbound_id: lost[0],
+    });
     assert_eq!(ours.lines.len(), 1);
     let probe = ours.sends(step);
     assert_eq!(probe.len(), 1, "it may be the line");
-    ours.takes(Event::Failed { outbound_id: probe[0] });
+    ours.takes(Event::Failed {
+        outbound_id: probe[0],
+    });
     assert!(ours.lines.is_empty(), "and it was");
 }
 
@@ -146,7 +178,10 @@ fn what_nobody_confirmed_leaves_no_link_behind() {
     let (mut ours, mut peers) = Ours::with(Side::Inviter, &["one"], PeerState::Pending);
     says_a_word(&mut ours, &mut peers[0]);
     assert_eq!(ours.lines.len(), 1);
-    ours.does(command::Forget { peer: "one".to_owned() }).unwrap();
+    ours.does(command::Forget {
+        peer: "one".to_owned(),
+    })
+    .unwrap();
     assert!(ours.lines.is_empty());
 }
 
@@ -174,7 +209,10 @@ fn who_refuses_twice_and_was_away_in_between_has_not_refused_for_a_week() {
         ours.takes(Event::LinkDown { link });
         ours.late += Duration::from_secs(8 * 86_400);
     }
-    assert!(ours.sees(|tx| Relationship::find(tx, id).unwrap()).is_some());
+    assert!(
+        ours.sees(|tx| Relationship::find(tx, id).unwrap())
+            .is_some()
+    );
 }
 
 /// The peer's node was restarted and is locked, so it refuses every hello.
@@ -187,5 +225,8 @@ fn who_may_have_taken_our_word_is_called_for_days_although_it_refuses() {
         ours.takes(Event::Failed { outbound_id });
         ours.takes(Event::LinkDown { link });
     }
-    assert!(ours.sees(|tx| Relationship::find(tx, id).unwrap()).is_some());
+    assert!(
+        ours.sees(|tx| Relationship::find(tx, id).unwrap())
+            .is_some()
+    );
 }

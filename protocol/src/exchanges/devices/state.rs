@@ -1,4 +1,5 @@
-//! What a device shows to those that are linked with it: its details, and a list of its loans without their values.
+//! What a device shows to those that are linked with it: its details, and a list of its loans
+//! without their values.
 
 use serde::{Deserialize, Serialize};
 
@@ -23,7 +24,8 @@ use crate::{
     wire::extras::{UndeliveredLoan, WithinLimits},
 };
 
-/// The fields of `contact/me` that are shown. The list is fixed, so that nothing sensitive is copied to a phone.
+/// The fields of `contact/me` that are shown. The list is fixed, so that nothing sensitive is
+/// copied to a phone.
 pub const DETAILS: [&str; 14] = [
     "name",
     "given_name",
@@ -81,7 +83,10 @@ impl Coded for Loan {}
 impl DeviceState {
     /// The state of this device, and which of its loans have not reached their holders.
     pub(super) fn ours(tx: &Tx<'_>) -> StoreResult<(Self, Vec<UndeliveredLoan>)> {
-        let mut state = Self { details: details(tx)?, ..Self::default() };
+        let mut state = Self {
+            details: details(tx)?,
+            ..Self::default()
+        };
         let mut undelivered = Vec::new();
         let mut size_bytes = 0;
         for (holder, grant) in untold(tx)?.into_iter().chain(lent(tx)?) {
@@ -89,7 +94,10 @@ impl DeviceState {
             let is_taken_back = grant.ended.is_some();
             // What was taken back stays listed for as long as the holder may read it.
             let is_untold = evidence.is_untold(&grant, tx.wall());
-            let shown = grant.selectors.iter().filter(|lent| lent.taken_back.is_none() || is_untold && !lent.purged);
+            let shown = grant
+                .selectors
+                .iter()
+                .filter(|lent| lent.taken_back.is_none() || is_untold && !lent.purged);
             let loan = Loan {
                 grant: grant.id,
                 peer: holder.petname,
@@ -122,10 +130,14 @@ impl WithinLimits for DeviceState {
     fn is_within_limits(&self) -> bool {
         // Each known field may come once, in the order of the list.
         let mut known = DETAILS.iter();
-        let fits =
-            |detail: &Detail| known.any(|it| *it == detail.field) && detail.value.len() <= DEVICE_DETAIL_MAX_BYTES;
+        let fits = |detail: &Detail| {
+            known.any(|it| *it == detail.field) && detail.value.len() <= DEVICE_DETAIL_MAX_BYTES
+        };
         self.details.iter().all(fits)
-            && self.loans.iter().all(|loan| is_petname(&loan.peer) && loan.selectors.len() <= SELECTORS_MAX)
+            && self
+                .loans
+                .iter()
+                .all(|loan| is_petname(&loan.peer) && loan.selectors.len() <= SELECTORS_MAX)
     }
 }
 
@@ -137,7 +149,9 @@ impl Detail {
     }
 
     fn path_of(field: &str) -> FieldPath {
-        format!("contact/me/{field}").parse().expect("each of `DETAILS` is the name of a field")
+        format!("contact/me/{field}")
+            .parse()
+            .expect("each of `DETAILS` is the name of a field")
     }
 }
 
@@ -145,17 +159,27 @@ impl Detail {
 pub(super) fn details(tx: &Tx<'_>) -> StoreResult<Vec<Detail>> {
     let mut details = Vec::new();
     for field in DETAILS {
-        let Some(present) = record::present(tx, &Detail::path_of(field))? else { continue };
-        let detail = Detail { field: field.to_owned(), value: present.value.to_string(), at: present.at };
+        let Some(present) = record::present(tx, &Detail::path_of(field))? else {
+            continue;
+        };
+        let detail = Detail {
+            field: field.to_owned(),
+            value: present.value.to_string(),
+            at: present.at,
+        };
         details.extend((detail.value.len() <= DEVICE_DETAIL_MAX_BYTES).then_some(detail));
     }
     Ok(details)
 }
 
-/// Our active loans with their holders, newest first. Those to assistants belong to this computer alone.
+/// Our active loans with their holders, newest first. Those to assistants belong to this computer
+/// alone.
 pub(super) fn lent(tx: &Tx<'_>) -> StoreResult<Vec<(Relationship, Grant)>> {
     let mut lent = Vec::new();
-    for grant in Grant::all_open(tx)?.into_iter().filter(|grant| grant.is_lending(tx.wall())) {
+    for grant in Grant::all_open(tx)?
+        .into_iter()
+        .filter(|grant| grant.is_lending(tx.wall()))
+    {
         let holder = Relationship::load(tx, grant.relationship)?;
         lent.extend((holder.their_profile.kind != NodeKind::Agent).then_some((holder, grant)));
     }

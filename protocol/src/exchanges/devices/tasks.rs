@@ -1,4 +1,5 @@
-//! The tasks that mark a device, keep linked devices up to date, list them, and ask one to take a loan back.
+//! The tasks that mark a device, keep linked devices up to date, list them, and ask one to take a
+//! loan back.
 
 use allod_crypto::{Zeroizing, sha256};
 
@@ -11,7 +12,9 @@ use crate::{
         refusal::Refusal,
         time::Timestamp,
     },
-    peer::{about, arrival::Arrival, capabilities::unless_too_old, log, relationship::Relationship},
+    peer::{
+        about, arrival::Arrival, capabilities::unless_too_old, log, relationship::Relationship,
+    },
     record,
     step::{
         command::{Delivery, NodeKind, PeerState},
@@ -23,7 +26,8 @@ use crate::{
     wire::extras::{Extras, UndeliveredLoans},
 };
 
-/// Marks the peer with this name as a device. It must come before our person confirms the six words.
+/// Marks the peer with this name as a device. It must come before our person confirms the six
+/// words.
 #[derive(Debug)]
 pub struct Mark(pub String);
 
@@ -37,21 +41,33 @@ impl Task for Mark {
         }
         let are_persons = peer.their_profile.kind == NodeKind::Person && !about::is_companys(tx)?;
         // Nobody compares the words of a counter code or of a chosen offer.
-        let Arrival { by_code, by_offer, .. } = Arrival::of(tx, peer.id)?;
+        let Arrival {
+            by_code, by_offer, ..
+        } = Arrival::of(tx, peer.id)?;
         if !are_persons || by_code.is_some() || by_offer.is_some() || peer.confirmed_here {
             return Err(Refusal::NotADevice {}.into());
         }
-        if DeviceRow::all(tx)?.iter().filter(|(other, _)| other.state != PeerState::Closed).count() >= DEVICES_MAX {
-            return Err(Refusal::TooManyDevices { most: DEVICES_MAX as u64 }.into());
+        if DeviceRow::all(tx)?
+            .iter()
+            .filter(|(other, _)| other.state != PeerState::Closed)
+            .count()
+            >= DEVICES_MAX
+        {
+            return Err(Refusal::TooManyDevices {
+                most: DEVICES_MAX as u64,
+            }
+            .into());
         }
         tx.put(&Key::device(peer.id), &DeviceRow::default());
         Ok(())
     }
 }
 
-/// Tells each device what it does not know yet. The node runs it at its start, and after records or loans change.
+/// Tells each device what it does not know yet. The node runs it at its start, and after records or
+/// loans change.
 ///
-/// The output is the relationships whose link a restore or a conflict has ended. The caller closes them.
+/// The output is the relationships whose link a restore or a conflict has ended. The caller closes
+/// them.
 #[derive(Debug)]
 pub struct Tend;
 
@@ -68,10 +84,17 @@ impl Task for Tend {
             match row.state(tx, &peer)? {
                 LinkState::Blocked if peer.state != PeerState::Closed => ended.push(peer.id),
                 // By then the leases of a device that is no longer opened have run out.
-                LinkState::Blocked if row.theirs.take_if(|(_, at)| tx.wall().since(*at) > LEASE_MAX).is_some() => {
+                LinkState::Blocked
+                    if row
+                        .theirs
+                        .take_if(|(_, at)| tx.wall().since(*at) > LEASE_MAX)
+                        .is_some() =>
+                {
                     row.save_shredding(tx, peer.id)?;
                 }
-                state @ (LinkState::Waiting | LinkState::Linked) if peer.gets_values() => tell(tx, &peer, row, state)?,
+                state @ (LinkState::Waiting | LinkState::Linked) if peer.gets_values() => {
+                    tell(tx, &peer, row, state)?
+                }
                 _ => {}
             }
         }
@@ -79,10 +102,17 @@ impl Task for Tend {
     }
 }
 
-fn tell(tx: &mut Tx<'_>, peer: &Relationship, mut row: DeviceRow, state: LinkState) -> StepResult<()> {
+fn tell(
+    tx: &mut Tx<'_>,
+    peer: &Relationship,
+    mut row: DeviceRow,
+    state: LinkState,
+) -> StepResult<()> {
     if !row.has_told_mark {
         // An older program stays waiting until it is updated.
-        let Some(_) = unless_too_old(log::append(tx, peer, &DeviceEntry::Marked, None))? else { return Ok(()) };
+        let Some(_) = unless_too_old(log::append(tx, peer, &DeviceEntry::Marked, None))? else {
+            return Ok(());
+        };
         row.has_told_mark = true;
         tx.put(&Key::device(peer.id), &row);
     }
@@ -97,7 +127,13 @@ fn tell(tx: &mut Tx<'_>, peer: &Relationship, mut row: DeviceRow, state: LinkSta
         let digest = sha256(&[&payload, &extras.behind(Vec::new())]);
         if row.sent.is_none_or(|(sent, _)| sent != digest) {
             row.withdraw(tx, peer);
-            let sequence = unless_too_old(log::append_with(tx, peer, &DeviceEntry::State, &extras, Some(&payload)))?;
+            let sequence = unless_too_old(log::append_with(
+                tx,
+                peer,
+                &DeviceEntry::State,
+                &extras,
+                Some(&payload),
+            ))?;
             row.sent = sequence.map(|sequence| (digest, sequence));
             tx.put(&Key::device(peer.id), &row);
         }
@@ -143,9 +179,16 @@ impl Task for List {
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<DeviceView>> {
         let mut views = Vec::new();
         for (peer, row) in DeviceRow::all(tx)? {
-            let (state, last_seen) = (row.state(tx, &peer)?, log::theirs(tx, &peer)?.last_contact());
+            let (state, last_seen) = (
+                row.state(tx, &peer)?,
+                log::theirs(tx, &peer)?.last_contact(),
+            );
             let (shown, heard) = row.theirs.unzip();
-            let DeviceState { details, mut loans, unlisted } = shown.unwrap_or_default();
+            let DeviceState {
+                details,
+                mut loans,
+                unlisted,
+            } = shown.unwrap_or_default();
             loans.retain(|loan| loan.until.is_none_or(|until| tx.wall() < until));
             let with_request = |loan: Loan| {
                 let undelivered = row.undelivered.iter().find(|one| one.grant == loan.grant);
@@ -168,7 +211,11 @@ impl Task for List {
                 last_seen: last_seen.max(heard),
                 loans: loans.into_iter().map(with_request).collect(),
                 unlisted,
-                newer: if state == LinkState::Linked { newer(tx, details)? } else { Vec::new() },
+                newer: if state == LinkState::Linked {
+                    newer(tx, details)?
+                } else {
+                    Vec::new()
+                },
             });
         }
         Ok(views)
@@ -178,15 +225,20 @@ impl Task for List {
 fn newer(tx: &Tx<'_>, details: Vec<Detail>) -> StoreResult<Vec<(Detail, Option<String>)>> {
     let mut newer = Vec::new();
     for detail in details {
-        let ours = record::present(tx, &detail.path())?.map(|ours| (ours.value.to_string(), ours.at));
-        if ours.as_ref().is_none_or(|(value, at)| *value != detail.value && *at < detail.at) {
+        let ours =
+            record::present(tx, &detail.path())?.map(|ours| (ours.value.to_string(), ours.at));
+        if ours
+            .as_ref()
+            .is_none_or(|(value, at)| *value != detail.value && *at < detail.at)
+        {
             newer.push((detail, ours.map(|(value, _)| value)));
         }
     }
     Ok(newer)
 }
 
-/// Asks the linked device that lists the loan with this id to take it back. The output is that device's name.
+/// Asks the linked device that lists the loan with this id to take it back. The output is that
+/// device's name.
 #[derive(Debug)]
 pub struct AskToTakeBack(pub String);
 
@@ -196,7 +248,11 @@ impl Task for AskToTakeBack {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<String> {
         for (peer, mut row) in DeviceRow::all(tx)? {
-            let mut listed = row.theirs.iter().flat_map(|(state, _)| &state.loans).map(|loan| loan.grant);
+            let mut listed = row
+                .theirs
+                .iter()
+                .flat_map(|(state, _)| &state.loans)
+                .map(|loan| loan.grant);
             let grant = listed.find(|grant| grant.to_string() == self.0 || grant.long() == self.0);
             if let Some(grant) = grant
                 && row.state(tx, &peer)? == LinkState::Linked

@@ -35,36 +35,63 @@ use crate::{
 
 /// The invitation in a post, if that is a choice of an offer of ours that can be chosen.
 ///
-/// An invitation with an address is refused, since anybody could make us dial into our own network with it.
+/// An invitation with an address is refused, since anybody could make us dial into our own network
+/// with it.
 pub(crate) fn open_choice(tx: &Tx<'_>, post: &[u8]) -> StoreResult<Option<Invitation>> {
-    let (Ok(Post::Choice(envelope)), Some((receiver, _))) = (Post::read(post), Shop::of(tx)?.secrets) else {
+    let (Ok(Post::Choice(envelope)), Some((receiver, _))) =
+        (Post::read(post), Shop::of(tx)?.secrets)
+    else {
         return Ok(None);
     };
-    let Some(choice) = Choice::open(&envelope, XWingSecret::from_bytes(receiver.bytes())) else { return Ok(None) };
-    let Some(own) = OwnOffer::posted_as(tx, first_half(choice.offer).into())? else { return Ok(None) };
-    let is_taken = !matches!(own.audience, Audience::Everybody) && !own.chosen_by(tx, 1)?.is_empty();
+    let Some(choice) = Choice::open(&envelope, XWingSecret::from_bytes(receiver.bytes())) else {
+        return Ok(None);
+    };
+    let Some(own) = OwnOffer::posted_as(tx, first_half(choice.offer).into())? else {
+        return Ok(None);
+    };
+    let is_taken =
+        !matches!(own.audience, Audience::Everybody) && !own.chosen_by(tx, 1)?.is_empty();
     let may = own.ending(tx.wall()).is_none() && !is_taken;
-    Ok(Invitation::from_bytes(&choice.invitation).ok().filter(|invitation| may && invitation.addresses().is_empty()))
+    Ok(Invitation::from_bytes(&choice.invitation)
+        .ok()
+        .filter(|invitation| may && invitation.addresses().is_empty()))
 }
 
 fn chosen(tx: &Tx<'_>, body: &Chosen) -> StoreResult<Option<OwnOffer>> {
-    OwnOffer::find(tx, body.offer)?.map_or_else(|| OwnOffer::posted_as(tx, body.offer), |own| Ok(Some(own)))
+    OwnOffer::find(tx, body.offer)?
+        .map_or_else(|| OwnOffer::posted_as(tx, body.offer), |own| Ok(Some(own)))
 }
 
-/// An offer names no recipients, so the loan of a choice allows none. This asks for what ours would get of it.
+/// An offer names no recipients, so the loan of a choice allows none. This asks for what ours would
+/// get of it.
 fn ask_for_recipients(tx: &mut Tx<'_>, peer: &Relationship, offer: &Offer) -> StepResult<()> {
     const ONCE_IN: Duration = Duration::from_secs(86_400);
     let mut selectors = Vec::from_iter(offer.asks.iter().cloned().map(Selector::Field));
-    let named = recipients::of_selectors(&recipients::ours(tx, offer.purpose.as_str())?, &selectors);
+    let named =
+        recipients::of_selectors(&recipients::ours(tx, offer.purpose.as_str())?, &selectors);
     selectors.retain(|selector| named.iter().any(|one| one.selectors.contains(selector)));
     // A customer who chooses again and again must not fill our store with asks.
-    let is_repeated = |ask: &Ask| ask.is_ours() && ask.recipients == named && tx.wall().since(ask.at) < ONCE_IN;
-    if named.is_empty() || peer.state != PeerState::Paired || Ask::with(tx, peer.id)?.iter().any(is_repeated) {
+    let is_repeated =
+        |ask: &Ask| ask.is_ours() && ask.recipients == named && tx.wall().since(ask.at) < ONCE_IN;
+    if named.is_empty()
+        || peer.state != PeerState::Paired
+        || Ask::with(tx, peer.id)?.iter().any(is_repeated)
+    {
         return Ok(());
     }
-    let (until, mode) = (Some(tx.wall().after(Duration::from_secs(offer.keeps_s))), Mode::usual_for(&selectors));
+    let (until, mode) = (
+        Some(tx.wall().after(Duration::from_secs(offer.keeps_s))),
+        Mode::usual_for(&selectors),
+    );
     let purpose = offer.purpose.clone();
-    let lending = Lending { peer: peer.petname.clone(), selectors, purpose, until, mode, terms: None };
+    let lending = Lending {
+        peer: peer.petname.clone(),
+        selectors,
+        purpose,
+        until,
+        mode,
+        terms: None,
+    };
     match tx.attempt(|tx| ask::ask(tx, peer, &lending, &[], Some(offer.name.as_str()), None)) {
         // Failing here would block the peer's log.
         Ok(_) | Err(StepError::Refused(_)) => Ok(()),
@@ -85,10 +112,17 @@ impl EntryHandler for Chosen {
         Ok(chosen(tx, self)?.filter(is_hers).map(drop))
     }
 
-    /// A choice that crossed the offer's end is noted too, since the customer's loan may follow. But no terms are
-    /// signed for it.
-    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
-        let Some(own) = chosen(tx, said.body())? else { return Ok(()) };
+    /// A choice that crossed the offer's end is noted too, since the customer's loan may follow.
+    /// But no terms are signed for it.
+    fn apply(
+        said: &Authorized<Self>,
+        (): (),
+        peer: &mut Relationship,
+        tx: &mut Tx<'_>,
+    ) -> StepResult<()> {
+        let Some(own) = chosen(tx, said.body())? else {
+            return Ok(());
+        };
         let key = own.choosers_key().and(peer.id.as_bytes());
         if !said.body().stands {
             if tx.has(&key)? {
@@ -105,8 +139,13 @@ impl EntryHandler for Chosen {
             return Ok(());
         }
         ask_for_recipients(tx, peer, &own.offer)?;
-        let mut texts: Vec<_> =
-            own.offer.terms.iter().filter_map(|code| sets::ready(code)).map(|set| set.clauses).collect();
+        let mut texts: Vec<_> = own
+            .offer
+            .terms
+            .iter()
+            .filter_map(|code| sets::ready(code))
+            .map(|set| set.clauses)
+            .collect();
         if let Audience::Peer { terms, .. } = own.audience {
             texts.extend(terms);
         }

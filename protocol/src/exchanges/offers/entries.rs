@@ -29,7 +29,8 @@ pub struct Wished {
     pub terms: Vec<Clause>,
 }
 
-/// What a wish tells about its owner. It is a payload, so that it is in no log once the wish has ended.
+/// What a wish tells about its owner. It is a payload, so that it is in no log once the wish has
+/// ended.
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub struct Told {
     pub tells: Vec<(ComputedAnswer, Scalar)>,
@@ -46,7 +47,8 @@ pub struct WishEnded {
     pub wish: IntentId,
 }
 
-/// The categories in which a person wants a company's standing offers from now on, in strictly ascending order.
+/// The categories in which a person wants a company's standing offers from now on, in strictly
+/// ascending order.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Followed {
     pub categories: Vec<Category>,
@@ -79,7 +81,10 @@ pub struct Chosen {
 
 impl WithinLimits for Wished {
     fn is_within_limits(&self) -> bool {
-        fits(&Text { salt: [0; 16], clauses: self.terms.clone() })
+        fits(&Text {
+            salt: [0; 16],
+            clauses: self.terms.clone(),
+        })
     }
 }
 

@@ -1,7 +1,9 @@
-//! A person who follows a company's standing offers, and the entries that bring and withdraw offers.
+//! A person who follows a company's standing offers, and the entries that bring and withdraw
+//! offers.
 //!
-//! The company notes which offers each follower has, and sends the difference. So the job that tells all followers can
-//! begin again at any time, and one who was left out catches up at the next connection.
+//! The company notes which offers each follower has, and sends the difference. So the job that
+//! tells all followers can begin again at any time, and one who was left out catches up at the next
+//! connection.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -48,7 +50,8 @@ use crate::{
 const ONLY: OfferId = OfferId::from_bytes([0; 16]);
 /// The followers of one step. Each costs a few signatures.
 const AT_ONCE: usize = 50;
-/// How many changes of mind a day are answered at once. Each small entry can cost the company all its offers.
+/// How many changes of mind a day are answered at once. Each small entry can cost the company all
+/// its offers.
 const CHANGES_MAX: u8 = 8;
 const DAY: Duration = Duration::from_secs(86_400);
 
@@ -73,18 +76,39 @@ fn held_key(peer: RelationshipId) -> Key {
 
 impl Following {
     fn new(relationship: RelationshipId, is_ours: bool) -> Self {
-        Self { relationship, is_ours, categories: Vec::new(), has: Vec::new(), changes: None }
+        Self {
+            relationship,
+            is_ours,
+            categories: Vec::new(),
+            has: Vec::new(),
+            changes: None,
+        }
     }
 
     /// Tells a company what we follow from now on, and drops its other offers.
-    pub(crate) fn set(tx: &mut Tx<'_>, peer: &Relationship, categories: Vec<Category>) -> StepResult<()> {
+    pub(crate) fn set(
+        tx: &mut Tx<'_>,
+        peer: &Relationship,
+        categories: Vec<Category>,
+    ) -> StepResult<()> {
         let row = Self::find(tx, peer.id, ONLY)?.unwrap_or_else(|| Self::new(peer.id, true));
         if !row.is_ours || row.categories == categories {
             return Ok(());
         }
-        let told = log::append(tx, peer, &Followed { categories: categories.clone() }, None);
+        let told = log::append(
+            tx,
+            peer,
+            &Followed {
+                categories: categories.clone(),
+            },
+            None,
+        );
         // A company must not keep the user following by claiming that it can't read this.
-        if categories.is_empty() { unless_too_old(told).map(drop) } else { told.map(drop) }?;
+        if categories.is_empty() {
+            unless_too_old(told).map(drop)
+        } else {
+            told.map(drop)
+        }?;
         for (key, held) in tx.scan_all::<Offered>(&held_key(peer.id))? {
             if !categories.contains(&held.offer.category) {
                 tx.delete(&key);
@@ -98,14 +122,24 @@ impl Following {
     }
 
     /// The standing offers that we hold of one company or of all, without those that have expired.
-    pub(crate) fn offers(tx: &Tx<'_>, of: Option<RelationshipId>) -> StoreResult<Vec<(RelationshipId, Offered)>> {
-        let rows = tx.scan_all::<Offered>(&of.map_or(Key::table(Table::FollowedOffers), held_key))?;
-        let valid = rows.into_iter().filter(|(_, held)| tx.wall() < held.offer.until);
-        Ok(valid.map(|(key, held)| (key.sixteen(0).into(), held)).collect())
+    pub(crate) fn offers(
+        tx: &Tx<'_>,
+        of: Option<RelationshipId>,
+    ) -> StoreResult<Vec<(RelationshipId, Offered)>> {
+        let rows =
+            tx.scan_all::<Offered>(&of.map_or(Key::table(Table::FollowedOffers), held_key))?;
+        let valid = rows
+            .into_iter()
+            .filter(|(_, held)| tx.wall() < held.offer.until);
+        Ok(valid
+            .map(|(key, held)| (key.sixteen(0).into(), held))
+            .collect())
     }
 
     fn row_key(peer: RelationshipId) -> Key {
-        Self::prefix(Shelf::Open).and(peer.as_bytes()).and(ONLY.as_bytes())
+        Self::prefix(Shelf::Open)
+            .and(peer.as_bytes())
+            .and(ONLY.as_bytes())
     }
 
     pub(super) fn remove(self, tx: &mut Tx<'_>) -> StoreResult<()> {
@@ -114,12 +148,23 @@ impl Following {
     }
 
     /// Sends a follower what they lack of these offers, and withdraws the others.
-    fn tell(mut self, tx: &mut Tx<'_>, peer: &Relationship, standing: &[OwnOffer]) -> StepResult<()> {
+    fn tell(
+        mut self,
+        tx: &mut Tx<'_>,
+        peer: &Relationship,
+        standing: &[OwnOffer],
+    ) -> StepResult<()> {
         let is_restless = self.changes.is_some_and(|(count, _)| count > CHANGES_MAX);
-        // Two shards that publish at once can pass the limit together, and a follower takes no more than that.
-        let followed = standing.iter().filter(|own| self.categories.contains(&own.offer.category));
+        // Two shards that publish at once can pass the limit together, and a follower takes no more
+        // than that.
+        let followed = standing
+            .iter()
+            .filter(|own| self.categories.contains(&own.offer.category));
         let wanted: Vec<&OwnOffer> = followed.take(STANDING_MAX).collect();
-        let has: Vec<_> = wanted.iter().map(|own| (own.id, own.offer.category)).collect();
+        let has: Vec<_> = wanted
+            .iter()
+            .map(|own| (own.id, own.offer.category))
+            .collect();
         if self.is_ours
             || is_restless
             || has == self.has
@@ -130,8 +175,16 @@ impl Following {
         for (offer, _) in self.has.iter().filter(|one| !has.contains(one)) {
             unless_too_old(log::append(tx, peer, &Withdrawn { offer: *offer }, None))?;
         }
-        for own in wanted.iter().filter(|own| self.has.iter().all(|(id, _)| *id != own.id)) {
-            let body = Offered { id: own.id, wish: None, takes_wish_terms: false, offer: own.offer.clone() };
+        for own in wanted
+            .iter()
+            .filter(|own| self.has.iter().all(|(id, _)| *id != own.id))
+        {
+            let body = Offered {
+                id: own.id,
+                wish: None,
+                takes_wish_terms: false,
+                offer: own.offer.clone(),
+            };
             unless_too_old(log::append(tx, peer, &body, None))?;
         }
         self.has = has;
@@ -142,21 +195,32 @@ impl Following {
 
 /// Brings one peer up to date, if it follows us.
 pub(crate) fn catch_up(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
-    let Some(row) = Following::find(tx, peer.id, ONLY)?.filter(|row| !row.is_ours) else { return Ok(()) };
+    let Some(row) = Following::find(tx, peer.id, ONLY)?.filter(|row| !row.is_ours) else {
+        return Ok(());
+    };
     let standing = OwnOffer::standing(tx)?;
     row.tell(tx, peer, &standing)
 }
 
 /// Starts the job that tells all followers, or has it begin again.
 pub(super) fn plan(tx: &mut Tx<'_>) {
-    tx.put(&Key::job([Table::Offers.byte(); 16]), &Job::TellFollowers { after: None });
+    tx.put(
+        &Key::job([Table::Offers.byte(); 16]),
+        &Job::TellFollowers { after: None },
+    );
     tx.note_job();
 }
 
 /// Brings some followers up to date. Returns the last of them, or `None` if there were no more.
-pub(crate) fn tell_followers(tx: &mut Tx<'_>, after: Option<RelationshipId>) -> StepResult<Option<RelationshipId>> {
-    let (standing, after, mut last) = (OwnOffer::standing(tx)?, after.map(Following::row_key), None);
-    for (_, row) in tx.scan::<Following>(&Following::prefix(Shelf::Open), after.as_ref(), AT_ONCE)? {
+pub(crate) fn tell_followers(
+    tx: &mut Tx<'_>,
+    after: Option<RelationshipId>,
+) -> StepResult<Option<RelationshipId>> {
+    let (standing, after, mut last) =
+        (OwnOffer::standing(tx)?, after.map(Following::row_key), None);
+    for (_, row) in
+        tx.scan::<Following>(&Following::prefix(Shelf::Open), after.as_ref(), AT_ONCE)?
+    {
         let peer = Relationship::load(tx, row.relationship)?;
         row.tell(tx, &peer, &standing)?;
         last = Some(peer.id);
@@ -202,9 +266,12 @@ impl Task for CountFollowers {
                 continue;
             }
             found.all += 1;
-            row.categories.iter().for_each(|category| *found.of.entry(*category).or_default() += 1);
+            row.categories
+                .iter()
+                .for_each(|category| *found.of.entry(*category).or_default() += 1);
             found.sent.extend(row.has.iter().map(|(id, _)| id));
-            if found.all <= CHECKED_MAX && has_all(tx, &Relationship::load(tx, row.relationship)?)? {
+            if found.all <= CHECKED_MAX && has_all(tx, &Relationship::load(tx, row.relationship)?)?
+            {
                 found.received.extend(row.has.iter().map(|(id, _)| id));
             } else {
                 found.behind.extend(row.categories);
@@ -246,22 +313,36 @@ impl Case for Following {
         if self.categories.is_empty() {
             return Ok(self.remove(tx)?);
         }
-        Self { changes: None, ..self }.save(tx);
+        Self {
+            changes: None,
+            ..self
+        }
+        .save(tx);
         catch_up(tx, peer)
     }
 
     fn state(&self) -> Vec<(u16, u32)> {
-        self.categories.iter().map(|category| (*category as u16, 0)).collect()
+        self.categories
+            .iter()
+            .map(|category| (*category as u16, 0))
+            .collect()
     }
 
-    /// Both sides start again from what the user says. A restored user keeps only what the company still
-    /// lists, since they may have stopped following since the backup.
+    /// Both sides start again from what the user says. A restored user keeps only what the company
+    /// still lists, since they may have stopped following since the backup.
     fn resume(self, theirs: Option<&Open>, peer: &Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
-        let is_listed = |category: &Category| theirs.is_some_and(|open| open.state.contains(&(*category as u16, 0)));
+        let is_listed = |category: &Category| {
+            theirs.is_some_and(|open| open.state.contains(&(*category as u16, 0)))
+        };
         let mut categories = self.categories.clone();
-        categories.retain(|one| self.is_ours && (peer.state == PeerState::Paired || is_listed(one)));
+        categories
+            .retain(|one| self.is_ours && (peer.state == PeerState::Paired || is_listed(one)));
         self.remove(tx)?;
-        if peer.state == PeerState::Closed { Ok(()) } else { Self::set(tx, peer, categories) }
+        if peer.state == PeerState::Closed {
+            Ok(())
+        } else {
+            Self::set(tx, peer, categories)
+        }
     }
 
     fn agrees_with(&self, theirs: &Self) -> bool {
@@ -275,14 +356,21 @@ impl EntryHandler for Followed {
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
     fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Following>> {
-        let row = Following::find(tx, peer.id, ONLY)?.unwrap_or_else(|| Following::new(peer.id, false));
+        let row =
+            Following::find(tx, peer.id, ONLY)?.unwrap_or_else(|| Following::new(peer.id, false));
         Ok(about::is_companys(tx)?.then_some(row))
     }
 
-    fn apply(said: &Authorized<Self>, mut row: Following, peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
+    fn apply(
+        said: &Authorized<Self>,
+        mut row: Following,
+        peer: &mut Relationship,
+        tx: &mut Tx<'_>,
+    ) -> StepResult<()> {
         row.categories.clone_from(&said.body().categories);
         // The customer's node has dropped the others itself.
-        row.has.retain(|(_, category)| row.categories.contains(category));
+        row.has
+            .retain(|(_, category)| row.categories.contains(category));
         let (count, until) = row.changes.unwrap_or((0, tx.wall().after(DAY)));
         row.changes = Some((count.saturating_add(1), until));
         row.save(tx);
@@ -290,7 +378,9 @@ impl EntryHandler for Followed {
     }
 
     fn line(&self, _: &Names<'_, '_>) -> StoreResult<LogLine> {
-        Ok(LogLine::new(Self::LINES[usize::from(self.categories.is_empty())].0))
+        Ok(LogLine::new(
+            Self::LINES[usize::from(self.categories.is_empty())].0,
+        ))
     }
 }
 
@@ -305,32 +395,47 @@ impl EntryHandler for Offered {
         let category = self.offer.category;
         if let Some(id) = self.wish {
             let has_room = |wish: &PeerWish| {
-                wish.quotes.len() < QUOTES_PER_SELLER_MAX && wish.quotes.iter().all(|quote| quote.id != self.id)
+                wish.quotes.len() < QUOTES_PER_SELLER_MAX
+                    && wish.quotes.iter().all(|quote| quote.id != self.id)
             };
             let wish = PeerWish::find(tx, peer.id, id)?;
             return Ok(wish
                 .filter(|wish| wish.is_ours() && wish.need.category == category && has_room(wish))
                 .map(Some));
         }
-        let follows =
-            Following::find(tx, peer.id, ONLY)?.is_some_and(|row| row.is_ours && row.categories.contains(&category));
-        Ok((follows && tx.count_up_to(&held_key(peer.id), STANDING_MAX)? < STANDING_MAX).then_some(None))
+        let follows = Following::find(tx, peer.id, ONLY)?
+            .is_some_and(|row| row.is_ours && row.categories.contains(&category));
+        Ok(
+            (follows && tx.count_up_to(&held_key(peer.id), STANDING_MAX)? < STANDING_MAX)
+                .then_some(None),
+        )
     }
 
-    fn apply(said: &Authorized<Self>, wish: Self::Row, peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
+    fn apply(
+        said: &Authorized<Self>,
+        wish: Self::Row,
+        peer: &mut Relationship,
+        tx: &mut Tx<'_>,
+    ) -> StepResult<()> {
         match wish {
             Some(mut wish) => {
                 wish.quotes.push(said.body().clone());
                 wish.save(tx);
             }
-            None => tx.put(&held_key(peer.id).and(said.body().id.as_bytes()), said.body()),
+            None => tx.put(
+                &held_key(peer.id).and(said.body().id.as_bytes()),
+                said.body(),
+            ),
         }
         watch_event::of_peer(tx, peer, "offer");
         Ok(())
     }
 
     fn line(&self, _: &Names<'_, '_>) -> StoreResult<LogLine> {
-        Ok(LogLine::new(Self::LINES[usize::from(self.wish.is_some())].0).fact("name", &self.offer.name))
+        Ok(
+            LogLine::new(Self::LINES[usize::from(self.wish.is_some())].0)
+                .fact("name", &self.offer.name),
+        )
     }
 }
 
@@ -344,11 +449,21 @@ impl EntryHandler for Withdrawn {
         if tx.has(&held_key(peer.id).and(self.offer.as_bytes()))? {
             return Ok(Some(None));
         }
-        let has_it = |wish: &PeerWish| wish.is_ours() && wish.quotes.iter().any(|quote| quote.id == self.offer);
-        Ok(PeerWish::open_with(tx, peer.id)?.into_iter().find(has_it).map(Some))
+        let has_it = |wish: &PeerWish| {
+            wish.is_ours() && wish.quotes.iter().any(|quote| quote.id == self.offer)
+        };
+        Ok(PeerWish::open_with(tx, peer.id)?
+            .into_iter()
+            .find(has_it)
+            .map(Some))
     }
 
-    fn apply(said: &Authorized<Self>, wish: Self::Row, peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
+    fn apply(
+        said: &Authorized<Self>,
+        wish: Self::Row,
+        peer: &mut Relationship,
+        tx: &mut Tx<'_>,
+    ) -> StepResult<()> {
         let id = said.body().offer;
         match wish {
             Some(mut wish) => {

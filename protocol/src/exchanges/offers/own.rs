@@ -129,20 +129,28 @@ impl Shop {
         Ok(tx.get(&Key::meta("shop"))?.unwrap_or_default())
     }
 
-    pub(super) fn change<T>(tx: &mut Tx<'_>, change: impl FnOnce(&mut Self) -> T) -> StoreResult<T> {
+    pub(super) fn change<T>(
+        tx: &mut Tx<'_>,
+        change: impl FnOnce(&mut Self) -> T,
+    ) -> StoreResult<T> {
         let mut shop = Self::of(tx)?;
         let output = change(&mut shop);
         tx.put(&Key::meta("shop"), &shop);
         Ok(output)
     }
 
-    /// The present time, but later than any that was issued before, since the later of two offers counts.
+    /// The present time, but later than any that was issued before, since the later of two offers
+    /// counts.
     pub(super) fn issue(tx: &mut Tx<'_>) -> StoreResult<Timestamp> {
         let now = tx.wall();
         Self::change(tx, |shop| {
             // A clock that once ran far ahead must not date all later offers.
             let next = shop.last_issued.after(Duration::from_millis(1));
-            shop.last_issued = if next.since(now) > CLOCK_AHEAD_MAX { now } else { now.max(next) };
+            shop.last_issued = if next.since(now) > CLOCK_AHEAD_MAX {
+                now
+            } else {
+                now.max(next)
+            };
             shop.last_issued
         })
     }
@@ -173,11 +181,14 @@ impl Coded for OfferId {}
 impl Coded for Timestamp {}
 
 fn issued_key(at: Timestamp) -> Key {
-    Index::Issued.key().and(&(u64::MAX - at.as_millis()).to_be_bytes())
+    Index::Issued
+        .key()
+        .and(&(u64::MAX - at.as_millis()).to_be_bytes())
 }
 
 impl OwnOffer {
-    /// Checks an offer and enters it in the indexes. It is kept at least as long as its wish, which it counts for.
+    /// Checks an offer and enters it in the indexes. It is kept at least as long as its wish, which
+    /// it counts for.
     pub(super) fn new(
         tx: &mut Tx<'_>,
         mut offer: Offer,
@@ -195,8 +206,15 @@ impl OwnOffer {
         if !offer.is_within_limits() {
             return Err(Refusal::BadOffer {}.into());
         }
-        if let Some(path) = offer.asks.iter().find(|path| path.record.kind.is_reserved()) {
-            return Err(Refusal::ReservedKind { kind: path.record.kind.to_string() }.into());
+        if let Some(path) = offer
+            .asks
+            .iter()
+            .find(|path| path.record.kind.is_reserved())
+        {
+            return Err(Refusal::ReservedKind {
+                kind: path.record.kind.to_string(),
+            }
+            .into());
         }
         if Shop::of(tx)?.kept >= KEPT_MAX {
             return Err(Refusal::TooManyOffers { most: KEPT_MAX }.into());
@@ -208,12 +226,17 @@ impl OwnOffer {
     /// Our row of a standing offer that another shard has checked and issued.
     pub(super) fn adopted(tx: &mut Tx<'_>, id: OfferId, mut offer: Offer) -> StoreResult<Self> {
         if let Some(known) = Self::find(tx, id)? {
-            return Ok(Self { ended: None, ..known });
+            return Ok(Self {
+                ended: None,
+                ..known
+            });
         }
         while tx.has(&issued_key(offer.issued))? {
             offer.issued = offer.issued.after(Duration::from_millis(1));
         }
-        Shop::change(tx, |shop| shop.last_issued = shop.last_issued.max(offer.issued))?;
+        Shop::change(tx, |shop| {
+            shop.last_issued = shop.last_issued.max(offer.issued)
+        })?;
         Self::enter(tx, id, offer, Audience::Everybody, Timestamp::default())
     }
 
@@ -227,8 +250,16 @@ impl OwnOffer {
         Shop::change(tx, |shop| shop.kept += 1)?;
         let kept_until = offer.until.max(wish_until).after(KEPT);
         tx.put(&issued_key(offer.issued), &id);
-        let own =
-            Self { id, offer, audience, ended: None, kept_until, post_ids: Vec::new(), signed: None, outgoing: None };
+        let own = Self {
+            id,
+            offer,
+            audience,
+            ended: None,
+            kept_until,
+            post_ids: Vec::new(),
+            signed: None,
+            outgoing: None,
+        };
         own.wake_at(tx, own.offer.until);
         Ok(own)
     }
@@ -243,14 +274,25 @@ impl OwnOffer {
 
     /// Finds an offer by the id of a signed form of it.
     pub(super) fn posted_as(tx: &Tx<'_>, id: OfferId) -> StoreResult<Option<Self>> {
-        tx.get(&Index::Posts.key().and(id.as_bytes()))?.map_or(Ok(None), |id| Self::find(tx, id))
+        tx.get(&Index::Posts.key().and(id.as_bytes()))?
+            .map_or(Ok(None), |id| Self::find(tx, id))
     }
 
     pub(super) fn named(tx: &Tx<'_>, beginning: &str) -> StepResult<Self> {
-        let missing = || Refusal::NoSuchCase { id: beginning.to_owned(), verb: "offers".to_owned() };
-        let prefix = Key::table(Table::Offers).and(&OfferId::beginning(beginning).ok_or_else(missing)?);
-        let ids = tx.scan_raw(&prefix, None, STEP_WRITES_MAX)?.into_iter().map(|(key, _)| OfferId::from(key.last_id()));
-        match &ids.filter(|id| id.long().starts_with(beginning)).collect::<Vec<_>>()[..] {
+        let missing = || Refusal::NoSuchCase {
+            id: beginning.to_owned(),
+            verb: "offers".to_owned(),
+        };
+        let prefix =
+            Key::table(Table::Offers).and(&OfferId::beginning(beginning).ok_or_else(missing)?);
+        let ids = tx
+            .scan_raw(&prefix, None, STEP_WRITES_MAX)?
+            .into_iter()
+            .map(|(key, _)| OfferId::from(key.last_id()));
+        match &ids
+            .filter(|id| id.long().starts_with(beginning))
+            .collect::<Vec<_>>()[..]
+        {
             [] => Err(missing().into()),
             [id] => Ok(Self::find(tx, *id)?.ok_or_else(missing)?),
             ids => Err(Refusal::ambiguous(beginning, ids.iter().map(OfferId::long)).into()),
@@ -258,15 +300,31 @@ impl OwnOffer {
     }
 
     fn each(tx: &Tx<'_>, ids: impl IntoIterator<Item = OfferId>) -> StoreResult<Vec<Self>> {
-        ids.into_iter().filter_map(|id| Self::find(tx, id).transpose()).collect()
+        ids.into_iter()
+            .filter_map(|id| Self::find(tx, id).transpose())
+            .collect()
     }
 
     /// The offers that the rows of an index name.
-    pub(super) fn indexed(tx: &Tx<'_>, prefix: &Key, after: Option<&Key>, limit: usize) -> StoreResult<Vec<Self>> {
-        Self::each(tx, tx.scan::<OfferId>(prefix, after, limit)?.into_iter().map(|(_, id)| id))
+    pub(super) fn indexed(
+        tx: &Tx<'_>,
+        prefix: &Key,
+        after: Option<&Key>,
+        limit: usize,
+    ) -> StoreResult<Vec<Self>> {
+        Self::each(
+            tx,
+            tx.scan::<OfferId>(prefix, after, limit)?
+                .into_iter()
+                .map(|(_, id)| id),
+        )
     }
 
-    pub(super) fn issued_before(tx: &Tx<'_>, at: Option<Timestamp>, limit: usize) -> StoreResult<Vec<Self>> {
+    pub(super) fn issued_before(
+        tx: &Tx<'_>,
+        at: Option<Timestamp>,
+        limit: usize,
+    ) -> StoreResult<Vec<Self>> {
         Self::indexed(tx, &Index::Issued.key(), at.map(issued_key).as_ref(), limit)
     }
 
@@ -279,7 +337,12 @@ impl OwnOffer {
     pub(super) fn save(&self, tx: &mut Tx<'_>) {
         tx.put(&Self::key(self.id), self);
         let unposted = Index::Unposted.key().and(self.id.as_bytes());
-        if self.outgoing.iter().flat_map(|outgoing| &outgoing.places).any(|place| !place.is_posted) {
+        if self
+            .outgoing
+            .iter()
+            .flat_map(|outgoing| &outgoing.places)
+            .any(|place| !place.is_posted)
+        {
             tx.put(&unposted, &self.id);
         } else {
             tx.delete(&unposted);
@@ -297,28 +360,42 @@ impl OwnOffer {
     }
 
     pub(super) fn ending(&self, now: Timestamp) -> Option<Ending> {
-        self.ended.or((self.offer.until <= now).then_some(Ending::Expired))
+        self.ended
+            .or((self.offer.until <= now).then_some(Ending::Expired))
     }
 
     pub(super) fn choosers_key(&self) -> Key {
         Index::Choosers.key().and(self.id.as_bytes())
     }
 
-    pub(super) fn chosen_by(&self, tx: &Tx<'_>, limit: usize) -> StoreResult<Vec<(RelationshipId, Timestamp)>> {
+    pub(super) fn chosen_by(
+        &self,
+        tx: &Tx<'_>,
+        limit: usize,
+    ) -> StoreResult<Vec<(RelationshipId, Timestamp)>> {
         let rows = tx.scan::<Timestamp>(&self.choosers_key(), None, limit)?;
-        Ok(rows.into_iter().map(|(key, at)| (key.last_id().into(), at)).collect())
+        Ok(rows
+            .into_iter()
+            .map(|(key, at)| (key.last_id().into(), at))
+            .collect())
     }
 
     /// Deletes it if its time has come, or else plans that. Its choosers go a few at a time.
     pub(super) fn remove_in_time(&self, tx: &mut Tx<'_>) -> StoreResult<()> {
         let is_chosen = !self.chosen_by(tx, 1)?.is_empty();
-        let at = if is_chosen { self.kept_until.after(KEPT_IF_CHOSEN) } else { self.kept_until };
+        let at = if is_chosen {
+            self.kept_until.after(KEPT_IF_CHOSEN)
+        } else {
+            self.kept_until
+        };
         if tx.wall() < at {
             self.wake_at(tx, at);
             return Ok(());
         }
         if is_chosen {
-            tx.scan_raw(&self.choosers_key(), None, 16)?.iter().for_each(|(key, _)| tx.delete(key));
+            tx.scan_raw(&self.choosers_key(), None, 16)?
+                .iter()
+                .for_each(|(key, _)| tx.delete(key));
             self.wake_at(tx, tx.wall().after(Duration::from_secs(1)));
             return Ok(());
         }
@@ -329,11 +406,13 @@ impl OwnOffer {
     pub(super) fn made_to(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Vec<Self>> {
         let (mut theirs, mut after) = (Vec::new(), None);
         loop {
-            let page = tx.scan::<Self>(&Key::table(Table::Offers), after.as_ref(), STEP_WRITES_MAX)?;
-            let Some((last, _)) = page.last() else { return Ok(theirs) };
+            let page =
+                tx.scan::<Self>(&Key::table(Table::Offers), after.as_ref(), STEP_WRITES_MAX)?;
+            let Some((last, _)) = page.last() else {
+                return Ok(theirs);
+            };
             after = Some(last.clone());
-            let is_theirs =
-                |own: &Self| matches!(own.audience, Audience::Peer { relationship, .. } if relationship == peer);
+            let is_theirs = |own: &Self| matches!(own.audience, Audience::Peer { relationship, .. } if relationship == peer);
             theirs.extend(page.into_iter().map(|(_, own)| own).filter(is_theirs));
         }
     }
@@ -345,9 +424,16 @@ impl OwnOffer {
     }
 
     fn remove(&self, tx: &mut Tx<'_>) -> StoreResult<()> {
-        self.post_ids.iter().for_each(|id| tx.delete(&Index::Posts.key().and(id.as_bytes())));
+        self.post_ids
+            .iter()
+            .for_each(|id| tx.delete(&Index::Posts.key().and(id.as_bytes())));
         if let Audience::Stranger { wish } = self.audience {
-            tx.delete(&Index::Quotes.key().and(wish.as_bytes()).and(self.id.as_bytes()));
+            tx.delete(
+                &Index::Quotes
+                    .key()
+                    .and(wish.as_bytes())
+                    .and(self.id.as_bytes()),
+            );
         }
         tx.delete(&Index::Unposted.key().and(self.id.as_bytes()));
         tx.delete(&issued_key(self.offer.issued));

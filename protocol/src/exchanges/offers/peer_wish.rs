@@ -1,4 +1,5 @@
-//! A wish at a connected company, with its quotes. Both sides keep this row, and delete it when the wish ends.
+//! A wish at a connected company, with its quotes. Both sides keep this row, and delete it when the
+//! wish ends.
 
 use std::time::Duration;
 
@@ -36,7 +37,8 @@ use crate::{
 
 /// The most wishes that a person has open at one company.
 const OPEN_MAX: usize = 16;
-/// A company keeps the row a little past the last day, since its clock may be ahead. So it admits more rows, too.
+/// A company keeps the row a little past the last day, since its clock may be ahead. So it admits
+/// more rows, too.
 const GRACE: Duration = Duration::from_secs(86_400);
 const KEPT_MAX: usize = 3 * OPEN_MAX;
 
@@ -62,32 +64,88 @@ impl PeerWish {
     /// A wish's thirty days, the rest of its last one, and a day for a clock that is behind.
     pub(super) const LIFETIME_MAX: Duration = Duration::from_secs(32 * 86_400);
 
-    fn new(peer: &Relationship, id: IntentId, at: Timestamp, need: Need, terms: Vec<Clause>) -> Self {
-        Self { relationship: peer.id, id, shown: id, entry: None, at, need, terms, quotes: Vec::new(), quoted: 0 }
+    fn new(
+        peer: &Relationship,
+        id: IntentId,
+        at: Timestamp,
+        need: Need,
+        terms: Vec<Clause>,
+    ) -> Self {
+        Self {
+            relationship: peer.id,
+            id,
+            shown: id,
+            entry: None,
+            at,
+            need,
+            terms,
+            quotes: Vec::new(),
+            quoted: 0,
+        }
     }
 
     /// Sends a wish under a fresh id, and returns that.
-    pub(crate) fn send(tx: &mut Tx<'_>, peer: &Relationship, need: Need, terms: Vec<Clause>) -> StepResult<IntentId> {
+    pub(crate) fn send(
+        tx: &mut Tx<'_>,
+        peer: &Relationship,
+        need: Need,
+        terms: Vec<Clause>,
+    ) -> StepResult<IntentId> {
         if Self::open_with(tx, peer.id)?.len() >= OPEN_MAX {
             let (peer, verb) = (peer.petname.clone(), "intent".to_owned());
-            return Err(Refusal::TooManyCases { peer, most: OPEN_MAX as u64, verb }.into());
+            return Err(Refusal::TooManyCases {
+                peer,
+                most: OPEN_MAX as u64,
+                verb,
+            }
+            .into());
         }
-        let (id, Need { category, area, last_day, tells, says }) = (IntentId::random(tx.rng), need.clone());
-        let body = Wished { wish: id, category, area, last_day, terms: terms.clone() };
+        let (
+            id,
+            Need {
+                category,
+                area,
+                last_day,
+                tells,
+                says,
+            },
+        ) = (IntentId::random(tx.rng), need.clone());
+        let body = Wished {
+            wish: id,
+            category,
+            area,
+            last_day,
+            terms: terms.clone(),
+        };
         let sequence = log::append(tx, peer, &body, Some(&Told { tells, says }.encode()))?;
         let entry = Some((log::own(tx, peer)?.log, sequence));
-        Self { entry, ..Self::new(peer, id, tx.wall(), need, terms) }.begin(tx)?;
+        Self {
+            entry,
+            ..Self::new(peer, id, tx.wall(), need, terms)
+        }
+        .begin(tx)?;
         Ok(id)
     }
 
     /// Those of these wishes that are still open.
-    pub(crate) fn copies(tx: &Tx<'_>, ids: &[(RelationshipId, IntentId)]) -> StoreResult<Vec<Self>> {
-        ids.iter().filter_map(|(peer, id)| Self::find(tx, *peer, *id).transpose()).collect()
+    pub(crate) fn copies(
+        tx: &Tx<'_>,
+        ids: &[(RelationshipId, IntentId)],
+    ) -> StoreResult<Vec<Self>> {
+        ids.iter()
+            .filter_map(|(peer, id)| Self::find(tx, *peer, *id).transpose())
+            .collect()
     }
 
     /// Whether the payload of this entry of ours belongs to an open wish at this peer.
-    pub(crate) fn is_told_in(tx: &Tx<'_>, peer: RelationshipId, entry: (LogId, u64)) -> StoreResult<bool> {
-        Ok(Self::open_with(tx, peer)?.iter().any(|wish| wish.entry == Some(entry)))
+    pub(crate) fn is_told_in(
+        tx: &Tx<'_>,
+        peer: RelationshipId,
+        entry: (LogId, u64),
+    ) -> StoreResult<bool> {
+        Ok(Self::open_with(tx, peer)?
+            .iter()
+            .any(|wish| wish.entry == Some(entry)))
     }
 
     /// Ends our wish, and tells the company.
@@ -101,11 +159,17 @@ impl PeerWish {
     /// Deletes the row. What the wish told no longer leaves, and a company shreds it.
     pub(super) fn remove(self, tx: &mut Tx<'_>) -> StoreResult<()> {
         self.drop_payload(tx);
-        let key = Self::prefix(Shelf::Open).and(self.relationship.as_bytes()).and(self.id.as_bytes());
+        let key = Self::prefix(Shelf::Open)
+            .and(self.relationship.as_bytes())
+            .and(self.id.as_bytes());
         tx.delete(&key);
         tx.delete(&Self::prefix(Shelf::Ids).and(self.shown.as_bytes()));
         let told_nothing = self.need.tells.is_empty() && self.need.says.is_empty();
-        if self.is_ours() || told_nothing { Ok(()) } else { Job::reseal(tx, key.bucket()) }
+        if self.is_ours() || told_nothing {
+            Ok(())
+        } else {
+            Job::reseal(tx, key.bucket())
+        }
     }
 
     fn drop_payload(&self, tx: &mut Tx<'_>) {
@@ -138,30 +202,50 @@ impl Case for PeerWish {
     }
 
     fn not_found(id: &str) -> Refusal {
-        Refusal::NoSuchCase { id: id.to_owned(), verb: "intents".to_owned() }
+        Refusal::NoSuchCase {
+            id: id.to_owned(),
+            verb: "intents".to_owned(),
+        }
     }
 
     fn due(&self) -> Option<Timestamp> {
         let until = self.need.until();
-        Some(if self.is_ours() { until } else { until.min(self.at.after(Self::LIFETIME_MAX)).after(GRACE) })
+        Some(if self.is_ours() {
+            until
+        } else {
+            until.min(self.at.after(Self::LIFETIME_MAX)).after(GRACE)
+        })
     }
 
     fn overdue(self, peer: &Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
-        if self.is_ours() { self.end(tx, peer) } else { Ok(self.remove(tx)?) }
+        if self.is_ours() {
+            self.end(tx, peer)
+        } else {
+            Ok(self.remove(tx)?)
+        }
     }
 
     fn state(&self) -> Vec<(u16, u32)> {
         Vec::new()
     }
 
-    /// The company's quotes replace those that the user has. A wish that only one side knows ends: the user may have
-    /// closed it since the backup, and a restored company gets nothing of theirs for some days.
-    fn resume(mut self, theirs: Option<&Open>, peer: &Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
+    /// The company's quotes replace those that the user has. A wish that only one side knows ends:
+    /// the user may have closed it since the backup, and a restored company gets nothing of theirs
+    /// for some days.
+    fn resume(
+        mut self,
+        theirs: Option<&Open>,
+        peer: &Relationship,
+        tx: &mut Tx<'_>,
+    ) -> StepResult<()> {
         if theirs.is_none() {
             return Ok(self.remove(tx)?);
         }
         if !self.is_ours() {
-            return self.quotes.iter().try_for_each(|quote| log::append(tx, peer, quote, None).map(drop));
+            return self
+                .quotes
+                .iter()
+                .try_for_each(|quote| log::append(tx, peer, quote, None).map(drop));
         }
         self.drop_payload(tx);
         self.quotes.clear();
@@ -170,7 +254,14 @@ impl Case for PeerWish {
     }
 
     fn agrees_with(&self, theirs: &Self) -> bool {
-        let parts = |wish: &Self| (wish.need.category, wish.need.last_day, wish.terms.clone(), wish.quotes.clone());
+        let parts = |wish: &Self| {
+            (
+                wish.need.category,
+                wish.need.last_day,
+                wish.terms.clone(),
+                wish.quotes.clone(),
+            )
+        };
         parts(self) == parts(theirs)
     }
 }
@@ -186,12 +277,31 @@ impl EntryHandler for Wished {
         Ok((is_new && about::is_companys(tx)?).then_some(()))
     }
 
-    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
-        let Self { wish, category, area, last_day, terms } = said.body().clone();
+    fn apply(
+        said: &Authorized<Self>,
+        (): (),
+        peer: &mut Relationship,
+        tx: &mut Tx<'_>,
+    ) -> StepResult<()> {
+        let Self {
+            wish,
+            category,
+            area,
+            last_day,
+            terms,
+        } = said.body().clone();
         // It has no payload if it ended before it left.
-        let told = said.payload().map_or_else(|| Ok(Told::default()), Told::decode);
+        let told = said
+            .payload()
+            .map_or_else(|| Ok(Told::default()), Told::decode);
         let Told { tells, says } = told.map_err(|_| Misbehaviour::Malformed)?;
-        let need = Need { category, area, last_day, tells, says };
+        let need = Need {
+            category,
+            area,
+            last_day,
+            tells,
+            says,
+        };
         if !need.is_within_limits() {
             return Err(Misbehaviour::Malformed.into());
         }
@@ -211,7 +321,12 @@ impl EntryHandler for WishEnded {
         Ok(PeerWish::find(tx, peer.id, self.wish)?.filter(|wish| !wish.is_ours()))
     }
 
-    fn apply(_: &Authorized<Self>, wish: PeerWish, peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
+    fn apply(
+        _: &Authorized<Self>,
+        wish: PeerWish,
+        peer: &mut Relationship,
+        tx: &mut Tx<'_>,
+    ) -> StepResult<()> {
         watch_event::of_case(tx, peer, "intent_ended", wish.shown);
         Ok(wish.remove(tx)?)
     }

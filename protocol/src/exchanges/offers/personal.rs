@@ -1,5 +1,5 @@
-//! What a company holds of one person's shopping: their quote requests, its quotes, what they follow and chose, and
-//! the messages between the two.
+//! What a company holds of one person's shopping: their quote requests, its quotes, what they
+//! follow and chose, and the messages between the two.
 //!
 //! None of it is a record, so an answer to their request about their data collects it here.
 
@@ -30,7 +30,11 @@ pub(crate) enum Personal {
     Wish(Box<PeerWish>),
     Following(Following),
     Quote(Box<Quote>),
-    Choice { row: Key, offer: OfferId, at: Timestamp },
+    Choice {
+        row: Key,
+        offer: OfferId,
+        at: Timestamp,
+    },
     Message(threads::Stored),
 }
 
@@ -41,19 +45,37 @@ pub(crate) struct Quote(OwnOffer);
 impl Personal {
     /// All that we hold of this person.
     pub(crate) fn of(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<Self>> {
-        let wishes = PeerWish::open_with(tx, peer.id)?.into_iter().filter(|wish| !wish.is_ours());
+        let wishes = PeerWish::open_with(tx, peer.id)?
+            .into_iter()
+            .filter(|wish| !wish.is_ours());
         let following = Following::open_with(tx, peer.id)?.into_iter();
         let following = following.filter(|row| !row.is_ours() && !row.categories.is_empty());
-        let mut all = Vec::from_iter(wishes.map(|wish| Self::Wish(wish.into())).chain(following.map(Self::Following)));
-        all.extend(OwnOffer::made_to(tx, peer.id)?.into_iter().map(|own| Self::Quote(Quote(own).into())));
+        let mut all = Vec::from_iter(
+            wishes
+                .map(|wish| Self::Wish(wish.into()))
+                .chain(following.map(Self::Following)),
+        );
+        all.extend(
+            OwnOffer::made_to(tx, peer.id)?
+                .into_iter()
+                .map(|own| Self::Quote(Quote(own).into())),
+        );
         for row in tx.keys(&Index::Choosers.key())? {
             if row.last_id() == *peer.id.as_bytes()
                 && let Some(at) = tx.get(&row)?
             {
-                all.push(Self::Choice { offer: row.sixteen(1).into(), row, at });
+                all.push(Self::Choice {
+                    offer: row.sixteen(1).into(),
+                    row,
+                    at,
+                });
             }
         }
-        all.extend(threads::Stored::all(tx, peer)?.into_iter().map(Self::Message));
+        all.extend(
+            threads::Stored::all(tx, peer)?
+                .into_iter()
+                .map(Self::Message),
+        );
         Ok(all)
     }
 
@@ -69,7 +91,9 @@ impl Personal {
     }
 
     pub(crate) fn fields(&self) -> Vec<(FieldName, Value)> {
-        let list = |texts: &mut dyn Iterator<Item = String>| Value::List(texts.map(Scalar::Text).collect());
+        let list = |texts: &mut dyn Iterator<Item = String>| {
+            Value::List(texts.map(Scalar::Text).collect())
+        };
         let fields = match self {
             Self::Message(stored) => stored.fields(),
             Self::Quote(quote) => vec![
@@ -84,19 +108,34 @@ impl Personal {
                 ("description", Value::text(&wish.need.says)),
                 (
                     "answers",
-                    list(&mut wish.need.tells.iter().map(|(answer, value)| format!("{}: {value}", answer.path()))),
+                    list(
+                        &mut wish
+                            .need
+                            .tells
+                            .iter()
+                            .map(|(answer, value)| format!("{}: {value}", answer.path())),
+                    ),
                 ),
                 ("received_at", Value::from(wish.at)),
                 ("open_until", Value::from(wish.need.until())),
             ],
             Self::Following(row) => {
-                vec![("categories", list(&mut row.categories.iter().map(|one| one.as_str().to_owned())))]
+                vec![(
+                    "categories",
+                    list(&mut row.categories.iter().map(|one| one.as_str().to_owned())),
+                )]
             }
             Self::Choice { offer, at, .. } => {
-                vec![("offer", Value::text(offer.long())), ("chosen_at", Value::from(*at))]
+                vec![
+                    ("offer", Value::text(offer.long())),
+                    ("chosen_at", Value::from(*at)),
+                ]
             }
         };
-        fields.into_iter().map(|(name, value)| (FieldName::known(name), value)).collect()
+        fields
+            .into_iter()
+            .map(|(name, value)| (FieldName::known(name), value))
+            .collect()
     }
 
     pub(crate) fn erase(self, tx: &mut Tx<'_>) -> StoreResult<()> {
@@ -114,9 +153,20 @@ impl Personal {
 }
 
 /// Ends our quote requests and our following at a company that says that it has erased them.
-pub(crate) fn ended_by_erasure(tx: &mut Tx<'_>, peer: &Relationship, erased: impl Fn(&str) -> bool) -> StepResult<()> {
-    for wish in PeerWish::open_with(tx, peer.id)?.into_iter().filter(|_| erased("quote_request")) {
+pub(crate) fn ended_by_erasure(
+    tx: &mut Tx<'_>,
+    peer: &Relationship,
+    erased: impl Fn(&str) -> bool,
+) -> StepResult<()> {
+    for wish in PeerWish::open_with(tx, peer.id)?
+        .into_iter()
+        .filter(|_| erased("quote_request"))
+    {
         wish.end(tx, peer)?;
     }
-    if erased("followed_offers") && peer.may_be_told() { Following::set(tx, peer, Vec::new()) } else { Ok(()) }
+    if erased("followed_offers") && peer.may_be_told() {
+        Following::set(tx, peer, Vec::new())
+    } else {
+        Ok(())
+    }
 }

@@ -27,14 +27,16 @@ use crate::{
     },
 };
 
-/// The shard that works at markets for its company. It is the one that has the keys and boxes from before a move.
+/// The shard that works at markets for its company. It is the one that has the keys and boxes from
+/// before a move.
 pub const SELLING_SHARD: u8 = 0;
 /// The most offers whose postings one call lists.
 const OFFERS_AT_ONCE: usize = 100;
 
 /// The markets at which we sell something. One that only serves to be reached gets no offers.
 ///
-/// Of a company's shards only the first sells there, so that an offer is posted once and its choices have one reader.
+/// Of a company's shards only the first sells there, so that an offer is posted once and its
+/// choices have one reader.
 fn selling(tx: &Tx<'_>) -> StoreResult<Vec<Market>> {
     let mut ours = markets::ours(tx)?;
     let is_seller = shared::shard(tx)?.is_none_or(|shard| shard == SELLING_SHARD);
@@ -43,13 +45,25 @@ fn selling(tx: &Tx<'_>) -> StoreResult<Vec<Market>> {
 }
 
 /// Signs with our domain's key, if we have one.
-pub(super) fn seller(tx: &Tx<'_>, signed_as: &'static str, parts: &impl Serialize) -> StoreResult<Option<Seller>> {
+pub(super) fn seller(
+    tx: &Tx<'_>,
+    signed_as: &'static str,
+    parts: &impl Serialize,
+) -> StoreResult<Option<Seller>> {
     let signed = domain::sign(tx, signed_as, |domain| Seller::statement(domain, parts))?;
-    Ok(signed.map(|(Claim { domain, key }, signature)| Seller { domain, key, signature }))
+    Ok(signed.map(|(Claim { domain, key }, signature)| Seller {
+        domain,
+        key,
+        signature,
+    }))
 }
 
 /// Signs an offer with our inbox. `None` without a domain, or without a market at which we sell.
-pub(super) fn sign(tx: &mut Tx<'_>, offer: Offer, wish: Option<Hash>) -> StoreResult<Option<SignedOffer>> {
+pub(super) fn sign(
+    tx: &mut Tx<'_>,
+    offer: Offer,
+    wish: Option<Hash>,
+) -> StoreResult<Option<SignedOffer>> {
     let markets = selling(tx)?;
     if markets.is_empty() {
         return Ok(None);
@@ -58,12 +72,23 @@ pub(super) fn sign(tx: &mut Tx<'_>, offer: Offer, wish: Option<Hash>) -> StoreRe
     let fresh = (fresh(), fresh());
     let inbox = Shop::change(tx, |shop| {
         let (receiver, seed) = shop.secrets.get_or_insert(fresh);
-        let address = |one: Market| BoxAddress { name: BoxSecret::at(&seed.key(), &one.url).name(), market: one.url };
+        let address = |one: Market| BoxAddress {
+            name: BoxSecret::at(&seed.key(), &one.url).name(),
+            market: one.url,
+        };
         let receiver = XWingSecret::from_bytes(receiver.bytes()).public().to_vec();
-        Inbox { receiver, boxes: markets.into_iter().map(address).collect() }
+        Inbox {
+            receiver,
+            boxes: markets.into_iter().map(address).collect(),
+        }
     })?;
     let seller = seller(tx, SignedOffer::SIGNED_AS, &(&offer, &inbox, &wish))?;
-    Ok(seller.map(|seller| SignedOffer { offer, inbox, wish, seller }))
+    Ok(seller.map(|seller| SignedOffer {
+        offer,
+        inbox,
+        wish,
+        seller,
+    }))
 }
 
 fn countries(offer: &Offer) -> Vec<Area> {
@@ -76,50 +101,121 @@ fn countries(offer: &Offer) -> Vec<Area> {
 fn places(markets: &[MarketUrl], offer: &Offer, countries: &[Area]) -> Vec<Place> {
     let mut places = Vec::new();
     for market in markets {
-        let targets = countries.iter().map(|country| Target::Board(offer.category, country.clone()));
-        places.extend(targets.map(|to| Place { market: market.clone(), to, is_posted: false }));
+        let targets = countries
+            .iter()
+            .map(|country| Target::Board(offer.category, country.clone()));
+        places.extend(targets.map(|to| Place {
+            market: market.clone(),
+            to,
+            is_posted: false,
+        }));
     }
     places
 }
 
-/// Signs a standing offer for our present domain and markets. Each signed form is issued later than the one before, so
-/// that it replaces it. The caller saves the offer.
+/// Signs a standing offer for our present domain and markets. Each signed form is issued later than
+/// the one before, so that it replaces it. The caller saves the offer.
 pub(super) fn sign_standing(tx: &mut Tx<'_>, own: &mut OwnOffer) -> StoreResult<()> {
-    let issued = if own.post_ids.is_empty() { own.offer.issued } else { Shop::issue(tx)? };
+    let issued = if own.post_ids.is_empty() {
+        own.offer.issued
+    } else {
+        Shop::issue(tx)?
+    };
     sign_as_issued(tx, own, issued)
 }
 
-pub(super) fn sign_as_issued(tx: &mut Tx<'_>, own: &mut OwnOffer, issued: Timestamp) -> StoreResult<()> {
-    let signed = sign(tx, Offer { issued, ..own.offer.clone() }, None)?;
+pub(super) fn sign_as_issued(
+    tx: &mut Tx<'_>,
+    own: &mut OwnOffer,
+    issued: Timestamp,
+) -> StoreResult<()> {
+    let signed = sign(
+        tx,
+        Offer {
+            issued,
+            ..own.offer.clone()
+        },
+        None,
+    )?;
     (own.signed, own.outgoing) = (None, None);
     let Some(signed) = signed else { return Ok(()) };
-    let markets: Vec<MarketUrl> = signed.inbox.boxes.iter().map(|one| one.market.clone()).collect();
+    let markets: Vec<MarketUrl> = signed
+        .inbox
+        .boxes
+        .iter()
+        .map(|one| one.market.clone())
+        .collect();
     let (by, places) = (
-        Claim { domain: signed.seller.domain.clone(), key: signed.seller.key },
+        Claim {
+            domain: signed.seller.domain.clone(),
+            key: signed.seller.key,
+        },
         places(&markets, &own.offer, &countries(&own.offer)),
     );
     own.note_post(tx, signed.id());
-    own.signed = Some(Signed { issued, by, markets });
-    own.outgoing = Some(Outgoing { post: Post::Offer(Box::new(signed)).encode(), until: own.offer.until, places });
+    own.signed = Some(Signed {
+        issued,
+        by,
+        markets,
+    });
+    own.outgoing = Some(Outgoing {
+        post: Post::Offer(Box::new(signed)).encode(),
+        until: own.offer.until,
+        places,
+    });
     Ok(())
 }
 
-/// Turns a standing offer's post into its withdrawal. Its successor replaces it on their common boards by itself,
-/// unless that ends earlier. The caller saves the offer.
-pub(super) fn withdraw(tx: &Tx<'_>, own: &mut OwnOffer, next: Option<&OwnOffer>) -> StoreResult<()> {
+/// Turns a standing offer's post into its withdrawal. Its successor replaces it on their common
+/// boards by itself, unless that ends earlier. The caller saves the offer.
+pub(super) fn withdraw(
+    tx: &Tx<'_>,
+    own: &mut OwnOffer,
+    next: Option<&OwnOffer>,
+) -> StoreResult<()> {
     own.outgoing = None;
-    let Some(Signed { issued: at, markets, .. }) = own.signed.take() else { return Ok(()) };
-    let Offer { name, category, until, .. } = own.offer.clone();
-    let next =
-        next.filter(|next| next.signed.is_some() && next.offer.category == category && next.offer.until >= until);
-    let replaced = next.map_or_else(Vec::new, |next| countries(&next.offer));
-    let countries: Vec<Area> = countries(&own.offer).into_iter().filter(|one| !replaced.contains(one)).collect();
-    let seller = seller(tx, Withdrawal::SIGNED_AS, &(&name, category, &countries, at, until))?;
-    own.outgoing = seller.filter(|_| !countries.is_empty()).map(|seller| Outgoing {
-        places: places(&markets, &own.offer, &countries),
-        post: Post::Withdrawal(Withdrawal { name, category, countries, at, until, seller }).encode(),
+    let Some(Signed {
+        issued: at,
+        markets,
+        ..
+    }) = own.signed.take()
+    else {
+        return Ok(());
+    };
+    let Offer {
+        name,
+        category,
         until,
+        ..
+    } = own.offer.clone();
+    let next = next.filter(|next| {
+        next.signed.is_some() && next.offer.category == category && next.offer.until >= until
     });
+    let replaced = next.map_or_else(Vec::new, |next| countries(&next.offer));
+    let countries: Vec<Area> = countries(&own.offer)
+        .into_iter()
+        .filter(|one| !replaced.contains(one))
+        .collect();
+    let seller = seller(
+        tx,
+        Withdrawal::SIGNED_AS,
+        &(&name, category, &countries, at, until),
+    )?;
+    own.outgoing = seller
+        .filter(|_| !countries.is_empty())
+        .map(|seller| Outgoing {
+            places: places(&markets, &own.offer, &countries),
+            post: Post::Withdrawal(Withdrawal {
+                name,
+                category,
+                countries,
+                at,
+                until,
+                seller,
+            })
+            .encode(),
+            until,
+        });
     Ok(())
 }
 
@@ -132,8 +228,8 @@ pub struct Posting {
     pub post: Vec<u8>,
 }
 
-/// Lists what is to be posted, for up to a hundred offers after this one, and gives the next cursor. Standing offers
-/// are first signed anew if our domain or our markets have changed.
+/// Lists what is to be posted, for up to a hundred offers after this one, and gives the next
+/// cursor. Standing offers are first signed anew if our domain or our markets have changed.
 #[derive(Debug, Default)]
 pub struct Postings(pub Option<OfferId>);
 
@@ -143,16 +239,27 @@ impl Task for Postings {
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let (claim, ours) = (Ours::Show.run(tx)?, markets::ours(tx)?);
         let urls: Vec<MarketUrl> = selling(tx)?.into_iter().map(|market| market.url).collect();
-        let wanted = claim.as_ref().filter(|_| !urls.is_empty()).map(|claim| (claim, &urls));
+        let wanted = claim
+            .as_ref()
+            .filter(|_| !urls.is_empty())
+            .map(|claim| (claim, &urls));
         for mut own in OwnOffer::standing(tx)? {
-            if own.signed.as_ref().map(|signed| (&signed.by, &signed.markets)) != wanted {
+            if own
+                .signed
+                .as_ref()
+                .map(|signed| (&signed.by, &signed.markets))
+                != wanted
+            {
                 sign_standing(tx, &mut own)?;
                 own.save(tx);
             }
         }
         let after = self.0.map(|id| Index::Unposted.key().and(id.as_bytes()));
         let page = OwnOffer::indexed(tx, &Index::Unposted.key(), after.as_ref(), OFFERS_AT_ONCE)?;
-        let postings = page.iter().flat_map(|own| postings(tx, own, &ours)).collect();
+        let postings = page
+            .iter()
+            .flat_map(|own| postings(tx, own, &ours))
+            .collect();
         Ok((postings, page.get(OFFERS_AT_ONCE - 1).map(|last| last.id)))
     }
 }
@@ -166,21 +273,38 @@ impl Task for PostingsOf {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<Posting>> {
         let ours = markets::ours(tx)?;
-        Ok(OwnOffer::find(tx, self.0)?.map(|own| postings(tx, &own, &ours)).unwrap_or_default())
+        Ok(OwnOffer::find(tx, self.0)?
+            .map(|own| postings(tx, &own, &ours))
+            .unwrap_or_default())
     }
 }
 
 fn postings(tx: &Tx<'_>, own: &OwnOffer, ours: &[Market]) -> Vec<Posting> {
-    let Some(outgoing) = own.outgoing.as_ref().filter(|outgoing| tx.wall() < outgoing.until) else { return Vec::new() };
-    // A quote goes to the markets that its wish names. A board of a market that was removed gets nothing more.
-    let may = |place: &&Place| matches!(place.to, Target::Box(_)) || ours.iter().any(|one| one.url == place.market);
+    let Some(outgoing) = own
+        .outgoing
+        .as_ref()
+        .filter(|outgoing| tx.wall() < outgoing.until)
+    else {
+        return Vec::new();
+    };
+    // A quote goes to the markets that its wish names. A board of a market that was removed gets
+    // nothing more.
+    let may = |place: &&Place| {
+        matches!(place.to, Target::Box(_)) || ours.iter().any(|one| one.url == place.market)
+    };
     let posting = |place: &Place| Posting {
         offer: own.id,
         market: markets::access(ours, &place.market),
         to: place.to.clone(),
         post: outgoing.post.clone(),
     };
-    outgoing.places.iter().filter(|place| !place.is_posted).filter(may).map(posting).collect()
+    outgoing
+        .places
+        .iter()
+        .filter(|place| !place.is_posted)
+        .filter(may)
+        .map(posting)
+        .collect()
 }
 
 /// What a market answered to a posting. A report that comes too late changes nothing.
@@ -196,11 +320,18 @@ impl Task for Posted {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
         let (Self::Stored(posting) | Self::Refused(posting)) = &self;
-        let Some(mut own) = OwnOffer::find(tx, posting.offer)? else { return Ok(()) };
-        let Some(outgoing) = own.outgoing.as_mut().filter(|one| one.post == posting.post) else { return Ok(()) };
+        let Some(mut own) = OwnOffer::find(tx, posting.offer)? else {
+            return Ok(());
+        };
+        let Some(outgoing) = own.outgoing.as_mut().filter(|one| one.post == posting.post) else {
+            return Ok(());
+        };
         let is_there = |place: &Place| place.market == posting.market.url && place.to == posting.to;
         match self {
-            Self::Stored(_) => outgoing.places.iter_mut().for_each(|place| place.is_posted |= is_there(place)),
+            Self::Stored(_) => outgoing
+                .places
+                .iter_mut()
+                .for_each(|place| place.is_posted |= is_there(place)),
             Self::Refused(_) => outgoing.places.retain(|place| !is_there(place)),
         }
         own.save(tx);
@@ -208,7 +339,8 @@ impl Task for Posted {
     }
 }
 
-/// Has the standing offers and the newest hundred others posted again at a market that lost what it had.
+/// Has the standing offers and the newest hundred others posted again at a market that lost what it
+/// had.
 #[derive(Debug)]
 pub struct PostAgain(pub MarketUrl);
 
@@ -216,9 +348,17 @@ impl Task for PostAgain {
     type Output = ();
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
-        for mut own in OwnOffer::standing(tx)?.into_iter().chain(OwnOffer::issued_before(tx, None, OFFERS_AT_ONCE)?) {
+        for mut own in OwnOffer::standing(tx)?
+            .into_iter()
+            .chain(OwnOffer::issued_before(tx, None, OFFERS_AT_ONCE)?)
+        {
             let mut is_changed = false;
-            for place in own.outgoing.iter_mut().flat_map(|one| &mut one.places).filter(|one| one.market == self.0) {
+            for place in own
+                .outgoing
+                .iter_mut()
+                .flat_map(|one| &mut one.places)
+                .filter(|one| one.market == self.0)
+            {
                 is_changed |= std::mem::take(&mut place.is_posted);
             }
             if is_changed {
@@ -229,8 +369,8 @@ impl Task for PostAgain {
     }
 }
 
-/// Lists the boxes in which choices arrive: one at each market where we sell, and none before the first signed offer.
-/// They are to be opened before an offer is posted.
+/// Lists the boxes in which choices arrive: one at each market where we sell, and none before the
+/// first signed offer. They are to be opened before an offer is posted.
 #[derive(Debug)]
 pub struct ChoiceBoxes;
 
@@ -238,7 +378,12 @@ impl Task for ChoiceBoxes {
     type Output = Vec<(MarketAccess, BoxSecret)>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
-        let Some((_, seed)) = Shop::of(tx)?.secrets else { return Ok(Vec::new()) };
-        Ok(selling(tx)?.iter().map(|market| (market.access(), BoxSecret::at(&seed.key(), &market.url))).collect())
+        let Some((_, seed)) = Shop::of(tx)?.secrets else {
+            return Ok(Vec::new());
+        };
+        Ok(selling(tx)?
+            .iter()
+            .map(|market| (market.access(), BoxSecret::at(&seed.key(), &market.url)))
+            .collect())
     }
 }

@@ -56,7 +56,9 @@ pub struct PeerWishView {
 
 fn wish_view(tx: &Tx<'_>, wish: PeerWish) -> StepResult<PeerWishView> {
     let terms_code = sets::code_of(&wish.terms);
-    let is_accepted = sets::accepted(tx)?.iter().any(|set| are_same(&set.clauses, &wish.terms));
+    let is_accepted = sets::accepted(tx)?
+        .iter()
+        .any(|set| are_same(&set.clauses, &wish.terms));
     Ok(PeerWishView {
         id: wish.shown,
         peer: Relationship::load(tx, wish.relationship)?.petname,
@@ -75,7 +77,8 @@ fn is_open(tx: &Tx<'_>, wish: &PeerWish) -> bool {
     !wish.is_ours() && tx.wall() < wish.need.until()
 }
 
-/// Lists the open wishes of customers, grouped by customer. A page may be shorter than its limit and still have a next.
+/// Lists the open wishes of customers, grouped by customer. A page may be shorter than its limit
+/// and still have a next.
 #[derive(Debug)]
 pub struct PeerWishes(pub Page);
 
@@ -84,14 +87,30 @@ impl Task for PeerWishes {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let prefix = PeerWish::prefix(Shelf::Open);
-        let after = self.0.after.as_ref().and_then(|cursor| cursor.split_once('.')).and_then(|(peer, wish)| {
-            Some(prefix.clone().and(RelationshipId::whole(peer)?.as_bytes()).and(IntentId::whole(wish)?.as_bytes()))
-        });
+        let after = self
+            .0
+            .after
+            .as_ref()
+            .and_then(|cursor| cursor.split_once('.'))
+            .and_then(|(peer, wish)| {
+                Some(
+                    prefix
+                        .clone()
+                        .and(RelationshipId::whole(peer)?.as_bytes())
+                        .and(IntentId::whole(wish)?.as_bytes()),
+                )
+            });
         let rows = tx.scan::<PeerWish>(&prefix, after.as_ref(), self.0.limit.saturating_add(1))?;
         let cursor = |wish: &PeerWish| format!("{}.{}", wish.relationship, wish.key().1);
         let Listing { items, next } = self.0.cut(rows.into_iter().map(|(_, wish)| wish), cursor);
-        let views = items.into_iter().filter(|wish| is_open(tx, wish)).map(|wish| wish_view(tx, wish));
-        Ok(Listing { items: views.collect::<Result<_, _>>()?, next })
+        let views = items
+            .into_iter()
+            .filter(|wish| is_open(tx, wish))
+            .map(|wish| wish_view(tx, wish));
+        Ok(Listing {
+            items: views.collect::<Result<_, _>>()?,
+            next,
+        })
     }
 }
 
@@ -103,12 +122,18 @@ impl Task for ShowPeerWish {
     type Output = PeerWishView;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<PeerWishView> {
-        wish_view(tx, PeerWish::named_among(tx, &self.0, |wish| is_open(tx, wish))?)
+        wish_view(
+            tx,
+            PeerWish::named_among(tx, &self.0, |wish| is_open(tx, wish))?,
+        )
     }
 }
 
 fn too_many() -> StepError {
-    Refusal::TooManyQuotes { most: QUOTES_PER_SELLER_MAX as u64 }.into()
+    Refusal::TooManyQuotes {
+        most: QUOTES_PER_SELLER_MAX as u64,
+    }
+    .into()
 }
 
 /// Answers a customer's wish. The offer gets the wish's category.
@@ -116,8 +141,8 @@ fn too_many() -> StepError {
 pub struct QuotePeer {
     pub wish: String,
     pub offer: Offer,
-    /// Promises to sign the customer's terms if they choose it, even if the company does not accept them from
-    /// everybody.
+    /// Promises to sign the customer's terms if they choose it, even if the company does not accept
+    /// them from everybody.
     pub takes_terms: bool,
 }
 
@@ -132,9 +157,27 @@ impl Task for QuotePeer {
         }
         let takes_wish_terms = self.takes_terms || wish_view(tx, wish.clone())?.accepts_terms;
         let (id, terms) = (wish.key().1, takes_wish_terms.then(|| wish.terms.clone()));
-        let audience = Audience::Peer { relationship: peer.id, wish: id, shown: wish.shown, terms };
-        let own = OwnOffer::new(tx, Offer { category: wish.need.category, ..self.offer }, audience, wish.need.until())?;
-        let quote = Offered { id: own.id, wish: Some(id), takes_wish_terms, offer: own.offer.clone() };
+        let audience = Audience::Peer {
+            relationship: peer.id,
+            wish: id,
+            shown: wish.shown,
+            terms,
+        };
+        let own = OwnOffer::new(
+            tx,
+            Offer {
+                category: wish.need.category,
+                ..self.offer
+            },
+            audience,
+            wish.need.until(),
+        )?;
+        let quote = Offered {
+            id: own.id,
+            wish: Some(id),
+            takes_wish_terms,
+            offer: own.offer.clone(),
+        };
         log::append(tx, &peer, &quote, None)?;
         wish.quotes.push(quote);
         wish.quoted += 1;
@@ -144,8 +187,8 @@ impl Task for QuotePeer {
     }
 }
 
-/// Answers a board's wish with a sealed quote, which [`super::Postings`] then hands out. The offer gets the wish's
-/// category.
+/// Answers a board's wish with a sealed quote, which [`super::Postings`] then hands out. The offer
+/// gets the wish's category.
 #[derive(Debug)]
 pub struct QuoteBoard {
     pub wish: Wish,
@@ -157,8 +200,15 @@ impl Task for QuoteBoard {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<OwnView> {
         let Self { wish, offer } = self;
-        let (id, hash, quotes) = (wish.id(), wish.hash(), Index::Quotes.key().and(wish.id().as_bytes()));
-        let over = || Refusal::CaseIsOver { id: id.to_string(), verb: "intents".to_owned() };
+        let (id, hash, quotes) = (
+            wish.id(),
+            wish.hash(),
+            Index::Quotes.key().and(wish.id().as_bytes()),
+        );
+        let over = || Refusal::CaseIsOver {
+            id: id.to_string(),
+            verb: "intents".to_owned(),
+        };
         if wish.need.until() <= tx.wall() {
             return Err(over().into());
         }
@@ -166,16 +216,40 @@ impl Task for QuoteBoard {
             return Err(too_many());
         }
         // A stranger's last day must not keep our rows for years.
-        let until = wish.need.until().min(tx.wall().after(PeerWish::LIFETIME_MAX));
-        let offer = Offer { category: wish.need.category, ..offer };
+        let until = wish
+            .need
+            .until()
+            .min(tx.wall().after(PeerWish::LIFETIME_MAX));
+        let offer = Offer {
+            category: wish.need.category,
+            ..offer
+        };
         let mut own = OwnOffer::new(tx, offer, Audience::Stranger { wish: id }, until)?;
         Ours::Show.run(tx)?.ok_or(Refusal::NoDomain {})?;
-        let signed = posting::sign(tx, own.offer.clone(), Some(hash))?.ok_or(Refusal::NoMarketToUse {})?;
+        let signed =
+            posting::sign(tx, own.offer.clone(), Some(hash))?.ok_or(Refusal::NoMarketToUse {})?;
         let envelope = Quote::seal(&signed, &wish, tx.rng).ok_or_else(over)?;
-        let seller = posting::seller(tx, Quote::SIGNED_AS, &(&hash, &envelope))?.ok_or(Refusal::NoDomain {})?;
-        let place = |one: BoxAddress| Place { market: one.market, to: Target::Box(one.name), is_posted: false };
-        let (post, until) = (Post::Quote(Quote { wish: hash, envelope, seller }).encode(), until.min(own.offer.until));
-        own.outgoing = Some(Outgoing { post, until, places: wish.inbox.boxes.into_iter().map(place).collect() });
+        let seller = posting::seller(tx, Quote::SIGNED_AS, &(&hash, &envelope))?
+            .ok_or(Refusal::NoDomain {})?;
+        let place = |one: BoxAddress| Place {
+            market: one.market,
+            to: Target::Box(one.name),
+            is_posted: false,
+        };
+        let (post, until) = (
+            Post::Quote(Quote {
+                wish: hash,
+                envelope,
+                seller,
+            })
+            .encode(),
+            until.min(own.offer.until),
+        );
+        own.outgoing = Some(Outgoing {
+            post,
+            until,
+            places: wish.inbox.boxes.into_iter().map(place).collect(),
+        });
         own.note_post(tx, signed.id());
         own.wake_at(tx, until);
         tx.put(&quotes.and(own.id.as_bytes()), &own.id);
@@ -184,7 +258,8 @@ impl Task for QuoteBoard {
     }
 }
 
-/// Lists our quotes for each of these wishes of boards, withdrawn ones included, since they count towards the limit.
+/// Lists our quotes for each of these wishes of boards, withdrawn ones included, since they count
+/// towards the limit.
 #[derive(Debug)]
 pub struct QuotesFor(pub Vec<IntentId>);
 
@@ -193,8 +268,15 @@ impl Task for QuotesFor {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let quotes = |wish: &IntentId| {
-            let all = OwnOffer::indexed(tx, &Index::Quotes.key().and(wish.as_bytes()), None, QUOTES_PER_SELLER_MAX)?;
-            all.into_iter().map(|own| view(tx, own)).collect::<Result<Vec<_>, _>>()
+            let all = OwnOffer::indexed(
+                tx,
+                &Index::Quotes.key().and(wish.as_bytes()),
+                None,
+                QUOTES_PER_SELLER_MAX,
+            )?;
+            all.into_iter()
+                .map(|own| view(tx, own))
+                .collect::<Result<Vec<_>, _>>()
         };
         Ok(self.0.iter().map(quotes).collect::<Result<_, _>>()?)
     }

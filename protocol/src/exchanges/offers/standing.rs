@@ -1,7 +1,7 @@
 //! The list of standing offers, which all shards of a company have alike.
 //!
-//! A shared item is named after its offer's name, so of two shards that publish one name at once only one succeeds.
-//! Each shard tells its own followers, and keeps its own choosers.
+//! A shared item is named after its offer's name, so of two shards that publish one name at once
+//! only one succeeds. Each shard tells its own followers, and keeps its own choosers.
 
 use serde::{Deserialize, Serialize};
 
@@ -33,7 +33,15 @@ pub(crate) const SHARED: Sort = Sort {
     word: "offer",
     rank: 70,
     ids: |tx| Ok(OwnOffer::standing(tx)?.iter().map(item).collect()),
-    read: |tx, name| Ok(of_item(tx, name)?.map(|own| Definition { id: own.id, offer: own.offer }.encode())),
+    read: |tx, name| {
+        Ok(of_item(tx, name)?.map(|own| {
+            Definition {
+                id: own.id,
+                offer: own.offer,
+            }
+            .encode()
+        }))
+    },
     adopt,
 };
 
@@ -42,11 +50,16 @@ fn item(own: &OwnOffer) -> String {
 }
 
 fn of_item(tx: &Tx<'_>, name: &str) -> StoreResult<Option<OwnOffer>> {
-    Ok(OwnOffer::standing(tx)?.into_iter().find(|own| item(own) == name))
+    Ok(OwnOffer::standing(tx)?
+        .into_iter()
+        .find(|own| item(own) == name))
 }
 
 fn adopt(tx: &mut Tx<'_>, name: &str, bytes: Option<&[u8]>) -> StepResult<()> {
-    let theirs = bytes.map(shared::decode::<Definition>).transpose()?.filter(|one| tx.wall() < one.offer.until);
+    let theirs = bytes
+        .map(shared::decode::<Definition>)
+        .transpose()?
+        .filter(|one| tx.wall() < one.offer.until);
     match (theirs, of_item(tx, name)?) {
         (None, None) => {}
         (None, Some(ours)) => take_down(tx, ours, Ending::Withdrawn, None).map(drop)?,

@@ -1,7 +1,8 @@
 //! Splits a parcel's values into parts, and seals the parts of an answer to the request's key.
 
 use allod_crypto::{
-    Aad, CryptoRng, Domain, Padding, SecretKey, XWingSecret, Zeroizing, hkdf, open, seal_behind, sha256, xwing,
+    Aad, CryptoRng, Domain, Padding, SecretKey, XWingSecret, Zeroizing, hkdf, open, seal_behind,
+    sha256, xwing,
 };
 use serde::{Deserialize, Serialize};
 
@@ -25,7 +26,8 @@ pub const COMPANY_LOG: &str = "company_log";
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Item {
     pub path: FieldPath,
-    /// The record's pseudonym under a `*`, so that a record that was given before is not duplicated.
+    /// The record's pseudonym under a `*`, so that a record that was given before is not
+    /// duplicated.
     pub pseudonym: Option<Pseudonym>,
     pub value: Value,
 }
@@ -52,7 +54,9 @@ impl Contents {
             let size = item.value.encoded_bytes();
             bytes += size;
             match parts.last_mut() {
-                Some(last) if last.0.len() < ITEMS_MAX && bytes <= STEP_MAX_BYTES / 2 => last.0.push(item),
+                Some(last) if last.0.len() < ITEMS_MAX && bytes <= STEP_MAX_BYTES / 2 => {
+                    last.0.push(item)
+                }
                 _ => {
                     parts.push(Self(vec![item]));
                     bytes = size;
@@ -63,16 +67,41 @@ impl Contents {
     }
 
     pub(super) fn read(plain: &[u8]) -> Option<Self> {
-        let Self(items) = Self::decode(plain).ok().filter(|contents| contents.0.len() <= ITEMS_MAX)?;
-        let checked = items.into_iter().map(|item| Some(Item { value: item.value.checked().ok()?, ..item }));
+        let Self(items) = Self::decode(plain)
+            .ok()
+            .filter(|contents| contents.0.len() <= ITEMS_MAX)?;
+        let checked = items.into_iter().map(|item| {
+            Some(Item {
+                value: item.value.checked().ok()?,
+                ..item
+            })
+        });
         checked.collect::<Option<_>>().map(Self)
     }
 
-    /// Seals it with X-Wing so that only the asker can open it. Returns `None` if the key is unusable.
-    pub fn seal(&self, to: &AnswerKey, place: Place<'_>, rng: &mut dyn CryptoRng) -> Option<Vec<u8>> {
-        let (ciphertext, shared) = xwing::encapsulate(to.0.as_slice().try_into().ok()?, rng).ok()?;
-        let (key, plain) = (place.key(&shared, &ciphertext), Zeroizing::new(self.encode()));
-        Some(seal_behind(&ciphertext, &key, Domain::EntryPayload, &place.aad(), &plain, Padding::Padme, rng))
+    /// Seals it with X-Wing so that only the asker can open it. Returns `None` if the key is
+    /// unusable.
+    pub fn seal(
+        &self,
+        to: &AnswerKey,
+        place: Place<'_>,
+        rng: &mut dyn CryptoRng,
+    ) -> Option<Vec<u8>> {
+        let (ciphertext, shared) =
+            xwing::encapsulate(to.0.as_slice().try_into().ok()?, rng).ok()?;
+        let (key, plain) = (
+            place.key(&shared, &ciphertext),
+            Zeroizing::new(self.encode()),
+        );
+        Some(seal_behind(
+            &ciphertext,
+            &key,
+            Domain::EntryPayload,
+            &place.aad(),
+            &plain,
+            Padding::Padme,
+            rng,
+        ))
     }
 
     /// Opens what [`Contents::seal`] made.
@@ -80,14 +109,27 @@ impl Contents {
     pub fn open(sealed: &[u8], secret: XWingSecret, place: Place<'_>) -> Option<Self> {
         let (ciphertext, sealed) = sealed.split_first_chunk()?;
         let key = place.key(&secret.decapsulate(ciphertext).ok()?, ciphertext);
-        Self::read(&open(&key, Domain::EntryPayload, &place.aad(), sealed, Padding::Padme).ok()?)
+        Self::read(
+            &open(
+                &key,
+                Domain::EntryPayload,
+                &place.aad(),
+                sealed,
+                Padding::Padme,
+            )
+            .ok()?,
+        )
     }
 }
 
 impl Place<'_> {
     fn key(self, shared: &SecretKey, ciphertext: &[u8]) -> SecretKey {
         let mut key = Zeroizing::new([0; 32]);
-        let info: [&[u8]; 3] = [b"allod/right-answer/1", self.request.as_bytes(), &sha256(&[ciphertext])];
+        let info: [&[u8]; 3] = [
+            b"allod/right-answer/1",
+            self.request.as_bytes(),
+            &sha256(&[ciphertext]),
+        ];
         hkdf(self.tag, &[shared.expose()], &info, key.as_mut_slice());
         SecretKey::from_bytes(*key)
     }

@@ -81,8 +81,8 @@ pub struct Requested {
     pub paths: Vec<String>,
     pub text: String,
     pub asked: Timestamp,
-    /// This and `extended` are sent only to a company that lost the request in a restore, so that its month does not
-    /// start again.
+    /// This and `extended` are sent only to a company that lost the request in a restore, so that
+    /// its month does not start again.
     pub received: Option<Timestamp>,
     pub extended: bool,
 }
@@ -139,24 +139,34 @@ pub(super) fn check_path(text: &str) -> Result<(), Refusal> {
     }
 }
 
-/// Whether a request's path covers this field. The id `me` stands for any record about the person, and a field's
-/// criteria are covered with the field.
+/// Whether a request's path covers this field. The id `me` stands for any record about the person,
+/// and a field's criteria are covered with the field.
 #[must_use]
 pub fn names(path: &str, kind: &str, id: &str, field: &str) -> bool {
     let mut parts = path.split('/');
     parts.next() == Some(kind)
-        && parts.next().is_none_or(|named| ["*", "me", id].contains(&named))
-        && parts.next().is_none_or(|named| named == field || Some(named) == field.strip_suffix(CONCLUDED))
+        && parts
+            .next()
+            .is_none_or(|named| ["*", "me", id].contains(&named))
+        && parts
+            .next()
+            .is_none_or(|named| named == field || Some(named) == field.strip_suffix(CONCLUDED))
 }
 
 impl WithinLimits for Requested {
     fn is_within_limits(&self) -> bool {
         let is_path = |text: &String| text.len() <= ITEM_MAX_BYTES && check_path(text).is_ok();
-        self.paths.len() <= SELECTORS_MAX && self.paths.iter().all(is_path) && self.text.len() <= TEXT_MAX_BYTES
+        self.paths.len() <= SELECTORS_MAX
+            && self.paths.iter().all(is_path)
+            && self.text.len() <= TEXT_MAX_BYTES
     }
 
     fn version(&self) -> u16 {
-        if matches!(self.right, Right::Access | Right::Erase) { 1 } else { 2 }
+        if matches!(self.right, Right::Access | Right::Erase) {
+            1
+        } else {
+            2
+        }
     }
 
     fn newest_version() -> u16 {
@@ -179,20 +189,44 @@ impl EntryHandler for Requested {
     ];
     const AFTER_END: AfterEnd = AfterEnd::Counts;
 
-    /// Only a company receives requests. Otherwise a forgotten company could make a person's node keep dialling it.
+    /// Only a company receives requests. Otherwise a forgotten company could make a person's node
+    /// keep dialling it.
     fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<()>> {
         let is_new = Request::find(tx, peer.id, self.request)?.is_none();
-        Ok((is_new && about::is_companys(tx)? && Request::has_room(tx, peer, false)?).then_some(()))
+        Ok(
+            (is_new && about::is_companys(tx)? && Request::has_room(tx, peer, false)?)
+                .then_some(()),
+        )
     }
 
-    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
+    fn apply(
+        said: &Authorized<Self>,
+        (): (),
+        peer: &mut Relationship,
+        tx: &mut Tx<'_>,
+    ) -> StepResult<()> {
         let (body, now) = (said.body().clone(), tx.wall());
-        if Budget::Requests.charge(tx, peer, budget::ROW_BYTES + body.encode().len() as u64)?.is_none() {
+        if Budget::Requests
+            .charge(tx, peer, budget::ROW_BYTES + body.encode().len() as u64)?
+            .is_none()
+        {
             return Ok(());
         }
-        let earlier = if incarnation::is_resumed(tx, peer)? { body.received } else { None };
+        let earlier = if incarnation::is_resumed(tx, peer)? {
+            body.received
+        } else {
+            None
+        };
         let received = Some(earlier.map_or(now, |at| at.max(peer.since).min(now)));
-        let mut request = Request::new(peer, false, Self { received, asked: body.asked.min(now), ..body });
+        let mut request = Request::new(
+            peer,
+            false,
+            Self {
+                received,
+                asked: body.asked.min(now),
+                ..body
+            },
+        );
         request.answer_key = said.extras().get();
         request.begin(tx)?;
         watch_event::of_case(tx, peer, "right_requested", request.shown);
@@ -200,7 +234,11 @@ impl EntryHandler for Requested {
         if earlier.is_none() {
             offer(tx, peer, &request.step(Step::Received, now), None)?;
         }
-        if request.body.has_corrections() { Parcel::expect(tx, peer, &request, 1) } else { Ok(()) }
+        if request.body.has_corrections() {
+            Parcel::expect(tx, peer, &request, 1)
+        } else {
+            Ok(())
+        }
     }
 
     fn line(&self, _: &Names<'_, '_>) -> StoreResult<LogLine> {
@@ -232,16 +270,20 @@ impl EntryHandler for Answered {
     const AFTER_END: AfterEnd = AfterEnd::Counts;
 
     fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Request>> {
-        let Some(request) = Request::find(tx, peer.id, self.request)?.filter(|request| !request.is_over()) else {
+        let Some(request) =
+            Request::find(tx, peer.id, self.request)?.filter(|request| !request.is_over())
+        else {
             return Ok(None);
         };
         let may = match self.step {
             step if !request.is_ours => step.is_the_askers(),
             Step::Received => request.body.received.is_none(),
             // Whatever date the extension claims, it was written after the last head that we have.
-            Step::Extended => {
-                request.can_be_extended(log::theirs(tx, peer)?.head.map_or(self.at, |head| head.at.max(self.at)))
-            }
+            Step::Extended => request.can_be_extended(
+                log::theirs(tx, peer)?
+                    .head
+                    .map_or(self.at, |head| head.at.max(self.at)),
+            ),
             _ => true,
         };
         Ok(may.then_some(request))
@@ -254,20 +296,33 @@ impl EntryHandler for Answered {
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
         let body = said.body().clone();
-        // A company that marks our request as withdrawn will not act on it, and we may never have withdrawn it. That
-        // counts as a refusal.
-        let step = if request.is_ours && body.step == Step::Withdrawn { Step::Refused } else { body.step };
-        // A receipt is due with the first acknowledgement of the request. Delaying it gains the company no time.
+        // A company that marks our request as withdrawn will not act on it, and we may never have
+        // withdrawn it. That counts as a refusal.
+        let step = if request.is_ours && body.step == Step::Withdrawn {
+            Step::Refused
+        } else {
+            body.step
+        };
+        // A receipt is due with the first acknowledgement of the request. Delaying it gains the
+        // company no time.
         let own = log::own(tx, peer)?;
-        let is_prompt = request.entry.is_some_and(|(log, sequence)| log == own.log && sequence > own.acknowledged);
-        let latest = if step == Step::Received && !is_prompt { request.body.asked } else { tx.wall() };
+        let is_prompt = request
+            .entry
+            .is_some_and(|(log, sequence)| log == own.log && sequence > own.acknowledged);
+        let latest = if step == Step::Received && !is_prompt {
+            request.body.asked
+        } else {
+            tx.wall()
+        };
         let at = body.at.min(latest).max(request.body.asked);
         if matches!(step, Step::Done | Step::Partly) {
             request.outcome = said.extras().get::<Outcome>();
             request.covered = said.extras().get();
             if request.is_ours && request.body.right == Right::Erase {
                 let done = request.outcome.iter().flat_map(|outcome| &outcome.done);
-                offers::ended_by_erasure(tx, peer, |kind| done.clone().any(|count| count.kind.as_str() == kind))?;
+                offers::ended_by_erasure(tx, peer, |kind| {
+                    done.clone().any(|count| count.kind.as_str() == kind)
+                })?;
             }
             let parts = request.outcome.as_ref().map_or(0, |outcome| outcome.parts);
             if parts > 0 && request.body.right.brings_records() {

@@ -1,8 +1,9 @@
 //! Transfers parcels, which hold the values that belong to a rights request.
 //!
-//! A parcel needs no grant, so it can be sent after the relationship has ended. The company sends one with its answer
-//! to access or portability, and the person sends one with a rectification. The sender stores all parts at once, and
-//! the receiver fetches them one at a time. After a restore the receiver asks again for the part that it lacks.
+//! A parcel needs no grant, so it can be sent after the relationship has ended. The company sends
+//! one with its answer to access or portability, and the person sends one with a rectification. The
+//! sender stores all parts at once, and the receiver fetches them one at a time. After a restore
+//! the receiver asks again for the part that it lacks.
 
 use std::time::Duration;
 
@@ -36,7 +37,8 @@ use crate::{
     wire::{extras::WithinLimits, statement::Open},
 };
 
-/// How long a parcel can be fetched. This allows for a long absence, or for fetching it again after a restore.
+/// How long a parcel can be fetched. This allows for a long absence, or for fetching it again after
+/// a restore.
 const FETCHABLE: Duration = Duration::from_secs(366 * 86_400);
 
 /// Asks for one part.
@@ -95,20 +97,29 @@ pub struct Parcel {
 
 impl Coded for Parcel {}
 
-/// Whether values are withheld from the peer. A closed relationship still gets the answers to its requests.
+/// Whether values are withheld from the peer. A closed relationship still gets the answers to its
+/// requests.
 pub(crate) fn is_withheld(peer: &Relationship) -> bool {
-    if peer.state == PeerState::Closed { peer.frozen.is_some() || peer.is_doubted() } else { !peer.gets_values() }
+    if peer.state == PeerState::Closed {
+        peer.frozen.is_some() || peer.is_doubted()
+    } else {
+        !peer.gets_values()
+    }
 }
 
 /// Sends the parts that were held back from a peer, if it may have them now.
 pub(crate) fn release(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
-    let mut waiting = Parcel::open_with(tx, peer.id)?.into_iter().filter(|parcel| parcel.wanted.is_some());
+    let mut waiting = Parcel::open_with(tx, peer.id)?
+        .into_iter()
+        .filter(|parcel| parcel.wanted.is_some());
     waiting.try_for_each(|parcel| parcel.serve(tx, peer))
 }
 
 /// Whether the payload of this entry of ours is a part of a parcel for this peer.
 pub(crate) fn is_part(tx: &Tx<'_>, peer: RelationshipId, entry: (LogId, u64)) -> StoreResult<bool> {
-    Ok(Parcel::open_with(tx, peer)?.iter().any(|parcel| parcel.sent == Some(entry)))
+    Ok(Parcel::open_with(tx, peer)?
+        .iter()
+        .any(|parcel| parcel.sent == Some(entry)))
 }
 
 /// Drops the in-flight parts when our log ends. The peer asks for them again.
@@ -125,7 +136,18 @@ impl Parcel {
     fn new(request: &Request, is_incoming: bool, parts: u32, until: Timestamp) -> Self {
         let (relationship, request) = request.key();
         let (wanted, sent, held_until) = (None, None, None);
-        Self { relationship, request, is_incoming, parts, passed: 0, wanted, sent, held_until, until, is_over: false }
+        Self {
+            relationship,
+            request,
+            is_incoming,
+            parts,
+            passed: 0,
+            wanted,
+            sent,
+            held_until,
+            until,
+            is_over: false,
+        }
     }
 
     /// Stores parts for the peer to fetch. Returns how many there are.
@@ -142,13 +164,27 @@ impl Parcel {
     }
 
     /// Begins to fetch the parts that the peer has for us.
-    pub(super) fn expect(tx: &mut Tx<'_>, peer: &Relationship, request: &Request, parts: u32) -> StepResult<()> {
+    pub(super) fn expect(
+        tx: &mut Tx<'_>,
+        peer: &Relationship,
+        request: &Request,
+        parts: u32,
+    ) -> StepResult<()> {
         Self::new(request, true, parts, tx.wall().after(PATIENCE)).fetch(tx, peer)
     }
 
     fn fetch(self, tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
         self.save(tx);
-        offer(tx, peer, &Fetch { request: self.request, part: self.passed }, None).map(drop)
+        offer(
+            tx,
+            peer,
+            &Fetch {
+                request: self.request,
+                part: self.passed,
+            },
+            None,
+        )
+        .map(drop)
     }
 
     fn serve(mut self, tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
@@ -159,8 +195,16 @@ impl Parcel {
             // A peer that asks again and again without acknowledging must not fill our disk.
             self.drop_payload(tx);
             let row: Option<PartRow> = tx.get(&Slot::Outgoing.key(self.key(), part))?;
-            let (body, log) = (Part { request: self.request, part, gone: row.is_none() }, log::own(tx, peer)?.log);
-            self.sent = offer(tx, peer, &body, row.as_ref().map(|row| row.0.as_slice()))?.map(|at| (log, at));
+            let (body, log) = (
+                Part {
+                    request: self.request,
+                    part,
+                    gone: row.is_none(),
+                },
+                log::own(tx, peer)?.log,
+            );
+            self.sent = offer(tx, peer, &body, row.as_ref().map(|row| row.0.as_slice()))?
+                .map(|at| (log, at));
             self.passed = self.passed.max(part + 1);
         }
         self.save(tx);
@@ -192,17 +236,37 @@ impl Parcel {
     }
 
     /// Stores the next part. Returns whether it could be read.
-    fn unpack(&self, tx: &mut Tx<'_>, peer: &Relationship, request: &Request, payload: &[u8]) -> StepResult<bool> {
+    fn unpack(
+        &self,
+        tx: &mut Tx<'_>,
+        peer: &Relationship,
+        request: &Request,
+        payload: &[u8],
+    ) -> StepResult<bool> {
         if !request.is_ours {
             let contents = Contents::read(payload);
-            return Ok(contents.map(|contents| tx.put(&Slot::Corrections.key(self.key(), 0), &contents)).is_some());
+            return Ok(contents
+                .map(|contents| tx.put(&Slot::Corrections.key(self.key(), 0), &contents))
+                .is_some());
         }
-        let place = Place { tag: &peer.tag, request: self.request, part: self.passed };
-        let opened = rows::secret(tx, self.key())?.and_then(|secret| Contents::open(payload, secret, place));
-        let Some(Contents(items)) = opened else { return Ok(false) };
-        let values = items.into_iter().map(|item| (item.path, item.pseudonym, item.value));
+        let place = Place {
+            tag: &peer.tag,
+            request: self.request,
+            part: self.passed,
+        };
+        let opened =
+            rows::secret(tx, self.key())?.and_then(|secret| Contents::open(payload, secret, place));
+        let Some(Contents(items)) = opened else {
+            return Ok(false);
+        };
+        let values = items
+            .into_iter()
+            .map(|item| (item.path, item.pseudonym, item.value));
         let paths = gift::keep_answer(tx, peer, self.request.into(), values.collect())?;
-        tx.put(&Slot::Arrived.key(self.key(), self.passed), &ArrivedRow(paths));
+        tx.put(
+            &Slot::Arrived.key(self.key(), self.passed),
+            &ArrivedRow(paths),
+        );
         Ok(true)
     }
 }
@@ -236,7 +300,10 @@ impl Case for Parcel {
     }
 
     fn due(&self) -> Option<Timestamp> {
-        Some(self.held_until.map_or(self.until, |held| held.min(self.until)))
+        Some(
+            self.held_until
+                .map_or(self.until, |held| held.min(self.until)),
+        )
     }
 
     fn overdue(self, peer: &Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
@@ -255,7 +322,11 @@ impl Case for Parcel {
     }
 
     fn resume(self, _: Option<&Open>, peer: &Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
-        if self.is_incoming && !self.is_over { self.fetch(tx, peer) } else { Ok(()) }
+        if self.is_incoming && !self.is_over {
+            self.fetch(tx, peer)
+        } else {
+            Ok(())
+        }
     }
 
     fn agrees_with(&self, theirs: &Self) -> bool {
@@ -278,11 +349,32 @@ impl EntryHandler for Fetch {
         Ok(Some(()))
     }
 
-    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
+    fn apply(
+        said: &Authorized<Self>,
+        (): (),
+        peer: &mut Relationship,
+        tx: &mut Tx<'_>,
+    ) -> StepResult<()> {
         let Self { request, part } = *said.body();
-        match Parcel::find(tx, peer.id, request)?.filter(|one| !one.is_incoming && !one.is_over && part < one.parts) {
-            Some(parcel) => Parcel { wanted: Some(part), ..parcel }.serve(tx, peer),
-            None => offer(tx, peer, &Part { request, part, gone: true }, None).map(drop),
+        match Parcel::find(tx, peer.id, request)?
+            .filter(|one| !one.is_incoming && !one.is_over && part < one.parts)
+        {
+            Some(parcel) => Parcel {
+                wanted: Some(part),
+                ..parcel
+            }
+            .serve(tx, peer),
+            None => offer(
+                tx,
+                peer,
+                &Part {
+                    request,
+                    part,
+                    gone: true,
+                },
+                None,
+            )
+            .map(drop),
         }
     }
 
@@ -299,18 +391,27 @@ impl WithinLimits for Part {
 
 impl EntryHandler for Part {
     type Row = (Request, Parcel);
-    const LINES: Lines = &[("log-right-part", &["id"]), ("log-right-part-gone", &["id"])];
+    const LINES: Lines = &[
+        ("log-right-part", &["id"]),
+        ("log-right-part-gone", &["id"]),
+    ];
     const AFTER_END: AfterEnd = AfterEnd::Counts;
 
-    /// Only the part that we are waiting for is accepted. Otherwise a company that the person has left could keep
-    /// writing records here.
+    /// Only the part that we are waiting for is accepted. Otherwise a company that the person has
+    /// left could keep writing records here.
     fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Self::Row>> {
         let parcel = Parcel::find(tx, peer.id, self.request)?;
-        let awaited = parcel.filter(|one| one.is_incoming && !one.is_over && one.passed == self.part);
+        let awaited =
+            parcel.filter(|one| one.is_incoming && !one.is_over && one.passed == self.part);
         Ok(Request::find(tx, peer.id, self.request)?.zip(awaited))
     }
 
-    fn apply(said: &Authorized<Self>, row: Self::Row, peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
+    fn apply(
+        said: &Authorized<Self>,
+        row: Self::Row,
+        peer: &mut Relationship,
+        tx: &mut Tx<'_>,
+    ) -> StepResult<()> {
         let (request, mut parcel) = row;
         let is_read = match said.payload() {
             _ if said.body().gone => false,
@@ -322,7 +423,16 @@ impl EntryHandler for Part {
         if is_read && parcel.passed < parcel.parts {
             return parcel.fetch(tx, peer);
         }
-        watch_event::of_case(tx, peer, if is_read { "right_data_arrived" } else { "right_data_lost" }, request.shown);
+        watch_event::of_case(
+            tx,
+            peer,
+            if is_read {
+                "right_data_arrived"
+            } else {
+                "right_data_lost"
+            },
+            request.shown,
+        );
         Ok(parcel.close(tx)?)
     }
 

@@ -34,7 +34,10 @@ pub(crate) enum Slot {
 
 impl Slot {
     pub(crate) fn all(self, (peer, request): Of) -> Key {
-        Key::table(Table::Rights).and(peer.as_bytes()).and(request.as_bytes()).and(&[self as u8])
+        Key::table(Table::Rights)
+            .and(peer.as_bytes())
+            .and(request.as_bytes())
+            .and(&[self as u8])
     }
 
     pub(crate) fn key(self, of: Of, part: u32) -> Key {
@@ -45,7 +48,11 @@ impl Slot {
     pub(super) fn shred(self, tx: &mut Tx<'_>, of: Of) -> StoreResult<()> {
         let keys = tx.keys(&self.all(of))?;
         keys.iter().for_each(|key| tx.delete(key));
-        if keys.is_empty() { Ok(()) } else { Job::reseal(tx, of.0.as_bytes()[0]) }
+        if keys.is_empty() {
+            Ok(())
+        } else {
+            Job::reseal(tx, of.0.as_bytes()[0])
+        }
     }
 }
 
@@ -70,10 +77,16 @@ impl Drop for PartRow {
 }
 
 pub(super) fn secret(tx: &Tx<'_>, of: Of) -> StoreResult<Option<XWingSecret>> {
-    Ok(tx.get::<SecretRow>(&Slot::Secret.key(of, 0))?.map(|row| XWingSecret::from_bytes(row.0.bytes())))
+    Ok(tx
+        .get::<SecretRow>(&Slot::Secret.key(of, 0))?
+        .map(|row| XWingSecret::from_bytes(row.0.bytes())))
 }
 
 /// The fields that an answer has brought so far.
 pub(super) fn arrived(tx: &Tx<'_>, of: Of) -> StoreResult<Vec<FieldPath>> {
-    Ok(tx.scan_all::<ArrivedRow>(&Slot::Arrived.all(of))?.into_iter().flat_map(|(_, row)| row.0).collect())
+    Ok(tx
+        .scan_all::<ArrivedRow>(&Slot::Arrived.all(of))?
+        .into_iter()
+        .flat_map(|(_, row)| row.0)
+        .collect())
 }

@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use allod_crypto::XWingSecret;
 
 use super::{
-    AnswerKey, Answered, Contents, Explanation, Item, OPEN_MAX, Parcel, Request, RequestId, Requested, Right, State,
-    Step, Transfer, VERB,
+    AnswerKey, Answered, Contents, Explanation, Item, OPEN_MAX, Parcel, Request, RequestId,
+    Requested, Right, State, Step, Transfer, VERB,
     entries::check_path,
     rows::{self, SecretRow, Slot},
 };
@@ -45,7 +45,8 @@ pub struct View {
     pub in_doubt: bool,
     /// `None` if the request has no parcel.
     pub transfer: Option<Transfer>,
-    /// Whether an erasure was answered while the company has not confirmed that all its lent copies are gone.
+    /// Whether an erasure was answered while the company has not confirmed that all its lent copies
+    /// are gone.
     pub copies_remain: bool,
 }
 
@@ -56,21 +57,42 @@ pub(crate) fn is_in_doubt(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool>
 }
 
 fn copies_remain(tx: &Tx<'_>, request: &Request) -> StoreResult<bool> {
-    let is_answered = request.end.as_ref().is_some_and(|end| matches!(end.step, Step::Done | Step::Partly));
-    // A company without systems drops its copies within moments, and need not be told to wait for itself.
-    if request.body.right != Right::Erase || !is_answered || !request.is_ours && System::all(tx)?.is_empty() {
+    let is_answered = request
+        .end
+        .as_ref()
+        .is_some_and(|end| matches!(end.step, Step::Done | Step::Partly));
+    // A company without systems drops its copies within moments, and need not be told to wait for
+    // itself.
+    if request.body.right != Right::Erase
+        || !is_answered
+        || !request.is_ours && System::all(tx)?.is_empty()
+    {
         return Ok(false);
     }
-    let way = if request.is_ours { Direction::Given } else { Direction::Held };
-    let is_awaited = |one: &Grant| one.direction == way && one.mode != Mode::Give && one.purge == Purge::Awaited;
-    Ok(Grant::with(tx, request.relationship)?.iter().any(is_awaited))
+    let way = if request.is_ours {
+        Direction::Given
+    } else {
+        Direction::Held
+    };
+    let is_awaited =
+        |one: &Grant| one.direction == way && one.mode != Mode::Give && one.purge == Purge::Awaited;
+    Ok(Grant::with(tx, request.relationship)?
+        .iter()
+        .any(is_awaited))
 }
 
 pub(crate) fn view(tx: &Tx<'_>, request: Request) -> StepResult<View> {
     let peer = Relationship::load(tx, request.relationship)?;
     let (in_doubt, copies_remain) = (is_in_doubt(tx, &peer)?, copies_remain(tx, &request)?);
     let transfer = Parcel::find(tx, peer.id, request.body.request)?.map(|parcel| parcel.transfer());
-    Ok(View { state: request.state_at(tx.wall()), request, peer: peer.petname, in_doubt, transfer, copies_remain })
+    Ok(View {
+        state: request.state_at(tx.wall()),
+        request,
+        peer: peer.petname,
+        in_doubt,
+        transfer,
+        copies_remain,
+    })
 }
 
 /// Whether the peer is a company whose program cannot read any request.
@@ -92,7 +114,12 @@ impl Task for New {
     type Output = View;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<View> {
-        let Self { peer: name, right, paths, text } = self;
+        let Self {
+            peer: name,
+            right,
+            paths,
+            text,
+        } = self;
         let peer = Relationship::named(tx, &name)?;
         if peer.state == PeerState::Pending {
             return Err(Refusal::PeerPending { peer: name }.into());
@@ -101,17 +128,35 @@ impl Task for New {
             return Err(Refusal::NotACompany { peer: name }.into());
         }
         if !Request::has_room(tx, &peer, true)? {
-            return Err(Refusal::TooManyCases { peer: name, most: OPEN_MAX as u64, verb: VERB.to_owned() }.into());
+            return Err(Refusal::TooManyCases {
+                peer: name,
+                most: OPEN_MAX as u64,
+                verb: VERB.to_owned(),
+            }
+            .into());
         }
         paths.iter().try_for_each(|path| check_path(path))?;
         let id = RequestId::random(tx.rng);
-        let theirs = paths.iter().map(|path| path_as_theirs(tx, &peer, path)).collect::<Result<_, _>>()?;
-        let body =
-            Requested { request: id, right, paths: theirs, text, asked: tx.wall(), received: None, extended: false };
+        let theirs = paths
+            .iter()
+            .map(|path| path_as_theirs(tx, &peer, path))
+            .collect::<Result<_, _>>()?;
+        let body = Requested {
+            request: id,
+            right,
+            paths: theirs,
+            text,
+            asked: tx.wall(),
+            received: None,
+            extended: false,
+        };
         let mut request = Request::new(&peer, true, body);
         if right.brings_records() {
             let secret = XWingSecret::generate(tx.rng);
-            tx.put(&Slot::Secret.key(request.key(), 0), &SecretRow(StoredKey::from_bytes(&secret.to_bytes())));
+            tx.put(
+                &Slot::Secret.key(request.key(), 0),
+                &SecretRow(StoredKey::from_bytes(&secret.to_bytes())),
+            );
             request.answer_key = Some(AnswerKey(secret.public().to_vec()));
         }
         request.entry = Some((log::own(tx, &peer)?.log, request.send(tx, &peer)?));
@@ -124,15 +169,20 @@ impl Task for New {
     }
 }
 
-/// The company's own name for a record that one of its answers brought. Any other record keeps its name.
+/// The company's own name for a record that one of its answers brought. Any other record keeps its
+/// name.
 fn as_theirs(tx: &Tx<'_>, peer: &Relationship, ours: &RecordPath) -> StepResult<RecordPath> {
     let their_id = ours.field(FieldName::known("their_id"));
     if gift::is_given(ours)
-        && let Some(id) = record::present(tx, &their_id)?.and_then(|id| RecordId::parse(&id.value.to_string()).ok())
+        && let Some(id) = record::present(tx, &their_id)?
+            .and_then(|id| RecordId::parse(&id.value.to_string()).ok())
     {
         for request in Request::with(tx, peer.id)? {
             if rows::arrived(tx, request.key())?.contains(&their_id) {
-                return Ok(RecordPath { kind: ours.kind.clone(), id });
+                return Ok(RecordPath {
+                    kind: ours.kind.clone(),
+                    id,
+                });
             }
         }
     }
@@ -142,7 +192,9 @@ fn as_theirs(tx: &Tx<'_>, peer: &Relationship, ours: &RecordPath) -> StepResult<
 fn path_as_theirs(tx: &Tx<'_>, peer: &Relationship, path: &str) -> StepResult<String> {
     Ok(match path.parse() {
         Ok(Path::Record(record)) => as_theirs(tx, peer, &record)?.to_string(),
-        Ok(Path::Field(path)) => as_theirs(tx, peer, &path.record)?.field(path.field).to_string(),
+        Ok(Path::Field(path)) => as_theirs(tx, peer, &path.record)?
+            .field(path.field)
+            .to_string(),
         Err(_) => path.to_owned(),
     })
 }
@@ -151,7 +203,10 @@ fn path_as_theirs(tx: &Tx<'_>, peer: &Relationship, path: &str) -> StepResult<St
 fn corrections(tx: &Tx<'_>, peer: &Relationship, paths: &[String]) -> StepResult<Vec<u8>> {
     let mut items = Vec::new();
     for text in paths {
-        let (record, fields) = match text.parse().map_err(|error| Refusal::bad_path(text, &error))? {
+        let (record, fields) = match text
+            .parse()
+            .map_err(|error| Refusal::bad_path(text, &error))?
+        {
             Path::Record(record) => (record.clone(), record::fields(tx, &record)?),
             Path::Field(path) => (path.record.clone(), vec![record::field(tx, &path)?]),
         };
@@ -159,9 +214,18 @@ fn corrections(tx: &Tx<'_>, peer: &Relationship, paths: &[String]) -> StepResult
         for FieldView { path, value, .. } in fields {
             let field = FieldName::known(path.rsplit('/').next().unwrap_or_default());
             // A value that could not be lent must not be sent as a correction either.
-            grant::check_terms(&[Selector::Field(record.field(field.clone()))], None, None, tx.wall())?;
+            grant::check_terms(
+                &[Selector::Field(record.field(field.clone()))],
+                None,
+                None,
+                tx.wall(),
+            )?;
             about::refuse_another(tx, Some(peer.id), &record.field(field.clone()))?;
-            items.push(Item { path: theirs.field(field), pseudonym: None, value });
+            items.push(Item {
+                path: theirs.field(field),
+                pseudonym: None,
+                value,
+            });
         }
     }
     match Contents::cut(items).as_slice() {
@@ -193,7 +257,9 @@ impl Reply {
         if step == Step::Extended && !request.can_be_extended(tx.wall()) {
             return Err(Refusal::CannotExtend { id }.into());
         }
-        let is_explained = [&explanation.ground, &explanation.text].iter().any(|text| !text.trim().is_empty());
+        let is_explained = [&explanation.ground, &explanation.text]
+            .iter()
+            .any(|text| !text.trim().is_empty());
         if matches!(step, Step::Extended | Step::Partly | Step::Refused) && !is_explained {
             return Err(Refusal::NeedsGround {}.into());
         }
@@ -206,9 +272,18 @@ impl Task for Reply {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<View> {
         let mut request = self.checked(tx)?;
-        let body = Answered { explanation: self.explanation, ..request.step(self.step, tx.wall()) };
-        match log::append(tx, &Relationship::load(tx, request.relationship)?, &body, None) {
-            // A company must not be able to keep a request open by claiming that it cannot read the withdrawal.
+        let body = Answered {
+            explanation: self.explanation,
+            ..request.step(self.step, tx.wall())
+        };
+        match log::append(
+            tx,
+            &Relationship::load(tx, request.relationship)?,
+            &body,
+            None,
+        ) {
+            // A company must not be able to keep a request open by claiming that it cannot read the
+            // withdrawal.
             Err(StepError::Refused(Refusal::PeerTooOld { .. })) if request.is_ours => {}
             appended => drop(appended?),
         }
@@ -247,7 +322,8 @@ impl Task for Show {
     }
 }
 
-/// Lists requests, oldest first. A list of only incoming requests starts with the open ones, by due date.
+/// Lists requests, oldest first. A list of only incoming requests starts with the open ones, by due
+/// date.
 #[derive(Debug)]
 pub struct List {
     /// `Some(true)` lists only our requests, and `Some(false)` only incoming ones.
@@ -263,14 +339,27 @@ impl Task for List {
         all.retain(|request| self.ours.is_none_or(|ours| ours == request.is_ours));
         all.sort_by_key(|request| (request.body.asked, request.shown));
         if self.ours == Some(false) {
-            all.sort_by_cached_key(|request| if request.is_over() { Timestamp::NEVER } else { request.answer_due() });
+            all.sort_by_cached_key(|request| {
+                if request.is_over() {
+                    Timestamp::NEVER
+                } else {
+                    request.answer_due()
+                }
+            });
         }
         let Listing { items, next } = self.page.of(all, |request| request.shown.long());
-        Ok(Listing { items: items.into_iter().map(|request| view(tx, request)).collect::<Result<_, _>>()?, next })
+        Ok(Listing {
+            items: items
+                .into_iter()
+                .map(|request| view(tx, request))
+                .collect::<Result<_, _>>()?,
+            next,
+        })
     }
 }
 
-/// Lists the incoming requests that wait for an answer, by due date. It reads no request that has ended.
+/// Lists the incoming requests that wait for an answer, by due date. It reads no request that has
+/// ended.
 #[derive(Debug)]
 pub struct ListWaiting(pub Page);
 
@@ -282,6 +371,12 @@ impl Task for ListWaiting {
         all.retain(|request| !request.is_ours);
         all.sort_by_cached_key(|request| (request.answer_due(), request.body.asked, request.shown));
         let Listing { items, next } = self.0.of(all, |request| request.shown.long());
-        Ok(Listing { items: items.into_iter().map(|request| view(tx, request)).collect::<Result<_, _>>()?, next })
+        Ok(Listing {
+            items: items
+                .into_iter()
+                .map(|request| view(tx, request))
+                .collect::<Result<_, _>>()?,
+            next,
+        })
     }
 }

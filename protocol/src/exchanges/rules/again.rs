@@ -34,11 +34,13 @@ use crate::{
 const LOANS_A_DAY: usize = 10;
 const DAY: Duration = Duration::from_secs(86_400);
 
-/// The time from which loans made by hand count, or `None` if none does. A restore of either side, a breach, a change
-/// of domain or a request to stop requires new consent.
+/// The time from which loans made by hand count, or `None` if none does. A restore of either side,
+/// a breach, a change of domain or a request to stop requires new consent.
 fn trusted_since(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Timestamp>> {
     let domain = domain::standing(tx, peer)?;
-    let is_denied = domain.as_ref().is_some_and(|domain| matches!(domain.state, State::Gone | State::Denied));
+    let is_denied = domain
+        .as_ref()
+        .is_some_and(|domain| matches!(domain.state, State::Gone | State::Denied));
     if is_denied || !peer.gets_values() || peer.their_profile.kind != NodeKind::Vendor {
         return Ok(None);
     }
@@ -47,17 +49,32 @@ fn trusted_since(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Timesta
         restored = log::kept(tx, peer, log::own(tx, peer)?.log, 1)?.map(|first| first.at);
     }
     let stops = |one: &Request| {
-        one.is_ours && matches!(one.body.right, Right::Erase | Right::Restrict | Right::Object | Right::Cancel)
+        one.is_ours
+            && matches!(
+                one.body.right,
+                Right::Erase | Right::Restrict | Right::Object | Right::Cancel
+            )
     };
-    let stopped = Request::with(tx, peer.id)?.into_iter().filter(stops).map(|one| one.body.asked).max();
-    let doubts =
-        [stopped, restored, peer.doubts.rival_at, domain.and_then(|domain| domain.moved), breach::last(tx, peer.id)?];
+    let stopped = Request::with(tx, peer.id)?
+        .into_iter()
+        .filter(stops)
+        .map(|one| one.body.asked)
+        .max();
+    let doubts = [
+        stopped,
+        restored,
+        peer.doubts.rival_at,
+        domain.and_then(|domain| domain.moved),
+        breach::last(tx, peer.id)?,
+    ];
     Ok(Some(doubts.into_iter().flatten().max().unwrap_or_default()))
 }
 
 /// The loans made by hand, newest first, each reduced to the fields that a rule may lend again.
 pub(super) fn precedents(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<Grant>> {
-    let Some(since) = trusted_since(tx, peer)? else { return Ok(Vec::new()) };
+    let Some(since) = trusted_since(tx, peer)? else {
+        return Ok(Vec::new());
+    };
     let mut given = Grant::with(tx, peer.id)?;
     given.retain(|grant| grant.is_ours() && grant.mode != Mode::Give);
     given.sort_by_key(|grant| std::cmp::Reverse(grant.not_before));
@@ -65,8 +82,12 @@ pub(super) fn precedents(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<Gr
     for grant in &given {
         // What the company gave back was not revoked by the person.
         let returned = grant.ended_at().filter(|_| grant.given_back);
-        taken_back
-            .extend(grant.selectors.iter().filter(|lent| lent.taken_back.is_some() && lent.taken_back != returned));
+        taken_back.extend(
+            grant
+                .selectors
+                .iter()
+                .filter(|lent| lent.taken_back.is_some() && lent.taken_back != returned),
+        );
     }
     let mut precedents = Vec::new();
     for grant in given.iter().filter(|grant| grant.not_before > since) {
@@ -76,9 +97,14 @@ pub(super) fn precedents(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<Gr
         let mut selectors = Vec::new();
         for lent in &grant.selectors {
             // A column may since have gained records that the person never lent.
-            let Selector::Field(path) = &lent.selector else { continue };
-            let mut later = taken_back.iter().filter(|taken| taken.taken_back >= Some(grant.not_before));
-            // Each month's answer needs its own yes, since a series of them shows more than one does.
+            let Selector::Field(path) = &lent.selector else {
+                continue;
+            };
+            let mut later = taken_back
+                .iter()
+                .filter(|taken| taken.taken_back >= Some(grant.not_before));
+            // Each month's answer needs its own yes, since a series of them shows more than one
+            // does.
             let holds = |answer| record::answers::holds_since(tx, answer, grant.not_before);
             if !lent.selector.is_delicate()
                 && ComputedAnswer::at(path).map_or(Ok(true), holds)?
@@ -88,13 +114,21 @@ pub(super) fn precedents(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<Gr
                 selectors.push(lent.clone());
             }
         }
-        precedents.push(Grant { selectors, ..grant.clone() });
+        precedents.push(Grant {
+            selectors,
+            ..grant.clone()
+        });
     }
     Ok(precedents)
 }
 
 /// The terms that a rule lends for this ask. `None` if the person has to decide.
-pub(super) fn terms(tx: &Tx<'_>, peer: &Relationship, rule: &Rule, ask: &Ask) -> StoreResult<Option<Terms>> {
+pub(super) fn terms(
+    tx: &Tx<'_>,
+    peer: &Relationship,
+    rule: &Rule,
+    ask: &Ask,
+) -> StoreResult<Option<Terms>> {
     let is_recent = |grant: &&Grant| grant.is_ours() && tx.wall().since(grant.not_before) < DAY;
     if ask.terms.is_some()
         || !flags::new_in(tx, ask)?.is_empty()
@@ -106,11 +140,22 @@ pub(super) fn terms(tx: &Tx<'_>, peer: &Relationship, rule: &Rule, ask: &Ask) ->
     let (mut selectors, mut used) = (Vec::new(), Vec::new());
     for selector in ask.selectors() {
         let newest = precedents.iter().find(|grant| {
-            grant.purpose == ask.purpose && grant.selectors.iter().any(|lent| lent.selector == *selector)
+            grant.purpose == ask.purpose
+                && grant
+                    .selectors
+                    .iter()
+                    .any(|lent| lent.selector == *selector)
         });
-        let mode = if selector.kind().is_computed() { Mode::Once } else { ask.mode };
-        let is_accepted = |grant: &Grant| recipients::are_among(&ask.recipients, &grant.recipients, selector);
-        match newest.filter(|grant| grant.mode == mode && rule.names(selector) && is_accepted(grant)) {
+        let mode = if selector.kind().is_computed() {
+            Mode::Once
+        } else {
+            ask.mode
+        };
+        let is_accepted =
+            |grant: &Grant| recipients::are_among(&ask.recipients, &grant.recipients, selector);
+        match newest
+            .filter(|grant| grant.mode == mode && rule.names(selector) && is_accepted(grant))
+        {
             Some(grant) => {
                 selectors.push(selector.clone());
                 used.push(grant);
@@ -121,13 +166,21 @@ pub(super) fn terms(tx: &Tx<'_>, peer: &Relationship, rule: &Rule, ask: &Ask) ->
     }
     // What the person lent under signed terms is only lent again under the same terms.
     let agreement = match agreement_for(tx, peer, &ask.purpose, Some(ask.id), None) {
-        Ok(hash) if used.iter().all(|grant| grant.agreement == hash || agreement::is_built_in(&grant.agreement)) => {
+        Ok(hash)
+            if used.iter().all(|grant| {
+                grant.agreement == hash || agreement::is_built_in(&grant.agreement)
+            }) =>
+        {
             Some(hash)
         }
         Ok(_) | Err(StepError::Refused(_)) => return Ok(None),
         Err(stop) => return Err(stop.into_fault()),
     };
-    let as_long = |grant: &&Grant| grant.not_after.map(|end| tx.wall().after(end.since(grant.not_before)));
+    let as_long = |grant: &&Grant| {
+        grant
+            .not_after
+            .map(|end| tx.wall().after(end.since(grant.not_before)))
+    };
     Ok((!selectors.is_empty()).then(|| Terms {
         selectors,
         purpose: ask.purpose.clone(),

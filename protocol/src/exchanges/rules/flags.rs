@@ -13,23 +13,50 @@ use crate::{
     },
 };
 
-/// The categories of data that a purpose usually needs. An unlisted purpose can need anything but other people's
-/// details.
+/// The categories of data that a purpose usually needs. An unlisted purpose can need anything but
+/// other people's details.
 const NEEDS: &[(&str, &str)] = &[
     ("DeliveryOfGoods", "name address reach order preference"),
-    ("PaymentManagement", "name address reach order bank customer consumption"),
-    ("CustomerCare", "name address reach order customer preference consumption"),
-    ("CustomerOrderManagement", "name address reach order bank customer preference"),
-    ("CustomerClaimsManagement", "name address reach order bank customer document consumption"),
-    ("IdentityVerification", "name address reach age identity document"),
+    (
+        "PaymentManagement",
+        "name address reach order bank customer consumption",
+    ),
+    (
+        "CustomerCare",
+        "name address reach order customer preference consumption",
+    ),
+    (
+        "CustomerOrderManagement",
+        "name address reach order bank customer preference",
+    ),
+    (
+        "CustomerClaimsManagement",
+        "name address reach order bank customer document consumption",
+    ),
+    (
+        "IdentityVerification",
+        "name address reach age identity document",
+    ),
     ("AgeVerification", "age"),
-    ("ServicePersonalisation", "name address reach age order preference consumption"),
-    ("PersonalisedBenefits", "name address reach age order customer preference consumption"),
-    ("ProvideProductRecommendations", "reach order preference consumption"),
+    (
+        "ServicePersonalisation",
+        "name address reach age order preference consumption",
+    ),
+    (
+        "PersonalisedBenefits",
+        "name address reach age order customer preference consumption",
+    ),
+    (
+        "ProvideProductRecommendations",
+        "reach order preference consumption",
+    ),
     ("ServiceUsageAnalytics", "order consumption"),
     ("DirectMarketing", "name address reach preference"),
     ("TargetedAdvertising", "preference"),
-    ("VendorSelectionAssessment", "name address reach preference consumption"),
+    (
+        "VendorSelectionAssessment",
+        "name address reach preference consumption",
+    ),
 ];
 
 /// The category of a selector, such as `address` or `bank`. It falls back to the selector's kind.
@@ -37,14 +64,17 @@ const NEEDS: &[(&str, &str)] = &[
 pub fn sort_of(selector: &Selector) -> &str {
     match parts(selector) {
         ("contact", id, _) if id != "me" => "others",
-        (_, _, "iban" | "bic") | ("account", _, "number" | "holder" | "provider" | "currency") => "bank",
+        (_, _, "iban" | "bic") | ("account", _, "number" | "holder" | "provider" | "currency") => {
+            "bank"
+        }
         (_, _, "customer_number") => "customer",
         (_, _, "birthday" | "birth_date" | "over_18") => "age",
         ("contact", _, "email" | "phone" | "language") => "reach",
         (
             "contact",
             _,
-            "street" | "address" | "address_extra" | "post_office_box" | "postcode" | "city" | "region" | "country",
+            "street" | "address" | "address_extra" | "post_office_box" | "postcode" | "city"
+            | "region" | "country",
         ) => "address",
         ("contact", _, field) if field.contains("name") || field == "organisation" => "name",
         (kind, ..) => kind,
@@ -61,11 +91,15 @@ fn is_beyond(purpose: &str, selector: &Selector) -> bool {
     }
 }
 
-/// The selectors that a peer asks for the first time, except in its very first ask. Asks that the person never saw do
-/// not count, or a company could ask and withdraw to make a field look familiar.
+/// The selectors that a peer asks for the first time, except in its very first ask. Asks that the
+/// person never saw do not count, or a company could ask and withdraw to make a field look
+/// familiar.
 pub(super) fn new_in(tx: &Tx<'_>, ask: &Ask) -> StoreResult<Vec<Selector>> {
     let (mut before, mut waiting) = (Vec::new(), Vec::new());
-    for other in Ask::with(tx, ask.relationship)?.into_iter().filter(|other| !other.is_ours()) {
+    for other in Ask::with(tx, ask.relationship)?
+        .into_iter()
+        .filter(|other| !other.is_ours())
+    {
         match other.state {
             AskState::Open => waiting.push(other),
             AskState::Withdrawn => {}
@@ -73,12 +107,29 @@ pub(super) fn new_in(tx: &Tx<'_>, ask: &Ask) -> StoreResult<Vec<Selector>> {
             _ => before.extend(other.selectors().cloned()),
         }
     }
-    let given = Grant::with(tx, ask.relationship)?.into_iter().filter(Grant::is_ours);
-    before.extend(given.flat_map(|grant| grant.selectors).map(|lent| lent.selector));
+    let given = Grant::with(tx, ask.relationship)?
+        .into_iter()
+        .filter(Grant::is_ours);
+    before.extend(
+        given
+            .flat_map(|grant| grant.selectors)
+            .map(|lent| lent.selector),
+    );
     if before.is_empty() {
-        before.extend(waiting.iter().min_by_key(|first| first.at).unwrap_or(ask).selectors().cloned());
+        before.extend(
+            waiting
+                .iter()
+                .min_by_key(|first| first.at)
+                .unwrap_or(ask)
+                .selectors()
+                .cloned(),
+        );
     }
-    Ok(ask.selectors().filter(|selector| !before.contains(selector)).cloned().collect())
+    Ok(ask
+        .selectors()
+        .filter(|selector| !before.contains(selector))
+        .cloned()
+        .collect())
 }
 
 /// The warnings about an open incoming ask.
@@ -98,11 +149,17 @@ impl Task for FlagsOf {
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Flags> {
         let ask = Ask::named(tx, &self.0)?;
         // An assistant asks for something else with each task.
-        let is_agent = Relationship::load(tx, ask.relationship)?.their_profile.kind == NodeKind::Agent;
+        let is_agent =
+            Relationship::load(tx, ask.relationship)?.their_profile.kind == NodeKind::Agent;
         if ask.is_ours() || ask.is_over() || is_agent {
             return Ok(Flags::default());
         }
-        let beyond = ask.selectors().filter(|selector| is_beyond(ask.purpose.as_str(), selector));
-        Ok(Flags { beyond_purpose: beyond.cloned().collect(), beyond_before: new_in(tx, &ask)? })
+        let beyond = ask
+            .selectors()
+            .filter(|selector| is_beyond(ask.purpose.as_str(), selector));
+        Ok(Flags {
+            beyond_purpose: beyond.cloned().collect(),
+            beyond_before: new_in(tx, &ask)?,
+        })
     }
 }

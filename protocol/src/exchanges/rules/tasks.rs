@@ -28,17 +28,21 @@ use crate::{
 pub struct View {
     pub id: String,
     pub rule: Rule,
-    /// The current petname of its company. A rule that was imported from another home has none, and never applies.
+    /// The current petname of its company. A rule that was imported from another home has none, and
+    /// never applies.
     pub name: Option<String>,
     /// What it would lend now.
     pub lends: Vec<Selector>,
-    /// The open asks that it would have refused if it had been there before them, each with the petname of who asks.
+    /// The open asks that it would have refused if it had been there before them, each with the
+    /// petname of who asks.
     pub waiting: Vec<(AskId, String)>,
 }
 
 fn lendable(tx: &Tx<'_>, peer: &Relationship, rule: &Rule) -> StoreResult<Vec<Selector>> {
     let mut selectors = Vec::new();
-    let precedents = again::precedents(tx, peer)?.into_iter().filter(|grant| rule.is_for(grant.purpose.as_str()));
+    let precedents = again::precedents(tx, peer)?
+        .into_iter()
+        .filter(|grant| rule.is_for(grant.purpose.as_str()));
     for lent in precedents.flat_map(|grant| grant.selectors) {
         if rule.names(&lent.selector) && !selectors.contains(&lent.selector) {
             selectors.push(lent.selector);
@@ -48,19 +52,39 @@ fn lendable(tx: &Tx<'_>, peer: &Relationship, rule: &Rule) -> StoreResult<Vec<Se
 }
 
 fn view(tx: &Tx<'_>, id: String, rule: Rule) -> StepResult<View> {
-    let peer = match rule.peer.as_ref().map(|peer| Relationship::named(tx, peer)).transpose() {
+    let peer = match rule
+        .peer
+        .as_ref()
+        .map(|peer| Relationship::named(tx, peer))
+        .transpose()
+    {
         Err(StepError::Refused(_)) => None,
         found => found?.filter(|peer| Some(peer.id.long()) == rule.peer),
     };
-    let lends = peer.as_ref().filter(|_| rule.lends).map(|peer| lendable(tx, peer, &rule)).transpose()?;
-    let waiting = if rule.lends { Vec::new() } else { waiting(tx, &rule)? };
-    Ok(View { id, rule, name: peer.map(|peer| peer.petname), lends: lends.unwrap_or_default(), waiting })
+    let lends = peer
+        .as_ref()
+        .filter(|_| rule.lends)
+        .map(|peer| lendable(tx, peer, &rule))
+        .transpose()?;
+    let waiting = if rule.lends {
+        Vec::new()
+    } else {
+        waiting(tx, &rule)?
+    };
+    Ok(View {
+        id,
+        rule,
+        name: peer.map(|peer| peer.petname),
+        lends: lends.unwrap_or_default(),
+        waiting,
+    })
 }
 
 fn waiting(tx: &Tx<'_>, rule: &Rule) -> StoreResult<Vec<(AskId, String)>> {
     let mut waiting = Vec::new();
     for ask in Ask::all_open(tx)? {
-        if ask.direction == AskDirection::In && ask.state == AskState::Open && rule.applies_to(&ask) {
+        if ask.direction == AskDirection::In && ask.state == AskState::Open && rule.applies_to(&ask)
+        {
             let peer = Relationship::load(tx, ask.relationship)?;
             if peer.their_profile.kind != NodeKind::Agent && peer.state == PeerState::Paired {
                 waiting.push((ask.shown, peer.petname));
@@ -83,8 +107,12 @@ impl Task for Add {
             return Err(Refusal::EmptyRule {}.into());
         }
         for thing in &rule.things {
-            let rest = ["/*/id", "/id"].get(thing.matches('/').count()).unwrap_or(&"");
-            format!("{thing}{rest}").parse::<Selector>().map_err(|error| Refusal::bad_path(thing, &error))?;
+            let rest = ["/*/id", "/id"]
+                .get(thing.matches('/').count())
+                .unwrap_or(&"");
+            format!("{thing}{rest}")
+                .parse::<Selector>()
+                .map_err(|error| Refusal::bad_path(thing, &error))?;
         }
         let mut company = String::new();
         if let Some(name) = rule.peer.take() {
@@ -102,7 +130,10 @@ impl Task for Add {
         }
         let id = format!("{:08x}", tx.rng.next_u32());
         let fields = [
-            ("action", if rule.lends { "lend" } else { "refuse" }.to_owned()),
+            (
+                "action",
+                if rule.lends { "lend" } else { "refuse" }.to_owned(),
+            ),
             ("who", rule.peer.clone().unwrap_or_default()),
             // The name is stored only so that a search finds the rule.
             ("name", company),
@@ -111,8 +142,15 @@ impl Task for Add {
         ];
         for (field, text) in fields.iter().filter(|(_, text)| !text.is_empty()) {
             let path = format!("rule/{id}/{field}");
-            let value = Value::text(text).checked().map_err(|error| Refusal::bad_value(&path, &error))?;
-            record::write(tx, &path.parse().expect("it is a path"), value, SOURCE_TYPED)?;
+            let value = Value::text(text)
+                .checked()
+                .map_err(|error| Refusal::bad_value(&path, &error))?;
+            record::write(
+                tx,
+                &path.parse().expect("it is a path"),
+                value,
+                SOURCE_TYPED,
+            )?;
         }
         view(tx, id, rule)
     }
@@ -139,18 +177,28 @@ impl Task for List {
         let mut outcomes = Vec::new();
         for (key, Ruled { rule, at, is_seen }) in tx.scan_all(&Key::table(Table::Ruled))? {
             let peer = Relationship::load(tx, RelationshipId::from_bytes(key.sixteen(0)))?;
-            let unseen = match Ask::find(tx, peer.id, AskId::from_bytes(key.last_id()))?.and_then(|ask| ask.grant) {
+            let unseen = match Ask::find(tx, peer.id, AskId::from_bytes(key.last_id()))?
+                .and_then(|ask| ask.grant)
+            {
                 Some(grant) if !is_seen => Grant::find(tx, peer.id, grant)?,
                 _ => None,
             };
             // A company cannot hide a loan by giving it back or by leaving.
-            let unseen =
-                unseen.filter(|grant| grant.given_back || !peer.gets_values() || !grant.live_selectors().is_empty());
-            outcomes.push(RuleOutcome { rule, at, peer: peer.petname, unseen });
+            let unseen = unseen.filter(|grant| {
+                grant.given_back || !peer.gets_values() || !grant.live_selectors().is_empty()
+            });
+            outcomes.push(RuleOutcome {
+                rule,
+                at,
+                peer: peer.petname,
+                unseen,
+            });
         }
         outcomes.sort_by_key(|outcome| std::cmp::Reverse(outcome.at));
-        let mut views: Vec<View> =
-            Rule::all(tx)?.into_iter().map(|(id, rule)| view(tx, id, rule)).collect::<Result<_, _>>()?;
+        let mut views: Vec<View> = Rule::all(tx)?
+            .into_iter()
+            .map(|(id, rule)| view(tx, id, rule))
+            .collect::<Result<_, _>>()?;
         views.sort_by_cached_key(|view| (view.rule.lends, view.name.is_none(), view.name.clone()));
         Ok((views, outcomes))
     }
@@ -165,10 +213,18 @@ impl Task for Seen {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
         let grant = Grant::named_among(tx, &self.0, Grant::is_ours)?;
-        if let Some(key) = grant.ask.map(|ask| Ruled::prefix(grant.relationship).and(ask.as_bytes()))
+        if let Some(key) = grant
+            .ask
+            .map(|ask| Ruled::prefix(grant.relationship).and(ask.as_bytes()))
             && let Some(row) = tx.get::<Ruled>(&key)?
         {
-            tx.put(&key, &Ruled { is_seen: true, ..row });
+            tx.put(
+                &key,
+                &Ruled {
+                    is_seen: true,
+                    ..row
+                },
+            );
         }
         Ok(())
     }

@@ -20,8 +20,8 @@ use crate::{
 
 /// The kind of these records.
 pub const KIND: &str = "thread_message";
-/// How an export's cursor begins once it is among the messages. It has the form of a record of a reserved kind, so no
-/// peer can give us a record that is taken for it.
+/// How an export's cursor begins once it is among the messages. It has the form of a record of a
+/// reserved kind, so no peer can give us a record that is taken for it.
 const CURSOR: &str = "request/messages:";
 /// The most messages on one page of an export.
 const EXPORTED_AT_ONCE: usize = 200;
@@ -38,53 +38,105 @@ pub(crate) struct Stored {
 impl Stored {
     fn new(peer: &Relationship, message: Message) -> Self {
         // A number can come twice after a restore, and each relationship has the same numbers.
-        let id = peer.pseudonym(&path(&format!("{}.{}", message.number, message.at.as_millis()))).long();
-        Self { peer: peer.id, message, id }
+        let id = peer
+            .pseudonym(&path(&format!(
+                "{}.{}",
+                message.number,
+                message.at.as_millis()
+            )))
+            .long();
+        Self {
+            peer: peer.id,
+            message,
+            id,
+        }
     }
 
     /// The whole thread, oldest first.
     pub(crate) fn all(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<Self>> {
         let rows = tx.rows::<Message>(&Key::messages_of(peer.id))?;
-        Ok(rows.into_iter().rev().map(|message| Self::new(peer, message)).collect())
+        Ok(rows
+            .into_iter()
+            .rev()
+            .map(|message| Self::new(peer, message))
+            .collect())
     }
 
     pub(crate) fn fields(&self) -> Vec<(&'static str, Value)> {
-        let Message { at, state, text, .. } = &self.message;
-        let direction = if *state == MessageState::Received { "received" } else { "sent" };
-        vec![("text", Value::text(text)), ("written_at", Value::from(*at)), ("direction", Value::text(direction))]
+        let Message {
+            at, state, text, ..
+        } = &self.message;
+        let direction = if *state == MessageState::Received {
+            "received"
+        } else {
+            "sent"
+        };
+        vec![
+            ("text", Value::text(text)),
+            ("written_at", Value::from(*at)),
+            ("direction", Value::text(direction)),
+        ]
     }
 
-    /// Removes the text from the store, from its old bytes, and from our log if it still waits there.
+    /// Removes the text from the store, from its old bytes, and from our log if it still waits
+    /// there.
     pub(crate) fn erase(self, tx: &mut Tx<'_>) -> StoreResult<()> {
-        let (key, thread) = (Key::message(self.peer, self.message.number), Thread::of(tx, self.peer)?);
+        let (key, thread) = (
+            Key::message(self.peer, self.message.number),
+            Thread::of(tx, self.peer)?,
+        );
         tx.delete(&key);
-        if let Some((sequence, _)) = thread.recent.iter().find(|(_, number)| *number == self.message.number) {
+        if let Some((sequence, _)) = thread
+            .recent
+            .iter()
+            .find(|(_, number)| *number == self.message.number)
+        {
             let own = log::own(tx, &Relationship::load(tx, self.peer)?)?.log;
             log::drop_payload(tx, self.peer.scope(own), *sequence);
         }
         if !tx.has_any(&Key::messages_of(self.peer))? {
-            Thread { awaits_answer: false, listed: None, ..thread }.save(tx, self.peer)?;
+            Thread {
+                awaits_answer: false,
+                listed: None,
+                ..thread
+            }
+            .save(tx, self.peer)?;
         }
         Job::reseal(tx, key.bucket())
     }
 
-    /// Returns `None` if importing an earlier export has made a record of it, which is exported in its place.
+    /// Returns `None` if importing an earlier export has made a record of it, which is exported in
+    /// its place.
     fn exported(self, tx: &Tx<'_>, peer: &Relationship) -> StepResult<Option<ExportedRecord>> {
         let record = path(&self.id);
         if record::present(tx, &record.field(FieldName::known("text")))?.is_some() {
             return Ok(None);
         }
-        let fields = self.fields().into_iter().chain([("with", Value::text(&peer.petname))]).map(|(name, value)| {
-            let (name, source) = (FieldName::known(name), SOURCE_TYPED.to_owned());
-            (name.clone(), FieldView::new(record.field(name).text(), value, 1, self.message.at, source))
-        });
-        let about = about::is_companys(tx)?.then(|| about::word_for(tx, peer.id)).transpose()?;
-        Ok(Some(ExportedRecord { about, ..ExportedRecord::new(record.clone(), fields.collect()) }))
+        let fields = self
+            .fields()
+            .into_iter()
+            .chain([("with", Value::text(&peer.petname))])
+            .map(|(name, value)| {
+                let (name, source) = (FieldName::known(name), SOURCE_TYPED.to_owned());
+                (
+                    name.clone(),
+                    FieldView::new(record.field(name).text(), value, 1, self.message.at, source),
+                )
+            });
+        let about = about::is_companys(tx)?
+            .then(|| about::word_for(tx, peer.id))
+            .transpose()?;
+        Ok(Some(ExportedRecord {
+            about,
+            ..ExportedRecord::new(record.clone(), fields.collect())
+        }))
     }
 }
 
 fn path(id: &str) -> RecordPath {
-    format!("{KIND}/{id}").parse().expect("an id is a plain name")
+    format!("{KIND}/{id}")
+        .parse()
+        .expect("an id is a plain name")
 }
 
 /// A page of an export in which the messages follow the pages of `records`.
@@ -94,8 +146,18 @@ pub(crate) fn export(
     page: &Page,
     records: impl FnOnce() -> StepResult<Listing<ExportedRecord>>,
 ) -> StepResult<Listing<ExportedRecord>> {
-    let cursor = page.after.as_deref().and_then(|after| after.strip_prefix(CURSOR));
-    let mut listing = if cursor.is_some() { Listing { items: Vec::new(), next: None } } else { records()? };
+    let cursor = page
+        .after
+        .as_deref()
+        .and_then(|after| after.strip_prefix(CURSOR));
+    let mut listing = if cursor.is_some() {
+        Listing {
+            items: Vec::new(),
+            next: None,
+        }
+    } else {
+        records()?
+    };
     if listing.next.is_some() || kind.is_some_and(|kind| kind.as_str() != KIND) {
         return Ok(listing);
     }
@@ -106,18 +168,29 @@ pub(crate) fn export(
     let most = page.limit.min(listing.items.len() + EXPORTED_AT_ONCE);
     loop {
         let after = last.map(|(peer, number)| Key::message(peer, number));
-        let rows = tx.scan::<Message>(&Key::table(Table::Messages), after.as_ref(), EXPORTED_AT_ONCE)?;
+        let rows = tx.scan::<Message>(
+            &Key::table(Table::Messages),
+            after.as_ref(),
+            EXPORTED_AT_ONCE,
+        )?;
         if rows.is_empty() {
             return Ok(listing);
         }
         for (key, message) in rows {
             if listing.items.len() >= most {
-                let place = last.map(|(peer, number)| format!("{}:{number}", peer.long())).unwrap_or_default();
-                return Ok(Listing { next: Some(format!("{CURSOR}{place}")), ..listing });
+                let place = last
+                    .map(|(peer, number)| format!("{}:{number}", peer.long()))
+                    .unwrap_or_default();
+                return Ok(Listing {
+                    next: Some(format!("{CURSOR}{place}")),
+                    ..listing
+                });
             }
             let peer = Relationship::load(tx, RelationshipId::from_bytes(key.sixteen(0)))?;
             last = Some((peer.id, message.number));
-            listing.items.extend(Stored::new(&peer, message).exported(tx, &peer)?);
+            listing
+                .items
+                .extend(Stored::new(&peer, message).exported(tx, &peer)?);
         }
     }
 }

@@ -33,7 +33,10 @@ impl Task for Write {
         if self.peer == EVERYBODY {
             return Err(Refusal::MessageToEverybody {}.into());
         }
-        let (peer, text) = (Relationship::paired(tx, &self.peer)?, self.text.trim().to_owned());
+        let (peer, text) = (
+            Relationship::paired(tx, &self.peer)?,
+            self.text.trim().to_owned(),
+        );
         audit::note_deed(tx, peer.id, Deed::Wrote);
         if text.is_empty() {
             return Err(Refusal::EmptyMessage {}.into());
@@ -41,16 +44,34 @@ impl Task for Write {
         Refusal::check_length("text", &text, TEXT_MAX_BYTES)?;
         let mut thread = Thread::of(tx, peer.id)?;
         if thread.sent >= MESSAGES_SENT_A_DAY {
-            return Err(Refusal::TooManyMessages { peer: peer.petname, most: MESSAGES_SENT_A_DAY.into() }.into());
+            return Err(Refusal::TooManyMessages {
+                peer: peer.petname,
+                most: MESSAGES_SENT_A_DAY.into(),
+            }
+            .into());
         }
         let is_paused = peer.is_doubted();
-        let waiting = if is_paused { thread.unsent.len() } else { thread.waiting(tx, &peer)?.len() };
+        let waiting = if is_paused {
+            thread.unsent.len()
+        } else {
+            thread.waiting(tx, &peer)?.len()
+        };
         if waiting >= MESSAGES_WAITING_MAX {
-            return Err(Refusal::MessagesWait { peer: peer.petname, most: MESSAGES_WAITING_MAX as u64 }.into());
+            return Err(Refusal::MessagesWait {
+                peer: peer.petname,
+                most: MESSAGES_WAITING_MAX as u64,
+            }
+            .into());
         }
 
         let number = thread.last + 1;
-        let mut message = Message { number, at: tx.wall(), state: MessageState::Waiting, text, sent_in: None };
+        let mut message = Message {
+            number,
+            at: tx.wall(),
+            state: MessageState::Waiting,
+            text,
+            sent_in: None,
+        };
         if is_paused {
             thread.unsent.push(number);
             tx.touch(peer.id);
@@ -77,7 +98,12 @@ impl Task for Mute {
         let peer = Relationship::named(tx, &self.peer)?.id;
         let thread = Thread::of(tx, peer)?;
         let awaits_answer = thread.awaits_answer && !self.is_muted;
-        Ok(Thread { is_muted: self.is_muted, awaits_answer, ..thread }.save(tx, peer)?)
+        Ok(Thread {
+            is_muted: self.is_muted,
+            awaits_answer,
+            ..thread
+        }
+        .save(tx, peer)?)
     }
 }
 
@@ -90,7 +116,11 @@ impl Task for NeedsNoAnswer {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
         let peer = Relationship::named(tx, &self.0)?.id;
-        Ok(Thread { awaits_answer: false, ..Thread::of(tx, peer)? }.save(tx, peer)?)
+        Ok(Thread {
+            awaits_answer: false,
+            ..Thread::of(tx, peer)?
+        }
+        .save(tx, peer)?)
     }
 }
 
@@ -133,18 +163,34 @@ impl Task for Show {
         };
 
         let after = self.before.map(|number| Key::message(peer.id, number));
-        let rows = tx.scan::<Message>(&Key::messages_of(peer.id), after.as_ref(), self.limit.saturating_add(1))?;
+        let rows = tx.scan::<Message>(
+            &Key::messages_of(peer.id),
+            after.as_ref(),
+            self.limit.saturating_add(1),
+        )?;
         let messages = rows.into_iter().map(|(_, mut message)| {
             if message.state == MessageState::Waiting {
                 message.state = state_of_waiting(message.number);
             }
             message
         });
-        let messages = Page { limit: self.limit, after: None }.cut(messages, |message| message.number.to_string());
-        if messages.items.iter().any(|message| message.state == MessageState::Received) {
+        let messages = Page {
+            limit: self.limit,
+            after: None,
+        }
+        .cut(messages, |message| message.number.to_string());
+        if messages
+            .items
+            .iter()
+            .any(|message| message.state == MessageState::Received)
+        {
             audit::note(tx, peer.id, Deed::Read, None, [format!("{KIND}/*/text")]);
         }
-        Ok(ThreadPage { awaits_answer: thread.awaits_answer, is_muted: thread.is_muted, messages })
+        Ok(ThreadPage {
+            awaits_answer: thread.awaits_answer,
+            is_muted: thread.is_muted,
+            messages,
+        })
     }
 }
 
@@ -161,7 +207,8 @@ pub struct ThreadView {
     pub at: Timestamp,
 }
 
-/// Lists the threads that await an answer, and then the others, each newest first. The cursor is a relationship's id.
+/// Lists the threads that await an answer, and then the others, each newest first. The cursor is a
+/// relationship's id.
 #[derive(Debug)]
 pub struct List {
     pub only_awaiting: bool,
@@ -176,14 +223,30 @@ impl Task for List {
             Some(id) => Thread::of(tx, id)?.place(id),
             None => None,
         };
-        let prefix = if self.only_awaiting { Key::awaiting_threads() } else { Key::table(Table::ThreadPlaces) };
+        let prefix = if self.only_awaiting {
+            Key::awaiting_threads()
+        } else {
+            Key::table(Table::ThreadPlaces)
+        };
         let (is_company, mut views) = (about::is_companys(tx)?, Vec::new());
         for (key, _) in tx.scan_raw(&prefix, after.as_ref(), self.page.limit.saturating_add(1))? {
             let id = RelationshipId::from_bytes(key.last_id());
             let (peer, thread) = (Relationship::load(tx, id)?.petname, Thread::of(tx, id)?);
             let self_named = is_company && Chosen::of(tx, id)?.words().all(|word| word != peer);
-            let Thread { awaits_answer, is_muted, listed, .. } = thread;
-            views.extend(listed.map(|(_, at)| ThreadView { id, peer, self_named, awaits_answer, is_muted, at }));
+            let Thread {
+                awaits_answer,
+                is_muted,
+                listed,
+                ..
+            } = thread;
+            views.extend(listed.map(|(_, at)| ThreadView {
+                id,
+                peer,
+                self_named,
+                awaits_answer,
+                is_muted,
+                at,
+            }));
         }
         Ok(self.page.cut(views.into_iter(), |view| view.id.long()))
     }

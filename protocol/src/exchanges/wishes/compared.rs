@@ -1,4 +1,5 @@
-//! The offers that stand side by side for a wish: typed in, quoted at a market, or sent by a connected company.
+//! The offers that stand side by side for a wish: typed in, quoted at a market, or sent by a
+//! connected company.
 
 use allod_crypto::sha256;
 use serde::{Deserialize, Serialize};
@@ -50,7 +51,8 @@ pub struct OfferView {
     pub origin: Origin,
     /// Whether it answers the user's wish. If not, it is a standing offer or was typed in.
     pub is_quote: bool,
-    /// Whether its seller says that it signs the user's terms, or has signed them. False if it was typed in.
+    /// Whether its seller says that it signs the user's terms, or has signed them. False if it was
+    /// typed in.
     pub takes_terms: bool,
 }
 
@@ -74,48 +76,106 @@ pub enum Origin {
 }
 
 impl OfferView {
-    /// The view of a board's offer. `terms` are those of [`TermsFor`] its purpose, unless the user has removed them.
+    /// The view of a board's offer. `terms` are those of [`TermsFor`] its purpose, unless the user
+    /// has removed them.
     #[must_use]
     pub fn of_board(signed: &SignedOffer, terms: Option<&Set>) -> Self {
-        let seller = Claim { domain: signed.seller.domain.clone(), key: signed.seller.key };
-        let markets = signed.inbox.boxes.iter().map(|one| one.market.clone()).collect();
+        let seller = Claim {
+            domain: signed.seller.domain.clone(),
+            key: signed.seller.key,
+        };
+        let markets = signed
+            .inbox
+            .boxes
+            .iter()
+            .map(|one| one.market.clone())
+            .collect();
         let (offer, origin) = (signed.offer.clone(), Origin::Market { seller, markets });
         let takes_terms = terms.is_some_and(|terms| takes_terms(&offer, terms));
-        Self { id: signed.id(), takes_terms, offer, origin, is_quote: false }
+        Self {
+            id: signed.id(),
+            takes_terms,
+            offer,
+            origin,
+            is_quote: false,
+        }
     }
 }
 
 /// Whether an offer lists these terms. The built-in ones bind every company.
 fn takes_terms(offer: &Offer, terms: &Set) -> bool {
-    terms.name == BUILT_IN || sets::code_of(&terms.clauses).is_some_and(|code| offer.terms.contains(&code))
+    terms.name == BUILT_IN
+        || sets::code_of(&terms.clauses).is_some_and(|code| offer.terms.contains(&code))
 }
 
 pub(super) fn from_market(signed: SignedOffer, quoted_at: Option<MarketUrl>) -> Held {
-    let (hash, SignedOffer { offer, inbox, wish, seller }) = (signed.hash(), signed);
-    let seller = Claim { domain: seller.domain, key: seller.key };
+    let (
+        hash,
+        SignedOffer {
+            offer,
+            inbox,
+            wish,
+            seller,
+        },
+    ) = (signed.hash(), signed);
+    let seller = Claim {
+        domain: seller.domain,
+        key: seller.key,
+    };
     Held {
         id: first_half(hash).into(),
         offer,
-        source: Source::Market { seller, inbox, hash, is_quote: wish.is_some(), quoted_at },
+        source: Source::Market {
+            seller,
+            inbox,
+            hash,
+            is_quote: wish.is_some(),
+            quoted_at,
+        },
     }
 }
 
 pub(super) fn from_peer(relationship: RelationshipId, offered: Offered) -> Held {
-    let shown = first_half(sha256(&[b"allod/shown-offer/1", relationship.as_bytes(), &offered.encode()])).into();
-    let Offered { id, wish, takes_wish_terms, offer } = offered;
-    Held { id: shown, offer, source: Source::Peer { relationship, id, is_quote: wish.is_some(), takes_wish_terms } }
+    let shown = first_half(sha256(&[
+        b"allod/shown-offer/1",
+        relationship.as_bytes(),
+        &offered.encode(),
+    ]))
+    .into();
+    let Offered {
+        id,
+        wish,
+        takes_wish_terms,
+        offer,
+    } = offered;
+    Held {
+        id: shown,
+        offer,
+        source: Source::Peer {
+            relationship,
+            id,
+            is_quote: wish.is_some(),
+            takes_wish_terms,
+        },
+    }
 }
 
 impl Held {
     /// The domain that signed it, if it came from a market.
     pub(super) fn domain(&self) -> Option<&str> {
-        if let Source::Market { seller, .. } = &self.source { Some(&seller.domain) } else { None }
+        if let Source::Market { seller, .. } = &self.source {
+            Some(&seller.domain)
+        } else {
+            None
+        }
     }
 
     /// Whether its seller's domain is on this list. A connected company's claim counts unproven.
     pub(super) fn is_blocked(&self, tx: &Tx<'_>, list: &[String]) -> StoreResult<bool> {
         let Source::Peer { relationship, .. } = self.source else {
-            return Ok(self.domain().is_some_and(|domain| Blocked::covers(list, domain)));
+            return Ok(self
+                .domain()
+                .is_some_and(|domain| Blocked::covers(list, domain)));
         };
         let claimed = Relationship::find(tx, relationship)?.and_then(|peer| peer.their_domain);
         Ok(claimed.is_some_and(|proof| Blocked::covers(list, &proof.domain)))
@@ -133,37 +193,80 @@ impl Held {
         }
     }
 
-    /// The confirmed relationship with its seller. One that is frozen or closed does not count for a market's offer.
+    /// The confirmed relationship with its seller. One that is frozen or closed does not count for
+    /// a market's offer.
     pub(super) fn seller(&self, tx: &Tx<'_>) -> StoreResult<Option<Relationship>> {
         if let Source::Peer { relationship, .. } = self.source {
             return Relationship::find(tx, relationship);
         }
-        let is_open = |peer: &Relationship| matches!(peer.state, PeerState::Paired | PeerState::Restored);
-        Ok(Relationship::all(tx)?.into_iter().find(|peer| is_open(peer) && self.is_of(peer)))
+        let is_open =
+            |peer: &Relationship| matches!(peer.state, PeerState::Paired | PeerState::Restored);
+        Ok(Relationship::all(tx)?
+            .into_iter()
+            .find(|peer| is_open(peer) && self.is_of(peer)))
     }
 
     pub(super) fn view(self, tx: &Tx<'_>, takes_terms: bool) -> StoreResult<OfferView> {
         let (origin, is_quote) = match self.source {
             Source::Typed { from, is_current } => (Origin::Typed { from, is_current }, false),
-            Source::Peer { relationship, is_quote, .. } => {
+            Source::Peer {
+                relationship,
+                is_quote,
+                ..
+            } => {
                 let peer = Relationship::load(tx, relationship)?;
-                (Origin::Peer { domain: domain::standing(tx, &peer)?, peer: peer.petname }, is_quote)
+                (
+                    Origin::Peer {
+                        domain: domain::standing(tx, &peer)?,
+                        peer: peer.petname,
+                    },
+                    is_quote,
+                )
             }
-            Source::Market { seller, inbox, is_quote, .. } => {
-                (Origin::Market { seller, markets: inbox.boxes.into_iter().map(|one| one.market).collect() }, is_quote)
-            }
+            Source::Market {
+                seller,
+                inbox,
+                is_quote,
+                ..
+            } => (
+                Origin::Market {
+                    seller,
+                    markets: inbox.boxes.into_iter().map(|one| one.market).collect(),
+                },
+                is_quote,
+            ),
         };
-        Ok(OfferView { id: self.id, offer: self.offer, origin, is_quote, takes_terms })
+        Ok(OfferView {
+            id: self.id,
+            offer: self.offer,
+            origin,
+            is_quote,
+            takes_terms,
+        })
     }
 
     /// Whether its seller is bound to these terms, or says that it will be.
-    pub(super) fn takes(&self, tx: &Tx<'_>, wish: Option<&WishRow>, terms: &Set) -> StoreResult<bool> {
-        let Source::Peer { relationship, takes_wish_terms, .. } = self.source else {
+    pub(super) fn takes(
+        &self,
+        tx: &Tx<'_>,
+        wish: Option<&WishRow>,
+        terms: &Set,
+    ) -> StoreResult<bool> {
+        let Source::Peer {
+            relationship,
+            takes_wish_terms,
+            ..
+        } = self.source
+        else {
             return Ok(self.domain().is_some() && takes_terms(&self.offer, terms));
         };
         let copies = PeerWish::copies(tx, wish.map_or(&[][..], |wish| &wish.copies))?;
-        let were_sent = |copy: &PeerWish| copy.relationship == relationship && are_same(&copy.terms, &terms.clauses);
-        let signs = |one: &Proposal| one.agreement.is_some() && are_same(&one.body.text().clauses, &terms.clauses);
+        let were_sent = |copy: &PeerWish| {
+            copy.relationship == relationship && are_same(&copy.terms, &terms.clauses)
+        };
+        let signs = |one: &Proposal| {
+            one.agreement.is_some() && are_same(&one.body.text().clauses, &terms.clauses)
+        };
         Ok(takes_terms(&self.offer, terms)
             || takes_wish_terms && copies.iter().any(were_sent)
             || Proposal::with(tx, relationship)?.iter().any(signs))
@@ -172,7 +275,10 @@ impl Held {
 
 /// The named terms, or else the user's default for the purpose.
 pub(super) fn terms_for(tx: &Tx<'_>, named: Option<&str>, purpose: &Purpose) -> StepResult<Set> {
-    named.map_or_else(|| sets::default_for(tx, purpose), |name| sets::named(tx, name))
+    named.map_or_else(
+        || sets::default_for(tx, purpose),
+        |name| sets::named(tx, name),
+    )
 }
 
 /// The terms under which the user would lend for a purpose.
@@ -196,11 +302,18 @@ pub(super) fn gathered(tx: &Tx<'_>, wish: &WishRow) -> StoreResult<Vec<Held>> {
     let mut sent = Following::offers(tx, None)?;
     sent.retain(|(_, one)| wish.is_open(tx.wall()) && wish.is_met_by(&one.offer));
     for copy in PeerWish::copies(tx, &wish.copies)? {
-        sent.extend(copy.quotes.into_iter().map(|quote| (copy.relationship, quote)));
+        sent.extend(
+            copy.quotes
+                .into_iter()
+                .map(|quote| (copy.relationship, quote)),
+        );
     }
     sent.retain(|(_, one)| !one.offer.is_postdated(tx.wall()));
     let (mut all, blocked) = (Vec::new(), blocked(tx)?);
-    for held in wish.offers(tx)?.into_iter().chain(sent.into_iter().map(|(peer, offered)| from_peer(peer, offered))) {
+    for held in wish.offers(tx)?.into_iter().chain(
+        sent.into_iter()
+            .map(|(peer, offered)| from_peer(peer, offered)),
+    ) {
         if !held.is_blocked(tx, &blocked)? {
             all.push(held);
         }
@@ -209,9 +322,17 @@ pub(super) fn gathered(tx: &Tx<'_>, wish: &WishRow) -> StoreResult<Vec<Held>> {
 }
 
 /// The views of some offers. None takes terms that the user has removed.
-pub(super) fn views(tx: &Tx<'_>, wish: Option<&WishRow>, offers: Vec<Held>) -> StepResult<Vec<OfferView>> {
+pub(super) fn views(
+    tx: &Tx<'_>,
+    wish: Option<&WishRow>,
+    offers: Vec<Held>,
+) -> StepResult<Vec<OfferView>> {
     let view = |held: Held| {
-        let takes_terms = match terms_for(tx, wish.and_then(|wish| wish.terms.as_deref()), &held.offer.purpose) {
+        let takes_terms = match terms_for(
+            tx,
+            wish.and_then(|wish| wish.terms.as_deref()),
+            &held.offer.purpose,
+        ) {
             Err(StepError::Refused(_)) => false,
             terms => held.takes(tx, wish, &terms?)?,
         };
@@ -220,8 +341,8 @@ pub(super) fn views(tx: &Tx<'_>, wish: Option<&WishRow>, offers: Vec<Held>) -> S
     offers.into_iter().map(view).collect()
 }
 
-/// Lists the offers for the wish whose id begins like this, in no order. Expired quotes are among them, and the
-/// standing offers of boards are not.
+/// Lists the offers for the wish whose id begins like this, in no order. Expired quotes are among
+/// them, and the standing offers of boards are not.
 #[derive(Debug)]
 pub struct Offers(pub String);
 
@@ -248,9 +369,17 @@ impl Task for AddOffer {
     type Output = OfferId;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<OfferId> {
-        let Self { wish, from, offer, is_current } = self;
+        let Self {
+            wish,
+            from,
+            offer,
+            is_current,
+        } = self;
         let wish = WishRow::open(tx, &wish)?;
-        let offer = Offer { category: wish.category, ..offer };
+        let offer = Offer {
+            category: wish.category,
+            ..offer
+        };
         Refusal::check_length("name", &from, LABEL_MAX_BYTES)?;
         if !offer.is_within_limits() || from.trim().is_empty() {
             return Err(Refusal::BadOffer {}.into());
@@ -258,16 +387,30 @@ impl Task for AddOffer {
         let mut typed = wish.offers(tx)?;
         typed.retain(|held| held.domain().is_none());
         if typed.len() >= TYPED_MAX {
-            return Err(Refusal::TooManyTyped { most: TYPED_MAX as u64 }.into());
+            return Err(Refusal::TooManyTyped {
+                most: TYPED_MAX as u64,
+            }
+            .into());
         }
         for mut held in typed.into_iter().filter(|_| is_current) {
-            if let Source::Typed { is_current: was @ true, .. } = &mut held.source {
+            if let Source::Typed {
+                is_current: was @ true,
+                ..
+            } = &mut held.source
+            {
                 *was = false;
                 wish.keep(tx, &held);
             }
         }
         let id = OfferId::random(tx.rng);
-        wish.keep(tx, &Held { id, offer, source: Source::Typed { from, is_current } });
+        wish.keep(
+            tx,
+            &Held {
+                id,
+                offer,
+                source: Source::Typed { from, is_current },
+            },
+        );
         Ok(id)
     }
 }
@@ -283,8 +426,13 @@ impl Task for RemoveOffer {
         let id = |key: &Key| OfferId::from_bytes(key.last_id());
         let mut fitting = Vec::new();
         for key in tx.keys(&Key::table(Table::WishOffers))? {
-            let fits = OfferId::beginning(&self.0).is_some() && id(&key).long().starts_with(&self.0);
-            if fits && tx.get::<Held>(&key)?.is_some_and(|held| held.domain().is_none()) {
+            let fits =
+                OfferId::beginning(&self.0).is_some() && id(&key).long().starts_with(&self.0);
+            if fits
+                && tx
+                    .get::<Held>(&key)?
+                    .is_some_and(|held| held.domain().is_none())
+            {
                 fitting.push(key);
             }
         }
@@ -305,10 +453,14 @@ struct BlockedRow(Vec<String>);
 impl Coded for BlockedRow {}
 
 pub(super) fn blocked(tx: &Tx<'_>) -> StoreResult<Vec<String>> {
-    Ok(tx.get::<BlockedRow>(&Key::meta("blocked"))?.unwrap_or_default().0)
+    Ok(tx
+        .get::<BlockedRow>(&Key::meta("blocked"))?
+        .unwrap_or_default()
+        .0)
 }
 
-/// Lists or changes the domains whose offers the user does not want to see. The output is the list afterwards.
+/// Lists or changes the domains whose offers the user does not want to see. The output is the list
+/// afterwards.
 #[derive(Debug)]
 pub enum Blocked {
     List,
@@ -320,7 +472,11 @@ impl Blocked {
     /// Whether a domain is on this list, or lies under one that is.
     #[must_use]
     pub fn covers(list: &[String], domain: &str) -> bool {
-        list.iter().any(|one| domain.strip_suffix(one).is_some_and(|rest| rest.is_empty() || rest.ends_with('.')))
+        list.iter().any(|one| {
+            domain
+                .strip_suffix(one)
+                .is_some_and(|rest| rest.is_empty() || rest.ends_with('.'))
+        })
     }
 }
 
@@ -329,12 +485,17 @@ impl Task for Blocked {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<String>> {
         let mut list = blocked(tx)?;
-        let (Self::Add(name) | Self::Remove(name)) = &self else { return Ok(list) };
+        let (Self::Add(name) | Self::Remove(name)) = &self else {
+            return Ok(list);
+        };
         let domain = read_domain(name).ok_or_else(|| Refusal::BadDomain { name: name.clone() })?;
         list.retain(|one| *one != domain);
         if matches!(self, Self::Add(_)) {
             if list.len() >= BLOCKED_MAX {
-                return Err(Refusal::TooManyBlocked { most: BLOCKED_MAX as u64 }.into());
+                return Err(Refusal::TooManyBlocked {
+                    most: BLOCKED_MAX as u64,
+                }
+                .into());
             }
             list.push(domain);
             list.sort();

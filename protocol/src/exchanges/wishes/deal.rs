@@ -4,9 +4,9 @@
 //! AwaitsSeller -> AwaitsTerms -> Lent      and from the first two -> Failed
 //! ```
 //!
-//! A stranger is invited until it has connected with the offer's domain key. Then the seller is told of the choice, the
-//! user's terms are signed, and only then is anything lent. The wish stays open until that moment, so that the user can
-//! choose another offer if this one comes to nothing.
+//! A stranger is invited until it has connected with the offer's domain key. Then the seller is
+//! told of the choice, the user's terms are signed, and only then is anything lent. The wish stays
+//! open until that moment, so that the user can choose another offer if this one comes to nothing.
 
 use std::time::Duration;
 
@@ -60,13 +60,14 @@ use crate::{
     },
 };
 
-/// How long a choice waits. Each renewal shows the user's address to the seller's markets, which a bait offer would
-/// use.
+/// How long a choice waits. Each renewal shows the user's address to the seller's markets, which a
+/// bait offer would use.
 const WAIT_MAX: Duration = Duration::from_secs(3 * 86_400);
 
 /// What a choice needs of the engine's memory.
 pub(crate) trait Means {
-    /// Opens an invitation that names only boxes at these markets, and admits only this seller. Returns its bytes too.
+    /// Opens an invitation that names only boxes at these markets, and admits only this seller.
+    /// Returns its bytes too.
     fn invite_seller(
         &mut self,
         tx: &mut Tx<'_>,
@@ -74,7 +75,12 @@ pub(crate) trait Means {
         at: &[MarketUrl],
     ) -> StepResult<(InvitationId, Vec<u8>)>;
 
-    fn lend_to(&mut self, tx: &mut Tx<'_>, peer: &Relationship, terms: Terms) -> StepResult<GrantId>;
+    fn lend_to(
+        &mut self,
+        tx: &mut Tx<'_>,
+        peer: &Relationship,
+        terms: Terms,
+    ) -> StepResult<GrantId>;
 }
 
 /// The wishes whose choice waits, so that a peer's message need not read all wishes.
@@ -97,35 +103,72 @@ impl Waiting {
     }
 }
 
-/// Chooses an offer, and goes as far as is possible now. Returns the seller if it was told, and whether all is lent.
+/// Chooses an offer, and goes as far as is possible now. Returns the seller if it was told, and
+/// whether all is lent.
 pub(crate) fn choose(
     tx: &mut Tx<'_>,
     means: &mut impl Means,
     choice: ChooseOffer,
 ) -> StepResult<(Option<RelationshipId>, bool)> {
     let is_named = choice.only.is_some();
-    let (mut wish, offer, Plan { lends, terms, route, .. }) = plan(tx, choice)?;
+    let (
+        mut wish,
+        offer,
+        Plan {
+            lends,
+            terms,
+            route,
+            ..
+        },
+    ) = plan(tx, choice)?;
     for path in &lends {
         let selector = Selector::Field(path.clone());
         if !is_named && selector.is_delicate() {
-            return Err(Refusal::OfferAsksDelicate { id: offer.id.to_string(), path: path.to_string() }.into());
+            return Err(Refusal::OfferAsksDelicate {
+                id: offer.id.to_string(),
+                path: path.to_string(),
+            }
+            .into());
         }
         check_terms(std::slice::from_ref(&selector), None, None, tx.wall())?;
         check_lendable(tx, None, &selector)?;
     }
-    let (at, state, clauses, terms) = (tx.wall(), DealState::AwaitsSeller, terms.clauses, terms.name);
-    let deal = Deal { offer, at, lends, terms, clauses, route, state, peer: None, invited: None, wasted: 0 };
+    let (at, state, clauses, terms) = (
+        tx.wall(),
+        DealState::AwaitsSeller,
+        terms.clauses,
+        terms.name,
+    );
+    let deal = Deal {
+        offer,
+        at,
+        lends,
+        terms,
+        clauses,
+        route,
+        state,
+        peer: None,
+        invited: None,
+        wasted: 0,
+    };
     wish.wake_at(tx, deal.waits_until());
     wish.deal = Some(deal);
     advance(tx, means, &mut wish)?;
     Waiting::note(tx, &wish)?;
     wish.save(tx);
-    Ok((wish.deal.as_ref().and_then(|deal| deal.peer), !wish.is_waiting()))
+    Ok((
+        wish.deal.as_ref().and_then(|deal| deal.peer),
+        !wish.is_waiting(),
+    ))
 }
 
 impl Deal {
     fn entry(&self, stands: bool) -> Chosen {
-        let offer = if let Source::Peer { id, .. } = self.offer.source { id } else { self.offer.id };
+        let offer = if let Source::Peer { id, .. } = self.offer.source {
+            id
+        } else {
+            self.offer.id
+        };
         Chosen { offer, stands }
     }
 
@@ -135,38 +178,62 @@ impl Deal {
     }
 
     fn waits_until(&self) -> Timestamp {
-        self.offer.offer.until.min(self.at.after(WAIT_MAX)).min(self.lends_until())
+        self.offer
+            .offer
+            .until
+            .min(self.at.after(WAIT_MAX))
+            .min(self.lends_until())
     }
 
     /// The relationship that the user's invitation led to.
     fn invitee(&self, tx: &Tx<'_>) -> StoreResult<Option<Relationship>> {
-        self.invited.as_ref().map_or(Ok(None), |invited| Ok(by_offer::progress(tx, invited.id)?.1))
+        self.invited.as_ref().map_or(
+            Ok(None),
+            |invited| Ok(by_offer::progress(tx, invited.id)?.1),
+        )
     }
 
     fn is_with(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
-        let is_seller = self.peer.map_or_else(|| self.offer.is_of(peer), |id| id == peer.id);
-        Ok(is_seller || self.invitee(tx)?.is_some_and(|invitee| invitee.id == peer.id))
+        let is_seller = self
+            .peer
+            .map_or_else(|| self.offer.is_of(peer), |id| id == peer.id);
+        Ok(is_seller
+            || self
+                .invitee(tx)?
+                .is_some_and(|invitee| invitee.id == peer.id))
     }
 
     fn seller(&self, tx: &Tx<'_>) -> StoreResult<Option<Relationship>> {
-        self.peer.map_or_else(|| self.offer.seller(tx), |id| Relationship::find(tx, id))
+        self.peer
+            .map_or_else(|| self.offer.seller(tx), |id| Relationship::find(tx, id))
     }
 
     /// Why it may wait no longer.
     fn lapse(&self, tx: &Tx<'_>) -> StoreResult<Option<Failure>> {
         if self.waits_until() <= tx.wall() {
-            return Ok(Some(if self.offer.offer.until <= tx.wall() { Failure::OfferEnded } else { Failure::TimedOut }));
+            return Ok(Some(if self.offer.offer.until <= tx.wall() {
+                Failure::OfferEnded
+            } else {
+                Failure::TimedOut
+            }));
         }
         if self.offer.is_blocked(tx, &compared::blocked(tx)?)? {
             return Ok(Some(Failure::Cancelled));
         }
-        // One yes makes one relationship at most, and none if the user was told that it exists already.
-        let invitee = self.invitee(tx)?.filter(|peer| peer.state != PeerState::Pending);
+        // One yes makes one relationship at most, and none if the user was told that it exists
+        // already.
+        let invitee = self
+            .invitee(tx)?
+            .filter(|peer| peer.state != PeerState::Pending);
         if invitee.is_none() && !self.route.theirs.is_empty() || self.seller(tx)?.is_some() {
             return Ok(None);
         }
         let is_unproven = invitee.is_some_and(|peer| !self.offer.is_of(&peer));
-        Ok(Some(if is_unproven { Failure::Unproven } else { Failure::SellerGone }))
+        Ok(Some(if is_unproven {
+            Failure::Unproven
+        } else {
+            Failure::SellerGone
+        }))
     }
 
     fn cancel_invitation(&mut self, tx: &mut Tx<'_>) {
@@ -176,56 +243,111 @@ impl Deal {
     }
 
     /// Makes sure that an invitation is on its way. Returns when to look again.
-    fn invite(&mut self, tx: &mut Tx<'_>, means: &mut impl Means, wish: IntentId) -> StepResult<Timestamp> {
-        let Source::Market { seller, inbox, hash, .. } = self.offer.source.clone() else {
-            return Err(Refusal::NoSuchOffer { id: self.offer.id.to_string() }.into());
+    fn invite(
+        &mut self,
+        tx: &mut Tx<'_>,
+        means: &mut impl Means,
+        wish: IntentId,
+    ) -> StepResult<Timestamp> {
+        let Source::Market {
+            seller,
+            inbox,
+            hash,
+            ..
+        } = self.offer.source.clone()
+        else {
+            return Err(Refusal::NoSuchOffer {
+                id: self.offer.id.to_string(),
+            }
+            .into());
         };
         if let Some(invited) = &self.invited {
             let (is_open, invitee) = by_offer::progress(tx, invited.id)?;
-            // Whoever uses up one invitation after another must not spend our allowance at the market.
+            // Whoever uses up one invitation after another must not spend our allowance at the
+            // market.
             let pause = INVITATION_LIFETIME_MAX.min(Duration::from_secs(60 << self.wasted.min(6)));
             let renewal = match invitee {
                 Some(pending) => pending.since.after(PENDING_LIFETIME),
-                None => invited.at.after(if is_open { INVITATION_LIFETIME_MAX } else { pause }),
+                None => invited.at.after(if is_open {
+                    INVITATION_LIFETIME_MAX
+                } else {
+                    pause
+                }),
             };
             if (invited.at..renewal).contains(&tx.wall()) {
                 return Ok(renewal);
             }
             self.wasted = self.wasted.saturating_add(u8::from(!is_open));
         }
-        let (id, invitation) = means.invite_seller(tx, Awaited { seller, wish }, &self.route.theirs)?;
-        let sealed = Choice { offer: hash, invitation }.seal(&inbox, tx.rng);
+        let (id, invitation) =
+            means.invite_seller(tx, Awaited { seller, wish }, &self.route.theirs)?;
+        let sealed = Choice {
+            offer: hash,
+            invitation,
+        }
+        .seal(&inbox, tx.rng);
         let post = Post::Choice(sealed.ok_or(Refusal::BadOffer {})?).encode();
         self.cancel_invitation(tx);
-        self.invited = Some(Invited { id, at: tx.wall(), post, posted: Vec::new() });
+        self.invited = Some(Invited {
+            id,
+            at: tx.wall(),
+            post,
+            posted: Vec::new(),
+        });
         watch_event::at_home(tx, "choice_due", wish);
         Ok(tx.wall().after(INVITATION_LIFETIME_MAX))
     }
 
     /// The agreement to lend under. If there is none yet, the user's terms are proposed.
     fn agreement(&mut self, tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<Option<Hash>> {
-        let declined = || Refusal::TermsDeclined { peer: peer.petname.clone() };
+        let declined = || Refusal::TermsDeclined {
+            peer: peer.petname.clone(),
+        };
         let proposal = if let DealState::AwaitsTerms(id) = self.state {
             Proposal::find(tx, peer.id, id)?.ok_or_else(declined)?
         } else {
-            let loan = Loan::Unasked { peer: peer.id.long(), purpose: self.offer.offer.purpose.clone() };
-            let choice = Choose { loan, named: Some(self.terms.clone()), propose: false }.run(tx)?;
+            let loan = Loan::Unasked {
+                peer: peer.id.long(),
+                purpose: self.offer.offer.purpose.clone(),
+            };
+            let choice = Choose {
+                loan,
+                named: Some(self.terms.clone()),
+                propose: false,
+            }
+            .run(tx)?;
             if !are_same(&choice.mine.clauses, &self.clauses) {
-                return Err(Refusal::NoSuchTerms { name: self.terms.clone() }.into());
+                return Err(Refusal::NoSuchTerms {
+                    name: self.terms.clone(),
+                }
+                .into());
             }
             match choice.standing {
                 Standing::BuiltIn => return Ok(Some(agreement::built_in())),
                 Standing::Proposed(known) if known.body.state() != State::Declined => *known,
                 Standing::Proposed(_) | Standing::Unsent { .. } => {
-                    Propose { peer: peer.id.long(), terms: choice.mine.name, until: None }.run(tx)?.proposal
+                    Propose {
+                        peer: peer.id.long(),
+                        terms: choice.mine.name,
+                        until: None,
+                    }
+                    .run(tx)?
+                    .proposal
                 }
                 Standing::Differs | Standing::CannotSign => {
-                    return Err(Refusal::TermsCannotBeSigned { peer: peer.petname.clone() }.into());
+                    return Err(Refusal::TermsCannotBeSigned {
+                        peer: peer.petname.clone(),
+                    }
+                    .into());
                 }
             }
         };
         self.state = DealState::AwaitsTerms(proposal.body.id());
-        if proposal.body.state() == State::Declined { Err(declined().into()) } else { Ok(proposal.agreement) }
+        if proposal.body.state() == State::Declined {
+            Err(declined().into())
+        } else {
+            Ok(proposal.agreement)
+        }
     }
 
     /// Lends once the terms are signed. Returns the grants.
@@ -239,15 +361,31 @@ impl Deal {
         if self.lends.is_empty() {
             return Ok(Some(grants));
         }
-        let Some(agreement) = self.agreement(tx, peer)? else { return Ok(None) };
+        let Some(agreement) = self.agreement(tx, peer)? else {
+            return Ok(None);
+        };
         let (offer, agreement) = (&self.offer.offer, Some(agreement));
         let until = Some(self.lends_until());
         for mode in [Mode::Follow, Mode::Once] {
             let fits = |path: &&FieldPath| path.record.kind.is_computed() == (mode == Mode::Once);
-            let selectors: Vec<_> = self.lends.iter().filter(fits).cloned().map(Selector::Field).collect();
+            let selectors: Vec<_> = self
+                .lends
+                .iter()
+                .filter(fits)
+                .cloned()
+                .map(Selector::Field)
+                .collect();
             if !selectors.is_empty() {
                 let purpose = offer.purpose.clone();
-                let terms = Terms { selectors, purpose, mode, until, lease: None, ask: None, agreement };
+                let terms = Terms {
+                    selectors,
+                    purpose,
+                    mode,
+                    until,
+                    lease: None,
+                    ask: None,
+                    agreement,
+                };
                 grants.push(means.lend_to(tx, peer, terms)?);
             }
         }
@@ -257,7 +395,9 @@ impl Deal {
 
 /// Takes a waiting choice as far as it can go. The caller saves the wish.
 fn advance(tx: &mut Tx<'_>, means: &mut impl Means, wish: &mut WishRow) -> StepResult<()> {
-    let Some(deal) = wish.deal.as_mut() else { return Ok(()) };
+    let Some(deal) = wish.deal.as_mut() else {
+        return Ok(());
+    };
     let Some(peer) = deal.seller(tx)? else {
         let again = deal.invite(tx, means, wish.id)?;
         wish.wake_at(tx, again);
@@ -282,13 +422,18 @@ fn advance(tx: &mut Tx<'_>, means: &mut impl Means, wish: &mut WishRow) -> StepR
     Ok(())
 }
 
-/// Ends a waiting choice without a loan, and tells a seller who had heard of it. The caller saves the wish.
+/// Ends a waiting choice without a loan, and tells a seller who had heard of it. The caller saves
+/// the wish.
 pub(super) fn give_up(tx: &mut Tx<'_>, wish: &mut WishRow, why: Failure) -> StepResult<()> {
-    let Some(deal) = wish.deal.as_mut().filter(|deal| deal.state.is_waiting()) else { return Ok(()) };
+    let Some(deal) = wish.deal.as_mut().filter(|deal| deal.state.is_waiting()) else {
+        return Ok(());
+    };
     deal.state = DealState::Failed(why);
     deal.cancel_invitation(tx);
     let told = Relationship::find_optional(tx, deal.peer)?;
-    if let Some(peer) = told.filter(|peer| matches!(peer.state, PeerState::Paired | PeerState::Restored)) {
+    if let Some(peer) =
+        told.filter(|peer| matches!(peer.state, PeerState::Paired | PeerState::Restored))
+    {
         unless_too_old(log::append(tx, &peer, &deal.entry(false), None))?;
     }
     if why != Failure::Cancelled {
@@ -297,10 +442,12 @@ pub(super) fn give_up(tx: &mut Tx<'_>, wish: &mut WishRow, why: Failure) -> Step
     Ok(Waiting::note(tx, wish)?)
 }
 
-/// Does what is due for a wish: its choice, its end, or its removal. A refusal here would block a peer's log or a
-/// timer, so it ends the choice instead.
+/// Does what is due for a wish: its choice, its end, or its removal. A refusal here would block a
+/// peer's log or a timer, so it ends the choice instead.
 pub(crate) fn tend(tx: &mut Tx<'_>, means: &mut impl Means, id: IntentId) -> StepResult<()> {
-    let Some(mut wish) = WishRow::find(tx, id)? else { return Ok(()) };
+    let Some(mut wish) = WishRow::find(tx, id)? else {
+        return Ok(());
+    };
     let waiting = wish.deal.as_ref().filter(|deal| deal.state.is_waiting());
     if let Some(why) = waiting.map(|deal| deal.lapse(tx)).transpose()?.flatten() {
         give_up(tx, &mut wish, why)?;
@@ -315,7 +462,9 @@ pub(crate) fn tend(tx: &mut Tx<'_>, means: &mut impl Means, id: IntentId) -> Ste
                 wish.save(tx);
             }
             Err(StepError::Refused(refusal)) => {
-                let Some(stored) = WishRow::find(tx, id)? else { return Ok(()) };
+                let Some(stored) = WishRow::find(tx, id)? else {
+                    return Ok(());
+                };
                 wish = stored;
                 match failure(&refusal) {
                     Some(why) => give_up(tx, &mut wish, why)?,
@@ -353,7 +502,10 @@ fn failure(refusal: &Refusal) -> Option<Failure> {
 fn waiting_for(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Vec<IntentId>> {
     let mut found = Vec::new();
     for id in Waiting::all(tx)? {
-        let (deal, peer) = (WishRow::find(tx, id)?.and_then(|wish| wish.deal), Relationship::find(tx, peer)?);
+        let (deal, peer) = (
+            WishRow::find(tx, id)?.and_then(|wish| wish.deal),
+            Relationship::find(tx, peer)?,
+        );
         if let Some((deal, peer)) = deal.zip(peer) {
             found.extend(deal.is_with(tx, &peer)?.then_some(id));
         }
@@ -361,9 +513,12 @@ fn waiting_for(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Vec<IntentId>> 
     Ok(found)
 }
 
-/// Has the choices that wait for this peer looked at, since its message may have brought what they wait for.
+/// Has the choices that wait for this peer looked at, since its message may have brought what they
+/// wait for.
 pub(crate) fn heard_from(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<()> {
-    waiting_for(tx, peer)?.into_iter().for_each(|id| tx.note(Note::Wish(id)));
+    waiting_for(tx, peer)?
+        .into_iter()
+        .for_each(|id| tx.note(Note::Wish(id)));
     Ok(())
 }
 
@@ -373,7 +528,8 @@ pub(crate) fn closed(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
     heard_from(tx, peer.id)
 }
 
-/// Cancels the choices that waited when the backup was made, since the user may have cancelled them later.
+/// Cancels the choices that waited when the backup was made, since the user may have cancelled them
+/// later.
 pub(crate) fn restored(tx: &mut Tx<'_>) -> StoreResult<()> {
     for mut wish in WishRow::all(tx)? {
         if let Some(deal) = wish.deal.as_mut().filter(|deal| deal.state.is_waiting()) {
@@ -385,12 +541,18 @@ pub(crate) fn restored(tx: &mut Tx<'_>) -> StoreResult<()> {
     Ok(())
 }
 
-/// Tells a seller again what became of the user's choices, since a restore may have lost those entries.
+/// Tells a seller again what became of the user's choices, since a restore may have lost those
+/// entries.
 pub(crate) fn repeat_choices(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
     for deal in WishRow::all(tx)?.into_iter().filter_map(|wish| wish.deal) {
         // A restored home does not know what it said later.
         if deal.peer == Some(peer.id) && peer.state == PeerState::Paired {
-            unless_too_old(log::append(tx, peer, &deal.entry(!matches!(deal.state, DealState::Failed(_))), None))?;
+            unless_too_old(log::append(
+                tx,
+                peer,
+                &deal.entry(!matches!(deal.state, DealState::Failed(_))),
+                None,
+            ))?;
         }
     }
     Ok(())

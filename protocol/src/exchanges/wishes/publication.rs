@@ -12,8 +12,8 @@ use crate::{
     model::{
         limits::{LABEL_MAX_BYTES, QUOTES_PER_SELLER_MAX},
         market::{
-            Board, BoardKind, BoxAddress, BoxName, BoxSecret, ComputedAnswer, IntentId, MarketAccess, MarketUrl,
-            NamedBy,
+            Board, BoardKind, BoxAddress, BoxName, BoxSecret, ComputedAnswer, IntentId,
+            MarketAccess, MarketUrl, NamedBy,
         },
         refusal::Refusal,
         value::Scalar,
@@ -27,7 +27,8 @@ use crate::{
     wire::post::{Inbox, Post, Wish},
 };
 
-/// The most quotes that a wish keeps from one market. Each has its own share, so that a liar displaces no other's.
+/// The most quotes that a wish keeps from one market. Each has its own share, so that a liar
+/// displaces no other's.
 const QUOTES_MAX: usize = 100;
 
 /// Makes a wish's post, for [`Errands`] to hand out. Publishing the same again changes nothing.
@@ -51,19 +52,45 @@ impl Task for Publish {
             return Err(Refusal::NoMarketToUse {}.into());
         }
         let need = wish.need(tx.wall(), self.tells, &self.says)?;
-        if let Some(earlier) = wish.published.as_ref().filter(|_| wish.publication.is_some()) {
+        if let Some(earlier) = wish
+            .published
+            .as_ref()
+            .filter(|_| wish.publication.is_some())
+        {
             let is_same = (&earlier.tells, &earlier.says) == (&need.tells, &need.says);
-            return if is_same { view(tx, wish) } else { Err(Refusal::WishIsOut { id: wish.id.to_string() }.into()) };
+            return if is_same {
+                view(tx, wish)
+            } else {
+                Err(Refusal::WishIsOut {
+                    id: wish.id.to_string(),
+                }
+                .into())
+            };
         }
         let (receiver, seed) = (XWingSecret::generate(tx.rng), SecretKey::random(tx.rng));
-        let address = |url: &MarketUrl| BoxAddress { market: url.clone(), name: BoxSecret::at(&seed, url).name() };
+        let address = |url: &MarketUrl| BoxAddress {
+            market: url.clone(),
+            name: BoxSecret::at(&seed, url).name(),
+        };
         let boxes = ours.iter().map(|market| address(&market.url)).collect();
-        let inbox = Inbox { receiver: receiver.public().to_vec(), boxes };
-        let row = |one: markets::Market| BoxRow { market: one.url, proxy: one.proxy, is_posted: false, cursor: None };
+        let inbox = Inbox {
+            receiver: receiver.public().to_vec(),
+            boxes,
+        };
+        let row = |one: markets::Market| BoxRow {
+            market: one.url,
+            proxy: one.proxy,
+            is_posted: false,
+            cursor: None,
+        };
         wish.publication = Some(Publication {
             receiver: StoredKey::from_bytes(&receiver.to_bytes()),
             box_seed: StoredKey::keep(&seed),
-            post: Post::Wish(Wish { need: need.clone(), inbox }).encode(),
+            post: Post::Wish(Wish {
+                need: need.clone(),
+                inbox,
+            })
+            .encode(),
             boxes: ours.into_iter().map(row).collect(),
         });
         wish.published = Some(need);
@@ -97,7 +124,8 @@ pub enum BoxState {
     ToClose,
 }
 
-/// A choice that one of its seller's markets does not have yet. Post it, and report [`Report::ChoicePosted`].
+/// A choice that one of its seller's markets does not have yet. Post it, and report
+/// [`Report::ChoicePosted`].
 #[derive(Clone, Debug)]
 pub struct ChoicePost {
     pub wish: IntentId,
@@ -106,7 +134,8 @@ pub struct ChoicePost {
     pub post: Vec<u8>,
 }
 
-/// Lists the work at markets. The watch events `intent_changed` and `choice_due` say that the engine added some.
+/// Lists the work at markets. The watch events `intent_changed` and `choice_due` say that the
+/// engine added some.
 #[derive(Debug)]
 pub struct Errands;
 
@@ -116,13 +145,18 @@ impl Task for Errands {
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let (ours, mut boxes, mut choices) = (markets::ours(tx)?, Vec::new(), Vec::new());
         for wish in WishRow::all(tx)? {
-            if let Some((publication, need)) = wish.publication.as_ref().zip(wish.published.as_ref()) {
+            if let Some((publication, need)) =
+                wish.publication.as_ref().zip(wish.published.as_ref())
+            {
                 boxes.extend(publication.boxes.iter().map(|one| {
                     let own = ours.iter().find(|market| market.url == one.market);
                     let proxy = own.map_or(&one.proxy, |market| &market.proxy).clone();
                     WishBox {
                         wish: wish.id,
-                        market: MarketAccess { url: one.market.clone(), named_by: NamedBy::Us { proxy } },
+                        market: MarketAccess {
+                            url: one.market.clone(),
+                            named_by: NamedBy::Us { proxy },
+                        },
                         secret: BoxSecret::at(&publication.box_seed.key(), &one.market),
                         board: Board::of(BoardKind::Wishes, need.category, &need.area),
                         post: publication.post.clone(),
@@ -136,13 +170,26 @@ impl Task for Errands {
                 }));
             }
             if let Some(deal) = &wish.deal
-                && let (Some(invited), Source::Market { inbox, .. }) = (&deal.invited, &deal.offer.source)
+                && let (Some(invited), Source::Market { inbox, .. }) =
+                    (&deal.invited, &deal.offer.source)
             {
-                let is_due = |at: &MarketUrl| deal.route.theirs.contains(at) && !invited.posted.contains(at);
-                choices.extend(inbox.boxes.iter().filter(|one| is_due(&one.market)).map(|one| {
-                    let market = markets::access(&ours, &one.market);
-                    ChoicePost { wish: wish.id, market, to: one.name, post: invited.post.clone() }
-                }));
+                let is_due =
+                    |at: &MarketUrl| deal.route.theirs.contains(at) && !invited.posted.contains(at);
+                choices.extend(
+                    inbox
+                        .boxes
+                        .iter()
+                        .filter(|one| is_due(&one.market))
+                        .map(|one| {
+                            let market = markets::access(&ours, &one.market);
+                            ChoicePost {
+                                wish: wish.id,
+                                market,
+                                to: one.name,
+                                post: invited.post.clone(),
+                            }
+                        }),
+                );
             }
         }
         Ok((boxes, choices))
@@ -170,13 +217,18 @@ impl Task for Report {
         | Self::Lost(id, market)
         | Self::Closed(id, market)
         | Self::ChoicePosted(id, market, _)) = &self;
-        let Some(mut wish) = WishRow::find(tx, *id)? else { return Ok(()) };
-        let boxes = wish.publication.as_mut().map(|publication| &mut publication.boxes);
+        let Some(mut wish) = WishRow::find(tx, *id)? else {
+            return Ok(());
+        };
+        let boxes = wish
+            .publication
+            .as_mut()
+            .map(|publication| &mut publication.boxes);
         match (&self, boxes) {
             (Self::ChoicePosted(.., post), _) => {
                 let invited = wish.deal.as_mut().and_then(|deal| deal.invited.as_mut());
-                if let Some(invited) =
-                    invited.filter(|one| Post::id(&one.post) == *post && !one.posted.contains(market))
+                if let Some(invited) = invited
+                    .filter(|one| Post::id(&one.post) == *post && !one.posted.contains(market))
                 {
                     invited.posted.push(market.clone());
                 }
@@ -190,16 +242,19 @@ impl Task for Report {
             }
             (_, None) => {}
         }
-        wish.publication.take_if(|publication| publication.boxes.is_empty());
+        wish.publication
+            .take_if(|publication| publication.boxes.is_empty());
         wish.save(tx);
         Ok(())
     }
 }
 
-/// Keeps the quotes among the posts of a wish's box, and how far it was read. The output is how many are new.
+/// Keeps the quotes among the posts of a wish's box, and how far it was read. The output is how
+/// many are new.
 ///
-/// Whatever does not open or verify, answers another wish, comes from a blocked domain, has ended, is postdated or
-/// exceeds a limit is dropped. Quotes that have ended or were blocked since make room.
+/// Whatever does not open or verify, answers another wish, comes from a blocked domain, has ended,
+/// is postdated or exceeds a limit is dropped. Quotes that have ended or were blocked since make
+/// room.
 #[derive(Debug)]
 pub struct TakeQuotes {
     pub wish: IntentId,
@@ -213,17 +268,28 @@ impl Task for TakeQuotes {
     type Output = usize;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<usize> {
-        let Some(mut wish) = WishRow::find(tx, self.wish)?.filter(|wish| wish.is_open(tx.wall())) else { return Ok(0) };
-        let Some(publication) = &wish.publication else { return Ok(0) };
+        let Some(mut wish) = WishRow::find(tx, self.wish)?.filter(|wish| wish.is_open(tx.wall()))
+        else {
+            return Ok(0);
+        };
+        let Some(publication) = &wish.publication else {
+            return Ok(0);
+        };
         let (hash, blocked) = (Post::hash(&publication.post), compared::blocked(tx)?);
         let (mut kept, mut new, now) = (wish.offers(tx)?, 0, tx.wall());
-        let counts =
-            |held: &Held| now < held.offer.until && held.domain().is_some_and(|one| !Blocked::covers(&blocked, one));
-        let is_from_here =
-            |held: &Held| matches!(&held.source, Source::Market { quoted_at: Some(at), .. } if *at == self.market);
+        let counts = |held: &Held| {
+            now < held.offer.until
+                && held
+                    .domain()
+                    .is_some_and(|one| !Blocked::covers(&blocked, one))
+        };
+        let is_from_here = |held: &Held| matches!(&held.source, Source::Market { quoted_at: Some(at), .. } if *at == self.market);
         for bytes in &self.posts {
-            let Ok(Post::Quote(quote)) = Post::read(bytes) else { continue };
-            // Only a market has checked the domain, so a forger's key must not use up the places of the real one.
+            let Ok(Post::Quote(quote)) = Post::read(bytes) else {
+                continue;
+            };
+            // Only a market has checked the domain, so a forger's key must not use up the places of
+            // the real one.
             let is_sellers = |held: &&Held| {
                 let signer = (&quote.seller.domain, quote.seller.key);
                 matches!(&held.source, Source::Market { seller, .. } if (&seller.domain, seller.key) == signer)
@@ -235,14 +301,21 @@ impl Task for TakeQuotes {
             {
                 continue;
             }
-            let Some(signed) = quote.open(XWingSecret::from_bytes(publication.receiver.bytes())) else { continue };
+            let Some(signed) = quote.open(XWingSecret::from_bytes(publication.receiver.bytes()))
+            else {
+                continue;
+            };
             let held = from_market(signed, Some(self.market.clone()));
-            let is_good = held.offer.category == wish.category && counts(&held) && !held.offer.is_postdated(now);
+            let is_good = held.offer.category == wish.category
+                && counts(&held)
+                && !held.offer.is_postdated(now);
             if !is_good || kept.iter().any(|known| known.id == held.id) {
                 continue;
             }
             if kept.iter().filter(|held| is_from_here(held)).count() >= QUOTES_MAX
-                && let Some(spare) = kept.iter().position(|held| is_from_here(held) && !counts(held))
+                && let Some(spare) = kept
+                    .iter()
+                    .position(|held| is_from_here(held) && !counts(held))
             {
                 tx.delete(&wish.offers_key().and(kept.swap_remove(spare).id.as_bytes()));
             }
@@ -252,7 +325,10 @@ impl Task for TakeQuotes {
             new += 1;
         }
         let cursor = self.cursor.filter(|cursor| cursor.len() <= LABEL_MAX_BYTES);
-        let mut boxes = wish.publication.iter_mut().flat_map(|publication| &mut publication.boxes);
+        let mut boxes = wish
+            .publication
+            .iter_mut()
+            .flat_map(|publication| &mut publication.boxes);
         if let Some(one) = boxes.find(|one| one.market == self.market && one.cursor != cursor) {
             one.cursor = cursor;
             wish.save(tx);

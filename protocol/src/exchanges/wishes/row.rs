@@ -1,4 +1,5 @@
-//! What is stored of a wish: its own row, and one for each offer that was typed in or came from a market.
+//! What is stored of a wish: its own row, and one for each offer that was typed in or came from a
+//! market.
 
 use std::time::Duration;
 
@@ -81,7 +82,8 @@ pub(super) struct Publication {
 #[derive(Debug, Serialize, Deserialize)]
 pub(super) struct BoxRow {
     pub(super) market: MarketUrl,
-    /// The market's proxy at the time. The box is closed through it if the market is removed meanwhile.
+    /// The market's proxy at the time. The box is closed through it if the market is removed
+    /// meanwhile.
     pub(super) proxy: Option<String>,
     pub(super) is_posted: bool,
     pub(super) cursor: Option<String>,
@@ -99,12 +101,27 @@ impl Coded for Held {}
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(super) enum Source {
-    Typed { from: String, is_current: bool },
-    Peer { relationship: RelationshipId, id: OfferId, is_quote: bool, takes_wish_terms: bool },
-    Market { seller: Claim, inbox: Inbox, hash: Hash, is_quote: bool, quoted_at: Option<MarketUrl> },
+    Typed {
+        from: String,
+        is_current: bool,
+    },
+    Peer {
+        relationship: RelationshipId,
+        id: OfferId,
+        is_quote: bool,
+        takes_wish_terms: bool,
+    },
+    Market {
+        seller: Claim,
+        inbox: Inbox,
+        hash: Hash,
+        is_quote: bool,
+        quoted_at: Option<MarketUrl>,
+    },
 }
 
-/// The markets through which a choice reaches a stranger. There are none once the user is connected with the seller.
+/// The markets through which a choice reaches a stranger. There are none once the user is connected
+/// with the seller.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct Route {
     /// Where the user's invitation has its boxes.
@@ -113,7 +130,8 @@ pub struct Route {
     pub theirs: Vec<MarketUrl>,
 }
 
-/// A choice. It holds the offer as the user saw it, so nothing that the seller says later changes what is lent.
+/// A choice. It holds the offer as the user saw it, so nothing that the seller says later changes
+/// what is lent.
 #[derive(Debug, Serialize, Deserialize)]
 pub(super) struct Deal {
     pub(super) offer: Held,
@@ -165,13 +183,15 @@ impl DealState {
 /// Why a choice came to nothing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Failure {
-    /// The user cancelled it, closed the wish or blocked the seller, or the home was restored from a backup.
+    /// The user cancelled it, closed the wish or blocked the seller, or the home was restored from
+    /// a backup.
     Cancelled,
     OfferEnded,
     TermsDeclined,
     /// The relationship with the seller ended.
     SellerGone,
-    /// Something that was to be lent was removed, the user's terms changed, or the seller's program is too old.
+    /// Something that was to be lent was removed, the user's terms changed, or the seller's program
+    /// is too old.
     CannotLend,
     /// It waited for three days, or for as long as the loan was to last.
     TimedOut,
@@ -193,12 +213,20 @@ impl WishRow {
     }
 
     pub(super) fn named(tx: &Tx<'_>, beginning: &str) -> StepResult<Self> {
-        let missing = || Refusal::NoSuchCase { id: beginning.to_owned(), verb: VERB.to_owned() };
-        let prefix = Key::table(Table::Wishes).and(&IntentId::beginning(beginning).ok_or_else(missing)?);
+        let missing = || Refusal::NoSuchCase {
+            id: beginning.to_owned(),
+            verb: VERB.to_owned(),
+        };
+        let prefix =
+            Key::table(Table::Wishes).and(&IntentId::beginning(beginning).ok_or_else(missing)?);
         let mut fitting = tx.scan_all::<Self>(&prefix)?;
         fitting.retain(|(_, wish)| wish.id.long().starts_with(beginning));
         if fitting.len() > 1 {
-            return Err(Refusal::ambiguous(beginning, fitting.iter().map(|(_, wish)| wish.id.long())).into());
+            return Err(Refusal::ambiguous(
+                beginning,
+                fitting.iter().map(|(_, wish)| wish.id.long()),
+            )
+            .into());
         }
         Ok(fitting.pop().ok_or_else(missing)?.1)
     }
@@ -210,7 +238,15 @@ impl WishRow {
         if wish.is_waiting() {
             return Err(Refusal::ChoiceWaits { id }.into());
         }
-        if wish.is_open(tx.wall()) { Ok(wish) } else { Err(Refusal::CaseIsOver { id, verb: VERB.to_owned() }.into()) }
+        if wish.is_open(tx.wall()) {
+            Ok(wish)
+        } else {
+            Err(Refusal::CaseIsOver {
+                id,
+                verb: VERB.to_owned(),
+            }
+            .into())
+        }
     }
 
     pub(super) fn save(&self, tx: &mut Tx<'_>) {
@@ -247,12 +283,16 @@ impl WishRow {
     }
 
     pub(super) fn is_waiting(&self) -> bool {
-        self.deal.as_ref().is_some_and(|deal| deal.state.is_waiting())
+        self.deal
+            .as_ref()
+            .is_some_and(|deal| deal.state.is_waiting())
     }
 
     /// Whether an offer is for its category, and can be had in its area.
     pub(super) fn is_met_by(&self, offer: &Offer) -> bool {
-        let is_there = |area: &Area| offer.areas.is_empty() || offer.areas.iter().any(|one| one.overlaps(area));
+        let is_there = |area: &Area| {
+            offer.areas.is_empty() || offer.areas.iter().any(|one| one.overlaps(area))
+        };
         offer.category == self.category && self.area.as_ref().is_none_or(is_there)
     }
 
@@ -277,14 +317,32 @@ impl WishRow {
         says: &str,
     ) -> Result<Need, Refusal> {
         let area = self.area.clone().ok_or(Refusal::WishWithoutArea {})?;
-        let lines: Vec<&str> = says.split(char::is_control).filter(|line| !line.is_empty()).collect();
+        let lines: Vec<&str> = says
+            .split(char::is_control)
+            .filter(|line| !line.is_empty())
+            .collect();
         let says = lines.join(" ").trim().to_owned();
         Refusal::check_length("text", &says, WISH_SENTENCE_MAX_BYTES)?;
         tells.sort_by_key(|(answer, _)| *answer);
         tells.dedup_by_key(|(answer, _)| *answer);
-        let last = self.until.before(Duration::from_millis(1)).min(now.after(WISH_LIFETIME_MAX));
+        let last = self
+            .until
+            .before(Duration::from_millis(1))
+            .min(now.after(WISH_LIFETIME_MAX));
         let last_day = u16::try_from(last.day()).map_err(|_| Refusal::BadWishEnd {})?;
-        let need = Need { category: self.category, area, last_day, tells, says };
-        if need.is_within_limits() { Ok(need) } else { Err(Refusal::BadTells { most: WISH_ANSWERS_MAX as u64 }) }
+        let need = Need {
+            category: self.category,
+            area,
+            last_day,
+            tells,
+            says,
+        };
+        if need.is_within_limits() {
+            Ok(need)
+        } else {
+            Err(Refusal::BadTells {
+                most: WISH_ANSWERS_MAX as u64,
+            })
+        }
     }
 }

@@ -59,8 +59,9 @@ impl Task for Draft {
     }
 }
 
-/// Sends a wish to a connected company, in the user's name and with their terms. Sending the same again changes
-/// nothing. The view is from before it left, and the answer's delivery status says whether it has arrived.
+/// Sends a wish to a connected company, in the user's name and with their terms. Sending the same
+/// again changes nothing. The view is from before it left, and the answer's delivery status says
+/// whether it has arrived.
 #[derive(Debug)]
 pub struct SendTo {
     pub wish: String,
@@ -78,9 +79,19 @@ impl Task for SendTo {
             return Err(Refusal::PeerPaused { peer: peer.petname }.into());
         }
         let need = wish.need(tx.wall(), self.tells, &self.says)?;
-        if let Some(copy) = PeerWish::copies(tx, &wish.copies)?.iter().find(|copy| copy.relationship == peer.id) {
+        if let Some(copy) = PeerWish::copies(tx, &wish.copies)?
+            .iter()
+            .find(|copy| copy.relationship == peer.id)
+        {
             let is_same = (&copy.need.tells, &copy.need.says) == (&need.tells, &need.says);
-            return if is_same { view(tx, wish) } else { Err(Refusal::WishIsOut { id: wish.id.to_string() }.into()) };
+            return if is_same {
+                view(tx, wish)
+            } else {
+                Err(Refusal::WishIsOut {
+                    id: wish.id.to_string(),
+                }
+                .into())
+            };
         }
         let purpose = Purpose::parse("CustomerCare").expect("it is in the list of purposes");
         let terms = terms_for(tx, wish.terms.as_deref(), &purpose)?;
@@ -92,7 +103,8 @@ impl Task for SendTo {
     }
 }
 
-/// Sets the categories in which a company sends the user its standing offers. With none, following stops.
+/// Sets the categories in which a company sends the user its standing offers. With none, following
+/// stops.
 #[derive(Debug)]
 pub struct Follow {
     pub peer: String,
@@ -105,8 +117,11 @@ impl Task for Follow {
     fn run(mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         self.categories.sort();
         self.categories.dedup();
-        let peer =
-            if self.categories.is_empty() { Relationship::named(tx, &self.peer) } else { company(tx, &self.peer) };
+        let peer = if self.categories.is_empty() {
+            Relationship::named(tx, &self.peer)
+        } else {
+            company(tx, &self.peer)
+        };
         Following::set(tx, &peer?, self.categories)
     }
 }
@@ -128,11 +143,25 @@ impl Task for Follows {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<FollowView>> {
         let mut all = Vec::new();
-        for one in Following::all_open(tx)?.into_iter().filter(Following::is_ours) {
+        for one in Following::all_open(tx)?
+            .into_iter()
+            .filter(Following::is_ours)
+        {
             let offers = Following::offers(tx, Some(one.relationship))?;
-            let offers = views(tx, None, offers.into_iter().map(|(peer, offer)| from_peer(peer, offer)).collect())?;
+            let offers = views(
+                tx,
+                None,
+                offers
+                    .into_iter()
+                    .map(|(peer, offer)| from_peer(peer, offer))
+                    .collect(),
+            )?;
             let peer = Relationship::load(tx, one.relationship)?.petname;
-            all.push(FollowView { peer, categories: one.categories, offers });
+            all.push(FollowView {
+                peer,
+                categories: one.categories,
+                offers,
+            });
         }
         all.sort_by(|one, other| one.peer.cmp(&other.peer));
         Ok(all)

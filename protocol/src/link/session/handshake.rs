@@ -24,11 +24,12 @@ use crate::{
 /// Most unproved sessions of one peer. Two nodes that dial each other at once need two.
 const UNPROVED_MAX: usize = 4;
 
-/// Most sessions of one peer. This exceeds a peer's links, and beyond it a peer evicts only its own sessions.
+/// Most sessions of one peer. This exceeds a peer's links, and beyond it a peer evicts only its own
+/// sessions.
 const OF_ONE_PEER_MAX: usize = 8;
 
-/// How long a new session is safe from eviction. An evicted peer redials at once, so a full node would otherwise churn
-/// for ever.
+/// How long a new session is safe from eviction. An evicted peer redials at once, so a full node
+/// would otherwise churn for ever.
 const PLACE_KEPT: Duration = Duration::from_secs(300);
 
 /// How long a caller has for its first message, before the hello of another can evict it.
@@ -45,7 +46,8 @@ pub struct Hello {
 }
 
 impl Hello {
-    /// Whether it uses the restore keys, which date from the pairing and so are in every backup that knows the peer.
+    /// Whether it uses the restore keys, which date from the pairing and so are in every backup
+    /// that knows the peer.
     pub(crate) const fn has_pairings_keys(&self) -> bool {
         self.generation == RESTORE_GENERATION
     }
@@ -64,7 +66,10 @@ fn prologue(answerer: RouteId, asker: RouteId, asker_role: Role, generation: u32
 impl Sessions {
     /// The sessions of a node of this kind.
     pub(crate) fn new(kind: NodeKind) -> Self {
-        Self { admits_all: kind == NodeKind::Vendor, ..Self::default() }
+        Self {
+            admits_all: kind == NodeKind::Vendor,
+            ..Self::default()
+        }
     }
 
     /// Starts a handshake over a link. Returns the request.
@@ -76,7 +81,12 @@ impl Sessions {
         link: Link,
         outbound_id: OutboundId,
     ) -> Option<Vec<u8>> {
-        let prologue = prologue(keys.their_route, keys.my_route, relationship.side.role(), keys.generation);
+        let prologue = prologue(
+            keys.their_route,
+            keys.my_route,
+            relationship.side.role(),
+            keys.generation,
+        );
         let (initiator, noise) = SessionInitiator::start(
             &relationship.agreement(),
             &relationship.their_static,
@@ -86,18 +96,33 @@ impl Sessions {
         )
         .ok()?;
         let session = tx.random_bytes();
-        let session = SessionRef { id: SessionId(session), link };
-        let hello = Hello { relationship: relationship.id, link, session, generation: keys.generation, initiator };
+        let session = SessionRef {
+            id: SessionId(session),
+            link,
+        };
+        let hello = Hello {
+            relationship: relationship.id,
+            link,
+            session,
+            generation: keys.generation,
+            initiator,
+        };
         self.hellos.insert(outbound_id, hello);
-        let request =
-            SessionRequest::Hello { route: keys.their_route, generation: keys.generation, session: session.id, noise };
+        let request = SessionRequest::Hello {
+            route: keys.their_route,
+            generation: keys.generation,
+            session: session.id,
+            noise,
+        };
         Some(request.encode())
     }
 
     /// Whether a handshake with this peer waits for its answer.
     #[must_use]
     pub(crate) fn is_greeting(&self, relationship: RelationshipId) -> bool {
-        self.hellos.values().any(|hello| hello.relationship == relationship)
+        self.hellos
+            .values()
+            .any(|hello| hello.relationship == relationship)
     }
 
     /// Removes and returns the pending hello with this id, if there is one.
@@ -109,8 +134,19 @@ impl Sessions {
     ///
     /// # Errors
     /// [`Misbehaviour::Forged`] if the other side does not hold the relationship's keys.
-    pub fn welcomed(&mut self, hello: Hello, noise: &[u8], running: Duration) -> Result<SessionRef, Misbehaviour> {
-        let Hello { relationship, session, generation, initiator, .. } = hello;
+    pub fn welcomed(
+        &mut self,
+        hello: Hello,
+        noise: &[u8],
+        running: Duration,
+    ) -> Result<SessionRef, Misbehaviour> {
+        let Hello {
+            relationship,
+            session,
+            generation,
+            initiator,
+            ..
+        } = hello;
         let (keys, _) = initiator.finish(noise).map_err(|_| Misbehaviour::Forged)?;
         self.insert(session, (relationship, generation, false), keys, running);
         Ok(session)
@@ -135,7 +171,12 @@ impl Sessions {
                 return None;
             }
         }
-        let prologue = prologue(set.my_route, set.their_route, relationship.side.role().other(), set.generation);
+        let prologue = prologue(
+            set.my_route,
+            set.their_route,
+            relationship.side.role().other(),
+            set.generation,
+        );
         let (answer, keys) = session::answer(
             &relationship.agreement(),
             &relationship.their_static,
@@ -146,29 +187,43 @@ impl Sessions {
             tx.rng,
         )
         .ok()?;
-        self.insert(session, (relationship.id, set.generation, is_pending), keys, tx.now.running);
+        self.insert(
+            session,
+            (relationship.id, set.generation, is_pending),
+            keys,
+            tx.now.running,
+        );
         Some(SessionAnswer::Welcome { noise: answer }.encode())
     }
 
     /// Whether another peer fits, if necessary by eviction.
     fn has_place(&self, running: Duration) -> bool {
-        let gives_way =
-            |(id, session): (&SessionRef, &Session)| self.is_spare(*id) || !session.keeps_its_place(running);
+        let gives_way = |(id, session): (&SessionRef, &Session)| {
+            self.is_spare(*id) || !session.keeps_its_place(running)
+        };
         self.live.len() < SESSIONS_MAX || self.live.iter().any(gives_way)
     }
 
     /// Whether this session's peer uses another one.
     pub(super) fn is_spare(&self, id: SessionRef) -> bool {
-        self.peer_of(id).and_then(|peer| self.of(peer)).is_some_and(|used| used != id)
+        self.peer_of(id)
+            .and_then(|peer| self.of(peer))
+            .is_some_and(|used| used != id)
     }
 
-    /// Ends one session if `most` of those that count are live. Spare ones go first, and among equals the one that was
-    /// renewed longest ago, since it is the least used.
+    /// Ends one session if `most` of those that count are live. Spare ones go first, and among
+    /// equals the one that was renewed longest ago, since it is the least used.
     fn make_room(&mut self, most: usize, counts: impl Fn(&Session) -> bool, running: Duration) {
         let counted = || self.live.iter().filter(|(_, session)| counts(session));
         let use_of = |(id, session): &(&SessionRef, &Session)| {
             let is_arriving = !session.proved && running < session.since + PROVED_WITHIN;
-            (!self.is_spare(**id), is_arriving, session.keeps_its_place(running), session.proved, session.renewed)
+            (
+                !self.is_spare(**id),
+                is_arriving,
+                session.keeps_its_place(running),
+                session.proved,
+                session.renewed,
+            )
         };
         if counted().count() >= most
             && let Some(least_used) = counted().min_by_key(use_of).map(|(id, _)| *id)
@@ -177,18 +232,35 @@ impl Sessions {
         }
     }
 
-    fn insert(&mut self, id: SessionRef, whose: (RelationshipId, u32, bool), keys: SessionKeys, running: Duration) {
+    fn insert(
+        &mut self,
+        id: SessionRef,
+        whose: (RelationshipId, u32, bool),
+        keys: SessionKeys,
+        running: Duration,
+    ) {
         let (relationship, generation, is_pending) = whose;
-        // An eavesdropper can replay a hello under any session id, but never prove it. Few unproved sessions are kept,
-        // and they are evicted first.
-        self.make_room(UNPROVED_MAX, |session| session.relationship == relationship && !session.proved, running);
-        self.make_room(OF_ONE_PEER_MAX, |session| session.relationship == relationship, running);
+        // An eavesdropper can replay a hello under any session id, but never prove it. Few unproved
+        // sessions are kept, and they are evicted first.
+        self.make_room(
+            UNPROVED_MAX,
+            |session| session.relationship == relationship && !session.proved,
+            running,
+        );
+        self.make_room(
+            OF_ONE_PEER_MAX,
+            |session| session.relationship == relationship,
+            running,
+        );
         if is_pending {
             self.make_room(PENDING_SESSIONS_MAX, |session| session.is_pending, running);
         }
         self.make_room(SESSIONS_MAX, |_| true, running);
         // A peer can't keep its place for longer by greeting again.
-        let since = self.of(relationship).and_then(|used| self.live.get(&used)).map_or(running, |used| used.since);
+        let since = self
+            .of(relationship)
+            .and_then(|used| self.live.get(&used))
+            .map_or(running, |used| used.since);
         let session = Session {
             relationship,
             generation,
@@ -242,12 +314,33 @@ mod tests {
     }
 
     /// Adds a proved session.
-    fn greet(sessions: &mut Sessions, (number, nth): (usize, u8), is_pending: bool, running: Duration) {
+    fn greet(
+        sessions: &mut Sessions,
+        (number, nth): (usize, u8),
+        is_pending: bool,
+        running: Duration,
+    ) {
         let mut rng = Counting(0);
-        let (identity, psk) = (AgreementIdentity::random(&mut rng), SecretKey::random(&mut rng));
-        let (_, first) = SessionInitiator::start(&identity, &identity.public(), &psk, &[], &mut rng).unwrap();
-        let (_, keys) = session::answer(&identity, &identity.public(), &psk, &[], &first, &[], &mut rng).unwrap();
-        let id = SessionRef { id: SessionId([nth; 16]), link: Link(number as u64) };
+        let (identity, psk) = (
+            AgreementIdentity::random(&mut rng),
+            SecretKey::random(&mut rng),
+        );
+        let (_, first) =
+            SessionInitiator::start(&identity, &identity.public(), &psk, &[], &mut rng).unwrap();
+        let (_, keys) = session::answer(
+            &identity,
+            &identity.public(),
+            &psk,
+            &[],
+            &first,
+            &[],
+            &mut rng,
+        )
+        .unwrap();
+        let id = SessionRef {
+            id: SessionId([nth; 16]),
+            link: Link(number as u64),
+        };
         sessions.insert(id, (peer(number), 0, is_pending), keys, running);
         sessions.prove(id, 0);
     }
@@ -261,7 +354,12 @@ mod tests {
         for (number, nth) in (0..10).flat_map(|number| (1..8).map(move |nth| (number, nth))) {
             greet(&mut sessions, (number, nth), false, PLACE_KEPT * 2);
         }
-        let left = (0..customers).filter(|number| sessions.is_live(peer(*number))).count();
-        assert!(left + 1 >= customers, "only the first of them finds no spare session to end: {left}");
+        let left = (0..customers)
+            .filter(|number| sessions.is_live(peer(*number)))
+            .count();
+        assert!(
+            left + 1 >= customers,
+            "only the first of them finds no spare session to end: {left}"
+        );
     }
 }

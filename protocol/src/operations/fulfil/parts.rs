@@ -1,7 +1,8 @@
 //! Collects each system's part of the answer to a rights request.
 //!
-//! A company's systems list the open requests, and each puts what it gives, erased and keeps. The answer waits until
-//! all parts are complete. Their rows are shredded when the request ends, in whatever way.
+//! A company's systems list the open requests, and each puts what it gives, erased and keeps. The
+//! answer waits until all parts are complete. Their rows are shredded when the request ends, in
+//! whatever way.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -12,7 +13,9 @@ use serde::{Deserialize, Serialize};
 
 use super::holdings::Holding;
 use crate::{
-    exchanges::rights::{Request, RequestId, Right, SystemKeeps, SystemOutcome, tasks::is_in_doubt},
+    exchanges::rights::{
+        Request, RequestId, Right, SystemKeeps, SystemOutcome, tasks::is_in_doubt,
+    },
     model::{
         codec::Coded,
         id::RelationshipId,
@@ -70,9 +73,14 @@ impl Coded for PageRow {}
 
 impl PartRow {
     fn outcome(self, name: String) -> SystemOutcome {
-        let mut outcome = SystemOutcome { name, ..SystemOutcome::default() };
+        let mut outcome = SystemOutcome {
+            name,
+            ..SystemOutcome::default()
+        };
         for Said { erased, kept } in self.pages {
-            erased.into_iter().for_each(|(kind, records)| count(&mut outcome.erased, &kind, records));
+            erased
+                .into_iter()
+                .for_each(|(kind, records)| count(&mut outcome.erased, &kind, records));
             outcome.kept.extend(kept);
         }
         outcome
@@ -82,7 +90,10 @@ impl PartRow {
         let sum = |length: fn(&Said) -> usize| self.pages.iter().map(length).sum::<usize>();
         let kinds = self.columns.chunk_by(|one, next| one.0 == next.0).count();
         self.columns.len() <= FIELDS_PER_RECORD_MAX
-            && kinds.max(sum(|page| page.erased.len())).max(sum(|page| page.kept.len())) <= PART_KINDS_MAX
+            && kinds
+                .max(sum(|page| page.erased.len()))
+                .max(sum(|page| page.kept.len()))
+                <= PART_KINDS_MAX
     }
 }
 
@@ -95,7 +106,12 @@ pub(super) fn count(list: &mut Vec<(Kind, u32)>, kind: &Kind, records: u32) {
 }
 
 fn key(tx: &Tx<'_>, request: &Request, system: &str, page: u32) -> Key {
-    Key::system_part(request.relationship, request.body.request.into(), tx.petname_tag(system), page)
+    Key::system_part(
+        request.relationship,
+        request.body.request.into(),
+        tx.petname_tag(system),
+        page,
+    )
 }
 
 /// The complete parts of one answer.
@@ -109,7 +125,10 @@ pub(super) struct Parts {
 impl Parts {
     pub(super) fn of(tx: &Tx<'_>, request: &Request) -> StoreResult<Self> {
         let mut parts = Self::default();
-        for System { name, .. } in System::all(tx)?.into_iter().filter(|system| system.answers_rights) {
+        for System { name, .. } in System::all(tx)?
+            .into_iter()
+            .filter(|system| system.answers_rights)
+        {
             let Some(row) = complete(tx, request, &name)? else {
                 parts.waiting_for.push(name);
                 continue;
@@ -118,9 +137,17 @@ impl Parts {
             let mut records = BTreeMap::new();
             for page in (1..).take(row.pages.len()) {
                 let page: Option<PageRow> = tx.get(&key(tx, request, &name, page))?;
-                records.extend(page.ok_or_else(|| StoreFault::damaged("a page of a system's part is missing"))?.0);
+                records.extend(
+                    page.ok_or_else(|| {
+                        StoreFault::damaged("a page of a system's part is missing")
+                    })?
+                    .0,
+                );
             }
-            let records = records.into_iter().map(|(record, fields)| Holding { record, fields }).collect();
+            let records = records
+                .into_iter()
+                .map(|(record, fields)| Holding { record, fields })
+                .collect();
             parts.given.push((row.outcome(name), records));
         }
         Ok(parts)
@@ -128,13 +155,19 @@ impl Parts {
 }
 
 fn complete(tx: &Tx<'_>, request: &Request, system: &str) -> StoreResult<Option<PartRow>> {
-    Ok(tx.get::<PartRow>(&key(tx, request, system, 0))?.filter(|row| row.is_complete))
+    Ok(tx
+        .get::<PartRow>(&key(tx, request, system, 0))?
+        .filter(|row| row.is_complete))
 }
 
 fn waiting_for(tx: &Tx<'_>, request: &Request, systems: &[System]) -> StoreResult<Vec<String>> {
     let mut names = Vec::new();
     for system in systems.iter().filter(|system| system.answers_rights) {
-        names.extend(complete(tx, request, &system.name)?.is_none().then(|| system.name.clone()));
+        names.extend(
+            complete(tx, request, &system.name)?
+                .is_none()
+                .then(|| system.name.clone()),
+        );
     }
     Ok(names)
 }
@@ -154,8 +187,8 @@ pub struct OpenRequest {
     pub waiting_for: Vec<String>,
 }
 
-/// Lists the open requests to a company, by due date. Those whose asker is in doubt are left out, since a system could
-/// not undo what it did for a thief.
+/// Lists the open requests to a company, by due date. Those whose asker is in doubt are left out,
+/// since a system could not undo what it did for a thief.
 #[derive(Debug)]
 pub struct ListOpen(pub Page);
 
@@ -167,7 +200,14 @@ impl Task for ListOpen {
         let (systems, mut all, mut items) = (System::all(tx)?, Request::all_open(tx)?, Vec::new());
         // The cursor is the place in the order, so that it stays good when its own request ends.
         let place = |request: &Request| place(request.answer_due(), &request.shown.long());
-        all.retain(|request| !request.is_ours && self.0.after.as_ref().is_none_or(|after| place(request) > *after));
+        all.retain(|request| {
+            !request.is_ours
+                && self
+                    .0
+                    .after
+                    .as_ref()
+                    .is_none_or(|after| place(request) > *after)
+        });
         all.sort_by_cached_key(place);
         let mut last = None;
         for request in all {
@@ -200,8 +240,8 @@ pub fn place(due: Timestamp, request: &str) -> String {
 
 /// Stores one page of a system's part. Its output is the systems that the answer still waits for.
 ///
-/// A page replaces the one of its number and drops all later ones, so page 1 begins anew. A request that is another
-/// person's, our own, or in doubt is not found.
+/// A page replaces the one of its number and drops all later ones, so page 1 begins anew. A request
+/// that is another person's, our own, or in doubt is not found.
 pub struct PutPart {
     pub system: String,
     /// The whole id of the person whose request it must be.
@@ -226,10 +266,19 @@ impl fmt::Debug for PutPart {
 
 impl PutPart {
     fn find(&self, tx: &Tx<'_>) -> StepResult<Request> {
-        let is_theirs = |one: &Request| self.person.as_ref().is_none_or(|person| *person == one.relationship.long());
-        let request = Request::named_among(tx, &self.request, |one| !one.is_ours && is_theirs(one))?;
+        let is_theirs = |one: &Request| {
+            self.person
+                .as_ref()
+                .is_none_or(|person| *person == one.relationship.long())
+        };
+        let request =
+            Request::named_among(tx, &self.request, |one| !one.is_ours && is_theirs(one))?;
         if request.is_over() {
-            return Err(Refusal::CaseIsOver { id: request.shown.to_string(), verb: "rights".to_owned() }.into());
+            return Err(Refusal::CaseIsOver {
+                id: request.shown.to_string(),
+                verb: "rights".to_owned(),
+            }
+            .into());
         }
         if is_in_doubt(tx, &Relationship::load(tx, request.relationship)?)? {
             return Err(Request::not_found(&self.request).into());
@@ -244,19 +293,26 @@ impl PutPart {
         let mut seen = BTreeSet::new();
         for (record, fields) in &self.records {
             if !seen.insert(record) {
-                return Err(Refusal::PartRecordTwice { record: record.to_string() });
+                return Err(Refusal::PartRecordTwice {
+                    record: record.to_string(),
+                });
             }
             for (name, value) in fields {
                 let path = || record.field(name.clone()).to_string();
                 if name.is_id() {
                     return Err(Refusal::IdIsBuiltIn { path: path() });
                 }
-                value.clone().checked().map_err(|error| Refusal::bad_value(&path(), &error))?;
+                value
+                    .clone()
+                    .checked()
+                    .map_err(|error| Refusal::bad_value(&path(), &error))?;
             }
         }
         for one in &self.kept {
             if one.ground.trim().is_empty() || one.until.is_some_and(|until| until <= now) {
-                return Err(Refusal::PartKeepsBadly { kind: one.kind.to_string() });
+                return Err(Refusal::PartKeepsBadly {
+                    kind: one.kind.to_string(),
+                });
             }
             Refusal::check_length("ground", &one.ground, PART_GROUND_MAX_BYTES)?;
         }
@@ -275,16 +331,38 @@ impl Task for PutPart {
         self.erased.retain(|(_, records)| *records > 0);
         self.kept.retain(|one| one.records > 0);
         self.check(&request, tx.wall())?;
-        crate::sharing::audit::note_deed(tx, request.relationship, crate::model::audit::Deed::Answered);
-        let Self { system, page, more, records, erased, kept, .. } = self;
+        crate::sharing::audit::note_deed(
+            tx,
+            request.relationship,
+            crate::model::audit::Deed::Answered,
+        );
+        let Self {
+            system,
+            page,
+            more,
+            records,
+            erased,
+            kept,
+            ..
+        } = self;
         let first = key(tx, &request, &system, 0);
         let mut row: PartRow = tx.get(&first)?.filter(|_| page != 1).unwrap_or_default();
         let next = row.pages.len() as u64 + 1;
         if !(1..=next).contains(&page.into()) {
-            return Err(Refusal::PartPageOutOfOrder { page: page.into(), next }.into());
+            return Err(Refusal::PartPageOutOfOrder {
+                page: page.into(),
+                next,
+            }
+            .into());
         }
-        let columns = records.iter().flat_map(|(record, fields)| fields.iter().map(|one| (&record.kind, &one.0)));
-        row.columns.extend(BTreeSet::from_iter(columns).into_iter().map(|(kind, name)| (kind.clone(), name.clone())));
+        let columns = records
+            .iter()
+            .flat_map(|(record, fields)| fields.iter().map(|one| (&record.kind, &one.0)));
+        row.columns.extend(
+            BTreeSet::from_iter(columns)
+                .into_iter()
+                .map(|(kind, name)| (kind.clone(), name.clone())),
+        );
         row.columns.sort_unstable();
         row.columns.dedup();
         row.pages.truncate(page as usize - 1);
@@ -295,7 +373,10 @@ impl Task for PutPart {
         if !fits || page + u32::from(more) > PAGES_MAX || !row.is_within_limits() {
             return Err(Refusal::PartTooLarge {}.into());
         }
-        let (from, last) = (key(tx, &request, &system, page), key(tx, &request, &system, PAGES_MAX));
+        let (from, last) = (
+            key(tx, &request, &system, page),
+            key(tx, &request, &system, PAGES_MAX),
+        );
         let all = Key::system_parts_of(request.relationship, request.body.request.into());
         systems::shred_parts(tx, &all, |row| (&from..=&last).contains(&row))?;
         tx.put(&from, &records);

@@ -26,13 +26,21 @@ pub(super) struct Holders {
 
 impl Holders {
     pub(super) fn of(tx: &Tx<'_>) -> StoreResult<Self> {
-        Ok(Self { followers: Followers::of(tx)?, live: None })
+        Ok(Self {
+            followers: Followers::of(tx)?,
+            live: None,
+        })
     }
 
-    /// Whether a peer would be told of this item's record if it were new. Only a field that has had a value can be lent
-    /// by name, so that takes a column.
+    /// Whether a peer would be told of this item's record if it were new. Only a field that has had
+    /// a value can be lent by name, so that takes a column.
     pub(super) fn follow_new(&mut self, tx: &Tx<'_>, item: &ImportItem) -> StoreResult<bool> {
-        for name in item.fields.iter().map(|(name, _)| name).chain([&FieldName::id()]) {
+        for name in item
+            .fields
+            .iter()
+            .map(|(name, _)| name)
+            .chain([&FieldName::id()])
+        {
             if self.followers.any_of_column(tx, &item.record.kind, name)? {
                 return Ok(true);
             }
@@ -40,8 +48,8 @@ impl Holders {
         Ok(false)
     }
 
-    /// The names of the peers that would see the change. A new field counts only for peers that borrow it by name,
-    /// since lending a column includes its future values.
+    /// The names of the peers that would see the change. A new field counts only for peers that
+    /// borrow it by name, since lending a column includes its future values.
     pub(super) fn named(
         &mut self,
         tx: &Tx<'_>,
@@ -58,10 +66,21 @@ impl Holders {
         let concerned = |peer, selector: &Selector| {
             (has_value || matches!(selector, Selector::Field(_))) && whose.goes_to(peer, selector)
         };
-        let reads =
-            |(peer, selector): &&(RelationshipId, Selector)| selector.covers(path) && concerned(*peer, selector);
-        let mut peers: BTreeSet<RelationshipId> = live.iter().filter(reads).map(|(peer, _)| *peer).take(most).collect();
-        peers.extend(self.followers.of_field(tx, path, whose, concerned)?.into_iter().take(most));
+        let reads = |(peer, selector): &&(RelationshipId, Selector)| {
+            selector.covers(path) && concerned(*peer, selector)
+        };
+        let mut peers: BTreeSet<RelationshipId> = live
+            .iter()
+            .filter(reads)
+            .map(|(peer, _)| *peer)
+            .take(most)
+            .collect();
+        peers.extend(
+            self.followers
+                .of_field(tx, path, whose, concerned)?
+                .into_iter()
+                .take(most),
+        );
         let mut names = Vec::new();
         for peer in peers.into_iter().take(most) {
             let relationship = Relationship::load(tx, peer)?;
@@ -78,7 +97,10 @@ fn live_readers(tx: &Tx<'_>, grants: Vec<Grant>) -> Vec<(RelationshipId, Selecto
     let mut live = Vec::new();
     for grant in grants {
         if grant.mode == Mode::Reference && grant.is_lending(tx.wall()) {
-            let lent = grant.selectors.into_iter().filter(|lent| lent.taken_back.is_none());
+            let lent = grant
+                .selectors
+                .into_iter()
+                .filter(|lent| lent.taken_back.is_none());
             live.extend(lent.map(|lent| (grant.relationship, lent.selector)));
         }
     }

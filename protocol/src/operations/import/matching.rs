@@ -1,9 +1,11 @@
 //! Matches an imported item to an existing record, or names a new one.
 //!
-//! It matches by the source's identifier first and by natural keys second, never by position in the file. It matches by
-//! name alone only if the file uses our own paths. Identities are stored blinded, each with its records.
+//! It matches by the source's identifier first and by natural keys second, never by position in the
+//! file. It matches by name alone only if the file uses our own paths. Identities are stored
+//! blinded, each with its records.
 //!
-//! On a company's node each customer has identities of their own, since invoice numbers may restart for each branch.
+//! On a company's node each customer has identities of their own, since invoice numbers may restart
+//! for each branch.
 
 use std::{cmp::Reverse, collections::BTreeMap};
 
@@ -67,10 +69,17 @@ impl Marks {
     pub(super) fn of(tx: &Tx<'_>, kind: &Kind, identity: &Identity, said: Option<Whose>) -> Self {
         let within = within(said);
         let mark = |text: &str| tx.identity_tag(kind, &within, text);
-        let (mut given, mut kept, mut former) = (None, Vec::with_capacity(1 + identity.likely.len()), Vec::new());
+        let (mut given, mut kept, mut former) = (
+            None,
+            Vec::with_capacity(1 + identity.likely.len()),
+            Vec::new(),
+        );
         if let Some(text) = &identity.given {
             let whole = tx.identity_tag(kind, b"", text);
-            given = Some(Given { sort: tx.identity_tag(kind, b"sort", sort_of(text)), whole });
+            given = Some(Given {
+                sort: tx.identity_tag(kind, b"sort", sort_of(text)),
+                whole,
+            });
             kept.push(if within.is_empty() { whole } else { mark(text) });
         }
         for text in &identity.likely {
@@ -79,7 +88,11 @@ impl Marks {
                 None => kept.push(mark(text)),
             }
         }
-        Self { given, kept, former }
+        Self {
+            given,
+            kept,
+            former,
+        }
     }
 
     /// All other marks by which [`Who::of`] may find the item's record.
@@ -89,9 +102,18 @@ impl Marks {
         item: &ImportItem,
         said: Option<Whose>,
     ) -> impl Iterator<Item = [u8; 16]> {
-        let unscoped = self.given.filter(|_| said.is_some()).map(|given| given.whole);
-        let listed = if said.is_some() && number_of(item).is_some() { &item.identity.likely[..] } else { &[] };
-        let listed = listed.iter().map(|text| tx.identity_tag(&item.record.kind, b"", text));
+        let unscoped = self
+            .given
+            .filter(|_| said.is_some())
+            .map(|given| given.whole);
+        let listed = if said.is_some() && number_of(item).is_some() {
+            &item.identity.likely[..]
+        } else {
+            &[]
+        };
+        let listed = listed
+            .iter()
+            .map(|text| tx.identity_tag(&item.record.kind, b"", text));
         self.former.iter().copied().chain(unscoped).chain(listed)
     }
 }
@@ -120,14 +142,16 @@ impl Circumstances<'_> {
     }
 
     fn is_anothers(&self, tx: &Tx<'_>, record: &RecordPath) -> StoreResult<bool> {
-        let Some(said) = self.said else { return Ok(false) };
+        let Some(said) = self.said else {
+            return Ok(false);
+        };
         Ok(![said, Whose::Nobody].contains(&self.whose(tx, record)?))
     }
 }
 
 impl Who {
-    /// What [`Self::of`] would find for a settled item, without reading an identity. `None` if its record turns out to
-    /// be another item's.
+    /// What [`Self::of`] would find for a settled item, without reading an identity. `None` if its
+    /// record turns out to be another item's.
     pub(super) fn of_settled(
         tx: &Tx<'_>,
         item: &ImportItem,
@@ -135,7 +159,9 @@ impl Who {
         around: &Circumstances<'_>,
     ) -> StoreResult<Option<Self>> {
         let row: Option<RecordRow> = tx.packed(&Key::record(kind, tag))?;
-        let is_other_payment = row.as_ref().map_or(Ok(false), |row| is_another_than(tx, row, item))?;
+        let is_other_payment = row
+            .as_ref()
+            .map_or(Ok(false), |row| is_another_than(tx, row, item))?;
         if is_other_payment || (around.is_taken)(tag) {
             return Ok(None);
         }
@@ -150,18 +176,31 @@ impl Who {
         }))
     }
 
-    pub(super) fn of(tx: &Tx<'_>, item: &ImportItem, around: &Circumstances<'_>) -> StepResult<Self> {
+    pub(super) fn of(
+        tx: &Tx<'_>,
+        item: &ImportItem,
+        around: &Circumstances<'_>,
+    ) -> StepResult<Self> {
         let kind = &item.record.kind;
         let own_words;
-        let identity = if item.identity == Identity::default() && item.record == *around.me && !around.is_me {
-            // This is the own card in somebody else's export, so its path identifies nothing here.
-            own_words = Identity { given: None, likely: vec![content(tx, item)] };
-            &own_words
-        } else {
-            &item.identity
-        };
+        let identity =
+            if item.identity == Identity::default() && item.record == *around.me && !around.is_me {
+                // This is the own card in somebody else's export, so its path identifies nothing
+                // here.
+                own_words = Identity {
+                    given: None,
+                    likely: vec![content(tx, item)],
+                };
+                &own_words
+            } else {
+                &item.identity
+            };
         let within = within(around.said);
-        let Marks { given, kept: marks, former } = Marks::of(tx, kind, identity, around.said);
+        let Marks {
+            given,
+            kept: marks,
+            former,
+        } = Marks::of(tx, kind, identity, around.said);
         let scoped = given.map(|_| marks[0]);
         let me = around.me_tag;
         let found = |record, is_known_by_identifier| -> StoreResult<Self> {
@@ -197,7 +236,8 @@ impl Who {
             candidates.extend(rows(&scoped)?.iter().map(|known| (known.record, true)));
         }
         if let Some(given) = given.filter(|_| candidates.is_empty() && around.said.is_some()) {
-            // Older programs stored identifiers without a scope, and so does an import that names nobody.
+            // Older programs stored identifiers without a scope, and so does an import that names
+            // nobody.
             for known in rows(&given.whole)? {
                 let who = found(known.record, true)?;
                 let is_it = match &who.row {
@@ -210,9 +250,13 @@ impl Who {
                 candidates.extend(is_it.then_some((known.record, true)));
             }
         }
-        let exact = identity.likely.iter().find(|text| text.starts_with(Identity::EXACT));
+        let exact = identity
+            .likely
+            .iter()
+            .find(|text| text.starts_with(Identity::EXACT));
         if let Some(exact) = exact.filter(|_| candidates.is_empty()) {
-            // A corrected reading may change day, amount and text at once, so no field is compared here.
+            // A corrected reading may change day, amount and text at once, so no field is compared
+            // here.
             let same = identities::of(tx, tx.identity_tag(kind, &within, exact))?;
             let free = same.iter().filter(|known| !(around.is_taken)(known.record));
             candidates.extend(free.map(|known| (known.record, false)));
@@ -220,10 +264,16 @@ impl Who {
         if candidates.is_empty() {
             let mut common: Vec<([u8; 16], usize)> = Vec::new();
             for mark in marks[usize::from(given.is_some())..].iter().chain(&former) {
-                for known in rows(mark)?.iter().filter(|known| !(around.is_taken)(known.record)) {
+                for known in rows(mark)?
+                    .iter()
+                    .filter(|known| !(around.is_taken)(known.record))
+                {
                     if differ(known.given, given) {
                         other_people.push(known.record);
-                    } else if let Some((_, count)) = common.iter_mut().find(|(record, _)| *record == known.record) {
+                    } else if let Some((_, count)) = common
+                        .iter_mut()
+                        .find(|(record, _)| *record == known.record)
+                    {
                         *count += 1;
                     } else {
                         common.push((known.record, 1));
@@ -236,15 +286,19 @@ impl Who {
             candidates.extend(common.into_iter().map(|(record, _)| (record, false)));
         }
         if candidates.is_empty() && around.said.is_some() && number_of(item).is_some() {
-            // A row of a customer list came in without a scope if its customer had not connected yet.
+            // A row of a customer list came in without a scope if its customer had not connected
+            // yet.
             for text in &identity.likely {
                 for Known { record, .. } in rows(&tx.identity_tag(kind, b"", text))? {
                     let who = found(record, false)?;
                     let is_it = match &who.row {
                         None => true,
-                        Some(row) => !around.is_anothers(tx, &who.record)? && may_be_assigned(tx, row, item)?,
+                        Some(row) => {
+                            !around.is_anothers(tx, &who.record)? && may_be_assigned(tx, row, item)?
+                        }
                     };
-                    candidates.extend((is_it && !(around.is_taken)(record)).then_some((record, false)));
+                    candidates
+                        .extend((is_it && !(around.is_taken)(record)).then_some((record, false)));
                 }
             }
         }
@@ -257,7 +311,10 @@ impl Who {
         }
         for (record, by_identifier) in candidates {
             if is_no_news(tx, record, item)? {
-                return Ok(Self { stays_removed: true, ..found(record, by_identifier)? });
+                return Ok(Self {
+                    stays_removed: true,
+                    ..found(record, by_identifier)?
+                });
             }
         }
 
@@ -278,7 +335,9 @@ impl Who {
                 Some(_) if is_path => true,
                 Some(_) if is_another(tx, tag, item)? => false,
                 Some(row) => {
-                    !around.is_anothers(tx, &who.record)? && !other_people.contains(&tag) && could_be(tx, row, item)?
+                    !around.is_anothers(tx, &who.record)?
+                        && !other_people.contains(&tag)
+                        && could_be(tx, row, item)?
                 }
             };
             if is_it {
@@ -290,8 +349,13 @@ impl Who {
 
     /// Stores the item's identities, so that they lead to this record.
     pub(super) fn remember(&self, tx: &mut Tx<'_>) -> StoreResult<()> {
-        let known = Known { record: self.tag, given: self.given };
-        self.marks.iter().try_for_each(|mark| identities::note(tx, *mark, known))
+        let known = Known {
+            record: self.tag,
+            given: self.given,
+        };
+        self.marks
+            .iter()
+            .try_for_each(|mark| identities::note(tx, *mark, known))
     }
 }
 
@@ -300,7 +364,8 @@ fn sort_of(given: &str) -> &str {
     given.split_once(':').map_or(given, |(sort, _)| sort)
 }
 
-/// Whether two identifiers have the same scheme but different values, and so belong to different records.
+/// Whether two identifiers have the same scheme but different values, and so belong to different
+/// records.
 fn differ(one: Option<Given>, other: Option<Given>) -> bool {
     matches!((one, other), (Some(one), Some(other)) if one.sort == other.sort && one.whole != other.whole)
 }
@@ -316,23 +381,34 @@ fn within(said: Option<Whose>) -> Vec<u8> {
 }
 
 fn number_of(item: &ImportItem) -> Option<&Value> {
-    item.fields.iter().find(|(name, _)| name.as_str() == NUMBER).map(|(_, value)| value)
+    item.fields
+        .iter()
+        .find(|(name, _)| name.as_str() == NUMBER)
+        .map(|(_, value)| value)
 }
 
-/// Whether an import may give a record about nobody to the item's customer. It may if both carry the same customer
-/// number, or if the customer would learn nothing beyond the item.
-pub(super) fn may_be_assigned(tx: &Tx<'_>, row: &RecordRow, item: &ImportItem) -> StoreResult<bool> {
+/// Whether an import may give a record about nobody to the item's customer. It may if both carry
+/// the same customer number, or if the customer would learn nothing beyond the item.
+pub(super) fn may_be_assigned(
+    tx: &Tx<'_>,
+    row: &RecordRow,
+    item: &ImportItem,
+) -> StoreResult<bool> {
     let number = present_in(tx, row, &FieldName::known(NUMBER))?.map(|present| present.value);
     Ok(number.is_some() && number.as_ref() == number_of(item) || reveals_nothing(tx, row, item)?)
 }
 
-/// Whether the item repeats all of a record's values, and the record has no history. Any other record about nobody
-/// could belong to another customer who has not paired.
+/// Whether the item repeats all of a record's values, and the record has no history. Any other
+/// record about nobody could belong to another customer who has not paired.
 fn reveals_nothing(tx: &Tx<'_>, row: &RecordRow, item: &ImportItem) -> StoreResult<bool> {
     let path = row.path();
     for field in &row.fields {
         let value = load(tx, &path.field(field.name.clone()), field)?;
-        if !item.fields.iter().any(|(name, other)| *name == field.name && *other == value) {
+        if !item
+            .fields
+            .iter()
+            .any(|(name, other)| *name == field.name && *other == value)
+        {
             return Ok(false);
         }
     }
@@ -345,15 +421,19 @@ fn content(tx: &Tx<'_>, item: &ImportItem) -> String {
     parts.join(" ")
 }
 
-/// Whether all of these values had already been imported into a removed record. The field `revised` is ignored, since
-/// it is only a timestamp.
+/// Whether all of these values had already been imported into a removed record. The field `revised`
+/// is ignored, since it is only a timestamp.
 fn is_no_news(tx: &Tx<'_>, record: [u8; 16], item: &ImportItem) -> StoreResult<bool> {
     let brought = ImportDigests::load(tx, record)?;
-    let mut telling = item.fields.iter().filter(|(name, _)| name.as_str() != "revised");
+    let mut telling = item
+        .fields
+        .iter()
+        .filter(|(name, _)| name.as_str() != "revised");
     Ok(!brought.is_empty() && telling.all(|(_, value)| brought.holds(tx, value)))
 }
 
-/// Whether the item matches a record without stored identities: one that was typed, or imported by an older program.
+/// Whether the item matches a record without stored identities: one that was typed, or imported by
+/// an older program.
 fn could_be(tx: &Tx<'_>, row: &RecordRow, item: &ImportItem) -> StoreResult<bool> {
     let Some(schema) = Schema::of(&row.kind).filter(|schema| !schema.key.is_empty()) else {
         // Ids of this kind come from the record's content, so an equal id is a match.
@@ -375,16 +455,24 @@ fn could_be(tx: &Tx<'_>, row: &RecordRow, item: &ImportItem) -> StoreResult<bool
             continue;
         }
         let value = load(tx, &path.field(field.name.clone()), field)?;
-        if is_identifier && item.fields.iter().any(|(name, other)| *name == field.name && *other != value) {
+        if is_identifier
+            && item
+                .fields
+                .iter()
+                .any(|(name, other)| *name == field.name && *other != value)
+        {
             return Ok(false);
         }
-        let same = |(name, other): &(_, Value)| Place::of(&row.kind, name).thing() == thing.thing() && *other == value;
+        let same = |(name, other): &(_, Value)| {
+            Place::of(&row.kind, name).thing() == thing.thing() && *other == value
+        };
         agrees |= tells && item.fields.iter().any(same);
     }
     Ok(agrees)
 }
 
-/// The n-th candidate path for this name: `jean`, `jean-2`, and so on. After [`NUMBERS_MAX`] the suffix is a hash.
+/// The n-th candidate path for this name: `jean`, `jean-2`, and so on. After [`NUMBERS_MAX`] the
+/// suffix is a hash.
 fn numbered(tx: &Tx<'_>, proposed: &RecordPath, number: usize) -> StoreResult<RecordPath> {
     let kind = proposed.kind.clone();
     if number == 1 {
@@ -395,12 +483,25 @@ fn numbered(tx: &Tx<'_>, proposed: &RecordPath, number: usize) -> StoreResult<Re
     if let Some((name, count)) = whole.rsplit_once('-')
         && count.bytes().all(|byte| byte.is_ascii_digit())
         && let Ok(id) = RecordId::parse(name)
-        && row_of(tx, &RecordPath { kind: kind.clone(), id })?.is_some()
+        && row_of(
+            tx,
+            &RecordPath {
+                kind: kind.clone(),
+                id,
+            },
+        )?
+        .is_some()
     {
         base = name;
     }
     let digits = || hex(&tx.identity_tag(&kind, &number.to_be_bytes(), whole)[..6]);
-    let text = if number <= NUMBERS_MAX { format!("{base}-{number}") } else { format!("{base}-{}", digits()) };
-    let id = RecordId::parse(&text).or_else(|_| RecordId::parse(&digits())).expect("digits are an id");
+    let text = if number <= NUMBERS_MAX {
+        format!("{base}-{number}")
+    } else {
+        format!("{base}-{}", digits())
+    };
+    let id = RecordId::parse(&text)
+        .or_else(|_| RecordId::parse(&digits()))
+        .expect("digits are an id");
     Ok(RecordPath { kind, id })
 }

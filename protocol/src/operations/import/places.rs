@@ -1,8 +1,9 @@
 //! Matches the values of a newer card to the fields of an existing record.
 //!
-//! A card's second phone number arrives as `phone_2`, but positions change between exports. So a known value keeps its
-//! field, a new value replaces one that left the card (of the same sort if possible), and the rest get the next free
-//! number. Related fields, such as a street and its city, move together.
+//! A card's second phone number arrives as `phone_2`, but positions change between exports. So a
+//! known value keeps its field, a new value replaces one that left the card (of the same sort if
+//! possible), and the rest get the next free number. Related fields, such as a street and its city,
+//! move together.
 
 use std::{
     cmp::Reverse,
@@ -18,10 +19,32 @@ use crate::{
     step::store::StoreResult,
 };
 
-/// Groups of fields that describe one thing. A group shares one number, and is named by its first element.
+/// Groups of fields that describe one thing. A group shares one number, and is named by its first
+/// element.
 const TOGETHER: [(&str, &[&str]); 9] = [
-    ("name", &["family_name", "given_name", "additional_names", "name_prefix", "name_suffix", "name_parts"]),
-    ("address", &["post_office_box", "address_extra", "street", "city", "region", "postcode", "country"]),
+    (
+        "name",
+        &[
+            "family_name",
+            "given_name",
+            "additional_names",
+            "name_prefix",
+            "name_suffix",
+            "name_parts",
+        ],
+    ),
+    (
+        "address",
+        &[
+            "post_office_box",
+            "address_extra",
+            "street",
+            "city",
+            "region",
+            "postcode",
+            "country",
+        ],
+    ),
     ("organisation", &["department"]),
     ("birthday", &["birthday_text"]),
     ("anniversary", &["anniversary_text"]),
@@ -55,8 +78,8 @@ pub(super) trait ExistingRecord {
     fn is_typed(&self, name: &FieldName) -> StoreResult<bool>;
 }
 
-/// Whether records of this kind hold unordered lists of numbered fields. In other kinds a number may be part of a name:
-/// `hour_2` is not a second `hour`.
+/// Whether records of this kind hold unordered lists of numbered fields. In other kinds a number
+/// may be part of a name: `hour_2` is not a second `hour`.
 pub(super) fn has_lists(kind: &Kind) -> bool {
     kind.as_str() == "contact"
 }
@@ -64,11 +87,17 @@ pub(super) fn has_lists(kind: &Kind) -> bool {
 impl Place {
     pub(super) fn of(kind: &Kind, name: &FieldName) -> Self {
         if !has_lists(kind) {
-            return Self { thing: name.as_str().to_owned(), number: 1 };
+            return Self {
+                thing: name.as_str().to_owned(),
+                number: 1,
+            };
         }
         let (base, number, _) = parts(name.as_str());
         let together = TOGETHER.iter().find(|(_, others)| others.contains(&base));
-        Self { thing: together.map_or(base, |(first, _)| first).to_owned(), number }
+        Self {
+            thing: together.map_or(base, |(first, _)| first).to_owned(),
+            number,
+        }
     }
 
     pub(super) fn thing(&self) -> &str {
@@ -79,14 +108,19 @@ impl Place {
 /// Splits a field name. For example, `phone_2.property` becomes `phone`, 2 and `.property`.
 fn parts(name: &str) -> (&str, usize, &str) {
     let (stem, rest) = name.split_at(name.find('.').unwrap_or(name.len()));
-    let numbered = unnumbered(stem).and_then(|base| Some((base, stem[base.len() + 1..].parse().ok()?)));
+    let numbered =
+        unnumbered(stem).and_then(|base| Some((base, stem[base.len() + 1..].parse().ok()?)));
     let (base, number) = numbered.unwrap_or((stem, 1));
     (base, number, rest)
 }
 
 fn renumbered(name: &FieldName, number: usize) -> Option<FieldName> {
     let (base, _, rest) = parts(name.as_str());
-    let number = if number == 1 { String::new() } else { format!("_{number}") };
+    let number = if number == 1 {
+        String::new()
+    } else {
+        format!("_{number}")
+    };
     FieldName::parse(&format!("{base}{number}{rest}")).ok()
 }
 
@@ -97,7 +131,10 @@ pub(super) fn arrange(
     former: &impl ExistingRecord,
 ) -> StoreResult<Vec<Slot>> {
     if !has_lists(kind) {
-        let alone = |field: (FieldName, Value)| Slot { place: Place::of(kind, &field.0), fields: vec![field] };
+        let alone = |field: (FieldName, Value)| Slot {
+            place: Place::of(kind, &field.0),
+            fields: vec![field],
+        };
         return Ok(fields.into_iter().map(alone).collect());
     }
     let mut slots: Vec<Slot> = Vec::new();
@@ -105,14 +142,20 @@ pub(super) fn arrange(
     for (name, value) in fields {
         let place = Place::of(kind, &name);
         let at = *known.entry(place.clone()).or_insert_with(|| {
-            slots.push(Slot { place, fields: Vec::new() });
+            slots.push(Slot {
+                place,
+                fields: Vec::new(),
+            });
             slots.len() - 1
         });
         slots[at].fields.push((name, value));
     }
     let mut things: BTreeMap<String, Vec<Slot>> = BTreeMap::new();
     for slot in slots {
-        things.entry(slot.place.thing.clone()).or_default().push(slot);
+        things
+            .entry(slot.place.thing.clone())
+            .or_default()
+            .push(slot);
     }
     let mut there: BTreeMap<String, BTreeSet<usize>> = BTreeMap::new();
     for name in former.names() {
@@ -139,10 +182,16 @@ pub(super) fn arrange(
 }
 
 /// Assigns a number to each of these slots, which all belong to one group.
-fn numbers(slots: &[Slot], there: &BTreeSet<usize>, former: &impl ExistingRecord) -> StoreResult<Vec<usize>> {
+fn numbers(
+    slots: &[Slot],
+    there: &BTreeSet<usize>,
+    former: &impl ExistingRecord,
+) -> StoreResult<Vec<usize>> {
     let mut given: Vec<Option<usize>> = vec![None; slots.len()];
     // There are enough numbers even if every existing one is kept for a typed value.
-    let mut free: BTreeSet<usize> = (1..=slots.len() + there.len()).chain(there.iter().copied()).collect();
+    let mut free: BTreeSet<usize> = (1..=slots.len() + there.len())
+        .chain(there.iter().copied())
+        .collect();
     free.extend(slots.iter().map(|slot| slot.place.number));
 
     // Exact matches come first, then the closest ones. Labels tell equal phone numbers apart.
@@ -151,7 +200,11 @@ fn numbers(slots: &[Slot], there: &BTreeSet<usize>, former: &impl ExistingRecord
         for number in free.iter().copied() {
             let (common, all) = in_common(slot, number, former)?;
             if all || (common > 0 && there.contains(&number)) {
-                alike.push((Reverse((all, common, all && number == slot.place.number)), at, number));
+                alike.push((
+                    Reverse((all, common, all && number == slot.place.number)),
+                    at,
+                    number,
+                ));
             }
         }
     }
@@ -173,14 +226,24 @@ fn numbers(slots: &[Slot], there: &BTreeSet<usize>, former: &impl ExistingRecord
     Ok(numbers)
 }
 
-/// Picks a free number for a slot. The first value may replace any earlier one, but a further value never replaces a
-/// typed one.
-fn next_free(slot: &Slot, free: &BTreeSet<usize>, former: &impl ExistingRecord) -> StoreResult<usize> {
+/// Picks a free number for a slot. The first value may replace any earlier one, but a further value
+/// never replaces a typed one.
+fn next_free(
+    slot: &Slot,
+    free: &BTreeSet<usize>,
+    former: &impl ExistingRecord,
+) -> StoreResult<usize> {
     let own = slot.place.number;
-    for number in free.contains(&own).then_some(own).into_iter().chain(free.iter().copied()) {
+    for number in free
+        .contains(&own)
+        .then_some(own)
+        .into_iter()
+        .chain(free.iter().copied())
+    {
         let mut is_typed = false;
         for (name, _) in &slot.fields {
-            is_typed |= renumbered(name, number).map_or(Ok(false), |name| former.is_typed(&name))?;
+            is_typed |=
+                renumbered(name, number).map_or(Ok(false), |name| former.is_typed(&name))?;
         }
         if !is_typed || (own, number) == (1, 1) {
             return Ok(number);
@@ -189,11 +252,17 @@ fn next_free(slot: &Slot, free: &BTreeSet<usize>, former: &impl ExistingRecord) 
     Ok(own)
 }
 
-/// How many of a slot's values are stored at this number, and whether all of them are, labels aside.
-fn in_common(slot: &Slot, number: usize, former: &impl ExistingRecord) -> StoreResult<(usize, bool)> {
+/// How many of a slot's values are stored at this number, and whether all of them are, labels
+/// aside.
+fn in_common(
+    slot: &Slot,
+    number: usize,
+    former: &impl ExistingRecord,
+) -> StoreResult<(usize, bool)> {
     let (mut common, mut all) = (0, true);
     for (name, value) in &slot.fields {
-        let is_there = renumbered(name, number).map_or(Ok(false), |name| former.knows(&name, value))?;
+        let is_there =
+            renumbered(name, number).map_or(Ok(false), |name| former.knows(&name, value))?;
         common += usize::from(is_there);
         all &= is_there || name.as_str().contains('.');
     }

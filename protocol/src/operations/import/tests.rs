@@ -16,8 +16,9 @@ use crate::{
     sharing::gift::acceptance::Decide,
     step::{
         command::{
-            self, Command, Consent, HeldBackView, Identity, ImportCounts, ImportItem, ImportPage, ImportedView, Input,
-            Lending, Mode, NodeKind, Page, PeerState, SetItem, Ticket, UndoneView,
+            self, Command, Consent, HeldBackView, Identity, ImportCounts, ImportItem, ImportPage,
+            ImportedView, Input, Lending, Mode, NodeKind, Page, PeerState, SetItem, Ticket,
+            UndoneView,
         },
         event::Event,
         tx::RecordChange,
@@ -28,15 +29,25 @@ use crate::{
 fn card(uid: &str, name: &str, phones: &[&str]) -> ImportItem {
     let mut fields = vec![field("name", name)];
     for (place, phone) in phones.iter().enumerate() {
-        let number = if place == 0 { String::new() } else { format!("_{}", place + 1) };
+        let number = if place == 0 {
+            String::new()
+        } else {
+            format!("_{}", place + 1)
+        };
         fields.push(field(&format!("phone{number}"), phone));
-        fields.push(field(&format!("phone{number}.property"), &format!("TEL;TYPE=T{}", &phone[..1])));
+        fields.push(field(
+            &format!("phone{number}.property"),
+            &format!("TEL;TYPE=T{}", &phone[..1]),
+        ));
     }
     let id = name.to_lowercase().replace(' ', "-");
     let mut item = ImportItem::new(format!("contact/{id}").parse().unwrap(), fields);
     item.identity = Identity {
         given: (!uid.is_empty()).then(|| format!("uid:{uid}")),
-        likely: phones.iter().map(|phone| format!("{name} {phone}")).collect(),
+        likely: phones
+            .iter()
+            .map(|phone| format!("{name} {phone}"))
+            .collect(),
     };
     item
 }
@@ -53,9 +64,14 @@ fn with(mut item: ImportItem, name: &str, value: &str) -> ImportItem {
 /// Assigns ids as a file reader does, numbering cards of the same name by position.
 fn file(mut cards: Vec<ImportItem>) -> Vec<ImportItem> {
     for at in 0..cards.len() {
-        let same = cards[..at].iter().filter(|card| card.fields[0] == cards[at].fields[0]).count();
+        let same = cards[..at]
+            .iter()
+            .filter(|card| card.fields[0] == cards[at].fields[0])
+            .count();
         if same > 0 {
-            cards[at].record = format!("{}-{}", cards[at].record, same + 1).parse().unwrap();
+            cards[at].record = format!("{}-{}", cards[at].record, same + 1)
+                .parse()
+                .unwrap();
         }
     }
     cards
@@ -72,34 +88,80 @@ fn takes(ours: &mut Ours, page: ImportPage) -> ImportedView {
 }
 
 fn imports(ours: &mut Ours, cards: Vec<ImportItem>) -> ImportedView {
-    takes(ours, ImportPage { items: file(cards), source: "import:contacts.vcf".to_owned(), ..ImportPage::default() })
+    takes(
+        ours,
+        ImportPage {
+            items: file(cards),
+            source: "import:contacts.vcf".to_owned(),
+            ..ImportPage::default()
+        },
+    )
 }
 
 fn agrees(ours: &mut Ours, cards: Vec<ImportItem>) -> ImportedView {
     let (items, source) = (file(cards), "import:contacts.vcf".to_owned());
-    takes(ours, ImportPage { items, source, consent: Consent::Given, ..ImportPage::default() })
+    takes(
+        ours,
+        ImportPage {
+            items,
+            source,
+            consent: Consent::Given,
+            ..ImportPage::default()
+        },
+    )
 }
 
 #[track_caller]
 fn did(view: &ImportedView, new: u64, changed: u64, unchanged: u64) {
-    assert_eq!(view.counts, ImportCounts { records: new + changed + unchanged, new, changed, unchanged });
+    assert_eq!(
+        view.counts,
+        ImportCounts {
+            records: new + changed + unchanged,
+            new,
+            changed,
+            unchanged
+        }
+    );
 }
 
 fn sets(ours: &mut Ours, path: &str, text: &str) {
     let input = Input::Typed(Value::text(text));
-    let item = SetItem { path: path.parse().unwrap(), explicit: None, schema: None, input };
-    ours.does(command::Set { items: vec![item], about: Vec::new() }).unwrap();
+    let item = SetItem {
+        path: path.parse().unwrap(),
+        explicit: None,
+        schema: None,
+        input,
+    };
+    ours.does(command::Set {
+        items: vec![item],
+        about: Vec::new(),
+    })
+    .unwrap();
 }
 
 fn removes(ours: &mut Ours, path: &str) {
-    ours.does(command::Remove { path: path.parse().unwrap() }).unwrap();
+    ours.does(command::Remove {
+        path: path.parse().unwrap(),
+    })
+    .unwrap();
 }
 
 fn lends(ours: &mut Ours, selector: &str, mode: Mode) {
     let selectors = vec![selector.parse().unwrap()];
     let purpose = Purpose::parse("delivery").unwrap();
-    let lending = Lending { peer: "shop".to_owned(), selectors, purpose, until: None, mode, terms: None };
-    ours.does(command::Grant { lending, lease: None }).unwrap();
+    let lending = Lending {
+        peer: "shop".to_owned(),
+        selectors,
+        purpose,
+        until: None,
+        mode,
+        terms: None,
+    };
+    ours.does(command::Grant {
+        lending,
+        lease: None,
+    })
+    .unwrap();
 }
 
 fn value(ours: &mut Ours, path: &str) -> String {
@@ -111,8 +173,18 @@ fn value(ours: &mut Ours, path: &str) -> String {
 }
 
 fn records(ours: &mut Ours) -> Vec<String> {
-    let all = command::List { kind: None, record: None, from: None, page: Page { limit: 999, after: None } };
-    let Some(list) = ours.does(all).unwrap() else { panic!("a listing") };
+    let all = command::List {
+        kind: None,
+        record: None,
+        from: None,
+        page: Page {
+            limit: 999,
+            after: None,
+        },
+    };
+    let Some(list) = ours.does(all).unwrap() else {
+        panic!("a listing")
+    };
     let counted = ours.sees(|tx| (record::counts(tx).unwrap(), record::recount(tx).unwrap()));
     assert_eq!(counted.0, counted.1);
     let mut ids: Vec<_> = list.items.into_iter().map(|record| record.id).collect();
@@ -121,19 +193,38 @@ fn records(ours: &mut Ours) -> Vec<String> {
 }
 
 fn undoes(ours: &mut Ours, import: &str, consent: Consent) -> Result<UndoneView, Refusal> {
-    Ok(ours.does(command::UndoImport { import: import.to_owned(), consent, after: None })?.unwrap())
+    Ok(ours
+        .does(command::UndoImport {
+            import: import.to_owned(),
+            consent,
+            after: None,
+        })?
+        .unwrap())
 }
 
 fn held(view: &[HeldBackView]) -> Vec<(String, &str, String, String)> {
     let text = |value: &Option<Value>| value.as_ref().map_or(String::new(), ToString::to_string);
-    view.iter().map(|one| (one.path.to_string(), one.peer.as_str(), text(&one.now), text(&one.then))).collect()
+    view.iter()
+        .map(|one| {
+            (
+                one.path.to_string(),
+                one.peer.as_str(),
+                text(&one.now),
+                text(&one.then),
+            )
+        })
+        .collect()
 }
 
 #[test]
 fn a_number_that_stands_twice_keeps_its_labels_whatever_their_order() {
     let (mut ours, _) = ours();
     let labelled = |first, second| {
-        vec![with(with(card("a", "Jan", &["100", "100"]), "phone.label", first), "phone_2.label", second)]
+        vec![with(
+            with(card("a", "Jan", &["100", "100"]), "phone.label", first),
+            "phone_2.label",
+            second,
+        )]
     };
     did(&imports(&mut ours, labelled("home", "fax")), 1, 0, 0);
     did(&imports(&mut ours, labelled("fax", "home")), 0, 0, 1);
@@ -142,8 +233,30 @@ fn a_number_that_stands_twice_keeps_its_labels_whatever_their_order() {
 #[test]
 fn two_of_one_name_keep_their_numbers_whatever_their_order() {
     let (mut ours, _) = ours();
-    did(&imports(&mut ours, vec![card("a", "Jan Novak", &["100"]), card("b", "Jan Novak", &["200"])]), 2, 0, 0);
-    did(&imports(&mut ours, vec![card("b", "Jan Novak", &["200"]), card("a", "Jan Novak", &["100"])]), 0, 0, 2);
+    did(
+        &imports(
+            &mut ours,
+            vec![
+                card("a", "Jan Novak", &["100"]),
+                card("b", "Jan Novak", &["200"]),
+            ],
+        ),
+        2,
+        0,
+        0,
+    );
+    did(
+        &imports(
+            &mut ours,
+            vec![
+                card("b", "Jan Novak", &["200"]),
+                card("a", "Jan Novak", &["100"]),
+            ],
+        ),
+        0,
+        0,
+        2,
+    );
     assert_eq!(value(&mut ours, "contact/jan-novak/phone"), "100");
 }
 
@@ -151,9 +264,22 @@ fn two_of_one_name_keep_their_numbers_whatever_their_order() {
 fn two_of_one_name_in_two_files_are_two_people_also_without_identifiers() {
     let (mut ours, _) = ours();
     imports(&mut ours, vec![card("", "Jean Martin", &["01"])]);
-    did(&imports(&mut ours, vec![card("", "Jean Martin", &["04"])]), 1, 0, 0);
-    did(&imports(&mut ours, vec![card("", "Jean Martin", &["04"])]), 0, 0, 1);
-    assert_eq!(records(&mut ours), ["contact/jean-martin", "contact/jean-martin-2"]);
+    did(
+        &imports(&mut ours, vec![card("", "Jean Martin", &["04"])]),
+        1,
+        0,
+        0,
+    );
+    did(
+        &imports(&mut ours, vec![card("", "Jean Martin", &["04"])]),
+        0,
+        0,
+        1,
+    );
+    assert_eq!(
+        records(&mut ours),
+        ["contact/jean-martin", "contact/jean-martin-2"]
+    );
     assert_eq!(value(&mut ours, "contact/jean-martin/phone"), "01");
 }
 
@@ -161,7 +287,12 @@ fn two_of_one_name_in_two_files_are_two_people_also_without_identifiers() {
 fn different_identifiers_are_different_people_also_at_one_number() {
     let (mut ours, _) = ours();
     imports(&mut ours, vec![card("father", "Jean Martin", &["01"])]);
-    did(&imports(&mut ours, vec![card("son", "Jean Martin", &["01"])]), 1, 0, 0);
+    did(
+        &imports(&mut ours, vec![card("son", "Jean Martin", &["01"])]),
+        1,
+        0,
+        0,
+    );
 }
 
 #[test]
@@ -170,19 +301,43 @@ fn two_cards_of_one_file_stay_two_and_change_nothing_when_they_are_read_again() 
     let cards = || vec![card("", "Ana", &["1", "2"]), card("", "Ana", &["1", "3"])];
     did(&imports(&mut ours, cards()), 2, 0, 0);
     did(&imports(&mut ours, cards()), 0, 0, 2);
-    did(&imports(&mut ours, cards().into_iter().rev().collect()), 0, 0, 2);
+    did(
+        &imports(&mut ours, cards().into_iter().rev().collect()),
+        0,
+        0,
+        2,
+    );
 }
 
 #[test]
 fn a_number_keeps_its_field_as_long_as_it_is_in_the_card() {
     let (mut ours, _) = ours();
     imports(&mut ours, vec![card("k", "Karin Moe", &["111", "222"])]);
-    did(&imports(&mut ours, vec![card("k", "Karin Moe", &["222", "111"])]), 0, 0, 1);
-    did(&imports(&mut ours, vec![card("k", "Karin Moe", &["333", "222", "111"])]), 0, 1, 0);
+    did(
+        &imports(&mut ours, vec![card("k", "Karin Moe", &["222", "111"])]),
+        0,
+        0,
+        1,
+    );
+    did(
+        &imports(
+            &mut ours,
+            vec![card("k", "Karin Moe", &["333", "222", "111"])],
+        ),
+        0,
+        1,
+        0,
+    );
     for (field, number) in [("phone", "111"), ("phone_2", "222"), ("phone_3", "333")] {
-        assert_eq!(value(&mut ours, &format!("contact/karin-moe/{field}")), number);
+        assert_eq!(
+            value(&mut ours, &format!("contact/karin-moe/{field}")),
+            number
+        );
     }
-    assert_eq!(value(&mut ours, "contact/karin-moe/phone_3.property"), "TEL;TYPE=T3");
+    assert_eq!(
+        value(&mut ours, "contact/karin-moe/phone_3.property"),
+        "TEL;TYPE=T3"
+    );
 }
 
 #[test]
@@ -191,7 +346,10 @@ fn a_new_number_takes_the_place_of_the_one_of_its_sort() {
     imports(&mut ours, vec![card("k", "Karin", &["111", "222"])]);
     imports(&mut ours, vec![card("k", "Karin", &["299", "199"])]);
     assert_eq!(
-        (value(&mut ours, "contact/karin/phone"), value(&mut ours, "contact/karin/phone_2")),
+        (
+            value(&mut ours, "contact/karin/phone"),
+            value(&mut ours, "contact/karin/phone_2")
+        ),
         ("199".into(), "299".into())
     );
 }
@@ -201,18 +359,39 @@ fn a_city_never_stands_beside_the_street_of_another_address() {
     let (mut ours, _) = ours();
     let home = |item, number: &str| {
         let item = with(item, &format!("street{number}"), "12 rue des Lilas");
-        with(with(item, &format!("city{number}"), "Lyon"), &format!("region{number}"), "Rhône")
+        with(
+            with(item, &format!("city{number}"), "Lyon"),
+            &format!("region{number}"),
+            "Rhône",
+        )
     };
-    let work =
-        |item, number: &str| with(with(item, &format!("street{number}"), "1 quai"), &format!("city{number}"), "Paris");
+    let work = |item, number: &str| {
+        with(
+            with(item, &format!("street{number}"), "1 quai"),
+            &format!("city{number}"),
+            "Paris",
+        )
+    };
     imports(&mut ours, vec![work(home(card("a", "Ana", &[]), ""), "_2")]);
-    did(&imports(&mut ours, vec![home(work(card("a", "Ana", &[]), ""), "_2")]), 0, 0, 1);
+    did(
+        &imports(&mut ours, vec![home(work(card("a", "Ana", &[]), ""), "_2")]),
+        0,
+        0,
+        1,
+    );
     // The home address is removed, and another address is added.
-    let new = with(with(card("a", "Ana", &[]), "street_2", "3 cours"), "city_2", "Nice");
+    let new = with(
+        with(card("a", "Ana", &[]), "street_2", "3 cours"),
+        "city_2",
+        "Nice",
+    );
     imports(&mut ours, vec![work(new, "")]);
     let read = |ours: &mut Ours, field: &str| value(ours, &format!("contact/ana/{field}"));
     assert_eq!(read(&mut ours, "street"), "3 cours");
-    assert_eq!((read(&mut ours, "city"), read(&mut ours, "region")), ("Nice".to_owned(), String::new()));
+    assert_eq!(
+        (read(&mut ours, "city"), read(&mut ours, "region")),
+        ("Nice".to_owned(), String::new())
+    );
     assert_eq!(read(&mut ours, "city_2"), "Paris");
 }
 
@@ -220,20 +399,36 @@ fn a_city_never_stands_beside_the_street_of_another_address() {
 fn a_renamed_card_stays_one_record_and_its_old_number_is_no_longer_current() {
     let (mut ours, _) = ours();
     imports(&mut ours, vec![card("77aa", "Mira Olsen", &["111", "222"])]);
-    did(&imports(&mut ours, vec![card("77aa", "Mira Berg", &["222"])]), 0, 1, 0);
+    did(
+        &imports(&mut ours, vec![card("77aa", "Mira Berg", &["222"])]),
+        0,
+        1,
+        0,
+    );
     assert_eq!(records(&mut ours), ["contact/mira-olsen"]);
     assert_eq!(value(&mut ours, "contact/mira-olsen/name"), "Mira Berg");
     assert_eq!(value(&mut ours, "contact/mira-olsen/phone"), "");
     assert_eq!(value(&mut ours, "contact/mira-olsen/phone_2"), "222");
-    let past =
-        view::History { path: "contact/mira-olsen/phone".parse().unwrap(), page: Page { limit: 9, after: None } };
-    let Some(past) = ours.does(past).unwrap() else { panic!("versions") };
+    let past = view::History {
+        path: "contact/mira-olsen/phone".parse().unwrap(),
+        page: Page {
+            limit: 9,
+            after: None,
+        },
+    };
+    let Some(past) = ours.does(past).unwrap() else {
+        panic!("versions")
+    };
     assert_eq!(past.items[0].value, Value::text("111"));
     removes(&mut ours, "contact/mira-olsen");
     assert!(
-        ours.sees(|tx| tx.scan_raw(&crate::step::table::Key::table(crate::step::table::Table::Versions), None, 9))
-            .unwrap()
-            .is_empty()
+        ours.sees(|tx| tx.scan_raw(
+            &crate::step::table::Key::table(crate::step::table::Table::Versions),
+            None,
+            9
+        ))
+        .unwrap()
+        .is_empty()
     );
 }
 
@@ -242,15 +437,35 @@ fn what_was_typed_stays_until_the_file_brings_something_new() {
     let (mut ours, _) = ours();
     imports(&mut ours, vec![card("a", "Ana", &["111"])]);
     sets(&mut ours, "contact/ana/phone", "999");
-    did(&imports(&mut ours, vec![card("a", "Ana", &["111"])]), 0, 0, 1);
+    did(
+        &imports(&mut ours, vec![card("a", "Ana", &["111"])]),
+        0,
+        0,
+        1,
+    );
     assert_eq!(value(&mut ours, "contact/ana/phone"), "999");
-    did(&imports(&mut ours, vec![card("a", "Ana", &["112"])]), 0, 1, 0);
+    did(
+        &imports(&mut ours, vec![card("a", "Ana", &["112"])]),
+        0,
+        1,
+        0,
+    );
     assert_eq!(value(&mut ours, "contact/ana/phone"), "112");
     // The file catches up with the typed value, and then the person types another one.
     sets(&mut ours, "contact/ana/phone", "113");
-    did(&imports(&mut ours, vec![card("a", "Ana", &["113"])]), 0, 0, 1);
+    did(
+        &imports(&mut ours, vec![card("a", "Ana", &["113"])]),
+        0,
+        0,
+        1,
+    );
     sets(&mut ours, "contact/ana/phone", "999");
-    did(&imports(&mut ours, vec![card("a", "Ana", &["113"])]), 0, 0, 1);
+    did(
+        &imports(&mut ours, vec![card("a", "Ana", &["113"])]),
+        0,
+        0,
+        1,
+    );
     assert_eq!(value(&mut ours, "contact/ana/phone"), "999");
 }
 
@@ -259,13 +474,23 @@ fn what_was_removed_stays_removed_until_the_file_brings_something_new() {
     let (mut ours, _) = ours();
     imports(&mut ours, vec![card("a", "Ana", &["111", "222"])]);
     removes(&mut ours, "contact/ana/phone");
-    did(&imports(&mut ours, vec![card("a", "Ana", &["222", "111"])]), 0, 0, 1);
+    did(
+        &imports(&mut ours, vec![card("a", "Ana", &["222", "111"])]),
+        0,
+        0,
+        1,
+    );
     assert_eq!(value(&mut ours, "contact/ana/phone"), "");
     removes(&mut ours, "contact/ana");
     let again = imports(&mut ours, vec![card("a", "Ana", &["111", "222"])]);
     did(&again, 0, 0, 1);
     assert_eq!((again.stay_removed, records(&mut ours).len()), (1, 0));
-    did(&imports(&mut ours, vec![card("a", "Ana", &["111", "333"])]), 1, 0, 0);
+    did(
+        &imports(&mut ours, vec![card("a", "Ana", &["111", "333"])]),
+        1,
+        0,
+        0,
+    );
     assert_eq!(value(&mut ours, "contact/ana/phone"), "111");
 }
 
@@ -273,17 +498,36 @@ fn what_was_removed_stays_removed_until_the_file_brings_something_new() {
 fn ones_own_card_is_written_only_where_the_person_says_so() {
     let (mut ours, _) = ours();
     sets(&mut ours, "contact/me/phone", "0611");
-    did(&imports(&mut ours, vec![card("x", "Me", &["000"])]), 1, 0, 0);
-    let unmarked = || vec![ImportItem::new("contact/me".parse().unwrap(), vec![field("phone", "0611")])];
+    did(
+        &imports(&mut ours, vec![card("x", "Me", &["000"])]),
+        1,
+        0,
+        0,
+    );
+    let unmarked = || {
+        vec![ImportItem::new(
+            "contact/me".parse().unwrap(),
+            vec![field("phone", "0611")],
+        )]
+    };
     did(&imports(&mut ours, unmarked()), 1, 0, 0);
     did(&imports(&mut ours, unmarked()), 0, 0, 1);
     assert_eq!(value(&mut ours, "contact/me/phone"), "0611");
-    let page = || ImportPage { items: vec![card("ana", "Ana", &["0622"])], is_me: true, ..ImportPage::default() };
+    let page = || ImportPage {
+        items: vec![card("ana", "Ana", &["0622"])],
+        is_me: true,
+        ..ImportPage::default()
+    };
     did(&takes(&mut ours, page()), 0, 1, 0);
     assert_eq!(value(&mut ours, "contact/me/phone"), "0622");
     did(&takes(&mut ours, page()), 0, 0, 1);
     // The same card in a whole address book is an ordinary contact.
-    did(&imports(&mut ours, vec![card("ana", "Ana", &["0633"])]), 1, 0, 0);
+    did(
+        &imports(&mut ours, vec![card("ana", "Ana", &["0633"])]),
+        1,
+        0,
+        0,
+    );
     assert_eq!(value(&mut ours, "contact/me/phone"), "0622");
 }
 
@@ -291,9 +535,19 @@ fn ones_own_card_is_written_only_where_the_person_says_so() {
 fn a_person_who_was_typed_in_is_found_by_a_number_and_never_by_the_name() {
     let (mut ours, _) = ours();
     sets(&mut ours, "contact/jean/name", "Jean");
-    did(&imports(&mut ours, vec![card("a", "Jean", &["01"])]), 1, 0, 0);
+    did(
+        &imports(&mut ours, vec![card("a", "Jean", &["01"])]),
+        1,
+        0,
+        0,
+    );
     sets(&mut ours, "contact/ana/phone", "02");
-    did(&imports(&mut ours, vec![card("b", "Ana", &["01", "02"])]), 0, 1, 0);
+    did(
+        &imports(&mut ours, vec![card("b", "Ana", &["01", "02"])]),
+        0,
+        1,
+        0,
+    );
     assert_eq!(value(&mut ours, "contact/ana/phone_2"), "01");
 }
 
@@ -303,11 +557,19 @@ fn what_somebody_has_waits_for_a_yes_and_the_rest_comes_in() {
         let (mut ours, _peer) = ours();
         imports(&mut ours, vec![card("a", "Ana", &["111"])]);
         lends(&mut ours, "contact/ana/phone", mode);
-        let newer = || vec![with(card("a", "Ana", &["112"]), "note", "moved"), card("b", "Bo", &["5"])];
+        let newer = || {
+            vec![
+                with(card("a", "Ana", &["112"]), "note", "moved"),
+                card("b", "Bo", &["5"]),
+            ]
+        };
         for _ in 0..2 {
             let view = imports(&mut ours, newer());
             let path = "contact/ana/phone".to_owned();
-            assert_eq!(held(&view.held_back), [(path, "shop", "111".to_owned(), "112".to_owned())]);
+            assert_eq!(
+                held(&view.held_back),
+                [(path, "shop", "111".to_owned(), "112".to_owned())]
+            );
             assert_eq!(value(&mut ours, "contact/ana/phone"), "111");
             assert_eq!(value(&mut ours, "contact/ana/note"), "moved");
         }
@@ -327,9 +589,17 @@ fn who_was_lent_once_gets_nothing_newer_and_a_lent_column_takes_new_people_in() 
     let (mut ours, _peer) = ours();
     imports(&mut ours, vec![card("a", "Ana", &["111"])]);
     lends(&mut ours, "contact/ana/phone", Mode::Once);
-    did(&imports(&mut ours, vec![card("a", "Ana", &["112"])]), 0, 1, 0);
+    did(
+        &imports(&mut ours, vec![card("a", "Ana", &["112"])]),
+        0,
+        1,
+        0,
+    );
     lends(&mut ours, "contact/*/phone", Mode::Follow);
-    let view = imports(&mut ours, vec![card("a", "Ana", &["113"]), card("b", "Bo", &["5"])]);
+    let view = imports(
+        &mut ours,
+        vec![card("a", "Ana", &["113"]), card("b", "Bo", &["5"])],
+    );
     did(&view, 1, 0, 1);
     assert_eq!(held(&view.held_back)[0].0, "contact/ana/phone");
 }
@@ -340,10 +610,17 @@ fn a_trial_says_what_would_happen_and_writes_nothing() {
     imports(&mut ours, vec![card("a", "Ana", &["111"])]);
     lends(&mut ours, "contact/ana/phone", Mode::Follow);
     let items = || file(vec![card("a", "Ana", &["112"]), card("b", "Bo", &["5"])]);
-    let page = || ImportPage { items: items(), dry_run: true, ..ImportPage::default() };
+    let page = || ImportPage {
+        items: items(),
+        dry_run: true,
+        ..ImportPage::default()
+    };
     let view = takes(&mut ours, page());
     did(&view, 1, 0, 1);
-    assert_eq!((view.held_back.len(), view.brought[0].name.as_deref()), (1, Some("Bo")));
+    assert_eq!(
+        (view.held_back.len(), view.brought[0].name.as_deref()),
+        (1, Some("Bo"))
+    );
     did(&takes(&mut ours, page()), 1, 0, 1);
 }
 
@@ -352,7 +629,13 @@ fn an_import_is_undone_but_for_what_was_changed_since() {
     let (mut ours, _peer) = ours();
     imports(&mut ours, vec![card("a", "Ana", &["111", "777"])]);
     sets(&mut ours, "contact/ana/phone", "typed");
-    let newer = || vec![card("a", "Ana", &["112"]), card("b", "Bo", &["5"]), card("c", "Cleo", &["6"])];
+    let newer = || {
+        vec![
+            card("a", "Ana", &["112"]),
+            card("b", "Bo", &["5"]),
+            card("c", "Cleo", &["6"]),
+        ]
+    };
     let import = imports(&mut ours, newer()).so_far.import.unwrap();
     sets(&mut ours, "contact/cleo/note", "met in May");
     lends(&mut ours, "contact/bo/phone", Mode::Follow);
@@ -365,9 +648,17 @@ fn an_import_is_undone_but_for_what_was_changed_since() {
     let undone = undoes(&mut ours, &import.long(), Consent::Given).unwrap();
     assert_eq!((undone.removed, undone.next), (1, None));
     assert_eq!(records(&mut ours), ["contact/ana", "contact/cleo"]);
-    assert!(matches!(undoes(&mut ours, &import.long(), Consent::Given), Err(Refusal::ImportIsUndone { .. })));
+    assert!(matches!(
+        undoes(&mut ours, &import.long(), Consent::Given),
+        Err(Refusal::ImportIsUndone { .. })
+    ));
     // The older file is still known, and the undone one can be imported again.
-    did(&imports(&mut ours, vec![card("a", "Ana", &["111", "777"])]), 0, 0, 1);
+    did(
+        &imports(&mut ours, vec![card("a", "Ana", &["111", "777"])]),
+        0,
+        0,
+        1,
+    );
     did(&imports(&mut ours, newer()), 1, 1, 1);
 }
 
@@ -376,22 +667,39 @@ fn imports_are_undone_in_turn_and_listed_newest_first() {
     let (mut ours, _) = ours();
     let mut ids = Vec::new();
     for phone in ["111", "112", "113"] {
-        ids.push(imports(&mut ours, vec![card("a", "Ana", &[phone])]).so_far.import.unwrap());
+        ids.push(
+            imports(&mut ours, vec![card("a", "Ana", &[phone])])
+                .so_far
+                .import
+                .unwrap(),
+        );
         ours.late += std::time::Duration::from_secs(60);
     }
     let mut listed = Vec::new();
     let mut after = None;
     loop {
         let page = Page { limit: 2, after };
-        let Some(page) = ours.does(Imports { page }).unwrap() else { panic!("a listing") };
+        let Some(page) = ours.does(Imports { page }).unwrap() else {
+            panic!("a listing")
+        };
         listed.extend(page.items);
         after = page.next;
         if after.is_none() {
             break;
         }
     }
-    assert_eq!(listed.iter().rev().map(|one| one.import).collect::<Vec<_>>(), ids);
-    assert_eq!((listed[2].new, listed[0].changed, &listed[0].sources[0][..]), (1, 1, "import:contacts.vcf"));
+    assert_eq!(
+        listed
+            .iter()
+            .rev()
+            .map(|one| one.import)
+            .collect::<Vec<_>>(),
+        ids
+    );
+    assert_eq!(
+        (listed[2].new, listed[0].changed, &listed[0].sources[0][..]),
+        (1, 1, "import:contacts.vcf")
+    );
     for (id, left) in ids.iter().rev().zip(["112", "111", ""]) {
         undoes(&mut ours, &id.long(), Consent::Missing).unwrap();
         assert_eq!(value(&mut ours, "contact/ana/phone"), left);
@@ -402,19 +710,50 @@ fn imports_are_undone_in_turn_and_listed_newest_first() {
 fn rows_about_two_customers_are_never_exchanged() {
     let (mut ours, _) = Ours::with(Side::Inviter, &["ana", "bo"], PeerState::Paired);
     for name in ["ana", "bo"] {
-        ours.does(command::Rename { old: name.to_owned(), new: name.to_owned() }).unwrap();
+        ours.does(command::Rename {
+            old: name.to_owned(),
+            new: name.to_owned(),
+        })
+        .unwrap();
     }
     let row = |id: &str, about: &str| {
-        let mut item = ImportItem::new(format!("transaction/{id}").parse().unwrap(), vec![field("amount", "9.99")]);
+        let mut item = ImportItem::new(
+            format!("transaction/{id}").parse().unwrap(),
+            vec![field("amount", "9.99")],
+        );
         item.identity.likely = vec!["2026-01-01 9.99 1".to_owned()];
         item.about = Some(about.to_owned());
         item
     };
-    let take = |ours: &mut Ours, items| takes(ours, ImportPage { items, ..ImportPage::default() });
-    let named = |view: ImportedView| view.brought.into_iter().map(|one| one.record.to_string()).collect::<Vec<_>>();
-    assert_eq!(named(take(&mut ours, vec![row("x", "ana")])), ["transaction/x"]);
-    assert_eq!(named(take(&mut ours, vec![row("x", "bo")])), ["transaction/x-2"]);
-    did(&take(&mut ours, vec![row("x", "bo"), row("x-2", "ana")]), 0, 0, 2);
+    let take = |ours: &mut Ours, items| {
+        takes(
+            ours,
+            ImportPage {
+                items,
+                ..ImportPage::default()
+            },
+        )
+    };
+    let named = |view: ImportedView| {
+        view.brought
+            .into_iter()
+            .map(|one| one.record.to_string())
+            .collect::<Vec<_>>()
+    };
+    assert_eq!(
+        named(take(&mut ours, vec![row("x", "ana")])),
+        ["transaction/x"]
+    );
+    assert_eq!(
+        named(take(&mut ours, vec![row("x", "bo")])),
+        ["transaction/x-2"]
+    );
+    did(
+        &take(&mut ours, vec![row("x", "bo"), row("x-2", "ana")]),
+        0,
+        0,
+        2,
+    );
 }
 
 fn shuffled<T: Clone + std::fmt::Debug + 'static>(items: Vec<T>) -> impl Strategy<Value = Vec<T>> {
@@ -461,30 +800,65 @@ proptest! {
 #[test]
 fn a_path_is_who_a_record_is_where_nothing_else_says_so() {
     let (mut ours, _) = ours();
-    let item = |amount: &str| vec![ImportItem::new("transaction/1".parse().unwrap(), vec![field("amount", amount)])];
-    ours.does(command::Import::new(item("1"), "bank.csv")).unwrap();
-    ours.does(command::Import::new(item("2"), "bank.csv")).unwrap();
+    let item = |amount: &str| {
+        vec![ImportItem::new(
+            "transaction/1".parse().unwrap(),
+            vec![field("amount", amount)],
+        )]
+    };
+    ours.does(command::Import::new(item("1"), "bank.csv"))
+        .unwrap();
+    ours.does(command::Import::new(item("2"), "bank.csv"))
+        .unwrap();
     assert_eq!(value(&mut ours, "transaction/1/amount"), "2");
 }
 
 fn changed(ours: &mut Ours, command: impl Command) -> Vec<RecordChange> {
-    ours.takes(Event::Command { ticket: Ticket(0), command: command.erase() }).changed
+    ours.takes(Event::Command {
+        ticket: Ticket(0),
+        command: command.erase(),
+    })
+    .changed
 }
 
 #[test]
 fn a_step_names_the_records_that_it_changes_whoever_writes_them() {
     let (mut ours, _) = ours();
-    let [ann, bob] = ["contact/ann", "contact/bob"].map(|path| [RecordChange::Record(path.parse().unwrap())]);
+    let [ann, bob] =
+        ["contact/ann", "contact/bob"].map(|path| [RecordChange::Record(path.parse().unwrap())]);
     let import = |name| command::Import::new(vec![card(name, name, &[])], "import:contacts.vcf");
     assert_eq!(changed(&mut ours, import("Ann")), ann);
     assert_eq!(changed(&mut ours, import("Ann")), []);
-    assert_eq!(changed(&mut ours, command::Remove { path: "contact/ann".parse().unwrap() }), ann);
-    let import = imports(&mut ours, vec![card("Bob", "Bob", &[])]).so_far.import.unwrap().long();
-    let mut undone = changed(&mut ours, command::UndoImport { import, consent: Consent::Given, after: None });
+    assert_eq!(
+        changed(
+            &mut ours,
+            command::Remove {
+                path: "contact/ann".parse().unwrap()
+            }
+        ),
+        ann
+    );
+    let import = imports(&mut ours, vec![card("Bob", "Bob", &[])])
+        .so_far
+        .import
+        .unwrap()
+        .long();
+    let mut undone = changed(
+        &mut ours,
+        command::UndoImport {
+            import,
+            consent: Consent::Given,
+            after: None,
+        },
+    );
     undone.dedup();
     assert_eq!(undone, bob);
     let kind = Kind::parse("invoice").unwrap();
-    let decide = Decide { peer: "shop".to_owned(), kind: kind.clone(), accepts: true };
+    let decide = Decide {
+        peer: "shop".to_owned(),
+        kind: kind.clone(),
+        accepts: true,
+    };
     let decided = changed(&mut ours, decide);
     assert!(matches!(&decided[..], [RecordChange::Gift(_, of)] if *of == kind));
 }

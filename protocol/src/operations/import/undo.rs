@@ -1,8 +1,8 @@
 //! Records what each import wrote, and undoes it on request.
 //!
-//! Each page of an import leaves a row without names or values. It lists the records that the page created and the
-//! versions that it superseded. Undoing goes through these rows, newest first, and keeps anything that the person or a
-//! later import has changed since.
+//! Each page of an import leaves a row without names or values. It lists the records that the page
+//! created and the versions that it superseded. Undoing goes through these rows, newest first, and
+//! keeps anything that the person or a later import has changed since.
 
 use serde::{Deserialize, Serialize};
 
@@ -25,7 +25,8 @@ use crate::{
     },
     step::{
         command::{
-            Consent, Gone, HeldBackView, ImportCounts, ImportView, ImportedView, Listing, Page, UndoneView, Written,
+            Consent, Gone, HeldBackView, ImportCounts, ImportView, ImportedView, Listing, Page,
+            UndoneView, Written,
         },
         store::StoreResult,
         table::{Key, Table},
@@ -79,7 +80,12 @@ pub(super) struct FieldChange {
 
 impl FieldChange {
     pub(super) fn gone(tx: &Tx<'_>, name: &FieldName, version: u64) -> Self {
-        Self { field: tx.field_tag(name), before: Some(version), brought: None, gone: true }
+        Self {
+            field: tx.field_tag(name),
+            before: Some(version),
+            brought: None,
+            gone: true,
+        }
     }
 }
 
@@ -93,7 +99,14 @@ impl ImportRow {
     ) -> StoreResult<()> {
         let at = tx.wall();
         let known: Option<Self> = tx.get(&Key::import(id))?;
-        let mut row = known.unwrap_or(Self { at, sources: Vec::new(), new: 0, changed: 0, pages: 0, undone: None });
+        let mut row = known.unwrap_or(Self {
+            at,
+            sources: Vec::new(),
+            new: 0,
+            changed: 0,
+            pages: 0,
+            undone: None,
+        });
         row.undone = None;
         row.new += counts.new;
         row.changed += counts.changed;
@@ -101,7 +114,14 @@ impl ImportRow {
             row.sources.push(source.clone());
         }
         for some in wrote.chunks(UNDONE_PER_STEP_MAX) {
-            tx.put(&Key::import_page(id, row.pages), &PageRow { at, source: source.clone(), wrote: some.to_vec() });
+            tx.put(
+                &Key::import_page(id, row.pages),
+                &PageRow {
+                    at,
+                    source: source.clone(),
+                    wrote: some.to_vec(),
+                },
+            );
             row.pages += 1;
         }
         tx.put(&Key::import(id), &row);
@@ -109,8 +129,22 @@ impl ImportRow {
     }
 
     fn view(self, import: ImportId) -> ImportView {
-        let Self { at, sources, new, changed, undone, .. } = self;
-        ImportView { import, at, sources, new, changed, undone }
+        let Self {
+            at,
+            sources,
+            new,
+            changed,
+            undone,
+            ..
+        } = self;
+        ImportView {
+            import,
+            at,
+            sources,
+            new,
+            changed,
+            undone,
+        }
     }
 }
 
@@ -125,26 +159,40 @@ impl Task for Imports {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let rows = tx.scan_all::<ImportRow>(&Key::table(Table::Imports))?;
-        let mut items: Vec<ImportView> =
-            rows.into_iter().map(|(key, row)| row.view(ImportId::from_bytes(key.sixteen(0)))).collect();
+        let mut items: Vec<ImportView> = rows
+            .into_iter()
+            .map(|(key, row)| row.view(ImportId::from_bytes(key.sixteen(0))))
+            .collect();
         items.sort_by_key(|import| std::cmp::Reverse((import.at, import.import)));
         if let Some(after) = &self.page.after {
-            let place = items.iter().position(|import| import.import.long() == *after);
+            let place = items
+                .iter()
+                .position(|import| import.import.long() == *after);
             items.drain(..=place.ok_or_else(|| Refusal::NoSuchImport { id: after.clone() })?);
         }
-        Ok(self.page.cut(items.into_iter(), |import| import.import.long()))
+        Ok(self
+            .page
+            .cut(items.into_iter(), |import| import.import.long()))
     }
 }
 
 fn named(tx: &Tx<'_>, beginning: &str) -> StepResult<(ImportId, ImportRow)> {
-    let unknown = || Refusal::NoSuchImport { id: beginning.to_owned() };
+    let unknown = || Refusal::NoSuchImport {
+        id: beginning.to_owned(),
+    };
     let bytes = ImportId::beginning(beginning).ok_or_else(unknown)?;
     let mut fitting = tx.scan_all::<ImportRow>(&Key::imports(&bytes))?;
-    fitting.retain(|(key, _)| ImportId::from_bytes(key.sixteen(0)).long().starts_with(beginning));
+    fitting.retain(|(key, _)| {
+        ImportId::from_bytes(key.sixteen(0))
+            .long()
+            .starts_with(beginning)
+    });
     if fitting.len() > 1 {
         return Err(Refusal::ambiguous(
             beginning,
-            fitting.iter().map(|(key, _)| ImportId::from_bytes(key.sixteen(0)).long()),
+            fitting
+                .iter()
+                .map(|(key, _)| ImportId::from_bytes(key.sixteen(0)).long()),
         )
         .into());
     }
@@ -160,8 +208,14 @@ pub struct Undone {
     pub gone: Vec<Gone>,
 }
 
-/// Undoes the newest page of an import after `after`. Changes to lent fields wait for the person's consent.
-pub fn undo(tx: &mut Tx<'_>, beginning: &str, consent: Consent, after: Option<u32>) -> StepResult<Undone> {
+/// Undoes the newest page of an import after `after`. Changes to lent fields wait for the person's
+/// consent.
+pub fn undo(
+    tx: &mut Tx<'_>,
+    beginning: &str,
+    consent: Consent,
+    after: Option<u32>,
+) -> StepResult<Undone> {
     let (id, mut import) = named(tx, beginning)?;
     if let Some(at) = import.undone {
         return Err(Refusal::ImportIsUndone { id: id.long(), at }.into());
@@ -190,7 +244,13 @@ pub fn undo(tx: &mut Tx<'_>, beginning: &str, consent: Consent, after: Option<u3
         if waiting.is_empty() {
             tx.delete(&key);
         } else {
-            tx.put(&key, &PageRow { wrote: waiting, ..page });
+            tx.put(
+                &key,
+                &PageRow {
+                    wrote: waiting,
+                    ..page
+                },
+            );
         }
         next = pages.next().map(|_| page_of(&key));
     }
@@ -198,14 +258,37 @@ pub fn undo(tx: &mut Tx<'_>, beginning: &str, consent: Consent, after: Option<u3
         import.undone = Some(tx.wall());
         tx.put(&Key::import(id), &import);
     }
-    let Undoing { held, written, gone, removed, restored, kept, .. } = undoing;
+    let Undoing {
+        held,
+        written,
+        gone,
+        removed,
+        restored,
+        kept,
+        ..
+    } = undoing;
     let (held_back, held_back_more) = (held.held_back, held.held_back_more);
-    let view = UndoneView { import: import.view(id), removed, restored, kept, held_back, held_back_more, next };
-    Ok(Undone { view, written, gone })
+    let view = UndoneView {
+        import: import.view(id),
+        removed,
+        restored,
+        kept,
+        held_back,
+        held_back_more,
+        next,
+    };
+    Ok(Undone {
+        view,
+        written,
+        gone,
+    })
 }
 
 fn page_of(key: &Key) -> u32 {
-    let bytes = key.as_bytes().last_chunk::<4>().expect("a page's key ends in its number");
+    let bytes = key
+        .as_bytes()
+        .last_chunk::<4>()
+        .expect("a page's key ends in its number");
     u32::MAX - u32::from_be_bytes(*bytes)
 }
 
@@ -224,7 +307,9 @@ impl Undoing {
     /// Undoes the changes to one record. Returns `false` if that has to wait for consent.
     fn take_back(&mut self, tx: &mut Tx<'_>, page: &PageRow, wrote: &Wrote) -> StepResult<bool> {
         let is_as_left = |field: &FieldRow| field.at == page.at && field.source == page.source;
-        let Some(row) = tx.packed::<RecordRow>(&Key::record(wrote.kind, wrote.record))? else { return Ok(true) };
+        let Some(row) = tx.packed::<RecordRow>(&Key::record(wrote.kind, wrote.record))? else {
+            return Ok(true);
+        };
         let record = row.path();
         if wrote.made {
             if !row.fields.iter().all(is_as_left) {
@@ -240,17 +325,30 @@ impl Undoing {
             let mut brought = ImportDigests::load(tx, wrote.record)?;
             brought.forget();
             brought.save(tx);
-            self.gone.push(Gone { record, whose, fields });
+            self.gone.push(Gone {
+                record,
+                whose,
+                fields,
+            });
             self.removed += 1;
             return Ok(true);
         }
 
         let mut changes = Vec::new();
         for change in &wrote.fields {
-            let present = row.fields.iter().find(|field| tx.field_tag(&field.name) == change.field);
-            let is_as_left = if change.gone { present.is_none() } else { present.is_some_and(is_as_left) };
+            let present = row
+                .fields
+                .iter()
+                .find(|field| tx.field_tag(&field.name) == change.field);
+            let is_as_left = if change.gone {
+                present.is_none()
+            } else {
+                present.is_some_and(is_as_left)
+            };
             let former = match change.before {
-                Some(version) => tx.get::<VersionRow>(&Key::version(wrote.record, change.field, version))?,
+                Some(version) => {
+                    tx.get::<VersionRow>(&Key::version(wrote.record, change.field, version))?
+                }
                 None => None,
             };
             // If the person removed the field, its history is gone too.
@@ -262,8 +360,9 @@ impl Undoing {
             self.kept += 1;
             return Ok(true);
         }
-        let touched =
-            changes.iter().filter_map(|(_, present, former)| Some((present.or(former.as_ref())?, former.as_ref())));
+        let touched = changes.iter().filter_map(|(_, present, former)| {
+            Some((present.or(former.as_ref())?, former.as_ref()))
+        });
         if self.has_to_wait(tx, &record, touched.collect())? {
             return Ok(false);
         }
@@ -274,7 +373,13 @@ impl Undoing {
             match former {
                 Some(former) => {
                     let value = load(tx, &record.field(former.name.clone()), &former)?;
-                    self.written.push(writing.put(tx, &former.name, value, &former.source, former.at)?);
+                    self.written.push(writing.put(
+                        tx,
+                        &former.name,
+                        value,
+                        &former.source,
+                        former.at,
+                    )?);
                 }
                 None => added.extend(present.map(|field| field.name.clone())),
             }
@@ -286,13 +391,18 @@ impl Undoing {
         for name in added {
             let whose = about::audience(tx, &record)?;
             let fields = take_out(tx, &record, Some(&name))?;
-            self.gone.push(Gone { record: record.clone(), whose, fields });
+            self.gone.push(Gone {
+                record: record.clone(),
+                whose,
+                fields,
+            });
         }
         self.restored += 1;
         Ok(true)
     }
 
-    /// Whether any of these fields is lent while consent is missing. Each comes with the version that would replace it.
+    /// Whether any of these fields is lent while consent is missing. Each comes with the version
+    /// that would replace it.
     fn has_to_wait(
         &mut self,
         tx: &Tx<'_>,
@@ -308,7 +418,12 @@ impl Undoing {
             for peer in self.holders.named(tx, &path, true, HELD_BACK_MAX)? {
                 let now = crate::record::present(tx, &path)?.map(|present| present.value);
                 let then = then.map(|then| load(tx, &path, then)).transpose()?;
-                held.push(HeldBackView { path: path.clone(), peer, now, then });
+                held.push(HeldBackView {
+                    path: path.clone(),
+                    peer,
+                    now,
+                    then,
+                });
             }
         }
         let has_to_wait = !held.is_empty();

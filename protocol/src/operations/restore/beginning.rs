@@ -1,7 +1,8 @@
-//! Writes and reads the extras of `Resumed`, the first entry of a log after a restore (`docs/PROTOCOL.md` §7.2).
+//! Writes and reads the extras of `Resumed`, the first entry of a log after a restore
+//! (`docs/PROTOCOL.md` §7.2).
 //!
-//! It is the only entry that is taken from a paused peer. So it carries all that may end the pause, and the boxes at
-//! which the peer is reached meanwhile.
+//! It is the only entry that is taken from a paused peer. So it carries all that may end the pause,
+//! and the boxes at which the peer is reached meanwhile.
 
 use allod_crypto::SigningIdentity;
 
@@ -31,18 +32,32 @@ pub(super) fn write_restored(
 ) -> StepResult<()> {
     let own = log::own(tx, peer)?.log;
     let offer = Incarnation::of(tx, peer)?.and_then(|row| row.offer(own));
-    let proof = signer.zip(offer).map(|(signer, offer)| RestoreProof::new(signer, &peer.tag, peer.side.role(), &offer));
+    let proof = signer
+        .zip(offer)
+        .map(|(signer, offer)| RestoreProof::new(signer, &peer.tag, peer.side.role(), &offer));
     write(tx, peer, statement, Extras::of(proof.as_ref()))
 }
 
-/// Begins the log that answers a peer's restore. Its signature shows that we are not restored ourselves.
-pub(super) fn write_answer(tx: &mut Tx<'_>, peer: &Relationship, statement: &Resumed) -> StepResult<()> {
+/// Begins the log that answers a peer's restore. Its signature shows that we are not restored
+/// ourselves.
+pub(super) fn write_answer(
+    tx: &mut Tx<'_>,
+    peer: &Relationship,
+    statement: &Resumed,
+) -> StepResult<()> {
     let logs = [log::own(tx, peer)?.log, log::theirs(tx, peer)?.log];
-    let proof = peer.live_signing().map(|live| LiveProof::new(&live, &peer.tag, peer.side.role(), logs));
+    let proof = peer
+        .live_signing()
+        .map(|live| LiveProof::new(&live, &peer.tag, peer.side.role(), logs));
     write(tx, peer, statement, Extras::of(proof.as_ref()))
 }
 
-fn write(tx: &mut Tx<'_>, peer: &Relationship, statement: &Resumed, extras: Extras) -> StepResult<()> {
+fn write(
+    tx: &mut Tx<'_>,
+    peer: &Relationship,
+    statement: &Resumed,
+    extras: Extras,
+) -> StepResult<()> {
     let extras = extras.with_some(sweeps::spent(tx, peer.id)?);
     capability_entries::begin_log_with(tx, peer, statement, extras)
 }
@@ -58,18 +73,26 @@ pub(crate) struct Beginning {
 }
 
 impl Beginning {
-    pub(crate) fn open(tx: &Tx<'_>, peer: &Relationship, offer: &Offer, first: &WireEntry) -> StepResult<Self> {
+    pub(crate) fn open(
+        tx: &Tx<'_>,
+        peer: &Relationship,
+        offer: &Offer,
+        first: &WireEntry,
+    ) -> StepResult<Self> {
         let body = log::open_first(peer, offer, first)?;
         let extras = extras_of(&body).ok_or(Misbehaviour::Malformed)?;
         let role = peer.side.role().other();
         let logs = [offer.log, log::own(tx, peer)?.log];
 
-        let restore_proof = extras.get::<RestoreProof>().filter(|proof| proof.is_for(&peer.tag, role, offer));
+        let restore_proof = extras
+            .get::<RestoreProof>()
+            .filter(|proof| proof.is_for(&peer.tag, role, offer));
         let live_proof = extras.get::<LiveProof>().zip(peer.their_live_key());
         Ok(Self {
             acknowledged: body.acknowledged,
             restore_key: restore_proof.map(|proof| proof.key),
-            is_from_live_home: live_proof.is_some_and(|(proof, key)| proof.is_for(&key, &peer.tag, role, logs)),
+            is_from_live_home: live_proof
+                .is_some_and(|(proof, key)| proof.is_for(&key, &peer.tag, role, logs)),
         })
     }
 }
@@ -83,10 +106,14 @@ pub(super) fn believe(tx: &Tx<'_>, peer: &mut Relationship) -> StoreResult<()> {
     Ok(())
 }
 
-/// Whether the peer's present log begins with another live key than that of the last home that we believed.
+/// Whether the peer's present log begins with another live key than that of the last home that we
+/// believed.
 pub(crate) fn names_another_live_key(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
     let first = log::kept(tx, peer, log::theirs(tx, peer)?.log, 1)?;
-    Ok(first.as_ref().and_then(extras_of).is_some_and(|extras| extras.get() != peer.their_live))
+    Ok(first
+        .as_ref()
+        .and_then(extras_of)
+        .is_some_and(|extras| extras.get() != peer.their_live))
 }
 
 fn extras_of(body: &WireBody) -> Option<Extras> {

@@ -1,14 +1,19 @@
-//! Decides whether to believe a node that claims to be our peer, restored from a backup (docs/PROTOCOL.md §7.3).
+//! Decides whether to believe a node that claims to be our peer, restored from a backup
+//! (docs/PROTOCOL.md §7.3).
 //!
 //! A thief of the backup can make the same claim, so these rules apply:
 //!
 //! - While the peer is connected under the current keys, an offer is ignored.
-//! - A very old backup, or one restore too many, waits for our user's approval. So does any restore that the peer's
-//!   domain does not confirm, once it has confirmed one or replaced its key ([`restore_key`]).
-//! - After an offer is accepted, the peer is paused for 72 hours, unless our user approves or its domain confirms the
-//!   restore. It gets no values, its entries wait, and its word confirms nothing. Only its recalls act.
-//! - If we are restored ourselves, the same pause holds for whoever does not show the peer's live key.
-//! - If the old home shows up within 30 days, the relationship is frozen and both claimants are told.
+//! - A very old backup, or one restore too many, waits for our user's approval. So does any restore
+//!   that the peer's domain does not confirm, once it has confirmed one or replaced its key
+//!   ([`restore_key`]).
+//! - After an offer is accepted, the peer is paused for 72 hours, unless our user approves or its
+//!   domain confirms the restore. It gets no values, its entries wait, and its word confirms
+//!   nothing. Only its recalls act.
+//! - If we are restored ourselves, the same pause holds for whoever does not show the peer's live
+//!   key.
+//! - If the old home shows up within 30 days, the relationship is frozen and both claimants are
+//!   told.
 
 use super::{
     beginning::{self, Beginning},
@@ -17,7 +22,10 @@ use super::{
 use crate::{
     exchanges::{rights, threads},
     model::{
-        limits::{BACKUP_AGE_MAX, OFFER_KEEPS_ITS_PLACE, RESTORE_PAUSE, RESTORES_AHEAD_MAX, RIVAL_TOLD_EVERY},
+        limits::{
+            BACKUP_AGE_MAX, OFFER_KEEPS_ITS_PLACE, RESTORE_PAUSE, RESTORES_AHEAD_MAX,
+            RIVAL_TOLD_EVERY,
+        },
         refusal::Refusal,
         time::Timestamp,
     },
@@ -49,7 +57,8 @@ pub(crate) struct Admitted {
     restore_key: Option<[u8; 32]>,
 }
 
-/// Decides on the offer of a new log, given its first entry. An offer that needs approval is recorded for our user.
+/// Decides on the offer of a new log, given its first entry. An offer that needs approval is
+/// recorded for our user.
 pub(crate) fn judge(
     tx: &mut Tx<'_>,
     relationship: &mut Relationship,
@@ -65,31 +74,59 @@ pub(crate) fn judge(
     let written_at = written_at(tx, relationship, &named)?;
     let backup_at = written_at.unwrap_or(relationship.since);
     let mut former = FormerKeys::of(tx, relationship.id)?;
-    let start = Acknowledged { log: log::own(tx, relationship)?.log, sequence: 0, hash: [0; 32] };
+    let start = Acknowledged {
+        log: log::own(tx, relationship)?.log,
+        sequence: 0,
+        hash: [0; 32],
+    };
     let is_first = former.newest_backup.is_none();
     let newest = former.newest_backup.get_or_insert(start);
-    let is_newer = written_at.is_some() && named.log == newest.log && named.sequence > newest.sequence;
+    let is_newer =
+        written_at.is_some() && named.log == newest.log && named.sequence > newest.sequence;
     if is_newer {
         *newest = named;
     }
     // A thief who restores one backup again and again must not lock out the owner's newer one.
-    let spare = if is_newer && !is_first { RESTORES_AHEAD_MAX } else { 0 };
-    let is_too_often = Incarnation::of(tx, relationship)?.is_some_and(|row| row.is_too_often(tx, relationship, spare));
+    let spare = if is_newer && !is_first {
+        RESTORES_AHEAD_MAX
+    } else {
+        0
+    };
+    let is_too_often = Incarnation::of(tx, relationship)?
+        .is_some_and(|row| row.is_too_often(tx, relationship, spare));
     // A closed relationship lends nothing, and the restored side has to learn that it is closed.
-    let is_too_old = tx.wall().since(backup_at) > BACKUP_AGE_MAX && relationship.state != PeerState::Closed;
-    let by_our_person = relationship.doubts.waiting.is_some_and(|known| known.log == offer.log && known.is_accepted);
+    let is_too_old =
+        tx.wall().since(backup_at) > BACKUP_AGE_MAX && relationship.state != PeerState::Closed;
+    let by_our_person = relationship
+        .doubts
+        .waiting
+        .is_some_and(|known| known.log == offer.log && known.is_accepted);
     let follows_another = !former.homes.is_empty();
     let needs_yes = is_contested || is_too_often || is_too_old;
-    if !by_our_person && (needs_yes || restore_key::holds_back(tx, relationship, follows_another, first.restore_key)?) {
-        let waiting = WaitingOffer { log: offer.log, backup_at, last_offered: tx.wall(), is_accepted: false };
+    if !by_our_person
+        && (needs_yes
+            || restore_key::holds_back(tx, relationship, follows_another, first.restore_key)?)
+    {
+        let waiting = WaitingOffer {
+            log: offer.log,
+            backup_at,
+            last_offered: tx.wall(),
+            is_accepted: false,
+        };
         note_waiting(tx, relationship, waiting);
         return Ok(Err(Objection::NeedsYes));
     }
     let replaces = FormerHome::of(relationship, tx.wall());
-    Ok(Ok(Admitted { former, replaces, by_our_person, restore_key: first.restore_key }))
+    Ok(Ok(Admitted {
+        former,
+        replaces,
+        by_our_person,
+        restore_key: first.restore_key,
+    }))
 }
 
-/// Decides on an offer while we are restored ourselves. It is always taken, and `None` means that no pause follows.
+/// Decides on an offer while we are restored ourselves. It is always taken, and `None` means that
+/// no pause follows.
 ///
 /// `first` is `None` if our backup already had this log.
 pub(crate) fn judge_while_waiting(
@@ -108,15 +145,22 @@ pub(crate) fn judge_while_waiting(
 
     Ok(Some(Admitted {
         former: FormerKeys::default(),
-        replaces: FormerHome { sets: Vec::new(), ..FormerHome::of(relationship, tx.wall()) },
+        replaces: FormerHome {
+            sets: Vec::new(),
+            ..FormerHome::of(relationship, tx.wall())
+        },
         by_our_person: false,
         restore_key: first.and_then(|first| first.restore_key),
     }))
 }
 
-/// When we wrote the last entry that a backup acknowledges. The claimant cannot know the hash of an entry that is newer
-/// than its backup.
-fn written_at(tx: &Tx<'_>, relationship: &Relationship, named: &Acknowledged) -> StoreResult<Option<Timestamp>> {
+/// When we wrote the last entry that a backup acknowledges. The claimant cannot know the hash of an
+/// entry that is newer than its backup.
+fn written_at(
+    tx: &Tx<'_>,
+    relationship: &Relationship,
+    named: &Acknowledged,
+) -> StoreResult<Option<Timestamp>> {
     let is_ours = super::logs(tx, relationship)?.contains(&(named.log, "sent"));
     let header = log::kept_header(tx, relationship.id.scope(named.log), named.sequence)?;
     if !is_ours || header.is_none_or(|header| header.hash() != named.hash) {
@@ -125,8 +169,8 @@ fn written_at(tx: &Tx<'_>, relationship: &Relationship, named: &Acknowledged) ->
     Ok(log::kept(tx, relationship, named.log, named.sequence)?.map(|wire| wire.at))
 }
 
-/// Records an offer for approval. A waiting offer is not replaced while it is being repeated, so that the approval goes
-/// to the backup whose date our user saw.
+/// Records an offer for approval. A waiting offer is not replaced while it is being repeated, so
+/// that the approval goes to the backup whose date our user saw.
 fn note_waiting(tx: &mut Tx<'_>, relationship: &mut Relationship, offer: WaitingOffer) {
     match relationship.doubts.waiting {
         Some(known) if known.log == offer.log => {}
@@ -138,18 +182,23 @@ fn note_waiting(tx: &mut Tx<'_>, relationship: &mut Relationship, offer: Waiting
 }
 
 impl Admitted {
-    /// Updates the doubts about the peer. Call it after the keys are replaced, and before any entry of the new log is
-    /// applied.
+    /// Updates the doubts about the peer. Call it after the keys are replaced, and before any entry
+    /// of the new log is applied.
     pub(crate) fn taken(self, tx: &mut Tx<'_>, relationship: &mut Relationship) -> StoreResult<()> {
         let follows_another = !self.former.homes.is_empty();
         let was_restored = relationship.frozen == Some(Freeze::ContestedWhileRestored);
         let rival_at = relationship.doubts.rival_at;
         relationship.doubts = Doubts::default();
         if relationship.is_contested() {
-            // Our user chose between the claimants, so the others can't freeze the relationship again.
+            // Our user chose between the claimants, so the others can't freeze the relationship
+            // again.
             self.former.expire(tx, relationship.id, Timestamp::NEVER);
             if relationship.state != PeerState::Closed {
-                relationship.state = if was_restored { PeerState::Restored } else { PeerState::Paired };
+                relationship.state = if was_restored {
+                    PeerState::Restored
+                } else {
+                    PeerState::Paired
+                };
             }
             relationship.frozen = None;
         } else {
@@ -167,7 +216,10 @@ impl Admitted {
 /// Approves the waiting offer. It takes effect when the peer next repeats it.
 pub(crate) fn accept(tx: &mut Tx<'_>, relationship: &mut Relationship) -> StepResult<()> {
     let Some(waiting) = &mut relationship.doubts.waiting else {
-        return Err(Refusal::NoBackupWaits { peer: relationship.petname.clone() }.into());
+        return Err(Refusal::NoBackupWaits {
+            peer: relationship.petname.clone(),
+        }
+        .into());
     };
     waiting.is_accepted = true;
     relationship.save(tx);
@@ -191,13 +243,19 @@ pub(crate) fn lift(tx: &mut Tx<'_>, relationship: &mut Relationship) -> StepResu
     Ok(true)
 }
 
-/// Records that two nodes claim to be the peer: the connected one answered after another offered to replace it.
+/// Records that two nodes claim to be the peer: the connected one answered after another offered to
+/// replace it.
 pub(crate) fn rival_seen(tx: &mut Tx<'_>, relationship: &mut Relationship) -> StepResult<()> {
-    if relationship.doubts.paused_until.is_some() && !restore_key::was_named_ahead(tx, relationship.id)? {
+    if relationship.doubts.paused_until.is_some()
+        && !restore_key::was_named_ahead(tx, relationship.id)?
+    {
         // The connected node was itself just restored from a backup, so its claim is no better.
         return contest(tx, relationship);
     }
-    let is_news = relationship.doubts.rival_at.is_none_or(|at| tx.wall().since(at) >= RIVAL_TOLD_EVERY);
+    let is_news = relationship
+        .doubts
+        .rival_at
+        .is_none_or(|at| tx.wall().since(at) >= RIVAL_TOLD_EVERY);
     if is_news && is_open(relationship) {
         relationship.doubts.rival_at = Some(tx.wall());
         relationship.save(tx);
@@ -207,13 +265,24 @@ pub(crate) fn rival_seen(tx: &mut Tx<'_>, relationship: &mut Relationship) -> St
     Ok(())
 }
 
-/// Freezes the relationship, because two nodes have proved to be the peer and we cannot tell which is genuine.
+/// Freezes the relationship, because two nodes have proved to be the peer and we cannot tell which
+/// is genuine.
 pub(crate) fn contest(tx: &mut Tx<'_>, relationship: &mut Relationship) -> StepResult<()> {
     if relationship.may_be_told() {
         say(tx, relationship, Doubt::Contested)?;
-        (relationship.doubts.paused_until, relationship.doubts.rival_at) = (None, None);
+        (
+            relationship.doubts.paused_until,
+            relationship.doubts.rival_at,
+        ) = (None, None);
         let is_restored = relationship.state == PeerState::Restored;
-        relationship.freeze(tx, if is_restored { Freeze::ContestedWhileRestored } else { Freeze::Contested });
+        relationship.freeze(
+            tx,
+            if is_restored {
+                Freeze::ContestedWhileRestored
+            } else {
+                Freeze::Contested
+            },
+        );
         tx.note(Note::Recall(relationship.id));
         announce(tx, relationship);
     }
@@ -221,14 +290,20 @@ pub(crate) fn contest(tx: &mut Tx<'_>, relationship: &mut Relationship) -> StepR
 }
 
 /// Handles the peer's reason for not serving our session.
-pub(crate) fn objected(tx: &mut Tx<'_>, relationship: &mut Relationship, why: Objection) -> StoreResult<()> {
+pub(crate) fn objected(
+    tx: &mut Tx<'_>,
+    relationship: &mut Relationship,
+    why: Objection,
+) -> StoreResult<()> {
     match (why, super::waits(tx, relationship)?) {
         (Objection::Replaced, false) if relationship.may_be_told() => {
             relationship.doubts = Doubts::default();
             relationship.freeze(tx, Freeze::Replaced);
             announce(tx, relationship);
         }
-        (Objection::InUse | Objection::NeedsYes, true) if relationship.doubts.objection != Some(why) => {
+        (Objection::InUse | Objection::NeedsYes, true)
+            if relationship.doubts.objection != Some(why) =>
+        {
             relationship.doubts.objection = Some(why);
             relationship.save(tx);
         }
@@ -253,15 +328,24 @@ fn announce(tx: &mut Tx<'_>, relationship: &Relationship) {
 
 impl EntryHandler for Doubt {
     type Row = ();
-    const LINES: Lines =
-        &[("log-doubt-lifted", &[]), ("log-doubt-rival", &[]), ("log-doubt-paused", &[]), ("log-doubt-contested", &[])];
+    const LINES: Lines = &[
+        ("log-doubt-lifted", &[]),
+        ("log-doubt-rival", &[]),
+        ("log-doubt-paused", &[]),
+        ("log-doubt-contested", &[]),
+    ];
     const AFTER_END: AfterEnd = AfterEnd::UnlessFrozen;
 
     fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> StoreResult<Option<()>> {
         Ok(Some(()))
     }
 
-    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
+    fn apply(
+        said: &Authorized<Self>,
+        (): (),
+        peer: &mut Relationship,
+        tx: &mut Tx<'_>,
+    ) -> StepResult<()> {
         let doubt = *said.body();
         peer.doubts.theirs = Some((doubt, tx.wall()));
         peer.save(tx);

@@ -20,8 +20,8 @@ use crate::{
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub(crate) struct FormerKeys {
     pub(crate) homes: Vec<FormerHome>,
-    /// The furthest position that any restored backup acknowledged, in the log of ours that the first of these restores
-    /// ended.
+    /// The furthest position that any restored backup acknowledged, in the log of ours that the
+    /// first of these restores ended.
     pub(super) newest_backup: Option<Acknowledged>,
 }
 
@@ -29,7 +29,8 @@ impl Coded for FormerKeys {}
 
 #[derive(Debug, Serialize, Deserialize)]
 pub(crate) struct FormerHome {
-    /// One set, or two during a key rotation. The first is the one that our hellos used. A restored home has none.
+    /// One set, or two during a key rotation. The first is the one that our hellos used. A restored
+    /// home has none.
     pub(crate) sets: Vec<KeySet>,
     pub(crate) addresses: Vec<String>,
     pub(crate) until: Timestamp,
@@ -38,9 +39,17 @@ pub(crate) struct FormerHome {
 impl FormerHome {
     /// Captures the peer's keys and addresses before its offer is accepted.
     pub(super) fn of(relationship: &Relationship, now: Timestamp) -> Self {
-        let mut sets: Vec<KeySet> = relationship.key_sets.iter().map(KeySet::duplicate).collect();
+        let mut sets: Vec<KeySet> = relationship
+            .key_sets
+            .iter()
+            .map(KeySet::duplicate)
+            .collect();
         sets.sort_by_key(|set| set.generation != relationship.speaks);
-        Self { sets, addresses: relationship.addresses(), until: now.after(FORMER_KEYS_KEPT) }
+        Self {
+            sets,
+            addresses: relationship.addresses(),
+            until: now.after(FORMER_KEYS_KEPT),
+        }
     }
 }
 
@@ -57,13 +66,22 @@ impl FormerKeys {
     }
 
     /// The keys that a hello with this route and generation may be made with.
-    pub(crate) fn named(&self, route: RouteId, generation: u32, now: Timestamp) -> impl Iterator<Item = &KeySet> {
-        let sets = self.homes.iter().filter(move |home| now < home.until).flat_map(|home| &home.sets);
+    pub(crate) fn named(
+        &self,
+        route: RouteId,
+        generation: u32,
+        now: Timestamp,
+    ) -> impl Iterator<Item = &KeySet> {
+        let sets = self
+            .homes
+            .iter()
+            .filter(move |home| now < home.until)
+            .flat_map(|home| &home.sets);
         sets.filter(move |set| set.my_route == route && set.generation == generation)
     }
 
-    /// Adds a home and writes the row. When the row is full the oldest homes stay, so that a thief can't push out the
-    /// owner's.
+    /// Adds a home and writes the row. When the row is full the oldest homes stay, so that a thief
+    /// can't push out the owner's.
     pub(super) fn keep(mut self, tx: &mut Tx<'_>, id: RelationshipId, home: FormerHome) {
         if self.homes.len() < FORMER_HOMES_MAX {
             for set in &home.sets {
@@ -78,7 +96,11 @@ impl FormerKeys {
     pub(crate) fn expire(mut self, tx: &mut Tx<'_>, id: RelationshipId, by: Timestamp) {
         let expired: Vec<FormerHome> = self.homes.extract_if(.., |home| home.until <= by).collect();
         // The route of generation 0 is that of the pairing, which stays for restores.
-        for set in expired.iter().flat_map(|home| &home.sets).filter(|set| set.generation > 0) {
+        for set in expired
+            .iter()
+            .flat_map(|home| &home.sets)
+            .filter(|set| set.generation > 0)
+        {
             tx.delete(&Key::route(set.my_route));
         }
         match (expired.is_empty(), self.homes.is_empty()) {

@@ -1,7 +1,9 @@
-//! Decides whether a restored company's gifts and loans to a customer go on without a command for that customer.
+//! Decides whether a restored company's gifts and loans to a customer go on without a command for
+//! that customer.
 //!
-//! They do once the company has approved that in its review, and the customer has answered the restore. A restored side
-//! can't judge another's restore (`claim.rs`), so a customer who may be a thief with her backup is left to the owner.
+//! They do once the company has approved that in its review, and the customer has answered the
+//! restore. A restored side can't judge another's restore (`claim.rs`), so a customer who may be a
+//! thief with her backup is left to the owner.
 
 use crate::{
     peer::{
@@ -28,26 +30,39 @@ impl Turn {
         if peer.state != PeerState::Restored {
             return Ok(Self::ByHand);
         }
-        Ok(match (Unreviewed::of(tx)?.giving, Incarnation::of(tx, peer)?.filter(|row| !row.was_doubted)) {
-            (Giving::Unreviewed, _) => Self::Unreviewed,
-            (Giving::Approved, Some(row)) if row.waits => Self::Unheard,
-            (Giving::Approved, Some(_)) if answers_our_restore(tx, peer)? => Self::GoesOn,
-            _ => Self::ByHand,
-        })
+        Ok(
+            match (
+                Unreviewed::of(tx)?.giving,
+                Incarnation::of(tx, peer)?.filter(|row| !row.was_doubted),
+            ) {
+                (Giving::Unreviewed, _) => Self::Unreviewed,
+                (Giving::Approved, Some(row)) if row.waits => Self::Unheard,
+                (Giving::Approved, Some(_)) if answers_our_restore(tx, peer)? => Self::GoesOn,
+                _ => Self::ByHand,
+            },
+        )
     }
 }
 
-/// Whether a restored company leaves this customer to its owner, even if it gives her nothing yet. A thief's statement
-/// ends the gifts that his backup does not know, and the next invoice would make them again.
+/// Whether a restored company leaves this customer to its owner, even if it gives her nothing yet.
+/// A thief's statement ends the gifts that his backup does not know, and the next invoice would
+/// make them again.
 pub(super) fn is_left_to_the_owner(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
     if Unreviewed::of(tx)?.giving == Giving::ByHand {
         return Ok(false);
     }
-    Ok(Incarnation::of(tx, peer)?.is_some_and(|row| row.was_doubted) || !answers_our_restore(tx, peer)?)
+    Ok(
+        Incarnation::of(tx, peer)?.is_some_and(|row| row.was_doubted)
+            || !answers_our_restore(tx, peer)?,
+    )
 }
 
-/// Whether the peer began its log because of ours. One that comes from a backup itself began it without knowing ours.
+/// Whether the peer began its log because of ours. One that comes from a backup itself began it
+/// without knowing ours.
 fn answers_our_restore(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
-    let (ours, first) = (log::own(tx, peer)?.log, log::kept(tx, peer, log::theirs(tx, peer)?.log, 1)?);
+    let (ours, first) = (
+        log::own(tx, peer)?.log,
+        log::kept(tx, peer, log::theirs(tx, peer)?.log, 1)?,
+    );
     Ok(first.is_some_and(|first| first.acknowledged.log == ours))
 }

@@ -1,7 +1,7 @@
 //! Applies the statement of open cases that each side sends after a restore.
 //!
-//! A case that only one side knows either ends or is resent in ordinary entries. A statement can only end things or ask
-//! for what is lent anyway, so it does not have to be trusted.
+//! A case that only one side knows either ends or is resent in ordinary entries. A statement can
+//! only end things or ask for what is lent anyway, so it does not have to be trusted.
 
 use super::{
     beginning,
@@ -43,13 +43,18 @@ pub(super) fn stated(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<Op
     log::kept_as(tx, relationship, log::theirs(tx, relationship)?.log, 1)
 }
 
-/// Applies the peer's statement: cases that it dropped end here, and grants that it lost are resent. If we are the
-/// restored side, nothing is lent until our user resumes.
-pub(crate) fn resumed(tx: &mut Tx<'_>, relationship: &mut Relationship, said: &Resumed) -> StepResult<()> {
+/// Applies the peer's statement: cases that it dropped end here, and grants that it lost are
+/// resent. If we are the restored side, nothing is lent until our user resumes.
+pub(crate) fn resumed(
+    tx: &mut Tx<'_>,
+    relationship: &mut Relationship,
+    said: &Resumed,
+) -> StepResult<()> {
     let is_restored = relationship.state == PeerState::Restored;
     let begins = log::own(tx, relationship)?.next == 1;
 
-    // Our statement opens our new log, and lists what was open before the peer's statement ended anything.
+    // Our statement opens our new log, and lists what was open before the peer's statement ended
+    // anything.
     if begins {
         let statement = cases::statement(tx, relationship.id)?;
         beginning::write_answer(tx, relationship, &statement)?;
@@ -92,7 +97,8 @@ pub(crate) fn resume(tx: &mut Tx<'_>, relationship: &mut Relationship) -> StepRe
     Ok(going)
 }
 
-/// Takes the peer's new live key and boxes. Of a doubted peer, only boxes at the markets that we already use count.
+/// Takes the peer's new live key and boxes. Of a doubted peer, only boxes at the markets that we
+/// already use count.
 fn follow_home(tx: &mut Tx<'_>, peer: &mut Relationship, extras: &Extras) -> StoreResult<()> {
     if let Some(BoxList(mut boxes)) = extras.get() {
         if peer.is_doubted() {
@@ -120,9 +126,18 @@ impl EntryHandler for Resumed {
         Ok(Some(()))
     }
 
-    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
+    fn apply(
+        said: &Authorized<Self>,
+        (): (),
+        peer: &mut Relationship,
+        tx: &mut Tx<'_>,
+    ) -> StepResult<()> {
         capabilities::heard(tx, peer.id, said.extras().get().unwrap_or_default())?;
-        sweeps::spend(tx, peer.id, &said.extras().get::<SpentSweeps>().unwrap_or_default().0)?;
+        sweeps::spend(
+            tx,
+            peer.id,
+            &said.extras().get::<SpentSweeps>().unwrap_or_default().0,
+        )?;
         follow_home(tx, peer, said.extras())?;
         resumed(tx, peer, said.body())?;
         if Turn::of(tx, peer)? == Turn::GoesOn {
@@ -132,6 +147,8 @@ impl EntryHandler for Resumed {
     }
 
     fn concerns(&self, grant: GrantId) -> bool {
-        self.open.iter().any(|open| open.case == GRANT && open.id == *grant.as_bytes())
+        self.open
+            .iter()
+            .any(|open| open.case == GRANT && open.id == *grant.as_bytes())
     }
 }

@@ -1,6 +1,8 @@
-//! The records that all shards share: those about everybody, the company's terms, and its own contact.
+//! The records that all shards share: those about everybody, the company's terms, and its own
+//! contact.
 //!
-//! Each shard keeps its own history of them. A record of the same path that is not shared is never overwritten.
+//! Each shard keeps its own history of them. A record of the same path that is not shared is never
+//! overwritten.
 
 use serde::{Deserialize, Serialize};
 
@@ -23,7 +25,13 @@ use crate::{
     },
 };
 
-pub(super) const SHARED: Sort = Sort { word: "record", rank: 200, ids: |_| Ok(Vec::new()), read, adopt };
+pub(super) const SHARED: Sort = Sort {
+    word: "record",
+    rank: 200,
+    ids: |_| Ok(Vec::new()),
+    read,
+    adopt,
+};
 
 const TERMS: &str = "terms";
 const OWN_CONTACT: (&str, &str) = ("contact", "me");
@@ -41,7 +49,8 @@ impl Coded for Head {}
 type Field = (FieldName, Value, String);
 
 fn is_shared(record: &RecordPath, whose: Whose) -> bool {
-    let is_own = record.kind.as_str() == TERMS || (record.kind.as_str(), record.id.as_str()) == OWN_CONTACT;
+    let is_own =
+        record.kind.as_str() == TERMS || (record.kind.as_str(), record.id.as_str()) == OWN_CONTACT;
     whose == Whose::Everybody || whose == Whose::Nobody && is_own
 }
 
@@ -49,7 +58,8 @@ fn is_shared(record: &RecordPath, whose: Whose) -> bool {
 pub(super) fn note_changes(tx: &mut Tx<'_>) -> StoreResult<()> {
     for change in &tx.changed {
         if let RecordChange::Record(record) = change
-            && (is_shared(record, about::whose(tx, record)?) || is_shared(record, about::whose_before(tx, record)?))
+            && (is_shared(record, about::whose(tx, record)?)
+                || is_shared(record, about::whose_before(tx, record)?))
         {
             tx.shared.push(SHARED.name(&record.to_string()));
         }
@@ -58,26 +68,62 @@ pub(super) fn note_changes(tx: &mut Tx<'_>) -> StoreResult<()> {
 }
 
 /// The names of a page of the shared records, and where the next one begins.
-pub(super) fn page(tx: &Tx<'_>, after: Option<Vec<u8>>, limit: usize) -> StepResult<(Vec<String>, Option<Vec<u8>>)> {
-    let listed = tx.scan::<AmongRow>(&Key::among_everybody(), after.map(Key::from_stored).as_ref(), limit)?;
-    let (next, mut rows) = (listed.get(limit - 1).map(|(key, _)| key.as_bytes().to_vec()), Vec::new());
+pub(super) fn page(
+    tx: &Tx<'_>,
+    after: Option<Vec<u8>>,
+    limit: usize,
+) -> StepResult<(Vec<String>, Option<Vec<u8>>)> {
+    let listed = tx.scan::<AmongRow>(
+        &Key::among_everybody(),
+        after.map(Key::from_stored).as_ref(),
+        limit,
+    )?;
+    let (next, mut rows) = (
+        listed
+            .get(limit - 1)
+            .map(|(key, _)| key.as_bytes().to_vec()),
+        Vec::new(),
+    );
     for (key, _) in &listed {
-        rows.extend(tx.packed::<RecordRow>(&Key::record(key.number(16).to_be_bytes(), key.sixteen(24)))?);
+        rows.extend(
+            tx.packed::<RecordRow>(&Key::record(key.number(16).to_be_bytes(), key.sixteen(24)))?,
+        );
     }
     if next.is_none() {
-        rows.extend(record::chunk(tx, &Kind::parse(TERMS).expect("it is a kind"), None, usize::MAX)?);
+        rows.extend(record::chunk(
+            tx,
+            &Kind::parse(TERMS).expect("it is a kind"),
+            None,
+            usize::MAX,
+        )?);
         let (kind, id) = OWN_CONTACT;
-        rows.extend(record::row_of(tx, &format!("{kind}/{id}").parse().expect("it is a path"))?);
+        rows.extend(record::row_of(
+            tx,
+            &format!("{kind}/{id}").parse().expect("it is a path"),
+        )?);
     }
-    Ok((rows.iter().map(|row| SHARED.name(&row.path().to_string())).collect(), next))
+    Ok((
+        rows.iter()
+            .map(|row| SHARED.name(&row.path().to_string()))
+            .collect(),
+        next,
+    ))
 }
 
 fn read(tx: &Tx<'_>, id: &str) -> StoreResult<Option<Vec<u8>>> {
-    let Ok(record) = id.parse() else { return Ok(None) };
+    let Ok(record) = id.parse() else {
+        return Ok(None);
+    };
     let whose = about::whose(tx, &record)?;
-    let Some(row) = record::row_of(tx, &record)?.filter(|_| is_shared(&record, whose)) else { return Ok(None) };
+    let Some(row) = record::row_of(tx, &record)?.filter(|_| is_shared(&record, whose)) else {
+        return Ok(None);
+    };
     let fields = u32::try_from(row.fields.len()).expect("a record holds few fields");
-    let mut bytes = Head { is_about_everybody: whose == Whose::Everybody, fields }.encode();
+    let mut bytes = Head {
+        is_about_everybody: whose == Whose::Everybody,
+        fields,
+    }
+    .encode();
     for field in &row.fields {
         let value = record::load(tx, &record.field(field.name.clone()), field)?;
         codec::append(&(&field.name, &value, &field.source), &mut bytes);
@@ -88,20 +134,38 @@ fn read(tx: &Tx<'_>, id: &str) -> StoreResult<Option<Vec<u8>>> {
 fn decode(bytes: &[u8]) -> Option<(Whose, Vec<Field>)> {
     let rest = &mut bytes.strip_prefix(&Head::VERSION.to_le_bytes())?;
     let head: Head = codec::take_stored(rest)?;
-    let fields = (0..head.fields).map(|_| codec::take_stored(rest)).collect::<Option<_>>()?;
-    Some((if head.is_about_everybody { Whose::Everybody } else { Whose::Nobody }, fields))
+    let fields = (0..head.fields)
+        .map(|_| codec::take_stored(rest))
+        .collect::<Option<_>>()?;
+    Some((
+        if head.is_about_everybody {
+            Whose::Everybody
+        } else {
+            Whose::Nobody
+        },
+        fields,
+    ))
 }
 
 fn adopt(tx: &mut Tx<'_>, id: &str, bytes: Option<&[u8]>) -> StepResult<()> {
     let record: RecordPath = id.parse().map_err(|_| UNREADABLE)?;
-    let theirs = bytes.map(|bytes| decode(bytes).ok_or(UNREADABLE)).transpose()?;
+    let theirs = bytes
+        .map(|bytes| decode(bytes).ok_or(UNREADABLE))
+        .transpose()?;
     let (before, ours) = (about::whose(tx, &record)?, record::row_of(tx, &record)?);
     if ours.is_some() && !is_shared(&record, before) {
-        return Err(Refusal::GiftTaken { record: id.to_owned() }.into());
+        return Err(Refusal::GiftTaken {
+            record: id.to_owned(),
+        }
+        .into());
     }
     let (mut written, mut removed) = (Vec::new(), Vec::new());
     let (whose, fields) = theirs.unwrap_or((before, Vec::new()));
-    let mut dropped = Vec::from_iter(ours.into_iter().flat_map(|row| row.fields).map(|field| field.name));
+    let mut dropped = Vec::from_iter(
+        ours.into_iter()
+            .flat_map(|row| row.fields)
+            .map(|field| field.name),
+    );
     for (name, value, source) in fields {
         dropped.retain(|old| *old != name);
         written.push(record::write(tx, &record.field(name), value, &source)?);
@@ -119,6 +183,10 @@ fn adopt(tx: &mut Tx<'_>, id: &str, bytes: Option<&[u8]>) -> StepResult<()> {
         tx.note(Note::ProfileChanged);
     }
     tx.received.extend(written);
-    tx.removed.extend((!removed.is_empty()).then_some(Gone { record, whose: before, fields: removed }));
+    tx.removed.extend((!removed.is_empty()).then_some(Gone {
+        record,
+        whose: before,
+        fields: removed,
+    }));
     Ok(())
 }

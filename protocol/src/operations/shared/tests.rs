@@ -22,9 +22,11 @@ impl Company {
     /// Publishes as a node does, but leaves the engine untold.
     fn takes(&mut self, shard: &mut Ours) -> Vec<Item> {
         let (mut items, _) = does(shard, Unpublished);
-        items.retain(|item| self.0.get(&item.name).map_or(0, |known| known.version) == item.version);
+        items
+            .retain(|item| self.0.get(&item.name).map_or(0, |known| known.version) == item.version);
         items.iter_mut().for_each(|item| item.version += 1);
-        self.0.extend(items.iter().map(|item| (item.name.clone(), item.clone())));
+        self.0
+            .extend(items.iter().map(|item| (item.name.clone(), item.clone())));
         items
     }
 
@@ -32,7 +34,10 @@ impl Company {
         let mut all = Adopted::default();
         for step in in_steps(self.0.values().cloned().collect()) {
             let Adopted { lost, skipped } = does(shard, step);
-            all = Adopted { lost: [all.lost, lost].concat(), skipped: all.skipped + skipped };
+            all = Adopted {
+                lost: [all.lost, lost].concat(),
+                skipped: all.skipped + skipped,
+            };
         }
         let items = self.takes(shard);
         does(shard, Published(items));
@@ -40,7 +45,10 @@ impl Company {
     }
 
     fn spreads(&mut self, from: &mut Ours, to: &mut Ours) {
-        assert_eq!([self.meets(from), self.meets(to)], [Adopted::default(), Adopted::default()]);
+        assert_eq!(
+            [self.meets(from), self.meets(to)],
+            [Adopted::default(), Adopted::default()]
+        );
     }
 }
 
@@ -62,12 +70,22 @@ fn company() -> (Company, Ours, Ours) {
 }
 
 fn system(answers_rights: bool) -> AddSystem {
-    AddSystem { name: "crm".to_owned(), answers_rights, webhook: None }
+    AddSystem {
+        name: "crm".to_owned(),
+        answers_rights,
+        webhook: None,
+    }
 }
 
 fn key(system: Option<&str>) -> AddKey {
     let (name, system) = ("site".to_owned(), system.map(str::to_owned));
-    AddKey { name, scopes: vec![Scope::Feed], system, until: None, hash: SecretHash::of(b"secret") }
+    AddKey {
+        name,
+        scopes: vec![Scope::Feed],
+        system,
+        until: None,
+        hash: SecretHash::of(b"secret"),
+    }
 }
 
 fn lets_in(shard: &mut Ours) -> bool {
@@ -76,12 +94,22 @@ fn lets_in(shard: &mut Ours) -> bool {
 
 fn set(path: &str, text: &str, about: &str) -> command::Set {
     let input = Input::Typed(Value::text(text));
-    let item = SetItem { path: path.parse().unwrap(), explicit: None, schema: None, input };
-    command::Set { about: vec![(item.path.record.clone(), about.to_owned())], items: vec![item] }
+    let item = SetItem {
+        path: path.parse().unwrap(),
+        explicit: None,
+        schema: None,
+        input,
+    };
+    command::Set {
+        about: vec![(item.path.record.clone(), about.to_owned())],
+        items: vec![item],
+    }
 }
 
 fn has(shard: &mut Ours, path: &str, text: &str) -> bool {
-    let present = shard.sees(|tx| crate::record::present(tx, &path.parse().unwrap())).unwrap();
+    let present = shard
+        .sees(|tx| crate::record::present(tx, &path.parse().unwrap()))
+        .unwrap();
     present.is_some_and(|present| present.value == Value::text(text))
 }
 
@@ -91,31 +119,54 @@ fn a_home_marks_nothing_until_it_is_a_shard_and_then_all_that_it_had() {
     does(&mut first, system(false));
     does(&mut first, key(Some("crm")));
     for number in 0..LISTED_AT_ONCE + 1 {
-        does(&mut first, set(&format!("price/{number}/net"), "1", "everybody"));
+        does(
+            &mut first,
+            set(&format!("price/{number}/net"), "1", "everybody"),
+        );
     }
     does(&mut first, set("note/1/text", "ours", "nobody"));
     does(&mut first, set("contact/me/name", "Shop", "nobody"));
     assert!(does(&mut first, Unpublished).0.is_empty());
-    let (mut company, mut first, mut second) = (Company::default(), joined(first, 0), joined(home(), 1));
+    let (mut company, mut first, mut second) =
+        (Company::default(), joined(first, 0), joined(home(), 1));
     company.meets(&mut first);
     company.spreads(&mut first, &mut second);
     assert_eq!(company.0.len(), LISTED_AT_ONCE + 4);
     assert!(
-        lets_in(&mut second) && has(&mut second, "price/7/net", "1") && has(&mut second, "contact/me/name", "Shop")
+        lets_in(&mut second)
+            && has(&mut second, "price/7/net", "1")
+            && has(&mut second, "contact/me/name", "Shop")
     );
-    assert!(company.0.values().all(|item| item.version == 1), "neither adopting nor using a key publishes");
+    assert!(
+        company.0.values().all(|item| item.version == 1),
+        "neither adopting nor using a key publishes"
+    );
 }
 
 #[test]
 fn replacing_the_codes_on_one_shard_moves_the_counter_of_each_once() {
     let (mut company, mut first, mut second) = company();
     let url = crate::model::market::MarketUrl::parse("market.example").unwrap();
-    let market = markets::Market { url, proxy: None, sells: Vec::new(), areas: Vec::new() };
+    let market = markets::Market {
+        url,
+        proxy: None,
+        sells: Vec::new(),
+        areas: Vec::new(),
+    };
     does(&mut first, markets::Markets::Add(market));
     company.spreads(&mut first, &mut second);
     let counter = |shard: &mut Ours| {
-        let code = does(shard, command::AddCode { ask: None, at: command::CodeAt::Here, app: None });
-        crate::peer::pairing::invitation::read_invitation(&code.text).unwrap().named_boxes()
+        let code = does(
+            shard,
+            command::AddCode {
+                ask: None,
+                at: command::CodeAt::Here,
+                app: None,
+            },
+        );
+        crate::peer::pairing::invitation::read_invitation(&code.text)
+            .unwrap()
+            .named_boxes()
     };
     let before = [counter(&mut first), counter(&mut second)];
 
@@ -131,8 +182,15 @@ fn replacing_the_codes_on_one_shard_moves_the_counter_of_each_once() {
 #[test]
 fn all_shards_have_the_same_recipients() {
     let (mut company, mut first, mut second) = company();
-    let dpd = command::Recipient::new("DPD".into(), "dpd.example".into(), vec!["contact/me/name".parse().unwrap()]);
-    let listed = does(&mut first, OurRecipients::Add(Purpose::parse("delivery").unwrap(), dpd));
+    let dpd = command::Recipient::new(
+        "DPD".into(),
+        "dpd.example".into(),
+        vec!["contact/me/name".parse().unwrap()],
+    );
+    let listed = does(
+        &mut first,
+        OurRecipients::Add(Purpose::parse("delivery").unwrap(), dpd),
+    );
     company.spreads(&mut first, &mut second);
     assert_eq!(does(&mut second, OurRecipients::List), listed);
     does(&mut second, OurRecipients::Remove("DPD".into()));
@@ -146,7 +204,10 @@ fn of_two_changes_the_first_published_wins_and_the_other_shard_learns_that() {
     does(&mut first, system(true));
     let changed = crate::step::shared::ChangedNames::default();
     let command = system(false).erase().noting(changed.clone());
-    second.takes(crate::step::event::Event::Command { ticket: command::Ticket(1), command });
+    second.takes(crate::step::event::Event::Command {
+        ticket: command::Ticket(1),
+        command,
+    });
     company.meets(&mut first);
     assert_eq!(Some(&company.meets(&mut second).lost), changed.get());
     assert!(does(&mut second, ListSystems)[0].system.answers_rights);
@@ -187,7 +248,14 @@ fn a_system_that_was_replaced_while_a_shard_was_down_has_confirmed_nothing_there
     does(&mut first, system(false));
     company.spreads(&mut first, &mut second);
     let (cursor, _) = does(&mut second, systems::Bells);
-    does(&mut second, systems::Done { system: "crm".to_owned(), cursor, except: Vec::new() });
+    does(
+        &mut second,
+        systems::Done {
+            system: "crm".to_owned(),
+            cursor,
+            except: Vec::new(),
+        },
+    );
     assert_eq!(does(&mut second, ListSystems)[0].behind, 0);
     does(&mut first, RemoveSystem("crm".to_owned()));
     first.late += Duration::from_secs(1);
@@ -215,12 +283,28 @@ fn what_a_newer_program_wrote_is_read_as_far_as_it_is_known_and_never_changed() 
     company.meets(&mut first);
     company.0.get_mut("system/crm").unwrap().value.push(7);
     for name in ["coupon/1", "domain/"] {
-        company.0.insert(name.to_owned(), Item { name: name.to_owned(), version: 1, value: vec![9, 0, 1].into() });
+        company.0.insert(
+            name.to_owned(),
+            Item {
+                name: name.to_owned(),
+                version: 1,
+                value: vec![9, 0, 1].into(),
+            },
+        );
     }
     let before = company.0.clone();
-    assert_eq!(company.meets(&mut second), Adopted { lost: Vec::new(), skipped: 2 });
+    assert_eq!(
+        company.meets(&mut second),
+        Adopted {
+            lost: Vec::new(),
+            skipped: 2
+        }
+    );
     assert!(company.0 == before && does(&mut second, ListSystems).len() == 1);
-    assert_eq!(does(&mut second, Versions(None)), [("system/crm".to_owned(), 1)]);
+    assert_eq!(
+        does(&mut second, Versions(None)),
+        [("system/crm".to_owned(), 1)]
+    );
 }
 
 #[test]
@@ -233,7 +317,12 @@ fn a_record_leaves_all_shards_when_it_is_no_longer_about_everybody_and_overwrite
     company.meets(&mut first);
     assert_eq!(company.meets(&mut second).skipped, 1);
     assert!(has(&mut second, "price/2/net", "private"));
-    does(&mut first, command::Remove { path: "price/1/gross".parse().unwrap() });
+    does(
+        &mut first,
+        command::Remove {
+            path: "price/1/gross".parse().unwrap(),
+        },
+    );
     company.meets(&mut first);
     company.meets(&mut second);
     assert!(has(&mut second, "price/1/net", "1") && !has(&mut second, "price/1/gross", "1"));
@@ -246,13 +335,24 @@ fn a_record_leaves_all_shards_when_it_is_no_longer_about_everybody_and_overwrite
 #[test]
 fn a_mirror_that_another_shard_removed_holds_purges_back_until_it_is_left() {
     let (mut company, mut first, mut second) = company();
-    does(&mut first, SetMirror { url: DatabaseUrl("postgresql://db".to_owned()), are_gone: false });
+    does(
+        &mut first,
+        SetMirror {
+            url: DatabaseUrl("postgresql://db".to_owned()),
+            are_gone: false,
+        },
+    );
     company.spreads(&mut first, &mut second);
-    assert_ne!(does(&mut first, ReadMirror).node, does(&mut second, ReadMirror).node);
+    assert_ne!(
+        does(&mut first, ReadMirror).node,
+        does(&mut second, ReadMirror).node
+    );
     does(&mut first, RemoveMirror { are_gone: false });
     company.spreads(&mut first, &mut second);
     assert_eq!(does(&mut second, ListSystems).len(), 1);
     let next = does(&mut second, ReadMirror).next.unwrap();
     does(&mut second, FollowSetting(next.at));
-    assert!(does(&mut second, ListSystems).is_empty() && does(&mut second, Unpublished).0.is_empty());
+    assert!(
+        does(&mut second, ListSystems).is_empty() && does(&mut second, Unpublished).0.is_empty()
+    );
 }

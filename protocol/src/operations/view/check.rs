@@ -20,8 +20,8 @@ use crate::{
     wire::header::{ENTRY_DOMAIN, Header},
 };
 
-/// Checks each entry's signature, chain link and body, and that each log ends at its stored head. Without `peer`, it
-/// checks all logs and the record counts.
+/// Checks each entry's signature, chain link and body, and that each log ends at its stored head.
+/// Without `peer`, it checks all logs and the record counts.
 #[derive(Debug)]
 pub struct Verify {
     pub peer: Option<String>,
@@ -40,21 +40,40 @@ impl Task for Verify {
 }
 
 pub(super) fn verify_logs(tx: &Tx<'_>, relationships: &[Relationship]) -> StepResult<VerifiedView> {
-    let mut view = VerifiedView { ok: true, entries: 0, gaps: Vec::new(), heads: Vec::new() };
+    let mut view = VerifiedView {
+        ok: true,
+        entries: 0,
+        gaps: Vec::new(),
+        heads: Vec::new(),
+    };
     for relationship in relationships {
         let own = log::own(tx, relationship)?;
         let their = log::theirs(tx, relationship)?;
-        let place = |log: LogId, sequence: u64| facts(&relationship.petname, log.to_string(), sequence.to_string());
-        let key = |sent| if sent { relationship.my_key() } else { relationship.their_key() };
+        let place = |log: LogId, sequence: u64| {
+            facts(&relationship.petname, log.to_string(), sequence.to_string())
+        };
+        let key = |sent| {
+            if sent {
+                relationship.my_key()
+            } else {
+                relationship.their_key()
+            }
+        };
         let former = incarnation::former(tx, relationship)?;
-        let former = former.iter().map(|former| (former.log, former.next, former.last, key(former.sent)));
-        let sides =
-            former.chain([(own.log, own.next, own.last, key(true)), (their.log, their.next, their.last, key(false))]);
+        let former = former
+            .iter()
+            .map(|former| (former.log, former.next, former.last, key(former.sent)));
+        let sides = former.chain([
+            (own.log, own.next, own.last, key(true)),
+            (their.log, their.next, their.last, key(false)),
+        ]);
         for (log, next, last, key) in sides {
             let start = log::pruned::Start::of(tx, relationship.id.scope(log))?;
             let mut previous = start.previous;
             for sequence in start.sequence..next {
-                if let Some(problem) = check_entry(tx, relationship, log, sequence, &mut previous, &key) {
+                if let Some(problem) =
+                    check_entry(tx, relationship, log, sequence, &mut previous, &key)
+                {
                     view.gaps.push((problem, place(log, sequence)));
                 }
                 view.entries += 1;
@@ -65,10 +84,13 @@ pub(super) fn verify_logs(tx: &Tx<'_>, relationships: &[Relationship]) -> StepRe
             view.heads.push((log.long(), next - 1, hex(&last)));
         }
         match relationship.frozen {
-            Some(Freeze::Forked) => view.gaps.push(("verify-fork", place(their.log, their.next - 1))),
+            Some(Freeze::Forked) => view
+                .gaps
+                .push(("verify-fork", place(their.log, their.next - 1))),
             // Once the relationship has ended, there is nothing left to do about it.
             Some(Freeze::WeAreOlder) if relationship.state != PeerState::Closed => {
-                view.gaps.push((VerifiedView::OLDER_COPY, place(their.log, their.next - 1)));
+                view.gaps
+                    .push((VerifiedView::OLDER_COPY, place(their.log, their.next - 1)));
             }
             _ => {}
         }
@@ -82,7 +104,8 @@ pub fn verify_counts(tx: &Tx<'_>, view: &mut VerifiedView) -> StepResult<()> {
     let (kept, counted) = (record::counts(tx)?, record::recount(tx)?);
     if kept != counted {
         let records = format!("{}/{}", counted.records, kept.records);
-        view.gaps.push(("verify-counts", facts("", String::new(), records)));
+        view.gaps
+            .push(("verify-counts", facts("", String::new(), records)));
         view.ok = false;
     }
     Ok(())
@@ -100,14 +123,20 @@ fn check_entry(
     previous: &mut [u8; 32],
     key: &allod_crypto::VerifyKey,
 ) -> Option<&'static str> {
-    let stored = match tx.get_raw(&Key::entry(relationship.id.scope(log), sequence, EntryPart::Header)) {
+    let stored = match tx.get_raw(&Key::entry(
+        relationship.id.scope(log),
+        sequence,
+        EntryPart::Header,
+    )) {
         Ok(Some(stored)) if stored.len() == Header::BYTES + 64 => stored,
         _ => return Some("verify-missing"),
     };
     let (bytes, signature) = stored.split_at(Header::BYTES);
     let bytes: &[u8; Header::BYTES] = bytes.try_into().ok()?;
     let signature: &[u8; 64] = signature.try_into().ok()?;
-    let Some(header) = Header::from_bytes(bytes) else { return Some("verify-missing") };
+    let Some(header) = Header::from_bytes(bytes) else {
+        return Some("verify-missing");
+    };
     if key.verify(ENTRY_DOMAIN, bytes, signature).is_err() {
         return Some("verify-signature");
     }
@@ -117,11 +146,18 @@ fn check_entry(
         return Some("verify-broken");
     }
     let body = tx
-        .get_raw(&Key::entry(relationship.id.scope(log), sequence, EntryPart::Body))
+        .get_raw(&Key::entry(
+            relationship.id.scope(log),
+            sequence,
+            EntryPart::Body,
+        ))
         .ok()
         .flatten()
         .unwrap_or_default();
     let intact = sha256(&[&body]) == header.body_hash
-        && matches!(kinds::kept_body(tx, relationship, log, sequence), Ok(Some(_)));
+        && matches!(
+            kinds::kept_body(tx, relationship, log, sequence),
+            Ok(Some(_))
+        );
     (!intact).then_some("verify-body")
 }

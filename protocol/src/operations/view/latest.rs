@@ -1,7 +1,7 @@
 //! Lists the newest log entries by reading each log backwards.
 //!
-//! A peer decides how long its log is, and can make ours grow too. The screens from which a loan is taken back
-//! therefore read only the end of a log.
+//! A peer decides how long its log is, and can make ours grow too. The screens from which a loan is
+//! taken back therefore read only the end of a log.
 
 use std::collections::{BTreeMap, BinaryHeap};
 
@@ -19,12 +19,19 @@ use crate::{
     wire::body::WireBody,
 };
 
-/// The message ids of routine entries that nodes exchange automatically. Lending one column can cause thousands of
-/// them.
-const ROUTINE: [&str; 6] = ["log-keys", "log-cells", "log-purged-cells", "log-served", "log-profile", "log-rekey"];
+/// The message ids of routine entries that nodes exchange automatically. Lending one column can
+/// cause thousands of them.
+const ROUTINE: [&str; 6] = [
+    "log-keys",
+    "log-cells",
+    "log-purged-cells",
+    "log-served",
+    "log-profile",
+    "log-rekey",
+];
 
-/// The size of the end of what one side has written. An entry counts [`ENTRY_BYTES`] and its body, so the end has
-/// about 300 usual entries, or two of the largest reports of use.
+/// The size of the end of what one side has written. An entry counts [`ENTRY_BYTES`] and its body,
+/// so the end has about 300 usual entries, or two of the largest reports of use.
 const END_BYTES: usize = 64 * 1_024;
 const ENTRY_BYTES: usize = 128;
 
@@ -41,11 +48,15 @@ impl Task for Latest {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let relationships = Relationship::named_or_all(tx, self.peer.as_deref())?;
-        Ok(Listing { items: latest(tx, &relationships, self.skip, self.limit, usize::MAX)?, next: None })
+        Ok(Listing {
+            items: latest(tx, &relationships, self.skip, self.limit, usize::MAX)?,
+            next: None,
+        })
     }
 }
 
-/// Like [`Latest`], but it reads at most 64 KiB of what each side has written, and so may miss older entries.
+/// Like [`Latest`], but it reads at most 64 KiB of what each side has written, and so may miss
+/// older entries.
 #[derive(Debug)]
 pub struct Recent {
     pub peer: Option<String>,
@@ -57,7 +68,10 @@ impl Task for Recent {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let relationships = Relationship::named_or_all(tx, self.peer.as_deref())?;
-        Ok(Listing { items: latest(tx, &relationships, 0, self.limit, END_BYTES)?, next: None })
+        Ok(Listing {
+            items: latest(tx, &relationships, 0, self.limit, END_BYTES)?,
+            next: None,
+        })
     }
 }
 
@@ -66,12 +80,17 @@ fn logs_of(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<Vec<(LogId, 
     let own = log::own(tx, relationship)?;
     let theirs = log::theirs(tx, relationship)?;
     let former = incarnation::former(tx, relationship)?;
-    let mut logs = Vec::from_iter(former.iter().map(|former| (former.log, former.sent, former.next)));
+    let mut logs = Vec::from_iter(
+        former
+            .iter()
+            .map(|former| (former.log, former.sent, former.next)),
+    );
     logs.extend([(own.log, true, own.next), (theirs.log, false, theirs.next)]);
     Ok(logs)
 }
 
-/// Each log of a relationship with its direction and a first sequence: ours whole, and of the peer's only the end.
+/// Each log of a relationship with its direction and a first sequence: ours whole, and of the
+/// peer's only the end.
 pub(super) fn ours_and_their_end(
     tx: &Tx<'_>,
     relationship: &Relationship,
@@ -86,7 +105,11 @@ pub(super) fn ours_and_their_end(
         let mut first = next;
         while first > 1 && read_bytes < END_BYTES {
             first -= 1;
-            let body = tx.get_raw(&Key::entry(relationship.id.scope(log), first, EntryPart::Body))?;
+            let body = tx.get_raw(&Key::entry(
+                relationship.id.scope(log),
+                first,
+                EntryPart::Body,
+            ))?;
             read_bytes += ENTRY_BYTES + body.map_or(0, |body| body.len());
         }
         starts.push((log, "received", first));
@@ -105,7 +128,11 @@ pub(super) fn latest(
 ) -> StepResult<Vec<EntryView>> {
     let mut logs = Vec::new();
     for relationship in relationships {
-        logs.extend(logs_of(tx, relationship)?.into_iter().map(|(log, sent, next)| (relationship, log, sent, next)));
+        logs.extend(
+            logs_of(tx, relationship)?
+                .into_iter()
+                .map(|(log, sent, next)| (relationship, log, sent, next)),
+        );
     }
     // Each log has its newest unread entry in the heap, and that entry's body in `heads`.
     let (mut heap, mut heads) = (BinaryHeap::new(), Vec::from_iter(logs.iter().map(|_| None)));
@@ -132,7 +159,15 @@ pub(super) fn latest(
 
         let heavy_before = tx.heavy_bytes();
         let direction = if sent { "sent" } else { "received" };
-        let view = super::entry(tx, relationship, log, sequence, direction, &wire, &kinds::body_of(&wire))?;
+        let view = super::entry(
+            tx,
+            relationship,
+            log,
+            sequence,
+            direction,
+            &wire,
+            &kinds::body_of(&wire),
+        )?;
         // A small entry can name large grants.
         *read_bytes += ENTRY_BYTES + wire.bytes.len() + tx.heavy_bytes() - heavy_before;
         match skip {

@@ -1,14 +1,20 @@
-//! A company's listings, read for a few customers in each step, so that no revocation waits behind one.
+//! A company's listings, read for a few customers in each step, so that no revocation waits behind
+//! one.
 
 use std::{collections::BTreeSet, fmt::Debug};
 
-use super::{access_among, check::verify_logs, entries_since, entry_cursor, grant_views, latest::latest, untold};
+use super::{
+    access_among, check::verify_logs, entries_since, entry_cursor, grant_views, latest::latest,
+    untold,
+};
 use crate::{
     model::{id::RelationshipId, path::FieldPath, time::Timestamp},
     peer::{case::Case, log, relationship::Relationship},
     sharing::{ask::Ask, grant::Grant},
     step::{
-        command::{self, AskDirection, AskView, Direction, EntryView, GrantView, Output, VerifiedView},
+        command::{
+            self, AskDirection, AskView, Direction, EntryView, GrantView, Output, VerifiedView,
+        },
         store::StoreResult,
         table::{Key, Table},
         task::Task,
@@ -16,9 +22,11 @@ use crate::{
     },
 };
 
-/// The rows of each leading table that decide whom a step reads. It reads all rows of these customers.
+/// The rows of each leading table that decide whom a step reads. It reads all rows of these
+/// customers.
 const LEADING_ROWS: usize = 100;
-/// A step that reads logs ends with the customer who takes it beyond so many entries. Checking them takes 50 ms.
+/// A step that reads logs ends with the customer who takes it beyond so many entries. Checking them
+/// takes 50 ms.
 const ENTRIES_MAX: u64 = 500;
 
 /// A listing that can be read customer by customer.
@@ -65,10 +73,15 @@ impl<L: Stepwise> Task for Step<L> {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let (ids, mut next) = next_customers(tx, self.listing.leading(), self.after)?;
-        tx.prefetch(L::FETCHED.iter().copied().chain([Table::Relationships]), ids.iter().copied())?;
+        tx.prefetch(
+            L::FETCHED.iter().copied().chain([Table::Relationships]),
+            ids.iter().copied(),
+        )?;
         let (mut peers, mut entries) = (Vec::new(), 0);
         for id in ids {
-            let Some(peer) = Relationship::find(tx, id)? else { continue };
+            let Some(peer) = Relationship::find(tx, id)? else {
+                continue;
+            };
             if L::READS_LOGS {
                 entries += log::own(tx, &peer)?.next + log::theirs(tx, &peer)?.next;
             }
@@ -83,13 +96,19 @@ impl<L: Stepwise> Task for Step<L> {
         }
         let mut items = Vec::new();
         for peer in &peers {
-            items.extend(self.listing.of(tx, peer)?.into_iter().map(|item| (peer.id, item)));
+            items.extend(
+                self.listing
+                    .of(tx, peer)?
+                    .into_iter()
+                    .map(|item| (peer.id, item)),
+            );
         }
         Ok(Part { items, next })
     }
 }
 
-/// The next customers who have a row in one of these tables, and the last of them if more may follow.
+/// The next customers who have a row in one of these tables, and the last of them if more may
+/// follow.
 fn next_customers(
     tx: &Tx<'_>,
     tables: &[Table],
@@ -99,8 +118,16 @@ fn next_customers(
     for table in tables.iter().copied().map(Key::table) {
         let behind_all = after.map(|id| table.clone().and(id.as_bytes()).and(&[u8::MAX; 64]));
         let rows = tx.scan_raw(&table, behind_all.as_ref(), LEADING_ROWS)?;
-        let found = Vec::from_iter(rows.iter().map(|(key, _)| RelationshipId::from_bytes(key.sixteen(0))));
-        last = found.get(LEADING_ROWS - 1).copied().into_iter().chain(last).min();
+        let found = Vec::from_iter(
+            rows.iter()
+                .map(|(key, _)| RelationshipId::from_bytes(key.sixteen(0))),
+        );
+        last = found
+            .get(LEADING_ROWS - 1)
+            .copied()
+            .into_iter()
+            .chain(last)
+            .min();
         ids.extend(found);
     }
     // A table whose page was full may have rows of the later ones too.
@@ -108,17 +135,23 @@ fn next_customers(
     Ok((ids, last))
 }
 
-/// Fetches logs from a remote store: the short ones together, and each long one with a read of its own.
+/// Fetches logs from a remote store: the short ones together, and each long one with a read of its
+/// own.
 fn fetch_logs(tx: &Tx<'_>, peers: &[Relationship]) -> StoreResult<()> {
     const ROWS_MAX: usize = 512;
     if !tx.is_remote() {
         return Ok(());
     }
-    let logs = peers.iter().flat_map(|peer| [peer.my_log, peer.their_log].map(|log| *peer.id.scope(log).as_bytes()));
+    let logs = peers
+        .iter()
+        .flat_map(|peer| [peer.my_log, peer.their_log].map(|log| *peer.id.scope(log).as_bytes()));
     let (logs, tables) = (Vec::from_iter(logs), [Table::Entries, Table::EntryKeys]);
     tx.prefetch(tables, logs.iter().copied())?;
     for table in tables {
-        logs.iter().try_for_each(|log| tx.scan_raw(&Key::table(table).and(log), None, ROWS_MAX).map(drop))?;
+        logs.iter().try_for_each(|log| {
+            tx.scan_raw(&Key::table(table).and(log), None, ROWS_MAX)
+                .map(drop)
+        })?;
     }
     Ok(())
 }
@@ -152,7 +185,13 @@ impl Stepwise for Grants {
         grants.retain(|grant| self.0.is_none_or(|wanted| wanted == grant.direction));
         grants.sort_by_key(|grant| (grant.not_before, grant.id));
         let both = grants.iter().zip(grant_views(tx, &grants)?);
-        Ok(both.map(|(grant, item)| Dated { at: grant.not_before, cursor: grant.shown.long(), item }).collect())
+        Ok(both
+            .map(|(grant, item)| Dated {
+                at: grant.not_before,
+                cursor: grant.shown.long(),
+                item,
+            })
+            .collect())
     }
 }
 
@@ -185,11 +224,19 @@ impl Stepwise for Asks {
     const FETCHED: &[Table] = &[];
 
     fn leading(&self) -> &'static [Table] {
-        if self.only_open { &[Table::Asks] } else { &[Table::Asks, Table::EndedAsks] }
+        if self.only_open {
+            &[Table::Asks]
+        } else {
+            &[Table::Asks, Table::EndedAsks]
+        }
     }
 
     fn of(&self, tx: &Tx<'_>, peer: &Relationship) -> StepResult<Vec<Self::Item>> {
-        let mut asks = if self.only_open { Ask::open_with(tx, peer.id)? } else { Ask::with(tx, peer.id)? };
+        let mut asks = if self.only_open {
+            Ask::open_with(tx, peer.id)?
+        } else {
+            Ask::with(tx, peer.id)?
+        };
         asks.retain(|ask| self.direction.is_none_or(|wanted| wanted == ask.direction));
         asks.sort_by_key(|ask| (ask.at, ask.id));
         let dated = |ask: Ask| Dated {
@@ -221,7 +268,14 @@ impl Stepwise for Log {
 
     fn of(&self, tx: &Tx<'_>, peer: &Relationship) -> StepResult<Vec<Self::Item>> {
         let entries = entries_since(tx, std::slice::from_ref(peer), self.0)?;
-        Ok(entries.into_iter().map(|item| Dated { at: item.at, cursor: entry_cursor(&item), item }).collect())
+        Ok(entries
+            .into_iter()
+            .map(|item| Dated {
+                at: item.at,
+                cursor: entry_cursor(&item),
+                item,
+            })
+            .collect())
     }
 }
 
@@ -266,6 +320,8 @@ impl Stepwise for Untold {
     }
 
     fn of(&self, tx: &Tx<'_>, peer: &Relationship) -> StepResult<Vec<Self::Item>> {
-        Ok(Vec::from_iter(untold(tx, peer)?.map(|untold| (peer.petname.clone(), untold))))
+        Ok(Vec::from_iter(
+            untold(tx, peer)?.map(|untold| (peer.petname.clone(), untold)),
+        ))
     }
 }

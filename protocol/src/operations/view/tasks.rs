@@ -17,8 +17,8 @@ use crate::{
     },
     step::{
         command::{
-            AskDirection, AskState, AskView, EntryView, ExportedRecord, FieldView, GrantView, Listing, Missing, Page,
-            UsedView,
+            AskDirection, AskState, AskView, EntryView, ExportedRecord, FieldView, GrantView,
+            Listing, Missing, Page, UsedView,
         },
         task::Task,
         tx::{StepResult, Tx},
@@ -54,7 +54,10 @@ impl Task for Export {
         let (tx, kind) = (&*tx, self.kind.as_ref());
         threads::export(tx, kind, &self.page, || {
             let mut listing = record::export(tx, kind, &self.page)?;
-            listing.items.iter_mut().try_for_each(|exported| gift::acceptance::mark(tx, exported))?;
+            listing
+                .items
+                .iter_mut()
+                .try_for_each(|exported| gift::acceptance::mark(tx, exported))?;
             wishes::add_to_export(tx, kind, &mut listing)?;
             Ok(listing)
         })
@@ -75,7 +78,12 @@ impl Task for AskDetail {
         let relationship = Relationship::load(tx, ask.relationship)?;
         let ask = ask.shown_in(relationship.state);
         let values = if ask.direction == AskDirection::In && ask.state == AskState::Open {
-            super::preview(tx, Some(relationship.id), &Vec::from_iter(ask.selectors().cloned()), Missing::Skipped)?
+            super::preview(
+                tx,
+                Some(relationship.id),
+                &Vec::from_iter(ask.selectors().cloned()),
+                Missing::Skipped,
+            )?
         } else {
             Vec::new()
         };
@@ -83,7 +91,8 @@ impl Task for AskDetail {
     }
 }
 
-/// Reads the exact values that a peer would get under these selectors, or that anybody would if no peer is named.
+/// Reads the exact values that a peer would get under these selectors, or that anybody would if no
+/// peer is named.
 #[derive(Debug)]
 pub struct Preview {
     pub peer: Option<String>,
@@ -96,7 +105,10 @@ impl Task for Preview {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         check_terms(&self.selectors, None, None, tx.wall())?;
-        let peer = self.peer.map(|peer| Relationship::named(tx, &peer)).transpose()?;
+        let peer = self
+            .peer
+            .map(|peer| Relationship::named(tx, &peer))
+            .transpose()?;
         super::preview(tx, peer.map(|peer| peer.id), &self.selectors, self.missing)
     }
 }
@@ -114,8 +126,8 @@ impl Task for OneGrant {
     }
 }
 
-/// Reads a grant with its entries of both ways and the uses in them, oldest first. Of the peer's log it reads only the
-/// last 64 KiB.
+/// Reads a grant with its entries of both ways and the uses in them, oldest first. Of the peer's
+/// log it reads only the last 64 KiB.
 #[derive(Debug)]
 pub struct GrantDetail {
     pub grant: String,
@@ -133,7 +145,9 @@ impl Task for GrantDetail {
         let mut places = Vec::new();
         for (log, direction, first) in super::latest::ours_and_their_end(tx, &relationship)? {
             let found =
-                super::entries_of(tx, &relationship, (log, direction), first, |_, body| body.concerns(grant.id))?;
+                super::entries_of(tx, &relationship, (log, direction), first, |_, body| {
+                    body.concerns(grant.id)
+                })?;
             places.extend(found.iter().map(|entry| (log, entry.seq)));
             entries.extend(found);
         }
@@ -158,8 +172,16 @@ impl Task for Used {
     type Output = Listing<UsedView>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
-        let peer = self.peer.map(|peer| Relationship::named(tx, &peer)).transpose()?;
-        Ok(usage::listing::page(tx, peer.map(|peer| peer.id), self.since, &self.page)?)
+        let peer = self
+            .peer
+            .map(|peer| Relationship::named(tx, &peer))
+            .transpose()?;
+        Ok(usage::listing::page(
+            tx,
+            peer.map(|peer| peer.id),
+            self.since,
+            &self.page,
+        )?)
     }
 }
 

@@ -12,19 +12,35 @@ use crate::{
 };
 
 /// The notice about a peer, if there is one. `given` are its open grants from us.
-pub(super) fn notice(tx: &Tx<'_>, peer: &Relationship, given: &[Grant]) -> StoreResult<Option<Unrecognised>> {
+pub(super) fn notice(
+    tx: &Tx<'_>,
+    peer: &Relationship,
+    given: &[Grant],
+) -> StoreResult<Option<Unrecognised>> {
     if peer.their_profile.kind != NodeKind::Vendor {
         return Ok(None);
     }
-    let Some(Denied { since }) = Denied::of(tx, peer.id)? else { return Ok(None) };
+    let Some(Denied { since }) = Denied::of(tx, peer.id)? else {
+        return Ok(None);
+    };
     let heard = log::theirs(tx, peer)?.last_contact().unwrap_or(peer.since);
     let mut successor = None;
     for other in Relationship::all(tx)? {
         let is_newer = other.state == PeerState::Paired && other.since > heard;
-        if is_newer && other.their_profile.name == peer.their_profile.name && Denied::of(tx, other.id)?.is_none() {
+        if is_newer
+            && other.their_profile.name == peer.their_profile.name
+            && Denied::of(tx, other.id)?.is_none()
+        {
             successor = Some(other.petname);
         }
     }
-    let has_request = Request::open_with(tx, peer.id)?.iter().any(|request| request.is_ours && !request.is_over());
-    Ok(Some(Unrecognised { since, has_loans: !given.is_empty(), has_request, successor }))
+    let has_request = Request::open_with(tx, peer.id)?
+        .iter()
+        .any(|request| request.is_ours && !request.is_over());
+    Ok(Some(Unrecognised {
+        since,
+        has_loans: !given.is_empty(),
+        has_request,
+        successor,
+    }))
 }

@@ -1,6 +1,7 @@
 //! Logs whose older entries were left out of the backup that this home was restored from.
 //!
-//! A row says where such a log is whole again. An entry before that place may be missing, and that is no damage.
+//! A row says where such a log is whole again. An entry before that place may be missing, and that
+//! is no damage.
 
 use serde::{Deserialize, Serialize};
 
@@ -30,7 +31,10 @@ impl Coded for Start {}
 
 impl Start {
     pub(crate) fn of(tx: &Tx<'_>, log: Scoped<LogId>) -> StoreResult<Self> {
-        Ok(tx.get(&Key::log_start(log))?.unwrap_or(Self { sequence: 1, previous: [0; 32] }))
+        Ok(tx.get(&Key::log_start(log))?.unwrap_or(Self {
+            sequence: 1,
+            previous: [0; 32],
+        }))
     }
 }
 
@@ -38,7 +42,11 @@ impl Start {
 ///
 /// # Errors
 /// The store is damaged if it is missing for any other reason.
-pub(super) fn header(tx: &Tx<'_>, log: Scoped<LogId>, sequence: u64) -> StoreResult<Option<Header>> {
+pub(super) fn header(
+    tx: &Tx<'_>,
+    log: Scoped<LogId>,
+    sequence: u64,
+) -> StoreResult<Option<Header>> {
     let header = kept_header(tx, log, sequence)?;
     if header.is_none() && sequence >= Start::of(tx, log)?.sequence {
         return Err(their_entry_missing());
@@ -46,9 +54,14 @@ pub(super) fn header(tx: &Tx<'_>, log: Scoped<LogId>, sequence: u64) -> StoreRes
     Ok(header)
 }
 
-/// Deletes the entries before `next`, except the newest that fit into `kept_bytes`. The first entry stays too if it
-/// fits into as much, since it is the statement after a restore.
-pub(crate) fn prune(tx: &mut Tx<'_>, log: Scoped<LogId>, next: u64, kept_bytes: usize) -> StoreResult<()> {
+/// Deletes the entries before `next`, except the newest that fit into `kept_bytes`. The first entry
+/// stays too if it fits into as much, since it is the statement after a restore.
+pub(crate) fn prune(
+    tx: &mut Tx<'_>,
+    log: Scoped<LogId>,
+    next: u64,
+    kept_bytes: usize,
+) -> StoreResult<()> {
     let former = Start::of(tx, log)?.sequence;
     let mut sequence = next;
     let mut tail_bytes = 0;
@@ -61,7 +74,9 @@ pub(crate) fn prune(tx: &mut Tx<'_>, log: Scoped<LogId>, next: u64, kept_bytes: 
     }
 
     if sequence > former {
-        let previous = kept_header(tx, log, sequence - 1)?.ok_or_else(their_entry_missing)?.hash();
+        let previous = kept_header(tx, log, sequence - 1)?
+            .ok_or_else(their_entry_missing)?
+            .hash();
         tx.put(&Key::log_start(log), &Start { sequence, previous });
     }
     if sequence > 1 && size_bytes(tx, log, 1)? > kept_bytes {
@@ -85,7 +100,9 @@ fn keys(log: Scoped<LogId>, sequence: u64) -> [Key; 4] {
 fn size_bytes(tx: &Tx<'_>, log: Scoped<LogId>, sequence: u64) -> StoreResult<usize> {
     let mut total = 0;
     for key in keys(log, sequence) {
-        total += tx.get_raw(&key)?.map_or(0, |stored| key.as_bytes().len() + stored.len());
+        total += tx
+            .get_raw(&key)?
+            .map_or(0, |stored| key.as_bytes().len() + stored.len());
     }
     Ok(total)
 }

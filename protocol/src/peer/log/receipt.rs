@@ -1,6 +1,7 @@
 //! Checks a peer's acknowledgements of our log against our own headers.
 //!
-//! A peer acknowledges in two places: in the unsigned `have` of each message, and in each entry that it signs.
+//! A peer acknowledges in two places: in the unsigned `have` of each message, and in each entry
+//! that it signs.
 
 use super::{OwnLog, TheirLog, drop_payload, kept_header, own, pruned};
 use crate::{
@@ -30,7 +31,11 @@ pub enum Claim {
 
 /// The signed header of the peer's newest entry that we have. It goes with our `have`.
 pub fn proof(tx: &Tx<'_>, relationship: &Relationship, their: &TheirLog) -> StoreResult<Vec<u8>> {
-    let newest = Key::entry(relationship.id.scope(their.log), their.next - 1, EntryPart::Header);
+    let newest = Key::entry(
+        relationship.id.scope(their.log),
+        their.next - 1,
+        EntryPart::Header,
+    );
     Ok(tx.get_raw(&newest)?.unwrap_or_default())
 }
 
@@ -38,7 +43,12 @@ pub fn proof(tx: &Tx<'_>, relationship: &Relationship, their: &TheirLog) -> Stor
 ///
 /// # Errors
 /// `StepError::Misbehaved` if it names a log that is not ours.
-pub fn judge(tx: &Tx<'_>, relationship: &Relationship, have: &Acknowledged, proof: &[u8]) -> StepResult<Claim> {
+pub fn judge(
+    tx: &Tx<'_>,
+    relationship: &Relationship,
+    have: &Acknowledged,
+    proof: &[u8],
+) -> StepResult<Claim> {
     let own = own(tx, relationship)?;
     if have.log != own.log {
         return Err(Misbehaviour::NotAllowed.into());
@@ -46,18 +56,34 @@ pub fn judge(tx: &Tx<'_>, relationship: &Relationship, have: &Acknowledged, proo
     if is_in(tx, relationship, &own, have)? {
         return Ok(Claim::True);
     }
-    Ok(if proved(relationship, proof) == Some(*have) { Claim::WeAreOlder } else { Claim::False })
+    Ok(if proved(relationship, proof) == Some(*have) {
+        Claim::WeAreOlder
+    } else {
+        Claim::False
+    })
 }
 
 /// The entry that a proof shows, if we signed it.
 fn proved(relationship: &Relationship, proof: &[u8]) -> Option<Acknowledged> {
     let (bytes, signature) = proof.split_first_chunk::<{ Header::BYTES }>()?;
-    relationship.my_key().verify(ENTRY_DOMAIN, bytes, signature.try_into().ok()?).ok()?;
+    relationship
+        .my_key()
+        .verify(ENTRY_DOMAIN, bytes, signature.try_into().ok()?)
+        .ok()?;
     let header = Header::from_bytes(bytes)?;
-    Some(Acknowledged { log: header.log, sequence: header.sequence, hash: header.hash() })
+    Some(Acknowledged {
+        log: header.log,
+        sequence: header.sequence,
+        hash: header.hash(),
+    })
 }
 
-fn is_in(tx: &Tx<'_>, relationship: &Relationship, own: &OwnLog, said: &Acknowledged) -> StoreResult<bool> {
+fn is_in(
+    tx: &Tx<'_>,
+    relationship: &Relationship,
+    own: &OwnLog,
+    said: &Acknowledged,
+) -> StoreResult<bool> {
     let hash = match said.sequence {
         0 => [0; 32],
         sequence if sequence >= own.next => return Ok(false),
@@ -72,7 +98,11 @@ fn is_in(tx: &Tx<'_>, relationship: &Relationship, own: &OwnLog, said: &Acknowle
 }
 
 /// Records a true `have`, and drops the payloads that it covers. Returns whether it advanced.
-pub(crate) fn acknowledge(tx: &mut Tx<'_>, relationship: &Relationship, through: u64) -> StoreResult<bool> {
+pub(crate) fn acknowledge(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    through: u64,
+) -> StoreResult<bool> {
     let mut own = own(tx, relationship)?;
     if through <= own.acknowledged {
         return Ok(false);
@@ -88,24 +118,31 @@ pub(crate) fn acknowledge(tx: &mut Tx<'_>, relationship: &Relationship, through:
     Ok(true)
 }
 
-/// Checks the acknowledgement in the peer's next entry. Returns the position that later entries must not fall below.
+/// Checks the acknowledgement in the peer's next entry. Returns the position that later entries
+/// must not fall below.
 pub(super) fn checked(
     tx: &Tx<'_>,
     relationship: &Relationship,
     their: &TheirLog,
     said: &Acknowledged,
 ) -> StepResult<Option<(LogId, u64)>> {
-    // In a frozen relationship our own headers may be the wrong ones, and revocations must still arrive.
+    // In a frozen relationship our own headers may be the wrong ones, and revocations must still
+    // arrive.
     if relationship.frozen.is_some() {
         return Ok(their.receipt);
     }
     let own = own(tx, relationship)?;
-    let before = their.receipt.filter(|(log, _)| *log == own.log).map(|(_, sequence)| sequence);
-    // A restored peer writes its first entries before it knows our present log. They acknowledge nothing.
+    let before = their
+        .receipt
+        .filter(|(log, _)| *log == own.log)
+        .map(|(_, sequence)| sequence);
+    // A restored peer writes its first entries before it knows our present log. They acknowledge
+    // nothing.
     if said.log != own.log && their.log != relationship.their_log && before.is_none() {
         return Ok(None);
     }
-    if said.log != own.log || Some(said.sequence) < before || !is_in(tx, relationship, &own, said)? {
+    if said.log != own.log || Some(said.sequence) < before || !is_in(tx, relationship, &own, said)?
+    {
         return Err(Misbehaviour::Forged.into());
     }
     Ok(Some((said.log, said.sequence)))

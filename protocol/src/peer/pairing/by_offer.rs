@@ -1,7 +1,8 @@
 //! A pairing that a person's choice of an offer begins (`docs/PROTOCOL.md` §24.7).
 //!
-//! Nobody compares words. The invitation is sealed to the seller, and admits only a scanner that proves the offer's
-//! domain key. Each side then confirms by itself: the person once a session is open, and the seller afterwards.
+//! Nobody compares words. The invitation is sealed to the seller, and admits only a scanner that
+//! proves the offer's domain key. Each side then confirms by itself: the person once a session is
+//! open, and the seller afterwards.
 
 use std::{collections::BTreeMap, time::Duration};
 
@@ -35,11 +36,18 @@ use crate::{
     },
 };
 
-/// The pairings that choices may begin. Each may cost a new box, of which a market allows 500 a day.
-const CHOICES: Rate = Rate { burst: 100, every: Duration::from_secs(240) };
-/// How often a seller tries again for a person who did not answer. It is counted apart, so that those who sleep keep
-/// nobody else out.
-const RETRIES: Rate = Rate { burst: 100, every: Duration::from_secs(2) };
+/// The pairings that choices may begin. Each may cost a new box, of which a market allows 500 a
+/// day.
+const CHOICES: Rate = Rate {
+    burst: 100,
+    every: Duration::from_secs(240),
+};
+/// How often a seller tries again for a person who did not answer. It is counted apart, so that
+/// those who sleep keep nobody else out.
+const RETRIES: Rate = Rate {
+    burst: 100,
+    every: Duration::from_secs(2),
+};
 /// How long after its invitation was used a choice is looked at, in case the pairing broke.
 const USED_LOOK: Duration = Duration::from_secs(60);
 
@@ -59,7 +67,8 @@ pub(super) struct Choices {
     retries: Allowance,
 }
 
-/// Whether a scanner with this profile may learn ours. An invitation that no choice made admits anybody.
+/// Whether a scanner with this profile may learn ours. An invitation that no choice made admits
+/// anybody.
 pub(super) fn admits(
     tx: &Tx<'_>,
     id: InvitationId,
@@ -67,7 +76,9 @@ pub(super) fn admits(
     (profile, extras): &(Profile, Extras),
 ) -> StoreResult<bool> {
     let row: Option<InvitationRow> = tx.get(&Key::invitation(id))?;
-    let Some(Awaited { seller, .. }) = row.as_ref().and_then(|row| row.awaited.as_ref()) else { return Ok(true) };
+    let Some(Awaited { seller, .. }) = row.as_ref().and_then(|row| row.awaited.as_ref()) else {
+        return Ok(true);
+    };
     let proves = |proof: DomainProof| {
         (&proof.domain, proof.key) == (&seller.domain, seller.key)
             && tx.wall() < proof.until
@@ -76,23 +87,34 @@ pub(super) fn admits(
     Ok(profile.kind == NodeKind::Vendor && extras.get().is_some_and(proves))
 }
 
-/// The name for a chosen seller, who must not pick its own while nobody looks. A long domain loses its beginning,
-/// since its end says whose it is.
+/// The name for a chosen seller, who must not pick its own while nobody looks. A long domain loses
+/// its beginning, since its end says whose it is.
 pub(super) fn petname(tx: &Tx<'_>, id: InvitationId) -> StoreResult<Option<String>> {
     let row: Option<InvitationRow> = tx.get(&Key::invitation(id))?;
-    let domain = row.as_ref().and_then(|row| row.awaited.as_ref()).map(|awaited| &awaited.seller.domain);
-    Ok(domain.map(|domain| domain.chars().skip(domain.len().saturating_sub(PETNAME_MAX_BYTES - 8)).collect()))
+    let domain = row
+        .as_ref()
+        .and_then(|row| row.awaited.as_ref())
+        .map(|awaited| &awaited.seller.domain);
+    Ok(domain.map(|domain| {
+        domain
+            .chars()
+            .skip(domain.len().saturating_sub(PETNAME_MAX_BYTES - 8))
+            .collect()
+    }))
 }
 
 /// Whether an invitation is still unused, and the relationship that it led to.
 pub(crate) fn progress(tx: &Tx<'_>, id: InvitationId) -> StoreResult<(bool, Option<Relationship>)> {
-    let Some(row) = tx.get::<InvitationRow>(&Key::invitation(id))? else { return Ok((false, None)) };
+    let Some(row) = tx.get::<InvitationRow>(&Key::invitation(id))? else {
+        return Ok((false, None));
+    };
     let peer = Relationship::find_optional(tx, row.relationship)?;
     Ok((row.state == InvitationState::Open, peer))
 }
 
 impl Pairings {
-    /// Opens an invitation for a seller, with boxes at these markets of the seller. Returns its raw bytes too.
+    /// Opens an invitation for a seller, with boxes at these markets of the seller. Returns its raw
+    /// bytes too.
     pub(crate) fn invite_seller(
         &mut self,
         tx: &mut Tx<'_>,
@@ -102,7 +124,9 @@ impl Pairings {
         let ours = markets::ours(tx)?;
         let at = Vec::from_iter(at.iter().map(|url| markets::access(&ours, url)));
         let (id, ..) = self.invite_at(tx, &[], &at, INVITATION_LIFETIME_MAX, Invitee::default())?;
-        let mut row: InvitationRow = tx.get(&Key::invitation(id))?.ok_or(Refusal::NoSuchPairing {})?;
+        let mut row: InvitationRow = tx
+            .get(&Key::invitation(id))?
+            .ok_or(Refusal::NoSuchPairing {})?;
         row.awaited = Some(awaited);
         tx.put(&Key::invitation(id), &row);
         Ok((id, row.raw.clone()))
@@ -115,13 +139,23 @@ impl Pairings {
         invitation: &Invitation,
     ) -> StepResult<Result<(InvitationId, Scanned), ChoiceIs>> {
         let pairings = &self.pairings;
-        self.choices.begun.retain(|_, id| pairings.get(*id).is_some());
-        let earlier = self.choices.begun.get(&invitation.hash()).and_then(|id| pairings.get(*id));
+        self.choices
+            .begun
+            .retain(|_, id| pairings.get(*id).is_some());
+        let earlier = self
+            .choices
+            .begun
+            .get(&invitation.hash())
+            .and_then(|id| pairings.get(*id));
         let (allowance, rate) = match earlier {
             None => (&mut self.choices.new, CHOICES),
             Some(pairing) if pairing.is_under_way() => return Ok(Err(ChoiceIs::Waiting)),
-            Some(pairing) if pairing.stage == PairingStage::Paired => return Ok(Err(ChoiceIs::Connected)),
-            Some(pairing) if pairing.ended == Some(pairing.silence()) => (&mut self.choices.retries, RETRIES),
+            Some(pairing) if pairing.stage == PairingStage::Paired => {
+                return Ok(Err(ChoiceIs::Connected));
+            }
+            Some(pairing) if pairing.ended == Some(pairing.silence()) => {
+                (&mut self.choices.retries, RETRIES)
+            }
             Some(_) => return Ok(Err(ChoiceIs::Refused)),
         };
         // Half of the places stay free for the invitations that our own person accepts.
@@ -131,7 +165,10 @@ impl Pairings {
         }
         match self.accept(tx, &invitation.to_text(), None, |_, _| Ok(None)) {
             Ok((id, scanned, _)) => {
-                self.pairings.get_mut(id).expect("it was just made").by_offer = true;
+                self.pairings
+                    .get_mut(id)
+                    .expect("it was just made")
+                    .by_offer = true;
                 self.choices.begun.insert(invitation.hash(), id);
                 Ok(Ok((id, scanned)))
             }
@@ -140,9 +177,13 @@ impl Pairings {
         }
     }
 
-    /// The new relationship of a seller's pairing and its link, once the person has answered with a profile.
+    /// The new relationship of a seller's pairing and its link, once the person has answered with a
+    /// profile.
     pub(crate) fn chooser(&self, id: InvitationId) -> Option<(RelationshipId, Link)> {
-        let pairing = self.pairings.get(id).filter(|one| one.by_offer && one.stage == PairingStage::Comparing)?;
+        let pairing = self
+            .pairings
+            .get(id)
+            .filter(|one| one.by_offer && one.stage == PairingStage::Comparing)?;
         pairing.relationship.zip(pairing.link)
     }
 }

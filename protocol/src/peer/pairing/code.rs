@@ -1,6 +1,7 @@
 //! A company's counter codes in the store (`docs/PROTOCOL.md` §5.1).
 //!
-//! A withdrawn code keeps its row and its key, so that a scanner can be told so in a way that it can check.
+//! A withdrawn code keeps its row and its key, so that a scanner can be told so in a way that it
+//! can check.
 
 use allod_crypto::{
     SigningIdentity,
@@ -52,7 +53,8 @@ pub(crate) const SHARED: Sort = Sort {
     rank: 60,
     ids: |tx| Ok(CodeRow::all(tx)?.iter().map(|row| row.id.long()).collect()),
     read: |tx, id| {
-        let row: Option<CodeRow> = CodeId::whole(id).map_or(Ok(None), |id| tx.get(&Key::code(id)))?;
+        let row: Option<CodeRow> =
+            CodeId::whole(id).map_or(Ok(None), |id| tx.get(&Key::code(id)))?;
         Ok(row.map(|row| row.encode()))
     },
     adopt: |tx, _, bytes| {
@@ -75,19 +77,31 @@ impl CodeRow {
             return Err(Refusal::OnlyCompaniesHaveCodes {}.into());
         }
         if Self::in_use(tx)?.len() >= CODES_MAX {
-            return Err(Refusal::TooManyCodes { most: CODES_MAX as u64 }.into());
+            return Err(Refusal::TooManyCodes {
+                most: CODES_MAX as u64,
+            }
+            .into());
         }
         let ways = match &at {
             CodeAt::Here => Entrance::ways(tx, own)?.0,
             CodeAt::Shards(given) | CodeAt::Front(given) => Self::ways_to(tx, given)?,
         };
-        Ok(Self::create(tx, ways, matches!(at, CodeAt::Front(_)), ask, app).ok_or(Refusal::NoAddress {})?)
+        Ok(
+            Self::create(tx, ways, matches!(at, CodeAt::Front(_)), ask, app)
+                .ok_or(Refusal::NoAddress {})?,
+        )
     }
 
     /// These addresses, and the counter's boxes.
     fn ways_to(tx: &mut Tx<'_>, given: &[String]) -> StoreResult<Ways> {
-        let addresses = given.iter().filter_map(|address| dial_address(address)).collect();
-        Ok(Ways { addresses, ..Entrance::ways(tx, given)?.0 })
+        let addresses = given
+            .iter()
+            .filter_map(|address| dial_address(address))
+            .collect();
+        Ok(Ways {
+            addresses,
+            ..Entrance::ways(tx, given)?.0
+        })
     }
 
     /// Stores a code with a fresh key, unless it would name no way.
@@ -140,7 +154,8 @@ impl CodeRow {
     }
 
     pub(crate) fn code(&self) -> StoreResult<CounterCode> {
-        CounterCode::from_bytes(&self.raw).map_err(|_| StoreFault::damaged("a counter code cannot be read"))
+        CounterCode::from_bytes(&self.raw)
+            .map_err(|_| StoreFault::damaged("a counter code cannot be read"))
     }
 
     pub(super) fn key(&self) -> SigningIdentity {
@@ -162,21 +177,33 @@ impl Task for RemoveCode {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<CodeId> {
         let mut fitting = CodeRow::in_use(tx)?;
-        fitting.retain(|row| self.code.len() > CodeId::PREFIX.len() && row.id.long().starts_with(&self.code));
+        fitting.retain(|row| {
+            self.code.len() > CodeId::PREFIX.len() && row.id.long().starts_with(&self.code)
+        });
         if fitting.len() > 1 {
-            return Err(Refusal::ambiguous(&self.code, fitting.iter().map(|row| row.id.long())).into());
+            return Err(
+                Refusal::ambiguous(&self.code, fitting.iter().map(|row| row.id.long())).into(),
+            );
         }
-        let row = fitting.pop().ok_or_else(|| Refusal::NoSuchCode { id: self.code.chars().take(32).collect() })?;
-        let row = CodeRow { is_withdrawn: true, ask: None, ..row };
+        let row = fitting.pop().ok_or_else(|| Refusal::NoSuchCode {
+            id: self.code.chars().take(32).collect(),
+        })?;
+        let row = CodeRow {
+            is_withdrawn: true,
+            ask: None,
+            ..row
+        };
         row.save(tx);
         Ok(row.id)
     }
 }
 
-/// Makes all that an earlier backup holds of the counter useless. It withdraws every code, moves the counter of each
-/// shard to new boxes, and makes a new code for each old one, with the same ask, addresses and app.
+/// Makes all that an earlier backup holds of the counter useless. It withdraws every code, moves
+/// the counter of each shard to new boxes, and makes a new code for each old one, with the same
+/// ask, addresses and app.
 ///
-/// Its output is each old id with the new one. A code that has no address gets none if we have no market.
+/// Its output is each old id with the new one. A code that has no address gets none if we have no
+/// market.
 #[derive(Debug)]
 pub struct ReplaceCodes;
 

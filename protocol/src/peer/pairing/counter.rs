@@ -1,7 +1,7 @@
 //! The company's side of a counter code: it gives each scanner an invitation, at a limited rate.
 //!
-//! Such an invitation lives in memory for half a minute and works only over the connection that fetched it. So fetching
-//! writes nothing, and takes no place among the company's own invitations.
+//! Such an invitation lives in memory for half a minute and works only over the connection that
+//! fetched it. So fetching writes nothing, and takes no place among the company's own invitations.
 
 use std::{collections::BTreeMap, time::Duration};
 
@@ -32,16 +32,30 @@ use crate::{
     wire::{counter::Fetch, pair::PairAnswer},
 };
 
-/// What one network address may fetch: a queue on the shop's own network, and then about a hundred a day.
-const EACH: Rate = Rate { burst: 30, every: Duration::from_secs(900) };
+/// What one network address may fetch: a queue on the shop's own network, and then about a hundred
+/// a day.
+const EACH: Rate = Rate {
+    burst: 30,
+    every: Duration::from_secs(900),
+};
 /// What all may fetch together. One address can use up only a small part of it.
-const ALL: Rate = Rate { burst: 200, every: Duration::from_secs(10) };
+const ALL: Rate = Rate {
+    burst: 200,
+    every: Duration::from_secs(10),
+};
 
-/// What all who call through markets may fetch together. It only bounds our work, since fetching costs a stranger
-/// nothing. The market limits each address, which only it can see.
-const FETCHES_THROUGH_MARKETS: Rate = Rate { burst: 600, every: Duration::from_millis(250) };
-/// The handshakes that they may finish. Each costs a new box, and this stays below the 500 a day that a market allows.
-const THROUGH_MARKETS: Rate = Rate { burst: 200, every: Duration::from_secs(300) };
+/// What all who call through markets may fetch together. It only bounds our work, since fetching
+/// costs a stranger nothing. The market limits each address, which only it can see.
+const FETCHES_THROUGH_MARKETS: Rate = Rate {
+    burst: 600,
+    every: Duration::from_millis(250),
+};
+/// The handshakes that they may finish. Each costs a new box, and this stays below the 500 a day
+/// that a market allows.
+const THROUGH_MARKETS: Rate = Rate {
+    burst: 200,
+    every: Duration::from_secs(300),
+};
 
 /// The fewest new boxes a day that any of our markets allows. As a task, it stores that.
 #[derive(Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -54,11 +68,17 @@ impl BoxesADay {
         Key::meta("boxes-a-day")
     }
 
-    /// The handshakes through markets that fit into it. A market can claim any number, so the rate has a bound.
+    /// The handshakes through markets that fit into it. A market can claim any number, so the rate
+    /// has a bound.
     fn rate(tx: &Tx<'_>) -> StoreResult<Rate> {
         let Self(boxes) = tx.get(&Self::key())?.unwrap_or_default();
-        let scale = u32::try_from(boxes / BOXES_A_DAY).unwrap_or(u32::MAX).clamp(1, MARKET_SCALE_MAX);
-        Ok(Rate { burst: THROUGH_MARKETS.burst * scale, every: THROUGH_MARKETS.every / scale })
+        let scale = u32::try_from(boxes / BOXES_A_DAY)
+            .unwrap_or(u32::MAX)
+            .clamp(1, MARKET_SCALE_MAX);
+        Ok(Rate {
+            burst: THROUGH_MARKETS.burst * scale,
+            every: THROUGH_MARKETS.every / scale,
+        })
     }
 }
 
@@ -77,7 +97,8 @@ impl Task for BoxesADay {
 #[derive(Default)]
 pub(super) struct Counter {
     pub(super) origins: BTreeMap<Link, Origin>,
-    /// Callers whose place is unknown share one allowance. Only a fetch that all may afford adds an entry.
+    /// Callers whose place is unknown share one allowance. Only a fetch that all may afford adds an
+    /// entry.
     each: BTreeMap<Option<Origin>, Allowance>,
     fetches_through_markets: Allowance,
     through_markets: Allowance,
@@ -92,7 +113,9 @@ impl Counter {
         if link.is_through_market() {
             return Ok(!self.is_closed
                 && self.through_markets.has_one(BoxesADay::rate(tx)?, running)
-                && self.fetches_through_markets.take(FETCHES_THROUGH_MARKETS, running));
+                && self
+                    .fetches_through_markets
+                    .take(FETCHES_THROUGH_MARKETS, running));
         }
         let origin = self.origins.get(&link).copied();
         let mut own = self.each.get(&origin).copied().unwrap_or_default();
@@ -106,7 +129,10 @@ impl Counter {
 
     /// Counts a handshake that is about to become a relationship, and returns whether it may.
     pub(super) fn finishes(&mut self, tx: &Tx<'_>, link: Link) -> StoreResult<bool> {
-        Ok(!link.is_through_market() || self.through_markets.take(BoxesADay::rate(tx)?, tx.now.running))
+        Ok(!link.is_through_market()
+            || self
+                .through_markets
+                .take(BoxesADay::rate(tx)?, tx.now.running))
     }
 }
 
@@ -122,11 +148,18 @@ impl Pairings {
     }
 
     /// Answers a `Fetch`. `None` refuses it without an answer.
-    pub(super) fn issue(&mut self, tx: &mut Tx<'_>, link: Link, fetch: &Fetch<'_>) -> StoreResult<Option<PairAnswer>> {
+    pub(super) fn issue(
+        &mut self,
+        tx: &mut Tx<'_>,
+        link: Link,
+        fetch: &Fetch<'_>,
+    ) -> StoreResult<Option<PairAnswer>> {
         if !self.is_in_pace(link, tx.now.running) {
             return Ok(None);
         }
-        let Some(row) = CodeRow::named(tx, &fetch.code)? else { return Ok(Some(PairAnswer::NoSuchCode)) };
+        let Some(row) = CodeRow::named(tx, &fetch.code)? else {
+            return Ok(Some(PairAnswer::NoSuchCode));
+        };
         if row.is_withdrawn {
             return Ok(Some(fetch.withdrawn(&row.key())));
         }
@@ -141,10 +174,15 @@ impl Pairings {
         let expires_s = tx.wall().after(STEP_DEADLINE).as_millis() / 1_000;
         let invitation = Invitation::named(secrets.bundle().hash(), Vec::new(), expires_s, tx.rng);
         let invitation = Box::new(invitation.expect("only an address can be refused"));
-        let Some(answer) = fetch.issue(&row.key(), &invitation, tx.rng) else { return Ok(None) };
+        let Some(answer) = fetch.issue(&row.key(), &invitation, tx.rng) else {
+            return Ok(None);
+        };
         let id = shelf::id_for(tx, &invitation.name().expect("it was made with one"))?;
         let pairing = Pairing {
-            handshake: Handshake::InviterIssued { secrets, invitation },
+            handshake: Handshake::InviterIssued {
+                secrets,
+                invitation,
+            },
             link: Some(link),
             code: Some(fetch.code),
             ask: row.ask,

@@ -2,9 +2,9 @@
 //!
 //! A node with a market always names them, since a phone can't dial even a public address.
 //!
-//! A person has new ones for each invitation, so that two invitations share nothing. A company has one lasting set for
-//! all its invitations and codes, since a market allows few new boxes a day. Each of its shards draws its own set, so
-//! that no two read one box.
+//! A person has new ones for each invitation, so that two invitations share nothing. A company has
+//! one lasting set for all its invitations and codes, since a market allows few new boxes a day.
+//! Each of its shards draws its own set, so that no two read one box.
 
 use std::collections::BTreeMap;
 
@@ -40,8 +40,8 @@ use crate::{
 
 /// The id under which a company's boxes are stored.
 pub(crate) const COUNTER: InvitationId = InvitationId::from_bytes([0; 16]);
-/// The id of the boxes that it had before it last replaced its codes. They stay open, since a customer's backup may
-/// know no other way to send a revocation.
+/// The id of the boxes that it had before it last replaced its codes. They stay open, since a
+/// customer's backup may know no other way to send a revocation.
 const FORMER_COUNTER: InvitationId = InvitationId::from_bytes([0xff; 16]);
 
 /// The ids of a company's own boxes, which its backups hold.
@@ -59,7 +59,8 @@ pub(super) struct Entrance {
 impl Coded for Entrance {}
 
 impl Entrance {
-    /// The ways that a new invitation or code names. A person's boxes come with them, and are not open yet.
+    /// The ways that a new invitation or code names. A person's boxes come with them, and are not
+    /// open yet.
     pub(super) fn ways(tx: &mut Tx<'_>, addresses: &[String]) -> StoreResult<(Ways, Option<Self>)> {
         let ours = Vec::from_iter(markets::ours(tx)?.iter().map(Market::access));
         Self::ways_at(tx, addresses, &ours)
@@ -71,14 +72,28 @@ impl Entrance {
         addresses: &[String],
         ours: &[MarketAccess],
     ) -> StoreResult<(Ways, Option<Self>)> {
-        // A shard's addresses include its standby's, and either of the two may be the one that serves.
-        let all = || addresses.iter().filter_map(|address| dial_address(address)).collect();
-        let mut ways = Ways::from(if shared::shard(tx)?.is_some() { all() } else { to_name(addresses) });
+        // A shard's addresses include its standby's, and either of the two may be the one that
+        // serves.
+        let all = || {
+            addresses
+                .iter()
+                .filter_map(|address| dial_address(address))
+                .collect()
+        };
+        let mut ways = Ways::from(if shared::shard(tx)?.is_some() {
+            all()
+        } else {
+            to_name(addresses)
+        });
         if ours.is_empty() {
             return Ok((ways, None));
         }
         let is_company = about::is_companys(tx)?;
-        let known: Option<Self> = if is_company { tx.get(&Key::pairing_boxes(COUNTER))? } else { None };
+        let known: Option<Self> = if is_company {
+            tx.get(&Key::pairing_boxes(COUNTER))?
+        } else {
+            None
+        };
         let is_new = known.is_none();
         let entrance = known.unwrap_or_else(|| Self {
             seed: StoredKey::keep(&SecretKey::random(tx.rng)),
@@ -86,7 +101,12 @@ impl Entrance {
             takes_hellos: !addresses.is_empty(),
         });
         let named = boxes::addresses(&entrance.seed.key(), &entrance.open).into_iter();
-        ways.boxes = named.map(|one| MarketBox { market: one.market.to_string(), name: one.name.0 }).collect();
+        ways.boxes = named
+            .map(|one| MarketBox {
+                market: one.market.to_string(),
+                name: one.name.0,
+            })
+            .collect();
         if is_company && is_new {
             entrance.save(tx, COUNTER, &[]);
         }
@@ -99,8 +119,18 @@ impl Entrance {
         tx.put(&Key::pairing_boxes(id), self);
     }
 
-    fn shift(&self, tx: &mut Tx<'_>, id: InvitationId, before: &[MarketAccess], now: &[MarketAccess]) {
-        let serves = if COUNTERS.contains(&id) { Serves::Counter } else { Serves::Invitation(id) };
+    fn shift(
+        &self,
+        tx: &mut Tx<'_>,
+        id: InvitationId,
+        before: &[MarketAccess],
+        now: &[MarketAccess],
+    ) {
+        let serves = if COUNTERS.contains(&id) {
+            Serves::Counter
+        } else {
+            Serves::Invitation(id)
+        };
         boxes::shift(tx, &self.seed.key(), serves, before, now);
     }
 
@@ -111,7 +141,10 @@ impl Entrance {
 
     fn all(tx: &Tx<'_>) -> StoreResult<Vec<(InvitationId, Self)>> {
         let rows = tx.scan_all(&Key::table(Table::PairingBoxes))?;
-        Ok(rows.into_iter().map(|(key, row)| (InvitationId::from_bytes(key.sixteen(0)), row)).collect())
+        Ok(rows
+            .into_iter()
+            .map(|(key, row)| (InvitationId::from_bytes(key.sixteen(0)), row))
+            .collect())
     }
 }
 
@@ -139,7 +172,13 @@ impl Entrances {
         Ok(entrances)
     }
 
-    pub(super) fn open(&mut self, tx: &mut Tx<'_>, id: InvitationId, entrance: &Entrance, expires: Timestamp) {
+    pub(super) fn open(
+        &mut self,
+        tx: &mut Tx<'_>,
+        id: InvitationId,
+        entrance: &Entrance,
+        expires: Timestamp,
+    ) {
         entrance.save(tx, id, &[]);
         self.0.insert(id, Some(expires));
     }
@@ -150,7 +189,11 @@ impl Entrances {
     }
 
     /// Closes the boxes of invitations that are spent or expired, unless they are still in use.
-    pub(super) fn close_spent(&mut self, tx: &mut Tx<'_>, is_in_use: impl Fn(InvitationId) -> bool) -> StoreResult<()> {
+    pub(super) fn close_spent(
+        &mut self,
+        tx: &mut Tx<'_>,
+        is_in_use: impl Fn(InvitationId) -> bool,
+    ) -> StoreResult<()> {
         let now = tx.wall();
         let spent = self.0.extract_if(.., |id, expires| {
             expires.take_if(|at| *at <= now);
@@ -169,23 +212,29 @@ impl Entrances {
     }
 }
 
-/// Closes the boxes at markets that are no longer ours. The counter also gets one at each new market.
+/// Closes the boxes at markets that are no longer ours. The counter also gets one at each new
+/// market.
 pub(crate) fn follow_markets(tx: &mut Tx<'_>) -> StoreResult<()> {
     let ours = markets::ours(tx)?;
     for (id, mut entrance) in Entrance::all(tx)? {
         let before = std::mem::take(&mut entrance.open);
-        let is_named = |at: &MarketAccess| id == COUNTER || before.iter().any(|was| was.url == at.url);
+        let is_named =
+            |at: &MarketAccess| id == COUNTER || before.iter().any(|was| was.url == at.url);
         entrance.open = ours.iter().map(Market::access).filter(is_named).collect();
         // A choice has its boxes at the seller's markets.
-        let is_sellers =
-            |at: &&MarketAccess| at.named_by == NamedBy::Others && ours.iter().all(|own| own.url != at.url);
-        entrance.open.extend(before.iter().filter(is_sellers).cloned());
+        let is_sellers = |at: &&MarketAccess| {
+            at.named_by == NamedBy::Others && ours.iter().all(|own| own.url != at.url)
+        };
+        entrance
+            .open
+            .extend(before.iter().filter(is_sellers).cloned());
         entrance.save(tx, id, &before);
     }
     provide_counter(tx)
 }
 
-/// Opens the counter of a company that has a market. Its customers find it there once their own boxes are gone.
+/// Opens the counter of a company that has a market. Its customers find it there once their own
+/// boxes are gone.
 fn provide_counter(tx: &mut Tx<'_>) -> StoreResult<()> {
     if about::is_companys(tx)? {
         Entrance::ways(tx, &[])?;
@@ -196,7 +245,9 @@ fn provide_counter(tx: &mut Tx<'_>) -> StoreResult<()> {
 /// The boxes of this company's counter, in ascending order of market. Each shard has its own.
 pub(crate) fn counter_boxes(tx: &Tx<'_>) -> StoreResult<Vec<BoxAddress>> {
     let counter = tx.get::<Entrance>(&Key::pairing_boxes(COUNTER))?;
-    Ok(counter.map(|counter| boxes::addresses(&counter.seed.key(), &counter.open)).unwrap_or_default())
+    Ok(counter
+        .map(|counter| boxes::addresses(&counter.seed.key(), &counter.open))
+        .unwrap_or_default())
 }
 
 /// Lists the boxes of this company's counter, for the file at its domain.
@@ -265,5 +316,7 @@ pub(super) fn move_counter(tx: &mut Tx<'_>) -> StoreResult<()> {
 
 /// Whether a known peer may call at the boxes of this invitation.
 pub(crate) fn takes_hellos(tx: &Tx<'_>, id: InvitationId) -> StoreResult<bool> {
-    Ok(tx.get::<Entrance>(&Key::pairing_boxes(id))?.is_some_and(|entrance| entrance.takes_hellos))
+    Ok(tx
+        .get::<Entrance>(&Key::pairing_boxes(id))?
+        .is_some_and(|entrance| entrance.takes_hellos))
 }

@@ -53,7 +53,9 @@ impl Coded for InvitationRow {}
 impl InvitationRow {
     /// The markets at which it names a box.
     pub(super) fn markets(&self) -> Vec<MarketUrl> {
-        Invitation::from_bytes(&self.raw).map(|ours| Scanned::Invitation(ours).named_markets()).unwrap_or_default()
+        Invitation::from_bytes(&self.raw)
+            .map(|ours| Scanned::Invitation(ours).named_markets())
+            .unwrap_or_default()
     }
 }
 
@@ -101,13 +103,22 @@ impl Scanned {
     /// The addresses that this platform dials. A phone can dial none.
     #[must_use]
     pub fn addresses_for(&self, platform: Platform) -> Vec<String> {
-        if platform == Platform::Phone { Vec::new() } else { self.addresses() }
+        if platform == Platform::Phone {
+            Vec::new()
+        } else {
+            self.addresses()
+        }
     }
 
-    /// The boxes at which this platform calls its maker. It needs none if it can dial an address that is open to all.
+    /// The boxes at which this platform calls its maker. It needs none if it can dial an address
+    /// that is open to all.
     #[must_use]
     pub fn boxes(&self, platform: Platform) -> Vec<BoxAddress> {
-        if any_is_open_to_all(&self.addresses_for(platform)) { Vec::new() } else { self.named_boxes() }
+        if any_is_open_to_all(&self.addresses_for(platform)) {
+            Vec::new()
+        } else {
+            self.named_boxes()
+        }
     }
 
     /// The boxes at which its maker can be called: one a market, and at most [`MARKETS_MAX`].
@@ -123,7 +134,10 @@ impl Scanned {
                 && usable.len() < MARKETS_MAX
                 && usable.iter().all(|known| known.market != market)
             {
-                usable.push(BoxAddress { market, name: BoxName(*name) });
+                usable.push(BoxAddress {
+                    market,
+                    name: BoxName(*name),
+                });
             }
         }
         usable
@@ -131,13 +145,19 @@ impl Scanned {
 
     /// The markets at which its maker listens.
     pub(crate) fn named_markets(&self) -> Vec<MarketUrl> {
-        self.named_boxes().into_iter().map(|one| one.market).collect()
+        self.named_boxes()
+            .into_iter()
+            .map(|one| one.market)
+            .collect()
     }
 
     /// All the markets that accepting it may contact, then and later.
     #[must_use]
     pub fn markets(&self, platform: Platform) -> Vec<MarketUrl> {
-        self.boxes(platform).into_iter().map(|one| one.market).collect()
+        self.boxes(platform)
+            .into_iter()
+            .map(|one| one.market)
+            .collect()
     }
 
     /// Its text, without whatever stood around it.
@@ -153,24 +173,33 @@ impl Scanned {
 /// Finds an invitation in a text, or else a counter code.
 ///
 /// # Errors
-/// A refusal that says whether the text is no invitation, cut short, damaged, or from a newer version.
+/// A refusal that says whether the text is no invitation, cut short, damaged, or from a newer
+/// version.
 pub fn read_invitation(text: &str) -> Result<Scanned, Refusal> {
-    let found = Invitation::find(text).map(Scanned::Invitation).or_else(|error| match CounterCode::find(text) {
-        Ok(code) => Ok(Scanned::Code(code)),
-        Err(InvitationError::CutShort) if error == InvitationError::Damaged => Err(InvitationError::CutShort),
-        Err(_) => Err(error),
-    });
+    let found = Invitation::find(text)
+        .map(Scanned::Invitation)
+        .or_else(|error| match CounterCode::find(text) {
+            Ok(code) => Ok(Scanned::Code(code)),
+            Err(InvitationError::CutShort) if error == InvitationError::Damaged => {
+                Err(InvitationError::CutShort)
+            }
+            Err(_) => Err(error),
+        });
     found.map_err(|error| match error {
         InvitationError::NotAnInvitation { begins } => Refusal::NotAnInvitation { begins },
         InvitationError::CutShort => Refusal::InvitationCut {},
         InvitationError::Damaged => Refusal::InvitationDamaged {},
-        InvitationError::Newer { version } => Refusal::InvitationNewer { version: u64::from(version) },
-        InvitationError::TooLong => Refusal::NotAnInvitation { begins: text.trim().chars().take(12).collect() },
+        InvitationError::Newer { version } => Refusal::InvitationNewer {
+            version: u64::from(version),
+        },
+        InvitationError::TooLong => Refusal::NotAnInvitation {
+            begins: text.trim().chars().take(12).collect(),
+        },
     })
 }
 
-/// Picks the addresses to print: the first name, IPv4 and IPv6 address of each transport, since the scanner
-/// may be able to use only one of them. If that gives only one, the next address is added.
+/// Picks the addresses to print: the first name, IPv4 and IPv6 address of each transport, since the
+/// scanner may be able to use only one of them. If that gives only one, the next address is added.
 pub(super) fn to_name(addresses: &[String]) -> Vec<DialAddress> {
     let sort = |address: &DialAddress| (discriminant(&address.host), address.transport);
     let (mut chosen, mut others) = (Vec::new(), Vec::new());

@@ -40,8 +40,8 @@ use crate::{
 };
 
 impl Pairings {
-    /// Opens an invitation, and returns its id, text and expiry. It also names a box at each of our markets, unless
-    /// everybody can dial one of `addresses`.
+    /// Opens an invitation, and returns its id, text and expiry. It also names a box at each of our
+    /// markets, unless everybody can dial one of `addresses`.
     pub fn invite(
         &mut self,
         tx: &mut Tx<'_>,
@@ -60,20 +60,32 @@ impl Pairings {
         addresses: &[String],
         ours: &[MarketAccess],
         lifetime: Duration,
-        Invitee { account, customer, ask }: Invitee,
+        Invitee {
+            account,
+            customer,
+            ask,
+        }: Invitee,
     ) -> StepResult<(InvitationId, String, Timestamp)> {
         let is_company = about::is_companys(tx)?;
         if customer.is_some() && !is_company {
             return Err(Refusal::OnlyCompaniesHaveAccounts {}.into());
         }
-        account.iter().chain(&customer).try_for_each(|label| naming::check_account(label))?;
-        let customer = customer.as_deref().map(normalised).filter(|customer| !customer.is_empty());
+        account
+            .iter()
+            .chain(&customer)
+            .try_for_each(|label| naming::check_account(label))?;
+        let customer = customer
+            .as_deref()
+            .map(normalised)
+            .filter(|customer| !customer.is_empty());
         let (most, most_begun) = if is_company {
             (COMPANY_INVITATIONS_MAX, COMPANY_INVITATIONS_MAX)
         } else {
             (INVITATIONS_MAX, PENDING_MAX)
         };
-        if self.shelf.count_open(tx.wall()) >= most || self.pairings.count(Load::Inviting) >= most_begun {
+        if self.shelf.count_open(tx.wall()) >= most
+            || self.pairings.count(Load::Inviting) >= most_begun
+        {
             return Err(Refusal::TooManyOpen { most: most as u64 }.into());
         }
         let (chosen, entrance) = Entrance::ways_at(tx, addresses, ours)?;
@@ -83,8 +95,8 @@ impl Pairings {
         let secrets = BundleSecrets::generate(tx.rng);
         let expires_s = tx.wall().after(lifetime).as_millis() / 1_000;
         let expires = Timestamp::from_millis(expires_s * 1_000);
-        let invitation =
-            Invitation::named(secrets.bundle().hash(), chosen, expires_s, tx.rng).map_err(|_| Refusal::NoAddress {})?;
+        let invitation = Invitation::named(secrets.bundle().hash(), chosen, expires_s, tx.rng)
+            .map_err(|_| Refusal::NoAddress {})?;
         let id = shelf::id_for(tx, &invitation.name().expect("it was made with one"))?;
         let row = InvitationRow {
             state: InvitationState::Open,
@@ -116,11 +128,21 @@ impl Pairings {
         match request {
             PairRequest::First { noise } => self.first(tx, link, None, &noise),
             PairRequest::Named { name, noise } => self.first(tx, link, Some(name), &noise),
-            PairRequest::Fetch { code, receiver } => Ok(self.issue(tx, link, &Fetch { code, receiver: &receiver })?),
+            PairRequest::Fetch { code, receiver } => Ok(self.issue(
+                tx,
+                link,
+                &Fetch {
+                    code,
+                    receiver: &receiver,
+                },
+            )?),
             PairRequest::Third { attempt, noise } => {
-                let Some(id) = self.attempt(link, attempt) else { return Ok(Some(PairAnswer::Failed)) };
+                let Some(id) = self.attempt(link, attempt) else {
+                    return Ok(Some(PairAnswer::Failed));
+                };
                 let pairing = self.pairings.get_mut(id).expect("found by its attempt");
-                let Handshake::InviterAwaitsThird(state) = std::mem::replace(&mut pairing.handshake, Handshake::Idle)
+                let Handshake::InviterAwaitsThird(state) =
+                    std::mem::replace(&mut pairing.handshake, Handshake::Idle)
                 else {
                     return self.broken(tx, id);
                 };
@@ -133,17 +155,28 @@ impl Pairings {
                     Err(_) => self.broken(tx, id),
                 }
             }
-            PairRequest::Fifth { attempt, noise, profile: theirs } => {
-                let Some(id) = self.attempt(link, attempt) else { return Ok(Some(PairAnswer::Failed)) };
+            PairRequest::Fifth {
+                attempt,
+                noise,
+                profile: theirs,
+            } => {
+                let Some(id) = self.attempt(link, attempt) else {
+                    return Ok(Some(PairAnswer::Failed));
+                };
                 let pairing = self.pairings.get_mut(id).expect("found by its attempt");
-                let Handshake::InviterAwaitsFifth(state) = std::mem::replace(&mut pairing.handshake, Handshake::Idle)
+                let Handshake::InviterAwaitsFifth(state) =
+                    std::mem::replace(&mut pairing.handshake, Handshake::Idle)
                 else {
                     return self.broken(tx, id);
                 };
                 let extras = Extras::of(pairing.account.as_ref());
-                let Ok(paired) = state.on_fifth(&noise) else { return self.broken(tx, id) };
+                let Ok(paired) = state.on_fifth(&noise) else {
+                    return self.broken(tx, id);
+                };
                 let (keys, rest) = take_keys(paired);
-                let Ok(theirs) = open_profile(&keys.profile_key, &rest.transcript, Role::Scanner, &theirs) else {
+                let Ok(theirs) =
+                    open_profile(&keys.profile_key, &rest.transcript, Role::Scanner, &theirs)
+                else {
                     return self.broken(tx, id);
                 };
                 if !by_offer::admits(tx, id, &rest.transcript, &theirs)?
@@ -151,16 +184,27 @@ impl Pairings {
                 {
                     return self.broken(tx, id);
                 }
-                let is_public = any_is_open_to_all(&profile.addresses) || any_is_open_to_all(&theirs.0.addresses);
+                let is_public = any_is_open_to_all(&profile.addresses)
+                    || any_is_open_to_all(&theirs.0.addresses);
                 let extras = extras.with_some(pairing.plan_boxes(tx, is_public)?);
-                let ours =
-                    extras.with_some(domain::proof(tx, &rest.transcript, Role::Inviter)?).behind(profile.encode());
-                let sealed = seal_profile(&keys.profile_key, &rest.transcript, Role::Inviter, &ours, tx);
+                let ours = extras
+                    .with_some(domain::proof(tx, &rest.transcript, Role::Inviter)?)
+                    .behind(profile.encode());
+                let sealed = seal_profile(
+                    &keys.profile_key,
+                    &rest.transcript,
+                    Role::Inviter,
+                    &ours,
+                    tx,
+                );
                 self.compare(tx, id, keys, rest, theirs)?;
                 Ok(Some(PairAnswer::Done { profile: sealed }))
             }
             PairRequest::Declined { attempt } => {
-                let declined = self.pairings.over(link).find(|(_, pairing)| pairing.is_declined_by(attempt));
+                let declined = self
+                    .pairings
+                    .over(link)
+                    .find(|(_, pairing)| pairing.is_declined_by(attempt));
                 if let Some(id) = declined.map(|(id, _)| id) {
                     let pairing = self.pairings.get(id).expect("found by its attempt");
                     // Its clock may be a moment ahead of ours.
@@ -180,11 +224,14 @@ impl Pairings {
     }
 
     pub(super) fn attempt(&self, link: Link, attempt: Attempt) -> Option<InvitationId> {
-        self.pairings.over(link).find(|(_, pairing)| pairing.attempt == Some(attempt)).map(|(id, _)| id)
+        self.pairings
+            .over(link)
+            .find(|(_, pairing)| pairing.attempt == Some(attempt))
+            .map(|(id, _)| id)
     }
 
-    /// Fails a handshake and erases its pending relationship, which could otherwise become paired after our person saw
-    /// the failure.
+    /// Fails a handshake and erases its pending relationship, which could otherwise become paired
+    /// after our person saw the failure.
     fn broken(&mut self, tx: &mut Tx<'_>, id: InvitationId) -> StepResult<Option<PairAnswer>> {
         self.abandon(tx, id, Refusal::PairingFailed {})?;
         Ok(Some(PairAnswer::Failed))
@@ -199,13 +246,17 @@ impl Pairings {
         noise: &[u8],
     ) -> StepResult<Option<PairAnswer>> {
         let named = name.map(|name| shelf::id_for(tx, &name)).transpose()?;
-        // The counter has limited this attempt already, so a flood of first messages must not hold it up.
+        // The counter has limited this attempt already, so a flood of first messages must not hold
+        // it up.
         if let Some(id) = named
             && let Some(pairing) = self.pairings.get_mut(id)
             && pairing.link == Some(link)
         {
             match std::mem::replace(&mut pairing.handshake, Handshake::Idle) {
-                Handshake::InviterIssued { secrets, invitation } => {
+                Handshake::InviterIssued {
+                    secrets,
+                    invitation,
+                } => {
                     return self.second(tx, (id, link), &invitation, *secrets, noise);
                 }
                 other => pairing.handshake = other,
@@ -215,10 +266,14 @@ impl Pairings {
             return Ok(None);
         }
         let found = match name {
-            Some(name) => shelf::stored(tx, &name)?.map_or(Ok(None), |id| shelf::fits(tx, id, noise))?,
+            Some(name) => {
+                shelf::stored(tx, &name)?.map_or(Ok(None), |id| shelf::fits(tx, id, noise))?
+            }
             None => self.shelf.search(tx, noise)?,
         };
-        let Some((id, mut row, invitation)) = found else { return Ok(None) };
+        let Some((id, mut row, invitation)) = found else {
+            return Ok(None);
+        };
         if row.state == InvitationState::Used {
             self.recall(tx, id)?.others_tried += 1;
             return Ok(Some(PairAnswer::Used));
@@ -234,7 +289,9 @@ impl Pairings {
         tx.put(&Key::invitation(id), &row);
         self.shelf.spend(id, row.expires);
         self.entrances.spend(id);
-        let Ok(secrets) = secrets else { return self.broken(tx, id) };
+        let Ok(secrets) = secrets else {
+            return self.broken(tx, id);
+        };
         self.second(tx, (id, link), &invitation, secrets, noise)
     }
 
@@ -248,11 +305,16 @@ impl Pairings {
         noise: &[u8],
     ) -> StepResult<Option<PairAnswer>> {
         let attempt = tx.random_bytes();
-        let pairing = self.pairings.get_mut(id).expect("the caller holds this pairing");
+        let pairing = self
+            .pairings
+            .get_mut(id)
+            .expect("the caller holds this pairing");
         pairing.attempt = Some(attempt);
         pairing.link = Some(link);
         pairing.deadline = tx.now.running + STEP_DEADLINE;
-        match Inviter::begin(invitation, secrets, tx.rng).and_then(|inviter| inviter.on_first(noise)) {
+        match Inviter::begin(invitation, secrets, tx.rng)
+            .and_then(|inviter| inviter.on_first(noise))
+        {
             Ok((state, noise)) => {
                 pairing.handshake = Handshake::InviterAwaitsThird(Box::new(state));
                 Ok(Some(PairAnswer::Second { attempt, noise }))
@@ -264,7 +326,10 @@ impl Pairings {
     /// Cancels an unused invitation. Returns whether it was open.
     pub(super) fn cancel(&mut self, tx: &mut Tx<'_>, id: InvitationId) -> StoreResult<bool> {
         let key = Key::invitation(id);
-        let Some(mut row) = tx.get::<InvitationRow>(&key)?.filter(|row| row.state == InvitationState::Open) else {
+        let Some(mut row) = tx
+            .get::<InvitationRow>(&key)?
+            .filter(|row| row.state == InvitationState::Open)
+        else {
             return Ok(false);
         };
         row.state = InvitationState::Cancelled;

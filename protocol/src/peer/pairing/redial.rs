@@ -17,28 +17,46 @@ pub(crate) struct Redial {
 }
 
 impl Pairings {
-    /// Handles a failed dial or request. A pairing that has not shown its words yet ends, unless a try is left.
+    /// Handles a failed dial or request. A pairing that has not shown its words yet ends, unless a
+    /// try is left.
     pub fn unanswered(&mut self, tx: &mut Tx<'_>, id: InvitationId) {
-        let Some(pairing) = self.pairings.get_mut(id).filter(|pairing| pairing.stage == PairingStage::Open) else {
+        let Some(pairing) = self
+            .pairings
+            .get_mut(id)
+            .filter(|pairing| pairing.stage == PairingStage::Open)
+        else {
             return;
         };
         let running = tx.now.running;
-        let Some((addresses, tries)) = pairing.tries.as_mut().and_then(|tries| Some((tries.next(running)?, tries)))
+        let Some((addresses, tries)) = pairing
+            .tries
+            .as_mut()
+            .and_then(|tries| Some((tries.next(running)?, tries)))
         else {
             let why = pairing.silence();
             return self.end(tx, id, why);
         };
         pairing.handshake = Handshake::ScannerDialsCounter(Box::new(tries.code.clone()));
         (pairing.deadline, pairing.attempt) = (running + tries.patience(running), None);
-        self.redials.push(Redial { pairing: id, former: pairing.link.take(), addresses });
+        self.redials.push(Redial {
+            pairing: id,
+            former: pairing.link.take(),
+            addresses,
+        });
         // What comes late of the former try must not be taken for this one's.
         self.outbound_ids.retain(|_, its| *its != id);
     }
 
-    /// Handles an unsigned refusal of a counter code, which another node may not give. Returns `false` if this pairing
-    /// has no further tries.
+    /// Handles an unsigned refusal of a counter code, which another node may not give. Returns
+    /// `false` if this pairing has no further tries.
     pub(crate) fn turned_away(&mut self, tx: &mut Tx<'_>, id: InvitationId, why: Refusal) -> bool {
-        let Some(tries) = self.pairings.get_mut(id).and_then(|pairing| pairing.tries.as_mut()) else { return false };
+        let Some(tries) = self
+            .pairings
+            .get_mut(id)
+            .and_then(|pairing| pairing.tries.as_mut())
+        else {
+            return false;
+        };
         if tries.refusal != Some(Refusal::CounterBusy {}) {
             tries.refusal = Some(why);
         }

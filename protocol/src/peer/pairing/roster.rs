@@ -1,7 +1,8 @@
-//! The pairings in memory, with indexes, so that no question about them costs more when there are thousands.
+//! The pairings in memory, with indexes, so that no question about them costs more when there are
+//! thousands.
 //!
-//! At most one pairing is lent out for changing. It is in no index until the next one is lent, and each question looks
-//! at it separately. So whoever changes a pairing cannot forget an index.
+//! At most one pairing is lent out for changing. It is in no index until the next one is lent, and
+//! each question looks at it separately. So whoever changes a pairing cannot forget an index.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -45,10 +46,16 @@ impl Roster {
         {
             self.deadlines.insert((pairing.deadline, former));
             self.links.extend(pairing.link.map(|link| (link, former)));
-            self.relationships.extend(pairing.relationship.map(|relationship| (relationship, former)));
+            self.relationships.extend(
+                pairing
+                    .relationship
+                    .map(|relationship| (relationship, former)),
+            );
             *self.loads.entry(pairing.load()).or_default() += 1;
         }
-        let Some(pairing) = self.all.get(&id) else { return };
+        let Some(pairing) = self.all.get(&id) else {
+            return;
+        };
         self.deadlines.remove(&(pairing.deadline, id));
         if let Some(link) = pairing.link {
             self.links.remove(&(link, id));
@@ -73,25 +80,41 @@ impl Roster {
 
     /// The pairings that run or ran over a link.
     pub(super) fn over(&self, link: Link) -> impl Iterator<Item = (InvitationId, &Pairing)> {
-        let range = (link, InvitationId::from_bytes([0; 16]))..=(link, InvitationId::from_bytes([0xff; 16]));
-        let lent = self.lent().filter(|(_, pairing)| pairing.link == Some(link));
-        self.links.range(range).filter_map(|(_, id)| self.entry(*id)).chain(lent)
+        let range = (link, InvitationId::from_bytes([0; 16]))
+            ..=(link, InvitationId::from_bytes([0xff; 16]));
+        let lent = self
+            .lent()
+            .filter(|(_, pairing)| pairing.link == Some(link));
+        self.links
+            .range(range)
+            .filter_map(|(_, id)| self.entry(*id))
+            .chain(lent)
     }
 
     /// The pairing that made a relationship.
     pub(super) fn of(&self, relationship: RelationshipId) -> Option<InvitationId> {
-        let lent = self.lent().filter(|(_, pairing)| pairing.relationship == Some(relationship));
-        lent.map(|(id, _)| id).or_else(|| self.relationships.get(&relationship).copied())
+        let lent = self
+            .lent()
+            .filter(|(_, pairing)| pairing.relationship == Some(relationship));
+        lent.map(|(id, _)| id)
+            .or_else(|| self.relationships.get(&relationship).copied())
     }
 
     /// The earliest deadline, and whose it is.
     pub(super) fn next(&self) -> Option<(Duration, InvitationId)> {
         let lent = self.lent().map(|(id, pairing)| (pairing.deadline, id));
-        self.deadlines.first().copied().into_iter().chain(lent).min()
+        self.deadlines
+            .first()
+            .copied()
+            .into_iter()
+            .chain(lent)
+            .min()
     }
 
     pub(super) fn count(&self, load: Load) -> usize {
-        let is_lent = self.lent().is_some_and(|(_, pairing)| pairing.load() == load);
+        let is_lent = self
+            .lent()
+            .is_some_and(|(_, pairing)| pairing.load() == load);
         self.loads.get(&load).copied().unwrap_or_default() + usize::from(is_lent)
     }
 }

@@ -21,7 +21,10 @@ use crate::{
         limits::PENDING_MAX,
         refusal::Refusal,
     },
-    peer::{arrival::Arrival, domain, platform::Platform, relationship::Relationship, unrecognised::Denied},
+    peer::{
+        arrival::Arrival, domain, platform::Platform, relationship::Relationship,
+        unrecognised::Denied,
+    },
     step::{
         command::PeerState,
         shared,
@@ -40,7 +43,10 @@ use crate::{
 type Next = Option<(Link, PairRequest)>;
 
 fn about_to_begin(tx: &mut Tx<'_>, invitation: Invitation) -> Handshake {
-    Handshake::ScannerDials { secrets: Box::new(BundleSecrets::generate(tx.rng)), invitation: Box::new(invitation) }
+    Handshake::ScannerDials {
+        secrets: Box::new(BundleSecrets::generate(tx.rng)),
+        invitation: Box::new(invitation),
+    }
 }
 
 fn about_to_dial(tx: &mut Tx<'_>, text: &str) -> Result<Handshake, Refusal> {
@@ -63,8 +69,9 @@ fn check_invitation(tx: &Tx<'_>, invitation: &Invitation) -> StepResult<()> {
     }
 }
 
-/// Refuses a counter code that is our own, or by which we are connected already, unless another petname is wished or
-/// the company says that it does not know us. Erases what an earlier scan left if our person never confirmed it.
+/// Refuses a counter code that is our own, or by which we are connected already, unless another
+/// petname is wished or the company says that it does not know us. Erases what an earlier scan left
+/// if our person never confirmed it.
 fn check_code(tx: &mut Tx<'_>, code: &CounterCode, petname: Option<&str>) -> StepResult<()> {
     if CodeRow::named(tx, &code.name())?.is_some() {
         return Err(Refusal::InvitationOwn {}.into());
@@ -76,19 +83,30 @@ fn check_code(tx: &mut Tx<'_>, code: &CounterCode, petname: Option<&str>) -> Ste
             _ if Denied::of(tx, id)?.is_some() => {}
             PeerState::Pending if !known.confirmed_here => known.erase(tx)?,
             _ if petname.is_some_and(|wished| wished != known.petname) => {}
-            PeerState::Pending => return Err(Refusal::PeerPending { peer: known.petname }.into()),
-            _ => return Err(Refusal::ConnectedAlready { peer: known.petname }.into()),
+            PeerState::Pending => {
+                return Err(Refusal::PeerPending {
+                    peer: known.petname,
+                }
+                .into());
+            }
+            _ => {
+                return Err(Refusal::ConnectedAlready {
+                    peer: known.petname,
+                }
+                .into());
+            }
         }
     }
     Ok(())
 }
 
 impl Pairings {
-    /// Accepts an invitation or a counter code, and returns it with the addresses to dial. `connected_at` names a
-    /// connected peer that has these addresses.
+    /// Accepts an invitation or a counter code, and returns it with the addresses to dial.
+    /// `connected_at` names a connected peer that has these addresses.
     ///
     /// # Errors
-    /// `StepError::Refused` if the invitation is invalid, expired or our own, or if too many pairings are open.
+    /// `StepError::Refused` if the invitation is invalid, expired or our own, or if too many
+    /// pairings are open.
     pub fn accept(
         &mut self,
         tx: &mut Tx<'_>,
@@ -102,7 +120,10 @@ impl Pairings {
             Scanned::Code(code) => check_code(tx, code, petname.as_deref())?,
         }
         if self.pairings.count(Load::Scanning) >= PENDING_MAX {
-            return Err(Refusal::TooManyOpen { most: PENDING_MAX as u64 }.into());
+            return Err(Refusal::TooManyOpen {
+                most: PENDING_MAX as u64,
+            }
+            .into());
         }
         let platform = Platform::of(tx)?;
         let mut addresses = scanned.addresses_for(platform);
@@ -110,14 +131,19 @@ impl Pairings {
         let id = shared::of_this_shard(tx, id)?;
         let mut pairing = Pairing::new(Role::Scanner, tx.now.running + STEP_DEADLINE);
         // A different petname means that this is another node at the same address.
-        pairing.connected_as =
-            connected_at(tx, &addresses)?.filter(|known| petname.as_ref().is_none_or(|wished| wished == known));
+        pairing.connected_as = connected_at(tx, &addresses)?
+            .filter(|known| petname.as_ref().is_none_or(|wished| wished == known));
         (pairing.wished_petname, pairing.named_boxes) = (petname, scanned.boxes(platform));
-        (pairing.markets, pairing.is_inviter_public) = (scanned.markets(platform), any_is_open_to_all(&addresses));
+        (pairing.markets, pairing.is_inviter_public) =
+            (scanned.markets(platform), any_is_open_to_all(&addresses));
         if let Scanned::Code(code) = &scanned {
-            // A code is not used up, so its company need not hear of this. One with a box has private addresses, which
-            // many nodes share.
-            if let Some(peer) = pairing.connected_as.take().filter(|_| pairing.markets.is_empty()) {
+            // A code is not used up, so its company need not hear of this. One with a box has
+            // private addresses, which many nodes share.
+            if let Some(peer) = pairing
+                .connected_as
+                .take()
+                .filter(|_| pairing.markets.is_empty())
+            {
                 return Err(Refusal::ConnectedAlready { peer }.into());
             }
             pairing.code = Some(code.name());
@@ -133,11 +159,23 @@ impl Pairings {
         Ok((id, scanned, addresses))
     }
 
-    /// Starts over if a stranger answered at one of the addresses, as happens with private ones. Returns the stranger's
-    /// link, and what was scanned, whose boxes are to be dialled.
-    pub(crate) fn fall_back(&mut self, tx: &mut Tx<'_>, id: InvitationId) -> StepResult<Option<(Link, Scanned)>> {
-        let Some(pairing) = self.pairings.get_mut(id).filter(|pairing| pairing.is_under_way()) else { return Ok(None) };
-        let Some((link, text)) = pairing.link.zip(pairing.fallback.take()) else { return Ok(None) };
+    /// Starts over if a stranger answered at one of the addresses, as happens with private ones.
+    /// Returns the stranger's link, and what was scanned, whose boxes are to be dialled.
+    pub(crate) fn fall_back(
+        &mut self,
+        tx: &mut Tx<'_>,
+        id: InvitationId,
+    ) -> StepResult<Option<(Link, Scanned)>> {
+        let Some(pairing) = self
+            .pairings
+            .get_mut(id)
+            .filter(|pairing| pairing.is_under_way())
+        else {
+            return Ok(None);
+        };
+        let Some((link, text)) = pairing.link.zip(pairing.fallback.take()) else {
+            return Ok(None);
+        };
         pairing.handshake = about_to_dial(tx, &text)?;
         (pairing.link, pairing.deadline) = (None, tx.now.running + STEP_DEADLINE);
         Ok(Some((link, read_invitation(&text)?)))
@@ -145,13 +183,18 @@ impl Pairings {
 
     /// Returns the first message, once the inviter's node is connected.
     pub fn dialled(&mut self, tx: &mut Tx<'_>, id: InvitationId, link: Link) -> StepResult<Next> {
-        let Some(pairing) = self.pairings.get_mut(id) else { return Ok(None) };
+        let Some(pairing) = self.pairings.get_mut(id) else {
+            return Ok(None);
+        };
         if link.is_through_market() {
             // The addresses did not lead to it, so they say nothing about who it is.
             (pairing.fallback, pairing.tries, pairing.connected_as) = (None, None, None);
         }
         match std::mem::replace(&mut pairing.handshake, Handshake::Idle) {
-            Handshake::ScannerDials { secrets, invitation } => {
+            Handshake::ScannerDials {
+                secrets,
+                invitation,
+            } => {
                 pairing.link = Some(link);
                 pairing.deadline = tx.now.running + STEP_DEADLINE;
                 match Scanner::start(&invitation, *secrets, tx.rng) {
@@ -168,10 +211,16 @@ impl Pairings {
             }
             Handshake::ScannerDialsCounter(code) => {
                 pairing.link = Some(link);
-                let patience = pairing.tries.as_mut().map_or(STEP_DEADLINE, |tries| tries.connected(tx.now.running));
+                let patience = pairing
+                    .tries
+                    .as_mut()
+                    .map_or(STEP_DEADLINE, |tries| tries.connected(tx.now.running));
                 pairing.deadline = tx.now.running + patience;
                 let secret = Box::new(XWingSecret::generate(tx.rng));
-                let request = PairRequest::Fetch { code: code.name(), receiver: secret.public().to_vec() };
+                let request = PairRequest::Fetch {
+                    code: code.name(),
+                    receiver: secret.public().to_vec(),
+                };
                 pairing.handshake = Handshake::ScannerAwaitsInvitation { code, secret };
                 Ok(Some((link, request)))
             }
@@ -190,17 +239,26 @@ impl Pairings {
         answer: PairAnswer,
         profile: &Profile,
     ) -> StepResult<Next> {
-        let Some(pairing) = self.pairings.get_mut(id) else { return Ok(None) };
-        let Some(link) = pairing.link else { return Ok(None) };
+        let Some(pairing) = self.pairings.get_mut(id) else {
+            return Ok(None);
+        };
+        let Some(link) = pairing.link else {
+            return Ok(None);
+        };
         (pairing.deadline, pairing.fallback) = (tx.now.running + STEP_DEADLINE, None);
-        match (std::mem::replace(&mut pairing.handshake, Handshake::Idle), answer) {
-            (Handshake::ScannerAwaitsInvitation { code, secret }, answer) => match fetched(&code, *secret, &answer) {
-                Ok(invitation) => {
-                    pairing.handshake = about_to_begin(tx, invitation);
-                    self.dialled(tx, id, link)
+        match (
+            std::mem::replace(&mut pairing.handshake, Handshake::Idle),
+            answer,
+        ) {
+            (Handshake::ScannerAwaitsInvitation { code, secret }, answer) => {
+                match fetched(&code, *secret, &answer) {
+                    Ok(invitation) => {
+                        pairing.handshake = about_to_begin(tx, invitation);
+                        self.dialled(tx, id, link)
+                    }
+                    Err(why) => self.fail(tx, id, why),
                 }
-                Err(why) => self.fail(tx, id, why),
-            },
+            }
             (Handshake::ScannerAwaitsSecond(_), PairAnswer::Second { attempt, .. })
                 if pairing.connected_as.is_some() =>
             {
@@ -219,17 +277,38 @@ impl Pairings {
                 }
             }
             (Handshake::ScannerAwaitsFourth(state), PairAnswer::Fourth { noise }) => {
-                let Some(attempt) = pairing.attempt else { return self.fail(tx, id, Refusal::PairingFailed {}) };
+                let Some(attempt) = pairing.attempt else {
+                    return self.fail(tx, id, Refusal::PairingFailed {});
+                };
                 match state.on_fourth(&noise, tx.rng) {
                     Ok((paired, noise)) => {
                         let (keys, rest) = take_keys(paired);
                         let proof = domain::proof(tx, &rest.transcript, Role::Scanner)?;
-                        let is_public = pairing.is_inviter_public || any_is_open_to_all(&profile.addresses);
+                        let is_public =
+                            pairing.is_inviter_public || any_is_open_to_all(&profile.addresses);
                         let boxes = pairing.plan_boxes(tx, is_public)?;
-                        let ours = Extras::of(proof.as_ref()).with_some(boxes).behind(profile.encode());
-                        let sealed = seal_profile(&keys.profile_key, &rest.transcript, Role::Scanner, &ours, tx);
-                        pairing.handshake = Handshake::ScannerAwaitsDone { keys: Box::new(keys), rest: Box::new(rest) };
-                        Ok(Some((link, PairRequest::Fifth { attempt, noise, profile: sealed })))
+                        let ours = Extras::of(proof.as_ref())
+                            .with_some(boxes)
+                            .behind(profile.encode());
+                        let sealed = seal_profile(
+                            &keys.profile_key,
+                            &rest.transcript,
+                            Role::Scanner,
+                            &ours,
+                            tx,
+                        );
+                        pairing.handshake = Handshake::ScannerAwaitsDone {
+                            keys: Box::new(keys),
+                            rest: Box::new(rest),
+                        };
+                        Ok(Some((
+                            link,
+                            PairRequest::Fifth {
+                                attempt,
+                                noise,
+                                profile: sealed,
+                            },
+                        )))
                     }
                     Err(_) => self.fail(tx, id, Refusal::PairingFailed {}),
                 }
@@ -244,7 +323,9 @@ impl Pairings {
                 }
             }
             (_, PairAnswer::Used) => self.fail(tx, id, Refusal::InvitationUsed {}),
-            (_, PairAnswer::Expired) => self.fail(tx, id, Refusal::InvitationExpired { seconds: 0 }),
+            (_, PairAnswer::Expired) => {
+                self.fail(tx, id, Refusal::InvitationExpired { seconds: 0 })
+            }
             _ => self.fail(tx, id, Refusal::PairingFailed {}),
         }
     }

@@ -1,8 +1,8 @@
 //! An index in memory of the stored invitations, so that no step has to read them all.
 //!
-//! It holds no secret. A scanner that names its invitation needs only the store. The first message of an older scanner
-//! names nothing, and has to be tried against one invitation after another: the newest always, the rest within a
-//! budget.
+//! It holds no secret. A scanner that names its invitation needs only the store. The first message
+//! of an older scanner names nothing, and has to be tried against one invitation after another: the
+//! newest always, the rest within a budget.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -25,12 +25,16 @@ use crate::{
     },
 };
 
-/// How long an invitation is kept after it expires. Until then a second use can be told from an unknown secret.
+/// How long an invitation is kept after it expires. Until then a second use can be told from an
+/// unknown secret.
 const KEPT: Duration = Duration::from_secs(3_600);
 /// The newest invitations, against which every first message without a name is tried.
 const ALWAYS_TRIED: usize = 64;
 /// Further trials. The burst is enough to search all open invitations of a company twice.
-const TRIALS: Rate = Rate { burst: 20_000, every: Duration::from_millis(1) };
+const TRIALS: Rate = Rate {
+    burst: 20_000,
+    every: Duration::from_millis(1),
+};
 
 /// The invitations that the store holds.
 #[derive(Default)]
@@ -49,9 +53,13 @@ impl Shelf {
     pub(super) fn load(tx: &Tx<'_>) -> StoreResult<Self> {
         let (mut found, mut after) = (Vec::new(), None);
         loop {
-            let mut page = tx.scan::<InvitationRow>(&Key::table(Table::Invitations), after.as_ref(), 1_000)?;
+            let mut page =
+                tx.scan::<InvitationRow>(&Key::table(Table::Invitations), after.as_ref(), 1_000)?;
             let is_open = |row: &InvitationRow| row.state == InvitationState::Open;
-            found.extend(page.iter().map(|(key, row)| (row.expires, key.sixteen(0), is_open(row))));
+            found.extend(
+                page.iter()
+                    .map(|(key, row)| (row.expires, key.sixteen(0), is_open(row))),
+            );
             let Some((last, _)) = page.pop() else { break };
             after = Some(last);
         }
@@ -80,7 +88,11 @@ impl Shelf {
 
     /// How many invitations can still be used.
     pub(super) fn count_open(&mut self, now: Timestamp) -> usize {
-        while self.open.first().is_some_and(|(expires, _)| *expires <= now) {
+        while self
+            .open
+            .first()
+            .is_some_and(|(expires, _)| *expires <= now)
+        {
             self.open.pop_first();
         }
         self.open.len()
@@ -128,16 +140,24 @@ pub(super) fn id_for(tx: &Tx<'_>, name: &[u8; 16]) -> StoreResult<InvitationId> 
     shared::of_this_shard(tx, tx.invitation_tag(name).into())
 }
 
-/// The id of the stored invitation of this name. Its last byte may be any, since the home may have become a shard
-/// meanwhile, or have ceased to be one.
+/// The id of the stored invitation of this name. Its last byte may be any, since the home may have
+/// become a shard meanwhile, or have ceased to be one.
 pub(super) fn stored(tx: &Tx<'_>, name: &[u8; 16]) -> StoreResult<Option<InvitationId>> {
-    let rows = tx.scan_raw(&Key::table(Table::Invitations).and(&tx.invitation_tag(name)[..15]), None, 1)?;
+    let rows = tx.scan_raw(
+        &Key::table(Table::Invitations).and(&tx.invitation_tag(name)[..15]),
+        None,
+        1,
+    )?;
     Ok(rows.first().map(|(key, _)| key.sixteen(0).into()))
 }
 
 /// Returns an invitation if the first message was made by somebody who holds it.
 pub(super) fn fits(tx: &Tx<'_>, id: InvitationId, noise: &[u8]) -> StoreResult<Option<Found>> {
-    let Some(row) = tx.get::<InvitationRow>(&Key::invitation(id))? else { return Ok(None) };
-    let invitation = Invitation::from_bytes(&row.raw).ok().filter(|one| first_message_is_genuine(one, noise));
+    let Some(row) = tx.get::<InvitationRow>(&Key::invitation(id))? else {
+        return Ok(None);
+    };
+    let invitation = Invitation::from_bytes(&row.raw)
+        .ok()
+        .filter(|one| first_message_is_genuine(one, noise));
     Ok(invitation.map(|invitation| (id, row, invitation)))
 }

@@ -5,8 +5,8 @@ use std::time::Duration;
 use allod_crypto::{
     KeySchedule, Role, XWingSecret, Zeroizing,
     pairing::{
-        Bundle, BundleSecrets, CounterCode, Invitation, InviterAwaitsFifth, InviterAwaitsThird, Paired, Sas,
-        ScannerAwaitsFourth, ScannerAwaitsSecond,
+        Bundle, BundleSecrets, CounterCode, Invitation, InviterAwaitsFifth, InviterAwaitsThird,
+        Paired, Sas, ScannerAwaitsFourth, ScannerAwaitsSecond,
     },
 };
 
@@ -149,11 +149,16 @@ impl Pairing {
         }
     }
 
-    /// Decides on the boxes of the coming relationship, and lists them for our profile. `is_public` says whether
-    /// everybody can dial one of the two sides.
-    pub(super) fn plan_boxes(&mut self, tx: &mut Tx<'_>, is_public: bool) -> StoreResult<Option<BoxList>> {
+    /// Decides on the boxes of the coming relationship, and lists them for our profile. `is_public`
+    /// says whether everybody can dial one of the two sides.
+    pub(super) fn plan_boxes(
+        &mut self,
+        tx: &mut Tx<'_>,
+        is_public: bool,
+    ) -> StoreResult<Option<BoxList>> {
         let ours = markets::ours(tx)?;
-        // Only the side on which a person saw these markets takes them up: who scanned a code, or who chose an offer.
+        // Only the side on which a person saw these markets takes them up: who scanned a code, or
+        // who chose an offer.
         if (self.role == Role::Scanner) != self.by_offer {
             self.boxes.allow(&self.markets);
         }
@@ -171,10 +176,11 @@ impl Pairing {
         Some((self.link?, PairRequest::Declined { attempt }))
     }
 
-    /// Whether a `Declined` ends it. Whoever carries the messages knows the attempt. That is enough only until our side
-    /// has confirmed, since the other side may be paired from then on.
+    /// Whether a `Declined` ends it. Whoever carries the messages knows the attempt. That is enough
+    /// only until our side has confirmed, since the other side may be paired from then on.
     pub(super) fn is_declined_by(&self, named: Attempt) -> bool {
-        self.decline_tags.is_some_and(|[_, theirs]| allod_crypto::ct_eq(&theirs, &named))
+        self.decline_tags
+            .is_some_and(|[_, theirs]| allod_crypto::ct_eq(&theirs, &named))
             || self.attempt == Some(named) && self.stage <= PairingStage::Comparing
     }
 
@@ -184,8 +190,15 @@ impl Pairing {
 
     /// Why it ends if the other side does not answer.
     pub(super) fn silence(&self) -> Refusal {
-        let silent = if self.code.is_some() { Refusal::CounterSilent {} } else { Refusal::InviterSilent {} };
-        self.tries.as_ref().and_then(|tries| tries.refusal.clone()).unwrap_or(silent)
+        let silent = if self.code.is_some() {
+            Refusal::CounterSilent {}
+        } else {
+            Refusal::InviterSilent {}
+        };
+        self.tries
+            .as_ref()
+            .and_then(|tries| tries.refusal.clone())
+            .unwrap_or(silent)
     }
 
     pub(super) fn load(&self) -> Load {
@@ -203,12 +216,23 @@ impl Pairing {
             id,
             stage: self.stage,
             peer: self.peer.clone(),
-            words: self.sas.map(|sas| sas.words().map(str::to_owned).to_vec()).unwrap_or_default(),
-            emoji: self.sas.map(|sas| sas.emoji().map(|emoji| *emoji).to_vec()).unwrap_or_default(),
+            words: self
+                .sas
+                .map(|sas| sas.words().map(str::to_owned).to_vec())
+                .unwrap_or_default(),
+            emoji: self
+                .sas
+                .map(|sas| sas.emoji().map(|emoji| *emoji).to_vec())
+                .unwrap_or_default(),
             ended: self.ended.clone(),
             others_tried: self.others_tried,
-            person: self.relationship.filter(|_| self.stage != PairingStage::Ended),
-            customer: self.customer.clone().or_else(|| account.clone().filter(|_| self.role == Role::Inviter)),
+            person: self
+                .relationship
+                .filter(|_| self.stage != PairingStage::Ended),
+            customer: self
+                .customer
+                .clone()
+                .or_else(|| account.clone().filter(|_| self.role == Role::Inviter)),
             account,
             by_code: self.code.is_some(),
             markets: self.markets.clone(),
@@ -228,8 +252,23 @@ pub(super) struct PairedRest {
 }
 
 pub(super) fn take_keys(paired: Paired) -> (KeySchedule, PairedRest) {
-    let Paired { rs, role, my, my_bundle, their_bundle, sas, transcript } = paired;
-    let rest =
-        PairedRest { role, signing: my.signing, agreement: my.agreement, my_bundle, their_bundle, sas, transcript };
+    let Paired {
+        rs,
+        role,
+        my,
+        my_bundle,
+        their_bundle,
+        sas,
+        transcript,
+    } = paired;
+    let rest = PairedRest {
+        role,
+        signing: my.signing,
+        agreement: my.agreement,
+        my_bundle,
+        their_bundle,
+        sas,
+        transcript,
+    };
     (rs.schedule(), rest)
 }

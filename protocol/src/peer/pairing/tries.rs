@@ -1,8 +1,9 @@
-//! A scanner's further tries at a counter code, whose ways may lead to several nodes of one company.
+//! A scanner's further tries at a counter code, whose ways may lead to several nodes of one
+//! company.
 //!
-//! The first dial takes all addresses, and the first node to connect wins. If that one is busy, lacks the code or falls
-//! silent, each host and port is dialled alone. A single address is tried several times too, since a name or a load
-//! balancer may lead to another node each time.
+//! The first dial takes all addresses, and the first node to connect wins. If that one is busy,
+//! lacks the code or falls silent, each host and port is dialled alone. A single address is tried
+//! several times too, since a name or a load balancer may lead to another node each time.
 
 use std::time::Duration;
 
@@ -16,7 +17,8 @@ use crate::model::{
 
 /// How long a dial or a `Fetch` may take while another try is left.
 const PATIENCE: Duration = Duration::from_secs(5);
-/// No try begins later than this after the scan, so that the last one ends before a caller stops waiting.
+/// No try begins later than this after the scan, so that the last one ends before a caller stops
+/// waiting.
 const TRYING: Duration = Duration::from_secs(25);
 /// The fewest tries after the first.
 const FURTHER_MIN: usize = 4;
@@ -24,9 +26,11 @@ const FURTHER_MIN: usize = 4;
 /// What is left to try.
 pub(super) struct Tries {
     pub(super) code: CounterCode,
-    /// The addresses of each further dial, the next one last. They count once some node has connected.
+    /// The addresses of each further dial, the next one last. They count once some node has
+    /// connected.
     alone: Vec<Vec<String>>,
-    /// The one repetition of a first dial that reached nobody. A code with boxes has had those as its second chance.
+    /// The one repetition of a first dial that reached nobody. A code with boxes has had those as
+    /// its second chance.
     again: Option<Vec<String>>,
     has_connected: bool,
     until: Duration,
@@ -35,18 +39,35 @@ pub(super) struct Tries {
 }
 
 impl Tries {
-    /// Also returns the addresses of the first dial. They begin at a place that `drawn` picks, so that the scanners of
-    /// one code spread over its nodes.
+    /// Also returns the addresses of the first dial. They begin at a place that `drawn` picks, so
+    /// that the scanners of one code spread over its nodes.
     pub(super) fn new(code: &CounterCode, drawn: u8, running: Duration) -> (Self, Vec<String>) {
         let mut places = by_place(&Vec::from_iter(code.addresses().iter().map(multiaddr)));
         let start = usize::from(drawn) % places.len().max(1);
         places.rotate_left(start);
         // The first place has probably answered the first dial, so it comes last.
-        let mut alone = Vec::from_iter(places.iter().cycle().skip(1).take(places.len().max(FURTHER_MIN)).cloned());
+        let mut alone = Vec::from_iter(
+            places
+                .iter()
+                .cycle()
+                .skip(1)
+                .take(places.len().max(FURTHER_MIN))
+                .cloned(),
+        );
         alone.reverse();
         let (first, until) = (places.concat(), running + TRYING);
         let again = (code.boxes().is_empty() || any_is_open_to_all(&first)).then(|| first.clone());
-        (Self { code: code.clone(), alone, again, has_connected: false, until, refusal: None }, first)
+        (
+            Self {
+                code: code.clone(),
+                alone,
+                again,
+                has_connected: false,
+                until,
+                refusal: None,
+            },
+            first,
+        )
     }
 
     /// Notes a connection, and returns how long its `Fetch` may take.
@@ -56,11 +77,17 @@ impl Tries {
     }
 
     pub(super) fn patience(&self, running: Duration) -> Duration {
-        let has_more = self.has_connected && !self.alone.is_empty() && running + PATIENCE < self.until;
+        let has_more =
+            self.has_connected && !self.alone.is_empty() && running + PATIENCE < self.until;
         if has_more { PATIENCE } else { STEP_DEADLINE }
     }
 
     pub(super) fn next(&mut self, running: Duration) -> Option<Vec<String>> {
-        if self.has_connected { self.alone.pop() } else { self.again.take() }.filter(|_| running < self.until)
+        if self.has_connected {
+            self.alone.pop()
+        } else {
+            self.again.take()
+        }
+        .filter(|_| running < self.until)
     }
 }

@@ -17,7 +17,10 @@ pub(crate) struct ReservedKeys {
 
 impl ReservedKeys {
     pub(crate) fn of(keys: &allod_crypto::KeySchedule) -> Self {
-        Self { rights: StoredKey::keep(&keys.rights_key), forward: StoredKey::keep(&keys.forward_key) }
+        Self {
+            rights: StoredKey::keep(&keys.rights_key),
+            forward: StoredKey::keep(&keys.forward_key),
+        }
     }
 }
 
@@ -41,7 +44,10 @@ pub struct KeySet {
 
 impl KeySet {
     pub(crate) fn duplicate(&self) -> Self {
-        Self { psk: self.psk.duplicate(), ..*self }
+        Self {
+            psk: self.psk.duplicate(),
+            ..*self
+        }
     }
 }
 
@@ -60,9 +66,16 @@ pub(crate) enum RekeyStage {
     /// We are the inviter, and wait for `Reply`.
     Started { secret: StoredKey },
     /// We are the scanner, and wait for `Finish`.
-    Replied { secret: StoredKey, for_inviter: StoredKey, their_route: RouteId },
+    Replied {
+        secret: StoredKey,
+        for_inviter: StoredKey,
+        their_route: RouteId,
+    },
     /// We are the inviter, and wait for `Done`.
     Finished { their_chain: StoredKey },
     /// We are the scanner and were asked too early, so we reply later.
-    Early { public: Vec<u8>, their_route: RouteId },
+    Early {
+        public: Vec<u8>,
+        their_route: RouteId,
+    },
 }

@@ -1,7 +1,7 @@
 //! The live seed of a relationship, which no backup holds (`docs/PROTOCOL.md` §7.6).
 //!
-//! It gives the secrets of our boxes, and the live key. A signature with that key shows that its signer is the running
-//! home, and not somebody who has a backup of it.
+//! It gives the secrets of our boxes, and the live key. A signature with that key shows that its
+//! signer is the running home, and not somebody who has a backup of it.
 
 use allod_crypto::{CryptoRng, SecretKey, SigningIdentity, VerifyKey};
 
@@ -23,10 +23,17 @@ impl Relationship {
         self.boxes.is_untold = true;
     }
 
-    /// Replaces the keys of a relationship that an earlier release made, since its backups held them all.
+    /// Replaces the keys of a relationship that an earlier release made, since its backups held
+    /// them all.
     pub(crate) fn leave_legacy_keys(&mut self, tx: &mut Tx<'_>) {
         self.renew_live_seed(tx.rng);
-        boxes::shift(tx, &self.box_seed(), Serves::Peer(self.id), &[], &self.boxes.own);
+        boxes::shift(
+            tx,
+            &self.box_seed(),
+            Serves::Peer(self.id),
+            &[],
+            &self.boxes.own,
+        );
         self.make_rekey_due();
         self.save(tx);
     }
@@ -63,7 +70,12 @@ impl Relationship {
 
     /// The seed of our boxes.
     pub(crate) fn box_seed(&self) -> SecretKey {
-        boxes::seed(self.live_seed.as_ref().unwrap_or(&self.signing_seed).bytes())
+        boxes::seed(
+            self.live_seed
+                .as_ref()
+                .unwrap_or(&self.signing_seed)
+                .bytes(),
+        )
     }
 
     /// The seed of the boxes that an earlier release opened.
@@ -89,6 +101,10 @@ impl Relationship {
             Direction::Given => self.side.role(),
             Direction::Held => self.side.role().other(),
         };
-        RecallBinding { tag: self.tag, lender, restore_psk: self.restore_psk.key() }
+        RecallBinding {
+            tag: self.tag,
+            lender,
+            restore_psk: self.restore_psk.key(),
+        }
     }
 }

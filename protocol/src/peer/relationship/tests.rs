@@ -13,27 +13,62 @@ use crate::{
 #[test]
 fn who_calls_himself_like_a_known_peer_gets_another_name_also_with_letters_that_nobody_sees() {
     let (mut ours, _) = Ours::with(Side::Inviter, &["shop"], PeerState::Paired);
-    for wished in ["shop", " shop ", "shop\u{fe0f}", "s\u{200b}hop", "shop\u{e0100}", "\u{202d}shop"] {
-        assert_eq!(ours.sees(|tx| free_petname(tx, wished).unwrap()), "shop-2", "{wished:?}");
+    for wished in [
+        "shop",
+        " shop ",
+        "shop\u{fe0f}",
+        "s\u{200b}hop",
+        "shop\u{e0100}",
+        "\u{202d}shop",
+    ] {
+        assert_eq!(
+            ours.sees(|tx| free_petname(tx, wished).unwrap()),
+            "shop-2",
+            "{wished:?}"
+        );
     }
-    assert_eq!(ours.sees(|tx| free_petname(tx, "shop 2").unwrap()), "shop 2");
-    assert_eq!(ours.sees(|tx| free_petname(tx, "--yes").unwrap()), "yes", "it would be an option");
+    assert_eq!(
+        ours.sees(|tx| free_petname(tx, "shop 2").unwrap()),
+        "shop 2"
+    );
+    assert_eq!(
+        ours.sees(|tx| free_petname(tx, "--yes").unwrap()),
+        "yes",
+        "it would be an option"
+    );
     assert_eq!(ours.sees(|tx| free_petname(tx, "g").unwrap()), "g");
-    assert!(crate::peer::petname::is_own_name("g"), "the next of that name does not look like a grant");
+    assert!(
+        crate::peer::petname::is_own_name("g"),
+        "the next of that name does not look like a grant"
+    );
 }
 
 #[test]
 fn a_peer_is_found_by_its_name_and_by_an_id_that_no_other_name_changes() {
     let (mut ours, peers) = Ours::with(Side::Inviter, &["A", "shop"], PeerState::Paired);
-    let named = |ours: &mut Ours, name: &str| ours.sees(|tx| Relationship::named(tx, name).map(|found| found.id));
+    let named = |ours: &mut Ours, name: &str| {
+        ours.sees(|tx| Relationship::named(tx, name).map(|found| found.id))
+    };
     let long = peers[1].ours.long();
-    ours.does(command::Rename { old: "shop".to_owned(), new: "grocer".to_owned() }).unwrap();
+    ours.does(command::Rename {
+        old: "shop".to_owned(),
+        new: "grocer".to_owned(),
+    })
+    .unwrap();
     for name in ["grocer", &long, &long[..12]] {
         assert_eq!(named(&mut ours, name).unwrap(), peers[1].ours, "{name}");
     }
-    for (name, nearest) in [("a", "A"), ("grocre", "grocer"), ("shop", ""), ("c-", ""), ("", "")] {
+    for (name, nearest) in [
+        ("a", "A"),
+        ("grocre", "grocer"),
+        ("shop", ""),
+        ("c-", ""),
+        ("", ""),
+    ] {
         match named(&mut ours, name) {
-            Err(StepError::Refused(Refusal::NoPeer { nearest: found, .. })) => assert_eq!(found, nearest, "{name}"),
+            Err(StepError::Refused(Refusal::NoPeer { nearest: found, .. })) => {
+                assert_eq!(found, nearest, "{name}")
+            }
             Err(StepError::Refused(Refusal::Ambiguous { .. })) => assert_eq!(name, "c-"),
             other => panic!("{name}: {other:?}"),
         }
@@ -53,13 +88,24 @@ fn no_name_speaks_of_its_own_proof() {
     ] {
         assert_eq!(unadorned(wished), "My Bank", "{wished}");
     }
-    for plain in ["Boulangerie Dupont (Lyon)", "Marks & Spencer", "caf\u{e9}", "\u{672c}\u{5c4b}"] {
+    for plain in [
+        "Boulangerie Dupont (Lyon)",
+        "Marks & Spencer",
+        "caf\u{e9}",
+        "\u{672c}\u{5c4b}",
+    ] {
         assert_eq!(unadorned(plain), plain);
     }
     assert_eq!(unadorned("My Bank (identity verified)"), "My Bank identity");
     let (mut ours, _) = Ours::with(Side::Inviter, &["My Bank"], PeerState::Paired);
-    assert_eq!(ours.sees(|tx| free_petname(tx, "My Bank (proven)").unwrap()), "My Bank-2");
-    assert_eq!(ours.sees(|tx| free_petname(tx, "\u{2714}").unwrap()), "peer");
+    assert_eq!(
+        ours.sees(|tx| free_petname(tx, "My Bank (proven)").unwrap()),
+        "My Bank-2"
+    );
+    assert_eq!(
+        ours.sees(|tx| free_petname(tx, "\u{2714}").unwrap()),
+        "peer"
+    );
 }
 
 #[test]
@@ -127,11 +173,27 @@ fn a_name_that_a_stranger_chose_never_stands_for_a_customer_number() {
         assert_eq!(ours.sees(|tx| free_petname(tx, wished).unwrap()), given);
     }
     let longest = ours.sees(|tx| free_petname(tx, &format!("{}a", "1".repeat(56))).unwrap());
-    assert!(longest.starts_with("peer-1") && longest.len() <= 56, "{longest}");
+    assert!(
+        longest.starts_with("peer-1") && longest.len() <= 56,
+        "{longest}"
+    );
 
     // The fixture gave out this petname as an older program did.
-    let refusal = ours.does(command::Peer { name: "10043".to_owned() }).unwrap_err();
+    let refusal = ours
+        .does(command::Peer {
+            name: "10043".to_owned(),
+        })
+        .unwrap_err();
     assert_eq!(refusal.id(), "about-not-chosen");
-    ours.does(command::Rename { old: peers[0].ours.long(), new: "10043".to_owned() }).unwrap();
-    assert!(ours.does(command::Peer { name: "10043".to_owned() }).is_ok());
+    ours.does(command::Rename {
+        old: peers[0].ours.long(),
+        new: "10043".to_owned(),
+    })
+    .unwrap();
+    assert!(
+        ours.does(command::Peer {
+            name: "10043".to_owned()
+        })
+        .is_ok()
+    );
 }

@@ -1,8 +1,8 @@
-//! Named sets of clauses: the ready sets, our own sets, a person's defaults, and the sets that a company signs
-//! automatically.
+//! Named sets of clauses: the ready sets, our own sets, a person's defaults, and the sets that a
+//! company signs automatically.
 //!
-//! Our own sets are records of the kind `terms`, so they can be searched, exported and removed like any other. Their
-//! names are never sent.
+//! Our own sets are records of the kind `terms`, so they can be searched, exported and removed like
+//! any other. Their names are never sent.
 
 use crate::{
     model::{
@@ -31,9 +31,18 @@ pub const BUILT_IN: &str = "built-in";
 /// The ready sets. All but the first are named after the codes of the IEEE 7012 roster.
 pub const READY: [(&str, &str); 4] = [
     (BUILT_IN, "purpose-only no-sharing drop-copy report-use"),
-    ("SD-BASE-DP", "purpose-only no-sharing drop-copy report-use give-back"),
-    ("SD-BASE-A-DP", "analytics no-sharing drop-copy report-use give-back"),
-    ("SD-BASE-ATP-DP", "profiling no-sharing drop-copy report-use give-back tell-changes"),
+    (
+        "SD-BASE-DP",
+        "purpose-only no-sharing drop-copy report-use give-back",
+    ),
+    (
+        "SD-BASE-A-DP",
+        "analytics no-sharing drop-copy report-use give-back",
+    ),
+    (
+        "SD-BASE-ATP-DP",
+        "profiling no-sharing drop-copy report-use give-back tell-changes",
+    ),
 ];
 /// The scope of the default for every purpose.
 pub const ALL: &str = "all";
@@ -46,7 +55,9 @@ pub const ACCEPTED: &str = "accepted";
 
 fn class(purpose: &Purpose) -> &'static str {
     match purpose.as_str() {
-        "ServicePersonalisation" | "PersonalisedBenefits" | "ProvideProductRecommendations" => "tailoring",
+        "ServicePersonalisation" | "PersonalisedBenefits" | "ProvideProductRecommendations" => {
+            "tailoring"
+        }
         "DirectMarketing" | "TargetedAdvertising" | "SellDataToThirdParties" => "promotion",
         "ServiceUsageAnalytics" | "ResearchAndDevelopment" | "DataAltruism" => "studies",
         _ => "everyday",
@@ -61,59 +72,96 @@ pub struct Set {
 }
 
 fn path(record: &str, field: &str) -> Option<FieldPath> {
-    format!("terms/{record}/{}", field.to_ascii_lowercase()).parse().ok()
+    format!("terms/{record}/{}", field.to_ascii_lowercase())
+        .parse()
+        .ok()
 }
 
 fn read(tx: &Tx<'_>, record: &str, field: &str) -> StoreResult<Option<String>> {
-    let Some(path) = path(record, field) else { return Ok(None) };
-    Ok(record::present(tx, &path)?.and_then(|present| match &present.value {
-        Value::Scalar(Scalar::Text(text)) => Some(text.clone()),
-        _ => None,
-    }))
+    let Some(path) = path(record, field) else {
+        return Ok(None);
+    };
+    Ok(
+        record::present(tx, &path)?.and_then(|present| match &present.value {
+            Value::Scalar(Scalar::Text(text)) => Some(text.clone()),
+            _ => None,
+        }),
+    )
 }
 
 fn write(tx: &mut Tx<'_>, record: &str, field: &str, text: String) -> StepResult<()> {
-    let path = path(record, field).ok_or_else(|| Refusal::BadTermsName { name: record.to_owned() })?;
-    let value = Value::Scalar(Scalar::Text(text)).checked().map_err(|_| Refusal::TermsTooLong {})?;
+    let path = path(record, field).ok_or_else(|| Refusal::BadTermsName {
+        name: record.to_owned(),
+    })?;
+    let value = Value::Scalar(Scalar::Text(text))
+        .checked()
+        .map_err(|_| Refusal::TermsTooLong {})?;
     record::write(tx, &path, value, SOURCE_TYPED).map(drop)
 }
 
 pub(crate) fn ready(name: &str) -> Option<Set> {
-    let (name, words) = READY.iter().find(|(code, _)| code.eq_ignore_ascii_case(name))?;
-    Some(Set { name: (*name).to_owned(), clauses: words.split(' ').filter_map(clauses::parse).collect() })
+    let (name, words) = READY
+        .iter()
+        .find(|(code, _)| code.eq_ignore_ascii_case(name))?;
+    Some(Set {
+        name: (*name).to_owned(),
+        clauses: words.split(' ').filter_map(clauses::parse).collect(),
+    })
 }
 
-/// Combines typed clauses and ready sets. A later clause replaces an earlier one on its topic. The result has a fixed
-/// order, so that the order identifies nobody.
+/// Combines typed clauses and ready sets. A later clause replaces an earlier one on its topic. The
+/// result has a fixed order, so that the order identifies nobody.
 fn compose<'t>(typed: impl Iterator<Item = &'t str>) -> Result<Vec<Clause>, Refusal> {
     let mut all: Vec<Clause> = Vec::new();
     for typed in typed {
-        let new = ready(typed).map(|set| set.clauses).or_else(|| clauses::parse(typed).map(|clause| vec![clause]));
-        for clause in new.ok_or_else(|| Refusal::NoSuchClause { word: typed.to_owned() })? {
+        let new = ready(typed)
+            .map(|set| set.clauses)
+            .or_else(|| clauses::parse(typed).map(|clause| vec![clause]));
+        for clause in new.ok_or_else(|| Refusal::NoSuchClause {
+            word: typed.to_owned(),
+        })? {
             let topic = clauses::topic(&clause.machine);
-            all.retain(|earlier| *earlier != clause && (topic.is_none() || clauses::topic(&earlier.machine) != topic));
+            all.retain(|earlier| {
+                *earlier != clause && (topic.is_none() || clauses::topic(&earlier.machine) != topic)
+            });
             all.push(clause);
         }
     }
     all.sort_by_cached_key(|clause| clauses::place(&clause.machine).unwrap_or(usize::MAX));
-    let text = Text { salt: [0; 16], clauses: all };
-    if fits(&text) { Ok(text.clauses) } else { Err(Refusal::TermsTooLong {}) }
+    let text = Text {
+        salt: [0; 16],
+        clauses: all,
+    };
+    if fits(&text) {
+        Ok(text.clauses)
+    } else {
+        Err(Refusal::TermsTooLong {})
+    }
 }
 
 fn find(tx: &Tx<'_>, name: &str) -> StoreResult<Option<Set>> {
     let own = read(tx, name, "clauses")?.and_then(|typed| compose(typed.lines()).ok());
-    Ok(ready(name).or(own.map(|clauses| Set { name: name.to_owned(), clauses })))
+    Ok(ready(name).or(own.map(|clauses| Set {
+        name: name.to_owned(),
+        clauses,
+    })))
 }
 
 pub(crate) fn named(tx: &Tx<'_>, name: &str) -> StepResult<Set> {
-    Ok(find(tx, name)?.ok_or_else(|| Refusal::NoSuchTerms { name: name.to_owned() })?)
+    Ok(find(tx, name)?.ok_or_else(|| Refusal::NoSuchTerms {
+        name: name.to_owned(),
+    })?)
 }
 
 /// Whether these machine lines cover every topic of the built-in agreement.
 #[must_use]
 pub fn covers_basics(machine_lines: &[&str]) -> bool {
     let mut basics = READY[0].1.split(' ').filter_map(clauses::Ready::named);
-    basics.all(|basic| machine_lines.iter().any(|line| clauses::topic(line) == Some(basic.topic)))
+    basics.all(|basic| {
+        machine_lines
+            .iter()
+            .any(|line| clauses::topic(line) == Some(basic.topic))
+    })
 }
 
 pub(crate) fn salted(tx: &mut Tx<'_>, clauses: Vec<Clause>) -> Text {
@@ -122,36 +170,60 @@ pub(crate) fn salted(tx: &mut Tx<'_>, clauses: Vec<Clause>) -> Text {
 }
 
 pub(crate) fn code_of(clauses: &[Clause]) -> Option<String> {
-    READY.iter().filter_map(|(code, _)| ready(code)).find(|set| are_same(&set.clauses, clauses)).map(|set| set.name)
+    READY
+        .iter()
+        .filter_map(|(code, _)| ready(code))
+        .find(|set| are_same(&set.clauses, clauses))
+        .map(|set| set.name)
 }
 
 pub(crate) fn all(tx: &Tx<'_>) -> StepResult<Vec<Set>> {
     let kind = Kind::parse("terms").expect("a kind");
-    let records = record::export(tx, Some(&kind), &Page { limit: usize::MAX, after: None })?.items;
+    let records = record::export(
+        tx,
+        Some(&kind),
+        &Page {
+            limit: usize::MAX,
+            after: None,
+        },
+    )?
+    .items;
     let mut own: Vec<&str> = records.iter().map(|one| one.record.id.as_str()).collect();
     own.sort_unstable();
     let names = READY.iter().map(|(code, _)| *code).chain(own);
-    Ok(names.filter_map(|name| find(tx, name).transpose()).collect::<Result<_, _>>()?)
+    Ok(names
+        .filter_map(|name| find(tx, name).transpose())
+        .collect::<Result<_, _>>()?)
 }
 
-/// The default set for a purpose. A default whose set was removed is an error, so that nothing is silently lent under
-/// weaker terms.
+/// The default set for a purpose. A default whose set was removed is an error, so that nothing is
+/// silently lent under weaker terms.
 pub(crate) fn default_for(tx: &Tx<'_>, purpose: &Purpose) -> StepResult<Set> {
     for scope in [purpose.as_str(), class(purpose), ALL] {
         if let Some(name) = read(tx, DEFAULTS, scope)? {
-            return Ok(find(tx, &name)?.ok_or_else(|| Refusal::DefaultTermsGone { name, scope: scope.to_owned() })?);
+            return Ok(find(tx, &name)?.ok_or_else(|| Refusal::DefaultTermsGone {
+                name,
+                scope: scope.to_owned(),
+            })?);
         }
     }
     named(tx, BUILT_IN)
 }
 
 pub(crate) fn accepted(tx: &Tx<'_>) -> StoreResult<Vec<Set>> {
-    read(tx, ACCEPTED, "sets")?.unwrap_or_default().lines().filter_map(|name| find(tx, name).transpose()).collect()
+    read(tx, ACCEPTED, "sets")?
+        .unwrap_or_default()
+        .lines()
+        .filter_map(|name| find(tx, name).transpose())
+        .collect()
 }
 
 /// The ready sets that a company's profile announces.
 pub(crate) fn announced(tx: &Tx<'_>) -> StoreResult<Option<AcceptedTerms>> {
-    let mut codes: Vec<String> = accepted(tx)?.iter().filter_map(|set| code_of(&set.clauses)).collect();
+    let mut codes: Vec<String> = accepted(tx)?
+        .iter()
+        .filter_map(|set| code_of(&set.clauses))
+        .collect();
     codes.sort();
     codes.dedup();
     Ok((!codes.is_empty() && about::is_companys(tx)?).then_some(AcceptedTerms(codes)))
@@ -168,8 +240,8 @@ pub(crate) fn is_untold(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<bool> 
     Ok(announced(tx)? != tx.get(&told_key(peer))?)
 }
 
-/// Returns the sets that we accept, and records them as sent to this peer. The caller appends the profile in the same
-/// step.
+/// Returns the sets that we accept, and records them as sent to this peer. The caller appends the
+/// profile in the same step.
 pub(crate) fn tell(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<Option<AcceptedTerms>> {
     let accepted = announced(tx)?;
     match &accepted {
@@ -218,9 +290,16 @@ impl Task for Sets {
         let sets = match self {
             Self::List => all(tx)?,
             Self::Show(name) => vec![named(tx, &name)?],
-            Self::New { name, clauses, replace } => {
-                let is_id = ["t-", "s-", "a-"].iter().any(|prefix| name.starts_with(prefix));
-                if is_id || ready(&name).is_some() || [DEFAULTS, ACCEPTED].contains(&name.as_str()) {
+            Self::New {
+                name,
+                clauses,
+                replace,
+            } => {
+                let is_id = ["t-", "s-", "a-"]
+                    .iter()
+                    .any(|prefix| name.starts_with(prefix));
+                if is_id || ready(&name).is_some() || [DEFAULTS, ACCEPTED].contains(&name.as_str())
+                {
                     return Err(Refusal::BadTermsName { name }.into());
                 }
                 if !replace && find(tx, &name)?.is_some() {
@@ -235,7 +314,13 @@ impl Task for Sets {
                 let scope = match Purpose::parse(&scope) {
                     Ok(purpose) => purpose.to_string(),
                     Err(_) if scope == ALL || CLASSES.contains(&scope.as_str()) => scope,
-                    Err(near) => return Err(Refusal::NoSuchScope { word: scope, nearest: near.join(", ") }.into()),
+                    Err(near) => {
+                        return Err(Refusal::NoSuchScope {
+                            word: scope,
+                            nearest: near.join(", "),
+                        }
+                        .into());
+                    }
                 };
                 let set = named(tx, &name)?;
                 write(tx, DEFAULTS, &scope, set.name.clone())?;
@@ -243,15 +328,23 @@ impl Task for Sets {
             }
             Self::Accept(_) if !is_company => return Err(Refusal::OnlyCompaniesAccept {}.into()),
             Self::Accept(names) => {
-                names.iter().try_for_each(|name| named(tx, name).map(drop))?;
+                names
+                    .iter()
+                    .try_for_each(|name| named(tx, name).map(drop))?;
                 write(tx, ACCEPTED, "sets", names.join("\n"))?;
                 tx.note(Note::ProfileChanged);
                 accepted(tx)?
             }
         };
         let (accepted, mut defaults) = (accepted(tx)?, Vec::new());
-        for scope in [ALL].into_iter().chain(CLASSES).chain(Purpose::all()).filter(|_| !is_company) {
-            let name = read(tx, DEFAULTS, scope)?.or_else(|| (scope == ALL).then(|| BUILT_IN.to_owned()));
+        for scope in [ALL]
+            .into_iter()
+            .chain(CLASSES)
+            .chain(Purpose::all())
+            .filter(|_| !is_company)
+        {
+            let name =
+                read(tx, DEFAULTS, scope)?.or_else(|| (scope == ALL).then(|| BUILT_IN.to_owned()));
             defaults.extend(name.map(|name| (name, scope.to_owned())));
         }
         let listed = |set: Set| Listed {

@@ -35,16 +35,25 @@ impl Followers {
     /// Creates an empty cache for this step.
     pub fn of(tx: &Tx<'_>) -> StoreResult<Self> {
         let none = !tx.has_any(&Key::table(Table::Followers))?;
-        Ok(Self { none, among: None, columns: BTreeMap::new() })
+        Ok(Self {
+            none,
+            among: None,
+            columns: BTreeMap::new(),
+        })
     }
 
-    /// Like [`Self::of`], for these grants alone. Its cost does not grow with the other followers of a column.
+    /// Like [`Self::of`], for these grants alone. Its cost does not grow with the other followers
+    /// of a column.
     pub(crate) fn among(grants: impl Iterator<Item = GrantId>) -> Self {
-        Self { none: false, among: Some(grants.collect()), columns: BTreeMap::new() }
+        Self {
+            none: false,
+            among: Some(grants.collect()),
+            columns: BTreeMap::new(),
+        }
     }
 
-    /// Marks a changed field as due for each follower that is `concerned`, among those to whom a record about `whose`
-    /// may go. Returns their peers and grants.
+    /// Marks a changed field as due for each follower that is `concerned`, among those to whom a
+    /// record about `whose` may go. Returns their peers and grants.
     pub fn mark(
         &mut self,
         tx: &mut Tx<'_>,
@@ -63,7 +72,13 @@ impl Followers {
                 continue;
             }
             let record_tag = tx.record_tag(&path.record);
-            tx.put(&Key::due(grant, row.selector, record_tag), &DueRow { record: path.record.clone(), gone });
+            tx.put(
+                &Key::due(grant, row.selector, record_tag),
+                &DueRow {
+                    record: path.record.clone(),
+                    gone,
+                },
+            );
             marked.insert((row.relationship, grant));
             tx.touch(row.relationship);
         }
@@ -71,7 +86,12 @@ impl Followers {
     }
 
     /// Whether any grant follows this field in all records of a kind.
-    pub(crate) fn any_of_column(&mut self, tx: &Tx<'_>, kind: &Kind, field: &FieldName) -> StoreResult<bool> {
+    pub(crate) fn any_of_column(
+        &mut self,
+        tx: &Tx<'_>,
+        kind: &Kind,
+        field: &FieldName,
+    ) -> StoreResult<bool> {
         Ok(!self.none && !self.of_column(tx, kind, field)?.is_empty())
     }
 
@@ -88,7 +108,9 @@ impl Followers {
         }
         let wall = tx.wall();
         let found = self.found(tx, path, whose, concerned)?;
-        let live = found.iter().filter(|(_, row)| row.not_after.is_none_or(|end| wall < end));
+        let live = found
+            .iter()
+            .filter(|(_, row)| row.not_after.is_none_or(|end| wall < end));
         Ok(live.map(|(_, row)| row.relationship).collect())
     }
 
@@ -101,10 +123,14 @@ impl Followers {
         concerned: impl Fn(RelationshipId, &Selector) -> bool,
     ) -> StoreResult<Vec<(GrantId, FollowerRow)>> {
         let literal = Selector::Field(path.clone());
-        let column = Selector::Column { kind: path.record.kind.clone(), field: path.field.clone() };
+        let column = Selector::Column {
+            kind: path.record.kind.clone(),
+            field: path.field.clone(),
+        };
         let mut found = followers(tx, &literal, self.among.as_deref())?;
         found.retain(|(_, row)| concerned(row.relationship, &literal));
-        // A company may lend one column to all its customers, so only those are read who can get this record.
+        // A company may lend one column to all its customers, so only those are read who can get
+        // this record.
         let of_column: &[_] = match whose {
             Whose::Nobody => &[],
             Whose::Peer(peer) => &followers_among(tx, &column, peer)?,
@@ -113,7 +139,10 @@ impl Followers {
         let may_be_withheld = !of_column.is_empty()
             && (gift::is_given(&path.record)
                 || whose != Whose::Ours && !about::given(tx, &path.record)?.contains(&path.field));
-        for (id, row) in of_column.iter().filter(|(_, row)| concerned(row.relationship, &column)) {
+        for (id, row) in of_column
+            .iter()
+            .filter(|(_, row)| concerned(row.relationship, &column))
+        {
             if may_be_withheld
                 && let Some(grant) = Grant::find(tx, row.relationship, *id)?
                 && gift::was_always_withheld(tx, &grant, &column, &path.record)?
@@ -125,34 +154,61 @@ impl Followers {
         Ok(found)
     }
 
-    fn of_column(&mut self, tx: &Tx<'_>, kind: &Kind, field: &FieldName) -> StoreResult<&[(GrantId, FollowerRow)]> {
+    fn of_column(
+        &mut self,
+        tx: &Tx<'_>,
+        kind: &Kind,
+        field: &FieldName,
+    ) -> StoreResult<&[(GrantId, FollowerRow)]> {
         match self.columns.entry((kind.clone(), field.clone())) {
             Entry::Occupied(known) => Ok(known.into_mut()),
             Entry::Vacant(unknown) => {
                 let (kind, field) = unknown.key().clone();
-                Ok(unknown.insert(followers(tx, &Selector::Column { kind, field }, self.among.as_deref())?))
+                Ok(unknown.insert(followers(
+                    tx,
+                    &Selector::Column { kind, field },
+                    self.among.as_deref(),
+                )?))
             }
         }
     }
 }
 
-fn followers(tx: &Tx<'_>, selector: &Selector, among: Option<&[GrantId]>) -> StoreResult<Vec<(GrantId, FollowerRow)>> {
+fn followers(
+    tx: &Tx<'_>,
+    selector: &Selector,
+    among: Option<&[GrantId]>,
+) -> StoreResult<Vec<(GrantId, FollowerRow)>> {
     if let Some(grants) = among {
         let tag = tx.selector_tag(selector);
-        let row = |id: &GrantId| tx.get(&Key::follower(tag, *id)).map(|row| Some((*id, row?))).transpose();
+        let row = |id: &GrantId| {
+            tx.get(&Key::follower(tag, *id))
+                .map(|row| Some((*id, row?)))
+                .transpose()
+        };
         return grants.iter().filter_map(row).collect();
     }
     let rows = tx.scan_all::<FollowerRow>(&Key::followers_of(tx.selector_tag(selector)))?;
-    Ok(rows.into_iter().map(|(key, row)| (GrantId::from_bytes(key.sixteen(16)), row)).collect())
+    Ok(rows
+        .into_iter()
+        .map(|(key, row)| (GrantId::from_bytes(key.sixteen(16)), row))
+        .collect())
 }
 
 /// The grants of one peer that follow a selector.
-fn followers_among(tx: &Tx<'_>, selector: &Selector, peer: RelationshipId) -> StoreResult<Vec<(GrantId, FollowerRow)>> {
+fn followers_among(
+    tx: &Tx<'_>,
+    selector: &Selector,
+    peer: RelationshipId,
+) -> StoreResult<Vec<(GrantId, FollowerRow)>> {
     let (tag, mut found) = (tx.selector_tag(selector), Vec::new());
     for key in tx.keys(&Key::grants_of(peer))? {
         let grant = GrantId::from_bytes(key.last_id());
-        // A peer chooses the ids of the grants that we hold, and may repeat the id of our grant to another.
-        let row = tx.get::<FollowerRow>(&Key::follower(tag, grant))?.filter(|row| row.relationship == peer);
+        // A peer chooses the ids of the grants that we hold, and may repeat the id of our grant to
+        // another.
+        let row = tx
+            .get::<FollowerRow>(&Key::follower(tag, grant))?
+            .filter(|row| row.relationship == peer);
         found.extend(row.map(|row| (grant, row)));
     }
     Ok(found)

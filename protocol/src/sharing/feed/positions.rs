@@ -1,7 +1,8 @@
 //! The cursor of a company's feed, which holds a position for each shard.
 //!
-//! Its parts are joined by dots. Each has the shard as two hexadecimal digits, then `-` or `r`, then that shard's own
-//! cursor unless it is at its start. A position of shard 0 alone is written as a home without shards writes it.
+//! Its parts are joined by dots. Each has the shard as two hexadecimal digits, then `-` or `r`,
+//! then that shard's own cursor unless it is at its start. A position of shard 0 alone is written
+//! as a home without shards writes it.
 
 use std::{collections::BTreeSet, fmt, str::FromStr};
 
@@ -27,14 +28,27 @@ impl Positions {
     #[must_use]
     pub fn again(shards: &[u8]) -> Self {
         // A single shard's end is the feed's end, so nothing needs to be remembered.
-        Self(shards.iter().map(|&shard| Position { shard, after: None, is_relisting: shards.len() > 1 }).collect())
+        Self(
+            shards
+                .iter()
+                .map(|&shard| Position {
+                    shard,
+                    after: None,
+                    is_relisting: shards.len() > 1,
+                })
+                .collect(),
+        )
     }
 
     /// Adds the shards that it lacks, each at its start.
     pub fn cover(&mut self, shards: &[u8]) {
         for &shard in shards {
             if self.0.iter().all(|position| position.shard != shard) {
-                self.0.push(Position { shard, after: None, is_relisting: false });
+                self.0.push(Position {
+                    shard,
+                    after: None,
+                    is_relisting: false,
+                });
             }
         }
     }
@@ -42,14 +56,22 @@ impl Positions {
     /// Whether it names no other shards than these.
     #[must_use]
     pub fn is_within(&self, shards: &[u8]) -> bool {
-        self.0.iter().all(|position| shards.contains(&position.shard))
+        self.0
+            .iter()
+            .all(|position| shards.contains(&position.shard))
     }
 
     /// The cursor, if it is one of a single home.
     #[must_use]
     pub fn single(&self) -> Option<Cursor> {
         match self.0[..] {
-            [Position { shard: 0, after, is_relisting: false }] => after,
+            [
+                Position {
+                    shard: 0,
+                    after,
+                    is_relisting: false,
+                },
+            ] => after,
             _ => None,
         }
     }
@@ -60,9 +82,16 @@ impl fmt::Display for Positions {
         if let Some(cursor) = self.single() {
             return cursor.fmt(f);
         }
-        let part = |Position { shard, after, is_relisting }: &Position| {
+        let part = |Position {
+                        shard,
+                        after,
+                        is_relisting,
+                    }: &Position| {
             let after = after.map(|cursor| cursor.to_string()).unwrap_or_default();
-            format!("{shard:02x}{}{after}", if *is_relisting { 'r' } else { '-' })
+            format!(
+                "{shard:02x}{}{after}",
+                if *is_relisting { 'r' } else { '-' }
+            )
         };
         f.write_str(&Vec::from_iter(self.0.iter().map(part)).join("."))
     }
@@ -73,17 +102,33 @@ impl FromStr for Positions {
 
     fn from_str(text: &str) -> Result<Self, Refusal> {
         if let Ok(cursor) = text.parse() {
-            return Ok(Self(vec![Position { shard: 0, after: Some(cursor), is_relisting: false }]));
+            return Ok(Self(vec![Position {
+                shard: 0,
+                after: Some(cursor),
+                is_relisting: false,
+            }]));
         }
         let mut seen = BTreeSet::new();
         let part = |part: &str| {
             let (shard, after) = part.split_once(['-', 'r'])?;
-            let shard = u8::from_str_radix(shard, 16).ok().filter(|shard| seen.insert(*shard))?;
-            let after = if after.is_empty() { None } else { Some(after.parse().ok()?) };
-            Some(Position { shard, after, is_relisting: part.contains('r') })
+            let shard = u8::from_str_radix(shard, 16)
+                .ok()
+                .filter(|shard| seen.insert(*shard))?;
+            let after = if after.is_empty() {
+                None
+            } else {
+                Some(after.parse().ok()?)
+            };
+            Some(Position {
+                shard,
+                after,
+                is_relisting: part.contains('r'),
+            })
         };
         let positions = text.split('.').map(part).collect::<Option<_>>().map(Self);
-        positions.filter(|positions| positions.to_string() == text).ok_or(Refusal::BadCursor {})
+        positions
+            .filter(|positions| positions.to_string() == text)
+            .ok_or(Refusal::BadCursor {})
     }
 }
 
@@ -94,12 +139,32 @@ mod tests {
     #[test]
     fn a_cursor_has_one_spelling_and_names_each_shard_once() {
         let own = "000000ab0000000000000007";
-        for text in [own.to_owned(), format!("01-{own}"), format!("0ar.00-{own}.ffr{own}")] {
+        for text in [
+            own.to_owned(),
+            format!("01-{own}"),
+            format!("0ar.00-{own}.ffr{own}"),
+        ] {
             assert_eq!(text.parse::<Positions>().unwrap().to_string(), text);
         }
         assert_eq!(own.parse::<Positions>().unwrap().single(), own.parse().ok());
-        for text in ["", ".", "1-", "+1-", "0A-", "100-", "01", "01-7", "01-.01r", "01-.", &format!("00-{own}")] {
-            assert_eq!(text.parse::<Positions>(), Err(Refusal::BadCursor {}), "{text}");
+        for text in [
+            "",
+            ".",
+            "1-",
+            "+1-",
+            "0A-",
+            "100-",
+            "01",
+            "01-7",
+            "01-.01r",
+            "01-.",
+            &format!("00-{own}"),
+        ] {
+            assert_eq!(
+                text.parse::<Positions>(),
+                Err(Refusal::BadCursor {}),
+                "{text}"
+            );
         }
     }
 }

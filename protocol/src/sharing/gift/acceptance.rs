@@ -1,8 +1,9 @@
 //! Decides which given values count as our own.
 //!
-//! A value counts if its giver and kind were accepted, or if it answers a request of ours. All others wait. They can be
-//! listed and read, but sums, queries and new `*` grants skip them. A decision belongs to a relationship, not to its
-//! name, and outlives its end. Decisions are local and never sent.
+//! A value counts if its giver and kind were accepted, or if it answers a request of ours. All
+//! others wait. They can be listed and read, but sums, queries and new `*` grants skip them. A
+//! decision belongs to a relationship, not to its name, and outlives its end. Decisions are local
+//! and never sent.
 
 use serde::{Deserialize, Serialize};
 
@@ -29,7 +30,8 @@ use crate::{
     },
 };
 
-/// Our decision on one giver's records of one kind. Times are values of [`count`], since clocks can be set back.
+/// Our decision on one giver's records of one kind. Times are values of [`count`], since clocks can
+/// be set back.
 #[derive(Debug, Serialize, Deserialize)]
 struct DecisionRow {
     giver: RelationshipId,
@@ -47,7 +49,8 @@ struct AnsweredRow([u8; 8]);
 /// Separates the loans that need a gift to be accepted from those that an older program made.
 #[derive(Debug, Default, Serialize, Deserialize)]
 struct EraRow {
-    /// Loans from before this count were made and shown to the person when every gift counted. They are left unchanged.
+    /// Loans from before this count were made and shown to the person when every gift counted. They
+    /// are left unchanged.
     loans_from: u64,
     /// The count up to which the giver of each gift is recorded.
     noted: u64,
@@ -64,7 +67,10 @@ fn era(tx: &Tx<'_>) -> StoreResult<Option<EraRow>> {
 /// Increments the gift counter for a delivery or an acceptance, and returns the new value.
 pub(super) fn advance(tx: &mut Tx<'_>) -> StoreResult<u64> {
     let noted = count(tx)? + 1;
-    let row = EraRow { noted, ..era(tx)?.unwrap_or_default() };
+    let row = EraRow {
+        noted,
+        ..era(tx)?.unwrap_or_default()
+    };
     tx.put(&Key::meta("gifts"), &super::CountRow(noted));
     tx.put(&Key::meta("gifts-era"), &row);
     Ok(noted)
@@ -74,7 +80,8 @@ fn is_gift(grant: &Grant) -> bool {
     grant.direction == Direction::Held && grant.mode == Mode::Give
 }
 
-/// Records that values under this grant are unsolicited. Values whose origin has no such row answered a request.
+/// Records that values under this grant are unsolicited. Values whose origin has no such row
+/// answered a request.
 pub(super) fn note_giver(tx: &mut Tx<'_>, grant: &Grant) -> StoreResult<()> {
     if giver(tx, grant.scoped())?.is_none() {
         tx.put(&Key::giver(grant.scoped()), &PeerRef(grant.relationship));
@@ -86,13 +93,20 @@ pub(super) fn giver(tx: &Tx<'_>, by: Scoped<GrantId>) -> StoreResult<Option<Rela
     Ok(tx.get(&Key::giver(by))?.map(|PeerRef(giver)| giver))
 }
 
-/// Notes that an answer held the value with this digest. The field counts whenever it has that value.
+/// Notes that an answer held the value with this digest. The field counts whenever it has that
+/// value.
 pub(super) fn note_answered(tx: &mut Tx<'_>, path: &FieldPath, digest: [u8; 8]) {
-    tx.put(&Key::answered(tx.record_tag(&path.record), tx.field_tag(&path.field)), &AnsweredRow(digest));
+    tx.put(
+        &Key::answered(tx.record_tag(&path.record), tx.field_tag(&path.field)),
+        &AnsweredRow(digest),
+    );
 }
 
 pub(super) fn was_answered(tx: &Tx<'_>, path: &FieldPath, digest: [u8; 8]) -> StoreResult<bool> {
-    let row: Option<AnsweredRow> = tx.get(&Key::answered(tx.record_tag(&path.record), tx.field_tag(&path.field)))?;
+    let row: Option<AnsweredRow> = tx.get(&Key::answered(
+        tx.record_tag(&path.record),
+        tx.field_tag(&path.field),
+    ))?;
     Ok(row.is_some_and(|row| row.0 == digest))
 }
 
@@ -112,19 +126,42 @@ struct Standing {
 
 /// `row` is the key of the field's [`GiftRow`].
 fn standing(tx: &Tx<'_>, kind: &Kind, row: &Key) -> StoreResult<Standing> {
-    let own = Standing { giver: None, since: Some(0), first: Some(0) };
-    let Some((by, digest)) = tx.get::<GiftRow>(row)?.and_then(|row| row.last) else { return Ok(own) };
-    let Some(giver) = giver(tx, by)? else { return Ok(own) };
-    let answered: Option<AnsweredRow> = tx.get(&Key::answered(row.sixteen(0), row.number(16).to_be_bytes()))?;
-    if answered.as_ref().is_some_and(|answered| answered.0 == digest) {
+    let own = Standing {
+        giver: None,
+        since: Some(0),
+        first: Some(0),
+    };
+    let Some((by, digest)) = tx.get::<GiftRow>(row)?.and_then(|row| row.last) else {
+        return Ok(own);
+    };
+    let Some(giver) = giver(tx, by)? else {
+        return Ok(own);
+    };
+    let answered: Option<AnsweredRow> =
+        tx.get(&Key::answered(row.sixteen(0), row.number(16).to_be_bytes()))?;
+    if answered
+        .as_ref()
+        .is_some_and(|answered| answered.0 == digest)
+    {
         return Ok(own);
     }
-    let (since, first) = decision(tx, giver, kind)?.map_or((None, None), |row| (row.since, row.first));
-    Ok(Standing { giver: Some(giver), since, first: answered.map(|_| 0).or(first) })
+    let (since, first) =
+        decision(tx, giver, kind)?.map_or((None, None), |row| (row.since, row.first));
+    Ok(Standing {
+        giver: Some(giver),
+        since,
+        first: answered.map(|_| 0).or(first),
+    })
 }
 
-/// Whether a field passes a test. A record's id passes if one of its given fields does, or if none was given.
-fn passes(tx: &Tx<'_>, record: &RecordPath, field: &FieldName, test: impl Fn(Standing) -> bool) -> StoreResult<bool> {
+/// Whether a field passes a test. A record's id passes if one of its given fields does, or if none
+/// was given.
+fn passes(
+    tx: &Tx<'_>,
+    record: &RecordPath,
+    field: &FieldName,
+    test: impl Fn(Standing) -> bool,
+) -> StoreResult<bool> {
     let of_field = key(tx, record, field);
     if !field.is_id() {
         return Ok(test(standing(tx, &record.kind, &of_field)?));
@@ -144,13 +181,29 @@ pub(crate) fn waits(tx: &Tx<'_>, record: &RecordPath, field: &FieldName) -> Stor
 }
 
 /// Whether a field's present value has been our own since before a loan of ours began.
-pub(super) fn counts_for(tx: &Tx<'_>, loan: &Grant, record: &RecordPath, field: &FieldName) -> StoreResult<bool> {
-    Ok(is_older(tx, loan)? || passes(tx, record, field, |standing| is_before(standing.since, loan))?)
+pub(super) fn counts_for(
+    tx: &Tx<'_>,
+    loan: &Grant,
+    record: &RecordPath,
+    field: &FieldName,
+) -> StoreResult<bool> {
+    Ok(is_older(tx, loan)?
+        || passes(tx, record, field, |standing| {
+            is_before(standing.since, loan)
+        })?)
 }
 
 /// Whether any value of a field may have been our own when a loan of ours began.
-pub(super) fn counted_for(tx: &Tx<'_>, loan: &Grant, record: &RecordPath, field: &FieldName) -> StoreResult<bool> {
-    Ok(is_older(tx, loan)? || passes(tx, record, field, |standing| is_before(standing.first, loan))?)
+pub(super) fn counted_for(
+    tx: &Tx<'_>,
+    loan: &Grant,
+    record: &RecordPath,
+    field: &FieldName,
+) -> StoreResult<bool> {
+    Ok(is_older(tx, loan)?
+        || passes(tx, record, field, |standing| {
+            is_before(standing.first, loan)
+        })?)
 }
 
 fn is_older(tx: &Tx<'_>, loan: &Grant) -> StoreResult<bool> {
@@ -161,8 +214,8 @@ fn is_before(count: Option<u64>, loan: &Grant) -> bool {
     count.is_some_and(|count| count <= loan.gifts_before)
 }
 
-/// Who gave a field's value unasked, and whether it waits for acceptance. A field that the person overwrote is their
-/// own.
+/// Who gave a field's value unasked, and whether it waits for acceptance. A field that the person
+/// overwrote is their own.
 pub(crate) fn of_field(
     tx: &Tx<'_>,
     record: &RecordPath,
@@ -186,14 +239,18 @@ pub(crate) fn mark(tx: &Tx<'_>, exported: &mut ExportedRecord) -> StoreResult<()
     Ok(())
 }
 
-/// Whether we refuse this gift. A company takes a gift only if it accepted all its kinds beforehand. A person takes it
-/// unless they refused all of them.
+/// Whether we refuse this gift. A company takes a gift only if it accepted all its kinds
+/// beforehand. A person takes it unless they refused all of them.
 pub(crate) fn is_unwanted(tx: &Tx<'_>, grant: &Grant) -> StoreResult<bool> {
     if !is_gift(grant) {
         return Ok(false);
     }
     let mut said = Vec::new();
-    for lent in grant.selectors.iter().filter(|lent| lent.taken_back.is_none()) {
+    for lent in grant
+        .selectors
+        .iter()
+        .filter(|lent| lent.taken_back.is_none())
+    {
         let row = decision(tx, grant.relationship, &stored_kind(lent.selector.kind()))?;
         said.push(row.map(|row| row.since.is_some()));
     }
@@ -215,7 +272,8 @@ pub struct Decision {
     pub accepted: Option<bool>,
 }
 
-/// Accepts or refuses all past and future gifts of one kind from one giver. Repeating a decision changes nothing.
+/// Accepts or refuses all past and future gifts of one kind from one giver. Repeating a decision
+/// changes nothing.
 #[derive(Debug)]
 pub struct Decide {
     /// A petname, or a prefix of a relationship's id.
@@ -225,31 +283,52 @@ pub struct Decide {
 }
 
 impl Task for Decide {
-    /// The decision, and the active gifts that a refusal makes unwanted. The caller gives these back.
+    /// The decision, and the active gifts that a refusal makes unwanted. The caller gives these
+    /// back.
     type Output = (Decision, Vec<GrantId>);
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let (giver, kind) = (Relationship::named(tx, &self.peer)?, self.kind);
         if self.accepts && kind.is_reserved() {
-            return Err(Refusal::ReservedKind { kind: kind.to_string() }.into());
+            return Err(Refusal::ReservedKind {
+                kind: kind.to_string(),
+            }
+            .into());
         }
-        let (since, first) = decision(tx, giver.id, &kind)?.map_or((None, None), |row| (row.since, row.first));
+        let (since, first) =
+            decision(tx, giver.id, &kind)?.map_or((None, None), |row| (row.since, row.first));
         let since = match since {
             _ if !self.accepts => None,
             Some(since) => Some(since),
             None => Some(advance(tx)?),
         };
-        let row = DecisionRow { giver: giver.id, kind: kind.clone(), since, first: first.or(since) };
+        let row = DecisionRow {
+            giver: giver.id,
+            kind: kind.clone(),
+            since,
+            first: first.or(since),
+        };
         tx.put(&Key::decision(giver.id, tx.kind_tag(&kind)), &row);
         tx.changed.push(RecordChange::Gift(giver.id, kind.clone()));
         let mut unwanted = Vec::new();
         for grant in Grant::open_with(tx, giver.id)? {
-            let has_kind = grant.selectors.iter().any(|lent| stored_kind(lent.selector.kind()) == kind);
+            let has_kind = grant
+                .selectors
+                .iter()
+                .any(|lent| stored_kind(lent.selector.kind()) == kind);
             if !self.accepts && has_kind && !grant.is_over() && is_unwanted(tx, &grant)? {
                 unwanted.push(grant.shown);
             }
         }
-        Ok((Decision { giver: giver.id, peer: giver.petname, kind, accepted: Some(self.accepts) }, unwanted))
+        Ok((
+            Decision {
+                giver: giver.id,
+                peer: giver.petname,
+                kind,
+                accepted: Some(self.accepts),
+            },
+            unwanted,
+        ))
     }
 }
 
@@ -267,7 +346,12 @@ impl Task for Decided {
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Decision> {
         let giver = Relationship::named(tx, &self.peer)?;
         let accepted = decision(tx, giver.id, &self.kind)?.map(|row| row.since.is_some());
-        Ok(Decision { giver: giver.id, peer: giver.petname, kind: self.kind, accepted })
+        Ok(Decision {
+            giver: giver.id,
+            peer: giver.petname,
+            kind: self.kind,
+            accepted,
+        })
     }
 }
 
@@ -280,7 +364,8 @@ impl Task for Decisions {
     type Output = Vec<Decision>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
-        let mut said: std::collections::BTreeMap<_, _> = self.0.into_iter().map(|of| (of, None)).collect();
+        let mut said: std::collections::BTreeMap<_, _> =
+            self.0.into_iter().map(|of| (of, None)).collect();
         for row in tx.rows::<DecisionRow>(&Key::decisions())? {
             said.insert((row.giver, row.kind), Some(row.since.is_some()));
         }
@@ -290,7 +375,12 @@ impl Task for Decisions {
                 Some(last) => Some(last.peer.clone()),
                 None => Relationship::find(tx, giver)?.map(|relationship| relationship.petname),
             };
-            all.extend(peer.map(|peer| Decision { giver, peer, kind, accepted }));
+            all.extend(peer.map(|peer| Decision {
+                giver,
+                peer,
+                kind,
+                accepted,
+            }));
         }
         all.sort_by(|one, other| one.peer.cmp(&other.peer));
         Ok(all)

@@ -1,4 +1,5 @@
-//! Leaves given values out of a backup, as if they had never arrived. A gift that still runs brings them again.
+//! Leaves given values out of a backup, as if they had never arrived. A gift that still runs brings
+//! them again.
 
 use std::collections::BTreeMap;
 
@@ -34,7 +35,8 @@ pub(crate) fn by_giver(
     let mut givers = BTreeMap::new();
     let mut after = None;
     loop {
-        let mut rows = tx.scan::<GiftRow>(&Key::table(Table::Gifts), after.as_ref(), ROWS_AT_ONCE)?;
+        let mut rows =
+            tx.scan::<GiftRow>(&Key::table(Table::Gifts), after.as_ref(), ROWS_AT_ONCE)?;
         for (key, row) in &rows {
             if let Some((by, _)) = row.last
                 && !givers.contains_key(&key.sixteen(0))
@@ -49,8 +51,11 @@ pub(crate) fn by_giver(
 
     let mut after = None;
     while !givers.is_empty() {
-        let mut rows =
-            tx.scan_packed::<record::RecordRow>(&Key::table(Table::Records), after.as_ref(), ROWS_AT_ONCE)?;
+        let mut rows = tx.scan_packed::<record::RecordRow>(
+            &Key::table(Table::Records),
+            after.as_ref(),
+            ROWS_AT_ONCE,
+        )?;
         for record in rows.iter().map(|(_, row)| row.path()).filter(is_given) {
             if let Some((_, path)) = givers.get_mut(&tx.record_tag(&record)) {
                 *path = Some(record);
@@ -62,7 +67,10 @@ pub(crate) fn by_giver(
 
     let mut records = BTreeMap::<_, Vec<_>>::new();
     for (tag, (giver, path)) in givers {
-        records.entry(giver).or_default().push(GivenRecord { tag, path });
+        records
+            .entry(giver)
+            .or_default()
+            .push(GivenRecord { tag, path });
     }
     Ok(records)
 }
@@ -77,8 +85,12 @@ fn giver(
 
 /// Deletes the values of a record that the person has not accepted.
 pub(crate) fn drop_unaccepted(tx: &mut Tx<'_>, given: &GivenRecord) -> StepResult<()> {
-    let Some(path) = &given.path else { return Ok(()) };
-    let Some(row) = record::row_of(tx, path)? else { return Ok(()) };
+    let Some(path) = &given.path else {
+        return Ok(());
+    };
+    let Some(row) = record::row_of(tx, path)? else {
+        return Ok(());
+    };
     let mut waiting = Vec::new();
     for field in &row.fields {
         let (_, waits) = acceptance::of_field(tx, path, &field.name, &field.source)?;
@@ -91,30 +103,52 @@ pub(crate) fn drop_unaccepted(tx: &mut Tx<'_>, given: &GivenRecord) -> StepResul
         take_out(tx, path, None)?;
         return Ok(forget(tx, given.tag)?);
     }
-    waiting.into_iter().try_for_each(|field| drop_field(tx, path, field))
+    waiting
+        .into_iter()
+        .try_for_each(|field| drop_field(tx, path, field))
 }
 
-/// Deletes all that one peer gave, with its earlier versions. What the person typed into these records stays.
-pub(crate) fn drop_all(tx: &mut Tx<'_>, giver: RelationshipId, records: &[GivenRecord]) -> StepResult<()> {
+/// Deletes all that one peer gave, with its earlier versions. What the person typed into these
+/// records stays.
+pub(crate) fn drop_all(
+    tx: &mut Tx<'_>,
+    giver: RelationshipId,
+    records: &[GivenRecord],
+) -> StepResult<()> {
     for given in records {
-        let row = given.path.as_ref().map(|path| record::row_of(tx, path)).transpose()?.flatten();
+        let row = given
+            .path
+            .as_ref()
+            .map(|path| record::row_of(tx, path))
+            .transpose()?
+            .flatten();
         let Some(row) = row else {
             forget(tx, given.tag)?;
             continue;
         };
 
         let path = row.path();
-        let theirs = Vec::from_iter(row.fields.iter().filter(|field| field.source.starts_with(SOURCE_PREFIX)));
+        let theirs = Vec::from_iter(
+            row.fields
+                .iter()
+                .filter(|field| field.source.starts_with(SOURCE_PREFIX)),
+        );
         if theirs.len() == row.fields.len() {
             take_out(tx, &path, None)?;
             forget(tx, given.tag)?;
             continue;
         }
-        theirs.into_iter().try_for_each(|field| drop_field(tx, &path, &field.name))?;
+        theirs
+            .into_iter()
+            .try_for_each(|field| drop_field(tx, &path, &field.name))?;
         for (key, VersionRow(former)) in tx.scan_all(&Key::all_versions_of(given.tag))? {
             if former.source.starts_with(SOURCE_PREFIX) {
                 tx.delete(&key);
-                tx.delete(&Key::long_value(given.tag, tx.field_tag(&former.name), former.version));
+                tx.delete(&Key::long_value(
+                    given.tag,
+                    tx.field_tag(&former.name),
+                    former.version,
+                ));
             }
         }
     }

@@ -1,8 +1,9 @@
 //! The read cache: lenders, their grants, and unwrapped keys. It never holds a value.
 //!
-//! Every read still checks selector, grant, time and lease, and opens its cell. Each step's writes pass through
-//! [`ReadCache::forget`] before the next read, so changed grants, keys and heads leave the cache in the step that
-//! changes them, and keys are wiped. Misses and refusals fall back to [`super::read`], which gives the reason.
+//! Every read still checks selector, grant, time and lease, and opens its cell. Each step's writes
+//! pass through [`ReadCache::forget`] before the next read, so changed grants, keys and heads leave
+//! the cache in the step that changes them, and keys are wiped. Misses and refusals fall back to
+//! [`super::read`], which gives the reason.
 
 use std::collections::{BTreeSet, HashMap, VecDeque};
 
@@ -94,7 +95,11 @@ enum Keys {
     #[default]
     None,
     /// The key of a single field's cell, at one version.
-    Cell { epoch: u32, version: u64, key: Box<SealedKey> },
+    Cell {
+        epoch: u32,
+        version: u64,
+        key: Box<SealedKey>,
+    },
     /// A column's keys, one for each epoch that it has cells under.
     Column(Vec<(u32, ExtractedKey)>),
 }
@@ -115,7 +120,8 @@ pub struct CachedPeer {
 }
 
 impl ReadCache {
-    /// Looks up a peer by petname, and caches it if it fits. On `None` the caller reads from the store.
+    /// Looks up a peer by petname, and caches it if it fits. On `None` the caller reads from the
+    /// store.
     pub fn peer(&mut self, tx: &Tx<'_>, petname: &str) -> StoreResult<Option<CachedPeer>> {
         if let Some(id) = self.names.get(petname)
             && let Some(peer) = self.peers.get(id)
@@ -138,7 +144,9 @@ impl ReadCache {
         if !self.freshen(tx, id)? && !self.load(tx, id)? {
             return Ok(None);
         }
-        let Some(peer) = self.peers.get(&id) else { return Ok(None) };
+        let Some(peer) = self.peers.get(&id) else {
+            return Ok(None);
+        };
         if peer.petname != petname {
             return Ok(None);
         }
@@ -149,7 +157,8 @@ impl ReadCache {
         Ok(Some(asked))
     }
 
-    /// Reads one field of a cached peer. On `None` the caller reads from the store, which explains any refusal.
+    /// Reads one field of a cached peer. On `None` the caller reads from the store, which explains
+    /// any refusal.
     ///
     /// # Errors
     /// [`StoreFault`] if a readable cell does not decrypt.
@@ -161,7 +170,9 @@ impl ReadCache {
         purpose: Option<&Purpose>,
         heard: Option<Timestamp>,
     ) -> StoreResult<Option<Reading>> {
-        let Some(peer) = self.peers.get_mut(&id) else { return Ok(None) };
+        let Some(peer) = self.peers.get_mut(&id) else {
+            return Ok(None);
+        };
         if !matches!(peer.state, PeerState::Paired | PeerState::Closed) {
             return Ok(None);
         }
@@ -170,26 +181,40 @@ impl ReadCache {
         let record = parse_pseudonym(path.record.id.as_str());
         let column_text = record.map(|_| path.column_text());
         let literal = peer.places.get(text.as_str());
-        let column = column_text.as_ref().and_then(|text| peer.places.get(text.as_str()));
+        let column = column_text
+            .as_ref()
+            .and_then(|text| peer.places.get(text.as_str()));
         let candidates = literal.into_iter().flatten().map(|at| (at, None));
         let candidates = candidates.chain(column.into_iter().flatten().map(|at| (at, record)));
-        let mut found = candidates.filter_map(|(at, record)| Some((peer.grants[at.slot].as_ref()?, at, record)));
+        let mut found = candidates
+            .filter_map(|(at, record)| Some((peer.grants[at.slot].as_ref()?, at, record)));
         let candidates = found.clone().map(|(held, at, record)| Candidate {
             grant: &held.grant,
             scoped: held.scoped,
             place: at.place,
             record,
         });
-        let question = Question { peer: &peer.petname, path, purpose, now, head: peer.head };
+        let question = Question {
+            peer: &peer.petname,
+            path,
+            purpose,
+            now,
+            head: peer.head,
+        };
         let (position, stored) = match question.choose(tx, candidates) {
             Ok(Choice::Stored(position, stored)) => (position, stored),
             // Grants that ended are not cached, and one of them may explain a refusal better.
             Ok(Choice::Live(_)) | Err(StepError::Refused(_)) => return Ok(None),
             Err(stop) => return Err(stop.into_fault()),
         };
-        let (held, at, record) = found.nth(position).expect("the choice is one of the candidates");
+        let (held, at, record) = found
+            .nth(position)
+            .expect("the choice is one of the candidates");
         let cell = HeldCell::read(&stored)?;
-        let selector_text = column_text.as_deref().filter(|_| record.is_some()).unwrap_or(&text);
+        let selector_text = column_text
+            .as_deref()
+            .filter(|_| record.is_some())
+            .unwrap_or(&text);
         let aad = || {
             let bound_to = CellPlace {
                 relationship: &peer.tag,
@@ -208,38 +233,70 @@ impl ReadCache {
                 let made = match at.keys.of_cell(&cell) {
                     Some(_) => None,
                     None => {
-                        let Some(key) = field_key(tx, held.scoped, at.place, cell.epoch)? else { return Ok(None) };
-                        SealedKey::of(&key, Domain::Cell, &aad(), cell.sealed).ok().map(Box::new)
+                        let Some(key) = field_key(tx, held.scoped, at.place, cell.epoch)? else {
+                            return Ok(None);
+                        };
+                        SealedKey::of(&key, Domain::Cell, &aad(), cell.sealed)
+                            .ok()
+                            .map(Box::new)
                     }
                 };
                 let key = at.keys.of_cell(&cell).or(made.as_deref());
                 let plain = key.and_then(|key| key.open(cell.sealed, padding(record)).ok());
-                (plain.and_then(|plain| content_of(&plain)), made.map(|key| Keys::of_one(&cell, key)))
+                (
+                    plain.and_then(|plain| content_of(&plain)),
+                    made.map(|key| Keys::of_one(&cell, key)),
+                )
             }
             Some(of) => {
                 let made = match at.keys.of_column(cell.epoch) {
                     Some(_) => None,
-                    None => field_key(tx, held.scoped, at.place, cell.epoch)?.map(|key| key.extracted()),
+                    None => {
+                        field_key(tx, held.scoped, at.place, cell.epoch)?.map(|key| key.extracted())
+                    }
                 };
-                let Some(key) = at.keys.of_column(cell.epoch).or(made.as_ref()) else { return Ok(None) };
+                let Some(key) = at.keys.of_column(cell.epoch).or(made.as_ref()) else {
+                    return Ok(None);
+                };
                 let content = opened_cell(&record_key_of(key, of), record, &aad(), cell.sealed);
-                (content, made.map(|key| Keys::Column(vec![(cell.epoch, key)])))
+                (
+                    content,
+                    made.map(|key| Keys::Column(vec![(cell.epoch, key)])),
+                )
             }
         };
-        let content = content.ok_or_else(|| StoreFault::damaged("a cell that was held does not open"))?;
+        let content =
+            content.ok_or_else(|| StoreFault::damaged("a cell that was held does not open"))?;
         let (slot, place, grant) = (at.slot, at.place, held.grant.id);
         if let Some(keys) = fresh {
             peer.keep(selector_text, slot, place, keys);
         }
-        let Some(held) = &peer.grants[slot] else { return Ok(None) };
-        let view = held_view(&peer.petname, held.shown.clone(), text, content.value, cell.version, content.at_s);
-        Ok(Some(Reading { view, grant, selector: place }))
+        let Some(held) = &peer.grants[slot] else {
+            return Ok(None);
+        };
+        let view = held_view(
+            &peer.petname,
+            held.shown.clone(),
+            text,
+            content.value,
+            cell.version,
+            content.at_s,
+        );
+        Ok(Some(Reading {
+            view,
+            grant,
+            selector: place,
+        }))
     }
 
     /// How many keys are cached.
     #[must_use]
     pub fn keys(&self) -> usize {
-        self.peers.values().flat_map(|peer| peer.places.values().flatten()).map(|at| at.keys.count()).sum()
+        self.peers
+            .values()
+            .flat_map(|peer| peer.places.values().flatten())
+            .map(|at| at.keys.count())
+            .sum()
     }
 
     /// Invalidates everything that a step's writes touch.
@@ -248,18 +305,24 @@ impl ReadCache {
             return;
         }
         for (key, _) in writes.writes() {
-            let Some(table) = Table::of(key) else { continue };
+            let Some(table) = Table::of(key) else {
+                continue;
+            };
             let sixteen = |offset| Key::from_stored(key.to_vec()).sixteen(offset);
             match table {
                 Table::Petnames => self.names.clear(),
-                Table::Relationships => self.stale(sixteen(0), |peer| peer.stale.relationship = true),
+                Table::Relationships => {
+                    self.stale(sixteen(0), |peer| peer.stale.relationship = true)
+                }
                 Table::TheirLogs => self.stale(sixteen(0), |peer| peer.stale.head = true),
                 Table::Grants | Table::EndedGrants => {
                     let grant = GrantId::from_bytes(sixteen(16));
                     self.stale(sixteen(0), |peer| peer.drop_grant(grant));
                 }
                 Table::FieldKeys => {
-                    if let Some((id, grant)) = self.grants.get(&Scoped::from_stored(sixteen(0))).copied() {
+                    if let Some((id, grant)) =
+                        self.grants.get(&Scoped::from_stored(sixteen(0))).copied()
+                    {
                         self.stale(*id.as_bytes(), |peer| peer.drop_keys(grant));
                     }
                 }
@@ -278,14 +341,19 @@ impl ReadCache {
 
     /// Reloads a peer's stale rows. `false` if the peer is not cached.
     fn freshen(&mut self, tx: &Tx<'_>, id: RelationshipId) -> StoreResult<bool> {
-        let Some(peer) = self.peers.get_mut(&id) else { return Ok(false) };
+        let Some(peer) = self.peers.get_mut(&id) else {
+            return Ok(false);
+        };
         if peer.stale.relationship {
-            // The relationship's name, state or keys changed. That is rare, so the whole peer is reloaded.
+            // The relationship's name, state or keys changed. That is rare, so the whole peer is
+            // reloaded.
             self.evict(id);
             return Ok(false);
         }
         if peer.stale.head {
-            let Some(their) = tx.get::<log::TheirLog>(&Key::their_log(id))? else { return Ok(false) };
+            let Some(their) = tx.get::<log::TheirLog>(&Key::their_log(id))? else {
+                return Ok(false);
+            };
             (peer.head, peer.stale.head) = (their.head, false);
         }
         if peer.stale.grants.is_empty() {
@@ -293,7 +361,10 @@ impl ReadCache {
         }
         let before = peer.size_bytes;
         for grant in std::mem::take(&mut peer.stale.grants) {
-            match tx.get::<Grant>(&Key::grant(id, grant))?.filter(may_be_cached) {
+            match tx
+                .get::<Grant>(&Key::grant(id, grant))?
+                .filter(may_be_cached)
+            {
                 Some(row) => {
                     peer.add(row);
                     self.grants.insert(id.scope(grant), (id, grant));
@@ -309,7 +380,9 @@ impl ReadCache {
 
     /// Loads a peer. `false` if its grants do not fit.
     fn load(&mut self, tx: &Tx<'_>, id: RelationshipId) -> StoreResult<bool> {
-        let Some(relationship) = Relationship::find(tx, id)? else { return Ok(false) };
+        let Some(relationship) = Relationship::find(tx, id)? else {
+            return Ok(false);
+        };
         let head = log::theirs(tx, &relationship)?.head;
         let mut peer = Lender {
             petname: relationship.petname.clone(),
@@ -333,7 +406,9 @@ impl ReadCache {
         self.order.push_back(id);
         self.peers.insert(id, peer);
         while self.size_bytes > READ_CACHE_MAX_BYTES {
-            let Some(oldest) = self.order.front().copied() else { break };
+            let Some(oldest) = self.order.front().copied() else {
+                break;
+            };
             self.evict(oldest);
         }
         Ok(self.peers.contains_key(&id))
@@ -364,19 +439,34 @@ impl Stale {
 
 impl Lender {
     fn as_asked(&self, id: RelationshipId) -> CachedPeer {
-        CachedPeer { id, can_be_asked: self.state == PeerState::Paired && self.dialable }
+        CachedPeer {
+            id,
+            can_be_asked: self.state == PeerState::Paired && self.dialable,
+        }
     }
 
     fn add(&mut self, grant: Grant) {
-        let slot = self.grants.iter().position(Option::is_none).unwrap_or(self.grants.len());
+        let slot = self
+            .grants
+            .iter()
+            .position(Option::is_none)
+            .unwrap_or(self.grants.len());
         for place in grant.live_selectors() {
             let text = grant.selector(place).text().into_boxed_str();
             let here = self.places.entry(text).or_default();
             here.reserve_exact(1);
-            here.push(CachedSelector { slot, place, keys: Keys::None });
+            here.push(CachedSelector {
+                slot,
+                place,
+                keys: Keys::None,
+            });
         }
         self.size_bytes += grant.selectors.len() * SELECTOR_BYTES;
-        let held = Held { scoped: grant.scoped(), shown: grant.shown.to_string(), grant };
+        let held = Held {
+            scoped: grant.scoped(),
+            shown: grant.shown.to_string(),
+            grant,
+        };
         if slot == self.grants.len() {
             self.grants.push(Some(held));
         } else {
@@ -384,11 +474,14 @@ impl Lender {
         }
     }
 
-    /// Evicts a grant that changed or ended. Its keys are dropped now, and its row is reloaded on demand.
+    /// Evicts a grant that changed or ended. Its keys are dropped now, and its row is reloaded on
+    /// demand.
     fn drop_grant(&mut self, id: GrantId) {
         self.stale.grants.insert(id);
         let Some(slot) = self.slot_of(id) else { return };
-        let Some(held) = self.grants[slot].take() else { return };
+        let Some(held) = self.grants[slot].take() else {
+            return;
+        };
         self.size_bytes -= held.grant.selectors.len() * SELECTOR_BYTES;
         for place in held.grant.live_selectors() {
             let text = held.grant.selector(place).text();
@@ -403,22 +496,34 @@ impl Lender {
 
     fn drop_keys(&mut self, id: GrantId) {
         let Some(slot) = self.slot_of(id) else { return };
-        let Some(held) = &self.grants[slot] else { return };
+        let Some(held) = &self.grants[slot] else {
+            return;
+        };
         for place in held.grant.live_selectors() {
             let text = held.grant.selector(place).text();
-            for at in self.places.get_mut(text.as_str()).into_iter().flatten().filter(|at| at.slot == slot) {
+            for at in self
+                .places
+                .get_mut(text.as_str())
+                .into_iter()
+                .flatten()
+                .filter(|at| at.slot == slot)
+            {
                 at.keys = Keys::None;
             }
         }
     }
 
     fn slot_of(&self, id: GrantId) -> Option<usize> {
-        self.grants.iter().position(|held| held.as_ref().is_some_and(|held| held.grant.id == id))
+        self.grants
+            .iter()
+            .position(|held| held.as_ref().is_some_and(|held| held.grant.id == id))
     }
 
     fn keep(&mut self, text: &str, slot: usize, place: u16, keys: Keys) {
         let mut here = self.places.get_mut(text).into_iter().flatten();
-        let Some(at) = here.find(|at| at.slot == slot && at.place == place) else { return };
+        let Some(at) = here.find(|at| at.slot == slot && at.place == place) else {
+            return;
+        };
         match (&mut at.keys, keys) {
             (Keys::Column(known), Keys::Column(more)) => known.extend(more),
             (known, keys) => *known = keys,
@@ -428,7 +533,11 @@ impl Lender {
 
 impl Keys {
     fn of_one(cell: &HeldCell<'_>, key: Box<SealedKey>) -> Self {
-        Self::Cell { epoch: cell.epoch, version: cell.version, key }
+        Self::Cell {
+            epoch: cell.epoch,
+            version: cell.version,
+            key,
+        }
     }
 
     fn count(&self) -> usize {
@@ -441,14 +550,21 @@ impl Keys {
 
     fn of_cell(&self, cell: &HeldCell<'_>) -> Option<&SealedKey> {
         match self {
-            Self::Cell { epoch, version, key } if (*epoch, *version) == (cell.epoch, cell.version) => Some(key),
+            Self::Cell {
+                epoch,
+                version,
+                key,
+            } if (*epoch, *version) == (cell.epoch, cell.version) => Some(key),
             _ => None,
         }
     }
 
     fn of_column(&self, epoch: u32) -> Option<&ExtractedKey> {
         match self {
-            Self::Column(keys) => keys.iter().find(|(known, _)| *known == epoch).map(|(_, key)| key),
+            Self::Column(keys) => keys
+                .iter()
+                .find(|(known, _)| *known == epoch)
+                .map(|(_, key)| key),
             _ => None,
         }
     }

@@ -1,8 +1,8 @@
 //! Chooses the grant under which a lent field is read.
 //!
-//! The store and the cache each find the grants that cover a path and open the chosen cell, but both leave the choice
-//! to this module. The use is reported under the chosen grant's purpose, so the lender must have no way to steer the
-//! choice between purposes.
+//! The store and the cache each find the grants that cover a path and open the chosen cell, but
+//! both leave the choice to this module. The use is reported under the chosen grant's purpose, so
+//! the lender must have no way to steer the choice between purposes.
 
 use std::collections::BTreeSet;
 
@@ -64,20 +64,42 @@ impl Question<'_> {
             if !self.counts(&candidate) || self.barred(&candidate).is_some() {
                 continue;
             }
-            let Candidate { grant, scoped, place, record } = candidate;
-            if purpose.replace(&grant.purpose).is_some_and(|other| *other != grant.purpose) {
-                let (peer, path, purposes) = (self.peer.to_owned(), self.path.to_string(), self.purposes(candidates));
-                return Err(Refusal::SeveralPurposes { peer, path, purposes }.into());
+            let Candidate {
+                grant,
+                scoped,
+                place,
+                record,
+            } = candidate;
+            if purpose
+                .replace(&grant.purpose)
+                .is_some_and(|other| *other != grant.purpose)
+            {
+                let (peer, path, purposes) = (
+                    self.peer.to_owned(),
+                    self.path.to_string(),
+                    self.purposes(candidates),
+                );
+                return Err(Refusal::SeveralPurposes {
+                    peer,
+                    path,
+                    purposes,
+                }
+                .into());
             }
             if grant.mode == Mode::Reference {
                 live = Some(Choice::Live(position));
                 continue;
             }
-            let Some(stored) = tx.get_raw(&Key::cell(scoped, place, record))? else { continue };
-            // Versions of different grants are not comparable. A followed value is current, while a value lent once is
-            // as old as its grant.
+            let Some(stored) = tx.get_raw(&Key::cell(scoped, place, record))? else {
+                continue;
+            };
+            // Versions of different grants are not comparable. A followed value is current, while a
+            // value lent once is as old as its grant.
             let follows = grant.mode == Mode::Follow;
-            let received = follows.then(|| HeldCell::read(&stored)).transpose()?.map(|cell| cell.received);
+            let received = follows
+                .then(|| HeldCell::read(&stored))
+                .transpose()?
+                .map(|cell| cell.received);
             let rank = (received, grant.order, grant.not_before, grant.id);
             if best.as_ref().is_none_or(|(known, _)| *known < rank) {
                 best = Some((rank, Choice::Stored(position, stored)));
@@ -85,15 +107,18 @@ impl Question<'_> {
         }
         match best.map(|(_, choice)| choice).or(live) {
             Some(choice) => Ok(choice),
-            None if purpose.is_some() => {
-                Err(Refusal::NotArrived { peer: self.peer.to_owned(), path: self.path.to_string() }.into())
+            None if purpose.is_some() => Err(Refusal::NotArrived {
+                peer: self.peer.to_owned(),
+                path: self.path.to_string(),
             }
+            .into()),
             None => Err(self.refusal(candidates).into()),
         }
     }
 
     fn counts(&self, candidate: &Candidate<'_>) -> bool {
-        self.purpose.is_none_or(|purpose| *purpose == candidate.grant.purpose)
+        self.purpose
+            .is_none_or(|purpose| *purpose == candidate.grant.purpose)
     }
 
     fn barred(&self, candidate: &Candidate<'_>) -> Option<Barred> {
@@ -103,23 +128,37 @@ impl Question<'_> {
     /// The purposes for which the field may be read now, in alphabetical order.
     fn purposes<'a>(&self, candidates: impl Iterator<Item = Candidate<'a>>) -> String {
         let readable = candidates.filter(|candidate| self.barred(candidate).is_none());
-        let purposes: BTreeSet<&str> = readable.map(|candidate| candidate.grant.purpose.as_str()).collect();
+        let purposes: BTreeSet<&str> = readable
+            .map(|candidate| candidate.grant.purpose.as_str())
+            .collect();
         Vec::from_iter(purposes).join(", ")
     }
 
     fn refusal<'a>(&self, candidates: impl Iterator<Item = Candidate<'a>> + Clone) -> Refusal {
         let (peer, path) = (self.peer.to_owned(), self.path.to_string());
-        let counting = candidates.clone().filter(|candidate| self.counts(candidate));
-        match counting.filter_map(|candidate| self.barred(&candidate)).max() {
-            Some(Barred::Gift) => Refusal::IsGift { peer, path, kind: self.path.record.kind.to_string() },
+        let counting = candidates
+            .clone()
+            .filter(|candidate| self.counts(candidate));
+        match counting
+            .filter_map(|candidate| self.barred(&candidate))
+            .max()
+        {
+            Some(Barred::Gift) => Refusal::IsGift {
+                peer,
+                path,
+                kind: self.path.record.kind.to_string(),
+            },
             Some(Barred::TakenBack { at, by_us: true }) => Refusal::GivenBack { peer, path, at },
             Some(Barred::TakenBack { at, by_us: false }) => Refusal::TakenBack { peer, path, at },
             Some(Barred::Expired { at }) => Refusal::GrantExpired { peer, path, at },
             Some(Barred::LeaseOver { heard, ended }) => Refusal::LeaseOver { peer, heard, ended },
             None => match (self.purpose, self.purposes(candidates)) {
-                (Some(purpose), purposes) if !purposes.is_empty() => {
-                    Refusal::OtherPurpose { peer, path, purpose: purpose.to_string(), purposes }
-                }
+                (Some(purpose), purposes) if !purposes.is_empty() => Refusal::OtherPurpose {
+                    peer,
+                    path,
+                    purpose: purpose.to_string(),
+                    purposes,
+                },
                 _ => Refusal::NoGrantFrom { peer, path },
             },
         }
@@ -135,17 +174,30 @@ pub(super) enum Barred {
     LeaseOver { ended: Timestamp, heard: Timestamp },
 }
 
-/// Why this selector of a grant may not be read now, or `None` if it may. A grant begins when it arrives, whatever its
-/// lender's clock showed.
-pub(super) fn why_not(grant: &Grant, place: u16, now: Timestamp, head: Option<KnownHead>) -> Option<Barred> {
+/// Why this selector of a grant may not be read now, or `None` if it may. A grant begins when it
+/// arrives, whatever its lender's clock showed.
+pub(super) fn why_not(
+    grant: &Grant,
+    place: u16,
+    now: Timestamp,
+    head: Option<KnownHead>,
+) -> Option<Barred> {
     if grant.mode == Mode::Give {
         return Some(Barred::Gift);
     }
     if let Some(at) = grant.lent(place).and_then(|lent| lent.taken_back) {
-        return Some(Barred::TakenBack { at, by_us: grant.given_back && grant.ended_at() == Some(at) });
+        return Some(Barred::TakenBack {
+            at,
+            by_us: grant.given_back && grant.ended_at() == Some(at),
+        });
     }
     match grant.ended {
-        Some(Ended::Revoked { at }) => return Some(Barred::TakenBack { at, by_us: grant.given_back }),
+        Some(Ended::Revoked { at }) => {
+            return Some(Barred::TakenBack {
+                at,
+                by_us: grant.given_back,
+            });
+        }
         Some(Ended::Expired { at }) => return Some(Barred::Expired { at }),
         None => {}
     }
@@ -156,7 +208,10 @@ pub(super) fn why_not(grant: &Grant, place: u16, now: Timestamp, head: Option<Kn
         let end = grant.lease_until(head.map(|head| (head.at, head.until)));
         if end.is_none_or(|end| now > end) {
             let heard = head.map_or(grant.not_before, |head| head.at);
-            return Some(Barred::LeaseOver { heard, ended: end.unwrap_or(heard) });
+            return Some(Barred::LeaseOver {
+                heard,
+                ended: end.unwrap_or(heard),
+            });
         }
     }
     None

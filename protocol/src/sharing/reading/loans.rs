@@ -40,14 +40,22 @@ impl Budget {
     const SMALL_BYTES: usize = 64 << 10;
 }
 
-/// Fetches the rows of the first [`PREFETCHED`] of these people from a remote store, and has those of the next ones
-/// fetched while these are read.
+/// Fetches the rows of the first [`PREFETCHED`] of these people from a remote store, and has those
+/// of the next ones fetched while these are read.
 ///
-/// A person's grants say where the cells are. So the people's own rows are always fetched one round before their cells.
+/// A person's grants say where the cells are. So the people's own rows are always fetched one round
+/// before their cells.
 pub(crate) fn prefetch(tx: &Tx<'_>, people: &[RelationshipId], usage: &Usage) -> StoreResult<()> {
     const OF_GRANTS: [Table; 2] = [Table::Cells, Table::FieldKeys];
-    let of_people = [Table::Chosen, Table::Relationships, Table::TheirLogs, Table::Grants];
-    let of_people = of_people.into_iter().chain((*usage == Usage::Kept).then_some(Table::Uses));
+    let of_people = [
+        Table::Chosen,
+        Table::Relationships,
+        Table::TheirLogs,
+        Table::Grants,
+    ];
+    let of_people = of_people
+        .into_iter()
+        .chain((*usage == Usage::Kept).then_some(Table::Uses));
     let mut rounds = people.chunks(PREFETCHED);
     let [now, next, later] = [(); 3].map(|()| rounds.next().unwrap_or_default());
     if !tx.is_remote() || *usage == Usage::NoValues {
@@ -69,12 +77,16 @@ fn first_grants(tx: &Tx<'_>, people: &[RelationshipId]) -> StoreResult<Vec<[u8; 
     let mut grants = Vec::new();
     for person in people {
         let rows = tx.scan_raw(&Key::grants_of(*person), None, GRANTS_MAX)?;
-        grants.extend(rows.iter().map(|(key, _)| *person.scope(key.last_id()).as_bytes()));
+        grants.extend(
+            rows.iter()
+                .map(|(key, _)| *person.scope(key.last_id()).as_bytes()),
+        );
     }
     Ok(grants)
 }
 
-/// The grants of a peer that may be read now, without their values. Each comes with the selectors whose values count.
+/// The grants of a peer that may be read now, without their values. Each comes with the selectors
+/// whose values count.
 pub(crate) fn readable(
     tx: &Tx<'_>,
     peer: &Relationship,
@@ -89,8 +101,13 @@ pub(crate) fn readable(
     let mut loans = Vec::new();
     for grant in Grant::open_with(tx, peer.id)? {
         let places = grant.live_selectors();
-        let is_wanted = grant.direction == Direction::Held && purposes.is_none_or(|some| some.contains(&grant.purpose));
-        if !is_wanted || places.first().is_none_or(|place| why_not(&grant, *place, now, head).is_some()) {
+        let is_wanted = grant.direction == Direction::Held
+            && purposes.is_none_or(|some| some.contains(&grant.purpose));
+        if !is_wanted
+            || places
+                .first()
+                .is_none_or(|place| why_not(&grant, *place, now, head).is_some())
+        {
             continue;
         }
         let readable_until = grant.readable_until(head.map(|head| (head.at, head.until)));
@@ -100,23 +117,37 @@ pub(crate) fn readable(
             mode: grant.mode,
             as_of: (grant.mode == Mode::Once).then_some(grant.not_before),
             ends: grant.not_after,
-            readable_until: readable_until.or(grant.not_after).filter(|until| *until != Timestamp::NEVER),
+            readable_until: readable_until
+                .or(grant.not_after)
+                .filter(|until| *until != Timestamp::NEVER),
             selectors: grant.selectors_at(&places),
             records: Vec::new(),
         };
         loans.push((grant, loan));
     }
     let current = overlap::current(&Vec::from_iter(loans.iter().map(|(grant, _)| grant)));
-    Ok(loans.into_iter().zip(current).map(|((grant, loan), places)| (grant, loan, places)).collect())
+    Ok(loans
+        .into_iter()
+        .zip(current)
+        .map(|((grant, loan), places)| (grant, loan, places))
+        .collect())
 }
 
 /// The grants of a peer that are not known to have ended, whether or not they may be read.
-pub(crate) fn withheld(tx: &Tx<'_>, peer: &Relationship, purposes: Option<&[Purpose]>) -> StoreResult<Vec<LoanView>> {
+pub(crate) fn withheld(
+    tx: &Tx<'_>,
+    peer: &Relationship,
+    purposes: Option<&[Purpose]>,
+) -> StoreResult<Vec<LoanView>> {
     let mut grants = Grant::open_with(tx, peer.id)?;
-    grants.retain(|grant| grant.direction == Direction::Held && grant.not_after.is_none_or(|end| tx.wall() < end));
+    grants.retain(|grant| {
+        grant.direction == Direction::Held && grant.not_after.is_none_or(|end| tx.wall() < end)
+    });
     // A system that kept such a loan's copy would confirm the removal of a value that it still has.
     let outdated = systems::with_removals(tx, peer.id)?;
-    grants.retain(|grant| purposes.is_none_or(|some| some.contains(&grant.purpose)) && !outdated.contains(&grant.id));
+    grants.retain(|grant| {
+        purposes.is_none_or(|some| some.contains(&grant.purpose)) && !outdated.contains(&grant.id)
+    });
     let loans = grants.iter().map(|grant| LoanView {
         grant: grant.shown.long(),
         purpose: grant.purpose.clone(),
@@ -138,9 +169,14 @@ pub(crate) fn for_recipient(
 ) -> StoreResult<Vec<(Grant, LoanView, Vec<u16>)>> {
     let mut naming = Vec::new();
     for (grant, loan, _) in loans {
-        let Some(named) = grant.recipient(name).cloned() else { continue };
+        let Some(named) = grant.recipient(name).cloned() else {
+            continue;
+        };
         // The name may stand for somebody else by now, whom the lender never accepted.
-        if recipients::ours(tx, grant.purpose.as_str())?.iter().all(|now| now.name != name || now.site == named.site) {
+        if recipients::ours(tx, grant.purpose.as_str())?
+            .iter()
+            .all(|now| now.name != name || now.site == named.site)
+        {
             naming.push((grant, loan, named));
         }
     }
@@ -149,7 +185,10 @@ pub(crate) fn for_recipient(
     let mut narrowed = Vec::new();
     for ((grant, loan, named), mut places) in naming.into_iter().zip(current) {
         places.retain(|place| named.selectors.contains(grant.selector(*place)));
-        let loan = LoanView { selectors: grant.selectors_at(&places), ..loan };
+        let loan = LoanView {
+            selectors: grant.selectors_at(&places),
+            ..loan
+        };
         narrowed.push((grant, loan, places));
     }
     Ok(narrowed)
@@ -165,7 +204,10 @@ pub(crate) fn fill(
 ) -> StoreResult<Vec<u16>> {
     let (mut records, mut places) = (BTreeMap::<RecordPath, Vec<_>>::new(), Vec::new());
     let scoped = grant.scoped();
-    for place in current.into_iter().filter(|_| grant.mode != Mode::Reference) {
+    for place in current
+        .into_iter()
+        .filter(|_| grant.mode != Mode::Reference)
+    {
         let (selector, mut after) = (grant.selector(place), None);
         while !budget.is_cut {
             let cells = match selector {
@@ -173,18 +215,29 @@ pub(crate) fn fill(
                     let key = Key::cell(scoped, place, None);
                     Vec::from_iter(tx.get_raw(&key)?.map(|stored| (key, stored)))
                 }
-                Selector::Column { .. } => tx.scan_raw(&Key::cells_of(scoped, place), after.as_ref(), CELLS_AT_ONCE)?,
+                Selector::Column { .. } => {
+                    tx.scan_raw(&Key::cells_of(scoped, place), after.as_ref(), CELLS_AT_ONCE)?
+                }
             };
             for (key, stored) in &cells {
                 let (record, pseudonym) = record_of(selector, key);
-                let content = open_content(tx, peer, grant, place, pseudonym, &HeldCell::read(stored)?)?;
-                records.entry(record).or_default().push((selector.field().clone(), content.value));
+                let content =
+                    open_content(tx, peer, grant, place, pseudonym, &HeldCell::read(stored)?)?;
+                records
+                    .entry(record)
+                    .or_default()
+                    .push((selector.field().clone(), content.value));
                 budget.spent_bytes += stored.len();
             }
             if !cells.is_empty() && after.is_none() {
                 places.push(place);
             }
-            budget.is_cut = budget.spent_bytes > if budget.is_small { Budget::SMALL_BYTES } else { Budget::MAX_BYTES };
+            budget.is_cut = budget.spent_bytes
+                > if budget.is_small {
+                    Budget::SMALL_BYTES
+                } else {
+                    Budget::MAX_BYTES
+                };
             if cells.len() < CELLS_AT_ONCE {
                 break;
             }
@@ -202,7 +255,13 @@ fn record_of(selector: &Selector, cell: &Key) -> (RecordPath, Option<Pseudonym>)
         Selector::Column { kind, .. } => {
             let pseudonym = Pseudonym::from_bytes(cell.sixteen(18));
             let id = RecordId::parse(&pseudonym.long()).expect("a pseudonym is a plain id");
-            (RecordPath { kind: kind.clone(), id }, Some(pseudonym))
+            (
+                RecordPath {
+                    kind: kind.clone(),
+                    id,
+                },
+                Some(pseudonym),
+            )
         }
     }
 }

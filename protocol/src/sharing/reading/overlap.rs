@@ -1,7 +1,8 @@
 //! Chooses the one loan from which a value is shown, where several loans for one purpose have it.
 //!
-//! The street of an old loan and the city of a new one are nobody's address. So an address comes from the loans that
-//! follow changes, which are all current, and otherwise whole from the latest in the lender's log.
+//! The street of an old loan and the city of a new one are nobody's address. So an address comes
+//! from the loans that follow changes, which are all current, and otherwise whole from the latest
+//! in the lender's log.
 
 use std::collections::BTreeMap;
 
@@ -21,12 +22,21 @@ use crate::{
 };
 
 /// The fields of a contact that make its address.
-const ADDRESS: [&str; 7] = ["street", "address_extra", "post_office_box", "postcode", "city", "region", "country"];
+const ADDRESS: [&str; 7] = [
+    "street",
+    "address_extra",
+    "post_office_box",
+    "postcode",
+    "city",
+    "region",
+    "country",
+];
 
 /// What has to come from one loan: a kind, a record or all, and a field or the whole address.
 type Whole<'a> = (&'a str, Option<&'a RecordId>, Option<&'a str>);
 
-/// A loan's position in its lender's log, and its start for those that an older program stored without one.
+/// A loan's position in its lender's log, and its start for those that an older program stored
+/// without one.
 type Rank = (u64, Timestamp);
 
 fn is_of_address(kind: &str, field: &str) -> bool {
@@ -37,12 +47,17 @@ pub(crate) fn is_address_part(path: &FieldPath) -> bool {
     is_of_address(path.record.kind.as_str(), path.field.as_str())
 }
 
-/// The fields among these that make an address together with a field of another loan, each with its own loan.
-pub(crate) fn from_several_loans<'p>(read: &[(&'p FieldPath, GrantId)]) -> Vec<(&'p FieldPath, GrantId)> {
+/// The fields among these that make an address together with a field of another loan, each with its
+/// own loan.
+pub(crate) fn from_several_loans<'p>(
+    read: &[(&'p FieldPath, GrantId)],
+) -> Vec<(&'p FieldPath, GrantId)> {
     let is_part = |(path, _): &(&FieldPath, GrantId)| is_address_part(path);
     let parts = read.iter().copied().filter(is_part);
     let is_joined = |(path, grant): &(&FieldPath, GrantId)| {
-        parts.clone().any(|(other, its_grant)| other.record == path.record && its_grant != *grant)
+        parts
+            .clone()
+            .any(|(other, its_grant)| other.record == path.record && its_grant != *grant)
     };
     parts.clone().filter(is_joined).collect()
 }
@@ -51,10 +66,18 @@ pub(crate) fn from_several_loans<'p>(read: &[(&'p FieldPath, GrantId)]) -> Vec<(
 ///
 /// # Errors
 /// [`Refusal::MixedAddress`] if a part that was lent once stands beside a part of another loan.
-pub(crate) fn require_whole(tx: &Tx<'_>, lender: &Relationship, read: &[(&FieldPath, GrantId)]) -> StepResult<()> {
+pub(crate) fn require_whole(
+    tx: &Tx<'_>,
+    lender: &Relationship,
+    read: &[(&FieldPath, GrantId)],
+) -> StepResult<()> {
     for (path, id) in from_several_loans(read) {
         if Grant::find(tx, lender.id, id)?.is_some_and(|grant| grant.mode == Mode::Once) {
-            return Err(Refusal::MixedAddress { peer: lender.petname.clone(), record: path.record.to_string() }.into());
+            return Err(Refusal::MixedAddress {
+                peer: lender.petname.clone(),
+                record: path.record.to_string(),
+            }
+            .into());
         }
     }
     Ok(())
@@ -63,11 +86,16 @@ pub(crate) fn require_whole(tx: &Tx<'_>, lender: &Relationship, read: &[(&FieldP
 fn whole_of(selector: &Selector) -> Whole<'_> {
     let (kind, field) = (selector.kind().as_str(), selector.field().as_str());
     let is_address = is_of_address(kind, field);
-    let record = if let Selector::Field(path) = selector { Some(&path.record.id) } else { None };
+    let record = if let Selector::Field(path) = selector {
+        Some(&path.record.id)
+    } else {
+        None
+    };
     (kind, record, (!is_address).then_some(field))
 }
 
-/// For each of these readable loans, the selectors whose values count. A loan without a copy keeps all of its own.
+/// For each of these readable loans, the selectors whose values count. A loan without a copy keeps
+/// all of its own.
 pub(super) fn current(loans: &[&Grant]) -> Vec<Vec<u16>> {
     let mut places = vec![Vec::new(); loans.len()];
     let mut once = BTreeMap::<_, (Rank, usize, Vec<u16>)>::new();
@@ -79,10 +107,16 @@ pub(super) fn current(loans: &[&Grant]) -> Vec<Vec<u16>> {
         }
         let mut wholes = BTreeMap::<Whole<'_>, Vec<u16>>::new();
         for place in loan.live_selectors() {
-            wholes.entry(whole_of(loan.selector(place))).or_default().push(place);
+            wholes
+                .entry(whole_of(loan.selector(place)))
+                .or_default()
+                .push(place);
         }
         for (whole, parts) in wholes {
-            let (key, rank) = ((loan.purpose.as_str(), whole), (loan.order, loan.not_before));
+            let (key, rank) = (
+                (loan.purpose.as_str(), whole),
+                (loan.order, loan.not_before),
+            );
             if loan.mode != Mode::Follow {
                 let known = once.entry(key).or_default();
                 *known = (rank, index, parts).max(std::mem::take(known));
@@ -90,12 +124,17 @@ pub(super) fn current(loans: &[&Grant]) -> Vec<Vec<u16>> {
             }
             let fields = following.entry(key).or_default();
             for place in parts {
-                let known = fields.entry(loan.selector(place).field().as_str()).or_default();
+                let known = fields
+                    .entry(loan.selector(place).field().as_str())
+                    .or_default();
                 *known = (rank, index, place).max(*known);
             }
         }
     }
-    for (_, (_, index, parts)) in once.into_iter().filter(|(key, _)| !following.contains_key(key)) {
+    for (_, (_, index, parts)) in once
+        .into_iter()
+        .filter(|(key, _)| !following.contains_key(key))
+    {
         places[index].extend(parts);
     }
     for (_, index, place) in following.into_values().flat_map(BTreeMap::into_values) {

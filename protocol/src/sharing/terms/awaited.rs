@@ -1,7 +1,8 @@
 //! An index of the proposals that are neither accepted nor declined.
 //!
-//! Agreements stay stored for years, one for each customer. With the index, finding the few proposals that wait for an
-//! answer does not read them all. A home from before the index gets it with its next step in any negotiation.
+//! Agreements stay stored for years, one for each customer. With the index, finding the few
+//! proposals that wait for an answer does not read them all. A home from before the index gets it
+//! with its next step in any negotiation.
 
 use serde::{Deserialize, Serialize};
 
@@ -28,7 +29,9 @@ fn complete() -> Key {
 }
 
 pub(super) fn key(proposal: &Proposal) -> Key {
-    Key::table(Table::AwaitedTerms).and(proposal.relationship.as_bytes()).and(proposal.body.id().as_bytes())
+    Key::table(Table::AwaitedTerms)
+        .and(proposal.relationship.as_bytes())
+        .and(proposal.body.id().as_bytes())
 }
 
 /// Whether a proposal in this state is in the index.
@@ -39,7 +42,10 @@ pub(super) fn has(state: State) -> bool {
 /// Brings the index up to date with a proposal that was just saved.
 pub(super) fn note(tx: &mut Tx<'_>, proposal: &Proposal) -> StoreResult<()> {
     if !tx.has(&complete())? {
-        for earlier in Proposal::all(tx)?.iter().filter(|one| has(one.body.state())) {
+        for earlier in Proposal::all(tx)?
+            .iter()
+            .filter(|one| has(one.body.state()))
+        {
             tx.put(&key(earlier), &Mark);
         }
         tx.put(&complete(), &Mark);
@@ -59,7 +65,11 @@ pub(super) fn candidates(tx: &Tx<'_>) -> StoreResult<Vec<Proposal>> {
     }
     let mut all = Vec::new();
     for key in tx.keys(&Key::table(Table::AwaitedTerms))? {
-        all.extend(Proposal::find(tx, key.sixteen(0).into(), key.sixteen(16).into())?);
+        all.extend(Proposal::find(
+            tx,
+            key.sixteen(0).into(),
+            key.sixteen(16).into(),
+        )?);
     }
     Ok(all)
 }

@@ -21,7 +21,8 @@ pub const SIGNED_AS: &str = "allod/terms/1";
 /// The start of the year 9999. A receipt has to show every signed time as a date.
 const TIME_MAX: Timestamp = Timestamp::from_millis(253_370_764_800_000);
 
-/// A negotiation so far. The person takes the even steps, counted from 0, and the company the odd ones.
+/// A negotiation so far. The person takes the even steps, counted from 0, and the company the odd
+/// ones.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Negotiation {
     pub first: Text,
@@ -62,8 +63,8 @@ pub enum State {
     Declined,
 }
 
-/// A signature of a company's step by its domain key. It identifies the signer only if the domain's own file lists that
-/// key.
+/// A signature of a company's step by its domain key. It identifies the signer only if the domain's
+/// own file lists that key.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DomainSignature {
     pub domain: String,
@@ -76,11 +77,17 @@ impl DomainSignature {
     /// The signature's domain separator.
     pub const SIGNED_AS: &'static str = "allod/terms-domain/1";
 
-    /// The bytes that the domain key signs. They include both parties' keys, which a third party could not otherwise
-    /// tie to the relationship.
+    /// The bytes that the domain key signs. They include both parties' keys, which a third party
+    /// could not otherwise tie to the relationship.
     #[must_use]
     pub fn statement(domain: &str, parties: &Parties, step: &[u8]) -> Vec<u8> {
-        [step, &parties.person.key, &parties.company.key, domain.as_bytes()].concat()
+        [
+            step,
+            &parties.person.key,
+            &parties.company.key,
+            domain.as_bytes(),
+        ]
+        .concat()
     }
 }
 
@@ -103,16 +110,34 @@ impl Parties {
     /// The two sides of a relationship.
     #[must_use]
     pub fn of(peer: &Relationship, we_are_the_person: bool) -> Self {
-        let ours = Party { role: peer.side.role(), key: peer.my_key().to_bytes() };
-        let theirs = Party { role: ours.role.other(), key: peer.their_key().to_bytes() };
-        let (person, company) = if we_are_the_person { (ours, theirs) } else { (theirs, ours) };
-        Self { tag: peer.tag, person, company }
+        let ours = Party {
+            role: peer.side.role(),
+            key: peer.my_key().to_bytes(),
+        };
+        let theirs = Party {
+            role: ours.role.other(),
+            key: peer.their_key().to_bytes(),
+        };
+        let (person, company) = if we_are_the_person {
+            (ours, theirs)
+        } else {
+            (theirs, ours)
+        };
+        Self {
+            tag: peer.tag,
+            person,
+            company,
+        }
     }
 
     /// Who signs in a round.
     #[must_use]
     pub fn signer(&self, round: usize) -> Party {
-        if round.is_multiple_of(2) { self.person } else { self.company }
+        if round.is_multiple_of(2) {
+            self.person
+        } else {
+            self.company
+        }
     }
 }
 
@@ -122,8 +147,17 @@ pub fn text_hash(text: &Text) -> Hash {
     sha256(&[b"allod/terms-text/1", &text_bytes(text)])
 }
 
-pub(super) fn is_signed(key: [u8; 32], domain: &'static str, bytes: &[u8], signature: &[u8]) -> bool {
-    signature.try_into().is_ok_and(|signature| VerifyKey::from_bytes(key).verify(domain, bytes, signature).is_ok())
+pub(super) fn is_signed(
+    key: [u8; 32],
+    domain: &'static str,
+    bytes: &[u8],
+    signature: &[u8],
+) -> bool {
+    signature.try_into().is_ok_and(|signature| {
+        VerifyKey::from_bytes(key)
+            .verify(domain, bytes, signature)
+            .is_ok()
+    })
 }
 
 impl Negotiation {
@@ -135,7 +169,11 @@ impl Negotiation {
 
     fn verbs_in(&self, round: usize) -> &'static [Verb] {
         use Verb::{Accept, Counter, Decline, Proffer};
-        match self.steps[..round].iter().map(|step| step.verb).collect::<Vec<_>>()[..] {
+        match self.steps[..round]
+            .iter()
+            .map(|step| step.verb)
+            .collect::<Vec<_>>()[..]
+        {
             [] => &[Proffer],
             [Proffer] if self.ask.is_none() => &[Accept, Decline, Counter],
             [Proffer] | [Proffer, Counter] | [Proffer, Counter, Decline] => &[Accept, Decline],
@@ -161,12 +199,18 @@ impl Negotiation {
     }
 
     fn text_in(&self, round: usize) -> &Text {
-        self.counter.as_ref().filter(|_| matches!(round, 1 | 2)).unwrap_or(&self.first)
+        self.counter
+            .as_ref()
+            .filter(|_| matches!(round, 1 | 2))
+            .unwrap_or(&self.first)
     }
 
     /// The round in which the text that is now open or accepted was offered.
     fn offered_in(&self) -> usize {
-        usize::from(matches!((self.state(), self.steps.len()), (State::Countered, _) | (State::Accepted, 3)))
+        usize::from(matches!(
+            (self.state(), self.steps.len()),
+            (State::Countered, _) | (State::Accepted, 3)
+        ))
     }
 
     /// The text that is now open or accepted.
@@ -182,12 +226,21 @@ impl Negotiation {
         let statement = |(step, round): (&Step, u8)| {
             let parts: [&[u8]; 7] = [
                 &parties.tag,
-                &[parties.signer(round.into()).role.byte(), round, step.verb as u8],
+                &[
+                    parties.signer(round.into()).role.byte(),
+                    round,
+                    step.verb as u8,
+                ],
                 &text_hash(self.text_in(round.into())),
                 &before,
-                &self.until.map_or(u64::MAX, Timestamp::as_millis).to_le_bytes(),
+                &self
+                    .until
+                    .map_or(u64::MAX, Timestamp::as_millis)
+                    .to_le_bytes(),
                 &step.at.as_millis().to_le_bytes(),
-                &self.ask.map_or_else(Vec::new, |ask| ask.as_bytes().to_vec()),
+                &self
+                    .ask
+                    .map_or_else(Vec::new, |ask| ask.as_bytes().to_vec()),
             ];
             let statement = parts.concat();
             before = sha256(&[&statement]);
@@ -197,36 +250,65 @@ impl Negotiation {
     }
 
     /// Adds a step, and returns the statement that it signs.
-    pub fn sign(&mut self, parties: &Parties, verb: Verb, at: Timestamp, sign: impl Fn(&[u8]) -> [u8; 64]) -> Vec<u8> {
+    pub fn sign(
+        &mut self,
+        parties: &Parties,
+        verb: Verb,
+        at: Timestamp,
+        sign: impl Fn(&[u8]) -> [u8; 64],
+    ) -> Vec<u8> {
         let round = self.steps.len();
-        self.steps.push(Step { verb, at, signature: Vec::new(), domain: None });
+        self.steps.push(Step {
+            verb,
+            at,
+            signature: Vec::new(),
+            domain: None,
+        });
         let statement = self.statements(parties).remove(round);
         self.steps[round].signature = sign(&statement).to_vec();
         statement
     }
 
-    /// Whether each step is allowed after those before it, and signed by the side whose turn it was.
+    /// Whether each step is allowed after those before it, and signed by the side whose turn it
+    /// was.
     #[must_use]
     pub fn verifies(&self, parties: &Parties) -> bool {
         let holds = |(round, (step, statement)): (usize, (&Step, Vec<u8>))| {
             let vouches = |by: &DomainSignature| {
                 let vouched = DomainSignature::statement(&by.domain, parties, &statement);
-                round % 2 == 1 && is_signed(by.key, DomainSignature::SIGNED_AS, &vouched, &by.signature)
+                round % 2 == 1
+                    && is_signed(by.key, DomainSignature::SIGNED_AS, &vouched, &by.signature)
             };
             self.verbs_in(round).contains(&step.verb)
-                && is_signed(parties.signer(round).key, SIGNED_AS, &statement, &step.signature)
+                && is_signed(
+                    parties.signer(round).key,
+                    SIGNED_AS,
+                    &statement,
+                    &step.signature,
+                )
                 && step.domain.as_ref().is_none_or(vouches)
         };
         self.counter.is_some() == self.steps.iter().any(|step| step.verb == Verb::Counter)
-            && self.steps.iter().zip(self.statements(parties)).enumerate().all(holds)
+            && self
+                .steps
+                .iter()
+                .zip(self.statements(parties))
+                .enumerate()
+                .all(holds)
     }
 
     /// The agreement's hash, once a text is accepted.
     #[must_use]
     pub fn agreement(&self, parties: &Parties) -> Option<Hash> {
         let statements = self.statements(parties);
-        let accepted = statements.last().filter(|_| self.state() == State::Accepted)?;
-        Some(sha256(&[b"allod/agreement/2", &statements[self.offered_in()], accepted]))
+        let accepted = statements
+            .last()
+            .filter(|_| self.state() == State::Accepted)?;
+        Some(sha256(&[
+            b"allod/agreement/2",
+            &statements[self.offered_in()],
+            accepted,
+        ]))
     }
 
     /// The domain's signature of the company's last step.
@@ -239,10 +321,22 @@ impl Negotiation {
 impl WithinLimits for Negotiation {
     fn is_within_limits(&self) -> bool {
         let is_step = |step: &Step| {
-            let is_domain = |DomainSignature { domain, key, signature }| {
-                DomainProof { domain, key, until: step.at, signature }.is_within_limits()
+            let is_domain = |DomainSignature {
+                                 domain,
+                                 key,
+                                 signature,
+                             }| {
+                DomainProof {
+                    domain,
+                    key,
+                    until: step.at,
+                    signature,
+                }
+                .is_within_limits()
             };
-            step.signature.len() == 64 && step.at < TIME_MAX && step.domain.clone().is_none_or(is_domain)
+            step.signature.len() == 64
+                && step.at < TIME_MAX
+                && step.domain.clone().is_none_or(is_domain)
         };
         fits(&self.first)
             && self.counter.as_ref().is_none_or(fits)

@@ -1,5 +1,5 @@
-//! The terms that a company promised one person in an offer that they chose. It signs them by itself, like those that
-//! it accepts from everybody.
+//! The terms that a company promised one person in an offer that they chose. It signs them by
+//! itself, like those that it accepts from everybody.
 
 use serde::{Deserialize, Serialize};
 
@@ -25,9 +25,15 @@ fn key(peer: RelationshipId) -> Key {
 }
 
 /// Replaces what is promised to a peer, and signs those of its proposals that waited for it.
-pub(crate) fn promise(tx: &mut Tx<'_>, peer: &Relationship, texts: Vec<Vec<Clause>>) -> StepResult<()> {
+pub(crate) fn promise(
+    tx: &mut Tx<'_>,
+    peer: &Relationship,
+    texts: Vec<Vec<Clause>>,
+) -> StepResult<()> {
     tx.put(&key(peer.id), &Promised(texts));
-    Proposal::with(tx, peer.id)?.iter_mut().try_for_each(|proposal| proposal.sign_if_accepted(tx, peer))
+    Proposal::with(tx, peer.id)?
+        .iter_mut()
+        .try_for_each(|proposal| proposal.sign_if_accepted(tx, peer))
 }
 
 pub(super) fn to(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Vec<Vec<Clause>>> {

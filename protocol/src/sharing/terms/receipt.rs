@@ -1,7 +1,7 @@
 //! Receipts, which let a third party check a loan (docs/PROTOCOL.md §15.3).
 //!
-//! Both sides sign what was lent under an agreement, for what purpose and until when. The log's signatures cannot serve
-//! for this, because they cover sealed bodies and the hashes of values.
+//! Both sides sign what was lent under an agreement, for what purpose and until when. The log's
+//! signatures cannot serve for this, because they cover sealed bodies and the hashes of values.
 
 use serde::{Deserialize, Serialize};
 
@@ -51,9 +51,19 @@ pub fn statement(loan: &Granted, named: &[Recipient]) -> String {
         format!("mode {}", loan.mode.as_str()),
         format!("from {}", loan.not_before.as_millis()),
     ];
-    lines.extend(loan.not_after.map(|until| format!("until {}", until.as_millis())));
-    lines.extend(loan.selectors.iter().map(|selector| format!("selector {selector}")));
-    for one in recipients::extra(named, &loan.selectors).unwrap_or_default().0 {
+    lines.extend(
+        loan.not_after
+            .map(|until| format!("until {}", until.as_millis())),
+    );
+    lines.extend(
+        loan.selectors
+            .iter()
+            .map(|selector| format!("selector {selector}")),
+    );
+    for one in recipients::extra(named, &loan.selectors)
+        .unwrap_or_default()
+        .0
+    {
         let places = Vec::from_iter(one.selectors.iter().map(u16::to_string)).join(",");
         lines.push(format!("recipient {} {places} {}", one.site, one.name));
     }
@@ -61,12 +71,19 @@ pub fn statement(loan: &Granted, named: &[Recipient]) -> String {
 }
 
 pub(super) fn key(loan: &Grant) -> Key {
-    Key::table(Table::Terms).and(loan.relationship.as_bytes()).and(loan.id.as_bytes())
+    Key::table(Table::Terms)
+        .and(loan.relationship.as_bytes())
+        .and(loan.id.as_bytes())
 }
 
 /// Ed25519 is deterministic, so our own signature need not be stored.
 fn ours(tx: &Tx<'_>, peer: &Relationship, loan: &Grant) -> Vec<u8> {
-    peer.sign(tx, SIGNED_AS, statement(&loan.said(), &loan.recipients).as_bytes()).to_vec()
+    peer.sign(
+        tx,
+        SIGNED_AS,
+        statement(&loan.said(), &loan.recipients).as_bytes(),
+    )
+    .to_vec()
 }
 
 /// Sends our signature of a loan, if it is under signed terms.
@@ -74,7 +91,10 @@ pub(crate) fn sign(tx: &mut Tx<'_>, peer: &Relationship, loan: &Grant) -> StepRe
     if agreement::is_built_in(&loan.agreement) || !peer.may_be_told() {
         return Ok(());
     }
-    let body = LoanSigned { grant: loan.id, signature: ours(tx, peer, loan) };
+    let body = LoanSigned {
+        grant: loan.id,
+        signature: ours(tx, peer, loan),
+    };
     unless_too_old(log::append(tx, peer, &body, None)).map(drop)
 }
 
@@ -90,7 +110,9 @@ impl EntryHandler for LoanSigned {
     const AFTER_END: AfterEnd = AfterEnd::Counts;
 
     fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Grant>> {
-        let Some(loan) = Grant::find(tx, peer.id, self.grant)? else { return Ok(None) };
+        let Some(loan) = Grant::find(tx, peer.id, self.grant)? else {
+            return Ok(None);
+        };
         let agreed = Proposal::agreed(tx, peer.id, loan.agreement)?;
         let may = agreed.is_some_and(|agreed| covers(&agreed, &loan))
             && !tx.has(&key(&loan))?
@@ -103,9 +125,18 @@ impl EntryHandler for LoanSigned {
         Ok(may.then_some(loan))
     }
 
-    fn apply(said: &Authorized<Self>, loan: Grant, peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
+    fn apply(
+        said: &Authorized<Self>,
+        loan: Grant,
+        peer: &mut Relationship,
+        tx: &mut Tx<'_>,
+    ) -> StepResult<()> {
         tx.put(&key(&loan), said.body());
-        if loan.direction == Direction::Held { sign(tx, peer, &loan) } else { Ok(()) }
+        if loan.direction == Direction::Held {
+            sign(tx, peer, &loan)
+        } else {
+            Ok(())
+        }
     }
 
     fn line(&self, names: &Names<'_, '_>) -> StoreResult<LogLine> {
@@ -134,7 +165,8 @@ pub struct Receipt {
     pub holder: String,
     /// None under the built-in agreement, which nobody signs.
     pub negotiation: Option<Negotiation>,
-    /// The lender's and the holder's signatures of the loan. A signature that has not arrived is `None`.
+    /// The lender's and the holder's signatures of the loan. A signature that has not arrived is
+    /// `None`.
     pub signatures: [Option<Vec<u8>>; 2],
 }
 
@@ -147,21 +179,37 @@ impl Task for Issue {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Receipt> {
         let loan = Grant::named(tx, &self.0)?;
-        let (peer, we_lend) = (Relationship::load(tx, loan.relationship)?, loan.direction == Direction::Given);
-        let agreed = Proposal::agreed(tx, peer.id, loan.agreement)?.filter(|agreed| covers(agreed, &loan));
+        let (peer, we_lend) = (
+            Relationship::load(tx, loan.relationship)?,
+            loan.direction == Direction::Given,
+        );
+        let agreed =
+            Proposal::agreed(tx, peer.id, loan.agreement)?.filter(|agreed| covers(agreed, &loan));
         if agreed.is_none() && !agreement::is_built_in(&loan.agreement) {
             return Err(Refusal::AgreementGone { id: self.0 }.into());
         }
         let ours = agreed.is_some().then(|| ours(tx, &peer, &loan));
-        let theirs = tx.get::<LoanSigned>(&key(&loan))?.map(|signed| signed.signature);
-        let holder = if we_lend { Some(&peer.their_profile) } else { peer.told_profile.as_ref() };
+        let theirs = tx
+            .get::<LoanSigned>(&key(&loan))?
+            .map(|signed| signed.signature);
+        let holder = if we_lend {
+            Some(&peer.their_profile)
+        } else {
+            peer.told_profile.as_ref()
+        };
         Ok(Receipt {
             loan: loan.said(),
             recipients: recipients::heard(loan.extras().get(), &loan.said().selectors),
             parties: Parties::of(&peer, we_lend),
-            holder: holder.map(|profile| profile.name.clone()).unwrap_or_default(),
+            holder: holder
+                .map(|profile| profile.name.clone())
+                .unwrap_or_default(),
             negotiation: agreed.map(|agreed| agreed.body),
-            signatures: if we_lend { [ours, theirs] } else { [theirs, ours] },
+            signatures: if we_lend {
+                [ours, theirs]
+            } else {
+                [theirs, ours]
+            },
         })
     }
 }

@@ -31,10 +31,17 @@ pub struct View {
 
 fn view(tx: &Tx<'_>, sets: &[Set], proposal: Proposal) -> StepResult<View> {
     let peer = Relationship::load(tx, proposal.relationship)?;
-    let name =
-        sets.iter().find(|set| are_same(&set.clauses, &proposal.body.text().clauses)).map(|set| set.name.clone());
+    let name = sets
+        .iter()
+        .find(|set| are_same(&set.clauses, &proposal.body.text().clauses))
+        .map(|set| set.name.clone());
     let has_ended = peer.state == PeerState::Closed || proposal.has_lapsed(tx.wall());
-    Ok(View { proposal, peer: peer.petname, name, has_ended })
+    Ok(View {
+        proposal,
+        peer: peer.petname,
+        name,
+        has_ended,
+    })
 }
 
 impl Proposal {
@@ -44,7 +51,10 @@ impl Proposal {
         if all.len() > 1 {
             return Err(Refusal::ambiguous(beginning, all.iter().filter_map(long)));
         }
-        all.pop().ok_or_else(|| Refusal::NoSuchCase { id: beginning.to_owned(), verb: "agreements".to_owned() })
+        all.pop().ok_or_else(|| Refusal::NoSuchCase {
+            id: beginning.to_owned(),
+            verb: "agreements".to_owned(),
+        })
     }
 }
 
@@ -85,14 +95,22 @@ pub struct Reply {
 }
 
 impl Reply {
-    /// The terms of an ask are not signed, so the person answers by proposing either that text or their own.
+    /// The terms of an ask are not signed, so the person answers by proposing either that text or
+    /// their own.
     fn answer_ask(self, tx: &mut Tx<'_>) -> StepResult<Proposal> {
         let ask = ask::open_to_us(tx, &self.id)?;
         let peer = Relationship::load(tx, ask.relationship)?;
-        let theirs = ask.terms.clone().ok_or(Refusal::AskHasNoTerms { id: self.id })?;
+        let theirs = ask
+            .terms
+            .clone()
+            .ok_or(Refusal::AskHasNoTerms { id: self.id })?;
         let clauses = match self.response {
             Response::Accept => theirs.clauses,
-            Response::Decline => choice::choose(tx, &peer, &ask.purpose, None, None)?.mine.clauses,
+            Response::Decline => {
+                choice::choose(tx, &peer, &ask.purpose, None, None)?
+                    .mine
+                    .clauses
+            }
             Response::Counter(name) => sets::named(tx, &name)?.clauses,
         };
         propose(tx, &peer.petname, clauses, Some(ask.id), None)
@@ -127,7 +145,11 @@ impl Task for Reply {
     type Output = View;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<View> {
-        let proposal = if self.id.starts_with(AskId::PREFIX) { self.answer_ask(tx) } else { self.answer_proposal(tx) }?;
+        let proposal = if self.id.starts_with(AskId::PREFIX) {
+            self.answer_ask(tx)
+        } else {
+            self.answer_proposal(tx)
+        }?;
         view(tx, &sets::all(tx)?, proposal)
     }
 }
@@ -169,7 +191,17 @@ impl Task for List {
         all.retain(|one| self.state.is_none_or(|state| state == one.body.state()));
         all.sort_by_key(|one| (one.body.steps[0].at, one.shown));
         let Listing { items, next } = self.page.of(all, |one| one.shown.long());
-        let sets = if items.is_empty() { Vec::new() } else { sets::all(tx)? };
-        Ok(Listing { items: items.into_iter().map(|one| view(tx, &sets, one)).collect::<Result<_, _>>()?, next })
+        let sets = if items.is_empty() {
+            Vec::new()
+        } else {
+            sets::all(tx)?
+        };
+        Ok(Listing {
+            items: items
+                .into_iter()
+                .map(|one| view(tx, &sets, one))
+                .collect::<Result<_, _>>()?,
+            next,
+        })
     }
 }

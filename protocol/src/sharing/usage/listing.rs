@@ -26,8 +26,9 @@ const SEARCHED_AT_ONCE: usize = 1_000;
 
 /// One page of the reports exchanged with a peer, or with all.
 ///
-/// The pages go through one peer after the other, and each page is in the order of time. With `since`, a page may be
-/// short or empty although more follow. A cursor that can't be read starts from the beginning.
+/// The pages go through one peer after the other, and each page is in the order of time. With
+/// `since`, a page may be short or empty although more follow. A cursor that can't be read starts
+/// from the beginning.
 pub(crate) fn page(
     tx: &Tx<'_>,
     peer: Option<RelationshipId>,
@@ -35,8 +36,16 @@ pub(crate) fn page(
     page: &Page,
 ) -> StoreResult<Listing<UsedView>> {
     let prefix = peer.map_or_else(|| Key::table(Table::UseReports), Key::use_reports_of);
-    let after = page.after.as_deref().and_then(key_of).filter(|key| key.as_bytes().starts_with(prefix.as_bytes()));
-    let most = if since.is_some() { page.limit.max(SEARCHED_AT_ONCE) } else { page.limit };
+    let after = page
+        .after
+        .as_deref()
+        .and_then(key_of)
+        .filter(|key| key.as_bytes().starts_with(prefix.as_bytes()));
+    let most = if since.is_some() {
+        page.limit.max(SEARCHED_AT_ONCE)
+    } else {
+        page.limit
+    };
 
     let mut rows = tx.scan::<Report>(&prefix, after.as_ref(), most.saturating_add(1))?;
     let mut last = None;
@@ -51,11 +60,18 @@ pub(crate) fn page(
     }
 
     let next = last.map(|key| hex(&key.as_bytes()[1..]));
-    Ok(Listing { items: views(tx, rows)?, next })
+    Ok(Listing {
+        items: views(tx, rows)?,
+        next,
+    })
 }
 
 /// The reports in these entries of a relationship's logs, oldest first.
-pub(crate) fn in_entries(tx: &Tx<'_>, peer: RelationshipId, entries: &[(LogId, u64)]) -> StoreResult<Vec<UsedView>> {
+pub(crate) fn in_entries(
+    tx: &Tx<'_>,
+    peer: RelationshipId,
+    entries: &[(LogId, u64)],
+) -> StoreResult<Vec<UsedView>> {
     let mut rows = Vec::new();
     for (log, sequence) in entries {
         rows.extend(tx.scan_all(&Key::use_reports_in(peer, *log, *sequence))?);
@@ -65,14 +81,20 @@ pub(crate) fn in_entries(tx: &Tx<'_>, peer: RelationshipId, entries: &[(LogId, u
 
 fn key_of(cursor: &str) -> Option<Key> {
     let byte = |at: usize| u8::from_str_radix(cursor.get(at..at + 2)?, 16).ok();
-    let bytes: Vec<u8> = (0..cursor.len()).step_by(2).map(byte).collect::<Option<_>>()?;
+    let bytes: Vec<u8> = (0..cursor.len())
+        .step_by(2)
+        .map(byte)
+        .collect::<Option<_>>()?;
     Some(Key::table(Table::UseReports).and(&bytes))
 }
 
 fn views(tx: &Tx<'_>, rows: Vec<(Key, Report)>) -> StoreResult<Vec<UsedView>> {
     let peer_of = |key: &Key| RelationshipId::from_bytes(key.sixteen(0));
     let ids = BTreeSet::from_iter(rows.iter().map(|(key, _)| peer_of(key)));
-    tx.prefetch([Table::Relationships, Table::Grants, Table::EndedGrants], ids.iter().copied())?;
+    tx.prefetch(
+        [Table::Relationships, Table::Grants, Table::EndedGrants],
+        ids.iter().copied(),
+    )?;
     let mut peers = BTreeMap::new();
     for id in ids {
         peers.insert(id, Relationship::find(tx, id)?);
@@ -82,8 +104,12 @@ fn views(tx: &Tx<'_>, rows: Vec<(Key, Report)>) -> StoreResult<Vec<UsedView>> {
     let mut months = BTreeMap::new();
     let mut views = Vec::new();
     for (key, report) in rows {
-        let Some(peer) = &peers[&peer_of(&key)] else { continue };
-        let Some(grant) = grants.with_line(tx, peer.id, &report.line)? else { continue };
+        let Some(peer) = &peers[&peer_of(&key)] else {
+            continue;
+        };
+        let Some(grant) = grants.with_line(tx, peer.id, &report.line)? else {
+            continue;
+        };
         let mut flagged = None;
         if report.direction == Direction::Given {
             let months = match months.entry(peer.id) {

@@ -1,7 +1,8 @@
 //! Running totals of how one peer has used what we lend, so that no screen has to read its reports.
 //!
-//! The peer chooses the number, the dates, the purposes and the reasons of its reports. None of these decides the size
-//! of the row, which grows only with the months of the relationship and with what we have lent.
+//! The peer chooses the number, the dates, the purposes and the reasons of its reports. None of
+//! these decides the size of the row, which grows only with the months of the relationship and with
+//! what we have lent.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -28,7 +29,8 @@ use crate::{
     },
 };
 
-/// Beyond this many tallies in a month, a use counts under its loan's purpose and without its reason.
+/// Beyond this many tallies in a month, a use counts under its loan's purpose and without its
+/// reason.
 const TALLIES_MAX: usize = 64;
 /// The most uses that one line of a report adds, so that no sum overflows.
 const COUNT_MAX: u64 = u32::MAX as u64;
@@ -75,9 +77,17 @@ impl Addition {
             self.downloads.push((path.clone(), line.to));
         }
         if line.count > 0 {
-            let reason = if is_download { String::new() } else { report.note.reason.clone() };
+            let reason = if is_download {
+                String::new()
+            } else {
+                report.note.reason.clone()
+            };
             let count = line.count.min(COUNT_MAX);
-            self.tallies.push(((path, line.purpose.clone(), reason), grant.purpose.clone(), count));
+            self.tallies.push((
+                (path, line.purpose.clone(), reason),
+                grant.purpose.clone(),
+                count,
+            ));
         }
     }
 
@@ -93,7 +103,8 @@ impl Addition {
 }
 
 impl Totals {
-    /// The totals of a relationship. If an older program stored its reports, they are read to make them.
+    /// The totals of a relationship. If an older program stored its reports, they are read to make
+    /// them.
     pub(super) fn of(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Self> {
         match tx.get(&Key::use_totals(peer.id))? {
             Some(totals) => Ok(totals),
@@ -107,12 +118,22 @@ impl Totals {
         let mut grants = super::Grants::default();
         let mut after = None;
         loop {
-            let mut page = tx.scan::<Report>(&Key::use_reports_of(peer.id), after.as_ref(), REBUILT_AT_ONCE)?;
+            let mut page = tx.scan::<Report>(
+                &Key::use_reports_of(peer.id),
+                after.as_ref(),
+                REBUILT_AT_ONCE,
+            )?;
             let mut additions = BTreeMap::<i32, Addition>::new();
-            for (key, report) in page.iter().filter(|(_, report)| report.direction == Direction::Given) {
+            for (key, report) in page
+                .iter()
+                .filter(|(_, report)| report.direction == Direction::Given)
+            {
                 if let Some(grant) = grants.with_line(tx, peer.id, &report.line)? {
                     let month = month_within(tx, peer, report.at);
-                    additions.entry(month).or_default().push(grant, report, is_download(key));
+                    additions
+                        .entry(month)
+                        .or_default()
+                        .push(grant, report, is_download(key));
                 }
             }
             for (month, addition) in additions {
@@ -125,7 +146,10 @@ impl Totals {
             }
         }
 
-        for (month, tallies) in months.into_iter().filter(|(_, tallies)| !tallies.is_empty()) {
+        for (month, tallies) in months
+            .into_iter()
+            .filter(|(_, tallies)| !tallies.is_empty())
+        {
             totals.begin_month(month);
             totals.tallies = tallies;
         }
@@ -169,13 +193,17 @@ impl Totals {
             *last = (*at).max(*last).min(tx.wall());
         }
 
-        let has_new_grant = addition.kept.iter().any(|(grant, _)| !self.kept.contains_key(grant));
+        let has_new_grant = addition
+            .kept
+            .iter()
+            .any(|(grant, _)| !self.kept.contains_key(grant));
         for (grant, selector) in &addition.kept {
             self.kept.entry(*grant).or_default().insert(*selector);
         }
         if has_new_grant {
             let running = self.running_and_kept(tx, peer)?;
-            self.kept.retain(|id, _| running.iter().any(|grant| grant.id == *id));
+            self.kept
+                .retain(|id, _| running.iter().any(|grant| grant.id == *id));
         }
         Ok(())
     }
@@ -214,7 +242,8 @@ impl Totals {
     }
 }
 
-/// Stores the totals of a relationship whose reports an older program stored, so that they are read only once.
+/// Stores the totals of a relationship whose reports an older program stored, so that they are read
+/// only once.
 pub(crate) fn take_up(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
     if !tx.has(&Key::use_totals(peer.id))? && tx.has_any(&Key::use_reports_of(peer.id))? {
         Totals::rebuilt(tx, peer)?.save(tx, peer);
@@ -222,20 +251,23 @@ pub(crate) fn take_up(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
     Ok(())
 }
 
-/// The month of a report. The peer dates it, so the date is clamped to the lifetime of the relationship.
+/// The month of a report. The peer dates it, so the date is clamped to the lifetime of the
+/// relationship.
 pub(super) fn month_within(tx: &Tx<'_>, peer: &Relationship, at: Timestamp) -> i32 {
     month_of(at.max(peer.since).min(tx.wall()).day())
 }
 
 /// Counts the uses that these tallies stand for.
 ///
-/// One look at a name and an address is reported for each field. So the fields of one record that were used for the
-/// same purpose and reason count as often as the most used of them. Computed answers, and details that were filled
-/// in for one company, are seen in the same look.
+/// One look at a name and an address is reported for each field. So the fields of one record that
+/// were used for the same purpose and reason count as often as the most used of them. Computed
+/// answers, and details that were filled in for one company, are seen in the same look.
 fn looks(tallies: &Tallies) -> u64 {
     let mut records = BTreeMap::<_, u64>::new();
     for ((path, purpose, reason), count) in tallies {
-        let record = path.rsplit_once('/').map_or(path.as_str(), |(record, _)| record);
+        let record = path
+            .rsplit_once('/')
+            .map_or(path.as_str(), |(record, _)| record);
         let most = records.entry((purpose, reason, record)).or_default();
         *most = (*count).max(*most);
     }
@@ -250,11 +282,14 @@ fn looks(tallies: &Tallies) -> u64 {
             *others = others.saturating_add(most);
         }
     }
-    occasions.into_values().map(|(others, answers)| others.max(answers)).fold(0, u64::saturating_add)
+    occasions
+        .into_values()
+        .map(|(others, answers)| others.max(answers))
+        .fold(0, u64::saturating_add)
 }
 
-/// Flags a month with more than three times the median use of earlier months. This starts three months after the first
-/// use.
+/// Flags a month with more than three times the median use of earlier months. This starts three
+/// months after the first use.
 pub(super) fn unusual(months: &BTreeMap<i32, u64>, month: i32) -> Option<Unusual> {
     if month - months.keys().next()? < 3 {
         return None;
@@ -281,7 +316,8 @@ pub struct MonthView {
 pub struct TotalsView {
     /// The months that had a use, oldest first.
     pub months: Vec<MonthView>,
-    /// Those of the last of these months. Its first 64 are exact, and later uses have lost their reason.
+    /// Those of the last of these months. Its first 64 are exact, and later uses have lost their
+    /// reason.
     pub tallies: Tallies,
     /// The selectors of running loans whose values a system of the peer keeps.
     pub kept: Vec<Selector>,
@@ -305,15 +341,29 @@ impl Task for UseTotals {
         // A clock that ran ahead may have left later months.
         for (&number, &count) in by_month.range(..=totals.month) {
             let unusual = unusual(&by_month, number);
-            months.push(MonthView { year: (number - 1) / 12, month: (number - 1) % 12 + 1, count, unusual });
+            months.push(MonthView {
+                year: (number - 1) / 12,
+                month: (number - 1) % 12 + 1,
+                count,
+                unusual,
+            });
         }
 
         let mut kept = Vec::new();
         for grant in totals.running_and_kept(tx, &peer)? {
             let places = totals.kept.remove(&grant.id).unwrap_or_default();
-            kept.extend(places.into_iter().map(|place| grant.selector(place).clone()));
+            kept.extend(
+                places
+                    .into_iter()
+                    .map(|place| grant.selector(place).clone()),
+            );
         }
-        Ok(TotalsView { months, tallies: totals.tallies, kept, downloads: totals.downloads })
+        Ok(TotalsView {
+            months,
+            tallies: totals.tallies,
+            kept,
+            downloads: totals.downloads,
+        })
     }
 }
 
@@ -328,7 +378,12 @@ mod tests {
             unusual(&months, *months.keys().last().unwrap()).map(|unusual| unusual.usual)
         };
         assert_eq!(
-            [usual(&[2, 30, 1, 7]), usual(&[2, 2, 2, 6]), usual(&[2, 2, 70]), usual(&[1, 9])],
+            [
+                usual(&[2, 30, 1, 7]),
+                usual(&[2, 2, 2, 6]),
+                usual(&[2, 2, 70]),
+                usual(&[1, 9])
+            ],
             [Some(2), None, None, None]
         );
     }

@@ -10,7 +10,17 @@ use crate::{
 
 /// Which way a grant goes, seen from here.
 #[derive(
-    Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize, EnumIter, EnumString, IntoStaticStr,
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    Hash,
+    serde::Serialize,
+    serde::Deserialize,
+    EnumIter,
+    EnumString,
+    IntoStaticStr,
 )]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case")]
@@ -31,7 +41,17 @@ impl Direction {
 
 /// Who asked whom.
 #[derive(
-    Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize, EnumIter, EnumString, IntoStaticStr,
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    Hash,
+    serde::Serialize,
+    serde::Deserialize,
+    EnumIter,
+    EnumString,
+    IntoStaticStr,
 )]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case")]
@@ -50,7 +70,18 @@ impl AskDirection {
     }
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize, EnumString, IntoStaticStr)]
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    Hash,
+    serde::Serialize,
+    serde::Deserialize,
+    EnumString,
+    IntoStaticStr,
+)]
 #[strum(serialize_all = "snake_case")]
 pub enum AskState {
     Open,
@@ -68,7 +99,8 @@ impl AskState {
     }
 }
 
-/// Somebody else who gets fields of an ask or a grant, such as a carrier. Its name and site are the holder's word.
+/// Somebody else who gets fields of an ask or a grant, such as a carrier. Its name and site are the
+/// holder's word.
 #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Recipient {
     pub name: String,
@@ -116,7 +148,18 @@ pub struct GrantedView {
     pub lease_until: Option<Timestamp>,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize, EnumString, IntoStaticStr)]
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    Hash,
+    serde::Serialize,
+    serde::Deserialize,
+    EnumString,
+    IntoStaticStr,
+)]
 #[strum(serialize_all = "snake_case")]
 pub enum GrantState {
     Active,
@@ -134,7 +177,18 @@ impl GrantState {
 }
 
 /// Whether the holder said that it dropped keys and cells.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize, EnumString, IntoStaticStr)]
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    Hash,
+    serde::Serialize,
+    serde::Deserialize,
+    EnumString,
+    IntoStaticStr,
+)]
 #[strum(serialize_all = "snake_case")]
 pub enum Purge {
     None,
@@ -188,13 +242,14 @@ pub struct GrantView {
     pub ended_at: Option<Timestamp>,
     /// Its holder ended it.
     pub given_back: bool,
-    /// Our clock ran ahead and ended it. `ended_at` is the end that was agreed, which has not come yet.
+    /// Our clock ran ahead and ended it. `ended_at` is the end that was agreed, which has not come
+    /// yet.
     pub ended_early: bool,
     pub purge: Purge,
     pub purged_at: Option<Timestamp>,
     pub unconfirmed: Option<Unconfirmed>,
-    /// For a grant of ours: how far it has come with its values, or how far its end has if `purge` is awaited or the
-    /// grant is over.
+    /// For a grant of ours: how far it has come with its values, or how far its end has if `purge`
+    /// is awaited or the grant is over.
     pub delivery: Option<Delivery>,
     /// Hex of the agreement's hash.
     pub agreement: String,

@@ -99,7 +99,18 @@ impl Hindrance {
 
 /// The progress of a pairing. Later stages are greater.
 #[derive(
-    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, EnumIter, EnumString, IntoStaticStr,
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Serialize,
+    Deserialize,
+    EnumIter,
+    EnumString,
+    IntoStaticStr,
 )]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case")]
@@ -191,7 +202,8 @@ pub struct CodeView {
 }
 
 impl CodeView {
-    /// Whether phones could use it once and no longer can, because none of the markets that it names is still ours.
+    /// Whether phones could use it once and no longer can, because none of the markets that it
+    /// names is still ours.
     #[must_use]
     pub fn is_dead_for_phones(&self) -> bool {
         self.markets.is_empty() && !self.lost_markets.is_empty()
@@ -207,7 +219,8 @@ pub struct Asking {
     pub reason: Option<String>,
     pub benefit: Option<String>,
     pub until: Option<Timestamp>,
-    /// How long the loan is to last from the moment of asking. With `until`, the earlier end counts.
+    /// How long the loan is to last from the moment of asking. With `until`, the earlier end
+    /// counts.
     pub lasts: Option<Duration>,
     pub mode: Mode,
     /// The name of the company's own terms.
@@ -215,14 +228,26 @@ pub struct Asking {
 }
 
 /// A relationship's state as people see it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize, EnumString, IntoStaticStr)]
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    Hash,
+    serde::Serialize,
+    serde::Deserialize,
+    EnumString,
+    IntoStaticStr,
+)]
 #[strum(serialize_all = "snake_case")]
 pub enum PeerState {
     Pending,
     Paired,
     Frozen,
     Closed,
-    /// This home was restored from a backup. Its grants are suspended until the person resumes them.
+    /// This home was restored from a backup. Its grants are suspended until the person resumes
+    /// them.
     Restored,
 }
 
@@ -277,9 +302,11 @@ pub struct PeerView {
     pub via: Option<Via>,
     /// The markets at which both sides have a box.
     pub markets: Vec<MarketUrl>,
-    /// The other markets that it has signed or lists at its domain. They are not contacted until our person agrees.
+    /// The other markets that it has signed or lists at its domain. They are not contacted until
+    /// our person agrees.
     pub other_markets: Vec<MarketUrl>,
-    /// It was full and asked us to come back by then. It is not connected, but news goes to it at once.
+    /// It was full and asked us to come back by then. It is not connected, but news goes to it at
+    /// once.
     pub next_visit: Option<Timestamp>,
     pub last_seen: Option<Timestamp>,
     /// Until when our grants held from this peer may be read without hearing from it.
@@ -294,11 +321,14 @@ pub struct PeerView {
     pub suspended: bool,
     /// It is frozen since this home is an older copy than the peer knows.
     pub knows_newer: bool,
-    /// It may hold loans that another copy of this home has made. Taking back everything ends those too.
+    /// It may hold loans that another copy of this home has made. Taking back everything ends those
+    /// too.
     pub may_hold_unlisted: bool,
-    /// With `may_hold_unlisted`: when everything was taken back, if the peer has signed that it has heard of that.
+    /// With `may_hold_unlisted`: when everything was taken back, if the peer has signed that it has
+    /// heard of that.
     pub all_taken_back: Option<Timestamp>,
-    /// The market that has lost our box for this peer, which lends to us and has not been heard since.
+    /// The market that has lost our box for this peer, which lends to us and has not been heard
+    /// since.
     pub lost_box_at: Option<MarketUrl>,
     /// It is a company that has not announced support for rights requests.
     pub needs_letters: bool,
@@ -314,14 +344,16 @@ pub struct PeerView {
     pub unrecognised: Option<Unrecognised>,
 }
 
-/// What answers in a company's place keeps saying that it does not know us. Anybody could, so nothing has ended.
+/// What answers in a company's place keeps saying that it does not know us. Anybody could, so
+/// nothing has ended.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Unrecognised {
     pub since: Timestamp,
     pub has_loans: bool,
     /// Whether a rights request of ours is open.
     pub has_request: bool,
-    /// The petname of a peer that calls itself the same, and was paired after this one was last heard.
+    /// The petname of a peer that calls itself the same, and was paired after this one was last
+    /// heard.
     pub successor: Option<String>,
 }
 
@@ -333,7 +365,8 @@ pub struct Untold {
     pub ended: Timestamp,
     /// When the peer was last heard.
     pub since: Timestamp,
-    /// Until when an honest peer can read its copies. It may be in the past, or [`Timestamp::NEVER`].
+    /// Until when an honest peer can read its copies. It may be in the past, or
+    /// [`Timestamp::NEVER`].
     pub readable_until: Timestamp,
     /// The stage of the one that has come least far: [`Delivery::Queued`] or [`Delivery::Kept`].
     pub delivery: Delivery,
@@ -341,9 +374,11 @@ pub struct Untold {
     pub is_market_failing: bool,
     /// Whether the peer is paused after a restore, so that its answer does not count yet.
     pub is_paused: bool,
-    /// Whether the peer takes the log of another copy of this home, which may get the answer in our place.
+    /// Whether the peer takes the log of another copy of this home, which may get the answer in our
+    /// place.
     pub is_superseded: bool,
-    /// Whether all was taken back, and the peer may hold more than `selectors` from another copy of this home.
+    /// Whether all was taken back, and the peer may hold more than `selectors` from another copy of
+    /// this home.
     pub is_everything: bool,
 }
 
@@ -397,7 +432,11 @@ impl Concern {
     pub(crate) fn of_clock(theirs: Timestamp, ours: Timestamp) -> Option<Self> {
         let apart = theirs.since(ours).max(ours.since(theirs));
         let minutes = (apart.as_secs() + 30) / 60;
-        let concern = if theirs > ours { Self::ClockAhead { minutes } } else { Self::ClockBehind { minutes } };
+        let concern = if theirs > ours {
+            Self::ClockAhead { minutes }
+        } else {
+            Self::ClockBehind { minutes }
+        };
         (apart > CLOCK_AHEAD_MAX).then_some(concern)
     }
 }

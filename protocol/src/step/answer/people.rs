@@ -18,16 +18,18 @@ pub enum Usage {
     Counted { reason: String },
     /// A system keeps them. The lender is told so once for each grant, and reads are not counted.
     Kept,
-    /// They go into this file, which `BeginDownload` has recorded. Each person is noted as being in it, and each field
-    /// counts as used once. Both are durable before the answer, and the lender is told that it was a download.
+    /// They go into this file, which `BeginDownload` has recorded. Each person is noted as being in
+    /// it, and each field counts as used once. Both are durable before the answer, and the lender
+    /// is told that it was a download.
     Downloaded(DownloadId),
-    /// They go to the recipient of this name, so only what running loans allow it is read. The report to the lender
-    /// is durable before the answer. It is refused if there is no such value.
+    /// They go to the recipient of this name, so only what running loans allow it is read. The
+    /// report to the lender is durable before the answer. It is refused if there is no such value.
     Passed { to: String, reason: String },
-    /// The same for a caller who repeats such a read, so nobody is told. It hands out only what was reported then.
+    /// The same for a caller who repeats such a read, so nobody is told. It hands out only what was
+    /// reported then.
     PassedAgain { to: String },
-    /// The node's own search hashes their words, and hands nothing out. Only the first 64 KiB of a person are read, and
-    /// nobody is told.
+    /// The node's own search hashes their words, and hands nothing out. Only the first 64 KiB of a
+    /// person are read, and nobody is told.
     Indexed,
 }
 
@@ -37,7 +39,8 @@ pub struct PersonView {
     pub id: RelationshipId,
     /// The petname. Unless the company typed it, the customer chose it, and it proves nothing.
     pub name: String,
-    /// The company's own number for this customer, or else the account that it named. Several people may share one.
+    /// The company's own number for this customer, or else the account that it named. Several
+    /// people may share one.
     pub customer: Option<String>,
     pub state: PeerState,
     pub since: Timestamp,
@@ -47,8 +50,8 @@ pub struct PersonView {
     pub is_cut: bool,
     /// Whether the company's restore keeps this customer's values away for now.
     pub is_paused: bool,
-    /// During that pause, the loans that are not known to have ended, without values. Only the gateway's and the
-    /// mirror's reads get them.
+    /// During that pause, the loans that are not known to have ended, without values. Only the
+    /// gateway's and the mirror's reads get them.
     pub withheld: Vec<LoanView>,
 }
 
@@ -62,10 +65,11 @@ pub struct LoanView {
     /// When its values were lent, if it does not follow changes.
     pub as_of: Option<Timestamp>,
     pub ends: Option<Timestamp>,
-    /// Until when a copy may be read without news from the lender. `None` if there is no such limit, or no copy.
+    /// Until when a copy may be read without news from the lender. `None` if there is no such
+    /// limit, or no copy.
     pub readable_until: Option<Timestamp>,
     pub selectors: Vec<Selector>,
-    /// The copies, in order of path. A grant in mode reference has none. Where loans for one purpose overlap, only one
-    /// has the value, and no address mixes current parts with older ones.
+    /// The copies, in order of path. A grant in mode reference has none. Where loans for one
+    /// purpose overlap, only one has the value, and no address mixes current parts with older ones.
     pub records: Vec<(RecordPath, Vec<(FieldName, Value)>)>,
 }

@@ -63,7 +63,8 @@ impl Whose {
 pub struct ImportSoFar {
     /// The first page creates this id, and later pages repeat it.
     pub import: Option<ImportId>,
-    /// Short tags of the records matched so far. Two items match the same record only if they share an identifier.
+    /// Short tags of the records matched so far. Two items match the same record only if they share
+    /// an identifier.
     pub(crate) taken: HashSet<u64>,
 }
 
@@ -71,7 +72,10 @@ impl ImportSoFar {
     /// The state for another file of an existing import.
     #[must_use]
     pub fn of(import: Option<ImportId>) -> Self {
-        Self { import, taken: HashSet::new() }
+        Self {
+            import,
+            taken: HashSet::new(),
+        }
     }
 }
 
@@ -87,16 +91,19 @@ pub struct ImportCounts {
 #[derive(Debug, Default)]
 pub struct ImportedView {
     pub counts: ImportCounts,
-    /// How many of the unchanged records stay removed, because the person removed them and the file has nothing new.
+    /// How many of the unchanged records stay removed, because the person removed them and the file
+    /// has nothing new.
     pub stay_removed: u64,
-    /// How many of the new records were written whole, because nobody had to be told of their fields.
+    /// How many of the new records were written whole, because nobody had to be told of their
+    /// fields.
     pub written_whole: u64,
     /// The first of the new and the changed ones.
     pub brought: Vec<BroughtView>,
     pub held_back: Vec<HeldBackView>,
     /// How many more changes were held back than are listed.
     pub held_back_more: u64,
-    /// Rows that were held back because their record is about somebody else. They count as unchanged.
+    /// Rows that were held back because their record is about somebody else. They count as
+    /// unchanged.
     pub about_others: Vec<AboutOtherView>,
     /// In a dry run, how each field compares with the values that the matched records have.
     pub compared: std::collections::BTreeMap<crate::model::path::FieldName, Compared>,
@@ -132,7 +139,8 @@ pub struct HeldBackView {
     pub then: Option<Value>,
 }
 
-/// A record that a row matches, although the row is about somebody else. No consent lets an import write it.
+/// A record that a row matches, although the row is about somebody else. No consent lets an import
+/// write it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AboutOtherView {
     pub record: RecordPath,
@@ -181,7 +189,8 @@ pub struct FieldView {
     pub grant: Option<String>,
     /// In a preview, the selector under which it would be lent.
     pub selector: Option<Selector>,
-    /// Whom a company's record is about, if anybody: a typed name, an account, an id, or `everybody`.
+    /// Whom a company's record is about, if anybody: a typed name, an account, an id, or
+    /// `everybody`.
     pub about: Option<String>,
 }
 
@@ -189,7 +198,17 @@ impl FieldView {
     /// A field of our own.
     #[must_use]
     pub fn new(path: String, value: Value, version: u64, at: Timestamp, source: String) -> Self {
-        Self { path, value, version, at, source, peer: None, grant: None, selector: None, about: None }
+        Self {
+            path,
+            value,
+            version,
+            at,
+            source,
+            peer: None,
+            grant: None,
+            selector: None,
+            about: None,
+        }
     }
 }
 
@@ -218,12 +237,21 @@ impl ExportedRecord {
     /// A record that is about nobody and has no fields awaiting acceptance.
     #[must_use]
     pub fn new(record: RecordPath, fields: Vec<(FieldName, FieldView)>) -> Self {
-        Self { record, fields, about: None, giver: None, waiting: Vec::new() }
+        Self {
+            record,
+            fields,
+            about: None,
+            giver: None,
+            waiting: Vec::new(),
+        }
     }
 
     /// The size of its encoded values.
     #[must_use]
     pub fn bytes(&self) -> usize {
-        self.fields.iter().map(|(_, view)| view.value.encoded_bytes()).sum()
+        self.fields
+            .iter()
+            .map(|(_, view)| view.value.encoded_bytes())
+            .sum()
     }
 }

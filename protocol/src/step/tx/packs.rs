@@ -1,7 +1,7 @@
 //! Reads and writes the rows that lie in packs.
 //!
-//! A step keeps the packs that it changes open, and seals each once, when it ends. So writing many rows is cheap if
-//! their tags are neighbours, and costs a pack for each if they are not.
+//! A step keeps the packs that it changes open, and seals each once, when it ends. So writing many
+//! rows is cheap if their tags are neighbours, and costs a pack for each if they are not.
 
 use std::{cell::RefCell, collections::BTreeMap, ops::Bound, rc::Rc};
 
@@ -59,7 +59,8 @@ impl Tx<'_> {
         Ok(())
     }
 
-    /// Removes a packed row. A pack that becomes empty leaves its tags to the next one, or goes if it is the only one.
+    /// Removes a packed row. A pack that becomes empty leaves its tags to the next one, or goes if
+    /// it is the only one.
     pub(crate) fn delete_packed<T: Packed>(&mut self, key: &Key) -> StoreResult<()> {
         self.count_packed(key.as_bytes().len());
         let tag = tag_of(key);
@@ -67,7 +68,9 @@ impl Tx<'_> {
         pack.members.retain(|member| member.tag != tag);
         let (first, last) = (pack.first, tag_of(&at));
         if pack.members.is_empty() && last != bucket_end(last) {
-            self.pack_to_change(&moved(&at, T::PACKS, last + 1))?.1.first = first;
+            self.pack_to_change(&moved(&at, T::PACKS, last + 1))?
+                .1
+                .first = first;
             self.packs.changed.remove(&at);
             self.delete(&at);
         }
@@ -86,12 +89,22 @@ impl Tx<'_> {
         // The key of the pack that was read last, or the cursor as such a key.
         let mut passed = after.map(|key| moved(key, T::PACKS, tag_of(key)));
         while rows.len() < limit {
-            let Some((at, pack)) = self.pack_after(packs.as_bytes(), passed.as_ref())? else { break };
-            let passed_tag = passed.as_ref().filter(|key| group_of(key) == group_of(&at)).map(tag_of);
+            let Some((at, pack)) = self.pack_after(packs.as_bytes(), passed.as_ref())? else {
+                break;
+            };
+            let passed_tag = passed
+                .as_ref()
+                .filter(|key| group_of(key) == group_of(&at))
+                .map(tag_of);
             if passed_tag.is_none() && pack.first != bucket_start(pack.first) {
                 return Err(missing(&at));
             }
-            for member in pack.members.iter().filter(|member| Some(member.tag) > passed_tag).take(limit - rows.len()) {
+            for member in pack
+                .members
+                .iter()
+                .filter(|member| Some(member.tag) > passed_tag)
+                .take(limit - rows.len())
+            {
                 rows.push((moved(&at, T::TABLE, member.tag), row_of(member)?));
             }
             passed = Some(at);
@@ -112,11 +125,18 @@ impl Tx<'_> {
     /// Cuts, seals and writes the packs that the step changed.
     pub(super) fn seal_packs(&mut self) {
         for (at, pack) in std::mem::take(&mut self.packs.changed) {
-            let (table, last) = (Table::of(at.as_bytes()).expect("a pack has a table"), tag_of(&at));
-            if pack.members.is_empty() && (pack.first, last) == (bucket_start(last), bucket_end(last)) {
+            let (table, last) = (
+                Table::of(at.as_bytes()).expect("a pack has a table"),
+                tag_of(&at),
+            );
+            if pack.members.is_empty()
+                && (pack.first, last) == (bucket_start(last), bucket_end(last))
+            {
                 self.delete(&at);
             } else {
-                pack.cut(last, &mut |last, plain| self.seal(&moved(&at, table, last), plain));
+                pack.cut(last, &mut |last, plain| {
+                    self.seal(&moved(&at, table, last), plain)
+                });
             }
         }
     }
@@ -134,7 +154,8 @@ impl Tx<'_> {
         Ok((at, Rc::make_mut(pack)))
     }
 
-    /// The pack that covers the tag of `wanted`, with its key. A group without packs is covered by an empty one.
+    /// The pack that covers the tag of `wanted`, with its key. A group without packs is covered by
+    /// an empty one.
     fn pack_around(&self, wanted: &Key) -> StoreResult<(Key, Rc<Pack>)> {
         let (group, tag) = (group_of(wanted), tag_of(wanted));
         let among = |open: &ByKey| {
@@ -142,15 +163,23 @@ impl Tx<'_> {
             let around = next.filter(|(at, pack)| group_of(at) == group && pack.first <= tag);
             around.map(|(at, pack)| (at.clone(), Rc::clone(pack)))
         };
-        if let Some(open) = among(&self.packs.changed).or_else(|| among(&self.packs.read.borrow())) {
+        if let Some(open) = among(&self.packs.changed).or_else(|| among(&self.packs.read.borrow()))
+        {
             return Ok(open);
         }
         let table = Table::of(group).expect("a pack has a table");
         let before = (tag != bucket_start(tag)).then(|| moved(wanted, table, tag - 1));
-        let (at, pack) = match self.view.scan(group, before.as_ref().map(Key::as_bytes), 1)?.pop() {
+        let (at, pack) = match self
+            .view
+            .scan(group, before.as_ref().map(Key::as_bytes), 1)?
+            .pop()
+        {
             Some((at, stored)) => self.open_pack(Key::from_stored(at), &stored)?,
             None if self.view.scan(group, None, 1)?.is_empty() => {
-                let empty = Pack { first: bucket_start(tag), members: Vec::new() };
+                let empty = Pack {
+                    first: bucket_start(tag),
+                    members: Vec::new(),
+                };
                 (moved(wanted, table, bucket_end(tag)), Rc::new(empty))
             }
             None => return Err(missing(wanted)),
@@ -167,24 +196,43 @@ impl Tx<'_> {
     }
 
     /// The first pack under `prefix` whose key is above `passed`.
-    fn pack_after(&self, prefix: &[u8], passed: Option<&Key>) -> StoreResult<Option<(Key, Rc<Pack>)>> {
-        let is_within_group = |key: &&Key| key.as_bytes().starts_with(prefix) && tag_of(key) != bucket_end(tag_of(key));
+    fn pack_after(
+        &self,
+        prefix: &[u8],
+        passed: Option<&Key>,
+    ) -> StoreResult<Option<(Key, Rc<Pack>)>> {
+        let is_within_group = |key: &&Key| {
+            key.as_bytes().starts_with(prefix) && tag_of(key) != bucket_end(tag_of(key))
+        };
         if let Some(passed) = passed.filter(is_within_group) {
             let table = Table::of(prefix).expect("a pack has a table");
-            return self.pack_around(&moved(passed, table, tag_of(passed) + 1)).map(Some);
+            return self
+                .pack_around(&moved(passed, table, tag_of(passed) + 1))
+                .map(Some);
         }
-        let start = passed.cloned().unwrap_or_else(|| Key::from_stored(prefix.to_vec()));
-        let stored = self.scan_raw(&Key::from_stored(prefix.to_vec()), passed, 1)?.pop();
-        let changed = self.packs.changed.range((Bound::Excluded(start), Bound::Unbounded)).next();
+        let start = passed
+            .cloned()
+            .unwrap_or_else(|| Key::from_stored(prefix.to_vec()));
+        let stored = self
+            .scan_raw(&Key::from_stored(prefix.to_vec()), passed, 1)?
+            .pop();
+        let changed = self
+            .packs
+            .changed
+            .range((Bound::Excluded(start), Bound::Unbounded))
+            .next();
         let changed = changed.filter(|(at, _)| at.as_bytes().starts_with(prefix));
         match changed.filter(|(at, _)| stored.as_ref().is_none_or(|(other, _)| *at <= other)) {
             Some((at, pack)) => Ok(Some((at.clone(), Rc::clone(pack)))),
-            None => stored.map(|(at, stored)| self.open_pack(at, &stored)).transpose(),
+            None => stored
+                .map(|(at, stored)| self.open_pack(at, &stored))
+                .transpose(),
         }
     }
 
     fn open_pack(&self, at: Key, stored: &[u8]) -> StoreResult<(Key, Rc<Pack>)> {
-        let pack = Pack::decode(&self.open(&at, stored)?).ok_or_else(|| unreadable(at.as_bytes()))?;
+        let pack =
+            Pack::decode(&self.open(&at, stored)?).ok_or_else(|| unreadable(at.as_bytes()))?;
         Ok((at, Rc::new(pack)))
     }
 }
@@ -194,7 +242,12 @@ fn row_of<T: Packed>(member: &Member) -> StoreResult<T> {
 }
 
 fn missing(near: &Key) -> StoreFault {
-    StoreFault::Damaged { detail: format!("a pack of table {} is missing", Table::letter(near.as_bytes())) }
+    StoreFault::Damaged {
+        detail: format!(
+            "a pack of table {} is missing",
+            Table::letter(near.as_bytes())
+        ),
+    }
 }
 
 #[cfg(test)]

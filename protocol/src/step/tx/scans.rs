@@ -13,7 +13,12 @@ use crate::{
 
 impl Tx<'_> {
     /// Rows under a prefix, opened, in key order.
-    pub fn scan<T: Coded>(&self, prefix: &Key, after: Option<&Key>, limit: usize) -> StoreResult<Vec<(Key, T)>> {
+    pub fn scan<T: Coded>(
+        &self,
+        prefix: &Key,
+        after: Option<&Key>,
+        limit: usize,
+    ) -> StoreResult<Vec<(Key, T)>> {
         self.scan_raw(prefix, after, limit)?
             .into_iter()
             .map(|(key, stored)| unseal(self.vault, key.as_bytes(), &stored).map(|row| (key, row)))
@@ -21,10 +26,26 @@ impl Tx<'_> {
     }
 
     /// Rows under a prefix as they are stored.
-    pub fn scan_raw(&self, prefix: &Key, after: Option<&Key>, limit: usize) -> StoreResult<Vec<(Key, Vec<u8>)>> {
-        let rows = Overlay::new(self.view, &self.batch).scan(prefix.as_bytes(), after.map(Key::as_bytes), limit)?;
-        self.weigh(rows.iter().map(|(key, stored)| key.len() + stored.len()).sum());
-        Ok(rows.into_iter().map(|(key, stored)| (Key::from_stored(key), stored)).collect())
+    pub fn scan_raw(
+        &self,
+        prefix: &Key,
+        after: Option<&Key>,
+        limit: usize,
+    ) -> StoreResult<Vec<(Key, Vec<u8>)>> {
+        let rows = Overlay::new(self.view, &self.batch).scan(
+            prefix.as_bytes(),
+            after.map(Key::as_bytes),
+            limit,
+        )?;
+        self.weigh(
+            rows.iter()
+                .map(|(key, stored)| key.len() + stored.len())
+                .sum(),
+        );
+        Ok(rows
+            .into_iter()
+            .map(|(key, stored)| (Key::from_stored(key), stored))
+            .collect())
     }
 
     /// All rows under a prefix, with their keys.
@@ -34,12 +55,20 @@ impl Tx<'_> {
 
     /// All rows under a prefix, without their keys.
     pub(crate) fn rows<T: Coded>(&self, prefix: &Key) -> StoreResult<Vec<T>> {
-        Ok(self.scan_all(prefix)?.into_iter().map(|(_, row)| row).collect())
+        Ok(self
+            .scan_all(prefix)?
+            .into_iter()
+            .map(|(_, row)| row)
+            .collect())
     }
 
     /// All keys under a prefix. No row is opened.
     pub(crate) fn keys(&self, prefix: &Key) -> StoreResult<Vec<Key>> {
-        Ok(self.scan_raw(prefix, None, usize::MAX)?.into_iter().map(|(key, _)| key).collect())
+        Ok(self
+            .scan_raw(prefix, None, usize::MAX)?
+            .into_iter()
+            .map(|(key, _)| key)
+            .collect())
     }
 
     /// Counts the rows under a prefix, and stops at `limit`.
@@ -48,7 +77,12 @@ impl Tx<'_> {
     }
 
     /// The same for the rows after a key, of which a remote store sends none.
-    pub(crate) fn count_after(&self, prefix: &Key, after: &Key, limit: usize) -> StoreResult<usize> {
+    pub(crate) fn count_after(
+        &self,
+        prefix: &Key,
+        after: &Key,
+        limit: usize,
+    ) -> StoreResult<usize> {
         Overlay::new(self.view, &self.batch).count(prefix.as_bytes(), Some(after.as_bytes()), limit)
     }
 
@@ -62,18 +96,22 @@ impl Tx<'_> {
         self.view.is_remote()
     }
 
-    /// Lets a remote store fetch the rows of these ids in these tables with one round trip. Work that reads a few rows
-    /// for each of many people calls it first.
+    /// Lets a remote store fetch the rows of these ids in these tables with one round trip. Work
+    /// that reads a few rows for each of many people calls it first.
     pub fn prefetch<Id: Into<[u8; 16]>>(
         &self,
         tables: impl IntoIterator<Item = impl Into<Key>>,
         ids: impl IntoIterator<Item = Id>,
     ) -> StoreResult<()> {
-        if self.is_remote() { self.view.prefetch(&prefixes(tables, ids)) } else { Ok(()) }
+        if self.is_remote() {
+            self.view.prefetch(&prefixes(tables, ids))
+        } else {
+            Ok(())
+        }
     }
 
-    /// Lets a remote store fetch the rows under these [`prefixes`] while the engine works. [`Self::prefetch`] must
-    /// still be called for them.
+    /// Lets a remote store fetch the rows under these [`prefixes`] while the engine works.
+    /// [`Self::prefetch`] must still be called for them.
     pub(crate) fn fetch_ahead(&self, prefixes: Vec<Vec<u8>>) {
         self.view.fetch_ahead(prefixes);
     }
@@ -84,7 +122,10 @@ pub(crate) fn prefixes<Id: Into<[u8; 16]>>(
     tables: impl IntoIterator<Item = impl Into<Key>>,
     ids: impl IntoIterator<Item = Id>,
 ) -> Vec<Vec<u8>> {
-    let (ids, mut prefixes) = (Vec::<[u8; 16]>::from_iter(ids.into_iter().map(Into::into)), Vec::new());
+    let (ids, mut prefixes) = (
+        Vec::<[u8; 16]>::from_iter(ids.into_iter().map(Into::into)),
+        Vec::new(),
+    );
     for table in tables.into_iter().map(Into::<Key>::into) {
         prefixes.extend(ids.iter().map(|id| [table.as_bytes(), id].concat()));
     }

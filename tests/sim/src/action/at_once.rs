@@ -23,30 +23,68 @@ impl Actors<'_> {
         }
     }
 
-    /// Writes one field before revoking all grants to a peer, and another afterwards. The second must not be delivered.
+    /// Writes one field before revoking all grants to a peer, and another afterwards. The second
+    /// must not be delivered.
     fn write_around_a_revocation(&mut self, owner: NodeId) {
-        let Some((peer, petname)) = self.peer(owner) else { return };
-        let fields: Vec<FieldPath> = FIELDS.iter().map(|field| field.parse().expect("a field path")).collect();
-        let Some(before) = self.rng.pick(&fields).cloned() else { return };
-        let others: Vec<FieldPath> = fields.into_iter().filter(|field| *field != before).collect();
-        let Some(after) = self.rng.pick(&others).cloned() else { return };
+        let Some((peer, petname)) = self.peer(owner) else {
+            return;
+        };
+        let fields: Vec<FieldPath> = FIELDS
+            .iter()
+            .map(|field| field.parse().expect("a field path"))
+            .collect();
+        let Some(before) = self.rng.pick(&fields).cloned() else {
+            return;
+        };
+        let others: Vec<FieldPath> = fields
+            .into_iter()
+            .filter(|field| *field != before)
+            .collect();
+        let Some(after) = self.rng.pick(&others).cloned() else {
+            return;
+        };
         let (first, second) = (self.text(), self.text());
         let wall = self.world.wall(owner);
-        self.say(|world| format!("{} writes, takes all back from {}, and writes", world.name(owner), world.name(peer)));
+        self.say(|world| {
+            format!(
+                "{} writes, takes all back from {}, and writes",
+                world.name(owner),
+                world.name(peer)
+            )
+        });
         let [wrote_first, took_back, wrote_second, read] = self.commands(
             owner,
             [
                 set(&before.to_string(), &first).erase(),
-                command::RevokePeer { peer: petname.clone(), selectors: Vec::new() }.erase(),
+                command::RevokePeer {
+                    peer: petname.clone(),
+                    selectors: Vec::new(),
+                }
+                .erase(),
                 set(&after.to_string(), &second).erase(),
                 command::Get::new(vec![Path::Field(after.clone())], None).erase(),
             ],
         );
-        let [wrote_first, wrote_second] = &[wrote_first, wrote_second].map(Done::of::<command::Set>);
-        let (took_back, read) = (took_back.of::<command::RevokePeer>(), read.of::<command::Get>());
+        let [wrote_first, wrote_second] =
+            &[wrote_first, wrote_second].map(Done::of::<command::Set>);
+        let (took_back, read) = (
+            took_back.of::<command::RevokePeer>(),
+            read.of::<command::Get>(),
+        );
         self.took_back(owner, &took_back);
-        for (path, text, wrote) in [(&before, &first, wrote_first), (&after, &second, wrote_second)] {
-            self.model.wrote(self.world, owner, path, text, wrote.span, wall, wrote.acknowledged());
+        for (path, text, wrote) in [
+            (&before, &first, wrote_first),
+            (&after, &second, wrote_second),
+        ] {
+            self.model.wrote(
+                self.world,
+                owner,
+                path,
+                text,
+                wrote.span,
+                wall,
+                wrote.acknowledged(),
+            );
             if let Some(Ok((_, told))) = &wrote.answer {
                 self.check_copies(owner, path, told, Some(text));
             }
@@ -54,39 +92,82 @@ impl Actors<'_> {
         if self.model.is_tampered(owner) {
             return;
         }
-        let Some(Ok(_)) = &wrote_second.answer else { return };
+        let Some(Ok(_)) = &wrote_second.answer else {
+            return;
+        };
         if let Some(Ok((fields, _))) = &read.answer {
-            assert_eq!(text_of(&fields[0].value), second, "I5: {} reads what it had before", self.world.name(owner));
+            assert_eq!(
+                text_of(&fields[0].value),
+                second,
+                "I5: {} reads what it had before",
+                self.world.name(owner)
+            );
         }
-        let as_it_was = !self.model.is_tampered(peer) && !self.model.restored_us.contains_key(&owner);
+        let as_it_was =
+            !self.model.is_tampered(peer) && !self.model.restored_us.contains_key(&owner);
         if took_back.answer.is_none() || !as_it_was {
             return;
         }
         for facts in self.given_to(owner, &petname) {
-            let places = (0..).zip(&facts.selectors).filter(|(_, one)| **one == Selector::Field(after.clone()));
+            let places = (0..)
+                .zip(&facts.selectors)
+                .filter(|(_, one)| **one == Selector::Field(after.clone()));
             for (place, selector) in places {
-                let late = self.world.held_text(peer, facts.id, place, None).as_ref() == Some(&second);
-                assert!(!late, "I1: {} got {selector}, written after it was taken back", self.world.name(peer));
+                let late =
+                    self.world.held_text(peer, facts.id, place, None).as_ref() == Some(&second);
+                assert!(
+                    !late,
+                    "I1: {} got {selector}, written after it was taken back",
+                    self.world.name(peer)
+                );
             }
         }
     }
 
     /// A field is lent, and removed before anybody has it.
     fn lend_and_remove(&mut self, owner: NodeId) {
-        let Some((peer, petname)) = self.peer(owner) else { return };
-        let there = self.model.present(owner).filter(|(_, present)| present.is_some()).map(|(path, _)| path.clone());
+        let Some((peer, petname)) = self.peer(owner) else {
+            return;
+        };
+        let there = self
+            .model
+            .present(owner)
+            .filter(|(_, present)| present.is_some())
+            .map(|(path, _)| path.clone());
         let there: Vec<FieldPath> = there.collect();
-        let Some(path) = self.rng.pick(&there).cloned() else { return };
-        self.say(|world| format!("{} lends {path} to {}, and removes it", world.name(owner), world.name(peer)));
+        let Some(path) = self.rng.pick(&there).cloned() else {
+            return;
+        };
+        self.say(|world| {
+            format!(
+                "{} lends {path} to {}, and removes it",
+                world.name(owner),
+                world.name(peer)
+            )
+        });
         let selectors = vec![Selector::Field(path.clone())];
-        let lending =
-            Lending { peer: petname, selectors, purpose: purpose(), until: None, mode: Mode::Follow, terms: None };
-        let (lend, remove) =
-            (command::Grant { lending, lease: None }, command::Remove { path: Path::Field(path.clone()) });
+        let lending = Lending {
+            peer: petname,
+            selectors,
+            purpose: purpose(),
+            until: None,
+            mode: Mode::Follow,
+            terms: None,
+        };
+        let (lend, remove) = (
+            command::Grant {
+                lending,
+                lease: None,
+            },
+            command::Remove {
+                path: Path::Field(path.clone()),
+            },
+        );
         let [lent, removed] = self.commands(owner, [lend.erase(), remove.erase()]);
         let removed = removed.of::<command::Remove>();
         self.gave(owner, &lent.of::<command::Grant>());
-        self.model.removed(self.world, owner, &path, removed.acknowledged());
+        self.model
+            .removed(self.world, owner, &path, removed.acknowledged());
         if let Some(Ok((_, told))) = &removed.answer {
             self.check_copies(owner, &path, told, None);
         }
@@ -95,15 +176,35 @@ impl Actors<'_> {
     /// Revokes a grant twice at once. Only one of the commands ends it.
     fn take_back_twice(&mut self, owner: NodeId) {
         let given = self.world.stored_grants(owner, Direction::Given);
-        let going: Vec<_> = given.iter().filter(|grant| grant.ended.is_none()).map(|grant| grant.id).collect();
-        let Some(grant) = self.rng.pick(&going).copied() else { return };
+        let going: Vec<_> = given
+            .iter()
+            .filter(|grant| grant.ended.is_none())
+            .map(|grant| grant.id)
+            .collect();
+        let Some(grant) = self.rng.pick(&going).copied() else {
+            return;
+        };
         self.say(|world| format!("{} takes back {grant}, twice", world.name(owner)));
-        let revoke = || command::RevokeGrant { grant: grant.long() }.erase();
-        let done = self.commands(owner, [revoke(), revoke()]).map(Done::of::<command::RevokeGrant>);
+        let revoke = || {
+            command::RevokeGrant {
+                grant: grant.long(),
+            }
+            .erase()
+        };
+        let done = self
+            .commands(owner, [revoke(), revoke()])
+            .map(Done::of::<command::RevokeGrant>);
         for one in &done {
             self.took_back(owner, one);
         }
-        let times = done.iter().filter(|one| matches!(one.answer, Some(Ok(_)))).count();
-        assert!(times < 2, "{} took back {grant} twice", self.world.name(owner));
+        let times = done
+            .iter()
+            .filter(|one| matches!(one.answer, Some(Ok(_))))
+            .count();
+        assert!(
+            times < 2,
+            "{} took back {grant} twice",
+            self.world.name(owner)
+        );
     }
 }

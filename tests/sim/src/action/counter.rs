@@ -9,13 +9,25 @@ use allod_protocol::{
 use super::{Actors, FIELDS};
 
 pub(super) fn act(actors: &mut Actors<'_>) {
-    let Some(shop) = actors.someone().filter(|node| actors.world.nodes[node.0].kind == NodeKind::Vendor) else {
+    let Some(shop) = actors
+        .someone()
+        .filter(|node| actors.world.nodes[node.0].kind == NodeKind::Vendor)
+    else {
         return;
     };
-    let Some(Ok((mut codes, _))) = actors.command(shop, command::Codes {}).answer else { return };
+    let Some(Ok((mut codes, _))) = actors.command(shop, command::Codes {}).answer else {
+        return;
+    };
     if codes.is_empty() {
         let ask = Asking {
-            required: vec![actors.rng.pick(&FIELDS).expect("there are fields").parse().expect("it is a selector")],
+            required: vec![
+                actors
+                    .rng
+                    .pick(&FIELDS)
+                    .expect("there are fields")
+                    .parse()
+                    .expect("it is a selector"),
+            ],
             optional: Vec::new(),
             purpose: Purpose::parse("DeliveryOfGoods").expect("a known purpose"),
             reason: None,
@@ -26,25 +38,67 @@ pub(super) fn act(actors: &mut Actors<'_>) {
             terms: None,
         };
         let added = actors
-            .command(shop, command::AddCode { ask: Some(Box::new(ask)), at: command::CodeAt::Here, app: None })
+            .command(
+                shop,
+                command::AddCode {
+                    ask: Some(Box::new(ask)),
+                    at: command::CodeAt::Here,
+                    app: None,
+                },
+            )
             .answer;
         codes.extend(added.and_then(Result::ok).map(|(code, _)| code));
     }
     let Some(code) = codes.pop() else { return };
     let is_withdrawn = actors.rng.below(4) == 0
-        && matches!(actors.command(shop, RemoveCode { code: code.id.long() }).answer, Some(Ok(_)));
-    let Some(scanner) = actors.someone() else { return };
+        && matches!(
+            actors
+                .command(
+                    shop,
+                    RemoveCode {
+                        code: code.id.long()
+                    }
+                )
+                .answer,
+            Some(Ok(_))
+        );
+    let Some(scanner) = actors.someone() else {
+        return;
+    };
     if scanner == shop || !actors.are_apart(scanner, shop) || !actors.are_apart(shop, scanner) {
         return;
     }
-    actors.say(|world| format!("{} scans the counter code of {}", world.name(scanner), world.name(shop)));
-    let Some(Ok((view, _))) = actors.command(scanner, command::Accept { text: code.text, petname: None }).answer else {
+    actors.say(|world| {
+        format!(
+            "{} scans the counter code of {}",
+            world.name(scanner),
+            world.name(shop)
+        )
+    });
+    let Some(Ok((view, _))) = actors
+        .command(
+            scanner,
+            command::Accept {
+                text: code.text,
+                petname: None,
+            },
+        )
+        .answer
+    else {
         return;
     };
     if view.stage == PairingStage::Comparing {
         let is_trusted = !actors.model.is_tampered(shop);
-        assert!(!(is_withdrawn && is_trusted), "{} took somebody by a withdrawn code", actors.world.name(shop));
-        let words = if actors.rng.below(5) == 0 { WordsAre::Different } else { WordsAre::TheSame };
+        assert!(
+            !(is_withdrawn && is_trusted),
+            "{} took somebody by a withdrawn code",
+            actors.world.name(shop)
+        );
+        let words = if actors.rng.below(5) == 0 {
+            WordsAre::Different
+        } else {
+            WordsAre::TheSame
+        };
         actors.command(scanner, command::Confirm { id: view.id, words });
     }
 }

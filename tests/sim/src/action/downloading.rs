@@ -1,4 +1,5 @@
-//! An action in which a company downloads a customer's values, and sometimes says that the file is gone.
+//! An action in which a company downloads a customer's values, and sometimes says that the file is
+//! gone.
 
 use allod_protocol::{
     sharing::downloads::{BeginDownload, DownloadId, ForgetDownload},
@@ -10,17 +11,32 @@ use super::Actors;
 pub(super) fn act(actors: &mut Actors<'_>) {
     let Some(node) = actors.someone() else { return };
     let held = actors.world.stored_grants(node, Direction::Held);
-    let Some(grant) = actors.rng.pick(&held) else { return };
+    let Some(grant) = actors.rng.pick(&held) else {
+        return;
+    };
     let (id, purpose) = (DownloadId::random(&mut *actors.rng), grant.purpose.clone());
     let (people, purposes) = (vec![grant.relationship], Some(vec![purpose.clone()]));
     let tasks = [
-        BeginDownload { id, file: "customers.csv".to_owned(), purpose: Some(purpose) }.erase(),
-        ReadPeople { people, purposes, usage: Usage::Downloaded(id) }.erase(),
+        BeginDownload {
+            id,
+            file: "customers.csv".to_owned(),
+            purpose: Some(purpose),
+        }
+        .erase(),
+        ReadPeople {
+            people,
+            purposes,
+            usage: Usage::Downloaded(id),
+        }
+        .erase(),
     ];
     actors.say(|world| format!("{} downloads {id}", world.name(node)));
     let [_, read] = actors.commands(node, tasks);
     if let Some(Ok((people, _))) = read.of::<ReadPeople>().answer {
-        people.iter().flat_map(|person| &person.loans).for_each(|loan| actors.model.downloaded(node, loan));
+        people
+            .iter()
+            .flat_map(|person| &person.loans)
+            .for_each(|loan| actors.model.downloaded(node, loan));
     }
     if actors.rng.below(2) == 0 {
         actors.commands(node, [ForgetDownload(id.long()).erase()]);

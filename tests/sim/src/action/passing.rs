@@ -14,29 +14,58 @@ pub(super) fn act(actors: &mut Actors<'_>) {
     let Some(node) = actors.someone() else { return };
     let to = (*actors.rng.pick(&NAMES).expect("there are names")).to_owned();
     let held = actors.world.stored_grants(node, Direction::Held);
-    let Some(person) = actors.rng.pick(&held).map(|grant| grant.relationship).filter(|_| actors.rng.below(3) > 0)
+    let Some(person) = actors
+        .rng
+        .pick(&held)
+        .map(|grant| grant.relationship)
+        .filter(|_| actors.rng.below(3) > 0)
     else {
         let task = match actors.rng.below(4) {
             0 => OurRecipients::Remove(to),
-            _ => OurRecipients::Add(purpose(), Recipient::new(to, "carrier.example".into(), actors.selectors(false))),
+            _ => OurRecipients::Add(
+                purpose(),
+                Recipient::new(to, "carrier.example".into(), actors.selectors(false)),
+            ),
         };
         actors.say(|world| format!("{} runs {task:?}", world.name(node)));
         actors.commands(node, [task.erase()]);
         return;
     };
     actors.say(|world| format!("{} hands values to {to}", world.name(node)));
-    let usage = Usage::Passed { to: to.clone(), reason: String::new() };
-    let [read] = actors.commands(node, [ReadPeople { people: vec![person], purposes: None, usage }.erase()]);
-    let Some(Ok((people, _))) = read.of::<ReadPeople>().answer else { return };
+    let usage = Usage::Passed {
+        to: to.clone(),
+        reason: String::new(),
+    };
+    let [read] = actors.commands(
+        node,
+        [ReadPeople {
+            people: vec![person],
+            purposes: None,
+            usage,
+        }
+        .erase()],
+    );
+    let Some(Ok((people, _))) = read.of::<ReadPeople>().answer else {
+        return;
+    };
     for loan in people.iter().flat_map(|person| &person.loans) {
         actors.model.downloaded(node, loan);
         // A grant that arrived meanwhile is not among those that were looked up.
-        let Some(grant) = held.iter().find(|grant| grant.shown.long() == loan.grant) else { continue };
+        let Some(grant) = held.iter().find(|grant| grant.shown.long() == loan.grant) else {
+            continue;
+        };
         for (record, fields) in &loan.records {
             for (field, _) in fields {
                 let selector = Selector::Field(record.field(field.clone()));
-                let is_allowed = grant.recipients.iter().any(|one| one.name == to && one.selectors.contains(&selector));
-                assert!(is_allowed, "{to} got {selector}, which {} does not allow", loan.grant);
+                let is_allowed = grant
+                    .recipients
+                    .iter()
+                    .any(|one| one.name == to && one.selectors.contains(&selector));
+                assert!(
+                    is_allowed,
+                    "{to} got {selector}, which {} does not allow",
+                    loan.grant
+                );
             }
         }
     }

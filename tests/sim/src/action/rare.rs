@@ -9,8 +9,9 @@ use allod_protocol::{
     },
     operations::view,
     step::command::{
-        self, AskDirection, AskState, Command, Consent, ImportCounts, ImportItem, ImportPage, ImportedView, Input,
-        Lending, Mode, Page, PairingStage, SetItem, StatusView, WordsAre, downcast,
+        self, AskDirection, AskState, Command, Consent, ImportCounts, ImportItem, ImportPage,
+        ImportedView, Input, Lending, Mode, Page, PairingStage, SetItem, StatusView, WordsAre,
+        downcast,
     },
 };
 
@@ -49,38 +50,90 @@ impl Actors<'_> {
     fn write_several(&mut self, node: NodeId) {
         let number = self.number();
         let integer = Scalar::Integer(number.into());
-        let moment = i64::try_from(number).ok().and_then(Moment::from_micros).expect("a life has few numbers");
+        let moment = i64::try_from(number)
+            .ok()
+            .and_then(Moment::from_micros)
+            .expect("a life has few numbers");
         let (year, month) = (2_000 + number / 336, 1 + number / 28 % 12);
-        let day = Date::parse(&format!("{year}-{month:02}-{:02}", 1 + number % 28)).expect("a day of its own");
+        let day = Date::parse(&format!("{year}-{month:02}-{:02}", 1 + number % 28))
+            .expect("a day of its own");
         let values = [
             ("since", Value::Scalar(Scalar::Date(day))),
-            ("photo", Value::Scalar(Scalar::Bytes(number.to_le_bytes().to_vec()))),
+            (
+                "photo",
+                Value::Scalar(Scalar::Bytes(number.to_le_bytes().to_vec())),
+            ),
             ("seen", Value::Scalar(Scalar::Instant(moment))),
-            ("limit", Value::Scalar(Scalar::Decimal(Decimal::new(number.into(), 2)))),
-            ("sizes", Value::List(vec![Scalar::Boolean(true), integer.clone()])),
-            ("notes", Value::Map(vec![("first".to_owned(), integer), ("second".to_owned(), Scalar::Boolean(false))])),
+            (
+                "limit",
+                Value::Scalar(Scalar::Decimal(Decimal::new(number.into(), 2))),
+            ),
+            (
+                "sizes",
+                Value::List(vec![Scalar::Boolean(true), integer.clone()]),
+            ),
+            (
+                "notes",
+                Value::Map(vec![
+                    ("first".to_owned(), integer),
+                    ("second".to_owned(), Scalar::Boolean(false)),
+                ]),
+            ),
         ];
         let (mut items, mut wrote) = (Vec::new(), Vec::new());
         let mut write = |field: &str, text: String, explicit: Option<Type>, input: Input| {
-            let path: FieldPath = format!("preference/me/{field}").parse().expect("a field path");
+            let path: FieldPath = format!("preference/me/{field}")
+                .parse()
+                .expect("a field path");
             wrote.push((path.clone(), text));
-            items.push(SetItem { path, explicit, schema: None, input });
+            items.push(SetItem {
+                path,
+                explicit,
+                schema: None,
+                input,
+            });
         };
         for (field, value) in values {
             write(field, text_of(&value), None, Input::Typed(value));
         }
-        let written = Input::Written { text: format!(" {number} "), readings: Vec::new() };
+        let written = Input::Written {
+            text: format!(" {number} "),
+            readings: Vec::new(),
+        };
         write("count", number.to_string(), Some(Type::Integer), written);
         let wall = self.world.wall(node);
         self.say(|world| format!("{} writes several fields", world.name(node)));
-        let done = self.command(node, command::Set { items, about: Vec::new() });
+        let done = self.command(
+            node,
+            command::Set {
+                items,
+                about: Vec::new(),
+            },
+        );
         if !self.model.is_tampered(node) {
-            let stored = wrote.iter().map(|(path, _)| self.world.stored_value(node, path).map(|(text, _)| text));
-            let there = stored.zip(&wrote).filter(|(stored, (_, text))| stored.as_ref() == Some(text)).count();
-            assert!(there == 0 || there == wrote.len(), "I5: {there} of {} fields were written", wrote.len());
+            let stored = wrote
+                .iter()
+                .map(|(path, _)| self.world.stored_value(node, path).map(|(text, _)| text));
+            let there = stored
+                .zip(&wrote)
+                .filter(|(stored, (_, text))| stored.as_ref() == Some(text))
+                .count();
+            assert!(
+                there == 0 || there == wrote.len(),
+                "I5: {there} of {} fields were written",
+                wrote.len()
+            );
         }
         for (path, text) in wrote {
-            self.model.wrote(self.world, node, &path, &text, done.span, wall, done.acknowledged());
+            self.model.wrote(
+                self.world,
+                node,
+                &path,
+                &text,
+                done.span,
+                wall,
+                done.acknowledged(),
+            );
         }
     }
 
@@ -93,7 +146,15 @@ impl Actors<'_> {
         self.say(|world| format!("{} writes much to {path}", world.name(node)));
         let done = self.command(node, set(path, &text));
         let path = path.parse().expect("a field path");
-        self.model.wrote(self.world, node, &path, &text, done.span, wall, done.acknowledged());
+        self.model.wrote(
+            self.world,
+            node,
+            &path,
+            &text,
+            done.span,
+            wall,
+            done.acknowledged(),
+        );
     }
 
     /// Checks that a dry run predicts an import, and that repeating the import changes nothing.
@@ -103,80 +164,185 @@ impl Actors<'_> {
         let wall = self.world.wall(node);
         let wrote: Vec<(FieldPath, String)> = (first..)
             .zip(texts)
-            .map(|(record, text)| (format!("consumption/r{record}/amount").parse().expect("a field path"), text))
+            .map(|(record, text)| {
+                (
+                    format!("consumption/r{record}/amount")
+                        .parse()
+                        .expect("a field path"),
+                    text,
+                )
+            })
             .collect();
         let item = |(path, text): &(FieldPath, String)| ImportItem {
             about: self.world.about(node, &path.record),
-            ..ImportItem::new(path.record.clone(), vec![(path.field.clone(), Value::text(text.clone()))])
+            ..ImportItem::new(
+                path.record.clone(),
+                vec![(path.field.clone(), Value::text(text.clone()))],
+            )
         };
         let items: Vec<ImportItem> = wrote.iter().map(item).collect();
         let import = |dry_run| {
             let items = items.clone();
             let source = "meter.csv".to_owned();
             command::Import {
-                page: ImportPage { items, source, dry_run, consent: Consent::Given, ..ImportPage::default() },
+                page: ImportPage {
+                    items,
+                    source,
+                    dry_run,
+                    consent: Consent::Given,
+                    ..ImportPage::default()
+                },
             }
         };
         self.say(|world| format!("{} imports the same twice", world.name(node)));
         let tried = self.command(node, import(true));
         let done = self.command(node, import(false));
         for (path, text) in &wrote {
-            self.model.wrote(self.world, node, path, text, done.span, wall, done.acknowledged());
+            self.model.wrote(
+                self.world,
+                node,
+                path,
+                text,
+                done.span,
+                wall,
+                done.acknowledged(),
+            );
         }
         let again = self.command(node, import(false));
         if let [Some(tried), Some(done), Some(again)] = [&tried, &done, &again].map(counts) {
             assert_eq!(tried, done, "an import does other things than it said");
-            assert_eq!(again.unchanged, again.records, "an import that was done changes something");
+            assert_eq!(
+                again.unchanged, again.records,
+                "an import that was done changes something"
+            );
         }
     }
 
     /// A column together with the ids of its records.
     fn lend_with_ids(&mut self, owner: NodeId) {
-        let Some((peer, petname)) = self.peer(owner) else { return };
+        let Some((peer, petname)) = self.peer(owner) else {
+            return;
+        };
         let selectors = ["transaction/*/id", "transaction/*/amount"].into_iter();
-        let selectors: Vec<Selector> = selectors.map(|selector| selector.parse().expect("a selector")).collect();
-        self.say(|world| format!("{} lends transactions with their ids to {}", world.name(owner), world.name(peer)));
-        let lending =
-            Lending { peer: petname, selectors, purpose: purpose(), until: None, mode: Mode::Follow, terms: None };
-        let done = self.command(owner, command::Grant { lending, lease: None });
+        let selectors: Vec<Selector> = selectors
+            .map(|selector| selector.parse().expect("a selector"))
+            .collect();
+        self.say(|world| {
+            format!(
+                "{} lends transactions with their ids to {}",
+                world.name(owner),
+                world.name(peer)
+            )
+        });
+        let lending = Lending {
+            peer: petname,
+            selectors,
+            purpose: purpose(),
+            until: None,
+            mode: Mode::Follow,
+            terms: None,
+        };
+        let done = self.command(
+            owner,
+            command::Grant {
+                lending,
+                lease: None,
+            },
+        );
         self.gave(owner, &done);
     }
 
     /// Revokes everything that is lent to a peer, in one command.
     fn take_all_back(&mut self, owner: NodeId) {
-        let Some((peer, petname)) = self.peer(owner) else { return };
-        self.say(|world| format!("{} takes back all from {}", world.name(owner), world.name(peer)));
-        let done = self.command(owner, command::RevokePeer { peer: petname.clone(), selectors: Vec::new() });
+        let Some((peer, petname)) = self.peer(owner) else {
+            return;
+        };
+        self.say(|world| {
+            format!(
+                "{} takes back all from {}",
+                world.name(owner),
+                world.name(peer)
+            )
+        });
+        let done = self.command(
+            owner,
+            command::RevokePeer {
+                peer: petname.clone(),
+                selectors: Vec::new(),
+            },
+        );
         self.took_back(owner, &done);
         if matches!(done.answer, Some(Ok(_))) && !self.model.is_tampered(owner) {
             // Grants that expire need not be revoked.
             let given = self.given_to(owner, &petname).into_iter();
             let mut given = given.filter(|facts| !facts.lost && facts.not_after.is_none());
             let left = given.find(|facts| facts.taken.iter().any(Option::is_none));
-            assert!(left.is_none(), "I2: all was taken back, and {left:?} goes on");
+            assert!(
+                left.is_none(),
+                "I2: all was taken back, and {left:?} goes on"
+            );
         }
     }
 
     // Asking.
 
     fn ask_in_detail(&mut self, vendor: NodeId) {
-        let Some((peer, petname)) = self.peer(vendor) else { return };
+        let Some((peer, petname)) = self.peer(vendor) else {
+            return;
+        };
         let (required, optional) = (self.selectors(false), self.selectors(true));
-        let mode = *self.rng.pick(&[Mode::Follow, Mode::Once, Mode::Reference]).expect("three modes");
-        let until = self.world.wall(vendor).after(self.pace * Duration::from_secs(self.rng.between(600, 40_000)));
+        let mode = *self
+            .rng
+            .pick(&[Mode::Follow, Mode::Once, Mode::Reference])
+            .expect("three modes");
+        let until = self
+            .world
+            .wall(vendor)
+            .after(self.pace * Duration::from_secs(self.rng.between(600, 40_000)));
         self.say(|world| format!("{} asks {} in detail", world.name(vendor), world.name(peer)));
-        let lending =
-            Lending { peer: petname, selectors: required, purpose: purpose(), until: Some(until), mode, terms: None };
-        let (reason, benefit) = (Some("to deliver".to_owned()), Some("it comes sooner".to_owned()));
-        self.command(vendor, command::Ask { lending, optional, reason, benefit });
+        let lending = Lending {
+            peer: petname,
+            selectors: required,
+            purpose: purpose(),
+            until: Some(until),
+            mode,
+            terms: None,
+        };
+        let (reason, benefit) = (
+            Some("to deliver".to_owned()),
+            Some("it comes sooner".to_owned()),
+        );
+        self.command(
+            vendor,
+            command::Ask {
+                lending,
+                optional,
+                reason,
+                benefit,
+            },
+        );
     }
 
     fn withdraw_ask(&mut self, vendor: NodeId) {
-        let done =
-            self.command(vendor, view::Asks { direction: Some(AskDirection::Out), only_open: false, page: all() });
-        let Some(Ok((asks, _))) = done.answer else { return };
-        let open: Vec<_> = asks.items.into_iter().filter(|ask| ask.state == AskState::Open).collect();
-        let Some(ask) = self.rng.pick(&open).map(|ask| ask.ask.clone()) else { return };
+        let done = self.command(
+            vendor,
+            view::Asks {
+                direction: Some(AskDirection::Out),
+                only_open: false,
+                page: all(),
+            },
+        );
+        let Some(Ok((asks, _))) = done.answer else {
+            return;
+        };
+        let open: Vec<_> = asks
+            .items
+            .into_iter()
+            .filter(|ask| ask.state == AskState::Open)
+            .collect();
+        let Some(ask) = self.rng.pick(&open).map(|ask| ask.ask.clone()) else {
+            return;
+        };
         self.say(|world| format!("{} withdraws the ask {ask}", world.name(vendor)));
         self.command(vendor, command::WithdrawAsk { ask });
     }
@@ -185,63 +351,140 @@ impl Actors<'_> {
 
     /// Reads a whole record of a peer, which mixes copies and live reads.
     fn read_record(&mut self, reader: NodeId) {
-        let Some((owner, petname)) = self.peer(reader) else { return };
-        self.say(|world| format!("{} reads a record of {}", world.name(reader), world.name(owner)));
+        let Some((owner, petname)) = self.peer(reader) else {
+            return;
+        };
+        self.say(|world| {
+            format!(
+                "{} reads a record of {}",
+                world.name(reader),
+                world.name(owner)
+            )
+        });
         let record: Path = "contact/me".parse().expect("a path");
         let done = self.command(reader, command::Get::new(vec![record], Some(petname)));
-        let Some(Ok((fields, _))) = done.answer else { return };
-        if [reader, owner].iter().any(|node| self.model.is_tampered(*node)) {
+        let Some(Ok((fields, _))) = done.answer else {
+            return;
+        };
+        if [reader, owner]
+            .iter()
+            .any(|node| self.model.is_tampered(*node))
+        {
             return;
         }
         for field in fields {
             let path: FieldPath = field.path.parse().expect("a field path");
             let wrote = self.model.ever_had(owner, &path, &text_of(&field.value));
-            assert!(wrote, "I5: {} reads of {path} what its owner never wrote", self.world.name(reader));
+            assert!(
+                wrote,
+                "I5: {} reads of {path} what its owner never wrote",
+                self.world.name(reader)
+            );
         }
     }
 
     // Peers.
 
     fn rename(&mut self, node: NodeId) {
-        let Some((peer, old)) = self.peer(node) else { return };
+        let Some((peer, old)) = self.peer(node) else {
+            return;
+        };
         let new = format!("friend {}", self.number());
         self.say(|world| format!("{} calls {} {new}", world.name(node), world.name(peer)));
-        let done = self.command(node, command::Rename { old: old.clone(), new });
+        let done = self.command(
+            node,
+            command::Rename {
+                old: old.clone(),
+                new,
+            },
+        );
         if matches!(done.answer, Some(Ok(_))) {
             let found = self.command(node, command::Peer { name: old }).answer;
-            assert!(!matches!(found, Some(Ok(_))), "a peer is still there under its old name");
+            assert!(
+                !matches!(found, Some(Ok(_))),
+                "a peer is still there under its old name"
+            );
         }
     }
 
-    /// Two strangers find that the words differ, and a third node tries the same invitation. Nobody may end up paired.
+    /// Two strangers find that the words differ, and a third node tries the same invitation. Nobody
+    /// may end up paired.
     fn find_words_different(&mut self, one: NodeId) {
-        let others = self.world.nodes.iter().filter(|node| node.id != one && node.engine.is_some());
+        let others = self
+            .world
+            .nodes
+            .iter()
+            .filter(|node| node.id != one && node.engine.is_some());
         let others: Vec<NodeId> = others.map(|node| node.id).collect();
         let have_met = |one, other| self.world.relationship_with(one, other).is_some();
-        let strangers = others.iter().copied().filter(|other| !have_met(one, *other) && !have_met(*other, one));
+        let strangers = others
+            .iter()
+            .copied()
+            .filter(|other| !have_met(one, *other) && !have_met(*other, one));
         let strangers: Vec<NodeId> = strangers.collect();
-        let Some(other) = self.rng.pick(&strangers).copied() else { return };
+        let Some(other) = self.rng.pick(&strangers).copied() else {
+            return;
+        };
         let is_reachable = !self.world.nodes[one.0].addresses().is_empty();
-        let (inviter, scanner) = if is_reachable { (one, other) } else { (other, one) };
-        self.say(|world| format!("{} and {} find different words", world.name(inviter), world.name(scanner)));
+        let (inviter, scanner) = if is_reachable {
+            (one, other)
+        } else {
+            (other, one)
+        };
+        self.say(|world| {
+            format!(
+                "{} and {} find different words",
+                world.name(inviter),
+                world.name(scanner)
+            )
+        });
         let done = self.command(inviter, command::Invite::new(Duration::from_secs(120)));
-        let Some(Ok(((invited, text, _), _))) = done.answer else { return };
-        let Some((id, PairingStage::Comparing)) = self.accepted(scanner, &text) else { return };
-        if let Some(third) = others.into_iter().find(|third| ![inviter, scanner].contains(third))
+        let Some(Ok(((invited, text, _), _))) = done.answer else {
+            return;
+        };
+        let Some((id, PairingStage::Comparing)) = self.accepted(scanner, &text) else {
+            return;
+        };
+        if let Some(third) = others
+            .into_iter()
+            .find(|third| ![inviter, scanner].contains(third))
             && !self.model.is_tampered(inviter)
         {
-            let shown = self.accepted(third, &text).is_some_and(|(_, stage)| stage == PairingStage::Comparing);
-            assert!(!shown, "{} scans an invitation that was used", self.world.name(third));
+            let shown = self
+                .accepted(third, &text)
+                .is_some_and(|(_, stage)| stage == PairingStage::Comparing);
+            assert!(
+                !shown,
+                "{} scans an invitation that was used",
+                self.world.name(third)
+            );
         }
         let (trusting, careful) = if self.rng.below(2) == 0 {
             ((inviter, invited), (scanner, id))
         } else {
             ((scanner, id), (inviter, invited))
         };
-        self.command(trusting.0, command::Confirm { id: trusting.1, words: WordsAre::TheSame });
-        self.command(careful.0, command::Confirm { id: careful.1, words: WordsAre::Different });
-        let paired = [(inviter, scanner), (scanner, inviter)].map(|(node, other)| self.world.petname(node, other));
-        assert_eq!(paired, [None, None], "two are paired who found different words");
+        self.command(
+            trusting.0,
+            command::Confirm {
+                id: trusting.1,
+                words: WordsAre::TheSame,
+            },
+        );
+        self.command(
+            careful.0,
+            command::Confirm {
+                id: careful.1,
+                words: WordsAre::Different,
+            },
+        );
+        let paired = [(inviter, scanner), (scanner, inviter)]
+            .map(|(node, other)| self.world.petname(node, other));
+        assert_eq!(
+            paired,
+            [None, None],
+            "two are paired who found different words"
+        );
     }
 
     /// Accepts an invitation, and returns the pairing with its progress.
@@ -250,7 +493,10 @@ impl Actors<'_> {
         node: NodeId,
         text: &str,
     ) -> Option<(allod_protocol::model::id::InvitationId, PairingStage)> {
-        let command = command::Accept { text: text.to_owned(), petname: None };
+        let command = command::Accept {
+            text: text.to_owned(),
+            petname: None,
+        };
         match self.command(node, command).answer {
             Some(Ok((view, _))) => Some((view.id, view.stage)),
             _ => None,
@@ -259,28 +505,70 @@ impl Actors<'_> {
 
     /// Checks that the read-only commands succeed.
     fn look_around(&mut self, node: NodeId) {
-        let few = || Page { limit: 3, after: None };
+        let few = || Page {
+            limit: 3,
+            after: None,
+        };
         let shown = [
             command::Status {}.erase(),
             command::Peers {}.erase(),
             command::Invitations {}.erase(),
             command::Sync { peer: None }.erase(),
-            view::Grants { direction: None, peer: None, page: few() }.erase(),
-            view::Asks { direction: None, only_open: false, page: few() }.erase(),
-            view::Used { peer: None, since: None, page: few() }.erase(),
-            view::Log { peer: None, since: None, page: few() }.erase(),
-            command::List { kind: None, record: None, from: None, page: few() }.erase(),
+            view::Grants {
+                direction: None,
+                peer: None,
+                page: few(),
+            }
+            .erase(),
+            view::Asks {
+                direction: None,
+                only_open: false,
+                page: few(),
+            }
+            .erase(),
+            view::Used {
+                peer: None,
+                since: None,
+                page: few(),
+            }
+            .erase(),
+            view::Log {
+                peer: None,
+                since: None,
+                page: few(),
+            }
+            .erase(),
+            command::List {
+                kind: None,
+                record: None,
+                from: None,
+                page: few(),
+            }
+            .erase(),
         ];
         for command in shown {
             let words = format!("{command:?}");
             let [done] = self.commands(node, [command]);
-            match done.answer.map(|outcome| outcome.map(downcast::<StatusView>)) {
+            match done
+                .answer
+                .map(|outcome| outcome.map(downcast::<StatusView>))
+            {
                 Some(Ok(Some((status, _)))) if !self.model.is_tampered(node) => {
-                    let there = self.model.present(node).filter(|(_, present)| present.is_some()).count()
+                    let there = self
+                        .model
+                        .present(node)
+                        .filter(|(_, present)| present.is_some())
+                        .count()
                         + self.world.gifts(node).len();
-                    assert_eq!(status.fields, there as u64, "I5: {} counts other fields than it has", status.name);
+                    assert_eq!(
+                        status.fields, there as u64,
+                        "I5: {} counts other fields than it has",
+                        status.name
+                    );
                 }
-                Some(Err(refusal)) => panic!("{} refused {words}: {refusal:?}", self.world.name(node)),
+                Some(Err(refusal)) => {
+                    panic!("{} refused {words}: {refusal:?}", self.world.name(node))
+                }
                 _ => {}
             }
         }

@@ -11,56 +11,107 @@ use allod_protocol::{
 use super::Actors;
 use crate::{inspect::intact, model::Acknowledged, whose::Whom};
 
-const RIGHTS: [Right; 6] = [Right::Access, Right::Erase, Right::Port, Right::Access, Right::Rectify, Right::Undo];
+const RIGHTS: [Right; 6] = [
+    Right::Access,
+    Right::Erase,
+    Right::Port,
+    Right::Access,
+    Right::Rectify,
+    Right::Undo,
+];
 
 pub(super) fn act(actors: &mut Actors<'_>) {
     let Some(node) = actors.someone() else { return };
-    let open = actors.world.inspect(node, |tx| intact(Request::all_open(tx)));
-    let task = match actors.rng.pick(&open).filter(|one| !one.is_ours || actors.rng.below(3) == 0) {
+    let open = actors
+        .world
+        .inspect(node, |tx| intact(Request::all_open(tx)));
+    let task = match actors
+        .rng
+        .pick(&open)
+        .filter(|one| !one.is_ours || actors.rng.below(3) == 0)
+    {
         Some(one) => {
             let steps: &[Step] = if one.is_ours {
                 &[Step::Withdrawn]
             } else {
                 &[Step::Extended, Step::Done, Step::Partly, Step::Refused]
             };
-            let system = actors.model.connectors.get(&node).map(|connector| connector.name);
+            let system = actors
+                .model
+                .connectors
+                .get(&node)
+                .map(|connector| connector.name);
             if let Some(system) = system.filter(|_| !one.is_ours && actors.rng.below(4) > 0) {
                 let part = part(system, one, actors.rng.below(2) == 0);
                 actors.commands(node, [part.erase()]);
             }
             let step = *actors.rng.pick(steps).expect("there are steps");
-            let explanation = Explanation { ground: "the law on bills".to_owned(), ..Explanation::default() };
-            let reply = Reply { request: one.shown.long(), step, explanation };
-            Fulfil { reply, keep: Vec::new(), until: None }.erase()
+            let explanation = Explanation {
+                ground: "the law on bills".to_owned(),
+                ..Explanation::default()
+            };
+            let reply = Reply {
+                request: one.shown.long(),
+                step,
+                explanation,
+            };
+            Fulfil {
+                reply,
+                keep: Vec::new(),
+                until: None,
+            }
+            .erase()
         }
         None => {
-            let Some((_, peer)) = actors.peer(node) else { return };
+            let Some((_, peer)) = actors.peer(node) else {
+                return;
+            };
             let right = *actors.rng.pick(&RIGHTS).expect("there are rights");
             // Nobody lends invoices, so the model need not know of those that an answer brings.
-            let paths = Vec::from_iter((right != Right::Rectify).then(|| "invoice/*/total".to_owned()));
-            New { peer, right, paths, text: String::new() }.erase()
+            let paths =
+                Vec::from_iter((right != Right::Rectify).then(|| "invoice/*/total".to_owned()));
+            New {
+                peer,
+                right,
+                paths,
+                text: String::new(),
+            }
+            .erase()
         }
     };
     actors.say(|world| format!("{} runs {task:?}", world.name(node)));
-    let invoices =
-        actors.model.present(node).filter(|(path, now)| now.is_some() && path.record.kind.as_str() == "invoice");
+    let invoices = actors
+        .model
+        .present(node)
+        .filter(|(path, now)| now.is_some() && path.record.kind.as_str() == "invoice");
     let mut erasable: Vec<_> = invoices.map(|(path, _)| path.clone()).collect();
-    let erasing = open.iter().filter(|one| !one.is_ours && one.body.right == Right::Erase);
-    let askers: Vec<Whom> = actors
-        .world
-        .inspect(node, |tx| erasing.map(|one| Whom::Peer(intact(Relationship::load(tx, one.key().0)).tag)).collect());
+    let erasing = open
+        .iter()
+        .filter(|one| !one.is_ours && one.body.right == Right::Erase);
+    let askers: Vec<Whom> = actors.world.inspect(node, |tx| {
+        erasing
+            .map(|one| Whom::Peer(intact(Relationship::load(tx, one.key().0)).tag))
+            .collect()
+    });
     erasable.retain(|path| askers.contains(&actors.world.whom(node, &path.record)));
     actors.commands(node, [task]);
     // Any other record that is gone now breaks I5.
     for path in erasable {
-        actors.model.removed(actors.world, node, &path, Acknowledged::Perhaps);
+        actors
+            .model
+            .removed(actors.world, node, &path, Acknowledged::Perhaps);
     }
 }
 
 /// A system's part, which removes a record and perhaps keeps another.
 fn part(system: &str, request: &Request, keeps: bool) -> PutPart {
     let kind = Kind::parse("ticket").expect("a plain name");
-    let kept = keeps.then(|| SystemKeeps { kind: kind.clone(), records: 1, until: None, ground: "bills".to_owned() });
+    let kept = keeps.then(|| SystemKeeps {
+        kind: kind.clone(),
+        records: 1,
+        until: None,
+        ground: "bills".to_owned(),
+    });
     PutPart {
         system: system.to_owned(),
         person: None,

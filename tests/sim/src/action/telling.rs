@@ -15,8 +15,17 @@ pub(super) fn act(actors: &mut Actors<'_>) {
         (0, _) => Ours::Remove.erase(),
         (1, _) | (_, None) => Ours::Prove("shop.example".to_owned()).erase(),
         (_, Some(grant)) => {
-            let selectors = grant.selectors.iter().map(|lent| lent.selector.clone()).collect();
-            Tell { selectors, text: "A disk was stolen.".to_owned(), ..Tell::default() }.erase()
+            let selectors = grant
+                .selectors
+                .iter()
+                .map(|lent| lent.selector.clone())
+                .collect();
+            Tell {
+                selectors,
+                text: "A disk was stolen.".to_owned(),
+                ..Tell::default()
+            }
+            .erase()
         }
     };
     actors.say(|world| format!("{} runs {task:?}", world.name(node)));

@@ -13,16 +13,41 @@ pub(super) fn act(actors: &mut Actors<'_>) {
     let Some(node) = actors.someone() else { return };
     let mut waiting = actors.world.inspect(node, |tx| intact(Proposal::all(tx)));
     waiting.retain(Proposal::is_our_turn);
-    let terms = actors.rng.pick(&READY).expect("there are sets").0.to_owned();
+    let terms = actors
+        .rng
+        .pick(&READY)
+        .expect("there are sets")
+        .0
+        .to_owned();
     let task = match actors.rng.pick(&waiting) {
         Some(one) => {
-            let responses = [Response::Accept, Response::Accept, Response::Decline, Response::Counter(terms)];
-            let response = actors.rng.pick(&responses).expect("there are responses").clone();
-            Reply { id: one.shown.long(), response }.erase()
+            let responses = [
+                Response::Accept,
+                Response::Accept,
+                Response::Decline,
+                Response::Counter(terms),
+            ];
+            let response = actors
+                .rng
+                .pick(&responses)
+                .expect("there are responses")
+                .clone();
+            Reply {
+                id: one.shown.long(),
+                response,
+            }
+            .erase()
         }
         None => {
-            let Some((_, peer)) = actors.peer(node) else { return };
-            Propose { peer, terms, until: None }.erase()
+            let Some((_, peer)) = actors.peer(node) else {
+                return;
+            };
+            Propose {
+                peer,
+                terms,
+                until: None,
+            }
+            .erase()
         }
     };
     actors.say(|world| format!("{} runs {task:?}", world.name(node)));

@@ -1,4 +1,5 @@
-//! An action in which a person wishes, follows and chooses, or a company offers, quotes and withdraws.
+//! An action in which a person wishes, follows and chooses, or a company offers, quotes and
+//! withdraws.
 
 use std::time::Duration;
 
@@ -13,8 +14,12 @@ use crate::{network::NodeId, story::all, trade};
 
 /// The two take turns, so that a wish often gets as far as a choice.
 pub(super) fn act(actors: &mut Actors<'_>) {
-    let Some(first) = actors.someone() else { return };
-    let Some((second, _)) = actors.peer(first) else { return };
+    let Some(first) = actors.someone() else {
+        return;
+    };
+    let Some((second, _)) = actors.peer(first) else {
+        return;
+    };
     for node in [first, second, first] {
         let command = match actors.world.nodes[node.0].kind {
             _ if !actors.world.runs(node) => None,
@@ -33,14 +38,20 @@ fn output<C: Command>(actors: &mut Actors<'_>, node: NodeId, command: C) -> Opti
 }
 
 fn sell(actors: &mut Actors<'_>, shop: NodeId) -> Option<AnyCommand> {
-    let (name, asked) = (*actors.rng.pick(&["Flat", "Night"])?, *actors.rng.pick(&FIELDS)?);
+    let (name, asked) = (
+        *actors.rng.pick(&["Flat", "Night"])?,
+        *actors.rng.pick(&FIELDS)?,
+    );
     let valid = actors.pace * Duration::from_secs(actors.rng.between(3_000, 60_000));
     let offer = trade::offer(name, &[asked], actors.world.wall(shop).after(valid));
     let wishes = output(actors, shop, offers::PeerWishes(all()))?.items;
     Some(match (actors.rng.pick(&wishes), actors.rng.below(6)) {
-        (Some(wish), 0..5) => {
-            offers::QuotePeer { wish: wish.id.long(), offer, takes_terms: actors.rng.below(4) > 0 }.erase()
+        (Some(wish), 0..5) => offers::QuotePeer {
+            wish: wish.id.long(),
+            offer,
+            takes_terms: actors.rng.below(4) > 0,
         }
+        .erase(),
         (_, 5) => {
             let own = output(actors, shop, offers::List(all()))?.items;
             offers::Withdraw(actors.rng.pick(&own)?.id.long()).erase()
@@ -59,15 +70,43 @@ fn buy(actors: &mut Actors<'_>, person: NodeId) -> Option<AnyCommand> {
             output(actors, person, trade::wish(terms))?.id
         }
     };
-    let (found, (_, peer)) = (output(actors, person, wishes::Offers(wish.long()))?, actors.peer(person)?);
+    let (found, (_, peer)) = (
+        output(actors, person, wishes::Offers(wish.long()))?,
+        actors.peer(person)?,
+    );
     Some(match (actors.rng.pick(&found), actors.rng.below(10)) {
         (Some(offer), 0..5) => {
-            actors.model.choosers.entry(person).or_insert(actors.world.now_us);
-            ChooseOffer { wish, offer: Picked::Held(offer.id), only: None, terms: None, shunned: Vec::new() }.erase()
+            actors
+                .model
+                .choosers
+                .entry(person)
+                .or_insert(actors.world.now_us);
+            ChooseOffer {
+                wish,
+                offer: Picked::Held(offer.id),
+                only: None,
+                terms: None,
+                shunned: Vec::new(),
+            }
+            .erase()
         }
         (_, 5) => wishes::Close(wish.long()).erase(),
-        (_, 6) => wishes::Follow { peer, categories: Vec::new() }.erase(),
-        (_, 7 | 8) => wishes::Follow { peer, categories: vec![Category::Energy] }.erase(),
-        _ => wishes::SendTo { wish: wish.long(), peer, tells: Vec::new(), says: "green power".to_owned() }.erase(),
+        (_, 6) => wishes::Follow {
+            peer,
+            categories: Vec::new(),
+        }
+        .erase(),
+        (_, 7 | 8) => wishes::Follow {
+            peer,
+            categories: vec![Category::Energy],
+        }
+        .erase(),
+        _ => wishes::SendTo {
+            wish: wish.long(),
+            peer,
+            tells: Vec::new(),
+            says: "green power".to_owned(),
+        }
+        .erase(),
     })
 }

@@ -1,4 +1,5 @@
-//! An action in which a node reads a company's file: for the key of its domain, or for the key of a restore.
+//! An action in which a node reads a company's file: for the key of its domain, or for the key of a
+//! restore.
 
 use crate::inspect::intact;
 use allod_protocol::{
@@ -15,17 +16,39 @@ use super::Actors;
 pub(super) fn act(actors: &mut Actors<'_>) {
     let Some(node) = actors.someone() else { return };
     if let Ok(Some(check)) = actors.world.would_answer(node, domain::Due(None)) {
-        actors.say(|world| format!("{} finds the key of {}", world.name(node), check.claim.domain));
-        actors.commands(node, [Checked(check, Found::Named, Listed::default()).erase()]);
+        actors.say(|world| {
+            format!(
+                "{} finds the key of {}",
+                world.name(node),
+                check.claim.domain
+            )
+        });
+        actors.commands(
+            node,
+            [Checked(check, Found::Named, Listed::default()).erase()],
+        );
     }
     if let Ok(Some(look)) = actors.world.would_answer(node, restore_key::Due) {
         let is_named = actors.rng.below(3) > 0;
-        actors.say(|world| format!("{} looks for the key of a restore, and finds it: {is_named}", world.name(node)));
+        actors.say(|world| {
+            format!(
+                "{} looks for the key of a restore, and finds it: {is_named}",
+                world.name(node)
+            )
+        });
         if is_named {
             actors.world.note_fault("a domain confirms a restore");
         }
-        let company = actors.world.nodes.iter().filter(|node| is_named && node.kind == NodeKind::Vendor);
-        let keys = company.flat_map(|company| actors.world.inspect(company.id, |tx| intact(restore_key::recent(tx))));
+        let company = actors
+            .world
+            .nodes
+            .iter()
+            .filter(|node| is_named && node.kind == NodeKind::Vendor);
+        let keys = company.flat_map(|company| {
+            actors
+                .world
+                .inspect(company.id, |tx| intact(restore_key::recent(tx)))
+        });
         let named = keys.map(|restore| restore.key).collect();
         actors.commands(node, [Looked { look, named }.erase()]);
     }

@@ -9,11 +9,21 @@ use super::Actors;
 
 pub(super) fn act(actors: &mut Actors<'_>) {
     let Some(node) = actors.someone() else { return };
-    let Some((_, peer)) = actors.peer(node) else { return };
+    let Some((_, peer)) = actors.peer(node) else {
+        return;
+    };
     let task = match actors.rng.below(8) {
-        0 | 1 => Mute { peer, is_muted: actors.rng.below(2) == 0 }.erase(),
+        0 | 1 => Mute {
+            peer,
+            is_muted: actors.rng.below(2) == 0,
+        }
+        .erase(),
         2 => NeedsNoAnswer(peer).erase(),
-        _ => Write { peer, text: "Your order is ready.".to_owned() }.erase(),
+        _ => Write {
+            peer,
+            text: "Your order is ready.".to_owned(),
+        }
+        .erase(),
     };
     actors.say(|world| format!("{} runs {task:?}", world.name(node)));
     actors.commands(node, [task]);

@@ -1,4 +1,5 @@
-//! Opens log entries with the keys that follow from a stolen chain value, which reaches only later entries.
+//! Opens log entries with the keys that follow from a stolen chain value, which reaches only later
+//! entries.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -15,7 +16,9 @@ use allod_protocol::{
     },
     step::table::{EntryPart, Table},
     wire::{
-        body::{CellRef, CellsPayload, KeysPayload, ServedOutcome, ServedPayload, WireBody, entry_aad},
+        body::{
+            CellRef, CellsPayload, KeysPayload, ServedOutcome, ServedPayload, WireBody, entry_aad,
+        },
         header::{Hash, Header, WireEntry},
     },
 };
@@ -51,8 +54,14 @@ impl Entries {
                 entries.tags.insert(log, relationship.tag);
             }
         }
-        for (key, stored) in loot.rows.iter().filter(|(key, _)| Table::of(key) == Some(Table::Entries)) {
-            let (Some(log), Some(sequence), Some(part)) = (key.get(1..17), key.get(17..25), key.get(25)) else {
+        for (key, stored) in loot
+            .rows
+            .iter()
+            .filter(|(key, _)| Table::of(key) == Some(Table::Entries))
+        {
+            let (Some(log), Some(sequence), Some(part)) =
+                (key.get(1..17), key.get(17..25), key.get(25))
+            else {
                 continue;
             };
             // A header comes before the other parts of its entry.
@@ -61,7 +70,9 @@ impl Entries {
             {
                 entries.logs.insert(log.to_vec(), header.log);
             }
-            let Some(log) = entries.logs.get(log).copied() else { continue };
+            let Some(log) = entries.logs.get(log).copied() else {
+                continue;
+            };
             let sequence = u64::from_be_bytes(sequence.try_into().expect("eight bytes"));
             let entry = entries.entries.entry((log, sequence)).or_default();
             match *part {
@@ -75,8 +86,17 @@ impl Entries {
 
     /// An entry that was overheard.
     pub(super) fn heard(&mut self, wire: WireEntry) {
-        let Some(header) = wire.header.first_chunk::<{ Header::BYTES }>().and_then(Header::from_bytes) else { return };
-        let entry = self.entries.entry((header.log, header.sequence)).or_default();
+        let Some(header) = wire
+            .header
+            .first_chunk::<{ Header::BYTES }>()
+            .and_then(Header::from_bytes)
+        else {
+            return;
+        };
+        let entry = self
+            .entries
+            .entry((header.log, header.sequence))
+            .or_default();
         entry.previous = Some(header.previous);
         entry.bodies.insert(wire.body);
         if !wire.payload.is_empty() {
@@ -99,8 +119,12 @@ impl Entries {
         }
         // Bodies have kept keys of their own.
         for row in rows.iter().filter(|row| row.table == Table::EntryKeys) {
-            let (Some(log), Some(sequence)) = (row.key.get(1..17), row.key.get(17..25)) else { continue };
-            let Some(log) = self.logs.get(log).copied() else { continue };
+            let (Some(log), Some(sequence)) = (row.key.get(1..17), row.key.get(17..25)) else {
+                continue;
+            };
+            let Some(log) = self.logs.get(log).copied() else {
+                continue;
+            };
             let sequence = u64::from_be_bytes(sequence.try_into().expect("eight bytes"));
             for key in windows(&row.plain).map(SecretKey::from_bytes) {
                 self.open_one(log, sequence, &key, &key, spoils);
@@ -127,22 +151,41 @@ impl Entries {
         payload_key: &SecretKey,
         spoils: &mut Spoils,
     ) -> bool {
-        let (Some(tag), Some(entry)) = (self.tags.get(&log).copied(), self.entries.get(&(log, sequence))) else {
+        let (Some(tag), Some(entry)) = (
+            self.tags.get(&log).copied(),
+            self.entries.get(&(log, sequence)),
+        ) else {
             return false;
         };
-        let Some(previous) = entry.previous else { return false };
+        let Some(previous) = entry.previous else {
+            return false;
+        };
         let opened = |key: &SecretKey, domain, part: &'static [u8], copies: &BTreeSet<Vec<u8>>| {
             let aad = entry_aad(part, &tag, log, sequence, &previous);
-            copies.iter().find_map(|sealed| open(key, domain, &aad, sealed, Padding::Padme).ok())
+            copies
+                .iter()
+                .find_map(|sealed| open(key, domain, &aad, sealed, Padding::Padme).ok())
         };
         let body = opened(body_key, Domain::EntryBody, b"body", &entry.bodies);
-        let payload = opened(payload_key, Domain::EntryPayload, b"payload", &entry.payloads);
+        let payload = opened(
+            payload_key,
+            Domain::EntryPayload,
+            b"payload",
+            &entry.payloads,
+        );
         let Some(plain) = body else { return false };
         spoils.plaintexts.push(plain.to_vec());
-        spoils.plaintexts.extend(payload.iter().map(|payload| payload.to_vec()));
+        spoils
+            .plaintexts
+            .extend(payload.iter().map(|payload| payload.to_vec()));
         let body = WireBody::decode(&plain).and_then(|wire| Body::decode(wire.kind, &wire.bytes));
         if let Ok(body) = body {
-            self.learn(log, tag, body, payload.as_ref().map(|payload| payload.as_slice()));
+            self.learn(
+                log,
+                tag,
+                body,
+                payload.as_ref().map(|payload| payload.as_slice()),
+            );
         }
         true
     }
@@ -161,20 +204,40 @@ impl Entries {
             }
             Body::Keys(_) => self.learn_keys(payload),
             Body::Cells(cells) => {
-                self.told.extend(cells.cells.iter().map(|cell| (log, cells.grant, cell.clone())));
-                let Some(payload) = payload.and_then(|payload| CellsPayload::decode(payload).ok()) else { return };
+                self.told.extend(
+                    cells
+                        .cells
+                        .iter()
+                        .map(|cell| (log, cells.grant, cell.clone())),
+                );
+                let Some(payload) = payload.and_then(|payload| CellsPayload::decode(payload).ok())
+                else {
+                    return;
+                };
                 let there = cells.cells.into_iter().filter(|cell| !cell.gone);
                 for (cell, sealed) in there.zip(payload.cells) {
                     self.cells.push((log, cells.grant, cell, sealed.into_vec()));
                 }
             }
             Body::Served(served) => {
-                let Some(payload) = payload.and_then(|payload| ServedPayload::decode(payload).ok()) else { return };
-                let ServedOutcome::Value { version } = served.outcome else { return };
+                let Some(payload) = payload.and_then(|payload| ServedPayload::decode(payload).ok())
+                else {
+                    return;
+                };
+                let ServedOutcome::Value { version } = served.outcome else {
+                    return;
+                };
                 self.keys.insert(payload.key);
                 let (selector, record) = (served.selector, served.record);
-                let cell = CellRef { selector, record, epoch: u32::MAX, version, gone: false };
-                self.cells.push((log, served.grant, cell, payload.cell.clone()));
+                let cell = CellRef {
+                    selector,
+                    record,
+                    epoch: u32::MAX,
+                    version,
+                    gone: false,
+                };
+                self.cells
+                    .push((log, served.grant, cell, payload.cell.clone()));
             }
             _ => {}
         }
@@ -190,8 +253,17 @@ impl Entries {
     pub(super) fn cells(&self, places: &BTreeSet<GrantPlace>) -> Vec<SealedCell> {
         let mut found = Vec::new();
         for (log, grant, cell, sealed) in &self.cells {
-            for place in places.iter().filter(|place| place.grant == *grant && place.log == *log) {
-                found.extend(place.cell(cell.selector, cell.record, cell.epoch, cell.version, sealed));
+            for place in places
+                .iter()
+                .filter(|place| place.grant == *grant && place.log == *log)
+            {
+                found.extend(place.cell(
+                    cell.selector,
+                    cell.record,
+                    cell.epoch,
+                    cell.version,
+                    sealed,
+                ));
             }
         }
         found
@@ -200,15 +272,25 @@ impl Entries {
 
 impl Entries {
     /// Where each cell belonged that an entry names.
-    pub(super) fn expected(&self, places: &BTreeSet<GrantPlace>) -> BTreeSet<(Option<Pseudonym>, Vec<u8>)> {
+    pub(super) fn expected(
+        &self,
+        places: &BTreeSet<GrantPlace>,
+    ) -> BTreeSet<(Option<Pseudonym>, Vec<u8>)> {
         let told = self.told.iter().flat_map(|(log, grant, cell)| {
-            let fitting = places.iter().filter(move |place| place.grant == *grant && place.log == *log);
-            fitting.filter_map(move |place| place.cell(cell.selector, cell.record, cell.epoch, cell.version, &[]))
+            let fitting = places
+                .iter()
+                .filter(move |place| place.grant == *grant && place.log == *log);
+            fitting.filter_map(move |place| {
+                place.cell(cell.selector, cell.record, cell.epoch, cell.version, &[])
+            })
         });
         told.map(|cell| (cell.record, cell.aad)).collect()
     }
 }
 
 fn previous_of(stored: &[u8]) -> Option<Hash> {
-    stored.first_chunk::<{ Header::BYTES }>().and_then(Header::from_bytes).map(|header| header.previous)
+    stored
+        .first_chunk::<{ Header::BYTES }>()
+        .and_then(Header::from_bytes)
+        .map(|header| header.previous)
 }

@@ -1,8 +1,8 @@
 //! Decrypts recorded sessions, given every random number that one side drew.
 //!
-//! A session's keys come from both static keys, the psk and two ephemeral keys. The first three are in the
-//! relationship's rows, and a node's ephemeral key follows from its draws. So the attacker can replay that side of the
-//! handshake.
+//! A session's keys come from both static keys, the psk and two ephemeral keys. The first three are
+//! in the relationship's rows, and a node's ephemeral key follows from its draws. So the attacker
+//! can replay that side of the handshake.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -10,7 +10,8 @@ use std::{
 };
 
 use allod_crypto::{
-    AgreementIdentity, MessageKind, Role, SecretKey, SessionInitiator, SessionKeys, hkdf, hmac32, session,
+    AgreementIdentity, MessageKind, Role, SecretKey, SessionInitiator, SessionKeys, hkdf, hmac32,
+    session,
 };
 use allod_protocol::{
     model::{codec::Coded, id::RouteId},
@@ -59,7 +60,14 @@ struct Side {
 impl Side {
     fn prologue(&self, answerer: RouteId, asker: RouteId, asker_role: Role) -> Vec<u8> {
         let generation = self.generation.to_le_bytes();
-        [PROTOCOL, answerer.as_bytes(), asker.as_bytes(), &[asker_role.byte()], &generation].concat()
+        [
+            PROTOCOL,
+            answerer.as_bytes(),
+            asker.as_bytes(),
+            &[asker_role.byte()],
+            &generation,
+        ]
+        .concat()
     }
 }
 
@@ -71,16 +79,35 @@ struct Hello {
 }
 
 /// Opens what was sent to this side in sessions, and notes the entries.
-pub(super) fn listen(loot: &Loot, relationships: &[Relationship], entries: &mut Entries, spoils: &mut Spoils) {
+pub(super) fn listen(
+    loot: &Loot,
+    relationships: &[Relationship],
+    entries: &mut Entries,
+    spoils: &mut Spoils,
+) {
     if loot.draws.is_empty() {
         return;
     }
     let sides = sides(relationships);
-    let (mut hellos, mut requests, mut welcomes, mut answers) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());
+    let (mut hellos, mut requests, mut welcomes, mut answers) =
+        (Vec::new(), Vec::new(), Vec::new(), Vec::new());
     for frame in &loot.frames {
         match SessionRequest::decode(frame) {
-            Ok(SessionRequest::Hello { route, session, noise, .. }) => hellos.push(Hello { route, session, noise }),
-            Ok(SessionRequest::Sealed { session, counter, sealed }) => requests.push((session, counter, sealed)),
+            Ok(SessionRequest::Hello {
+                route,
+                session,
+                noise,
+                ..
+            }) => hellos.push(Hello {
+                route,
+                session,
+                noise,
+            }),
+            Ok(SessionRequest::Sealed {
+                session,
+                counter,
+                sealed,
+            }) => requests.push((session, counter, sealed)),
             // A recall holds no value.
             Ok(SessionRequest::Recall { .. }) => {}
             Err(_) => match SessionAnswer::decode(frame) {
@@ -94,15 +121,29 @@ pub(super) fn listen(loot: &Loot, relationships: &[Relationship], entries: &mut 
     for side in &sides {
         let drawn = ephemerals(side, &loot.draws);
         for hello in &hellos {
-            let draw = |noise: &[u8]| noise.first_chunk::<32>().and_then(|public| drawn.get(public)).copied();
+            let draw = |noise: &[u8]| {
+                noise
+                    .first_chunk::<32>()
+                    .and_then(|public| drawn.get(public))
+                    .copied()
+            };
             if hello.route == side.their_route
                 && let Some(draw) = draw(&hello.noise)
             {
-                sessions.extend(welcomes.iter().find_map(|welcome| asked(side, draw, hello, welcome)));
+                sessions.extend(
+                    welcomes
+                        .iter()
+                        .find_map(|welcome| asked(side, draw, hello, welcome)),
+                );
             }
             if hello.route == side.my_route {
-                let mine = welcomes.iter().filter_map(|welcome| draw(welcome).map(|draw| (draw, welcome)));
-                sessions.extend(mine.into_iter().find_map(|(draw, welcome)| answered(side, draw, hello, welcome)));
+                let mine = welcomes
+                    .iter()
+                    .filter_map(|welcome| draw(welcome).map(|draw| (draw, welcome)));
+                sessions.extend(
+                    mine.into_iter()
+                        .find_map(|(draw, welcome)| answered(side, draw, hello, welcome)),
+                );
             }
         }
     }
@@ -110,14 +151,19 @@ pub(super) fn listen(loot: &Loot, relationships: &[Relationship], entries: &mut 
     for (id, keys) in &sessions {
         let of_session = requests.iter().filter(|(session, ..)| session == id);
         let counters: BTreeSet<u64> = of_session.clone().map(|(_, counter, _)| *counter).collect();
-        let asked = of_session.map(|(_, counter, sealed)| keys.open_message(*counter, MessageKind::Request, sealed));
+        let asked = of_session
+            .map(|(_, counter, sealed)| keys.open_message(*counter, MessageKind::Request, sealed));
         let told = answers.iter().flat_map(|sealed| {
-            counters.iter().map(move |counter| keys.open_message(*counter, MessageKind::Answer, sealed))
+            counters
+                .iter()
+                .map(move |counter| keys.open_message(*counter, MessageKind::Answer, sealed))
         });
         for plain in asked.chain(told).flatten() {
             spoils.plaintexts.push(plain.to_vec());
             if let Ok(sync) = Sync::decode(&plain) {
-                sync.entries.iter().for_each(|entry| entries.heard(entry.clone()));
+                sync.entries
+                    .iter()
+                    .for_each(|entry| entries.heard(entry.clone()));
                 spoils.syncs.push(sync);
             }
         }
@@ -128,15 +174,17 @@ fn sides(relationships: &[Relationship]) -> Vec<Side> {
     let mut sides: BTreeMap<(RouteId, RouteId), Side> = BTreeMap::new();
     for relationship in relationships {
         for keys in &relationship.key_sets {
-            sides.entry((keys.my_route, keys.their_route)).or_insert_with(|| Side {
-                mine: relationship.agreement(),
-                theirs: relationship.their_static,
-                role: relationship.side.role(),
-                generation: keys.generation,
-                my_route: keys.my_route,
-                their_route: keys.their_route,
-                psk: keys.psk.key(),
-            });
+            sides
+                .entry((keys.my_route, keys.their_route))
+                .or_insert_with(|| Side {
+                    mine: relationship.agreement(),
+                    theirs: relationship.their_static,
+                    role: relationship.side.role(),
+                    generation: keys.generation,
+                    my_route: keys.my_route,
+                    their_route: keys.their_route,
+                    psk: keys.psk.key(),
+                });
         }
     }
     sides.into_values().collect()
@@ -146,7 +194,12 @@ fn sides(relationships: &[Relationship]) -> Vec<Side> {
 fn ephemerals(side: &Side, draws: &[[u8; 32]]) -> BTreeMap<[u8; 32], [u8; 32]> {
     let ephemeral = |draw: &[u8; 32]| {
         let mut seed = [0; 32];
-        hkdf(&[0; 32], &[draw, side.mine.to_bytes().as_slice()], &[b"allod/noise-dice/1"], &mut seed);
+        hkdf(
+            &[0; 32],
+            &[draw, side.mine.to_bytes().as_slice()],
+            &[b"allod/noise-dice/1"],
+            &mut seed,
+        );
         let private = hmac32(&SecretKey::from_bytes(seed), &[&0u64.to_le_bytes()]);
         AgreementIdentity::from_bytes(&private).public()
     };
@@ -154,20 +207,50 @@ fn ephemerals(side: &Side, draws: &[[u8; 32]]) -> BTreeMap<[u8; 32], [u8; 32]> {
 }
 
 /// The session, if this welcome answers this hello of ours.
-fn asked(side: &Side, draw: [u8; 32], hello: &Hello, welcome: &[u8]) -> Option<(SessionId, SessionKeys)> {
+fn asked(
+    side: &Side,
+    draw: [u8; 32],
+    hello: &Hello,
+    welcome: &[u8],
+) -> Option<(SessionId, SessionKeys)> {
     let prologue = side.prologue(side.their_route, side.my_route, side.role);
-    let started = SessionInitiator::start(&side.mine, &side.theirs, &side.psk, &prologue, &mut Again(draw));
+    let started = SessionInitiator::start(
+        &side.mine,
+        &side.theirs,
+        &side.psk,
+        &prologue,
+        &mut Again(draw),
+    );
     let (initiator, first) = started.ok()?;
     if first != hello.noise {
         return None;
     }
-    initiator.finish(welcome).ok().map(|(keys, _)| (hello.session, keys))
+    initiator
+        .finish(welcome)
+        .ok()
+        .map(|(keys, _)| (hello.session, keys))
 }
 
 /// The session, if this welcome of ours answers this hello.
-fn answered(side: &Side, draw: [u8; 32], hello: &Hello, welcome: &[u8]) -> Option<(SessionId, SessionKeys)> {
+fn answered(
+    side: &Side,
+    draw: [u8; 32],
+    hello: &Hello,
+    welcome: &[u8],
+) -> Option<(SessionId, SessionKeys)> {
     let prologue = side.prologue(side.my_route, side.their_route, side.role.other());
     let mut rng = Again(draw);
-    let answered = session::answer(&side.mine, &side.theirs, &side.psk, &prologue, &hello.noise, &[], &mut rng);
-    answered.ok().filter(|(second, _)| second == welcome).map(|(_, keys)| (hello.session, keys))
+    let answered = session::answer(
+        &side.mine,
+        &side.theirs,
+        &side.psk,
+        &prologue,
+        &hello.noise,
+        &[],
+        &mut rng,
+    );
+    answered
+        .ok()
+        .filter(|(second, _)| second == welcome)
+        .map(|(_, keys)| (hello.session, keys))
 }

@@ -17,8 +17,8 @@ pub trait Exposed {
     /// Starts recording everything that this node writes, draws, sends and receives.
     fn expose(&mut self, node: NodeId);
 
-    /// Everything that a node had since it was exposed, and all that was on any line. `older` are vaults that it had
-    /// before.
+    /// Everything that a node had since it was exposed, and all that was on any line. `older` are
+    /// vaults that it had before.
     #[must_use]
     fn loot(&self, node: NodeId, older: Vec<Vault>) -> Loot;
 
@@ -26,7 +26,8 @@ pub trait Exposed {
     #[must_use]
     fn held_grants(&self, node: NodeId) -> Vec<GrantId>;
 
-    /// What a thief finds who takes the disk as it is now: no old rows, nothing that was only in memory.
+    /// What a thief finds who takes the disk as it is now: no old rows, nothing that was only in
+    /// memory.
     #[must_use]
     fn stolen_disk(&self, node: NodeId) -> Loot;
 
@@ -44,29 +45,62 @@ impl Exposed for World {
 
     fn loot(&self, node: NodeId, older: Vec<Vault>) -> Loot {
         let node = &self.nodes[node.0];
-        let frames = self.wiretap.iter().flatten().filter(|frame| frame.channel == Channel::Session);
+        let frames = self
+            .wiretap
+            .iter()
+            .flatten()
+            .filter(|frame| frame.channel == Channel::Session);
         let rows = node.disk.wreckage().iter().cloned();
         Loot {
-            rows: rows.chain(node.disk.rows().iter().map(|(key, value)| (key.clone(), value.clone()))).collect(),
+            rows: rows
+                .chain(
+                    node.disk
+                        .rows()
+                        .iter()
+                        .map(|(key, value)| (key.clone(), value.clone())),
+                )
+                .collect(),
             vaults: older.into_iter().chain([node.vault()]).collect(),
             frames: frames.map(|frame| frame.bytes.clone()).collect(),
-            draws: node.rng.draws().iter().filter_map(|draw| draw.as_slice().try_into().ok()).collect(),
+            draws: node
+                .rng
+                .draws()
+                .iter()
+                .filter_map(|draw| draw.as_slice().try_into().ok())
+                .collect(),
             keys: Vec::new(),
         }
     }
 
     fn held_grants(&self, node: NodeId) -> Vec<GrantId> {
-        let rows = self.nodes[node.0].disk.rows().keys().filter(|key| Table::of(key) == Some(Table::Grants));
-        rows.map(|key| GrantId::from_bytes(Key::from_stored(key.clone()).sixteen(16))).collect()
+        let rows = self.nodes[node.0]
+            .disk
+            .rows()
+            .keys()
+            .filter(|key| Table::of(key) == Some(Table::Grants));
+        rows.map(|key| GrantId::from_bytes(Key::from_stored(key.clone()).sixteen(16)))
+            .collect()
     }
 
     fn stolen_disk(&self, node: NodeId) -> Loot {
         let node = &self.nodes[node.0];
-        let rows = node.disk.rows().iter().map(|(key, value)| (key.clone(), value.clone())).collect();
-        Loot { rows, vaults: vec![node.vault()], ..Loot::default() }
+        let rows = node
+            .disk
+            .rows()
+            .iter()
+            .map(|(key, value)| (key.clone(), value.clone()))
+            .collect();
+        Loot {
+            rows,
+            vaults: vec![node.vault()],
+            ..Loot::default()
+        }
     }
 
     fn stolen_disk_with_old_bytes(&self, node: NodeId) -> Loot {
-        Loot { draws: Vec::new(), ..self.loot(node, Vec::new()) }
+        Loot {
+            draws: Vec::new(),
+            ..self.loot(node, Vec::new())
+        }
     }
 }

@@ -1,6 +1,7 @@
 //! The simulator's command line.
 //!
-//! - `simulate --seeds N [--from M] [--markets]` runs many seeds, or only those with markets, and prints a summary.
+//! - `simulate --seeds N [--from M] [--markets]` runs many seeds, or only those with markets, and
+//!   prints a summary.
 //! - `simulate --seed N [--trace]` runs one seed, and can print what happens in it.
 
 use std::{
@@ -17,14 +18,25 @@ use allod_sim::theft::Theft;
 const USAGE: &str = "usage: simulate --seeds N [--from M] [--markets] | --seed N [--trace]";
 
 enum Wanted {
-    One { seed: u64, trace: bool },
-    Many { from: u64, count: u64, has_markets: bool },
+    One {
+        seed: u64,
+        trace: bool,
+    },
+    Many {
+        from: u64,
+        count: u64,
+        has_markets: bool,
+    },
 }
 
 fn main() -> ExitCode {
     match wanted() {
         Some(Wanted::One { seed, trace }) => one(seed, trace),
-        Some(Wanted::Many { from, count, has_markets }) => many(from, count, has_markets),
+        Some(Wanted::Many {
+            from,
+            count,
+            has_markets,
+        }) => many(from, count, has_markets),
         None => {
             eprintln!("{USAGE}");
             ExitCode::from(2)
@@ -47,7 +59,11 @@ fn wanted() -> Option<Wanted> {
     }
     match (seed, seeds) {
         (Some(seed), None) => Some(Wanted::One { seed, trace }),
-        (None, Some(count)) if count > 0 && !trace => Some(Wanted::Many { from, count, has_markets }),
+        (None, Some(count)) if count > 0 && !trace => Some(Wanted::Many {
+            from,
+            count,
+            has_markets,
+        }),
         _ => None,
     }
 }
@@ -62,7 +78,14 @@ fn one(seed: u64, trace: bool) -> ExitCode {
     println!("{} nodes", life.world.nodes.len());
     summary(1, &report, began.elapsed());
 
-    println!("digest {}", report.digest.iter().map(|byte| format!("{byte:02x}")).collect::<String>());
+    println!(
+        "digest {}",
+        report
+            .digest
+            .iter()
+            .map(|byte| format!("{byte:02x}"))
+            .collect::<String>()
+    );
 
     let began = Instant::now();
     let mut theft = Theft::of(seed);
@@ -74,7 +97,9 @@ fn one(seed: u64, trace: bool) -> ExitCode {
 fn many(from: u64, count: u64, has_markets: bool) -> ExitCode {
     std::panic::set_hook(Box::new(|_| {}));
     let began = Instant::now();
-    let seeds = (0..).map(|number| from.wrapping_add(number)).filter(|seed| !has_markets || temper_of(*seed).is_some());
+    let seeds = (0..)
+        .map(|number| from.wrapping_add(number))
+        .filter(|seed| !has_markets || temper_of(*seed).is_some());
     let seeds = Mutex::new(seeds.zip(0..count));
     let whole = Mutex::new(Report::default());
     let failed = Mutex::new(BTreeMap::new());
@@ -83,7 +108,11 @@ fn many(from: u64, count: u64, has_markets: bool) -> ExitCode {
         for _ in 0..threads {
             scope.spawn(|| {
                 loop {
-                    let Some((seed, _)) = seeds.lock().expect("nobody panics while taking a seed").next() else {
+                    let Some((seed, _)) = seeds
+                        .lock()
+                        .expect("nobody panics while taking a seed")
+                        .next()
+                    else {
                         return;
                     };
                     let mut life = Life::of(seed);
@@ -91,27 +120,42 @@ fn many(from: u64, count: u64, has_markets: bool) -> ExitCode {
                     match catch_unwind(AssertUnwindSafe(|| [life.live(), Theft::of(seed).live()])) {
                         Ok(reports) => {
                             let mut whole = whole.lock().expect("nobody panics while adding");
-                            reports.into_iter().for_each(|report| add(&mut whole, report));
+                            reports
+                                .into_iter()
+                                .for_each(|report| add(&mut whole, report));
                         }
                         Err(panic) => {
                             let text = panic.downcast_ref::<String>().cloned();
-                            let text = text.or_else(|| panic.downcast_ref::<&str>().map(|text| (*text).to_owned()));
+                            let text = text.or_else(|| {
+                                panic.downcast_ref::<&str>().map(|text| (*text).to_owned())
+                            });
                             let text = text.unwrap_or_else(|| "it panicked".to_owned());
                             println!("seed {seed} failed: {text}");
-                            failed.lock().expect("nobody panics while inserting").insert(seed, text);
+                            failed
+                                .lock()
+                                .expect("nobody panics while inserting")
+                                .insert(seed, text);
                         }
                     }
                 }
             });
         }
     });
-    summary(count, &whole.lock().expect("all threads are done"), began.elapsed());
+    summary(
+        count,
+        &whole.lock().expect("all threads are done"),
+        began.elapsed(),
+    );
     let failed = failed.lock().expect("all threads are done");
     if failed.is_empty() {
         return ExitCode::SUCCESS;
     }
     let seeds: Vec<String> = failed.keys().map(ToString::to_string).collect();
-    println!("{} of {count} seeds failed: {}", failed.len(), seeds.join(" "));
+    println!(
+        "{} of {count} seeds failed: {}",
+        failed.len(),
+        seeds.join(" ")
+    );
     println!("try: simulate --seed {} --trace", seeds[0]);
     ExitCode::FAILURE
 }
@@ -130,13 +174,23 @@ fn add(whole: &mut Report, one: Report) {
 
 fn summary(seeds: u64, report: &Report, took: Duration) {
     let days = report.simulated.as_secs_f64() / 86_400.0;
-    println!("{seeds} seeds, {days:.1} simulated days, {} actions, {} steps", report.actions, report.steps);
-    for (title, counts) in [("faults", &report.faults), ("what happened", &report.events)] {
+    println!(
+        "{seeds} seeds, {days:.1} simulated days, {} actions, {} steps",
+        report.actions, report.steps
+    );
+    for (title, counts) in [
+        ("faults", &report.faults),
+        ("what happened", &report.events),
+    ] {
         println!("{title}:");
         for (kind, times) in counts {
             println!("  {times:>8} {kind}");
         }
     }
     let took = took.as_secs_f64();
-    println!("took {took:.2} s, {:.3} s a seed, {:.4} s a simulated day", took / seeds.max(1) as f64, took / days);
+    println!(
+        "took {took:.2} s, {:.3} s a seed, {:.4} s a simulated day",
+        took / seeds.max(1) as f64,
+        took / days
+    );
 }

@@ -1,4 +1,5 @@
-//! The markets of a life: who uses them, how they fail, and the two nodes that are never online together.
+//! The markets of a life: who uses them, how they fail, and the two nodes that are never online
+//! together.
 
 use std::time::Duration;
 
@@ -34,26 +35,48 @@ pub fn temper_of(seed: u64) -> Option<Temper> {
     }
 }
 
-/// Where a node of a life with markets can be dialled. The first person and the first vendor are behind routers.
+/// Where a node of a life with markets can be dialled. The first person and the first vendor are
+/// behind routers.
 pub(super) fn reach(rng: &mut TestRng, number: u64) -> Reach {
-    let all = [Reach::Private, Reach::Private, Reach::Nobody, Reach::Anyone, Reach::Public];
-    if number == 0 { Reach::Private } else { *rng.pick(&all).expect("there are some") }
+    let all = [
+        Reach::Private,
+        Reach::Private,
+        Reach::Nobody,
+        Reach::Anyone,
+        Reach::Public,
+    ];
+    if number == 0 {
+        Reach::Private
+    } else {
+        *rng.pick(&all).expect("there are some")
+    }
 }
 
 impl Life {
     /// Gives all vendors and most persons a market.
     pub(super) fn choose_markets(&mut self) {
         for id in self.ids() {
-            if id.0 == 0 || self.world.nodes[id.0].kind == NodeKind::Vendor || self.market_rng.below(3) > 0 {
+            if id.0 == 0
+                || self.world.nodes[id.0].kind == NodeKind::Vendor
+                || self.market_rng.below(3) > 0
+            {
                 self.world.add_market(id, NAMES[0]);
             }
         }
     }
 
-    /// In every second life with markets, the first person and the first vendor pair, and then never meet again.
+    /// In every second life with markets, the first person and the first vendor pair, and then
+    /// never meet again.
     pub(super) fn part_two(&mut self) {
-        let vendor = self.world.nodes.iter().find(|node| node.kind == NodeKind::Vendor).map(|node| node.id);
-        let Some(vendor) = vendor.filter(|_| self.world.seed / 7 % 2 == 1) else { return };
+        let vendor = self
+            .world
+            .nodes
+            .iter()
+            .find(|node| node.kind == NodeKind::Vendor)
+            .map(|node| node.id);
+        let Some(vendor) = vendor.filter(|_| self.world.seed / 7 % 2 == 1) else {
+            return;
+        };
         if self.world.known(vendor, NodeId(0)).is_none() {
             self.actors().pair(vendor, NodeId(0));
             self.world.settle();
@@ -69,7 +92,12 @@ impl Life {
             0 => self.world.set_market_down(name, true),
             1..=8 => self.world.set_market_down(name, false),
             9 | 10 => {
-                let market = Market { url: url(NAMES[1]), proxy: None, sells: Vec::new(), areas: Vec::new() };
+                let market = Market {
+                    url: url(NAMES[1]),
+                    proxy: None,
+                    sells: Vec::new(),
+                    areas: Vec::new(),
+                };
                 self.world.command(victim, Markets::Add(market));
             }
             11 => drop(self.world.command(victim, Markets::Remove(url(NAMES[1])))),
@@ -78,10 +106,13 @@ impl Life {
         }
     }
 
-    /// The markets work again. The two that were apart both run, and still never meet unless a restore needs it.
+    /// The markets work again. The two that were apart both run, and still never meet unless a
+    /// restore needs it.
     pub(super) fn calm_markets(&mut self) {
         self.world.markets.temper = Temper::default();
-        NAMES.iter().for_each(|name| self.world.set_market_down(name, false));
+        NAMES
+            .iter()
+            .for_each(|name| self.world.set_market_down(name, false));
         self.world.takes_shifts = false;
         if self.weather.backup > 0 {
             self.world.network.apart = None;
@@ -95,7 +126,14 @@ impl Life {
     /// Whether a node reads a box at which another calls it.
     pub(super) fn finds_box(&self, from: NodeId, to: NodeId, tag: &Hash) -> bool {
         let all = self.world.inspect(from, |tx| intact(Relationship::all(tx)));
-        let mut boxes = all.iter().filter(|known| known.tag == *tag).flat_map(|known| known.boxes.shared());
-        boxes.any(|(at, name)| self.world.reader_of(&(at.url, name)).is_some_and(|(reader, _)| reader.node == to))
+        let mut boxes = all
+            .iter()
+            .filter(|known| known.tag == *tag)
+            .flat_map(|known| known.boxes.shared());
+        boxes.any(|(at, name)| {
+            self.world
+                .reader_of(&(at.url, name))
+                .is_some_and(|(reader, _)| reader.node == to)
+        })
     }
 }

@@ -1,4 +1,5 @@
-//! Attacks with entries after a grant's end, invented epochs, an old home, and junk on the pairing channel.
+//! Attacks with entries after a grant's end, invented epochs, an old home, and junk on the pairing
+//! channel.
 
 use std::time::Duration;
 
@@ -40,29 +41,53 @@ fn between(world: &World, peer: &Evil, direction: Direction) -> Vec<Grant> {
 /// What a victim lent to an evil peer, and lends no more.
 fn over(world: &World, peer: &Evil) -> Vec<GrantId> {
     let given = between(world, peer, Direction::Given).into_iter();
-    given.filter(|grant| grant.ended.is_some()).map(|grant| grant.id).collect()
+    given
+        .filter(|grant| grant.ended.is_some())
+        .map(|grant| grant.id)
+        .collect()
 }
 
 pub(super) fn late_reads(world: &mut World, peer: &mut Evil) {
     let over = over(world, peer);
     let mut wanted: Vec<GrantId> = over.iter().copied().take(8).collect();
     let live = |grant: &Grant| grant.mode == Mode::Reference && grant.ended.is_none();
-    if let Some(live) = between(world, peer, Direction::Given).into_iter().find(live) {
+    if let Some(live) = between(world, peer, Direction::Given)
+        .into_iter()
+        .find(live)
+    {
         wanted.extend((0..READS_PER_HOUR + 4).map(|_| live.id));
     }
     let first = peer.written(world) + 1;
     for (number, grant) in (0..).zip(wanted) {
-        peer.writes(world, &Body::Read(Read { grant, selector: 0, record: None, nonce: [number; 16] }), None);
+        peer.writes(
+            world,
+            &Body::Read(Read {
+                grant,
+                selector: 0,
+                record: None,
+                nonce: [number; 16],
+            }),
+            None,
+        );
     }
     let entries = peer.entries(world, first..=peer.written(world));
     let message = peer.message(world, entries);
     let met = peer.says(world, &message);
     let mut late = handed_over(world, peer, &met);
     late.retain(|under| over.contains(under));
-    assert!(late.is_empty(), "I1: {} reads on under {late:?}, which is over", world.name(peer.node));
+    assert!(
+        late.is_empty(),
+        "I1: {} reads on under {late:?}, which is over",
+        world.name(peer.node)
+    );
     for grant in between(world, peer, Direction::Given) {
         let served = grant.reads.served;
-        assert!(served <= grant.reads_per_hour, "{} read {} {served} times an hour", world.name(peer.node), grant.id);
+        assert!(
+            served <= grant.reads_per_hour,
+            "{} read {} {served} times an hour",
+            world.name(peer.node),
+            grant.id
+        );
     }
 }
 
@@ -70,28 +95,67 @@ pub(super) fn false_purges(world: &mut World, peer: &mut Evil) {
     let given = between(world, peer, Direction::Given).into_iter();
     for before in given.filter(|grant| grant.ended.is_none()).take(3) {
         let selectors = (0..).take(before.selectors.len()).collect();
-        peer.tells(world, &Body::Purged(Purged::Selectors { grant: before.id, selectors }), None);
-        let after = between(world, peer, Direction::Given).into_iter().find(|grant| grant.id == before.id);
-        // A purge may follow another copy's revocation, so it ends the grant. Values must never go on beside it.
+        peer.tells(
+            world,
+            &Body::Purged(Purged::Selectors {
+                grant: before.id,
+                selectors,
+            }),
+            None,
+        );
+        let after = between(world, peer, Direction::Given)
+            .into_iter()
+            .find(|grant| grant.id == before.id);
+        // A purge may follow another copy's revocation, so it ends the grant. Values must never go
+        // on beside it.
         let is_lent = after.is_some_and(|after| after.ended.is_none() && after.purged_at.is_some());
-        assert!(!is_lent, "{} dropped {}, and it goes on", world.name(peer.node), before.id);
+        assert!(
+            !is_lent,
+            "{} dropped {}, and it goes on",
+            world.name(peer.node),
+            before.id
+        );
     }
 }
 
 pub(super) fn false_epochs(world: &mut World, peer: &mut Evil) {
-    let keys = KeysPayload { keys: vec![[7; 32]] }.encode();
+    let keys = KeysPayload {
+        keys: vec![[7; 32]],
+    }
+    .encode();
     let held = between(world, peer, Direction::Held).into_iter();
     for grant in held.filter(|grant| grant.ended.is_none()).take(2) {
         for epoch in [EPOCH_MAX.min(grant.selectors[0].epoch + 1), EPOCH_MAX, 0] {
-            let body = Body::Keys(KeysChanged { grant: grant.id, keys: vec![(0, epoch)] });
+            let body = Body::Keys(KeysChanged {
+                grant: grant.id,
+                keys: vec![(0, epoch)],
+            });
             peer.tells(world, &body, Some(&keys));
         }
-        let gone = CellRef { selector: 0, record: None, epoch: 0, version: u64::MAX, gone: true };
-        peer.tells(world, &Body::Cells(Cells { grant: grant.id, cells: vec![gone] }), None);
+        let gone = CellRef {
+            selector: 0,
+            record: None,
+            epoch: 0,
+            version: u64::MAX,
+            gone: true,
+        };
+        peer.tells(
+            world,
+            &Body::Cells(Cells {
+                grant: grant.id,
+                cells: vec![gone],
+            }),
+            None,
+        );
     }
     // Whatever the victim still holds of it must be readable.
-    let Some(petname) = world.petname(peer.victim, peer.node) else { return };
-    for lent in between(world, peer, Direction::Held).into_iter().flat_map(|grant| grant.selectors) {
+    let Some(petname) = world.petname(peer.victim, peer.node) else {
+        return;
+    };
+    for lent in between(world, peer, Direction::Held)
+        .into_iter()
+        .flat_map(|grant| grant.selectors)
+    {
         if let Selector::Field(path) = lent.selector {
             world.peek_named(peer.victim, &petname, &path.to_string());
         }
@@ -103,13 +167,22 @@ pub(super) fn old_home(world: &mut World, peer: &mut Evil) {
     peer.forgets_ends(world);
     // An offer is ignored while the old session lives.
     world.break_link(peer.link());
-    let Some(mut back) = Evil::comes_back(world, peer.node, peer.victim) else { return };
+    let Some(mut back) = Evil::comes_back(world, peer.node, peer.victim) else {
+        return;
+    };
     let entries = back.entries(world, 1..=back.written(world));
-    let said = Sync { have: Vec::new(), ..back.message(world, entries) };
+    let said = Sync {
+        have: Vec::new(),
+        ..back.message(world, entries)
+    };
     let met = back.says(world, &said);
     let mut again = handed_over(world, &back, &met);
     again.retain(|under| over.contains(under));
-    assert!(again.is_empty(), "I2: {} was handed {again:?} again, which was over", world.name(back.node));
+    assert!(
+        again.is_empty(),
+        "I2: {} was handed {again:?} again, which was over",
+        world.name(back.node)
+    );
 }
 
 /// Checks that junk creates no peer, and leaves an open invitation usable.
@@ -119,27 +192,54 @@ pub(super) fn junk_pairings(world: &mut World, peer: &Evil, rng: &mut TestRng) {
     let invited = world.command(victim, command::Invite::new(Duration::from_secs(600)));
     for _ in 0..12 {
         let junk = |rng: &mut TestRng, most| -> Vec<u8> {
-            (0..rng.between(1, most)).map(|_| u8::try_from(rng.below(256)).expect("a byte")).collect()
+            (0..rng.between(1, most))
+                .map(|_| u8::try_from(rng.below(256)).expect("a byte"))
+                .collect()
         };
         let (noise, profile) = (junk(rng, 1_500), junk(rng, 300));
         let attempt = [u8::try_from(rng.below(256)).expect("a byte"); 16];
         let request = match rng.below(7) {
             0 => PairRequest::First { noise }.encode(),
             1 => PairRequest::Third { attempt, noise }.encode(),
-            2 => PairRequest::Fifth { attempt, noise, profile }.encode(),
+            2 => PairRequest::Fifth {
+                attempt,
+                noise,
+                profile,
+            }
+            .encode(),
             3 => PairRequest::Declined { attempt }.encode(),
-            4 => PairRequest::Named { name: attempt, noise }.encode(),
-            5 => PairRequest::Fetch { code: attempt, receiver: noise }.encode(),
+            4 => PairRequest::Named {
+                name: attempt,
+                noise,
+            }
+            .encode(),
+            5 => PairRequest::Fetch {
+                code: attempt,
+                receiver: noise,
+            }
+            .encode(),
             _ => noise,
         };
         world.inject(victim, Channel::Pair, request);
     }
     world.run_for(Duration::from_secs(1));
     let name = world.name(victim).to_owned();
-    assert!(world.known_peers(victim).len() <= known, "{name} knows somebody by junk");
-    let Came::Answer(Ok(((id, _, _), _))) = invited else { return };
+    assert!(
+        world.known_peers(victim).len() <= known,
+        "{name} knows somebody by junk"
+    );
+    let Came::Answer(Ok(((id, _, _), _))) = invited else {
+        return;
+    };
     if let Came::Answer(Ok((all, _))) = world.command(victim, command::CancelInvitations {}) {
-        let state = all.iter().find(|invitation| invitation.id == id).map(|invitation| invitation.state);
-        assert_eq!(state, Some("cancelled"), "the invitation of {name} was not open any more");
+        let state = all
+            .iter()
+            .find(|invitation| invitation.id == id)
+            .map(|invitation| invitation.state);
+        assert_eq!(
+            state,
+            Some("cancelled"),
+            "the invitation of {name} was not open any more"
+        );
     }
 }

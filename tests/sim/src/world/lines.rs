@@ -1,4 +1,5 @@
-//! Delivery of messages, links and gossip in the simulated network, and injection of outside requests.
+//! Delivery of messages, links and gossip in the simulated network, and injection of outside
+//! requests.
 
 use std::collections::BTreeSet;
 
@@ -25,12 +26,32 @@ impl World {
         channel: Channel,
         bytes: Vec<u8>,
     ) {
-        let given_up = self.plan(REQUEST_TIMEOUT_US, Coming::GivenUp { to: from, outbound_id });
-        self.network.waiting.insert((from, outbound_id), Waiting { link, given_up });
+        let given_up = self.plan(
+            REQUEST_TIMEOUT_US,
+            Coming::GivenUp {
+                to: from,
+                outbound_id,
+            },
+        );
+        self.network
+            .waiting
+            .insert((from, outbound_id), Waiting { link, given_up });
         let is_stonewalled = link.is_through_market() && self.markets.temper.stonewalls;
-        let Some(known) = self.network.links.get(&link).copied().filter(|_| !is_stonewalled) else {
+        let Some(known) = self
+            .network
+            .links
+            .get(&link)
+            .copied()
+            .filter(|_| !is_stonewalled)
+        else {
             let wait = self.chance.below(1_000);
-            self.plan(wait, Coming::GivenUp { to: from, outbound_id });
+            self.plan(
+                wait,
+                Coming::GivenUp {
+                    to: from,
+                    outbound_id,
+                },
+            );
             return;
         };
         let to = known.other(from);
@@ -38,14 +59,28 @@ impl World {
         if self.network.is_cut(from.node, to.node) || self.is_lost() {
             return;
         }
-        let copies = if self.chance.happens(self.network.lines.doubled) { 2 } else { 1 };
+        let copies = if self.chance.happens(self.network.lines.doubled) {
+            2
+        } else {
+            1
+        };
         for copy in 0..copies {
             if copy > 0 {
                 self.note_fault("doubled message");
             }
             let wait = self.network.lines.delay_us(&mut self.chance);
             let bytes = bytes.clone();
-            self.plan(wait, Coming::Request { link, to, asker: from, outbound_id, channel, bytes });
+            self.plan(
+                wait,
+                Coming::Request {
+                    link,
+                    to,
+                    asker: from,
+                    outbound_id,
+                    channel,
+                    bytes,
+                },
+            );
         }
         if self.chance.happens(self.network.lines.broken) {
             self.note_fault("broken link");
@@ -62,7 +97,9 @@ impl World {
     }
 
     pub(super) fn answer(&mut self, from: Process, exchange: Exchange, bytes: Option<Vec<u8>>) {
-        let Some(known) = self.network.exchanges.remove(&exchange) else { return };
+        let Some(known) = self.network.exchanges.remove(&exchange) else {
+            return;
+        };
         if let Some(bytes) = &bytes {
             self.tap(from.node, known.asker.node, Channel::Session, true, bytes);
         }
@@ -75,10 +112,22 @@ impl World {
             return;
         }
         let wait = self.network.lines.delay_us(&mut self.chance);
-        self.plan(wait, Coming::Answer { to: known.asker, outbound_id: known.outbound_id, bytes });
+        self.plan(
+            wait,
+            Coming::Answer {
+                to: known.asker,
+                outbound_id: known.outbound_id,
+                bytes,
+            },
+        );
     }
 
-    pub(super) fn answer_arrives(&mut self, to: Process, outbound_id: OutboundId, bytes: Option<Vec<u8>>) {
+    pub(super) fn answer_arrives(
+        &mut self,
+        to: Process,
+        outbound_id: OutboundId,
+        bytes: Option<Vec<u8>>,
+    ) {
         match bytes {
             None => self.fail_outbound(to, outbound_id),
             Some(bytes) => {
@@ -99,9 +148,22 @@ impl World {
         }
     }
 
-    pub(super) fn tap(&mut self, from: NodeId, to: NodeId, channel: Channel, is_answer: bool, bytes: &[u8]) {
+    pub(super) fn tap(
+        &mut self,
+        from: NodeId,
+        to: NodeId,
+        channel: Channel,
+        is_answer: bool,
+        bytes: &[u8],
+    ) {
         if let Some(frames) = &mut self.wiretap {
-            frames.push(Frame { from, to, channel, is_answer, bytes: bytes.to_vec() });
+            frames.push(Frame {
+                from,
+                to,
+                channel,
+                is_answer,
+                bytes: bytes.to_vec(),
+            });
         }
     }
 
@@ -110,10 +172,20 @@ impl World {
     /// The node that answers at one of these addresses: the first that runs, whatever their order.
     pub(crate) fn found_at(&self, addresses: &[String]) -> Option<NodeId> {
         let answers = |node: &&SimNode| {
-            let own = if node.reach == Reach::Private { Vec::new() } else { node.addresses() };
-            own.iter().chain(&node.took_over).any(|has| addresses.contains(has))
+            let own = if node.reach == Reach::Private {
+                Vec::new()
+            } else {
+                node.addresses()
+            };
+            own.iter()
+                .chain(&node.took_over)
+                .any(|has| addresses.contains(has))
         };
-        self.nodes.iter().filter(answers).min_by_key(|node| !self.runs(node.id)).map(|node| node.id)
+        self.nodes
+            .iter()
+            .filter(answers)
+            .min_by_key(|node| !self.runs(node.id))
+            .map(|node| node.id)
     }
 
     pub(super) fn dialled(&mut self, from: Process, to: Option<NodeId>, outbound_id: OutboundId) {
@@ -127,27 +199,64 @@ impl World {
         };
         if self.network.is_cut(from.node, to) || self.is_lost() {
             let wait = self.chance.between(2_000_000, 10_000_000);
-            self.plan(wait, Coming::Notice { to: from, event: Event::DialFailed { outbound_id } });
+            self.plan(
+                wait,
+                Coming::Notice {
+                    to: from,
+                    event: Event::DialFailed { outbound_id },
+                },
+            );
             return;
         }
         let other = self.nodes[to.0].process();
         // Each dial has a key of its own, and so it is a link of its own.
         let link = self.network.link(from, other);
-        self.receive(to, Event::Called { link, origin: Origin(from.node.0 as u64) });
-        self.receive(from.node, Event::LinkUp { link, outbound_id: Some(outbound_id) });
+        self.receive(
+            to,
+            Event::Called {
+                link,
+                origin: Origin(from.node.0 as u64),
+            },
+        );
+        self.receive(
+            from.node,
+            Event::LinkUp {
+                link,
+                outbound_id: Some(outbound_id),
+            },
+        );
     }
 
     /// A link breaks: both ends hear of it, and their requests over it fail.
     pub fn break_link(&mut self, link: Link) {
-        let Some(ends) = self.network.links.remove(&link).map(|known| known.ends) else { return };
+        let Some(ends) = self.network.links.remove(&link).map(|known| known.ends) else {
+            return;
+        };
         for end in ends {
             let wait = self.chance.between(100, 2_000_000);
-            self.plan(wait, Coming::Notice { to: end, event: Event::LinkDown { link } });
-            let waiting = self.network.waiting.iter().filter(|((asker, _), one)| *asker == end && one.link == link);
-            let outbound_ids: Vec<OutboundId> = waiting.map(|((_, outbound_id), _)| *outbound_id).collect();
+            self.plan(
+                wait,
+                Coming::Notice {
+                    to: end,
+                    event: Event::LinkDown { link },
+                },
+            );
+            let waiting = self
+                .network
+                .waiting
+                .iter()
+                .filter(|((asker, _), one)| *asker == end && one.link == link);
+            let outbound_ids: Vec<OutboundId> =
+                waiting.map(|((_, outbound_id), _)| *outbound_id).collect();
             for outbound_id in outbound_ids {
                 let wait = self.chance.between(100, 2_000_000);
-                self.plan(wait, Coming::GivenUp { to: end, outbound_id });
+                self.plan(
+                    wait,
+                    Coming::GivenUp {
+                        to: end,
+                        outbound_id,
+                    },
+                );
             }
         }
     }
@@ -155,17 +264,24 @@ impl World {
     /// Cuts the line between two nodes; their link is found to be dead some time later.
     pub fn cut(&mut self, one: NodeId, other: NodeId) {
         let (ours, theirs) = (&self.nodes[one.0].name, &self.nodes[other.0].name);
-        self.trace.say(self.now_us, || format!("the line between {ours} and {theirs} is cut"));
+        self.trace.say(self.now_us, || {
+            format!("the line between {ours} and {theirs} is cut")
+        });
         self.network.cut(one, other);
         self.note_fault("cut line");
-        let [ours, theirs] = [one, other].map(|node| self.network.links_of(self.nodes[node.0].process()));
-        for link in ours.into_iter().filter(|link| one != other && theirs.contains(link)) {
+        let [ours, theirs] =
+            [one, other].map(|node| self.network.links_of(self.nodes[node.0].process()));
+        for link in ours
+            .into_iter()
+            .filter(|link| one != other && theirs.contains(link))
+        {
             let wait = self.chance.between(5_000_000, 45_000_000);
             self.plan(wait, Coming::Starved { link });
         }
     }
 
-    /// From here on two nodes never meet, and whichever starts stops the other. The second is stopped now.
+    /// From here on two nodes never meet, and whichever starts stops the other. The second is
+    /// stopped now.
     pub fn keep_apart(&mut self, one: NodeId, other: NodeId) {
         (self.network.apart, self.takes_shifts) = (Some([one, other]), true);
         self.stop(other);
@@ -173,7 +289,8 @@ impl World {
 
     /// Makes all lines whole.
     pub fn heal(&mut self) {
-        self.trace.say(self.now_us, || "all lines are whole".to_owned());
+        self.trace
+            .say(self.now_us, || "all lines are whole".to_owned());
         self.network.heal();
     }
 
@@ -182,7 +299,12 @@ impl World {
         self.note_fault("changed address");
         let mut left = self.nodes[id.0].addresses();
         while left.pop().is_some() {
-            self.receive(id, Event::Listening { addresses: left.clone() });
+            self.receive(
+                id,
+                Event::Listening {
+                    addresses: left.clone(),
+                },
+            );
         }
         self.nodes[id.0].moved += 1;
         for link in self.network.links_of(self.nodes[id.0].process()) {
@@ -200,11 +322,17 @@ impl World {
     pub(super) fn listens(&mut self, id: NodeId) {
         let addresses = self.nodes[id.0].addresses();
         for count in 1..=addresses.len() {
-            self.receive(id, Event::Listening { addresses: addresses[..count].to_vec() });
+            self.receive(
+                id,
+                Event::Listening {
+                    addresses: addresses[..count].to_vec(),
+                },
+            );
         }
     }
 
-    /// Gossip: who listens to the topic and is linked to someone who has the hint gets it, and passes it on.
+    /// Gossip: who listens to the topic and is linked to someone who has the hint gets it, and
+    /// passes it on.
     pub(super) fn publish(&mut self, from: NodeId, topic: u8, bytes: &[u8]) {
         if self.wiretap.is_some() {
             self.published.push((from, bytes.to_vec()));
@@ -220,7 +348,10 @@ impl World {
                     edge.push(to.node);
                     if !self.is_lost() {
                         let wait = self.network.lines.delay_us(&mut self.chance);
-                        let event = Event::Hint { topic, bytes: bytes.to_vec() };
+                        let event = Event::Hint {
+                            topic,
+                            bytes: bytes.to_vec(),
+                        };
                         self.plan(wait, Coming::Notice { to, event });
                     }
                 }
@@ -230,7 +361,10 @@ impl World {
 
     /// Someone who is linked to a node sends it a request of their making. The answer goes nowhere.
     pub fn inject(&mut self, to: NodeId, channel: Channel, bytes: Vec<u8>) {
-        let stranger = Process { node: to, boot: u32::MAX };
+        let stranger = Process {
+            node: to,
+            boot: u32::MAX,
+        };
         let process = self.nodes[to.0].process();
         let link = self.network.link(stranger, process);
         self.link_from_outside(to, link);
@@ -238,15 +372,45 @@ impl World {
     }
 
     pub(crate) fn link_from_outside(&mut self, to: NodeId, link: Link) {
-        self.receive(to, Event::LinkUp { link, outbound_id: None });
+        self.receive(
+            to,
+            Event::LinkUp {
+                link,
+                outbound_id: None,
+            },
+        );
     }
 
     /// Like [`Self::inject`], over an existing link. Returns the exchange.
-    pub fn inject_over(&mut self, to: NodeId, link: Link, channel: Channel, bytes: Vec<u8>) -> Exchange {
+    pub fn inject_over(
+        &mut self,
+        to: NodeId,
+        link: Link,
+        channel: Channel,
+        bytes: Vec<u8>,
+    ) -> Exchange {
         let exchange = Exchange(self.network.number());
-        let asker = Process { node: to, boot: u32::MAX };
-        self.network.exchanges.insert(exchange, OpenRequest { link, asker, outbound_id: OutboundId(0) });
-        self.receive(to, Event::Request { link, exchange, channel, bytes });
+        let asker = Process {
+            node: to,
+            boot: u32::MAX,
+        };
+        self.network.exchanges.insert(
+            exchange,
+            OpenRequest {
+                link,
+                asker,
+                outbound_id: OutboundId(0),
+            },
+        );
+        self.receive(
+            to,
+            Event::Request {
+                link,
+                exchange,
+                channel,
+                bytes,
+            },
+        );
         exchange
     }
 }

@@ -21,7 +21,8 @@ use crate::{invariant::Seen, network::NodeId};
 const BATCH_EVENTS_MAX: usize = 256;
 /// As in the daemon: and up to this many bytes of writes.
 const BATCH_MAX_BYTES: usize = 256 * 1024;
-/// Steps of one node in one simulated second, over which its engine counts as one that never sleeps.
+/// Steps of one node in one simulated second, over which its engine counts as one that never
+/// sleeps.
 const STEPS_PER_SECOND_MAX: u32 = 20_000;
 /// Most idle wake-ups in a row. A few are normal, since wake-up times are rounded.
 const WOKEN_IDLY_MAX: u32 = 10;
@@ -36,19 +37,24 @@ pub(super) struct Together {
     overflow: Option<Batch>,
     effects: Vec<Effect>,
     replaces_vault: bool,
-    /// When the kept message that it takes left its writer. Such a message has a commit of its own, so that the checks
-    /// know what came by it.
+    /// When the kept message that it takes left its writer. Such a message has a commit of its own,
+    /// so that the checks know what came by it.
     posted_us: Option<u64>,
 }
 
 impl Together {
     pub(super) fn add(&mut self, step: Step) {
-        if self.writes.is_empty() || self.writes.size_bytes() + step.writes.size_bytes() <= BATCH_MAX_BYTES {
+        if self.writes.is_empty()
+            || self.writes.size_bytes() + step.writes.size_bytes() <= BATCH_MAX_BYTES
+        {
             self.writes.append(step.writes);
         } else {
             self.overflow = Some(step.writes);
         }
-        self.replaces_vault |= step.effects.iter().any(|effect| matches!(effect, Effect::ReplaceVault));
+        self.replaces_vault |= step
+            .effects
+            .iter()
+            .any(|effect| matches!(effect, Effect::ReplaceVault));
         self.effects.extend(step.effects);
     }
 
@@ -82,12 +88,23 @@ impl World {
         if engine.wake_in(node.now(now_us)) == Some(Duration::ZERO) {
             node.inbox.push_front(Event::Tick);
         }
-        node.woken_idly = if node.inbox.is_empty() { node.woken_idly + 1 } else { 0 };
-        assert!(node.woken_idly < WOKEN_IDLY_MAX, "seed {}: {} is woken for nothing", self.seed, node.name);
+        node.woken_idly = if node.inbox.is_empty() {
+            node.woken_idly + 1
+        } else {
+            0
+        };
+        assert!(
+            node.woken_idly < WOKEN_IDLY_MAX,
+            "seed {}: {} is woken for nothing",
+            self.seed,
+            node.name
+        );
         let mut batch = Together::default();
         let mut count = 0;
         while count < BATCH_EVENTS_MAX && !batch.is_full() {
-            let Some(event) = self.nodes[id.0].inbox.pop_front() else { break };
+            let Some(event) = self.nodes[id.0].inbox.pop_front() else {
+                break;
+            };
             if count > 0 && matches!(event, Event::Collected { .. }) {
                 self.nodes[id.0].inbox.push_front(event);
                 break;
@@ -107,7 +124,10 @@ impl World {
     pub(super) fn tick_if_due(&mut self, id: NodeId) -> bool {
         let node = &self.nodes[id.0];
         let now = node.now(self.now_us);
-        let is_due = node.engine.as_ref().is_some_and(|engine| engine.wake_in(now) == Some(Duration::ZERO));
+        let is_due = node
+            .engine
+            .as_ref()
+            .is_some_and(|engine| engine.wake_in(now) == Some(Duration::ZERO));
         if is_due {
             self.run(id);
         }
@@ -133,7 +153,12 @@ impl World {
         }
     }
 
-    pub(super) fn handle(&mut self, id: NodeId, event: Event, batch: &mut Together) -> Result<(), Gone> {
+    pub(super) fn handle(
+        &mut self,
+        id: NodeId,
+        event: Event,
+        batch: &mut Together,
+    ) -> Result<(), Gone> {
         let now_us = self.now_us;
         if self.trace.is_read() {
             let words = format!("{} takes in {}", self.nodes[id.0].name, in_words(&event));
@@ -142,17 +167,24 @@ impl World {
         let node = &mut self.nodes[id.0];
         let now = node.now(now_us);
         if self.trace.is_hashed() {
-            self.trace.note(now_us, &[node.name.as_bytes(), in_words(&event).as_bytes()]);
+            self.trace
+                .note(now_us, &[node.name.as_bytes(), in_words(&event).as_bytes()]);
         }
         let second = u32::try_from(now_us / 1_000_000 % 1_000).expect("below a thousand");
-        node.restless = if node.restless / 1_000_000 == second { node.restless + 1 } else { second * 1_000_000 };
+        node.restless = if node.restless / 1_000_000 == second {
+            node.restless + 1
+        } else {
+            second * 1_000_000
+        };
         assert!(
             node.restless % 1_000_000 < STEPS_PER_SECOND_MAX,
             "seed {}: the engine of {} never sleeps",
             self.seed,
             node.name
         );
-        let Some(engine) = &mut node.engine else { return Err(Gone) };
+        let Some(engine) = &mut node.engine else {
+            return Err(Gone);
+        };
         let view = Overlay::new(&node.disk, &batch.writes);
         match engine.handle(event, now, &mut node.rng, &view) {
             Ok(step) => {
@@ -173,7 +205,8 @@ impl World {
             }
             self.boundary(id)?;
             for (key, value) in writes.writes() {
-                self.trace.note(self.now_us, &[key, value.unwrap_or_default()]);
+                self.trace
+                    .note(self.now_us, &[key, value.unwrap_or_default()]);
             }
             if let Err(fault) = self.nodes[id.0].disk.commit(&writes) {
                 self.faulted(id, fault);
@@ -193,11 +226,22 @@ impl World {
         if self.seen.is_none() {
             return;
         }
-        let Some(engine) = &mut self.nodes[id.0].engine else { return };
+        let Some(engine) = &mut self.nodes[id.0].engine else {
+            return;
+        };
         let vault = engine.vault_mut();
-        let found = writes.writes().filter_map(|(key, stored)| Seen::read(vault, writes, key, stored?));
+        let found = writes
+            .writes()
+            .filter_map(|(key, stored)| Seen::read(vault, writes, key, stored?));
         for mut what in found.collect::<Vec<_>>() {
-            if let Seen::Cell { grant, place, record, text, .. } = &mut what {
+            if let Seen::Cell {
+                grant,
+                place,
+                record,
+                text,
+                ..
+            } = &mut what
+            {
                 *text = self.held_text(id, *grant, *place, *record);
             }
             self.seen.get_or_insert_default().push((sent_us, id, what));
@@ -239,7 +283,12 @@ impl World {
                 self.answers.insert(ticket.0, outcome);
             }
             Effect::Happened(happening) => self.happens(id, happening),
-            Effect::Send { outbound_id, link, channel, message } => {
+            Effect::Send {
+                outbound_id,
+                link,
+                channel,
+                message,
+            } => {
                 if let Some(bytes) = self.bytes_of(id, message)? {
                     self.send(process, outbound_id, link, channel, bytes);
                 }
@@ -249,10 +298,22 @@ impl World {
                 self.answer(process, exchange, bytes);
             }
             Effect::Refuse { exchange } => self.answer(process, exchange, None),
-            Effect::Dial { outbound_id, addresses } => {
-                let to = self.found_at(&addresses).filter(|_| self.nodes[process.node.0].dials());
+            Effect::Dial {
+                outbound_id,
+                addresses,
+            } => {
+                let to = self
+                    .found_at(&addresses)
+                    .filter(|_| self.nodes[process.node.0].dials());
                 let wait = 3 * self.network.lines.delay_us(&mut self.chance);
-                self.plan(wait, Coming::Dialled { from: process, to, outbound_id });
+                self.plan(
+                    wait,
+                    Coming::Dialled {
+                        from: process,
+                        to,
+                        outbound_id,
+                    },
+                );
             }
             Effect::Close { link } => self.break_link(link),
             Effect::Protect { .. } => {}
@@ -261,7 +322,9 @@ impl World {
             Effect::Market(errand) => self.run_errand(process, errand),
             Effect::ReplaceVault => {
                 let node = &mut self.nodes[id.0];
-                let Some(engine) = &node.engine else { return Err(Gone) };
+                let Some(engine) = &node.engine else {
+                    return Err(Gone);
+                };
                 let bytes = engine.vault_bytes(&mut node.rng).to_vec();
                 self.trace.note(now_us, &[&bytes]);
                 if let Err(fault) = node.disk.replace_vault(bytes) {
@@ -281,8 +344,14 @@ impl World {
         if happening.event == "field_changed"
             && let Some(peer) = &happening.peer
         {
-            for path in happening.selectors.iter().filter(|selector| !selector.contains('*')) {
-                let Some(value) = self.peek_named(id, peer, path) else { continue };
+            for path in happening
+                .selectors
+                .iter()
+                .filter(|selector| !selector.contains('*'))
+            {
+                let Some(value) = self.peek_named(id, peer, path) else {
+                    continue;
+                };
                 let known = self.known.entry((id, path.clone())).or_default();
                 if known.last() != Some(&value) {
                     known.push(value);
@@ -295,17 +364,27 @@ impl World {
     /// Every value of a field that a node ever was in a position to read, in order.
     #[must_use]
     pub fn known_to(&self, id: NodeId, path: &str) -> Vec<String> {
-        self.known.get(&(id, path.to_owned())).cloned().unwrap_or_default()
+        self.known
+            .get(&(id, path.to_owned()))
+            .cloned()
+            .unwrap_or_default()
     }
 
-    pub(super) fn bytes_of(&mut self, id: NodeId, message: Message) -> Result<Option<Vec<u8>>, Gone> {
+    pub(super) fn bytes_of(
+        &mut self,
+        id: NodeId,
+        message: Message,
+    ) -> Result<Option<Vec<u8>>, Gone> {
         let now_us = self.now_us;
         let node = &mut self.nodes[id.0];
         let now = node.now(now_us);
-        let Some(engine) = &mut node.engine else { return Err(Gone) };
+        let Some(engine) = &mut node.engine else {
+            return Err(Gone);
+        };
         match engine.message_bytes(message, now, &mut node.rng, &node.disk) {
             Ok(bytes) => {
-                self.trace.note(now_us, &[bytes.as_deref().unwrap_or_default()]);
+                self.trace
+                    .note(now_us, &[bytes.as_deref().unwrap_or_default()]);
                 Ok(bytes)
             }
             Err(fault) => {
@@ -326,20 +405,35 @@ fn in_words(event: &Event) -> String {
         Event::Called { link, origin } => format!("link {link} up from {origin}"),
         Event::LinkDown { link } => format!("link {link} down"),
         Event::DialFailed { outbound_id } => format!("failed dial {outbound_id}"),
-        Event::Request { link, exchange, channel, bytes } => {
-            format!("request {exchange} on {channel:?} over link {link}, {} bytes", bytes.len())
+        Event::Request {
+            link,
+            exchange,
+            channel,
+            bytes,
+        } => {
+            format!(
+                "request {exchange} on {channel:?} over link {link}, {} bytes",
+                bytes.len()
+            )
         }
-        Event::Answered { outbound_id, bytes } => format!("answer to {outbound_id}, {} bytes", bytes.len()),
+        Event::Answered { outbound_id, bytes } => {
+            format!("answer to {outbound_id}, {} bytes", bytes.len())
+        }
         Event::Failed { outbound_id } => format!("no answer to {outbound_id}"),
         Event::Hint { topic, .. } => format!("a hint on topic {topic}"),
-        Event::Room { is_short } => {
-            (if *is_short { "a disk that is nearly full" } else { "a disk with room" }).to_owned()
-        }
+        Event::Room { is_short } => (if *is_short {
+            "a disk that is nearly full"
+        } else {
+            "a disk with room"
+        })
+        .to_owned(),
         Event::Full { is_full } => format!("a disk that is full: {is_full}"),
         Event::VaultReplaced => "its vault is replaced".to_owned(),
         Event::CalledAtBox { link, .. } => format!("is called at a box over link {link}"),
         Event::Stored { outbound_id } => format!("outbound {outbound_id} is stored"),
-        Event::Collected { post, .. } | Event::CollectedAtCounter { post } => format!("collects {} bytes", post.len()),
+        Event::Collected { post, .. } | Event::CollectedAtCounter { post } => {
+            format!("collects {} bytes", post.len())
+        }
         Event::BoxOpened { address, .. } => format!("has a box opened at {}", address.market),
         Event::BoxMissing { address, .. } => format!("finds no box at {}", address.market),
         Event::Closing => "closing".to_owned(),
@@ -353,23 +447,53 @@ fn effect_in_words(effect: &Effect) -> String {
     };
     match effect {
         Effect::Reply { ticket, .. } => format!("answers command {}", ticket.0),
-        Effect::Happened(happening) => format!("tells its watchers: {} {:?}", happening.event, happening.peer),
-        Effect::Dial { outbound_id, addresses } => format!("dials {addresses:?} as outbound {outbound_id}"),
+        Effect::Happened(happening) => format!(
+            "tells its watchers: {} {:?}",
+            happening.event, happening.peer
+        ),
+        Effect::Dial {
+            outbound_id,
+            addresses,
+        } => format!("dials {addresses:?} as outbound {outbound_id}"),
         Effect::Close { link } => format!("closes link {link}"),
         Effect::Protect { link } => format!("protects link {link}"),
-        Effect::Send { outbound_id, link, message: what, .. } => {
-            format!("sends {} over link {link} as outbound {outbound_id}", message(what))
+        Effect::Send {
+            outbound_id,
+            link,
+            message: what,
+            ..
+        } => {
+            format!(
+                "sends {} over link {link} as outbound {outbound_id}",
+                message(what)
+            )
         }
-        Effect::Answer { exchange, message: what } => format!("answers request {exchange} with {}", message(what)),
+        Effect::Answer {
+            exchange,
+            message: what,
+        } => format!("answers request {exchange} with {}", message(what)),
         Effect::Refuse { exchange } => format!("refuses request {exchange}"),
         Effect::Publish { topic, .. } => format!("hints on topic {topic}"),
         Effect::Subscribe { topics } => format!("listens to {} topics", topics.len()),
-        Effect::Market(Errand::Dial { outbound_id, addresses, boxes }) => {
-            format!("dials {addresses:?} and {} boxes as outbound {outbound_id}", boxes.len())
+        Effect::Market(Errand::Dial {
+            outbound_id,
+            addresses,
+            boxes,
+        }) => {
+            format!(
+                "dials {addresses:?} and {} boxes as outbound {outbound_id}",
+                boxes.len()
+            )
         }
-        Effect::Market(Errand::Open(own)) => format!("opens a box for {:?} at {}", own.serves, own.market.url),
-        Effect::Market(Errand::Close(own)) => format!("closes a box for {:?} at {}", own.serves, own.market.url),
-        Effect::Market(Errand::Keep { outbound_id, post, .. }) => {
+        Effect::Market(Errand::Open(own)) => {
+            format!("opens a box for {:?} at {}", own.serves, own.market.url)
+        }
+        Effect::Market(Errand::Close(own)) => {
+            format!("closes a box for {:?} at {}", own.serves, own.market.url)
+        }
+        Effect::Market(Errand::Keep {
+            outbound_id, post, ..
+        }) => {
             format!("posts {} bytes as outbound {outbound_id}", post.len())
         }
         Effect::ReplaceVault => "replaces its vault".to_owned(),

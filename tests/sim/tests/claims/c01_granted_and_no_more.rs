@@ -1,8 +1,8 @@
 //! C1: a vendor's whole state opens exactly the cells granted to it.
 //!
-//! Random grants of fields and columns, in all modes, to three vendors. Of each the attacker gets every byte that its
-//! node ever wrote, every number that it ever drew, and all that was on any line; it must open every value that was
-//! lent, and none of the others.
+//! Random grants of fields and columns, in all modes, to three vendors. Of each the attacker gets
+//! every byte that its node ever wrote, every number that it ever drew, and all that was on any
+//! line; it must open every value that was lent, and none of the others.
 
 use std::{collections::BTreeSet, time::Duration};
 
@@ -57,7 +57,10 @@ impl Life {
     fn begin(seed: u64) -> Self {
         let mut world = World::seeded(seed);
         let alice = world.person("alice");
-        let vendors: Vec<NodeId> = ["shop", "bank", "gym"].iter().map(|name| world.vendor(name)).collect();
+        let vendors: Vec<NodeId> = ["shop", "bank", "gym"]
+            .iter()
+            .map(|name| world.vendor(name))
+            .collect();
         for vendor in &vendors {
             world.expose(*vendor);
         }
@@ -66,15 +69,31 @@ impl Life {
         }
         let allowed = vec![BTreeSet::new(); vendors.len()];
         let chance = TestRng::stream(seed, "grants");
-        Self { world, alice, vendors, grants: Vec::new(), chance, values: Vec::new(), allowed }
+        Self {
+            world,
+            alice,
+            vendors,
+            grants: Vec::new(),
+            chance,
+            values: Vec::new(),
+            allowed,
+        }
     }
 
     fn set(&mut self, path: &'static str) {
         let text = format!("CANARY-{}-{path}-{}!", self.world.seed, self.values.len());
         self.world.set(self.alice, path, &text);
         self.world.settle();
-        for grant in self.grants.iter().filter(|grant| grant.mode == Mode::Follow) {
-            if grant.selectors.iter().any(|selector| covers(selector, path)) {
+        for grant in self
+            .grants
+            .iter()
+            .filter(|grant| grant.mode == Mode::Follow)
+        {
+            if grant
+                .selectors
+                .iter()
+                .any(|selector| covers(selector, path))
+            {
                 self.allowed[grant.vendor].insert(text.clone());
             }
         }
@@ -82,12 +101,19 @@ impl Life {
     }
 
     fn present(&self, path: &str) -> Option<&String> {
-        self.values.iter().rev().find(|(set, _)| *set == path).map(|(_, text)| text)
+        self.values
+            .iter()
+            .rev()
+            .find(|(set, _)| *set == path)
+            .map(|(_, text)| text)
     }
 
     fn lend(&mut self) {
         let vendor = usize::try_from(self.chance.below(3)).unwrap();
-        let mode = *self.chance.pick(&[Mode::Follow, Mode::Once, Mode::Reference]).unwrap();
+        let mode = *self
+            .chance
+            .pick(&[Mode::Follow, Mode::Once, Mode::Reference])
+            .unwrap();
         let mut selectors = Vec::new();
         for selector in FIELDS.iter().chain(&COLUMNS) {
             if self.chance.happens(250_000) {
@@ -97,23 +123,38 @@ impl Life {
         if selectors.is_empty() {
             return;
         }
-        let terms = Terms { mode, ..Terms::default() };
-        self.world.granted(self.alice, self.vendors[vendor], &selectors, terms);
+        let terms = Terms {
+            mode,
+            ..Terms::default()
+        };
+        self.world
+            .granted(self.alice, self.vendors[vendor], &selectors, terms);
         self.world.settle();
-        let lent = FIELDS.iter().filter(|path| selectors.iter().any(|selector| covers(selector, path)));
+        let lent = FIELDS
+            .iter()
+            .filter(|path| selectors.iter().any(|selector| covers(selector, path)));
         let lent: Vec<&str> = lent.copied().collect();
         if mode == Mode::Reference {
             // One live read, of a field that is named.
             if let Some(path) = selectors.iter().find(|selector| !selector.contains('*')) {
-                // A copy under another grant is read first; either way it is what this vendor may know.
+                // A copy under another grant is read first; either way it is what this vendor may
+                // know.
                 let text = self.world.text(self.vendors[vendor], self.alice, path);
                 self.allowed[vendor].insert(text);
             }
         } else {
-            let texts: Vec<String> = lent.iter().filter_map(|path| self.present(path)).cloned().collect();
+            let texts: Vec<String> = lent
+                .iter()
+                .filter_map(|path| self.present(path))
+                .cloned()
+                .collect();
             self.allowed[vendor].extend(texts);
         }
-        self.grants.push(Lent { vendor, selectors, mode });
+        self.grants.push(Lent {
+            vendor,
+            selectors,
+            mode,
+        });
     }
 }
 
@@ -134,24 +175,44 @@ fn live(seed: u64) -> Life {
 fn check(life: &Life, search: Search) -> (usize, u64) {
     let seed = life.world.seed;
     let (mut opened, mut tries) = (0, 0);
-    let spoils: Vec<_> =
-        life.vendors.iter().map(|vendor| plunder(&life.world.loot(*vendor, Vec::new()), search)).collect();
+    let spoils: Vec<_> = life
+        .vendors
+        .iter()
+        .map(|vendor| plunder(&life.world.loot(*vendor, Vec::new()), search))
+        .collect();
     for (vendor, spoils) in spoils.iter().enumerate() {
         let known = spoils.known_of(life.values.iter().map(|(_, text)| text.as_str()));
         let allowed: BTreeSet<&str> = life.allowed[vendor].iter().map(String::as_str).collect();
         let beyond: Vec<_> = known.difference(&allowed).collect();
         let missed: Vec<_> = allowed.difference(&known).collect();
-        assert!(beyond.is_empty(), "seed {seed}, vendor {vendor} opens what was not lent: {beyond:?}");
-        assert!(missed.is_empty(), "seed {seed}, the attacker is too weak, it misses {missed:?}");
+        assert!(
+            beyond.is_empty(),
+            "seed {seed}, vendor {vendor} opens what was not lent: {beyond:?}"
+        );
+        assert!(
+            missed.is_empty(),
+            "seed {seed}, the attacker is too weak, it misses {missed:?}"
+        );
         opened += known.len();
         tries += spoils.tries;
     }
     // Each vendor's keys are tried on the other vendors' cells, with the correct AAD.
     for (vendor, spoils_of_vendor) in spoils.iter().enumerate() {
-        let keys: Vec<SecretKey> = spoils_of_vendor.keys.iter().map(|bytes| SecretKey::from_bytes(*bytes)).collect();
-        for (other, theirs) in spoils.iter().enumerate().filter(|(other, _)| *other != vendor) {
+        let keys: Vec<SecretKey> = spoils_of_vendor
+            .keys
+            .iter()
+            .map(|bytes| SecretKey::from_bytes(*bytes))
+            .collect();
+        for (other, theirs) in spoils
+            .iter()
+            .enumerate()
+            .filter(|(other, _)| *other != vendor)
+        {
             let (stolen, tried) = try_all(&keys, &theirs.sealed);
-            assert!(stolen.is_empty(), "seed {seed}: a key of vendor {vendor} opens a value of vendor {other}");
+            assert!(
+                stolen.is_empty(),
+                "seed {seed}: a key of vendor {vendor} opens a value of vendor {other}"
+            );
             tries += tried;
         }
     }
@@ -166,7 +227,9 @@ fn a_vendors_whole_state_opens_exactly_what_was_lent() {
         opened += some;
         tries += tried;
     }
-    println!("40 seeds, 3 vendors each: {opened} values opened, all of them lent; {tries} keys tried on values");
+    println!(
+        "40 seeds, 3 vendors each: {opened} values opened, all of them lent; {tries} keys tried on values"
+    );
     assert!(opened > 300, "{opened}");
 }
 
@@ -178,7 +241,9 @@ fn not_even_with_each_32_bytes_that_it_ever_had_as_a_key() {
         opened += some;
         tries += tried;
     }
-    println!("2 seeds with everything for a key: {opened} values opened, all of them lent; {tries} tries");
+    println!(
+        "2 seeds with everything for a key: {opened} values opened, all of them lent; {tries} tries"
+    );
 }
 
 #[test]
@@ -191,7 +256,10 @@ fn a_live_read_under_a_grant_to_somebody_else_is_answered_with_nothing() {
         world.pair(alice, vendor);
     }
     world.set(alice, "contact/me/city", "CANARY-city!");
-    let live = Terms { mode: Mode::Reference, ..Terms::default() };
+    let live = Terms {
+        mode: Mode::Reference,
+        ..Terms::default()
+    };
     world.grant_on(alice, bank, ["contact/me/city"], live);
     world.settle();
     assert_eq!(world.text(bank, alice, "contact/me/city"), "CANARY-city!");
@@ -204,13 +272,21 @@ fn a_live_read_under_a_grant_to_somebody_else_is_answered_with_nothing() {
     let (vault, now) = (node.vault(), node.now(now_us));
     let mut tx = Tx::new(&node.disk, &vault, &mut node.rng, now);
     let relationship = Relationship::named(&tx, "alice").unwrap();
-    let read = Body::Read(Read { grant, selector: 0, record: None, nonce: [9; 16] });
+    let read = Body::Read(Read {
+        grant,
+        selector: 0,
+        record: None,
+        nonce: [9; 16],
+    });
     log::append(&mut tx, &relationship, &read, None).unwrap();
     let (writes, _) = tx.finish();
     node.disk.commit(&writes).unwrap();
     world.start(shop);
     world.run_for(Duration::from_secs(120));
-    assert!(world.height_of(alice, shop).0 > before, "the shop's words have to arrive for this to say something");
+    assert!(
+        world.height_of(alice, shop).0 > before,
+        "the shop's words have to arrive for this to say something"
+    );
     let spoils = plunder(&world.loot(shop, Vec::new()), Search::Everything);
     assert!(spoils.sessions > 0 && !spoils.knows("CANARY-city!"));
     assert!(plunder(&world.loot(bank, Vec::new()), Search::Keys).knows("CANARY-city!"));

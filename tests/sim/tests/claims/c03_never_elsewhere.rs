@@ -20,10 +20,15 @@ use allod_sim::{World, network::NodeId, rng::TestRng};
 
 #[test]
 fn of_all_places_a_cell_opens_in_its_own() {
-    let selectors: Vec<Selector> = ["contact/me/city", "contact/me/street", "contact/you/city", "contact/*/city"]
-        .iter()
-        .map(|selector| selector.parse().unwrap())
-        .collect();
+    let selectors: Vec<Selector> = [
+        "contact/me/city",
+        "contact/me/street",
+        "contact/you/city",
+        "contact/*/city",
+    ]
+    .iter()
+    .map(|selector| selector.parse().unwrap())
+    .collect();
     let mut places = BTreeSet::new();
     for number in 0u32..1_024 {
         let bit = |place: u32| u8::try_from(number >> place & 1).unwrap();
@@ -64,10 +69,18 @@ fn send_moved(world: &mut World, alice: NodeId, peer: &str, cell: &SealedCell, r
     let (vault, now) = (node.vault(), node.now(now_us));
     let mut tx = Tx::new(&node.disk, &vault, &mut node.rng, now);
     let relationship = Relationship::named(&tx, peer).unwrap();
-    let payload = CellsPayload { cells: vec![cell.sealed.clone().into()] }.encode();
-    let body = Body::Cells(Cells { grant: cell.grant, cells: vec![reference] });
+    let payload = CellsPayload {
+        cells: vec![cell.sealed.clone().into()],
+    }
+    .encode();
+    let body = Body::Cells(Cells {
+        grant: cell.grant,
+        cells: vec![reference],
+    });
     let sequence = log::append(&mut tx, &relationship, &body, Some(&payload)).unwrap();
-    let mut grant = Grant::find(&tx, relationship.id, cell.grant).unwrap().unwrap();
+    let mut grant = Grant::find(&tx, relationship.id, cell.grant)
+        .unwrap()
+        .unwrap();
     flight::note_flight(&mut tx, &relationship, &mut grant, sequence).unwrap();
     grant.save(&mut tx);
     let (writes, _) = tx.finish();
@@ -77,13 +90,46 @@ fn send_moved(world: &mut World, alice: NodeId, peer: &str, cell: &SealedCell, r
 #[test]
 fn a_holder_refuses_a_cell_that_was_moved_and_shows_what_it_had() {
     let moves: [(&str, CellRef); 4] = [
-        ("another field", CellRef { selector: 1, record: None, epoch: 0, version: 9, gone: false }),
-        ("another version", CellRef { selector: 0, record: None, epoch: 0, version: 9, gone: false }),
+        (
+            "another field",
+            CellRef {
+                selector: 1,
+                record: None,
+                epoch: 0,
+                version: 9,
+                gone: false,
+            },
+        ),
+        (
+            "another version",
+            CellRef {
+                selector: 0,
+                record: None,
+                epoch: 0,
+                version: 9,
+                gone: false,
+            },
+        ),
         (
             "another record",
-            CellRef { selector: 2, record: Some(Pseudonym::from_bytes([7; 16])), epoch: 0, version: 9, gone: false },
+            CellRef {
+                selector: 2,
+                record: Some(Pseudonym::from_bytes([7; 16])),
+                epoch: 0,
+                version: 9,
+                gone: false,
+            },
         ),
-        ("the same field and version", CellRef { selector: 0, record: None, epoch: 0, version: 1, gone: false }),
+        (
+            "the same field and version",
+            CellRef {
+                selector: 0,
+                record: None,
+                epoch: 0,
+                version: 1,
+                gone: false,
+            },
+        ),
     ];
     for (what, reference) in moves {
         let mut world = World::seeded(3_100);
@@ -94,19 +140,35 @@ fn a_holder_refuses_a_cell_that_was_moved_and_shows_what_it_had() {
             world.set(alice, &format!("contact/me/{path}"), text);
         }
         world.set(alice, "transaction/1/amount", "1");
-        let lent = ["contact/me/city", "contact/me/street", "transaction/*/amount"];
+        let lent = [
+            "contact/me/city",
+            "contact/me/street",
+            "transaction/*/amount",
+        ];
         world.grant(alice, shop, lent);
         world.settle();
         let spoils = plunder(&world.loot(shop, Vec::new()), Search::Keys);
-        let city = spoils.cells.iter().find(|(cell, _)| cell.selector == "contact/me/city").expect("it is lent");
+        let city = spoils
+            .cells
+            .iter()
+            .find(|(cell, _)| cell.selector == "contact/me/city")
+            .expect("it is lent");
         world.stop(alice);
         send_moved(&mut world, alice, "shop", &city.0, reference);
         world.start(alice);
         world.run_for(Duration::from_secs(120));
         for (path, text) in [("city", "Paris"), ("street", "3 rue des Lilas")] {
-            assert_eq!(world.text(shop, alice, &format!("contact/me/{path}")), text, "{what}");
+            assert_eq!(
+                world.text(shop, alice, &format!("contact/me/{path}")),
+                text,
+                "{what}"
+            );
         }
-        assert_eq!(world.column(shop, alice, "transaction", "amount"), ["1"], "{what}");
+        assert_eq!(
+            world.column(shop, alice, "transaction", "amount"),
+            ["1"],
+            "{what}"
+        );
         assert!(world.runs(shop), "{what}");
     }
 }

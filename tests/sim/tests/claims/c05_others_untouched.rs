@@ -21,8 +21,16 @@ fn names_of_others(world: &mut World, node: NodeId, peer: &str) -> BTreeSet<[u8;
     let (vault, now, mut rng) = (node.vault(), node.now(now_us), node.rng.clone());
     let tx = Tx::new(&node.disk, &vault, &mut rng, now);
     let mut names = BTreeSet::new();
-    for other in Relationship::all(&tx).unwrap().into_iter().filter(|other| other.petname != peer) {
-        names.extend([*other.id.as_bytes(), *other.my_log.as_bytes(), *other.their_log.as_bytes()]);
+    for other in Relationship::all(&tx)
+        .unwrap()
+        .into_iter()
+        .filter(|other| other.petname != peer)
+    {
+        names.extend([
+            *other.id.as_bytes(),
+            *other.my_log.as_bytes(),
+            *other.their_log.as_bytes(),
+        ]);
         let grants = tx.scan_raw(&Key::grants_of(other.id), None, 1_000).unwrap();
         names.extend(grants.iter().map(|(key, _)| key.sixteen(16)));
     }
@@ -31,9 +39,13 @@ fn names_of_others(world: &mut World, node: NodeId, peer: &str) -> BTreeSet<[u8;
 
 /// What was put, changed or removed between two states.
 fn changed(before: &Rows, after: &Rows) -> Rows {
-    let put = after.iter().filter(|(key, value)| before.get(*key) != Some(value));
+    let put = after
+        .iter()
+        .filter(|(key, value)| before.get(*key) != Some(value));
     let removed = before.iter().filter(|(key, _)| !after.contains_key(*key));
-    put.chain(removed).map(|(key, value)| (key.clone(), value.clone())).collect()
+    put.chain(removed)
+        .map(|(key, value)| (key.clone(), value.clone()))
+        .collect()
 }
 
 #[test]
@@ -42,7 +54,9 @@ fn a_revocation_writes_nothing_that_belongs_to_another_relationship() {
         let mut world = World::seeded(5_000);
         let alice = world.person("alice");
         let shop = world.vendor("shop");
-        let all: Vec<NodeId> = (0..others).map(|number| world.vendor(&format!("vendor{number}"))).collect();
+        let all: Vec<NodeId> = (0..others)
+            .map(|number| world.vendor(&format!("vendor{number}")))
+            .collect();
         for vendor in all.iter().chain([&shop]) {
             world.pair(alice, *vendor);
         }
@@ -58,11 +72,22 @@ fn a_revocation_writes_nothing_that_belongs_to_another_relationship() {
         let names = names_of_others(&mut world, alice, "shop");
         assert!(names.len() >= 4 * all.len());
         let owner_before = world.nodes[alice.0].disk.rows().clone();
-        let vendors_before: Vec<Rows> = all.iter().map(|vendor| world.nodes[vendor.0].disk.rows().clone()).collect();
+        let vendors_before: Vec<Rows> = all
+            .iter()
+            .map(|vendor| world.nodes[vendor.0].disk.rows().clone())
+            .collect();
 
-        world.done(alice, command::RevokeGrant { grant: grant.clone() });
+        world.done(
+            alice,
+            command::RevokeGrant {
+                grant: grant.clone(),
+            },
+        );
         let at_the_answer = changed(&owner_before, world.nodes[alice.0].disk.rows());
-        let bytes: usize = at_the_answer.iter().map(|(key, value)| key.len() + value.len()).sum();
+        let bytes: usize = at_the_answer
+            .iter()
+            .map(|(key, value)| key.len() + value.len())
+            .sum();
         for (vendor, before) in all.iter().zip(&vendors_before) {
             assert_eq!(changed(before, world.nodes[vendor.0].disk.rows()).len(), 0);
         }
@@ -72,7 +97,10 @@ fn a_revocation_writes_nothing_that_belongs_to_another_relationship() {
             let others = key.windows(16).any(|window| names.contains(window));
             assert!(!others, "a row of another relationship changed: {key:02x?}");
         }
-        println!("{others} others: {} rows, {bytes} bytes at the answer, none of theirs", at_the_answer.len());
+        println!(
+            "{others} others: {} rows, {bytes} bytes at the answer, none of theirs",
+            at_the_answer.len()
+        );
         assert!(at_the_answer.len() < 20 && bytes < 3_000);
     }
 }

@@ -34,7 +34,8 @@ fn their_log(world: &mut World, node: NodeId, peer: &str) -> (u64, Option<(u64, 
     (their.next, their.head.map(|head| (head.sequence, head.at)))
 }
 
-/// Lets a node receive part of a peer's log on a copy of its disk, and returns the result and the writes.
+/// Lets a node receive part of a peer's log on a copy of its disk, and returns the result and the
+/// writes.
 fn take_in<T>(
     world: &mut World,
     node: NodeId,
@@ -68,7 +69,10 @@ fn overheard(seed: u64) -> Overheard {
     world.expose(shop);
     world.pair(alice, shop);
     world.set(alice, "contact/me/city", "Paris");
-    let terms = Terms { lease: Some(Duration::from_secs(60)), ..Terms::default() };
+    let terms = Terms {
+        lease: Some(Duration::from_secs(60)),
+        ..Terms::default()
+    };
     let grant = world.grant_on(alice, shop, ["contact/me/city"], terms);
     world.run_for(Duration::from_secs(200));
     for text in ["Lyon", "Lille"] {
@@ -79,17 +83,41 @@ fn overheard(seed: u64) -> Overheard {
     world.settle();
     let spoils = plunder(&world.loot(shop, Vec::new()), Search::Keys);
     let (mut heads, mut entries) = (Vec::new(), Vec::new());
-    for Sync { heads: told, entries: brought, .. } in spoils.syncs {
+    for Sync {
+        heads: told,
+        entries: brought,
+        ..
+    } in spoils.syncs
+    {
         heads.extend(told);
         entries.extend(brought);
     }
-    assert!(heads.len() > 6 && entries.len() > 5, "{} heads, {} entries", heads.len(), entries.len());
-    Overheard { world, alice, shop, grant, heads, entries }
+    assert!(
+        heads.len() > 6 && entries.len() > 5,
+        "{} heads, {} entries",
+        heads.len(),
+        entries.len()
+    );
+    Overheard {
+        world,
+        alice,
+        shop,
+        grant,
+        heads,
+        entries,
+    }
 }
 
 #[test]
 fn no_head_and_no_entry_that_was_ever_sent_moves_a_vendor_back_also_after_a_restart() {
-    let Overheard { mut world, shop, grant, heads, entries, .. } = overheard(7_000);
+    let Overheard {
+        mut world,
+        shop,
+        grant,
+        heads,
+        entries,
+        ..
+    } = overheard(7_000);
     for restart in [false, true] {
         if restart {
             world.crash(shop);
@@ -98,7 +126,9 @@ fn no_head_and_no_entry_that_was_ever_sent_moves_a_vendor_back_also_after_a_rest
         let (next, known) = their_log(&mut world, shop, "alice");
         let (mut lower, mut old) = (0, 0);
         for head in &heads {
-            let (came, written) = take_in(&mut world, shop, "alice", |tx, alice| log::receive_head(tx, alice, head));
+            let (came, written) = take_in(&mut world, shop, "alice", |tx, alice| {
+                log::receive_head(tx, alice, head)
+            });
             match came {
                 Ok(HeadReceived::Lower) => lower += 1,
                 Ok(HeadReceived::Old) => old += 1,
@@ -107,11 +137,16 @@ fn no_head_and_no_entry_that_was_ever_sent_moves_a_vendor_back_also_after_a_rest
             assert_eq!(written, 0);
         }
         for entry in &entries {
-            let (came, written) = take_in(&mut world, shop, "alice", |tx, alice| log::receive(tx, alice, entry));
+            let (came, written) = take_in(&mut world, shop, "alice", |tx, alice| {
+                log::receive(tx, alice, entry)
+            });
             assert!(matches!(came, Ok(Received::Known)), "{came:?}");
             assert_eq!(written, 0);
         }
-        println!("{lower} lower heads, {old} old ones, {} entries: nothing moved", entries.len());
+        println!(
+            "{lower} lower heads, {old} old ones, {} entries: nothing moved",
+            entries.len()
+        );
         assert!(lower > 3, "{lower}");
         let (still, head) = their_log(&mut world, shop, "alice");
         assert!(still == next && head >= known, "{known:?} {head:?}");
@@ -121,7 +156,13 @@ fn no_head_and_no_entry_that_was_ever_sent_moves_a_vendor_back_also_after_a_rest
 
 #[test]
 fn each_flipped_bit_of_a_head_or_an_entry_is_refused() {
-    let Overheard { mut world, shop, heads, entries, .. } = overheard(7_050);
+    let Overheard {
+        mut world,
+        shop,
+        heads,
+        entries,
+        ..
+    } = overheard(7_050);
     let newest = heads.last().expect("there are heads");
     let bytes = serde_json::to_vec(newest).expect("a head is plain data");
     let mut head: serde_json::Value = serde_json::from_slice(&bytes).expect("it was just written");
@@ -129,8 +170,13 @@ fn each_flipped_bit_of_a_head_or_an_entry_is_refused() {
         let number = head["head"][field].as_u64().expect("a number");
         head["head"][field] = (number + 1).into();
         let forged: SignedHead = serde_json::from_value(head.clone()).expect("the same shape");
-        let (came, _) = take_in(&mut world, shop, "alice", |tx, alice| log::receive_head(tx, alice, &forged));
-        assert!(matches!(came, Err(StepError::Misbehaved(Misbehaviour::Forged))), "{field}: {came:?}");
+        let (came, _) = take_in(&mut world, shop, "alice", |tx, alice| {
+            log::receive_head(tx, alice, &forged)
+        });
+        assert!(
+            matches!(came, Err(StepError::Misbehaved(Misbehaviour::Forged))),
+            "{field}: {came:?}"
+        );
         head["head"][field] = number.into();
     }
     let entry = entries.last().expect("there are entries");
@@ -142,15 +188,32 @@ fn each_flipped_bit_of_a_head_or_an_entry_is_refused() {
             place if place < header + signature => forged.signature[place - header] ^= 1,
             place => forged.body[place - header - signature] ^= 1,
         }
-        let (came, _) = take_in(&mut world, shop, "alice", |tx, alice| log::receive(tx, alice, &forged));
-        assert!(matches!(came, Err(StepError::Misbehaved(Misbehaviour::Forged))), "byte {place}: {came:?}");
+        let (came, _) = take_in(&mut world, shop, "alice", |tx, alice| {
+            log::receive(tx, alice, &forged)
+        });
+        assert!(
+            matches!(came, Err(StepError::Misbehaved(Misbehaviour::Forged))),
+            "byte {place}: {came:?}"
+        );
     }
 }
 
 #[test]
 fn frames_replayed_on_every_line_change_nothing() {
-    let Overheard { mut world, alice, shop, grant, .. } = overheard(7_100);
-    let frames: Vec<_> = world.wiretap.iter().flatten().filter(|frame| !frame.is_answer).cloned().collect();
+    let Overheard {
+        mut world,
+        alice,
+        shop,
+        grant,
+        ..
+    } = overheard(7_100);
+    let frames: Vec<_> = world
+        .wiretap
+        .iter()
+        .flatten()
+        .filter(|frame| !frame.is_answer)
+        .cloned()
+        .collect();
     assert!(frames.len() > 10);
     for restart in [false, true] {
         if restart {
@@ -158,24 +221,41 @@ fn frames_replayed_on_every_line_change_nothing() {
             world.start(shop);
             world.run_for(Duration::from_secs(400));
         }
-        let before = (their_log(&mut world, shop, "alice").0, their_log(&mut world, alice, "shop").0);
+        let before = (
+            their_log(&mut world, shop, "alice").0,
+            their_log(&mut world, alice, "shop").0,
+        );
         for frame in &frames {
             // The frame is replayed over a stranger's link, and over the session's own.
             world.inject(frame.to, frame.channel, frame.bytes.clone());
-            let (one, other) = (world.nodes[alice.0].process(), world.nodes[shop.0].process());
+            let (one, other) = (
+                world.nodes[alice.0].process(),
+                world.nodes[shop.0].process(),
+            );
             if let Some(link) = world.network.between(one, other) {
                 world.inject_over(frame.to, link, frame.channel, frame.bytes.clone());
             }
             world.run_for(Duration::from_millis(50));
         }
-        // Answers to the stranger are recorded as sent to the node itself. None may show that a replayed message was
-        // opened.
-        let answers = world.wiretap.iter().flatten().filter(|frame| frame.is_answer && frame.from == frame.to);
-        let opened =
-            answers.filter(|frame| matches!(SessionAnswer::decode(&frame.bytes), Ok(SessionAnswer::Sealed { .. })));
+        // Answers to the stranger are recorded as sent to the node itself. None may show that a
+        // replayed message was opened.
+        let answers = world
+            .wiretap
+            .iter()
+            .flatten()
+            .filter(|frame| frame.is_answer && frame.from == frame.to);
+        let opened = answers.filter(|frame| {
+            matches!(
+                SessionAnswer::decode(&frame.bytes),
+                Ok(SessionAnswer::Sealed { .. })
+            )
+        });
         assert_eq!(opened.count(), 0, "a replayed message was taken");
         world.run_for(Duration::from_secs(400));
-        let after = (their_log(&mut world, shop, "alice").0, their_log(&mut world, alice, "shop").0);
+        let after = (
+            their_log(&mut world, shop, "alice").0,
+            their_log(&mut world, alice, "shop").0,
+        );
         assert_eq!(before, after, "no entry came of it");
         for node in [alice, shop] {
             assert_eq!(world.grant_of(node, &grant).state, GrantState::Revoked);
@@ -183,7 +263,10 @@ fn frames_replayed_on_every_line_change_nothing() {
         assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::Revoked);
         assert_eq!(world.peer(shop, alice).state, PeerState::Paired);
     }
-    println!("{} frames, each over two lines, before and after a restart", frames.len());
+    println!(
+        "{} frames, each over two lines, before and after a restart",
+        frames.len()
+    );
 }
 
 /// A node's disk, and its vault with it.
@@ -208,19 +291,30 @@ fn an_owner_set_back_to_before_a_revocation_brings_nothing_back() {
     world.command(alice, allod_sim::story::set("contact/me/city", "Lyon"));
     world.run_for(Duration::from_secs(600));
     let refused = world.refused(shop, alice, "contact/me/city");
-    assert!(matches!(refused, Code::Revoked | Code::Forked), "{refused:?}");
+    assert!(
+        matches!(refused, Code::Revoked | Code::Forked),
+        "{refused:?}"
+    );
     assert_eq!(world.grant_of(shop, &grant).state, GrantState::Revoked);
     assert_eq!(world.known_to(shop, "contact/me/city"), ["Paris"]);
     let now = their_log(&mut world, shop, "alice");
     assert!(now.0 >= known.0 && now.1 >= known.1, "{known:?} {now:?}");
-    assert_eq!(world.peer(alice, shop).state, PeerState::Frozen, "the owner learns that its home is old");
+    assert_eq!(
+        world.peer(alice, shop).state,
+        PeerState::Frozen,
+        "the owner learns that its home is old"
+    );
     for crash in [alice, shop] {
         world.crash(crash);
         world.start(crash);
     }
     world.run_for(Duration::from_secs(400));
     assert_eq!(world.peer(alice, shop).state, PeerState::Frozen);
-    assert_eq!(world.grant_of(alice, &grant).state, GrantState::Revoked, "the old home learns what has ended");
+    assert_eq!(
+        world.grant_of(alice, &grant).state,
+        GrantState::Revoked,
+        "the old home learns what has ended"
+    );
     // Taking back works all the same.
     world.revoke_fields(alice, shop, &[]);
 }
@@ -262,9 +356,13 @@ fn two_histories_of_one_owner_are_a_proof_that_anybody_can_check() {
     for proof in proofs {
         let (first, second) = proof.split_at(proof.len() / 2);
         let read = |half: &[u8]| {
-            let (header, signature) = half.split_first_chunk::<{ Header::BYTES }>().expect("a header");
+            let (header, signature) = half
+                .split_first_chunk::<{ Header::BYTES }>()
+                .expect("a header");
             let signature: &[u8; 64] = signature.try_into().expect("a signature");
-            their_key.verify(ENTRY_DOMAIN, header, signature).expect("signed by the owner");
+            their_key
+                .verify(ENTRY_DOMAIN, header, signature)
+                .expect("signed by the owner");
             Header::from_bytes(header).expect("a header")
         };
         let (first, second) = (read(first), read(second));
@@ -282,10 +380,18 @@ fn proofs(world: &mut World, node: NodeId) -> (allod_crypto::VerifyKey, Vec<Vec<
     let (now, mut rng) = (node.now(world.now_us), node.rng.clone());
     let tx = Tx::new(&node.disk, &vault, &mut rng, now);
     let relationship = Relationship::named(&tx, "alice").unwrap();
-    let rows = tx.scan_raw(&Key::table(Table::ForkProofs), None, 10).unwrap();
+    let rows = tx
+        .scan_raw(&Key::table(Table::ForkProofs), None, 10)
+        .unwrap();
     let logs: BTreeSet<_> = rows.iter().map(|(key, _)| key.sixteen(0)).collect();
-    assert_eq!(logs, BTreeSet::from([*relationship.id.scope(relationship.their_log).as_bytes()]));
-    (relationship.their_key(), rows.into_iter().map(|(_, proof)| proof).collect())
+    assert_eq!(
+        logs,
+        BTreeSet::from([*relationship.id.scope(relationship.their_log).as_bytes()])
+    );
+    (
+        relationship.their_key(),
+        rows.into_iter().map(|(_, proof)| proof).collect(),
+    )
 }
 
 #[test]
@@ -293,7 +399,10 @@ fn a_lease_that_is_over_stays_over_through_restarts_until_the_owner_is_heard() {
     let mut world = World::seeded(7_400);
     let (alice, shop) = world.paired("alice", "shop");
     world.set(alice, "contact/me/city", "Paris");
-    let terms = Terms { lease: Some(Duration::from_secs(60)), ..Terms::default() };
+    let terms = Terms {
+        lease: Some(Duration::from_secs(60)),
+        ..Terms::default()
+    };
     world.grant_on(alice, shop, ["contact/me/city"], terms);
     world.settle();
     world.stop(alice);
@@ -309,8 +418,14 @@ fn a_lease_that_is_over_stays_over_through_restarts_until_the_owner_is_heard() {
     }
     let read_for = Duration::from_micros(last_read - begun);
     println!("read for {read_for:?} after the owner was last heard, under a lease of 60 s");
-    assert!(read_for > Duration::from_secs(10) && read_for <= Duration::from_secs(62), "{read_for:?}");
-    assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::LeaseOver);
+    assert!(
+        read_for > Duration::from_secs(10) && read_for <= Duration::from_secs(62),
+        "{read_for:?}"
+    );
+    assert_eq!(
+        world.refused(shop, alice, "contact/me/city"),
+        Code::LeaseOver
+    );
     world.start(alice);
     world.run_for(Duration::from_secs(400));
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris");

@@ -22,9 +22,16 @@ fn first_messages(text: &str, count: usize, rng: &mut TestRng) -> Vec<Vec<u8>> {
 
 /// How the inviter answered: begun, used, expired.
 fn answers(world: &World, inviter: NodeId) -> (usize, usize, usize) {
-    let frames = world.wiretap.iter().flatten().filter(|frame| frame.from == inviter && frame.is_answer);
-    let answers: Vec<_> = frames.filter_map(|frame| PairAnswer::decode(&frame.bytes).ok()).collect();
-    let count = |wanted: fn(&PairAnswer) -> bool| answers.iter().filter(|answer| wanted(answer)).count();
+    let frames = world
+        .wiretap
+        .iter()
+        .flatten()
+        .filter(|frame| frame.from == inviter && frame.is_answer);
+    let answers: Vec<_> = frames
+        .filter_map(|frame| PairAnswer::decode(&frame.bytes).ok())
+        .collect();
+    let count =
+        |wanted: fn(&PairAnswer) -> bool| answers.iter().filter(|answer| wanted(answer)).count();
     (
         count(|answer| matches!(answer, PairAnswer::Second { .. })),
         count(|answer| matches!(answer, PairAnswer::Used)),
@@ -40,7 +47,10 @@ fn of_a_thousand_racing_scanners_one_begins_and_the_owner_learns_of_the_others()
         let alice = world.person("alice");
         let (id, text) = world.invitation(alice);
         let mut rng = TestRng::stream(8_001, "scanners");
-        for (number, message) in first_messages(&text, 1_000, &mut rng).into_iter().enumerate() {
+        for (number, message) in first_messages(&text, 1_000, &mut rng)
+            .into_iter()
+            .enumerate()
+        {
             world.inject(alice, Channel::Pair, message);
             if !at_once && number % 50 == 0 {
                 world.run_for(Duration::from_secs(1));
@@ -49,7 +59,9 @@ fn of_a_thousand_racing_scanners_one_begins_and_the_owner_learns_of_the_others()
         world.run_for(Duration::from_secs(10));
         let tried = world.pairing(alice, id, PairingStage::Open).others_tried;
         let (begun, used, expired) = answers(&world, alice);
-        println!("1,000 scanners, at once: {at_once}: {begun} begun, {used} refused as used, {tried} reported");
+        println!(
+            "1,000 scanners, at once: {at_once}: {begun} begun, {used} refused as used, {tried} reported"
+        );
         assert_eq!((begun, expired), (1, 0));
         assert_eq!(tried, u64::try_from(used).unwrap());
         // Only a hundred first messages are checked per second.
@@ -83,7 +95,10 @@ fn nor_does_it_work_again_after_a_crash_at_any_boundary_or_its_end() {
         world.run_for(Duration::from_secs(300));
         world.inject(alice, Channel::Pair, messages[20].clone());
         world.run_for(Duration::from_secs(1));
-        assert!(answers(&world, alice).0 <= 1, "boundary {boundary}: after its end");
+        assert!(
+            answers(&world, alice).0 <= 1,
+            "boundary {boundary}: after its end"
+        );
     }
     assert!(crashes > 5, "{crashes}");
 }

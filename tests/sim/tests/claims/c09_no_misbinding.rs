@@ -1,7 +1,8 @@
 //! C9: pairing binds both sides' keys and roles.
 //!
-//! `allod-crypto` tests what each handshake message refuses (`pairing::handshake`). This tests what two nodes end up
-//! with, and what two people see when a man in the middle has photographed the code.
+//! `allod-crypto` tests what each handshake message refuses (`pairing::handshake`). This tests what
+//! two nodes end up with, and what two people see when a man in the middle has photographed the
+//! code.
 
 use std::collections::BTreeSet;
 
@@ -24,7 +25,10 @@ fn known(world: &mut World, node: NodeId, peer: &str) -> Relationship {
 fn both_sides_hold_each_others_keys_ids_and_opposite_roles() {
     let mut world = World::seeded(9_000);
     let (alice, shop) = world.paired("alice", "shop");
-    let (ours, theirs) = (known(&mut world, alice, "shop"), known(&mut world, shop, "alice"));
+    let (ours, theirs) = (
+        known(&mut world, alice, "shop"),
+        known(&mut world, shop, "alice"),
+    );
     assert_eq!(ours.tag, theirs.tag);
     assert_eq!(ours.side.role(), theirs.side.role().other());
     for (one, other) in [(&ours, &theirs), (&theirs, &ours)] {
@@ -32,12 +36,19 @@ fn both_sides_hold_each_others_keys_ids_and_opposite_roles() {
         assert_eq!(one.their_static, other.agreement().public());
         assert_eq!((one.my_log, one.their_log), (other.their_log, other.my_log));
         let (mine, their) = (one.speaking(), other.speaking());
-        assert_eq!((mine.my_route, mine.their_route), (their.their_route, their.my_route));
+        assert_eq!(
+            (mine.my_route, mine.their_route),
+            (their.their_route, their.my_route)
+        );
     }
 }
 
 /// A handshake between two sides that read the same code.
-fn handshake(invitation: &Invitation, inviter: BundleSecrets, rng: &mut TestRng) -> (Paired, Paired) {
+fn handshake(
+    invitation: &Invitation,
+    inviter: BundleSecrets,
+    rng: &mut TestRng,
+) -> (Paired, Paired) {
     let scanner = BundleSecrets::generate(rng);
     let inviter = Inviter::begin(invitation, inviter, rng).unwrap();
     let (scanner, first) = Scanner::start(invitation, scanner, rng).unwrap();
@@ -51,7 +62,10 @@ fn handshake(invitation: &Invitation, inviter: BundleSecrets, rng: &mut TestRng)
 fn invitation(rng: &mut TestRng) -> (Invitation, BundleSecrets) {
     let secrets = BundleSecrets::generate(rng);
     let address = allod_protocol::model::address::dial_address("/ip4/192.0.2.1/tcp/4433").unwrap();
-    (Invitation::new(secrets.bundle().hash(), vec![address], 1_800_000_000, rng).unwrap(), secrets)
+    (
+        Invitation::new(secrets.bundle().hash(), vec![address], 1_800_000_000, rng).unwrap(),
+        secrets,
+    )
 }
 
 #[test]
@@ -64,9 +78,15 @@ fn somebody_in_the_middle_shows_the_two_people_different_words() {
         // Towards the inviter the thief scans; towards the other person it invites.
         let (inviter, thief) = handshake(&real, secrets, &mut rng);
         let (thief_too, scanner) = handshake(&false_one, false_secrets, &mut rng);
-        assert_eq!((inviter.sas.words(), scanner.sas.words()), (thief.sas.words(), thief_too.sas.words()));
+        assert_eq!(
+            (inviter.sas.words(), scanner.sas.words()),
+            (thief.sas.words(), thief_too.sas.words())
+        );
         assert_ne!(inviter.sas.words(), scanner.sas.words());
-        assert_ne!(inviter.sas.emoji().map(|emoji| emoji.symbol), scanner.sas.emoji().map(|emoji| emoji.symbol));
+        assert_ne!(
+            inviter.sas.emoji().map(|emoji| emoji.symbol),
+            scanner.sas.emoji().map(|emoji| emoji.symbol)
+        );
         assert_ne!(inviter.transcript, scanner.transcript);
         shown.extend([inviter.sas.words(), scanner.sas.words()]);
     }
@@ -80,7 +100,8 @@ fn a_code_whose_bundle_is_another_ones_pairs_with_nobody() {
     let (_, other_secrets) = invitation(&mut rng);
     assert!(Inviter::begin(&real, other_secrets, &mut rng).is_err());
     // Nor with an answer that was changed on the way.
-    let (scanner, first) = Scanner::start(&real, BundleSecrets::generate(&mut rng), &mut rng).unwrap();
+    let (scanner, first) =
+        Scanner::start(&real, BundleSecrets::generate(&mut rng), &mut rng).unwrap();
     let inviter = Inviter::begin(&real, secrets, &mut rng).unwrap();
     let (_, mut second) = inviter.on_first(&first).unwrap();
     let last = second.len() - 1;

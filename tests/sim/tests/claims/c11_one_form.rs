@@ -1,7 +1,8 @@
-//! C11: nothing non-canonical decodes, and no decoder panics or takes more memory than a message may.
+//! C11: nothing non-canonical decodes, and no decoder panics or takes more memory than a message
+//! may.
 //!
-//! Real messages of every type are truncated, extended, spliced and mutated, and whatever still decodes must be
-//! canonical. Random bytes and length bombs are tried too.
+//! Real messages of every type are truncated, extended, spliced and mutated, and whatever still
+//! decodes must be canonical. Random bytes and length bombs are tried too.
 
 use allod_crypto::{Bundle, BundleSecrets, Invitation, Vault};
 use allod_protocol::{
@@ -31,7 +32,8 @@ const MEMORY_MAX_BYTES: isize = 6 * 1024 * 1024;
 /// When the hints of `protocol/vectors/hints.json` are fresh. Milliseconds since 1970.
 const HINTS_NOW_MS: u64 = 1_795_000_000_000;
 
-/// A decoder's name, and a function that says whether bytes decode. It panics if they do and are not canonical.
+/// A decoder's name, and a function that says whether bytes decode. It panics if they do and are
+/// not canonical.
 type Decoder = (&'static str, fn(&[u8]) -> bool);
 
 fn coded<T: Coded>(bytes: &[u8]) -> bool {
@@ -61,13 +63,12 @@ fn decoders() -> Vec<Decoder> {
                 })
         }),
         ("bodies of each kind", |bytes| {
-            (0..24).filter_map(|kind| Body::decode_with_extras(kind, bytes).ok()).fold(
-                false,
-                |known, (body, extras)| {
+            (0..24)
+                .filter_map(|kind| Body::decode_with_extras(kind, bytes).ok())
+                .fold(false, |known, (body, extras)| {
                     assert_eq!(extras.behind(body.encode()), bytes);
                     known | !matches!(body, Body::Unknown { .. })
-                },
-            )
+                })
         }),
         ("keys", coded::<KeysPayload>),
         ("cells", coded::<CellsPayload>),
@@ -75,12 +76,18 @@ fn decoders() -> Vec<Decoder> {
         ("cell", coded::<CellContent>),
         ("signed head", coded::<SignedHead>),
         ("header", |bytes| {
-            bytes.try_into().ok().and_then(Header::from_bytes).is_some_and(|header| {
-                assert_eq!(header.to_bytes(), bytes);
-                true
-            })
+            bytes
+                .try_into()
+                .ok()
+                .and_then(Header::from_bytes)
+                .is_some_and(|header| {
+                    assert_eq!(header.to_bytes(), bytes);
+                    true
+                })
         }),
-        ("hint", |bytes| hint::decode(bytes, Timestamp::from_millis(HINTS_NOW_MS)).is_some()),
+        ("hint", |bytes| {
+            hint::decode(bytes, Timestamp::from_millis(HINTS_NOW_MS)).is_some()
+        }),
         ("bundle", |bytes| {
             Bundle::from_bytes(bytes).is_ok_and(|bundle| {
                 assert_eq!(bundle.to_bytes(), bytes);
@@ -93,11 +100,15 @@ fn decoders() -> Vec<Decoder> {
                 true
             })
         }),
-        ("invitation as text", |bytes| std::str::from_utf8(bytes).is_ok_and(|text| Invitation::parse(text).is_ok())),
+        ("invitation as text", |bytes| {
+            std::str::from_utf8(bytes).is_ok_and(|text| Invitation::parse(text).is_ok())
+        }),
         ("vault", |bytes| Vault::read(bytes).is_ok()),
         ("grant row", coded::<Grant>),
         ("relationship row", coded::<Relationship>),
-        ("log rows", |bytes| coded::<OwnLog>(bytes) | coded::<TheirLog>(bytes)),
+        ("log rows", |bytes| {
+            coded::<OwnLog>(bytes) | coded::<TheirLog>(bytes)
+        }),
     ]
 }
 
@@ -109,14 +120,21 @@ fn samples() -> Vec<Vec<u8>> {
         world.expose(node);
     }
     world.pair(alice, shop);
-    for (path, text) in [("contact/me/city", "Paris"), ("contact/me/street", "rue"), ("transaction/1/amount", "1")] {
+    for (path, text) in [
+        ("contact/me/city", "Paris"),
+        ("contact/me/street", "rue"),
+        ("transaction/1/amount", "1"),
+    ] {
         world.set(alice, path, text);
     }
     let ask = world.ask(shop, alice, &["contact/me/city"], &["contact/me/street"]);
     world.settle();
     world.answer_ask(alice, &ask, &["contact/me/city"]);
     let grant = world.grant(alice, shop, ["transaction/*/amount", "transaction/*/id"]);
-    let live = Terms { mode: allod_protocol::step::command::Mode::Reference, ..Terms::default() };
+    let live = Terms {
+        mode: allod_protocol::step::command::Mode::Reference,
+        ..Terms::default()
+    };
     world.grant_on(alice, shop, ["contact/me/street"], live);
     world.settle();
     world.text(shop, alice, "contact/me/street");
@@ -127,7 +145,12 @@ fn samples() -> Vec<Vec<u8>> {
     world.revoke(alice, &grant);
     world.settle();
     let (_, text) = world.invitation(alice);
-    let mut samples: Vec<Vec<u8>> = world.wiretap.iter().flatten().map(|frame| frame.bytes.clone()).collect();
+    let mut samples: Vec<Vec<u8>> = world
+        .wiretap
+        .iter()
+        .flatten()
+        .map(|frame| frame.bytes.clone())
+        .collect();
     samples.push(Invitation::parse(&text).unwrap().to_bytes().to_vec());
     samples.push(text.into_bytes());
     for node in [alice, shop] {
@@ -135,18 +158,42 @@ fn samples() -> Vec<Vec<u8>> {
         samples.extend(spoils.plaintexts);
         samples.extend(spoils.cells.into_iter().map(|(_, plain)| plain));
         samples.push(world.nodes[node.0].disk.vault().to_vec());
-        let rows = world.nodes[node.0].disk.rows().iter().filter(|(key, _)| key[0] == b'L' && key[25] == 0);
+        let rows = world.nodes[node.0]
+            .disk
+            .rows()
+            .iter()
+            .filter(|(key, _)| key[0] == b'L' && key[25] == 0);
         samples.extend(rows.map(|(_, stored)| stored[..Header::BYTES].to_vec()));
     }
-    let bodies: Vec<Vec<u8>> =
-        samples.iter().filter_map(|sample| WireBody::decode(sample).ok()).map(|wire| wire.bytes).collect();
+    let bodies: Vec<Vec<u8>> = samples
+        .iter()
+        .filter_map(|sample| WireBody::decode(sample).ok())
+        .map(|wire| wire.bytes)
+        .collect();
     samples.extend(bodies);
-    let syncs: Vec<Sync> = samples.iter().filter_map(|sample| Sync::decode(sample).ok()).collect();
+    let syncs: Vec<Sync> = samples
+        .iter()
+        .filter_map(|sample| Sync::decode(sample).ok())
+        .collect();
     samples.extend(syncs.iter().flat_map(|sync| &sync.heads).map(Coded::encode));
-    // A run rarely or never exposes these: each kind of body, hints, and the bundle, which is always sealed.
-    samples.extend(published(include_str!("../../../../protocol/vectors/bodies.json"), "vectors", "bytes"));
-    samples.extend(published(include_str!("../../../../protocol/vectors/hints.json"), "cases", "hint"));
-    samples.push(BundleSecrets::generate(&mut TestRng::stream(11_003, "bundle")).bundle().to_bytes().to_vec());
+    // A run rarely or never exposes these: each kind of body, hints, and the bundle, which is
+    // always sealed.
+    samples.extend(published(
+        include_str!("../../../../protocol/vectors/bodies.json"),
+        "vectors",
+        "bytes",
+    ));
+    samples.extend(published(
+        include_str!("../../../../protocol/vectors/hints.json"),
+        "cases",
+        "hint",
+    ));
+    samples.push(
+        BundleSecrets::generate(&mut TestRng::stream(11_003, "bundle"))
+            .bundle()
+            .to_bytes()
+            .to_vec(),
+    );
     samples.sort_unstable();
     samples.dedup();
     samples
@@ -158,7 +205,10 @@ fn published(file: &str, list: &str, key: &str) -> Vec<Vec<u8>> {
     let items = file[list].as_array().unwrap().iter();
     let hex = items.map(|item| item[key].as_str().unwrap());
     hex.map(|hex| {
-        (0..hex.len()).step_by(2).map(|place| u8::from_str_radix(&hex[place..place + 2], 16).unwrap()).collect()
+        (0..hex.len())
+            .step_by(2)
+            .map(|place| u8::from_str_radix(&hex[place..place + 2], 16).unwrap())
+            .collect()
     })
     .collect()
 }
@@ -167,7 +217,11 @@ fn check(decoders: &[Decoder], bytes: &[u8], decoded: &mut [u64]) {
     for ((name, decode), decoded) in decoders.iter().zip(decoded) {
         let (came, peak, _) = memory_of(|| decode(bytes));
         *decoded += u64::from(came);
-        assert!(peak <= MEMORY_MAX_BYTES, "{name} took {peak} bytes over {} bytes", bytes.len());
+        assert!(
+            peak <= MEMORY_MAX_BYTES,
+            "{name} took {peak} bytes over {} bytes",
+            bytes.len()
+        );
     }
 }
 
@@ -183,8 +237,9 @@ fn what_decodes_is_the_one_form_of_what_it_says() {
         assert!(*decoded > 0, "no sample of {name}");
     }
     let mut rng = TestRng::stream(11_001, "changes");
-    let pick =
-        |rng: &mut TestRng, length: usize| usize::try_from(rng.below(u64::try_from(length.max(1)).unwrap())).unwrap();
+    let pick = |rng: &mut TestRng, length: usize| {
+        usize::try_from(rng.below(u64::try_from(length.max(1)).unwrap())).unwrap()
+    };
     let (mut cases, mut still) = (0u64, vec![0; decoders.len()]);
     for round in 0..12_000 {
         let mut bytes = samples[pick(&mut rng, samples.len())].clone();
@@ -195,8 +250,10 @@ fn what_decodes_is_the_one_form_of_what_it_says() {
             2 => {
                 let place = pick(&mut rng, bytes.len());
                 let width = 1usize << (1 + pick(&mut rng, 3));
-                let mut number =
-                    vec![250 + u8::try_from(width.trailing_zeros()).unwrap(), bytes.get(place).copied().unwrap_or(0)];
+                let mut number = vec![
+                    250 + u8::try_from(width.trailing_zeros()).unwrap(),
+                    bytes.get(place).copied().unwrap_or(0),
+                ];
                 number.resize(1 + width, 0);
                 bytes.splice(place..(place + 1).min(bytes.len()), number);
             }
@@ -208,7 +265,10 @@ fn what_decodes_is_the_one_form_of_what_it_says() {
             4 => {
                 let other = &samples[pick(&mut rng, samples.len())];
                 let place = pick(&mut rng, bytes.len());
-                bytes.splice(place.., other[pick(&mut rng, other.len())..].iter().copied());
+                bytes.splice(
+                    place..,
+                    other[pick(&mut rng, other.len())..].iter().copied(),
+                );
             }
             _ => {
                 for _ in 0..=pick(&mut rng, 4) {
@@ -236,7 +296,9 @@ fn random_bytes_of_all_sizes_are_refused_quietly() {
             1_999 => 1024 * 1024,
             round => round % 700,
         };
-        let mut bytes: Vec<u8> = (0..length.min(4_096)).map(|_| u8::try_from(rng.below(256)).unwrap()).collect();
+        let mut bytes: Vec<u8> = (0..length.min(4_096))
+            .map(|_| u8::try_from(rng.below(256)).unwrap())
+            .collect();
         bytes.resize(usize::try_from(length).unwrap(), 1);
         // Most would stop at the version.
         if round % 2 == 0 && bytes.len() > 2 {

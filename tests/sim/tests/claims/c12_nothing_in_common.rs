@@ -1,12 +1,12 @@
 //! C12: two vendors pooling all that the protocol gives them share no 16-byte string of ours.
 //!
-//! The attacker gets both vendors' rows, opened sessions, entries, keys, cells and hints. Any 16 bytes that both have
-//! of one person would link them. Bytes that they also have of different people do not, such as field names, the
-//! built-in agreement and layouts. So the same run is repeated with other people, and what is found there too is left
-//! out.
+//! The attacker gets both vendors' rows, opened sessions, entries, keys, cells and hints. Any 16
+//! bytes that both have of one person would link them. Bytes that they also have of different
+//! people do not, such as field names, the built-in agreement and layouts. So the same run is
+//! repeated with other people, and what is found there too is left out.
 //!
-//! A mailbox is one byte that strangers share by chance, and has its own test. The claim does not cover addresses,
-//! timing, or the values and literal record ids themselves.
+//! A mailbox is one byte that strangers share by chance, and has its own test. The claim does not
+//! cover addresses, timing, or the values and literal record ids themselves.
 
 use std::{collections::HashSet, time::Duration};
 
@@ -42,10 +42,11 @@ fn without_times(bytes: &[u8]) -> Vec<u8> {
     blanked
 }
 
-/// Whether a window has more than four different values. Sixteen random bytes almost always have ten or more, while
-/// padding and blanked times agree by chance.
+/// Whether a window has more than four different values. Sixteen random bytes almost always have
+/// ten or more, while padding and blanked times agree by chance.
 fn says_something(mut window: &[u8]) -> bool {
-    // This runs for each byte of the loot, so it uses no set and no iterator, which are slow unless optimised.
+    // This runs for each byte of the loot, so it uses no set and no iterator, which are slow unless
+    // optimised.
     let (mut seen, mut different) = ([false; 256], 0);
     while let [byte, rest @ ..] = window
         && different <= 4
@@ -84,12 +85,20 @@ fn pool(world: &World, vendor: NodeId, older: Vault) -> Windows {
     for key in &spoils.keys {
         windows(key, &mut pool);
     }
-    let frames = world.wiretap.iter().flatten().filter(|frame| frame.from == vendor || frame.to == vendor);
+    let frames = world
+        .wiretap
+        .iter()
+        .flatten()
+        .filter(|frame| frame.from == vendor || frame.to == vendor);
     for frame in frames {
         windows(&frame.bytes, &mut pool);
     }
     let (tags, mut hints) = (tags(world, vendor), 0);
-    for (_, hint) in world.published.iter().filter(|(_, hint)| tags.contains(&hint[2..18])) {
+    for (_, hint) in world
+        .published
+        .iter()
+        .filter(|(_, hint)| tags.contains(&hint[2..18]))
+    {
         windows(hint, &mut pool);
         hints += 1;
     }
@@ -110,9 +119,15 @@ fn of_ana<T>(world: &World, vendor: NodeId, say: impl Fn(&Relationship) -> T) ->
 
 /// The tags by which this vendor knows hints of ana, and ana its own.
 fn tags(world: &World, vendor: NodeId) -> HashSet<Vec<u8>> {
-    let (now, key) = (hint::hour(world.wall(vendor)), of_ana(world, vendor, Relationship::hint_key));
-    let all = [false, true].into_iter().flat_map(|inviter| (now - 1..=now + 1).map(move |hour| (inviter, hour)));
-    all.map(|(inviter, hour)| hint::tag(&key, hour, inviter).to_vec()).collect()
+    let (now, key) = (
+        hint::hour(world.wall(vendor)),
+        of_ana(world, vendor, Relationship::hint_key),
+    );
+    let all = [false, true]
+        .into_iter()
+        .flat_map(|inviter| (now - 1..=now + 1).map(move |hour| (inviter, hour)));
+    all.map(|(inviter, hour)| hint::tag(&key, hour, inviter).to_vec())
+        .collect()
 }
 
 /// Runs the same story in each world, with different random draws.
@@ -129,16 +144,31 @@ fn live(seed: u64, her_role: Role) -> (World, [(NodeId, Vault); 2]) {
         }
     }
     for vendor in vendors {
-        world.outcome(vendor, Sets::Accept(vec![TERMS.to_owned()])).expect("it is a company");
+        world
+            .outcome(vendor, Sets::Accept(vec![TERMS.to_owned()]))
+            .expect("it is a company");
         let peer = world.name(vendor).to_owned();
-        world.outcome(person, Propose { peer, terms: TERMS.to_owned(), until: None }).expect("they are paired");
+        world
+            .outcome(
+                person,
+                Propose {
+                    peer,
+                    terms: TERMS.to_owned(),
+                    until: None,
+                },
+            )
+            .expect("they are paired");
         world.run_for(Duration::from_millis(20_700));
     }
     // Values' times travel in whole seconds: the same ones in both worlds.
     world.run_for(Duration::from_micros(1_000_000_000 - world.now_us));
     world.set(person, "contact/me/city", "a value that both were lent");
     for id in ["an-id-that-is-not-lent-1", "an-id-that-is-not-lent-2"] {
-        world.set(person, &format!("transaction/{id}/amount"), "another value that both were lent");
+        world.set(
+            person,
+            &format!("transaction/{id}/amount"),
+            "another value that both were lent",
+        );
     }
     world.run_for(Duration::from_micros(1_010_000_000 - world.now_us));
     let grants = vendors.map(|vendor| {
@@ -147,10 +177,17 @@ fn live(seed: u64, her_role: Role) -> (World, [(NodeId, Vault); 2]) {
     });
     world.settle();
     for vendor in vendors {
-        assert_eq!(world.text(vendor, person, "contact/me/city"), "a value that both were lent");
+        assert_eq!(
+            world.text(vendor, person, "contact/me/city"),
+            "a value that both were lent"
+        );
     }
     world.run_for(Duration::from_micros(1_100_000_000 - world.now_us));
-    world.set(person, "contact/me/city", "a newer value that both were lent");
+    world.set(
+        person,
+        "contact/me/city",
+        "a newer value that both were lent",
+    );
     world.settle();
     // Away and back, so that hints and new sessions are among it.
     for vendor in vendors {
@@ -158,7 +195,11 @@ fn live(seed: u64, her_role: Role) -> (World, [(NodeId, Vault); 2]) {
     }
     // A line that broke is noticed: from then on there are hints.
     world.run_for(Duration::from_secs(70));
-    world.set(person, "contact/me/city", "a third value that both were lent");
+    world.set(
+        person,
+        "contact/me/city",
+        "a third value that both were lent",
+    );
     for vendor in vendors {
         world.start(vendor);
         world.run_for(Duration::from_millis(1_300));
@@ -192,37 +233,74 @@ fn nothing_links(her_role: Role) {
         vendors.map(|(vendor, vault)| pool(&world, vendor, vault))
     };
     let anybody: Windows = (12_001..=12_006).flat_map(pools).flatten().collect();
-    // One random byte beside fifteen that everybody has is the same at two vendors once in 256 times, and names nobody.
-    let constants: HashSet<&[u8]> = anybody.iter().flat_map(|window| window.windows(15)).collect();
+    // One random byte beside fifteen that everybody has is the same at two vendors once in 256
+    // times, and names nobody.
+    let constants: HashSet<&[u8]> = anybody
+        .iter()
+        .flat_map(|window| window.windows(15))
+        .collect();
     let links = |window: &&[u8; 16]| !window.windows(15).any(|part| constants.contains(part));
-    // Seeds in which two vendors share a mailbox by chance are skipped, since mailboxes have their own test.
+    // Seeds in which two vendors share a mailbox by chance are skipped, since mailboxes have their
+    // own test.
     let seeds: Vec<u64> = (12_010..12_030)
         .filter(|seed| {
             let (world, [(one, _), (other, _)]) = live(*seed, her_role);
-            let mailboxes = |vendor| of_ana(&world, vendor, |ana| [ana.mailbox, ana.their_profile.mailbox]);
-            mailboxes(one).iter().all(|mailbox| !mailboxes(other).contains(mailbox))
+            let mailboxes = |vendor| {
+                of_ana(&world, vendor, |ana| {
+                    [ana.mailbox, ana.their_profile.mailbox]
+                })
+            };
+            mailboxes(one)
+                .iter()
+                .all(|mailbox| !mailboxes(other).contains(mailbox))
         })
         .take(4)
         .collect();
-    assert_eq!(seeds.len(), 4, "two vendors are told one mailbox more often than not");
+    assert_eq!(
+        seeds.len(),
+        4,
+        "two vendors are told one mailbox more often than not"
+    );
 
-    // The first two bytes of some two signatures agree by chance in some worlds. An identifier would in all of them.
-    let short_constants: HashSet<&[u8]> = anybody.iter().flat_map(|window| window.windows(14)).collect();
-    let is_short = |window: &&[u8; 16]| window.windows(14).any(|part| short_constants.contains(part));
+    // The first two bytes of some two signatures agree by chance in some worlds. An identifier
+    // would in all of them.
+    let short_constants: HashSet<&[u8]> = anybody
+        .iter()
+        .flat_map(|window| window.windows(14))
+        .collect();
+    let is_short = |window: &&[u8; 16]| {
+        window
+            .windows(14)
+            .any(|part| short_constants.contains(part))
+    };
     let mut is_always_short_link = true;
 
     for seed in seeds {
         let [one, other] = pools(seed);
         let common: Vec<&[u8; 16]> = one.intersection(&other).collect();
-        let (short, linking): (Vec<&[u8; 16]>, Vec<_>) = common.iter().copied().filter(links).partition(is_short);
+        let (short, linking): (Vec<&[u8; 16]>, Vec<_>) =
+            common.iter().copied().filter(links).partition(is_short);
         is_always_short_link &= !short.is_empty();
-        println!("{} and {} strings, {} in common, {} that link", one.len(), other.len(), common.len(), linking.len());
+        println!(
+            "{} and {} strings, {} in common, {} that link",
+            one.len(),
+            other.len(),
+            common.len(),
+            linking.len()
+        );
         for window in linking.iter().take(20) {
             println!("  {window:02x?} {:?}", String::from_utf8_lossy(*window));
         }
-        assert!(linking.is_empty(), "seed {seed}: {} strings link the two vendors", linking.len());
+        assert!(
+            linking.is_empty(),
+            "seed {seed}: {} strings link the two vendors",
+            linking.len()
+        );
     }
-    assert!(!is_always_short_link, "two bytes link the two vendors in every world");
+    assert!(
+        !is_always_short_link,
+        "two bytes link the two vendors in every world"
+    );
 }
 
 #[test]
@@ -236,12 +314,19 @@ fn two_vendors_are_told_one_mailbox_no_more_often_than_strangers_are() {
         for vendor in vendors {
             world.pair(person, vendor);
         }
-        let [one, other] = vendors.map(|vendor| of_ana(&world, vendor, |ana| ana.their_profile.mailbox));
+        let [one, other] =
+            vendors.map(|vendor| of_ana(&world, vendor, |ana| ana.their_profile.mailbox));
         alike += usize::from(one == other);
         seen.extend([one, other]);
     }
-    println!("{PERSONS} persons, {} mailboxes, {alike} times the same", seen.len());
-    assert!(seen.len() > PERSONS / 2, "they are drawn for each relationship");
+    println!(
+        "{PERSONS} persons, {} mailboxes, {alike} times the same",
+        seen.len()
+    );
+    assert!(
+        seen.len() > PERSONS / 2,
+        "they are drawn for each relationship"
+    );
     assert!(alike <= 3, "{alike} of {PERSONS}");
 }
 
@@ -249,11 +334,15 @@ fn two_vendors_are_told_one_mailbox_no_more_often_than_strangers_are() {
 #[test]
 fn the_same_terms_have_other_hashes_at_each_vendor() {
     let (world, vendors) = live(12_101, Role::Inviter);
-    let [one, other] =
-        vendors.map(|(vendor, _)| world.inspect(vendor, |tx| Proposal::all(tx).expect("it reads").remove(0)));
+    let [one, other] = vendors.map(|(vendor, _)| {
+        world.inspect(vendor, |tx| Proposal::all(tx).expect("it reads").remove(0))
+    });
     assert_eq!(one.body.text().clauses, other.body.text().clauses);
     assert_ne!(text_hash(one.body.text()), text_hash(other.body.text()));
-    assert_ne!(one.agreement.expect("it is signed"), other.agreement.expect("it is signed"));
+    assert_ne!(
+        one.agreement.expect("it is signed"),
+        other.agreement.expect("it is signed")
+    );
 }
 
 #[test]
@@ -264,6 +353,10 @@ fn a_lent_column_tells_no_record_id() {
         assert!(spoils.knows("another value that both were lent"));
         assert!(!spoils.knows("an-id-that-is-not-lent"));
     }
-    let frames = world.wiretap.iter().flatten().filter(|frame| frame.channel == Channel::Session);
+    let frames = world
+        .wiretap
+        .iter()
+        .flatten()
+        .filter(|frame| frame.channel == Channel::Session);
     assert!(frames.count() > 20);
 }

@@ -14,7 +14,8 @@ use rand_core::Rng;
 use super::measured::memory_of;
 
 const JUNK: usize = 100_000;
-/// What may be left after all of it: the tables of hints are capped at a few thousand small entries. Bytes.
+/// What may be left after all of it: the tables of hints are capped at a few thousand small
+/// entries. Bytes.
 const LEFT_MAX_BYTES: isize = 512 * 1024;
 
 /// What one hint leads to: effects, and rows written.
@@ -23,7 +24,14 @@ fn hear(world: &mut World, node: NodeId, bytes: Vec<u8>) -> (Vec<Effect>, usize)
     let node = &mut world.nodes[node.0];
     let now = node.now(now_us);
     let engine = node.engine.as_mut().expect("it runs");
-    let step = engine.handle(Event::Hint { topic: 3, bytes }, now, &mut node.rng, &node.disk).expect("no fault");
+    let step = engine
+        .handle(
+            Event::Hint { topic: 3, bytes },
+            now,
+            &mut node.rng,
+            &node.disk,
+        )
+        .expect("no fault");
     (step.effects, step.writes.len())
 }
 
@@ -35,7 +43,8 @@ fn junk_costs_no_memory_causes_nothing_and_an_honest_hint_is_heard() {
     world.run_for(Duration::from_secs(400));
     let (now_us, node) = (world.now_us, &mut world.nodes[alice.0]);
     let (vault, now, mut rng) = (node.vault(), node.now(now_us), node.rng.clone());
-    let relationship = Relationship::named(&Tx::new(&node.disk, &vault, &mut rng, now), "shop").unwrap();
+    let relationship =
+        Relationship::named(&Tx::new(&node.disk, &vault, &mut rng, now), "shop").unwrap();
     // Alice invited, the shop hints: not from the inviter.
     let key = relationship.hint_key();
     let mut chance = TestRng::stream(15_001, "junk");
@@ -45,7 +54,13 @@ fn junk_costs_no_memory_causes_nothing_and_an_honest_hint_is_heard() {
                 0 => vec![0; usize::try_from(chance.below(1_024)).unwrap()],
                 1 => vec![0; HINT_BYTES],
                 // Well-formed but for the tag.
-                2 => return hint::encode(&allod_crypto::SecretKey::random(&mut chance), false, now.wall),
+                2 => {
+                    return hint::encode(
+                        &allod_crypto::SecretKey::random(&mut chance),
+                        false,
+                        now.wall,
+                    );
+                }
                 // The right tag, with a proof that is made up.
                 _ => {
                     let mut forged = hint::encode(&key, false, now.wall);
@@ -64,19 +79,38 @@ fn junk_costs_no_memory_causes_nothing_and_an_honest_hint_is_heard() {
         }
     });
     println!("{JUNK} junk hints: {peak} bytes at most, {left} left");
-    assert!(left <= LEFT_MAX_BYTES && peak <= 4 * LEFT_MAX_BYTES, "{peak} {left}");
+    assert!(
+        left <= LEFT_MAX_BYTES && peak <= 4 * LEFT_MAX_BYTES,
+        "{peak} {left}"
+    );
     // Written five minutes ago, and one that says that it will be good for longer than hints are.
-    for at_ms in [now.wall.as_millis() - 300_000, now.wall.as_millis() + 300_001] {
-        let (effects, _) = hear(&mut world, alice, hint::encode(&key, false, Timestamp::from_millis(at_ms)));
+    for at_ms in [
+        now.wall.as_millis() - 300_000,
+        now.wall.as_millis() + 300_001,
+    ] {
+        let (effects, _) = hear(
+            &mut world,
+            alice,
+            hint::encode(&key, false, Timestamp::from_millis(at_ms)),
+        );
         assert!(effects.is_empty(), "{effects:?}");
     }
     let honest = hint::encode(&key, false, now.wall);
     let (effects, _) = hear(&mut world, alice, honest.clone());
-    assert!(effects.iter().any(|effect| matches!(effect, Effect::Dial { .. })), "{effects:?}");
+    assert!(
+        effects
+            .iter()
+            .any(|effect| matches!(effect, Effect::Dial { .. })),
+        "{effects:?}"
+    );
     // The same relationship hints again and again: one sync a minute, whatever the number.
     let ((), _, left) = memory_of(|| {
         for later in (1..=10_000).map(Duration::from_millis) {
-            let (effects, _) = hear(&mut world, alice, hint::encode(&key, false, now.wall.after(later)));
+            let (effects, _) = hear(
+                &mut world,
+                alice,
+                hint::encode(&key, false, now.wall.after(later)),
+            );
             assert!(effects.is_empty(), "{effects:?}");
         }
     });

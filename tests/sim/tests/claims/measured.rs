@@ -1,6 +1,9 @@
 //! A counting allocator that measures one thread's memory use.
 
-#![allow(unsafe_code, reason = "an allocator is an unsafe trait; this one passes every call on as it is")]
+#![allow(
+    unsafe_code,
+    reason = "an allocator is an unsafe trait; this one passes every call on as it is"
+)]
 
 use std::{
     alloc::{GlobalAlloc, Layout, System},
@@ -44,12 +47,17 @@ unsafe impl GlobalAlloc for Counting {
 #[global_allocator]
 static COUNTING: Counting = Counting;
 
-/// Runs `work`, and returns its result, the peak of extra bytes allocated, and how many of them remain.
+/// Runs `work`, and returns its result, the peak of extra bytes allocated, and how many of them
+/// remain.
 pub fn memory_of<T>(work: impl FnOnce() -> T) -> (T, isize, isize) {
     let before = LIVE.with(Cell::get);
     PEAK.with(|peak| peak.set(before));
     let result = work();
-    (result, PEAK.with(Cell::get) - before, LIVE.with(Cell::get) - before)
+    (
+        result,
+        PEAK.with(Cell::get) - before,
+        LIVE.with(Cell::get) - before,
+    )
 }
 
 #[test]
@@ -58,6 +66,9 @@ fn what_is_taken_and_given_back_is_seen() {
         drop(vec![0u8; 1_000_000]);
         vec![0u8; 1_000]
     });
-    assert!((1_000_000..1_002_000).contains(&peak) && (1_000..1_200).contains(&left), "{peak} {left}");
+    assert!(
+        (1_000_000..1_002_000).contains(&peak) && (1_000..1_200).contains(&left),
+        "{peak} {left}"
+    );
     drop(kept);
 }

@@ -1,4 +1,5 @@
-//! Tests that a gift counts as one's own only once its giver and kind are accepted, and that a company refuses others.
+//! Tests that a gift counts as one's own only once its giver and kind are accepted, and that a
+//! company refuses others.
 
 use std::time::Duration;
 
@@ -18,10 +19,18 @@ use allod_sim::{
 use super::restoring::backup;
 
 const TOTALS: &str = "invoice/*/total";
-const GIFT: Terms = Terms { mode: Mode::Give, until: None, lease: None };
+const GIFT: Terms = Terms {
+    mode: Mode::Give,
+    until: None,
+    lease: None,
+};
 
 fn decide(peer: &str, kind: &str, accepts: bool) -> Decide {
-    Decide { peer: peer.to_owned(), kind: Kind::parse(kind).unwrap(), accepts }
+    Decide {
+        peer: peer.to_owned(),
+        kind: Kind::parse(kind).unwrap(),
+        accepts,
+    }
 }
 
 pub fn accept(world: &mut World, node: NodeId, peer: &str, kind: &str) {
@@ -41,10 +50,19 @@ fn three(seed: u64) -> (World, [NodeId; 3]) {
 /// The values that wait to be accepted.
 fn waiting(world: &mut World, node: NodeId) -> Vec<String> {
     world.settle();
-    let listing = world.done(node, view::Export { kind: None, page: all() });
+    let listing = world.done(
+        node,
+        view::Export {
+            kind: None,
+            page: all(),
+        },
+    );
     let mut texts = Vec::new();
     for one in &listing.items {
-        let waits = one.fields.iter().filter(|(field, _)| one.waiting.contains(field));
+        let waits = one
+            .fields
+            .iter()
+            .filter(|(field, _)| one.waiting.contains(field));
         texts.extend(waits.map(|(_, view)| text_of(&view.value)));
     }
     texts.sort();
@@ -57,12 +75,34 @@ fn totals_at(world: &mut World, bank: NodeId, alice: NodeId) -> Vec<String> {
 }
 
 fn answered_access(world: &mut World, alice: NodeId, shop: NodeId) {
-    let new = New { peer: "shop".to_owned(), right: Right::Access, paths: Vec::new(), text: String::new() };
+    let new = New {
+        peer: "shop".to_owned(),
+        right: Right::Access,
+        paths: Vec::new(),
+        text: String::new(),
+    };
     let request = world.outcome(alice, new).unwrap().request.shown.long();
     world.settle();
-    let explanation = Explanation { ground: String::new(), text: String::new(), told: Vec::new() };
-    let reply = Reply { request, step: Step::Done, explanation };
-    world.outcome(shop, Fulfil { reply, keep: Vec::new(), until: None }).unwrap();
+    let explanation = Explanation {
+        ground: String::new(),
+        text: String::new(),
+        told: Vec::new(),
+    };
+    let reply = Reply {
+        request,
+        step: Step::Done,
+        explanation,
+    };
+    world
+        .outcome(
+            shop,
+            Fulfil {
+                reply,
+                keep: Vec::new(),
+                until: None,
+            },
+        )
+        .unwrap();
     world.settle();
 }
 
@@ -83,9 +123,19 @@ fn a_yes_holds_for_one_relationship_and_kind_through_a_new_name_a_restore_and_th
     assert_eq!(waiting(&mut world, alice), ["99", "buy"]);
     world.forget(alice, shop);
     for (peer, petname) in [("shop", "former"), ("bank", "shop")] {
-        world.done(alice, command::Rename { old: peer.to_owned(), new: petname.to_owned() });
+        world.done(
+            alice,
+            command::Rename {
+                old: peer.to_owned(),
+                new: petname.to_owned(),
+            },
+        );
     }
-    assert_eq!(waiting(&mut world, alice), ["99", "buy"], "the name brings no yes with it");
+    assert_eq!(
+        waiting(&mut world, alice),
+        ["99", "buy"],
+        "the name brings no yes with it"
+    );
 }
 
 #[test]
@@ -95,9 +145,21 @@ fn a_star_takes_no_gift_that_waits_and_no_later_yes_widens_it() {
     world.grant_on(shop, alice, [TOTALS], GIFT);
     let selectors = [TOTALS, "invoice/*/id"];
     let shown = world.inspect(alice, |tx| {
-        view::preview(tx, None, &selectors.map(|one| one.parse().unwrap()), Missing::Skipped).unwrap()
+        view::preview(
+            tx,
+            None,
+            &selectors.map(|one| one.parse().unwrap()),
+            Missing::Skipped,
+        )
+        .unwrap()
     });
-    assert_eq!(shown.iter().map(|view| text_of(&view.value)).collect::<Vec<_>>(), ["5", "own"]);
+    assert_eq!(
+        shown
+            .iter()
+            .map(|view| text_of(&view.value))
+            .collect::<Vec<_>>(),
+        ["5", "own"]
+    );
     world.grant(alice, bank, selectors);
     accept(&mut world, alice, "shop", "invoice");
     world.set(shop, "invoice/7/total", "13");
@@ -112,16 +174,27 @@ fn an_answer_needs_no_yes_but_what_comes_after_it_does() {
     world.grant_on(shop, alice, ["invoice/8/total"], GIFT);
     assert_eq!(waiting(&mut world, alice), ["20"]);
     answered_access(&mut world, alice, shop);
-    assert!(waiting(&mut world, alice).is_empty(), "the answer holds the given value too");
+    assert!(
+        waiting(&mut world, alice).is_empty(),
+        "the answer holds the given value too"
+    );
     world.grant(alice, bank, [TOTALS]);
     assert_eq!(totals_at(&mut world, bank, alice).len(), 2);
 
     world.set(shop, "invoice/7/note", "pays late");
     world.grant_on(shop, alice, [TOTALS, "invoice/*/note"], GIFT);
-    assert_eq!(waiting(&mut world, alice), ["20", "pays late"], "by `*`, the second invoice arrives once more");
+    assert_eq!(
+        waiting(&mut world, alice),
+        ["20", "pays late"],
+        "by `*`, the second invoice arrives once more"
+    );
     world.set(shop, "invoice/7/total", "999");
     assert_eq!(waiting(&mut world, alice), ["20", "999", "pays late"]);
-    assert_eq!(totals_at(&mut world, bank, alice), ["20"], "the bank gets no new value, and keeps no outdated one");
+    assert_eq!(
+        totals_at(&mut world, bank, alice),
+        ["20"],
+        "the bank gets no new value, and keeps no outdated one"
+    );
 }
 
 #[test]
@@ -135,10 +208,18 @@ fn a_company_refuses_a_gift_and_says_so_until_it_has_accepted_that_giver_and_kin
     let mixed = world.grant_on(bank, shop, [TOTALS, "advert/*/text"], GIFT);
     world.settle();
     for grant in [refused, mixed].map(|grant| world.grant_of(bank, &grant)) {
-        assert!(grant.given_back && grant.state == GrantState::Revoked, "{grant:?}");
+        assert!(
+            grant.given_back && grant.state == GrantState::Revoked,
+            "{grant:?}"
+        );
     }
     assert!(world.gifts(shop).is_empty());
-    assert!(world.grants(shop, Direction::Held).iter().all(|grant| grant.given_back));
+    assert!(
+        world
+            .grants(shop, Direction::Held)
+            .iter()
+            .all(|grant| grant.given_back)
+    );
     world.grant_on(bank, shop, [TOTALS], GIFT);
     assert!(waiting(&mut world, shop).is_empty());
     assert_eq!(world.gifts(shop).len(), 1);
@@ -151,13 +232,20 @@ fn after_a_no_the_gift_stays_apart_and_a_new_one_is_refused() {
     world.grant_on(shop, alice, [TOTALS], GIFT);
     world.grant_on(shop, alice, ["invoice/*/note", "advert/*/text"], GIFT);
     accept(&mut world, alice, "shop", "invoice");
-    let (_, unwanted) = world.outcome(alice, decide("shop", "invoice", false)).unwrap();
-    assert_eq!((unwanted.len(), waiting(&mut world, alice)), (1, vec!["12".to_owned()]));
+    let (_, unwanted) = world
+        .outcome(alice, decide("shop", "invoice", false))
+        .unwrap();
+    assert_eq!(
+        (unwanted.len(), waiting(&mut world, alice)),
+        (1, vec!["12".to_owned()])
+    );
     let again = world.grant_on(shop, alice, ["invoice/7/total"], GIFT);
     assert_eq!(waiting(&mut world, alice), ["12"]);
     assert!(world.grant_of(shop, &again).given_back);
     for kind in ["renewal", "answer_file", "waiting_document", "rule"] {
-        let refusal = world.outcome(alice, decide("shop", kind, true)).unwrap_err();
+        let refusal = world
+            .outcome(alice, decide("shop", kind, true))
+            .unwrap_err();
         assert_eq!(refusal, Refusal::ReservedKind { kind: kind.into() });
     }
 }

@@ -25,7 +25,10 @@ const DAY: Duration = Duration::from_secs(86_400);
 /// Ana and Bo, who paired through a market and now take turns. Ana runs, and lives in Paris.
 fn apart(seed: u64) -> (World, NodeId, NodeId) {
     let mut world = World::seeded(seed);
-    let (ana, bo) = (world.person_at_home("ana", &["one"]), world.person_at_home("bo", &[]));
+    let (ana, bo) = (
+        world.person_at_home("ana", &["one"]),
+        world.person_at_home("bo", &[]),
+    );
     world.pair(ana, bo);
     world.set(ana, CITY, "Paris");
     world.keep_apart(ana, bo);
@@ -74,7 +77,16 @@ fn changes_and_a_revocation_arrive_and_the_purge_is_confirmed() {
     turns(&mut world, &[bo]);
     assert_eq!(world.text(bo, ana, CITY), "Nice");
     world.start(ana);
-    assert_eq!(state_of(&mut world, ana, command::RevokeGrant { grant: grant.clone() }), Delivery::Kept);
+    assert_eq!(
+        state_of(
+            &mut world,
+            ana,
+            command::RevokeGrant {
+                grant: grant.clone()
+            }
+        ),
+        Delivery::Kept
+    );
     world.start(bo);
     assert_eq!(world.refused(bo, ana, CITY), Code::Revoked);
     turns(&mut world, &[ana]);
@@ -86,10 +98,23 @@ fn changes_and_a_revocation_arrive_and_the_purge_is_confirmed() {
     turns(&mut world, &[ana]);
     let posted = world.markets.posted.len();
     world.run_for(DAY);
-    assert_eq!(world.markets.posted.len(), posted, "both have all, and nothing is lent");
-    let mut counts: Vec<usize> = world.markets.boxes.values().map(|posts| posts.len()).collect();
+    assert_eq!(
+        world.markets.posted.len(),
+        posted,
+        "both have all, and nothing is lent"
+    );
+    let mut counts: Vec<usize> = world
+        .markets
+        .boxes
+        .values()
+        .map(|posts| posts.len())
+        .collect();
     counts.sort_unstable();
-    assert_eq!(counts, [1, 2], "each post replaced the last, and the recall has a slot of its own");
+    assert_eq!(
+        counts,
+        [1, 2],
+        "each post replaced the last, and the recall has a slot of its own"
+    );
 }
 
 #[test]
@@ -97,7 +122,16 @@ fn what_was_posted_counts_as_handed_over_and_nothing_later_can_be_opened() {
     for mode in [Mode::Follow, Mode::Once] {
         let (mut world, ana, bo) = apart(2);
         let lease = (mode == Mode::Follow).then_some(DAY);
-        let grant = world.grant_on(ana, bo, [CITY], Terms { mode, lease, until: None });
+        let grant = world.grant_on(
+            ana,
+            bo,
+            [CITY],
+            Terms {
+                mode,
+                lease,
+                until: None,
+            },
+        );
         world.run_for(13 * HOUR);
         world.crash(ana);
         world.start(ana);
@@ -107,9 +141,15 @@ fn what_was_posted_counts_as_handed_over_and_nothing_later_can_be_opened() {
         world.set(ana, CITY, "Lyon");
         turns(&mut world, &[bo]);
         let read = world.read(bo, ana, CITY).unwrap();
-        assert!(read.version <= answer.revoked[0].delivered_through, "{answer:?}");
+        assert!(
+            read.version <= answer.revoked[0].delivered_through,
+            "{answer:?}"
+        );
         if mode == Mode::Follow {
-            assert!(world.peer(bo, ana).lease_until <= answer.lease_until, "{answer:?}");
+            assert!(
+                world.peer(bo, ana).lease_until <= answer.lease_until,
+                "{answer:?}"
+            );
         }
         replay_all(&mut world, bo);
         assert_eq!(world.refused(bo, ana, CITY), Code::Revoked);
@@ -124,7 +164,10 @@ fn a_revocation_takes_the_value_out_of_the_box() {
     world.revoke(ana, &grant);
     world.start(bo);
     world.run_for(MINUTE);
-    assert!(world.grant_of(bo, &grant).state == command::GrantState::Revoked && world.known_to(bo, CITY).is_empty());
+    assert!(
+        world.grant_of(bo, &grant).state == command::GrantState::Revoked
+            && world.known_to(bo, CITY).is_empty()
+    );
 }
 
 #[test]
@@ -137,7 +180,10 @@ fn a_post_that_is_replayed_moved_reflected_or_changed_changes_nothing() {
     for node in [bo, ana] {
         turns(&mut world, &[node]);
         world.run_for(2 * HOUR);
-        let (rows, posted) = (world.nodes[node.0].disk.rows().clone(), world.markets.posted.len());
+        let (rows, posted) = (
+            world.nodes[node.0].disk.rows().clone(),
+            world.markets.posted.len(),
+        );
         replay_all(&mut world, node);
         assert!(*world.nodes[node.0].disk.rows() == rows && world.markets.posted.len() == posted);
     }
@@ -146,12 +192,23 @@ fn a_post_that_is_replayed_moved_reflected_or_changed_changes_nothing() {
 #[test]
 fn a_lease_is_renewed_by_posts_and_by_no_replay() {
     let (mut world, ana, bo) = apart(5);
-    world.grant_on(ana, bo, [CITY], Terms { lease: Some(HOUR), ..Terms::default() });
+    world.grant_on(
+        ana,
+        bo,
+        [CITY],
+        Terms {
+            lease: Some(HOUR),
+            ..Terms::default()
+        },
+    );
     turns(&mut world, &[bo, ana]);
     world.run_for(5 * HOUR);
     turns(&mut world, &[bo]);
     assert_eq!(world.text(bo, ana, CITY), "Paris");
-    assert!(world.peer(bo, ana).concerns.is_empty(), "a late head is no slow clock");
+    assert!(
+        world.peer(bo, ana).concerns.is_empty(),
+        "a late head is no slow clock"
+    );
     world.run_for(HOUR);
     replay_all(&mut world, bo);
     assert!(world.read(bo, ana, CITY).is_err());
@@ -161,7 +218,16 @@ fn a_lease_is_renewed_by_posts_and_by_no_replay() {
 fn a_lost_post_and_a_lost_answer_are_repeated() {
     let (mut world, ana, bo, grant) = lending(6);
     world.set_market_down("one", true);
-    assert_eq!(state_of(&mut world, ana, command::RevokeGrant { grant: grant.clone() }), Delivery::Queued);
+    assert_eq!(
+        state_of(
+            &mut world,
+            ana,
+            command::RevokeGrant {
+                grant: grant.clone()
+            }
+        ),
+        Delivery::Queued
+    );
     world.set_market_down("one", false);
     world.markets.temper.drops = 1_000_000;
     world.run_for(MINUTE);
@@ -170,7 +236,8 @@ fn a_lost_post_and_a_lost_answer_are_repeated() {
     turns(&mut world, &[bo, ana]);
     assert_eq!(world.grant_of(ana, &grant).purge, Purge::Confirmed);
 
-    // Ana's answer is lost. She has nothing else to say, so only Bo's repetition makes her answer again.
+    // Ana's answer is lost. She has nothing else to say, so only Bo's repetition makes her answer
+    // again.
     world.wipe_markets();
     for node in [bo, ana, bo, ana, bo] {
         world.start(node);
@@ -183,12 +250,24 @@ fn a_lost_post_and_a_lost_answer_are_repeated() {
 fn more_entries_than_fit_get_through_in_turns() {
     let (mut world, ana, bo) = apart(7);
     for _ in 0..130 {
-        let grant = world.grant_on(ana, bo, [CITY], Terms { mode: Mode::Reference, ..Terms::default() });
+        let grant = world.grant_on(
+            ana,
+            bo,
+            [CITY],
+            Terms {
+                mode: Mode::Reference,
+                ..Terms::default()
+            },
+        );
         world.give(ana, command::RevokeGrant { grant });
     }
     let last = world.grant_command(ana, bo, &[CITY], &Terms::default());
     world.run_for(MINUTE);
-    assert_eq!(state_of(&mut world, ana, last), Delivery::Queued, "it is not in the first post");
+    assert_eq!(
+        state_of(&mut world, ana, last),
+        Delivery::Queued,
+        "it is not in the first post"
+    );
     turns(&mut world, &[bo, ana, bo]);
     assert_eq!(world.text(bo, ana, CITY), "Paris");
 }
@@ -197,7 +276,15 @@ fn more_entries_than_fit_get_through_in_turns() {
 fn a_long_absence_fills_no_log_and_a_removal_that_must_wait_ends_the_lease() {
     let (mut world, ana, bo) = apart(8);
     world.set(ana, "contact/me/email", "ana@example.org");
-    world.grant_on(ana, bo, [CITY, "contact/me/email"], Terms { lease: Some(HOUR), ..Terms::default() });
+    world.grant_on(
+        ana,
+        bo,
+        [CITY, "contact/me/email"],
+        Terms {
+            lease: Some(HOUR),
+            ..Terms::default()
+        },
+    );
     turns(&mut world, &[bo, ana]);
     for number in 0..KEPT_AHEAD_MAX + 6 {
         world.set(ana, CITY, &format!("city {number}"));
@@ -209,13 +296,19 @@ fn a_long_absence_fills_no_log_and_a_removal_that_must_wait_ends_the_lease() {
     turns(&mut world, &[bo]);
     assert!(world.read(bo, ana, "contact/me/email").is_err());
     turns(&mut world, &[ana, bo]);
-    assert_eq!(world.text(bo, ana, CITY), format!("city {}", KEPT_AHEAD_MAX + 5));
+    assert_eq!(
+        world.text(bo, ana, CITY),
+        format!("city {}", KEPT_AHEAD_MAX + 5)
+    );
 }
 
 #[test]
 fn a_change_of_keys_that_stopped_anywhere_blocks_no_revocation() {
     let mut base = World::seeded(9);
-    let (ana, bo) = (base.person_at_home("ana", &["one"]), base.person_at_home("bo", &[]));
+    let (ana, bo) = (
+        base.person_at_home("ana", &["one"]),
+        base.person_at_home("bo", &[]),
+    );
     base.pair(ana, bo);
     let grants = [(ana, bo), (bo, ana)].map(|(owner, holder)| {
         base.set(owner, CITY, "Paris");
@@ -239,7 +332,11 @@ fn a_change_of_keys_that_stopped_anywhere_blocks_no_revocation() {
             world.run_for(MINUTE);
             world.revoke(*owner, grant);
             turns(&mut world, &[*holder]);
-            assert_eq!(world.refused(*holder, *owner, CITY), Code::Revoked, "after step {written} of {writer:?}");
+            assert_eq!(
+                world.refused(*holder, *owner, CITY),
+                Code::Revoked,
+                "after step {written} of {writer:?}"
+            );
             turns(&mut world, &[*owner, *holder, *owner, *holder]);
             assert_eq!(world.key_changes(ana) + world.key_changes(bo), 2);
         }
@@ -248,7 +345,8 @@ fn a_change_of_keys_that_stopped_anywhere_blocks_no_revocation() {
 
 #[test]
 fn a_restored_home_takes_no_post_and_old_posts_mean_nothing_afterwards() {
-    // Bo's backup lacks the loan that an old post brings, and Ana's the entries that Bo's posts acknowledge.
+    // Bo's backup lacks the loan that an old post brings, and Ana's the entries that Bo's posts
+    // acknowledge.
     for is_ana in [false, true] {
         let (mut world, ana, bo) = apart(10);
         let (node, other) = if is_ana { (ana, bo) } else { (bo, ana) };
@@ -260,7 +358,11 @@ fn a_restored_home_takes_no_post_and_old_posts_mean_nothing_afterwards() {
 
         world.put_back(node, backup);
         replay_all(&mut world, node);
-        assert!(world.stored_grants(node, command::Direction::Held).is_empty());
+        assert!(
+            world
+                .stored_grants(node, command::Direction::Held)
+                .is_empty()
+        );
         assert_eq!(world.peer(node, other).state, PeerState::Restored);
 
         world.takes_shifts = false;
@@ -277,7 +379,16 @@ fn a_restored_home_takes_no_post_and_old_posts_mean_nothing_afterwards() {
 #[test]
 fn the_end_of_a_relationship_arrives_and_then_the_boxes_close() {
     let (mut world, ana, bo, _) = lending(11);
-    assert_eq!(state_of(&mut world, ana, command::Forget { peer: "bo".to_owned() }), Delivery::Kept);
+    assert_eq!(
+        state_of(
+            &mut world,
+            ana,
+            command::Forget {
+                peer: "bo".to_owned()
+            }
+        ),
+        Delivery::Kept
+    );
     turns(&mut world, &[bo]);
     assert_eq!(world.peer(bo, ana).state, PeerState::Closed);
     assert!(world.peek(bo, ana, CITY).is_none());
@@ -301,16 +412,26 @@ fn a_holder_whose_home_was_rolled_back_still_gets_the_revocation_and_both_fall_s
     world.start(bo);
     world.run_for(DAY);
     assert_eq!(world.peer(bo, ana).state, PeerState::Frozen);
-    assert!(!world.has_key(bo, world.stored_grants(ana, command::Direction::Given)[0].id, 0));
+    assert!(!world.has_key(
+        bo,
+        world.stored_grants(ana, command::Direction::Given)[0].id,
+        0
+    ));
     let posted = world.markets.posted.len();
     world.run_for(DAY);
-    assert!(world.markets.posted.len() - posted <= 50, "an answer an hour from each, at most");
+    assert!(
+        world.markets.posted.len() - posted <= 50,
+        "an answer an hour from each, at most"
+    );
 }
 
 #[test]
 fn a_change_is_posted_while_a_dead_connection_still_seems_open() {
     let mut world = World::seeded(13);
-    let (ana, bo) = (world.person_at_home("ana", &["one"]), world.person_at_home("bo", &[]));
+    let (ana, bo) = (
+        world.person_at_home("ana", &["one"]),
+        world.person_at_home("bo", &[]),
+    );
     world.pair(ana, bo);
     world.set(ana, CITY, "Paris");
     let grant = world.grant(ana, bo, [CITY]);
@@ -330,7 +451,10 @@ fn a_peer_that_does_not_read_kept_messages_gets_none() {
     world.stop(ana);
     let id = world.relationship_with(ana, bo).unwrap();
     let mut older = world.inspect(ana, |tx| Capabilities::of(tx, id).unwrap());
-    older.theirs.kinds.retain(|spoken| spoken.kind != Kept::KIND);
+    older
+        .theirs
+        .kinds
+        .retain(|spoken| spoken.kind != Kept::KIND);
     let (node, now) = (&world.nodes[ana.0], world.nodes[ana.0].now(world.now_us));
     let (vault, mut rng) = (node.vault(), node.rng.clone());
     let mut tx = allod_protocol::step::tx::Tx::new(&node.disk, &vault, &mut rng, now);
@@ -338,7 +462,10 @@ fn a_peer_that_does_not_read_kept_messages_gets_none() {
     let (writes, _) = tx.finish();
     world.nodes[ana.0].disk.commit(&writes).unwrap();
     turns(&mut world, &[ana]);
-    let (command, posted) = (world.grant_command(ana, bo, &[CITY], &Terms::default()), world.markets.posted.len());
+    let (command, posted) = (
+        world.grant_command(ana, bo, &[CITY], &Terms::default()),
+        world.markets.posted.len(),
+    );
     assert_eq!(state_of(&mut world, ana, command), Delivery::Queued);
     assert_eq!(world.markets.posted.len(), posted);
 }
@@ -346,7 +473,8 @@ fn a_peer_that_does_not_read_kept_messages_gets_none() {
 #[test]
 fn keys_are_changed_by_posts_too_so_that_an_old_copy_opens_no_later_one() {
     let (mut world, ana, bo, _) = lending(48_801);
-    let generation = |world: &World| world.inspect(bo, |tx| Relationship::named(tx, "ana").unwrap().speaks);
+    let generation =
+        |world: &World| world.inspect(bo, |tx| Relationship::named(tx, "ana").unwrap().speaks);
     let before = generation(&world);
     world.stop(ana);
     world.run_for(31 * 24 * HOUR);
@@ -367,28 +495,47 @@ fn a_revocation_behind_much_other_news_passes_a_full_market() {
     world.revoke(ana, &grant);
     turns(&mut world, &[bo]);
     assert_eq!(world.refused(bo, ana, CITY), Code::Revoked);
-    assert_eq!(world.refused(bo, ana, NOTE), Code::NoGrant, "the large post was refused");
+    assert_eq!(
+        world.refused(bo, ana, NOTE),
+        Code::NoGrant,
+        "the large post was refused"
+    );
     turns(&mut world, &[ana]);
     assert_eq!(world.grant_of(ana, &grant).purge, Purge::Confirmed);
 
-    // The log follows once there is room, and the old recall does not end a new loan of the same field.
+    // The log follows once there is room, and the old recall does not end a new loan of the same
+    // field.
     world.markets.temper.full = 0;
     world.grant(ana, bo, [CITY]);
     world.run_for(HOUR);
     turns(&mut world, &[bo]);
     replay_all(&mut world, bo);
-    assert_eq!([world.text(bo, ana, CITY), world.text(bo, ana, NOTE)], ["Paris", &long]);
+    assert_eq!(
+        [world.text(bo, ana, CITY), world.text(bo, ana, NOTE)],
+        ["Paris", &long]
+    );
 }
 
 #[test]
 fn a_revocation_behind_more_entries_than_fit_arrives_with_the_first_of_them() {
     let (mut world, ana, bo, grant) = lending(21);
     for _ in 0..130 {
-        let grant = world.grant_on(ana, bo, [CITY], Terms { mode: Mode::Reference, ..Terms::default() });
+        let grant = world.grant_on(
+            ana,
+            bo,
+            [CITY],
+            Terms {
+                mode: Mode::Reference,
+                ..Terms::default()
+            },
+        );
         world.give(ana, command::RevokeGrant { grant });
     }
     world.run_for(MINUTE);
     world.revoke(ana, &grant);
     turns(&mut world, &[bo]);
-    assert_eq!(world.grant_of(bo, &grant).state, command::GrantState::Revoked);
+    assert_eq!(
+        world.grant_of(bo, &grant).state,
+        command::GrantState::Revoked
+    );
 }

@@ -29,16 +29,31 @@ fn with_contact(seed: u64) -> (World, NodeId, NodeId) {
 #[test]
 fn some_of_what_was_asked_is_lent_and_the_rest_is_not() {
     let (mut world, alice, shop) = with_contact(60);
-    world.ask(shop, alice, &["contact/me/city", "contact/me/email"], &["contact/me/street"]);
+    world.ask(
+        shop,
+        alice,
+        &["contact/me/city", "contact/me/email"],
+        &["contact/me/street"],
+    );
     world.settle();
     let asked = world.asks(alice).remove(0);
     assert_eq!(asked.state, AskState::Open);
     assert_eq!(asked.reason.as_deref(), Some("to deliver order 7"));
-    assert_eq!(asked.selectors.iter().filter(|(_, required)| *required).count(), 2);
+    assert_eq!(
+        asked
+            .selectors
+            .iter()
+            .filter(|(_, required)| *required)
+            .count(),
+        2
+    );
     world.answer_ask(alice, &asked.ask, &["contact/me/city", "contact/me/email"]);
     world.settle();
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris");
-    assert_eq!(world.refused(shop, alice, "contact/me/street"), Code::NoGrant);
+    assert_eq!(
+        world.refused(shop, alice, "contact/me/street"),
+        Code::NoGrant
+    );
     assert_eq!(state(&mut world, alice), AskState::Partly);
     assert_eq!(state(&mut world, shop), AskState::Partly);
 }
@@ -51,10 +66,22 @@ fn all_of_what_was_asked_is_lent() {
     let ask = world.asks(alice).remove(0).ask;
     world.answer_ask(alice, &ask, &[]);
     world.settle();
-    assert_eq!(world.text(shop, alice, "contact/me/street"), "3 rue des Lilas");
+    assert_eq!(
+        world.text(shop, alice, "contact/me/street"),
+        "3 rue des Lilas"
+    );
     assert_eq!(state(&mut world, shop), AskState::Granted);
     let again = world
-        .outcome(alice, command::AnswerAsk { ask, only: Vec::new(), until: None, mode: None, terms: None })
+        .outcome(
+            alice,
+            command::AnswerAsk {
+                ask,
+                only: Vec::new(),
+                until: None,
+                mode: None,
+                terms: None,
+            },
+        )
         .unwrap_err();
     assert_eq!(again.code(), Code::Conflict);
 }
@@ -66,7 +93,13 @@ fn silence_is_no_and_no_is_no() {
     world.settle();
     assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::NoGrant);
     let ask = world.asks(alice).remove(0).ask;
-    world.done(alice, command::DeclineAsk { ask, reason: Some("not needed".to_owned()) });
+    world.done(
+        alice,
+        command::DeclineAsk {
+            ask,
+            reason: Some("not needed".to_owned()),
+        },
+    );
     world.settle();
     assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::NoGrant);
     let asked = world.asks(shop).remove(0);
@@ -83,7 +116,16 @@ fn an_ask_that_was_withdrawn_cannot_be_answered() {
     world.settle();
     assert_eq!(state(&mut world, alice), AskState::Withdrawn);
     let late = world
-        .outcome(alice, command::AnswerAsk { ask, only: Vec::new(), until: None, mode: None, terms: None })
+        .outcome(
+            alice,
+            command::AnswerAsk {
+                ask,
+                only: Vec::new(),
+                until: None,
+                mode: None,
+                terms: None,
+            },
+        )
         .unwrap_err();
     assert_eq!(late.code(), Code::Conflict);
 }
@@ -105,11 +147,23 @@ fn an_answer_and_a_withdrawal_that_cross_leave_what_was_lent_and_both_sides_agre
     let ask = world.ask(shop, alice, &["contact/me/city"], &[]);
     world.settle();
     world.give(shop, command::WithdrawAsk { ask: ask.clone() });
-    world.give(alice, command::AnswerAsk { ask, only: Vec::new(), until: None, mode: None, terms: None });
+    world.give(
+        alice,
+        command::AnswerAsk {
+            ask,
+            only: Vec::new(),
+            until: None,
+            mode: None,
+            terms: None,
+        },
+    );
     world.settle();
     // The grant stands on both sides, whatever became of the ask.
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris");
-    let (given, held) = (world.grants(alice, Direction::Given), world.grants(shop, Direction::Held));
+    let (given, held) = (
+        world.grants(alice, Direction::Given),
+        world.grants(shop, Direction::Held),
+    );
     assert_eq!(given[0].grant, held[0].grant);
 }
 
@@ -121,7 +175,10 @@ fn the_ask_of_an_ended_relationship_is_open_on_neither_side() {
     assert_eq!(state(&mut world, alice), AskState::Open);
     world.forget(alice, shop);
     world.settle();
-    assert_eq!([alice, shop].map(|node| state(&mut world, node)), [AskState::Withdrawn; 2]);
+    assert_eq!(
+        [alice, shop].map(|node| state(&mut world, node)),
+        [AskState::Withdrawn; 2]
+    );
     let (ask, values) = world.done(alice, view::AskDetail { ask });
     assert_eq!((ask.state, values.len()), (AskState::Withdrawn, 0));
 }
@@ -129,7 +186,9 @@ fn the_ask_of_an_ended_relationship_is_open_on_neither_side() {
 #[test]
 fn a_peer_can_have_so_many_open_asks_and_no_more() {
     let (mut world, alice, shop) = with_contact(66);
-    let asks: Vec<String> = (0..32).map(|_| world.ask(shop, alice, &["contact/me/city"], &[])).collect();
+    let asks: Vec<String> = (0..32)
+        .map(|_| world.ask(shop, alice, &["contact/me/city"], &[]))
+        .collect();
     let lending = Lending {
         peer: "alice".to_owned(),
         selectors: vec!["contact/me/city".parse().unwrap()],
@@ -138,14 +197,24 @@ fn a_peer_can_have_so_many_open_asks_and_no_more() {
         mode: Mode::Follow,
         terms: None,
     };
-    let command = || command::Ask { lending: lending.clone(), optional: Vec::new(), reason: None, benefit: None };
+    let command = || command::Ask {
+        lending: lending.clone(),
+        optional: Vec::new(),
+        reason: None,
+        benefit: None,
+    };
     let refused = world.outcome(shop, command()).unwrap_err();
     assert_eq!(refused.code(), Code::Conflict);
     world.settle();
     assert_eq!(world.asks(alice).len(), 32);
     // The limit counts each direction separately, and an ended ask frees a slot.
     world.ask(alice, shop, &["transaction/order-7/amount"], &[]);
-    world.done(shop, command::WithdrawAsk { ask: asks[0].clone() });
+    world.done(
+        shop,
+        command::WithdrawAsk {
+            ask: asks[0].clone(),
+        },
+    );
     world.done(shop, command());
     world.settle();
     assert_eq!(world.asks(alice).len(), 34);
@@ -158,20 +227,45 @@ fn an_ask_is_answered_by_whoever_was_asked_and_with_what_was_asked_for() {
     world.settle();
     let answer = |only: &[&str]| command::AnswerAsk {
         ask: ask.clone(),
-        only: only.iter().map(|selector| selector.parse().unwrap()).collect(),
+        only: only
+            .iter()
+            .map(|selector| selector.parse().unwrap())
+            .collect(),
         until: None,
         mode: None,
         terms: None,
     };
     world.set(shop, "contact/me/city", "Rennes");
-    assert!(matches!(world.outcome(shop, answer(&[])).unwrap_err(), Refusal::OwnAsk { .. }));
+    assert!(matches!(
+        world.outcome(shop, answer(&[])).unwrap_err(),
+        Refusal::OwnAsk { .. }
+    ));
     let withdraw = command::WithdrawAsk { ask: ask.clone() };
-    assert!(matches!(world.outcome(alice, withdraw).unwrap_err(), Refusal::NotOwnAsk { .. }));
-    let more = world.outcome(alice, answer(&["contact/me/city", "contact/me/email"])).unwrap_err();
+    assert!(matches!(
+        world.outcome(alice, withdraw).unwrap_err(),
+        Refusal::NotOwnAsk { .. }
+    ));
+    let more = world
+        .outcome(alice, answer(&["contact/me/city", "contact/me/email"]))
+        .unwrap_err();
     assert!(matches!(more, Refusal::NotAsked { .. }), "{more:?}");
-    let values = |world: &mut World| world.done(alice, view::AskDetail { ask: ask.clone() }).1.len();
-    assert_eq!((values(&mut world), state(&mut world, alice)), (2, AskState::Open));
-    world.done(alice, command::DeclineAsk { ask: ask.clone(), reason: None });
+    let values = |world: &mut World| {
+        world
+            .done(alice, view::AskDetail { ask: ask.clone() })
+            .1
+            .len()
+    };
+    assert_eq!(
+        (values(&mut world), state(&mut world, alice)),
+        (2, AskState::Open)
+    );
+    world.done(
+        alice,
+        command::DeclineAsk {
+            ask: ask.clone(),
+            reason: None,
+        },
+    );
     assert_eq!(values(&mut world), 0, "what is over shows no values");
     for node in [alice, shop] {
         assert!(world.stored_grants(node, Direction::Given).is_empty());
@@ -192,11 +286,32 @@ fn the_beginning_of_a_name_fits_up_to_its_last_letter() {
             format!("{}{last}", &name[..end])
         };
         let refused = world.outcome(alice, view::AskDetail { ask: other(&ask) });
-        assert!(matches!(refused, Err(Refusal::NoSuchAsk { .. })), "{ask}: {refused:?}");
-        let refused = world.outcome(alice, view::GrantDetail { grant: other(&grant) });
-        assert!(matches!(refused, Err(Refusal::NoSuchGrant { .. })), "{grant}: {refused:?}");
-        world.done(alice, view::AskDetail { ask: ask[..=end].to_owned() });
-        world.done(alice, view::GrantDetail { grant: grant[..=end].to_owned() });
+        assert!(
+            matches!(refused, Err(Refusal::NoSuchAsk { .. })),
+            "{ask}: {refused:?}"
+        );
+        let refused = world.outcome(
+            alice,
+            view::GrantDetail {
+                grant: other(&grant),
+            },
+        );
+        assert!(
+            matches!(refused, Err(Refusal::NoSuchGrant { .. })),
+            "{grant}: {refused:?}"
+        );
+        world.done(
+            alice,
+            view::AskDetail {
+                ask: ask[..=end].to_owned(),
+            },
+        );
+        world.done(
+            alice,
+            view::GrantDetail {
+                grant: grant[..=end].to_owned(),
+            },
+        );
     }
 }
 
@@ -214,11 +329,27 @@ fn an_answer_lends_on_the_terms_that_were_asked_for_and_no_others() {
             mode,
             terms: None,
         };
-        world.done(shop, command::Ask { lending, optional: Vec::new(), reason: None, benefit: None });
+        world.done(
+            shop,
+            command::Ask {
+                lending,
+                optional: Vec::new(),
+                reason: None,
+                benefit: None,
+            },
+        );
         world.settle();
-        let ask = world.asks(alice).into_iter().find(|ask| ask.state == AskState::Open).unwrap().ask;
+        let ask = world
+            .asks(alice)
+            .into_iter()
+            .find(|ask| ask.state == AskState::Open)
+            .unwrap()
+            .ask;
         let grant = world.answer_ask(alice, &ask, &[]);
-        let row = world.stored_grants(alice, Direction::Given).into_iter().find(|row| row.id.to_string() == grant);
+        let row = world
+            .stored_grants(alice, Direction::Given)
+            .into_iter()
+            .find(|row| row.id.to_string() == grant);
         lent.extend(row.map(|row| (row.mode, row.not_after, row.lease())));
         asked.push((mode, until, (mode == Mode::Follow).then_some(LEASE_DEFAULT)));
     }
@@ -237,12 +368,24 @@ fn what_is_asked_for_twice_is_refused_and_never_written() {
         mode: Mode::Follow,
         terms: None,
     };
-    let twice = command::Ask { lending, optional: city(), reason: None, benefit: None };
+    let twice = command::Ask {
+        lending,
+        optional: city(),
+        reason: None,
+        benefit: None,
+    };
     let refused = world.outcome(shop, twice);
-    assert!(matches!(refused, Err(Refusal::BadSelection { .. })), "{refused:?}");
+    assert!(
+        matches!(refused, Err(Refusal::BadSelection { .. })),
+        "{refused:?}"
+    );
     world.ask(shop, alice, &["contact/me/city"], &[]);
     world.settle();
-    assert_eq!(state(&mut world, alice), AskState::Open, "they still hear each other");
+    assert_eq!(
+        state(&mut world, alice),
+        AskState::Open,
+        "they still hear each other"
+    );
 }
 
 #[test]
@@ -251,12 +394,22 @@ fn a_no_that_is_longer_than_the_other_side_reads_is_refused_and_never_written() 
     world.ask(shop, alice, &["contact/me/city"], &[]);
     world.settle();
     let ask = world.asks(alice).remove(0).ask;
-    let decline = |bytes| command::DeclineAsk { ask: ask.clone(), reason: Some("x".repeat(bytes)) };
+    let decline = |bytes| command::DeclineAsk {
+        ask: ask.clone(),
+        reason: Some("x".repeat(bytes)),
+    };
     let refused = world.outcome(alice, decline(TEXT_MAX_BYTES + 1));
-    assert!(matches!(refused, Err(Refusal::TextTooLong { .. })), "{refused:?}");
+    assert!(
+        matches!(refused, Err(Refusal::TextTooLong { .. })),
+        "{refused:?}"
+    );
     world.done(alice, decline(TEXT_MAX_BYTES));
     world.settle();
-    assert_eq!(state(&mut world, shop), AskState::Declined, "they still hear each other");
+    assert_eq!(
+        state(&mut world, shop),
+        AskState::Declined,
+        "they still hear each other"
+    );
 }
 
 #[test]
@@ -271,14 +424,34 @@ fn whoever_answers_says_until_when_whatever_was_asked_for() {
         terms: None,
     };
     let benefit = Some("a tenth less".to_owned());
-    world.done(shop, command::Ask { lending, optional: Vec::new(), reason: None, benefit });
+    world.done(
+        shop,
+        command::Ask {
+            lending,
+            optional: Vec::new(),
+            reason: None,
+            benefit,
+        },
+    );
     world.settle();
     let asked = world.asks(alice).remove(0);
     assert_eq!(asked.benefit.as_deref(), Some("a tenth less"));
     let ask = asked.ask;
     let until = Some(world.wall(alice).after(Duration::from_secs(5 * 86_400)));
-    world.done(alice, command::AnswerAsk { ask, only: Vec::new(), until, mode: None, terms: None });
-    assert_eq!(world.stored_grants(alice, Direction::Given)[0].not_after, until);
+    world.done(
+        alice,
+        command::AnswerAsk {
+            ask,
+            only: Vec::new(),
+            until,
+            mode: None,
+            terms: None,
+        },
+    );
+    assert_eq!(
+        world.stored_grants(alice, Direction::Given)[0].not_after,
+        until
+    );
 }
 
 #[test]
@@ -289,7 +462,16 @@ fn an_ask_of_a_peer_that_was_forgotten_is_not_answered_any_more() {
     let ask = world.asks(alice).remove(0).ask;
     world.forget(alice, shop);
     let late = world
-        .outcome(alice, command::AnswerAsk { ask, only: Vec::new(), until: None, mode: None, terms: None })
+        .outcome(
+            alice,
+            command::AnswerAsk {
+                ask,
+                only: Vec::new(),
+                until: None,
+                mode: None,
+                terms: None,
+            },
+        )
         .unwrap_err();
     assert_eq!(late.code(), Code::Conflict);
     assert!(world.stored_grants(alice, Direction::Given).is_empty());

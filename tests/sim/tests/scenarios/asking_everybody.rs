@@ -1,4 +1,5 @@
-//! Tests that asking all customers reaches each of them once, passes over the right ones, and survives a crash.
+//! Tests that asking all customers reaches each of them once, passes over the right ones, and
+//! survives a crash.
 
 use std::time::Duration;
 
@@ -31,7 +32,8 @@ fn question(purpose: &str) -> Asking {
 fn shop_with(seed: u64, customers: usize) -> (World, NodeId, Vec<NodeId>) {
     let mut world = World::seeded(seed);
     let shop = world.vendor("shop");
-    let people = Vec::from_iter((0..customers).map(|number| world.person(&format!("person{number}"))));
+    let people =
+        Vec::from_iter((0..customers).map(|number| world.person(&format!("person{number}"))));
     people.iter().for_each(|person| world.pair(shop, *person));
     world.settle();
     (world, shop, people)
@@ -42,13 +44,19 @@ fn last(world: &mut World, shop: NodeId) -> Round {
 }
 
 fn open_asks(world: &mut World, person: NodeId) -> usize {
-    world.asks(person).iter().filter(|ask| ask.state == AskState::Open).count()
+    world
+        .asks(person)
+        .iter()
+        .filter(|ask| ask.state == AskState::Open)
+        .count()
 }
 
 #[test]
 fn only_those_with_something_new_to_answer_are_asked_and_the_count_says_so_beforehand() {
     let (mut world, shop, people) = shop_with(3_101, 5);
-    let [chose_a_part, silent, took_back, left, _] = people[..] else { unreachable!() };
+    let [chose_a_part, silent, took_back, left, _] = people[..] else {
+        unreachable!()
+    };
     for person in [chose_a_part, silent, took_back] {
         world.set(person, CITY, "Lyon");
         let ask = world.ask(shop, person, &[CITY], &[PHONE]);
@@ -62,23 +70,59 @@ fn only_those_with_something_new_to_answer_are_asked_and_the_count_says_so_befor
     }
     world.forget(left, shop);
     world.settle();
-    let count = |purpose| Count { question: question(purpose), tally: Recipients::default(), after: None };
-    let expected = Recipients { asked: 2, lending: 1, waiting: 1, unable: 0 };
+    let count = |purpose| Count {
+        question: question(purpose),
+        tally: Recipients::default(),
+        after: None,
+    };
+    let expected = Recipients {
+        asked: 2,
+        lending: 1,
+        waiting: 1,
+        unable: 0,
+    };
     assert_eq!(world.done(shop, count("delivery")), (expected, None));
-    assert_eq!(world.done(shop, count("marketing")).0.asked, 4, "a loan for one purpose is none for another");
-    assert_eq!(world.outcome(silent, Begin(question("delivery"))), Err(Refusal::OnlyCompanies {}));
+    assert_eq!(
+        world.done(shop, count("marketing")).0.asked,
+        4,
+        "a loan for one purpose is none for another"
+    );
+    assert_eq!(
+        world.outcome(silent, Begin(question("delivery"))),
+        Err(Refusal::OnlyCompanies {})
+    );
     assert_eq!(world.asks(shop).len(), 3, "counting asks nobody");
 
-    for tally in [expected, Recipients { asked: 0, waiting: 3, ..expected }] {
+    for tally in [
+        expected,
+        Recipients {
+            asked: 0,
+            waiting: 3,
+            ..expected
+        },
+    ] {
         world.done(shop, Begin(question("delivery")));
         world.run_for(A_WHILE);
         let round = last(&mut world, shop);
         assert_eq!((round.stage, round.tally), (Stage::Done, tally));
-        assert_eq!(Vec::from_iter(people.iter().map(|person| open_asks(&mut world, *person))), [0, 1, 1, 0, 1]);
+        assert_eq!(
+            Vec::from_iter(people.iter().map(|person| open_asks(&mut world, *person))),
+            [0, 1, 1, 0, 1]
+        );
     }
     let name = world.name(took_back).to_owned();
-    let states = Vec::from_iter(world.done(shop, DealingsWith(name)).asks.iter().map(|ask| ask.state));
-    assert_eq!(states, [AskState::Open, AskState::Partly], "one customer's asks, the open one first");
+    let states = Vec::from_iter(
+        world
+            .done(shop, DealingsWith(name))
+            .asks
+            .iter()
+            .map(|ask| ask.state),
+    );
+    assert_eq!(
+        states,
+        [AskState::Open, AskState::Partly],
+        "one customer's asks, the open one first"
+    );
 }
 
 #[test]
@@ -86,15 +130,26 @@ fn a_round_goes_on_after_a_crash_and_asks_nobody_twice() {
     let (mut world, shop, people) = shop_with(3_102, ASKED_AT_ONCE + 2);
     world.give(shop, Begin(question("delivery")));
     let second = world.outcome(shop, Begin(question("marketing")));
-    assert!(matches!(second, Err(Refusal::StillAskingEverybody { .. })), "{second:?}");
-    // The first boundary is before the job's first commit, so the crash comes before its second one.
+    assert!(
+        matches!(second, Err(Refusal::StillAskingEverybody { .. })),
+        "{second:?}"
+    );
+    // The first boundary is before the job's first commit, so the crash comes before its second
+    // one.
     world.crash_after(shop, 1);
     world.run_for(Duration::from_secs(1));
     assert!(world.recover(shop));
     world.run_for(A_WHILE);
     let round = last(&mut world, shop);
-    assert_eq!((round.stage, round.tally.asked, round.tally.waiting), (Stage::Done, people.len() as u64, 0));
-    assert!(people.iter().all(|person| open_asks(&mut world, *person) == 1));
+    assert_eq!(
+        (round.stage, round.tally.asked, round.tally.waiting),
+        (Stage::Done, people.len() as u64, 0)
+    );
+    assert!(
+        people
+            .iter()
+            .all(|person| open_asks(&mut world, *person) == 1)
+    );
 }
 
 #[test]
@@ -105,6 +160,15 @@ fn a_full_disk_stops_a_round_and_the_round_says_so() {
     world.run_for(A_WHILE);
     let round = last(&mut world, shop);
     assert_eq!(round.stage, Stage::Stopped);
-    let sent = world.done(shop, view::Asks { direction: None, only_open: false, page: allod_sim::story::all() }).items;
+    let sent = world
+        .done(
+            shop,
+            view::Asks {
+                direction: None,
+                only_open: false,
+                page: allod_sim::story::all(),
+            },
+        )
+        .items;
     assert_eq!(round.tally.asked, sent.len() as u64);
 }

@@ -1,4 +1,5 @@
-//! Tests that what one peer can make a node store or send is bounded, and that no budget keeps out a revocation.
+//! Tests that what one peer can make a node store or send is bounded, and that no budget keeps out
+//! a revocation.
 
 use std::time::Duration;
 
@@ -64,13 +65,19 @@ fn spend_all(world: &mut World, node: NodeId, peer: &str) {
 
 fn reached(world: &mut World, node: NodeId) -> Vec<(Limit, String)> {
     let views = world.done(node, command::LimitsReached {});
-    views.into_iter().map(|view| (view.limit, view.peer.unwrap_or_default())).collect()
+    views
+        .into_iter()
+        .map(|view| (view.limit, view.peer.unwrap_or_default()))
+        .collect()
 }
 
 /// The largest grant, which counts more than 48 KiB.
 fn large_grant(world: &World, node: NodeId, number: u8) -> Granted {
     let selector = |place| format!("thing/*/f{place:060}").parse::<Selector>().unwrap();
-    Granted { selectors: (0..SELECTORS_MAX).map(selector).collect(), ..grants(number, world.wall(node)) }
+    Granted {
+        selectors: (0..SELECTORS_MAX).map(selector).collect(),
+        ..grants(number, world.wall(node))
+    }
 }
 
 #[test]
@@ -85,7 +92,10 @@ fn a_flood_of_grants_is_stored_up_to_its_budget_and_keeps_out_no_revocation() {
     }
     let held = world.stored_grants(shop, Direction::Held).len();
     assert!((80..100).contains(&held), "{held}");
-    assert_eq!(reached(&mut world, shop), [(Limit::PeerBudget, "mallory".to_owned())]);
+    assert_eq!(
+        reached(&mut world, shop),
+        [(Limit::PeerBudget, "mallory".to_owned())]
+    );
     world.revoke(alice, &grant);
     assert_eq!(world.refused(shop, alice, CITY), Code::Revoked);
 }
@@ -96,7 +106,12 @@ fn a_lender_is_refused_the_grant_that_its_peer_would_ignore_and_can_still_revoke
     spend_all(&mut world, alice, "shop");
     spend_all(&mut world, shop, "alice");
     let again = world.grant_command(alice, shop, &[CITY], &Terms::default());
-    assert_eq!(world.outcome(alice, again).unwrap_err(), Refusal::TooManyGrants { peer: "shop".to_owned() });
+    assert_eq!(
+        world.outcome(alice, again).unwrap_err(),
+        Refusal::TooManyGrants {
+            peer: "shop".to_owned()
+        }
+    );
     world.set(alice, CITY, "Lyon");
     world.settle();
     assert_eq!(world.text(shop, alice, CITY), "Lyon");
@@ -112,8 +127,14 @@ fn asks_and_use_reports_beyond_their_budgets_are_not_stored() {
     world.ask(shop, alice, &["contact/me/street"], &[]);
     world.text(shop, alice, CITY);
     world.run_for(Duration::from_secs(400));
-    assert_eq!((world.asks(alice).len(), world.used(alice, shop).len()), (0, 0));
-    assert_eq!(reached(&mut world, alice), [(Limit::PeerBudget, "shop".to_owned())]);
+    assert_eq!(
+        (world.asks(alice).len(), world.used(alice, shop).len()),
+        (0, 0)
+    );
+    assert_eq!(
+        reached(&mut world, alice),
+        [(Limit::PeerBudget, "shop".to_owned())]
+    );
 }
 
 #[test]
@@ -126,7 +147,14 @@ fn requests_and_spare_keys_beyond_their_budgets_are_not_stored() {
     let grant = world.stored_grants(shop, Direction::Held)[0].id;
     let mut evil = Evil::takes_over(&mut world, alice, shop);
     for epoch in 1..10 {
-        evil.tells(&mut world, &Body::Keys(KeysChanged { grant, keys: vec![(0, epoch)] }), Some(&keys(1)));
+        evil.tells(
+            &mut world,
+            &Body::Keys(KeysChanged {
+                grant,
+                keys: vec![(0, epoch)],
+            }),
+            Some(&keys(1)),
+        );
     }
     assert_eq!(world.rows(shop, Table::FieldKeys), 2);
 }
@@ -144,7 +172,10 @@ fn a_customers_log_grows_no_further_than_its_limit() {
     world.set(alice, CITY, "Lyon");
     world.run_for(Duration::from_secs(400));
     assert_eq!(world.text(shop, alice, CITY), "Paris");
-    assert_eq!(reached(&mut world, shop), [(Limit::PeerLog, "alice".to_owned())]);
+    assert_eq!(
+        reached(&mut world, shop),
+        [(Limit::PeerLog, "alice".to_owned())]
+    );
 }
 
 #[test]
@@ -175,7 +206,10 @@ fn a_phone_takes_less_of_a_peer_than_a_computer_and_a_claimed_restore_gives_it_l
         world.set(shop, "order/1/item", "coffee");
         world.run_for(Duration::from_secs(400));
         let is_phone = platform == Platform::Phone;
-        assert_eq!(world.text(alice, shop, "order/1/item"), if is_phone { "tea" } else { "coffee" });
+        assert_eq!(
+            world.text(alice, shop, "order/1/item"),
+            if is_phone { "tea" } else { "coffee" }
+        );
 
         let former = world.inspect(alice, their_log).1.log;
         world.put_back(shop, backup);
@@ -194,11 +228,16 @@ fn small_entries_about_large_rows_are_taken_a_part_at_a_time() {
     evil.tells(&mut world, &body, Some(&keys(SELECTORS_MAX)));
     let first = evil.written(&world) + 1;
     for place in 0..200 {
-        let revoked = Revoked { grant: GrantId::from_bytes([9; 16]), selectors: vec![place] };
+        let revoked = Revoked {
+            grant: GrantId::from_bytes([9; 16]),
+            selectors: vec![place],
+        };
         evil.writes(&mut world, &Body::Revoked(revoked), None);
     }
     let message = evil.message(&world, evil.entries(&world, first..=first + 199));
-    let Met::Answer(answer) = evil.says(&mut world, &message) else { panic!("it is answered") };
+    let Met::Answer(answer) = evil.says(&mut world, &message) else {
+        panic!("it is answered")
+    };
     let taken = answer.have[0].sequence + 1 - first;
     assert!((1..200).contains(&taken), "{taken}");
 }
@@ -206,18 +245,28 @@ fn small_entries_about_large_rows_are_taken_a_part_at_a_time() {
 #[test]
 fn a_peer_that_has_used_its_share_of_a_market_still_gets_a_revocation() {
     let mut world = World::seeded(48_007);
-    let (ana, bo) = (world.person_at_home("ana", &["one"]), world.person_at_home("bo", &[]));
+    let (ana, bo) = (
+        world.person_at_home("ana", &["one"]),
+        world.person_at_home("bo", &[]),
+    );
     world.pair(ana, bo);
     world.set(ana, CITY, "Lyon");
     let grant = world.grant(ana, bo, [CITY]);
     world.grant(ana, bo, ["note/*/text"]);
     for number in 0..140 {
-        world.set(ana, "note/1/text", &format!("{number} {}", "x".repeat(250_000)));
+        world.set(
+            ana,
+            "note/1/text",
+            &format!("{number} {}", "x".repeat(250_000)),
+        );
         if !reached(&mut world, ana).is_empty() {
             break;
         }
     }
-    assert_eq!(reached(&mut world, ana), [(Limit::MarketShare, "bo".to_owned())]);
+    assert_eq!(
+        reached(&mut world, ana),
+        [(Limit::MarketShare, "bo".to_owned())]
+    );
     world.revoke(ana, &grant);
     world.run_for(Duration::from_secs(600));
     assert_eq!(world.refused(bo, ana, CITY), Code::Revoked);

@@ -21,12 +21,17 @@ fn lent(seed: u64) -> (World, NodeId, NodeId, String) {
 }
 
 fn line(world: &World, one: NodeId, other: NodeId) -> Option<Link> {
-    world.network.between(world.nodes[one.0].process(), world.nodes[other.0].process())
+    world
+        .network
+        .between(world.nodes[one.0].process(), world.nodes[other.0].process())
 }
 
 /// How often a node lost a peer since then.
 fn losses(world: &World, node: NodeId, since: usize) -> usize {
-    world.happened[since..].iter().filter(|(who, what)| *who == node && what.event == "peer_offline").count()
+    world.happened[since..]
+        .iter()
+        .filter(|(who, what)| *who == node && what.event == "peer_offline")
+        .count()
 }
 
 /// A shop that was restored to a time before it met Alice. She forgets it, as the guide advises.
@@ -50,7 +55,10 @@ fn a_relationship_that_the_other_side_lost_does_not_cut_the_one_that_followed() 
     let (before, since) = (line(&world, alice, shop), world.happened.len());
     assert!(before.is_some());
     world.run_for(Duration::from_secs(3_600));
-    assert_eq!((line(&world, alice, shop), losses(&world, alice, since)), (before, 0));
+    assert_eq!(
+        (line(&world, alice, shop), losses(&world, alice, since)),
+        (before, 0)
+    );
 }
 
 #[test]
@@ -61,9 +69,19 @@ fn a_relationship_that_the_other_side_lost_does_not_cut_a_pairing_under_way() {
     let before = line(&world, alice, shop);
     world.run_for(Duration::from_secs(500));
     assert_eq!(line(&world, alice, shop), before);
-    world.done(shop, command::Confirm { id: scanned.id, words: WordsAre::Different });
+    world.done(
+        shop,
+        command::Confirm {
+            id: scanned.id,
+            words: WordsAre::Different,
+        },
+    );
     let ended = world.pairing(alice, invited, PairingStage::Comparing);
-    assert_eq!(ended.ended.map(|refusal| refusal.code()), Some(Code::Declined), "she hears it at once");
+    assert_eq!(
+        ended.ended.map(|refusal| refusal.code()),
+        Some(Code::Declined),
+        "she hears it at once"
+    );
 }
 
 #[test]
@@ -76,12 +94,27 @@ fn words_that_differ_are_told_before_the_line_is_given_up() {
         let mut sides = [(alice, invited), (shop, scanned.id)];
         sides.rotate_left(usize::try_from(first).unwrap());
         let [(sure, sures), (unsure, unsures)] = sides;
-        world.done(sure, command::Confirm { id: sures, words: WordsAre::TheSame });
+        world.done(
+            sure,
+            command::Confirm {
+                id: sures,
+                words: WordsAre::TheSame,
+            },
+        );
         world.settle();
         assert!(line(&world, alice, shop).is_some());
-        world.done(unsure, command::Confirm { id: unsures, words: WordsAre::Different });
+        world.done(
+            unsure,
+            command::Confirm {
+                id: unsures,
+                words: WordsAre::Different,
+            },
+        );
         let ended = world.pairing(sure, sures, PairingStage::Waiting);
-        assert_eq!(ended.ended.map(|refusal| refusal.code()), Some(Code::Declined));
+        assert_eq!(
+            ended.ended.map(|refusal| refusal.code()),
+            Some(Code::Declined)
+        );
         world.settle();
         assert_eq!(line(&world, alice, shop), None);
     }
@@ -94,7 +127,11 @@ fn who_was_forgotten_sees_no_more_of_a_persons_node() {
         world.set(shop, "thing/shelf/a", "1");
         world.grant(shop, alice, ["thing/shelf/a"]);
         world.settle();
-        let [one, other] = if forgets == 0 { [alice, shop] } else { [shop, alice] };
+        let [one, other] = if forgets == 0 {
+            [alice, shop]
+        } else {
+            [shop, alice]
+        };
         world.forget(one, other);
         world.settle();
         assert_eq!(world.grant_of(alice, &grant).purge, Purge::Confirmed);
@@ -224,7 +261,11 @@ fn a_vendor_that_moved_is_found_again_also_if_it_crashes_while_it_tells_so() {
         crashes += u32::from(crashed);
         world.run_for(Duration::from_secs(30));
         let new = world.nodes[shop.0].addresses();
-        assert_eq!(world.peer(alice, shop).addresses, new, "boundary {boundary}");
+        assert_eq!(
+            world.peer(alice, shop).addresses,
+            new,
+            "boundary {boundary}"
+        );
         if !crashed {
             break;
         }
@@ -240,7 +281,8 @@ fn a_lease_that_is_over_is_renewed_where_its_owner_is_there_to_be_asked() {
     world.set(bank, CITY, "Paris");
     world.grant(bank, shop, [CITY]);
     world.settle();
-    // The bank dials, and has nothing to send after its next start. The shop never had a reason to dial.
+    // The bank dials, and has nothing to send after its next start. The shop never had a reason to
+    // dial.
     for node in [shop, bank] {
         world.stop(node);
         world.start(node);
@@ -252,7 +294,11 @@ fn a_lease_that_is_over_is_renewed_where_its_owner_is_there_to_be_asked() {
         }
     }
     world.run_for(Duration::from_secs(8 * 86_400));
-    assert_eq!(line(&world, bank, shop), None, "neither has anything to say");
+    assert_eq!(
+        line(&world, bank, shop),
+        None,
+        "neither has anything to say"
+    );
     assert_eq!(world.text(shop, bank, CITY), "Lyon");
     // A peer that does not answer is not asked repeatedly.
     world.stop(bank);
@@ -269,20 +315,43 @@ fn the_first_word_of_a_session_is_short_however_much_there_is_to_say() {
     world.stop(shop);
     for number in 0..12 {
         let path = format!("contact/me/f{number}");
-        world.set(alice, &path, &"x".repeat(if number == 0 { 200_000 } else { 40_000 }));
-        world.granted(alice, shop, &[&path], Terms { mode: Mode::Once, ..Terms::default() });
+        world.set(
+            alice,
+            &path,
+            &"x".repeat(if number == 0 { 200_000 } else { 40_000 }),
+        );
+        world.granted(
+            alice,
+            shop,
+            &[&path],
+            Terms {
+                mode: Mode::Once,
+                ..Terms::default()
+            },
+        );
     }
     world.wiretap = Some(Vec::new());
     world.start(shop);
     world.run_for(Duration::from_secs(400));
     for number in 0..12 {
-        let length = world.text(shop, alice, &format!("contact/me/f{number}")).len();
+        let length = world
+            .text(shop, alice, &format!("contact/me/f{number}"))
+            .len();
         assert_eq!(length, if number == 0 { 200_000 } else { 40_000 });
     }
     let frames = world.wiretap.take().unwrap();
-    let requests = frames.iter().filter(|frame| frame.from == alice && !frame.is_answer);
-    let first = requests
-        .filter(|frame| matches!(SessionRequest::decode(&frame.bytes), Ok(SessionRequest::Sealed { counter: 0, .. })));
+    let requests = frames
+        .iter()
+        .filter(|frame| frame.from == alice && !frame.is_answer);
+    let first = requests.filter(|frame| {
+        matches!(
+            SessionRequest::decode(&frame.bytes),
+            Ok(SessionRequest::Sealed { counter: 0, .. })
+        )
+    });
     let lengths: Vec<usize> = first.map(|frame| frame.bytes.len()).collect();
-    assert!(!lengths.is_empty() && lengths.iter().all(|length| *length <= 64 * 1_024), "{lengths:?}");
+    assert!(
+        !lengths.is_empty() && lengths.iter().all(|length| *length <= 64 * 1_024),
+        "{lengths:?}"
+    );
 }

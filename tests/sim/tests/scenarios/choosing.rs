@@ -1,4 +1,5 @@
-//! Wishes to strangers, sealed quotes, and the pairing that a choice begins. The tests carry the posts by hand.
+//! Wishes to strangers, sealed quotes, and the pairing that a choice begins. The tests carry the
+//! posts by hand.
 
 use std::time::Duration;
 
@@ -19,7 +20,9 @@ use allod_protocol::{
     },
     sharing::terms::sets::Sets,
     step::{
-        command::{self, ChoiceIs, ChooseOffer, Direction, NodeKind, PeerState, Picked, TakeChoice},
+        command::{
+            self, ChoiceIs, ChooseOffer, Direction, NodeKind, PeerState, Picked, TakeChoice,
+        },
         table::Table,
     },
     wire::{
@@ -35,7 +38,15 @@ const MINUTE: Duration = Duration::from_secs(60);
 
 fn sell_at(world: &mut World, shop: NodeId, market: &str) {
     let areas = Area::parse("FR").into_iter().collect();
-    world.done(shop, Markets::Add(Market { url: url(market), proxy: None, sells: vec![Category::Energy], areas }));
+    world.done(
+        shop,
+        Markets::Add(Market {
+            url: url(market),
+            proxy: None,
+            sells: vec![Category::Energy],
+            areas,
+        }),
+    );
 }
 
 fn seller(world: &mut World, name: &str) -> NodeId {
@@ -51,25 +62,47 @@ fn buyer(world: &mut World, name: &str) -> (NodeId, IntentId, Wish) {
     let person = world.person_at_home(name, &["one", "suppliers"]);
     world.set(person, NAME, "Anastasia");
     let wish = world.done(person, trade::wish(Some("SD-BASE-DP"))).id;
-    let publish =
-        wishes::Publish { wish: wish.long(), tells: Vec::new(), says: String::new(), markets: vec![url("one")] };
+    let publish = wishes::Publish {
+        wish: wish.long(),
+        tells: Vec::new(),
+        says: String::new(),
+        markets: vec![url("one")],
+    };
     assert_eq!(world.done(person, publish).state, WishState::Queued);
-    let [own] = &world.done(person, wishes::Errands).0[..] else { panic!("one market has it") };
+    let [own] = &world.done(person, wishes::Errands).0[..] else {
+        panic!("one market has it")
+    };
     world.done(person, Report::Posted(wish, url("one")));
-    let Ok(Post::Wish(posted)) = Post::read(&own.post) else { panic!("a wish") };
-    assert_eq!((own.state, posted.inbox.boxes[0].name), (BoxState::ToPost, own.secret.name()));
+    let Ok(Post::Wish(posted)) = Post::read(&own.post) else {
+        panic!("a wish")
+    };
+    assert_eq!(
+        (own.state, posted.inbox.boxes[0].name),
+        (BoxState::ToPost, own.secret.name())
+    );
     (person, wish, posted)
 }
 
 /// What a seller has to post, which the markets then store.
 fn posts(world: &mut World, shop: NodeId) -> Vec<(Target, Vec<u8>)> {
     let (postings, _) = world.done(shop, offers::Postings(None));
-    postings.iter().for_each(|posting| world.done(shop, Posted::Stored(posting.clone())));
-    postings.into_iter().map(|posting| (posting.to, posting.post)).collect()
+    postings
+        .iter()
+        .for_each(|posting| world.done(shop, Posted::Stored(posting.clone())));
+    postings
+        .into_iter()
+        .map(|posting| (posting.to, posting.post))
+        .collect()
 }
 
 fn quote(world: &mut World, shop: NodeId, wish: &Wish) -> Vec<u8> {
-    world.done(shop, offers::QuoteBoard { wish: wish.clone(), offer: offer(world, shop, "Quote") });
+    world.done(
+        shop,
+        offers::QuoteBoard {
+            wish: wish.clone(),
+            offer: offer(world, shop, "Quote"),
+        },
+    );
     let (to, post) = posts(world, shop).remove(0);
     assert_eq!(to, Target::Box(wish.inbox.boxes[0].name));
     post
@@ -77,33 +110,64 @@ fn quote(world: &mut World, shop: NodeId, wish: &Wish) -> Vec<u8> {
 
 fn standing(world: &mut World, shop: NodeId) -> Box<SignedOffer> {
     world.done(shop, offers::Publish(offer(world, shop, "Flat")));
-    let Ok(Post::Offer(signed)) = Post::read(&posts(world, shop)[0].1) else { panic!("an offer") };
+    let Ok(Post::Offer(signed)) = Post::read(&posts(world, shop)[0].1) else {
+        panic!("an offer")
+    };
     signed
 }
 
 fn take(world: &mut World, person: NodeId, wish: IntentId, posts: &[Vec<u8>]) -> usize {
-    world.done(person, wishes::TakeQuotes { wish, market: url("one"), posts: posts.to_vec(), cursor: Some("7".into()) })
+    world.done(
+        person,
+        wishes::TakeQuotes {
+            wish,
+            market: url("one"),
+            posts: posts.to_vec(),
+            cursor: Some("7".into()),
+        },
+    )
 }
 
 /// Her newest choice, which the seller's market then stores.
 fn choice_post(world: &mut World, person: NodeId) -> Option<Vec<u8>> {
     let one = world.done(person, wishes::Errands).1.pop()?;
-    world.done(person, Report::ChoicePosted(one.wish, one.market.url, Post::id(&one.post)));
+    world.done(
+        person,
+        Report::ChoicePosted(one.wish, one.market.url, Post::id(&one.post)),
+    );
     Some(one.post)
 }
 
 fn choosing(wish: IntentId, signed: &SignedOffer) -> ChooseOffer {
-    ChooseOffer { offer: Picked::Board(Box::new(signed.clone())), ..choice(wish, signed.id()) }
+    ChooseOffer {
+        offer: Picked::Board(Box::new(signed.clone())),
+        ..choice(wish, signed.id())
+    }
 }
 
-fn choose_standing(world: &mut World, person: NodeId, wish: IntentId, signed: &SignedOffer) -> bool {
+fn choose_standing(
+    world: &mut World,
+    person: NodeId,
+    wish: IntentId,
+    signed: &SignedOffer,
+) -> bool {
     world.done(person, choosing(wish, signed))
 }
 
 fn deliver(world: &mut World, shop: NodeId, post: &[u8]) -> ChoiceIs {
-    world.done(shop, TakeChoice { post: post.to_vec() });
+    world.done(
+        shop,
+        TakeChoice {
+            post: post.to_vec(),
+        },
+    );
     world.run_for(Duration::from_secs(45));
-    world.done(shop, TakeChoice { post: post.to_vec() })
+    world.done(
+        shop,
+        TakeChoice {
+            post: post.to_vec(),
+        },
+    )
 }
 
 #[test]
@@ -115,9 +179,19 @@ fn a_chosen_stranger_connects_unattended_and_a_loser_learns_nothing() {
     world.run_for(MINUTE);
     let before = world.peer(volt, ana).theirs_seq;
     let quotes = [volt, watt].map(|shop| quote(&mut world, shop, &posted));
-    assert_eq!((take(&mut world, ana, wish, &quotes), take(&mut world, ana, wish, &quotes)), (2, 0));
+    assert_eq!(
+        (
+            take(&mut world, ana, wish, &quotes),
+            take(&mut world, ana, wish, &quotes)
+        ),
+        (2, 0)
+    );
     let is_watts = |one: &&wishes::OfferView| format!("{:?}", one.origin).contains("watt.example");
-    let picked = found(&mut world, ana, wish).iter().find(is_watts).unwrap().id;
+    let picked = found(&mut world, ana, wish)
+        .iter()
+        .find(is_watts)
+        .unwrap()
+        .id;
     assert!(!world.done(ana, choice(wish, picked)));
     let post = choice_post(&mut world, ana).unwrap();
     world.crash(ana);
@@ -126,13 +200,31 @@ fn a_chosen_stranger_connects_unattended_and_a_loser_learns_nothing() {
     assert_ne!(deliver(&mut world, watt, &post), ChoiceIs::Waiting);
     assert_eq!(world.text(watt, ana, NAME), "Anastasia");
     assert!(matches!(deal(&mut world, ana, wish), DealState::Lent(_)));
-    assert_eq!(world.done(watt, offers::QuotesFor(vec![posted.id()]))[0][0].chosen_by.len(), 1);
+    assert_eq!(
+        world.done(watt, offers::QuotesFor(vec![posted.id()]))[0][0]
+            .chosen_by
+            .len(),
+        1
+    );
 
-    let hers = world.done(ana, command::Peer { name: "watt.example".to_owned() });
+    let hers = world.done(
+        ana,
+        command::Peer {
+            name: "watt.example".to_owned(),
+        },
+    );
     let theirs = world.peer(watt, ana);
-    assert_eq!(hers.peer, "watt.example", "the seller does not pick its own name");
-    assert!(hers.by_code && theirs.by_code && hers.words == theirs.words, "nobody compared the words");
-    let addresses = world.inspect(watt, |tx| Relationship::load(tx, theirs.id).unwrap().addresses());
+    assert_eq!(
+        hers.peer, "watt.example",
+        "the seller does not pick its own name"
+    );
+    assert!(
+        hers.by_code && theirs.by_code && hers.words == theirs.words,
+        "nobody compared the words"
+    );
+    let addresses = world.inspect(watt, |tx| {
+        Relationship::load(tx, theirs.id).unwrap().addresses()
+    });
     assert_eq!(addresses, [""; 0], "her private address is never dialled");
     assert_eq!(world.peer(volt, ana).theirs_seq, before);
     assert!(!has_seen(&world, volt, "Anastasia") && !has_seen(&world, watt, trade::OWN_TEXT));
@@ -152,22 +244,40 @@ fn a_wish_keeps_only_genuine_quotes_for_itself_and_three_of_a_domain() {
     let [volt, watt] = ["volt", "watt"].map(|name| seller(&mut world, name));
     let mut flipped = quote(&mut world, watt, &posted);
     flipped[2_000] ^= 1;
-    let (anothers, blocked) = (quote(&mut world, watt, &his), quote(&mut world, watt, &posted));
-    assert_eq!(take(&mut world, ana, wish, &[flipped, anothers, vec![1, 0, 9]]), 0);
+    let (anothers, blocked) = (
+        quote(&mut world, watt, &his),
+        quote(&mut world, watt, &posted),
+    );
+    assert_eq!(
+        take(&mut world, ana, wish, &[flipped, anothers, vec![1, 0, 9]]),
+        0
+    );
     world.done(ana, Blocked::Add("watt.example".to_owned()));
     assert_eq!(take(&mut world, ana, wish, &[blocked]), 0);
 
     let copy = super::restoring::backup(&world, volt);
     let mut quotes = [(); 3].map(|()| quote(&mut world, volt, &posted)).to_vec();
-    let fourth = offers::QuoteBoard { wish: posted.clone(), offer: offer(&world, volt, "Quote") };
-    assert_eq!(world.outcome(volt, fourth).err(), Some(Refusal::TooManyQuotes { most: 3 }));
+    let fourth = offers::QuoteBoard {
+        wish: posted.clone(),
+        offer: offer(&world, volt, "Quote"),
+    };
+    assert_eq!(
+        world.outcome(volt, fourth).err(),
+        Some(Refusal::TooManyQuotes { most: 3 })
+    );
     world.put_back(volt, copy);
     quotes.push(quote(&mut world, volt, &posted));
     assert_eq!(take(&mut world, ana, wish, &quotes), 3);
-    assert_eq!(world.done(ana, wishes::Errands).0[0].cursor.as_deref(), Some("7"));
+    assert_eq!(
+        world.done(ana, wishes::Errands).0[0].cursor.as_deref(),
+        Some("7")
+    );
     world.done(ana, Report::Lost(wish, url("one")));
     let again = world.done(ana, wishes::Errands).0.remove(0);
-    assert_eq!((again.state, again.cursor, again.post), (BoxState::ToPost, None, Post::Wish(posted).encode()));
+    assert_eq!(
+        (again.state, again.cursor, again.post),
+        (BoxState::ToPost, None, Post::Wish(posted).encode())
+    );
 }
 
 #[test]
@@ -175,7 +285,10 @@ fn a_scanner_without_the_offers_domain_key_never_gets_her_profile() {
     let mut world = World::seeded(31_102);
     let (ana, wish, _) = buyer(&mut world, "anastasia");
     let volt = seller(&mut world, "volt");
-    let (signed, genuine) = (standing(&mut world, volt), super::restoring::backup(&world, volt));
+    let (signed, genuine) = (
+        standing(&mut world, volt),
+        super::restoring::backup(&world, volt),
+    );
     choose_standing(&mut world, ana, wish, &signed);
     // It can open the choice, and has no domain at first, then the same one with another key.
     for change in [Ours::Remove, Ours::Prove("volt.example".to_owned())] {
@@ -213,13 +326,26 @@ fn a_choice_is_renewed_hourly_waits_for_a_sleeper_and_reuses_a_relationship() {
     world.start(volt);
     // She closes the box once she has noticed that the link through it is down.
     world.run_for(MINUTE);
-    assert_eq!(deliver(&mut world, volt, &second), ChoiceIs::Waiting, "her box is closed, so nobody answers");
+    assert_eq!(
+        deliver(&mut world, volt, &second),
+        ChoiceIs::Waiting,
+        "her box is closed, so nobody answers"
+    );
 
     world.run_for(5 * MINUTE);
     let next = world.done(ana, trade::wish(Some("SD-BASE-DP"))).id;
-    assert!(choose_standing(&mut world, ana, next, &signed), "the terms are signed already");
+    assert!(
+        choose_standing(&mut world, ana, next, &signed),
+        "the terms are signed already"
+    );
     world.settle();
-    assert_eq!((world.known_peers(volt).len(), world.grants(volt, Direction::Held).len()), (1, 2));
+    assert_eq!(
+        (
+            world.known_peers(volt).len(),
+            world.grants(volt, Direction::Held).len()
+        ),
+        (1, 2)
+    );
     assert_eq!(world.peer(volt, ana).state, PeerState::Paired);
 }
 
@@ -233,18 +359,28 @@ fn a_cancelled_choice_and_a_withdrawn_offer_connect_nobody() {
     let post = choice_post(&mut world, ana).unwrap();
     world.done(ana, wishes::Close(wish.long()));
     deliver(&mut world, volt, &post);
-    assert_eq!(deal(&mut world, ana, wish), DealState::Failed(Failure::Cancelled));
+    assert_eq!(
+        deal(&mut world, ana, wish),
+        DealState::Failed(Failure::Cancelled)
+    );
 
     let (bob, wish, _) = buyer(&mut world, "bob");
     let mut forged = signed.clone();
     forged.offer.keeps_s += 1;
-    assert!(matches!(world.outcome(bob, choosing(wish, &forged)), Err(Refusal::NoSuchOffer { .. })));
+    assert!(matches!(
+        world.outcome(bob, choosing(wish, &forged)),
+        Err(Refusal::NoSuchOffer { .. })
+    ));
     choose_standing(&mut world, bob, wish, &signed);
     let own = world.done(volt, offers::Standing)[0].id;
     world.done(volt, offers::Withdraw(own.long()));
     let post = choice_post(&mut world, bob).unwrap();
     assert_eq!(deliver(&mut world, volt, &post), ChoiceIs::Refused);
-    assert!([ana, bob, volt].iter().all(|node| world.rows(*node, Table::Relationships) == 0));
+    assert!(
+        [ana, bob, volt]
+            .iter()
+            .all(|node| world.rows(*node, Table::Relationships) == 0)
+    );
 }
 
 #[test]
@@ -261,8 +397,13 @@ fn a_seller_that_drops_its_proof_after_the_pairing_is_not_invited_again() {
     }
     world.done(volt, Ours::Remove);
     world.run_for(120 * MINUTE);
-    assert_eq!(deal(&mut world, ana, wish), DealState::Failed(Failure::Unproven));
-    assert!(choice_post(&mut world, ana).is_none() && world.grants(ana, Direction::Given).is_empty());
+    assert_eq!(
+        deal(&mut world, ana, wish),
+        DealState::Failed(Failure::Unproven)
+    );
+    assert!(
+        choice_post(&mut world, ana).is_none() && world.grants(ana, Direction::Given).is_empty()
+    );
 }
 
 #[test]
@@ -272,8 +413,17 @@ fn a_choice_ends_after_three_days_on_her_word_or_on_a_block_and_leaves_the_wish_
     let [volt, watt] = ["volt", "watt"].map(|name| seller(&mut world, name));
     let quotes = [quote(&mut world, watt, &posted)];
     take(&mut world, ana, wish, &quotes);
-    world.done(volt, offers::Publish(trade::offer("Bait", &[NAME], world.wall(volt).after(300 * DAY))));
-    let Ok(Post::Offer(bait)) = Post::read(&posts(&mut world, volt)[0].1) else { panic!("an offer") };
+    world.done(
+        volt,
+        offers::Publish(trade::offer(
+            "Bait",
+            &[NAME],
+            world.wall(volt).after(300 * DAY),
+        )),
+    );
+    let Ok(Post::Offer(bait)) = Post::read(&posts(&mut world, volt)[0].1) else {
+        panic!("an offer")
+    };
     for end in ["cancel", "wait", "block"] {
         choose_standing(&mut world, ana, wish, &bait);
         match end {
@@ -281,9 +431,19 @@ fn a_choice_ends_after_three_days_on_her_word_or_on_a_block_and_leaves_the_wish_
             "wait" => world.run_for(3 * DAY + MINUTE),
             _ => drop(world.done(ana, Blocked::Add("https://Volt.example/".to_owned()))),
         }
-        let why = if end == "wait" { Failure::TimedOut } else { Failure::Cancelled };
-        assert_eq!((deal(&mut world, ana, wish), choice_post(&mut world, ana)), (DealState::Failed(why), None));
-        assert_eq!(world.done(ana, wishes::Show(wish.long())).state, WishState::Published);
+        let why = if end == "wait" {
+            Failure::TimedOut
+        } else {
+            Failure::Cancelled
+        };
+        assert_eq!(
+            (deal(&mut world, ana, wish), choice_post(&mut world, ana)),
+            (DealState::Failed(why), None)
+        );
+        assert_eq!(
+            world.done(ana, wishes::Show(wish.long())).state,
+            WishState::Published
+        );
         assert_eq!(found(&mut world, ana, wish).len(), 1);
     }
 }
@@ -294,9 +454,15 @@ fn an_offer_from_the_future_is_neither_kept_nor_chosen() {
     let (ana, wish, posted) = buyer(&mut world, "ana");
     let volt = seller(&mut world, "volt");
     world.set_clock_ahead(volt, 2 * 86_400_000);
-    let (quotes, signed) = ([quote(&mut world, volt, &posted)], standing(&mut world, volt));
+    let (quotes, signed) = (
+        [quote(&mut world, volt, &posted)],
+        standing(&mut world, volt),
+    );
     assert_eq!(take(&mut world, ana, wish, &quotes), 0);
-    assert!(matches!(world.outcome(ana, choosing(wish, &signed)), Err(Refusal::NoSuchOffer { .. })));
+    assert!(matches!(
+        world.outcome(ana, choosing(wish, &signed)),
+        Err(Refusal::NoSuchOffer { .. })
+    ));
 }
 
 #[test]
@@ -310,12 +476,25 @@ fn a_choice_avoids_her_suppliers_market_while_there_is_another() {
         shunned: names.iter().map(|name| url(name)).collect(),
         ..choosing(wish, &signed)
     };
-    assert_eq!(world.done(ana, wishes::Preview(shunning(&["suppliers", "two"]))).route.theirs.len(), 2);
+    assert_eq!(
+        world
+            .done(ana, wishes::Preview(shunning(&["suppliers", "two"])))
+            .route
+            .theirs
+            .len(),
+        2
+    );
     world.done(ana, shunning(&["suppliers"]));
-    let [only] = &world.done(ana, wishes::Errands).1[..] else { panic!("it goes to one market") };
+    let [only] = &world.done(ana, wishes::Errands).1[..] else {
+        panic!("it goes to one market")
+    };
     assert_eq!(only.market.url, url("two"));
     world.set_market_down("two", true);
-    assert_eq!(deliver(&mut world, volt, &only.post), ChoiceIs::Waiting, "she has no box at another");
+    assert_eq!(
+        deliver(&mut world, volt, &only.post),
+        ChoiceIs::Waiting,
+        "she has no box at another"
+    );
     world.set_market_down("two", false);
     world.run_for(5 * MINUTE);
     assert_eq!(deliver(&mut world, volt, &only.post), ChoiceIs::Connected);
@@ -330,13 +509,35 @@ fn a_lying_market_displaces_no_quote_of_another_and_blocked_ones_make_room() {
         world.done(shop, Ours::Prove(domain.to_owned()));
         [(); 3].map(|()| quote(&mut world, shop, &posted))
     };
-    let (honest, late) = (quotes_of("volt", "volt.example"), quotes_of("watt", "watt.example"));
-    let forged = Vec::from_iter((0..34).flat_map(|number| quotes_of(&format!("forger{number}"), "volt.example")));
-    assert_eq!((take(&mut world, ana, wish, &forged), take(&mut world, ana, wish, &late)), (100, 0));
-    let elsewhere = wishes::TakeQuotes { wish, market: url("suppliers"), posts: honest.to_vec(), cursor: None };
+    let (honest, late) = (
+        quotes_of("volt", "volt.example"),
+        quotes_of("watt", "watt.example"),
+    );
+    let forged = Vec::from_iter(
+        (0..34).flat_map(|number| quotes_of(&format!("forger{number}"), "volt.example")),
+    );
+    assert_eq!(
+        (
+            take(&mut world, ana, wish, &forged),
+            take(&mut world, ana, wish, &late)
+        ),
+        (100, 0)
+    );
+    let elsewhere = wishes::TakeQuotes {
+        wish,
+        market: url("suppliers"),
+        posts: honest.to_vec(),
+        cursor: None,
+    };
     assert_eq!(world.done(ana, elsewhere), 3);
     world.done(ana, Blocked::Add("volt.example".to_owned()));
-    assert_eq!((take(&mut world, ana, wish, &late), world.rows(ana, Table::WishOffers)), (3, 103));
+    assert_eq!(
+        (
+            take(&mut world, ana, wish, &late),
+            world.rows(ana, Table::WishOffers)
+        ),
+        (3, 103)
+    );
 }
 
 #[test]
@@ -347,7 +548,15 @@ fn a_choice_cannot_make_a_seller_dial_an_address_or_pair_without_bound() {
     let mut sealed = |world: &mut World, inviter: NodeId| {
         let text = world.done(inviter, command::Invite::new(60 * MINUTE)).1;
         let invitation = Invitation::parse(&text).unwrap().to_bytes().to_vec();
-        Post::Choice(Choice { offer: signed.hash(), invitation }.seal(&signed.inbox, &mut rng).unwrap()).encode()
+        Post::Choice(
+            Choice {
+                offer: signed.hash(),
+                invitation,
+            }
+            .seal(&signed.inbox, &mut rng)
+            .unwrap(),
+        )
+        .encode()
     };
     let inside = world.person_at_home("inside", &["one"]);
     let post = sealed(&mut world, inside);
@@ -357,7 +566,11 @@ fn a_choice_cannot_make_a_seller_dial_an_address_or_pair_without_bound() {
     world.add_market(flood, "one");
     let post = sealed(&mut world, flood);
     assert_ne!(deliver(&mut world, volt, &post), ChoiceIs::Connected);
-    assert_eq!(world.rows(volt, Table::Relationships), 0, "a seller calls at no market that a stranger names");
+    assert_eq!(
+        world.rows(volt, Table::Relationships),
+        0,
+        "a seller calls at no market that a stranger names"
+    );
 
     let flood = world.node("neighbour", NodeKind::Vendor, Reach::Nobody);
     world.add_market(flood, "two");
@@ -372,7 +585,8 @@ fn a_choice_cannot_make_a_seller_dial_an_address_or_pair_without_bound() {
 }
 
 #[test]
-fn a_standing_offer_is_signed_anew_for_other_markets_and_withdrawn_from_the_boards_that_it_leaves() {
+fn a_standing_offer_is_signed_anew_for_other_markets_and_withdrawn_from_the_boards_that_it_leaves()
+{
     let mut world = World::seeded(31_106);
     let volt = seller(&mut world, "volt");
     let first = standing(&mut world, volt);
@@ -380,18 +594,39 @@ fn a_standing_offer_is_signed_anew_for_other_markets_and_withdrawn_from_the_boar
     world.add_market(volt, "reach-only");
     sell_at(&mut world, volt, "three");
     let again = posts(&mut world, volt);
-    let Ok(Post::Offer(second)) = Post::read(&again[0].1) else { panic!("an offer") };
-    assert!(again.len() == 2 && second.inbox.boxes.len() == 2 && second.offer.issued > first.offer.issued);
-    let names: Vec<_> = world.done(volt, offers::ChoiceBoxes).iter().map(|(_, secret)| secret.name()).collect();
-    assert!(second.inbox.boxes.iter().all(|one| names.contains(&one.name)));
+    let Ok(Post::Offer(second)) = Post::read(&again[0].1) else {
+        panic!("an offer")
+    };
+    assert!(
+        again.len() == 2
+            && second.inbox.boxes.len() == 2
+            && second.offer.issued > first.offer.issued
+    );
+    let names: Vec<_> = world
+        .done(volt, offers::ChoiceBoxes)
+        .iter()
+        .map(|(_, secret)| secret.name())
+        .collect();
+    assert!(
+        second
+            .inbox
+            .boxes
+            .iter()
+            .all(|one| names.contains(&one.name))
+    );
     world.done(volt, offers::PostAgain(url("two")));
     assert_eq!(posts(&mut world, volt), again[..1]);
 
-    let belgium = Offer { areas: Area::parse("BE").into_iter().collect(), ..offer(&world, volt, "Flat") };
+    let belgium = Offer {
+        areas: Area::parse("BE").into_iter().collect(),
+        ..offer(&world, volt, "Flat")
+    };
     world.done(volt, offers::Publish(belgium));
     let mut all = posts(&mut world, volt);
     all.retain(|(to, _)| *to == Target::Board(Category::Energy, Area::parse("FR").unwrap()));
-    let Ok(Post::Withdrawal(gone)) = Post::read(&all[0].1) else { panic!("a withdrawal") };
+    let Ok(Post::Withdrawal(gone)) = Post::read(&all[0].1) else {
+        panic!("a withdrawal")
+    };
     assert_eq!((all.len(), gone.at), (2, second.offer.issued));
     assert_eq!(world.done(volt, offers::Standing).len(), 1);
 }

@@ -20,7 +20,15 @@ fn lent_for(seed: u64, span: Duration) -> (World, NodeId, NodeId, String) {
     let mut world = World::seeded(seed);
     let (alice, shop) = world.paired("alice", "shop");
     world.set(alice, CITY, "Paris");
-    let grant = world.grant_on(alice, shop, [CITY], Terms { until: Some(span), ..Terms::default() });
+    let grant = world.grant_on(
+        alice,
+        shop,
+        [CITY],
+        Terms {
+            until: Some(span),
+            ..Terms::default()
+        },
+    );
     world.settle();
     (world, alice, shop, grant)
 }
@@ -39,7 +47,9 @@ fn leap(world: &mut World, node: NodeId) {
 fn make_older(world: &mut World, lender: NodeId, holder: NodeId) {
     let id = world.relationship_with(lender, holder).unwrap();
     let mut row = world.inspect(lender, |tx| Capabilities::of(tx, id).unwrap());
-    row.theirs.kinds.retain(|spoken| spoken.kind != Expired::KIND);
+    row.theirs
+        .kinds
+        .retain(|spoken| spoken.kind != Expired::KIND);
     let node = &mut world.nodes[lender.0];
     let (vault, now) = (node.vault(), node.now(world.now_us));
     let mut tx = allod_protocol::step::tx::Tx::new(&node.disk, &vault, &mut node.rng, now);
@@ -56,8 +66,14 @@ fn a_loan_that_a_leap_of_the_lenders_clock_ended_ends_at_its_holder() {
     assert_eq!(world.refused(shop, alice, CITY), Code::Expired);
     assert_eq!(world.rows(shop, Table::Cells), 0);
     let shown = world.grant_of(alice, &grant);
-    assert_eq!((shown.state, shown.ended_early, shown.purge), (GrantState::Expired, true, Purge::Confirmed));
-    assert!(world.grant_of(shop, &grant).ended_at <= Some(world.wall(shop)), "the holder shows no end that lies ahead");
+    assert_eq!(
+        (shown.state, shown.ended_early, shown.purge),
+        (GrantState::Expired, true, Purge::Confirmed)
+    );
+    assert!(
+        world.grant_of(shop, &grant).ended_at <= Some(world.wall(shop)),
+        "the holder shows no end that lies ahead"
+    );
 }
 
 #[test]
@@ -72,12 +88,28 @@ fn until_its_holder_is_reached_the_lender_is_told_that_it_can_read() {
         leap(&mut world, alice);
         world.stop(alice);
         world.start(alice);
-        assert_eq!(world.grant_of(alice, &grant).unconfirmed, Some(Unconfirmed::Untold));
+        assert_eq!(
+            world.grant_of(alice, &grant).unconfirmed,
+            Some(Unconfirmed::Untold)
+        );
         assert!(world.peer(alice, shop).untold.is_some());
         world.start(shop);
         world.run_for(Duration::from_secs(45));
-        assert_eq!(world.refused(shop, alice, CITY), if is_older { Code::Revoked } else { Code::Expired });
-        assert_eq!((world.grant_of(alice, &grant).purge, world.peer(alice, shop).untold), (Purge::Confirmed, None));
+        assert_eq!(
+            world.refused(shop, alice, CITY),
+            if is_older {
+                Code::Revoked
+            } else {
+                Code::Expired
+            }
+        );
+        assert_eq!(
+            (
+                world.grant_of(alice, &grant).purge,
+                world.peer(alice, shop).untold
+            ),
+            (Purge::Confirmed, None)
+        );
     }
 }
 
@@ -95,7 +127,10 @@ fn an_end_as_agreed_is_no_revocation_and_no_news() {
         world.run_for(Duration::from_secs(400));
         assert_eq!(world.refused(shop, alice, CITY), Code::Expired);
         let shown = world.grant_of(alice, &grant);
-        assert_eq!((shown.state, shown.ended_early, shown.purge), (GrantState::Expired, false, Purge::Confirmed));
+        assert_eq!(
+            (shown.state, shown.ended_early, shown.purge),
+            (GrantState::Expired, false, Purge::Confirmed)
+        );
     }
 }
 
@@ -130,8 +165,14 @@ fn a_clock_that_was_behind_at_the_last_contact_does_not_shorten_the_lease_that_i
     world.set_clock_ahead(alice, 0);
     let answered = world.revoke(alice, &grant).lease_until;
     assert_eq!(world.text(shop, alice, CITY), "Paris");
-    let shown = world.peer(alice, shop).untold.map(|untold| untold.readable_until);
+    let shown = world
+        .peer(alice, shop)
+        .untold
+        .map(|untold| untold.readable_until);
     for until in [answered, shown, world.grant_of(alice, &grant).lease_until] {
-        assert!(until > Some(world.wall(alice).after(Duration::from_secs(6 * 86_400))), "{until:?}");
+        assert!(
+            until > Some(world.wall(alice).after(Duration::from_secs(6 * 86_400))),
+            "{until:?}"
+        );
     }
 }

@@ -10,7 +10,9 @@ use allod_protocol::{
     },
     operations::view,
     peer::about::Unusable,
-    step::command::{self, Command, FieldView, GrantState, ImportItem, Missing, Mode, NodeKind, PeerState, Purge},
+    step::command::{
+        self, Command, FieldView, GrantState, ImportItem, Missing, Mode, NodeKind, PeerState, Purge,
+    },
 };
 use allod_sim::{
     World,
@@ -22,7 +24,10 @@ const AMOUNT: &str = "transaction/*/amount";
 const MODES: [Mode; 3] = [Mode::Follow, Mode::Once, Mode::Reference];
 
 fn mode(mode: Mode) -> Terms {
-    Terms { mode, ..Terms::default() }
+    Terms {
+        mode,
+        ..Terms::default()
+    }
 }
 
 /// A shop with these customers.
@@ -41,9 +46,16 @@ fn shop<const N: usize>(seed: u64, customers: [&str; N]) -> (World, NodeId, [Nod
 /// The amounts that a customer reads of the shop by a `*`.
 fn amounts(world: &mut World, customer: NodeId, shop: NodeId) -> Vec<String> {
     world.settle();
-    let records = world.listed(customer, shop, "transaction").into_iter().map(|(record, _)| record);
-    let by_column: Vec<String> = records.filter(|record| record.starts_with("transaction/p-")).collect();
-    let amounts = by_column.iter().map(|record| world.text(customer, shop, &format!("{record}/amount")));
+    let records = world
+        .listed(customer, shop, "transaction")
+        .into_iter()
+        .map(|(record, _)| record);
+    let by_column: Vec<String> = records
+        .filter(|record| record.starts_with("transaction/p-"))
+        .collect();
+    let amounts = by_column
+        .iter()
+        .map(|record| world.text(customer, shop, &format!("{record}/amount")));
     let mut amounts: Vec<String> = amounts.collect();
     amounts.sort();
     amounts
@@ -52,7 +64,11 @@ fn amounts(world: &mut World, customer: NodeId, shop: NodeId) -> Vec<String> {
 /// What the shop's person is shown before lending to a customer.
 fn shown(world: &mut World, shop: NodeId, customer: &str, selector: &str) -> Vec<FieldView> {
     let selectors = vec![selector.parse().unwrap()];
-    let preview = view::Preview { peer: Some(customer.to_owned()), selectors, missing: Missing::Refused };
+    let preview = view::Preview {
+        peer: Some(customer.to_owned()),
+        selectors,
+        missing: Missing::Refused,
+    };
     world.done(shop, preview)
 }
 
@@ -76,7 +92,10 @@ fn a_shop_with_fifty_customers_lends_a_column_and_each_sees_their_own_rows() {
         about: Some(format!("customer {of}")),
         ..ImportItem::new(
             format!("transaction/{number}").parse().unwrap(),
-            vec![(FieldName::parse("amount").unwrap(), Value::text(format!("{of}: {number}")))],
+            vec![(
+                FieldName::parse("amount").unwrap(),
+                Value::text(format!("{of}: {number}")),
+            )],
         )
     };
     let items = (0..200).map(|number| record(number, number % 50)).collect();
@@ -85,28 +104,46 @@ fn a_shop_with_fifty_customers_lends_a_column_and_each_sees_their_own_rows() {
         world.grant(shop, *customer, [AMOUNT]);
     }
     // Some come after it was lent.
-    let items = (200..250).map(|number| record(number, number % 50)).collect();
+    let items = (200..250)
+        .map(|number| record(number, number % 50))
+        .collect();
     world.done(shop, command::Import::new(items, "till.csv"));
     for (of, customer) in customers.into_iter().enumerate() {
-        let mut own: Vec<String> = (0..5).map(|round| format!("{of}: {}", of + 50 * round)).collect();
+        let mut own: Vec<String> = (0..5)
+            .map(|round| format!("{of}: {}", of + 50 * round))
+            .collect();
         own.sort();
         assert_eq!(amounts(&mut world, customer, shop), own);
     }
 }
 
 #[test]
-fn a_column_gives_what_is_about_its_borrower_or_everybody_in_each_mode_and_that_is_what_was_shown() {
+fn a_column_gives_what_is_about_its_borrower_or_everybody_in_each_mode_and_that_is_what_was_shown()
+{
     for (seed, how) in (6_010..).zip(MODES) {
         let (mut world, shop, [ana, ben]) = shop(seed, ["ana", "ben"]);
-        for (path, about) in [("1", "ana"), ("2", "ben"), ("3", "everybody"), ("4", "nobody")] {
+        for (path, about) in [
+            ("1", "ana"),
+            ("2", "ben"),
+            ("3", "everybody"),
+            ("4", "nobody"),
+        ] {
             world.set_about(shop, &format!("transaction/{path}/amount"), path, about);
         }
         world.set(shop, "transaction/5/amount", "5");
         let values = shown(&mut world, shop, "ana", AMOUNT);
-        let mut values: Vec<_> =
-            values.iter().map(|view| (text_of(&view.value), view.about.clone().unwrap())).collect();
+        let mut values: Vec<_> = values
+            .iter()
+            .map(|view| (text_of(&view.value), view.about.clone().unwrap()))
+            .collect();
         values.sort();
-        assert_eq!(values, [("1".to_owned(), "ana".to_owned()), ("3".to_owned(), "everybody".to_owned())]);
+        assert_eq!(
+            values,
+            [
+                ("1".to_owned(), "ana".to_owned()),
+                ("3".to_owned(), "everybody".to_owned())
+            ]
+        );
         world.grant_on(shop, ana, [AMOUNT], mode(how));
         world.grant_on(shop, ben, [AMOUNT], mode(how));
         if how == Mode::Reference {
@@ -125,9 +162,23 @@ fn an_ask_for_a_column_shows_and_gives_the_asker_its_own_rows() {
     let ask = world.ask(ana, shop, &[AMOUNT], &["transaction/2/amount"]);
     world.settle();
     let (_, values) = world.done(shop, view::AskDetail { ask: ask.clone() });
-    assert_eq!(values.iter().map(|view| text_of(&view.value)).collect::<Vec<_>>(), ["1"]);
-    let all = command::AnswerAsk { ask: ask.clone(), only: Vec::new(), until: None, mode: None, terms: None };
-    assert!(matches!(refusal(&mut world, shop, all), Refusal::AboutAnother { about, .. } if about == "ben"));
+    assert_eq!(
+        values
+            .iter()
+            .map(|view| text_of(&view.value))
+            .collect::<Vec<_>>(),
+        ["1"]
+    );
+    let all = command::AnswerAsk {
+        ask: ask.clone(),
+        only: Vec::new(),
+        until: None,
+        mode: None,
+        terms: None,
+    };
+    assert!(
+        matches!(refusal(&mut world, shop, all), Refusal::AboutAnother { about, .. } if about == "ben")
+    );
     world.answer_ask(shop, &ask, &[AMOUNT]);
     assert_eq!(amounts(&mut world, ana, shop), ["1"]);
 }
@@ -140,20 +191,37 @@ fn a_record_about_another_is_lent_by_no_name_in_no_mode() {
         for selector in ["transaction/1/amount", "transaction/1/id"] {
             let grant = world.grant_command(shop, ben, &[selector], &mode(how));
             let refused = refusal(&mut world, shop, grant);
-            assert_eq!(refused, Refusal::AboutAnother { path: selector.to_owned(), about: "ana".to_owned() });
+            assert_eq!(
+                refused,
+                Refusal::AboutAnother {
+                    path: selector.to_owned(),
+                    about: "ana".to_owned()
+                }
+            );
             assert_eq!(refused.code(), Code::Declined);
         }
     }
     let selectors: Vec<Selector> = vec!["transaction/1/amount".parse().unwrap()];
     for peer in [Some("ben".to_owned()), None] {
-        let preview = view::Preview { peer, selectors: selectors.clone(), missing: Missing::Refused };
-        assert!(matches!(refusal(&mut world, shop, preview), Refusal::AboutAnother { .. }));
+        let preview = view::Preview {
+            peer,
+            selectors: selectors.clone(),
+            missing: Missing::Refused,
+        };
+        assert!(matches!(
+            refusal(&mut world, shop, preview),
+            Refusal::AboutAnother { .. }
+        ));
     }
     world.grant(shop, ana, ["transaction/1/amount"]);
     assert_eq!(world.text(ana, shop, "transaction/1/amount"), "1");
     world.set(shop, "transaction/2/amount", "2");
     world.grant(shop, ben, ["transaction/2/amount"]);
-    assert_eq!(world.text(ben, shop, "transaction/2/amount"), "2", "about nobody, and lent by its own name");
+    assert_eq!(
+        world.text(ben, shop, "transaction/2/amount"),
+        "2",
+        "about nobody, and lent by its own name"
+    );
 }
 
 #[test]
@@ -167,17 +235,33 @@ fn who_may_not_have_a_record_any_more_drops_it_and_who_may_now_gets_it() {
     assert_eq!(amounts(&mut world, ana, shop), ["first"]);
     world.set_about(shop, "transaction/1/amount", "second", "ben");
     assert_eq!(amounts(&mut world, ana, shop), [""; 0]);
-    assert_eq!(world.refused(ana, shop, "transaction/1/amount"), Code::NotFound);
+    assert_eq!(
+        world.refused(ana, shop, "transaction/1/amount"),
+        Code::NotFound
+    );
     assert_eq!(amounts(&mut world, ben, shop), ["second"]);
-    assert!(world.known_to(ana, "transaction/1/amount").iter().all(|text| text != "second"));
+    assert!(
+        world
+            .known_to(ana, "transaction/1/amount")
+            .iter()
+            .all(|text| text != "second")
+    );
     world.is_about(shop, "transaction/1", "everybody");
     assert_eq!(amounts(&mut world, ana, shop), ["second"]);
-    assert_eq!(world.text(ana, shop, "transaction/1/amount"), "second", "lent by {single} as before");
+    assert_eq!(
+        world.text(ana, shop, "transaction/1/amount"),
+        "second",
+        "lent by {single} as before"
+    );
     world.is_about(shop, "transaction/1", "nobody");
     for customer in [ana, ben] {
         assert_eq!(amounts(&mut world, customer, shop), [""; 0]);
     }
-    assert_eq!(world.text(ana, shop, "transaction/1/amount"), "second", "about nobody, and lent by its own name");
+    assert_eq!(
+        world.text(ana, shop, "transaction/1/amount"),
+        "second",
+        "about nobody, and lent by its own name"
+    );
 }
 
 #[test]
@@ -194,7 +278,10 @@ fn what_lies_ready_for_a_customer_stays_when_it_becomes_anothers() {
         world.heal();
         world.run_for(Duration::from_secs(600));
         assert_eq!(amounts(&mut world, ana, shop), ["2"], "{how:?}");
-        assert!(world.known_to(ana, "transaction/1/amount").is_empty(), "{how:?}");
+        assert!(
+            world.known_to(ana, "transaction/1/amount").is_empty(),
+            "{how:?}"
+        );
         world.grant_on(shop, ben, [AMOUNT], mode(how));
         assert_eq!(amounts(&mut world, ben, shop), ["1"], "{how:?}");
     }
@@ -205,17 +292,34 @@ fn a_live_read_answers_with_ones_own_rows_alone() {
     let (mut world, shop, [ana, ben]) = shop(6_060, ["ana", "ben"]);
     world.set_about(shop, "transaction/1/amount", "1", "ana");
     world.set_about(shop, "transaction/2/amount", "2", "ben");
-    world.grant_on(shop, ana, [AMOUNT, "transaction/1/amount"], mode(Mode::Reference));
+    world.grant_on(
+        shop,
+        ana,
+        [AMOUNT, "transaction/1/amount"],
+        mode(Mode::Reference),
+    );
     let records = ["transaction/1", "transaction/2"].map(|record| record.parse().unwrap());
     let [own, bens] = <[String; 2]>::try_from(world.pseudonyms(shop, "ana", &records)).unwrap();
-    assert_eq!(world.text(ana, shop, &format!("transaction/{own}/amount")), "1");
-    assert_eq!(world.refused(ana, shop, &format!("transaction/{bens}/amount")), Code::NotFound);
+    assert_eq!(
+        world.text(ana, shop, &format!("transaction/{own}/amount")),
+        "1"
+    );
+    assert_eq!(
+        world.refused(ana, shop, &format!("transaction/{bens}/amount")),
+        Code::NotFound
+    );
     assert_eq!(world.text(ana, shop, "transaction/1/amount"), "1");
     world.is_about(shop, "transaction/1", "ben");
-    for path in [format!("transaction/{own}/amount"), "transaction/1/amount".to_owned()] {
+    for path in [
+        format!("transaction/{own}/amount"),
+        "transaction/1/amount".to_owned(),
+    ] {
         assert_eq!(world.refused(ana, shop, &path), Code::NotFound, "{path}");
     }
-    assert_eq!(world.refused(ben, shop, "transaction/1/amount"), Code::NoGrant);
+    assert_eq!(
+        world.refused(ben, shop, "transaction/1/amount"),
+        Code::NoGrant
+    );
 }
 
 #[test]
@@ -229,7 +333,11 @@ fn a_removed_record_is_told_to_those_alone_who_could_have_it() {
     let heard = world.peer(ben, shop).theirs_seq;
     world.remove(shop, "transaction/1");
     assert_eq!(amounts(&mut world, ana, shop), [""; 0]);
-    assert_eq!(world.peer(ben, shop).theirs_seq, heard, "ben is told that another customer's record is gone");
+    assert_eq!(
+        world.peer(ben, shop).theirs_seq,
+        heard,
+        "ben is told that another customer's record is gone"
+    );
     // The same name again is another record.
     world.set(shop, "transaction/1/amount", "new");
     assert_eq!(amounts(&mut world, ana, shop), [""; 0]);
@@ -251,7 +359,13 @@ fn each_sees_their_own_rows_after_a_restore_a_new_name_and_a_restart() {
         world.resume(shop, customer);
         world.believe(customer, shop);
     }
-    world.done(shop, command::Rename { old: "ana".to_owned(), new: "Ana Martin".to_owned() });
+    world.done(
+        shop,
+        command::Rename {
+            old: "ana".to_owned(),
+            new: "Ana Martin".to_owned(),
+        },
+    );
     world.set(shop, "transaction/1/amount", "1 again");
     world.stop(shop);
     world.start(shop);
@@ -287,25 +401,47 @@ fn what_a_company_lent_by_a_star_before_is_suspended_once_and_goes_on_with_each_
     world.run_for(Duration::from_secs(600));
     for (customer, grant) in [(ana, &to_ana), (ben, &to_ben)] {
         let grant = world.grant_of(shop, grant);
-        assert_eq!((grant.state, grant.purge), (GrantState::Suspended, Purge::Confirmed), "dropped at once");
+        assert_eq!(
+            (grant.state, grant.purge),
+            (GrantState::Suspended, Purge::Confirmed),
+            "dropped at once"
+        );
         assert_eq!(amounts(&mut world, customer, shop), [""; 0]);
         assert!(world.peer(shop, customer).suspended);
         assert_eq!(world.peer(shop, customer).state, PeerState::Paired);
     }
-    assert_eq!(world.grant_of(shop, &single).state, GrantState::Active, "it has no *");
+    assert_eq!(
+        world.grant_of(shop, &single).state,
+        GrantState::Active,
+        "it has no *"
+    );
     world.is_about(shop, "transaction/1", "ana");
     world.is_about(shop, "transaction/2", "ben");
     world.is_about(shop, "transaction/3", "ben");
     world.stop(shop);
     world.start(shop);
     world.settle();
-    assert_eq!(world.grant_of(shop, &to_ana).state, GrantState::Suspended, "until its person says so");
+    assert_eq!(
+        world.grant_of(shop, &to_ana).state,
+        GrantState::Suspended,
+        "until its person says so"
+    );
     let going = world.resume(shop, ana);
     assert_eq!(going.len(), 1);
-    assert_eq!(going[0].selectors, [AMOUNT.parse().unwrap()], "transaction/3 is about another");
+    assert_eq!(
+        going[0].selectors,
+        [AMOUNT.parse().unwrap()],
+        "transaction/3 is about another"
+    );
     assert_eq!(amounts(&mut world, ana, shop), ["1"]);
     assert!(matches!(
-        refusal(&mut world, shop, command::Resume { peer: "ana".to_owned() }),
+        refusal(
+            &mut world,
+            shop,
+            command::Resume {
+                peer: "ana".to_owned()
+            }
+        ),
         Refusal::NotSuspended { .. }
     ));
     // What is suspended can be taken back for good.
@@ -313,7 +449,13 @@ fn what_a_company_lent_by_a_star_before_is_suspended_once_and_goes_on_with_each_
     assert_eq!(world.grant_of(shop, &to_ben).state, GrantState::Revoked);
     assert!(!world.peer(shop, ben).suspended);
     assert!(matches!(
-        refusal(&mut world, shop, command::Resume { peer: "ben".to_owned() }),
+        refusal(
+            &mut world,
+            shop,
+            command::Resume {
+                peer: "ben".to_owned()
+            }
+        ),
         Refusal::NotSuspended { .. }
     ));
 }
@@ -323,15 +465,28 @@ fn only_a_company_says_whom_a_record_is_about_and_only_of_those_whom_it_knows() 
     let (mut world, shop, [ana]) = shop(6_100, ["ana"]);
     let set = |whom: &str| {
         let about = vec![("transaction/1".parse().unwrap(), whom.to_owned())];
-        command::Set { items: Vec::new(), about }
+        command::Set {
+            items: Vec::new(),
+            about,
+        }
     };
     assert_eq!(refusal(&mut world, ana, set("shop")), Refusal::AboutUs {});
     world.set(shop, "transaction/1/amount", "1");
-    let unknown = Refusal::AboutUnknown { name: "Bob".to_owned() };
+    let unknown = Refusal::AboutUnknown {
+        name: "Bob".to_owned(),
+    };
     assert_eq!(refusal(&mut world, shop, set("Bob")), unknown);
-    let names = ["ana", "Bob", "everybody", "nobody"].map(str::to_owned).to_vec();
-    assert_eq!(world.outcome(shop, Unusable(names.clone())), Ok(vec![("Bob".to_owned(), unknown)]));
-    assert_eq!(world.outcome(ana, Unusable(names)), Err(Refusal::AboutUs {}));
+    let names = ["ana", "Bob", "everybody", "nobody"]
+        .map(str::to_owned)
+        .to_vec();
+    assert_eq!(
+        world.outcome(shop, Unusable(names.clone())),
+        Ok(vec![("Bob".to_owned(), unknown)])
+    );
+    assert_eq!(
+        world.outcome(ana, Unusable(names)),
+        Err(Refusal::AboutUs {})
+    );
 }
 
 #[test]
@@ -342,7 +497,15 @@ fn nobody_is_told_who_has_anothers_record() {
         world.grant(shop, customer, [AMOUNT]);
     }
     world.settle();
-    let access = view::AccessField { path: "transaction/1/amount".parse().unwrap() };
+    let access = view::AccessField {
+        path: "transaction/1/amount".parse().unwrap(),
+    };
     let grants = world.done(shop, access);
-    assert_eq!(grants.iter().map(|grant| grant.peer.as_str()).collect::<Vec<_>>(), ["ana"]);
+    assert_eq!(
+        grants
+            .iter()
+            .map(|grant| grant.peer.as_str())
+            .collect::<Vec<_>>(),
+        ["ana"]
+    );
 }

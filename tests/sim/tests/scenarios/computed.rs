@@ -1,4 +1,5 @@
-//! Tests that a computed answer leaves with one value a month, whoever gets it and whatever is computed later.
+//! Tests that a computed answer leaves with one value a month, whoever gets it and whatever is
+//! computed later.
 
 use std::time::Duration;
 
@@ -26,13 +27,36 @@ const HOUR: Duration = Duration::from_secs(3_600);
 
 /// What the node computed in a month that ends in three hours.
 fn computed(world: &World, node: NodeId, month: i8, kwh: i128) -> MonthlyAnswers {
-    let month = Month { year: 2027, month, ends: world.wall(node).after(3 * HOUR) };
-    MonthlyAnswers { month, values: vec![(ComputedAnswer::EnergyYearly, Scalar::Integer(kwh))] }
+    let month = Month {
+        year: 2027,
+        month,
+        ends: world.wall(node).after(3 * HOUR),
+    };
+    MonthlyAnswers {
+        month,
+        values: vec![(ComputedAnswer::EnergyYearly, Scalar::Integer(kwh))],
+    }
 }
 
-fn lend(world: &mut World, [owner, peer]: [NodeId; 2], mode: Mode, (month, kwh): (i8, i128)) -> Result<(), Refusal> {
-    let grant = world.grant_command(owner, peer, &[YEARLY], &Terms { mode, ..Terms::default() });
-    let outcome = world.outcome(owner, WithAnswers(computed(world, owner, month, kwh), grant));
+fn lend(
+    world: &mut World,
+    [owner, peer]: [NodeId; 2],
+    mode: Mode,
+    (month, kwh): (i8, i128),
+) -> Result<(), Refusal> {
+    let grant = world.grant_command(
+        owner,
+        peer,
+        &[YEARLY],
+        &Terms {
+            mode,
+            ..Terms::default()
+        },
+    );
+    let outcome = world.outcome(
+        owner,
+        WithAnswers(computed(world, owner, month, kwh), grant),
+    );
     world.run_for(Duration::from_secs(60));
     outcome.map(drop)
 }
@@ -43,8 +67,14 @@ fn a_second_company_gets_the_first_ones_value_and_no_sign_of_the_first() {
     let (alice, shop) = world.paired("alice", "shop");
     let other = world.vendor("other");
     world.pair(alice, other);
-    assert_eq!(lend(&mut world, [alice, shop], Mode::Follow, (1, 2_500)), Err(Refusal::AnswersOnce {}));
-    assert_eq!(lend(&mut world, [alice, shop], Mode::Reference, (1, 2_500)), Err(Refusal::AnswersOnce {}));
+    assert_eq!(
+        lend(&mut world, [alice, shop], Mode::Follow, (1, 2_500)),
+        Err(Refusal::AnswersOnce {})
+    );
+    assert_eq!(
+        lend(&mut world, [alice, shop], Mode::Reference, (1, 2_500)),
+        Err(Refusal::AnswersOnce {})
+    );
     assert_eq!(world.done(alice, List), [], "a refused loan fixes nothing");
 
     lend(&mut world, [alice, shop], Mode::Once, (1, 3_000)).unwrap();
@@ -54,7 +84,14 @@ fn a_second_company_gets_the_first_ones_value_and_no_sign_of_the_first() {
     let before = world.wall(alice).before(Duration::from_secs(1));
     lend(&mut world, [alice, other], Mode::Once, (1, 9_000)).unwrap();
     let held = world.read(other, alice, YEARLY).unwrap();
-    assert_eq!((held.value.to_string().as_str(), held.source.as_str(), held.version), ("3000", "computed", 1));
+    assert_eq!(
+        (
+            held.value.to_string().as_str(),
+            held.source.as_str(),
+            held.version
+        ),
+        ("3000", "computed", 1)
+    );
     assert!(held.at >= before);
 
     // A clock that is set back brings back that month's value, not a third one.
@@ -82,13 +119,35 @@ fn a_holder_that_was_restored_gets_the_month_that_it_was_lent() {
 fn an_answer_is_neither_written_nor_removed_nor_lent_before_it_is_computed() {
     let mut world = World::seeded(3103);
     let (alice, shop) = world.paired("alice", "shop");
-    let grant = world.grant_command(alice, shop, &[YEARLY], &Terms { mode: Mode::Once, ..Terms::default() });
-    assert_eq!(world.outcome(alice, grant).unwrap_err().id(), "answers-not-computed");
+    let grant = world.grant_command(
+        alice,
+        shop,
+        &[YEARLY],
+        &Terms {
+            mode: Mode::Once,
+            ..Terms::default()
+        },
+    );
+    assert_eq!(
+        world.outcome(alice, grant).unwrap_err().id(),
+        "answers-not-computed"
+    );
     world.done(alice, Fix(computed(&world, alice, 1, 3_000)));
-    assert_eq!(world.outcome(alice, set(YEARLY, "1")).unwrap_err(), Refusal::AnswersAreComputed {});
-    let remove = command::Remove { path: YEARLY.parse().unwrap() };
-    assert_eq!(world.outcome(alice, remove).unwrap_err(), Refusal::AnswersAreComputed {});
-    assert_eq!(world.outcome(shop, Fix(computed(&world, shop, 1, 500))), Err(Refusal::AnswersOfPersons {}));
+    assert_eq!(
+        world.outcome(alice, set(YEARLY, "1")).unwrap_err(),
+        Refusal::AnswersAreComputed {}
+    );
+    let remove = command::Remove {
+        path: YEARLY.parse().unwrap(),
+    };
+    assert_eq!(
+        world.outcome(alice, remove).unwrap_err(),
+        Refusal::AnswersAreComputed {}
+    );
+    assert_eq!(
+        world.outcome(shop, Fix(computed(&world, shop, 1, 500))),
+        Err(Refusal::AnswersOfPersons {})
+    );
 }
 
 #[test]
@@ -96,19 +155,34 @@ fn a_rule_lends_an_answer_again_only_within_its_month() {
     let mut world = World::seeded(3104);
     let (alice, shop) = world.paired("alice", "shop");
     lend(&mut world, [alice, shop], Mode::Once, (1, 3_000)).unwrap();
-    world.done(alice, Add(Rule { lends: true, peer: Some("shop".to_owned()), ..Rule::default() }));
+    world.done(
+        alice,
+        Add(Rule {
+            lends: true,
+            peer: Some("shop".to_owned()),
+            ..Rule::default()
+        }),
+    );
     // The shop asks in the mode follow, as an older program does.
     let asks = |world: &mut World| {
         world.ask(shop, alice, &[YEARLY], &[]);
         world.run_for(Duration::from_secs(10));
-        let ask = world.asks(alice).into_iter().max_by_key(|ask| ask.at).unwrap();
+        let ask = world
+            .asks(alice)
+            .into_iter()
+            .max_by_key(|ask| ask.at)
+            .unwrap();
         (ask.mode, ask.state)
     };
     assert_eq!(asks(&mut world), (Mode::Once, AskState::Granted));
     world.run_for(3 * HOUR);
     assert_eq!(asks(&mut world), (Mode::Once, AskState::Open));
     world.done(alice, Fix(computed(&world, alice, 2, 9_000)));
-    assert_eq!(asks(&mut world), (Mode::Once, AskState::Open), "somebody else got this month's");
+    assert_eq!(
+        asks(&mut world),
+        (Mode::Once, AskState::Open),
+        "somebody else got this month's"
+    );
 }
 
 #[test]
@@ -124,6 +198,9 @@ fn an_answer_gets_a_grant_of_its_own_and_the_address_beside_it_follows_changes()
     world.set(alice, CITY, "Lyon");
     world.settle();
     assert_eq!(world.text(shop, alice, CITY), "Lyon");
-    assert_eq!(world.read(shop, alice, YEARLY).unwrap().value.to_string(), "3000");
+    assert_eq!(
+        world.read(shop, alice, YEARLY).unwrap().value.to_string(),
+        "3000"
+    );
     assert_eq!(world.grants(shop, command::Direction::Held).len(), 2);
 }

@@ -36,7 +36,12 @@ fn hindrance(world: &mut World, node: NodeId, city: &str) -> Option<Hindrance> {
 }
 
 fn doubts(world: &mut World, node: NodeId, shop: NodeId) -> Vec<&'static str> {
-    world.peer(node, shop).doubts.iter().map(|doubt| doubt.id).collect()
+    world
+        .peer(node, shop)
+        .doubts
+        .iter()
+        .map(|doubt| doubt.id)
+        .collect()
 }
 
 #[test]
@@ -48,11 +53,20 @@ fn once_the_two_have_different_histories_neither_says_that_the_company_has_its_c
     world.set(alice, CITY, "Lyon");
     world.heal();
     world.run_for(Duration::from_secs(30));
-    assert_eq!(hindrance(&mut world, copy, "Nice"), Some(Hindrance::OlderCopy));
-    assert_eq!(hindrance(&mut world, alice, "Metz"), Some(Hindrance::Contested));
+    assert_eq!(
+        hindrance(&mut world, copy, "Nice"),
+        Some(Hindrance::OlderCopy)
+    );
+    assert_eq!(
+        hindrance(&mut world, alice, "Metz"),
+        Some(Hindrance::Contested)
+    );
     assert_eq!(doubts(&mut world, alice, shop), ["doubt-we-are-contested"]);
     let lending = world.grant_command(alice, shop, &[CITY], &Terms::default());
-    assert!(matches!(world.outcome(alice, lending), Err(Refusal::Contested { .. })));
+    assert!(matches!(
+        world.outcome(alice, lending),
+        Err(Refusal::Contested { .. })
+    ));
     assert_eq!(world.peek(shop, alice, CITY), None);
 }
 
@@ -62,7 +76,11 @@ fn two_that_run_side_by_side_are_both_told_at_the_first_change() {
         let (mut world, alice, copy, shop) = copied(2_822);
         world.start(copy);
         world.settle();
-        let (writer, other) = if copy_writes { (copy, alice) } else { (alice, copy) };
+        let (writer, other) = if copy_writes {
+            (copy, alice)
+        } else {
+            (alice, copy)
+        };
         assert_eq!(hindrance(&mut world, writer, "Lyon"), None);
         world.settle();
         assert_eq!(doubts(&mut world, writer, shop), ["doubt-we-have-a-rival"]);
@@ -84,7 +102,11 @@ fn the_newer_one_is_told_of_an_older_one_that_ran_while_it_was_off() {
     world.start(alice);
     world.settle();
     assert_eq!(doubts(&mut world, alice, shop), ["doubt-we-have-a-rival"]);
-    assert_eq!(hindrance(&mut world, alice, "Metz"), None, "the one that is right goes on");
+    assert_eq!(
+        hindrance(&mut world, alice, "Metz"),
+        None,
+        "the one that is right goes on"
+    );
 }
 
 #[test]

@@ -1,4 +1,5 @@
-//! Tests that acknowledged writes survive crashes between any two effects, full disks and failing syncs.
+//! Tests that acknowledged writes survive crashes between any two effects, full disks and failing
+//! syncs.
 
 use std::time::Duration;
 
@@ -24,14 +25,19 @@ fn lent(seed: u64) -> (World, NodeId, NodeId, String) {
     (world, alice, shop, grant)
 }
 
-/// The owner crashes at each boundary of a revocation in turn. An acknowledged one must hold, and both sides must agree
-/// in the end.
+/// The owner crashes at each boundary of a revocation in turn. An acknowledged one must hold, and
+/// both sides must agree in the end.
 #[test]
 fn a_revocation_survives_a_crash_of_the_owner_at_every_boundary() {
     for boundary in 0.. {
         let (mut world, alice, shop, grant) = lent(90);
         world.crash_after(alice, boundary);
-        let came = world.command(alice, command::RevokeGrant { grant: grant.clone() });
+        let came = world.command(
+            alice,
+            command::RevokeGrant {
+                grant: grant.clone(),
+            },
+        );
         let acknowledged = matches!(came, Came::Answer(Ok(_)));
         world.settle();
         let crashed = world.recover(alice);
@@ -44,11 +50,27 @@ fn a_revocation_survives_a_crash_of_the_owner_at_every_boundary() {
         world.set(alice, "contact/me/city", "Lyon");
         world.settle();
         if state == GrantState::Revoked {
-            assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::Revoked, "boundary {boundary}");
-            assert_eq!(world.known_to(shop, "contact/me/city"), ["Paris"], "boundary {boundary}");
-            assert_eq!(world.grant_of(alice, &grant).purge, Purge::Confirmed, "boundary {boundary}");
+            assert_eq!(
+                world.refused(shop, alice, "contact/me/city"),
+                Code::Revoked,
+                "boundary {boundary}"
+            );
+            assert_eq!(
+                world.known_to(shop, "contact/me/city"),
+                ["Paris"],
+                "boundary {boundary}"
+            );
+            assert_eq!(
+                world.grant_of(alice, &grant).purge,
+                Purge::Confirmed,
+                "boundary {boundary}"
+            );
         } else {
-            assert_eq!(world.text(shop, alice, "contact/me/city"), "Lyon", "boundary {boundary}");
+            assert_eq!(
+                world.text(shop, alice, "contact/me/city"),
+                "Lyon",
+                "boundary {boundary}"
+            );
         }
         world.verify(alice);
         world.verify(shop);
@@ -68,8 +90,16 @@ fn a_revocation_survives_a_crash_of_the_vendor_at_every_boundary() {
         world.settle();
         let crashed = world.recover(shop);
         world.run_for(Duration::from_secs(400));
-        assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::Revoked, "boundary {boundary}");
-        assert_eq!(world.grant_of(alice, &grant).purge, Purge::Confirmed, "boundary {boundary}");
+        assert_eq!(
+            world.refused(shop, alice, "contact/me/city"),
+            Code::Revoked,
+            "boundary {boundary}"
+        );
+        assert_eq!(
+            world.grant_of(alice, &grant).purge,
+            Purge::Confirmed,
+            "boundary {boundary}"
+        );
         world.verify(alice);
         world.verify(shop);
         if !crashed {
@@ -90,16 +120,28 @@ fn lending_survives_a_crash_of_either_side_at_every_boundary() {
             world.settle();
             let victim = if owner_crashes { alice } else { shop };
             world.crash_after(victim, boundary);
-            let command =
-                world.grant_command(alice, shop, &["contact/me/city", "transaction/*/amount"], &Terms::default());
+            let command = world.grant_command(
+                alice,
+                shop,
+                &["contact/me/city", "transaction/*/amount"],
+                &Terms::default(),
+            );
             let came = world.command(alice, command);
             let acknowledged = matches!(came, Came::Answer(Ok(_)));
             world.settle();
             let crashed = world.recover(victim);
             world.run_for(Duration::from_secs(400));
             if acknowledged {
-                assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris", "boundary {boundary}");
-                assert_eq!(world.column(shop, alice, "transaction", "amount"), ["1"], "boundary {boundary}");
+                assert_eq!(
+                    world.text(shop, alice, "contact/me/city"),
+                    "Paris",
+                    "boundary {boundary}"
+                );
+                assert_eq!(
+                    world.column(shop, alice, "transaction", "amount"),
+                    ["1"],
+                    "boundary {boundary}"
+                );
             }
             world.verify(alice);
             world.verify(shop);
@@ -124,7 +166,11 @@ fn a_change_survives_a_crash_of_either_side_at_every_boundary() {
             world.run_for(Duration::from_secs(400));
             let own = world.own(alice, "contact/me/city");
             assert!(!acknowledged || own == "Lyon", "boundary {boundary}");
-            assert_eq!(world.text(shop, alice, "contact/me/city"), own, "boundary {boundary}");
+            assert_eq!(
+                world.text(shop, alice, "contact/me/city"),
+                own,
+                "boundary {boundary}"
+            );
             world.verify(alice);
             world.verify(shop);
             if !crashed {
@@ -144,24 +190,56 @@ fn pairing_survives_a_crash_at_every_boundary_or_ends_on_both_sides() {
             let (id, text) = world.invitation(alice);
             let victim = if inviter_crashes { alice } else { shop };
             world.crash_after(victim, boundary);
-            let scanned = world.command(shop, command::Accept { text, petname: None });
+            let scanned = world.command(
+                shop,
+                command::Accept {
+                    text,
+                    petname: None,
+                },
+            );
             if let Came::Answer(Ok((view, _))) = scanned
                 && view.stage == PairingStage::Comparing
             {
-                let _ = world.command(shop, command::Confirm { id: view.id, words: WordsAre::TheSame });
+                let _ = world.command(
+                    shop,
+                    command::Confirm {
+                        id: view.id,
+                        words: WordsAre::TheSame,
+                    },
+                );
             }
-            let _ = world.command(alice, command::Confirm { id, words: WordsAre::TheSame });
+            let _ = world.command(
+                alice,
+                command::Confirm {
+                    id,
+                    words: WordsAre::TheSame,
+                },
+            );
             world.settle();
             let crashed = world.recover(victim);
             world.run_for(Duration::from_secs(1_000));
             let stands = |world: &mut World, node, name: &str| {
-                world.outcome(node, command::Peer { name: name.to_owned() }).map(|answer| format!("{answer:?}")).ok()
+                world
+                    .outcome(
+                        node,
+                        command::Peer {
+                            name: name.to_owned(),
+                        },
+                    )
+                    .map(|answer| format!("{answer:?}"))
+                    .ok()
             };
-            let mut sides = (stands(&mut world, alice, "shop"), stands(&mut world, shop, "alice"));
+            let mut sides = (
+                stands(&mut world, alice, "shop"),
+                stands(&mut world, shop, "alice"),
+            );
             if sides.0.is_some() != sides.1.is_some() {
                 // Whoever confirmed alone gives up after a week of refusals.
                 world.run_for(Duration::from_secs(8 * 86_400));
-                sides = (stands(&mut world, alice, "shop"), stands(&mut world, shop, "alice"));
+                sides = (
+                    stands(&mut world, alice, "shop"),
+                    stands(&mut world, shop, "alice"),
+                );
             }
             let (here, there) = sides;
             assert_eq!(
@@ -179,10 +257,19 @@ fn pairing_survives_a_crash_at_every_boundary_or_ends_on_both_sides() {
 
 #[test]
 fn a_full_disk_stops_the_node_says_so_and_loses_nothing_that_was_acknowledged() {
-    for how in [Refused::Full, Refused::FailedAndLost, Refused::FailedAndKept] {
+    for how in [
+        Refused::Full,
+        Refused::FailedAndLost,
+        Refused::FailedAndKept,
+    ] {
         let (mut world, alice, shop, grant) = lent(95);
         world.nodes[alice.0].disk.refuse_next(how);
-        let came = world.command(alice, command::RevokeGrant { grant: grant.clone() });
+        let came = world.command(
+            alice,
+            command::RevokeGrant {
+                grant: grant.clone(),
+            },
+        );
         assert!(matches!(came, Came::NodeStopped), "{how:?}: {came:?}");
         assert!(matches!(world.stops.last(), Some((id, Stopped::Fault(_))) if *id == alice));
         world.start(alice);
@@ -205,7 +292,13 @@ fn a_column_being_handed_over_and_a_purge_go_on_after_crashes() {
     let mut world = World::seeded(96);
     let (alice, bank) = world.paired("alice", "bank");
     for number in 0..3_000 {
-        world.give(alice, set(&format!("transaction/{number:05}/amount"), &format!("{number:05}")));
+        world.give(
+            alice,
+            set(
+                &format!("transaction/{number:05}/amount"),
+                &format!("{number:05}"),
+            ),
+        );
         if number % 200 == 0 {
             world.run_for(Duration::from_secs(1));
         }
@@ -219,7 +312,10 @@ fn a_column_being_handed_over_and_a_purge_go_on_after_crashes() {
         world.recover(victim);
     }
     world.run_for(Duration::from_secs(700));
-    assert_eq!(world.column(bank, alice, "transaction", "amount").len(), 3_000);
+    assert_eq!(
+        world.column(bank, alice, "transaction", "amount").len(),
+        3_000
+    );
     world.revoke(alice, &grant);
     for round in 0..6 {
         world.crash_after(bank, round);
@@ -228,7 +324,12 @@ fn a_column_being_handed_over_and_a_purge_go_on_after_crashes() {
     }
     world.run_for(Duration::from_secs(700));
     let cells = allod_protocol::step::table::Table::Cells;
-    let left = world.nodes[bank.0].disk.rows().keys().filter(|key| key.first() == Some(&cells.byte())).count();
+    let left = world.nodes[bank.0]
+        .disk
+        .rows()
+        .keys()
+        .filter(|key| key.first() == Some(&cells.byte()))
+        .count();
     assert_eq!(left, 0);
     assert_eq!(world.grant_of(alice, &grant).purge, Purge::Confirmed);
 }

@@ -1,10 +1,13 @@
-//! A phone lends through a market under a long lease, and a person's devices take back for each other.
+//! A phone lends through a market under a long lease, and a person's devices take back for each
+//! other.
 
 use std::time::Duration;
 
 use allod_protocol::{
     dispatch::kinds::Body,
-    exchanges::devices::{AskToTakeBack, Detail, DeviceEntry, DeviceState, DeviceView, LinkState, List, Mark, Tend},
+    exchanges::devices::{
+        AskToTakeBack, Detail, DeviceEntry, DeviceState, DeviceView, LinkState, List, Mark, Tend,
+    },
     model::{
         codec::Coded,
         id::GrantId,
@@ -36,7 +39,13 @@ fn link(world: &mut World, inviter: NodeId, scanner: NodeId, marking: &[NodeId])
         if marking.contains(&node) {
             world.done(node, Mark(world.name(other).to_owned()));
         }
-        world.done(node, command::Confirm { id, words: WordsAre::TheSame });
+        world.done(
+            node,
+            command::Confirm {
+                id,
+                words: WordsAre::TheSame,
+            },
+        );
     }
     tend(world, &[inviter, scanner]);
 }
@@ -67,14 +76,24 @@ struct Homes {
 
 fn homes(seed: u64, marking: fn([NodeId; 2]) -> Vec<NodeId>) -> Homes {
     let mut world = World::seeded(seed);
-    let (laptop, phone, shop) = (world.person_at_home("laptop", &["one"]), phone(&mut world), world.vendor("shop"));
+    let (laptop, phone, shop) = (
+        world.person_at_home("laptop", &["one"]),
+        phone(&mut world),
+        world.vendor("shop"),
+    );
     world.pair(shop, laptop);
     world.set(laptop, CITY, "Lyon");
     world.set(laptop, "identity/me/passport", "12AB34567");
     world.grant(laptop, shop, [CITY]);
     link(&mut world, laptop, phone, &marking([laptop, phone]));
     let loan = world.stored_grants(laptop, Direction::Given)[0].id;
-    Homes { world, laptop, phone, shop, loan }
+    Homes {
+        world,
+        laptop,
+        phone,
+        shop,
+        loan,
+    }
 }
 
 fn linked(seed: u64) -> Homes {
@@ -84,7 +103,10 @@ fn linked(seed: u64) -> Homes {
 #[test]
 fn a_phone_lends_to_a_public_shop_through_its_market_for_ninety_days_between_openings() {
     let mut world = World::seeded(1);
-    let (shop, phone) = (world.node("shop", NodeKind::Vendor, Reach::Public), phone(&mut world));
+    let (shop, phone) = (
+        world.node("shop", NodeKind::Vendor, Reach::Public),
+        phone(&mut world),
+    );
     world.add_market(shop, "one");
     world.pair(shop, phone);
     world.set(phone, CITY, "Lyon");
@@ -93,8 +115,19 @@ fn a_phone_lends_to_a_public_shop_through_its_market_for_ninety_days_between_ope
     world.answer_ask(phone, &ask, &[]);
     world.run_for(MINUTE);
     assert_eq!(world.peer(phone, shop).via, Some(Via::Market));
-    let live = world.grant_command(phone, shop, &[CITY], &Terms { mode: Mode::Reference, ..Terms::default() });
-    assert_eq!(world.outcome(phone, live).unwrap_err(), Refusal::ReferenceOnPhone {});
+    let live = world.grant_command(
+        phone,
+        shop,
+        &[CITY],
+        &Terms {
+            mode: Mode::Reference,
+            ..Terms::default()
+        },
+    );
+    assert_eq!(
+        world.outcome(phone, live).unwrap_err(),
+        Refusal::ReferenceOnPhone {}
+    );
 
     world.stop(phone);
     world.run_for(89 * DAY);
@@ -108,10 +141,22 @@ fn a_phone_lends_to_a_public_shop_through_its_market_for_ninety_days_between_ope
 
 #[test]
 fn a_phone_takes_back_the_loan_of_a_shut_laptop_when_that_wakes() {
-    let Homes { mut world, laptop, phone, shop, loan } = linked(2);
+    let Homes {
+        mut world,
+        laptop,
+        phone,
+        shop,
+        loan,
+    } = linked(2);
     let seen = device(&mut world, phone);
-    assert_eq!((seen.state, seen.loans[0].loan.peer.as_str()), (LinkState::Linked, "shop"));
-    assert_eq!(Vec::from_iter(seen.newer.iter().map(|(detail, _)| detail.value.as_str())), ["Lyon"]);
+    assert_eq!(
+        (seen.state, seen.loans[0].loan.peer.as_str()),
+        (LinkState::Linked, "shop")
+    );
+    assert_eq!(
+        Vec::from_iter(seen.newer.iter().map(|(detail, _)| detail.value.as_str())),
+        ["Lyon"]
+    );
     world.stop(laptop);
     world.done(phone, AskToTakeBack(loan.long()));
     world.run_for(10 * MINUTE);
@@ -128,13 +173,22 @@ fn a_phone_takes_back_the_loan_of_a_shut_laptop_when_that_wakes() {
 
 #[test]
 fn a_device_can_neither_borrow_nor_ask_nor_lend() {
-    let Homes { mut world, laptop, phone, .. } = linked(3);
+    let Homes {
+        mut world,
+        laptop,
+        phone,
+        ..
+    } = linked(3);
     let lend = world.grant_command(laptop, phone, &[CITY], &Terms::default());
-    assert!(matches!(world.outcome(laptop, lend), Err(Refusal::LendingToDevice { .. })));
+    assert!(matches!(
+        world.outcome(laptop, lend),
+        Err(Refusal::LendingToDevice { .. })
+    ));
     let mut evil = Evil::takes_over(&mut world, phone, laptop);
-    for body in
-        [super::overstepping::asks_for(1, &[CITY]), Body::Granted(super::overstepping::grants(1, world.wall(phone)))]
-    {
+    for body in [
+        super::overstepping::asks_for(1, &[CITY]),
+        Body::Granted(super::overstepping::grants(1, world.wall(phone))),
+    ] {
         evil.tells(&mut world, &body, None);
     }
     assert!(world.asks(laptop).is_empty() && world.grants(laptop, Direction::Held).is_empty());
@@ -142,10 +196,24 @@ fn a_device_can_neither_borrow_nor_ask_nor_lend() {
 
 #[test]
 fn a_pairing_that_only_one_side_began_under_devices_shows_nothing_and_ends_nothing() {
-    for marking in [|[laptop, _]: [NodeId; 2]| vec![laptop], |[_, phone]: [NodeId; 2]| vec![phone]] {
-        let Homes { mut world, laptop, phone, shop, loan } = homes(4, marking);
-        let mut seen = world.done(laptop, List).into_iter().chain(world.done(phone, List));
-        assert!(seen.all(|one| one.state == LinkState::Waiting && one.loans.is_empty() && one.newer.is_empty()));
+    for marking in [
+        |[laptop, _]: [NodeId; 2]| vec![laptop],
+        |[_, phone]: [NodeId; 2]| vec![phone],
+    ] {
+        let Homes {
+            mut world,
+            laptop,
+            phone,
+            shop,
+            loan,
+        } = homes(4, marking);
+        let mut seen = world
+            .done(laptop, List)
+            .into_iter()
+            .chain(world.done(phone, List));
+        assert!(seen.all(|one| one.state == LinkState::Waiting
+            && one.loans.is_empty()
+            && one.newer.is_empty()));
         Evil::takes_over(&mut world, phone, laptop).tells(&mut world, &take_back(loan), None);
         world.run_for(MINUTE);
         assert_eq!(world.text(shop, laptop, CITY), "Lyon");
@@ -154,7 +222,13 @@ fn a_pairing_that_only_one_side_began_under_devices_shows_nothing_and_ends_nothi
 
 #[test]
 fn no_peer_can_make_itself_a_device_and_none_is_marked_after_its_pairing() {
-    let Homes { mut world, laptop, phone, shop, loan } = homes(5, |_| Vec::new());
+    let Homes {
+        mut world,
+        laptop,
+        phone,
+        shop,
+        loan,
+    } = homes(5, |_| Vec::new());
     let mut evil = Evil::takes_over(&mut world, phone, laptop);
     for body in [Body::Device(DeviceEntry::Marked), take_back(loan)] {
         evil.tells(&mut world, &body, None);
@@ -162,7 +236,10 @@ fn no_peer_can_make_itself_a_device_and_none_is_marked_after_its_pairing() {
     world.run_for(MINUTE);
     assert_eq!(world.text(shop, laptop, CITY), "Lyon");
     for name in ["phone", "shop"] {
-        assert_eq!(world.outcome(laptop, Mark(name.to_owned())), Err(Refusal::NotADevice {}));
+        assert_eq!(
+            world.outcome(laptop, Mark(name.to_owned())),
+            Err(Refusal::NotADevice {})
+        );
     }
     assert!(world.done(laptop, List).is_empty());
 }
@@ -173,7 +250,13 @@ fn take_back(grant: GrantId) -> Body {
 
 #[test]
 fn a_blocked_phone_gets_no_new_address_and_ends_nothing() {
-    let Homes { mut world, laptop, phone, shop, loan } = linked(6);
+    let Homes {
+        mut world,
+        laptop,
+        phone,
+        shop,
+        loan,
+    } = linked(6);
     world.stop(phone);
     world.set(laptop, CITY, "Nantes");
     tend(&mut world, &[laptop]);
@@ -192,41 +275,91 @@ fn a_blocked_phone_gets_no_new_address_and_ends_nothing() {
     world.run_for(DAY);
     assert_eq!(world.text(shop, laptop, CITY), "Brest");
     let seen = device(&mut world, phone);
-    assert!(seen.state == LinkState::Blocked && seen.loans.is_empty() && seen.newer.is_empty(), "{seen:?}");
+    assert!(
+        seen.state == LinkState::Blocked && seen.loans.is_empty() && seen.newer.is_empty(),
+        "{seen:?}"
+    );
 }
 
 #[test]
 fn a_restore_ends_the_link() {
-    let Homes { mut world, laptop, phone, shop, loan } = linked(7);
+    let Homes {
+        mut world,
+        laptop,
+        phone,
+        shop,
+        loan,
+    } = linked(7);
     let backup = world.nodes[phone.0].disk.clone();
     world.put_back(phone, backup);
     assert!(world.outcome(phone, AskToTakeBack(loan.long())).is_err());
     tend(&mut world, &[phone, laptop]);
-    assert!([laptop, phone].into_iter().all(|node| device(&mut world, node).state == LinkState::Blocked));
+    assert!(
+        [laptop, phone]
+            .into_iter()
+            .all(|node| device(&mut world, node).state == LinkState::Blocked)
+    );
     assert_eq!(world.text(shop, laptop, CITY), "Lyon");
 }
 
 #[test]
 fn a_device_can_offer_only_the_listed_details() {
     for (field, is_offered) in [("email", true), ("iban", false), ("../x", false)] {
-        let Homes { mut world, laptop, phone, .. } = linked(8);
-        let detail = Detail { field: field.to_owned(), value: "x".to_owned(), at: world.wall(phone) };
-        let state = DeviceState { details: vec![detail], ..DeviceState::default() }.encode();
-        Evil::takes_over(&mut world, phone, laptop).tells(&mut world, &Body::Device(DeviceEntry::State), Some(&state));
-        assert_eq!(device(&mut world, laptop).newer.len(), usize::from(is_offered), "{field}");
+        let Homes {
+            mut world,
+            laptop,
+            phone,
+            ..
+        } = linked(8);
+        let detail = Detail {
+            field: field.to_owned(),
+            value: "x".to_owned(),
+            at: world.wall(phone),
+        };
+        let state = DeviceState {
+            details: vec![detail],
+            ..DeviceState::default()
+        }
+        .encode();
+        Evil::takes_over(&mut world, phone, laptop).tells(
+            &mut world,
+            &Body::Device(DeviceEntry::State),
+            Some(&state),
+        );
+        assert_eq!(
+            device(&mut world, laptop).newer.len(),
+            usize::from(is_offered),
+            "{field}"
+        );
     }
 }
 
 #[test]
 fn a_removed_detail_is_not_kept_as_the_other_devices_until_that_changes_it() {
-    let Homes { mut world, laptop, phone, .. } = linked(9);
+    let Homes {
+        mut world,
+        laptop,
+        phone,
+        ..
+    } = linked(9);
     world.set(phone, CITY, "Lyon");
     tend(&mut world, &[phone, laptop]);
     world.remove(laptop, CITY);
-    for (path, offered) in [("contact/me/email", vec!["new"]), (CITY, vec!["new", "new"])] {
+    for (path, offered) in [
+        ("contact/me/email", vec!["new"]),
+        (CITY, vec!["new", "new"]),
+    ] {
         tend(&mut world, &[laptop]);
         world.set(phone, path, "new");
         tend(&mut world, &[phone, laptop]);
-        assert_eq!(Vec::from_iter(device(&mut world, laptop).newer.into_iter().map(|(it, _)| it.value)), offered);
+        assert_eq!(
+            Vec::from_iter(
+                device(&mut world, laptop)
+                    .newer
+                    .into_iter()
+                    .map(|(it, _)| it.value)
+            ),
+            offered
+        );
     }
 }

@@ -17,8 +17,22 @@ const ID: DownloadId = DownloadId::from_bytes([7; 16]);
 
 fn download(world: &mut World, shop: NodeId) -> RelationshipId {
     let person = world.stored_grants(shop, Direction::Held)[0].relationship;
-    world.done(shop, BeginDownload { id: ID, file: "round.csv".to_owned(), purpose: None });
-    world.done(shop, ReadPeople { people: vec![person], purposes: None, usage: Usage::Downloaded(ID) });
+    world.done(
+        shop,
+        BeginDownload {
+            id: ID,
+            file: "round.csv".to_owned(),
+            purpose: None,
+        },
+    );
+    world.done(
+        shop,
+        ReadPeople {
+            people: vec![person],
+            purposes: None,
+            usage: Usage::Downloaded(ID),
+        },
+    );
     person
 }
 
@@ -34,7 +48,14 @@ fn a_download_is_told_even_while_other_reports_are_held_back() {
     }
     download(&mut world, shop);
     world.run_for(Duration::from_secs(5));
-    assert_eq!(world.used(alice, shop).iter().filter(|line| line.downloaded).count(), 1);
+    assert_eq!(
+        world
+            .used(alice, shop)
+            .iter()
+            .filter(|line| line.downloaded)
+            .count(),
+        1
+    );
     assert!(world.revoke(alice, &grant).downloaded);
 }
 
@@ -43,7 +64,15 @@ fn a_download_is_due_at_the_end_of_the_loan_though_its_lender_is_away() {
     let mut world = World::seeded(302);
     let (alice, shop) = world.paired("alice", "shop");
     world.set(alice, CITY, "Paris");
-    world.grant_on(alice, shop, [CITY], Terms { until: Some(Duration::from_secs(3_600)), ..Terms::default() });
+    world.grant_on(
+        alice,
+        shop,
+        [CITY],
+        Terms {
+            until: Some(Duration::from_secs(3_600)),
+            ..Terms::default()
+        },
+    );
     world.run_for(Duration::from_secs(5));
     world.stop(alice);
     let person = download(&mut world, shop);
@@ -51,5 +80,8 @@ fn a_download_is_due_at_the_end_of_the_loan_though_its_lender_is_away() {
     world.run_for(Duration::from_secs(3_600));
     assert_eq!(world.done(shop, ListDownloads)[0].due_for, [person]);
     assert!(world.done(shop, ForgetDownload(ID.short())));
-    assert_eq!([Table::Downloads, Table::Downloaded].map(|table| world.rows(shop, table)), [0, 0]);
+    assert_eq!(
+        [Table::Downloads, Table::Downloaded].map(|table| world.rows(shop, table)),
+        [0, 0]
+    );
 }

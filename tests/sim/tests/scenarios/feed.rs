@@ -38,8 +38,14 @@ fn lent(seed: u64) -> (World, NodeId, Connector, String) {
 }
 
 fn holds(connector: &Connector, text: &str) -> bool {
-    let records = connector.copy.values().flatten().flat_map(|loan| &loan.records);
-    records.flat_map(|(_, fields)| fields).any(|(_, value)| value.to_string() == text)
+    let records = connector
+        .copy
+        .values()
+        .flatten()
+        .flat_map(|loan| &loan.records);
+    records
+        .flat_map(|(_, fields)| fields)
+        .any(|(_, value)| value.to_string() == text)
 }
 
 fn purge(world: &mut World, alice: NodeId, grant: &str) -> Purge {
@@ -54,15 +60,31 @@ fn a_purge_is_confirmed_only_when_every_system_has_followed_it() {
     let mut post = Connector::register(&mut world, shop, "post");
     world.revoke(alice, &grant);
     assert_eq!(purge(&mut world, alice, &grant), Purge::Awaited);
-    assert_eq!([Table::Cells, Table::FieldKeys].map(|table| world.rows(shop, table)), [0, 0], "its own copy is gone");
+    assert_eq!(
+        [Table::Cells, Table::FieldKeys].map(|table| world.rows(shop, table)),
+        [0, 0],
+        "its own copy is gone"
+    );
 
     crm.confirm(&mut world);
     post.follow(&mut world);
     world.crash(shop);
     world.start(shop);
-    assert_eq!(purge(&mut world, alice, &grant), Purge::Awaited, "the cursor of crm is from before");
-    let behind = Vec::from_iter(world.done(shop, ListSystems).iter().map(|system| system.behind));
-    assert_eq!((behind, world.done(shop, WaitingPurges).len()), (vec![1, 0], 1));
+    assert_eq!(
+        purge(&mut world, alice, &grant),
+        Purge::Awaited,
+        "the cursor of crm is from before"
+    );
+    let behind = Vec::from_iter(
+        world
+            .done(shop, ListSystems)
+            .iter()
+            .map(|system| system.behind),
+    );
+    assert_eq!(
+        (behind, world.done(shop, WaitingPurges).len()),
+        (vec![1, 0], 1)
+    );
 
     crm.follow(&mut world);
     assert!(!holds(&crm, "Paris"));
@@ -82,7 +104,14 @@ fn an_exception_delays_that_person_alone_and_removing_the_system_ends_the_wait()
     world.settle();
     crm.read(&mut world, 10);
     let except = Vec::from_iter(world.relationship_with(shop, alice));
-    world.done(shop, Done { system: "crm".to_owned(), cursor: crm.cursor.unwrap(), except });
+    world.done(
+        shop,
+        Done {
+            system: "crm".to_owned(),
+            cursor: crm.cursor.unwrap(),
+            except,
+        },
+    );
     assert_eq!(purge(&mut world, bob, &bobs), Purge::Confirmed);
     assert_eq!(purge(&mut world, alice, &grant), Purge::Awaited);
     world.done(shop, RemoveSystem("crm".to_owned()));
@@ -94,22 +123,42 @@ fn a_removed_value_and_a_closed_relationship_wait_for_the_system_too() {
     let (mut world, alice, mut crm, grant) = lent(3_003);
     let confirmations = |world: &mut World| {
         world.run_for(A_WHILE);
-        let (_, entries, _) = world.done(alice, view::GrantDetail { grant: grant.clone() });
-        entries.iter().filter(|entry| entry.kind == "Purged").count()
+        let (_, entries, _) = world.done(
+            alice,
+            view::GrantDetail {
+                grant: grant.clone(),
+            },
+        );
+        entries
+            .iter()
+            .filter(|entry| entry.kind == "Purged")
+            .count()
     };
     world.remove(alice, CITY);
     assert_eq!(confirmations(&mut world), 0);
     crm.follow(&mut world);
-    assert_eq!((confirmations(&mut world), holds(&crm, "Paris")), (1, false));
+    assert_eq!(
+        (confirmations(&mut world), holds(&crm, "Paris")),
+        (1, false)
+    );
 
     world.forget(alice, crm.node);
     assert_eq!(confirmations(&mut world), 1);
     crm.follow(&mut world);
     assert_eq!(confirmations(&mut world), 2);
-    let deeds = Vec::from_iter(world.done(crm.node, RecentActivity).iter().map(|activity| activity.deed));
-    for deed in
-        [ActivityKind::Joined, ActivityKind::Lent, ActivityKind::Removed, ActivityKind::TookBack, ActivityKind::Left]
-    {
+    let deeds = Vec::from_iter(
+        world
+            .done(crm.node, RecentActivity)
+            .iter()
+            .map(|activity| activity.deed),
+    );
+    for deed in [
+        ActivityKind::Joined,
+        ActivityKind::Lent,
+        ActivityKind::Removed,
+        ActivityKind::TookBack,
+        ActivityKind::Left,
+    ] {
         assert!(deeds.contains(&deed), "{deed:?} is not in {deeds:?}");
     }
 }
@@ -131,14 +180,24 @@ fn the_feed_moves_for_a_change_and_not_for_a_read_a_restart_or_the_purge_of_anot
     }
     crm.read(&mut world, 10);
     world.run_for(A_WHILE);
-    assert_eq!(crm.read(&mut world, 10), Some(0), "resealing her rows changes nothing");
+    assert_eq!(
+        crm.read(&mut world, 10),
+        Some(0),
+        "resealing her rows changes nothing"
+    );
 
     for city in ["Lyon", "Nice"] {
         world.set(alice, CITY, city);
         world.settle();
     }
-    assert_eq!((crm.read(&mut world, 10), holds(&crm, "Nice")), (Some(1), true));
-    assert_eq!(world.done(shop, RecentActivity)[0].deed, ActivityKind::Changed);
+    assert_eq!(
+        (crm.read(&mut world, 10), holds(&crm, "Nice")),
+        (Some(1), true)
+    );
+    assert_eq!(
+        world.done(shop, RecentActivity)[0].deed,
+        ActivityKind::Changed
+    );
 }
 
 #[test]
@@ -150,20 +209,36 @@ fn what_was_taken_back_is_not_told_as_lent_again() {
     world.grant(alice, crm.node, [EMAIL]);
     world.settle();
     let newest = world.done(crm.node, RecentActivity).remove(0);
-    assert_eq!((newest.deed, newest.selectors), (ActivityKind::Lent, vec![EMAIL.parse().unwrap()]));
+    assert_eq!(
+        (newest.deed, newest.selectors),
+        (ActivityKind::Lent, vec![EMAIL.parse().unwrap()])
+    );
 }
 
 #[test]
 fn a_renewed_lease_reaches_the_system_before_its_copy_runs_out() {
     let (mut world, alice, mut crm, _) = lent(3_005);
     let (shop, hour) = (crm.node, Duration::from_secs(3_600));
-    world.grant_on(alice, shop, [EMAIL], Terms { lease: Some(hour), ..Terms::default() });
+    world.grant_on(
+        alice,
+        shop,
+        [EMAIL],
+        Terms {
+            lease: Some(hour),
+            ..Terms::default()
+        },
+    );
     world.settle();
     let mut moves = 0;
     for _ in 0..24 {
         moves += crm.read(&mut world, 10).unwrap();
         world.run_for(hour / 6);
-        assert!(crm.copy.values().flatten().all(|loan| loan.readable_until > Some(world.wall(shop))));
+        assert!(
+            crm.copy
+                .values()
+                .flatten()
+                .all(|loan| loan.readable_until > Some(world.wall(shop)))
+        );
     }
     assert!((8..=13).contains(&moves), "{moves} moves in four leases");
 }
@@ -176,17 +251,57 @@ fn the_lender_reads_once_that_a_system_keeps_her_values_and_a_plain_read_is_coun
     world.settle();
     crm.follow(&mut world);
     world.run_for(A_WHILE);
-    assert_eq!(world.grant_of(alice, &grant).last_use, None, "keeping is no use");
-    let latest = world.done(alice, view::Latest { peer: None, skip: 0, limit: 9 }).items;
+    assert_eq!(
+        world.grant_of(alice, &grant).last_use,
+        None,
+        "keeping is no use"
+    );
+    let latest = world
+        .done(
+            alice,
+            view::Latest {
+                peer: None,
+                skip: 0,
+                limit: 9,
+            },
+        )
+        .items;
     let lines = Vec::from_iter(latest.iter().map(|entry| entry.summary.0));
-    assert!(lines.contains(&"log-kept") && !lines.contains(&"log-used"), "{lines:?}");
-    for usage in [Usage::NoValues, Usage::Counted { reason: "parcel".to_owned() }] {
-        world.done(shop, ReadPeople { people: people.clone(), purposes: None, usage });
+    assert!(
+        lines.contains(&"log-kept") && !lines.contains(&"log-used"),
+        "{lines:?}"
+    );
+    for usage in [
+        Usage::NoValues,
+        Usage::Counted {
+            reason: "parcel".to_owned(),
+        },
+    ] {
+        world.done(
+            shop,
+            ReadPeople {
+                people: people.clone(),
+                purposes: None,
+                usage,
+            },
+        );
     }
-    let none = world.done(shop, ReadPeople { people, purposes: Some(Vec::new()), usage: Usage::Kept });
+    let none = world.done(
+        shop,
+        ReadPeople {
+            people,
+            purposes: Some(Vec::new()),
+            usage: Usage::Kept,
+        },
+    );
     assert!(none[0].loans.is_empty());
     world.run_for(A_WHILE);
-    let used = Vec::from_iter(world.used(alice, shop).into_iter().map(|used| (used.kept, used.count)));
+    let used = Vec::from_iter(
+        world
+            .used(alice, shop)
+            .into_iter()
+            .map(|used| (used.kept, used.count)),
+    );
     assert_eq!(used, [(true, 0), (false, 1)]);
 }
 
@@ -200,16 +315,36 @@ fn a_lender_who_was_away_reads_once_that_a_system_keeps_her_values() {
     world.crash(alice);
     world.run_for(A_WHILE);
     for _ in 0..2 {
-        world.done(shop, ReadPeople { people: people.clone(), purposes: None, usage: Usage::Kept });
+        world.done(
+            shop,
+            ReadPeople {
+                people: people.clone(),
+                purposes: None,
+                usage: Usage::Kept,
+            },
+        );
     }
     world.crash(shop);
     world.start(shop);
     world.start(alice);
     world.run_for(A_WHILE);
-    world.done(shop, ReadPeople { people, purposes: None, usage: Usage::Kept });
+    world.done(
+        shop,
+        ReadPeople {
+            people,
+            purposes: None,
+            usage: Usage::Kept,
+        },
+    );
     world.run_for(A_WHILE);
-    let used = world.used(alice, shop).into_iter().filter(|used| used.path == EMAIL);
-    assert_eq!(Vec::from_iter(used.map(|used| (used.kept, used.count))), [(true, 0)]);
+    let used = world
+        .used(alice, shop)
+        .into_iter()
+        .filter(|used| used.path == EMAIL);
+    assert_eq!(
+        Vec::from_iter(used.map(|used| (used.kept, used.count))),
+        [(true, 0)]
+    );
 }
 
 #[test]
@@ -219,21 +354,49 @@ fn after_a_restore_an_old_cursor_confirms_nothing_and_begins_again() {
     let copy = backup(&world, shop);
     world.put_back(shop, copy);
     world.revoke(alice, &grant);
-    let done = Done { system: "crm".to_owned(), cursor: crm.cursor.unwrap(), except: Vec::new() };
-    assert!(matches!(world.outcome(shop, done), Err(Refusal::OldCursor {})));
-    let page = world.done(shop, ReadFeed { after: crm.cursor, limit: 10 });
+    let done = Done {
+        system: "crm".to_owned(),
+        cursor: crm.cursor.unwrap(),
+        except: Vec::new(),
+    };
+    assert!(matches!(
+        world.outcome(shop, done),
+        Err(Refusal::OldCursor {})
+    ));
+    let page = world.done(
+        shop,
+        ReadFeed {
+            after: crm.cursor,
+            limit: 10,
+        },
+    );
     assert_eq!((page.is_restarted, page.people.len()), (true, 1));
     assert_eq!(purge(&mut world, alice, &grant), Purge::Awaited);
     world.believe(alice, shop);
     crm.follow(&mut world);
-    assert_eq!((purge(&mut world, alice, &grant), holds(&crm, "Paris")), (Purge::Confirmed, false));
+    assert_eq!(
+        (purge(&mut world, alice, &grant), holds(&crm, "Paris")),
+        (Purge::Confirmed, false)
+    );
 }
 
 #[test]
 fn a_person_has_no_feed() {
     let (mut world, alice, ..) = lent(3_008);
-    assert!(matches!(world.outcome(alice, ReadFeed { after: None, limit: 1 }), Err(Refusal::OnlyCompanies {})));
-    assert_eq!([Table::Feed, Table::Listed, Table::Activity].map(|table| world.rows(alice, table)), [0; 3]);
+    assert!(matches!(
+        world.outcome(
+            alice,
+            ReadFeed {
+                after: None,
+                limit: 1
+            }
+        ),
+        Err(Refusal::OnlyCompanies {})
+    ));
+    assert_eq!(
+        [Table::Feed, Table::Listed, Table::Activity].map(|table| world.rows(alice, table)),
+        [0; 3]
+    );
 }
 
 #[test]
@@ -244,8 +407,16 @@ fn pages_of_people_name_each_customer_once_and_nobody_else() {
         world.pair(crm.node, person);
     }
     let mut listed = Vec::new();
-    while let Some((person, ..)) =
-        world.done(crm.node, ListPeople { customer: None, after: listed.last().copied(), limit: 1 }).pop()
+    while let Some((person, ..)) = world
+        .done(
+            crm.node,
+            ListPeople {
+                customer: None,
+                after: listed.last().copied(),
+                limit: 1,
+            },
+        )
+        .pop()
     {
         listed.push(person);
     }
@@ -263,7 +434,13 @@ fn a_record_that_is_linked_to_one_customer_leaves_another_who_was_lent_it() {
     world.settle();
     assert_eq!(world.text(bob, shop, "order/7/note"), "for Alice");
     let customer = world.relationship_with(shop, alice).unwrap().long();
-    world.done(shop, Link { record: "order/7".parse().unwrap(), customer });
+    world.done(
+        shop,
+        Link {
+            record: "order/7".parse().unwrap(),
+            customer,
+        },
+    );
     world.settle();
     assert!(world.read(bob, shop, "order/7/note").is_err());
 }

@@ -1,4 +1,5 @@
-//! Tests that a person who cannot be dialled finds a company that moved, by its domain's file or an invitation.
+//! Tests that a person who cannot be dialled finds a company that moved, by its domain's file or an
+//! invitation.
 
 use std::time::Duration;
 
@@ -24,24 +25,48 @@ fn lent(seed: u64) -> (World, NodeId, NodeId, String) {
     (world, alice, shop, grant)
 }
 
-fn seek(world: &mut World, alice: NodeId, inviter: NodeId) -> command::Outcome<(String, Vec<String>)> {
+fn seek(
+    world: &mut World,
+    alice: NodeId,
+    inviter: NodeId,
+) -> command::Outcome<(String, Vec<String>)> {
     let (_, text) = world.invitation(inviter);
-    world.told(alice, command::Moved { text, peer: "shop".to_owned() })
+    world.told(
+        alice,
+        command::Moved {
+            text,
+            peer: "shop".to_owned(),
+        },
+    )
 }
 
 /// Lets the checks that are due find a file with these addresses. Returns whether one was due.
 fn serves(world: &mut World, alice: NodeId, found: Found, addresses: Vec<String>) -> bool {
-    serves_file(world, alice, found, Listed { addresses, ..Listed::default() })
+    serves_file(
+        world,
+        alice,
+        found,
+        Listed {
+            addresses,
+            ..Listed::default()
+        },
+    )
 }
 
 pub fn serves_file(world: &mut World, alice: NodeId, found: Found, listed: Listed) -> bool {
-    let due = world.outcome(alice, Due(None)).unwrap().filter(|check| check.wait.is_zero());
-    due.map(|check| world.outcome(alice, Checked(check, found, listed)).unwrap()).is_some()
+    let due = world
+        .outcome(alice, Due(None))
+        .unwrap()
+        .filter(|check| check.wait.is_zero());
+    due.map(|check| world.outcome(alice, Checked(check, found, listed)).unwrap())
+        .is_some()
 }
 
 fn proven(seed: u64) -> (World, NodeId, NodeId, String) {
     let (mut world, alice, shop, grant) = lent(seed);
-    world.outcome(shop, Ours::Prove("shop.example".to_owned())).unwrap();
+    world
+        .outcome(shop, Ours::Prove("shop.example".to_owned()))
+        .unwrap();
     world.settle();
     assert!(serves(&mut world, alice, Found::Named, Vec::new()));
     (world, alice, shop, grant)
@@ -55,21 +80,32 @@ fn domain_state(world: &mut World, alice: NodeId, shop: NodeId) -> command::Doma
 fn a_customer_follows_a_new_key_within_ten_minutes_of_its_publication() {
     let (mut world, alice, shop, _) = proven(2_890);
     let old = world.done(shop, Ours::Show).unwrap();
-    let new = world.done(shop, Ours::ProveAnew("shop.example".to_owned())).unwrap();
+    let new = world
+        .done(shop, Ours::ProveAnew("shop.example".to_owned()))
+        .unwrap();
     assert_ne!(new.key, old.key);
     world.settle();
-    assert_eq!(domain_state(&mut world, alice, shop), command::DomainState::Checking);
+    assert_eq!(
+        domain_state(&mut world, alice, shop),
+        command::DomainState::Checking
+    );
 
     // The owner takes hours to publish the file.
     for _ in 0..20 {
         serves(&mut world, alice, Found::NotNamed, Vec::new());
         world.run_for(Duration::from_secs(601));
     }
-    assert_eq!(domain_state(&mut world, alice, shop), command::DomainState::Gone);
+    assert_eq!(
+        domain_state(&mut world, alice, shop),
+        command::DomainState::Gone
+    );
 
     assert!(serves(&mut world, alice, Found::Named, Vec::new()));
     let standing = world.peer(alice, shop).domain.unwrap();
-    assert_eq!((standing.state, standing.key, standing.moved), (command::DomainState::Proven, new.key, None));
+    assert_eq!(
+        (standing.state, standing.key, standing.moved),
+        (command::DomainState::Proven, new.key, None)
+    );
 }
 
 #[test]
@@ -81,9 +117,16 @@ fn a_customer_who_missed_the_old_key_in_the_file_checks_the_new_one_as_soon_as_s
     }
     world.done(shop, Ours::ProveAnew("shop.example".to_owned()));
     world.run_for(Duration::from_secs(30));
-    assert_eq!(domain_state(&mut world, alice, shop), command::DomainState::Gone, "a new key alone lifts no warning");
+    assert_eq!(
+        domain_state(&mut world, alice, shop),
+        command::DomainState::Gone,
+        "a new key alone lifts no warning"
+    );
     assert!(serves(&mut world, alice, Found::Named, Vec::new()));
-    assert_eq!(domain_state(&mut world, alice, shop), command::DomainState::Proven);
+    assert_eq!(
+        domain_state(&mut world, alice, shop),
+        command::DomainState::Proven
+    );
 }
 
 #[test]
@@ -94,32 +137,62 @@ fn a_revocation_that_has_not_arrived_is_shown_as_that_until_an_invitation_leads_
     world.revoke(alice, &grant);
     world.run_for(Duration::from_secs(3_600));
     assert_eq!(world.text(shop, alice, CITY), "Paris");
-    let untold = world.peer(alice, shop).untold.expect("the shop has not heard");
+    let untold = world
+        .peer(alice, shop)
+        .untold
+        .expect("the shop has not heard");
     assert_eq!(untold.selectors, [CITY.parse().unwrap()]);
     assert!(untold.since < world.wall(alice).before(Duration::from_secs(7_000)));
     let id = world.stored_grants(shop, allod_protocol::step::command::Direction::Held)[0].id;
-    assert!(world.readable_until(shop, id, &untold.selectors[0]).is_some_and(|truly| truly <= untold.readable_until));
-    assert_eq!(world.grant_of(alice, &grant).unconfirmed, Some(Unconfirmed::Untold));
+    assert!(
+        world
+            .readable_until(shop, id, &untold.selectors[0])
+            .is_some_and(|truly| truly <= untold.readable_until)
+    );
+    assert_eq!(
+        world.grant_of(alice, &grant).unconfirmed,
+        Some(Unconfirmed::Untold)
+    );
 
-    let Ok(((_, addresses), told)) = seek(&mut world, alice, shop) else { panic!("it is found") };
-    assert_eq!((addresses, told[0].state), (world.nodes[shop.0].addresses(), Delivery::Delivered));
+    let Ok(((_, addresses), told)) = seek(&mut world, alice, shop) else {
+        panic!("it is found")
+    };
+    assert_eq!(
+        (addresses, told[0].state),
+        (world.nodes[shop.0].addresses(), Delivery::Delivered)
+    );
     assert_eq!(world.refused(shop, alice, CITY), Code::Revoked);
     assert_eq!(world.peer(alice, shop).untold, None);
     world.settle();
-    assert_eq!(world.peer(alice, shop).addresses, world.nodes[shop.0].addresses(), "the old ones are dropped");
+    assert_eq!(
+        world.peer(alice, shop).addresses,
+        world.nodes[shop.0].addresses(),
+        "the old ones are dropped"
+    );
     assert_eq!(world.known_peers(alice).len(), 1);
 }
 
 #[test]
 fn what_was_lent_once_and_without_an_end_is_said_to_be_readable_until_the_company_hears() {
     let (mut world, alice, shop, _) = lent(2_802);
-    let once = world.grant_on(alice, shop, [CITY], Terms { mode: Mode::Once, ..Terms::default() });
+    let once = world.grant_on(
+        alice,
+        shop,
+        [CITY],
+        Terms {
+            mode: Mode::Once,
+            ..Terms::default()
+        },
+    );
     world.settle();
     world.stop(shop);
     world.settle();
     assert_eq!(world.peer(alice, shop).untold, None);
     world.revoke(alice, &once);
-    assert_eq!(world.peer(alice, shop).untold.unwrap().readable_until, Timestamp::NEVER);
+    assert_eq!(
+        world.peer(alice, shop).untold.unwrap().readable_until,
+        Timestamp::NEVER
+    );
 }
 
 #[test]
@@ -131,12 +204,25 @@ fn the_invitation_of_another_changes_nothing_even_if_that_one_is_known_too() {
     world.settle();
     let before = world.peer(alice, shop).addresses;
     for other in [thief, bank] {
-        assert_eq!(seek(&mut world, alice, other).unwrap_err(), Refusal::NotThatPeer { peer: "shop".to_owned() });
+        assert_eq!(
+            seek(&mut world, alice, other).unwrap_err(),
+            Refusal::NotThatPeer {
+                peer: "shop".to_owned()
+            }
+        );
         assert_eq!(world.peer(alice, shop).addresses, before);
     }
     let (_, text) = world.invitation(shop);
     world.stop(shop);
-    let silent = world.outcome(alice, command::Moved { text, peer: "shop".to_owned() }).unwrap_err();
+    let silent = world
+        .outcome(
+            alice,
+            command::Moved {
+                text,
+                peer: "shop".to_owned(),
+            },
+        )
+        .unwrap_err();
     assert_eq!(silent.code(), Code::Unreachable);
     assert!(world.known_peers(thief).is_empty() && world.peer(alice, bank).online);
 }
@@ -152,7 +238,10 @@ fn a_company_that_moved_by_a_backup_is_found_too() {
     seek(&mut world, alice, shop).unwrap();
     world.settle();
     assert_eq!(world.refused(shop, alice, CITY), Code::Revoked);
-    assert!(world.peer(alice, shop).untold.is_some(), "the word of a paused peer confirms nothing");
+    assert!(
+        world.peer(alice, shop).untold.is_some(),
+        "the word of a paused peer confirms nothing"
+    );
     world.believe(alice, shop);
     assert_eq!(world.peer(alice, shop).untold, None);
 }
@@ -165,14 +254,25 @@ fn a_company_that_was_forgotten_while_away_hears_of_it_by_its_domain() {
     world.forget(alice, shop);
     let here = world.nodes[shop.0].addresses();
     // Silence and a file that does not name the key lead nowhere, and the file is read again.
-    for (found, is_found) in [(Found::NoAnswer, false), (Found::NotNamed, false), (Found::Named, true)] {
+    for (found, is_found) in [
+        (Found::NoAnswer, false),
+        (Found::NotNamed, false),
+        (Found::Named, true),
+    ] {
         world.run_for(Duration::from_secs(60));
         assert!(serves(&mut world, alice, found, here.clone()), "{found:?}");
         world.run_for(Duration::from_secs(2));
-        assert_eq!(world.peek(shop, alice, CITY).is_none(), is_found, "{found:?}");
+        assert_eq!(
+            world.peek(shop, alice, CITY).is_none(),
+            is_found,
+            "{found:?}"
+        );
     }
     world.run_for(Duration::from_secs(600));
-    assert!(!serves(&mut world, alice, Found::Named, here), "all is said");
+    assert!(
+        !serves(&mut world, alice, Found::Named, here),
+        "all is said"
+    );
 }
 
 #[test]
@@ -190,11 +290,14 @@ fn the_file_of_a_company_that_stays_away_is_read_ever_more_rarely() {
 #[test]
 fn a_stranger_at_the_old_address_does_not_keep_the_new_one_from_being_dialled() {
     let mut world = World::seeded(2_807);
-    // The network answers with the first node that has any of the addresses, and this one comes first.
+    // The network answers with the first node that has any of the addresses, and this one comes
+    // first.
     let stranger = world.vendor("stranger");
     let (alice, shop) = (world.person_behind_nat("alice"), world.vendor("shop"));
     world.pair(shop, alice);
-    world.outcome(shop, Ours::Prove("shop.example".to_owned())).unwrap();
+    world
+        .outcome(shop, Ours::Prove("shop.example".to_owned()))
+        .unwrap();
     world.settle();
     assert!(serves(&mut world, alice, Found::Named, Vec::new()));
     let old = world.nodes[shop.0].addresses();
@@ -217,13 +320,30 @@ fn a_replayed_hello_does_not_hide_from_a_person_that_the_company_gave_up_her_ses
     world.wiretap = Some(Vec::new());
     world.start(bob);
     world.settle();
-    let hello = world.wiretap.take().unwrap().into_iter().find(|frame| frame.from == bob).unwrap();
-    let link = world.network.between(world.nodes[alice.0].process(), world.nodes[shop.0].process()).unwrap();
+    let hello = world
+        .wiretap
+        .take()
+        .unwrap()
+        .into_iter()
+        .find(|frame| frame.from == bob)
+        .unwrap();
+    let link = world
+        .network
+        .between(
+            world.nodes[alice.0].process(),
+            world.nodes[shop.0].process(),
+        )
+        .unwrap();
     world.inject_over(shop, link, hello.channel, hello.bytes);
     world.settle();
     // One request of the shop is lost, and the line is whole again before anybody finds it dead.
     world.cut(alice, shop);
-    world.done(shop, command::Sync { peer: Some("alice".to_owned()) });
+    world.done(
+        shop,
+        command::Sync {
+            peer: Some("alice".to_owned()),
+        },
+    );
     world.run_for(Duration::from_secs(1));
     world.heal();
     world.run_for(Duration::from_secs(60));
@@ -240,10 +360,18 @@ fn a_removal_that_has_not_arrived_is_shown_whether_or_not_it_was_sent() {
         }
         world.remove(alice, CITY);
         assert_eq!(world.text(shop, alice, CITY), "Paris");
-        let all = world.outcome(alice, allod_protocol::operations::view::AllUntold).unwrap();
+        let all = world
+            .outcome(alice, allod_protocol::operations::view::AllUntold)
+            .unwrap();
         assert_eq!(all["shop"].selectors, [CITY.parse().unwrap()]);
         world.heal();
         world.run_for(Duration::from_secs(400));
-        assert_eq!((world.peek(shop, alice, CITY), world.peer(alice, shop).untold), (None, None));
+        assert_eq!(
+            (
+                world.peek(shop, alice, CITY),
+                world.peer(alice, shop).untold
+            ),
+            (None, None)
+        );
     }
 }

@@ -1,4 +1,5 @@
-//! Tests that a company's gift becomes the person's own, changes nothing else, and is not lent on by itself.
+//! Tests that a company's gift becomes the person's own, changes nothing else, and is not lent on
+//! by itself.
 
 use std::time::Duration;
 
@@ -28,7 +29,11 @@ use allod_sim::{
 use super::{accepting::accept, restoring::backup};
 
 const TOTALS: &str = "invoice/*/total";
-const GIFT: Terms = Terms { mode: Mode::Give, until: None, lease: None };
+const GIFT: Terms = Terms {
+    mode: Mode::Give,
+    until: None,
+    lease: None,
+};
 
 /// A shop that has one invoice about Alice, who has accepted its invoices.
 fn invoiced(seed: u64) -> (World, NodeId, NodeId) {
@@ -41,13 +46,22 @@ fn invoiced(seed: u64) -> (World, NodeId, NodeId) {
 
 fn given(world: &mut World, node: NodeId) -> Vec<String> {
     world.settle();
-    let mut texts: Vec<String> = world.gifts(node).values().map(|view| text_of(&view.value)).collect();
+    let mut texts: Vec<String> = world
+        .gifts(node)
+        .values()
+        .map(|view| text_of(&view.value))
+        .collect();
     texts.sort();
     texts
 }
 
 fn path_of(world: &World, node: NodeId, text: &str) -> FieldPath {
-    world.gifts(node).into_iter().find(|(_, view)| text_of(&view.value) == text).expect("it was given").0
+    world
+        .gifts(node)
+        .into_iter()
+        .find(|(_, view)| text_of(&view.value) == text)
+        .expect("it was given")
+        .0
 }
 
 fn another_company(world: &mut World, alice: NodeId) -> NodeId {
@@ -75,7 +89,15 @@ fn every_end_stops_later_versions_and_removes_nothing() {
     for end in ["revoke", "expire", "they forget", "we forget", "refuse"] {
         let (mut world, alice, shop) = invoiced(1_721);
         world.set_about(shop, "invoice/8/total", "20", "alice");
-        let grant = world.grant_on(shop, alice, [TOTALS], Terms { until: Some(Duration::from_secs(3_600)), ..GIFT });
+        let grant = world.grant_on(
+            shop,
+            alice,
+            [TOTALS],
+            Terms {
+                until: Some(Duration::from_secs(3_600)),
+                ..GIFT
+            },
+        );
         world.remove(shop, "invoice/8");
         match end {
             "revoke" => drop(world.revoke(shop, &grant)),
@@ -86,7 +108,11 @@ fn every_end_stops_later_versions_and_removes_nothing() {
         }
         world.set(shop, "invoice/7/total", "13");
         assert_eq!(given(&mut world, alice), ["12", "20"], "{end}");
-        assert_eq!(world.grant_of(shop, &grant).purge, Purge::None, "{end}: nobody is told that a gift was dropped");
+        assert_eq!(
+            world.grant_of(shop, &grant).purge,
+            Purge::None,
+            "{end}: nobody is told that a gift was dropped"
+        );
     }
 }
 
@@ -103,11 +129,18 @@ fn a_gift_changes_no_record_that_this_company_did_not_give() {
     world.set(shop, &banks, "aimed at the bank's");
     world.grant_on(shop, alice, [&banks], GIFT);
     assert_eq!(world.own(alice, "contact/me/iban"), "hers");
-    assert_eq!(given(&mut world, alice), ["aimed at the bank's", "the bank's", "the shop's"]);
+    assert_eq!(
+        given(&mut world, alice),
+        ["aimed at the bank's", "the bank's", "the shop's"]
+    );
 
     let selector = "invoice/7/total";
     let place = world.inspect(alice, |tx| {
-        gift::path_of(&Relationship::named(tx, "shop").unwrap(), &selector.parse().unwrap(), None)
+        gift::path_of(
+            &Relationship::named(tx, "shop").unwrap(),
+            &selector.parse().unwrap(),
+            None,
+        )
     });
     world.set(alice, &place.to_string(), "here first");
     world.grant_on(shop, alice, [selector], GIFT);
@@ -126,9 +159,20 @@ fn no_star_that_was_lent_before_covers_a_gift() {
     world.grant_on(shop, alice, [TOTALS], GIFT);
     world.remove(alice, &path_of(&world, alice, "20").record.to_string());
     assert_eq!(given(&mut world, alice), ["12"]);
-    assert_eq!(world.peer(alice, bank).mine_seq, written, "the bank hears of no arrival and no removal");
-    let access = view::AccessField { path: path_of(&world, alice, "12") };
-    assert!(world.done(alice, access).iter().all(|grant| grant.peer != "bank"));
+    assert_eq!(
+        world.peer(alice, bank).mine_seq,
+        written,
+        "the bank hears of no arrival and no removal"
+    );
+    let access = view::AccessField {
+        path: path_of(&world, alice, "12"),
+    };
+    assert!(
+        world
+            .done(alice, access)
+            .iter()
+            .all(|grant| grant.peer != "bank")
+    );
 
     // After a restore whole columns are handed over again.
     world.put_back(alice, backup(&world, alice));
@@ -142,10 +186,23 @@ fn no_star_that_was_lent_before_covers_a_gift() {
 fn no_star_that_was_lent_before_reads_a_gift_live() {
     let (mut world, alice, shop) = invoiced(1_724);
     let bank = another_company(&mut world, alice);
-    world.grant_on(alice, bank, [TOTALS], Terms { mode: Mode::Reference, ..GIFT });
+    world.grant_on(
+        alice,
+        bank,
+        [TOTALS],
+        Terms {
+            mode: Mode::Reference,
+            ..GIFT
+        },
+    );
     world.grant_on(shop, alice, [TOTALS], GIFT);
-    let pseudonym = world.pseudonyms(alice, "bank", &[path_of(&world, alice, "12").record]).remove(0);
-    assert_eq!(world.refused(bank, alice, &format!("invoice/{pseudonym}/total")), Code::NotFound);
+    let pseudonym = world
+        .pseudonyms(alice, "bank", &[path_of(&world, alice, "12").record])
+        .remove(0);
+    assert_eq!(
+        world.refused(bank, alice, &format!("invoice/{pseudonym}/total")),
+        Code::NotFound
+    );
 }
 
 #[test]
@@ -166,7 +223,11 @@ fn what_is_resent_undoes_no_removal_and_no_correction() {
     let (mut world, alice, shop) = invoiced(1_726);
     world.set_about(shop, "invoice/8/total", "20", "alice");
     world.grant_on(shop, alice, [TOTALS], GIFT);
-    world.set(alice, &path_of(&world, alice, "12").to_string(), "corrected");
+    world.set(
+        alice,
+        &path_of(&world, alice, "12").to_string(),
+        "corrected",
+    );
     world.remove(alice, &path_of(&world, alice, "20").to_string());
     for whom in ["nobody", "alice"] {
         world.is_about(shop, "invoice/7", whom);
@@ -180,20 +241,36 @@ fn a_refused_gift_can_be_removed_whole_and_nothing_else_goes_with_it() {
     let (mut world, alice, shop) = invoiced(1_727);
     world.confirm_name(shop, "alice");
     let item = |number| {
-        let fields = vec![(FieldName::parse("text").unwrap(), Value::text(format!("buy {number}")))];
+        let fields = vec![(
+            FieldName::parse("text").unwrap(),
+            Value::text(format!("buy {number}")),
+        )];
         ImportItem {
             about: Some("alice".to_owned()),
             ..ImportItem::new(format!("advert/{number}").parse().unwrap(), fields)
         }
     };
-    world.done(shop, command::Import::new((0..120).map(item).collect(), "adverts.csv"));
+    world.done(
+        shop,
+        command::Import::new((0..120).map(item).collect(), "adverts.csv"),
+    );
     world.set(shop, "invoice/7/note", "buy more");
     world.grant_on(shop, alice, [TOTALS], GIFT);
     let grant = world.grant_on(shop, alice, ["advert/*/text", "invoice/*/note"], GIFT);
-    world.set(alice, &path_of(&world, alice, "buy 3").to_string(), "my note");
+    world.set(
+        alice,
+        &path_of(&world, alice, "buy 3").to_string(),
+        "my note",
+    );
     world.give_back(alice, &grant);
     let mut after = None;
-    while let (_, Some(next)) = world.done(alice, command::RemoveGift { grant: grant.clone(), after }) {
+    while let (_, Some(next)) = world.done(
+        alice,
+        command::RemoveGift {
+            grant: grant.clone(),
+            after,
+        },
+    ) {
         after = Some(next);
     }
     assert_eq!(given(&mut world, alice), ["12", "my note"]);
@@ -216,9 +293,17 @@ fn a_full_record_does_not_block_the_givers_log() {
 fn a_person_gives_nothing_and_is_not_asked_to() {
     let (mut world, alice, shop) = invoiced(1_729);
     let command = world.grant_command(alice, shop, &[TOTALS], &GIFT);
-    assert_eq!(world.outcome(alice, command).unwrap_err(), Refusal::OnlyCompaniesGive {});
+    assert_eq!(
+        world.outcome(alice, command).unwrap_err(),
+        Refusal::OnlyCompaniesGive {}
+    );
     let lending = world.grant_command(shop, alice, &[TOTALS], &GIFT).lending;
-    let ask = command::Ask { lending: lending.clone(), optional: Vec::new(), reason: None, benefit: None };
+    let ask = command::Ask {
+        lending: lending.clone(),
+        optional: Vec::new(),
+        reason: None,
+        benefit: None,
+    };
     assert_eq!(world.outcome(shop, ask).unwrap_err(), Refusal::GiftAsked {});
 
     let (selectors, purpose, mode) = (lending.selectors, lending.purpose, Mode::Give);
@@ -264,16 +349,42 @@ fn a_reserved_kind_is_never_asked_for_lent_or_written_by_a_gift() {
         mode,
         terms: None,
     };
-    let refusal = world.outcome(alice, command::Grant { lending, lease: None }).unwrap_err();
-    assert_eq!(refusal, Refusal::ReservedKind { kind: "company".into() });
+    let refusal = world
+        .outcome(
+            alice,
+            command::Grant {
+                lending,
+                lease: None,
+            },
+        )
+        .unwrap_err();
+    assert_eq!(
+        refusal,
+        Refusal::ReservedKind {
+            kind: "company".into()
+        }
+    );
 
     let place = world.inspect(alice, |tx| {
-        gift::path_of(&Relationship::named(tx, "shop").unwrap(), &"rule/all/lend".parse().unwrap(), None)
+        gift::path_of(
+            &Relationship::named(tx, "shop").unwrap(),
+            &"rule/all/lend".parse().unwrap(),
+            None,
+        )
     });
     assert_eq!(place.record.kind.as_str(), "their_rule");
 
     let (ask, reason, benefit) = (AskId::from_bytes([1; 16]), String::new(), String::new());
-    let asked = Asked { ask, required: selectors, optional: Vec::new(), purpose, reason, benefit, until: None, mode };
+    let asked = Asked {
+        ask,
+        required: selectors,
+        optional: Vec::new(),
+        purpose,
+        reason,
+        benefit,
+        until: None,
+        mode,
+    };
     let mut evil = Evil::takes_over(&mut world, shop, alice);
     evil.tells(&mut world, &Body::Asked(asked), None);
     assert_eq!(world.peer(alice, shop).theirs_seq, evil.written(&world));
@@ -281,8 +392,18 @@ fn a_reserved_kind_is_never_asked_for_lent_or_written_by_a_gift() {
 }
 
 fn give(world: &mut World, shop: NodeId, path: &str, text: &str) -> Result<(), Refusal> {
-    let (items, purpose) = (set(path, text).items, Purpose::parse("DeliveryOfGoods").unwrap());
-    world.outcome(shop, command::Give { peer: "alice".to_owned(), items, purpose })
+    let (items, purpose) = (
+        set(path, text).items,
+        Purpose::parse("DeliveryOfGoods").unwrap(),
+    );
+    world.outcome(
+        shop,
+        command::Give {
+            peer: "alice".to_owned(),
+            items,
+            purpose,
+        },
+    )
 }
 
 #[test]
@@ -293,11 +414,23 @@ fn giving_one_invoice_gives_no_draft_that_is_written_before_or_after_it() {
     give(&mut world, shop, "invoice/9/total", "30").unwrap();
     give(&mut world, shop, "invoice/9/note", "thank you").unwrap();
     world.set(shop, "invoice/8/note", "a slow payer");
-    let (items, purpose) =
-        (set("invoice/all/total", "for nobody in particular").items, Purpose::parse("DeliveryOfGoods").unwrap());
-    world.done(shop, command::Give { peer: "everybody".to_owned(), items, purpose });
+    let (items, purpose) = (
+        set("invoice/all/total", "for nobody in particular").items,
+        Purpose::parse("DeliveryOfGoods").unwrap(),
+    );
+    world.done(
+        shop,
+        command::Give {
+            peer: "everybody".to_owned(),
+            items,
+            purpose,
+        },
+    );
     assert_eq!(given(&mut world, alice), ["20", "30", "thank you"]);
     give(&mut world, shop, "invoice/7/total", "12").unwrap();
     assert_eq!(given(&mut world, alice), ["12", "20", "30", "thank you"]);
-    assert!(matches!(give(&mut world, shop, "contact/me/iban", "his"), Err(Refusal::GiftOwnDetails { .. })));
+    assert!(matches!(
+        give(&mut world, shop, "contact/me/iban", "his"),
+        Err(Refusal::GiftOwnDetails { .. })
+    ));
 }

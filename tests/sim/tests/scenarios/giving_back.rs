@@ -34,15 +34,27 @@ fn a_holder_drops_what_it_gives_back_and_the_lender_sends_no_more() {
     let (mut world, alice, shop, grant) = lent(1_740);
     assert_eq!(world.text(shop, alice, CITY), "Paris");
     world.give_back(shop, &grant);
-    assert!(matches!(world.read(shop, alice, CITY), Err(Refusal::GivenBack { .. })));
+    assert!(matches!(
+        world.read(shop, alice, CITY),
+        Err(Refusal::GivenBack { .. })
+    ));
     world.settle();
     let view = world.grant_of(alice, &grant);
-    assert_eq!((view.state, view.given_back, view.purge, view.uses), (GrantState::Revoked, true, Purge::Confirmed, 1));
-    assert_eq!([Table::Cells, Table::FieldKeys].map(|table| world.rows(shop, table)), [0, 0]);
+    assert_eq!(
+        (view.state, view.given_back, view.purge, view.uses),
+        (GrantState::Revoked, true, Purge::Confirmed, 1)
+    );
+    assert_eq!(
+        [Table::Cells, Table::FieldKeys].map(|table| world.rows(shop, table)),
+        [0, 0]
+    );
     let written = world.peer(alice, shop).mine_seq;
     world.set(alice, CITY, "Lyon");
     assert_eq!(world.peer(alice, shop).mine_seq, written);
-    assert!(matches!(world.outcome(shop, command::GiveBack { grant }), Err(Refusal::GrantIsOver { .. })));
+    assert!(matches!(
+        world.outcome(shop, command::GiveBack { grant }),
+        Err(Refusal::GrantIsOver { .. })
+    ));
 }
 
 #[test]
@@ -62,11 +74,21 @@ fn giving_back_reaches_the_lender_although_a_restore_lost_the_entry() {
 #[test]
 fn only_its_holder_gives_a_grant_back() {
     let (mut world, alice, shop, grant) = lent(1_742);
-    assert!(matches!(world.outcome(alice, command::GiveBack { grant: grant.clone() }), Err(Refusal::OwnGrant { .. })));
+    assert!(matches!(
+        world.outcome(
+            alice,
+            command::GiveBack {
+                grant: grant.clone()
+            }
+        ),
+        Err(Refusal::OwnGrant { .. })
+    ));
     let bank = world.vendor("bank");
     world.pair(alice, bank);
     world.settle();
-    let body = Body::GaveBack(GaveBack { grant: world.stored_grants(alice, Direction::Given)[0].id });
+    let body = Body::GaveBack(GaveBack {
+        grant: world.stored_grants(alice, Direction::Given)[0].id,
+    });
     for (liar, victim) in [(bank, alice), (alice, shop)] {
         Evil::takes_over(&mut world, liar, victim).tells(&mut world, &body, None);
         assert_eq!(world.grant_of(victim, &grant).state, GrantState::Active);
@@ -83,7 +105,14 @@ fn a_holder_that_forgets_says_what_it_dropped_and_what_it_never_took() {
     world.run_for(A_WHILE);
     for grant in [held, crossed] {
         let (grant, entries, _) = world.done(alice, view::GrantDetail { grant });
-        assert_eq!(entries.iter().filter(|entry| entry.kind == "Purged").count(), 1, "{entries:?}");
+        assert_eq!(
+            entries
+                .iter()
+                .filter(|entry| entry.kind == "Purged")
+                .count(),
+            1,
+            "{entries:?}"
+        );
         assert_eq!(grant.purge, Purge::Confirmed);
     }
 }
@@ -93,5 +122,8 @@ fn closing_alone_confirms_no_purge() {
     let (mut world, alice, shop, grant) = lent(1_744);
     Evil::takes_over(&mut world, shop, alice).tells(&mut world, &Body::Closed(Closed {}), None);
     let view = world.grant_of(alice, &grant);
-    assert_eq!((view.state, view.purge), (GrantState::Revoked, Purge::Awaited));
+    assert_eq!(
+        (view.state, view.purge),
+        (GrantState::Revoked, Purge::Awaited)
+    );
 }

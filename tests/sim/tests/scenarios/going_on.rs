@@ -9,7 +9,9 @@ use allod_protocol::{
         incarnation,
         relationship::{Freeze, Relationship},
     },
-    step::command::{self, Delivery, Direction, GrantState, Hindrance, PeerState, Purge, Unconfirmed},
+    step::command::{
+        self, Delivery, Direction, GrantState, Hindrance, PeerState, Purge, Unconfirmed,
+    },
     wire::{
         body::{Closed, Resumed},
         dismissal::Dismissal,
@@ -36,7 +38,9 @@ fn logs(world: &World, node: NodeId, peer: &str) -> usize {
 fn each_of_many_relationships_goes_on_in_a_new_log() {
     let mut world = World::seeded(4_300);
     let alice = world.person("alice");
-    let vendors: Vec<_> = (0..19).map(|number| world.vendor(&format!("shop-{number}"))).collect();
+    let vendors: Vec<_> = (0..19)
+        .map(|number| world.vendor(&format!("shop-{number}")))
+        .collect();
     for vendor in &vendors {
         world.pair(alice, *vendor);
     }
@@ -45,7 +49,11 @@ fn each_of_many_relationships_goes_on_in_a_new_log() {
     world.put_back(alice, home);
     world.settle();
     for (number, vendor) in vendors.iter().enumerate() {
-        assert_eq!(logs(&world, alice, &format!("shop-{number}")), 4, "shop-{number}");
+        assert_eq!(
+            logs(&world, alice, &format!("shop-{number}")),
+            4,
+            "shop-{number}"
+        );
         assert_eq!(logs(&world, *vendor, "alice"), 4, "shop-{number}");
         assert_eq!(world.peer(alice, *vendor).state, PeerState::Paired);
     }
@@ -58,7 +66,8 @@ fn a_pairing_that_was_never_confirmed_is_gone_with_the_home_and_can_be_done_agai
     let (alice, shop) = (world.person("alice"), world.vendor("shop"));
     let (_, text) = world.invitation(shop);
     world.accepted(alice, &text);
-    let kept = |world: &World| world.inspect(alice, |tx| Relationship::page(tx, None, 9).unwrap().len());
+    let kept =
+        |world: &World| world.inspect(alice, |tx| Relationship::page(tx, None, 9).unwrap().len());
     assert_eq!(kept(&world), 1);
     let home = backup(&world, alice);
     world.put_back(alice, home);
@@ -82,7 +91,16 @@ fn what_was_frozen_over_a_fork_stays_frozen() {
     world.put_back(alice, home);
     assert_eq!(world.peer(alice, shop).state, PeerState::Frozen);
     assert_eq!(logs(&world, alice, "shop"), 2);
-    assert!(world.outcome(alice, command::Resume { peer: "shop".to_owned() }).is_err());
+    assert!(
+        world
+            .outcome(
+                alice,
+                command::Resume {
+                    peer: "shop".to_owned()
+                }
+            )
+            .is_err()
+    );
     // Taking back works still.
     world.revoke(alice, &grant);
     assert_eq!(world.grant_of(alice, &grant).state, GrantState::Revoked);
@@ -99,12 +117,16 @@ fn a_home_that_saw_that_it_is_older_goes_on_once_it_was_put_back_in_order() {
     world.nodes[alice.0].disk = home;
     world.start(alice);
     world.settle();
-    let frozen = |world: &World| world.inspect(alice, |tx| Relationship::named(tx, "shop").unwrap().frozen);
+    let frozen =
+        |world: &World| world.inspect(alice, |tx| Relationship::named(tx, "shop").unwrap().frozen);
     assert_eq!(frozen(&world), Some(Freeze::WeAreOlder));
     let home = backup(&world, alice);
     world.put_back(alice, home);
     world.settle();
-    assert_eq!((world.peer(alice, shop).state, frozen(&world)), (PeerState::Restored, None));
+    assert_eq!(
+        (world.peer(alice, shop).state, frozen(&world)),
+        (PeerState::Restored, None)
+    );
     world.resume(alice, shop);
     world.believe(shop, alice);
     world.settle();
@@ -127,9 +149,16 @@ fn the_first_keys_find_a_peer_that_changed_its_keys_since() {
     }
     let generations = world.inspect(shop, |tx| {
         let relationship = Relationship::named(tx, "alice").unwrap();
-        relationship.key_sets.iter().map(|set| set.generation).collect::<Vec<_>>()
+        relationship
+            .key_sets
+            .iter()
+            .map(|set| set.generation)
+            .collect::<Vec<_>>()
     });
-    assert!(generations.iter().all(|generation| *generation > 0), "{generations:?}");
+    assert!(
+        generations.iter().all(|generation| *generation > 0),
+        "{generations:?}"
+    );
     world.put_back(alice, home);
     world.run_for(Duration::from_secs(1_000));
     assert_eq!(world.peer(alice, shop).state, PeerState::Restored);
@@ -170,7 +199,11 @@ fn watchers_are_told_that_a_peer_was_put_back() {
     let (mut world, alice, shop, _) = lent(4_306);
     let home = backup(&world, alice);
     let told = |world: &World, to: NodeId| {
-        world.happened.iter().filter(|(node, what)| *node == to && what.event == "peer_restored").count()
+        world
+            .happened
+            .iter()
+            .filter(|(node, what)| *node == to && what.event == "peer_restored")
+            .count()
     };
     world.put_back(alice, home);
     world.settle();
@@ -186,7 +219,10 @@ fn what_a_holder_that_was_put_back_never_had_is_not_called_dropped_before_it_say
     world.settle();
     let home = backup(&world, shop);
     world.set(alice, STREET, "2");
-    let (first, second) = (world.grant(alice, shop, [STREET]), world.grant(alice, shop, [CITY, PHONE]));
+    let (first, second) = (
+        world.grant(alice, shop, [STREET]),
+        world.grant(alice, shop, [CITY, PHONE]),
+    );
     world.settle();
     world.stop(shop);
     world.settle();
@@ -195,15 +231,27 @@ fn what_a_holder_that_was_put_back_never_had_is_not_called_dropped_before_it_say
     assert_eq!(world.grant_of(alice, &first).purge, Purge::Awaited);
     world.put_back(shop, home);
     world.settle();
-    assert_eq!(world.grant_of(alice, &first).unconfirmed, Some(Unconfirmed::Untold), "it may be a thief");
+    assert_eq!(
+        world.grant_of(alice, &first).unconfirmed,
+        Some(Unconfirmed::Untold),
+        "it may be a thief"
+    );
     world.believe(alice, shop);
-    // It states that it holds neither, which is no signed confirmation that it dropped the revoked data.
-    assert_eq!(world.grant_of(alice, &first).unconfirmed, Some(Unconfirmed::Lost));
+    // It states that it holds neither, which is no signed confirmation that it dropped the revoked
+    // data.
+    assert_eq!(
+        world.grant_of(alice, &first).unconfirmed,
+        Some(Unconfirmed::Lost)
+    );
     assert_eq!(world.text(shop, alice, CITY), "Paris");
     world.stop(shop);
     world.settle();
     world.revoke(alice, &second);
-    assert_eq!(world.grant_of(alice, &second).purge, Purge::Awaited, "the city was told again, and is held");
+    assert_eq!(
+        world.grant_of(alice, &second).purge,
+        Purge::Awaited,
+        "the city was told again, and is held"
+    );
 }
 
 #[test]
@@ -213,14 +261,25 @@ fn only_what_has_not_ended_goes_on() {
     world.set(alice, CITY, "Paris");
     world.set(alice, PHONE, "1");
     let lasting = world.grant(alice, shop, [CITY]);
-    world.granted(alice, shop, &[PHONE], Terms { until: Some(Duration::from_secs(3_600)), ..Terms::default() });
+    world.granted(
+        alice,
+        shop,
+        &[PHONE],
+        Terms {
+            until: Some(Duration::from_secs(3_600)),
+            ..Terms::default()
+        },
+    );
     world.settle();
     let home = backup(&world, alice);
     world.run_for(Duration::from_secs(7_200));
     world.put_back(alice, home);
     world.settle();
     let going = world.resume(alice, shop);
-    assert_eq!(going.iter().map(|grant| &grant.grant).collect::<Vec<_>>(), [&lasting]);
+    assert_eq!(
+        going.iter().map(|grant| &grant.grant).collect::<Vec<_>>(),
+        [&lasting]
+    );
 }
 
 #[test]
@@ -243,7 +302,11 @@ fn nothing_that_was_said_in_a_log_that_ended_is_called_delivered() {
             }
         };
         // The entries of the ended log reached nobody, so the field is lent again in the new one.
-        assert_eq!((told[0].state, told[0].because), (Delivery::Queued, Some(Hindrance::Offline)), "{seed}");
+        assert_eq!(
+            (told[0].state, told[0].because),
+            (Delivery::Queued, Some(Hindrance::Offline)),
+            "{seed}"
+        );
         world.settle();
         world.run_for(Duration::from_secs(800));
         world.resume(alice, shop);
@@ -254,7 +317,8 @@ fn nothing_that_was_said_in_a_log_that_ended_is_called_delivered() {
 
 #[test]
 fn a_dismissed_customer_who_calls_a_restored_shop_is_not_told_that_the_old_log_arrived() {
-    // The loan is made at each step of the call, up to the one in which Alice learns of the restore.
+    // The loan is made at each step of the call, up to the one in which Alice learns of the
+    // restore.
     for steps in 0.. {
         let mut world = World::seeded(4_317);
         let (alice, shop) = (world.person_behind_nat("alice"), world.vendor("shop"));
@@ -278,7 +342,11 @@ fn a_dismissed_customer_who_calls_a_restored_shop_is_not_told_that_the_old_log_a
         }
         let command = world.grant_command(alice, shop, &[PHONE], &Terms::default());
         let (_, told) = world.told(alice, command).unwrap();
-        assert_eq!((told[0].state, told[0].because), (Delivery::Queued, Some(Hindrance::Offline)), "{steps}");
+        assert_eq!(
+            (told[0].state, told[0].because),
+            (Delivery::Queued, Some(Hindrance::Offline)),
+            "{steps}"
+        );
         assert!(steps < 100, "Alice did not call");
     }
 }
@@ -310,7 +378,10 @@ fn a_short_lease_is_renewed_again_once_what_was_lent_goes_on() {
     let mut world = World::seeded(4_317);
     let (alice, shop) = world.paired("alice", "shop");
     world.set(alice, CITY, "Paris");
-    let terms = Terms { lease: Some(Duration::from_secs(60)), ..Terms::default() };
+    let terms = Terms {
+        lease: Some(Duration::from_secs(60)),
+        ..Terms::default()
+    };
     world.grant_on(alice, shop, [CITY], terms);
     world.settle();
     let home = backup(&world, alice);

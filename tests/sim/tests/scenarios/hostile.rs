@@ -49,8 +49,12 @@ fn every_recorded_frame_played_back_changes_nothing() {
     world.settle();
     for (node, before) in [alice, shop].into_iter().zip(before) {
         let after = world.nodes[node.0].disk.rows();
-        let changed: Vec<_> = after.iter().filter(|(key, value)| before.get(*key) != Some(value)).collect();
-        // Losing a link to noise may move the time when the peer was last seen: one row of the peer's log.
+        let changed: Vec<_> = after
+            .iter()
+            .filter(|(key, value)| before.get(*key) != Some(value))
+            .collect();
+        // Losing a link to noise may move the time when the peer was last seen: one row of the
+        // peer's log.
         assert!(changed.len() <= 1, "{} rows changed", changed.len());
     }
     assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::Revoked);
@@ -87,22 +91,55 @@ fn a_home_put_back_from_yesterday_is_noticed_by_both_and_revoking_still_works() 
     world.nodes[alice.0].disk = yesterday;
     world.start(alice);
     world.run_for(Duration::from_secs(400));
-    assert_eq!(world.peer(alice, shop).state, PeerState::Frozen, "it is older than what it signed");
+    assert_eq!(
+        world.peer(alice, shop).state,
+        PeerState::Frozen,
+        "it is older than what it signed"
+    );
     let status = world.done(alice, command::Status {});
     assert_eq!(status.older_than, ["shop"]);
     let (_, told) = world.told(alice, set("contact/me/city", "Nice")).unwrap();
-    assert_eq!(told[0].because, Some(Hindrance::OlderCopy), "nobody is told that it goes out later");
+    assert_eq!(
+        told[0].because,
+        Some(Hindrance::OlderCopy),
+        "nobody is told that it goes out later"
+    );
     world.run_for(Duration::from_secs(400));
-    assert!(!world.known_to(shop, "contact/me/city").contains(&"Nice".to_owned()), "a frozen node lends nothing");
+    assert!(
+        !world
+            .known_to(shop, "contact/me/city")
+            .contains(&"Nice".to_owned()),
+        "a frozen node lends nothing"
+    );
     let command = world.grant_command(alice, shop, &["contact/me/city"], &Default::default());
-    assert_eq!(world.outcome(alice, command).unwrap_err().code(), Code::Forked);
+    assert_eq!(
+        world.outcome(alice, command).unwrap_err().code(),
+        Code::Forked
+    );
     // The person can still take back what this old home knows.
-    let (_, told) = world.told(alice, command::RevokeGrant { grant: grant.clone() }).unwrap();
-    assert_eq!((told[0].state, told[0].because), (command::Delivery::Delivered, None));
+    let (_, told) = world
+        .told(
+            alice,
+            command::RevokeGrant {
+                grant: grant.clone(),
+            },
+        )
+        .unwrap();
+    assert_eq!(
+        (told[0].state, told[0].because),
+        (command::Delivery::Delivered, None)
+    );
     world.run_for(Duration::from_secs(400));
-    assert_eq!(world.peer(shop, alice).state, PeerState::Frozen, "two entries with one number: the proof is kept");
+    assert_eq!(
+        world.peer(shop, alice).state,
+        PeerState::Frozen,
+        "two entries with one number: the proof is kept"
+    );
     assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::Forked);
-    assert_eq!(world.grant_of(shop, &grant).state, command::GrantState::Revoked);
+    assert_eq!(
+        world.grant_of(shop, &grant).state,
+        command::GrantState::Revoked
+    );
 }
 
 #[test]
@@ -118,7 +155,11 @@ fn a_vendor_whose_home_is_put_back_does_not_get_back_what_was_revoked() {
     world.start(shop);
     world.run_for(Duration::from_secs(400));
     assert_eq!(world.known_to(shop, "contact/me/city"), ["Paris"]);
-    assert_ne!(world.peer(shop, alice).state, PeerState::Paired, "the vendor's home is older than what it signed");
+    assert_ne!(
+        world.peer(shop, alice).state,
+        PeerState::Paired,
+        "the vendor's home is older than what it signed"
+    );
 }
 
 #[test]
@@ -155,7 +196,10 @@ fn two_copies_of_one_home_that_both_speak_are_frozen_out_and_revoking_works() {
     world.grant(alice, shop, ["contact/me/email"]);
     world.start(shop);
     world.run_for(Duration::from_secs(400));
-    assert_eq!(world.text(shop, alice, "contact/me/email"), "alice@example.org");
+    assert_eq!(
+        world.text(shop, alice, "contact/me/email"),
+        "alice@example.org"
+    );
     world.stop(alice);
     world.nodes[alice.0].disk = first;
     world.start(alice);
@@ -164,7 +208,10 @@ fn two_copies_of_one_home_that_both_speak_are_frozen_out_and_revoking_works() {
         [world.peer(shop, alice).state, world.peer(alice, shop).state].contains(&PeerState::Frozen),
         "two histories are noticed"
     );
-    assert!(world.known_to(shop, "contact/me/street").is_empty(), "the second history is not taken in");
+    assert!(
+        world.known_to(shop, "contact/me/street").is_empty(),
+        "the second history is not taken in"
+    );
     world.revoke(alice, &street);
 }
 
@@ -178,8 +225,14 @@ fn a_revocation_arrives_whichever_clock_is_wrong_and_both_sides_name_the_other_c
         world.settle();
         assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::Revoked);
         assert_eq!(world.grant_of(alice, &grant).purge, Purge::Confirmed);
-        assert_eq!(world.peer(shop, alice).concerns, [Concern::ClockAhead { minutes: 3 }]);
-        assert_eq!(world.peer(alice, shop).concerns, [Concern::ClockBehind { minutes: 3 }]);
+        assert_eq!(
+            world.peer(shop, alice).concerns,
+            [Concern::ClockAhead { minutes: 3 }]
+        );
+        assert_eq!(
+            world.peer(alice, shop).concerns,
+            [Concern::ClockBehind { minutes: 3 }]
+        );
         world.set_clock_ahead(alice, 0);
         world.set_clock_ahead(shop, 0);
         world.done(alice, command::Sync { peer: None });
@@ -198,7 +251,11 @@ fn the_next_entry_heals_a_head_from_clocks_that_were_both_a_year_ahead() {
         world.settle();
     }
     world.run_for(Duration::from_secs(8 * 86_400));
-    assert_eq!(world.text(shop, alice, "contact/me/city"), "Nice", "the lease is renewed as before");
+    assert_eq!(
+        world.text(shop, alice, "contact/me/city"),
+        "Nice",
+        "the lease is renewed as before"
+    );
 }
 
 #[test]
@@ -212,10 +269,20 @@ fn a_head_that_is_hours_ahead_lengthens_no_lease() {
     assert_eq!(world.peer(shop, alice).lease_until, lease_until);
     let before = world.steps;
     world.run_for(Duration::from_secs(7_200));
-    assert!(world.steps - before < 20_000, "{} steps of two nodes whose clocks differ", world.steps - before);
+    assert!(
+        world.steps - before < 20_000,
+        "{} steps of two nodes whose clocks differ",
+        world.steps - before
+    );
     world.run_for(Duration::from_secs(7 * 86_400));
     let refusal = world.read(shop, alice, "contact/me/city").unwrap_err();
-    assert_eq!(refusal, Refusal::ClocksDiffer { peer: "alice".to_owned(), minutes: 120 });
+    assert_eq!(
+        refusal,
+        Refusal::ClocksDiffer {
+            peer: "alice".to_owned(),
+            minutes: 120
+        }
+    );
     world.set_clock_ahead(alice, 0);
     world.done(alice, command::Sync { peer: None });
     world.run_for(Duration::from_secs(600));
@@ -252,7 +319,9 @@ fn two_vendors_share_no_sixteen_bytes_of_ours() {
         let disk = &world.nodes[node.0].disk;
         let chunks = disk.rows().iter().flat_map(|(key, value)| {
             let all = [key.as_slice(), value].concat();
-            (0..all.len().saturating_sub(15)).map(move |at| all[at..at + 16].to_vec()).collect::<Vec<_>>()
+            (0..all.len().saturating_sub(15))
+                .map(move |at| all[at..at + 16].to_vec())
+                .collect::<Vec<_>>()
         });
         // Lengths, counts and zeros are alike everywhere; what is random has many different bytes.
         let is_random = |chunk: &Vec<u8>| chunk.iter().collect::<BTreeSet<_>>().len() > 11;
@@ -263,19 +332,37 @@ fn two_vendors_share_no_sixteen_bytes_of_ours() {
     assert_eq!(world.grants(alice, Direction::Given).len(), 2);
 }
 
-/// Replays of a hello that a node received, each under a new session id, as any eavesdropper could send them.
+/// Replays of a hello that a node received, each under a new session id, as any eavesdropper could
+/// send them.
 fn hellos_again(world: &mut World, to: NodeId, count: u16) -> Vec<Vec<u8>> {
-    let frames = world.wiretap.iter().flatten().filter(|frame| frame.to == to && !frame.is_answer);
-    let hello = frames.rev().find_map(|frame| match SessionRequest::decode(&frame.bytes) {
-        Ok(SessionRequest::Hello { route, generation, noise, .. }) => Some((route, generation, noise)),
-        _ => None,
-    });
+    let frames = world
+        .wiretap
+        .iter()
+        .flatten()
+        .filter(|frame| frame.to == to && !frame.is_answer);
+    let hello = frames
+        .rev()
+        .find_map(|frame| match SessionRequest::decode(&frame.bytes) {
+            Ok(SessionRequest::Hello {
+                route,
+                generation,
+                noise,
+                ..
+            }) => Some((route, generation, noise)),
+            _ => None,
+        });
     let (route, generation, noise) = hello.expect("somebody said hello to it");
     let again = |number: u16| {
         let mut id = [1; 16];
         id[..2].copy_from_slice(&number.to_le_bytes());
         let session = SessionId(id);
-        SessionRequest::Hello { route, generation, session, noise: noise.clone() }.encode()
+        SessionRequest::Hello {
+            route,
+            generation,
+            session,
+            noise: noise.clone(),
+        }
+        .encode()
     };
     (1..=count).map(again).collect()
 }
@@ -326,9 +413,17 @@ fn hellos_said_again_by_the_thousand_end_no_session() {
     world.set(alice, "contact/me/city", "Lyon");
     world.settle();
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Lyon");
-    let honest = world.wiretap.iter().flatten().filter(|frame| !frame.is_answer);
-    let greeted =
-        honest.filter(|frame| matches!(SessionRequest::decode(&frame.bytes), Ok(SessionRequest::Hello { .. })));
+    let honest = world
+        .wiretap
+        .iter()
+        .flatten()
+        .filter(|frame| !frame.is_answer);
+    let greeted = honest.filter(|frame| {
+        matches!(
+            SessionRequest::decode(&frame.bytes),
+            Ok(SessionRequest::Hello { .. })
+        )
+    });
     assert_eq!(greeted.count(), 0, "the session of before carried it");
 }
 
@@ -339,13 +434,28 @@ fn what_a_stranger_does_after_a_hello_said_again_is_not_held_against_the_peer() 
     world.inject(alice, Channel::Session, hello.clone());
     world.run_for(Duration::from_millis(50));
     let process = world.nodes[alice.0].process();
-    let link = world.network.links_of(process).into_iter().max().expect("the stranger's line is there");
-    let Ok(SessionRequest::Hello { session, .. }) = SessionRequest::decode(&hello) else { panic!("it was a hello") };
-    let junk = SessionRequest::Sealed { session, counter: 0, sealed: vec![7; 300] };
+    let link = world
+        .network
+        .links_of(process)
+        .into_iter()
+        .max()
+        .expect("the stranger's line is there");
+    let Ok(SessionRequest::Hello { session, .. }) = SessionRequest::decode(&hello) else {
+        panic!("it was a hello")
+    };
+    let junk = SessionRequest::Sealed {
+        session,
+        counter: 0,
+        sealed: vec![7; 300],
+    };
     world.inject_over(alice, link, Channel::Session, junk.encode());
     world.run_for(Duration::from_millis(50));
     let seen = world.peer(alice, shop);
-    assert!(seen.online && seen.last_problem.is_none(), "{:?}", seen.last_problem);
+    assert!(
+        seen.online && seen.last_problem.is_none(),
+        "{:?}",
+        seen.last_problem
+    );
 }
 
 #[test]
@@ -356,12 +466,22 @@ fn a_hello_played_back_takes_no_session_over() {
     world.set(alice, "contact/me/city", "Paris");
     world.grant(alice, shop, ["contact/me/city"]);
     world.settle();
-    let line = |world: &World| world.network.between(world.nodes[alice.0].process(), world.nodes[shop.0].process());
+    let line = |world: &World| {
+        world.network.between(
+            world.nodes[alice.0].process(),
+            world.nodes[shop.0].process(),
+        )
+    };
     let before = line(&world);
     let frames = world.wiretap.take().unwrap();
     let hellos: Vec<_> = frames
         .into_iter()
-        .filter(|frame| matches!(SessionRequest::decode(&frame.bytes), Ok(SessionRequest::Hello { .. })))
+        .filter(|frame| {
+            matches!(
+                SessionRequest::decode(&frame.bytes),
+                Ok(SessionRequest::Hello { .. })
+            )
+        })
         .collect();
     assert!(!hellos.is_empty() && before.is_some());
     for hello in hellos {
@@ -372,6 +492,10 @@ fn a_hello_played_back_takes_no_session_over() {
         world.set(alice, "contact/me/city", text);
         world.settle();
         assert_eq!(world.text(shop, alice, "contact/me/city"), text);
-        assert_eq!(line(&world), before, "the line of before carries change {number}");
+        assert_eq!(
+            line(&world),
+            before,
+            "the line of before carries change {number}"
+        );
     }
 }

@@ -30,7 +30,12 @@ pub fn asking(selector: &str) -> Box<Asking> {
 }
 
 fn invite(customer: &str, ask: Option<Box<Asking>>) -> Invite {
-    Invite { lifetime: HOUR, account: None, customer: Some(customer.to_owned()), ask }
+    Invite {
+        lifetime: HOUR,
+        account: None,
+        customer: Some(customer.to_owned()),
+        ask,
+    }
 }
 
 #[test]
@@ -41,31 +46,72 @@ fn an_invitation_keeps_its_customer_and_its_ask_over_every_restart() {
         world.crash(shop);
         world.start(shop);
     };
-    let ask =
-        Box::new(Asking { terms: Some("SD-BASE-DP".to_owned()), lasts: Some(24 * HOUR), ..*asking("contact/me/city") });
+    let ask = Box::new(Asking {
+        terms: Some("SD-BASE-DP".to_owned()),
+        lasts: Some(24 * HOUR),
+        ..*asking("contact/me/city")
+    });
     let (id, text, _) = world.done(shop, invite("K-7", Some(ask)));
     restart(&mut world);
-    let awaited = world.give(shop, command::AwaitPairing { id, seen: PairingStage::Open });
+    let awaited = world.give(
+        shop,
+        command::AwaitPairing {
+            id,
+            seen: PairingStage::Open,
+        },
+    );
     let scanned = world.accepted(alice, &text);
-    assert_eq!((&scanned.customer, &scanned.account), (&None, &None), "the number is never sent");
-    let allod_sim::world::Came::Answer(Ok((shown, _))) = world.awaited(awaited) else { panic!("it is known") };
-    assert_eq!((&shown.words, shown.customer.as_deref()), (&scanned.words, Some("K-7")));
+    assert_eq!(
+        (&scanned.customer, &scanned.account),
+        (&None, &None),
+        "the number is never sent"
+    );
+    let allod_sim::world::Came::Answer(Ok((shown, _))) = world.awaited(awaited) else {
+        panic!("it is known")
+    };
+    assert_eq!(
+        (&shown.words, shown.customer.as_deref()),
+        (&scanned.words, Some("K-7"))
+    );
 
-    world.done(shop, command::Confirm { id, words: WordsAre::TheSame });
+    world.done(
+        shop,
+        command::Confirm {
+            id,
+            words: WordsAre::TheSame,
+        },
+    );
     world.settle();
     assert!(world.asks(shop).is_empty(), "she has not confirmed");
     restart(&mut world);
-    world.done(alice, command::Confirm { id: scanned.id, words: WordsAre::TheSame });
+    world.done(
+        alice,
+        command::Confirm {
+            id: scanned.id,
+            words: WordsAre::TheSame,
+        },
+    );
     world.run_for(Duration::from_secs(400));
     restart(&mut world);
     world.run_for(Duration::from_secs(400));
 
     let asks = world.asks(alice);
     assert_eq!(asks.len(), 1, "{asks:?}");
-    assert_eq!((asks[0].terms.as_deref(), asks[0].until.is_some()), (Some("SD-BASE-DP"), true));
+    assert_eq!(
+        (asks[0].terms.as_deref(), asks[0].until.is_some()),
+        (Some("SD-BASE-DP"), true)
+    );
     let shown = world.pairing(shop, id, PairingStage::Waiting);
-    let numbered = world.done(shop, command::Peer { name: "K-7".to_owned() });
-    assert_eq!((shown.stage, shown.person), (PairingStage::Paired, Some(numbered.id)));
+    let numbered = world.done(
+        shop,
+        command::Peer {
+            name: "K-7".to_owned(),
+        },
+    );
+    assert_eq!(
+        (shown.stage, shown.person),
+        (PairingStage::Paired, Some(numbered.id))
+    );
 }
 
 #[test]
@@ -75,15 +121,38 @@ fn an_invitation_with_a_bad_ask_or_number_is_not_made() {
     let city = || *asking("contact/me/city");
     let soon = world.wall(shop).after(HOUR / 2);
     for ask in [
-        Asking { until: Some(soon), ..city() },
-        Asking { required: Vec::new(), ..city() },
-        Asking { mode: Mode::Give, ..city() },
-        Asking { terms: Some("unheard-of".to_owned()), ..city() },
+        Asking {
+            until: Some(soon),
+            ..city()
+        },
+        Asking {
+            required: Vec::new(),
+            ..city()
+        },
+        Asking {
+            mode: Mode::Give,
+            ..city()
+        },
+        Asking {
+            terms: Some("unheard-of".to_owned()),
+            ..city()
+        },
     ] {
-        assert!(world.outcome(shop, invite("K-7", Some(Box::new(ask.clone())))).is_err(), "{ask:?}");
+        assert!(
+            world
+                .outcome(shop, invite("K-7", Some(Box::new(ask.clone()))))
+                .is_err(),
+            "{ask:?}"
+        );
     }
-    assert!(matches!(world.outcome(shop, invite("everybody", None)), Err(Refusal::BadAccount { .. })));
-    assert_eq!(world.outcome(alice, invite("K-7", None)), Err(Refusal::OnlyCompaniesHaveAccounts {}));
+    assert!(matches!(
+        world.outcome(shop, invite("everybody", None)),
+        Err(Refusal::BadAccount { .. })
+    ));
+    assert_eq!(
+        world.outcome(alice, invite("K-7", None)),
+        Err(Refusal::OnlyCompaniesHaveAccounts {})
+    );
     assert!(world.done(shop, command::Invitations {}).is_empty());
 }
 
@@ -99,31 +168,61 @@ fn rows_read(world: &mut World, node: NodeId, work: impl FnOnce(&mut World)) -> 
 #[test]
 fn a_pairing_reads_no_more_among_ten_thousand_invitations_and_an_older_scanner_is_still_found() {
     let mut world = World::seeded(30_102);
-    let (shop, alice, bob) = (world.vendor("shop"), world.person("alice"), world.person("bob"));
+    let (shop, alice, bob) = (
+        world.vendor("shop"),
+        world.person("alice"),
+        world.person("bob"),
+    );
     let (_, oldest, _) = world.done(shop, invite("first", None));
     let among_few = rows_read(&mut world, shop, |world| world.pair(shop, alice));
     for number in 2..COMPANY_INVITATIONS_MAX {
         world.give(shop, invite(&number.to_string(), None));
     }
     let among_many = rows_read(&mut world, shop, |world| world.pair(shop, bob));
-    assert!(among_many < among_few * 3 / 2, "{among_few} rows, and then {among_many}");
+    assert!(
+        among_many < among_few * 3 / 2,
+        "{among_few} rows, and then {among_many}"
+    );
     let (_, newest, _) = world.done(shop, invite("last", None));
-    let full = Refusal::TooManyOpen { most: COMPANY_INVITATIONS_MAX as u64 };
+    let full = Refusal::TooManyOpen {
+        most: COMPANY_INVITATIONS_MAX as u64,
+    };
     assert_eq!(world.outcome(shop, invite("one more", None)), Err(full));
 
     let mut rng = TestRng::stream(30_102, "scanners");
     let mut is_begun = |world: &mut World, text: &str| {
         let invitation = Invitation::parse(text).unwrap();
-        let (_, noise) = Scanner::start(&invitation, BundleSecrets::generate(&mut rng), &mut rng).unwrap();
+        let (_, noise) =
+            Scanner::start(&invitation, BundleSecrets::generate(&mut rng), &mut rng).unwrap();
         let link = world.stranger(shop);
-        let answer = world.requests(shop, link, Channel::Pair, PairRequest::First { noise }.encode());
-        matches!(answer.map(|bytes| PairAnswer::decode(&bytes)), Some(Ok(PairAnswer::Second { .. })))
+        let answer = world.requests(
+            shop,
+            link,
+            Channel::Pair,
+            PairRequest::First { noise }.encode(),
+        );
+        matches!(
+            answer.map(|bytes| PairAnswer::decode(&bytes)),
+            Some(Ok(PairAnswer::Second { .. }))
+        )
     };
     assert!(is_begun(&mut world, &oldest));
     let for_junk = rows_read(&mut world, shop, |world| {
         for _ in 0..40 {
-            world.inject(shop, Channel::Pair, PairRequest::First { noise: vec![7; 80] }.encode());
-            world.inject(shop, Channel::Pair, PairRequest::Named { name: [7; 16], noise: vec![7; 80] }.encode());
+            world.inject(
+                shop,
+                Channel::Pair,
+                PairRequest::First { noise: vec![7; 80] }.encode(),
+            );
+            world.inject(
+                shop,
+                Channel::Pair,
+                PairRequest::Named {
+                    name: [7; 16],
+                    noise: vec![7; 80],
+                }
+                .encode(),
+            );
         }
     });
     assert!(for_junk < 2 * COMPANY_INVITATIONS_MAX, "{for_junk} rows");

@@ -38,7 +38,10 @@ fn how_far_each_has_the_others_log_is_shown() {
     let (ours, theirs) = (world.peer(alice, shop), world.peer(shop, alice));
     // The grant with its keys, and the value.
     assert_eq!((ours.mine_seq, ours.queued), (before + 2, 0));
-    assert_eq!((ours.mine_seq, ours.theirs_seq), (theirs.theirs_seq, theirs.mine_seq));
+    assert_eq!(
+        (ours.mine_seq, ours.theirs_seq),
+        (theirs.theirs_seq, theirs.mine_seq)
+    );
     world.stop(shop);
     world.settle();
     world.grant(alice, shop, ["contact/me/city"]);
@@ -52,14 +55,21 @@ fn what_was_acknowledged_is_there_after_a_crash() {
     let mut world = World::seeded(120);
     let alice = world.person("alice");
     for number in 0..100 {
-        world.set(alice, &format!("contact/c{number}/name"), &format!("name {number}"));
+        world.set(
+            alice,
+            &format!("contact/c{number}/name"),
+            &format!("name {number}"),
+        );
         if number % 10 == 9 {
             world.crash(alice);
             world.start(alice);
         }
     }
     for number in 0..100 {
-        assert_eq!(world.own(alice, &format!("contact/c{number}/name")), format!("name {number}"));
+        assert_eq!(
+            world.own(alice, &format!("contact/c{number}/name")),
+            format!("name {number}")
+        );
     }
     world.verify(alice);
 }
@@ -106,7 +116,10 @@ fn found_after(harm: impl FnOnce(&mut Tx<'_>, &Relationship)) -> Vec<&'static st
     let (vault, now) = (node.vault(), node.now(now_us));
     let mut tx = Tx::new(&node.disk, &vault, &mut node.rng, now);
     let relationship = Relationship::named(&tx, "shop").unwrap();
-    assert!(log::own(&tx, &relationship).unwrap().next > 4, "there are entries before and after the second");
+    assert!(
+        log::own(&tx, &relationship).unwrap().next > 4,
+        "there are entries before and after the second"
+    );
     harm(&mut tx, &relationship);
     let (writes, _) = tx.finish();
     node.disk.commit(&writes).unwrap();
@@ -117,23 +130,53 @@ fn found_after(harm: impl FnOnce(&mut Tx<'_>, &Relationship)) -> Vec<&'static st
 
 #[test]
 fn a_check_of_the_logs_says_what_is_wrong_with_them() {
-    let header = |with: &Relationship, sequence| Key::entry(with.id.scope(with.my_log), sequence, EntryPart::Header);
+    let header = |with: &Relationship, sequence| {
+        Key::entry(with.id.scope(with.my_log), sequence, EntryPart::Header)
+    };
     let body = |with: &Relationship| Key::entry(with.id.scope(with.my_log), 2, EntryPart::Body);
     let key = |with: &Relationship| Key::entry_key(with.id.scope(with.my_log), 2, EntryPart::Body);
     assert_eq!(found_after(|_, _| {}), Vec::<&str>::new());
-    assert_eq!(found_after(|tx, shop| tx.delete(&key(shop))), ["verify-body"], "what is signed does not open");
+    assert_eq!(
+        found_after(|tx, shop| tx.delete(&key(shop))),
+        ["verify-body"],
+        "what is signed does not open"
+    );
     let sealed_anew = found_after(|tx, shop| {
-        let of = log::kept_header(tx, shop.id.scope(shop.my_log), 2).unwrap().unwrap();
+        let of = log::kept_header(tx, shop.id.scope(shop.my_log), 2)
+            .unwrap()
+            .unwrap();
         let BodyKey(stored) = tx.get(&key(shop)).unwrap().unwrap();
         let aad = entry_aad(b"body", &shop.tag, shop.my_log, 2, &of.previous);
         let sealed = tx.get_raw(&body(shop)).unwrap().unwrap();
-        let plain = open(&stored.key(), Domain::EntryBody, &aad, &sealed, Padding::Padme).unwrap();
-        let sealed = seal(&stored.key(), Domain::EntryBody, &aad, &plain, Padding::Padme, &mut *tx.rng);
+        let plain = open(
+            &stored.key(),
+            Domain::EntryBody,
+            &aad,
+            &sealed,
+            Padding::Padme,
+        )
+        .unwrap();
+        let sealed = seal(
+            &stored.key(),
+            Domain::EntryBody,
+            &aad,
+            &plain,
+            Padding::Padme,
+            &mut *tx.rng,
+        );
         tx.put_raw(&body(shop), sealed);
     });
-    assert_eq!(sealed_anew, ["verify-body"], "what opens is not what is signed");
+    assert_eq!(
+        sealed_anew,
+        ["verify-body"],
+        "what opens is not what is signed"
+    );
     let missing = found_after(|tx, shop| tx.delete(&header(shop, 2)));
-    assert_eq!(missing, ["verify-missing", "verify-broken"], "the one after it follows nothing");
+    assert_eq!(
+        missing,
+        ["verify-missing", "verify-broken"],
+        "the one after it follows nothing"
+    );
     let forged = found_after(|tx, shop| {
         let mut signed = tx.get_raw(&header(shop, 2)).unwrap().unwrap();
         *signed.last_mut().unwrap() ^= 1;
@@ -144,7 +187,11 @@ fn a_check_of_the_logs_says_what_is_wrong_with_them() {
         let third = tx.get_raw(&header(shop, 3)).unwrap().unwrap();
         tx.put_raw(&header(shop, 2), third);
     });
-    assert_eq!(moved, ["verify-broken", "verify-broken"], "in the place of another, and no longer before the next");
+    assert_eq!(
+        moved,
+        ["verify-broken", "verify-broken"],
+        "in the place of another, and no longer before the next"
+    );
     let headless = found_after(|tx, shop| {
         let key = Key::own_log(shop.id);
         let mut own: OwnLog = tx.get(&key).unwrap().unwrap();
@@ -169,12 +216,22 @@ fn a_check_goes_through_the_logs_of_before_a_restore_too() {
     let logs = incarnation::logs(&tx, &relationship).unwrap();
     assert_eq!(logs.len(), 4, "two ended");
     for (former, _) in &logs[..2] {
-        tx.delete(&Key::entry(relationship.id.scope(*former), 1, EntryPart::Header));
+        tx.delete(&Key::entry(
+            relationship.id.scope(*former),
+            1,
+            EntryPart::Header,
+        ));
     }
     let (writes, _) = tx.finish();
     node.disk.commit(&writes).unwrap();
     let view = world.done(alice, view::Verify { peer: None });
-    assert_eq!(view.gaps.iter().filter(|(gap, _)| *gap == "verify-missing").count(), 2);
+    assert_eq!(
+        view.gaps
+            .iter()
+            .filter(|(gap, _)| *gap == "verify-missing")
+            .count(),
+        2
+    );
 }
 
 #[test]
@@ -209,9 +266,15 @@ fn a_record_takes_so_many_fields_and_a_field_so_long_a_value_and_no_more() {
         world.set(alice, &format!("thing/wide/f{number}"), "x");
     }
     let more = world.outcome(alice, set("thing/wide/one-more", "x"));
-    assert!(matches!(more, Err(Refusal::TooManyFields { .. })), "{more:?}");
+    assert!(
+        matches!(more, Err(Refusal::TooManyFields { .. })),
+        "{more:?}"
+    );
     let long = world.outcome(alice, set("thing/long/text", &"x".repeat(VALUE_MAX_BYTES)));
-    assert!(matches!(long, Err(Refusal::ValueTooLarge { .. })), "{long:?}");
+    assert!(
+        matches!(long, Err(Refusal::ValueTooLarge { .. })),
+        "{long:?}"
+    );
 }
 
 #[test]
@@ -223,7 +286,10 @@ fn an_export_goes_on_page_by_page_to_the_last_record() {
     }
     let (mut seen, mut after) = (Vec::new(), None);
     for _ in 0..3 {
-        let command = view::Export { kind: None, page: Page { limit: 2, after } };
+        let command = view::Export {
+            kind: None,
+            page: Page { limit: 2, after },
+        };
         let listing = world.done(alice, command);
         seen.extend(listing.items.into_iter().map(|one| one.record.to_string()));
         after = listing.next;

@@ -11,7 +11,10 @@ use allod_protocol::{
     },
     operations::view,
     step::{
-        command::{self, Consent, Delivery, Direction, GrantState, ImportItem, ImportPage, Missing, Mode, Purge},
+        command::{
+            self, Consent, Delivery, Direction, GrantState, ImportItem, ImportPage, Missing, Mode,
+            Purge,
+        },
         table::Table,
     },
 };
@@ -25,7 +28,10 @@ use allod_sim::{
 const DAY: Duration = Duration::from_secs(86_400);
 
 fn mode(mode: Mode) -> Terms {
-    Terms { mode, ..Terms::default() }
+    Terms {
+        mode,
+        ..Terms::default()
+    }
 }
 
 #[test]
@@ -67,12 +73,23 @@ fn only_what_was_lent_can_be_read() {
     world.grant(alice, shop, ["contact/me/city"]);
     world.settle();
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris");
-    assert_eq!(world.refused(shop, alice, "contact/me/street"), Code::NoGrant);
-    assert_eq!(world.refused(shop, alice, "contact/you/city"), Code::NoGrant);
+    assert_eq!(
+        world.refused(shop, alice, "contact/me/street"),
+        Code::NoGrant
+    );
+    assert_eq!(
+        world.refused(shop, alice, "contact/you/city"),
+        Code::NoGrant
+    );
 }
 
 fn cells(world: &World, node: NodeId) -> usize {
-    world.nodes[node.0].disk.rows().keys().filter(|key| Table::of(key) == Some(Table::Cells)).count()
+    world.nodes[node.0]
+        .disk
+        .rows()
+        .keys()
+        .filter(|key| Table::of(key) == Some(Table::Cells))
+        .count()
 }
 
 #[test]
@@ -88,20 +105,30 @@ fn the_three_modes_differ() {
     assert_eq!(cells(&world, shop), 2);
     world.grant_on(alice, shop, ["contact/me/reference"], mode(Mode::Reference));
     for field in ["follow", "once", "reference"] {
-        assert_eq!(world.text(shop, alice, &format!("contact/me/{field}")), "old");
+        assert_eq!(
+            world.text(shop, alice, &format!("contact/me/{field}")),
+            "old"
+        );
         world.set(alice, &format!("contact/me/{field}"), "new");
     }
     world.settle();
     assert_eq!(world.text(shop, alice, "contact/me/follow"), "new");
     assert_eq!(world.text(shop, alice, "contact/me/once"), "old");
     assert_eq!(world.text(shop, alice, "contact/me/reference"), "new");
-    assert_eq!(cells(&world, shop), 2, "a reference leaves no cell at the vendor's");
+    assert_eq!(
+        cells(&world, shop),
+        2,
+        "a reference leaves no cell at the vendor's"
+    );
 
     world.stop(alice);
     world.settle();
     assert_eq!(world.text(shop, alice, "contact/me/follow"), "new");
     assert_eq!(world.text(shop, alice, "contact/me/once"), "old");
-    assert_eq!(world.refused(shop, alice, "contact/me/reference"), Code::Unreachable);
+    assert_eq!(
+        world.refused(shop, alice, "contact/me/reference"),
+        Code::Unreachable
+    );
 }
 
 #[test]
@@ -113,7 +140,12 @@ fn once_is_the_version_of_the_moment_of_lending_also_if_the_peer_was_away() {
     world.set(alice, "transaction/2/amount", "2");
     world.stop(shop);
     world.settle();
-    let once = world.grant_command(alice, shop, &["contact/me/city", "transaction/*/amount"], &mode(Mode::Once));
+    let once = world.grant_command(
+        alice,
+        shop,
+        &["contact/me/city", "transaction/*/amount"],
+        &mode(Mode::Once),
+    );
     let (_, told) = world.told(alice, once).unwrap();
     assert_eq!(told[0].state, Delivery::Queued);
     world.set(alice, "contact/me/city", "Lyon");
@@ -124,7 +156,10 @@ fn once_is_the_version_of_the_moment_of_lending_also_if_the_peer_was_away() {
     world.start(shop);
     world.run_for(Duration::from_secs(400));
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris");
-    assert_eq!(world.column(shop, alice, "transaction", "amount"), ["1", "2"]);
+    assert_eq!(
+        world.column(shop, alice, "transaction", "amount"),
+        ["1", "2"]
+    );
     assert_eq!(world.known_to(shop, "contact/me/city"), ["Paris"]);
 }
 
@@ -147,25 +182,47 @@ fn once_is_the_version_of_the_moment_of_lending_also_if_the_clock_was_set_back()
 fn what_is_lent_once_and_cut_again_is_still_the_version_of_the_moment() {
     let mut world = World::seeded(19);
     let (alice, shop) = world.paired("alice", "shop");
-    for path in ["contact/me/city", "contact/me/street", "transaction/1/amount", "transaction/2/amount"] {
+    for path in [
+        "contact/me/city",
+        "contact/me/street",
+        "transaction/1/amount",
+        "transaction/2/amount",
+    ] {
         world.set(alice, path, "old");
     }
     world.stop(shop);
     world.settle();
-    let all = ["contact/me/city", "contact/me/street", "transaction/*/amount", "transaction/*/id"];
+    let all = [
+        "contact/me/city",
+        "contact/me/street",
+        "transaction/*/amount",
+        "transaction/*/id",
+    ];
     world.grant_on(alice, shop, all, mode(Mode::Once));
     // When a payload is rebuilt, the lent version is told from newer ones by its time.
     world.run_for(Duration::from_millis(10));
-    for path in ["contact/me/city", "transaction/1/amount", "transaction/3/amount"] {
+    for path in [
+        "contact/me/city",
+        "transaction/1/amount",
+        "transaction/3/amount",
+    ] {
         world.set(alice, path, "newer");
     }
-    // The payload that holds the street is withdrawn, and the rest is rebuilt when the shop is back.
+    // The payload that holds the street is withdrawn, and the rest is rebuilt when the shop is
+    // back.
     world.revoke_fields(alice, shop, &["contact/me/street"]);
     world.start(shop);
     world.run_for(Duration::from_secs(400));
     assert_eq!(world.text(shop, alice, "contact/me/city"), "old");
-    assert_eq!(world.column(shop, alice, "transaction", "amount"), ["old", "old"]);
-    assert_eq!(world.column(shop, alice, "transaction", "id"), ["1", "2"], "those that there were");
+    assert_eq!(
+        world.column(shop, alice, "transaction", "amount"),
+        ["old", "old"]
+    );
+    assert_eq!(
+        world.column(shop, alice, "transaction", "id"),
+        ["1", "2"],
+        "those that there were"
+    );
 }
 
 #[test]
@@ -173,18 +230,34 @@ fn a_column_brings_later_records_too_and_no_record_ids() {
     let mut world = World::seeded(12);
     let (alice, bank) = world.paired("alice", "bank");
     for day in 10..30 {
-        world.set(alice, &format!("transaction/2026-03-{day}/amount"), &format!("{day}.50"));
+        world.set(
+            alice,
+            &format!("transaction/2026-03-{day}/amount"),
+            &format!("{day}.50"),
+        );
     }
     world.grant(alice, bank, ["transaction/*/amount"]);
     world.settle();
     let expected: Vec<String> = (10..30).map(|day| format!("{day}.50")).collect();
     assert_eq!(world.column(bank, alice, "transaction", "amount"), expected);
     let listed = world.listed(bank, alice, "transaction");
-    assert!(listed.iter().all(|(id, _)| id.starts_with("transaction/p-")), "{listed:?}");
+    assert!(
+        listed
+            .iter()
+            .all(|(id, _)| id.starts_with("transaction/p-")),
+        "{listed:?}"
+    );
     world.set(alice, "transaction/2026-04-01/amount", "99.50");
     world.settle();
-    assert!(world.column(bank, alice, "transaction", "amount").contains(&"99.50".to_owned()));
-    assert_eq!(world.refused(bank, alice, "transaction/2026-04-01/amount"), Code::NoGrant);
+    assert!(
+        world
+            .column(bank, alice, "transaction", "amount")
+            .contains(&"99.50".to_owned())
+    );
+    assert_eq!(
+        world.refused(bank, alice, "transaction/2026-04-01/amount"),
+        Code::NoGrant
+    );
 }
 
 #[test]
@@ -197,7 +270,10 @@ fn two_vendors_see_one_record_under_different_pseudonyms() {
     world.grant(alice, bank, ["transaction/*/amount"]);
     world.grant(alice, shop, ["transaction/*/amount"]);
     world.settle();
-    let (at_bank, at_shop) = (world.listed(bank, alice, "transaction"), world.listed(shop, alice, "transaction"));
+    let (at_bank, at_shop) = (
+        world.listed(bank, alice, "transaction"),
+        world.listed(shop, alice, "transaction"),
+    );
     assert_eq!((at_bank.len(), at_shop.len()), (1, 1));
     assert_ne!(at_bank[0].0, at_shop[0].0);
 }
@@ -212,7 +288,10 @@ fn a_column_of_ids_tells_the_ids_that_it_lends() {
     assert_eq!(world.column(bank, alice, "transaction", "id"), ["rent"]);
     world.set(alice, "transaction/food/amount", "30");
     world.settle();
-    assert_eq!(world.column(bank, alice, "transaction", "id"), ["food", "rent"]);
+    assert_eq!(
+        world.column(bank, alice, "transaction", "id"),
+        ["food", "rent"]
+    );
     let record: RecordPath = "transaction/food".parse().unwrap();
     world.remove(alice, &record.to_string());
     world.settle();
@@ -223,7 +302,9 @@ fn a_column_of_ids_tells_the_ids_that_it_lends() {
 fn one_change_reaches_three_vendors_and_revoking_one_leaves_two() {
     let mut world = World::seeded(15);
     let alice = world.person("alice");
-    let vendors: Vec<NodeId> = ["bank", "shop", "post"].map(|name| world.vendor(name)).to_vec();
+    let vendors: Vec<NodeId> = ["bank", "shop", "post"]
+        .map(|name| world.vendor(name))
+        .to_vec();
     world.set(alice, "contact/me/city", "Paris");
     let mut grants = Vec::new();
     for vendor in &vendors {
@@ -239,7 +320,10 @@ fn one_change_reaches_three_vendors_and_revoking_one_leaves_two() {
     world.set(alice, "contact/me/city", "Nice");
     world.settle();
     assert_eq!(world.text(vendors[0], alice, "contact/me/city"), "Nice");
-    assert_eq!(world.refused(vendors[1], alice, "contact/me/city"), Code::Revoked);
+    assert_eq!(
+        world.refused(vendors[1], alice, "contact/me/city"),
+        Code::Revoked
+    );
     assert_eq!(world.text(vendors[2], alice, "contact/me/city"), "Nice");
 }
 
@@ -250,7 +334,9 @@ fn the_vendor_lends_back_what_it_knows() {
     world.set(shop, "transaction/order-7/amount", "42.00");
     world.grant(shop, alice, ["transaction/order-7/amount"]);
     world.settle();
-    let field = world.read(alice, shop, "transaction/order-7/amount").unwrap();
+    let field = world
+        .read(alice, shop, "transaction/order-7/amount")
+        .unwrap();
     assert_eq!(field.value.to_string(), "42.00");
     assert_eq!(field.source, "peer:shop");
     assert_eq!(world.grants(alice, Direction::Held).len(), 1);
@@ -262,7 +348,11 @@ fn a_holder_that_is_cut_off_stops_reading_at_the_end_of_the_grant() {
     let mut world = World::seeded(17);
     let (alice, shop) = world.paired("alice", "shop");
     world.set(alice, "contact/me/city", "Paris");
-    let terms = Terms { mode: Mode::Once, until: Some(Duration::from_secs(60)), lease: None };
+    let terms = Terms {
+        mode: Mode::Once,
+        until: Some(Duration::from_secs(60)),
+        lease: None,
+    };
     let grant = world.grant_on(alice, shop, ["contact/me/city"], terms);
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris");
     world.cut(alice, shop);
@@ -276,7 +366,10 @@ fn a_grant_ends_at_its_end_on_both_sides_and_is_purged() {
     let mut world = World::seeded(17);
     let (alice, shop) = world.paired("alice", "shop");
     world.set(alice, "contact/me/city", "Paris");
-    let terms = Terms { until: Some(Duration::from_secs(60)), ..Terms::default() };
+    let terms = Terms {
+        until: Some(Duration::from_secs(60)),
+        ..Terms::default()
+    };
     let grant = world.grant_on(alice, shop, ["contact/me/city"], terms);
     world.run_for(Duration::from_secs(30));
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris");
@@ -286,8 +379,14 @@ fn a_grant_ends_at_its_end_on_both_sides_and_is_purged() {
     world.set(alice, "contact/me/city", "Lyon");
     world.run_for(2 * DAY);
     assert_eq!(world.known_to(shop, "contact/me/city"), ["Paris"]);
-    assert_eq!(cells(&world, shop), 0, "a head dated after the end confirms it, and the cell goes");
-    let refused = world.outcome(alice, command::RevokeGrant { grant }).unwrap_err();
+    assert_eq!(
+        cells(&world, shop),
+        0,
+        "a head dated after the end confirms it, and the cell goes"
+    );
+    let refused = world
+        .outcome(alice, command::RevokeGrant { grant })
+        .unwrap_err();
     assert_eq!(refused.code(), Code::Conflict);
 }
 
@@ -309,22 +408,41 @@ fn a_reference_is_read_sixty_times_an_hour_and_no_more() {
         }
     };
     assert_eq!(reads, 60);
-    assert!(matches!(refused, Refusal::TooManyReads { most: 60, .. }), "{refused:?}");
+    assert!(
+        matches!(refused, Refusal::TooManyReads { most: 60, .. }),
+        "{refused:?}"
+    );
     world.run_for(Duration::from_secs(3_600));
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris");
     // Two of one grant in one command count as two.
     let twice = |world: &mut World| {
         let from = Some("alice".to_owned());
-        world.outcome(shop, command::Get::new(vec![Path::Field("contact/me/city".parse().unwrap()); 2], from))
+        world.outcome(
+            shop,
+            command::Get::new(
+                vec![Path::Field("contact/me/city".parse().unwrap()); 2],
+                from,
+            ),
+        )
     };
     for _ in 0..29 {
         twice(&mut world).unwrap();
     }
     let refused = twice(&mut world);
-    assert!(matches!(refused, Err(Refusal::TooManyReads { most: 60, .. })), "{refused:?}");
-    assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris", "one is left");
+    assert!(
+        matches!(refused, Err(Refusal::TooManyReads { most: 60, .. })),
+        "{refused:?}"
+    );
+    assert_eq!(
+        world.text(shop, alice, "contact/me/city"),
+        "Paris",
+        "one is left"
+    );
     let (_, entries, _) = world.done(alice, view::GrantDetail { grant });
-    let served = entries.iter().filter(|entry| entry.summary.0 == "log-served").count();
+    let served = entries
+        .iter()
+        .filter(|entry| entry.summary.0 == "log-served")
+        .count();
     assert_eq!(served, 120, "each is shown with its grant");
 }
 
@@ -335,7 +453,11 @@ fn more_entries_than_a_message_holds_all_arrive() {
     world.stop(shop);
     world.settle();
     for number in 0..400 {
-        world.set(alice, &format!("contact/me/f{number}"), &format!("value {number}"));
+        world.set(
+            alice,
+            &format!("contact/me/f{number}"),
+            &format!("value {number}"),
+        );
     }
     for number in 0..400 {
         let field = format!("contact/me/f{number}");
@@ -344,7 +466,10 @@ fn more_entries_than_a_message_holds_all_arrive() {
     world.start(shop);
     world.run_for(Duration::from_secs(400));
     for number in 0..400 {
-        assert_eq!(world.text(shop, alice, &format!("contact/me/f{number}")), format!("value {number}"));
+        assert_eq!(
+            world.text(shop, alice, &format!("contact/me/f{number}")),
+            format!("value {number}")
+        );
     }
     world.verify(shop);
 }
@@ -354,7 +479,13 @@ fn a_long_column_arrives_whole_while_it_changes() {
     let mut world = World::seeded(20);
     let (alice, bank) = world.paired("alice", "bank");
     for number in 0..2_500 {
-        world.give(alice, set(&format!("transaction/{number:05}/amount"), &format!("{number:05}")));
+        world.give(
+            alice,
+            set(
+                &format!("transaction/{number:05}/amount"),
+                &format!("{number:05}"),
+            ),
+        );
         if number % 100 == 0 {
             world.run_for(Duration::from_secs(1));
         }
@@ -380,10 +511,23 @@ fn a_value_of_the_largest_size_is_lent() {
     for field in ["one", "two", "three"] {
         world.set(alice, &format!("document/scan/{field}"), &large);
     }
-    world.grant(alice, shop, ["document/scan/one", "document/scan/two", "document/scan/three"]);
+    world.grant(
+        alice,
+        shop,
+        [
+            "document/scan/one",
+            "document/scan/two",
+            "document/scan/three",
+        ],
+    );
     world.settle();
     for field in ["one", "two", "three"] {
-        assert_eq!(world.text(shop, alice, &format!("document/scan/{field}")).len(), large.len());
+        assert_eq!(
+            world
+                .text(shop, alice, &format!("document/scan/{field}"))
+                .len(),
+            large.len()
+        );
     }
 }
 
@@ -396,7 +540,11 @@ fn an_idle_world_sleeps() {
     world.settle();
     let before = world.steps;
     world.run_for(DAY);
-    assert!(world.steps - before < 500, "{} steps in an idle day", world.steps - before);
+    assert!(
+        world.steps - before < 500,
+        "{} steps in an idle day",
+        world.steps - before
+    );
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris");
 }
 
@@ -406,13 +554,19 @@ fn a_lease_is_neither_shorter_than_the_shortest_nor_longer_than_the_longest() {
     let (alice, shop) = world.paired("alice", "shop");
     world.set(alice, "contact/me/city", "Paris");
     let mut lend = |lease| {
-        let terms = Terms { lease: Some(lease), ..Terms::default() };
+        let terms = Terms {
+            lease: Some(lease),
+            ..Terms::default()
+        };
         let command = world.grant_command(alice, shop, &["contact/me/city"], &terms);
         world.command(alice, command)
     };
     let moment = Duration::from_millis(1);
     for outside in [LEASE_MIN - moment, LEASE_MAX + moment] {
-        assert!(matches!(lend(outside), Came::Answer(Err(Refusal::BadLease { .. }))), "{outside:?}");
+        assert!(
+            matches!(lend(outside), Came::Answer(Err(Refusal::BadLease { .. }))),
+            "{outside:?}"
+        );
     }
     for within in [LEASE_MIN, LEASE_MAX] {
         assert!(matches!(lend(within), Came::Answer(Ok(_))), "{within:?}");
@@ -421,7 +575,8 @@ fn a_lease_is_neither_shorter_than_the_shortest_nor_longer_than_the_longest() {
 
 #[test]
 fn an_entry_that_is_more_than_a_messages_share_arrives_by_itself() {
-    // The first value leaves some or hardly any space in its entry, and the second has the largest size.
+    // The first value leaves some or hardly any space in its entry, and the second has the largest
+    // size.
     for first in [180 * 1024, 250 * 1024] {
         let mut world = World::seeded(97);
         let (alice, shop) = world.paired("alice", "shop");
@@ -432,7 +587,12 @@ fn an_entry_that_is_more_than_a_messages_share_arrives_by_itself() {
         world.grant(alice, shop, ["document/scan/one", "document/scan/two"]);
         world.settle();
         for (field, size) in sizes {
-            assert_eq!(world.text(shop, alice, &format!("document/scan/{field}")).len(), size);
+            assert_eq!(
+                world
+                    .text(shop, alice, &format!("document/scan/{field}"))
+                    .len(),
+                size
+            );
         }
     }
 }
@@ -446,7 +606,12 @@ fn what_an_import_corrects_reaches_whoever_follows_it() {
     world.settle();
     let fields = vec![(FieldName::parse("city").unwrap(), Value::text("Paris"))];
     let items = vec![ImportItem::new("contact/me".parse().unwrap(), fields)];
-    let page = ImportPage { items, is_me: true, consent: Consent::Given, ..ImportPage::default() };
+    let page = ImportPage {
+        items,
+        is_me: true,
+        consent: Consent::Given,
+        ..ImportPage::default()
+    };
     world.done(alice, command::Import { page });
     world.settle();
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris");
@@ -462,13 +627,25 @@ fn what_has_left_in_part_is_not_said_to_be_delivered() {
         world.grant(alice, shop, [path]);
     }
     world.settle();
-    // The city is on its way when both change: its newer value waits for that, and the street's leaves at once.
+    // The city is on its way when both change: its newer value waits for that, and the street's
+    // leaves at once.
     world.give(alice, set(paths[0], "newer"));
     let items = paths.map(|path| set(path, "newest").items.remove(0));
-    let (_, told) = world.told(alice, command::Set { items: items.to_vec(), about: Vec::new() }).unwrap();
+    let (_, told) = world
+        .told(
+            alice,
+            command::Set {
+                items: items.to_vec(),
+                about: Vec::new(),
+            },
+        )
+        .unwrap();
     assert_eq!(told[0].state, Delivery::Queued);
     world.settle();
-    assert_eq!(paths.map(|path| world.text(shop, alice, path)), ["newest", "newest"]);
+    assert_eq!(
+        paths.map(|path| world.text(shop, alice, path)),
+        ["newest", "newest"]
+    );
 }
 
 #[test]
@@ -476,29 +653,72 @@ fn nothing_is_lent_on_terms_that_cannot_be() {
     let mut world = World::seeded(98);
     let (alice, shop) = world.paired("alice", "shop");
     world.set(alice, "contact/me/city", "Paris");
-    let fields: Vec<String> = (0..=SELECTORS_MAX).map(|number| format!("contact/me/f{number}")).collect();
+    let fields: Vec<String> = (0..=SELECTORS_MAX)
+        .map(|number| format!("contact/me/f{number}"))
+        .collect();
     let many: Vec<&str> = fields.iter().map(String::as_str).collect();
     let mut refused = |selectors: &[&str], until| {
-        let command = world.grant_command(alice, shop, selectors, &Terms { until, ..Terms::default() });
+        let command = world.grant_command(
+            alice,
+            shop,
+            selectors,
+            &Terms {
+                until,
+                ..Terms::default()
+            },
+        );
         world.outcome(alice, command).unwrap_err()
     };
     for selectors in [&[][..], &["contact/me/city", "contact/me/city"], &many] {
-        assert!(matches!(refused(selectors, None), Refusal::BadSelection { .. }), "{} selectors", selectors.len());
+        assert!(
+            matches!(refused(selectors, None), Refusal::BadSelection { .. }),
+            "{} selectors",
+            selectors.len()
+        );
     }
-    assert_eq!(refused(&["contact/me/city"], Some(Duration::ZERO)), Refusal::BadEnd {}, "it ends before it begins");
-    assert_eq!(refused(&["contact/me/city", "contact/me/street"], None).code(), Code::NotFound, "it has no street");
+    assert_eq!(
+        refused(&["contact/me/city"], Some(Duration::ZERO)),
+        Refusal::BadEnd {},
+        "it ends before it begins"
+    );
+    assert_eq!(
+        refused(&["contact/me/city", "contact/me/street"], None).code(),
+        Code::NotFound,
+        "it has no street"
+    );
     for mode in [Mode::Once, Mode::Reference] {
-        let terms = Terms { mode, until: None, lease: Some(DAY) };
+        let terms = Terms {
+            mode,
+            until: None,
+            lease: Some(DAY),
+        };
         let command = world.grant_command(alice, shop, &["contact/me/city"], &terms);
-        let refused = world.outcome(alice, command).map_err(|refusal| refusal.id());
-        assert_eq!(refused.err(), Some("no-lease"), "nobody is told that this has one");
+        let refused = world
+            .outcome(alice, command)
+            .map_err(|refusal| refusal.id());
+        assert_eq!(
+            refused.err(),
+            Some("no-lease"),
+            "nobody is told that this has one"
+        );
     }
     assert!(world.stored_grants(alice, Direction::Given).is_empty());
     for selectors in [&[][..], &["contact/me/city", "contact/me/city"], &many] {
-        let lending = world.grant_command(alice, shop, selectors, &Terms::default()).lending;
-        let shown =
-            world.outcome(alice, view::Preview { peer: None, selectors: lending.selectors, missing: Missing::Refused });
-        assert!(matches!(shown, Err(Refusal::BadSelection { .. })), "nor shown: {shown:?}");
+        let lending = world
+            .grant_command(alice, shop, selectors, &Terms::default())
+            .lending;
+        let shown = world.outcome(
+            alice,
+            view::Preview {
+                peer: None,
+                selectors: lending.selectors,
+                missing: Missing::Refused,
+            },
+        );
+        assert!(
+            matches!(shown, Err(Refusal::BadSelection { .. })),
+            "nor shown: {shown:?}"
+        );
     }
 }
 
@@ -515,9 +735,14 @@ fn what_arrived_lies_ready_no_more() {
     world.settle();
     assert_eq!(world.text(shop, alice, "contact/me/city"), "new");
     let keys = world.nodes[alice.0].disk.rows().keys();
-    let payloads = keys.filter(|key| Table::of(key) == Some(Table::Entries) && key.last() == Some(&2)).count();
+    let payloads = keys
+        .filter(|key| Table::of(key) == Some(Table::Entries) && key.last() == Some(&2))
+        .count();
     assert_eq!((payloads, world.rows(alice, Table::Flights)), (0, 0));
-    assert_eq!(world.stored_grants(alice, Direction::Given)[0].unacknowledged, Vec::<u64>::new());
+    assert_eq!(
+        world.stored_grants(alice, Direction::Given)[0].unacknowledged,
+        Vec::<u64>::new()
+    );
 }
 
 #[test]
@@ -527,7 +752,11 @@ fn the_end_of_a_grant_destroys_the_owners_keys_and_withdraws_what_was_not_fetche
     for path in ["contact/me/city", "contact/me/street"] {
         world.set(alice, path, "Paris");
     }
-    let terms = |mode| Terms { mode, until: Some(Duration::from_secs(60)), lease: None };
+    let terms = |mode| Terms {
+        mode,
+        until: Some(Duration::from_secs(60)),
+        lease: None,
+    };
     let fetched = world.grant_on(alice, shop, ["contact/me/city"], terms(Mode::Follow));
     world.settle();
     world.stop(shop);
@@ -535,17 +764,27 @@ fn the_end_of_a_grant_destroys_the_owners_keys_and_withdraws_what_was_not_fetche
     world.grant_on(alice, shop, ["contact/me/street"], terms(Mode::Once));
     let left = |world: &World| {
         let keys = world.nodes[alice.0].disk.rows().keys();
-        let payloads = keys.filter(|key| Table::of(key) == Some(Table::Entries) && key.last() == Some(&2)).count();
+        let payloads = keys
+            .filter(|key| Table::of(key) == Some(Table::Entries) && key.last() == Some(&2))
+            .count();
         (world.rows(alice, Table::FieldKeys), payloads)
     };
-    assert_eq!(left(&world), (2, 2), "keys and cells of the second are on their way");
+    assert_eq!(
+        left(&world),
+        (2, 2),
+        "keys and cells of the second are on their way"
+    );
     world.run_for(Duration::from_secs(61));
     assert_eq!(left(&world), (0, 0));
     assert_eq!(world.grant_of(alice, &fetched).purge, Purge::Awaited);
     world.start(shop);
     world.run_for(2 * DAY);
     assert_eq!(world.grant_of(alice, &fetched).purge, Purge::Confirmed);
-    assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::Expired, "nobody took it back");
+    assert_eq!(
+        world.refused(shop, alice, "contact/me/city"),
+        Code::Expired,
+        "nobody took it back"
+    );
     assert!(world.known_to(shop, "contact/me/street").is_empty());
 }
 
@@ -578,7 +817,14 @@ fn a_column_that_few_records_have_is_shown_before_it_is_lent() {
     };
     let shown = |world: &mut World, selector: &str| {
         let selectors = vec![selector.parse().unwrap()];
-        let values = world.done(alice, view::Preview { peer: None, selectors, missing: Missing::Refused });
+        let values = world.done(
+            alice,
+            view::Preview {
+                peer: None,
+                selectors,
+                missing: Missing::Refused,
+            },
+        );
         values.len()
     };
     for first in (0..2_200).step_by(200) {
@@ -586,7 +832,10 @@ fn a_column_that_few_records_have_is_shown_before_it_is_lent() {
         world.done(alice, command::Import::new(items, "bank.csv"));
     }
     assert_eq!(shown(&mut world, "transaction/*/note"), 1);
-    assert_eq!(shown(&mut world, "transaction/*/amount"), PREVIEW_MAX_VALUES);
+    assert_eq!(
+        shown(&mut world, "transaction/*/amount"),
+        PREVIEW_MAX_VALUES
+    );
 }
 
 #[test]
@@ -631,15 +880,37 @@ fn however_much_was_due_of_what_was_taken_back_the_rest_arrives() {
 fn before_something_is_lent_each_value_that_would_leave_is_shown() {
     let mut world = World::seeded(105);
     let alice = world.person("alice");
-    let leaving = [("contact/me/city", "Paris"), ("transaction/1/amount", "3"), ("transaction/2/amount", "4")];
-    for (path, text) in leaving.into_iter().chain([("transaction/2/payee", "a bakery")]) {
+    let leaving = [
+        ("contact/me/city", "Paris"),
+        ("transaction/1/amount", "3"),
+        ("transaction/2/amount", "4"),
+    ];
+    for (path, text) in leaving
+        .into_iter()
+        .chain([("transaction/2/payee", "a bakery")])
+    {
         world.set(alice, path, text);
     }
-    let selectors = ["contact/me/city", "transaction/*/amount"].map(|selector| selector.parse().unwrap()).to_vec();
-    let values = world.done(alice, view::Preview { peer: None, selectors, missing: Missing::Refused });
-    let mut shown: Vec<(String, String)> = values.into_iter().map(|view| (view.path, view.value.to_string())).collect();
+    let selectors = ["contact/me/city", "transaction/*/amount"]
+        .map(|selector| selector.parse().unwrap())
+        .to_vec();
+    let values = world.done(
+        alice,
+        view::Preview {
+            peer: None,
+            selectors,
+            missing: Missing::Refused,
+        },
+    );
+    let mut shown: Vec<(String, String)> = values
+        .into_iter()
+        .map(|view| (view.path, view.value.to_string()))
+        .collect();
     shown.sort();
-    assert_eq!(shown, leaving.map(|(path, text)| (path.to_owned(), text.to_owned())));
+    assert_eq!(
+        shown,
+        leaving.map(|(path, text)| (path.to_owned(), text.to_owned()))
+    );
 }
 
 #[test]
@@ -667,10 +938,21 @@ fn what_takes_more_than_one_entry_is_not_said_to_be_delivered_with_the_first() {
     world.grant(alice, shop, scans);
     world.settle();
     let items = scans.map(|path| set(path, &"x".repeat(200 * 1024)).items.remove(0));
-    let (_, told) = world.told(alice, command::Set { items: items.to_vec(), about: Vec::new() }).unwrap();
+    let (_, told) = world
+        .told(
+            alice,
+            command::Set {
+                items: items.to_vec(),
+                about: Vec::new(),
+            },
+        )
+        .unwrap();
     assert_eq!(told[0].state, Delivery::Queued);
     world.settle();
-    assert_eq!(world.text(shop, alice, "document/scan/two").len(), 200 * 1024);
+    assert_eq!(
+        world.text(shop, alice, "document/scan/two").len(),
+        200 * 1024
+    );
 }
 
 #[test]
@@ -682,7 +964,10 @@ fn all_of_a_column_that_is_lent_once_lies_ready_at_once() {
     let amount = |number: u32| {
         ImportItem::new(
             format!("transaction/{number}").parse().unwrap(),
-            vec![(FieldName::parse("amount").unwrap(), Value::text(number.to_string()))],
+            vec![(
+                FieldName::parse("amount").unwrap(),
+                Value::text(number.to_string()),
+            )],
         )
     };
     for first in (0..2_000).step_by(200) {
@@ -690,6 +975,10 @@ fn all_of_a_column_that_is_lent_once_lies_ready_at_once() {
         world.done(alice, command::Import::new(items, "bank.csv"));
     }
     world.granted(alice, shop, &["transaction/*/amount"], mode(Mode::Once));
-    assert!(world.stored_grants(alice, Direction::Given)[0].backfill.is_empty());
+    assert!(
+        world.stored_grants(alice, Direction::Given)[0]
+            .backfill
+            .is_empty()
+    );
     assert_eq!(world.rows(alice, Table::Due), 0);
 }

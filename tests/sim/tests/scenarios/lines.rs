@@ -9,7 +9,11 @@ use allod_sim::{World, network::Lines};
 fn a_seed_replays_byte_for_byte() {
     let run = |seed| {
         let mut world = World::seeded(seed);
-        world.network.lines = Lines { lost: 0, broken: 0, ..Lines::ROUGH };
+        world.network.lines = Lines {
+            lost: 0,
+            broken: 0,
+            ..Lines::ROUGH
+        };
         let (alice, shop) = world.paired("alice", "shop");
         world.set(alice, "contact/me/city", "Paris");
         world.grant(alice, shop, ["contact/me/city"]);
@@ -17,7 +21,11 @@ fn a_seed_replays_byte_for_byte() {
         world.crash(shop);
         world.start(shop);
         world.run_for(Duration::from_secs(100));
-        (world.trace.digest(), world.steps, world.nodes[shop.0].disk.rows().clone())
+        (
+            world.trace.digest(),
+            world.steps,
+            world.nodes[shop.0].disk.rows().clone(),
+        )
     };
     assert_eq!(run(100), run(100));
     assert_ne!(run(100).0, run(101).0);
@@ -45,7 +53,11 @@ fn everything_arrives_over_rough_lines() {
             if gone.selectors[0].to_string() == path {
                 assert_eq!(world.refused(shop, alice, &path), Code::Revoked);
             } else {
-                assert_eq!(world.text(shop, alice, &path), format!("new {number}"), "seed {seed}");
+                assert_eq!(
+                    world.text(shop, alice, &path),
+                    format!("new {number}"),
+                    "seed {seed}"
+                );
             }
         }
         world.verify(alice);
@@ -66,12 +78,19 @@ fn a_cut_line_heals_and_all_that_fell_due_arrives_as_one() {
     for number in 0..50 {
         world.set(alice, "contact/me/city", &format!("city {number}"));
     }
-    assert_eq!(world.peer(alice, shop).queued, queued, "what is due costs no entry while the peer is away");
+    assert_eq!(
+        world.peer(alice, shop).queued,
+        queued,
+        "what is due costs no entry while the peer is away"
+    );
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris");
     world.heal();
     world.run_for(Duration::from_secs(400));
     assert_eq!(world.text(shop, alice, "contact/me/city"), "city 49");
-    assert_eq!(world.known_to(shop, "contact/me/city"), ["Paris", "city 49"]);
+    assert_eq!(
+        world.known_to(shop, "contact/me/city"),
+        ["Paris", "city 49"]
+    );
 }
 
 #[test]
@@ -81,11 +100,15 @@ fn who_lost_power_is_back_before_its_peer_knows_that_it_was_gone() {
     world.set(alice, "contact/me/city", "Paris");
     world.grant(alice, shop, ["contact/me/city"]);
     world.settle();
-    world.network.lines = Lines { silent: 1_000_000, ..Lines::CALM };
+    world.network.lines = Lines {
+        silent: 1_000_000,
+        ..Lines::CALM
+    };
     let since = world.happened.len();
     world.crash(alice);
     world.start(alice);
-    // The shop has two lines to her, and finds out within two minutes that nobody is at the end of one.
+    // The shop has two lines to her, and finds out within two minutes that nobody is at the end of
+    // one.
     for (number, wait) in [3, 200].into_iter().enumerate() {
         world.run_for(Duration::from_secs(wait));
         let city = format!("city {number}");
@@ -93,8 +116,13 @@ fn who_lost_power_is_back_before_its_peer_knows_that_it_was_gone() {
         world.run_for(Duration::from_secs(3));
         assert_eq!(world.text(shop, alice, "contact/me/city"), city);
     }
-    let offline = world.happened[since..].iter().any(|(who, what)| *who == shop && what.event == "peer_offline");
-    assert!(!offline, "she was there all the time, as far as the shop could see");
+    let offline = world.happened[since..]
+        .iter()
+        .any(|(who, what)| *who == shop && what.event == "peer_offline");
+    assert!(
+        !offline,
+        "she was there all the time, as far as the shop could see"
+    );
 }
 
 #[test]
@@ -115,7 +143,10 @@ fn a_peer_that_was_away_for_a_year_gets_the_newest() {
     world.start(shop);
     world.run_for(Duration::from_secs(700));
     assert_eq!(world.text(shop, alice, "contact/me/city"), "month 11");
-    assert_eq!(world.refused(shop, alice, "contact/me/street"), Code::Revoked);
+    assert_eq!(
+        world.refused(shop, alice, "contact/me/street"),
+        Code::Revoked
+    );
 }
 
 #[test]
@@ -174,5 +205,11 @@ fn what_a_dead_connection_carried_is_resent_over_the_one_that_remains() {
     world.wiretap = Some(Vec::new());
     world.break_link(newest);
     world.run_for(Duration::from_secs(5));
-    assert!(world.wiretap.iter().flatten().any(|frame| frame.from == alice && !frame.is_answer));
+    assert!(
+        world
+            .wiretap
+            .iter()
+            .flatten()
+            .any(|frame| frame.from == alice && !frame.is_answer)
+    );
 }

@@ -8,7 +8,10 @@ fn a_seed_lives_the_same_life_twice_to_the_last_byte() {
     // One seed for each fault profile.
     for seed in 0..8 {
         let [one, other] = [(); 2].map(|()| Life::of(seed).live());
-        assert!(one.steps > 100 && one.digest != [0; 32], "seed {seed} lives");
+        assert!(
+            one.steps > 100 && one.digest != [0; 32],
+            "seed {seed} lives"
+        );
         assert_eq!(one, other, "seed {seed}");
     }
 }
@@ -51,8 +54,25 @@ fn lives_that_failed_once_do_not_fail_again() {
 #[test]
 fn taking_back_holds_beside_thieves_closed_phones_and_lost_markets() {
     let reports = Vec::from_iter((0..12).map(|seed| Theft::of(seed).live()));
-    for fault in ["a thief uses a backup", "a device stays closed", "market lost its disk", "a market ends"] {
-        assert!(reports.iter().any(|report| report.faults.contains_key(fault)), "{fault}");
+    for fault in [
+        "a thief uses a backup",
+        "a device stays closed",
+        "market lost its disk",
+        "a market ends",
+    ] {
+        assert!(
+            reports
+                .iter()
+                .any(|report| report.faults.contains_key(fault)),
+            "{fault}"
+        );
     }
-    assert!(reports.iter().flat_map(|report| report.events.values()).sum::<u64>() > 0, "nothing was ever confirmed");
+    assert!(
+        reports
+            .iter()
+            .flat_map(|report| report.events.values())
+            .sum::<u64>()
+            > 0,
+        "nothing was ever confirmed"
+    );
 }

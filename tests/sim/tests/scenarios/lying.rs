@@ -18,7 +18,8 @@ use allod_protocol::{
     },
     wire::{
         body::{
-            Asked, CellRef, Cells, Closed, Granted, KeysChanged, Purged, Read, Rekey, RekeyStep, Revoked, UseLine, Used,
+            Asked, CellRef, Cells, Closed, Granted, KeysChanged, Purged, Read, Rekey, RekeyStep,
+            Revoked, UseLine, Used,
         },
         header::Head,
     },
@@ -34,7 +35,10 @@ fn lent(seed: u64) -> (World, NodeId, NodeId, GrantId) {
     let mut world = World::seeded(seed);
     let (alice, shop) = world.paired("alice", "shop");
     world.set(alice, "contact/me/city", "Paris");
-    let terms = Terms { lease: Some(Duration::from_secs(600)), ..Terms::default() };
+    let terms = Terms {
+        lease: Some(Duration::from_secs(600)),
+        ..Terms::default()
+    };
     world.grant_on(alice, shop, ["contact/me/city"], terms);
     world.settle();
     let grant = world.stored_grants(alice, Direction::Given)[0].id;
@@ -62,7 +66,8 @@ fn purpose() -> Purpose {
 fn rows(world: &World, node: NodeId) -> Vec<(Vec<u8>, Vec<u8>)> {
     let rows = world.nodes[node.0].disk.rows().iter();
     let rows = rows.filter(|(key, _)| Table::of(key) != Some(Table::TheirLogs));
-    rows.map(|(key, value)| (key.clone(), value.clone())).collect()
+    rows.map(|(key, value)| (key.clone(), value.clone()))
+        .collect()
 }
 
 #[test]
@@ -72,24 +77,66 @@ fn a_peer_speaks_for_its_own_grants_only() {
     world.pair(alice, bank);
     let at_bank = world.grant(alice, bank, ["contact/me/city"]);
     world.settle();
-    let foreign = world.stored_grants(alice, Direction::Given).into_iter().find(|row| row.id.to_string() == at_bank);
+    let foreign = world
+        .stored_grants(alice, Direction::Given)
+        .into_iter()
+        .find(|row| row.id.to_string() == at_bank);
     let foreign = foreign.unwrap().id;
     let mut evil = Evil::takes_over(&mut world, shop, alice);
     let now = world.wall(alice);
-    let line = UseLine { grant: foreign, selector: 0, purpose: purpose(), count: 1_000, from: now, to: now };
-    let cell = CellRef { selector: 0, record: None, epoch: 0, version: 9, gone: true };
+    let line = UseLine {
+        grant: foreign,
+        selector: 0,
+        purpose: purpose(),
+        count: 1_000,
+        from: now,
+        to: now,
+    };
+    let cell = CellRef {
+        selector: 0,
+        record: None,
+        epoch: 0,
+        version: 9,
+        gone: true,
+    };
     for body in [
-        Body::Purged(Purged::Selectors { grant: foreign, selectors: vec![0] }),
+        Body::Purged(Purged::Selectors {
+            grant: foreign,
+            selectors: vec![0],
+        }),
         Body::Used(Used { lines: vec![line] }),
-        Body::Read(Read { grant: foreign, selector: 0, record: None, nonce: [7; 16] }),
-        Body::Revoked(Revoked { grant: foreign, selectors: vec![0] }),
-        Body::Cells(Cells { grant: foreign, cells: vec![cell] }),
-        Body::Keys(KeysChanged { grant: foreign, keys: vec![(0, 9)] }),
+        Body::Read(Read {
+            grant: foreign,
+            selector: 0,
+            record: None,
+            nonce: [7; 16],
+        }),
+        Body::Revoked(Revoked {
+            grant: foreign,
+            selectors: vec![0],
+        }),
+        Body::Cells(Cells {
+            grant: foreign,
+            cells: vec![cell],
+        }),
+        Body::Keys(KeysChanged {
+            grant: foreign,
+            keys: vec![(0, 9)],
+        }),
     ] {
-        let Met::Answer(answer) = evil.tells(&mut world, &body, None) else { panic!("{body:?}") };
-        assert!(answer.entries.is_empty(), "{body:?} was answered with an entry");
+        let Met::Answer(answer) = evil.tells(&mut world, &body, None) else {
+            panic!("{body:?}")
+        };
+        assert!(
+            answer.entries.is_empty(),
+            "{body:?} was answered with an entry"
+        );
     }
-    let row = world.stored_grants(alice, Direction::Given).into_iter().find(|row| row.id == foreign).unwrap();
+    let row = world
+        .stored_grants(alice, Direction::Given)
+        .into_iter()
+        .find(|row| row.id == foreign)
+        .unwrap();
     assert_eq!((row.ended, row.purge, row.uses), (None, Purge::None, 0));
     world.set(alice, "contact/me/city", "Lyon");
     world.settle();
@@ -100,11 +147,25 @@ fn a_peer_speaks_for_its_own_grants_only() {
 fn a_live_read_under_a_grant_of_another_mode_or_past_its_end_is_refused() {
     let (mut world, alice, shop, grant) = lent(201);
     let mut evil = Evil::takes_over(&mut world, shop, alice);
-    let read = |nonce| Body::Read(Read { grant, selector: 0, record: None, nonce: [nonce; 16] });
-    let Met::Answer(answer) = evil.tells(&mut world, &read(1), None) else { panic!("an answer") };
-    assert!(answer.entries.iter().all(|entry| entry.payload.is_empty()), "a follow grant is not read live");
+    let read = |nonce| {
+        Body::Read(Read {
+            grant,
+            selector: 0,
+            record: None,
+            nonce: [nonce; 16],
+        })
+    };
+    let Met::Answer(answer) = evil.tells(&mut world, &read(1), None) else {
+        panic!("an answer")
+    };
+    assert!(
+        answer.entries.iter().all(|entry| entry.payload.is_empty()),
+        "a follow grant is not read live"
+    );
     world.revoke(alice, &grant.long());
-    let Met::Answer(answer) = evil.tells(&mut world, &read(2), None) else { panic!("an answer") };
+    let Met::Answer(answer) = evil.tells(&mut world, &read(2), None) else {
+        panic!("an answer")
+    };
     assert!(answer.entries.iter().all(|entry| entry.payload.is_empty()));
 }
 
@@ -114,39 +175,79 @@ fn a_head_that_promises_too_much_lengthens_no_lease() {
     let mut evil = Evil::takes_over(&mut world, alice, shop);
     let head = evil.head(&world);
     let promises = [
-        Head { sequence: head.sequence + 1_000, hash: [9; 32], ..head },
-        Head { at: head.at.after(Duration::from_secs(3_600)), until: Timestamp::NEVER, ..head },
-        Head { sequence: head.sequence - 1, hash: evil.hash_of(&world, head.sequence - 1), ..head },
+        Head {
+            sequence: head.sequence + 1_000,
+            hash: [9; 32],
+            ..head
+        },
+        Head {
+            at: head.at.after(Duration::from_secs(3_600)),
+            until: Timestamp::NEVER,
+            ..head
+        },
+        Head {
+            sequence: head.sequence - 1,
+            hash: evil.hash_of(&world, head.sequence - 1),
+            ..head
+        },
     ];
     for promise in promises {
         let mut message = evil.message(&world, Vec::new());
-        message.heads = vec![evil.signs(&world, Head { until: Timestamp::NEVER, ..promise })];
+        message.heads = vec![evil.signs(
+            &world,
+            Head {
+                until: Timestamp::NEVER,
+                ..promise
+            },
+        )];
         evil.says(&mut world, &message);
         evil = Evil::takes_over(&mut world, alice, shop);
     }
-    assert_eq!(world.peek(shop, alice, "contact/me/city").as_deref(), Some("Paris"));
+    assert_eq!(
+        world.peek(shop, alice, "contact/me/city").as_deref(),
+        Some("Paris")
+    );
     // A valid head counts, but no longer than the lease.
     let mut message = evil.message(&world, Vec::new());
-    message.heads = vec![evil.signs(&world, Head { at: world.wall(alice), until: Timestamp::NEVER, ..head })];
+    message.heads = vec![evil.signs(
+        &world,
+        Head {
+            at: world.wall(alice),
+            until: Timestamp::NEVER,
+            ..head
+        },
+    )];
     assert!(matches!(evil.says(&mut world, &message), Met::Answer(_)));
     world.run_for(Duration::from_secs(590));
-    assert_eq!(world.peek(shop, alice, "contact/me/city").as_deref(), Some("Paris"));
+    assert_eq!(
+        world.peek(shop, alice, "contact/me/city").as_deref(),
+        Some("Paris")
+    );
     world.run_for(Duration::from_secs(20));
-    assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::LeaseOver);
+    assert_eq!(
+        world.refused(shop, alice, "contact/me/city"),
+        Code::LeaseOver
+    );
 }
 
 #[test]
 fn of_two_heads_of_one_millisecond_the_one_that_promises_more_counts() {
     let (mut world, alice, shop, _) = lent(214);
     let mut evil = Evil::takes_over(&mut world, alice, shop);
-    let head = Head { at: world.wall(alice), ..evil.head(&world) };
+    let head = Head {
+        at: world.wall(alice),
+        ..evil.head(&world)
+    };
     for until in [head.at, Timestamp::NEVER, head.at] {
         let mut message = evil.message(&world, Vec::new());
         message.heads = vec![evil.signs(&world, Head { until, ..head })];
         assert!(matches!(evil.says(&mut world, &message), Met::Answer(_)));
     }
     world.run_for(Duration::from_secs(60));
-    assert_eq!(world.peek(shop, alice, "contact/me/city").as_deref(), Some("Paris"));
+    assert_eq!(
+        world.peek(shop, alice, "contact/me/city").as_deref(),
+        Some("Paris")
+    );
 }
 
 #[test]
@@ -154,19 +255,30 @@ fn two_entries_with_one_number_are_a_fork_and_both_are_kept() {
     let (mut world, alice, shop, _) = lent(203);
     let mut evil = Evil::takes_over(&mut world, alice, shop);
     let before = world.nodes[alice.0].disk.clone();
-    assert!(matches!(evil.tells(&mut world, &asks_for_the_city(1), None), Met::Answer(_)));
+    assert!(matches!(
+        evil.tells(&mut world, &asks_for_the_city(1), None),
+        Met::Answer(_)
+    ));
     assert_eq!(world.asks(shop).len(), 1);
     world.nodes[alice.0].disk = before;
     evil.tells(&mut world, &asks_for_the_city(2), None);
     assert_eq!(world.peer(shop, alice).state, PeerState::Frozen);
     assert_eq!(world.rows(shop, Table::ForkProofs), 1);
-    assert_eq!(world.asks(shop).len(), 1, "the second history is not acted on");
+    assert_eq!(
+        world.asks(shop).len(),
+        1,
+        "the second history is not acted on"
+    );
     assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::Forked);
     // Nothing more is accepted, and the two do not exchange messages endlessly.
     let steps = world.steps;
     world.start(alice);
     world.run_for(Duration::from_secs(3_600));
-    assert!(world.steps - steps < 2_000, "{} steps in an hour", world.steps - steps);
+    assert!(
+        world.steps - steps < 2_000,
+        "{} steps in an hour",
+        world.steps - steps
+    );
 }
 
 #[test]
@@ -174,14 +286,21 @@ fn another_entry_under_a_number_that_was_taken_is_a_fork_also_where_no_head_says
     let (mut world, alice, shop, _) = lent(206);
     let mut evil = Evil::takes_over(&mut world, alice, shop);
     let before = world.nodes[alice.0].disk.clone();
-    assert!(matches!(evil.tells(&mut world, &asks_for_the_city(1), None), Met::Answer(_)));
+    assert!(matches!(
+        evil.tells(&mut world, &asks_for_the_city(1), None),
+        Met::Answer(_)
+    ));
     world.nodes[alice.0].disk = before;
     let sequence = evil.writes(&mut world, &asks_for_the_city(2), None);
     let mut message = evil.message(&world, evil.entries(&world, sequence..=sequence));
     message.heads.clear();
     evil.says(&mut world, &message);
     assert_eq!(world.peer(shop, alice).state, PeerState::Frozen);
-    assert_eq!(world.rows(shop, Table::ForkProofs), 1, "what it signed twice is kept");
+    assert_eq!(
+        world.rows(shop, Table::ForkProofs),
+        1,
+        "what it signed twice is kept"
+    );
     assert_eq!(world.asks(shop).len(), 1);
 }
 
@@ -191,27 +310,53 @@ fn a_lower_head_that_contradicts_what_was_signed_is_a_fork_too() {
     let mut evil = Evil::takes_over(&mut world, alice, shop);
     let head = evil.head(&world);
     let mut message = evil.message(&world, Vec::new());
-    message.heads = vec![evil.signs(&world, Head { sequence: head.sequence - 1, hash: [9; 32], ..head })];
+    message.heads = vec![evil.signs(
+        &world,
+        Head {
+            sequence: head.sequence - 1,
+            hash: [9; 32],
+            ..head
+        },
+    )];
     evil.says(&mut world, &message);
     assert_eq!(world.peer(shop, alice).state, PeerState::Frozen);
-    let proofs = world.inspect(shop, |tx| tx.scan_raw(&Key::table(Table::ForkProofs), None, 9).unwrap());
-    let signed = evil.entries(&world, head.sequence - 1..=head.sequence - 1).remove(0);
+    let proofs = world.inspect(shop, |tx| {
+        tx.scan_raw(&Key::table(Table::ForkProofs), None, 9)
+            .unwrap()
+    });
+    let signed = evil
+        .entries(&world, head.sequence - 1..=head.sequence - 1)
+        .remove(0);
     let both = [signed.header, signed.signature, message.heads[0].encode()].concat();
-    assert_eq!(proofs.into_iter().map(|(_, proof)| proof).collect::<Vec<_>>(), [both]);
+    assert_eq!(
+        proofs
+            .into_iter()
+            .map(|(_, proof)| proof)
+            .collect::<Vec<_>>(),
+        [both]
+    );
 }
 
 #[test]
 fn an_entry_with_any_part_changed_is_refused_and_nothing_of_it_is_kept() {
     let (mut world, alice, shop, grant) = lent(205);
     let mut evil = Evil::takes_over(&mut world, alice, shop);
-    let body = Body::Revoked(Revoked { grant, selectors: vec![0] });
+    let body = Body::Revoked(Revoked {
+        grant,
+        selectors: vec![0],
+    });
     let sequence = evil.writes(&mut world, &body, Some(b"something"));
     let entry = evil.entries(&world, sequence..=sequence).remove(0);
     let before = rows(&world, shop);
     let mut changed = Vec::new();
     for part in 0..4 {
         let mut one = entry.clone();
-        let bytes = [&mut one.header, &mut one.signature, &mut one.body, &mut one.payload];
+        let bytes = [
+            &mut one.header,
+            &mut one.signature,
+            &mut one.body,
+            &mut one.payload,
+        ];
         let bytes = bytes.into_iter().nth(part).unwrap();
         let place = bytes.len() / 2;
         bytes[place] ^= 1;
@@ -227,7 +372,10 @@ fn an_entry_with_any_part_changed_is_refused_and_nothing_of_it_is_kept() {
     }
     assert!(rows(&world, shop) == before, "something was kept");
     let message = evil.message(&world, vec![entry]);
-    assert!(matches!(evil.says(&mut world, &message), Met::Answer(_)), "whole it is taken");
+    assert!(
+        matches!(evil.says(&mut world, &message), Met::Answer(_)),
+        "whole it is taken"
+    );
     assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::Revoked);
 }
 
@@ -249,7 +397,14 @@ fn entries_of_another_log_and_entries_without_those_before_are_not_taken() {
         evil = Evil::takes_over(&mut world, alice, shop);
     }
     // The second of two, alone.
-    evil.writes(&mut world, &Body::Revoked(Revoked { grant, selectors: vec![0] }), None);
+    evil.writes(
+        &mut world,
+        &Body::Revoked(Revoked {
+            grant,
+            selectors: vec![0],
+        }),
+        None,
+    );
     let sequence = evil.writes(&mut world, &Body::Closed(Closed {}), None);
     let entries = evil.entries(&world, sequence..=sequence);
     let mut message = evil.message(&world, entries);
@@ -276,15 +431,18 @@ fn a_grant_is_given_once_whatever_comes_later_under_its_id() {
         reads_per_hour: 0,
         agreement: [0; 32],
     };
-    assert!(matches!(evil.tells(&mut world, &Body::Granted(again), None), Met::Answer(_)));
+    assert!(matches!(
+        evil.tells(&mut world, &Body::Granted(again), None),
+        Met::Answer(_)
+    ));
     let held = world.stored_grants(shop, Direction::Held);
     assert_eq!(held.len(), 1);
     assert_eq!(held[0].selectors[0].selector.to_string(), "contact/me/city");
     assert_eq!(held[0].lease_ms, Some(600_000));
 }
 
-/// A person's node that compares words with a vendor that confirmed and then turns evil, and the id of the pairing
-/// there.
+/// A person's node that compares words with a vendor that confirmed and then turns evil, and the id
+/// of the pairing there.
 fn pending_with_evil(seed: u64) -> (World, NodeId, Evil, InvitationId) {
     let mut world = World::seeded(seed);
     let (alice, shop) = (world.person("alice"), world.vendor("shop"));
@@ -292,7 +450,13 @@ fn pending_with_evil(seed: u64) -> (World, NodeId, Evil, InvitationId) {
     let (id, text) = world.invitation(alice);
     let scanned = world.accepted(shop, &text);
     assert_eq!(scanned.stage, PairingStage::Comparing);
-    world.done(shop, command::Confirm { id: scanned.id, words: WordsAre::TheSame });
+    world.done(
+        shop,
+        command::Confirm {
+            id: scanned.id,
+            words: WordsAre::TheSame,
+        },
+    );
     world.settle();
     let evil = Evil::takes_over(&mut world, shop, alice);
     (world, alice, evil, id)
@@ -306,7 +470,11 @@ fn a_peer_that_is_only_pending_can_neither_lend_nor_ask() {
     let all = 1..=evil.written(&world);
     let entries = evil.entries(&world, all);
     let message = evil.message(&world, entries);
-    assert_eq!(evil.says(&mut world, &message), Met::Silence, "nothing of it is kept");
+    assert_eq!(
+        evil.says(&mut world, &message),
+        Met::Silence,
+        "nothing of it is kept"
+    );
     assert!(world.runs(alice), "it goes on");
     assert!(world.asks(alice).is_empty());
     world.run_for(Duration::from_secs(7_200));
@@ -323,7 +491,13 @@ fn the_goodbye_of_a_peer_that_is_only_pending_harms_nobody() {
     evil.says(&mut world, &message);
     assert!(world.runs(alice), "it goes on");
     assert!(world.known_peers(alice).is_empty(), "the pairing is over");
-    let late = world.done(alice, command::Confirm { id, words: WordsAre::TheSame });
+    let late = world.done(
+        alice,
+        command::Confirm {
+            id,
+            words: WordsAre::TheSame,
+        },
+    );
     assert_eq!(late.stage, PairingStage::Ended);
     world.run_for(Duration::from_secs(7_200));
     assert!(world.runs(alice));
@@ -337,7 +511,14 @@ fn a_flood_of_asks_is_bounded_and_of_kinds_unknown_is_kept_and_ignored() {
     for number in 0..100 {
         evil.writes(&mut world, &asks_for_the_city(number), None);
     }
-    evil.writes(&mut world, &Body::Unknown { kind: 999, bytes: vec![1, 2, 3] }, None);
+    evil.writes(
+        &mut world,
+        &Body::Unknown {
+            kind: 999,
+            bytes: vec![1, 2, 3],
+        },
+        None,
+    );
     let first = world.peer(alice, shop).theirs_seq + 1;
     let last = evil.written(&world);
     let entries = evil.entries(&world, first..=last);
@@ -354,7 +535,14 @@ fn a_message_with_more_entries_than_one_may_hold_is_refused_whole() {
     let mut evil = Evil::takes_over(&mut world, shop, alice);
     let before = world.peer(alice, shop).theirs_seq;
     for _ in 0..=ENTRIES_PER_SYNC_MAX {
-        evil.writes(&mut world, &Body::Unknown { kind: 999, bytes: Vec::new() }, None);
+        evil.writes(
+            &mut world,
+            &Body::Unknown {
+                kind: 999,
+                bytes: Vec::new(),
+            },
+            None,
+        );
     }
     let entries = evil.entries(&world, before + 1..=evil.written(&world));
     assert!(entries.len() > ENTRIES_PER_SYNC_MAX);
@@ -394,9 +582,21 @@ fn a_change_of_keys_out_of_turn_is_refused() {
     let (mut world, alice, shop, _) = lent(212);
     let mut evil = Evil::takes_over(&mut world, shop, alice);
     let before = rows(&world, alice);
-    for step in [RekeyStep::Done, RekeyStep::Finish { ciphertext: vec![1; 1_120] }] {
+    for step in [
+        RekeyStep::Done,
+        RekeyStep::Finish {
+            ciphertext: vec![1; 1_120],
+        },
+    ] {
         let disk = world.nodes[shop.0].disk.clone();
-        let met = evil.tells(&mut world, &Body::Rekey(Rekey { generation: 1, step }), None);
+        let met = evil.tells(
+            &mut world,
+            &Body::Rekey(Rekey {
+                generation: 1,
+                step,
+            }),
+            None,
+        );
         assert_eq!(met, Met::Silence);
         world.nodes[shop.0].disk = disk;
         evil = Evil::takes_over(&mut world, shop, alice);
@@ -410,7 +610,14 @@ fn a_used_report_of_more_than_can_be_counts_stops_nobody() {
     let mut evil = Evil::takes_over(&mut world, shop, alice);
     let now = world.wall(alice);
     for _ in 0..3 {
-        let line = UseLine { grant, selector: 0, purpose: purpose(), count: u64::MAX, from: now, to: Timestamp::NEVER };
+        let line = UseLine {
+            grant,
+            selector: 0,
+            purpose: purpose(),
+            count: u64::MAX,
+            from: now,
+            to: Timestamp::NEVER,
+        };
         evil.tells(&mut world, &Body::Used(Used { lines: vec![line] }), None);
     }
     assert!(world.runs(alice));
@@ -423,7 +630,10 @@ fn a_reader_that_does_not_count_is_served_its_number_in_an_hour_and_told_once() 
     let mut world = World::seeded(260);
     let (alice, shop) = world.paired("alice", "shop");
     world.set(alice, "contact/me/city", "Paris");
-    let terms = Terms { mode: Mode::Reference, ..Terms::default() };
+    let terms = Terms {
+        mode: Mode::Reference,
+        ..Terms::default()
+    };
     world.grant_on(alice, shop, ["contact/me/city"], terms);
     world.settle();
     let grant = world.stored_grants(alice, Direction::Given)[0].id;
@@ -431,10 +641,21 @@ fn a_reader_that_does_not_count_is_served_its_number_in_an_hour_and_told_once() 
     let (mut served, mut told) = (BTreeSet::new(), BTreeSet::new());
     for number in 0..READS_PER_HOUR + 20 {
         let nonce = [u8::try_from(number).unwrap(); 16];
-        let read = Body::Read(Read { grant, selector: 0, record: None, nonce });
-        let Met::Answer(answer) = evil.tells(&mut world, &read, None) else { panic!("real keys are answered") };
+        let read = Body::Read(Read {
+            grant,
+            selector: 0,
+            record: None,
+            nonce,
+        });
+        let Met::Answer(answer) = evil.tells(&mut world, &read, None) else {
+            panic!("real keys are answered")
+        };
         for entry in answer.entries {
-            let one = if entry.payload.is_empty() { &mut told } else { &mut served };
+            let one = if entry.payload.is_empty() {
+                &mut told
+            } else {
+                &mut served
+            };
             one.insert(entry.header);
         }
     }
@@ -446,7 +667,10 @@ fn reads_under_a_grant_that_was_taken_back_do_not_grow_its_owners_log() {
     let mut world = World::seeded(261);
     let (alice, shop) = world.paired("alice", "shop");
     world.set(alice, "contact/me/city", "Paris");
-    let terms = Terms { mode: Mode::Reference, ..Terms::default() };
+    let terms = Terms {
+        mode: Mode::Reference,
+        ..Terms::default()
+    };
     let named = world.grant_on(alice, shop, ["contact/me/city"], terms);
     world.settle();
     world.revoke(alice, &named);
@@ -455,8 +679,15 @@ fn reads_under_a_grant_that_was_taken_back_do_not_grow_its_owners_log() {
     let mut evil = Evil::takes_over(&mut world, shop, alice);
     let mut answers = BTreeSet::new();
     for number in 0..20 {
-        let read = Body::Read(Read { grant, selector: 0, record: None, nonce: [number; 16] });
-        let Met::Answer(answer) = evil.tells(&mut world, &read, None) else { panic!("real keys are answered") };
+        let read = Body::Read(Read {
+            grant,
+            selector: 0,
+            record: None,
+            nonce: [number; 16],
+        });
+        let Met::Answer(answer) = evil.tells(&mut world, &read, None) else {
+            panic!("real keys are answered")
+        };
         answers.extend(answer.entries.into_iter().map(|entry| entry.header));
     }
     assert_eq!(answers.len(), 1, "one no an hour");
@@ -468,7 +699,10 @@ fn nothing_more_is_read_of_a_peer_that_showed_two_histories_although_it_was_a_mo
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris");
     let mut evil = Evil::takes_over(&mut world, alice, shop);
     let before = world.nodes[alice.0].disk.clone();
-    assert!(matches!(evil.tells(&mut world, &asks_for_the_city(1), None), Met::Answer(_)));
+    assert!(matches!(
+        evil.tells(&mut world, &asks_for_the_city(1), None),
+        Met::Answer(_)
+    ));
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris");
     world.nodes[alice.0].disk = before;
     evil.tells(&mut world, &asks_for_the_city(2), None);

@@ -1,4 +1,5 @@
-//! Tests that a value lent once is resent at the version that was lent, even after its owner's clock was set back.
+//! Tests that a value lent once is resent at the version that was lent, even after its owner's
+//! clock was set back.
 
 use std::time::Duration;
 
@@ -13,7 +14,15 @@ use super::restoring::backup;
 const TWO_HOURS_MS: i64 = 2 * 3_600_000;
 
 fn lends_once(world: &mut World, owner: NodeId, peer: NodeId, selectors: &[&str]) {
-    world.granted(owner, peer, selectors, Terms { mode: Mode::Once, ..Terms::default() });
+    world.granted(
+        owner,
+        peer,
+        selectors,
+        Terms {
+            mode: Mode::Once,
+            ..Terms::default()
+        },
+    );
     world.run_for(Duration::from_secs(60));
 }
 
@@ -37,7 +46,10 @@ fn a_field_that_was_removed_and_written_anew_does_not_arrive() {
     writes_in_the_past(&mut world, alice, &[("contact/me/city", "Lyon")]);
     world.start(shop);
     world.run_for(Duration::from_secs(400));
-    assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::NotFound);
+    assert_eq!(
+        world.refused(shop, alice, "contact/me/city"),
+        Code::NotFound
+    );
     assert!(world.known_to(shop, "contact/me/city").is_empty());
 }
 
@@ -50,13 +62,28 @@ fn a_column_brings_the_values_and_records_that_it_had() {
         world.set(alice, &format!("transaction/{record}/amount"), "old");
     }
     world.stop(shop);
-    lends_once(&mut world, alice, shop, &["transaction/*/amount", "transaction/*/id"]);
+    lends_once(
+        &mut world,
+        alice,
+        shop,
+        &["transaction/*/amount", "transaction/*/id"],
+    );
     // Its payload is withdrawn, and the other values are packed again.
     world.remove(alice, "transaction/3");
-    writes_in_the_past(&mut world, alice, &[("transaction/1/amount", "newer"), ("transaction/4/amount", "newer")]);
+    writes_in_the_past(
+        &mut world,
+        alice,
+        &[
+            ("transaction/1/amount", "newer"),
+            ("transaction/4/amount", "newer"),
+        ],
+    );
     world.start(shop);
     world.run_for(Duration::from_secs(400));
-    assert_eq!(world.column(shop, alice, "transaction", "amount"), ["old", "old"]);
+    assert_eq!(
+        world.column(shop, alice, "transaction", "amount"),
+        ["old", "old"]
+    );
     assert_eq!(world.column(shop, alice, "transaction", "id"), ["1", "2"]);
 }
 
@@ -86,7 +113,11 @@ fn after_a_restore_the_version_that_was_lent_comes_again() {
 fn forgets_where_it_lent(world: &mut World, owner: NodeId) {
     let disk = &mut world.nodes[owner.0].disk;
     let mut batch = Batch::new();
-    for key in disk.rows().keys().filter(|key| matches!(Table::of(key), Some(Table::LentOnce | Table::OnceVersions))) {
+    for key in disk
+        .rows()
+        .keys()
+        .filter(|key| matches!(Table::of(key), Some(Table::LentOnce | Table::OnceVersions)))
+    {
         batch.delete(key.clone());
     }
     assert_eq!(batch.len(), 2);

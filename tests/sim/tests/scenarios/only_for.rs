@@ -11,7 +11,10 @@ const CODE: &str = "only_for/*/door_code";
 /// The door codes of all records that a company knows of.
 fn codes(world: &mut World, company: NodeId, alice: NodeId) -> Vec<String> {
     let records = world.listed(company, alice, "only_for");
-    records.into_iter().map(|(id, _)| world.text(company, alice, &format!("{id}/door_code"))).collect()
+    records
+        .into_iter()
+        .map(|(id, _)| world.text(company, alice, &format!("{id}/door_code")))
+        .collect()
 }
 
 #[test]
@@ -23,7 +26,10 @@ fn a_detail_for_one_company_reaches_no_other_under_the_same_name() {
         world.pair(alice, early);
         world.pair(alice, late);
         let path = format!("only_for/{}/door_code", world.id_of(alice, "shop"));
-        let terms = || Terms { mode, ..Terms::default() };
+        let terms = || Terms {
+            mode,
+            ..Terms::default()
+        };
         for company in [shop, early, late] {
             world.grant(alice, company, ["only_for/*/id"]);
         }
@@ -42,7 +48,10 @@ fn a_detail_for_one_company_reaches_no_other_under_the_same_name() {
             assert_eq!(codes(&mut world, other, alice), [""; 0]);
         }
         let by_name = world.grant_command(alice, late, &[&path], &terms());
-        assert!(matches!(world.outcome(alice, by_name), Err(Refusal::OnlyForByName { .. })));
+        assert!(matches!(
+            world.outcome(alice, by_name),
+            Err(Refusal::OnlyForByName { .. })
+        ));
         assert_eq!(world.grants(alice, Direction::Given).len(), 6);
     }
 }

@@ -10,13 +10,26 @@ use allod_sim::{World, network::NodeId, story::Terms};
 const STREET: &str = "contact/me/street";
 const POSTCODE: &str = "contact/me/postcode";
 const CITY: &str = "contact/me/city";
-const ONCE: Terms = Terms { mode: Mode::Once, until: None, lease: None };
+const ONCE: Terms = Terms {
+    mode: Mode::Once,
+    until: None,
+    lease: None,
+};
 
 /// The values that the shop reads of Alice, and whether their loan has a date.
 fn seen(world: &mut World, shop: NodeId) -> Vec<(String, bool)> {
     world.settle();
     let people = vec![world.inspect(shop, |tx| Relationship::named(tx, "alice").unwrap().id)];
-    let person = world.done(shop, ReadPeople { people, purposes: None, usage: Usage::Kept }).remove(0);
+    let person = world
+        .done(
+            shop,
+            ReadPeople {
+                people,
+                purposes: None,
+                usage: Usage::Kept,
+            },
+        )
+        .remove(0);
     let mut seen = Vec::new();
     for loan in person.loans {
         let fields = loan.records.iter().flat_map(|(_, fields)| fields);
@@ -39,21 +52,37 @@ fn an_address_comes_whole_from_the_loan_that_follows_or_else_from_the_latest() {
     world.grant_on(alice, shop, [STREET, POSTCODE, CITY], ONCE);
     moves(&mut world, ["3 rue des Lilas", "75020", "Paris"]);
     world.grant_on(alice, shop, [STREET, POSTCODE], ONCE);
-    assert_eq!(seen(&mut world, shop), [("3 rue des Lilas".to_owned(), true), ("75020".to_owned(), true)]);
+    assert_eq!(
+        seen(&mut world, shop),
+        [
+            ("3 rue des Lilas".to_owned(), true),
+            ("75020".to_owned(), true)
+        ]
+    );
 
     let following = world.grant(alice, shop, [STREET]);
     world.grant_on(alice, shop, [POSTCODE, CITY], ONCE);
     moves(&mut world, ["1 place Royale", "44000", "Nantes"]);
-    assert_eq!(seen(&mut world, shop), [("1 place Royale".to_owned(), false)]);
+    assert_eq!(
+        seen(&mut world, shop),
+        [("1 place Royale".to_owned(), false)]
+    );
     world.revoke(alice, &following);
-    assert_eq!(seen(&mut world, shop), [("75020".to_owned(), true), ("Paris".to_owned(), true)]);
+    assert_eq!(
+        seen(&mut world, shop),
+        [("75020".to_owned(), true), ("Paris".to_owned(), true)]
+    );
 }
 
 #[test]
 fn loans_that_follow_changes_add_up_to_one_address_with_each_part_once() {
     let mut world = World::seeded(48_202);
     let (alice, shop) = world.paired("alice", "shop");
-    for (path, text) in [(STREET, "3 rue des Lilas"), (POSTCODE, "75020"), (CITY, "Paris")] {
+    for (path, text) in [
+        (STREET, "3 rue des Lilas"),
+        (POSTCODE, "75020"),
+        (CITY, "Paris"),
+    ] {
         world.set(alice, path, text);
     }
     world.grant(alice, shop, [STREET, CITY]);
@@ -68,9 +97,13 @@ fn fields_that_are_named_together_never_mix_two_addresses() {
     let (alice, shop) = world.paired("alice", "shop");
     let get = |world: &mut World, paths: &[&str]| {
         world.settle();
-        let paths = paths.iter().map(|path| Path::Field(path.parse().unwrap())).collect();
+        let paths = paths
+            .iter()
+            .map(|path| Path::Field(path.parse().unwrap()))
+            .collect();
         let read = world.outcome(shop, Get::new(paths, Some("alice".to_owned())));
-        read.map(|views| views.len()).map_err(|refusal| refusal.id())
+        read.map(|views| views.len())
+            .map_err(|refusal| refusal.id())
     };
     world.set(alice, STREET, "18 quai Perrache");
     world.set(alice, CITY, "Lyon");
@@ -86,7 +119,11 @@ fn fields_that_are_named_together_never_mix_two_addresses() {
     let city: FieldPath = CITY.parse().unwrap();
     let beside_record = vec![Path::Record(city.record.clone()), Path::Field(city)];
     let read = world.outcome(shop, Get::new(beside_record, Some("alice".to_owned())));
-    assert_eq!(read.map(|views| views.len()).map_err(|refusal| refusal.id()), Err("mixed-address"));
+    assert_eq!(
+        read.map(|views| views.len())
+            .map_err(|refusal| refusal.id()),
+        Err("mixed-address")
+    );
 
     world.grant(alice, shop, [CITY]);
     assert_eq!(get(&mut world, &[STREET, CITY]), Ok(2));

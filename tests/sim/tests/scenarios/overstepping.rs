@@ -1,6 +1,7 @@
 //! Tests of peers with real keys that send entries which are not allowed.
 //!
-//! The entries come from the wrong side, twice, too late or over another link, or name things that never existed.
+//! The entries come from the wrong side, twice, too late or over another link, or name things that
+//! never existed.
 
 use std::time::Duration;
 
@@ -26,8 +27,9 @@ use allod_protocol::{
     },
     wire::{
         body::{
-            Answered, AskEnd, Asked, CellContent, CellPlace, CellRef, Cells, CellsPayload, Granted, KeysChanged,
-            KeysPayload, Paired, Purged, Read, Rekey, RekeyStep, Revoked, UseLine, Used,
+            Answered, AskEnd, Asked, CellContent, CellPlace, CellRef, Cells, CellsPayload, Granted,
+            KeysChanged, KeysPayload, Paired, Purged, Read, Rekey, RekeyStep, Revoked, UseLine,
+            Used,
         },
         header::{ENTRY_DOMAIN, Head, Header},
         session::{SessionAnswer, Sync},
@@ -58,7 +60,10 @@ fn lent(seed: u64, terms: Terms) -> (World, NodeId, NodeId, GrantId) {
 }
 
 fn mode(mode: Mode) -> Terms {
-    Terms { mode, ..Terms::default() }
+    Terms {
+        mode,
+        ..Terms::default()
+    }
 }
 
 fn purpose() -> Purpose {
@@ -68,7 +73,10 @@ fn purpose() -> Purpose {
 pub fn asks_for(ask: u8, selectors: &[&str]) -> Body {
     Body::Asked(Asked {
         ask: AskId::from_bytes([ask; 16]),
-        required: selectors.iter().map(|selector| selector.parse().unwrap()).collect(),
+        required: selectors
+            .iter()
+            .map(|selector| selector.parse().unwrap())
+            .collect(),
         optional: Vec::new(),
         purpose: purpose(),
         reason: String::new(),
@@ -94,22 +102,38 @@ pub fn grants(grant: u8, at: Timestamp) -> Granted {
 }
 
 pub fn keys(count: usize) -> Vec<u8> {
-    KeysPayload { keys: vec![[7; 32]; count] }.encode()
+    KeysPayload {
+        keys: vec![[7; 32]; count],
+    }
+    .encode()
 }
 
 /// The rows of one table, as they stand.
 fn rows(world: &World, node: NodeId, table: Table) -> Vec<(Vec<u8>, Vec<u8>)> {
-    let rows = world.nodes[node.0].disk.rows().iter().filter(|(key, _)| Table::of(key) == Some(table));
-    rows.map(|(key, value)| (key.clone(), value.clone())).collect()
+    let rows = world.nodes[node.0]
+        .disk
+        .rows()
+        .iter()
+        .filter(|(key, _)| Table::of(key) == Some(table));
+    rows.map(|(key, value)| (key.clone(), value.clone()))
+        .collect()
 }
 
-/// Checks that the message gets no answer and its link is closed. The sender's home is then rolled back.
-fn is_silenced(world: &mut World, evil: &mut Evil, said: impl FnOnce(&mut World, &mut Evil) -> Met) {
+/// Checks that the message gets no answer and its link is closed. The sender's home is then rolled
+/// back.
+fn is_silenced(
+    world: &mut World,
+    evil: &mut Evil,
+    said: impl FnOnce(&mut World, &mut Evil) -> Met,
+) {
     let home = world.nodes[evil.node.0].disk.clone();
     let link = evil.link();
     assert_eq!(said(world, evil), Met::Silence);
     world.settle();
-    assert!(!world.network.links.contains_key(&link), "whoever misbehaves is not kept on the line");
+    assert!(
+        !world.network.links.contains_key(&link),
+        "whoever misbehaves is not kept on the line"
+    );
     world.nodes[evil.node.0].disk = home;
     *evil = Evil::takes_over(world, evil.node, evil.victim);
 }
@@ -127,30 +151,97 @@ fn a_borrower_does_not_speak_as_the_lender_nor_a_lender_as_the_borrower() {
     let held = world.stored_grants(alice, Direction::Held)[0].id;
     let mut evil = Evil::takes_over(&mut world, shop, alice);
     let all = |world: &World| {
-        let grants = [Direction::Given, Direction::Held].map(|direction| world.stored_grants(alice, direction));
-        (grants, rows(world, alice, Table::FieldKeys), rows(world, alice, Table::Cells))
+        let grants = [Direction::Given, Direction::Held]
+            .map(|direction| world.stored_grants(alice, direction));
+        (
+            grants,
+            rows(world, alice, Table::FieldKeys),
+            rows(world, alice, Table::Cells),
+        )
     };
     let before = all(&world);
     let now = world.wall(alice);
-    let gone = CellRef { selector: 0, record: None, epoch: 0, version: 9, gone: true };
-    let line = |grant, selector| UseLine { grant, selector, purpose: purpose(), count: 3, from: now, to: now };
+    let gone = CellRef {
+        selector: 0,
+        record: None,
+        epoch: 0,
+        version: 9,
+        gone: true,
+    };
+    let line = |grant, selector| UseLine {
+        grant,
+        selector,
+        purpose: purpose(),
+        count: 3,
+        from: now,
+        to: now,
+    };
     for (body, payload) in [
-        (Body::Keys(KeysChanged { grant: given, keys: vec![(0, 9)] }), Some(keys(1))),
-        (Body::Cells(Cells { grant: given, cells: vec![gone] }), None),
-        (Body::Revoked(Revoked { grant: given, selectors: vec![0] }), None),
-        (Body::Read(Read { grant: held, selector: 0, record: None, nonce: [7; 16] }), None),
-        (Body::Purged(Purged::Selectors { grant: held, selectors: vec![0] }), None),
-        (Body::Used(Used { lines: vec![line(held, 0), line(given, 9)] }), None),
+        (
+            Body::Keys(KeysChanged {
+                grant: given,
+                keys: vec![(0, 9)],
+            }),
+            Some(keys(1)),
+        ),
+        (
+            Body::Cells(Cells {
+                grant: given,
+                cells: vec![gone],
+            }),
+            None,
+        ),
+        (
+            Body::Revoked(Revoked {
+                grant: given,
+                selectors: vec![0],
+            }),
+            None,
+        ),
+        (
+            Body::Read(Read {
+                grant: held,
+                selector: 0,
+                record: None,
+                nonce: [7; 16],
+            }),
+            None,
+        ),
+        (
+            Body::Purged(Purged::Selectors {
+                grant: held,
+                selectors: vec![0],
+            }),
+            None,
+        ),
+        (
+            Body::Used(Used {
+                lines: vec![line(held, 0), line(given, 9)],
+            }),
+            None,
+        ),
     ] {
-        let Met::Answer(answer) = evil.tells(&mut world, &body, payload.as_deref()) else { panic!("{body:?}") };
-        assert!(answer.entries.is_empty(), "{body:?} was answered with an entry");
+        let Met::Answer(answer) = evil.tells(&mut world, &body, payload.as_deref()) else {
+            panic!("{body:?}")
+        };
+        assert!(
+            answer.entries.is_empty(),
+            "{body:?} was answered with an entry"
+        );
         assert!(all(&world) == before, "{body:?} changed something");
     }
     // A future time is not accepted as a time of use.
-    let line = UseLine { to: Timestamp::NEVER, ..line(given, 0) };
+    let line = UseLine {
+        to: Timestamp::NEVER,
+        ..line(given, 0)
+    };
     evil.tells(&mut world, &Body::Used(Used { lines: vec![line] }), None);
     let used = world.stored_grants(alice, Direction::Given).remove(0);
-    assert!(used.uses == 3 && used.last_use.unwrap() <= world.wall(alice), "{:?}", used.last_use);
+    assert!(
+        used.uses == 3 && used.last_use.unwrap() <= world.wall(alice),
+        "{:?}",
+        used.last_use
+    );
 }
 
 #[test]
@@ -167,35 +258,85 @@ fn an_ask_stays_what_was_asked_until_whoever_may_ends_it() {
     let mut evil = Evil::takes_over(&mut world, shop, alice);
     let state = |world: &World, ask| {
         let all = world.inspect(alice, |tx| Ask::all(tx).unwrap());
-        all.into_iter().find(|known| known.id == ask).expect("it is known").state
+        all.into_iter()
+            .find(|known| known.id == ask)
+            .expect("it is known")
+            .state
     };
     let asked = AskId::from_bytes([1; 16]);
-    let ends = |end| Body::Answered(Answered { ask: asked, end, reason: String::new() });
-    assert!(is_taken(&evil.tells(&mut world, &asks_for(1, &[CITY]), None)));
+    let ends = |end| {
+        Body::Answered(Answered {
+            ask: asked,
+            end,
+            reason: String::new(),
+        })
+    };
+    assert!(is_taken(&evil.tells(
+        &mut world,
+        &asks_for(1, &[CITY]),
+        None
+    )));
     // What the person looks at does not become something else before she answers.
     evil.tells(&mut world, &asks_for(1, &[CITY, STREET]), None);
-    let shown = world.asks(alice).into_iter().find(|ask| ask.direction == AskDirection::In).unwrap();
-    assert_eq!(shown.selectors.iter().map(|(selector, _)| selector.to_string()).collect::<Vec<_>>(), [CITY]);
+    let shown = world
+        .asks(alice)
+        .into_iter()
+        .find(|ask| ask.direction == AskDirection::In)
+        .unwrap();
+    assert_eq!(
+        shown
+            .selectors
+            .iter()
+            .map(|(selector, _)| selector.to_string())
+            .collect::<Vec<_>>(),
+        [CITY]
+    );
     evil.tells(&mut world, &ends(AskEnd::Declined), None);
     for (number, ask) in [(1, asked), (2, withdrawn)] {
-        let granted = Granted { ask: Some(ask), ..grants(number, world.wall(alice)) };
+        let granted = Granted {
+            ask: Some(ask),
+            ..grants(number, world.wall(alice))
+        };
         evil.tells(&mut world, &Body::Granted(granted), Some(&keys(1)));
     }
-    assert_eq!(state(&world, asked), AskState::Open, "who asked neither declines nor grants it");
-    assert_eq!(state(&world, withdrawn), AskState::Withdrawn, "what is over is not granted");
+    assert_eq!(
+        state(&world, asked),
+        AskState::Open,
+        "who asked neither declines nor grants it"
+    );
+    assert_eq!(
+        state(&world, withdrawn),
+        AskState::Withdrawn,
+        "what is over is not granted"
+    );
     world.answer_ask(alice, &shown.ask, &[]);
     evil.tells(&mut world, &ends(AskEnd::Withdrawn), None);
-    assert_eq!(state(&world, asked), AskState::Granted, "what was granted is not withdrawn");
-    assert_eq!(world.stored_grants(alice, Direction::Given)[0].selectors.len(), 1);
+    assert_eq!(
+        state(&world, asked),
+        AskState::Granted,
+        "what was granted is not withdrawn"
+    );
+    assert_eq!(
+        world.stored_grants(alice, Direction::Given)[0]
+            .selectors
+            .len(),
+        1
+    );
 }
 
 #[test]
 fn the_first_entry_of_a_log_is_said_once() {
     let (mut world, alice, shop, _) = lent(302, Terms::default());
     let mut evil = Evil::takes_over(&mut world, shop, alice);
-    let profile = world.inspect(shop, |tx| Relationship::named(tx, "alice").unwrap().their_profile);
-    let again =
-        Body::Paired(Paired { profile: allod_protocol::wire::body::Profile { name: "bank".to_owned(), ..profile } });
+    let profile = world.inspect(shop, |tx| {
+        Relationship::named(tx, "alice").unwrap().their_profile
+    });
+    let again = Body::Paired(Paired {
+        profile: allod_protocol::wire::body::Profile {
+            name: "bank".to_owned(),
+            ..profile
+        },
+    });
     evil.tells(&mut world, &again, None);
     assert_eq!(world.peer(alice, shop).calls_itself, "shop");
 }
@@ -205,7 +346,12 @@ fn a_frozen_peer_can_purge_and_nothing_else_and_is_told_that_nothing_is_good_for
     let (mut world, alice, shop, grant) = lent(303, mode(Mode::Reference));
     world.grant(alice, shop, [CITY]);
     world.settle();
-    let follows = world.stored_grants(alice, Direction::Given).into_iter().find(|row| row.id != grant).unwrap().id;
+    let follows = world
+        .stored_grants(alice, Direction::Given)
+        .into_iter()
+        .find(|row| row.id != grant)
+        .unwrap()
+        .id;
     let mut evil = Evil::takes_over(&mut world, shop, alice);
     // The payload is built at once, and is in flight when the relationship freezes.
     world.grant_on(alice, shop, [STREET], mode(Mode::Once));
@@ -214,25 +360,52 @@ fn a_frozen_peer_can_purge_and_nothing_else_and_is_told_that_nothing_is_good_for
     assert_eq!(world.peer(alice, shop).state, PeerState::Frozen);
     let mut evil = Evil::takes_over(&mut world, shop, alice);
     let message = evil.message(&world, Vec::new());
-    let Met::Answer(answer) = evil.says(&mut world, &message) else { panic!("real keys are answered") };
-    assert!(!answer.entries.is_empty() && answer.entries.iter().all(|entry| entry.payload.is_empty()));
-    let key = world.inspect(shop, |tx| Relationship::named(tx, "alice").unwrap().their_key());
+    let Met::Answer(answer) = evil.says(&mut world, &message) else {
+        panic!("real keys are answered")
+    };
+    assert!(
+        !answer.entries.is_empty() && answer.entries.iter().all(|entry| entry.payload.is_empty())
+    );
+    let key = world.inspect(shop, |tx| {
+        Relationship::named(tx, "alice").unwrap().their_key()
+    });
     let head = answer.heads[0].verified(&key).unwrap();
     assert_eq!(head.until, head.at);
     evil.tells(&mut world, &asks_for(1, &[CITY]), None);
     let granted = Body::Granted(grants(1, world.wall(alice)));
     evil.tells(&mut world, &granted, Some(&keys(1)));
-    let read = Body::Read(Read { grant, selector: 0, record: None, nonce: [7; 16] });
-    let Met::Answer(answer) = evil.tells(&mut world, &read, None) else { panic!("an answer") };
+    let read = Body::Read(Read {
+        grant,
+        selector: 0,
+        record: None,
+        nonce: [7; 16],
+    });
+    let Met::Answer(answer) = evil.tells(&mut world, &read, None) else {
+        panic!("an answer")
+    };
     assert!(answer.entries.iter().all(|entry| entry.payload.is_empty()));
     assert!(world.asks(alice).is_empty() && world.stored_grants(alice, Direction::Held).is_empty());
     let written = world.peer(alice, shop).mine_seq;
     world.set(alice, CITY, "Lyon");
     world.settle();
-    assert_eq!(world.peer(alice, shop).mine_seq, written, "not even that there is a new version");
+    assert_eq!(
+        world.peer(alice, shop).mine_seq,
+        written,
+        "not even that there is a new version"
+    );
     world.revoke(alice, &follows.long());
-    evil.tells(&mut world, &Body::Purged(Purged::Selectors { grant: follows, selectors: vec![0] }), None);
-    assert_eq!(world.grant_of(alice, &follows.long()).purge, Purge::Confirmed);
+    evil.tells(
+        &mut world,
+        &Body::Purged(Purged::Selectors {
+            grant: follows,
+            selectors: vec![0],
+        }),
+        None,
+    );
+    assert_eq!(
+        world.grant_of(alice, &follows.long()).purge,
+        Purge::Confirmed
+    );
 }
 
 #[test]
@@ -256,24 +429,76 @@ fn what_speaks_of_selectors_that_never_were_or_brings_another_number_of_keys_is_
     let mut evil = Evil::takes_over(&mut world, alice, shop);
     let before = rows(&world, shop, Table::FieldKeys);
     let now = world.wall(alice);
-    // An old removal, which changes nothing, and a cell that belongs to none of the places that are named.
-    let gone = CellRef { selector: 0, record: None, epoch: 0, version: 0, gone: true };
-    let one_cell = CellsPayload { cells: vec![vec![1; 64].into()] }.encode();
+    // An old removal, which changes nothing, and a cell that belongs to none of the places that are
+    // named.
+    let gone = CellRef {
+        selector: 0,
+        record: None,
+        epoch: 0,
+        version: 0,
+        gone: true,
+    };
+    let one_cell = CellsPayload {
+        cells: vec![vec![1; 64].into()],
+    }
+    .encode();
     for (body, payload) in [
         (Body::Granted(grants(1, now)), Some(keys(2))),
         (Body::Granted(grants(1, now)), Some(keys(0))),
-        (Body::Keys(KeysChanged { grant, keys: vec![(0, 1)] }), Some(keys(2))),
-        (Body::Keys(KeysChanged { grant, keys: vec![(0, 1), (1, 1)] }), Some(keys(1))),
-        (Body::Keys(KeysChanged { grant, keys: vec![(9, 1)] }), Some(keys(1))),
-        (Body::Cells(Cells { grant, cells: vec![gone] }), Some(one_cell)),
-        (Body::Revoked(Revoked { grant, selectors: vec![9] }), None),
+        (
+            Body::Keys(KeysChanged {
+                grant,
+                keys: vec![(0, 1)],
+            }),
+            Some(keys(2)),
+        ),
+        (
+            Body::Keys(KeysChanged {
+                grant,
+                keys: vec![(0, 1), (1, 1)],
+            }),
+            Some(keys(1)),
+        ),
+        (
+            Body::Keys(KeysChanged {
+                grant,
+                keys: vec![(9, 1)],
+            }),
+            Some(keys(1)),
+        ),
+        (
+            Body::Cells(Cells {
+                grant,
+                cells: vec![gone],
+            }),
+            Some(one_cell),
+        ),
+        (
+            Body::Revoked(Revoked {
+                grant,
+                selectors: vec![9],
+            }),
+            None,
+        ),
     ] {
-        is_silenced(&mut world, &mut evil, |world, evil| evil.tells(world, &body, payload.as_deref()));
-        assert!(world.runs(shop) && rows(&world, shop, Table::FieldKeys) == before, "{body:?}");
+        is_silenced(&mut world, &mut evil, |world, evil| {
+            evil.tells(world, &body, payload.as_deref())
+        });
+        assert!(
+            world.runs(shop) && rows(&world, shop, Table::FieldKeys) == before,
+            "{body:?}"
+        );
     }
     assert_eq!(world.text(shop, alice, CITY), "Paris");
     // If one selector exists, the others do not matter.
-    assert!(is_taken(&evil.tells(&mut world, &Body::Revoked(Revoked { grant, selectors: vec![9, 0] }), None)));
+    assert!(is_taken(&evil.tells(
+        &mut world,
+        &Body::Revoked(Revoked {
+            grant,
+            selectors: vec![9, 0]
+        }),
+        None
+    )));
     assert_eq!(world.refused(shop, alice, CITY), Code::Revoked);
     assert_eq!(world.text(shop, alice, STREET), "Paris");
 }
@@ -283,25 +508,52 @@ fn a_grant_is_good_from_its_arrival_and_for_no_longer_than_a_lease_may_be() {
     let (mut world, alice, shop, _) = lent(306, Terms::default());
     let mut evil = Evil::takes_over(&mut world, alice, shop);
     for (number, lease, held) in [(1, u64::MAX, LEASE_MAX), (2, 1, LEASE_MIN)] {
-        let granted = Granted { lease_ms: Some(lease), ..grants(number, world.wall(alice)) };
-        assert!(is_taken(&evil.tells(&mut world, &Body::Granted(granted), Some(&keys(1)))));
-        let row = world.stored_grants(shop, Direction::Held).into_iter().find(|row| row.id.as_bytes() == &[number; 16]);
+        let granted = Granted {
+            lease_ms: Some(lease),
+            ..grants(number, world.wall(alice))
+        };
+        assert!(is_taken(&evil.tells(
+            &mut world,
+            &Body::Granted(granted),
+            Some(&keys(1))
+        )));
+        let row = world
+            .stored_grants(shop, Direction::Held)
+            .into_iter()
+            .find(|row| row.id.as_bytes() == &[number; 16]);
         assert_eq!(row.unwrap().lease(), Some(held));
     }
     let later = world.wall(alice).after(Duration::from_secs(86_400));
-    let granted = Granted { selectors: vec!["contact/me/phone".parse().unwrap()], ..grants(3, later) };
-    assert!(is_taken(&evil.tells(&mut world, &Body::Granted(granted), Some(&keys(1)))));
+    let granted = Granted {
+        selectors: vec!["contact/me/phone".parse().unwrap()],
+        ..grants(3, later)
+    };
+    assert!(is_taken(&evil.tells(
+        &mut world,
+        &Body::Granted(granted),
+        Some(&keys(1))
+    )));
     let refused = world.read(shop, alice, "contact/me/phone").unwrap_err();
-    assert!(matches!(refused, Refusal::NotArrived { .. }), "it holds already, and has no value yet: {refused:?}");
+    assert!(
+        matches!(refused, Refusal::NotArrived { .. }),
+        "it holds already, and has no value yet: {refused:?}"
+    );
 }
 
 #[test]
 fn a_head_is_relied_on_until_it_says_and_no_longer() {
-    let terms = Terms { lease: Some(Duration::from_secs(600)), ..Terms::default() };
+    let terms = Terms {
+        lease: Some(Duration::from_secs(600)),
+        ..Terms::default()
+    };
     let (mut world, alice, shop, _) = lent(307, terms);
     let mut evil = Evil::takes_over(&mut world, alice, shop);
     let at = world.wall(alice);
-    let head = Head { at, until: at.after(Duration::from_secs(60)), ..evil.head(&world) };
+    let head = Head {
+        at,
+        until: at.after(Duration::from_secs(60)),
+        ..evil.head(&world)
+    };
     let mut message = evil.message(&world, Vec::new());
     message.heads = vec![evil.signs(&world, head)];
     assert!(is_taken(&evil.says(&mut world, &message)));
@@ -325,7 +577,14 @@ fn a_head_below_what_was_verified_lengthens_nothing_however_new_it_is() {
     // A copy of her home from before that entry would sign this.
     let at = world.wall(alice);
     let mut message = evil.message(&world, Vec::new());
-    message.heads = vec![evil.signs(&world, Head { at, until: at.after(LEASE_MAX), ..lower })];
+    message.heads = vec![evil.signs(
+        &world,
+        Head {
+            at,
+            until: at.after(LEASE_MAX),
+            ..lower
+        },
+    )];
     assert!(is_taken(&evil.says(&mut world, &message)));
     assert_eq!(world.height_of(shop, alice), known);
 }
@@ -337,15 +596,27 @@ struct FieldKey(StoredKey);
 impl Coded for FieldKey {}
 
 /// A version of the city as an owner seals it, whatever she wrote before.
-fn tells_city(world: &mut World, evil: &mut Evil, grant: GrantId, epoch: u32, version: u64, text: &str) -> Met {
+fn tells_city(
+    world: &mut World,
+    evil: &mut Evil,
+    grant: GrantId,
+    epoch: u32,
+    version: u64,
+    text: &str,
+) -> Met {
     let mut rng = TestRng::stream(version, "cells");
     let sealed = world.inspect(evil.node, |tx| {
         let shop = Relationship::named(tx, "shop").unwrap();
-        let key = match tx.get::<FieldKey>(&Key::field_key(shop.id.scope(grant), 0, epoch)).unwrap() {
+        let key = match tx
+            .get::<FieldKey>(&Key::field_key(shop.id.scope(grant), 0, epoch))
+            .unwrap()
+        {
             Some(FieldKey(stored)) => stored,
             None => StoredKey::from_bytes(&[7; 32]),
         };
-        let row = allod_protocol::sharing::grant::Grant::find(tx, shop.id, grant).unwrap().unwrap();
+        let row = allod_protocol::sharing::grant::Grant::find(tx, shop.id, grant)
+            .unwrap()
+            .unwrap();
         let place = CellPlace {
             relationship: &shop.tag,
             log: shop.my_log,
@@ -356,12 +627,39 @@ fn tells_city(world: &mut World, evil: &mut Evil, grant: GrantId, epoch: u32, ve
             version,
             agreement: &row.agreement,
         };
-        let plain = CellContent { at_s: 1, value: Value::text(text) }.encode();
-        seal(&key.key(), Domain::Cell, &place.aad(), &plain, Padding::Padme, &mut rng)
+        let plain = CellContent {
+            at_s: 1,
+            value: Value::text(text),
+        }
+        .encode();
+        seal(
+            &key.key(),
+            Domain::Cell,
+            &place.aad(),
+            &plain,
+            Padding::Padme,
+            &mut rng,
+        )
     });
-    let cell = CellRef { selector: 0, record: None, epoch, version, gone: false };
-    let payload = CellsPayload { cells: vec![sealed.into()] }.encode();
-    evil.tells(world, &Body::Cells(Cells { grant, cells: vec![cell] }), Some(&payload))
+    let cell = CellRef {
+        selector: 0,
+        record: None,
+        epoch,
+        version,
+        gone: false,
+    };
+    let payload = CellsPayload {
+        cells: vec![sealed.into()],
+    }
+    .encode();
+    evil.tells(
+        world,
+        &Body::Cells(Cells {
+            grant,
+            cells: vec![cell],
+        }),
+        Some(&payload),
+    )
 }
 
 #[test]
@@ -371,31 +669,81 @@ fn a_holder_goes_on_to_newer_versions_and_epochs_and_never_back() {
     world.settle();
     let mut evil = Evil::takes_over(&mut world, alice, shop);
     let city = |world: &World| world.peek(shop, alice, CITY);
-    assert!(is_taken(&tells_city(&mut world, &mut evil, grant, 0, 1, "Paris")));
+    assert!(is_taken(&tells_city(
+        &mut world, &mut evil, grant, 0, 1, "Paris"
+    )));
     assert_eq!(city(&world).as_deref(), Some("Lyon"));
-    let gone = |version| CellRef { selector: 0, record: None, epoch: 0, version, gone: true };
-    evil.tells(&mut world, &Body::Cells(Cells { grant, cells: vec![gone(1)] }), None);
-    assert_eq!(city(&world).as_deref(), Some("Lyon"), "a former version was removed, not this one");
+    let gone = |version| CellRef {
+        selector: 0,
+        record: None,
+        epoch: 0,
+        version,
+        gone: true,
+    };
+    evil.tells(
+        &mut world,
+        &Body::Cells(Cells {
+            grant,
+            cells: vec![gone(1)],
+        }),
+        None,
+    );
+    assert_eq!(
+        city(&world).as_deref(),
+        Some("Lyon"),
+        "a former version was removed, not this one"
+    );
     // A new epoch's cell leaves no key of an older one.
-    let epoch = |place, epoch| Body::Keys(KeysChanged { grant, keys: vec![(place, epoch)] });
-    assert!(is_taken(&evil.tells(&mut world, &epoch(0, 1), Some(&keys(1)))));
+    let epoch = |place, epoch| {
+        Body::Keys(KeysChanged {
+            grant,
+            keys: vec![(place, epoch)],
+        })
+    };
+    assert!(is_taken(&evil.tells(
+        &mut world,
+        &epoch(0, 1),
+        Some(&keys(1))
+    )));
     // The city is at version 3, since versions count per record.
-    assert!(is_taken(&tells_city(&mut world, &mut evil, grant, 1, 4, "Nice")));
+    assert!(is_taken(&tells_city(
+        &mut world, &mut evil, grant, 1, 4, "Nice"
+    )));
     assert_eq!(city(&world).as_deref(), Some("Nice"));
     let scoped = world.scoped(shop, grant).unwrap();
     let kept = |world: &World, place| {
-        let rows = world.inspect(shop, |tx| tx.scan_raw(&Key::field_keys_of(scoped, place), None, 9).unwrap());
+        let rows = world.inspect(shop, |tx| {
+            tx.scan_raw(&Key::field_keys_of(scoped, place), None, 9)
+                .unwrap()
+        });
         rows.into_iter().map(|(key, _)| key).collect::<Vec<_>>()
     };
     assert_eq!(kept(&world, 0), [Key::field_key(scoped, 0, 1)]);
     for number in [3, 2] {
         evil.tells(&mut world, &epoch(1, number), Some(&keys(1)));
     }
-    assert_eq!(world.stored_grants(shop, Direction::Held)[0].selectors[1].epoch, 3);
-    assert!(!kept(&world, 1).contains(&Key::field_key(scoped, 1, 2)), "an older epoch that comes late");
+    assert_eq!(
+        world.stored_grants(shop, Direction::Held)[0].selectors[1].epoch,
+        3
+    );
+    assert!(
+        !kept(&world, 1).contains(&Key::field_key(scoped, 1, 2)),
+        "an older epoch that comes late"
+    );
     // Keys of what was taken back are not kept.
-    evil.tells(&mut world, &Body::Revoked(Revoked { grant, selectors: vec![0] }), None);
-    assert!(is_taken(&evil.tells(&mut world, &epoch(0, 2), Some(&keys(1)))));
+    evil.tells(
+        &mut world,
+        &Body::Revoked(Revoked {
+            grant,
+            selectors: vec![0],
+        }),
+        None,
+    );
+    assert!(is_taken(&evil.tells(
+        &mut world,
+        &epoch(0, 2),
+        Some(&keys(1))
+    )));
     assert_eq!(kept(&world, 0), []);
 }
 
@@ -403,7 +751,9 @@ fn a_holder_goes_on_to_newer_versions_and_epochs_and_never_back() {
 fn what_was_lent_once_stays_as_it_is_also_if_its_owner_sends_more() {
     let (mut world, alice, shop, grant) = lent(309, mode(Mode::Once));
     let mut evil = Evil::takes_over(&mut world, alice, shop);
-    assert!(is_taken(&tells_city(&mut world, &mut evil, grant, 0, 9, "Lyon")));
+    assert!(is_taken(&tells_city(
+        &mut world, &mut evil, grant, 0, 9, "Lyon"
+    )));
     assert_eq!(world.peek(shop, alice, CITY).as_deref(), Some("Paris"));
 }
 
@@ -414,18 +764,38 @@ fn what_speaks_of_another_log_is_refused_and_so_is_a_message_with_too_much_of_an
     let other = LogId::from_bytes([9; 16]);
     let before = rows(&world, shop, Table::Entries);
     is_silenced(&mut world, &mut evil, |world, evil| {
-        let sequence = evil.writes(world, &Body::Revoked(Revoked { grant, selectors: vec![0] }), None);
+        let sequence = evil.writes(
+            world,
+            &Body::Revoked(Revoked {
+                grant,
+                selectors: vec![0],
+            }),
+            None,
+        );
         let mut entry = evil.entries(world, sequence..=sequence).remove(0);
         let header = Header::from_bytes(entry.header.as_slice().try_into().unwrap()).unwrap();
-        let header = Header { log: other, ..header }.to_bytes();
-        let key = world.inspect(evil.node, |tx| Relationship::named(tx, "shop").unwrap().signing());
-        (entry.header, entry.signature) = (header.to_vec(), key.sign(ENTRY_DOMAIN, &header).to_vec());
+        let header = Header {
+            log: other,
+            ..header
+        }
+        .to_bytes();
+        let key = world.inspect(evil.node, |tx| {
+            Relationship::named(tx, "shop").unwrap().signing()
+        });
+        (entry.header, entry.signature) =
+            (header.to_vec(), key.sign(ENTRY_DOMAIN, &header).to_vec());
         let message = evil.message(world, vec![entry]);
         evil.says(world, &message)
     });
     is_silenced(&mut world, &mut evil, |world, evil| {
         let mut message = evil.message(world, Vec::new());
-        message.heads = vec![evil.signs(world, Head { log: other, ..evil.head(world) })];
+        message.heads = vec![evil.signs(
+            world,
+            Head {
+                log: other,
+                ..evil.head(world)
+            },
+        )];
         evil.says(world, &message)
     });
     is_silenced(&mut world, &mut evil, |world, evil| {
@@ -468,26 +838,53 @@ fn a_session_is_spoken_over_its_own_line() {
     let message = evil.message(&world, evil.entries(&world, newest..=newest));
     let sealed = evil.sealed(&message);
     let elsewhere = world.stranger(alice);
-    let answer = world.requests(alice, elsewhere, Channel::Session, sealed.clone()).expect("an answer");
-    assert_eq!(SessionAnswer::decode(&answer).unwrap(), SessionAnswer::Unknown);
+    let answer = world
+        .requests(alice, elsewhere, Channel::Session, sealed.clone())
+        .expect("an answer");
+    assert_eq!(
+        SessionAnswer::decode(&answer).unwrap(),
+        SessionAnswer::Unknown
+    );
     assert!(world.asks(alice).is_empty());
     evil.sends(&mut world, sealed);
-    assert_eq!(world.asks(alice).len(), 1, "the same words where they belong");
+    assert_eq!(
+        world.asks(alice).len(),
+        1,
+        "the same words where they belong"
+    );
 }
 
 #[test]
 fn a_live_read_of_what_was_taken_back_or_is_over_brings_nothing() {
-    let terms = Terms { until: Some(Duration::from_secs(60)), ..mode(Mode::Reference) };
+    let terms = Terms {
+        until: Some(Duration::from_secs(60)),
+        ..mode(Mode::Reference)
+    };
     let (mut world, alice, shop, grant) = lent(313, terms);
     world.revoke_fields(alice, shop, &[STREET]);
     world.settle();
     let mut evil = Evil::takes_over(&mut world, shop, alice);
     let mut read = |world: &mut World, selector| {
-        let body = Body::Read(Read { grant, selector, record: None, nonce: [7; 16] });
-        let Met::Answer(answer) = evil.tells(world, &body, None) else { panic!("real keys are answered") };
-        answer.entries.iter().filter(|entry| !entry.payload.is_empty()).count()
+        let body = Body::Read(Read {
+            grant,
+            selector,
+            record: None,
+            nonce: [7; 16],
+        });
+        let Met::Answer(answer) = evil.tells(world, &body, None) else {
+            panic!("real keys are answered")
+        };
+        answer
+            .entries
+            .iter()
+            .filter(|entry| !entry.payload.is_empty())
+            .count()
     };
-    assert_eq!((read(&mut world, 1), read(&mut world, 0)), (0, 1), "the street was taken back, the city is lent");
+    assert_eq!(
+        (read(&mut world, 1), read(&mut world, 0)),
+        (0, 1),
+        "the street was taken back, the city is lent"
+    );
     world.run_for(Duration::from_secs(60));
     assert_eq!(read(&mut world, 0), 0, "its time is over");
     assert!(world.runs(alice));
@@ -498,17 +895,27 @@ fn a_change_of_keys_is_begun_by_the_inviter_and_to_the_next_generation() {
     let (mut world, alice, shop, _) = lent(314, Terms::default());
     let start = |generation| {
         let secret = XWingSecret::generate(&mut TestRng::stream(314, "a change of keys"));
-        let step = RekeyStep::Start { public: secret.public().to_vec(), route: RouteId::from_bytes([9; 16]) };
+        let step = RekeyStep::Start {
+            public: secret.public().to_vec(),
+            route: RouteId::from_bytes([9; 16]),
+        };
         Body::Rekey(Rekey { generation, step })
     };
     // Alice invited.
     let mut evil = Evil::takes_over(&mut world, shop, alice);
-    is_silenced(&mut world, &mut evil, |world, evil| evil.tells(world, &start(1), None));
+    is_silenced(&mut world, &mut evil, |world, evil| {
+        evil.tells(world, &start(1), None)
+    });
     world.start(shop);
     world.run_for(Duration::from_secs(400));
     let mut evil = Evil::takes_over(&mut world, alice, shop);
-    is_silenced(&mut world, &mut evil, |world, evil| evil.tells(world, &start(2), None));
-    assert!(is_taken(&evil.tells(&mut world, &start(1), None)), "so it is done");
+    is_silenced(&mut world, &mut evil, |world, evil| {
+        evil.tells(world, &start(2), None)
+    });
+    assert!(
+        is_taken(&evil.tells(&mut world, &start(1), None)),
+        "so it is done"
+    );
 }
 
 #[test]
@@ -516,7 +923,11 @@ fn a_change_of_keys_is_done_for_the_generation_that_it_was_begun_for() {
     let (mut world, alice, shop, _) = lent(320, Terms::default());
     world.run_for(Duration::from_secs(29 * 86_400));
     let written = |world: &World| {
-        world.inspect(alice, |tx| log::own(tx, &Relationship::named(tx, "shop").unwrap()).unwrap().next)
+        world.inspect(alice, |tx| {
+            log::own(tx, &Relationship::named(tx, "shop").unwrap())
+                .unwrap()
+                .next
+        })
     };
     // Alice has said Start and Finish, and the shop has not heard the latter.
     let before = written(&world);
@@ -524,12 +935,22 @@ fn a_change_of_keys_is_done_for_the_generation_that_it_was_begun_for() {
         assert!(world.step());
     }
     let mut evil = Evil::takes_over(&mut world, shop, alice);
-    let done = |generation| Body::Rekey(Rekey { generation, step: RekeyStep::Done });
+    let done = |generation| {
+        Body::Rekey(Rekey {
+            generation,
+            step: RekeyStep::Done,
+        })
+    };
     for generation in [0, 2] {
-        is_silenced(&mut world, &mut evil, |world, evil| evil.tells(world, &done(generation), None));
+        is_silenced(&mut world, &mut evil, |world, evil| {
+            evil.tells(world, &done(generation), None)
+        });
     }
     assert_eq!(world.key_changes(alice), 0);
-    assert!(is_taken(&evil.tells(&mut world, &done(1), None)), "so it is done");
+    assert!(
+        is_taken(&evil.tells(&mut world, &done(1), None)),
+        "so it is done"
+    );
     assert_eq!(world.key_changes(alice), 1);
 }
 
@@ -545,13 +966,22 @@ fn after_a_change_of_keys_a_copy_of_a_home_from_before_opens_no_session() {
     world.start(shop);
     world.run_for(Duration::from_secs(400));
     for (node, other) in [(alice, "shop"), (shop, "alice")] {
-        let sets = world.inspect(node, |tx| Relationship::named(tx, other).unwrap().key_sets.len());
+        let sets = world.inspect(node, |tx| {
+            Relationship::named(tx, other).unwrap().key_sets.len()
+        });
         assert_eq!(sets, 1, "the old keys are gone");
-        assert_eq!(world.rows(node, Table::Routes), 2, "the first route stays, for a side that is put back");
+        assert_eq!(
+            world.rows(node, Table::Routes),
+            2,
+            "the first route stays, for a side that is put back"
+        );
     }
     world.stop(shop);
     let now = std::mem::replace(&mut world.nodes[shop.0].disk, before);
     assert!(Evil::greets(&mut world, shop, alice).is_none());
     world.nodes[shop.0].disk = now;
-    assert!(Evil::greets(&mut world, shop, alice).is_some(), "with the newest keys it does");
+    assert!(
+        Evil::greets(&mut world, shop, alice).is_some(),
+        "with the newest keys it does"
+    );
 }

@@ -25,7 +25,11 @@ use allod_sim::{
 #[test]
 fn a_used_invitation_is_refused_and_the_inviter_learns_that_someone_tried() {
     let mut world = World::seeded(70);
-    let (alice, shop, thief) = (world.person("alice"), world.vendor("shop"), world.person("thief"));
+    let (alice, shop, thief) = (
+        world.person("alice"),
+        world.vendor("shop"),
+        world.person("thief"),
+    );
     let (id, text) = world.invitation(alice);
     let first = world.accepted(shop, &text);
     assert_eq!(first.stage, PairingStage::Comparing);
@@ -43,20 +47,41 @@ fn two_who_are_connected_are_told_so_and_not_connected_twice() {
     world.settle();
     let (id, text) = world.invitation(alice);
     let again = world.accepted(shop, &text);
-    assert_eq!(again.ended, Some(Refusal::ConnectedAlready { peer: "alice".to_owned() }));
+    assert_eq!(
+        again.ended,
+        Some(Refusal::ConnectedAlready {
+            peer: "alice".to_owned()
+        })
+    );
     world.settle();
-    assert_eq!(world.pairing(alice, id, PairingStage::Open).ended, Some(Refusal::BrokenOff {}));
-    assert_eq!([alice, shop].map(|node| world.known_peers(node).len()), [1, 1]);
+    assert_eq!(
+        world.pairing(alice, id, PairingStage::Open).ended,
+        Some(Refusal::BrokenOff {})
+    );
+    assert_eq!(
+        [alice, shop].map(|node| world.known_peers(node).len()),
+        [1, 1]
+    );
     // Giving a petname says that this is another node at the same address.
     let (_, text) = world.invitation(alice);
-    let named = world.outcome(shop, command::Accept { text, petname: Some("her sister".to_owned()) });
+    let named = world.outcome(
+        shop,
+        command::Accept {
+            text,
+            petname: Some("her sister".to_owned()),
+        },
+    );
     assert!(matches!(named, Ok(view) if view.stage == PairingStage::Comparing));
 }
 
 #[test]
 fn a_used_invitation_stays_used_over_a_crash() {
     let mut world = World::seeded(71);
-    let (alice, shop, thief) = (world.person("alice"), world.vendor("shop"), world.person("thief"));
+    let (alice, shop, thief) = (
+        world.person("alice"),
+        world.vendor("shop"),
+        world.person("thief"),
+    );
     let (_, text) = world.invitation(alice);
     world.accepted(shop, &text);
     world.crash(alice);
@@ -71,8 +96,19 @@ fn an_expired_invitation_is_refused_by_both_sides() {
     let (alice, shop) = (world.person("alice"), world.vendor("shop"));
     let (id, text) = world.invitation(alice);
     world.run_for(Duration::from_secs(121));
-    assert_eq!(world.pairing(alice, id, PairingStage::Open).ended, Some(Refusal::PairingTimedOut {}));
-    let refused = world.outcome(shop, command::Accept { text: text.clone(), petname: None }).unwrap_err();
+    assert_eq!(
+        world.pairing(alice, id, PairingStage::Open).ended,
+        Some(Refusal::PairingTimedOut {})
+    );
+    let refused = world
+        .outcome(
+            shop,
+            command::Accept {
+                text: text.clone(),
+                petname: None,
+            },
+        )
+        .unwrap_err();
     assert_eq!(refused.code(), Code::Expired);
     // A scanner whose clock is wrong comes as far as the inviter.
     world.set_clock_ahead(shop, -3_600_000);
@@ -91,10 +127,18 @@ fn an_inviter_that_is_not_there_is_silent_and_that_is_said() {
     // One that is reached and never answers.
     world.start(alice);
     let (_, text) = world.invitation(alice);
-    let taken = world.give(shop, command::Accept { text, petname: None });
+    let taken = world.give(
+        shop,
+        command::Accept {
+            text,
+            petname: None,
+        },
+    );
     world.cut(alice, shop);
     world.run_for(Duration::from_secs(900));
-    let Came::Answer(Ok((ended, _))) = world.came_of(taken) else { panic!("it ends") };
+    let Came::Answer(Ok((ended, _))) = world.came_of(taken) else {
+        panic!("it ends")
+    };
     assert_eq!(ended.ended, Some(Refusal::InviterSilent {}));
 }
 
@@ -104,7 +148,13 @@ fn words_that_differ_end_it_on_both_sides_and_leave_nothing() {
     let (alice, shop) = (world.person("alice"), world.vendor("shop"));
     let (id, text) = world.invitation(alice);
     let scanned = world.accepted(shop, &text);
-    world.done(alice, command::Confirm { id, words: WordsAre::Different });
+    world.done(
+        alice,
+        command::Confirm {
+            id,
+            words: WordsAre::Different,
+        },
+    );
     world.settle();
     let there = world.pairing(shop, scanned.id, PairingStage::Comparing);
     assert_eq!(there.stage, PairingStage::Ended);
@@ -123,7 +173,14 @@ fn a_pairing_that_nobody_confirms_is_erased_after_ten_minutes() {
     assert_eq!(world.peer(alice, shop).state, PeerState::Pending);
     world.run_for(Duration::from_secs(620));
     for (node, name) in [(alice, "shop"), (shop, "alice")] {
-        let refused = world.outcome(node, command::Peer { name: name.to_owned() }).unwrap_err();
+        let refused = world
+            .outcome(
+                node,
+                command::Peer {
+                    name: name.to_owned(),
+                },
+            )
+            .unwrap_err();
         assert_eq!(refused.code(), Code::NotFound);
     }
 }
@@ -135,12 +192,25 @@ fn a_pairing_that_only_one_side_confirms_grants_nothing_and_is_erased() {
     world.set(alice, "contact/me/city", "Paris");
     let (id, text) = world.invitation(alice);
     world.accepted(shop, &text);
-    world.done(alice, command::Confirm { id, words: WordsAre::TheSame });
+    world.done(
+        alice,
+        command::Confirm {
+            id,
+            words: WordsAre::TheSame,
+        },
+    );
     world.settle();
     let command = world.grant_command(alice, shop, &["contact/me/city"], &Default::default());
     assert!(world.outcome(alice, command).is_err());
     world.run_for(Duration::from_secs(620));
-    let refused = world.outcome(alice, command::Peer { name: "shop".to_owned() }).unwrap_err();
+    let refused = world
+        .outcome(
+            alice,
+            command::Peer {
+                name: "shop".to_owned(),
+            },
+        )
+        .unwrap_err();
     assert_eq!(refused.code(), Code::NotFound);
 }
 
@@ -150,10 +220,22 @@ fn a_pairing_is_finished_when_one_side_crashes_between_the_two_confirmations() {
     let (alice, shop) = (world.person("alice"), world.vendor("shop"));
     let (id, text) = world.invitation(alice);
     let scanned = world.accepted(shop, &text);
-    world.done(alice, command::Confirm { id, words: WordsAre::TheSame });
+    world.done(
+        alice,
+        command::Confirm {
+            id,
+            words: WordsAre::TheSame,
+        },
+    );
     world.crash(alice);
     world.start(alice);
-    world.done(shop, command::Confirm { id: scanned.id, words: WordsAre::TheSame });
+    world.done(
+        shop,
+        command::Confirm {
+            id: scanned.id,
+            words: WordsAre::TheSame,
+        },
+    );
     world.run_for(Duration::from_secs(400));
     assert_eq!(world.peer(alice, shop).state, PeerState::Paired);
     assert_eq!(world.peer(shop, alice).state, PeerState::Paired);
@@ -166,19 +248,36 @@ fn who_confirmed_and_went_away_is_paired_when_it_is_back() {
         let (alice, bob) = (world.person("alice"), world.person_behind_nat("bob"));
         let (id, text) = world.invitation(alice);
         let scanned = world.accepted(bob, &text);
-        world.done(bob, command::Confirm { id: scanned.id, words: WordsAre::TheSame });
+        world.done(
+            bob,
+            command::Confirm {
+                id: scanned.id,
+                words: WordsAre::TheSame,
+            },
+        );
         world.settle();
         if ends {
             world.stop(bob);
         } else {
             world.cut(alice, bob);
         }
-        world.done(alice, command::Confirm { id, words: WordsAre::TheSame });
+        world.done(
+            alice,
+            command::Confirm {
+                id,
+                words: WordsAre::TheSame,
+            },
+        );
         assert_eq!(world.peer(alice, bob).state, PeerState::Paired);
         world.run_for(Duration::from_secs(700));
         if !ends {
             let shown = world.pairing(bob, scanned.id, PairingStage::Waiting);
-            assert_eq!(shown.ended, Some(Refusal::PairingUnheard { peer: "alice".to_owned() }));
+            assert_eq!(
+                shown.ended,
+                Some(Refusal::PairingUnheard {
+                    peer: "alice".to_owned()
+                })
+            );
         }
         world.run_for(Duration::from_secs(86_400));
         if ends {
@@ -187,7 +286,11 @@ fn who_confirmed_and_went_away_is_paired_when_it_is_back() {
             world.heal();
         }
         world.run_for(Duration::from_secs(600));
-        assert_eq!(world.peer(bob, alice).state, PeerState::Paired, "ended: {ends}");
+        assert_eq!(
+            world.peer(bob, alice).state,
+            PeerState::Paired,
+            "ended: {ends}"
+        );
         world.set(alice, "contact/me/city", "Paris");
         world.grant(alice, bob, ["contact/me/city"]);
         world.settle();
@@ -201,13 +304,23 @@ fn who_confirmed_alone_and_went_away_finds_nobody_and_keeps_nothing() {
     let (alice, bob) = (world.person("alice"), world.person_behind_nat("bob"));
     let (_, text) = world.invitation(alice);
     let scanned = world.accepted(bob, &text);
-    world.done(bob, command::Confirm { id: scanned.id, words: WordsAre::TheSame });
+    world.done(
+        bob,
+        command::Confirm {
+            id: scanned.id,
+            words: WordsAre::TheSame,
+        },
+    );
     world.stop(bob);
     world.run_for(Duration::from_secs(86_400));
     assert!(world.known_peers(alice).is_empty());
     world.start(bob);
     world.run_for(Duration::from_secs(6 * 86_400));
-    assert_eq!(world.known_peers(bob).len(), 1, "she may be paired, and her node locked");
+    assert_eq!(
+        world.known_peers(bob).len(),
+        1,
+        "she may be paired, and her node locked"
+    );
     world.run_for(Duration::from_secs(2 * 86_400));
     assert!(world.known_peers(bob).is_empty());
 }
@@ -218,9 +331,18 @@ fn who_confirmed_is_told_when_the_others_time_is_over() {
     let (shop, alice) = (world.vendor("shop"), world.person_behind_nat("alice"));
     let (id, text) = world.invitation(shop);
     world.accepted(alice, &text);
-    world.done(shop, command::Confirm { id, words: WordsAre::TheSame });
+    world.done(
+        shop,
+        command::Confirm {
+            id,
+            words: WordsAre::TheSame,
+        },
+    );
     world.run_for(Duration::from_secs(660));
-    assert_eq!(world.pairing(shop, id, PairingStage::Waiting).ended, Some(Refusal::PairingTimedOut {}));
+    assert_eq!(
+        world.pairing(shop, id, PairingStage::Waiting).ended,
+        Some(Refusal::PairingTimedOut {})
+    );
     assert!(world.known_peers(shop).is_empty());
 }
 
@@ -230,7 +352,13 @@ fn a_pairing_that_is_never_heard_of_again_is_erased_after_a_month() {
     let (alice, bob) = (world.person("alice"), world.person_behind_nat("bob"));
     let (id, text) = world.invitation(alice);
     world.accepted(bob, &text);
-    world.done(alice, command::Confirm { id, words: WordsAre::TheSame });
+    world.done(
+        alice,
+        command::Confirm {
+            id,
+            words: WordsAre::TheSame,
+        },
+    );
     world.stop(bob);
     world.run_for(Duration::from_secs(29 * 86_400));
     assert_eq!(world.peer(alice, bob).state, PeerState::Pending);
@@ -247,25 +375,55 @@ fn damaged_cut_and_foreign_invitations_each_say_what_they_are() {
     let middle = damaged.len() / 2;
     damaged[middle] = if damaged[middle] == b'A' { b'B' } else { b'A' };
     let refusal = |world: &mut World, node, text: &str| {
-        world.outcome(node, command::Accept { text: text.to_owned(), petname: None }).unwrap_err()
+        world
+            .outcome(
+                node,
+                command::Accept {
+                    text: text.to_owned(),
+                    petname: None,
+                },
+            )
+            .unwrap_err()
     };
     let damaged = String::from_utf8(damaged).unwrap();
-    assert_eq!(refusal(&mut world, shop, &damaged), Refusal::InvitationDamaged {});
-    assert_eq!(refusal(&mut world, shop, &text[..text.len() - 9]), Refusal::InvitationCut {});
-    assert!(matches!(refusal(&mut world, shop, "https://example.org"), Refusal::NotAnInvitation { .. }));
+    assert_eq!(
+        refusal(&mut world, shop, &damaged),
+        Refusal::InvitationDamaged {}
+    );
+    assert_eq!(
+        refusal(&mut world, shop, &text[..text.len() - 9]),
+        Refusal::InvitationCut {}
+    );
+    assert!(matches!(
+        refusal(&mut world, shop, "https://example.org"),
+        Refusal::NotAnInvitation { .. }
+    ));
     assert_eq!(refusal(&mut world, alice, &text), Refusal::InvitationOwn {});
-    assert_eq!(world.accepted(shop, &text.to_lowercase()).stage, PairingStage::Comparing);
+    assert_eq!(
+        world.accepted(shop, &text.to_lowercase()).stage,
+        PairingStage::Comparing
+    );
 }
 
 #[test]
 fn of_many_who_race_for_one_invitation_one_wins() {
     let mut world = World::seeded(78);
     let alice = world.person("alice");
-    let scanners: Vec<_> = (0..20).map(|number| world.person_behind_nat(&format!("scanner {number}"))).collect();
+    let scanners: Vec<_> = (0..20)
+        .map(|number| world.person_behind_nat(&format!("scanner {number}")))
+        .collect();
     let (id, text) = world.invitation(alice);
     let tickets: Vec<_> = scanners
         .iter()
-        .map(|scanner| world.give(*scanner, command::Accept { text: text.clone(), petname: None }))
+        .map(|scanner| {
+            world.give(
+                *scanner,
+                command::Accept {
+                    text: text.clone(),
+                    petname: None,
+                },
+            )
+        })
         .collect();
     world.settle();
     let mut comparing = 0;
@@ -279,7 +437,10 @@ fn of_many_who_race_for_one_invitation_one_wins() {
         }
     }
     assert_eq!(comparing, 1);
-    assert_eq!(world.pairing(alice, id, PairingStage::Open).others_tried, 19);
+    assert_eq!(
+        world.pairing(alice, id, PairingStage::Open).others_tried,
+        19
+    );
 }
 
 #[test]
@@ -303,30 +464,62 @@ fn an_invitation_that_was_taken_back_is_good_for_nobody() {
     let mut world = World::seeded(78);
     let (alice, shop) = (world.person("alice"), world.vendor("shop"));
     let (id, text) = world.invitation(alice);
-    world.done(alice, command::Confirm { id, words: WordsAre::Different });
-    assert_eq!(world.pairing(alice, id, PairingStage::Open).ended, Some(Refusal::PairingCancelled {}));
+    world.done(
+        alice,
+        command::Confirm {
+            id,
+            words: WordsAre::Different,
+        },
+    );
+    assert_eq!(
+        world.pairing(alice, id, PairingStage::Open).ended,
+        Some(Refusal::PairingCancelled {})
+    );
     let late = world.accepted(shop, &text);
-    assert_eq!(late.ended.map(|refusal| refusal.code()), Some(Code::Expired));
+    assert_eq!(
+        late.ended.map(|refusal| refusal.code()),
+        Some(Code::Expired)
+    );
 }
 
 #[test]
 fn one_side_says_no_while_the_other_confirms_and_both_nodes_go_on() {
-    // The decline crosses the other side's messages at every moment, from their sending until both nodes are idle.
+    // The decline crosses the other side's messages at every moment, from their sending until both
+    // nodes are idle.
     for seed in 0..120 {
         let mut world = World::seeded(7_900 + seed);
         let (alice, shop) = (world.person("alice"), world.vendor("shop"));
         let (id, text) = world.invitation(alice);
         let scanned = world.accepted(shop, &text);
-        let (yes, no) =
-            if seed % 2 == 0 { ((alice, id), (shop, scanned.id)) } else { ((shop, scanned.id), (alice, id)) };
-        world.done(yes.0, command::Confirm { id: yes.1, words: WordsAre::TheSame });
+        let (yes, no) = if seed % 2 == 0 {
+            ((alice, id), (shop, scanned.id))
+        } else {
+            ((shop, scanned.id), (alice, id))
+        };
+        world.done(
+            yes.0,
+            command::Confirm {
+                id: yes.1,
+                words: WordsAre::TheSame,
+            },
+        );
         world.run_for(Duration::from_millis(2 * seed));
-        world.done(no.0, command::Confirm { id: no.1, words: WordsAre::Different });
+        world.done(
+            no.0,
+            command::Confirm {
+                id: no.1,
+                words: WordsAre::Different,
+            },
+        );
         world.settle();
         let ended = world.pairing(yes.0, yes.1, PairingStage::Waiting);
         assert_eq!(ended.stage, PairingStage::Ended, "seed {seed}");
         // The pairing ends by the decline, and not by its ten-minute timeout.
-        assert_eq!(ended.ended.map(|refusal| refusal.code()), Some(Code::Declined), "seed {seed}");
+        assert_eq!(
+            ended.ended.map(|refusal| refusal.code()),
+            Some(Code::Declined),
+            "seed {seed}"
+        );
         for node in [alice, shop] {
             assert!(world.runs(node), "seed {seed}: a node stopped");
             let peers = world.done(node, command::Peers {});
@@ -337,24 +530,53 @@ fn one_side_says_no_while_the_other_confirms_and_both_nodes_go_on() {
 
 #[test]
 fn who_breaks_off_when_the_other_side_has_just_confirmed_leaves_nobody_paired_alone() {
-    // The decline crosses the other side's confirmation at every moment. One connection delivers in order.
+    // The decline crosses the other side's confirmation at every moment. One connection delivers in
+    // order.
     for seed in 0..80 {
         let mut world = World::seeded(8_100 + seed);
-        world.network.lines = Lines { least_us: 20_000, most_us: 20_000, ..Lines::CALM };
+        world.network.lines = Lines {
+            least_us: 20_000,
+            most_us: 20_000,
+            ..Lines::CALM
+        };
         let (alice, shop) = (world.person("alice"), world.vendor("shop"));
         let (id, text) = world.invitation(alice);
         let scanned = world.accepted(shop, &text);
-        world.done(alice, command::Confirm { id, words: WordsAre::TheSame });
+        world.done(
+            alice,
+            command::Confirm {
+                id,
+                words: WordsAre::TheSame,
+            },
+        );
         world.settle();
-        world.done(shop, command::Confirm { id: scanned.id, words: WordsAre::TheSame });
+        world.done(
+            shop,
+            command::Confirm {
+                id: scanned.id,
+                words: WordsAre::TheSame,
+            },
+        );
         world.run_for(Duration::from_millis(2 * seed));
         if seed % 2 == 0 {
-            world.done(alice, command::Confirm { id, words: WordsAre::Different });
+            world.done(
+                alice,
+                command::Confirm {
+                    id,
+                    words: WordsAre::Different,
+                },
+            );
         } else {
             world.forget(alice, shop);
         }
         world.settle();
-        let known = [alice, shop].map(|node| world.known_peers(node).iter().map(|peer| peer.state).collect::<Vec<_>>());
+        let known = [alice, shop].map(|node| {
+            world
+                .known_peers(node)
+                .iter()
+                .map(|peer| peer.state)
+                .collect::<Vec<_>>()
+        });
         assert_eq!(known[0], known[1], "seed {seed}");
     }
 }
@@ -366,14 +588,35 @@ fn whoever_is_paired_says_no_too_late_and_the_other_side_does_not_hear_it() {
     let (id, text) = world.invitation(alice);
     let scanned = world.accepted(shop, &text);
     for (node, id) in [(alice, id), (shop, scanned.id)] {
-        world.done(node, command::Confirm { id, words: WordsAre::TheSame });
+        world.done(
+            node,
+            command::Confirm {
+                id,
+                words: WordsAre::TheSame,
+            },
+        );
     }
     world.settle();
     world.wiretap = Some(Vec::new());
-    world.done(alice, command::Confirm { id, words: WordsAre::Different });
+    world.done(
+        alice,
+        command::Confirm {
+            id,
+            words: WordsAre::Different,
+        },
+    );
     world.settle();
-    assert!(world.wiretap.iter().flatten().all(|frame| frame.channel != Channel::Pair));
-    assert_eq!([(alice, shop), (shop, alice)].map(|(one, other)| world.peer(one, other).state), [PeerState::Paired; 2]);
+    assert!(
+        world
+            .wiretap
+            .iter()
+            .flatten()
+            .all(|frame| frame.channel != Channel::Pair)
+    );
+    assert_eq!(
+        [(alice, shop), (shop, alice)].map(|(one, other)| world.peer(one, other).state),
+        [PeerState::Paired; 2]
+    );
 }
 
 #[test]
@@ -382,16 +625,32 @@ fn who_was_forgotten_before_it_was_heard_to_be_paired_finds_that_out() {
     let (alice, bob) = (world.person("alice"), world.person_behind_nat("bob"));
     let (id, text) = world.invitation(alice);
     let scanned = world.accepted(bob, &text);
-    world.done(alice, command::Confirm { id, words: WordsAre::TheSame });
+    world.done(
+        alice,
+        command::Confirm {
+            id,
+            words: WordsAre::TheSame,
+        },
+    );
     world.settle();
     world.cut(alice, bob);
-    world.done(bob, command::Confirm { id: scanned.id, words: WordsAre::TheSame });
+    world.done(
+        bob,
+        command::Confirm {
+            id: scanned.id,
+            words: WordsAre::TheSame,
+        },
+    );
     assert_eq!(world.peer(bob, alice).state, PeerState::Paired);
     world.forget(alice, bob);
     world.run_for(Duration::from_secs(600));
     world.heal();
     world.run_for(Duration::from_secs(6 * 86_400));
-    assert_eq!(world.known_peers(bob).len(), 1, "she may be paired, and her node locked");
+    assert_eq!(
+        world.known_peers(bob).len(),
+        1,
+        "she may be paired, and her node locked"
+    );
     world.run_for(Duration::from_secs(2 * 86_400));
     assert!(world.known_peers(bob).is_empty());
 }
@@ -402,11 +661,20 @@ fn forgetting_a_peer_that_is_not_confirmed_ends_the_pairing_for_both() {
     let (alice, shop) = (world.person("alice"), world.vendor("shop"));
     let (_, text) = world.invitation(alice);
     let scanned = world.accepted(shop, &text);
-    world.done(shop, command::Confirm { id: scanned.id, words: WordsAre::TheSame });
+    world.done(
+        shop,
+        command::Confirm {
+            id: scanned.id,
+            words: WordsAre::TheSame,
+        },
+    );
     world.settle();
     world.forget(alice, shop);
     world.settle();
-    assert_eq!(world.pairing(shop, scanned.id, PairingStage::Waiting).stage, PairingStage::Ended);
+    assert_eq!(
+        world.pairing(shop, scanned.id, PairingStage::Waiting).stage,
+        PairingStage::Ended
+    );
     assert!(world.runs(alice) && world.runs(shop));
 }
 
@@ -420,7 +688,12 @@ fn a_petname_is_what_a_peer_calls_itself_as_far_as_there_is_room_for_a_number() 
         world.pair(alice, shop);
     }
     let room = "s".repeat(56);
-    let expected = [names[0].clone(), room.clone(), format!("{room}-2"), format!("{room}-3")];
+    let expected = [
+        names[0].clone(),
+        room.clone(),
+        format!("{room}-2"),
+        format!("{room}-3"),
+    ];
     let known = world.known_peers(alice);
     let petnames = names.each_ref().map(|name| {
         let peer = known.iter().find(|known| known.calls_itself == *name);
@@ -440,7 +713,13 @@ fn an_invitation_takes_the_addresses_that_can_be_dialled_and_gives_them_back() {
         let address = dial_address(whole).unwrap_or_else(|| panic!("{whole}"));
         assert_eq!(multiaddr(&address), whole);
     }
-    for nothing in ["", "/ip4/192.0.2.1", "/ip4/2001:db8::1/tcp/1", "/ip6/192.0.2.1/tcp/1", "/ip4/192.0.2.1/udp/1"] {
+    for nothing in [
+        "",
+        "/ip4/192.0.2.1",
+        "/ip4/2001:db8::1/tcp/1",
+        "/ip6/192.0.2.1/tcp/1",
+        "/ip4/192.0.2.1/udp/1",
+    ] {
         assert_eq!(dial_address(nothing), None, "{nothing}");
     }
 }
@@ -451,7 +730,11 @@ fn invitations(
     node: NodeId,
     command: impl Command<Output = Vec<command::InvitationView>>,
 ) -> BTreeMap<InvitationId, &'static str> {
-    world.done(node, command).into_iter().map(|view| (view.id, view.state)).collect()
+    world
+        .done(node, command)
+        .into_iter()
+        .map(|view| (view.id, view.state))
+        .collect()
 }
 
 #[test]
@@ -461,21 +744,42 @@ fn an_invitation_is_listed_as_what_became_of_it_and_forgotten_an_hour_after_its_
     let (used, text) = world.invitation(alice);
     world.accepted(shop, &text);
     let (taken_back, _) = world.invitation(alice);
-    world.done(alice, command::Confirm { id: taken_back, words: WordsAre::Different });
+    world.done(
+        alice,
+        command::Confirm {
+            id: taken_back,
+            words: WordsAre::Different,
+        },
+    );
     let (left, _) = world.invitation(alice);
     let mut expected = BTreeMap::from([(used, "used"), (taken_back, "cancelled"), (left, "open")]);
-    assert_eq!(invitations(&mut world, alice, command::Invitations {}), expected);
+    assert_eq!(
+        invitations(&mut world, alice, command::Invitations {}),
+        expected
+    );
     world.run_for(Duration::from_secs(121));
     expected.insert(left, "expired");
-    assert_eq!(invitations(&mut world, alice, command::Invitations {}), expected);
+    assert_eq!(
+        invitations(&mut world, alice, command::Invitations {}),
+        expected
+    );
     let (last, text) = world.invitation(alice);
     // Whatever nobody used is closed, and what was used stays that.
     expected.extend([(left, "cancelled"), (last, "cancelled")]);
-    assert_eq!(invitations(&mut world, alice, command::CancelInvitations {}), expected);
+    assert_eq!(
+        invitations(&mut world, alice, command::CancelInvitations {}),
+        expected
+    );
     let late = world.accepted(shop, &text);
-    assert_eq!(late.ended.map(|refusal| refusal.code()), Some(Code::Expired));
+    assert_eq!(
+        late.ended.map(|refusal| refusal.code()),
+        Some(Code::Expired)
+    );
     world.run_for(Duration::from_secs(3 * 3_600));
-    assert_eq!(invitations(&mut world, alice, command::Invitations {}), BTreeMap::new());
+    assert_eq!(
+        invitations(&mut world, alice, command::Invitations {}),
+        BTreeMap::new()
+    );
 }
 
 #[test]
@@ -487,26 +791,55 @@ fn so_many_invitations_are_open_at_once_and_for_no_longer_than_an_hour() {
     }
     let invite = |world: &mut World, lifetime| world.outcome(alice, command::Invite::new(lifetime));
     let refused = invite(&mut world, Duration::from_secs(120)).unwrap_err();
-    assert_eq!(refused, Refusal::TooManyOpen { most: INVITATIONS_MAX as u64 });
+    assert_eq!(
+        refused,
+        Refusal::TooManyOpen {
+            most: INVITATIONS_MAX as u64
+        }
+    );
     world.run_for(Duration::from_secs(121));
-    for lifetime in [Duration::ZERO, INVITATION_LIFETIME_MAX + Duration::from_millis(1)] {
-        assert_eq!(invite(&mut world, lifetime).unwrap_err(), Refusal::BadExpiry { most_s: 3_600 });
+    for lifetime in [
+        Duration::ZERO,
+        INVITATION_LIFETIME_MAX + Duration::from_millis(1),
+    ] {
+        assert_eq!(
+            invite(&mut world, lifetime).unwrap_err(),
+            Refusal::BadExpiry { most_s: 3_600 }
+        );
     }
-    assert!(invite(&mut world, INVITATION_LIFETIME_MAX).is_ok(), "those that are over take nobody's place");
+    assert!(
+        invite(&mut world, INVITATION_LIFETIME_MAX).is_ok(),
+        "those that are over take nobody's place"
+    );
 }
 
 #[test]
 fn so_many_pairings_wait_for_their_people_at_once() {
     let mut world = World::seeded(84);
-    let (inviters, shop) = ([world.person("alice"), world.person("bob")], world.vendor("shop"));
+    let (inviters, shop) = (
+        [world.person("alice"), world.person("bob")],
+        world.vendor("shop"),
+    );
     for number in 0..PENDING_MAX {
         let (_, text) = world.invitation(inviters[number % 2]);
-        assert_eq!(world.accepted(shop, &text).stage, PairingStage::Comparing, "{number}");
+        assert_eq!(
+            world.accepted(shop, &text).stage,
+            PairingStage::Comparing,
+            "{number}"
+        );
     }
     let (_, text) = world.invitation(inviters[0]);
-    let accept = || command::Accept { text: text.clone(), petname: None };
+    let accept = || command::Accept {
+        text: text.clone(),
+        petname: None,
+    };
     let refused = world.outcome(shop, accept()).unwrap_err();
-    assert_eq!(refused, Refusal::TooManyOpen { most: PENDING_MAX as u64 });
+    assert_eq!(
+        refused,
+        Refusal::TooManyOpen {
+            most: PENDING_MAX as u64
+        }
+    );
 }
 
 #[test]
@@ -516,15 +849,24 @@ fn who_is_not_at_the_other_end_of_a_pairing_cannot_end_it() {
     let (alice, shop) = (world.person("alice"), world.vendor("shop"));
     let (id, text) = world.invitation(alice);
     world.accepted(shop, &text);
-    let mut answers = world.wiretap.iter().flatten().filter(|frame| frame.is_answer);
+    let mut answers = world
+        .wiretap
+        .iter()
+        .flatten()
+        .filter(|frame| frame.is_answer);
     let attempt = answers.find_map(|frame| match PairAnswer::decode(&frame.bytes) {
         Ok(PairAnswer::Second { attempt, .. }) => Some(attempt),
         _ => None,
     });
-    let declined = PairRequest::Declined { attempt: attempt.expect("an attempt began") };
+    let declined = PairRequest::Declined {
+        attempt: attempt.expect("an attempt began"),
+    };
     let link = world.stranger(alice);
     world.requests(alice, link, Channel::Pair, declined.encode());
-    assert_eq!(world.pairing(alice, id, PairingStage::Open).stage, PairingStage::Comparing);
+    assert_eq!(
+        world.pairing(alice, id, PairingStage::Open).stage,
+        PairingStage::Comparing
+    );
 }
 
 #[test]
@@ -534,9 +876,22 @@ fn no_two_peers_have_one_name() {
     let bank = world.vendor("bank");
     world.pair(alice, bank);
     let mut rename = |old: &str, new: &str| {
-        world.outcome(alice, command::Rename { old: old.to_owned(), new: new.to_owned() }).map(|_| ())
+        world
+            .outcome(
+                alice,
+                command::Rename {
+                    old: old.to_owned(),
+                    new: new.to_owned(),
+                },
+            )
+            .map(|_| ())
     };
-    assert_eq!(rename("bank", "shop"), Err(Refusal::PetnameTaken { name: "shop".to_owned() }));
+    assert_eq!(
+        rename("bank", "shop"),
+        Err(Refusal::PetnameTaken {
+            name: "shop".to_owned()
+        })
+    );
     assert_eq!(rename("bank", "my bank"), Ok(()));
     assert_eq!(rename("shop", "bank"), Ok(()), "the old name is free");
     assert_eq!(world.petname(alice, shop).as_deref(), Some("bank"));
@@ -569,12 +924,21 @@ fn words_that_are_not_shown_yet_are_confirmed_by_nobody() {
     let mut world = World::seeded(95);
     let (alice, shop) = (world.person("alice"), world.vendor("shop"));
     let (id, text) = world.invitation(shop);
-    match world.outcome(shop, command::Confirm { id, words: WordsAre::TheSame }) {
+    match world.outcome(
+        shop,
+        command::Confirm {
+            id,
+            words: WordsAre::TheSame,
+        },
+    ) {
         Ok(view) => assert_eq!(view.stage, PairingStage::Open),
         other => panic!("{other:?}"),
     }
     world.accepted(alice, &text);
-    assert_eq!(world.pairing(shop, id, PairingStage::Open).stage, PairingStage::Comparing);
+    assert_eq!(
+        world.pairing(shop, id, PairingStage::Open).stage,
+        PairingStage::Comparing
+    );
 }
 
 #[test]
@@ -584,33 +948,88 @@ fn whoever_carries_a_pairing_cannot_call_it_off_once_a_side_has_confirmed() {
     world.wiretap = Some(Vec::new());
     let (id, text) = world.invitation(shop);
     let scanned = world.accepted(alice, &text);
-    let mut requests = world.wiretap.iter().flatten().filter(|frame| !frame.is_answer);
+    let mut requests = world
+        .wiretap
+        .iter()
+        .flatten()
+        .filter(|frame| !frame.is_answer);
     let attempt = requests.find_map(|frame| match PairRequest::decode(&frame.bytes) {
         Ok(PairRequest::Third { attempt, .. }) => Some(attempt),
         _ => None,
     });
-    world.done(shop, command::Confirm { id, words: WordsAre::TheSame });
+    world.done(
+        shop,
+        command::Confirm {
+            id,
+            words: WordsAre::TheSame,
+        },
+    );
     let link = *world.network.links.keys().next().unwrap();
-    world.inject_over(shop, link, Channel::Pair, PairRequest::Declined { attempt: attempt.unwrap() }.encode());
+    world.inject_over(
+        shop,
+        link,
+        Channel::Pair,
+        PairRequest::Declined {
+            attempt: attempt.unwrap(),
+        }
+        .encode(),
+    );
     world.run_for(Duration::from_secs(1));
-    world.done(alice, command::Confirm { id: scanned.id, words: WordsAre::TheSame });
-    assert_eq!(world.pairing(shop, id, PairingStage::Waiting).stage, PairingStage::Paired);
+    world.done(
+        alice,
+        command::Confirm {
+            id: scanned.id,
+            words: WordsAre::TheSame,
+        },
+    );
+    assert_eq!(
+        world.pairing(shop, id, PairingStage::Waiting).stage,
+        PairingStage::Paired
+    );
 }
 
-/// Each step has its own deadline, so a slow line that loses the last message takes more than a minute to fail.
+/// Each step has its own deadline, so a slow line that loses the last message takes more than a
+/// minute to fail.
 #[test]
 fn accepting_on_a_slow_line_that_loses_the_last_message_ends_within_its_limit() {
     let mut world = World::seeded(48_702);
     let (alice, shop) = (world.person("alice"), world.vendor("shop"));
-    let text = world.done(shop, command::AddCode { ask: None, at: command::CodeAt::Here, app: None }).text;
+    let text = world
+        .done(
+            shop,
+            command::AddCode {
+                ask: None,
+                at: command::CodeAt::Here,
+                app: None,
+            },
+        )
+        .text;
     (world.network.lines.least_us, world.network.lines.most_us) = (7_000_000, 7_000_000);
     world.wiretap = Some(Vec::new());
-    let (began_us, ticket) = (world.now_us, world.give(alice, command::Accept { text, petname: None }));
-    while world.wiretap.iter().flatten().filter(|frame| frame.is_answer).count() < 2 {
+    let (began_us, ticket) = (
+        world.now_us,
+        world.give(
+            alice,
+            command::Accept {
+                text,
+                petname: None,
+            },
+        ),
+    );
+    while world
+        .wiretap
+        .iter()
+        .flatten()
+        .filter(|frame| frame.is_answer)
+        .count()
+        < 2
+    {
         assert!(world.step());
     }
     world.network.lines.lost = 1_000_000;
-    let Came::Answer(outcome) = world.awaited_within(ticket, ACCEPT_WITHIN) else { panic!("it is answered") };
+    let Came::Answer(outcome) = world.awaited_within(ticket, ACCEPT_WITHIN) else {
+        panic!("it is answered")
+    };
     assert!(outcome.is_err() || outcome.is_ok_and(|(view, _)| view.stage == PairingStage::Ended));
     assert!((60_000_000..micros(ACCEPT_WITHIN)).contains(&(world.now_us - began_us)));
 }

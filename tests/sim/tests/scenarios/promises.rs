@@ -29,8 +29,9 @@ use allod_sim::{World, network::NodeId, story::Terms};
 const CITY: &str = "contact/me/city";
 const STREET: &str = "contact/me/street";
 
-/// Alice lends two fields to a shop, and one of them to a bank; she took the street back from the shop, and everything
-/// from the bank. A gym lends her something, and has something of hers for an hour.
+/// Alice lends two fields to a shop, and one of them to a bank; she took the street back from the
+/// shop, and everything from the bank. A gym lends her something, and has something of hers for an
+/// hour.
 fn life() -> (World, NodeId) {
     let mut world = World::seeded(9_100);
     let (alice, shop) = world.paired("alice", "shop");
@@ -45,7 +46,15 @@ fn life() -> (World, NodeId) {
     world.pair(alice, gym);
     world.set(gym, CITY, "Rennes");
     world.grant(gym, alice, [CITY]);
-    world.grant_on(alice, gym, [CITY], Terms { until: Some(Duration::from_secs(3_600)), ..Terms::default() });
+    world.grant_on(
+        alice,
+        gym,
+        [CITY],
+        Terms {
+            until: Some(Duration::from_secs(3_600)),
+            ..Terms::default()
+        },
+    );
     world.settle();
     world.revoke_fields(alice, shop, &[STREET]);
     world.revoke(alice, &ended);
@@ -62,12 +71,15 @@ fn said(change: impl FnOnce(&mut Tx<'_>)) -> Option<String> {
     let mut tx = Tx::new(&node.disk, &vault, &mut node.rng, now);
     change(&mut tx);
     let held = catch_unwind(AssertUnwindSafe(|| invariants::hold(&tx)));
-    held.map(|held| held.expect("the home is sound")).err().map(words)
+    held.map(|held| held.expect("the home is sound"))
+        .err()
+        .map(words)
 }
 
 fn words(panic: Box<dyn std::any::Any + Send>) -> String {
     let text = panic.downcast_ref::<&str>().map(|text| (*text).to_owned());
-    text.or_else(|| panic.downcast_ref::<String>().cloned()).unwrap_or_default()
+    text.or_else(|| panic.downcast_ref::<String>().cloned())
+        .unwrap_or_default()
 }
 
 fn peer(tx: &Tx<'_>, name: &str) -> Relationship {
@@ -75,19 +87,28 @@ fn peer(tx: &Tx<'_>, name: &str) -> Relationship {
 }
 
 fn only_grant(tx: &Tx<'_>, name: &str) -> Grant {
-    Grant::with(tx, peer(tx, name).id).expect("the home is sound").remove(0)
+    Grant::with(tx, peer(tx, name).id)
+        .expect("the home is sound")
+        .remove(0)
 }
 
 fn grant_with_gym(tx: &Tx<'_>, direction: Direction) -> Grant {
     let grants = Grant::with(tx, peer(tx, "gym").id).expect("the home is sound");
-    grants.into_iter().find(|grant| grant.direction == direction).expect("there is one each way")
+    grants
+        .into_iter()
+        .find(|grant| grant.direction == direction)
+        .expect("there is one each way")
 }
 
 /// An entry with a payload, noted as handed over under `grant`.
 fn hands_over(tx: &mut Tx<'_>, to: &str, grant: &mut Grant) {
     let relationship = peer(tx, to);
-    let body = Body::Keys(KeysChanged { grant: grant.id, keys: vec![(0, 0)] });
-    let sequence = log::append(tx, &relationship, &body, Some(b"what was lent")).expect("the home is sound");
+    let body = Body::Keys(KeysChanged {
+        grant: grant.id,
+        keys: vec![(0, 0)],
+    });
+    let sequence =
+        log::append(tx, &relationship, &body, Some(b"what was lent")).expect("the home is sound");
     flight::note_flight(tx, &relationship, grant, sequence).unwrap();
 }
 
@@ -118,12 +139,18 @@ fn a_revocation_cannot_be_forgotten() {
         grant.selectors[1].taken_back = None;
         grant.save(tx);
     });
-    assert_eq!(lent_again.as_deref(), Some("I2: it is forgotten that a selector was taken back"));
+    assert_eq!(
+        lent_again.as_deref(),
+        Some("I2: it is forgotten that a selector was taken back")
+    );
     let dropped = said(|tx| {
         let grant = only_grant(tx, "bank");
         tx.delete(&Key::ended_grant(grant.relationship, grant.id));
     });
-    assert_eq!(dropped.as_deref(), Some("I2: a grant is dropped while its peer is known"));
+    assert_eq!(
+        dropped.as_deref(),
+        Some("I2: a grant is dropped while its peer is known")
+    );
 }
 
 #[test]
@@ -133,13 +160,19 @@ fn what_was_agreed_stays_what_it_is() {
         grant.not_after = Some(tx.wall().after(Duration::from_secs(1)));
         grant.save(tx);
     });
-    assert_eq!(longer.as_deref(), Some("I3: what was agreed became something else"));
+    assert_eq!(
+        longer.as_deref(),
+        Some("I3: what was agreed became something else")
+    );
     let turned = said(|tx| {
         let mut grant = only_grant(tx, "shop");
         grant.direction = Direction::Held;
         grant.save(tx);
     });
-    assert_eq!(turned.as_deref(), Some("I3: what was agreed became something else"));
+    assert_eq!(
+        turned.as_deref(),
+        Some("I3: what was agreed became something else")
+    );
     let others: [fn(&mut Grant); 4] = [
         |grant| grant.agreement = [9; 32],
         |grant| grant.selectors.push(grant.selectors[0].clone()),
@@ -152,7 +185,10 @@ fn what_was_agreed_stays_what_it_is() {
             change(&mut grant);
             grant.save(tx);
         });
-        assert_eq!(changed.as_deref(), Some("I3: what was agreed became something else"));
+        assert_eq!(
+            changed.as_deref(),
+            Some("I3: what was agreed became something else")
+        );
     }
 }
 
@@ -162,23 +198,35 @@ fn nothing_is_lent_under_a_grant_that_ended_or_to_somebody_else() {
         let mut grant = only_grant(tx, "bank");
         hands_over(tx, "bank", &mut grant);
     });
-    assert_eq!(ended.as_deref(), Some("I1: something is lent under a grant that was taken back"));
+    assert_eq!(
+        ended.as_deref(),
+        Some("I1: something is lent under a grant that was taken back")
+    );
     let over = said(|tx| {
         let mut grant = grant_with_gym(tx, Direction::Given);
         tx.now.wall = tx.now.wall.after(Duration::from_secs(3_600));
         hands_over(tx, "gym", &mut grant);
     });
-    assert_eq!(over.as_deref(), Some("I1: something is lent under a grant that ended"));
+    assert_eq!(
+        over.as_deref(),
+        Some("I1: something is lent under a grant that ended")
+    );
     let borrowed = said(|tx| {
         let mut grant = grant_with_gym(tx, Direction::Held);
         hands_over(tx, "gym", &mut grant);
     });
-    assert_eq!(borrowed.as_deref(), Some("I1: something is lent under a grant of another"));
+    assert_eq!(
+        borrowed.as_deref(),
+        Some("I1: something is lent under a grant of another")
+    );
     let elsewhere = said(|tx| {
         let mut grant = only_grant(tx, "shop");
         hands_over(tx, "bank", &mut grant);
     });
-    assert_eq!(elsewhere.as_deref(), Some("I3: what is lent to one peer would go to another"));
+    assert_eq!(
+        elsewhere.as_deref(),
+        Some("I3: what is lent to one peer would go to another")
+    );
 }
 
 #[test]
@@ -196,14 +244,20 @@ fn no_log_and_no_head_goes_back() {
         own.log = LogId::from_bytes([9; 16]);
         tx.put(&key, &own);
     });
-    assert_eq!(exchanged.as_deref(), Some("I4: our log to a peer became another"));
+    assert_eq!(
+        exchanged.as_deref(),
+        Some("I4: our log to a peer became another")
+    );
     let had = said(|tx| {
         let key = Key::own_log(peer(tx, "shop").id);
         let mut own: OwnLog = tx.get(&key).unwrap().unwrap();
         own.acknowledged -= 1;
         tx.put(&key, &own);
     });
-    assert_eq!(had.as_deref(), Some("I4: what a peer has of our log went back"));
+    assert_eq!(
+        had.as_deref(),
+        Some("I4: what a peer has of our log went back")
+    );
     let theirs = |change: fn(&mut TheirLog)| {
         said(|tx| {
             let key = Key::their_log(peer(tx, "shop").id);
@@ -213,14 +267,26 @@ fn no_log_and_no_head_goes_back() {
         })
     };
     let exchanged = theirs(|their| their.log = LogId::from_bytes([9; 16]));
-    assert_eq!(exchanged.as_deref(), Some("I4: a peer's log to us became another"));
-    assert_eq!(theirs(|their| their.next -= 1).as_deref(), Some("I4: a peer's log went back"));
-    assert_eq!(theirs(|their| their.head = None).as_deref(), Some("I4: the highest head of a peer went back"));
+    assert_eq!(
+        exchanged.as_deref(),
+        Some("I4: a peer's log to us became another")
+    );
+    assert_eq!(
+        theirs(|their| their.next -= 1).as_deref(),
+        Some("I4: a peer's log went back")
+    );
+    assert_eq!(
+        theirs(|their| their.head = None).as_deref(),
+        Some("I4: the highest head of a peer went back")
+    );
     let earlier = theirs(|their| {
         let head = their.head.as_mut().expect("the shop signed heads");
         head.at = allod_protocol::model::time::Timestamp::from_millis(head.at.as_millis() - 1);
     });
-    assert_eq!(earlier.as_deref(), Some("I4: the highest head of a peer went back"));
+    assert_eq!(
+        earlier.as_deref(),
+        Some("I4: the highest head of a peer went back")
+    );
 }
 
 #[test]
@@ -239,5 +305,8 @@ fn what_was_taken_back_does_not_leave_even_if_it_lies_ready() {
     world.start(alice);
     let ran = catch_unwind(AssertUnwindSafe(|| world.run_for(Duration::from_secs(600))));
     let said = ran.err().map(words).expect("it was about to be sent");
-    assert_eq!(said, "I1: something is lent under a grant that was taken back");
+    assert_eq!(
+        said,
+        "I1: something is lent under a grant that was taken back"
+    );
 }

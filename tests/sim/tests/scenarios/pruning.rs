@@ -1,4 +1,5 @@
-//! Tests that nothing a peer sends crowds out a backup with a size limit, and that a home restored from one works.
+//! Tests that nothing a peer sends crowds out a backup with a size limit, and that a home restored
+//! from one works.
 
 use std::time::Duration;
 
@@ -35,7 +36,11 @@ use super::{accepting::accept, restoring::lent, visits::edit};
 
 const CITY: &str = "contact/me/city";
 const A_WHILE: Duration = Duration::from_secs(900);
-const GIFT: Terms = Terms { mode: Mode::Give, until: None, lease: None };
+const GIFT: Terms = Terms {
+    mode: Mode::Give,
+    until: None,
+    lease: None,
+};
 /// Room for a small home and the newest entries of two logs.
 const MAX_BYTES: usize = 100_000;
 
@@ -52,7 +57,10 @@ impl Task for Prune {
 
 /// A pruned backup of a home, with the peers that it shortens.
 fn backup(world: &World, node: NodeId, max_bytes: usize) -> (SimDisk, Vec<String>) {
-    let pruned = world.would_answer(node, Prune(max_bytes)).unwrap().expect("it fits");
+    let pruned = world
+        .would_answer(node, Prune(max_bytes))
+        .unwrap()
+        .expect("it fits");
     assert!(pruned.rows.size_bytes() <= max_bytes);
     let mut disk = SimDisk::new(world.nodes[node.0].disk.vault().to_vec());
     disk.commit(&pruned.rows).unwrap();
@@ -60,7 +68,13 @@ fn backup(world: &World, node: NodeId, max_bytes: usize) -> (SimDisk, Vec<String
 }
 
 fn records(world: &mut World, node: NodeId) -> Vec<String> {
-    let listing = world.done(node, view::Export { kind: None, page: all() });
+    let listing = world.done(
+        node,
+        view::Export {
+            kind: None,
+            page: all(),
+        },
+    );
     let mut kinds = Vec::from_iter(listing.items.iter().map(|one| one.record.kind.to_string()));
     kinds.retain(|kind| kind != KIND);
     kinds.sort();
@@ -68,16 +82,40 @@ fn records(world: &mut World, node: NodeId) -> Vec<String> {
 }
 
 fn write(world: &mut World, node: NodeId, peer: &str, text: &str) {
-    world.done(node, Write { peer: peer.to_owned(), text: text.to_owned() });
+    world.done(
+        node,
+        Write {
+            peer: peer.to_owned(),
+            text: text.to_owned(),
+        },
+    );
     world.settle();
 }
 
 fn messages(world: &mut World, node: NodeId, peer: &str) -> usize {
-    world.done(node, Show { peer: peer.to_owned(), before: None, limit: 1_000 }).messages.items.len()
+    world
+        .done(
+            node,
+            Show {
+                peer: peer.to_owned(),
+                before: None,
+                limit: 1_000,
+            },
+        )
+        .messages
+        .items
+        .len()
 }
 
-/// Restores Alice, and checks that her logs verify, that she can lend on, and that she can take back.
-fn works_after_restore(world: &mut World, alice: NodeId, shop: NodeId, grant: &str, backup: SimDisk) {
+/// Restores Alice, and checks that her logs verify, that she can lend on, and that she can take
+/// back.
+fn works_after_restore(
+    world: &mut World,
+    alice: NodeId,
+    shop: NodeId,
+    grant: &str,
+    backup: SimDisk,
+) {
     world.put_back(alice, backup);
     world.verify(alice);
     world.settle();
@@ -99,7 +137,12 @@ fn gifts_that_she_never_accepted_are_left_out_and_a_running_gift_brings_them_aga
     let (mut world, alice, shop, grant) = lent(75_101);
     world.set_about(shop, "invoice/1/total", "12", "alice");
     for number in 0..5 {
-        world.set_about(shop, &format!("advert/{number}/text"), &"buy ".repeat(20_000), "alice");
+        world.set_about(
+            shop,
+            &format!("advert/{number}/text"),
+            &"buy ".repeat(20_000),
+            "alice",
+        );
     }
     world.grant_on(shop, alice, ["invoice/*/total", "advert/*/text"], GIFT);
     world.settle();
@@ -140,7 +183,12 @@ fn a_flood_of_every_kind_is_pruned_and_another_companys_data_stays() {
     }
     let fields = Vec::from_iter((0..200).map(|field| format!("contact/me/f{field:050}")));
     for field in 0..10 {
-        world.ask(shop, alice, &Vec::from_iter(fields[field..].iter().map(String::as_str)), &[]);
+        world.ask(
+            shop,
+            alice,
+            &Vec::from_iter(fields[field..].iter().map(String::as_str)),
+            &[],
+        );
     }
     world.text(shop, alice, CITY);
     world.run_for(A_WHILE);
@@ -151,14 +199,24 @@ fn a_flood_of_every_kind_is_pruned_and_another_companys_data_stays() {
     world.stop(shop);
     world.put_back(alice, backup.clone());
     assert_eq!(records(&mut world, alice), ["contact", "invoice"]);
-    assert_eq!([messages(&mut world, alice, "shop"), messages(&mut world, alice, "bank")], [1, 1]);
+    assert_eq!(
+        [
+            messages(&mut world, alice, "shop"),
+            messages(&mut world, alice, "bank")
+        ],
+        [1, 1]
+    );
     assert_eq!(world.grants(alice, Direction::Held).len(), 1);
     assert!(world.asks(alice).is_empty());
 
     world.start(shop);
     works_after_restore(&mut world, alice, shop, &grant, backup);
     world.run_for(RESTORE_PAUSE + A_WHILE);
-    assert_eq!(world.text(alice, shop, "offer/1/text"), long, "what is still lent comes again");
+    assert_eq!(
+        world.text(alice, shop, "offer/1/text"),
+        long,
+        "what is still lent comes again"
+    );
 
     let (again, _) = self::backup(&world, alice, MAX_BYTES);
     world.put_back(alice, again);
@@ -170,12 +228,32 @@ fn a_flood_of_every_kind_is_pruned_and_another_companys_data_stays() {
 fn a_huge_answer_to_her_request_is_pruned_and_her_own_data_never_is() {
     let (mut world, alice, shop, grant) = lent(75_103);
     world.set_about(shop, "order/1/item", &"x".repeat(120_000), "alice");
-    let new = New { peer: "shop".to_owned(), right: Right::Access, paths: Vec::new(), text: String::new() };
+    let new = New {
+        peer: "shop".to_owned(),
+        right: Right::Access,
+        paths: Vec::new(),
+        text: String::new(),
+    };
     let request = world.done(alice, new).request.shown.long();
     world.settle();
-    let explanation = Explanation { ground: String::new(), text: String::new(), told: Vec::new() };
-    let reply = Reply { request, step: Step::Done, explanation };
-    world.done(shop, Fulfil { reply, keep: Vec::new(), until: None });
+    let explanation = Explanation {
+        ground: String::new(),
+        text: String::new(),
+        told: Vec::new(),
+    };
+    let reply = Reply {
+        request,
+        step: Step::Done,
+        explanation,
+    };
+    world.done(
+        shop,
+        Fulfil {
+            reply,
+            keep: Vec::new(),
+            until: None,
+        },
+    );
     world.settle();
 
     let (backup, shortened) = backup(&world, alice, MAX_BYTES);
@@ -183,7 +261,12 @@ fn a_huge_answer_to_her_request_is_pruned_and_her_own_data_never_is() {
     works_after_restore(&mut world, alice, shop, &grant, backup);
 
     world.set(alice, "note/1/text", &"x".repeat(120_000));
-    assert!(world.would_answer(alice, Prune(MAX_BYTES)).unwrap().is_none());
+    assert!(
+        world
+            .would_answer(alice, Prune(MAX_BYTES))
+            .unwrap()
+            .is_none()
+    );
 }
 
 #[test]
@@ -191,10 +274,18 @@ fn an_entry_that_was_pruned_is_no_damage_when_its_writer_sends_it_again() {
     let (mut world, alice, shop, _) = lent(75_104);
     let mut evil = Evil::takes_over(&mut world, shop, alice);
     for _ in 0..20 {
-        evil.tells(&mut world, &Body::Unknown { kind: 999, bytes: vec![1; 8_000] }, None);
+        evil.tells(
+            &mut world,
+            &Body::Unknown {
+                kind: 999,
+                bytes: vec![1; 8_000],
+            },
+            None,
+        );
     }
 
-    // A frozen relationship keeps its logs through a restore, which a start from the pruned rows stands for.
+    // A frozen relationship keeps its logs through a restore, which a start from the pruned rows
+    // stands for.
     let (backup, _) = backup(&world, alice, MAX_BYTES);
     world.stop(alice);
     world.nodes[alice.0].disk = backup;
@@ -210,7 +301,9 @@ fn an_entry_that_was_pruned_is_no_damage_when_its_writer_sends_it_again() {
     edit(&mut world, alice, |tx| {
         let peer = Relationship::named(tx, "shop").unwrap();
         let theirs = log::theirs(tx, &peer).unwrap();
-        let newest = Key::entries_of(peer.id.scope(theirs.log)).and(&(theirs.next - 2).to_be_bytes()).and(&[0]);
+        let newest = Key::entries_of(peer.id.scope(theirs.log))
+            .and(&(theirs.next - 2).to_be_bytes())
+            .and(&[0]);
         tx.delete(&newest);
     });
     assert!(!world.done(alice, view::Verify { peer: None }).ok);
@@ -220,8 +313,11 @@ fn an_entry_that_was_pruned_is_no_damage_when_its_writer_sends_it_again() {
 fn each_of_her_changes_is_counted_and_nothing_that_a_peer_does_counts_as_hers() {
     let (mut world, alice, shop, grant) = lent(75_105);
     edit(&mut world, alice, |tx| Revision::begin(tx).unwrap());
-    let counts =
-        |world: &World| world.inspect(alice, |tx| (Revision::of(tx).unwrap(), revision::received(tx).unwrap()));
+    let counts = |world: &World| {
+        world.inspect(alice, |tx| {
+            (Revision::of(tx).unwrap(), revision::received(tx).unwrap())
+        })
+    };
 
     world.set_about(shop, "order/1/item", "tea", "alice");
     world.grant_on(shop, alice, ["order/*/item"], GIFT);
@@ -240,5 +336,12 @@ fn each_of_her_changes_is_counted_and_nothing_that_a_peer_does_counts_as_hers() 
     world.add_market(alice, "one");
     world.revoke(alice, &grant);
     world.remove(alice, CITY);
-    assert_eq!(counts(&world).0, Revision { removals: 2, edits: 3, others: 1 });
+    assert_eq!(
+        counts(&world).0,
+        Revision {
+            removals: 2,
+            edits: 3,
+            others: 1
+        }
+    );
 }

@@ -16,7 +16,9 @@ use allod_protocol::{
         log,
         relationship::Relationship,
     },
-    step::command::{self, Direction, GrantState, Mode, Page, PairingStage, PeerState, Purge, Unconfirmed},
+    step::command::{
+        self, Direction, GrantState, Mode, Page, PairingStage, PeerState, Purge, Unconfirmed,
+    },
     wire::{
         body::{Closed, KeysChanged, KeysPayload, Paired, Resumed, Stated},
         doubt::Objection,
@@ -41,14 +43,21 @@ const MONTH: Duration = Duration::from_secs(31 * 86_400);
 fn logs(world: &World, node: NodeId, peer: &str) -> Vec<LogId> {
     world.inspect(node, |tx| {
         let relationship = Relationship::named(tx, peer).unwrap();
-        incarnation::logs(tx, &relationship).unwrap().into_iter().map(|(log, _)| log).collect()
+        incarnation::logs(tx, &relationship)
+            .unwrap()
+            .into_iter()
+            .map(|(log, _)| log)
+            .collect()
     })
 }
 
 /// The first message of a restored node.
 fn first_words(world: &World, evil: &Evil) -> Sync {
     let through = evil.written(world);
-    Sync { have: Vec::new(), ..evil.message(world, evil.entries(world, 1..=through)) }
+    Sync {
+        have: Vec::new(),
+        ..evil.message(world, evil.entries(world, 1..=through))
+    }
 }
 
 /// A restored node whose new log has this id and first entry.
@@ -74,12 +83,18 @@ fn statement(given: Vec<Stated>, held: Vec<Stated>) -> Body {
 fn is_dropped(world: &mut World, victim: NodeId, evil: &mut Evil, said: &Sync, what: &str) {
     let before = world.inspect(victim, |tx| {
         let relationship = Relationship::named(tx, "shop").unwrap();
-        (log::own(tx, &relationship).unwrap().log, log::theirs(tx, &relationship).unwrap().log)
+        (
+            log::own(tx, &relationship).unwrap().log,
+            log::theirs(tx, &relationship).unwrap().log,
+        )
     });
     assert_eq!(evil.says(world, said), Met::Silence, "{what}");
     let after = world.inspect(victim, |tx| {
         let relationship = Relationship::named(tx, "shop").unwrap();
-        (log::own(tx, &relationship).unwrap().log, log::theirs(tx, &relationship).unwrap().log)
+        (
+            log::own(tx, &relationship).unwrap().log,
+            log::theirs(tx, &relationship).unwrap().log,
+        )
     });
     assert_eq!(before, after, "{what}");
 }
@@ -94,7 +109,13 @@ fn a_code_that_was_shown_before_a_restore_opens_nothing_after_it() {
     // Somebody used it since, which the backup does not know.
     assert_eq!(world.accepted(first, &text).stage, PairingStage::Comparing);
     world.put_back(alice, home);
-    let came = world.outcome(second, command::Accept { text, petname: None });
+    let came = world.outcome(
+        second,
+        command::Accept {
+            text,
+            petname: None,
+        },
+    );
     let began = matches!(&came, Ok(view) if view.stage == PairingStage::Comparing);
     assert!(!began, "{came:?}");
     assert!(world.known_peers(alice).is_empty());
@@ -117,17 +138,33 @@ fn no_log_begins_under_the_id_of_one_of_the_same_relationship_and_those_of_other
     for taken in &with_shop[..3] {
         world.stop(shop);
         world.nodes[shop.0].disk = home.clone();
-        let (mut evil, said) = begins_with(&mut world, shop, alice, Some(*taken), &statement(Vec::new(), Vec::new()))
-            .expect("the first keys are known");
+        let (mut evil, said) = begins_with(
+            &mut world,
+            shop,
+            alice,
+            Some(*taken),
+            &statement(Vec::new(), Vec::new()),
+        )
+        .expect("the first keys are known");
         assert_eq!(evil.says(&mut world, &said), Met::Silence, "{taken:?}");
         assert_eq!(logs(&world, alice, "shop"), with_shop);
     }
     for taken in &with_gym {
         world.stop(shop);
         world.nodes[shop.0].disk = home.clone();
-        let (mut evil, said) = begins_with(&mut world, shop, alice, Some(*taken), &statement(Vec::new(), Vec::new()))
-            .expect("the first keys are known");
-        assert_ne!(evil.says(&mut world, &said), Met::Silence, "a refusal would tell that the gym knows her");
+        let (mut evil, said) = begins_with(
+            &mut world,
+            shop,
+            alice,
+            Some(*taken),
+            &statement(Vec::new(), Vec::new()),
+        )
+        .expect("the first keys are known");
+        assert_ne!(
+            evil.says(&mut world, &said),
+            Met::Silence,
+            "a refusal would tell that the gym knows her"
+        );
         assert_eq!(logs(&world, alice, "gym"), with_gym);
     }
     assert!(logs(&world, alice, "shop").contains(&with_gym[0]));
@@ -141,19 +178,43 @@ fn no_log_begins_under_the_id_of_one_of_the_same_relationship_and_those_of_other
 fn one_that_waits_is_content_with_nothing_but_a_statement() {
     let (mut world, alice, shop, grant) = lent(4_202);
     let home = backup(&world, alice);
-    let profile = world.inspect(alice, |tx| Relationship::named(tx, "shop").unwrap().their_profile.clone());
+    let profile = world.inspect(alice, |tx| {
+        Relationship::named(tx, "shop")
+            .unwrap()
+            .their_profile
+            .clone()
+    });
     world.revoke(alice, &grant);
     world.settle();
     assert_eq!(world.grant_of(alice, &grant).purge, Purge::Confirmed);
     world.stop(shop);
     let theirs = backup(&world, shop);
-    for body in [Body::Paired(Paired { profile: profile.clone() }), Body::Closed(Closed {}), Body::Profile(profile)] {
+    for body in [
+        Body::Paired(Paired {
+            profile: profile.clone(),
+        }),
+        Body::Closed(Closed {}),
+        Body::Profile(profile),
+    ] {
         world.put_back(alice, home.clone());
         world.nodes[shop.0].disk = theirs.clone();
-        let (mut evil, said) = begins_with(&mut world, shop, alice, None, &body).expect("it waits for this");
-        assert_eq!(evil.says(&mut world, &said), Met::Silence, "{}", body.name());
-        let command = command::Resume { peer: "shop".to_owned() };
-        assert_eq!(world.outcome(alice, command).unwrap_err().code(), Code::Unreachable, "{}", body.name());
+        let (mut evil, said) =
+            begins_with(&mut world, shop, alice, None, &body).expect("it waits for this");
+        assert_eq!(
+            evil.says(&mut world, &said),
+            Met::Silence,
+            "{}",
+            body.name()
+        );
+        let command = command::Resume {
+            peer: "shop".to_owned(),
+        };
+        assert_eq!(
+            world.outcome(alice, command).unwrap_err().code(),
+            Code::Unreachable,
+            "{}",
+            body.name()
+        );
         world.stop(alice);
     }
 }
@@ -163,14 +224,33 @@ fn what_is_stated_can_be_read_again_whatever_epochs_a_lender_names() {
     let (mut world, alice, shop, _) = lent(4_219);
     let grant = world.stored_grants(shop, Direction::Held)[0].id;
     let mut evil = Evil::takes_over(&mut world, alice, shop);
-    let payload = KeysPayload { keys: vec![[7; 32]] }.encode();
-    let said = evil.tells(&mut world, &Body::Keys(KeysChanged { grant, keys: vec![(0, u32::MAX)] }), Some(&payload));
+    let payload = KeysPayload {
+        keys: vec![[7; 32]],
+    }
+    .encode();
+    let said = evil.tells(
+        &mut world,
+        &Body::Keys(KeysChanged {
+            grant,
+            keys: vec![(0, u32::MAX)],
+        }),
+        Some(&payload),
+    );
     assert_eq!(said, Met::Silence);
     let home = backup(&world, shop);
     world.put_back(shop, home);
-    let query = view::Log { peer: None, since: None, page: all() };
+    let query = view::Log {
+        peer: None,
+        since: None,
+        page: all(),
+    };
     let entries = world.done(shop, query);
-    assert!(entries.items.iter().any(|entry| entry.summary.0 == "log-resumed"));
+    assert!(
+        entries
+            .items
+            .iter()
+            .any(|entry| entry.summary.0 == "log-resumed")
+    );
 }
 
 #[test]
@@ -182,10 +262,19 @@ fn a_statement_in_the_middle_of_a_log_moves_nothing() {
                 let relationship = Relationship::named(tx, "shop").unwrap();
                 log::own(tx, &relationship).unwrap().next
             });
-            (next, world.stored_grants(alice, Direction::Given)[0].selectors[0].epoch)
+            (
+                next,
+                world.stored_grants(alice, Direction::Given)[0].selectors[0].epoch,
+            )
         };
         let mut evil = if comes_back {
-            let begun = begins_with(&mut world, shop, alice, None, &statement(Vec::new(), Vec::new()));
+            let begun = begins_with(
+                &mut world,
+                shop,
+                alice,
+                None,
+                &statement(Vec::new(), Vec::new()),
+            );
             let (mut evil, said) = begun.expect("the first keys are known");
             assert!(matches!(evil.says(&mut world, &said), Met::Answer(_)));
             world.resume(alice, shop);
@@ -193,15 +282,22 @@ fn a_statement_in_the_middle_of_a_log_moves_nothing() {
         } else {
             Evil::takes_over(&mut world, shop, alice)
         };
-        // The waits are short, since the liar answers no request and loses its link after half a minute.
+        // The waits are short, since the liar answers no request and loses its link after half a
+        // minute.
         world.run_for(Duration::from_secs(1));
         let before = stands(&world);
-        let held = vec![Stated { grant: world.stored_grants(alice, Direction::Given)[0].id, live: vec![(0, 1_000)] }];
+        let held = vec![Stated {
+            grant: world.stored_grants(alice, Direction::Given)[0].id,
+            live: vec![(0, 1_000)],
+        }];
         let held = Body::Resumed(Resumed::of_grants(Vec::new(), held));
         for body in [statement(Vec::new(), Vec::new()), held] {
             let sequence = evil.writes(&mut world, &body, None);
             let entries = evil.entries(&world, sequence..=sequence);
-            let said = Sync { have: Vec::new(), ..evil.message(&world, entries) };
+            let said = Sync {
+                have: Vec::new(),
+                ..evil.message(&world, entries)
+            };
             let met = evil.says(&mut world, &said);
             assert!(matches!(met, Met::Answer(_)), "it is kept: {met:?}");
             world.run_for(Duration::from_secs(1));
@@ -225,10 +321,18 @@ fn nothing_that_is_lent_goes_out_while_it_is_suspended() {
     let sent = world.inspect(alice, |tx| {
         let relationship = Relationship::named(tx, "shop").unwrap();
         let own = log::own(tx, &relationship).unwrap();
-        let bodies = (1..own.next).filter_map(|n| kinds::kept_body(tx, &relationship, own.log, n).unwrap());
-        bodies.map(|(_, body)| body.name().to_owned()).collect::<Vec<_>>()
+        let bodies =
+            (1..own.next).filter_map(|n| kinds::kept_body(tx, &relationship, own.log, n).unwrap());
+        bodies
+            .map(|(_, body)| body.name().to_owned())
+            .collect::<Vec<_>>()
     });
-    assert!(!sent.iter().any(|name| ["Cells", "Keys", "Granted"].contains(&name.as_str())), "{sent:?}");
+    assert!(
+        !sent
+            .iter()
+            .any(|name| ["Cells", "Keys", "Granted"].contains(&name.as_str())),
+        "{sent:?}"
+    );
     world.resume(alice, shop);
     world.believe(shop, alice);
     world.settle();
@@ -280,8 +384,14 @@ fn no_head_of_a_log_that_ended_is_relied_on() {
     world.settle();
     let (next, of_new) = head(&world);
     let of_new = of_new.expect("it was heard again");
-    assert!(of_new.sequence < next && next < former.sequence, "{of_new:?}, {former:?}");
-    assert_eq!(of_new.until, of_new.at, "it promises nothing before its person says so");
+    assert!(
+        of_new.sequence < next && next < former.sequence,
+        "{of_new:?}, {former:?}"
+    );
+    assert_eq!(
+        of_new.until, of_new.at,
+        "it promises nothing before its person says so"
+    );
     world.resume(alice, shop);
     for _ in 0..2 {
         world.run_for(MONTH);
@@ -293,7 +403,15 @@ fn no_head_of_a_log_that_ended_is_relied_on() {
 fn what_is_read_live_is_suspended_too() {
     let (mut world, alice, shop, _) = lent(4_205);
     world.set(alice, PHONE, "1");
-    let live = world.grant_on(alice, shop, [PHONE], Terms { mode: Mode::Reference, ..Terms::default() });
+    let live = world.grant_on(
+        alice,
+        shop,
+        [PHONE],
+        Terms {
+            mode: Mode::Reference,
+            ..Terms::default()
+        },
+    );
     world.settle();
     assert_eq!(world.text(shop, alice, PHONE), "1");
     let home = backup(&world, alice);
@@ -319,7 +437,10 @@ fn where_a_log_began_is_forgotten_once_the_other_side_has_it() {
                 let relationship = Relationship::named(tx, peer).unwrap();
                 let own = log::own(tx, &relationship).unwrap();
                 let row = Incarnation::of(tx, &relationship).unwrap();
-                (row.is_some_and(|row| row.offer(own.log).is_some()), own.acknowledged + 1 == own.next)
+                (
+                    row.is_some_and(|row| row.offer(own.log).is_some()),
+                    own.acknowledged + 1 == own.next,
+                )
             })
         };
         world.stop(shop);
@@ -327,7 +448,8 @@ fn where_a_log_began_is_forgotten_once_the_other_side_has_it() {
         world.put_back(alice, first);
         assert_eq!(stands(&world, alice, "shop"), (true, false), "it waits");
         if both {
-            // They dial each other at once, and each accepts the other's offer in the other's session.
+            // They dial each other at once, and each accepts the other's offer in the other's
+            // session.
             world.restore(shop, second);
         }
         world.start(shop);
@@ -359,7 +481,10 @@ fn keys_of_before_a_restore_open_no_session_after_it() {
     world.nodes[alice.0].disk = lost;
     let mut thief = Evil::takes_over(&mut world, alice, shop);
     let said = thief.message(&world, Vec::new());
-    assert_eq!(thief.says(&mut world, &said), Met::Objection(Objection::Replaced));
+    assert_eq!(
+        thief.says(&mut world, &said),
+        Met::Objection(Objection::Replaced)
+    );
 }
 
 #[test]
@@ -367,9 +492,13 @@ fn what_was_taken_back_is_not_gone_before_its_holder_says_so() {
     let (mut world, alice, shop, grant) = lent(4_208);
     world.stop(shop);
     world.revoke(alice, &grant);
-    let held = vec![Stated { grant: world.stored_grants(alice, Direction::Given)[0].id, live: vec![(0, 0)] }];
+    let held = vec![Stated {
+        grant: world.stored_grants(alice, Direction::Given)[0].id,
+        live: vec![(0, 0)],
+    }];
     let body = Body::Resumed(Resumed::of_grants(Vec::new(), held));
-    let (mut evil, said) = begins_with(&mut world, shop, alice, None, &body).expect("the first keys are known");
+    let (mut evil, said) =
+        begins_with(&mut world, shop, alice, None, &body).expect("the first keys are known");
     assert!(matches!(evil.says(&mut world, &said), Met::Answer(_)));
     assert_eq!(world.grant_of(alice, &grant).purge, Purge::Awaited);
 }
@@ -380,9 +509,13 @@ fn two_that_were_put_back_hear_each_other_though_one_knew_the_others_new_log() {
     world.set(alice, PHONE, "1");
     world.stop(shop);
     let unheard = world.grant(alice, shop, [PHONE]);
-    // Alice accepts the shop's new log. The shop never gets her answer, and her next backup has its log.
+    // Alice accepts the shop's new log. The shop never gets her answer, and her next backup has its
+    // log.
     let mut evil = Evil::comes_back(&mut world, shop, alice).expect("the first keys are known");
-    let said = Sync { have: Vec::new(), ..evil.message(&world, evil.entries(&world, 1..=evil.written(&world))) };
+    let said = Sync {
+        have: Vec::new(),
+        ..evil.message(&world, evil.entries(&world, 1..=evil.written(&world)))
+    };
     assert!(matches!(evil.says(&mut world, &said), Met::Answer(_)));
     let home = backup(&world, alice);
     world.put_back(alice, home);
@@ -391,7 +524,11 @@ fn two_that_were_put_back_hear_each_other_though_one_knew_the_others_new_log() {
     for node in [alice, shop] {
         assert!(!world.known_peers(node)[0].waits, "{}", world.name(node));
     }
-    assert_eq!(world.grant_of(alice, &unheard).state, GrantState::Revoked, "its holder never heard of it");
+    assert_eq!(
+        world.grant_of(alice, &unheard).state,
+        GrantState::Revoked,
+        "its holder never heard of it"
+    );
     world.believe(alice, shop);
     world.believe(shop, alice);
     world.set(alice, CITY, "Lyon");
@@ -416,9 +553,13 @@ fn a_new_log_begins_with_a_statement_and_under_an_id_that_nobody_had() {
     };
     silenced("no entry", &mut |_, _, said| said.entries.clear());
     silenced("no offer", &mut |_, evil, _| evil.offer = None);
-    silenced("another chain", &mut |_, evil, _| evil.offer = evil.offer.map(|(log, _)| (log, [7; 32])));
+    silenced("another chain", &mut |_, evil, _| {
+        evil.offer = evil.offer.map(|(log, _)| (log, [7; 32]))
+    });
     silenced("another log than that of its entries", &mut |_, evil, _| {
-        evil.offer = evil.offer.map(|(_, chain)| (LogId::from_bytes([7; 16]), chain));
+        evil.offer = evil
+            .offer
+            .map(|(_, chain)| (LogId::from_bytes([7; 16]), chain));
     });
     silenced("a log of its victim", &mut |world, evil, _| {
         let log = world.inspect(alice, |tx| {
@@ -427,8 +568,15 @@ fn a_new_log_begins_with_a_statement_and_under_an_id_that_nobody_had() {
         });
         evil.offer = evil.offer.map(|(_, chain)| (log, chain));
     });
-    silenced("how far it has a log that ended", &mut |world, evil, said| said.have.push(evil.have(world)));
-    for body in [Body::Closed(Closed {}), statement(vec![too_far()], Vec::new()), statement(Vec::new(), too_many())] {
+    silenced(
+        "how far it has a log that ended",
+        &mut |world, evil, said| said.have.push(evil.have(world)),
+    );
+    for body in [
+        Body::Closed(Closed {}),
+        statement(vec![too_far()], Vec::new()),
+        statement(Vec::new(), too_many()),
+    ] {
         world.stop(shop);
         world.nodes[shop.0].disk = home.clone();
         let (mut evil, said) = begins_with(&mut world, shop, alice, None, &body).unwrap();
@@ -439,11 +587,16 @@ fn a_new_log_begins_with_a_statement_and_under_an_id_that_nobody_had() {
     world.nodes[shop.0].disk = home;
     let mut evil = Evil::comes_back(&mut world, shop, alice).unwrap();
     let said = first_words(&world, &evil);
-    assert!(matches!(evil.says(&mut world, &said), Met::Answer(answer) if answer.entries.len() > 2));
+    assert!(
+        matches!(evil.says(&mut world, &said), Met::Answer(answer) if answer.entries.len() > 2)
+    );
 }
 
 fn too_far() -> Stated {
-    Stated { grant: GrantId::from_bytes([1; 16]), live: vec![(0, EPOCH_MAX + 1)] }
+    Stated {
+        grant: GrantId::from_bytes([1; 16]),
+        live: vec![(0, EPOCH_MAX + 1)],
+    }
 }
 
 fn too_many() -> Vec<Stated> {
@@ -451,7 +604,10 @@ fn too_many() -> Vec<Stated> {
         .map(|n| {
             let mut grant = [2; 16];
             grant[..8].copy_from_slice(&n.to_le_bytes());
-            Stated { grant: GrantId::from_bytes(grant), live: vec![(0, 0)] }
+            Stated {
+                grant: GrantId::from_bytes(grant),
+                live: vec![(0, 0)],
+            }
         })
         .collect()
 }
@@ -469,13 +625,16 @@ fn who_claims_to_hold_what_was_taken_back_gets_nothing_of_it() {
     world.nodes[shop.0].disk = home;
     let mut evil = Evil::comes_back(&mut world, shop, alice).unwrap();
     let said = first_words(&world, &evil);
-    let Met::Answer(answer) = evil.says(&mut world, &said) else { panic!("it is taken") };
+    let Met::Answer(answer) = evil.says(&mut world, &said) else {
+        panic!("it is taken")
+    };
     assert!(!answer.entries.is_empty());
     world.resume(alice, shop);
     let sent = world.inspect(alice, |tx| {
         let relationship = Relationship::named(tx, "shop").unwrap();
         let own = log::own(tx, &relationship).unwrap();
-        let bodies = (1..own.next).filter_map(|n| kinds::kept_body(tx, &relationship, own.log, n).unwrap());
+        let bodies =
+            (1..own.next).filter_map(|n| kinds::kept_body(tx, &relationship, own.log, n).unwrap());
         bodies
             .filter(|(_, body)| match body {
                 Body::Keys(keys) => keys.grant.to_string() == taken,
@@ -509,10 +668,18 @@ fn a_purge_that_was_said_in_a_log_that_was_lost_is_confirmed_all_the_same() {
         }
         world.run_for(Duration::from_secs(800));
         if backup_of_holder {
-            assert_eq!(world.grant_of(alice, &grant).purge, Purge::Awaited, "it may be a thief");
+            assert_eq!(
+                world.grant_of(alice, &grant).purge,
+                Purge::Awaited,
+                "it may be a thief"
+            );
             world.believe(alice, shop);
         }
-        assert_eq!(world.grant_of(alice, &grant).purge, Purge::Confirmed, "{backup_of_holder}");
+        assert_eq!(
+            world.grant_of(alice, &grant).purge,
+            Purge::Confirmed,
+            "{backup_of_holder}"
+        );
         assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::Revoked);
     }
 }
@@ -529,7 +696,10 @@ fn a_holder_that_comes_back_from_before_a_grant_has_confirmed_nothing() {
     world.run_for(Duration::from_secs(800));
     world.believe(alice, shop);
     let shown = world.grant_of(alice, &grant);
-    assert_eq!((shown.purge, shown.unconfirmed), (Purge::Awaited, Some(Unconfirmed::Lost)));
+    assert_eq!(
+        (shown.purge, shown.unconfirmed),
+        (Purge::Awaited, Some(Unconfirmed::Lost))
+    );
 }
 
 #[test]
@@ -541,9 +711,18 @@ fn a_log_begins_once_in_a_session() {
     let mut again = Evil::comes_back(&mut world, shop, alice).unwrap();
     let said = first_words(&world, &again);
     evil.offer = again.offer;
-    is_dropped(&mut world, alice, &mut evil, &said, "a second log in one session");
+    is_dropped(
+        &mut world,
+        alice,
+        &mut evil,
+        &said,
+        "a second log in one session",
+    );
     world.settle();
-    assert!(matches!(again.says(&mut world, &said), Met::Answer(_)), "in another it may");
+    assert!(
+        matches!(again.says(&mut world, &said), Met::Answer(_)),
+        "in another it may"
+    );
 }
 
 /// An epoch after the last one would make our statement unreadable.
@@ -551,7 +730,10 @@ fn a_log_begins_once_in_a_session() {
 fn who_states_the_last_epoch_again_and_again_leaves_us_a_log_that_reads() {
     let (mut world, alice, shop, _) = lent(4_028);
     let home = backup(&world, shop);
-    let held = vec![Stated { grant: world.stored_grants(alice, Direction::Given)[0].id, live: vec![(0, EPOCH_MAX)] }];
+    let held = vec![Stated {
+        grant: world.stored_grants(alice, Direction::Given)[0].id,
+        live: vec![(0, EPOCH_MAX)],
+    }];
     for _ in 0..3 {
         world.stop(shop);
         world.nodes[shop.0].disk = home.clone();
@@ -561,11 +743,25 @@ fn who_states_the_last_epoch_again_and_again_leaves_us_a_log_that_reads() {
         world.break_link(evil.link());
         world.run_for(Duration::from_secs(60));
     }
-    let query = view::Log { peer: None, since: None, page: Page { limit: 1_000, after: None } };
+    let query = view::Log {
+        peer: None,
+        since: None,
+        page: Page {
+            limit: 1_000,
+            after: None,
+        },
+    };
     let entries = world.done(alice, query);
-    let kinds: Vec<&str> = entries.items.iter().map(|entry| entry.kind.as_str()).collect();
+    let kinds: Vec<&str> = entries
+        .items
+        .iter()
+        .map(|entry| entry.kind.as_str())
+        .collect();
     assert_eq!(kinds.iter().filter(|kind| **kind == "Resumed").count(), 6);
-    assert!(!kinds.iter().any(|kind| kind.starts_with("unreadable")), "{kinds:?}");
+    assert!(
+        !kinds.iter().any(|kind| kind.starts_with("unreadable")),
+        "{kinds:?}"
+    );
 }
 
 #[test]
@@ -573,7 +769,10 @@ fn a_command_that_waits_is_answered_also_if_the_peer_begins_a_log_badly() {
     let (mut world, alice, shop, grant) = lent(4_029);
     let mut there = Evil::takes_over(&mut world, shop, alice);
     let nothing_wrong = there.message(&world, Vec::new());
-    assert!(matches!(there.says(&mut world, &nothing_wrong), Met::Answer(_)));
+    assert!(matches!(
+        there.says(&mut world, &nothing_wrong),
+        Met::Answer(_)
+    ));
     let begun = begins_with(&mut world, shop, alice, None, &Body::Closed(Closed {}));
     let (mut evil, said) = begun.expect("the first keys are known");
     let waits = world.give(alice, command::RevokeGrant { grant });
@@ -592,8 +791,14 @@ fn who_states_the_grants_of_others_moves_nothing() {
     // These state our grant as lent to us, a selector that does not exist, and one selector twice.
     for body in [
         statement(vec![of_ours(vec![(0, 0)])], vec![of_ours(vec![(0, 0)])]),
-        statement(Vec::new(), vec![of_ours(vec![(0, 0), (9, 5), (u16::MAX, EPOCH_MAX)])]),
-        statement(Vec::new(), vec![of_ours(vec![(0, EPOCH_MAX)]), of_ours(vec![(0, 1)])]),
+        statement(
+            Vec::new(),
+            vec![of_ours(vec![(0, 0), (9, 5), (u16::MAX, EPOCH_MAX)])],
+        ),
+        statement(
+            Vec::new(),
+            vec![of_ours(vec![(0, EPOCH_MAX)]), of_ours(vec![(0, 1)])],
+        ),
     ] {
         world.stop(shop);
         world.nodes[shop.0].disk = home.clone();
@@ -603,7 +808,9 @@ fn who_states_the_grants_of_others_moves_nothing() {
         world.run_for(Duration::from_secs(60));
         assert!(world.runs(alice));
         let row = &world.stored_grants(alice, Direction::Given)[0];
-        assert!(row.ended.is_none() && row.selectors.len() == 1 && row.direction == Direction::Given);
+        assert!(
+            row.ended.is_none() && row.selectors.len() == 1 && row.direction == Direction::Given
+        );
     }
     assert_eq!(world.own(alice, "contact/me/city"), "Paris");
 }
@@ -643,7 +850,9 @@ fn one_that_was_frozen_or_never_confirmed_is_not_found_by_the_first_keys() {
     let mut evil = Evil::takes_over(&mut world, shop, alice);
     evil.tells(&mut world, &statement(Vec::new(), Vec::new()), None);
     world.settle();
-    let frozen = world.inspect(alice, |tx| Relationship::named(tx, "shop").unwrap().frozen.is_some());
+    let frozen = world.inspect(alice, |tx| {
+        Relationship::named(tx, "shop").unwrap().frozen.is_some()
+    });
     assert!(frozen);
     let state = world.peer(alice, shop).state;
     let found = Evil::comes_back(&mut world, shop, alice).is_some();
@@ -658,9 +867,15 @@ fn a_thief_who_says_nothing_under_the_first_keys_takes_no_line_of_the_peers() {
     world.nodes[thief.0].disk = backup(&world, shop);
     let mut evil = Evil::comes_back(&mut world, thief, alice).expect("the first keys are known");
     evil.offer = None;
-    assert!(matches!(evil.says(&mut world, &Sync::nothing()), Met::Answer(answer) if answer.is_nothing()));
+    assert!(
+        matches!(evil.says(&mut world, &Sync::nothing()), Met::Answer(answer) if answer.is_nothing())
+    );
     assert!(world.peer(alice, shop).online);
     world.set(alice, CITY, "Lyon");
     world.run_for(Duration::from_secs(2));
-    assert_eq!(world.text(shop, alice, CITY), "Lyon", "the shop's own line is the one that is used");
+    assert_eq!(
+        world.text(shop, alice, CITY),
+        "Lyon",
+        "the shop's own line is the one that is used"
+    );
 }

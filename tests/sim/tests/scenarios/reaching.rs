@@ -29,7 +29,10 @@ const MINUTE: Duration = Duration::from_secs(60);
 
 /// Two people at home, of whom only the inviter has a market.
 fn friends(world: &mut World) -> (NodeId, NodeId) {
-    let (ana, bo) = (world.person_at_home("ana", &["one"]), world.person_at_home("bo", &[]));
+    let (ana, bo) = (
+        world.person_at_home("ana", &["one"]),
+        world.person_at_home("bo", &[]),
+    );
     world.pair(ana, bo);
     world.settle();
     (ana, bo)
@@ -42,11 +45,22 @@ fn restart(world: &mut World, nodes: &[NodeId]) {
 }
 
 fn served(world: &World, node: NodeId) -> Vec<Serves> {
-    world.markets.boxes_of(node).into_iter().map(|(_, serves)| serves).collect()
+    world
+        .markets
+        .boxes_of(node)
+        .into_iter()
+        .map(|(_, serves)| serves)
+        .collect()
 }
 
 fn box_for(world: &World, node: NodeId, serves: Serves) -> Place {
-    world.markets.boxes_of(node).into_iter().find(|(_, whom)| *whom == serves).expect("it has such a box").0
+    world
+        .markets
+        .boxes_of(node)
+        .into_iter()
+        .find(|(_, whom)| *whom == serves)
+        .expect("it has such a box")
+        .0
 }
 
 fn shop_at_home(world: &mut World) -> NodeId {
@@ -61,13 +75,22 @@ fn answers(world: &mut World, node: NodeId, place: &Place, channel: Channel, byt
     world.wiretap = Some(Vec::new());
     world.inject_over(node, link, channel, bytes.to_vec());
     world.run_for(Duration::from_millis(10));
-    world.wiretap.take().unwrap().iter().any(|frame| frame.is_answer && frame.to == node && frame.from == node)
+    world
+        .wiretap
+        .take()
+        .unwrap()
+        .iter()
+        .any(|frame| frame.is_answer && frame.to == node && frame.from == node)
 }
 
 /// The first request on a channel that one node sent to another.
 fn first_request(world: &World, from: NodeId, channel: Channel) -> Vec<u8> {
     let mut frames = world.wiretap.iter().flatten();
-    frames.find(|frame| frame.from == from && frame.channel == channel && !frame.is_answer).unwrap().bytes.clone()
+    frames
+        .find(|frame| frame.from == from && frame.channel == channel && !frame.is_answer)
+        .unwrap()
+        .bytes
+        .clone()
 }
 
 #[test]
@@ -77,7 +100,10 @@ fn two_homes_pair_lend_and_take_back_through_the_inviters_market() {
     for _ in 0..2 {
         for (one, other) in [(ana, bo), (bo, ana)] {
             let view = world.peer(one, other);
-            assert_eq!((view.via, view.markets), (Some(Via::Market), vec![url("one")]));
+            assert_eq!(
+                (view.via, view.markets),
+                (Some(Via::Market), vec![url("one")])
+            );
         }
         restart(&mut world, &[ana, bo]);
     }
@@ -87,48 +113,91 @@ fn two_homes_pair_lend_and_take_back_through_the_inviters_market() {
     assert_eq!(world.text(bo, ana, CITY), "Lyon");
     world.revoke(ana, &grant);
     assert_eq!(world.refused(bo, ana, CITY), Code::Revoked);
-    assert!(world.done(bo, Markets::List).is_empty(), "the market serves this relationship alone");
-    assert!(matches!(served(&world, ana)[..], [Serves::Peer(_)]), "the invitation's box is closed");
+    assert!(
+        world.done(bo, Markets::List).is_empty(),
+        "the market serves this relationship alone"
+    );
+    assert!(
+        matches!(served(&world, ana)[..], [Serves::Peer(_)]),
+        "the invitation's box is closed"
+    );
 
     world.forget(bo, ana);
     world.run_for(MINUTE);
-    assert!(world.markets.boxes.is_empty(), "a settled relationship has no boxes");
+    assert!(
+        world.markets.boxes.is_empty(),
+        "a settled relationship has no boxes"
+    );
 }
 
 #[test]
 fn an_invitations_box_survives_a_restart_and_goes_with_the_invitation() {
     let mut world = World::seeded(2);
-    let (ana, bo) = (world.person_at_home("ana", &["one", "two"]), world.person_at_home("bo", &[]));
+    let (ana, bo) = (
+        world.person_at_home("ana", &["one", "two"]),
+        world.person_at_home("bo", &[]),
+    );
     let [(_, used), (_, unused)] = [(); 2].map(|()| world.invitation(ana));
     let [used_boxes, unused_boxes] =
         [&used, &unused].map(|text| read_invitation(text).unwrap().boxes(Platform::Computer));
     assert!(used_boxes.len() == 2 && used_boxes.iter().all(|one| !unused_boxes.contains(one)));
     restart(&mut world, &[ana]);
     let view = world.accepted(bo, &used);
-    assert_eq!((view.stage, view.markets), (PairingStage::Comparing, vec![url("one"), url("two")]));
-    world.done(bo, command::Confirm { id: view.id, words: WordsAre::Different });
+    assert_eq!(
+        (view.stage, view.markets),
+        (PairingStage::Comparing, vec![url("one"), url("two")])
+    );
+    world.done(
+        bo,
+        command::Confirm {
+            id: view.id,
+            words: WordsAre::Different,
+        },
+    );
     world.run_for(2 * MINUTE);
-    assert!(world.markets.boxes.is_empty(), "{:?}", world.markets.readers);
+    assert!(
+        world.markets.boxes.is_empty(),
+        "{:?}",
+        world.markets.readers
+    );
 }
 
 #[test]
 fn a_shop_has_one_box_for_all_its_invitations_and_codes() {
     let mut world = World::seeded(3);
     let (shop, ana) = (shop_at_home(&mut world), world.person_at_home("ana", &[]));
-    let code = world.done(shop, command::AddCode { ask: None, at: command::CodeAt::Here, app: None });
+    let code = world.done(
+        shop,
+        command::AddCode {
+            ask: None,
+            at: command::CodeAt::Here,
+            app: None,
+        },
+    );
     let (_, text) = world.invitation(shop);
     assert_eq!(
         read_invitation(&text).unwrap().boxes(Platform::Computer),
-        read_invitation(&code.text).unwrap().boxes(Platform::Computer)
+        read_invitation(&code.text)
+            .unwrap()
+            .boxes(Platform::Computer)
     );
     restart(&mut world, &[shop]);
     assert_eq!(served(&world, shop), [Serves::Counter]);
     let view = world.accepted(ana, &code.text);
-    world.done(ana, command::Confirm { id: view.id, words: WordsAre::TheSame });
+    world.done(
+        ana,
+        command::Confirm {
+            id: view.id,
+            words: WordsAre::TheSame,
+        },
+    );
     restart_later(&mut world, ana);
     assert_eq!(world.peer(shop, ana).via, Some(Via::Market));
     world.done(shop, Markets::Remove(url("one")));
-    assert!(served(&world, shop).is_empty() && world.done(shop, command::Codes {})[0].markets.is_empty());
+    assert!(
+        served(&world, shop).is_empty()
+            && world.done(shop, command::Codes {})[0].markets.is_empty()
+    );
 }
 
 fn restart_later(world: &mut World, node: NodeId) {
@@ -141,11 +210,29 @@ fn a_flood_through_the_market_leaves_the_counter_open() {
     let mut world = World::seeded(4);
     let (shop, ana) = (world.vendor("shop"), world.person_at_home("ana", &[]));
     world.add_market(shop, "one");
-    let text = world.done(shop, command::AddCode { ask: None, at: command::CodeAt::Here, app: None }).text;
+    let text = world
+        .done(
+            shop,
+            command::AddCode {
+                ask: None,
+                at: command::CodeAt::Here,
+                app: None,
+            },
+        )
+        .text;
     world.wiretap = Some(Vec::new());
     let view = world.accepted(ana, &text);
-    world.done(ana, command::Confirm { id: view.id, words: WordsAre::Different });
-    let (fetch, counter) = (first_request(&world, ana, Channel::Pair), box_for(&world, shop, Serves::Counter));
+    world.done(
+        ana,
+        command::Confirm {
+            id: view.id,
+            words: WordsAre::Different,
+        },
+    );
+    let (fetch, counter) = (
+        first_request(&world, ana, Channel::Pair),
+        box_for(&world, shop, Serves::Counter),
+    );
     world.wiretap = Some(Vec::new());
     for _ in 0..700 {
         let link = world.call_at(&counter);
@@ -153,7 +240,11 @@ fn a_flood_through_the_market_leaves_the_counter_open() {
         world.run_for(Duration::from_millis(10));
     }
     world.run_for(Duration::from_secs(2));
-    let issued = world.wiretap.iter().flatten().filter(|frame| frame.from == shop && frame.bytes.len() > 1_000);
+    let issued = world
+        .wiretap
+        .iter()
+        .flatten()
+        .filter(|frame| frame.from == shop && frame.bytes.len() > 1_000);
     assert!((600..650).contains(&issued.count()));
     assert_eq!(world.accepted(ana, &text).stage, PairingStage::Comparing);
 
@@ -167,10 +258,23 @@ fn a_flood_through_the_market_leaves_the_counter_open() {
 #[test]
 fn a_public_company_names_its_box_and_a_computer_ignores_it() {
     let mut world = World::seeded(5);
-    let (shop, ana) = (world.node("shop", NodeKind::Vendor, Reach::Public), world.person_at_home("ana", &["one"]));
+    let (shop, ana) = (
+        world.node("shop", NodeKind::Vendor, Reach::Public),
+        world.person_at_home("ana", &["one"]),
+    );
     world.add_market(shop, "one");
-    let code = world.done(shop, command::AddCode { ask: None, at: command::CodeAt::Here, app: None });
-    assert_eq!((&code.markets[..], &served(&world, shop)[..]), (&[url("one")][..], &[Serves::Counter][..]));
+    let code = world.done(
+        shop,
+        command::AddCode {
+            ask: None,
+            at: command::CodeAt::Here,
+            app: None,
+        },
+    );
+    assert_eq!(
+        (&code.markets[..], &served(&world, shop)[..]),
+        (&[url("one")][..], &[Serves::Counter][..])
+    );
     for text in [&code.text, &world.invitation(shop).1] {
         let scanned = read_invitation(text).unwrap();
         assert!(scanned.named_boxes().len() == 1 && scanned.markets(Platform::Computer).is_empty());
@@ -178,8 +282,18 @@ fn a_public_company_names_its_box_and_a_computer_ignores_it() {
     world.pair(shop, ana);
     restart_later(&mut world, ana);
     assert_eq!(world.peer(ana, shop).via, Some(Via::Direct));
-    assert!(world.markets.contacted.iter().all(|(node, _)| *node == shop));
-    assert_eq!(served(&world, shop), [Serves::Counter], "a customer who dials costs no box");
+    assert!(
+        world
+            .markets
+            .contacted
+            .iter()
+            .all(|(node, _)| *node == shop)
+    );
+    assert_eq!(
+        served(&world, shop),
+        [Serves::Counter],
+        "a customer who dials costs no box"
+    );
 }
 
 #[test]
@@ -188,23 +302,47 @@ fn replaced_codes_keep_their_ask_and_share_neither_key_nor_box_with_the_old_ones
     let shop = shop_at_home(&mut world);
     let ask = Some(super::inviting::asking("contact/me/city"));
     let app = Some("https://app.example/".to_owned());
-    let old = world.done(shop, command::AddCode { ask, at: command::CodeAt::Here, app });
+    let old = world.done(
+        shop,
+        command::AddCode {
+            ask,
+            at: command::CodeAt::Here,
+            app,
+        },
+    );
     let boxes = |code: &command::CodeView| read_invitation(&code.text).unwrap().named_boxes();
 
     let replaced = world.done(shop, allod_protocol::peer::pairing::code::ReplaceCodes);
 
-    let [new] = &world.done(shop, command::Codes {})[..] else { panic!("one code is in use") };
+    let [new] = &world.done(shop, command::Codes {})[..] else {
+        panic!("one code is in use")
+    };
     assert_eq!(replaced, [(old.id, Some(new.id))]);
-    assert_eq!((&new.addresses, &new.markets, &new.app), (&old.addresses, &old.markets, &old.app));
-    assert_eq!(new.ask.as_ref().unwrap().required, old.ask.as_ref().unwrap().required);
+    assert_eq!(
+        (&new.addresses, &new.markets, &new.app),
+        (&old.addresses, &old.markets, &old.app)
+    );
+    assert_eq!(
+        new.ask.as_ref().unwrap().required,
+        old.ask.as_ref().unwrap().required
+    );
     assert_ne!(boxes(new), boxes(&old));
-    assert_eq!(served(&world, shop), [Serves::Counter; 2], "the old box still takes revocations");
+    assert_eq!(
+        served(&world, shop),
+        [Serves::Counter; 2],
+        "the old box still takes revocations"
+    );
     world.move_away(shop);
     let ana = world.person_at_home("ana", &[]);
-    assert_eq!(world.accepted(ana, &new.text).stage, PairingStage::Comparing);
+    assert_eq!(
+        world.accepted(ana, &new.text).stage,
+        PairingStage::Comparing
+    );
 
     world.done(shop, allod_protocol::peer::pairing::code::ReplaceCodes);
-    let counters = served(&world, shop).into_iter().filter(|serves| *serves == Serves::Counter);
+    let counters = served(&world, shop)
+        .into_iter()
+        .filter(|serves| *serves == Serves::Counter);
     assert_eq!(counters.count(), 2, "the oldest box is closed");
 }
 
@@ -212,10 +350,19 @@ fn replaced_codes_keep_their_ask_and_share_neither_key_nor_box_with_the_old_ones
 fn a_code_is_dead_for_phones_once_its_last_market_is_removed() {
     let mut world = World::seeded(53);
     let shop = world.node("shop", NodeKind::Vendor, Reach::Public);
-    let add = || command::AddCode { ask: None, at: command::CodeAt::Here, app: None };
+    let add = || command::AddCode {
+        ask: None,
+        at: command::CodeAt::Here,
+        app: None,
+    };
     let dead = |world: &mut World| {
         let codes = world.done(shop, command::Codes {});
-        Vec::from_iter(codes.iter().filter(|code| code.is_dead_for_phones()).map(|code| code.id))
+        Vec::from_iter(
+            codes
+                .iter()
+                .filter(|code| code.is_dead_for_phones())
+                .map(|code| code.id),
+        )
     };
     world.done(shop, add());
     world.add_market(shop, "one");
@@ -224,7 +371,10 @@ fn a_code_is_dead_for_phones_once_its_last_market_is_removed() {
     world.done(shop, add());
     assert_eq!(dead(&mut world), []);
 
-    world.done(shop, allod_protocol::peer::markets::Markets::Remove(url("one")));
+    world.done(
+        shop,
+        allod_protocol::peer::markets::Markets::Remove(url("one")),
+    );
     assert_eq!(dead(&mut world), [printed.id]);
 
     world.done(shop, allod_protocol::peer::pairing::code::ReplaceCodes);
@@ -234,27 +384,66 @@ fn a_code_is_dead_for_phones_once_its_last_market_is_removed() {
 #[test]
 fn a_public_company_answers_its_code_at_its_box_too() {
     let mut world = World::seeded(51);
-    let (shop, ana) = (world.node("shop", NodeKind::Vendor, Reach::Public), world.person_at_home("ana", &[]));
+    let (shop, ana) = (
+        world.node("shop", NodeKind::Vendor, Reach::Public),
+        world.person_at_home("ana", &[]),
+    );
     world.add_market(shop, "one");
-    let text = world.done(shop, command::AddCode { ask: None, at: command::CodeAt::Here, app: None }).text;
-    let Scanned::Code(code) = read_invitation(&text).unwrap() else { panic!("it is a counter code") };
+    let text = world
+        .done(
+            shop,
+            command::AddCode {
+                ask: None,
+                at: command::CodeAt::Here,
+                app: None,
+            },
+        )
+        .text;
+    let Scanned::Code(code) = read_invitation(&text).unwrap() else {
+        panic!("it is a counter code")
+    };
     let counter = box_for(&world, shop, Serves::Counter);
     world.wiretap = Some(Vec::new());
     let view = world.accepted(ana, &text);
-    world.done(ana, command::Confirm { id: view.id, words: WordsAre::Different });
+    world.done(
+        ana,
+        command::Confirm {
+            id: view.id,
+            words: WordsAre::Different,
+        },
+    );
     let fetch = first_request(&world, ana, Channel::Pair);
-    assert!(!code.addresses().is_empty() && answers(&mut world, shop, &counter, Channel::Pair, &fetch));
+    assert!(
+        !code.addresses().is_empty() && answers(&mut world, shop, &counter, Channel::Pair, &fetch)
+    );
 }
 
 #[test]
 fn a_relationship_that_began_through_a_market_moves_to_a_public_address() {
     let mut world = World::seeded(6);
-    let (shop, ana) = (world.node("shop", NodeKind::Vendor, Reach::Public), world.person_at_home("ana", &["one"]));
+    let (shop, ana) = (
+        world.node("shop", NodeKind::Vendor, Reach::Public),
+        world.person_at_home("ana", &["one"]),
+    );
     world.pair(ana, shop);
     world.settle();
-    assert_eq!([world.peer(ana, shop).via, world.peer(shop, ana).via], [Some(Via::Direct); 2]);
-    assert!(world.network.links.keys().all(|link| !link.is_through_market()));
-    assert!(world.happened.iter().all(|(_, what)| what.event != "peer_offline"));
+    assert_eq!(
+        [world.peer(ana, shop).via, world.peer(shop, ana).via],
+        [Some(Via::Direct); 2]
+    );
+    assert!(
+        world
+            .network
+            .links
+            .keys()
+            .all(|link| !link.is_through_market())
+    );
+    assert!(
+        world
+            .happened
+            .iter()
+            .all(|(_, what)| what.event != "peer_offline")
+    );
 }
 
 #[test]
@@ -266,7 +455,16 @@ fn a_stranger_at_a_private_address_stops_neither_pairing_nor_calling() {
     restart(&mut world, &[ana, bo]);
     assert_eq!(world.peer(ana, bo).via, Some(Via::Market));
     // The shop has the private address of a connected peer too.
-    let text = world.done(shop, command::AddCode { ask: None, at: command::CodeAt::Here, app: None }).text;
+    let text = world
+        .done(
+            shop,
+            command::AddCode {
+                ask: None,
+                at: command::CodeAt::Here,
+                app: None,
+            },
+        )
+        .text;
     assert_eq!(world.accepted(bo, &text).stage, PairingStage::Comparing);
 }
 
@@ -295,9 +493,18 @@ fn boxes_follow_our_markets_and_no_profile_makes_us_contact_another() {
     world.settle();
     world.done(ana, Markets::Remove(url("one")));
     world.run_for(MINUTE);
-    assert!(world.markets.boxes_of(ana).iter().all(|((market, _), _)| *market == url("two")));
+    assert!(
+        world
+            .markets
+            .boxes_of(ana)
+            .iter()
+            .all(|((market, _), _)| *market == url("two"))
+    );
     let view = world.peer(bo, ana);
-    assert_eq!((view.via, view.markets), (Some(Via::Market), vec![url("two")]));
+    assert_eq!(
+        (view.via, view.markets),
+        (Some(Via::Market), vec![url("two")])
+    );
 }
 
 #[test]
@@ -308,11 +515,19 @@ fn a_box_serves_only_whom_it_is_for() {
     world.wiretap = Some(Vec::new());
     let (used, text) = world.invitation(ana);
     let view = world.accepted(cy, &text);
-    world.done(cy, command::Confirm { id: view.id, words: WordsAre::TheSame });
+    world.done(
+        cy,
+        command::Confirm {
+            id: view.id,
+            words: WordsAre::TheSame,
+        },
+    );
     world.settle();
-    let [first, hello] = [Channel::Pair, Channel::Session].map(|channel| first_request(&world, cy, channel));
+    let [first, hello] =
+        [Channel::Pair, Channel::Session].map(|channel| first_request(&world, cy, channel));
     let (other, _) = world.invitation(ana);
-    let [of_bo, of_cy] = [bo, cy].map(|peer| Serves::Peer(world.relationship_with(ana, peer).unwrap()));
+    let [of_bo, of_cy] =
+        [bo, cy].map(|peer| Serves::Peer(world.relationship_with(ana, peer).unwrap()));
     for (serves, channel, request, is_answered) in [
         (of_cy, Channel::Session, &hello, true),
         (of_bo, Channel::Session, &hello, false),
@@ -321,21 +536,37 @@ fn a_box_serves_only_whom_it_is_for() {
         (of_bo, Channel::Pair, &first, false),
     ] {
         let place = box_for(&world, ana, serves);
-        assert_eq!(answers(&mut world, ana, &place, channel, request), is_answered, "{channel:?} at {serves:?}");
+        assert_eq!(
+            answers(&mut world, ana, &place, channel, request),
+            is_answered,
+            "{channel:?} at {serves:?}"
+        );
     }
 }
 
 #[test]
 fn a_market_that_fails_every_request_is_never_the_peers_no() {
     let mut world = World::seeded(11);
-    let (ana, bo) = (world.person_at_home("ana", &["one"]), world.person_at_home("bo", &[]));
+    let (ana, bo) = (
+        world.person_at_home("ana", &["one"]),
+        world.person_at_home("bo", &[]),
+    );
     let (_, text) = world.invitation(ana);
     let view = world.accepted(bo, &text);
     world.markets.temper.stonewalls = true;
-    world.done(bo, command::Confirm { id: view.id, words: WordsAre::TheSame });
+    world.done(
+        bo,
+        command::Confirm {
+            id: view.id,
+            words: WordsAre::TheSame,
+        },
+    );
     world.run_for(5 * MINUTE);
     let view = world.peer(bo, ana);
-    assert_eq!((view.state, view.last_problem.unwrap().0), (PeerState::Pending, "peer-unreachable"));
+    assert_eq!(
+        (view.state, view.last_problem.unwrap().0),
+        (PeerState::Pending, "peer-unreachable")
+    );
 }
 
 #[test]
@@ -346,13 +577,31 @@ fn a_peer_that_moved_to_another_market_is_found_by_its_invitation() {
     world.add_market(ana, "two");
     let cy = world.person_at_home("cy", &["three"]);
     let (_, text) = world.invitation(cy);
-    let wrong = world.outcome(bo, command::Moved { text, peer: "ana".to_owned() });
-    assert!(matches!(wrong, Err(Refusal::MovedSilent { .. })), "{wrong:?}");
+    let wrong = world.outcome(
+        bo,
+        command::Moved {
+            text,
+            peer: "ana".to_owned(),
+        },
+    );
+    assert!(
+        matches!(wrong, Err(Refusal::MovedSilent { .. })),
+        "{wrong:?}"
+    );
     let (_, text) = world.invitation(ana);
-    world.done(bo, command::Moved { text, peer: "ana".to_owned() });
+    world.done(
+        bo,
+        command::Moved {
+            text,
+            peer: "ana".to_owned(),
+        },
+    );
     restart_later(&mut world, bo);
     let view = world.peer(bo, ana);
-    assert_eq!((view.via, view.markets), (Some(Via::Market), vec![url("one"), url("two")]));
+    assert_eq!(
+        (view.via, view.markets),
+        (Some(Via::Market), vec![url("one"), url("two")])
+    );
 }
 
 #[test]
@@ -370,11 +619,28 @@ fn a_restored_home_has_its_boxes_again() {
 fn a_counter_takes_200_customers_at_once_through_its_market_and_then_one_in_five_minutes() {
     let mut world = World::seeded(48_601);
     let (shop, ana) = (shop_at_home(&mut world), world.person_at_home("ana", &[]));
-    let text = world.done(shop, command::AddCode { ask: None, at: command::CodeAt::Here, app: None }).text;
+    let text = world
+        .done(
+            shop,
+            command::AddCode {
+                ask: None,
+                at: command::CodeAt::Here,
+                app: None,
+            },
+        )
+        .text;
     let is_taken = |world: &mut World| {
         let view = world.accepted(ana, &text);
         view.stage == PairingStage::Comparing
-            && world.outcome(ana, command::Confirm { id: view.id, words: WordsAre::Different }).is_ok()
+            && world
+                .outcome(
+                    ana,
+                    command::Confirm {
+                        id: view.id,
+                        words: WordsAre::Different,
+                    },
+                )
+                .is_ok()
     };
     let taken = (0..260).take_while(|_| is_taken(&mut world)).count();
     assert!((200..230).contains(&taken), "{taken}");
@@ -386,12 +652,29 @@ fn a_counter_takes_200_customers_at_once_through_its_market_and_then_one_in_five
 fn a_counter_takes_more_where_its_markets_allow_more_but_not_without_end() {
     let mut world = World::seeded(48_602);
     let (shop, ana) = (shop_at_home(&mut world), world.person_at_home("ana", &[]));
-    let text = world.done(shop, command::AddCode { ask: None, at: command::CodeAt::Here, app: None }).text;
+    let text = world
+        .done(
+            shop,
+            command::AddCode {
+                ask: None,
+                at: command::CodeAt::Here,
+                app: None,
+            },
+        )
+        .text;
     let taken = |world: &mut World, most: usize| {
         let is_taken = |_: &usize| {
             let view = world.accepted(ana, &text);
             view.stage == PairingStage::Comparing
-                && world.outcome(ana, command::Confirm { id: view.id, words: WordsAre::Different }).is_ok()
+                && world
+                    .outcome(
+                        ana,
+                        command::Confirm {
+                            id: view.id,
+                            words: WordsAre::Different,
+                        },
+                    )
+                    .is_ok()
         };
         (0..most).take_while(is_taken).count()
     };

@@ -25,9 +25,15 @@ fn three_reads_are_reported_as_three_and_none_as_none() {
         world.text(shop, alice, "contact/me/city");
     }
     world.settle();
-    for (node, other, direction) in [(alice, shop, Direction::Given), (shop, alice, Direction::Held)] {
+    for (node, other, direction) in [
+        (alice, shop, Direction::Given),
+        (shop, alice, Direction::Held),
+    ] {
         let used = world.used(node, other);
-        let found: Vec<_> = used.iter().map(|used| (used.path.as_str(), used.count, used.direction)).collect();
+        let found: Vec<_> = used
+            .iter()
+            .map(|used| (used.path.as_str(), used.count, used.direction))
+            .collect();
         assert_eq!(found, [("contact/me/city", 3, direction)]);
         assert!(used[0].from < used[0].to, "the first of them and the last");
     }
@@ -40,13 +46,25 @@ fn live_reads_are_counted_by_whoever_answers_them() {
     let mut world = World::seeded(33);
     let (alice, shop) = world.paired("alice", "shop");
     world.set(alice, "contact/me/city", "Paris");
-    world.grant_on(alice, shop, ["contact/me/city"], Terms { mode: Mode::Reference, ..Terms::default() });
+    world.grant_on(
+        alice,
+        shop,
+        ["contact/me/city"],
+        Terms {
+            mode: Mode::Reference,
+            ..Terms::default()
+        },
+    );
     world.settle();
     for _ in 0..3 {
         world.text(shop, alice, "contact/me/city");
     }
     let used = world.used(alice, shop);
-    assert!(used.iter().all(|used| used.path == "contact/me/city" && used.direction == Direction::Given), "{used:?}");
+    assert!(
+        used.iter()
+            .all(|used| used.path == "contact/me/city" && used.direction == Direction::Given),
+        "{used:?}"
+    );
     assert_eq!(used.iter().map(|used| used.count).sum::<u64>(), 3);
 }
 
@@ -76,16 +94,26 @@ fn the_vendor_reads_its_copy_until_the_lease_ends_and_again_when_the_owner_is_ba
     let mut world = World::seeded(32);
     let (alice, shop) = world.paired("alice", "shop");
     world.set(alice, "contact/me/city", "Paris");
-    let terms = Terms { lease: Some(Duration::from_secs(60)), ..Terms::default() };
+    let terms = Terms {
+        lease: Some(Duration::from_secs(60)),
+        ..Terms::default()
+    };
     world.grant_on(alice, shop, ["contact/me/city"], terms);
     world.settle();
     world.run_for(Duration::from_secs(600));
-    assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris", "the lease is renewed while both are there");
+    assert_eq!(
+        world.text(shop, alice, "contact/me/city"),
+        "Paris",
+        "the lease is renewed while both are there"
+    );
     world.stop(alice);
     world.run_for(Duration::from_secs(25));
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris");
     world.run_for(Duration::from_secs(60));
-    assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::LeaseOver);
+    assert_eq!(
+        world.refused(shop, alice, "contact/me/city"),
+        Code::LeaseOver
+    );
     world.start(alice);
     world.run_for(Duration::from_secs(400));
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris");
@@ -97,11 +125,17 @@ fn a_short_lease_beside_a_long_one_is_renewed_in_time() {
     let (alice, shop) = world.paired("alice", "shop");
     world.set(alice, "contact/me/city", "Paris");
     world.set(alice, "contact/me/street", "3 rue des Lilas");
-    let terms = Terms { lease: Some(Duration::from_secs(60)), ..Terms::default() };
+    let terms = Terms {
+        lease: Some(Duration::from_secs(60)),
+        ..Terms::default()
+    };
     world.grant_on(alice, shop, ["contact/me/city"], terms);
     world.grant(alice, shop, ["contact/me/street"]);
     world.run_for(Duration::from_secs(600));
-    assert_eq!(world.peek(shop, alice, "contact/me/city").as_deref(), Some("Paris"));
+    assert_eq!(
+        world.peek(shop, alice, "contact/me/city").as_deref(),
+        Some("Paris")
+    );
 }
 
 #[test]
@@ -109,7 +143,10 @@ fn turning_the_clock_back_does_not_lengthen_a_lease_while_the_node_runs() {
     let mut world = World::seeded(33);
     let (alice, shop) = world.paired("alice", "shop");
     world.set(alice, "contact/me/city", "Paris");
-    let terms = Terms { lease: Some(Duration::from_secs(600)), ..Terms::default() };
+    let terms = Terms {
+        lease: Some(Duration::from_secs(600)),
+        ..Terms::default()
+    };
     world.grant_on(alice, shop, ["contact/me/city"], terms);
     world.settle();
     // The link stays up in the vendor's eyes, and the owner says nothing more.
@@ -117,7 +154,10 @@ fn turning_the_clock_back_does_not_lengthen_a_lease_while_the_node_runs() {
     world.stop(alice);
     world.set_clock_ahead(shop, -3_600_000);
     world.run_for(Duration::from_secs(700));
-    assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::LeaseOver);
+    assert_eq!(
+        world.refused(shop, alice, "contact/me/city"),
+        Code::LeaseOver
+    );
 }
 
 #[test]
@@ -125,7 +165,10 @@ fn a_clock_years_ahead_refuses_reads_keeps_the_keys_and_reads_again_when_it_is_r
     let mut world = World::seeded(34);
     let (alice, shop) = world.paired("alice", "shop");
     world.set(alice, "contact/me/city", "Paris");
-    let terms = Terms { until: Some(Duration::from_secs(86_400)), ..Terms::default() };
+    let terms = Terms {
+        until: Some(Duration::from_secs(86_400)),
+        ..Terms::default()
+    };
     world.grant_on(alice, shop, ["contact/me/city"], terms);
     world.settle();
     world.stop(alice);
@@ -142,7 +185,10 @@ fn what_ended_goes_with_the_owners_next_word_however_far_a_clock_had_leapt() {
     let mut world = World::seeded(47);
     let (alice, shop) = world.paired("alice", "shop");
     world.set(alice, "contact/me/city", "Paris");
-    let terms = Terms { until: Some(Duration::from_secs(86_400)), ..Terms::default() };
+    let terms = Terms {
+        until: Some(Duration::from_secs(86_400)),
+        ..Terms::default()
+    };
     world.grant_on(alice, shop, ["contact/me/city"], terms);
     world.settle();
     world.stop(alice);
@@ -151,10 +197,22 @@ fn what_ended_goes_with_the_owners_next_word_however_far_a_clock_had_leapt() {
     world.set_clock_ahead(shop, 0);
     // She was away for two months, and it ended meanwhile.
     world.run_for(Duration::from_secs(60 * 86_400));
-    assert_eq!((world.rows(shop, Table::Cells), world.rows(shop, Table::FieldKeys)), (1, 1));
+    assert_eq!(
+        (
+            world.rows(shop, Table::Cells),
+            world.rows(shop, Table::FieldKeys)
+        ),
+        (1, 1)
+    );
     world.start(alice);
     world.run_for(Duration::from_secs(400));
-    assert_eq!((world.rows(shop, Table::Cells), world.rows(shop, Table::FieldKeys)), (0, 0));
+    assert_eq!(
+        (
+            world.rows(shop, Table::Cells),
+            world.rows(shop, Table::FieldKeys)
+        ),
+        (0, 0)
+    );
     assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::Expired);
 }
 
@@ -164,8 +222,19 @@ fn what_is_lent_and_not_there_yet_says_so() {
     let (alice, shop) = world.paired("alice", "shop");
     world.grant(alice, shop, ["transaction/*/amount"]);
     world.settle();
-    assert!(world.column(shop, alice, "transaction", "amount").is_empty());
-    assert_eq!(world.refused(shop, alice, "transaction/p-00000000000000000000000000/amount"), Code::NotFound);
+    assert!(
+        world
+            .column(shop, alice, "transaction", "amount")
+            .is_empty()
+    );
+    assert_eq!(
+        world.refused(
+            shop,
+            alice,
+            "transaction/p-00000000000000000000000000/amount"
+        ),
+        Code::NotFound
+    );
 }
 
 #[test]
@@ -173,11 +242,22 @@ fn a_live_read_from_an_owner_who_is_away_says_so() {
     let mut world = World::seeded(36);
     let (alice, shop) = world.paired("alice", "shop");
     world.set(alice, "contact/me/city", "Paris");
-    world.grant_on(alice, shop, ["contact/me/city"], Terms { mode: Mode::Reference, ..Terms::default() });
+    world.grant_on(
+        alice,
+        shop,
+        ["contact/me/city"],
+        Terms {
+            mode: Mode::Reference,
+            ..Terms::default()
+        },
+    );
     world.settle();
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris");
     world.cut(alice, shop);
-    assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::Unreachable);
+    assert_eq!(
+        world.refused(shop, alice, "contact/me/city"),
+        Code::Unreachable
+    );
 }
 
 #[test]
@@ -188,14 +268,31 @@ fn a_reference_to_a_column_is_read_live_by_pseudonym() {
     world.set(alice, "transaction/8/amount", "8");
     // Pseudonyms are learned through a column that is lent in another mode.
     world.grant_on(alice, bank, ["transaction/*/id"], Terms::default());
-    world.grant_on(alice, bank, ["transaction/*/amount"], Terms { mode: Mode::Reference, ..Terms::default() });
+    world.grant_on(
+        alice,
+        bank,
+        ["transaction/*/amount"],
+        Terms {
+            mode: Mode::Reference,
+            ..Terms::default()
+        },
+    );
     world.settle();
     let mut found = Vec::new();
     for (id, _) in world.listed(bank, alice, "transaction") {
-        found.push((world.text(bank, alice, &format!("{id}/id")), world.text(bank, alice, &format!("{id}/amount"))));
+        found.push((
+            world.text(bank, alice, &format!("{id}/id")),
+            world.text(bank, alice, &format!("{id}/amount")),
+        ));
     }
     found.sort();
-    assert_eq!(found, [("7".to_owned(), "7".to_owned()), ("8".to_owned(), "8".to_owned())]);
+    assert_eq!(
+        found,
+        [
+            ("7".to_owned(), "7".to_owned()),
+            ("8".to_owned(), "8".to_owned())
+        ]
+    );
 }
 
 #[test]
@@ -210,7 +307,11 @@ fn keys_that_are_kept_for_the_next_read_go_in_the_step_that_takes_back() {
     world.grant(alice, shop, [paths[1], paths[2]]);
     let column = world.grant(alice, shop, ["contact/*/city"]);
     world.settle();
-    let record = world.listed(shop, alice, "contact").into_iter().find(|(id, _)| id != "contact/me").expect("a column");
+    let record = world
+        .listed(shop, alice, "contact")
+        .into_iter()
+        .find(|(id, _)| id != "contact/me")
+        .expect("a column");
     let in_column = format!("{}/city", record.0);
     let read_all = |world: &mut World, paths: &[&str], text: &str| {
         for path in paths {
@@ -254,20 +355,35 @@ fn a_record_that_is_read_of_a_peer_is_that_record_alone() {
     for path in ["contact/me/city", "contact/mum/city", "contact/mum/phone"] {
         world.set(alice, path, path);
     }
-    world.grant(alice, shop, ["contact/me/city", "contact/mum/city", "contact/mum/phone"]);
+    world.grant(
+        alice,
+        shop,
+        ["contact/me/city", "contact/mum/city", "contact/mum/phone"],
+    );
     world.settle();
-    for (record, fields) in [("contact/me", &["city"][..]), ("contact/mum", &["city", "phone"])] {
+    for (record, fields) in [
+        ("contact/me", &["city"][..]),
+        ("contact/mum", &["city", "phone"]),
+    ] {
         let paths = vec![Path::Record(record.parse().unwrap())];
         let command = command::Get::new(paths, Some("alice".to_owned()));
         let read = world.done(shop, command);
         let read: Vec<&str> = read.iter().map(|view| view.path.as_str()).collect();
-        let lent: Vec<String> = fields.iter().map(|field| format!("{record}/{field}")).collect();
+        let lent: Vec<String> = fields
+            .iter()
+            .map(|field| format!("{record}/{field}"))
+            .collect();
         assert_eq!(read, lent);
     }
     world.settle();
-    let mut used: Vec<_> = world.used(alice, shop).into_iter().map(|used| (used.path, used.count)).collect();
+    let mut used: Vec<_> = world
+        .used(alice, shop)
+        .into_iter()
+        .map(|used| (used.path, used.count))
+        .collect();
     used.sort();
-    let each = ["contact/me/city", "contact/mum/city", "contact/mum/phone"].map(|path| (path.to_owned(), 1));
+    let each = ["contact/me/city", "contact/mum/city", "contact/mum/phone"]
+        .map(|path| (path.to_owned(), 1));
     assert_eq!(used, each, "each field that was read is one use");
 }
 
@@ -275,7 +391,9 @@ fn a_record_that_is_read_of_a_peer_is_that_record_alone() {
 fn uses_of_more_fields_than_one_report_holds_are_all_reported() {
     let mut world = World::seeded(48);
     let (alice, shop) = world.paired("alice", "shop");
-    let fields: Vec<String> = (0..300).map(|number| format!("contact/me/f{number}")).collect();
+    let fields: Vec<String> = (0..300)
+        .map(|number| format!("contact/me/f{number}"))
+        .collect();
     for field in &fields {
         world.give(alice, allod_sim::story::set(field, "lent"));
     }
@@ -305,7 +423,10 @@ fn the_owners_newest_signature_says_how_late_it_is_at_least_also_after_a_restart
     // As far behind as the owner's time may be ahead.
     world.set_clock_ahead(shop, -100_000);
     world.run_for(Duration::from_secs(60));
-    let terms = Terms { until: Some(Duration::from_secs(60)), ..Terms::default() };
+    let terms = Terms {
+        until: Some(Duration::from_secs(60)),
+        ..Terms::default()
+    };
     world.grant_on(alice, shop, ["contact/me/city"], terms);
     world.settle();
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris");
@@ -313,7 +434,12 @@ fn the_owners_newest_signature_says_how_late_it_is_at_least_also_after_a_restart
     world.stop(alice);
     world.crash(shop);
     world.start(shop);
-    assert!(world.wall(shop) < world.stored_grants(shop, Direction::Held)[0].not_after.unwrap());
+    assert!(
+        world.wall(shop)
+            < world.stored_grants(shop, Direction::Held)[0]
+                .not_after
+                .unwrap()
+    );
     assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::Expired);
 }
 
@@ -323,16 +449,27 @@ fn a_listing_names_what_can_be_read_and_no_more() {
     let (alice, shop) = world.paired("alice", "shop");
     world.set(alice, "contact/me/city", "Paris");
     world.set(shop, "contact/me/email", "shop@example.org");
-    let terms = Terms { lease: Some(Duration::from_secs(60)), ..Terms::default() };
+    let terms = Terms {
+        lease: Some(Duration::from_secs(60)),
+        ..Terms::default()
+    };
     world.grant_on(alice, shop, ["contact/me/city"], terms);
     world.grant(shop, alice, ["contact/me/email"]);
     world.settle();
     let lent = vec![("contact/me".to_owned(), vec!["city".to_owned()])];
-    assert_eq!(world.listed(shop, alice, "contact"), lent, "what the shop lends is not Alice's");
+    assert_eq!(
+        world.listed(shop, alice, "contact"),
+        lent,
+        "what the shop lends is not Alice's"
+    );
     let yesterday = world.nodes[shop.0].disk.clone();
     world.stop(alice);
     world.run_for(Duration::from_secs(90));
-    assert_eq!(world.listed(shop, alice, "contact"), Vec::new(), "the lease is over");
+    assert_eq!(
+        world.listed(shop, alice, "contact"),
+        Vec::new(),
+        "the lease is over"
+    );
     world.start(alice);
     world.run_for(Duration::from_secs(400));
     assert_eq!(world.listed(shop, alice, "contact"), lent);
@@ -342,7 +479,11 @@ fn a_listing_names_what_can_be_read_and_no_more() {
     world.nodes[shop.0].disk = yesterday;
     world.start(shop);
     world.run_for(Duration::from_secs(400));
-    assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::Forked, "its home is older than what it signed");
+    assert_eq!(
+        world.refused(shop, alice, "contact/me/city"),
+        Code::Forked,
+        "its home is older than what it signed"
+    );
     assert_eq!(world.listed(shop, alice, "contact"), Vec::new());
 }
 
@@ -357,7 +498,11 @@ fn after_a_start_the_owner_has_the_first_word() {
     world.settle();
     world.revoke(alice, &grant);
     world.start(shop);
-    assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::Revoked, "the first read of all asks for news");
+    assert_eq!(
+        world.refused(shop, alice, "contact/me/city"),
+        Code::Revoked,
+        "the first read of all asks for news"
+    );
 }
 
 #[test]
@@ -366,7 +511,15 @@ fn of_two_grants_that_lend_a_field_the_newer_version_is_read() {
         let mut world = World::seeded(seed);
         let (alice, shop) = world.paired("alice", "shop");
         world.set(alice, "contact/me/city", "Paris");
-        world.grant_on(alice, shop, ["contact/me/city"], Terms { mode: Mode::Once, ..Terms::default() });
+        world.grant_on(
+            alice,
+            shop,
+            ["contact/me/city"],
+            Terms {
+                mode: Mode::Once,
+                ..Terms::default()
+            },
+        );
         world.settle();
         world.set(alice, "contact/me/city", "Lyon");
         world.grant(alice, shop, ["contact/me/city"]);
@@ -393,7 +546,12 @@ fn a_grant_shows_the_use_that_was_made_of_it_and_of_no_other() {
     world.settle();
     for (grant, path) in [(city, "contact/me/city"), (street, "contact/me/street")] {
         let (_, _, used) = world.done(alice, view::GrantDetail { grant });
-        assert_eq!(used.iter().map(|used| used.path.as_str()).collect::<Vec<_>>(), [path]);
+        assert_eq!(
+            used.iter()
+                .map(|used| used.path.as_str())
+                .collect::<Vec<_>>(),
+            [path]
+        );
     }
 }
 
@@ -402,7 +560,10 @@ fn what_a_clock_that_leapt_held_to_be_over_goes_on_with_its_owners_next_word() {
     let mut world = World::seeded(49);
     let (alice, shop) = world.paired("alice", "shop");
     world.set(alice, "contact/me/city", "Paris");
-    let terms = Terms { until: Some(Duration::from_secs(86_400)), ..Terms::default() };
+    let terms = Terms {
+        until: Some(Duration::from_secs(86_400)),
+        ..Terms::default()
+    };
     world.grant_on(alice, shop, ["contact/me/city"], terms);
     world.settle();
     world.stop(alice);
@@ -423,11 +584,20 @@ fn what_a_peer_lends_is_listed_page_by_page_and_each_record_once() {
     }
     world.grant(alice, shop, ["transaction/*/amount"]);
     world.settle();
-    let whole: Vec<String> = world.listed(shop, alice, "transaction").into_iter().map(|(id, _)| id).collect();
+    let whole: Vec<String> = world
+        .listed(shop, alice, "transaction")
+        .into_iter()
+        .map(|(id, _)| id)
+        .collect();
     let (mut seen, mut after) = (Vec::new(), None);
     for _ in 0..3 {
         let page = Page { limit: 2, after };
-        let list = command::List { kind: None, record: None, from: Some("alice".to_owned()), page };
+        let list = command::List {
+            kind: None,
+            record: None,
+            from: Some("alice".to_owned()),
+            page,
+        };
         let listing = world.done(shop, list);
         seen.extend(listing.items.into_iter().map(|view| view.id));
         after = listing.next;
@@ -449,7 +619,12 @@ fn a_record_of_a_peer_is_read_whole_when_one_of_its_fields_is_gone() {
     let paths = vec![Path::Record("contact/me".parse().unwrap())];
     let whole = command::Get::new(paths, Some("alice".to_owned()));
     let read = world.done(shop, whole);
-    assert_eq!(read.iter().map(|view| view.path.as_str()).collect::<Vec<_>>(), ["contact/me/city"]);
+    assert_eq!(
+        read.iter()
+            .map(|view| view.path.as_str())
+            .collect::<Vec<_>>(),
+        ["contact/me/city"]
+    );
 }
 
 #[test]
@@ -462,5 +637,8 @@ fn a_value_from_an_earlier_day_is_as_old_as_its_grant() {
     world.grant(alice, shop, ["contact/me/city"]);
     world.settle();
     let shown = world.read(shop, alice, "contact/me/city").unwrap().at;
-    assert!(shown <= lent && lent.since(shown) < Duration::from_secs(2), "{shown:?}, {lent:?}");
+    assert!(
+        shown <= lent && lent.since(shown) < Duration::from_secs(2),
+        "{shown:?}, {lent:?}"
+    );
 }

@@ -1,4 +1,5 @@
-//! Tests that a revocation arrives from any copy of a home and by any way, and that no thief can confirm it.
+//! Tests that a revocation arrives from any copy of a home and by any way, and that no thief can
+//! confirm it.
 
 use std::time::Duration;
 
@@ -64,21 +65,45 @@ fn backup(world: &World, node: NodeId) -> SimDisk {
 }
 
 fn status(world: &mut World, node: NodeId, grant: &str) -> Delivery {
-    world.grant_of(node, grant).delivery.expect("it is a loan of ours")
+    world
+        .grant_of(node, grant)
+        .delivery
+        .expect("it is a loan of ours")
 }
 
 fn take_back_everything(world: &mut World, node: NodeId) -> Delivery {
-    let everything = command::RevokePeer { peer: "shop".to_owned(), selectors: Vec::new() };
+    let everything = command::RevokePeer {
+        peer: "shop".to_owned(),
+        selectors: Vec::new(),
+    };
     world.told(node, everything).unwrap().1[0].state
 }
 
 fn states(world: &mut World, node: NodeId, peer: &str) -> Vec<(String, MessageState)> {
-    let page = world.done(node, threads::Show { peer: peer.to_owned(), before: None, limit: 100 });
-    page.messages.items.into_iter().rev().map(|message| (message.text, message.state)).collect()
+    let page = world.done(
+        node,
+        threads::Show {
+            peer: peer.to_owned(),
+            before: None,
+            limit: 100,
+        },
+    );
+    page.messages
+        .items
+        .into_iter()
+        .rev()
+        .map(|message| (message.text, message.state))
+        .collect()
 }
 
 fn write(world: &mut World, node: NodeId, peer: &str, text: &str) {
-    world.done(node, threads::Write { peer: peer.to_owned(), text: text.to_owned() });
+    world.done(
+        node,
+        threads::Write {
+            peer: peer.to_owned(),
+            text: text.to_owned(),
+        },
+    );
 }
 
 #[test]
@@ -88,7 +113,11 @@ fn a_backup_that_is_run_without_a_restore_gets_no_session_no_post_and_no_value()
     world.stop(thief);
     world.nodes[thief.0].disk = backup(&world, shop);
     let id = world.stored_grants(shop, Direction::Held)[0].id;
-    assert_eq!(world.copy_of(thief, id, 0), (None, false), "a backup holds no lent value");
+    assert_eq!(
+        world.copy_of(thief, id, 0),
+        (None, false),
+        "a backup holds no lent value"
+    );
 
     world.stop(shop);
     world.start(thief);
@@ -115,8 +144,18 @@ fn a_paused_peer_confirms_nothing_and_the_real_shop_still_gets_the_revocation() 
     let thief = restored_as(&mut world, "thief", NodeKind::Vendor, stolen);
     assert_eq!(world.peer(alice, shop).doubts[0].id, "doubt-paused");
 
-    let (_, told) = world.told(alice, command::RevokeGrant { grant: grant.clone() }).unwrap();
-    assert_eq!((told[0].state, told[0].because), (Delivery::Kept, Some(Hindrance::Paused)));
+    let (_, told) = world
+        .told(
+            alice,
+            command::RevokeGrant {
+                grant: grant.clone(),
+            },
+        )
+        .unwrap();
+    assert_eq!(
+        (told[0].state, told[0].because),
+        (Delivery::Kept, Some(Hindrance::Paused))
+    );
     world.run_for(A_WHILE);
     assert_eq!(status(&mut world, alice, &grant), Delivery::Kept);
     assert!(world.peer(alice, shop).untold.is_some());
@@ -125,7 +164,11 @@ fn a_paused_peer_confirms_nothing_and_the_real_shop_still_gets_the_revocation() 
     world.stop(thief);
     world.start(shop);
     world.run_for(A_WHILE);
-    assert_eq!(world.refused(shop, alice, CITY), Code::Revoked, "its former box had the recall");
+    assert_eq!(
+        world.refused(shop, alice, CITY),
+        Code::Revoked,
+        "its former box had the recall"
+    );
 }
 
 #[test]
@@ -152,7 +195,10 @@ fn what_a_paused_peer_sends_waits_until_the_pause_is_over() {
 
     assert_eq!(world.peek(shop, alice, CITY), None);
     assert_eq!(states(&mut world, shop, "alice"), []);
-    assert_eq!(states(&mut world, thief, "shop")[0].1, MessageState::Waiting);
+    assert_eq!(
+        states(&mut world, thief, "shop")[0].1,
+        MessageState::Waiting
+    );
 
     world.run_for(RESTORE_PAUSE);
     assert_eq!(world.text(shop, alice, CITY), "Nowhere");
@@ -169,7 +215,12 @@ fn a_restored_person_pauses_a_shop_that_does_not_show_its_live_key() {
     world.restore(alice, hers);
     world.start(alice);
     let thief = restored_as(&mut world, "thief", NodeKind::Vendor, stolen);
-    world.done(thief, command::Resume { peer: "alice".to_owned() });
+    world.done(
+        thief,
+        command::Resume {
+            peer: "alice".to_owned(),
+        },
+    );
 
     world.resume(alice, shop);
     world.run_for(RESTORE_PAUSE / 2);
@@ -185,18 +236,31 @@ fn her_new_device_takes_back_everything_while_the_stolen_one_is_connected() {
     let unknown = world.grant(alice, shop, [PHONE]);
     world.settle();
     let device = restored_as(&mut world, "new device", NodeKind::Person, hers);
-    assert_eq!(world.peer(device, shop).doubts[0].id, "doubt-we-are-connected");
+    assert_eq!(
+        world.peer(device, shop).doubts[0].id,
+        "doubt-we-are-connected"
+    );
 
     assert_eq!(world.peer(device, shop).all_taken_back, None);
-    assert_eq!(take_back_everything(&mut world, device), Delivery::Delivered);
+    assert_eq!(
+        take_back_everything(&mut world, device),
+        Delivery::Delivered
+    );
     assert!(world.peer(device, shop).all_taken_back.is_some());
     world.run_for(A_WHILE);
-    assert_eq!([CITY, PHONE].map(|path| world.refused(shop, alice, path)), [Code::Revoked; 2]);
+    assert_eq!(
+        [CITY, PHONE].map(|path| world.refused(shop, alice, path)),
+        [Code::Revoked; 2]
+    );
     assert_eq!(status(&mut world, device, &known), Delivery::Confirmed);
     assert_eq!(world.peer(device, shop).untold, None);
 
     for grant in [known, unknown] {
-        assert_eq!(world.grant_of(alice, &grant).state, GrantState::Revoked, "her other copy learns what ended");
+        assert_eq!(
+            world.grant_of(alice, &grant).state,
+            GrantState::Revoked,
+            "her other copy learns what ended"
+        );
     }
 }
 
@@ -218,13 +282,23 @@ fn two_copies_leave_their_revocations_side_by_side_at_a_market() {
         world.revoke(copy, &number);
         assert_eq!(status(&mut world, copy, &number), Delivery::Kept);
         world.stop(copy);
-        slots.push(world.markets.boxes.values().map(|posts| posts.len()).sum::<usize>());
+        slots.push(
+            world
+                .markets
+                .boxes
+                .values()
+                .map(|posts| posts.len())
+                .sum::<usize>(),
+        );
     }
     assert_eq!(slots[1], slots[0] + 2, "one in the box, one at the counter");
 
     world.start(shop);
     world.run_for(A_WHILE);
-    assert_eq!([CITY, PHONE].map(|path| world.refused(shop, alice, path)), [Code::Revoked; 2]);
+    assert_eq!(
+        [CITY, PHONE].map(|path| world.refused(shop, alice, path)),
+        [Code::Revoked; 2]
+    );
 }
 
 #[test]
@@ -238,7 +312,11 @@ fn a_late_or_replayed_take_back_everything_ends_no_later_loan() {
         let posts = first..world.markets.posted.len();
         if is_withheld {
             // Her log reaches the shop, and the recall does not.
-            world.markets.boxes.values_mut().for_each(|posts| posts.retain(|_, index| !is_recall(*index, first)));
+            world
+                .markets
+                .boxes
+                .values_mut()
+                .for_each(|posts| posts.retain(|_, index| !is_recall(*index, first)));
             world.stop(alice);
         }
         if is_restored {
@@ -255,10 +333,16 @@ fn a_late_or_replayed_take_back_everything_ends_no_later_loan() {
         world.grant(alice, shop, [CITY]);
         world.settle();
         for (place, _) in world.markets.boxes_of(shop) {
-            posts.clone().for_each(|index| world.hand_out(&place, index, None));
+            posts
+                .clone()
+                .for_each(|index| world.hand_out(&place, index, None));
         }
         world.run_for(A_WHILE);
-        assert_eq!(world.text(shop, alice, CITY), "Paris", "withheld: {is_withheld}, restored: {is_restored}");
+        assert_eq!(
+            world.text(shop, alice, CITY),
+            "Paris",
+            "withheld: {is_withheld}, restored: {is_restored}"
+        );
     }
 }
 
@@ -272,7 +356,11 @@ fn take_back_everything_ends_an_earlier_loan_that_arrives_after_it() {
     world.run_for(A_WHILE);
     world.stop(alice);
     // The market loses the loan, so it comes again only when her first device is back.
-    world.markets.boxes.values_mut().for_each(|posts| posts.clear());
+    world
+        .markets
+        .boxes
+        .values_mut()
+        .for_each(|posts| posts.clear());
 
     let device = restored_phone(&mut world, before_the_loan);
     take_back_everything(&mut world, device);
@@ -287,7 +375,11 @@ fn take_back_everything_ends_an_earlier_loan_that_arrives_after_it() {
 
     world.grant(alice, shop, [PHONE]);
     world.settle();
-    assert_eq!(world.text(shop, alice, PHONE), "1", "a later loan of that device is not ended");
+    assert_eq!(
+        world.text(shop, alice, PHONE),
+        "1",
+        "a later loan of that device is not ended"
+    );
 }
 
 #[test]
@@ -358,8 +450,18 @@ fn each_stage_of_a_loan_and_of_its_end_follows_the_evidence() {
 
     world.set_market_down("one", true);
     world.run_for(A_WHILE);
-    let (_, told) = world.told(alice, command::RevokeGrant { grant: grant.clone() }).unwrap();
-    assert_eq!((told[0].state, told[0].because), (Delivery::Queued, Some(Hindrance::Market)));
+    let (_, told) = world
+        .told(
+            alice,
+            command::RevokeGrant {
+                grant: grant.clone(),
+            },
+        )
+        .unwrap();
+    assert_eq!(
+        (told[0].state, told[0].because),
+        (Delivery::Queued, Some(Hindrance::Market))
+    );
     let untold = world.peer(alice, shop).untold.unwrap();
     assert!(untold.is_market_failing && untold.delivery == Delivery::Queued);
 
@@ -371,7 +473,15 @@ fn each_stage_of_a_loan_and_of_its_end_follows_the_evidence() {
 #[test]
 fn a_shop_whose_market_lost_its_boxes_names_who_may_have_taken_back() {
     let (mut world, alice, shop, grant) = phone_and_shop(7_509);
-    let lost = |world: &mut World| world.done(shop, LostBoxes { after: None, limit: 10 });
+    let lost = |world: &mut World| {
+        world.done(
+            shop,
+            LostBoxes {
+                after: None,
+                limit: 10,
+            },
+        )
+    };
     assert_eq!(lost(&mut world), []);
 
     world.stop(shop);
@@ -380,7 +490,10 @@ fn a_shop_whose_market_lost_its_boxes_names_who_may_have_taken_back() {
     world.wipe_markets();
     world.start(shop);
     world.run_for(A_WHILE);
-    assert_eq!(Vec::from_iter(lost(&mut world).into_iter().map(|view| view.peer)), ["alice"]);
+    assert_eq!(
+        Vec::from_iter(lost(&mut world).into_iter().map(|view| view.peer)),
+        ["alice"]
+    );
     assert_eq!(world.peer(shop, alice).lost_box_at, Some(url("one")));
 
     world.start(alice);
@@ -399,7 +512,16 @@ fn a_shop_names_who_lends_through_a_removed_market_that_has_ended() {
     world.done(shop, Markets::Remove(url("one")));
     assert_eq!(world.done(shop, RemovedMarkets), [url("one")]);
 
-    assert_eq!(world.done(shop, GiveUpMarket { market: url("one"), after: None }), None);
+    assert_eq!(
+        world.done(
+            shop,
+            GiveUpMarket {
+                market: url("one"),
+                after: None
+            }
+        ),
+        None
+    );
     world.run_for(A_WHILE);
     assert_eq!(world.peer(shop, alice).lost_box_at, Some(url("one")));
     assert!(world.done(shop, RemovedMarkets).is_empty());
@@ -425,7 +547,13 @@ fn a_shop_reads_the_box_at_a_market_that_it_removed_while_the_loan_runs() {
     world.start(shop);
     world.run_for(A_WHILE);
     assert_eq!(world.refused(shop, alice, CITY), Code::Revoked);
-    assert!(world.markets.boxes_of(shop).iter().all(|((market, _), _)| *market == url("two")));
+    assert!(
+        world
+            .markets
+            .boxes_of(shop)
+            .iter()
+            .all(|((market, _), _)| *market == url("two"))
+    );
 }
 
 #[test]
@@ -438,14 +566,35 @@ fn a_market_that_only_the_shops_site_names_takes_one_tap() {
 
     world.start(alice);
     world.revoke(alice, &grant);
-    let check = world.done(alice, domain::Due(Some("shop".to_owned()))).unwrap();
-    world.done(alice, Checked(check, Found::Named, Listed { counter, ..Listed::default() }));
+    let check = world
+        .done(alice, domain::Due(Some("shop".to_owned())))
+        .unwrap();
+    world.done(
+        alice,
+        Checked(
+            check,
+            Found::Named,
+            Listed {
+                counter,
+                ..Listed::default()
+            },
+        ),
+    );
     world.run_for(A_WHILE);
-    assert!(!world.markets.contacted.contains(&(alice, url("two"))), "she has not agreed to it");
+    assert!(
+        !world.markets.contacted.contains(&(alice, url("two"))),
+        "she has not agreed to it"
+    );
 
     let markets = world.peer(alice, shop).other_markets;
     assert_eq!(markets, [url("two")]);
-    world.done(alice, FollowMarkets { peer: "shop".to_owned(), markets });
+    world.done(
+        alice,
+        FollowMarkets {
+            peer: "shop".to_owned(),
+            markets,
+        },
+    );
     world.run_for(Duration::from_secs(30));
     assert_eq!(status(&mut world, alice, &grant), Delivery::Confirmed);
 }
@@ -463,14 +612,33 @@ fn messages_that_a_restored_shop_lost_are_sent_again_after_its_pause() {
     world.run_for(A_WHILE);
     write(&mut world, alice, "shop", "did you get that?");
     world.run_for(A_WHILE);
-    let stages = Vec::from_iter(states(&mut world, alice, "shop").into_iter().map(|(_, state)| state));
-    assert_eq!(stages, [MessageState::Delivered, MessageState::Waiting, MessageState::Waiting]);
+    let stages = Vec::from_iter(
+        states(&mut world, alice, "shop")
+            .into_iter()
+            .map(|(_, state)| state),
+    );
+    assert_eq!(
+        stages,
+        [
+            MessageState::Delivered,
+            MessageState::Waiting,
+            MessageState::Waiting
+        ]
+    );
     assert_eq!(states(&mut world, shop, "alice").len(), 1);
 
     world.run_for(RESTORE_PAUSE);
-    let texts = Vec::from_iter(states(&mut world, shop, "alice").into_iter().map(|(text, _)| text));
+    let texts = Vec::from_iter(
+        states(&mut world, shop, "alice")
+            .into_iter()
+            .map(|(text, _)| text),
+    );
     assert_eq!(texts, ["hello", "cancel my order", "did you get that?"]);
-    assert!(states(&mut world, alice, "shop").iter().all(|(_, state)| *state == MessageState::Delivered));
+    assert!(
+        states(&mut world, alice, "shop")
+            .iter()
+            .all(|(_, state)| *state == MessageState::Delivered)
+    );
 }
 
 #[test]
@@ -487,9 +655,19 @@ fn an_older_copy_of_her_home_takes_back_and_hears_that_it_is_confirmed() {
 
     world.revoke(alice, &grant);
     world.run_for(A_WHILE);
-    assert_eq!(world.grant_of(shop, &grant).state, command::GrantState::Revoked);
-    let listing = view::Grants { direction: Some(Direction::Given), peer: None, page: all() };
-    assert_eq!(world.done(alice, listing).items[0].delivery, Some(Delivery::Confirmed));
+    assert_eq!(
+        world.grant_of(shop, &grant).state,
+        command::GrantState::Revoked
+    );
+    let listing = view::Grants {
+        direction: Some(Direction::Given),
+        peer: None,
+        page: all(),
+    };
+    assert_eq!(
+        world.done(alice, listing).items[0].delivery,
+        Some(Delivery::Confirmed)
+    );
 }
 
 #[test]
@@ -510,7 +688,10 @@ fn a_copy_that_lists_no_loan_and_has_met_nobody_still_takes_everything_back() {
 
     world.start(shop);
     world.run_for(A_WHILE);
-    assert_eq!(world.grant_of(shop, &grant).state, command::GrantState::Revoked);
+    assert_eq!(
+        world.grant_of(shop, &grant).state,
+        command::GrantState::Revoked
+    );
 }
 
 #[test]
@@ -522,8 +703,19 @@ fn a_restored_copy_that_is_not_taken_yet_never_says_that_a_field_is_not_lent() {
     assert!(world.peer(alice, shop).may_hold_unlisted);
 
     let selectors = vec!["contact/me/phone".parse().unwrap()];
-    let refusal = world.outcome(alice, command::RevokePeer { peer: "shop".to_owned(), selectors }).unwrap_err();
-    assert!(matches!(refusal, Refusal::LoansUnlisted { .. }), "{refusal:?}");
+    let refusal = world
+        .outcome(
+            alice,
+            command::RevokePeer {
+                peer: "shop".to_owned(),
+                selectors,
+            },
+        )
+        .unwrap_err();
+    assert!(
+        matches!(refusal, Refusal::LoansUnlisted { .. }),
+        "{refusal:?}"
+    );
 
     world.start(shop);
     world.run_for(A_WHILE);
@@ -545,6 +737,9 @@ fn a_receipt_of_the_real_shop_contests_a_thief_whom_a_restored_person_met_first(
     world.start(shop);
     world.revoke(alice, &grant);
     world.run_for(A_WHILE);
-    assert_eq!(world.grant_of(shop, &grant).state, command::GrantState::Revoked);
+    assert_eq!(
+        world.grant_of(shop, &grant).state,
+        command::GrantState::Revoked
+    );
     assert_eq!(world.peer(alice, shop).doubts[0].id, "doubt-contested");
 }

@@ -1,4 +1,5 @@
-//! Tests that a recipient gets only what a loan names it for, and that each handing over reaches the lender.
+//! Tests that a recipient gets only what a loan names it for, and that each handing over reaches
+//! the lender.
 
 use std::time::Duration;
 
@@ -60,12 +61,21 @@ impl Wine {
     }
 
     fn adds(&mut self, name: &str, site: &str, gets: &[&str]) -> Result<(), &'static str> {
-        let new = Recipient::new(name.into(), site.into(), gets.iter().map(|one| one.parse().unwrap()).collect());
-        self.world.outcome(self.shop, OurRecipients::Add(delivery(), new)).map(drop).map_err(|refusal| refusal.id())
+        let new = Recipient::new(
+            name.into(),
+            site.into(),
+            gets.iter().map(|one| one.parse().unwrap()).collect(),
+        );
+        self.world
+            .outcome(self.shop, OurRecipients::Add(delivery(), new))
+            .map(drop)
+            .map_err(|refusal| refusal.id())
     }
 
     fn asks(&mut self) -> String {
-        let ask = self.world.ask(self.shop, self.ana, &[EMAIL], &[NAME, STREET]);
+        let ask = self
+            .world
+            .ask(self.shop, self.ana, &[EMAIL], &[NAME, STREET]);
         self.world.settle();
         ask
     }
@@ -80,13 +90,30 @@ impl Wine {
     /// The names of the fields that are handed over.
     fn passes(&mut self, to: &str) -> Vec<String> {
         let people = vec![self.world.peer(self.shop, self.ana).id];
-        let usage = Usage::Passed { to: to.into(), reason: "parcel 7".into() };
-        let read = match self.world.outcome(self.shop, ReadPeople { people, purposes: None, usage }) {
+        let usage = Usage::Passed {
+            to: to.into(),
+            reason: "parcel 7".into(),
+        };
+        let read = match self.world.outcome(
+            self.shop,
+            ReadPeople {
+                people,
+                purposes: None,
+                usage,
+            },
+        ) {
             Err(Refusal::RecipientNotNamed { .. }) => return Vec::new(),
             other => other.unwrap(),
         };
-        let records = read.into_iter().flat_map(|person| person.loans).flat_map(|loan| loan.records);
-        let fields = Vec::from_iter(records.flat_map(|record| record.1).map(|field| field.0.to_string()));
+        let records = read
+            .into_iter()
+            .flat_map(|person| person.loans)
+            .flat_map(|loan| loan.records);
+        let fields = Vec::from_iter(
+            records
+                .flat_map(|record| record.1)
+                .map(|field| field.0.to_string()),
+        );
         assert!(!fields.is_empty());
         fields
     }
@@ -97,9 +124,15 @@ fn a_recipient_gets_its_own_fields_of_running_loans_and_no_others() {
     let mut wine = Wine::opens(53_601);
     wine.world.grant(wine.ana, wine.shop, ALL);
     wine.world.settle();
-    assert!(wine.passes("DPD").is_empty(), "a loan without a request allows nobody");
+    assert!(
+        wine.passes("DPD").is_empty(),
+        "a loan without a request allows nobody"
+    );
     let grant = wine.lends(&[]);
-    assert_eq!(wine.world.grant_of(wine.shop, &grant).agreement, hex(&agreement::with_recipients()));
+    assert_eq!(
+        wine.world.grant_of(wine.shop, &grant).agreement,
+        hex(&agreement::with_recipients())
+    );
     wine.world.grant(wine.ana, wine.shop, ALL);
     wine.adds("Poste", "poste.example", &[NAME]).unwrap();
     wine.adds("DPD", "dpd.example", &ALL).unwrap();
@@ -107,7 +140,10 @@ fn a_recipient_gets_its_own_fields_of_running_loans_and_no_others() {
     assert_eq!(wine.passes("DPD"), ["name", "street"]);
     assert!(wine.passes("Poste").is_empty());
     wine.adds("DPD", "other.example", &ALL).unwrap();
-    assert!(wine.passes("DPD").is_empty(), "the name stands for somebody else");
+    assert!(
+        wine.passes("DPD").is_empty(),
+        "the name stands for somebody else"
+    );
     wine.adds("DPD", "dpd.example", &ALL).unwrap();
 
     wine.world.settle();
@@ -122,11 +158,26 @@ fn a_recipient_gets_its_own_fields_of_running_loans_and_no_others() {
 fn only_what_she_lends_is_named_and_only_until_its_end() {
     let mut wine = Wine::opens(53_602);
     let grant = wine.lends(&[EMAIL]);
-    assert_eq!(wine.world.grant_of(wine.shop, &grant).agreement, hex(&agreement::built_in()));
+    assert_eq!(
+        wine.world.grant_of(wine.shop, &grant).agreement,
+        hex(&agreement::built_in())
+    );
     assert!(wine.passes("DPD").is_empty());
-    let (ask, until) = (wine.asks(), Some(wine.world.wall(wine.ana).after(10 * MINUTE)));
+    let (ask, until) = (
+        wine.asks(),
+        Some(wine.world.wall(wine.ana).after(10 * MINUTE)),
+    );
     let only = vec![STREET.parse().unwrap()];
-    wine.world.done(wine.ana, command::AnswerAsk { ask, only, until, mode: None, terms: None });
+    wine.world.done(
+        wine.ana,
+        command::AnswerAsk {
+            ask,
+            only,
+            until,
+            mode: None,
+            terms: None,
+        },
+    );
     wine.world.settle();
     assert_eq!(wine.passes("DPD"), ["street"]);
     wine.world.stop(wine.ana);
@@ -139,7 +190,11 @@ fn a_lender_whose_program_skips_the_extra_allows_nobody() {
     let mut wine = Wine::opens(53_603);
     let ask = wine.asks();
     Evil::takes_over(&mut wine.world, wine.ana, wine.shop).changes(&mut wine.world, |tx, shop| {
-        Ask { recipients: Vec::new(), ..Ask::with(tx, shop.id).unwrap().remove(0) }.save(tx);
+        Ask {
+            recipients: Vec::new(),
+            ..Ask::with(tx, shop.id).unwrap().remove(0)
+        }
+        .save(tx);
     });
     wine.world.start(wine.ana);
     wine.world.answer_ask(wine.ana, &ask, &[]);
@@ -159,9 +214,16 @@ fn what_left_is_reported_after_a_crash_though_she_was_away() {
     wine.world.start(wine.ana);
     wine.world.run_for(5 * MINUTE);
     let used = wine.world.used(wine.ana, wine.shop);
-    let said = Vec::from_iter(used.iter().map(|one| (one.path.as_str(), one.passed_to.as_deref())));
+    let said = Vec::from_iter(
+        used.iter()
+            .map(|one| (one.path.as_str(), one.passed_to.as_deref())),
+    );
     assert_eq!(said, [(NAME, Some("DPD")), (STREET, Some("DPD"))]);
-    assert!(wine.world.grant_of(wine.ana, &grant).recipients[0].passed_at.is_some());
+    assert!(
+        wine.world.grant_of(wine.ana, &grant).recipients[0]
+            .passed_at
+            .is_some()
+    );
 }
 
 #[test]
@@ -173,13 +235,25 @@ fn a_handover_that_crosses_her_disconnecting_is_shown_to_her() {
     assert_eq!(wine.passes("DPD").len(), 2);
     wine.world.stop(wine.shop);
     wine.world.start(wine.ana);
-    wine.world.done(wine.ana, command::Forget { peer: "shop".to_owned() });
+    wine.world.done(
+        wine.ana,
+        command::Forget {
+            peer: "shop".to_owned(),
+        },
+    );
     wine.world.start(wine.shop);
     wine.world.run_for(10 * MINUTE);
 
-    assert!(wine.world.grant_of(wine.ana, &grant).recipients[0].passed_at.is_some());
+    assert!(
+        wine.world.grant_of(wine.ana, &grant).recipients[0]
+            .passed_at
+            .is_some()
+    );
     assert_eq!(wine.world.used(wine.ana, wine.shop).len(), 2);
-    assert!(wine.world.network.links.is_empty(), "nothing is left to exchange");
+    assert!(
+        wine.world.network.links.is_empty(),
+        "nothing is left to exchange"
+    );
 }
 
 #[test]
@@ -187,12 +261,23 @@ fn a_read_in_the_moment_before_she_disconnects_is_reported() {
     let mut wine = Wine::opens(53_691);
     wine.lends(&[]);
     wine.world.text(wine.shop, wine.ana, EMAIL);
-    wine.world.done(wine.ana, command::Forget { peer: "shop".to_owned() });
+    wine.world.done(
+        wine.ana,
+        command::Forget {
+            peer: "shop".to_owned(),
+        },
+    );
     wine.world.run_for(10 * MINUTE);
 
     let used = wine.world.used(wine.ana, wine.shop);
-    assert_eq!(Vec::from_iter(used.iter().map(|one| (one.path.as_str(), one.count))), [(EMAIL, 1)]);
-    assert!(wine.world.network.links.is_empty(), "nothing is left to exchange");
+    assert_eq!(
+        Vec::from_iter(used.iter().map(|one| (one.path.as_str(), one.count))),
+        [(EMAIL, 1)]
+    );
+    assert!(
+        wine.world.network.links.is_empty(),
+        "nothing is left to exchange"
+    );
 }
 
 #[test]
@@ -210,30 +295,64 @@ fn a_restored_shop_gets_the_recipients_with_the_loan_that_it_lost() {
 fn no_rule_lends_to_a_recipient_that_she_never_accepted() {
     let mut wine = Wine::opens(53_606);
     wine.lends(&[]);
-    wine.world.done(wine.ana, Add(Rule { lends: true, peer: Some("shop".to_owned()), ..Rule::default() }));
+    wine.world.done(
+        wine.ana,
+        Add(Rule {
+            lends: true,
+            peer: Some("shop".to_owned()),
+            ..Rule::default()
+        }),
+    );
     let mut answer_after = |name, site, gets: &[&str]| {
         wine.adds(name, site, gets).unwrap();
         let ask = wine.world.ask(wine.shop, wine.ana, &ALL, &[]);
         wine.world.settle();
-        wine.world.asks(wine.ana).into_iter().find(|one| one.ask == ask).unwrap().state
+        wine.world
+            .asks(wine.ana)
+            .into_iter()
+            .find(|one| one.ask == ask)
+            .unwrap()
+            .state
     };
     assert_eq!(answer_after("DPD", "dpd.example", &ALL), AskState::Open);
-    assert_eq!(answer_after("DPD", "other.example", &[NAME]), AskState::Open);
-    assert_eq!(answer_after("DPD", "dpd.example", &[NAME]), AskState::Granted);
-    assert_eq!(answer_after("Poste", "poste.example", &[NAME]), AskState::Open);
+    assert_eq!(
+        answer_after("DPD", "other.example", &[NAME]),
+        AskState::Open
+    );
+    assert_eq!(
+        answer_after("DPD", "dpd.example", &[NAME]),
+        AskState::Granted
+    );
+    assert_eq!(
+        answer_after("Poste", "poste.example", &[NAME]),
+        AskState::Open
+    );
 }
 
 #[test]
 fn both_sign_the_recipients_of_a_loan_under_signed_terms() {
     let mut wine = Wine::opens(53_607);
-    let terms = Propose { peer: "shop".into(), terms: "SD-BASE-DP".into(), until: None };
+    let terms = Propose {
+        peer: "shop".into(),
+        terms: "SD-BASE-DP".into(),
+        until: None,
+    };
     let id = wine.world.done(wine.ana, terms).proposal.shown.long();
-    wine.world.done(wine.shop, Reply { id, response: Response::Accept });
+    wine.world.done(
+        wine.shop,
+        Reply {
+            id,
+            response: Response::Accept,
+        },
+    );
     let grant = wine.lends(&[]);
     for node in [wine.ana, wine.shop] {
         let receipt = wine.world.done(node, Issue(grant.clone()));
         assert!(receipt.signatures.iter().all(Option::is_some));
-        assert!(statement(&receipt.loan, &receipt.recipients).ends_with("\nrecipient dpd.example 1,2 DPD"));
+        assert!(
+            statement(&receipt.loan, &receipt.recipients)
+                .ends_with("\nrecipient dpd.example 1,2 DPD")
+        );
     }
 }
 
@@ -252,7 +371,11 @@ fn everybody_is_asked_again_for_a_new_recipient() {
         mode: Mode::Follow,
         terms: None,
     };
-    let count = Count { question, tally: Default::default(), after: None };
+    let count = Count {
+        question,
+        tally: Default::default(),
+        after: None,
+    };
     assert_eq!(wine.world.done(wine.shop, count.clone()).0.asked, 0);
     wine.adds("Poste", "poste.example", &[NAME]).unwrap();
     assert_eq!(wine.world.done(wine.shop, count).0.asked, 1);
@@ -262,8 +385,17 @@ fn everybody_is_asked_again_for_a_new_recipient() {
 fn a_chosen_offer_is_followed_by_a_request_that_names_the_recipient() {
     let mut wine = Wine::opens(53_609);
     let until = wine.world.wall(wine.shop).after(600 * MINUTE);
-    wine.world.done(wine.shop, offers::Publish(trade::offer("Case", &[NAME, EMAIL], until)));
-    wine.world.done(wine.ana, wishes::Follow { peer: "shop".to_owned(), categories: vec![Category::Energy] });
+    wine.world.done(
+        wine.shop,
+        offers::Publish(trade::offer("Case", &[NAME, EMAIL], until)),
+    );
+    wine.world.done(
+        wine.ana,
+        wishes::Follow {
+            peer: "shop".to_owned(),
+            categories: vec![Category::Energy],
+        },
+    );
     let wish = wine.world.done(wine.ana, trade::wish(None)).id;
     let offer = found(&mut wine.world, wine.ana, wish)[0].id;
     wine.world.done(wine.ana, choice(wish, offer));
@@ -278,14 +410,32 @@ fn a_chosen_offer_is_followed_by_a_request_that_names_the_recipient() {
 #[test]
 fn the_list_of_recipients_has_limits() {
     let mut wine = Wine::opens(53_610);
-    assert_eq!(wine.adds(&"x".repeat(65), "a.example", &[NAME]), Err("recipient-bad-name"));
+    assert_eq!(
+        wine.adds(&"x".repeat(65), "a.example", &[NAME]),
+        Err("recipient-bad-name")
+    );
     for name in ["two\nlines", "\u{202e}DPD", " "] {
-        assert_eq!(wine.adds(name, "a.example", &[NAME]), Err("recipient-bad-name"));
+        assert_eq!(
+            wine.adds(name, "a.example", &[NAME]),
+            Err("recipient-bad-name")
+        );
     }
-    assert_eq!(wine.adds("A", "https://a.example", &[NAME]), Err("recipient-bad-site"));
-    assert_eq!(wine.adds("A", "a.example", &[NAME; 33]), Err("recipient-bad-selection"));
-    (1..8).for_each(|number| wine.adds(&number.to_string(), "a.example", &[NAME]).unwrap());
-    assert_eq!(wine.adds("A", "a.example", &[NAME]), Err("recipient-too-many"));
+    assert_eq!(
+        wine.adds("A", "https://a.example", &[NAME]),
+        Err("recipient-bad-site")
+    );
+    assert_eq!(
+        wine.adds("A", "a.example", &[NAME; 33]),
+        Err("recipient-bad-selection")
+    );
+    (1..8).for_each(|number| {
+        wine.adds(&number.to_string(), "a.example", &[NAME])
+            .unwrap()
+    });
+    assert_eq!(
+        wine.adds("A", "a.example", &[NAME]),
+        Err("recipient-too-many")
+    );
     wine.lends(&[]);
     assert_eq!(wine.passes("7"), ["name"]);
 }

@@ -19,7 +19,12 @@ use allod_sim::{
 };
 
 fn cells(world: &World, node: NodeId) -> usize {
-    world.nodes[node.0].disk.rows().keys().filter(|key| Table::of(key) == Some(Table::Cells)).count()
+    world.nodes[node.0]
+        .disk
+        .rows()
+        .keys()
+        .filter(|key| Table::of(key) == Some(Table::Cells))
+        .count()
 }
 
 #[test]
@@ -33,7 +38,10 @@ fn a_removed_field_is_dropped_by_its_holder_and_comes_back_under_a_fresh_key() {
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris");
     world.remove(alice, "contact/me/city");
     world.settle();
-    assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::NotFound);
+    assert_eq!(
+        world.refused(shop, alice, "contact/me/city"),
+        Code::NotFound
+    );
     assert_eq!(cells(&world, shop), 0);
     world.set(alice, "contact/me/city", "Lyon");
     world.settle();
@@ -62,7 +70,8 @@ fn a_removal_while_the_holder_is_away_reaches_it_when_it_is_back() {
 
 /// What the vendor was ever handed over.
 fn got(world: &World, vendor: NodeId) -> usize {
-    let cells = |seen: &&(u64, NodeId, Seen)| seen.1 == vendor && matches!(seen.2, Seen::Cell { .. });
+    let cells =
+        |seen: &&(u64, NodeId, Seen)| seen.1 == vendor && matches!(seen.2, Seen::Cell { .. });
     world.seen.iter().flatten().filter(cells).count()
 }
 
@@ -70,7 +79,12 @@ fn got(world: &World, vendor: NodeId) -> usize {
 fn with_four_values(seed: u64) -> (World, NodeId, NodeId) {
     let mut world = World::seeded(seed);
     let (alice, shop) = world.paired("alice", "shop");
-    for path in ["contact/me/city", "contact/me/street", "transaction/1/amount", "transaction/2/amount"] {
+    for path in [
+        "contact/me/city",
+        "contact/me/street",
+        "transaction/1/amount",
+        "transaction/2/amount",
+    ] {
         world.set(alice, path, "kept");
     }
     world.settle();
@@ -78,7 +92,11 @@ fn with_four_values(seed: u64) -> (World, NodeId, NodeId) {
     (world, alice, shop)
 }
 
-const LENT: [&str; 3] = ["contact/me/city", "contact/me/street", "transaction/*/amount"];
+const LENT: [&str; 3] = [
+    "contact/me/city",
+    "contact/me/street",
+    "transaction/*/amount",
+];
 
 #[test]
 fn what_was_removed_before_it_arrived_never_leaves() {
@@ -86,7 +104,15 @@ fn what_was_removed_before_it_arrived_never_leaves() {
         let (mut world, alice, shop) = with_four_values(86);
         // The link is dead and nobody has noticed, so what is sent now stays in flight.
         world.cut(alice, shop);
-        world.grant_on(alice, shop, LENT, Terms { mode, ..Terms::default() });
+        world.grant_on(
+            alice,
+            shop,
+            LENT,
+            Terms {
+                mode,
+                ..Terms::default()
+            },
+        );
         assert!(world.rows(alice, Table::Flights) > 1);
         world.remove(alice, "contact/me/city");
         world.remove(alice, "transaction/1");
@@ -95,7 +121,10 @@ fn what_was_removed_before_it_arrived_never_leaves() {
         world.run_for(Duration::from_secs(700));
         assert_eq!(world.text(shop, alice, "contact/me/street"), "kept");
         assert_eq!(world.column(shop, alice, "transaction", "amount"), ["kept"]);
-        assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::NotFound);
+        assert_eq!(
+            world.refused(shop, alice, "contact/me/city"),
+            Code::NotFound
+        );
         assert_eq!(got(&world, shop), 2, "{mode:?}");
         world.verify(alice);
         world.verify(shop);
@@ -106,7 +135,15 @@ fn what_was_removed_before_it_arrived_never_leaves() {
 fn what_was_removed_after_it_arrived_and_before_that_was_known_is_dropped() {
     for mode in [Mode::Follow, Mode::Once] {
         let (mut world, alice, shop) = with_four_values(87);
-        let command = world.grant_command(alice, shop, &LENT, &Terms { mode, ..Terms::default() });
+        let command = world.grant_command(
+            alice,
+            shop,
+            &LENT,
+            &Terms {
+                mode,
+                ..Terms::default()
+            },
+        );
         world.give(alice, command);
         while got(&world, shop) == 0 {
             world.step();
@@ -121,14 +158,25 @@ fn what_was_removed_after_it_arrived_and_before_that_was_known_is_dropped() {
         world.run_for(Duration::from_secs(700));
         assert_eq!(cells(&world, shop), 2, "{mode:?}");
         assert_eq!(world.text(shop, alice, "contact/me/street"), "kept");
-        assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::NotFound);
+        assert_eq!(
+            world.refused(shop, alice, "contact/me/city"),
+            Code::NotFound
+        );
     }
 }
 
 #[test]
 fn what_was_lent_once_and_arrived_outlives_a_removal() {
     let (mut world, alice, shop) = with_four_values(88);
-    world.grant_on(alice, shop, LENT, Terms { mode: Mode::Once, ..Terms::default() });
+    world.grant_on(
+        alice,
+        shop,
+        LENT,
+        Terms {
+            mode: Mode::Once,
+            ..Terms::default()
+        },
+    );
     world.settle();
     world.remove(alice, "contact/me/city");
     world.settle();
@@ -154,15 +202,20 @@ fn after_a_removal_old_bytes_and_the_present_vault_open_nothing_of_it() {
     let mut world = World::seeded(83);
     let alice = world.person("alice");
     world.nodes[alice.0].disk.keep_wreckage();
-    for (path, text) in
-        [("contact/me/city", "CANARY-FIRST"), ("contact/me/city", "CANARY-SECOND"), ("contact/me/note", "KEPT-NOTE")]
-    {
+    for (path, text) in [
+        ("contact/me/city", "CANARY-FIRST"),
+        ("contact/me/city", "CANARY-SECOND"),
+        ("contact/me/note", "KEPT-NOTE"),
+    ] {
         world.set(alice, path, text);
     }
     let vault = world.nodes[alice.0].vault();
     let found = opened(&world.nodes[alice.0].disk, &vault);
     for text in ["CANARY-FIRST", "CANARY-SECOND", "KEPT-NOTE"] {
-        assert!(is_in(text, &found), "the attack opens what is not removed: {text}");
+        assert!(
+            is_in(text, &found),
+            "the attack opens what is not removed: {text}"
+        );
     }
     world.remove(alice, "contact/me/city");
     world.settle();
@@ -183,7 +236,8 @@ fn a_value_removed_while_its_bucket_is_being_rotated_is_gone_too() {
     world.set(alice, "contact/me/city", "CANARY-FIRST");
     world.give(alice, allod_sim::story::set("contact/me/note", "KEPT-NOTE"));
     world.remove(alice, "contact/me/city");
-    // While the rotation runs, the same record gets and loses another value, under the key that is new already.
+    // While the rotation runs, the same record gets and loses another value, under the key that is
+    // new already.
     world.set(alice, "contact/me/city", "CANARY-SECOND");
     world.remove(alice, "contact/me/city");
     world.settle();
@@ -213,12 +267,22 @@ fn a_rotation_survives_a_crash_at_every_boundary() {
         let crashed = world.recover(alice);
         crashes += u32::from(crashed);
         world.settle();
-        assert_eq!(world.own(alice, "contact/me/note"), "KEPT-NOTE", "boundary {boundary}");
+        assert_eq!(
+            world.own(alice, "contact/me/note"),
+            "KEPT-NOTE",
+            "boundary {boundary}"
+        );
         assert_eq!(world.own(alice, "contact/c7/city"), "Paris");
         world.verify(alice);
         let vault = world.nodes[alice.0].vault();
-        assert!((0..=255).all(|bucket| vault.bucket(bucket).previous().is_none()), "boundary {boundary}");
-        assert!(!is_in("CANARY", &opened(&world.nodes[alice.0].disk, &vault)), "boundary {boundary}");
+        assert!(
+            (0..=255).all(|bucket| vault.bucket(bucket).previous().is_none()),
+            "boundary {boundary}"
+        );
+        assert!(
+            !is_in("CANARY", &opened(&world.nodes[alice.0].disk, &vault)),
+            "boundary {boundary}"
+        );
         if !crashed {
             break;
         }
@@ -259,8 +323,16 @@ fn however_many_versions_a_field_has_all_outlive_the_removal_of_another() {
     // All of the record's rows are sealed anew.
     world.remove(alice, "contact/me/city");
     world.settle();
-    let history = view::History { path: "contact/me/note".parse().unwrap(), page: all() };
+    let history = view::History {
+        path: "contact/me/note".parse().unwrap(),
+        page: all(),
+    };
     let versions = world.done(alice, history);
-    let kept: Vec<String> = versions.items.iter().rev().map(|view| text_of(&view.value)).collect();
+    let kept: Vec<String> = versions
+        .items
+        .iter()
+        .rev()
+        .map(|view| text_of(&view.value))
+        .collect();
     assert_eq!(kept, notes, "newest first");
 }

@@ -1,7 +1,7 @@
 //! Tests of restoring a home from a backup.
 //!
-//! Relationships continue in new logs, grants are suspended until the person resumes them, and nothing that was revoked
-//! comes back.
+//! Relationships continue in new logs, grants are suspended until the person resumes them, and
+//! nothing that was revoked comes back.
 
 use std::time::Duration;
 
@@ -42,7 +42,13 @@ fn what_is_lent_is_suspended_until_its_person_says_that_it_goes_on() {
     assert_eq!(world.grant_of(alice, &grant).state, GrantState::Suspended);
     assert_eq!(world.peer(shop, alice).state, PeerState::Paired);
     // No lease, and no cell.
-    assert_ne!(world.read(shop, alice, "contact/me/city").unwrap_err().code(), Code::Damaged);
+    assert_ne!(
+        world
+            .read(shop, alice, "contact/me/city")
+            .unwrap_err()
+            .code(),
+        Code::Damaged
+    );
     world.set(alice, "contact/me/city", "Nice");
     world.settle();
     assert!(world.peek(shop, alice, "contact/me/city").is_none());
@@ -50,16 +56,24 @@ fn what_is_lent_is_suspended_until_its_person_says_that_it_goes_on() {
     assert_eq!(refused(&mut world, alice, command), Code::Conflict);
 
     let going = world.resume(alice, shop);
-    assert_eq!(going.iter().map(|one| &one.grant).collect::<Vec<_>>(), [&grant]);
+    assert_eq!(
+        going.iter().map(|one| &one.grant).collect::<Vec<_>>(),
+        [&grant]
+    );
     world.settle();
     assert_eq!(world.grant_of(alice, &grant).state, GrantState::Active);
-    assert!(matches!(world.read(shop, alice, "contact/me/city"), Err(Refusal::LenderPaused { .. })));
+    assert!(matches!(
+        world.read(shop, alice, "contact/me/city"),
+        Err(Refusal::LenderPaused { .. })
+    ));
     world.believe(shop, alice);
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Nice");
     world.set(alice, "contact/me/city", "Lille");
     world.settle();
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Lille");
-    let command = command::Resume { peer: "shop".to_owned() };
+    let command = command::Resume {
+        peer: "shop".to_owned(),
+    };
     assert_eq!(refused(&mut world, alice, command), Code::Conflict);
     world.verify(alice);
     world.verify(shop);
@@ -86,8 +100,15 @@ fn what_was_taken_back_after_the_backup_stays_taken_back() {
     world.set(alice, "contact/me/city", "Lyon");
     world.settle();
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Lyon");
-    assert_eq!(world.refused(shop, alice, "contact/me/phone"), Code::Revoked);
-    assert!(!world.known_to(shop, "contact/me/phone").contains(&"2".to_owned()));
+    assert_eq!(
+        world.refused(shop, alice, "contact/me/phone"),
+        Code::Revoked
+    );
+    assert!(
+        !world
+            .known_to(shop, "contact/me/phone")
+            .contains(&"2".to_owned())
+    );
 }
 
 #[test]
@@ -101,7 +122,10 @@ fn what_was_lent_after_the_backup_ends_and_its_holder_drops_it() {
     world.put_back(alice, backup);
     world.settle();
     assert_eq!(world.grant_of(shop, &later).state, GrantState::Revoked);
-    assert_eq!(world.refused(shop, alice, "contact/me/phone"), Code::Revoked);
+    assert_eq!(
+        world.refused(shop, alice, "contact/me/phone"),
+        Code::Revoked
+    );
     assert_eq!(world.grants(alice, Direction::Given).len(), 1);
 }
 
@@ -118,16 +142,29 @@ fn revoking_works_before_the_peer_was_heard_and_while_suspended() {
             world.start(shop);
         }
         world.settle();
-        let command = command::Resume { peer: "shop".to_owned() };
+        let command = command::Resume {
+            peer: "shop".to_owned(),
+        };
         if !heard {
             assert_eq!(refused(&mut world, alice, command), Code::Unreachable);
         }
         world.revoke(alice, &grant);
         world.start(shop);
         world.run_for(Duration::from_secs(400));
-        assert_eq!(world.grant_of(alice, &grant).purge, Purge::Confirmed, "heard {heard}");
+        assert_eq!(
+            world.grant_of(alice, &grant).purge,
+            Purge::Confirmed,
+            "heard {heard}"
+        );
         assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::Revoked);
-        assert_eq!(world.peer(alice, shop).state, if heard { PeerState::Restored } else { PeerState::Paired });
+        assert_eq!(
+            world.peer(alice, shop).state,
+            if heard {
+                PeerState::Restored
+            } else {
+                PeerState::Paired
+            }
+        );
     }
 }
 
@@ -151,23 +188,50 @@ fn a_holder_that_is_put_back_gets_all_that_is_lent_to_it_and_nothing_that_was_ta
     }
     world.remove(alice, "transaction/t1");
     world.set(alice, "contact/me/street", "Rue 1");
-    let once = world.grant_on(alice, shop, ["contact/me/street"], Terms { mode: Mode::Once, ..Terms::default() });
+    let once = world.grant_on(
+        alice,
+        shop,
+        ["contact/me/street"],
+        Terms {
+            mode: Mode::Once,
+            ..Terms::default()
+        },
+    );
     world.settle();
     world.set(alice, "contact/me/street", "Rue 2");
     world.settle();
     world.put_back(shop, backup);
     world.run_for(Duration::from_secs(800));
-    assert_eq!(world.peer(shop, alice).state, PeerState::Paired, "it lends nothing, so that there is nothing to say");
+    assert_eq!(
+        world.peer(shop, alice).state,
+        PeerState::Paired,
+        "it lends nothing, so that there is nothing to say"
+    );
     assert_eq!(world.peer(alice, shop).state, PeerState::Paired);
     world.resume(alice, shop);
     world.settle();
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Lyon");
-    assert_eq!(world.text(shop, alice, "contact/me/street"), "Rue 1", "lent once: the version of then");
-    assert_eq!(world.refused(shop, alice, "contact/me/phone"), Code::Revoked);
+    assert_eq!(
+        world.text(shop, alice, "contact/me/street"),
+        "Rue 1",
+        "lent once: the version of then"
+    );
+    assert_eq!(
+        world.refused(shop, alice, "contact/me/phone"),
+        Code::Revoked
+    );
     let mut amounts = world.column(shop, alice, "transaction", "amount");
     amounts.sort();
-    let mut expected: Vec<String> =
-        (0..40).filter(|n| *n != 1).map(|n| if n < 20 { format!("a{n}") } else { format!("b{n}") }).collect();
+    let mut expected: Vec<String> = (0..40)
+        .filter(|n| *n != 1)
+        .map(|n| {
+            if n < 20 {
+                format!("a{n}")
+            } else {
+                format!("b{n}")
+            }
+        })
+        .collect();
     expected.sort();
     assert_eq!(amounts, expected);
     for grant in [&column, &once] {
@@ -185,7 +249,15 @@ fn what_is_lent_to_one_that_was_put_back_is_not_read_before_its_owner_was_heard(
     let mut world = World::seeded(4_012);
     let (alice, shop) = world.paired("alice", "shop");
     world.set(alice, "contact/me/city", "Paris");
-    let once = world.grant_on(alice, shop, ["contact/me/city"], Terms { mode: Mode::Once, ..Terms::default() });
+    let once = world.grant_on(
+        alice,
+        shop,
+        ["contact/me/city"],
+        Terms {
+            mode: Mode::Once,
+            ..Terms::default()
+        },
+    );
     world.settle();
     let backup = backup(&world, shop);
     world.revoke(alice, &once);
@@ -195,7 +267,10 @@ fn what_is_lent_to_one_that_was_put_back_is_not_read_before_its_owner_was_heard(
     world.put_back(shop, backup);
     world.settle();
     // What is said to be gone is gone.
-    assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::LeaseOver);
+    assert_eq!(
+        world.refused(shop, alice, "contact/me/city"),
+        Code::LeaseOver
+    );
     assert!(world.listed(shop, alice, "contact").is_empty());
     world.start(alice);
     world.run_for(Duration::from_secs(800));
@@ -215,7 +290,8 @@ fn both_sides_can_be_put_back() {
     world.start(alice);
     world.start(shop);
     world.run_for(Duration::from_secs(800));
-    // The shop can't tell her from a thief of her backup, so it gives her nothing until its owner says so.
+    // The shop can't tell her from a thief of her backup, so it gives her nothing until its owner
+    // says so.
     assert_eq!(world.peer(shop, alice).state, PeerState::Restored);
     world.believe(alice, shop);
     world.believe(shop, alice);
@@ -234,15 +310,25 @@ fn a_backup_from_before_many_changes_of_keys_goes_on() {
     for _ in 0..4 {
         world.run_for(Duration::from_secs(31 * 86_400));
     }
-    assert!(world.key_changes(alice) > 0 || world.key_changes(shop) > 0, "keys changed");
+    assert!(
+        world.key_changes(alice) > 0 || world.key_changes(shop) > 0,
+        "keys changed"
+    );
     for round in 0..3 {
         world.put_back(alice, backup.clone());
         world.run_for(Duration::from_secs(800));
-        assert_eq!(world.peer(shop, alice).state, PeerState::Paired, "round {round}");
+        assert_eq!(
+            world.peer(shop, alice).state,
+            PeerState::Paired,
+            "round {round}"
+        );
         world.resume(alice, shop);
         world.set(alice, "contact/me/city", &format!("City {round}"));
         world.run_for(Duration::from_secs(31 * 86_400));
-        assert_eq!(world.text(shop, alice, "contact/me/city"), format!("City {round}"));
+        assert_eq!(
+            world.text(shop, alice, "contact/me/city"),
+            format!("City {round}")
+        );
         assert_eq!(world.grant_of(shop, &grant).state, GrantState::Active);
     }
     world.verify(alice);
@@ -265,11 +351,19 @@ fn a_crash_at_each_boundary_on_either_side_only_delays_it() {
             world.run_for(Duration::from_secs(60));
             world.recover(node);
             world.run_for(Duration::from_secs(800));
-            assert_eq!(world.peer(alice, shop).state, PeerState::Restored, "crash {crash} of {crashing}");
+            assert_eq!(
+                world.peer(alice, shop).state,
+                PeerState::Restored,
+                "crash {crash} of {crashing}"
+            );
             world.resume(alice, shop);
             world.believe(shop, alice);
             world.run_for(Duration::from_secs(800));
-            assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris", "crash {crash} of {crashing}");
+            assert_eq!(
+                world.text(shop, alice, "contact/me/city"),
+                "Paris",
+                "crash {crash} of {crashing}"
+            );
             assert_eq!(world.grant_of(shop, &grant).state, GrantState::Active);
             world.verify(alice);
             world.verify(shop);
@@ -314,17 +408,31 @@ fn asks_go_on_or_end_on_both_sides() {
     let declined = world.ask(shop, alice, &["contact/me/mail"], &[]);
     world.settle();
     let backup = backup(&world, shop);
-    world.done(alice, command::DeclineAsk { ask: declined.clone(), reason: None });
+    world.done(
+        alice,
+        command::DeclineAsk {
+            ask: declined.clone(),
+            reason: None,
+        },
+    );
     let after = world.ask(shop, alice, &["contact/me/street"], &[]);
     world.settle();
     world.put_back(shop, backup);
     world.run_for(Duration::from_secs(800));
-    let state =
-        |world: &mut World, node, id: &str| world.asks(node).into_iter().find(|ask| ask.ask == id).map(|ask| ask.state);
+    let state = |world: &mut World, node, id: &str| {
+        world
+            .asks(node)
+            .into_iter()
+            .find(|ask| ask.ask == id)
+            .map(|ask| ask.state)
+    };
     assert_eq!(state(&mut world, alice, &before), Some(AskState::Open));
     assert_eq!(state(&mut world, shop, &before), Some(AskState::Open));
     assert_eq!(state(&mut world, alice, &after), Some(AskState::Withdrawn));
-    assert_eq!(state(&mut world, shop, &declined), Some(AskState::Withdrawn));
+    assert_eq!(
+        state(&mut world, shop, &declined),
+        Some(AskState::Withdrawn)
+    );
     world.resume(alice, shop);
     world.settle();
     world.answer_ask(alice, &before, &[]);
@@ -349,10 +457,18 @@ fn a_relationship_that_one_side_ended_stays_ended() {
         world.put_back(alice, if forgotten_first { late } else { early });
         world.start(shop);
         world.run_for(Duration::from_secs(800));
-        assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::Revoked, "her revocation waits for no pause");
+        assert_eq!(
+            world.refused(shop, alice, "contact/me/city"),
+            Code::Revoked,
+            "her revocation waits for no pause"
+        );
         world.believe(shop, alice);
         for (node, other) in [(alice, shop), (shop, alice)] {
-            assert_eq!(world.peer(node, other).state, PeerState::Closed, "forgotten first: {forgotten_first}");
+            assert_eq!(
+                world.peer(node, other).state,
+                PeerState::Closed,
+                "forgotten first: {forgotten_first}"
+            );
         }
         assert_eq!(world.grant_of(alice, &grant).state, GrantState::Revoked);
         assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::Revoked);
@@ -408,13 +524,20 @@ fn a_peer_that_refuses_for_another_reason_is_called_under_its_own_keys_again() {
 fn one_that_was_put_back_is_heard_once_its_peer_has_room_and_is_blamed_for_nothing() {
     for restored_is_dialled in [false, true] {
         let (mut world, alice, shop, grant) = lent(4_050);
-        let (back, short) = if restored_is_dialled { (shop, alice) } else { (alice, shop) };
+        let (back, short) = if restored_is_dialled {
+            (shop, alice)
+        } else {
+            (alice, shop)
+        };
         let home = backup(&world, back);
         world.room(short, true);
         world.put_back(back, home);
         for _ in 0..20 {
             world.run_for(Duration::from_secs(30));
-            assert_ne!(world.peer(short, back).last_problem.map(|(line, _)| line), Some("peer-misbehaved"));
+            assert_ne!(
+                world.peer(short, back).last_problem.map(|(line, _)| line),
+                Some("peer-misbehaved")
+            );
         }
         world.room(short, false);
         world.run_for(Duration::from_secs(800));
@@ -497,8 +620,15 @@ fn a_company_restored_while_its_clock_ran_behind_reads_once_the_clock_is_right()
     world.run_for(Duration::from_secs(900));
     world.resume(alice, shop);
     world.run_for(Duration::from_secs(900));
-    assert_eq!(world.peek(shop, alice, "contact/me/city"), None, "every head so far lay in its future");
+    assert_eq!(
+        world.peek(shop, alice, "contact/me/city"),
+        None,
+        "every head so far lay in its future"
+    );
     world.set_clock_ahead(shop, 0);
     world.run_for(Duration::from_secs(900));
-    assert_eq!(world.peek(shop, alice, "contact/me/city").as_deref(), Some("Paris"));
+    assert_eq!(
+        world.peek(shop, alice, "contact/me/city").as_deref(),
+        Some("Paris")
+    );
 }

@@ -30,9 +30,19 @@ const A_WHILE: Duration = Duration::from_secs(3_600);
 const PAST_THE_PAUSE: Duration = Duration::from_secs(4 * 86_400);
 
 fn invoice(world: &mut World, shop: NodeId, to: NodeId, number: u8) -> Result<(), Refusal> {
-    let (peer, purpose) = (world.name(to).to_owned(), Purpose::parse("DeliveryOfGoods").unwrap());
+    let (peer, purpose) = (
+        world.name(to).to_owned(),
+        Purpose::parse("DeliveryOfGoods").unwrap(),
+    );
     let items = set(&format!("invoice/{number}/total"), &number.to_string()).items;
-    world.outcome(shop, command::Give { peer, items, purpose })
+    world.outcome(
+        shop,
+        command::Give {
+            peer,
+            items,
+            purpose,
+        },
+    )
 }
 
 fn invoices(world: &mut World, node: NodeId) -> String {
@@ -60,27 +70,60 @@ fn keys_and_codes_of_a_backup_are_off_until_each_is_approved() {
     let (shop, ana) = (world.vendor("shop"), world.person("ana"));
     let [kept, removed] = ["kept", "removed"].map(|name| {
         let hash = SecretHash::of(name.as_bytes());
-        let key = AddKey { name: name.to_owned(), scopes: vec![Scope::Feed], system: None, until: None, hash };
+        let key = AddKey {
+            name: name.to_owned(),
+            scopes: vec![Scope::Feed],
+            system: None,
+            until: None,
+            hash,
+        };
         (world.done(shop, key).id, hash)
     });
-    let code = world.done(shop, command::AddCode { ask: None, at: command::CodeAt::Here, app: None });
+    let code = world.done(
+        shop,
+        command::AddCode {
+            ask: None,
+            at: command::CodeAt::Here,
+            app: None,
+        },
+    );
     let copy = backup(&world, shop);
     world.done(shop, RemoveKey("removed".to_owned()));
-    world.done(shop, RemoveCode { code: code.id.long() });
+    world.done(
+        shop,
+        RemoveCode {
+            code: code.id.long(),
+        },
+    );
 
     world.stop(shop);
     world.restore_unreviewed(shop, copy);
     world.start(shop);
     let waiting = world.done(shop, List);
     assert_eq!((waiting.keys.len(), waiting.codes.len()), (2, 1));
-    assert_eq!(world.outcome(shop, UseKey(kept.1)).unwrap_err(), Refusal::Unauthorized {});
-    assert_ne!(world.accepted(ana, &code.text).stage, PairingStage::Comparing);
+    assert_eq!(
+        world.outcome(shop, UseKey(kept.1)).unwrap_err(),
+        Refusal::Unauthorized {}
+    );
+    assert_ne!(
+        world.accepted(ana, &code.text).stage,
+        PairingStage::Comparing
+    );
 
     world.done(shop, Approve(kept.0.long()));
-    assert!(world.outcome(shop, UseKey(kept.1)).is_ok() && world.outcome(shop, UseKey(removed.1)).is_err());
-    assert!(matches!(world.outcome(shop, Approve("k-".to_owned())), Err(Refusal::NothingToReview { .. })));
+    assert!(
+        world.outcome(shop, UseKey(kept.1)).is_ok()
+            && world.outcome(shop, UseKey(removed.1)).is_err()
+    );
+    assert!(matches!(
+        world.outcome(shop, Approve("k-".to_owned())),
+        Err(Refusal::NothingToReview { .. })
+    ));
     world.done(shop, Approve(code.id.long()));
-    assert_eq!(world.accepted(ana, &code.text).stage, PairingStage::Comparing);
+    assert_eq!(
+        world.accepted(ana, &code.text).stage,
+        PairingStage::Comparing
+    );
 }
 
 #[test]
@@ -101,8 +144,14 @@ fn a_restored_company_confirms_no_purge_until_it_has_said_which_systems_keep_cop
     assert_eq!(world.grant_of(alice, &grant).purge, Purge::Awaited);
     let request = answering::ask(&mut world, alice, "shop", Right::Access, &[]);
     let answer = answering::answer(request, Step::Done, &[]);
-    assert_eq!(world.outcome(shop, answer).unwrap_err(), Refusal::SystemsUnreviewed {});
-    assert_eq!(world.outcome(shop, Bells).unwrap_err(), Refusal::SystemsUnreviewed {});
+    assert_eq!(
+        world.outcome(shop, answer).unwrap_err(),
+        Refusal::SystemsUnreviewed {}
+    );
+    assert_eq!(
+        world.outcome(shop, Bells).unwrap_err(),
+        Refusal::SystemsUnreviewed {}
+    );
     world.done(shop, Approve(SYSTEMS.to_owned()));
     world.done(shop, Bells);
     world.run_for(Duration::from_secs(900));
@@ -118,12 +167,17 @@ fn one_approval_sends_invoices_to_those_heard_before_it_and_to_those_heard_later
     invoice(&mut world, shop, ben, 2).unwrap();
     world.settle();
     let copy = backup(&world, shop);
-    [shop, ben, cleo].into_iter().for_each(|node| world.stop(node));
+    [shop, ben, cleo]
+        .into_iter()
+        .for_each(|node| world.stop(node));
     world.restore_unreviewed(shop, copy);
     world.start(shop);
     world.run_for(A_WHILE);
     for person in [ana, ben] {
-        assert_eq!(invoice(&mut world, shop, person, 3), Err(Refusal::GiftsUnreviewed {}));
+        assert_eq!(
+            invoice(&mut world, shop, person, 3),
+            Err(Refusal::GiftsUnreviewed {})
+        );
     }
 
     let waiting = world.done(shop, Approve(ALL.to_owned()));
@@ -134,10 +188,19 @@ fn one_approval_sends_invoices_to_those_heard_before_it_and_to_those_heard_later
     for (person, number) in [(ana, 3), (ben, 4), (cleo, 5)] {
         invoice(&mut world, shop, person, number).unwrap();
     }
-    assert_eq!(invoices(&mut world, ana), "1", "a thief could send invoices too");
+    assert_eq!(
+        invoices(&mut world, ana),
+        "1",
+        "a thief could send invoices too"
+    );
     world.stop(shop);
-    [shop, ben, cleo].into_iter().for_each(|node| world.start(node));
-    assert_eq!([ben, cleo].map(|person| invoices(&mut world, person)), ["2", ""]);
+    [shop, ben, cleo]
+        .into_iter()
+        .for_each(|node| world.start(node));
+    assert_eq!(
+        [ben, cleo].map(|person| invoices(&mut world, person)),
+        ["2", ""]
+    );
     assert_eq!(back_and_away(&mut world, shop), (0, 3));
     world.resume(ana, shop);
     world.settle();
@@ -145,7 +208,10 @@ fn one_approval_sends_invoices_to_those_heard_before_it_and_to_those_heard_later
     for person in [ben, cleo] {
         world.believe(person, shop);
     }
-    assert_eq!([ana, ben, cleo].map(|person| invoices(&mut world, person)), ["1 3", "2 4", "5"]);
+    assert_eq!(
+        [ana, ben, cleo].map(|person| invoices(&mut world, person)),
+        ["1 3", "2 4", "5"]
+    );
 }
 
 #[test]
@@ -171,7 +237,10 @@ fn the_approval_sends_nothing_to_somebody_who_may_have_stolen_a_customers_backup
         world.done(shop, Approve(GIFTS.to_owned()));
         world.run_for(A_WHILE);
         let refused = invoice(&mut world, shop, ana, 2);
-        assert!(matches!(refused, Err(Refusal::PeerRestored { .. })), "{is_known_to_the_backup}: {refused:?}");
+        assert!(
+            matches!(refused, Err(Refusal::PeerRestored { .. })),
+            "{is_known_to_the_backup}: {refused:?}"
+        );
         world.believe(shop, ana);
         world.believe(ana, shop);
         invoice(&mut world, shop, ana, 2).unwrap();
@@ -197,7 +266,10 @@ fn the_approval_sends_nothing_to_a_thief_whose_backup_is_older_than_her_first_in
 
     world.put_back(ana, stolen);
     assert_eq!(invoices(&mut world, ana), "");
-    assert!(matches!(invoice(&mut world, shop, ana, 3), Err(Refusal::PeerRestored { .. })));
+    assert!(matches!(
+        invoice(&mut world, shop, ana, 3),
+        Err(Refusal::PeerRestored { .. })
+    ));
 }
 
 #[test]
@@ -207,10 +279,36 @@ fn a_paused_customer_shows_which_loans_still_stand_and_no_value() {
     let phone = world.grant(alice, shop, ["contact/me/phone"]);
     world.settle();
     let read = |world: &mut World| {
-        let people = Vec::from_iter(world.inspect(shop, |tx| Relationship::all(tx).unwrap()).iter().map(|one| one.id));
-        let PersonView { is_paused, withheld, loans, .. } =
-            world.done(shop, ReadPeople { people, purposes: None, usage: Usage::Kept }).remove(0);
-        (is_paused, withheld.len(), loans.iter().chain(&withheld).map(|loan| loan.records.len()).sum::<usize>())
+        let people = Vec::from_iter(
+            world
+                .inspect(shop, |tx| Relationship::all(tx).unwrap())
+                .iter()
+                .map(|one| one.id),
+        );
+        let PersonView {
+            is_paused,
+            withheld,
+            loans,
+            ..
+        } = world
+            .done(
+                shop,
+                ReadPeople {
+                    people,
+                    purposes: None,
+                    usage: Usage::Kept,
+                },
+            )
+            .remove(0);
+        (
+            is_paused,
+            withheld.len(),
+            loans
+                .iter()
+                .chain(&withheld)
+                .map(|loan| loan.records.len())
+                .sum::<usize>(),
+        )
     };
     let copy = backup(&world, shop);
     world.revoke(alice, &phone);
@@ -232,11 +330,30 @@ fn a_paused_customer_shows_which_loans_still_stand_and_no_value() {
 fn a_system_may_not_keep_a_paused_loan_from_which_a_value_was_removed() {
     let (mut world, alice, shop, _) = lent(54_104);
     Connector::register(&mut world, shop, "crm").follow(&mut world);
-    world.done(alice, command::Remove { path: "contact/me/city".parse().unwrap() });
+    world.done(
+        alice,
+        command::Remove {
+            path: "contact/me/city".parse().unwrap(),
+        },
+    );
     world.settle();
     world.put_back(shop, backup(&world, shop));
     world.run_for(A_WHILE);
-    let people = Vec::from_iter(world.inspect(shop, |tx| Relationship::all(tx).unwrap()).iter().map(|one| one.id));
-    let person = world.done(shop, ReadPeople { people, purposes: None, usage: Usage::Kept }).remove(0);
+    let people = Vec::from_iter(
+        world
+            .inspect(shop, |tx| Relationship::all(tx).unwrap())
+            .iter()
+            .map(|one| one.id),
+    );
+    let person = world
+        .done(
+            shop,
+            ReadPeople {
+                people,
+                purposes: None,
+                usage: Usage::Kept,
+            },
+        )
+        .remove(0);
     assert!(person.is_paused && person.withheld.is_empty(), "{person:?}");
 }

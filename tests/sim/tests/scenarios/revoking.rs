@@ -1,4 +1,5 @@
-//! Tests of revoking grants and single fields, also while the holder is offline, and of what the holder keeps.
+//! Tests of revoking grants and single fields, also while the holder is offline, and of what the
+//! holder keeps.
 
 use std::time::Duration;
 
@@ -21,7 +22,12 @@ use allod_sim::{
 };
 
 fn rows(world: &World, node: NodeId, table: Table) -> usize {
-    world.nodes[node.0].disk.rows().keys().filter(|key| Table::of(key) == Some(table)).count()
+    world.nodes[node.0]
+        .disk
+        .rows()
+        .keys()
+        .filter(|key| Table::of(key) == Some(table))
+        .count()
 }
 
 #[test]
@@ -35,7 +41,10 @@ fn one_of_two_fields_is_taken_back_and_the_other_stays_and_follows() {
     let revoked = world.revoke_fields(alice, shop, &["contact/me/street"]);
     assert_eq!(revoked.revoked.len(), 1);
     world.settle();
-    assert_eq!(world.refused(shop, alice, "contact/me/street"), Code::Revoked);
+    assert_eq!(
+        world.refused(shop, alice, "contact/me/street"),
+        Code::Revoked
+    );
     assert_eq!(world.grant_of(alice, &grant).state, GrantState::Active);
     assert_eq!(world.grant_of(alice, &grant).purge, Purge::Confirmed);
     world.set(alice, "contact/me/city", "Lyon");
@@ -44,7 +53,11 @@ fn one_of_two_fields_is_taken_back_and_the_other_stays_and_follows() {
     assert_eq!(rows(&world, shop, Table::Cells), 1);
     world.revoke_fields(alice, shop, &["contact/me/city"]);
     world.settle();
-    assert_eq!(world.grant_of(alice, &grant).state, GrantState::Revoked, "a grant ends with its last selector");
+    assert_eq!(
+        world.grant_of(alice, &grant).state,
+        GrantState::Revoked,
+        "a grant ends with its last selector"
+    );
     assert_eq!(rows(&world, shop, Table::Cells), 0);
     assert_eq!(rows(&world, shop, Table::FieldKeys), 0);
 }
@@ -57,13 +70,19 @@ fn a_field_taken_back_while_its_cells_are_under_way_leaves_the_others_readable()
     world.set(alice, "contact/me/street", "3 rue des Lilas");
     world.stop(shop);
     world.settle();
-    let terms = Terms { mode: allod_protocol::step::command::Mode::Once, ..Terms::default() };
+    let terms = Terms {
+        mode: allod_protocol::step::command::Mode::Once,
+        ..Terms::default()
+    };
     world.grant_on(alice, shop, ["contact/me/city", "contact/me/street"], terms);
     world.revoke_fields(alice, shop, &["contact/me/street"]);
     world.start(shop);
     world.run_for(Duration::from_secs(400));
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris");
-    assert_eq!(world.refused(shop, alice, "contact/me/street"), Code::Revoked);
+    assert_eq!(
+        world.refused(shop, alice, "contact/me/street"),
+        Code::Revoked
+    );
     assert!(world.known_to(shop, "contact/me/street").is_empty());
 }
 
@@ -76,7 +95,14 @@ fn a_revocation_while_the_vendor_is_away_is_durable_and_reaches_it_when_it_is_ba
     world.settle();
     world.stop(shop);
     world.settle();
-    let (revoked, told) = world.told(alice, command::RevokeGrant { grant: grant.clone() }).unwrap();
+    let (revoked, told) = world
+        .told(
+            alice,
+            command::RevokeGrant {
+                grant: grant.clone(),
+            },
+        )
+        .unwrap();
     assert_eq!(revoked.purge, Purge::Awaited);
     assert_eq!(told[0].state, Delivery::Queued);
     world.set(alice, "contact/me/city", "Marseille");
@@ -99,7 +125,14 @@ fn a_revocation_reaches_a_vendor_that_is_there_and_the_purge_is_confirmed() {
     world.set(alice, "contact/me/city", "Paris");
     let grant = world.grant(alice, shop, ["contact/me/city"]);
     world.settle();
-    let (revoked, told) = world.told(alice, command::RevokeGrant { grant: grant.clone() }).unwrap();
+    let (revoked, told) = world
+        .told(
+            alice,
+            command::RevokeGrant {
+                grant: grant.clone(),
+            },
+        )
+        .unwrap();
     assert_eq!(told[0].state, Delivery::Delivered);
     assert!(revoked.revoked[0].delivered_through >= 1);
     world.settle();
@@ -117,7 +150,10 @@ fn a_large_column_that_is_revoked_is_purged_in_steps() {
     let mut world = World::seeded(44);
     let (alice, bank) = world.paired("alice", "bank");
     for number in 0..2_000 {
-        world.give(alice, allod_sim::story::set(&format!("transaction/{number}/amount"), "1"));
+        world.give(
+            alice,
+            allod_sim::story::set(&format!("transaction/{number}/amount"), "1"),
+        );
         if number % 100 == 0 {
             world.run_for(Duration::from_secs(1));
         }
@@ -162,7 +198,9 @@ fn what_was_revoked_can_be_lent_again_under_a_new_grant_with_new_keys() {
     world.settle();
     assert_ne!(first, second);
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Lyon");
-    let again = world.outcome(alice, command::RevokeGrant { grant: first }).unwrap_err();
+    let again = world
+        .outcome(alice, command::RevokeGrant { grant: first })
+        .unwrap_err();
     assert_eq!(again.code(), Code::Conflict);
 }
 
@@ -182,10 +220,16 @@ fn revoking_one_vendor_changes_no_row_of_the_others() {
     let before = world.nodes[alice.0].disk.rows().clone();
     world.revoke(alice, &grant);
     let after = world.nodes[alice.0].disk.rows().clone();
-    let changed = after.iter().filter(|(key, value)| before.get(*key) != Some(value)).count()
-        + before.keys().filter(|key| !after.contains_key(*key)).count();
-    // The grant, its key, its follower, our log to this one peer and one entry of three rows, and the job that drops
-    // what was due.
+    let changed = after
+        .iter()
+        .filter(|(key, value)| before.get(*key) != Some(value))
+        .count()
+        + before
+            .keys()
+            .filter(|key| !after.contains_key(*key))
+            .count();
+    // The grant, its key, its follower, our log to this one peer and one entry of three rows, and
+    // the job that drops what was due.
     assert!(changed <= 9, "{changed} rows changed");
     let bank_before = world.nodes[bank.0].disk.rows().clone();
     world.run_for(Duration::from_secs(60));
@@ -207,14 +251,25 @@ fn forgetting_takes_back_all_that_was_lent_drops_all_that_was_held_and_both_side
         assert_eq!(world.peer(node, other).state, PeerState::Closed);
         assert_eq!(rows(&world, node, Table::Cells), 0);
         assert_eq!(rows(&world, node, Table::FieldKeys), 0);
-        assert_eq!(rows(&world, node, Table::HintKeys), 0, "nobody listens for hints of the other");
+        assert_eq!(
+            rows(&world, node, Table::HintKeys),
+            0,
+            "nobody listens for hints of the other"
+        );
     }
     assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::Revoked);
     let command = world.grant_command(alice, shop, &["contact/me/city"], &Terms::default());
-    assert_eq!(world.outcome(alice, command).unwrap_err().code(), Code::Conflict);
+    assert_eq!(
+        world.outcome(alice, command).unwrap_err().code(),
+        Code::Conflict
+    );
     let written = world.peer(alice, shop).mine_seq;
     world.run_for(Duration::from_secs(31 * 86_400));
-    assert_eq!(world.peer(alice, shop).mine_seq, written, "there are no keys to be changed any more");
+    assert_eq!(
+        world.peer(alice, shop).mine_seq,
+        written,
+        "there are no keys to be changed any more"
+    );
     world.verify(alice);
     world.verify(shop);
 }
@@ -245,7 +300,13 @@ fn a_closed_pair_can_meet_again_as_strangers() {
     world.forget(alice, shop);
     world.settle();
     for (node, old) in [(alice, "shop"), (shop, "alice")] {
-        world.done(node, command::Rename { old: old.to_owned(), new: format!("old {old}") });
+        world.done(
+            node,
+            command::Rename {
+                old: old.to_owned(),
+                new: format!("old {old}"),
+            },
+        );
     }
     world.pair(alice, shop);
     world.set(alice, "contact/me/city", "Paris");
@@ -259,31 +320,65 @@ fn of_what_was_taken_back_before_it_was_handed_over_nothing_leaves() {
     for mode in [Mode::Follow, Mode::Once] {
         let mut world = World::seeded(51);
         let (alice, shop) = world.paired("alice", "shop");
-        for path in ["contact/me/city", "contact/me/street", "transaction/1/amount"] {
+        for path in [
+            "contact/me/city",
+            "contact/me/street",
+            "transaction/1/amount",
+        ] {
             world.set(alice, path, "old");
         }
         world.stop(shop);
         world.settle();
-        let lent = ["contact/me/city", "contact/me/street", "transaction/*/amount"];
-        world.grant_on(alice, shop, lent, Terms { mode, ..Terms::default() });
+        let lent = [
+            "contact/me/city",
+            "contact/me/street",
+            "transaction/*/amount",
+        ];
+        world.grant_on(
+            alice,
+            shop,
+            lent,
+            Terms {
+                mode,
+                ..Terms::default()
+            },
+        );
         let taken = ["contact/me/city", "transaction/*/amount"];
         world.revoke_fields(alice, shop, &taken);
         let revoked = world.peer(alice, shop).mine_seq;
         world.start(shop);
         world.run_for(Duration::from_secs(400));
-        for path in ["contact/me/city", "transaction/1/amount", "transaction/2/amount"] {
+        for path in [
+            "contact/me/city",
+            "transaction/1/amount",
+            "transaction/2/amount",
+        ] {
             world.set(alice, path, "newer");
         }
         world.settle();
         assert_eq!(world.text(shop, alice, "contact/me/street"), "old");
-        // Not even to a shop that would look at it: no entry of Alice's after the first of that step speaks of them.
-        let query = view::Log { peer: Some("shop".to_owned()), since: None, page: all() };
+        // Not even to a shop that would look at it: no entry of Alice's after the first of that
+        // step speaks of them.
+        let query = view::Log {
+            peer: Some("shop".to_owned()),
+            since: None,
+            page: all(),
+        };
         let entries = world.done(alice, query);
-        let entries = entries.items.into_iter().filter(|entry| entry.direction == "sent");
-        let begun = entries.clone().find(|entry| entry.summary.0 == "log-revoked").expect("it was taken back").seq;
+        let entries = entries
+            .items
+            .into_iter()
+            .filter(|entry| entry.direction == "sent");
+        let begun = entries
+            .clone()
+            .find(|entry| entry.summary.0 == "log-revoked")
+            .expect("it was taken back")
+            .seq;
         assert!(begun <= revoked);
         for entry in entries.filter(|entry| entry.seq > begun) {
-            let named = taken.iter().any(|path| entry.selectors.iter().any(|selector| selector == path));
+            let named = taken
+                .iter()
+                .any(|path| entry.selectors.iter().any(|selector| selector == path));
             assert!(!named, "{mode:?}: {entry:?}");
         }
     }
@@ -295,7 +390,10 @@ fn a_column_that_is_half_handed_over_is_so_in_whole_after_a_field_beside_it_was_
     let (alice, shop) = world.paired("alice", "shop");
     world.set(alice, "contact/me/city", "Paris");
     for number in 0..1_200 {
-        world.give(alice, allod_sim::story::set(&format!("transaction/{number}/amount"), "1"));
+        world.give(
+            alice,
+            allod_sim::story::set(&format!("transaction/{number}/amount"), "1"),
+        );
         if number % 100 == 0 {
             world.run_for(Duration::from_secs(1));
         }
@@ -316,7 +414,10 @@ fn what_a_clock_that_leapt_ended_can_be_taken_back_until_its_holder_dropped_it()
         let mut world = World::seeded(57);
         let (alice, shop) = world.paired("alice", "shop");
         world.set(alice, "contact/me/city", "Paris");
-        let terms = Terms { until: Some(Duration::from_secs(3 * 3_600)), ..Terms::default() };
+        let terms = Terms {
+            until: Some(Duration::from_secs(3 * 3_600)),
+            ..Terms::default()
+        };
         let grant = world.grant_on(alice, shop, ["contact/me/city"], terms);
         world.settle();
         world.cut(alice, shop);
@@ -325,7 +426,11 @@ fn what_a_clock_that_leapt_ended_can_be_taken_back_until_its_holder_dropped_it()
         assert_eq!(world.grant_of(alice, &grant).state, GrantState::Expired);
         world.set_clock_ahead(alice, 0);
         world.run_for(Duration::from_secs(400));
-        assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris", "its end is yet to come");
+        assert_eq!(
+            world.text(shop, alice, "contact/me/city"),
+            "Paris",
+            "its end is yet to come"
+        );
         if by_peer {
             world.revoke_fields(alice, shop, &["contact/me/city"]);
         } else {
@@ -337,8 +442,13 @@ fn what_a_clock_that_leapt_ended_can_be_taken_back_until_its_holder_dropped_it()
         assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::Revoked);
         assert_eq!(rows(&world, shop, Table::Cells), 0);
         assert_eq!(world.grant_of(alice, &grant).purge, Purge::Confirmed);
-        let again = world.outcome(alice, command::RevokeGrant { grant }).unwrap_err();
-        assert!(matches!(&again, Refusal::GrantIsOver { state, .. } if state == "revoked"), "{again:?}");
+        let again = world
+            .outcome(alice, command::RevokeGrant { grant })
+            .unwrap_err();
+        assert!(
+            matches!(&again, Refusal::GrantIsOver { state, .. } if state == "revoked"),
+            "{again:?}"
+        );
         world.verify(alice);
         world.verify(shop);
     }
@@ -353,7 +463,10 @@ fn a_field_is_taken_back_in_the_moment_before_a_leapt_clock_ends_its_grant() {
     }
     world.stop(shop);
     world.settle();
-    let terms = Terms { until: Some(Duration::from_secs(86_400)), ..Terms::default() };
+    let terms = Terms {
+        until: Some(Duration::from_secs(86_400)),
+        ..Terms::default()
+    };
     let grant = world.grant_on(alice, shop, ["contact/me/city", "contact/me/street"], terms);
     world.set_clock_ahead(alice, 2 * 86_400_000);
     let revoked = world.revoke_fields(alice, shop, &["contact/me/street"]);
@@ -361,7 +474,10 @@ fn a_field_is_taken_back_in_the_moment_before_a_leapt_clock_ends_its_grant() {
     world.set_clock_ahead(alice, 0);
     world.start(shop);
     world.run_for(Duration::from_secs(400));
-    assert_eq!(world.grant_of(alice, &grant).taken_back, ["contact/me/street".parse().unwrap()]);
+    assert_eq!(
+        world.grant_of(alice, &grant).taken_back,
+        ["contact/me/street".parse().unwrap()]
+    );
     assert!(world.known_to(shop, "contact/me/street").is_empty());
 }
 
@@ -371,7 +487,15 @@ fn the_end_of_a_lease_that_is_told_is_true_also_after_a_crash_in_a_long_session(
     let (alice, shop) = world.paired("alice", "shop");
     world.set(alice, "contact/me/city", "Paris");
     let lease = Some(Duration::from_secs(600));
-    let grant = world.grant_on(alice, shop, ["contact/me/city"], Terms { lease, ..Terms::default() });
+    let grant = world.grant_on(
+        alice,
+        shop,
+        ["contact/me/city"],
+        Terms {
+            lease,
+            ..Terms::default()
+        },
+    );
     world.run_for(Duration::from_secs(3_000));
     world.cut(alice, shop);
     world.crash(alice);
@@ -380,9 +504,16 @@ fn the_end_of_a_lease_that_is_told_is_true_also_after_a_crash_in_a_long_session(
     let told = world.revoke(alice, &grant).lease_until;
     assert_eq!(shown, told);
     let left = told.expect("it has a lease").since(world.wall(alice));
-    assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris", "it did not hear of it");
+    assert_eq!(
+        world.text(shop, alice, "contact/me/city"),
+        "Paris",
+        "it did not hear of it"
+    );
     world.run_for(left + Duration::from_secs(1));
-    assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::LeaseOver);
+    assert_eq!(
+        world.refused(shop, alice, "contact/me/city"),
+        Code::LeaseOver
+    );
 }
 
 #[test]
@@ -392,7 +523,11 @@ fn no_end_is_told_of_what_was_lent_once_but_its_own() {
     for path in ["contact/me/city", "contact/me/street", "contact/me/email"] {
         world.set(alice, path, "lent");
     }
-    let once = |until| Terms { mode: Mode::Once, until, lease: None };
+    let once = |until| Terms {
+        mode: Mode::Once,
+        until,
+        lease: None,
+    };
     let month = Duration::from_secs(30 * 86_400);
     world.grant(alice, shop, ["contact/me/city"]);
     let brief = world.grant_on(alice, shop, ["contact/me/street"], once(Some(month)));
@@ -401,9 +536,15 @@ fn no_end_is_told_of_what_was_lent_once_but_its_own() {
     world.stop(shop);
     world.settle();
     let end = world.grant_of(alice, &brief).until;
-    let told = world.revoke_fields(alice, shop, &["contact/me/city", "contact/me/street"]).lease_until;
+    let told = world
+        .revoke_fields(alice, shop, &["contact/me/city", "contact/me/street"])
+        .lease_until;
     assert!(end.is_some() && told == end, "the later of both");
-    assert_eq!(world.revoke_fields(alice, shop, &[]).lease_until, None, "it may be read for good");
+    assert_eq!(
+        world.revoke_fields(alice, shop, &[]).lease_until,
+        None,
+        "it may be read for good"
+    );
 }
 
 #[test]
@@ -412,14 +553,18 @@ fn what_was_read_live_was_handed_over() {
     let (alice, shop) = world.paired("alice", "shop");
     world.set(alice, "contact/me/city", "Paris");
     world.set(alice, "contact/me/street", "3 rue des Lilas");
-    let live = || Terms { mode: Mode::Reference, ..Terms::default() };
+    let live = || Terms {
+        mode: Mode::Reference,
+        ..Terms::default()
+    };
     let read = world.grant_on(alice, shop, ["contact/me/city"], live());
     let unread = world.grant_on(alice, shop, ["contact/me/street"], live());
     world.settle();
     let version = world.read(shop, alice, "contact/me/city").unwrap().version;
     let shown = [&read, &unread].map(|grant| world.grant_of(alice, grant));
     let shown = shown.map(|view| (view.uses, view.last_use.is_some()));
-    let through = [read, unread].map(|grant| world.revoke(alice, &grant).revoked[0].delivered_through);
+    let through =
+        [read, unread].map(|grant| world.revoke(alice, &grant).revoked[0].delivered_through);
     assert_eq!((shown, through), ([(1, true), (0, false)], [version, 0]));
 }
 
@@ -434,13 +579,23 @@ fn what_is_lent_once_to_a_peer_that_is_away_is_handed_over_when_it_comes() {
     world.settle();
     world.stop(shop);
     world.settle();
-    let once = || Terms { mode: Mode::Once, ..Terms::default() };
+    let once = || Terms {
+        mode: Mode::Once,
+        ..Terms::default()
+    };
     let [early, late] = paths.map(|path| world.grant_on(alice, shop, [path], once()));
-    assert_eq!(world.revoke(alice, &early).revoked[0].delivered_through, 0, "it lay ready");
+    assert_eq!(
+        world.revoke(alice, &early).revoked[0].delivered_through,
+        0,
+        "it lay ready"
+    );
     world.start(shop);
     world.run_for(Duration::from_secs(400));
     let version = world.read(shop, alice, paths[1]).unwrap().version;
-    assert_eq!(world.revoke(alice, &late).revoked[0].delivered_through, version);
+    assert_eq!(
+        world.revoke(alice, &late).revoked[0].delivered_through,
+        version
+    );
 }
 
 #[test]
@@ -453,7 +608,10 @@ fn what_was_handed_over_and_removed_was_handed_over() {
     let version = world.read(shop, alice, "contact/me/city").unwrap().version;
     world.remove(alice, "contact/me/city");
     world.settle();
-    assert_eq!(world.revoke(alice, &grant).revoked[0].delivered_through, version);
+    assert_eq!(
+        world.revoke(alice, &grant).revoked[0].delivered_through,
+        version
+    );
 }
 
 #[test]
@@ -461,19 +619,39 @@ fn what_ended_in_its_time_can_be_taken_back_until_its_holder_dropped_it_too() {
     let mut world = World::seeded(58);
     let (alice, shop) = world.paired("alice", "shop");
     world.set(alice, "contact/me/city", "Paris");
-    let terms = || Terms { until: Some(Duration::from_secs(60)), ..Terms::default() };
+    let terms = || Terms {
+        until: Some(Duration::from_secs(60)),
+        ..Terms::default()
+    };
     let dropped = world.grant_on(alice, shop, ["contact/me/city"], terms());
     world.settle();
     world.run_for(Duration::from_secs(600));
     assert_eq!(world.grant_of(alice, &dropped).purge, Purge::Confirmed);
-    let over = world.outcome(alice, command::RevokeGrant { grant: dropped.clone() }).unwrap_err();
-    assert!(matches!(&over, Refusal::GrantIsOver { state, .. } if state == "expired"), "{over:?}");
+    let over = world
+        .outcome(
+            alice,
+            command::RevokeGrant {
+                grant: dropped.clone(),
+            },
+        )
+        .unwrap_err();
+    assert!(
+        matches!(&over, Refusal::GrantIsOver { state, .. } if state == "expired"),
+        "{over:?}"
+    );
     let grant = world.grant_on(alice, shop, ["contact/me/city"], terms());
     world.settle();
     world.stop(shop);
     world.run_for(Duration::from_secs(600));
     let revoked = world.revoke_fields(alice, shop, &[]);
-    assert_eq!(revoked.revoked.iter().map(|one| one.grant.as_str()).collect::<Vec<_>>(), [grant.as_str()]);
+    assert_eq!(
+        revoked
+            .revoked
+            .iter()
+            .map(|one| one.grant.as_str())
+            .collect::<Vec<_>>(),
+        [grant.as_str()]
+    );
     world.start(shop);
     world.run_for(Duration::from_secs(400));
     assert_eq!(world.grant_of(shop, &grant).state, GrantState::Revoked);
@@ -501,9 +679,19 @@ fn what_a_crash_cut_off_while_the_session_lived_is_told_after_the_next_start() {
         let path = "contact/me/city";
         let command = match way {
             "whole" => command::RevokeGrant { grant }.erase(),
-            "field" => command::RevokePeer { peer: "bank".to_owned(), selectors: vec![path.parse().unwrap()] }.erase(),
-            "remove" => command::Remove { path: path.parse().unwrap() }.erase(),
-            _ => command::Forget { peer: "bank".to_owned() }.erase(),
+            "field" => command::RevokePeer {
+                peer: "bank".to_owned(),
+                selectors: vec![path.parse().unwrap()],
+            }
+            .erase(),
+            "remove" => command::Remove {
+                path: path.parse().unwrap(),
+            }
+            .erase(),
+            _ => command::Forget {
+                peer: "bank".to_owned(),
+            }
+            .erase(),
         };
         world.give_any(shop, command);
         // The entry is durable, and nobody has noticed yet that the link is dead.
@@ -516,7 +704,11 @@ fn what_a_crash_cut_off_while_the_session_lived_is_told_after_the_next_start() {
         world.start(bank);
         world.start(shop);
         world.run_for(Duration::from_secs(20));
-        let left = if way == "field" || way == "remove" { 1 } else { 0 };
+        let left = if way == "field" || way == "remove" {
+            1
+        } else {
+            0
+        };
         assert_eq!(rows(&world, bank, Table::Cells), left, "{way}");
         assert_eq!(rows(&world, shop, Table::Waiting), 0, "{way}");
     }
@@ -541,7 +733,11 @@ fn a_second_crash_at_any_boundary_of_the_telling_delays_it_and_no_more() {
         crashes += u32::from(crashed);
         world.run_for(Duration::from_secs(20));
         assert_eq!(rows(&world, bank, Table::Cells), 0, "boundary {boundary}");
-        assert_eq!(world.grant_of(shop, &grant).purge, Purge::Confirmed, "boundary {boundary}");
+        assert_eq!(
+            world.grant_of(shop, &grant).purge,
+            Purge::Confirmed,
+            "boundary {boundary}"
+        );
         if !crashed {
             break;
         }
@@ -564,7 +760,12 @@ fn a_removal_that_had_to_wait_is_told_after_a_crash_too() {
             1
         } else {
             world.give(shop, set("contact/me/street", "4 rue des Lilas"));
-            world.give(shop, command::Remove { path: "contact/me/city".parse().unwrap() });
+            world.give(
+                shop,
+                command::Remove {
+                    path: "contact/me/city".parse().unwrap(),
+                },
+            );
             2
         };
         while written(&world) < before + said {
@@ -576,12 +777,17 @@ fn a_removal_that_had_to_wait_is_told_after_a_crash_too() {
         world.start(bank);
         world.start(shop);
         world.run_for(Duration::from_secs(20));
-        assert_eq!(rows(&world, bank, Table::Cells), 1, "the bank was away: {was_away}");
+        assert_eq!(
+            rows(&world, bank, Table::Cells),
+            1,
+            "the bank was away: {was_away}"
+        );
         assert_eq!(rows(&world, shop, Table::Waiting), 0);
     }
 }
 
-/// A connected vendor is listed anew with each entry. A person is not, so the row from before her session must stay.
+/// A connected vendor is listed anew with each entry. A person is not, so the row from before her
+/// session must stay.
 #[test]
 fn a_person_stays_on_the_waiting_list_until_she_has_a_removal() {
     let mut world = World::seeded(62);
@@ -600,10 +806,22 @@ fn a_person_stays_on_the_waiting_list_until_she_has_a_removal() {
         assert!(world.step());
     }
     world.crash(shop);
-    assert_eq!((rows(&world, alice, Table::Cells), rows(&world, shop, Table::Waiting)), (2, 1));
+    assert_eq!(
+        (
+            rows(&world, alice, Table::Cells),
+            rows(&world, shop, Table::Waiting)
+        ),
+        (2, 1)
+    );
     world.start(shop);
     world.run_for(Duration::from_secs(20));
-    assert_eq!((rows(&world, alice, Table::Cells), rows(&world, shop, Table::Waiting)), (1, 0));
+    assert_eq!(
+        (
+            rows(&world, alice, Table::Cells),
+            rows(&world, shop, Table::Waiting)
+        ),
+        (1, 0)
+    );
 }
 
 #[test]
@@ -619,8 +837,16 @@ fn a_purge_is_confirmed_once_all_that_was_taken_back_was_dropped() {
     let grant = world.stored_grants(alice, Direction::Given)[0].id;
     let mut evil = Evil::takes_over(&mut world, shop, alice);
     world.revoke_fields(alice, shop, &paths[..2]);
-    for (selectors, purge) in [(vec![0], Purge::Awaited), (vec![9], Purge::Awaited), (vec![1], Purge::Confirmed)] {
-        let said = evil.tells(&mut world, &Body::Purged(Purged::Selectors { grant, selectors }), None);
+    for (selectors, purge) in [
+        (vec![0], Purge::Awaited),
+        (vec![9], Purge::Awaited),
+        (vec![1], Purge::Confirmed),
+    ] {
+        let said = evil.tells(
+            &mut world,
+            &Body::Purged(Purged::Selectors { grant, selectors }),
+            None,
+        );
         assert!(matches!(said, Met::Answer(_)), "{said:?}");
         assert_eq!(world.grant_of(alice, &named).purge, purge);
     }
@@ -639,8 +865,9 @@ fn a_column_that_still_lends_the_field_is_named_and_what_the_peer_lends_is_not()
     world.grant(alice, shop, ["contact/*/street"]);
     world.grant(shop, alice, ["contact/me/city"]);
     world.settle();
-    let still =
-        |(grant, selector): &(String, allod_protocol::model::path::Selector)| (grant.clone(), selector.to_string());
+    let still = |(grant, selector): &(String, allod_protocol::model::path::Selector)| {
+        (grant.clone(), selector.to_string())
+    };
     let revoked = world.revoke(alice, &field);
     assert_eq!(
         revoked.still_lent.iter().map(still).collect::<Vec<_>>(),
@@ -648,7 +875,10 @@ fn a_column_that_still_lends_the_field_is_named_and_what_the_peer_lends_is_not()
     );
     let field = world.grant(alice, shop, ["contact/me/city"]);
     let revoked = world.revoke(alice, &column);
-    assert_eq!(revoked.still_lent.iter().map(still).collect::<Vec<_>>(), [(field, "contact/me/city".to_owned())]);
+    assert_eq!(
+        revoked.still_lent.iter().map(still).collect::<Vec<_>>(),
+        [(field, "contact/me/city".to_owned())]
+    );
 }
 
 #[test]
@@ -660,18 +890,50 @@ fn a_revocation_is_of_what_one_lends_oneself_and_of_all_that_it_names_or_nothing
     let grant = world.grant(alice, shop, ["contact/me/city"]);
     world.grant(shop, alice, ["transaction/order-7/amount"]);
     world.settle();
-    let theirs = world.outcome(shop, command::RevokeGrant { grant: grant.clone() }).unwrap_err();
+    let theirs = world
+        .outcome(
+            shop,
+            command::RevokeGrant {
+                grant: grant.clone(),
+            },
+        )
+        .unwrap_err();
     assert!(matches!(theirs, Refusal::NoSuchGrant { .. }), "{theirs:?}");
-    let selectors = ["contact/me/city", "contact/me/street"].map(|selector| selector.parse().unwrap()).to_vec();
-    let missed = world.outcome(alice, command::RevokePeer { peer: "shop".to_owned(), selectors }).unwrap_err();
+    let selectors = ["contact/me/city", "contact/me/street"]
+        .map(|selector| selector.parse().unwrap())
+        .to_vec();
+    let missed = world
+        .outcome(
+            alice,
+            command::RevokePeer {
+                peer: "shop".to_owned(),
+                selectors,
+            },
+        )
+        .unwrap_err();
     assert!(matches!(missed, Refusal::NothingLent { .. }), "{missed:?}");
     world.settle();
-    assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris", "nothing of it was done");
+    assert_eq!(
+        world.text(shop, alice, "contact/me/city"),
+        "Paris",
+        "nothing of it was done"
+    );
     let revoked = world.revoke_fields(alice, shop, &[]);
-    assert_eq!(revoked.revoked.iter().map(|one| one.grant.as_str()).collect::<Vec<_>>(), [grant.as_str()]);
+    assert_eq!(
+        revoked
+            .revoked
+            .iter()
+            .map(|one| one.grant.as_str())
+            .collect::<Vec<_>>(),
+        [grant.as_str()]
+    );
     world.settle();
     assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::Revoked);
-    assert_eq!(world.text(alice, shop, "transaction/order-7/amount"), "42.00", "what the shop lends goes on");
+    assert_eq!(
+        world.text(alice, shop, "transaction/order-7/amount"),
+        "42.00",
+        "what the shop lends goes on"
+    );
 }
 
 #[test]
@@ -683,7 +945,12 @@ fn who_has_access_to_a_field_are_those_to_whom_it_is_lent() {
     }
     let access = |world: &mut World, path: &str| {
         world
-            .done(alice, view::AccessField { path: path.parse().unwrap() })
+            .done(
+                alice,
+                view::AccessField {
+                    path: path.parse().unwrap(),
+                },
+            )
             .into_iter()
             .map(|view| (view.grant, view.state))
             .collect::<Vec<_>>()
@@ -693,24 +960,49 @@ fn who_has_access_to_a_field_are_those_to_whom_it_is_lent() {
     let has = |grant: &String| (grant.clone(), GrantState::Active);
     let had = |grant: &String| (grant.clone(), GrantState::Revoked);
     assert_eq!(access(&mut world, "contact/me/street"), [has(&both)]);
-    assert_eq!(access(&mut world, "contact/me/city"), [has(&both), has(&column)]);
+    assert_eq!(
+        access(&mut world, "contact/me/city"),
+        [has(&both), has(&column)]
+    );
     world.settle();
     world.stop(shop);
     world.settle();
     world.revoke_fields(alice, shop, &["contact/me/street"]);
-    assert_eq!(access(&mut world, "contact/me/street"), [had(&both)], "the shop has it still");
+    assert_eq!(
+        access(&mut world, "contact/me/street"),
+        [had(&both)],
+        "the shop has it still"
+    );
     world.start(shop);
     world.run_for(Duration::from_secs(400));
-    assert_eq!(access(&mut world, "contact/me/street"), [had(&both)], "it dropped it, and may remember it");
-    assert_eq!(access(&mut world, "contact/me/city"), [has(&both), has(&column)]);
+    assert_eq!(
+        access(&mut world, "contact/me/street"),
+        [had(&both)],
+        "it dropped it, and may remember it"
+    );
+    assert_eq!(
+        access(&mut world, "contact/me/city"),
+        [has(&both), has(&column)]
+    );
     world.revoke(alice, &both);
     world.settle();
-    assert_eq!(access(&mut world, "contact/me/city"), [has(&column)], "what it has is said, not what it had before");
-    let terms = Terms { until: Some(Duration::from_secs(60)), ..Terms::default() };
+    assert_eq!(
+        access(&mut world, "contact/me/city"),
+        [has(&column)],
+        "what it has is said, not what it had before"
+    );
+    let terms = Terms {
+        until: Some(Duration::from_secs(60)),
+        ..Terms::default()
+    };
     let brief = world.grant_on(alice, shop, ["contact/me/street"], terms);
     assert_eq!(access(&mut world, "contact/me/street"), [has(&brief)]);
     world.run_for(Duration::from_secs(70));
-    assert_eq!(access(&mut world, "contact/me/street"), [(brief, GrantState::Expired)], "the last time that it had it");
+    assert_eq!(
+        access(&mut world, "contact/me/street"),
+        [(brief, GrantState::Expired)],
+        "the last time that it had it"
+    );
     world.set(alice, "contact/me/phone", "never lent");
     assert_eq!(access(&mut world, "contact/me/phone"), []);
 }
@@ -724,20 +1016,35 @@ fn taking_back_names_what_is_taken_back_and_a_refusal_the_last_time() {
     }
     let mut last = None;
     for _ in 0..5 {
-        world.grant(alice, shop, ["contact/me/city", "contact/me/street", "contact/me/phone"]);
+        world.grant(
+            alice,
+            shop,
+            ["contact/me/city", "contact/me/street", "contact/me/phone"],
+        );
         world.settle();
         for field in ["contact/me/city", "contact/me/phone"] {
             world.happened.clear();
             last = Some(world.revoke_fields(alice, shop, &[field]).revoked[0].at);
             world.settle();
-            let told = world.happened.iter().filter(|(_, happening)| happening.event == "revoked");
-            let told: Vec<_> = told.map(|(node, happening)| (*node, happening.selectors.clone())).collect();
-            assert_eq!(told, [alice, shop].map(|node| (node, vec![field.to_owned()])));
+            let told = world
+                .happened
+                .iter()
+                .filter(|(_, happening)| happening.event == "revoked");
+            let told: Vec<_> = told
+                .map(|(node, happening)| (*node, happening.selectors.clone()))
+                .collect();
+            assert_eq!(
+                told,
+                [alice, shop].map(|node| (node, vec![field.to_owned()]))
+            );
         }
         world.run_for(Duration::from_secs(3_600));
     }
     let refused = world.read(shop, alice, "contact/me/phone").unwrap_err();
-    assert!(matches!(refused, Refusal::TakenBack { at, .. } if Some(at) == last), "{refused:?}, not {last:?}");
+    assert!(
+        matches!(refused, Refusal::TakenBack { at, .. } if Some(at) == last),
+        "{refused:?}, not {last:?}"
+    );
 }
 
 #[test]
@@ -784,7 +1091,8 @@ fn a_key_that_was_withdrawn_on_its_way_serves_nothing_that_comes_later() {
     world.settle();
     world.remove(alice, paths[0]);
     world.settle();
-    // The next city comes with a key of its own. The shop has heard of neither when the street is taken back.
+    // The next city comes with a key of its own. The shop has heard of neither when the street is
+    // taken back.
     world.give(alice, set(paths[0], "new"));
     world.revoke_fields(alice, shop, &paths[1..]);
     world.settle();
@@ -813,7 +1121,11 @@ fn a_revocation_is_called_delivered_when_it_is_and_not_with_what_was_said_before
         }
     };
     assert_eq!(told[0].state, Delivery::Delivered);
-    assert!(world.stored_grants(shop, Direction::Held)[0].ended.is_some());
+    assert!(
+        world.stored_grants(shop, Direction::Held)[0]
+            .ended
+            .is_some()
+    );
 }
 
 #[test]
@@ -824,7 +1136,10 @@ fn what_ended_in_its_time_is_called_purged_once_all_of_it_was_dropped() {
     for path in paths {
         world.set(alice, path, "lent");
     }
-    let terms = Terms { until: Some(Duration::from_secs(60)), ..Terms::default() };
+    let terms = Terms {
+        until: Some(Duration::from_secs(60)),
+        ..Terms::default()
+    };
     let named = world.grant_on(alice, shop, paths, terms);
     world.settle();
     let grant = world.stored_grants(alice, Direction::Given)[0].id;
@@ -832,7 +1147,11 @@ fn what_ended_in_its_time_is_called_purged_once_all_of_it_was_dropped() {
     world.run_for(Duration::from_secs(61));
     let mut evil = Evil::takes_over(&mut world, shop, alice);
     for (selectors, purge) in [(vec![0], Purge::Awaited), (vec![1], Purge::Confirmed)] {
-        let said = evil.tells(&mut world, &Body::Purged(Purged::Selectors { grant, selectors }), None);
+        let said = evil.tells(
+            &mut world,
+            &Body::Purged(Purged::Selectors { grant, selectors }),
+            None,
+        );
         assert!(matches!(said, Met::Answer(_)), "{said:?}");
         assert_eq!(world.grant_of(alice, &named).purge, purge);
     }
@@ -844,7 +1163,10 @@ fn however_many_grants_end_at_once_the_keys_of_all_are_destroyed() {
     let (alice, shop) = world.paired("alice", "shop");
     world.set(alice, "contact/me/city", "Paris");
     for _ in 0..70 {
-        let terms = Terms { until: Some(Duration::from_secs(3_600)), ..Terms::default() };
+        let terms = Terms {
+            until: Some(Duration::from_secs(3_600)),
+            ..Terms::default()
+        };
         world.grant_on(alice, shop, ["contact/me/city"], terms);
     }
     assert_eq!(rows(&world, alice, Table::FieldKeys), 70);
@@ -860,9 +1182,16 @@ fn a_purge_gives_a_new_key_also_to_what_is_kept_of_the_owners_log() {
     world.set(alice, "contact/me/city", "Paris");
     let grant = world.grant(alice, shop, ["contact/me/city"]);
     world.settle();
-    let with = world.relationship_with(shop, alice).expect("they are paired");
+    let with = world
+        .relationship_with(shop, alice)
+        .expect("they are paired");
     // Old bytes hold earlier chain values, which open what was sent under them.
-    let generation = |world: &World| world.nodes[shop.0].vault().bucket(with.as_bytes()[0]).generation();
+    let generation = |world: &World| {
+        world.nodes[shop.0]
+            .vault()
+            .bucket(with.as_bytes()[0])
+            .generation()
+    };
     let before = generation(&world);
     world.revoke(alice, &grant);
     world.settle();

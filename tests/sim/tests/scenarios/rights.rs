@@ -1,11 +1,13 @@
-//! Tests that a rights request is answered or becomes overdue, whatever happens to the nodes and their relationship.
+//! Tests that a rights request is answered or becomes overdue, whatever happens to the nodes and
+//! their relationship.
 
 use std::time::Duration;
 
 use allod_protocol::{
     dispatch::kinds::Body,
     exchanges::rights::{
-        Answered, Explanation, List, New, OPEN_MAX, Reply, RequestId, Requested, Right, Show, State, Step, View,
+        Answered, Explanation, List, New, OPEN_MAX, Reply, RequestId, Requested, Right, Show,
+        State, Step, View,
     },
     model::{refusal::Refusal, time::Timestamp, value::Moment},
     peer::{log, relationship::Relationship},
@@ -28,7 +30,12 @@ pub fn paired(seed: u64) -> (World, NodeId, NodeId) {
 }
 
 fn erase(peer: &str) -> New {
-    New { peer: peer.to_owned(), right: Right::Erase, paths: vec!["contact/me".to_owned()], text: String::new() }
+    New {
+        peer: peer.to_owned(),
+        right: Right::Erase,
+        paths: vec!["contact/me".to_owned()],
+        text: String::new(),
+    }
 }
 
 fn ask(world: &mut World, alice: NodeId) -> RequestId {
@@ -38,8 +45,20 @@ fn ask(world: &mut World, alice: NodeId) -> RequestId {
 }
 
 fn reply(world: &mut World, node: NodeId, id: RequestId, step: Step) -> Result<State, Refusal> {
-    let explanation = Explanation { ground: "bills".to_owned(), ..Explanation::default() };
-    world.outcome(node, Reply { request: id.long(), step, explanation }).map(|view| view.state)
+    let explanation = Explanation {
+        ground: "bills".to_owned(),
+        ..Explanation::default()
+    };
+    world
+        .outcome(
+            node,
+            Reply {
+                request: id.long(),
+                step,
+                explanation,
+            },
+        )
+        .map(|view| view.state)
 }
 
 pub fn show(world: &mut World, node: NodeId, id: RequestId) -> View {
@@ -50,8 +69,15 @@ pub fn show(world: &mut World, node: NodeId, id: RequestId) -> View {
 fn expect(world: &mut World, nodes: &[NodeId], id: RequestId, state: State, last_day: &str) {
     for node in nodes {
         let view = show(world, *node, id);
-        let due = Moment::from_micros(view.request.answer_due().as_millis().cast_signed() * 1_000).unwrap().to_string();
-        assert_eq!((view.state, &due[..10]), (state, last_day), "at {}", world.name(*node));
+        let due = Moment::from_micros(view.request.answer_due().as_millis().cast_signed() * 1_000)
+            .unwrap()
+            .to_string();
+        assert_eq!(
+            (view.state, &due[..10]),
+            (state, last_day),
+            "at {}",
+            world.name(*node)
+        );
     }
 }
 
@@ -68,7 +94,12 @@ pub fn restore(world: &mut World, node: NodeId, backup: allod_sim::disk::SimDisk
 }
 
 fn step(request: RequestId, step: Step, at: Timestamp) -> Body {
-    Body::RightAnswered(Answered { request, step, at, explanation: Explanation::default() })
+    Body::RightAnswered(Answered {
+        request,
+        step,
+        at,
+        explanation: Explanation::default(),
+    })
 }
 
 fn backdated(request: RequestId) -> Body {
@@ -92,16 +123,46 @@ fn the_month_runs_from_the_receipt_and_can_be_extended_once() {
     expect(&mut world, &[alice], id, State::Waiting, "2026-12-24");
     both_are_off(&mut world, [shop, alice], 6);
     expect(&mut world, &[alice, shop], id, State::Waiting, "2026-12-30");
-    let unexplained = Reply { request: id.long(), step: Step::Extended, explanation: Explanation::default() };
-    assert_eq!(world.outcome(shop, unexplained).unwrap_err(), Refusal::NeedsGround {});
+    let unexplained = Reply {
+        request: id.long(),
+        step: Step::Extended,
+        explanation: Explanation::default(),
+    };
+    assert_eq!(
+        world.outcome(shop, unexplained).unwrap_err(),
+        Refusal::NeedsGround {}
+    );
     reply(&mut world, shop, id, Step::Extended).unwrap();
-    expect(&mut world, &[alice, shop], id, State::Extended, "2027-03-01");
-    assert!(matches!(reply(&mut world, shop, id, Step::Extended), Err(Refusal::CannotExtend { .. })));
-    assert!(matches!(reply(&mut world, alice, id, Step::Done), Err(Refusal::OtherSidesStep { .. })));
+    expect(
+        &mut world,
+        &[alice, shop],
+        id,
+        State::Extended,
+        "2027-03-01",
+    );
+    assert!(matches!(
+        reply(&mut world, shop, id, Step::Extended),
+        Err(Refusal::CannotExtend { .. })
+    ));
+    assert!(matches!(
+        reply(&mut world, alice, id, Step::Done),
+        Err(Refusal::OtherSidesStep { .. })
+    ));
     reply(&mut world, shop, id, Step::Partly).unwrap();
     expect(&mut world, &[alice, shop], id, State::Partly, "2027-03-01");
-    assert_eq!(show(&mut world, alice, id).request.end.unwrap().explanation.ground, "bills");
-    assert!(matches!(reply(&mut world, shop, id, Step::Done), Err(Refusal::CaseIsOver { .. })));
+    assert_eq!(
+        show(&mut world, alice, id)
+            .request
+            .end
+            .unwrap()
+            .explanation
+            .ground,
+        "bills"
+    );
+    assert!(matches!(
+        reply(&mut world, shop, id, Step::Done),
+        Err(Refusal::CaseIsOver { .. })
+    ));
 }
 
 #[test]
@@ -117,10 +178,20 @@ fn the_deadline_survives_restarts_and_a_restore_of_each_side() {
     both_are_off(&mut world, [shop, alice], 21);
     both_are_off(&mut world, [shop, alice], 1);
     expect(&mut world, &[alice, shop], id, State::Overdue, "2026-12-24");
-    let alarms: Vec<NodeId> =
-        world.happened.iter().filter(|(_, one)| one.event == "right_overdue").map(|(node, _)| *node).collect();
-    assert!(alarms.len() == 2 && alarms[0] != alarms[1], "each side is told once: {alarms:?}");
-    assert!(matches!(reply(&mut world, shop, id, Step::Extended), Err(Refusal::CannotExtend { .. })));
+    let alarms: Vec<NodeId> = world
+        .happened
+        .iter()
+        .filter(|(_, one)| one.event == "right_overdue")
+        .map(|(node, _)| *node)
+        .collect();
+    assert!(
+        alarms.len() == 2 && alarms[0] != alarms[1],
+        "each side is told once: {alarms:?}"
+    );
+    assert!(matches!(
+        reply(&mut world, shop, id, Step::Extended),
+        Err(Refusal::CannotExtend { .. })
+    ));
     reply(&mut world, shop, id, Step::Done).unwrap();
     assert_eq!(show(&mut world, alice, id).state, State::Answered);
 }
@@ -136,9 +207,24 @@ fn a_restored_side_learns_the_steps_that_it_lost() {
         reply(&mut world, shop, done, Step::Done).unwrap();
         reply(&mut world, alice, withdrawn, Step::Withdrawn).unwrap();
         restore(&mut world, node, before);
-        expect(&mut world, &[alice, shop], extended, State::Extended, "2027-02-24");
-        expect(&mut world, &[alice, shop], done, State::Answered, "2026-12-24");
-        assert!(show(&mut world, node, withdrawn).request.end.is_some(), "{restored}");
+        expect(
+            &mut world,
+            &[alice, shop],
+            extended,
+            State::Extended,
+            "2027-02-24",
+        );
+        expect(
+            &mut world,
+            &[alice, shop],
+            done,
+            State::Answered,
+            "2026-12-24",
+        );
+        assert!(
+            show(&mut world, node, withdrawn).request.end.is_some(),
+            "{restored}"
+        );
     }
 }
 
@@ -170,7 +256,13 @@ fn a_freeze_stops_neither_request_nor_answer() {
         let [liar, victim] = [liar, victim].map(|name| world.named(name).unwrap());
         let mut evil = Evil::takes_over(&mut world, liar, victim);
         let mut message = evil.message(&world, Vec::new());
-        message.heads = vec![evil.signs(&world, Head { hash: [9; 32], ..evil.head(&world) })];
+        message.heads = vec![evil.signs(
+            &world,
+            Head {
+                hash: [9; 32],
+                ..evil.head(&world)
+            },
+        )];
         evil.says(&mut world, &message);
         both_are_off(&mut world, [shop, alice], 0);
         assert_eq!(world.peer(victim, liar).state, PeerState::Frozen);
@@ -197,7 +289,13 @@ fn a_company_wins_no_time_by_lying_and_cannot_withdraw_for_the_person() {
         evil.tells(&mut world, &lie, None);
     }
     expect(&mut world, &[alice], id, State::Overdue, "2026-12-24");
-    expect(&mut world, &[alice], unreceipted, State::Waiting, "2027-01-29");
+    expect(
+        &mut world,
+        &[alice],
+        unreceipted,
+        State::Waiting,
+        "2027-01-29",
+    );
     evil.tells(&mut world, &step(id, Step::Withdrawn, early), None);
     evil.tells(&mut world, &step(id, Step::Done, early), None);
     assert_eq!(show(&mut world, alice, id).state, State::Refused);
@@ -208,10 +306,16 @@ fn a_receipt_that_was_held_back_starts_no_new_month() {
     let (mut world, alice, shop) = paired(1_809);
     world.stop(shop);
     let id = ask(&mut world, alice);
-    let hers = world.inspect(alice, |tx| log::own(tx, &Relationship::named(tx, "shop").unwrap()).unwrap());
+    let hers = world.inspect(alice, |tx| {
+        log::own(tx, &Relationship::named(tx, "shop").unwrap()).unwrap()
+    });
     let mut evil = Evil::takes_over(&mut world, shop, alice);
     let mut message = evil.message(&world, Vec::new());
-    message.have = vec![Acknowledged { log: hers.log, sequence: hers.next - 1, hash: hers.last }];
+    message.have = vec![Acknowledged {
+        log: hers.log,
+        sequence: hers.next - 1,
+        hash: hers.last,
+    }];
     evil.says(&mut world, &message);
     world.stop(alice);
     world.run_for(Duration::from_secs(40 * 86_400));
@@ -229,24 +333,60 @@ fn a_person_cannot_backdate_rewrite_answer_or_flood() {
     both_are_off(&mut world, [shop, alice], 6);
     let mut evil = Evil::takes_over(&mut world, alice, shop);
     evil.tells(&mut world, &backdated(first), None);
-    evil.tells(&mut world, &step(first, Step::Refused, Timestamp::NEVER), None);
+    evil.tells(
+        &mut world,
+        &step(first, Step::Refused, Timestamp::NEVER),
+        None,
+    );
     expect(&mut world, &[shop], first, State::Waiting, "2026-12-24");
     for number in (0..).take(OPEN_MAX) {
-        evil.tells(&mut world, &backdated(RequestId::from_bytes([number; 16])), None);
+        evil.tells(
+            &mut world,
+            &backdated(RequestId::from_bytes([number; 16])),
+            None,
+        );
     }
-    expect(&mut world, &[shop], RequestId::from_bytes([0; 16]), State::Waiting, "2026-12-30");
-    assert_eq!(world.outcome(shop, List { ours: None, page: all() }).unwrap().items.len(), OPEN_MAX);
+    expect(
+        &mut world,
+        &[shop],
+        RequestId::from_bytes([0; 16]),
+        State::Waiting,
+        "2026-12-30",
+    );
+    assert_eq!(
+        world
+            .outcome(
+                shop,
+                List {
+                    ours: None,
+                    page: all()
+                }
+            )
+            .unwrap()
+            .items
+            .len(),
+        OPEN_MAX
+    );
 }
 
 #[test]
 fn only_a_company_is_asked_and_not_without_end() {
     let (mut world, alice, shop) = paired(1_808);
-    assert!(matches!(world.outcome(shop, erase("alice")), Err(Refusal::NotACompany { .. })));
+    assert!(matches!(
+        world.outcome(shop, erase("alice")),
+        Err(Refusal::NotACompany { .. })
+    ));
     let id = RequestId::from_bytes([1; 16]);
     Evil::takes_over(&mut world, shop, alice).tells(&mut world, &backdated(id), None);
-    assert!(matches!(world.outcome(alice, Show(id.long())), Err(Refusal::NoSuchCase { .. })));
+    assert!(matches!(
+        world.outcome(alice, Show(id.long())),
+        Err(Refusal::NoSuchCase { .. })
+    ));
     for _ in 0..OPEN_MAX {
         world.outcome(alice, erase("shop")).unwrap();
     }
-    assert!(matches!(world.outcome(alice, erase("shop")), Err(Refusal::TooManyCases { .. })));
+    assert!(matches!(
+        world.outcome(alice, erase("shop")),
+        Err(Refusal::TooManyCases { .. })
+    ));
 }

@@ -41,20 +41,56 @@ impl Night {
         for path in [CITY, PHONE, IBAN] {
             world.set(alice, path, "Lyon");
         }
-        world.grant_on(alice, shop, [CITY, IBAN, COLUMN], Terms { until: Some(HOUR), ..Terms::default() });
-        world.outcome(alice, Add(Rule { lends: true, peer: Some("shop".to_owned()), ..Rule::default() })).unwrap();
+        world.grant_on(
+            alice,
+            shop,
+            [CITY, IBAN, COLUMN],
+            Terms {
+                until: Some(HOUR),
+                ..Terms::default()
+            },
+        );
+        world
+            .outcome(
+                alice,
+                Add(Rule {
+                    lends: true,
+                    peer: Some("shop".to_owned()),
+                    ..Rule::default()
+                }),
+            )
+            .unwrap();
         world.run_for(2 * HOUR);
         Self { world, alice, shop }
     }
 
     fn asks_on(&mut self, who: NodeId, selectors: &[&str], purpose: &str, mode: Mode) -> AskState {
-        let terms = Terms { mode, ..Terms::default() };
-        let mut lending = self.world.grant_command(who, self.alice, selectors, &terms).lending;
+        let terms = Terms {
+            mode,
+            ..Terms::default()
+        };
+        let mut lending = self
+            .world
+            .grant_command(who, self.alice, selectors, &terms)
+            .lending;
         lending.purpose = Purpose::parse(purpose).unwrap();
-        self.world.done(who, command::Ask { lending, optional: Vec::new(), reason: None, benefit: None });
+        self.world.done(
+            who,
+            command::Ask {
+                lending,
+                optional: Vec::new(),
+                reason: None,
+                benefit: None,
+            },
+        );
         self.world.run_for(Duration::from_secs(10));
-        let [ours, theirs] =
-            [self.alice, who].map(|node| self.world.asks(node).into_iter().max_by_key(|ask| ask.at).unwrap());
+        let [ours, theirs] = [self.alice, who].map(|node| {
+            self.world
+                .asks(node)
+                .into_iter()
+                .max_by_key(|ask| ask.at)
+                .unwrap()
+        });
         assert_eq!((ours.ask, ours.state), (theirs.ask, theirs.state));
         ours.state
     }
@@ -74,22 +110,52 @@ impl Night {
 
     fn finds(&mut self, found: Found) -> State {
         let check = self.world.outcome(self.alice, Due(None)).unwrap().unwrap();
-        self.world.outcome(self.alice, Checked(check, found, Default::default())).unwrap();
+        self.world
+            .outcome(self.alice, Checked(check, found, Default::default()))
+            .unwrap();
         self.world.peer(self.alice, self.shop).domain.unwrap().state
     }
 }
 
 fn leak(selector: &str) -> Tell {
-    Tell { selectors: vec![selector.parse().unwrap()], text: "A disk was stolen.".to_owned(), ..Tell::default() }
+    Tell {
+        selectors: vec![selector.parse().unwrap()],
+        text: "A disk was stolen.".to_owned(),
+        ..Tell::default()
+    }
 }
 
 #[test]
 fn a_rule_does_not_lend_under_other_terms_than_the_person_did() {
     let mut night = Night::falls(22);
-    let (terms, until) = ("SD-BASE-DP".to_owned(), Some(night.world.wall(night.alice).after(HOUR)));
-    night.world.outcome(night.shop, Sets::Accept(vec![terms.clone()])).unwrap();
-    night.world.outcome(night.alice, Propose { peer: "shop".to_owned(), terms, until }).unwrap();
-    night.world.grant_on(night.alice, night.shop, [CITY], Terms { until: Some(HOUR / 4), ..Terms::default() });
+    let (terms, until) = (
+        "SD-BASE-DP".to_owned(),
+        Some(night.world.wall(night.alice).after(HOUR)),
+    );
+    night
+        .world
+        .outcome(night.shop, Sets::Accept(vec![terms.clone()]))
+        .unwrap();
+    night
+        .world
+        .outcome(
+            night.alice,
+            Propose {
+                peer: "shop".to_owned(),
+                terms,
+                until,
+            },
+        )
+        .unwrap();
+    night.world.grant_on(
+        night.alice,
+        night.shop,
+        [CITY],
+        Terms {
+            until: Some(HOUR / 4),
+            ..Terms::default()
+        },
+    );
     night.world.run_for(HOUR / 2);
     assert!(night.lends_again());
     night.world.run_for(HOUR);
@@ -102,9 +168,23 @@ fn an_impostor_with_the_right_name_and_purpose_gets_nothing_at_night() {
     let (alice, shop, impostor) = (night.alice, night.shop, night.world.vendor("impostor"));
     night.world.pair(alice, impostor);
     // It even had the same thing once, so only the rule's binding stands in its way.
-    night.world.grant_on(alice, impostor, [CITY], Terms { until: Some(HOUR), ..Terms::default() });
+    night.world.grant_on(
+        alice,
+        impostor,
+        [CITY],
+        Terms {
+            until: Some(HOUR),
+            ..Terms::default()
+        },
+    );
     for (old, new) in [("shop", "old shop"), ("impostor", "shop")] {
-        night.world.done(alice, command::Rename { old: old.to_owned(), new: new.to_owned() });
+        night.world.done(
+            alice,
+            command::Rename {
+                old: old.to_owned(),
+                new: new.to_owned(),
+            },
+        );
     }
     night.world.run_for(2 * HOUR);
     night.world.set(alice, CITY, "Nantes");
@@ -114,9 +194,19 @@ fn an_impostor_with_the_right_name_and_purpose_gets_nothing_at_night() {
     assert_eq!(night.world.text(shop, alice, CITY), "Nantes");
 
     night.world.run_for(HOUR);
-    assert!(night.world.read(shop, alice, CITY).is_err(), "it is lent for no longer than by hand");
+    assert!(
+        night.world.read(shop, alice, CITY).is_err(),
+        "it is lent for no longer than by hand"
+    );
     let (_, deeds) = night.world.outcome(alice, List).unwrap();
-    assert_eq!(Vec::from_iter(deeds.iter().map(|deed| (&*deed.peer, deed.unseen.is_some()))), [("old shop", true)]);
+    assert_eq!(
+        Vec::from_iter(
+            deeds
+                .iter()
+                .map(|deed| (&*deed.peer, deed.unseen.is_some()))
+        ),
+        [("old shop", true)]
+    );
 }
 
 #[test]
@@ -126,21 +216,43 @@ fn a_rule_lends_nothing_new_or_delicate_and_in_no_other_way() {
     for more in [PHONE, IBAN, COLUMN] {
         assert_eq!(night.asks(shop, &[CITY, more]), AskState::Open, "{more}");
     }
-    assert_eq!(night.asks_on(shop, &[CITY], "marketing", Mode::Follow), AskState::Open);
-    assert_eq!(night.asks_on(shop, &[CITY], "delivery", Mode::Once), AskState::Open);
+    assert_eq!(
+        night.asks_on(shop, &[CITY], "marketing", Mode::Follow),
+        AskState::Open
+    );
+    assert_eq!(
+        night.asks_on(shop, &[CITY], "delivery", Mode::Once),
+        AskState::Open
+    );
     for (optional, state) in [(PHONE, AskState::Open), (IBAN, AskState::Partly)] {
         let id = night.world.ask(shop, alice, &[CITY], &[optional]);
         night.world.settle();
-        assert!(night.world.asks(alice).iter().any(|ask| ask.ask == id && ask.state == state), "{optional}");
+        assert!(
+            night
+                .world
+                .asks(alice)
+                .iter()
+                .any(|ask| ask.ask == id && ask.state == state),
+            "{optional}"
+        );
     }
-    assert_eq!((0..12).filter(|_| night.lends_again()).count(), 8, "ten loans a day are the most");
+    assert_eq!(
+        (0..12).filter(|_| night.lends_again()).count(),
+        8,
+        "ten loans a day are the most"
+    );
 }
 
 #[test]
 fn after_a_doubt_the_person_must_lend_by_hand_again() {
     let doubts: [fn(&mut Night); 5] = [
         |night| {
-            let request = New { peer: "shop".to_owned(), right: Right::Erase, paths: Vec::new(), text: String::new() };
+            let request = New {
+                peer: "shop".to_owned(),
+                right: Right::Erase,
+                paths: Vec::new(),
+                text: String::new(),
+            };
             night.world.outcome(night.alice, request).unwrap();
         },
         |night| drop(night.world.revoke_fields(night.alice, night.shop, &[CITY])),
@@ -173,9 +285,21 @@ fn after_a_doubt_the_person_must_lend_by_hand_again() {
 fn a_silent_domain_stops_nothing_and_a_lost_proof_stops_the_rule() {
     let mut night = Night::falls(3);
     let prove = |name: &str| Ours::Prove(name.to_owned());
-    assert_eq!(night.world.outcome(night.alice, prove("alice.example")), Err(Refusal::OnlyCompaniesProve {}));
-    for name in ["localhost", "203.0.113.7", "shop.example:8443", "shop.example/x", "a..example"] {
-        assert!(night.world.outcome(night.shop, prove(name)).is_err(), "{name}");
+    assert_eq!(
+        night.world.outcome(night.alice, prove("alice.example")),
+        Err(Refusal::OnlyCompaniesProve {})
+    );
+    for name in [
+        "localhost",
+        "203.0.113.7",
+        "shop.example:8443",
+        "shop.example/x",
+        "a..example",
+    ] {
+        assert!(
+            night.world.outcome(night.shop, prove(name)).is_err(),
+            "{name}"
+        );
     }
     night.proves(prove("shop.example"));
     for (found, state, lends) in [
@@ -188,16 +312,33 @@ fn a_silent_domain_stops_nothing_and_a_lost_proof_stops_the_rule() {
     ] {
         assert_eq!((night.finds(found), night.lends_again()), (state, lends));
     }
-    let wait = |night: &mut Night| night.world.outcome(night.alice, Due(None)).unwrap().unwrap().wait;
+    let wait = |night: &mut Night| {
+        night
+            .world
+            .outcome(night.alice, Due(None))
+            .unwrap()
+            .unwrap()
+            .wait
+    };
     assert!((143 * HOUR..168 * HOUR).contains(&wait(&mut night)));
     night.proves(Ours::Remove);
-    assert!(!night.lends_again(), "hiding the proof does not help a thief");
+    assert!(
+        !night.lends_again(),
+        "hiding the proof does not help a thief"
+    );
     night.proves(prove("shop.example"));
     for _ in 0..8 {
-        assert_eq!(night.finds(Found::NoAnswer), State::Gone, "a new key inherits nothing");
+        assert_eq!(
+            night.finds(Found::NoAnswer),
+            State::Gone,
+            "a new key inherits nothing"
+        );
     }
     night.proves(prove("victim.example"));
-    assert!(!wait(&mut night).is_zero(), "a peer cannot make us call host after host");
+    assert!(
+        !wait(&mut night).is_zero(),
+        "a peer cannot make us call host after host"
+    );
 }
 
 #[test]
@@ -205,31 +346,62 @@ fn on_a_full_disk_a_domain_is_still_checked_and_no_other_task_writes() {
     let mut night = Night::falls(3);
     night.proves(Ours::Prove("shop.example".to_owned()));
     night.world.fill_disk(night.alice);
-    let rule = Rule { things: vec!["contact/*".to_owned()], ..Rule::default() };
-    assert_eq!(night.world.outcome(night.alice, Add(rule)).unwrap_err(), Refusal::DiskFull {});
+    let rule = Rule {
+        things: vec!["contact/*".to_owned()],
+        ..Rule::default()
+    };
+    assert_eq!(
+        night.world.outcome(night.alice, Add(rule)).unwrap_err(),
+        Refusal::DiskFull {}
+    );
     assert_eq!(night.finds(Found::Named), State::Proven);
 }
 
 #[test]
 fn a_refusal_wins_and_no_rule_answers_an_assistant() {
     let mut night = Night::falls(4);
-    let (alice, shop, agent) = (night.alice, night.shop, night.world.node("agent", NodeKind::Agent, Reach::Anyone));
+    let (alice, shop, agent) = (
+        night.alice,
+        night.shop,
+        night.world.node("agent", NodeKind::Agent, Reach::Anyone),
+    );
     night.world.pair(alice, agent);
-    let refuse = |thing: &str| Add(Rule { things: vec![thing.to_owned()], ..Rule::default() });
+    let refuse = |thing: &str| {
+        Add(Rule {
+            things: vec![thing.to_owned()],
+            ..Rule::default()
+        })
+    };
     night.world.outcome(alice, refuse("contact/*")).unwrap();
     assert_eq!(night.asks(shop, &["contact/zoe/name"]), AskState::Declined);
     assert!(night.lends_again());
     night.world.outcome(alice, refuse("phone")).unwrap();
-    assert_eq!(night.asks(shop, &["contact/me/phone_2"]), AskState::Declined);
+    assert_eq!(
+        night.asks(shop, &["contact/me/phone_2"]),
+        AskState::Declined
+    );
     night.world.outcome(alice, refuse(CITY)).unwrap();
-    assert_eq!([shop, agent].map(|who| night.asks(who, &[CITY])), [AskState::Declined, AskState::Open]);
-    let named = night.world.outcome(alice, Add(Rule { peer: Some("agent".to_owned()), ..Rule::default() }));
+    assert_eq!(
+        [shop, agent].map(|who| night.asks(who, &[CITY])),
+        [AskState::Declined, AskState::Open]
+    );
+    let named = night.world.outcome(
+        alice,
+        Add(Rule {
+            peer: Some("agent".to_owned()),
+            ..Rule::default()
+        }),
+    );
     assert!(matches!(named, Err(Refusal::NoRuleForAgent { .. })));
 }
 
 #[test]
 fn a_withdrawn_ask_gets_nothing_and_makes_nothing_familiar() {
-    let Night { mut world, alice, shop } = Night::falls(5);
+    let Night {
+        mut world,
+        alice,
+        shop,
+    } = Night::falls(5);
     world.stop(alice);
     for selector in [CITY, PHONE] {
         let ask = world.ask(shop, alice, &[selector], &[]);
@@ -240,12 +412,19 @@ fn a_withdrawn_ask_gets_nothing_and_makes_nothing_familiar() {
     world.run_for(HOUR / 4);
     assert_eq!(world.grants(alice, Direction::Given).len(), 1);
     let flags = world.outcome(alice, FlagsOf(ask)).unwrap();
-    assert_eq!([flags.beyond_purpose, flags.beyond_before], [IBAN, PHONE].map(|one| vec![one.parse().unwrap()]));
+    assert_eq!(
+        [flags.beyond_purpose, flags.beyond_before],
+        [IBAN, PHONE].map(|one| vec![one.parse().unwrap()])
+    );
 }
 
 #[test]
 fn a_breach_reaches_those_whom_it_touches_and_names_only_their_loans() {
-    let Night { mut world, alice, shop } = Night::falls(6);
+    let Night {
+        mut world,
+        alice,
+        shop,
+    } = Night::falls(6);
     let (ben, bank) = (world.person("ben"), world.vendor("bank"));
     world.pair(ben, shop);
     world.pair(alice, bank);
@@ -256,21 +435,51 @@ fn a_breach_reaches_those_whom_it_touches_and_names_only_their_loans() {
     world.forget(ben, shop);
     world.settle();
     for _ in 0..2 {
-        assert_eq!(world.outcome(shop, Tell { since, ..leak(CITY) }).unwrap().0, ["ben"]);
-        assert_eq!(world.outcome(shop, leak("account/*/iban")).unwrap().0, ["alice"]);
+        assert_eq!(
+            world
+                .outcome(
+                    shop,
+                    Tell {
+                        since,
+                        ..leak(CITY)
+                    }
+                )
+                .unwrap()
+                .0,
+            ["ben"]
+        );
+        assert_eq!(
+            world.outcome(shop, leak("account/*/iban")).unwrap().0,
+            ["alice"]
+        );
     }
     world.run_for(HOUR / 4);
     let touched = |world: &mut World, node| {
         let views = world.outcome(node, breach::List).unwrap();
-        Vec::from_iter(views.iter().flat_map(|view| &view.breach.touched).map(|(_, selector)| selector.text()))
+        Vec::from_iter(
+            views
+                .iter()
+                .flat_map(|view| &view.breach.touched)
+                .map(|(_, selector)| selector.text()),
+        )
     };
-    assert_eq!([alice, ben].map(|node| touched(&mut world, node)), [[IBAN], [CITY]]);
+    assert_eq!(
+        [alice, ben].map(|node| touched(&mut world, node)),
+        [[IBAN], [CITY]]
+    );
 
     let named = [bank, shop].map(|holder| (world.stored_grants(holder, Direction::Held)[0].id, 0));
     let mut evil = Evil::takes_over(&mut world, bank, alice);
     for number in 0..=KEPT_MAX {
-        let notice = Notice::Breach { touched: named.to_vec(), since: None, text: number.to_string() };
+        let notice = Notice::Breach {
+            touched: named.to_vec(),
+            since: None,
+            text: number.to_string(),
+        };
         evil.tells(&mut world, &Body::Notice(notice), None);
     }
-    assert_eq!(touched(&mut world, alice), [vec![PHONE; KEPT_MAX], vec![IBAN]].concat());
+    assert_eq!(
+        touched(&mut world, alice),
+        [vec![PHONE; KEPT_MAX], vec![IBAN]].concat()
+    );
 }

@@ -1,4 +1,5 @@
-//! Customers of a company with several shards: they get in by any that serves, and find their own again.
+//! Customers of a company with several shards: they get in by any that serves, and find their own
+//! again.
 
 use std::time::Duration;
 
@@ -17,12 +18,26 @@ fn seconds(count: u64) -> Duration {
     Duration::from_secs(count)
 }
 
-/// Shards with one domain and one code, which names them all. Of those that a dial names, the first that runs answers.
+/// Shards with one domain and one code, which names them all. Of those that a dial names, the first
+/// that runs answers.
 fn company<const N: usize>(seed: u64) -> (World, [NodeId; N], String) {
     let mut world = World::seeded(seed);
     let shards: [NodeId; N] = std::array::from_fn(|number| world.vendor(&format!("shard{number}")));
-    let at = CodeAt::Shards(shards.iter().map(|shard| world.nodes[shard.0].addresses().remove(1)).take(8).collect());
-    let code = world.done(shards[0], command::AddCode { ask: None, at, app: None });
+    let at = CodeAt::Shards(
+        shards
+            .iter()
+            .map(|shard| world.nodes[shard.0].addresses().remove(1))
+            .take(8)
+            .collect(),
+    );
+    let code = world.done(
+        shards[0],
+        command::AddCode {
+            ask: None,
+            at,
+            app: None,
+        },
+    );
     world.done(shards[0], Ours::Prove("shop.example".to_owned()));
     for &shard in &shards[1..] {
         world.stop(shard);
@@ -35,7 +50,11 @@ fn company<const N: usize>(seed: u64) -> (World, [NodeId; N], String) {
 
 fn file(world: &World, shards: &[NodeId]) -> Listed {
     let shards = Vec::from_iter(shards.iter().map(|shard| world.nodes[shard.0].addresses()));
-    Listed { addresses: shards.concat(), shards, counter: Vec::new() }
+    Listed {
+        addresses: shards.concat(),
+        shards,
+        counter: Vec::new(),
+    }
 }
 
 /// A customer of one shard who has lent her city, and that loan.
@@ -48,16 +67,28 @@ fn customer(world: &mut World, shard: NodeId) -> (NodeId, String) {
     (alice, grant)
 }
 
-/// Lets time pass, and returns how many requests she sent to others than her shard. None of them may trouble her.
+/// Lets time pass, and returns how many requests she sent to others than her shard. None of them
+/// may trouble her.
 fn strays(world: &mut World, alice: NodeId, own: NodeId, span_s: u64) -> usize {
     world.wiretap = Some(Vec::new());
     for _ in 0..span_s {
         world.run_for(seconds(1));
         let seen = world.peer(alice, own);
         assert_eq!(seen.state, PeerState::Paired);
-        assert!(seen.last_problem.is_none_or(|(why, _)| why == "peer-unreachable"), "{:?}", seen.last_problem);
+        assert!(
+            seen.last_problem
+                .is_none_or(|(why, _)| why == "peer-unreachable"),
+            "{:?}",
+            seen.last_problem
+        );
     }
-    world.wiretap.take().unwrap().iter().filter(|frame| frame.from == alice && frame.to != own).count()
+    world
+        .wiretap
+        .take()
+        .unwrap()
+        .iter()
+        .filter(|frame| frame.from == alice && frame.to != own)
+        .count()
 }
 
 #[test]
@@ -69,17 +100,35 @@ fn a_scanner_passes_shards_that_are_down_mute_or_busy_and_then_calls_only_the_on
         world.room(busy, true);
         let alice = world.person_behind_nat("alice");
         let scanned = world.accepted(alice, &code);
-        assert_eq!(scanned.stage, PairingStage::Comparing, "{:?}", scanned.ended);
-        world.done(alice, command::Confirm { id: scanned.id, words: WordsAre::TheSame });
+        assert_eq!(
+            scanned.stage,
+            PairingStage::Comparing,
+            "{:?}",
+            scanned.ended
+        );
+        world.done(
+            alice,
+            command::Confirm {
+                id: scanned.id,
+                words: WordsAre::TheSame,
+            },
+        );
         world.settle();
-        assert_eq!(world.peer(alice, serving).addresses, world.nodes[serving.0].addresses());
+        assert_eq!(
+            world.peer(alice, serving).addresses,
+            world.nodes[serving.0].addresses()
+        );
         world.start(down);
         world.stop(serving);
         assert_eq!(strays(&mut world, alice, serving, 120), 0);
 
         let bob = world.person_behind_nat("bob");
         world.stop(down);
-        assert_eq!(world.accepted(bob, &code).ended, Some(Refusal::CounterBusy {}), "the code is good");
+        assert_eq!(
+            world.accepted(bob, &code).ended,
+            Some(Refusal::CounterBusy {}),
+            "the code is good"
+        );
     }
 }
 
@@ -87,21 +136,41 @@ fn a_scanner_passes_shards_that_are_down_mute_or_busy_and_then_calls_only_the_on
 fn a_front_that_leads_to_another_shard_each_time_is_tried_again() {
     let (mut world, [busy, serving], _) = company(33_010);
     let front = vec!["/dns/shop.example/tcp/4001".to_owned()];
-    let code = world.done(serving, command::AddCode { ask: None, at: CodeAt::Front(front.clone()), app: None });
-    (world.nodes[busy.0].took_over, world.nodes[serving.0].took_over) = (front.clone(), front);
+    let code = world.done(
+        serving,
+        command::AddCode {
+            ask: None,
+            at: CodeAt::Front(front.clone()),
+            app: None,
+        },
+    );
+    (
+        world.nodes[busy.0].took_over,
+        world.nodes[serving.0].took_over,
+    ) = (front.clone(), front);
     let alice = world.person_behind_nat("alice");
-    let scan = world.give(alice, command::Accept { text: code.text, petname: None });
+    let scan = world.give(
+        alice,
+        command::Accept {
+            text: code.text,
+            petname: None,
+        },
+    );
     // The first shard does not have this code yet.
     while world.network.links.is_empty() {
         world.step();
     }
     world.nodes[busy.0].took_over.clear();
     world.awaited(scan);
-    assert_eq!(world.peer(alice, serving).addresses, world.nodes[serving.0].addresses());
+    assert_eq!(
+        world.peer(alice, serving).addresses,
+        world.nodes[serving.0].addresses()
+    );
 }
 
 #[test]
-fn she_leaves_the_other_shards_alone_while_hers_is_down_and_her_revocation_follows_it_when_all_move() {
+fn she_leaves_the_other_shards_alone_while_hers_is_down_and_her_revocation_follows_it_when_all_move()
+ {
     let (mut world, shards, _) = company::<12>(33_020);
     let own = shards[11];
     let (alice, grant) = customer(&mut world, own);
@@ -126,7 +195,12 @@ fn a_shard_that_moved_before_the_file_listed_it_is_searched_among_the_others() {
         let (mut world, shards, _) = company::<5>(33_030);
         let own = shards[4];
         let (alice, grant) = customer(&mut world, own);
-        assert!(serves_file(&mut world, alice, Found::Named, Listed::default()));
+        assert!(serves_file(
+            &mut world,
+            alice,
+            Found::Named,
+            Listed::default()
+        ));
         let old = world.nodes[own.0].addresses();
         world.move_away(own);
         world.revoke(alice, &grant);
@@ -138,9 +212,17 @@ fn a_shard_that_moved_before_the_file_listed_it_is_searched_among_the_others() {
         }
         assert!(serves_file(&mut world, alice, Found::Named, listed));
         assert_ne!(strays(&mut world, alice, own, 1_500), 0);
-        assert_eq!(world.refused(own, alice, CITY), Code::Revoked, "reused: {is_address_reused}");
+        assert_eq!(
+            world.refused(own, alice, CITY),
+            Code::Revoked,
+            "reused: {is_address_reused}"
+        );
         assert!(world.peer(alice, own).doubts.is_empty());
-        assert!(shards[..4].iter().all(|other| world.known_peers(*other).is_empty()));
+        assert!(
+            shards[..4]
+                .iter()
+                .all(|other| world.known_peers(*other).is_empty())
+        );
         world.verify(alice);
     }
 }
@@ -150,7 +232,9 @@ fn of_two_announced_addresses_she_finds_the_one_that_serves_within_seconds() {
     for is_taken_by_another_shard in [false, true] {
         let (mut world, [other, own], _) = company(33_040);
         let (alice, _) = customer(&mut world, own);
-        let addresses = [other, own].map(|node| world.nodes[node.0].addresses()).concat();
+        let addresses = [other, own]
+            .map(|node| world.nodes[node.0].addresses())
+            .concat();
         world.announce(own, addresses);
         world.run_for(seconds(20));
         world.stop(alice);
@@ -159,7 +243,10 @@ fn of_two_announced_addresses_she_finds_the_one_that_serves_within_seconds() {
         }
         world.start(alice);
         world.run_for(seconds(10));
-        assert!(world.peer(alice, own).online, "taken: {is_taken_by_another_shard}");
+        assert!(
+            world.peer(alice, own).online,
+            "taken: {is_taken_by_another_shard}"
+        );
     }
 }
 
@@ -180,7 +267,12 @@ fn a_code_that_names_all_shards_leads_her_to_her_own() {
 fn other_shards_that_do_not_know_her_cause_no_notice_while_her_own_is_down() {
     let (mut world, shards, _) = company::<3>(33_060);
     let (alice, _) = customer(&mut world, shards[2]);
-    assert!(serves_file(&mut world, alice, Found::Named, Listed::default()));
+    assert!(serves_file(
+        &mut world,
+        alice,
+        Found::Named,
+        Listed::default()
+    ));
     world.stop(shards[2]);
     world.run_for(seconds(120));
     // The file lacks her shard, so she looks for it among the others.

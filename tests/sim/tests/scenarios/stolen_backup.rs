@@ -38,7 +38,12 @@ fn thief_with(world: &mut World, stolen: SimDisk) -> NodeId {
 }
 
 fn doubts(world: &mut World, node: NodeId, peer: NodeId) -> Vec<&'static str> {
-    world.peer(node, peer).doubts.iter().map(|doubt| doubt.id).collect()
+    world
+        .peer(node, peer)
+        .doubts
+        .iter()
+        .map(|doubt| doubt.id)
+        .collect()
 }
 
 /// Stops all nodes for a long time, and starts one of them.
@@ -49,7 +54,12 @@ fn much_later(world: &mut World, span: Duration, starts: NodeId) {
 }
 
 fn accept_backup(world: &mut World, node: NodeId, peer: &str) {
-    world.done(node, command::AcceptBackup { peer: peer.to_owned() });
+    world.done(
+        node,
+        command::AcceptBackup {
+            peer: peer.to_owned(),
+        },
+    );
     world.run_for(A_WHILE);
 }
 
@@ -67,7 +77,10 @@ fn a_thief_is_passed_over_while_the_owner_is_connected_and_all_three_are_told() 
     assert_eq!(world.refused(shop, alice, CITY), Code::Revoked);
     world.stop(alice);
     world.run_for(A_WHILE);
-    assert_eq!(doubts(&mut world, shop, alice), ["doubt-rival-let-in", "doubt-paused"]);
+    assert_eq!(
+        doubts(&mut world, shop, alice),
+        ["doubt-rival-let-in", "doubt-paused"]
+    );
 }
 
 #[test]
@@ -78,7 +91,11 @@ fn a_thief_who_offers_the_owners_present_log_gets_no_session() {
             world.put_back(shop, backup(&world, shop));
             world.run_for(A_WHILE);
         }
-        let present = world.inspect(shop, |tx| log::own(tx, &Relationship::named(tx, "alice").unwrap()).unwrap().log);
+        let present = world.inspect(shop, |tx| {
+            log::own(tx, &Relationship::named(tx, "alice").unwrap())
+                .unwrap()
+                .log
+        });
         let thief = world.vendor("thief");
         world.stop(thief);
         world.nodes[thief.0].disk = backup(&world, shop);
@@ -106,20 +123,40 @@ fn the_session_of_a_machine_that_died_only_delays_its_owners_restore() {
 fn a_peer_that_began_anew_gets_no_value_for_72_hours() {
     let (mut world, alice, shop, grant) = lent(4_403);
     world.set(alice, PHONE, "1");
-    world.grant_on(alice, shop, [PHONE], Terms { mode: Mode::Reference, ..Terms::default() });
+    world.grant_on(
+        alice,
+        shop,
+        [PHONE],
+        Terms {
+            mode: Mode::Reference,
+            ..Terms::default()
+        },
+    );
     world.put_back(shop, backup(&world, shop));
     world.run_for(A_WHILE);
     world.set(alice, CITY, "Lyon");
     let more = world.grant_command(alice, shop, &[PHONE], &Terms::default());
-    assert!(matches!(world.outcome(alice, more), Err(Refusal::PeerPaused { .. })));
+    assert!(matches!(
+        world.outcome(alice, more),
+        Err(Refusal::PeerPaused { .. })
+    ));
     world.crash(alice);
     world.start(alice);
     world.run_for(RESTORE_PAUSE - 2 * A_WHILE);
     assert_eq!(world.grant_of(alice, &grant).state, GrantState::Suspended);
     assert!(world.read(shop, alice, CITY).is_err() && world.read(shop, alice, PHONE).is_err());
     world.run_for(2 * A_WHILE);
-    assert_eq!([CITY, PHONE].map(|path| world.text(shop, alice, path)), ["Lyon", "1"]);
-    assert_eq!([doubts(&mut world, alice, shop), doubts(&mut world, shop, alice)], [NONE; 2]);
+    assert_eq!(
+        [CITY, PHONE].map(|path| world.text(shop, alice, path)),
+        ["Lyon", "1"]
+    );
+    assert_eq!(
+        [
+            doubts(&mut world, alice, shop),
+            doubts(&mut world, shop, alice)
+        ],
+        [NONE; 2]
+    );
 }
 
 #[test]
@@ -139,8 +176,20 @@ fn an_owner_who_comes_back_contests_the_thief_and_is_let_in_by_a_persons_yes() {
     assert_eq!(doubts(&mut world, shop, alice), ["doubt-contested"]);
     assert_eq!(doubts(&mut world, alice, shop), ["doubt-we-are-replaced"]);
     assert_eq!(doubts(&mut world, thief, shop), ["doubt-we-are-contested"]);
-    assert!(matches!(world.read(shop, alice, CITY), Err(Refusal::Contested { .. })));
-    assert!(world.outcome(shop, command::Resume { peer: "alice".to_owned() }).is_err());
+    assert!(matches!(
+        world.read(shop, alice, CITY),
+        Err(Refusal::Contested { .. })
+    ));
+    assert!(
+        world
+            .outcome(
+                shop,
+                command::Resume {
+                    peer: "alice".to_owned()
+                }
+            )
+            .is_err()
+    );
 
     // However often she restores now, nothing is counted or accepted without approval.
     for _ in 0..=RESTORES_AHEAD_MAX {
@@ -148,7 +197,10 @@ fn an_owner_who_comes_back_contests_the_thief_and_is_let_in_by_a_persons_yes() {
         world.settle();
     }
     world.run_for(6 * A_WHILE);
-    assert_eq!(doubts(&mut world, shop, alice), ["doubt-contested", "doubt-backup-waits"]);
+    assert_eq!(
+        doubts(&mut world, shop, alice),
+        ["doubt-contested", "doubt-backup-waits"]
+    );
     accept_backup(&mut world, shop, "alice");
     world.resume(alice, shop);
     world.set(thief, CITY, "Nowhere");
@@ -174,13 +226,32 @@ fn a_companys_old_tape_is_no_feed_though_the_company_never_dials() {
     assert_eq!(world.peek(thief, alice, CITY), None);
     world.stop(shop);
     // Only the thief hears of a revocation now, so his signature confirms nothing.
-    assert_eq!(world.told(alice, command::RevokeGrant { grant: grant.clone() }).unwrap().1[0].state, Delivery::Queued);
+    assert_eq!(
+        world
+            .told(
+                alice,
+                command::RevokeGrant {
+                    grant: grant.clone()
+                }
+            )
+            .unwrap()
+            .1[0]
+            .state,
+        Delivery::Queued
+    );
     world.run_for(A_WHILE);
     assert_eq!(world.grant_of(alice, &grant).purge, Purge::Awaited);
     world.start(shop);
     world.run_for(4 * A_WHILE);
-    assert_eq!(world.grant_of(shop, &grant).state, command::GrantState::Revoked);
-    assert_eq!(world.grant_of(alice, &grant).purge, Purge::Confirmed, "the real shop has its live key");
+    assert_eq!(
+        world.grant_of(shop, &grant).state,
+        command::GrantState::Revoked
+    );
+    assert_eq!(
+        world.grant_of(alice, &grant).purge,
+        Purge::Confirmed,
+        "the real shop has its live key"
+    );
 }
 
 #[test]
@@ -191,7 +262,10 @@ fn two_restored_backups_at_once_are_a_contest() {
     thief_with(&mut world, home.clone());
     world.put_back(alice, home);
     world.run_for(A_WHILE);
-    assert_eq!(doubts(&mut world, shop, alice), ["doubt-contested", "doubt-backup-waits"]);
+    assert_eq!(
+        doubts(&mut world, shop, alice),
+        ["doubt-contested", "doubt-backup-waits"]
+    );
     assert_eq!(doubts(&mut world, alice, shop), ["doubt-we-need-a-yes"]);
 }
 
@@ -225,9 +299,15 @@ fn a_very_old_backup_waits_for_a_yes_with_its_date_and_a_fresh_one_does_not() {
     much_later(&mut world, BACKUP_AGE_MAX + A_WHILE, alice);
     world.put_back(shop, old.clone());
     world.run_for(A_WHILE);
-    let [waits] = world.peer(alice, shop).doubts[..] else { panic!("one doubt") };
+    let [waits] = world.peer(alice, shop).doubts[..] else {
+        panic!("one doubt")
+    };
     assert_eq!(waits.id, "doubt-backup-waits");
-    assert!(waits.at.is_some_and(|at| at <= made && made.since(at) < A_WHILE));
+    assert!(
+        waits
+            .at
+            .is_some_and(|at| at <= made && made.since(at) < A_WHILE)
+    );
     assert_eq!(doubts(&mut world, shop, alice), ["doubt-we-need-a-yes"]);
     // The approval covers only the offer that came first.
     let thief = thief_with(&mut world, old);
@@ -270,12 +350,21 @@ fn a_replayed_hello_is_no_contest_and_former_keys_go_after_30_days() {
     world.put_back(alice, lost.clone());
     world.run_for(A_WHILE);
     let link = world.stranger(shop);
-    let requests = frames.into_iter().filter(|frame| frame.to == shop && !frame.is_answer);
-    let answers = requests.filter_map(|frame| world.requests(shop, link, frame.channel, frame.bytes));
+    let requests = frames
+        .into_iter()
+        .filter(|frame| frame.to == shop && !frame.is_answer);
+    let answers =
+        requests.filter_map(|frame| world.requests(shop, link, frame.channel, frame.bytes));
     assert!(answers.count() > 0, "the hello is answered");
     world.resume(shop, alice);
     much_later(&mut world, FORMER_KEYS_KEPT, shop);
     world.nodes[alice.0].disk = lost;
     assert!(Evil::greets(&mut world, alice, shop).is_none());
-    assert_eq!((world.peer(shop, alice).state, world.rows(shop, Table::FormerKeys)), (PeerState::Paired, 0));
+    assert_eq!(
+        (
+            world.peer(shop, alice).state,
+            world.rows(shop, Table::FormerKeys)
+        ),
+        (PeerState::Paired, 0)
+    );
 }

@@ -1,4 +1,5 @@
-//! Tests that terms bind only when both sides signed the same text, and survive restores and the relationship's end.
+//! Tests that terms bind only when both sides signed the same text, and survive restores and the
+//! relationship's end.
 
 use std::time::Duration;
 
@@ -10,8 +11,8 @@ use allod_protocol::{
         agreement,
         grant::hex,
         terms::{
-            DomainSignature, KEPT_MAX, List, Negotiation, Parties, Proposal, Propose, Reply, Response, SIGNED_AS, Show,
-            State, Verb,
+            DomainSignature, KEPT_MAX, List, Negotiation, Parties, Proposal, Propose, Reply,
+            Response, SIGNED_AS, Show, State, Verb,
             receipt::{Issue, LoanSigned},
             sets::Sets,
         },
@@ -35,7 +36,10 @@ const A_WHILE: Duration = Duration::from_secs(900);
 
 fn paired(seed: u64) -> (World, NodeId, NodeId) {
     let mut world = World::seeded(seed);
-    let (alice, shop) = (world.node("alice", NodeKind::Person, Reach::Anyone), world.vendor("shop"));
+    let (alice, shop) = (
+        world.node("alice", NodeKind::Person, Reach::Anyone),
+        world.vendor("shop"),
+    );
     world.pair(alice, shop);
     world.set(alice, CITY, "Lyon");
     world.settle();
@@ -43,12 +47,24 @@ fn paired(seed: u64) -> (World, NodeId, NodeId) {
 }
 
 fn propose(world: &mut World, alice: NodeId, terms: &str) -> String {
-    let task = Propose { peer: "shop".to_owned(), terms: terms.to_owned(), until: None };
+    let task = Propose {
+        peer: "shop".to_owned(),
+        terms: terms.to_owned(),
+        until: None,
+    };
     world.outcome(alice, task).unwrap().proposal.shown.long()
 }
 
 fn reply(world: &mut World, node: NodeId, id: &str, response: Response) -> Result<String, Refusal> {
-    world.outcome(node, Reply { id: id.to_owned(), response }).map(|view| view.proposal.shown.long())
+    world
+        .outcome(
+            node,
+            Reply {
+                id: id.to_owned(),
+                response,
+            },
+        )
+        .map(|view| view.proposal.shown.long())
 }
 
 fn show(world: &mut World, node: NodeId, id: &str) -> Proposal {
@@ -56,7 +72,18 @@ fn show(world: &mut World, node: NodeId, id: &str) -> Proposal {
 }
 
 fn count(world: &mut World, node: NodeId) -> usize {
-    world.outcome(node, List { peer: None, state: None, page: all() }).unwrap().items.len()
+    world
+        .outcome(
+            node,
+            List {
+                peer: None,
+                state: None,
+                page: all(),
+            },
+        )
+        .unwrap()
+        .items
+        .len()
 }
 
 fn counter() -> Response {
@@ -64,7 +91,15 @@ fn counter() -> Response {
 }
 
 fn prefer(world: &mut World, alice: NodeId, name: &str, scope: &str) {
-    world.outcome(alice, Sets::Default { name: name.to_owned(), scope: scope.to_owned() }).unwrap();
+    world
+        .outcome(
+            alice,
+            Sets::Default {
+                name: name.to_owned(),
+                scope: scope.to_owned(),
+            },
+        )
+        .unwrap();
 }
 
 /// The agreement that a command lends under, or the id of its refusal.
@@ -73,7 +108,9 @@ fn lent(
     alice: NodeId,
     command: impl Command<Output = command::GrantedView>,
 ) -> Result<String, &'static str> {
-    let granted = world.outcome(alice, command).map_err(|refusal| refusal.id())?;
+    let granted = world
+        .outcome(alice, command)
+        .map_err(|refusal| refusal.id())?;
     Ok(world.grant_of(alice, &granted.grant).agreement)
 }
 
@@ -89,34 +126,66 @@ fn a_counter_offer_is_refused_and_the_persons_own_terms_end_up_signed() {
     assert_eq!(lend(&mut world, alice, shop), Err("terms-not-signed"));
     let id = propose(&mut world, alice, STRICT);
     assert_eq!(lend(&mut world, alice, shop), Err("terms-awaited"));
-    assert!(matches!(reply(&mut world, alice, &id, Response::Accept), Err(Refusal::OtherSidesStep { .. })));
+    assert!(matches!(
+        reply(&mut world, alice, &id, Response::Accept),
+        Err(Refusal::OtherSidesStep { .. })
+    ));
     reply(&mut world, shop, &id, counter()).unwrap();
     assert_eq!(lend(&mut world, alice, shop), Err("terms-differ"));
     reply(&mut world, alice, &id, Response::Decline).unwrap();
-    assert!(matches!(reply(&mut world, shop, &id, counter()), Err(Refusal::OneCounterOffer { .. })));
+    assert!(matches!(
+        reply(&mut world, shop, &id, counter()),
+        Err(Refusal::OneCounterOffer { .. })
+    ));
     reply(&mut world, shop, &id, Response::Accept).unwrap();
     let [hers, its] = [alice, shop].map(|node| show(&mut world, node, &id));
-    assert_eq!((&hers.body, hers.body.text()), (&its.body, &hers.body.first));
-    assert_eq!(lend(&mut world, alice, shop), Ok(hex(&its.agreement.unwrap())));
+    assert_eq!(
+        (&hers.body, hers.body.text()),
+        (&its.body, &hers.body.first)
+    );
+    assert_eq!(
+        lend(&mut world, alice, shop),
+        Ok(hex(&its.agreement.unwrap()))
+    );
     assert_eq!(world.text(shop, alice, CITY), "Lyon");
 }
 
 #[test]
 fn the_narrowest_default_decides_and_nothing_falls_back_to_weaker_terms() {
     let (mut world, alice, shop) = paired(2_202);
-    world.outcome(shop, Sets::Accept(vec![LAX.to_owned()])).unwrap();
+    world
+        .outcome(shop, Sets::Accept(vec![LAX.to_owned()]))
+        .unwrap();
     let [lax, strict] = [LAX, STRICT].map(|terms| propose(&mut world, alice, terms));
-    assert_eq!(world.inspect(alice, |tx| Relationship::named(tx, "shop").unwrap().their_terms.0), [LAX]);
+    assert_eq!(
+        world.inspect(alice, |tx| Relationship::named(tx, "shop")
+            .unwrap()
+            .their_terms
+            .0),
+        [LAX]
+    );
     reply(&mut world, shop, &strict, Response::Decline).unwrap();
     prefer(&mut world, alice, LAX, "all");
     prefer(&mut world, alice, STRICT, "promotion");
-    assert_eq!(lend(&mut world, alice, shop), Ok(hex(&show(&mut world, shop, &lax).agreement.unwrap())));
+    assert_eq!(
+        lend(&mut world, alice, shop),
+        Ok(hex(&show(&mut world, shop, &lax).agreement.unwrap()))
+    );
     prefer(&mut world, alice, STRICT, "everyday");
     assert_eq!(lend(&mut world, alice, shop), Err("terms-refused"));
     let posing = world.node("posing", NodeKind::Agent, Reach::Anyone);
     world.pair(alice, posing);
     assert_eq!(lend(&mut world, alice, posing), Err("terms-cannot-sign"));
-    world.outcome(alice, Sets::New { name: "mine".into(), clauses: vec!["no-ads".into()], replace: false }).unwrap();
+    world
+        .outcome(
+            alice,
+            Sets::New {
+                name: "mine".into(),
+                clauses: vec!["no-ads".into()],
+                replace: false,
+            },
+        )
+        .unwrap();
     prefer(&mut world, alice, "mine", "delivery");
     world.remove(alice, "terms/mine");
     assert_eq!(lend(&mut world, alice, shop), Err("terms-default-gone"));
@@ -125,18 +194,43 @@ fn the_narrowest_default_decides_and_nothing_falls_back_to_weaker_terms() {
 #[test]
 fn the_terms_of_an_ask_are_its_one_counter_offer_and_hold_for_it_alone() {
     let (mut world, alice, shop) = paired(2_203);
-    let mut lending = world.grant_command(shop, alice, &[CITY], &Terms::default()).lending;
+    let mut lending = world
+        .grant_command(shop, alice, &[CITY], &Terms::default())
+        .lending;
     lending.terms = Some(LAX.to_owned());
-    world.done(shop, command::Ask { lending, optional: Vec::new(), reason: None, benefit: None });
+    world.done(
+        shop,
+        command::Ask {
+            lending,
+            optional: Vec::new(),
+            reason: None,
+            benefit: None,
+        },
+    );
     let ask = world.asks(alice).remove(0).ask;
-    let answer = || command::AnswerAsk { ask: ask.clone(), only: Vec::new(), until: None, mode: None, terms: None };
+    let answer = || command::AnswerAsk {
+        ask: ask.clone(),
+        only: Vec::new(),
+        until: None,
+        mode: None,
+        terms: None,
+    };
     assert_eq!(lent(&mut world, alice, answer()), Err("terms-differ"));
     let hers = reply(&mut world, alice, &ask, Response::Decline).unwrap();
-    assert!(matches!(reply(&mut world, shop, &hers, counter()), Err(Refusal::OneCounterOffer { .. })));
+    assert!(matches!(
+        reply(&mut world, shop, &hers, counter()),
+        Err(Refusal::OneCounterOffer { .. })
+    ));
     assert_eq!(lent(&mut world, alice, answer()), Err("terms-awaited"));
     let its = reply(&mut world, alice, &ask, Response::Accept).unwrap();
-    assert_eq!(lent(&mut world, alice, answer()), Ok(hex(&show(&mut world, shop, &its).agreement.unwrap())));
-    assert_eq!(lend(&mut world, alice, shop), Ok(hex(&agreement::built_in())));
+    assert_eq!(
+        lent(&mut world, alice, answer()),
+        Ok(hex(&show(&mut world, shop, &its).agreement.unwrap()))
+    );
+    assert_eq!(
+        lend(&mut world, alice, shop),
+        Ok(hex(&agreement::built_in()))
+    );
 }
 
 #[test]
@@ -146,37 +240,80 @@ fn a_company_gets_nothing_agreed_that_the_person_did_not_sign() {
     reply(&mut world, shop, &id, counter()).unwrap();
     reply(&mut world, alice, &id, Response::Decline).unwrap();
     let honest = show(&mut world, alice, &id).body;
-    let (peer, now) = (world.inspect(shop, |tx| Relationship::named(tx, "alice").unwrap()), world.wall(shop));
+    let (peer, now) = (
+        world.inspect(shop, |tx| Relationship::named(tx, "alice").unwrap()),
+        world.wall(shop),
+    );
     let then = |verb, change: &dyn Fn(&mut Negotiation)| {
         let mut body = honest.clone();
         change(&mut body);
-        body.sign(&Parties::of(&peer, false), verb, now, |bytes| peer.signing().sign(SIGNED_AS, bytes));
+        body.sign(&Parties::of(&peer, false), verb, now, |bytes| {
+            peer.signing().sign(SIGNED_AS, bytes)
+        });
         body
     };
     let mut vouched = then(Verb::Accept, &|_| {});
     let key = peer.my_key().to_bytes();
-    vouched.steps[3].domain = Some(DomainSignature { domain: "bank.example".into(), key, signature: vec![0; 64] });
+    vouched.steps[3].domain = Some(DomainSignature {
+        domain: "bank.example".into(),
+        key,
+        signature: vec![0; 64],
+    });
     let mut evil = Evil::takes_over(&mut world, shop, alice);
     for (lie, body) in [
         ("a second counter-offer", then(Verb::Counter, &|_| {})),
-        ("another sentence", then(Verb::Accept, &|body| body.first.clauses[0].sentences[1].1.push('!'))),
-        ("another end", then(Verb::Accept, &|body| body.until = Some(now))),
-        ("her yes in its own hand", then(Verb::Accept, &|body| body.steps.truncate(2))),
-        ("an earlier state", then(Verb::Counter, &|body| body.steps.truncate(1))),
-        ("her signatures on another proposal", then(Verb::Accept, &|body| body.first.salt = [7; 16])),
+        (
+            "another sentence",
+            then(Verb::Accept, &|body| {
+                body.first.clauses[0].sentences[1].1.push('!')
+            }),
+        ),
+        (
+            "another end",
+            then(Verb::Accept, &|body| body.until = Some(now)),
+        ),
+        (
+            "her yes in its own hand",
+            then(Verb::Accept, &|body| body.steps.truncate(2)),
+        ),
+        (
+            "an earlier state",
+            then(Verb::Counter, &|body| body.steps.truncate(1)),
+        ),
+        (
+            "her signatures on another proposal",
+            then(Verb::Accept, &|body| body.first.salt = [7; 16]),
+        ),
         ("a domain that did not sign", vouched),
     ] {
         evil.tells(&mut world, &Body::Terms(body), None);
-        assert!(show(&mut world, alice, &id).body == honest && count(&mut world, alice) == 1, "{lie}");
+        assert!(
+            show(&mut world, alice, &id).body == honest && count(&mut world, alice) == 1,
+            "{lie}"
+        );
     }
     for verb in [Verb::Accept, Verb::Decline] {
         evil.tells(&mut world, &Body::Terms(then(verb, &|_| {})), None);
-        assert_eq!(show(&mut world, alice, &id).body.state(), State::Accepted, "a yes is final");
+        assert_eq!(
+            show(&mut world, alice, &id).body.state(),
+            State::Accepted,
+            "a yes is final"
+        );
     }
     let grant = world.grant(alice, shop, [CITY]);
     let loan = world.outcome(alice, Issue(grant.clone())).unwrap().loan;
-    evil.tells(&mut world, &Body::LoanSigned(LoanSigned { grant: loan.grant, signature: vec![0; 64] }), None);
-    assert_eq!(world.outcome(alice, Issue(grant)).unwrap().signatures[1], None);
+    evil.tells(
+        &mut world,
+        &Body::LoanSigned(LoanSigned {
+            grant: loan.grant,
+            signature: vec![0; 64],
+        }),
+        None,
+    );
+    assert_eq!(
+        world.outcome(alice, Issue(grant)).unwrap().signatures[1],
+        None
+    );
 }
 
 #[test]
@@ -185,11 +322,16 @@ fn a_person_cannot_fill_a_companys_store_with_proposals() {
     let id = propose(&mut world, alice, STRICT);
     let mut body = show(&mut world, alice, &id).body;
     body.first.clauses.truncate(1);
-    let (peer, now) = (world.inspect(alice, |tx| Relationship::named(tx, "shop").unwrap()), world.wall(alice));
+    let (peer, now) = (
+        world.inspect(alice, |tx| Relationship::named(tx, "shop").unwrap()),
+        world.wall(alice),
+    );
     let mut evil = Evil::takes_over(&mut world, alice, shop);
     for number in 0..KEPT_MAX {
         (body.first.salt, body.steps) = ((number as u128).to_le_bytes(), Vec::new());
-        body.sign(&Parties::of(&peer, true), Verb::Proffer, now, |bytes| peer.signing().sign(SIGNED_AS, bytes));
+        body.sign(&Parties::of(&peer, true), Verb::Proffer, now, |bytes| {
+            peer.signing().sign(SIGNED_AS, bytes)
+        });
         evil.tells(&mut world, &Body::Terms(body.clone()), None);
     }
     assert_eq!(count(&mut world, shop), KEPT_MAX);
@@ -208,13 +350,19 @@ fn a_restored_side_gets_the_agreement_back_and_a_company_its_receipt() {
     world.put_back(shop, its);
     world.run_for(A_WHILE);
     world.believe(alice, shop);
-    assert_eq!(world.outcome(shop, Issue(grant)).unwrap().signatures, before.signatures);
+    assert_eq!(
+        world.outcome(shop, Issue(grant)).unwrap().signatures,
+        before.signatures
+    );
     world.put_back(alice, hers);
     world.run_for(A_WHILE);
     world.believe(alice, shop);
     world.believe(shop, alice);
     for node in [alice, shop] {
-        assert_eq!(show(&mut world, node, &id).agreement, Some(before.loan.agreement));
+        assert_eq!(
+            show(&mut world, node, &id).agreement,
+            Some(before.loan.agreement)
+        );
     }
 }
 
@@ -231,7 +379,11 @@ fn an_agreement_is_kept_until_five_years_after_the_end() {
         [alice, shop].map(|node| count(world, node))
     };
     let month = Duration::from_secs(30 * 86_400);
-    assert_eq!(kept_after(&mut world, PROOF_KEPT), [1, 1], "only the unanswered proposal goes");
+    assert_eq!(
+        kept_after(&mut world, PROOF_KEPT),
+        [1, 1],
+        "only the unanswered proposal goes"
+    );
     kept_after(&mut world, month * 2);
     world.forget(alice, shop);
     world.run_for(A_WHILE);

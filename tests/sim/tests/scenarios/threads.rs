@@ -1,4 +1,5 @@
-//! Messages go both ways, wait for a side that is offline, and can be muted, handed over and erased.
+//! Messages go both ways, wait for a side that is offline, and can be muted, handed over and
+//! erased.
 
 use std::time::Duration;
 
@@ -7,11 +8,16 @@ use allod_protocol::{
     exchanges::{
         breach,
         rights::Right,
-        threads::{KIND, List, MessageState, MessageState::*, Mute, NeedsNoAnswer, Said, Show, Write},
+        threads::{
+            KIND, List, MessageState, MessageState::*, Mute, NeedsNoAnswer, Said, Show, Write,
+        },
     },
     model::{
         codec::Coded,
-        limits::{MESSAGES_HEARD_A_DAY, MESSAGES_SENT_A_DAY, MESSAGES_WAITING_MAX, PEER_BUDGET_BYTES, TEXT_MAX_BYTES},
+        limits::{
+            MESSAGES_HEARD_A_DAY, MESSAGES_SENT_A_DAY, MESSAGES_WAITING_MAX, PEER_BUDGET_BYTES,
+            TEXT_MAX_BYTES,
+        },
         refusal::{Code, Refusal},
     },
     operations::view::Export,
@@ -34,25 +40,63 @@ const CITY: &str = "contact/me/city";
 const A_WHILE: Duration = Duration::from_secs(900);
 
 fn write(world: &mut World, node: NodeId, peer: &str, text: &str) -> Result<u64, Refusal> {
-    world.outcome(node, Write { peer: peer.to_owned(), text: text.to_owned() })
+    world.outcome(
+        node,
+        Write {
+            peer: peer.to_owned(),
+            text: text.to_owned(),
+        },
+    )
 }
 
 /// Oldest first.
 fn thread(world: &mut World, node: NodeId, peer: &str) -> Vec<(String, MessageState)> {
-    let page = world.done(node, Show { peer: peer.to_owned(), before: None, limit: 1_000 });
-    page.messages.items.into_iter().rev().map(|message| (message.text, message.state)).collect()
+    let page = world.done(
+        node,
+        Show {
+            peer: peer.to_owned(),
+            before: None,
+            limit: 1_000,
+        },
+    );
+    page.messages
+        .items
+        .into_iter()
+        .rev()
+        .map(|message| (message.text, message.state))
+        .collect()
 }
 
 fn states(world: &mut World, node: NodeId, peer: &str) -> Vec<MessageState> {
-    thread(world, node, peer).into_iter().map(|(_, state)| state).collect()
+    thread(world, node, peer)
+        .into_iter()
+        .map(|(_, state)| state)
+        .collect()
 }
 
 fn listed(world: &mut World, node: NodeId, only_awaiting: bool) -> Vec<String> {
-    world.done(node, List { only_awaiting, page: all() }).items.into_iter().map(|view| view.peer).collect()
+    world
+        .done(
+            node,
+            List {
+                only_awaiting,
+                page: all(),
+            },
+        )
+        .items
+        .into_iter()
+        .map(|view| view.peer)
+        .collect()
 }
 
 fn mute(world: &mut World, node: NodeId, peer: &str, is_muted: bool) {
-    world.done(node, Mute { peer: peer.to_owned(), is_muted });
+    world.done(
+        node,
+        Mute {
+            peer: peer.to_owned(),
+            is_muted,
+        },
+    );
 }
 
 #[test]
@@ -61,7 +105,9 @@ fn a_message_waits_at_a_market_and_its_thread_awaits_an_answer_until_it_gets_one
     let shop = world.vendor("shop");
     world.add_market(shop, "one");
     let [alice, bob] = ["alice", "bob"].map(|name| world.person_at_home(name, &["one"]));
-    [alice, bob].into_iter().for_each(|person| world.pair(shop, person));
+    [alice, bob]
+        .into_iter()
+        .for_each(|person| world.pair(shop, person));
     world.run_for(A_WHILE);
     world.stop(alice);
     write(&mut world, shop, "alice", "Ready.").unwrap();
@@ -70,7 +116,10 @@ fn a_message_waits_at_a_market_and_its_thread_awaits_an_answer_until_it_gets_one
     world.stop(shop);
     world.start(alice);
     world.run_for(A_WHILE);
-    assert_eq!(thread(&mut world, alice, "shop"), [("Ready.".to_owned(), Received)]);
+    assert_eq!(
+        thread(&mut world, alice, "shop"),
+        [("Ready.".to_owned(), Received)]
+    );
     write(&mut world, alice, "shop", "Tomorrow?").unwrap();
     world.start(shop);
     world.run_for(A_WHILE);
@@ -82,8 +131,14 @@ fn a_message_waits_at_a_market_and_its_thread_awaits_an_answer_until_it_gets_one
     assert_eq!(listed(&mut world, shop, false), ["alice", "bob"]);
     write(&mut world, shop, "alice", "Yes.").unwrap();
     assert!(listed(&mut world, shop, true).is_empty());
-    assert_eq!(write(&mut world, shop, "everybody", "Sale!"), Err(Refusal::MessageToEverybody {}));
-    assert_eq!(write(&mut world, shop, "alice", " \n"), Err(Refusal::EmptyMessage {}));
+    assert_eq!(
+        write(&mut world, shop, "everybody", "Sale!"),
+        Err(Refusal::MessageToEverybody {})
+    );
+    assert_eq!(
+        write(&mut world, shop, "alice", " \n"),
+        Err(Refusal::EmptyMessage {})
+    );
 }
 
 #[test]
@@ -100,10 +155,23 @@ fn muting_turns_messages_away_and_never_a_breach_notice_a_request_or_its_answer(
         assert_eq!(states(&mut world, node, peer), [NotDelivered]);
     }
     let selectors = vec![CITY.parse().unwrap()];
-    world.done(shop, breach::Tell { selectors, text: "Stolen.".to_owned(), ..breach::Tell::default() });
+    world.done(
+        shop,
+        breach::Tell {
+            selectors,
+            text: "Stolen.".to_owned(),
+            ..breach::Tell::default()
+        },
+    );
     let request = ask(&mut world, alice, "shop", Right::Access, &["order/7"]);
     done(&mut world, shop, request);
-    assert_eq!((world.done(alice, breach::List).len(), marks(&world, alice).len()), (1, 1));
+    assert_eq!(
+        (
+            world.done(alice, breach::List).len(),
+            marks(&world, alice).len()
+        ),
+        (1, 1)
+    );
     mute(&mut world, alice, "shop", false);
     write(&mut world, shop, "alice", "Again.").unwrap();
     assert_eq!(states(&mut world, shop, "alice"), [NotDelivered, Delivered]);
@@ -116,15 +184,34 @@ fn access_and_export_bring_the_askers_messages_and_an_erasure_removes_only_hers(
     let bob = world.person_behind_nat("bob");
     world.pair(shop, bob);
     world.set(shop, "order/7/item", "lamp");
-    for (node, peer, text) in [(alice, "shop", "#hers"), (shop, "alice", "#ours"), (bob, "shop", "#his")] {
+    for (node, peer, text) in [
+        (alice, "shop", "#hers"),
+        (shop, "alice", "#ours"),
+        (bob, "shop", "#his"),
+    ] {
         write(&mut world, node, peer, text).unwrap();
     }
     let exported = |world: &mut World| {
-        let (mut page, mut texts) = (Page { limit: 1, after: None }, Vec::new());
+        let (mut page, mut texts) = (
+            Page {
+                limit: 1,
+                after: None,
+            },
+            Vec::new(),
+        );
         loop {
-            let listing = world.done(shop, Export { kind: None, page: page.clone() });
+            let listing = world.done(
+                shop,
+                Export {
+                    kind: None,
+                    page: page.clone(),
+                },
+            );
             assert_eq!(listing.items.len(), 1);
-            let messages = listing.items.iter().filter(|item| item.record.kind.as_str() == KIND);
+            let messages = listing
+                .items
+                .iter()
+                .filter(|item| item.record.kind.as_str() == KIND);
             texts.extend(messages.map(|item| item.fields[0].1.value.to_string()));
             page.after = listing.next;
             if page.after.is_none() {
@@ -142,7 +229,10 @@ fn access_and_export_bring_the_askers_messages_and_an_erasure_removes_only_hers(
     world.stop(alice);
     write(&mut world, shop, "alice", "#waits").unwrap();
     done(&mut world, shop, request);
-    assert_eq!((exported(&mut world), listed(&mut world, shop, false)), (vec!["#his".into()], vec!["bob".into()]));
+    assert_eq!(
+        (exported(&mut world), listed(&mut world, shop, false)),
+        (vec!["#his".into()], vec!["bob".into()])
+    );
     world.start(alice);
     world.run_for(A_WHILE);
     assert_eq!(states(&mut world, alice, "shop"), [Delivered, Received]);
@@ -154,13 +244,20 @@ fn a_sender_stops_at_its_limits_and_a_revocation_passes_behind_them() {
     world.set(alice, CITY, "Paris");
     let grant = world.grant(alice, shop, [CITY]);
     world.stop(shop);
-    let written = |world: &mut World| (0..100).take_while(|_| write(world, alice, "shop", "Well?").is_ok()).count();
+    let written = |world: &mut World| {
+        (0..100)
+            .take_while(|_| write(world, alice, "shop", "Well?").is_ok())
+            .count()
+    };
     assert_eq!(written(&mut world), MESSAGES_WAITING_MAX);
     world.revoke(alice, &grant);
     world.start(shop);
     world.run_for(A_WHILE);
     assert_eq!(world.refused(shop, alice, CITY), Code::Revoked);
-    assert_eq!(written(&mut world), MESSAGES_SENT_A_DAY as usize - MESSAGES_WAITING_MAX);
+    assert_eq!(
+        written(&mut world),
+        MESSAGES_SENT_A_DAY as usize - MESSAGES_WAITING_MAX
+    );
     both_are_off(&mut world, [alice, shop], 1);
     write(&mut world, alice, "shop", "Good morning.").unwrap();
 }
@@ -169,7 +266,11 @@ fn a_sender_stops_at_its_limits_and_a_revocation_passes_behind_them() {
 fn a_flood_is_stored_and_answered_only_up_to_the_days_number() {
     let (mut world, alice, shop) = paired(5_305);
     let written = |world: &World| {
-        world.inspect(shop, |tx| log::own(tx, &Relationship::named(tx, "alice").unwrap()).unwrap().next)
+        world.inspect(shop, |tx| {
+            log::own(tx, &Relationship::named(tx, "alice").unwrap())
+                .unwrap()
+                .next
+        })
     };
     let (mut evil, before) = (Evil::takes_over(&mut world, alice, shop), written(&world));
     let long = vec![b'a'; TEXT_MAX_BYTES + 1];
@@ -178,7 +279,10 @@ fn a_flood_is_stored_and_answered_only_up_to_the_days_number() {
     for payload in bad.into_iter().chain(flood) {
         evil.tells(&mut world, &Body::Said(Said {}), payload);
     }
-    assert_eq!(world.rows(shop, Table::Messages), MESSAGES_HEARD_A_DAY as usize - bad.len());
+    assert_eq!(
+        world.rows(shop, Table::Messages),
+        MESSAGES_HEARD_A_DAY as usize - bad.len()
+    );
     assert_eq!(written(&world) - before, bad.len() as u64);
 }
 
@@ -194,7 +298,13 @@ fn beyond_its_budget_a_peer_reads_not_delivered() {
     });
     write(&mut world, alice, "shop", "Hello?").unwrap();
     world.run_for(A_WHILE);
-    assert_eq!((states(&mut world, alice, "shop"), world.rows(shop, Table::Messages)), (vec![NotDelivered], 0));
+    assert_eq!(
+        (
+            states(&mut world, alice, "shop"),
+            world.rows(shop, Table::Messages)
+        ),
+        (vec![NotDelivered], 0)
+    );
 }
 
 #[test]
@@ -210,7 +320,10 @@ fn what_waits_at_a_restore_or_at_the_peers_end_is_never_called_delivered() {
     world.run_for(A_WHILE);
     assert_eq!(states(&mut world, shop, "alice"), [Delivered, Waiting]);
     world.believe(shop, alice);
-    assert_eq!(states(&mut world, shop, "alice"), [Delivered, Delivered, Received]);
+    assert_eq!(
+        states(&mut world, shop, "alice"),
+        [Delivered, Delivered, Received]
+    );
     assert!(thread(&mut world, alice, "shop").contains(&("Two.".to_owned(), Received)));
 
     let (mut world, alice, shop) = paired(5_308);
@@ -221,7 +334,13 @@ fn what_waits_at_a_restore_or_at_the_peers_end_is_never_called_delivered() {
     world.forget(shop, alice);
     world.start(alice);
     world.run_for(A_WHILE);
-    assert_eq!((states(&mut world, alice, "shop"), world.rows(shop, Table::Messages)), (vec![Unconfirmed], 0));
+    assert_eq!(
+        (
+            states(&mut world, alice, "shop"),
+            world.rows(shop, Table::Messages)
+        ),
+        (vec![Unconfirmed], 0)
+    );
 }
 
 #[test]
@@ -230,9 +349,16 @@ fn nothing_is_written_to_a_peer_that_reads_no_messages() {
     edit(&mut world, shop, |tx| {
         let id = Relationship::named(tx, "alice").unwrap().id;
         let mut row = Capabilities::of(tx, id).unwrap();
-        row.theirs.kinds.retain(|spoken| spoken.kind != Body::Said(Said {}).kind());
+        row.theirs
+            .kinds
+            .retain(|spoken| spoken.kind != Body::Said(Said {}).kind());
         tx.put(&Key::vocabulary(id), &row);
     });
-    assert_eq!(write(&mut world, shop, "alice", "Ready."), Err(Refusal::PeerTooOld { peer: "alice".to_owned() }));
+    assert_eq!(
+        write(&mut world, shop, "alice", "Ready."),
+        Err(Refusal::PeerTooOld {
+            peer: "alice".to_owned()
+        })
+    );
     assert!(thread(&mut world, shop, "alice").is_empty());
 }

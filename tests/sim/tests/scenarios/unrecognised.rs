@@ -7,7 +7,9 @@ use allod_protocol::{
     model::{codec::Coded, id::RouteId, refusal::Refusal},
     peer::{platform::Platform, relationship::Relationship},
     step::{
-        command::{self, Delivery, GrantState, Hindrance, PairingStage, PeerState, Purge, WordsAre},
+        command::{
+            self, Delivery, GrantState, Hindrance, PairingStage, PeerState, Purge, WordsAre,
+        },
         effect::Channel,
     },
     wire::session::{SessionAnswer, SessionId, SessionRequest},
@@ -39,7 +41,16 @@ fn joins_after_the_backup(seed: u64, platform: Platform) -> Late {
         world.nodes[alice.0].platform = platform;
         world.start(alice);
     }
-    let code = world.done(shop, command::AddCode { ask: None, at: command::CodeAt::Here, app: None }).text;
+    let code = world
+        .done(
+            shop,
+            command::AddCode {
+                ask: None,
+                at: command::CodeAt::Here,
+                app: None,
+            },
+        )
+        .text;
     world.settle();
     let before = backup(&world, shop);
     connects(&mut world, alice, &code);
@@ -47,52 +58,141 @@ fn joins_after_the_backup(seed: u64, platform: Platform) -> Late {
     let grant = world.grant(alice, shop, [CITY]);
     world.run_for(MINUTE);
     assert_eq!(world.text(shop, alice, CITY), "Paris");
-    Late { world, alice, shop, code, grant, before }
+    Late {
+        world,
+        alice,
+        shop,
+        code,
+        grant,
+        before,
+    }
 }
 
 fn connects(world: &mut World, alice: NodeId, code: &str) {
     let scanned = world.accepted(alice, code);
-    assert_eq!(scanned.stage, PairingStage::Comparing, "{:?}", scanned.ended);
-    world.done(alice, command::Confirm { id: scanned.id, words: WordsAre::TheSame });
+    assert_eq!(
+        scanned.stage,
+        PairingStage::Comparing,
+        "{:?}",
+        scanned.ended
+    );
+    world.done(
+        alice,
+        command::Confirm {
+            id: scanned.id,
+            words: WordsAre::TheSame,
+        },
+    );
     world.run_for(MINUTE);
 }
 
 #[test]
 fn she_is_told_on_a_computer_and_on_a_phone_and_connects_again_by_the_same_code() {
     for platform in [Platform::Computer, Platform::Phone] {
-        let Late { mut world, alice, shop, code, before, .. } = joins_after_the_backup(54_100, platform);
-        let request = New { peer: "shop".to_owned(), right: Right::Access, paths: Vec::new(), text: String::new() };
+        let Late {
+            mut world,
+            alice,
+            shop,
+            code,
+            before,
+            ..
+        } = joins_after_the_backup(54_100, platform);
+        let request = New {
+            peer: "shop".to_owned(),
+            right: Right::Access,
+            paths: Vec::new(),
+            text: String::new(),
+        };
         world.outcome(alice, request).unwrap();
-        let again = world.outcome(alice, command::Accept { text: code.clone(), petname: None });
-        assert_eq!(again.unwrap_err(), Refusal::ConnectedAlready { peer: "shop".to_owned() });
+        let again = world.outcome(
+            alice,
+            command::Accept {
+                text: code.clone(),
+                petname: None,
+            },
+        );
+        assert_eq!(
+            again.unwrap_err(),
+            Refusal::ConnectedAlready {
+                peer: "shop".to_owned()
+            }
+        );
         world.run_for(MINUTE);
         world.put_back(shop, before);
         world.run_for(3 * MINUTE);
-        let notice = world.peer(alice, shop).unrecognised.unwrap_or_else(|| panic!("no notice on {platform:?}"));
-        assert!(notice.has_loans && notice.has_request && notice.successor.is_none(), "{notice:?}");
+        let notice = world
+            .peer(alice, shop)
+            .unrecognised
+            .unwrap_or_else(|| panic!("no notice on {platform:?}"));
+        assert!(
+            notice.has_loans && notice.has_request && notice.successor.is_none(),
+            "{notice:?}"
+        );
 
         world.stop(shop);
         world.crash(alice);
         world.start(alice);
-        assert_eq!(world.peer(alice, shop).unrecognised, Some(notice), "it outlasts a restart");
+        assert_eq!(
+            world.peer(alice, shop).unrecognised,
+            Some(notice),
+            "it outlasts a restart"
+        );
         let told = world.told(alice, set(CITY, "Lyon")).unwrap().1;
-        assert_eq!((told[0].state, told[0].because), (Delivery::Queued, Some(Hindrance::Unrecognised)));
+        assert_eq!(
+            (told[0].state, told[0].because),
+            (Delivery::Queued, Some(Hindrance::Unrecognised))
+        );
 
         world.start(shop);
         world.run_for(MINUTE);
         connects(&mut world, alice, &code);
-        let (old, new) = (world.peer(alice, shop), world.done(alice, command::Peer { name: "shop-2".to_owned() }));
-        assert_eq!(old.unrecognised.unwrap().successor.as_deref(), Some("shop-2"));
-        assert!(new.state == PeerState::Paired && new.online && new.unrecognised.is_none(), "{new:?}");
-        assert_eq!(world.peek(shop, alice, CITY), None, "no loan moves over by itself");
-        let again = world.outcome(alice, command::Accept { text: code, petname: None });
-        assert_eq!(again.unwrap_err(), Refusal::ConnectedAlready { peer: "shop-2".to_owned() });
+        let (old, new) = (
+            world.peer(alice, shop),
+            world.done(
+                alice,
+                command::Peer {
+                    name: "shop-2".to_owned(),
+                },
+            ),
+        );
+        assert_eq!(
+            old.unrecognised.unwrap().successor.as_deref(),
+            Some("shop-2")
+        );
+        assert!(
+            new.state == PeerState::Paired && new.online && new.unrecognised.is_none(),
+            "{new:?}"
+        );
+        assert_eq!(
+            world.peek(shop, alice, CITY),
+            None,
+            "no loan moves over by itself"
+        );
+        let again = world.outcome(
+            alice,
+            command::Accept {
+                text: code,
+                petname: None,
+            },
+        );
+        assert_eq!(
+            again.unwrap_err(),
+            Refusal::ConnectedAlready {
+                peer: "shop-2".to_owned()
+            }
+        );
     }
 }
 
 #[test]
 fn weeks_of_denials_end_nothing_and_the_notice_goes_when_the_shop_answers() {
-    let Late { mut world, alice, shop, grant, .. } = joins_after_the_backup(54_101, Platform::Computer);
+    let Late {
+        mut world,
+        alice,
+        shop,
+        grant,
+        ..
+    } = joins_after_the_backup(54_101, Platform::Computer);
     world.set(alice, "contact/me/phone", "1");
     let revoked = world.grant(alice, shop, ["contact/me/phone"]);
     world.settle();
@@ -102,7 +202,10 @@ fn weeks_of_denials_end_nothing_and_the_notice_goes_when_the_shop_answers() {
     world.revoke(alice, &revoked);
     world.run_for(Duration::from_secs(15 * 86_400));
     let seen = world.peer(alice, shop);
-    assert!(seen.unrecognised.is_some() && seen.untold.is_some() && seen.state == PeerState::Paired, "{seen:?}");
+    assert!(
+        seen.unrecognised.is_some() && seen.untold.is_some() && seen.state == PeerState::Paired,
+        "{seen:?}"
+    );
     assert_eq!(world.grant_of(alice, &grant).state, GrantState::Active);
     assert_eq!(world.grant_of(alice, &revoked).purge, Purge::Awaited);
 
@@ -119,12 +222,21 @@ fn weeks_of_denials_end_nothing_and_the_notice_goes_when_the_shop_answers() {
 #[test]
 fn a_shop_that_is_off_or_silent_or_restored_with_her_in_its_backup_causes_no_notice() {
     for platform in [Platform::Computer, Platform::Phone] {
-        let Late { mut world, alice, shop, .. } = joins_after_the_backup(54_102, platform);
+        let Late {
+            mut world,
+            alice,
+            shop,
+            ..
+        } = joins_after_the_backup(54_102, platform);
         let with_her = backup(&world, shop);
         let watch = |world: &mut World, what: &str| {
             for _ in 0..1_200 {
                 world.run_for(Duration::from_secs(1));
-                assert_eq!(world.peer(alice, shop).unrecognised, None, "{what}, {platform:?}");
+                assert_eq!(
+                    world.peer(alice, shop).unrecognised,
+                    None,
+                    "{what}, {platform:?}"
+                );
             }
         };
         world.stop(shop);
@@ -143,9 +255,19 @@ fn a_shop_that_is_off_or_silent_or_restored_with_her_in_its_backup_causes_no_not
 #[test]
 fn a_company_denies_a_route_that_it_has_like_one_that_it_lacks() {
     let (mut world, _, shop, _) = lent(54_103);
-    let known = world.inspect(shop, |tx| Relationship::named(tx, "alice").unwrap().speaking().my_route);
+    let known = world.inspect(shop, |tx| {
+        Relationship::named(tx, "alice")
+            .unwrap()
+            .speaking()
+            .my_route
+    });
     for route in [known, RouteId::from_bytes([8; 16])] {
-        let hello = SessionRequest::Hello { route, generation: 0, session: SessionId([3; 16]), noise: vec![5; 48] };
+        let hello = SessionRequest::Hello {
+            route,
+            generation: 0,
+            session: SessionId([3; 16]),
+            noise: vec![5; 48],
+        };
         let link = world.stranger(shop);
         let answer = world.requests(shop, link, Channel::Session, hello.encode());
         assert_eq!(answer, Some(SessionAnswer::Unknown.encode()));

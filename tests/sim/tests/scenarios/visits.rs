@@ -1,4 +1,5 @@
-//! Tests of a company with more customers than sessions: who is dismissed, who returns when, and what it reseals.
+//! Tests of a company with more customers than sessions: who is dismissed, who returns when, and
+//! what it reseals.
 
 use std::time::Duration;
 
@@ -48,7 +49,10 @@ fn crowd(world: &mut World, shop: NodeId, count: usize) -> Vec<NodeId> {
 
 /// How often a node has connected since then.
 fn calls(world: &World, node: NodeId, since: usize) -> usize {
-    world.happened[since..].iter().filter(|(who, what)| *who == node && what.event == "peer_online").count()
+    world.happened[since..]
+        .iter()
+        .filter(|(who, what)| *who == node && what.event == "peer_online")
+        .count()
 }
 
 /// Changes the home of a node while it is stopped.
@@ -67,10 +71,26 @@ pub fn edit(world: &mut World, node: NodeId, change: impl FnOnce(&mut Tx<'_>)) {
 fn a_full_shop_lets_its_longest_idle_customers_go_and_they_return_in_time_or_with_news() {
     let mut world = World::seeded(3_070);
     let shop = world.vendor("shop");
-    let (live, _) = joins(&mut world, shop, "live", Terms { mode: Mode::Reference, ..Terms::default() });
+    let (live, _) = joins(
+        &mut world,
+        shop,
+        "live",
+        Terms {
+            mode: Mode::Reference,
+            ..Terms::default()
+        },
+    );
     let (ana, grant) = joins(&mut world, shop, "ana", Terms::default());
     let (ben, _) = joins(&mut world, shop, "ben", Terms::default());
-    let (brief, _) = joins(&mut world, shop, "brief", Terms { lease: Some(4 * HOUR), ..Terms::default() });
+    let (brief, _) = joins(
+        &mut world,
+        shop,
+        "brief",
+        Terms {
+            lease: Some(4 * HOUR),
+            ..Terms::default()
+        },
+    );
     let (sleeper, _) = joins(&mut world, shop, "sleeper", Terms::default());
     let dialled = world.person("dialled");
     world.pair(shop, dialled);
@@ -78,47 +98,86 @@ fn a_full_shop_lets_its_longest_idle_customers_go_and_they_return_in_time_or_wit
     world.settle();
     assert!(world.done(shop, command::Status {}).peers_online <= SESSIONS_KEPT as u64);
     assert!(world.peer(others[SESSIONS_KEPT - 1], shop).online);
-    assert_eq!(world.text(shop, live, CITY), "Paris", "who is read live goes last");
+    assert_eq!(
+        world.text(shop, live, CITY),
+        "Paris",
+        "who is read live goes last"
+    );
     for (customer, within) in [(ana, VISIT_WITHIN), (brief, HOUR), (dialled, VISIT_WITHIN)] {
         let (seen, now) = (world.peer(customer, shop), world.wall(customer));
         assert!(!seen.online && seen.last_problem.is_none(), "{seen:?}");
-        assert!((now.after(within / 3)..=now.after(within)).contains(&seen.next_visit.unwrap()), "{seen:?}");
+        assert!(
+            (now.after(within / 3)..=now.after(within)).contains(&seen.next_visit.unwrap()),
+            "{seen:?}"
+        );
     }
 
     // News goes at once, and the person reads that it has arrived.
-    assert_eq!(world.told(ben, set(CITY, "Lyon")).unwrap().1[0].state, Delivery::Delivered);
+    assert_eq!(
+        world.told(ben, set(CITY, "Lyon")).unwrap().1[0].state,
+        Delivery::Delivered
+    );
     assert_eq!(world.text(shop, ben, CITY), "Lyon");
-    let (_, told) = world.told(ana, command::RevokeGrant { grant: grant.clone() }).unwrap();
+    let (_, told) = world
+        .told(
+            ana,
+            command::RevokeGrant {
+                grant: grant.clone(),
+            },
+        )
+        .unwrap();
     assert_eq!(told[0].state, Delivery::Delivered);
     world.ask(shop, dialled, &[CITY], &[]);
     world.settle();
-    assert_eq!((world.grant_of(ana, &grant).purge, world.asks(dialled).len()), (Purge::Confirmed, 1));
+    assert_eq!(
+        (world.grant_of(ana, &grant).purge, world.asks(dialled).len()),
+        (Purge::Confirmed, 1)
+    );
 
     // A laptop's monotonic clock stands still while it sleeps.
     let since = world.happened.len();
     world.set_clock_ahead(sleeper, VISIT_WITHIN.as_millis() as i64);
     world.run_for(MINUTE);
-    assert_eq!((calls(&world, sleeper, since), calls(&world, brief, since)), (1, 0));
+    assert_eq!(
+        (calls(&world, sleeper, since), calls(&world, brief, since)),
+        (1, 0)
+    );
     world.run_for(HOUR);
     assert_eq!(calls(&world, brief, since), 1);
-    assert_eq!(calls(&world, shop, since), 2, "nobody else calls, and the shop calls nobody back");
+    assert_eq!(
+        calls(&world, shop, since),
+        2,
+        "nobody else calls, and the shop calls nobody back"
+    );
 
     // Those who compare the words of a pairing hold connections too, and room is made for them.
     for number in 0..100 {
-        let (newcomer, (_, text)) = (world.person_behind_nat(&format!("new {number}")), world.invitation(shop));
+        let (newcomer, (_, text)) = (
+            world.person_behind_nat(&format!("new {number}")),
+            world.invitation(shop),
+        );
         world.accepted(newcomer, &text);
     }
     world.settle();
     assert!(world.network.links_of(world.nodes[shop.0].process()).len() <= SESSIONS_MAX);
 
     // A shop that is really gone is called that.
-    let away = *others.iter().find(|other| world.peer(**other, shop).next_visit.is_some()).unwrap();
+    let away = *others
+        .iter()
+        .find(|other| world.peer(**other, shop).next_visit.is_some())
+        .unwrap();
     world.stop(shop);
     world.set(away, CITY, "Nice");
     let lend = world.grant_command(away, shop, &[CITY], &Terms::default());
-    assert_eq!(world.told(away, lend).unwrap().1[0].because, Some(Hindrance::Offline));
+    assert_eq!(
+        world.told(away, lend).unwrap().1[0].because,
+        Some(Hindrance::Offline)
+    );
     let seen = world.peer(away, shop);
-    assert!(seen.next_visit.is_none() && seen.last_problem.is_some(), "{seen:?}");
+    assert!(
+        seen.next_visit.is_none() && seen.last_problem.is_some(),
+        "{seen:?}"
+    );
 }
 
 #[test]
@@ -127,13 +186,16 @@ fn older_customers_are_told_nothing_that_they_cannot_read_and_call_ever_more_rar
     let mut world = World::seeded(3_071);
     let shop = world.vendor("shop");
     let mut customers = Vec::new();
-    // They join as they are, and then the shop's rows say that they are older. Those who were dismissed call again.
+    // They join as they are, and then the shop's rows say that they are older. Those who were
+    // dismissed call again.
     for count in [SESSIONS_KEPT, SURPLUS] {
         customers.extend(crowd(&mut world, shop, count));
         edit(&mut world, shop, |tx| {
             for peer in Relationship::all(tx).unwrap() {
                 let mut row = Capabilities::of(tx, peer.id).unwrap();
-                row.theirs.kinds.retain(|spoken| spoken.kind != Dismissal::KIND);
+                row.theirs
+                    .kinds
+                    .retain(|spoken| spoken.kind != Dismissal::KIND);
                 tx.put(&Key::vocabulary(peer.id), &row);
             }
         });
@@ -146,11 +208,17 @@ fn older_customers_are_told_nothing_that_they_cannot_read_and_call_ever_more_rar
     let since = world.happened.len();
     world.run_for(HOUR);
     let calls = calls(&world, shop, since);
-    assert!((SURPLUS * 10..=SURPLUS * 30).contains(&calls), "{calls} calls, where each makes one in 150 to 300 s");
+    assert!(
+        (SURPLUS * 10..=SURPLUS * 30).contains(&calls),
+        "{calls} calls, where each makes one in 150 to 300 s"
+    );
     let mut away = Vec::new();
     for customer in customers {
         let seen = world.peer(customer, shop);
-        assert!(seen.next_visit.is_none() && seen.last_problem.is_none(), "{seen:?}");
+        assert!(
+            seen.next_visit.is_none() && seen.last_problem.is_none(),
+            "{seen:?}"
+        );
         away.extend((!seen.online).then_some(customer));
     }
     world.set(away[0], CITY, "Paris");
@@ -161,15 +229,25 @@ fn older_customers_are_told_nothing_that_they_cannot_read_and_call_ever_more_rar
 
 #[test]
 fn a_dismissal_holds_back_no_revocation_and_lasts_no_longer_than_the_customer_allows() {
-    for (revokes, lease, back_within) in
-        [(true, None, 6 * MINUTE), (false, Some(4 * HOUR), HOUR), (false, None, 6 * HOUR)]
-    {
+    for (revokes, lease, back_within) in [
+        (true, None, 6 * MINUTE),
+        (false, Some(4 * HOUR), HOUR),
+        (false, None, 6 * HOUR),
+    ] {
         let mut world = World::seeded(3_072);
         let shop = world.vendor("shop");
         let ana = world.person("ana");
         world.pair(shop, ana);
         world.set(ana, CITY, "Paris");
-        let grant = world.grant_on(ana, shop, [CITY], Terms { lease, ..Terms::default() });
+        let grant = world.grant_on(
+            ana,
+            shop,
+            [CITY],
+            Terms {
+                lease,
+                ..Terms::default()
+            },
+        );
         world.settle();
         let mut evil = Evil::takes_over(&mut world, shop, ana);
         if revokes {
@@ -202,10 +280,21 @@ fn a_large_shop_reseals_each_bucket_once_a_day_whatever_its_clock_does() {
     });
     world.run_for(MINUTE);
     let generations = |world: &World| -> Vec<u32> {
-        world.nodes[shop.0].with_vault(|vault| (0..=u8::MAX).map(|bucket| vault.bucket(bucket).generation()).collect())
+        world.nodes[shop.0].with_vault(|vault| {
+            (0..=u8::MAX)
+                .map(|bucket| vault.bucket(bucket).generation())
+                .collect()
+        })
     };
     let before = generations(&world);
-    let rotations = |world: &World| Vec::from_iter(generations(world).iter().zip(&before).map(|(now, was)| now - was));
+    let rotations = |world: &World| {
+        Vec::from_iter(
+            generations(world)
+                .iter()
+                .zip(&before)
+                .map(|(now, was)| now - was),
+        )
+    };
     let waiting = |world: &World| world.inspect(shop, |tx| Round::of(tx).unwrap().waiting);
     for (customer, grant) in &customers {
         world.revoke(*customer, grant);
@@ -214,7 +303,8 @@ fn a_large_shop_reseals_each_bucket_once_a_day_whatever_its_clock_does() {
     }
     assert!(!waiting(&world).is_empty() && rotations(&world).iter().sum::<u32>() <= 1);
 
-    // A removal lets every bucket wait, again and again. Restarts and jumps of the clock neither stop nor rush them.
+    // A removal lets every bucket wait, again and again. Restarts and jumps of the clock neither
+    // stop nor rush them.
     for (hour, ahead_days) in [0, -400, 400, 0].into_iter().cycle().take(24).enumerate() {
         world.set(shop, "thing/x/a", "1");
         world.remove(shop, "thing/x/a");
@@ -227,9 +317,17 @@ fn a_large_shop_reseals_each_bucket_once_a_day_whatever_its_clock_does() {
         }
         world.run_for(HOUR - MINUTE);
         let done = rotations(&world).iter().sum::<u32>() as usize;
-        assert!(((hour + 1) * 10..=(hour + 1) * 11 + 4).contains(&done), "{done} buckets after {hour} hours");
+        assert!(
+            ((hour + 1) * 10..=(hour + 1) * 11 + 4).contains(&done),
+            "{done} buckets after {hour} hours"
+        );
     }
     assert!(rotations(&world).iter().all(|times| *times <= 1));
     world.run_for(RESEAL_ROUND);
-    assert!(waiting(&world).is_empty() && rotations(&world).iter().all(|times| (1..=2).contains(times)));
+    assert!(
+        waiting(&world).is_empty()
+            && rotations(&world)
+                .iter()
+                .all(|times| (1..=2).contains(times))
+    );
 }

@@ -1,4 +1,5 @@
-//! Tests in which a restored company publishes the key of its restore, and in which a thief tries to profit from that.
+//! Tests in which a restored company publishes the key of its restore, and in which a thief tries
+//! to profit from that.
 
 use std::time::Duration;
 
@@ -33,7 +34,8 @@ fn backup(world: &World, node: NodeId) -> SimDisk {
     world.nodes[node.0].backup()
 }
 
-/// Writes the first entry of a restored home's log again, with the same id and extras, under a new chain value.
+/// Writes the first entry of a restored home's log again, with the same id and extras, under a new
+/// chain value.
 fn begin_same_log_again(world: &mut World, node: NodeId) {
     let node = &mut world.nodes[node.0];
     let vault = node.vault();
@@ -42,14 +44,28 @@ fn begin_same_log_again(world: &mut World, node: NodeId) {
     let peer = Relationship::all(&tx).unwrap().remove(0);
     let own = log::own(&tx, &peer).unwrap().log;
     let first = log::kept(&tx, &peer, own, 1).unwrap().unwrap();
-    let chain = Incarnation::of(&tx, &peer).unwrap().and_then(|row| row.offer(own)).unwrap().chain;
+    let chain = Incarnation::of(&tx, &peer)
+        .unwrap()
+        .and_then(|row| row.offer(own))
+        .unwrap()
+        .chain;
 
-    // The row of a log is its id, its next sequence, its last hash, its chain value and what is acknowledged.
+    // The row of a log is its id, its next sequence, its last hash, its chain value and what is
+    // acknowledged.
     #[derive(serde::Serialize, serde::Deserialize)]
     struct EmptyLog(LogId, u64, [u8; 32], [u8; 32], u64);
     impl Coded for EmptyLog {}
     tx.put(&Key::own_log(peer.id), &EmptyLog(own, 1, [0; 32], chain, 0));
-    log::append(&mut tx, &peer, &Body::Unknown { kind: first.kind, bytes: first.bytes }, None).unwrap();
+    log::append(
+        &mut tx,
+        &peer,
+        &Body::Unknown {
+            kind: first.kind,
+            bytes: first.bytes,
+        },
+        None,
+    )
+    .unwrap();
 
     let (writes, _) = tx.finish();
     node.disk.commit(&writes).unwrap();
@@ -58,7 +74,9 @@ fn begin_same_log_again(world: &mut World, node: NodeId) {
 fn proves(world: &mut World, company: NodeId, site: &str, customer: NodeId) {
     world.done(company, Ours::Prove(site.to_owned()));
     world.run_for(A_WHILE);
-    let check = world.done(customer, domain::Due(None)).expect("it names a domain");
+    let check = world
+        .done(customer, domain::Due(None))
+        .expect("it names a domain");
     assert_eq!(check.claim.domain, site);
     world.done(customer, Checked(check, Found::Named, Listed::default()));
 }
@@ -70,7 +88,13 @@ fn proven(seed: u64) -> (World, NodeId, NodeId) {
 }
 
 fn keys_of(world: &World, node: NodeId) -> Vec<[u8; 32]> {
-    world.inspect(node, |tx| restore_key::recent(tx).unwrap().iter().map(|restore| restore.key).collect())
+    world.inspect(node, |tx| {
+        restore_key::recent(tx)
+            .unwrap()
+            .iter()
+            .map(|restore| restore.key)
+            .collect()
+    })
 }
 
 /// Lets time pass while a node reads these files as its daemon would. Returns how often it did.
@@ -85,7 +109,10 @@ fn looks_for(world: &mut World, node: NodeId, span: Duration, files: &Files) -> 
                 count += 1;
             }
             next => {
-                let wait = next.map_or(left / 8, |look| look.wait).max(Duration::from_secs(1)).min(left);
+                let wait = next
+                    .map_or(left / 8, |look| look.wait)
+                    .max(Duration::from_secs(1))
+                    .min(left);
                 world.run_for(wait);
                 left -= wait;
             }
@@ -102,10 +129,16 @@ fn thief_with(world: &mut World, stolen: SimDisk) -> NodeId {
 }
 
 fn doubts(world: &mut World, node: NodeId, peer: NodeId) -> Vec<&'static str> {
-    world.peer(node, peer).doubts.iter().map(|doubt| doubt.id).collect()
+    world
+        .peer(node, peer)
+        .doubts
+        .iter()
+        .map(|doubt| doubt.id)
+        .collect()
 }
 
-/// Checks that the thief is let in, and that he reads nothing for as long as he would without any file.
+/// Checks that the thief is let in, and that he reads nothing for as long as he would without any
+/// file.
 fn gains_nothing(world: &mut World, (alice, shop): (NodeId, NodeId), thief: NodeId, files: &Files) {
     world.set(alice, CITY, "Lyon");
     looks_for(world, alice, RESTORE_PAUSE - 8 * A_WHILE, files);
@@ -127,17 +160,27 @@ fn a_published_key_ends_the_pause_within_ten_minutes_and_brings_back_nothing_tha
     world.put_back(shop, yesterday);
     world.run_for(A_WHILE);
 
-    let looks = looks_for(&mut world, alice, Duration::from_secs(5 * 3_600), &[(SITE, Vec::new())]);
+    let looks = looks_for(
+        &mut world,
+        alice,
+        Duration::from_secs(5 * 3_600),
+        &[(SITE, Vec::new())],
+    );
     let fewest = 5 * 3_600 / usize::try_from(RESTORE_LOOK_EVERY.as_secs()).unwrap();
     assert!((fewest..2 * fewest + 8).contains(&looks), "{looks}");
     assert_eq!(world.peek(shop, alice, CITY), None);
-    assert_eq!(world.peer(alice, shop).restore_check.unwrap().confirmed, None);
+    assert_eq!(
+        world.peer(alice, shop).restore_check.unwrap().confirmed,
+        None
+    );
 
     let files = [(SITE, keys_of(&world, shop))];
     assert_eq!(looks_for(&mut world, alice, TEN_MINUTES, &files), 1);
     assert_eq!(world.text(shop, alice, CITY), "Lyon");
     assert_eq!(world.peek(shop, alice, PHONE), None);
-    assert!(doubts(&mut world, alice, shop).is_empty() && doubts(&mut world, shop, alice).is_empty());
+    assert!(
+        doubts(&mut world, alice, shop).is_empty() && doubts(&mut world, shop, alice).is_empty()
+    );
     let check = world.peer(alice, shop).restore_check.unwrap();
     assert!(check.domain == SITE && check.confirmed.is_some());
     world.verify(alice);
@@ -148,7 +191,8 @@ fn one_key_serves_all_customers_of_a_restore() {
     let mut world = World::seeded(5_401);
     let shop = world.vendor("shop");
     // They fill more than one page of the restore.
-    let customers = Vec::from_iter((0..10).map(|number| world.person(&format!("customer{number}"))));
+    let customers =
+        Vec::from_iter((0..10).map(|number| world.person(&format!("customer{number}"))));
     for customer in &customers {
         world.pair(shop, *customer);
         world.set(*customer, CITY, "Paris");
@@ -175,7 +219,8 @@ fn the_same_backup_gives_a_thief_nothing_even_with_the_true_shops_signature() {
         world.restore(shop, stolen.clone());
         world.restore(thief, stolen);
         if replays {
-            // He has a later backup too, with the true log's id and signature, and begins that log under his own chain.
+            // He has a later backup too, with the true log's id and signature, and begins that log
+            // under his own chain.
             world.nodes[thief.0].disk = backup(&world, shop);
             begin_same_log_again(&mut world, thief);
         }
@@ -206,7 +251,8 @@ fn a_backup_from_after_the_restore_gives_a_thief_nothing_though_the_key_stays_pu
         if restores {
             gains_nothing(&mut world, (alice, shop), thief, &files);
         } else {
-            // He has the very log that the key has signed, but not its chain value, so his offer is not even taken.
+            // He has the very log that the key has signed, but not its chain value, so his offer is
+            // not even taken.
             looks_for(&mut world, alice, 2 * RESTORE_PAUSE, &files);
             assert!(doubts(&mut world, alice, shop).is_empty() && !world.peer(alice, shop).online);
         }
@@ -226,7 +272,11 @@ fn a_thief_cannot_move_her_to_his_own_domain_by_restoring_twice() {
         world.done(thief, Ours::Prove("thief.example".to_owned()));
         world.run_for(A_WHILE);
         let claimed = world.peer(alice, shop).domain.map(|view| view.domain);
-        assert_eq!(claimed.as_deref(), had_one.then_some(SITE), "the profile of a paused peer waits");
+        assert_eq!(
+            claimed.as_deref(),
+            had_one.then_some(SITE),
+            "the profile of a paused peer waits"
+        );
         let files = [("thief.example", keys_of(&world, thief))];
         looks_for(&mut world, alice, TEN_MINUTES, &files);
         assert_eq!(doubts(&mut world, alice, shop), ["doubt-paused"]);
@@ -270,7 +320,13 @@ fn a_file_that_was_fetched_for_the_true_shop_does_not_let_in_who_took_its_place_
     let look = world.done(alice, Due).expect("the shop has signed");
     world.stop(shop);
     let thief = thief_with(&mut world, stolen);
-    world.done(alice, Looked { look, named: keys_of(&world, shop) });
+    world.done(
+        alice,
+        Looked {
+            look,
+            named: keys_of(&world, shop),
+        },
+    );
     gains_nothing(&mut world, (alice, shop), thief, &[]);
 }
 
@@ -295,7 +351,10 @@ fn the_first_home_still_contests_a_copy_that_the_domain_confirms() {
         }
         assert_eq!(doubts(&mut world, alice, shop), ["doubt-contested"]);
         let frozen = world.peer(alice, shop);
-        assert_eq!((frozen.state, frozen.restore_check), (PeerState::Frozen, None));
+        assert_eq!(
+            (frozen.state, frozen.restore_check),
+            (PeerState::Frozen, None)
+        );
     }
 }
 
@@ -319,7 +378,9 @@ fn after_the_domain_replaced_its_key_a_stolen_backup_is_never_let_in_by_itself()
     let stolen = backup(&world, shop);
     world.done(shop, Ours::ProveAnew(SITE.to_owned()));
     world.run_for(A_WHILE);
-    let check = world.done(alice, domain::Due(None)).expect("the new key is to be checked");
+    let check = world
+        .done(alice, domain::Due(None))
+        .expect("the new key is to be checked");
     world.done(alice, Checked(check, Found::Named, Listed::default()));
     let own = backup(&world, shop);
 
@@ -328,7 +389,10 @@ fn after_the_domain_replaced_its_key_a_stolen_backup_is_never_let_in_by_itself()
     world.set(alice, CITY, "Lyon");
     looks_for(&mut world, alice, 2 * RESTORE_PAUSE, &[(SITE, Vec::new())]);
     assert_eq!(doubts(&mut world, alice, shop), ["doubt-backup-waits"]);
-    assert_eq!(world.peer(alice, shop).restore_check.unwrap().confirmed, None);
+    assert_eq!(
+        world.peer(alice, shop).restore_check.unwrap().confirmed,
+        None
+    );
     assert_eq!(world.peek(thief, alice, CITY), None);
 
     world.put_back(shop, own);

@@ -52,16 +52,29 @@ pub fn found(world: &mut World, person: NodeId, wish: IntentId) -> Vec<OfferView
 }
 
 pub fn choice(wish: IntentId, offer: OfferId) -> ChooseOffer {
-    ChooseOffer { wish, offer: Picked::Held(offer), only: None, terms: None, shunned: Vec::new() }
+    ChooseOffer {
+        wish,
+        offer: Picked::Held(offer),
+        only: None,
+        terms: None,
+        shunned: Vec::new(),
+    }
 }
 
 pub fn deal(world: &mut World, person: NodeId, wish: IntentId) -> DealState {
-    world.done(person, wishes::Show(wish.long())).deal.expect("she chose").state
+    world
+        .done(person, wishes::Show(wish.long()))
+        .deal
+        .expect("she chose")
+        .state
 }
 
 /// Whether anything that a node's vault opens holds a text, overwritten rows included.
 pub fn has_seen(world: &World, node: NodeId, text: &str) -> bool {
-    is_in(text, &opened(&world.nodes[node.0].disk, &world.nodes[node.0].vault()))
+    is_in(
+        text,
+        &opened(&world.nodes[node.0].disk, &world.nodes[node.0].vault()),
+    )
 }
 
 fn customer(seed: u64, terms: Option<&str>) -> (World, NodeId, NodeId, IntentId) {
@@ -75,7 +88,12 @@ fn customer(seed: u64, terms: Option<&str>) -> (World, NodeId, NodeId, IntentId)
 
 fn sending(wish: IntentId, peer: &str) -> wishes::SendTo {
     let tells = vec![(ComputedAnswer::EnergyYearly, Scalar::Integer(3_000))];
-    wishes::SendTo { wish: wish.long(), peer: peer.to_owned(), tells, says: SAYS.to_owned() }
+    wishes::SendTo {
+        wish: wish.long(),
+        peer: peer.to_owned(),
+        tells,
+        says: SAYS.to_owned(),
+    }
 }
 
 fn open_at(world: &mut World, shop: NodeId) -> Vec<offers::PeerWishView> {
@@ -85,7 +103,16 @@ fn open_at(world: &mut World, shop: NodeId) -> Vec<offers::PeerWishView> {
 
 fn quote(world: &mut World, shop: NodeId, offer: Offer) -> Result<OfferId, Refusal> {
     let wish = open_at(world, shop)[0].id.short();
-    Ok(world.outcome(shop, offers::QuotePeer { wish, offer, takes_terms: true })?.id)
+    Ok(world
+        .outcome(
+            shop,
+            offers::QuotePeer {
+                wish,
+                offer,
+                takes_terms: true,
+            },
+        )?
+        .id)
 }
 
 fn quoted(world: &mut World, shop: NodeId, name: &str) -> OfferId {
@@ -93,74 +120,149 @@ fn quoted(world: &mut World, shop: NodeId, name: &str) -> OfferId {
 }
 
 fn follow(world: &mut World, person: NodeId, categories: &[Category]) {
-    world.done(person, wishes::Follow { peer: "volt".to_owned(), categories: categories.to_vec() });
+    world.done(
+        person,
+        wishes::Follow {
+            peer: "volt".to_owned(),
+            categories: categories.to_vec(),
+        },
+    );
 }
 
 fn save_terms(world: &mut World, node: NodeId, name: &str, clause: &str) {
-    world.done(node, Sets::New { name: name.to_owned(), clauses: vec![clause.to_owned()], replace: true });
+    world.done(
+        node,
+        Sets::New {
+            name: name.to_owned(),
+            clauses: vec![clause.to_owned()],
+            replace: true,
+        },
+    );
 }
 
 fn names(world: &mut World, person: NodeId, wish: IntentId) -> Vec<String> {
-    let mut names: Vec<String> = found(world, person, wish).into_iter().map(|one| one.offer.name).collect();
+    let mut names: Vec<String> = found(world, person, wish)
+        .into_iter()
+        .map(|one| one.offer.name)
+        .collect();
     names.sort();
     names
 }
 
 fn chosen_by(world: &mut World, shop: NodeId, offer: OfferId) -> Vec<String> {
-    world.done(shop, offers::Show(offer.long())).chosen_by.into_iter().map(|one| one.peer).collect()
+    world
+        .done(shop, offers::Show(offer.long()))
+        .chosen_by
+        .into_iter()
+        .map(|one| one.peer)
+        .collect()
 }
 
 #[test]
 fn the_chosen_company_gets_what_it_asked_under_her_terms_and_the_other_only_an_end() {
     let (mut world, ana, volt, wish) = customer(31_000, Some(TERMS));
     let [watt, ohm] = ["watt", "ohm"].map(|name| world.vendor(name));
-    [watt, ohm].into_iter().for_each(|shop| world.pair(shop, ana));
+    [watt, ohm]
+        .into_iter()
+        .for_each(|shop| world.pair(shop, ana));
     for peer in ["volt", "watt", "watt"] {
         world.done(ana, sending(wish, peer));
     }
-    assert_eq!(world.done(ana, wishes::Show(wish.short())).state, WishState::Published);
-    let (at_volt, at_watt) = (open_at(&mut world, volt).remove(0), open_at(&mut world, watt));
-    assert_eq!((at_volt.need.says.as_str(), at_volt.terms_code.as_deref(), at_watt.len()), (SAYS, Some(TERMS), 1));
+    assert_eq!(
+        world.done(ana, wishes::Show(wish.short())).state,
+        WishState::Published
+    );
+    let (at_volt, at_watt) = (
+        open_at(&mut world, volt).remove(0),
+        open_at(&mut world, watt),
+    );
+    assert_eq!(
+        (
+            at_volt.need.says.as_str(),
+            at_volt.terms_code.as_deref(),
+            at_watt.len()
+        ),
+        (SAYS, Some(TERMS), 1)
+    );
     assert!(at_volt.id != wish && at_volt.id != at_watt[0].id && !at_volt.accepts_terms);
     let [_, _, _] = ["A", "B", "C"].map(|name| quoted(&mut world, volt, name));
     let fourth = offer(&world, volt, "D");
-    assert_eq!(quote(&mut world, volt, fourth), Err(Refusal::TooManyQuotes { most: 3 }));
+    assert_eq!(
+        quote(&mut world, volt, fourth),
+        Err(Refusal::TooManyQuotes { most: 3 })
+    );
     let best = quoted(&mut world, watt, "Best");
     let seen = found(&mut world, ana, wish);
     assert!(seen.len() == 4 && seen.iter().all(|one| one.takes_terms && one.is_quote));
 
     let before = [volt, ohm].map(|shop| world.peer(shop, ana).theirs_seq);
     let picked = seen.iter().find(|one| one.offer.name == "Best").unwrap().id;
-    assert!(!world.done(ana, choice(wish, picked)), "the terms are not signed yet");
+    assert!(
+        !world.done(ana, choice(wish, picked)),
+        "the terms are not signed yet"
+    );
     let at = world.done(ana, wishes::Show(wish.long())).deal.unwrap().at;
     world.settle();
     assert_eq!(world.text(watt, ana, NAME), "Anastasia");
     assert_eq!(world.refused(watt, ana, PHONE), Code::NoGrant);
     let grant = world.stored_grants(watt, Direction::Held).remove(0);
     assert_eq!(grant.not_after, Some(at.after(KEEPS)));
-    let signed = world.done(watt, terms::List { peer: None, state: None, page: all() }).items.remove(0);
-    assert_eq!((signed.proposal.agreement, signed.name.as_deref()), (Some(grant.agreement), Some(TERMS)));
+    let signed = world
+        .done(
+            watt,
+            terms::List {
+                peer: None,
+                state: None,
+                page: all(),
+            },
+        )
+        .items
+        .remove(0);
+    assert_eq!(
+        (signed.proposal.agreement, signed.name.as_deref()),
+        (Some(grant.agreement), Some(TERMS))
+    );
     assert_eq!(chosen_by(&mut world, watt, best), ["ana"]);
-    assert_eq!(world.done(ana, wishes::Show(wish.short())).state, WishState::Chosen);
+    assert_eq!(
+        world.done(ana, wishes::Show(wish.short())).state,
+        WishState::Chosen
+    );
 
-    assert_eq!([volt, ohm].map(|shop| world.peer(shop, ana).theirs_seq), [before[0] + 1, before[1]]);
+    assert_eq!(
+        [volt, ohm].map(|shop| world.peer(shop, ana).theirs_seq),
+        [before[0] + 1, before[1]]
+    );
     assert!(open_at(&mut world, volt).is_empty());
     world.run_for(Duration::from_secs(60));
     assert!(!has_seen(&world, volt, SAYS) && !has_seen(&world, watt, OWN_TEXT));
-    [ana, volt, watt].into_iter().for_each(|node| world.verify(node));
+    [ana, volt, watt]
+        .into_iter()
+        .for_each(|node| world.verify(node));
 }
 
 #[test]
 fn a_wish_that_is_closed_before_it_has_left_tells_nothing() {
     let (mut world, ana, volt, wish) = customer(31_001, None);
     world.stop(volt);
-    assert_eq!(world.done(ana, sending(wish, "volt")).state, WishState::Queued);
-    assert_eq!(world.done(ana, wishes::Close(wish.long())).state, WishState::Closed);
+    assert_eq!(
+        world.done(ana, sending(wish, "volt")).state,
+        WishState::Queued
+    );
+    assert_eq!(
+        world.done(ana, wishes::Close(wish.long())).state,
+        WishState::Closed
+    );
     world.start(volt);
     world.done(ana, command::Sync { peer: None });
     assert!(open_at(&mut world, volt).is_empty());
     assert_eq!(world.peer(ana, volt).queued, 0);
-    assert_eq!(world.outcome(ana, sending(wish, "volt")).unwrap_err().code(), Code::Conflict);
+    assert_eq!(
+        world
+            .outcome(ana, sending(wish, "volt"))
+            .unwrap_err()
+            .code(),
+        Code::Conflict
+    );
 }
 
 #[test]
@@ -170,10 +272,17 @@ fn nothing_is_lent_against_her_terms_or_when_the_company_declines_them_after_all
     world.done(volt, offers::Publish(offer(&world, volt, "Plain")));
     let plain = found(&mut world, ana, wish).remove(0);
     assert!(!plain.takes_terms);
-    assert!(matches!(world.outcome(ana, choice(wish, plain.id)), Err(Refusal::OfferAgainstTerms { .. })));
+    assert!(matches!(
+        world.outcome(ana, choice(wish, plain.id)),
+        Err(Refusal::OfferAgainstTerms { .. })
+    ));
 
-    // The offer is withdrawn while her choice is on its way, so the company signs nothing by itself.
-    let listed = Offer { terms: vec![TERMS.to_owned()], ..offer(&world, volt, "Plain") };
+    // The offer is withdrawn while her choice is on its way, so the company signs nothing by
+    // itself.
+    let listed = Offer {
+        terms: vec![TERMS.to_owned()],
+        ..offer(&world, volt, "Plain")
+    };
     let own = world.done(volt, offers::Publish(listed)).id;
     let seen = found(&mut world, ana, wish).remove(0).id;
     world.cut(ana, volt);
@@ -183,13 +292,40 @@ fn nothing_is_lent_against_her_terms_or_when_the_company_declines_them_after_all
     world.start(ana);
     world.heal();
     world.run_for(Duration::from_secs(600));
-    assert!(matches!(deal(&mut world, ana, wish), DealState::AwaitsTerms(_)));
+    assert!(matches!(
+        deal(&mut world, ana, wish),
+        DealState::AwaitsTerms(_)
+    ));
     assert_eq!(chosen_by(&mut world, volt, own), ["ana"]);
-    let id = world.done(volt, terms::List { peer: None, state: None, page: all() }).items[0].proposal.shown.long();
-    world.done(volt, terms::Reply { id, response: Response::Decline });
+    let id = world
+        .done(
+            volt,
+            terms::List {
+                peer: None,
+                state: None,
+                page: all(),
+            },
+        )
+        .items[0]
+        .proposal
+        .shown
+        .long();
+    world.done(
+        volt,
+        terms::Reply {
+            id,
+            response: Response::Decline,
+        },
+    );
     world.settle();
-    assert_eq!(deal(&mut world, ana, wish), DealState::Failed(Failure::TermsDeclined));
-    assert!(world.grants(ana, Direction::Given).is_empty() && chosen_by(&mut world, volt, own).is_empty());
+    assert_eq!(
+        deal(&mut world, ana, wish),
+        DealState::Failed(Failure::TermsDeclined)
+    );
+    assert!(
+        world.grants(ana, Direction::Given).is_empty()
+            && chosen_by(&mut world, volt, own).is_empty()
+    );
 
     world.done(volt, Sets::Accept(vec![TERMS.to_owned()]));
     world.done(volt, offers::Publish(offer(&world, volt, "Plain")));
@@ -201,15 +337,27 @@ fn nothing_is_lent_against_her_terms_or_when_the_company_declines_them_after_all
 
 #[test]
 fn a_waiting_choice_ends_with_the_wish_the_offer_or_the_relationship() {
-    for why in [Failure::Cancelled, Failure::OfferEnded, Failure::SellerGone, Failure::CannotLend] {
+    for why in [
+        Failure::Cancelled,
+        Failure::OfferEnded,
+        Failure::SellerGone,
+        Failure::CannotLend,
+    ] {
         let (mut world, ana, volt, wish) = customer(31_003, Some(TERMS));
         world.done(ana, sending(wish, "volt"));
-        let short = trade::offer("Short", &[NAME], world.wall(volt).after(Duration::from_secs(600)));
+        let short = trade::offer(
+            "Short",
+            &[NAME],
+            world.wall(volt).after(Duration::from_secs(600)),
+        );
         quote(&mut world, volt, short).unwrap();
         let seen = found(&mut world, ana, wish).remove(0).id;
         world.stop(volt);
         world.done(ana, choice(wish, seen));
-        assert!(matches!(world.outcome(ana, choice(wish, seen)), Err(Refusal::ChoiceWaits { .. })));
+        assert!(matches!(
+            world.outcome(ana, choice(wish, seen)),
+            Err(Refusal::ChoiceWaits { .. })
+        ));
         match why {
             Failure::Cancelled => drop(world.done(ana, wishes::Close(wish.long()))),
             Failure::SellerGone => world.forget(ana, volt),
@@ -242,7 +390,11 @@ fn a_late_loan_has_the_end_and_the_terms_that_she_saw() {
         world.run_for(Duration::from_secs(600));
         world.done(ana, choice(wish, seen));
         let at = world.done(ana, wishes::Show(wish.long())).deal.unwrap().at;
-        assert_eq!(deal(&mut world, ana, wish), DealState::AwaitsSeller, "a restored home lends nothing yet");
+        assert_eq!(
+            deal(&mut world, ana, wish),
+            DealState::AwaitsSeller,
+            "a restored home lends nothing yet"
+        );
         if is_changed {
             save(&mut world, "no-ads");
         }
@@ -251,33 +403,107 @@ fn a_late_loan_has_the_end_and_the_terms_that_she_saw() {
         world.believe(volt, ana);
         world.done(ana, command::Sync { peer: None });
         world.run_for(Duration::from_secs(600));
-        let ends =
-            Vec::from_iter(world.stored_grants(ana, Direction::Given).iter().filter_map(|grant| grant.not_after));
-        assert_eq!(ends, if is_changed { Vec::new() } else { vec![at.after(KEEPS)] });
-        assert_eq!(deal(&mut world, ana, wish) == DealState::Failed(Failure::CannotLend), is_changed);
+        let ends = Vec::from_iter(
+            world
+                .stored_grants(ana, Direction::Given)
+                .iter()
+                .filter_map(|grant| grant.not_after),
+        );
+        assert_eq!(
+            ends,
+            if is_changed {
+                Vec::new()
+            } else {
+                vec![at.after(KEEPS)]
+            }
+        );
+        assert_eq!(
+            deal(&mut world, ana, wish) == DealState::Failed(Failure::CannotLend),
+            is_changed
+        );
     }
 }
 
 #[test]
 fn a_choice_lends_under_the_terms_of_its_preview_and_not_under_an_old_counter_offer() {
     let (mut world, ana, volt, wish) = customer(31_015, None);
-    world.done(ana, Sets::Default { name: TERMS.to_owned(), scope: terms::sets::ALL.to_owned() });
+    world.done(
+        ana,
+        Sets::Default {
+            name: TERMS.to_owned(),
+            scope: terms::sets::ALL.to_owned(),
+        },
+    );
     save_terms(&mut world, volt, "weak", "no-sharing");
-    let hers = world.done(ana, terms::Propose { peer: "volt".into(), terms: TERMS.into(), until: None });
+    let hers = world.done(
+        ana,
+        terms::Propose {
+            peer: "volt".into(),
+            terms: TERMS.into(),
+            until: None,
+        },
+    );
     world.settle();
-    let id = world.done(volt, terms::List { peer: None, state: None, page: all() }).items[0].proposal.shown.long();
-    world.done(volt, terms::Reply { id, response: Response::Counter("weak".to_owned()) });
+    let id = world
+        .done(
+            volt,
+            terms::List {
+                peer: None,
+                state: None,
+                page: all(),
+            },
+        )
+        .items[0]
+        .proposal
+        .shown
+        .long();
+    world.done(
+        volt,
+        terms::Reply {
+            id,
+            response: Response::Counter("weak".to_owned()),
+        },
+    );
     world.settle();
-    world.done(ana, terms::Reply { id: hers.proposal.shown.long(), response: Response::Accept });
+    world.done(
+        ana,
+        terms::Reply {
+            id: hers.proposal.shown.long(),
+            response: Response::Accept,
+        },
+    );
     world.done(ana, sending(wish, "volt"));
     quoted(&mut world, volt, "Quote");
     let seen = found(&mut world, ana, wish).remove(0).id;
-    assert_eq!(world.done(ana, wishes::Preview(choice(wish, seen))).terms.name, TERMS);
+    assert_eq!(
+        world
+            .done(ana, wishes::Preview(choice(wish, seen)))
+            .terms
+            .name,
+        TERMS
+    );
     world.done(ana, choice(wish, seen));
     world.settle();
     let agreement = Some(world.stored_grants(ana, Direction::Given)[0].agreement);
-    let signed = world.done(ana, terms::List { peer: None, state: None, page: all() }).items;
-    assert_eq!(signed.iter().find(|one| one.proposal.agreement == agreement).unwrap().name.as_deref(), Some(TERMS));
+    let signed = world
+        .done(
+            ana,
+            terms::List {
+                peer: None,
+                state: None,
+                page: all(),
+            },
+        )
+        .items;
+    assert_eq!(
+        signed
+            .iter()
+            .find(|one| one.proposal.agreement == agreement)
+            .unwrap()
+            .name
+            .as_deref(),
+        Some(TERMS)
+    );
 }
 
 #[test]
@@ -285,23 +511,58 @@ fn a_delicate_thing_is_lent_only_by_name_and_an_answer_only_once() {
     const INCOME: &str = "answer/income/monthly";
     let (mut world, ana, volt, wish) = customer(31_004, None);
     world.done(ana, sending(wish, "volt"));
-    let curious = trade::offer("Curious", &[NAME, PHONE, INCOME], world.wall(volt).after(DAY));
+    let curious = trade::offer(
+        "Curious",
+        &[NAME, PHONE, INCOME],
+        world.wall(volt).after(DAY),
+    );
     quote(&mut world, volt, curious).unwrap();
     let seen = found(&mut world, ana, wish).remove(0).id;
-    let month = Month { year: 2026, month: 12, ends: world.wall(ana).after(DAY) };
-    let answers =
-        MonthlyAnswers { month, values: vec![(ComputedAnswer::IncomeMonthly, Scalar::Text("2000 EUR".into()))] };
+    let month = Month {
+        year: 2026,
+        month: 12,
+        ends: world.wall(ana).after(DAY),
+    };
+    let answers = MonthlyAnswers {
+        month,
+        values: vec![(
+            ComputedAnswer::IncomeMonthly,
+            Scalar::Text("2000 EUR".into()),
+        )],
+    };
     let only = |paths: Option<&[&str]>| {
         let only = paths.map(|paths| paths.iter().map(|path| path.parse().unwrap()).collect());
-        WithAnswers(answers.clone(), ChooseOffer { only, ..choice(wish, seen) })
+        WithAnswers(
+            answers.clone(),
+            ChooseOffer {
+                only,
+                ..choice(wish, seen)
+            },
+        )
     };
-    assert!(matches!(world.outcome(ana, only(None)), Err(Refusal::OfferAsksDelicate { .. })));
-    assert!(matches!(world.outcome(ana, only(Some(&["contact/me/city"]))), Err(Refusal::OfferDoesNotAsk { .. })));
+    assert!(matches!(
+        world.outcome(ana, only(None)),
+        Err(Refusal::OfferAsksDelicate { .. })
+    ));
+    assert!(matches!(
+        world.outcome(ana, only(Some(&["contact/me/city"]))),
+        Err(Refusal::OfferDoesNotAsk { .. })
+    ));
     assert!(world.done(ana, only(Some(&[INCOME, NAME]))));
     world.settle();
-    assert_eq!([INCOME, NAME].map(|path| world.text(volt, ana, path)), ["2000 EUR", "Anastasia"]);
+    assert_eq!(
+        [INCOME, NAME].map(|path| world.text(volt, ana, path)),
+        ["2000 EUR", "Anastasia"]
+    );
     assert_eq!(world.refused(volt, ana, PHONE), Code::NoGrant);
-    assert_eq!(world.grants(volt, Direction::Held).iter().filter(|grant| grant.mode == Mode::Once).count(), 1);
+    assert_eq!(
+        world
+            .grants(volt, Direction::Held)
+            .iter()
+            .filter(|grant| grant.mode == Mode::Once)
+            .count(),
+        1
+    );
 }
 
 #[test]
@@ -312,18 +573,39 @@ fn only_followers_get_standing_offers_with_their_replacements_and_withdrawals() 
     world.settle();
     let before = world.peer(bob, volt).theirs_seq;
     world.done(volt, offers::Publish(offer(&world, volt, "Flat")));
-    world.done(volt, offers::Publish(Offer { category: Category::Phone, ..offer(&world, volt, "Calls") }));
-    let paris = Offer { areas: Area::parse("FR-75").into_iter().collect(), ..offer(&world, volt, "Paris") };
+    world.done(
+        volt,
+        offers::Publish(Offer {
+            category: Category::Phone,
+            ..offer(&world, volt, "Calls")
+        }),
+    );
+    let paris = Offer {
+        areas: Area::parse("FR-75").into_iter().collect(),
+        ..offer(&world, volt, "Paris")
+    };
     world.done(volt, offers::Publish(paris));
     assert!(names(&mut world, ana, wish).is_empty());
     follow(&mut world, ana, &[Category::Energy]);
     let old = found(&mut world, ana, wish).remove(0).id;
     assert_eq!(world.done(ana, wishes::Follows)[0].offers.len(), 2);
 
-    let night = world.done(volt, offers::Publish(offer(&world, volt, "Night"))).id;
-    world.done(volt, offers::Publish(trade::offer("Flat", &[NAME, PHONE], world.wall(volt).after(DAY))));
+    let night = world
+        .done(volt, offers::Publish(offer(&world, volt, "Night")))
+        .id;
+    world.done(
+        volt,
+        offers::Publish(trade::offer(
+            "Flat",
+            &[NAME, PHONE],
+            world.wall(volt).after(DAY),
+        )),
+    );
     assert_eq!(names(&mut world, ana, wish), ["Flat", "Night"]);
-    assert!(matches!(world.outcome(ana, choice(wish, old)), Err(Refusal::NoSuchOffer { .. })));
+    assert!(matches!(
+        world.outcome(ana, choice(wish, old)),
+        Err(Refusal::NoSuchOffer { .. })
+    ));
     world.done(volt, offers::Withdraw(night.short()));
     assert_eq!(names(&mut world, ana, wish), ["Flat"]);
     assert_eq!(world.peer(bob, volt).theirs_seq, before);
@@ -336,14 +618,22 @@ fn only_followers_get_standing_offers_with_their_replacements_and_withdrawals() 
     let before = world.peer(ana, volt).theirs_seq;
     world.done(volt, offers::Publish(offer(&world, volt, "Late")));
     world.settle();
-    assert_eq!((world.peer(ana, volt).theirs_seq, world.rows(ana, Table::FollowedOffers)), (before, 0));
+    assert_eq!(
+        (
+            world.peer(ana, volt).theirs_seq,
+            world.rows(ana, Table::FollowedOffers)
+        ),
+        (before, 0)
+    );
 }
 
 #[test]
 fn more_followers_than_one_step_takes_all_get_an_offer_although_the_company_crashes() {
     let mut world = World::seeded(31_006);
     let volt = world.vendor("volt");
-    let people: Vec<NodeId> = (0..52).map(|number| world.person(&format!("p{number}"))).collect();
+    let people: Vec<NodeId> = (0..52)
+        .map(|number| world.person(&format!("p{number}")))
+        .collect();
     for person in &people {
         world.pair(volt, *person);
         follow(&mut world, *person, &Vec::from_iter(Category::iter()));
@@ -352,13 +642,19 @@ fn more_followers_than_one_step_takes_all_get_an_offer_although_the_company_cras
     world.crash(volt);
     world.start(volt);
     world.run_for(Duration::from_secs(60));
-    assert!(people.iter().all(|person| world.rows(*person, Table::FollowedOffers) == 1));
+    assert!(
+        people
+            .iter()
+            .all(|person| world.rows(*person, Table::FollowedOffers) == 1)
+    );
 }
 
 #[test]
 fn a_restored_company_gets_the_following_and_the_choice_again_and_what_it_lost_ends() {
     let (mut world, ana, volt, wish) = customer(31_007, None);
-    let flat = world.done(volt, offers::Publish(offer(&world, volt, "Flat"))).id;
+    let flat = world
+        .done(volt, offers::Publish(offer(&world, volt, "Flat")))
+        .id;
     let copy = backup(&world, volt);
     follow(&mut world, ana, &[Category::Energy]);
     let first = world.done(ana, trade::wish(None)).id;
@@ -370,10 +666,16 @@ fn a_restored_company_gets_the_following_and_the_choice_again_and_what_it_lost_e
     assert_eq!(names(&mut world, ana, wish).len(), 3);
     world.put_back(volt, copy);
     world.run_for(Duration::from_secs(600));
-    assert!(names(&mut world, ana, wish).is_empty(), "a thief could make offers too");
+    assert!(
+        names(&mut world, ana, wish).is_empty(),
+        "a thief could make offers too"
+    );
     world.believe(ana, volt);
     assert_eq!(names(&mut world, ana, wish), ["Flat"]);
-    assert!(open_at(&mut world, volt).is_empty() && world.done(ana, wishes::Show(wish.long())).sent.is_empty());
+    assert!(
+        open_at(&mut world, volt).is_empty()
+            && world.done(ana, wishes::Show(wish.long())).sent.is_empty()
+    );
     assert_eq!(chosen_by(&mut world, volt, flat), ["ana"]);
 }
 
@@ -395,7 +697,10 @@ fn a_restored_person_revives_nothing_that_she_ended_and_gets_her_quotes_again() 
     world.run_for(Duration::from_secs(600));
     assert_eq!(open_at(&mut world, volt).len(), 1);
     assert_eq!(names(&mut world, ana, kept), ["Quote"]);
-    assert_eq!(world.done(ana, wishes::Show(closed.long())).state, WishState::Private);
+    assert_eq!(
+        world.done(ana, wishes::Show(closed.long())).state,
+        WishState::Private
+    );
     assert!(world.done(ana, wishes::Follows).is_empty());
 }
 
@@ -413,7 +718,10 @@ fn a_choice_that_she_cancelled_after_her_backup_lends_nothing() {
     world.put_back(ana, copy);
     world.start(volt);
     world.run_for(Duration::from_secs(600));
-    assert_eq!(deal(&mut world, ana, wish), DealState::Failed(Failure::Cancelled));
+    assert_eq!(
+        deal(&mut world, ana, wish),
+        DealState::Failed(Failure::Cancelled)
+    );
     assert!(world.grants(volt, Direction::Held).is_empty());
 }
 
@@ -429,16 +737,31 @@ fn the_end_of_a_relationship_or_of_their_time_leaves_no_wishes_and_offers() {
         if is_forgotten {
             world.forget(volt, ana);
             assert!(names(&mut world, ana, wish).is_empty());
-            assert_eq!([ana, volt].map(|node| world.rows(node, Table::Cases)), [0, 0]);
+            assert_eq!(
+                [ana, volt].map(|node| world.rows(node, Table::Cases)),
+                [0, 0]
+            );
             continue;
         }
         for days in [40, 140] {
-            [ana, volt].into_iter().for_each(|node| world.set_clock_ahead(node, days * 86_400_000));
+            [ana, volt]
+                .into_iter()
+                .for_each(|node| world.set_clock_ahead(node, days * 86_400_000));
             world.run_for(Duration::from_secs(7_200));
             assert!(open_at(&mut world, volt).is_empty());
         }
-        let tables = [Table::Wishes, Table::FollowedOffers, Table::Offers, Table::OfferIndex, Table::CaseIds];
-        assert!(tables.iter().all(|table| world.rows(ana, *table) + world.rows(volt, *table) == 0));
+        let tables = [
+            Table::Wishes,
+            Table::FollowedOffers,
+            Table::Offers,
+            Table::OfferIndex,
+            Table::CaseIds,
+        ];
+        assert!(
+            tables
+                .iter()
+                .all(|table| world.rows(ana, *table) + world.rows(volt, *table) == 0)
+        );
     }
 }
 
@@ -449,8 +772,20 @@ fn a_lying_company_cannot_push_offers_or_change_the_one_that_she_saw() {
     let theirs = open_at(&mut world, volt)[0].id;
     let mut evil = Evil::takes_over(&mut world, volt, ana);
     let mut offers = |world: &mut World, id: u8, wish: Option<IntentId>, asks: &[&str]| {
-        let offer = Offer { issued: world.wall(volt), ..trade::offer("Offer", asks, world.wall(volt).after(DAY)) };
-        evil.tells(world, &Body::Offered(Offered { id: [id; 16].into(), wish, takes_wish_terms: false, offer }), None);
+        let offer = Offer {
+            issued: world.wall(volt),
+            ..trade::offer("Offer", asks, world.wall(volt).after(DAY))
+        };
+        evil.tells(
+            world,
+            &Body::Offered(Offered {
+                id: [id; 16].into(),
+                wish,
+                takes_wish_terms: false,
+                offer,
+            }),
+            None,
+        );
     };
     offers(&mut world, 0, None, &[NAME]);
     offers(&mut world, 0, Some(wish), &[NAME]);
@@ -460,14 +795,31 @@ fn a_lying_company_cannot_push_offers_or_change_the_one_that_she_saw() {
 
     follow(&mut world, ana, &[Category::Energy]);
     offers(&mut world, 9, None, &[NAME]);
-    let seen = found(&mut world, ana, wish).into_iter().find(|one| !one.is_quote).unwrap().id;
+    let seen = found(&mut world, ana, wish)
+        .into_iter()
+        .find(|one| !one.is_quote)
+        .unwrap()
+        .id;
     offers(&mut world, 9, None, &[NAME, PHONE]);
-    assert!(matches!(world.outcome(ana, choice(wish, seen)), Err(Refusal::NoSuchOffer { .. })));
+    assert!(matches!(
+        world.outcome(ana, choice(wish, seen)),
+        Err(Refusal::NoSuchOffer { .. })
+    ));
     // Her own entry was never acknowledged, so that session does not last.
     evil = Evil::takes_over(&mut world, volt, ana);
-    let offer = Offer { issued: world.wall(volt), ..offer(&world, volt, "More") };
-    let more = |id| Offered { id: [id; 16].into(), wish: None, takes_wish_terms: false, offer: offer.clone() };
-    let written: Vec<u64> = (10..70).map(|id| evil.writes(&mut world, &Body::Offered(more(id)), None)).collect();
+    let offer = Offer {
+        issued: world.wall(volt),
+        ..offer(&world, volt, "More")
+    };
+    let more = |id| Offered {
+        id: [id; 16].into(),
+        wish: None,
+        takes_wish_terms: false,
+        offer: offer.clone(),
+    };
+    let written: Vec<u64> = (10..70)
+        .map(|id| evil.writes(&mut world, &Body::Offered(more(id)), None))
+        .collect();
     let message = evil.message(&world, evil.entries(&world, written[0]..=written[59]));
     evil.says(&mut world, &message);
     assert_eq!(world.rows(ana, Table::FollowedOffers), offers::STANDING_MAX);
@@ -482,20 +834,40 @@ fn a_lying_customer_cannot_flood_a_company_or_choose_anothers_quote() {
     let hers = quoted(&mut world, volt, "For Ana");
     world.done(volt, offers::Publish(offer(&world, volt, "Flat")));
     let mut evil = Evil::takes_over(&mut world, eve, volt);
-    evil.tells(&mut world, &Body::Chosen(Chosen { offer: hers, stands: true }), None);
+    evil.tells(
+        &mut world,
+        &Body::Chosen(Chosen {
+            offer: hers,
+            stands: true,
+        }),
+        None,
+    );
     assert!(chosen_by(&mut world, volt, hers).is_empty());
 
-    let (area, terms) = (Area::parse("FR").unwrap(), vec![Ready::named("no-sharing").unwrap().clause()]);
+    let (area, terms) = (
+        Area::parse("FR").unwrap(),
+        vec![Ready::named("no-sharing").unwrap().clause()],
+    );
     let before = world.peer(volt, eve).mine_seq;
     for id in 0..60 {
         let (area, terms, category) = (area.clone(), terms.clone(), Category::Energy);
-        let body = Wished { wish: [id; 16].into(), category, area, last_day: u16::MAX, terms };
+        let body = Wished {
+            wish: [id; 16].into(),
+            category,
+            area,
+            last_day: u16::MAX,
+            terms,
+        };
         evil.tells(&mut world, &Body::Wished(body), None);
         let categories = Vec::from_iter((id % 2 == 0).then_some(category));
         evil.tells(&mut world, &Body::Followed(Followed { categories }), None);
     }
     assert_eq!(open_at(&mut world, volt).len(), 1 + 48);
-    assert_eq!(world.peer(volt, eve).mine_seq, before + 4, "it answers eight changes of mind a day");
+    assert_eq!(
+        world.peer(volt, eve).mine_seq,
+        before + 4,
+        "it answers eight changes of mind a day"
+    );
 }
 
 #[test]
@@ -503,14 +875,26 @@ fn nothing_is_written_to_a_company_whose_program_is_too_old() {
     let (mut world, ana, volt, wish) = customer(31_012, None);
     follow(&mut world, ana, &[Category::Phone]);
     world.settle();
-    Evil::takes_over(&mut world, volt, ana).tells(&mut world, &Body::Speaks(Speaks::default()), None);
-    let too_old = Some(Refusal::PeerTooOld { peer: "volt".to_owned() });
+    Evil::takes_over(&mut world, volt, ana).tells(
+        &mut world,
+        &Body::Speaks(Speaks::default()),
+        None,
+    );
+    let too_old = Some(Refusal::PeerTooOld {
+        peer: "volt".to_owned(),
+    });
     assert_eq!(world.outcome(ana, sending(wish, "volt")).err(), too_old);
-    let following = wishes::Follow { peer: "volt".to_owned(), categories: vec![Category::Energy] };
+    let following = wishes::Follow {
+        peer: "volt".to_owned(),
+        categories: vec![Category::Energy],
+    };
     assert_eq!(world.outcome(ana, following).err(), too_old);
     follow(&mut world, ana, &[]);
     assert!(world.done(ana, wishes::Follows).is_empty());
-    assert_eq!(world.done(ana, wishes::Show(wish.long())).state, WishState::Private);
+    assert_eq!(
+        world.done(ana, wishes::Show(wish.long())).state,
+        WishState::Private
+    );
 }
 
 #[test]
@@ -518,16 +902,38 @@ fn a_quote_request_is_in_her_export_and_in_the_answers_to_access_and_erasure() {
     let (mut world, ana, volt, wish) = customer(48_501, None);
     world.done(ana, sending(wish, "volt"));
     follow(&mut world, ana, &[Category::Energy]);
-    let exported = world.done(ana, view::Export { kind: None, page: all() }).items;
-    let [intent] = &Vec::from_iter(exported.iter().filter(|one| one.record.kind.as_str() == "intent"))[..] else {
+    let exported = world
+        .done(
+            ana,
+            view::Export {
+                kind: None,
+                page: all(),
+            },
+        )
+        .items;
+    let [intent] = &Vec::from_iter(
+        exported
+            .iter()
+            .filter(|one| one.record.kind.as_str() == "intent"),
+    )[..] else {
         panic!("one")
     };
-    assert!(intent.fields.iter().any(|(_, field)| field.value.to_string().contains(SAYS)));
+    assert!(
+        intent
+            .fields
+            .iter()
+            .any(|(_, field)| field.value.to_string().contains(SAYS))
+    );
 
     quoted(&mut world, volt, "For Ana");
     let access = answering::ask(&mut world, ana, "volt", Right::Access, &[]);
     answering::done(&mut world, volt, access);
-    assert!(world.gifts(ana).values().any(|view| view.value.to_string() == SAYS));
+    assert!(
+        world
+            .gifts(ana)
+            .values()
+            .any(|view| view.value.to_string() == SAYS)
+    );
     let erasure = answering::ask(&mut world, ana, "volt", Right::Erase, &[]);
     answering::done(&mut world, volt, erasure);
     assert!(open_at(&mut world, volt).is_empty() && world.rows(volt, Table::Offers) == 0);

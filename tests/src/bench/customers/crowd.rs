@@ -1,8 +1,10 @@
-//! Many persons' engines in this process, each with its store in memory, which call a real daemon over real sockets.
+//! Many persons' engines in this process, each with its store in memory, which call a real daemon
+//! over real sockets.
 //!
-//! They share a few instances of the daemon's own network. That dials each connection with a new key from a new port,
-//! so the other side sees as many peers as there are engines. All call from one address, which is harder on the limits
-//! for each address than real customers are, and none can be dialled, as behind a home's router.
+//! They share a few instances of the daemon's own network. That dials each connection with a new
+//! key from a new port, so the other side sees as many peers as there are engines. All call from
+//! one address, which is harder on the limits for each address than real customers are, and none
+//! can be dialled, as behind a home's router.
 
 use std::{
     collections::{BTreeSet, HashMap},
@@ -47,7 +49,10 @@ pub struct Crowd {
 
 impl Default for Crowd {
     fn default() -> Self {
-        let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(1).enable_all().build();
+        let runtime = tokio::runtime::Builder::new_multi_thread()
+            .worker_threads(1)
+            .enable_all()
+            .build();
         let runtime = runtime.expect("a thread can be started");
         let (all, events) = mpsc::channel();
         let start = |number| {
@@ -59,20 +64,40 @@ impl Default for Crowd {
                     let _ = all.send((number, event));
                 }
             });
-            allod_network::start(NetworkConfig::default(), its).expect("a network that only dials starts")
+            allod_network::start(NetworkConfig::default(), its)
+                .expect("a network that only dials starts")
         };
         let networks = (0..NETWORKS).map(start).collect();
         let (nodes, links, timers, timer_of) = Default::default();
-        Self { nodes, networks, events, links, timers, timer_of, calls_in_vain: 0, _runtime: runtime }
+        Self {
+            nodes,
+            networks,
+            events,
+            links,
+            timers,
+            timer_of,
+            calls_in_vain: 0,
+            _runtime: runtime,
+        }
     }
 }
 
 impl Crowd {
     /// Starts another person's engine, and returns its number.
     pub fn add(&mut self, name: &str) -> usize {
-        self.nodes.push(Node::create(name, NodeKind::Person, Kept::InMemory, Path::new("")));
+        self.nodes.push(Node::create(
+            name,
+            NodeKind::Person,
+            Kept::InMemory,
+            Path::new(""),
+        ));
         let customer = self.nodes.len() - 1;
-        self.step(customer, Event::Listening { addresses: Vec::new() });
+        self.step(
+            customer,
+            Event::Listening {
+                addresses: Vec::new(),
+            },
+        );
         customer
     }
 
@@ -87,9 +112,16 @@ impl Crowd {
     ///
     /// # Errors
     /// If it is refused or not answered.
-    pub fn answer<C: Command>(&mut self, customer: usize, ticket: Ticket) -> Result<C::Output, String> {
-        let outcome: Outcome<C::Output> = self.until(|crowd| crowd.nodes[customer].take_reply::<C>(ticket))?;
-        outcome.map(|(output, _)| output).map_err(|refusal| format!("customer {customer} is refused: {refusal:?}"))
+    pub fn answer<C: Command>(
+        &mut self,
+        customer: usize,
+        ticket: Ticket,
+    ) -> Result<C::Output, String> {
+        let outcome: Outcome<C::Output> =
+            self.until(|crowd| crowd.nodes[customer].take_reply::<C>(ticket))?;
+        outcome
+            .map(|(output, _)| output)
+            .map_err(|refusal| format!("customer {customer} is refused: {refusal:?}"))
     }
 
     /// Runs a command that only reads.
@@ -97,14 +129,25 @@ impl Crowd {
         self.nodes[customer].ask(command)
     }
 
-    /// Closes a customer's connections, as a line that fails does, and waits until its engine knows.
+    /// Closes a customer's connections, as a line that fails does, and waits until its engine
+    /// knows.
     ///
     /// # Errors
     /// If they stay open.
     pub fn cut(&mut self, customer: usize) -> Result<(), String> {
-        let its = Vec::from_iter(self.links.iter().filter(|(_, of)| **of == customer).map(|(link, _)| *link));
-        its.iter().for_each(|(_, link)| self.send(customer, NetworkCommand::Close { link: *link }));
-        self.until(|crowd| its.iter().all(|link| !crowd.links.contains_key(link)).then_some(()))
+        let its = Vec::from_iter(
+            self.links
+                .iter()
+                .filter(|(_, of)| **of == customer)
+                .map(|(link, _)| *link),
+        );
+        its.iter()
+            .for_each(|(_, link)| self.send(customer, NetworkCommand::Close { link: *link }));
+        self.until(|crowd| {
+            its.iter()
+                .all(|link| !crowd.links.contains_key(link))
+                .then_some(())
+        })
     }
 
     /// Runs all engines until `found` returns something.
@@ -138,32 +181,72 @@ impl Crowd {
             }
             next = self.events.try_recv().ok();
         }
-        while let Some((_, customer)) = self.timers.first().copied().filter(|(at, _)| *at <= Instant::now()) {
+        while let Some((_, customer)) = self
+            .timers
+            .first()
+            .copied()
+            .filter(|(at, _)| *at <= Instant::now())
+        {
             self.step(customer, Event::Tick);
         }
     }
 
     fn whose(&mut self, network: usize, event: NetworkEvent) -> Option<(usize, Event)> {
-        let split = |id: OutboundId| ((id.0 >> CUSTOMER_SHIFT) as usize, OutboundId(id.0 % (1 << CUSTOMER_SHIFT)));
+        let split = |id: OutboundId| {
+            (
+                (id.0 >> CUSTOMER_SHIFT) as usize,
+                OutboundId(id.0 % (1 << CUSTOMER_SHIFT)),
+            )
+        };
         let of = |id, event: &dyn Fn(OutboundId) -> Event| (split(id).0, event(split(id).1));
-        self.calls_in_vain += u64::from(matches!(event, NetworkEvent::DialFailed { .. } | NetworkEvent::Failed { .. }));
+        self.calls_in_vain += u64::from(matches!(
+            event,
+            NetworkEvent::DialFailed { .. } | NetworkEvent::Failed { .. }
+        ));
         Some(match event {
             NetworkEvent::LinkUp { link, dialled, .. } => {
                 self.links.insert((network, link), split(dialled?).0);
-                of(dialled?, &|id| Event::LinkUp { link, outbound_id: Some(id) })
+                of(dialled?, &|id| Event::LinkUp {
+                    link,
+                    outbound_id: Some(id),
+                })
             }
-            NetworkEvent::LinkDown { link } => (self.links.remove(&(network, link))?, Event::LinkDown { link }),
+            NetworkEvent::LinkDown { link } => (
+                self.links.remove(&(network, link))?,
+                Event::LinkDown { link },
+            ),
             NetworkEvent::DialFailed { outbound_id, .. } => {
                 of(outbound_id, &|id| Event::DialFailed { outbound_id: id })
             }
-            NetworkEvent::Failed { outbound_id, .. } => of(outbound_id, &|id| Event::Failed { outbound_id: id }),
+            NetworkEvent::Failed { outbound_id, .. } => {
+                of(outbound_id, &|id| Event::Failed { outbound_id: id })
+            }
             NetworkEvent::Answered { outbound_id, bytes } => {
                 let (customer, outbound_id) = split(outbound_id);
-                (customer, Event::Answered { outbound_id, bytes: bytes.into_bytes() })
+                (
+                    customer,
+                    Event::Answered {
+                        outbound_id,
+                        bytes: bytes.into_bytes(),
+                    },
+                )
             }
-            NetworkEvent::Request { link, exchange, channel, bytes } => {
+            NetworkEvent::Request {
+                link,
+                exchange,
+                channel,
+                bytes,
+            } => {
                 let bytes = bytes.into_bytes();
-                (*self.links.get(&(network, link))?, Event::Request { link, exchange, channel, bytes })
+                (
+                    *self.links.get(&(network, link))?,
+                    Event::Request {
+                        link,
+                        exchange,
+                        channel,
+                        bytes,
+                    },
+                )
             }
             _ => return None,
         })
@@ -178,7 +261,10 @@ impl Crowd {
         if let Some(at) = self.timer_of.remove(&customer) {
             self.timers.remove(&(at, customer));
         }
-        if let Some(at) = self.nodes[customer].wake_in().map(|wait| Instant::now() + wait) {
+        if let Some(at) = self.nodes[customer]
+            .wake_in()
+            .map(|wait| Instant::now() + wait)
+        {
             self.timer_of.insert(customer, at);
             self.timers.insert((at, customer));
         }
@@ -186,15 +272,30 @@ impl Crowd {
 
     /// Performs an effect, or returns the command with which the network does.
     fn perform(&mut self, customer: usize, effect: Effect) -> Option<NetworkCommand> {
-        let (node, tagged) =
-            (&mut self.nodes[customer], |id: OutboundId| OutboundId(((customer as u64) << CUSTOMER_SHIFT) | id.0));
+        let (node, tagged) = (&mut self.nodes[customer], |id: OutboundId| {
+            OutboundId(((customer as u64) << CUSTOMER_SHIFT) | id.0)
+        });
         Some(match effect {
-            Effect::Dial { outbound_id, addresses } => {
-                NetworkCommand::Dial { outbound_id: tagged(outbound_id), addresses }
-            }
-            Effect::Send { outbound_id, link, channel, message } => {
+            Effect::Dial {
+                outbound_id,
+                addresses,
+            } => NetworkCommand::Dial {
+                outbound_id: tagged(outbound_id),
+                addresses,
+            },
+            Effect::Send {
+                outbound_id,
+                link,
+                channel,
+                message,
+            } => {
                 let bytes = node.bytes_of(message)?;
-                NetworkCommand::Request { outbound_id: tagged(outbound_id), link, channel, bytes }
+                NetworkCommand::Request {
+                    outbound_id: tagged(outbound_id),
+                    link,
+                    channel,
+                    bytes,
+                }
             }
             Effect::Answer { exchange, message } => match node.bytes_of(message) {
                 Some(bytes) => NetworkCommand::Answer { exchange, bytes },
@@ -211,11 +312,19 @@ impl Crowd {
                 self.step(customer, Event::VaultReplaced);
                 return None;
             }
-            Effect::Happened(_) | Effect::Market(_) | Effect::Publish { .. } | Effect::Subscribe { .. } => return None,
+            Effect::Happened(_)
+            | Effect::Market(_)
+            | Effect::Publish { .. }
+            | Effect::Subscribe { .. } => return None,
         })
     }
 
     fn send(&self, customer: usize, command: NetworkCommand) {
-        assert!(self.networks[customer % NETWORKS].blocking_send(command).is_ok(), "the network runs");
+        assert!(
+            self.networks[customer % NETWORKS]
+                .blocking_send(command)
+                .is_ok(),
+            "the network runs"
+        );
     }
 }

@@ -1,4 +1,5 @@
-//! A real daemon with the shipped limits, and what its customers do: they join, lend, move and take back.
+//! A real daemon with the shipped limits, and what its customers do: they join, lend, move and take
+//! back.
 
 use std::{ops::Range, path::Path, thread};
 
@@ -28,7 +29,13 @@ const SHOP: &str = "shop";
 /// The names that customers give themselves. Thousands have the same.
 const NAMES: [&str; 3] = ["Camille Martin", "Louis Bernard", "Jade Petit"];
 const CITY: &str = "contact/me/city";
-const FIELDS: [&str; 5] = ["contact/me/name", "contact/me/street", "contact/me/postcode", CITY, "contact/me/email"];
+const FIELDS: [&str; 5] = [
+    "contact/me/name",
+    "contact/me/street",
+    "contact/me/postcode",
+    CITY,
+    "contact/me/email",
+];
 
 /// One customer, as the two sides know them.
 struct Customer {
@@ -50,7 +57,12 @@ impl Shop {
     /// Starts the daemon, in a new home unless there is one.
     pub fn open(binary: &Path, home: &Path) -> Self {
         Self::of(if home.join("config.toml").exists() {
-            Node::new(binary, home, SHOP, vec![format!("/ip4/127.0.0.1/tcp/{}", free_port())])
+            Node::new(
+                binary,
+                home,
+                SHOP,
+                vec![format!("/ip4/127.0.0.1/tcp/{}", free_port())],
+            )
         } else {
             Node::made(binary, home, SHOP, EngineName::default().as_str())
         })
@@ -59,7 +71,12 @@ impl Shop {
     /// Starts this daemon.
     pub fn of(mut node: Node) -> Self {
         node.must_start();
-        Self { node, crowd: Crowd::default(), customers: Vec::new(), changes: 0 }
+        Self {
+            node,
+            crowd: Crowd::default(),
+            customers: Vec::new(),
+            changes: 0,
+        }
     }
 
     /// How many have joined since the start.
@@ -73,26 +90,58 @@ impl Shop {
         for number in self.count()..self.count() + count {
             let customer = self.crowd.add(NAMES[number % NAMES.len()]);
             let invitation = post(&api, "/v1/invitations", &json!({}))?;
-            let accept = command::Accept { text: text(&invitation["invitation"]), petname: Some(SHOP.to_owned()) };
-            invited.push((customer, text(&invitation["id"]), self.crowd.give(customer, accept)));
+            let accept = command::Accept {
+                text: text(&invitation["invitation"]),
+                petname: Some(SHOP.to_owned()),
+            };
+            invited.push((
+                customer,
+                text(&invitation["id"]),
+                self.crowd.give(customer, accept),
+            ));
         }
         for (customer, id, ticket) in invited {
             let theirs = self.crowd.answer::<command::Accept>(customer, ticket)?;
             if theirs.stage != PairingStage::Comparing {
-                return Err(format!("the pairing of customer {customer} ended: {:?}", theirs.ended));
+                return Err(format!(
+                    "the pairing of customer {customer} ended: {:?}",
+                    theirs.ended
+                ));
             }
-            let ours = post(&api, &format!("/v1/pairings/{id}/confirm"), &json!({ "same": true }))?;
+            let ours = post(
+                &api,
+                &format!("/v1/pairings/{id}/confirm"),
+                &json!({ "same": true }),
+            )?;
             if ours["words"] != json!(theirs.words) {
-                return Err(format!("customer {customer} sees other words than the shop"));
+                return Err(format!(
+                    "customer {customer} sees other words than the shop"
+                ));
             }
-            self.crowd.give(customer, command::Confirm { id: theirs.id, words: WordsAre::TheSame });
+            self.crowd.give(
+                customer,
+                command::Confirm {
+                    id: theirs.id,
+                    words: WordsAre::TheSame,
+                },
+            );
             lent.push((customer, text(&ours["peer"])));
         }
         let (first, mut tickets) = (self.count(), Vec::new());
         for (customer, petname) in lent {
-            self.wait_for(customer, "is paired", |shop| shop.state == PeerState::Paired)?;
-            let items = FIELDS.map(|field| item(path(field), &format!("{} {customer}", &field[11..]))).to_vec();
-            self.crowd.give(customer, command::Set { items, about: Vec::new() });
+            self.wait_for(customer, "is paired", |shop| {
+                shop.state == PeerState::Paired
+            })?;
+            let items = FIELDS
+                .map(|field| item(path(field), &format!("{} {customer}", &field[11..])))
+                .to_vec();
+            self.crowd.give(
+                customer,
+                command::Set {
+                    items,
+                    about: Vec::new(),
+                },
+            );
             let lend = grant(SHOP, FIELDS.map(column).to_vec(), Mode::Follow);
             tickets.push((customer, petname, self.crowd.give(customer, lend)));
         }
@@ -108,7 +157,13 @@ impl Shop {
         self.changes += 1;
         for customer in customers.clone() {
             let items = vec![item(path(CITY), &self.newest_city())];
-            self.crowd.give(customer, command::Set { items, about: Vec::new() });
+            self.crowd.give(
+                customer,
+                command::Set {
+                    items,
+                    about: Vec::new(),
+                },
+            );
         }
         self.delivered(customers)
     }
@@ -116,7 +171,13 @@ impl Shop {
     /// These customers write to the shop at the same time.
     pub fn write(&mut self, customers: Range<usize>) -> Result<(), String> {
         for customer in customers.clone() {
-            self.crowd.give(customer, threads::Write { peer: SHOP.to_owned(), text: "Is it on its way?".to_owned() });
+            self.crowd.give(
+                customer,
+                threads::Write {
+                    peer: SHOP.to_owned(),
+                    text: "Is it on its way?".to_owned(),
+                },
+            );
         }
         self.delivered(customers)
     }
@@ -135,17 +196,45 @@ impl Shop {
 
     /// Checks that the shop reads the city of the last [`Self::change`] for this customer.
     pub fn check_city(&self, customer: usize) -> Result<(), String> {
-        let query = [("path", CITY), ("from", self.customers[customer].petname.as_str())];
-        let read = self.node.api().get("/v1/fields", &query).map_err(|fault| format!("{fault:?}"))?;
-        if read["items"][0]["value"] == self.newest_city() { Ok(()) } else { Err(format!("the shop reads {read}")) }
+        let query = [
+            ("path", CITY),
+            ("from", self.customers[customer].petname.as_str()),
+        ];
+        let read = self
+            .node
+            .api()
+            .get("/v1/fields", &query)
+            .map_err(|fault| format!("{fault:?}"))?;
+        if read["items"][0]["value"] == self.newest_city() {
+            Ok(())
+        } else {
+            Err(format!("the shop reads {read}"))
+        }
     }
 
     /// A customer takes everything back, and hears that the shop has dropped its copy.
     pub fn revoke(&mut self, customer: usize) -> Result<(), String> {
         let grant = self.customers[customer].grant.clone();
-        self.crowd.give(customer, command::RevokeGrant { grant: grant.clone() });
-        let purge = |crowd: &mut Crowd| crowd.ask(customer, view::GrantDetail { grant: grant.clone() }).0.purge;
-        let confirmed = self.crowd.until(|crowd| (purge(crowd) == Purge::Confirmed).then_some(()));
+        self.crowd.give(
+            customer,
+            command::RevokeGrant {
+                grant: grant.clone(),
+            },
+        );
+        let purge = |crowd: &mut Crowd| {
+            crowd
+                .ask(
+                    customer,
+                    view::GrantDetail {
+                        grant: grant.clone(),
+                    },
+                )
+                .0
+                .purge
+        };
+        let confirmed = self
+            .crowd
+            .until(|crowd| (purge(crowd) == Purge::Confirmed).then_some(()));
         confirmed.map_err(|why| format!("customer {customer} takes back: {why}"))
     }
 
@@ -154,7 +243,11 @@ impl Shop {
         let (api, id) = (self.node.api(), self.id_of(customer)?);
         let total = format!("invoice/{customer}/number");
         let giving = thread::spawn(move || {
-            post(&api, "/v1/set", &json!({ "items": [{ "path": total, "text": "2026-7", "about": id }] }))?;
+            post(
+                &api,
+                "/v1/set",
+                &json!({ "items": [{ "path": total, "text": "2026-7", "about": id }] }),
+            )?;
             let gift = json!({ "peer": id, "selectors": [total], "purpose": "DeliveryOfGoods", "mode": "give" });
             post(&api, "/v1/grants", &gift).map(drop)
         });
@@ -164,12 +257,20 @@ impl Shop {
 
     /// How a customer sees the shop.
     pub fn seen_by(&mut self, customer: usize) -> PeerView {
-        self.crowd.ask(customer, command::Peer { name: SHOP.to_owned() })
+        self.crowd.ask(
+            customer,
+            command::Peer {
+                name: SHOP.to_owned(),
+            },
+        )
     }
 
     /// The daemon's `status`.
     pub fn status(&self) -> Result<Value, String> {
-        self.node.api().get("/v1/status", &[]).map_err(|fault| format!("status: {fault:?}"))
+        self.node
+            .api()
+            .get("/v1/status", &[])
+            .map_err(|fault| format!("status: {fault:?}"))
     }
 
     /// The processor time that the daemon has used, in seconds.
@@ -179,8 +280,12 @@ impl Shop {
 
     /// The most memory that the daemon has had resident, in MiB.
     pub fn peak_mib(&self) -> f64 {
-        let peak = machine::field(&format!("/proc/{}/status", self.process()), "VmHWM").expect("the daemon runs");
-        peak.trim_end_matches(" kB").parse::<f64>().expect("it is a number") / 1_024.0
+        let peak = machine::field(&format!("/proc/{}/status", self.process()), "VmHWM")
+            .expect("the daemon runs");
+        peak.trim_end_matches(" kB")
+            .parse::<f64>()
+            .expect("it is a number")
+            / 1_024.0
     }
 
     fn process(&self) -> u32 {
@@ -189,7 +294,11 @@ impl Shop {
 
     fn id_of(&self, customer: usize) -> Result<String, String> {
         let name = self.customers[customer].petname.replace(' ', "%20");
-        let peer = self.node.api().get(&format!("/v1/peers/{name}"), &[]).map_err(|fault| format!("{fault:?}"))?;
+        let peer = self
+            .node
+            .api()
+            .get(&format!("/v1/peers/{name}"), &[])
+            .map_err(|fault| format!("{fault:?}"))?;
         Ok(text(&peer["id"]))
     }
 
@@ -198,18 +307,38 @@ impl Shop {
     }
 
     fn delivered(&mut self, mut customers: Range<usize>) -> Result<(), String> {
-        customers.try_for_each(|customer| self.wait_for(customer, "delivers", |shop| shop.queued + shop.due == 0))
+        customers.try_for_each(|customer| {
+            self.wait_for(customer, "delivers", |shop| shop.queued + shop.due == 0)
+        })
     }
 
-    fn wait_for(&mut self, customer: usize, what: &str, holds: fn(&PeerView) -> bool) -> Result<(), String> {
-        let shop = |crowd: &mut Crowd| crowd.ask(customer, command::Peer { name: SHOP.to_owned() });
+    fn wait_for(
+        &mut self,
+        customer: usize,
+        what: &str,
+        holds: fn(&PeerView) -> bool,
+    ) -> Result<(), String> {
+        let shop = |crowd: &mut Crowd| {
+            crowd.ask(
+                customer,
+                command::Peer {
+                    name: SHOP.to_owned(),
+                },
+            )
+        };
         let waited = self.crowd.until(|crowd| holds(&shop(crowd)).then_some(()));
-        waited.map_err(|why| format!("customer {customer} {what}: {why}; it sees {:?}", self.seen_by(customer)))
+        waited.map_err(|why| {
+            format!(
+                "customer {customer} {what}: {why}; it sees {:?}",
+                self.seen_by(customer)
+            )
+        })
     }
 }
 
 fn post(api: &Api, path: &str, body: &Value) -> Result<Value, String> {
-    api.post(path, body).map_err(|fault| format!("{path}: {fault:?}"))
+    api.post(path, body)
+        .map_err(|fault| format!("{path}: {fault:?}"))
 }
 
 fn text(value: &Value) -> String {

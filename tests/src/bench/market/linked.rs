@@ -1,7 +1,7 @@
 //! Ten markets in a ring with five chords, so that most are two or three links apart.
 //!
-//! Each gets a tenth of the wishes. Three are killed on the way, and start again two seconds later. One reader follows
-//! each board from the beginning, and counts how often it is given each wish.
+//! Each gets a tenth of the wishes. Three are killed on the way, and start again two seconds later.
+//! One reader follows each board from the beginning, and counts how often it is given each wish.
 
 use std::{
     collections::HashMap,
@@ -35,13 +35,19 @@ pub(super) async fn run(wishes: u32) {
     for (index, place) in places.iter().enumerate() {
         let mut operator = Operator::open(&place.home).expect("the market has started");
         for step in [1, MARKETS / 2, MARKETS - 1] {
-            operator.link(&places[(index + step) % MARKETS].url).expect("three links are allowed");
+            operator
+                .link(&places[(index + step) % MARKETS].url)
+                .expect("three links are allowed");
         }
     }
     let (began, posted) = (Instant::now(), Arc::<AtomicU32>::default());
     let (mut posters, mut readers) = (JoinSet::new(), JoinSet::new());
     for (first, place) in (0..).zip(&places) {
-        posters.spawn(post(place.clone(), (first..wishes).step_by(MARKETS).collect(), Arc::clone(&posted)));
+        posters.spawn(post(
+            place.clone(),
+            (first..wishes).step_by(MARKETS).collect(),
+            Arc::clone(&posted),
+        ));
         readers.spawn(follow(place.clone(), wishes as usize, began));
     }
     for (quarter, index) in (1..).zip(KILLED) {
@@ -54,9 +60,19 @@ pub(super) async fn run(wishes: u32) {
     }
     posters.join_all().await;
     let (all_posted, boards) = (began.elapsed(), readers.join_all().await);
-    let missing: usize = boards.iter().map(|board| wishes as usize - board.len()).sum();
-    let repeated = boards.iter().flat_map(HashMap::values).filter(|times| **times > 1).count();
-    let (later, verdict) = (began.elapsed() - all_posted, measure::verdict(&[((missing + repeated) as f64, 0.0)]));
+    let missing: usize = boards
+        .iter()
+        .map(|board| wishes as usize - board.len())
+        .sum();
+    let repeated = boards
+        .iter()
+        .flat_map(HashMap::values)
+        .filter(|times| **times > 1)
+        .count();
+    let (later, verdict) = (
+        began.elapsed() - all_posted,
+        measure::verdict(&[((missing + repeated) as f64, 0.0)]),
+    );
     let said = format_args!(
         "{wishes} posted in {all_posted:.1?}; {later:.1?} later {missing} missing and {repeated} repeated: {verdict}"
     );
@@ -86,7 +102,9 @@ async fn post(place: Place, mut numbers: Vec<u32>, posted: Arc<AtomicU32>) {
 async fn follow(place: Place, wishes: usize, began: Instant) -> HashMap<Value, u32> {
     let (mut seen, mut after) = (HashMap::new(), Value::Null);
     while seen.len() < wishes && began.elapsed() < GIVE_UP {
-        let page = async { Caller::to(&place.address).await?.board(&after).await }.await.unwrap_or_default();
+        let page = async { Caller::to(&place.address).await?.board(&after).await }
+            .await
+            .unwrap_or_default();
         for item in page["items"].as_array().into_iter().flatten() {
             *seen.entry(item["id"].clone()).or_default() += 1;
         }

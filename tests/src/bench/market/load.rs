@@ -1,7 +1,8 @@
 //! One market under the design's million wishes a day, with readers that wait.
 //!
-//! Each second, eleven people open a box and post a wish, and each wish gets ten quotes: 132 writes. A hundred callers
-//! make 19 reads each, of those boxes and of the board. At the end every waiting reader must hear a frame.
+//! Each second, eleven people open a box and post a wish, and each wish gets ten quotes: 132
+//! writes. A hundred callers make 19 reads each, of those boxes and of the board. At the end every
+//! waiting reader must hear a frame.
 
 use std::{
     collections::HashMap,
@@ -28,15 +29,26 @@ const GOAL_MIB: f64 = 256.0;
 pub(super) async fn run(seconds: u32, waiting: u32) {
     let wanted = u64::from(waiting + READERS + WRITERS) + 256;
     let files = allod_platform::process::allow_files(wanted).unwrap_or(wanted);
-    assert!(files >= wanted, "this needs {wanted} open files, and the system allows {files}");
+    assert!(
+        files >= wanted,
+        "this needs {wanted} open files, and the system allows {files}"
+    );
     let dir = Dir::new();
     let place = Place::several(&dir, 1).remove(0);
     let (market, mut waiters) = (place.start(), JoinSet::new());
     for number in WAITING..WAITING + waiting {
-        let mut caller = Caller::to(&place.address).await.expect("the market listens");
+        let mut caller = Caller::to(&place.address)
+            .await
+            .expect("the market listens");
         caller.open(number).await.expect("the market answers");
-        waiters
-            .spawn(async move { while caller.read(number, &Value::Null, 25).await.expect("it answers").is_null() {} });
+        waiters.spawn(async move {
+            while caller
+                .read(number, &Value::Null, 25)
+                .await
+                .expect("it answers")
+                .is_null()
+            {}
+        });
     }
     let (began, mut writers, mut readers) = (Instant::now(), JoinSet::new(), JoinSet::new());
     for writer in 0..WRITERS {
@@ -47,14 +59,28 @@ pub(super) async fn run(seconds: u32, waiting: u32) {
     }
     let (writes, reads) = tokio::join!(took(writers), took(readers));
     let elapsed = began.elapsed().as_secs_f64();
-    let mut caller = Caller::to(&place.address).await.expect("the market listens");
+    let mut caller = Caller::to(&place.address)
+        .await
+        .expect("the market listens");
     for number in WAITING..WAITING + waiting {
-        caller.post(number, &Post::Frame(Vec::new()).encode()).await.expect("the market answers");
+        caller
+            .post(number, &Post::Frame(Vec::new()).encode())
+            .await
+            .expect("the market answers");
     }
     waiters.join_all().await;
-    let peak = machine::field(&format!("/proc/{}/status", market.id()), "VmHWM").expect("the market runs");
-    let peak_mib = peak.trim_end_matches("kB").trim().parse::<f64>().expect("a number of KiB") / 1_024.0;
-    for (name, goal, spans) in [("MARKET writes", 130.0, writes), ("MARKET reads", 1_900.0, reads)] {
+    let peak =
+        machine::field(&format!("/proc/{}/status", market.id()), "VmHWM").expect("the market runs");
+    let peak_mib = peak
+        .trim_end_matches("kB")
+        .trim()
+        .parse::<f64>()
+        .expect("a number of KiB")
+        / 1_024.0;
+    for (name, goal, spans) in [
+        ("MARKET writes", 130.0, writes),
+        ("MARKET reads", 1_900.0, reads),
+    ] {
         // The callers keep a pace, so a market that keeps up ends with their last call.
         let rate = spans.len() as f64 / elapsed.max(seconds.into());
         let verdict = measure::verdict(&[(0.99 * goal, rate)]);
@@ -65,13 +91,19 @@ pub(super) async fn run(seconds: u32, waiting: u32) {
         measure::line(name, "sqlite", said);
     }
     let verdict = measure::verdict(&[(peak_mib, GOAL_MIB)]);
-    let said = format_args!("{peak_mib:.0} MiB at most, with {waiting} waiting readers; goal {GOAL_MIB}: {verdict}");
+    let said = format_args!(
+        "{peak_mib:.0} MiB at most, with {waiting} waiting readers; goal {GOAL_MIB}: {verdict}"
+    );
     measure::line("MARKET memory", "sqlite", said);
 }
 
 /// How long each call took, in ascending order.
 async fn took(callers: JoinSet<io::Result<Vec<Duration>>>) -> Vec<Duration> {
-    let all = callers.join_all().await.into_iter().flat_map(|spans| spans.expect("no connection breaks"));
+    let all = callers
+        .join_all()
+        .await
+        .into_iter()
+        .flat_map(|spans| spans.expect("no connection breaks"));
     let mut all: Vec<Duration> = all.collect();
     all.sort();
     all
@@ -97,11 +129,15 @@ async fn write(place: Place, writer: u32, seconds: u32) -> io::Result<Vec<Durati
     Ok(spans)
 }
 
-/// Follows the board once a second, and otherwise the boxes of the wishes so far, so that new quotes are delivered.
+/// Follows the board once a second, and otherwise the boxes of the wishes so far, so that new
+/// quotes are delivered.
 async fn read(place: Place, reader: u32, seconds: u32) -> io::Result<Vec<Duration>> {
     let (mut caller, mut spans) = (Caller::to(&place.address).await?, Vec::new());
-    let (mut pace, mut board, mut cursors) =
-        (interval(Duration::from_secs(1) / READS_A_SECOND), Value::Null, HashMap::new());
+    let (mut pace, mut board, mut cursors) = (
+        interval(Duration::from_secs(1) / READS_A_SECOND),
+        Value::Null,
+        HashMap::new(),
+    );
     for call in 0..seconds * READS_A_SECOND {
         pace.tick().await;
         let (began, wishes) = (Instant::now(), call / READS_A_SECOND * WRITERS);
@@ -109,7 +145,11 @@ async fn read(place: Place, reader: u32, seconds: u32) -> io::Result<Vec<Duratio
             board = caller.board(&board).await?["next"].take();
         } else {
             let own = wishes.saturating_sub(reader).div_ceil(READERS);
-            let number = if own == 0 { WAITING } else { reader + call % own * READERS };
+            let number = if own == 0 {
+                WAITING
+            } else {
+                reader + call % own * READERS
+            };
             let cursor = cursors.entry(number).or_insert(Value::Null);
             if let Some(next) = caller.read(number, cursor, 0).await?.get("next") {
                 *cursor = next.clone();

@@ -1,7 +1,8 @@
 //! What a customer's change costs a company, from its arrival until it is durable in PostgreSQL.
 //!
-//! A twin of the company takes the same changes on sled. The floor is the twin's time outside its commits, and the time
-//! that a plain client needs to send the twin's writes to another shard, with the store's own statement.
+//! A twin of the company takes the same changes on sled. The floor is the twin's time outside its
+//! commits, and the time that a plain client needs to send the twin's writes to another shard, with
+//! the store's own statement.
 
 use std::{
     sync::mpsc::{self, Sender},
@@ -32,16 +33,30 @@ const CHANGES: usize = 600;
 const WRITER: &str = "00000000-0000-0000-0000-000000000001";
 
 pub(super) fn measure(company: &Company) {
-    let (mut original, dir, (told, commits)) = (prepared::with_records(RECORDS, 20), Dir::new(), mpsc::channel());
+    let (mut original, dir, (told, commits)) = (
+        prepared::with_records(RECORDS, 20),
+        Dir::new(),
+        mpsc::channel(),
+    );
     prepared::lend_column(&mut original);
     let shard = company.shard();
     for number in [0, 1] {
-        shard.database().add_shard(number, &[], &[]).expect("the server runs");
+        shard
+            .database()
+            .add_shard(number, &[], &[])
+            .expect("the server runs");
     }
-    shard.seize(&shard.database().shards().expect("the server runs")[0]).expect("nobody else writes");
-    let sled = allod_store::open(EngineName::Sled, &dir.at("sled"), false).expect("the directory is empty");
-    let stores: [Box<dyn Store>; 2] = [Box::new(PostgresStore::new(shard)), Box::new(Timed { store: sled, told })];
-    let mut pairs = stores.map(|store| Pair::of(original.person.copied(), original.vendor.over(store)));
+    shard
+        .seize(&shard.database().shards().expect("the server runs")[0])
+        .expect("nobody else writes");
+    let sled = allod_store::open(EngineName::Sled, &dir.at("sled"), false)
+        .expect("the directory is empty");
+    let stores: [Box<dyn Store>; 2] = [
+        Box::new(PostgresStore::new(shard)),
+        Box::new(Timed { store: sled, told }),
+    ];
+    let mut pairs =
+        stores.map(|store| Pair::of(original.person.copied(), original.vendor.over(store)));
     pairs.iter_mut().for_each(Pair::settle);
     let mut plain = Plain::connect(company);
     for (batch, _) in commits.try_iter() {
@@ -52,7 +67,10 @@ pub(super) fn measure(company: &Company) {
     for number in 0..CHANGES {
         let field = path(&format!("{}/amount", prepared::record(number)));
         let [figure, mut twin] = pairs.each_mut().map(|pair| {
-            let set = command::Set { items: vec![item(field.clone(), "changed")], about: Vec::new() };
+            let set = command::Set {
+                items: vec![item(field.clone(), "changed")],
+                about: Vec::new(),
+            };
             pair.vendor_busy = Duration::ZERO;
             pair.command(Who::Person, set).expect("it is her own field");
             pair.vendor_busy
@@ -70,8 +88,17 @@ pub(super) fn measure(company: &Company) {
     let (engine, statement) = (Spread::of(engine).median, Spread::of(statements).median);
     let most = 1.5 * statement + engine;
     let (met, most) = (verdict(&[(series.figure().median, most)]), Seconds(most));
-    let goal = format!("goal 1.5 x {} + {} = {most}: {met}", Seconds(statement), Seconds(engine));
-    print("SHARDS a durable change", "", &series, format_args!("{goal}"));
+    let goal = format!(
+        "goal 1.5 x {} + {} = {most}: {met}",
+        Seconds(statement),
+        Seconds(engine)
+    );
+    print(
+        "SHARDS a durable change",
+        "",
+        &series,
+        format_args!("{goal}"),
+    );
 }
 
 /// A store that reports each batch, with the time that it took.
@@ -85,7 +112,12 @@ impl View for Timed {
         self.store.get(key)
     }
 
-    fn scan(&self, prefix: &[u8], after: Option<&[u8]>, limit: usize) -> Result<Vec<Row>, StoreFault> {
+    fn scan(
+        &self,
+        prefix: &[u8],
+        after: Option<&[u8]>,
+        limit: usize,
+    ) -> Result<Vec<Row>, StoreFault> {
         self.store.scan(prefix, after, limit)
     }
 }
@@ -121,11 +153,15 @@ struct Plain {
 
 impl Plain {
     fn connect(company: &Company) -> Self {
-        let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
+        let runtime = tokio::runtime::Builder::new_current_thread()
+            .enable_all()
+            .build()
+            .expect("a runtime");
         let connected = runtime.block_on(async {
             let (client, connection) = tokio_postgres::connect(&company.postgres.url(), NoTls).await?;
             tokio::spawn(connection);
-            // Without the store's settings the statement would be planned each time, and the floor would be too high.
+            // Without the store's settings the statement would be planned each time, and the floor
+            // would be too high.
             let begin = format!(
                 "SET plan_cache_mode = force_generic_plan; SET enable_seqscan = off; SET enable_bitmapscan = off;
                 SET jit = off; UPDATE allod_store.shard SET writer = '{WRITER}', position = 0 WHERE shard = 1"
@@ -134,17 +170,40 @@ impl Plain {
             client.prepare(COMMIT).await.map(|statement| (client, statement))
         });
         let (client, statement) = connected.expect("the server runs");
-        Self { runtime, client, statement, position: 0 }
+        Self {
+            runtime,
+            client,
+            statement,
+            position: 0,
+        }
     }
 
     fn commit(&mut self, batch: &Batch) -> Duration {
-        let (keys, values): (Vec<_>, Vec<_>) = batch.writes().filter_map(|(key, value)| Some((key, value?))).unzip();
-        let deleted = Vec::from_iter(batch.writes().filter(|(_, value)| value.is_none()).map(|(key, _)| key));
+        let (keys, values): (Vec<_>, Vec<_>) = batch
+            .writes()
+            .filter_map(|(key, value)| Some((key, value?)))
+            .unzip();
+        let deleted = Vec::from_iter(
+            batch
+                .writes()
+                .filter(|(_, value)| value.is_none())
+                .map(|(key, _)| key),
+        );
         let (no_bytes, no_text, began) = (None::<&[u8]>, None::<&str>, Instant::now());
         self.position += 1;
         let sent = self.runtime.block_on(self.client.query_one(
             &self.statement,
-            &[&1_i32, &WRITER, &self.position, &keys, &values, &deleted, &no_bytes, &no_bytes, &no_text],
+            &[
+                &1_i32,
+                &WRITER,
+                &self.position,
+                &keys,
+                &values,
+                &deleted,
+                &no_bytes,
+                &no_bytes,
+                &no_text,
+            ],
         ));
         sent.expect("it is the shard's writer");
         began.elapsed()

@@ -1,7 +1,8 @@
 //! Fills a shard by cloning customers who really paired and lent five fields.
 //!
-//! A clone has all rows of its original, under fresh ids, routes and hint keys, with a name and a customer number of
-//! its own. The node reads its values like anybody's. No engine exists that could connect as a clone.
+//! A clone has all rows of its original, under fresh ids, routes and hint keys, with a name and a
+//! customer number of its own. The node reads its values like anybody's. No engine exists that
+//! could connect as a clone.
 
 use std::{collections::BTreeMap, time::Duration};
 
@@ -35,9 +36,16 @@ use crate::bench::customers::{fill, shop::Shop};
 
 /// Clones in one commit.
 const AT_ONCE: usize = 100;
-/// The rows of these tables are made anew for a clone, or do not last. All deadlines of pairings would come at once.
-const NOT_COPIED: [Table; 6] =
-    [Table::Petnames, Table::Feed, Table::Activity, Table::Invitations, Table::Jobs, Table::Ends];
+/// The rows of these tables are made anew for a clone, or do not last. All deadlines of pairings
+/// would come at once.
+const NOT_COPIED: [Table; 6] = [
+    Table::Petnames,
+    Table::Feed,
+    Table::Activity,
+    Table::Invitations,
+    Table::Jobs,
+    Table::Ends,
+];
 
 type Id = [u8; 16];
 
@@ -65,10 +73,17 @@ pub fn number(clone: usize) -> String {
 pub fn make(company: &Company, real: usize, all: usize) -> Result<(), String> {
     let mut shop = Shop::of(company.first());
     fill(&mut shop, real)?;
-    shop.node.stop().map_err(|ended| format!("the daemon did not stop in order: {ended:?}"))?;
+    shop.node
+        .stop()
+        .map_err(|ended| format!("the daemon did not stop in order: {ended:?}"))?;
     let shard = company.shard();
-    let Ok(Watched::TakenOver(vault)) = shard.watch() else { return Err("the shard was not released".to_owned()) };
-    let vault = Vault::read(&vault).expect("it is a vault").unlock_open().expect("it has no passphrase");
+    let Ok(Watched::TakenOver(vault)) = shard.watch() else {
+        return Err("the shard was not released".to_owned());
+    };
+    let vault = Vault::read(&vault)
+        .expect("it is a vault")
+        .unlock_open()
+        .expect("it has no passphrase");
     let cloned = clone_all(&mut PostgresStore::new(shard.clone()), &vault, all - real);
     shard.release();
     cloned.map_err(|fault| fault.to_string())
@@ -76,7 +91,10 @@ pub fn make(company: &Company, real: usize, all: usize) -> Result<(), String> {
 
 fn clone_all(store: &mut dyn Store, vault: &Vault, count: usize) -> Result<(), StoreFault> {
     let (rows, mut rng) = (store.scan(&[], None, usize::MAX)?, UnwrapErr(SysRng));
-    let now = Now { wall: allod_formats::time_text::now(), running: Duration::ZERO };
+    let now = Now {
+        wall: allod_formats::time_text::now(),
+        running: Duration::ZERO,
+    };
     let originals = originals(&Tx::new(&*store, vault, &mut rng, now), vault, &rows)?;
     // A clone's rows depend on no stored row but the feed's head, so the database is not asked.
     let (nothing, mut meta) = (MemoryStore::new(), Batch::new());
@@ -85,14 +103,17 @@ fn clone_all(store: &mut dyn Store, vault: &Vault, count: usize) -> Result<(), S
             meta.put(key.to_vec(), value.to_vec());
         }
     };
-    rows.iter().for_each(|(key, value)| keep_meta(key, value, &mut meta));
+    rows.iter()
+        .for_each(|(key, value)| keep_meta(key, value, &mut meta));
     let mut batch = Batch::new();
     for clone in 0..count {
         let below = Overlay::new(&nothing, &meta);
         let mut tx = Tx::new(&below, vault, &mut rng, now);
         originals[clone % originals.len()].write_clone(&mut tx, vault, clone)?;
         let (writes, _) = tx.finish();
-        writes.writes().for_each(|(key, value)| keep_meta(key, value.unwrap_or_default(), &mut meta));
+        writes
+            .writes()
+            .for_each(|(key, value)| keep_meta(key, value.unwrap_or_default(), &mut meta));
         batch.append(writes);
         if (clone + 1) % AT_ONCE == 0 || clone + 1 == count {
             store.commit(&std::mem::take(&mut batch))?;
@@ -104,20 +125,49 @@ fn clone_all(store: &mut dyn Store, vault: &Vault, count: usize) -> Result<(), S
 fn originals(tx: &Tx<'_>, vault: &Vault, stored: &[Row]) -> Result<Vec<Original>, StoreFault> {
     let (mut all, mut owners) = (Vec::new(), BTreeMap::new());
     for peer in Relationship::all(tx)? {
-        let (id, grant, keys) = (peer.id, Grant::open_with(tx, peer.id)?[0].id, &peer.key_sets[0]);
+        let (id, grant, keys) = (
+            peer.id,
+            Grant::open_with(tx, peer.id)?[0].id,
+            &peer.key_sets[0],
+        );
         let hint = Key::hint_key(id);
-        let (_, hint) = open_row(vault, hint.as_bytes(), &tx.get_raw(&hint)?.expect("it is paired"))?;
-        let unique = [keys.my_route.into(), keys.their_route.into(), hint[8..24].try_into().expect("it is sixteen")];
+        let (_, hint) = open_row(
+            vault,
+            hint.as_bytes(),
+            &tx.get_raw(&hint)?.expect("it is paired"),
+        )?;
+        let unique = [
+            keys.my_route.into(),
+            keys.their_route.into(),
+            hint[8..24].try_into().expect("it is sixteen"),
+        ];
         let scoped: [Id; 3] = [peer.my_log.into(), peer.their_log.into(), grant.into()];
-        let marks = scoped.map(|scoped| *id.scope(scoped).as_bytes()).into_iter().chain([id.into()]);
+        let marks = scoped
+            .map(|scoped| *id.scope(scoped).as_bytes())
+            .into_iter()
+            .chain([id.into()]);
         owners.extend(marks.map(|mark| (mark, all.len())));
-        all.push(Original { id, grant, scoped, unique, rows: Vec::new() });
+        all.push(Original {
+            id,
+            grant,
+            scoped,
+            unique,
+            rows: Vec::new(),
+        });
     }
     for (key, value) in stored {
-        let Some(table) = Table::of(key).filter(|table| !NOT_COPIED.contains(table)) else { continue };
-        let plain =
-            if table.sealing() == Sealing::Raw { value.clone() } else { open_row(vault, key, value)?.1.to_vec() };
-        let owner = key.windows(16).chain(plain.windows(16)).find_map(|mark| owners.get(mark));
+        let Some(table) = Table::of(key).filter(|table| !NOT_COPIED.contains(table)) else {
+            continue;
+        };
+        let plain = if table.sealing() == Sealing::Raw {
+            value.clone()
+        } else {
+            open_row(vault, key, value)?.1.to_vec()
+        };
+        let owner = key
+            .windows(16)
+            .chain(plain.windows(16))
+            .find_map(|mark| owners.get(mark));
         if let Some(owner) = owner.filter(|_| table != Table::Meta) {
             all[*owner].rows.push((key.clone(), plain));
         }
@@ -132,14 +182,23 @@ impl Original {
             tx.rng.fill_bytes(&mut id[..15]);
             id
         };
-        let (id, shown) = (RelationshipId::from(fresh(self.id.into())), GrantId::from(fresh(self.grant.into())));
+        let (id, shown) = (
+            RelationshipId::from(fresh(self.id.into())),
+            GrantId::from(fresh(self.grant.into())),
+        );
         let mut changes = Vec::from(self.unique.map(|old| (old, fresh(old))));
-        changes.extend(self.scoped.map(|old| (*self.id.scope(old).as_bytes(), *id.scope(old).as_bytes())));
+        changes.extend(
+            self.scoped
+                .map(|old| (*self.id.scope(old).as_bytes(), *id.scope(old).as_bytes())),
+        );
         changes.push((self.id.into(), id.into()));
         for (key, plain) in &self.rows {
             let table = Table::of(key).expect("it was read from one");
-            let key =
-                if table == Table::GrantIds { Key::grant_id(shown) } else { Key::from_stored(changed(key, &changes)) };
+            let key = if table == Table::GrantIds {
+                Key::grant_id(shown)
+            } else {
+                Key::from_stored(changed(key, &changes))
+            };
             let padding = match table.sealing() {
                 Sealing::Raw => {
                     tx.put_raw(&key, plain.clone());
@@ -150,15 +209,30 @@ impl Original {
             };
             let (bucket, plain) = (vault.bucket(key.bucket()), changed(plain, &changes));
             let generation = bucket.generation().to_le_bytes();
-            let stored = seal_behind(&generation, bucket.key(), Domain::Row, key.as_bytes(), &plain, padding, tx.rng);
+            let stored = seal_behind(
+                &generation,
+                bucket.key(),
+                Domain::Row,
+                key.as_bytes(),
+                &plain,
+                padding,
+                tx.rng,
+            );
             tx.put_raw(&key, stored);
         }
-        let (mut peer, grant) = (Relationship::load(tx, id)?, Grant::open_with(tx, id)?.remove(0));
+        let (mut peer, grant) = (
+            Relationship::load(tx, id)?,
+            Grant::open_with(tx, id)?.remove(0),
+        );
         peer.petname = format!("{} {clone}", peer.their_profile.name);
         tx.put(&Key::petname(tx.petname_tag(&peer.petname)), &PeerRef(id));
         tx.put(&Key::relationship(id), &peer);
         Grant { shown, ..grant }.save(tx);
-        Chosen { customer: Some(number(clone)), ..Chosen::default() }.save(tx, id)?;
+        Chosen {
+            customer: Some(number(clone)),
+            ..Chosen::default()
+        }
+        .save(tx, id)?;
         feed::list(tx, id)
     }
 }
@@ -166,7 +240,10 @@ impl Original {
 fn changed(bytes: &[u8], changes: &[(Id, Id)]) -> Vec<u8> {
     let mut bytes = bytes.to_vec();
     for at in 0..bytes.len().saturating_sub(15) {
-        if let Some((_, new)) = changes.iter().find(|(old, _)| old[0] == bytes[at] && bytes[at..].starts_with(old)) {
+        if let Some((_, new)) = changes
+            .iter()
+            .find(|(old, _)| old[0] == bytes[at] && bytes[at..].starts_with(old))
+        {
             bytes[at..at + 16].copy_from_slice(new);
         }
     }

@@ -66,9 +66,15 @@ impl Company {
         postgres.resume();
         for (name, text) in [("url", postgres.url().as_str()), ("secret", SECRET)] {
             fs::write(dir.at(name), text).expect("the directory is ours");
-            fs::set_permissions(dir.at(name), fs::Permissions::from_mode(0o600)).expect("the file is ours");
+            fs::set_permissions(dir.at(name), fs::Permissions::from_mode(0o600))
+                .expect("the file is ours");
         }
-        Self { postgres, daemon: daemon.to_owned(), dir, homes: Cell::new(0) }
+        Self {
+            postgres,
+            daemon: daemon.to_owned(),
+            dir,
+            homes: Cell::new(0),
+        }
     }
 
     /// The home of a new shard 0. It does not run yet.
@@ -88,15 +94,29 @@ impl Company {
 
     /// The secret of a new key that reads the feed and what is lent. The node must run.
     pub fn key(&self, node: &Node) -> String {
-        let add = ["keys", "add", "crm", "--scope", "feed", "read:delivery", "metrics"];
-        let made = Outcome::of(self.command(&node.home).args(add), b"").json().expect("a key is made");
+        let add = [
+            "keys",
+            "add",
+            "crm",
+            "--scope",
+            "feed",
+            "read:delivery",
+            "metrics",
+        ];
+        let made = Outcome::of(self.command(&node.home).args(add), b"")
+            .json()
+            .expect("a key is made");
         made["secret"].as_str().expect("it has a secret").to_owned()
     }
 
     /// The store, for this process. It is made if there is none.
     pub fn database(&self) -> Arc<Database> {
         let target = Target::parse(&DatabaseUrl(self.postgres.url())).expect("it is a URL");
-        Database::create(target, Secret::of(SECRET.as_bytes()).expect("it is long enough")).expect("the server runs")
+        Database::create(
+            target,
+            Secret::of(SECRET.as_bytes()).expect("it is long enough"),
+        )
+        .expect("the server runs")
     }
 
     /// This process's hold on shard 0. It has not taken over yet.
@@ -120,29 +140,56 @@ impl Company {
     ///
     /// # Errors
     /// That of the work.
-    pub fn spent(&self, nodes: &[u32], work: impl FnOnce() -> Result<(), String>) -> Result<Spent, String> {
-        let of_nodes = || nodes.iter().filter_map(|node| processor_time(*node)).sum::<f64>();
+    pub fn spent(
+        &self,
+        nodes: &[u32],
+        work: impl FnOnce() -> Result<(), String>,
+    ) -> Result<Spent, String> {
+        let of_nodes = || {
+            nodes
+                .iter()
+                .filter_map(|node| processor_time(*node))
+                .sum::<f64>()
+        };
         let (counts, servers) = (self.statements(), self.servers());
         let (before, began) = (of_nodes(), Instant::now());
         work()?;
         let (elapsed, nodes) = (began.elapsed().as_secs_f64(), of_nodes() - before);
-        let database = self.servers().iter().map(|(id, time)| time - servers.get(id).unwrap_or(&0.0)).sum();
+        let database = self
+            .servers()
+            .iter()
+            .map(|(id, time)| time - servers.get(id).unwrap_or(&0.0))
+            .sum();
         let now = self.statements();
         let [reads, commits, wal_bytes] = [0, 1, 2].map(|column| now[column] - counts[column]);
-        Ok(Spent { elapsed, nodes, database, reads, commits, wal_bytes })
+        Ok(Spent {
+            elapsed,
+            nodes,
+            database,
+            reads,
+            commits,
+            wal_bytes,
+        })
     }
 
     fn statements(&self) -> Vec<f64> {
-        self.postgres.sql(STATEMENTS).split('|').map(|count| count.parse().expect("it is a number")).collect()
+        self.postgres
+            .sql(STATEMENTS)
+            .split('|')
+            .map(|count| count.parse().expect("it is a number"))
+            .collect()
     }
 
     /// The processor time of each of the server's processes.
     fn servers(&self) -> BTreeMap<u32, f64> {
-        let main = fs::read_to_string(self.postgres.place().join("data/postmaster.pid")).expect("the server runs");
+        let main = fs::read_to_string(self.postgres.place().join("data/postmaster.pid"))
+            .expect("the server runs");
         let main = main.lines().next().unwrap_or_default();
-        let children = fs::read_to_string(format!("/proc/{main}/task/{main}/children")).expect("the server runs");
+        let children = fs::read_to_string(format!("/proc/{main}/task/{main}/children"))
+            .expect("the server runs");
         let ids = children.split_whitespace().filter_map(|id| id.parse().ok());
-        ids.filter_map(|id| Some((id, processor_time(id)?))).collect()
+        ids.filter_map(|id| Some((id, processor_time(id)?)))
+            .collect()
     }
 
     fn copy(&self, from: &Path, to: &Path) {
@@ -154,7 +201,10 @@ impl Company {
     }
 
     fn home(&self) -> PathBuf {
-        self.dir.at(&format!("home-{}", self.homes.replace(self.homes.get() + 1)))
+        self.dir.at(&format!(
+            "home-{}",
+            self.homes.replace(self.homes.get() + 1)
+        ))
     }
 
     fn node(&self) -> Node {
@@ -166,7 +216,11 @@ impl Company {
 
     fn store(&self, node: &Node, action: &[&str]) {
         let mut command = self.command(&node.home);
-        command.arg("store").args(action).arg("--url-file").arg(self.dir.at("url"));
+        command
+            .arg("store")
+            .args(action)
+            .arg("--url-file")
+            .arg(self.dir.at("url"));
         Outcome::of(command.arg("--secret-file").arg(self.dir.at("secret")), b"").good();
     }
 
@@ -180,20 +234,33 @@ impl Company {
 
 /// The gateway of one of a company's nodes.
 pub fn gateway_of(node: &Node) -> Gateway {
-    Gateway { address: node.run_with[1].clone() }
+    Gateway {
+        address: node.run_with[1].clone(),
+    }
 }
 
 /// Reads the feed to its end, and returns the people in it. The cursor is empty at first.
 pub fn read_feed(gateway: &Gateway, key: &str, cursor: &mut String) -> Vec<String> {
     let mut people = Vec::new();
     loop {
-        let after = if cursor.is_empty() { String::new() } else { format!("?after={cursor}") };
+        let after = if cursor.is_empty() {
+            String::new()
+        } else {
+            format!("?after={cursor}")
+        };
         let page = gateway.get(key, &format!("/v1/feed{after}"));
         let items = page["items"].as_array().expect("a page has items");
-        page["cursor"].as_str().expect("a page has a cursor").clone_into(cursor);
+        page["cursor"]
+            .as_str()
+            .expect("a page has a cursor")
+            .clone_into(cursor);
         if items.is_empty() {
             return people;
         }
-        people.extend(items.iter().filter_map(|item| Some(item["person"].as_str()?.to_owned())));
+        people.extend(
+            items
+                .iter()
+                .filter_map(|item| Some(item["person"].as_str()?.to_owned())),
+        );
     }
 }

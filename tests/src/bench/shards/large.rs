@@ -47,7 +47,11 @@ struct Large<'a> {
     person: String,
 }
 
-pub(super) fn measure(company: &Company, customers: usize, kept: Option<&Path>) -> Result<(), String> {
+pub(super) fn measure(
+    company: &Company,
+    customers: usize,
+    kept: Option<&Path>,
+) -> Result<(), String> {
     match kept {
         Some(kept) if kept.exists() => company.load(kept),
         _ => {
@@ -60,17 +64,29 @@ pub(super) fn measure(company: &Company, customers: usize, kept: Option<&Path>) 
     let mut shop = Shop::of(company.join("0"));
     let (key, gateway) = (company.key(&shop.node), gateway_of(&shop.node));
     let listed = gateway.get(&key, &format!("/v1/people?customer={}", clones::number(7)));
-    let person = listed["items"][0]["person"].as_str().ok_or("the clones are not listed")?.to_owned();
+    let person = listed["items"][0]["person"]
+        .as_str()
+        .ok_or("the clones are not listed")?
+        .to_owned();
     fill(&mut shop, 3 * ACTING)?;
     shop.write(0..3 * ACTING)?;
-    let mut large = Large { company, shop, key, gateway, person };
+    let mut large = Large {
+        company,
+        shop,
+        key,
+        gateway,
+        person,
+    };
     large.start()?;
     screens(&mut large.shop, "SHARDS")?;
     large.reads()?;
     large.actions()?;
     large.mirror()?;
     let peak = large.shop.peak_mib();
-    say("peak memory", &format!("{peak:.0} MiB  goal 256 MiB: {}", verdict(&[(peak, 256.0)])));
+    say(
+        "peak memory",
+        &format!("{peak:.0} MiB  goal 256 MiB: {}", verdict(&[(peak, 256.0)])),
+    );
     large.long_work()?;
     large.takeover()
 }
@@ -85,18 +101,35 @@ fn since(began: Instant) -> Seconds {
 
 /// Prints what was spent on one of so many.
 fn say_spent(heading: &str, spent: Spent, count: usize) {
-    let all = [spent.nodes, spent.database, spent.reads, spent.commits, spent.wal_bytes / 1_000.0];
+    let all = [
+        spent.nodes,
+        spent.database,
+        spent.reads,
+        spent.commits,
+        spent.wal_bytes / 1_000.0,
+    ];
     let [node, database, reads, commits, wal] = all.map(|all| all / count as f64);
     let (node, database) = (Seconds(node), Seconds(database));
-    say(heading, &format!("node {node}, database {database}, {reads:.1} reads, {commits:.1} commits, WAL {wal:.1} kB"));
+    say(
+        heading,
+        &format!(
+            "node {node}, database {database}, {reads:.1} reads, {commits:.1} commits, WAL {wal:.1} kB"
+        ),
+    );
 }
 
 /// When the shop's first two screens have answered.
 fn first_screens(api: &Api, began: Instant) -> Result<Seconds, String> {
-    let link = api.post("/v1/open", &json!({})).map_err(|fault| format!("{fault:?}"))?;
+    let link = api
+        .post("/v1/open", &json!({}))
+        .map_err(|fault| format!("{fault:?}"))?;
     let mut http = Http::entering(link["url"].as_str().unwrap_or_default());
-    let is_shown = ["/", "/customers"].iter().all(|path| http.get(path).status == 200);
-    is_shown.then(|| since(began)).ok_or("the page does not answer".to_owned())
+    let is_shown = ["/", "/customers"]
+        .iter()
+        .all(|path| http.get(path).status == 200);
+    is_shown
+        .then(|| since(began))
+        .ok_or("the page does not answer".to_owned())
 }
 
 fn sizes(company: &Company) {
@@ -113,48 +146,74 @@ fn sizes(company: &Company) {
 }
 
 impl Large<'_> {
-    fn spent(&mut self, work: impl FnOnce(&mut Self) -> Result<(), String>) -> Result<Spent, String> {
-        self.company.spent(&Vec::from_iter(self.shop.node.process()), || work(self))
+    fn spent(
+        &mut self,
+        work: impl FnOnce(&mut Self) -> Result<(), String>,
+    ) -> Result<Spent, String> {
+        self.company
+            .spent(&Vec::from_iter(self.shop.node.process()), || work(self))
     }
 
     /// Whether the gateway gives the clone's five values.
     fn is_served(&self) -> bool {
         let call = format!("GET /v1/people/{}", self.person);
-        let answer = self.gateway.tries(&self.key, &call, &Value::Null, LONGEST_WORK).ok();
+        let answer = self
+            .gateway
+            .tries(&self.key, &call, &Value::Null, LONGEST_WORK)
+            .ok();
         let fields = answer.map(|answer| answer.json()["lent"][0]["fields"].clone());
         fields.is_some_and(|fields| fields.as_object().is_some_and(|fields| fields.len() == 5))
     }
 
-    /// Reads through the gateway ten times a second while another thread works. Returns the longest wait.
-    fn longest_wait(&mut self, work: impl FnOnce() -> Result<(), String> + Send) -> Result<Seconds, String> {
+    /// Reads through the gateway ten times a second while another thread works. Returns the longest
+    /// wait.
+    fn longest_wait(
+        &mut self,
+        work: impl FnOnce() -> Result<(), String> + Send,
+    ) -> Result<Seconds, String> {
         thread::scope(|scope| {
             let (working, mut longest) = (scope.spawn(work), Duration::ZERO);
             while !working.is_finished() {
                 let began = Instant::now();
-                self.is_served().then_some(()).ok_or("the gateway does not serve")?;
+                self.is_served()
+                    .then_some(())
+                    .ok_or("the gateway does not serve")?;
                 longest = longest.max(began.elapsed());
                 self.shop.crowd.run_for(LOOK_EVERY);
             }
-            working.join().expect("it only returns").map(|()| Seconds(longest.as_secs_f64()))
+            working
+                .join()
+                .expect("it only returns")
+                .map(|()| Seconds(longest.as_secs_f64()))
         })
     }
 
     /// Prints when the gateway serves and a customer's change is durable.
     fn serves(&mut self, heading: &str, began: Instant, goal: f64) -> Result<(), String> {
         while !self.is_served() {
-            (began.elapsed() < Duration::from_secs(120)).then_some(()).ok_or("the gateway does not serve")?;
+            (began.elapsed() < Duration::from_secs(120))
+                .then_some(())
+                .ok_or("the gateway does not serve")?;
             self.shop.crowd.run_for(LOOK_EVERY);
         }
         let read = since(began);
         self.shop.change(0..1)?;
         let changed = since(began);
         let met = verdict(&[(changed.0, goal)]);
-        say(heading, &format!("a read after {read}, a customer's change after {changed}  goal {goal} s: {met}"));
+        say(
+            heading,
+            &format!(
+                "a read after {read}, a customer's change after {changed}  goal {goal} s: {met}"
+            ),
+        );
         self.shop.check_city(0)
     }
 
     fn start(&mut self) -> Result<(), String> {
-        self.shop.node.stop().map_err(|ended| format!("the daemon did not stop in order: {ended:?}"))?;
+        self.shop
+            .node
+            .stop()
+            .map_err(|ended| format!("the daemon did not stop in order: {ended:?}"))?;
         let mut spent = self.spent(|large| {
             let began = Instant::now();
             large.shop.node.must_start();
@@ -165,16 +224,34 @@ impl Large<'_> {
                 page.join().expect("it only returns")
             })?;
             let met = verdict(&[(page.0, 5.0)]);
-            say("start, the page", &format!("Today and Customers after {page}  goal 5 s: {met}"));
+            say(
+                "start, the page",
+                &format!("Today and Customers after {page}  goal 5 s: {met}"),
+            );
             let longest = large.longest_wait(|| {
-                let status = api.get("/v1/status", &[]).map_err(|fault| format!("{fault:?}"))?;
+                let status = api
+                    .get("/v1/status", &[])
+                    .map_err(|fault| format!("{fault:?}"))?;
                 counted = Some(since(began));
-                let news = api.get("/v1/customers/news", &[]).map_err(|fault| format!("{fault:?}"))?;
-                let counts = [&status["peers"]["paired"], &status["grants"]["held"], &news["lending"]];
-                counts.iter().all(|count| *count == counts[0]).then_some(()).ok_or(format!("it counts {counts:?}"))
+                let news = api
+                    .get("/v1/customers/news", &[])
+                    .map_err(|fault| format!("{fault:?}"))?;
+                let counts = [
+                    &status["peers"]["paired"],
+                    &status["grants"]["held"],
+                    &news["lending"],
+                ];
+                counts
+                    .iter()
+                    .all(|count| *count == counts[0])
+                    .then_some(())
+                    .ok_or(format!("it counts {counts:?}"))
             })?;
             let (counted, filled) = (counted.expect("it has answered"), since(began));
-            say("start, in full", &format!("status after {counted}, all read after {filled}; longest read {longest}"));
+            say(
+                "start, in full",
+                &format!("status after {counted}, all read after {filled}; longest read {longest}"),
+            );
             Ok(())
         })?;
         spent.nodes = self.shop.processor_time();
@@ -184,37 +261,57 @@ impl Large<'_> {
 
     fn reads(&mut self) -> Result<(), String> {
         const READS: usize = 200;
-        let cached = self.spent(|large| (0..READS).all(|_| large.is_served()).then_some(()).ok_or("no read".into()))?;
+        let cached = self.spent(|large| {
+            (0..READS)
+                .all(|_| large.is_served())
+                .then_some(())
+                .ok_or("no read".into())
+        })?;
         let (reads, commits, took) = (cached.reads, cached.commits, Seconds(cached.elapsed));
         let met = verdict(&[(reads, 0.0)]);
-        let said = format!("{reads} statements read; {commits} commits with the heartbeats of {took}  goal 0: {met}");
+        let said = format!(
+            "{reads} statements read; {commits} commits with the heartbeats of {took}  goal 0: {met}"
+        );
         say(&format!("{READS} cached reads"), &said);
         let mut people = Vec::new();
         let feed = self.spent(|large| {
             people = read_feed(&large.gateway, &large.key, &mut String::new());
             Ok(())
         })?;
-        say_spent(&format!("the whole feed, in {}", Seconds(feed.elapsed)), feed, 1);
+        say_spent(
+            &format!("the whole feed, in {}", Seconds(feed.elapsed)),
+            feed,
+            1,
+        );
         let cold = self.spent(|large| {
-            people[..READS].iter().for_each(|person| drop(large.gateway.lent(&large.key, person)));
+            people[..READS]
+                .iter()
+                .for_each(|person| drop(large.gateway.lent(&large.key, person)));
             Ok(())
         })?;
         say_spent("a read that is not cached", cold, READS);
         Ok(())
     }
 
-    /// Each action comes after a checkpoint, and finds little in the node's cache, as on a shard that is busy.
+    /// Each action comes after a checkpoint, and finds little in the node's cache, as on a shard
+    /// that is busy.
     fn actions(&mut self) -> Result<(), String> {
         type Action = fn(&mut Shop, usize) -> Result<(), String>;
         let actions: [(&str, Action); 4] = [
-            ("a visit without news", |shop, one| shop.crowd.cut(one).and_then(|()| shop.call(one))),
-            ("a change", |shop, one| shop.change(ACTING + one..ACTING + one + 1)),
+            ("a visit without news", |shop, one| {
+                shop.crowd.cut(one).and_then(|()| shop.call(one))
+            }),
+            ("a change", |shop, one| {
+                shop.change(ACTING + one..ACTING + one + 1)
+            }),
             ("a revocation", |shop, one| shop.revoke(2 * ACTING + one)),
             ("a pairing with its loan", |shop, _| shop.join(1)),
         ];
         let mut page = self.gateway.get(&self.key, "/v1/people?limit=500");
         while let Some(next) = page["next"].as_str() {
-            page = self.gateway.get(&self.key, &format!("/v1/people?limit=500&after={next}"));
+            page = self
+                .gateway
+                .get(&self.key, &format!("/v1/people?limit=500&after={next}"));
         }
         for (heading, action) in actions {
             self.company.postgres.sql("CHECKPOINT");
@@ -230,18 +327,25 @@ impl Large<'_> {
 
     fn mirror(&mut self) -> Result<(), String> {
         fill(&mut self.shop, CONNECTED)?;
-        let (api, database) = (self.shop.node.api().within(LONGEST_WORK), &self.company.postgres);
+        let (api, database) = (
+            self.shop.node.api().within(LONGEST_WORK),
+            &self.company.postgres,
+        );
         for heading in ["first fill", "later fill"] {
             let longest = self.longest_wait(|| {
                 mirror::fills(&api, database, "SHARDS mirror,", "", &[(heading, 1)]);
                 Ok(())
             })?;
-            say(&format!("mirror, {heading}"), &format!("longest read {longest}"));
+            say(
+                &format!("mirror, {heading}"),
+                &format!("longest read {longest}"),
+            );
         }
         Ok(())
     }
 
-    /// Prints how long a revocation waits for its confirmation during work that reads all customers.
+    /// Prints how long a revocation waits for its confirmation during work that reads all
+    /// customers.
     fn long_work(&mut self) -> Result<(), String> {
         let file = self.shop.node.home.with_extension("backup");
         let commands: [&[&str]; 8] = [
@@ -259,7 +363,11 @@ impl Large<'_> {
             let share = REVOKING.len() / commands.len();
             let mut customers = REVOKING.skip(place * share).take(share);
             let mut command = company.command(&home);
-            let mut child = command.args(words).stdout(Stdio::null()).spawn().map_err(|error| error.to_string())?;
+            let mut child = command
+                .args(words)
+                .stdout(Stdio::null())
+                .spawn()
+                .map_err(|error| error.to_string())?;
             let (began, mut longest, mut count) = (Instant::now(), 0.0_f64, 0);
             let ended = loop {
                 // The pauses grow, so that there are customers left for all of a long command.
@@ -276,9 +384,15 @@ impl Large<'_> {
                 }
             };
             let name = words.join(" ").replace(&format!(" {}", file.display()), "");
-            ended.success().then_some(()).ok_or(format!("{name} has failed"))?;
+            ended
+                .success()
+                .then_some(())
+                .ok_or(format!("{name} has failed"))?;
             let (took, met, longest) = (since(began), verdict(&[(longest, 1.0)]), Seconds(longest));
-            say(&format!("revoking during {name}"), &format!("{longest} of {count}, in {took}  goal 1 s: {met}"));
+            say(
+                &format!("revoking during {name}"),
+                &format!("{longest} of {count}, in {took}  goal 1 s: {met}"),
+            );
         }
         Ok(())
     }

@@ -1,7 +1,8 @@
 //! What a customer costs a company with one shard, and a company with four.
 //!
-//! Each customer pairs and lends, moves, and takes everything back. After each of these, a program reads the feed and
-//! everybody in it through the first shard's gateway, which forwards three calls of four in the larger company.
+//! Each customer pairs and lends, moves, and takes everything back. After each of these, a program
+//! reads the feed and everybody in it through the first shard's gateway, which forwards three calls
+//! of four in the larger company.
 
 use std::{thread, time::Duration};
 
@@ -21,11 +22,16 @@ pub(super) fn measure(small: &Company, large: &Company) -> Result<(), String> {
     let (ratio, database) = (four.0 / one.0, four.1 / one.1);
     let met = verdict(&[((ratio - 1.0).abs(), 0.2)]);
     let said = format!("nodes {ratio:.2}, database {database:.2}  goal 0.8 to 1.2: {met}");
-    line("SHARDS a customer, four shards against one", "", format_args!("{said}"));
+    line(
+        "SHARDS a customer, four shards against one",
+        "",
+        format_args!("{said}"),
+    );
     Ok(())
 }
 
-/// The processor time of the nodes and of the database for one customer, beyond what they spend when idle.
+/// The processor time of the nodes and of the database for one customer, beyond what they spend
+/// when idle.
 fn cost(company: &Company, shards: usize) -> Result<(f64, f64), String> {
     let mut shops = vec![Shop::of(company.first())];
     let (key, gateway) = (company.key(&shops[0].node), gateway_of(&shops[0].node));
@@ -37,7 +43,11 @@ fn cost(company: &Company, shards: usize) -> Result<(f64, f64), String> {
     };
     // The nodes learn of each other and of the key meanwhile.
     rest()?;
-    let (idle, each, mut cursor) = (company.spent(&nodes, rest)?, CUSTOMERS / shards, String::new());
+    let (idle, each, mut cursor) = (
+        company.spent(&nodes, rest)?,
+        CUSTOMERS / shards,
+        String::new(),
+    );
     let rounds: [Round<'_>; 3] = [
         &|shop| fill(shop, each),
         &|shop| (0..each).try_for_each(|customer| shop.change(customer..customer + 1)),
@@ -50,13 +60,18 @@ fn cost(company: &Company, shards: usize) -> Result<(f64, f64), String> {
             if people.len() != CUSTOMERS {
                 return Err(format!("the feed lists {} people", people.len()));
             }
-            people.iter().for_each(|person| drop(gateway.lent(&key, person)));
+            people
+                .iter()
+                .for_each(|person| drop(gateway.lent(&key, person)));
         }
         Ok(())
     })?;
-    let net = |of: fn(&Spent) -> f64| (of(&busy) - of(&idle) / idle.elapsed * busy.elapsed) / CUSTOMERS as f64;
+    let net = |of: fn(&Spent) -> f64| {
+        (of(&busy) - of(&idle) / idle.elapsed * busy.elapsed) / CUSTOMERS as f64
+    };
     let (nodes, database) = (net(|spent| spent.nodes), net(|spent| spent.database));
-    let [idle_node, idle_database] = [idle.nodes, idle.database].map(|time| time / idle.elapsed / shards as f64);
+    let [idle_node, idle_database] =
+        [idle.nodes, idle.database].map(|time| time / idle.elapsed / shards as f64);
     let said = format!(
         "nodes {}, database {}; an idle second of a shard: node {}, database {}",
         Seconds(nodes),
@@ -64,6 +79,10 @@ fn cost(company: &Company, shards: usize) -> Result<(f64, f64), String> {
         Seconds(idle_node),
         Seconds(idle_database)
     );
-    line(&format!("SHARDS a customer, on {shards}"), "", format_args!("{said}"));
+    line(
+        &format!("SHARDS a customer, on {shards}"),
+        "",
+        format_args!("{said}"),
+    );
     Ok((nodes, database))
 }

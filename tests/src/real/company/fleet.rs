@@ -32,13 +32,30 @@ impl Fleet {
     /// Starts a company with a mirror in the same database.
     pub fn start(exe: &Path, dir: &Path, url: &str) -> Result<Self, String> {
         let files = store_files(dir, url);
-        let mut fleet = Self { homes: Vec::new(), gateways: Vec::new(), key: String::new(), fenced: 0, files };
+        let mut fleet = Self {
+            homes: Vec::new(),
+            gateways: Vec::new(),
+            key: String::new(),
+            fenced: 0,
+            files,
+        };
         for shard in 0..SHARDS {
             let places = [(); 2].map(|()| format!("/ip4/127.0.0.1/udp/{}/quic-v1", free_port()));
             for (place, letter) in places.iter().zip(["a", "b"]) {
-                let (name, address) = (format!("shop-{shard}{letter}"), format!("127.0.0.1:{}", free_port()));
+                let (name, address) = (
+                    format!("shop-{shard}{letter}"),
+                    format!("127.0.0.1:{}", free_port()),
+                );
                 let mut node = Node::new(exe, &dir.join(&name), &name, vec![place.clone()]);
-                let words = ["--standby", "--gateway", &address, "--announce", &places[0], "--announce", &places[1]];
+                let words = [
+                    "--standby",
+                    "--gateway",
+                    &address,
+                    "--announce",
+                    &places[0],
+                    "--announce",
+                    &places[1],
+                ];
                 node.run_with = words.map(str::to_owned).to_vec();
                 match (shard, letter) {
                     (0, "a") => {
@@ -55,21 +72,33 @@ impl Fleet {
         }
         fleet.key = fleet.add_key(0, "programs")?;
         let writer = fleet.writer(0)?;
-        fleet.homes[writer].does(&["mirror", "set", "--url-file", &fleet.files[0].to_string_lossy()])?;
+        fleet.homes[writer].does(&[
+            "mirror",
+            "set",
+            "--url-file",
+            &fleet.files[0].to_string_lossy(),
+        ])?;
         Ok(fleet)
     }
 
     /// Adds a key for the company's programs at a shard's writer, and returns its secret.
     pub fn add_key(&mut self, shard: usize, name: &str) -> Result<String, String> {
         let writer = self.writer(shard)?;
-        let made = self.homes[writer].does(&["keys", "add", name, "--scope", "give,read:DeliveryOfGoods"])?;
+        let made = self.homes[writer].does(&[
+            "keys",
+            "add",
+            name,
+            "--scope",
+            "give,read:DeliveryOfGoods",
+        ])?;
         Ok(made["secret"].as_str().expect("a secret").to_owned())
     }
 
     /// Stops a node as its service would.
     pub fn stop(&mut self, home: usize) -> Result<(), String> {
         let node = &mut self.homes[home];
-        node.stop().map_err(|ended| format!("{} did not stop in order: {ended:?}", node.name))?;
+        node.stop()
+            .map_err(|ended| format!("{} did not stop in order: {ended:?}", node.name))?;
         spoke_of_a_panic(node).map_or(Ok(()), Err)
     }
 
@@ -79,25 +108,35 @@ impl Fleet {
         begin(&mut self.homes[home])
     }
 
-    /// Waits until a shard has one writer and one standby, and returns the writer. A fenced node is started again.
+    /// Waits until a shard has one writer and one standby, and returns the writer. A fenced node is
+    /// started again.
     pub fn writer(&mut self, shard: usize) -> Result<usize, String> {
         within(&format!("a writer and a standby for shard {shard}"), || {
             let homes = [2 * shard, 2 * shard + 1];
-            homes.iter().try_for_each(|home| self.restart_if_fenced(*home).map(drop))?;
-            Ok(match homes.map(|home| self.role(home)).each_ref().map(String::as_str) {
-                ["writer", "standby"] => Some(homes[0]),
-                ["standby", "writer"] => Some(homes[1]),
-                _ => None,
-            })
+            homes
+                .iter()
+                .try_for_each(|home| self.restart_if_fenced(*home).map(drop))?;
+            Ok(
+                match homes
+                    .map(|home| self.role(home))
+                    .each_ref()
+                    .map(String::as_str)
+                {
+                    ["writer", "standby"] => Some(homes[0]),
+                    ["standby", "writer"] => Some(homes[1]),
+                    _ => None,
+                },
+            )
         })
     }
 
     /// Waits until the other home of the same shard writes, and returns that.
     pub fn successor(&self, home: usize) -> Result<usize, String> {
         let other = home ^ 1;
-        within(&format!("the takeover by {}", self.homes[other].name), || {
-            Ok((self.role(other) == "writer").then_some(other))
-        })
+        within(
+            &format!("the takeover by {}", self.homes[other].name),
+            || Ok((self.role(other) == "writer").then_some(other)),
+        )
     }
 
     /// Kills a node and deletes its home.
@@ -117,16 +156,26 @@ impl Fleet {
     /// Returns whether the node had ended. Any end but that of a fenced writer is a finding.
     pub fn restart_if_fenced(&mut self, home: usize) -> Result<bool, String> {
         let node = &mut self.homes[home];
-        let Some(ended) = node.wait(Duration::ZERO) else { return Ok(false) };
+        let Some(ended) = node.wait(Duration::ZERO) else {
+            return Ok(false);
+        };
         if ended.is_plain() != Ok(1) || !ended.said.contains("node-shard-fenced") {
-            return Err(format!("{} ended with {:?}: {}", node.name, ended.exit, tail(&ended.said)));
+            return Err(format!(
+                "{} ended with {:?}: {}",
+                node.name,
+                ended.exit,
+                tail(&ended.said)
+            ));
         }
         self.fenced += 1;
         begin(node).map(|()| true)
     }
 
     fn role(&self, home: usize) -> String {
-        let status = self.homes[home].api().get("/v1/status", &[]).unwrap_or_default();
+        let status = self.homes[home]
+            .api()
+            .get("/v1/status", &[])
+            .unwrap_or_default();
         status["role"].as_str().unwrap_or_default().to_owned()
     }
 }

@@ -1,8 +1,9 @@
 //! Takes a company from an older program to this one in the steps of `docs/reference/operate.md`.
 //!
-//! Its customers change and revoke all the while, and every second one stays on the older program. Between the two
-//! shards the company runs both programs on one store and one mirror. Each handover has a purge that the older writer
-//! began, and that the newer one must not confirm before the mirror's row is gone.
+//! Its customers change and revoke all the while, and every second one stays on the older program.
+//! Between the two shards the company runs both programs on one store and one mirror. Each handover
+//! has a purge that the older writer began, and that the newer one must not confirm before the
+//! mirror's row is gone.
 
 use std::{path::Path, time::Instant};
 
@@ -16,18 +17,33 @@ use crate::real::rng::TestRng;
 
 impl Scene<'_> {
     /// Updates all homes to the program `exe`, and then loses a writer.
-    pub(super) fn update(&self, fleet: &mut Fleet, exe: &Path, rng: &mut TestRng) -> Result<(), String> {
+    pub(super) fn update(
+        &self,
+        fleet: &mut Fleet,
+        exe: &Path,
+        rng: &mut TestRng,
+    ) -> Result<(), String> {
         within("a purge that the older program confirms", || {
             let mut ledgers = self.customers.iter().map(|customer| customer.ledger());
-            Ok(ledgers.any(|ledger| ledger.loans.iter().any(|loan| loan.stage == Stage::Purged)).then_some(()))
+            Ok(ledgers
+                .any(|ledger| ledger.loans.iter().any(|loan| loan.stage == Stage::Purged))
+                .then_some(()))
         })?;
         for shard in 0..SHARDS {
             let began = Instant::now();
-            self.update_shard(fleet, shard, exe).map_err(|what| format!("updating shard {shard}: {what}"))?;
-            println!("update: shard {shard} is done after {:.0?}", began.elapsed());
+            self.update_shard(fleet, shard, exe)
+                .map_err(|what| format!("updating shard {shard}: {what}"))?;
+            println!(
+                "update: shard {shard} is done after {:.0?}",
+                began.elapsed()
+            );
         }
-        within("the mirror's view of paused customers", || Ok(self.database.has_view("paused").then_some(())))?;
-        self.fault(fleet, 0, rng).map(drop).map_err(|what| format!("after the update: {what}"))
+        within("the mirror's view of paused customers", || {
+            Ok(self.database.has_view("paused").then_some(()))
+        })?;
+        self.fault(fleet, 0, rng)
+            .map(drop)
+            .map_err(|what| format!("after the update: {what}"))
     }
 
     fn update_shard(&self, fleet: &mut Fleet, shard: usize, exe: &Path) -> Result<(), String> {
@@ -35,7 +51,9 @@ impl Scene<'_> {
         fleet.stop(writer ^ 1)?;
         fleet.start_as(writer ^ 1, exe)?;
         if fleet.writer(shard)? != writer {
-            return Err("the updated standby took the shard from a writer that was running".to_owned());
+            return Err(
+                "the updated standby took the shard from a writer that was running".to_owned(),
+            );
         }
         self.serves_again(fleet, witness)?;
         self.with_locked_row(witness, || {
@@ -48,7 +66,8 @@ impl Scene<'_> {
         self.shares_a_new_key(fleet, shard)
     }
 
-    /// Adds a key at this shard, and waits until each writer reads the customers of both shards with it.
+    /// Adds a key at this shard, and waits until each writer reads the customers of both shards
+    /// with it.
     fn shares_a_new_key(&self, fleet: &mut Fleet, shard: usize) -> Result<(), String> {
         let key = fleet.add_key(shard, &format!("added-at-{shard}"))?;
         for other in 0..SHARDS {

@@ -2,7 +2,8 @@
 
 use super::super::rng::TestRng;
 
-/// A frame with flipped bits, a part removed or added, a changed number, or the end of another frame.
+/// A frame with flipped bits, a part removed or added, a changed number, or the end of another
+/// frame.
 #[must_use]
 pub fn changed(rng: &mut TestRng, mut bytes: Vec<u8>, other: &[u8]) -> Vec<u8> {
     if bytes.is_empty() {
@@ -44,7 +45,9 @@ mod tests {
         let mut rng = TestRng::seeded(1);
         let frame: Vec<u8> = (0..200u8).collect();
         let other = vec![7; 90];
-        let same = (0..1_000).filter(|_| changed(&mut rng, frame.clone(), &other) == frame).count();
+        let same = (0..1_000)
+            .filter(|_| changed(&mut rng, frame.clone(), &other) == frame)
+            .count();
         assert!(same < 40, "{same} of 1000");
         assert_eq!(changed(&mut rng, Vec::new(), &other), [0]);
     }

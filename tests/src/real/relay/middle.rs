@@ -1,8 +1,9 @@
 //! A man in the middle that terminates libp2p on both sides.
 //!
-//! libp2p's keys are drawn at each start and prove nothing, so only the session inside is end to end. [`Middle`]
-//! listens at a node's announced address, dials the node for each incoming connection, and forwards, alters,
-//! duplicates, swaps or repeats frames. [`Seen`] records them, and [`replay`] resends them over new connections.
+//! libp2p's keys are drawn at each start and prove nothing, so only the session inside is end to
+//! end. [`Middle`] listens at a node's announced address, dials the node for each incoming
+//! connection, and forwards, alters, duplicates, swaps or repeats frames. [`Seen`] records them,
+//! and [`replay`] resends them over new connections.
 
 use std::{
     collections::HashMap,
@@ -13,7 +14,9 @@ use std::{
     time::Duration,
 };
 
-use allod_network::{Channel, Exchange, Link, NetworkCommand, NetworkConfig, NetworkEvent, OutboundId};
+use allod_network::{
+    Channel, Exchange, Link, NetworkCommand, NetworkConfig, NetworkEvent, OutboundId,
+};
 use allod_protocol::{
     model::codec::Coded,
     wire::{
@@ -78,7 +81,11 @@ impl Seen {
     /// How many frames can be replayed.
     #[must_use]
     pub fn kept(&self) -> usize {
-        self.frames.lock().unwrap_or_else(PoisonError::into_inner).all.len()
+        self.frames
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner)
+            .all
+            .len()
     }
 
     /// One of them, and another of the same channel.
@@ -122,14 +129,19 @@ impl Seen {
         if let Some(answer) = taken_in {
             let mut accepted = self.accepted.lock().unwrap_or_else(PoisonError::into_inner);
             let answer: String = answer.chars().take(80).collect();
-            accepted.push(format!("{what} was answered as if it were honest: {answer}"));
+            accepted.push(format!(
+                "{what} was answered as if it were honest: {answer}"
+            ));
         }
     }
 
     /// What was taken in that should not.
     #[must_use]
     pub fn accepted(&self) -> Findings {
-        self.accepted.lock().unwrap_or_else(PoisonError::into_inner).clone()
+        self.accepted
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner)
+            .clone()
     }
 }
 
@@ -145,7 +157,12 @@ impl Middle {
     ///
     /// # Errors
     /// Why it can't listen.
-    pub async fn begin(listen: &[String], dial: &str, seen: &Arc<Seen>, rng: TestRng) -> Result<Self, String> {
+    pub async fn begin(
+        listen: &[String],
+        dial: &str,
+        seen: &Arc<Seen>,
+        rng: TestRng,
+    ) -> Result<Self, String> {
         let (told, events) = mpsc::channel(512);
         let config = NetworkConfig {
             listen: listen.to_vec(),
@@ -167,7 +184,10 @@ impl Middle {
             held: HashMap::new(),
             last: 0,
         };
-        Ok(Self { task: tokio::spawn(between.run(events, stopped)), stop: Some(stop) })
+        Ok(Self {
+            task: tokio::spawn(between.run(events, stopped)),
+            stop: Some(stop),
+        })
     }
 
     /// Closes all connections and gives the addresses back.
@@ -183,7 +203,8 @@ struct Asked {
     exchange: Option<Exchange>,
     channel: Channel,
     what: What,
-    /// The honest frame, kept for replay once it has arrived. Resending one that never arrived would be no replay.
+    /// The honest frame, kept for replay once it has arrived. Resending one that never arrived
+    /// would be no replay.
     said: Vec<u8>,
 }
 
@@ -210,7 +231,11 @@ struct Between {
 }
 
 impl Between {
-    async fn run(mut self, mut events: mpsc::Receiver<NetworkEvent>, mut stopped: oneshot::Receiver<()>) {
+    async fn run(
+        mut self,
+        mut events: mpsc::Receiver<NetworkEvent>,
+        mut stopped: oneshot::Receiver<()>,
+    ) {
         loop {
             tokio::select! {
                 event = events.recv() => match event {
@@ -236,15 +261,27 @@ impl Between {
 
     async fn on(&mut self, event: NetworkEvent) {
         match event {
-            NetworkEvent::LinkUp { link, dialled: None, .. } => {
+            NetworkEvent::LinkUp {
+                link,
+                dialled: None,
+                ..
+            } => {
                 self.seen.links.fetch_add(1, Relaxed);
                 self.command(NetworkCommand::Protect { link }).await;
                 self.held.insert(link, Vec::new());
                 let outbound_id = self.outbound_id();
                 self.waiting.insert(outbound_id, link);
-                self.command(NetworkCommand::Dial { outbound_id, addresses: vec![self.dial.clone()] }).await;
+                self.command(NetworkCommand::Dial {
+                    outbound_id,
+                    addresses: vec![self.dial.clone()],
+                })
+                .await;
             }
-            NetworkEvent::LinkUp { link, dialled: Some(outbound_id), .. } => {
+            NetworkEvent::LinkUp {
+                link,
+                dialled: Some(outbound_id),
+                ..
+            } => {
                 self.command(NetworkCommand::Protect { link }).await;
                 if let Some(first) = self.waiting.remove(&outbound_id) {
                     // One link to the node serves all who came: what it asks goes to the last.
@@ -269,16 +306,30 @@ impl Between {
                     self.command(NetworkCommand::Close { link }).await;
                 }
             }
-            NetworkEvent::Request { link, exchange, channel, bytes } => match self.other.get(&link).copied() {
-                Some(other) => self.pass(exchange, other, channel, bytes.into_bytes()).await,
+            NetworkEvent::Request {
+                link,
+                exchange,
+                channel,
+                bytes,
+            } => match self.other.get(&link).copied() {
+                Some(other) => {
+                    self.pass(exchange, other, channel, bytes.into_bytes())
+                        .await
+                }
                 None => match self.held.get_mut(&link) {
                     Some(held) => held.push((exchange, channel, bytes.into_bytes())),
                     None => self.command(NetworkCommand::Refuse { exchange }).await,
                 },
             },
-            NetworkEvent::Answered { outbound_id, bytes } => self.answered(outbound_id, bytes.into_bytes()).await,
+            NetworkEvent::Answered { outbound_id, bytes } => {
+                self.answered(outbound_id, bytes.into_bytes()).await
+            }
             NetworkEvent::Failed { outbound_id, .. } => {
-                if let Some(Asked { exchange: Some(exchange), .. }) = self.asked.remove(&outbound_id) {
+                if let Some(Asked {
+                    exchange: Some(exchange),
+                    ..
+                }) = self.asked.remove(&outbound_id)
+                {
                     self.command(NetworkCommand::Refuse { exchange }).await;
                 }
             }
@@ -291,20 +342,43 @@ impl Between {
         for (number, (what, bytes)) in self.made_of(channel, bytes).into_iter().enumerate() {
             let outbound_id = self.outbound_id();
             let exchange = (number == 0).then_some(exchange);
-            let said = if what == What::Made { Vec::new() } else { bytes.clone() };
-            self.asked.insert(outbound_id, Asked { exchange, channel, what, said });
-            self.command(NetworkCommand::Request { outbound_id, link: to, channel, bytes }).await;
+            let said = if what == What::Made {
+                Vec::new()
+            } else {
+                bytes.clone()
+            };
+            self.asked.insert(
+                outbound_id,
+                Asked {
+                    exchange,
+                    channel,
+                    what,
+                    said,
+                },
+            );
+            self.command(NetworkCommand::Request {
+                outbound_id,
+                link: to,
+                channel,
+                bytes,
+            })
+            .await;
         }
     }
 
-    /// What is passed on in place of a frame. Three of four are let through, so that there is a session to disturb.
+    /// What is passed on in place of a frame. Three of four are let through, so that there is a
+    /// session to disturb.
     fn made_of(&mut self, channel: Channel, bytes: Vec<u8>) -> Vec<(What, Vec<u8>)> {
         if !self.seen.changes.load(Relaxed) || !self.rng.one_in(4) {
             return vec![(What::Honest, bytes)];
         }
         self.seen.changed.fetch_add(1, Relaxed);
         let twin = What::Twin(self.last);
-        let old = self.seen.two(&mut self.rng, Some(channel)).map(|(_, old, _)| old).filter(|old| *old != bytes);
+        let old = self
+            .seen
+            .two(&mut self.rng, Some(channel))
+            .map(|(_, old, _)| old)
+            .filter(|old| *old != bytes);
         match (self.rng.below(5), old) {
             (0, _) => vec![(twin, bytes.clone()), (twin, bytes)],
             (1, Some(old)) => vec![(What::Made, old)],
@@ -313,19 +387,37 @@ impl Between {
             (_, old) => {
                 let other = old.unwrap_or_default();
                 let new = changed(&mut self.rng, bytes.clone(), &other);
-                vec![(if new == bytes { What::Honest } else { What::Made }, new)]
+                vec![(
+                    if new == bytes {
+                        What::Honest
+                    } else {
+                        What::Made
+                    },
+                    new,
+                )]
             }
         }
     }
 
     async fn answered(&mut self, outbound_id: OutboundId, bytes: Vec<u8>) {
-        let Some(Asked { exchange, channel, what, said }) = self.asked.remove(&outbound_id) else { return };
+        let Some(Asked {
+            exchange,
+            channel,
+            what,
+            said,
+        }) = self.asked.remove(&outbound_id)
+        else {
+            return;
+        };
         match what {
             What::Honest => self.seen.keep(channel, said),
-            What::Made => self.seen.judge("a frame that was changed or repeated", channel, &bytes),
+            What::Made => self
+                .seen
+                .judge("a frame that was changed or repeated", channel, &bytes),
             What::Twin(_) => {
                 self.seen.keep(channel, said);
-                // The first answer counts as the honest one, so the duplicate must not get a valid answer.
+                // The first answer counts as the honest one, so the duplicate must not get a valid
+                // answer.
                 if let Some(twin) = self.asked.values_mut().find(|asked| asked.what == what) {
                     twin.what = What::Made;
                 }
@@ -334,31 +426,49 @@ impl Between {
         let Some(exchange) = exchange else { return };
         let bytes = if self.seen.changes.load(Relaxed) && self.rng.one_in(6) {
             self.seen.changed.fetch_add(1, Relaxed);
-            let other = self.seen.two(&mut self.rng, Some(channel)).map(|(_, other, _)| other).unwrap_or_default();
+            let other = self
+                .seen
+                .two(&mut self.rng, Some(channel))
+                .map(|(_, other, _)| other)
+                .unwrap_or_default();
             changed(&mut self.rng, bytes, &other)
         } else {
             bytes
         };
-        self.command(NetworkCommand::Answer { exchange, bytes }).await;
+        self.command(NetworkCommand::Answer { exchange, bytes })
+            .await;
     }
 }
 
-/// Replays that many frames, some altered, to random nodes over new connections, while the honest sessions continue.
+/// Replays that many frames, some altered, to random nodes over new connections, while the honest
+/// sessions continue.
 pub async fn replay(nodes: &[String], seen: &Arc<Seen>, mut rng: TestRng, count: u64) {
     let (told, mut events) = mpsc::channel(512);
-    let network = allod_network::start(NetworkConfig::default(), told).expect("a network that only dials starts");
+    let network = allod_network::start(NetworkConfig::default(), told)
+        .expect("a network that only dials starts");
     let (mut said, mut last, mut failures) = (0, 0, 0);
     while said < count && failures < 200 {
         last += 1;
         let dial = OutboundId(last);
         let addresses = vec![nodes[rng.index(nodes.len())].clone()];
-        let _ = network.send(NetworkCommand::Dial { outbound_id: dial, addresses }).await;
+        let _ = network
+            .send(NetworkCommand::Dial {
+                outbound_id: dial,
+                addresses,
+            })
+            .await;
         let link = loop {
             match timeout(DIAL_DEADLINE, events.recv()).await {
-                Ok(Some(NetworkEvent::LinkUp { link, dialled: Some(outbound_id), .. })) if outbound_id == dial => {
+                Ok(Some(NetworkEvent::LinkUp {
+                    link,
+                    dialled: Some(outbound_id),
+                    ..
+                })) if outbound_id == dial => {
                     break Some(link);
                 }
-                Ok(Some(NetworkEvent::DialFailed { outbound_id, .. })) if outbound_id == dial => break None,
+                Ok(Some(NetworkEvent::DialFailed { outbound_id, .. })) if outbound_id == dial => {
+                    break None;
+                }
                 Ok(Some(_)) => {}
                 _ => break None,
             }
@@ -374,7 +484,9 @@ pub async fn replay(nodes: &[String], seen: &Arc<Seen>, mut rng: TestRng, count:
         let mut open = HashMap::new();
         let mut waiting = 0;
         for _ in 0..AT_ONCE.min(usize::try_from(count - said).unwrap_or(AT_ONCE)) {
-            let Some((channel, bytes, other)) = seen.two(&mut rng, None) else { break };
+            let Some((channel, bytes, other)) = seen.two(&mut rng, None) else {
+                break;
+            };
             let bytes = match rng.below(4) {
                 0 => bytes,
                 // The session's id is the only part of a hello that is not authenticated.
@@ -384,7 +496,14 @@ pub async fn replay(nodes: &[String], seen: &Arc<Seen>, mut rng: TestRng, count:
             last += 1;
             open.insert(OutboundId(last), channel);
             said += 1;
-            let _ = network.send(NetworkCommand::Request { outbound_id: OutboundId(last), link, channel, bytes }).await;
+            let _ = network
+                .send(NetworkCommand::Request {
+                    outbound_id: OutboundId(last),
+                    link,
+                    channel,
+                    bytes,
+                })
+                .await;
             waiting += 1;
             // The window of a link, and what a node takes in on one.
             if waiting >= 12 {
@@ -407,10 +526,21 @@ pub async fn replay(nodes: &[String], seen: &Arc<Seen>, mut rng: TestRng, count:
 /// A hello under another session id; anything else as it is.
 fn with_another_session(rng: &mut TestRng, channel: Channel, bytes: Vec<u8>) -> Vec<u8> {
     match SessionRequest::decode(&bytes) {
-        Ok(SessionRequest::Hello { route, generation, noise, .. }) if channel == Channel::Session => {
+        Ok(SessionRequest::Hello {
+            route,
+            generation,
+            noise,
+            ..
+        }) if channel == Channel::Session => {
             let halves = [rng.next().to_le_bytes(), rng.next().to_le_bytes()].concat();
             let session = SessionId(halves.try_into().expect("two halves of sixteen bytes"));
-            SessionRequest::Hello { route, generation, session, noise }.encode()
+            SessionRequest::Hello {
+                route,
+                generation,
+                session,
+                noise,
+            }
+            .encode()
         }
         _ => bytes,
     }

@@ -1,7 +1,7 @@
 //! A man in the middle that only forwards the bytes of TCP connections.
 //!
-//! It passes pieces on, flips bits, cuts connections, duplicates or reorders pieces, or inserts old ones. It records
-//! what the diallers send, and [`play`] replays that over new connections.
+//! It passes pieces on, flips bits, cuts connections, duplicates or reorders pieces, or inserts old
+//! ones. It records what the diallers send, and [`play`] replays that over new connections.
 
 use std::{
     io,
@@ -93,12 +93,20 @@ impl Tapped {
     /// A recording, and how many there are.
     fn recording(&self, rng: &mut TestRng) -> Option<Vec<Vec<u8>>> {
         let kept = self.kept.lock().unwrap_or_else(PoisonError::into_inner);
-        if kept.is_empty() { None } else { Some(kept[rng.index(kept.len())].clone()) }
+        if kept.is_empty() {
+            None
+        } else {
+            Some(kept[rng.index(kept.len())].clone())
+        }
     }
 
     fn old(&self) -> Vec<u8> {
         let recording = self.rng(|rng| self.recording(rng)).unwrap_or_default();
-        if recording.is_empty() { vec![0; 60] } else { recording[self.rng(|rng| rng.index(recording.len()))].clone() }
+        if recording.is_empty() {
+            vec![0; 60]
+        } else {
+            recording[self.rng(|rng| rng.index(recording.len()))].clone()
+        }
     }
 }
 
@@ -107,8 +115,8 @@ impl Tapped {
 pub struct Wire(Vec<JoinHandle<()>>);
 
 impl Wire {
-    /// Forwards from the first address of each pair to the second. Binding the exact address takes precedence over a
-    /// node's wildcard listener.
+    /// Forwards from the first address of each pair to the second. Binding the exact address takes
+    /// precedence over a node's wildcard listener.
     ///
     /// # Errors
     /// If an address cannot be bound.
@@ -139,7 +147,9 @@ impl Drop for Wire {
 }
 
 async fn forward(from: TcpStream, node: SocketAddr, tapped: Arc<Tapped>) {
-    let Ok(to) = TcpStream::connect(node).await else { return };
+    let Ok(to) = TcpStream::connect(node).await else {
+        return;
+    };
     let _ = (from.set_nodelay(true), to.set_nodelay(true));
     let (from_read, from_write) = from.into_split();
     let (to_read, to_write) = to.into_split();
@@ -161,7 +171,11 @@ async fn one_way(
     let mut held: Option<Vec<u8>> = None;
     loop {
         // A held-back piece waits for the next one only for a time, since none may come.
-        let wait = if held.is_some() { HELD_AT_MOST } else { Duration::MAX };
+        let wait = if held.is_some() {
+            HELD_AT_MOST
+        } else {
+            Duration::MAX
+        };
         let count = match timeout(wait, from.read(&mut buffer)).await {
             Ok(Ok(count)) if count > 0 => count,
             Ok(_) => return,
@@ -212,18 +226,23 @@ async fn one_way(
     }
 }
 
-/// Replays that many pieces over new connections, each recording from its beginning, most of them altered.
+/// Replays that many pieces over new connections, each recording from its beginning, most of them
+/// altered.
 pub async fn play(nodes: &[SocketAddr], tapped: &Tapped, mut rng: TestRng, count: u64) {
     let (mut said, mut failures) = (0, 0);
     while said < count && failures < 1_000 {
-        let Some(recording) = tapped.recording(&mut rng).filter(|recording| !recording.is_empty()) else {
+        let Some(recording) = tapped
+            .recording(&mut rng)
+            .filter(|recording| !recording.is_empty())
+        else {
             failures += 1;
             continue;
         };
         let node = nodes[rng.index(nodes.len())];
         // The source address varies, since a node limits connections per address.
         let from = own_address(rng.index(1 << 16));
-        let Ok(Ok(mut stream)) = timeout(Duration::from_secs(5), connect_from(from, node)).await else {
+        let Ok(Ok(mut stream)) = timeout(Duration::from_secs(5), connect_from(from, node)).await
+        else {
             failures += 1;
             continue;
         };

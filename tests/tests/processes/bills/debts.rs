@@ -10,7 +10,8 @@ fn letter(domain: &str, subject: &str, text: &str, files: &[&[u8]]) -> Vec<u8> {
         format!("--b\r\n{head}\r\n\r\n{}", BASE64_MIME.encode(file))
     };
     let parts: String = files.iter().map(part).collect();
-    let id = allod_formats::import::paper::fingerprint(format!("{subject}{text}{parts}").as_bytes());
+    let id =
+        allod_formats::import::paper::fingerprint(format!("{subject}{text}{parts}").as_bytes());
     let mail = format!(
         "Authentication-Results: mx.post.example; dmarc=pass header.from={domain}\r\nFrom: <billing@{domain}>\r\n\
          Subject: {subject}\r\nMessage-ID: <{id}@{domain}>\r\nContent-Type: multipart/mixed; boundary=b\r\n\r\n\
@@ -28,13 +29,24 @@ fn a_year_of_bills_ends_with_exactly_the_unpaid_ones_due() {
     let server = MailServer::start(&[ANA]);
     let world = World::new(Engine::Sled);
     let ana = world.person("ana");
-    let mut statement = format!("{};CB BOULANGERIE;-4,20;EUR\n{};CB BOULANGERIE;-3,10;EUR\n", day(-365), day(-1));
-    let mut pays = |on: i64, text: &str, amount: &str| statement += &format!("{};{text};{amount};EUR\n", day(on));
-    let sends = |on: i64, domain: &str, files: &[&[u8]]| {
-        server.put_at(ANA, &letter(domain, "Votre courrier", "Bonjour.", files), days_ago(on));
+    let mut statement = format!(
+        "{};CB BOULANGERIE;-4,20;EUR\n{};CB BOULANGERIE;-3,10;EUR\n",
+        day(-365),
+        day(-1)
+    );
+    let mut pays = |on: i64, text: &str, amount: &str| {
+        statement += &format!("{};{text};{amount};EUR\n", day(on))
     };
-    let bill =
-        |seller: &str, number: &str, total: &str, on: i64| invoice(seller, number, total, [day(on), day(on + 20)], "");
+    let sends = |on: i64, domain: &str, files: &[&[u8]]| {
+        server.put_at(
+            ANA,
+            &letter(domain, "Votre courrier", "Bonjour.", files),
+            days_ago(on),
+        );
+    };
+    let bill = |seller: &str, number: &str, total: &str, on: i64| {
+        invoice(seller, number, total, [day(on), day(on + 20)], "")
+    };
     for month in 0..12 {
         let (on, number) = (-355 + 30 * month, format!("M-2{month:04}"));
         let phone = bill("Ondelle", &number, "29.90", on);
@@ -44,24 +56,44 @@ fn a_year_of_bills_ends_with_exactly_the_unpaid_ones_due() {
         }
     }
     let belvoir = |on, paper: Invoice| sends(on, "belvoir.example", &[&paper.cii()]);
-    let about = |number: &str, paper: Invoice| Invoice { refers_to: number.to_owned(), ..paper };
-    let credit =
-        |number, total, on| Invoice { is_credit: true, due: String::new(), ..bill("Belvoir", number, total, on) };
-    let reminds =
-        |on, text: &str| server.put_at(ANA, &letter("belvoir.example", "Payment reminder", text, &[]), days_ago(on));
+    let about = |number: &str, paper: Invoice| Invoice {
+        refers_to: number.to_owned(),
+        ..paper
+    };
+    let credit = |number, total, on| Invoice {
+        is_credit: true,
+        due: String::new(),
+        ..bill("Belvoir", number, total, on)
+    };
+    let reminds = |on, text: &str| {
+        server.put_at(
+            ANA,
+            &letter("belvoir.example", "Payment reminder", text, &[]),
+            days_ago(on),
+        )
+    };
     belvoir(-300, bill("Belvoir", "B-1001", "310.00", -300));
-    belvoir(-296, about("B-1001", bill("Belvoir", "B-1002", "130.00", -296)));
+    belvoir(
+        -296,
+        about("B-1001", bill("Belvoir", "B-1002", "130.00", -296)),
+    );
     pays(-290, "VIR SEPA Belvoir B-1002", "-130,00");
     belvoir(-250, bill("Belvoir", "B-1003", "80.00", -250));
     pays(-245, "VIR SEPA Belvoir", "-80,00");
     belvoir(-240, about("B-1003", credit("A-1", "25.00", -240)));
     pays(-230, "VIR SEPA Belvoir remboursement B-1003", "25,00");
     belvoir(-200, bill("Belvoir", "B-1004", "60.00", -200));
-    reminds(-170, "Our invoice B-1004 of €65.00, with a late fee, is unpaid.");
+    reminds(
+        -170,
+        "Our invoice B-1004 of €65.00, with a late fee, is unpaid.",
+    );
     pays(-160, "VIR SEPA Belvoir", "-65,00");
     belvoir(
         -150,
-        Invoice { terms: "#SKONTO#TAGE=14#PROZENT=3.00#".into(), ..bill("Belvoir", "B-1005", "300.00", -150) },
+        Invoice {
+            terms: "#SKONTO#TAGE=14#PROZENT=3.00#".into(),
+            ..bill("Belvoir", "B-1005", "300.00", -150)
+        },
     );
     pays(-146, "VIR SEPA Belvoir B-1005", "-291,00");
     belvoir(-120, bill("Belvoir", "B-1006", "45.00", -120));
@@ -73,40 +105,92 @@ fn a_year_of_bills_ends_with_exactly_the_unpaid_ones_due() {
     belvoir(-40, bill("Belvoir", "B-1010", "90.00", -40));
     pays(-38, "VIR SEPA Belvoir B-1010", "-90,00");
     belvoir(-30, about("B-1010", credit("A-3", "15.00", -30)));
-    belvoir(-5, Invoice { payable: "55.00".into(), ..bill("Belvoir", "B-1009", "1265.00", -5) });
-    sends(-3, "belvoir-avoirs.example", &[&about("B-1008", credit("A-4", "70.00", -3)).cii()]);
+    belvoir(
+        -5,
+        Invoice {
+            payable: "55.00".into(),
+            ..bill("Belvoir", "B-1009", "1265.00", -5)
+        },
+    );
+    sends(
+        -3,
+        "belvoir-avoirs.example",
+        &[&about("B-1008", credit("A-4", "70.00", -3)).cii()],
+    );
     bring_statement(&world, &ana, &statement);
     server.connect(&ana, ANA);
     ana.does("mail sync");
 
     let left = |state: &str| {
-        let all = ana.items("documents").into_iter().filter(|one| one["state"] == state);
-        let mut all = Vec::from_iter(all.map(|one| format!("{} {}", one["reference"], one["left"]).replace('"', "")));
+        let all = ana
+            .items("documents")
+            .into_iter()
+            .filter(|one| one["state"] == state);
+        let mut all = Vec::from_iter(
+            all.map(|one| format!("{} {}", one["reference"], one["left"]).replace('"', "")),
+        );
         all.sort();
         all
     };
-    let unpaid = ["B-1007 300.00", "B-1008 70.00", "B-1009 55.00", "M-20004 29.90", "M-20011 29.90"];
-    assert_eq!([left("due"), left("credit"), left("open")], [&unpaid[..], &["B-1010 -15.00"], &[]]);
+    let unpaid = [
+        "B-1007 300.00",
+        "B-1008 70.00",
+        "B-1009 55.00",
+        "M-20004 29.90",
+        "M-20011 29.90",
+    ];
+    assert_eq!(
+        [left("due"), left("credit"), left("open")],
+        [&unpaid[..], &["B-1010 -15.00"], &[]]
+    );
     assert_eq!((ana.items("documents").len(), left("paid").len()), (22, 15));
     let table = ana.types("documents --due").good().said();
-    assert!(table.lines().any(|line| line.contains("€1,265.00") && line.contains("€55.00")), "{table}");
-    let screen = |number| read(&mut enter(&ana), &format!("/documents/{}", &id(&ana, number)[9..]));
+    assert!(
+        table
+            .lines()
+            .any(|line| line.contains("€1,265.00") && line.contains("€55.00")),
+        "{table}"
+    );
+    let screen = |number| {
+        read(
+            &mut enter(&ana),
+            &format!("/documents/{}", &id(&ana, number)[9..]),
+        )
+    };
     let refunded = screen("B-1003");
     assert!(
-        ["Nothing is left", "Credit note A-1", "Refund"].iter().all(|words| refunded.contains(words)),
+        ["Nothing is left", "Credit note A-1", "Refund"]
+            .iter()
+            .all(|words| refunded.contains(words)),
         "{refunded}"
     );
 
     // The stranger's credit note counts only by her word, and she can take that back.
     let stranger = id(&ana, "A-4");
     assert!(screen("A-4").contains("It may be about a bill you already have: Bill B-1008"));
-    assert_eq!(ana.does(&format!("documents join {stranger} {}", id(&ana, "B-1008")))["state"], "paid");
+    assert_eq!(
+        ana.does(&format!("documents join {stranger} {}", id(&ana, "B-1008")))["state"],
+        "paid"
+    );
     ana.does(&format!("documents join {stranger}"));
-    assert_eq!((left("due").len(), &find(&ana, "A-4")["maybe_part_of"]), (5, &Value::Null));
+    assert_eq!(
+        (left("due").len(), &find(&ana, "A-4")["maybe_part_of"]),
+        (5, &Value::Null)
+    );
 
     let export = world.place().join("export.json");
-    fs::write(&export, ana.types("export --format json").good().said().replace("1265", "9265")).unwrap();
-    assert_eq!(ana.refused(&format!("import {}", export.display())).code, "conflict");
+    fs::write(
+        &export,
+        ana.types("export --format json")
+            .good()
+            .said()
+            .replace("1265", "9265"),
+    )
+    .unwrap();
+    assert_eq!(
+        ana.refused(&format!("import {}", export.display())).code,
+        "conflict"
+    );
     assert_eq!(find(&ana, "B-1009")["amount"], "1265.00");
 }
 
@@ -115,26 +199,71 @@ fn a_mail_without_a_readable_bill_gives_a_guess_a_notice_or_its_name() {
     let server = MailServer::start(&[ANA]);
     let world = World::new(Engine::Sled);
     let ana = world.person("ana");
-    let ready = letter("ondelle.example", "Your bill of €19.99 is ready", "Pay at https://pay.example/1", &[]);
-    let forged = String::from_utf8_lossy(&ready).replace("dmarc=pass", "dmarc=none").replace("19.99", "500.00");
+    let ready = letter(
+        "ondelle.example",
+        "Your bill of €19.99 is ready",
+        "Pay at https://pay.example/1",
+        &[],
+    );
+    let forged = String::from_utf8_lossy(&ready)
+        .replace("dmarc=pass", "dmarc=none")
+        .replace("19.99", "500.00");
     let mails = [
         ready,
         forged.into_bytes(),
-        letter("cinelle.example", "An update to your price", "It will change from €13.49 to €14.99.", &[]),
-        letter("belvoir.example", "Documents", "See the archive.", &[b"7z\xBC\xAF\x27\x1C"]),
-        letter("belvoir.example", "Our opening hours", "We close at six. Tea is €2.00.", &[]),
+        letter(
+            "cinelle.example",
+            "An update to your price",
+            "It will change from €13.49 to €14.99.",
+            &[],
+        ),
+        letter(
+            "belvoir.example",
+            "Documents",
+            "See the archive.",
+            &[b"7z\xBC\xAF\x27\x1C"],
+        ),
+        letter(
+            "belvoir.example",
+            "Our opening hours",
+            "We close at six. Tea is €2.00.",
+            &[],
+        ),
     ];
     server.put_many(ANA, "INBOX", &mails);
     server.connect(&ana, ANA);
     let skipped = ana.items("mail sync")[0]["skipped"].to_string();
-    assert!(skipped.contains("belvoir.example: Documents") && skipped.contains("€500.00"), "{skipped}");
-    let bills = Vec::from_iter(ana.items("documents").into_iter().filter(|one| one["category"] == "bill"));
-    assert!(bills.len() == 1 && bills[0]["amount"] == "19.99" && bills[0]["guessed"].to_string().contains("amount"));
-    let screen = read(&mut enter(&ana), &format!("/documents/{}", &bills[0]["document"].as_str().unwrap()[9..]));
-    assert!(screen.contains("Pay at") && !screen.contains("pay.example"), "{screen}");
+    assert!(
+        skipped.contains("belvoir.example: Documents") && skipped.contains("€500.00"),
+        "{skipped}"
+    );
+    let bills = Vec::from_iter(
+        ana.items("documents")
+            .into_iter()
+            .filter(|one| one["category"] == "bill"),
+    );
+    assert!(
+        bills.len() == 1
+            && bills[0]["amount"] == "19.99"
+            && bills[0]["guessed"].to_string().contains("amount")
+    );
+    let screen = read(
+        &mut enter(&ana),
+        &format!(
+            "/documents/{}",
+            &bills[0]["document"].as_str().unwrap()[9..]
+        ),
+    );
+    assert!(
+        screen.contains("Pay at") && !screen.contains("pay.example"),
+        "{screen}"
+    );
     let news = today(&ana).concat();
-    for words in ["going up from €13.49 to €14.99", "An email from Belvoir may contain a bill", "New bill from Ondelle"]
-    {
+    for words in [
+        "going up from €13.49 to €14.99",
+        "An email from Belvoir may contain a bill",
+        "New bill from Ondelle",
+    ] {
         assert!(news.contains(words), "{words}: {news}");
     }
 }
@@ -145,7 +274,14 @@ fn a_file_that_contradicts_what_is_known_changes_nothing_without_a_yes() {
     let (ana, file) = (world.person("ana"), world.place().join("download.csv"));
     let import = |kwh: &str, more: &str| {
         let row = |hour| format!("{kwh},2026-02-09T1{hour}:00:00Z,2026-02-09T1{hour}:30:00Z\n");
-        fs::write(&file, format!("Consumption (kwh),Start,End\n{}", String::from_iter((0..4).map(row)))).unwrap();
+        fs::write(
+            &file,
+            format!(
+                "Consumption (kwh),Start,End\n{}",
+                String::from_iter((0..4).map(row))
+            ),
+        )
+        .unwrap();
         ana.tries(&format!("import {} {more}", file.display()))
     };
     let with = |supply: &str| {
@@ -154,27 +290,53 @@ fn a_file_that_contradicts_what_is_known_changes_nothing_without_a_yes() {
         format!("--map {}", map.display())
     };
     let used = || ana.types("insights energy").good().said();
-    assert_eq!(import("0.25", "").unwrap()["table"]["readings"][0]["assumed"], true);
+    assert_eq!(
+        import("0.25", "").unwrap()["table"]["readings"][0]["assumed"],
+        true
+    );
     let before = used();
-    assert!(import("2.0", "").unwrap_err().message.contains("electricity, gas or water"));
-    assert!(import("2.0", &with("electricity")).unwrap_err().message.contains("0.25 would become 2"));
+    assert!(
+        import("2.0", "")
+            .unwrap_err()
+            .message
+            .contains("electricity, gas or water")
+    );
+    assert!(
+        import("2.0", &with("electricity"))
+            .unwrap_err()
+            .message
+            .contains("0.25 would become 2")
+    );
     assert_eq!(used(), before);
     assert_eq!(import("2.0", &with("gas")).unwrap()["new"], 4);
-    assert!(import("0.25", "").is_err(), "an answer of gas is not taken for the next file");
-    assert_eq!(import("0.3", &format!("{} --yes", with("electricity"))).unwrap()["changed"], 4);
+    assert!(
+        import("0.25", "").is_err(),
+        "an answer of gas is not taken for the next file"
+    );
+    assert_eq!(
+        import("0.3", &format!("{} --yes", with("electricity"))).unwrap()["changed"],
+        4
+    );
 }
 
 #[test]
 fn a_stranger_who_sends_a_file_first_does_not_take_it_from_its_company() {
     let server = MailServer::start(&[ANA]);
     let world = World::new(Engine::Sled);
-    let (ana, file) = (world.person("ana"), invoice("Ondelle", "F-1", "30.00", [day(-1), day(9)], "").cii());
-    let mails = ["none", "pass", "pass"].map(|dmarc| mail("Ondelle", "ondelle.example", dmarc, &file));
+    let (ana, file) = (
+        world.person("ana"),
+        invoice("Ondelle", "F-1", "30.00", [day(-1), day(9)], "").cii(),
+    );
+    let mails =
+        ["none", "pass", "pass"].map(|dmarc| mail("Ondelle", "ondelle.example", dmarc, &file));
     server.put_many(ANA, "INBOX", &mails);
     server.connect(&ana, ANA);
     ana.does("mail sync");
     assert_eq!(
-        (ana.items("documents").len(), &ana.items("documents --due")[0]["sender"]),
+        (
+            ana.items("documents").len(),
+            &ana.items("documents --due")[0]["sender"]
+        ),
         (2, &json!("ondelle.example"))
     );
 }

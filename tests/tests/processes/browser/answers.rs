@@ -24,7 +24,8 @@ fn requests_and_gifts_on_both_sides() {
         browser.look(name);
     };
     shop.does("grant alice order/7/item --purpose care --mode give --yes");
-    let [access, rectify] = ["access", "rectify contact/me/city"].map(|what| asks(&alice, &shop, what));
+    let [access, rectify] =
+        ["access", "rectify contact/me/city"].map(|what| asks(&alice, &shop, what));
     enter(&shop);
     see("/requests/received", "queue");
     see(&format!("/requests/{rectify}"), "queue-rectify");
@@ -51,7 +52,11 @@ fn a_shop_brings_in_its_list_and_erases_a_card_that_was_not_linked() {
     let world = World::new(Engine::Sled);
     let mut browser = Browser::start(world.place(), Habits::of(0));
     browser.audits = true;
-    let (shop, camille, ben) = (world.vendor("shop"), world.person("Camille"), world.person("Ben"));
+    let (shop, camille, ben) = (
+        world.vendor("shop"),
+        world.person("Camille"),
+        world.person("Ben"),
+    );
     browser.go(shop.does("open --print")["url"].as_str().unwrap());
     browser.go("/import");
     browser.choose(file(&world, "list.csv", LIST).as_ref());
@@ -72,7 +77,10 @@ fn a_shop_brings_in_its_list_and_erases_a_card_that_was_not_linked() {
     invites(&shop, &camille, "");
     browser.go(&format!("/requests/{}", asks(&camille, &shop, "erase")));
     browser.awaits("#probable", "based only on what this person says");
-    assert_eq!(browser.run("return document.querySelectorAll('input:checked').length"), 0);
+    assert_eq!(
+        browser.run("return document.querySelectorAll('input:checked').length"),
+        0
+    );
     browser.click("#probable0");
     browser.fill("#q", "zoe");
     browser.follow("[name=search]");
@@ -81,7 +89,10 @@ fn a_shop_brings_in_its_list_and_erases_a_card_that_was_not_linked() {
     browser.click("#outcome-done");
     browser.follow(BUTTON);
     browser.go("/customers");
-    assert_eq!(browser.texts("table a[href^='/customer-list/']"), ["Ana Lopez", "Zoé Petit"]);
+    assert_eq!(
+        browser.texts("table a[href^='/customer-list/']"),
+        ["Ana Lopez", "Zoé Petit"]
+    );
     browser.follow("table a[href^='/customer-list/']");
     browser.look("customer-unconnected");
     browser.follow("#record a");

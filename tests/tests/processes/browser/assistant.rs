@@ -32,7 +32,15 @@ fn an_assistants_screens_in_both_languages() {
         browser.fill("#whose", "Calame");
         confirm("assistant-new");
         browser.look("assistant-lines");
-        let mut assistant = Assistant::start(&ana, if habits.french { "Mon assistant" } else { "My assistant" }, NEW);
+        let mut assistant = Assistant::start(
+            &ana,
+            if habits.french {
+                "Mon assistant"
+            } else {
+                "My assistant"
+            },
+            NEW,
+        );
         browser.until("!document.querySelector('.way .now')");
 
         assistant.ask(&[PHONE]);
@@ -41,7 +49,10 @@ fn an_assistants_screens_in_both_languages() {
         browser.look("assistant-today");
         browser.follow("a[href^='/asks/']");
         browser.follow("button[formaction]");
-        browser.go(&format!("/asks/{}", assistant.ask(&[CITY, PHONE, "contact/me/birthday"])));
+        browser.go(&format!(
+            "/asks/{}",
+            assistant.ask(&[CITY, PHONE, "contact/me/birthday"])
+        ));
         browser.click("#u2");
         confirm("assistant-ask");
         confirm("assistant-longer");

@@ -19,11 +19,20 @@ fn a_bill_is_checked_corrected_paid_and_found() {
     bring_statement(
         &world,
         &ana,
-        &format!("{};PRLV SEPA ONDELLE;-29,90;EUR\n{0};CHEQUE 1234567;-46,20;EUR\n", day(-4)),
+        &format!(
+            "{};PRLV SEPA ONDELLE;-29,90;EUR\n{0};CHEQUE 1234567;-46,20;EUR\n",
+            day(-4)
+        ),
     );
     for (name, bytes) in [
-        ("ondelle.pdf", invoice("Ondelle", "F-204", "29.90", [day(-9), day(5)], "").factur_x()),
-        ("belvoir.pdf", invoice("Belvoir", "B-77", "64.20", [day(-8), day(4)], ACCOUNT).plain_pdf()),
+        (
+            "ondelle.pdf",
+            invoice("Ondelle", "F-204", "29.90", [day(-9), day(5)], "").factur_x(),
+        ),
+        (
+            "belvoir.pdf",
+            invoice("Belvoir", "B-77", "64.20", [day(-8), day(4)], ACCOUNT).plain_pdf(),
+        ),
     ] {
         std::fs::write(world.place().join(name), bytes).unwrap();
         ana.does(&format!("import {}", world.place().join(name).display()));
@@ -35,7 +44,10 @@ fn a_bill_is_checked_corrected_paid_and_found() {
     browser.go(ana.does("open --print")["url"].as_str().unwrap());
     browser.awaits(".needs", "€64.20 (guessed)");
     browser.look("bills-today");
-    step(".needs .button[href^='/documents/']", "Allod has no record of a payment");
+    step(
+        ".needs .button[href^='/documents/']",
+        "Allod has no record of a payment",
+    );
     browser.awaits("#paper b", "64.20");
     browser.look("bill-guessed");
     browser.fill("#amount", "much");
@@ -46,7 +58,10 @@ fn a_bill_is_checked_corrected_paid_and_found() {
     assert!(browser.texts("#paid").concat().contains("Mark as paid"));
     step("#paid button[name=payment]", "is marked as paid");
     let warning = browser.texts("#warnings").concat();
-    assert!(warning.contains("sender not checked") && !warning.contains("Before you pay"), "{warning}");
+    assert!(
+        warning.contains("sender not checked") && !warning.contains("Before you pay"),
+        "{warning}"
+    );
     browser.click("#warnings summary");
     step("#warnings button", "You confirmed this bill");
     browser.look("bill-paid");

@@ -38,12 +38,19 @@ fn story(habits: u8) {
     require_tools(&["faketime"]);
     let mut browser = Browser::start(world.place(), Habits::of(habits));
     (browser.audits, browser.habits.keyboard) = (true, false);
-    let [ana, lumen, brise] = [("Ana", "person"), ("Lumen", "vendor"), ("Brise", "vendor")].map(|(name, kind)| {
-        let mut node = world.home(name, kind);
-        node.environment = clock_at("2031-01-06");
-        node.started()
-    });
-    let mut visit = Visit { browser, ana, lumen, brise, world };
+    let [ana, lumen, brise] =
+        [("Ana", "person"), ("Lumen", "vendor"), ("Brise", "vendor")].map(|(name, kind)| {
+            let mut node = world.home(name, kind);
+            node.environment = clock_at("2031-01-06");
+            node.started()
+        });
+    let mut visit = Visit {
+        browser,
+        ana,
+        lumen,
+        brise,
+        world,
+    };
     visit.prepare();
     visit.present_tariff();
     visit.standing_offers();
@@ -56,7 +63,11 @@ fn story(habits: u8) {
 
 impl Visit {
     fn says(&self, english: &'static str, french: &'static str) -> &'static str {
-        if self.browser.habits.french { french } else { english }
+        if self.browser.habits.french {
+            french
+        } else {
+            english
+        }
     }
 
     fn step(&self, selector: &str, name: &str) {
@@ -66,8 +77,16 @@ impl Visit {
 
     /// The prices on the screen, in cents.
     fn prices(&self) -> Vec<u32> {
-        let cents = |text: String| text.replace(|sign: char| !sign.is_ascii_digit(), "").parse().unwrap();
-        self.browser.texts(".offer .price").into_iter().map(cents).collect()
+        let cents = |text: String| {
+            text.replace(|sign: char| !sign.is_ascii_digit(), "")
+                .parse()
+                .unwrap()
+        };
+        self.browser
+            .texts(".offer .price")
+            .into_iter()
+            .map(cents)
+            .collect()
     }
 
     fn file(&self, offer: &Value) -> String {
@@ -76,18 +95,28 @@ impl Visit {
         file.display().to_string()
     }
 
-    /// In her last 100 days she used 0.6 kWh in each hour from 22:00 to 06:00, and 0.2 in the others. That is 1,752 and
-    /// 1,168 kWh a year.
+    /// In her last 100 days she used 0.6 kWh in each hour from 22:00 to 06:00, and 0.2 in the
+    /// others. That is 1,752 and 1,168 kWh a year.
     fn prepare(&self) {
         let Self { ana, world, .. } = self;
         let paid = (1..=12).map(|month| {
-            format!("2030-{month:02}-20;PRLV SEPA ONDELLE ENERGIE;-{},00;EUR\n", if month < 12 { 68 } else { 79 })
+            format!(
+                "2030-{month:02}-20;PRLV SEPA ONDELLE ENERGIE;-{},00;EUR\n",
+                if month < 12 { 68 } else { 79 }
+            )
         });
         bring_statement(world, ana, &paid.collect::<String>());
         let first = parse_rfc3339("2030-09-23T00:00:00Z").unwrap();
-        let (at, mut used) = (|hour| rfc3339(first.after(std::time::Duration::from_hours(hour))), String::new());
+        let (at, mut used) = (
+            |hour| rfc3339(first.after(std::time::Duration::from_hours(hour))),
+            String::new(),
+        );
         for hour in 0..100 * 24 {
-            let kwh = if (6..22).contains(&(hour % 24)) { "0.2" } else { "0.6" };
+            let kwh = if (6..22).contains(&(hour % 24)) {
+                "0.2"
+            } else {
+                "0.6"
+            };
             writeln!(used, "{kwh}, {}, {}", at(hour), at(hour + 1)).unwrap();
         }
         let file = world.place().join("meter.csv");
@@ -102,7 +131,8 @@ impl Visit {
         let large = json!({"name": self.says("Large homes", "Grande maison"), "category": "energy",
             "areas": ["FR"], "price": price, "asks": [NAME],
             "requires": [{"answer": "answer/energy/yearly", "min": 9000}]});
-        self.brise.does(&format!("offer publish {}", self.file(&large)));
+        self.brise
+            .does(&format!("offer publish {}", self.file(&large)));
         if self.browser.habits.french {
             enter(ana).submit("/settings", "/settings/language", "lang=fr");
         }
@@ -119,7 +149,10 @@ impl Visit {
         browser.awaits(".needs", "Ondelle");
         browser.look("today-dearer");
         browser.follow(".needs a[href^='/buy/new']");
-        assert_eq!(browser.run("return [category.value, area.value]"), json!(["energy", "FR"]));
+        assert_eq!(
+            browser.run("return [category.value, area.value]"),
+            json!(["energy", "FR"])
+        );
         browser.click("main summary");
         browser.look("wish");
         browser.follow(SUBMIT);
@@ -138,7 +171,12 @@ impl Visit {
 
         browser.follow(".ledger a[href$='tariff']");
         browser.click("main summary");
-        for (name, text) in [("#from", "Tilleul"), ("#kwh", "0.30"), ("#off_peak", "0.25"), ("#hours", "22h-6h")] {
+        for (name, text) in [
+            ("#from", "Tilleul"),
+            ("#kwh", "0.30"),
+            ("#off_peak", "0.25"),
+            ("#hours", "22h-6h"),
+        ] {
             browser.fill(name, text);
         }
         browser.follow(SUBMIT);
@@ -154,10 +192,16 @@ impl Visit {
     fn standing_offers(&self) {
         let browser = &self.browser;
         browser.follow("button[name=peer][value=Brise]");
-        browser.awaits(".offer:last-child", self.says("Large homes", "Grande maison"));
+        browser.awaits(
+            ".offer:last-child",
+            self.says("Large homes", "Grande maison"),
+        );
         assert_eq!(self.prices(), [93_840, 54_600]);
         browser.find(".offer:last-child .late");
-        assert_eq!(browser.run("return document.querySelector('a[href*=choose]')"), Value::Null);
+        assert_eq!(
+            browser.run("return document.querySelector('a[href*=choose]')"),
+            Value::Null
+        );
     }
 
     fn ask(&self) {
@@ -171,7 +215,10 @@ impl Visit {
         browser.follow("main a.back");
 
         browser.follow("a[href$='tell']");
-        assert_eq!(browser.run("return document.querySelector('input:checked')"), Value::Null);
+        assert_eq!(
+            browser.run("return document.querySelector('input:checked')"),
+            Value::Null
+        );
         browser.run("who.value = 'Lumen'");
         browser.click("input[value$='yearly']");
         browser.fill("#say", "Green power");
@@ -180,7 +227,13 @@ impl Visit {
         assert!(lumen.items("intents").is_empty());
         browser.follow("[value=send]");
         let wish = eventually("the wish arrives", 60, || lumen.items("intents").pop());
-        assert_eq!((&wish["tells"], &wish["says"]), (&json!({"answer/energy/yearly": 3000}), &json!("Green power")));
+        assert_eq!(
+            (&wish["tells"], &wish["says"]),
+            (
+                &json!({"answer/energy/yearly": 3000}),
+                &json!("Green power")
+            )
+        );
         assert!(!wish.to_string().contains("Ondelle"));
 
         browser.go("/");
@@ -189,27 +242,57 @@ impl Visit {
                 "rates": [{"hours": "meter", "kwh": "0.12"}]},
             "requires": [{"answer": "answer/energy/yearly", "min": 2000}],
             "facts": {"binding_months": 12, "exit_fee": "49.5", "renewable_percent": 100}});
-        lumen.does(&format!("offer make {} --file {}", wish["intent"].as_str().unwrap(), self.file(&night)));
+        lumen.does(&format!(
+            "offer make {} --file {}",
+            wish["intent"].as_str().unwrap(),
+            self.file(&night)
+        ));
         browser.awaits(".needs", "Lumen");
         browser.look("today-offer");
         self.step(".needs a[href^='/buy/i-']", "offers-no-hours");
         browser.fill("#hours", "22:00-06:00");
         browser.follow("form[action*=hours] button");
-        assert_eq!(self.prices(), [2_000 + 12 * 1_500 + 1_752 * 12 + 1_168 * 27, 93_840, 54_600]);
-        browser.awaits("h1", self.says("save you about €212.80", "économiser environ 212,80"));
+        assert_eq!(
+            self.prices(),
+            [2_000 + 12 * 1_500 + 1_752 * 12 + 1_168 * 27, 93_840, 54_600]
+        );
+        browser.awaits(
+            "h1",
+            self.says("save you about €212.80", "économiser environ 212,80"),
+        );
         browser.click("#months summary");
         browser.look("offers");
         // October has 31 days of 4.8 and 3.2 kWh.
-        assert!(browser.texts("#months tbody tr")[1].contains(self.says("€79.46€59.64", "79,46\u{a0}€59,64")));
+        assert!(
+            browser.texts("#months tbody tr")[1]
+                .contains(self.says("€79.46€59.64", "79,46\u{a0}€59,64"))
+        );
 
-        // The same offer again gets no second card, and a price that leaves her use out wins nothing.
-        lumen.does(&format!("offer make {} --file {}", wish["intent"].as_str().unwrap(), self.file(&night)));
+        // The same offer again gets no second card, and a price that leaves her use out wins
+        // nothing.
+        lumen.does(&format!(
+            "offer make {} --file {}",
+            wish["intent"].as_str().unwrap(),
+            self.file(&night)
+        ));
         let flat = json!({"name": "Flat", "price": {"currency": "EUR", "monthly": "8"}});
-        lumen.does(&format!("offer make {} --file {}", wish["intent"].as_str().unwrap(), self.file(&flat)));
-        browser.awaits(".offer:nth-child(3)", self.says("doesn’t give a price per kWh", "aucun prix du kWh"));
+        lumen.does(&format!(
+            "offer make {} --file {}",
+            wish["intent"].as_str().unwrap(),
+            self.file(&flat)
+        ));
+        browser.awaits(
+            ".offer:nth-child(3)",
+            self.says("doesn’t give a price per kWh", "aucun prix du kWh"),
+        );
         assert_eq!(self.prices(), [72_560, 93_840, 9_600, 54_600]);
-        assert!(!browser.texts(".offer:nth-child(3)")[0].contains(self.says("saves", "économiser")));
-        browser.awaits(".offer:first-child", self.says("Lowest price", "Le prix le plus bas"));
+        assert!(
+            !browser.texts(".offer:nth-child(3)")[0].contains(self.says("saves", "économiser"))
+        );
+        browser.awaits(
+            ".offer:first-child",
+            self.says("Lowest price", "Le prix le plus bas"),
+        );
     }
 
     fn publish(&self) {
@@ -217,16 +300,29 @@ impl Visit {
         self.step("a[href$='public=yes']", "wish-no-market");
         browser.find("a[href='/settings/markets']");
         let port = allod_harness::free_port();
-        let (url, listen) = (format!("http://127.0.0.1:{port}"), format!("127.0.0.1:{port}"));
-        let serve = ["market", "serve", "--json", "--url", &url, "--listen", &listen];
+        let (url, listen) = (
+            format!("http://127.0.0.1:{port}"),
+            format!("127.0.0.1:{port}"),
+        );
+        let serve = [
+            "market", "serve", "--json", "--url", &url, "--listen", &listen,
+        ];
         // A market refuses a wish whose last day is far from its own clock.
-        let mut market = Running::start(self.world.nowhere("market").command(&serve).envs(clock_at("2031-01-06")));
+        let mut market = Running::start(
+            self.world
+                .nowhere("market")
+                .command(&serve)
+                .envs(clock_at("2031-01-06")),
+        );
         market.next_json();
         self.ana.does(&format!("market add {url} --yes"));
         browser.go(home.as_str().unwrap());
         self.step("a[href$='public=yes']", "wish-publish");
         self.step(SUBMIT, "wish-public");
-        browser.awaits(".note", self.says("The market sees your IP address", "votre adresse IP"));
+        browser.awaits(
+            ".note",
+            self.says("The market sees your IP address", "votre adresse IP"),
+        );
         assert_eq!(browser.texts(".record mark").len(), 3);
         self.step("[value=send]", "offers-published");
         assert_eq!(self.ana.items("intent list")[0]["markets"], json!([url]));
@@ -245,14 +341,26 @@ impl Visit {
         self.step("a[href*=choose]", "offer-missing");
         browser.fill("[name$=phone]", "06 39 98 12 34");
         self.step("form[action*=again] button", "offer-choose");
-        assert_eq!(browser.texts(".record mark"), ["Ana Martin", "06 39 98 12 34"]);
-        browser.awaits("main", self.says("also get any changes you make", "changements que vous ferez"));
+        assert_eq!(
+            browser.texts(".record mark"),
+            ["Ana Martin", "06 39 98 12 34"]
+        );
+        browser.awaits(
+            "main",
+            self.says(
+                "also get any changes you make",
+                "changements que vous ferez",
+            ),
+        );
         assert!(lumen.reads(NAME, "Ana").is_err());
         browser.follow("form[action*=choose] button");
         lumen.awaits("contact/me/phone", "Ana", "06 39 98 12 34");
         browser.awaits("h1", self.says("You chose Lumen", "Vous avez choisi Lumen"));
         browser.look("offer-chosen");
-        assert!(lumen.reads("contact/me/email", "Ana").is_err() && self.brise.reads(NAME, "Ana").is_err());
+        assert!(
+            lumen.reads("contact/me/email", "Ana").is_err()
+                && self.brise.reads(NAME, "Ana").is_err()
+        );
     }
 
     fn close_another(&self) {
@@ -266,32 +374,51 @@ impl Visit {
         assert_eq!(self.ana.items("intent list")[0]["state"], "closed");
     }
 
-    /// The cheapest offer does not take her terms. The dearest asks for her income, and its company is away.
+    /// The cheapest offer does not take her terms. The dearest asks for her income, and its company
+    /// is away.
     fn choose_and_cancel(&mut self) {
         let income = "answer/income/monthly";
-        for (name, once, asks, terms) in
-            [("Ads", "1", NAME, "ATP-DP"), ("Plain", "2", NAME, "DP"), ("Credit", "3", income, "DP")]
-        {
+        for (name, once, asks, terms) in [
+            ("Ads", "1", NAME, "ATP-DP"),
+            ("Plain", "2", NAME, "DP"),
+            ("Credit", "3", income, "DP"),
+        ] {
             let offer = json!({"name": name, "category": "bank", "areas": ["FR"], "asks": [asks],
                 "terms": [format!("SD-BASE-{terms}")], "price": {"currency": "EUR", "once": once}});
-            self.brise.does(&format!("offer publish {}", self.file(&offer)));
+            self.brise
+                .does(&format!("offer publish {}", self.file(&offer)));
         }
         self.ana.does("offer follow Brise --category bank");
-        let wish = self.ana.does("intent add Bank --category bank --terms SD-BASE-DP")["intent"].take();
+        let wish = self
+            .ana
+            .does("intent add Bank --category bank --terms SD-BASE-DP")["intent"]
+            .take();
         self.browser.go(&format!("/buy/{}", wish.as_str().unwrap()));
         self.browser.awaits(".offer:nth-child(3)", "Ads");
         self.brise.stop();
         let browser = &self.browser;
         assert_eq!(self.prices(), [200, 300, 100]);
-        browser.awaits(".offer:first-child", self.says("Lowest price", "Le prix le plus bas"));
+        browser.awaits(
+            ".offer:first-child",
+            self.says("Lowest price", "Le prix le plus bas"),
+        );
         self.step(".offer:nth-child(2) a[href*=choose]", "offer-delicate");
-        browser.awaits(".asked", self.says("requires your income", "exige vos revenus"));
-        assert_eq!(browser.run("return document.forms.choose.checkValidity()"), json!(false));
+        browser.awaits(
+            ".asked",
+            self.says("requires your income", "exige vos revenus"),
+        );
+        assert_eq!(
+            browser.run("return document.forms.choose.checkValidity()"),
+            json!(false)
+        );
         browser.click(".asked input");
         self.step("#choose button", "offer-waiting");
         assert_eq!(self.prices(), [300, 200, 100]);
         browser.follow(".top [data-wait] button");
-        browser.awaits(".top", self.says("You cancelled your choice", "Vous avez annulé votre choix"));
+        browser.awaits(
+            ".top",
+            self.says("You cancelled your choice", "Vous avez annulé votre choix"),
+        );
         browser.go("/");
         assert!(!browser.texts("main")[0].contains("Bank"));
     }

@@ -22,14 +22,25 @@ fn a_shop_asks_for_over_18_and_never_sees_the_birthday() {
                 crate::insights::enter(node).submit("/settings", "/settings/language", "lang=fr");
             }
             browser.go(node.does("open --print")["url"].as_str().unwrap());
-            browser.run("return location.origin").as_str().unwrap().to_owned()
+            browser
+                .run("return location.origin")
+                .as_str()
+                .unwrap()
+                .to_owned()
         });
-        let (adult, unproven) =
-            if browser.habits.french { ("18 ans ou plus", "sans preuve") } else { ("18 or over", "not proven") };
+        let (adult, unproven) = if browser.habits.french {
+            ("18 ans ou plus", "sans preuve")
+        } else {
+            ("18 or over", "not proven")
+        };
 
         browser.go(&format!("{counter}/companies/Ana"));
         browser.follow("a[href$='/ask']");
-        for choice in ["main form summary", "#age-over-18_needed", "#energy-yearly_optional"] {
+        for choice in [
+            "main form summary",
+            "#age-over-18_needed",
+            "#energy-yearly_optional",
+        ] {
             browser.click(choice);
         }
         browser.click("option[value=AgeVerification]");

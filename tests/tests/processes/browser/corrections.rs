@@ -14,17 +14,34 @@ fn unknown_payees_are_named_corrected_and_undone_in_both_languages() {
         let mut browser = Browser::start(world.place(), Habits::of(habits));
         (browser.audits, browser.habits.keyboard) = (true, false);
         let mut ana = world.home("ana", "person");
-        ana.environment.extend(browser.habits.french.then(|| ("LC_ALL".to_owned(), "fr_FR.UTF-8".to_owned())));
+        ana.environment.extend(
+            browser
+                .habits
+                .french
+                .then(|| ("LC_ALL".to_owned(), "fr_FR.UTF-8".to_owned())),
+        );
         ana.start();
         let bank = "Date;Libellé;Montant;Devise\n2024-01-15;VIR SEPA BRANTOME;-300,00;EUR\n\
                     2024-01-16;PRLV SEPA ZORVAL;-40,00;EUR\n2024-01-17;CB QUINEL;-5,00;EUR\n";
         ana.does(&format!("import {}", put(&world, "bank.csv", bank)));
-        let said = |english, french| if browser.habits.french { french } else { english };
+        let said = |english, french| {
+            if browser.habits.french {
+                french
+            } else {
+                english
+            }
+        };
         let step = |selector: &str, text: &str| {
             browser.follow(selector);
             browser.awaits("#said", text);
         };
-        let whats = || Vec::from_iter(ana.items("companies corrections").iter().map(|one| one["what"].clone()));
+        let whats = || {
+            Vec::from_iter(
+                ana.items("companies corrections")
+                    .iter()
+                    .map(|one| one["what"].clone()),
+            )
+        };
 
         browser.go(ana.does("open")["url"].as_str().unwrap());
         browser.go("/");
@@ -37,21 +54,44 @@ fn unknown_payees_are_named_corrected_and_undone_in_both_languages() {
         assert_eq!(whats(), ["leave", "category", "own"]);
 
         let found = ana.items("search zorval --kind transaction");
-        browser.go(&format!("/data/{}", found[0]["path"].as_str().unwrap().rsplit_once('/').unwrap().0));
+        browser.go(&format!(
+            "/data/{}",
+            found[0]["path"]
+                .as_str()
+                .unwrap()
+                .rsplit_once('/')
+                .unwrap()
+                .0
+        ));
         browser.click(".correct option[value=health]");
-        step("button[name=payment]", said("One payment (Zorval", "Un paiement (Zorval"));
+        step(
+            "button[name=payment]",
+            said("One payment (Zorval", "Un paiement (Zorval"),
+        );
         browser.look("payment-corrected");
         step("#said button", said("undone", "annulée"));
 
         browser.follow("a[href$='#correct']");
         browser.fill("#called", "Club Zoé");
-        step("#called + button", said("is now called Club Zoé", "s’appelle désormais Club Zoé"));
-        step("button[name=contract]", said("Club Zoé isn’t a contract", "n’est pas un contrat"));
+        step(
+            "#called + button",
+            said("is now called Club Zoé", "s’appelle désormais Club Zoé"),
+        );
+        step(
+            "button[name=contract]",
+            said("Club Zoé isn’t a contract", "n’est pas un contrat"),
+        );
         browser.click("#remove summary");
-        step("#remove button", said("removed from your list", "n’est plus sur votre liste"));
+        step(
+            "#remove button",
+            said("removed from your list", "n’est plus sur votre liste"),
+        );
         browser.go("/companies/company%2Fzorval");
         browser.look("correct");
-        step("button[name=company]", said("is on your list", "est sur votre liste"));
+        step(
+            "button[name=company]",
+            said("is on your list", "est sur votre liste"),
+        );
 
         browser.go("/corrections");
         browser.look("corrections");

@@ -17,7 +17,12 @@ fn a_shop_prints_a_code_and_a_person_connects_by_it_in_both_languages() {
         (browser.audits, browser.habits.keyboard) = (true, false);
         let [shop, ana] = [(SHOP, "vendor"), ("ana", "person")].map(|(name, kind)| {
             let mut node = world.home(name, kind);
-            node.environment.extend(browser.habits.french.then(|| ("LC_ALL".to_owned(), "fr_FR.UTF-8".to_owned())));
+            node.environment.extend(
+                browser
+                    .habits
+                    .french
+                    .then(|| ("LC_ALL".to_owned(), "fr_FR.UTF-8".to_owned())),
+            );
             node.started()
         });
         ana.does("set 'contact/me/name=Ana Martin' 'contact/me/phone=06 39 98 12 34'");
@@ -36,11 +41,21 @@ fn a_shop_prints_a_code_and_a_person_connects_by_it_in_both_languages() {
         browser.click("#address_needed");
         browser.click("#phone_optional");
         browser.follow(BUTTON);
-        browser.awaits(".note.bad", if browser.habits.french { "cet ordinateur" } else { "this computer" });
+        browser.awaits(
+            ".note.bad",
+            if browser.habits.french {
+                "cet ordinateur"
+            } else {
+                "this computer"
+            },
+        );
         browser.look("code");
         browser.follow("main a.button[href^='/code/q-']");
         browser.look("code-sheet");
-        let (text, picture) = (browser.texts(".letter .code").remove(0), world.place().join("sheet.jpg"));
+        let (text, picture) = (
+            browser.texts(".letter .code").remove(0),
+            world.place().join("sheet.jpg"),
+        );
         browser.run("document.querySelector('.qr').scrollIntoView({ block: 'center' })");
         browser.photograph(&picture);
 
@@ -49,7 +64,10 @@ fn a_shop_prints_a_code_and_a_person_connects_by_it_in_both_languages() {
         browser.choose(&picture);
         browser.awaits(".lead", SHOP);
         browser.look("code-connect");
-        assert_eq!(browser.run("return document.querySelector('.words')"), serde_json::Value::Null);
+        assert_eq!(
+            browser.run("return document.querySelector('.words')"),
+            serde_json::Value::Null
+        );
         browser.follow("[value=yes]");
         browser.awaits(".asked mark", "18 quai Perrache");
         browser.look("code-ask");
@@ -57,14 +75,24 @@ fn a_shop_prints_a_code_and_a_person_connects_by_it_in_both_languages() {
         assert_eq!(browser.clicks.get(), 2);
         shop.awaits("contact/me/street", "ana", "18 quai Perrache");
         shop.awaits_refusal("contact/me/phone", "ana", "no_grant");
-        assert_eq!(serde_json::json!(browser.texts(".words li")), shop.does("peers show ana")["words"]);
+        assert_eq!(
+            serde_json::json!(browser.texts(".words li")),
+            shop.does("peers show ana")["words"]
+        );
         browser.look("code-company");
         let scan = || {
             browser.go(&format!("/connect?text={text}"));
             browser.follow(BUTTON);
         };
         scan();
-        browser.awaits("#said", if browser.habits.french { "déjà" } else { "already" });
+        browser.awaits(
+            "#said",
+            if browser.habits.french {
+                "déjà"
+            } else {
+                "already"
+            },
+        );
 
         ana.does(&format!("forget '{SHOP}' --yes"));
         enter(&shop, "/code");
@@ -73,13 +101,23 @@ fn a_shop_prints_a_code_and_a_person_connects_by_it_in_both_languages() {
         browser.follow(BUTTON);
         enter(&ana, "/");
         scan();
-        browser.awaits(".note.bad", if browser.habits.french { "retiré" } else { "withdrawn" });
+        browser.awaits(
+            ".note.bad",
+            if browser.habits.french {
+                "retiré"
+            } else {
+                "withdrawn"
+            },
+        );
         browser.look("code-withdrawn");
 
         // Her consent to the shop's market is the third click.
         let (_market, url) = crate::counter::market_of(&world, &shop);
         let picture = world.place().join("market.png");
-        shop.does(&format!("code add --ask contact/me/street --purpose delivery --png {}", picture.display()));
+        shop.does(&format!(
+            "code add --ask contact/me/street --purpose delivery --png {}",
+            picture.display()
+        ));
         browser.go("/connect");
         browser.clicks.set(0);
         browser.choose(&picture);
@@ -92,9 +130,11 @@ fn a_shop_prints_a_code_and_a_person_connects_by_it_in_both_languages() {
     }
 }
 
-/// Checks that the request fits a phone's screen, with the button below all that she has to see, and lends.
+/// Checks that the request fits a phone's screen, with the button below all that she has to see,
+/// and lends.
 fn lend_on_one_screen(browser: &Browser) {
-    let size = browser.run("const page = document.documentElement; return [page.scrollWidth, page.scrollHeight]");
+    let size = browser
+        .run("const page = document.documentElement; return [page.scrollWidth, page.scrollHeight]");
     assert_eq!(size, serde_json::json!([390, 844]));
     let hidden_or_below = browser.run(
         "const box = selector => document.querySelector(selector).getBoundingClientRect();
@@ -109,6 +149,9 @@ fn lend_on_one_screen(browser: &Browser) {
          no.open = false;
          return hit.matches('.counts')",
     );
-    assert_eq!(second_tap_lends, false, "a double tap on the refusal must not lend");
+    assert_eq!(
+        second_tap_lends, false,
+        "a double tap on the refusal must not lend"
+    );
     browser.follow("button.counts");
 }

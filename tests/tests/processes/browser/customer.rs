@@ -1,4 +1,5 @@
-//! Browser tests in which a shop and a person, each on their own page, reach a loan, an invoice and an unasked loan.
+//! Browser tests in which a shop and a person, each on their own page, reach a loan, an invoice and
+//! an unasked loan.
 
 use allod_harness::{
     Engine, Node, World,
@@ -44,7 +45,10 @@ impl Story {
         (browser.audits, browser.habits.keyboard) = (true, false);
         let (ana, shop) = (world.person("Ana"), world.vendor("Cave"));
         let mut inviting = shop.begins("invite --yes --json");
-        ana.does(&format!("accept {} --yes", inviting.next_json()["invitation"].as_str().unwrap()));
+        ana.does(&format!(
+            "accept {} --yes",
+            inviting.next_json()["invitation"].as_str().unwrap()
+        ));
         assert_eq!(inviting.end().0, 0);
         ana.does("set contact/me/name='Ana Martin' contact/me/email=ana@example.org contact/me/phone=0639981234");
         ana.does("set contact/me/street='8 rue des Glycines' contact/me/postcode=69003 contact/me/city=Lyon");
@@ -53,16 +57,38 @@ impl Story {
                 crate::insights::enter(node).submit("/settings", "/settings/language", "lang=fr");
             }
             browser.go(node.does("open --print")["url"].as_str().unwrap());
-            browser.run("return location.origin").as_str().unwrap().to_owned()
+            browser
+                .run("return location.origin")
+                .as_str()
+                .unwrap()
+                .to_owned()
         });
         browser.go(&format!("{counter}/companies/Ana"));
-        let customer = browser.run("return location.href").as_str().unwrap().to_owned();
+        let customer = browser
+            .run("return location.href")
+            .as_str()
+            .unwrap()
+            .to_owned();
         assert!(customer.contains("/customers/c-"), "{customer}");
-        Self { browser, shop, ana, counter, home, customer }
+        Self {
+            browser,
+            shop,
+            ana,
+            counter,
+            home,
+            customer,
+        }
     }
 
     fn awaits(&self, selector: &str, english: &str, french: &str) {
-        self.browser.awaits(selector, if self.browser.habits.french { french } else { english });
+        self.browser.awaits(
+            selector,
+            if self.browser.habits.french {
+                french
+            } else {
+                english
+            },
+        );
     }
 
     fn shows(&self, text: &str) -> bool {
@@ -88,10 +114,17 @@ impl Story {
         browser.go(&self.home);
         browser.awaits(".needs", "Cave");
         browser.follow(".needs .button");
-        assert!(self.shows("To bring you your wine."), "what was typed outlasts a mistake");
+        assert!(
+            self.shows("To bring you your wine."),
+            "what was typed outlasts a mistake"
+        );
         browser.follow("button.counts");
         browser.go(&self.customer);
-        self.awaits("h1", "is lending you 2 details", "vous prête 2 informations");
+        self.awaits(
+            "h1",
+            "is lending you 2 details",
+            "vous prête 2 informations",
+        );
     }
 
     fn look_once(&self) {
@@ -102,13 +135,21 @@ impl Story {
         browser.follow("#lent button");
         browser.awaits("dd mark", "8 rue des Glycines, 69003 Lyon");
         browser.look("customer-values");
-        until("the use is reported", 60, || self.ana.items("used").len() == 4);
+        until("the use is reported", 60, || {
+            self.ana.items("used").len() == 4
+        });
         assert!(self.shows("Ana Martin"));
 
         self.ana.does("set contact/me/name='Ana Besson'");
         if browser.habits.scripts {
             browser.awaits("main", "Ana Besson");
-            let uses = || self.ana.items("used").iter().map(|used| used["count"].as_u64().unwrap()).sum::<u64>();
+            let uses = || {
+                self.ana
+                    .items("used")
+                    .iter()
+                    .map(|used| used["count"].as_u64().unwrap())
+                    .sum::<u64>()
+            };
             until("the second reading is reported", 60, || uses() == 8);
         }
         browser.follow("main .button");
@@ -127,10 +168,18 @@ impl Story {
 
     fn give_an_invoice(&self) {
         let browser = &self.browser;
-        let total = if browser.habits.french { "42,50" } else { "42.50" };
+        let total = if browser.habits.french {
+            "42,50"
+        } else {
+            "42.50"
+        };
         for (total, english, french) in [
             ("a lot", "as a number", "comme un nombre"),
-            (total, "has received invoice 2027/014", "a reçu la facture 2027/014"),
+            (
+                total,
+                "has received invoice 2027/014",
+                "a reçu la facture 2027/014",
+            ),
             ("1", "already have", "déjà une facture"),
         ] {
             browser.go(&format!("{}/invoice", self.customer));
@@ -162,7 +211,10 @@ impl Story {
             browser.click("#DirectMarketing");
             browser.look("lend-for");
             browser.follow(SEND);
-            assert_eq!(browser.run("return document.querySelectorAll('.asked :checked').length"), 0);
+            assert_eq!(
+                browser.run("return document.querySelectorAll('.asked :checked').length"),
+                0
+            );
             browser.click("input[value$=email]");
             browser.look("lend");
             browser.follow(SEND);
@@ -176,9 +228,15 @@ impl Story {
         browser.look("shop-terms");
         browser.follow("#waiting a");
         browser.follow("button[value=accept]");
-        until("the terms are signed", 60, || !self.ana.items("agreements").is_empty());
+        until("the terms are signed", 60, || {
+            !self.ana.items("agreements").is_empty()
+        });
         lend();
-        self.awaits("#said", "You lent your email", "Vous avez prêté votre e-mail");
+        self.awaits(
+            "#said",
+            "You lent your email",
+            "Vous avez prêté votre e-mail",
+        );
         browser.look("company-lent");
         browser.follow("#requests a[href$=access]");
         browser.follow(SEND);
@@ -201,12 +259,21 @@ impl Story {
         self.awaits("h1", "Ask one customer", "à un client");
         browser.look("ask-all-confirm");
         browser.follow("button[value=send]");
-        self.awaits("#round", "One customer was asked", "a été envoyée à un client");
+        self.awaits(
+            "#round",
+            "One customer was asked",
+            "a été envoyée à un client",
+        );
         browser.look("ask-all");
         browser.go(&self.customer);
         browser.look("customer");
         browser.follow("#asked button");
-        until("the ask is withdrawn", 60, || self.ana.items("asks").iter().any(|ask| ask["state"] == "withdrawn"));
+        until("the ask is withdrawn", 60, || {
+            self.ana
+                .items("asks")
+                .iter()
+                .any(|ask| ask["state"] == "withdrawn")
+        });
     }
 
     fn report_a_leak_and_name_a_site(&self) {
@@ -220,23 +287,28 @@ impl Story {
         browser.look("shop-leak-confirm");
         assert!(self.ana.items("breaches").is_empty());
         browser.follow("button[value=send]");
-        until("the report arrives", 60, || !self.ana.items("breaches").is_empty());
+        until("the report arrives", 60, || {
+            !self.ana.items("breaches").is_empty()
+        });
 
         browser.go("/settings");
         browser.follow("a[href='/settings/reach']");
         browser.look("settings-reach");
 
         browser.go("/shop/domain");
-        for (site, english, french) in
-            [("no site", "isn’t a website name", "no site"), ("cave.localhost", "didn’t respond", "répondu")]
-        {
+        for (site, english, french) in [
+            ("no site", "isn’t a website name", "no site"),
+            ("cave.localhost", "didn’t respond", "répondu"),
+        ] {
             browser.fill("#site", site);
             browser.follow("main .actions button");
             self.awaits("#said", english, french);
         }
         browser.awaits("main", "https://cave.localhost/.well-known/allod.json");
         browser.look("shop-domain");
-        let file = crate::insights::enter(&self.shop).get("/shop/domain/allod.json").body;
+        let file = crate::insights::enter(&self.shop)
+            .get("/shop/domain/allod.json")
+            .body;
         assert_eq!(file, self.shop.does("domain")["file"]);
     }
 
@@ -251,8 +323,17 @@ impl Story {
         browser.look("customer-end");
         browser.follow(super::BUTTON);
         assert_eq!(self.shop.does("peers show 10042")["state"], "closed");
-        let counts = Vec::from_iter(self.ana.items("used").iter().map(|used| used["count"].clone()));
+        let counts = Vec::from_iter(
+            self.ana
+                .items("used")
+                .iter()
+                .map(|used| used["count"].clone()),
+        );
         let readings = if self.browser.habits.scripts { 2 } else { 1 };
-        assert_eq!(counts, vec![1; 4 * readings], "each reading used name, street, postcode and city once");
+        assert_eq!(
+            counts,
+            vec![1; 4 * readings],
+            "each reading used name, street, postcode and city once"
+        );
     }
 }

@@ -1,4 +1,5 @@
-//! A newcomer's tour of the demo, with Ana's page and the shop's in two browsers. It also takes the guide's pictures.
+//! A newcomer's tour of the demo, with Ana's page and the shop's in two browsers. It also takes the
+//! guide's pictures.
 
 use allod_harness::{
     Engine, World,
@@ -26,7 +27,13 @@ fn a_newcomer_lends_sees_it_at_the_shop_and_takes_it_back_in_english() {
 
 #[test]
 fn a_newcomer_lends_sees_it_at_the_shop_and_takes_it_back_in_french() {
-    tour(Habits { french: true, ..Habits::of(0) }, "fr");
+    tour(
+        Habits {
+            french: true,
+            ..Habits::of(0)
+        },
+        "fr",
+    );
 }
 
 fn tour(habits: Habits, lang: &str) {
@@ -39,7 +46,12 @@ fn tour(habits: Habits, lang: &str) {
         browser
     });
 
-    let tour = Tour { ana, shop, demo, _world: world };
+    let tour = Tour {
+        ana,
+        shop,
+        demo,
+        _world: world,
+    };
     tour.see_the_household();
     tour.lend();
     tour.change();
@@ -53,7 +65,11 @@ fn tour(habits: Habits, lang: &str) {
 
 impl Tour {
     fn says(&self, english: &'static str, french: &'static str) -> &'static str {
-        if self.ana.habits.french { french } else { english }
+        if self.ana.habits.french {
+            french
+        } else {
+            english
+        }
     }
 
     fn see_the_household(&self) {
@@ -78,7 +94,10 @@ impl Tour {
         look(ana, "ask");
         ana.follow("button.counts");
 
-        shop.awaits(".happened li:first-child", self.says("lent you", "vous a prêté"));
+        shop.awaits(
+            ".happened li:first-child",
+            self.says("lent you", "vous a prêté"),
+        );
         shop.follow(".happened li:first-child a");
         shop.awaits("h1", ANA);
         look(shop, "customer");
@@ -87,13 +106,18 @@ impl Tour {
         look(shop, "lent");
         self.await_uses(1);
 
-        ana.go(&format!("/companies/{}", self.says("Corner Shop", "Épicerie du Coin")));
+        ana.go(&format!(
+            "/companies/{}",
+            self.says("Corner Shop", "Épicerie du Coin")
+        ));
         ana.illustrate_readme(shop);
     }
 
     /// The shop's open screen shows the new street, and that counts as one more use.
     fn change(&self) {
-        self.demo.ana.does("set 'contact/me/street=8 rue des Glycines'");
+        self.demo
+            .ana
+            .does("set 'contact/me/street=8 rue des Glycines'");
         self.shop.awaits("main", "8 rue des Glycines");
         self.await_uses(2);
     }
@@ -129,7 +153,10 @@ impl Tour {
         ana.fill("#number", "77-1042");
         ana.fill("#email", "clients@telora.example");
         ana.follow("form.part button");
-        ana.awaits("h1", self.says("Your letter to Telora", "Votre lettre à Telora"));
+        ana.awaits(
+            "h1",
+            self.says("Your letter to Telora", "Votre lettre à Telora"),
+        );
         look(ana, "cancel-letter");
     }
 
@@ -148,9 +175,9 @@ impl Tour {
 
     fn plan_a_move(&self) {
         let day = jiff::ZonedDateTime::now().date() + 33.days();
-        self.demo
-            .ana
-            .does(&format!("rights moving --street '5 rue des Ormes' --postcode 69004 --city Lyon --on {day} --yes"));
+        self.demo.ana.does(&format!(
+            "rights moving --street '5 rue des Ormes' --postcode 69004 --city Lyon --on {day} --yes"
+        ));
         self.ana.go("/move");
         self.ana.awaits("#todo", "Mistral Assurances");
         look(&self.ana, "move");
@@ -169,8 +196,13 @@ impl Tour {
     fn await_uses(&self, count: u64) {
         until("Ana hears of the use", 60, || {
             let uses = self.demo.ana.items("used");
-            let of_street = uses.iter().filter(|line| line["path"] == "contact/me/street");
-            of_street.map(|line| line["count"].as_u64().unwrap()).sum::<u64>() == count
+            let of_street = uses
+                .iter()
+                .filter(|line| line["path"] == "contact/me/street");
+            of_street
+                .map(|line| line["count"].as_u64().unwrap())
+                .sum::<u64>()
+                == count
         });
     }
 }

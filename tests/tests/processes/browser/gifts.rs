@@ -25,7 +25,12 @@ fn a_gift_is_refused_and_then_accepted_from_today() {
     browser.look("gift-question");
     browser.follow("button[value=no]");
     browser.awaits(".said", "will be kept separate");
-    assert!(!browser.texts("main").concat().contains("shop gave you 2 records"));
+    assert!(
+        !browser
+            .texts("main")
+            .concat()
+            .contains("shop gave you 2 records")
+    );
     browser.go("/insights");
     browser.awaits("main", "You spent €329.99 in March 2024");
     browser.look("spending");

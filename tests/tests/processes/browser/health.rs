@@ -18,7 +18,13 @@ fn a_dropped_export_leads_to_its_charts() {
     browser.drop_file(put(&world, "export.xml", &first_export()).as_ref());
     browser.awaits("main", "Allod reads only steps, sleep, weight and pulse");
     browser.follow("a[href='/insights/health']");
-    for said in ["You walked 3,200", "You slept 1", "You were in bed for 8", "You weighed 69.9", "pulse averaged 70"] {
+    for said in [
+        "You walked 3,200",
+        "You slept 1",
+        "You were in bed for 8",
+        "You weighed 69.9",
+        "pulse averaged 70",
+    ] {
         browser.awaits("main", said);
     }
     browser.look("health");

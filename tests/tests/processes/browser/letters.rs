@@ -47,11 +47,19 @@ fn a_letter_is_written_reminded_and_answered_in_a_browser() {
     step("a[href$=complaint]", "Complain about", "complaint");
     browser.follow("a.back");
     browser.choose(&answer);
-    step("[value=answered]", "1 of your 5 questions", "request-answered");
+    step(
+        "[value=answered]",
+        "1 of your 5 questions",
+        "request-answered",
+    );
     go("/move");
-    [("#street", "8 rue des Glycines"), ("#postcode", "69003"), ("#city", "Lyon")]
-        .iter()
-        .for_each(|(id, text)| browser.fill(id, text));
+    [
+        ("#street", "8 rue des Glycines"),
+        ("#postcode", "69003"),
+        ("#city", "Lyon"),
+    ]
+    .iter()
+    .for_each(|(id, text)| browser.fill(id, text));
     browser.run("document.querySelector('#on').value = '2024-01-15'");
     browser.look("move");
     step("main button", "Your address has changed", "move-checklist");
@@ -68,7 +76,8 @@ fn a_household_cancels_a_contract_replies_and_prepares_a_move_in_french() {
     household_story(RUNS[1]);
 }
 
-/// A tenant with a backup, monthly contracts, an insurance that renews soon, and a bill that is due this week.
+/// A tenant with a backup, monthly contracts, an insurance that renews soon, and a bill that is due
+/// this week.
 fn busy_household(world: &World) -> Node {
     let (ana, bill) = (tenant(world), world.place().join("edf.pdf"));
     let yearly = [-717, -352].map(|days| format!("{};PRLV SEPA MACIF;-561,80;EUR\n", day(days)));
@@ -77,14 +86,21 @@ fn busy_household(world: &World) -> Node {
         (-25, "VIR PERMANENT SCI LES TILLEULS LOYER;-700,00"),
         (-17, "PRLV SEPA EDF;-68,00"),
         (-9, "PRLV SEPA TELORA TELECOM;-19,99"),
-        (-2, "VIR SEPA RECU /DE VERRERIE MOREL SAS /MOTIF SALAIRE;2100,00"),
+        (
+            -2,
+            "VIR SEPA RECU /DE VERRERIE MOREL SAS /MOTIF SALAIRE;2100,00",
+        ),
     ] {
         let months = (0..12_i32).map(|months| day(days).saturating_sub(months.months()));
         paid.extend(months.map(|date| format!("{date};{row};EUR\n")));
     }
     bring_statement(world, &ana, &paid);
     ana.does("set 'contact/me/name=Ana Martin'");
-    std::fs::write(&bill, invoice("EDF", "33118402771", "211.88", [day(-8), day(6)], "").factur_x()).unwrap();
+    std::fs::write(
+        &bill,
+        invoice("EDF", "33118402771", "211.88", [day(-8), day(6)], "").factur_x(),
+    )
+    .unwrap();
     ana.does(&format!("import {}", bill.display()));
     ana.does(&format!("backup {}/ana.backup", world.place().display()));
     ana
@@ -95,7 +111,13 @@ fn household_story(habits: u8) {
     let mut browser = Browser::start(world.place(), Habits::of(habits));
     (browser.audits, browser.habits.keyboard) = (true, false);
     let ana = busy_household(&world);
-    let says = |english, french| if browser.habits.french { french } else { english };
+    let says = |english, french| {
+        if browser.habits.french {
+            french
+        } else {
+            english
+        }
+    };
     let see = |path: &str, text: &str, name: &str| {
         browser.go(path);
         browser.awaits("main", text);
@@ -106,22 +128,60 @@ fn household_story(habits: u8) {
         browser.awaits("h1", title);
         browser.look(name);
     };
-    enter(&ana).submit("/settings", "/settings/language", says("lang=en", "lang=fr"));
-    see(ana.does("open")["url"].as_str().unwrap(), "561", "household-today");
+    enter(&ana).submit(
+        "/settings",
+        "/settings/language",
+        says("lang=en", "lang=fr"),
+    );
+    see(
+        ana.does("open")["url"].as_str().unwrap(),
+        "561",
+        "household-today",
+    );
     see("/import", "edf.pdf", "household-import");
     see("/contracts", "561", "household-contracts");
     see("/companies/EDF", "211", "household-company");
 
     browser.go("/companies/Telora Telecom");
-    step("a[href*=cancel]", says("What kind of contract", "Quel type de contrat"), "cancel-kind");
-    step("main button", says("Cancel your contract", "Résilier votre contrat"), "cancel-rule");
+    step(
+        "a[href*=cancel]",
+        says("What kind of contract", "Quel type de contrat"),
+        "cancel-kind",
+    );
+    step(
+        "main button",
+        says("Cancel your contract", "Résilier votre contrat"),
+        "cancel-rule",
+    );
     browser.fill("#number", "77-1");
     browser.fill("#email", "clients@telora.example");
-    step("form.part button", says("Your letter to Telora Telecom", "Votre lettre à Telora Telecom"), "cancel-letter");
-    step("form.stack button", says("ready for you to send", "est prête"), "cancel-send");
-    step("[value=sent]", says("You asked Telora Telecom", "Vous avez demandé à Telora Telecom"), "cancel-sent");
+    step(
+        "form.part button",
+        says(
+            "Your letter to Telora Telecom",
+            "Votre lettre à Telora Telecom",
+        ),
+        "cancel-letter",
+    );
+    step(
+        "form.stack button",
+        says("ready for you to send", "est prête"),
+        "cancel-send",
+    );
+    step(
+        "[value=sent]",
+        says(
+            "You asked Telora Telecom",
+            "Vous avez demandé à Telora Telecom",
+        ),
+        "cancel-sent",
+    );
     let id = ana.items("rights")[0]["request"].as_str().unwrap()[..10].to_owned();
-    see("/contracts", says("You gave notice", "Votre résiliation date"), "cancel-renews");
+    see(
+        "/contracts",
+        says("You gave notice", "Votre résiliation date"),
+        "cancel-renews",
+    );
 
     ana.does(&format!(
         "rights moving --street '8 rue des Glycines' --postcode 69003 --city Lyon --on {} --yes",
@@ -133,20 +193,46 @@ fn household_story(habits: u8) {
 
     let server = MailServer::start(&[ANA, "clients@telora.example"]);
     let subject = format!("{} {id}", says("Your request", "Votre demande"));
-    let question = says("\nPlease send us proof of your identity.", "\nMerci de nous envoyer votre passeport.");
-    server.put(ANA, "INBOX", &mail("clients@telora.example", "pass", &subject, question));
+    let question = says(
+        "\nPlease send us proof of your identity.",
+        "\nMerci de nous envoyer votre passeport.",
+    );
+    server.put(
+        ANA,
+        "INBOX",
+        &mail("clients@telora.example", "pass", &subject, question),
+    );
     server.connect(&ana, ANA);
-    see(&format!("/requests/{id}"), question.trim(), "request-replied");
-    assert_eq!(browser.run("return document.querySelector('#on').checkVisibility()"), false, "a mail has its own day");
-    step("#replies a.button", says("Write your reply", "Écrivez votre réponse"), "reply-write");
+    see(
+        &format!("/requests/{id}"),
+        question.trim(),
+        "request-replied",
+    );
+    assert_eq!(
+        browser.run("return document.querySelector('#on').checkVisibility()"),
+        false,
+        "a mail has its own day"
+    );
+    step(
+        "#replies a.button",
+        says("Write your reply", "Écrivez votre réponse"),
+        "reply-write",
+    );
     let passport = world.place().join(says("passport.pdf", "passeport.pdf"));
     std::fs::write(&passport, "%PDF").unwrap();
     browser.fill(
         "#text",
-        says("Hello,\nA copy of my passport is attached.", "Bonjour,\nVoici la copie de mon passeport."),
+        says(
+            "Hello,\nA copy of my passport is attached.",
+            "Bonjour,\nVoici la copie de mon passeport.",
+        ),
     );
     browser.choose(&passport);
-    step("[value=preview]", says("Check your reply", "Relisez votre réponse"), "reply-check");
+    step(
+        "[value=preview]",
+        says("Check your reply", "Relisez votre réponse"),
+        "reply-check",
+    );
     step("form[action*=send] button", "Telora Telecom", "reply-sent");
     browser.awaits("#said .best", "clients@telora.example");
 }

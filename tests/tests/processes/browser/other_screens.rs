@@ -1,4 +1,5 @@
-//! Browser tests of the screens outside the main job, in their empty, full, late and failing states.
+//! Browser tests of the screens outside the main job, in their empty, full, late and failing
+//! states.
 
 use std::fs;
 
@@ -35,22 +36,35 @@ impl Visit {
 
     fn say_no(&self) {
         let browser = &self.browser;
-        self.shop.does(&format!("ask '{ANA}' contact/me/phone address/home/city --purpose DirectMarketing"));
+        self.shop.does(&format!(
+            "ask '{ANA}' contact/me/phone address/home/city --purpose DirectMarketing"
+        ));
         browser.go("/");
         browser.awaits(".needs", "");
         browser.look("today");
         self.see("/companies", "companies");
         browser.follow("a[href^='/asks/']");
         // A similar value is only a guess, so it is offered unticked.
-        assert_eq!(browser.run("return document.querySelector('.missing input').value"), "Lyon");
-        assert_eq!(browser.run("return document.querySelector('[value$=city]').checked"), false);
+        assert_eq!(
+            browser.run("return document.querySelector('.missing input').value"),
+            "Lyon"
+        );
+        assert_eq!(
+            browser.run("return document.querySelector('[value$=city]').checked"),
+            false
+        );
         browser.click("input[value$=city]");
         browser.look("ask-missing");
         browser.click("#no summary");
         browser.look("ask-no");
         browser.fill("#why", "No calls.");
         browser.follow("#no button");
-        until("the shop has the reason", 60, || self.shop.does("asks --out").to_string().contains("No calls."));
+        until("the shop has the reason", 60, || {
+            self.shop
+                .does("asks --out")
+                .to_string()
+                .contains("No calls.")
+        });
         self.see("/happened?q=ponts", "happened");
         browser.find(".happened li");
     }
@@ -74,7 +88,9 @@ impl Visit {
     fn bring_in_files(&self) {
         let (browser, ana) = (&self.browser, &self.desktop.node);
         let card = |phone| {
-            format!("BEGIN:VCARD\nVERSION:3.0\nUID:urn:uuid:4fbe8971-0bc3\nFN:Chloé Besson\nTEL:{phone}\nEND:VCARD\n")
+            format!(
+                "BEGIN:VCARD\nVERSION:3.0\nUID:urn:uuid:4fbe8971-0bc3\nFN:Chloé Besson\nTEL:{phone}\nEND:VCARD\n"
+            )
         };
         self.bring("photo.gif", "GIF89a\0\0");
         browser.look("import-nothing");
@@ -83,9 +99,13 @@ impl Visit {
             &(card("0639980001") + "BEGIN:VCARD\nVERSION:3.0\nFN:Léo Garnier\nPHOTO;ENCODING=b:AA"),
         );
         browser.look("import-result");
-        let phone =
-            request(ana, "GET", "/v1/search?q=0639980001", "").json()["items"][0]["path"].as_str().unwrap().to_owned();
-        ana.does(&format!("grant 'Trois Ponts' {phone} --purpose delivery --yes"));
+        let phone = request(ana, "GET", "/v1/search?q=0639980001", "").json()["items"][0]["path"]
+            .as_str()
+            .unwrap()
+            .to_owned();
+        ana.does(&format!(
+            "grant 'Trois Ponts' {phone} --purpose delivery --yes"
+        ));
         self.bring("contacts.vcf", &card("0639980002"));
         browser.follow("a[href='/import/held']");
         browser.look("import-held");
@@ -128,9 +148,19 @@ impl Visit {
         browser.fill("#amount", "a lot");
         browser.follow(BUTTON);
         browser.look("not-kept");
-        browser.fill("[aria-invalid][value='a lot']:focus", self.says("49.95", "49,95"));
+        browser.fill(
+            "[aria-invalid][value='a lot']:focus",
+            self.says("49.95", "49,95"),
+        );
         browser.follow(BUTTON);
-        assert_eq!(self.desktop.node.get("document/lampe/amount").to_string().trim_matches('"'), "49.95");
+        assert_eq!(
+            self.desktop
+                .node
+                .get("document/lampe/amount")
+                .to_string()
+                .trim_matches('"'),
+            "49.95"
+        );
         browser.follow("main > p > a[href^='/remove']");
         browser.look("remove");
         browser.follow(BUTTON);
@@ -142,15 +172,23 @@ impl Visit {
         browser.go("/connect?text=ALLOD:ABC");
         browser.follow(BUTTON);
         browser.look("connect-wrong");
-        for (same, screen) in [("[value=no]", "connect-stopped"), ("[value=yes]", "connect-waiting")] {
+        for (same, screen) in [
+            ("[value=no]", "connect-stopped"),
+            ("[value=yes]", "connect-waiting"),
+        ] {
             browser.go("/connect");
-            // Tests stay on loopback, so the box that opens the node to other computers is left out.
+            // Tests stay on loopback, so the box that opens the node to other computers is left
+            // out.
             browser.run("document.querySelector('#reach').required = false");
             browser.follow("[action^='/connect/show'] button");
             browser.look("connect-code");
-            let accepted =
-                request(&library, "POST", "/v1/accept", &json!({ "text": browser.texts(".code")[0] }).to_string())
-                    .json();
+            let accepted = request(
+                &library,
+                "POST",
+                "/v1/accept",
+                &json!({ "text": browser.texts(".code")[0] }).to_string(),
+            )
+            .json();
             browser.awaits(".words", accepted["words"][0].as_str().unwrap());
             browser.fill("#name", "Library");
             browser.follow(same);
@@ -177,7 +215,13 @@ impl Visit {
         browser.follow(".ledger a");
         browser.follow("a[href$=name]");
         browser.follow(BUTTON);
-        browser.awaits(".ahead", self.says("may be able to read its copy until", "peut lire sa copie jusqu’au"));
+        browser.awaits(
+            ".ahead",
+            self.says(
+                "may be able to read its copy until",
+                "peut lire sa copie jusqu’au",
+            ),
+        );
         browser.look("taken-back-late");
         self.shop.start();
         self.desktop.node.does("sync");
@@ -190,7 +234,10 @@ impl Visit {
         self.see("/settings/markets", "settings-markets");
         self.see("/settings", "settings");
         browser.follow(".lock button");
-        browser.awaits(".lead", self.says("can’t reach you", "ne peuvent pas vous joindre"));
+        browser.awaits(
+            ".lead",
+            self.says("can’t reach you", "ne peuvent pas vous joindre"),
+        );
         self.see("/data", "locked");
         browser.fill("#pass", PASSPHRASE.trim());
         browser.follow(BUTTON);
@@ -202,7 +249,16 @@ impl Visit {
         browser.click("summary");
         self.words_and_a_new_passphrase();
         browser.follow(OPEN_BUTTON);
-        assert_eq!(request(&self.desktop.node, "POST", "/v1/unlock", r#"{"passphrase":"another one"}"#).status, 200);
+        assert_eq!(
+            request(
+                &self.desktop.node,
+                "POST",
+                "/v1/unlock",
+                r#"{"passphrase":"another one"}"#
+            )
+            .status,
+            200
+        );
     }
 
     fn words_and_a_new_passphrase(&self) {
@@ -216,7 +272,9 @@ impl Visit {
         browser.go("/settings");
         browser.click("[action^='/settings/copy'] button");
         let copy = eventually("the copy is saved", 60, || {
-            let mut files = fs::read_dir(self.world.place()).unwrap().map(|file| file.unwrap().path());
+            let mut files = fs::read_dir(self.world.place())
+                .unwrap()
+                .map(|file| file.unwrap().path());
             files.find(|file| file.extension().is_some_and(|ending| ending == "backup"))
         });
         browser.go("/");

@@ -14,10 +14,15 @@ fn dropped_mail_leads_to_a_company_and_its_address() {
     let mut browser = Browser::start(world.place(), Habits::of(0));
     browser.audits = true;
     let ana = world.person("ana");
-    ana.does("set 'contact/me/street=23 rue du Moulin' contact/me/postcode=75011 contact/me/city=Paris");
+    ana.does(
+        "set 'contact/me/street=23 rue du Moulin' contact/me/postcode=75011 contact/me/city=Paris",
+    );
     ana.does(&format!("import {}", put(&world, "in/bank.csv", BANK)));
     ana.does(&format!("collect add {}/in", world.place().display()));
-    ana.does(&format!("companies update --from {}", put(&world, "list", &public_list())));
+    ana.does(&format!(
+        "companies update --from {}",
+        put(&world, "list", &public_list())
+    ));
     browser.go(ana.does("open")["url"].as_str().unwrap());
     browser.go("/companies/find");
     browser.look("find");
@@ -36,7 +41,10 @@ fn dropped_mail_leads_to_a_company_and_its_address() {
         browser.look(name);
     }
     assert_eq!(ana.does("companies show Ondelle")["guessed"], false);
-    for (path, name) in [("/companies/add", "company-add"), ("/import", "import-folders")] {
+    for (path, name) in [
+        ("/companies/add", "company-add"),
+        ("/import", "import-folders"),
+    ] {
         browser.go(path);
         browser.look(name);
     }
@@ -48,9 +56,15 @@ fn a_collected_file_that_was_given_up_is_shown_and_can_be_tried_again() {
     let mut browser = Browser::start(world.place(), Habits::of(0));
     browser.audits = true;
     let ana = world.person("ana");
-    put(&world, "in/contacts.vcf", &crate::readers::swelling_cards(3));
+    put(
+        &world,
+        "in/contacts.vcf",
+        &crate::readers::swelling_cards(3),
+    );
     ana.does(&format!("collect add {}/in", world.place().display()));
-    allod_harness::until("it is given up", 300, || ana.items("collect list")[0]["waiting"][0].is_object());
+    allod_harness::until("it is given up", 300, || {
+        ana.items("collect list")[0]["waiting"][0].is_object()
+    });
     browser.go(ana.does("open")["url"].as_str().unwrap());
     browser.go("/import");
     browser.awaits("#folders", "because it would have produced too much data");
@@ -66,17 +80,38 @@ fn a_peer_joins_its_namesake_by_a_yes_and_is_parted_again_in_both_languages() {
         let mut browser = Browser::start(world.place(), Habits::of(habits));
         (browser.audits, browser.habits.keyboard) = (true, false);
         let (mut ana, shop) = (world.home("ana", "person"), world.vendor("Ondelle"));
-        ana.environment.extend(browser.habits.french.then(|| ("LC_ALL".to_owned(), "fr_FR.UTF-8".to_owned())));
+        ana.environment.extend(
+            browser
+                .habits
+                .french
+                .then(|| ("LC_ALL".to_owned(), "fr_FR.UTF-8".to_owned())),
+        );
         ana.start();
-        let mail = mbox(&["Ondelle <contact@ondelle.example>", "Ondelle <contact@ondelle.test>"], 1);
-        ana.does(&format!("import {} {}", put(&world, "bank.csv", BANK), put(&world, "inbox", &mail)));
+        let mail = mbox(
+            &[
+                "Ondelle <contact@ondelle.example>",
+                "Ondelle <contact@ondelle.test>",
+            ],
+            1,
+        );
+        ana.does(&format!(
+            "import {} {}",
+            put(&world, "bank.csv", BANK),
+            put(&world, "inbox", &mail)
+        ));
         pair(&shop, &ana);
         let step = |selector: &str, text: &str, name: &str| {
             browser.follow(selector);
             browser.awaits("main", text);
             browser.look(name);
         };
-        let said = |english, french| if browser.habits.french { french } else { english };
+        let said = |english, french| {
+            if browser.habits.french {
+                french
+            } else {
+                english
+            }
+        };
         browser.go(ana.does("open")["url"].as_str().unwrap());
         browser.go("/requests/new?who=Ondelle");
         browser.look("company-which");
@@ -85,12 +120,31 @@ fn a_peer_joins_its_namesake_by_a_yes_and_is_parted_again_in_both_languages() {
         browser.look("companies-namesakes");
         step("h3.name a", "contact@ondelle.test", "company-claims");
         browser.click("#guess0");
-        step("form[action*=recipient] button", "contact@ondelle.example", "company-recipient");
-        assert_eq!(ana.does("companies show company/ondelle")["email"], "contact@ondelle.example");
+        step(
+            "form[action*=recipient] button",
+            "contact@ondelle.example",
+            "company-recipient",
+        );
+        assert_eq!(
+            ana.does("companies show company/ondelle")["email"],
+            "contact@ondelle.example"
+        );
         step("a[href$=same]", "Salle Ourcq", "company-same");
-        step(".ledger a", said("nobody has checked this", "personne ne"), "company-merge");
-        assert_eq!(ana.refused("companies show Ondelle").exit, 2, "looking joins nothing");
-        step("main form button", said("You merged", "Vous avez réuni"), "company-merged");
+        step(
+            ".ledger a",
+            said("nobody has checked this", "personne ne"),
+            "company-merge",
+        );
+        assert_eq!(
+            ana.refused("companies show Ondelle").exit,
+            2,
+            "looking joins nothing"
+        );
+        step(
+            "main form button",
+            said("You merged", "Vous avez réuni"),
+            "company-merged",
+        );
         assert_eq!(ana.does("companies show Ondelle")["peer"], "Ondelle");
         browser.follow("form[action*=reset] button");
         assert_eq!(ana.refused("companies show Ondelle").exit, 2);

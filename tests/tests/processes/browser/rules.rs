@@ -13,11 +13,18 @@ fn rules_and_breaches_in_both_languages() {
         let mut browser = Browser::start(world.place(), Habits::of(habits));
         (browser.audits, browser.habits.keyboard) = (true, false);
         let (mut ana, shop) = (world.home("ana", "person"), world.vendor("Tilleul"));
-        ana.environment.extend(browser.habits.french.then(|| ("LC_ALL".to_owned(), "fr_FR.UTF-8".to_owned())));
+        ana.environment.extend(
+            browser
+                .habits
+                .french
+                .then(|| ("LC_ALL".to_owned(), "fr_FR.UTF-8".to_owned())),
+        );
         ana.start();
         pair(&shop, &ana);
         ana.does("set contact/me/name=Ana contact/me/email=ana@example.org contact/me/birthday=1991-04-02");
-        ana.does("grant Tilleul contact/me/name contact/me/email --purpose delivery --until 1y --yes");
+        ana.does(
+            "grant Tilleul contact/me/name contact/me/email --purpose delivery --until 1y --yes",
+        );
         ana.does("rules add refuse --purpose marketing --purpose advertising");
         browser.go(ana.does("open")["url"].as_str().unwrap());
         browser.awaits(".sides", "");
@@ -31,7 +38,9 @@ fn rules_and_breaches_in_both_languages() {
         }
         until("the rule lends", 60, || ana.items("grants").len() == 2);
         shop.does("breach contact/me/email --since 7d --text 'Our mailing list was copied.' --yes");
-        until("the notice arrives", 60, || !ana.items("breaches").is_empty());
+        until("the notice arrives", 60, || {
+            !ana.items("breaches").is_empty()
+        });
         for screen in ["rules", "asks", "leaks"] {
             browser.go("/");
             browser.follow(&format!(".needs a[href^='/{screen}']"));

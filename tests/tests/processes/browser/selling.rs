@@ -15,9 +15,20 @@ fn a_shop_writes_an_offer_and_answers_a_wish_in_both_languages() {
         let world = World::new(Engine::Sled);
         let mut browser = Browser::start(world.place(), Habits::of(habits));
         (browser.audits, browser.habits.keyboard) = (true, false);
-        let said = |english: &'static str, french: &'static str| if browser.habits.french { french } else { english };
+        let said = |english: &'static str, french: &'static str| {
+            if browser.habits.french {
+                french
+            } else {
+                english
+            }
+        };
         let mut shop = world.home("shop", "vendor");
-        shop.environment.extend(browser.habits.french.then(|| ("LC_ALL".to_owned(), "fr_FR.UTF-8".to_owned())));
+        shop.environment.extend(
+            browser
+                .habits
+                .french
+                .then(|| ("LC_ALL".to_owned(), "fr_FR.UTF-8".to_owned())),
+        );
         let (shop, ana) = (shop.started(), world.person("ana"));
         pair(&shop, &ana);
         ana.does("set contact/me/name=Ana contact/me/birthday=1984-03-17");
@@ -31,10 +42,19 @@ fn a_shop_writes_an_offer_and_answers_a_wish_in_both_languages() {
         browser.look("offer-category");
         browser.follow(BUTTON);
         let (monthly, kwh) = (said("15,50", "15.50"), said("0.27", "0,27"));
-        for (id, text) in [("name", "<Night>"), ("areas", "fr"), ("price-monthly", "dear"), ("price-kwh", kwh)] {
+        for (id, text) in [
+            ("name", "<Night>"),
+            ("areas", "fr"),
+            ("price-monthly", "dear"),
+            ("price-kwh", kwh),
+        ] {
             browser.fill(&format!("#{id}"), text);
         }
-        for (id, text) in [("price-rates", "0,120"), ("hours", "22:00-06:00"), ("price-zone", "Europe/Paris")] {
+        for (id, text) in [
+            ("price-rates", "0,120"),
+            ("hours", "22:00-06:00"),
+            ("price-zone", "Europe/Paris"),
+        ] {
             browser.fill(&format!("#{id}"), text);
         }
         browser.click("#asks-name");
@@ -52,20 +72,34 @@ fn a_shop_writes_an_offer_and_answers_a_wish_in_both_languages() {
         browser.awaits("main", said("One customer follows", "Un client suit"));
         browser.look("offer");
         let file = shop.items("offers").remove(0)["file"].take();
-        assert_eq!((&file["price"]["monthly"], &file["price"]["rates"][0]["kwh"]), (&json!("15.5"), &json!("0.12")));
-        assert_eq!((&file["facts"]["binding_months"], &file["requires"][0]["min"]), (&json!(12), &json!("2000")));
+        assert_eq!(
+            (&file["price"]["monthly"], &file["price"]["rates"][0]["kwh"]),
+            (&json!("15.5"), &json!("0.12"))
+        );
+        assert_eq!(
+            (
+                &file["facts"]["binding_months"],
+                &file["requires"][0]["min"]
+            ),
+            (&json!(12), &json!("2000"))
+        );
         assert_eq!(file["purpose"], "RequestedServiceProvision");
         let standing = browser.run("return location.pathname");
 
         let mine = ana.does("intent add Power --category energy --area FR-69 --terms SD-BASE-DP")["intent"].take();
         let mine = mine.as_str().unwrap();
-        ana.does(&format!("intent send {mine} shop --say <b>Green</b> --tell answer/age/over-18 --yes"));
+        ana.does(&format!(
+            "intent send {mine} shop --say <b>Green</b> --tell answer/age/over-18 --yes"
+        ));
         browser.go("/");
         browser.follow(".needs a[href^='/shop/wishes']");
         browser.awaits(".ledger", "<b>Green</b>");
         browser.look("wishes");
         browser.follow(".ledger a");
-        browser.awaits("main", said("haven’t been proven", "personne ne les a prouvées"));
+        browser.awaits(
+            "main",
+            said("haven’t been proven", "personne ne les a prouvées"),
+        );
         browser.look("wish");
         browser.click("#reuse [type=radio]");
         browser.follow("#reuse button");
@@ -76,16 +110,28 @@ fn a_shop_writes_an_offer_and_answers_a_wish_in_both_languages() {
         browser.click("#terms");
         browser.follow("#answer .actions button");
         browser.awaits("main", said("ana has it", "ana l’a reçue"));
-        browser.awaits(".record", said("Only the person who made", "Seulement la personne"));
+        browser.awaits(
+            ".record",
+            said("Only the person who made", "Seulement la personne"),
+        );
 
         let offers = eventually("three offers", 30, || {
             Some(ana.items(&format!("offer list {mine}"))).filter(|all| all.len() == 3)
         });
-        assert_eq!((&offers[0]["price"], &offers[0]["takes_terms"]), (&json!("640.00 EUR"), &json!(true)));
-        ana.does(&format!("offer accept {} --yes", offers[0]["offer"].as_str().unwrap()));
+        assert_eq!(
+            (&offers[0]["price"], &offers[0]["takes_terms"]),
+            (&json!("640.00 EUR"), &json!(true))
+        );
+        ana.does(&format!(
+            "offer accept {} --yes",
+            offers[0]["offer"].as_str().unwrap()
+        ));
         shop.awaits("contact/me/name", "ana", "Ana");
         browser.go("/");
-        browser.awaits("main", said("chose “Our offer”", "a choisi «\u{a0}Notre offre"));
+        browser.awaits(
+            "main",
+            said("chose “Our offer”", "a choisi «\u{a0}Notre offre"),
+        );
         browser.look("today-chosen");
         browser.follow(".needs a[href^='/shop/offers/']");
         browser.look("offer-chosen-by");

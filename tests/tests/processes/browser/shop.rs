@@ -23,7 +23,13 @@ fn story(habits: u8) {
     let world = World::new(Engine::Sled);
     let mut browser = Browser::start(world.place(), Habits::of(habits));
     (browser.audits, browser.habits.keyboard) = (browser.habits.scripts, false);
-    let says = |english, french| if browser.habits.french { french } else { english };
+    let says = |english, french| {
+        if browser.habits.french {
+            french
+        } else {
+            english
+        }
+    };
     let see = |path: &str, name: &str| {
         browser.go(path);
         browser.look(name);
@@ -52,7 +58,11 @@ fn story(habits: u8) {
     browser.look("shop-new");
     let shop = &desktop.node;
     assert_eq!(shop.does("status")["kind"], "vendor");
-    assert!(std::fs::read_to_string(shop.home.join("config.toml")).unwrap().contains("/ip4/0.0.0.0/"));
+    assert!(
+        std::fs::read_to_string(shop.home.join("config.toml"))
+            .unwrap()
+            .contains("/ip4/0.0.0.0/")
+    );
     browser.follow("main a[href='/code']");
     browser.click("#address_needed");
     browser.click("option[value=DeliveryOfGoods]");
@@ -63,7 +73,10 @@ fn story(habits: u8) {
     let ben = customer(&world, shop, "Ben", ["3 quai des Tanneurs", "Lyon"]);
     shop.does("peers account Ben 10042");
     ana.does("set contact/me/city=Lyon");
-    browser.awaits(".happened", says("has a new address", "a une nouvelle adresse"));
+    browser.awaits(
+        ".happened",
+        says("has a new address", "a une nouvelle adresse"),
+    );
     see("/companies/Ana Martin", "shop-customer");
     see("/customers", "shop-customers");
     browser.fill("#q", "lyon");
@@ -75,7 +88,13 @@ fn story(habits: u8) {
     let send = "const form = document.querySelector('#download');
                 return fetch(form.action, { method: 'POST', body: new URLSearchParams(new FormData(form)) })
                     .then(answer => answer.text())";
-    assert!(browser.run(send).as_str().unwrap().contains("3 quai des Tanneurs"));
+    assert!(
+        browser
+            .run(send)
+            .as_str()
+            .unwrap()
+            .contains("3 quai des Tanneurs")
+    );
 
     browser.go("/");
     ana.does("revoke shop --yes");

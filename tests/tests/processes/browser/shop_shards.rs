@@ -16,7 +16,8 @@ fn the_page_serves_another_shards_customers_and_says_when_it_cannot() {
     let world = World::new(Engine::Sled);
     let mut browser = Browser::start(world.place(), Habits::of(RUNS[0]));
     browser.audits = true;
-    let ([shop, mut second], [_ana, ben, _cleo]) = two_shards(&world, &Company::at(&world, &postgres.url()));
+    let ([shop, mut second], [_ana, ben, _cleo]) =
+        two_shards(&world, &Company::at(&world, &postgres.url()));
     browser.go(shop.does("open --print")["url"].as_str().unwrap());
     let request = asks(&ben, &second, "access");
     browser.awaits(".needs", "Ben");
@@ -30,7 +31,13 @@ fn the_page_serves_another_shards_customers_and_says_when_it_cannot() {
     browser.follow(BUTTON);
     browser.follow("#records a");
     browser.awaits("#link", "Ben");
-    assert_eq!((shop.items("list invoice").len(), second.items("list invoice").len()), (0, 1));
+    assert_eq!(
+        (
+            shop.items("list invoice").len(),
+            second.items("list invoice").len()
+        ),
+        (0, 1)
+    );
     browser.follow("#link a");
     browser.click("[name=purpose]");
     browser.follow("#lent button");
@@ -38,14 +45,19 @@ fn the_page_serves_another_shards_customers_and_says_when_it_cannot() {
     browser.follow("main .back");
     browser.follow("#given a");
     browser.follow(BUTTON);
-    until("the gift has ended", 20, || second.items("grants --given")[0]["state"] == "revoked");
+    until("the gift has ended", 20, || {
+        second.items("grants --given")[0]["state"] == "revoked"
+    });
 
     browser.go("/requests");
     browser.follow(".ledger a");
     browser.look("shards-request");
     browser.click("#outcome-done");
     browser.follow("main form > .actions button");
-    assert_eq!(second.does(&format!("rights show {request}"))["state"], "answered");
+    assert_eq!(
+        second.does(&format!("rights show {request}"))["state"],
+        "answered"
+    );
     for screen in ["data", "data?q=42"] {
         browser.go(&format!("/{screen}"));
         browser.follow("a[href^='/shard/1/']");
@@ -53,7 +65,10 @@ fn the_page_serves_another_shards_customers_and_says_when_it_cannot() {
     }
     browser.look("shards-list");
 
-    let his = format!("/customers/{}", second.does("peers show Ben")["id"].as_str().unwrap());
+    let his = format!(
+        "/customers/{}",
+        second.does("peers show Ben")["id"].as_str().unwrap()
+    );
     browser.go("/customers");
     browser.awaits("h1", "3 customers");
     second.stop();
@@ -67,20 +82,37 @@ fn the_page_serves_another_shards_customers_and_says_when_it_cannot() {
     browser.go(shop.does("open --print")["url"].as_str().unwrap());
     while_the_second_is_down(&browser, &his);
     second.start();
-    until("the shard is back", 60, || shop.does("customers")["missing"].is_null());
+    until("the shard is back", 60, || {
+        shop.does("customers")["missing"].is_null()
+    });
     browser.follow("[value=send]");
-    until("Ben has the notice", 90, || !ben.items("breaches").is_empty());
+    until("Ben has the notice", 90, || {
+        !ben.items("breaches").is_empty()
+    });
 }
 
 /// Ends on the screen that offers to send the report of a leak again.
 fn while_the_second_is_down(browser: &Browser, his: &str) {
-    let says = |english, french| if browser.habits.french { french } else { english };
-    for (path, name) in [("/", "today"), ("/customers", "customers"), ("/requests", "requests")] {
+    let says = |english, french| {
+        if browser.habits.french {
+            french
+        } else {
+            english
+        }
+    };
+    for (path, name) in [
+        ("/", "today"),
+        ("/customers", "customers"),
+        ("/requests", "requests"),
+    ] {
         browser.go(path);
         browser.awaits("#missing", says("shard 1", "partition 1"));
         browser.look(&format!("shards-down-{name}"));
     }
-    browser.awaits("h1", says("Some information can’t be shown", "Tout ne peut pas"));
+    browser.awaits(
+        "h1",
+        says("Some information can’t be shown", "Tout ne peut pas"),
+    );
     browser.go(his);
     browser.awaits("[role=alert]", says("shard 1", "partition 1"));
     browser.look("shards-down-customer");

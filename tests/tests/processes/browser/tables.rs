@@ -33,7 +33,11 @@ fn answered_checked_and_corrected(habits: u8, paid: &str) {
     browser.find("#signs0:not(:checked)");
     browser.click("input#signs0");
     browser.follow(BUTTON);
-    assert_eq!(amounts(&ana), "", "nothing comes in before the rows are confirmed");
+    assert_eq!(
+        amounts(&ana),
+        "",
+        "nothing comes in before the rows are confirmed"
+    );
     browser.follow(BUTTON);
     assert_eq!(amounts(&ana), "12.4 31 44.1 -300");
 

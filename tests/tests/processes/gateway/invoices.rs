@@ -16,7 +16,10 @@ use crate::{
 fn an_invoice_is_a_bill_with_its_original_and_a_credit_note_lowers_it() {
     let world = World::new(Engine::Sled);
     let (shop, ana) = (Shop::of(world.home("Cave", "vendor")), world.person("Ana"));
-    let (call, key) = (format!("POST /v1/people/{}/invoices", shop.meets(&ana)), shop.key("till --scope give"));
+    let (call, key) = (
+        format!("POST /v1/people/{}/invoices", shop.meets(&ana)),
+        shop.key("till --scope give"),
+    );
     let original = [&b"%PDF-1.4\n"[..], &vec![7; (700 << 10) - 9]].concat();
     let mut invoice = json!({
         "number": "2026/0042", "issue_date": day(-2).to_string(), "due_date": day(5).to_string(), "currency": "EUR",
@@ -26,19 +29,35 @@ fn an_invoice_is_a_bill_with_its_original_and_a_credit_note_lowers_it() {
     shop.ok(&key, &call, invoice.clone());
     assert_eq!(shop.ok(&key, &call, invoice.clone())["told"], json!([]));
     invoice["note"] = "Changed".into();
-    assert_eq!(shop.refused(&key, &call, invoice.clone()), refusal(409, "node-invoice-exists"));
+    assert_eq!(
+        shop.refused(&key, &call, invoice.clone()),
+        refusal(409, "node-invoice-exists")
+    );
     invoice["total_with_vat"] = "72.00".into();
-    assert!(shop.call(&key, &call, invoice).body.contains("is not the sum of the lines"));
+    assert!(
+        shop.call(&key, &call, invoice)
+            .body
+            .contains("is not the sum of the lines")
+    );
 
-    assert!(ana.items("documents").is_empty(), "it counts once she accepts it");
+    assert!(
+        ana.items("documents").is_empty(),
+        "it counts once she accepts it"
+    );
     assert!(read(&mut enter(&ana), "/").contains("Cave sent you a bill"));
     ana.does("gifts accept Cave invoice --yes");
-    let bill =
-        eventually("the whole bill", 30, || ana.items("documents --due").pop().filter(|it| it["vat"].is_string()));
+    let bill = eventually("the whole bill", 30, || {
+        ana.items("documents --due")
+            .pop()
+            .filter(|it| it["vat"].is_string())
+    });
     let values = ["company", "reference", "amount", "vat"].map(|name| text(&bill[name]));
     assert_eq!(
         (values.join(" "), &bill["warnings"]),
-        ("Cave 2026/0042 86.40 14.40".to_owned(), &json!(["unknown_account"]))
+        (
+            "Cave 2026/0042 86.40 14.40".to_owned(),
+            &json!(["unknown_account"])
+        )
     );
     let (id, saved) = (text(&bill["document"]), world.place().join("saved.pdf"));
     ana.does(&format!("documents save {id} --to {}", saved.display()));
@@ -53,8 +72,21 @@ fn an_invoice_is_a_bill_with_its_original_and_a_credit_note_lowers_it() {
     shop.ok(&key, &call, credit);
     // Only she can say that it is paid.
     let marks = json!({ "fields": { "paid_by": "me" } });
-    shop.ok(&key, &(call.replace("POST", "PUT").replace("invoices", "records/invoice/2026-0042")), marks);
+    shop.ok(
+        &key,
+        &(call
+            .replace("POST", "PUT")
+            .replace("invoices", "records/invoice/2026-0042")),
+        marks,
+    );
     assert_eq!(ana.items("documents --due")[0]["left"], "72.00");
-    bring_statement(&world, &ana, &format!("{};VIR SEPA Cave 2026/0042;-72,00;EUR\n", day(0)));
-    assert_eq!(Vec::from_iter(ana.items("documents").iter().map(|one| text(&one["state"]))), ["paid"]);
+    bring_statement(
+        &world,
+        &ana,
+        &format!("{};VIR SEPA Cave 2026/0042;-72,00;EUR\n", day(0)),
+    );
+    assert_eq!(
+        Vec::from_iter(ana.items("documents").iter().map(|one| text(&one["state"]))),
+        ["paid"]
+    );
 }

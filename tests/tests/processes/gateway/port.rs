@@ -11,27 +11,56 @@ use crate::server::probes;
 #[test]
 fn each_route_needs_its_scope_and_strangers_keep_no_key_out() {
     let world = World::new(Engine::Sled);
-    let (mut node, file) = (world.nowhere("shop"), world.place().join("passphrase").display().to_string());
+    let (mut node, file) = (
+        world.nowhere("shop"),
+        world.place().join("passphrase").display().to_string(),
+    );
     fs::write(&file, "a long enough passphrase").unwrap();
     node.init(&["--kind", "vendor", "--passphrase-file", &file]);
     node.run_with = vec!["--passphrase-file".to_owned(), file.clone()];
     let shop = Shop::of(node);
     let status = shop.node.does("status");
-    assert_eq!((&status["role"], &status["shard"]), (&json!("writer"), &json!(0)));
+    assert_eq!(
+        (&status["role"], &status["shard"]),
+        (&json!("writer"), &json!(0))
+    );
     assert_eq!(status["gateway"], format!("http://{}", shop.address));
 
-    let scopes = ["connect", "ask", "feed", "read:care", "give", "rights", "metrics", "offers", "messages"];
+    let scopes = [
+        "connect",
+        "ask",
+        "feed",
+        "read:care",
+        "give",
+        "rights",
+        "metrics",
+        "offers",
+        "messages",
+    ];
     let all_but = scopes.map(|left_out| {
         let others = Vec::from_iter(scopes.into_iter().filter(|scope| *scope != left_out));
-        (left_out.trim_end_matches(":care"), shop.key(&format!("k --scope {}", others.join(","))))
+        (
+            left_out.trim_end_matches(":care"),
+            shop.key(&format!("k --scope {}", others.join(","))),
+        )
     });
     let (document, mut routes) = (shop.get("none", "/v1/openapi.json"), Vec::new());
     for (path, methods) in document["paths"].as_object().unwrap() {
         for (method, operation) in methods.as_object().unwrap() {
             let call = format!("{} {}", method.to_uppercase(), path.replace(['{', '}'], ""));
-            assert_eq!(shop.refused("allod_wrong", &call, Value::Null), refusal(401, "keys-unauthorized"));
-            let (scope, key) = all_but.iter().find(|(scope, _)| operation["tags"][0] == *scope).expect("a scope");
-            assert_eq!(shop.refused(key, &call, Value::Null), refusal(403, "node-gateway-lacks-scope"), "{call}");
+            assert_eq!(
+                shop.refused("allod_wrong", &call, Value::Null),
+                refusal(401, "keys-unauthorized")
+            );
+            let (scope, key) = all_but
+                .iter()
+                .find(|(scope, _)| operation["tags"][0] == *scope)
+                .expect("a scope");
+            assert_eq!(
+                shop.refused(key, &call, Value::Null),
+                refusal(403, "node-gateway-lacks-scope"),
+                "{call}"
+            );
             routes.push(format!("{scope} {call}"));
         }
     }
@@ -67,33 +96,67 @@ fn each_route_needs_its_scope_and_strangers_keep_no_key_out() {
     ];
     assert_eq!(routes, expected);
     for name in document.to_string().split("#/components/schemas/").skip(1) {
-        assert!(document["components"]["schemas"][name.split('"').next().unwrap()].is_object(), "{name:.40}");
+        assert!(
+            document["components"]["schemas"][name.split('"').next().unwrap()].is_object(),
+            "{name:.40}"
+        );
     }
     let key = shop.key(&format!("all --scope {}", scopes.join(" ")));
-    for call in ["GET /v1/export", "GET /v1/backup", "POST /v1/lock", "POST /v1/keys", "GET /v1/peers", "GET /"] {
-        assert_eq!(shop.refused(&key, call, Value::Null), refusal(404, "node-gateway-no-route"), "{call}");
+    for call in [
+        "GET /v1/export",
+        "GET /v1/backup",
+        "POST /v1/lock",
+        "POST /v1/keys",
+        "GET /v1/peers",
+        "GET /",
+    ] {
+        assert_eq!(
+            shop.refused(&key, call, Value::Null),
+            refusal(404, "node-gateway-no-route"),
+            "{call}"
+        );
     }
-    for call in ["GET /v1/feed?since=1", "GET /v1/feed?wait=61", "GET /v1/feed?after=7", "GET /v1/people?after=7"] {
+    for call in [
+        "GET /v1/feed?since=1",
+        "GET /v1/feed?wait=61",
+        "GET /v1/feed?after=7",
+        "GET /v1/people?after=7",
+    ] {
         assert_eq!(shop.call(&key, call, Value::Null).status, 400, "{call}");
     }
 
     let code = shop.ok(&key, "POST /v1/codes", Value::Null);
     assert_eq!(shop.get(&key, "/v1/codes")["items"], json!([code]));
-    shop.ok(&key, &format!("DELETE /v1/codes/{}", text(&code["id"])), Value::Null);
+    shop.ok(
+        &key,
+        &format!("DELETE /v1/codes/{}", text(&code["id"])),
+        Value::Null,
+    );
     assert_eq!(shop.get(&key, "/v1/codes")["items"], json!([]));
 
-    // A stranger is refused before its body is awaited, and silent strangers take no seat from a key.
+    // A stranger is refused before its body is awaited, and silent strangers take no seat from a
+    // key.
     let announce = |key: &str, bytes: usize| {
         let mut stream = TcpStream::connect(&shop.address).unwrap();
         let head = format!("authorization: Bearer {key}\r\ncontent-length: {bytes}");
         write!(stream, "POST /v1/feed/done HTTP/1.1\r\n{head}\r\n\r\n").unwrap();
-        stream.set_read_timeout(Some(Duration::from_secs(100))).unwrap();
+        stream
+            .set_read_timeout(Some(Duration::from_secs(100)))
+            .unwrap();
         control::answer(&mut stream).status
     };
-    assert_eq!([announce("allod_wrong", 1_000), announce(&key, 2 << 20)], [401, 413]);
+    assert_eq!(
+        [announce("allod_wrong", 1_000), announce(&key, 2 << 20)],
+        [401, 413]
+    );
     let silent = Vec::from_iter((0..300).map(|_| TcpStream::connect(&shop.address).unwrap()));
     shop.get(&key, "/v1/feed");
-    let is_open = |stream: &&TcpStream| stream.set_nonblocking(true).and_then(|()| stream.peek(&mut [0])).is_err();
+    let is_open = |stream: &&TcpStream| {
+        stream
+            .set_nonblocking(true)
+            .and_then(|()| stream.peek(&mut [0]))
+            .is_err()
+    };
     assert!(silent.iter().filter(is_open).count() < silent.len());
     drop(silent);
 
@@ -101,7 +164,10 @@ fn each_route_needs_its_scope_and_strangers_keep_no_key_out() {
     shop.node.does("lock");
     assert_eq!(probes(&shop.address), [200, 503]);
     let locked = shop.call(&key, "GET /v1/feed", Value::Null);
-    assert!(locked.status == 503 && locked.head.contains("retry-after"), "{locked:?}");
+    assert!(
+        locked.status == 503 && locked.head.contains("retry-after"),
+        "{locked:?}"
+    );
     assert!(text(&locked.json()["error"]["try"]).contains("Retry-After"));
     shop.node.does(&format!("unlock --passphrase-file {file}"));
     assert_eq!(probes(&shop.address), [200, 200]);
@@ -110,7 +176,9 @@ fn each_route_needs_its_scope_and_strangers_keep_no_key_out() {
     shop.node.does("keys remove all --yes");
     let brief = shop.key("brief --scope feed --until 3s");
     for key in [key, brief] {
-        until("the key's end", 30, || shop.call(&key, "GET /v1/feed", Value::Null).status == 401);
+        until("the key's end", 30, || {
+            shop.call(&key, "GET /v1/feed", Value::Null).status == 401
+        });
     }
 }
 
@@ -118,25 +186,57 @@ fn each_route_needs_its_scope_and_strangers_keep_no_key_out() {
 fn beyond_this_machine_the_gateway_speaks_only_tls() {
     let world = World::new(Engine::Sled);
     let mut shop = world.home("shop", "vendor");
-    assert!(shop.refused("run --gateway 0.0.0.0:0").message.contains("certificate"));
+    assert!(
+        shop.refused("run --gateway 0.0.0.0:0")
+            .message
+            .contains("certificate")
+    );
     assert_eq!(shop.refused("run --gateway nowhere").code, "usage");
-    assert_eq!(world.home("Ana", "person").refused("run --gateway 127.0.0.1:0").code, "usage");
+    assert_eq!(
+        world
+            .home("Ana", "person")
+            .refused("run --gateway 127.0.0.1:0")
+            .code,
+        "usage"
+    );
     require_tools(&["openssl", "curl"]);
     let make = "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=shop -addext \
                 subjectAltName=IP:127.0.0.1 -keyout gateway.key -out gateway.crt";
-    assert!(Command::new("openssl").args(make.split(' ')).current_dir(&shop.home).output().unwrap().status.success());
+    assert!(
+        Command::new("openssl")
+            .args(make.split(' '))
+            .current_dir(&shop.home)
+            .output()
+            .unwrap()
+            .status
+            .success()
+    );
     let (settings, certificate) = (shop.home.join("config.toml"), shop.home.join("gateway.crt"));
-    let table = "[gateway]\naddress = '0.0.0.0:0'\ntls_cert = 'gateway.crt'\ntls_key = 'gateway.key'\n";
+    let table =
+        "[gateway]\naddress = '0.0.0.0:0'\ntls_cert = 'gateway.crt'\ntls_key = 'gateway.key'\n";
     fs::write(&settings, fs::read_to_string(&settings).unwrap() + table).unwrap();
     let swapped = format!("run --tls-cert {0} --tls-key {0}", certificate.display());
-    assert!(shop.refused(&swapped).message.contains("doesn’t contain a private key"));
+    assert!(
+        shop.refused(&swapped)
+            .message
+            .contains("doesn’t contain a private key")
+    );
 
     let url = text(&shop.start()["gateway"]).replace("0.0.0.0", "127.0.0.1") + "/v1/feed";
-    let header = format!("authorization: Bearer {}", text(&shop.does("keys add site --scope feed")["secret"]));
+    let header = format!(
+        "authorization: Bearer {}",
+        text(&shop.does("keys add site --scope feed")["secret"])
+    );
     let fetch = |url: &str| {
         let mut curl = Command::new("curl");
-        let output = curl.args(["-s", "--noproxy", "*", "-H", &header, url, "--cacert"]).arg(&certificate).output();
+        let output = curl
+            .args(["-s", "--noproxy", "*", "-H", &header, url, "--cacert"])
+            .arg(&certificate)
+            .output();
         String::from_utf8_lossy(&output.unwrap().stdout).contains("cursor")
     };
-    assert_eq!([fetch(&url), fetch(&url.replace("https:", "http:"))], [true, false]);
+    assert_eq!(
+        [fetch(&url), fetch(&url.replace("https:", "http:"))],
+        [true, false]
+    );
 }

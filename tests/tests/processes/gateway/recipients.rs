@@ -1,4 +1,5 @@
-//! Tests that a label program gets what a loan allows the carrier, and that the customer reads of it everywhere.
+//! Tests that a label program gets what a loan allows the carrier, and that the customer reads of
+//! it everywhere.
 
 use allod_harness::{Engine, World, until};
 use serde_json::{Value, json};
@@ -11,7 +12,9 @@ use crate::{
 
 #[track_caller]
 fn says(screen: &str, sentences: &[&str]) {
-    sentences.iter().for_each(|sentence| assert!(screen.contains(sentence), "no {sentence:?} in {screen}"));
+    sentences
+        .iter()
+        .for_each(|sentence| assert!(screen.contains(sentence), "no {sentence:?} in {screen}"));
 }
 
 #[test]
@@ -21,69 +24,157 @@ fn a_carrier_gets_name_and_street_and_the_customer_reads_that_taking_back_does_n
     let (person, labels) = (shop.meets(&ana), shop.key("labels --scope read:delivery"));
     let form = "name=DPD&site=dpd.example&purpose=DeliveryOfGoods&gets=contact/me/name&gets=contact/me/street";
     enter(&shop.node).submit("/shop/recipients", "/shop/recipients", form);
-    assert_eq!(shop.node.items("recipients")[0]["gets"], json!(["contact/me/name", "contact/me/street"]));
-    assert_eq!(shop.node.refused("recipients add X --site x/y --purpose delivery --gets contact/me/name").exit, 2);
-    ana.does("set contact/me/name=Anastasia contact/me/street=Quai contact/me/email=ana@example.org");
-    let ask = shop.node.does("ask Ana contact/me/name contact/me/street contact/me/email --purpose delivery");
+    assert_eq!(
+        shop.node.items("recipients")[0]["gets"],
+        json!(["contact/me/name", "contact/me/street"])
+    );
+    assert_eq!(
+        shop.node
+            .refused("recipients add X --site x/y --purpose delivery --gets contact/me/name")
+            .exit,
+        2
+    );
+    ana.does(
+        "set contact/me/name=Anastasia contact/me/street=Quai contact/me/email=ana@example.org",
+    );
+    let ask = shop
+        .node
+        .does("ask Ana contact/me/name contact/me/street contact/me/email --purpose delivery");
     let ask = text(&ask["ask"]);
     until("the request", 30, || !ana.items("asks").is_empty());
     let question = read(&mut enter(&ana), &format!("/asks/{ask}"));
-    says(&question, &["to DPD (dpd.example)", "Don’t pass it on, except to DPD."]);
+    says(
+        &question,
+        &["to DPD (dpd.example)", "Don’t pass it on, except to DPD."],
+    );
     assert!(!question.contains("Don’t pass it on."));
-    says(&ana.types(&format!("asks show {ask}")).good().said(), &["to DPD (dpd.example)"]);
+    says(
+        &ana.types(&format!("asks show {ask}")).good().said(),
+        &["to DPD (dpd.example)"],
+    );
     let grant = text(&ana.does(&format!("answer {ask} --yes"))["grant"]);
     shop.node.awaits("contact/me/street", "Ana", "Quai");
 
     // She is away when the label is printed, and the shop's node dies right after it.
     ana.stop();
-    let (passed, to) = (format!("POST /v1/people/{person}/passed"), |name: &str| json!({ "to": name, "reason": "7" }));
+    let (passed, to) = (
+        format!("POST /v1/people/{person}/passed"),
+        |name: &str| json!({ "to": name, "reason": "7" }),
+    );
     let label = shop.ok(&labels, &passed, to("DPD"));
     shop.node.kill();
-    assert_eq!(label["lent"][0]["fields"], json!({ "name": "Anastasia", "street": "Quai" }));
+    assert_eq!(
+        label["lent"][0]["fields"],
+        json!({ "name": "Anastasia", "street": "Quai" })
+    );
     shop.start();
     ana.start();
-    until("the report", 60, || ana.items("used").iter().filter(|used| used["passed_to"] == "DPD").count() == 2);
+    until("the report", 60, || {
+        ana.items("used")
+            .iter()
+            .filter(|used| used["passed_to"] == "DPD")
+            .count()
+            == 2
+    });
 
-    shop.node.does("recipients add Poste --site poste.example --purpose delivery --gets contact/me/name");
-    let (nothing, care) = (refusal(403, "recipient-not-named"), shop.key("desk --scope read:care"));
+    shop.node.does(
+        "recipients add Poste --site poste.example --purpose delivery --gets contact/me/name",
+    );
+    let (nothing, care) = (
+        refusal(403, "recipient-not-named"),
+        shop.key("desk --scope read:care"),
+    );
     assert_eq!(shop.refused(&labels, &passed, to("Poste")), nothing);
     assert_eq!(shop.refused(&care, &passed, to("DPD")), nothing);
     let values: Value = shop.node.does("get --from Ana --for DPD")["values"].clone();
     assert_eq!(values.as_array().unwrap().len(), 2);
     let (mut its, customer) = (enter(&shop.node), format!("/customers/{person}"));
     says(&read(&mut its, &customer), &["Show it for DPD"]);
-    let shown = its.submit(&customer, &format!("{customer}/passed"), "to=DPD").body;
+    let shown = its
+        .submit(&customer, &format!("{customer}/passed"), "to=DPD")
+        .body;
     assert!(shown.contains("Quai") && !shown.contains("ana@example.org"));
     says(&read(&mut its, &customer), &["Last handed over on"]);
     says(&read(&mut its, "/audit?customer=an"), &["handed over"]);
     for by in ["labels", "computer"] {
-        assert_eq!(shop.node.items(&format!("audit --by {by}"))[0]["deed"], "passed");
+        assert_eq!(
+            shop.node.items(&format!("audit --by {by}"))[0]["deed"],
+            "passed"
+        );
     }
 
     let (gave, beyond) = ("shop gave ", "Taking back does not reach DPD (dpd.example)");
-    says(&read(&mut enter(&ana), "/take-back?from=shop"), &[gave, beyond]);
-    says(&ana.types(&format!("revoke {grant}")).good().said(), &[gave, beyond]);
-    until("the purge", 30, || ana.items("grants")[0]["purge"] == "confirmed");
+    says(
+        &read(&mut enter(&ana), "/take-back?from=shop"),
+        &[gave, beyond],
+    );
+    says(
+        &ana.types(&format!("revoke {grant}")).good().said(),
+        &[gave, beyond],
+    );
+    until("the purge", 30, || {
+        ana.items("grants")[0]["purge"] == "confirmed"
+    });
     assert_eq!(shop.refused(&labels, &passed, to("DPD")), nothing);
     assert_eq!(shop.node.refused("get --from Ana --for DPD").exit, 5);
     let mut hers = enter(&ana);
-    for screen in ["/companies/shop", &format!("/taken-back?from=shop&grant={grant}")] {
+    for screen in [
+        "/companies/shop",
+        &format!("/taken-back?from=shop&grant={grant}"),
+    ] {
         says(&read(&mut hers, screen), &[gave, beyond, "Write to DPD"]);
     }
     for screen in ["/data/contact/me", "/companies?has=contact/me/street"] {
         says(&read(&mut hers, screen), &["DPD may have it"]);
     }
-    says(&read(&mut hers, "/happened"), &["may pass details on to DPD", gave, "That does not reach DPD"]);
-    says(&read(&mut hers, "/requests/new?who=DPD&right=erase"), &["DPD"]);
-    says(&ana.types("access contact/me/street").good().said(), &[gave, beyond]);
-    assert!(!ana.types("access contact/me/email").good().said().contains("DPD"));
-    says(&ana.types("log").good().said(), &["may be passed on to DPD", "street to DPD", "which does not reach DPD"]);
+    says(
+        &read(&mut hers, "/happened"),
+        &[
+            "may pass details on to DPD",
+            gave,
+            "That does not reach DPD",
+        ],
+    );
+    says(
+        &read(&mut hers, "/requests/new?who=DPD&right=erase"),
+        &["DPD"],
+    );
+    says(
+        &ana.types("access contact/me/street").good().said(),
+        &[gave, beyond],
+    );
+    assert!(
+        !ana.types("access contact/me/email")
+            .good()
+            .said()
+            .contains("DPD")
+    );
+    says(
+        &ana.types("log").good().said(),
+        &[
+            "may be passed on to DPD",
+            "street to DPD",
+            "which does not reach DPD",
+        ],
+    );
     let receipt = hers.get(&format!("/receipts/{grant}")).body;
-    says(&receipt, &["May be passed on to: DPD (dpd.example)", "except to those whom the loan names"]);
+    says(
+        &receipt,
+        &[
+            "May be passed on to: DPD (dpd.example)",
+            "except to those whom the loan names",
+        ],
+    );
 
     let id = asks(&ana, &shop.node, "erase");
     let reply = its.get(&format!("/requests/{id}")).body;
-    assert!(reply.contains("Tell it about this request") && !reply.contains("value=\"DPD\""), "nobody has told it yet");
+    assert!(
+        reply.contains("Tell it about this request") && !reply.contains("value=\"DPD\""),
+        "nobody has told it yet"
+    );
     says(&read(&mut its, &customer), &["Handed over to DPD on"]);
-    says(&ana.types("forget shop --yes").good().said(), &[gave, beyond]);
+    says(
+        &ana.types("forget shop --yes").good().said(),
+        &[gave, beyond],
+    );
 }

@@ -12,11 +12,18 @@ fn a_pricing_program_hears_of_a_wish_and_quotes_and_reads_nothing_else_of_the_cu
     let world = World::new(Engine::Sled);
     let (home, ana) = (world.home("shop", "vendor"), world.person("Ana"));
     let settings = home.home.join("config.toml");
-    fs::write(&settings, fs::read_to_string(&settings).unwrap() + "[gateway]\nprivate_webhooks = true\n").unwrap();
+    fs::write(
+        &settings,
+        fs::read_to_string(&settings).unwrap() + "[gateway]\nprivate_webhooks = true\n",
+    )
+    .unwrap();
     let mut shop = Shop::of(home);
     let person = shop.meets(&ana);
     ana.does("set contact/me/name=Anastasia");
-    let (key, other) = (shop.key("prices --scope offers"), shop.key("crm --scope feed give read:care"));
+    let (key, other) = (
+        shop.key("prices --scope offers"),
+        shop.key("crm --scope feed give read:care"),
+    );
     let ok = |call: &str, body: Value| {
         let answer = shop.ok(&key, call, body);
         assert!(!answer.to_string().contains("Ana"), "{call}: {answer}");
@@ -25,53 +32,134 @@ fn a_pricing_program_hears_of_a_wish_and_quotes_and_reads_nothing_else_of_the_cu
 
     // The call that waits is answered by the wish, which the cursor then leaves behind.
     let cursor = text(&ok("GET /v1/intents", Value::Null)["cursor"]);
-    let waiting = shop.send(&key, &format!("GET /v1/intents?after={cursor}&wait=60"), &Value::Null);
+    let waiting = shop.send(
+        &key,
+        &format!("GET /v1/intents?after={cursor}&wait=60"),
+        &Value::Null,
+    );
     let mine = text(&ana.does("intent add Van --category moving --area FR-69")["intent"]);
     ana.does(&format!("intent send {mine} shop --say Piano --yes"));
     let page = answer(waiting).json();
     let (wish, cursor) = (&page["items"][0], text(&page["cursor"]));
-    assert_eq!((&wish["says"], &wish["peer"], &wish["who"]), (&json!("Piano"), &json!(person), &Value::Null));
-    let count = |query: &str| ok(&format!("GET /v1/intents?{query}"), Value::Null)["items"].as_array().unwrap().len();
-    let queries = [&format!("after={cursor}"), "area=FR", "area=FR-75", "category=bank", "from=markets"];
+    assert_eq!(
+        (&wish["says"], &wish["peer"], &wish["who"]),
+        (&json!("Piano"), &json!(person), &Value::Null)
+    );
+    let count = |query: &str| {
+        ok(&format!("GET /v1/intents?{query}"), Value::Null)["items"]
+            .as_array()
+            .unwrap()
+            .len()
+    };
+    let queries = [
+        &format!("after={cursor}"),
+        "area=FR",
+        "area=FR-75",
+        "category=bank",
+        "from=markets",
+    ];
     assert_eq!(queries.map(count), [0, 1, 0, 0, 0]);
 
-    let van =
-        json!({ "name": "Van", "category": "moving", "areas": ["FR"], "price": { "currency": "EUR", "once": "810" } });
-    let standing = format!("/v1/offers/{}", text(&ok("POST /v1/offers", van.clone())["offer"]));
-    let (quote, price) = (format!("POST /v1/intents/{}/offers", text(&wish["intent"])), json!({ "price": "700 EUR" }));
-    for call in ["GET /v1/intents", "GET /v1/offers", "POST /v1/offers", &quote, &format!("DELETE {standing}")] {
-        assert_eq!(shop.refused(&other, call, van.clone()), refusal(403, "node-gateway-lacks-scope"), "{call}");
+    let van = json!({ "name": "Van", "category": "moving", "areas": ["FR"], "price": { "currency": "EUR", "once": "810" } });
+    let standing = format!(
+        "/v1/offers/{}",
+        text(&ok("POST /v1/offers", van.clone())["offer"])
+    );
+    let (quote, price) = (
+        format!("POST /v1/intents/{}/offers", text(&wish["intent"])),
+        json!({ "price": "700 EUR" }),
+    );
+    for call in [
+        "GET /v1/intents",
+        "GET /v1/offers",
+        "POST /v1/offers",
+        &quote,
+        &format!("DELETE {standing}"),
+    ] {
+        assert_eq!(
+            shop.refused(&other, call, van.clone()),
+            refusal(403, "node-gateway-lacks-scope"),
+            "{call}"
+        );
     }
-    assert_eq!(shop.refused(&key, &quote, json!({ "price": "700" })), refusal(400, "node-bad-amount"));
-    let first = ok(&quote, json!({ "price": "640.00 EUR", "asks": ["contact/me/name"] }));
-    assert_eq!((&first["state"], &first["peer"]), (&json!("sent"), &json!(person)));
+    assert_eq!(
+        shop.refused(&key, &quote, json!({ "price": "700" })),
+        refusal(400, "node-bad-amount")
+    );
+    let first = ok(
+        &quote,
+        json!({ "price": "640.00 EUR", "asks": ["contact/me/name"] }),
+    );
+    assert_eq!(
+        (&first["state"], &first["peer"]),
+        (&json!("sent"), &json!(person))
+    );
     ok(&quote, price.clone());
     ok(&quote, json!({ "file": van }));
-    assert_eq!(shop.refused(&key, &quote, price.clone()), refusal(403, "trade-too-many-quotes"));
+    assert_eq!(
+        shop.refused(&key, &quote, price.clone()),
+        refusal(403, "trade-too-many-quotes")
+    );
 
     // She chooses. The program learns that, and still reads nothing that she lends.
     let cheapest = text(&ana.items(&format!("offer list {mine}"))[0]["offer"]);
     ana.does(&format!("offer accept {cheapest} --yes"));
     shop.node.awaits("contact/me/name", "Ana", "Anastasia");
-    assert_eq!(ok(&format!("GET /v1/offers/{}", text(&first["offer"])), Value::Null)["chosen_by"], json!([person]));
-    assert_eq!(ok("GET /v1/offers", Value::Null)["items"].as_array().unwrap().len(), 4);
-    for call in ["GET /v1/people", "GET /v1/feed", &format!("GET /v1/people/{person}")] {
-        assert_eq!(shop.refused(&key, call, Value::Null), refusal(403, "node-gateway-lacks-scope"), "{call}");
+    assert_eq!(
+        ok(
+            &format!("GET /v1/offers/{}", text(&first["offer"])),
+            Value::Null
+        )["chosen_by"],
+        json!([person])
+    );
+    assert_eq!(
+        ok("GET /v1/offers", Value::Null)["items"]
+            .as_array()
+            .unwrap()
+            .len(),
+        4
+    );
+    for call in [
+        "GET /v1/people",
+        "GET /v1/feed",
+        &format!("GET /v1/people/{person}"),
+    ] {
+        assert_eq!(
+            shop.refused(&key, call, Value::Null),
+            refusal(403, "node-gateway-lacks-scope"),
+            "{call}"
+        );
     }
     until("the wish's end", 30, || count("area=FR") == 0);
-    assert_eq!(shop.refused(&key, &quote, price), refusal(403, "node-offers-wish-over"));
-    assert_eq!(ok(&format!("DELETE {standing}"), Value::Null)["ended"], "withdrawn");
+    assert_eq!(
+        shop.refused(&key, &quote, price),
+        refusal(403, "node-offers-wish-over")
+    );
+    assert_eq!(
+        ok(&format!("DELETE {standing}"), Value::Null)["ended"],
+        "withdrawn"
+    );
 
     // A system with such a key is rung, and a cursor from before a restart misses no wish.
     let receiver = TcpListener::bind("127.0.0.1:0").unwrap();
     receiver.set_nonblocking(true).unwrap();
-    let added = shop.node.does(&format!("systems add erp --webhook http://{}/bell", receiver.local_addr().unwrap()));
+    let added = shop.node.does(&format!(
+        "systems add erp --webhook http://{}/bell",
+        receiver.local_addr().unwrap()
+    ));
     shop.key("erp --system erp --scope offers");
     let mine = text(&ana.does("intent add Loan --category bank --area FR")["intent"]);
     ana.does(&format!("intent send {mine} shop --yes"));
     let next_bell = || Some(bell(&receiver, &text(&added["webhook_secret"]), "204 Fine").1);
-    assert_eq!(eventually("its bell", 60, || next_bell().filter(|body| body["type"] == "intent"))["data"], json!({}));
+    assert_eq!(
+        eventually("its bell", 60, || next_bell()
+            .filter(|body| body["type"] == "intent"))["data"],
+        json!({})
+    );
     shop.node.kill();
     shop.start();
-    assert_eq!(shop.get(&key, &format!("/v1/intents?after={cursor}"))["items"][0]["category"], "bank");
+    assert_eq!(
+        shop.get(&key, &format!("/v1/intents?after={cursor}"))["items"][0]["category"],
+        "bank"
+    );
 }

@@ -15,10 +15,17 @@ fn a_link_contacts_nobody_before_her_yes_and_links_no_device() {
         phone.go("about:blank");
         phone.go(&format!("{}/#{code}", counter.site.url));
     };
-    open(&format!("<img src=x onerror=alert(1)>{}", "é".repeat(70_000)));
+    open(&format!(
+        "<img src=x onerror=alert(1)>{}",
+        "é".repeat(70_000)
+    ));
     phone.find(".note.bad");
     phone.look("phone-not-a-code");
-    open(counter.world.vendor("direct").does("code add")["code"].as_str().unwrap());
+    open(
+        counter.world.vendor("direct").does("code add")["code"]
+            .as_str()
+            .unwrap(),
+    );
     phone.awaits(".note.bad", "names no market");
     phone.fill("#name", ANA);
     phone.follow(BUTTON);
@@ -32,28 +39,42 @@ fn a_link_contacts_nobody_before_her_yes_and_links_no_device() {
     phone.follow("[value=yes]");
     phone.awaits("#said", "thief");
     let seen = crate::devices::device(&thief, "it is listed", |_| true);
-    assert!(seen["state"] == "waiting" && seen["newer"] == json!([]), "{seen}");
+    assert!(
+        seen["state"] == "waiting" && seen["newer"] == json!([]),
+        "{seen}"
+    );
     jump(&phone, "/devices");
     assert!(!phone.texts("main")[0].contains("thief"));
 }
 
 #[test]
 #[ignore = "it needs the app: cargo xtask full phone"]
-fn the_app_warns_of_a_shared_domain_and_refuses_a_shared_origin_or_a_browser_that_lacks_something() {
+fn the_app_warns_of_a_shared_domain_and_refuses_a_shared_origin_or_a_browser_that_lacks_something()
+{
     let counter = Counter::new();
     let phone = counter.phone(0);
     phone.go(&counter.link().replace("localhost", "127.0.0.1"));
     phone.awaits(".note.bad", "shares its domain");
     phone.look("phone-shared-domain");
     let parent = Site::serve(app().parent().unwrap()).unwrap();
-    phone.go(&format!("{}/{}/index.html", parent.url, app().file_name().unwrap().display()));
+    phone.go(&format!(
+        "{}/{}/index.html",
+        parent.url,
+        app().file_name().unwrap().display()
+    ));
     phone.find("#shared-address:not([hidden])");
 
     for (damage, note) in [
         ("delete Navigator.prototype.locks", "#lacking:not([hidden])"),
-        ("indexedDB.open = () => { throw new Error() }", "#no-storage:not([hidden])"),
+        (
+            "indexedDB.open = () => { throw new Error() }",
+            "#no-storage:not([hidden])",
+        ),
     ] {
-        let script = phone.devtools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": damage }));
+        let script = phone.devtools(
+            "Page.addScriptToEvaluateOnNewDocument",
+            json!({ "source": damage }),
+        );
         phone.go("about:blank");
         phone.go(&counter.link());
         phone.find(note);
@@ -84,17 +105,23 @@ fn a_loan_that_cannot_be_stored_never_leaves() {
     phone.follow("#again");
     phone.find("button.counts");
     counter.shop.awaits_refusal(STREET, ANA, "no_grant");
-    ADDRESS.iter().for_each(|(_, value)| phone.awaits(".asked mark", value));
+    ADDRESS
+        .iter()
+        .for_each(|(_, value)| phone.awaits(".asked mark", value));
     phone.follow("button.counts");
     counter.shop.awaits(STREET, ANA, ADDRESS[0].1);
 }
 
 #[test]
 #[ignore = "it needs the app: cargo xtask full phone"]
-fn an_earlier_passphrase_keeps_an_idle_app_closed_even_if_the_clock_is_set_back_and_can_only_be_removed() {
+fn an_earlier_passphrase_keeps_an_idle_app_closed_even_if_the_clock_is_set_back_and_can_only_be_removed()
+ {
     let counter = Counter::new();
     let phone = counter.phone(0);
-    phone.devtools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": shifted_clock(0) }));
+    phone.devtools(
+        "Page.addScriptToEvaluateOnNewDocument",
+        json!({ "source": shifted_clock(0) }),
+    );
     counter.lend(&phone);
     jump(&phone, "/words");
     write_down_the_words(&phone);
@@ -116,7 +143,10 @@ fn an_earlier_passphrase_keeps_an_idle_app_closed_even_if_the_clock_is_set_back_
     phone.awaits("main", "Perrache");
 
     jump(&phone, "/settings");
-    assert_eq!(phone.run("return document.querySelector('#p1')"), json!(null));
+    assert_eq!(
+        phone.run("return document.querySelector('#p1')"),
+        json!(null)
+    );
     phone.click("details:has([name=old]) summary");
     phone.fill("[name=old]", "four words of mine");
     phone.follow("details:has([name=old]) button");
@@ -141,7 +171,10 @@ fn protect_as_an_earlier_version(phone: &Browser, passphrase: &str) {
     let stored: Vec<u8> = serde_json::from_value(with_rows("rows.get(key)")).unwrap();
     let mut vault = Vault::read(&stored).unwrap().unlock_open().unwrap();
     vault.set_passphrase(Protection::Passphrase(passphrase.as_bytes()), &mut rng());
-    with_rows(&format!("rows.put(new Uint8Array({}), key)", json!(*vault.to_bytes(&mut rng()))));
+    with_rows(&format!(
+        "rows.put(new Uint8Array({}), key)",
+        json!(*vault.to_bytes(&mut rng()))
+    ));
 }
 
 #[test]
@@ -150,7 +183,10 @@ fn gifts_do_not_fill_a_phone_that_has_little_room_and_she_still_takes_back() {
     let counter = Counter::new();
     let phone = counter.phone(0);
     counter.lend(&phone);
-    let used = phone.run("return navigator.storage.estimate().then(it => it.usage)").as_u64().unwrap();
+    let used = phone
+        .run("return navigator.storage.estimate().then(it => it.usage)")
+        .as_u64()
+        .unwrap();
     let quota = json!({ "origin": counter.site.url, "quotaSize": used + (3 << 20) });
     phone.devtools("Storage.overrideQuotaForOrigin", quota);
     counter.open(&phone);
@@ -161,17 +197,27 @@ fn gifts_do_not_fill_a_phone_that_has_little_room_and_she_still_takes_back() {
     counter.shop.awaits_refusal(STREET, ANA, "revoked");
 }
 
-/// A market that allows every call, and answers each with this status line, these headers and this body.
+/// A market that allows every call, and answers each with this status line, these headers and this
+/// body.
 fn lying_market(head: String, body: String) -> String {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let url = format!("http://{}", listener.local_addr().unwrap());
     thread::spawn(move || {
         for mut stream in listener.incoming().flatten() {
             let mut asked = [0; 4_096];
-            let is_preflight = stream.read(&mut asked).is_ok_and(|_| asked.starts_with(b"OPTIONS"));
-            let (head, body) = if is_preflight { ("200 OK", "") } else { (head.as_str(), body.as_str()) };
+            let is_preflight = stream
+                .read(&mut asked)
+                .is_ok_and(|_| asked.starts_with(b"OPTIONS"));
+            let (head, body) = if is_preflight {
+                ("200 OK", "")
+            } else {
+                (head.as_str(), body.as_str())
+            };
             let open = "access-control-allow-origin: *\r\naccess-control-allow-headers: authorization, content-type";
-            let _ = write!(stream, "HTTP/1.1 {head}\r\n{open}\r\nconnection: close\r\n\r\n{body}");
+            let _ = write!(
+                stream,
+                "HTTP/1.1 {head}\r\n{open}\r\nconnection: close\r\n\r\n{body}"
+            );
         }
     });
     url
@@ -203,7 +249,10 @@ fn a_market_that_lies_about_a_backup_gets_no_home_made_and_sends_the_app_nowhere
         ("200 OK", holding(&foreign)),
         ("200 OK", holding(&hers[..hers.len() - 1])),
         ("500 No", markup.to_string()),
-        (&format!("307 Go\r\nlocation: {}/lured", counter.site.url), String::new()),
+        (
+            &format!("307 Go\r\nlocation: {}/lured", counter.site.url),
+            String::new(),
+        ),
     ] {
         restore(head, body);
         assert!(!phone.texts("#said .late")[0].contains("evil.example"));

@@ -7,19 +7,28 @@ use allod_harness::pair;
 use super::*;
 use crate::devices::device;
 
-/// Kills the browser at ever later moments after a tap on Lend. Each loan must be whole on both sides, or on neither.
+/// Kills the browser at ever later moments after a tap on Lend. Each loan must be whole on both
+/// sides, or on neither.
 pub fn kill_while_lending(kills: u64) {
     let counter = Counter::new();
     let mut phone = counter.phone(0);
     counter.lend(&phone);
     for round in 0..kills {
         let field = format!("contact/me/note{round}");
-        let ask = counter.shop.does(&format!("ask {ANA} {field} --purpose care"))["ask"].as_str().unwrap().to_owned();
+        let ask = counter
+            .shop
+            .does(&format!("ask {ANA} {field} --purpose care"))["ask"]
+            .as_str()
+            .unwrap()
+            .to_owned();
         let lend = |phone: &Browser| {
             jump(phone, &format!("/asks/{ask}"));
-            let script =
-                format!("for (const field of document.querySelectorAll('[name=\"{field}\"]')) field.value = 'x'");
-            phone.run(&format!("{script}; setTimeout(() => document.querySelector('button.counts')?.click())"));
+            let script = format!(
+                "for (const field of document.querySelectorAll('[name=\"{field}\"]')) field.value = 'x'"
+            );
+            phone.run(&format!(
+                "{script}; setTimeout(() => document.querySelector('button.counts')?.click())"
+            ));
         };
         jump(&phone, "/");
         phone.find(&format!("a[data-to*='{ask}']"));
@@ -37,10 +46,16 @@ pub fn kill_while_lending(kills: u64) {
 
 fn both_logs_verify(counter: &Counter, phone: &Browser) {
     assert_eq!(counter.shop.does("log --verify")["ok"], true);
-    assert_eq!(counter.shop.does(&format!("peers show {ANA}"))["state"], "paired");
+    assert_eq!(
+        counter.shop.does(&format!("peers show {ANA}"))["state"],
+        "paired"
+    );
     jump(phone, "/settings/check");
     phone.awaits("main", "intact");
-    assert_eq!(phone.run("return document.querySelector('main .bad, main .late')"), json!(null));
+    assert_eq!(
+        phone.run("return document.querySelector('main .bad, main .late')"),
+        json!(null)
+    );
 }
 
 #[test]
@@ -56,7 +71,10 @@ fn a_second_tab_takes_over_and_a_first_that_never_hears_of_it_can_write_nothing(
     let phone = counter.phone(0);
     // Such a tab is one that was frozen while its lock was taken.
     let deaf = "navigator.locks.request = () => new Promise(() => {})";
-    phone.devtools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": deaf }));
+    phone.devtools(
+        "Page.addScriptToEvaluateOnNewDocument",
+        json!({ "source": deaf }),
+    );
     counter.lend(&phone);
     let save = type_city(&phone, "Brest");
     let to_first = phone.new_tab();
@@ -91,18 +109,37 @@ fn the_app_starts_with_its_host_gone_and_an_update_keeps_her_home() {
 
     // The next version has the same files in a folder of another name.
     let (old, next) = (version(&phone), counter.world.place().join("next"));
-    assert!(Command::new("cp").arg("-r").arg(app()).arg(&next).status().unwrap().success());
+    assert!(
+        Command::new("cp")
+            .arg("-r")
+            .arg(app())
+            .arg(&next)
+            .status()
+            .unwrap()
+            .success()
+    );
     fs::rename(next.join(&old), next.join("newer")).unwrap();
     let index = fs::read_to_string(next.join("index.html")).unwrap();
-    let sum = |text: &str| data_encoding::HEXLOWER.encode(&allod_crypto::sha256(&[text.as_bytes()]));
-    let worker = fs::read_to_string(next.join("sw.js")).unwrap().replace(&old, "newer");
-    fs::write(next.join("sw.js"), worker.replace(&sum(&index), &sum(&index.replace(&old, "newer")))).unwrap();
+    let sum =
+        |text: &str| data_encoding::HEXLOWER.encode(&allod_crypto::sha256(&[text.as_bytes()]));
+    let worker = fs::read_to_string(next.join("sw.js"))
+        .unwrap()
+        .replace(&old, "newer");
+    fs::write(
+        next.join("sw.js"),
+        worker.replace(&sum(&index), &sum(&index.replace(&old, "newer"))),
+    )
+    .unwrap();
     counter.site.switch_to(Some(&next));
     let update = "return navigator.serviceWorker.ready.then(it => it.update()).then(it => new Promise(done => {
         const worker = it.installing;
         if (worker) worker.onstatechange = () => done(worker.state); else done(it.waiting?.state);
     }))";
-    assert_eq!(phone.run(update), "redundant", "a version of which one file differs is not taken");
+    assert_eq!(
+        phone.run(update),
+        "redundant",
+        "a version of which one file differs is not taken"
+    );
     fs::write(next.join("index.html"), index.replace(&old, "newer")).unwrap();
     assert_eq!(phone.run(update), "installed");
     until("the new version starts", 60, || {
@@ -114,7 +151,11 @@ fn the_app_starts_with_its_host_gone_and_an_update_keeps_her_home() {
 }
 
 fn version(phone: &Browser) -> String {
-    phone.run("return document.scripts[0].src.split('/')[3]").as_str().unwrap().to_owned()
+    phone
+        .run("return document.scripts[0].src.split('/')[3]")
+        .as_str()
+        .unwrap()
+        .to_owned()
 }
 
 #[test]
@@ -133,7 +174,10 @@ fn with_its_storage_erased_the_words_and_the_market_bring_her_loans_back() {
     phone.look("phone-backed-up");
 
     phone.go("about:blank");
-    phone.devtools("Storage.clearDataForOrigin", json!({ "origin": counter.site.url, "storageTypes": "all" }));
+    phone.devtools(
+        "Storage.clearDataForOrigin",
+        json!({ "origin": counter.site.url, "storageTypes": "all" }),
+    );
     phone.go(&counter.site.url);
     visit(&phone, "/first/restore");
     phone.look("phone-restore");
@@ -165,13 +209,18 @@ fn the_phone_takes_back_a_shut_laptops_loan_until_it_is_blocked() {
 
     let mut inviting = laptop.begins("devices add --yes --json");
     jump(&phone, "/devices");
-    phone.fill("#text", inviting.next_json()["invitation"].as_str().unwrap());
+    phone.fill(
+        "#text",
+        inviting.next_json()["invitation"].as_str().unwrap(),
+    );
     phone.follow(BUTTON);
     phone.follow(BUTTON);
     phone.find(".words");
     phone.look("phone-device-words");
     phone.follow("[value=yes]");
-    let seen = device(&laptop, "the phone's loan is listed", |seen| seen["loans"][0]["peer"] == SHOP);
+    let seen = device(&laptop, "the phone's loan is listed", |seen| {
+        seen["loans"][0]["peer"] == SHOP
+    });
     jump(&phone, "/companies");
     phone.find("a[data-to^='/devices/take-back']");
     phone.look("phone-companies-linked");
@@ -189,11 +238,17 @@ fn the_phone_takes_back_a_shut_laptops_loan_until_it_is_blocked() {
 
     // Whoever finds the phone opens it after she has blocked it and moved.
     phone.go("about:blank");
-    laptop.does(&format!("devices block {}", seen["device"].as_str().unwrap()));
+    laptop.does(&format!(
+        "devices block {}",
+        seen["device"].as_str().unwrap()
+    ));
     laptop.does("set contact/me/city=Brest");
     counter.open(&phone);
     jump(&phone, "/devices");
     phone.awaits("main", "no longer linked");
-    assert!(!phone.texts("main")[0].contains("Brest") && !phone.texts("main")[0].contains("ana@example.org"));
+    assert!(
+        !phone.texts("main")[0].contains("Brest")
+            && !phone.texts("main")[0].contains("ana@example.org")
+    );
     counter.shop.awaits(STREET, ANA, ADDRESS[0].1);
 }

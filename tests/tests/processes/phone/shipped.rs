@@ -29,11 +29,33 @@ fn a_customer_lends_and_takes_back_in_webkit() {
 fn the_download_is_small_and_a_slow_phone_lends_in_seconds() {
     let mut counter = Counter::new();
     let packed = counter.world.place().join("packed");
-    assert!(Command::new("cp").arg("-r").arg(app()).arg(&packed).status().unwrap().success());
+    assert!(
+        Command::new("cp")
+            .arg("-r")
+            .arg(app())
+            .arg(&packed)
+            .status()
+            .unwrap()
+            .success()
+    );
     let sums = fs::read_to_string(packed.join("SHA256SUMS")).unwrap();
-    let files = Vec::from_iter(sums.lines().filter_map(|line| Some(line.split_once("  ")?.1)));
-    assert!(Command::new("brotli").args(&files).current_dir(&packed).status().unwrap().success());
-    let size = |name: &&str| fs::metadata(packed.join(format!("{name}.br"))).unwrap().len();
+    let files = Vec::from_iter(
+        sums.lines()
+            .filter_map(|line| Some(line.split_once("  ")?.1)),
+    );
+    assert!(
+        Command::new("brotli")
+            .args(&files)
+            .current_dir(&packed)
+            .status()
+            .unwrap()
+            .success()
+    );
+    let size = |name: &&str| {
+        fs::metadata(packed.join(format!("{name}.br")))
+            .unwrap()
+            .len()
+    };
     // The reader of QR codes is not needed to open a link.
     let (reader, first): (Vec<&str>, _) = files.iter().partition(|name| name.contains("/qr"));
     let [reader, first] = [reader, first].map(|names| names.iter().map(size).sum::<u64>());
@@ -49,7 +71,10 @@ fn the_download_is_small_and_a_slow_phone_lends_in_seconds() {
     phone.devtools("Emulation.setCPUThrottlingRate", json!({ "rate": 4 }));
     let began = Instant::now();
     counter.lend(&phone);
-    println!("From the link to a lent address, on the first visit: {:.1?}.", began.elapsed());
+    println!(
+        "From the link to a lent address, on the first visit: {:.1?}.",
+        began.elapsed()
+    );
 
     phone.until("navigator.serviceWorker.controller");
     let other = counter.world.vendor("Grocer");
@@ -58,7 +83,9 @@ fn the_download_is_small_and_a_slow_phone_lends_in_seconds() {
     phone.go("about:blank");
     let began = Instant::now();
     phone.go(&counter.link());
-    [BUTTON, "[value=yes]", "button.counts"].iter().for_each(|button| phone.follow(button));
+    [BUTTON, "[value=yes]", "button.counts"]
+        .iter()
+        .for_each(|button| phone.follow(button));
     other.awaits(STREET, ANA, ADDRESS[0].1);
     println!("At a second shop: {:.1?}.", began.elapsed());
     assert!(first <= DOWNLOAD_MAX_BYTES);

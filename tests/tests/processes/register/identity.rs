@@ -1,4 +1,5 @@
-//! Tests that a name chosen by a stranger, for a peer or in a mail's signature, never counts as an identity.
+//! Tests that a name chosen by a stranger, for a peer or in a mail's signature, never counts as an
+//! identity.
 
 use std::fs;
 
@@ -9,7 +10,10 @@ use super::{BANK, mbox, names, put};
 use crate::letters::{has, tenant};
 
 fn id_of(node: &Node, peer: &str) -> String {
-    node.does(&format!("peers show {peer}"))["id"].as_str().unwrap().to_owned()
+    node.does(&format!("peers show {peer}"))["id"]
+        .as_str()
+        .unwrap()
+        .to_owned()
 }
 
 fn page_of(node: &Node) -> Http {
@@ -18,7 +22,10 @@ fn page_of(node: &Node) -> Http {
 
 /// Tells of the move, and returns the email address of the letter, or `allod`.
 fn moves(world: &World, ana: &Node, who: &str) -> Value {
-    let sent = ana.does(&format!("rights request {who} rectify address --to {} --yes", world.place().display()));
+    let sent = ana.does(&format!(
+        "rights request {who} rectify address --to {} --yes",
+        world.place().display()
+    ));
     if sent["via"] == "allod" {
         json!("allod")
     } else {
@@ -29,15 +36,25 @@ fn moves(world: &World, ana: &Node, who: &str) -> Value {
 #[test]
 fn a_peer_that_takes_a_companys_name_gets_nothing_that_is_meant_for_the_company() {
     let world = World::new(Engine::Sled);
-    let (ana, evil, here) = (tenant(&world), world.vendor("Ondelle"), world.place().display());
+    let (ana, evil, here) = (
+        tenant(&world),
+        world.vendor("Ondelle"),
+        world.place().display(),
+    );
     pair(&evil, &ana);
     let id = id_of(&ana, "Ondelle");
-    assert_eq!(ana.does("companies add Ondelle --email dpo@ondelle.example")["peer"], Value::Null);
+    assert_eq!(
+        ana.does("companies add Ondelle --email dpo@ondelle.example")["peer"],
+        Value::Null
+    );
     assert_eq!(names(&ana, "companies"), ["Ondelle", "Ondelle", "Perrin"]);
     let is_refused = |line: &str| {
         let refused = ana.types(line);
         assert_eq!(refused.exit, 2, "{line}: {}", refused.stderr);
-        has(&refused.stderr, &["company/ondelle", &id[..10], "allod companies merge"]);
+        has(
+            &refused.stderr,
+            &["company/ondelle", &id[..10], "allod companies merge"],
+        );
     };
     for line in [
         "companies show ondelle",
@@ -50,24 +67,48 @@ fn a_peer_that_takes_a_companys_name_gets_nothing_that_is_meant_for_the_company(
         is_refused(line);
     }
     let mut page = page_of(&ana);
-    has(&page.get("/requests/new?who=Ondelle&right=cancel").body, &["Which Ondelle do you mean?", "It calls itself"]);
-    has(&page.get("/companies").body, &["href=\"/companies/company%2Fondelle\"", "href=\"/companies/Ondelle\""]);
-    page.submit("/requests", "/requests", "who=Ondelle&right=rectify&text=Glycines");
+    has(
+        &page.get("/requests/new?who=Ondelle&right=cancel").body,
+        &["Which Ondelle do you mean?", "It calls itself"],
+    );
+    has(
+        &page.get("/companies").body,
+        &[
+            "href=\"/companies/company%2Fondelle\"",
+            "href=\"/companies/Ondelle\"",
+        ],
+    );
+    page.submit(
+        "/requests",
+        "/requests",
+        "who=Ondelle&right=rectify&text=Glycines",
+    );
     assert!(ana.items("rights").is_empty());
 
     ana.does("forget Ondelle --yes");
-    is_refused(&format!("rights request Ondelle rectify address --to {here} --yes"));
-    assert_eq!(moves(&world, &ana, "company/ondelle"), "dpo@ondelle.example");
+    is_refused(&format!(
+        "rights request Ondelle rectify address --to {here} --yes"
+    ));
+    assert_eq!(
+        moves(&world, &ana, "company/ondelle"),
+        "dpo@ondelle.example"
+    );
     ana.does("rights sent r- --on 2024-01-31");
     let reminder = ana.does(&format!("rights remind r- --to {here} --yes"));
-    assert_eq!(reminder["letter"]["proceeding"]["steps"][2]["letter"]["email"], "dpo@ondelle.example");
+    assert_eq!(
+        reminder["letter"]["proceeding"]["steps"][2]["letter"]["email"],
+        "dpo@ondelle.example"
+    );
     let requests = |who: &str| ana.does(&format!("companies show {who}"))["requests"].clone();
     assert_eq!([requests("company/ondelle"), requests(&id)], [1, 0]);
 
     // Once the stranger is off the list, the name is the company's again, and so are its payments.
     ana.does(&format!("companies remove {id}"));
     ana.does(&format!("import {}", put(&world, "bank.csv", BANK)));
-    assert_eq!(ana.does("companies show Ondelle")["known_by"], json!(["bank", "typed"]));
+    assert_eq!(
+        ana.does("companies show Ondelle")["known_by"],
+        json!(["bank", "typed"])
+    );
     assert!(evil.items("rights").is_empty());
 }
 
@@ -79,20 +120,37 @@ fn a_companys_contracts_and_letters_are_on_a_peers_page_only_after_a_merge() {
     let lines = (1..=4).map(|month| format!("2024-0{month}-05;PRLV SEPA ONDELLE;-23,99;EUR\n"));
     crate::insights::bring_statement(&world, &ana, &String::from_iter(lines));
     ana.does("companies add Ondelle --email dpo@ondelle.example");
-    ana.does(&format!("rights request company/ondelle access --to {} --yes", world.place().display()));
+    ana.does(&format!(
+        "rights request company/ondelle access --to {} --yes",
+        world.place().display()
+    ));
     ana.does("intent add Broadband --category phone");
     ana.does("offer add i- --from Ondelle --price '200.00 EUR'");
     let (mut page, real) = (page_of(&ana), "/companies/company%2Fondelle");
     for path in ["/contracts", "/payments", "/insights", "/requests"] {
         let screen = page.get(path).body;
-        assert!(screen.contains(real) && !screen.contains("/companies/Ondelle"), "{path}: {screen}");
+        assert!(
+            screen.contains(real) && !screen.contains("/companies/Ondelle"),
+            "{path}: {screen}"
+        );
     }
-    let own = ["€23.99 a month", "€95.96", "You have one offer from it", "Your letters and requests"];
+    let own = [
+        "€23.99 a month",
+        "€95.96",
+        "You have one offer from it",
+        "Your letters and requests",
+    ];
     has(&page.get(real).body, &own);
     let namesake = page.get("/companies/Ondelle").body;
-    assert!(own.iter().all(|text| !namesake.contains(text)), "{namesake}");
+    assert!(
+        own.iter().all(|text| !namesake.contains(text)),
+        "{namesake}"
+    );
 
-    ana.does(&format!("companies merge {} company/ondelle --yes", id_of(&ana, "Ondelle")));
+    ana.does(&format!(
+        "companies merge {} company/ondelle --yes",
+        id_of(&ana, "Ondelle")
+    ));
     assert_eq!(page.get(real).status, 303);
     has(&page.get("/companies/Ondelle").body, &own);
 }
@@ -100,14 +158,28 @@ fn a_companys_contracts_and_letters_are_on_a_peers_page_only_after_a_merge() {
 #[test]
 fn a_merge_needs_a_yes_follows_the_relationship_and_can_be_undone() {
     let world = World::new(Engine::Sled);
-    let (mut ana, shop, here) = (tenant(&world), world.vendor("Perrin"), world.place().display());
+    let (mut ana, shop, here) = (
+        tenant(&world),
+        world.vendor("Perrin"),
+        world.place().display(),
+    );
     pair(&shop, &ana);
     let id = id_of(&ana, "Perrin");
     let asked = ana.types(&format!("companies merge {id} company/perrin"));
-    has(&asked.stderr, &["will go through Allod", "It calls itself Perrin; nobody has checked this"]);
+    has(
+        &asked.stderr,
+        &[
+            "will go through Allod",
+            "It calls itself Perrin; nobody has checked this",
+        ],
+    );
     assert_eq!((asked.exit, ana.items("companies").len()), (2, 2));
     ana.does(&format!("companies merge {id} company/perrin --yes"));
-    assert_eq!(ana.refused(&format!("companies merge {id} Perrin --yes")).code, "conflict");
+    assert_eq!(
+        ana.refused(&format!("companies merge {id} Perrin --yes"))
+            .code,
+        "conflict"
+    );
     ana.crash();
 
     // The name passes to another peer, and the merge does not.
@@ -117,7 +189,9 @@ fn a_merge_needs_a_yes_follows_the_relationship_and_can_be_undone() {
     ana.does("peers rename evil Perrin");
     assert_eq!(ana.refused("companies show Perrin").exit, 2);
     assert_eq!(moves(&world, &ana, "company/perrin"), "allod");
-    until("the request is there", 200, || shop.items("rights").len() == 1);
+    until("the request is there", 200, || {
+        shop.items("rights").len() == 1
+    });
     ana.does("peers rename Perrin evil");
 
     ana.does(&format!("export --to {here}/mine.json"));
@@ -130,19 +204,38 @@ fn a_merge_needs_a_yes_follows_the_relationship_and_can_be_undone() {
     let _ = ana.tries(&format!("import {here}/mine.json --yes"));
     assert_eq!(peer(), Value::Null);
     evil.does("set company/perrin_merged/name=Perrin");
-    assert!(evil.tries("grant ana company/perrin_merged/name --purpose delivery --mode give --yes").is_err());
+    assert!(
+        evil.tries("grant ana company/perrin_merged/name --purpose delivery --mode give --yes")
+            .is_err()
+    );
     let other = world.person("other");
     other.does(&format!("import {here}/mine.json --me --yes"));
-    assert_eq!(other.does("companies show Perrin")["merged"], json!(["Perrin", "Perrin"]));
-    assert_eq!(other.does("companies show Perrin")["peer"], Value::Null, "that home has no such relationship");
+    assert_eq!(
+        other.does("companies show Perrin")["merged"],
+        json!(["Perrin", "Perrin"])
+    );
+    assert_eq!(
+        other.does("companies show Perrin")["peer"],
+        Value::Null,
+        "that home has no such relationship"
+    );
 
     ana.does("companies merge agency Perrin --yes");
     assert_eq!(peer(), "agency");
     ana.does(&format!("backup {here}/copy"));
     let mut back = world.nowhere("back");
-    back.types_with(&format!("restore {here}/copy --no-passphrase --json"), &ana.phrase).json().unwrap();
+    back.types_with(
+        &format!("restore {here}/copy --no-passphrase --json"),
+        &ana.phrase,
+    )
+    .json()
+    .unwrap();
     ana.does("forget agency --yes");
-    assert_eq!(moves(&world, &ana, "Perrin"), "privacy@perrin.example", "a forgotten peer gives way");
+    assert_eq!(
+        moves(&world, &ana, "Perrin"),
+        "privacy@perrin.example",
+        "a forgotten peer gives way"
+    );
     assert!(evil.items("rights").is_empty());
 
     back.start();
@@ -156,9 +249,16 @@ fn a_forgotten_peer_gets_no_values_by_its_name_although_no_company_has_that_name
     pair(&evil, &ana);
     let id = id_of(&ana, "EDF");
     ana.does("forget EDF --yes");
-    assert!(ana.refused("rights request EDF rectify address --yes").message.contains("You disconnected"));
+    assert!(
+        ana.refused("rights request EDF rectify address --yes")
+            .message
+            .contains("You disconnected")
+    );
     ana.does(&format!("companies remove {id}"));
-    assert_eq!(ana.refused("rights request EDF rectify address --yes").code, "not_found");
+    assert_eq!(
+        ana.refused("rights request EDF rectify address --yes").code,
+        "not_found"
+    );
     assert!(ana.items("rights").is_empty());
     ana.does(&format!("rights request {id} rectify address --yes"));
 }
@@ -168,24 +268,55 @@ fn merged_payees_share_their_sums_and_their_mail_from_then_on() {
     let world = World::new(Engine::Sled);
     let ana = tenant(&world);
     let bank = |name: &str, lines: &str| {
-        ana.does(&format!("import {}", put(&world, name, &format!("Date;Libellé;Montant\n{lines}"))))
+        ana.does(&format!(
+            "import {}",
+            put(&world, name, &format!("Date;Libellé;Montant\n{lines}"))
+        ))
     };
-    bank("one.csv", "2024-01-15;CB LIVRES DU NORD;-10,00\n2024-01-16;CB LDN MKTP;-5,00\n");
-    ana.does(&format!("import {}", put(&world, "inbox", &mbox(&["Kiosque <hello@kiosque.example>"], 1))));
+    bank(
+        "one.csv",
+        "2024-01-15;CB LIVRES DU NORD;-10,00\n2024-01-16;CB LDN MKTP;-5,00\n",
+    );
+    ana.does(&format!(
+        "import {}",
+        put(
+            &world,
+            "inbox",
+            &mbox(&["Kiosque <hello@kiosque.example>"], 1)
+        )
+    ));
     ana.does("companies merge 'LDN MKTP' 'Livres du Nord' --yes");
     ana.does("companies merge kiosque.example 'ldn mktp' --yes");
     bank("two.csv", "2024-02-16;CB LDN MKTP;-2,00\n");
     let spent = |who: &str| {
         let sums = ana.items(&format!("insights '{who}' --by year --since 2024-01-01"));
-        sums.iter().map(|sum| sum["value"].as_str().unwrap().parse::<f64>().unwrap().to_string()).collect::<Vec<_>>()
+        sums.iter()
+            .map(|sum| {
+                sum["value"]
+                    .as_str()
+                    .unwrap()
+                    .parse::<f64>()
+                    .unwrap()
+                    .to_string()
+            })
+            .collect::<Vec<_>>()
     };
-    assert_eq!([spent("Livres du Nord"), spent("LDN MKTP")], [["17"], ["17"]]);
+    assert_eq!(
+        [spent("Livres du Nord"), spent("LDN MKTP")],
+        [["17"], ["17"]]
+    );
     let company = ana.does("companies show Kiosque");
-    assert_eq!([&company["bank"]["payments"], &company["mail"][0]["mails"]], [3, 1]);
+    assert_eq!(
+        [&company["bank"]["payments"], &company["mail"][0]["mails"]],
+        [3, 1]
+    );
     assert_eq!(ana.items("companies").len(), 2);
 
     page_of(&ana).submit("/companies", "/companies/Kiosque/reset", "");
-    assert_eq!([spent("Livres du Nord"), spent("LDN MKTP")], [["10"], ["7"]]);
+    assert_eq!(
+        [spent("Livres du Nord"), spent("LDN MKTP")],
+        [["10"], ["7"]]
+    );
     assert_eq!(ana.items("companies").len(), 4);
 }
 
@@ -193,42 +324,92 @@ fn merged_payees_share_their_sums_and_their_mail_from_then_on() {
 fn a_letter_with_values_goes_to_no_guess_and_to_neither_of_two_domains() {
     let world = World::new(Engine::Sled);
     let (ana, here) = (tenant(&world), world.place().display());
-    let (real, alike) = ("Ondelle <contact@ondelle.example>", "Ondelle <contact@ondelle.test>");
+    let (real, alike) = (
+        "Ondelle <contact@ondelle.example>",
+        "Ondelle <contact@ondelle.test>",
+    );
     let is_refused = |line: &str, parts: &[&str]| {
         let refused = ana.types(&format!("rights {line} --to {here} --yes"));
         assert_eq!(refused.exit, 2, "{line}");
-        has(&refused.stderr, &[parts, &["allod companies add Ondelle --email"]].concat());
+        has(
+            &refused.stderr,
+            &[parts, &["allod companies add Ondelle --email"]].concat(),
+        );
     };
-    ana.does(&format!("import {}", put(&world, "one", &mbox(&[real, real], 1))));
+    ana.does(&format!(
+        "import {}",
+        put(&world, "one", &mbox(&[real, real], 1))
+    ));
     ana.does("companies note Ondelle address");
-    for line in ["rectify address", "rectify contact/me/phone", "access --text 'Born 1990'"] {
-        is_refused(&format!("request Ondelle {line}"), &["contact@ondelle.example"]);
+    for line in [
+        "rectify address",
+        "rectify contact/me/phone",
+        "access --text 'Born 1990'",
+    ] {
+        is_refused(
+            &format!("request Ondelle {line}"),
+            &["contact@ondelle.example"],
+        );
     }
     let notice = ana.refused("rights request Ondelle cancel --kind other --number 7 --yes");
-    has(&notice.message, &["only has a guess: contact@ondelle.example"]);
+    has(
+        &notice.message,
+        &["only has a guess: contact@ondelle.example"],
+    );
     is_refused("request Ondelle access --return-address", &[]);
     let plain = ana.does(&format!("rights request Ondelle access --to {here} --yes"));
-    assert!(!fs::read_to_string(plain["files"][2].as_str().unwrap()).unwrap().contains("Moulin"));
+    assert!(
+        !fs::read_to_string(plain["files"][2].as_str().unwrap())
+            .unwrap()
+            .contains("Moulin")
+    );
     ana.does("rights sent r- --on 2024-01-31");
     is_refused("remind r- --text 'My number is 7'", &[]);
 
-    ana.does(&format!("import {}", put(&world, "two", &mbox(&[alike, alike, alike], 9))));
+    ana.does(&format!(
+        "import {}",
+        put(&world, "two", &mbox(&[alike, alike, alike], 9))
+    ));
     assert_eq!(ana.does("companies show Ondelle")["email"], Value::Null);
     let both = ["contact@ondelle.example", "contact@ondelle.test"];
     is_refused("request Ondelle rectify address", &both);
 
     let mut page = page_of(&ana);
-    page.submit("/move", "/move", "street=8+rue+des+Glycines&postcode=69003&city=Lyon&on=2024-01-15");
+    page.submit(
+        "/move",
+        "/move",
+        "street=8+rue+des+Glycines&postcode=69003&city=Lyon&on=2024-01-15",
+    );
     page.submit("/move", "/move", "do=add&company=Ondelle");
-    page.submit("/move", "/requests", "who=Perrin&right=rectify&path=address");
-    has(&page.get("/move").body, &["No letter yet", "Your letter is ready"]);
-    let form = page.get("/requests/new?who=Ondelle&right=rectify&path=address").body;
+    page.submit(
+        "/move",
+        "/requests",
+        "who=Perrin&right=rectify&path=address",
+    );
+    has(
+        &page.get("/move").body,
+        &["No letter yet", "Your letter is ready"],
+    );
+    let form = page
+        .get("/requests/new?who=Ondelle&right=rectify&path=address")
+        .body;
     has(&form, &both);
     assert!(!form.contains(" \" checked"), "no guess is ticked: {form}");
     let sent = "who=Ondelle&right=rectify&path=address&law=fr";
-    has(&page.submit("/requests", "/requests", sent).body, &["only addresses it to a recipient you’ve confirmed"]);
+    has(
+        &page.submit("/requests", "/requests", sent).body,
+        &["only addresses it to a recipient you’ve confirmed"],
+    );
     assert_eq!(ana.items("rights").len(), 2);
-    assert_eq!(page.submit("/requests", "/requests", &format!("{sent}&guess=contact@ondelle.example+")).status, 303);
+    assert_eq!(
+        page.submit(
+            "/requests",
+            "/requests",
+            &format!("{sent}&guess=contact@ondelle.example+")
+        )
+        .status,
+        303
+    );
     assert!(!page.get("/move").body.contains("No letter yet"));
     assert_eq!(moves(&world, &ana, "Ondelle"), "contact@ondelle.example");
 }
@@ -237,9 +418,23 @@ fn a_letter_with_values_goes_to_no_guess_and_to_neither_of_two_domains() {
 fn a_company_cannot_draw_anothers_letters_by_signing_a_mail_with_its_name() {
     let world = World::new(Engine::Sled);
     let ana = tenant(&world);
-    let mail = mbox(&["Ondelle <news@perrin.example>", "Perrin <news@salleourcq.example>"], 1);
-    ana.does(&format!("import {} {}", put(&world, "inbox", &mail), put(&world, "bank.csv", BANK)));
+    let mail = mbox(
+        &[
+            "Ondelle <news@perrin.example>",
+            "Perrin <news@salleourcq.example>",
+        ],
+        1,
+    );
+    ana.does(&format!(
+        "import {} {}",
+        put(&world, "inbox", &mail),
+        put(&world, "bank.csv", BANK)
+    ));
     for who in ["Ondelle", "'Salle Ourcq'"] {
-        assert_eq!(ana.does(&format!("companies show {who}"))["email"], Value::Null, "{who}");
+        assert_eq!(
+            ana.does(&format!("companies show {who}"))["email"],
+            Value::Null,
+            "{who}"
+        );
     }
 }

@@ -22,8 +22,13 @@ fn only_a_direct_debit_or_a_salary_proves_that_a_company_has_the_account() {
     let world = World::new(Engine::Sled);
     let ana = world.person("ana");
     ana.does(&format!("import {}", put(&world, "bank.csv", STATEMENT)));
-    let [sure, maybe] = [true, false].map(|sure| json!([["bank_account", sure, false], ["address", false, false]]));
-    let all: Vec<Value> = ana.items("companies").iter().map(|one| json!([one["company"], holds(one)])).collect();
+    let [sure, maybe] =
+        [true, false].map(|sure| json!([["bank_account", sure, false], ["address", false, false]]));
+    let all: Vec<Value> = ana
+        .items("companies")
+        .iter()
+        .map(|one| json!([one["company"], holds(one)]))
+        .collect();
     let expected = json!([
         ["Ondelle", sure],
         ["Sci Les Tilleuls", maybe],
@@ -32,9 +37,19 @@ fn only_a_direct_debit_or_a_salary_proves_that_a_company_has_the_account() {
         ["Disques DU Sud", [["address", false, false]]],
         ["Au Fournil", []],
     ]);
-    assert_eq!(json!(all).to_string().to_lowercase(), expected.to_string().to_lowercase());
-    let list = Http::entering(ana.does("open")["url"].as_str().unwrap()).get("/companies").body;
-    has(list.split_once("One shop where you only paid by card").unwrap().1, &["Au Fournil"]);
+    assert_eq!(
+        json!(all).to_string().to_lowercase(),
+        expected.to_string().to_lowercase()
+    );
+    let list = Http::entering(ana.does("open")["url"].as_str().unwrap())
+        .get("/companies")
+        .body;
+    has(
+        list.split_once("One shop where you only paid by card")
+            .unwrap()
+            .1,
+        &["Au Fournil"],
+    );
 
     let mt940 = ":20:1\n:25:1/2\n:60F:C240301EUR100,00\n\
                  :61:2403040304D10,00NDDTNONREF\n:86:Wasserwerk\n\
@@ -44,10 +59,22 @@ fn only_a_direct_debit_or_a_salary_proves_that_a_company_has_the_account() {
                 <Amt Ccy=\"EUR\">9.00</Amt><CdtDbtInd>DBIT</CdtDbtInd><BookgDt><Dt>2024-03-07</Dt></BookgDt>\
                 <BkTxCd><Domn><Cd>PMNT</Cd><Fmly><Cd>RDDT</Cd><SubFmlyCd>ESDD</SubFmlyCd></Fmly></Domn></BkTxCd>\
                 <TxDtls><Cdtr><Nm>Kabelnet</Nm></Cdtr></TxDtls></Ntry></Stmt></Document>";
-    ana.does(&format!("import {} {}", put(&world, "a.sta", mt940), put(&world, "b.xml", camt)));
-    for (who, expected) in [("Wasserwerk", &sure), ("Stromwerk", &sure), ("Kabelnet", &sure), ("Backhaus", &json!([]))]
-    {
-        assert_eq!(holds(&ana.does(&format!("companies show {who}"))), *expected, "{who}");
+    ana.does(&format!(
+        "import {} {}",
+        put(&world, "a.sta", mt940),
+        put(&world, "b.xml", camt)
+    ));
+    for (who, expected) in [
+        ("Wasserwerk", &sure),
+        ("Stromwerk", &sure),
+        ("Kabelnet", &sure),
+        ("Backhaus", &json!([])),
+    ] {
+        assert_eq!(
+            holds(&ana.does(&format!("companies show {who}"))),
+            *expected,
+            "{who}"
+        );
     }
 }
 
@@ -56,24 +83,43 @@ fn the_screens_agree_on_who_has_what_also_after_a_move() {
     let world = World::new(Engine::Sled);
     let (ana, shop) = (tenant(&world), world.vendor("shop"));
     ana.does("set contact/me/email=ana@example.org");
-    ana.does(&format!("import {} {}", put(&world, "bank.csv", STATEMENT), put(&world, "inbox", &inbox())));
+    ana.does(&format!(
+        "import {} {}",
+        put(&world, "bank.csv", STATEMENT),
+        put(&world, "inbox", &inbox())
+    ));
     pair(&shop, &ana);
     ana.does("grant shop contact/me/phone --purpose delivery --yes");
     ana.does("revoke shop --yes");
     let mut page = Http::entering(ana.does("open")["url"].as_str().unwrap());
     has(&page.get("/").body, &["You aren’t lending anything."]);
     has(&page.get("/data").body, &["3 companies have some of it"]);
-    has(&page.get("/data?q=example").body, &["2 companies have this"]);
+    has(
+        &page.get("/data?q=example").body,
+        &["2 companies have this"],
+    );
 
-    ana.does("set 'contact/me/street=8 rue des Glycines' contact/me/postcode=69003 contact/me/city=Lyon");
+    ana.does(
+        "set 'contact/me/street=8 rue des Glycines' contact/me/postcode=69003 contact/me/city=Lyon",
+    );
     for who in ["Ondelle", "Perrin"] {
         let shown = page.get(&format!("/companies/{who}")).body;
         has(&shown, &["23 rue du Moulin", "You’ve changed it since"]);
-        assert!(!shown.contains("Glycines") && !shown.contains("Lyon"), "{shown}");
+        assert!(
+            !shown.contains("Glycines") && !shown.contains("Lyon"),
+            "{shown}"
+        );
     }
     has(&page.get("/data/contact/me").body, &["may have an old one"]);
-    page.submit("/companies", "/companies/Ondelle/note", "what=address&since=2024-01-15T12:00:00.000Z");
-    has(&page.get("/companies/Ondelle").body, &["<mark><bdi>23 rue du Moulin"]);
+    page.submit(
+        "/companies",
+        "/companies/Ondelle/note",
+        "what=address&since=2024-01-15T12:00:00.000Z",
+    );
+    has(
+        &page.get("/companies/Ondelle").body,
+        &["<mark><bdi>23 rue du Moulin"],
+    );
 }
 
 #[test]
@@ -93,30 +139,59 @@ fn a_recipient_for_another_country_is_not_proposed_nor_a_privacy_mailbox_for_a_c
         listed("Kaas BV", "kaas.example", &[], "The Netherlands"),
         listed("Sonora AB", "sonora.example", &["all"], "Sweden"),
     ]);
-    let list = json!({ "date": "2024-01-04T00:00:00.000Z", "companies": companies.to_string() }).to_string();
-    ana.does(&format!("companies update --from {}", put(&world, "list", &list)));
+    let list = json!({ "date": "2024-01-04T00:00:00.000Z", "companies": companies.to_string() })
+        .to_string();
+    ana.does(&format!(
+        "companies update --from {}",
+        put(&world, "list", &list)
+    ));
     for name in ["Velomax", "Livrix", "Brotzeit", "Kaas", "Sonora"] {
         ana.does(&format!("companies add {name}"));
     }
-    let proposed =
-        || ana.items("companies").iter().filter_map(|one| one["email"].as_str().map(str::to_owned)).collect::<Vec<_>>();
+    let proposed = || {
+        ana.items("companies")
+            .iter()
+            .filter_map(|one| one["email"].as_str().map(str::to_owned))
+            .collect::<Vec<_>>()
+    };
     assert_eq!(proposed(), ["privacy@sonora.example"]);
-    has(&String::from_utf8_lossy(&ana.types("companies show Livrix").stdout), &["allod set contact/me/country="]);
+    has(
+        &String::from_utf8_lossy(&ana.types("companies show Livrix").stdout),
+        &["allod set contact/me/country="],
+    );
     let mut page = Http::entering(ana.does("open")["url"].as_str().unwrap());
-    has(&page.get("/companies/Livrix").body, &["The country you live in"]);
+    has(
+        &page.get("/companies/Livrix").body,
+        &["The country you live in"],
+    );
     page.submit("/companies", "/companies/Livrix/country", "country=France");
     assert_eq!(proposed(), ["privacy@livrix.fr", "privacy@sonora.example"]);
     assert_eq!(names(&ana, "companies").len(), 5);
 
-    has(&page.get("/requests/new?who=Sonora&right=access").body, &["privacy@sonora.example"]);
-    assert!(!page.get("/requests/new?who=Sonora&right=cancel&kind=other").body.contains("privacy@"));
+    has(
+        &page.get("/requests/new?who=Sonora&right=access").body,
+        &["privacy@sonora.example"],
+    );
+    assert!(
+        !page
+            .get("/requests/new?who=Sonora&right=cancel&kind=other")
+            .body
+            .contains("privacy@")
+    );
     ana.does("set contact/me/name=Ana");
     let cancel = || {
-        ana.types(&format!("rights request Sonora cancel --kind other --text 7 --to {} --yes", world.place().display()))
+        ana.types(&format!(
+            "rights request Sonora cancel --kind other --text 7 --to {} --yes",
+            world.place().display()
+        ))
     };
     assert!(cancel().exit == 2 && !cancel().stderr.contains("privacy@"));
     ana.does("companies add Sonora --email privacy@sonora.example");
-    assert_eq!(cancel().exit, 2, "it was confirmed for questions about data");
+    assert_eq!(
+        cancel().exit,
+        2,
+        "it was confirmed for questions about data"
+    );
     ana.does("companies add Sonora --contract-email privacy@sonora.example");
     has(&cancel().good().stderr, &["may not cancel a contract"]);
 }

@@ -10,22 +10,33 @@ use allod_protocol::{
     step::command::{FieldView, ImportItem},
 };
 
-/// Groups of identifying fields, strongest first. The card that matches `contact/me` in the strongest group is chosen.
+/// Groups of identifying fields, strongest first. The card that matches `contact/me` in the
+/// strongest group is chosen.
 const IDENTIFYING: [&[&str]; 3] = [&["uid"], &["email", "phone", "birthday"], &["name"]];
 /// The most names that a refusal lists.
 const NAMED_MAX: usize = 5;
 
-/// Returns the index of the person's card: `contact/me` in an Allod export, the only card, or the one that matches
-/// their known details.
+/// Returns the index of the person's card: `contact/me` in an Allod export, the only card, or the
+/// one that matches their known details.
 ///
 /// # Errors
 /// [`NodeRefusal::NoOwnCard`] or [`NodeRefusal::SeveralOwnCards`].
 pub(super) fn own_card(format: Format, records: &Records, known: &[FieldView]) -> Reply<usize> {
-    let is_own = |item: ImportItem| (item.record.kind.as_str(), item.record.id.as_str()) == ("contact", "me");
-    if let Some(place) = (format == Format::Allod).then(|| records.iter().position(is_own)).flatten() {
+    let is_own = |item: ImportItem| {
+        (item.record.kind.as_str(), item.record.id.as_str()) == ("contact", "me")
+    };
+    if let Some(place) = (format == Format::Allod)
+        .then(|| records.iter().position(is_own))
+        .flatten()
+    {
         return Ok(place);
     }
-    let cards = || records.iter().enumerate().filter(|(_, item)| item.record.kind.as_str() == "contact");
+    let cards = || {
+        records
+            .iter()
+            .enumerate()
+            .filter(|(_, item)| item.record.kind.as_str() == "contact")
+    };
     let all: Vec<usize> = cards().map(|(place, _)| place).collect();
     if let [only] = all[..] {
         return Ok(only);
@@ -33,31 +44,51 @@ pub(super) fn own_card(format: Format, records: &Records, known: &[FieldView]) -
     for things in IDENTIFYING {
         let mine: Vec<&Value> = known
             .iter()
-            .filter(|view| view.path.rsplit('/').next().is_some_and(|name| is_one_of(name, things)))
+            .filter(|view| {
+                view.path
+                    .rsplit('/')
+                    .next()
+                    .is_some_and(|name| is_one_of(name, things))
+            })
             .map(|view| &view.value)
             .collect();
         let has_mine = |(_, item): &(usize, ImportItem)| {
-            let said = |(name, value): &(FieldName, Value)| is_one_of(name.as_str(), things) && mine.contains(&value);
+            let said = |(name, value): &(FieldName, Value)| {
+                is_one_of(name.as_str(), things) && mine.contains(&value)
+            };
             item.fields.iter().any(said)
         };
         let fitting: Vec<usize> = cards().filter(has_mine).map(|(place, _)| place).collect();
         match fitting[..] {
             [] => {}
             [one] => return Ok(one),
-            _ => return Err(NodeRefusal::SeveralOwnCards { fits: names(records, &fitting) }.into()),
+            _ => {
+                return Err(NodeRefusal::SeveralOwnCards {
+                    fits: names(records, &fitting),
+                }
+                .into());
+            }
         }
     }
-    Err(NodeRefusal::NoOwnCard { cards: all.len() as u64 }.into())
+    Err(NodeRefusal::NoOwnCard {
+        cards: all.len() as u64,
+    }
+    .into())
 }
 
 /// `phone` and `phone_2` are a phone; `phone.property` is not.
 fn is_one_of(name: &str, things: &[&str]) -> bool {
-    let base = name.trim_end_matches(|letter: char| letter.is_ascii_digit()).trim_end_matches('_');
+    let base = name
+        .trim_end_matches(|letter: char| letter.is_ascii_digit())
+        .trim_end_matches('_');
     things.contains(&base)
 }
 
 fn names(records: &Records, places: &[usize]) -> String {
-    let ids: BTreeSet<String> = places.iter().map(|place| records.get(*place).record.id.to_string()).collect();
+    let ids: BTreeSet<String> = places
+        .iter()
+        .map(|place| records.get(*place).record.id.to_string())
+        .collect();
     let mut names: Vec<String> = ids.into_iter().take(NAMED_MAX).collect();
     if places.len() > NAMED_MAX {
         names.push("…".to_owned());
@@ -72,7 +103,9 @@ mod tests {
     use super::*;
 
     fn card(id: &str, fields: &[(&str, &str)]) -> ImportItem {
-        let fields = fields.iter().map(|(name, text)| (FieldName::parse(name).unwrap(), Value::text(*text)));
+        let fields = fields
+            .iter()
+            .map(|(name, text)| (FieldName::parse(name).unwrap(), Value::text(*text)));
         ImportItem::new(format!("contact/{id}").parse().unwrap(), fields.collect())
     }
 
@@ -95,13 +128,29 @@ mod tests {
         let ana = card("ana", &[("name", "Ana"), ("phone", "1"), ("phone_2", "2")]);
         let other = card("ana-2", &[("name", "Ana"), ("phone", "3")]);
         let row = ImportItem::new("transaction/1".parse().unwrap(), Vec::new());
-        assert_eq!(own_card(Format::VCard, &Records::from_iter([row, ana.clone()]), &[]).unwrap(), 1);
+        assert_eq!(
+            own_card(Format::VCard, &Records::from_iter([row, ana.clone()]), &[]).unwrap(),
+            1
+        );
         let both = Records::from_iter([other, ana]);
-        assert_eq!(own_card(Format::VCard, &both, &[known("name", "Ana"), known("phone", "2")]).unwrap(), 1);
+        assert_eq!(
+            own_card(
+                Format::VCard,
+                &both,
+                &[known("name", "Ana"), known("phone", "2")]
+            )
+            .unwrap(),
+            1
+        );
         let failure = own_card(Format::VCard, &both, &[known("name", "Ana")]).unwrap_err();
         assert_eq!(failure.id, "node-several-own-cards");
         let export = Records::from_iter([both.get(0), card("me", &[("name", "Ana")])]);
         assert_eq!(own_card(Format::Allod, &export, &[]).unwrap(), 1);
-        assert_eq!(own_card(Format::VCard, &both, &[known("name", "Bo")]).unwrap_err().id, "node-no-own-card");
+        assert_eq!(
+            own_card(Format::VCard, &both, &[known("name", "Bo")])
+                .unwrap_err()
+                .id,
+            "node-no-own-card"
+        );
     }
 }

@@ -1,6 +1,7 @@
 //! Links the rows of a company's list to the customers who have their numbers.
 //!
-//! Each row keeps its number in the field `customer_number`, so that it can be linked when its customer has connected.
+//! Each row keeps its number in the field `customer_number`, so that it can be linked when its
+//! customer has connected.
 
 use allod_api::ListColumnJson;
 use allod_core::failure::NodeRefusal;
@@ -15,7 +16,8 @@ use allod_protocol::{
 
 use crate::server::{Api, Reply};
 
-/// How many rows are looked through for columns, how many values of each are shown, and how much of each value.
+/// How many rows are looked through for columns, how many values of each are shown, and how much of
+/// each value.
 const ROWS_SEEN: usize = 200;
 const EXAMPLES: usize = 3;
 const EXAMPLE_MAX_CHARS: usize = 40;
@@ -28,24 +30,38 @@ pub(super) fn columns(
     records: &Records,
     titles: &[(String, FieldName)],
 ) -> Option<Vec<ListColumnJson>> {
-    let is_list = records.kinds().iter().all(|kind| kind.as_str() == "contact");
+    let is_list = records
+        .kinds()
+        .iter()
+        .all(|kind| kind.as_str() == "contact");
     let mut columns: Vec<ListColumnJson> = Vec::new();
     for (name, value) in records.iter().take(ROWS_SEEN).flat_map(|item| item.fields) {
         let example = value.to_string().chars().take(EXAMPLE_MAX_CHARS).collect();
-        match columns.iter_mut().find(|known| known.column == name.as_str()) {
+        match columns
+            .iter_mut()
+            .find(|known| known.column == name.as_str())
+        {
             Some(known) if known.examples.len() < EXAMPLES => known.examples.push(example),
             Some(_) => {}
             None => {
-                let title = titles.iter().find(|(title, field)| *field == name && !title.trim().is_empty());
+                let title = titles
+                    .iter()
+                    .find(|(title, field)| *field == name && !title.trim().is_empty());
                 let title = title.map(|(title, _)| title.chars().take(EXAMPLE_MAX_CHARS).collect());
-                columns.push(ListColumnJson { column: name.to_string(), title, examples: vec![example] });
+                columns.push(ListColumnJson {
+                    column: name.to_string(),
+                    title,
+                    examples: vec![example],
+                });
             }
         }
     }
-    (matches!(format, Format::Csv | Format::Xlsx) && is_list && !columns.is_empty()).then_some(columns)
+    (matches!(format, Format::Csv | Format::Xlsx) && is_list && !columns.is_empty())
+        .then_some(columns)
 }
 
-/// Gives each row its number, and its customer where exactly one has that number. Returns how many rows have one.
+/// Gives each row its number, and its customer where exactly one has that number. Returns how many
+/// rows have one.
 ///
 /// `column` is a title or the field that it became.
 pub(super) async fn link(api: &Api, column: &str, records: &mut Records) -> Reply<u64> {
@@ -57,20 +73,33 @@ pub(super) async fn link(api: &Api, column: &str, records: &mut Records) -> Repl
         name => name.to_owned(),
     };
     let number_of = |fields: &[(FieldName, Value)]| {
-        let cell = [column, &titled].iter().find_map(|wanted| fields.iter().find(|one| one.0.as_str() == *wanted));
+        let cell = [column, &titled]
+            .iter()
+            .find_map(|wanted| fields.iter().find(|one| one.0.as_str() == *wanted));
         cell.map(|(_, value)| value.to_string().trim().to_owned())
     };
-    let numbers: Vec<String> = records.iter().filter_map(|item| number_of(&item.fields)).collect();
+    let numbers: Vec<String> = records
+        .iter()
+        .filter_map(|item| number_of(&item.fields))
+        .collect();
     let customers = with_numbers(api, &numbers).await?;
     if numbers.is_empty() {
-        return Err(NodeRefusal::ImportNoColumn { column: column.to_owned() }.into());
+        return Err(NodeRefusal::ImportNoColumn {
+            column: column.to_owned(),
+        }
+        .into());
     }
     let linked = customers.iter().flatten().count() as u64;
     let mut customers = customers.into_iter();
     records.edit(|_, item| {
-        let Some(number) = number_of(&item.fields) else { return };
+        let Some(number) = number_of(&item.fields) else {
+            return;
+        };
         item.fields.retain(|(name, _)| name.as_str() != NUMBER);
-        item.fields.push((FieldName::parse(NUMBER).expect("a plain name"), Value::text(number)));
+        item.fields.push((
+            FieldName::parse(NUMBER).expect("a plain name"),
+            Value::text(number),
+        ));
         item.about = customers.next().flatten().or(item.about.take());
     });
     Ok(linked)

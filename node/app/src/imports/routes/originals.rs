@@ -1,4 +1,5 @@
-//! Keeps the file behind an imported document, and gives the files of an export back to their records.
+//! Keeps the file behind an imported document, and gives the files of an export back to their
+//! records.
 
 use allod_api::{ImportedJson, ZIP_FORMAT};
 use allod_core::failure::NodeRefusal;
@@ -18,17 +19,44 @@ use crate::{
 #[must_use]
 pub fn is_no_bill(format: Format, records: &Records) -> bool {
     let mut fields = records.iter().flat_map(|item| item.fields);
-    format.is_paper() && fields.any(|(name, value)| name.as_str() == "category" && value == Value::text("other"))
+    format.is_paper()
+        && fields.any(|(name, value)| name.as_str() == "category" && value == Value::text("other"))
 }
 
 impl Writing {
-    /// Stores a paper, and then its record. One that is known keeps its record, with what the person or a mail added.
-    pub async fn write_paper(self, api: &Api, format: Format, records: Records, bytes: &[u8]) -> Reply<ImportedJson> {
-        let kept = if self.dry_run { None } else { Some(files::put(api, &self.name, bytes).await?) };
-        let fingerprint = kept.as_ref().map_or_else(|| files::fingerprint(bytes), |kept| kept.fingerprint.clone());
-        if api.find(command::Get::new(vec![Path::Record(paper::record_of(&fingerprint))], None)).await?.is_some() {
+    /// Stores a paper, and then its record. One that is known keeps its record, with what the
+    /// person or a mail added.
+    pub async fn write_paper(
+        self,
+        api: &Api,
+        format: Format,
+        records: Records,
+        bytes: &[u8],
+    ) -> Reply<ImportedJson> {
+        let kept = if self.dry_run {
+            None
+        } else {
+            Some(files::put(api, &self.name, bytes).await?)
+        };
+        let fingerprint = kept.as_ref().map_or_else(
+            || files::fingerprint(bytes),
+            |kept| kept.fingerprint.clone(),
+        );
+        if api
+            .find(command::Get::new(
+                vec![Path::Record(paper::record_of(&fingerprint))],
+                None,
+            ))
+            .await?
+            .is_some()
+        {
             let format = format.as_str().to_owned();
-            return Ok(ImportedJson { format, records: 1, unchanged: 1, ..ImportedJson::default() });
+            return Ok(ImportedJson {
+                format,
+                records: 1,
+                unchanged: 1,
+                ..ImportedJson::default()
+            });
         }
         let imported = self.write(api, format.as_str(), None, records).await?;
         // The person had removed it, or it is held back.
@@ -39,7 +67,8 @@ impl Writing {
         Ok(imported)
     }
 
-    /// Stores an original of an export, unread. Its record came before it, and says what the person made of it.
+    /// Stores an original of an export, unread. Its record came before it, and says what the person
+    /// made of it.
     pub(super) async fn return_original(self, api: &Api, bytes: &[u8]) -> Reply<ImportedJson> {
         if !self.dry_run {
             if !files::is_named(api, &files::fingerprint(bytes)).await? {
@@ -47,6 +76,10 @@ impl Writing {
             }
             files::put(api, &self.name, bytes).await?;
         }
-        Ok(ImportedJson { format: ZIP_FORMAT.to_owned(), originals: Some(1), ..ImportedJson::default() })
+        Ok(ImportedJson {
+            format: ZIP_FORMAT.to_owned(),
+            originals: Some(1),
+            ..ImportedJson::default()
+        })
     }
 }

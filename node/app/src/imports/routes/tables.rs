@@ -1,11 +1,13 @@
-//! Remembers a person's map of a table for the next table of that shape, until an import that used it is undone.
+//! Remembers a person's map of a table for the next table of that shape, until an import that used
+//! it is undone.
 
 use allod_core::{computer::blocking, failure::Failure};
 use allod_formats::import::{TableMap, TableMaps, Understood};
 
 use crate::server::{Api, Reply};
 
-/// Records that an import used a map. `is_answer` means that the map came with the request instead of from memory.
+/// Records that an import used a map. `is_answer` means that the map came with the request instead
+/// of from memory.
 pub(super) async fn remember(
     api: &Api,
     shape: String,
@@ -16,9 +18,13 @@ pub(super) async fn remember(
     if !is_answer && !table.remembered {
         return Ok(());
     }
-    let (home, map) = (api.home().to_owned(), TableMap::parse(&table.map).ok().filter(|_| is_answer));
+    let (home, map) = (
+        api.home().to_owned(),
+        TableMap::parse(&table.map).ok().filter(|_| is_answer),
+    );
     blocking(move || {
-        TableMaps::remember(&home, &shape, map, import.as_deref()).map_err(|error| Failure::io(&home, &error))
+        TableMaps::remember(&home, &shape, map, import.as_deref())
+            .map_err(|error| Failure::io(&home, &error))
     })
     .await
 }
@@ -26,5 +32,6 @@ pub(super) async fn remember(
 /// Forgets the maps that this import used.
 pub(super) async fn forget(api: &Api, import: String) -> Reply<()> {
     let home = api.home().to_owned();
-    blocking(move || TableMaps::forget(&home, &import).map_err(|error| Failure::io(&home, &error))).await
+    blocking(move || TableMaps::forget(&home, &import).map_err(|error| Failure::io(&home, &error)))
+        .await
 }

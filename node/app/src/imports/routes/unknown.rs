@@ -1,7 +1,7 @@
 //! Skips imported rows about somebody whom this company's node does not know.
 //!
-//! They are reported, and all other rows are imported. Once that customer is paired, importing the file again adds
-//! them.
+//! They are reported, and all other rows are imported. Once that customer is paired, importing the
+//! file again adds them.
 
 use allod_formats::import::{Position, Reason, Records, Skipped};
 use allod_protocol::{model::refusal::Refusal, peer::about::Unusable};
@@ -30,7 +30,10 @@ pub(super) async fn leave_out(api: &Api, records: &mut Records) -> Reply<Vec<Ski
                 Refusal::AboutSeveral { fits, .. } => Reason::SeveralPeers { records, fits },
                 _ => Reason::NoPeer { records },
             };
-            skipped.push(Skipped { place: Position::About { name }, reason });
+            skipped.push(Skipped {
+                place: Position::About { name },
+                reason,
+            });
         }
     }
     records.retain(|_, about| about.is_none_or(|name| counts.contains_key(name)));

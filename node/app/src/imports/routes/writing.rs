@@ -1,4 +1,5 @@
-//! Writes the records of one file, in pages of one engine step each. Only the current page is decoded.
+//! Writes the records of one file, in pages of one engine step each. Only the current page is
+//! decoded.
 
 use allod_api::{ImportedJson, SUMMED_RECORDS_MAX, SkippedJson, convert_all};
 use allod_core::{
@@ -15,8 +16,8 @@ use allod_protocol::{
     },
     operations::import::{Plan, Tagging},
     step::command::{
-        self, AboutOtherView, Consent, HeldBackView, ImportCounts, ImportItem, ImportPage, ImportSoFar, ImportedView,
-        Settled,
+        self, AboutOtherView, Consent, HeldBackView, ImportCounts, ImportItem, ImportPage,
+        ImportSoFar, ImportedView, Settled,
     },
 };
 
@@ -28,7 +29,8 @@ use crate::{
 
 /// The prefix of an imported field's source. The file's name follows it.
 const SOURCE: &str = "import";
-/// The most records of a file that is imported without a plan. It keeps its order, in which the answer lists it.
+/// The most records of a file that is imported without a plan. It keeps its order, in which the
+/// answer lists it.
 const UNPLANNED_MAX: usize = 1_000;
 /// How many records get their tags in one step.
 const TAGGED_MAX: usize = 2_000;
@@ -60,9 +62,21 @@ impl Writing {
         });
         let records = records.await?;
         let superseded = (found - records.len()) as u64;
-        let mut all = ImportedView { so_far: ImportSoFar::of(self.import), ..ImportedView::default() };
+        let mut all = ImportedView {
+            so_far: ImportSoFar::of(self.import),
+            ..ImportedView::default()
+        };
         if let Some(mine) = mine {
-            self.send(api, ImportPage { items: vec![mine], is_me: true, ..ImportPage::default() }, &mut all).await?;
+            self.send(
+                api,
+                ImportPage {
+                    items: vec![mine],
+                    is_me: true,
+                    ..ImportPage::default()
+                },
+                &mut all,
+            )
+            .await?;
         }
         let order = plan(api, &records, self.dry_run).await?;
         let (mut rest, mut whole_max) = (&order[..], None);
@@ -79,7 +93,15 @@ impl Writing {
         if !self.dry_run && all.counts.records <= SUMMED_RECORDS_MAX {
             tokio::spawn(books::prepare(api.clone()));
         }
-        let (ImportCounts { records, new, changed, unchanged }, others) = (all.counts, all.about_others);
+        let (
+            ImportCounts {
+                records,
+                new,
+                changed,
+                unchanged,
+            },
+            others,
+        ) = (all.counts, all.about_others);
         Ok(ImportedJson {
             import: all.so_far.import.map(|import| import.long()),
             format: format.to_owned(),
@@ -96,12 +118,21 @@ impl Writing {
         })
     }
 
-    /// Imports a page, and adds its answer to `all`. Returns whether each of its records was written whole.
+    /// Imports a page, and adds its answer to `all`. Returns whether each of its records was
+    /// written whole.
     async fn send(&self, api: &Api, page: ImportPage, all: &mut ImportedView) -> Reply<bool> {
         let page = ImportPage {
-            source: if self.name.is_empty() { SOURCE.to_owned() } else { format!("{SOURCE}:{}", self.name) },
+            source: if self.name.is_empty() {
+                SOURCE.to_owned()
+            } else {
+                format!("{SOURCE}:{}", self.name)
+            },
             dry_run: self.dry_run,
-            consent: if self.yes { Consent::Given } else { Consent::Missing },
+            consent: if self.yes {
+                Consent::Given
+            } else {
+                Consent::Missing
+            },
             is_watched: are_fields_watched(api),
             so_far: std::mem::take(&mut all.so_far),
             ..page
@@ -110,14 +141,26 @@ impl Writing {
             "disk-full" if all.counts.records > 0 => NodeRefusal::ImportCutShort {}.into(),
             _ => failure,
         };
-        let page = api.output(command::Import { page }).await.map_err(cut_short)?;
+        let page = api
+            .output(command::Import { page })
+            .await
+            .map_err(cut_short)?;
         all.counts.records += page.counts.records;
         all.counts.new += page.counts.new;
         all.counts.changed += page.counts.changed;
         all.counts.unchanged += page.counts.unchanged;
         all.stay_removed += page.stay_removed;
-        all.brought.extend(page.brought.into_iter().take(BROUGHT_MAX - all.brought.len()));
-        hold_back(&mut all.held_back, &mut all.held_back_more, page.held_back, page.held_back_more);
+        all.brought.extend(
+            page.brought
+                .into_iter()
+                .take(BROUGHT_MAX - all.brought.len()),
+        );
+        hold_back(
+            &mut all.held_back,
+            &mut all.held_back_more,
+            page.held_back,
+            page.held_back_more,
+        );
         all.about_others.extend(page.about_others);
         all.so_far = page.so_far;
         Ok(page.written_whole == page.counts.records)
@@ -132,7 +175,12 @@ fn about_other(other: AboutOtherView) -> SkippedJson {
     })
 }
 
-pub(super) fn hold_back(all: &mut Vec<HeldBackView>, more: &mut u64, page: Vec<HeldBackView>, page_more: u64) {
+pub(super) fn hold_back(
+    all: &mut Vec<HeldBackView>,
+    more: &mut u64,
+    page: Vec<HeldBackView>,
+    page_more: u64,
+) {
     let room = HELD_BACK_MAX - all.len();
     *more += page_more + page.len().saturating_sub(room) as u64;
     all.extend(page.into_iter().take(room));
@@ -141,11 +189,19 @@ pub(super) fn hold_back(all: &mut Vec<HeldBackView>, more: &mut u64, page: Vec<H
 /// Returns the order in which the records are imported.
 async fn plan(api: &Api, records: &Records, dry_run: bool) -> Reply<Vec<Placed>> {
     if records.len() <= UNPLANNED_MAX {
-        return Ok((0..).take(records.len()).map(|index| (index, None)).collect());
+        return Ok((0..)
+            .take(records.len())
+            .map(|index| (index, None))
+            .collect());
     }
     let mut plan = Plan::new(dry_run);
     for start in (0..records.len()).step_by(TAGGED_MAX) {
-        plan = api.output(Tagging(plan, records.heads(start..records.len().min(start + TAGGED_MAX)))).await?;
+        plan = api
+            .output(Tagging(
+                plan,
+                records.heads(start..records.len().min(start + TAGGED_MAX)),
+            ))
+            .await?;
     }
     plan = blocking(move || Ok(plan.sorted())).await?;
     while !plan.is_ready() {
@@ -154,18 +210,26 @@ async fn plan(api: &Api, records: &Records, dry_run: bool) -> Reply<Vec<Placed>>
     blocking(move || Ok(plan.into_order())).await
 }
 
-/// Takes as many records from the front of `rest` as fit one engine step. An oversized record gets its own page.
+/// Takes as many records from the front of `rest` as fit one engine step. An oversized record gets
+/// its own page.
 ///
-/// A record that is written whole costs little. So after a page of those, this one takes up to `whole_max` records.
-pub(super) fn next_page(records: &Records, rest: &mut &[Placed], whole_max: Option<usize>) -> ImportPage {
+/// A record that is written whole costs little. So after a page of those, this one takes up to
+/// `whole_max` records.
+pub(super) fn next_page(
+    records: &Records,
+    rest: &mut &[Placed],
+    whole_max: Option<usize>,
+) -> ImportPage {
     let (mut page, mut writes, mut size_bytes) = (ImportPage::default(), 0, 0);
     while let [(index, settled), later @ ..] = *rest {
         let item = records.get(*index as usize);
-        // A new record writes its row and its identities. A changed one writes the former version of each field.
+        // A new record writes its row and its identities. A changed one writes the former version
+        // of each field.
         writes += item.fields.len().max(1 + item.identity.likely.len());
         size_bytes += records.size_bytes(*index as usize);
         let is_whole = settled.is_some() && Some(page.items.len()) < whole_max;
-        let fits = (writes <= IMPORT_WRITES_MAX || is_whole) && size_bytes <= IMPORT_CHUNK_MAX_BYTES;
+        let fits =
+            (writes <= IMPORT_WRITES_MAX || is_whole) && size_bytes <= IMPORT_CHUNK_MAX_BYTES;
         if !fits && !page.items.is_empty() {
             break;
         }

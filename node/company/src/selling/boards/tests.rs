@@ -14,16 +14,36 @@ const LIAR: &str = "liar.example";
 #[test]
 fn a_wish_counts_once_and_stays_while_any_market_lists_it() {
     let (mut boards, one) = (following(), wish(1));
-    assert_eq!(read(&mut boards, HONEST, page(std::slice::from_ref(&one))), Ok(vec![one.id()]));
-    assert_eq!(read(&mut boards, LIAR, page(&[one.clone(), one.clone()])), Ok(vec![]));
-    let gone = || BoardPage { gone: vec![HEXLOWER.encode(one.id().as_bytes()); 2], ..page(&[]) };
-    for lie in [gone(), gone(), BoardPage { restarted: true, ..page(&[]) }] {
+    assert_eq!(
+        read(&mut boards, HONEST, page(std::slice::from_ref(&one))),
+        Ok(vec![one.id()])
+    );
+    assert_eq!(
+        read(&mut boards, LIAR, page(&[one.clone(), one.clone()])),
+        Ok(vec![])
+    );
+    let gone = || BoardPage {
+        gone: vec![HEXLOWER.encode(one.id().as_bytes()); 2],
+        ..page(&[])
+    };
+    for lie in [
+        gone(),
+        gone(),
+        BoardPage {
+            restarted: true,
+            ..page(&[])
+        },
+    ] {
         read(&mut boards, LIAR, lie).unwrap();
         assert_eq!(boards.whole(one.id()), Some(Whole::Here(one.clone())));
     }
     assert_eq!(boards.named(&one.id().long()[..7]).count(), 1);
     read(&mut boards, HONEST, gone()).unwrap();
-    assert!(boards.wishes().is_empty() && boards.heard.numbers.is_empty() && boards.heard.keys.is_empty());
+    assert!(
+        boards.wishes().is_empty()
+            && boards.heard.numbers.is_empty()
+            && boards.heard.keys.is_empty()
+    );
 }
 
 #[test]
@@ -42,8 +62,13 @@ fn only_open_wishes_of_the_board_and_our_areas_are_taken_and_under_their_own_ids
         with(&|need| need.says = "\u{1b}[2J".to_owned()),
         wish(2),
     ]);
-    lies.items.iter_mut().for_each(|item| item.id = HEXLOWER.encode(wish(3).id().as_bytes()));
-    lies.items.push(Item { id: String::new(), body: "no Base64".to_owned() });
+    lies.items
+        .iter_mut()
+        .for_each(|item| item.id = HEXLOWER.encode(wish(3).id().as_bytes()));
+    lies.items.push(Item {
+        id: String::new(),
+        body: "no Base64".to_owned(),
+    });
     let mut boards = following();
     assert_eq!(read(&mut boards, LIAR, lies), Ok(vec![wish(2).id()]));
     boards.expire(wish(2).need.until());
@@ -55,9 +80,19 @@ fn a_page_that_is_too_long_or_leads_nowhere_is_refused() {
     let mut boards = following();
     for lie in [
         page(&vec![wish(1); PAGE_MAX + 1]),
-        BoardPage { next: String::new(), more: true, ..page(&[wish(1)]) },
-        BoardPage { next: "a".repeat(allod_core::market::json::CURSOR_MAX_BYTES + 1), ..page(&[wish(1)]) },
-        BoardPage { next: "1&x".to_owned(), ..page(&[wish(1)]) },
+        BoardPage {
+            next: String::new(),
+            more: true,
+            ..page(&[wish(1)])
+        },
+        BoardPage {
+            next: "a".repeat(allod_core::market::json::CURSOR_MAX_BYTES + 1),
+            ..page(&[wish(1)])
+        },
+        BoardPage {
+            next: "1&x".to_owned(),
+            ..page(&[wish(1)])
+        },
     ] {
         assert_eq!(read(&mut boards, LIAR, lie), Err(BadPage));
     }
@@ -66,10 +101,18 @@ fn a_page_that_is_too_long_or_leads_nowhere_is_refused() {
 
 #[test]
 fn an_endless_board_stays_within_its_room_and_displaces_no_wish_of_another_market() {
-    let mut boards = Boards { bytes_max: 250 * (WISH_BYTES + 8), ..following() };
+    let mut boards = Boards {
+        bytes_max: 250 * (WISH_BYTES + 8),
+        ..following()
+    };
     read(&mut boards, HONEST, page(&[wish(0)])).unwrap();
     for first in (1..=1_000).step_by(PAGE_MAX) {
-        read(&mut boards, LIAR, page(&Vec::from_iter((first..).take(PAGE_MAX).map(wish)))).unwrap();
+        read(
+            &mut boards,
+            LIAR,
+            page(&Vec::from_iter((first..).take(PAGE_MAX).map(wish))),
+        )
+        .unwrap();
     }
     assert!(boards.is_cut() && boards.wishes().len() == 250 && boards.heard.keys.len() == 250);
     assert!(boards.whole(wish(0).id()).is_some() && boards.whole(wish(1).id()).is_none());
@@ -82,11 +125,22 @@ fn an_older_wish_keeps_the_cursor_of_its_page_in_place_of_its_key() {
     let mut boards = following();
     for first in (0..=KEYS_MAX + PAGE_MAX).step_by(PAGE_MAX) {
         let wishes = Vec::from_iter((first..).take(PAGE_MAX).map(wish));
-        read(&mut boards, HONEST, BoardPage { next: first.to_string(), ..page(&wishes) }).unwrap();
+        read(
+            &mut boards,
+            HONEST,
+            BoardPage {
+                next: first.to_string(),
+                ..page(&wishes)
+            },
+        )
+        .unwrap();
     }
     assert_eq!(boards.heard.keys.len(), KEYS_MAX);
     let pages = vec![(market(HONEST).url, "0".into())];
-    assert_eq!(boards.whole(wish(PAGE_MAX).id()), Some(Whole::OnPage(board(), pages)));
+    assert_eq!(
+        boards.whole(wish(PAGE_MAX).id()),
+        Some(Whole::OnPage(board(), pages))
+    );
 }
 
 fn area(text: &str) -> Area {
@@ -99,7 +153,12 @@ fn board() -> Board {
 
 fn market(host: &str) -> Market {
     let url = MarketUrl::parse(host).unwrap();
-    Market { url, proxy: None, sells: vec![Category::Moving], areas: vec![area("FR-69"), area("FR-01"), area("DE")] }
+    Market {
+        url,
+        proxy: None,
+        sells: vec![Category::Moving],
+        areas: vec![area("FR-69"), area("FR-01"), area("DE")],
+    }
 }
 
 fn following() -> Boards {
@@ -110,14 +169,36 @@ fn following() -> Boards {
 
 fn wish(number: usize) -> Wish {
     let (says, tells) = (format!("{number:08}"), Vec::new());
-    let need = Need { category: Category::Moving, area: area("FR-69"), last_day: TODAY + 7, tells, says };
-    let boxes = vec![BoxAddress { market: market(HONEST).url, name: BoxName([0; 16]) }];
-    Wish { need, inbox: Inbox { receiver: vec![0; allod_crypto::xwing::PUBLIC_BYTES], boxes } }
+    let need = Need {
+        category: Category::Moving,
+        area: area("FR-69"),
+        last_day: TODAY + 7,
+        tells,
+        says,
+    };
+    let boxes = vec![BoxAddress {
+        market: market(HONEST).url,
+        name: BoxName([0; 16]),
+    }];
+    Wish {
+        need,
+        inbox: Inbox {
+            receiver: vec![0; allod_crypto::xwing::PUBLIC_BYTES],
+            boxes,
+        },
+    }
 }
 
 fn page(wishes: &[Wish]) -> BoardPage {
-    let item = |wish: &Wish| Item { id: String::new(), body: BASE64.encode(&Post::Wish(wish.clone()).encode()) };
-    BoardPage { items: wishes.iter().map(item).collect(), next: "1".to_owned(), ..BoardPage::default() }
+    let item = |wish: &Wish| Item {
+        id: String::new(),
+        body: BASE64.encode(&Post::Wish(wish.clone()).encode()),
+    };
+    BoardPage {
+        items: wishes.iter().map(item).collect(),
+        next: "1".to_owned(),
+        ..BoardPage::default()
+    }
 }
 
 fn read(boards: &mut Boards, host: &str, page: BoardPage) -> Result<Vec<IntentId>, BadPage> {

@@ -16,9 +16,17 @@ pub enum Rhythm {
 use Rhythm::{Months, Weeks};
 
 impl Rhythm {
-    /// The rhythms that are followed from one payment to the next. Four weeks look like a month at that distance, and
-    /// are told from it afterwards.
-    pub(super) const FOLLOWED: [Self; 7] = [Weeks(1), Weeks(2), Months(1), Months(2), Months(3), Months(6), Months(12)];
+    /// The rhythms that are followed from one payment to the next. Four weeks look like a month at
+    /// that distance, and are told from it afterwards.
+    pub(super) const FOLLOWED: [Self; 7] = [
+        Weeks(1),
+        Weeks(2),
+        Months(1),
+        Months(2),
+        Months(3),
+        Months(6),
+        Months(12),
+    ];
 
     /// The days that `count` intervals usually have.
     pub(super) fn days(self, count: i64) -> i64 {
@@ -39,9 +47,14 @@ impl Rhythm {
         }
     }
 
-    /// The most payments in a row that may be left out, as a supplier does who is paid ten times a year.
+    /// The most payments in a row that may be left out, as a supplier does who is paid ten times a
+    /// year.
     pub(super) fn pause_max(self) -> i64 {
-        if matches!(self, Weeks(_) | Months(1)) { 2 } else { 0 }
+        if matches!(self, Weeks(_) | Months(1)) {
+            2
+        } else {
+            0
+        }
     }
 
     pub(super) fn per_year(self) -> u8 {
@@ -64,8 +77,8 @@ impl Rhythm {
         (2 * days_between(earlier, later) / self.days(1) + 1) / 2
     }
 
-    /// How many days apart the earliest and the latest payment are, each measured from its due day. A machine keeps its
-    /// day, and somebody who visits a shop does not.
+    /// How many days apart the earliest and the latest payment are, each measured from its due day.
+    /// A machine keeps its day, and somebody who visits a shop does not.
     pub(super) fn spread(self, days: &[Date]) -> i64 {
         let (mut count, mut earliest, mut latest) = (0, 0, 0);
         for pair in days.windows(2) {

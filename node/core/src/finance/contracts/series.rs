@@ -1,7 +1,7 @@
 //! Splits the payments to one payee into series that each keep a rhythm.
 //!
-//! A series is followed backwards from its latest payment. It counts if a machine could have made it: it keeps its day,
-//! and its price changes seldom. Only a bill may differ each time.
+//! A series is followed backwards from its latest payment. It counts if a machine could have made
+//! it: it keeps its day, and its price changes seldom. Only a bill may differ each time.
 
 use allod_formats::payee::{
     category::{OTHER, TRANSFERS},
@@ -22,15 +22,18 @@ const VISITS: [&str; 5] = [GROCERIES, "restaurants", "care", "health", "travel"]
 const METERED: [&str; 2] = ["energy", "phone"];
 /// In these categories a company sends bills, however they are paid.
 const BILLED: [&str; 6] = ["energy", "phone", INSURANCE, "taxes", "loans", "education"];
-/// In these categories a direct debit of a changing amount is a purchase or another policy, and no bill.
+/// In these categories a direct debit of a changing amount is a purchase or another policy, and no
+/// bill.
 const PRICED: [&str; 5] = [GROCERIES, "restaurants", SHOPPING, "travel", INSURANCE];
-/// Below this amount, a repeated price is a coffee or a loaf rather than a box of food or a yearly fee.
+/// Below this amount, a repeated price is a coffee or a loaf rather than a box of food or a yearly
+/// fee.
 const PRICE_MIN: u8 = 15;
 /// A series is sought from the payments of this many days before the latest.
 const STARTS_DAYS: i64 = 400;
 /// After this many long series that did not count, the payee is a habit. This bounds the work.
 const REJECTED_MAX: usize = 64;
-/// Whether a series keeps its day is judged by this many of its latest payments, since the day can be changed.
+/// Whether a series keeps its day is judged by this many of its latest payments, since the day can
+/// be changed.
 const JUDGED: usize = 8;
 /// The days by which a machine's payments may differ: a weekend with a holiday at each end.
 const BOOKING_DAYS: i64 = 5;
@@ -54,11 +57,20 @@ pub(super) struct Series<'p> {
     pauses: Vec<i8>,
 }
 
-/// Returns the series among the payments at these `positions`, ended ones too. The payments are sorted by day. With
-/// `is_sure` the user said that there is a contract, so any rhythm will do.
-pub(super) fn find<'p>(payments: &'p [Payment], positions: &[usize], is_sure: bool) -> Vec<Series<'p>> {
+/// Returns the series among the payments at these `positions`, ended ones too. The payments are
+/// sorted by day. With `is_sure` the user said that there is a contract, so any rhythm will do.
+pub(super) fn find<'p>(
+    payments: &'p [Payment],
+    positions: &[usize],
+    is_sure: bool,
+) -> Vec<Series<'p>> {
     let day = |position: usize| days_between(payments[positions[0]].day, payments[position].day);
-    let paid = |&position| Paid { position, payment: &payments[position], day: day(position), is_taken: false };
+    let paid = |&position| Paid {
+        position,
+        payment: &payments[position],
+        day: day(position),
+        is_taken: false,
+    };
     let mut all: Vec<Paid<'p>> = positions.iter().map(paid).collect();
     let (mut found, mut rejected) = (Vec::new(), 0);
     for last in (1..all.len()).rev() {
@@ -86,7 +98,11 @@ pub(super) fn find<'p>(payments: &'p [Payment], positions: &[usize], is_sure: bo
             found.push(series);
         }
     }
-    if is_sure && !found.iter().any(|series| series.next() > all[all.len() - 1].payment.day) {
+    if is_sure
+        && !found
+            .iter()
+            .any(|series| series.next() > all[all.len() - 1].payment.day)
+    {
         found.extend(nearest(&all));
     }
     found
@@ -98,9 +114,16 @@ fn nearest<'p>(all: &[Paid<'p>]) -> Option<Series<'p>> {
     let mut gaps: Vec<i64> = gaps.filter(|gap| *gap > 0).take(JUDGED).collect();
     gaps.sort_unstable();
     let usual = *gaps.get(gaps.len() / 2)?;
-    let rhythm = Rhythm::FOLLOWED.into_iter().min_by_key(|rhythm| (rhythm.days(1) - usual).abs())?;
+    let rhythm = Rhythm::FOLLOWED
+        .into_iter()
+        .min_by_key(|rhythm| (rhythm.days(1) - usual).abs())?;
     let (positions, payments) = all.iter().map(|paid| (paid.position, paid.payment)).unzip();
-    Some(Series { rhythm, positions, payments, pauses: Vec::new() })
+    Some(Series {
+        rhythm,
+        positions,
+        payments,
+        pauses: Vec::new(),
+    })
 }
 
 fn is_ordered(payment: &Payment) -> bool {
@@ -138,11 +161,17 @@ fn follow(all: &[Paid<'_>], last: usize, rhythm: Rhythm) -> Vec<usize> {
         let step = |count| before(all, at, rhythm, count).map(|earlier| (count, earlier));
         // Pauses that follow each other closely are a slower rhythm.
         let may_pause = last_pause.is_none_or(|then| chain.len() >= then + 4);
-        let Some((count, earlier)) = (1..=1 + if may_pause { rhythm.pause_max() } else { 0 }).find_map(step) else {
+        let Some((count, earlier)) =
+            (1..=1 + if may_pause { rhythm.pause_max() } else { 0 }).find_map(step)
+        else {
             chain.reverse();
             return chain;
         };
-        last_pause = if count > 1 { Some(chain.len()) } else { last_pause };
+        last_pause = if count > 1 {
+            Some(chain.len())
+        } else {
+            last_pause
+        };
         chain.push(earlier);
         at = earlier;
     }
@@ -153,12 +182,15 @@ fn before(all: &[Paid<'_>], at: usize, rhythm: Rhythm, count: i64) -> Option<usi
     let (later, slack) = (&all[at], rhythm.slack());
     let around = |day: i64| {
         let first = all.partition_point(|paid| paid.day < day - slack);
-        all.iter().enumerate().skip(first).take_while(move |(_, paid)| paid.day <= day + slack)
+        all.iter()
+            .enumerate()
+            .skip(first)
+            .take_while(move |(_, paid)| paid.day <= day + slack)
     };
     let (due, amount) = (later.day - rhythm.days(count), later.payment.amount);
     let free = around(due).filter(|(_, paid)| !paid.is_taken);
-    let (earlier, paid) =
-        free.min_by_key(|(_, paid)| ((paid.payment.amount - amount).abs(), (paid.day - due).abs()))?;
+    let (earlier, paid) = free
+        .min_by_key(|(_, paid)| ((paid.payment.amount - amount).abs(), (paid.day - due).abs()))?;
     let former = paid.payment.amount;
     if former == amount {
         return Some(earlier);
@@ -170,13 +202,22 @@ fn before(all: &[Paid<'_>], at: usize, rhythm: Rhythm, count: i64) -> Option<usi
         _ => is_within(former, amount, 50) && (at - earlier == 1 || (paid.day - due).abs() <= 2),
     };
     // If the former price is still paid, it belongs to another contract.
-    (is_near && !around(later.day).any(|(_, beside)| beside.payment.amount == former)).then_some(earlier)
+    (is_near && !around(later.day).any(|(_, beside)| beside.payment.amount == former))
+        .then_some(earlier)
 }
 
 impl<'p> Series<'p> {
     fn new(rhythm: Rhythm, all: &[Paid<'p>], chain: &[usize]) -> Self {
-        let (positions, payments) = chain.iter().map(|at| (all[*at].position, all[*at].payment)).unzip();
-        let mut series = Self { rhythm, positions, payments, pauses: Vec::new() };
+        let (positions, payments) = chain
+            .iter()
+            .map(|at| (all[*at].position, all[*at].payment))
+            .unzip();
+        let mut series = Self {
+            rhythm,
+            positions,
+            payments,
+            pauses: Vec::new(),
+        };
         if rhythm == Months(1) && series.spread(Weeks(4)) + 2 < series.spread(rhythm) {
             series.rhythm = Weeks(4);
         } else if rhythm == Months(1) {
@@ -198,37 +239,62 @@ impl<'p> Series<'p> {
             left_out[*at] == times && times >= if is_bill(self.last()) { 1 } else { 2 }
         };
         // Months are counted back from the last payment, as the next one is counted on from it.
-        let month_of = |at: usize| self.rhythm.after(self.last().day, at as i64 - month as i64).month();
+        let month_of = |at: usize| {
+            self.rhythm
+                .after(self.last().day, at as i64 - month as i64)
+                .month()
+        };
         (0..12).filter(is_pause).map(month_of).collect()
     }
 
     fn spread(&self, rhythm: Rhythm) -> i64 {
-        rhythm.spread(&self.payments.iter().tail(JUDGED).map(|payment| payment.day).collect_vec())
+        rhythm.spread(
+            &self
+                .payments
+                .iter()
+                .tail(JUDGED)
+                .map(|payment| payment.day)
+                .collect_vec(),
+        )
     }
 
     fn amounts(&self) -> impl Iterator<Item = Decimal> {
         self.payments.iter().map(|payment| payment.amount)
     }
 
-    /// Whether the price changes seldom. A price in a foreign currency wavers with the exchange rate.
+    /// Whether the price changes seldom. A price in a foreign currency wavers with the exchange
+    /// rate.
     fn is_steady(&self) -> bool {
         let (last, length) = (self.last(), self.payments.len());
         let is_abroad = last.means == Some(Means::Online) || last.category == SERVICES;
-        let wavers = if is_abroad && self.rhythm == Months(1) && length > 4 { 4 } else { 0 };
+        let wavers = if is_abroad && self.rhythm == Months(1) && length > 4 {
+            4
+        } else {
+            0
+        };
         let mut pairs = self.amounts().tuple_windows();
         match self.rhythm {
-            Months(12) if is_bill(last) || last.category == SERVICES => pairs.all(|(a, b)| is_within(a, b, 25)),
+            Months(12) if is_bill(last) || last.category == SERVICES => {
+                pairs.all(|(a, b)| is_within(a, b, 25))
+            }
             _ => {
-                let changes = pairs.filter(|(one, other)| !is_within(*one, *other, wavers)).count();
+                let changes = pairs
+                    .filter(|(one, other)| !is_within(*one, *other, wavers))
+                    .count();
                 let yearly = (length + 2).div_ceil(usize::from(self.rhythm.per_year()).max(3));
                 // Two equal purchases in a row are chance, and three are not.
-                let most = if is_bill(last) { (length - 1) / 2 } else { (length - 1) / 3 };
+                let most = if is_bill(last) {
+                    (length - 1) / 2
+                } else {
+                    (length - 1) / 3
+                };
                 changes <= yearly.max(length / 6).min(most)
             }
         }
     }
 
-    /// Whether a machine made these payments. `chain` has their indexes among `all` payments to the payee.
+    /// Whether a machine made these payments. `chain` has their indexes among `all` payments to the
+    /// payee.
     fn counts(&self, all: &[Paid<'_>], chain: &[usize]) -> bool {
         let (last, length, spread) = (self.last(), chain.len(), self.spread(self.rhythm));
         let (is_bill, is_steady) = (is_bill(last), self.is_steady());
@@ -245,8 +311,11 @@ impl<'p> Series<'p> {
             Months(_) if is_ordered(last) && is_steady => true,
             Months(_) if is_bill => spread <= 2 * self.rhythm.slack(),
             // A person makes a transfer by hand, and less punctually.
-            Months(1) if last.means == Some(Means::Transfer) && length > 4 => spread <= 2 * BOOKING_DAYS,
-            // By the week, each payment falls on the same day of the week, and is booked as quickly.
+            Months(1) if last.means == Some(Means::Transfer) && length > 4 => {
+                spread <= 2 * BOOKING_DAYS
+            }
+            // By the week, each payment falls on the same day of the week, and is booked as
+            // quickly.
             Weeks(_) if !is_bill => spread < BOOKING_DAYS - 1,
             _ => spread <= BOOKING_DAYS,
         };
@@ -254,14 +323,26 @@ impl<'p> Series<'p> {
             return false;
         }
         let (first, end) = (chain[0], chain[length - 1]);
-        let others = (first..end).filter(|at| !all[*at].is_taken && chain.binary_search(at).is_err());
+        let others =
+            (first..end).filter(|at| !all[*at].is_taken && chain.binary_search(at).is_err());
         if !is_steady {
-            let others_max = if METERED.contains(&last.category) { length } else { length / 3 };
-            return may_vary(last) && matches!(self.rhythm, Months(_)) && others.count() <= others_max;
+            let others_max = if METERED.contains(&last.category) {
+                length
+            } else {
+                length / 3
+            };
+            return may_vary(last)
+                && matches!(self.rhythm, Months(_))
+                && others.count() <= others_max;
         }
-        // Some among many payments of one amount always keep a rhythm. Two lines of one supplier may cost the same.
+        // Some among many payments of one amount always keep a rhythm. Two lines of one supplier
+        // may cost the same.
         let is_alike = |at: &usize| self.amounts().contains(&all[*at].payment.amount);
-        let alike_max = if is_bill && self.rhythm == Months(1) { 2 * length } else { length / 4 };
+        let alike_max = if is_bill && self.rhythm == Months(1) {
+            2 * length
+        } else {
+            length / 4
+        };
         if self.rhythm == Months(12) {
             // A present to somebody comes each year too, and a small fee may come twice by chance.
             let is_present = last.category == TRANSFERS;
@@ -269,11 +350,24 @@ impl<'p> Series<'p> {
             if is_present || is_small || (others.clone().count() > 3 && !self.is_lone_price(all)) {
                 return false;
             }
-        } else if !BILLED.contains(&last.category) && length < JUDGED && others.clone().next().is_some() {
+        } else if !BILLED.contains(&last.category)
+            && length < JUDGED
+            && others.clone().next().is_some()
+        {
             // A short series among purchases needs one price, at which little else was ever bought.
-            let at_its_price = all.iter().filter(|paid| !paid.is_taken && paid.payment.amount == last.amount).count();
-            let changes = self.amounts().filter(|amount| *amount != last.amount).count();
-            let is_proven = if changes == 0 { at_its_price <= length + length / 4 } else { length >= 6 };
+            let at_its_price = all
+                .iter()
+                .filter(|paid| !paid.is_taken && paid.payment.amount == last.amount)
+                .count();
+            let changes = self
+                .amounts()
+                .filter(|amount| *amount != last.amount)
+                .count();
+            let is_proven = if changes == 0 {
+                at_its_price <= length + length / 4
+            } else {
+                length >= 6
+            };
             if !is_proven {
                 return false;
             }
@@ -281,17 +375,22 @@ impl<'p> Series<'p> {
         others.filter(is_alike).count() <= alike_max
     }
 
-    /// Whether payments a year apart stand out among many others to the payee: by their amount and their very day,
-    /// or as a policy that is far more expensive than all that is paid each month.
+    /// Whether payments a year apart stand out among many others to the payee: by their amount and
+    /// their very day, or as a policy that is far more expensive than all that is paid each month.
     fn is_lone_price(&self, all: &[Paid<'_>]) -> bool {
         let last = self.last();
-        let near = |percent| all.iter().filter(|paid| is_within(paid.payment.amount, last.amount, percent)).count();
+        let near = |percent| {
+            all.iter()
+                .filter(|paid| is_within(paid.payment.amount, last.amount, percent))
+                .count()
+        };
         let is_billed = BILLED.contains(&last.category);
         match self.amounts().all_equal() {
             true if !is_billed && is_by_card(last) && last.category == OTHER => false,
             true => {
                 near(0) == self.payments.len()
-                    && (is_billed || (!VISITS.contains(&last.category) && self.spread(self.rhythm) <= 3))
+                    && (is_billed
+                        || (!VISITS.contains(&last.category) && self.spread(self.rhythm) <= 3))
             }
             false => is_billed && near(25) <= 6,
         }
@@ -302,18 +401,26 @@ impl<'p> Series<'p> {
     }
 
     pub(super) fn per_year(&self) -> u8 {
-        self.rhythm.per_year().saturating_sub(self.pauses.len() as u8)
+        self.rhythm
+            .per_year()
+            .saturating_sub(self.pauses.len() as u8)
     }
 
     /// The day on which the next payment is expected.
     pub(super) fn next(&self) -> Date {
         let after = |count| self.rhythm.after(self.last().day, count);
-        (1..12).map(after).find(|day| !self.pauses.contains(&day.month())).unwrap_or(after(1))
+        (1..12)
+            .map(after)
+            .find(|day| !self.pauses.contains(&day.month()))
+            .unwrap_or(after(1))
     }
 
     /// The price, and if it last went up, the former price and the first day of the new one.
     pub(super) fn price(&self) -> (Decimal, Option<(Decimal, Date)>) {
-        let mut runs: Vec<&[&Payment]> = self.payments.chunk_by(|a, b| a.amount == b.amount).collect();
+        let mut runs: Vec<&[&Payment]> = self
+            .payments
+            .chunk_by(|a, b| a.amount == b.amount)
+            .collect();
         let amount = |run: &[&Payment]| run[0].amount;
         // A supplier settles the year with one payment that is far from the monthly price.
         if let [.., steady, odd] = runs[..]
@@ -321,15 +428,31 @@ impl<'p> Series<'p> {
         {
             runs.pop();
         }
-        let Some((now, earlier)) = runs.split_last() else { return (self.last().amount, None) };
-        let (is_slow, is_steady) = (self.rhythm.per_year() <= 2 && !may_vary(self.last()), self.is_steady());
+        let Some((now, earlier)) = runs.split_last() else {
+            return (self.last().amount, None);
+        };
+        let (is_slow, is_steady) = (
+            self.rhythm.per_year() <= 2 && !may_vary(self.last()),
+            self.is_steady(),
+        );
         let former = match earlier {
-            [.., former] if former.len() > 1 || (is_steady && (is_slow || self.rhythm == Months(12))) => Some(former),
+            [.., former]
+                if former.len() > 1 || (is_steady && (is_slow || self.rhythm == Months(12))) =>
+            {
+                Some(former)
+            }
             [.., former, _] if former.len() > 2 && now.len() > 1 => Some(former),
             _ => None,
         };
         // A bill that often differs has no new price until it has been paid twice.
-        let former = former.map(|run| amount(run)).filter(|_| is_steady || now.len() > 1);
-        (amount(now), former.filter(|former| *former < amount(now)).map(|former| (former, now[0].day)))
+        let former = former
+            .map(|run| amount(run))
+            .filter(|_| is_steady || now.len() > 1);
+        (
+            amount(now),
+            former
+                .filter(|former| *former < amount(now))
+                .map(|former| (former, now[0].day)),
+        )
     }
 }

@@ -7,7 +7,8 @@
 //! | no company | `removed` (keys) |
 //! | the others | `payees` (keys), with `renamed`, `category` and maybe `payment`, `contract`, `no_contract`, or none |
 //!
-//! Older homes have merges and removals without `called` and `at`, and their removals list `c-` ids among the keys.
+//! Older homes have merges and removals without `called` and `at`, and their removals list `c-` ids
+//! among the keys.
 
 use allod_formats::{
     payee::category,
@@ -38,7 +39,8 @@ pub enum Change {
     Rename(String),
     /// All its payments are of this category, which may be `own`.
     Category(&'static str),
-    /// The payment with this record id is of this category. A credit is a refund of it, unless it is `own` or `income`.
+    /// The payment with this record id is of this category. A credit is a refund of it, unless it
+    /// is `own` or `income`.
     Payment(String, &'static str),
     Contract(bool),
     /// Its regular payment of about this amount is no contract.
@@ -68,15 +70,27 @@ pub struct Correction {
 /// The category with this id, if a person may choose it.
 #[must_use]
 pub fn category_named(id: &str) -> Option<&'static str> {
-    if id == OWN { Some(OWN) } else { category::named(id) }
+    if id == OWN {
+        Some(OWN)
+    } else {
+        category::named(id)
+    }
 }
 
 impl Correction {
-    /// Reads a `company` record. Returns `None` if it is no correction, or one that this Allod does not know.
+    /// Reads a `company` record. Returns `None` if it is no correction, or one that this Allod does
+    /// not know.
     pub(in crate::finance) fn read(row: &Row) -> Option<Self> {
         let list = |field| serde_json::from_str::<Vec<String>>(row.text(field)).ok();
-        let (mark, ids) = MARKS.into_iter().find_map(|mark| Some((mark, list(mark)?))).filter(|_| !row.is_given())?;
-        let some = |field| Some(row.label(field)).filter(|text| !text.is_empty()).map(str::to_owned);
+        let (mark, ids) = MARKS
+            .into_iter()
+            .find_map(|mark| Some((mark, list(mark)?)))
+            .filter(|_| !row.is_given())?;
+        let some = |field| {
+            Some(row.label(field))
+                .filter(|text| !text.is_empty())
+                .map(str::to_owned)
+        };
         let change = match mark {
             MERGED => Change::Merge(list("parts").filter(|parts| !parts.is_empty())?),
             REMOVED => Change::NoCompany,
@@ -84,16 +98,30 @@ impl Correction {
                 INCOME => Change::Payment(some("payment")?, INCOME),
                 category => Change::Payment(some("payment")?, category_named(category)?),
             },
-            _ if some("category").is_some() => Change::Category(category_named(row.text("category"))?),
+            _ if some("category").is_some() => {
+                Change::Category(category_named(row.text("category"))?)
+            }
             _ if some("contract").is_some() => Change::Contract(row.text("contract") == "yes"),
-            _ if some("no_contract").is_some() => Change::NoContractAt(amount(row.label("no_contract"))?),
+            _ if some("no_contract").is_some() => {
+                Change::NoContractAt(amount(row.label("no_contract"))?)
+            }
             _ => some("renamed").map_or(Change::Leave, Change::Rename),
         };
-        let (mut peers, keys): (Vec<String>, _) = ids.into_iter().partition(|id| id.starts_with("c-"));
+        let (mut peers, keys): (Vec<String>, _) =
+            ids.into_iter().partition(|id| id.starts_with("c-"));
         peers.extend(list("relationships").unwrap_or_default());
-        let name = some("name").or_else(|| Some(row.id.strip_suffix("_removed")?.replace('-', " ")));
+        let name =
+            some("name").or_else(|| Some(row.id.strip_suffix("_removed")?.replace('-', " ")));
         let (name, at) = (name.unwrap_or_default(), parse_rfc3339(row.label("at")));
-        Some(Self { id: row.id.clone(), at, called: some("called").unwrap_or(name.clone()), name, keys, peers, change })
+        Some(Self {
+            id: row.id.clone(),
+            at,
+            called: some("called").unwrap_or(name.clone()),
+            name,
+            keys,
+            peers,
+            change,
+        })
     }
 
     /// The fields from which [`Self::read`] gives this correction again.
@@ -105,11 +133,21 @@ impl Correction {
             Change::NoCompany => (REMOVED, Vec::new()),
             Change::Rename(name) => (PAYEES, vec![("renamed", Value::text(name))]),
             Change::Category(category) => (PAYEES, vec![("category", Value::text(*category))]),
-            Change::Payment(record, category) => {
-                (PAYEES, vec![("payment", Value::text(record)), ("category", Value::text(*category))])
-            }
-            Change::Contract(is) => (PAYEES, vec![("contract", Value::text(if *is { "yes" } else { "no" }))]),
-            Change::NoContractAt(price) => (PAYEES, vec![("no_contract", Value::text(price.to_string()))]),
+            Change::Payment(record, category) => (
+                PAYEES,
+                vec![
+                    ("payment", Value::text(record)),
+                    ("category", Value::text(*category)),
+                ],
+            ),
+            Change::Contract(is) => (
+                PAYEES,
+                vec![("contract", Value::text(if *is { "yes" } else { "no" }))],
+            ),
+            Change::NoContractAt(price) => (
+                PAYEES,
+                vec![("no_contract", Value::text(price.to_string()))],
+            ),
             Change::Leave => (PAYEES, Vec::new()),
         };
         fields.extend([(mark, list(&self.keys)), ("name", Value::text(&self.name))]);

@@ -20,7 +20,8 @@ pub struct Reading {
 }
 
 impl Reading {
-    /// Whether it is a whole day's, and so says nothing about the hours. The shortest day has 23 of them.
+    /// Whether it is a whole day's, and so says nothing about the hours. The shortest day has 23 of
+    /// them.
     #[must_use]
     pub const fn is_daily(&self) -> bool {
         self.end_s - self.start_s >= DAY_SECONDS - 3_600
@@ -43,12 +44,27 @@ pub(super) fn total(meters: &[Counted]) -> Option<Decimal> {
 pub(super) fn readings(days: BTreeMap<Date, [Vec<Counted>; 2]>, zone: &TimeZone) -> Vec<Reading> {
     let (mut all, mut timed) = (Vec::new(), BTreeMap::<usize, Vec<Reading>>::new());
     for (day, sides) in days {
-        let Some((start_s, end_s)) = seconds_of(day, day, zone) else { continue };
-        for Counted { meter, total, intervals } in finer(sides) {
+        let Some((start_s, end_s)) = seconds_of(day, day, zone) else {
+            continue;
+        };
+        for Counted {
+            meter,
+            total,
+            intervals,
+        } in finer(sides)
+        {
             if intervals.is_empty() {
-                all.push(Reading { start_s, end_s, kwh: total });
+                all.push(Reading {
+                    start_s,
+                    end_s,
+                    kwh: total,
+                });
             }
-            let readings = intervals.into_iter().map(|(start_s, end_s, kwh)| Reading { start_s, end_s, kwh });
+            let readings = intervals.into_iter().map(|(start_s, end_s, kwh)| Reading {
+                start_s,
+                end_s,
+                kwh,
+            });
             timed.entry(meter).or_default().extend(readings);
         }
     }
@@ -67,18 +83,33 @@ pub(super) fn readings(days: BTreeMap<Date, [Vec<Counted>; 2]>, zone: &TimeZone)
 fn finer(mut sides: [Vec<Counted>; 2]) -> Vec<Counted> {
     sides.sort_by_key(|side| total(side));
     let [lower, higher] = sides;
-    let count = |side: &[Counted]| side.iter().map(|meter| meter.intervals.len()).sum::<usize>();
-    let is_same = total(&lower).zip(total(&higher)).is_some_and(|(low, high)| high - low <= high * SAME_WITHIN);
-    if is_same && count(&lower) > count(&higher) { lower } else { higher }
+    let count = |side: &[Counted]| {
+        side.iter()
+            .map(|meter| meter.intervals.len())
+            .sum::<usize>()
+    };
+    let is_same = total(&lower)
+        .zip(total(&higher))
+        .is_some_and(|(low, high)| high - low <= high * SAME_WITHIN);
+    if is_same && count(&lower) > count(&higher) {
+        lower
+    } else {
+        higher
+    }
 }
 
-/// A reading whose file names no end comes with one second. It gets the meter's usual step, or less if the next reading
-/// begins sooner.
+/// A reading whose file names no end comes with one second. It gets the meter's usual step, or less
+/// if the next reading begins sooner.
 fn give_ends(readings: &mut [Reading]) {
-    let gaps: Vec<i64> = readings.windows(2).map(|pair| pair[1].start_s - pair[0].start_s).collect();
+    let gaps: Vec<i64> = readings
+        .windows(2)
+        .map(|pair| pair[1].start_s - pair[0].start_s)
+        .collect();
     let mut sorted = gaps.clone();
     sorted.sort_unstable();
-    let step = sorted.get(sorted.len().saturating_sub(1) / 2).map_or(DAY_SECONDS, |gap| DAY_SECONDS.min(*gap));
+    let step = sorted
+        .get(sorted.len().saturating_sub(1) / 2)
+        .map_or(DAY_SECONDS, |gap| DAY_SECONDS.min(*gap));
     for (reading, gap) in readings.iter_mut().zip(gaps.into_iter().chain([step])) {
         if reading.end_s - reading.start_s == 1 {
             reading.end_s = reading.start_s + step.min(gap);

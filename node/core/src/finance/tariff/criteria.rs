@@ -36,20 +36,39 @@ impl Verdict {
 
 /// Tests one criterion of an offer whose price is in `currency`.
 #[must_use]
-pub fn judge(criterion: &Criterion, currency: &str, answers: &[(ComputedAnswer, Option<Scalar>)]) -> Verdict {
-    failure(criterion, currency, answers).err().unwrap_or(Verdict::Met)
+pub fn judge(
+    criterion: &Criterion,
+    currency: &str,
+    answers: &[(ComputedAnswer, Option<Scalar>)],
+) -> Verdict {
+    failure(criterion, currency, answers)
+        .err()
+        .unwrap_or(Verdict::Met)
 }
 
-fn failure(criterion: &Criterion, currency: &str, answers: &[(ComputedAnswer, Option<Scalar>)]) -> Result<(), Verdict> {
+fn failure(
+    criterion: &Criterion,
+    currency: &str,
+    answers: &[(ComputedAnswer, Option<Scalar>)],
+) -> Result<(), Verdict> {
     let answer = ComputedAnswer::parse(&criterion.answer).ok_or(Verdict::Unknown)?;
-    let value = answers.iter().find(|(known, _)| *known == answer).and_then(|(_, value)| value.as_ref());
+    let value = answers
+        .iter()
+        .find(|(known, _)| *known == answer)
+        .and_then(|(_, value)| value.as_ref());
     let value = value.ok_or(Verdict::Missing)?;
     let unless = |holds: bool, verdict| if holds { Ok(()) } else { Err(verdict) };
     if let Some(min) = criterion.min {
-        unless(number(value, currency)? >= min.millionths().ok_or(Verdict::Unknown)?, Verdict::TooLow)?;
+        unless(
+            number(value, currency)? >= min.millionths().ok_or(Verdict::Unknown)?,
+            Verdict::TooLow,
+        )?;
     }
     if let Some(max) = criterion.max {
-        unless(number(value, currency)? <= max.millionths().ok_or(Verdict::Unknown)?, Verdict::TooHigh)?;
+        unless(
+            number(value, currency)? <= max.millionths().ok_or(Verdict::Unknown)?,
+            Verdict::TooHigh,
+        )?;
     }
     let is_same = match (value, &criterion.is) {
         (_, None) => true,
@@ -70,7 +89,9 @@ fn number(value: &Scalar, currency: &str) -> Result<i128, Verdict> {
         Scalar::Decimal(number) => Some(*number),
         Scalar::Text(text) => match text.split_once(' ') {
             Some((number, unit)) if unit == currency => Decimal::parse(number),
-            Some((number, _)) if Decimal::parse(number).is_some() => return Err(Verdict::OtherCurrency),
+            Some((number, _)) if Decimal::parse(number).is_some() => {
+                return Err(Verdict::OtherCurrency);
+            }
             _ => None,
         },
         _ => None,

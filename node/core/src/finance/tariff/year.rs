@@ -1,4 +1,5 @@
-//! The newest year of readings, arranged so that a tariff is priced without looking at each of them.
+//! The newest year of readings, arranged so that a tariff is priced without looking at each of
+//! them.
 
 use std::{
     collections::HashMap,
@@ -17,11 +18,12 @@ use crate::{
 
 pub(super) const DAY_MINUTES: u16 = 24 * 60;
 pub(super) const YEAR_SECONDS: i64 = 365 * DAY_SECONDS;
-/// Strangers choose the zones, but the world has fewer different clocks than this. The buckets of one take about
-/// 200 KB for half-hours.
+/// Strangers choose the zones, but the world has fewer different clocks than this. The buckets of
+/// one take about 200 KB for half-hours.
 const CLOCKS_MAX: usize = 128;
 
-/// A zone's offsets around the readings, each with the second from which it holds. Most zones share theirs.
+/// A zone's offsets around the readings, each with the second from which it holds. Most zones share
+/// theirs.
 type Clock = Vec<(i64, i32)>;
 
 /// A calendar month with readings, by the person's own clock.
@@ -61,10 +63,14 @@ pub struct Year {
 }
 
 impl Year {
-    /// The readings are sorted by their start. `zone` is the person's, and decides where days and months begin.
+    /// The readings are sorted by their start. `zone` is the person's, and decides where days and
+    /// months begin.
     #[must_use]
     pub fn of(readings: &[Reading], zone: &TimeZone) -> Self {
-        let end = readings.iter().filter_map(|reading| Timestamp::from_second(reading.end_s).ok()).max();
+        let end = readings
+            .iter()
+            .filter_map(|reading| Timestamp::from_second(reading.end_s).ok())
+            .max();
         let mut year = Self {
             months: Vec::new(),
             timed: Vec::new(),
@@ -76,9 +82,15 @@ impl Year {
             clocks: Mutex::default(),
             by_clock: Mutex::default(),
         };
-        let Some(end) = end.map(|end| end.to_zoned_datetime(zone.clone())) else { return year };
-        let mut reached_s = end.saturating_sub(Span::new().days(365)).timestamp().as_second();
-        for reading in &readings[readings.partition_point(|reading| reading.start_s < reached_s)..] {
+        let Some(end) = end.map(|end| end.to_zoned_datetime(zone.clone())) else {
+            return year;
+        };
+        let mut reached_s = end
+            .saturating_sub(Span::new().days(365))
+            .timestamp()
+            .as_second();
+        for reading in &readings[readings.partition_point(|reading| reading.start_s < reached_s)..]
+        {
             // Two meters may cover the same time.
             let new_s = (reading.end_s - reading.start_s.max(reached_s)).max(0);
             if year.add(reading, new_s).is_some() {
@@ -90,12 +102,24 @@ impl Year {
 
     fn add(&mut self, reading: &Reading, new_s: i64) -> Option<()> {
         let start = Timestamp::from_second(reading.start_s).ok()?;
-        let energy = reading.kwh.checked_mul(Decimal::from(1_000_000_000))?.round().to_i128()?;
+        let energy = reading
+            .kwh
+            .checked_mul(Decimal::from(1_000_000_000))?
+            .round()
+            .to_i128()?;
         let day = self.zone.to_datetime(start).date();
         let first_day = day.first_of_month();
-        if self.months.last().is_none_or(|month| month.first_day < first_day) {
+        if self
+            .months
+            .last()
+            .is_none_or(|month| month.first_day < first_day)
+        {
             let (start_s, end_s) = seconds_of(first_day, day.last_of_month(), &self.zone)?;
-            self.months.push(Month { first_day, covered_s: 0, length_s: end_s - start_s });
+            self.months.push(Month {
+                first_day,
+                covered_s: 0,
+                length_s: end_s - start_s,
+            });
             self.daily.push([0; 7]);
         }
         let month = self.months.len() - 1;
@@ -105,7 +129,8 @@ impl Year {
             self.has_daily_readings = true;
         } else {
             self.timed.push((start, month, energy));
-            self.lengths.push(u16::try_from((reading.end_s - reading.start_s) / 60).unwrap_or_default());
+            self.lengths
+                .push(u16::try_from((reading.end_s - reading.start_s) / 60).unwrap_or_default());
         }
         Some(())
     }
@@ -125,8 +150,15 @@ impl Year {
     /// The energy of all readings, not scaled up.
     #[must_use]
     pub fn kwh(&self) -> Decimal {
-        let energy = self.timed.iter().map(|(.., energy)| energy).chain(self.daily.iter().flatten()).sum();
-        Decimal::try_from_i128_with_scale(energy, 9).unwrap_or(Decimal::MAX).normalize()
+        let energy = self
+            .timed
+            .iter()
+            .map(|(.., energy)| energy)
+            .chain(self.daily.iter().flatten())
+            .sum();
+        Decimal::try_from_i128_with_scale(energy, 9)
+            .unwrap_or(Decimal::MAX)
+            .normalize()
     }
 
     #[must_use]
@@ -134,24 +166,35 @@ impl Year {
         self.has_daily_readings
     }
 
-    /// The time that the readings cover. Whole days count as such, though a change of the clock adds or takes an hour.
+    /// The time that the readings cover. Whole days count as such, though a change of the clock
+    /// adds or takes an hour.
     pub(super) fn covered_s(&self) -> i64 {
         let covered_s: i64 = self.months.iter().map(|month| month.covered_s).sum();
         let whole_days_s = (covered_s + DAY_SECONDS / 2) / DAY_SECONDS * DAY_SECONDS;
-        if (covered_s - whole_days_s).abs() == 3_600 { whole_days_s } else { covered_s }
+        if (covered_s - whole_days_s).abs() == 3_600 {
+            whole_days_s
+        } else {
+            covered_s
+        }
     }
 
     /// Whether a zone's clock shows the person's time, in the year of the readings and in the next.
     #[must_use]
     pub fn is_local(&self, zone: &str) -> bool {
-        self.named_clock(zone).is_some_and(|clock| clock == self.clock(&self.zone))
+        self.named_clock(zone)
+            .is_some_and(|clock| clock == self.clock(&self.zone))
     }
 
     fn clock(&self, zone: &TimeZone) -> Clock {
         let span_s = YEAR_SECONDS + DAY_SECONDS;
-        let from = self.end.checked_sub(SignedDuration::from_secs(span_s)).unwrap_or(Timestamp::MIN);
+        let from = self
+            .end
+            .checked_sub(SignedDuration::from_secs(span_s))
+            .unwrap_or(Timestamp::MIN);
         let mut clock = vec![(from.as_second(), zone.to_offset(from).seconds())];
-        let changes = zone.following(from).map(|one| (one.timestamp().as_second(), one.offset().seconds()));
+        let changes = zone
+            .following(from)
+            .map(|one| (one.timestamp().as_second(), one.offset().seconds()));
         clock.extend(changes.take_while(|(at_s, _)| *at_s <= self.end.as_second() + span_s));
         clock.dedup_by_key(|(_, offset_s)| *offset_s);
         clock
@@ -167,14 +210,21 @@ impl Year {
         Some(clock)
     }
 
-    /// The readings by the clock of a zone, or by the person's own. `None` if no zone has this name.
+    /// The readings by the clock of a zone, or by the person's own. `None` if no zone has this
+    /// name.
     pub(super) fn buckets(&self, zone: Option<&str>) -> Option<Arc<Buckets>> {
-        let clock = zone.map_or_else(|| Some(self.clock(&self.zone)), |zone| self.named_clock(zone))?;
+        let clock = zone.map_or_else(
+            || Some(self.clock(&self.zone)),
+            |zone| self.named_clock(zone),
+        )?;
         let mut by_clock = locked(&self.by_clock);
         if let Some(buckets) = by_clock.get(&clock) {
             return Some(Arc::clone(buckets));
         }
-        let buckets = Arc::new(Buckets::of(self, &zone.map_or_else(|| Some(self.zone.clone()), time_text::zone)?));
+        let buckets = Arc::new(Buckets::of(
+            self,
+            &zone.map_or_else(|| Some(self.zone.clone()), time_text::zone)?,
+        ));
         if by_clock.len() < CLOCKS_MAX {
             by_clock.insert(clock, Arc::clone(&buckets));
         }
@@ -198,11 +248,14 @@ struct Weekday {
 }
 
 impl Weekday {
-    /// The energy before a minute, times the minutes of a day, so that a daily reading is spread without a remainder.
+    /// The energy before a minute, times the minutes of a day, so that a daily reading is spread
+    /// without a remainder.
     fn before(&self, minute: u16) -> Option<i128> {
         let earlier = &self.running[..self.running.partition_point(|(start, _)| *start < minute)];
         let timed = earlier.last().map_or(0, |(_, energy)| *energy);
-        timed.checked_mul(DAY_MINUTES.into())?.checked_add(self.daily.checked_mul(minute.into())?)
+        timed
+            .checked_mul(DAY_MINUTES.into())?
+            .checked_add(self.daily.checked_mul(minute.into())?)
     }
 }
 
@@ -215,13 +268,20 @@ pub(super) struct Buckets {
 
 impl Buckets {
     fn of(year: &Year, zone: &TimeZone) -> Self {
-        let week = |days: &[i128; 7]| days.map(|daily| Weekday { daily, running: Vec::new() });
+        let week = |days: &[i128; 7]| {
+            days.map(|daily| Weekday {
+                daily,
+                running: Vec::new(),
+            })
+        };
         let mut months: Vec<[Weekday; 7]> = year.daily.iter().map(week).collect();
         let mut is_inside = vec![false; DAY_MINUTES.into()];
         for ((start, month, energy), length) in year.timed.iter().zip(&year.lengths) {
             let local = zone.to_datetime(*start);
-            let minute = u16::from(local.hour().unsigned_abs()) * 60 + u16::from(local.minute().unsigned_abs());
-            (minute + 1..minute + length).for_each(|later| is_inside[usize::from(later % DAY_MINUTES)] = true);
+            let minute = u16::from(local.hour().unsigned_abs()) * 60
+                + u16::from(local.minute().unsigned_abs());
+            (minute + 1..minute + length)
+                .for_each(|later| is_inside[usize::from(later % DAY_MINUTES)] = true);
             let starts = &mut months[*month][weekday(local.date())].running;
             match starts.binary_search_by_key(&minute, |(minute, _)| *minute) {
                 Ok(at) => starts[at].1 += energy,
@@ -238,10 +298,12 @@ impl Buckets {
         Self { months, is_inside }
     }
 
-    /// Whether the price changes in the middle of a reading, which then costs the price at its start.
+    /// Whether the price changes in the middle of a reading, which then costs the price at its
+    /// start.
     pub(super) fn has_cut_readings(&self, bands: &[Band]) -> bool {
         let is_cut = |pair: &[Band]| {
-            pair[0].millionths != pair[1].millionths && self.is_inside[usize::from(pair[1].minutes.start)]
+            pair[0].millionths != pair[1].millionths
+                && self.is_inside[usize::from(pair[1].minutes.start)]
         };
         bands.windows(2).any(is_cut)
     }
@@ -251,7 +313,9 @@ impl Buckets {
         let month = |week: &[Weekday; 7]| {
             bands.iter().try_fold(0_i128, |sum, band| {
                 let day = &week[band.weekday];
-                let energy = day.before(band.minutes.end)?.checked_sub(day.before(band.minutes.start)?)?;
+                let energy = day
+                    .before(band.minutes.end)?
+                    .checked_sub(day.before(band.minutes.start)?)?;
                 sum.checked_add(energy.checked_mul(band.millionths)?)
             })
         };

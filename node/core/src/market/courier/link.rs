@@ -1,7 +1,7 @@
 //! One link through a market: its requests in both directions, its queue of frames, and its pings.
 //!
-//! Frames are posted one at a time, so that a `Close` never overtakes the last answer. Nothing is posted twice. Any
-//! failure ends the link, and the engine dials again.
+//! Frames are posted one at a time, so that a `Close` never overtakes the last answer. Nothing is
+//! posted twice. Any failure ends the link, and the engine dials again.
 
 use std::collections::{BTreeMap, VecDeque};
 
@@ -17,8 +17,8 @@ use allod_protocol::{
 
 use super::{
     limits::{
-        DIAL_TIMEOUT, DOUBT_AFTER, PING_AFTER, PING_LATER, PING_TIMEOUT, QUEUED_MAX, REQUEST_TIMEOUT, REQUESTS_RATE,
-        STRANGER_IDLE, WINDOW,
+        DIAL_TIMEOUT, DOUBT_AFTER, PING_AFTER, PING_LATER, PING_TIMEOUT, QUEUED_MAX,
+        REQUEST_TIMEOUT, REQUESTS_RATE, STRANGER_IDLE, WINDOW,
     },
     work::{Output, Sender, Way},
 };
@@ -26,7 +26,8 @@ use crate::{market::client::time_to_carry, system::Instant};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Stage {
-    /// We answered an `Open`, which may be an old one. The engine hears of the link once a frame names our fresh end.
+    /// We answered an `Open`, which may be an old one. The engine hears of the link once a frame
+    /// names our fresh end.
     Offered(Serves),
     Stranger,
     Proven,
@@ -85,15 +86,29 @@ impl BoxLink {
         }
     }
 
-    pub fn request(&mut self, outbound_id: OutboundId, channel: Channel, body: Vec<u8>, now: Instant) -> bool {
+    pub fn request(
+        &mut self,
+        outbound_id: OutboundId,
+        channel: Channel,
+        body: Vec<u8>,
+        now: Instant,
+    ) -> bool {
         let number = self.last_outgoing + 1;
-        let part = if channel == Channel::Pair { Part::PairRequest(number) } else { Part::SessionRequest(number) };
-        if self.stage == Stage::Down || self.outgoing.len() >= WINDOW || body.len() > part.body_max_bytes() {
+        let part = if channel == Channel::Pair {
+            Part::PairRequest(number)
+        } else {
+            Part::SessionRequest(number)
+        };
+        if self.stage == Stage::Down
+            || self.outgoing.len() >= WINDOW
+            || body.len() > part.body_max_bytes()
+        {
             return false;
         }
         (self.last_outgoing, self.used) = (number, now);
         let arrives = now + time_to_carry(body.len());
-        self.outgoing.insert(number, (outbound_id, arrives + REQUEST_TIMEOUT));
+        self.outgoing
+            .insert(number, (outbound_id, arrives + REQUEST_TIMEOUT));
         self.doubt(arrives + DOUBT_AFTER);
         self.queue.push_back((part, body));
         true
@@ -107,31 +122,56 @@ impl BoxLink {
     pub fn answer(&mut self, exchange: Exchange, body: Option<Vec<u8>>) {
         if let Some(Incoming { number, .. }) = self.incoming.remove(&exchange) {
             let body = body.filter(|body| body.len() <= Part::Answer(number).body_max_bytes());
-            self.queue.push_back(body.map_or((Part::Refuse(number), Vec::new()), |body| (Part::Answer(number), body)));
+            self.queue
+                .push_back(body.map_or((Part::Refuse(number), Vec::new()), |body| {
+                    (Part::Answer(number), body)
+                }));
         }
     }
 
     /// Takes a frame that names both ends. A stranger's request may have `room` bytes.
-    pub fn receive(&mut self, Frame { part, body, .. }: Frame, room: usize, now: Instant, out: &mut Output) {
+    pub fn receive(
+        &mut self,
+        Frame { part, body, .. }: Frame,
+        room: usize,
+        now: Instant,
+        out: &mut Output,
+    ) {
         match (self.stage, part) {
             (Stage::Down, _) | (_, Part::Open | Part::Opened) => return,
             (_, Part::Close) => return self.cut(out),
             (Stage::Offered(serves), _) => {
                 self.stage = Stage::Stranger;
-                out.events.push_back(Event::CalledAtBox { link: self.number, serves });
+                out.events.push_back(Event::CalledAtBox {
+                    link: self.number,
+                    serves,
+                });
             }
             _ => {}
         }
-        self.silent_until = if self.is_caller { now + PING_AFTER } else { now + PING_AFTER + PING_LATER };
+        self.silent_until = if self.is_caller {
+            now + PING_AFTER
+        } else {
+            now + PING_AFTER + PING_LATER
+        };
         self.is_pinged = false;
         match part {
-            Part::PairRequest(number) => self.requested(number, Channel::Pair, body, room, now, out),
-            Part::SessionRequest(number) => self.requested(number, Channel::Session, body, room, now, out),
+            Part::PairRequest(number) => {
+                self.requested(number, Channel::Pair, body, room, now, out)
+            }
+            Part::SessionRequest(number) => {
+                self.requested(number, Channel::Session, body, room, now, out)
+            }
             Part::Answer(number) | Part::Refuse(number) => {
-                out.events.extend(self.outgoing.remove(&number).map(|(outbound_id, _)| match part {
-                    Part::Answer(_) => Event::Answered { outbound_id, bytes: body },
-                    _ => Event::Failed { outbound_id },
-                }));
+                out.events.extend(self.outgoing.remove(&number).map(
+                    |(outbound_id, _)| match part {
+                        Part::Answer(_) => Event::Answered {
+                            outbound_id,
+                            bytes: body,
+                        },
+                        _ => Event::Failed { outbound_id },
+                    },
+                ));
             }
             Part::Ping if self.allowance.take(now) => self.post_aside(Part::Pong, out),
             Part::Ping | Part::Pong | Part::Open | Part::Opened | Part::Close => {}
@@ -158,9 +198,21 @@ impl BoxLink {
             return self.queue.push_back((Part::Refuse(number), Vec::new()));
         }
         let exchange = Exchange(THROUGH_MARKET | out.number());
-        self.incoming.insert(exchange, Incoming { number, bytes: bytes.len(), deadline: now + REQUEST_TIMEOUT });
+        self.incoming.insert(
+            exchange,
+            Incoming {
+                number,
+                bytes: bytes.len(),
+                deadline: now + REQUEST_TIMEOUT,
+            },
+        );
         self.used = now;
-        out.events.push_back(Event::Request { link: self.number, exchange, channel, bytes });
+        out.events.push_back(Event::Request {
+            link: self.number,
+            exchange,
+            channel,
+            bytes,
+        });
     }
 
     /// The bytes of the peer's requests that the engine has not answered.
@@ -197,12 +249,16 @@ impl BoxLink {
     }
 
     fn go_down(&mut self, out: &mut Output) {
-        if matches!(std::mem::replace(&mut self.stage, Stage::Down), Stage::Stranger | Stage::Proven) {
+        if matches!(
+            std::mem::replace(&mut self.stage, Stage::Down),
+            Stage::Stranger | Stage::Proven
+        ) {
             out.events.push_back(Event::LinkDown { link: self.number });
         }
         self.incoming.clear();
         let unanswered = std::mem::take(&mut self.outgoing).into_values();
-        out.events.extend(unanswered.map(|(outbound_id, _)| Event::Failed { outbound_id }));
+        out.events
+            .extend(unanswered.map(|(outbound_id, _)| Event::Failed { outbound_id }));
     }
 
     /// Does what is due, and posts the next frame. Returns whether the link is still needed.
@@ -223,8 +279,12 @@ impl BoxLink {
     }
 
     fn watch(&mut self, now: Instant, out: &mut Output) {
-        self.incoming.retain(|_, request| !out.is_due(request.deadline, now));
-        let is_overdue = self.outgoing.values().any(|(_, deadline)| out.is_due(*deadline, now));
+        self.incoming
+            .retain(|_, request| !out.is_due(request.deadline, now));
+        let is_overdue = self
+            .outgoing
+            .values()
+            .any(|(_, deadline)| out.is_due(*deadline, now));
         let is_silent = out.is_due(self.silent_until, now);
         if is_overdue || is_silent && self.is_pinged {
             self.close(out);
@@ -251,7 +311,12 @@ struct Seen {
 
 impl Seen {
     fn is_new(&mut self, number: u64) -> bool {
-        let shifted = |bits: u64, by: u64| u32::try_from(by).ok().and_then(|by| bits.checked_shl(by)).unwrap_or(0);
+        let shifted = |bits: u64, by: u64| {
+            u32::try_from(by)
+                .ok()
+                .and_then(|by| bits.checked_shl(by))
+                .unwrap_or(0)
+        };
         if number > self.highest {
             (self.bits, self.highest) = (shifted(self.bits, number - self.highest), number);
         }

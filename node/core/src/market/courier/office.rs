@@ -1,7 +1,7 @@
 //! The courier's decisions, without a clock or a network.
 //!
-//! [`Office::order`] and [`Office::outcome`] take what came in. [`Office::advance`] must follow each, and says when it
-//! must run next. What should go out collects in [`Office::out`].
+//! [`Office::order`] and [`Office::outcome`] take what came in. [`Office::advance`] must follow
+//! each, and says when it must run next. What should go out collects in [`Office::out`].
 
 use std::{
     collections::{BTreeMap, HashSet},
@@ -49,7 +49,8 @@ pub struct Office {
     rng: Box<dyn CryptoRng + Send>,
 }
 
-/// One kept post for one box. An older post that arrived later would replace a revocation, so they go in turn.
+/// One kept post for one box. An older post that arrived later would replace a revocation, so they
+/// go in turn.
 struct Upload {
     outbound_id: OutboundId,
     market: MarketAccess,
@@ -84,7 +85,9 @@ impl Office {
             Order::Command(command) => self.links.command(command, now, &mut self.out),
             Order::Dialled { outbound_id, is_up } => self.dials.dialled(outbound_id, is_up, now),
             Order::NetworkChanged => {
-                self.places.values_mut().for_each(|place| place.start_over(now, &mut self.out));
+                self.places
+                    .values_mut()
+                    .for_each(|place| place.start_over(now, &mut self.out));
                 self.links.on(|_| true).for_each(|link| link.doubt(now));
             }
         }
@@ -92,15 +95,29 @@ impl Office {
 
     fn errand(&mut self, errand: Errand, now: Instant) {
         match errand {
-            Errand::Dial { outbound_id, addresses, boxes } => {
-                let routes = boxes.into_iter().map(|route| (route, self.fresh_end())).collect();
-                self.dials.start(outbound_id, !addresses.is_empty(), routes, now);
+            Errand::Dial {
+                outbound_id,
+                addresses,
+                boxes,
+            } => {
+                let routes = boxes
+                    .into_iter()
+                    .map(|route| (route, self.fresh_end()))
+                    .collect();
+                self.dials
+                    .start(outbound_id, !addresses.is_empty(), routes, now);
             }
-            Errand::Open(OwnBox { market, secret, serves }) => {
+            Errand::Open(OwnBox {
+                market,
+                secret,
+                serves,
+            }) => {
                 let place = place(&mut self.places, &market, now);
                 if place.access != market {
                     // Nothing more may go the old way, which may be the one without a proxy.
-                    self.links.on(|way| way.market.url == market.url).for_each(|link| link.cut(&mut self.out));
+                    self.links
+                        .on(|way| way.market.url == market.url)
+                        .for_each(|link| link.cut(&mut self.out));
                     self.dials.lost(&market.url, now);
                     place.access = market;
                     place.start_over(now, &mut self.out);
@@ -111,15 +128,27 @@ impl Office {
                 self.dials.box_closed(&market.url, secret.name());
                 place(&mut self.places, &market, now).close(&secret, now);
             }
-            Errand::Keep { outbound_id, boxes, .. } if boxes.is_empty() => {
+            Errand::Keep {
+                outbound_id, boxes, ..
+            } if boxes.is_empty() => {
                 self.out.events.push_back(Event::Failed { outbound_id });
             }
-            Errand::Keep { outbound_id, boxes, post } => {
+            Errand::Keep {
+                outbound_id,
+                boxes,
+                post,
+            } => {
                 self.keeping.insert(outbound_id, boxes.len());
-                let slot = if let Ok(Post::Kept { slot, .. }) = Post::read(&post) { Some(slot) } else { None };
+                let slot = if let Ok(Post::Kept { slot, .. }) = Post::read(&post) {
+                    Some(slot)
+                } else {
+                    None
+                };
                 for (market, to) in boxes {
                     let is_replaced = |older: &mut Upload| {
-                        older.is_for(&market.url, to) && older.slot == slot && older.waiting.is_some()
+                        older.is_for(&market.url, to)
+                            && older.slot == slot
+                            && older.waiting.is_some()
                     };
                     for older in Vec::from_iter(self.uploads.extract_if(.., is_replaced)) {
                         self.kept(older.outbound_id, false);
@@ -139,11 +168,16 @@ impl Office {
 
     /// Sends the oldest post for this box, unless it is on its way.
     fn upload(&mut self, market: &MarketUrl, to: BoxName) {
-        if let Some(first) = self.uploads.iter_mut().find(|upload| upload.is_for(market, to))
+        if let Some(first) = self
+            .uploads
+            .iter_mut()
+            .find(|upload| upload.is_for(market, to))
             && let Some(post) = first.waiting.take()
         {
             let sender = Sender::Keep(first.outbound_id);
-            self.out.calls.push((first.market.clone(), Call::Post { to, post, sender }));
+            self.out
+                .calls
+                .push((first.market.clone(), Call::Post { to, post, sender }));
         }
     }
 
@@ -160,33 +194,56 @@ impl Office {
     pub fn outcome(&mut self, market: &MarketUrl, outcome: Outcome, now: Instant) {
         match (outcome, self.places.get_mut(market)) {
             (Outcome::Posted { sender, posted }, _) => self.posted(market, sender, &posted, now),
-            (Outcome::Opened { name, opened }, Some(place)) => place.opened(name, &opened, now, &mut self.out),
-            (Outcome::Read { number, mail }, Some(place)) => match place.was_read(number, mail, now, &mut self.out) {
-                Ok(pages) => {
-                    let items = pages.iter().flat_map(|(name, items)| items.iter().map(move |item| (*name, item)));
-                    for (name, post) in items.take(ITEMS_MAX).filter_map(|(name, item)| Some((name, item.bytes()?))) {
-                        self.collected(market, name, post, now);
+            (Outcome::Opened { name, opened }, Some(place)) => {
+                place.opened(name, &opened, now, &mut self.out)
+            }
+            (Outcome::Read { number, mail }, Some(place)) => {
+                match place.was_read(number, mail, now, &mut self.out) {
+                    Ok(pages) => {
+                        let items = pages
+                            .iter()
+                            .flat_map(|(name, items)| items.iter().map(move |item| (*name, item)));
+                        for (name, post) in items
+                            .take(ITEMS_MAX)
+                            .filter_map(|(name, item)| Some((name, item.bytes()?)))
+                        {
+                            self.collected(market, name, post, now);
+                        }
+                    }
+                    Err(Lost) => {
+                        tracing::debug!("a market does not answer");
+                        self.links
+                            .on(|way| way.market.url == *market)
+                            .for_each(|link| link.cut(&mut self.out));
+                        self.dials.lost(market, now);
                     }
                 }
-                Err(Lost) => {
-                    tracing::debug!("a market does not answer");
-                    self.links.on(|way| way.market.url == *market).for_each(|link| link.cut(&mut self.out));
-                    self.dials.lost(market, now);
-                }
-            },
+            }
             (Outcome::Closed, _) | (_, None) => {}
         }
     }
 
-    fn posted(&mut self, market: &MarketUrl, sender: Sender, posted: &Result<(), MarketError>, now: Instant) {
+    fn posted(
+        &mut self,
+        market: &MarketUrl,
+        sender: Sender,
+        posted: &Result<(), MarketError>,
+        now: Instant,
+    ) {
         match (sender, posted) {
             (Sender::Link(link), _) => {
-                self.links.0.get_mut(&link).into_iter().for_each(|link| link.posted(posted.is_ok(), &mut self.out));
+                self.links
+                    .0
+                    .get_mut(&link)
+                    .into_iter()
+                    .for_each(|link| link.posted(posted.is_ok(), &mut self.out));
             }
             (Sender::Dial(end), Err(error)) => self.dials.not_posted(end, error, now),
             (Sender::Keep(outbound_id), _) => {
                 self.kept(outbound_id, posted.is_ok());
-                let is_this = |upload: &Upload| upload.outbound_id == outbound_id && upload.market.url == *market;
+                let is_this = |upload: &Upload| {
+                    upload.outbound_id == outbound_id && upload.market.url == *market
+                };
                 if let Some(index) = self.uploads.iter().position(is_this) {
                     let done = self.uploads.remove(index);
                     self.upload(market, done.to);
@@ -197,17 +254,30 @@ impl Office {
     }
 
     fn collected(&mut self, market: &MarketUrl, own: BoxName, post: Vec<u8>, now: Instant) {
-        let Some(place) = self.places.get(market) else { return };
-        match (Post::read(&post), place.boxes.get(&own).and_then(|mailbox| mailbox.serves)) {
+        let Some(place) = self.places.get(market) else {
+            return;
+        };
+        match (
+            Post::read(&post),
+            place.boxes.get(&own).and_then(|mailbox| mailbox.serves),
+        ) {
             (Ok(Post::Kept { .. }), Some(Serves::Peer(peer))) => {
                 self.out.events.push_back(Event::Collected { peer, post });
             }
             (Ok(Post::Kept { .. }), Some(Serves::Counter)) if post.len() <= KEPT_SMALL_BYTES => {
-                self.out.events.push_back(Event::CollectedAtCounter { post });
+                self.out
+                    .events
+                    .push_back(Event::CollectedAtCounter { post });
             }
             (Ok(Post::Frame(bytes)), serves) => {
-                let Ok(frame) = Frame::read(&bytes) else { return };
-                let way = Way { market: place.access.clone(), own, theirs: frame.reply };
+                let Ok(frame) = Frame::read(&bytes) else {
+                    return;
+                };
+                let way = Way {
+                    market: place.access.clone(),
+                    own,
+                    theirs: frame.reply,
+                };
                 if let Some(frame) = self.links.receive(&way, frame, now, &mut self.out) {
                     self.without_link(&way, &frame, serves, now);
                 }
@@ -225,27 +295,56 @@ impl Office {
             && self.links.has_room()
             && let Some(outbound_id) = self.dials.answered(way, frame.to)
         {
-            let link = BoxLink::new(way.clone(), [frame.to, frame.from], Stage::Stranger, now, &mut self.out);
-            self.out.events.push_back(Event::LinkUp { link: link.number, outbound_id: Some(outbound_id) });
+            let link = BoxLink::new(
+                way.clone(),
+                [frame.to, frame.from],
+                Stage::Stranger,
+                now,
+                &mut self.out,
+            );
+            self.out.events.push_back(Event::LinkUp {
+                link: link.number,
+                outbound_id: Some(outbound_id),
+            });
             self.links.0.insert(link.number, link);
             return;
         }
-        let mailbox = self.places.get_mut(&way.market.url).and_then(|place| place.boxes.get_mut(&way.own));
-        let bucket =
-            mailbox.map(|mailbox| if frame.part == Part::Open { &mut mailbox.calls } else { &mut mailbox.strays });
+        let mailbox = self
+            .places
+            .get_mut(&way.market.url)
+            .and_then(|place| place.boxes.get_mut(&way.own));
+        let bucket = mailbox.map(|mailbox| {
+            if frame.part == Part::Open {
+                &mut mailbox.calls
+            } else {
+                &mut mailbox.strays
+            }
+        });
         if !bucket.is_some_and(|bucket| bucket.take(now)) {
             return;
         }
         let ends = [self.fresh_end(), frame.from];
         let called = serves.filter(|_| frame.part == Part::Open);
         if !called.is_some_and(|serves| self.links.offer(way, ends, serves, now, &mut self.out)) {
-            self.out.post(way, [frame.to, frame.from], Part::Close, Vec::new(), Sender::Nobody);
+            self.out.post(
+                way,
+                [frame.to, frame.from],
+                Part::Close,
+                Vec::new(),
+                Sender::Nobody,
+            );
         }
     }
 
     /// Does what is due, and returns when to come back at the latest.
     pub fn advance(&mut self, now: Instant) -> Instant {
-        let Self { out, places, links, dials, .. } = self;
+        let Self {
+            out,
+            places,
+            links,
+            dials,
+            ..
+        } = self;
         dials.advance(now, out, |route, way| {
             let place = place(places, &route.market, now);
             way.market = place.access.clone();
@@ -257,7 +356,9 @@ impl Office {
         let used: HashSet<_> = ways.map(|way| way.own).collect();
         for place in places.values_mut() {
             let spent = place.sweep(&used, now, out);
-            links.on(|way| way.market == place.access && spent.contains(&way.own)).for_each(|link| link.close(out));
+            links
+                .on(|way| way.market == place.access && spent.contains(&way.own))
+                .for_each(|link| link.close(out));
             place.open_missing(now, out);
             if out.events.len() < EVENTS_WAITING {
                 place.read(now, out);
@@ -275,8 +376,12 @@ impl Office {
     /// Ends every link, dial and read. Only the last posts remain.
     pub fn leave(&mut self) {
         self.dials = Dials::default();
-        self.links.on(|_| true).for_each(|link| link.close(&mut self.out));
-        std::mem::take(&mut self.places).into_values().for_each(|place| place.leave(&mut self.out));
+        self.links
+            .on(|_| true)
+            .for_each(|link| link.close(&mut self.out));
+        std::mem::take(&mut self.places)
+            .into_values()
+            .for_each(|place| place.leave(&mut self.out));
     }
 
     fn fresh_end(&mut self) -> LinkEnd {
@@ -286,6 +391,12 @@ impl Office {
     }
 }
 
-fn place<'a>(places: &'a mut BTreeMap<MarketUrl, Place>, market: &MarketAccess, now: Instant) -> &'a mut Place {
-    places.entry(market.url.clone()).or_insert_with(|| Place::new(market.clone(), now))
+fn place<'a>(
+    places: &'a mut BTreeMap<MarketUrl, Place>,
+    market: &MarketAccess,
+    now: Instant,
+) -> &'a mut Place {
+    places
+        .entry(market.url.clone())
+        .or_insert_with(|| Place::new(market.clone(), now))
 }

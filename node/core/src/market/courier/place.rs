@@ -1,7 +1,7 @@
 //! Our boxes at one market, and the reads that watch them.
 //!
-//! A box is first read without waiting, which shows whether it is there and costs no allowance. A missing one is
-//! opened. All that are there then share one waiting read, or one for each thousand.
+//! A box is first read without waiting, which shows whether it is there and costs no allowance. A
+//! missing one is opened. All that are there then share one waiting read, or one for each thousand.
 
 use std::{
     collections::{BTreeMap, HashSet},
@@ -17,8 +17,8 @@ use itertools::Itertools;
 
 use super::{
     limits::{
-        CALLS_RATE, CLOSING, FIRST_COLLECTION, INTERRUPT_EVERY, OPENING_MAX, OPENING_REFUSED, PAUSE_MAX, PAUSE_MIN,
-        READS_RATE, REOPEN_AFTER, STRAYS_RATE,
+        CALLS_RATE, CLOSING, FIRST_COLLECTION, INTERRUPT_EVERY, OPENING_MAX, OPENING_REFUSED,
+        PAUSE_MAX, PAUSE_MIN, READS_RATE, REOPEN_AFTER, STRAYS_RATE,
     },
     work::{Call, Output},
 };
@@ -51,7 +51,8 @@ pub struct Mailbox {
     open_at: Instant,
     /// When it goes even if links use it.
     closes: Option<Instant>,
-    /// Whether it is closed at its market when it goes. One that we merely found there may hold a peer's kept post.
+    /// Whether it is closed at its market when it goes. One that we merely found there may hold a
+    /// peer's kept post.
     is_disposable: bool,
     /// Until when its first read is awaited.
     awaited: Option<Instant>,
@@ -80,8 +81,21 @@ pub struct Place {
 
 impl Place {
     pub fn new(access: MarketAccess, now: Instant) -> Self {
-        let (boxes, reads, pace) = (BTreeMap::new(), BTreeMap::new(), Bucket::full(READS_RATE, now));
-        Self { access, boxes, reads, failures: 0, read_at: now, open_at: now, interrupt_at: now, pace }
+        let (boxes, reads, pace) = (
+            BTreeMap::new(),
+            BTreeMap::new(),
+            Bucket::full(READS_RATE, now),
+        );
+        Self {
+            access,
+            boxes,
+            reads,
+            failures: 0,
+            read_at: now,
+            open_at: now,
+            interrupt_at: now,
+            pace,
+        }
     }
 
     pub fn open(&mut self, secret: &BoxSecret, serves: Serves, now: Instant, out: &mut Output) {
@@ -109,28 +123,41 @@ impl Place {
     /// Reads everything anew, over new connections.
     pub fn start_over(&mut self, now: Instant, out: &mut Output) {
         self.interrupt(|_| true, out);
-        self.boxes.values_mut().for_each(|mailbox| mailbox.state = State::Unknown);
+        self.boxes
+            .values_mut()
+            .for_each(|mailbox| mailbox.state = State::Unknown);
         self.read_at = now;
     }
 
     /// Stops reading, and closes the boxes that nobody will need again.
     pub fn leave(mut self, out: &mut Output) {
         self.interrupt(|_| true, out);
-        let spent = self.boxes.into_values().filter(|mailbox| mailbox.serves.is_none() && mailbox.is_disposable);
-        out.calls.extend(spent.map(|mailbox| (self.access.clone(), Call::Close(mailbox.secret))));
+        let spent = self
+            .boxes
+            .into_values()
+            .filter(|mailbox| mailbox.serves.is_none() && mailbox.is_disposable);
+        out.calls
+            .extend(spent.map(|mailbox| (self.access.clone(), Call::Close(mailbox.secret))));
     }
 
     /// Closes the boxes whose use has ended, and returns their names.
-    pub fn sweep(&mut self, used: &HashSet<BoxName>, now: Instant, out: &mut Output) -> Vec<BoxName> {
+    pub fn sweep(
+        &mut self,
+        used: &HashSet<BoxName>,
+        now: Instant,
+        out: &mut Output,
+    ) -> Vec<BoxName> {
         let is_spent = |name: &BoxName, mailbox: &mut Mailbox| {
-            mailbox.serves.is_none() && (!used.contains(name) || mailbox.closes.is_some_and(|at| out.is_due(at, now)))
+            mailbox.serves.is_none()
+                && (!used.contains(name) || mailbox.closes.is_some_and(|at| out.is_due(at, now)))
         };
         let spent: Vec<_> = self.boxes.extract_if(.., is_spent).collect();
         let mut names = Vec::new();
         for (name, mailbox) in spent {
             self.interrupt(|number| Some(number) == mailbox.read, out);
             if mailbox.is_disposable {
-                out.calls.push((self.access.clone(), Call::Close(mailbox.secret)));
+                out.calls
+                    .push((self.access.clone(), Call::Close(mailbox.secret)));
             }
             names.push(name);
         }
@@ -138,27 +165,60 @@ impl Place {
     }
 
     pub fn open_missing(&mut self, now: Instant, out: &mut Output) {
-        let mut opening = self.boxes.values().filter(|mailbox| mailbox.state == State::Opening).count();
-        let missing =
-            self.boxes.values_mut().filter(|mailbox| mailbox.state == State::Missing && mailbox.closes.is_none());
-        // A market opens only so many a day. A company's counter must not wait behind all its customers' boxes.
-        for mailbox in missing.sorted_by_key(|mailbox| matches!(mailbox.serves, Some(Serves::Peer(_)))) {
+        let mut opening = self
+            .boxes
+            .values()
+            .filter(|mailbox| mailbox.state == State::Opening)
+            .count();
+        let missing = self
+            .boxes
+            .values_mut()
+            .filter(|mailbox| mailbox.state == State::Missing && mailbox.closes.is_none());
+        // A market opens only so many a day. A company's counter must not wait behind all its
+        // customers' boxes.
+        for mailbox in
+            missing.sorted_by_key(|mailbox| matches!(mailbox.serves, Some(Serves::Peer(_))))
+        {
             if opening < OPENING_MAX && out.is_due(mailbox.open_at.max(self.open_at), now) {
-                (mailbox.state, mailbox.open_at, mailbox.is_disposable) = (State::Opening, now + REOPEN_AFTER, true);
-                out.calls.push((self.access.clone(), Call::Open(mailbox.secret.clone())));
+                (mailbox.state, mailbox.open_at, mailbox.is_disposable) =
+                    (State::Opening, now + REOPEN_AFTER, true);
+                out.calls
+                    .push((self.access.clone(), Call::Open(mailbox.secret.clone())));
                 opening += 1;
             }
         }
     }
 
-    pub fn opened(&mut self, name: BoxName, opened: &Result<Opened, MarketError>, now: Instant, out: &mut Output) {
+    pub fn opened(
+        &mut self,
+        name: BoxName,
+        opened: &Result<Opened, MarketError>,
+        now: Instant,
+        out: &mut Output,
+    ) {
         if let Err(error) = opened {
-            self.open_at = now + if matches!(error, MarketError::Refused { .. }) { OPENING_REFUSED } else { PAUSE_MIN };
+            self.open_at = now
+                + if matches!(error, MarketError::Refused { .. }) {
+                    OPENING_REFUSED
+                } else {
+                    PAUSE_MIN
+                };
         }
-        if let Some(mailbox) = self.boxes.get_mut(&name).filter(|mailbox| mailbox.state == State::Opening) {
-            mailbox.state = if opened.is_ok() { State::There } else { State::Missing };
+        if let Some(mailbox) = self
+            .boxes
+            .get_mut(&name)
+            .filter(|mailbox| mailbox.state == State::Opening)
+        {
+            mailbox.state = if opened.is_ok() {
+                State::There
+            } else {
+                State::Missing
+            };
             if let (Ok(_), Some(Serves::Peer(peer))) = (opened, mailbox.serves) {
-                let address = BoxAddress { market: self.access.url.clone(), name };
+                let address = BoxAddress {
+                    market: self.access.url.clone(),
+                    name,
+                };
                 out.events.push_back(Event::BoxOpened { peer, address });
             }
         }
@@ -177,7 +237,11 @@ impl Place {
         }
         self.start_reads(&unknown, false, now, out);
         let has_room = |read: &Read| read.waits && read.boxes + there <= BOXES_PER_READ_MAX;
-        if let Some((&joined, _)) = self.reads.iter().find(|(_, read)| there > 0 && has_room(read)) {
+        if let Some((&joined, _)) = self
+            .reads
+            .iter()
+            .find(|(_, read)| there > 0 && has_room(read))
+        {
             if !out.is_due(self.interrupt_at, now) {
                 return;
             }
@@ -195,13 +259,24 @@ impl Place {
         now: Instant,
         out: &mut Output,
     ) -> Result<Vec<(BoxName, Vec<Item>)>, Lost> {
-        let Some(read) = self.reads.remove(&number) else { return Ok(Vec::new()) };
+        let Some(read) = self.reads.remove(&number) else {
+            return Ok(Vec::new());
+        };
         let pages = mail.map(|mail| {
-            let missing: HashSet<_> = mail.missing.iter().filter_map(|name| from_hex(name)).map(BoxName).collect();
+            let missing: HashSet<_> = mail
+                .missing
+                .iter()
+                .filter_map(|name| from_hex(name))
+                .map(BoxName)
+                .collect();
             (missing, mail.boxes)
         });
         let mut asked = HashSet::new();
-        for (name, mailbox) in self.boxes.iter_mut().filter(|(_, mailbox)| mailbox.read == Some(number)) {
+        for (name, mailbox) in self
+            .boxes
+            .iter_mut()
+            .filter(|(_, mailbox)| mailbox.read == Some(number))
+        {
             (mailbox.read, mailbox.awaited) = (None, None);
             match &pages {
                 Err(_) => mailbox.state = State::Unknown,
@@ -209,7 +284,10 @@ impl Place {
                     mailbox.state = State::Missing;
                     mailbox.cursor = None;
                     if let Some(Serves::Peer(peer)) = mailbox.serves {
-                        let address = BoxAddress { market: self.access.url.clone(), name: *name };
+                        let address = BoxAddress {
+                            market: self.access.url.clone(),
+                            name: *name,
+                        };
                         out.events.push_back(Event::BoxMissing { peer, address });
                     }
                 }
@@ -217,14 +295,19 @@ impl Place {
             }
             asked.insert(*name);
         }
-        let Ok((missing, pages)) = pages else { return self.failed(now).map(|()| Vec::new()) };
+        let Ok((missing, pages)) = pages else {
+            return self.failed(now).map(|()| Vec::new());
+        };
         self.failures = 0;
         if read.waits && missing.is_empty() && pages.is_empty() {
             self.read_at = read.began + PAUSE_MIN;
         }
         let pages = pages.into_iter().filter_map(|page| {
-            let name = from_hex(&page.name).map(BoxName).filter(|name| asked.remove(name))?;
-            self.boxes.get_mut(&name)?.cursor = Some(page.next).filter(|next| next.len() <= CURSOR_MAX_BYTES);
+            let name = from_hex(&page.name)
+                .map(BoxName)
+                .filter(|name| asked.remove(name))?;
+            self.boxes.get_mut(&name)?.cursor =
+                Some(page.next).filter(|next| next.len() <= CURSOR_MAX_BYTES);
             Some((name, page.items))
         });
         Ok(pages.collect())
@@ -232,13 +315,19 @@ impl Place {
 
     /// Whether a peer's box may still hold kept posts that the engine should see first.
     pub fn is_collecting(&self, now: Instant, out: &mut Output) -> bool {
-        self.boxes.values().filter_map(|mailbox| mailbox.awaited).max().is_some_and(|until| !out.is_due(until, now))
+        self.boxes
+            .values()
+            .filter_map(|mailbox| mailbox.awaited)
+            .max()
+            .is_some_and(|until| !out.is_due(until, now))
     }
 
     /// One failure may be a proxy that cut a quiet connection, so the second try comes at once.
     fn failed(&mut self, now: Instant) -> Result<(), Lost> {
         self.failures = self.failures.saturating_add(1);
-        let Some(more) = self.failures.checked_sub(2) else { return Ok(()) };
+        let Some(more) = self.failures.checked_sub(2) else {
+            return Ok(());
+        };
         self.read_at = now + PAUSE_MAX.min(PAUSE_MIN * (1 << more.min(8)));
         Err(Lost)
     }
@@ -260,7 +349,10 @@ impl Place {
     }
 
     fn unread(&self, state: State) -> Vec<BoxName> {
-        let unread = self.boxes.iter().filter(|(_, mailbox)| mailbox.state == state && mailbox.read.is_none());
+        let unread = self
+            .boxes
+            .iter()
+            .filter(|(_, mailbox)| mailbox.state == state && mailbox.read.is_none());
         unread.map(|(name, _)| *name).collect()
     }
 
@@ -273,9 +365,23 @@ impl Place {
                     boxes.push((mailbox.secret.clone(), mailbox.cursor.clone()));
                 }
             }
-            self.reads.insert(number, Read { boxes: boxes.len(), began: now, waits });
+            self.reads.insert(
+                number,
+                Read {
+                    boxes: boxes.len(),
+                    began: now,
+                    waits,
+                },
+            );
             let wait = Duration::from_secs(if waits { WAIT_MAX_S } else { 0 });
-            out.calls.push((self.access.clone(), Call::Read { number, boxes, wait }));
+            out.calls.push((
+                self.access.clone(),
+                Call::Read {
+                    number,
+                    boxes,
+                    wait,
+                },
+            ));
         }
     }
 

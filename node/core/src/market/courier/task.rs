@@ -20,7 +20,8 @@ use crate::{
     system::{Environment, Instant},
 };
 
-/// Serves one engine, until that drops its end of `orders`. The courier then tells its peers and drops every secret.
+/// Serves one engine, until that drops its end of `orders`. The courier then tells its peers and
+/// drops every secret.
 pub async fn serve(
     environment: &'static dyn Environment,
     clients: Clients,
@@ -28,7 +29,12 @@ pub async fn serve(
     events: mpsc::Sender<Event>,
 ) {
     let office = Office::new(Box::new(allod_platform::rng()));
-    let mut task = Task { office, clients, calls: FuturesUnordered::new(), reads: HashMap::new() };
+    let mut task = Task {
+        office,
+        clients,
+        calls: FuturesUnordered::new(),
+        reads: HashMap::new(),
+    };
     task.serve(environment, orders, events).await;
     environment.timeout(GOODBYE, task.leave()).await;
 }
@@ -73,19 +79,24 @@ impl Task {
         }
     }
 
-    /// Posts what is queued and a `Close` for each link, so that peers need not wait to learn that we left.
+    /// Posts what is queued and a `Close` for each link, so that peers need not wait to learn that
+    /// we left.
     async fn leave(&mut self) {
         self.office.leave();
         loop {
             self.office.advance(Instant::now());
             self.start_calls();
-            let Some(ended) = self.calls.next().await else { return };
+            let Some(ended) = self.calls.next().await else {
+                return;
+            };
             self.ended(ended);
         }
     }
 
     fn ended(&mut self, call: Option<(MarketUrl, Outcome)>) {
-        let Some((market, outcome)) = call else { return };
+        let Some((market, outcome)) = call else {
+            return;
+        };
         if let Outcome::Read { number, .. } = &outcome {
             self.reads.remove(number);
         }
@@ -94,13 +105,29 @@ impl Task {
 
     fn start_calls(&mut self) {
         for (access, call) in self.office.out.calls.drain(..) {
-            let read = if let Call::Read { number, .. } = &call { Some(*number) } else { None };
+            let read = if let Call::Read { number, .. } = &call {
+                Some(*number)
+            } else {
+                None
+            };
             let client = self.clients.get(&access);
-            let (work, handle) = abortable(async move { (access.url, perform(&client, call).await) });
-            self.calls.push(AssertUnwindSafe(work).catch_unwind().map(|ended| ended.ok()?.ok()).boxed());
+            let (work, handle) =
+                abortable(async move { (access.url, perform(&client, call).await) });
+            self.calls.push(
+                AssertUnwindSafe(work)
+                    .catch_unwind()
+                    .map(|ended| ended.ok()?.ok())
+                    .boxed(),
+            );
             self.reads.extend(read.map(|number| (number, handle)));
         }
-        for read in self.office.out.cancelled.drain(..).filter_map(|number| self.reads.remove(&number)) {
+        for read in self
+            .office
+            .out
+            .cancelled
+            .drain(..)
+            .filter_map(|number| self.reads.remove(&number))
+        {
             read.abort();
         }
     }
@@ -109,13 +136,26 @@ impl Task {
 /// Makes one of the office's calls.
 async fn perform(client: &Client, call: Call) -> Outcome {
     match call {
-        Call::Read { number, boxes, wait } => Outcome::Read { number, mail: client.read(&boxes, wait).await },
-        Call::Open(secret) => Outcome::Opened { name: secret.name(), opened: client.open(&secret).await },
+        Call::Read {
+            number,
+            boxes,
+            wait,
+        } => Outcome::Read {
+            number,
+            mail: client.read(&boxes, wait).await,
+        },
+        Call::Open(secret) => Outcome::Opened {
+            name: secret.name(),
+            opened: client.open(&secret).await,
+        },
         Call::Close(secret) => {
             // A box that stays expires by itself.
             let _ = client.close(&secret).await;
             Outcome::Closed
         }
-        Call::Post { to, post, sender } => Outcome::Posted { sender, posted: client.post(to, post).await.map(drop) },
+        Call::Post { to, post, sender } => Outcome::Posted {
+            sender,
+            posted: client.post(to, post).await.map(drop),
+        },
     }
 }

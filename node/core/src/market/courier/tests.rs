@@ -28,7 +28,11 @@ const DIAL: OutboundId = OutboundId(1);
 const PEER: Serves = Serves::Peer(RelationshipId::from_bytes([7; 16]));
 
 fn kept(number: u8) -> Vec<u8> {
-    Post::Kept { slot: [number; 16], sealed: vec![number] }.encode()
+    Post::Kept {
+        slot: [number; 16],
+        sealed: vec![number],
+    }
+    .encode()
 }
 
 #[test]
@@ -37,8 +41,16 @@ fn a_request_and_its_answer_cross_once_although_the_market_repeats_every_frame()
     world.repeats = true;
     let (link, _) = world.connect();
     world.request(ANA, link, 2);
-    let [Event::Request { exchange, .. }] = world.events(BO)[..] else { panic!() };
-    world.command(BO, LinkCommand::Answer { exchange, bytes: b"yes".to_vec() });
+    let [Event::Request { exchange, .. }] = world.events(BO)[..] else {
+        panic!()
+    };
+    world.command(
+        BO,
+        LinkCommand::Answer {
+            exchange,
+            bytes: b"yes".to_vec(),
+        },
+    );
     assert!(
         matches!(&world.events(ANA)[..], [Event::Answered { outbound_id: OutboundId(2), bytes }] if bytes == b"yes")
     );
@@ -59,7 +71,10 @@ fn a_frame_counts_only_in_the_box_of_its_link() {
     let mut world = World::new();
     world.connect();
     world.errand(BO, Errand::Open(own_box("one", 9, PEER)));
-    let request = Frame { part: Part::SessionRequest(5), ..world.last_frame("one", BO) };
+    let request = Frame {
+        part: Part::SessionRequest(5),
+        ..world.last_frame("one", BO)
+    };
     world.put("one", 9, Post::Frame(request.encode()).encode());
     assert!(world.events(BO).is_empty());
     world.put("one", BO, Post::Frame(request.encode()).encode());
@@ -72,16 +87,32 @@ fn boxes_are_tried_only_after_the_addresses_had_their_head_start_or_failed() {
         let mut world = World::new();
         world.errand(BO, Errand::Open(own_box("one", BO, PEER)));
         let (addresses, boxes) = (vec!["/ip4/192.0.2.1/tcp/1".to_owned()], vec![route("one")]);
-        world.errand(ANA, Errand::Dial { outbound_id: DIAL, addresses, boxes });
+        world.errand(
+            ANA,
+            Errand::Dial {
+                outbound_id: DIAL,
+                addresses,
+                boxes,
+            },
+        );
         world.pass(HEAD_START / 2);
         assert_eq!(world.calls[ANA], 0);
         if is_up || fails_early {
-            world.order(ANA, Order::Dialled { outbound_id: DIAL, is_up });
+            world.order(
+                ANA,
+                Order::Dialled {
+                    outbound_id: DIAL,
+                    is_up,
+                },
+            );
         }
         if !fails_early {
             world.pass(HEAD_START);
         }
-        assert_eq!(matches!(world.events(ANA)[..], [Event::LinkUp { .. }]), !is_up);
+        assert_eq!(
+            matches!(world.events(ANA)[..], [Event::LinkUp { .. }]),
+            !is_up
+        );
         assert_eq!(world.calls[ANA] == 0, is_up);
     }
 }
@@ -89,10 +120,19 @@ fn boxes_are_tried_only_after_the_addresses_had_their_head_start_or_failed() {
 #[test]
 fn a_quick_scanner_calls_again_until_the_box_is_open_and_leaves_no_box_behind() {
     let mut world = World::new();
-    world.errand(ANA, Errand::Dial { outbound_id: DIAL, addresses: Vec::new(), boxes: vec![route("one")] });
+    world.errand(
+        ANA,
+        Errand::Dial {
+            outbound_id: DIAL,
+            addresses: Vec::new(),
+            boxes: vec![route("one")],
+        },
+    );
     world.errand(BO, Errand::Open(own_box("one", BO, Serves::Counter)));
     world.pass(CALL_AGAIN_AFTER[0]);
-    let [Event::LinkUp { link, .. }] = world.events(ANA)[..] else { panic!() };
+    let [Event::LinkUp { link, .. }] = world.events(ANA)[..] else {
+        panic!()
+    };
     world.command(ANA, LinkCommand::Close { link });
     assert_eq!(world.boxes.len(), 1);
 }
@@ -101,7 +141,14 @@ fn a_quick_scanner_calls_again_until_the_box_is_open_and_leaves_no_box_behind() 
 fn closing_a_box_ends_the_dials_that_await_their_answer_there() {
     let mut world = World::new();
     world.errand(ANA, Errand::Open(own_box("one", ANA, PEER)));
-    world.errand(ANA, Errand::Dial { outbound_id: DIAL, addresses: Vec::new(), boxes: vec![route("one")] });
+    world.errand(
+        ANA,
+        Errand::Dial {
+            outbound_id: DIAL,
+            addresses: Vec::new(),
+            boxes: vec![route("one")],
+        },
+    );
     world.errand(ANA, Errand::Close(own_box("one", ANA, PEER)));
     assert!(matches!(world.events(ANA)[..], [Event::DialFailed { .. }]));
     let calls = world.calls[ANA];
@@ -116,7 +163,11 @@ fn one_living_market_is_enough_and_its_end_is_the_end_of_the_link() {
     let mut world = World::new();
     world.kill("one");
     world.errand(BO, Errand::Open(own_box("two", BO, PEER)));
-    let dial = || Errand::Dial { outbound_id: DIAL, addresses: Vec::new(), boxes: vec![route("one"), route("two")] };
+    let dial = || Errand::Dial {
+        outbound_id: DIAL,
+        addresses: Vec::new(),
+        boxes: vec![route("one"), route("two")],
+    };
     world.errand(ANA, dial());
     assert!(matches!(world.events(ANA)[..], [Event::LinkUp { .. }]));
     world.kill("two");
@@ -132,11 +183,18 @@ fn an_idle_link_is_cheap_and_a_peer_that_vanished_is_noticed() {
     world.posted_bytes = 0;
     world.pass(Duration::from_secs(3_600));
     assert!(world.events(ANA).is_empty() && world.events(BO).is_empty());
-    assert!(world.posted_bytes * 24 < 256 << 10, "{}", world.posted_bytes);
+    assert!(
+        world.posted_bytes * 24 < 256 << 10,
+        "{}",
+        world.posted_bytes
+    );
     world.restart(BO);
     world.request(ANA, link, 2);
     world.pass(DOUBT_AFTER + PING_TIMEOUT);
-    assert!(matches!(world.events(ANA)[..], [Event::LinkDown { .. }, Event::Failed { .. }]));
+    assert!(matches!(
+        world.events(ANA)[..],
+        [Event::LinkDown { .. }, Event::Failed { .. }]
+    ));
 }
 
 #[test]
@@ -158,38 +216,94 @@ fn strangers_at_a_box_get_few_links_and_few_answers_and_lose_idle_links() {
     let reply = own_box("one", ANA, PEER).secret.name();
     world.boxes.insert((access("one").url, reply), Vec::new());
     // Frames for links that never were use up none of the answers to calls.
-    let stray = Frame { to: LinkEnd([9; 16]), from: LinkEnd([8; 16]), reply, part: Part::Ping, body: Vec::new() };
+    let stray = Frame {
+        to: LinkEnd([9; 16]),
+        from: LinkEnd([8; 16]),
+        reply,
+        part: Part::Ping,
+        body: Vec::new(),
+    };
     (0..40).for_each(|_| world.put("one", BO, Post::Frame(stray.encode()).encode()));
-    let answers = world.boxes.insert((access("one").url, reply), Vec::new()).unwrap();
+    let answers = world
+        .boxes
+        .insert((access("one").url, reply), Vec::new())
+        .unwrap();
     assert_eq!(answers.len(), super::limits::STRAYS_RATE.burst as usize);
     for number in 1..=300_u128 {
-        let open =
-            Frame { to: LinkEnd::NONE, from: LinkEnd(number.to_le_bytes()), reply, part: Part::Open, body: Vec::new() };
+        let open = Frame {
+            to: LinkEnd::NONE,
+            from: LinkEnd(number.to_le_bytes()),
+            reply,
+            part: Part::Open,
+            body: Vec::new(),
+        };
         world.put("one", BO, Post::Frame(open.encode()).encode());
         let opened = world.last_frame("one", ANA);
         if (opened.part, opened.to) == (Part::Opened, open.from) {
-            world.put("one", BO, Post::Frame(Frame { to: opened.from, part: Part::Pong, ..open }.encode()).encode());
+            world.put(
+                "one",
+                BO,
+                Post::Frame(
+                    Frame {
+                        to: opened.from,
+                        part: Part::Pong,
+                        ..open
+                    }
+                    .encode(),
+                )
+                .encode(),
+            );
         }
     }
     assert_eq!(world.events(BO).len(), STRANGERS_PER_BOX);
-    assert_eq!(world.boxes[&(access("one").url, reply)].len(), CALLS_RATE.burst as usize);
+    assert_eq!(
+        world.boxes[&(access("one").url, reply)].len(),
+        CALLS_RATE.burst as usize
+    );
     world.pass(super::limits::STRANGER_IDLE);
-    assert_eq!(world.events(BO).iter().filter(|event| matches!(event, Event::LinkDown { .. })).count(), 4);
+    assert_eq!(
+        world
+            .events(BO)
+            .iter()
+            .filter(|event| matches!(event, Event::LinkDown { .. }))
+            .count(),
+        4
+    );
 }
 
 #[test]
 fn a_strangers_requests_are_bounded_in_bytes_and_in_rate() {
     let mut world = World::new();
     world.errand(BO, Errand::Open(own_box("one", BO, PEER)));
-    world.errand(ANA, Errand::Dial { outbound_id: DIAL, addresses: Vec::new(), boxes: vec![route("one")] });
-    let [Event::LinkUp { link, .. }] = world.events(ANA)[..] else { panic!() };
+    world.errand(
+        ANA,
+        Errand::Dial {
+            outbound_id: DIAL,
+            addresses: Vec::new(),
+            boxes: vec![route("one")],
+        },
+    );
+    let [Event::LinkUp { link, .. }] = world.events(ANA)[..] else {
+        panic!()
+    };
     let mut send = |number, bytes| {
         let (outbound_id, channel) = (OutboundId(number), Channel::Session);
-        world.command(ANA, LinkCommand::Request { outbound_id, link, channel, bytes: vec![0; bytes] });
+        world.command(
+            ANA,
+            LinkCommand::Request {
+                outbound_id,
+                link,
+                channel,
+                bytes: vec![0; bytes],
+            },
+        );
         world.events(ANA);
         world.events(BO).pop()
     };
-    assert_eq!((0..5).filter_map(|number| send(number, 1 << 20)).count(), STRANGER_BUDGET_BYTES >> 20);
+    assert_eq!(
+        (0..5).filter_map(|number| send(number, 1 << 20)).count(),
+        STRANGER_BUDGET_BYTES >> 20
+    );
     let last = (5..=REQUESTS_RATE.burst.into()).fold(None, |_, number| send(number, 1));
     assert!(matches!(last, Some(Event::LinkDown { .. })));
 }
@@ -198,15 +312,37 @@ fn a_strangers_requests_are_bounded_in_bytes_and_in_rate() {
 fn a_kept_post_comes_before_a_failed_dial_and_says_which_box_had_it() {
     let mut world = World::new();
     for owner in [BO, 9] {
-        world.boxes.insert((access("one").url, own_box("one", owner, PEER).secret.name()), vec![kept(1)]);
+        world.boxes.insert(
+            (access("one").url, own_box("one", owner, PEER).secret.name()),
+            vec![kept(1)],
+        );
     }
-    world.offices[BO].order(Order::Errand(Errand::Open(own_box("one", 9, Serves::Counter))), world.now);
-    world.offices[BO].order(Order::Errand(Errand::Open(own_box("one", BO, PEER))), world.now);
-    world.order(BO, Order::Dialled { outbound_id: DIAL, is_up: false });
+    world.offices[BO].order(
+        Order::Errand(Errand::Open(own_box("one", 9, Serves::Counter))),
+        world.now,
+    );
+    world.offices[BO].order(
+        Order::Errand(Errand::Open(own_box("one", BO, PEER))),
+        world.now,
+    );
+    world.order(
+        BO,
+        Order::Dialled {
+            outbound_id: DIAL,
+            is_up: false,
+        },
+    );
     assert!(matches!(
         world.events(BO)[..],
-        [Event::Collected { .. }, Event::CollectedAtCounter { .. }, Event::DialFailed { .. }]
-            | [Event::CollectedAtCounter { .. }, Event::Collected { .. }, Event::DialFailed { .. }]
+        [
+            Event::Collected { .. },
+            Event::CollectedAtCounter { .. },
+            Event::DialFailed { .. }
+        ] | [
+            Event::CollectedAtCounter { .. },
+            Event::Collected { .. },
+            Event::DialFailed { .. }
+        ]
     ));
 }
 
@@ -238,11 +374,33 @@ fn no_box_is_read_while_the_engine_is_behind() {
 fn a_kept_post_is_stored_if_any_market_takes_it_and_is_never_posted_again() {
     let mut world = World::new();
     world.errand(BO, Errand::Open(own_box("two", BO, PEER)));
-    let boxes = |markets: &[&str]| markets.iter().map(|market| (access(market), route(market).to)).collect();
-    world.errand(ANA, Errand::Keep { outbound_id: DIAL, boxes: boxes(&["one", "two"]), post: kept(1) });
-    world.errand(ANA, Errand::Keep { outbound_id: DIAL, boxes: boxes(&["one"]), post: kept(2) });
+    let boxes = |markets: &[&str]| {
+        markets
+            .iter()
+            .map(|market| (access(market), route(market).to))
+            .collect()
+    };
+    world.errand(
+        ANA,
+        Errand::Keep {
+            outbound_id: DIAL,
+            boxes: boxes(&["one", "two"]),
+            post: kept(1),
+        },
+    );
+    world.errand(
+        ANA,
+        Errand::Keep {
+            outbound_id: DIAL,
+            boxes: boxes(&["one"]),
+            post: kept(2),
+        },
+    );
     world.pass(Duration::from_secs(600));
-    assert!(matches!(world.events(ANA)[..], [Event::Stored { .. }, Event::Failed { .. }]));
+    assert!(matches!(
+        world.events(ANA)[..],
+        [Event::Stored { .. }, Event::Failed { .. }]
+    ));
     assert_eq!(world.calls[ANA], 3);
 }
 
@@ -255,7 +413,11 @@ fn a_box_that_the_market_lost_is_opened_again_and_all_boxes_share_one_read() {
     world.pass(2 * REOPEN_AFTER);
     assert_eq!((world.boxes.len(), world.waiting.len()), (30, 1));
 
-    let missing = world.box_news.iter().filter(|event| matches!(event, Event::BoxMissing { .. })).count();
+    let missing = world
+        .box_news
+        .iter()
+        .filter(|event| matches!(event, Event::BoxMissing { .. }))
+        .count();
     assert_eq!((missing, world.box_news.len()), (30, 60));
 }
 
@@ -263,22 +425,72 @@ fn a_box_that_the_market_lost_is_opened_again_and_all_boxes_share_one_read() {
 fn a_newer_kept_post_waits_at_a_slow_market_for_the_older_one() {
     let (mut office, now) = (Office::new(Box::new(allod_platform::rng())), Instant::now());
     let (slow, to) = (access("slow"), route("slow").to);
-    let kept = |number: u8| Post::Kept { slot: [1; 16], sealed: vec![number] }.encode();
+    let kept = |number: u8| {
+        Post::Kept {
+            slot: [1; 16],
+            sealed: vec![number],
+        }
+        .encode()
+    };
     let sent = |office: &mut Office| -> Vec<Vec<u8>> {
         let posts = office.out.calls.drain(..);
-        posts.filter_map(|(_, call)| if let Call::Post { post, .. } = call { Some(post) } else { None }).collect()
+        posts
+            .filter_map(|(_, call)| {
+                if let Call::Post { post, .. } = call {
+                    Some(post)
+                } else {
+                    None
+                }
+            })
+            .collect()
     };
     for number in 1..=3 {
         let (outbound_id, boxes) = (OutboundId(number.into()), vec![(slow.clone(), to)]);
-        office.order(Order::Errand(Errand::Keep { outbound_id, boxes, post: kept(number) }), now);
+        office.order(
+            Order::Errand(Errand::Keep {
+                outbound_id,
+                boxes,
+                post: kept(number),
+            }),
+            now,
+        );
     }
     assert_eq!(sent(&mut office), [kept(1)]);
-    office.outcome(&slow.url, Outcome::Posted { sender: Sender::Keep(OutboundId(1)), posted: Ok(()) }, now);
+    office.outcome(
+        &slow.url,
+        Outcome::Posted {
+            sender: Sender::Keep(OutboundId(1)),
+            posted: Ok(()),
+        },
+        now,
+    );
     assert_eq!(sent(&mut office), [kept(3)]);
-    let recall = Post::Kept { slot: [77; 16], sealed: vec![1] }.encode();
-    for (outbound_id, post) in [(OutboundId(4), recall.clone()), (OutboundId(5), kept(5))] {
-        office.order(Order::Errand(Errand::Keep { outbound_id, boxes: vec![(slow.clone(), to)], post }), now);
+    let recall = Post::Kept {
+        slot: [77; 16],
+        sealed: vec![1],
     }
-    office.outcome(&slow.url, Outcome::Posted { sender: Sender::Keep(OutboundId(3)), posted: Ok(()) }, now);
-    assert_eq!(sent(&mut office), [recall], "a post replaces only one of its own slot");
+    .encode();
+    for (outbound_id, post) in [(OutboundId(4), recall.clone()), (OutboundId(5), kept(5))] {
+        office.order(
+            Order::Errand(Errand::Keep {
+                outbound_id,
+                boxes: vec![(slow.clone(), to)],
+                post,
+            }),
+            now,
+        );
+    }
+    office.outcome(
+        &slow.url,
+        Outcome::Posted {
+            sender: Sender::Keep(OutboundId(3)),
+            posted: Ok(()),
+        },
+        now,
+    );
+    assert_eq!(
+        sent(&mut office),
+        [recall],
+        "a post replaces only one of its own slot"
+    );
 }

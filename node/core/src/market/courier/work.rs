@@ -29,7 +29,8 @@ use crate::{
 pub enum Order {
     Errand(Errand),
     Command(LinkCommand),
-    /// The network's part of a dial has ended. The courier reports a failure, and the bridge a success.
+    /// The network's part of a dial has ended. The courier reports a failure, and the bridge a
+    /// success.
     Dialled {
         outbound_id: OutboundId,
         is_up: bool,
@@ -39,19 +40,41 @@ pub enum Order {
 
 /// A command about a link or an exchange that goes through a market.
 pub enum LinkCommand {
-    Request { outbound_id: OutboundId, link: Link, channel: Channel, bytes: Vec<u8> },
-    Answer { exchange: Exchange, bytes: Vec<u8> },
-    Refuse { exchange: Exchange },
-    Close { link: Link },
-    Protect { link: Link },
+    Request {
+        outbound_id: OutboundId,
+        link: Link,
+        channel: Channel,
+        bytes: Vec<u8>,
+    },
+    Answer {
+        exchange: Exchange,
+        bytes: Vec<u8>,
+    },
+    Refuse {
+        exchange: Exchange,
+    },
+    Close {
+        link: Link,
+    },
+    Protect {
+        link: Link,
+    },
 }
 
 /// One request to a market.
 pub enum Call {
-    Read { number: u64, boxes: Vec<(BoxSecret, Option<String>)>, wait: Duration },
+    Read {
+        number: u64,
+        boxes: Vec<(BoxSecret, Option<String>)>,
+        wait: Duration,
+    },
     Open(BoxSecret),
     Close(BoxSecret),
-    Post { to: BoxName, post: Vec<u8>, sender: Sender },
+    Post {
+        to: BoxName,
+        post: Vec<u8>,
+        sender: Sender,
+    },
 }
 
 /// Who waits for the outcome of a post.
@@ -65,10 +88,19 @@ pub enum Sender {
 
 /// How a [`Call`] ended.
 pub enum Outcome {
-    Read { number: u64, mail: Result<Mail, MarketError> },
-    Opened { name: BoxName, opened: Result<Opened, MarketError> },
+    Read {
+        number: u64,
+        mail: Result<Mail, MarketError>,
+    },
+    Opened {
+        name: BoxName,
+        opened: Result<Opened, MarketError>,
+    },
     Closed,
-    Posted { sender: Sender, posted: Result<(), MarketError> },
+    Posted {
+        sender: Sender,
+        posted: Result<(), MarketError>,
+    },
 }
 
 /// Two boxes at one market.
@@ -106,8 +138,32 @@ impl Output {
         at <= now
     }
 
-    pub fn post(&mut self, way: &Way, [from, to]: [LinkEnd; 2], part: Part, body: Vec<u8>, sender: Sender) {
-        let post = Post::Frame(Frame { to, from, reply: way.own, part, body }.encode()).encode();
-        self.calls.push((way.market.clone(), Call::Post { to: way.theirs, post, sender }));
+    pub fn post(
+        &mut self,
+        way: &Way,
+        [from, to]: [LinkEnd; 2],
+        part: Part,
+        body: Vec<u8>,
+        sender: Sender,
+    ) {
+        let post = Post::Frame(
+            Frame {
+                to,
+                from,
+                reply: way.own,
+                part,
+                body,
+            }
+            .encode(),
+        )
+        .encode();
+        self.calls.push((
+            way.market.clone(),
+            Call::Post {
+                to: way.theirs,
+                post,
+                sender,
+            },
+        ));
     }
 }

@@ -13,7 +13,10 @@ const ROWS: u64 = 300;
 /// Starts a backup of [`ROWS`] writes, and queues an order directly behind it.
 async fn backup_before(order: Order) -> (Rig, Phrase, Result<BackupFile, Failure>) {
     let (rig, (vault, phrase)) = (Rig::locked(), Vault::create(Protection::None, &mut rng()));
-    rig.engine.unlock(make_opener(&rig.script)(vault)).await.unwrap();
+    rig.engine
+        .unlock(make_opener(&rig.script)(vault))
+        .await
+        .unwrap();
     *rig.script.write_bytes.lock().unwrap() = 4_096;
     for _ in 0..ROWS {
         rig.engine.run(set()).await.unwrap();
@@ -25,7 +28,14 @@ async fn backup_before(order: Order) -> (Rig, Phrase, Result<BackupFile, Failure
     {
         // The backup's first step needs this lock.
         let _held = rig.script.events.lock().unwrap();
-        rig.engine.orders.try_send(Order::Backup { file, settings, told }).unwrap();
+        rig.engine
+            .orders
+            .try_send(Order::Backup {
+                file,
+                settings,
+                told,
+            })
+            .unwrap();
         rig.engine.orders.try_send(order).unwrap();
     }
     let made = made.await.unwrap();
@@ -35,10 +45,21 @@ async fn backup_before(order: Order) -> (Rig, Phrase, Result<BackupFile, Failure
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_change_does_not_wait_for_a_backup_and_is_not_in_it() {
     let (told, answer) = oneshot::channel();
-    let (rig, phrase, made) = backup_before(Order::Command { command: set().erase(), told }).await;
+    let (rig, phrase, made) = backup_before(Order::Command {
+        command: set().erase(),
+        told,
+    })
+    .await;
     answer.await.unwrap().unwrap();
-    assert_eq!(rig.store.scans.lock().unwrap().last(), Some(&(ROWS as usize + 1)), "it was committed meanwhile");
-    let mut backup = ClosedBackup::read(made.unwrap().file).unwrap().open(&phrase).unwrap();
+    assert_eq!(
+        rig.store.scans.lock().unwrap().last(),
+        Some(&(ROWS as usize + 1)),
+        "it was committed meanwhile"
+    );
+    let mut backup = ClosedBackup::read(made.unwrap().file)
+        .unwrap()
+        .open(&phrase)
+        .unwrap();
     let rows = Vec::from_iter(std::iter::from_fn(|| backup.rows.next_row().unwrap()));
     assert_eq!(rows[0], (LATEST.to_vec(), ROWS.to_be_bytes().to_vec()));
     assert_eq!((rows.len() as u64, backup.about.records), (ROWS + 1, ROWS));

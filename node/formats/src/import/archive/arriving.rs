@@ -1,6 +1,7 @@
 //! Reads a ZIP file as a stream, by its local headers (APPNOTE 4.3.7).
 //!
-//! Google Takeout writes each size after its data, so only the end of the deflate stream shows where an entry ends.
+//! Google Takeout writes each size after its data, so only the end of the deflate stream shows
+//! where an entry ends.
 
 use std::io::{self, BufRead, BufReader, Read};
 
@@ -11,7 +12,8 @@ use crate::import::limits::SNIFF_MAX_BYTES;
 
 /// Whether a file that begins like this is an archive and not an office document.
 pub(crate) fn recognises(beginning: &[u8]) -> bool {
-    beginning.starts_with(ZIP_ENTRY) && memchr::memmem::find(beginning, b"[Content_Types].xml").is_none()
+    beginning.starts_with(ZIP_ENTRY)
+        && memchr::memmem::find(beginning, b"[Content_Types].xml").is_none()
 }
 
 /// Passes each member to `found`. Fails if the archive is damaged or unpacks to too much.
@@ -22,9 +24,18 @@ pub fn read(file: impl Read, found: &mut dyn FnMut(Member) -> io::Result<()>) ->
     let mut signature = take(zip, 4)?;
     while signature == ZIP_ENTRY {
         let header = take(zip, 26)?;
-        let [flags, method, mut crc, stored_bytes, name_bytes, extra_bytes] =
-            [2..4, 4..6, 10..14, 14..18, 22..24, 24..26].map(|range| number(&header[range]));
-        let name = String::from_utf8_lossy(&take(zip, name_bytes)?).chars().take(256).collect();
+        let [
+            flags,
+            method,
+            mut crc,
+            stored_bytes,
+            name_bytes,
+            extra_bytes,
+        ] = [2..4, 4..6, 10..14, 14..18, 22..24, 24..26].map(|range| number(&header[range]));
+        let name = String::from_utf8_lossy(&take(zip, name_bytes)?)
+            .chars()
+            .take(256)
+            .collect();
         take(zip, extra_bytes)?;
         let mut entry: CrcReader<Box<dyn Read + '_>> = CrcReader::new(match method {
             DEFLATE => Box::new(Inflating(DeflateDecoder::new(&mut *zip))),
@@ -36,7 +47,11 @@ pub fn read(file: impl Read, found: &mut dyn FnMut(Member) -> io::Result<()>) ->
         drop(entry);
         if flags & SIZES_FOLLOW != 0 {
             let first = take(zip, 4)?;
-            crc = number(&if first == b"PK\x07\x08" { take(zip, 4)? } else { first });
+            crc = number(&if first == b"PK\x07\x08" {
+                take(zip, 4)?
+            } else {
+                first
+            });
             take(zip, 8)?;
         }
         if crc != u64::from(sum) {
@@ -51,7 +66,11 @@ pub fn read(file: impl Read, found: &mut dyn FnMut(Member) -> io::Result<()>) ->
             found(member)?;
         }
     }
-    if signature == b"PK\x01\x02" { Ok(()) } else { Err(io::ErrorKind::InvalidData.into()) }
+    if signature == b"PK\x01\x02" {
+        Ok(())
+    } else {
+        Err(io::ErrorKind::InvalidData.into())
+    }
 }
 
 fn take(file: &mut dyn BufRead, count: u64) -> io::Result<Vec<u8>> {
@@ -60,7 +79,10 @@ fn take(file: &mut dyn BufRead, count: u64) -> io::Result<Vec<u8>> {
 }
 
 fn number(little_endian: &[u8]) -> u64 {
-    little_endian.iter().rev().fold(0, |number, byte| number << 8 | u64::from(*byte))
+    little_endian
+        .iter()
+        .rev()
+        .fold(0, |number, byte| number << 8 | u64::from(*byte))
 }
 
 /// A deflate stream that fails once its compression ratio far exceeds that of real exports.
@@ -68,7 +90,8 @@ struct Inflating<R>(DeflateDecoder<R>);
 
 impl<R: BufRead> Read for Inflating<R> {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
-        if !UnpackBudget::of(self.0.total_in() + SNIFF_MAX_BYTES as u64).allows(self.0.total_out()) {
+        if !UnpackBudget::of(self.0.total_in() + SNIFF_MAX_BYTES as u64).allows(self.0.total_out())
+        {
             return Err(io::ErrorKind::FileTooLarge.into());
         }
         self.0.read(buffer)

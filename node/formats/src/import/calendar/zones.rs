@@ -15,7 +15,8 @@ const WEEKDAYS: [&str; 7] = ["MO", "TU", "WE", "TH", "FR", "SA", "SU"];
 /// The zones of one file, by their `TZID`.
 pub(super) struct Zones(HashMap<String, Vec<Observance>>);
 
-/// A `STANDARD` or `DAYLIGHT` part: the local times at which the clocks change from one offset to another.
+/// A `STANDARD` or `DAYLIGHT` part: the local times at which the clocks change from one offset to
+/// another.
 #[derive(Default)]
 struct Observance {
     start: Option<DateTime>,
@@ -35,29 +36,46 @@ impl Zones {
             match (property.name.as_str(), &mut open) {
                 ("BEGIN", _) if is_zone => open = Some((String::new(), Vec::new())),
                 ("END", _) if is_zone => zones.extend(open.take()),
-                ("TZID", Some((name, _))) => property.text().trim().trim_matches('"').clone_into(name),
+                ("TZID", Some((name, _))) => {
+                    property.text().trim().trim_matches('"').clone_into(name)
+                }
                 ("BEGIN", Some((_, parts))) => parts.push(Observance::default()),
-                (name, Some((_, parts))) => parts.last_mut().into_iter().for_each(|part| part.take(name, value)),
+                (name, Some((_, parts))) => parts
+                    .last_mut()
+                    .into_iter()
+                    .for_each(|part| part.take(name, value)),
                 _ => {}
             }
         }
         Self(zones)
     }
 
-    /// The moment of a local time, or nothing if the zone is missing or has a rule that is not understood.
+    /// The moment of a local time, or nothing if the zone is missing or has a rule that is not
+    /// understood.
     ///
-    /// As RFC 5545 says, a time that is skipped or comes twice is read by the offset before the change.
+    /// As RFC 5545 says, a time that is skipped or comes twice is read by the offset before the
+    /// change.
     pub(super) fn moment(&self, zone: &str, time: DateTime) -> Option<Timestamp> {
         let parts = self.0.get(zone)?;
         let mut changes = Vec::new();
         for part in parts {
             let (from, to) = (part.from?, part.to?);
-            let skipped = SignedDuration::from_secs(i64::from((to.seconds() - from.seconds()).max(0)));
-            let past = part.changes(time.year())?.into_iter().filter(|at| time.duration_since(*at) >= skipped);
+            let skipped =
+                SignedDuration::from_secs(i64::from((to.seconds() - from.seconds()).max(0)));
+            let past = part
+                .changes(time.year())?
+                .into_iter()
+                .filter(|at| time.duration_since(*at) >= skipped);
             changes.extend(past.map(|at| (at, to)));
         }
         let before_all = || parts.iter().min_by_key(|part| part.start)?.from;
-        changes.into_iter().max().map(|(_, offset)| offset).or_else(before_all)?.to_timestamp(time).ok()
+        changes
+            .into_iter()
+            .max()
+            .map(|(_, offset)| offset)
+            .or_else(before_all)?
+            .to_timestamp(time)
+            .ok()
     }
 }
 
@@ -80,13 +98,20 @@ impl Observance {
         if self.rule.is_empty() {
             return Some(changes);
         }
-        let rule: HashMap<&str, &str> = self.rule.split(';').filter_map(|part| part.split_once('=')).collect();
+        let rule: HashMap<&str, &str> = self
+            .rule
+            .split(';')
+            .filter_map(|part| part.split_once('='))
+            .collect();
         let is_known = |(name, value): (&&str, &&str)| match *name {
             "FREQ" => *value == "YEARLY",
             "INTERVAL" => *value == "1",
             "BYHOUR" => value.parse() == Ok(start.hour()),
             "BYMINUTE" => value.parse() == Ok(start.minute()),
-            other => matches!(other, "BYMONTH" | "BYDAY" | "BYMONTHDAY" | "UNTIL" | "COUNT" | "WKST"),
+            other => matches!(
+                other,
+                "BYMONTH" | "BYDAY" | "BYMONTHDAY" | "UNTIL" | "COUNT" | "WKST"
+            ),
         };
         if !rule.iter().all(is_known) {
             return None;
@@ -95,7 +120,9 @@ impl Observance {
             // It is in UTC, so the last change may be up to a day later on the local clock.
             (Some(until), _) => local(until)?.saturating_add(SignedDuration::from_hours(24)),
             (_, Some(count)) => {
-                let last = start.year().saturating_add(count.parse::<i16>().ok()?.saturating_sub(1));
+                let last = start
+                    .year()
+                    .saturating_add(count.parse::<i16>().ok()?.saturating_sub(1));
                 Date::new(last, 12, 31).map_or(DateTime::MAX, |day| day.at(23, 59, 59, 0))
             }
             _ => DateTime::MAX,
@@ -109,15 +136,36 @@ impl Observance {
     }
 }
 
-/// The day that a yearly rule names: `BYDAY=-1SU`, `BYDAY=SU;BYMONTHDAY=8,9,10,11,12,13,14`, or a fixed day.
+/// The day that a yearly rule names: `BYDAY=-1SU`, `BYDAY=SU;BYMONTHDAY=8,9,10,11,12,13,14`, or a
+/// fixed day.
 fn day_in(year: i16, rule: &HashMap<&str, &str>, start: Date) -> Option<Date> {
-    let month = rule.get("BYMONTH").map_or(Some(start.month()), |month| month.parse().ok())?;
+    let month = rule
+        .get("BYMONTH")
+        .map_or(Some(start.month()), |month| month.parse().ok())?;
     let first = Date::new(year, month, 1).ok()?;
-    let of_month = |day: i8| Date::new(year, month, if day < 0 { first.days_in_month() + 1 + day } else { day }).ok();
-    let mut days =
-        rule.get("BYMONTHDAY").into_iter().flat_map(|days| days.split(',')).map(|day| of_month(day.parse().ok()?));
-    let Some(by_day) = rule.get("BYDAY") else { return days.next().unwrap_or_else(|| of_month(start.day())) };
-    let (nth, weekday) = (0..).zip(WEEKDAYS).find_map(|(at, name)| Some((by_day.strip_suffix(name)?, at)))?;
+    let of_month = |day: i8| {
+        Date::new(
+            year,
+            month,
+            if day < 0 {
+                first.days_in_month() + 1 + day
+            } else {
+                day
+            },
+        )
+        .ok()
+    };
+    let mut days = rule
+        .get("BYMONTHDAY")
+        .into_iter()
+        .flat_map(|days| days.split(','))
+        .map(|day| of_month(day.parse().ok()?));
+    let Some(by_day) = rule.get("BYDAY") else {
+        return days.next().unwrap_or_else(|| of_month(start.day()));
+    };
+    let (nth, weekday) = (0..)
+        .zip(WEEKDAYS)
+        .find_map(|(at, name)| Some((by_day.strip_suffix(name)?, at)))?;
     let weekday = Weekday::from_monday_zero_offset(weekday).ok()?;
     match nth {
         "" => days.flatten().find(|day| day.weekday() == weekday),

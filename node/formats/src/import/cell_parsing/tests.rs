@@ -9,13 +9,19 @@ fn numbers(cells: &[&str]) -> Vec<Option<String>> {
     cells.iter().for_each(|cell| {
         seen.observe(cell);
     });
-    cells.iter().map(|cell| seen.amount(cell).map(|amount| amount.signed().to_string())).collect()
+    cells
+        .iter()
+        .map(|cell| seen.amount(cell).map(|amount| amount.signed().to_string()))
+        .collect()
 }
 
 fn days(cells: &[&str]) -> Vec<Option<String>> {
     let mut seen = Days::default();
     cells.iter().for_each(|cell| seen.observe(cell));
-    cells.iter().map(|cell| seen.date(cell, None).map(|date| date.to_string())).collect()
+    cells
+        .iter()
+        .map(|cell| seen.date(cell, None).map(|date| date.to_string()))
+        .collect()
 }
 
 fn some(texts: &[&str]) -> Vec<Option<String>> {
@@ -25,20 +31,44 @@ fn some(texts: &[&str]) -> Vec<Option<String>> {
 #[test]
 fn one_clear_number_tells_how_the_others_are_read() {
     assert_eq!(numbers(&["-36,99", "1.234"]), some(&["-36.99", "1234"]));
-    assert_eq!(numbers(&["-36.99", "1,234", "1.234"]), some(&["-36.99", "1234", "1.234"]));
+    assert_eq!(
+        numbers(&["-36.99", "1,234", "1.234"]),
+        some(&["-36.99", "1234", "1.234"])
+    );
     assert_eq!(numbers(&["1.234.567"]), some(&["1234567"]));
-    assert_eq!(numbers(&["1'234.50", "−2.5", "12.00-", "+7"]), some(&["1234.5", "-2.5", "-12", "7"]));
-    assert_eq!(numbers(&["1 234,50", "1\u{a0}234,5", ",5"]), some(&["1234.5", "1234.5", "0.5"]));
-    assert_eq!(numbers(&["0.123", "12345.678"]), some(&["0.123", "12345.678"]));
+    assert_eq!(
+        numbers(&["1'234.50", "−2.5", "12.00-", "+7"]),
+        some(&["1234.5", "-2.5", "-12", "7"])
+    );
+    assert_eq!(
+        numbers(&["1 234,50", "1\u{a0}234,5", ",5"]),
+        some(&["1234.5", "1234.5", "0.5"])
+    );
+    assert_eq!(
+        numbers(&["0.123", "12345.678"]),
+        some(&["0.123", "12345.678"])
+    );
 }
 
 #[test]
 fn a_number_that_can_be_read_in_two_ways_is_none() {
     assert_eq!(numbers(&["1.234", "100"]), [None, Some("100".to_owned())]);
     assert_eq!(numbers(&["1,50", "1.50", "1.234"])[2], None);
-    for text in
-        ["", "-", "n/a", "1,2,3.4.5", "12,", "1.23.4", "1 2", "--1", "Room 12", "12 %", "(5", "05 MAR 2021", "C12"]
-    {
+    for text in [
+        "",
+        "-",
+        "n/a",
+        "1,2,3.4.5",
+        "12,",
+        "1.23.4",
+        "1 2",
+        "--1",
+        "Room 12",
+        "12 %",
+        "(5",
+        "05 MAR 2021",
+        "C12",
+    ] {
         assert_eq!(numbers(&[text]), [None], "{text}");
     }
 }
@@ -60,19 +90,37 @@ fn what_stands_beside_a_number_is_read_with_it() {
     ] {
         let read = Numbers::default().amount(text);
         let told = read.map_or_else(String::new, |amount| amount.signed().to_string());
-        assert_eq!((told.as_str(), read.and_then(|amount| amount.measure)), (number, currency), "{text}");
+        assert_eq!(
+            (told.as_str(), read.and_then(|amount| amount.measure)),
+            (number, currency),
+            "{text}"
+        );
     }
 }
 
 #[test]
 fn a_month_may_have_a_name_in_any_common_language() {
-    for text in
-        ["05 MAR 2021", "5-Mar-21", "Mar 5, 2021", "5. März 2021", "5 mars 2021", "5 de marzo de 2021", "2021 Mar 5"]
-    {
-        let read = Days::default().date(text, Some(20)).map(|date| date.to_string());
+    for text in [
+        "05 MAR 2021",
+        "5-Mar-21",
+        "Mar 5, 2021",
+        "5. März 2021",
+        "5 mars 2021",
+        "5 de marzo de 2021",
+        "2021 Mar 5",
+    ] {
+        let read = Days::default()
+            .date(text, Some(20))
+            .map(|date| date.to_string());
         assert_eq!(read.as_deref(), Some("2021-03-05"), "{text}");
     }
-    assert_eq!(Days::default().date("1er août 2024", None).unwrap().to_string(), "2024-08-01");
+    assert_eq!(
+        Days::default()
+            .date("1er août 2024", None)
+            .unwrap()
+            .to_string(),
+        "2024-08-01"
+    );
     for text in ["5 Bahn 2021", "March 2021", "31 Feb 2021", "5 Mar 21 7"] {
         assert_eq!(Days::default().date(text, None), None, "{text}");
     }
@@ -81,15 +129,27 @@ fn a_month_may_have_a_name_in_any_common_language() {
 #[test]
 fn an_hour_is_told_from_its_day() {
     assert_eq!(without_hour("2024-03-05T12:30"), ("2024-03-05", true));
-    assert_eq!(without_hour("May 23, 2023, 12:40:57 PM"), ("May 23, 2023", true));
+    assert_eq!(
+        without_hour("May 23, 2023, 12:40:57 PM"),
+        ("May 23, 2023", true)
+    );
     assert_eq!(without_hour("05.03.2024"), ("05.03.2024", false));
 }
 
 #[test]
 fn one_clear_day_tells_how_the_others_are_read() {
-    assert_eq!(days(&["03/04/2026", "13/04/2026"]), some(&["2026-04-03", "2026-04-13"]));
-    assert_eq!(days(&["03/04/2026", "04/13/2026"]), some(&["2026-03-04", "2026-04-13"]));
-    assert_eq!(days(&["27.5.2018", "2018-05-27", "2018/05/27", "20180527"]), vec![Some("2018-05-27".to_owned()); 4]);
+    assert_eq!(
+        days(&["03/04/2026", "13/04/2026"]),
+        some(&["2026-04-03", "2026-04-13"])
+    );
+    assert_eq!(
+        days(&["03/04/2026", "04/13/2026"]),
+        some(&["2026-03-04", "2026-04-13"])
+    );
+    assert_eq!(
+        days(&["27.5.2018", "2018-05-27", "2018/05/27", "20180527"]),
+        vec![Some("2018-05-27".to_owned()); 4]
+    );
 }
 
 #[test]
@@ -97,7 +157,13 @@ fn a_day_that_can_be_read_in_two_ways_is_none() {
     assert_eq!(days(&["03/04/2026"]), [None]);
     assert_eq!(days(&["13/04/2026", "04/13/2026", "03/04/2026"])[2], None);
     assert_eq!(days(&["22.02.18"]), [None]);
-    assert_eq!(Days::default().date("22.02.18", Some(20)).unwrap().to_string(), "2018-02-22");
+    assert_eq!(
+        Days::default()
+            .date("22.02.18", Some(20))
+            .unwrap()
+            .to_string(),
+        "2018-02-22"
+    );
     for text in ["", "2026-02-30", "1.2", "1.2.3.4", "a.b.c", "2026-1-1-1"] {
         assert_eq!(days(&[text]), [None], "{text}");
     }
@@ -105,10 +171,17 @@ fn a_day_that_can_be_read_in_two_ways_is_none() {
 
 #[test]
 fn a_moment_needs_its_zone() {
-    for text in
-        ["2018-02-25 12:34:56 +0000", "2018-02-25T12:34:56Z", "2018-02-25 13:34:56 +01:00", "2018-02-25 12:34:56 UTC"]
-    {
-        assert_eq!(instant(text).unwrap().to_string(), "2018-02-25T12:34:56Z", "{text}");
+    for text in [
+        "2018-02-25 12:34:56 +0000",
+        "2018-02-25T12:34:56Z",
+        "2018-02-25 13:34:56 +01:00",
+        "2018-02-25 12:34:56 UTC",
+    ] {
+        assert_eq!(
+            instant(text).unwrap().to_string(),
+            "2018-02-25T12:34:56Z",
+            "{text}"
+        );
     }
     assert_eq!(instant("2018-02-25 12:34:56"), None);
 }

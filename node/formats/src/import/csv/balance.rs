@@ -22,8 +22,8 @@ pub(super) enum Verdict {
     Unrelated,
 }
 
-/// Two consecutive balances and the sum paid between them: `downwards` if the file is oldest first, `upwards` if it is
-/// newest first.
+/// Two consecutive balances and the sum paid between them: `downwards` if the file is oldest first,
+/// `upwards` if it is newest first.
 struct Link {
     line: u64,
     first: Decimal,
@@ -33,19 +33,28 @@ struct Link {
 }
 
 pub(super) fn check<'t>(lines: impl Iterator<Item = Line<'t>>) -> Verdict {
-    let (mut count, mut changes, mut not_falling, mut not_rising) = (0, false, Vec::new(), Vec::new());
+    let (mut count, mut changes, mut not_falling, mut not_rising) =
+        (0, false, Vec::new(), Vec::new());
     for link in links(lines) {
         count += 1;
         changes |= link.first != link.second;
         not_falling.extend((!link.falls()).then_some(link.line));
         not_rising.extend((!link.rises()).then_some(link.line));
     }
-    let gaps = if not_falling.len() <= not_rising.len() { not_falling } else { not_rising };
+    let gaps = if not_falling.len() <= not_rising.len() {
+        not_falling
+    } else {
+        not_rising
+    };
     // Some banks repeat today's balance on every line.
     if !changes || gaps.is_empty() {
         return Verdict::Follows;
     }
-    if gaps.len() * 2 > count { Verdict::Unrelated } else { Verdict::Gaps(gaps) }
+    if gaps.len() * 2 > count {
+        Verdict::Unrelated
+    } else {
+        Verdict::Gaps(gaps)
+    }
 }
 
 /// How many changes of the balance follow from the amounts, and how many there are.
@@ -84,9 +93,22 @@ fn links<'t>(lines: impl Iterator<Item = Line<'t>>) -> impl Iterator<Item = Link
             before.upwards = before.upwards.plus(line.amount).unwrap_or(nothing);
             return None;
         };
-        let before = open.insert(line.account, Open { balance, downwards: nothing, upwards: line.amount })?;
+        let before = open.insert(
+            line.account,
+            Open {
+                balance,
+                downwards: nothing,
+                upwards: line.amount,
+            },
+        )?;
         let downwards = before.downwards.plus(line.amount).unwrap_or(nothing);
-        Some(Link { line: line.line, first: before.balance, second: balance, downwards, upwards: before.upwards })
+        Some(Link {
+            line: line.line,
+            first: before.balance,
+            second: balance,
+            downwards,
+            upwards: before.upwards,
+        })
     })
 }
 
@@ -107,16 +129,36 @@ mod tests {
 
     #[test]
     fn balances_follow_in_either_order() {
-        assert_eq!(verdict(&[("5", "105"), ("-3", "102"), ("0.5", "102.5")]), Verdict::Follows);
-        assert_eq!(verdict(&[("0.5", "102.5"), ("-3", "102"), ("5", "105")]), Verdict::Follows);
-        assert_eq!(verdict(&[("5", "105"), ("-3", ""), ("1", "103")]), Verdict::Follows, "not each line tells one");
+        assert_eq!(
+            verdict(&[("5", "105"), ("-3", "102"), ("0.5", "102.5")]),
+            Verdict::Follows
+        );
+        assert_eq!(
+            verdict(&[("0.5", "102.5"), ("-3", "102"), ("5", "105")]),
+            Verdict::Follows
+        );
+        assert_eq!(
+            verdict(&[("5", "105"), ("-3", ""), ("1", "103")]),
+            Verdict::Follows,
+            "not each line tells one"
+        );
         assert_eq!(verdict(&[("5", "105")]), Verdict::Follows);
-        assert_eq!(verdict(&[("5", "105"), ("-3", "105"), ("1", "105")]), Verdict::Follows, "one balance for all");
+        assert_eq!(
+            verdict(&[("5", "105"), ("-3", "105"), ("1", "105")]),
+            Verdict::Follows,
+            "one balance for all"
+        );
     }
 
     #[test]
     fn a_missing_payment_is_a_gap() {
-        assert_eq!(verdict(&[("5", "105"), ("-3", "102"), ("1", "98"), ("1", "99")]), Verdict::Gaps(vec![4]));
-        assert_eq!(verdict(&[("5", "1"), ("-3", "7"), ("1", "98"), ("1", "99.5")]), Verdict::Unrelated);
+        assert_eq!(
+            verdict(&[("5", "105"), ("-3", "102"), ("1", "98"), ("1", "99")]),
+            Verdict::Gaps(vec![4])
+        );
+        assert_eq!(
+            verdict(&[("5", "1"), ("-3", "7"), ("1", "98"), ("1", "99.5")]),
+            Verdict::Unrelated
+        );
     }
 }

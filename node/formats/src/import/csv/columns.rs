@@ -1,8 +1,8 @@
 //! Classifies the columns of a table, and assigns a field to each.
 //!
-//! A title counts only if the cells match its type, since `Valuta` is a date in one country and a currency in another.
-//! If several columns match a field, the order of the schema's aliases decides. Their position never does, since the
-//! next export may change it.
+//! A title counts only if the cells match its type, since `Valuta` is a date in one country and a
+//! currency in another. If several columns match a field, the order of the schema's aliases
+//! decides. Their position never does, since the next export may change it.
 
 use std::{
     collections::{BTreeSet, HashSet},
@@ -20,7 +20,8 @@ use super::{
     super::{
         ImportError,
         cell_parsing::{
-            Days, Numbers, by_format, counted_day, is_compact_day, is_day, may_begin_with_year, without_hour,
+            Days, Numbers, by_format, counted_day, is_compact_day, is_day, may_begin_with_year,
+            without_hour,
         },
         digest::Digest,
         names::{SOURCE_ID, numbered},
@@ -131,7 +132,11 @@ impl Seen {
 
     /// The distinct values if they are few and short, or else an empty list.
     pub(super) fn values(&self) -> &[String] {
-        if self.values.len() > VALUES_MAX || self.has_long_value { &[] } else { &self.values }
+        if self.values.len() > VALUES_MAX || self.has_long_value {
+            &[]
+        } else {
+            &self.values
+        }
     }
 
     /// Whether three rows or more all have the same value.
@@ -155,8 +160,18 @@ impl Column {
         let plain = plain_title(title);
         let (bare, measure) = titled_measure(title, &plain);
         let distinct = WORDS.columns.identifier.contains(&plain).then(HashSet::new);
-        let seen = Seen { distinct, ..Seen::default() };
-        Self { title: title.trim().to_owned(), plain, bare, measure, seen, ..Self::default() }
+        let seen = Seen {
+            distinct,
+            ..Seen::default()
+        };
+        Self {
+            title: title.trim().to_owned(),
+            plain,
+            bare,
+            measure,
+            seen,
+            ..Self::default()
+        }
     }
 
     fn observe(&mut self, cell: &str) {
@@ -190,8 +205,10 @@ impl Column {
                 seen.unclear_number = Some(cell.trim().to_owned());
             }
         } else {
-            let is_iban =
-                |head: &[u8]| head[..2].iter().all(u8::is_ascii_uppercase) && head[2..].iter().all(u8::is_ascii_digit);
+            let is_iban = |head: &[u8]| {
+                head[..2].iter().all(u8::is_ascii_uppercase)
+                    && head[2..].iter().all(u8::is_ascii_digit)
+            };
             seen.accounts += usize::from(cell.len() > 14 && is_iban(&cell.as_bytes()[..4]));
             seen.currencies += usize::from(measure(cell.trim()).is_some_and(is_currency));
         }
@@ -221,15 +238,23 @@ impl Column {
         self.has_word(&WORDS.columns.net)
     }
 
-    /// Whether its title marks a direction column, for example by naming both directions as `Af Bij` does.
+    /// Whether its title marks a direction column, for example by naming both directions as
+    /// `Af Bij` does.
     pub(super) fn is_direction(&self) -> bool {
-        let has = |way| self.plain.split('_').any(|word| Way::of_column(word) == Some(way));
+        let has = |way| {
+            self.plain
+                .split('_')
+                .any(|word| Way::of_column(word) == Some(way))
+        };
         has(Way::Out) && has(Way::In) || self.has_word(&WORDS.columns.direction)
     }
 
     /// The day in a cell. A year of two digits needs a century.
     pub(super) fn date(&self, cell: &str, century: Option<u8>) -> Option<Date> {
-        let by_format = self.date_format.as_ref().and_then(|format| by_format(format, cell));
+        let by_format = self
+            .date_format
+            .as_ref()
+            .and_then(|format| by_format(format, cell));
         let day = by_format.or_else(|| self.days.date(without_hour(cell).0, century));
         // Only a payment's own date has a century, and is known to be recent.
         day.or_else(|| counted_day(cell).filter(|_| self.century.is_some()))
@@ -242,24 +267,35 @@ fn names(field: &Field) -> impl Iterator<Item = &str> {
 }
 
 fn line<'s>(schema: &'s Schema, field: &str) -> Option<&'s Field> {
-    schema.fields.iter().find(|line| line.name.as_str() == field)
+    schema
+        .fields
+        .iter()
+        .find(|line| line.name.as_str() == field)
 }
 
 pub(super) struct Columns(pub(super) Vec<Column>);
 
 impl Columns {
     pub(super) fn new(titles: &StringRecord, width: usize) -> Self {
-        Self((0..width).map(|index| Column::new(titles.get(index).unwrap_or_default())).collect())
+        Self(
+            (0..width)
+                .map(|index| Column::new(titles.get(index).unwrap_or_default()))
+                .collect(),
+        )
     }
 
     pub(super) fn observe(&mut self, cells: &StringRecord) {
-        self.0.iter_mut().zip(cells).for_each(|(column, cell)| column.observe(cell));
+        self.0
+            .iter_mut()
+            .zip(cells)
+            .for_each(|(column, cell)| column.observe(cell));
     }
 
     /// Drops trailing columns that have neither a title nor content.
     pub(super) fn drop_empty(&mut self) {
         let used = |column: &Column| !column.plain.is_empty() || column.seen.filled > 0;
-        self.0.truncate(self.0.iter().rposition(used).map_or(0, |last| last + 1));
+        self.0
+            .truncate(self.0.iter().rposition(used).map_or(0, |last| last + 1));
     }
 
     pub(super) fn have_titles(&self) -> bool {
@@ -271,8 +307,14 @@ impl Columns {
         let form = |(index, column): (usize, &Column)| match &column.seen {
             seen if seen.filled == 0 => String::new(),
             seen if seen.are_days() => {
-                let day = sample.iter().filter_map(|row| row.get(index)).find(|cell| is_day(without_hour(cell).0));
-                let parts = day.unwrap_or_default().trim().split_inclusive(|letter: char| !letter.is_alphanumeric());
+                let day = sample
+                    .iter()
+                    .filter_map(|row| row.get(index))
+                    .find(|cell| is_day(without_hour(cell).0));
+                let parts = day
+                    .unwrap_or_default()
+                    .trim()
+                    .split_inclusive(|letter: char| !letter.is_alphanumeric());
                 let form = |part: &str| {
                     let digits = part.trim_end_matches(|letter: char| !letter.is_alphanumeric());
                     format!("{}{}", digits.len() > 3, &part[digits.len()..])
@@ -282,22 +324,45 @@ impl Columns {
             seen if seen.are_numbers() => format!("{:?}", column.numbers.point()),
             _ => "text".to_owned(),
         };
-        Digest::of(self.0.iter().enumerate().map(form).chain([separator.to_string()])).short()
+        Digest::of(
+            self.0
+                .iter()
+                .enumerate()
+                .map(form)
+                .chain([separator.to_string()]),
+        )
+        .short()
     }
 
-    /// Whether there is a column of days and another of numbers, apart from those that this schema explains.
+    /// Whether there is a column of days and another of numbers, apart from those that this schema
+    /// explains.
     pub(super) fn may_be_payments(&self, schema: Option<&Schema>) -> bool {
         let is_explained = |column: &Column| {
-            let mut known = schema.iter().flat_map(|schema| &schema.fields).flat_map(names);
+            let mut known = schema
+                .iter()
+                .flat_map(|schema| &schema.fields)
+                .flat_map(names);
             known.any(|name| column.is_called(name))
         };
-        let others = || self.0.iter().enumerate().filter(|(_, column)| !is_explained(column));
+        let others = || {
+            self.0
+                .iter()
+                .enumerate()
+                .filter(|(_, column)| !is_explained(column))
+        };
         let mut days = others().filter(|(_, column)| column.seen.fit(Type::Date));
-        days.any(|(day, _)| others().any(|(index, column)| index != day && column.seen.are_figures()))
+        days.any(|(day, _)| {
+            others().any(|(index, column)| index != day && column.seen.are_figures())
+        })
     }
 
     pub(super) fn of(&self, field: &str) -> Option<usize> {
-        self.0.iter().position(|column| column.name.as_ref().is_some_and(|name| name.as_str() == field))
+        self.0.iter().position(|column| {
+            column
+                .name
+                .as_ref()
+                .is_some_and(|name| name.as_str() == field)
+        })
     }
 
     pub(super) fn titled(&self, title: &str) -> Option<usize> {
@@ -308,27 +373,40 @@ impl Columns {
     pub(super) fn mapped(&self, column: &map::Column) -> Result<usize, ImportError> {
         let (found, told) = match column {
             map::Column::Title(title) => (self.titled(title), title.clone()),
-            map::Column::Position(place) => {
-                (place.checked_sub(1).filter(|index| *index < self.0.len()), place.to_string())
-            }
+            map::Column::Position(place) => (
+                place.checked_sub(1).filter(|index| *index < self.0.len()),
+                place.to_string(),
+            ),
         };
         found.ok_or(ImportError::NoColumn { column: told })
     }
 
     /// The unassigned column that matches the earliest of these names.
     pub(super) fn named(&self, names: &[String]) -> Option<usize> {
-        let free = |name: &String| self.0.iter().position(|column| column.is_free() && column.is_called(name));
+        let free = |name: &String| {
+            self.0
+                .iter()
+                .position(|column| column.is_free() && column.is_called(name))
+        };
         names.iter().find_map(free)
     }
 
     /// Gives columns the fields that a person named for them.
-    pub(super) fn follow(&mut self, map: &TableMap, schema: Option<&Schema>) -> Result<(), ImportError> {
+    pub(super) fn follow(
+        &mut self,
+        map: &TableMap,
+        schema: Option<&Schema>,
+    ) -> Result<(), ImportError> {
         let is_field = |name: &str| match name {
             ID_FIELD | "debit" | "credit" => false,
             "direction" => !schema.is_some_and(is_money),
             _ => map.has_column(name),
         };
-        for (name, column) in map.columns.iter().filter(|(name, _)| is_field(name.as_str())) {
+        for (name, column) in map
+            .columns
+            .iter()
+            .filter(|(name, _)| is_field(name.as_str()))
+        {
             let at = self.mapped(column)?;
             match schema.and_then(|schema| schema.field(name)) {
                 Some(field) => self.0[at].become_field(field),
@@ -338,21 +416,29 @@ impl Columns {
         Ok(())
     }
 
-    /// Assigns the schema's fields to columns by title and content. Of two equal titles, the first wins.
+    /// Assigns the schema's fields to columns by title and content. Of two equal titles, the first
+    /// wins.
     pub(super) fn name_known(&mut self, schema: &Schema, map: &TableMap) {
         for holds_something in [true, false] {
             for field in &schema.fields {
-                if self.of(field.name.as_str()).is_some() || map.column(field.name.as_str()).is_some() {
+                if self.of(field.name.as_str()).is_some()
+                    || map.column(field.name.as_str()).is_some()
+                {
                     continue;
                 }
                 let fits = |column: &Column| match holds_something {
-                    // Some banks put the counterparty's account under this title, and its name under another.
-                    true if field.name.as_str() == "counterparty" && column.seen.are_accounts() => false,
+                    // Some banks put the counterparty's account under this title, and its name
+                    // under another.
+                    true if field.name.as_str() == "counterparty" && column.seen.are_accounts() => {
+                        false
+                    }
                     true => column.seen.fit(field.value_type),
                     false => column.seen.filled == 0,
                 };
                 let called = |name: &str| {
-                    self.0.iter().position(|column| column.is_free() && column.is_called(name) && fits(column))
+                    self.0.iter().position(|column| {
+                        column.is_free() && column.is_called(name) && fits(column)
+                    })
                 };
                 if let Some(at) = names(field).find_map(called) {
                     self.0[at].become_field(field);
@@ -367,36 +453,62 @@ impl Columns {
     }
 
     /// Assigns the field if exactly one unassigned column qualifies. Returns whether it did.
-    pub(super) fn infer(&mut self, schema: &Schema, field: &str, qualifies: impl Fn(&Seen) -> bool) -> bool {
-        let Some(field) = line(schema, field) else { return false };
+    pub(super) fn infer(
+        &mut self,
+        schema: &Schema,
+        field: &str,
+        qualifies: impl Fn(&Seen) -> bool,
+    ) -> bool {
+        let Some(field) = line(schema, field) else {
+            return false;
+        };
         let free = |column: &&mut Column| column.is_free() && qualifies(&column.seen);
         let mut found = self.0.iter_mut().filter(free);
-        let (Some(one), None) = (found.next(), found.next()) else { return false };
+        let (Some(one), None) = (found.next(), found.next()) else {
+            return false;
+        };
         one.become_field(field);
         true
     }
 
     /// Makes a column this field, unless one of the two is taken.
     pub(super) fn assign(&mut self, index: usize, schema: &Schema, field: &str) {
-        if let Some(line) = line(schema, field).filter(|_| self.of(field).is_none() && self.0[index].is_free()) {
+        if let Some(line) =
+            line(schema, field).filter(|_| self.of(field).is_none() && self.0[index].is_free())
+        {
             self.0[index].become_field(line);
         }
     }
 
     /// The unassigned column with a title of this field, whatever its cells are.
     pub(super) fn titled_as(&self, schema: &Schema, field: &str) -> Option<usize> {
-        self.named(&names(line(schema, field)?).map(str::to_owned).collect::<Vec<_>>())
+        self.named(
+            &names(line(schema, field)?)
+                .map(str::to_owned)
+                .collect::<Vec<_>>(),
+        )
     }
 
-    /// Names the remaining columns after their titles. A second column for a field gets that field's type.
+    /// Names the remaining columns after their titles. A second column for a field gets that
+    /// field's type.
     pub(super) fn name_rest(&mut self, schema: Option<&Schema>, map: &TableMap) {
-        let mut taken: HashSet<String> =
-            self.0.iter().filter_map(|column| Some(column.name.as_ref()?.as_str().to_owned())).collect();
+        let mut taken: HashSet<String> = self
+            .0
+            .iter()
+            .filter_map(|column| Some(column.name.as_ref()?.as_str().to_owned()))
+            .collect();
         if schema.is_some_and(is_money) {
             // The name is reserved, because the amount may be computed from two columns.
             taken.insert("amount".to_owned());
-            let absent = schema.iter().flat_map(|schema| &schema.fields).map(|field| field.name.as_str());
-            taken.extend(absent.filter(|field| map.column(field).is_some()).map(str::to_owned));
+            let absent = schema
+                .iter()
+                .flat_map(|schema| &schema.fields)
+                .map(|field| field.name.as_str());
+            taken.extend(
+                absent
+                    .filter(|field| map.column(field).is_some())
+                    .map(str::to_owned),
+            );
         }
         for column in self.0.iter_mut().filter(|column| column.is_free()) {
             let base = match column.plain.as_str() {
@@ -404,51 +516,104 @@ impl Columns {
                 ID_FIELD => SOURCE_ID,
                 plain => plain,
             };
-            let text = (1..).map(|number| numbered(base, number)).find(|text| taken.insert(text.clone()));
+            let text = (1..)
+                .map(|number| numbered(base, number))
+                .find(|text| taken.insert(text.clone()));
             let text = text.expect("numbers do not end");
-            let fits =
-                |field: &&Field| names(field).any(|name| column.is_called(name)) && column.seen.fit(field.value_type);
+            let fits = |field: &&Field| {
+                names(field).any(|name| column.is_called(name)) && column.seen.fit(field.value_type)
+            };
             let line = schema.and_then(|schema| schema.fields.iter().find(fits));
-            let is_money = WORDS.columns.debit.iter().chain(&WORDS.columns.credit).any(|name| column.is_called(name));
+            let is_money = WORDS
+                .columns
+                .debit
+                .iter()
+                .chain(&WORDS.columns.credit)
+                .any(|name| column.is_called(name));
             let is_money = schema.is_some() && is_money && column.seen.fit(Type::Decimal);
-            column.value_type = line.map(|field| field.value_type).or(is_money.then_some(Type::Decimal));
+            column.value_type = line
+                .map(|field| field.value_type)
+                .or(is_money.then_some(Type::Decimal));
             column.century = line.and_then(|field| field.century);
             column.name = Some(FieldName::parse(&text).expect("plain names are field names"));
         }
     }
 
-    /// Decides each column's date and number format from the map, its own cells and the other columns. What stays
-    /// ambiguous is guessed, written into the map and noted as unsure.
-    pub(super) fn agree(&mut self, map: &mut TableMap, sample: &[StringRecord], unsure: &mut BTreeSet<Topic>) {
-        let of_type = |wanted: Type| self.0.iter().filter(move |column| column.value_type == Some(wanted));
-        let all_days = of_type(Type::Date).fold(Days::default(), |all, column| all.and(column.days));
-        let all_numbers = of_type(Type::Decimal).fold(Numbers::default(), |all, column| all.and(column.numbers));
+    /// Decides each column's date and number format from the map, its own cells and the other
+    /// columns. What stays ambiguous is guessed, written into the map and noted as unsure.
+    pub(super) fn agree(
+        &mut self,
+        map: &mut TableMap,
+        sample: &[StringRecord],
+        unsure: &mut BTreeSet<Topic>,
+    ) {
+        let of_type = |wanted: Type| {
+            self.0
+                .iter()
+                .filter(move |column| column.value_type == Some(wanted))
+        };
+        let all_days =
+            of_type(Type::Date).fold(Days::default(), |all, column| all.and(column.days));
+        let all_numbers =
+            of_type(Type::Decimal).fold(Numbers::default(), |all, column| all.and(column.numbers));
         for (index, column) in self.0.iter_mut().enumerate() {
-            (column.days, column.numbers) = (column.days.or(all_days), column.numbers.or(all_numbers));
-            if column.value_type == Some(Type::Date) && map.days.is_none() && map.date_format.is_none() {
-                let cells = || sample.iter().filter_map(|row| row.get(index)).map(|cell| without_hour(cell).0);
+            (column.days, column.numbers) =
+                (column.days.or(all_days), column.numbers.or(all_numbers));
+            if column.value_type == Some(Type::Date)
+                && map.days.is_none()
+                && map.date_format.is_none()
+            {
+                let cells = || {
+                    sample
+                        .iter()
+                        .filter_map(|row| row.get(index))
+                        .map(|cell| without_hour(cell).0)
+                };
                 let unclear = || cells().filter(|cell| column.days.is_unclear(cell));
                 if may_begin_with_year(cells()) {
                     map.days = Some(DayOrder::Ymd);
-                } else if column.seen.unclear_day.as_ref().is_some_and(|cell| column.days.is_unclear(cell))
+                } else if column
+                    .seen
+                    .unclear_day
+                    .as_ref()
+                    .is_some_and(|cell| column.days.is_unclear(cell))
                     || unclear().count() * 2 > cells().filter(|cell| !cell.is_empty()).count()
                 {
-                    let reads =
-                        |day_first| unclear().all(|cell| Days::in_order(day_first).date(cell, Some(20)).is_some());
-                    // The dates of a statement lie close together, so prefer the order that gives fewer months.
-                    let months = |day_first| {
-                        let days = unclear().filter_map(|cell| Days::in_order(day_first).date(cell, Some(20)));
-                        days.map(|day| day.to_string()[..7].to_owned()).collect::<HashSet<_>>().len()
+                    let reads = |day_first| {
+                        unclear()
+                            .all(|cell| Days::in_order(day_first).date(cell, Some(20)).is_some())
                     };
-                    let is_month_first = reads(false) && (!reads(true) || months(false) + 1 < months(true));
-                    map.days = Some(if is_month_first { DayOrder::Mdy } else { DayOrder::Dmy });
+                    // The dates of a statement lie close together, so prefer the order that gives
+                    // fewer months.
+                    let months = |day_first| {
+                        let days = unclear()
+                            .filter_map(|cell| Days::in_order(day_first).date(cell, Some(20)));
+                        days.map(|day| day.to_string()[..7].to_owned())
+                            .collect::<HashSet<_>>()
+                            .len()
+                    };
+                    let is_month_first =
+                        reads(false) && (!reads(true) || months(false) + 1 < months(true));
+                    map.days = Some(if is_month_first {
+                        DayOrder::Mdy
+                    } else {
+                        DayOrder::Dmy
+                    });
                 }
                 unsure.extend(map.days.map(|_| Topic::Days));
             }
-            let unclear = column.seen.unclear_number.as_ref().filter(|cell| column.numbers.is_unclear(cell));
+            let unclear = column
+                .seen
+                .unclear_number
+                .as_ref()
+                .filter(|cell| column.numbers.is_unclear(cell));
             if let Some(cell) = unclear.filter(|_| column.is_amount && map.decimal.is_none()) {
                 // Few currencies have three decimals, so the mark more likely separates thousands.
-                map.decimal = Some(if cell.contains('.') { Point::Comma } else { Point::Dot });
+                map.decimal = Some(if cell.contains('.') {
+                    Point::Comma
+                } else {
+                    Point::Dot
+                });
                 unsure.insert(Topic::Decimal);
             }
         }
@@ -471,8 +636,11 @@ impl Columns {
     }
 
     pub(super) fn longest_text(&self) -> Option<usize> {
-        let texts =
-            self.0.iter().enumerate().filter(|(_, column)| !column.seen.are_days() && !column.seen.are_numbers());
+        let texts = self
+            .0
+            .iter()
+            .enumerate()
+            .filter(|(_, column)| !column.seen.are_days() && !column.seen.are_numbers());
         texts
             .max_by_key(|(_, column)| column.seen.letters)
             .map(|(index, _)| index)

@@ -1,6 +1,8 @@
-//! The rows of a table that are not records yet, because their signs and ids depend on the other rows.
+//! The rows of a table that are not records yet, because their signs and ids depend on the other
+//! rows.
 //!
-//! They are kept encoded. Going through them allocates nothing, and leaves their fields as they are.
+//! They are kept encoded. Going through them allocates nothing, and leaves their fields as they
+//! are.
 
 use allod_protocol::model::{
     path::FieldName,
@@ -59,7 +61,12 @@ impl RowDrafts {
         }
         self.have_fees |= draft.paid.is_some_and(|paid| paid.fee.is_some());
         self.scratch.clear();
-        bincode::serde::encode_into_std_write(&draft, &mut self.scratch, bincode::config::standard()).expect(SOUND);
+        bincode::serde::encode_into_std_write(
+            &draft,
+            &mut self.scratch,
+            bincode::config::standard(),
+        )
+        .expect(SOUND);
         self.words.put_fields(&mut self.scratch, fields);
         self.rows.push(&self.scratch);
     }
@@ -95,7 +102,8 @@ impl RowDrafts {
     fn split(&self, index: usize) -> (RowDraft<'_>, &[u8]) {
         let bytes = self.rows.get(index);
         let (mut draft, read) =
-            bincode::serde::borrow_decode_from_slice(bytes, bincode::config::standard()).expect(SOUND);
+            bincode::serde::borrow_decode_from_slice(bytes, bincode::config::standard())
+                .expect(SOUND);
         self.reading.apply(&mut draft);
         (draft, &bytes[read..])
     }
@@ -114,7 +122,13 @@ pub(super) struct Signs {
 
 impl Signs {
     pub(super) fn is_reversal(self, amount: Amount) -> bool {
-        let usual = amount.way.map(|way| if way == Way::Out { self.out_has_minus } else { self.in_has_minus });
+        let usual = amount.way.map(|way| {
+            if way == Way::Out {
+                self.out_has_minus
+            } else {
+                self.in_has_minus
+            }
+        });
         !is_zero(amount.size) && usual.is_some_and(|has_minus| has_minus != amount.is_negative)
     }
 
@@ -123,7 +137,11 @@ impl Signs {
             Some(way) => (way == Way::Out) != self.is_reversal(amount),
             None => amount.is_negative != self.is_turned,
         };
-        if is_out { amount.size.negated() } else { amount.size }
+        if is_out {
+            amount.size.negated()
+        } else {
+            amount.size
+        }
     }
 }
 
@@ -135,7 +153,8 @@ pub(super) struct Reading {
     pub(super) has_words: bool,
     /// The field that names the payer, if payer and payee have a column each.
     pub(super) payer: Option<FieldName>,
-    /// Whether a fee usually has a minus. It is `None` unless fees were charged on top of the amounts.
+    /// Whether a fee usually has a minus. It is `None` unless fees were charged on top of the
+    /// amounts.
     pub(super) fees_have_minus: Option<bool>,
     pub(super) is_in_cents: bool,
 }
@@ -149,12 +168,15 @@ impl Reading {
                 paid.is_marked_out = amount.is_negative();
             }
             draft.amount = match (paid.fee, self.fees_have_minus) {
-                (Some(fee), Some(has_minus)) => amount.plus(if has_minus { fee } else { fee.negated() }),
+                (Some(fee), Some(has_minus)) => {
+                    amount.plus(if has_minus { fee } else { fee.negated() })
+                }
                 _ => Some(amount),
             };
         }
         if self.is_in_cents {
-            (draft.amount, draft.balance) = (draft.amount.map(hundredth), draft.balance.map(hundredth));
+            (draft.amount, draft.balance) =
+                (draft.amount.map(hundredth), draft.balance.map(hundredth));
         }
     }
 
@@ -162,26 +184,41 @@ impl Reading {
     fn complete(&self, draft: &RowDraft<'_>, fields: &mut Vec<(FieldName, Value)>) {
         let Some(signs) = self.signs else { return };
         // The payer is the counterparty of money in.
-        let is_in = || draft.paid.is_some_and(|paid| !signs.signed(paid.amount).is_negative());
+        let is_in = || {
+            draft
+                .paid
+                .is_some_and(|paid| !signs.signed(paid.amount).is_negative())
+        };
         if let Some(payer) = self.payer.as_ref().filter(|_| is_in()) {
             let of = |name: &str| fields.iter().position(|(field, _)| field.as_str() == name);
-            if let (Some(payer), Some(payee), None) = (of(payer.as_str()), of("counterparty"), of("recipient")) {
+            if let (Some(payer), Some(payee), None) =
+                (of(payer.as_str()), of("counterparty"), of("recipient"))
+            {
                 let other_side = fields[payer].1.clone();
                 let recipient = std::mem::replace(&mut fields[payee].1, other_side);
                 fields.extend((payer != payee).then(|| (field_name("recipient"), recipient)));
             }
         }
         for (name, value) in fields.iter_mut().filter(|_| self.is_in_cents) {
-            if let ("balance" | "fee", Value::Scalar(Scalar::Decimal(number))) = (name.as_str(), value) {
+            if let ("balance" | "fee", Value::Scalar(Scalar::Decimal(number))) =
+                (name.as_str(), value)
+            {
                 *number = hundredth(*number);
             }
         }
-        fields.extend(draft.amount.map(|sum| (field_name("amount"), Value::Scalar(Scalar::Decimal(sum)))));
+        fields.extend(
+            draft
+                .amount
+                .map(|sum| (field_name("amount"), Value::Scalar(Scalar::Decimal(sum)))),
+        );
     }
 }
 
 fn hundredth(number: Decimal) -> Decimal {
-    number.to_string().parse().map_or(number, |cents| Decimal::new(cents, 2))
+    number
+        .to_string()
+        .parse()
+        .map_or(number, |cents| Decimal::new(cents, 2))
 }
 
 pub(super) fn field_name(name: &str) -> FieldName {

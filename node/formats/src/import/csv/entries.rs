@@ -1,6 +1,7 @@
 //! Collects the rows of self-describing formats, such as OFX and camt, and turns them into records.
 //!
-//! They get ids and identities by the same rules as table rows, so overlapping exports create no duplicates.
+//! They get ids and identities by the same rules as table rows, so overlapping exports create no
+//! duplicates.
 
 use allod_protocol::model::{
     path::{FieldName, ID_FIELD, Kind},
@@ -22,7 +23,14 @@ use crate::import::{
 };
 
 /// The fields that a file may state once for all its rows.
-const LABELS: [&str; 6] = ["account", "currency", "meter", "unit", "commodity", "direction"];
+const LABELS: [&str; 6] = [
+    "account",
+    "currency",
+    "meter",
+    "unit",
+    "commodity",
+    "direction",
+];
 
 /// One row. Empty values are omitted, and a repeated field name gets a number.
 #[derive(Default)]
@@ -37,16 +45,31 @@ pub(in crate::import) struct Entry {
 
 impl Entry {
     pub(in crate::import) fn on(line: u64) -> Self {
-        Self { line, ..Self::default() }
+        Self {
+            line,
+            ..Self::default()
+        }
     }
 
     pub(in crate::import) fn text(&mut self, name: &str, text: &str) -> &mut Self {
-        let value = |text| if LABELS.contains(&name) { Value::text(label(text)) } else { Value::text(text) };
-        self.add(name, Some(text.trim()).filter(|text| !text.is_empty()).map(value))
+        let value = |text| {
+            if LABELS.contains(&name) {
+                Value::text(label(text))
+            } else {
+                Value::text(text)
+            }
+        };
+        self.add(
+            name,
+            Some(text.trim()).filter(|text| !text.is_empty()).map(value),
+        )
     }
 
     pub(in crate::import) fn number(&mut self, name: &str, number: Option<Decimal>) -> &mut Self {
-        self.add(name, number.map(|number| Value::Scalar(Scalar::Decimal(number))))
+        self.add(
+            name,
+            number.map(|number| Value::Scalar(Scalar::Decimal(number))),
+        )
     }
 
     pub(in crate::import) fn day(&mut self, name: &str, day: Option<Date>) -> &mut Self {
@@ -54,14 +77,22 @@ impl Entry {
     }
 
     pub(in crate::import) fn moment(&mut self, name: &str, moment: Option<Moment>) -> &mut Self {
-        self.add(name, moment.map(|moment| Value::Scalar(Scalar::Instant(moment))))
+        self.add(
+            name,
+            moment.map(|moment| Value::Scalar(Scalar::Instant(moment))),
+        )
     }
 
     pub(in crate::import) fn add(&mut self, name: &str, value: Option<Value>) -> &mut Self {
         // This only bounds memory: a record with far fewer fields is already skipped and reported.
-        let Some(value) = value.filter(|_| self.fields.len() < PROPERTIES_PER_CARD_MAX) else { return self };
+        let Some(value) = value.filter(|_| self.fields.len() < PROPERTIES_PER_CARD_MAX) else {
+            return self;
+        };
         let name = self.free_name(if name == ID_FIELD { SOURCE_ID } else { name });
-        self.fields.push((FieldName::parse(&name).expect("plain names are field names"), value));
+        self.fields.push((
+            FieldName::parse(&name).expect("plain names are field names"),
+            value,
+        ));
         self
     }
 
@@ -71,7 +102,14 @@ impl Entry {
             "" => Some(1),
             rest => rest.strip_prefix('_')?.parse::<u32>().ok(),
         };
-        numbered(name, self.fields.iter().filter_map(number).max().map_or(1, |last| last as usize + 1))
+        numbered(
+            name,
+            self.fields
+                .iter()
+                .filter_map(number)
+                .max()
+                .map_or(1, |last| last as usize + 1),
+        )
     }
 
     pub(in crate::import) const fn line(&self) -> u64 {
@@ -92,10 +130,16 @@ pub(in crate::import) struct Entries {
 }
 
 impl Entries {
-    /// Starts collecting rows of a kind. They are identified by their day and the fields in `told_by`.
+    /// Starts collecting rows of a kind. They are identified by their day and the fields in
+    /// `told_by`.
     pub(in crate::import) fn of(file: &[u8], kind: &str, told_by: &'static [&'static str]) -> Self {
         let kind = Kind::parse(kind).expect("readers name built-in kinds");
-        Self { kind, told_by, drafts: RowDrafts::default(), collected: Collected::of(file) }
+        Self {
+            kind,
+            told_by,
+            drafts: RowDrafts::default(),
+            collected: Collected::of(file),
+        }
     }
 
     pub(in crate::import) fn of_payments(file: &[u8]) -> Self {
@@ -116,18 +160,38 @@ impl Entries {
             return Err(ImportError::TooManyRecords);
         }
         let is_payment = self.kind.as_str() == "transaction";
-        let day = ["date", "from"].iter().find_map(|field| entry.get(field).get(..10).map(str::to_owned));
+        let day = ["date", "from"]
+            .iter()
+            .find_map(|field| entry.get(field).get(..10).map(str::to_owned));
         let amount = Decimal::parse(&entry.get("amount"));
-        if (is_payment || self.kind.as_str() == "consumption") && (day.is_none() || amount.is_none()) {
-            self.skip(entry.line, if day.is_none() { Reason::NoDay {} } else { Reason::NoAmount {} });
+        if (is_payment || self.kind.as_str() == "consumption")
+            && (day.is_none() || amount.is_none())
+        {
+            self.skip(
+                entry.line,
+                if day.is_none() {
+                    Reason::NoDay {}
+                } else {
+                    Reason::NoAmount {}
+                },
+            );
             return Ok(());
         }
-        let texts = self.told_by.iter().map(|field| letters(&entry.get(field))).filter(|text| !text.is_empty());
-        let told_by = texts.take(if is_payment { 1 } else { usize::MAX }).collect::<Vec<_>>().join("|");
+        let texts = self
+            .told_by
+            .iter()
+            .map(|field| letters(&entry.get(field)))
+            .filter(|text| !text.is_empty());
+        let told_by = texts
+            .take(if is_payment { 1 } else { usize::MAX })
+            .collect::<Vec<_>>()
+            .join("|");
         let told_by = entry.told_by.as_deref().map_or(told_by, letters);
         let (account, place) = (letters(&entry.get("account")), Position::Line(entry.line));
         let checked = |(name, value): (FieldName, Value)| {
-            self.collected.checked(value, &place, name.as_str()).map(|value| (name, value))
+            self.collected
+                .checked(value, &place, name.as_str())
+                .map(|value| (name, value))
         };
         let fields: Vec<_> = entry.fields.into_iter().filter_map(checked).collect();
         let draft = RowDraft {
@@ -138,7 +202,10 @@ impl Entries {
             day: day.as_deref(),
             account: &account,
             told_by: Some(&told_by),
-            given: entry.given.as_ref().map(|(title, value)| (title.as_str(), value.as_str())),
+            given: entry
+                .given
+                .as_ref()
+                .map(|(title, value)| (title.as_str(), value.as_str())),
             about: None,
             content: content_of(&fields),
         };

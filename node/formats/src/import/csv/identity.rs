@@ -1,4 +1,5 @@
-//! Identifies rows, so that a later export matches them even if their order or other details changed.
+//! Identifies rows, so that a later export matches them even if their order or other details
+//! changed.
 
 use std::collections::HashMap;
 
@@ -27,14 +28,21 @@ use crate::import::{
 /// The fields that distinguish people with the same name.
 const TELLING: [&str; 2] = ["email", "phone"];
 
-/// Reduces a text to lowercase letters and digits without accents, so that encoding, spacing and case don't matter.
+/// Reduces a text to lowercase letters and digits without accents, so that encoding, spacing and
+/// case don't matter.
 pub(super) fn letters(text: &str) -> String {
     if text.is_ascii() {
         let mut plain = String::with_capacity(text.len());
-        plain.extend(text.bytes().filter(u8::is_ascii_alphanumeric).map(|byte| char::from(byte.to_ascii_lowercase())));
+        plain.extend(
+            text.bytes()
+                .filter(u8::is_ascii_alphanumeric)
+                .map(|byte| char::from(byte.to_ascii_lowercase())),
+        );
         return plain;
     }
-    let plain = text.nfkd().filter(|letter| letter.is_alphanumeric() && !is_combining_mark(*letter));
+    let plain = text
+        .nfkd()
+        .filter(|letter| letter.is_alphanumeric() && !is_combining_mark(*letter));
     plain.flat_map(char::to_lowercase).collect()
 }
 
@@ -44,13 +52,19 @@ struct Rank {
     key: Short,
     /// The digest in its id.
     told: Short,
-    /// Its number among the rows with its key, and among those that also have its content. Both begin at 1.
+    /// Its number among the rows with its key, and among those that also have its content. Both
+    /// begin at 1.
     equal: u32,
     same: u32,
 }
 
-/// Gives rows their ids and identities, and makes records of them. A duplicate row of a named kind is skipped.
-pub(super) fn take_settled(kind: &Kind, mut drafts: RowDrafts, collected: &mut Collected) -> Result<(), ImportError> {
+/// Gives rows their ids and identities, and makes records of them. A duplicate row of a named kind
+/// is skipped.
+pub(super) fn take_settled(
+    kind: &Kind,
+    mut drafts: RowDrafts,
+    collected: &mut Collected,
+) -> Result<(), ImportError> {
     let named = Schema::of(kind).filter(|schema| !schema.key.is_empty());
     let (ranks, order) = ranks(&drafts);
     let mut ids = contested_ids(named, &drafts, &ranks, order);
@@ -69,36 +83,71 @@ pub(super) fn take_settled(kind: &Kind, mut drafts: RowDrafts, collected: &mut C
                 RecordId::parse(&base).unwrap_or_else(|_| Ids::default().numbered(base))
             }
         };
-        let likely = if named.is_some() { people(&fields) } else { vec![format!("row:{}:{}", rank.key, rank.equal)] };
-        let (identity, about) = (identity(&draft, rank, likely), draft.about.map(str::to_owned));
-        collected.take(ImportItem { record: RecordPath { kind: kind.clone(), id }, fields, identity, about }, place)?;
+        let likely = if named.is_some() {
+            people(&fields)
+        } else {
+            vec![format!("row:{}:{}", rank.key, rank.equal)]
+        };
+        let (identity, about) = (
+            identity(&draft, rank, likely),
+            draft.about.map(str::to_owned),
+        );
+        collected.take(
+            ImportItem {
+                record: RecordPath {
+                    kind: kind.clone(),
+                    id,
+                },
+                fields,
+                identity,
+                about,
+            },
+            place,
+        )?;
     }
     Ok(())
 }
 
-/// Numbers equal rows, independently of their position in the file. Also returns the order that it went by.
+/// Numbers equal rows, independently of their position in the file. Also returns the order that it
+/// went by.
 fn ranks(drafts: &RowDrafts) -> (Vec<Rank>, Vec<u32>) {
-    let (mut ranks, mut keys) = (Vec::with_capacity(drafts.len()), Vec::with_capacity(drafts.len()));
+    let (mut ranks, mut keys) = (
+        Vec::with_capacity(drafts.len()),
+        Vec::with_capacity(drafts.len()),
+    );
     for (index, draft) in (0_u32..).zip(drafts.iter()) {
         let key = key(&draft).half();
         let told = given(&draft).map_or(key, |given| Digest::of([given]).half());
-        ranks.push(Rank { key: key.short(), told: told.short(), equal: 1, same: 1 });
+        ranks.push(Rank {
+            key: key.short(),
+            told: told.short(),
+            equal: 1,
+            same: 1,
+        });
         keys.push((key, index));
     }
     keys.sort_unstable();
     let content = |index: u32| drafts.get(index as usize).content;
-    for equal in keys.chunk_by_mut(|one, other| one.0 == other.0).filter(|equal| equal.len() > 1) {
+    for equal in keys
+        .chunk_by_mut(|one, other| one.0 == other.0)
+        .filter(|equal| equal.len() > 1)
+    {
         equal.sort_by_cached_key(|(_, index)| content(*index));
         for pair in equal.windows(2) {
             let (before, rank) = (ranks[pair[0].1 as usize], &mut ranks[pair[1].1 as usize]);
             rank.equal = before.equal + 1;
-            rank.same = if content(pair[0].1) == content(pair[1].1) { before.same + 1 } else { 1 };
+            rank.same = if content(pair[0].1) == content(pair[1].1) {
+                before.same + 1
+            } else {
+                1
+            };
         }
     }
     (ranks, keys.iter().map(|(_, index)| *index).collect())
 }
 
-/// The ids of the rows that may want the same one as another: named rows, and those that share their digest.
+/// The ids of the rows that may want the same one as another: named rows, and those that share
+/// their digest.
 fn contested_ids(
     named: Option<&Schema>,
     drafts: &RowDrafts,
@@ -107,7 +156,11 @@ fn contested_ids(
 ) -> HashMap<usize, RecordId> {
     let mut digests: Vec<Short> = ranks.iter().map(|rank| rank.told).collect();
     digests.sort_unstable();
-    let shared: Vec<Short> = digests.windows(2).filter(|pair| pair[0] == pair[1]).map(|pair| pair[0]).collect();
+    let shared: Vec<Short> = digests
+        .windows(2)
+        .filter(|pair| pair[0] == pair[1])
+        .map(|pair| pair[0])
+        .collect();
     let mut ids = Ids::default();
     let id = |index: usize| match named {
         Some(_) => {
@@ -119,18 +172,28 @@ fn contested_ids(
             Some((index, ids.numbered(base(&drafts.get(index), ranks[index]))))
         }
     };
-    order.into_iter().map(|index| index as usize).filter_map(id).collect()
+    order
+        .into_iter()
+        .map(|index| index as usize)
+        .filter_map(id)
+        .collect()
 }
 
 /// The id of a row without a name, unless an earlier row has it.
 fn base(draft: &RowDraft<'_>, rank: Rank) -> String {
-    draft.day.map_or_else(|| rank.told.to_string(), |day| format!("{day}-{}", rank.told))
+    draft.day.map_or_else(
+        || rank.told.to_string(),
+        |day| format!("{day}-{}", rank.told),
+    )
 }
 
 fn given(draft: &RowDraft<'_>) -> Option<String> {
     let (title, value) = draft.given?;
     // The two sides of a transfer between one's own accounts may share an identifier.
-    let is_out = draft.paid.map(|paid| paid.is_marked_out).or(draft.amount.map(Decimal::is_negative));
+    let is_out = draft
+        .paid
+        .map(|paid| paid.is_marked_out)
+        .or(draft.amount.map(Decimal::is_negative));
     let way = is_out.map_or("", |is_out| if is_out { "-" } else { "+" });
     Some(format!("{title}:{}:{way}:{value}", draft.account))
 }
@@ -141,30 +204,53 @@ fn identity(draft: &RowDraft<'_>, Rank { same, .. }: Rank, mut likely: Vec<Strin
     match draft.paid {
         // The content digest ignores signs, so it alone would confuse the two sides of a transfer.
         Some(Paid { form, .. }) => likely.extend([
-            format!("{}{content}:{}:{form}:{same}", Identity::EXACT, draft.account),
+            format!(
+                "{}{content}:{}:{form}:{same}",
+                Identity::EXACT,
+                draft.account
+            ),
             format!("{}content:{content}:{same}", Identity::FORMER),
         ]),
         None => likely.push(format!("content:{content}:{same}")),
     }
-    Identity { given: given(draft), likely }
+    Identity {
+        given: given(draft),
+        likely,
+    }
 }
 
 /// The digest of a row's identifying fields.
 fn key(draft: &RowDraft<'_>) -> Digest {
-    let Some(told_by) = draft.told_by else { return draft.content };
-    let amount = draft.amount.map(|amount| amount.to_string()).unwrap_or_default();
-    Digest::of([draft.day.unwrap_or_default(), draft.account, &amount, told_by])
+    let Some(told_by) = draft.told_by else {
+        return draft.content;
+    };
+    let amount = draft
+        .amount
+        .map(|amount| amount.to_string())
+        .unwrap_or_default();
+    Digest::of([
+        draft.day.unwrap_or_default(),
+        draft.account,
+        &amount,
+        told_by,
+    ])
 }
 
 /// One identity for the name with the email address, and one for the name with the phone number.
 fn people(fields: &[(FieldName, Value)]) -> Vec<String> {
     let name = name_of(fields);
-    let telling = TELLING.into_iter().filter_map(|telling| Some((telling, text_of(fields, telling)?)));
+    let telling = TELLING
+        .into_iter()
+        .filter_map(|telling| Some((telling, text_of(fields, telling)?)));
     telling
         .map(|(telling, value)| {
             let digits: String = value.chars().filter(char::is_ascii_digit).collect();
             let last = &digits[digits.len().saturating_sub(PHONE_DIGITS)..];
-            let value = if telling == "phone" { last.to_owned() } else { value.trim().to_lowercase() };
+            let value = if telling == "phone" {
+                last.to_owned()
+            } else {
+                value.trim().to_lowercase()
+            };
             format!("{telling}:{value}:{name}")
         })
         .collect()

@@ -37,8 +37,8 @@ pub struct TableMap {
     pub credits: Option<Credits>,
     /// The values of the column `direction` that mean money out, or energy that was used.
     pub out: Option<Vec<String>>,
-    /// The values that mean money in. Without this list, all that are not in `out` do. With it, a value in neither list
-    /// is asked about.
+    /// The values that mean money in. Without this list, all that are not in `out` do. With it, a
+    /// value in neither list is asked about.
     pub r#in: Option<Vec<String>>,
     /// How the column `fee` relates to the amount.
     pub fee: Option<Fee>,
@@ -50,8 +50,8 @@ pub struct TableMap {
     pub values: Option<Values>,
     /// Their unit, where the table names none.
     pub measure: Option<Measure>,
-    /// The column of each field. `debit` and `credit` are money out and in, `direction` says which of the two a row is,
-    /// and `id` identifies a row.
+    /// The column of each field. `debit` and `credit` are money out and in, `direction` says which
+    /// of the two a row is, and `id` identifies a row.
     #[serde(default)]
     pub columns: BTreeMap<FieldName, Column>,
 }
@@ -138,7 +138,8 @@ pub enum Measure {
     W,
 }
 
-/// A column, given by its title or by its position counted from 1. Position 0 says that the table has no such column.
+/// A column, given by its title or by its position counted from 1. Position 0 says that the table
+/// has no such column.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Column {
     Title(String),
@@ -165,13 +166,17 @@ impl Serialize for Column {
 impl<'de> Deserialize<'de> for Column {
     fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
         #[derive(Deserialize)]
-        #[serde(untagged, expecting = "a column is a title in quotation marks, or a number")]
+        #[serde(
+            untagged,
+            expecting = "a column is a title in quotation marks, or a number"
+        )]
         enum Written {
             Title(String),
             Position(usize),
         }
         if !from.is_human_readable() {
-            return Ok(Result::<String, usize>::deserialize(from)?.map_or_else(Self::Position, Self::Title));
+            return Ok(Result::<String, usize>::deserialize(from)?
+                .map_or_else(Self::Position, Self::Title));
         }
         Ok(match Written::deserialize(from)? {
             Written::Title(title) => Self::Title(title),
@@ -181,7 +186,9 @@ impl<'de> Deserialize<'de> for Column {
 }
 
 /// Something that a table may leave open, named as its key in a map. They are asked in this order.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema, EnumIter)]
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema, EnumIter,
+)]
 #[serde(rename_all = "lowercase")]
 #[schema(as = TableTopic)]
 pub enum Topic {
@@ -215,7 +222,13 @@ impl Topic {
     #[must_use]
     pub const fn words(self) -> &'static [&'static str] {
         match self {
-            Self::Kind => &["transaction", "contact", "consumption", "measurement", "document"],
+            Self::Kind => &[
+                "transaction",
+                "contact",
+                "consumption",
+                "measurement",
+                "document",
+            ],
             Self::Days => &["day-first", "month-first", "year-first"],
             Self::Signs => &["minus-is-out", "plus-is-out"],
             Self::Credits => &["received", "reversed"],
@@ -234,19 +247,30 @@ impl TableMap {
     /// Parses a map file. The error message is in English.
     pub fn parse(text: &str) -> Result<Self, String> {
         let map: Self = toml::from_str(text).map_err(|error| error.message().trim().to_owned())?;
-        if map.separator.is_some_and(|separator| !separator.is_ascii() || matches!(separator, '"' | '\n' | '\r')) {
+        if map.separator.is_some_and(|separator| {
+            !separator.is_ascii() || matches!(separator, '"' | '\n' | '\r')
+        }) {
             return Err("separator must be a character such as ; or ,".to_owned());
         }
-        if map.currency.as_ref().is_some_and(|currency| !measure(currency).is_some_and(is_currency)) {
+        if map
+            .currency
+            .as_ref()
+            .is_some_and(|currency| !measure(currency).is_some_and(is_currency))
+        {
             return Err("currency must be a code such as EUR".to_owned());
         }
-        if map.signs.is_some() && ["debit", "credit", "direction"].iter().any(|key| map.has_column(key)) {
+        if map.signs.is_some()
+            && ["debit", "credit", "direction"]
+                .iter()
+                .any(|key| map.has_column(key))
+        {
             return Err("signs does not go with the columns debit, credit or direction".to_owned());
         }
         Ok(map)
     }
 
-    /// The map as a file. The lines of these topics are marked with `# ?` and the other possible answers.
+    /// The map as a file. The lines of these topics are marked with `# ?` and the other possible
+    /// answers.
     #[must_use]
     pub fn to_text(&self, open: &[Topic]) -> String {
         let marked = |line: &str| {
@@ -255,17 +279,34 @@ impl TableMap {
                 "description" => "counterparty",
                 key => key,
             };
-            let Some(topic) = open.iter().find(|topic| topic.key() == key) else { return format!("{line}\n") };
+            let Some(topic) = open.iter().find(|topic| topic.key() == key) else {
+                return format!("{line}\n");
+            };
             let words = topic.words().iter().map(|word| format!(" \"{word}\""));
-            format!("{line}  # ?{}\n", words.filter(|word| !line.ends_with(word)).collect::<String>())
+            format!(
+                "{line}  # ?{}\n",
+                words
+                    .filter(|word| !line.ends_with(word))
+                    .collect::<String>()
+            )
         };
-        toml::to_string(self).unwrap_or_default().lines().map(marked).collect()
+        toml::to_string(self)
+            .unwrap_or_default()
+            .lines()
+            .map(marked)
+            .collect()
     }
 
     /// The map's answer to a topic, if that is one of [`Topic::words`].
     #[must_use]
     pub fn word(&self, topic: Topic) -> Option<String> {
-        Some(toml::Table::try_from(self).ok()?.get(&topic.key())?.as_str()?.to_owned())
+        Some(
+            toml::Table::try_from(self)
+                .ok()?
+                .get(&topic.key())?
+                .as_str()?
+                .to_owned(),
+        )
     }
 
     /// Sets the answer to a topic. An invalid word changes nothing.
@@ -280,23 +321,30 @@ impl TableMap {
     /// The column that the map gives for a field, which may be [`Column::NONE`].
     #[must_use]
     pub fn column(&self, field: &str) -> Option<&Column> {
-        self.columns.iter().find(|(name, _)| name.as_str() == field).map(|(_, column)| column)
+        self.columns
+            .iter()
+            .find(|(name, _)| name.as_str() == field)
+            .map(|(_, column)| column)
     }
 
     /// Whether it names a column for a field.
     #[must_use]
     pub fn has_column(&self, field: &str) -> bool {
-        self.column(field).is_some_and(|column| *column != Column::NONE)
+        self.column(field)
+            .is_some_and(|column| *column != Column::NONE)
     }
 
     /// Sets the column of a field, or clears it with `None`.
     pub fn set_column(&mut self, field: &str, column: Option<Column>) {
         self.columns.retain(|name, _| name.as_str() != field);
-        self.columns.extend(FieldName::parse(field).ok().zip(column));
+        self.columns
+            .extend(FieldName::parse(field).ok().zip(column));
     }
 
     pub(super) fn has_amounts(&self) -> bool {
-        ["amount", "debit", "credit"].iter().any(|field| self.has_column(field))
+        ["amount", "debit", "credit"]
+            .iter()
+            .any(|field| self.has_column(field))
     }
 
     pub(in crate::import) fn day_order(&self) -> Option<Days> {
@@ -307,7 +355,8 @@ impl TableMap {
     }
 
     pub(in crate::import) fn point(&self) -> Option<Numbers> {
-        self.decimal.map(|point| Numbers::with_point(if point == Point::Dot { '.' } else { ',' }))
+        self.decimal
+            .map(|point| Numbers::with_point(if point == Point::Dot { '.' } else { ',' }))
     }
 
     pub(super) fn titles(&self) -> impl Iterator<Item = &str> {
@@ -318,7 +367,8 @@ impl TableMap {
     }
 }
 
-/// Normalises a column title. A title without Latin letters becomes a digest, since the column's position may change.
+/// Normalises a column title. A title without Latin letters becomes a digest, since the column's
+/// position may change.
 pub(super) fn plain_title(title: &str) -> String {
     plain_name(title, "").unwrap_or_else(|| {
         if title.trim().is_empty() {

@@ -1,7 +1,8 @@
 //! Remembers column maps by the shape of their tables.
 //!
-//! Two banks may use the same titles with opposite signs. So an answer about signs is stored separately, and applies
-//! only to files in which the same sign prevails. The shape of an import is therefore `LAYOUT/plus` or `LAYOUT/minus`.
+//! Two banks may use the same titles with opposite signs. So an answer about signs is stored
+//! separately, and applies only to files in which the same sign prevails. The shape of an import is
+//! therefore `LAYOUT/plus` or `LAYOUT/minus`.
 
 #[cfg(not(target_arch = "wasm32"))]
 mod file;
@@ -17,7 +18,10 @@ use super::{
 
 /// The digest of a table's titles, regardless of their order.
 pub(super) fn shape(plain_titles: &[String]) -> String {
-    let mut sorted: Vec<_> = plain_titles.iter().filter(|title| !title.is_empty()).collect();
+    let mut sorted: Vec<_> = plain_titles
+        .iter()
+        .filter(|title| !title.is_empty())
+        .collect();
     sorted.sort();
     Digest::of(sorted).short()
 }
@@ -27,7 +31,8 @@ fn layout(shape: &str) -> &str {
     shape.split_once('/').map_or(shape, |(layout, _)| layout)
 }
 
-/// A home's stored maps. They contain titles and the values of a direction column, but no other cell.
+/// A home's stored maps. They contain titles and the values of a direction column, but no other
+/// cell.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TableMaps {
     maps: BTreeMap<String, TableMap>,
@@ -49,6 +54,8 @@ impl TableMaps {
 
     /// Whether any table of this layout used a plus for money out.
     pub(super) fn turns(&self, wanted: &str) -> bool {
-        self.maps.iter().any(|(shape, map)| layout(shape) == wanted && map.signs == Some(Sign::PlusIsOut))
+        self.maps
+            .iter()
+            .any(|(shape, map)| layout(shape) == wanted && map.signs == Some(Sign::PlusIsOut))
     }
 }

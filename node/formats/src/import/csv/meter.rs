@@ -1,8 +1,9 @@
 //! Reads the table of a meter: what it measures, in which direction, and for which time.
 //!
-//! A row may give several readings, as with a column each for energy drawn and fed in. A counter's row gives what was
-//! used since the row before. So all rows are read before any becomes a record. What the table leaves open is asked,
-//! with one exception: kWh without any other sign are taken for electricity, and the preview says so.
+//! A row may give several readings, as with a column each for energy drawn and fed in. A counter's
+//! row gives what was used since the row before. So all rows are read before any becomes a record.
+//! What the table leaves open is asked, with one exception: kWh without any other sign are taken
+//! for electricity, and the preview says so.
 
 mod columns;
 mod series;
@@ -76,7 +77,8 @@ pub(super) struct Reading {
     counter: Option<Decimal>,
 }
 
-/// The readings of each line, or why it has none. A line whose numbers went into another's has neither.
+/// The readings of each line, or why it has none. A line whose numbers went into another's has
+/// neither.
 pub(super) type Readings = HashMap<u64, Result<Vec<Reading>, Reason>>;
 
 /// The total of a table's readings of one sort.
@@ -95,11 +97,16 @@ pub struct ReadingSum {
     pub to: String,
 }
 
-/// The direction that a register's name or OBIS code stands for: `drawn`, `fed in`, `generated`, or else nothing.
+/// The direction that a register's name or OBIS code stands for: `drawn`, `fed in`, `generated`, or
+/// else nothing.
 #[must_use]
 pub fn direction_of(text: &str) -> &'static str {
     let (words, plain) = (&WORDS.meters, plain_title(text));
-    let has = |codes: [&str; 3]| codes.iter().any(|code| text.contains(code) || plain.contains(code));
+    let has = |codes: [&str; 3]| {
+        codes
+            .iter()
+            .any(|code| text.contains(code) || plain.contains(code))
+    };
     match () {
         () if has(["2.8.", "2.29.", "to_grid"]) || words.fed_in.are_in(&plain) => FED_IN,
         () if words.generated.are_in(&plain) => GENERATED,
@@ -110,14 +117,24 @@ pub fn direction_of(text: &str) -> &'static str {
 
 fn commodity_of(plain: &str) -> &'static str {
     let words = &WORDS.meters;
-    let all = [(&words.gas, "gas"), (&words.electricity, ELECTRICITY), (&words.water, "water")];
-    all.into_iter().find(|(stems, _)| stems.are_in(plain)).map_or("", |(_, commodity)| commodity)
+    let all = [
+        (&words.gas, "gas"),
+        (&words.electricity, ELECTRICITY),
+        (&words.water, "water"),
+    ];
+    all.into_iter()
+        .find(|(stems, _)| stems.are_in(plain))
+        .map_or("", |(_, commodity)| commodity)
 }
 
 impl Sort {
     fn of(text: &str) -> Self {
         let plain = plain_title(text);
-        Self { commodity: commodity_of(&plain), direction: direction_of(text), unit: columns::unit_of(&plain) }
+        Self {
+            commodity: commodity_of(&plain),
+            direction: direction_of(text),
+            unit: columns::unit_of(&plain),
+        }
     }
 
     /// Fills in what is not known.
@@ -132,7 +149,9 @@ impl Sort {
 
     /// What sets it apart from electricity that was drawn. It is a part of a reading's identity.
     fn mark(self) -> String {
-        let words = [self.commodity, self.direction].into_iter().filter(|word| ![ELECTRICITY, DRAWN].contains(word));
+        let words = [self.commodity, self.direction]
+            .into_iter()
+            .filter(|word| ![ELECTRICITY, DRAWN].contains(word));
         words.collect()
     }
 }
@@ -143,7 +162,9 @@ impl Meter {
     }
 
     pub(super) fn holds_amounts(&self, column: usize) -> bool {
-        self.quantities.iter().any(|quantity| quantity.columns.contains(&column))
+        self.quantities
+            .iter()
+            .any(|quantity| quantity.columns.contains(&column))
     }
 }
 
@@ -158,16 +179,29 @@ impl Table<'_> {
                 Err(reason) => drop(left_out.insert(row.line, Err(reason))),
             }
         }
-        let lack = |reason: Reason| left_out.values().filter(|why| why.as_ref().err() == Some(&reason)).count();
-        self.unsure.extend((lack(Reason::NoDay {}) > all.len()).then_some(Topic::Date));
-        self.unsure.extend((all.is_empty() && lack(Reason::NoAmount {}) > 0).then_some(Topic::Amount));
+        let lack = |reason: Reason| {
+            left_out
+                .values()
+                .filter(|why| why.as_ref().err() == Some(&reason))
+                .count()
+        };
+        self.unsure
+            .extend((lack(Reason::NoDay {}) > all.len()).then_some(Topic::Date));
+        self.unsure
+            .extend((all.is_empty() && lack(Reason::NoAmount {}) > 0).then_some(Topic::Amount));
         // One answer about the unit can't be right for a meter of gas and one of electricity.
-        let is_unknown = |one: &Reading| one.meter > 0 && one.sort.unit.is_empty() && one.sort.commodity.is_empty();
-        left_out.extend(all.extract_if(.., |one| is_unknown(one)).map(|one| (one.line, Err(Reason::OtherMeter {}))));
+        let is_unknown = |one: &Reading| {
+            one.meter > 0 && one.sort.unit.is_empty() && one.sort.commodity.is_empty()
+        };
+        left_out.extend(
+            all.extract_if(.., |one| is_unknown(one))
+                .map(|one| (one.line, Err(Reason::OtherMeter {}))),
+        );
         let is_assumed = self.complete_sorts(&mut all);
         let all = self.settle(&meter, all, &mut left_out);
         // The map that she confirms must hold no guess that she was not asked about.
-        self.unsure.extend((is_assumed && !self.unsure.is_empty()).then_some(Topic::Supply));
+        self.unsure
+            .extend((is_assumed && !self.unsure.is_empty()).then_some(Topic::Supply));
         self.sums = sums(&all, &meter.times, is_assumed);
         for reading in all {
             if let Ok(readings) = left_out.entry(reading.line).or_insert(Ok(Vec::new())) {
@@ -178,13 +212,26 @@ impl Table<'_> {
         Some(left_out)
     }
 
-    fn readings_of(&self, meter: &Meter, row: &Row, names: &mut Names) -> Result<Vec<Reading>, Reason> {
+    fn readings_of(
+        &self,
+        meter: &Meter,
+        row: &Row,
+        names: &mut Names,
+    ) -> Result<Vec<Reading>, Reason> {
         let cell = |column: usize| row.cells.get(column).unwrap_or_default().trim();
-        let span = meter.times.of(&self.columns, &row.cells).ok_or(Reason::NoDay {})?;
-        let (register, of_row, is_part) = names.register(meter.registers.iter().map(|column| cell(*column)).collect());
+        let span = meter
+            .times
+            .of(&self.columns, &row.cells)
+            .ok_or(Reason::NoDay {})?;
+        let (register, of_row, is_part) =
+            names.register(meter.registers.iter().map(|column| cell(*column)).collect());
         let mut of_row = of_row.ok_or(Reason::NotEnergy {})?;
         if let (Some(used), Some(column)) = (&self.map.out, self.columns.of("direction")) {
-            of_row.direction = if used.iter().any(|value| value == cell(column)) { DRAWN } else { FED_IN };
+            of_row.direction = if used.iter().any(|value| value == cell(column)) {
+                DRAWN
+            } else {
+                FED_IN
+            };
         }
         let next = names.meters.len();
         let name = self.columns.of("meter").map_or("", cell);
@@ -192,9 +239,17 @@ impl Table<'_> {
         let reading = |quantity: &Quantity| {
             let (amount, unit) = quantity.sum(self, &row.cells)?;
             // A title such as "Consumption" also stands above rows of energy that was fed in.
-            let sort = Sort { unit, ..Sort::default() }.or(of_row).or(quantity.sort);
-            let (amount, sort) =
-                if sort.unit == "dl" { (amount / Decimal::TEN, Sort { unit: "l", ..sort }) } else { (amount, sort) };
+            let sort = Sort {
+                unit,
+                ..Sort::default()
+            }
+            .or(of_row)
+            .or(quantity.sort);
+            let (amount, sort) = if sort.unit == "dl" {
+                (amount / Decimal::TEN, Sort { unit: "l", ..sort })
+            } else {
+                (amount, sort)
+            };
             Some(Reading {
                 line: row.line,
                 sort,
@@ -215,74 +270,140 @@ impl Table<'_> {
             .ok_or(Reason::NoAmount {})
     }
 
-    /// Gives each reading a unit and a supply, by the map or by a guess. Returns whether electricity is assumed.
+    /// Gives each reading a unit and a supply, by the map or by a guess. Returns whether
+    /// electricity is assumed.
     fn complete_sorts(&mut self, all: &mut [Reading]) -> bool {
-        let lacking = || all.iter().map(|one| one.sort).filter(|sort| sort.unit.is_empty());
+        let lacking = || {
+            all.iter()
+                .map(|one| one.sort)
+                .filter(|sort| sort.unit.is_empty())
+        };
         let is_volume = |sort: Sort| ["gas", "water"].contains(&sort.commodity);
         let (lacks_unit, is_mixed) = (lacking().next().is_some(), !lacking().all(is_volume));
-        let guess = if is_mixed && !is_volume(Sort::of(&self.above.words)) { Measure::Kwh } else { Measure::M3 };
-        let unit = match lacks_unit.then(|| self.answer(Topic::Measure, |map| &mut map.measure, guess)) {
-            Some(Measure::Kwh) | None => "kWh",
-            Some(Measure::Wh) => "Wh",
-            Some(Measure::M3) => "m³",
-            Some(Measure::L) => "l",
-            Some(Measure::Kw) => "kW",
-            Some(Measure::W) => "W",
+        let guess = if is_mixed && !is_volume(Sort::of(&self.above.words)) {
+            Measure::Kwh
+        } else {
+            Measure::M3
         };
+        let unit =
+            match lacks_unit.then(|| self.answer(Topic::Measure, |map| &mut map.measure, guess)) {
+                Some(Measure::Kwh) | None => "kWh",
+                Some(Measure::Wh) => "Wh",
+                Some(Measure::M3) => "m³",
+                Some(Measure::L) => "l",
+                Some(Measure::Kw) => "kW",
+                Some(Measure::W) => "W",
+            };
         for one in all.iter_mut() {
-            // Her answer is then about the electricity, and the preview shows the rest in cubic metres.
-            one.sort = one
-                .sort
-                .or(Sort { unit: if is_mixed && is_volume(one.sort) { "m³" } else { unit }, ..Sort::default() });
+            // Her answer is then about the electricity, and the preview shows the rest in cubic
+            // metres.
+            one.sort = one.sort.or(Sort {
+                unit: if is_mixed && is_volume(one.sort) {
+                    "m³"
+                } else {
+                    unit
+                },
+                ..Sort::default()
+            });
         }
-        let is_two_way = all.iter().any(|one| [FED_IN, GENERATED].contains(&one.sort.direction));
-        let is_open = |sort: Sort| sort.commodity.is_empty() && !(is_two_way && sort.unit.contains('W'));
+        let is_two_way = all
+            .iter()
+            .any(|one| [FED_IN, GENERATED].contains(&one.sort.direction));
+        let is_open =
+            |sort: Sort| sort.commodity.is_empty() && !(is_two_way && sort.unit.contains('W'));
         if !all.iter().any(|one| is_open(one.sort)) {
             return false;
         }
-        let has_volume = all.iter().any(|one| is_open(one.sort) && !one.sort.unit.contains('W'));
-        // Suppliers give gas and electricity the same titles, so only an answer of "electricity" is used again.
-        let earlier = self.map.supply.take_if(|_| self.is_remembered).filter(|said| *said != Supply::Electricity);
+        let has_volume = all
+            .iter()
+            .any(|one| is_open(one.sort) && !one.sort.unit.contains('W'));
+        // Suppliers give gas and electricity the same titles, so only an answer of "electricity" is
+        // used again.
+        let earlier = self
+            .map
+            .supply
+            .take_if(|_| self.is_remembered)
+            .filter(|said| *said != Supply::Electricity);
         // A later word of a file's name is as often a part of the supplier's.
-        let name = plain_title(self.hints.name.rsplit(['/', '\\']).next().unwrap_or_default());
+        let name = plain_title(
+            self.hints
+                .name
+                .rsplit(['/', '\\'])
+                .next()
+                .unwrap_or_default(),
+        );
         let name = Sort::of(&name.split('_').take(2).collect::<Vec<_>>().join(" "));
-        let cells =
-            self.columns.0.iter().filter(|column| column.seen.is_constant()).flat_map(|column| column.seen.values());
-        let titles =
-            self.columns.0.iter().map(|column| &column.title).filter(|_| all.iter().all(|one| is_open(one.sort)));
+        let cells = self
+            .columns
+            .0
+            .iter()
+            .filter(|column| column.seen.is_constant())
+            .flat_map(|column| column.seen.values());
+        let titles = self
+            .columns
+            .0
+            .iter()
+            .map(|column| &column.title)
+            .filter(|_| all.iter().all(|one| is_open(one.sort)));
         let hinted = match [&self.above.words]
             .into_iter()
             .chain(titles)
             .chain(cells)
             .fold(name, |sort, text| sort.or(Sort::of(text)))
         {
-            Sort { commodity: "water", .. } => Some(Supply::Water),
-            Sort { commodity: "gas", .. } => Some(Supply::Gas),
+            Sort {
+                commodity: "water", ..
+            } => Some(Supply::Water),
+            Sort {
+                commodity: "gas", ..
+            } => Some(Supply::Gas),
             _ => has_volume.then_some(Supply::Gas),
         };
         let Some(guess) = self.map.supply.or(earlier).or(hinted) else {
             self.map.supply = Some(Supply::Electricity);
             return true;
         };
-        let (commodity, direction) = match self.answer(Topic::Supply, |map| &mut map.supply, guess) {
+        let (commodity, direction) = match self.answer(Topic::Supply, |map| &mut map.supply, guess)
+        {
             Supply::Electricity => ("", DRAWN),
             Supply::Exported => ("", FED_IN),
             Supply::Gas => ("gas", DRAWN),
             Supply::Water => ("water", DRAWN),
         };
         for one in all.iter_mut().filter(|one| is_open(one.sort)) {
-            one.sort = Sort { commodity, direction, ..one.sort };
+            one.sort = Sort {
+                commodity,
+                direction,
+                ..one.sort
+            };
         }
         false
     }
 
     /// What identifies a reading besides the columns that the schema knows.
     pub(super) fn marks(&self, reading: &Reading, cells: &StringRecord) -> [String; 2] {
-        let columns = self.meter.iter().flat_map(|meter| meter.times.start_columns());
-        let time = columns.filter(|column| !self.told_by.contains(column)).filter_map(|column| cells.get(column));
-        let is_named = ["commodity", "direction"].iter().any(|field| self.columns.of(field).is_some());
-        let has_one = self.meter.as_ref().is_some_and(|meter| meter.quantities.len() == 1);
-        [time.collect(), if is_named && has_one { String::new() } else { reading.sort.mark() }]
+        let columns = self
+            .meter
+            .iter()
+            .flat_map(|meter| meter.times.start_columns());
+        let time = columns
+            .filter(|column| !self.told_by.contains(column))
+            .filter_map(|column| cells.get(column));
+        let is_named = ["commodity", "direction"]
+            .iter()
+            .any(|field| self.columns.of(field).is_some());
+        let has_one = self
+            .meter
+            .as_ref()
+            .is_some_and(|meter| meter.quantities.len() == 1);
+        [
+            time.collect(),
+            if is_named && has_one {
+                String::new()
+            } else {
+                reading.sort.mark()
+            },
+        ]
     }
 }
 
@@ -294,33 +415,57 @@ struct Names {
 }
 
 impl Names {
-    /// A register's number, what it measures unless that is no energy, and whether it adds up with others.
+    /// A register's number, what it measures unless that is no energy, and whether it adds up with
+    /// others.
     fn register(&mut self, cells: Vec<&str>) -> (usize, Option<Sort>, bool) {
         let next = self.registers.len();
-        *self.registers.entry(cells.join(" ")).or_insert_with_key(|name| {
-            let (plain, sort) = (plain_title(name), Sort::of(name));
-            let is_part = !sort.direction.is_empty() || WORDS.meters.part.are_in(&plain);
-            (next, Some(sort).filter(|_| !WORDS.meters.other.are_in(&plain)), is_part)
-        })
+        *self
+            .registers
+            .entry(cells.join(" "))
+            .or_insert_with_key(|name| {
+                let (plain, sort) = (plain_title(name), Sort::of(name));
+                let is_part = !sort.direction.is_empty() || WORDS.meters.part.are_in(&plain);
+                (
+                    next,
+                    Some(sort).filter(|_| !WORDS.meters.other.are_in(&plain)),
+                    is_part,
+                )
+            })
     }
 }
 
 impl Reading {
     /// Writes it into the fields of its row.
     pub(super) fn complete(&self, fields: &mut Vec<(FieldName, Value)>) {
-        let number = |number: Decimal| value::Decimal::parse(&number.to_string()).map(Scalar::Decimal);
+        let number =
+            |number: Decimal| value::Decimal::parse(&number.to_string()).map(Scalar::Decimal);
         let moment = |at: Timestamp| Moment::from_micros(at.as_microsecond()).map(Scalar::Instant);
         let text = |text: &str| (!text.is_empty()).then(|| Scalar::Text(text.to_owned()));
         let has_direction = fields.iter().any(|(name, _)| name.as_str() == "direction");
-        let direction = if self.sort.direction.is_empty() { DRAWN } else { self.sort.direction };
+        let direction = if self.sort.direction.is_empty() {
+            DRAWN
+        } else {
+            self.sort.direction
+        };
         for (name, value) in [
             ("commodity", text(self.sort.commodity)),
-            ("from", moment(self.from).filter(|_| self.has_time || self.to.is_some())),
+            (
+                "from",
+                moment(self.from).filter(|_| self.has_time || self.to.is_some()),
+            ),
             ("to", self.to.and_then(moment)),
-            ("date", self.date.and_then(|day| value::Date::parse(&day.to_string())).map(Scalar::Date)),
+            (
+                "date",
+                self.date
+                    .and_then(|day| value::Date::parse(&day.to_string()))
+                    .map(Scalar::Date),
+            ),
             ("amount", number(self.amount)),
             ("unit", text(self.sort.unit)),
-            ("direction", text(direction).filter(|_| has_direction || direction != DRAWN)),
+            (
+                "direction",
+                text(direction).filter(|_| has_direction || direction != DRAWN),
+            ),
             ("reading", self.counter.and_then(number)),
         ] {
             if let Some(value) = value {
@@ -333,28 +478,42 @@ impl Reading {
 
 fn sums(all: &[Reading], times: &Times, is_assumed: bool) -> Vec<ReadingSum> {
     let mut sums = BTreeMap::<_, (Decimal, Timestamp, Timestamp)>::new();
-    for Reading { sort, from, to, amount, .. } in all {
+    for Reading {
+        sort,
+        from,
+        to,
+        amount,
+        ..
+    } in all
+    {
         let group = match (sort.direction, sort.commodity) {
             (FED_IN, _) => "fed_in",
             (other @ (GENERATED | series::NET), _) => other,
             (_, "") => ELECTRICITY,
             (_, commodity) => commodity,
         };
-        let last = to.and_then(|to| to.checked_sub(jiff::SignedDuration::from_secs(1)).ok()).unwrap_or(*from);
-        let sum = sums.entry((group, sort.unit, is_assumed && sort.commodity.is_empty())).or_insert((
-            Decimal::ZERO,
-            *from,
-            last,
-        ));
-        *sum = (sum.0.saturating_add(*amount), sum.1.min(*from), sum.2.max(last));
+        let last = to
+            .and_then(|to| to.checked_sub(jiff::SignedDuration::from_secs(1)).ok())
+            .unwrap_or(*from);
+        let sum = sums
+            .entry((group, sort.unit, is_assumed && sort.commodity.is_empty()))
+            .or_insert((Decimal::ZERO, *from, last));
+        *sum = (
+            sum.0.saturating_add(*amount),
+            sum.1.min(*from),
+            sum.2.max(last),
+        );
     }
-    let sum = |((group, unit, assumed), (amount, from, to)): ((&str, &str, bool), (Decimal, _, _))| ReadingSum {
-        group: group.to_owned(),
-        assumed,
-        amount: amount.round_dp(3).normalize().to_string(),
-        unit: unit.to_owned(),
-        from: times.day(from).to_string(),
-        to: times.day(to).to_string(),
-    };
+    let sum =
+        |((group, unit, assumed), (amount, from, to)): ((&str, &str, bool), (Decimal, _, _))| {
+            ReadingSum {
+                group: group.to_owned(),
+                assumed,
+                amount: amount.round_dp(3).normalize().to_string(),
+                unit: unit.to_owned(),
+                from: times.day(from).to_string(),
+                to: times.day(to).to_string(),
+            }
+        };
     sums.into_iter().map(sum).collect()
 }

@@ -18,7 +18,10 @@ pub(super) enum Amounts {
     /// One column, and perhaps another that gives each amount's direction.
     Together { amount: usize, way: Option<usize> },
     /// One column for each direction.
-    Apart { debit: Option<usize>, credit: Option<usize> },
+    Apart {
+        debit: Option<usize>,
+        credit: Option<usize>,
+    },
 }
 
 /// How the amounts of a table are read.
@@ -29,16 +32,19 @@ pub(super) struct Money {
     pub(super) ways: Vec<(String, Way)>,
 }
 
-/// The amount of one row as it is written. Its direction comes from its column, or from a word in the row.
+/// The amount of one row as it is written. Its direction comes from its column, or from a word in
+/// the row.
 #[derive(Clone, Copy, Serialize, Deserialize)]
 pub(super) struct Paid {
     pub(super) amount: Amount,
     pub(super) fee: Option<Decimal>,
     /// Whether the direction comes from a payment type, rather than from a marker such as `DR`.
     pub(super) is_by_type: bool,
-    /// The direction that is used for the row's identity. No answer changes it, so a correction creates no duplicate.
+    /// The direction that is used for the row's identity. No answer changes it, so a correction
+    /// creates no duplicate.
     pub(super) is_marked_out: bool,
-    /// The signs and untitled columns, which the digest of the row's letters omits. No answer changes this either.
+    /// The signs and untitled columns, which the digest of the row's letters omits. No answer
+    /// changes this either.
     pub(super) form: u64,
 }
 
@@ -46,11 +52,21 @@ pub(super) fn is_zero(number: Decimal) -> bool {
     number == Decimal::new(0, 0)
 }
 
-/// How many minus signs a row has, and which of its columns without a title hold a number that is not zero.
+/// How many minus signs a row has, and which of its columns without a title hold a number that is
+/// not zero.
 fn form(columns: &[Column], cells: &StringRecord) -> u64 {
-    let minus = cells.iter().filter(|cell| cell.contains(['-', '−', '–', '('])).count() as u64;
-    let untitled = columns.iter().zip(cells).filter(|(column, _)| column.plain.is_empty()).take(48);
-    untitled.fold(0, |form, (_, cell)| form << 1 | u64::from(cell.contains(|digit| matches!(digit, '1'..='9')))) << 16
+    let minus = cells
+        .iter()
+        .filter(|cell| cell.contains(['-', '−', '–', '(']))
+        .count() as u64;
+    let untitled = columns
+        .iter()
+        .zip(cells)
+        .filter(|(column, _)| column.plain.is_empty())
+        .take(48);
+    untitled.fold(0, |form, (_, cell)| {
+        form << 1 | u64::from(cell.contains(|digit| matches!(digit, '1'..='9')))
+    }) << 16
         | minus
 }
 
@@ -67,13 +83,20 @@ impl Amounts {
 impl Money {
     /// Marks the amount columns as decimals.
     pub(super) fn are_decimals(&self, columns: &mut Columns) {
-        let own = columns.0.iter_mut().enumerate().filter(|(index, _)| self.amounts.takes(*index));
+        let own = columns
+            .0
+            .iter_mut()
+            .enumerate()
+            .filter(|(index, _)| self.amounts.takes(*index));
         for (_, column) in own {
             (column.value_type, column.is_amount) = (Some(Type::Decimal), true);
         }
     }
 
-    pub(super) fn columns<'c>(&self, columns: &'c Columns) -> impl Iterator<Item = &'c Column> + use<'c> {
+    pub(super) fn columns<'c>(
+        &self,
+        columns: &'c Columns,
+    ) -> impl Iterator<Item = &'c Column> + use<'c> {
         let both = match self.amounts {
             Amounts::Together { amount, .. } => [Some(amount), None],
             Amounts::Apart { debit, credit } => [debit, credit],
@@ -82,31 +105,55 @@ impl Money {
     }
 
     pub(super) fn titled_currency(&self, columns: &Columns) -> Option<&'static str> {
-        self.columns(columns).find_map(|column| column.measure).filter(|measure| is_currency(measure))
+        self.columns(columns)
+            .find_map(|column| column.measure)
+            .filter(|measure| is_currency(measure))
     }
 
     /// The non-empty amount cells of a row.
-    pub(super) fn cells<'r>(&self, cells: &'r StringRecord) -> impl Iterator<Item = &'r str> + use<'r> {
+    pub(super) fn cells<'r>(
+        &self,
+        cells: &'r StringRecord,
+    ) -> impl Iterator<Item = &'r str> + use<'r> {
         let of = |column: usize| cells.get(column);
         let both = match self.amounts {
             Amounts::Together { amount, .. } => [of(amount), None],
             Amounts::Apart { debit, credit } => [debit.and_then(of), credit.and_then(of)],
         };
-        both.into_iter().flatten().filter(|cell| !WORDS.cells.is_nothing(cell))
+        both.into_iter()
+            .flatten()
+            .filter(|cell| !WORDS.cells.is_nothing(cell))
     }
 
     pub(super) fn of(&self, columns: &[Column], cells: &StringRecord) -> Option<Paid> {
         let read = |column: usize| columns[column].numbers.amount(cells.get(column)?);
         let form = form(columns, cells);
-        let fee = self.fee.and_then(read).map(Amount::signed).filter(|fee| !is_zero(*fee));
+        let fee = self
+            .fee
+            .and_then(read)
+            .map(Amount::signed)
+            .filter(|fee| !is_zero(*fee));
         match self.amounts {
             Amounts::Together { amount, way } => {
                 let mut amount = read(amount)?;
-                let word = way.filter(|_| amount.way.is_none()).and_then(|way| cells.get(way)).unwrap_or_default();
-                let known = self.ways.iter().find(|(value, _)| value == word.trim()).map(|(_, way)| *way);
+                let word = way
+                    .filter(|_| amount.way.is_none())
+                    .and_then(|way| cells.get(way))
+                    .unwrap_or_default();
+                let known = self
+                    .ways
+                    .iter()
+                    .find(|(value, _)| value == word.trim())
+                    .map(|(_, way)| *way);
                 amount.way = amount.way.or(known);
                 let is_by_type = known.is_some() && Way::of(word).is_none();
-                Some(Paid { amount, fee, is_by_type, is_marked_out: amount.is_negative, form })
+                Some(Paid {
+                    amount,
+                    fee,
+                    is_by_type,
+                    is_marked_out: amount.is_negative,
+                    form,
+                })
             }
             Amounts::Apart { debit, credit } => {
                 let (out, into) = (debit.and_then(read), credit.and_then(read));
@@ -121,13 +168,34 @@ impl Money {
                     (None, Some(into)) => (into.size, into.signed().is_negative(), Some(Way::In)),
                     (Some(out), Some(into)) => {
                         let sum = out.size.negated().plus(into.signed())?;
-                        (if sum.is_negative() { sum.negated() } else { sum }, sum.is_negative(), None)
+                        (
+                            if sum.is_negative() {
+                                sum.negated()
+                            } else {
+                                sum
+                            },
+                            sum.is_negative(),
+                            None,
+                        )
                     }
                     (None, None) => (out.or(into)?.size, false, None),
                 };
-                let (amount, is_marked_out) =
-                    (Amount { size, is_negative, way, measure }, is_negative || way == Some(Way::Out));
-                Some(Paid { amount, fee, is_by_type: false, is_marked_out, form })
+                let (amount, is_marked_out) = (
+                    Amount {
+                        size,
+                        is_negative,
+                        way,
+                        measure,
+                    },
+                    is_negative || way == Some(Way::Out),
+                );
+                Some(Paid {
+                    amount,
+                    fee,
+                    is_by_type: false,
+                    is_marked_out,
+                    form,
+                })
             }
         }
     }

@@ -1,7 +1,7 @@
 //! Finds the date, amount, direction, payee and currency columns that no map or title names.
 //!
-//! A column counts as found if the cells leave no choice, or if the running balance proves it. Otherwise the likeliest
-//! one is taken for the preview, and its topic is marked as unsure.
+//! A column counts as found if the cells leave no choice, or if the running balance proves it.
+//! Otherwise the likeliest one is taken for the preview, and its topic is marked as unsure.
 
 use allod_protocol::model::{
     schema::Schema,
@@ -22,48 +22,99 @@ use crate::import::{
     words::{WORDS, Way},
 };
 
-/// The most numeric columns and rows that are searched for a running balance. The work is cubic in the columns.
+/// The most numeric columns and rows that are searched for a running balance. The work is cubic in
+/// the columns.
 const PROOF_COLUMNS_MAX: usize = 10;
 const PROOF_ROWS_MAX: usize = 40;
 
 /// Parses a cell's number before the table's decimal separator is decided.
 fn number(columns: &Columns, row: &StringRecord, index: usize) -> Option<Decimal> {
-    Some(columns.0[index].numbers.or(Numbers::with_point('.')).amount(row.get(index)?)?.signed())
+    Some(
+        columns.0[index]
+            .numbers
+            .or(Numbers::with_point('.'))
+            .amount(row.get(index)?)?
+            .signed(),
+    )
 }
 
 fn size(columns: &Columns, row: &StringRecord, index: usize) -> Option<Decimal> {
     let number = number(columns, row, index).filter(|number| !is_zero(*number))?;
-    Some(if number.is_negative() { number.negated() } else { number })
+    Some(if number.is_negative() {
+        number.negated()
+    } else {
+        number
+    })
 }
 
-/// Finds the amount columns and the balance column, if the balance follows from the amounts in most rows.
+/// Finds the amount columns and the balance column, if the balance follows from the amounts in most
+/// rows.
 pub(super) fn proven(columns: &Columns, sample: &[StringRecord]) -> Option<(Amounts, usize)> {
     let rows = &sample[..sample.len().min(PROOF_ROWS_MAX)];
-    let all = (0..columns.0.len()).filter(|index| columns.0[*index].seen.are_figures()).take(PROOF_COLUMNS_MAX);
-    let cells = |read: &dyn Fn(&StringRecord) -> Option<Decimal>| rows.iter().map(read).collect::<Vec<_>>();
-    let all: Vec<_> = all.map(|index| (index, cells(&|row| number(columns, row, index)))).collect();
+    let all = (0..columns.0.len())
+        .filter(|index| columns.0[*index].seen.are_figures())
+        .take(PROOF_COLUMNS_MAX);
+    let cells =
+        |read: &dyn Fn(&StringRecord) -> Option<Decimal>| rows.iter().map(read).collect::<Vec<_>>();
+    let all: Vec<_> = all
+        .map(|index| (index, cells(&|row| number(columns, row, index))))
+        .collect();
     let mut choices = Vec::new();
     for (amount, numbers) in &all {
-        let amounts = Amounts::Together { amount: *amount, way: None };
+        let amounts = Amounts::Together {
+            amount: *amount,
+            way: None,
+        };
         choices.push((amounts, numbers.clone()));
-        choices.push((amounts, numbers.iter().map(|number| number.map(Decimal::negated)).collect()));
+        choices.push((
+            amounts,
+            numbers
+                .iter()
+                .map(|number| number.map(Decimal::negated))
+                .collect(),
+        ));
     }
-    for (debit, credit) in all.iter().flat_map(|(debit, _)| all.iter().map(move |(credit, _)| (*debit, *credit))) {
-        let amount =
-            |row: &StringRecord| size(columns, row, debit).map(Decimal::negated).or(size(columns, row, credit));
+    for (debit, credit) in all
+        .iter()
+        .flat_map(|(debit, _)| all.iter().map(move |(credit, _)| (*debit, *credit)))
+    {
+        let amount = |row: &StringRecord| {
+            size(columns, row, debit)
+                .map(Decimal::negated)
+                .or(size(columns, row, credit))
+        };
         if take_turns(columns, rows, debit, credit) {
-            choices.push((Amounts::Apart { debit: Some(debit), credit: Some(credit) }, cells(&amount)));
+            choices.push((
+                Amounts::Apart {
+                    debit: Some(debit),
+                    credit: Some(credit),
+                },
+                cells(&amount),
+            ));
         }
     }
     let mut best = ((0, 0), None);
     for (amounts, numbers) in &choices {
         for (at, balances) in all.iter().filter(|(at, _)| !amounts.takes(*at)) {
             let line = |(amount, balance): (&Option<Decimal>, &Option<Decimal>)| {
-                Some(balance::Line { line: 0, account: "", amount: (*amount)?, balance: *balance })
+                Some(balance::Line {
+                    line: 0,
+                    account: "",
+                    amount: (*amount)?,
+                    balance: *balance,
+                })
             };
             let (holding, links) = balance::holding(numbers.iter().zip(balances).filter_map(line));
-            // No balance confirms the first row, so between two consistent readings the one with more amounts wins.
-            let score = (holding, numbers.iter().flatten().filter(|number| !is_zero(**number)).count());
+            // No balance confirms the first row, so between two consistent readings the one with
+            // more amounts wins.
+            let score = (
+                holding,
+                numbers
+                    .iter()
+                    .flatten()
+                    .filter(|number| !is_zero(**number))
+                    .count(),
+            );
             if holding > 0 && score > best.0 && holding * 4 >= links * 3 {
                 best = (score, Some((*amounts, *at)));
             }
@@ -75,7 +126,9 @@ pub(super) fn proven(columns: &Columns, sample: &[StringRecord]) -> Option<(Amou
 /// Whether both columns have amounts, and never in the same row.
 fn take_turns(columns: &Columns, rows: &[StringRecord], one: usize, other: usize) -> bool {
     let has = |row: &StringRecord, index| size(columns, row, index).is_some();
-    [one, other].iter().all(|index| rows.iter().any(|row| has(row, *index)))
+    [one, other]
+        .iter()
+        .all(|index| rows.iter().any(|row| has(row, *index)))
         && !rows.iter().any(|row| has(row, one) && has(row, other))
 }
 
@@ -98,13 +151,18 @@ impl Table<'_> {
         Ok(())
     }
 
-    /// Marks these topics as unsure if the map does not answer them and some column could be the answer.
+    /// Marks these topics as unsure if the map does not answer them and some column could be the
+    /// answer.
     pub(super) fn ask_columns(&mut self, topics: &[Topic]) {
         for topic in topics {
             let may_be = |(index, column): (usize, &Column)| match topic {
                 _ if self.takes(index) => false,
                 Topic::Credit => {
-                    column.seen.are_figures() && column.name.as_ref().is_none_or(|name| name.as_str() != "balance")
+                    column.seen.are_figures()
+                        && column
+                            .name
+                            .as_ref()
+                            .is_none_or(|name| name.as_str() != "balance")
                 }
                 _ => {
                     (1..=4).contains(&column.seen.values().len())
@@ -114,7 +172,9 @@ impl Table<'_> {
                         && column.seen.values().len() < column.seen.filled
                 }
             };
-            if self.map.column(&topic.key()).is_none() && self.columns.0.iter().enumerate().any(may_be) {
+            if self.map.column(&topic.key()).is_none()
+                && self.columns.0.iter().enumerate().any(may_be)
+            {
                 self.unsure.insert(*topic);
             }
         }
@@ -123,7 +183,9 @@ impl Table<'_> {
     /// The columns that have no field yet and qualify.
     fn free(&self, qualifies: impl Fn(&Column) -> bool) -> Vec<usize> {
         let all = self.columns.0.iter().enumerate();
-        all.filter(|(_, column)| column.name.is_none() && qualifies(column)).map(|(index, _)| index).collect()
+        all.filter(|(_, column)| column.name.is_none() && qualifies(column))
+            .map(|(index, _)| index)
+            .collect()
     }
 
     fn mapped(&self, field: &str) -> Result<Option<usize>, ImportError> {
@@ -134,7 +196,8 @@ impl Table<'_> {
             .transpose()
     }
 
-    /// Finds the date column. Statements without titles have the booking date before the value date.
+    /// Finds the date column. Statements without titles have the booking date before the value
+    /// date.
     fn find_date(&mut self, schema: &Schema) {
         if self.columns.have_days() {
             return;
@@ -157,8 +220,13 @@ impl Table<'_> {
         let titled = self.columns.of("amount");
         let (debit, credit) = (self.mapped("debit")?, self.mapped("credit")?);
         let said = match (debit, credit) {
-            (None, None) => self.mapped("amount")?.map(|amount| Amounts::Together { amount, way: None }),
-            _ => Some(Amounts::Apart { debit: debit.or(self.mapped("amount")?), credit }),
+            (None, None) => self
+                .mapped("amount")?
+                .map(|amount| Amounts::Together { amount, way: None }),
+            _ => Some(Amounts::Apart {
+                debit: debit.or(self.mapped("amount")?),
+                credit,
+            }),
         };
         if let (Some(Amounts::Apart { .. }), Some(titled)) = (said, titled) {
             self.columns.0[titled].name = None;
@@ -167,11 +235,16 @@ impl Table<'_> {
         }
         let of_money = |names: &[String]| {
             let fits = |index: &usize| {
-                self.columns.0[*index].seen.filled == 0 || self.columns.0[*index].seen.fit(Type::Decimal)
+                self.columns.0[*index].seen.filled == 0
+                    || self.columns.0[*index].seen.fit(Type::Decimal)
             };
             self.columns.named(names).filter(fits)
         };
-        let by_titles = match (titled, of_money(&WORDS.columns.debit), of_money(&WORDS.columns.credit)) {
+        let by_titles = match (
+            titled,
+            of_money(&WORDS.columns.debit),
+            of_money(&WORDS.columns.credit),
+        ) {
             (Some(amount), ..) => Some(Amounts::Together { amount, way: None }),
             (None, None, None) => None,
             (None, debit, credit) => Some(Amounts::Apart { debit, credit }),
@@ -179,7 +252,8 @@ impl Table<'_> {
         let amounts = match (said, by_titles) {
             (None, Some(amounts)) => Some(self.checked(amounts)),
             (Some(amounts), _) => {
-                if let Some((_, balance)) = proven(&self.columns, &self.sample).filter(|(proven, _)| *proven == amounts)
+                if let Some((_, balance)) =
+                    proven(&self.columns, &self.sample).filter(|(proven, _)| *proven == amounts)
                 {
                     self.columns.assign(balance, schema, "balance");
                 }
@@ -193,27 +267,42 @@ impl Table<'_> {
         Ok(amounts)
     }
 
-    /// Checks the amount columns that the titles name. They are unsure if another column competes or holds the other
-    /// amounts.
+    /// Checks the amount columns that the titles name. They are unsure if another column competes
+    /// or holds the other amounts.
     fn checked(&mut self, amounts: Amounts) -> Amounts {
         let (columns, rows) = (&self.columns, &self.sample[..]);
         let mut others = self.free(|column| column.seen.are_figures());
         others.retain(|index| !amounts.takes(*index));
         let rest = |own: usize| {
             let is_money = |other: &usize| {
-                columns.0[*other].seen.may_be_money() && !columns.0[*other].has_word(&WORDS.cells.balance)
+                columns.0[*other].seen.may_be_money()
+                    && !columns.0[*other].has_word(&WORDS.cells.balance)
             };
             let has = |other: &usize| rows.iter().any(|row| size(columns, row, *other).is_some());
             let apart = |other: &usize| {
-                rows.iter().all(|row| size(columns, row, own).and(size(columns, row, *other)).is_none())
+                rows.iter().all(|row| {
+                    size(columns, row, own)
+                        .and(size(columns, row, *other))
+                        .is_none()
+                })
             };
-            others.iter().copied().filter(is_money).filter(has).find(apart)
+            others
+                .iter()
+                .copied()
+                .filter(is_money)
+                .filter(has)
+                .find(apart)
         };
         let whole = match amounts {
-            Amounts::Together { amount: debit, .. } | Amounts::Apart { debit: Some(debit), credit: None } => {
-                rest(debit).map(|credit| (debit, credit))
-            }
-            Amounts::Apart { debit: None, credit: Some(credit) } => rest(credit).map(|debit| (debit, credit)),
+            Amounts::Together { amount: debit, .. }
+            | Amounts::Apart {
+                debit: Some(debit),
+                credit: None,
+            } => rest(debit).map(|credit| (debit, credit)),
+            Amounts::Apart {
+                debit: None,
+                credit: Some(credit),
+            } => rest(credit).map(|debit| (debit, credit)),
             Amounts::Apart { .. } => None,
         };
         if let Some((debit, credit)) = whole {
@@ -221,18 +310,28 @@ impl Table<'_> {
                 self.columns.0[amount].name = None;
             }
             self.unsure.extend([Topic::Amount, Topic::Credit]);
-            return Amounts::Apart { debit: Some(debit), credit: Some(credit) };
+            return Amounts::Apart {
+                debit: Some(debit),
+                credit: Some(credit),
+            };
         }
-        let Amounts::Together { amount, .. } = amounts else { return amounts };
-        // A foreign and a billed amount may both be present. A gross amount differs from the net one by the fee.
+        let Amounts::Together { amount, .. } = amounts else {
+            return amounts;
+        };
+        // A foreign and a billed amount may both be present. A gross amount differs from the net
+        // one by the fee.
         let competes = |other: &usize| {
             let differs = |row: &StringRecord| {
-                size(columns, row, *other).is_some_and(|other| Some(other) != size(columns, row, amount))
+                size(columns, row, *other)
+                    .is_some_and(|other| Some(other) != size(columns, row, amount))
             };
             columns.0[*other].has_word(&WORDS.columns.amount) && rows.iter().any(differs)
         };
         let is_net = columns.0[amount].is_net() && columns.of("fee").is_some();
-        if !is_net && others.iter().any(competes) && proven(columns, rows).is_none_or(|(proven, _)| proven != amounts) {
+        if !is_net
+            && others.iter().any(competes)
+            && proven(columns, rows).is_none_or(|(proven, _)| proven != amounts)
+        {
             self.unsure.insert(Topic::Amount);
         }
         amounts
@@ -253,19 +352,37 @@ impl Table<'_> {
         let money = self.free(|column| column.seen.are_figures() && column.seen.may_be_money());
         let likely = if money.is_empty() { &numbers } else { &money };
         let likely = &likely[..likely.len().min(PROOF_COLUMNS_MAX)];
-        let has_minus =
-            |index: &&usize| rows.iter().any(|row| number(columns, row, **index).is_some_and(Decimal::is_negative));
+        let has_minus = |index: &&usize| {
+            rows.iter()
+                .any(|row| number(columns, row, **index).is_some_and(Decimal::is_negative))
+        };
         let Some(&amount) = likely.iter().find(has_minus).or(likely.first()) else {
             // A statement without payments has no cells that could confirm a title.
-            return columns.titled_as(schema, "amount").map(|amount| Amounts::Together { amount, way: None });
+            return columns
+                .titled_as(schema, "amount")
+                .map(|amount| Amounts::Together { amount, way: None });
         };
-        let other = likely.iter().copied().find(|other| take_turns(columns, rows, amount, *other));
+        let other = likely
+            .iter()
+            .copied()
+            .find(|other| take_turns(columns, rows, amount, *other));
         if let Some(other) = other {
-            let count = |index: usize| rows.iter().filter_map(|row| size(columns, row, index)).count();
+            let count = |index: usize| {
+                rows.iter()
+                    .filter_map(|row| size(columns, row, index))
+                    .count()
+            };
             let is_debit = has_minus(&&amount) || count(amount) >= count(other);
-            let (debit, credit) = if is_debit { (amount, other) } else { (other, amount) };
+            let (debit, credit) = if is_debit {
+                (amount, other)
+            } else {
+                (other, amount)
+            };
             self.unsure.extend([Topic::Amount, Topic::Credit]);
-            return Some(Amounts::Apart { debit: Some(debit), credit: Some(credit) });
+            return Some(Amounts::Apart {
+                debit: Some(debit),
+                credit: Some(credit),
+            });
         }
         if likely.len() > 1 || (numbers.len() > 1 && !has_minus(&&amount)) {
             self.unsure.insert(Topic::Amount);
@@ -281,25 +398,46 @@ impl Table<'_> {
         let columns = &self.columns;
         let amount = columns.of("amount");
         let is_signed = |row: &StringRecord| {
-            amount.and_then(|amount| number(columns, row, amount)).is_some_and(Decimal::is_negative)
+            amount
+                .and_then(|amount| number(columns, row, amount))
+                .is_some_and(Decimal::is_negative)
         };
         let is_signed = self.sample.iter().any(is_signed);
         let mut found = Vec::new();
-        for (index, column) in columns.0.iter().enumerate().filter(|(index, _)| Some(*index) != amount) {
+        for (index, column) in columns
+            .0
+            .iter()
+            .enumerate()
+            .filter(|(index, _)| Some(*index) != amount)
+        {
             let values = column.seen.values();
             let is_titled = column.is_direction();
             // `-` without `+` is a blank, and `C` alone may be "cleared".
-            let counts = |value: &&String| *value != "-" || is_titled || values.iter().any(|value| value == "+");
-            let count = |way| values.iter().filter(counts).filter(|value| Way::of_column(value) == Some(way)).count();
+            let counts = |value: &&String| {
+                *value != "-" || is_titled || values.iter().any(|value| value == "+")
+            };
+            let count = |way| {
+                values
+                    .iter()
+                    .filter(counts)
+                    .filter(|value| Way::of_column(value) == Some(way))
+                    .count()
+            };
             let (out, into) = (count(Way::Out), count(Way::In));
-            let is_telling = is_titled || out.min(into) > 0 || values.iter().any(|value| value.chars().count() > 1);
+            let is_telling = is_titled
+                || out.min(into) > 0
+                || values.iter().any(|value| value.chars().count() > 1);
             let are_markers = values.iter().all(|value| Way::of(value).is_some());
             // A word such as `Credit` in every row may be the type of the card.
-            let is_sure = out + into == values.len() && (is_titled || out > 0 || column.seen.blank > 0 && are_markers);
-            let is_text =
-                column.name.as_ref().is_some_and(|name| matches!(name.as_str(), "description" | "counterparty"));
+            let is_sure = out + into == values.len()
+                && (is_titled || out > 0 || column.seen.blank > 0 && are_markers);
+            let is_text = column
+                .name
+                .as_ref()
+                .is_some_and(|name| matches!(name.as_str(), "description" | "counterparty"));
             // Signs take precedence, unless the column clearly distinguishes the two directions.
-            let is_clear = is_sure && (is_titled || out.min(into) > 0 || column.seen.blank > 0 && are_markers);
+            let is_clear =
+                is_sure && (is_titled || out.min(into) > 0 || column.seen.blank > 0 && are_markers);
             if out + into > 0 && is_telling && !is_text && (!is_signed || is_clear) {
                 found.push(((is_sure, out.min(into) > 0, are_markers), index));
             }
@@ -311,11 +449,14 @@ impl Table<'_> {
         Ok(best.map(|(_, index)| index))
     }
 
-    /// Returns the direction of each value of the direction column, and adds the values to the map's lists.
+    /// Returns the direction of each value of the direction column, and adds the values to the
+    /// map's lists.
     fn ways_of(&mut self, index: usize) -> Vec<(String, Way)> {
         let values = self.columns.0[index].seen.values();
         let lists = |list: &Option<Vec<String>>, value: &str| {
-            list.iter().flatten().any(|listed| listed.trim().to_lowercase() == value.to_lowercase())
+            list.iter()
+                .flatten()
+                .any(|listed| listed.trim().to_lowercase() == value.to_lowercase())
         };
         let said = |value: &str| match (&self.map.out, &self.map.r#in) {
             (out, _) if lists(out, value) => Some(Way::Out),
@@ -324,7 +465,10 @@ impl Table<'_> {
             (None, Some(_)) => Some(Way::Out),
             _ => Way::of_column(value),
         };
-        let ways: Vec<_> = values.iter().map(|value| (value.clone(), said(value))).collect();
+        let ways: Vec<_> = values
+            .iter()
+            .map(|value| (value.clone(), said(value)))
+            .collect();
         if values.is_empty() && self.columns.0[index].seen.filled > 0 {
             self.unsure.insert(Topic::Direction);
         }
@@ -336,9 +480,14 @@ impl Table<'_> {
         if is_unused || ways.iter().any(|(_, way)| way.is_none()) {
             self.unsure.insert(Topic::Out);
         }
-        let ways: Vec<_> = ways.into_iter().map(|(value, way)| (value, way.unwrap_or(Way::Out))).collect();
+        let ways: Vec<_> = ways
+            .into_iter()
+            .map(|(value, way)| (value, way.unwrap_or(Way::Out)))
+            .collect();
         for (list, wanted) in [(&mut self.map.out, Way::Out), (&mut self.map.r#in, Way::In)] {
-            let new = ways.iter().filter(|(value, way)| *way == wanted && !lists(list, value));
+            let new = ways
+                .iter()
+                .filter(|(value, way)| *way == wanted && !lists(list, value));
             let new: Vec<_> = new.map(|(value, _)| value.clone()).collect();
             list.get_or_insert_default().extend(new);
         }
@@ -353,32 +502,52 @@ impl Table<'_> {
         let mut texts = self.free(|column| column.seen.are_texts());
         texts.retain(|index| ![way, self.identifier].contains(&Some(*index)));
         let columns = &self.columns;
-        let is_filled = |field: &str| columns.of(field).is_some_and(|index| columns.0[index].seen.filled > 0);
+        let is_filled = |field: &str| {
+            columns
+                .of(field)
+                .is_some_and(|index| columns.0[index].seen.filled > 0)
+        };
         let titled = texts.iter().copied().find(|index| {
             let column = &columns.0[*index];
-            // A name that is the same in every row, or comes next to a payee column, is the account holder's.
-            let has_own_title = columns.of("counterparty").is_some_and(|own| columns.0[own].plain != "counterparty");
+            // A name that is the same in every row, or comes next to a payee column, is the account
+            // holder's.
+            let has_own_title = columns
+                .of("counterparty")
+                .is_some_and(|own| columns.0[own].plain != "counterparty");
             let is_holder = has_own_title || column.seen.is_constant() && is_filled("description");
-            let is_payee = column.has_word(&WORDS.columns.payee) && !column.has_word(&WORDS.columns.not_a_name);
-            (is_payee || WORDS.columns.name.contains(&column.plain) && !is_holder) && !column.seen.are_accounts()
+            let is_payee = column.has_word(&WORDS.columns.payee)
+                && !column.has_word(&WORDS.columns.not_a_name);
+            (is_payee || WORDS.columns.name.contains(&column.plain) && !is_holder)
+                && !column.seen.are_accounts()
         });
-        if let Some(titled) = titled.filter(|_| self.map.column("counterparty").is_none() && !is_filled("counterparty"))
+        if let Some(titled) = titled
+            .filter(|_| self.map.column("counterparty").is_none() && !is_filled("counterparty"))
         {
             if let Some(empty) = self.columns.of("counterparty") {
                 self.columns.0[empty].name = None;
             }
             self.columns.assign(titled, schema, "counterparty");
         }
-        let has_text = PAYMENT_TEXTS.iter().any(|field| self.columns.of(field).is_some());
-        if self.map.column("counterparty").is_some() || self.map.has_column("description") || self.hints.about.is_some()
+        let has_text = PAYMENT_TEXTS
+            .iter()
+            .any(|field| self.columns.of(field).is_some());
+        if self.map.column("counterparty").is_some()
+            || self.map.has_column("description")
+            || self.hints.about.is_some()
         {
             return;
         }
         // A description that never changes describes the account.
         let column = |index: &usize| &self.columns.0[*index];
         let is_idle = self.columns.of("counterparty").is_none()
-            && self.columns.of("description").is_some_and(|own| column(&own).seen.is_constant());
-        let varying = texts.iter().copied().filter(|index| is_idle && !column(index).seen.is_constant());
+            && self
+                .columns
+                .of("description")
+                .is_some_and(|own| column(&own).seen.is_constant());
+        let varying = texts
+            .iter()
+            .copied()
+            .filter(|index| is_idle && !column(index).seen.is_constant());
         if let Some(longest) = varying.max_by_key(|index| column(index).seen.letters) {
             self.columns.assign(longest, schema, "counterparty");
             self.unsure.insert(Topic::Counterparty);
@@ -386,16 +555,22 @@ impl Table<'_> {
         if has_text {
             return;
         }
-        let rank =
-            |index: &usize| (self.columns.0[*index].seen.values().len() != 1, self.columns.0[*index].seen.letters);
+        let rank = |index: &usize| {
+            (
+                self.columns.0[*index].seen.values().len() != 1,
+                self.columns.0[*index].seen.letters,
+            )
+        };
         if let Some(longest) = texts.iter().copied().max_by_key(rank) {
             self.columns.assign(longest, schema, "description");
-            self.unsure.extend((self.columns.have_titles() && texts.len() > 1).then_some(Topic::Counterparty));
+            self.unsure.extend(
+                (self.columns.have_titles() && texts.len() > 1).then_some(Topic::Counterparty),
+            );
         }
     }
 
-    /// Finds the currency column. Of several, it prefers the one right after the amount, and then one that never
-    /// changes.
+    /// Finds the currency column. Of several, it prefers the one right after the amount, and then
+    /// one that never changes.
     fn find_currency(&mut self, schema: &Schema) {
         if self.map.column("currency").is_some() {
             return;
@@ -410,8 +585,16 @@ impl Table<'_> {
         let is_open = self.unsure.contains(&Topic::Amount) || self.map.has_amounts();
         let is_unsure = others.iter().any(differs) && (!is_titled || is_open);
         let all = || own.iter().chain(&others).copied();
-        let is_beside = |index: &usize| index.checked_sub(1).is_some_and(|before| self.takes(before));
-        let guess = all().find(is_beside).or_else(|| all().find(is_constant)).filter(|_| is_unsure).or(own);
+        let is_beside = |index: &usize| {
+            index
+                .checked_sub(1)
+                .is_some_and(|before| self.takes(before))
+        };
+        let guess = all()
+            .find(is_beside)
+            .or_else(|| all().find(is_constant))
+            .filter(|_| is_unsure)
+            .or(own);
         if let Some(titled) = self.columns.of("currency") {
             self.columns.0[titled].name = None;
         }

@@ -33,14 +33,20 @@ pub(super) fn with_plain_line_ends(text: &str) -> Cow<'_, str> {
 
 /// How many cells there are, without the blank ones at the end.
 pub(super) fn filled(cells: &StringRecord) -> usize {
-    cells.iter().enumerate().filter(|(_, cell)| !cell.trim().is_empty()).last().map_or(0, |(last, _)| last + 1)
+    cells
+        .iter()
+        .enumerate()
+        .filter(|(_, cell)| !cell.trim().is_empty())
+        .last()
+        .map_or(0, |(last, _)| last + 1)
 }
 
 /// One row, and the line where it begins.
 pub(super) struct Row {
     pub(super) cells: StringRecord,
     pub(super) line: u64,
-    /// Set if a quotation mark never closes, or closes in the middle of a later cell. Such a row is skipped.
+    /// Set if a quotation mark never closes, or closes in the middle of a later cell. Such a row is
+    /// skipped.
     pub(super) open_quote: Option<Reason>,
 }
 
@@ -52,9 +58,9 @@ impl Row {
 
 /// The rows of a table.
 ///
-/// An unclosed quotation mark would swallow the following rows into one cell. Its line is returned with
-/// [`Row::open_quote`] set, and reading restarts on the next line. After too many restarts, the swallowed lines are
-/// returned as one row.
+/// An unclosed quotation mark would swallow the following rows into one cell. Its line is returned
+/// with [`Row::open_quote`] set, and reading restarts on the next line. After too many restarts,
+/// the swallowed lines are returned as one row.
 pub(super) struct Rows<'t> {
     reader: csv::Reader<&'t [u8]>,
     text: &'t str,
@@ -67,7 +73,14 @@ pub(super) struct Rows<'t> {
 
 impl<'t> Rows<'t> {
     pub(super) fn new(text: &'t str, separator: char) -> Self {
-        Self { reader: reader(text, separator), text, separator, start: 0, start_line: 1, restarts: 0 }
+        Self {
+            reader: reader(text, separator),
+            text,
+            separator,
+            start: 0,
+            start_line: 1,
+            restarts: 0,
+        }
     }
 
     pub(super) fn starting_on(mut self, line: u64) -> Self {
@@ -78,7 +91,11 @@ impl<'t> Rows<'t> {
 
 fn reader(text: &str, separator: char) -> csv::Reader<&[u8]> {
     let separator = u8::try_from(separator).expect("separators are ASCII");
-    ReaderBuilder::new().has_headers(false).flexible(true).delimiter(separator).from_reader(text.as_bytes())
+    ReaderBuilder::new()
+        .has_headers(false)
+        .flexible(true)
+        .delimiter(separator)
+        .from_reader(text.as_bytes())
 }
 
 impl Iterator for Rows<'_> {
@@ -90,7 +107,9 @@ impl Iterator for Rows<'_> {
         if !self.reader.read_record(&mut cells).unwrap_or(false) {
             return None;
         }
-        let (at, line) = cells.position().map_or((0, 1), |position| (position.byte(), position.line()));
+        let (at, line) = cells
+            .position()
+            .map_or((0, 1), |position| (position.byte(), position.line()));
         let within = |byte: u64| self.start + usize::try_from(byte).expect("within the text");
         let (start, end) = (within(at), within(self.reader.position().byte()));
         // The reader includes the preceding blank lines in a row.
@@ -98,18 +117,33 @@ impl Iterator for Rows<'_> {
         let blank = &self.text[start..end - row.len()];
         let line = self.start_line + line - 1 + blank.matches('\n').count() as u64;
         let row = row.trim_end_matches('\n');
-        let Some(first_line) = row.find('\n').filter(|_| !closes_its_quotes(row, self.separator)) else {
-            return Some(Row { cells, line, open_quote: None });
+        let Some(first_line) = row
+            .find('\n')
+            .filter(|_| !closes_its_quotes(row, self.separator))
+        else {
+            return Some(Row {
+                cells,
+                line,
+                open_quote: None,
+            });
         };
         if self.restarts == UNCLOSED_QUOTES_MAX {
             let last_line = line + row.matches('\n').count() as u64;
-            return Some(Row { cells, line, open_quote: Some(Reason::OpenQuotes { last_line }) });
+            return Some(Row {
+                cells,
+                line,
+                open_quote: Some(Reason::OpenQuotes { last_line }),
+            });
         }
         self.start = start + blank.len() + first_line + 1;
         self.start_line = line + 1;
         self.reader = reader(&self.text[self.start..], self.separator);
         self.restarts += 1;
-        Some(Row { cells, line, open_quote: Some(Reason::OpenQuote {}) })
+        Some(Row {
+            cells,
+            line,
+            open_quote: Some(Reason::OpenQuote {}),
+        })
     }
 }
 

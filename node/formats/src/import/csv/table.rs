@@ -29,9 +29,17 @@ use crate::import::{
 };
 
 /// The texts that identify a payment together with its date and amount, best first.
-pub(super) const PAYMENT_TEXTS: [&str; 5] = ["description", "counterparty", "booking_text", "reference", "note"];
-/// The fields that identify a reading. Its value is not among them, since it may be corrected later.
-pub(super) const READING_TOLD_BY: [&str; 6] = ["from", "to", "date", "meter", "commodity", "direction"];
+pub(super) const PAYMENT_TEXTS: [&str; 5] = [
+    "description",
+    "counterparty",
+    "booking_text",
+    "reference",
+    "note",
+];
+/// The fields that identify a reading. Its value is not among them, since it may be corrected
+/// later.
+pub(super) const READING_TOLD_BY: [&str; 6] =
+    ["from", "to", "date", "meter", "commodity", "direction"];
 /// The suffix of the extra field that keeps a date cell's full text when it includes a time.
 const AS_WRITTEN: &str = "_text";
 
@@ -75,13 +83,20 @@ pub(super) struct Table<'k> {
 impl Above {
     /// Reads a line such as `Konto;DE12…` or `Devise : EUR`.
     pub(super) fn read(&mut self, cells: &StringRecord) {
-        let parts: Vec<&str> =
-            cells.iter().flat_map(|cell| cell.split(':')).map(str::trim).filter(|part| !part.is_empty()).collect();
+        let parts: Vec<&str> = cells
+            .iter()
+            .flat_map(|cell| cell.split(':'))
+            .map(str::trim)
+            .filter(|part| !part.is_empty())
+            .collect();
         self.words = crate::import::budget::label(&format!("{} {}", self.words, parts.join(" ")));
         for pair in parts.windows(2) {
             let label = plain_title(pair[0]);
-            if WORDS.columns.account.contains(&label) && pair[1].bytes().any(|byte| byte.is_ascii_digit()) {
-                self.account.get_or_insert_with(|| crate::import::budget::label(pair[1]));
+            if WORDS.columns.account.contains(&label)
+                && pair[1].bytes().any(|byte| byte.is_ascii_digit())
+            {
+                self.account
+                    .get_or_insert_with(|| crate::import::budget::label(pair[1]));
             }
             let currency = measure(pair[1]).filter(|measure| is_currency(measure));
             if let Some(currency) = currency.filter(|_| WORDS.columns.currency.contains(&label)) {
@@ -92,7 +107,8 @@ impl Above {
 }
 
 impl<'k> Table<'k> {
-    /// Assigns a field to each column, whose cells must have been observed. Fails if a named column is missing.
+    /// Assigns a field to each column, whose cells must have been observed. Fails if a named column
+    /// is missing.
     pub(super) fn new(
         columns: Columns,
         sample: Vec<StringRecord>,
@@ -101,11 +117,16 @@ impl<'k> Table<'k> {
         above: Above,
         hints: Hints<'k>,
     ) -> Result<Self, ImportError> {
-        let about = hints
-            .about
-            .map(|title| columns.titled(title).ok_or_else(|| ImportError::NoColumn { column: title.to_owned() }));
+        let about = hints.about.map(|title| {
+            columns.titled(title).ok_or_else(|| ImportError::NoColumn {
+                column: title.to_owned(),
+            })
+        });
         let identifier = match map.column(ID_FIELD) {
-            Some(column) => map.has_column(ID_FIELD).then(|| columns.mapped(column)).transpose()?,
+            Some(column) => map
+                .has_column(ID_FIELD)
+                .then(|| columns.mapped(column))
+                .transpose()?,
             None => columns.identifier(),
         };
         let mut table = Self {
@@ -137,17 +158,33 @@ impl<'k> Table<'k> {
         };
         let is_state = |index: &usize| {
             let (column, cells) = (&columns.0[*index], &WORDS.cells);
-            let is_text =
-                PAYMENT_TEXTS.iter().chain(&["category", "date"]).any(|field| columns.of(field) == Some(*index));
-            let tells = column.seen.values().iter().any(|value| cells.is_undone(value) || cells.is_pending(value));
-            table.money.is_some() && (WORDS.columns.state.contains(&column.plain) || tells && !is_text)
+            let is_text = PAYMENT_TEXTS
+                .iter()
+                .chain(&["category", "date"])
+                .any(|field| columns.of(field) == Some(*index));
+            let tells = column
+                .seen
+                .values()
+                .iter()
+                .any(|value| cells.is_undone(value) || cells.is_pending(value));
+            table.money.is_some()
+                && (WORDS.columns.state.contains(&column.plain) || tells && !is_text)
         };
         table.states = (0..columns.0.len()).filter(is_state).collect();
-        let of = |fields: &[&str]| fields.iter().filter_map(|field| columns.of(field)).collect::<Vec<_>>();
+        let of = |fields: &[&str]| {
+            fields
+                .iter()
+                .filter_map(|field| columns.of(field))
+                .collect::<Vec<_>>()
+        };
         table.told_by = match (&table.money, schema) {
             (Some(_), _) => {
                 let texts = of(&PAYMENT_TEXTS);
-                if texts.is_empty() { columns.longest_text().into_iter().collect() } else { texts }
+                if texts.is_empty() {
+                    columns.longest_text().into_iter().collect()
+                } else {
+                    texts
+                }
             }
             (None, Some(schema)) if schema.kind.as_str() == "consumption" => of(&READING_TOLD_BY),
             (None, _) => Vec::new(),
@@ -172,7 +209,8 @@ impl<'k> Table<'k> {
         if let Some(money) = &self.money {
             money.are_decimals(&mut self.columns);
         }
-        self.columns.agree(&mut self.map, &self.sample, &mut self.unsure);
+        self.columns
+            .agree(&mut self.map, &self.sample, &mut self.unsure);
         Ok(())
     }
 
@@ -180,8 +218,14 @@ impl<'k> Table<'k> {
         self.schema.is_some_and(is_money)
     }
 
-    /// Returns the map's answer to a topic. If it has none, the guess is stored and the topic is marked as unsure.
-    pub(super) fn answer<T: Copy>(&mut self, topic: Topic, key: fn(&mut TableMap) -> &mut Option<T>, guess: T) -> T {
+    /// Returns the map's answer to a topic. If it has none, the guess is stored and the topic is
+    /// marked as unsure.
+    pub(super) fn answer<T: Copy>(
+        &mut self,
+        topic: Topic,
+        key: fn(&mut TableMap) -> &mut Option<T>,
+        guess: T,
+    ) -> T {
         let said = key(&mut self.map);
         self.unsure.extend(said.is_none().then_some(topic));
         *said.get_or_insert(guess)
@@ -191,21 +235,35 @@ impl<'k> Table<'k> {
     pub(super) fn into_names(self) -> Vec<(String, FieldName)> {
         let name = |(index, column): (usize, &Column)| {
             let name = column.name.clone().expect("all columns are named");
-            let is_amount = self.meter.as_ref().map_or(self.takes(index), |meter| meter.holds_amounts(index));
-            (column.title.clone(), if is_amount { field_name("amount") } else { name })
+            let is_amount = self
+                .meter
+                .as_ref()
+                .map_or(self.takes(index), |meter| meter.holds_amounts(index));
+            (
+                column.title.clone(),
+                if is_amount {
+                    field_name("amount")
+                } else {
+                    name
+                },
+            )
         };
         self.columns.0.iter().enumerate().map(name).collect()
     }
 
     pub(super) fn takes(&self, column: usize) -> bool {
-        self.money.as_ref().is_some_and(|money| money.amounts.takes(column))
+        self.money
+            .as_ref()
+            .is_some_and(|money| money.amounts.takes(column))
             || self.meter.as_ref().is_some_and(|meter| meter.takes(column))
     }
 
     /// A row's date in this column, if it can be parsed.
     pub(super) fn day(&self, cells: &StringRecord, column: usize) -> Option<String> {
         let (cell, column) = (cells.get(column)?, &self.columns.0[column]);
-        let day = column.date(cell, column.century.or(Some(20))).map(|day| day.to_string());
+        let day = column
+            .date(cell, column.century.or(Some(20)))
+            .map(|day| day.to_string());
         day.or_else(|| instant(cell)?.to_string().get(..10).map(str::to_owned))
     }
 
@@ -220,7 +278,10 @@ impl<'k> Table<'k> {
     ) {
         let (place, columns) = (row.place(), &self.columns.0);
         let lacking = columns.get(row.cells.len()..).unwrap_or_default();
-        if lacking.iter().any(|column| column.seen.filled > 0 && column.seen.blank == 0) {
+        if lacking
+            .iter()
+            .any(|column| column.seen.filled > 0 && column.seen.blank == 0)
+        {
             let (cells, columns) = (row.cells.len() as u64, columns.len() as u64);
             collected.skip(place.clone(), Reason::ShortRow { cells, columns });
         }
@@ -237,7 +298,12 @@ impl<'k> Table<'k> {
                 continue;
             }
             if is_text && is_wanted {
-                collected.skip(place.clone(), Reason::StaysText { column: column.title.clone() });
+                collected.skip(
+                    place.clone(),
+                    Reason::StaysText {
+                        column: column.title.clone(),
+                    },
+                );
             }
             if column.value_type == Some(Type::Date) && !is_text && without_hour(cell).1 {
                 let written = format!("{name}{AS_WRITTEN}");
@@ -249,26 +315,56 @@ impl<'k> Table<'k> {
                 fields.push((name.clone(), value));
             }
         }
-        let paid = self.money.as_ref().and_then(|money| money.of(columns, &row.cells));
+        let paid = self
+            .money
+            .as_ref()
+            .and_then(|money| money.of(columns, &row.cells));
         if let Some(money) = self.money.as_ref().filter(|_| paid.is_none()) {
-            let written = money.cells(&row.cells).max_by_key(|cell| cell.len()).map(str::trim);
+            let written = money
+                .cells(&row.cells)
+                .max_by_key(|cell| cell.len())
+                .map(str::trim);
             if let Some(cell) = written {
-                collected.skip(place.clone(), Reason::StaysText { column: "amount".to_owned() });
+                collected.skip(
+                    place.clone(),
+                    Reason::StaysText {
+                        column: "amount".to_owned(),
+                    },
+                );
                 fields.push((field_name("amount"), Value::text(cell.to_owned())));
             }
         }
-        reading.iter().for_each(|reading| reading.complete(&mut fields));
-        let [time, sort] = reading.map(|reading| self.marks(reading, &row.cells)).unwrap_or_default();
+        reading
+            .iter()
+            .for_each(|reading| reading.complete(&mut fields));
+        let [time, sort] = reading
+            .map(|reading| self.marks(reading, &row.cells))
+            .unwrap_or_default();
         self.complete(&mut fields, paid.as_ref(), day, &row.cells);
         if fields.len() + usize::from(paid.is_some()) > FIELDS_PER_RECORD_MAX {
             // The row is skipped here, before it uses up an id.
             return collected.skip(place, too_many_fields(fields.len()));
         }
-        let cell = |column: usize| row.cells.get(column).map(str::trim).filter(|cell| !cell.is_empty());
-        let account = self.columns.of("account").and_then(cell).or(self.above.account.as_deref());
-        let (account, told_by) = (account.map(letters).unwrap_or_default(), self.told_by(&row.cells));
-        let told_by =
-            if reading.is_some() { Some(told_by.unwrap_or_default() + &letters(&time) + &sort) } else { told_by };
+        let cell = |column: usize| {
+            row.cells
+                .get(column)
+                .map(str::trim)
+                .filter(|cell| !cell.is_empty())
+        };
+        let account = self
+            .columns
+            .of("account")
+            .and_then(cell)
+            .or(self.above.account.as_deref());
+        let (account, told_by) = (
+            account.map(letters).unwrap_or_default(),
+            self.told_by(&row.cells),
+        );
+        let told_by = if reading.is_some() {
+            Some(told_by.unwrap_or_default() + &letters(&time) + &sort)
+        } else {
+            told_by
+        };
         let given = self.identifier.filter(|_| sort.is_empty());
         let draft = RowDraft {
             line: row.line,
@@ -287,7 +383,11 @@ impl<'k> Table<'k> {
 
     /// A payment is identified by its best text, and a reading by its meter and time.
     fn told_by(&self, cells: &StringRecord) -> Option<String> {
-        let mut texts = self.told_by.iter().filter_map(|column| cells.get(*column)).map(letters);
+        let mut texts = self
+            .told_by
+            .iter()
+            .filter_map(|column| cells.get(*column))
+            .map(letters);
         match &self.money {
             Some(_) => Some(texts.find(|text| !text.is_empty()).unwrap_or_default()),
             None if self.told_by.is_empty() => None,
@@ -295,7 +395,8 @@ impl<'k> Table<'k> {
         }
     }
 
-    /// Fills in a missing date, currency, unit or account, also from the column titles and the lines above the table.
+    /// Fills in a missing date, currency, unit or account, also from the column titles and the
+    /// lines above the table.
     fn complete(
         &self,
         fields: &mut Vec<(FieldName, Value)>,
@@ -306,7 +407,9 @@ impl<'k> Table<'k> {
         if let Some(money) = &self.money {
             self.settle_currency(money, fields, paid);
         }
-        let lacks = |fields: &[(FieldName, Value)], name: &str| fields.iter().all(|(field, _)| field.as_str() != name);
+        let lacks = |fields: &[(FieldName, Value)], name: &str| {
+            fields.iter().all(|(field, _)| field.as_str() != name)
+        };
         let mut add = |name: &str, value: Option<Value>| {
             if let Some(value) = value.filter(|_| lacks(fields, name)) {
                 fields.push((field_name(name), value));
@@ -314,39 +417,79 @@ impl<'k> Table<'k> {
         };
         let text = |text: &str| Value::text(text.to_owned());
         if self.money.is_some() {
-            add("date", day.and_then(Date::parse).map(|day| Value::Scalar(Scalar::Date(day))));
+            add(
+                "date",
+                day.and_then(Date::parse)
+                    .map(|day| Value::Scalar(Scalar::Date(day))),
+            );
             add("account", self.above.account.as_deref().map(text));
-        } else if self.schema.is_some_and(|schema| schema.fields.iter().any(|field| field.name.as_str() == "unit")) {
+        } else if self.schema.is_some_and(|schema| {
+            schema
+                .fields
+                .iter()
+                .any(|field| field.name.as_str() == "unit")
+        }) {
             let unit = |column: usize| {
-                let written = self.columns.0[column].numbers.amount(cells.get(column)?)?.measure;
+                let written = self.columns.0[column]
+                    .numbers
+                    .amount(cells.get(column)?)?
+                    .measure;
                 written.or(self.columns.0[column].measure)
             };
             add("unit", self.columns.of("amount").and_then(unit).map(text));
         }
     }
 
-    /// Decides a row's currency. The amount's own cell or title wins over a currency column, which may name the foreign
-    /// one. A sign that several currencies share is kept, unless the file or the map names the code elsewhere.
-    fn settle_currency(&self, money: &Money, fields: &mut Vec<(FieldName, Value)>, paid: Option<&Paid>) {
-        let own =
-            fields.iter().position(|(name, _)| name.as_str() == "currency").map(|at| fields.remove(at).1.to_string());
+    /// Decides a row's currency. The amount's own cell or title wins over a currency column, which
+    /// may name the foreign one. A sign that several currencies share is kept, unless the file or
+    /// the map names the code elsewhere.
+    fn settle_currency(
+        &self,
+        money: &Money,
+        fields: &mut Vec<(FieldName, Value)>,
+        paid: Option<&Paid>,
+    ) {
+        let own = fields
+            .iter()
+            .position(|(name, _)| name.as_str() == "currency")
+            .map(|at| fields.remove(at).1.to_string());
         let in_column = own.as_deref().map(|own| measure(own.trim()).unwrap_or(own));
-        let in_cell = paid.and_then(|paid| paid.amount.measure).filter(|measure| is_currency(measure));
+        let in_cell = paid
+            .and_then(|paid| paid.amount.measure)
+            .filter(|measure| is_currency(measure));
         let said = self.map.currency.as_deref().and_then(measure);
-        let all = [in_cell, money.titled_currency(&self.columns), in_column, self.above.currency.as_deref(), said];
-        let Some(first) = all.into_iter().flatten().next() else { return };
+        let all = [
+            in_cell,
+            money.titled_currency(&self.columns),
+            in_column,
+            self.above.currency.as_deref(),
+            said,
+        ];
+        let Some(first) = all.into_iter().flatten().next() else {
+            return;
+        };
         let is_meant = |code: &&str| is_code(code) && WORDS.may_stand_for(first, code);
         let currency = all.into_iter().flatten().find(is_meant).unwrap_or(first);
         fields.push((field_name("currency"), Value::text(currency.to_owned())));
-        let has_local = fields.iter().any(|(name, _)| name.as_str() == "local_currency");
-        if let Some(other) = in_column.filter(|other| !has_local && !WORDS.may_stand_for(other, currency)) {
+        let has_local = fields
+            .iter()
+            .any(|(name, _)| name.as_str() == "local_currency");
+        if let Some(other) =
+            in_column.filter(|other| !has_local && !WORDS.may_stand_for(other, currency))
+        {
             fields.push((field_name("local_currency"), Value::text(other.to_owned())));
         }
     }
 
-    /// The digest of a row, regardless of the order of its columns. `sort` tells the readings of one row apart.
+    /// The digest of a row, regardless of the order of its columns. `sort` tells the readings of
+    /// one row apart.
     fn content(&self, cells: &StringRecord, sort: &str) -> Digest {
-        let titled = self.columns.0.iter().map(|column| column.plain.as_str()).zip(cells);
+        let titled = self
+            .columns
+            .0
+            .iter()
+            .map(|column| column.plain.as_str())
+            .zip(cells);
         let mut parts: Vec<_> = titled.filter(|(_, cell)| !cell.trim().is_empty()).collect();
         parts.sort_unstable();
         parts.extend((!sort.is_empty()).then_some(("", sort)));
@@ -364,9 +507,16 @@ impl Column {
     fn value(&self, cell: &str) -> Value {
         let trimmed = cell.trim();
         let scalar = match self.value_type {
-            Some(Type::Decimal) => self.numbers.amount(trimmed).map(|amount| Scalar::Decimal(amount.signed())),
+            Some(Type::Decimal) => self
+                .numbers
+                .amount(trimmed)
+                .map(|amount| Scalar::Decimal(amount.signed())),
             Some(Type::Integer) => trimmed.parse().ok().map(Scalar::Integer),
-            Some(Type::Boolean) => trimmed.to_ascii_lowercase().parse().ok().map(Scalar::Boolean),
+            Some(Type::Boolean) => trimmed
+                .to_ascii_lowercase()
+                .parse()
+                .ok()
+                .map(Scalar::Boolean),
             Some(Type::Date) => self.date(trimmed, self.century).map(Scalar::Date),
             Some(Type::Instant) => instant(trimmed).map(Scalar::Instant),
             Some(Type::List) => return Value::List(vec![Scalar::Text(cell.to_owned())]),

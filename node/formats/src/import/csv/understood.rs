@@ -1,4 +1,5 @@
-//! A preview of how a table was interpreted, with its first rows as written and as they would be imported.
+//! A preview of how a table was interpreted, with its first rows as written and as they would be
+//! imported.
 
 use allod_protocol::model::value::{Decimal, Type};
 use serde::{Deserialize, Serialize};
@@ -75,13 +76,35 @@ pub struct Payment {
 
 impl Understood {
     /// The error for an ambiguous date or number in a file that is not a table.
-    pub(in crate::import) fn ambiguous(topic: Topic, cell: &str, said: Option<&TableMap>) -> ImportError {
-        let mut map = TableMap { kind: None, ..said.cloned().unwrap_or_default() };
+    pub(in crate::import) fn ambiguous(
+        topic: Topic,
+        cell: &str,
+        said: Option<&TableMap>,
+    ) -> ImportError {
+        let mut map = TableMap {
+            kind: None,
+            ..said.cloned().unwrap_or_default()
+        };
         map.set_word(topic, topic.words().first().unwrap_or(&""));
-        let holds = if topic == Topic::Days { "days" } else { "numbers" }.to_owned();
-        let column =
-            ColumnSample { title: String::new(), is_named: false, holds, cells: vec![cut(cell)], values: Vec::new() };
-        let table = Self { unsure: vec![topic], map: map.to_text(&[topic]), columns: vec![column], ..Self::default() };
+        let holds = if topic == Topic::Days {
+            "days"
+        } else {
+            "numbers"
+        }
+        .to_owned();
+        let column = ColumnSample {
+            title: String::new(),
+            is_named: false,
+            holds,
+            cells: vec![cut(cell)],
+            values: Vec::new(),
+        };
+        let table = Self {
+            unsure: vec![topic],
+            map: map.to_text(&[topic]),
+            columns: vec![column],
+            ..Self::default()
+        };
         ImportError::Unsure(Box::new(table))
     }
 
@@ -94,8 +117,14 @@ impl Understood {
     /// The same table with the question what it measures, if electricity was only assumed.
     #[must_use]
     pub fn doubting_the_supply(&self) -> Option<Self> {
-        let map = TableMap::parse(&self.map).ok().filter(|_| self.readings.iter().any(|sum| sum.assumed))?;
-        Some(Self { unsure: vec![Topic::Supply], map: map.to_text(&[Topic::Supply]), ..self.clone() })
+        let map = TableMap::parse(&self.map)
+            .ok()
+            .filter(|_| self.readings.iter().any(|sum| sum.assumed))?;
+        Some(Self {
+            unsure: vec![Topic::Supply],
+            map: map.to_text(&[Topic::Supply]),
+            ..self.clone()
+        })
     }
 
     /// How a map names the column at this index.
@@ -111,24 +140,36 @@ impl Understood {
     #[must_use]
     pub fn index(&self, column: &map::Column) -> Option<usize> {
         match column {
-            map::Column::Title(title) => {
-                self.columns.iter().position(|column| map::plain_title(&column.title) == map::plain_title(title))
-            }
-            map::Column::Position(position) => position.checked_sub(1).filter(|index| *index < self.columns.len()),
+            map::Column::Title(title) => self
+                .columns
+                .iter()
+                .position(|column| map::plain_title(&column.title) == map::plain_title(title)),
+            map::Column::Position(position) => position
+                .checked_sub(1)
+                .filter(|index| *index < self.columns.len()),
         }
     }
 }
 
 fn cut(cell: &str) -> String {
-    let words = cell.split_whitespace().flat_map(|word| std::iter::once(' ').chain(word.chars()));
+    let words = cell
+        .split_whitespace()
+        .flat_map(|word| std::iter::once(' ').chain(word.chars()));
     words.skip(1).take(CELL_SHOWN).collect()
 }
 
 impl Table<'_> {
     pub(super) fn understood(&self, drafts: &RowDrafts) -> Understood {
-        let count = if self.money.is_some() { drafts.len() } else { 0 };
-        let are_out: Vec<_> =
-            drafts.iter().take(count).map(|row| row.amount.is_some_and(Decimal::is_negative)).collect();
+        let count = if self.money.is_some() {
+            drafts.len()
+        } else {
+            0
+        };
+        let are_out: Vec<_> = drafts
+            .iter()
+            .take(count)
+            .map(|row| row.amount.is_some_and(Decimal::is_negative))
+            .collect();
         let first = &are_out[..count.min(ROWS_SHOWN)];
         let other_way = (first.len()..count).find(|later| !first.contains(&are_out[*later]));
         let paid = are_out.iter().filter(|is_out| **is_out).count() as u64;
@@ -137,8 +178,13 @@ impl Table<'_> {
             unsure: self.unsure.iter().copied().collect(),
             remembered: self.is_remembered,
             map: String::new(),
-            columns: columns.map(|(index, column)| self.sample_of(index, column)).collect(),
-            rows: (0..first.len()).chain(other_way).map(|index| payment(drafts, index)).collect(),
+            columns: columns
+                .map(|(index, column)| self.sample_of(index, column))
+                .collect(),
+            rows: (0..first.len())
+                .chain(other_way)
+                .map(|index| payment(drafts, index))
+                .collect(),
             paid,
             received: count as u64 - paid,
             readings: self.sums.clone(),
@@ -148,7 +194,13 @@ impl Table<'_> {
     }
 
     fn sample_of(&self, index: usize, column: &Column) -> ColumnSample {
-        let is_unique = self.columns.0.iter().filter(|other| other.plain == column.plain).count() == 1;
+        let is_unique = self
+            .columns
+            .0
+            .iter()
+            .filter(|other| other.plain == column.plain)
+            .count()
+            == 1;
         let title = cut(&column.title);
         let holds = match &column.seen {
             seen if seen.filled == 0 => "nothing",
@@ -157,7 +209,11 @@ impl Table<'_> {
             seen if seen.are_currencies() => "currencies",
             _ => "text",
         };
-        let cells = self.sample.iter().take(ROWS_SHOWN).map(|row| cut(row.get(index).unwrap_or_default()));
+        let cells = self
+            .sample
+            .iter()
+            .take(ROWS_SHOWN)
+            .map(|row| cut(row.get(index).unwrap_or_default()));
         ColumnSample {
             is_named: is_unique && !title.is_empty() && map::plain_title(&title) == column.plain,
             title,
@@ -167,9 +223,13 @@ impl Table<'_> {
         }
     }
 
-    /// The user's map together with the detected and guessed answers. Titles replace positions, which may change.
+    /// The user's map together with the detected and guessed answers. Titles replace positions,
+    /// which may change.
     fn whole_map(&self, shown: &Understood) -> TableMap {
-        let mut map = TableMap { kind: Some(self.kind.clone()), ..self.map.clone() };
+        let mut map = TableMap {
+            kind: Some(self.kind.clone()),
+            ..self.map.clone()
+        };
         for column in map.columns.values_mut() {
             if let Ok(index) = self.columns.mapped(column) {
                 *column = shown.name(index);
@@ -179,9 +239,15 @@ impl Table<'_> {
             map.header = Some(0);
         }
         if self.kind.as_str() == "consumption" {
-            for (topic, index) in [(Topic::Date, self.when), (Topic::Amount, self.columns.of("amount"))] {
+            for (topic, index) in [
+                (Topic::Date, self.when),
+                (Topic::Amount, self.columns.of("amount")),
+            ] {
                 if self.unsure.contains(&topic) {
-                    map.set_column(&topic.key(), Some(index.map_or(map::Column::NONE, |index| shown.name(index))));
+                    map.set_column(
+                        &topic.key(),
+                        Some(index.map_or(map::Column::NONE, |index| shown.name(index))),
+                    );
                 }
             }
         }
@@ -190,14 +256,21 @@ impl Table<'_> {
         }
         let mut name = |field: &str, index: Option<usize>| {
             let is_open = self.unsure.iter().any(|topic| topic.key() == field);
-            let column = index.map(|index| shown.name(index)).or(is_open.then_some(map::Column::NONE));
+            let column = index
+                .map(|index| shown.name(index))
+                .or(is_open.then_some(map::Column::NONE));
             if column.is_some() {
                 map.set_column(field, column);
             }
         };
         name("date", self.when);
-        let payee = ["counterparty", "description"].into_iter().find(|field| self.columns.of(field).is_some());
-        name(payee.unwrap_or("counterparty"), payee.and_then(|field| self.columns.of(field)));
+        let payee = ["counterparty", "description"]
+            .into_iter()
+            .find(|field| self.columns.of(field).is_some());
+        name(
+            payee.unwrap_or("counterparty"),
+            payee.and_then(|field| self.columns.of(field)),
+        );
         name("currency", self.columns.of("currency"));
         match self.money.as_ref().map(|money| money.amounts) {
             Some(Amounts::Together { amount, way }) => {
@@ -221,8 +294,14 @@ fn payment(drafts: &RowDrafts, index: usize) -> Payment {
     Payment {
         line: draft.line,
         date: draft.day.unwrap_or_default().to_owned(),
-        payee: std::iter::once("counterparty").chain(PAYMENT_TEXTS).find_map(text).unwrap_or_default(),
-        amount: draft.amount.map(|amount| amount.to_string()).unwrap_or_default(),
+        payee: std::iter::once("counterparty")
+            .chain(PAYMENT_TEXTS)
+            .find_map(text)
+            .unwrap_or_default(),
+        amount: draft
+            .amount
+            .map(|amount| amount.to_string())
+            .unwrap_or_default(),
         currency: text("currency").unwrap_or_default(),
     }
 }

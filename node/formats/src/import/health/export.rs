@@ -1,7 +1,7 @@
 //! Streams the XML of an export, and keeps only the samples of the measures that Allod reads.
 //!
-//! All before the root element is passed over unparsed. Some versions of iOS write a document type that is not
-//! well-formed, and the entities that one declares are never expanded.
+//! All before the root element is passed over unparsed. Some versions of iOS write a document type
+//! that is not well-formed, and the entities that one declares are never expanded.
 
 use std::{
     borrow::Cow,
@@ -23,7 +23,9 @@ use super::{
 };
 use crate::import::{
     budget::label,
-    limits::{HEALTH_DAYS_MAX, HEALTH_NAMES_MAX, HEALTH_SAMPLES_MAX, MAIL_BLOCK_BYTES, SNIFF_MAX_BYTES},
+    limits::{
+        HEALTH_DAYS_MAX, HEALTH_NAMES_MAX, HEALTH_SAMPLES_MAX, MAIL_BLOCK_BYTES, SNIFF_MAX_BYTES,
+    },
 };
 
 const ROOT: &[u8] = b"<HealthData";
@@ -32,21 +34,34 @@ const SLEEP: &str = "HKCategoryTypeIdentifierSleepAnalysis";
 const WEIGHT: &str = "HKQuantityTypeIdentifierBodyMass";
 const PULSE: &str = "HKQuantityTypeIdentifierHeartRate";
 /// The stages of sleep with the numbers that HealthKit gives them.
-const STAGES: [(&str, u32); 6] =
-    [("Asleep", 1), ("AsleepUnspecified", 1), ("Awake", AWAKE), ("AsleepCore", 3), ("AsleepDeep", 4), ("AsleepREM", 5)];
-const GRAMS: [(&str, f64); 5] =
-    [("kg", 1_000.0), ("g", 1.0), ("lb", 453.592_37), ("st", 6_350.293_18), ("oz", 28.349_523_125)];
-/// Sleep from 18:00 on counts for the next day, as in the Health app. So a night belongs to the day on which it ends.
+const STAGES: [(&str, u32); 6] = [
+    ("Asleep", 1),
+    ("AsleepUnspecified", 1),
+    ("Awake", AWAKE),
+    ("AsleepCore", 3),
+    ("AsleepDeep", 4),
+    ("AsleepREM", 5),
+];
+const GRAMS: [(&str, f64); 5] = [
+    ("kg", 1_000.0),
+    ("g", 1.0),
+    ("lb", 453.592_37),
+    ("st", 6_350.293_18),
+    ("oz", 28.349_523_125),
+];
+/// Sleep from 18:00 on counts for the next day, as in the Health app. So a night belongs to the day
+/// on which it ends.
 const EVENING_SECONDS: i64 = 6 * 3_600;
 
 /// The place of the root element in the beginning of a file.
 pub(super) fn root(beginning: &[u8]) -> Option<usize> {
     let ends_name = |byte: &u8| byte.is_ascii_whitespace() || matches!(byte, b'>' | b'/');
-    memchr::memmem::find_iter(beginning, ROOT).find(|at| beginning.get(at + ROOT.len()).is_some_and(ends_name))
+    memchr::memmem::find_iter(beginning, ROOT)
+        .find(|at| beginning.get(at + ROOT.len()).is_some_and(ends_name))
 }
 
-/// Only parses an export, and returns the number of its attributes. It is the floor of the benchmark, and stands here
-/// to be compiled as the reader is.
+/// Only parses an export, and returns the number of its attributes. It is the floor of the
+/// benchmark, and stands here to be compiled as the reader is.
 pub fn count_attributes(file: &mut dyn Read) -> io::Result<usize> {
     let mut count = 0;
     elements(file, &mut |element, _| {
@@ -56,12 +71,22 @@ pub fn count_attributes(file: &mut dyn Read) -> io::Result<usize> {
     Ok(count)
 }
 
-/// Visits each element with its depth while `visit` returns true. Returns whether the root was read to its end.
-fn elements(file: &mut dyn Read, visit: &mut dyn FnMut(&BytesStart<'_>, usize) -> bool) -> io::Result<bool> {
+/// Visits each element with its depth while `visit` returns true. Returns whether the root was read
+/// to its end.
+fn elements(
+    file: &mut dyn Read,
+    visit: &mut dyn FnMut(&BytesStart<'_>, usize) -> bool,
+) -> io::Result<bool> {
     let mut beginning = Vec::new();
-    file.take(SNIFF_MAX_BYTES as u64).read_to_end(&mut beginning)?;
-    let Some(start) = root(&beginning) else { return Ok(false) };
-    let mut reader = Reader::from_reader(BufReader::with_capacity(MAIL_BLOCK_BYTES, beginning[start..].chain(file)));
+    file.take(SNIFF_MAX_BYTES as u64)
+        .read_to_end(&mut beginning)?;
+    let Some(start) = root(&beginning) else {
+        return Ok(false);
+    };
+    let mut reader = Reader::from_reader(BufReader::with_capacity(
+        MAIL_BLOCK_BYTES,
+        beginning[start..].chain(file),
+    ));
     let (mut buffer, mut depth) = (Vec::new(), 0);
     loop {
         buffer.clear();
@@ -84,8 +109,8 @@ fn elements(file: &mut dyn Read, visit: &mut dyn FnMut(&BytesStart<'_>, usize) -
 /// What has been read of an export.
 #[derive(Default)]
 pub(super) struct Export {
-    /// The place in `sources` of each name as it is written. `device` can't tell sources apart, since it holds an
-    /// address that changes.
+    /// The place in `sources` of each name as it is written. `device` can't tell sources apart,
+    /// since it holds an address that changes.
     places: BTreeMap<String, usize>,
     sources: Vec<(String, Device)>,
     /// By day, measure and place of the source: the offset from UTC in minutes, and the samples.
@@ -122,8 +147,14 @@ impl Export {
             }
         }
         let mut record = Record::default();
-        for attribute in element.attributes().with_checks(false).map_while(Result::ok) {
-            let Cow::Borrowed(value) = attribute.value else { continue };
+        for attribute in element
+            .attributes()
+            .with_checks(false)
+            .map_while(Result::ok)
+        {
+            let Cow::Borrowed(value) = attribute.value else {
+                continue;
+            };
             match attribute.key.as_ref() {
                 "type" if ![STEPS, SLEEP, WEIGHT, PULSE].contains(&value) => {
                     self.others += 1;
@@ -141,14 +172,26 @@ impl Export {
         }
         match record.sample() {
             Some((measure, day, offset_minutes, sample)) => {
-                self.is_full = self.keep(&record, (day, measure), offset_minutes, sample).is_none();
+                self.is_full = self
+                    .keep(&record, (day, measure), offset_minutes, sample)
+                    .is_none();
             }
-            None => self.unreadable.count(if record.list.is_empty() { "Record" } else { record.list }),
+            None => self.unreadable.count(if record.list.is_empty() {
+                "Record"
+            } else {
+                record.list
+            }),
         }
     }
 
     /// Returns `None` if there is no room for the sample.
-    fn keep(&mut self, record: &Record<'_>, (day, measure): (i32, Measure), offset: i16, sample: Sample) -> Option<()> {
+    fn keep(
+        &mut self,
+        record: &Record<'_>,
+        (day, measure): (i32, Measure),
+        offset: i16,
+        sample: Sample,
+    ) -> Option<()> {
         if self.days.len() == HEALTH_DAYS_MAX || self.samples == HEALTH_SAMPLES_MAX {
             return None;
         }
@@ -156,14 +199,26 @@ impl Export {
             Some(place) => *place,
             None if self.places.len() == HEALTH_NAMES_MAX => return None,
             None => {
-                let name = label(unescape(record.source).unwrap_or(record.source.into()).trim());
+                let name = label(
+                    unescape(record.source)
+                        .unwrap_or(record.source.into())
+                        .trim(),
+                );
                 self.sources.push((name.clone(), Device::named(&name)));
-                *self.places.entry(record.source.to_owned()).or_insert(self.sources.len() - 1)
+                *self
+                    .places
+                    .entry(record.source.to_owned())
+                    .or_insert(self.sources.len() - 1)
             }
         };
         let (_, samples) = self.days.entry((day, measure, place)).or_insert_with(|| {
-            // People rename their devices, and records of sleep name none. So any record of a source may tell its sort.
-            let model = record.device.split(", ").find_map(|part| part.strip_prefix("model:")).unwrap_or_default();
+            // People rename their devices, and records of sleep name none. So any record of a
+            // source may tell its sort.
+            let model = record
+                .device
+                .split(", ")
+                .find_map(|part| part.strip_prefix("model:"))
+                .unwrap_or_default();
             let (_, device) = &mut self.sources[place];
             *device = Device::named(model).min(*device);
             (offset, Encoder::default())
@@ -174,10 +229,20 @@ impl Export {
     }
 
     pub(super) fn condensed(&self) -> Condensed<'_> {
-        let days = self.days.iter().map(|(&(day, measure, place), (offset_minutes, samples))| {
-            let (source, device) = &self.sources[place];
-            Day { measure, day, source, device: *device, offset_minutes: *offset_minutes, samples: &samples.bytes }
-        });
+        let days = self
+            .days
+            .iter()
+            .map(|(&(day, measure, place), (offset_minutes, samples))| {
+                let (source, device) = &self.sources[place];
+                Day {
+                    measure,
+                    day,
+                    source,
+                    device: *device,
+                    offset_minutes: *offset_minutes,
+                    samples: &samples.bytes,
+                }
+            });
         Condensed {
             days: days.collect(),
             others: self.others,
@@ -196,7 +261,11 @@ impl Counts {
         match self.0.get_mut(list) {
             Some(count) => *count += 1,
             None => {
-                let list = if self.0.len() < HEALTH_NAMES_MAX { label(list) } else { "…".to_owned() };
+                let list = if self.0.len() < HEALTH_NAMES_MAX {
+                    label(list)
+                } else {
+                    "…".to_owned()
+                };
                 *self.0.entry(list).or_default() += 1;
             }
         }
@@ -204,7 +273,10 @@ impl Counts {
 
     /// The names are without a prefix such as `HKQuantityTypeIdentifier`.
     fn longest_first(&self) -> Vec<(&str, u64)> {
-        let named = self.0.iter().map(|(list, count)| (list.rsplit("TypeIdentifier").next().unwrap_or(list), *count));
+        let named = self
+            .0
+            .iter()
+            .map(|(list, count)| (list.rsplit("TypeIdentifier").next().unwrap_or(list), *count));
         let mut lists: Vec<_> = named.collect();
         lists.sort_by_key(|(_, count)| Reverse(*count));
         lists
@@ -229,35 +301,61 @@ impl Record<'_> {
         let (measure, value) = match (self.list, self.unit) {
             (STEPS, "count") => (Measure::Steps, self.times(1.0)?),
             (PULSE, "count/min") => (Measure::Pulse, self.times(10.0)?),
-            (WEIGHT, unit) => (Measure::Weight, self.times(GRAMS.iter().find(|(known, _)| *known == unit)?.1)?),
+            (WEIGHT, unit) => (
+                Measure::Weight,
+                self.times(GRAMS.iter().find(|(known, _)| *known == unit)?.1)?,
+            ),
             (SLEEP, _) => match self.value.strip_prefix("HKCategoryValueSleepAnalysis")? {
                 "InBed" => (Measure::InBed, 0),
-                stage => (Measure::Sleep, STAGES.iter().find(|(known, _)| *known == stage)?.1),
+                stage => (
+                    Measure::Sleep,
+                    STAGES.iter().find(|(known, _)| *known == stage)?.1,
+                ),
             },
             _ => return None,
         };
         let (start, offset_minutes) = moment(self.start)?;
-        let end = if self.end == self.start { start } else { moment(self.end)?.0 };
-        let sample = Sample { start, seconds: (end - start).try_into().ok()?, value }.checked()?;
-        let shift = if self.list == SLEEP { EVENING_SECONDS } else { 0 };
+        let end = if self.end == self.start {
+            start
+        } else {
+            moment(self.end)?.0
+        };
+        let sample = Sample {
+            start,
+            seconds: (end - start).try_into().ok()?,
+            value,
+        }
+        .checked()?;
+        let shift = if self.list == SLEEP {
+            EVENING_SECONDS
+        } else {
+            0
+        };
         let day = (start + i64::from(offset_minutes) * 60 + shift).div_euclid(DAY_SECONDS);
         Some((measure, day.try_into().ok()?, offset_minutes, sample))
     }
 
     fn times(&self, factor: f64) -> Option<u32> {
         let value = (self.value.parse::<f64>().ok()? * factor).round();
-        (0.0..=u32::MAX.into()).contains(&value).then_some(value as u32)
+        (0.0..=u32::MAX.into())
+            .contains(&value)
+            .then_some(value as u32)
     }
 }
 
-/// Reads a time such as `2026-03-02 08:00:00 +0100` as seconds since 1970, with its offset in minutes.
+/// Reads a time such as `2026-03-02 08:00:00 +0100` as seconds since 1970, with its offset in
+/// minutes.
 fn moment(text: &str) -> Option<(i64, i16)> {
     let text: &[u8; 25] = text.as_bytes().try_into().ok()?;
     let number = |at: usize, most: i8| {
         let [tens, ones] = [text[at], text[at + 1]].map(|digit| digit.wrapping_sub(b'0'));
-        (tens < 10 && ones < 10).then(|| (tens * 10 + ones).cast_signed()).filter(|number| *number <= most)
+        (tens < 10 && ones < 10)
+            .then(|| (tens * 10 + ones).cast_signed())
+            .filter(|number| *number <= most)
     };
-    let sign = match [text[4], text[7], text[10], text[13], text[16], text[19], text[20]] {
+    let sign = match [
+        text[4], text[7], text[10], text[13], text[16], text[19], text[20],
+    ] {
         [b'-', b'-', b' ', b':', b':', b' ', b'+'] => 1,
         [b'-', b'-', b' ', b':', b':', b' ', b'-'] => -1,
         _ => return None,
@@ -265,6 +363,10 @@ fn moment(text: &str) -> Option<(i64, i16)> {
     let year = i16::from(number(0, 99)?) * 100 + i16::from(number(2, 99)?);
     let day = day_number(Date::new(year, number(5, 12)?, number(8, 31)?).ok()?);
     let offset_minutes = sign * (i16::from(number(21, 18)?) * 60 + i16::from(number(23, 59)?));
-    let minutes = i64::from(number(11, 23)?) * 60 + i64::from(number(14, 59)?) - i64::from(offset_minutes);
-    Some((i64::from(day) * DAY_SECONDS + minutes * 60 + i64::from(number(17, 60)?), offset_minutes))
+    let minutes =
+        i64::from(number(11, 23)?) * 60 + i64::from(number(14, 59)?) - i64::from(offset_minutes);
+    Some((
+        i64::from(day) * DAY_SECONDS + minutes * 60 + i64::from(number(17, 60)?),
+        offset_minutes,
+    ))
 }

@@ -1,8 +1,9 @@
 //! The samples of one day, measure and source, and the `health` record that holds them.
 //!
-//! The field `samples` has three numbers for each sample, each as the difference to that of the sample before, in
-//! zigzag LEB128: its start in seconds since 1970, its length in seconds, and its value. The value is steps, grams,
-//! tenths of a beat a minute, or HealthKit's number for a stage of sleep.
+//! The field `samples` has three numbers for each sample, each as the difference to that of the
+//! sample before, in zigzag LEB128: its start in seconds since 1970, its length in seconds, and its
+//! value. The value is steps, grams, tenths of a beat a minute, or HealthKit's number for a stage
+//! of sleep.
 //!
 //! Reading never panics, since the bytes may come from a hostile child, or from an edited record.
 
@@ -17,7 +18,9 @@ use jiff::{Span, civil::Date};
 use serde::{Deserialize, Serialize};
 use strum::{EnumIter, IntoEnumIterator};
 
-use crate::import::{ImportItem, Position, Reason, Skipped, digest::Digest, limits::LABEL_MAX_BYTES, too_large};
+use crate::import::{
+    ImportItem, Position, Reason, Skipped, digest::Digest, limits::LABEL_MAX_BYTES, too_large,
+};
 
 /// The kind of the records that hold samples.
 pub const KIND: &str = "health";
@@ -65,7 +68,10 @@ impl Device {
     #[must_use]
     pub fn named(name: &str) -> Self {
         let name = name.to_lowercase();
-        let has = |wanted| name.split(|letter: char| !letter.is_alphanumeric()).any(|word| word == wanted);
+        let has = |wanted| {
+            name.split(|letter: char| !letter.is_alphanumeric())
+                .any(|word| word == wanted)
+        };
         match () {
             () if has("watch") => Self::Watch,
             () if has("iphone") || has("phone") => Self::Phone,
@@ -105,8 +111,17 @@ impl Sample {
         let (mut all, mut last) = (Vec::new(), Self::default());
         while !bytes.is_empty() {
             let mut next = |before: i64| before.checked_add(take_number(&mut bytes)?);
-            let (start, seconds, value) = (next(last.start)?, next(last.seconds.into())?, next(last.value.into())?);
-            last = Self { start, seconds: seconds.try_into().ok()?, value: value.try_into().ok()? }.checked()?;
+            let (start, seconds, value) = (
+                next(last.start)?,
+                next(last.seconds.into())?,
+                next(last.value.into())?,
+            );
+            last = Self {
+                start,
+                seconds: seconds.try_into().ok()?,
+                value: value.try_into().ok()?,
+            }
+            .checked()?;
             all.push(last);
         }
         Some(all)
@@ -162,16 +177,39 @@ pub struct Series {
 
 impl Series {
     /// One without samples, if the day is plausible.
-    pub(super) fn new(measure: Measure, day: i32, source: String, device: Device, offset_minutes: i16) -> Option<Self> {
-        let (sign, minutes) = (if offset_minutes < 0 { '-' } else { '+' }, offset_minutes.unsigned_abs());
+    pub(super) fn new(
+        measure: Measure,
+        day: i32,
+        source: String,
+        device: Device,
+        offset_minutes: i16,
+    ) -> Option<Self> {
+        let (sign, minutes) = (
+            if offset_minutes < 0 { '-' } else { '+' },
+            offset_minutes.unsigned_abs(),
+        );
         let offset = format!("{sign}{:02}:{:02}", minutes / 60, minutes % 60);
-        DAYS.contains(&day).then(|| Self { measure, day, source, device, offset, samples: Vec::new() })
+        DAYS.contains(&day).then(|| Self {
+            measure,
+            day,
+            source,
+            device,
+            offset,
+            samples: Vec::new(),
+        })
     }
 
-    /// Reads a `health` record by its id and its fields. Returns `None` for one that no export made, such as a gift.
+    /// Reads a `health` record by its id and its fields. Returns `None` for one that no export
+    /// made, such as a gift.
     pub fn of_record<'v>(id: &str, field: impl Fn(&str) -> Option<&'v Value>) -> Option<Self> {
-        let text = |name| field(name).map(Value::to_string).filter(|text| text.len() <= LABEL_MAX_BYTES);
-        let (Value::Scalar(Scalar::Bytes(samples)), measure) = (field("samples")?, text("measure")?) else {
+        let text = |name| {
+            field(name)
+                .map(Value::to_string)
+                .filter(|text| text.len() <= LABEL_MAX_BYTES)
+        };
+        let (Value::Scalar(Scalar::Bytes(samples)), measure) =
+            (field("samples")?, text("measure")?)
+        else {
             return None;
         };
         let series = Self {
@@ -185,23 +223,36 @@ impl Series {
         (series.id() == id).then_some(series)
     }
 
-    /// A digest stands for the source, so that a lent figure does not tell the name of somebody's watch.
+    /// A digest stands for the source, so that a lent figure does not tell the name of somebody's
+    /// watch.
     fn id(&self) -> String {
-        format!("{}-{}-{}", date(self.day), self.measure.words()[0], Digest::of([&self.source]).short())
+        format!(
+            "{}-{}-{}",
+            date(self.day),
+            self.measure.words()[0],
+            Digest::of([&self.source]).short()
+        )
     }
 
-    /// Its record with these samples, of which equal ones count once. It is skipped if they don't fit in a field.
+    /// Its record with these samples, of which equal ones count once. It is skipped if they don't
+    /// fit in a field.
     pub(super) fn item(&self, mut samples: Vec<Sample>) -> Result<ImportItem, Skipped> {
         samples.sort_unstable();
         samples.dedup();
         let mut encoder = Encoder::default();
         samples.iter().for_each(|sample| encoder.push(*sample));
-        let skipped = |reason| Skipped { place: Position::RowOf(format!("{KIND}/{}", self.id())), reason };
+        let skipped = |reason| Skipped {
+            place: Position::RowOf(format!("{KIND}/{}", self.id())),
+            reason,
+        };
         if encoder.bytes.len() > VALUE_MAX_BYTES - LABEL_MAX_BYTES {
             return Err(skipped(too_large("samples")));
         }
         let values = || samples.iter().map(|sample| u64::from(sample.value));
-        let (min, max) = values().min().zip(values().max()).ok_or_else(|| skipped(Reason::NoValue {}))?;
+        let (min, max) = values()
+            .min()
+            .zip(values().max())
+            .ok_or_else(|| skipped(Reason::NoValue {}))?;
         let ([measure, unit], count) = (self.measure.words(), samples.len() as u64);
         let mut fields = vec![
             ("offset", Value::text(&self.offset)),
@@ -213,18 +264,33 @@ impl Series {
         ];
         match self.measure {
             Measure::Weight | Measure::Pulse => {
-                let scale = if self.measure == Measure::Weight { 3 } else { 1 };
+                let scale = if self.measure == Measure::Weight {
+                    3
+                } else {
+                    1
+                };
                 let mean = (values().sum::<u64>() + count / 2) / count;
                 fields.extend(
-                    [("mean", mean), ("min", min), ("max", max)].map(|(name, one)| (name, decimal(one, scale))),
+                    [("mean", mean), ("min", min), ("max", max)]
+                        .map(|(name, one)| (name, decimal(one, scale))),
                 );
             }
             Measure::Steps | Measure::Sleep | Measure::InBed => {
                 let mut total = Total::of(self.measure);
-                total.add_source(samples.into_iter().map(|sample| (sample, self.day)).collect(), self.day);
+                total.add_source(
+                    samples
+                        .into_iter()
+                        .map(|sample| (sample, self.day))
+                        .collect(),
+                    self.day,
+                );
                 fields.push((
                     "sum",
-                    if self.measure == Measure::Steps { decimal(total.steps(), 0) } else { total.hours() },
+                    if self.measure == Measure::Steps {
+                        decimal(total.steps(), 0)
+                    } else {
+                        total.hours()
+                    },
                 ));
             }
         }
@@ -236,7 +302,8 @@ impl Series {
 /// The steps or the time of one day, in which each second counts once.
 pub(super) struct Total {
     measure: Measure,
-    /// The times that samples have covered so far, as start and end. They neither overlap nor touch.
+    /// The times that samples have covered so far, as start and end. They neither overlap nor
+    /// touch.
     covered: BTreeMap<i64, i64>,
     /// Thousandths of a step, or seconds.
     sum: u64,
@@ -244,21 +311,36 @@ pub(super) struct Total {
 
 impl Total {
     pub(super) const fn of(measure: Measure) -> Self {
-        Self { measure, covered: BTreeMap::new(), sum: 0 }
+        Self {
+            measure,
+            covered: BTreeMap::new(),
+            sum: 0,
+        }
     }
 
-    /// Adds the next best source. Each sample comes with its day, and counts for the share of its time that nothing
-    /// has covered yet. Those of another day, and those of lying awake, only cover.
+    /// Adds the next best source. Each sample comes with its day, and counts for the share of its
+    /// time that nothing has covered yet. Those of another day, and those of lying awake, only
+    /// cover.
     pub(super) fn add_source(&mut self, mut samples: Vec<(Sample, i32)>, day: i32) {
         let has_stages = self.measure == Measure::Sleep;
         let is_awake = |sample: &Sample| has_stages && sample.value == AWAKE;
-        // An app that keeps raising a day's total leaves several samples with one start, of which the largest is true.
-        samples.sort_unstable_by_key(|(one, day)| (is_awake(one), one.start, Reverse((one.seconds, one.value)), *day));
+        // An app that keeps raising a day's total leaves several samples with one start, of which
+        // the largest is true.
+        samples.sort_unstable_by_key(|(one, day)| {
+            (
+                is_awake(one),
+                one.start,
+                Reverse((one.seconds, one.value)),
+                *day,
+            )
+        });
         for (sample, its_day) in samples {
             let seconds = self.cover(sample.time());
             if its_day == day && !is_awake(&sample) {
                 self.sum = self.sum.saturating_add(match self.measure {
-                    Measure::Steps => u64::from(sample.value) * 1_000 * seconds / u64::from(sample.seconds.max(1)),
+                    Measure::Steps => {
+                        u64::from(sample.value) * 1_000 * seconds / u64::from(sample.seconds.max(1))
+                    }
                     _ => seconds,
                 });
             }
@@ -302,10 +384,22 @@ fn decimal(coefficient: u64, scale: u8) -> Value {
 
 /// A record with the field `date` and these others.
 pub(super) fn dated(path: &str, day: i32, fields: Vec<(&str, Value)>) -> ImportItem {
-    let day = value::Date::parse(&date(day).to_string()).expect("each of the days has four digits in its year");
-    let fields = [("date", Value::Scalar(Scalar::Date(day)))].into_iter().chain(fields);
-    let named = fields.map(|(name, value)| (FieldName::parse(name).expect("the names are constants"), value));
-    ImportItem::new(path.parse().expect("a kind, a date and plain words are a path"), named.collect())
+    let day = value::Date::parse(&date(day).to_string())
+        .expect("each of the days has four digits in its year");
+    let fields = [("date", Value::Scalar(Scalar::Date(day)))]
+        .into_iter()
+        .chain(fields);
+    let named = fields.map(|(name, value)| {
+        (
+            FieldName::parse(name).expect("the names are constants"),
+            value,
+        )
+    });
+    ImportItem::new(
+        path.parse()
+            .expect("a kind, a date and plain words are a path"),
+        named.collect(),
+    )
 }
 
 pub(super) fn date(day: i32) -> Date {

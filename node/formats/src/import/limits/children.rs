@@ -4,40 +4,69 @@ use allod_platform::sandbox::{Allowance, Limits, MIB};
 
 use super::{ARCHIVE_MAX_BYTES, PRODUCED_BYTES, RATIO_MAX};
 
-/// The size of an encoded record without its fields. Its identifier and its subject come from a cell each.
+/// The size of an encoded record without its fields. Its identifier and its subject come from a
+/// cell each.
 pub(crate) const HEAD_MAX_BYTES: usize = 1024 * 1024;
-/// The size of one sender or person of a survey as JSON, several times the longest names and addresses.
+/// The size of one sender or person of a survey as JSON, several times the longest names and
+/// addresses.
 pub(crate) const SENDER_MAX_BYTES: usize = 8 * 1024;
 /// The longest name of a file in an archive, including its folders.
 pub(crate) const MEMBER_NAME_MAX_BYTES: usize = 1024;
 /// The size of a reader's result as JSON, without the records. Most of it is the listed skips.
 pub(crate) const OUTCOME_MAX_BYTES: usize = 8 * 1024 * 1024;
 
-/// In an optimised build, a MiB of rows takes under a second, and a MiB of a workbook a few seconds.
-const PROCESSOR_SECONDS: Allowance = Allowance { base: 30, per_mib: 30, most: 1_800 };
-/// The limits of the child that reads records. While it works, a reader holds up to three times what it produces.
+/// In an optimised build, a MiB of rows takes under a second, and a MiB of a workbook a few
+/// seconds.
+const PROCESSOR_SECONDS: Allowance = Allowance {
+    base: 30,
+    per_mib: 30,
+    most: 1_800,
+};
+/// The limits of the child that reads records. While it works, a reader holds up to three times
+/// what it produces.
 pub(crate) const READING: Limits = Limits {
-    memory_bytes: Allowance { base: 512 * MIB, per_mib: 192 * MIB, most: 12_288 * MIB },
+    memory_bytes: Allowance {
+        base: 512 * MIB,
+        per_mib: 192 * MIB,
+        most: 12_288 * MIB,
+    },
     processor_seconds: PROCESSOR_SECONDS,
-    output_bytes: Allowance { base: 64 * MIB, ..PRODUCED_BYTES },
+    output_bytes: Allowance {
+        base: 64 * MIB,
+        ..PRODUCED_BYTES
+    },
     children: 2,
 };
-/// The limits of the child that unpacks archives and summarises mail. It holds one member, in a buffer that doubles as
-/// it grows.
+/// The limits of the child that unpacks archives and summarises mail. It holds one member, in a
+/// buffer that doubles as it grows.
 pub(crate) const OPENING: Limits = Limits {
     memory_bytes: Allowance::fixed(1_536 * MIB),
     processor_seconds: PROCESSOR_SECONDS,
-    output_bytes: Allowance { base: 16 * MIB, per_mib: RATIO_MAX * MIB, most: 2 * ARCHIVE_MAX_BYTES },
+    output_bytes: Allowance {
+        base: 16 * MIB,
+        per_mib: RATIO_MAX * MIB,
+        most: 2 * ARCHIVE_MAX_BYTES,
+    },
     children: 4,
 };
-/// The limits of the child that reads the headers of a mailbox. A MiB of them takes a few milliseconds.
+/// The limits of the child that reads the headers of a mailbox. A MiB of them takes a few
+/// milliseconds.
 pub(crate) const HEADING: Limits = Limits {
     memory_bytes: Allowance::fixed(512 * MIB),
-    processor_seconds: Allowance { base: 10, per_mib: 2, most: 120 },
-    output_bytes: Allowance { base: 16 * MIB, per_mib: 8 * MIB, most: 256 * MIB },
+    processor_seconds: Allowance {
+        base: 10,
+        per_mib: 2,
+        most: 120,
+    },
+    output_bytes: Allowance {
+        base: 16 * MIB,
+        per_mib: 8 * MIB,
+        most: 256 * MIB,
+    },
     children: 2,
 };
-/// The limits of the child that reads a paper. Anybody can mail one, so they don't grow with the file.
+/// The limits of the child that reads a paper. Anybody can mail one, so they don't grow with the
+/// file.
 pub(crate) const PAPER_READING: Limits = Limits {
     memory_bytes: Allowance::fixed(512 * MIB),
     processor_seconds: Allowance::fixed(10),

@@ -1,17 +1,19 @@
 //! Finds the company behind an alias service, which forwards a mail under an address of its own.
 //!
-//! The provider confirms only the service, which forwards anybody's mail. So such a sender is never confirmed.
+//! The provider confirms only the service, which forwards anybody's mail. So such a sender is never
+//! confirmed.
 
 use super::fields::{Fields, Mailbox};
 use crate::text::registered_domain;
 
-/// The domains of SimpleLogin, Proton Pass, addy.io, Firefox Relay, DuckDuckGo and 33mail, and those of Apple's
-/// "Hide My Email", at which people also have mailboxes.
+/// The domains of SimpleLogin, Proton Pass, addy.io, Firefox Relay, DuckDuckGo and 33mail, and
+/// those of Apple's "Hide My Email", at which people also have mailboxes.
 const SERVICES: &str = "simplelogin.co simplelogin.com simplelogin.fr simplelogin.io aleeas.com slmail.me slmails.com \
     silomails.com 8alias.com 8shield.net dralias.com passmail.net passmail.com passinbox.com passfwd.com \
     anonaddy.com anonaddy.me addy.io addymail.com mozmail.com relay.firefox.com duck.com 33mail.com \
     icloud.com privaterelay.appleid.com";
-/// The headers in which a service keeps the sender. They also mark one that forwards from the person's own domain.
+/// The headers in which a service keeps the sender. They also mark one that forwards from the
+/// person's own domain.
 const ORIGINALS: [&str; 4] = [
     "x-simplelogin-original-from",
     "x-anonaddy-original-from-header",
@@ -23,41 +25,64 @@ const ORIGINALS: [&str; 4] = [
 pub(super) fn original(head: &Fields<'_>) -> Option<Mailbox> {
     let from = head.mailbox("from")?;
     let (local, host) = from.address.rsplit_once('@')?;
-    let is_at = |domain: &str| host.strip_suffix(domain).is_some_and(|rest| rest.is_empty() || rest.ends_with('.'));
+    let is_at = |domain: &str| {
+        host.strip_suffix(domain)
+            .is_some_and(|rest| rest.is_empty() || rest.ends_with('.'))
+    };
     let kept = ORIGINALS.iter().find_map(|name| head.mailbox(name));
-    if kept.is_none() && head.get("x-simplelogin-type").is_none() && !SERVICES.split_whitespace().any(is_at) {
+    if kept.is_none()
+        && head.get("x-simplelogin-type").is_none()
+        && !SERVICES.split_whitespace().any(is_at)
+    {
         return None;
     }
     let (name, in_name) = split_name(&from.name);
-    let address = kept.map(|kept| kept.address).or(in_name).or_else(|| in_local_part(local))?;
+    let address = kept
+        .map(|kept| kept.address)
+        .or(in_name)
+        .or_else(|| in_local_part(local))?;
     Mailbox::new(&address, name)
 }
 
-/// Splits `Shop - bills at shop.example`, `Shop 'bills(a)shop.example'` or `bills@shop.example [via Relay]`.
+/// Splits `Shop - bills at shop.example`, `Shop 'bills(a)shop.example'` or
+/// `bills@shop.example [via Relay]`.
 fn split_name(shown: &str) -> (&str, Option<String>) {
     let is_apart = |letter: char| letter.is_whitespace() || "'\"<>[](),".contains(letter);
     let address = |mark: &str| {
         let (before, behind) = shown.rsplit_once(mark)?;
-        let (local, host) = (before.rsplit(is_apart).next()?, behind.split(is_apart).next()?);
+        let (local, host) = (
+            before.rsplit(is_apart).next()?,
+            behind.split(is_apart).next()?,
+        );
         registered_domain(&host.to_lowercase()).filter(|_| !local.is_empty())?;
-        let name = before[..before.len() - local.len()].trim_end_matches(|letter| is_apart(letter) || letter == '-');
+        let name = before[..before.len() - local.len()]
+            .trim_end_matches(|letter| is_apart(letter) || letter == '-');
         Some((name, Some(format!("{local}@{host}"))))
     };
-    ["@", "(a)", " at "].into_iter().find_map(address).unwrap_or((shown, None))
+    ["@", "(a)", " at "]
+        .into_iter()
+        .find_map(address)
+        .unwrap_or((shown, None))
 }
 
-/// Reads `alias+bills=shop.example`, `ra+bills.at.shop.example+code` or `bills_at_shop_example_code`.
+/// Reads `alias+bills=shop.example`, `ra+bills.at.shop.example+code` or
+/// `bills_at_shop_example_code`.
 fn in_local_part(local: &str) -> Option<String> {
-    let (before, behind) = ["=", ".at.", "_at_"].into_iter().find_map(|mark| local.rsplit_once(mark))?;
+    let (before, behind) = ["=", ".at.", "_at_"]
+        .into_iter()
+        .find_map(|mark| local.rsplit_once(mark))?;
     let (mailbox, behind) = (before.rsplit('+').next()?, behind.split('+').next()?);
     let host = match behind.split_once('_') {
         Some((host, _)) if host.contains('.') => host.to_owned(),
         // Underscores stand for the points, and the service's own codes follow the host.
         Some(_) => {
             let labels = Vec::from_iter(behind.split('_'));
-            let mut hosts = (2..labels.len()).rev().map(|count| labels[..count].join("."));
-            let is_known =
-                |host: &String| psl2::compat::suffix(host.as_bytes()).is_some_and(|suffix| suffix.is_known());
+            let mut hosts = (2..labels.len())
+                .rev()
+                .map(|count| labels[..count].join("."));
+            let is_known = |host: &String| {
+                psl2::compat::suffix(host.as_bytes()).is_some_and(|suffix| suffix.is_known())
+            };
             hosts.clone().find(is_known).or_else(|| hosts.next_back())?
         }
         None => behind.to_owned(),
@@ -72,27 +97,65 @@ mod tests {
     #[test]
     fn companies_behind_an_alias_stay_apart_and_none_is_confirmed() {
         let read = |from: &str, more: &str| {
-            let domain =
-                crate::text::registered_domain(from.rsplit('@').next().unwrap().trim_end_matches('>')).unwrap();
+            let domain = crate::text::registered_domain(
+                from.rsplit('@').next().unwrap().trim_end_matches('>'),
+            )
+            .unwrap();
             let mail = format!(
                 "Authentication-Results: mx.post.example; dmarc=pass header.from={domain}\r\n\
                  From: {from}\r\nSubject: Your invoice\r\n{more}\r\n"
             );
-            let head = Head::parse(mail.as_bytes(), &Provider::of("ana@post.example", "imap.post.example"));
+            let head = Head::parse(
+                mail.as_bytes(),
+                &Provider::of("ana@post.example", "imap.post.example"),
+            );
             assert!(head.is_sound(), "{from}");
-            head.company.map(|company| (company.sender, company.proven)).unwrap()
+            head.company
+                .map(|company| (company.sender, company.proven))
+                .unwrap()
         };
         for (from, more, expected) in [
-            ("\"Ondelle - facture at ondelle.example\" <ra+x@simplelogin.co>", "", "ondelle.example"),
-            ("Belvoir <ra+billing.at.belvoir.example+wmxrb@simplelogin.co>", "", "belvoir.example"),
-            ("Belvoir <billing_at_mail_belvoir_co_uk_k2j4h_91f3@icloud.com>", "", "belvoir.co.uk"),
-            ("Belvoir <billing_at_belvoir.example_ana@duck.com>", "", "belvoir.example"),
-            ("Belvoir <shop+billing=belvoir.example@ana.anonaddy.com>", "", "belvoir.example"),
-            ("\"billing@belvoir.example [via Relay]\" <k2j4h@mozmail.com>", "", "belvoir.example"),
-            ("Belvoir <k2@ana.example>", "X-AnonAddy-Original-Sender: billing@belvoir.example\r\n", "belvoir.example"),
+            (
+                "\"Ondelle - facture at ondelle.example\" <ra+x@simplelogin.co>",
+                "",
+                "ondelle.example",
+            ),
+            (
+                "Belvoir <ra+billing.at.belvoir.example+wmxrb@simplelogin.co>",
+                "",
+                "belvoir.example",
+            ),
+            (
+                "Belvoir <billing_at_mail_belvoir_co_uk_k2j4h_91f3@icloud.com>",
+                "",
+                "belvoir.co.uk",
+            ),
+            (
+                "Belvoir <billing_at_belvoir.example_ana@duck.com>",
+                "",
+                "belvoir.example",
+            ),
+            (
+                "Belvoir <shop+billing=belvoir.example@ana.anonaddy.com>",
+                "",
+                "belvoir.example",
+            ),
+            (
+                "\"billing@belvoir.example [via Relay]\" <k2j4h@mozmail.com>",
+                "",
+                "belvoir.example",
+            ),
+            (
+                "Belvoir <k2@ana.example>",
+                "X-AnonAddy-Original-Sender: billing@belvoir.example\r\n",
+                "belvoir.example",
+            ),
         ] {
             assert_eq!(read(from, more), (expected.to_owned(), false), "{from}");
         }
-        assert_eq!(read("SimpleLogin <noreply@simplelogin.io>", ""), ("simplelogin.io".to_owned(), true));
+        assert_eq!(
+            read("SimpleLogin <noreply@simplelogin.io>", ""),
+            ("simplelogin.io".to_owned(), true)
+        );
     }
 }

@@ -18,74 +18,109 @@ pub(super) struct Mailbox {
 impl Mailbox {
     /// Returns `None` for an unusual address.
     pub(super) fn new(address: &str, name: &str) -> Option<Self> {
-        let is_plain = address.chars().all(|letter| letter.is_alphanumeric() || "@.-_+='".contains(letter));
-        (is_plain && address.len() <= ADDRESS_MAX)
-            .then(|| Self { address: address.to_ascii_lowercase(), name: name.to_owned() })
+        let is_plain = address
+            .chars()
+            .all(|letter| letter.is_alphanumeric() || "@.-_+='".contains(letter));
+        (is_plain && address.len() <= ADDRESS_MAX).then(|| Self {
+            address: address.to_ascii_lowercase(),
+            name: name.to_owned(),
+        })
     }
 }
 
 pub(super) struct Fields<'m> {
     /// Each field's name and all its bytes, from the top.
     all: Vec<(&'m [u8], &'m [u8])>,
-    /// Whether the empty line was reached. Otherwise more fields may hide behind a broken one, or behind the cut.
+    /// Whether the empty line was reached. Otherwise more fields may hide behind a broken one, or
+    /// behind the cut.
     pub(super) is_complete: bool,
 }
 
 impl<'m> Fields<'m> {
     pub(super) fn of(mail: &'m [u8]) -> Self {
         let (mut all, mut start) = (Vec::with_capacity(32), 0);
-        for end in memchr::memchr_iter(b'\n', mail).filter(|end| !matches!(mail.get(end + 1), Some(b' ' | b'\t'))) {
+        for end in memchr::memchr_iter(b'\n', mail)
+            .filter(|end| !matches!(mail.get(end + 1), Some(b' ' | b'\t')))
+        {
             let header = &mail[start..=end];
-            match header.iter().position(|byte| !matches!(byte, b'-' | b'_' | b'.') && !byte.is_ascii_alphanumeric()) {
+            match header.iter().position(|byte| {
+                !matches!(byte, b'-' | b'_' | b'.') && !byte.is_ascii_alphanumeric()
+            }) {
                 Some(colon @ 1..) if header[colon] == b':' => all.push((&header[..colon], header)),
                 _ => break,
             }
             start = end + 1;
         }
-        Self { all, is_complete: matches!(mail[start..], [b'\n', ..] | [b'\r', b'\n', ..]) }
+        Self {
+            all,
+            is_complete: matches!(mail[start..], [b'\n', ..] | [b'\r', b'\n', ..]),
+        }
     }
 
     /// The undecoded values of the fields of this name, each with its place from the top.
     pub(super) fn raw(&self, name: &'static str) -> impl Iterator<Item = (usize, String)> {
-        let named = self.all.iter().enumerate().filter(|(_, (known, _))| known.eq_ignore_ascii_case(name.as_bytes()));
+        let named = self
+            .all
+            .iter()
+            .enumerate()
+            .filter(|(_, (known, _))| known.eq_ignore_ascii_case(name.as_bytes()));
         named.map(|(place, (name, bytes))| {
             let value = String::from_utf8_lossy(&bytes[name.len() + 1..]);
-            (place, value.split_ascii_whitespace().collect::<Vec<_>>().join(" "))
+            (
+                place,
+                value.split_ascii_whitespace().collect::<Vec<_>>().join(" "),
+            )
         })
     }
 
     /// The undecoded value of a field that stands exactly once.
     pub(super) fn only(&self, name: &'static str) -> Option<String> {
         let mut values = self.raw(name);
-        values.next().filter(|_| values.next().is_none()).map(|(_, value)| value)
+        values
+            .next()
+            .filter(|_| values.next().is_none())
+            .map(|(_, value)| value)
     }
 
     /// The value of the topmost header of this name, for the parser.
     fn stream(&self, name: &str) -> Option<MessageStream<'m>> {
-        let (_, bytes) = self.all.iter().find(|(known, _)| known.eq_ignore_ascii_case(name.as_bytes()))?;
+        let (_, bytes) = self
+            .all
+            .iter()
+            .find(|(known, _)| known.eq_ignore_ascii_case(name.as_bytes()))?;
         Some(MessageStream::new(&bytes[name.len() + 1..]))
     }
 
     /// The decoded value of the topmost header of this name.
     pub(super) fn get(&self, name: &str) -> Option<String> {
-        Some(self.stream(name)?.parse_unstructured().as_text().unwrap_or_default().to_owned())
+        Some(
+            self.stream(name)?
+                .parse_unstructured()
+                .as_text()
+                .unwrap_or_default()
+                .to_owned(),
+        )
     }
 
     pub(super) fn text(&self, name: &str) -> String {
         self.get(name).unwrap_or_default().to_lowercase()
     }
 
-    /// The only address of a header. Some senders forget the quotation marks around a name with a comma, or write a
-    /// bracket too many.
+    /// The only address of a header. Some senders forget the quotation marks around a name with a
+    /// comma, or write a bracket too many.
     pub(super) fn mailbox(&self, name: &str) -> Option<Mailbox> {
-        let HeaderValue::Address(list) = self.stream(name)?.parse_address() else { return None };
+        let HeaderValue::Address(list) = self.stream(name)?.parse_address() else {
+            return None;
+        };
         let (last, before) = list.as_list()?.split_last()?;
         let address = last.address()?.rsplit('<').next()?;
-        let names = before.iter().map(|part| part.name().filter(|_| part.address().is_none()));
+        let names = before
+            .iter()
+            .map(|part| part.name().filter(|_| part.address().is_none()));
         let mut names: Vec<&str> = names.collect::<Option<_>>()?;
         names.extend(last.name());
-        let has_others =
-            names[..before.len()].iter().any(|name| name.contains('@')) || last.address()?.matches('@').count() != 1;
+        let has_others = names[..before.len()].iter().any(|name| name.contains('@'))
+            || last.address()?.matches('@').count() != 1;
         Mailbox::new(address.trim(), &names.join(", ")).filter(|_| !has_others)
     }
 
@@ -102,7 +137,11 @@ impl<'m> Fields<'m> {
 
 /// Only the years from 1980 to 2100 are taken for a mail's.
 fn time(text: &str) -> Option<String> {
-    let parsed = MessageStream::new(format!("{text}\n").as_bytes()).parse_date().into_datetime()?;
+    let parsed = MessageStream::new(format!("{text}\n").as_bytes())
+        .parse_date()
+        .into_datetime()?;
     let at = Some(parsed.to_timestamp()).filter(|at| (315_532_800..4_102_444_800).contains(at))?;
-    Some(known_time(Timestamp::from_millis(at.unsigned_abs() * 1_000)))
+    Some(known_time(Timestamp::from_millis(
+        at.unsigned_abs() * 1_000,
+    )))
 }

@@ -1,6 +1,7 @@
 //! What the headers of one mail in a connected mailbox say, and the sandbox job that reads them.
 //!
-//! The child gets the headers of many mails in one file, with their lengths, and sends one [`Head`] for each.
+//! The child gets the headers of many mails in one file, with their lengths, and sends one [`Head`]
+//! for each.
 
 use std::io::{self, Cursor, Read, Seek};
 
@@ -36,7 +37,8 @@ const FRAME_MAX_BYTES: usize = 32 * 1024;
 /// What the headers of one mail say.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Head {
-    /// The author's address in lower case, also behind an alias service; empty if it is missing or unusual.
+    /// The author's address in lower case, also behind an alias service; empty if it is missing or
+    /// unusual.
     pub from: String,
     /// The registered domain of `from` if the provider confirmed it, and otherwise empty.
     pub confirmed: String,
@@ -65,26 +67,58 @@ impl Head {
     pub fn parse(headers: &[u8], provider: &Provider) -> Self {
         let fields = Fields::of(&headers[..headers.len().min(MAIL_HEAD_MAX_BYTES)]);
         let results = Results::of(&fields, Some(provider));
-        let outer = fields.mailbox("from").map(|from| from.address).unwrap_or_default();
+        let outer = fields
+            .mailbox("from")
+            .map(|from| from.address)
+            .unwrap_or_default();
         let (local, host) = outer.rsplit_once('@').unwrap_or_default();
-        let (domain, original) = (registered_domain(host).unwrap_or_default(), alias::original(&fields));
-        let verdict = results.confirm(domain).map(|is_confirmed| is_confirmed && original.is_none());
-        let raw = |name| fields.raw(name).next().map(|(_, value)| value).unwrap_or_default();
+        let (domain, original) = (
+            registered_domain(host).unwrap_or_default(),
+            alias::original(&fields),
+        );
+        let verdict = results
+            .confirm(domain)
+            .map(|is_confirmed| is_confirmed && original.is_none());
+        let raw = |name| {
+            fields
+                .raw(name)
+                .next()
+                .map(|(_, value)| value)
+                .unwrap_or_default()
+        };
         let has = |name| fields.raw(name).next().is_some();
 
         let mut thread = [ids(&raw("in-reply-to")), ids(&raw("references"))].concat();
         if thread.len() > THREAD_MAX {
             thread.drain(THREAD_MAX / 2..thread.len() - THREAD_MAX / 2);
         }
-        let confirmed = if verdict == Some(true) { domain.to_owned() } else { String::new() };
-        let named = ["message-id", "from", "date", "subject"].map(raw).join("\n");
-        let digest = Sha256::new().chain_update(&confirmed).chain_update("\n").chain_update(named);
+        let confirmed = if verdict == Some(true) {
+            domain.to_owned()
+        } else {
+            String::new()
+        };
+        let named = ["message-id", "from", "date", "subject"]
+            .map(raw)
+            .join("\n");
+        let digest = Sha256::new()
+            .chain_update(&confirmed)
+            .chain_update("\n")
+            .chain_update(named);
         // Without an id, only the way that it took tells one mail from the next.
-        let digest = digest.chain_update(if has("message-id") { String::new() } else { raw("received") }).finalize();
+        let digest = digest
+            .chain_update(if has("message-id") {
+                String::new()
+            } else {
+                raw("received")
+            })
+            .finalize();
         let subject = fields.get("subject").unwrap_or_default();
         Self {
             has_failed: verdict.is_none(),
-            message_id: ids(&raw("message-id")).into_iter().next().unwrap_or_default(),
+            message_id: ids(&raw("message-id"))
+                .into_iter()
+                .next()
+                .unwrap_or_default(),
             is_about_money: paper::is_about_money(&subject),
             subject: plain(&subject).trim().chars().take(SUBJECT_MAX).collect(),
             is_automatic: has("auto-submitted") && !fields.text("auto-submitted").starts_with("no")
@@ -96,7 +130,10 @@ impl Head {
                 || fields.text("from").contains("mailer-daemon")
                 || has("x-failed-recipients")
                 || raw("return-path") == "<>" && thread.is_empty(),
-            digest: digest.iter().take(8).fold(0, |number, byte| number << 8 | u64::from(*byte)),
+            digest: digest
+                .iter()
+                .take(8)
+                .fold(0, |number, byte| number << 8 | u64::from(*byte)),
             company: match judge(&fields, &results, Some(provider)) {
                 Some(Author::Company(sender)) => Some(sender),
                 _ => None,
@@ -112,7 +149,10 @@ impl Head {
     pub fn is_sound(&self) -> bool {
         let fits = |text: &str, most: usize| text.chars().count() <= most && plain(text) == text;
         let is_time = |text: &str| text.is_empty() || text.parse::<jiff::Timestamp>().is_ok();
-        let domain = self.from.rsplit_once('@').and_then(|(_, host)| registered_domain(host));
+        let domain = self
+            .from
+            .rsplit_once('@')
+            .and_then(|(_, host)| registered_domain(host));
         fits(&self.from, ADDRESS_MAX)
             && fits(&self.subject, SUBJECT_MAX)
             && (self.confirmed.is_empty() || domain == Some(&self.confirmed) && !self.has_failed)
@@ -123,17 +163,28 @@ impl Head {
                 !self.has_failed
                     && sender.proven != self.confirmed.is_empty()
                     && domain.is_some_and(|domain| sender.sender.ends_with(domain))
-                    && (sender.mails, sender.purchases.saturating_add(sender.ads) <= 1) == (1, true)
+                    && (
+                        sender.mails,
+                        sender.purchases.saturating_add(sender.ads) <= 1,
+                    ) == (1, true)
                     && fits(&sender.sender, 4 * NAME_MAX + 2 * ADDRESS_MAX)
-                    && [&sender.name, &sender.to, &sender.reply].iter().all(|text| fits(text, 2 * ADDRESS_MAX))
-                    && [&sender.first, &sender.last, &sender.last_ad].iter().all(|text| is_time(text))
-                    && (sender.unsubscribe.is_empty() || sender.proven && is_https(&sender.unsubscribe))
+                    && [&sender.name, &sender.to, &sender.reply]
+                        .iter()
+                        .all(|text| fits(text, 2 * ADDRESS_MAX))
+                    && [&sender.first, &sender.last, &sender.last_ad]
+                        .iter()
+                        .all(|text| is_time(text))
+                    && (sender.unsubscribe.is_empty()
+                        || sender.proven && is_https(&sender.unsubscribe))
             })
     }
 }
 
 fn ids(text: &str) -> Vec<String> {
-    let found = text.split('<').skip(1).filter_map(|rest| Some(format!("<{}>", rest.split_once('>')?.0)));
+    let found = text
+        .split('<')
+        .skip(1)
+        .filter_map(|rest| Some(format!("<{}>", rest.split_once('>')?.0)));
     found.filter(|id| is_id(id)).collect()
 }
 
@@ -151,18 +202,30 @@ pub struct Heads {
 impl Heads {
     #[must_use]
     pub fn of(provider: Provider) -> Self {
-        Self { provider, sandbox: Sandbox::of(&HEADS) }
+        Self {
+            provider,
+            sandbox: Sandbox::of(&HEADS),
+        }
     }
 
-    /// Returns a head for each mail, or why there is none. A mail that stops the child costs only its own. This blocks.
+    /// Returns a head for each mail, or why there is none. A mail that stops the child costs only
+    /// its own. This blocks.
     ///
     /// # Errors
     /// [`Stopped::NotStarted`], which is no mail's fault.
     pub fn read(&self, mails: &[&[u8]]) -> Result<Vec<Result<Head, Stopped>>, Stopped> {
-        let mails: Vec<&[u8]> = mails.iter().map(|mail| &mail[..mail.len().min(MAIL_HEAD_MAX_BYTES)]).collect();
-        let (lengths, file) = (mails.iter().map(|mail| mail.len()).collect::<Vec<_>>(), mails.concat());
+        let mails: Vec<&[u8]> = mails
+            .iter()
+            .map(|mail| &mail[..mail.len().min(MAIL_HEAD_MAX_BYTES)])
+            .collect();
+        let (lengths, file) = (
+            mails.iter().map(|mail| mail.len()).collect::<Vec<_>>(),
+            mails.concat(),
+        );
         let size_bytes = Some(file.len() as u64);
-        let stream = self.sandbox.run(&(&self.provider, lengths), Cursor::new(file), size_bytes);
+        let stream = self
+            .sandbox
+            .run(&(&self.provider, lengths), Cursor::new(file), size_bytes);
         match stream.and_then(|stream| Self::receive(stream, mails.len())) {
             Ok(heads) => Ok(heads.into_iter().map(Ok).collect()),
             Err(Stopped::NotStarted) => Err(Stopped::NotStarted),
@@ -175,8 +238,15 @@ impl Heads {
     }
 
     /// Reads and checks what a child sends about this many mails.
-    pub fn receive(mut stream: Stream<impl Read + Seek>, count: usize) -> Result<Vec<Head>, Stopped> {
-        let next = |_| Some(stream.json(FRAME_MAX_BYTES)?).filter(Head::is_sound).ok_or(Stopped::Crashed);
+    pub fn receive(
+        mut stream: Stream<impl Read + Seek>,
+        count: usize,
+    ) -> Result<Vec<Head>, Stopped> {
+        let next = |_| {
+            Some(stream.json(FRAME_MAX_BYTES)?)
+                .filter(Head::is_sound)
+                .ok_or(Stopped::Crashed)
+        };
         let heads = (0..count).map(next).collect::<Result<_, _>>()?;
         stream.end().map(|()| heads)
     }

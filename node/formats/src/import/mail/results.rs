@@ -1,12 +1,13 @@
 //! What the person's provider found out about a mail's sender (RFC 8601).
 //!
-//! A sender can write `Authentication-Results` too, and where the provider adds none, the topmost one is the sender's.
-//! So in a connected mailbox a result counts only if it bears the provider's name, and stands where no sender can
-//! write: above the `Received` of the hop by which the mail came in from outside. A few providers write theirs below
-//! that hop, but on every mail, so that the topmost is theirs. An archive doesn't say whose it is, and its topmost
-//! result is believed.
+//! A sender can write `Authentication-Results` too, and where the provider adds none, the topmost
+//! one is the sender's. So in a connected mailbox a result counts only if it bears the provider's
+//! name, and stands where no sender can write: above the `Received` of the hop by which the mail
+//! came in from outside. A few providers write theirs below that hop, but on every mail, so that
+//! the topmost is theirs. An archive doesn't say whose it is, and its topmost result is believed.
 //!
-//! Checking DKIM here would need each mail's body, and keys that may have changed since it was sent.
+//! Checking DKIM here would need each mail's body, and keys that may have changed since it was
+//! sent.
 
 use std::net::{IpAddr, SocketAddr};
 
@@ -23,7 +24,8 @@ enum Place {
     Topmost,
 }
 
-/// The domain of an IMAP server, the domain by which that provider names its results, and their place.
+/// The domain of an IMAP server, the domain by which that provider names its results, and their
+/// place.
 const KNOWN: [(&str, &str, Place); 12] = [
     ("gmail.com", "google.com", Place::Topmost),
     ("googlemail.com", "google.com", Place::Topmost),
@@ -55,7 +57,10 @@ impl Provider {
             let host = host.to_ascii_lowercase();
             registered_domain(&host).unwrap_or(&host).to_owned()
         };
-        Self { address: domain(address.rsplit('@').next().unwrap_or_default()), server: domain(host) }
+        Self {
+            address: domain(address.rsplit('@').next().unwrap_or_default()),
+            server: domain(host),
+        }
     }
 
     /// Whether this is the domain of the person's own address, at which other people have theirs.
@@ -63,35 +68,55 @@ impl Provider {
         self.address == domain
     }
 
-    /// Where the provider puts a result under this host's name. `None` if the host is somebody else's.
+    /// Where the provider puts a result under this host's name. `None` if the host is somebody
+    /// else's.
     fn place(&self, host: &str) -> Option<Place> {
         let domain = registered_domain(host)?;
-        let known = KNOWN.iter().find(|(server, named, _)| *server == self.server && *named == domain);
+        let known = KNOWN
+            .iter()
+            .find(|(server, named, _)| *server == self.server && *named == domain);
         known
             .map(|(.., place)| *place)
             .or((domain == self.address || domain == self.server).then_some(Place::AboveEntry))
     }
 
-    /// Whether a `Received` tells of a hop from outside. A sender's greeting can add an address to it, but hide none.
+    /// Whether a `Received` tells of a hop from outside. A sender's greeting can add an address to
+    /// it, but hide none.
     fn is_entry(&self, received: &str) -> bool {
-        let Some(from) = received.strip_prefix("from ") else { return false };
-        let from = from.rsplit_once(" by ").map_or(from, |(from, _)| from).replace("ipv6:", " ");
-        let words = from.split(|letter: char| !letter.is_ascii_alphanumeric() && !".:-".contains(letter));
-        let address = |word: &str| word.parse().ok().or_else(|| Some(word.parse::<SocketAddr>().ok()?.ip()));
+        let Some(from) = received.strip_prefix("from ") else {
+            return false;
+        };
+        let from = from
+            .rsplit_once(" by ")
+            .map_or(from, |(from, _)| from)
+            .replace("ipv6:", " ");
+        let words =
+            from.split(|letter: char| !letter.is_ascii_alphanumeric() && !".:-".contains(letter));
+        let address = |word: &str| {
+            word.parse()
+                .ok()
+                .or_else(|| Some(word.parse::<SocketAddr>().ok()?.ip()))
+        };
         let addresses: Vec<IpAddr> = words.filter_map(address).collect();
         if !addresses.is_empty() {
             return addresses.into_iter().any(is_public);
         }
         let host = from.split(' ').next().unwrap_or_default();
-        let is_inner = [".internal", ".local", ".localdomain", ".lan"].iter().any(|end| host.ends_with(end));
+        let is_inner = [".internal", ".local", ".localdomain", ".lan"]
+            .iter()
+            .any(|end| host.ends_with(end));
         host.contains('.') && !is_inner && self.place(host).is_none()
     }
 }
 
 fn is_public(address: IpAddr) -> bool {
     match address.to_canonical() {
-        IpAddr::V4(address) => !(address.is_loopback() || address.is_private() || address.is_link_local()),
-        IpAddr::V6(address) => !(address.is_loopback() || address.is_unique_local() || address.is_unicast_link_local()),
+        IpAddr::V4(address) => {
+            !(address.is_loopback() || address.is_private() || address.is_link_local())
+        }
+        IpAddr::V6(address) => {
+            !(address.is_loopback() || address.is_unique_local() || address.is_unicast_link_local())
+        }
     }
 }
 
@@ -105,31 +130,50 @@ pub(super) struct Results {
 
 impl Results {
     pub(super) fn of(fields: &Fields<'_>, provider: Option<&Provider>) -> Self {
-        let mut all = fields.raw("authentication-results").map(|(place, value)| (place, bare(&value))).peekable();
+        let mut all = fields
+            .raw("authentication-results")
+            .map(|(place, value)| (place, bare(&value)))
+            .peekable();
         let (top, topmost) = all.peek().cloned().unwrap_or_default();
         let own = match provider {
             // With two authors, the provider may have checked the other one.
-            _ if fields.only("from").is_none() || provider.is_some() && !fields.is_complete => String::new(),
+            _ if fields.only("from").is_none() || provider.is_some() && !fields.is_complete => {
+                String::new()
+            }
             None => topmost.clone(),
             Some(provider) => {
-                let entry = fields.raw("received").find(|(_, hop)| provider.is_entry(&hop.to_ascii_lowercase()));
+                let entry = fields
+                    .raw("received")
+                    .find(|(_, hop)| provider.is_entry(&hop.to_ascii_lowercase()));
                 // The next hop may be the one from outside, even if it shows an inner address.
-                let next_hop = fields.raw("received").map(|(place, _)| place).find(|place| *place > top);
+                let next_hop = fields
+                    .raw("received")
+                    .map(|(place, _)| place)
+                    .find(|place| *place > top);
                 let is_own = |(place, results): &(usize, String)| {
-                    let name = results.split([';', ' ']).find(|word| !word.is_empty()).unwrap_or_default();
+                    let name = results
+                        .split([';', ' '])
+                        .find(|word| !word.is_empty())
+                        .unwrap_or_default();
                     provider.place(name).is_some_and(|usual| match entry {
                         Some(_) if next_hop.is_some_and(|hop| hop < *place) => false,
-                        Some((entry, _)) => *place < entry || *place == top && usual == Place::Topmost,
+                        Some((entry, _)) => {
+                            *place < entry || *place == top && usual == Place::Topmost
+                        }
                         None => *place == top,
                     })
                 };
-                all.take_while(is_own).map(|(_, results)| results).collect::<Vec<_>>().join(";")
+                all.take_while(is_own)
+                    .map(|(_, results)| results)
+                    .collect::<Vec<_>>()
+                    .join(";")
             }
         };
         Self { own, topmost }
     }
 
-    /// Whether DMARC or an aligned DKIM signature passed. Returns `None` if none passed and a check failed.
+    /// Whether DMARC or an aligned DKIM signature passed. Returns `None` if none passed and a check
+    /// failed.
     pub(super) fn confirm(&self, domain: &str) -> Option<bool> {
         match verdict(&self.own, domain)? {
             true => Some(true),
@@ -137,22 +181,39 @@ impl Results {
         }
     }
 
-    /// The address at which one click unsubscribes, if a signature that passed for `domain` covers the offer.
+    /// The address at which one click unsubscribes, if a signature that passed for `domain` covers
+    /// the offer.
     pub(super) fn one_click(&self, fields: &Fields<'_>, domain: &str) -> Option<String> {
         // A signature covers the lowest field of a name, so anybody could add one above it.
-        let (links, post) = (fields.only("list-unsubscribe")?, fields.only("list-unsubscribe-post")?);
+        let (links, post) = (
+            fields.only("list-unsubscribe")?,
+            fields.only("list-unsubscribe-post")?,
+        );
         if !fields.is_complete || !post.eq_ignore_ascii_case("List-Unsubscribe=One-Click") {
             return None;
         }
-        let signatures: Vec<String> =
-            fields.raw("dkim-signature").map(|(_, tags)| tags.replace(' ', "").to_ascii_lowercase()).collect();
-        let is_covered = self.own.split(';').filter(|result| is_signed_by(result, domain)).any(|result| {
-            // Anybody can add a signature that fails, so each one that the result may mean must cover the offer.
-            let mut meant = signatures.iter().filter(|tags| may_mean(result, tags, domain)).peekable();
-            meant.peek().is_some() && meant.all(|tags| covers_offer(tags))
-        });
+        let signatures: Vec<String> = fields
+            .raw("dkim-signature")
+            .map(|(_, tags)| tags.replace(' ', "").to_ascii_lowercase())
+            .collect();
+        let is_covered = self
+            .own
+            .split(';')
+            .filter(|result| is_signed_by(result, domain))
+            .any(|result| {
+                // Anybody can add a signature that fails, so each one that the result may mean must
+                // cover the offer.
+                let mut meant = signatures
+                    .iter()
+                    .filter(|tags| may_mean(result, tags, domain))
+                    .peekable();
+                meant.peek().is_some() && meant.all(|tags| covers_offer(tags))
+            });
         let links = links.replace(' ', "");
-        let link = links.split('<').filter_map(|rest| Some(rest.split_once('>')?.0)).find(|link| is_https(link))?;
+        let link = links
+            .split('<')
+            .filter_map(|rest| Some(rest.split_once('>')?.0))
+            .find(|link| is_https(link))?;
         is_covered.then(|| link.to_owned())
     }
 }
@@ -185,7 +246,9 @@ fn verdict(results: &str, domain: &str) -> Option<bool> {
     let mut has_failed = false;
     for result in results.split(';') {
         match result.split_whitespace().next() {
-            Some("dmarc=pass") if is_aligned(result, "header.from=", domain) != Some(false) => return Some(true),
+            Some("dmarc=pass") if is_aligned(result, "header.from=", domain) != Some(false) => {
+                return Some(true);
+            }
             _ if is_signed_by(result, domain) => return Some(true),
             Some("dmarc=fail" | "dkim=fail" | "spf=fail") => has_failed = true,
             _ => {}
@@ -195,7 +258,9 @@ fn verdict(results: &str, domain: &str) -> Option<bool> {
 }
 
 fn property<'r>(result: &'r str, name: &str) -> Option<&'r str> {
-    result.split_whitespace().find_map(|word| word.strip_prefix(name))
+    result
+        .split_whitespace()
+        .find_map(|word| word.strip_prefix(name))
 }
 
 fn is_aligned(result: &str, name: &str, domain: &str) -> Option<bool> {
@@ -204,11 +269,15 @@ fn is_aligned(result: &str, name: &str, domain: &str) -> Option<bool> {
 
 fn is_signed_by(result: &str, domain: &str) -> bool {
     result.split_whitespace().next() == Some("dkim=pass")
-        && is_aligned(result, "header.d=", domain).or_else(|| is_aligned(result, "header.i=", domain)) == Some(true)
+        && is_aligned(result, "header.d=", domain)
+            .or_else(|| is_aligned(result, "header.i=", domain))
+            == Some(true)
 }
 
 fn tag<'t>(tags: &'t str, name: &str) -> &'t str {
-    tags.split(';').find_map(|tag| tag.strip_prefix(name)).unwrap_or_default()
+    tags.split(';')
+        .find_map(|tag| tag.strip_prefix(name))
+        .unwrap_or_default()
 }
 
 /// Whether a result may be about the signature with these tags (RFC 6008).
@@ -216,9 +285,13 @@ fn may_mean(result: &str, tags: &str, domain: &str) -> bool {
     registered_domain(tag(tags, "d=")) == Some(domain)
         && [("header.s=", "s="), ("header.b=", "b=")]
             .iter()
-            .all(|(said, name)| tag(tags, name).starts_with(property(result, said).unwrap_or_default()))
+            .all(|(said, name)| {
+                tag(tags, name).starts_with(property(result, said).unwrap_or_default())
+            })
 }
 
 fn covers_offer(tags: &str) -> bool {
-    ["list-unsubscribe", "list-unsubscribe-post"].iter().all(|name| tag(tags, "h=").split(':').any(|it| it == *name))
+    ["list-unsubscribe", "list-unsubscribe-post"]
+        .iter()
+        .all(|name| tag(tags, "h=").split(':').any(|it| it == *name))
 }

@@ -5,7 +5,9 @@ use super::*;
 const PASS: &str = "Authentication-Results: mx.example; dmarc=pass\n";
 
 fn mail(top: &str, from: &str, day: u8) -> String {
-    format!("From x Mon Jan  1 00:00:00 2024\n{top}From: {from}\nDate: {day} Mar 2024 10:00:00 +0000\n\nHello\n\n")
+    format!(
+        "From x Mon Jan  1 00:00:00 2024\n{top}From: {from}\nDate: {day} Mar 2024 10:00:00 +0000\n\nHello\n\n"
+    )
 }
 
 fn read(text: &str) -> Survey {
@@ -20,51 +22,103 @@ fn sender(top: &str, from: &str) -> Option<Sender> {
 fn only_the_topmost_result_proves_a_sender_and_only_for_its_own_domain() {
     for (results, expected) in [
         ("dmarc=pass header.from=shop.co.uk", Some(true)),
-        ("spf=fail;\n\tdkim=pass header.i=@mail.shop.co.uk", Some(true)),
+        (
+            "spf=fail;\n\tdkim=pass header.i=@mail.shop.co.uk",
+            Some(true),
+        ),
         ("dkim=pass header.d=mailer.co.uk", Some(false)),
         ("dmarc=pass header.from=other.example", Some(false)),
-        ("spf=pass (a; dmarc=pass ) smtp.mailfrom=\"; dmarc=pass \"@evil.example", Some(false)),
+        (
+            "spf=pass (a; dmarc=pass ) smtp.mailfrom=\"; dmarc=pass \"@evil.example",
+            Some(false),
+        ),
         ("dmarc=fail", None),
     ] {
-        let found = sender(&format!("Authentication-Results: mx.example; {results}\n{PASS}"), "a@news.shop.co.uk");
+        let found = sender(
+            &format!("Authentication-Results: mx.example; {results}\n{PASS}"),
+            "a@news.shop.co.uk",
+        );
         assert_eq!(found.map(|found| found.proven), expected, "{results}");
     }
 }
 
 #[test]
-fn a_sender_at_a_mail_provider_is_a_company_only_with_bulk_headers_or_an_address_that_no_person_has() {
+fn a_sender_at_a_mail_provider_is_a_company_only_with_bulk_headers_or_an_address_that_no_person_has()
+ {
     let bulk = "List-Unsubscribe: <https://x.example>\n";
     for (top, from, expected) in [
         ("", "Chloé <chloe@gmail.com>", None),
-        ("List-Id: choir\nList-Post: <mailto:choir@x.example>\n", "chloe@yahoo.co.uk", None),
+        (
+            "List-Id: choir\nList-Post: <mailto:choir@x.example>\n",
+            "chloe@yahoo.co.uk",
+            None,
+        ),
         ("X-Gmail-Labels: Spam,Unread\n", "info@shop.example", None),
-        (bulk, "Le Fournil <fournil@gmail.com>", Some("fournil@gmail.com")),
+        (
+            bulk,
+            "Le Fournil <fournil@gmail.com>",
+            Some("fournil@gmail.com"),
+        ),
         ("", "Orange <no-reply@orange.fr>", Some("orange.fr")),
         ("", "a@news.shop.co.uk", Some("shop.co.uk")),
     ] {
-        assert_eq!(sender(top, from).map(|found| found.sender).as_deref(), expected, "{from}");
+        assert_eq!(
+            sender(top, from).map(|found| found.sender).as_deref(),
+            expected,
+            "{from}"
+        );
     }
 }
 
 #[test]
 fn shops_at_one_mailing_service_stay_apart_and_give_no_address() {
-    let froms =
-        ["Cave Dupont <contact@1.brevosend.com>", "Le Fournil <contact@1.brevosend.com>", "Brevo <info@brevo.com>"];
+    let froms = [
+        "Cave Dupont <contact@1.brevosend.com>",
+        "Le Fournil <contact@1.brevosend.com>",
+        "Brevo <info@brevo.com>",
+    ];
     let survey = read(&froms.map(|from| mail(PASS, from, 1)).concat());
-    let found: Vec<_> = survey.senders.values().map(|one| (&*one.name, &*one.reply)).collect();
-    assert_eq!(found, [("Brevo", "info@brevo.com"), ("Cave Dupont", ""), ("Le Fournil", "")]);
+    let found: Vec<_> = survey
+        .senders
+        .values()
+        .map(|one| (&*one.name, &*one.reply))
+        .collect();
+    assert_eq!(
+        found,
+        [
+            ("Brevo", "info@brevo.com"),
+            ("Cave Dupont", ""),
+            ("Le Fournil", "")
+        ]
+    );
 }
 
 #[test]
 fn somebody_who_writes_from_work_is_a_person_unless_it_is_about_a_bill() {
     for (subject, from, is_company) in [
-        ("Dimanche", "Claire Roussel <c.roussel@morel.example>", false),
+        (
+            "Dimanche",
+            "Claire Roussel <c.roussel@morel.example>",
+            false,
+        ),
         ("Dimanche", "claire.roussel@morel.example", false),
-        ("Fwd: ta commande", "Claire Roussel <claire@morel.example>", false),
-        ("Votre facture", "Claire Roussel <claire@morel.example>", true),
+        (
+            "Fwd: ta commande",
+            "Claire Roussel <claire@morel.example>",
+            false,
+        ),
+        (
+            "Votre facture",
+            "Claire Roussel <claire@morel.example>",
+            true,
+        ),
         ("Dimanche", "Morel <atelier@morel.example>", true),
     ] {
-        assert_eq!(sender(&format!("Subject: {subject}\n"), from).is_some(), is_company, "{subject} {from}");
+        assert_eq!(
+            sender(&format!("Subject: {subject}\n"), from).is_some(),
+            is_company,
+            "{subject} {from}"
+        );
     }
 }
 
@@ -72,7 +126,10 @@ fn somebody_who_writes_from_work_is_a_person_unless_it_is_about_a_bill() {
 fn a_display_name_counts_only_where_it_spells_the_domain() {
     for (from, name) in [
         ("PayPal <info@pay.example>", "Pay"),
-        ("=?utf-8?q?Sondage_=C3=89clair?= <info@sondage-eclair.fr>", "Sondage Éclair"),
+        (
+            "=?utf-8?q?Sondage_=C3=89clair?= <info@sondage-eclair.fr>",
+            "Sondage Éclair",
+        ),
         ("Assurances Belvoir <info@belvoir.fr>", "Assurances Belvoir"),
         ("Ondelle, service client <info@ondelle.fr>", "Ondelle"),
         ("Votre conseiller EDF <info@edf.fr>", "EDF"),
@@ -88,31 +145,43 @@ fn no_mail_is_lost_or_doubled_at_the_edge_of_a_block() {
     for edge in [MAIL_BLOCK_BYTES, MAIL_BLOCK_BYTES + MAIL_HEAD_MAX_BYTES] {
         for before in (0..8).chain([50, 100]) {
             let text = "x".repeat(edge + 1 - one.len() - before);
-            let survey = read(&format!("{one}{text}\n{one}From here on\n>From x\nFrom: a@quoted.example\n{text}"));
-            assert_eq!((survey.mails, survey.senders["shop.example"].mails), (2, 2), "{edge} - {before}");
+            let survey = read(&format!(
+                "{one}{text}\n{one}From here on\n>From x\nFrom: a@quoted.example\n{text}"
+            ));
+            assert_eq!(
+                (survey.mails, survey.senders["shop.example"].mails),
+                (2, 2),
+                "{edge} - {before}"
+            );
         }
     }
 }
 
 #[test]
 fn mails_that_are_read_again_or_unconfirmed_do_not_add_up() {
-    let days = |top, days: [u8; 2]| read(&days.map(|day| mail(top, "info@shop.example", day)).concat());
+    let days =
+        |top, days: [u8; 2]| read(&days.map(|day| mail(top, "info@shop.example", day)).concat());
     let mut survey = days(PASS, [3, 2]);
     for (top, more, mails) in [(PASS, [2, 3], 2), (PASS, [4, 5], 4), ("", [1, 9], 4)] {
         survey.add(days(top, more));
         assert_eq!(survey.senders["shop.example"].mails, mails);
     }
     let shop = &survey.senders["shop.example"];
-    assert_eq!((&shop.first[..10], &shop.last[..10]), ("2024-03-02", "2024-03-05"));
+    assert_eq!(
+        (&shop.first[..10], &shop.last[..10]),
+        ("2024-03-02", "2024-03-05")
+    );
 }
 
 const OWN: &str = "Authentication-Results: mx.post.example; dmarc=pass header.from=shop.example\n";
-const ENTRY: &str =
-    "Received: from out.shop.example (out.shop.example\n [203.0.113.5]) by mx.post.example; 2 Mar 2024\n";
+const ENTRY: &str = "Received: from out.shop.example (out.shop.example\n [203.0.113.5]) by mx.post.example; 2 Mar 2024\n";
 const INNER: &str = "Received: from mx.post.example ([10.0.0.2]) by store.post.example with LMTP\n";
 
 fn head_at(host: &str, headers: &str) -> Head {
-    let head = Head::parse(format!("{headers}\n").as_bytes(), &Provider::of("ana@post.example", host));
+    let head = Head::parse(
+        format!("{headers}\n").as_bytes(),
+        &Provider::of("ana@post.example", host),
+    );
     assert!(head.is_sound(), "{head:?}");
     head
 }
@@ -123,9 +192,12 @@ fn head(headers: &str) -> Head {
 
 #[test]
 fn in_a_mailbox_a_result_counts_only_under_the_providers_name_and_where_no_sender_can_write() {
-    let (google, spf) =
-        (OWN.replace("mx.post.example", "mx.google.com"), "Authentication-Results: post.example; spf=pass\n");
-    let greeting = "Received: from by ([127.0.0.1]) (unknown [IPv6:2001:db8::1]) by mx.post.example\n";
+    let (google, spf) = (
+        OWN.replace("mx.post.example", "mx.google.com"),
+        "Authentication-Results: post.example; spf=pass\n",
+    );
+    let greeting =
+        "Received: from by ([127.0.0.1]) (unknown [IPv6:2001:db8::1]) by mx.post.example\n";
     for (host, top, is_confirmed) in [
         ("localhost", OWN.to_owned(), true),
         ("localhost", format!("{INNER}{OWN}"), true),
@@ -134,24 +206,50 @@ fn in_a_mailbox_a_result_counts_only_under_the_providers_name_and_where_no_sende
         ("imap.gmail.com", format!("{ENTRY}{google}"), true),
         ("localhost", format!("{INNER}{ENTRY}{OWN}"), false),
         ("localhost", format!("{greeting}{OWN}{ENTRY}"), false),
-        ("localhost", format!("Received: from evil.example by mx.post.example\n{OWN}"), false),
+        (
+            "localhost",
+            format!("Received: from evil.example by mx.post.example\n{OWN}"),
+            false,
+        ),
         ("localhost", format!("{spf}{ENTRY}{OWN}"), false),
         ("localhost", format!("{spf}{OWN}"), false),
         ("localhost", format!("{spf}{INNER}{OWN}{ENTRY}"), false),
         ("localhost", google.clone(), false),
-        ("localhost", OWN.replace("mx.post.example", "post.example.evil.example"), false),
-        ("localhost", format!("{OWN}From: help@shop.example\n"), false),
-        ("imap.gmail.com", format!("{ENTRY}Authentication-Results: mx.google.com; spf=pass\n{google}"), false),
+        (
+            "localhost",
+            OWN.replace("mx.post.example", "post.example.evil.example"),
+            false,
+        ),
+        (
+            "localhost",
+            format!("{OWN}From: help@shop.example\n"),
+            false,
+        ),
+        (
+            "imap.gmail.com",
+            format!("{ENTRY}Authentication-Results: mx.google.com; spf=pass\n{google}"),
+            false,
+        ),
     ] {
         let head = head_at(host, &format!("{top}From: info@shop.example\n"));
         assert_eq!(
-            (head.confirmed == "shop.example", head.company.unwrap().proven),
+            (
+                head.confirmed == "shop.example",
+                head.company.unwrap().proven
+            ),
             (is_confirmed, is_confirmed),
             "{top}"
         );
     }
-    assert_eq!(head(&format!("{OWN}From: info@shop.example\nbroken\nFrom: a@evil.example\n")).confirmed, "");
-    let failed = head("Authentication-Results: unknown.example; dmarc=fail\nFrom: info@shop.example\n");
+    assert_eq!(
+        head(&format!(
+            "{OWN}From: info@shop.example\nbroken\nFrom: a@evil.example\n"
+        ))
+        .confirmed,
+        ""
+    );
+    let failed =
+        head("Authentication-Results: unknown.example; dmarc=fail\nFrom: info@shop.example\n");
     assert_eq!((failed.has_failed, failed.company), (true, None));
 }
 
@@ -161,13 +259,31 @@ fn in_a_mailbox_a_doubtful_sender_is_a_private_person() {
         ("Papa <jm42@famille.example>", "Photos", false),
         ("Papa <jm42@famille.example>", "Tr: facture", false),
         ("Nour <nour@post.example>", "La facture", false),
-        ("Claire Roussel <claire.roussel@univ.example>", "Mon contrat de mariage", false),
-        ("Bill Jones <bill.jones@acme.example>", "Photos from Bill", false),
-        ("Claire Roussel <claire.roussel@morel.example>", "Facture 12", true),
+        (
+            "Claire Roussel <claire.roussel@univ.example>",
+            "Mon contrat de mariage",
+            false,
+        ),
+        (
+            "Bill Jones <bill.jones@acme.example>",
+            "Photos from Bill",
+            false,
+        ),
+        (
+            "Claire Roussel <claire.roussel@morel.example>",
+            "Facture 12",
+            true,
+        ),
         ("Comptabilité <cpt@morel.example>", "Votre facture", true),
         ("Morel <atelier@morel.example>", "Devis", true),
     ] {
-        assert_eq!(head(&format!("From: {from}\nSubject: {subject}\n")).company.is_some(), is_company, "{from}");
+        assert_eq!(
+            head(&format!("From: {from}\nSubject: {subject}\n"))
+                .company
+                .is_some(),
+            is_company,
+            "{from}"
+        );
     }
 }
 
@@ -175,12 +291,27 @@ fn in_a_mailbox_a_doubtful_sender_is_a_private_person() {
 fn a_customer_of_a_provider_or_a_service_does_not_pass_for_it() {
     for (from, sender) in [
         ("Orange <no-reply@orange.fr>", "orange.fr"),
-        ("Orange <noreply.kevin@orange.fr>", "noreply.kevin@orange.fr"),
+        (
+            "Orange <noreply.kevin@orange.fr>",
+            "noreply.kevin@orange.fr",
+        ),
         ("Orange <fac.ture@orange.fr>", "fac.ture@orange.fr"),
-        ("Post <noreply.kevin@post.example>", "noreply.kevin@post.example"),
-        ("Morel <quickbooks@notification.intuit.com>", "morel via @intuit.com"),
+        (
+            "Post <noreply.kevin@post.example>",
+            "noreply.kevin@post.example",
+        ),
+        (
+            "Morel <quickbooks@notification.intuit.com>",
+            "morel via @intuit.com",
+        ),
     ] {
-        assert_eq!(head(&format!("From: {from}\nSubject: Facture\n")).company.unwrap().sender, sender);
+        assert_eq!(
+            head(&format!("From: {from}\nSubject: Facture\n"))
+                .company
+                .unwrap()
+                .sender,
+            sender
+        );
     }
 }
 
@@ -196,7 +327,10 @@ fn one_click_is_offered_only_if_the_signature_that_passed_covers_it() {
     assert_eq!(offered(&offer), "https://shop.example/U?1");
     let uncovered = offer.replace("List-Unsubscribe-Post; b", "To; b");
     for forged in [
-        offer.replace("dkim=pass header.i=@shop", "dmarc=pass; dkim=pass header.i=@other"),
+        offer.replace(
+            "dkim=pass header.i=@shop",
+            "dmarc=pass; dkim=pass header.i=@other",
+        ),
         offer.replace("https:", "http:"),
         offer.replace("=One-Click", "=Later"),
         format!("{offer}{link}"),
@@ -214,30 +348,53 @@ fn a_head_tells_threads_robots_and_copies_apart() {
     let mail = "From: Shop <Help@shop.example>\nMessage-ID: <3@shop>\nSubject: =?utf-8?q?Re=C3=A7u=1B?=\n\
                 In-Reply-To: <2@post>\nReferences: <1@post>\n <2@post>\nAuto-Submitted: auto-replied\n";
     let reply = head(&format!("{OWN}{mail}"));
-    assert_eq!((&*reply.from, &*reply.message_id, &*reply.subject), ("help@shop.example", "<3@shop>", "Reçu"));
+    assert_eq!(
+        (&*reply.from, &*reply.message_id, &*reply.subject),
+        ("help@shop.example", "<3@shop>", "Reçu")
+    );
     assert_eq!(reply.thread, ["<2@post>", "<1@post>", "<2@post>"]);
     assert_eq!((reply.is_automatic, reply.is_report), (true, false));
     assert!(head("From: MAILER-DAEMON (Mail Delivery System)\n").is_report);
     assert_eq!(head(&format!("{INNER}{OWN}{mail}")).digest, reply.digest);
-    assert_ne!(head(mail).digest, reply.digest, "a forged copy that came first would hide the real mail");
+    assert_ne!(
+        head(mail).digest,
+        reply.digest,
+        "a forged copy that came first would hide the real mail"
+    );
 }
 
 #[test]
 fn a_child_cannot_confirm_another_domain_or_send_another_count_of_heads() {
     let real = head(&format!("{OWN}From: info@shop.example\n"));
     let received = |heads: &[&Head]| {
-        let frames: Vec<_> = heads.iter().map(|head| serde_json::to_vec(head).unwrap()).collect();
-        let sent = allod_platform::sandbox::sent(&frames.iter().map(Vec::as_slice).collect::<Vec<_>>());
+        let frames: Vec<_> = heads
+            .iter()
+            .map(|head| serde_json::to_vec(head).unwrap())
+            .collect();
+        let sent =
+            allod_platform::sandbox::sent(&frames.iter().map(Vec::as_slice).collect::<Vec<_>>());
         Heads::receive(HEADS.replay(&sent, b""), 1).is_ok()
     };
     assert!(received(&[&real]));
     assert!(!received(&[]) && !received(&[&real, &real]));
-    assert!(!received(&[&Head { confirmed: "bank.example".to_owned(), ..real.clone() }]));
-    assert!(!received(&[&Head { subject: "\u{1b}[2J".to_owned(), ..real }]));
+    assert!(!received(&[&Head {
+        confirmed: "bank.example".to_owned(),
+        ..real.clone()
+    }]));
+    assert!(!received(&[&Head {
+        subject: "\u{1b}[2J".to_owned(),
+        ..real
+    }]));
 }
 
 #[test]
 fn a_bracket_too_many_leaves_the_sender_known_unless_it_hides_a_second_address() {
-    assert_eq!(head("From: Elm Toys <Elm Toys <shop@elm.example>\n").from, "shop@elm.example");
-    assert_eq!(head("From: Elm Toys <pay@bank.example <shop@elm.example>\n").from, "");
+    assert_eq!(
+        head("From: Elm Toys <Elm Toys <shop@elm.example>\n").from,
+        "shop@elm.example"
+    );
+    assert_eq!(
+        head("From: Elm Toys <pay@bank.example <shop@elm.example>\n").from,
+        ""
+    );
 }

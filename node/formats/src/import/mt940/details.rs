@@ -4,10 +4,12 @@
 
 use crate::import::csv::entries::Entry;
 
-/// The words that Dutch and other banks put between slashes: `/IBAN/NL00…/NAME/Molenaar/REMI/Nieuwe band`.
+/// The words that Dutch and other banks put between slashes: `/IBAN/NL00…/NAME/Molenaar/REMI/Nieuwe
+/// band`.
 const WORDS: [&str; 27] = [
-    "ACCW", "ADDR", "BBAN", "BENM", "BIC", "CHGS", "CNTP", "CREF", "CSID", "EREF", "EXCH", "IBAN", "ID", "IREF",
-    "ISDT", "MARF", "NAME", "OCMT", "ORDP", "PREF", "PURP", "REMI", "RTRN", "TRTP", "ULTB", "ULTC", "ULTD",
+    "ACCW", "ADDR", "BBAN", "BENM", "BIC", "CHGS", "CNTP", "CREF", "CSID", "EREF", "EXCH", "IBAN",
+    "ID", "IREF", "ISDT", "MARF", "NAME", "OCMT", "ORDP", "PREF", "PURP", "REMI", "RTRN", "TRTP",
+    "ULTB", "ULTC", "ULTD",
 ];
 /// The same in the older Dutch form, `IBAN: NL00… NAAM: Molenaar`.
 const LABELS: [(&str, &str); 7] = [
@@ -20,27 +22,43 @@ const LABELS: [(&str, &str); 7] = [
     ("KENMERK:", "/EREF/"),
 ];
 /// The words with which German banks divide the purpose of a SEPA payment: `MREF+0815SVWZ+Beitrag`.
-const SEPA_WORDS: [&str; 12] =
-    ["EREF+", "KREF+", "MREF+", "CRED+", "DEBT+", "COAM+", "OAMT+", "SVWZ+", "ABWA+", "ABWE+", "IBAN+", "BIC+"];
+const SEPA_WORDS: [&str; 12] = [
+    "EREF+", "KREF+", "MREF+", "CRED+", "DEBT+", "COAM+", "OAMT+", "SVWZ+", "ABWA+", "ABWE+",
+    "IBAN+", "BIC+",
+];
 
 pub(super) fn describe(lines: &[&str], is_out: bool, entry: &mut Entry) {
     let whole = lines.concat();
     let whole = whole.trim();
-    let rest =
-        whole.split_at_checked(3).filter(|(code, _)| code.parse::<u16>().is_ok()).map_or(whole, |(_, rest)| rest);
+    let rest = whole
+        .split_at_checked(3)
+        .filter(|(code, _)| code.parse::<u16>().is_ok())
+        .map_or(whole, |(_, rest)| rest);
     if let Some(parts) = whole.get(3..).and_then(|rest| rest.strip_prefix('?')) {
         return numbered(parts, '?', entry);
     }
-    // The whole text identifies the payment, so that it matches stored ones however well it is parsed.
+    // The whole text identifies the payment, so that it matches stored ones however well it is
+    // parsed.
     entry.told_by = Some(whole.to_owned()).filter(|text| text.contains(char::is_alphanumeric));
-    let words = lines.iter().flat_map(|line| line.split_whitespace()).collect::<Vec<_>>().join(" ");
+    let words = lines
+        .iter()
+        .flat_map(|line| line.split_whitespace())
+        .collect::<Vec<_>>()
+        .join(" ");
     match rest.as_bytes() {
-        [mark @ (b'?' | b'~' | b'>' | b'<' | b'^'), b'0'..=b'9', b'0'..=b'9', ..] => {
+        [
+            mark @ (b'?' | b'~' | b'>' | b'<' | b'^'),
+            b'0'..=b'9',
+            b'0'..=b'9',
+            ..,
+        ] => {
             numbered(&rest[1..], char::from(*mark), entry);
         }
         _ if word_at(rest).is_some() || rest.contains("/NAME/") => slashed(rest, is_out, entry),
         _ if words.contains("IBAN:") && words.contains("NAAM:") => {
-            let text = LABELS.iter().fold(words, |text, (label, word)| text.replace(label, word));
+            let text = LABELS
+                .iter()
+                .fold(words, |text, (label, word)| text.replace(label, word));
             slashed(&format!("/TRTP/{text}"), is_out, entry);
         }
         _ => {
@@ -52,21 +70,42 @@ pub(super) fn describe(lines: &[&str], is_out: bool, entry: &mut Entry) {
 /// The numbered parts of German, Austrian and Polish banks: `105?00Lastschrift?20Miete?32Lindner`.
 fn numbered(parts: &str, mark: char, entry: &mut Entry) {
     let joined = |numbers: &[&str], between: &str| {
-        let parts = parts.split(mark).filter(|part| numbers.iter().any(|number| part.starts_with(number)));
-        parts.filter_map(|part| part.get(2..)).collect::<Vec<_>>().join(between)
+        let parts = parts
+            .split(mark)
+            .filter(|part| numbers.iter().any(|number| part.starts_with(number)));
+        parts
+            .filter_map(|part| part.get(2..))
+            .collect::<Vec<_>>()
+            .join(between)
     };
     // A part ends after 27 letters, even in the middle of a word.
     let purpose = joined(&["2", "6"], "");
     let behind = |word: &str| {
         let (_, rest) = purpose.split_once(word)?;
-        Some(&rest[..SEPA_WORDS.iter().filter_map(|next| rest.find(next)).min().unwrap_or(rest.len())])
+        Some(
+            &rest[..SEPA_WORDS
+                .iter()
+                .filter_map(|next| rest.find(next))
+                .min()
+                .unwrap_or(rest.len())],
+        )
     };
-    let accounts = [joined(&["38"], ""), joined(&["31"], ""), behind("IBAN+").unwrap_or_default().to_owned()];
+    let accounts = [
+        joined(&["38"], ""),
+        joined(&["31"], ""),
+        behind("IBAN+").unwrap_or_default().to_owned(),
+    ];
     entry
         .text("booking_text", &joined(&["00"], ""))
         .text("description", &joined(&["2", "6"], " "))
         .text("counterparty_bank", &joined(&["30"], ""))
-        .text("counterparty_account", accounts.iter().find(|one| !one.trim().is_empty()).map_or("", String::as_str))
+        .text(
+            "counterparty_account",
+            accounts
+                .iter()
+                .find(|one| !one.trim().is_empty())
+                .map_or("", String::as_str),
+        )
         .text("counterparty", &joined(&["32", "33"], ""))
         .text("end_to_end_id", behind("EREF+").unwrap_or_default())
         .text("mandate", behind("MREF+").unwrap_or_default())
@@ -76,10 +115,14 @@ fn numbered(parts: &str, mark: char, entry: &mut Entry) {
 /// The known word with which a text begins, as in `/NAME/…`.
 fn word_at(text: &str) -> Option<&'static str> {
     let text = text.strip_prefix('/')?;
-    WORDS.into_iter().find(|word| text.strip_prefix(word).is_some_and(|rest| rest.starts_with('/')))
+    WORDS.into_iter().find(|word| {
+        text.strip_prefix(word)
+            .is_some_and(|rest| rest.starts_with('/'))
+    })
 }
 
-/// Splits a text into each known word and its value, which may contain slashes. Any leading text comes first.
+/// Splits a text into each known word and its value, which may contain slashes. Any leading text
+/// comes first.
 fn between_slashes(text: &str) -> Vec<(&'static str, &str)> {
     let (mut parts, mut word, mut start) = (Vec::new(), "", 0);
     for (at, _) in text.match_indices('/') {
@@ -106,20 +149,34 @@ fn slashed(text: &str, is_out: bool, entry: &mut Entry) {
         let plain = value.trim().trim_matches('/');
         match word {
             "CNTP" => {
-                let fields = ["counterparty_account", "counterparty_bank", "counterparty", "counterparty_city"];
+                let fields = [
+                    "counterparty_account",
+                    "counterparty_bank",
+                    "counterparty",
+                    "counterparty_city",
+                ];
                 // The name may hold a slash, so the city is taken from the end.
                 let mut parts: Vec<&str> = value.splitn(3, '/').collect();
                 let last = parts.pop().unwrap_or_default();
                 let last = last.strip_suffix('/').unwrap_or(last);
                 parts.extend(last.rsplit_once('/').map_or([last, ""], <[&str; 2]>::from));
-                fields.into_iter().zip(parts).fold(&mut *entry, |entry, (field, part)| entry.text(field, part))
+                fields
+                    .into_iter()
+                    .zip(parts)
+                    .fold(&mut *entry, |entry, (field, part)| entry.text(field, part))
             }
             "NAME" if is_other_side => entry.text("counterparty", plain),
             "IBAN" | "BBAN" if is_other_side => entry.text("counterparty_account", plain),
             "BIC" if is_other_side => entry.text("counterparty_bank", plain),
             "REMI" => {
                 let forms = ["USTD//", "STRD/CUR/", "STRD/ISO/"];
-                entry.text("description", forms.iter().find_map(|form| plain.strip_prefix(form)).unwrap_or(plain))
+                entry.text(
+                    "description",
+                    forms
+                        .iter()
+                        .find_map(|form| plain.strip_prefix(form))
+                        .unwrap_or(plain),
+                )
             }
             "TRTP" | "" => entry.text("booking_text", plain),
             "MARF" => entry.text("mandate", plain),

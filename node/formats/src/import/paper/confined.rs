@@ -1,7 +1,8 @@
 //! Reads a paper in the sandbox.
 //!
-//! The child sends a [`Reading`] as JSON each time that it knows more, and the last one counts. So a page that kills
-//! the parser does not cost what was read before it. The node computes the fingerprint itself.
+//! The child sends a [`Reading`] as JSON each time that it knows more, and the last one counts. So
+//! a page that kills the parser does not cost what was read before it. The node computes the
+//! fingerprint itself.
 
 use std::io::{self, Cursor, Read, Seek};
 
@@ -21,7 +22,8 @@ const READING_MAX_BYTES: usize = 3 * PAPER_TEXT_MAX_BYTES;
 
 /// Reads a file in a child of its own, whatever its name says. This blocks.
 ///
-/// Returns `None` for a file that is neither a PDF nor an invoice in XML, or that exceeds [`PAPER_MAX_BYTES`].
+/// Returns `None` for a file that is neither a PDF nor an invoice in XML, or that exceeds
+/// [`PAPER_MAX_BYTES`].
 ///
 /// # Errors
 /// Only [`Stopped::NotStarted`], which is no fault of the file.
@@ -29,7 +31,10 @@ pub fn read(bytes: &[u8], name: &str) -> Result<Option<Paper>, Stopped> {
     if bytes.len() > PAPER_MAX_BYTES {
         return Ok(None);
     }
-    let last = match PAPER.run(&(), Cursor::new(bytes), Some(bytes.len() as u64)).and_then(receive) {
+    let last = match PAPER
+        .run(&(), Cursor::new(bytes), Some(bytes.len() as u64))
+        .and_then(receive)
+    {
         Err(Stopped::NotStarted) => return Err(Stopped::NotStarted),
         last => last.unwrap_or_default(),
     };
@@ -49,8 +54,14 @@ pub fn receive(mut stream: Stream<impl Read + Seek>) -> Result<Option<(Format, R
 }
 
 /// Imports a paper through a child of its own.
-pub(in crate::import) fn import_confined(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportError> {
-    let paper = read(bytes, hints.name).map_err(|why| ImportError::Stopped { file: hints.name.to_owned(), why })?;
+pub(in crate::import) fn import_confined(
+    bytes: &[u8],
+    hints: &Hints<'_>,
+) -> Result<Encoded, ImportError> {
+    let paper = read(bytes, hints.name).map_err(|why| ImportError::Stopped {
+        file: hints.name.to_owned(),
+        why,
+    })?;
     imported(bytes, paper)
 }
 
@@ -58,7 +69,9 @@ fn work(parent: &Parent) -> io::Result<()> {
     let mut sent = Ok(());
     // The bytes of a frame wait in a buffer, where they would be lost with the child.
     parse(&parent.whole_file()?, &mut |format, reading| {
-        sent = parent.send_json(&(format, reading)).and_then(|()| parent.flush());
+        sent = parent
+            .send_json(&(format, reading))
+            .and_then(|()| parent.flush());
     });
     sent
 }

@@ -1,7 +1,7 @@
 //! Guesses what a bill says from the rows of its text.
 //!
-//! A value stands behind its label or below it. No rule knows one company's layout. A paper is taken for a bill only
-//! if it calls itself one and has a total.
+//! A value stands behind its label or below it. No rule knows one company's layout. A paper is
+//! taken for a bill only if it calls itself one and has a total.
 
 mod labels;
 pub(super) mod mail;
@@ -35,18 +35,30 @@ const VAGUE_REMINDERS: [&str; 3] = ["reminder", "rappel", "herinnering"];
 const DISCOUNT_MAX_PERCENT: i128 = 5;
 /// The legal forms with which the name of a company ends, without their points.
 const LEGAL_FORMS: [&str; 28] = [
-    "Ltd", "LTD", "Limited", "plc", "PLC", "Inc", "LLC", "LLP", "Corp", "SA", "SAS", "SASU", "SARL", "Sarl", "EURL",
-    "GmbH", "AG", "KG", "SE", "eG", "BV", "bv", "NV", "SL", "SAU", "SpA", "Srl", "SRL",
+    "Ltd", "LTD", "Limited", "plc", "PLC", "Inc", "LLC", "LLP", "Corp", "SA", "SAS", "SASU",
+    "SARL", "Sarl", "EURL", "GmbH", "AG", "KG", "SE", "eG", "BV", "bv", "NV", "SL", "SAU", "SpA",
+    "Srl", "SRL",
 ];
 
 pub(super) fn reading(rows: &[Row]) -> Reading {
     let (sheet, text) = (Sheet::of(rows), rows::text(rows));
     // A reminder is often a letter, with its amount in a sentence.
     let is_reminder = sheet.subtype() == Some(Subtype::Reminder);
-    let total = sheet.total().or_else(|| is_reminder.then(|| mail::billed(&text)).flatten());
-    match (sheet.category().or(is_reminder.then_some(Category::Bill)), total) {
-        (Some(category), Some(total)) => Reading { author: sheet.author(), ..sheet.reading(category, total, text) },
-        _ => Reading { text, ..Reading::default() },
+    let total = sheet
+        .total()
+        .or_else(|| is_reminder.then(|| mail::billed(&text)).flatten());
+    match (
+        sheet.category().or(is_reminder.then_some(Category::Bill)),
+        total,
+    ) {
+        (Some(category), Some(total)) => Reading {
+            author: sheet.author(),
+            ..sheet.reading(category, total, text)
+        },
+        _ => Reading {
+            text,
+            ..Reading::default()
+        },
     }
 }
 
@@ -68,13 +80,19 @@ struct Label<'r> {
 impl Label<'_> {
     /// How many words its cell has, besides numbers and days.
     fn words(&self) -> usize {
-        self.cell.text.split_whitespace().filter(|word| word.contains(char::is_alphabetic)).count()
+        self.cell
+            .text
+            .split_whitespace()
+            .filter(|word| word.contains(char::is_alphabetic))
+            .count()
     }
 
     /// Whether the number behind it is that of an earlier invoice, as behind "replaces invoice".
     fn names_the_replaced(&self) -> bool {
         let words = self.cell.text[self.place.clone()].to_lowercase();
-        ["replace", "remplace", "ersetzt", "vervangt", "sostituisce"].iter().any(|verb| words.contains(verb))
+        ["replace", "remplace", "ersetzt", "vervangt", "sostituisce"]
+            .iter()
+            .any(|verb| words.contains(verb))
     }
 }
 
@@ -84,7 +102,13 @@ impl<'r> Sheet<'r> {
         for (row, cells) in rows.iter().enumerate() {
             for (column, cell) in cells.iter().enumerate() {
                 let found = labels::find(&cell.text).into_iter();
-                labels.extend(found.map(|(role, place)| Label { role, row, column, cell, place }));
+                labels.extend(found.map(|(role, place)| Label {
+                    role,
+                    row,
+                    column,
+                    cell,
+                    place,
+                }));
             }
         }
         Self { rows, labels }
@@ -94,19 +118,34 @@ impl<'r> Sheet<'r> {
         let is_credit = category == Category::CreditNote || total.amount.is_negative();
         let currency = values::currency_code(total.currency, &text);
         let is_month_first = self.is_month_first().unwrap_or(currency == Some("USD"));
-        let (date, subtype) = (self.date(is_month_first), self.subtype().filter(|_| !is_credit));
+        let (date, subtype) = (
+            self.date(is_month_first),
+            self.subtype().filter(|_| !is_credit),
+        );
         let mut references = self.references();
         let reference = references.next();
         let names_another = is_credit || subtype == Some(Subtype::Correction);
         let mut reading = Reading {
-            category: if is_credit { Category::CreditNote } else { Category::Bill },
+            category: if is_credit {
+                Category::CreditNote
+            } else {
+                Category::Bill
+            },
             subtype,
             refers_to: references.find(|other| names_another && Some(other) != reference.as_ref()),
             reference,
             date,
-            due: self.days(Role::Due, is_month_first).find(|due| Some(*due) >= date),
-            amount: Some(if is_credit && !total.amount.is_negative() { total.amount.negated() } else { total.amount }),
-            payable: self.left().filter(|left| *left != total.amount && (!is_credit || *left == Decimal::new(0, 0))),
+            due: self
+                .days(Role::Due, is_month_first)
+                .find(|due| Some(*due) >= date),
+            amount: Some(if is_credit && !total.amount.is_negative() {
+                total.amount.negated()
+            } else {
+                total.amount
+            }),
+            payable: self.left().filter(|left| {
+                *left != total.amount && (!is_credit || *left == Decimal::new(0, 0))
+            }),
             currency: currency.map(str::to_owned),
             iban: iban::list(text.lines().flat_map(iban::find)),
             direct_debit: self.labelled(Role::Collected).next().is_some(),
@@ -114,7 +153,11 @@ impl<'r> Sheet<'r> {
             ..Reading::default()
         };
         for label in self.labelled(Role::Discount).take(super::DISCOUNTS_MAX) {
-            add_discount(&mut reading, &rows::text(&self.rows[label.row..=label.row]), is_month_first);
+            add_discount(
+                &mut reading,
+                &rows::text(&self.rows[label.row..=label.row]),
+                is_month_first,
+            );
         }
         reading
     }
@@ -123,9 +166,22 @@ impl<'r> Sheet<'r> {
     fn left(&self) -> Option<Decimal> {
         let is_paid = self.labelled(Role::Paid).next().is_some();
         let refund = self.largest(&[Role::Refund]).map(|refund| refund.amount);
-        let refund = refund.map(|refund| if refund.is_negative() { refund } else { refund.negated() });
-        let stated = || [Role::Left, Role::Payable].into_iter().find_map(|role| self.largest(&[role]));
-        is_paid.then_some(Decimal::new(0, 0)).or_else(|| Some(stated()?.amount)).or(refund)
+        let refund = refund.map(|refund| {
+            if refund.is_negative() {
+                refund
+            } else {
+                refund.negated()
+            }
+        });
+        let stated = || {
+            [Role::Left, Role::Payable]
+                .into_iter()
+                .find_map(|role| self.largest(&[role]))
+        };
+        is_paid
+            .then_some(Decimal::new(0, 0))
+            .or_else(|| Some(stated()?.amount))
+            .or(refund)
     }
 
     fn subtype(&self) -> Option<Subtype> {
@@ -133,20 +189,25 @@ impl<'r> Sheet<'r> {
             Role::Correction => Some(Subtype::Correction),
             Role::Reminder => {
                 let (text, words) = (&label.cell.text, label.words());
-                let is_vague = VAGUE_REMINDERS.contains(&text[label.place.clone()].to_lowercase().as_str());
+                let is_vague =
+                    VAGUE_REMINDERS.contains(&text[label.place.clone()].to_lowercase().as_str());
                 let has_number = || {
-                    let beside = self.head().filter(|other| std::ptr::eq(other.cell, label.cell));
+                    let beside = self
+                        .head()
+                        .filter(|other| std::ptr::eq(other.cell, label.cell));
                     beside
                         .filter(|other| matches!(other.role, Role::Bill | Role::Reference))
                         .any(|other| reference(&text[other.place.end..]).is_some())
                 };
-                (words <= HEADING_WORDS_MAX && (!is_vague || words <= 2 || has_number())).then_some(Subtype::Reminder)
+                (words <= HEADING_WORDS_MAX && (!is_vague || words <= 2 || has_number()))
+                    .then_some(Subtype::Reminder)
             }
             _ => None,
         })
     }
 
-    /// What the largest heading says. Without one, the label of an invoice's number or date will do.
+    /// What the largest heading says. Without one, the label of an invoice's number or date will
+    /// do.
     fn category(&self) -> Option<Category> {
         let headings = self.head().filter(|label| {
             let is_short = label.words() <= HEADING_WORDS_MAX;
@@ -158,7 +219,10 @@ impl<'r> Sheet<'r> {
             }
         });
         // Sizes within a point of each other are the same. Of equal ones, the first is taken.
-        match headings.min_by_key(|label| Reverse(label.cell.size.round() as i64))?.role {
+        match headings
+            .min_by_key(|label| Reverse(label.cell.size.round() as i64))?
+            .role
+        {
             Role::NoBill => None,
             Role::CreditNote => Some(Category::CreditNote),
             _ => Some(Category::Bill),
@@ -166,72 +230,142 @@ impl<'r> Sheet<'r> {
     }
 
     fn total(&self) -> Option<Money> {
-        self.largest(&[Role::Gross]).or_else(|| self.largest(&[Role::Total, Role::Payable, Role::Left]))
+        self.largest(&[Role::Gross])
+            .or_else(|| self.largest(&[Role::Total, Role::Payable, Role::Left]))
     }
 
-    /// The largest amount with such a label, since the totals of a bill's parts are smaller than its own.
+    /// The largest amount with such a label, since the totals of a bill's parts are smaller than
+    /// its own.
     fn largest(&self, roles: &[Role]) -> Option<Money> {
-        let amounts = roles.iter().flat_map(|role| self.labelled(*role)).flat_map(|label| {
-            let behind = values::amounts(&self.behind(label).collect::<Vec<_>>().join("\t"));
-            // An amount below counts only if it stands alone in its cell, with at most a currency.
-            let is_bare = |cell: &&str| cell.chars().filter(|letter| letter.is_alphabetic()).count() <= 3;
-            let below = || self.below(label).filter(is_bare).map(values::amounts).unwrap_or_default();
-            if behind.is_empty() { below() } else { behind }
-        });
-        amounts.max_by_key(|money| (money.amount.millionths().map(i128::unsigned_abs), money.currency.is_some()))
+        let amounts = roles
+            .iter()
+            .flat_map(|role| self.labelled(*role))
+            .flat_map(|label| {
+                let behind = values::amounts(&self.behind(label).collect::<Vec<_>>().join("\t"));
+                // An amount below counts only if it stands alone in its cell, with at most a
+                // currency.
+                let is_bare =
+                    |cell: &&str| cell.chars().filter(|letter| letter.is_alphabetic()).count() <= 3;
+                let below = || {
+                    self.below(label)
+                        .filter(is_bare)
+                        .map(values::amounts)
+                        .unwrap_or_default()
+                };
+                if behind.is_empty() { below() } else { behind }
+            });
+        amounts.max_by_key(|money| {
+            (
+                money.amount.millionths().map(i128::unsigned_abs),
+                money.currency.is_some(),
+            )
+        })
     }
 
     /// The order of day and month, if a day of the paper can be read in only one.
     fn is_month_first(&self) -> Option<bool> {
-        let mut days = self.rows.iter().flatten().flat_map(|cell| values::days(&cell.text));
-        days.find(|day| day.day_first.is_some() != day.month_first.is_some()).map(|day| day.day_first.is_none())
+        let mut days = self
+            .rows
+            .iter()
+            .flatten()
+            .flat_map(|cell| values::days(&cell.text));
+        days.find(|day| day.day_first.is_some() != day.month_first.is_some())
+            .map(|day| day.day_first.is_none())
     }
 
-    /// The day with the best label, or one beside a heading, or else the first one in a row that names no other day.
+    /// The day with the best label, or one beside a heading, or else the first one in a row that
+    /// names no other day.
     fn date(&self, is_month_first: bool) -> Option<Date> {
-        let labelled = [Role::Issued, Role::Date].into_iter().flat_map(|role| self.days(role, is_month_first));
-        let headings = self
-            .head()
-            .filter(|it| matches!(it.role, Role::Bill | Role::CreditNote | Role::Correction | Role::Reference));
-        let beside = headings.flat_map(|label| self.behind(label)).filter_map(|text| first_day(text, is_month_first));
-        let others: Vec<_> = self.labelled(Role::Due).chain(self.labelled(Role::OtherDay)).map(|it| it.row).collect();
-        let rows = self.rows.iter().enumerate().take(HEAD_ROWS).filter(|(row, _)| !others.contains(row));
-        let bare = rows.flat_map(|(_, row)| row).filter_map(|cell| first_day(&cell.text, is_month_first));
+        let labelled = [Role::Issued, Role::Date]
+            .into_iter()
+            .flat_map(|role| self.days(role, is_month_first));
+        let headings = self.head().filter(|it| {
+            matches!(
+                it.role,
+                Role::Bill | Role::CreditNote | Role::Correction | Role::Reference
+            )
+        });
+        let beside = headings
+            .flat_map(|label| self.behind(label))
+            .filter_map(|text| first_day(text, is_month_first));
+        let others: Vec<_> = self
+            .labelled(Role::Due)
+            .chain(self.labelled(Role::OtherDay))
+            .map(|it| it.row)
+            .collect();
+        let rows = self
+            .rows
+            .iter()
+            .enumerate()
+            .take(HEAD_ROWS)
+            .filter(|(row, _)| !others.contains(row));
+        let bare = rows
+            .flat_map(|(_, row)| row)
+            .filter_map(|cell| first_day(&cell.text, is_month_first));
         labelled.chain(beside).chain(bare).next()
     }
 
     fn days(&self, role: Role, is_month_first: bool) -> impl Iterator<Item = Date> {
         let day = move |text| first_day(text, is_month_first);
-        self.labelled(role).filter_map(move |label| self.near(label).find_map(day))
+        self.labelled(role)
+            .filter_map(move |label| self.near(label).find_map(day))
     }
 
-    /// The numbers of bills that it names. Its own comes before that of the bill which it corrects or credits.
+    /// The numbers of bills that it names. Its own comes before that of the bill which it corrects
+    /// or credits.
     fn references(&self) -> impl Iterator<Item = String> {
-        let is_heading = |label: &&Label<'r>| label.role == Role::Correction && !label.names_the_replaced();
-        let headings = self.labelled(Role::CreditNote).chain(self.labels.iter().filter(is_heading));
-        let others = [Role::Reference, Role::Bill, Role::Correction].into_iter().flat_map(|role| self.labelled(role));
-        headings.chain(others).filter(|label| label.role == Role::Reference || label.row < HEAD_ROWS).filter_map(
-            |label| {
+        let is_heading =
+            |label: &&Label<'r>| label.role == Role::Correction && !label.names_the_replaced();
+        let headings = self
+            .labelled(Role::CreditNote)
+            .chain(self.labels.iter().filter(is_heading));
+        let others = [Role::Reference, Role::Bill, Role::Correction]
+            .into_iter()
+            .flat_map(|role| self.labelled(role));
+        headings
+            .chain(others)
+            .filter(|label| label.role == Role::Reference || label.row < HEAD_ROWS)
+            .filter_map(|label| {
                 // Below a heading stands an address more often than a number.
-                let is_alone = |text: &&str| label.role == Role::Reference || !text.trim().contains(' ');
-                let marked = label.cell.text[label.place.end..].split_once(['°', '#']).map(|(_, rest)| rest);
-                self.behind(label).take(2).chain(marked).chain(self.below(label).filter(is_alone)).find_map(reference)
-            },
-        )
+                let is_alone =
+                    |text: &&str| label.role == Role::Reference || !text.trim().contains(' ');
+                let marked = label.cell.text[label.place.end..]
+                    .split_once(['°', '#'])
+                    .map(|(_, rest)| rest);
+                self.behind(label)
+                    .take(2)
+                    .chain(marked)
+                    .chain(self.below(label).filter(is_alone))
+                    .find_map(reference)
+            })
     }
 
-    /// The first name of a company that is not marked as the customer's, or else the words with which the paper begins.
+    /// The first name of a company that is not marked as the customer's, or else the words with
+    /// which the paper begins.
     fn author(&self) -> Option<String> {
-        let buyers = self.labelled(Role::Buyer).flat_map(|label| self.near(label));
+        let buyers = self
+            .labelled(Role::Buyer)
+            .flat_map(|label| self.near(label));
         let buyers: Vec<String> = buyers.filter_map(company).collect();
-        let mut named = self.rows.iter().flatten().filter_map(|cell| company(&cell.text));
-        let first = self.rows.first()?.first().map(|cell| cell.text.trim()).filter(|first| {
-            first.starts_with(char::is_uppercase)
-                && first.split_whitespace().count() <= NAME_WORDS_MAX
-                && !first.contains(|letter: char| letter.is_ascii_digit() || letter == ':')
-                && labels::find(first).is_empty()
-        });
-        named.find(|name| !buyers.contains(name)).or(first.map(str::to_owned))
+        let mut named = self
+            .rows
+            .iter()
+            .flatten()
+            .filter_map(|cell| company(&cell.text));
+        let first = self
+            .rows
+            .first()?
+            .first()
+            .map(|cell| cell.text.trim())
+            .filter(|first| {
+                first.starts_with(char::is_uppercase)
+                    && first.split_whitespace().count() <= NAME_WORDS_MAX
+                    && !first.contains(|letter: char| letter.is_ascii_digit() || letter == ':')
+                    && labels::find(first).is_empty()
+            });
+        named
+            .find(|name| !buyers.contains(name))
+            .or(first.map(str::to_owned))
     }
 
     fn head(&self) -> impl Iterator<Item = &Label<'r>> {
@@ -247,60 +381,115 @@ impl<'r> Sheet<'r> {
         self.behind(label).take(2).chain(self.below(label))
     }
 
-    /// The rest of a label's cell, and the cells of its row up to one that begins with another label.
+    /// The rest of a label's cell, and the cells of its row up to one that begins with another
+    /// label.
     fn behind(&self, label: &Label<'r>) -> impl Iterator<Item = &'r str> {
-        let later = &self.labels[self.labels.partition_point(|it| (it.row, it.column) <= (label.row, label.column))..];
-        let next = later.iter().take_while(|it| it.row == label.row).find(|it| it.place.start == 0);
+        let later = &self.labels[self
+            .labels
+            .partition_point(|it| (it.row, it.column) <= (label.row, label.column))..];
+        let next = later
+            .iter()
+            .take_while(|it| it.row == label.row)
+            .find(|it| it.place.start == 0);
         let row = &self.rows[label.row];
         let cells = &row[label.column + 1..next.map_or(row.len(), |next| next.column)];
-        [&label.cell.text[label.place.end..]].into_iter().chain(cells.iter().map(|cell| cell.text.as_str()))
+        [&label.cell.text[label.place.end..]]
+            .into_iter()
+            .chain(cells.iter().map(|cell| cell.text.as_str()))
     }
 
     fn below(&self, label: &Label<'r>) -> Option<&'r str> {
         let mut cells = self.rows[label.row + 1..].iter().take(BELOW_ROWS).flatten();
-        cells.find(|cell| cell.left < label.cell.right && label.cell.left < cell.right).map(|cell| cell.text.as_str())
+        cells
+            .find(|cell| cell.left < label.cell.right && label.cell.left < cell.right)
+            .map(|cell| cell.text.as_str())
     }
 }
 
-/// Adds the discount of a line such as "2 % Skonto within 10 days". Without a day, it lasts until the bill is due.
+/// Adds the discount of a line such as "2 % Skonto within 10 days". Without a day, it lasts until
+/// the bill is due.
 fn add_discount(reading: &mut Reading, line: &str, is_month_first: bool) -> Option<()> {
-    let percent = line.split_once('%')?.0.trim_end().rsplit([' ', '(', ':', '\t']).next().and_then(plain_number)?;
+    let percent = line
+        .split_once('%')?
+        .0
+        .trim_end()
+        .rsplit([' ', '(', ':', '\t'])
+        .next()
+        .and_then(plain_number)?;
     let words = labels::words(line);
-    let is_days = |word: &str| ["day", "jour", "tag", "dag", "dia", "giorn"].iter().any(|it| word.starts_with(it));
-    let days = words.windows(2).find(|pair| is_days(&pair[1].0)).and_then(|pair| reading.days_later(&pair[0].0));
+    let is_days = |word: &str| {
+        ["day", "jour", "tag", "dag", "dia", "giorn"]
+            .iter()
+            .any(|it| word.starts_with(it))
+    };
+    let days = words
+        .windows(2)
+        .find(|pair| is_days(&pair[1].0))
+        .and_then(|pair| reading.days_later(&pair[0].0));
     let until = first_day(line, is_month_first).or(days).or(reading.due)?;
-    let base =
-        reading.payable.or(reading.amount).filter(|_| percent.millionths() <= Some(DISCOUNT_MAX_PERCENT * 1_000_000));
+    let base = reading
+        .payable
+        .or(reading.amount)
+        .filter(|_| percent.millionths() <= Some(DISCOUNT_MAX_PERCENT * 1_000_000));
     reading.add_discount(percent, base?, until)
 }
 
 fn first_day(text: &str, is_month_first: bool) -> Option<Date> {
-    let Day { day_first, month_first, .. } = values::days(text).into_iter().next()?;
-    if is_month_first { month_first.or(day_first) } else { day_first.or(month_first) }
+    let Day {
+        day_first,
+        month_first,
+        ..
+    } = values::days(text).into_iter().next()?;
+    if is_month_first {
+        month_first.or(day_first)
+    } else {
+        day_first.or(month_first)
+    }
 }
 
-/// The word with which a text begins, after signs such as `#` and `n°`, if it has a digit and is no day or amount.
+/// The word with which a text begins, after signs such as `#` and `n°`, if it has a digit and is no
+/// day or amount.
 fn reference(text: &str) -> Option<String> {
-    let words = text.split([' ', ':', '#', '°']).filter(|word| !word.starts_with('('));
+    let words = text
+        .split([' ', ':', '#', '°'])
+        .filter(|word| !word.starts_with('('));
     let mut words = words.map(|word| word.trim_matches(|it: char| !it.is_alphanumeric()));
     let word = words.find(|word| !["", "n", "no", "nr"].contains(&word.to_lowercase().as_str()))?;
-    let is_day = values::days(text).first().is_some_and(|day| text.find(word) == Some(day.place.start));
-    let is_number =
-        word.contains(|letter: char| letter.is_ascii_digit()) && !is_day && values::amounts(word).is_empty();
+    let is_day = values::days(text)
+        .first()
+        .is_some_and(|day| text.find(word) == Some(day.place.start));
+    let is_number = word.contains(|letter: char| letter.is_ascii_digit())
+        && !is_day
+        && values::amounts(word).is_empty();
     // A long number is often printed in groups of three digits.
     let is_digits = |word: &str| word.bytes().all(|byte| byte.is_ascii_digit());
-    let groups = words.take_while(|group| word.len() <= 3 && is_digits(word) && group.len() == 3 && is_digits(group));
-    is_number.then(|| [word].into_iter().chain(groups).collect::<Vec<_>>().join(" "))
+    let groups = words.take_while(|group| {
+        word.len() <= 3 && is_digits(word) && group.len() == 3 && is_digits(group)
+    });
+    is_number.then(|| {
+        [word]
+            .into_iter()
+            .chain(groups)
+            .collect::<Vec<_>>()
+            .join(" ")
+    })
 }
 
 /// The name before a legal form, if a part of the text begins with it.
 fn company(text: &str) -> Option<String> {
-    text.split(['|', '·', '•', ':']).flat_map(|part| part.split(" - ")).find_map(|part| {
-        let words: Vec<&str> = part.split_whitespace().take(NAME_WORDS_MAX).collect();
-        let is_form = |word: &&str| LEGAL_FORMS.contains(&word.replace(['.', ','], "").as_str());
-        let last = words.iter().rposition(is_form).filter(|last| *last > 0)?;
-        let is_name = words[..last].iter().filter(|word| word.starts_with(char::is_lowercase)).count() <= 1;
-        (is_name && words[0].contains(char::is_alphabetic))
-            .then(|| words[..=last].join(" ").trim_end_matches(',').to_owned())
-    })
+    text.split(['|', '·', '•', ':'])
+        .flat_map(|part| part.split(" - "))
+        .find_map(|part| {
+            let words: Vec<&str> = part.split_whitespace().take(NAME_WORDS_MAX).collect();
+            let is_form =
+                |word: &&str| LEGAL_FORMS.contains(&word.replace(['.', ','], "").as_str());
+            let last = words.iter().rposition(is_form).filter(|last| *last > 0)?;
+            let is_name = words[..last]
+                .iter()
+                .filter(|word| word.starts_with(char::is_lowercase))
+                .count()
+                <= 1;
+            (is_name && words[0].contains(char::is_alphabetic))
+                .then(|| words[..=last].join(" ").trim_end_matches(',').to_owned())
+        })
 }

@@ -16,8 +16,13 @@ const LISTED_MAX: usize = 16;
 /// The IBAN in capitals and without blanks, if the text is one.
 #[must_use]
 pub fn parse(text: &str) -> Option<String> {
-    let iban = text.split_whitespace().collect::<String>().to_ascii_uppercase();
-    let [b'A'..=b'Z', b'A'..=b'Z', b'0'..=b'9', b'0'..=b'9', ..] = iban.as_bytes() else { return None };
+    let iban = text
+        .split_whitespace()
+        .collect::<String>()
+        .to_ascii_uppercase();
+    let [b'A'..=b'Z', b'A'..=b'Z', b'0'..=b'9', b'0'..=b'9', ..] = iban.as_bytes() else {
+        return None;
+    };
     let rest = modulo_97(iban[4..].chars().chain(iban[..4].chars()));
     (rest == Some(1) && LENGTHS.contains(&iban.len())).then_some(iban)
 }
@@ -30,18 +35,22 @@ fn modulo_97(mut letters: impl Iterator<Item = char>) -> Option<u32> {
     })
 }
 
-/// Each of the texts that is an IBAN, once and with commas between them. A fraudster may print his behind the real one.
+/// Each of the texts that is an IBAN, once and with commas between them. A fraudster may print his
+/// behind the real one.
 pub(super) fn list(texts: impl Iterator<Item = impl AsRef<str>>) -> Option<String> {
     let mut seen = HashSet::new();
-    let all = texts.filter_map(|text| parse(text.as_ref())).filter(|iban| seen.insert(iban.clone()));
+    let all = texts
+        .filter_map(|text| parse(text.as_ref()))
+        .filter(|iban| seen.insert(iban.clone()));
     Some(all.take(LISTED_MAX).collect::<Vec<_>>().join(", ")).filter(|list| !list.is_empty())
 }
 
 /// The accounts in a text whose writer may want to hide one, each once and as an IBAN.
 ///
-/// It finds an IBAN of SEPA despite gaps, words between its groups, letters around it, wide characters, accents, Greek
-/// or Cyrillic letters that look Latin, or a reversed direction. It finds any other IBAN in its usual forms, and a
-/// French RIB. It also finds one in about a hundred other numbers of such a length.
+/// It finds an IBAN of SEPA despite gaps, words between its groups, letters around it, wide
+/// characters, accents, Greek or Cyrillic letters that look Latin, or a reversed direction. It
+/// finds any other IBAN in its usual forms, and a French RIB. It also finds one in about a hundred
+/// other numbers of such a length.
 #[must_use]
 pub fn find_disguised(text: &str) -> Vec<String> {
     let mut found = find_in_reading(text);
@@ -62,9 +71,14 @@ fn as_latin(text: &str) -> String {
     let latin = |letter: char| {
         let capital = letter.to_uppercase().next().unwrap_or(letter);
         let mut pairs = CYRILLIC_AND_GREEK.chars().zip(LATIN.chars());
-        pairs.find(|(other, _)| *other == capital).map_or(letter, |(_, latin)| latin)
+        pairs
+            .find(|(other, _)| *other == capital)
+            .map_or(letter, |(_, latin)| latin)
     };
-    text.nfkd().filter(|letter| !is_combining_mark(*letter)).map(latin).collect()
+    text.nfkd()
+        .filter(|letter| !is_combining_mark(*letter))
+        .map(latin)
+        .collect()
 }
 
 /// The text with each run reversed that a right-to-left override shows backwards.
@@ -84,22 +98,38 @@ fn in_shown_order(text: &str) -> String {
 fn find_in_reading(text: &str) -> Vec<String> {
     let text: String = text.nfkc().collect();
     let capitals = text.to_ascii_uppercase();
-    let groups =
-        Vec::from_iter(capitals.split(|letter: char| !letter.is_ascii_alphanumeric()).filter(|it| !it.is_empty()));
-    // "At", "be" and "no" are words too, so a country's code counts only before its two check digits.
+    let groups = Vec::from_iter(
+        capitals
+            .split(|letter: char| !letter.is_ascii_alphanumeric())
+            .filter(|it| !it.is_empty()),
+    );
+    // "At", "be" and "no" are words too, so a country's code counts only before its two check
+    // digits.
     let is_country = |at: usize| {
-        length_in(groups[at]).is_some() && groups.get(at + 1).is_some_and(|next| next.len() == 2 && has_digit(next))
+        length_in(groups[at]).is_some()
+            && groups
+                .get(at + 1)
+                .is_some_and(|next| next.len() == 2 && has_digit(next))
     };
-    let without_words: String =
-        (0..groups.len()).filter(|at| has_digit(groups[*at]) || is_country(*at)).map(|at| groups[at]).collect();
+    let without_words: String = (0..groups.len())
+        .filter(|at| has_digit(groups[*at]) || is_country(*at))
+        .map(|at| groups[at])
+        .collect();
 
     let mut found = find_packed(&groups.concat());
     found.extend(find_packed(&without_words));
-    found.extend(find(&text).into_iter().filter(|iban| has_enough_digits(iban)));
+    found.extend(
+        find(&text)
+            .into_iter()
+            .filter(|iban| has_enough_digits(iban)),
+    );
     found.extend(parse(&text));
     for rib in ribs_in(&groups) {
         if !found.iter().any(|iban| iban.contains(&rib)) {
-            found.extend(modulo_97(rib.chars().chain("FR00".chars())).map(|rest| format!("FR{:02}{rib}", 98 - rest)));
+            found.extend(
+                modulo_97(rib.chars().chain("FR00".chars()))
+                    .map(|rest| format!("FR{:02}{rib}", 98 - rest)),
+            );
         }
     }
     found
@@ -114,8 +144,8 @@ fn has_enough_digits(candidate: &str) -> bool {
     candidate.bytes().filter(u8::is_ascii_digit).count() >= 10
 }
 
-/// The French RIBs among groups of capitals and digits: in any groups that follow each other, or in their four parts
-/// with words between them.
+/// The French RIBs among groups of capitals and digits: in any groups that follow each other, or in
+/// their four parts with words between them.
 fn ribs_in(groups: &[&str]) -> Vec<String> {
     /// The lengths of the bank's code, the branch's code, the account's number and the key.
     const PARTS: [usize; 4] = [5, 5, 11, 2];
@@ -124,7 +154,10 @@ fn ribs_in(groups: &[&str]) -> Vec<String> {
     let mut candidates = Vec::new();
     for first in 0..groups.len() {
         let mut joined = String::new();
-        for group in groups[first..].iter().take_while(|group| has_digit(group) || group.len() == 1) {
+        for group in groups[first..]
+            .iter()
+            .take_while(|group| has_digit(group) || group.len() == 1)
+        {
             joined.push_str(group);
             if joined.len() >= LENGTH {
                 break;
@@ -133,7 +166,9 @@ fn ribs_in(groups: &[&str]) -> Vec<String> {
         candidates.push(joined);
     }
     let numbers = Vec::from_iter(groups.iter().copied().filter(|group| has_digit(group)));
-    let parted = numbers.windows(PARTS.len()).filter(|parts| parts.iter().map(|part| part.len()).eq(PARTS));
+    let parted = numbers
+        .windows(PARTS.len())
+        .filter(|parts| parts.iter().map(|part| part.len()).eq(PARTS));
     candidates.extend(parted.map(<[&str]>::concat));
 
     candidates.retain(|candidate| candidate.len() == LENGTH && has_rib_key(candidate));
@@ -144,8 +179,17 @@ fn ribs_in(groups: &[&str]) -> Vec<String> {
 fn has_rib_key(rib: &str) -> bool {
     /// What the letters from A to Z count.
     const DIGITS: &[u8; 26] = b"12345678912345678923456789";
-    let digit = |byte: u8| char::from(if byte.is_ascii_digit() { byte } else { DIGITS[usize::from(byte - b'A')] });
-    let is_shaped = rib[..10].bytes().chain(rib[21..].bytes()).all(|byte| byte.is_ascii_digit());
+    let digit = |byte: u8| {
+        char::from(if byte.is_ascii_digit() {
+            byte
+        } else {
+            DIGITS[usize::from(byte - b'A')]
+        })
+    };
+    let is_shaped = rib[..10]
+        .bytes()
+        .chain(rib[21..].bytes())
+        .all(|byte| byte.is_ascii_digit());
     is_shaped && modulo_97(rib.bytes().map(digit)) == Some(0)
 }
 
@@ -163,23 +207,36 @@ fn find_packed(packed: &str) -> Vec<String> {
 
 /// The length of the IBANs of a country of SEPA.
 fn length_in(country: &str) -> Option<usize> {
-    COUNTRIES.split(' ').find_map(|entry| entry.strip_prefix(country)?.parse().ok())
+    COUNTRIES
+        .split(' ')
+        .find_map(|entry| entry.strip_prefix(country)?.parse().ok())
 }
 
 /// The IBANs in a line, where they may be printed in groups.
 pub(super) fn find(line: &str) -> Vec<String> {
-    let groups: Vec<&str> = line.split(|letter: char| !letter.is_alphanumeric()).filter(|it| !it.is_empty()).collect();
+    let groups: Vec<&str> = line
+        .split(|letter: char| !letter.is_alphanumeric())
+        .filter(|it| !it.is_empty())
+        .collect();
     let beginning_at = |first: usize| {
-        let country = groups[first].get(..2).unwrap_or_default().to_ascii_uppercase();
+        let country = groups[first]
+            .get(..2)
+            .unwrap_or_default()
+            .to_ascii_uppercase();
         let length = length_in(&country);
-        // Words pass the check once in 97 times, so small letters count only where the shape rules most of them out.
+        // Words pass the check once in 97 times, so small letters count only where the shape rules
+        // most of them out.
         let is_any_case = length.is_some() && groups[first].len() >= 4;
-        let parts = groups[first..].iter().take_while(|group| is_any_case || !group.contains(char::is_lowercase));
+        let parts = groups[first..]
+            .iter()
+            .take_while(|group| is_any_case || !group.contains(char::is_lowercase));
         let mut joined = String::new();
         // A SEPA creditor's identifier looks alike, and has ZZZ behind its check digits.
         parts.take(*LENGTHS.end()).find_map(|group| {
             joined.push_str(group);
-            parse(&joined).filter(|iban| &iban[4..7] != "ZZZ" && length.is_none_or(|length| iban.len() == length))
+            parse(&joined).filter(|iban| {
+                &iban[4..7] != "ZZZ" && length.is_none_or(|length| iban.len() == length)
+            })
         })
     };
     (0..groups.len()).filter_map(beginning_at).collect()

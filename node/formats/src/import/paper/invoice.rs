@@ -1,7 +1,8 @@
-//! Reads an invoice in XML: UN/CEFACT's Cross Industry Invoice, its forerunner in ZUGFeRD 1, and OASIS UBL.
+//! Reads an invoice in XML: UN/CEFACT's Cross Industry Invoice, its forerunner in ZUGFeRD 1, and
+//! OASIS UBL.
 //!
-//! Factur-X, ZUGFeRD 2, XRechnung and Peppol are profiles of these. Each value is taken from its exact place, since
-//! the lines of an invoice have elements with the same names as its totals.
+//! Factur-X, ZUGFeRD 2, XRechnung and Peppol are profiles of these. Each value is taken from its
+//! exact place, since the lines of an invoice have elements with the same names as its totals.
 
 use std::collections::HashSet;
 
@@ -18,180 +19,329 @@ use crate::import::{
 };
 
 /// The types of document in UNTDID 1001 that are credit notes.
-const CREDIT_NOTES: [&str; 13] =
-    ["81", "83", "261", "262", "296", "308", "381", "396", "420", "458", "502", "503", "532"];
+const CREDIT_NOTES: [&str; 13] = [
+    "81", "83", "261", "262", "296", "308", "381", "396", "420", "458", "502", "503", "532",
+];
 /// Those that replace an earlier invoice.
 const CORRECTIONS: [&str; 4] = ["384", "471", "472", "473"];
 /// The means of payment in UNTDID 4461 that are direct debits.
 const DIRECT_DEBITS: [&str; 2] = ["49", "59"];
-/// The elements that are the lines of an invoice, and those that hold a line's quantity and its amount without tax.
-const LINES: [&str; 3] = ["IncludedSupplyChainTradeLineItem", "InvoiceLine", "CreditNoteLine"];
+/// The elements that are the lines of an invoice, and those that hold a line's quantity and its
+/// amount without tax.
+const LINES: [&str; 3] = [
+    "IncludedSupplyChainTradeLineItem",
+    "InvoiceLine",
+    "CreditNoteLine",
+];
 const LINE_CELLS: [&[&str]; 3] = [
     &["Name"],
     &["BilledQuantity", "InvoicedQuantity", "CreditedQuantity"],
     &["LineTotalAmount", "LineExtensionAmount"],
 ];
 /// The elements whose texts a person may search for.
-const WORDED: [&str; 7] =
-    ["Name", "RegistrationName", "Description", "Content", "Note", "CityName", "PaymentReference"];
+const WORDED: [&str; 7] = [
+    "Name",
+    "RegistrationName",
+    "Description",
+    "Content",
+    "Note",
+    "CityName",
+    "PaymentReference",
+];
 
 pub(in crate::import) fn is_cii(text: &str) -> bool {
-    text.starts_with('<') && ["CrossIndustryInvoice", "HeaderExchangedDocument"].iter().any(|mark| text.contains(mark))
+    text.starts_with('<')
+        && ["CrossIndustryInvoice", "HeaderExchangedDocument"]
+            .iter()
+            .any(|mark| text.contains(mark))
 }
 
 pub(in crate::import) fn is_ubl(text: &str) -> bool {
-    text.starts_with('<') && ["xsd:Invoice-2", "xsd:CreditNote-2"].iter().any(|mark| text.contains(mark))
+    text.starts_with('<')
+        && ["xsd:Invoice-2", "xsd:CreditNote-2"]
+            .iter()
+            .any(|mark| text.contains(mark))
 }
 
 /// Returns `None` unless the file is one whole invoice with a total.
 pub(super) fn read(bytes: &[u8]) -> Option<(Format, Reading)> {
-    let document = Document::parse(&decode(bytes).0).ok().filter(|document| document.broken_at.is_none())?;
+    let document = Document::parse(&decode(bytes).0)
+        .ok()
+        .filter(|document| document.broken_at.is_none())?;
     let mut root = document.root();
     // Peppol's network delivers an invoice in this envelope.
     if root.name() == "StandardBusinessDocument" {
         root = root.children().last()?;
     }
-    let is_cii = root.children().any(|child| child.name().ends_with("ExchangedDocument"));
+    let is_cii = root
+        .children()
+        .any(|child| child.name().ends_with("ExchangedDocument"));
     let (format, mut reading) = match root.name() {
-        "CrossIndustryInvoice" | "CrossIndustryDocument" | "Invoice" if is_cii => (Format::Cii, cii(root)),
+        "CrossIndustryInvoice" | "CrossIndustryDocument" | "Invoice" if is_cii => {
+            (Format::Cii, cii(root))
+        }
         "Invoice" | "CreditNote" => (Format::Ubl, ubl(root)),
         _ => return None,
     };
     if reading.amount?.is_negative() {
-        // By the standard, a negative credit note asks for money. Many programs mean a plain credit by it.
+        // By the standard, a negative credit note asks for money. Many programs mean a plain credit
+        // by it.
         reading.is_sign_guessed = reading.category == Category::CreditNote;
         reading.category = Category::CreditNote;
     } else if reading.category == Category::CreditNote {
-        (reading.amount, reading.payable) =
-            (reading.amount.map(Decimal::negated), reading.payable.map(Decimal::negated));
+        (reading.amount, reading.payable) = (
+            reading.amount.map(Decimal::negated),
+            reading.payable.map(Decimal::negated),
+        );
     }
     // A final invoice names those of its prepayments, which stay debts of their own.
     if reading.category == Category::Bill && reading.subtype.is_none() {
         reading.refers_to = None;
     }
-    let cells =
-        |line: Tree<'_>| LINE_CELLS.map(|names| line.all(names).first().map_or("", |it| it.own_text()).to_owned());
+    let cells = |line: Tree<'_>| {
+        LINE_CELLS.map(|names| {
+            line.all(names)
+                .first()
+                .map_or("", |it| it.own_text())
+                .to_owned()
+        })
+    };
     let lines = Vec::from_iter(root.all(&LINES).into_iter().map(cells));
     let items: HashSet<&str> = lines.iter().map(|[name, ..]| name.as_str()).collect();
-    let words = root.leaves().filter(|leaf| WORDED.contains(&leaf.name.as_str())).map(|leaf| leaf.text.trim());
-    let words = words.filter(|words| !items.contains(words)).map(str::to_owned);
-    for line in lines.iter().map(|cells| cells.join("\t")).chain(words).dedup() {
+    let words = root
+        .leaves()
+        .filter(|leaf| WORDED.contains(&leaf.name.as_str()))
+        .map(|leaf| leaf.text.trim());
+    let words = words
+        .filter(|words| !items.contains(words))
+        .map(str::to_owned);
+    for line in lines
+        .iter()
+        .map(|cells| cells.join("\t"))
+        .chain(words)
+        .dedup()
+    {
         if reading.text.len() < PAPER_TEXT_MAX_BYTES {
             reading.text.extend([line.as_str(), "\n"]);
         }
     }
-    Some((format, Reading { is_exact: true, ..reading }))
+    Some((
+        format,
+        Reading {
+            is_exact: true,
+            ..reading
+        },
+    ))
 }
 
 fn cii(root: Tree<'_>) -> Reading {
     // Each version begins these names in its own way.
     fn part<'d>(tree: Tree<'d>, ending: &str) -> Tree<'d> {
-        tree.children().find(|child| child.name().ends_with(ending)).unwrap_or_default()
+        tree.children()
+            .find(|child| child.name().ends_with(ending))
+            .unwrap_or_default()
     }
-    let (head, trade) = (part(root, "ExchangedDocument"), part(root, "TradeTransaction"));
+    let (head, trade) = (
+        part(root, "ExchangedDocument"),
+        part(root, "TradeTransaction"),
+    );
     let settlement = part(trade, "TradeSettlement");
-    let (sums, currency) = (part(settlement, "MonetarySummation"), settlement.child("InvoiceCurrencyCode"));
-    let (means, terms) =
-        (settlement.all(&["SpecifiedTradeSettlementPaymentMeans"]), settlement.all(&["SpecifiedTradePaymentTerms"]));
+    let (sums, currency) = (
+        part(settlement, "MonetarySummation"),
+        settlement.child("InvoiceCurrencyCode"),
+    );
+    let (means, terms) = (
+        settlement.all(&["SpecifiedTradeSettlementPaymentMeans"]),
+        settlement.all(&["SpecifiedTradePaymentTerms"]),
+    );
     let (amount, total_currency) = money(sums, "GrandTotalAmount", currency);
     let payable = money(sums, "DuePayableAmount", currency).0;
     let prepaid = money(sums, "TotalPrepaidAmount", currency).0;
-    // Terms with a discount name the last day of the discount, and not the day on which the bill is due.
-    let has_discount = |terms: &&Tree<'_>| !terms.child("ApplicableTradePaymentDiscountTerms").name().is_empty();
+    // Terms with a discount name the last day of the discount, and not the day on which the bill is
+    // due.
+    let has_discount = |terms: &&Tree<'_>| {
+        !terms
+            .child("ApplicableTradePaymentDiscountTerms")
+            .name()
+            .is_empty()
+    };
     let due = |terms: &Tree<'_>| day(terms.text("DueDateDateTime"));
     let earlier = settlement.child("InvoiceReferencedDocument");
     let mut reading = Reading {
         category: category(head.child("TypeCode")),
         subtype: subtype(head.child("TypeCode")),
         refers_to: text(earlier.child("IssuerAssignedID")).or_else(|| text(earlier.child("ID"))),
-        author: text(part(trade, "TradeAgreement").child("SellerTradeParty").child("Name")),
+        author: text(
+            part(trade, "TradeAgreement")
+                .child("SellerTradeParty")
+                .child("Name"),
+        ),
         reference: text(head.child("ID")),
         date: day(head.text("IssueDateTime")),
-        due: terms.iter().filter(|one| !has_discount(one)).find_map(due).or_else(|| terms.iter().filter_map(due).max()),
+        due: terms
+            .iter()
+            .filter(|one| !has_discount(one))
+            .find_map(due)
+            .or_else(|| terms.iter().filter_map(due).max()),
         amount,
         payable: payable.or_else(|| amount?.plus(prepaid?.negated())),
         currency: total_currency,
-        iban: iban::list(means.iter().map(|means| means.text("PayeePartyCreditorFinancialAccount/IBANID"))),
-        direct_debit: means.iter().any(|means| DIRECT_DEBITS.contains(&means.child("TypeCode").own_text())),
+        iban: iban::list(
+            means
+                .iter()
+                .map(|means| means.text("PayeePartyCreditorFinancialAccount/IBANID")),
+        ),
+        direct_debit: means
+            .iter()
+            .any(|means| DIRECT_DEBITS.contains(&means.child("TypeCode").own_text())),
         ..Reading::default()
     };
     for terms in &terms {
         let discount = terms.child("ApplicableTradePaymentDiscountTerms");
-        let until = reading.days_later(discount.child("BasisPeriodMeasure").own_text()).or_else(|| due(terms));
-        add_stated_discount(&mut reading, discount, ["CalculationPercent", "ActualDiscountAmount"], until);
+        let until = reading
+            .days_later(discount.child("BasisPeriodMeasure").own_text())
+            .or_else(|| due(terms));
+        add_stated_discount(
+            &mut reading,
+            discount,
+            ["CalculationPercent", "ActualDiscountAmount"],
+            until,
+        );
         add_coded_discounts(&mut reading, terms.child("Description").own_text());
     }
     reading
 }
 
 fn ubl(root: Tree<'_>) -> Reading {
-    let (sums, currency) = (root.child("LegalMonetaryTotal"), root.child("DocumentCurrencyCode"));
-    let (seller, means) = (root.child("AccountingSupplierParty").child("Party"), root.all(&["PaymentMeans"]));
-    let (total, payable) = (money(sums, "TaxInclusiveAmount", currency), money(sums, "PayableAmount", currency));
-    let prepaid = money(sums, "PrepaidAmount", currency).0.unwrap_or(Decimal::new(0, 0));
-    let other_dues = means.iter().copied().chain(root.all(&["PaymentTerms"])).map(|it| it.child("PaymentDueDate"));
+    let (sums, currency) = (
+        root.child("LegalMonetaryTotal"),
+        root.child("DocumentCurrencyCode"),
+    );
+    let (seller, means) = (
+        root.child("AccountingSupplierParty").child("Party"),
+        root.all(&["PaymentMeans"]),
+    );
+    let (total, payable) = (
+        money(sums, "TaxInclusiveAmount", currency),
+        money(sums, "PayableAmount", currency),
+    );
+    let prepaid = money(sums, "PrepaidAmount", currency)
+        .0
+        .unwrap_or(Decimal::new(0, 0));
+    let other_dues = means
+        .iter()
+        .copied()
+        .chain(root.all(&["PaymentTerms"]))
+        .map(|it| it.child("PaymentDueDate"));
     let mut reading = Reading {
         subtype: subtype(root.child("InvoiceTypeCode")),
-        refers_to: text(root.child("BillingReference").child("InvoiceDocumentReference").child("ID")),
-        category: if root.name() == "Invoice" { category(root.child("InvoiceTypeCode")) } else { Category::CreditNote },
+        refers_to: text(
+            root.child("BillingReference")
+                .child("InvoiceDocumentReference")
+                .child("ID"),
+        ),
+        category: if root.name() == "Invoice" {
+            category(root.child("InvoiceTypeCode"))
+        } else {
+            Category::CreditNote
+        },
         author: text(seller.child("PartyLegalEntity").child("RegistrationName"))
             .or_else(|| text(seller.child("PartyName").child("Name"))),
         reference: text(root.child("ID")),
         date: day(root.child("IssueDate").own_text()),
-        due: [root.child("DueDate")].into_iter().chain(other_dues).find_map(|due| day(due.own_text())),
+        due: [root.child("DueDate")]
+            .into_iter()
+            .chain(other_dues)
+            .find_map(|due| day(due.own_text())),
         // Outside EN 16931, only the payable amount is required.
         amount: total.0.or_else(|| payable.0?.plus(prepaid)),
         payable: payable.0,
         currency: total.1.or(payable.1),
-        iban: iban::list(means.iter().map(|means| means.child("PayeeFinancialAccount").child("ID").own_text())),
-        direct_debit: means.iter().any(|means| DIRECT_DEBITS.contains(&means.child("PaymentMeansCode").own_text())),
+        iban: iban::list(
+            means
+                .iter()
+                .map(|means| means.child("PayeeFinancialAccount").child("ID").own_text()),
+        ),
+        direct_debit: means
+            .iter()
+            .any(|means| DIRECT_DEBITS.contains(&means.child("PaymentMeansCode").own_text())),
         ..Reading::default()
     };
     for terms in root.all(&["PaymentTerms"]) {
         let until = day(terms.child("SettlementPeriod").child("EndDate").own_text());
-        add_stated_discount(&mut reading, terms, ["SettlementDiscountPercent", "SettlementDiscountAmount"], until);
+        add_stated_discount(
+            &mut reading,
+            terms,
+            ["SettlementDiscountPercent", "SettlementDiscountAmount"],
+            until,
+        );
         add_coded_discounts(&mut reading, terms.child("Note").own_text());
     }
     reading
 }
 
 /// Adds the discount that two elements state as a percentage or as an amount.
-fn add_stated_discount(reading: &mut Reading, terms: Tree<'_>, names: [&str; 2], until: Option<Date>) -> Option<()> {
-    let ([percent, amount], until) =
-        (names.map(|name| plain_number(terms.child(name).own_text())), until.or(reading.due)?);
+fn add_stated_discount(
+    reading: &mut Reading,
+    terms: Tree<'_>,
+    names: [&str; 2],
+    until: Option<Date>,
+) -> Option<()> {
+    let ([percent, amount], until) = (
+        names.map(|name| plain_number(terms.child(name).own_text())),
+        until.or(reading.due)?,
+    );
     match amount {
         Some(amount) => reading.add_discount(Decimal::new(100, 0), amount, until),
         None => reading.add_discount(percent?, reading.payable.or(reading.amount)?, until),
     }
 }
 
-/// Adds the discounts that XRechnung writes into the terms as `#SKONTO#TAGE=14#PROZENT=3.00#BASISBETRAG=20.00#`.
+/// Adds the discounts that XRechnung writes into the terms as
+/// `#SKONTO#TAGE=14#PROZENT=3.00#BASISBETRAG=20.00#`.
 fn add_coded_discounts(reading: &mut Reading, terms: &str) {
     for coded in terms.split("#SKONTO#").skip(1).take(super::DISCOUNTS_MAX) {
         let value = |name: &str| coded.split('#').find_map(|part| part.strip_prefix(name));
-        let base = value("BASISBETRAG=").and_then(plain_number).or(reading.payable).or(reading.amount);
+        let base = value("BASISBETRAG=")
+            .and_then(plain_number)
+            .or(reading.payable)
+            .or(reading.amount);
         let until = value("TAGE=").and_then(|days| reading.days_later(days));
-        if let (Some(percent), Some(base), Some(until)) = (value("PROZENT=").and_then(plain_number), base, until) {
+        if let (Some(percent), Some(base), Some(until)) =
+            (value("PROZENT=").and_then(plain_number), base, until)
+        {
             reading.add_discount(percent, base, until);
         }
     }
 }
 
 fn subtype(code: Tree<'_>) -> Option<Subtype> {
-    CORRECTIONS.contains(&code.own_text()).then_some(Subtype::Correction)
+    CORRECTIONS
+        .contains(&code.own_text())
+        .then_some(Subtype::Correction)
 }
 
 fn category(code: Tree<'_>) -> Category {
-    if CREDIT_NOTES.contains(&code.own_text()) { Category::CreditNote } else { Category::Bill }
+    if CREDIT_NOTES.contains(&code.own_text()) {
+        Category::CreditNote
+    } else {
+        Category::Bill
+    }
 }
 
 /// A total and its currency. It may be stated a second time, in the currency of the tax.
 fn money(sums: Tree<'_>, name: &str, currency: Tree<'_>) -> (Option<Decimal>, Option<String>) {
     let stated = sums.children().filter(|child| child.name() == name);
-    let is_foreign = |sum: &Tree<'_>| !["", currency.own_text()].contains(&sum.attribute("currencyID"));
-    let Some(sum) = stated.min_by_key(is_foreign) else { return (None, None) };
+    let is_foreign =
+        |sum: &Tree<'_>| !["", currency.own_text()].contains(&sum.attribute("currencyID"));
+    let Some(sum) = stated.min_by_key(is_foreign) else {
+        return (None, None);
+    };
     let own = Some(sum.attribute("currencyID")).filter(|own| !own.is_empty());
-    (plain_number(sum.own_text()), own.map(str::to_owned).or_else(|| text(currency)))
+    (
+        plain_number(sum.own_text()),
+        own.map(str::to_owned).or_else(|| text(currency)),
+    )
 }
 
 fn text(element: Tree<'_>) -> Option<String> {
@@ -200,5 +350,7 @@ fn text(element: Tree<'_>) -> Option<String> {
 
 /// Reads `20260305` and `2026-03-05`, which a time or a zone may follow.
 fn day(text: &str) -> Option<Date> {
-    text.get(..10).and_then(Date::parse).or_else(|| compact_day(text))
+    text.get(..10)
+        .and_then(Date::parse)
+        .or_else(|| compact_day(text))
 }

@@ -1,6 +1,8 @@
-//! Finds the papers in a company's mail, however they are wrapped, and guesses what the mail itself says.
+//! Finds the papers in a company's mail, however they are wrapped, and guesses what the mail itself
+//! says.
 //!
-//! A stranger wrote the mail, so [`read`] parses it in a child process. The files that it returns are still unread.
+//! A stranger wrote the mail, so [`read`] parses it in a child process. The files that it returns
+//! are still unread.
 
 use std::io::{self, Cursor, Read, Seek};
 
@@ -30,9 +32,16 @@ const LIMITS: Limits = Limits {
     output_bytes: Allowance::fixed((2 * MAIL_MAX_BYTES + 2 * SUMMARY_MAX_BYTES) as u64),
     children: 1,
 };
-/// How the files begin that may hold a paper and can't be opened: 7-Zip, RAR, Outlook's MSG, and OpenPGP.
-const CLOSED: [&[u8]; 4] = [b"7z\xBC\xAF", b"Rar!", b"\xD0\xCF\x11\xE0", b"-----BEGIN PGP MESSAGE"];
-/// What the names or namespaces of invoices in XML hold: UBL, CII, and the Italian, Spanish and Austrian formats.
+/// How the files begin that may hold a paper and can't be opened: 7-Zip, RAR, Outlook's MSG, and
+/// OpenPGP.
+const CLOSED: [&[u8]; 4] = [
+    b"7z\xBC\xAF",
+    b"Rar!",
+    b"\xD0\xCF\x11\xE0",
+    b"-----BEGIN PGP MESSAGE",
+];
+/// What the names or namespaces of invoices in XML hold: UBL, CII, and the Italian, Spanish and
+/// Austrian formats.
 const INVOICES: [&str; 8] = [
     "Invoice-2",
     "CreditNote-2",
@@ -90,45 +99,78 @@ pub fn receive(mut stream: Stream<impl Read + Seek>) -> Result<Unwrapped, Stoppe
         file.bytes = stream.bytes(PAPER_MAX_BYTES)?;
     }
     stream.end()?;
-    Ok(Unwrapped { reading: Reading { is_exact: false, ..all.reading.checked() }, ..all })
+    Ok(Unwrapped {
+        reading: Reading {
+            is_exact: false,
+            ..all.reading.checked()
+        },
+        ..all
+    })
 }
 
 fn work(parent: &Parent) -> io::Result<()> {
     let all = Unwrapped::of(&parent.whole_file()?);
     parent.send_json(&all)?;
-    all.files.iter().try_for_each(|file| parent.send(&file.bytes))
+    all.files
+        .iter()
+        .try_for_each(|file| parent.send(&file.bytes))
 }
 
 impl Unwrapped {
     /// What is known of a mail that can't be parsed.
     #[must_use]
     pub fn closed() -> Self {
-        Self { has_closed_part: true, ..Self::default() }
+        Self {
+            has_closed_part: true,
+            ..Self::default()
+        }
     }
 
     /// Parses a mail in this process. Only the child, tests and fuzzers do that.
     #[must_use]
     pub fn of(bytes: &[u8]) -> Self {
-        let Some(mail) = mime::parse(bytes) else { return Self::closed() };
+        let Some(mail) = mime::parse(bytes) else {
+            return Self::closed();
+        };
         let subject = label(mail.subject().unwrap_or_default());
-        let [plain, html] = mime::versions(&mail)
-            .map(|text| guess::mail::reading(&subject, &text[..text.floor_char_boundary(TEXT_MAX_BYTES)]).checked());
+        let [plain, html] = mime::versions(&mail).map(|text| {
+            guess::mail::reading(&subject, &text[..text.floor_char_boundary(TEXT_MAX_BYTES)])
+                .checked()
+        });
         // The plain version often only points to the other.
-        let reading = if plain.amount.is_none() && html.amount.is_some() { html } else { plain };
-        let mut all = Self { reading, ..Self::default() };
+        let reading = if plain.amount.is_none() && html.amount.is_some() {
+            html
+        } else {
+            plain
+        };
+        let mut all = Self {
+            reading,
+            ..Self::default()
+        };
         all.open_mail(&mail, false, 0);
         all
     }
 
     fn open_mail(&mut self, mail: &Message<'_>, is_enclosed: bool, depth: usize) {
         for part in &mail.parts {
-            let (name, media) = (part.attachment_name().unwrap_or_default().to_owned(), mime::media_type(part));
+            let (name, media) = (
+                part.attachment_name().unwrap_or_default().to_owned(),
+                mime::media_type(part),
+            );
             match (&part.body, mime::content(mail, part)) {
                 (PartType::Multipart(_), _) => {}
-                (PartType::Message(inner), _) if depth < DEPTH_MAX => self.open_mail(inner, true, depth + 1),
-                (_, Some(bytes)) if !media.ends_with("pkcs7-mime") => {
-                    self.open(File { name, is_enclosed, bytes, is_invoice: false }, depth)
+                (PartType::Message(inner), _) if depth < DEPTH_MAX => {
+                    self.open_mail(inner, true, depth + 1)
                 }
+                (_, Some(bytes)) if !media.ends_with("pkcs7-mime") => self.open(
+                    File {
+                        name,
+                        is_enclosed,
+                        bytes,
+                        is_invoice: false,
+                    },
+                    depth,
+                ),
                 _ => self.has_closed_part = true,
             }
         }
@@ -137,33 +179,50 @@ impl Unwrapped {
     fn open(&mut self, file: File, depth: usize) {
         let (bytes, name) = (&file.bytes[..], file.name.to_ascii_lowercase());
         let holds = |mark: &str| memmem::find(bytes, mark.as_bytes()).is_some();
-        let is_mail = || name.ends_with(".eml") || crate::import::mail::recognises(bytes) && holds("ontent-Type:");
-        if depth > DEPTH_MAX || CLOSED.iter().any(|start| bytes.starts_with(start)) || name.ends_with(".p7m") {
+        let is_mail = || {
+            name.ends_with(".eml")
+                || crate::import::mail::recognises(bytes) && holds("ontent-Type:")
+        };
+        if depth > DEPTH_MAX
+            || CLOSED.iter().any(|start| bytes.starts_with(start))
+            || name.ends_with(".p7m")
+        {
             self.has_closed_part = true;
         } else if bytes.starts_with(b"PK\x03\x04") {
             self.has_closed_part |= self.open_archive(&file, depth).is_none();
         } else if bytes.starts_with(b"\x1F\x8B") {
             let name = file.name.trim_end_matches(".gz");
-            self.has_closed_part |= self.unpack(GzDecoder::new(bytes), name, &file, depth).is_none();
+            self.has_closed_part |= self
+                .unpack(GzDecoder::new(bytes), name, &file, depth)
+                .is_none();
         } else if bytes.starts_with(TNEF) {
             self.carve(&file);
         } else if is_pdf(bytes) {
             self.keep(file);
         } else if INVOICES.into_iter().any(holds) && !is_mail() {
-            self.keep(File { is_invoice: true, ..file });
+            self.keep(File {
+                is_invoice: true,
+                ..file
+            });
         } else if let Some(mail) = is_mail().then(|| mime::parse(bytes)).flatten() {
             self.open_mail(&mail, true, depth + 1);
         } else {
-            // A PDF that is still encoded was uuencoded, or its part has a broken boundary or header.
-            self.has_closed_part |=
-                name.ends_with(".pdf") || holds("\nJVBERi0") || bytes.starts_with(b"JVBERi0") || holds("\nM)5!$1BT");
+            // A PDF that is still encoded was uuencoded, or its part has a broken boundary or
+            // header.
+            self.has_closed_part |= name.ends_with(".pdf")
+                || holds("\nJVBERi0")
+                || bytes.starts_with(b"JVBERi0")
+                || holds("\nM)5!$1BT");
         }
     }
 
     fn open_archive(&mut self, file: &File, depth: usize) -> Option<()> {
         let mut archive = ZipArchive::new(Cursor::new(&file.bytes)).ok()?;
         // An office document is an archive too, and its parts are no papers.
-        if ["[Content_Types].xml", "META-INF/manifest.xml"].iter().any(|name| archive.index_for_name(name).is_some()) {
+        if ["[Content_Types].xml", "META-INF/manifest.xml"]
+            .iter()
+            .any(|name| archive.index_for_name(name).is_some())
+        {
             return Some(());
         }
         for index in 0..archive.len().min(MEMBERS_MAX) {
@@ -181,7 +240,14 @@ impl Unwrapped {
         let read = packed.take(room as u64 + 1).read_to_end(&mut bytes);
         self.unpacked_bytes += bytes.len();
         read.ok().filter(|length| *length <= room)?;
-        self.open(File { name: name.to_owned(), bytes, ..*within }, depth + 1);
+        self.open(
+            File {
+                name: name.to_owned(),
+                bytes,
+                ..*within
+            },
+            depth + 1,
+        );
         Some(())
     }
 
@@ -189,9 +255,14 @@ impl Unwrapped {
     fn carve(&mut self, file: &File) {
         let starts = Vec::from_iter(memmem::find_iter(&file.bytes, b"%PDF-").take(FILES_MAX + 1));
         for (place, start) in starts.iter().enumerate() {
-            let piece = &file.bytes[*start..starts.get(place + 1).copied().unwrap_or(file.bytes.len())];
+            let piece =
+                &file.bytes[*start..starts.get(place + 1).copied().unwrap_or(file.bytes.len())];
             match memmem::rfind(piece, b"%%EOF") {
-                Some(end) => self.keep(File { name: String::new(), bytes: piece[..end + 5].to_vec(), ..*file }),
+                Some(end) => self.keep(File {
+                    name: String::new(),
+                    bytes: piece[..end + 5].to_vec(),
+                    ..*file
+                }),
                 None => self.has_closed_part = true,
             }
         }
@@ -203,7 +274,10 @@ impl Unwrapped {
         } else if self.files.len() == FILES_MAX {
             self.has_more_files = true;
         } else {
-            self.files.push(File { name: label(&plain(&file.name)), ..file });
+            self.files.push(File {
+                name: label(&plain(&file.name)),
+                ..file
+            });
         }
     }
 }
@@ -220,8 +294,10 @@ mod tests {
 
     fn mail(media_type: &str, name: &str, encoded: &str) -> Vec<u8> {
         let head = "From: a@shop.example\r\nSubject: Hello\r\nContent-Type: multipart/mixed; boundary=b\r\n\r\n";
-        let part = format!("Content-Type: {media_type}; name={name}\r\nContent-Transfer-Encoding: base64");
-        format!("{head}--b\r\n\r\nHello.\r\n--b\r\n{part}\r\n\r\n{encoded}\r\n--b--\r\n").into_bytes()
+        let part =
+            format!("Content-Type: {media_type}; name={name}\r\nContent-Transfer-Encoding: base64");
+        format!("{head}--b\r\n\r\nHello.\r\n--b\r\n{part}\r\n\r\n{encoded}\r\n--b--\r\n")
+            .into_bytes()
     }
 
     fn attached(name: &str, bytes: &[u8]) -> Vec<u8> {
@@ -230,27 +306,66 @@ mod tests {
 
     fn zipped(name: &str, bytes: &[u8]) -> Vec<u8> {
         let mut archive = zip::ZipWriter::new(Cursor::new(Vec::new()));
-        archive.start_file(name, zip::write::SimpleFileOptions::default()).unwrap();
+        archive
+            .start_file(name, zip::write::SimpleFileOptions::default())
+            .unwrap();
         archive.write_all(bytes).unwrap();
         archive.finish().unwrap().into_inner()
     }
 
     #[test]
     fn a_paper_is_found_whole_in_each_wrapping() {
-        let pieces = [&PDF[..4], &PDF[4..]].map(|piece| BASE64_MIME.encode(piece)).concat();
+        let pieces = [&PDF[..4], &PDF[4..]]
+            .map(|piece| BASE64_MIME.encode(piece))
+            .concat();
         for (mail, is_enclosed) in [
             (attached("bill", PDF), false),
-            (mail("text/plain", "bill.pdf", &BASE64_MIME.encode(PDF)), false),
+            (
+                mail("text/plain", "bill.pdf", &BASE64_MIME.encode(PDF)),
+                false,
+            ),
             (mail("application/pdf", "bill.pdf", &pieces), false),
-            (mail("application/pdf", "bill.pdf", &format!("!{}", BASE64_MIME.encode(PDF))), false),
-            (attached("bills.zip", &zipped("inner.zip", &zipped("bill.pdf", PDF))), false),
-            (attached("winmail.dat", &[TNEF, b"\x02\x0F\x80", PDF, b"\x11\x02"].concat()), false),
+            (
+                mail(
+                    "application/pdf",
+                    "bill.pdf",
+                    &format!("!{}", BASE64_MIME.encode(PDF)),
+                ),
+                false,
+            ),
+            (
+                attached("bills.zip", &zipped("inner.zip", &zipped("bill.pdf", PDF))),
+                false,
+            ),
+            (
+                attached(
+                    "winmail.dat",
+                    &[TNEF, b"\x02\x0F\x80", PDF, b"\x11\x02"].concat(),
+                ),
+                false,
+            ),
             (attached("passed-on.eml", &attached("bill.pdf", PDF)), true),
-            (mail("message/rfc822", "passed-on", &BASE64_MIME.encode(&attached("bill.pdf", PDF))), true),
+            (
+                mail(
+                    "message/rfc822",
+                    "passed-on",
+                    &BASE64_MIME.encode(&attached("bill.pdf", PDF)),
+                ),
+                true,
+            ),
         ] {
             let all = Unwrapped::of(&mail);
-            let files = Vec::from_iter(all.files.iter().map(|file| (&file.bytes[..], file.is_enclosed)));
-            assert_eq!((files, all.has_closed_part), (vec![(PDF, is_enclosed)], false), "{}", mail.escape_ascii());
+            let files = Vec::from_iter(
+                all.files
+                    .iter()
+                    .map(|file| (&file.bytes[..], file.is_enclosed)),
+            );
+            assert_eq!(
+                (files, all.has_closed_part),
+                (vec![(PDF, is_enclosed)], false),
+                "{}",
+                mail.escape_ascii()
+            );
         }
     }
 
@@ -261,12 +376,23 @@ mod tests {
             attached("bill.7z", b"7z\xBC\xAF\x27\x1C"),
             attached("bill.zip", &zipped("bill.pdf", PDF)[..40]),
             attached("bill.zip", &deep),
-            attached("bill.zip", &zipped("bill.pdf", &vec![0; MAIL_MAX_BYTES + 1])),
+            attached(
+                "bill.zip",
+                &zipped("bill.pdf", &vec![0; MAIL_MAX_BYTES + 1]),
+            ),
             mail("application/pkcs7-mime", "smime", "MIAG"),
-            format!("From: a@shop.example\r\n\r\n--x\r\n\r\n{}", BASE64_MIME.encode(PDF)).into_bytes(),
+            format!(
+                "From: a@shop.example\r\n\r\n--x\r\n\r\n{}",
+                BASE64_MIME.encode(PDF)
+            )
+            .into_bytes(),
         ] {
             let all = Unwrapped::of(&mail);
-            assert!(all.has_closed_part && all.files.is_empty(), "{}", mail[..mail.len().min(300)].escape_ascii());
+            assert!(
+                all.has_closed_part && all.files.is_empty(),
+                "{}",
+                mail[..mail.len().min(300)].escape_ascii()
+            );
         }
         assert!(!Unwrapped::of(&attached("photo.jpg", b"\xFF\xD8\xFF")).has_closed_part);
     }

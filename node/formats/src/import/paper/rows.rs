@@ -1,11 +1,13 @@
-//! Sorts the letters of a page into rows and cells by their places, since a PDF draws them in any order.
+//! Sorts the letters of a page into rows and cells by their places, since a PDF draws them in any
+//! order.
 
 use pdf_extract::{MediaBox, OutputDev, OutputError, Transform};
 use unicode_normalization::UnicodeNormalization;
 
 use crate::import::limits::PAGE_LETTERS_MAX;
 
-/// The distances, as shares of a letter's size, from which on two letters are in different rows, words and cells.
+/// The distances, as shares of a letter's size, from which on two letters are in different rows,
+/// words and cells.
 const ROW_GAP: f64 = 0.4;
 const WORD_GAP: f64 = 0.15;
 const CELL_GAP: f64 = 1.0;
@@ -32,7 +34,8 @@ struct Letter {
     cell: Cell,
     /// The height of its baseline on the page.
     height: f64,
-    /// The quarter turns by which it is rotated. Its place is that on a page turned so that it stands upright.
+    /// The quarter turns by which it is rotated. Its place is that on a page turned so that it
+    /// stands upright.
     turns: u8,
 }
 
@@ -40,9 +43,15 @@ impl PdfPage {
     /// The rows from top to bottom. Text that runs another way, as in a margin, comes last.
     pub(super) fn rows(mut self) -> Vec<Row> {
         let mut counts = [0_usize; 4];
-        self.0.iter().for_each(|letter| counts[usize::from(letter.turns)] += 1);
+        self.0
+            .iter()
+            .for_each(|letter| counts[usize::from(letter.turns)] += 1);
         let way = |letter: &Letter| (usize::MAX - counts[usize::from(letter.turns)], letter.turns);
-        self.0.sort_by(|one, other| way(one).cmp(&way(other)).then(other.height.total_cmp(&one.height)));
+        self.0.sort_by(|one, other| {
+            way(one)
+                .cmp(&way(other))
+                .then(other.height.total_cmp(&one.height))
+        });
         let mut lines: Vec<Vec<Letter>> = Vec::new();
         for letter in self.0 {
             let is_level = |first: &Letter| {
@@ -54,7 +63,11 @@ impl PdfPage {
                 _ => lines.push(vec![letter]),
             }
         }
-        lines.into_iter().map(cells).filter(|row| !row.is_empty()).collect()
+        lines
+            .into_iter()
+            .map(cells)
+            .filter(|row| !row.is_empty())
+            .collect()
     }
 }
 
@@ -68,7 +81,8 @@ impl OutputDev for PdfPage {
         text: &str,
     ) -> Result<(), OutputError> {
         let (along, across) = (at.m11 * size.signum(), at.m12 * size.signum());
-        let (turns, left, height) = match (along.abs() >= across.abs(), along >= 0.0, across >= 0.0) {
+        let (turns, left, height) = match (along.abs() >= across.abs(), along >= 0.0, across >= 0.0)
+        {
             (true, true, _) => (0, at.m31, at.m32),
             (false, _, true) => (1, at.m32, -at.m31),
             (true, false, _) => (2, -at.m31, -at.m32),
@@ -77,14 +91,28 @@ impl OutputDev for PdfPage {
         let right = left + width * size.abs() * along.hypot(across);
         // This splits ligatures, and turns the blanks within French numbers into plain ones.
         let text = text.nfkc().filter(|letter| !letter.is_control()).collect();
-        let cell = Cell { text, left, right, size: size.abs() * at.m21.hypot(at.m22) };
+        let cell = Cell {
+            text,
+            left,
+            right,
+            size: size.abs() * at.m21.hypot(at.m22),
+        };
         if self.0.len() < PAGE_LETTERS_MAX && !cell.text.is_empty() {
-            self.0.push(Letter { cell, height, turns });
+            self.0.push(Letter {
+                cell,
+                height,
+                turns,
+            });
         }
         Ok(())
     }
 
-    fn begin_page(&mut self, _: u32, _: &MediaBox, _: Option<(f64, f64, f64, f64)>) -> Result<(), OutputError> {
+    fn begin_page(
+        &mut self,
+        _: u32,
+        _: &MediaBox,
+        _: Option<(f64, f64, f64, f64)>,
+    ) -> Result<(), OutputError> {
         Ok(())
     }
 
@@ -114,7 +142,8 @@ fn cells(mut line: Vec<Letter>) -> Row {
             after_blank |= letter.left - last_left > WORD_GAP * letter.size;
             continue;
         }
-        let is_overprinted = letter.left - last_left < OVERPRINT_GAP * letter.size && letter.right > letter.left;
+        let is_overprinted =
+            letter.left - last_left < OVERPRINT_GAP * letter.size && letter.right > letter.left;
         last_left = letter.left;
         match row.last_mut() {
             Some(cell) if is_overprinted && cell.text.ends_with(&letter.text) => {}
@@ -136,13 +165,25 @@ fn cells(mut line: Vec<Letter>) -> Row {
 pub(super) fn of_text(text: &str) -> Vec<Row> {
     let cell = |(column, text): (u32, &str)| {
         let left = f64::from(column);
-        (!text.is_empty()).then(|| Cell { text: text.to_owned(), left, right: left + 0.5, size: 1.0 })
+        (!text.is_empty()).then(|| Cell {
+            text: text.to_owned(),
+            left,
+            right: left + 0.5,
+            size: 1.0,
+        })
     };
-    text.lines().map(|line| (0..).zip(line.split('\t')).filter_map(cell).collect()).collect()
+    text.lines()
+        .map(|line| (0..).zip(line.split('\t')).filter_map(cell).collect())
+        .collect()
 }
 
 /// A line for each row, with tabs between its cells.
 pub(super) fn text(rows: &[Row]) -> String {
-    let line = |row: &Row| row.iter().map(|cell| cell.text.as_str()).collect::<Vec<_>>().join("\t");
+    let line = |row: &Row| {
+        row.iter()
+            .map(|cell| cell.text.as_str())
+            .collect::<Vec<_>>()
+            .join("\t")
+    };
     rows.iter().map(line).collect::<Vec<_>>().join("\n")
 }

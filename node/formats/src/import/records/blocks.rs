@@ -1,7 +1,7 @@
 //! A list of byte strings that lie side by side in blocks.
 //!
-//! Unlike one growing buffer it is never copied, and a list that is read from front to back can hand its memory to
-//! one that is written meanwhile.
+//! Unlike one growing buffer it is never copied, and a list that is read from front to back can
+//! hand its memory to one that is written meanwhile.
 
 /// The allocator takes blocks of this size from its heap, where it finds those that were freed.
 const BLOCK_BYTES: usize = 64 * 1024;
@@ -21,17 +21,27 @@ pub(super) struct Place {
 
 impl Blocks {
     pub(in crate::import) fn push(&mut self, bytes: &[u8]) {
-        if self.blocks.last().is_none_or(|last| last.capacity() - last.len() < bytes.len()) {
-            self.blocks.push(Vec::with_capacity(bytes.len().max(BLOCK_BYTES)));
+        if self
+            .blocks
+            .last()
+            .is_none_or(|last| last.capacity() - last.len() < bytes.len())
+        {
+            self.blocks
+                .push(Vec::with_capacity(bytes.len().max(BLOCK_BYTES)));
         }
         let block = self.blocks.len() - 1;
         let [number, start, length] = [block, self.blocks[block].len(), bytes.len()]
             .map(|number| u32::try_from(number).expect("no record of a file has four gigabytes"));
-        self.places.push(Place { block: number, start, length });
+        self.places.push(Place {
+            block: number,
+            start,
+            length,
+        });
         self.blocks[block].extend_from_slice(bytes);
     }
 
-    /// Frees the block before that of this entry. Calling it for each entry in turn frees all but the last block.
+    /// Frees the block before that of this entry. Calling it for each entry in turn frees all but
+    /// the last block.
     pub(in crate::import) fn free_before(&mut self, index: usize) {
         if let Some(before) = self.places[index].block.checked_sub(1) {
             self.blocks[before as usize] = Vec::new();
@@ -43,7 +53,11 @@ impl Blocks {
     }
 
     pub(in crate::import) fn get(&self, index: usize) -> &[u8] {
-        let Place { block, start, length } = self.places[index];
+        let Place {
+            block,
+            start,
+            length,
+        } = self.places[index];
         &self.blocks[block as usize][start as usize..][..length as usize]
     }
 }

@@ -1,7 +1,7 @@
 //! The bytes of one record, in memory and between the reader's process and the node.
 //!
-//! A record is its kind, whom it is about, its identifier, its id, its natural keys and its fields, in this order. Each
-//! list begins with its length. Numbers are LEB128.
+//! A record is its kind, whom it is about, its identifier, its id, its natural keys and its fields,
+//! in this order. Each list begins with its length. Numbers are LEB128.
 //!
 //! | part | bytes |
 //! |---|---|
@@ -34,7 +34,8 @@ const OTHER: usize = 1;
 const GAP: char = '\0';
 const DIGEST_BYTES: usize = 6;
 
-/// The texts that many records of a file repeat: names, and what surrounds the digests in ids and natural keys.
+/// The texts that many records of a file repeat: names, and what surrounds the digests in ids and
+/// natural keys.
 #[derive(Clone, Default)]
 pub(in crate::import) struct Words {
     all: Vec<String>,
@@ -63,7 +64,9 @@ impl Words {
         while !bytes.is_empty() {
             // A word that comes twice would shift the numbers of those behind it.
             let next = words.all.len();
-            words.number(take_str(&mut bytes)?).filter(|number| *number == next)?;
+            words
+                .number(take_str(&mut bytes)?)
+                .filter(|number| *number == next)?;
         }
         Some(words)
     }
@@ -73,14 +76,20 @@ impl Words {
         if let Some(number) = self.numbers.get(word) {
             return Some(*number);
         }
-        let number = Some(self.all.len()).filter(|number| *number < WORDS_MAX && word.len() <= WORD_MAX_BYTES)?;
+        let number = Some(self.all.len())
+            .filter(|number| *number < WORDS_MAX && word.len() <= WORD_MAX_BYTES)?;
         self.all.push(word.to_owned());
         self.numbers.insert(word.to_owned(), number);
         Some(number)
     }
 
     pub(super) fn put_item(&mut self, to: &mut Vec<u8>, item: &ImportItem) {
-        let ImportItem { record, fields, identity, about } = item;
+        let ImportItem {
+            record,
+            fields,
+            identity,
+            about,
+        } = item;
         self.put_word(to, record.kind.as_str());
         match about {
             Some(about) => self.put_word(to, about),
@@ -96,7 +105,11 @@ impl Words {
         self.put_fields(to, fields);
     }
 
-    pub(in crate::import) fn put_fields(&mut self, to: &mut Vec<u8>, fields: &[(FieldName, Value)]) {
+    pub(in crate::import) fn put_fields(
+        &mut self,
+        to: &mut Vec<u8>,
+        fields: &[(FieldName, Value)],
+    ) {
         put_number(to, fields.len());
         for (name, value) in fields {
             self.put_word(to, name.as_str());
@@ -105,7 +118,8 @@ impl Words {
                 put_str(to, text);
             } else {
                 put_number(to, OTHER);
-                let written = bincode::serde::encode_into_std_write(value, to, bincode::config::standard());
+                let written =
+                    bincode::serde::encode_into_std_write(value, to, bincode::config::standard());
                 written.expect("a value always encodes");
             }
         }
@@ -120,30 +134,45 @@ impl Words {
 
     /// Writes a text that is unique in its file, but perhaps only by a digest.
     fn put_key(&mut self, to: &mut Vec<u8>, text: &str) {
-        let found = around_digest(text).and_then(|(word, digest)| Some((self.number(&word)?, digest)));
-        let Some((number, digest)) = found else { return put_spelled(to, text) };
+        let found =
+            around_digest(text).and_then(|(word, digest)| Some((self.number(&word)?, digest)));
+        let Some((number, digest)) = found else {
+            return put_spelled(to, text);
+        };
         put_number(to, FIRST_WORD + number);
         to.extend_from_slice(&digest);
     }
 
     pub(super) fn take_label<'b>(&'b self, from: &mut &'b [u8]) -> Option<Label<'b>> {
-        Some(Label { kind: self.take_text(from)??, about: self.take_text(from)?, given: self.take_text(from)? })
+        Some(Label {
+            kind: self.take_text(from)??,
+            about: self.take_text(from)?,
+            given: self.take_text(from)?,
+        })
     }
 
     /// Reads a record up to its fields, and leaves them in `from`.
     pub(super) fn take_head<'b>(&'b self, from: &mut &'b [u8]) -> Option<ImportItem> {
         let Label { kind, about, given } = self.take_label(from)?;
         let text = self.take_text(from)??;
-        let id = RecordId::parse(&text).ok().filter(|id| id.as_str() == text)?;
+        let id = RecordId::parse(&text)
+            .ok()
+            .filter(|id| id.as_str() == text)?;
         let count = take_number(from).filter(|count| *count <= NATURAL_KEYS_MAX)?;
         let mut likely = Vec::with_capacity(count);
         for _ in 0..count {
             likely.push(self.take_text(from)??.into_owned());
         }
         Some(ImportItem {
-            record: RecordPath { kind: Kind::parse(&kind).ok()?, id },
+            record: RecordPath {
+                kind: Kind::parse(&kind).ok()?,
+                id,
+            },
             fields: Vec::new(),
-            identity: Identity { given: given.map(Cow::into_owned), likely },
+            identity: Identity {
+                given: given.map(Cow::into_owned),
+                likely,
+            },
             about: about.map(Cow::into_owned),
         })
     }
@@ -171,7 +200,9 @@ impl Words {
             SPELLED => return Some(Some(take_str(from)?.into())),
             number => self.all.get(number - FIRST_WORD)?,
         };
-        let Some(gap) = word.bytes().position(|byte| char::from(byte) == GAP) else { return Some(Some(word.into())) };
+        let Some(gap) = word.bytes().position(|byte| char::from(byte) == GAP) else {
+            return Some(Some(word.into()));
+        };
         let mut text = String::with_capacity(word.len() + 2 * DIGEST_BYTES);
         text.push_str(&word[..gap]);
         HEXLOWER.encode_append(from.split_off(..DIGEST_BYTES)?, &mut text);
@@ -184,13 +215,22 @@ impl Words {
 fn around_digest(text: &str) -> Option<(String, [u8; DIGEST_BYTES])> {
     let mut run = 0;
     let last = text.bytes().position(|byte| {
-        run = if matches!(byte, b'0'..=b'9' | b'a'..=b'f') { run + 1 } else { 0 };
+        run = if matches!(byte, b'0'..=b'9' | b'a'..=b'f') {
+            run + 1
+        } else {
+            0
+        };
         run == 2 * DIGEST_BYTES
     });
     let end = last.filter(|_| !text.contains(GAP))? + 1;
     let (start, mut digest) = (end - 2 * DIGEST_BYTES, [0; DIGEST_BYTES]);
-    HEXLOWER.decode_mut(&text.as_bytes()[start..end], &mut digest).ok()?;
-    Some(([&text[..start], GAP.encode_utf8(&mut [0]), &text[end..]].concat(), digest))
+    HEXLOWER
+        .decode_mut(&text.as_bytes()[start..end], &mut digest)
+        .ok()?;
+    Some((
+        [&text[..start], GAP.encode_utf8(&mut [0]), &text[end..]].concat(),
+        digest,
+    ))
 }
 
 fn take_value(from: &mut &[u8]) -> Option<Value> {

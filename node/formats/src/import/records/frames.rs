@@ -12,11 +12,19 @@ use crate::import::{
 impl Records {
     /// Begins a list with the first frame of [`Self::frames`].
     pub(in crate::import) fn with_words(frame: &[u8]) -> Result<Self, Stopped> {
-        Ok(Self { words: Words::decode(frame).ok_or(Stopped::Crashed)?, ..Self::default() })
+        Ok(Self {
+            words: Words::decode(frame).ok_or(Stopped::Crashed)?,
+            ..Self::default()
+        })
     }
 
-    /// Adds a record that a child sent, if it is one that a reader could have made within this budget.
-    pub(in crate::import) fn push_checked(&mut self, frame: &[u8], budget: &mut Budget) -> Result<(), Stopped> {
+    /// Adds a record that a child sent, if it is one that a reader could have made within this
+    /// budget.
+    pub(in crate::import) fn push_checked(
+        &mut self,
+        frame: &[u8],
+        budget: &mut Budget,
+    ) -> Result<(), Stopped> {
         let (mut rest, mut count, mut why) = (frame, 0, Stopped::Crashed);
         let mut item = self.words.take_head(&mut rest).ok_or(why)?;
         if frame.len() - rest.len() > HEAD_MAX_BYTES {
@@ -24,7 +32,10 @@ impl Records {
         }
         let check = |value: Value| {
             count += 1;
-            let value = value.checked().ok().filter(|_| count <= FIELDS_PER_RECORD_MAX)?;
+            let value = value
+                .checked()
+                .ok()
+                .filter(|_| count <= FIELDS_PER_RECORD_MAX)?;
             if !budget.takes_value(&value) {
                 why = Stopped::Output;
                 return None;
@@ -43,7 +54,10 @@ impl Records {
     }
 
     /// The file's words, and then each record.
-    pub(in crate::import) fn frames<E>(&self, frame: &mut dyn FnMut(&[u8]) -> Result<(), E>) -> Result<(), E> {
+    pub(in crate::import) fn frames<E>(
+        &self,
+        frame: &mut dyn FnMut(&[u8]) -> Result<(), E>,
+    ) -> Result<(), E> {
         frame(&self.words.encode())?;
         (0..self.len()).try_for_each(|index| frame(self.rows.get(index)))
     }

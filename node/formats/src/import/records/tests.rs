@@ -8,9 +8,15 @@ use crate::import::{self, Hints, Identity, limits::WORDS_MAX};
 
 fn item(path: &str, given: Option<&str>, about: Option<&str>) -> ImportItem {
     ImportItem {
-        identity: Identity { given: given.map(str::to_owned), likely: Vec::new() },
+        identity: Identity {
+            given: given.map(str::to_owned),
+            likely: Vec::new(),
+        },
         about: about.map(str::to_owned),
-        ..ImportItem::new(path.parse().unwrap(), vec![(FieldName::parse("text").unwrap(), Value::text(path))])
+        ..ImportItem::new(
+            path.parse().unwrap(),
+            vec![(FieldName::parse("text").unwrap(), Value::text(path))],
+        )
     }
 }
 
@@ -26,7 +32,9 @@ proptest! {
 
 #[test]
 fn words_beyond_the_limit_are_spelled_out() {
-    let items = || (0..WORDS_MAX + 9).map(|number| item(&format!("note/n{number}-00ab12cd34ef"), None, None));
+    let items = || {
+        (0..WORDS_MAX + 9).map(|number| item(&format!("note/n{number}-00ab12cd34ef"), None, None))
+    };
     assert!(items().collect::<Records>().iter().eq(items()));
 }
 
@@ -34,8 +42,14 @@ fn words_beyond_the_limit_are_spelled_out() {
 fn a_payment_takes_fewer_bytes_than_twice_its_line() {
     let line = "2026-01-15,Shop 123,Card payment 2654435761,-26.99,EUR\n";
     let table = format!("date,counterparty,description,amount,currency\n{line}");
-    let records = import::read_encoded(table.as_bytes(), Hints::default()).unwrap().records;
-    assert!(records.size_bytes(0) < 2 * line.len(), "{} bytes", records.size_bytes(0));
+    let records = import::read_encoded(table.as_bytes(), Hints::default())
+        .unwrap()
+        .records;
+    assert!(
+        records.size_bytes(0) < 2 * line.len(),
+        "{} bytes",
+        records.size_bytes(0)
+    );
 }
 
 #[test]
@@ -55,10 +69,20 @@ fn only_the_last_record_with_an_identifier_is_kept_for_each_kind_and_subject() {
 
 #[test]
 fn a_list_of_many_blocks_is_edited_after_records_have_left_it() {
-    let path = |number: usize| format!("{}/{number}", if number % 5_000 < 10 { "note" } else { "task" });
-    let mut records: Records = (0..20_000).map(|number| item(&path(number), None, None)).collect();
+    let path = |number: usize| {
+        format!(
+            "{}/{number}",
+            if number % 5_000 < 10 { "note" } else { "task" }
+        )
+    };
+    let mut records: Records = (0..20_000)
+        .map(|number| item(&path(number), None, None))
+        .collect();
     records.retain(|kind, _| kind == "note");
     records.edit(|index, item| item.about = Some((index % 2).to_string()));
-    assert_eq!(records.subjects(), [("0".to_owned(), 20), ("1".to_owned(), 20)].into());
+    assert_eq!(
+        records.subjects(),
+        [("0".to_owned(), 20), ("1".to_owned(), 20)].into()
+    );
     assert_eq!(records.remove(39), item("note/15009", None, Some("1")));
 }

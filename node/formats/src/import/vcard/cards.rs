@@ -1,7 +1,8 @@
 //! Splits a vCard file into cards, and cards into properties with their line numbers.
 //!
-//! A property continues over indented lines, soft breaks of quoted-printable, and bare lines of Base64. A card without
-//! its END is reported and skipped, since importing half a card would lose the missing fields.
+//! A property continues over indented lines, soft breaks of quoted-printable, and bare lines of
+//! Base64. A card without its END is reported and skipped, since importing half a card would lose
+//! the missing fields.
 
 use super::property::Carrier;
 use crate::import::{Reason, limits::PROPERTIES_PER_CARD_MAX};
@@ -28,12 +29,15 @@ pub(super) fn begins_card(line: &str) -> bool {
     is_mark(line.as_bytes(), b"BEGIN")
 }
 
-/// `BEGIN:VCARD` or `END:VCARD`, in any case and with blanks around the colon, as some phones write it.
+/// `BEGIN:VCARD` or `END:VCARD`, in any case and with blanks around the colon, as some phones write
+/// it.
 fn is_mark(line: &[u8], word: &[u8]) -> bool {
     if line.len() > 64 {
         return false;
     }
-    let Some(colon) = line.iter().position(|byte| *byte == b':') else { return false };
+    let Some(colon) = line.iter().position(|byte| *byte == b':') else {
+        return false;
+    };
     let (left, right) = (line[..colon].trim_ascii(), line[colon + 1..].trim_ascii());
     left.eq_ignore_ascii_case(word) && right.eq_ignore_ascii_case(b"VCARD")
 }
@@ -58,7 +62,12 @@ struct Open {
 
 impl<'b> Cards<'b> {
     pub(super) fn new(body: &'b [u8]) -> Self {
-        Self { body, at: 0, number: 0, begun_at: None }
+        Self {
+            body,
+            at: 0,
+            number: 0,
+            begun_at: None,
+        }
     }
 
     /// Returns the next line's number, start and end.
@@ -67,10 +76,17 @@ impl<'b> Cards<'b> {
             return None;
         }
         let start = self.at;
-        let end = self.body[start..].iter().position(|byte| *byte == b'\n').map_or(self.body.len(), |at| start + at);
+        let end = self.body[start..]
+            .iter()
+            .position(|byte| *byte == b'\n')
+            .map_or(self.body.len(), |at| start + at);
         self.at = end + 1;
         self.number += 1;
-        let end = if end > start && self.body[end - 1] == b'\r' { end - 1 } else { end };
+        let end = if end > start && self.body[end - 1] == b'\r' {
+            end - 1
+        } else {
+            end
+        };
         Some((self.number, start, end))
     }
 
@@ -80,8 +96,13 @@ impl<'b> Cards<'b> {
         let mut lines: Vec<Line<'b>> = Vec::new();
         let mut open: Option<Open> = None;
         let close = |lines: &mut Vec<Line<'b>>, open: &mut Option<Open>| {
-            let open = open.take().filter(|_| lines.len() <= PROPERTIES_PER_CARD_MAX);
-            lines.extend(open.map(|open| Line { number: open.number, raw: &body[open.start..open.end] }));
+            let open = open
+                .take()
+                .filter(|_| lines.len() <= PROPERTIES_PER_CARD_MAX);
+            lines.extend(open.map(|open| Line {
+                number: open.number,
+                raw: &body[open.start..open.end],
+            }));
         };
         while let Some((number, start, end)) = self.line() {
             let line = &body[start..end];
@@ -97,7 +118,10 @@ impl<'b> Cards<'b> {
                 close(&mut lines, &mut open);
                 if lines.len() > PROPERTIES_PER_CARD_MAX {
                     let most = PROPERTIES_PER_CARD_MAX as u64;
-                    return Piece::Broken { line: begin, why: Reason::CardTooLong { most } };
+                    return Piece::Broken {
+                        line: begin,
+                        why: Reason::CardTooLong { most },
+                    };
                 }
                 return Piece::Card(Card { line: begin, lines });
             }
@@ -114,10 +138,19 @@ impl<'b> Cards<'b> {
             close(&mut lines, &mut open);
             if !line.trim_ascii().is_empty() {
                 let head = line.split(|byte| *byte == b':').next().unwrap_or_default();
-                open = Some(Open { number, start, end, carrier: Carrier::of(head), in_agent: false });
+                open = Some(Open {
+                    number,
+                    start,
+                    end,
+                    carrier: Carrier::of(head),
+                    in_agent: false,
+                });
             }
         }
-        Piece::Broken { line: begin, why: Reason::CardCutOff {} }
+        Piece::Broken {
+            line: begin,
+            why: Reason::CardCutOff {},
+        }
     }
 }
 
@@ -129,11 +162,16 @@ impl<'b> Iterator for Cards<'b> {
             return Some(self.card(begin));
         }
         let mut stray: Option<(u64, u64)> = None;
-        let outside = |(line, lines): (u64, u64)| Piece::Broken { line, why: Reason::OutsideCards { lines } };
+        let outside = |(line, lines): (u64, u64)| Piece::Broken {
+            line,
+            why: Reason::OutsideCards { lines },
+        };
         while let Some((number, start, end)) = self.line() {
             let line = &self.body[start..end];
             if is_mark(line, b"BEGIN") {
-                let Some(stray) = stray else { return Some(self.card(number)) };
+                let Some(stray) = stray else {
+                    return Some(self.card(number));
+                };
                 self.begun_at = Some(number);
                 return Some(outside(stray));
             }
@@ -164,7 +202,10 @@ impl Open {
 
 fn is_empty_agent(raw: &[u8]) -> bool {
     let raw = raw.trim_ascii();
-    raw.len() >= 6 && raw[..5].eq_ignore_ascii_case(b"AGENT") && raw.ends_with(b":") && !raw.contains(&b'\n')
+    raw.len() >= 6
+        && raw[..5].eq_ignore_ascii_case(b"AGENT")
+        && raw.ends_with(b":")
+        && !raw.contains(&b'\n')
 }
 
 #[cfg(test)]
@@ -174,7 +215,11 @@ mod tests {
     fn pieces(file: &str) -> Vec<String> {
         let shown = |piece| match piece {
             Piece::Card(card) => {
-                let lines: Vec<_> = card.lines.iter().map(|line| line.number.to_string()).collect();
+                let lines: Vec<_> = card
+                    .lines
+                    .iter()
+                    .map(|line| line.number.to_string())
+                    .collect();
                 format!("card {}: {}", card.line, lines.join(" "))
             }
             Piece::Broken { line, why } => format!("{line}: {why:?}"),
@@ -193,7 +238,11 @@ mod tests {
         let cut = "CardCutOff";
         assert_eq!(
             pieces("BEGIN:VCARD\nFN:a\nBEGIN:VCARD\nFN:b\nEND:VCARD\nBEGIN:VCARD\nFN:c"),
-            [format!("1: {cut}"), "card 3: 4".to_owned(), format!("6: {cut}")]
+            [
+                format!("1: {cut}"),
+                "card 3: 4".to_owned(),
+                format!("6: {cut}")
+            ]
         );
     }
 
@@ -201,7 +250,11 @@ mod tests {
     fn lines_outside_of_cards_are_named_once() {
         assert_eq!(
             pieces("x\ny\n\nBEGIN:VCARD\nEND:VCARD\nz\n"),
-            ["1: OutsideCards { lines: 2 }", "card 4: ", "6: OutsideCards { lines: 1 }"]
+            [
+                "1: OutsideCards { lines: 2 }",
+                "card 4: ",
+                "6: OutsideCards { lines: 1 }"
+            ]
         );
     }
 

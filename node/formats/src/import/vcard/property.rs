@@ -1,7 +1,7 @@
 //! Parses one vCard property into its name, parameters and value.
 //!
-//! Lines are unfolded as bytes, since a fold may split a character. Quoted-printable and Base64 are decoded here.
-//! calcard parses plain values, with their escapes, structure and `data:` URLs.
+//! Lines are unfolded as bytes, since a fold may split a character. Quoted-printable and Base64 are
+//! decoded here. calcard parses plain values, with their escapes, structure and `data:` URLs.
 
 use std::panic::catch_unwind;
 
@@ -41,11 +41,16 @@ impl Carrier {
     /// Reads the encoding from the parameters before the colon.
     pub(super) fn of(head: &[u8]) -> Self {
         let head = String::from_utf8_lossy(head);
-        let mut parameters = head.split(';').skip(1).map(|parameter| parameter.trim().to_ascii_uppercase());
+        let mut parameters = head
+            .split(';')
+            .skip(1)
+            .map(|parameter| parameter.trim().to_ascii_uppercase());
         parameters
             .find_map(|parameter| {
                 let (is_named, word) = match parameter.split_once('=') {
-                    Some((name, word)) if name.trim_end() == "ENCODING" => (true, word.trim().trim_matches('"')),
+                    Some((name, word)) if name.trim_end() == "ENCODING" => {
+                        (true, word.trim().trim_matches('"'))
+                    }
                     Some(_) => return None,
                     None => (false, parameter.as_str()),
                 };
@@ -71,8 +76,8 @@ struct Charset {
 }
 
 impl Charset {
-    /// Version 2.1 declares a charset for each property, sometimes wrongly. So text that is mostly valid UTF-8 is read
-    /// as that.
+    /// Version 2.1 declares a charset for each property, sometimes wrongly. So text that is mostly
+    /// valid UTF-8 is read as that.
     fn decode(self, bytes: &[u8]) -> String {
         if let Some(wide) = self.wide() {
             return wide.decode_without_bom_handling(bytes).0.into_owned();
@@ -83,8 +88,16 @@ impl Charset {
         if broken == 0 || count(|letter| !letter.is_ascii()) > 2 * broken {
             return as_utf_8.into_owned();
         }
-        let of_file = if self.of_file == UTF_8 { WINDOWS_1252 } else { self.of_file };
-        self.named.unwrap_or(of_file).decode_without_bom_handling(bytes).0.into_owned()
+        let of_file = if self.of_file == UTF_8 {
+            WINDOWS_1252
+        } else {
+            self.of_file
+        };
+        self.named
+            .unwrap_or(of_file)
+            .decode_without_bom_handling(bytes)
+            .0
+            .into_owned()
     }
 
     /// The declared charset if it is multi-byte. Its bytes may look like ASCII letters or escapes.
@@ -105,26 +118,59 @@ pub(super) enum Content {
 }
 
 impl Property {
-    /// Parses a property, or returns `None` if it has no colon. `of_file` is the file's encoding. `indents` says that a
-    /// space follows each soft break.
+    /// Parses a property, or returns `None` if it has no colon. `of_file` is the file's encoding.
+    /// `indents` says that a space follows each soft break.
     pub(super) fn read(raw: &[u8], of_file: &'static Encoding, indents: bool) -> Option<Self> {
         let carrier = Carrier::of(&raw[..colon(raw)?]);
         let unfolded = unfold(raw, carrier == Carrier::QuotedPrintable, indents);
         let mut colon = colon(&unfolded)?;
-        let (mut group, mut name, mut parameters) = head(&unfolded[..colon], Charset { named: None, of_file });
+        let (mut group, mut name, mut parameters) = head(
+            &unfolded[..colon],
+            Charset {
+                named: None,
+                of_file,
+            },
+        );
         let ends_in_label = parameters.last().is_some_and(|last| last.name == "LABEL");
         if name == "ADR" && ends_in_label && !unfolded[..colon].ends_with(b"\"") {
             // The address label contains a colon that should have been quoted.
-            let first_part = unfolded[colon + 1..].split(|byte| *byte == b';').next().unwrap_or_default();
-            colon += first_part.iter().rposition(|byte| *byte == b':').map_or(0, |at| at + 1);
-            (group, name, parameters) = head(&unfolded[..colon], Charset { named: None, of_file });
+            let first_part = unfolded[colon + 1..]
+                .split(|byte| *byte == b';')
+                .next()
+                .unwrap_or_default();
+            colon += first_part
+                .iter()
+                .rposition(|byte| *byte == b':')
+                .map_or(0, |at| at + 1);
+            (group, name, parameters) = head(
+                &unfolded[..colon],
+                Charset {
+                    named: None,
+                    of_file,
+                },
+            );
         }
-        let value =
-            if name == "AGENT" { raw[self::colon(raw)? + 1..].to_vec() } else { unfolded[colon + 1..].to_vec() };
-        let named = parameters.iter().find(|parameter| parameter.name == "CHARSET");
+        let value = if name == "AGENT" {
+            raw[self::colon(raw)? + 1..].to_vec()
+        } else {
+            unfolded[colon + 1..].to_vec()
+        };
+        let named = parameters
+            .iter()
+            .find(|parameter| parameter.name == "CHARSET");
         let named = named.and_then(|charset| Encoding::for_label(charset.value.as_bytes()));
-        let charset = Charset { named: named.filter(|named| *named != UTF_8), of_file };
-        Some(Self { name, group, parameters, value, charset, carrier })
+        let charset = Charset {
+            named: named.filter(|named| *named != UTF_8),
+            of_file,
+        };
+        Some(Self {
+            name,
+            group,
+            parameters,
+            value,
+            charset,
+            carrier,
+        })
     }
 
     /// The property's types, with `pref` if it is the preferred one.
@@ -147,15 +193,20 @@ impl Property {
     }
 
     pub(super) fn parameter(&self, wanted: &str) -> Option<&str> {
-        self.parameters.iter().find(|parameter| parameter.name == wanted).map(|parameter| &*parameter.value)
+        self.parameters
+            .iter()
+            .find(|parameter| parameter.name == wanted)
+            .map(|parameter| &*parameter.value)
     }
 
     /// The name with the parameters that no other field keeps.
     pub(super) fn rest(&self) -> String {
         let mut rest = self.name.clone();
         for Parameter { name, value } in &self.parameters {
-            let is_told = matches!(&**name, "TYPE" | "ENCODING" | "CHARSET" | "VALUE" | "LABEL" | OMITTED_YEAR)
-                || (name == "PREF" && value == "1");
+            let is_told = matches!(
+                &**name,
+                "TYPE" | "ENCODING" | "CHARSET" | "VALUE" | "LABEL" | OMITTED_YEAR
+            ) || (name == "PREF" && value == "1");
             if !is_told {
                 rest.push_str(&format!(";{name}={value}"));
             }
@@ -181,12 +232,21 @@ impl Property {
     }
 
     fn plain(&self, version: &str) -> Option<Content> {
-        let value_type = self.parameter("VALUE").map(|word| format!(";VALUE={word}")).unwrap_or_default();
-        let line = format!("{}{value_type}:{}", self.name, self.charset.decode(&self.value));
+        let value_type = self
+            .parameter("VALUE")
+            .map(|word| format!(";VALUE={word}"))
+            .unwrap_or_default();
+        let line = format!(
+            "{}{value_type}:{}",
+            self.name,
+            self.charset.decode(&self.value)
+        );
         let card = format!("BEGIN:VCARD\r\nVERSION:{version}\r\n{line}\r\nEND:VCARD\r\n");
         // Files are untrusted, so a panic in the parser must lose only this property.
         let entry = catch_unwind(|| Parser::new(&card).entry()).ok()?;
-        let Entry::VCard(card) = entry else { return None };
+        let Entry::VCard(card) = entry else {
+            return None;
+        };
         let values = card.entries.into_iter().nth(1)?.values;
         if self.separator().is_some() {
             return Some(Content::Parts(values.into_iter().map(part).collect()));
@@ -194,23 +254,39 @@ impl Property {
         let mut values = values.into_iter();
         match (values.next(), values.next()) {
             (Some(VCardValue::Text(text)), None) => Some(Content::Text(text.replace("\r\n", "\n"))),
-            (Some(VCardValue::Binary(data)), None) => {
-                Some(Content::Bytes { bytes: data.data, media_type: data.content_type })
-            }
+            (Some(VCardValue::Binary(data)), None) => Some(Content::Bytes {
+                bytes: data.data,
+                media_type: data.content_type,
+            }),
             // Numbers, dates and lists are kept as they were written.
             _ => Some(Content::Text(self.text())),
         }
     }
 
-    /// Decodes the Base64 of old cards. A picture stays binary even if it happens to be valid UTF-8.
+    /// Decodes the Base64 of old cards. A picture stays binary even if it happens to be valid
+    /// UTF-8.
     fn base64(&self) -> Option<Content> {
-        let digits: Vec<u8> = self.value.iter().copied().filter(|byte| !byte.is_ascii_whitespace()).collect();
-        let bytes = BASE64.decode(&digits).or_else(|_| BASE64_NOPAD.decode(&digits)).ok()?;
+        let digits: Vec<u8> = self
+            .value
+            .iter()
+            .copied()
+            .filter(|byte| !byte.is_ascii_whitespace())
+            .collect();
+        let bytes = BASE64
+            .decode(&digits)
+            .or_else(|_| BASE64_NOPAD.decode(&digits))
+            .ok()?;
         let is_text = !matches!(&*self.name, "PHOTO" | "LOGO" | "SOUND" | "KEY");
         match String::from_utf8(bytes) {
             Ok(text) if is_text => Some(Content::Text(text)),
-            Ok(text) => Some(Content::Bytes { bytes: text.into_bytes(), media_type: None }),
-            Err(bytes) => Some(Content::Bytes { bytes: bytes.into_bytes(), media_type: None }),
+            Ok(text) => Some(Content::Bytes {
+                bytes: text.into_bytes(),
+                media_type: None,
+            }),
+            Err(bytes) => Some(Content::Bytes {
+                bytes: bytes.into_bytes(),
+                media_type: None,
+            }),
         }
     }
 
@@ -222,7 +298,9 @@ impl Property {
         let mut rest = self.value.trim_ascii_end();
         while let [first, after @ ..] = rest {
             rest = after;
-            let hex = after.get(..2).and_then(|pair| HEXUPPER_PERMISSIVE.decode(pair).ok());
+            let hex = after
+                .get(..2)
+                .and_then(|pair| HEXUPPER_PERMISSIVE.decode(pair).ok());
             let byte = match (first, hex, after.first()) {
                 (b'=', Some(byte), _) => {
                     rest = &after[2..];
@@ -230,7 +308,11 @@ impl Property {
                 }
                 (b'\\', _, Some(escaped)) if has_escapes && b"nN;,:\\".contains(escaped) => {
                     rest = &after[1..];
-                    if matches!(escaped, b'n' | b'N') { b'\n' } else { *escaped }
+                    if matches!(escaped, b'n' | b'N') {
+                        b'\n'
+                    } else {
+                        *escaped
+                    }
                 }
                 (mark, ..) if separator == Some(*mark) => {
                     parts.push(Vec::new());
@@ -240,7 +322,9 @@ impl Property {
             };
             parts.last_mut().expect("there is always one").push(byte);
         }
-        let mut parts = parts.into_iter().map(|part| self.charset.decode(&part).replace("\r\n", "\n"));
+        let mut parts = parts
+            .into_iter()
+            .map(|part| self.charset.decode(&part).replace("\r\n", "\n"));
         if separator.is_some() {
             Content::Parts(parts.collect())
         } else {
@@ -269,14 +353,26 @@ fn head(head: &[u8], charset: Charset) -> (Option<String>, String, Vec<Parameter
         letter == ';' && !quoted
     });
     let name = parts.next().unwrap_or_default().trim();
-    let (group, name) = name.rsplit_once('.').map_or((None, name), |(group, name)| (Some(group.to_lowercase()), name));
+    let (group, name) = name.rsplit_once('.').map_or((None, name), |(group, name)| {
+        (Some(group.to_lowercase()), name)
+    });
     let parameter = |parameter: &str| {
         let (name, value) = parameter.split_once('=').unwrap_or(("TYPE", parameter));
-        let (name, value) = (name.trim().to_ascii_uppercase(), value.trim().replace('"', ""));
-        let carries = matches!(&*value.to_ascii_uppercase(), "QUOTED-PRINTABLE" | "BASE64" | "8BIT" | "7BIT");
+        let (name, value) = (
+            name.trim().to_ascii_uppercase(),
+            value.trim().replace('"', ""),
+        );
+        let carries = matches!(
+            &*value.to_ascii_uppercase(),
+            "QUOTED-PRINTABLE" | "BASE64" | "8BIT" | "7BIT"
+        );
         (!carries && !value.is_empty()).then_some(Parameter { name, value })
     };
-    (group, name.trim().to_ascii_uppercase(), parts.filter_map(parameter).collect())
+    (
+        group,
+        name.trim().to_ascii_uppercase(),
+        parts.filter_map(parameter).collect(),
+    )
 }
 
 fn part(value: VCardValue) -> String {
@@ -299,7 +395,9 @@ fn colon(property: &[u8]) -> Option<usize> {
 
 /// Removes line ends, the space after each, and the `=` of soft breaks.
 fn unfold(raw: &[u8], is_quoted_printable: bool, indents: bool) -> Vec<u8> {
-    let mut lines = raw.split(|byte| *byte == b'\n').map(|line| line.strip_suffix(b"\r").unwrap_or(line));
+    let mut lines = raw
+        .split(|byte| *byte == b'\n')
+        .map(|line| line.strip_suffix(b"\r").unwrap_or(line));
     let mut unfolded = lines.next().unwrap_or_default().to_vec();
     for line in lines {
         let is_soft = is_quoted_printable && unfolded.ends_with(b"=");
@@ -321,9 +419,16 @@ pub(super) fn soft_breaks(raw: &[u8]) -> (usize, usize) {
     if colon(raw).is_none_or(|colon| Carrier::of(&raw[..colon]) != Carrier::QuotedPrintable) {
         return (0, 0);
     }
-    let lines = raw.split(|byte| *byte == b'\n').map(|line| line.strip_suffix(b"\r").unwrap_or(line));
-    let breaks = lines.clone().zip(lines.skip(1)).filter(|(line, _)| line.ends_with(b"="));
-    breaks.fold((0, 0), |(all, indented), (_, next)| (all + 1, indented + usize::from(begins_blank(next))))
+    let lines = raw
+        .split(|byte| *byte == b'\n')
+        .map(|line| line.strip_suffix(b"\r").unwrap_or(line));
+    let breaks = lines
+        .clone()
+        .zip(lines.skip(1))
+        .filter(|(line, _)| line.ends_with(b"="));
+    breaks.fold((0, 0), |(all, indented), (_, next)| {
+        (all + 1, indented + usize::from(begins_blank(next)))
+    })
 }
 
 #[cfg(test)]
@@ -346,17 +451,32 @@ mod tests {
     #[test]
     fn old_cards_are_read_in_the_charset_that_they_are_in() {
         for (raw, shown) in [
-            (&b"FN;CHARSET=UTF-8;ENCODING=QUOTED-PRINTABLE:K=C3=B6hnlein"[..], "Köhnlein"),
+            (
+                &b"FN;CHARSET=UTF-8;ENCODING=QUOTED-PRINTABLE:K=C3=B6hnlein"[..],
+                "Köhnlein",
+            ),
             (b"FN;ENCODING=QUOTED-PRINTABLE:K=C3=B6hnlein", "Köhnlein"),
             (b"FN;quoted-printable:K=C3=B6hnlein", "Köhnlein"),
-            (b"FN;encoding=\"Quoted-Printable\":K=c3=b6hnlein", "Köhnlein"),
+            (
+                b"FN;encoding=\"Quoted-Printable\":K=c3=b6hnlein",
+                "Köhnlein",
+            ),
             (b"FN;ENCODING=QUOTED-PRINTABLE:K=F6hnlein", "Köhnlein"),
             (b"FN;CHARSET=ISO-8859-1:K\xF6hnlein", "Köhnlein"),
             (b"FN:K\xF6hnlein", "Köhnlein"),
             (b"FN;CHARSET=ISO-8859-1:K\xC3\xB6hnlein", "Köhnlein"),
-            (b"LABEL;CHARSET=Windows-1251;QUOTED-PRINTABLE:=CB=FC=E2=B3=E2", "Львів"),
-            (b"FN;CHARSET=SHIFT_JIS;ENCODING=QUOTED-PRINTABLE:=8ER=93c=91=BE=98Y", "山田太郎"),
-            (b"FN;CHARSET=SHIFT_JIS;ENCODING=QUOTED-PRINTABLE:=95\\=8E=A6", "表示"),
+            (
+                b"LABEL;CHARSET=Windows-1251;QUOTED-PRINTABLE:=CB=FC=E2=B3=E2",
+                "Львів",
+            ),
+            (
+                b"FN;CHARSET=SHIFT_JIS;ENCODING=QUOTED-PRINTABLE:=8ER=93c=91=BE=98Y",
+                "山田太郎",
+            ),
+            (
+                b"FN;CHARSET=SHIFT_JIS;ENCODING=QUOTED-PRINTABLE:=95\\=8E=A6",
+                "表示",
+            ),
             (b"NOTE;ENCODING=QUOTED-PRINTABLE:a=0D=0A=\nb", "a\nb"),
         ] {
             assert_eq!(text(raw, "2.1"), shown, "{}", String::from_utf8_lossy(raw));
@@ -365,14 +485,26 @@ mod tests {
 
     #[test]
     fn one_broken_byte_costs_one_letter() {
-        assert_eq!(text(b"NOTE:Gr\xC3\xBC\xC3\x9Fe aus K\xC3\xB6ln\xC3", "3.0"), "Grüße aus Köln\u{fffd}");
+        assert_eq!(
+            text(b"NOTE:Gr\xC3\xBC\xC3\x9Fe aus K\xC3\xB6ln\xC3", "3.0"),
+            "Grüße aus Köln\u{fffd}"
+        );
     }
 
     #[test]
     fn lines_are_joined_before_letters_are_read() {
         assert_eq!(text(b"NOTE:Gr\xC3\r\n \xBC\xC3\x9Fe", "3.0"), "Grüße");
-        assert_eq!(text(b"FN;ENCODING=QUOTED-PRINTABLE:=D0=\r\n =92=D0=B5=D1=\r\n =80", "2.1"), "Вер");
-        assert_eq!(text(b"NOTE;QUOTED-PRINTABLE:one=\r\n two=\r\nthree", "2.1"), "one twothree");
+        assert_eq!(
+            text(
+                b"FN;ENCODING=QUOTED-PRINTABLE:=D0=\r\n =92=D0=B5=D1=\r\n =80",
+                "2.1"
+            ),
+            "Вер"
+        );
+        assert_eq!(
+            text(b"NOTE;QUOTED-PRINTABLE:one=\r\n two=\r\nthree", "2.1"),
+            "one twothree"
+        );
     }
 
     #[test]
@@ -390,7 +522,10 @@ mod tests {
         );
         assert_eq!(text(b"CATEGORIES:a,b\\,c", "4.0"), "a|b,c");
         assert_eq!(text(b"PHOTO;ENCODING=b:AAEC", "3.0"), "[0, 1, 2]");
-        assert_eq!(text(b"PHOTO:data:image/png;base64,AAEC/w==", "4.0"), "[0, 1, 2, 255]");
+        assert_eq!(
+            text(b"PHOTO:data:image/png;base64,AAEC/w==", "4.0"),
+            "[0, 1, 2, 255]"
+        );
         assert_eq!(text(b"GEO:48.09,-4.32", "3.0"), "48.09,-4.32");
     }
 
@@ -398,14 +533,19 @@ mod tests {
     fn a_colon_in_an_address_label_does_not_shift_the_address() {
         let property = read(b"ADR;TYPE=work;LABEL=1 rue A^n: B:x\\ny:;;1 rue A;Lyon;;69001;France");
         assert_eq!(property.parameter("LABEL"), Some("1 rue A^n: B:x\\ny"));
-        let Some(Content::Parts(parts)) = property.content(Some("4.0")) else { panic!() };
+        let Some(Content::Parts(parts)) = property.content(Some("4.0")) else {
+            panic!()
+        };
         assert_eq!(parts, ["", "", "1 rue A", "Lyon", "", "69001", "France"]);
     }
 
     #[test]
     fn what_stands_before_the_colon_is_told_apart() {
         let property = read(b"item1.EMAIL;TYPE=\"a:b\",Home;type=pref;LANGUAGE=fr:x@y.z");
-        assert_eq!((property.name.as_str(), property.group.as_deref()), ("EMAIL", Some("item1")));
+        assert_eq!(
+            (property.name.as_str(), property.group.as_deref()),
+            ("EMAIL", Some("item1"))
+        );
         assert_eq!(property.rest(), "EMAIL;LANGUAGE=fr");
         assert_eq!(read(b"TEL;WORK;VOICE;FAX;8BIT:1").types(), ["work", "fax"]);
         assert!(Property::read(b"no colon", UTF_8, true).is_none());

@@ -1,8 +1,8 @@
 //! Reads the two lists of brands.
 //!
-//! A section's title has the countries (`fr,de` or `all`) and the category (or `none`). A line is one company:
-//! `Name; Other name; @domain`. `?` marks a weak name, `~` one of fair [`Strength`], and `=` a name that is shown but
-//! not looked for. No name of the open list is more than fair.
+//! A section's title has the countries (`fr,de` or `all`) and the category (or `none`). A line is
+//! one company: `Name; Other name; @domain`. `?` marks a weak name, `~` one of fair [`Strength`],
+//! and `=` a name that is shown but not looked for. No name of the open list is more than fair.
 
 use std::collections::HashMap;
 
@@ -13,9 +13,13 @@ pub(super) const OWN: &str = include_str!("own.txt");
 pub(super) const OPEN: &str = include_str!("open.txt");
 /// These may stand before a name without being part of it.
 const OPENINGS: [&str; 9] = ["the", "www", "sa", "sas", "sarl", "snc", "ets", "ste", "fa"];
-/// A name of the open list that ends with one of these is also an address, after which other businesses are named.
-const PLACES: [&str; 9] = ["street", "road", "avenue", "lane", "square", "park", "hill", "bridge", "valley"];
-/// Companies that give their customers addresses at their own domain, so that a mail from it proves nothing.
+/// A name of the open list that ends with one of these is also an address, after which other
+/// businesses are named.
+const PLACES: [&str; 9] = [
+    "street", "road", "avenue", "lane", "square", "park", "hill", "bridge", "valley",
+];
+/// Companies that give their customers addresses at their own domain, so that a mail from it proves
+/// nothing.
 const MAILBOXES: [&str; 12] = [
     "orange.fr",
     "free.fr",
@@ -65,13 +69,27 @@ impl Alias {
         let words = spelling::words(entry);
         let strength = match origin {
             _ if entry.starts_with('?') => Strength::Weak,
-            Origin::Open if words.last().is_some_and(|last| PLACES.contains(&last.as_str())) => Strength::Weak,
+            Origin::Open
+                if words
+                    .last()
+                    .is_some_and(|last| PLACES.contains(&last.as_str())) =>
+            {
+                Strength::Weak
+            }
             Origin::Own if !entry.starts_with('~') => Strength::Strong,
             _ => Strength::Fair,
         };
         let words = without_opening(&words);
         let last_word_bytes = words.last().map_or(0, String::len);
-        Self { key: words.concat(), brand, origin, strength, words: words.len(), countries, last_word_bytes }
+        Self {
+            key: words.concat(),
+            brand,
+            origin,
+            strength,
+            words: words.len(),
+            countries,
+            last_word_bytes,
+        }
     }
 
     pub(super) fn is_in(&self, country: Country) -> bool {
@@ -84,7 +102,8 @@ impl Alias {
         self.countries == "all" || self.countries.contains(code)
     }
 
-    /// Whether so many of its first bytes still tell the name: the cut must leave a good part of the last word.
+    /// Whether so many of its first bytes still tell the name: the cut must leave a good part of
+    /// the last word.
     pub(super) fn may_be_cut_to(&self, bytes: usize) -> bool {
         let missing = self.key.len().saturating_sub(bytes);
         let is_enough = missing > 0 && missing * 3 <= bytes && missing + 3 <= self.last_word_bytes;
@@ -95,7 +114,9 @@ impl Alias {
 
     fn shares_a_country(&self, other: &Self) -> bool {
         let is_shared = |code| other.countries.contains(code);
-        self.countries == "all" || other.countries == "all" || self.countries.split(',').any(is_shared)
+        self.countries == "all"
+            || other.countries == "all"
+            || self.countries.split(',').any(is_shared)
     }
 }
 
@@ -116,7 +137,11 @@ impl Lists {
             let known = domains.entry(domain).or_insert(Some(brand));
             *known = known.filter(|known| known.name == brand.name);
         }
-        domains.extend(own_domains.into_iter().map(|(domain, brand)| (domain, Some(brand))));
+        domains.extend(
+            own_domains
+                .into_iter()
+                .map(|(domain, brand)| (domain, Some(brand))),
+        );
         domains.retain(|domain, _| !MAILBOXES.contains(domain));
         Self { own, open, domains }
     }
@@ -130,16 +155,29 @@ pub(super) fn without_opening(words: &[String]) -> &[String] {
 }
 
 /// Reads the names and the domains of a list. What `own` says about a name or a company wins.
-fn read(list: &'static str, origin: Origin, own: &[Alias]) -> (Vec<Alias>, Vec<(&'static str, Brand)>) {
+fn read(
+    list: &'static str,
+    origin: Origin,
+    own: &[Alias],
+) -> (Vec<Alias>, Vec<(&'static str, Brand)>) {
     let (mut aliases, mut domains) = (Vec::new(), Vec::new());
     let known = |alias: &Alias| {
         let from = &own[own.partition_point(|known| known.key < alias.key)..];
-        from.iter().take_while(|known| known.key == alias.key).find(|known| known.shares_a_country(alias))
+        from.iter()
+            .take_while(|known| known.key == alias.key)
+            .find(|known| known.shares_a_country(alias))
     };
     for (title, line) in spelling::lines(list) {
         let (countries, category) = title.split_once(' ').unwrap_or_default();
-        let name = line.split("; ").next().unwrap_or(line).trim_start_matches(['?', '~', '=']);
-        let mut brand = Brand { name, category: category::named(category) };
+        let name = line
+            .split("; ")
+            .next()
+            .unwrap_or(line)
+            .trim_start_matches(['?', '~', '=']);
+        let mut brand = Brand {
+            name,
+            category: category::named(category),
+        };
         for (position, part) in line.split("; ").enumerate() {
             if let Some(domain) = part.strip_prefix('@') {
                 domains.push((domain, brand));
@@ -151,7 +189,10 @@ fn read(list: &'static str, origin: Origin, own: &[Alias]) -> (Vec<Alias>, Vec<(
                 None if !part.starts_with('=') => {
                     // Many banks drop the `&`, but `C&A` without it is anybody's initials.
                     if alias.key.contains(spelling::AND) && alias.key.len() > 5 {
-                        aliases.push(Alias { key: alias.key.replace(spelling::AND, ""), ..alias.clone() });
+                        aliases.push(Alias {
+                            key: alias.key.replace(spelling::AND, ""),
+                            ..alias.clone()
+                        });
                     }
                     aliases.push(alias);
                 }

@@ -17,7 +17,9 @@ use allod_protocol::{
 use maud::{Markup, html};
 
 use super::shown::{self, goes_to, may_keep, passphrase, when, wrong};
-use crate::framework::{Choice, FormData, PageContext, PageResult, Tab, bdi, go, lent_row, marked, parts::*, time};
+use crate::framework::{
+    Choice, FormData, PageContext, PageResult, Tab, bdi, go, lent_row, marked, parts::*, time,
+};
 
 fn wished(detail: &AskDetailJson) -> Duration {
     Duration::from_secs(60 * detail.agent.as_ref().map_or(0, |agent| agent.minutes))
@@ -27,7 +29,8 @@ fn runs_at(detail: &AskDetailJson) -> &str {
     detail.agent.as_ref().map_or("", |agent| &agent.runs_at)
 }
 
-/// Returns the end of the longer loan on offer: the time that was asked for, or else the end of the day.
+/// Returns the end of the longer loan on offer: the time that was asked for, or else the end of the
+/// day.
 fn longer(detail: &AskDetailJson) -> Option<Timestamp> {
     let now = time_text::now();
     if wished(detail) > AGENT_LOAN {
@@ -38,15 +41,28 @@ fn longer(detail: &AskDetailJson) -> Option<Timestamp> {
 }
 
 fn value(detail: &AskDetailJson, path: &str) -> Option<String> {
-    detail.values.iter().find(|value| value.path == path).map(shown::value)
+    detail
+        .values
+        .iter()
+        .find(|value| value.path == path)
+        .map(shown::value)
 }
 
 /// Renders the ask. After a mistake, `sent` preserves what the person had unticked.
-pub fn screen(context: &PageContext, detail: &AskDetailJson, sent: Option<(&FormData, Markup)>) -> PageResult {
+pub fn screen(
+    context: &PageContext,
+    detail: &AskDetailJson,
+    sent: Option<(&FormData, Markup)>,
+) -> PageResult {
     let (ask, id, runs_at) = (&detail.ask, &detail.ask.ask, runs_at(detail));
     let (span, (sent, mistake)) = (wished(detail).min(AGENT_LOAN), sent.unzip());
     let minutes = span.as_secs() / 60;
-    let title = msg!("agent-asks", peer = &ask.peer, count = ask.selectors.len(), minutes);
+    let title = msg!(
+        "agent-asks",
+        peer = &ask.peer,
+        count = ask.selectors.len(),
+        minutes
+    );
     context.question(Tab::Companies, &title).show(html! {
         (back("/", "page-place-today"))
         (heading(title, goes_to(runs_at)))
@@ -146,13 +162,19 @@ pub async fn lend(context: PageContext, id: String, sent: FormData) -> PageResul
         return Ok(go(Url::new("/asks").part(&id)));
     }
     if sent.all("lend").is_empty() {
-        return screen(&context, &detail, Some((&sent, say("page-ask-nothing-ticked"))));
+        return screen(
+            &context,
+            &detail,
+            Some((&sent, say("page-ask-nothing-ticked"))),
+        );
     }
     if let Some(end) = longer(&detail).filter(|_| sent.one("span") == "longer") {
         return once_more(&context, &detail, &sent, end, None);
     }
     let until = time_text::parse_rfc3339(sent.one("until"));
-    let answer = AnswerAsk::new(id).only(to_texts(sent.all("lend"))).until(until.map(time_text::rfc3339));
+    let answer = AnswerAsk::new(id)
+        .only(to_texts(sent.all("lend")))
+        .until(until.map(time_text::rfc3339));
     let Err(error) = context.call_proved(answer, sent.exact("pass")).await else {
         return Ok(context.done(shown::path(&detail.ask.peer, ""), "agent-go-on"));
     };

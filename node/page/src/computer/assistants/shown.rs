@@ -19,22 +19,41 @@ pub fn path(name: &str, below: &str) -> String {
 
 /// A value as an assistant gets it. A computed answer is worded, since its bare number says little.
 pub fn value(field: &FieldJson) -> String {
-    if field.source == SOURCE_COMPUTED { things::value(&locale(), field) } else { handed(&field.value) }
+    if field.source == SOURCE_COMPUTED {
+        things::value(&locale(), field)
+    } else {
+        handed(&field.value)
+    }
 }
 
 pub fn goes_to(runs_at: &str) -> Markup {
-    let id = if runs_at == RUNS_HERE { "agent-runs-here" } else { "agent-runs-there" };
+    let id = if runs_at == RUNS_HERE {
+        "agent-runs-here"
+    } else {
+        "agent-runs-there"
+    };
     say(msg!(id, company = bold(bdi(runs_at))))
 }
 
 pub fn may_keep(runs_at: &str) -> Markup {
-    say(msg!(if runs_at == RUNS_HERE { "agent-keeps-here" } else { "agent-keeps-there" }, company = runs_at))
+    say(msg!(
+        if runs_at == RUNS_HERE {
+            "agent-keeps-here"
+        } else {
+            "agent-keeps-there"
+        },
+        company = runs_at
+    ))
 }
 
 /// Formats a time within the next 24 hours.
 pub fn when(at: Timestamp) -> String {
     let clock = locale().clock(at);
-    if locale().date(at) == locale().date(time_text::now()) { clock } else { say_text(msg!("agent-tomorrow", clock)) }
+    if locale().date(at) == locale().date(time_text::now()) {
+        clock
+    } else {
+        say_text(msg!("agent-tomorrow", clock))
+    }
 }
 
 /// Renders the passphrase field, below the form's error if there is one.
@@ -48,7 +67,9 @@ pub fn passphrase(label: impl Phrase, mistake: Option<Markup>) -> Markup {
 /// Returns the error that a form shows when the node refuses it.
 pub fn wrong(context: &PageContext, error: &ClientError) -> Result<Markup, PageError> {
     match error {
-        ClientError::Answered(error) if error.id == "node-wrong-passphrase" => Ok(say("agent-wrong")),
+        ClientError::Answered(error) if error.id == "node-wrong-passphrase" => {
+            Ok(say("agent-wrong"))
+        }
         error => Ok(bdi(&context.refusal(error)?)),
     }
 }

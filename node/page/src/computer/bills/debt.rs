@@ -1,4 +1,5 @@
-//! The parts of a bill's screen that show its papers and payments, its own words, and the bill that it may belong to.
+//! The parts of a bill's screen that show its papers and payments, its own words, and the bill that
+//! it may belong to.
 
 use allod_api::{JoinDocument, Text, Url};
 use allod_messages::bills::{Worded, id_of};
@@ -11,10 +12,14 @@ use crate::framework::{FormData, PageContext, PageResult, bdi, parts::*, record_
 const LINES_SHOWN: usize = 150;
 
 fn path(document: &str) -> String {
-    Url::new("/documents").part(id_of(document)).as_str().to_owned()
+    Url::new("/documents")
+        .part(id_of(document))
+        .as_str()
+        .to_owned()
 }
 
-/// Renders the answers to whether it belongs to another bill, or the way to the bill that it belongs to.
+/// Renders the answers to whether it belongs to another bill, or the way to the bill that it
+/// belongs to.
 pub(super) fn question(context: &PageContext, one: Worded<'_>) -> Markup {
     html! {
         @if let Some(other) = &one.maybe_part_of {
@@ -34,8 +39,17 @@ pub(super) fn question(context: &PageContext, one: Worded<'_>) -> Markup {
 }
 
 pub(super) async fn join(context: PageContext, id: String, sent: FormData) -> PageResult {
-    let bill = context.call(JoinDocument::new(id_of(&id)).to(sent.some("to"))).await?;
-    Ok(context.done(path(&bill.document), if sent.has("to") { "documents-joined" } else { "documents-separated" }))
+    let bill = context
+        .call(JoinDocument::new(id_of(&id)).to(sent.some("to")))
+        .await?;
+    Ok(context.done(
+        path(&bill.document),
+        if sent.has("to") {
+            "documents-joined"
+        } else {
+            "documents-separated"
+        },
+    ))
 }
 
 /// Renders the papers and the payments in the order of time, unless one sentence has said it all.
@@ -64,7 +78,11 @@ pub(super) fn history(context: &PageContext, one: Worded<'_>) -> Markup {
         };
         (
             payment.date.as_str(),
-            line(Some(record_path(&payment.record).to_string()), one.payment_words(payment), correction),
+            line(
+                Some(record_path(&payment.record).to_string()),
+                one.payment_words(payment),
+                correction,
+            ),
         )
     });
     html! {
@@ -77,12 +95,21 @@ pub(super) fn history(context: &PageContext, one: Worded<'_>) -> Markup {
     }
 }
 
-/// Renders the words that the sandbox took from the paper. The cells that hold its amounts or its number are bold.
+/// Renders the words that the sandbox took from the paper. The cells that hold its amounts or its
+/// number are bold.
 pub(super) fn text(one: Worded<'_>) -> Markup {
     let digits = |text: &str| String::from_iter(text.chars().filter(char::is_ascii_digit));
-    let values = [&one.amount, &one.payable, &one.reference].into_iter().flatten().map(|value| digits(value));
+    let values = [&one.amount, &one.payable, &one.reference]
+        .into_iter()
+        .flatten()
+        .map(|value| digits(value));
     let values = values.filter(|value| value.len() > 2).collect_vec();
-    let lines = one.text.iter().flat_map(|text| text.lines()).filter(|line| !line.trim().is_empty()).collect_vec();
+    let lines = one
+        .text
+        .iter()
+        .flat_map(|text| text.lines())
+        .filter(|line| !line.trim().is_empty())
+        .collect_vec();
     html! {
         @if !lines.is_empty() || one.original.is_some() && !one.from_shop {
             section.part #paper {

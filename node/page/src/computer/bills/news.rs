@@ -10,14 +10,15 @@ use rust_decimal::Decimal;
 
 use crate::framework::{Item, Rank, Reader, news::in_turns, parts::*, time};
 
-/// A bill is pressing from a week before its due day, so that one visit a week misses none, until two weeks after.
-/// From then on it is only counted.
+/// A bill is pressing from a week before its due day, so that one visit a week misses none, until
+/// two weeks after. From then on it is only counted.
 const DUE_DAYS: std::ops::RangeInclusive<i64> = -14..=7;
 /// A bill that is older than this is no news, even if its mail was just copied into the mailbox.
 const NEW_AGE_MAX_DAYS: i64 = 45;
 /// A bill without a warning is listed from this many days before its due day.
 const AHEAD_DAYS: i64 = 31;
-/// How many bills of each sort get a line of their own. Those with a warning are a sort, so they displace no others.
+/// How many bills of each sort get a line of their own. Those with a warning are a sort, so they
+/// displace no others.
 const NAMED_MAX: usize = 20;
 const DUE: &str = "/documents?due=true";
 
@@ -30,20 +31,29 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
         .map(|one| Worded::new(one, &locale))
         .sorted_by_cached_key(|bill| bill.due_day())
         .collect_vec();
-    // A stranger chooses the due day of such a bill, but not when it arrived. Unconfirmed senders share one turn.
+    // A stranger chooses the due day of such a bill, but not when it arrived. Unconfirmed senders
+    // share one turn.
     doubtful.sort_by_key(|bill| &bill.received);
     let doubtful = in_turns(doubtful, |bill| bill.sender.as_text());
-    let doubtful = doubtful.into_iter().map(|one| Worded::new(one, &locale)).collect_vec();
+    let doubtful = doubtful
+        .into_iter()
+        .map(|one| Worded::new(one, &locale))
+        .collect_vec();
     let mut items = Vec::from_iter(summary(&sound, &doubtful));
-    let others =
-        all.iter().filter(|one| other_news(one).is_some()).sorted_by_key(|one| std::cmp::Reverse(&one.received));
-    let others = in_turns(others, |one| one.sender.as_text()).into_iter().take(NAMED_MAX);
+    let others = all
+        .iter()
+        .filter(|one| other_news(one).is_some())
+        .sorted_by_key(|one| std::cmp::Reverse(&one.received));
+    let others = in_turns(others, |one| one.sender.as_text())
+        .into_iter()
+        .take(NAMED_MAX);
     items.extend(others.filter_map(|one| other_item(&Worded::new(one, &locale))));
     let (mut more_due, mut more_new) = (Vec::new(), Vec::new());
     for bills in [&sound, &doubtful] {
         let (mut due, mut new) = (0, 0);
         for bill in bills {
-            let is_ahead = is_to_pay(bill) && days_left(bill).is_some_and(|days| (0..=AHEAD_DAYS).contains(&days));
+            let is_ahead = is_to_pay(bill)
+                && days_left(bill).is_some_and(|days| (0..=AHEAD_DAYS).contains(&days));
             if (is_pressing(bill) || is_ahead) && due < NAMED_MAX {
                 due += 1;
                 items.push(item(reader, bill));
@@ -57,17 +67,46 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
             }
         }
     }
-    let waiting = sound.iter().chain(&doubtful).filter(|one| one.waiting).collect();
-    let are_old = more_due.iter().all(|bill| days_left(bill).is_some_and(|days| days < *DUE_DAYS.start()));
-    let due_title = if are_old { "documents-news-old" } else { "documents-news-more-due" };
+    let waiting = sound
+        .iter()
+        .chain(&doubtful)
+        .filter(|one| one.waiting)
+        .collect();
+    let are_old = more_due
+        .iter()
+        .all(|bill| days_left(bill).is_some_and(|days| days < *DUE_DAYS.start()));
+    let due_title = if are_old {
+        "documents-news-old"
+    } else {
+        "documents-news-more-due"
+    };
     for (bills, rank, title, line, link) in [
         (more_due, Rank::Due, due_title, "documents-news-see", DUE),
-        (more_new, Rank::NewBill, "documents-news-more-new", "documents-news-see", "/documents"),
-        (waiting, Rank::Waits, "documents-news-waiting", "documents-waiting-why", "/documents?waiting=true"),
+        (
+            more_new,
+            Rank::NewBill,
+            "documents-news-more-new",
+            "documents-news-see",
+            "/documents",
+        ),
+        (
+            waiting,
+            Rank::Waits,
+            "documents-news-waiting",
+            "documents-waiting-why",
+            "/documents?waiting=true",
+        ),
     ] {
-        let item = Item::new(rank, msg!(title, count = bills.len()), link, line).done_as("page-today-ignore");
-        let item = if bills.iter().all(|bill| !bill.warnings.is_empty()) { item.doubtful() } else { item };
-        items.extend((!bills.is_empty()).then(|| item.cause(bills.iter().map(|bill| bill.id()).join(" "))));
+        let item = Item::new(rank, msg!(title, count = bills.len()), link, line)
+            .done_as("page-today-ignore");
+        let item = if bills.iter().all(|bill| !bill.warnings.is_empty()) {
+            item.doubtful()
+        } else {
+            item
+        };
+        items.extend(
+            (!bills.is_empty()).then(|| item.cause(bills.iter().map(|bill| bill.id()).join(" "))),
+        );
     }
     Ok(items)
 }
@@ -83,7 +122,10 @@ fn other_news(one: &DocumentJson) -> Option<(Rank, &'static str)> {
         Some(Subtype::PriceNotice) => Some((Rank::Dearer, "documents-news-price")),
         Some(Subtype::Unread) => Some((Rank::NewBill, "documents-news-unread")),
         _ if one.state == BillState::Credit => Some((Rank::NewBill, "documents-news-back")),
-        _ => one.reminded.as_ref().map(|_| (Rank::NewBill, "documents-news-reminded")),
+        _ => one
+            .reminded
+            .as_ref()
+            .map(|_| (Rank::NewBill, "documents-news-reminded")),
     }
 }
 
@@ -96,25 +138,37 @@ fn other_item(one: &Worded<'_>) -> Option<Item> {
             (one.say(if one.sender.is_some() { "documents-news-sent-by" } else { "documents-warning-unconfirmed" }))
         }
     };
-    let item = Item::new(rank, one.say(title), one.path(), line).cause(one.left.as_text()).done_as("page-today-ignore");
-    Some(if one.warnings.is_empty() && (one.sender.is_some() || one.state != BillState::None) {
-        item
-    } else {
-        item.doubtful()
-    })
+    let item = Item::new(rank, one.say(title), one.path(), line)
+        .cause(one.left.as_text())
+        .done_as("page-today-ignore");
+    Some(
+        if one.warnings.is_empty() && (one.sender.is_some() || one.state != BillState::None) {
+            item
+        } else {
+            item.doubtful()
+        },
+    )
 }
 
 /// Says what is to pay within a week, overdue bills included. A bill with a warning is in no total.
 fn summary(sound: &[Worded<'_>], doubtful: &[Worded<'_>]) -> Option<Item> {
-    sound.iter().chain(doubtful).find(|bill| bill.state == BillState::Due)?;
+    sound
+        .iter()
+        .chain(doubtful)
+        .find(|bill| bill.state == BillState::Due)?;
     let (today, last) = (locale().day_ahead(0), locale().day_ahead(*DUE_DAYS.end()));
     let is_owed = |bill: &&Worded<'_>| {
         let is_in_time = |due| due <= last && (today <= due || days_left(bill).is_some());
         bill.state == BillState::Due && bill.due_day().is_some_and(is_in_time)
     };
-    let (debited, to_pay): (Vec<&Worded<'_>>, Vec<_>) =
-        sound.iter().filter(is_owed).partition(|bill| bill.direct_debit);
-    let late = to_pay.iter().filter(|bill| bill.due_day() < Some(today)).count();
+    let (debited, to_pay): (Vec<&Worded<'_>>, Vec<_>) = sound
+        .iter()
+        .filter(is_owed)
+        .partition(|bill| bill.direct_debit);
+    let late = to_pay
+        .iter()
+        .filter(|bill| bill.due_day() < Some(today))
+        .count();
     let unchecked = doubtful.iter().filter(is_owed).count();
     let line = html! {
         @if !to_pay.is_empty() { (msg!("documents-week-pay", amount = total(&to_pay), count = to_pay.len())) " " }
@@ -128,7 +182,11 @@ fn summary(sound: &[Worded<'_>], doubtful: &[Worded<'_>]) -> Option<Item> {
 
 /// The field that says how much is to pay.
 fn owed_field(bill: &Worded<'_>) -> &'static str {
-    if bill.left.is_some() && bill.state != BillState::Paid { "left" } else { "amount" }
+    if bill.left.is_some() && bill.state != BillState::Paid {
+        "left"
+    } else {
+        "amount"
+    }
 }
 
 fn owed(bill: &Worded<'_>) -> Decimal {
@@ -137,14 +195,28 @@ fn owed(bill: &Worded<'_>) -> Decimal {
 
 /// Adds up each currency, and says so if a part of the total is a guess.
 fn total(bills: &[&Worded<'_>]) -> Markup {
-    let amounts = bills.iter().map(|bill| (bill.currency.as_deref().unwrap_or_default(), owed(bill)));
-    let sums = amounts.into_grouping_map().fold(Decimal::ZERO, |sum, _, amount| sum.saturating_add(amount));
-    let value = bold(some_of(sums.into_iter().sorted().map(|(currency, sum)| locale().money(sum, currency))));
-    let is_guess = |bill: &&Worded<'_>| bill.is_guessed(owed_field(bill)) || bill.is_guessed("direct_debit");
-    if bills.iter().any(is_guess) { say(msg!("documents-guessed", value)) } else { value }
+    let amounts = bills
+        .iter()
+        .map(|bill| (bill.currency.as_deref().unwrap_or_default(), owed(bill)));
+    let sums = amounts
+        .into_grouping_map()
+        .fold(Decimal::ZERO, |sum, _, amount| sum.saturating_add(amount));
+    let value = bold(some_of(
+        sums.into_iter()
+            .sorted()
+            .map(|(currency, sum)| locale().money(sum, currency)),
+    ));
+    let is_guess =
+        |bill: &&Worded<'_>| bill.is_guessed(owed_field(bill)) || bill.is_guessed("direct_debit");
+    if bills.iter().any(is_guess) {
+        say(msg!("documents-guessed", value))
+    } else {
+        value
+    }
 }
 
-/// Whether Allod may ask the user to pay it. One that seems to be a direct debit could get paid twice.
+/// Whether Allod may ask the user to pay it. One that seems to be a direct debit could get paid
+/// twice.
 fn is_to_pay(bill: &Worded<'_>) -> bool {
     bill.state == BillState::Due && !needs_a_check(bill) && !bill.direct_debit
 }
@@ -152,7 +224,9 @@ fn is_to_pay(bill: &Worded<'_>) -> bool {
 /// The days until its due day, unless it is sure that the user need not pay it.
 fn days_left(bill: &Worded<'_>) -> Option<i64> {
     let is_debited = bill.direct_debit && !bill.is_guessed("direct_debit");
-    let due = bill.due_day().filter(|_| bill.state == BillState::Due && !is_debited)?;
+    let due = bill
+        .due_day()
+        .filter(|_| bill.state == BillState::Due && !is_debited)?;
     Some(days_between(bill.locale.day_ahead(0), due))
 }
 
@@ -163,24 +237,41 @@ fn is_pressing(bill: &Worded<'_>) -> bool {
 fn is_new(bill: &Worded<'_>) -> bool {
     let age = |day| days_between(day, bill.locale.day_ahead(0));
     let came = time(&bill.received).and_then(|at| bill.locale.local_date(at));
-    let written = bill.date.as_ref().or(bill.due.as_ref()).and_then(|date| date.parse().ok());
+    let written = bill
+        .date
+        .as_ref()
+        .or(bill.due.as_ref())
+        .and_then(|date| date.parse().ok());
     bill.is_bill_or_credit()
         && other_news(bill).is_none()
-        && !(bill.state == BillState::Paid && (bill.marked_paid || bill.is_settled() || !bill.papers.is_empty()))
+        && !(bill.state == BillState::Paid
+            && (bill.marked_paid || bill.is_settled() || !bill.papers.is_empty()))
         && came.is_some_and(|day| age(day) <= DOCUMENT_NEW_DAYS)
         && written.is_none_or(|day| age(day) <= NEW_AGE_MAX_DAYS)
 }
 
 fn item(reader: &Reader, bill: &Worded<'_>) -> Item {
     let (rank, title, notice) = match (is_pressing(bill), is_to_pay(bill)) {
-        (true, true) => (Rank::Due, "documents-news-due", Some("documents-notice-due")),
+        (true, true) => (
+            Rank::Due,
+            "documents-news-due",
+            Some("documents-notice-due"),
+        ),
         (true, false) => (Rank::Waits, "documents-news-check", None),
-        _ if is_new(bill) => (Rank::NewBill, "documents-news-new", Some("documents-notice-new")),
+        _ if is_new(bill) => (
+            Rank::NewBill,
+            "documents-news-new",
+            Some("documents-notice-new"),
+        ),
         _ => (Rank::NewBill, "documents-news-due", None),
     };
     let mut item = Item::new(rank, bill.say(title), bill.path(), bill.line())
         .deadline(days_left(bill).and(bill.due_day()))
-        .money(if bill.state == BillState::Paid { Decimal::ZERO } else { owed(bill) })
+        .money(if bill.state == BillState::Paid {
+            Decimal::ZERO
+        } else {
+            owed(bill)
+        })
         .cause(bill.warning_ids().join(" "))
         // "Done" could be taken for "paid".
         .done_as("page-today-ignore");

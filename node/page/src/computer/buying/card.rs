@@ -1,8 +1,9 @@
-//! One offer in the comparison. All cards of a screen have the same rows, so that these stand side by side.
+//! One offer in the comparison. All cards of a screen have the same rows, so that these stand side
+//! by side.
 
 use allod_api::{
-    CheckedBy, ComparedJson, OfferNumber, OfferSource, OptionalWord, RequirementJson, SwitchJson, SwitchStage,
-    TariffJson, Url, WishJson,
+    CheckedBy, ComparedJson, OfferNumber, OfferSource, OptionalWord, RequirementJson, SwitchJson,
+    SwitchStage, TariffJson, Url, WishJson,
 };
 use allod_formats::{offer::facts, time_text::parse_duration};
 use allod_messages::{buying, things};
@@ -146,7 +147,9 @@ pub fn criterion(offer: &ComparedJson, one: &RequirementJson) -> Markup {
         let digits = &number.to_string();
         let figure = match ComputedAnswer::parse(&one.answer) {
             Some(ComputedAnswer::EnergyYearly) => format!("{}\u{a0}kWh", locale().amount(digits)),
-            Some(ComputedAnswer::NightShare) => say_text(msg!("wishes-page-percent", number = digits)),
+            Some(ComputedAnswer::NightShare) => {
+                say_text(msg!("wishes-page-percent", number = digits))
+            }
             Some(ComputedAnswer::SpendMonthly | ComputedAnswer::IncomeMonthly) => {
                 locale().money(number.0, &offer.tariff.currency)
             }
@@ -157,7 +160,9 @@ pub fn criterion(offer: &ComparedJson, one: &RequirementJson) -> Markup {
     let wanted = chain!(
         one.min.map(|min| bound("wishes-needs-min", min)),
         one.max.map(|max| bound("wishes-needs-max", max)),
-        one.is.as_ref().map(|is| bdi(&buying::answer(lang(), &one.answer, is).1)),
+        one.is
+            .as_ref()
+            .map(|is| bdi(&buying::answer(lang(), &one.answer, is).1)),
     );
     let label = buying::answer(lang(), &one.answer, &Value::Null).0;
     html! { (bdi(&label)) (say("label-colon")) (all_of(wanted)) }
@@ -192,8 +197,15 @@ fn learns(offer: &ComparedJson) -> Markup {
     let things = things::of_selectors(&locale(), &offer.asks);
     let seconds = parse_duration(&offer.keeps).unwrap_or_default().as_secs();
     let units = [(365 * 86_400, "years"), (86_400, "days")];
-    let (each, unit) = units.into_iter().find(|unit| seconds.is_multiple_of(unit.0)).unwrap_or(units[1]);
-    let keeps = msg!("wishes-page-keeps", count = seconds.div_ceil(each), unit = unit.to_owned());
+    let (each, unit) = units
+        .into_iter()
+        .find(|unit| seconds.is_multiple_of(unit.0))
+        .unwrap_or(units[1]);
+    let keeps = msg!(
+        "wishes-page-keeps",
+        count = seconds.div_ceil(each),
+        unit = unit.to_owned()
+    );
     html! {
         @if things.is_empty() {
             (say("wishes-page-learns-nothing"))

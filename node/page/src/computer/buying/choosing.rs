@@ -1,6 +1,8 @@
 //! The question before a choice, with all that the company would learn.
 
-use allod_api::{ChoicePreviewJson, ChoiceRequest, ChooseOffer, PreviewChoice, Text, Url, to_texts};
+use allod_api::{
+    ChoicePreviewJson, ChoiceRequest, ChooseOffer, PreviewChoice, Text, Url, to_texts,
+};
 use allod_client::ClientError;
 use allod_messages::{
     answers, buying, terms,
@@ -16,24 +18,32 @@ use super::{
 use crate::{
     computer::answers::not_computed,
     framework::{
-        Field, FormData, PageContext, PageError, PageResult, Tab, bdi, go, lent_row, marked, mention_own, parts::*,
-        texts,
+        Field, FormData, PageContext, PageError, PageResult, Tab, bdi, go, lent_row, marked,
+        mention_own, parts::*, texts,
     },
     rights::new::hidden,
     terms::numbered,
 };
 
 fn request(id: &str, sent: &FormData) -> ChoiceRequest {
-    ChoiceRequest { wish: Some(id.to_owned()), terms: sent.some("terms").map(str::to_owned), only: None, digest: None }
+    ChoiceRequest {
+        wish: Some(id.to_owned()),
+        terms: sent.some("terms").map(str::to_owned),
+        only: None,
+        digest: None,
+    }
 }
 
-/// Leads back to the wish with the reason, in which things and terms have their names in place of their codes.
+/// Leads back to the wish with the reason, in which things and terms have their names in place of
+/// their codes.
 fn refused(context: &PageContext, id: &str, mut error: ClientError) -> PageError {
     if let ClientError::Answered(error) = &mut error {
         let is_about_terms = error.id == "trade-offer-against-terms";
         for (fact, value) in &mut error.facts {
             let name = match (fact.as_str(), value.as_str()) {
-                ("answer", Some(path)) => ComputedAnswer::parse(path).map(|answer| answers::label(lang(), answer)),
+                ("answer", Some(path)) => {
+                    ComputedAnswer::parse(path).map(|answer| answers::label(lang(), answer))
+                }
                 ("path", Some(path)) => Some(selector_label(&locale(), path)),
                 ("name", Some(code)) if is_about_terms => Some(terms::title(code, lang())),
                 _ => None,
@@ -47,10 +57,18 @@ fn refused(context: &PageContext, id: &str, mut error: ClientError) -> PageError
 }
 
 pub async fn question(context: PageContext, id: String, wanted: FormData) -> PageResult {
-    let preview = context.try_call(PreviewChoice::new(wanted.one("offer"), request(&id, &wanted))).await;
+    let preview = context
+        .try_call(PreviewChoice::new(
+            wanted.one("offer"),
+            request(&id, &wanted),
+        ))
+        .await;
     let preview = preview.map_err(|error| refused(&context, &id, error))?;
     let (offer, from) = (&preview.offer, seller(&preview.offer));
-    let here = path(&id).word("choose").with("offer", wanted.one("offer")).with_some("terms", wanted.some("terms"));
+    let here = path(&id)
+        .word("choose")
+        .with("offer", wanted.one("offer"))
+        .with_some("terms", wanted.some("terms"));
     let title = msg!("wishes-page-choose-title", peer = from);
     context.question(Tab::Buy, &title).show(html! {
         (back(path(&id), "wishes-page-back"))
@@ -107,14 +125,18 @@ pub async fn question(context: PageContext, id: String, wanted: FormData) -> Pag
 }
 
 fn what_for(preview: &ChoicePreviewJson) -> Markup {
-    paragraph(msg!("page-ask-purpose", purpose = purpose(&locale(), &preview.offer.purpose)))
+    paragraph(msg!(
+        "page-ask-purpose",
+        purpose = purpose(&locale(), &preview.offer.purpose)
+    ))
 }
 
 /// The values that would be lent.
 fn lent(preview: &ChoicePreviewJson) -> Markup {
     let from = seller(&preview.offer);
-    let (delicate, usual): (Vec<_>, Vec<_>) =
-        of_fields(&locale(), &preview.values).into_iter().partition(Thing::is_delicate);
+    let (delicate, usual): (Vec<_>, Vec<_>) = of_fields(&locale(), &preview.values)
+        .into_iter()
+        .partition(Thing::is_delicate);
     html! {
         section.part {
             h2 { (msg!("wishes-page-goes", peer = from, day = preview.until)) }
@@ -131,11 +153,16 @@ fn lent(preview: &ChoicePreviewJson) -> Markup {
     }
 }
 
-/// A delicate value, which is marked only once the user ticks it. Its box belongs to the form at the end of the screen.
+/// A delicate value, which is marked only once the user ticks it. Its box belongs to the form at
+/// the end of the screen.
 fn to_tick(place: usize, thing: &Thing) -> Markup {
     let (id, paths) = (format!("only{place}"), &thing.selectors);
     let is_income = *paths == [ComputedAnswer::IncomeMonthly.as_str()];
-    let why = if is_income { "wishes-page-delicate-income" } else { "wishes-page-delicate" };
+    let why = if is_income {
+        "wishes-page-delicate-income"
+    } else {
+        "wishes-page-delicate"
+    };
     html! {
         div.item {
             input type="checkbox" id=(id) form="choose" name="only" value=(paths.join(" ")) required;
@@ -180,7 +207,9 @@ fn learned(preview: &ChoicePreviewJson) -> Markup {
 /// The form for what is asked for and has no value yet. Saving it lends nothing.
 fn missing(context: &PageContext, preview: &ChoicePreviewJson, here: &Url) -> Markup {
     let all = texts(&preview.missing);
-    let (computed, typed): (Vec<&str>, Vec<&str>) = all.iter().partition(|path| ComputedAnswer::parse(path).is_some());
+    let (computed, typed): (Vec<&str>, Vec<&str>) = all
+        .iter()
+        .partition(|path| ComputedAnswer::parse(path).is_some());
     html! {
         section.part {
             @if preview.values.is_empty() {
@@ -204,8 +233,14 @@ fn missing(context: &PageContext, preview: &ChoicePreviewJson, here: &Url) -> Ma
 pub async fn choose(context: PageContext, id: String, sent: FormData) -> PageResult {
     let only = to_texts(sent.all("only").into_iter().flat_map(str::split_whitespace));
     let only = (!only.is_empty()).then_some(only);
-    let body = ChoiceRequest { only, digest: Some(sent.one("digest").into()), ..request(&id, &sent) };
-    let chosen = context.try_call(ChooseOffer::new(sent.one("offer"), body)).await;
+    let body = ChoiceRequest {
+        only,
+        digest: Some(sent.one("digest").into()),
+        ..request(&id, &sent)
+    };
+    let chosen = context
+        .try_call(ChooseOffer::new(sent.one("offer"), body))
+        .await;
     chosen.map_err(|error| refused(&context, &id, error))?;
     Ok(go(path(&id)))
 }

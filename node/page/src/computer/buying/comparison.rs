@@ -1,9 +1,11 @@
-//! The screen of one wish: its offers side by side, the ways to get more, and how far a choice has come.
+//! The screen of one wish: its offers side by side, the ways to get more, and how far a choice has
+//! come.
 
 use std::collections::HashSet;
 
 use allod_api::{
-    CheckedBy, CompareOffers, ComparedJson, ComparisonJson, MarketUseJson, OptionalWord, TariffRateJson, Url, WishJson,
+    CheckedBy, CompareOffers, ComparedJson, ComparisonJson, MarketUseJson, OptionalWord,
+    TariffRateJson, Url, WishJson,
 };
 use allod_messages::{
     buying,
@@ -31,22 +33,45 @@ pub async fn screen(context: PageContext, id: String) -> PageResult {
 /// Renders the screen. `wrong_kwh` is a yearly usage that was typed and could not be read.
 pub async fn show(context: PageContext, id: String, wrong_kwh: Option<&str>) -> PageResult {
     let mut comparison = offers_here(&context, &id).await?;
-    // A market sees each visit, so it is not asked when the screen refreshes itself or turns a page.
-    let asks_markets = !context.is_refresh() && context.here.query().is_none() && !comparison.markets.is_empty();
+    // A market sees each visit, so it is not asked when the screen refreshes itself or turns a
+    // page.
+    let asks_markets =
+        !context.is_refresh() && context.here.query().is_none() && !comparison.markets.is_empty();
     if asks_markets {
         comparison = context.call(CompareOffers::new(&id)).await?;
     }
     let last_asked = visits::note(&context.page, &comparison, asks_markets);
     arrange(&mut comparison);
     let ComparisonJson { items, wish, .. } = &comparison;
-    let shown = context.paged(items).chunks(SHOWN).next().unwrap_or_default();
+    let shown = context
+        .paged(items)
+        .chunks(SHOWN)
+        .next()
+        .unwrap_or_default();
     let lowest = lowest(items);
-    let lacks = |what: &str| items.iter().any(|offer| offer.unpriced_because.as_deref() == Some(what));
-    let uses_meter = items.iter().flat_map(|offer| &offer.tariff.rates).any(TariffRateJson::is_by_meter);
-    let hours = if uses_meter { tariff::hours(&context).await? } else { String::new() };
+    let lacks = |what: &str| {
+        items
+            .iter()
+            .any(|offer| offer.unpriced_because.as_deref() == Some(what))
+    };
+    let uses_meter = items
+        .iter()
+        .flat_map(|offer| &offer.tariff.rates)
+        .any(TariffRateJson::is_by_meter);
+    let hours = if uses_meter {
+        tariff::hours(&context).await?
+    } else {
+        String::new()
+    };
     let companies = sources::for_a_wish(&context, wish).await?;
-    let (switch, estimates) = (switching::section(&context, &comparison).await?, buying::estimates(shown));
-    let is_unchecked = wish.is_open() && shown.iter().any(|offer| offer.checked_by.is(CheckedBy::Market));
+    let (switch, estimates) = (
+        switching::section(&context, &comparison).await?,
+        buying::estimates(shown),
+    );
+    let is_unchecked = wish.is_open()
+        && shown
+            .iter()
+            .any(|offer| offer.checked_by.is(CheckedBy::Market));
     context.screen(Tab::Buy, &wish.text).show(html! {
         (back("/buy", "page-place-buy"))
         div.top {
@@ -78,31 +103,53 @@ pub async fn show(context: PageContext, id: String, wrong_kwh: Option<&str>) -> 
     })
 }
 
-/// Puts the user's choice first and what can't be chosen last, and keeps the best of the offers that say the same.
+/// Puts the user's choice first and what can't be chosen last, and keeps the best of the offers
+/// that say the same.
 fn arrange(ComparisonJson { items, wish, .. }: &mut ComparisonJson) {
     items.sort_by_cached_key(|offer| {
-        (!wish.has_chosen(offer), !offer.eligible, offer.is_against_terms(), offer.omits_kwh)
+        (
+            !wish.has_chosen(offer),
+            !offer.eligible,
+            offer.is_against_terms(),
+            offer.omits_kwh,
+        )
     });
     let mut shown = HashSet::new();
     items.retain(|offer| shown.insert(card_id(offer)));
 }
 
 fn is_comparable(offer: &ComparedJson) -> bool {
-    offer.eligible && offer.price.is_some() && !offer.other_currency && !offer.omits_kwh && !offer.is_against_terms()
+    offer.eligible
+        && offer.price.is_some()
+        && !offer.other_currency
+        && !offer.omits_kwh
+        && !offer.is_against_terms()
 }
 
 /// The offer that is cheaper than all others which the user could have, if there are others.
 fn lowest(items: &[ComparedJson]) -> Option<&String> {
     let comparable = items.iter().filter(|offer| is_comparable(offer));
-    let (first, second) = comparable.sorted_by_key(|offer| Some(offer.price.as_ref()?.number)).next_tuple()?;
+    let (first, second) = comparable
+        .sorted_by_key(|offer| Some(offer.price.as_ref()?.number))
+        .next_tuple()?;
     (first.price != second.price).then_some(&first.offer)
 }
 
 /// The title is the answer: what was chosen, or what the cheapest offer saves.
 fn title(ComparisonJson { items, wish, .. }: &ComparisonJson) -> Markup {
     if let Some(choice) = wish.chosen() {
-        let chosen = items.iter().find(|offer| offer.offer == choice.offer).map_or(choice.from.as_str(), seller);
-        return say_about(if wish.is_waiting() { "wishes-page-waiting" } else { "wishes-page-chosen" }, chosen);
+        let chosen = items
+            .iter()
+            .find(|offer| offer.offer == choice.offer)
+            .map_or(choice.from.as_str(), seller);
+        return say_about(
+            if wish.is_waiting() {
+                "wishes-page-waiting"
+            } else {
+                "wishes-page-chosen"
+            },
+            chosen,
+        );
     }
     if let Some(best) = items.first()
         && let Some(saves) = &best.saves
@@ -110,10 +157,21 @@ fn title(ComparisonJson { items, wish, .. }: &ComparisonJson) -> Markup {
         && is_comparable(best)
         && saves.number > Decimal::ZERO
     {
-        let id = if best.estimated { "wishes-page-saves-about" } else { "wishes-page-saves" };
-        return say(msg!(id, peer = seller(best), saves = locale().money(saves.number, &saves.currency)));
+        let id = if best.estimated {
+            "wishes-page-saves-about"
+        } else {
+            "wishes-page-saves"
+        };
+        return say(msg!(
+            id,
+            peer = seller(best),
+            saves = locale().money(saves.number, &saves.currency)
+        ));
     }
-    say(msg!("wishes-page-count", count = items.iter().filter(|offer| !offer.current).count()))
+    say(msg!(
+        "wishes-page-count",
+        count = items.iter().filter(|offer| !offer.current).count()
+    ))
 }
 
 fn next_steps(context: &PageContext, wish: &WishJson) -> Markup {
@@ -134,8 +192,21 @@ fn next_steps(context: &PageContext, wish: &WishJson) -> Markup {
 }
 
 /// What the prices stand on, and which markets were asked.
-fn footnotes(ComparisonJson { usage, markets, blocked, .. }: &ComparisonJson, last_asked: &[MarketUseJson]) -> Markup {
-    let asked = Vec::from_iter(markets.iter().filter(|one| one.peer.is_none()).map(|one| &one.market));
+fn footnotes(
+    ComparisonJson {
+        usage,
+        markets,
+        blocked,
+        ..
+    }: &ComparisonJson,
+    last_asked: &[MarketUseJson],
+) -> Markup {
+    let asked = Vec::from_iter(
+        markets
+            .iter()
+            .filter(|one| one.peer.is_none())
+            .map(|one| &one.market),
+    );
     let first = |written: &str| month(&locale(), day(&format!("{written}-01")));
     html! {
         @if usage.is_some() || !markets.is_empty() {

@@ -1,5 +1,5 @@
-//! The form for a new wish. A contract whose price went up fills it in, with `from`, `category` and `currency`.
-//! If the user is already looking in that category, it leads to that wish instead.
+//! The form for a new wish. A contract whose price went up fills it in, with `from`, `category` and
+//! `currency`. If the user is already looking in that category, it leads to that wish instead.
 
 use allod_api::{AddWish, ListTerms, ListWishes, Text, Url, WishJson};
 use allod_core::country;
@@ -19,13 +19,20 @@ pub async fn form(context: PageContext, wanted: FormData) -> PageResult {
     let wishes = context.items(ListWishes::new()).await?;
     // Wishes that have ended are ignored, so that another price rise gets a new one.
     let lasts = |wish: &WishJson| wish.is_open() || wish.is_waiting();
-    if let Some(wish) = wishes.iter().find(|wish| lasts(wish) && wish.category.as_str() == wanted.one("category")) {
+    if let Some(wish) = wishes
+        .iter()
+        .find(|wish| lasts(wish) && wish.category.as_str() == wanted.one("category"))
+    {
         return Ok(context.tell(path(&wish.intent), "wishes-page-exists"));
     }
     let mine = own_details(&context).await?;
-    let area = typed_area(own_detail(&mine, "country")).map(|area| area.to_string()).unwrap_or_default();
+    let area = typed_area(own_detail(&mine, "country"))
+        .map(|area| area.to_string())
+        .unwrap_or_default();
     let from = wanted.one("from");
-    let text = wanted.some("from").map(|from| say_text(msg!("wishes-page-less-than", from)));
+    let text = wanted
+        .some("from")
+        .map(|from| say_text(msg!("wishes-page-less-than", from)));
     let typed = FormData::of(&[
         ("text", text.as_text()),
         ("category", wanted.one("category")),
@@ -37,12 +44,20 @@ pub async fn form(context: PageContext, wanted: FormData) -> PageResult {
     screen(context, &typed, None).await
 }
 
-async fn screen(mut context: PageContext, typed: &FormData, mistake: Option<Mistake>) -> PageResult {
+async fn screen(
+    mut context: PageContext,
+    typed: &FormData,
+    mistake: Option<Mistake>,
+) -> PageResult {
     let sets = context.items(ListTerms::new()).await?;
-    let has_more = mistake.is_some() && ["max", "until", "terms"].iter().any(|name| typed.has(name));
+    let has_more =
+        mistake.is_some() && ["max", "until", "terms"].iter().any(|name| typed.has(name));
     let form = Form::new(&mut context, typed, mistake);
-    let categories = Category::iter().map(|one| (one.as_str(), buying::category(lang(), one.as_str())));
-    let terms = sets.iter().map(|set| (set.terms.as_str(), title(&set.terms, lang())));
+    let categories =
+        Category::iter().map(|one| (one.as_str(), buying::category(lang(), one.as_str())));
+    let terms = sets
+        .iter()
+        .map(|set| (set.terms.as_str(), title(&set.terms, lang())));
     context.question(Tab::Buy, "wishes-page-new-title").show(html! {
         (back("/buy", "page-place-buy"))
         div.top {
@@ -79,16 +94,35 @@ fn typed_area(text: &str) -> Option<Area> {
 }
 
 fn request(sent: &FormData) -> Result<AddWish, Mistake> {
-    let text = sent.some("text").ok_or_else(|| Mistake::at("text", "wishes-page-text-wrong"))?;
-    let category = sent.some("category").ok_or_else(|| Mistake::at("category", "wishes-page-category-wrong"))?;
-    let area = typed_area(sent.one("area")).ok_or_else(|| Mistake::at("area", "wishes-page-area-wrong"))?;
+    let text = sent
+        .some("text")
+        .ok_or_else(|| Mistake::at("text", "wishes-page-text-wrong"))?;
+    let category = sent
+        .some("category")
+        .ok_or_else(|| Mistake::at("category", "wishes-page-category-wrong"))?;
+    let area = typed_area(sent.one("area"))
+        .ok_or_else(|| Mistake::at("area", "wishes-page-area-wrong"))?;
     let most = |typed| {
-        let number = typed_price(typed, 2).ok_or_else(|| Mistake::at("max", "wishes-page-amount-wrong"))?;
+        let number =
+            typed_price(typed, 2).ok_or_else(|| Mistake::at("max", "wishes-page-amount-wrong"))?;
         Ok(format!("{number} {}", typed_currency(sent)?))
     };
-    let until = |day| locale().end_of_day(day).ok_or_else(|| Mistake::at("until", "wishes-page-until-wrong"));
-    let (max, until) = (sent.some("max").map(most).transpose()?, sent.some("until").map(until).transpose()?);
-    Ok(AddWish { max, until, ..AddWish::new(text, category).area(area.as_str()).terms(sent.some("terms")) })
+    let until = |day| {
+        locale()
+            .end_of_day(day)
+            .ok_or_else(|| Mistake::at("until", "wishes-page-until-wrong"))
+    };
+    let (max, until) = (
+        sent.some("max").map(most).transpose()?,
+        sent.some("until").map(until).transpose()?,
+    );
+    Ok(AddWish {
+        max,
+        until,
+        ..AddWish::new(text, category)
+            .area(area.as_str())
+            .terms(sent.some("terms"))
+    })
 }
 
 pub async fn keep(context: PageContext, sent: FormData) -> PageResult {
@@ -104,8 +138,13 @@ pub async fn keep(context: PageContext, sent: FormData) -> PageResult {
 
 /// Leads to the new wish, or to the form for the price that the user pays now.
 fn added(context: &PageContext, wish: Url, sent: &FormData) -> Response {
-    let Some(from) = sent.some("from") else { return go(wish) };
+    let Some(from) = sent.some("from") else {
+        return go(wish);
+    };
     let currency = sent.some("currency").filter(|_| sent.has("guessed"));
-    let next = wish.word("tariff").with("current", "yes").with("from", from);
+    let next = wish
+        .word("tariff")
+        .with("current", "yes")
+        .with("from", from);
     context.done(next.with_some("currency", currency), "wishes-page-kept")
 }

@@ -1,4 +1,5 @@
-//! News for Today: offers that the user has not looked at, and what follows a choice. No market is asked for it.
+//! News for Today: offers that the user has not looked at, and what follows a choice. No market is
+//! asked for it.
 
 use allod_api::{CompareOffers, ListWishes, SwitchStage, WishJson};
 use allod_client::ClientError;
@@ -19,18 +20,29 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     for wish in wishes.iter().filter(|wish| wish.is_open()) {
         let (link, text) = (path(&wish.intent), &wish.text);
         if let Some(choice) = wish.choice.as_ref().filter(|choice| !choice.is_cancelled()) {
-            let item = Item::new(Rank::Waits, msg!("wishes-page-news-failed", text), link, standing(wish));
+            let item = Item::new(
+                Rank::Waits,
+                msg!("wishes-page-news-failed", text),
+                link,
+                standing(wish),
+            );
             let item = item.cause(&choice.offer);
             news.push(item.notice("wishes-page-notice-failed", "wishes-page-notice-line"));
             continue;
         }
-        let comparison = reader.call(CompareOffers::new(&wish.intent).offline(true)).await?;
+        let comparison = reader
+            .call(CompareOffers::new(&wish.intent).offline(true))
+            .await?;
         let unseen = visits::unseen(reader.page(), comparison);
         if unseen.is_empty() {
             continue;
         }
         let sellers = unseen.iter().map(seller).sorted().dedup().collect_vec();
-        let title = msg!("wishes-page-news", count = unseen.iter().map(card_id).unique().count(), text);
+        let title = msg!(
+            "wishes-page-news",
+            count = unseen.iter().map(card_id).unique().count(),
+            text
+        );
         let line = locale().about_all("wishes-page-news-from", &sellers);
         let item = |rank| {
             Item::new(rank, title, &link, line)
@@ -50,7 +62,8 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     Ok(news)
 }
 
-/// What is left to do for a chosen offer. Its buttons move the switch on, so the wish's screen says the same.
+/// What is left to do for a chosen offer. Its buttons move the switch on, so the wish's screen says
+/// the same.
 fn next_step(reader: &Reader, wish: &WishJson) -> Option<Item> {
     let (choice, switch, link) = (wish.chosen()?, wish.switch.as_ref()?, path(&wish.intent));
     let peer = chosen_seller(choice);
@@ -58,20 +71,33 @@ fn next_step(reader: &Reader, wish: &WishJson) -> Option<Item> {
         let title = say_about("wishes-page-waiting", peer);
         return Some(Item::new(Rank::Ends, title, link, standing(wish)).cause(&choice.offer));
     }
-    let old = switch.replaces.as_ref().filter(|old| old.cancellation.is_none());
+    let old = switch
+        .replaces
+        .as_ref()
+        .filter(|old| old.cancellation.is_none());
     let (title, line, next, button) = match switch.stage.known()? {
         SwitchStage::Chosen => {
             let line = html! {
                 (say_about(buying::next_step(choice), peer)) @if old.is_some() { " " (say("wishes-switch-wait")) }
             };
-            (say_about("wishes-switch-confirm", peer), line, SwitchStage::Confirmed, "wishes-switch-is-confirmed")
+            (
+                say_about("wishes-switch-confirm", peer),
+                line,
+                SwitchStage::Confirmed,
+                "wishes-switch-is-confirmed",
+            )
         }
         SwitchStage::Confirmed => {
             let old = old?;
             let line = html! {
                 @if old.guessed { (say("wishes-switch-news-guessed")) " " } (say(how_it_ends(wish, choice, old)))
             };
-            (say_about("wishes-switch-news-end", &old.company), line, SwitchStage::Done, "wishes-switch-is-done")
+            (
+                say_about("wishes-switch-news-end", &old.company),
+                line,
+                SwitchStage::Done,
+                "wishes-switch-is-done",
+            )
         }
         SwitchStage::Done | SwitchStage::Dropped => return None,
     };
@@ -80,6 +106,8 @@ fn next_step(reader: &Reader, wish: &WishJson) -> Option<Item> {
             button.plain name="stage" value=(next.as_str()) { (say(button)) }
         }
     };
-    let item = Item::new(Rank::Waits, title, &link, line).action(&link, "wishes-switch-see").actions(finish);
+    let item = Item::new(Rank::Waits, title, &link, line)
+        .action(&link, "wishes-switch-see")
+        .actions(finish);
     Some(item.cause(next.as_str()).lasting())
 }

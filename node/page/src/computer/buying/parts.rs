@@ -1,8 +1,9 @@
-//! What the screens for buying share: their addresses, the names of sellers, and forms with their errors.
+//! What the screens for buying share: their addresses, the names of sellers, and forms with their
+//! errors.
 
 use allod_api::{
-    ChoiceJson, ChoiceState, CompareOffers, ComparedJson, ComparisonJson, MarketUseJson, OfferSource, Text, Url,
-    WishJson,
+    ChoiceJson, ChoiceState, CompareOffers, ComparedJson, ComparisonJson, MarketUseJson,
+    OfferSource, Text, Url, WishJson,
 };
 use allod_formats::text::registered_domain;
 use allod_messages::{buying, plain};
@@ -11,7 +12,9 @@ use maud::{Markup, html};
 
 use crate::{
     computer::offer_form::{Mistake, select},
-    framework::{Field, FormData, PageContext, PageError, about_peers, indexed, late, parts::*, texts},
+    framework::{
+        Field, FormData, PageContext, PageError, about_peers, indexed, late, parts::*, texts,
+    },
 };
 
 /// The screen of a wish.
@@ -66,7 +69,10 @@ pub fn standing(wish: &WishJson) -> Markup {
 }
 
 pub fn markets<'m>(urls: impl IntoIterator<Item = &'m String>) -> Markup {
-    all_names(urls.into_iter().map(|url| url.trim_start_matches("https://")))
+    all_names(
+        urls.into_iter()
+            .map(|url| url.trim_start_matches("https://")),
+    )
 }
 
 /// One sentence for each market that has a problem.
@@ -86,7 +92,9 @@ pub fn problems(all: &[MarketUseJson]) -> Markup {
 pub fn seller(offer: &ComparedJson) -> &str {
     match &offer.peer {
         Some(peer) => peer,
-        None if offer.via == OfferSource::Market => registered_domain(&offer.from).unwrap_or(&offer.from),
+        None if offer.via == OfferSource::Market => {
+            registered_domain(&offer.from).unwrap_or(&offer.from)
+        }
         None => &offer.from,
     }
 }
@@ -114,7 +122,9 @@ pub fn title(offer: &ComparedJson) -> String {
 pub fn typed_currency(sent: &FormData) -> Result<String, Mistake> {
     let text = sent.one("currency");
     let is_code = text.len() == 3 && text.bytes().all(|byte| byte.is_ascii_alphabetic());
-    is_code.then(|| text.to_ascii_uppercase()).ok_or_else(|| Mistake::at("currency", "wishes-page-currency-wrong"))
+    is_code
+        .then(|| text.to_ascii_uppercase())
+        .ok_or_else(|| Mistake::at("currency", "wishes-page-currency-wrong"))
 }
 
 /// The currency that a form begins with, where nothing else tells.
@@ -137,9 +147,17 @@ pub struct Form<'f> {
 impl<'f> Form<'f> {
     /// The screen then begins with the mistake.
     pub fn new(context: &mut PageContext, typed: &'f FormData, mistake: Option<Mistake>) -> Self {
-        let Some(Mistake { control, said }) = mistake else { return Self { typed, wrong: String::new() } };
+        let Some(Mistake { control, said }) = mistake else {
+            return Self {
+                typed,
+                wrong: String::new(),
+            };
+        };
         context.said = Some(late(said));
-        Self { typed, wrong: control }
+        Self {
+            typed,
+            wrong: control,
+        }
     }
 
     pub fn text(&self, name: &str, id: &str) -> Markup {
@@ -147,11 +165,15 @@ impl<'f> Form<'f> {
     }
 
     pub fn input(&self, kind: &str, name: &str, id: &str) -> Markup {
-        Field { kind, ..Field::text(name, label_with_hint(id, "hint"), self.typed.one(name)) }
-            .checked(self.wrong == name)
+        Field {
+            kind,
+            ..Field::text(name, label_with_hint(id, "hint"), self.typed.one(name))
+        }
+        .checked(self.wrong == name)
     }
 
-    /// A list to choose from, of values with their labels. It begins with the empty value, whose label is `none`.
+    /// A list to choose from, of values with their labels. It begins with the empty value, whose
+    /// label is `none`.
     pub fn select<'v>(
         &self,
         name: &str,
@@ -160,7 +182,13 @@ impl<'f> Form<'f> {
         options: impl IntoIterator<Item = (&'v str, String)>,
     ) -> Markup {
         let options = Vec::from_iter(chain([("", none.text())], options));
-        select(self.typed, name, label_with_hint(id, "hint"), &options, self.wrong == name)
+        select(
+            self.typed,
+            name,
+            label_with_hint(id, "hint"),
+            &options,
+            self.wrong == name,
+        )
     }
 }
 

@@ -1,10 +1,12 @@
 //! The screens that send a wish to one company in the user's name, or with `public` to markets.
 //!
-//! The user first picks what goes along, and then sees all that would leave. Only the last button sends it.
+//! The user first picks what goes along, and then sees all that would leave. Only the last button
+//! sends it.
 
 use allod_api::{
-    AddCompany, CompanyJson, ComputedAnswerJson, IntoField, ListCompanies, ListComputedAnswers, PreviewWish,
-    PublishWish, SendWish, ShowCompany, TellRequest, Text, WishChannel, WishPreviewJson, company_letter_stem, to_texts,
+    AddCompany, CompanyJson, ComputedAnswerJson, IntoField, ListCompanies, ListComputedAnswers,
+    PreviewWish, PublishWish, SendWish, ShowCompany, TellRequest, Text, WishChannel,
+    WishPreviewJson, company_letter_stem, to_texts,
 };
 use allod_client::ClientError;
 use allod_messages::{buying, letter_format, plain};
@@ -30,14 +32,27 @@ pub async fn form(context: PageContext, id: String, wanted: FormData) -> PageRes
     first_step(context, &id, &typed, None).await
 }
 
-async fn first_step(mut context: PageContext, id: &str, typed: &FormData, mistake: Option<Mistake>) -> PageResult {
+async fn first_step(
+    mut context: PageContext,
+    id: &str,
+    typed: &FormData,
+    mistake: Option<Mistake>,
+) -> PageResult {
     let (comparison, is_public) = (offers_here(&context, id).await?, typed.has("public"));
     let mut answers = context.items(ListComputedAnswers::new()).await?;
     answers.retain(|answer| answer.value.is_some() && !answer.delicate);
-    let companies = if is_public { Vec::new() } else { context.items(ListCompanies::new()).await? };
+    let companies = if is_public {
+        Vec::new()
+    } else {
+        context.items(ListCompanies::new()).await?
+    };
     let form = Form::new(&mut context, typed, mistake);
     let home = path(id);
-    let title = if is_public { "wishes-page-publish-title" } else { "wishes-page-ask-title" };
+    let title = if is_public {
+        "wishes-page-publish-title"
+    } else {
+        "wishes-page-ask-title"
+    };
     context.question(Tab::Buy, title).show(html! {
         (back(&home, bdi(&comparison.wish.text)))
         (heading(title, msg!(format!("{title}-lead"), area = &comparison.wish.area)))
@@ -63,10 +78,20 @@ async fn first_step(mut context: PageContext, id: &str, typed: &FormData, mistak
 }
 
 fn whom(form: &Form<'_>, companies: &[CompanyJson]) -> Markup {
-    let options =
-        companies.iter().map(|company| &company.who).sorted_by_cached_key(|who| who.peer.is_none()).map(|who| {
-            let id = if who.peer.is_some() { "wishes-page-who-connected" } else { "wishes-page-who-letter" };
-            (who.handle.as_str(), say_text(msg!(id, peer = plain(&who.company))))
+    let options = companies
+        .iter()
+        .map(|company| &company.who)
+        .sorted_by_cached_key(|who| who.peer.is_none())
+        .map(|who| {
+            let id = if who.peer.is_some() {
+                "wishes-page-who-connected"
+            } else {
+                "wishes-page-who-letter"
+            };
+            (
+                who.handle.as_str(),
+                say_text(msg!(id, peer = plain(&who.company))),
+            )
         });
     html! {
         div.part {
@@ -105,13 +130,17 @@ pub async fn step(context: PageContext, id: String, sent: FormData) -> PageResul
     let mistake = match sent.one("step") {
         "change" => None,
         _ if !is_public && who.is_none() => Some(Mistake::at("other", "wishes-page-from-wrong")),
-        _ if sent.all("tell").len() > WISH_ANSWERS_MAX => Some(Mistake::at("", "wishes-page-tell-wrong")),
+        _ if sent.all("tell").len() > WISH_ANSWERS_MAX => {
+            Some(Mistake::at("", "wishes-page-tell-wrong"))
+        }
         _ => {
             // A letter goes only to a company of the user's list.
             if let Some(name) = other
                 && let Ok(None) = context.try_call_or_none(ShowCompany::new(name)).await
             {
-                context.call_or_back(AddCompany::new(name), path(&id).word("tell")).await?;
+                context
+                    .call_or_back(AddCompany::new(name), path(&id).word("tell"))
+                    .await?;
             }
             match send(&context, &id, &sent, who).await {
                 Ok(screen) => return Ok(screen),
@@ -122,8 +151,14 @@ pub async fn step(context: PageContext, id: String, sent: FormData) -> PageResul
     first_step(context, &id, &sent, mistake).await
 }
 
-/// Shows what would leave, sends the wish, or returns its letter in the format that the form's `step` names.
-async fn send(context: &PageContext, id: &str, sent: &FormData, who: Option<&str>) -> Result<Response, ClientError> {
+/// Shows what would leave, sends the wish, or returns its letter in the format that the form's
+/// `step` names.
+async fn send(
+    context: &PageContext,
+    id: &str,
+    sent: &FormData,
+    who: Option<&str>,
+) -> Result<Response, ClientError> {
     let (home, step) = (path(id), sent.one("step"));
     let body = TellRequest {
         tell: to_texts(sent.all("tell")),
@@ -140,23 +175,42 @@ async fn send(context: &PageContext, id: &str, sent: &FormData, who: Option<&str
         let wish = context.try_call(PublishWish::new(id, body)).await?;
         return Ok(match wish.markets.is_empty() {
             true => context.tell(&home, "wishes-queued"),
-            false => context.done(&home, msg!("wishes-published", markets = parts::markets(&wish.markets))),
+            false => context.done(
+                &home,
+                msg!("wishes-published", markets = parts::markets(&wish.markets)),
+            ),
         });
     };
     let sent = context.try_call(SendWish::new(id, body)).await?;
     Ok(match (sent.letter, sent.told.first()) {
-        (Some(written), _) => letter_format::download(&written, &company_letter_stem("wish", who), step, &[]),
+        (Some(written), _) => {
+            letter_format::download(&written, &company_letter_stem("wish", who), step, &[])
+        }
         (None, Some(told)) if told.state == Delivery::Delivered => {
             context.done(&home, say_about("wishes-page-sent", &told.peer))
         }
-        (None, told) => context.tell(&home, say_about("wishes-page-sent-later", told.map_or(who, |told| &told.peer))),
+        (None, told) => context.tell(
+            &home,
+            say_about(
+                "wishes-page-sent-later",
+                told.map_or(who, |told| &told.peer),
+            ),
+        ),
     })
 }
 
-async fn second_step(context: &PageContext, id: &str, sent: &FormData, preview: &WishPreviewJson) -> Response {
+async fn second_step(
+    context: &PageContext,
+    id: &str,
+    sent: &FormData,
+    preview: &WishPreviewJson,
+) -> Response {
     let to = preview.to.as_text();
     let who = sent.one_or("other", sent.one("who"));
-    let is_guessed = preview.letter.is_some() && companies::read(context, who).await.is_ok_and(|one| one.who.guessed);
+    let is_guessed = preview.letter.is_some()
+        && companies::read(context, who)
+            .await
+            .is_ok_and(|one| one.who.guessed);
     let title = format!("wishes-page-leaves-{}", preview.via);
     let button = |step: &str, id: &str, is_second: bool| {
         html! { button.second[is_second] name="step" value=(step) { (say_about(id, to)) } }
@@ -190,7 +244,11 @@ async fn second_step(context: &PageContext, id: &str, sent: &FormData, preview: 
 /// All that leaves, where it goes, and what stays.
 fn leaving(preview: &WishPreviewJson) -> Markup {
     let row = |id: &str, value: &str| lent_row(&say_text(id), value);
-    let usable = preview.markets.iter().filter(|one| one.problem.is_none()).map(|one| &one.market);
+    let usable = preview
+        .markets
+        .iter()
+        .filter(|one| one.problem.is_none())
+        .map(|one| &one.market);
     html! {
         section.part {
             @match &preview.to {

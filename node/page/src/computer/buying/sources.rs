@@ -1,8 +1,9 @@
-//! Where offers come from: markets, companies whose standing offers the user follows, and blocked web sites.
+//! Where offers come from: markets, companies whose standing offers the user follows, and blocked
+//! web sites.
 
 use allod_api::{
-    BlockDomain, BlockedJson, FollowOffers, ListBlocked, ListFollowed, ListPeers, OptionalWord, PeerJson, Request,
-    UnblockDomain, UnfollowOffers, WishJson, to_texts,
+    BlockDomain, BlockedJson, FollowOffers, ListBlocked, ListFollowed, ListPeers, OptionalWord,
+    PeerJson, Request, UnblockDomain, UnfollowOffers, WishJson, to_texts,
 };
 use allod_messages::buying;
 use allod_protocol::{model::market::Category, step::command::PeerState, wire::body::NodeKind};
@@ -11,7 +12,8 @@ use strum::IntoEnumIterator;
 
 use super::parts::path;
 use crate::framework::{
-    Choice, FormData, LINES, PageContext, PageError, PageResult, Tab, bdi, company, company_path, parts::*,
+    Choice, FormData, LINES, PageContext, PageError, PageResult, Tab, bdi, company, company_path,
+    parts::*,
 };
 
 const HERE: &str = "/buy/sources";
@@ -83,34 +85,49 @@ pub async fn block(context: PageContext, sent: FormData) -> PageResult {
     Ok(context.done(&then, msg!(said, domain)))
 }
 
-/// Follows the ticked categories of a company, or none. With `also`, that one is added to those already followed.
+/// Follows the ticked categories of a company, or none. With `also`, that one is added to those
+/// already followed.
 pub async fn follow(context: PageContext, sent: FormData) -> PageResult {
     let (peer, then) = (sent.one("peer"), sent.then());
     let mut wanted = to_texts(sent.all("category"));
     if let Some(also) = sent.some("also") {
         let followed = context.items(ListFollowed::new()).await?;
-        wanted.extend(followed.into_iter().filter(|one| one.peer == peer).flat_map(|one| one.categories));
+        wanted.extend(
+            followed
+                .into_iter()
+                .filter(|one| one.peer == peer)
+                .flat_map(|one| one.categories),
+        );
         wanted.retain(|category| category != also);
         wanted.push(also.to_owned());
     }
     let (call, said) = match wanted.is_empty() {
         true => (UnfollowOffers::new(peer).to_call(), "wishes-unfollowed"),
-        false => (FollowOffers::new(peer).categories(&wanted).to_call(), "wishes-follows"),
+        false => (
+            FollowOffers::new(peer).categories(&wanted).to_call(),
+            "wishes-follows",
+        ),
     };
     context.call_or_back(call, &then).await?;
     Ok(context.done(&then, msg!(said, peer, categories = categories(&wanted))))
 }
 
-/// The line on a wish's screen that asks a connected company for its standing offers. It is empty if none is left.
+/// The line on a wish's screen that asks a connected company for its standing offers. It is empty
+/// if none is left.
 pub async fn for_a_wish(context: &PageContext, wish: &WishJson) -> Result<Markup, PageError> {
     if !wish.is_open() {
         return Ok(Markup::default());
     }
     let followed = context.items(ListFollowed::new()).await?;
     let mut peers = context.items(ListPeers::new()).await?;
-    let is_followed =
-        |peer: &str| followed.iter().any(|one| one.peer == peer && one.categories.contains(&wish.category.to_string()));
-    peers.retain(|one| one.kind.is(NodeKind::Vendor) && one.state == PeerState::Paired && !is_followed(&one.peer));
+    let is_followed = |peer: &str| {
+        followed
+            .iter()
+            .any(|one| one.peer == peer && one.categories.contains(&wish.category.to_string()))
+    };
+    peers.retain(|one| {
+        one.kind.is(NodeKind::Vendor) && one.state == PeerState::Paired && !is_followed(&one.peer)
+    });
     Ok(html! {
         @if !peers.is_empty() {
             li {
@@ -131,7 +148,11 @@ pub async fn for_a_wish(context: &PageContext, wish: &WishJson) -> Result<Markup
 /// The part of a company's screen in which the user follows its standing offers.
 pub async fn of_company(context: &PageContext, peer: &PeerJson) -> Result<Markup, PageError> {
     let name = &peer.peer;
-    let now = context.items(ListFollowed::new()).await?.into_iter().find(|one| one.peer == *name);
+    let now = context
+        .items(ListFollowed::new())
+        .await?
+        .into_iter()
+        .find(|one| one.peer == *name);
     let ticked = now.as_ref().map_or(&[][..], |now| &now.categories);
     let fields = html! {
         (hidden_field("peer", name))

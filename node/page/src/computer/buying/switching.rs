@@ -1,8 +1,8 @@
 //! The steps after a choice: the new company confirms, and then the old contract is ended.
 
 use allod_api::{
-    ChoiceJson, ComparisonJson, ContractJson, NoteSwitch, OldContractJson, ShowInsights, SwitchStage, Text, WishJson,
-    addressee,
+    ChoiceJson, ComparisonJson, ContractJson, NoteSwitch, OldContractJson, ShowInsights,
+    SwitchStage, Text, WishJson, addressee,
 };
 use allod_formats::payee::key;
 use allod_messages::{buying, insights::figures::full_name, plain, rights};
@@ -19,14 +19,27 @@ use crate::{
 };
 
 /// The steps on a wish's screen. There are none until a choice has gone through.
-pub async fn section(context: &PageContext, comparison: &ComparisonJson) -> Result<Markup, PageError> {
+pub async fn section(
+    context: &PageContext,
+    comparison: &ComparisonJson,
+) -> Result<Markup, PageError> {
     let wish = &comparison.wish;
-    let Some((choice, switch)) = wish.chosen().zip(wish.switch.as_ref()).filter(|_| !wish.is_waiting()) else {
+    let Some((choice, switch)) = wish
+        .chosen()
+        .zip(wish.switch.as_ref())
+        .filter(|_| !wish.is_waiting())
+    else {
         return Ok(Markup::default());
     };
     let contracts = context.call(ShowInsights::new()).await?.contracts;
-    let (stage, old) = (switch.stage.known().unwrap_or(SwitchStage::Done), switch.replaces.as_ref());
-    let (peer, is_cancelled) = (chosen_seller(choice), old.is_some_and(|old| old.cancellation.is_some()));
+    let (stage, old) = (
+        switch.stage.known().unwrap_or(SwitchStage::Done),
+        switch.replaces.as_ref(),
+    );
+    let (peer, is_cancelled) = (
+        chosen_seller(choice),
+        old.is_some_and(|old| old.cancellation.is_some()),
+    );
     let buttons = |content| context.actions_form(path(&wish.intent).word("switch"), content);
     let button = |to: SwitchStage, id: &str| value_button("stage", to.as_str(), say(id));
     let undo = html! { button.plain name="stage" value=(SwitchStage::Chosen.as_str()) { (say("wishes-switch-undo")) } };
@@ -99,14 +112,24 @@ pub fn how_it_ends(wish: &WishJson, choice: &ChoiceJson, old: &OldContractJson) 
 /// Leads to the cancellation letter. It becomes a button only once the new contract is confirmed.
 fn cancel(old: &OldContractJson, is_confirmed: bool) -> Markup {
     // A peer may have taken the payee's name, so the payee is named by its id.
-    let who = if old.record.is_some() { addressee("", &old.company) } else { old.company.clone() };
+    let who = if old.record.is_some() {
+        addressee("", &old.company)
+    } else {
+        old.company.clone()
+    };
     let letter = request_path(&who, "cancel").with_some("price", old.price.as_deref());
     let text = "wishes-switch-cancel";
-    if is_confirmed { second_button_to(letter, text) } else { link_to(letter, text) }
+    if is_confirmed {
+        second_button_to(letter, text)
+    } else {
+        link_to(letter, text)
+    }
 }
 
 fn old_contract(old: Option<&OldContractJson>) -> Markup {
-    let Some(old) = old else { return Markup::default() };
+    let Some(old) = old else {
+        return Markup::default();
+    };
     let contract = html! {
         @if let Some(price) = &old.price {
             (payee_link(&old.company)) " (" (money(price, old.currency.as_text())) ")"
@@ -128,12 +151,25 @@ fn correction(
     contracts: &[ContractJson],
     old: Option<&OldContractJson>,
 ) -> Markup {
-    let now = old.map_or(OldContractJson::NONE, |old| old.record.as_deref().unwrap_or(OldContractJson::CURRENT));
-    let is_paid =
-        |name: &str| now != OldContractJson::CURRENT && contracts.iter().any(|one| key(&one.group) == key(name));
-    let current = items.iter().find(|offer| offer.current && !is_paid(&offer.from));
-    let paid = contracts.iter().sorted_by_key(|one| (one.category != wish.category.as_str(), &one.group));
-    let named = |one: &ContractJson| format!("{}, {}", full_name(&locale(), one), money(&one.value, &one.unit));
+    let now = old.map_or(OldContractJson::NONE, |old| {
+        old.record.as_deref().unwrap_or(OldContractJson::CURRENT)
+    });
+    let is_paid = |name: &str| {
+        now != OldContractJson::CURRENT && contracts.iter().any(|one| key(&one.group) == key(name))
+    };
+    let current = items
+        .iter()
+        .find(|offer| offer.current && !is_paid(&offer.from));
+    let paid = contracts
+        .iter()
+        .sorted_by_key(|one| (one.category != wish.category.as_str(), &one.group));
+    let named = |one: &ContractJson| {
+        format!(
+            "{}, {}",
+            full_name(&locale(), one),
+            money(&one.value, &one.unit)
+        )
+    };
     let options = Vec::from_iter(chain!(
         [(OldContractJson::NONE, say_text("wishes-switch-none"))],
         current.map(|offer| (OldContractJson::CURRENT, plain(&offer.from))),
@@ -146,12 +182,18 @@ fn correction(
             (second_submit("page-save"))
         },
     );
-    let summary = if old.is_some() { "wishes-switch-correct" } else { "wishes-switch-pick" };
+    let summary = if old.is_some() {
+        "wishes-switch-correct"
+    } else {
+        "wishes-switch-pick"
+    };
     html! { @if options.len() > 1 { details { (summary_line(summary)) (form) } } }
 }
 
 pub async fn note(context: PageContext, id: String, sent: FormData) -> PageResult {
-    let request = NoteSwitch::new(&id).stage(sent.some("stage")).replaces(sent.some("replaces"));
+    let request = NoteSwitch::new(&id)
+        .stage(sent.some("stage"))
+        .replaces(sent.some("replaces"));
     context.call_or_back(request, path(&id)).await?;
     Ok(context.done(path(&id), "page-saved"))
 }

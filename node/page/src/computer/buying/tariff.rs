@@ -1,6 +1,8 @@
 //! The form for what the user pays now, or for an offer that they found elsewhere.
 
-use allod_api::{ComparedJson, OfferNumber, RemoveTypedOffer, SetFields, SetItemJson, ShowWish, Text, TypeOffer};
+use allod_api::{
+    ComparedJson, OfferNumber, RemoveTypedOffer, SetFields, SetItemJson, ShowWish, Text, TypeOffer,
+};
 use allod_formats::{offer::HourRange, time_text};
 use allod_messages::buying;
 use allod_protocol::model::market::Category;
@@ -22,8 +24,12 @@ const OFF_PEAK: &str = "preference/energy/off_peak";
 /// Whether the form can show all of an offer's price and criteria. One from a file may hold more.
 pub fn fits_the_form(offer: &ComparedJson) -> bool {
     let rates = &offer.tariff.rates;
-    let has_one_price = rates.iter().all(|rate| rate.days.is_empty() && rate.kwh == rates[0].kwh);
-    has_one_price && offer.requires.is_empty() && (rates.len() < 2 || rates.iter().all(|rate| !rate.is_by_meter()))
+    let has_one_price = rates
+        .iter()
+        .all(|rate| rate.days.is_empty() && rate.kwh == rates[0].kwh);
+    has_one_price
+        && offer.requires.is_empty()
+        && (rates.len() < 2 || rates.iter().all(|rate| !rate.is_by_meter()))
 }
 
 pub async fn form(context: PageContext, id: String, wanted: FormData) -> PageResult {
@@ -31,10 +37,32 @@ pub async fn form(context: PageContext, id: String, wanted: FormData) -> PageRes
     let system = TimeZone::system();
     let zone = system.iana_name().unwrap_or_default();
     let figure = |number| buying::figure(lang(), number);
-    let shown = |number: OfferNumber| if number.is_zero() { String::new() } else { figure(number) };
-    let typed = match comparison.items.iter().find(|offer| offer.offer == wanted.one("offer")) {
-        Some(ComparedJson { offer, from, name, current, tariff, .. }) => {
-            let hours = tariff.rates.iter().filter(|rate| !rate.is_by_meter()).map(|rate| &rate.hours).join(", ");
+    let shown = |number: OfferNumber| {
+        if number.is_zero() {
+            String::new()
+        } else {
+            figure(number)
+        }
+    };
+    let typed = match comparison
+        .items
+        .iter()
+        .find(|offer| offer.offer == wanted.one("offer"))
+    {
+        Some(ComparedJson {
+            offer,
+            from,
+            name,
+            current,
+            tariff,
+            ..
+        }) => {
+            let hours = tariff
+                .rates
+                .iter()
+                .filter(|rate| !rate.is_by_meter())
+                .map(|rate| &rate.hours)
+                .join(", ");
             FormData::of(&[
                 ("offer", offer),
                 ("from", from),
@@ -44,25 +72,49 @@ pub async fn form(context: PageContext, id: String, wanted: FormData) -> PageRes
                 ("once", &shown(tariff.once)),
                 ("monthly", &shown(tariff.monthly)),
                 ("kwh", &tariff.kwh.map(figure).unwrap_or_default()),
-                ("off_peak", &tariff.rates.first().map(|rate| figure(rate.kwh)).unwrap_or_default()),
+                (
+                    "off_peak",
+                    &tariff
+                        .rates
+                        .first()
+                        .map(|rate| figure(rate.kwh))
+                        .unwrap_or_default(),
+                ),
                 ("hours", &hours),
                 ("zone", tariff.zone.as_deref().unwrap_or(zone)),
             ])
         }
         None => {
-            let usual = comparison.currency.as_deref().unwrap_or(usual_currency(&comparison.wish.area));
+            let usual = comparison
+                .currency
+                .as_deref()
+                .unwrap_or(usual_currency(&comparison.wish.area));
             let [from, current] = ["from", "current"].map(|name| (name, wanted.one(name)));
-            FormData::of(&[from, current, ("currency", wanted.one_or("currency", usual)), ("zone", zone)])
+            FormData::of(&[
+                from,
+                current,
+                ("currency", wanted.one_or("currency", usual)),
+                ("zone", zone),
+            ])
         }
     };
     screen(context, &id, &typed, None).await
 }
 
-async fn screen(mut context: PageContext, id: &str, typed: &FormData, mistake: Option<Mistake>) -> PageResult {
+async fn screen(
+    mut context: PageContext,
+    id: &str,
+    typed: &FormData,
+    mistake: Option<Mistake>,
+) -> PageResult {
     let wish = context.call(ShowWish::new(id)).await?;
     let form = Form::new(&mut context, typed, mistake);
     let (home, is_current) = (path(id), typed.has("current"));
-    let title = if is_current { "wishes-page-current-title" } else { "wishes-page-type-title" };
+    let title = if is_current {
+        "wishes-page-current-title"
+    } else {
+        "wishes-page-type-title"
+    };
     let has_off_peak = typed.has("off_peak") || typed.has("hours");
     context.question(Tab::Buy, title).show(html! {
         (back(&home, bdi(&wish.text)))
@@ -98,25 +150,49 @@ async fn screen(mut context: PageContext, id: &str, typed: &FormData, mistake: O
 /// The form as an offer's file.
 fn file(sent: &FormData) -> Result<OfferFile, Mistake> {
     let price = |name, decimals, id: &'static str| {
-        sent.some(name).map(|text| typed_price(text, decimals).ok_or_else(|| Mistake::at(name, id))).transpose()
+        sent.some(name)
+            .map(|text| typed_price(text, decimals).ok_or_else(|| Mistake::at(name, id)))
+            .transpose()
     };
-    let from = sent.some("from").ok_or_else(|| Mistake::at("from", "wishes-page-from-wrong"))?;
+    let from = sent
+        .some("from")
+        .ok_or_else(|| Mistake::at("from", "wishes-page-from-wrong"))?;
     let monthly = price("monthly", 2, "wishes-page-amount-wrong")?;
-    let (kwh, off_peak) = (price("kwh", 6, "wishes-page-kwh-wrong")?, price("off_peak", 6, "wishes-page-kwh-wrong")?);
+    let (kwh, off_peak) = (
+        price("kwh", 6, "wishes-page-kwh-wrong")?,
+        price("off_peak", 6, "wishes-page-kwh-wrong")?,
+    );
     let once = price("once", 2, "wishes-page-amount-wrong")?;
     let rates = match (&off_peak, sent.some("hours")) {
         (None, None) => Ok(Vec::new()),
         (None, Some(_)) => Err(Mistake::at("off_peak", "wishes-page-kwh-wrong")),
         _ if kwh.is_none() => Err(Mistake::at("kwh", "wishes-page-kwh-wrong")),
-        _ if time_text::zone(sent.one("zone")).is_none() => Err(Mistake::at("zone", "wishes-page-zone-wrong")),
-        (_, hours) => Rate::off_peak(hours, off_peak).ok_or_else(|| Mistake::at("hours", "wishes-page-hours-wrong")),
+        _ if time_text::zone(sent.one("zone")).is_none() => {
+            Err(Mistake::at("zone", "wishes-page-zone-wrong"))
+        }
+        (_, hours) => Rate::off_peak(hours, off_peak)
+            .ok_or_else(|| Mistake::at("hours", "wishes-page-hours-wrong")),
     }?;
     if monthly.is_none() && kwh.is_none() && once.is_none() {
         return Err(Mistake::at("monthly", "wishes-page-price-wrong"));
     }
-    let zone = sent.some("zone").map(str::to_owned).filter(|_| !rates.is_empty());
-    let price = Price { currency: typed_currency(sent)?, once, monthly, kwh, zone, rates };
-    Ok(OfferFile { name: Some(sent.one_or("name", from).to_owned()), price, ..OfferFile::default() })
+    let zone = sent
+        .some("zone")
+        .map(str::to_owned)
+        .filter(|_| !rates.is_empty());
+    let price = Price {
+        currency: typed_currency(sent)?,
+        once,
+        monthly,
+        kwh,
+        zone,
+        rates,
+    };
+    Ok(OfferFile {
+        name: Some(sent.one_or("name", from).to_owned()),
+        price,
+        ..OfferFile::default()
+    })
 }
 
 /// Keeps the offer. One that is changed is removed only when its new form is there.
@@ -125,12 +201,18 @@ pub async fn keep(context: PageContext, id: String, sent: FormData) -> PageResul
         Ok(file) => file,
         Err(mistake) => return screen(context, &id, &sent, Some(mistake)).await,
     };
-    let before = offers_here(&context, &id).await?.items.into_iter().find(|offer| offer.offer == sent.one("offer"));
+    let before = offers_here(&context, &id)
+        .await?
+        .items
+        .into_iter()
+        .find(|offer| offer.offer == sent.one("offer"));
     if let Some(before) = &before {
         file.facts.extend(before.facts.clone());
         file.asks.clone_from(&before.asks);
     }
-    let request = TypeOffer::new(&id, sent.one("from")).file(file.to_json().to_string()).current(sent.has("current"));
+    let request = TypeOffer::new(&id, sent.one("from"))
+        .file(file.to_json().to_string())
+        .current(sent.has("current"));
     let kept = match context.try_call(request).await {
         Ok(kept) => kept,
         Err(error) => {
@@ -139,7 +221,11 @@ pub async fn keep(context: PageContext, id: String, sent: FormData) -> PageResul
         }
     };
     if let Some(before) = before.filter(|before| before.offer != kept.offer)
-        && offers_here(&context, &id).await?.items.iter().any(|offer| offer.offer == before.offer)
+        && offers_here(&context, &id)
+            .await?
+            .items
+            .iter()
+            .any(|offer| offer.offer == before.offer)
     {
         context.call(RemoveTypedOffer::new(&before.offer)).await?;
     }
@@ -147,11 +233,14 @@ pub async fn keep(context: PageContext, id: String, sent: FormData) -> PageResul
 }
 
 pub async fn remove(context: PageContext, id: String, sent: FormData) -> PageResult {
-    context.call(RemoveTypedOffer::new(sent.one("offer"))).await?;
+    context
+        .call(RemoveTypedOffer::new(sent.one("offer")))
+        .await?;
     Ok(context.done(path(&id), "wishes-removed"))
 }
 
-/// The form for the off-peak hours of the user's meter. It is open while an offer has no price without them.
+/// The form for the off-peak hours of the user's meter. It is open while an offer has no price
+/// without them.
 pub fn hours_form(context: &PageContext, id: &str, hours: &str, is_needed: bool) -> Markup {
     html! {
         details open[is_needed] {
@@ -172,13 +261,21 @@ pub fn hours_form(context: &PageContext, id: &str, hours: &str, is_needed: bool)
 
 pub async fn hours(context: &PageContext) -> Result<String, PageError> {
     let fields = context.fields_or_none(OFF_PEAK).await?;
-    Ok(fields.first().map_or("", |field| field.value.as_text()).to_owned())
+    Ok(fields
+        .first()
+        .map_or("", |field| field.value.as_text())
+        .to_owned())
 }
 
 pub async fn keep_hours(context: PageContext, id: String, sent: FormData) -> PageResult {
     let Some(ranges) = HourRange::parse_all(sent.one("hours")) else {
         return Ok(context.tell(path(&id), failed("wishes-page-hours-wrong")));
     };
-    context.call(SetFields::new(vec![SetItemJson::new(OFF_PEAK, ranges.iter().join(", "))])).await?;
+    context
+        .call(SetFields::new(vec![SetItemJson::new(
+            OFF_PEAK,
+            ranges.iter().join(", "),
+        )]))
+        .await?;
     Ok(context.done(path(&id), "page-saved"))
 }

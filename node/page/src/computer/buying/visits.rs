@@ -1,4 +1,5 @@
-//! What the user saw at the last visit to each wish. It lives in memory, and is dropped when Allod is locked.
+//! What the user saw at the last visit to each wish. It lives in memory, and is dropped when Allod
+//! is locked.
 
 use std::{
     collections::{HashMap, HashSet},
@@ -12,20 +13,33 @@ use crate::framework::{Page, locked};
 #[derive(Default)]
 struct Visit {
     offers: HashSet<String>,
-    /// What each market did when it was asked. A screen that refreshes itself asks none, and must still say it.
+    /// What each market did when it was asked. A screen that refreshes itself asks none, and must
+    /// still say it.
     markets: Vec<MarketUseJson>,
 }
 
 type Visits = Mutex<HashMap<String, Visit>>;
 
 fn with_visit<T>(page: &Page, wish: &WishJson, work: impl FnOnce(&mut Visit) -> T) -> T {
-    work(locked(&page.kept::<Visits>()).entry(wish.intent.clone()).or_default())
+    work(
+        locked(&page.kept::<Visits>())
+            .entry(wish.intent.clone())
+            .or_default(),
+    )
 }
 
 /// Notes that the user saw these offers. Returns what each market did when it was last asked.
-pub fn note(page: &Page, comparison: &ComparisonJson, has_asked_markets: bool) -> Vec<MarketUseJson> {
+pub fn note(
+    page: &Page,
+    comparison: &ComparisonJson,
+    has_asked_markets: bool,
+) -> Vec<MarketUseJson> {
     with_visit(page, &comparison.wish, |visit| {
-        visit.offers = comparison.items.iter().map(|offer| offer.offer.clone()).collect();
+        visit.offers = comparison
+            .items
+            .iter()
+            .map(|offer| offer.offer.clone())
+            .collect();
         if has_asked_markets {
             visit.markets.clone_from(&comparison.markets);
         }
@@ -34,7 +48,14 @@ pub fn note(page: &Page, comparison: &ComparisonJson, has_asked_markets: bool) -
 }
 
 /// The offers of companies that were not there at the last visit.
-pub fn unseen(page: &Page, ComparisonJson { wish, mut items, .. }: ComparisonJson) -> Vec<ComparedJson> {
-    with_visit(page, &wish, |visit| items.retain(|offer| !offer.is_typed() && !visit.offers.contains(&offer.offer)));
+pub fn unseen(
+    page: &Page,
+    ComparisonJson {
+        wish, mut items, ..
+    }: ComparisonJson,
+) -> Vec<ComparedJson> {
+    with_visit(page, &wish, |visit| {
+        items.retain(|offer| !offer.is_typed() && !visit.offers.contains(&offer.offer))
+    });
     items
 }

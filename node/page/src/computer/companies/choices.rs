@@ -10,12 +10,13 @@ use crate::{
     computer::places::back_to_companies,
     domain::identity,
     framework::{
-        Choice, Field, FormData, Item, PageContext, PageError, PageResult, Rank, Reader, Tab, bdi, company_path, go,
-        parts::*, set_own_detail,
+        Choice, Field, FormData, Item, PageContext, PageError, PageResult, Rank, Reader, Tab, bdi,
+        company_path, go, parts::*, set_own_detail,
     },
 };
 
-/// Renders what distinguishes a company from a namesake: its evidence, its domains, and what its peers call themselves.
+/// Renders what distinguishes a company from a namesake: its evidence, its domains, and what its
+/// peers call themselves.
 pub async fn portrait(context: &PageContext, one: &CompanyJson) -> Result<Markup, PageError> {
     Ok(html! {
         @for peer in &one.peers {
@@ -35,8 +36,13 @@ pub async fn portrait(context: &PageContext, one: &CompanyJson) -> Result<Markup
     })
 }
 
-/// Asks which company is meant, if `error` says that several fit. `path` returns the screen for an id.
-pub async fn which<P: AsRef<str>>(context: &PageContext, error: &ClientError, path: impl Fn(&str) -> P) -> PageResult {
+/// Asks which company is meant, if `error` says that several fit. `path` returns the screen for an
+/// id.
+pub async fn which<P: AsRef<str>>(
+    context: &PageContext,
+    error: &ClientError,
+    path: impl Fn(&str) -> P,
+) -> PageResult {
     let several = match error {
         ClientError::Answered(error) if error.id == "node-several-companies" => error,
         other => return Err(context.trouble(other)),
@@ -54,11 +60,16 @@ pub async fn which<P: AsRef<str>>(context: &PageContext, error: &ClientError, pa
     })
 }
 
-/// Renders Allod's guesses as unticked choices. Each value is an email address, a space and a postal address.
+/// Renders Allod's guesses as unticked choices. Each value is an email address, a space and a
+/// postal address.
 pub fn guesses(who: &Who) -> Markup {
     let mut all = Vec::new();
     if who.guessed && (who.email.is_some() || who.address.is_some()) {
-        let from = if who.legal_name.is_some() { "page-guess-listed" } else { "page-guess-mail" };
+        let from = if who.legal_name.is_some() {
+            "page-guess-listed"
+        } else {
+            "page-guess-mail"
+        };
         let from = say(msg!(from, name = who.legal_name.as_text()));
         all.push((who.email.as_text(), who.address.as_text(), from));
     }
@@ -84,17 +95,33 @@ pub fn guesses(who: &Who) -> Markup {
     }
 }
 
-/// Stores the chosen guess as the recipient for the company with this id. Returns whether one was chosen.
-pub async fn confirm(context: &PageContext, id: &str, sent: &FormData) -> Result<bool, ClientError> {
-    let Some((email, address)) = sent.exact("guess").split_once(' ') else { return Ok(false) };
-    context.try_call(AddCompany::new(id).email(email).address(address.replace('\r', ""))).await.map(|_| true)
+/// Stores the chosen guess as the recipient for the company with this id. Returns whether one was
+/// chosen.
+pub async fn confirm(
+    context: &PageContext,
+    id: &str,
+    sent: &FormData,
+) -> Result<bool, ClientError> {
+    let Some((email, address)) = sent.exact("guess").split_once(' ') else {
+        return Ok(false);
+    };
+    context
+        .try_call(
+            AddCompany::new(id)
+                .email(email)
+                .address(address.replace('\r', "")),
+        )
+        .await
+        .map(|_| true)
 }
 
 /// Renders where a company's letters go, and the forms that change this.
 pub fn recipient(context: &PageContext, who: &Who) -> Markup {
     let here = company_path(&who.id);
     let guesses = guesses(who);
-    let search = Url::new("/companies/search").with("q", &who.company).with("name", &who.handle);
+    let search = Url::new("/companies/search")
+        .with("q", &who.company)
+        .with("name", &who.handle);
     let for_contracts = [
         ("companies-contract-email", &who.contract_email),
         ("companies-contract-address", &who.contract_address),
@@ -140,7 +167,9 @@ pub fn recipient(context: &PageContext, who: &Who) -> Markup {
 
 pub async fn choose_recipient(context: PageContext, id: String, sent: FormData) -> PageResult {
     let here = company_path(&id);
-    let is_chosen = confirm(&context, &id, &sent).await.map_err(|error| context.refused(&here, &error))?;
+    let is_chosen = confirm(&context, &id, &sent)
+        .await
+        .map_err(|error| context.refused(&here, &error))?;
     Ok(match is_chosen {
         true => context.done(&here, "page-guess-done"),
         false => context.tell(&here, "page-guess-none"),
@@ -157,6 +186,11 @@ pub async fn say_country(context: PageContext, id: String, sent: FormData) -> Pa
 /// Returns a news item if a public list is gone, and with it the recipients that it suggested.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let lists = reader.call(ShowDirectoryLists::new()).await?;
-    let item = Item::new(Rank::NewCompany, "page-directory-lost", "/companies/search", "page-directory-lost-why");
+    let item = Item::new(
+        Rank::NewCompany,
+        "page-directory-lost",
+        "/companies/search",
+        "page-directory-lost-why",
+    );
     Ok(Vec::from_iter(lists.lost.contains(&true).then_some(item)))
 }

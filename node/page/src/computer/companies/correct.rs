@@ -3,8 +3,9 @@
 use std::slice;
 
 use allod_api::{
-    AddCompany, CompanyJson, CorrectCompany, CorrectionJson, CorrectionKind, ID_PREFIX, ListCorrections, RenameCompany,
-    Request, SetPaymentCategory, ShowPayee, ShowPaymentCategory, Text, UndoCorrection,
+    AddCompany, CompanyJson, CorrectCompany, CorrectionJson, CorrectionKind, ID_PREFIX,
+    ListCorrections, RenameCompany, Request, SetPaymentCategory, ShowPayee, ShowPaymentCategory,
+    Text, UndoCorrection,
 };
 use allod_messages::{Message, corrections::sentence};
 use axum::response::Response;
@@ -23,7 +24,12 @@ pub(super) fn way_back(context: &PageContext, usual: &str) -> String {
     FormData::of(&[("then", context.query.one_or("back", usual))]).then()
 }
 
-fn undo_button(context: &PageContext, made: &[CorrectionJson], then: &str, label: Markup) -> Markup {
+fn undo_button(
+    context: &PageContext,
+    made: &[CorrectionJson],
+    then: &str,
+    label: Markup,
+) -> Markup {
     html! {
         form.correct method="post" action=(context.to("/corrections")) {
             @for one in made { (hidden_field("undo", &one.correction)) }
@@ -34,17 +40,36 @@ fn undo_button(context: &PageContext, made: &[CorrectionJson], then: &str, label
 }
 
 /// Redirects to a screen that begins by saying what was corrected, with a button that undoes it.
-pub(super) fn done(context: &PageContext, path: &str, said: Message, made: &[CorrectionJson]) -> Response {
+pub(super) fn done(
+    context: &PageContext,
+    path: &str,
+    said: Message,
+    made: &[CorrectionJson],
+) -> Response {
     // A screen that goes by a name may be gone once the name is.
-    let is_by_name = made.iter().any(|one| one.what == CorrectionKind::Rename || one.what == CorrectionKind::Merge);
-    let then = if is_by_name && path.starts_with("/companies/") { "/companies" } else { path };
+    let is_by_name = made
+        .iter()
+        .any(|one| one.what == CorrectionKind::Rename || one.what == CorrectionKind::Merge);
+    let then = if is_by_name && path.starts_with("/companies/") {
+        "/companies"
+    } else {
+        path
+    };
     let undo = undo_button(context, made, then, say("corrections-undo"));
-    context.tell(path, html! { (succeeded(said)) @if !made.is_empty() { " " (undo) } })
+    context.tell(
+        path,
+        html! { (succeeded(said)) @if !made.is_empty() { " " (undo) } },
+    )
 }
 
 /// The same for the newest correction of a company. The message `id` gets its name.
 pub(super) fn done_for(context: &PageContext, path: &str, id: &str, one: &CompanyJson) -> Response {
-    done(context, path, msg!(id, name = &one.who.company), one.corrections.get(..1).unwrap_or_default())
+    done(
+        context,
+        path,
+        msg!(id, name = &one.who.company),
+        one.corrections.get(..1).unwrap_or_default(),
+    )
 }
 
 /// Renders one page of corrections, each with its own button to undo it.
@@ -59,24 +84,44 @@ fn correction_list(context: &PageContext, all: &[CorrectionJson], then: &str) ->
 }
 
 fn category_row(context: &PageContext, one: &CompanyJson, then: &str) -> Markup {
-    let controls = category_controls(&one.who.company, one.guess.category.as_text(), one.guess.category_guessed);
-    detail("corrections-category", form(context, &one.who.id, then, controls))
+    let controls = category_controls(
+        &one.who.company,
+        one.guess.category.as_text(),
+        one.guess.category_guessed,
+    );
+    detail(
+        "corrections-category",
+        form(context, &one.who.id, then, controls),
+    )
 }
 
 fn contract_row(context: &PageContext, one: &CompanyJson, then: &str) -> Markup {
     // A contract with a price has this button in its own row.
-    let Some(paid) = one.bank.as_ref().filter(|_| one.guess.contracts.is_empty()) else { return html! {} };
+    let Some(paid) = one.bank.as_ref().filter(|_| one.guess.contracts.is_empty()) else {
+        return html! {};
+    };
     let is_said = one
         .corrections
         .iter()
         .any(|one| one.what == CorrectionKind::Contract || one.what == CorrectionKind::NoContract);
     let (state, value, button) = match paid.contract {
         true if is_said => ("corrections-contract-said", "no", "corrections-no-contract"),
-        true => ("corrections-contract-guessed", "no", "corrections-no-contract"),
-        false => ("corrections-contract-none", "yes", "corrections-is-contract"),
+        true => (
+            "corrections-contract-guessed",
+            "no",
+            "corrections-no-contract",
+        ),
+        false => (
+            "corrections-contract-none",
+            "yes",
+            "corrections-is-contract",
+        ),
     };
     let controls = html! { span { (say(state)) } button.plain name="contract" value=(value) { (say(button)) } };
-    detail("corrections-contract", form(context, &one.who.id, then, controls))
+    detail(
+        "corrections-contract",
+        form(context, &one.who.id, then, controls),
+    )
 }
 
 fn unlisted_row(context: &PageContext, one: &CompanyJson, then: &str) -> Markup {
@@ -84,7 +129,10 @@ fn unlisted_row(context: &PageContext, one: &CompanyJson, then: &str) -> Markup 
         span { (say("corrections-not-listed")) }
         button.plain name="company" value="yes" { (say("corrections-is-company")) }
     };
-    detail("corrections-company", form(context, &one.who.id, then, controls))
+    detail(
+        "corrections-company",
+        form(context, &one.who.id, then, controls),
+    )
 }
 
 fn name_row(context: &PageContext, one: &CompanyJson, then: &str) -> Markup {
@@ -92,10 +140,14 @@ fn name_row(context: &PageContext, one: &CompanyJson, then: &str) -> Markup {
         input #called name="name" value=(one.who.company) required maxlength="200" autocomplete="off";
         (second_button("corrections-rename"))
     };
-    detail(html! { label for="called" { (say("corrections-name")) } }, form(context, &one.who.id, then, controls))
+    detail(
+        html! { label for="called" { (say("corrections-name")) } },
+        form(context, &one.who.id, then, controls),
+    )
 }
 
-/// Renders the name, the category and the contract on a company's own screen, each with its control.
+/// Renders the name, the category and the contract on a company's own screen, each with its
+/// control.
 pub fn section(context: &PageContext, one: &CompanyJson) -> Markup {
     let then = company_path(&one.who.id);
     html! {
@@ -119,10 +171,18 @@ pub fn section(context: &PageContext, one: &CompanyJson) -> Markup {
     }
 }
 
-/// Renders the payee and the category of the record at `path`, with their control. It is empty for other records.
+/// Renders the payee and the category of the record at `path`, with their control. It is empty for
+/// other records.
 pub async fn payment(context: &PageContext, path: &str) -> Result<Markup, PageError> {
-    let Some(id) = path.strip_prefix("transaction/").filter(|_| !context.is_company()) else { return Ok(html! {}) };
-    let Some(guess) = context.call_if_any(ShowPaymentCategory::new(id)).await? else { return Ok(html! {}) };
+    let Some(id) = path
+        .strip_prefix("transaction/")
+        .filter(|_| !context.is_company())
+    else {
+        return Ok(html! {});
+    };
+    let Some(guess) = context.call_if_any(ShowPaymentCategory::new(id)).await? else {
+        return Ok(html! {});
+    };
     let (here, payee) = (context.here.to_string(), guess.payee.as_deref());
     let controls = html! {
         @if guess.credit {
@@ -151,22 +211,35 @@ pub async fn payment(context: &PageContext, path: &str) -> Result<Markup, PageEr
 pub async fn save(context: PageContext, sent: FormData) -> PageResult {
     let (then, category) = (sent.then(), sent.some("category"));
     if let Some((id, category)) = sent.some("payment").zip(category) {
-        let made = context.call_or_back(SetPaymentCategory::new(id, category), &then).await?;
+        let made = context
+            .call_or_back(SetPaymentCategory::new(id, category), &then)
+            .await?;
         return Ok(done(&context, &then, sentence(&locale(), &made), &[made]));
     }
     let payee = sent.one("payee");
-    let request = match (category, sent.some("contract"), sent.some("name"), sent.one("company")) {
+    let request = match (
+        category,
+        sent.some("contract"),
+        sent.some("name"),
+        sent.one("company"),
+    ) {
         (Some(category), ..) => CorrectCompany::new(payee).category(category).to_call(),
-        (_, Some(contract), ..) => {
-            CorrectCompany::new(payee).contract(contract == "yes").amount(sent.some("amount")).to_call()
-        }
+        (_, Some(contract), ..) => CorrectCompany::new(payee)
+            .contract(contract == "yes")
+            .amount(sent.some("amount"))
+            .to_call(),
         (_, _, Some(name), _) => RenameCompany::new(payee, name).to_call(),
         (.., "yes") => return list_again(&context, payee, &then).await,
         _ => return Ok(context.tell(&then, "corrections-unchanged")),
     };
     let one = context.call_or_back(request, &then).await?;
     Ok(match one.corrections.first() {
-        Some(made) => done(&context, &then, sentence(&locale(), made), slice::from_ref(made)),
+        Some(made) => done(
+            &context,
+            &then,
+            sentence(&locale(), made),
+            slice::from_ref(made),
+        ),
         None => context.done(&then, "page-saved"),
     })
 }
@@ -174,10 +247,20 @@ pub async fn save(context: PageContext, sent: FormData) -> PageResult {
 /// Undoes "no company", and adds the payee as a company if that is not enough to list it.
 async fn list_again(context: &PageContext, payee: &str, then: &str) -> PageResult {
     let one = context.call(ShowPayee::new(payee)).await?;
-    for removal in one.corrections.iter().filter(|one| one.what == CorrectionKind::NoCompany) {
-        context.call(UndoCorrection::new(&removal.correction)).await?;
+    for removal in one
+        .corrections
+        .iter()
+        .filter(|one| one.what == CorrectionKind::NoCompany)
+    {
+        context
+            .call(UndoCorrection::new(&removal.correction))
+            .await?;
     }
-    if context.call_or_none(ShowPayee::new(payee)).await?.is_none_or(|one| one.unlisted) {
+    if context
+        .call_or_none(ShowPayee::new(payee))
+        .await?
+        .is_none_or(|one| one.unlisted)
+    {
         context.call(AddCompany::new(&one.who.company)).await?;
     }
     Ok(context.done(then, msg!("companies-added", name = &one.who.company)))

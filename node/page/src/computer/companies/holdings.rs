@@ -1,6 +1,8 @@
 //! Shows which of the user's details a company holds, with each value and the evidence for it.
 
-use allod_api::{CompanyJson, FieldJson, HoldJson, KnownBy, ReadFields, ReadHistory, things::answers};
+use allod_api::{
+    CompanyJson, FieldJson, HoldJson, KnownBy, ReadFields, ReadHistory, things::answers,
+};
 use allod_messages::things::{ME, in_order, of_fields};
 use maud::{Markup, Render, html};
 
@@ -14,7 +16,11 @@ async fn value_then(
     hold: &HoldJson,
     mine: &[FieldJson],
 ) -> Result<(String, bool), PageError> {
-    if let Some(mail) = one.mail.first().filter(|_| hold.by == KnownBy::Mail && hold.what == "email") {
+    if let Some(mail) = one
+        .mail
+        .first()
+        .filter(|_| hold.by == KnownBy::Mail && hold.what == "email")
+    {
         return Ok((mail.to.clone(), false));
     }
     let (since, mut then, mut is_former) = (time(&hold.since), Vec::new(), false);
@@ -23,19 +29,31 @@ async fn value_then(
             then.push(field.clone());
             continue;
         }
-        let mut versions = context.items_if_any(ReadHistory::new(&field.path).limit(1000)).await?;
+        let mut versions = context
+            .items_if_any(ReadHistory::new(&field.path).limit(1000))
+            .await?;
         versions.sort_by_key(|version| version.version);
         // The company may be older than anything that the user typed into Allod.
-        let version = versions.iter().rfind(|version| time(&version.at) <= since).or(versions.first());
+        let version = versions
+            .iter()
+            .rfind(|version| time(&version.at) <= since)
+            .or(versions.first());
         is_former |= version.is_some_and(|version| version.value != field.value);
         then.extend(version.cloned());
     }
     let thing = of_fields(&locale(), &then).into_iter().next();
-    Ok((thing.map(|thing| thing.value).unwrap_or_default(), is_former))
+    Ok((
+        thing.map(|thing| thing.value).unwrap_or_default(),
+        is_former,
+    ))
 }
 
 /// Renders each held thing with its value, the evidence, and buttons to confirm or deny it.
-pub(super) async fn holdings(context: &PageContext, one: &CompanyJson, told: &Told) -> Result<Markup, PageError> {
+pub(super) async fn holdings(
+    context: &PageContext,
+    one: &CompanyJson,
+    told: &Told,
+) -> Result<Markup, PageError> {
     // Without own details there are no values to show.
     let mine = in_order(&context.items_if_any(ReadFields::new([ME])).await?);
     let action = format!("{}/note", company_path(&one.who.handle));

@@ -1,4 +1,5 @@
-//! The part of a company's screen about its newsletters, and the news that they go on after unsubscribing.
+//! The part of a company's screen about its newsletters, and the news that they go on after
+//! unsubscribing.
 
 use allod_api::{CompanyJson, ListUnsubscribed, Unsubscribe, UnsubscribeState, UnsubscribedJson};
 use allod_client::ClientError;
@@ -7,7 +8,9 @@ use itertools::Itertools;
 use maud::{Markup, html};
 
 use crate::{
-    framework::{FormData, Item, PageContext, PageError, PageResult, Rank, Reader, company_path, parts::*},
+    framework::{
+        FormData, Item, PageContext, PageError, PageResult, Rank, Reader, company_path, parts::*,
+    },
     rights::new::request_path,
 };
 
@@ -21,7 +24,12 @@ fn objection(id: &str) -> Markup {
 fn since(left: &UnsubscribedJson) -> Message {
     let (sender, day) = (&left.sender, locale().day(&left.at));
     match &left.goes_on {
-        Some(last) => msg!("unsubscribe-goes-on-why", sender, day, last = locale().day(last)),
+        Some(last) => msg!(
+            "unsubscribe-goes-on-why",
+            sender,
+            day,
+            last = locale().day(last)
+        ),
         None => msg!("unsubscribe-since", sender, day),
     }
 }
@@ -34,8 +42,13 @@ pub async fn section(context: &PageContext, one: &CompanyJson) -> Result<Markup,
     }
     let mut left = context.items(ListUnsubscribed::new()).await?;
     left.retain(|left| one.mail.iter().any(|sender| sender.sender == left.sender));
-    lists.retain(|list| left.iter().all(|left| left.sender != list.sender || left.goes_on.is_some()));
-    let is_ignored = left.iter().any(|left| left.goes_on.is_some() && !left.objected);
+    lists.retain(|list| {
+        left.iter()
+            .all(|left| left.sender != list.sender || left.goes_on.is_some())
+    });
+    let is_ignored = left
+        .iter()
+        .any(|left| left.goes_on.is_some() && !left.objected);
     let has_no_way = lists.is_empty() && left.is_empty();
     Ok(html! {
         section.part {
@@ -63,8 +76,13 @@ pub async fn section(context: &PageContext, one: &CompanyJson) -> Result<Markup,
 }
 
 pub async fn unsubscribe(context: PageContext, id: String, sent: FormData) -> PageResult {
-    let (here, hosts) = (company_path(&id), Vec::from_iter(sent.one("hosts").split(' ')));
-    let done = context.call_or_back(Unsubscribe::new(id).hosts(hosts), &here).await?;
+    let (here, hosts) = (
+        company_path(&id),
+        Vec::from_iter(sent.one("hosts").split(' ')),
+    );
+    let done = context
+        .call_or_back(Unsubscribe::new(id).hosts(hosts), &here)
+        .await?;
     let said = |id: &str| msg!(id, name = &done.company);
     Ok(match done.state {
         UnsubscribeState::Unsubscribed => context.done(&here, said("unsubscribe-done")),
@@ -73,7 +91,8 @@ pub async fn unsubscribe(context: PageContext, id: String, sent: FormData) -> Pa
     })
 }
 
-/// Returns an item for each company that still advertises after the user unsubscribed, until they object.
+/// Returns an item for each company that still advertises after the user unsubscribed, until they
+/// object.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let mut all = reader.items(ListUnsubscribed::new()).await?;
     all.retain(|left| {

@@ -8,7 +8,8 @@ use crate::framework::{PageContext, PageError, parts::*};
 /// How many quote requests are searched for offers, since each has its prices worked out.
 const COMPARED_MAX: usize = 10;
 
-/// Whether it came from one of the company's peers, or the user typed it in. A seller's own words prove nothing.
+/// Whether it came from one of the company's peers, or the user typed it in. A seller's own words
+/// prove nothing.
 fn is_from(offer: &ComparedJson, one: &CompanyJson) -> bool {
     match &offer.peer {
         Some(peer) => one.peers.contains(peer),
@@ -26,17 +27,25 @@ pub async fn section(context: &PageContext, one: &CompanyJson) -> Result<Markup,
         let mut offers = Vec::new();
         if (wish.is_open() || wish.chosen().is_some()) && compared < COMPARED_MAX {
             compared += 1;
-            let found = context.call_if_any(CompareOffers::new(&wish.intent).offline(true)).await?;
+            let found = context
+                .call_if_any(CompareOffers::new(&wish.intent).offline(true))
+                .await?;
             offers = found.map(|found| found.items).unwrap_or_default();
-            offers.retain(|offer| !offer.current && (wish.is_open() || wish.has_chosen(offer)) && is_from(offer, one));
+            offers.retain(|offer| {
+                !offer.current && (wish.is_open() || wish.has_chosen(offer)) && is_from(offer, one)
+            });
         }
         let said = match wish.chosen() {
-            Some(choice) if !offers.is_empty() || choice.peer.iter().any(is_its) => say("company-page-chosen"),
+            Some(choice) if !offers.is_empty() || choice.peer.iter().any(is_its) => {
+                say("company-page-chosen")
+            }
             _ if !offers.is_empty() => say(msg!("company-page-offered", count = offers.len())),
             _ if wish.sent_to.iter().any(is_its) => say("company-page-asked"),
             _ => continue,
         };
-        lines.push(html! { (name_link(Url::new("/buy").part(&wish.intent), &wish.text)) p { (said) } });
+        lines.push(
+            html! { (name_link(Url::new("/buy").part(&wish.intent), &wish.text)) p { (said) } },
+        );
     }
     Ok(html! {
         @if !lines.is_empty() { section.part { (subheading("company-page-offers")) (ledger(lines, |line| line)) } }

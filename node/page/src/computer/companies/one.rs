@@ -1,18 +1,26 @@
 //! A company's page. A connected company has the same sections, around its loans.
 
 use allod_api::{
-    CompanyJson, ID_PREFIX, KnownBy, ListContracts, ListRights, RequestDirection, RequestJson, ShowCompany, Url,
+    CompanyJson, ID_PREFIX, KnownBy, ListContracts, ListRights, RequestDirection, RequestJson,
+    ShowCompany, Url,
 };
 use maud::{Markup, html};
 
-use super::{choices, correct, holdings::holdings, newsletters, offers, paid, same, sure_count, told::Told, went_to};
+use super::{
+    choices, correct, holdings::holdings, newsletters, offers, paid, same, sure_count, told::Told,
+    went_to,
+};
 use crate::{
     computer::{bills, insights::contracts, places::back_to_companies},
-    framework::{PageContext, PageError, PageResult, Tab, bdi, company_path, features::CompanySections, parts::*},
+    framework::{
+        PageContext, PageError, PageResult, Tab, bdi, company_path, features::CompanySections,
+        parts::*,
+    },
     rights,
 };
 
-/// What the page shows of any company. All of it is found by the company's ids, and never by a peer's name.
+/// What the page shows of any company. All of it is found by the company's ids, and never by a
+/// peer's name.
 async fn sections(context: &PageContext, one: &CompanyJson) -> Result<CompanySections, PageError> {
     let (mut running, mut requests) = (Vec::new(), Vec::new());
     if one.bank.is_some() {
@@ -20,7 +28,9 @@ async fn sections(context: &PageContext, one: &CompanyJson) -> Result<CompanySec
         running.retain(|contract| one.is_called(&contract.group));
     }
     if one.requests > 0 {
-        requests = context.all(ListRights::new().direction(RequestDirection::Out)).await?;
+        requests = context
+            .all(ListRights::new().direction(RequestDirection::Out))
+            .await?;
         requests.retain(|request| went_to(request, one));
     }
     Ok(CompanySections {
@@ -37,7 +47,10 @@ async fn sections(context: &PageContext, one: &CompanyJson) -> Result<CompanySec
 }
 
 /// The sections of a connected company, with what it has besides its loans.
-pub async fn connected(context: &PageContext, mut one: CompanyJson) -> Result<CompanySections, PageError> {
+pub async fn connected(
+    context: &PageContext,
+    mut one: CompanyJson,
+) -> Result<CompanySections, PageError> {
     let mut sections = sections(context, &one).await?;
     one.holds.retain(|hold| hold.by != KnownBy::Peer);
     if !one.holds.is_empty() {
@@ -54,7 +67,8 @@ pub async fn connected(context: &PageContext, mut one: CompanyJson) -> Result<Co
 
 /// The page of a company without Allod, or of any other payee.
 pub async fn unconnected(context: &PageContext, name: &str) -> PageResult {
-    // What the user took off the list keeps its payments and corrections, but takes no notes and gets no letters.
+    // What the user took off the list keeps its payments and corrections, but takes no notes and
+    // gets no letters.
     let (mut one, is_aside) = match context.try_call_or_none(ShowCompany::new(name)).await {
         Ok(Some(one)) => (one, false),
         Ok(None) => (context.call(ShowCompany::new(name).all(true)).await?, true),
@@ -105,7 +119,11 @@ fn title(one: &CompanyJson) -> Markup {
 /// Renders links to the usual letters, apart from those that still wait for an answer.
 fn write(one: &CompanyJson, requests: &[RequestJson]) -> Markup {
     let new = Url::new("/requests/new").with("who", &one.who.handle);
-    let is_new = |right: &&str| requests.iter().all(|sent| !super::is_open(sent) || sent.right.word() != *right);
+    let is_new = |right: &&str| {
+        requests
+            .iter()
+            .all(|sent| !super::is_open(sent) || sent.right.word() != *right)
+    };
     html! {
         section.part {
             h2 { (msg!("page-register-write", name = &one.who.company)) }

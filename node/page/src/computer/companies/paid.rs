@@ -25,14 +25,28 @@ pub async fn section(
 ) -> Result<Markup, PageError> {
     let (id, name) = (&one.who.id, &one.who.company);
     let request = || ListPayments::new().company(id).limit(1);
-    let Some(paid) = context.call_if_any(request()).await? else { return Ok(Markup::default()) };
-    let income = context.call_if_any(request().category("income")).await?.unwrap_or_default();
+    let Some(paid) = context.call_if_any(request()).await? else {
+        return Ok(Markup::default());
+    };
+    let income = context
+        .call_if_any(request().category("income"))
+        .await?
+        .unwrap_or_default();
     let mut sums = Vec::new();
     for payee in paid.payees.iter().take(SPELLINGS_SHOWN) {
-        sums.extend(context.items_if_any(ListSums::new().payee(payee).by(SumPeriod::Year)).await?);
+        sums.extend(
+            context
+                .items_if_any(ListSums::new().payee(payee).by(SumPeriod::Year))
+                .await?,
+        );
     }
     let amount = all_of(paid.totals.iter().map(|total| {
-        opens(&Period::default().payments(&total.currency).with("company", id), money(&total.amount, &total.currency))
+        opens(
+            &Period::default()
+                .payments(&total.currency)
+                .with("company", id),
+            money(&total.amount, &total.currency),
+        )
     }));
     let all: u64 = paid.totals.iter().map(|total| total.count).sum();
     let regular: u64 = contracts.iter().map(|contract| contract.count).sum();
@@ -59,8 +73,20 @@ fn year(sum: &SumJson) -> String {
 /// The table counts the payments, since a year that has only begun looks cheap.
 fn by_year(series: &Series<'_>) -> Markup {
     let rows = series.sums.iter().map(|sum| {
-        let link = Period::of(sum).payments(series.unit).with("payee", series.group);
-        (year(sum).render(), vec![sum.count.render(), opens(&link, locale().money(number(&sum.value), series.unit))])
+        let link = Period::of(sum)
+            .payments(series.unit)
+            .with("payee", series.group);
+        (
+            year(sum).render(),
+            vec![
+                sum.count.render(),
+                opens(&link, locale().money(number(&sum.value), series.unit)),
+            ],
+        )
     });
-    table(msg!("insights-total-by-year", name = series.group), &titles(&["year", "payments", "spent"]), rows.collect())
+    table(
+        msg!("insights-total-by-year", name = series.group),
+        &titles(&["year", "payments", "spent"]),
+        rows.collect(),
+    )
 }

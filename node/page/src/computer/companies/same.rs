@@ -2,7 +2,9 @@
 
 use std::cmp::Reverse;
 
-use allod_api::{CompanyJson, CorrectionKind, ListCompanies, MergeCompany, ShowCompany, UndoCorrection, Url};
+use allod_api::{
+    CompanyJson, CorrectionKind, ListCompanies, MergeCompany, ShowCompany, UndoCorrection, Url,
+};
 use allod_formats::import::mail::key;
 use allod_messages::corrections::consequences;
 use maud::{Markup, html};
@@ -26,7 +28,10 @@ fn screen_of(one: &CompanyJson) -> String {
 }
 
 fn with(id: &str, into: &str) -> Url {
-    Url::new("/companies").part(id).word("same").with("into", into)
+    Url::new("/companies")
+        .part(id)
+        .word("same")
+        .with("into", into)
 }
 
 /// Renders a note for the top of a company's page if another entry has the same name.
@@ -57,7 +62,8 @@ pub fn section(context: &PageContext, one: &CompanyJson) -> Markup {
     }
 }
 
-/// Previews a merge with `into`. Without `into`, lists the other companies, those with a similar name first.
+/// Previews a merge with `into`. Without `into`, lists the other companies, those with a similar
+/// name first.
 pub async fn choose(context: PageContext, who: String, wanted: FormData) -> PageResult {
     let one = context.call(any(&who)).await?;
     if let Some(into) = wanted.some("into") {
@@ -68,12 +74,23 @@ pub async fn choose(context: PageContext, who: String, wanted: FormData) -> Page
     others.retain(|other| other.who.id != *id && key(&other.who.company).contains(&key(words)));
     // A payee that was only paid by transfer is not listed, but can be found by its full name.
     if !words.is_empty() {
-        let is_new = |named: &CompanyJson| others.iter().chain([&one]).all(|other| other.who.id != named.who.id);
+        let is_new = |named: &CompanyJson| {
+            others
+                .iter()
+                .chain([&one])
+                .all(|other| other.who.id != named.who.id)
+        };
         let named = context.call_if_any(any(words)).await?.filter(is_new);
         others.extend(named);
     }
     let own = key(&one.who.company);
-    let shared = |name: &str| key(name).chars().zip(own.chars()).take_while(|(one, other)| one == other).count();
+    let shared = |name: &str| {
+        key(name)
+            .chars()
+            .zip(own.chars())
+            .take_while(|(one, other)| one == other)
+            .count()
+    };
     others.sort_by_cached_key(|other| Reverse(shared(&other.who.company).max(1)));
     let title = say_text(msg!("page-same-title", name = &one.who.company));
     context.question(Tab::Companies, &title).show(html! {
@@ -99,7 +116,12 @@ async fn preview(context: &PageContext, one: &CompanyJson, into: &str) -> PageRe
         Ok(other) => other,
         Err(error) => return which(context, &error, |into| with(id, into)).await,
     };
-    let merged = context.call_or_back(MergeCompany::new(id, &other.who.id).dry_run(true), same_path(id)).await?;
+    let merged = context
+        .call_or_back(
+            MergeCompany::new(id, &other.who.id).dry_run(true),
+            same_path(id),
+        )
+        .await?;
     context.question(Tab::Companies, "page-same-ask").show(html! {
         (back(same_path(id), "page-same-link"))
         (headline("page-same-ask"))
@@ -121,13 +143,26 @@ async fn preview(context: &PageContext, one: &CompanyJson, into: &str) -> PageRe
 }
 
 pub async fn merge(context: PageContext, who: String, sent: FormData) -> PageResult {
-    let merged = context.call(MergeCompany::new(who, sent.one("into"))).await?;
-    Ok(correct::done_for(&context, &screen_of(&merged), "companies-merged", &merged))
+    let merged = context
+        .call(MergeCompany::new(who, sent.one("into")))
+        .await?;
+    Ok(correct::done_for(
+        &context,
+        &screen_of(&merged),
+        "companies-merged",
+        &merged,
+    ))
 }
 
 /// Undoes the merges of a company. Its other corrections stay.
 pub async fn reset(context: PageContext, who: String) -> PageResult {
-    for merge in context.call(any(&who)).await?.corrections.iter().filter(|one| one.what == CorrectionKind::Merge) {
+    for merge in context
+        .call(any(&who))
+        .await?
+        .corrections
+        .iter()
+        .filter(|one| one.what == CorrectionKind::Merge)
+    {
         context.call(UndoCorrection::new(&merge.correction)).await?;
     }
     Ok(context.done("/companies", "page-same-apart"))

@@ -1,4 +1,5 @@
-//! Suggests which companies to write to: those that send the most ads, and those that are no longer used.
+//! Suggests which companies to write to: those that send the most ads, and those that are no longer
+//! used.
 
 use std::{cmp::Reverse, time::Duration};
 
@@ -20,7 +21,8 @@ const SHOWN: usize = 3;
 const LISTED_MAX: usize = 20;
 /// Fewer ads than this are not worth a letter.
 const ADS_MIN: u64 = 10;
-/// A yearly bill may be late, so a company counts as unused only after more than a year without a payment.
+/// A yearly bill may be late, so a company counts as unused only after more than a year without a
+/// payment.
 const UNPAID_FOR: Duration = Duration::from_secs(400 * 86_400);
 /// A company that is known only by its mail may write rarely.
 const SILENT_FOR: Duration = Duration::from_secs(730 * 86_400);
@@ -30,27 +32,45 @@ fn last_payment(one: &CompanyJson) -> Option<Timestamp> {
 }
 
 fn last_mail(one: &CompanyJson) -> Option<Timestamp> {
-    one.mail.iter().filter_map(|sender| parse_rfc3339(&sender.last)).max()
+    one.mail
+        .iter()
+        .filter_map(|sender| parse_rfc3339(&sender.last))
+        .max()
 }
 
-/// Renders who writes most and who is no longer used. Those to which the user has written already are left out.
+/// Renders who writes most and who is no longer used. Those to which the user has written already
+/// are left out.
 pub fn suggestions(list: &[CompanyJson]) -> Markup {
     let open = || list.iter().filter(|one| one.requests == 0);
-    let ads = |one: &CompanyJson| one.mail.iter().map(|sender| u64::from(sender.ads)).sum::<u64>();
-    let writing = open().filter(|one| ads(one) >= ADS_MIN).sorted_by_cached_key(|one| Reverse(ads(one)));
+    let ads = |one: &CompanyJson| {
+        one.mail
+            .iter()
+            .map(|sender| u64::from(sender.ads))
+            .sum::<u64>()
+    };
+    let writing = open()
+        .filter(|one| ads(one) >= ADS_MIN)
+        .sorted_by_cached_key(|one| Reverse(ads(one)));
     let writing = writing.map(|one| (one, msg!("page-register-ads", count = ads(one))));
 
-    // Time is counted back from where the files end, since an old statement does not show that anything has stopped.
-    // A sender can write any date, so none counts beyond today.
+    // Time is counted back from where the files end, since an old statement does not show that
+    // anything has stopped. A sender can write any date, so none counts beyond today.
     let [paid_until, read_until] =
         [last_payment, last_mail].map(|last| list.iter().filter_map(last).max().min(Some(now())));
-    let unused = open().filter(|one| !one.holds.is_empty()).filter_map(|one| {
-        let (last, until, quiet, id) = match last_payment(one) {
-            Some(last) => (last, paid_until?, UNPAID_FOR, "page-register-unpaid-since"),
-            None => (last_mail(one)?, read_until?, SILENT_FOR, "page-register-silent-since"),
-        };
-        (until.since(last) > quiet).then_some((one, last, id))
-    });
+    let unused = open()
+        .filter(|one| !one.holds.is_empty())
+        .filter_map(|one| {
+            let (last, until, quiet, id) = match last_payment(one) {
+                Some(last) => (last, paid_until?, UNPAID_FOR, "page-register-unpaid-since"),
+                None => (
+                    last_mail(one)?,
+                    read_until?,
+                    SILENT_FOR,
+                    "page-register-silent-since",
+                ),
+            };
+            (until.since(last) > quiet).then_some((one, last, id))
+        });
     let unused = unused.sorted_by_cached_key(|(one, last, _)| (Reverse(sure_count(one)), *last));
     let unused = unused.map(|(one, last, id)| (one, msg!(id, month = locale().month(last))));
     html! {

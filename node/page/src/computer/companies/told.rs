@@ -2,7 +2,9 @@
 
 use std::collections::HashSet;
 
-use allod_api::{ADDRESS_PATH, CompanyJson, HoldJson, KnownBy, MoveTaskState, ShowMove, things::answers};
+use allod_api::{
+    ADDRESS_PATH, CompanyJson, HoldJson, KnownBy, MoveTaskState, ShowMove, things::answers,
+};
 use allod_formats::time_text::{known_time, now};
 
 use crate::framework::{PageContext, PageError};
@@ -22,7 +24,10 @@ impl Told {
         }
         let view = context.call(ShowMove::new()).await?;
         let told = view.in_state(&[MoveTaskState::Sent, MoveTaskState::Told]);
-        Ok(Self { ids: told.iter().map(|task| task.id.clone()).collect(), has_moved: view.stage.has_moved() })
+        Ok(Self {
+            ids: told.iter().map(|task| task.id.clone()).collect(),
+            has_moved: view.stage.has_moved(),
+        })
     }
 
     /// Whether this is the address, and its holder was told.
@@ -32,7 +37,11 @@ impl Told {
 
     /// After the move, a company that was told has the current address.
     pub fn update(&self, one: &mut CompanyJson) {
-        for hold in one.holds.iter_mut().filter(|hold| self.has_moved && self.covers(&one.who.id, hold)) {
+        for hold in one
+            .holds
+            .iter_mut()
+            .filter(|hold| self.has_moved && self.covers(&one.who.id, hold))
+        {
             (hold.sure, hold.since) = (true, Some(known_time(now())));
         }
     }

@@ -50,9 +50,17 @@ pub async fn ask(context: PageContext) -> PageResult {
 }
 
 pub async fn save(context: PageContext, sent: FormData) -> PageResult {
-    let chosen = sent.all("payee").into_iter().zip(sent.all("category")).filter(|(_, category)| !category.is_empty());
-    let answers: Vec<_> =
-        chosen.map(|(payee, category)| UnknownAnswer { payee: payee.into(), category: category.into() }).collect();
+    let chosen = sent
+        .all("payee")
+        .into_iter()
+        .zip(sent.all("category"))
+        .filter(|(_, category)| !category.is_empty());
+    let answers: Vec<_> = chosen
+        .map(|(payee, category)| UnknownAnswer {
+            payee: payee.into(),
+            category: category.into(),
+        })
+        .collect();
     if answers.is_empty() {
         return Ok(context.tell(sent.then(), "corrections-unchanged"));
     }

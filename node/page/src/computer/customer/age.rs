@@ -6,7 +6,9 @@ use maud::{Markup, html};
 use serde_json::{Map, Value};
 
 use super::{below, open};
-use crate::framework::{FormData, PageContext, PageError, PageResult, Routes, customer_path, go, parts::*};
+use crate::framework::{
+    FormData, PageContext, PageError, PageResult, Routes, customer_path, go, parts::*,
+};
 
 pub fn routes() -> Routes {
     Routes::new().post("/customers/{id}/age", record)
@@ -36,11 +38,19 @@ pub async fn section(context: &PageContext, peer: &PeerJson) -> Result<Markup, P
 async fn record(context: PageContext, id: String, sent: FormData) -> PageResult {
     let peer = open(&context, &id).await?;
     let (here, day) = (customer_path(&peer.id), locale().day_ahead(0).to_string());
-    let Ok(is_over) = sent.one("over_18").parse::<bool>() else { return Ok(go(&here)) };
+    let Ok(is_over) = sent.one("over_18").parse::<bool>() else {
+        return Ok(go(&here));
+    };
     // One record for each day, so that the other button undoes a slip.
     let record = format!("{CHECK_KIND}/{}.{day}", peer.id);
-    let fields: [(_, Value); 3] = [("over_18", is_over.into()), ("how", "document".into()), ("on", day.into())];
+    let fields: [(_, Value); 3] = [
+        ("over_18", is_over.into()),
+        ("how", "document".into()),
+        ("on", day.into()),
+    ];
     let fields = Map::from_iter(fields.map(|(name, value)| (name.to_owned(), value)));
-    context.call_or_back(GiveToPeer::new(&peer.id, record, fields), &here).await?;
+    context
+        .call_or_back(GiveToPeer::new(&peer.id, record, fields), &here)
+        .await?;
     Ok(context.done(&here, say_about("checked-saved", &peer.peer)))
 }

@@ -1,6 +1,9 @@
 //! Screens on which a company asks one customer or all of them for something, or withdraws an ask.
 
-use allod_api::{AskDelivery, AskEverybody, PeerJson, RoundJson, RoundState, SendAsk, ShowAskRound, Text, WithdrawAsk};
+use allod_api::{
+    AskDelivery, AskEverybody, PeerJson, RoundJson, RoundState, SendAsk, ShowAskRound, Text,
+    WithdrawAsk,
+};
 use maud::{Markup, html};
 
 use super::{Step, back_to, below, open, purpose, who};
@@ -29,14 +32,16 @@ async fn one(context: PageContext, id: String) -> PageResult {
 }
 
 fn form_for_one(context: &PageContext, peer: &PeerJson, sent: &FormData) -> PageResult {
-    context.question(Tab::Customers, "page-serve-ask").show(html! {
-        (back_to(peer))
-        div.top { h1 { (say_about("page-serve-ask-title", &peer.peer)) } (aside(who(peer))) }
-        (context.form(below(peer, "ask"), html! {
-            (ask_form::fields(sent))
-            (submit_or("page-request-send", customer_path(&peer.id), "page-not-now"))
-        }))
-    })
+    context
+        .question(Tab::Customers, "page-serve-ask")
+        .show(html! {
+            (back_to(peer))
+            div.top { h1 { (say_about("page-serve-ask-title", &peer.peer)) } (aside(who(peer))) }
+            (context.form(below(peer, "ask"), html! {
+                (ask_form::fields(sent))
+                (submit_or("page-request-send", customer_path(&peer.id), "page-not-now"))
+            }))
+        })
 }
 
 async fn ask_one(mut context: PageContext, id: String, sent: FormData) -> PageResult {
@@ -45,11 +50,17 @@ async fn ask_one(mut context: PageContext, id: String, sent: FormData) -> PageRe
         Err(missing) => failed(missing),
         Ok(wish) => {
             let ask = SendAsk::new(&peer.id, &wish.selectors, &wish.purpose).until(wish.until());
-            match context.try_call(ask.optional(wish.optional).reason(wish.reason)).await {
+            match context
+                .try_call(ask.optional(wish.optional).reason(wish.reason))
+                .await
+            {
                 Err(error) => late(context.refusal(&error)?),
                 Ok(asked) => {
-                    let said =
-                        if asked.state == AskDelivery::Sent { "page-serve-ask-sent" } else { "page-serve-ask-queued" };
+                    let said = if asked.state == AskDelivery::Sent {
+                        "page-serve-ask-sent"
+                    } else {
+                        "page-serve-ask-queued"
+                    };
                     return Ok(context.done(customer_path(&peer.id), say_about(said, &peer.peer)));
                 }
             }
@@ -61,7 +72,9 @@ async fn ask_one(mut context: PageContext, id: String, sent: FormData) -> PageRe
 
 async fn withdraw(context: PageContext, id: String, sent: FormData) -> PageResult {
     let here = customer_path(&id);
-    context.call_or_back(WithdrawAsk::new(sent.one("ask")), &here).await?;
+    context
+        .call_or_back(WithdrawAsk::new(sent.one("ask")), &here)
+        .await?;
     Ok(context.done(&here, "page-serve-withdrawn"))
 }
 
@@ -78,7 +91,8 @@ fn summary(round: &RoundJson) -> Markup {
     }
 }
 
-/// The form, below the round that ran last. While one runs, the screen shows only how far it has come.
+/// The form, below the round that ran last. While one runs, the screen shows only how far it has
+/// come.
 async fn form_for_all(context: &PageContext, sent: &FormData) -> PageResult {
     let round = context.call(ShowAskRound::new()).await?;
     let (count, is_running) = (round.asked, round.state == RoundState::Running);
@@ -116,7 +130,14 @@ async fn ask_all(mut context: PageContext, sent: FormData) -> PageResult {
         Err(missing) => Some(failed(missing)),
         Ok(wish) => {
             let ask = AskEverybody::new(&wish.selectors, &wish.purpose).until(wish.until());
-            match context.try_call(ask.optional(wish.optional).reason(wish.reason).dry_run(!sends)).await {
+            match context
+                .try_call(
+                    ask.optional(wish.optional)
+                        .reason(wish.reason)
+                        .dry_run(!sends),
+                )
+                .await
+            {
                 Err(error) => Some(late(context.refusal(&error)?)),
                 Ok(_) if sends && context.is_complete() => return Ok(go(ALL)),
                 Ok(_) if sends => return Ok(context.tell(ALL, failed("page-shards-not-asked"))),
@@ -130,17 +151,19 @@ async fn ask_all(mut context: PageContext, sent: FormData) -> PageResult {
 fn confirm(context: &PageContext, sent: &FormData, counted: &RoundJson) -> PageResult {
     let count = counted.asked as usize;
     let title = msg!("page-serve-all-confirm", count);
-    context.question(Tab::Customers, "page-serve-all").show(html! {
-        (back(ALL, "page-serve-all"))
-        (headline(context.counted(count, title)))
-        div.tight {
-            (summary(counted))
-            @if let Some(reason) = sent.some("reason") { p { (quoted(reason)) } }
-        }
-        @if count > 0 { (paragraph("page-serve-all-then")) }
-        (context.actions_form(ALL, html! {
-            (ask_form::hidden(sent))
-            (Step::buttons("page-serve-all-send", count))
-        }))
-    })
+    context
+        .question(Tab::Customers, "page-serve-all")
+        .show(html! {
+            (back(ALL, "page-serve-all"))
+            (headline(context.counted(count, title)))
+            div.tight {
+                (summary(counted))
+                @if let Some(reason) = sent.some("reason") { p { (quoted(reason)) } }
+            }
+            @if count > 0 { (paragraph("page-serve-all-then")) }
+            (context.actions_form(ALL, html! {
+                (ask_form::hidden(sent))
+                (Step::buttons("page-serve-all-send", count))
+            }))
+        })
 }

@@ -1,4 +1,5 @@
-//! The screen on which a company proves its web site: it names the site, publishes a file there, and checks.
+//! The screen on which a company proves its web site: it names the site, publishes a file there,
+//! and checks.
 
 use allod_api::{DomainState, OwnDomainJson, ProveDomain, RemoveDomain, ShowDomain};
 use allod_client::ClientError;
@@ -7,7 +8,9 @@ use maud::{Markup, html};
 
 use crate::{
     computer::places::for_a_company,
-    framework::{Field, FormData, PageContext, PageError, PageResult, Routes, Tab, bdi, go, late, parts::*},
+    framework::{
+        Field, FormData, PageContext, PageError, PageResult, Routes, Tab, bdi, go, late, parts::*,
+    },
 };
 
 const HERE: &str = "/shop/domain";
@@ -39,7 +42,8 @@ async fn show(context: PageContext) -> PageResult {
 async fn screen(context: &PageContext, typed: &str) -> PageResult {
     let own = own(context).await?;
     let label = hinted("page-serve-site-name", "page-serve-site-name-how");
-    let input = Field::text("site", label, typed).checked(context.said.is_some() && !typed.is_empty());
+    let input =
+        Field::text("site", label, typed).checked(context.said.is_some() && !typed.is_empty());
     context.screen(Tab::Settings, "page-serve-site").show(html! {
         (back("/settings", "page-place-settings"))
         div.top data-still {
@@ -97,7 +101,10 @@ fn steps(context: &PageContext, own: &OwnDomainJson) -> Markup {
 /// Says what the check of the web site found.
 fn result(own: &OwnDomainJson) -> Markup {
     let said = msg!(format!("page-serve-site-{}", own.state), site = &own.domain);
-    let lacks_restore = own.restore.as_ref().is_some_and(|restore| !restore.is_published);
+    let lacks_restore = own
+        .restore
+        .as_ref()
+        .is_some_and(|restore| !restore.is_published);
     html! {
         @if own.state != DomainState::Proven {
             (late(said))
@@ -121,8 +128,12 @@ async fn name(mut context: PageContext, sent: FormData) -> PageResult {
 }
 
 async fn replace_key(context: PageContext) -> PageResult {
-    let Some(own) = own(&context).await? else { return Ok(go(HERE)) };
-    context.call_or_back(ProveDomain::new(own.domain).new_key(true), HERE).await?;
+    let Some(own) = own(&context).await? else {
+        return Ok(go(HERE));
+    };
+    context
+        .call_or_back(ProveDomain::new(own.domain).new_key(true), HERE)
+        .await?;
     Ok(context.tell(HERE, late("domain-new-key")))
 }
 
@@ -132,7 +143,10 @@ async fn check(context: PageContext) -> PageResult {
 }
 
 async fn download(context: PageContext) -> PageResult {
-    Ok(own(&context).await?.map_or_else(|| go(HERE), |own| attachment("allod.json", "application/json", own.file)))
+    Ok(own(&context).await?.map_or_else(
+        || go(HERE),
+        |own| attachment("allod.json", "application/json", own.file),
+    ))
 }
 
 async fn remove(context: PageContext) -> PageResult {

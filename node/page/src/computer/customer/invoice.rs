@@ -13,25 +13,36 @@ use maud::{Markup, html};
 
 use super::{back_to, below, open, who};
 use crate::framework::{
-    Field, FormData, PageContext, PageResult, Routes, Tab, TextArea, bdi, customer_path, late, own_detail, own_details,
-    parts::*,
+    Field, FormData, PageContext, PageResult, Routes, Tab, TextArea, bdi, customer_path, late,
+    own_detail, own_details, parts::*,
 };
 
 /// How many lines the form has. A longer invoice comes as its original, or through the gateway.
 const LINES: usize = 8;
 const LINE_INPUTS: [&str; 4] = ["name", "quantity", "net_amount", "vat_rate"];
-/// A larger original than an invoice takes still gets a sentence, and the form keeps what was typed.
+/// A larger original than an invoice takes still gets a sentence, and the form keeps what was
+/// typed.
 const FORM_MAX_BYTES: usize = 32 << 20;
 
 pub fn routes() -> Routes {
     let path = "/customers/{id}/invoice";
-    Routes::new().get(path, new).route(path, routing::post(give)).body_limit(FORM_MAX_BYTES)
+    Routes::new()
+        .get(path, new)
+        .route(path, routing::post(give))
+        .body_limit(FORM_MAX_BYTES)
 }
 
 async fn new(context: PageContext, id: String) -> PageResult {
-    let (peer, today) = (open(&context, &id).await?, locale().day_ahead(0).to_string());
+    let (peer, today) = (
+        open(&context, &id).await?,
+        locale().day_ahead(0).to_string(),
+    );
     let own = own_details(&context).await?;
-    let usual = [("issue_date", &*today), ("currency", "EUR"), ("payment_account", own_detail(&own, "iban"))];
+    let usual = [
+        ("issue_date", &*today),
+        ("currency", "EUR"),
+        ("payment_account", own_detail(&own, "iban")),
+    ];
     form(&context, &peer, &FormData::of(&usual), "")
 }
 
@@ -39,10 +50,22 @@ async fn new(context: PageContext, id: String) -> PageResult {
 fn form(context: &PageContext, peer: &PeerJson, sent: &FormData, wrong: &str) -> PageResult {
     let label = |name: &str| html! { (field_label(&locale(), INVOICE_KIND, name)) };
     let input = |name: &str, label: Markup| {
-        let kind = if name.ends_with("_date") { "date" } else { "text" };
-        Field { kind, ..Field::text(name, label, sent.one(name)) }.checked(name == wrong)
+        let kind = if name.ends_with("_date") {
+            "date"
+        } else {
+            "text"
+        };
+        Field {
+            kind,
+            ..Field::text(name, label, sent.one(name))
+        }
+        .checked(name == wrong)
     };
-    let total_hint = if context.is_owner() { "page-serve-invoice-total" } else { "staff-invoice-total" };
+    let total_hint = if context.is_owner() {
+        "page-serve-invoice-total"
+    } else {
+        "staff-invoice-total"
+    };
     context.question(Tab::Customers, "page-serve-invoice").show(html! {
         (back_to(peer))
         div.top { h1 { (say_about("page-serve-invoice-title", &peer.peer)) } (aside(who(peer))) }
@@ -91,7 +114,8 @@ fn form(context: &PageContext, peer: &PeerJson, sent: &FormData, wrong: &str) ->
     })
 }
 
-/// An amount as the API takes it. One that can't be read stays as typed, and is then refused by name.
+/// An amount as the API takes it. One that can't be read stays as typed, and is then refused by
+/// name.
 fn amount(sent: &FormData, name: &str) -> Option<String> {
     let typed = sent.some(name)?.trim_end_matches(['%', ' ']);
     Some(typed::amount(typed, lang()).unwrap_or_else(|| format!("{typed}?")))
@@ -100,12 +124,15 @@ fn amount(sent: &FormData, name: &str) -> Option<String> {
 fn lines(sent: &FormData) -> Vec<InvoiceLine> {
     let line = |number: usize| {
         let [name, quantity, net, rate] = LINE_INPUTS.map(|name| format!("{name}{number}"));
-        [&name, &quantity, &net, &rate].iter().any(|input| sent.has(input)).then(|| InvoiceLine {
-            name: sent.one(&name).to_owned(),
-            quantity: amount(sent, &quantity),
-            net_amount: amount(sent, &net).unwrap_or_default(),
-            vat_rate: amount(sent, &rate),
-        })
+        [&name, &quantity, &net, &rate]
+            .iter()
+            .any(|input| sent.has(input))
+            .then(|| InvoiceLine {
+                name: sent.one(&name).to_owned(),
+                quantity: amount(sent, &quantity),
+                net_amount: amount(sent, &net).unwrap_or_default(),
+                vat_rate: amount(sent, &rate),
+            })
     };
     (1..=LINES).filter_map(line).collect()
 }
@@ -129,20 +156,48 @@ fn read(sent: &FormData, original: Option<&[u8]>) -> Invoice {
     }
 }
 
-async fn give(mut context: PageContext, Path(id): Path<String>, form_data: Multipart) -> PageResult {
+async fn give(
+    mut context: PageContext,
+    Path(id): Path<String>,
+    form_data: Multipart,
+) -> PageResult {
     let peer = open(&context, &id).await?;
-    let too_large = |_| context.tell(below(&peer, "invoice"), late(say("page-serve-invoice-bad-original")));
+    let too_large = |_| {
+        context.tell(
+            below(&peer, "invoice"),
+            late(say("page-serve-invoice-bad-original")),
+        )
+    };
     let (sent, files) = FormData::with_files(form_data).await.map_err(too_large)?;
-    let original = files.first().map(|(_, bytes)| &bytes[..]).filter(|bytes| !bytes.is_empty());
+    let original = files
+        .first()
+        .map(|(_, bytes)| &bytes[..])
+        .filter(|bytes| !bytes.is_empty());
     let (invoice, number) = (read(&sent, original), sent.one("number"));
     let (wrong, why) = match invoice.fields() {
-        Err(InvoiceError(wrong, _)) => (wrong, late(say(format!("page-serve-invoice-bad-{wrong}")))),
-        Ok(_) => match context.try_call(SendInvoice { name: peer.id.clone(), body: invoice }).await {
+        Err(InvoiceError(wrong, _)) => {
+            (wrong, late(say(format!("page-serve-invoice-bad-{wrong}"))))
+        }
+        Ok(_) => match context
+            .try_call(SendInvoice {
+                name: peer.id.clone(),
+                body: invoice,
+            })
+            .await
+        {
             Err(error) => ("number", late(context.refusal(&error)?)),
             Ok(GivenJson { told }) => {
-                let has_it = !told.is_empty() && told.iter().all(|told| told.state == Delivery::Delivered);
-                let said = if has_it { "page-serve-invoice-given" } else { "page-serve-invoice-queued" };
-                return Ok(context.done(customer_path(&peer.id), msg!(said, peer = &peer.peer, number)));
+                let has_it =
+                    !told.is_empty() && told.iter().all(|told| told.state == Delivery::Delivered);
+                let said = if has_it {
+                    "page-serve-invoice-given"
+                } else {
+                    "page-serve-invoice-queued"
+                };
+                return Ok(context.done(
+                    customer_path(&peer.id),
+                    msg!(said, peer = &peer.peer, number),
+                ));
             }
         },
     };

@@ -6,7 +6,10 @@ use maud::{Markup, html};
 
 use super::{back_to, below, open, who};
 use crate::{
-    framework::{Choice, Field, FormData, PageContext, PageResult, Routes, Tab, customer_path, go, late, parts::*},
+    framework::{
+        Choice, Field, FormData, PageContext, PageResult, Routes, Tab, customer_path, go, late,
+        parts::*,
+    },
     peers::name_field,
 };
 
@@ -30,8 +33,13 @@ fn words(peer: &PeerJson) -> Markup {
 /// The part of a customer's screen that says and changes who they are to the company.
 pub fn section(context: &PageContext, peer: &PeerJson, sharing_number: u64) -> Markup {
     let name = &peer.peer;
-    let link = if peer.customer.is_some() { "page-serve-relink" } else { "page-serve-link" };
-    let has_content = context.is_owner() || peer.by_code || peer.customer.is_none() || sharing_number > 0;
+    let link = if peer.customer.is_some() {
+        "page-serve-relink"
+    } else {
+        "page-serve-link"
+    };
+    let has_content =
+        context.is_owner() || peer.by_code || peer.customer.is_none() || sharing_number > 0;
     if !has_content {
         return Markup::default();
     }
@@ -67,23 +75,25 @@ async fn ask_number(context: PageContext, id: String) -> PageResult {
 fn number_form(context: &PageContext, peer: &PeerJson, number: &str) -> PageResult {
     let name = &peer.peer;
     let label = hinted("peer-column-customer", "page-serve-link-how");
-    context.question(Tab::Customers, "page-serve-link").show(html! {
-        (back_to(peer))
-        (heading(say_about("page-serve-link-title", name), who(peer)))
-        (context.form(below(peer, "number"), html! {
-            (Field::text("number", label, number))
-            @if peer.by_code {
-                div.part {
-                    (words(peer))
-                    (Choice::checkbox("same", "same", "yes")
-                        .required(true)
-                        .titled("page-serve-same", "page-serve-same-how"))
+    context
+        .question(Tab::Customers, "page-serve-link")
+        .show(html! {
+            (back_to(peer))
+            (heading(say_about("page-serve-link-title", name), who(peer)))
+            (context.form(below(peer, "number"), html! {
+                (Field::text("number", label, number))
+                @if peer.by_code {
+                    div.part {
+                        (words(peer))
+                        (Choice::checkbox("same", "same", "yes")
+                            .required(true)
+                            .titled("page-serve-same", "page-serve-same-how"))
+                    }
                 }
-            }
-            (note("page-serve-link-sure", msg!("page-serve-link-gets", peer = name)))
-            (submit_or("page-serve-link-do", customer_path(&peer.id), "page-not-now"))
-        }))
-    })
+                (note("page-serve-link-sure", msg!("page-serve-link-gets", peer = name)))
+                (submit_or("page-serve-link-do", customer_path(&peer.id), "page-not-now"))
+            }))
+        })
 }
 
 async fn link(mut context: PageContext, id: String, sent: FormData) -> PageResult {
@@ -92,10 +102,16 @@ async fn link(mut context: PageContext, id: String, sent: FormData) -> PageResul
         failed("page-serve-link-empty")
     } else if peer.by_code && sent.one("same") != "yes" {
         failed("page-serve-link-compare")
-    } else if let Err(error) = context.try_call(SetPeerCustomer::new(&peer.id).customer(number)).await {
+    } else if let Err(error) = context
+        .try_call(SetPeerCustomer::new(&peer.id).customer(number))
+        .await
+    {
         late(context.refusal(&error)?)
     } else {
-        return Ok(context.done(customer_path(&peer.id), msg!("page-serve-linked", peer = &peer.peer, number)));
+        return Ok(context.done(
+            customer_path(&peer.id),
+            msg!("page-serve-linked", peer = &peer.peer, number),
+        ));
     };
     context.said = Some(why);
     number_form(&context, &peer, number)
@@ -104,17 +120,26 @@ async fn link(mut context: PageContext, id: String, sent: FormData) -> PageResul
 async fn unlink(context: PageContext, id: String) -> PageResult {
     let peer = open(&context, &id).await?;
     context.call(SetPeerCustomer::new(&peer.id)).await?;
-    Ok(context.done(customer_path(&peer.id), say_about("page-serve-unlinked", &peer.peer)))
+    Ok(context.done(
+        customer_path(&peer.id),
+        say_about("page-serve-unlinked", &peer.peer),
+    ))
 }
 
 async fn rename(context: PageContext, id: String, sent: FormData) -> PageResult {
     let peer = open(&context, &id).await?;
-    // The input `chosen` starts empty, so even the present name in it was typed. The input `name` starts filled in.
-    let (here, to) = (customer_path(&peer.id), sent.one_or("chosen", sent.one("name")));
+    // The input `chosen` starts empty, so even the present name in it was typed. The input `name`
+    // starts filled in.
+    let (here, to) = (
+        customer_path(&peer.id),
+        sent.one_or("chosen", sent.one("name")),
+    );
     if to.is_empty() || sent.one("name") == peer.peer {
         return Ok(go(&here));
     }
-    context.call_or_back(RenamePeer::new(&peer.id, to), &here).await?;
+    context
+        .call_or_back(RenamePeer::new(&peer.id, to), &here)
+        .await?;
     Ok(context.done(&here, say_about("page-renamed", to)))
 }
 

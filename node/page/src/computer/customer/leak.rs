@@ -1,4 +1,5 @@
-//! The screens on which a company reports a data leak: what happened, how many are told, and what came of it.
+//! The screens on which a company reports a data leak: what happened, how many are told, and what
+//! came of it.
 
 use allod_api::{BreachToldJson, ReportBreach};
 use allod_formats::time_text::{self, Meaning};
@@ -12,7 +13,8 @@ use super::Step;
 use crate::{
     computer::places::for_a_company,
     framework::{
-        Choice, Field, FormData, PageContext, PageResult, Routes, Tab, bdi, late, mention_theirs, parts::*, texts,
+        Choice, Field, FormData, PageContext, PageResult, Routes, Tab, bdi, late, mention_theirs,
+        parts::*, texts,
     },
 };
 
@@ -44,8 +46,14 @@ pub fn routes() -> Routes {
 
 /// What the form says has leaked, each selector once.
 fn selectors(sent: &FormData) -> Vec<String> {
-    let words = sent.all("what").into_iter().chain([sent.one("other")]).flat_map(|list| list.split([' ', ',']));
-    let every = schema("contact").into_iter().flat_map(|contact| &contact.fields);
+    let words = sent
+        .all("what")
+        .into_iter()
+        .chain([sent.one("other")])
+        .flat_map(|list| list.split([' ', ',']));
+    let every = schema("contact")
+        .into_iter()
+        .flat_map(|contact| &contact.fields);
     let every = every.map(|field| format!("{ME}/{}", field.name));
     let named = words.flat_map(|word| match word {
         "" => Vec::new(),
@@ -65,7 +73,9 @@ fn form(context: &PageContext, sent: &FormData) -> PageResult {
     let offered = of_selectors(&locale(), &OFFERED.map(|field| format!("{ME}/{field}")));
     let explained = |id| label_with_hint(id, "how");
     let tick = |id: &str, value: &str, label: Markup| {
-        Choice::checkbox("what", id, value).checked(ticked.contains(&value)).label(label)
+        Choice::checkbox("what", id, value)
+            .checked(ticked.contains(&value))
+            .label(label)
     };
     context.question(Tab::Settings, "page-serve-leak").show(html! {
         (back("/settings", "page-place-settings"))
@@ -106,9 +116,18 @@ async fn report(mut context: PageContext, sent: FormData) -> PageResult {
         Some(failed("page-write-date"))
     } else {
         let since = since.map(time_text::rfc3339);
-        match context.try_call(ReportBreach::new(&selectors, text).since(since).dry_run(!sends)).await {
+        match context
+            .try_call(
+                ReportBreach::new(&selectors, text)
+                    .since(since)
+                    .dry_run(!sends),
+            )
+            .await
+        {
             Err(error) => Some(late(context.refusal(&error)?)),
-            Ok(answer) if sends && !context.is_complete() => return unfinished(&context, &sent, &answer),
+            Ok(answer) if sends && !context.is_complete() => {
+                return unfinished(&context, &sent, &answer);
+            }
             Ok(answer) if sends => return Ok(context.tell(HERE, outcome(&answer))),
             Ok(answer) => return confirm(&context, &sent, &selectors, answer.untold.len()),
         }
@@ -116,21 +135,28 @@ async fn report(mut context: PageContext, sent: FormData) -> PageResult {
     form(&context, &sent)
 }
 
-fn confirm(context: &PageContext, sent: &FormData, selectors: &[String], count: usize) -> PageResult {
-    context.question(Tab::Settings, "page-serve-leak").show(html! {
-        (back(HERE, "page-serve-leak"))
-        div.top {
-            h1 { (context.counted(count, msg!("page-serve-leak-confirm", count))) }
-            (lead_line(mention_theirs(selectors)))
-            p { (quoted(sent.one("text"))) }
-        }
-        @if count > 0 { (note("page-ask-cannot-undo", "page-serve-leak-final")) }
-        (paragraph("watching-authority"))
-        (context.actions_form(HERE, html! {
-            (hidden(sent))
-            (Step::buttons("page-serve-leak-send", count))
-        }))
-    })
+fn confirm(
+    context: &PageContext,
+    sent: &FormData,
+    selectors: &[String],
+    count: usize,
+) -> PageResult {
+    context
+        .question(Tab::Settings, "page-serve-leak")
+        .show(html! {
+            (back(HERE, "page-serve-leak"))
+            div.top {
+                h1 { (context.counted(count, msg!("page-serve-leak-confirm", count))) }
+                (lead_line(mention_theirs(selectors)))
+                p { (quoted(sent.one("text"))) }
+            }
+            @if count > 0 { (note("page-ask-cannot-undo", "page-serve-leak-final")) }
+            (paragraph("watching-authority"))
+            (context.actions_form(HERE, html! {
+                (hidden(sent))
+                (Step::buttons("page-serve-leak-send", count))
+            }))
+        })
 }
 
 fn hidden(sent: &FormData) -> Markup {
@@ -140,26 +166,33 @@ fn hidden(sent: &FormData) -> Markup {
     }
 }
 
-/// Keeps the report in a form while a shard has not passed it on. A customer stores a repeated one once.
+/// Keeps the report in a form while a shard has not passed it on. A customer stores a repeated one
+/// once.
 fn unfinished(context: &PageContext, sent: &FormData, answer: &BreachToldJson) -> PageResult {
     let missing = context.client.missing().take();
-    context.question(Tab::Settings, "page-serve-leak").show(html! {
-        (back(HERE, "page-serve-leak"))
-        div.top { h1 { (say("page-shards-leak-title")) } p { (quoted(sent.one("text"))) } }
-        div.note.bad role="alert" {
-            (bold_line("page-shards-leak-again")) p { (context.tell_operator(&missing)) }
-        }
-        p { (outcome(answer)) }
-        (context.actions_form(HERE, html! {
-            (hidden(sent))
-            button name="step" value="send" { (say("page-shards-leak-do")) }
-        }))
-    })
+    context
+        .question(Tab::Settings, "page-serve-leak")
+        .show(html! {
+            (back(HERE, "page-serve-leak"))
+            div.top { h1 { (say("page-shards-leak-title")) } p { (quoted(sent.one("text"))) } }
+            div.note.bad role="alert" {
+                (bold_line("page-shards-leak-again")) p { (context.tell_operator(&missing)) }
+            }
+            p { (outcome(answer)) }
+            (context.actions_form(HERE, html! {
+                (hidden(sent))
+                button name="step" value="send" { (say("page-shards-leak-do")) }
+            }))
+        })
 }
 
 /// Says how many have the report, how many get it later, and who can't get it.
 fn outcome(answer: &BreachToldJson) -> Markup {
-    let reached = answer.told.iter().filter(|told| told.state == Delivery::Delivered).count();
+    let reached = answer
+        .told
+        .iter()
+        .filter(|told| told.state == Delivery::Delivered)
+        .count();
     let (queued, untold) = (answer.told.len() - reached, texts(&answer.untold));
     html! {
         b { (msg!("page-serve-leak-told", count = reached)) } " "

@@ -1,6 +1,9 @@
 //! Screens on which a company lists its recipients, and hands one of them what a customer lends.
 
-use allod_api::{AddRecipient, FieldJson, GrantJson, ListRecipients, PassOn, PeerJson, RecipientJson, RemoveRecipient};
+use allod_api::{
+    AddRecipient, FieldJson, GrantJson, ListRecipients, PassOn, PeerJson, RecipientJson,
+    RemoveRecipient,
+};
 use allod_messages::things::{self, of_fields};
 use allod_protocol::model::path::ONLY_FOR;
 use maud::{Markup, html};
@@ -19,11 +22,10 @@ use crate::{
 const HERE: &str = "/shop/recipients";
 
 pub fn routes() -> Routes {
-    Routes::new().get_post(HERE, list, add).post("/shop/recipients/remove", remove).get_post(
-        "/customers/{id}/passed",
-        super::to_customer,
-        pass_on,
-    )
+    Routes::new()
+        .get_post(HERE, list, add)
+        .post("/shop/recipients/remove", remove)
+        .get_post("/customers/{id}/passed", super::to_customer, pass_on)
 }
 
 async fn list(context: PageContext) -> PageResult {
@@ -35,7 +37,9 @@ async fn screen(context: &PageContext, sent: &FormData) -> PageResult {
     let all = context.items(ListRecipients::new()).await?;
     let mut offered = ask_form::offered();
     offered.retain(|(_, selectors)| selectors.iter().all(|selector| things::is_mine(selector)));
-    offered.extend(ask_form::SUGGESTED.map(|name| (name.to_owned(), vec![format!("{ONLY_FOR}/*/{name}")])));
+    offered.extend(
+        ask_form::SUGGESTED.map(|name| (name.to_owned(), vec![format!("{ONLY_FOR}/*/{name}")])),
+    );
     context.screen(Tab::Settings, "page-settings-firm-recipients").show(html! {
         (back("/settings", "page-place-settings"))
         (heading("page-settings-firm-recipients", "recipients-lead"))
@@ -68,14 +72,23 @@ async fn screen(context: &PageContext, sent: &FormData) -> PageResult {
 
 async fn add(mut context: PageContext, sent: FormData) -> PageResult {
     let name = sent.one("name");
-    let new = AddRecipient::new(name, sent.one("site"), sent.one("purpose"), sent.words("gets"));
-    let Err(error) = context.try_call(new).await else { return Ok(context.done(HERE, msg!("recipients-added", name))) };
+    let new = AddRecipient::new(
+        name,
+        sent.one("site"),
+        sent.one("purpose"),
+        sent.words("gets"),
+    );
+    let Err(error) = context.try_call(new).await else {
+        return Ok(context.done(HERE, msg!("recipients-added", name)));
+    };
     context.said = Some(late(context.refusal(&error)?));
     screen(&context, &sent).await
 }
 
 async fn remove(context: PageContext, sent: FormData) -> PageResult {
-    context.call_or_back(RemoveRecipient::new(sent.one("name")), HERE).await?;
+    context
+        .call_or_back(RemoveRecipient::new(sent.one("name")), HERE)
+        .await?;
     Ok(context.done(HERE, msg!("recipients-removed", name = sent.one("name"))))
 }
 
@@ -83,7 +96,11 @@ async fn remove(context: PageContext, sent: FormData) -> PageResult {
 pub fn section(context: &PageContext, peer: &PeerJson, loans: &[&GrantJson]) -> Markup {
     let live = |loan: &GrantJson| {
         let is_lent = |selector: &str| loan.selectors.iter().any(|lent| lent == selector);
-        Vec::from_iter(loan.recipients.iter().filter_map(|one| one.clone().only(is_lent)))
+        Vec::from_iter(
+            loan.recipients
+                .iter()
+                .filter_map(|one| one.clone().only(is_lent)),
+        )
     };
     let all = RecipientJson::merged(&Vec::from_iter(loans.iter().copied().flat_map(live)));
     html! {
@@ -109,7 +126,9 @@ pub fn section(context: &PageContext, peer: &PeerJson, loans: &[&GrantJson]) -> 
 async fn pass_on(context: PageContext, id: String, sent: FormData) -> PageResult {
     let (peer, name) = (open(&context, &id).await?, sent.one("to"));
     let here = customer_path(&peer.id);
-    let read = context.call_or_back(PassOn::new(&peer.id, name), &here).await?;
+    let read = context
+        .call_or_back(PassOn::new(&peer.id, name), &here)
+        .await?;
     let fields = Vec::from_iter(read.values.into_iter().map(|one| FieldJson {
         path: one.path,
         r#type: one.r#type,

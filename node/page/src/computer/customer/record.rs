@@ -4,14 +4,19 @@
 
 use allod_api::FieldJson;
 use allod_core::index::links::phone_key;
-use allod_messages::things::{self, ME, Thing, is_mine, is_only_for, of_fields, parts, shortened, text_field};
+use allod_messages::things::{
+    self, ME, Thing, is_mine, is_only_for, of_fields, parts, shortened, text_field,
+};
 use allod_protocol::sharing::gift::ID_PREFIX;
 use itertools::Itertools;
 use maud::{Markup, html};
 
 use crate::{
     computer::places::for_a_company,
-    framework::{PageContext, PageResult, Routes, Tab, bdi, mention_theirs, nothing_there, parts::*, record_path},
+    framework::{
+        PageContext, PageResult, Routes, Tab, bdi, mention_theirs, nothing_there, parts::*,
+        record_path,
+    },
 };
 
 /// How many values of the record are shown. Its own screen has them all.
@@ -21,13 +26,17 @@ pub fn routes() -> Routes {
     Routes::new().get("/customer-list/row/{id}", unconnected)
 }
 
-/// The screen of a customer who is only in a contact record. Every employee may open it, so it shows no record that
-/// the table leaves out.
+/// The screen of a customer who is only in a contact record. Every employee may open it, so it
+/// shows no record that the table leaves out.
 async fn unconnected(context: PageContext, id: String) -> PageResult {
     for_a_company(&context, "/")?;
     let record = format!("contact/{id}");
     let is_listed = record != ME && !id.starts_with(ID_PREFIX) && !id.contains('/');
-    let contact = if is_listed { context.fields_or_none(&record).await? } else { Vec::new() };
+    let contact = if is_listed {
+        context.fields_or_none(&record).await?
+    } else {
+        Vec::new()
+    };
     if contact.first().is_none_or(|field| field.about.is_some()) {
         return Ok(nothing_there(context).await);
     }
@@ -41,11 +50,23 @@ async fn unconnected(context: PageContext, id: String) -> PageResult {
 
 /// The record on the customer's screen. `lent` has the selectors of their running loans.
 pub fn section(contact: &[FieldJson], lent: &[&String]) -> Markup {
-    let Some(first) = contact.first() else { return Markup::default() };
+    let Some(first) = contact.first() else {
+        return Markup::default();
+    };
     // Under this path, a label does not repeat whose record it is.
-    let unnamed = |field: &FieldJson| FieldJson { path: format!("{ME}/{}", parts(&field.path).2), ..field.clone() };
-    let things = of_fields(&locale(), &things::in_order(&contact.iter().map(unnamed).collect_vec()));
-    let both = lent.iter().filter(|selector| own_value(contact, selector).is_some()).unique().collect_vec();
+    let unnamed = |field: &FieldJson| FieldJson {
+        path: format!("{ME}/{}", parts(&field.path).2),
+        ..field.clone()
+    };
+    let things = of_fields(
+        &locale(),
+        &things::in_order(&contact.iter().map(unnamed).collect_vec()),
+    );
+    let both = lent
+        .iter()
+        .filter(|selector| own_value(contact, selector).is_some())
+        .unique()
+        .collect_vec();
     html! {
         section.part #record {
             (subheading("customer-record-title"))
@@ -60,9 +81,13 @@ pub fn section(contact: &[FieldJson], lent: &[&String]) -> Markup {
     }
 }
 
-/// What is lent beside the record, with the differences named. The `things` are made of the `lent` fields.
+/// What is lent beside the record, with the differences named. The `things` are made of the `lent`
+/// fields.
 pub fn beside(contact: &[FieldJson], things: &[Thing], lent: &[FieldJson]) -> Markup {
-    let rows = things.iter().map(|thing| (thing, compared(contact, thing, lent))).collect_vec();
+    let rows = things
+        .iter()
+        .map(|thing| (thing, compared(contact, thing, lent)))
+        .collect_vec();
     let count = rows.iter().filter(|(_, (_, differs))| *differs).count();
     html! {
         @if rows.iter().any(|(_, (own, _))| own.is_some()) { (bold_line(msg!("customer-record-differences", count))) }
@@ -94,12 +119,27 @@ pub fn beside(contact: &[FieldJson], things: &[Thing], lent: &[FieldJson]) -> Ma
 /// What the record has of a lent thing, and whether a part that both have differs.
 fn compared(contact: &[FieldJson], thing: &Thing, lent: &[FieldJson]) -> (Option<String>, bool) {
     let (mut own, mut differs) = (Vec::new(), false);
-    for field in lent.iter().filter(|field| thing.selectors.contains(&field.path)) {
-        let Some(value) = own_value(contact, &field.path) else { continue };
-        differs |= !is_same(parts(&field.path).2, &value, &things::value(&locale(), field));
-        own.push(FieldJson { path: field.path.clone(), ..text_field(value) });
+    for field in lent
+        .iter()
+        .filter(|field| thing.selectors.contains(&field.path))
+    {
+        let Some(value) = own_value(contact, &field.path) else {
+            continue;
+        };
+        differs |= !is_same(
+            parts(&field.path).2,
+            &value,
+            &things::value(&locale(), field),
+        );
+        own.push(FieldJson {
+            path: field.path.clone(),
+            ..text_field(value)
+        });
     }
-    (of_fields(&locale(), &own).pop().map(|own| own.value), differs)
+    (
+        of_fields(&locale(), &own).pop().map(|own| own.value),
+        differs,
+    )
 }
 
 /// The record's value for a path that a customer lends. A list often has a name in two columns.
@@ -108,10 +148,19 @@ fn own_value(contact: &[FieldJson], lent: &str) -> Option<String> {
         let field = contact.iter().find(|field| parts(&field.path).2 == name)?;
         Some(things::value(&locale(), field)).filter(|value| !value.is_empty())
     };
-    let joined = || Some(["given_name", "family_name"].into_iter().filter_map(value).join(" "));
+    let joined = || {
+        Some(
+            ["given_name", "family_name"]
+                .into_iter()
+                .filter_map(value)
+                .join(" "),
+        )
+    };
     match parts(lent).2 {
         _ if !is_mine(lent) && !is_only_for(lent) => None,
-        "name" => value("name").or_else(joined).filter(|name| !name.is_empty()),
+        "name" => value("name")
+            .or_else(joined)
+            .filter(|name| !name.is_empty()),
         name => value(name),
     }
 }
@@ -119,8 +168,15 @@ fn own_value(contact: &[FieldJson], lent: &str) -> Option<String> {
 /// Whether two values of this field are the same, but for how they are written.
 fn is_same(field: &str, one: &str, other: &str) -> bool {
     let words = |text: &str| {
-        let words = text.split([' ', ',', '-']).filter(|word| !word.is_empty()).map(str::to_lowercase);
-        if field == "name" { words.sorted().collect_vec() } else { words.collect_vec() }
+        let words = text
+            .split([' ', ',', '-'])
+            .filter(|word| !word.is_empty())
+            .map(str::to_lowercase);
+        if field == "name" {
+            words.sorted().collect_vec()
+        } else {
+            words.collect_vec()
+        }
     };
     match field {
         "phone" if phone_key(one).is_some() => phone_key(one) == phone_key(other),
@@ -135,9 +191,14 @@ mod tests {
 
     #[test]
     fn the_way_a_value_is_written_is_no_difference() {
-        assert!(is_same("phone", "06 12 34 56 78", "+33612345678") && is_same("name", "MARTIN, Anne", "Anne Martin"));
+        assert!(
+            is_same("phone", "06 12 34 56 78", "+33612345678")
+                && is_same("name", "MARTIN, Anne", "Anne Martin")
+        );
         assert!(is_same("street", "3, Rue des Lilas", "3 rue des Lilas"));
-        assert!(!is_same("street", "1-3 rue Haute", "13 rue Haute") && !is_same("phone", "112", "114"));
+        assert!(
+            !is_same("street", "1-3 rue Haute", "13 rue Haute") && !is_same("phone", "112", "114")
+        );
         assert!(!is_same("email", "a-b@example.org", "a b@example.org"));
     }
 }

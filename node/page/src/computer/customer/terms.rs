@@ -1,4 +1,5 @@
-//! The screen on which a company chooses the terms that it signs automatically, and sees the proposals that wait.
+//! The screen on which a company chooses the terms that it signs automatically, and sees the
+//! proposals that wait.
 
 use allod_api::{AcceptTerms, ListProposals, ListTerms, OpenProposalState};
 use allod_messages::terms::title;
@@ -24,47 +25,58 @@ async fn show(context: PageContext) -> PageResult {
     let mut sets = context.items(ListTerms::new()).await?;
     // Nobody has to sign the basic terms.
     sets.retain(|set| set.terms != BUILT_IN || set.accepted);
-    let mut waiting = context.at_least(LISTED_MAX, ListProposals::new().state(OpenProposalState::Proposed)).await?;
+    let mut waiting = context
+        .at_least(
+            LISTED_MAX,
+            ListProposals::new().state(OpenProposalState::Proposed),
+        )
+        .await?;
     waiting.retain(|one| !one.answers.is_empty());
     let count = sets.iter().filter(|set| set.accepted).count();
-    context.screen(Tab::Settings, "page-serve-terms").show(html! {
-        (back("/settings", "page-place-settings"))
-        (heading(msg!("page-serve-terms-title", count), "page-serve-terms-lead"))
-        @if !waiting.is_empty() {
-            section.part #waiting {
-                (subheading("page-serve-terms-waiting"))
-                (ledger(context.paged(&waiting), |one| html! {
-                    div.row {
-                        (link_to(path(&one.proposal), say_about(&one.standing(), &one.who)))
-                        span.end.until { (locale().day(&one.at)) }
-                    }
-                }))
-                (context.pager(waiting.len()))
-            }
-        }
-        (context.form(HERE, html! {
-            fieldset.part {
-                (legend("page-serve-terms-which"))
-                (paragraph("page-serve-terms-voice"))
-                @for (place, set) in sets.iter().enumerate() {
-                    div.tight {
-                        (Choice::checkbox("terms", &format!("set{place}"), &set.terms)
-                            .checked(set.accepted)
-                            .label(bold(bdi(&title(&set.terms, lang())))))
-                        (numbered(&set.clauses))
-                    }
+    context
+        .screen(Tab::Settings, "page-serve-terms")
+        .show(html! {
+            (back("/settings", "page-place-settings"))
+            (heading(msg!("page-serve-terms-title", count), "page-serve-terms-lead"))
+            @if !waiting.is_empty() {
+                section.part #waiting {
+                    (subheading("page-serve-terms-waiting"))
+                    (ledger(context.paged(&waiting), |one| html! {
+                        div.row {
+                            (link_to(path(&one.proposal), say_about(&one.standing(), &one.who)))
+                            span.end.until { (locale().day(&one.at)) }
+                        }
+                    }))
+                    (context.pager(waiting.len()))
                 }
             }
-            (note("page-ask-cannot-undo", "page-serve-terms-binding"))
-            (submit("page-serve-terms-do"))
-        }))
-    })
+            (context.form(HERE, html! {
+                fieldset.part {
+                    (legend("page-serve-terms-which"))
+                    (paragraph("page-serve-terms-voice"))
+                    @for (place, set) in sets.iter().enumerate() {
+                        div.tight {
+                            (Choice::checkbox("terms", &format!("set{place}"), &set.terms)
+                                .checked(set.accepted)
+                                .label(bold(bdi(&title(&set.terms, lang())))))
+                            (numbered(&set.clauses))
+                        }
+                    }
+                }
+                (note("page-ask-cannot-undo", "page-serve-terms-binding"))
+                (submit("page-serve-terms-do"))
+            }))
+        })
 }
 
 async fn accept(context: PageContext, sent: FormData) -> PageResult {
     let names = sent.all("terms");
     context.call_or_back(AcceptTerms::new(&names), HERE).await?;
     let titles = names.iter().map(|name| quoted(&title(name, lang())));
-    let said = if names.is_empty() { "terms-accepting-none" } else { "terms-accepting" };
+    let said = if names.is_empty() {
+        "terms-accepting-none"
+    } else {
+        "terms-accepting"
+    };
     Ok(context.done(HERE, msg!(said, names = all_of(titles))))
 }

@@ -1,9 +1,11 @@
-//! What a company's Today and its notifications say of customers. A notification names no customer and no file.
+//! What a company's Today and its notifications say of customers. A notification names no customer
+//! and no file.
 
 use std::time::Duration;
 
 use allod_api::{
-    CustomerDeedJson, CustomerNewsJson, DownloadJson, DueRequestJson, HeldPurgesJson, ListDownloads, ShowCustomerNews,
+    CustomerDeedJson, CustomerNewsJson, DownloadJson, DueRequestJson, HeldPurgesJson,
+    ListDownloads, ShowCustomerNews,
 };
 use allod_client::ClientError;
 use allod_formats::time_text;
@@ -24,14 +26,21 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
 /// All that waits for the company.
 pub async fn items(reader: &Reader, news: &CustomerNewsJson) -> Result<Vec<Item>, ClientError> {
     let downloads = reader.items(ListDownloads::new()).await?;
-    let due = downloads.iter().filter(|download| !download.delete_for.is_empty());
+    let due = downloads
+        .iter()
+        .filter(|download| !download.delete_for.is_empty());
     let requests = news.due.iter().map(request);
     let held = news.purges.iter().map(purges);
     let terms = (news.proposing > 0).then(|| proposals(news.proposing));
-    Ok(requests.chain(due.map(|due| download(reader, due))).chain(held).chain(terms).collect())
+    Ok(requests
+        .chain(due.map(|due| download(reader, due)))
+        .chain(held)
+        .chain(terms)
+        .collect())
 }
 
-/// The title of a screen that does not know all customers yet, with a line that says what may be missing.
+/// The title of a screen that does not know all customers yet, with a line that says what may be
+/// missing.
 pub fn still_reading(context: &PageContext, missing: &'static str) -> Markup {
     html! {
         h1 { (say("starting-title")) }
@@ -42,29 +51,55 @@ pub fn still_reading(context: &PageContext, missing: &'static str) -> Markup {
 }
 
 fn proposals(count: usize) -> Item {
-    let (title, line) = (say_text(msg!("customers-propose", count)), "customers-propose-how");
-    Item::new(Rank::Waits, html! { (title) }, "/shop/terms", line).cause(count).lasting().notice(title, line)
+    let (title, line) = (
+        say_text(msg!("customers-propose", count)),
+        "customers-propose-how",
+    );
+    Item::new(Rank::Waits, html! { (title) }, "/shop/terms", line)
+        .cause(count)
+        .lasting()
+        .notice(title, line)
 }
 
 fn request(request: &DueRequestJson) -> Item {
     let (due, now) = (request.due.0, time_text::now());
-    let (rank, id) =
-        if due <= now { (Rank::Overdue, "customers-request-late") } else { (Rank::Due, "customers-request-due") };
+    let (rank, id) = if due <= now {
+        (Rank::Overdue, "customers-request-late")
+    } else {
+        (Rank::Due, "customers-request-due")
+    };
     // The deadline is the last second of a day in UTC, which is the next day further east.
     let noon = due.before(Duration::from_secs(12 * 3_600));
     let line = say_text(msg!(id, day = locale().date(noon)));
     let title = msg!("customers-request", who = name(&locale(), &request.who));
     let said = html! { span.late[rank == Rank::Overdue] { (line) } };
-    let item = Item::new(rank, title, on_shard(request.shard, &format!("/requests/{}", request.request)), said)
-        .deadline(locale().local_date(noon))
-        .lasting();
-    if due < now.after(NEAR) { item.notice("customers-request-notice", line) } else { item }
+    let item = Item::new(
+        rank,
+        title,
+        on_shard(request.shard, &format!("/requests/{}", request.request)),
+        said,
+    )
+    .deadline(locale().local_date(noon))
+    .lasting();
+    if due < now.after(NEAR) {
+        item.notice("customers-request-notice", line)
+    } else {
+        item
+    }
 }
 
 /// Names the customers because of whom a file has to be deleted.
 pub fn why_to_delete(download: &DownloadJson) -> Markup {
-    let people = download.delete_for.iter().map(link).chain(download.more.then(|| say("customers-more")));
-    say(msg!("downloads-why", day = locale().day(&download.at), people = all_of(people)))
+    let people = download
+        .delete_for
+        .iter()
+        .map(link)
+        .chain(download.more.then(|| say("customers-more")));
+    say(msg!(
+        "downloads-why",
+        day = locale().day(&download.at),
+        people = all_of(people)
+    ))
 }
 
 /// The button with which the company says that it has deleted a file.
@@ -79,21 +114,37 @@ pub fn gone_button(action: &str, download: &DownloadJson) -> Markup {
 fn download(reader: &Reader, download: &DownloadJson) -> Item {
     let id = &download.download;
     let title = msg!("downloads-delete", file = &download.file);
-    Item::new(Rank::Waits, title, format!("/downloads#{id}"), why_to_delete(download))
-        .lasting()
-        .action_form(gone_button(&reader.to(format!("/downloads/{id}/gone")), download))
-        .notice("downloads-notice", "downloads-notice-why")
+    Item::new(
+        Rank::Waits,
+        title,
+        format!("/downloads#{id}"),
+        why_to_delete(download),
+    )
+    .lasting()
+    .action_form(gone_button(
+        &reader.to(format!("/downloads/{id}/gone")),
+        download,
+    ))
+    .notice("downloads-notice", "downloads-notice-why")
 }
 
 fn purges(held: &HeldPurgesJson) -> Item {
     let since = time(&held.since).unwrap_or_else(time_text::now);
     let is_stuck = time_text::now().since(since) >= STUCK;
     let title = msg!("customers-held", count = held.people);
-    let why = msg!("customers-held-why", systems = all_names(&held.systems), since = locale().since(since));
+    let why = msg!(
+        "customers-held-why",
+        systems = all_names(&held.systems),
+        since = locale().since(since)
+    );
     // No event says that a system has confirmed, so the screen looks again by itself for a while.
     let line = html! { span data-wait[!is_stuck] { (why) } };
     let item = Item::new(Rank::Waits, title, "/customers", line).lasting();
-    if is_stuck { item.notice("customers-held-notice", "customers-held-notice-why") } else { item }
+    if is_stuck {
+        item.notice("customers-held-notice", "customers-held-notice-why")
+    } else {
+        item
+    }
 }
 
 /// Renders what customers did, one sentence a line.

@@ -1,7 +1,7 @@
 //! Previews a bank statement, before there is a passphrase or a recovery phrase.
 //!
-//! No home exists yet, so nothing can be lost: the file stays in memory, and is imported once three of the 24 words are
-//! typed back. As always, it is parsed in a child process.
+//! No home exists yet, so nothing can be lost: the file stays in memory, and is imported once three
+//! of the 24 words are typed back. As always, it is parsed in a child process.
 
 use std::sync::Mutex;
 
@@ -35,7 +35,9 @@ struct Preview {
 /// The name that the person gave, while a trial is possible.
 fn name(context: &PageContext) -> Option<String> {
     match &*context.page.first().stage() {
-        Stage::Asking { name, .. } if !name.is_empty() && !context.is_company() => Some(name.clone()),
+        Stage::Asking { name, .. } if !name.is_empty() && !context.is_company() => {
+            Some(name.clone())
+        }
         _ => None,
     }
 }
@@ -53,7 +55,8 @@ pub(super) async fn show(context: PageContext) -> Response {
             (link_line("/first/passphrase", "page-first-try-skip"))
         },
     };
-    let content = html! { (back("/first/name", "page-first-your-name")) (context.said_first()) (content) };
+    let content =
+        html! { (back("/first/name", "page-first-your-name")) (context.said_first()) (content) };
     super::screen("page-first-try", &content)
 }
 
@@ -93,13 +96,20 @@ fn result(context: &PageContext, preview: &Preview) -> Markup {
 }
 
 pub(super) async fn read(context: PageContext, form: Request) -> Response {
-    let Some(name) = name(&context) else { return go("/first/name") };
+    let Some(name) = name(&context) else {
+        return go("/first/name");
+    };
     let upload = Upload::read(form).await;
-    let tried =
-        spawn_blocking(move || preview_of(&name, &upload).map(|preview| (upload, preview))).await.unwrap_or_default();
+    let tried = spawn_blocking(move || preview_of(&name, &upload).map(|preview| (upload, preview)))
+        .await
+        .unwrap_or_default();
     let has_payments = tried.is_some();
     *locked(&context.page.kept::<Tried>().0) = tried;
-    if has_payments { go(HERE) } else { context.tell(HERE, failed("page-first-try-none")) }
+    if has_payments {
+        go(HERE)
+    } else {
+        context.tell(HERE, failed("page-first-try-none"))
+    }
 }
 
 pub(super) async fn drop_file(context: PageContext) -> Response {
@@ -111,7 +121,11 @@ pub(super) async fn drop_file(context: PageContext) -> Response {
 fn preview_of(name: &str, upload: &Upload) -> Option<Preview> {
     let (mut records, mut is_unsure) = (Vec::new(), false);
     for (file, _) in &upload.files {
-        match file.content.as_ref().map(|bytes| confined::read(bytes, Hints::of(&file.name, None, None))) {
+        match file
+            .content
+            .as_ref()
+            .map(|bytes| confined::read(bytes, Hints::of(&file.name, None, None)))
+        {
             Ok(Ok(read)) => records.extend(read.records.iter()),
             Ok(Err(ImportError::Unsure(_))) => is_unsure = true,
             _ => {}
@@ -120,9 +134,19 @@ fn preview_of(name: &str, upload: &Upload) -> Option<Preview> {
     // The statements of an archive may overlap.
     records.sort_by(|one, other| one.record.cmp(&other.record));
     records.dedup_by(|one, other| one.record == other.record);
-    let payments = records.iter().filter(|item| item.record.kind.as_str() == "transaction").count();
-    let contracts = Books::preview(name, &records).contracts.iter().map(contract_json).collect();
-    (payments > 0 || is_unsure).then_some(Preview { payments, contracts })
+    let payments = records
+        .iter()
+        .filter(|item| item.record.kind.as_str() == "transaction")
+        .count();
+    let contracts = Books::preview(name, &records)
+        .contracts
+        .iter()
+        .map(contract_json)
+        .collect();
+    (payments > 0 || is_unsure).then_some(Preview {
+        payments,
+        contracts,
+    })
 }
 
 /// Takes the file that was tried, for the new home to import.

@@ -14,9 +14,12 @@ use crate::{
 /// How long the screen waits for the contracts. After a large import, it shows the rest first.
 const AWAITED: Duration = Duration::from_secs(2);
 
-/// Renders the top of the screen. `counted` says what came in, and is the title where there is no contract.
+/// Renders the top of the screen. `counted` says what came in, and is the title where there is no
+/// contract.
 pub(super) async fn top(context: &PageContext, counted: Message) -> Markup {
-    let answer = context.within(AWAITED, context.try_call(ListContracts::new())).await;
+    let answer = context
+        .within(AWAITED, context.try_call(ListContracts::new()))
+        .await;
     let is_late = answer.is_none();
     let locale = locale();
     let contracts = answer.and_then(Result::ok).map(|all| all.items);

@@ -38,10 +38,23 @@ pub(super) fn ask(context: &PageContext, place: usize, outcome: &Outcome) -> Pag
 /// A form must name its file, since another tab may have uploaded others.
 pub(super) async fn answer(context: PageContext, place: String, sent: FormData) -> PageResult {
     let (outcomes, place) = (last_outcomes(&context), place.parse().unwrap_or(usize::MAX));
-    let outcome = outcomes.get(place).filter(|outcome| outcome.name.trim() == sent.one("file")).cloned();
-    if let Some(Outcome { name, is_packed, list: Some((bytes, request)), .. }) = outcome {
-        let request = request.number(sent.some("number")).import(import_of(&outcomes));
-        let read = send(&context, request, name, bytes).await.map_err(|error| context.trouble(&error))?;
+    let outcome = outcomes
+        .get(place)
+        .filter(|outcome| outcome.name.trim() == sent.one("file"))
+        .cloned();
+    if let Some(Outcome {
+        name,
+        is_packed,
+        list: Some((bytes, request)),
+        ..
+    }) = outcome
+    {
+        let request = request
+            .number(sent.some("number"))
+            .import(import_of(&outcomes));
+        let read = send(&context, request, name, bytes)
+            .await
+            .map_err(|error| context.trouble(&error))?;
         keep(&context, place, Outcome { is_packed, ..read });
     }
     Ok(go("/import/done"))

@@ -1,4 +1,5 @@
-//! Screens on which the user explains an ambiguous table's columns, previews its payments, and confirms.
+//! Screens on which the user explains an ambiguous table's columns, previews its payments, and
+//! confirms.
 
 use allod_api::{ImportFile, Text, UndoImport};
 use allod_formats::import::{Topic, Understood};
@@ -7,20 +8,30 @@ use axum::body::Bytes;
 use maud::{Markup, html};
 
 use super::{LastUpload, Outcome, Table, import_file, import_of, last_outcomes, next_of};
-use crate::framework::{Choice, FormData, PageContext, PageResult, Tab, bdi, go, late, locked, parts::*};
+use crate::framework::{
+    Choice, FormData, PageContext, PageResult, Tab, bdi, go, late, locked, parts::*,
+};
 
 pub(super) fn path(place: usize) -> String {
     format!("/import/table/{place}")
 }
 
-/// Returns the table at this index in the last upload. A form must name the same file, since another tab may have
-/// uploaded others.
-fn table_at(context: &PageContext, place: &str, sent: Option<&FormData>) -> Option<(usize, Outcome, Table)> {
+/// Returns the table at this index in the last upload. A form must name the same file, since
+/// another tab may have uploaded others.
+fn table_at(
+    context: &PageContext,
+    place: &str,
+    sent: Option<&FormData>,
+) -> Option<(usize, Outcome, Table)> {
     let place: usize = place.parse().ok()?;
     let outcome = last_outcomes(context).into_iter().nth(place)?;
     let table = outcome.table.clone()?;
     let is_it = |sent: &FormData| {
-        sent.one("file") == outcome.name.trim() && sent.one("map").lines().eq(table.understood.map.trim().lines())
+        sent.one("file") == outcome.name.trim()
+            && sent
+                .one("map")
+                .lines()
+                .eq(table.understood.map.trim().lines())
     };
     sent.is_none_or(is_it).then_some((place, outcome, table))
 }
@@ -34,7 +45,10 @@ pub(super) fn keep(context: &PageContext, place: usize, outcome: Outcome) {
 /// Renders the first payments, or the totals of the readings, as they would be imported.
 pub(super) fn preview(table: &Understood) -> Markup {
     if !table.readings.is_empty() {
-        return ledger(imports::readings(table, lang()), |sentence| html! { p { (sentence) } });
+        return ledger(
+            imports::readings(table, lang()),
+            |sentence| html! { p { (sentence) } },
+        );
     }
     html! {
         ul.ledger.payments { @for payment in &table.rows {
@@ -48,7 +62,11 @@ pub(super) fn preview(table: &Understood) -> Markup {
 /// Renders the first rows as they are in the file.
 fn cells(table: &Understood) -> Markup {
     let columns = || {
-        table.columns.iter().enumerate().filter(|(_, column)| column.holds != "nothing" || !column.values.is_empty())
+        table
+            .columns
+            .iter()
+            .enumerate()
+            .filter(|(_, column)| column.holds != "nothing" || !column.values.is_empty())
     };
     html! {
         div.scroll tabindex="0" role="region" aria-labelledby="cells" {
@@ -74,7 +92,8 @@ fn cells(table: &Understood) -> Markup {
     }
 }
 
-/// A guess at a column is preselected, since the payments show whether it is right. A guess at anything else is not.
+/// A guess at a column is preselected, since the payments show whether it is right. A guess at
+/// anything else is not.
 fn field(question: &Question, table: &Understood) -> Markup {
     let (key, is_open) = (question.topic.key(), table.unsure.contains(&question.topic));
     if question.is_column() || question.topic == Topic::Kind {
@@ -100,13 +119,25 @@ fn field(question: &Question, table: &Understood) -> Markup {
 }
 
 pub(super) async fn ask(context: PageContext, place: String) -> PageResult {
-    let Some((place, outcome, Table { understood: table, .. })) = table_at(&context, &place, None) else {
+    let Some((
+        place,
+        outcome,
+        Table {
+            understood: table, ..
+        },
+    )) = table_at(&context, &place, None)
+    else {
         return Ok(go("/import"));
     };
     let all = imports::questions(&table, lang());
-    let (open, others): (Vec<_>, Vec<_>) =
-        all.iter().partition(|question| table.unsure.is_empty() || table.unsure.contains(&question.topic));
-    let lead = if outcome.read.is_ok() { "page-table-correct-lead" } else { "page-table-lead" };
+    let (open, others): (Vec<_>, Vec<_>) = all
+        .iter()
+        .partition(|question| table.unsure.is_empty() || table.unsure.contains(&question.topic));
+    let lead = if outcome.read.is_ok() {
+        "page-table-correct-lead"
+    } else {
+        "page-table-lead"
+    };
     context.question(Tab::Data, "page-import-title").show(html! {
         (back("/import/done", "page-import-title"))
         (heading(msg!("page-table-title", file = &outcome.name), lead))
@@ -131,7 +162,15 @@ pub(super) async fn ask(context: PageContext, place: String) -> PageResult {
 
 /// Reads the file with the answers, without importing it.
 pub(super) async fn answer(context: PageContext, place: String, sent: FormData) -> PageResult {
-    let Some((place, outcome, Table { bytes, understood: table })) = table_at(&context, &place, Some(&sent)) else {
+    let Some((
+        place,
+        outcome,
+        Table {
+            bytes,
+            understood: table,
+        },
+    )) = table_at(&context, &place, Some(&sent))
+    else {
         return Ok(go("/import/done"));
     };
     let mut map = map_of(&table);
@@ -151,18 +190,49 @@ pub(super) async fn answer(context: PageContext, place: String, sent: FormData) 
         return import_again(&context, place, outcome, bytes, &map).await;
     }
     let here = path(place);
-    let Some(table) = read.table else { return Ok(context.tell(&here, late(read.read.err().unwrap_or_default()))) };
+    let Some(table) = read.table else {
+        return Ok(context.tell(&here, late(read.read.err().unwrap_or_default())));
+    };
     let is_sure = table.understood.unsure.is_empty();
-    keep(&context, place, Outcome { table: Some(table), ..outcome });
-    Ok(if is_sure { go(format!("{here}/check")) } else { context.tell(&here, "page-table-more") })
+    keep(
+        &context,
+        place,
+        Outcome {
+            table: Some(table),
+            ..outcome
+        },
+    );
+    Ok(if is_sure {
+        go(format!("{here}/check"))
+    } else {
+        context.tell(&here, "page-table-more")
+    })
 }
 
 pub(super) async fn check(context: PageContext, place: String) -> PageResult {
-    let found = table_at(&context, &place, None).filter(|(_, _, table)| table.understood.unsure.is_empty());
-    let Some((place, outcome, Table { understood: table, .. })) = found else { return Ok(go("/import/done")) };
+    let found =
+        table_at(&context, &place, None).filter(|(_, _, table)| table.understood.unsure.is_empty());
+    let Some((
+        place,
+        outcome,
+        Table {
+            understood: table, ..
+        },
+    )) = found
+    else {
+        return Ok(go("/import/done"));
+    };
     let (here, has_payments) = (path(place), is_payments(&map_of(&table)));
-    let other = if table.readings.is_empty() { "page-table-no-payments" } else { "page-table-check-readings" };
-    let title = if has_payments { "page-table-check" } else { other };
+    let other = if table.readings.is_empty() {
+        "page-table-no-payments"
+    } else {
+        "page-table-check-readings"
+    };
+    let title = if has_payments {
+        "page-table-check"
+    } else {
+        other
+    };
     context.question(Tab::Data, "page-import-title").show(html! {
         (back(&here, "page-table-questions"))
         (heading(title, msg!("page-table-remembers", file = &outcome.name)))
@@ -173,27 +243,50 @@ pub(super) async fn check(context: PageContext, place: String) -> PageResult {
 }
 
 pub(super) async fn confirm(context: PageContext, place: String, sent: FormData) -> PageResult {
-    let found = table_at(&context, &place, Some(&sent)).filter(|(_, _, table)| table.understood.unsure.is_empty());
-    let Some((place, outcome, table)) = found else { return Ok(go("/import/done")) };
+    let found = table_at(&context, &place, Some(&sent))
+        .filter(|(_, _, table)| table.understood.unsure.is_empty());
+    let Some((place, outcome, table)) = found else {
+        return Ok(go("/import/done"));
+    };
     import_again(&context, place, outcome, table.bytes, &table.understood.map).await
 }
 
-/// Imports the file again, by this map. If it was imported alone, that import is undone first, so that no wrong value
-/// remains. If it came with other files, its records are changed in place.
-async fn import_again(context: &PageContext, place: usize, outcome: Outcome, bytes: Bytes, map: &str) -> PageResult {
+/// Imports the file again, by this map. If it was imported alone, that import is undone first, so
+/// that no wrong value remains. If it came with other files, its records are changed in place.
+async fn import_again(
+    context: &PageContext,
+    place: usize,
+    outcome: Outcome,
+    bytes: Bytes,
+    map: &str,
+) -> PageResult {
     let outcomes = last_outcomes(context);
-    let is_alone = outcomes.iter().filter(|outcome| outcome.read.is_ok()).count() == 1;
+    let is_alone = outcomes
+        .iter()
+        .filter(|outcome| outcome.read.is_ok())
+        .count()
+        == 1;
     let request = match &outcome.read {
         Ok(answer) if is_alone && import_of(&outcomes).is_some() => {
-            context.call(UndoImport::new(answer.import.as_text())).await?;
+            context
+                .call(UndoImport::new(answer.import.as_text()))
+                .await?;
             ImportFile::new()
         }
         // She is correcting what this very file wrote.
         Ok(_) => next_of(&outcomes).replace(true),
         Err(_) => next_of(&outcomes),
     };
-    let read =
-        import_file(context, request.map(map), outcome.name, bytes).await.map_err(|error| context.trouble(&error))?;
-    keep(context, place, Outcome { is_packed: outcome.is_packed, ..read });
+    let read = import_file(context, request.map(map), outcome.name, bytes)
+        .await
+        .map_err(|error| context.trouble(&error))?;
+    keep(
+        context,
+        place,
+        Outcome {
+            is_packed: outcome.is_packed,
+            ..read
+        },
+    );
     Ok(go("/import/done"))
 }

@@ -18,7 +18,9 @@ pub(super) async fn ask(context: PageContext, id: String) -> PageResult {
     let imports = context.at_least(IMPORTS_MAX, ListImports::new()).await?;
     let import = imports.iter().find(|import| import.import == id);
     // What a mailbox brought can't be imported again, so the page does not offer to undo it.
-    let Some(import) = import.filter(|import| import.undone.is_none() && import.from_mailbox.is_none()) else {
+    let Some(import) =
+        import.filter(|import| import.undone.is_none() && import.from_mailbox.is_none())
+    else {
         return Ok(go("/import"));
     };
     let when = locale().when(&import.at);
@@ -36,7 +38,9 @@ pub(super) async fn ask(context: PageContext, id: String) -> PageResult {
 }
 
 pub(super) async fn undo(context: PageContext, id: String, sent: FormData) -> PageResult {
-    let answer = context.call(UndoImport::new(&id).yes(sent.one("yes") == "yes")).await?;
+    let answer = context
+        .call(UndoImport::new(&id).yes(sent.one("yes") == "yes"))
+        .await?;
     let held = &answer.held_back;
     if held.is_empty() {
         return Ok(context.done("/import", "page-undone-now"));

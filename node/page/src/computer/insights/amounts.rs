@@ -25,12 +25,27 @@ pub fn is_within(text: &str, days: i64) -> bool {
 
 /// Renders the total of all time, as a link to the payments that have `value` as their `choice`.
 pub fn total(series: &Series<'_>, choice: &str, value: &str) -> Markup {
-    opens(&Period::default().payments(series.unit).with(choice, value), locale().money(series.total(), series.unit))
+    opens(
+        &Period::default().payments(series.unit).with(choice, value),
+        locale().money(series.total(), series.unit),
+    )
 }
 
-/// Lists amounts with their currencies. If all are negative, it leaves out their signs and returns `true`.
-pub fn unsigned_list<'a>(all: impl Iterator<Item = (&'a String, &'a String)> + Clone) -> (Markup, bool) {
-    let is_negative = all.clone().all(|(amount, _)| number(amount) < Decimal::ZERO);
-    let sign = if is_negative { Decimal::NEGATIVE_ONE } else { Decimal::ONE };
-    (all_of(all.map(|(amount, currency)| locale().money(sign * number(amount), currency))), is_negative)
+/// Lists amounts with their currencies. If all are negative, it leaves out their signs and returns
+/// `true`.
+pub fn unsigned_list<'a>(
+    all: impl Iterator<Item = (&'a String, &'a String)> + Clone,
+) -> (Markup, bool) {
+    let is_negative = all
+        .clone()
+        .all(|(amount, _)| number(amount) < Decimal::ZERO);
+    let sign = if is_negative {
+        Decimal::NEGATIVE_ONE
+    } else {
+        Decimal::ONE
+    };
+    (
+        all_of(all.map(|(amount, currency)| locale().money(sign * number(amount), currency))),
+        is_negative,
+    )
 }

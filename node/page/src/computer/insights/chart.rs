@@ -41,7 +41,11 @@ impl Column {
     /// The month that begins on `first`, with its figure among `periods`.
     pub fn month(first: Date, periods: &BTreeMap<Date, Decimal>) -> Self {
         let (short, long) = (short_month(first), month(&locale(), first));
-        Self { short, long, values: vec![periods.get(&first).copied()] }
+        Self {
+            short,
+            long,
+            values: vec![periods.get(&first).copied()],
+        }
     }
 }
 
@@ -51,12 +55,18 @@ pub fn short_month(day: Date) -> String {
 
 /// The first days of the twelve months up to `last`, from the first one that has a figure.
 pub fn twelve_months(last: Date, periods: &BTreeMap<Date, Decimal>) -> impl Iterator<Item = Date> {
-    (0..12).rev().map(move |ago| months_before(last, ago)).skip_while(|first| !periods.contains_key(first))
+    (0..12)
+        .rev()
+        .map(move |ago| months_before(last, ago))
+        .skip_while(|first| !periods.contains_key(first))
 }
 
 /// The titles of a table's columns.
 pub fn titles(columns: &[&str]) -> Vec<String> {
-    columns.iter().map(|column| say_text(format!("insights-column-{column}"))).collect()
+    columns
+        .iter()
+        .map(|column| say_text(format!("insights-column-{column}")))
+        .collect()
 }
 
 pub struct Chart<'c> {
@@ -80,11 +90,25 @@ impl Chart<'_> {
         self.with_table(&self.picture(links, is_chosen), links)
     }
 
-    /// Draws points between the lowest and the highest value, for figures that vary too little for bars from zero.
+    /// Draws points between the lowest and the highest value, for figures that vary too little for
+    /// bars from zero.
     pub fn draw_points(&self) -> Markup {
-        let known = self.columns.iter().enumerate().filter_map(|(place, one)| Some(((*one.values.first()?)?, place)));
-        let Some((least, most)) = known.clone().minmax().into_option() else { return Markup::default() };
-        let y = |value| AXIS - LOWEST_POINT - share(value - least.0, most.0 - least.0, TALLEST - LOWEST_POINT - 4);
+        let known = self
+            .columns
+            .iter()
+            .enumerate()
+            .filter_map(|(place, one)| Some(((*one.values.first()?)?, place)));
+        let Some((least, most)) = known.clone().minmax().into_option() else {
+            return Markup::default();
+        };
+        let y = |value| {
+            AXIS - LOWEST_POINT
+                - share(
+                    value - least.0,
+                    most.0 - least.0,
+                    TALLEST - LOWEST_POINT - 4,
+                )
+        };
         let picture = html! {
             svg height="190" role="img" aria-label=(self.caption) {
                 @for (value, place) in known {
@@ -104,7 +128,10 @@ impl Chart<'_> {
                 (Some(figure), Some(link)) => opens(link, figure),
                 (figure, _) => figure.as_deref().unwrap_or("–").render(),
             };
-            (column.long.render(), column.values.iter().map(cell).collect())
+            (
+                column.long.render(),
+                column.values.iter().map(cell).collect(),
+            )
         });
         html! {
             figure.chart {
@@ -116,8 +143,22 @@ impl Chart<'_> {
     }
 
     fn picture(&self, links: &[Url], is_chosen: &dyn Fn(usize) -> bool) -> Markup {
-        let top = |column: &Column| column.values.iter().flatten().copied().max().unwrap_or_default();
-        let Some((peak, most)) = self.columns.iter().map(top).enumerate().max_by_key(|(_, top)| *top) else {
+        let top = |column: &Column| {
+            column
+                .values
+                .iter()
+                .flatten()
+                .copied()
+                .max()
+                .unwrap_or_default()
+        };
+        let Some((peak, most)) = self
+            .columns
+            .iter()
+            .map(top)
+            .enumerate()
+            .max_by_key(|(_, top)| *top)
+        else {
             return Markup::default();
         };
         let percent = |columns| self.percent(columns);
@@ -160,7 +201,11 @@ impl Chart<'_> {
     /// Writes a column's figure, which must stay inside the picture.
     fn figure(&self, place: usize, y: usize, value: Decimal) -> Markup {
         let count = self.columns.len().max(LABELS_MAX);
-        let edge = if count > MONTHS { count / LABELS_MAX } else { 1 };
+        let edge = if count > MONTHS {
+            count / LABELS_MAX
+        } else {
+            1
+        };
         let (anchor, offset) = match place {
             _ if place < edge => ("say first", 0.15),
             _ if place + edge >= count => ("say last", 0.85),
@@ -185,12 +230,19 @@ impl Chart<'_> {
     }
 
     fn percent(&self, columns: f64) -> String {
-        format!("{:.2}%", columns * 100.0 / self.columns.len().max(LABELS_MAX) as f64)
+        format!(
+            "{:.2}%",
+            columns * 100.0 / self.columns.len().max(LABELS_MAX) as f64
+        )
     }
 }
 
 /// A table whose rows have a name and then figures.
-pub fn table(caption: impl Title, titles: &[String], rows: Vec<(Markup, Vec<impl Render>)>) -> Markup {
+pub fn table(
+    caption: impl Title,
+    titles: &[String],
+    rows: Vec<(Markup, Vec<impl Render>)>,
+) -> Markup {
     html! {
         table {
             caption { (caption.text()) }

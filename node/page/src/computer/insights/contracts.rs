@@ -4,7 +4,9 @@ use allod_api::{CONTRACT_NAME_MAX, ContractJson, ListContracts, NameContract, Ur
 use allod_formats::payee::category::OTHER;
 use allod_messages::{
     insights::{
-        figures::{full_name, own_name, payments_url, price, renews_within, rise, rose_within, warning},
+        figures::{
+            full_name, own_name, payments_url, price, renews_within, rise, rose_within, warning,
+        },
         found::{Found, RISE_DAYS},
     },
     rights,
@@ -17,7 +19,9 @@ use super::{
 };
 use crate::{
     computer::corrections::not_a_contract_button,
-    framework::{FormData, LINES, PageContext, PageResult, Tab, bdi, indexed, parts::*, payee_page},
+    framework::{
+        FormData, LINES, PageContext, PageResult, Tab, bdi, indexed, parts::*, payee_page,
+    },
     rights::new::request_path,
 };
 
@@ -55,10 +59,15 @@ impl Part {
 
 pub async fn all(context: PageContext) -> PageResult {
     let mut all = indexed(&context, ListContracts::new()).await?.items;
-    // They come by their next payment. One whose day has passed since the last statement is not the next to renew.
+    // They come by their next payment. One whose day has passed since the last statement is not the
+    // next to renew.
     all.sort_by_cached_key(|contract| (Part::of(contract), !is_within(&contract.to, 0)));
     let running = all.iter().filter(|contract| contract.is_running()).count();
-    let title = match all.iter().filter(|contract| renews_within(&locale(), contract, AHEAD)).count() {
+    let title = match all
+        .iter()
+        .filter(|contract| renews_within(&locale(), contract, AHEAD))
+        .count()
+    {
         0 => msg!("insights-contracts", count = running),
         count => msg!("insights-renew-soon", count),
     };
@@ -92,7 +101,11 @@ pub fn link(contract: &ContractJson) -> Markup {
 
 /// Renders the contracts with one company, for its page.
 pub fn section(context: &PageContext, contracts: &[ContractJson]) -> Markup {
-    let name = |contract: &ContractJson| bdi(own_name(&locale(), contract).as_ref().unwrap_or(&contract.group));
+    let name = |contract: &ContractJson| {
+        bdi(own_name(&locale(), contract)
+            .as_ref()
+            .unwrap_or(&contract.group))
+    };
     html! {
         @if !contracts.is_empty() {
             section.part #contracts {
@@ -167,17 +180,29 @@ fn fields(context: &PageContext, contract: &ContractJson) -> Markup {
 }
 
 pub async fn rename(context: PageContext, sent: FormData) -> PageResult {
-    let named = context.call_or_back(NameContract::new(sent.one("contract"), sent.one("name")), sent.then()).await?;
-    Ok(context.done(sent.then(), msg!("contracts-named", name = &full_name(&locale(), &named))))
+    let named = context
+        .call_or_back(
+            NameContract::new(sent.one("contract"), sent.one("name")),
+            sent.then(),
+        )
+        .await?;
+    Ok(context.done(
+        sent.then(),
+        msg!("contracts-named", name = &full_name(&locale(), &named)),
+    ))
 }
 
 pub fn cancel_path(contract: &ContractJson) -> Url {
     request_path(&contract.group, "cancel").with("price", &contract.value)
 }
 
-/// Leads to the user's wish of that category, or else to a new one with what the payments suggest filled in.
+/// Leads to the user's wish of that category, or else to a new one with what the payments suggest
+/// filled in.
 pub fn compare_path(contract: &ContractJson) -> Url {
     let category = Some(contract.category.as_str()).filter(|word| *word != OTHER);
     let currency = Some(contract.unit.as_str()).filter(|unit| !unit.is_empty());
-    Url::new("/buy/new").with("from", &contract.group).with_some("category", category).with_some("currency", currency)
+    Url::new("/buy/new")
+        .with("from", &contract.group)
+        .with_some("category", category)
+        .with_some("currency", currency)
 }

@@ -13,7 +13,8 @@ use crate::{
     framework::{PageContext, bdi, parts::*},
 };
 
-/// Renders all but the title. Before a home exists, there is no `context`, and nothing to link to or to correct.
+/// Renders all but the title. Before a home exists, there is no `context`, and nothing to link to
+/// or to correct.
 pub fn sections(found: &Found, context: Option<&PageContext>) -> Markup {
     let is_linked = context.is_some();
     let risen = found.risen();

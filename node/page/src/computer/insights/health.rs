@@ -15,36 +15,46 @@ pub(super) const HERE: &str = "/insights/health";
 const PERIODS: [SumPeriod; 3] = [SumPeriod::Day, SumPeriod::Month, SumPeriod::Year];
 
 pub(super) async fn show(context: PageContext) -> PageResult {
-    let by = PERIODS.into_iter().find(|by| context.query.one("by") == by.word()).unwrap_or(SumPeriod::Day);
+    let by = PERIODS
+        .into_iter()
+        .find(|by| context.query.one("by") == by.word())
+        .unwrap_or(SumPeriod::Day);
     let mut measures = Vec::new();
     for of in chain(["steps"], AVERAGED) {
-        measures.push((of, indexed(&context, ListSums::new().of(of).by(by)).await?.items));
+        measures.push((
+            of,
+            indexed(&context, ListSums::new().of(of).by(by))
+                .await?
+                .items,
+        ));
     }
     measures.retain(|(_, sums)| !sums.is_empty());
-    context.screen(Tab::Data, "insights-health-title").show(html! {
-        (back("/insights", "insights-place"))
-        div.top {
-            h1 { (say("insights-health-title")) }
-            @if !measures.is_empty() {
-                (lead_line("insights-health-lead"))
-                nav.local aria-label=(say_text("insights-health-periods")) {
-                    @for one in PERIODS {
-                        @let name = say(format!("insights-health-by-{}", one.word()));
-                        (nav_link(Url::new(HERE).with("by", one.word()), one == by, name))
+    context
+        .screen(Tab::Data, "insights-health-title")
+        .show(html! {
+            (back("/insights", "insights-place"))
+            div.top {
+                h1 { (say("insights-health-title")) }
+                @if !measures.is_empty() {
+                    (lead_line("insights-health-lead"))
+                    nav.local aria-label=(say_text("insights-health-periods")) {
+                        @for one in PERIODS {
+                            @let name = say(format!("insights-health-by-{}", one.word()));
+                            (nav_link(Url::new(HERE).with("by", one.word()), one == by, name))
+                        }
                     }
                 }
             }
-        }
-        @for (of, sums) in &measures {
-            section.part {
-                @for series in Series::by_group(sums) { (chart(&series, by)) }
-                (footnote(say(format!("insights-how-{of}"))))
+            @for (of, sums) in &measures {
+                section.part {
+                    @for series in Series::by_group(sums) { (chart(&series, by)) }
+                    (footnote(say(format!("insights-how-{of}"))))
+                }
             }
-        }
-        @if measures.is_empty() { (nothing_yet("insights-health-empty")) }
-        (readings::lists(&context, HERE).await?)
-        (link_line("/import/how/health", "import-from-health"))
-    })
+            @if measures.is_empty() { (nothing_yet("insights-health-empty")) }
+            (readings::lists(&context, HERE).await?)
+            (link_line("/import/how/health", "import-from-health"))
+        })
 }
 
 /// Draws a series under a sentence about its newest figure.
@@ -63,7 +73,9 @@ fn chart(series: &Series<'_>, by: SumPeriod) -> Markup {
         by = by.word(),
         when = period.words(&locale())
     );
-    let so_far = period.so_far(&locale(), series.group, &amount).filter(|_| series.group == "steps");
+    let so_far = period
+        .so_far(&locale(), series.group, &amount)
+        .filter(|_| series.group == "steps");
     html! {
         h2 { (so_far.unwrap_or_else(|| say_text(title))) }
         (readings::chart(series, by))

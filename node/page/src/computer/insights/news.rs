@@ -9,7 +9,10 @@ use allod_client::ClientError;
 use allod_core::finance::sums::REFUNDS;
 use allod_messages::{
     insights::{
-        figures::{comparison, day, full_name, measure, months_before, number, renews_within, rise, rose_within},
+        figures::{
+            comparison, day, full_name, measure, months_before, number, renews_within, rise,
+            rose_within,
+        },
         period::{Period, opens, used},
     },
     letter_format::long_date,
@@ -30,7 +33,8 @@ use crate::{
 
 /// A renewal is shown this many days ahead, since many contracts ask for a month's notice.
 const RENEWS_DAYS: i64 = 45;
-/// A higher price is news for this many days, so that a first import or a quarterly statement still brings it.
+/// A higher price is news for this many days, so that a first import or a quarterly statement still
+/// brings it.
 const DEARER_DAYS: i64 = 92;
 /// After this many days without a payment, Today asks for a newer statement.
 const STALE_DAYS: i64 = 14;
@@ -45,36 +49,66 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     // An earlier version let a company give records of this kind.
     kept.retain(|one| one.record.parse().is_ok_and(|record| !is_given(&record)));
     let is_kept = |contract: &ContractJson| {
-        kept.iter()
-            .any(|one| *named(&one.fields, "name").1 == contract.group && *named(&one.fields, "date").1 == contract.to)
+        kept.iter().any(|one| {
+            *named(&one.fields, "name").1 == contract.group
+                && *named(&one.fields, "date").1 == contract.to
+        })
     };
     let mut news = Vec::new();
-    for contract in overview.contracts.iter().filter(|one| renews_within(&locale(), one, RENEWS_DAYS) && !is_kept(one))
+    for contract in overview
+        .contracts
+        .iter()
+        .filter(|one| renews_within(&locale(), one, RENEWS_DAYS) && !is_kept(one))
     {
         let item = renewal(contract)
             .action(cancel_path(contract), "insights-end-it")
             .actions(not_a_contract_button(reader, contract));
         let line = msg!("insights-notice-renews", day = date(&contract.to));
-        news.push(item.done_as("insights-keep").notice("insights-notice", line));
+        news.push(
+            item.done_as("insights-keep")
+                .notice("insights-notice", line),
+        );
     }
     for rise in rises(reader, &overview.contracts) {
         news.push(rise.notice("insights-notice", "insights-notice-dearer"));
     }
     news.extend(super::cancelled::news(&overview.cancelled));
     news.extend(spending(&overview.week, &overview.refunded));
-    let mut meters = overview.meters.iter().filter(|meter| meter.group != "steps");
+    let mut meters = overview
+        .meters
+        .iter()
+        .filter(|meter| meter.group != "steps");
     // Old readings are only news where there is no other.
-    if let Some(meter) = meters.find(|meter| news.is_empty() || is_within(&meter.last, STALE_DAYS)) {
+    if let Some(meter) = meters.find(|meter| news.is_empty() || is_within(&meter.last, STALE_DAYS))
+    {
         let (title, line) = match comparison(&locale(), meter) {
             Some(comparison) => comparison,
             None => {
-                let mut sums = reader.items(ListSums::new().of("energy").until(&meter.last)).await?.into_iter();
+                let mut sums = reader
+                    .items(ListSums::new().of("energy").until(&meter.last))
+                    .await?
+                    .into_iter();
                 let last = sums.rfind(|sum| sum.group == meter.group && sum.unit == meter.unit);
-                let amount = measure(&locale(), last.map(|sum| number(&sum.value)).unwrap_or_default(), &meter.unit);
-                (used(&locale(), &meter.group, amount, day(&meter.last)), say_text("insights-one-year"))
+                let amount = measure(
+                    &locale(),
+                    last.map(|sum| number(&sum.value)).unwrap_or_default(),
+                    &meter.unit,
+                );
+                (
+                    used(&locale(), &meter.group, amount, day(&meter.last)),
+                    say_text("insights-one-year"),
+                )
             }
         };
-        news.push(Item::new(Rank::Figure, title.render(), "/insights/energy", line.render()).cause(&meter.last));
+        news.push(
+            Item::new(
+                Rank::Figure,
+                title.render(),
+                "/insights/energy",
+                line.render(),
+            )
+            .cause(&meter.last),
+        );
     }
     news.extend(summary(&overview.contracts));
     Ok(news)
@@ -82,19 +116,44 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
 
 /// Says which regular payments are expected within a week, and which longer contract renews next.
 fn summary(contracts: &[ContractJson]) -> Vec<Item> {
-    let coming = contracts.iter().filter(|one| one.is_running() && is_within(&one.to, 0));
+    let coming = contracts
+        .iter()
+        .filter(|one| one.is_running() && is_within(&one.to, 0));
     let coming = coming.sorted_by_key(|one| &one.to).collect_vec();
     let week = contracts.iter().filter(|one| is_paid_this_week(one));
-    let sums = week.clone().map(|one| (&one.unit, number(&one.value))).into_grouping_map().sum();
+    let sums = week
+        .clone()
+        .map(|one| (&one.unit, number(&one.value)))
+        .into_grouping_map()
+        .sum();
     let mut items = Vec::new();
     if !sums.is_empty() {
-        let amount = all_of(sums.into_iter().sorted().map(|(unit, sum)| locale().money(sum, unit)));
-        let names = some_of(week.unique_by(|one| &one.group).map(|one| payee_link(&one.group)));
+        let amount = all_of(
+            sums.into_iter()
+                .sorted()
+                .map(|(unit, sum)| locale().money(sum, unit)),
+        );
+        let names = some_of(
+            week.unique_by(|one| &one.group)
+                .map(|one| payee_link(&one.group)),
+        );
         let line = msg!("insights-coming-week", amount, names);
-        items.push(Item::new(Rank::Summary, "insights-coming", contracts::HERE, line));
+        items.push(Item::new(
+            Rank::Summary,
+            "insights-coming",
+            contracts::HERE,
+            line,
+        ));
     }
-    if let Some(next) = coming.iter().find(|one| renews_within(&locale(), one, i64::MAX)) {
-        let when = msg!("insights-renews-on", amount = money(&next.value, &next.unit), day = date(&next.to));
+    if let Some(next) = coming
+        .iter()
+        .find(|one| renews_within(&locale(), one, i64::MAX))
+    {
+        let when = msg!(
+            "insights-renews-on",
+            amount = money(&next.value, &next.unit),
+            day = date(&next.to)
+        );
         items.push(Item::new(
             Rank::Summary,
             "insights-next-renewal",
@@ -108,19 +167,33 @@ fn summary(contracts: &[ContractJson]) -> Vec<Item> {
 /// The rent is due also while last month's is in no statement yet.
 fn is_paid_this_week(contract: &ContractJson) -> bool {
     let week = locale().day_ahead(0)..=locale().day_ahead(7);
-    let unseen = if contract.months == 1 && !contract.switched { UNSEEN_MONTHS } else { 0 };
-    let is_paid_again = contract.is_running() || contract.last_payment_ahead && contract.cancelled.is_none();
-    is_paid_again && (0..=unseen).any(|months| week.contains(&months_before(day(&contract.to), -months)))
+    let unseen = if contract.months == 1 && !contract.switched {
+        UNSEEN_MONTHS
+    } else {
+        0
+    };
+    let is_paid_again =
+        contract.is_running() || contract.last_payment_ahead && contract.cancelled.is_none();
+    is_paid_again
+        && (0..=unseen).any(|months| week.contains(&months_before(day(&contract.to), -months)))
 }
 
 fn spending(week: &[SumJson], refunded: &[SumJson]) -> Option<Item> {
     let first = week.first()?;
     let (amount, is_negative) = unsigned_list(week.iter().map(|sum| (&sum.value, &sum.unit)));
-    let id = if is_negative { "insights-week-back" } else { "insights-week" };
+    let id = if is_negative {
+        "insights-week-back"
+    } else {
+        "insights-week"
+    };
     let title = msg!(id, amount, day = date(&first.to));
     let period = Period::of(first);
-    let refund =
-        |sum: &SumJson| opens(&period.payments(&sum.unit).with("category", REFUNDS), money(&sum.value, &sum.unit));
+    let refund = |sum: &SumJson| {
+        opens(
+            &period.payments(&sum.unit).with("category", REFUNDS),
+            money(&sum.value, &sum.unit),
+        )
+    };
     let refunds = all_of(refunded.iter().map(refund));
     let line = html! {
         (msg!("insights-week-count", count = week.iter().map(|sum| sum.count).sum::<u64>()))
@@ -132,7 +205,12 @@ fn spending(week: &[SumJson], refunded: &[SumJson]) -> Option<Item> {
     };
     if !is_within(&first.to, STALE_DAYS) {
         let line = html! { (title) ". " (line) };
-        let item = Item::new(Rank::Figure, msg!("insights-stale-title", day = date(&first.to)), "/import", line);
+        let item = Item::new(
+            Rank::Figure,
+            msg!("insights-stale-title", day = date(&first.to)),
+            "/import",
+            line,
+        );
         return Some(item.action("/import", "insights-stale").cause(&first.to));
     }
     Some(Item::new(Rank::Figure, title, period.on(Url::new("/payments")), line).cause(&first.value))
@@ -140,10 +218,24 @@ fn spending(week: &[SumJson], refunded: &[SumJson]) -> Option<Item> {
 
 fn renewal(contract: &ContractJson) -> Item {
     let months = contract.months;
-    let on = |id: &str, day: String| msg!(id, amount = money(&contract.value, &contract.unit), day, months);
-    let title = msg!("insights-renews", name = &full_name(&locale(), contract), months);
+    let on = |id: &str, day: String| {
+        msg!(
+            id,
+            amount = money(&contract.value, &contract.unit),
+            day,
+            months
+        )
+    };
+    let title = msg!(
+        "insights-renews",
+        name = &full_name(&locale(), contract),
+        months
+    );
     // Without its year, the last payment would seem to be on the day of the next.
-    let line = on("insights-renews-why", long_date(day(&contract.from), lang()));
+    let line = on(
+        "insights-renews-why",
+        long_date(day(&contract.from), lang()),
+    );
     Item::new(Rank::Renews, title, payee_page(&contract.group), line)
         .end(on("insights-renews-on", date(&contract.to)))
         .deadline(day(&contract.to))
@@ -154,7 +246,9 @@ fn renewal(contract: &ContractJson) -> Item {
 
 /// Returns the contracts whose price rose lately, the latest first.
 fn rises(reader: &Reader, contracts: &[ContractJson]) -> Vec<Item> {
-    let risen = contracts.iter().filter(|one| one.replaced_by.is_none() && rose_within(&locale(), one, DEARER_DAYS));
+    let risen = contracts
+        .iter()
+        .filter(|one| one.replaced_by.is_none() && rose_within(&locale(), one, DEARER_DAYS));
     let item = |contract: &ContractJson| {
         let more = contract.yearly(&contract.value) - contract.yearly(contract.before.as_ref()?);
         let title = msg!("insights-dearer", name = &full_name(&locale(), contract));
@@ -163,9 +257,18 @@ fn rises(reader: &Reader, contracts: &[ContractJson]) -> Vec<Item> {
             .money(more)
             .cause(contract.since.as_ref()?);
         let item = item
-            .action(compare_path(contract), with_unseen("wishes-page-compare-offers", bdi(&contract.group)))
+            .action(
+                compare_path(contract),
+                with_unseen("wishes-page-compare-offers", bdi(&contract.group)),
+            )
             .actions(not_a_contract_button(reader, contract));
-        Some(item.end(msg!("insights-dearer-by", amount = locale().money(more, &contract.unit))))
+        Some(item.end(msg!(
+            "insights-dearer-by",
+            amount = locale().money(more, &contract.unit)
+        )))
     };
-    risen.sorted_by_key(|contract| Reverse(&contract.since)).filter_map(item).collect()
+    risen
+        .sorted_by_key(|contract| Reverse(&contract.since))
+        .filter_map(item)
+        .collect()
 }

@@ -1,4 +1,5 @@
-//! Readings of meters and of health as charts in time order, which stand in for the lists of their records.
+//! Readings of meters and of health as charts in time order, which stand in for the lists of their
+//! records.
 
 use allod_api::{IN_BED, ListKinds, SumPeriod};
 use allod_messages::{
@@ -23,8 +24,13 @@ fn screen_of(kind: &str) -> Option<&'static str> {
 
 /// Leads from the list of a kind to its charts, unless a page of the list was asked for.
 pub(crate) fn instead_of_list(context: &PageContext, kind: &str) -> Result<(), PageError> {
-    let Some(screen) = screen_of(kind).filter(|_| !context.query.has("skip")) else { return Ok(()) };
-    context.said.iter().for_each(|said| context.say_next(said.clone()));
+    let Some(screen) = screen_of(kind).filter(|_| !context.query.has("skip")) else {
+        return Ok(());
+    };
+    context
+        .said
+        .iter()
+        .for_each(|said| context.say_next(said.clone()));
     Err(go(screen).into())
 }
 
@@ -52,20 +58,40 @@ pub(super) fn chart(series: &Series<'_>, by: SumPeriod) -> Markup {
         let (short, long) = match by {
             SumPeriod::Day => (format!("{} {name}", first.day()), long_date(*first, lang())),
             SumPeriod::Month => (name, month(&locale(), *first)),
-            SumPeriod::Year | SumPeriod::Whole => (first.year().to_string(), first.year().to_string()),
+            SumPeriod::Year | SumPeriod::Whole => {
+                (first.year().to_string(), first.year().to_string())
+            }
         };
-        Column { short, long, values: vec![periods.get(first).copied()] }
+        Column {
+            short,
+            long,
+            values: vec![periods.get(first).copied()],
+        }
     };
-    let firsts: Vec<Date> = std::iter::successors(Some(last), |day| day.checked_sub(step).ok()).take(count).collect();
+    let firsts: Vec<Date> = std::iter::successors(Some(last), |day| day.checked_sub(step).ok())
+        .take(count)
+        .collect();
     let written = |amount| measure(&locale(), amount, series.unit);
     let what = group_name(&locale(), series.group);
     let chart = Chart {
-        caption: format!("{what}, {}", say_text(format!("insights-health-by-{}", by.word())).to_lowercase()),
+        caption: format!(
+            "{what}, {}",
+            say_text(format!("insights-health-by-{}", by.word())).to_lowercase()
+        ),
         titles: [titles(&[by.word()]), vec![what]].concat(),
-        columns: firsts.iter().rev().skip_while(|first| !periods.contains_key(first)).map(column).collect(),
+        columns: firsts
+            .iter()
+            .rev()
+            .skip_while(|first| !periods.contains_key(first))
+            .map(column)
+            .collect(),
         average: None,
         note: (series.group == IN_BED).then(|| say_text("insights-in-bed-only")),
         written: &written,
     };
-    if matches!(series.group, "weight" | "pulse") { chart.draw_points() } else { chart.draw() }
+    if matches!(series.group, "weight" | "pulse") {
+        chart.draw_points()
+    } else {
+        chart.draw()
+    }
 }

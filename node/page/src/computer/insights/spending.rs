@@ -1,4 +1,5 @@
-//! The spending and the income of one month or year, by category and by company. Each figure leads to its payments.
+//! The spending and the income of one month or year, by category and by company. Each figure leads
+//! to its payments.
 
 use std::{
     cmp::Reverse,
@@ -38,25 +39,46 @@ struct View {
 impl View {
     /// Reads `month=2026-11` or `year=2026`. Without them it shows the month `newest`.
     fn read(context: &PageContext, newest: Date) -> Self {
-        let first = |name, rest| format!("{}{rest}", context.query.one(name)).parse::<Date>().ok();
+        let first = |name, rest| {
+            format!("{}{rest}", context.query.one(name))
+                .parse::<Date>()
+                .ok()
+        };
         if let Some(first) = first("year", "-01-01") {
             let (chosen, beside) = (Period::year(first), Period::year(months_before(first, 12)));
-            return Self { chosen, beside, last: months_before(first, -11) };
+            return Self {
+                chosen,
+                beside,
+                last: months_before(first, -11),
+            };
         }
         let first = first("month", "-01").unwrap_or(newest);
         let is_recent = (months_before(newest, 11)..=newest).contains(&first);
-        let last = if is_recent { newest } else { first.last_of_year().first_of_month() };
+        let last = if is_recent {
+            newest
+        } else {
+            first.last_of_year().first_of_month()
+        };
         let beside = Period::between(months_before(last, 11), last.last_of_month());
-        Self { chosen: Period::month(first), beside, last }
+        Self {
+            chosen: Period::month(first),
+            beside,
+            last,
+        }
     }
 
     fn heads(&self, first: &str) -> [String; 3] {
-        let name = |period: Period| period.name(&locale()).unwrap_or_else(|| say_text("insights-column-twelve"));
+        let name = |period: Period| {
+            period
+                .name(&locale())
+                .unwrap_or_else(|| say_text("insights-column-twelve"))
+        };
         [say_text(first), name(self.chosen), name(self.beside)]
     }
 }
 
-/// All sums of the screen. Each pair holds those of the chosen period, and those of the one beside it.
+/// All sums of the screen. Each pair holds those of the chosen period, and those of the one beside
+/// it.
 pub(super) struct Spending {
     view: View,
     /// The first days of all months in which anything moved.
@@ -72,26 +94,65 @@ pub(super) struct Spending {
 
 impl Spending {
     pub(super) async fn read(context: &PageContext) -> Result<Self, PageError> {
-        let monthly = |of: &str, group: SumGroup| context.items(ListSums::new().of(of).group(group));
+        let monthly =
+            |of: &str, group: SumGroup| context.items(ListSums::new().of(of).group(group));
         let by_month = monthly("spend", SumGroup::None).await?;
         let earned = monthly(INCOME, SumGroup::None).await?;
         let others = monthly(LEFT_OUT, SumGroup::Category).await?;
-        let (future, others): (Vec<_>, Vec<_>) = others.into_iter().partition(|sum| sum.group == FUTURE);
-        let months: BTreeSet<Date> = chain!(&by_month, &earned, &others).map(|sum| day(&sum.from)).collect();
-        let view = View::read(context, months.last().copied().unwrap_or(locale().day_ahead(0).first_of_month()));
-        let whole =
-            |period: Period, of: &str, group: SumGroup| period.list_sums().of(of).group(group).by(SumPeriod::Whole);
-        let pair = async |of| {
-            let chosen = context.items(whole(view.chosen, of, SumGroup::Category)).await?;
-            Ok::<_, PageError>([chosen, context.items(whole(view.beside, of, SumGroup::Category)).await?])
+        let (future, others): (Vec<_>, Vec<_>) =
+            others.into_iter().partition(|sum| sum.group == FUTURE);
+        let months: BTreeSet<Date> = chain!(&by_month, &earned, &others)
+            .map(|sum| day(&sum.from))
+            .collect();
+        let view = View::read(
+            context,
+            months
+                .last()
+                .copied()
+                .unwrap_or(locale().day_ahead(0).first_of_month()),
+        );
+        let whole = |period: Period, of: &str, group: SumGroup| {
+            period.list_sums().of(of).group(group).by(SumPeriod::Whole)
         };
-        let (categories, income, mut left_out) = (pair("spend").await?, pair(INCOME).await?, pair(LEFT_OUT).await?);
-        left_out.iter_mut().for_each(|sums| sums.retain(|sum| sum.group != FUTURE));
-        // One more tells whether there are others, and one more may be the payments without a payee.
+        let pair = async |of| {
+            let chosen = context
+                .items(whole(view.chosen, of, SumGroup::Category))
+                .await?;
+            Ok::<_, PageError>([
+                chosen,
+                context
+                    .items(whole(view.beside, of, SumGroup::Category))
+                    .await?,
+            ])
+        };
+        let (categories, income, mut left_out) = (
+            pair("spend").await?,
+            pair(INCOME).await?,
+            pair(LEFT_OUT).await?,
+        );
+        left_out
+            .iter_mut()
+            .for_each(|sums| sums.retain(|sum| sum.group != FUTURE));
+        // One more tells whether there are others, and one more may be the payments without a
+        // payee.
         let wanted = shown_payees(context).end + 2;
-        let payees = context.items(whole(view.chosen, "spend", SumGroup::Payee).largest(wanted)).await?;
-        let payers = context.items(whole(view.chosen, INCOME, SumGroup::Payee).largest(LARGEST)).await?;
-        Ok(Self { view, months, by_month, future, categories, income, left_out, payees, payers })
+        let payees = context
+            .items(whole(view.chosen, "spend", SumGroup::Payee).largest(wanted))
+            .await?;
+        let payers = context
+            .items(whole(view.chosen, INCOME, SumGroup::Payee).largest(LARGEST))
+            .await?;
+        Ok(Self {
+            view,
+            months,
+            by_month,
+            future,
+            categories,
+            income,
+            left_out,
+            payees,
+            payers,
+        })
     }
 
     pub(super) fn is_empty(&self) -> bool {
@@ -127,7 +188,11 @@ impl Spending {
         let view = &self.view;
         let first = view.chosen.since.unwrap_or(view.last);
         let whole_year = Period::year(first);
-        let years: BTreeSet<Date> = self.months.iter().map(|month| month.first_of_year()).collect();
+        let years: BTreeSet<Date> = self
+            .months
+            .iter()
+            .map(|month| month.first_of_year())
+            .collect();
         html! {
             nav.periods aria-label=(say_text("insights-choose")) {
                 div.local {
@@ -157,11 +222,19 @@ impl Spending {
         let view = &self.view;
         let [categories, income, left_out] =
             [&self.categories, &self.income, &self.left_out].map(|pair| groups(pair, unit));
-        let sum =
-            |groups: &Groups<'_>, side: usize| groups.values().filter_map(|amounts| amounts[side]).sum1::<Decimal>();
+        let sum = |groups: &Groups<'_>, side: usize| {
+            groups
+                .values()
+                .filter_map(|amounts| amounts[side])
+                .sum1::<Decimal>()
+        };
         // A rare currency would otherwise have a title about nothing.
-        let side = usize::from(!is_first && sum(&categories, 0).is_none() && !categories.is_empty());
-        let (period, amount) = ([view.chosen, view.beside][side], sum(&categories, side).unwrap_or_default());
+        let side =
+            usize::from(!is_first && sum(&categories, 0).is_none() && !categories.is_empty());
+        let (period, amount) = (
+            [view.chosen, view.beside][side],
+            sum(&categories, side).unwrap_or_default(),
+        );
         let figure = opens(&period.payments(unit), locale().money(amount.abs(), unit));
         html! {
             section.part {
@@ -202,51 +275,87 @@ impl Spending {
     }
 
     fn chart(&self, unit: &str) -> Markup {
-        let periods = Series { unit, group: "", sums: of_unit(&self.by_month, unit).collect() }.periods();
+        let periods = Series {
+            unit,
+            group: "",
+            sums: of_unit(&self.by_month, unit).collect(),
+        }
+        .periods();
         let firsts: Vec<Date> = twelve_months(self.view.last, &periods).collect();
         if firsts.len() < 2 {
             return Markup::default();
         }
         // The newest month may be incomplete, so the average leaves it out.
         let is_whole = |first: &&Date| self.months.last() != Some(first);
-        let whole: Vec<Decimal> =
-            firsts.iter().filter(is_whole).filter_map(|first| periods.get(first)).copied().collect();
-        let average =
-            (whole.len() > 1).then(|| (whole.iter().sum::<Decimal>() / Decimal::from(whole.len())).round_dp(2));
+        let whole: Vec<Decimal> = firsts
+            .iter()
+            .filter(is_whole)
+            .filter_map(|first| periods.get(first))
+            .copied()
+            .collect();
+        let average = (whole.len() > 1)
+            .then(|| (whole.iter().sum::<Decimal>() / Decimal::from(whole.len())).round_dp(2));
         let written = |amount| locale().money(amount, unit);
-        let note =
-            if firsts.iter().all(|first| is_whole(&first)) { "insights-average-all" } else { "insights-average" };
+        let note = if firsts.iter().all(|first| is_whole(&first)) {
+            "insights-average-all"
+        } else {
+            "insights-average"
+        };
         let chart = Chart {
             caption: say_text("insights-by-month"),
             titles: titles(&["month", "spent"]),
-            columns: firsts.iter().map(|first| Column::month(*first, &periods)).collect(),
+            columns: firsts
+                .iter()
+                .map(|first| Column::month(*first, &periods))
+                .collect(),
             average,
             note: average.map(|average| say_text(msg!(note, amount = written(average)))),
             written: &written,
         };
-        let links: Vec<Url> = firsts.iter().map(|first| Period::month(*first).payments(unit)).collect();
+        let links: Vec<Url> = firsts
+            .iter()
+            .map(|first| Period::month(*first).payments(unit))
+            .collect();
         chart.draw_linked(&links, &|place| self.view.chosen.contains(firsts[place]))
     }
 
     /// Renders each group's sum in the chosen period and in the one beside it, the largest first.
     fn by_group(&self, groups: &Groups<'_>, unit: &str, caption: impl Title, head: &str) -> Markup {
-        let groups = groups.iter().sorted_by_key(|(_, amounts)| Reverse(*amounts)).collect_vec();
-        let most = groups.first().filter(|_| groups.len() > 1).and_then(|(_, amounts)| amounts[0]).unwrap_or_default();
+        let groups = groups
+            .iter()
+            .sorted_by_key(|(_, amounts)| Reverse(*amounts))
+            .collect_vec();
+        let most = groups
+            .first()
+            .filter(|_| groups.len() > 1)
+            .and_then(|(_, amounts)| amounts[0])
+            .unwrap_or_default();
         let rows = groups.iter().map(|(group, amounts)| {
             let periods = [self.view.chosen, self.view.beside];
             let links = periods.map(|period| period.payments(unit).with("category", group));
             let cells = amounts.iter().zip(&links).map(|(amount, link)| {
-                amount.map_or_else(|| "–".render(), |amount| opens(link, locale().money(amount, unit)))
+                amount.map_or_else(
+                    || "–".render(),
+                    |amount| opens(link, locale().money(amount, unit)),
+                )
             });
-            let name = link_to(&links[usize::from(amounts[0].is_none())], group_name(&locale(), group).render());
-            (with_share(&name, amounts[0].unwrap_or_default(), most), cells.collect())
+            let name = link_to(
+                &links[usize::from(amounts[0].is_none())],
+                group_name(&locale(), group).render(),
+            );
+            (
+                with_share(&name, amounts[0].unwrap_or_default(), most),
+                cells.collect(),
+            )
         });
         table(caption, &self.view.heads(head), rows.collect())
     }
 
     fn companies(&self, context: &PageContext, unit: &str) -> Markup {
         let (all, shown) = (named(&self.payees, unit), shown_payees(context));
-        let page = all.get(shown.start..shown.end.min(all.len())).unwrap_or_default();
+        let page = all
+            .get(shown.start..shown.end.min(all.len()))
+            .unwrap_or_default();
         html! {
             @if !page.is_empty() {
                 div.part {
@@ -263,19 +372,35 @@ impl Spending {
 
     /// Renders who got the chosen period's spending, or who paid it with the category of income.
     fn by_payee(&self, sums: &[&SumJson], category: Option<&str>) -> Markup {
-        let Some(most) = sums.first().map(|sum| number(&sum.value)) else { return Markup::default() };
+        let Some(most) = sums.first().map(|sum| number(&sum.value)) else {
+            return Markup::default();
+        };
         let row = |sum: &&SumJson| {
-            let link = self.view.chosen.payments(&sum.unit).with("payee", &sum.group).with_some("category", category);
-            let (name, amount) =
-                (html! { a.yours href=(payee_page(&sum.group)) { (bdi(&sum.group)) } }, number(&sum.value));
+            let link = self
+                .view
+                .chosen
+                .payments(&sum.unit)
+                .with("payee", &sum.group)
+                .with_some("category", category);
+            let (name, amount) = (
+                html! { a.yours href=(payee_page(&sum.group)) { (bdi(&sum.group)) } },
+                number(&sum.value),
+            );
             let most = if sums.len() > 1 { most } else { Decimal::ZERO };
-            (with_share(&name, amount, most), vec![opens(&link, locale().money(amount, &sum.unit))])
+            (
+                with_share(&name, amount, most),
+                vec![opens(&link, locale().money(amount, &sum.unit))],
+            )
         };
         let [caption, head] = match category {
             None => ["insights-by-company", "insights-column-company"],
             Some(_) => ["insights-by-payer", "insights-column-payer"],
         };
-        table(caption, &self.view.heads(head)[..2], sums.iter().map(row).collect())
+        table(
+            caption,
+            &self.view.heads(head)[..2],
+            sums.iter().map(row).collect(),
+        )
     }
 }
 
@@ -294,7 +419,11 @@ fn groups<'s>(pair: &'s [Vec<SumJson>], unit: &'s str) -> Groups<'s> {
 
 /// The places of the companies on this page.
 fn shown_payees(context: &PageContext) -> std::ops::Range<usize> {
-    if context.query.has("companies") { context.skipped()..context.skipped() + LINES } else { 0..LARGEST }
+    if context.query.has("companies") {
+        context.skipped()..context.skipped() + LINES
+    } else {
+        0..LARGEST
+    }
 }
 
 fn of_unit<'s>(sums: &'s [SumJson], unit: &'s str) -> impl Iterator<Item = &'s SumJson> {
@@ -303,7 +432,9 @@ fn of_unit<'s>(sums: &'s [SumJson], unit: &'s str) -> impl Iterator<Item = &'s S
 
 /// The sums of the payees that have a name.
 fn named<'s>(sums: &'s [SumJson], unit: &'s str) -> Vec<&'s SumJson> {
-    of_unit(sums, unit).filter(|sum| !sum.group.is_empty()).collect()
+    of_unit(sums, unit)
+        .filter(|sum| !sum.group.is_empty())
+        .collect()
 }
 
 /// Renders a name above a stroke whose length shows its part of the largest amount.

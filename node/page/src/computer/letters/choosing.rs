@@ -1,6 +1,8 @@
 //! Sends a new request over Allod if possible, and otherwise makes it a letter.
 
-use allod_api::{AddCompany, FieldJson, Law, RequestRight, RightWord, SentRequestJson, Text, Url, Who};
+use allod_api::{
+    AddCompany, FieldJson, Law, RequestRight, RightWord, SentRequestJson, Text, Url, Who,
+};
 use allod_client::ClientError;
 use allod_messages::{letters::law, rights::path};
 use clap::ValueEnum;
@@ -8,15 +10,16 @@ use maud::{Markup, html};
 
 use super::{
     draft::{
-        addresses, find_company, find_draft, is_for, language, new_letter, own_name, replace_draft, return_address,
+        addresses, find_company, find_draft, is_for, language, new_letter, own_name, replace_draft,
+        return_address,
     },
     hinted_label, load, notice,
 };
 use crate::{
     computer::companies::choices::{self, confirm},
     framework::{
-        Field, FormData, PageContext, PageResult, Select, TextArea, chosen, company_path, go, late, own_detail,
-        own_details, parts::*, set_own_detail, texts,
+        Field, FormData, PageContext, PageResult, Select, TextArea, chosen, company_path, go, late,
+        own_detail, own_details, parts::*, set_own_detail, texts,
     },
     rights::new::{choose_company, choose_right},
 };
@@ -25,7 +28,9 @@ pub async fn new(context: PageContext, chosen: FormData) -> PageResult {
     if chosen.has("who") {
         return form(&context, &chosen).await;
     }
-    let Some(id) = chosen.some("draft") else { return choose_company(&context).await };
+    let Some(id) = chosen.some("draft") else {
+        return choose_company(&context).await;
+    };
     let draft = load(&context, id).await?.proceeding;
     let contract = draft.notice.clone().unwrap_or_default();
     let number = match draft.move_notice() {
@@ -41,12 +46,33 @@ pub async fn new(context: PageContext, chosen: FormData) -> PageResult {
         ("who", &draft.addressee()),
         ("text", &draft.text),
         ("lang", &draft.lang),
-        ("kind", &draft.notice.as_ref().map(|notice| notice.kind.word()).unwrap_or_default()),
+        (
+            "kind",
+            &draft
+                .notice
+                .as_ref()
+                .map(|notice| notice.kind.word())
+                .unwrap_or_default(),
+        ),
         ("number", number),
         ("reason", &contract.reason),
         ("price", &contract.price),
-        ("on", &draft.moving.as_ref().map(|moving| String::from(moving.day)).unwrap_or_default()),
-        ("notice", if draft.move_notice().is_some() { "yes" } else { "" }),
+        (
+            "on",
+            &draft
+                .moving
+                .as_ref()
+                .map(|moving| String::from(moving.day))
+                .unwrap_or_default(),
+        ),
+        (
+            "notice",
+            if draft.move_notice().is_some() {
+                "yes"
+            } else {
+                ""
+            },
+        ),
         ("return", chosen.one("return")),
     ]);
     form(&context, &filled).await
@@ -72,24 +98,45 @@ async fn form(context: &PageContext, chosen: &FormData) -> PageResult {
     let company = found.as_ref();
     let who = company.map_or(chosen.one("who"), |known| &known.company);
     let direct = company.filter(|known| goes_over_allod(known, chosen));
-    let peer = if let Some(known) = direct { Some(context.peer(known.peer.as_text()).await?) } else { None };
+    let peer = if let Some(known) = direct {
+        Some(context.peer(known.peer.as_text()).await?)
+    } else {
+        None
+    };
     let is_too_old = peer.as_ref().is_some_and(|peer| peer.needs_letters);
     let peer = peer.filter(|_| !is_too_old);
-    let addressee = company.map_or(who, |known| known.relationship.as_ref().unwrap_or(&known.id));
+    let addressee = company.map_or(who, |known| {
+        known.relationship.as_ref().unwrap_or(&known.id)
+    });
     let by_letter = html! {
         @if is_too_old { p { (say_about("letter-too-old", who)) } }
         @if peer.is_none() { (letter_fields(chosen, &found.clone().unwrap_or_default(), &card)) }
     };
-    Ok(choose_right(context, chosen, [addressee, who], peer.as_ref(), &by_letter))
+    Ok(choose_right(
+        context,
+        chosen,
+        [addressee, who],
+        peer.as_ref(),
+        &by_letter,
+    ))
 }
 
 fn letter_fields(chosen: &FormData, company: &Who, card: &[FieldJson]) -> Markup {
     let own = |name| own_detail(card, name);
-    let law = chosen.one_or("law", law::proposed(own("country"), own("postcode"), lang()).word());
+    let law = chosen.one_or(
+        "law",
+        law::proposed(own("country"), own("postcode"), lang()).word(),
+    );
     let known = company.clone();
-    let known = if is_for(chosen, RightWord::Undo) { known.for_a_contract() } else { known };
+    let known = if is_for(chosen, RightWord::Undo) {
+        known.for_a_contract()
+    } else {
+        known
+    };
     let [email, address] = addresses(chosen, company, known.is_confirmed());
-    let laws = Law::value_variants().iter().map(|law| (law.word(), say(format!("letter-law-{}", law.word()))));
+    let laws = Law::value_variants()
+        .iter()
+        .map(|law| (law.word(), say(format!("letter-law-{}", law.word()))));
     html! {
         fieldset.part {
             (legend("letter-where"))
@@ -125,10 +172,15 @@ async fn request(context: &PageContext, sent: &FormData) -> Result<SentRequestJs
     let found = find_company(context, who).await?;
     let company = found.as_ref();
     let name = company.map_or(who, |known| &known.company);
-    let addressee = company.and_then(|known| known.relationship.as_deref()).unwrap_or(who);
+    let addressee = company
+        .and_then(|known| known.relationship.as_deref())
+        .unwrap_or(who);
     let (right, text) = (chosen::<RightWord>(sent.one("right"))?, sent.one("text"));
     if company.is_some_and(|known| goes_over_allod(known, sent)) {
-        match context.try_call(RequestRight::new(addressee, right).text(text)).await {
+        match context
+            .try_call(RequestRight::new(addressee, right).text(text))
+            .await
+        {
             Err(ClientError::Answered(error)) if error.id == "peer-too-old" => {
                 context.say_next(say_about("letter-too-old", name));
             }
@@ -136,17 +188,23 @@ async fn request(context: &PageContext, sent: &FormData) -> Result<SentRequestJs
         }
     }
     // A guess stays a guess unless the user chose it or typed an address.
-    let [email, address] = ["email", "address"].map(|name| sent.some(name).map(|typed| typed.replace('\r', "")));
+    let [email, address] =
+        ["email", "address"].map(|name| sent.some(name).map(|typed| typed.replace('\r', "")));
     let is_new = |known: &Who| {
         let both = [(&email, &known.email), (&address, &known.address)];
-        both.iter().any(|(typed, noted)| typed.is_some() && (typed != noted || known.guessed))
+        both.iter()
+            .any(|(typed, noted)| typed.is_some() && (typed != noted || known.guessed))
     };
     let addressee = if let Some(known) = company.filter(|known| !is_new(known)) {
         confirm(context, &known.id, sent).await?;
         addressee.to_owned()
     } else {
         let name = company.map_or(who, |known| &known.id);
-        context.try_call(AddCompany::new(name).email(email).address(address)).await?.who.id
+        context
+            .try_call(AddCompany::new(name).email(email).address(address))
+            .await?
+            .who
+            .id
     };
     if let Some(name) = sent.some("name") {
         context.try_call(set_own_detail("name", name)).await?;
@@ -157,6 +215,10 @@ async fn request(context: &PageContext, sent: &FormData) -> Result<SentRequestJs
         _ => Vec::from_iter(sent.some("path").filter(|_| right == RightWord::Rectify)),
     };
     let law: Option<Law> = sent.some("law").map(chosen).transpose()?;
-    let new = new_letter(&addressee, right, sent).text(text).paths(paths).law(law).on(sent.one("on"));
+    let new = new_letter(&addressee, right, sent)
+        .text(text)
+        .paths(paths)
+        .law(law)
+        .on(sent.one("on"));
     replace_draft(context, new, sent).await
 }

@@ -1,8 +1,8 @@
 //! The fields and the calls that all forms for a new letter share.
 
 use allod_api::{
-    AddLetterStep, FieldJson, RequestJson, RequestState, RightWord, SentRequestJson, ShowCompany, ShowRight, StepKind,
-    Text, Who, WriteLetter,
+    AddLetterStep, FieldJson, RequestJson, RequestState, RightWord, SentRequestJson, ShowCompany,
+    ShowRight, StepKind, Text, Who, WriteLetter,
 };
 use allod_client::ClientError;
 use maud::{Markup, html};
@@ -10,7 +10,8 @@ use maud::{Markup, html};
 use super::hinted_label;
 use crate::framework::{Choice, Field, FormData, PageContext, own_detail, parts::*};
 
-/// The email address and the postal address to fill in. A guess is left out, because submitting would confirm it.
+/// The email address and the postal address to fill in. A guess is left out, because submitting
+/// would confirm it.
 pub fn addresses<'a>(chosen: &'a FormData, company: &'a Who, is_confirmed: bool) -> [&'a str; 2] {
     [("email", &company.email), ("address", &company.address)]
         .map(|(name, noted)| chosen.one_or(name, if is_confirmed { noted.as_text() } else { "" }))
@@ -58,7 +59,9 @@ pub fn return_address(chosen: &FormData, card: &[FieldJson]) -> Markup {
 
 /// A letter with what the form says about its language and its return address.
 pub fn new_letter(who: &str, right: RightWord, sent: &FormData) -> WriteLetter {
-    WriteLetter::new(who, right).lang(chosen_lang(sent)).return_address(sent.has("return"))
+    WriteLetter::new(who, right)
+        .lang(chosen_lang(sent))
+        .return_address(sent.has("return"))
 }
 
 /// Writes a letter, and closes the draft that it replaces. A letter that went out meanwhile stays.
@@ -68,18 +71,33 @@ pub async fn replace_draft(
     sent: &FormData,
 ) -> Result<SentRequestJson, ClientError> {
     let (made, draft) = (context.try_call(letter).await?, sent.one("draft"));
-    if find_draft(context, draft).await?.is_some_and(|former| former.state == RequestState::Draft) {
-        context.try_call(AddLetterStep::new(draft, StepKind::Withdrawn)).await?;
+    if find_draft(context, draft)
+        .await?
+        .is_some_and(|former| former.state == RequestState::Draft)
+    {
+        context
+            .try_call(AddLetterStep::new(draft, StepKind::Withdrawn))
+            .await?;
     }
     Ok(made)
 }
 
 pub async fn find_company(context: &PageContext, name: &str) -> Result<Option<Who>, ClientError> {
-    Ok(context.try_call_or_none(ShowCompany::new(name)).await?.map(|company| company.who))
+    Ok(context
+        .try_call_or_none(ShowCompany::new(name))
+        .await?
+        .map(|company| company.who))
 }
 
-pub async fn find_draft(context: &PageContext, draft: &str) -> Result<Option<RequestJson>, ClientError> {
-    if draft.is_empty() { Ok(None) } else { context.try_call_or_none(ShowRight::new(draft)).await }
+pub async fn find_draft(
+    context: &PageContext,
+    draft: &str,
+) -> Result<Option<RequestJson>, ClientError> {
+    if draft.is_empty() {
+        Ok(None)
+    } else {
+        context.try_call_or_none(ShowRight::new(draft)).await
+    }
 }
 
 /// Whether the form is for this right.

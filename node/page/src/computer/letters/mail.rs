@@ -1,8 +1,8 @@
 //! The parts of a request's screens that send its letter and show its replies.
 
 use allod_api::{
-    LetterJson, LetterReply, MailingOutcome, OutgoingMail, ReplyKind, RequestState, SEND_DEADLINE, SendLetter,
-    SetReplyAside, Url,
+    LetterJson, LetterReply, MailingOutcome, OutgoingMail, ReplyKind, RequestState, SEND_DEADLINE,
+    SendLetter, SetReplyAside, Url,
 };
 use allod_client::ClientError;
 use allod_formats::text::plain_lines;
@@ -14,19 +14,35 @@ use crate::framework::{Choice, FormData, PageContext, PageResult, bdi, go, parts
 
 pub async fn send(context: PageContext, id: String, sent: FormData) -> PageResult {
     let (home, again) = (path(&id), sent.has("again"));
-    let asked = SendLetter::new(id).from(sent.one("from")).fingerprint(sent.one("fingerprint")).again(again);
-    let mailed = match context.page.client().call_within(asked, SEND_DEADLINE).await {
+    let asked = SendLetter::new(id)
+        .from(sent.one("from"))
+        .fingerprint(sent.one("fingerprint"))
+        .again(again);
+    let mailed = match context
+        .page
+        .client()
+        .call_within(asked, SEND_DEADLINE)
+        .await
+    {
         // This is the second click of two, and the request's screen says what the first one did.
-        Err(ClientError::Answered(error)) if error.id == "letter-nothing-to-send" => return Ok(go(&home)),
+        Err(ClientError::Answered(error)) if error.id == "letter-nothing-to-send" => {
+            return Ok(go(&home));
+        }
         answer => answer.map_err(|error| context.refused(&home, &error))?,
     };
-    let said = if mailed.in_sent_folder { "letter-mail-sent" } else { "letter-mail-sent-no-copy" };
+    let said = if mailed.in_sent_folder {
+        "letter-mail-sent"
+    } else {
+        "letter-mail-sent-no-copy"
+    };
     let to = mailed.request.sent.map(|sent| sent.to).unwrap_or_default();
     Ok(context.done(&home, msg!(said, to = bdi(&to))))
 }
 
 pub async fn set_aside(context: PageContext, id: String, sent: FormData) -> PageResult {
-    context.call_or_back(SetReplyAside::new(&id, sent.one("reply")), path(&id)).await?;
+    context
+        .call_or_back(SetReplyAside::new(&id, sent.one("reply")), path(&id))
+        .await?;
     Ok(go(path(&id)))
 }
 
@@ -47,10 +63,16 @@ pub fn route(mailboxes: &[String], to: &str) -> Markup {
 }
 
 /// The form that sends the letter which stands above it.
-pub fn send_form(context: &PageContext, view: &LetterJson, outgoing: &OutgoingMail, cautions: &Markup) -> Markup {
+pub fn send_form(
+    context: &PageContext,
+    view: &LetterJson,
+    outgoing: &OutgoingMail,
+    cautions: &Markup,
+) -> Markup {
     let proceeding = &view.proceeding;
     let is_in_doubt = proceeding.is_in_doubt();
-    let has_bounced = !is_in_doubt && proceeding.outcome_at(&outgoing.to) == Some(MailingOutcome::Bounced);
+    let has_bounced =
+        !is_in_doubt && proceeding.outcome_at(&outgoing.to) == Some(MailingOutcome::Bounced);
     html! {
         form.stack.unprinted method="post" action=(context.to(below(view, "send"))) {
             (cautions)
@@ -78,10 +100,16 @@ pub fn correction(view: &LetterJson) -> Url {
 /// Says that the letter was refused, came back or may have left, and what the user can do about it.
 pub fn mishap(context: &PageContext, view: &LetterJson) -> Markup {
     let proceeding = &view.proceeding;
-    let to = view.outgoing.as_ref().map(|outgoing| &outgoing.to).filter(|_| !proceeding.is_in_doubt());
+    let to = view
+        .outgoing
+        .as_ref()
+        .map(|outgoing| &outgoing.to)
+        .filter(|_| !proceeding.is_in_doubt());
     let refused = to.filter(|to| proceeding.outcome_at(to) == Some(MailingOutcome::Refused));
     let refused = refused.map(|address| say_text(msg!("letter-mail-refused", address)));
-    let Some(note) = refused.or_else(|| wording::mishap_note(view, lang())) else { return html! {} };
+    let Some(note) = refused.or_else(|| wording::mishap_note(view, lang())) else {
+        return html! {};
+    };
     html! {
         div.note.bad.unprinted {
             p { (note) }
@@ -149,7 +177,11 @@ pub fn reply_path(view: &LetterJson, reply: &str) -> Url {
 
 fn can_reply(view: &LetterJson) -> bool {
     view.standing.state != RequestState::Withdrawn
-        && view.proceeding.posted().iter().any(|posted| posted.written.letter.is_some())
+        && view
+            .proceeding
+            .posted()
+            .iter()
+            .any(|posted| posted.written.letter.is_some())
 }
 
 fn actions(context: &PageContext, view: &LetterJson, reply: &LetterReply) -> Markup {

@@ -2,7 +2,9 @@
 
 use std::time::Duration;
 
-use allod_api::{LetterJson, LetterReply, ListRights, NextStep, ReplyKind, RequestDirection, RequestJson};
+use allod_api::{
+    LetterJson, LetterReply, ListRights, NextStep, ReplyKind, RequestDirection, RequestJson,
+};
 use allod_client::ClientError;
 use allod_formats::time_text::now;
 use allod_messages::{
@@ -28,7 +30,8 @@ fn reply_news(view: &LetterJson) -> Option<Item> {
         let is_fresh = view.standing.today.since(reply.day()) <= AUTOMATIC_NEWS_DAYS;
         let is_automatic = reply.kind == ReplyKind::Automatic && reply.may_answer() && !reply.aside;
         let is_awaited = view.standing.next == NextStep::Remind && !proceeding.has_filed(reply);
-        proceeding.is_open(reply) || (is_automatic && is_fresh && is_awaited && !proceeding.has_replied_to(reply))
+        proceeding.is_open(reply)
+            || (is_automatic && is_fresh && is_awaited && !proceeding.has_replied_to(reply))
     };
     let open = proceeding.arrived().into_iter().filter(is_news);
     let reply = open.max_by_key(|reply| (reply.kind == ReplyKind::Reply, reply.sure))?;
@@ -40,41 +43,80 @@ fn reply_news(view: &LetterJson) -> Option<Item> {
     let (rank, line) = match reply.kind {
         ReplyKind::Reply => (
             // A stranger must not push a bill out of sight.
-            if reply.is_doubtful() { Rank::Waits } else { Rank::Mail },
-            if view.standing.next == NextStep::Remind { "letter-news-running" } else { "letter-news-read" },
+            if reply.is_doubtful() {
+                Rank::Waits
+            } else {
+                Rank::Mail
+            },
+            if view.standing.next == NextStep::Remind {
+                "letter-news-running"
+            } else {
+                "letter-news-read"
+            },
         ),
         _ => (Rank::NewCompany, "letter-news-stands"),
     };
-    let (title, line) = (wording::say(view, lang, id, reply.day()), wording::say(view, lang, line, reply.day()));
+    let (title, line) = (
+        wording::say(view, lang, id, reply.day()),
+        wording::say(view, lang, line, reply.day()),
+    );
     let link = format!("{}#replies", path(&proceeding.request));
     let item = Item::new(rank, title.render(), link, line.render()).cause(&reply.reply);
-    let item = if reply.is_doubtful() { item.doubtful() } else { item };
-    Some(if reply.kind == ReplyKind::Reply { item.notice(title, line) } else { item })
+    let item = if reply.is_doubtful() {
+        item.doubtful()
+    } else {
+        item
+    };
+    Some(if reply.kind == ReplyKind::Reply {
+        item.notice(title, line)
+    } else {
+        item
+    })
 }
 
 /// The news that the user's own reply bounced, or may not have left.
 fn lost_reply_news(view: &LetterJson) -> Option<Item> {
     let (own, lang) = (view.proceeding.lost_reply()?, lang());
-    let (title, line) = (wording::own_reply_title(view, lang, own), wording::subject(view, lang));
-    Some(Item::new(Rank::Overdue, title.render(), path(&view.proceeding.request), line.render()))
+    let (title, line) = (
+        wording::own_reply_title(view, lang, own),
+        wording::subject(view, lang),
+    );
+    Some(Item::new(
+        Rank::Overdue,
+        title.render(),
+        path(&view.proceeding.request),
+        line.render(),
+    ))
 }
 
-/// Returns news items for replies, for the answers that companies owe and for the letters that wait.
+/// Returns news items for replies, for the answers that companies owe and for the letters that
+/// wait.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
-    let mut requests = reader.all(ListRights::new().direction(RequestDirection::Out)).await?;
+    let mut requests = reader
+        .all(ListRights::new().direction(RequestDirection::Out))
+        .await?;
     requests.sort_by_key(|request| request.next.as_ref().map(|next| next.on));
     let now = now();
     let is_unsent = |request: &RequestJson| {
-        request
-            .letter
-            .as_ref()
-            .is_some_and(|view| view.standing.next == NextStep::Send && view.proceeding.mishap().is_none())
+        request.letter.as_ref().is_some_and(|view| {
+            view.standing.next == NextStep::Send && view.proceeding.mishap().is_none()
+        })
     };
-    let unsent: Vec<_> = requests.iter().filter(|request| is_unsent(request)).map(|request| &request.who).collect();
+    let unsent: Vec<_> = requests
+        .iter()
+        .filter(|request| is_unsent(request))
+        .map(|request| &request.who)
+        .collect();
     // Several drafts share one line, so that they do not bury the news.
     let drafts = (unsent.len() > 1).then(|| {
         let title = msg!("letter-drafts", count = unsent.len());
-        Item::new(Rank::Waits, title, "/requests", html! { (some_names(&unsent)) "." }).cause(unsent.iter().join(" "))
+        Item::new(
+            Rank::Waits,
+            title,
+            "/requests",
+            html! { (some_names(&unsent)) "." },
+        )
+        .cause(unsent.iter().join(" "))
     });
     // `mail` says what is known of an email that may be the answer.
     let item = |request: &RequestJson, mail: Option<&'static str>| {
@@ -83,9 +125,13 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
         let is_late = letter.map_or(on < now, LetterJson::is_time);
         let rank = match next.what.known() {
             Some(NextStep::Send | NextStep::Resume) => Rank::Waits,
-            // An authority reports directly to the user, who has nothing to note here. Once late, it is shown for a
-            // month.
-            Some(NextStep::Inquire) if !is_late || on.after(Duration::from_secs(30 * 86_400)) < now => return None,
+            // An authority reports directly to the user, who has nothing to note here. Once late,
+            // it is shown for a month.
+            Some(NextStep::Inquire)
+                if !is_late || on.after(Duration::from_secs(30 * 86_400)) < now =>
+            {
+                return None;
+            }
             _ if is_late => Rank::Overdue,
             _ if on < now.after(NEAR) => Rank::Due,
             _ => Rank::Ends,
@@ -104,7 +150,10 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
         };
         let item = Item::new(rank, title.render(), link, line.render()).cause(&next.what);
         // A day that a company has missed is no deadline of the user's.
-        let due = letter.map_or_else(|| locale().local_date(on), |letter| Some(letter.standing.next_on.date()));
+        let due = letter.map_or_else(
+            || locale().local_date(on),
+            |letter| Some(letter.standing.next_on.date()),
+        );
         let item = match rank {
             Rank::Due | Rank::Ends => item.deadline(due),
             // "Done" could be taken for "sent".
@@ -120,13 +169,29 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     };
     let news = |request: &RequestJson| {
         let reply = request.letter.as_ref().and_then(reply_news);
-        let is_replied_to = request.letter.iter().any(|view| view.proceeding.has_unfiled_reply());
-        let mail =
-            if reply.is_some() { Some("letter-news-unfiled") } else { is_replied_to.then_some("letter-news-replied") };
+        let is_replied_to = request
+            .letter
+            .iter()
+            .any(|view| view.proceeding.has_unfiled_reply());
+        let mail = if reply.is_some() {
+            Some("letter-news-unfiled")
+        } else {
+            is_replied_to.then_some("letter-news-replied")
+        };
         let own = item(request, mail).filter(|_| unsent.len() < 2 || !is_unsent(request));
         let lost = request.letter.as_ref().and_then(lost_reply_news);
-        // A reply takes the place of a far deadline. A near or late one stays in sight whatever mail comes.
-        [own.filter(|own| reply.is_none() || own.rank != Rank::Ends), reply, lost]
+        // A reply takes the place of a far deadline. A near or late one stays in sight whatever
+        // mail comes.
+        [
+            own.filter(|own| reply.is_none() || own.rank != Rank::Ends),
+            reply,
+            lost,
+        ]
     };
-    Ok(requests.iter().flat_map(news).flatten().chain(drafts).collect())
+    Ok(requests
+        .iter()
+        .flat_map(news)
+        .flatten()
+        .chain(drafts)
+        .collect())
 }

@@ -1,11 +1,12 @@
 //! Screens for the two notices about a contract: its cancellation, and a move.
 //!
-//! A cancellation takes two questions. The first asks for the kind of contract. The second gives its rule and the ways
-//! that need no letter, and asks for the number.
+//! A cancellation takes two questions. The first asks for the kind of contract. The second gives
+//! its rule and the ways that need no letter, and asks for the number.
 
 use allod_api::{
-    AddCompany, CancellingJson, ContractJson, ContractKind, ContractNotice, FieldJson, ListContracts, Medium,
-    NoticeRequest, RequestRight, RightWord, SentRequestJson, ShowCancelling, Text, Url, Who,
+    AddCompany, CancellingJson, ContractJson, ContractKind, ContractNotice, FieldJson,
+    ListContracts, Medium, NoticeRequest, RequestRight, RightWord, SentRequestJson, ShowCancelling,
+    Text, Url, Who,
 };
 use allod_client::ClientError;
 use allod_messages::{
@@ -19,7 +20,10 @@ use itertools::Itertools;
 use maud::{Markup, html};
 
 use super::{
-    draft::{addresses, find_company, is_for, language, new_letter, own_name, replace_draft, return_address},
+    draft::{
+        addresses, find_company, is_for, language, new_letter, own_name, replace_draft,
+        return_address,
+    },
     hinted_label,
 };
 use crate::{
@@ -29,8 +33,8 @@ use crate::{
     },
     domain::identity,
     framework::{
-        Choice, Field, FormData, PageContext, PageResult, Tab, bdi, go, late, own_detail, own_details, parts::*,
-        set_own_detail,
+        Choice, Field, FormData, PageContext, PageResult, Tab, bdi, go, late, own_detail,
+        own_details, parts::*, set_own_detail,
     },
     rights::new::{hidden, request_path},
 };
@@ -43,10 +47,16 @@ fn kind_of(sent: &FormData) -> Option<ContractKind> {
 
 /// The next question, by what `chosen` holds.
 pub async fn form(context: &PageContext, chosen: &FormData) -> PageResult {
-    let known = match context.try_call_or_none(ShowCancelling::new(chosen.one("who"))).await {
+    let known = match context
+        .try_call_or_none(ShowCancelling::new(chosen.one("who")))
+        .await
+    {
         Ok(Some(known)) => known,
         Ok(None) => CancellingJson {
-            company: Who { company: chosen.one("who").to_owned(), ..Who::default() },
+            company: Who {
+                company: chosen.one("who").to_owned(),
+                ..Who::default()
+            },
             ..CancellingJson::default()
         },
         Err(error) => {
@@ -68,9 +78,12 @@ pub async fn form(context: &PageContext, chosen: &FormData) -> PageResult {
     }
 }
 
-/// Names the contract that is being cancelled. It is chosen by its price, which two of them may share.
+/// Names the contract that is being cancelled. It is chosen by its price, which two of them may
+/// share.
 fn meant(chosen: &FormData, running: &[ContractJson]) -> Markup {
-    let fitting = running.iter().filter(|one| running.len() == 1 || one.value == chosen.one("price"));
+    let fitting = running
+        .iter()
+        .filter(|one| running.len() == 1 || one.value == chosen.one("price"));
     html! { @if let Ok(one) = fitting.exactly_one() { p { (link(one)) " · " (price(&locale(), one)) } } }
 }
 
@@ -82,8 +95,14 @@ fn which_kind(
     card: &[FieldJson],
 ) -> PageResult {
     let name = &known.company.company;
-    let kinds = ContractKind::value_variants().iter().copied().sorted_by_key(|kind| Some(*kind) != known.guess);
-    let is_named = known.contracts.iter().any(|contract| contract.price == chosen.one("price"));
+    let kinds = ContractKind::value_variants()
+        .iter()
+        .copied()
+        .sorted_by_key(|kind| Some(*kind) != known.guess);
+    let is_named = known
+        .contracts
+        .iter()
+        .any(|contract| contract.price == chosen.one("price"));
     context.question(Tab::Companies, msg!("letter-cancel-title", peer = name)).show(html! {
         (back("/requests", "page-requests"))
         form.stack method="post" action=(context.to(PATH)) data-still {
@@ -127,9 +146,20 @@ async fn cancel(
     card: &[FieldJson],
 ) -> PageResult {
     let (lang, company) = (lang(), &known.company);
-    let contract = known.contracts.iter().find(|one| known.contracts.len() == 1 || one.price == chosen.one("price"));
-    let (country, renews) = (known.country.clone(), contract.and_then(|contract| contract.renews));
-    let notice = ContractNotice { kind, country, renews, ..ContractNotice::default() };
+    let contract = known
+        .contracts
+        .iter()
+        .find(|one| known.contracts.len() == 1 || one.price == chosen.one("price"));
+    let (country, renews) = (
+        known.country.clone(),
+        contract.and_then(|contract| contract.renews),
+    );
+    let notice = ContractNotice {
+        kind,
+        country,
+        renews,
+        ..ContractNotice::default()
+    };
     let (rule, instead) = (contracts::rule(&notice), contracts::instead(&notice));
     let is_paper = contracts::paper_ways(&notice).is_some();
     let peer = match company.peer.as_deref().filter(|_| !is_paper) {
@@ -145,15 +175,25 @@ async fn cancel(
         let button = value_button("by", by.word(), say(format!("letter-done-{}", by.word())));
         context.actions_form(PATH, html! { (kept) (button) })
     };
-    let [street, postcode, city] = ["street", "postcode", "city"].map(|name| own_detail(card, name));
+    let [street, postcode, city] =
+        ["street", "postcode", "city"].map(|name| own_detail(card, name));
     let home = format!("{street}, {postcode} {city}");
     let (label, number) = match kind.is_tenancy() {
         true => ("letter-home", if street.is_empty() { "" } else { &home }),
         // The remembered number may be that of another contract with this company.
-        false => ("letter-number", if known.contracts.len() > 1 { "" } else { company.number.as_text() }),
+        false => (
+            "letter-number",
+            if known.contracts.len() > 1 {
+                ""
+            } else {
+                company.number.as_text()
+            },
+        ),
     };
     let again = request_path(chosen.one("who"), "cancel");
-    let again = again.with_some("price", chosen.some("price")).with_some("draft", chosen.some("draft"));
+    let again = again
+        .with_some("price", chosen.some("price"))
+        .with_some("draft", chosen.some("draft"));
     let title = say_text(msg!("letter-cancel-title", peer = &company.company));
     context.question(Tab::Companies, &title).show(html! {
         (back(again, "letter-other-kind"))
@@ -201,7 +241,12 @@ async fn cancel(
     })
 }
 
-fn moved(context: &PageContext, chosen: &FormData, company: &Who, card: &[FieldJson]) -> PageResult {
+fn moved(
+    context: &PageContext,
+    chosen: &FormData,
+    company: &Who,
+    card: &[FieldJson],
+) -> PageResult {
     let title = say_text(msg!("letter-move-tell", peer = &company.company));
     let number = chosen.one_or("number", company.number.as_text());
     context.question(Tab::Companies, &title).show(html! {
@@ -220,7 +265,13 @@ fn moved(context: &PageContext, chosen: &FormData, company: &Who, card: &[FieldJ
 }
 
 /// Asks where the letter goes. Once that is known, the fields are folded away.
-fn recipient(context: &PageContext, chosen: &FormData, company: &Who, card: &[FieldJson], is_paper: bool) -> Markup {
+fn recipient(
+    context: &PageContext,
+    chosen: &FormData,
+    company: &Who,
+    card: &[FieldJson],
+    is_paper: bool,
+) -> Markup {
     let [email, address] = addresses(chosen, company, company.is_confirmed());
     let email = if is_paper { "" } else { email };
     let fields = html! {
@@ -256,8 +307,10 @@ pub async fn send(mut context: PageContext, sent: FormData) -> PageResult {
     }
     if sent.one("do") == "ask" {
         let kept = ["who", "kind", "price", "draft", "number"].into_iter();
-        let next = kept
-            .fold(Url::new("/requests/new").with("right", "cancel"), |url, name| url.with_some(name, sent.some(name)));
+        let next = kept.fold(
+            Url::new("/requests/new").with("right", "cancel"),
+            |url, name| url.with_some(name, sent.some(name)),
+        );
         return Ok(go(next));
     }
     match write(&context, &sent).await {
@@ -271,7 +324,11 @@ pub async fn send(mut context: PageContext, sent: FormData) -> PageResult {
 
 /// Notes the number and the recipient with the company, and then makes the request.
 async fn write(context: &PageContext, sent: &FormData) -> Result<SentRequestJson, ClientError> {
-    let (who, number, kind) = (sent.one("who"), sent.one("number"), kind_of(sent).unwrap_or_default());
+    let (who, number, kind) = (
+        sent.one("who"),
+        sent.one("number"),
+        kind_of(sent).unwrap_or_default(),
+    );
     let known = find_company(context, who).await?;
     let (guessed_email, guessed_address) = sent.exact("guess").split_once(' ').unwrap_or_default();
     let [email, address] = [("email", guessed_email), ("address", guessed_address)]
@@ -282,17 +339,32 @@ async fn write(context: &PageContext, sent: &FormData) -> Result<SentRequestJson
         // The form for a tenancy has no field for it.
         noted.contract_email = (!email.is_empty() || !kind.is_tenancy()).then_some(email);
     }
-    let company = context.try_call(noted.number(sent.some("number").filter(|_| !kind.is_tenancy()))).await?.who;
-    if let Some(peer) = known.and_then(|known| known.relationship).filter(|_| sent.one("do") == "send") {
-        return context.try_call(RequestRight::new(peer, RightWord::Cancel).text(number)).await;
+    let company = context
+        .try_call(noted.number(sent.some("number").filter(|_| !kind.is_tenancy())))
+        .await?
+        .who;
+    if let Some(peer) = known
+        .and_then(|known| known.relationship)
+        .filter(|_| sent.one("do") == "send")
+    {
+        return context
+            .try_call(RequestRight::new(peer, RightWord::Cancel).text(number))
+            .await;
     }
     let letter = |right| new_letter(&company.id, right, sent).number(number);
     let new = if is_for(sent, RightWord::Rectify) {
-        letter(RightWord::Rectify).paths(["address"]).on(sent.one("on"))
+        letter(RightWord::Rectify)
+            .paths(["address"])
+            .on(sent.one("on"))
     } else {
         let [reason, price] = ["reason", "price"].map(|name| sent.one(name).to_owned());
         let by = Medium::from_str(sent.one("by"), false).ok();
-        letter(RightWord::Cancel).contract(NoticeRequest { kind, reason, price, by })
+        letter(RightWord::Cancel).contract(NoticeRequest {
+            kind,
+            reason,
+            price,
+            by,
+        })
     };
     replace_draft(context, new, sent).await
 }

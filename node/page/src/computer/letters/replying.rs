@@ -1,10 +1,11 @@
 //! The screen on which the user writes back to a company, reads what would leave, and sends it.
 //!
-//! The draft lives in the form. The buttons that send belong to a form of their own, which has only what was shown.
+//! The draft lives in the form. The buttons that send belong to a form of their own, which has only
+//! what was shown.
 
 use allod_api::{
-    ATTACHMENTS_MAX_BYTES, LetterJson, PreviewReply, ReplyDraft, ReplyPreviewJson, SEND_DEADLINE, SendReply,
-    UploadAttachment, safe_name, to_texts,
+    ATTACHMENTS_MAX_BYTES, LetterJson, PreviewReply, ReplyDraft, ReplyPreviewJson, SEND_DEADLINE,
+    SendReply, UploadAttachment, safe_name, to_texts,
 };
 use allod_client::{Body, ClientError, letters};
 use allod_messages::{letter_format, rights::path};
@@ -14,30 +15,57 @@ use maud::{Markup, html};
 use super::{below, load, mail, writing::by_email};
 use crate::{
     computer::files,
-    framework::{Choice, FormData, PageContext, PageResult, Tab, TextArea, bdi, go, late, parts::*},
+    framework::{
+        Choice, FormData, PageContext, PageResult, Tab, TextArea, bdi, go, late, parts::*,
+    },
 };
 
 fn draft_of(sent: &FormData) -> ReplyDraft {
     let [reply, to, text] = ["reply", "to", "text"].map(|name| sent.one(name).to_owned());
-    ReplyDraft { reply, to, text, files: to_texts(sent.all("attached")) }
+    ReplyDraft {
+        reply,
+        to,
+        text,
+        files: to_texts(sent.all("attached")),
+    }
 }
 
 pub async fn write(context: PageContext, id: String, sent: FormData) -> PageResult {
-    screen(context, &id, ReplyDraft { reply: sent.one("reply").to_owned(), ..ReplyDraft::default() }, false).await
+    screen(
+        context,
+        &id,
+        ReplyDraft {
+            reply: sent.one("reply").to_owned(),
+            ..ReplyDraft::default()
+        },
+        false,
+    )
+    .await
 }
 
-pub async fn preview(mut context: PageContext, Path(id): Path<String>, form: Multipart) -> PageResult {
+pub async fn preview(
+    mut context: PageContext,
+    Path(id): Path<String>,
+    form: Multipart,
+) -> PageResult {
     let broken = |_| context.tell(path(&id), failed("letter-upload-failed"));
     let (sent, files) = FormData::with_files(form).await.map_err(broken)?;
     let (mut draft, mut fault) = (draft_of(&sent), None);
     for (name, bytes) in files {
-        match context.page.client().upload(UploadAttachment::new(safe_name(&name)), Body::whole(bytes)).await {
+        match context
+            .page
+            .client()
+            .upload(UploadAttachment::new(safe_name(&name)), Body::whole(bytes))
+            .await
+        {
             Ok(held) => draft.files.push(held.fingerprint),
             Err(error) => fault = Some(context.refusal(&error)?),
         }
     }
     let is_empty = draft.text.is_empty() && draft.files.is_empty();
-    context.said = fault.or_else(|| is_empty.then(|| say_text("letter-own-empty"))).map(late);
+    context.said = fault
+        .or_else(|| is_empty.then(|| say_text("letter-own-empty")))
+        .map(late);
     let is_ready = context.said.is_none();
     screen(context, &id, draft, is_ready).await
 }
@@ -47,16 +75,29 @@ pub async fn send(mut context: PageContext, id: String, sent: FormData) -> PageR
     if let Some(format) = sent.some("format") {
         return download(&context, &id, draft, format).await;
     }
-    let asked = SendReply::new(&id, draft.clone(), sent.one("fingerprint")).from(sent.some("from")).by_hand(by_hand);
-    match context.page.client().call_within(asked, SEND_DEADLINE).await {
+    let asked = SendReply::new(&id, draft.clone(), sent.one("fingerprint"))
+        .from(sent.some("from"))
+        .by_hand(by_hand);
+    match context
+        .page
+        .client()
+        .call_within(asked, SEND_DEADLINE)
+        .await
+    {
         Ok(_) if by_hand => Ok(go(&home)),
         Ok(mailed) => {
-            let said = if mailed.in_sent_folder { "letter-own-sent" } else { "letter-own-sent-no-copy" };
+            let said = if mailed.in_sent_folder {
+                "letter-own-sent"
+            } else {
+                "letter-own-sent-no-copy"
+            };
             Ok(context.done(&home, msg!(said, to = bdi(&draft.to))))
         }
-        // The request's screen says what the first of two clicks did, or that the outcome is not known.
+        // The request's screen says what the first of two clicks did, or that the outcome is not
+        // known.
         Err(ClientError::Answered(error))
-            if ["letter-nothing-to-send", "node-mail-outcome-unknown"].contains(&error.id.as_str()) =>
+            if ["letter-nothing-to-send", "node-mail-outcome-unknown"]
+                .contains(&error.id.as_str()) =>
         {
             Ok(go(&home))
         }
@@ -75,29 +116,54 @@ async fn download(context: &PageContext, id: &str, draft: ReplyDraft, format: &s
     let mut attached = Vec::new();
     for file in &shown.files {
         let bytes = letters::original(context.page.client(), &file.fingerprint).await;
-        attached.push((file.name.clone(), bytes.map_err(|error| context.trouble(&error))?));
+        attached.push((
+            file.name.clone(),
+            bytes.map_err(|error| context.trouble(&error))?,
+        ));
     }
-    Ok(letter_format::attachment(&format!("{id}.eml"), "message/rfc822", letter_format::reply(&shown, &attached, None)))
+    Ok(letter_format::attachment(
+        &format!("{id}.eml"),
+        "message/rfc822",
+        letter_format::reply(&shown, &attached, None),
+    ))
 }
 
 /// Shows the form, or the reply as it would leave if it `is_ready`.
-async fn screen(mut context: PageContext, id: &str, draft: ReplyDraft, mut is_ready: bool) -> PageResult {
+async fn screen(
+    mut context: PageContext,
+    id: &str,
+    draft: ReplyDraft,
+    mut is_ready: bool,
+) -> PageResult {
     let view = load(&context, id).await?;
     let shown = match context.try_call(PreviewReply::new(id, draft.clone())).await {
         Ok(shown) => shown,
-        Err(error) if matches!(&error, ClientError::Answered(error) if error.id == "letter-own-guessed") => {
+        Err(error) if matches!(&error, ClientError::Answered(error) if error.id == "letter-own-guessed") =>
+        {
             let confirm = link_to(mail::correction(&view), "letter-own-confirm");
-            return Ok(context.tell(path(id), html! { (late(context.refusal(&error)?)) " " (confirm) }));
+            return Ok(context.tell(
+                path(id),
+                html! { (late(context.refusal(&error)?)) " " (confirm) },
+            ));
         }
         // The text stays in the form, and the files are chosen again.
         Err(error) => {
             (context.said, is_ready) = (Some(late(context.refusal(&error)?)), false);
-            let blank = ReplyDraft { reply: draft.reply.clone(), ..ReplyDraft::default() };
-            context.call_or_back(PreviewReply::new(id, blank), path(id)).await?
+            let blank = ReplyDraft {
+                reply: draft.reply.clone(),
+                ..ReplyDraft::default()
+            };
+            context
+                .call_or_back(PreviewReply::new(id, blank), path(id))
+                .await?
         }
     };
     let (peer, answered) = (&view.proceeding.who, view.proceeding.reply(&draft.reply));
-    let title = say_text(if is_ready { "letter-own-check" } else { "letter-own-title" });
+    let title = say_text(if is_ready {
+        "letter-own-check"
+    } else {
+        "letter-own-title"
+    });
     let form = form(&context, &view, &draft, &shown);
     context.question(Tab::Companies, &title).show(html! {
         (back(path(id), "letter-back"))
@@ -127,8 +193,16 @@ async fn screen(mut context: PageContext, id: &str, draft: ReplyDraft, mut is_re
     })
 }
 
-fn form(context: &PageContext, view: &LetterJson, draft: &ReplyDraft, shown: &ReplyPreviewJson) -> Markup {
-    let limit = msg!("letter-own-files-hint", megabytes = ATTACHMENTS_MAX_BYTES / 1_000_000);
+fn form(
+    context: &PageContext,
+    view: &LetterJson,
+    draft: &ReplyDraft,
+    shown: &ReplyPreviewJson,
+) -> Markup {
+    let limit = msg!(
+        "letter-own-files-hint",
+        megabytes = ATTACHMENTS_MAX_BYTES / 1_000_000
+    );
     html! {
         form.part method="post" enctype="multipart/form-data" action=(context.to(below(view, "reply/preview"))) {
             (hidden_field("reply", &draft.reply))
@@ -157,7 +231,12 @@ fn form(context: &PageContext, view: &LetterJson, draft: &ReplyDraft, shown: &Re
 }
 
 /// The button that sends the reply, and the ways in which the user can send it instead.
-fn ways(context: &PageContext, view: &LetterJson, draft: &ReplyDraft, shown: &ReplyPreviewJson) -> Markup {
+fn ways(
+    context: &PageContext,
+    view: &LetterJson,
+    draft: &ReplyDraft,
+    shown: &ReplyPreviewJson,
+) -> Markup {
     let (to, missing) = (&shown.letter.email, letter_format::missing(&shown.letter));
     let by_hand = html! {
         @if !to.is_empty() { (by_email(&shown.letter, !shown.files.is_empty())) }

@@ -11,12 +11,24 @@ use crate::{
 
 pub async fn by_letter(context: PageContext, wanted: FormData) -> PageResult {
     let (who, terms) = (wanted.one("who"), wanted.one("terms"));
-    let letter = context.call(WriteTermsLetter::new(terms, who).lang(lang().as_str())).await?;
+    let letter = context
+        .call(WriteTermsLetter::new(terms, who).lang(lang().as_str()))
+        .await?;
     if let Some(format) = wanted.some("format") {
-        return Ok(letter_format::download(&letter, &company_letter_stem("terms", who), format, &[]));
+        return Ok(letter_format::download(
+            &letter,
+            &company_letter_stem("terms", who),
+            format,
+            &[],
+        ));
     }
     let company = companies::read(&context, who).await?.who;
-    let file = |format| Url::new("/terms/letter").with("who", who).with("terms", terms).with("format", format);
+    let file = |format| {
+        Url::new("/terms/letter")
+            .with("who", who)
+            .with("terms", terms)
+            .with("format", format)
+    };
     context.question(Tab::Companies, "terms-page").show(html! {
         (back("/terms", "terms-page"))
         (heading(msg!("terms-page-letter", peer = &company.company), "terms-page-letter-lead"))

@@ -1,6 +1,8 @@
 //! Screens for reading a letter, choosing how to send it, and noting when it was sent.
 
-use allod_api::{Letter, LetterJson, LetterStep, Medium, NextStep, Proceeding, RequestState, StepKind};
+use allod_api::{
+    Letter, LetterJson, LetterStep, Medium, NextStep, Proceeding, RequestState, StepKind,
+};
 use allod_messages::{
     letter_format::{self, FORMATS},
     letters::{contracts, standing, wording},
@@ -12,31 +14,49 @@ use maud::{Markup, Render, html};
 
 use super::{below, hinted_label, letter_path, load, mail, step_of, way_back};
 use crate::{
-    framework::{Choice, Field, FormData, PageContext, PageResult, Tab, TextArea, bdi, nothing_there, parts::*},
+    framework::{
+        Choice, Field, FormData, PageContext, PageResult, Tab, TextArea, bdi, nothing_there,
+        parts::*,
+    },
     rights::new::hidden,
 };
 
 fn download(proceeding: &Proceeding, place: usize, format: &str) -> Response {
     let letter = proceeding.steps[place].letter.clone().unwrap_or_default();
-    letter_format::download(&letter, &proceeding.stem(place), format, &proceeding.enclosed(place))
+    letter_format::download(
+        &letter,
+        &proceeding.stem(place),
+        format,
+        &proceeding.enclosed(place),
+    )
 }
 
 pub async fn read(context: PageContext, named: String, wanted: FormData) -> PageResult {
     let (id, place) = named.rsplit_once('/').unwrap_or_default();
     let view = load(&context, id).await?;
-    let is_letter = |place: &usize| view.proceeding.steps.get(*place).is_some_and(|step| step.letter.is_some());
-    Ok(match (place.parse().ok().filter(is_letter), wanted.some("format")) {
-        (Some(place), Some(format)) => download(&view.proceeding, place, format),
-        (Some(place), None) => stored(&context, &view, place),
-        (None, _) => nothing_there(context).await,
-    })
+    let is_letter = |place: &usize| {
+        view.proceeding
+            .steps
+            .get(*place)
+            .is_some_and(|step| step.letter.is_some())
+    };
+    Ok(
+        match (place.parse().ok().filter(is_letter), wanted.some("format")) {
+            (Some(place), Some(format)) => download(&view.proceeding, place, format),
+            (Some(place), None) => stored(&context, &view, place),
+            (None, _) => nothing_there(context).await,
+        },
+    )
 }
 
 /// Shows a stored letter, with the ways to send it if it has not been sent yet.
 pub fn stored(context: &PageContext, view: &LetterJson, place: usize) -> Response {
     let proceeding = &view.proceeding;
     let step = &proceeding.steps[place];
-    let sendable = view.outgoing.as_ref().filter(|outgoing| !outgoing.from.is_empty());
+    let sendable = view
+        .outgoing
+        .as_ref()
+        .filter(|outgoing| !outgoing.from.is_empty());
     let change = match step.what {
         StepKind::Request => format!("/requests/new?draft={}", proceeding.request),
         StepKind::Reminder => below(view, "write?what=reminder"),
@@ -69,7 +89,13 @@ pub fn stored(context: &PageContext, view: &LetterJson, place: usize) -> Respons
             (downloads(view, place, ""))
         }
     };
-    screen(context, view, place, &format!("letter-title-{}", step.what.word()), &controls)
+    screen(
+        context,
+        view,
+        place,
+        &format!("letter-title-{}", step.what.word()),
+        &controls,
+    )
 }
 
 /// Previews a reminder or a complaint. Nothing is stored until the user confirms it.
@@ -116,13 +142,28 @@ pub async fn preview(context: PageContext, id: String, sent: FormData) -> PageRe
             }
         }
     };
-    Ok(screen(&context, &view, place, &format!("letter-offer-{}", step.what.word()), &controls))
+    Ok(screen(
+        &context,
+        &view,
+        place,
+        &format!("letter-offer-{}", step.what.word()),
+        &controls,
+    ))
 }
 
-fn screen(context: &PageContext, view: &LetterJson, place: usize, title: &str, controls: &Markup) -> Response {
+fn screen(
+    context: &PageContext,
+    view: &LetterJson,
+    place: usize,
+    title: &str,
+    controls: &Markup,
+) -> Response {
     let (proceeding, lang) = (&view.proceeding, lang());
     let (step, enclosed) = (&proceeding.steps[place], proceeding.enclosed(place));
-    let (title, letter) = (wording::say(view, lang, title, step.on), step.letter.clone().unwrap_or_default());
+    let (title, letter) = (
+        wording::say(view, lang, title, step.on),
+        step.letter.clone().unwrap_or_default(),
+    );
     let missing = letter_format::missing(&letter);
     context.question(Tab::Companies, &title).response(html! {
         @if view.standing.state == RequestState::Draft { (way_back(view)) }
@@ -155,7 +196,13 @@ fn screen(context: &PageContext, view: &LetterJson, place: usize, title: &str, c
 
 /// Renders what the user must know before the letter goes out.
 fn cautions(view: &LetterJson, step: &LetterStep) -> Markup {
-    let (lang, notice) = (lang(), view.proceeding.notice.as_ref().filter(|_| step.what == StepKind::Request));
+    let (lang, notice) = (
+        lang(),
+        view.proceeding
+            .notice
+            .as_ref()
+            .filter(|_| step.what == StepKind::Request),
+    );
     html! {
         @if let Some(notice) = notice { p { (contracts::rule_note(notice, lang)) } }
         @for warning in wording::warnings(view, lang, step) { p.note { (warning) } }
@@ -165,14 +212,21 @@ fn cautions(view: &LetterJson, step: &LetterStep) -> Markup {
 /// Renders a choice for each known way to send the letter.
 fn ways(view: &LetterJson, step: &LetterStep) -> Markup {
     let email = step.letter.as_ref().map_or("", |letter| &letter.email);
-    let mut ways = vec![(Medium::Email, email), (Medium::Post, &step.address), (Medium::Form, &step.web)];
+    let mut ways = vec![
+        (Medium::Email, email),
+        (Medium::Post, &step.address),
+        (Medium::Form, &step.web),
+    ];
     ways.retain(|(by, to)| !to.is_empty() || *by == Medium::Form);
     if step.what == StepKind::Complaint {
         ways.reverse();
     }
     let paper = standing::paper_ways(&view.proceeding, view.proceeding.newest());
     if let Some(paper) = paper {
-        ways = paper.iter().map(|by| (*by, step.address.as_str())).collect();
+        ways = paper
+            .iter()
+            .map(|by| (*by, step.address.as_str()))
+            .collect();
     }
     choice_group(
         "letter-how-out",
@@ -190,7 +244,14 @@ fn ways(view: &LetterJson, step: &LetterStep) -> Markup {
 
 /// The id of the sentence about a way. A notice that must be on paper goes by registered post.
 fn way_id(by: Medium, is_paper: bool) -> String {
-    format!("letter-by-{}", if is_paper && by == Medium::Post { "registered" } else { by.word() })
+    format!(
+        "letter-by-{}",
+        if is_paper && by == Medium::Post {
+            "registered"
+        } else {
+            by.word()
+        }
+    )
 }
 
 /// A text to select, which the script gives a button that copies it.
@@ -220,7 +281,9 @@ pub fn by_email(letter: &Letter, has_enclosures: bool) -> Markup {
 
 fn downloads(view: &LetterJson, place: usize, best: &str) -> Markup {
     let is_paper = standing::paper_ways(&view.proceeding, place).is_some();
-    let formats = FORMATS.into_iter().filter(|format| !is_paper || *format == "pdf");
+    let formats = FORMATS
+        .into_iter()
+        .filter(|format| !is_paper || *format == "pdf");
     html! {
         div.actions {
             @for format in formats.sorted_by_key(|format| *format != best) {
@@ -238,13 +301,28 @@ pub async fn sending(context: PageContext, id: String, sent: FormData) -> PageRe
     let (proceeding, home) = (&view.proceeding, path(&id));
     let place = proceeding.newest();
     let (step, before) = (&proceeding.steps[place], proceeding.sent(place));
-    let by = step_of(&id, &sent).by.or(before.and_then(|step| step.by)).unwrap_or(Medium::Email);
-    let (paper, letter) = (standing::paper_ways(proceeding, place), step.letter.clone().unwrap_or_default());
-    let by = paper.filter(|ways| !ways.contains(&by)).map_or(by, |ways| ways[0]);
+    let by = step_of(&id, &sent)
+        .by
+        .or(before.and_then(|step| step.by))
+        .unwrap_or(Medium::Email);
+    let (paper, letter) = (
+        standing::paper_ways(proceeding, place),
+        step.letter.clone().unwrap_or_default(),
+    );
+    let by = paper
+        .filter(|ways| !ways.contains(&by))
+        .map_or(by, |ways| ways[0]);
     let is_printed = matches!(by, Medium::Post | Medium::Hand);
     let on = String::from(before.map_or(view.standing.today, |step| step.on));
-    let received = before.and_then(|step| step.received).map(String::from).unwrap_or_default();
-    let title = say_text(if before.is_some() { "letter-when" } else { "letter-send-now" });
+    let received = before
+        .and_then(|step| step.received)
+        .map(String::from)
+        .unwrap_or_default();
+    let title = say_text(if before.is_some() {
+        "letter-when"
+    } else {
+        "letter-send-now"
+    });
     context.question(Tab::Companies, &title).show(html! {
         (back(format!("{home}/letter/{place}"), "letter-read"))
         div.top data-still {

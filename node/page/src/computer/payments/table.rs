@@ -14,11 +14,17 @@ use crate::{
     framework::{PageContext, bdi, parts::*, record_path},
 };
 
-/// The rows of one page. Each has a list of all categories, and with more of them a page would pass 100 KB.
+/// The rows of one page. Each has a list of all categories, and with more of them a page would pass
+/// 100 KB.
 pub const ROWS: usize = 25;
 
 /// Renders payments, and below them the totals of all pages. `caption` is a message id.
-pub fn table(context: &PageContext, caption: &str, payments: &[PaymentJson], totals: &[PaymentsTotalJson]) -> Markup {
+pub fn table(
+    context: &PageContext,
+    caption: &str,
+    payments: &[PaymentJson],
+    totals: &[PaymentsTotalJson],
+) -> Markup {
     html! {
         table.statement {
             caption { (say(caption)) }
@@ -70,20 +76,30 @@ fn row(context: &PageContext, payment: &PaymentJson) -> Markup {
     }
 }
 
-/// Renders a payment's category with the way to correct it. A debit is corrected for its payee, so it needs one.
+/// Renders a payment's category with the way to correct it. A debit is corrected for its payee, so
+/// it needs one.
 fn category(context: &PageContext, payment: &PaymentJson) -> Markup {
     let (back, category) = (context.here.to_string(), payment.category.as_str());
-    let (name, is_spent) = (group_name(&locale(), category), Flow::of(category) == Flow::Spending);
+    let (name, is_spent) = (
+        group_name(&locale(), category),
+        Flow::of(category) == Flow::Spending,
+    );
     match &payment.payee {
         _ if category.is_empty() => say("payments-in-no-sum"),
         payee if payment.credit => {
-            let id = payment.record.strip_prefix(PAYMENT_PREFIX).unwrap_or_default();
+            let id = payment
+                .record
+                .strip_prefix(PAYMENT_PREFIX)
+                .unwrap_or_default();
             let controls = credit_controls(id, category, payment.guessed);
             form(context, payee.as_text(), &back, controls)
         }
-        Some(payee) if is_spent || category == OWN => {
-            form(context, payee, &back, category_controls(payee, category, payment.guessed))
-        }
+        Some(payee) if is_spent || category == OWN => form(
+            context,
+            payee,
+            &back,
+            category_controls(payee, category, payment.guessed),
+        ),
         Some(payee) => html! { (name) " " (correct_link(payee)) },
         None if payment.guessed => say(msg!("payments-guess", category = name)),
         None => name.render(),

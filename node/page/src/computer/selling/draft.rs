@@ -31,7 +31,11 @@ const BOUNDED: [ComputedAnswer; 5] = [
 
 /// The answers for which the form of a category has a least and a most.
 pub fn bounded(category: Category) -> &'static [ComputedAnswer] {
-    if category == Category::Energy { &BOUNDED } else { &BOUNDED[..3] }
+    if category == Category::Energy {
+        &BOUNDED
+    } else {
+        &BOUNDED[..3]
+    }
 }
 
 /// The name of the form's control for one bound of an answer.
@@ -54,12 +58,16 @@ impl Rest {
     }
 }
 
-/// The file that a form describes, or `None` if its off-peak hours can't be read. The route checks the rest.
+/// The file that a form describes, or `None` if its off-peak hours can't be read. The route checks
+/// the rest.
 pub fn file(category: Category, sent: &FormData, rest: Rest) -> Option<OfferFile> {
     let text = |name| sent.some(name).map(str::to_owned);
     let figure = |name: &str| sent.some(name).map(amount);
     let per_kwh = |name: &str| sent.some(name).map(rate);
-    let mut energy = Price { kwh: per_kwh("price-kwh"), ..Price::default() };
+    let mut energy = Price {
+        kwh: per_kwh("price-kwh"),
+        ..Price::default()
+    };
     if let Some(kept) = rest.energy {
         energy = kept;
     } else if sent.has("price-rates") || sent.has("hours") {
@@ -79,9 +87,16 @@ pub fn file(category: Category, sent: &FormData, rest: Rest) -> Option<OfferFile
     };
     let bounds = bounded(category).iter().filter_map(|answer| {
         let [min, max] = ["min", "max"].map(|bound| figure(&bound_name(*answer, bound)));
-        (min.is_some() || max.is_some()).then(|| Criterion { answer: answer.as_str().into(), min, max, is: None })
+        (min.is_some() || max.is_some()).then(|| Criterion {
+            answer: answer.as_str().into(),
+            min,
+            max,
+            is: None,
+        })
     });
-    let ticked = ask_form::offered().into_iter().filter(|(name, _)| sent.all("asks").contains(&name.as_str()));
+    let ticked = ask_form::offered()
+        .into_iter()
+        .filter(|(name, _)| sent.all("asks").contains(&name.as_str()));
     let areas = |text: &str| to_texts(text.split([',', ';', ' ']).filter(|area| !area.is_empty()));
     Some(OfferFile {
         name: text("name"),
@@ -96,7 +111,10 @@ pub fn file(category: Category, sent: &FormData, rest: Rest) -> Option<OfferFile
         },
         requires: chain!(sent.has("adult").then(adult), bounds, rest.requires).collect(),
         facts: facts::of(category).iter().filter_map(fact).collect(),
-        asks: ticked.flat_map(|(_, selectors)| selectors).chain(rest.asks).collect(),
+        asks: ticked
+            .flat_map(|(_, selectors)| selectors)
+            .chain(rest.asks)
+            .collect(),
         purpose: text("purpose"),
         keeps: text("keeps"),
         terms: Vec::new(),
@@ -104,10 +122,16 @@ pub fn file(category: Category, sent: &FormData, rest: Rest) -> Option<OfferFile
 }
 
 fn adult() -> Criterion {
-    Criterion { answer: ComputedAnswer::Over18.as_str().into(), min: None, max: None, is: Some(true.into()) }
+    Criterion {
+        answer: ComputedAnswer::Over18.as_str().into(),
+        min: None,
+        max: None,
+        is: Some(true.into()),
+    }
 }
 
-/// A typed amount as the file writes it. It has more than two decimals only if it can't be read otherwise.
+/// A typed amount as the file writes it. It has more than two decimals only if it can't be read
+/// otherwise.
 fn amount(text: &str) -> String {
     typed_price(text, 2).unwrap_or_else(|| rate(text))
 }
@@ -126,20 +150,39 @@ pub fn filled(category: Category, file: OfferFile) -> (FormData, Rest) {
         ("purpose", file.purpose.as_text()),
         ("keeps", file.keeps.as_text()),
         ("areas", &file.areas_text()),
-        ("valid", &last_day.map(|day| day.to_string()).unwrap_or_default()),
+        (
+            "valid",
+            &last_day.map(|day| day.to_string()).unwrap_or_default(),
+        ),
         ("price-currency", &file.price.currency),
     ]);
-    let (price, mut rest) = (file.price, Rest { asks: file.asks, ..Rest::default() });
-    for (name, amount) in [("price-once", &price.once), ("price-monthly", &price.monthly), ("price-kwh", &price.kwh)] {
+    let (price, mut rest) = (
+        file.price,
+        Rest {
+            asks: file.asks,
+            ..Rest::default()
+        },
+    );
+    for (name, amount) in [
+        ("price-once", &price.once),
+        ("price-monthly", &price.monthly),
+        ("price-kwh", &price.kwh),
+    ] {
         if let Some(amount) = amount {
             form.push(name, selling::amount(lang(), amount));
         }
     }
-    let ranges = price.rates.iter().map(|rate| Some(format!("{}-{}", rate.from.as_ref()?, rate.to.as_ref()?)));
-    let hours = ranges.collect::<Option<Vec<_>>>().map(|ranges| ranges.join(", "));
+    let ranges = price
+        .rates
+        .iter()
+        .map(|rate| Some(format!("{}-{}", rate.from.as_ref()?, rate.to.as_ref()?)));
+    let hours = ranges
+        .collect::<Option<Vec<_>>>()
+        .map(|ranges| ranges.join(", "));
     let first = price.rates.first();
-    let is_shown =
-        first.is_none_or(|first| Rate::off_peak(hours.as_deref(), first.kwh.clone()).as_ref() == Some(&price.rates));
+    let is_shown = first.is_none_or(|first| {
+        Rate::off_peak(hours.as_deref(), first.kwh.clone()).as_ref() == Some(&price.rates)
+    });
     if !is_shown || category != Category::Energy && price.kwh.is_some() {
         rest.energy = Some(price);
     } else if let Some(first) = first {
@@ -148,23 +191,41 @@ pub fn filled(category: Category, file: OfferFile) -> (FormData, Rest) {
         form.push("price-zone", price.zone.as_text());
     }
     for fact in facts::of(category) {
-        let Some(value) = file.facts.get(&fact.name) else { continue };
-        let text = value.as_str().map_or_else(|| value.to_string(), str::to_owned);
-        form.push(format!("facts-{}", fact.name), if fact.of == Type::Decimal { number(&text) } else { text });
+        let Some(value) = file.facts.get(&fact.name) else {
+            continue;
+        };
+        let text = value
+            .as_str()
+            .map_or_else(|| value.to_string(), str::to_owned);
+        form.push(
+            format!("facts-{}", fact.name),
+            if fact.of == Type::Decimal {
+                number(&text)
+            } else {
+                text
+            },
+        );
     }
     let mut free = bounded(category).to_vec();
     for criterion in file.requires {
-        let place = free.iter().position(|answer| criterion.answer == answer.as_str() && criterion.is.is_none());
+        let place = free
+            .iter()
+            .position(|answer| criterion.answer == answer.as_str() && criterion.is.is_none());
         match place.map(|place| free.remove(place)) {
             Some(answer) => {
-                criterion.bounds().for_each(|(bound, text)| form.push(bound_name(answer, bound), number(text)));
+                criterion
+                    .bounds()
+                    .for_each(|(bound, text)| form.push(bound_name(answer, bound), number(text)));
             }
             None if criterion == adult() => form.push("adult", "yes"),
             None => rest.requires.push(criterion),
         }
     }
     for (name, selectors) in ask_form::offered() {
-        if selectors.iter().all(|selector| rest.asks.contains(selector)) {
+        if selectors
+            .iter()
+            .all(|selector| rest.asks.contains(selector))
+        {
             rest.asks.retain(|asked| !selectors.contains(asked));
             form.push("asks", name);
         }
@@ -187,11 +248,17 @@ mod tests {
     #[test]
     fn changing_an_offer_in_the_form_loses_nothing_of_its_file() {
         let night = json!({ "from": "22:00", "to": "06:00", "kwh": "0.120" });
-        let (weekend, meter) = (json!({ "days": [6, 7], "kwh": "0.1" }), json!({ "hours": "meter", "kwh": "0.15" }));
-        for (rates, is_shown) in [(json!([night]), true), (json!([meter]), true), (json!([night, weekend]), false)] {
+        let (weekend, meter) = (
+            json!({ "days": [6, 7], "kwh": "0.1" }),
+            json!({ "hours": "meter", "kwh": "0.15" }),
+        );
+        for (rates, is_shown) in [
+            (json!([night]), true),
+            (json!([meter]), true),
+            (json!([night, weekend]), false),
+        ] {
             for locale in Lang::iter().map(Locale::new) {
-                let price =
-                    json!({ "currency": "EUR", "once": "1200.500", "kwh": "0.27", "zone": "UTC", "rates": rates });
+                let price = json!({ "currency": "EUR", "once": "1200.500", "kwh": "0.27", "zone": "UTC", "rates": rates });
                 let written = json!({
                     "name": "Night", "category": "energy", "areas": ["FR-69", "BE"], "price": price, "keeps": "90d",
                     "valid": locale.day_ahead(9).to_string(), "facts": { "binding_months": 12, "exit_fee": "9.90" },
@@ -199,11 +266,21 @@ mod tests {
                         { "answer": "answer/home/area", "is": "FR-69" }],
                     "asks": ["contact/me/name", "contact/me/city"],
                 });
-                let whole = |file: &Value| write(&from_value(file, now(), &Defaults::default()).unwrap());
+                let whole =
+                    |file: &Value| write(&from_value(file, now(), &Defaults::default()).unwrap());
                 locale.sync_scope(|| {
-                    let (sent, rest) = filled(Category::Energy, serde_json::from_value(whole(&written)).unwrap());
-                    assert_eq!((rest.energy.is_none(), rest.asks.len(), rest.requires.len()), (is_shown, 1, 1));
-                    assert_eq!(whole(&file(Category::Energy, &sent, rest).unwrap().to_json()), whole(&written));
+                    let (sent, rest) = filled(
+                        Category::Energy,
+                        serde_json::from_value(whole(&written)).unwrap(),
+                    );
+                    assert_eq!(
+                        (rest.energy.is_none(), rest.asks.len(), rest.requires.len()),
+                        (is_shown, 1, 1)
+                    );
+                    assert_eq!(
+                        whole(&file(Category::Energy, &sent, rest).unwrap().to_json()),
+                        whole(&written)
+                    );
                 });
             }
         }
@@ -211,14 +288,18 @@ mod tests {
 
     #[test]
     fn a_price_below_one_is_never_read_as_thousands() {
-        let read = Locale::new(Lang::English).sync_scope(|| [amount("0,270"), amount("1,270"), rate("1,270")]);
+        let read = Locale::new(Lang::English)
+            .sync_scope(|| [amount("0,270"), amount("1,270"), rate("1,270")]);
         assert_eq!(read, ["0.270", "1270", "1.270"]);
     }
 
     #[test]
     fn a_price_has_a_comma_or_a_point_in_either_language() {
         for locale in Lang::iter().map(Locale::new) {
-            assert_eq!(locale.sync_scope(|| ["15,50", "15.50", "15,50 €"].map(amount)), ["15.50"; 3]);
+            assert_eq!(
+                locale.sync_scope(|| ["15,50", "15.50", "15,50 €"].map(amount)),
+                ["15.50"; 3]
+            );
         }
     }
 }

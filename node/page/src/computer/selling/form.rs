@@ -1,6 +1,7 @@
 //! The form in which a company writes an offer, for everybody or for one wish.
 //!
-//! A control is named after its member of the offer's file, so that a refusal of the route finds its place.
+//! A control is named after its member of the offer's file, so that a refusal of the route finds
+//! its place.
 
 use allod_api::SellingJson;
 use allod_client::ClientError;
@@ -31,7 +32,13 @@ const KEEPS: [&str; 3] = ["30d", "1y", "3y"];
 /// Words a mistake with the control's own sentence, or else with that of the fault.
 pub fn mistake(control: &str, fault: &str) -> Mistake {
     let ids = [control, fault].map(|end| format!("offers-wrong-{end}"));
-    Mistake::at(control, say(ids.iter().find(|id| locale().has(id)).map_or("offers-wrong-other", String::as_str)))
+    Mistake::at(
+        control,
+        say(ids
+            .iter()
+            .find(|id| locale().has(id))
+            .map_or("offers-wrong-other", String::as_str)),
+    )
 }
 
 /// Words the route's refusal.
@@ -101,10 +108,13 @@ impl Form<'_> {
         let is_ticked = |name: &str| self.sent.all("asks").contains(&name);
         let tick = |(name, selectors): &(String, Vec<String>)| {
             let label = labels(&locale(), selectors).concat().render();
-            Choice::checkbox("asks", &format!("asks-{name}"), name).checked(is_ticked(name)).label(label)
+            Choice::checkbox("asks", &format!("asks-{name}"), name)
+                .checked(is_ticked(name))
+                .label(label)
         };
-        let (answers, things): (Vec<_>, Vec<_>) =
-            ask_form::offered().into_iter().partition(|(_, selectors)| selectors[0].starts_with("answer/"));
+        let (answers, things): (Vec<_>, Vec<_>) = ask_form::offered()
+            .into_iter()
+            .partition(|(_, selectors)| selectors[0].starts_with("answer/"));
         html! {
             fieldset.part {
                 (legend("offers-form-asks"))
@@ -123,13 +133,32 @@ impl Form<'_> {
     }
 
     /// A list of the usual values, followed by the offer's own if that is another.
-    fn usual_or_own(&self, name: &str, label: impl Phrase, usual: &[&str], text: fn(&str) -> String) -> Markup {
-        let all = usual.iter().copied().chain(self.sent.some(name).filter(|own| !usual.contains(own)));
-        select(self.sent, name, label.markup(), &Vec::from_iter(all.map(|value| (value, text(value)))), false)
+    fn usual_or_own(
+        &self,
+        name: &str,
+        label: impl Phrase,
+        usual: &[&str],
+        text: fn(&str) -> String,
+    ) -> Markup {
+        let all = usual
+            .iter()
+            .copied()
+            .chain(self.sent.some(name).filter(|own| !usual.contains(own)));
+        select(
+            self.sent,
+            name,
+            label.markup(),
+            &Vec::from_iter(all.map(|value| (value, text(value)))),
+            false,
+        )
     }
 
     fn facts(&self) -> Markup {
-        let answers = [("", "offers-not-stated"), ("true", "page-yes"), ("false", "page-no")];
+        let answers = [
+            ("", "offers-not-stated"),
+            ("true", "page-yes"),
+            ("false", "page-no"),
+        ];
         let answers = answers.map(|(value, id)| (value, say_text(id)));
         html! {
             (aside("offers-form-facts-how"))
@@ -164,7 +193,8 @@ impl Form<'_> {
         }
     }
 
-    /// A part that most offers do without. It is open if one of its controls holds something, or is wrong.
+    /// A part that most offers do without. It is open if one of its controls holds something, or is
+    /// wrong.
     fn drawer(&self, title: &str, is_its: fn(&str) -> bool, content: Markup) -> Markup {
         let is_open = self.sent.filled("").iter().any(|(name, _)| is_its(name))
             || self.wrong.is_some_and(|wrong| is_its(&wrong.control));
@@ -173,7 +203,11 @@ impl Form<'_> {
 
     /// A control whose label and hint are named after it.
     fn line(&self, name: &str, kind: &str) -> Markup {
-        self.input(name, kind, label_with_hint(&format!("offers-form-{name}"), "how"))
+        self.input(
+            name,
+            kind,
+            label_with_hint(&format!("offers-form-{name}"), "how"),
+        )
     }
 
     /// `kind` is `text`, `date` or `decimal`.
@@ -192,14 +226,21 @@ impl Form<'_> {
 }
 
 fn is_criterion(control: &str) -> bool {
-    matches!(control, "adult" | "requires") || control.ends_with("-min") || control.ends_with("-max")
+    matches!(control, "adult" | "requires")
+        || control.ends_with("-min")
+        || control.ends_with("-max")
 }
 
 /// A duration of a file, such as `30d`, in words.
 pub fn span(typed: &str) -> String {
-    let Some(span) = time_text::parse_duration(typed) else { return typed.to_owned() };
+    let Some(span) = time_text::parse_duration(typed) else {
+        return typed.to_owned();
+    };
     let units = [(365 * 86_400, "offers-years"), (86_400, "offers-days")];
-    match units.into_iter().find(|(seconds, _)| span.as_secs().is_multiple_of(*seconds)) {
+    match units
+        .into_iter()
+        .find(|(seconds, _)| span.as_secs().is_multiple_of(*seconds))
+    {
         Some((seconds, id)) => say_text(msg!(id, count = span.as_secs() / seconds)),
         None => time_text::show_duration(span, lang()),
     }
@@ -208,11 +249,20 @@ pub fn span(typed: &str) -> String {
 /// A new form. The currency and the areas are those of the newest standing offer.
 pub fn empty(selling: &SellingJson, name: &str) -> FormData {
     let last = selling.standing.last().map(OfferFile::of);
-    let (zone, last_day) = (jiff::tz::TimeZone::system(), locale().day_ahead(30).to_string());
+    let (zone, last_day) = (
+        jiff::tz::TimeZone::system(),
+        locale().day_ahead(30).to_string(),
+    );
     FormData::of(&[
         ("name", name),
-        ("areas", &last.as_ref().map(OfferFile::areas_text).unwrap_or_default()),
-        ("price-currency", last.as_ref().map_or("EUR", |last| &last.price.currency)),
+        (
+            "areas",
+            &last.as_ref().map(OfferFile::areas_text).unwrap_or_default(),
+        ),
+        (
+            "price-currency",
+            last.as_ref().map_or("EUR", |last| &last.price.currency),
+        ),
         ("price-zone", zone.iana_name().unwrap_or_default()),
         ("purpose", "RequestedServiceProvision"),
         ("keeps", KEEPS[0]),

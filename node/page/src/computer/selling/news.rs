@@ -26,26 +26,50 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
 }
 
 fn waiting(selling: &SellingJson) -> Option<Item> {
-    let (title, line) = (say_text(msg!("offers-today-wishes", count = selling.unanswered)), "offers-today-how");
-    let item = Item::new(Rank::Waits, title.render(), format!("{WISHES}?from=customers"), line).lasting();
+    let (title, line) = (
+        say_text(msg!("offers-today-wishes", count = selling.unanswered)),
+        "offers-today-how",
+    );
+    let item = Item::new(
+        Rank::Waits,
+        title.render(),
+        format!("{WISHES}?from=customers"),
+        line,
+    )
+    .lasting();
     (selling.unanswered > 0).then(|| item.notice(title, line))
 }
 
 /// An item for each recent choice of an offer, or one for all if they are many.
 fn chosen(offer: &OwnOfferJson) -> Vec<Item> {
-    let recent = Vec::from_iter(offer.choices.iter().filter(|choice| now().since(choice.at.0) < RECENT));
+    let recent = Vec::from_iter(
+        offer
+            .choices
+            .iter()
+            .filter(|choice| now().since(choice.at.0) < RECENT),
+    );
     let item = |count: usize, newest: &OwnChoiceJson, line: Markup| {
-        Item::new(Rank::Waits, msg!("offers-today-chosen", count, offer = &offer.name), path(&offer.offer), line)
-            .end(locale().day(&newest.at).render())
-            .cause(&newest.who.person)
-            .caveat("offers-chosen-next")
-            .notice("offers-notice-chosen", "offers-notice-chosen-how")
+        Item::new(
+            Rank::Waits,
+            msg!("offers-today-chosen", count, offer = &offer.name),
+            path(&offer.offer),
+            line,
+        )
+        .end(locale().day(&newest.at).render())
+        .cause(&newest.who.person)
+        .caveat("offers-chosen-next")
+        .notice("offers-notice-chosen", "offers-notice-chosen-how")
     };
     if recent.len() > CHOICES_APART {
-        return vec![item(recent.len(), recent[0], some_of(recent.iter().map(|choice| link(&choice.who))))];
+        return vec![item(
+            recent.len(),
+            recent[0],
+            some_of(recent.iter().map(|choice| link(&choice.who))),
+        )];
     }
     let one = |choice: &OwnChoiceJson| {
-        item(1, choice, link(&choice.who)).action(customer_path(&choice.who.person), "offers-today-customer")
+        item(1, choice, link(&choice.who))
+            .action(customer_path(&choice.who.person), "offers-today-customer")
     };
     recent.into_iter().map(one).collect()
 }
@@ -53,13 +77,21 @@ fn chosen(offer: &OwnOfferJson) -> Vec<Item> {
 /// What waits for the company, and a section with what does not: the wishes of strangers.
 pub async fn today(reader: &Reader) -> Result<(Vec<Item>, Option<Markup>), ClientError> {
     let selling = reader.call(ShowSelling::new()).await?;
-    let newest = reader.items(ListOwnOffers::new().limit(OFFERS_READ)).await?;
-    let offers = selling.standing.iter().chain(newest.iter().filter(|offer| offer.followers.is_none()));
+    let newest = reader
+        .items(ListOwnOffers::new().limit(OFFERS_READ))
+        .await?;
+    let offers = selling
+        .standing
+        .iter()
+        .chain(newest.iter().filter(|offer| offer.followers.is_none()));
     let section = html! {
         section.part {
             (subheading("offers-place"))
             (link_line(format!("{WISHES}?from=markets"), msg!("offers-today-markets", count = selling.on_boards)))
         }
     };
-    Ok((offers.flat_map(chosen).chain(waiting(&selling)).collect(), (selling.on_boards > 0).then_some(section)))
+    Ok((
+        offers.flat_map(chosen).chain(waiting(&selling)).collect(),
+        (selling.on_boards > 0).then_some(section),
+    ))
 }

@@ -20,7 +20,9 @@ use super::{
 };
 use crate::{
     computer::{customers::link, offer_form::Mistake},
-    framework::{Choice, FormData, LINES, PageContext, PageError, PageResult, Select, Tab, bdi, parts::*},
+    framework::{
+        Choice, FormData, LINES, PageContext, PageError, PageResult, Select, Tab, bdi, parts::*,
+    },
     terms,
 };
 
@@ -32,25 +34,40 @@ fn here(wish: &str) -> Url {
 
 pub async fn list(context: PageContext, asked: FormData) -> PageResult {
     let selling = selling(&context).await?;
-    let filtered = FILTERS.iter().fold(Url::new(WISHES), |url, name| url.with_some(name, asked.some(name)));
+    let filtered = FILTERS.iter().fold(Url::new(WISHES), |url, name| {
+        url.with_some(name, asked.some(name))
+    });
     let [category, area, from] = FILTERS.map(|name| asked.some(name));
-    let request = ListIntents::new().category(category).area(area).from(from).newest(true).offline(true);
-    let page = context.call_or_back(request.limit(LINES).after(asked.some("after")), WISHES).await?;
+    let request = ListIntents::new()
+        .category(category)
+        .area(area)
+        .from(from)
+        .newest(true)
+        .offline(true);
+    let page = context
+        .call_or_back(request.limit(LINES).after(asked.some("after")), WISHES)
+        .await?;
     let is_filtered = FILTERS.iter().any(|name| asked.has(name));
-    let title = if is_filtered { "offers-wishes-found" } else { "offers-wishes-title" };
-    context.screen(Tab::Offers, "offers-place-wishes").show(html! {
-        div.top { h1 { (msg!(title, count = page.found)) } (places(WISHES)) }
-        @for market in &page.behind { p.note { (msg!("offers-behind", market)) } }
-        @if page.cut { p.note { (say("offers-cut")) } }
-        @if page.found > 1 || is_filtered { (filters(&asked)) }
-        (ledger(&page.items, row))
-        (more(filtered, page.next))
-        section.part {
-            (subheading("offers-wishes-whence"))
-            (paragraph("offers-wishes-whence-how"))
-            (markets(&selling))
-        }
-    })
+    let title = if is_filtered {
+        "offers-wishes-found"
+    } else {
+        "offers-wishes-title"
+    };
+    context
+        .screen(Tab::Offers, "offers-place-wishes")
+        .show(html! {
+            div.top { h1 { (msg!(title, count = page.found)) } (places(WISHES)) }
+            @for market in &page.behind { p.note { (msg!("offers-behind", market)) } }
+            @if page.cut { p.note { (say("offers-cut")) } }
+            @if page.found > 1 || is_filtered { (filters(&asked)) }
+            (ledger(&page.items, row))
+            (more(filtered, page.next))
+            section.part {
+                (subheading("offers-wishes-whence"))
+                (paragraph("offers-wishes-whence-how"))
+                (markets(&selling))
+            }
+        })
 }
 
 fn filters(asked: &FormData) -> Markup {
@@ -59,8 +76,14 @@ fn filters(asked: &FormData) -> Markup {
             .option("", "offers-filter-any")
             .selected(asked.one(name))
     };
-    let categories = Category::iter().map(|one| (one.as_str(), wording::category(lang(), one.as_str()).render()));
-    let sources = ["customers", "markets"].map(|word| (word, say_text(format!("offers-from-{word}")).render()));
+    let categories = Category::iter().map(|one| {
+        (
+            one.as_str(),
+            wording::category(lang(), one.as_str()).render(),
+        )
+    });
+    let sources = ["customers", "markets"]
+        .map(|word| (word, say_text(format!("offers-from-{word}")).render()));
     html! {
         form.filters role="search" action=(WISHES) {
             (select("from").options(sources)) (select("category").options(categories))
@@ -74,16 +97,27 @@ fn filters(asked: &FormData) -> Markup {
 }
 
 fn title(wish: &IntentJson) -> Markup {
-    say(msg!("offers-wish-title", category = wording::category(lang(), &wish.category), area = &wish.area))
+    say(msg!(
+        "offers-wish-title",
+        category = wording::category(lang(), &wish.category),
+        area = &wish.area
+    ))
 }
 
 fn until(wish: &IntentJson) -> Markup {
     // It ends with its last day in UTC, which is the next day further east.
-    say(msg!("page-until", day = locale().date(wish.until.0.before(Duration::from_secs(12 * 3_600)))))
+    say(msg!(
+        "page-until",
+        day = locale().date(wish.until.0.before(Duration::from_secs(12 * 3_600)))
+    ))
 }
 
 fn row(wish: &IntentJson) -> Markup {
-    let told = Vec::from_iter(wording::tells(lang(), wish).into_iter().map(|(_, value)| value));
+    let told = Vec::from_iter(
+        wording::tells(lang(), wish)
+            .into_iter()
+            .map(|(_, value)| value),
+    );
     html! {
         (titled_row(link_to(here(&wish.intent), title(wish)), until(wish)))
         @if let Some(says) = &wish.says { p { (quoted(says)) } }
@@ -105,7 +139,9 @@ async fn open(context: &PageContext, id: &str) -> Result<(IntentJson, Category),
             let category = Category::parse(&wish.category).unwrap_or(Category::Other);
             Ok((wish, category))
         }
-        Err(ClientError::Answered(error)) if matches!(error.code.as_str(), "expired" | "not_found") => {
+        Err(ClientError::Answered(error))
+            if matches!(error.code.as_str(), "expired" | "not_found") =>
+        {
             Err(context.tell(WISHES, failed("offers-wish-gone")).into())
         }
         Err(error) => Err(context.trouble(&error)),
@@ -117,17 +153,32 @@ pub async fn one(context: PageContext, id: String) -> PageResult {
 }
 
 /// The wish, and below it the ways to answer. `tried` is a form that was refused.
-async fn answering(context: &PageContext, id: &str, tried: Option<(&FormData, &Mistake)>) -> PageResult {
+async fn answering(
+    context: &PageContext,
+    id: &str,
+    tried: Option<(&FormData, &Mistake)>,
+) -> PageResult {
     let (selling, (wish, category)) = (selling(context).await?, open(context, id).await?);
     let empty = form::empty(&selling, &say_text("offers-plain-name"));
     let (sent, wrong) = tried.unzip();
     let sent = sent.unwrap_or(&empty);
-    let form = Form { category, sent, rest: &Rest::default(), wrong, is_quote: true };
+    let form = Form {
+        category,
+        sent,
+        rest: &Rest::default(),
+        wrong,
+        is_quote: true,
+    };
     let mut quotes = Vec::new();
     for quote in &wish.quotes {
         quotes.push(fetch(context, quote).await?);
     }
-    let fitting = Vec::from_iter(selling.standing.iter().filter(|offer| category_of(offer) == category));
+    let fitting = Vec::from_iter(
+        selling
+            .standing
+            .iter()
+            .filter(|offer| category_of(offer) == category),
+    );
     context.question(Tab::Offers, "offers-place-wishes").bad_request_if(wrong.is_some()).show(html! {
         (back(WISHES, "offers-place-wishes"))
         div.top data-still { h1 { (title(&wish)) } p.until { (until(&wish)) } }
@@ -216,11 +267,22 @@ pub async fn answer(context: PageContext, id: String, sent: FormData) -> PageRes
 
 pub async fn reuse(context: PageContext, id: String, sent: FormData) -> PageResult {
     let offer = fetch(&context, sent.one("offer")).await?;
-    send(&context, &id, offer.file, &sent).await.map_err(|error| context.refused(here(&id), &error))
+    send(&context, &id, offer.file, &sent)
+        .await
+        .map_err(|error| context.refused(here(&id), &error))
 }
 
-async fn send(context: &PageContext, id: &str, file: Value, sent: &FormData) -> Result<Response, ClientError> {
-    let body = QuoteRequest { file: Some(file), takes_terms: sent.has("terms"), ..QuoteRequest::default() };
+async fn send(
+    context: &PageContext,
+    id: &str,
+    file: Value,
+    sent: &FormData,
+) -> Result<Response, ClientError> {
+    let body = QuoteRequest {
+        file: Some(file),
+        takes_terms: sent.has("terms"),
+        ..QuoteRequest::default()
+    };
     let quote = context.try_call(MakeQuote::new(id, body)).await?;
     Ok(context.done(path(&quote.offer), "offers-saved"))
 }

@@ -1,6 +1,7 @@
 //! Slows down whoever guesses passwords.
 //!
-//! Attempts are counted for each address and name, so a stranger can't lock an employee out from another device.
+//! Attempts are counted for each address and name, so a stranger can't lock an employee out from
+//! another device.
 
 use std::{
     collections::HashMap,
@@ -33,19 +34,31 @@ struct Counts {
 }
 
 impl Guesses {
-    /// Counts an attempt before it is checked, and returns what to hold meanwhile. `None` if it comes too early.
+    /// Counts an attempt before it is checked, and returns what to hold meanwhile. `None` if it
+    /// comes too early.
     pub fn attempt(&self, from: IpAddr, name: &str, now: Instant) -> Option<Arc<()>> {
-        let Counts { attempts, under_way } = &mut *locked(&self.0);
+        let Counts {
+            attempts,
+            under_way,
+        } = &mut *locked(&self.0);
         under_way.retain(|_, held| Arc::strong_count(held) > 1);
-        let (held, key) = (Arc::clone(under_way.entry(from).or_default()), key(from, name));
+        let (held, key) = (
+            Arc::clone(under_way.entry(from).or_default()),
+            key(from, name),
+        );
         let (count, last) = attempts.get(&key).copied().unwrap_or((0, now));
-        let wait = count.checked_sub(FREE).map(|more| WAIT_MIN.saturating_mul(1 << more.min(16)).min(WAIT_MAX));
+        let wait = count
+            .checked_sub(FREE)
+            .map(|more| WAIT_MIN.saturating_mul(1 << more.min(16)).min(WAIT_MAX));
         if Arc::strong_count(&held) > AT_ONCE + 1 || wait.is_some_and(|wait| now < last + wait) {
             return None;
         }
         if count == 0 && attempts.len() >= COUNTED_MAX {
             // The one with the fewest attempts goes, so that trying other names frees no name.
-            let fewest = attempts.iter().min_by_key(|(_, counted)| **counted).map(|(key, _)| key.clone());
+            let fewest = attempts
+                .iter()
+                .min_by_key(|(_, counted)| **counted)
+                .map(|(key, _)| key.clone());
             fewest.and_then(|fewest| attempts.remove(&fewest));
         }
         attempts.insert(key, (count.saturating_add(1), now));
@@ -70,12 +83,27 @@ mod tests {
     fn a_guesser_waits_ever_longer_and_keeps_nobody_else_out() {
         let (guesses, now) = (Guesses::default(), Instant::now());
         let [stranger, tablet] = [[10, 0, 0, 9], [10, 0, 0, 2]].map(IpAddr::from);
-        assert_eq!((0..50).filter(|_| guesses.attempt(stranger, "lea", now).is_some()).count(), FREE as usize);
-        (0..=COUNTED_MAX).for_each(|other| drop(guesses.attempt(stranger, &other.to_string(), now)));
-        assert!(guesses.attempt(stranger, " LEA", now).is_none() && guesses.attempt(tablet, "lea", now).is_some());
-        let later = [1, 2, 3].map(|waits| guesses.attempt(stranger, "lea", now + WAIT_MIN * waits).is_some());
+        assert_eq!(
+            (0..50)
+                .filter(|_| guesses.attempt(stranger, "lea", now).is_some())
+                .count(),
+            FREE as usize
+        );
+        (0..=COUNTED_MAX)
+            .for_each(|other| drop(guesses.attempt(stranger, &other.to_string(), now)));
+        assert!(
+            guesses.attempt(stranger, " LEA", now).is_none()
+                && guesses.attempt(tablet, "lea", now).is_some()
+        );
+        let later = [1, 2, 3].map(|waits| {
+            guesses
+                .attempt(stranger, "lea", now + WAIT_MIN * waits)
+                .is_some()
+        });
         assert_eq!(later, [true, false, true]);
-        let at_once = Vec::from_iter((0..50).filter_map(|other| guesses.attempt(stranger, &format!("x{other}"), now)));
+        let at_once = Vec::from_iter(
+            (0..50).filter_map(|other| guesses.attempt(stranger, &format!("x{other}"), now)),
+        );
         assert_eq!(at_once.len(), AT_ONCE);
     }
 }

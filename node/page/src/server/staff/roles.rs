@@ -1,7 +1,7 @@
 //! The one place that says which role may use which route of the page.
 //!
-//! A route that is not named here is the owner's. A route is named as its feature declares it, so `/shop/offers/{id}`
-//! does not stand for `/shop/offers/new`.
+//! A route that is not named here is the owner's. A route is named as its feature declares it, so
+//! `/shop/offers/{id}` does not stand for `/shop/offers/new`.
 
 use allod_protocol::sharing::staff::Role;
 use axum::http::Method;
@@ -56,8 +56,8 @@ const SERVE: &[&str] = &[
     "GET /shop/wishes/{id}",
 ];
 
-/// The paths that no login may use, each with all below it. They concern the vault, the computer's own files and
-/// programs, or the port for employees itself.
+/// The paths that no login may use, each with all below it. They concern the vault, the computer's
+/// own files and programs, or the port for employees itself.
 const AT_THE_COMPUTER: &[&str] = &[
     "/open",
     "/lock",
@@ -75,9 +75,24 @@ const AT_THE_COMPUTER: &[&str] = &[
 
 /// Whether a role may use a route, which is given as it was declared.
 pub fn allows(role: Role, method: &Method, route: &str) -> bool {
-    let method = if method == Method::HEAD { "GET" } else { method.as_str() };
-    let names = |routes: &[&str]| routes.iter().any(|named| named.split_once(' ') == Some((method, route)));
-    let is_below = |path: &&str| route.strip_prefix(*path).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'));
+    let method = if method == Method::HEAD {
+        "GET"
+    } else {
+        method.as_str()
+    };
+    let names = |routes: &[&str]| {
+        routes
+            .iter()
+            .any(|named| named.split_once(' ') == Some((method, route)))
+    };
+    let is_below = |path: &&str| {
+        route
+            .strip_prefix(*path)
+            .is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
+    };
     !AT_THE_COMPUTER.iter().any(is_below)
-        && (role == Role::Owner || role == Role::Serve && names(SERVE) || names(VIEW) || PUBLIC.contains(&route))
+        && (role == Role::Owner
+            || role == Role::Serve && names(SERVE)
+            || names(VIEW)
+            || PUBLIC.contains(&route))
 }

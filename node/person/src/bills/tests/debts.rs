@@ -9,47 +9,104 @@ use crate::bills::{debts::likely_parts, document::CREDIT_NOTE};
 const SENDER: &str = "ondelle.fr";
 
 fn invoice(on: i64, amount: i64) -> Document {
-    Document { amount: Some(amount.into()), due: Some(day(on + 30)), ..bill(SENDER, on, OURS) }
+    Document {
+        amount: Some(amount.into()),
+        due: Some(day(on + 30)),
+        ..bill(SENDER, on, OURS)
+    }
 }
 
 /// A later paper about the invoice of day 0.
 fn later(on: i64, amount: i64, subtype: Option<Subtype>) -> Document {
     let category = if amount < 0 { CREDIT_NOTE } else { BILL }.to_owned();
-    Document { subtype, category, refers_to: "F 2027/000".to_owned(), ..invoice(on, amount) }
+    Document {
+        subtype,
+        category,
+        refers_to: "F 2027/000".to_owned(),
+        ..invoice(on, amount)
+    }
 }
 
 fn paid(on: i64, amount: i64, quotes: &[&str]) -> Debit {
     let quotes = quotes.iter().map(|number| (*number).to_owned()).collect();
-    Debit { amount: amount.into(), quotes, ..debit(on, COMPANY, "") }
+    Debit {
+        amount: amount.into(),
+        quotes,
+        ..debit(on, COMPANY, "")
+    }
 }
 
 /// What is left of each debt.
 fn left(papers: &[Document], debits: &[Debit], joins: &Joins) -> Vec<i64> {
     let (debts, paid) = (group(papers.to_vec(), joins), paying(debits.to_vec()));
     let verdicts = judge(&debts, &paid, &Confirmations::default());
-    debts.iter().zip(verdicts).map(|(debt, verdict)| verdict.account.left(debt).unwrap().try_into().unwrap()).collect()
+    debts
+        .iter()
+        .zip(verdicts)
+        .map(|(debt, verdict)| verdict.account.left(debt).unwrap().try_into().unwrap())
+        .collect()
 }
 
 #[test]
 fn corrections_credit_notes_and_reminders_change_one_debt() {
     let (first, none) = (invoice(0, 100), Joins::default());
-    let (correction, reminder) = (later(3, 130, Some(Subtype::Correction)), later(40, 105, Some(Subtype::Reminder)));
-    let marked = Document { paid_by: BY_HAND.to_owned(), ..first.clone() };
-    let copy = Document { id: "copy".to_owned(), ..first.clone() };
-    let credit_again = Document { id: "again".to_owned(), ..later(9, -30, None) };
+    let (correction, reminder) = (
+        later(3, 130, Some(Subtype::Correction)),
+        later(40, 105, Some(Subtype::Reminder)),
+    );
+    let marked = Document {
+        paid_by: BY_HAND.to_owned(),
+        ..first.clone()
+    };
+    let copy = Document {
+        id: "copy".to_owned(),
+        ..first.clone()
+    };
+    let credit_again = Document {
+        id: "again".to_owned(),
+        ..later(9, -30, None)
+    };
     for (place, (papers, debits, expected)) in [
         (vec![first.clone(), copy], vec![], 100),
         (vec![first.clone(), correction.clone()], vec![], 130),
-        (vec![first.clone(), later(2, -100, None), correction.clone()], vec![paid(9, 130, &[])], 0),
-        (vec![first.clone(), correction.clone()], vec![paid(1, 100, &[])], 30),
-        (vec![first.clone(), correction.clone()], vec![paid(1, 100, &[]), paid(20, 30, &[])], 0),
+        (
+            vec![first.clone(), later(2, -100, None), correction.clone()],
+            vec![paid(9, 130, &[])],
+            0,
+        ),
+        (
+            vec![first.clone(), correction.clone()],
+            vec![paid(1, 100, &[])],
+            30,
+        ),
+        (
+            vec![first.clone(), correction.clone()],
+            vec![paid(1, 100, &[]), paid(20, 30, &[])],
+            0,
+        ),
         (vec![marked.clone(), correction], vec![], 30),
-        (vec![first.clone(), later(9, -30, None), credit_again], vec![], 70),
-        (vec![first.clone(), later(9, -30, None)], vec![paid(5, 100, &[])], -30),
-        (vec![first.clone(), later(9, -30, None)], vec![paid(5, 100, &[]), paid(15, -30, &[])], 0),
+        (
+            vec![first.clone(), later(9, -30, None), credit_again],
+            vec![],
+            70,
+        ),
+        (
+            vec![first.clone(), later(9, -30, None)],
+            vec![paid(5, 100, &[])],
+            -30,
+        ),
+        (
+            vec![first.clone(), later(9, -30, None)],
+            vec![paid(5, 100, &[]), paid(15, -30, &[])],
+            0,
+        ),
         (vec![marked, later(9, -30, None)], vec![], -30),
         (vec![first.clone(), reminder.clone()], vec![], 105),
-        (vec![first.clone(), reminder.clone()], vec![paid(39, 100, &[])], 0),
+        (
+            vec![first.clone(), reminder.clone()],
+            vec![paid(39, 100, &[])],
+            0,
+        ),
         (vec![first, reminder], vec![paid(50, 105, &[])], 0),
     ]
     .into_iter()
@@ -62,20 +119,57 @@ fn corrections_credit_notes_and_reminders_change_one_debt() {
 #[test]
 fn part_payments_prepayments_discounts_and_other_currencies_count() {
     let (first, none, number) = (invoice(0, 100), Joins::default(), ["F2027000"]);
-    let prepaid = Document { payable: Some(40.into()), ..first.clone() };
-    let discounted = Document { discounts: vec![(day(10), 3.into())], ..first.clone() };
-    let in_dollars = Document { currency: "USD".to_owned(), ..first.clone() };
-    let converted = Debit { currency: "EUR".to_owned(), ..paid(1, 92, &[]) };
-    let with_dollars = Debit { local: Some((Decimal::ONE_HUNDRED, "USD".to_owned())), ..converted.clone() };
+    let prepaid = Document {
+        payable: Some(40.into()),
+        ..first.clone()
+    };
+    let discounted = Document {
+        discounts: vec![(day(10), 3.into())],
+        ..first.clone()
+    };
+    let in_dollars = Document {
+        currency: "USD".to_owned(),
+        ..first.clone()
+    };
+    let converted = Debit {
+        currency: "EUR".to_owned(),
+        ..paid(1, 92, &[])
+    };
+    let with_dollars = Debit {
+        local: Some((Decimal::ONE_HUNDRED, "USD".to_owned())),
+        ..converted.clone()
+    };
     for (place, (paper, debits, expected)) in [
         (&first, vec![paid(5, 60, &number)], 40),
         (&first, vec![paid(5, 60, &number), paid(25, 40, &[])], 0),
         (&first, vec![paid(5, 60, &[])], 100),
-        (&first, vec![paid(5, 100, &number), paid(6, 100, &number)], -100),
-        (&first, vec![paid(5, 100, &number), Debit { label: "RETOURVIR".to_owned(), ..paid(8, -100, &number) }], 100),
-        (&first, vec![paid(5, 100, &number), paid(8, -100, &number)], 0),
+        (
+            &first,
+            vec![paid(5, 100, &number), paid(6, 100, &number)],
+            -100,
+        ),
+        (
+            &first,
+            vec![
+                paid(5, 100, &number),
+                Debit {
+                    label: "RETOURVIR".to_owned(),
+                    ..paid(8, -100, &number)
+                },
+            ],
+            100,
+        ),
+        (
+            &first,
+            vec![paid(5, 100, &number), paid(8, -100, &number)],
+            0,
+        ),
         (&prepaid, vec![paid(-20, 60, &number)], 40),
-        (&prepaid, vec![paid(-20, 60, &number), paid(5, 40, &number)], 0),
+        (
+            &prepaid,
+            vec![paid(-20, 60, &number), paid(5, 40, &number)],
+            0,
+        ),
         (&discounted, vec![paid(9, 97, &number)], 0),
         (&discounted, vec![paid(25, 97, &number)], 3),
         (&in_dollars, vec![with_dollars], 0),
@@ -84,26 +178,65 @@ fn part_payments_prepayments_discounts_and_other_currencies_count() {
     .into_iter()
     .enumerate()
     {
-        assert_eq!(left(std::slice::from_ref(paper), &debits, &none), [expected], "{place}");
+        assert_eq!(
+            left(std::slice::from_ref(paper), &debits, &none),
+            [expected],
+            "{place}"
+        );
     }
-    assert_eq!(settled(&[in_dollars], vec![converted], &Confirmations::default()), ["1?"]);
-    assert_eq!(left(&[first, invoice(1, 50)], &[paid(5, 140, &["F2027000", "F2027001"])], &none), [0, 10]);
+    assert_eq!(
+        settled(&[in_dollars], vec![converted], &Confirmations::default()),
+        ["1?"]
+    );
+    assert_eq!(
+        left(
+            &[first, invoice(1, 50)],
+            &[paid(5, 140, &["F2027000", "F2027001"])],
+            &none
+        ),
+        [0, 10]
+    );
 }
 
 #[test]
 fn a_strangers_paper_changes_no_bill_until_she_says_so() {
     let (first, mut joins) = (invoice(0, 100), Joins::default());
-    for origin in [Origin::Mail("ondelle.xyz".to_owned()), Origin::Unconfirmed, Origin::Shop("p-1".to_owned())] {
-        for paper in [later(3, -100, None), later(3, 900, Some(Subtype::Correction))] {
-            let papers = [first.clone(), Document { origin: origin.clone(), ..paper }];
+    for origin in [
+        Origin::Mail("ondelle.xyz".to_owned()),
+        Origin::Unconfirmed,
+        Origin::Shop("p-1".to_owned()),
+    ] {
+        for paper in [
+            later(3, -100, None),
+            later(3, 900, Some(Subtype::Correction)),
+        ] {
+            let papers = [
+                first.clone(),
+                Document {
+                    origin: origin.clone(),
+                    ..paper
+                },
+            ];
             assert_eq!(left(&papers, &[], &joins)[0], 100);
             assert_eq!(left(&papers, &[paid(5, 60, &["F2027000"])], &joins)[0], 40);
-            assert_eq!(likely_parts(&group(papers.to_vec(), &joins), &[false, true], &joins), [None, Some(0)]);
+            assert_eq!(
+                likely_parts(&group(papers.to_vec(), &joins), &[false, true], &joins),
+                [None, Some(0)]
+            );
         }
     }
-    let file = |paper: Document| Document { origin: Origin::File, received: None, ..paper };
-    let forged =
-        [file(first.clone()), file(Document { account: HIS.to_owned(), ..later(3, 900, Some(Subtype::Correction)) })];
+    let file = |paper: Document| Document {
+        origin: Origin::File,
+        received: None,
+        ..paper
+    };
+    let forged = [
+        file(first.clone()),
+        file(Document {
+            account: HIS.to_owned(),
+            ..later(3, 900, Some(Subtype::Correction))
+        }),
+    ];
     assert_eq!(left(&forged, &[], &joins), [100, 900]);
 
     let stranger = |account: &str| Document {
@@ -112,29 +245,62 @@ fn a_strangers_paper_changes_no_bill_until_she_says_so() {
         ..bill("ondelle.xyz", -1, account)
     };
     let likely = |papers: [Document; 2]| {
-        likely_parts(&group(papers.to_vec(), &Joins::default()), &[true, false], &Joins::default())
+        likely_parts(
+            &group(papers.to_vec(), &Joins::default()),
+            &[true, false],
+            &Joins::default(),
+        )
     };
-    assert_eq!(likely([stranger(OURS), first.clone()]), [Some(1), None], "the real bill is never the one in doubt");
+    assert_eq!(
+        likely([stranger(OURS), first.clone()]),
+        [Some(1), None],
+        "the real bill is never the one in doubt"
+    );
     assert_eq!(likely([stranger(HIS), first.clone()]), [None, None]);
 
     let papers = [
         first.clone(),
-        Document { origin: Origin::Mail("ondelle.xyz".to_owned()), ..later(3, 130, Some(Subtype::Correction)) },
+        Document {
+            origin: Origin::Mail("ondelle.xyz".to_owned()),
+            ..later(3, 130, Some(Subtype::Correction))
+        },
     ];
     joins.0.insert(papers[1].id.clone(), Some(first.id));
     assert_eq!(left(&papers, &[], &joins), [130]);
-    let history = paying(vec![Debit { amount: 130.into(), ..debit(9, COMPANY, "F2027003") }]);
-    let verdicts = judge(&group(papers.to_vec(), &joins), &history, &Confirmations::default());
-    assert_eq!(verdicts[0].warnings, [UnknownSender], "joining and paying vouch for nobody");
+    let history = paying(vec![Debit {
+        amount: 130.into(),
+        ..debit(9, COMPANY, "F2027003")
+    }]);
+    let verdicts = judge(
+        &group(papers.to_vec(), &joins),
+        &history,
+        &Confirmations::default(),
+    );
+    assert_eq!(
+        verdicts[0].warnings,
+        [UnknownSender],
+        "joining and paying vouch for nobody"
+    );
 }
 
 #[test]
 fn a_guessed_number_that_each_month_has_joins_no_bills() {
-    let monthly =
-        |on| Document { reference: "Kunde 77012".to_owned(), guessed: vec!["reference".to_owned()], ..invoice(on, 20) };
+    let monthly = |on| Document {
+        reference: "Kunde 77012".to_owned(),
+        guessed: vec!["reference".to_owned()],
+        ..invoice(on, 20)
+    };
     let (papers, none) = ([monthly(0), monthly(30), monthly(60)], Joins::default());
-    assert_eq!(left(&papers, &[paid(33, 20, &["KUNDE77012"])], &none).iter().sum::<i64>(), 40);
-    assert_eq!(likely_parts(&group(papers.to_vec(), &none), &[false; 3], &none), [None; 3]);
+    assert_eq!(
+        left(&papers, &[paid(33, 20, &["KUNDE77012"])], &none)
+            .iter()
+            .sum::<i64>(),
+        40
+    );
+    assert_eq!(
+        likely_parts(&group(papers.to_vec(), &none), &[false; 3], &none),
+        [None; 3]
+    );
 }
 
 #[test]
@@ -145,8 +311,14 @@ fn a_payment_under_another_name_is_offered_for_a_new_company_and_vouches_for_not
         ..bill("freetelecom.fr", 0, HIS)
     }];
     let paid = paying(vec![debit(12, "company/free", "")]);
-    assert_eq!(settled(&bills, paid.debits.clone(), &Confirmations::default()), ["12?"]);
-    assert_eq!(warnings(&bills, &paid, &Confirmations::default()), [[NewSender, UnknownAccount]]);
+    assert_eq!(
+        settled(&bills, paid.debits.clone(), &Confirmations::default()),
+        ["12?"]
+    );
+    assert_eq!(
+        warnings(&bills, &paid, &Confirmations::default()),
+        [[NewSender, UnknownAccount]]
+    );
 }
 
 #[test]
@@ -161,9 +333,17 @@ fn a_shops_invoice_never_replaces_one_with_a_similar_number() {
         amount: Some(total.into()),
         ..document::Document::default()
     };
-    let count = |later| debts::group(vec![invoice("F-1", 500), later], &debts::Joins::default()).len();
+    let count =
+        |later| debts::group(vec![invoice("F-1", 500), later], &debts::Joins::default()).len();
     assert_eq!(count(invoice("f-1", 5)), 2);
 
     let subtype = Some(allod_api::Subtype::Correction);
-    assert_eq!(count(document::Document { subtype, refers_to: "F-1".to_owned(), ..invoice("F-2", 5) }), 1);
+    assert_eq!(
+        count(document::Document {
+            subtype,
+            refers_to: "F-1".to_owned(),
+            ..invoice("F-2", 5)
+        }),
+        1
+    );
 }

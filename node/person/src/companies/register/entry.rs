@@ -24,13 +24,15 @@ use crate::companies::{
 #[derive(Default)]
 pub struct Entry {
     pub name: String,
-    /// Its name without the person's renames. Records are written under it, so that undoing a rename loses none.
+    /// Its name without the person's renames. Records are written under it, so that undoing a
+    /// rename loses none.
     pub(super) first_name: String,
     /// Every name under which notes, mail and payments know it, as [`key`] makes them.
     pub keys: Vec<String>,
     /// Several only after a merge. Those that are connected come first.
     pub peers: Vec<PeerView>,
-    /// The records that the person typed. There are several only after a merge, and the first wins where they differ.
+    /// The records that the person typed. There are several only after a merge, and the first wins
+    /// where they differ.
     pub typed: Vec<StoredRecord>,
     /// The best evidence comes first.
     pub senders: Vec<Sender>,
@@ -44,7 +46,8 @@ pub struct Entry {
     pub namesakes: Vec<String>,
     pub(super) is_name_shared: bool,
     pub is_listed: bool,
-    /// Only a correction can name it: the person took it off the list, or it got no spending and paid no salary.
+    /// Only a correction can name it: the person took it off the list, or it got no spending and
+    /// paid no salary.
     pub(super) is_aside: bool,
     /// It has a peer that is neither pending nor taken off the list.
     pub(super) is_in_sight: bool,
@@ -54,11 +57,18 @@ pub struct Entry {
 
 impl Entry {
     pub fn named(name: &str) -> Self {
-        Self { keys: vec![key(name)], ..Self::called(name) }
+        Self {
+            keys: vec![key(name)],
+            ..Self::called(name)
+        }
     }
 
     pub(super) fn called(name: &str) -> Self {
-        Self { name: name.to_owned(), first_name: name.to_owned(), ..Self::default() }
+        Self {
+            name: name.to_owned(),
+            first_name: name.to_owned(),
+            ..Self::default()
+        }
     }
 
     pub(super) fn add_payments(&mut self, more: &PayeeSummary) {
@@ -68,8 +78,12 @@ impl Entry {
             self.guess.category.clone_from(&more.guess.category);
             self.guess.category_guessed = more.guess.category_guessed;
         }
-        self.guess.contracts.extend(more.guess.contracts.iter().cloned());
-        self.guess.currencies.extend(more.guess.currencies.iter().cloned());
+        self.guess
+            .contracts
+            .extend(more.guess.contracts.iter().cloned());
+        self.guess
+            .currencies
+            .extend(more.guess.currencies.iter().cloned());
         match (&mut self.paid, more.paid.clone()) {
             (Some(known), Some(more)) => known.add(more),
             (None, more) => self.paid = more,
@@ -82,7 +96,12 @@ impl Entry {
         if corrections.all().is_empty() {
             return;
         }
-        let ids = self.keys.iter().cloned().chain(self.peer_ids()).collect_vec();
+        let ids = self
+            .keys
+            .iter()
+            .cloned()
+            .chain(self.peer_ids())
+            .collect_vec();
         self.corrections = corrections.made_about(ids.iter().map(String::as_str));
         let all = || ids.iter().filter_map(|id| corrections.about(id));
         self.is_aside |= !self.is_connected() && all().any(|said| said.is_removed);
@@ -95,28 +114,56 @@ impl Entry {
 
     fn put_in_order(&mut self) {
         let Some(said) = &self.joined else { return };
-        let place = |list: &[String], wanted: String| list.iter().position(|one| *one == wanted).unwrap_or(usize::MAX);
-        self.peers.sort_by_cached_key(|peer| (peer.state == PeerState::Closed, place(&said.peers, peer.id.long())));
-        self.typed.sort_by_cached_key(|typed| place(&said.keys, key(&typed.text("name").unwrap_or_default())));
+        let place = |list: &[String], wanted: String| {
+            list.iter()
+                .position(|one| *one == wanted)
+                .unwrap_or(usize::MAX)
+        };
+        self.peers.sort_by_cached_key(|peer| {
+            (
+                peer.state == PeerState::Closed,
+                place(&said.peers, peer.id.long()),
+            )
+        });
+        self.typed.sort_by_cached_key(|typed| {
+            place(&said.keys, key(&typed.text("name").unwrap_or_default()))
+        });
         if let Some(peer) = self.peers.first().filter(|_| self.keys.is_empty()) {
             self.name.clone_from(&peer.peer);
         }
     }
 
-    /// A correction of this company, still without its id and time. It leaves out what earlier corrections joined to
-    /// the company, so that undoing one of those parts them again.
+    /// A correction of this company, still without its id and time. It leaves out what earlier
+    /// corrections joined to the company, so that undoing one of those parts them again.
     pub fn correction(&self, change: Change) -> Correction {
-        let is_joined =
-            |key: &String| self.joined.as_ref().is_some_and(|said| said.keys.iter().skip(1).any(|one| one == key));
-        let keys = self.keys.iter().filter(|key| !is_joined(key)).cloned().collect_vec();
+        let is_joined = |key: &String| {
+            self.joined
+                .as_ref()
+                .is_some_and(|said| said.keys.iter().skip(1).any(|one| one == key))
+        };
+        let keys = self
+            .keys
+            .iter()
+            .filter(|key| !is_joined(key))
+            .cloned()
+            .collect_vec();
         let (name, peers) = match keys.is_empty() {
             true => (String::new(), self.peer_ids().take(1).collect()),
             false => (self.first_name.clone(), Vec::new()),
         };
-        Correction { id: String::new(), at: None, name, called: self.name.clone(), keys, peers, change }
+        Correction {
+            id: String::new(),
+            at: None,
+            name,
+            called: self.name.clone(),
+            keys,
+            peers,
+            change,
+        }
     }
 
-    /// The correction that merges `who` into this company. Its name stays, unless a peer gave that name to itself.
+    /// The correction that merges `who` into this company. Its name stays, unless a peer gave that
+    /// name to itself.
     pub fn merge(&self, who: &Self) -> Correction {
         let change = Change::Merge(vec![self.name.clone(), who.name.clone()]);
         let (mut merge, other) = (self.correction(change.clone()), who.correction(change));
@@ -130,7 +177,10 @@ impl Entry {
 
     /// Every id that names it, its own first.
     pub fn ids(&self) -> impl Iterator<Item = String> {
-        self.keys.iter().map(|key| format!("{ID_PREFIX}{key}")).chain(self.peer_ids())
+        self.keys
+            .iter()
+            .map(|key| format!("{ID_PREFIX}{key}"))
+            .chain(self.peer_ids())
     }
 
     fn peer_ids(&self) -> impl Iterator<Item = String> {
@@ -145,7 +195,11 @@ impl Entry {
     pub fn handle(&self) -> String {
         // A sender's name can be any text, even another company's id.
         let is_like_an_id = self.name.starts_with("c-") || self.name.starts_with(ID_PREFIX);
-        if self.is_name_shared || is_like_an_id { self.id() } else { self.name.clone() }
+        if self.is_name_shared || is_like_an_id {
+            self.id()
+        } else {
+            self.name.clone()
+        }
     }
 
     /// The names of the entries that the person merged, if any.
@@ -153,10 +207,13 @@ impl Entry {
         self.joined.as_ref().map_or(&[], |said| &said.parts)
     }
 
-    /// Returns the peer that gets its requests. A forgotten peer is skipped if the person confirmed an address.
+    /// Returns the peer that gets its requests. A forgotten peer is skipped if the person confirmed
+    /// an address.
     pub fn peer(&self) -> Option<&PeerView> {
-        let gives_way = |peer: &PeerView| peer.state == PeerState::Closed && self.addressed().is_some();
-        self.chosen().or_else(|| self.peers.first().filter(|peer| !gives_way(peer)))
+        let gives_way =
+            |peer: &PeerView| peer.state == PeerState::Closed && self.addressed().is_some();
+        self.chosen()
+            .or_else(|| self.peers.first().filter(|peer| !gives_way(peer)))
     }
 
     /// The peer that the person named by its id or its petname.
@@ -166,32 +223,56 @@ impl Entry {
     }
 
     pub fn is_connected(&self) -> bool {
-        self.peers.iter().any(|peer| peer.state != PeerState::Closed)
+        self.peers
+            .iter()
+            .any(|peer| peer.state != PeerState::Closed)
     }
 
-    /// Whether the person typed, renamed or merged it, so that letters or requests with values may go to it.
+    /// Whether the person typed, renamed or merged it, so that letters or requests with values may
+    /// go to it.
     pub(super) fn is_vouched_for(&self) -> bool {
         !self.typed.is_empty() || self.joined.is_some()
     }
 
     /// The record in which the person said where its letters go.
     pub fn addressed(&self) -> Option<&StoredRecord> {
-        self.typed.iter().find(|typed| ["email", "address", "web"].iter().any(|way| typed.text(way).is_some()))
+        self.typed.iter().find(|typed| {
+            ["email", "address", "web"]
+                .iter()
+                .any(|way| typed.text(way).is_some())
+        })
     }
 
-    /// Returns the record for the person's notes. A peer's record is used only if the entry consists of peers alone.
+    /// Returns the record for the person's notes. A peer's record is used only if the entry
+    /// consists of peers alone.
     pub fn noted(&self) -> Option<&StoredRecord> {
-        self.typed.first().filter(|typed| self.keys.is_empty() || typed.text("relationship").is_none())
+        self.typed
+            .first()
+            .filter(|typed| self.keys.is_empty() || typed.text("relationship").is_none())
     }
 
     /// As [`StoredRecord::notes`], over all of its records.
     pub fn notes(&self) -> BTreeMap<String, Option<String>> {
-        self.typed.iter().rev().flat_map(StoredRecord::notes).collect()
+        self.typed
+            .iter()
+            .rev()
+            .flat_map(StoredRecord::notes)
+            .collect()
     }
 
-    /// Writes what the person typed to `typed`, or else to a new record. This lists a removed company again.
-    pub async fn write(&self, api: &Api, typed: Option<&StoredRecord>, mut fields: Vec<(&str, Value)>) -> Reply<()> {
-        for removal in self.corrections.iter().filter(|one| one.change == Change::NoCompany) {
+    /// Writes what the person typed to `typed`, or else to a new record. This lists a removed
+    /// company again.
+    pub async fn write(
+        &self,
+        api: &Api,
+        typed: Option<&StoredRecord>,
+        mut fields: Vec<(&str, Value)>,
+    ) -> Reply<()> {
+        for removal in self
+            .corrections
+            .iter()
+            .filter(|one| one.change == Change::NoCompany)
+        {
             undo(api, removal).await?;
         }
         if let Some(typed) = typed {
@@ -201,13 +282,19 @@ impl Entry {
             true => ("relationship", self.id(), "_peer"),
             false => ("name", self.first_name.clone(), ""),
         };
-        fields.extend([(field, Value::text(&name)), ("added", Value::text(now(api)))]);
+        fields.extend([
+            (field, Value::text(&name)),
+            ("added", Value::text(now(api))),
+        ]);
         set(api, &record(&name, ending), fields).await
     }
 
     /// Whether only what the person typed shows it, so that nothing would bring it back.
     pub fn is_only_typed(&self) -> bool {
-        !self.typed.is_empty() && self.paid.is_none() && self.peers.is_empty() && self.senders.is_empty()
+        !self.typed.is_empty()
+            && self.paid.is_none()
+            && self.peers.is_empty()
+            && self.senders.is_empty()
     }
 
     /// Removes what the person typed about it, and its corrections.

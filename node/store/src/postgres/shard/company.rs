@@ -1,7 +1,8 @@
 //! Whether a shard's writer has all that the company shares.
 //!
-//! This is a second lease. A writer serves only for [`CURRENT_FOR`] from the beginning of a look whose shared rows it
-//! has adopted. So a key that was removed is dead everywhere after that time, also on a node that was frozen.
+//! This is a second lease. A writer serves only for [`CURRENT_FOR`] from the beginning of a look
+//! whose shared rows it has adopted. So a key that was removed is dead everywhere after that time,
+//! also on a node that was frozen.
 
 use std::time::{Duration, Instant, SystemTime};
 
@@ -23,7 +24,10 @@ impl Look {
     /// The time since it began.
     #[must_use]
     pub fn age(&self) -> Duration {
-        self.began.0.elapsed().max(self.began.1.elapsed().unwrap_or_default())
+        self.began
+            .0
+            .elapsed()
+            .max(self.began.1.elapsed().unwrap_or_default())
     }
 }
 
@@ -34,15 +38,19 @@ impl Shard {
         self.known().last_look
     }
 
-    /// Notes that this writer has adopted all that a look found, and tells the others. It does not wait.
+    /// Notes that this writer has adopted all that a look found, and tells the others. It does not
+    /// wait.
     pub fn caught_up(&self, look: Look) {
         self.known().adopted = Some(look);
         self.tell(|notice| notice.company_version = look.version);
     }
 
-    /// Whether this writer may let in a key or speak to a customer, as far as the shared rows go. It does not wait.
+    /// Whether this writer may let in a key or speak to a customer, as far as the shared rows go.
+    /// It does not wait.
     #[must_use]
     pub fn is_current(&self) -> bool {
-        self.known().adopted.is_some_and(|look| look.age() < CURRENT_FOR)
+        self.known()
+            .adopted
+            .is_some_and(|look| look.age() < CURRENT_FOR)
     }
 }

@@ -1,4 +1,5 @@
-//! Tests that batches are whole and acknowledged ones stay, when the writer or the server is killed.
+//! Tests that batches are whole and acknowledged ones stay, when the writer or the server is
+//! killed.
 
 use std::{
     fs,
@@ -20,7 +21,8 @@ use crate::{
 
 const COUNT: &[u8] = b"count";
 
-/// The commit with this number. It overwrites, adds and deletes rows, and is too long for one packet.
+/// The commit with this number. It overwrites, adds and deletes rows, and is too long for one
+/// packet.
 fn batch(number: u32) -> Batch {
     let (mut batch, bytes) = (Batch::new(), number.to_be_bytes());
     batch.put(COUNT.to_vec(), bytes.to_vec());
@@ -32,15 +34,28 @@ fn batch(number: u32) -> Batch {
 }
 
 fn count(store: &PostgresStore) -> u32 {
-    store.get(COUNT).unwrap().map_or(0, |bytes| u32::from_be_bytes(bytes.try_into().unwrap()))
+    store
+        .get(COUNT)
+        .unwrap()
+        .map_or(0, |bytes| u32::from_be_bytes(bytes.try_into().unwrap()))
 }
 
-/// Takes over, and checks that the rows are exactly what some number of commits leave. Returns that number.
+/// Takes over, and checks that the rows are exactly what some number of commits leave. Returns that
+/// number.
 fn whole_commits(site: &Site) -> u32 {
     let (store, mut all) = (PostgresStore::new(site.writer()), Batch::new());
     (1..=count(&store)).for_each(|number| all.append(batch(number)));
-    let wanted = all.writes().filter_map(|(key, value)| Some((key.to_vec(), value?.to_vec())));
-    assert!(store.scan(&[], None, usize::MAX).unwrap().into_iter().eq(wanted), "a batch is not whole");
+    let wanted = all
+        .writes()
+        .filter_map(|(key, value)| Some((key.to_vec(), value?.to_vec())));
+    assert!(
+        store
+            .scan(&[], None, usize::MAX)
+            .unwrap()
+            .into_iter()
+            .eq(wanted),
+        "a batch is not whole"
+    );
     count(&store)
 }
 
@@ -60,16 +75,26 @@ fn a_writer_that_is_killed_leaves_whole_batches_and_all_that_it_acknowledged() {
     }
     let site = Site::new();
     let (home, mut rng) = (site.home(), TestRng(0x2545_F491_4F6C_DD1D));
-    fs::write(home.join("database"), format!("{} {}", site.port, site.name)).unwrap();
+    fs::write(
+        home.join("database"),
+        format!("{} {}", site.port, site.name),
+    )
+    .unwrap();
     for round in 0..25 {
-        let mut writer = child(&[], NAME, EngineName::default(), &home).stdout(Stdio::piped()).spawn().unwrap();
+        let mut writer = child(&[], NAME, EngineName::default(), &home)
+            .stdout(Stdio::piped())
+            .spawn()
+            .unwrap();
         let lines = BufReader::new(writer.stdout.take().unwrap()).lines();
         let mut acknowledged = lines.filter_map(|line| line.unwrap().parse::<u32>().ok());
         let first = acknowledged.next().expect("the writer commits");
         thread::sleep(Duration::from_micros(rng.below(5_000) as u64));
         writer.kill().and_then(|()| writer.wait()).unwrap();
         let last = acknowledged.last().unwrap_or(first);
-        assert!((last..=last + 1).contains(&whole_commits(&site)), "round {round}");
+        assert!(
+            (last..=last + 1).contains(&whole_commits(&site)),
+            "round {round}"
+        );
     }
 }
 
@@ -88,7 +113,9 @@ fn a_server_that_is_killed_loses_nothing_that_was_acknowledged_and_its_writer_go
         });
         for is_crashing in [true, true, true, true, false] {
             let before = acknowledged.load(SeqCst);
-            until("more commits", || writer.is_finished() || acknowledged.load(SeqCst) > before + 5);
+            until("more commits", || {
+                writer.is_finished() || acknowledged.load(SeqCst) > before + 5
+            });
             if is_crashing {
                 server.crash();
             }

@@ -34,7 +34,9 @@ fn in_doubt(site: &Site, cut: Cut) -> (Proxy, Arc<Shard>, JoinHandle<Result<(), 
     takes_over(&shard);
     proxy.cut(cut);
     let commit = commit_aside(&shard, put(b"a", MARK));
-    until("a second attempt", || shard.calls().retries.load(Relaxed) >= 2);
+    until("a second attempt", || {
+        shard.calls().retries.load(Relaxed) >= 2
+    });
     (proxy, shard, commit)
 }
 
@@ -45,13 +47,23 @@ fn a_commit_that_was_cut_off_is_sent_again_and_its_lease_counts_from_the_first_a
         let (proxy, shard, commit) = in_doubt(&site, cut);
         let (first_was_sent, position) = (Instant::now(), site.position());
         until("more attempts", || shard.calls().retries.load(Relaxed) >= 4);
-        assert_eq!((site.sql.run(ROWS).as_str(), commit.is_finished()), (rows, false), "{cut:?}");
+        assert_eq!(
+            (site.sql.run(ROWS).as_str(), commit.is_finished()),
+            (rows, false),
+            "{cut:?}"
+        );
         proxy.set_down(false);
         commit.join().unwrap().unwrap();
         let at_least = first_was_sent.elapsed();
         assert!(shard.unconfirmed_for().unwrap() >= at_least, "{cut:?}");
         assert_eq!(site.position(), position + i64::from(cut == Cut::Before));
-        assert_eq!(PostgresStore::new(site.writer()).get(b"a").unwrap().as_deref(), Some(MARK));
+        assert_eq!(
+            PostgresStore::new(site.writer())
+                .get(b"a")
+                .unwrap()
+                .as_deref(),
+            Some(MARK)
+        );
     }
 }
 
@@ -82,7 +94,8 @@ fn a_first_attempt_that_arrives_late_undoes_nothing() {
         deletion.delete(b"a".to_vec());
         let holder = Sql::to(&target(site.port, &site.name));
         if is_beside_the_next {
-            // Both wait for the shard's row. The late one goes first, and the deletion's snapshot is older than it.
+            // Both wait for the shard's row. The late one goes first, and the deletion's snapshot
+            // is older than it.
             holder.run("BEGIN; SELECT 1 FROM allod_store.shard FOR UPDATE");
             proxy.deliver_late();
             until("the late attempt", || site.waiting_for_locks() == 1);
@@ -100,7 +113,11 @@ fn a_first_attempt_that_arrives_late_undoes_nothing() {
             );
             until("the late attempt", || site.sql.run(&done) == "1");
         }
-        assert_eq!(site.sql.run(ROWS), "0", "beside the next: {is_beside_the_next}");
+        assert_eq!(
+            site.sql.run(ROWS),
+            "0",
+            "beside the next: {is_beside_the_next}"
+        );
     }
 }
 
@@ -110,10 +127,15 @@ fn a_commit_that_is_cancelled_while_it_waits_for_a_replica_is_not_acknowledged()
     let site = Site::on(&server);
     let shard = site.writer();
     let wait_for = |replica: &str| {
-        site.sql.run(&format!("ALTER SYSTEM SET synchronous_standby_names = '{replica}'"));
+        site.sql.run(&format!(
+            "ALTER SYSTEM SET synchronous_standby_names = '{replica}'"
+        ));
         site.sql.run("SELECT pg_reload_conf()");
     };
-    let waiting = || site.sql.run("SELECT pid FROM pg_stat_activity WHERE wait_event = 'SyncRep'");
+    let waiting = || {
+        site.sql
+            .run("SELECT pid FROM pg_stat_activity WHERE wait_event = 'SyncRep'")
+    };
     wait_for("absent");
     // The setting takes effect a moment later, so commits are made until one waits.
     let mut commit = commit_aside(&shard, Batch::new());
@@ -127,11 +149,20 @@ fn a_commit_that_is_cancelled_while_it_waits_for_a_replica_is_not_acknowledged()
     });
     let (first, confirmed) = (waiting(), shard.calls().commits.load(Relaxed));
     site.sql.run(&format!("SELECT pg_cancel_backend({first})"));
-    until("the second attempt", || commit.is_finished() || ![first.as_str(), ""].contains(&waiting().as_str()));
+    until("the second attempt", || {
+        commit.is_finished() || ![first.as_str(), ""].contains(&waiting().as_str())
+    });
     // The leader has it, and everybody can read it there.
     assert_eq!(site.sql.run(ROWS), number.to_string());
-    assert_eq!((commit.is_finished(), shard.calls().commits.load(Relaxed)), (false, confirmed));
-    assert!(site.database.replicas().is_ok_and(|replicas| replicas.is_waited_for && replicas.following == 0));
+    assert_eq!(
+        (commit.is_finished(), shard.calls().commits.load(Relaxed)),
+        (false, confirmed)
+    );
+    assert!(
+        site.database
+            .replicas()
+            .is_ok_and(|replicas| replicas.is_waited_for && replicas.following == 0)
+    );
     wait_for("");
     commit.join().unwrap().unwrap();
 }

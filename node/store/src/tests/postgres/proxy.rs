@@ -38,11 +38,17 @@ struct Shared {
 impl Proxy {
     pub fn before(server_port: u16) -> Self {
         let listener = TcpListener::bind("127.0.0.1:0").unwrap();
-        let proxy = Self { port: listener.local_addr().unwrap().port(), shared: Arc::default() };
+        let proxy = Self {
+            port: listener.local_addr().unwrap().port(),
+            shared: Arc::default(),
+        };
         let shared = proxy.shared.clone();
         thread::spawn(move || {
             for client in listener.incoming().flatten() {
-                let (server, shared) = (TcpStream::connect(("127.0.0.1", server_port)).unwrap(), shared.clone());
+                let (server, shared) = (
+                    TcpStream::connect(("127.0.0.1", server_port)).unwrap(),
+                    shared.clone(),
+                );
                 thread::spawn(move || shared.pass(&client, &server));
             }
         });
@@ -81,13 +87,20 @@ impl Shared {
                 let _ = client.shutdown(Shutdown::Both);
             });
             let mut bytes = [0; 16_384];
-            while let (Ok(count @ 1..), false) = (client.read(&mut bytes), self.is_down.load(SeqCst)) {
+            while let (Ok(count @ 1..), false) =
+                (client.read(&mut bytes), self.is_down.load(SeqCst))
+            {
                 let bytes = &bytes[..count];
-                let cut = self.cut.lock().unwrap().take_if(|_| bytes.windows(MARK.len()).any(|part| part == MARK));
+                let cut = self
+                    .cut
+                    .lock()
+                    .unwrap()
+                    .take_if(|_| bytes.windows(MARK.len()).any(|part| part == MARK));
                 self.is_down.fetch_or(cut.is_some(), SeqCst);
                 is_answer_lost.store(cut.is_some(), SeqCst);
                 if cut == Some(Cut::Before) {
-                    *self.kept.lock().unwrap() = Some((server.try_clone().unwrap(), bytes.to_vec()));
+                    *self.kept.lock().unwrap() =
+                        Some((server.try_clone().unwrap(), bytes.to_vec()));
                     return client.shutdown(Shutdown::Both).unwrap();
                 }
                 let _ = server.write_all(bytes);

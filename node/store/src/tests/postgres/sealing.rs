@@ -1,4 +1,5 @@
-//! Tests of the secret, of the schema's version, and of columns that were moved by somebody without the secret.
+//! Tests of the secret, of the schema's version, and of columns that were moved by somebody without
+//! the secret.
 
 use std::collections::BTreeMap;
 
@@ -13,19 +14,28 @@ fn a_wrong_secret_or_version_is_refused_and_changes_nothing() {
     let all = "SELECT (SELECT f FROM allod_store.format f)::text || (SELECT s FROM allod_store.shard s)::text";
     let refusals = |secret: fn() -> Secret| {
         let before = site.sql.run(all);
-        let refusals =
-            [Database::open, Database::create].map(|open| open(target(site.port, &site.name), secret()).err());
+        let refusals = [Database::open, Database::create]
+            .map(|open| open(target(site.port, &site.name), secret()).err());
         assert_eq!((&site.sql.run(all), &refusals[0]), (&before, &refusals[1]));
         refusals[0].clone()
     };
     assert_eq!(refusals(secret), None);
-    assert_eq!(refusals(|| Secret::of(&[8; 32]).unwrap()), Some(DatabaseError::WrongSecret));
+    assert_eq!(
+        refusals(|| Secret::of(&[8; 32]).unwrap()),
+        Some(DatabaseError::WrongSecret)
+    );
     site.sql.run("UPDATE allod_store.format SET version = 99");
-    assert!(matches!(refusals(secret), Some(DatabaseError::Version { found: 99, .. })));
+    assert!(matches!(
+        refusals(secret),
+        Some(DatabaseError::Version { found: 99, .. })
+    ));
 
     let empty = Server::shared().new_database();
     for _ in 0..2 {
-        assert_eq!(Database::open(target(site.port, &empty), secret()).err(), Some(DatabaseError::NoStore));
+        assert_eq!(
+            Database::open(target(site.port, &empty), secret()).err(),
+            Some(DatabaseError::NoStore)
+        );
     }
 }
 
@@ -33,8 +43,16 @@ fn a_wrong_secret_or_version_is_refused_and_changes_nothing() {
 fn a_new_secret_opens_all_that_the_old_one_did_and_is_refused_while_a_shard_is_served() {
     let site = Site::new();
     site.add_shard(1);
-    assert!(site.database.put_company_row("code/1", 0, b"first").unwrap());
-    assert!(site.database.put_company_row("code/1", 1, b"second").unwrap());
+    assert!(
+        site.database
+            .put_company_row("code/1", 0, b"first")
+            .unwrap()
+    );
+    assert!(
+        site.database
+            .put_company_row("code/1", 1, b"second")
+            .unwrap()
+    );
     let new = || Secret::of(&[8; 32]).unwrap();
     let open = |secret| Database::open(target(site.port, &site.name), secret);
 
@@ -45,18 +63,26 @@ fn a_new_secret_opens_all_that_the_old_one_did_and_is_refused_while_a_shard_is_s
 
     assert_eq!(site.database.replace_secret(&new()), Ok(true));
     assert_eq!(open(secret()).err(), Some(DatabaseError::WrongSecret));
-    assert_eq!(site.database.vault(1).err(), Some(DatabaseError::Damaged("vault")));
+    assert_eq!(
+        site.database.vault(1).err(),
+        Some(DatabaseError::Damaged("vault"))
+    );
     let database = open(new()).unwrap();
     assert_eq!(**database.vault(1).unwrap(), *super::VAULT);
     assert_eq!(**database.settings(0).unwrap(), *b"the settings");
     let rows = database.company_rows(&BTreeMap::new()).unwrap();
-    assert_eq!((rows.len(), rows[0].version, &rows[0].value[..]), (1, 2, &b"second"[..]));
+    assert_eq!(
+        (rows.len(), rows[0].version, &rows[0].value[..]),
+        (1, 2, &b"second"[..])
+    );
     assert!(database.put_company_row("code/1", 2, b"third").unwrap());
 }
 
 #[test]
 fn a_secret_is_the_same_with_a_line_end_and_a_short_one_is_none() {
-    let key = |content: &str| Secret::of(content.as_bytes()).map(|secret| *secret.derive("test").expose());
+    let key = |content: &str| {
+        Secret::of(content.as_bytes()).map(|secret| *secret.derive("test").expose())
+    };
     let text = "0123456789abcdef".repeat(4);
     assert_eq!(key(&format!("{text}\r\n")).unwrap(), key(&text).unwrap());
     assert_ne!(key(&format!("{text}0")), key(&text));
@@ -75,24 +101,46 @@ fn a_sealed_column_opens_in_no_other_row_or_column() {
         "UPDATE allod_store.shard s SET notice = o.notice, vault = o.vault FROM allod_store.shard o WHERE o.shard = 0",
     );
     let shards = site.database.shards().unwrap();
-    assert_eq!((shards[0].notice.gateway.as_deref(), &shards[1].notice), (Some("https://shard-0"), &Notice::default()));
+    assert_eq!(
+        (shards[0].notice.gateway.as_deref(), &shards[1].notice),
+        (Some("https://shard-0"), &Notice::default())
+    );
     assert_eq!(**site.database.vault(0).unwrap(), *b"of shard 0");
-    assert_eq!(site.database.vault(1).err(), Some(DatabaseError::Damaged("vault")));
-    site.sql.run("UPDATE allod_store.shard SET vault = settings");
-    assert_eq!(site.node(PATIENT).watch().err(), Some(Ended::Damaged("vault")));
+    assert_eq!(
+        site.database.vault(1).err(),
+        Some(DatabaseError::Damaged("vault"))
+    );
+    site.sql
+        .run("UPDATE allod_store.shard SET vault = settings");
+    assert_eq!(
+        site.node(PATIENT).watch().err(),
+        Some(Ended::Damaged("vault"))
+    );
 }
 
 #[test]
 fn a_shared_row_has_one_next_version_and_an_old_value_does_not_pass_for_it() {
     let site = Site::new();
-    let put = |former, value: &[u8]| site.database.put_company_row("keys", former, value).unwrap();
+    let put = |former, value: &[u8]| {
+        site.database
+            .put_company_row("keys", former, value)
+            .unwrap()
+    };
     assert_eq!([put(0, b"one"), put(0, b"other")], [true, false]);
-    site.sql.run("CREATE TABLE former AS TABLE allod_store.company");
+    site.sql
+        .run("CREATE TABLE former AS TABLE allod_store.company");
     assert_eq!([put(1, b"two"), put(1, b"other")], [true, false]);
-    let newer = |version| site.database.company_rows(&BTreeMap::from([("keys".to_owned(), version)]));
+    let newer = |version| {
+        site.database
+            .company_rows(&BTreeMap::from([("keys".to_owned(), version)]))
+    };
     let row = newer(1).unwrap().remove(0);
-    assert_eq!((row.name.as_str(), row.version, &row.value[..]), ("keys", 2, &b"two"[..]));
+    assert_eq!(
+        (row.name.as_str(), row.version, &row.value[..]),
+        ("keys", 2, &b"two"[..])
+    );
     assert!(newer(2).unwrap().is_empty());
-    site.sql.run("UPDATE allod_store.company SET value = (SELECT value FROM former)");
+    site.sql
+        .run("UPDATE allod_store.company SET value = (SELECT value FROM former)");
     assert_eq!(newer(1).err(), Some(DatabaseError::Damaged("company")));
 }

@@ -20,8 +20,9 @@ use crate::postgres::{Connection, Target};
 
 /// Each line of input crashes the server and starts it again. The end of the input removes it.
 ///
-/// A server that is killed loses what it has not written, and nothing that it has not synced. So `fsync` may be off.
-/// `synchronous_commit` is off so that a store which relied on the server's setting would lose commits.
+/// A server that is killed loses what it has not written, and nothing that it has not synced. So
+/// `fsync` may be off. `synchronous_commit` is off so that a store which relied on the server's
+/// setting would lose commits.
 const KEEPER: &str = r#"
     trap '"$1/pg_ctl" -D data -m immediate stop >>log; rm -rf "$PWD"' EXIT
     trap exit PIPE TERM
@@ -49,10 +50,18 @@ impl Server {
     }
 
     fn of(programs: PathBuf) -> Self {
-        let place = tempfile::Builder::new().prefix("allod-pg-").tempdir().unwrap().keep();
+        let place = tempfile::Builder::new()
+            .prefix("allod-pg-")
+            .tempdir()
+            .unwrap()
+            .keep();
         let (port, reservation) = reserve_port();
         let mut command = Command::new("sh");
-        command.args(["-c", KEEPER, "sh"]).arg(programs).arg(port.to_string()).current_dir(&place);
+        command
+            .args(["-c", KEEPER, "sh"])
+            .arg(programs)
+            .arg(port.to_string())
+            .current_dir(&place);
         #[cfg(unix)]
         {
             use std::os::unix::{fs::MetadataExt, process::CommandExt};
@@ -65,8 +74,16 @@ impl Server {
             // In a group of its own it outlives a Ctrl-C, and clears up.
             command.process_group(0);
         }
-        let keeper = command.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap();
-        let mut server = Self { port, keeper, _reservation: reservation };
+        let keeper = command
+            .stdin(Stdio::piped())
+            .stdout(Stdio::piped())
+            .spawn()
+            .unwrap();
+        let mut server = Self {
+            port,
+            keeper,
+            _reservation: reservation,
+        };
         server.await_start();
         server
     }
@@ -87,7 +104,9 @@ impl Server {
 
     fn await_start(&mut self) {
         let mut line = String::new();
-        BufReader::new(self.keeper.stdout.as_mut().unwrap()).read_line(&mut line).unwrap();
+        BufReader::new(self.keeper.stdout.as_mut().unwrap())
+            .read_line(&mut line)
+            .unwrap();
         assert_eq!(line, "ready\n", "PostgreSQL did not start");
     }
 }
@@ -108,13 +127,19 @@ pub struct Sql {
 impl Sql {
     pub fn to(target: &Target) -> Self {
         let runtime = Builder::new_current_thread().enable_all().build().unwrap();
-        Self { connection: runtime.block_on(Connection::open(target)).unwrap(), runtime }
+        Self {
+            connection: runtime.block_on(Connection::open(target)).unwrap(),
+            runtime,
+        }
     }
 
     /// Runs statements, and returns the first column of their last row.
     #[track_caller]
     pub fn run(&self, statements: &str) -> String {
-        let messages = self.runtime.block_on(self.connection.client.simple_query(statements)).unwrap();
+        let messages = self
+            .runtime
+            .block_on(self.connection.client.simple_query(statements))
+            .unwrap();
         let last = messages.iter().rev().find_map(|message| match message {
             SimpleQueryMessage::Row(row) => row.get(0),
             _ => None,
@@ -135,10 +160,17 @@ fn reserve_port() -> (u16, UdpSocket) {
     (6_100..10_000).find_map(reserve).unwrap()
 }
 
-/// The directory of the server's programs. Debian keeps them off the `PATH`, in one directory for each version.
+/// The directory of the server's programs. Debian keeps them off the `PATH`, in one directory for
+/// each version.
 fn programs() -> PathBuf {
-    let debians = fs::read_dir("/usr/lib/postgresql").into_iter().flatten().flatten().map(|one| one.path().join("bin"));
+    let debians = fs::read_dir("/usr/lib/postgresql")
+        .into_iter()
+        .flatten()
+        .flatten()
+        .map(|one| one.path().join("bin"));
     let path = std::env::var_os("PATH").unwrap_or_default();
-    let found = debians.chain(std::env::split_paths(&path)).find(|directory| directory.join("initdb").is_file());
+    let found = debians
+        .chain(std::env::split_paths(&path))
+        .find(|directory| directory.join("initdb").is_file());
     found.expect("this test needs PostgreSQL")
 }

@@ -1,4 +1,5 @@
-//! Tests of who writes a shard: takeovers, the fence, the lease, and a database that went back in time.
+//! Tests of who writes a shard: takeovers, the fence, the lease, and a database that went back in
+//! time.
 
 use std::{
     sync::{Arc, Barrier},
@@ -31,7 +32,9 @@ fn a_race_of_standbys_has_one_winner() {
         });
         let winners = Vec::from_iter(standbys.iter().filter(|standby| standby.is_writer()));
         assert_eq!(winners.len(), 1, "round {round}");
-        PostgresStore::new(winners[0].clone()).commit(&put(b"a", &[round])).unwrap();
+        PostgresStore::new(winners[0].clone())
+            .commit(&put(b"a", &[round]))
+            .unwrap();
         winners[0].release();
     }
 }
@@ -52,10 +55,20 @@ fn a_fenced_writer_neither_commits_nor_reads() {
         store.commit(&put(b"a", b"in time")).unwrap();
         let next = site.writer();
         assert!(!attempt(&former, &mut store));
-        assert_eq!((former.ended(), former.holds_lease()), (Some(Ended::Fenced), false));
-        assert_eq!(store.get(b"a"), Err(Ended::Fenced.into()), "its cache answers");
+        assert_eq!(
+            (former.ended(), former.holds_lease()),
+            (Some(Ended::Fenced), false)
+        );
+        assert_eq!(
+            store.get(b"a"),
+            Err(Ended::Fenced.into()),
+            "its cache answers"
+        );
         former.release();
-        assert_eq!(PostgresStore::new(next).get(b"a").unwrap().unwrap(), b"in time");
+        assert_eq!(
+            PostgresStore::new(next).get(b"a").unwrap().unwrap(),
+            b"in time"
+        );
         assert_eq!(**site.database.vault(0).unwrap(), *VAULT);
     }
 }
@@ -64,15 +77,22 @@ fn a_fenced_writer_neither_commits_nor_reads() {
 fn the_heartbeat_keeps_the_lease_and_tells_a_writer_of_its_end() {
     let site = Site::new();
     let proxy = Proxy::before(site.port);
-    let quick = Pace { heartbeat: Duration::from_millis(40), lease: Duration::from_millis(500), ..PATIENT };
+    let quick = Pace {
+        heartbeat: Duration::from_millis(40),
+        lease: Duration::from_millis(500),
+        ..PATIENT
+    };
     let (writer, standby) = (site.node_through(proxy.port, quick), site.node(PATIENT));
     takes_over(&writer);
     writer.tell(|notice| notice.customers = 7);
     until("a heartbeat with the notice", || {
-        matches!(standby.watch().unwrap(), Watched::Written) && standby.members()[0].row.notice.customers == 7
+        matches!(standby.watch().unwrap(), Watched::Written)
+            && standby.members()[0].row.notice.customers == 7
     });
     proxy.set_down(true);
-    until("the end of the lease", || !writer.holds_lease() && writer.members().is_empty());
+    until("the end of the lease", || {
+        !writer.holds_lease() && writer.members().is_empty()
+    });
     proxy.set_down(false);
     writer.confirm_lease().unwrap();
     takes_over(&site.node(EAGER));
@@ -84,7 +104,16 @@ fn the_heartbeat_keeps_the_lease_and_tells_a_writer_of_its_end() {
 fn the_time_of_an_outage_does_not_count_against_the_writer() {
     let site = Site::new();
     let (proxy, takeover) = (Proxy::before(site.port), Duration::from_secs(2));
-    let (_writer, standby) = (site.writer(), site.node_through(proxy.port, Pace { takeover, ..PATIENT }));
+    let (_writer, standby) = (
+        site.writer(),
+        site.node_through(
+            proxy.port,
+            Pace {
+                takeover,
+                ..PATIENT
+            },
+        ),
+    );
     assert!(matches!(standby.watch(), Ok(Watched::Still)));
     proxy.set_down(true);
     assert!(matches!(standby.watch(), Ok(Watched::Unknown(_))));
@@ -102,9 +131,14 @@ fn a_restart_does_not_wait_for_its_own_earlier_process_but_an_old_copy_of_the_ho
     let mut store = takes_over(&site.node_in(&home, PATIENT));
     std::fs::copy(home.join(MARKS_FILE), copy.join(MARKS_FILE)).unwrap();
     (0..2).for_each(|_| store.commit(&put(b"a", b"1")).unwrap());
-    assert!(matches!(site.node_in(&copy, PATIENT).watch(), Ok(Watched::Still)));
+    assert!(matches!(
+        site.node_in(&copy, PATIENT).watch(),
+        Ok(Watched::Still)
+    ));
     drop(store);
-    assert!(matches!(site.node_in(&home, PATIENT).watch(), Ok(Watched::TakenOver(vault)) if *vault == VAULT));
+    assert!(
+        matches!(site.node_in(&home, PATIENT).watch(), Ok(Watched::TakenOver(vault)) if *vault == VAULT)
+    );
 }
 
 #[test]
@@ -125,7 +159,13 @@ fn a_restart_does_not_take_its_own_last_commit_for_another_writer() {
 
 #[test]
 fn a_database_that_went_back_is_noticed_by_whoever_saw_more_and_then_stops_everybody() {
-    for (who, lost) in [("commit", 1), ("read", 1), ("restart", 1), ("standby", 3), ("other shard", 3)] {
+    for (who, lost) in [
+        ("commit", 1),
+        ("read", 1),
+        ("restart", 1),
+        ("standby", 3),
+        ("other shard", 3),
+    ] {
         let site = Site::new();
         site.add_shard(1);
         let home = site.home();
@@ -134,20 +174,36 @@ fn a_database_that_went_back_is_noticed_by_whoever_saw_more_and_then_stops_every
         let mut store = takes_over(&writer);
         (0..4).for_each(|_| store.commit(&put(b"a", b"1")).unwrap());
         standby.look().and_then(|()| other.look()).unwrap();
-        site.sql.run(&format!("UPDATE allod_store.shard SET position = position - {lost} WHERE shard = 0"));
+        site.sql.run(&format!(
+            "UPDATE allod_store.shard SET position = position - {lost} WHERE shard = 0"
+        ));
         match who {
             "commit" => assert_eq!(store.commit(&put(b"a", b"2")), Err(Ended::WentBack.into())),
             "read" => assert_eq!(store.get(b"b"), Err(Ended::WentBack.into())),
-            "restart" => assert_eq!(site.node_in(&home, PATIENT).watch().err(), Some(Ended::WentBack)),
+            "restart" => assert_eq!(
+                site.node_in(&home, PATIENT).watch().err(),
+                Some(Ended::WentBack)
+            ),
             "standby" => assert_eq!(standby.watch().err(), Some(Ended::WentBack)),
             _ => drop(takes_over(&other)),
         }
-        assert_eq!(site.node(EAGER).watch().err(), Some(Ended::WentBack), "{who}");
+        assert_eq!(
+            site.node(EAGER).watch().err(),
+            Some(Ended::WentBack),
+            "{who}"
+        );
 
         // A restore is served by nobody until it is done, and then by every home.
         let restorer = site.node(PATIENT);
-        restorer.seize(&site.database.shards().unwrap()[0]).unwrap().unwrap();
-        assert_eq!(site.node(EAGER).watch().err(), Some(Ended::WentBack), "{who}");
+        restorer
+            .seize(&site.database.shards().unwrap()[0])
+            .unwrap()
+            .unwrap();
+        assert_eq!(
+            site.node(EAGER).watch().err(),
+            Some(Ended::WentBack),
+            "{who}"
+        );
         restorer.declare_ready().unwrap();
         restorer.release();
         takes_over(&site.node_in(&home, PATIENT));
@@ -158,9 +214,11 @@ fn a_database_that_went_back_is_noticed_by_whoever_saw_more_and_then_stops_every
 fn a_commit_that_was_read_but_never_confirmed_may_be_lost_and_a_shard_may_not() {
     let site = Site::new();
     let (mut store, standby) = (PostgresStore::new(site.writer()), site.node(PATIENT));
-    site.sql.run("UPDATE allod_store.shard SET position = position + 1");
+    site.sql
+        .run("UPDATE allod_store.shard SET position = position + 1");
     standby.look().unwrap();
-    site.sql.run("UPDATE allod_store.shard SET position = position - 1");
+    site.sql
+        .run("UPDATE allod_store.shard SET position = position - 1");
     standby.look().unwrap();
     assert_eq!(standby.members()[0].row.state, State::Ready);
     store.commit(&put(b"a", b"1")).unwrap();

@@ -10,7 +10,8 @@ use crate::{
     record::RecordRow,
     step::{
         command::{
-            self, Consent, Identity, ImportCounts, ImportPage, ImportedView, Lending, Mode, NodeKind, PeerState,
+            self, Consent, Identity, ImportCounts, ImportPage, ImportedView, Lending, Mode,
+            NodeKind, PeerState,
         },
         table::{Key, Table},
     },
@@ -22,28 +23,54 @@ fn home(kind: NodeKind) -> Ours {
     ours
 }
 
-fn item(path: &str, given: Option<String>, likely: Vec<String>, fields: &[(&str, String)]) -> ImportItem {
-    let fields = fields.iter().map(|(name, text)| (FieldName::parse(name).unwrap(), Value::text(text)));
-    ImportItem { identity: Identity { given, likely }, ..ImportItem::new(path.parse().unwrap(), fields.collect()) }
+fn item(
+    path: &str,
+    given: Option<String>,
+    likely: Vec<String>,
+    fields: &[(&str, String)],
+) -> ImportItem {
+    let fields = fields
+        .iter()
+        .map(|(name, text)| (FieldName::parse(name).unwrap(), Value::text(text)));
+    ImportItem {
+        identity: Identity { given, likely },
+        ..ImportItem::new(path.parse().unwrap(), fields.collect())
+    }
 }
 
 fn payments(numbers: std::ops::Range<usize>) -> Vec<ImportItem> {
     let payment = |number| {
-        let likely = vec![format!("row:{number}"), format!("cells:{number}"), format!("former:content:{number}")];
-        item(&format!("transaction/{number}"), None, likely, &[("amount", format!("{number}")), ("text", "x".into())])
+        let likely = vec![
+            format!("row:{number}"),
+            format!("cells:{number}"),
+            format!("former:content:{number}"),
+        ];
+        item(
+            &format!("transaction/{number}"),
+            None,
+            likely,
+            &[("amount", format!("{number}")), ("text", "x".into())],
+        )
     };
     numbers.map(payment).collect()
 }
 
 /// Plans the items, and returns them as one page.
 fn planned(ours: &mut Ours, items: &[ImportItem], dry_run: bool) -> ImportPage {
-    let mut plan = ours.does(Tagging(Plan::new(dry_run), items.to_vec())).unwrap().unwrap().sorted();
+    let mut plan = ours
+        .does(Tagging(Plan::new(dry_run), items.to_vec()))
+        .unwrap()
+        .unwrap()
+        .sorted();
     while !plan.is_ready() {
         plan = ours.does(plan).unwrap().unwrap();
     }
     let order = plan.into_order();
     ImportPage {
-        items: order.iter().map(|(index, _)| items[*index as usize].clone()).collect(),
+        items: order
+            .iter()
+            .map(|(index, _)| items[*index as usize].clone())
+            .collect(),
         settled: order.iter().filter_map(|(_, settled)| *settled).collect(),
         source: "import:file".to_owned(),
         dry_run,
@@ -61,13 +88,19 @@ fn imports(ours: &mut Ours, items: &[ImportItem]) -> ImportedView {
 }
 
 fn counts(new: u64, unchanged: u64) -> ImportCounts {
-    ImportCounts { records: new + unchanged, new, changed: 0, unchanged }
+    ImportCounts {
+        records: new + unchanged,
+        new,
+        changed: 0,
+        unchanged,
+    }
 }
 
 fn rows(ours: &mut Ours) -> Vec<(Key, RecordRow)> {
     ours.sees(|tx| {
         assert_eq!(record::counts(tx), record::recount(tx));
-        tx.scan_packed(&Key::table(Table::Records), None, usize::MAX).unwrap()
+        tx.scan_packed(&Key::table(Table::Records), None, usize::MAX)
+            .unwrap()
     })
 }
 
@@ -75,8 +108,16 @@ fn rows(ours: &mut Ours) -> Vec<(Key, RecordRow)> {
 fn a_plan_that_was_interrupted_leads_nobody_to_a_namesake() {
     let mut ours = home(NodeKind::Person);
     let jean = |uid: &str| {
-        let fields = [("name", "Jean Martin".to_owned()), ("email", format!("{uid}@example.org"))];
-        [item("contact/jean-martin", Some(format!("uid:{uid}")), Vec::new(), &fields)]
+        let fields = [
+            ("name", "Jean Martin".to_owned()),
+            ("email", format!("{uid}@example.org")),
+        ];
+        [item(
+            "contact/jean-martin",
+            Some(format!("uid:{uid}")),
+            Vec::new(),
+            &fields,
+        )]
     };
     planned(&mut ours, &jean("a"), false);
     imports(&mut ours, &jean("b"));
@@ -89,13 +130,34 @@ fn any_item() -> impl Strategy<Value = ImportItem> {
     let kind = prop::sample::select(vec!["transaction", "contact"]);
     let sort = prop::sample::select(vec!["row:", "cells:", "former:row:"]);
     let likely = prop::collection::vec((sort, 0..6), 0..3);
-    let parts = (kind, 0..5_usize, prop::option::of(0..6), likely, (0..2, 0..2), any::<bool>());
+    let parts = (
+        kind,
+        0..5_usize,
+        prop::option::of(0..6),
+        likely,
+        (0..2, 0..2),
+        any::<bool>(),
+    );
     parts.prop_map(|(kind, id, given, likely, (week, text), is_about)| {
         let path = format!("{kind}/{}", ["a", "a-2", "b", "c", "me"][id]);
-        let likely = likely.iter().map(|(sort, number)| format!("{sort}{number}")).collect();
-        let fields = [("date", format!("2026-01-{week}1")), ("email", format!("{text}"))];
+        let likely = likely
+            .iter()
+            .map(|(sort, number)| format!("{sort}{number}"))
+            .collect();
+        let fields = [
+            ("date", format!("2026-01-{week}1")),
+            ("email", format!("{text}")),
+        ];
         let about = is_about.then(|| "everybody".to_owned());
-        ImportItem { about, ..item(&path, given.map(|given| format!("uid:{given}")), likely, &fields) }
+        ImportItem {
+            about,
+            ..item(
+                &path,
+                given.map(|given| format!("uid:{given}")),
+                likely,
+                &fields,
+            )
+        }
     })
 }
 
@@ -132,20 +194,36 @@ fn new_payments_are_written_whole_found_again_and_undone() {
     let mut ours = home(NodeKind::Person);
     let first = imports(&mut ours, &payments(0..600));
     assert_eq!((first.counts, first.written_whole), (counts(600, 0), 600));
-    assert_eq!(ours.happened.iter().filter(|(event, _)| ["missed", "field_changed"].contains(event)).count(), 1);
+    assert_eq!(
+        ours.happened
+            .iter()
+            .filter(|(event, _)| ["missed", "field_changed"].contains(event))
+            .count(),
+        1
+    );
 
     let stored = ours.memory.0.clone();
     let page = planned(&mut ours, &payments(500..700), true);
-    assert_eq!((page.settled.len(), takes(&mut ours, page).counts), (200, counts(100, 100)));
+    assert_eq!(
+        (page.settled.len(), takes(&mut ours, page).counts),
+        (200, counts(100, 100))
+    );
     assert!(ours.memory.0 == stored, "a dry run writes nothing");
 
     // Only its identity leads to this payment.
-    let moved = ImportItem { record: "transaction/moved".parse().unwrap(), ..payments(7..8).remove(0) };
+    let moved = ImportItem {
+        record: "transaction/moved".parse().unwrap(),
+        ..payments(7..8).remove(0)
+    };
     assert_eq!(imports(&mut ours, &[moved]).counts, counts(0, 1));
 
     let (import, mut after) = (first.so_far.import.unwrap().long(), None);
     for is_last in [false, true] {
-        let undo = command::UndoImport { import: import.clone(), consent: Consent::Missing, after };
+        let undo = command::UndoImport {
+            import: import.clone(),
+            consent: Consent::Missing,
+            after,
+        };
         after = ours.does(undo).unwrap().unwrap().next;
         assert_eq!(after.is_none(), is_last);
     }
@@ -164,30 +242,74 @@ fn an_import_that_ends_after_its_plan_is_repeated_without_matching() {
 #[test]
 fn a_matched_card_does_not_take_the_path_of_a_settled_one() {
     let card = |id: &str, uid: &str| {
-        item(&format!("contact/{id}"), Some(format!("uid:{uid}")), Vec::new(), &[("email", uid.to_owned())])
+        item(
+            &format!("contact/{id}"),
+            Some(format!("uid:{uid}")),
+            Vec::new(),
+            &[("email", uid.to_owned())],
+        )
     };
     // The order of two tags is by chance, so several names are tried.
-    let (mut ours, names) = (home(NodeKind::Person), ["ann", "bo", "cy", "di", "ed", "flo", "gus", "hal"]);
+    let (mut ours, names) = (
+        home(NodeKind::Person),
+        ["ann", "bo", "cy", "di", "ed", "flo", "gus", "hal"],
+    );
     imports(&mut ours, &names.map(|name| card(name, name)));
-    let namesakes =
-        names.map(|name| [card(name, &format!("{name}1")), card(&format!("{name}-2"), &format!("{name}2"))]);
-    assert_eq!(imports(&mut ours, namesakes.as_flattened()).counts, counts(16, 0));
+    let namesakes = names.map(|name| {
+        [
+            card(name, &format!("{name}1")),
+            card(&format!("{name}-2"), &format!("{name}2")),
+        ]
+    });
+    assert_eq!(
+        imports(&mut ours, namesakes.as_flattened()).counts,
+        counts(16, 0)
+    );
 }
 
 #[test]
 fn a_watcher_and_the_follower_of_a_column_are_told_of_new_payments() {
     let mut ours = home(NodeKind::Person);
-    let page = ImportPage { is_watched: true, ..planned(&mut ours, &payments(0..3), false) };
+    let page = ImportPage {
+        is_watched: true,
+        ..planned(&mut ours, &payments(0..3), false)
+    };
     takes(&mut ours, page);
-    assert_eq!(ours.happened.iter().filter(|(event, _)| *event == "field_changed").count(), 6);
+    assert_eq!(
+        ours.happened
+            .iter()
+            .filter(|(event, _)| *event == "field_changed")
+            .count(),
+        6
+    );
 
     for (number, column) in [(3, "transaction/*/amount"), (4, "transaction/*/id")] {
         let mut ours = home(NodeKind::Person);
-        let (selectors, purpose) = (vec![column.parse().unwrap()], Purpose::parse("delivery").unwrap());
+        let (selectors, purpose) = (
+            vec![column.parse().unwrap()],
+            Purpose::parse("delivery").unwrap(),
+        );
         let (peer, mode) = ("shop".to_owned(), Mode::Follow);
-        let lending = Lending { peer, selectors, purpose, until: None, mode, terms: None };
-        ours.does(command::Grant { lending, lease: None }).unwrap();
-        let due = |ours: &mut Ours| ours.sees(|tx| tx.scan_raw(&Key::table(Table::Due), None, 99).unwrap().len());
+        let lending = Lending {
+            peer,
+            selectors,
+            purpose,
+            until: None,
+            mode,
+            terms: None,
+        };
+        ours.does(command::Grant {
+            lending,
+            lease: None,
+        })
+        .unwrap();
+        let due = |ours: &mut Ours| {
+            ours.sees(|tx| {
+                tx.scan_raw(&Key::table(Table::Due), None, 99)
+                    .unwrap()
+                    .len()
+            })
+        };
         let before = due(&mut ours);
         imports(&mut ours, &payments(0..number));
         assert_eq!(due(&mut ours) - before, number, "{column}");

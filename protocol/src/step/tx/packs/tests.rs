@@ -30,7 +30,10 @@ impl Packed for Note {
     }
 
     fn read(shape: &[u8], rest: &[u8]) -> Option<Self> {
-        Some(Self { shape: shape.to_vec(), rest: rest.to_vec() })
+        Some(Self {
+            shape: shape.to_vec(),
+            rest: rest.to_vec(),
+        })
     }
 }
 
@@ -45,7 +48,9 @@ impl Home {
     /// One group with 40 rows in 8 packs.
     fn filled() -> Self {
         let mut home = Self::new();
-        home.step(|tx| (0..40).for_each(|number| tx.put_packed(&key(0, number), &note(0, 600)).unwrap()));
+        home.step(|tx| {
+            (0..40).for_each(|number| tx.put_packed(&key(0, number), &note(0, 600)).unwrap())
+        });
         assert_eq!(home.0.0.len(), 8);
         home
     }
@@ -62,12 +67,19 @@ impl Home {
 /// The tags of a group are consecutive, and number 40 is the last that its bucket has.
 fn key(group: u8, number: u8) -> Key {
     let start = u128::from(group / 2 * u8::MAX) << 120;
-    let tag = if number == 40 { bucket_end(start) } else { start + u128::from(number) };
+    let tag = if number == 40 {
+        bucket_end(start)
+    } else {
+        start + u128::from(number)
+    };
     Key::record([group % 2; 8], tag.to_be_bytes())
 }
 
 fn note(shape: u8, size_bytes: usize) -> Note {
-    Note { shape: vec![b'a' + shape; 20], rest: vec![shape; size_bytes] }
+    Note {
+        shape: vec![b'a' + shape; 20],
+        rest: vec![shape; size_bytes],
+    }
 }
 
 fn all(tx: &Tx<'_>) -> StoreResult<Vec<(Key, Note)>> {
@@ -79,10 +91,18 @@ fn assert_holds(tx: &Tx<'_>, model: &BTreeMap<Key, Note>, group: u8, number: u8)
     assert_eq!(all(tx).unwrap(), Vec::from_iter(model.clone()));
     assert_eq!(tx.packed(&at).unwrap().as_ref(), model.get(&at));
     assert_eq!(tx.has_packed::<Note>(&at).unwrap(), model.contains_key(&at));
-    for prefix in [Key::table(Table::Records), Key::records_of(at.bucket(), [group % 2; 8])] {
-        let later =
-            model.clone().into_iter().filter(|(key, _)| *key > at && key.as_bytes().starts_with(prefix.as_bytes()));
-        assert_eq!(tx.scan_packed(&prefix, Some(&at), 3).unwrap(), Vec::from_iter(later.take(3)));
+    for prefix in [
+        Key::table(Table::Records),
+        Key::records_of(at.bucket(), [group % 2; 8]),
+    ] {
+        let later = model
+            .clone()
+            .into_iter()
+            .filter(|(key, _)| *key > at && key.as_bytes().starts_with(prefix.as_bytes()));
+        assert_eq!(
+            tx.scan_packed(&prefix, Some(&at), 3).unwrap(),
+            Vec::from_iter(later.take(3))
+        );
     }
 }
 
@@ -127,9 +147,21 @@ proptest! {
 fn no_pack_of_several_rows_needs_slices_and_a_change_writes_one_pack() {
     for size_bytes in (0..2_000).step_by(37).chain(1_940..1_960) {
         let mut home = Home::new();
-        home.step(|tx| (0..200).for_each(|number| tx.put_packed(&key(0, number), &note(0, size_bytes)).unwrap()));
-        assert!(home.0.0.values().all(|stored| stored.len() < 4_096), "{size_bytes}");
-        assert_eq!(home.step(|tx| tx.put_packed(&key(0, 7), &note(0, size_bytes)).unwrap()).len(), 1);
+        home.step(|tx| {
+            (0..200).for_each(|number| {
+                tx.put_packed(&key(0, number), &note(0, size_bytes))
+                    .unwrap()
+            })
+        });
+        assert!(
+            home.0.0.values().all(|stored| stored.len() < 4_096),
+            "{size_bytes}"
+        );
+        assert_eq!(
+            home.step(|tx| tx.put_packed(&key(0, 7), &note(0, size_bytes)).unwrap())
+                .len(),
+            1
+        );
     }
 }
 
@@ -139,9 +171,17 @@ fn a_shape_stands_once_in_its_pack_and_goes_with_its_last_row() {
     let count = |home: &Home, shape| {
         let (key, stored) = home.0.0.first_key_value().unwrap();
         let (_, plain) = crate::step::tx::open_row(&home.1, key, stored).unwrap();
-        plain.windows(20).filter(|bytes| *bytes == note(shape, 0).shape).count()
+        plain
+            .windows(20)
+            .filter(|bytes| *bytes == note(shape, 0).shape)
+            .count()
     };
-    home.step(|tx| (0..9).for_each(|number| tx.put_packed(&key(0, number), &note(number / 8, 5)).unwrap()));
+    home.step(|tx| {
+        (0..9).for_each(|number| {
+            tx.put_packed(&key(0, number), &note(number / 8, 5))
+                .unwrap()
+        })
+    });
     assert_eq!((count(&home, 0), count(&home, 1)), (1, 1));
     home.step(|tx| tx.delete_packed::<Note>(&key(0, 8)).unwrap());
     assert_eq!((count(&home, 0), count(&home, 1)), (1, 0));
@@ -157,8 +197,14 @@ fn a_pack_that_is_lost_or_altered_is_damage_and_never_absence() {
         home.0.0.extend((!is_lost).then_some((at, stored)));
         home.step(|tx| {
             let (inside, outside) = (key(0, place * 5 + 2), key(0, (place * 5 + 7) % 40));
-            assert!(matches!(tx.packed::<Note>(&inside), Err(StoreFault::Damaged { .. })));
-            assert!(matches!(tx.put_packed(&inside, &note(0, 1)), Err(StoreFault::Damaged { .. })));
+            assert!(matches!(
+                tx.packed::<Note>(&inside),
+                Err(StoreFault::Damaged { .. })
+            ));
+            assert!(matches!(
+                tx.put_packed(&inside, &note(0, 1)),
+                Err(StoreFault::Damaged { .. })
+            ));
             assert!(matches!(all(tx), Err(StoreFault::Damaged { .. })));
             assert_eq!(tx.packed(&outside), Ok(Some(note(0, 600))));
         });

@@ -32,17 +32,28 @@ pub const ANA: usize = 0;
 pub const BO: usize = 1;
 
 pub fn access(market: &str) -> MarketAccess {
-    MarketAccess { url: MarketUrl::parse(&format!("{market}.example")).unwrap(), named_by: NamedBy::Others }
+    MarketAccess {
+        url: MarketUrl::parse(&format!("{market}.example")).unwrap(),
+        named_by: NamedBy::Others,
+    }
 }
 
 pub fn own_box(market: &str, owner: usize, serves: Serves) -> OwnBox {
-    OwnBox { market: access(market), secret: BoxSecret::from_bytes([owner.try_into().unwrap(); 32]), serves }
+    OwnBox {
+        market: access(market),
+        secret: BoxSecret::from_bytes([owner.try_into().unwrap(); 32]),
+        serves,
+    }
 }
 
 /// From Ana's box to Bo's.
 pub fn route(market: &str) -> Route {
     let [reply, to] = [ANA, BO].map(|owner| own_box(market, owner, PEER).secret);
-    Route { market: access(market), to: to.name(), reply }
+    Route {
+        market: access(market),
+        to: to.name(),
+        reply,
+    }
 }
 
 pub struct World {
@@ -58,7 +69,8 @@ pub struct World {
     pub is_crowded: bool,
     pub calls: [usize; 2],
     pub posted_bytes: usize,
-    /// What the offices have said of their boxes. It is kept apart from the events of links and posts.
+    /// What the offices have said of their boxes. It is kept apart from the events of links and
+    /// posts.
     pub box_news: Vec<Event>,
 }
 
@@ -68,7 +80,12 @@ fn office() -> Office {
 
 impl World {
     pub fn new() -> Self {
-        let (now, offices, boxes, dead) = (Instant::now(), [office(), office()], BTreeMap::new(), BTreeSet::new());
+        let (now, offices, boxes, dead) = (
+            Instant::now(),
+            [office(), office()],
+            BTreeMap::new(),
+            BTreeSet::new(),
+        );
         Self {
             now,
             offices,
@@ -86,10 +103,31 @@ impl World {
     /// Ana calls Bo, who answers one request. Returns her link and his, both protected.
     pub fn connect(&mut self) -> (Link, Link) {
         self.errand(BO, Errand::Open(own_box("one", BO, PEER)));
-        self.errand(ANA, Errand::Dial { outbound_id: DIAL, addresses: Vec::new(), boxes: vec![route("one")] });
-        let [Event::LinkUp { link: hers, outbound_id: Some(DIAL) }] = self.events(ANA)[..] else { panic!() };
+        self.errand(
+            ANA,
+            Errand::Dial {
+                outbound_id: DIAL,
+                addresses: Vec::new(),
+                boxes: vec![route("one")],
+            },
+        );
+        let [
+            Event::LinkUp {
+                link: hers,
+                outbound_id: Some(DIAL),
+            },
+        ] = self.events(ANA)[..]
+        else {
+            panic!()
+        };
         self.request(ANA, hers, 1);
-        let [Event::CalledAtBox { link: his, serves: PEER }, Event::Request { exchange, .. }] = self.events(BO)[..]
+        let [
+            Event::CalledAtBox {
+                link: his,
+                serves: PEER,
+            },
+            Event::Request { exchange, .. },
+        ] = self.events(BO)[..]
         else {
             panic!()
         };
@@ -115,7 +153,15 @@ impl World {
 
     pub fn request(&mut self, who: usize, link: Link, id: u64) {
         let (outbound_id, channel) = (OutboundId(id), Channel::Session);
-        self.command(who, LinkCommand::Request { outbound_id, link, channel, bytes: b"hello".to_vec() });
+        self.command(
+            who,
+            LinkCommand::Request {
+                outbound_id,
+                link,
+                channel,
+                bytes: b"hello".to_vec(),
+            },
+        );
     }
 
     pub fn events(&mut self, who: usize) -> Vec<Event> {
@@ -134,13 +180,24 @@ impl World {
     }
 
     pub fn put(&mut self, market: &str, owner: usize, post: Vec<u8>) {
-        self.boxes.get_mut(&(access(market).url, own_box(market, owner, PEER).secret.name())).unwrap().push(post);
+        self.boxes
+            .get_mut(&(
+                access(market).url,
+                own_box(market, owner, PEER).secret.name(),
+            ))
+            .unwrap()
+            .push(post);
         self.settle();
     }
 
     pub fn last_frame(&self, market: &str, owner: usize) -> Frame {
-        let posts = &self.boxes[&(access(market).url, own_box(market, owner, PEER).secret.name())];
-        let Ok(Post::Frame(bytes)) = Post::read(posts.last().unwrap()) else { panic!() };
+        let posts = &self.boxes[&(
+            access(market).url,
+            own_box(market, owner, PEER).secret.name(),
+        )];
+        let Ok(Post::Frame(bytes)) = Post::read(posts.last().unwrap()) else {
+            panic!()
+        };
         Frame::read(&bytes).unwrap()
     }
 
@@ -156,14 +213,25 @@ impl World {
     /// Makes calls until only waiting reads are left, and returns when an office wants to be woken.
     pub fn settle(&mut self) -> Instant {
         loop {
-            let wake = self.offices.iter_mut().map(|office| office.advance(self.now)).min().unwrap();
+            let wake = self
+                .offices
+                .iter_mut()
+                .map(|office| office.advance(self.now))
+                .min()
+                .unwrap();
             for (who, office) in self.offices.iter_mut().enumerate() {
                 self.calls[who] += office.out.calls.len();
-                self.waiting.extend(office.out.calls.drain(..).map(|(access, call)| (who, access.url, call)));
+                self.waiting.extend(
+                    office
+                        .out
+                        .calls
+                        .drain(..)
+                        .map(|(access, call)| (who, access.url, call)),
+                );
                 let cancelled = std::mem::take(&mut office.out.cancelled);
-                let is_cancelled =
-                    |call: &Call| matches!(call, Call::Read { number, .. } if cancelled.contains(number));
-                self.waiting.retain(|(caller, _, call)| *caller != who || !is_cancelled(call));
+                let is_cancelled = |call: &Call| matches!(call, Call::Read { number, .. } if cancelled.contains(number));
+                self.waiting
+                    .retain(|(caller, _, call)| *caller != who || !is_cancelled(call));
             }
             let mut is_quiet = true;
             for (who, market, call) in std::mem::take(&mut self.waiting) {
@@ -192,16 +260,33 @@ impl World {
     }
 
     fn answer(&mut self, market: &MarketUrl, call: &Call) -> Option<Outcome> {
-        let alive = if self.dead.contains(market) { Err(MarketError::Unreachable) } else { Ok(()) };
+        let alive = if self.dead.contains(market) {
+            Err(MarketError::Unreachable)
+        } else {
+            Ok(())
+        };
         Some(match call {
-            Call::Read { number, boxes, wait } => {
+            Call::Read {
+                number,
+                boxes,
+                wait,
+            } => {
                 let mail = alive.map(|()| self.mail(market, boxes));
-                (wait.is_zero() || self.is_crowded || mail != Ok(Mail::default()))
-                    .then_some(Outcome::Read { number: *number, mail })?
+                (wait.is_zero() || self.is_crowded || mail != Ok(Mail::default())).then_some(
+                    Outcome::Read {
+                        number: *number,
+                        mail,
+                    },
+                )?
             }
             Call::Open(secret) => {
-                self.boxes.entry((market.clone(), secret.name())).or_default();
-                Outcome::Opened { name: secret.name(), opened: alive.map(|()| Opened { created: true }) }
+                self.boxes
+                    .entry((market.clone(), secret.name()))
+                    .or_default();
+                Outcome::Opened {
+                    name: secret.name(),
+                    opened: alive.map(|()| Opened { created: true }),
+                }
             }
             Call::Close(secret) => {
                 self.boxes.remove(&(market.clone(), secret.name()));
@@ -209,10 +294,17 @@ impl World {
             }
             Call::Post { to, post, sender } => {
                 self.posted_bytes += post.len();
-                let missing = MarketError::Refused { code: ProblemCode::NotFound, limit: None };
+                let missing = MarketError::Refused {
+                    code: ProblemCode::NotFound,
+                    limit: None,
+                };
                 let posts = alive.and(self.boxes.get_mut(&(market.clone(), *to)).ok_or(missing));
-                let posted = posts.map(|posts| posts.extend(vec![post.clone(); 1 + usize::from(self.repeats)]));
-                Outcome::Posted { sender: *sender, posted }
+                let posted = posts
+                    .map(|posts| posts.extend(vec![post.clone(); 1 + usize::from(self.repeats)]));
+                Outcome::Posted {
+                    sender: *sender,
+                    posted,
+                }
             }
         })
     }
@@ -220,12 +312,22 @@ impl World {
     fn mail(&self, market: &MarketUrl, boxes: &[(BoxSecret, Option<String>)]) -> Mail {
         let mut mail = Mail::default();
         for (secret, after) in boxes {
-            let (name, after) = (HEXLOWER.encode(&secret.name().0), after.as_ref().map_or(0, |at| at.parse().unwrap()));
+            let (name, after) = (
+                HEXLOWER.encode(&secret.name().0),
+                after.as_ref().map_or(0, |at| at.parse().unwrap()),
+            );
             match self.boxes.get(&(market.clone(), secret.name())) {
                 None => mail.missing.push(name),
                 Some(posts) if posts.len() > after => {
-                    let items = posts[after..].iter().map(|post| Item { id: String::new(), body: BASE64.encode(post) });
-                    mail.boxes.push(BoxPage { name, items: items.collect(), next: posts.len().to_string() });
+                    let items = posts[after..].iter().map(|post| Item {
+                        id: String::new(),
+                        body: BASE64.encode(post),
+                    });
+                    mail.boxes.push(BoxPage {
+                        name,
+                        items: items.collect(),
+                        next: posts.len().to_string(),
+                    });
                 }
                 Some(_) => {}
             }

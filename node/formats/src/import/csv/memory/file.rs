@@ -22,22 +22,48 @@ impl TableMaps {
     pub fn load(home: &Path) -> Self {
         let text = std::fs::read_to_string(home.join(FILE)).unwrap_or_default();
         let mut keys: toml::Table = toml::from_str(&text).unwrap_or_default();
-        let imports = keys.remove(IMPORTS).and_then(|imports| imports.try_into().ok()).unwrap_or_default();
-        Self { maps: keys.try_into().unwrap_or_default(), imports }
+        let imports = keys
+            .remove(IMPORTS)
+            .and_then(|imports| imports.try_into().ok())
+            .unwrap_or_default();
+        Self {
+            maps: keys.try_into().unwrap_or_default(),
+            imports,
+        }
     }
 
-    /// Stores a map for the next table of this shape, until `import` is undone. Without a map, it records that this
-    /// import used the stored one.
-    pub fn remember(home: &Path, shape: &str, map: Option<TableMap>, import: Option<&str>) -> io::Result<()> {
+    /// Stores a map for the next table of this shape, until `import` is undone. Without a map, it
+    /// records that this import used the stored one.
+    pub fn remember(
+        home: &Path,
+        shape: &str,
+        map: Option<TableMap>,
+        import: Option<&str>,
+    ) -> io::Result<()> {
         Self::change(home, |all| {
             if let Some(map) = map {
-                all.maps.insert(shape.to_owned(), TableMap { signs: map.signs, ..TableMap::default() });
+                all.maps.insert(
+                    shape.to_owned(),
+                    TableMap {
+                        signs: map.signs,
+                        ..TableMap::default()
+                    },
+                );
                 // The next file may have more lines above its header.
                 let header = map.header.filter(|line| *line == 0);
-                all.maps.insert(layout(shape).to_owned(), TableMap { signs: None, header, ..map });
+                all.maps.insert(
+                    layout(shape).to_owned(),
+                    TableMap {
+                        signs: None,
+                        header,
+                        ..map
+                    },
+                );
             }
             let imports = all.imports.entry(layout(shape).to_owned()).or_default();
-            if let Some(import) = import.filter(|import| imports.iter().all(|known| known != import)) {
+            if let Some(import) =
+                import.filter(|import| imports.iter().all(|known| known != import))
+            {
                 imports.insert(0, import.to_owned());
                 imports.truncate(IMPORTS_MAX);
             }
@@ -49,7 +75,8 @@ impl TableMaps {
         Self::change(home, |Self { maps, imports }| {
             maps.retain(|shape, map| match imports.get(layout(shape)) {
                 Some(imports) => imports.iter().all(|known| known != import),
-                // Earlier versions noted no imports. Their only question was the order of day and month.
+                // Earlier versions noted no imports. Their only question was the order of day and
+                // month.
                 None => map.days.is_none() || map.decimal.is_some() || !map.columns.is_empty(),
             });
             imports.retain(|layout, _| maps.contains_key(layout));
@@ -66,7 +93,10 @@ impl TableMaps {
             return Ok(());
         }
         let mut keys = toml::Table::try_from(&all.maps).map_err(io::Error::other)?;
-        keys.insert(IMPORTS.to_owned(), toml::Value::try_from(&all.imports).map_err(io::Error::other)?);
+        keys.insert(
+            IMPORTS.to_owned(),
+            toml::Value::try_from(&all.imports).map_err(io::Error::other)?,
+        );
         replace_file(&home.join(FILE), keys.to_string().as_bytes())
     }
 }

@@ -55,15 +55,25 @@ pub(super) fn is_clock(text: &str) -> bool {
 fn clock(text: &str) -> Option<SignedDuration> {
     let text = text.trim().to_ascii_lowercase();
     let (digits, half) = text.split_at(text.find(['a', 'p']).unwrap_or(text.len()));
-    let mut parts = digits.trim().split('.').next()?.split(':').map(|part| part.parse::<u8>().ok().map(i64::from));
-    let (hour, minute, second) = (parts.next()??, parts.next()??, parts.next().unwrap_or(Some(0))?);
+    let mut parts = digits
+        .trim()
+        .split('.')
+        .next()?
+        .split(':')
+        .map(|part| part.parse::<u8>().ok().map(i64::from));
+    let (hour, minute, second) = (
+        parts.next()??,
+        parts.next()??,
+        parts.next().unwrap_or(Some(0))?,
+    );
     let hour = match half.replace('.', "").as_str() {
         "" => hour,
         "am" => hour % 12,
         "pm" => hour % 12 + 12,
         _ => return None,
     };
-    (hour <= 24 && minute < 60 && second < 60).then(|| SignedDuration::from_secs(hour * 3_600 + minute * 60 + second))
+    (hour <= 24 && minute < 60 && second < 60)
+        .then(|| SignedDuration::from_secs(hour * 3_600 + minute * 60 + second))
 }
 
 /// Reads seconds or milliseconds since 1970, from 2000 to 2060.
@@ -76,48 +86,91 @@ fn unix_time(text: &str) -> Option<Timestamp> {
 }
 
 impl Times {
-    /// Finds the columns, and types those of days so that the order of their parts is decided with the table's.
+    /// Finds the columns, and types those of days so that the order of their parts is decided with
+    /// the table's.
     pub(super) fn find(table: &mut Table<'_>) -> Option<Self> {
         let (columns, words) = (&table.columns, &WORDS.meters);
         let most_are = |index: usize, fits: &dyn Fn(&str) -> bool| {
-            table.sample.iter().filter(|row| row.get(index).is_some_and(fits)).count() * 2 > table.sample.len()
+            table
+                .sample
+                .iter()
+                .filter(|row| row.get(index).is_some_and(fits))
+                .count()
+                * 2
+                > table.sample.len()
         };
         let is_day = |index: &usize| {
             let column = &columns.0[*index];
-            let is_unix = ["time", "date", "epoch", "start", "end"].iter().any(|word| column.plain.contains(word));
+            let is_unix = ["time", "date", "epoch", "start", "end"]
+                .iter()
+                .any(|word| column.plain.contains(word));
             column.seen.are_days()
                 || column.seen.fit(Type::Date) && !column.seen.are_numbers()
                 || is_unix && most_are(*index, &|cell| unix_time(cell).is_some())
         };
         let is_hour = |cell: &str| cell.trim().parse::<u8>().is_ok_and(|hour| hour <= 25);
         let is_time = |index: &usize| {
-            most_are(*index, &is_clock) || words.hour.are_in(&columns.0[*index].plain) && most_are(*index, &is_hour)
+            most_are(*index, &is_clock)
+                || words.hour.are_in(&columns.0[*index].plain) && most_are(*index, &is_hour)
         };
-        let is_end =
-            |index: &usize| words.end.are_in(&columns.0[*index].plain) && !words.start.are_in(&columns.0[*index].plain);
-        let (end_days, days): (Vec<_>, Vec<_>) = (0..columns.0.len()).filter(is_day).partition(is_end);
-        let (end_clocks, clocks): (Vec<_>, Vec<_>) = (0..columns.0.len()).filter(is_time).partition(is_end);
-        let said =
-            ["from", "date"].iter().filter(|field| table.map.has_column(field)).find_map(|field| columns.of(field));
+        let is_end = |index: &usize| {
+            words.end.are_in(&columns.0[*index].plain)
+                && !words.start.are_in(&columns.0[*index].plain)
+        };
+        let (end_days, days): (Vec<_>, Vec<_>) =
+            (0..columns.0.len()).filter(is_day).partition(is_end);
+        let (end_clocks, clocks): (Vec<_>, Vec<_>) =
+            (0..columns.0.len()).filter(is_time).partition(is_end);
+        let said = ["from", "date"]
+            .iter()
+            .filter(|field| table.map.has_column(field))
+            .find_map(|field| columns.of(field));
         let has_hours = |index: &usize| most_are(*index, &|cell| without_hour(cell).1);
         let best = days.iter().copied().min_by_key(|index| {
-            (!words.start.are_in(&columns.0[*index].plain), !has_hours(index), columns.of("date") != Some(*index))
+            (
+                !words.start.are_in(&columns.0[*index].plain),
+                !has_hours(index),
+                columns.of("date") != Some(*index),
+            )
         });
-        let day = said.filter(|said| !is_time(said)).or(best).or(end_days.first().copied())?;
+        let day = said
+            .filter(|said| !is_time(said))
+            .or(best)
+            .or(end_days.first().copied())?;
         let start = When {
             day,
             clock: clocks.first().copied().filter(|_| {
                 !has_hours(&day)
-                    || table.sample.iter().all(|row| row.get(day).is_some_and(|cell| cell.contains("00:00")))
+                    || table
+                        .sample
+                        .iter()
+                        .all(|row| row.get(day).is_some_and(|cell| cell.contains("00:00")))
             }),
         };
-        let end = When { day: end_days.first().copied().unwrap_or(day), clock: end_clocks.first().copied() };
+        let end = When {
+            day: end_days.first().copied().unwrap_or(day),
+            clock: end_clocks.first().copied(),
+        };
         let has_end = end.day != day || end.clock.is_some();
-        let lacks_start = is_end(&day) || end.day == day && has_end && start.clock.is_none() && !has_hours(&day);
-        let counts_from_one =
-            start.clock.is_some_and(|hour| table.sample.iter().all(|row| row.get(hour).map(str::trim) != Some("0")));
-        let is_utc = |column: &Column| column.plain.split('_').any(|word| ["utc", "gmt"].contains(&word));
-        let zone = table.hints.zone.filter(|_| !is_utc(&columns.0[day])).and_then(time_text::zone);
+        let lacks_start =
+            is_end(&day) || end.day == day && has_end && start.clock.is_none() && !has_hours(&day);
+        let counts_from_one = start.clock.is_some_and(|hour| {
+            table
+                .sample
+                .iter()
+                .all(|row| row.get(hour).map(str::trim) != Some("0"))
+        });
+        let is_utc = |column: &Column| {
+            column
+                .plain
+                .split('_')
+                .any(|word| ["utc", "gmt"].contains(&word))
+        };
+        let zone = table
+            .hints
+            .zone
+            .filter(|_| !is_utc(&columns.0[day]))
+            .and_then(time_text::zone);
         let times = Self {
             start: if lacks_start { end } else { start },
             end: Some(end).filter(|_| has_end && !lacks_start),
@@ -132,7 +185,10 @@ impl Times {
     }
 
     pub(super) fn takes(&self, column: usize) -> bool {
-        [self.start].iter().chain(&self.end).any(|when| when.day == column || when.clock == Some(column))
+        [self.start]
+            .iter()
+            .chain(&self.end)
+            .any(|when| when.day == column || when.clock == Some(column))
     }
 
     pub(super) fn start_columns(&self) -> impl Iterator<Item = usize> {
@@ -145,17 +201,28 @@ impl Times {
 
     /// Whether the clock shows this time twice, because it goes back an hour later.
     pub(super) fn comes_twice(&self, at: Timestamp) -> bool {
-        self.zone.to_ambiguous_timestamp(self.zone.to_datetime(at)).is_ambiguous()
+        self.zone
+            .to_ambiguous_timestamp(self.zone.to_datetime(at))
+            .is_ambiguous()
     }
 
     pub(super) fn of(&self, columns: &Columns, cells: &StringRecord) -> Option<Span> {
         let mut span = self.read(self.start, columns, cells)?;
-        if let Some(mut to) = self.end.and_then(|end| self.read(end, columns, cells)).map(|end| end.from).or(span.to) {
+        if let Some(mut to) = self
+            .end
+            .and_then(|end| self.read(end, columns, cells))
+            .map(|end| end.from)
+            .or(span.to)
+        {
             let length = to.duration_since(span.from);
-            // An end may be the last minute or second of its interval, or the midnight of its own day.
+            // An end may be the last minute or second of its interval, or the midnight of its own
+            // day.
             to = to
                 .checked_add(match length.as_secs() {
-                    ..=0 if span.has_time && span.date.is_some() && length > -SignedDuration::from_hours(1) => {
+                    ..=0 if span.has_time
+                        && span.date.is_some()
+                        && length > -SignedDuration::from_hours(1) =>
+                    {
                         SignedDuration::from_hours(1)
                     }
                     ..=0 if span.date.is_some() => DAY,
@@ -171,10 +238,17 @@ impl Times {
 
     fn read(&self, when: When, columns: &Columns, cells: &StringRecord) -> Option<Span> {
         let (cell, column) = (cells.get(when.day)?.trim(), &columns.0[when.day]);
-        let exact = instant(cell).and_then(|at| at.to_string().parse().ok()).or_else(|| cell.parse().ok());
-        if let Some(from) = exact.or_else(|| unix_time(cell)).filter(|_| when.clock.is_none()) {
+        let exact = instant(cell)
+            .and_then(|at| at.to_string().parse().ok())
+            .or_else(|| cell.parse().ok());
+        if let Some(from) = exact
+            .or_else(|| unix_time(cell))
+            .filter(|_| when.clock.is_none())
+        {
             // A table's own column of days decides, whatever the person's clock showed then.
-            let day = columns.of("date").and_then(|day| columns.0[day].date(cells.get(day)?, Some(20)));
+            let day = columns
+                .of("date")
+                .and_then(|day| columns.0[day].date(cells.get(day)?, Some(20)));
             return Some(Span {
                 from,
                 to: None,
@@ -188,12 +262,20 @@ impl Times {
             None => cell[without_hour(cell).0.len()..].trim_start_matches(['T', ',', ' ']),
         };
         let at = |since_midnight| {
-            self.zone.to_timestamp(date.to_datetime(Time::midnight()).checked_add(since_midnight).ok()?).ok()
+            self.zone
+                .to_timestamp(
+                    date.to_datetime(Time::midnight())
+                        .checked_add(since_midnight)
+                        .ok()?,
+                )
+                .ok()
         };
         if let Ok(hour) = written.trim().parse::<u8>() {
             // Hours are counted as they pass, so a day has 23 or 25 of them when the clock changes.
             let from = at(SignedDuration::ZERO)?
-                .checked_add(SignedDuration::from_hours(i64::from(hour) - self.first_hour))
+                .checked_add(SignedDuration::from_hours(
+                    i64::from(hour) - self.first_hour,
+                ))
                 .ok()?;
             return Some(Span {
                 from,
@@ -205,6 +287,11 @@ impl Times {
         let mut range = written.split(['-', '–']).map(clock);
         let (start, end) = (range.next().flatten(), range.next().flatten());
         let from = at(start.unwrap_or_default())?;
-        Some(Span { from, to: end.and_then(at), date: Some(self.day(from)), has_time: start.is_some() })
+        Some(Span {
+            from,
+            to: end.and_then(at),
+            date: Some(self.day(from)),
+            has_time: start.is_some(),
+        })
     }
 }

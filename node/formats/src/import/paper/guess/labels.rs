@@ -9,8 +9,12 @@ use unicode_normalization::{UnicodeNormalization, char::is_combining_mark};
 const WORDS_MAX: usize = 5;
 
 static ROLES: LazyLock<HashMap<String, Role>> = LazyLock::new(|| {
-    let lists: HashMap<Role, Vec<String>> = toml::from_str(include_str!("words.toml")).expect("a test reads it");
-    lists.iter().flat_map(|(role, entries)| entries.iter().map(|entry| (entry.replace(' ', ""), *role))).collect()
+    let lists: HashMap<Role, Vec<String>> =
+        toml::from_str(include_str!("words.toml")).expect("a test reads it");
+    lists
+        .iter()
+        .flat_map(|(role, entries)| entries.iter().map(|entry| (entry.replace(' ', ""), *role)))
+        .collect()
 });
 
 /// The lists of `words.toml`, which explains them.
@@ -49,7 +53,8 @@ pub(super) fn find(text: &str) -> Vec<(Role, Range<usize>)> {
             joined.push_str(word);
             longest = ROLES.get(&joined).map(|role| (*role, last)).or(longest);
         }
-        longest = longest.or_else(|| is_compound_bill(&words[first].0).then_some((Role::Bill, first)));
+        longest =
+            longest.or_else(|| is_compound_bill(&words[first].0).then_some((Role::Bill, first)));
         found.extend(longest.map(|(role, last)| (role, words[first].1.start..words[last].1.end)));
         first = longest.map_or(first, |(_, last)| last) + 1;
     }
@@ -58,17 +63,26 @@ pub(super) fn find(text: &str) -> Vec<(Role, Range<usize>)> {
 
 /// German puts any noun before "Rechnung". After a prefix, it means a calculation.
 fn is_compound_bill(word: &str) -> bool {
-    word.strip_suffix("rechnung").is_some_and(|noun| noun.len() > 3)
+    word.strip_suffix("rechnung")
+        .is_some_and(|noun| noun.len() > 3)
 }
 
 /// The runs of letters and those of digits, in small letters without accents.
 pub(super) fn words(text: &str) -> Vec<(String, Range<usize>)> {
     let mut words: Vec<(String, Range<usize>)> = Vec::new();
-    for (at, letter) in text.char_indices().filter(|(_, letter)| letter.is_alphanumeric()) {
-        let folded = letter.to_lowercase().nfkd().filter(|part| !is_combining_mark(*part));
+    for (at, letter) in text
+        .char_indices()
+        .filter(|(_, letter)| letter.is_alphanumeric())
+    {
+        let folded = letter
+            .to_lowercase()
+            .nfkd()
+            .filter(|part| !is_combining_mark(*part));
         let end = at + letter.len_utf8();
         match words.last_mut() {
-            Some((word, place)) if place.end == at && word.ends_with(char::is_numeric) == letter.is_numeric() => {
+            Some((word, place))
+                if place.end == at && word.ends_with(char::is_numeric) == letter.is_numeric() =>
+            {
                 word.extend(folded);
                 place.end = end;
             }
@@ -86,7 +100,9 @@ mod tests {
     fn each_entry_is_found_whole_and_in_one_role() {
         let lists: HashMap<Role, Vec<String>> = toml::from_str(include_str!("words.toml")).unwrap();
         for (role, entries) in lists {
-            entries.iter().for_each(|entry| assert_eq!(find(entry), [(role, 0..entry.len())], "{entry}"));
+            entries
+                .iter()
+                .for_each(|entry| assert_eq!(find(entry), [(role, 0..entry.len())], "{entry}"));
         }
         assert_eq!(find("Date d’Échéance : 3"), [(Role::Due, 0..19)]);
     }

@@ -6,9 +6,26 @@ fn shown(value: Option<impl ToString>) -> String {
 
 /// The author, reference, date, due day, amount and currency of a text.
 fn said(text: &str) -> String {
-    let Reading { author, reference, date, due, amount, currency, is_exact, .. } = guess(text);
+    let Reading {
+        author,
+        reference,
+        date,
+        due,
+        amount,
+        currency,
+        is_exact,
+        ..
+    } = guess(text);
     assert!(!is_exact);
-    [shown(author), shown(reference), shown(date), shown(due), shown(amount), shown(currency)].join("|")
+    [
+        shown(author),
+        shown(reference),
+        shown(date),
+        shown(due),
+        shown(amount),
+        shown(currency),
+    ]
+    .join("|")
 }
 
 #[test]
@@ -63,28 +80,61 @@ fn the_order_of_day_and_month_comes_from_another_day_or_from_the_currency() {
 
 #[test]
 fn credit_is_negative_and_other_papers_have_no_amount() {
-    for text in ["Avoir\nTotal 9,90 €\nsur la facture n° 7", "Invoice\nTotal -€9.90", "Rechnung\nSumme\t€ -9,90"]
-    {
+    for text in [
+        "Avoir\nTotal 9,90 €\nsur la facture n° 7",
+        "Invoice\nTotal -€9.90",
+        "Rechnung\nSumme\t€ -9,90",
+    ] {
         let credit = guess(text);
-        assert_eq!((credit.category, shown(credit.amount)), (Category::CreditNote, "-9.9".to_owned()), "{text}");
+        assert_eq!(
+            (credit.category, shown(credit.amount)),
+            (Category::CreditNote, "-9.9".to_owned()),
+            "{text}"
+        );
     }
     assert_eq!(guess("Invoice\nTotal - 9.90").category, Category::Bill);
-    for text in ["Relevé de compte\nFACTURE CARTE 12\nTotal\t80,00", "Invoice\nThank you", "Menu\nTotal 3.00", "Devis"]
-    {
-        assert_eq!(guess(text), Reading { text: text.to_owned(), ..Reading::default() });
+    for text in [
+        "Relevé de compte\nFACTURE CARTE 12\nTotal\t80,00",
+        "Invoice\nThank you",
+        "Menu\nTotal 3.00",
+        "Devis",
+    ] {
+        assert_eq!(
+            guess(text),
+            Reading {
+                text: text.to_owned(),
+                ..Reading::default()
+            }
+        );
     }
 }
 
 #[test]
 fn only_a_statement_makes_a_bill_paid_or_collected() {
-    let with = |more: &str| guess(&format!("Invoice\nTotal 9.90\nID DE98ZZZ09999999999\n{more}"));
-    let open = with("Why not pay by direct debit?\nIBAN: DE02 1203 0000 0000 2020 51 BIC BYLADEM1001");
-    assert_eq!((open.direct_debit, open.payable, open.iban.as_deref()), (false, None, Some("DE02120300000000202051")));
+    let with = |more: &str| {
+        guess(&format!(
+            "Invoice\nTotal 9.90\nID DE98ZZZ09999999999\n{more}"
+        ))
+    };
+    let open =
+        with("Why not pay by direct debit?\nIBAN: DE02 1203 0000 0000 2020 51 BIC BYLADEM1001");
+    assert_eq!(
+        (open.direct_debit, open.payable, open.iban.as_deref()),
+        (false, None, Some("DE02120300000000202051"))
+    );
     assert_eq!(with("IBAN DE03 1203 0000 0000 2020 51").iban, None);
     let collected = with("It will be debited from DE02120300000000202051.");
-    assert_eq!((collected.direct_debit, collected.iban.as_deref()), (true, Some("DE02120300000000202051")));
-    let moved = with("DE02120300000000202051 is closed, pay to de89 3704 0044 0532 0130 00\nDE02120300000000202051");
-    assert_eq!(moved.iban.as_deref(), Some("DE02120300000000202051, DE89370400440532013000"));
+    assert_eq!(
+        (collected.direct_debit, collected.iban.as_deref()),
+        (true, Some("DE02120300000000202051"))
+    );
+    let moved = with(
+        "DE02120300000000202051 is closed, pay to de89 3704 0044 0532 0130 00\nDE02120300000000202051",
+    );
+    assert_eq!(
+        moved.iban.as_deref(),
+        Some("DE02120300000000202051, DE89370400440532013000")
+    );
     let paid = with("Amount due\t0.00");
     assert_eq!([shown(paid.amount), shown(paid.payable)], ["9.9", "0"]);
 }
@@ -93,12 +143,23 @@ fn only_a_statement_makes_a_bill_paid_or_collected() {
 fn what_is_left_to_pay_stands_beside_the_total_and_the_first_line_names_the_seller() {
     let text = "Énergie du Val\nFacture de régularisation du 21/12/2026 N° 33 118 402 771\nTotal TTC\t974,88 €\n\
         Déjà payé\t763,00 €\nReste à payer\t211,88 €";
-    assert_eq!(said(text), "Énergie du Val|33 118 402 771|2026-12-21|-|974.88|EUR");
-    assert_eq!(shown(guess(text).payable), "211.88");
-    assert_eq!(shown(guess("Facture\nTotal TTC\t700,00 €\nSolde en votre faveur\t63,00 €").payable), "-63");
-    let discounted = guess("Rechnung\nDatum 02.03.2026\nSumme 200,00 €\nInnerhalb 10 Tagen 2 % Skonto");
     assert_eq!(
-        discounted.discounts.iter().map(|(until, off)| format!("{until} {off}")).collect::<String>(),
+        said(text),
+        "Énergie du Val|33 118 402 771|2026-12-21|-|974.88|EUR"
+    );
+    assert_eq!(shown(guess(text).payable), "211.88");
+    assert_eq!(
+        shown(guess("Facture\nTotal TTC\t700,00 €\nSolde en votre faveur\t63,00 €").payable),
+        "-63"
+    );
+    let discounted =
+        guess("Rechnung\nDatum 02.03.2026\nSumme 200,00 €\nInnerhalb 10 Tagen 2 % Skonto");
+    assert_eq!(
+        discounted
+            .discounts
+            .iter()
+            .map(|(until, off)| format!("{until} {off}"))
+            .collect::<String>(),
         "2026-03-12 4"
     );
 }
@@ -106,14 +167,35 @@ fn what_is_left_to_pay_stands_beside_the_total_and_the_first_line_names_the_sell
 #[test]
 fn a_reminder_a_correction_and_a_credit_note_name_their_invoice() {
     let sort = |text: &str| {
-        let Reading { subtype, reference, refers_to, amount, .. } = guess(text);
-        [shown(subtype.map(|it| it.as_str())), shown(reference), shown(refers_to), shown(amount)].join("|")
+        let Reading {
+            subtype,
+            reference,
+            refers_to,
+            amount,
+            ..
+        } = guess(text);
+        [
+            shown(subtype.map(|it| it.as_str())),
+            shown(reference),
+            shown(refers_to),
+            shown(amount),
+        ]
+        .join("|")
     };
-    assert_eq!(sort("Relance\nNotre facture n° F-204 de 47,30 € reste impayée."), "reminder|F-204|-|47.3");
+    assert_eq!(
+        sort("Relance\nNotre facture n° F-204 de 47,30 € reste impayée."),
+        "reminder|F-204|-|47.3"
+    );
     assert_eq!(
         sort("Facture rectificative n° F-210\nAnnule et remplace F-204\nTotal 40,00 €"),
         "correction|F-210|F-204|40"
     );
-    assert_eq!(sort("Credit note C-7\nInvoice number F-204\nTotal €5.00"), "-|C-7|F-204|-5");
-    assert_eq!(sort("Facture n° F-204\nRappel de votre dernière facture\nTotal 40,00 €"), "-|F-204|-|40");
+    assert_eq!(
+        sort("Credit note C-7\nInvoice number F-204\nTotal €5.00"),
+        "-|C-7|F-204|-5"
+    );
+    assert_eq!(
+        sort("Facture n° F-204\nRappel de votre dernière facture\nTotal 40,00 €"),
+        "-|F-204|-|40"
+    );
 }

@@ -29,19 +29,27 @@ pub(super) struct Day {
 /// The numbers that have cents or a currency, and no other unit.
 pub(super) fn amounts(text: &str) -> Vec<Money> {
     let (mut found, mut from) = (Vec::new(), 0);
-    while let Some(start) = text[from..].find(|letter: char| letter.is_ascii_digit()).map(|at| from + at) {
+    while let Some(start) = text[from..]
+        .find(|letter: char| letter.is_ascii_digit())
+        .map(|at| from + at)
+    {
         from = start + number_bytes(&text[start..]);
         found.extend(money(&text[..start], &text[start..from], &text[from..]));
     }
     found
 }
 
-/// The length of the number with which the text begins. A blank belongs to it only before a group of three digits.
+/// The length of the number with which the text begins. A blank belongs to it only before a group
+/// of three digits.
 fn number_bytes(text: &str) -> usize {
     let digits = |text: &str| text.bytes().take_while(u8::is_ascii_digit).count();
     let mut end = digits(text);
     let mut may_have_blank = end <= 3;
-    while let Some(mark) = text[end..].chars().next().filter(|mark| MARKS.contains(mark)) {
+    while let Some(mark) = text[end..]
+        .chars()
+        .next()
+        .filter(|mark| MARKS.contains(mark))
+    {
         let group = digits(&text[end + mark.len_utf8()..]);
         if group == 0 || (mark == ' ' && !(may_have_blank && group == 3)) {
             break;
@@ -53,10 +61,20 @@ fn number_bytes(text: &str) -> usize {
 }
 
 fn money(before: &str, number: &str, behind: &str) -> Option<Money> {
-    let is_apart = |letter: char| letter.is_whitespace() || letter.is_ascii_digit() || "():,*".contains(letter);
+    let is_apart = |letter: char| {
+        letter.is_whitespace() || letter.is_ascii_digit() || "():,*".contains(letter)
+    };
     let unsigned = before.trim_end().trim_end_matches(MINUSES).trim_end();
-    let sign = unsigned.rsplit(|letter| is_apart(letter) || MINUSES.contains(&letter)).next().unwrap_or_default();
-    let unit = behind.trim_start_matches([',', '.', '-']).trim_start().split(is_apart).next().unwrap_or_default();
+    let sign = unsigned
+        .rsplit(|letter| is_apart(letter) || MINUSES.contains(&letter))
+        .next()
+        .unwrap_or_default();
+    let unit = behind
+        .trim_start_matches([',', '.', '-'])
+        .trim_start()
+        .split(is_apart)
+        .next()
+        .unwrap_or_default();
     if unit.starts_with('%') || measure(unit).is_some_and(|unit| !is_currency(unit)) {
         return None;
     }
@@ -73,17 +91,28 @@ fn money(before: &str, number: &str, behind: &str) -> Option<Money> {
     // A dash that stands apart from the number and its currency is punctuation.
     let is_negative = before.ends_with(MINUSES)
         || leading.is_some()
-            && (unsigned != before.trim_end() || unsigned[..unsigned.len() - sign.len()].ends_with(MINUSES));
+            && (unsigned != before.trim_end()
+                || unsigned[..unsigned.len() - sign.len()].ends_with(MINUSES));
     let size = Decimal::parse(&format!("{}.{cents}", whole.concat()))?;
-    Some(Money { amount: if is_negative { size.negated() } else { size }, currency })
+    Some(Money {
+        amount: if is_negative { size.negated() } else { size },
+        currency,
+    })
 }
 
-/// The code of a currency. Of those that share a sign, it is the one that the text names, or the American dollar.
+/// The code of a currency. Of those that share a sign, it is the one that the text names, or the
+/// American dollar.
 pub(super) fn currency_code(written: Option<&'static str>, text: &str) -> Option<&'static str> {
-    let words = text.split(|letter: char| letter.is_whitespace() || letter.is_ascii_digit() || "():,".contains(letter));
+    let words = text.split(|letter: char| {
+        letter.is_whitespace() || letter.is_ascii_digit() || "():,".contains(letter)
+    });
     let mut named = words.filter_map(measure).filter(|named| is_currency(named));
     // A word in capitals may be a code by chance, so a sign that stands for itself comes first.
-    let written = written.or_else(|| named.clone().find(|it| ["EUR", "GBP", "CHF", "USD", "$"].contains(it)))?;
+    let written = written.or_else(|| {
+        named
+            .clone()
+            .find(|it| ["EUR", "GBP", "CHF", "USD", "$"].contains(it))
+    })?;
     let code = named.find(|code| *code != written && WORDS.may_stand_for(written, code));
     code.or(Some(if written == "$" { "USD" } else { written }))
 }
@@ -95,7 +124,10 @@ pub(super) fn days(text: &str) -> Vec<Day> {
     let mut found: Vec<Day> = Vec::new();
     for three in words.windows(3) {
         let place = three[0].1.start..three[2].1.end;
-        if found.last().is_some_and(|last| last.place.end > place.start) {
+        if found
+            .last()
+            .is_some_and(|last| last.place.end > place.start)
+        {
             continue;
         }
         let [first, second, third] = [0, 1, 2].map(|at| three[at].0.as_str());
@@ -103,22 +135,40 @@ pub(super) fn days(text: &str) -> Vec<Day> {
         let is_marked = marks[0] == marks[1] && ["/", ".", "-"].contains(&marks[0]);
         // Three numbers within a longer run are a phone number or a reference.
         let goes_on = |rest: &str| rest.starts_with(|letter: char| letter.is_ascii_digit());
-        let is_alone = !text[place.end..].strip_prefix(marks[0]).is_some_and(goes_on)
-            && !text[..place.start].strip_suffix(marks[0]).is_some_and(|rest| rest.ends_with(char::is_numeric));
-        let named = |name: &str| name.starts_with(char::is_alphabetic).then(|| month(name)).flatten();
+        let is_alone = !text[place.end..]
+            .strip_prefix(marks[0])
+            .is_some_and(goes_on)
+            && !text[..place.start]
+                .strip_suffix(marks[0])
+                .is_some_and(|rest| rest.ends_with(char::is_numeric));
+        let named = |name: &str| {
+            name.starts_with(char::is_alphabetic)
+                .then(|| month(name))
+                .flatten()
+        };
         let both = |day| (day, day);
         let (day_first, month_first) = match (small(first), small(second)) {
-            (Some(one), Some(two)) if is_marked && is_alone => (date(third, two, one), date(third, one, two)),
-            (None, Some(month)) if is_marked && is_alone && first.len() == 4 && named(first).is_none() => {
+            (Some(one), Some(two)) if is_marked && is_alone => {
+                (date(third, two, one), date(third, one, two))
+            }
+            (None, Some(month))
+                if is_marked && is_alone && first.len() == 4 && named(first).is_none() =>
+            {
                 both(small(third).and_then(|day| date(first, month, day)))
             }
             (Some(day), None) if third.len() == 4 || is_marked => {
                 both(named(second).and_then(|it| date(third, it, day)))
             }
-            (None, Some(day)) if third.len() == 4 => both(named(first).and_then(|month| date(third, month, day))),
+            (None, Some(day)) if third.len() == 4 => {
+                both(named(first).and_then(|month| date(third, month, day)))
+            }
             _ => continue,
         };
-        found.extend(day_first.or(month_first).map(|_| Day { place, day_first, month_first }));
+        found.extend(day_first.or(month_first).map(|_| Day {
+            place,
+            day_first,
+            month_first,
+        }));
     }
     found
 }
@@ -128,6 +178,12 @@ fn small(number: &str) -> Option<u8> {
 }
 
 fn date(year: &str, month: u8, day: u8) -> Option<Date> {
-    let year = year.parse::<i16>().ok().map(|number| if year.len() == 2 { 2000 + number } else { number });
+    let year = year.parse::<i16>().ok().map(|number| {
+        if year.len() == 2 {
+            2000 + number
+        } else {
+            number
+        }
+    });
     Date::new(year.filter(|year| (1990..2100).contains(year))?, month, day)
 }

@@ -1,7 +1,8 @@
 //! Rewrites a page as one stream that only draws text.
 //!
-//! `pdf-extract` parses pictures as if they were drawings, panics on colours that it does not know, skips the operators
-//! `'` and `"`, and forgets where a form stands and which fonts are the form's own. A flat page has none of these.
+//! `pdf-extract` parses pictures as if they were drawings, panics on colours that it does not know,
+//! skips the operators `'` and `"`, and forgets where a form stands and which fonts are the form's
+//! own. A flat page has none of these.
 
 use std::{collections::HashMap, iter, ptr};
 
@@ -13,18 +14,37 @@ use pdf_extract::{
 use crate::import::limits::PDF_DEPTH_MAX;
 
 /// The operators that place or show text, and need no resource.
-const KEPT: [&str; 16] = ["BT", "ET", "q", "Q", "cm", "Tc", "Tw", "Tz", "TL", "Ts", "Tm", "Td", "TD", "T*", "Tj", "TJ"];
+const KEPT: [&str; 16] = [
+    "BT", "ET", "q", "Q", "cm", "Tc", "Tw", "Tz", "TL", "Ts", "Tm", "Td", "TD", "T*", "Tj", "TJ",
+];
 
 pub(super) fn flatten(document: &mut Document, page: ObjectId) -> Option<()> {
-    let parents = iter::successors(document.get_dictionary(page).ok(), |node| dictionary(document, node, b"Parent"));
-    let resources = parents.take(PDF_DEPTH_MAX).find_map(|node| dictionary(document, node, b"Resources"))?;
-    let mut flat = Flat { document, operations: Vec::new(), fonts: Dictionary::new(), names: HashMap::new() };
+    let parents = iter::successors(document.get_dictionary(page).ok(), |node| {
+        dictionary(document, node, b"Parent")
+    });
+    let resources = parents
+        .take(PDF_DEPTH_MAX)
+        .find_map(|node| dictionary(document, node, b"Resources"))?;
+    let mut flat = Flat {
+        document,
+        operations: Vec::new(),
+        fonts: Dictionary::new(),
+        names: HashMap::new(),
+    };
     flat.draw(&document.get_page_content(page).ok()?, resources, 0);
-    let Flat { operations, fonts, .. } = flat;
-    let content = document.add_object(Stream::new(Dictionary::new(), Content { operations }.encode().ok()?));
+    let Flat {
+        operations, fonts, ..
+    } = flat;
+    let content = document.add_object(Stream::new(
+        Dictionary::new(),
+        Content { operations }.encode().ok()?,
+    ));
     let page = document.get_dictionary_mut(page).ok()?;
     page.set("Contents", content);
-    page.set("Resources", Dictionary::from_iter([("Font", Object::from(fonts))]));
+    page.set(
+        "Resources",
+        Dictionary::from_iter([("Font", Object::from(fonts))]),
+    );
     page.set("MediaBox", vec![Object::Integer(0); 4]);
     page.remove(b"ArtBox");
     Some(())
@@ -40,7 +60,9 @@ struct Flat<'d> {
 
 impl<'d> Flat<'d> {
     fn draw(&mut self, content: &[u8], resources: &'d Dictionary, depth: usize) {
-        let Ok(content) = Content::decode(content) else { return };
+        let Ok(content) = Content::decode(content) else {
+            return;
+        };
         for Operation { operator, operands } in content.operations {
             match (operator.as_str(), &operands[..]) {
                 ("Tf", [name, size]) => {
@@ -60,7 +82,11 @@ impl<'d> Flat<'d> {
     }
 
     fn font(&mut self, resources: &'d Dictionary, name: &Object) -> Option<Object> {
-        let font = dictionary(self.document, dictionary(self.document, resources, b"Font")?, name.as_name().ok()?)?;
+        let font = dictionary(
+            self.document,
+            dictionary(self.document, resources, b"Font")?,
+            name.as_name().ok()?,
+        )?;
         let name = self.names.entry(ptr::from_ref(font)).or_insert_with(|| {
             let name = format!("F{}", self.fonts.len());
             self.fonts.set(name.as_str(), font.clone());
@@ -71,15 +97,29 @@ impl<'d> Flat<'d> {
 
     fn form(&mut self, resources: &'d Dictionary, name: &Object, depth: usize) -> Option<()> {
         let document = self.document;
-        let form = dictionary(document, resources, b"XObject")?.get_deref(name.as_name().ok()?, document).ok()?;
+        let form = dictionary(document, resources, b"XObject")?
+            .get_deref(name.as_name().ok()?, document)
+            .ok()?;
         let form = form.as_stream().ok()?;
-        form.dict.get(b"Subtype").and_then(Object::as_name).ok().filter(|sort| *sort == b"Form")?;
+        form.dict
+            .get(b"Subtype")
+            .and_then(Object::as_name)
+            .ok()
+            .filter(|sort| *sort == b"Form")?;
         let content = form.get_plain_content().ok()?;
         self.push("q", Vec::new());
-        if let Ok(matrix) = form.dict.get_deref(b"Matrix", document).and_then(Object::as_array) {
+        if let Ok(matrix) = form
+            .dict
+            .get_deref(b"Matrix", document)
+            .and_then(Object::as_array)
+        {
             self.push("cm", matrix.clone());
         }
-        self.draw(&content, dictionary(document, &form.dict, b"Resources").unwrap_or(resources), depth + 1);
+        self.draw(
+            &content,
+            dictionary(document, &form.dict, b"Resources").unwrap_or(resources),
+            depth + 1,
+        );
         self.push("Q", Vec::new());
         Some(())
     }
@@ -89,6 +129,13 @@ impl<'d> Flat<'d> {
     }
 }
 
-fn dictionary<'d>(document: &'d Document, within: &'d Dictionary, key: &[u8]) -> Option<&'d Dictionary> {
-    within.get_deref(key, document).and_then(Object::as_dict).ok()
+fn dictionary<'d>(
+    document: &'d Document,
+    within: &'d Dictionary,
+    key: &[u8],
+) -> Option<&'d Dictionary> {
+    within
+        .get_deref(key, document)
+        .and_then(Object::as_dict)
+        .ok()
 }
